@@ -66,7 +66,7 @@ type LookedUp struct {
 	Head
 	Broker               id.Node
 	Local, Failed, Found bool
-	Stored               ledger.MirrorPosition // by a current mirror of this cluster on Broker's
+	Stored               ledger.MirrorPosition // on Broker's cluster, by a current mirror of the other one
 }
 
 // CauseSeen says that a broker has met something that justifies FAILED with Reason.

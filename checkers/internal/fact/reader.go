@@ -212,9 +212,7 @@ func (r *Reader) readMirror(h Head, e *event.Event, deliver func(Fact)) {
 	case k == event.PositionCommitted:
 		deliver(&LMECommitted{h, entry, l.Entry(h.ClusterPart, e.Mirror).Position, typed.AsPositionCommitted(e).LeaderEpoch})
 	case k == event.PositionRecalled && h.Leader == e.Node:
-		lme := typed.AsPositionRecalled(e)
-		mirroredAny := lme.Epoch >= 0 || lme.Offset > 0 // a stop that had mirrored nothing gives nothing to go by
-		deliver(&LookedUp{Head: h, Broker: id.None, Local: true, Found: lme.Found && mirroredAny})
+		deliver(r.recalled(h, typed.AsPositionRecalled(e)))
 	case k == event.LookupReturned && h.Leader == e.Node:
 		deliver(r.lookedUp(h, typed.AsLookupReturned(e)))
 	case k == event.StopStepDone && h.Leads:
@@ -225,17 +223,32 @@ func (r *Reader) readMirror(h Head, e *event.Event, deliver func(Fact)) {
 // lookedUp returns the fact of an LME lookup at the source. After a success, it has the LME that the source has really stored.
 func (r *Reader) lookedUp(h Head, lookup typed.LookupReturned) *LookedUp {
 	f := &LookedUp{Head: h, Broker: lookup.Source, Failed: lookup.Code != wire.OK, Found: lookup.Found}
-	if f.Failed {
-		return f
-	}
-	source := h.On(h.Ledger.Cluster(lookup.Source))
-	for _, m := range source.Mirrors {
-		mirrorsUs := h.Ledger.SourceCluster(source.Cluster, m.Mirror) == h.Cluster
-		if !f.Stored.Known && mirrorsUs && !slices.Contains(r.orphaned, m.Number) {
-			f.Stored = m.Position
-		}
+	if !f.Failed {
+		f.Stored = r.storedLME(h.On(h.Ledger.Cluster(lookup.Source)), h.Cluster)
 	}
 	return f
+}
+
+// recalled returns the fact of an LME lookup on the leader's own cluster, with the LME that this cluster has really stored.
+func (r *Reader) recalled(h Head, lme typed.PositionRecalled) *LookedUp {
+	f := &LookedUp{Head: h, Broker: h.Node, Local: true, Found: lme.Found && mirroredAny(lme.Epoch, lme.Offset)}
+	if stored := r.storedLME(h.At, h.Ledger.SourceCluster(h.Cluster, lme.Mirror)); mirroredAny(stored.Epoch, stored.Offset) {
+		f.Stored = stored
+	}
+	return f
+}
+
+// mirroredAny reports whether an LME covers a record. The LME of a stop that had mirrored nothing gives nothing to go by.
+func mirroredAny(epoch int32, offset int64) bool { return epoch >= 0 || offset > 0 }
+
+// storedLME returns the LME that a cluster stores for a current mirror of source.
+func (r *Reader) storedLME(at At, source id.Cluster) ledger.MirrorPosition {
+	for _, m := range at.Mirrors {
+		if m.Position.Known && at.Ledger.SourceCluster(at.Cluster, m.Mirror) == source && !slices.Contains(r.orphaned, m.Number) {
+			return m.Position
+		}
+	}
+	return ledger.MirrorPosition{}
 }
 
 // readFetch handles the response of a broker of cluster c to a fetch.

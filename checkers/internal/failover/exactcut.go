@@ -16,7 +16,7 @@ import (
 // exactCut checks that a mirror's leader truncates exactly what differs from its source:
 //   - Once the source accepts its next fetch, the two logs match, and the mirror has skipped none of the source's records.
 //   - It removes no record that the source has, unless neither cluster has a last mirrored epoch (LME) to go by.
-//   - A lookup finds the LME if the source has stored one.
+//   - A lookup finds the LME if the cluster that is asked has stored one.
 type exactCut struct {
 	unconfirmed bool      // alignment has begun or the leader has truncated, and the source has not accepted a fetch since
 	localLME    bool      // the leader has found an LME on its own cluster
@@ -64,13 +64,13 @@ func (x *exactCut) checkLookup(f *fact.LookedUp, r *check.Reporter) {
 	if x.mayWipe = 0; f.Local {
 		x.localLME = f.Found
 	}
-	if f.Local || f.Failed || !l.Topology.PositionEpoch && !l.Topology.PositionOffset {
+	if f.Failed || !l.Topology.PositionEpoch && !l.Topology.PositionOffset {
 		return
 	}
 	class := check.Stored(r, l, f.Place().MirrorStates())
 	switch class.Exercised(property.ExactCut); {
 	case f.Found:
-	case !f.Stored.Known && !x.localLME:
+	case !f.Stored.Known && !x.localLME && !f.Local:
 		x.mayWipe = id.SetOf(f.Node)
 	case !f.Stored.Nothing():
 		v := f.Violation(0, fmt.Sprintf("%s was told by %s that there is no last mirrored epoch (-1)", f.Replica(f.Node), l.Name(f.Broker)),

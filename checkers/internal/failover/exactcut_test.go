@@ -52,6 +52,14 @@ func TestExactCutDefectsAreReported(t *testing.T) {
 				b.Start(ClusterA, false, 0, event.AlignedToLME)
 				return b.Events
 			}},
+		{"-1 where the leader's own cluster stores a position", ExactCut,
+			[]string{"B/t-0 on b0 was told by b0 that there is no last mirrored epoch (-1), but B/t-0 stores last mirrored epoch 0 for mirror m"},
+			func(*testing.T) []event.Event {
+				b := Stopped()
+				b.Prepare(ClusterB)
+				b.On(B0, typed.PositionRecalled{Mirror: MirrorM, Epoch: record.NoPosition, Offset: record.NoPosition})
+				return b.Events
+			}},
 		{"a lookup that fails excuses nothing", ExactCut,
 			[]string{"broker a0 truncated A/t-0 to offset 0 and removed offset 0 (leader epoch 0, key=7 value=1)"},
 			func(*testing.T) []event.Event {
