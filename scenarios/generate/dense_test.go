@@ -24,14 +24,28 @@ func broad(seed uint64, level faults.Level) *format.Scenario {
 func TestDenseScenariosStartEveryMirrorFirst(t *testing.T) {
 	for seed := range uint64(200) {
 		s := shaped(seed, faults.Swarm, (*generator).denseScenario)
+		steps := s.Steps
+		for s.Clusters[0].Unmodified && changesMetadataOn(s.Clusters[0].Name, steps[0]) { // a migration prepares its source first
+			steps = steps[1:]
+		}
 		for i, c := range s.Clusters[1:] {
-			start, ok := s.Steps[i].Do.(*format.Operate)
-			awaited := s.Steps[i+1].When.Kind == format.Then
+			start, ok := steps[i].Do.(*format.Operate)
+			awaited := steps[i+1].When.Kind == format.Then
 			if !ok || start.Request != format.StartTopics || start.Mirror.Cluster != c.Name || !awaited {
 				t.Fatalf("seed %d does not begin by mirroring into %s:\n%s", seed, c.Name, s.AppendText(nil))
 			}
 		}
 	}
+}
+
+func changesMetadataOn(cluster string, step format.Step) bool {
+	switch a := step.Do.(type) {
+	case *format.Config:
+		return a.On == cluster
+	case *format.AlterAcl:
+		return a.On == cluster
+	}
+	return false
 }
 
 func TestDenseScenariosContainTheirIngredients(t *testing.T) {

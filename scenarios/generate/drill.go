@@ -55,10 +55,8 @@ func (d *dense) meetNewLeader(tp format.TP, length id.Duration, operation func()
 	d.inject(faults.Fault{Kind: faults.Drop, Target: leaderOf(tp), TP: tp.String(), API: wire.Fetch + 1, Nth: nth})
 	operation()
 	d.now += roundTrips * pick[id.Duration](d, briefStateOf, 1, 1, 2)
-	for i := range d.clusterNamed(tp.Cluster).Brokers {
-		d.inject(faults.Fault{Kind: faults.Drop, Target: faults.Target{Node: d.broker(tp.Cluster, i)}, TP: tp.String(), API: wire.Fetch,
-			For: length})
-	}
+	// The old leader must not fetch from the new one yet.
+	d.inject(faults.Fault{Kind: faults.Late, Target: leaderOf(tp), API: wire.Fetch, For: roundTrips, Amount: int64(length), Overtaken: true})
 	d.do(&format.Elect{Partition: tp})
 	d.now += pick(d, briefStateOf, roundTrips, length+3*roundTrips)
 }

@@ -15,8 +15,8 @@ func (d *dense) leaveSourceUnmodified() {
 	d.s.Mirrors = slices.DeleteFunc(d.s.Mirrors, func(m format.Mirror) bool { return m.To == d.from })
 }
 
-// keepWithinPromises leaves out what no revision can make safe on an unmodified source. That reports no versions, so its configs and ACLs
-// change only before the first start. It has Kafka's bug in the eligible leader replicas, so it is never reassigned.
+// keepWithinPromises leaves out the steps that no revision can make safe on an unmodified source. Such a source reports no versions, so
+// its configs and ACLs change only before the first start. It has Kafka's bug in the eligible leader replicas, so it is never reassigned.
 func (d *dense) keepWithinPromises() {
 	unsafe := func(step format.Step) bool {
 		switch a := step.Do.(type) {
