@@ -6,7 +6,6 @@ import (
 
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/catalogue"
-	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
@@ -14,8 +13,7 @@ import (
 	"mirrorsim/scenarios/runner"
 )
 
-// TestFindingsCoverGeneratedRuns wants a finding for every property that a published revision violates in random runs. If no finding
-// lists the property, it must be a further symptom of one: the run passes with the findings' fixes, as --allow-known confirms it.
+// TestFindingsCoverGeneratedRuns wants a finding for every property that a published revision violates in random runs.
 func TestFindingsCoverGeneratedRuns(t *testing.T) {
 	testenv.Long(t)
 	for _, revision := range []string{"add-remove", "start-stop", "aligned"} {
@@ -31,8 +29,7 @@ func TestFindingsCoverGeneratedRuns(t *testing.T) {
 			}
 		}
 		for property, seed := range seeds {
-			listed := slices.ContainsFunc(findings.All(), func(f catalogue.File) bool { return lists(parse(t, f.Source), revision, property) })
-			if !listed && !failsOnlyByFindings(t, revision, seed) {
+			if !slices.ContainsFunc(findings.All(), func(f catalogue.File) bool { return lists(parse(t, f.Source), revision, property) }) {
 				t.Errorf("no finding shows %s: mirrorsim run --seed %d --faults swarm --protocol %s", property, seed, revision)
 			}
 		}
@@ -40,19 +37,4 @@ func TestFindingsCoverGeneratedRuns(t *testing.T) {
 			t.Errorf("%s violates only %d properties, so these seeds show too little", revision, len(seeds))
 		}
 	}
-}
-
-func failsOnlyByFindings(t *testing.T, revision string, seed uint64) bool {
-	t.Helper()
-	s, d := generate.Generate(seed, faults.Swarm), design(t, &format.Scenario{}, revision)
-	o := runner.Options{Protocol: d.Config}.WithLevel(seed, faults.Swarm)
-	r, err := runner.Run(s, o)
-	if err != nil {
-		t.Fatal(err)
-	}
-	verdict, err := explain.Classify(t.Context(), s, d, o, r)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return verdict.New == nil
 }
