@@ -64,7 +64,7 @@ func (f *finder) find(v reflect.Value, path string) {
 	if slices.Contains(f.leftOut, path) {
 		return
 	}
-	v = reflect.NewAt(v.Type(), unsafe.Pointer(v.UnsafeAddr())).Elem() // so that it can be set though its name is not exported
+	v = settable(v)
 	add := func(what string, do func()) { f.changes = append(f.changes, change{path + what, do}) }
 	switch v.Kind() {
 	case reflect.Struct:
@@ -84,6 +84,20 @@ func (f *finder) find(v reflect.Value, path string) {
 		if v.Len() > 0 {
 			f.find(v.Index(0), path)
 		}
+	default:
+		f.changes = append(f.changes, flips(v, path)...)
+	}
+}
+
+// settable returns v in a form that can be set even if its name is not exported.
+func settable(v reflect.Value) reflect.Value {
+	return reflect.NewAt(v.Type(), unsafe.Pointer(v.UnsafeAddr())).Elem()
+}
+
+// flips returns the changes of a bool or an integer, and none for any other kind. Each change is its own inverse.
+func flips(v reflect.Value, path string) (changes []change) {
+	add := func(what string, do func()) { changes = append(changes, change{path + what, do}) }
+	switch v.Kind() {
 	case reflect.Bool:
 		add("", func() { v.SetBool(!v.Bool()) })
 	case reflect.Int, reflect.Int8, reflect.Int16, reflect.Int32, reflect.Int64:
@@ -95,4 +109,5 @@ func (f *finder) find(v reflect.Value, path string) {
 			add(fmt.Sprint(" by ", bit), func() { v.SetUint(v.Uint() ^ bit) })
 		}
 	}
+	return changes
 }
