@@ -43,11 +43,17 @@ func (s *Shadow) noteCorruption(flip typed.Corrupted) {
 func (s *Shadow) firstCorrupt() int64 {
 	first := s.End
 	for _, x := range s.corruptions {
-		if entry := s.At(x.base); entry != nil && entry.Now != nil && entry.Index == x.appended {
+		if s.stillHas(x) {
 			first = min(first, x.base)
 		}
 	}
 	return first
+}
+
+// stillHas reports whether the corrupt copy x has been neither removed nor replaced.
+func (s *Shadow) stillHas(x corruption) bool {
+	entry := s.At(x.base)
+	return entry != nil && entry.Now != nil && entry.Index == x.appended
 }
 
 // blocksFrom returns the offset from which the open transaction x blocks a read_committed consumer, or the log end offset. A replay of

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"mirrorsim/model/event"
-	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 )
 
@@ -130,15 +129,20 @@ func (l *Ledger) AppendState(dst []byte) []byte {
 		dst = append(dst, id.Bit(l.Nodes[i].Down)|id.Bit(l.Nodes[i].Down && l.Nodes[i].lostPower)<<1|id.Bit(l.Nodes[i].erased)<<2|
 			id.Bit(l.Nodes[i].WasFull)<<3|id.Bit(l.Nodes[i].fenced)<<4)
 	}
-	dst = Words(dst, l.Outages.Fingerprint())
+	dst = Words(dst, l.Outages.Fingerprint(), flagBits(l.started, l.damaged, l.internalDamage != ""))
+	for _, controller := range l.control {
+		dst = append(dst, byte(controller))
+	}
+	dst = l.appendTopicLists(dst)
 	for _, x := range l.Index {
 		pt := l.Parts[x.Slot]
 		dst = Words(dst, uint64(x.word))
 		t := l.Topics[pt.Topic]
 		for c, d := range t.Desired {
-			dst = append(dst, byte(d), byte(t.Mirror[c]), t.MinISR[c], byte(t.Partitions[c].N))
+			dst = append(dst, byte(d), byte(t.Mirror[c]), t.MinISR[c], t.madeMinISR[c], byte(t.Partitions[c].N))
 			dst = t.configs[c].appendState(dst)
 		}
+		dst = Words(dst, t.unclean, t.electable)
 		for _, d := range t.Seen {
 			dst = append(dst, byte(d))
 		}
@@ -146,10 +150,13 @@ func (l *Ledger) AppendState(dst []byte) []byte {
 			dst = s.appendState(dst)
 		}
 		for _, cp := range pt.In {
-			dst = cp.appendState(dst)
+			dst = append(cp.appendState(dst), id.Bit(pt.cutSince(cp.Probe.Source, cp.Probe.Cuts)))
 		}
 		dst = l.appendFlows(dst, pt)
 		dst = append(pt.Loss.appendState(dst), id.Bit(pt.sides.both))
+		for i := range pt.Loss.Failovers {
+			dst = append(dst, id.Bit(pt.hasEntryOf(&pt.Loss.Failovers[i])))
+		}
 		dst = Words(dst, pt.book.Digest(), id.Bit64(t.failedOver != nil && *t.failedOver == pt.ID))
 	}
 	for _, x := range l.brokenLogs {
@@ -157,7 +164,7 @@ func (l *Ledger) AppendState(dst []byte) []byte {
 	}
 	var open uint64
 	for _, x := range l.openWrites {
-		open += event.MixBatch(uint64(l.Parts[x.slot].ID.Word()), x.batch)
+		open += event.MixBatch(uint64(x.client)<<40|uint64(x.cluster)<<32|uint64(l.Parts[x.slot].ID.Word()), x.batch)
 	}
 	dst = Words(dst, open)
 	for _, k := range l.Clients {
@@ -192,6 +199,31 @@ func (l *Ledger) AppendState(dst []byte) []byte {
 	return dst
 }
 
+func (l *Ledger) appendTopicLists(dst []byte) []byte {
+	dst = Words(dst, uint64(len(l.inclusions)), uint64(len(l.topicFilters)))
+	for _, x := range l.inclusions {
+		dst = Words(dst, x.word())
+	}
+	for _, x := range l.topicFilters {
+		dst = Words(dst, x.word(), uint64(x.after), flagBits(x.exclude, x.passes, x.declared, x.rejectedAt > 0))
+	}
+	return dst
+}
+
+func (x inclusion) word() uint64 {
+	return uint64(x.cluster)<<40 | uint64(x.mirror)<<32 | uint64(x.topic)
+}
+
+// cutSince reports whether the log of broker n has been truncated since its Cuts had the given value.
+func (pt *Part) cutSince(n id.Node, cuts uint64) bool {
+	return int(n) < len(pt.Replicas) && pt.Replicas[n] != nil && pt.Replicas[n].Cuts != cuts
+}
+
+// hasEntryOf reports whether the mirror that made the failover f has not been deleted since.
+func (pt *Part) hasEntryOf(f *Failover) bool {
+	return slices.ContainsFunc(pt.In[f.Destination].Mirrors, func(m MirrorEntry) bool { return m.Number == f.entry })
+}
+
 func (s *Shadow) appendState(dst []byte) []byte {
 	if s == nil {
 		return append(dst, 0)
@@ -200,24 +232,35 @@ func (s *Shadow) appendState(dst []byte) []byte {
 	dst = Words(append(dst, 1), uint64(s.Start), uint64(s.End), uint64(s.HighWatermark), sum-s.below.sum,
 		content-s.below.content, uint64(uint32(s.LeaderEpoch))<<32|uint64(s.Leader)<<24|uint64(s.Role)<<16|
 			uint64(s.Known)<<8|id.Bit64(s.Corrupt)<<3|id.Bit64(s.deleted)<<2|id.Bit64(s.Knows)<<1|id.Bit64(s.writable), uint64(s.LostEnd),
-		uint64(min(s.lostStart, s.LostEnd)))
+		uint64(min(s.lostStart, s.LostEnd)), uint64(s.settled), id.Bit64(s.Thinned))
 	for i := range s.Log {
-		if x := &s.Log[i]; x.Now == nil {
-			dst = Words(dst, uint64(x.Batch.Base), uint64(x.Cleaned)<<1|id.Bit64(x.Copied))
-		} else if x.Now != x.Batch {
-			dst = Words(dst, uint64(x.Batch.Base), uint64(x.Now.CRC), uint64(x.Cleaned)<<1|id.Bit64(x.Copied))
+		for x := &s.Log[i]; x != nil && x.Now != x.Batch; x = x.earlier {
+			dst = Words(dst, uint64(x.Batch.Base), uint64(x.Cleaned)<<2|flagBits(x.Now == nil, x.Copied))
+			if x.Now != nil {
+				dst = Words(dst, uint64(x.Now.CRC))
+			}
 		}
 	}
-	if first := s.firstCorrupt(); first < s.End {
-		dst = Words(dst, uint64(first))
+	for _, x := range s.corruptions {
+		if s.stillHas(x) {
+			dst = Words(dst, uint64(x.base))
+		}
 	}
 	for _, x := range s.epochs {
 		dst = Words(dst, uint64(x.Epoch), uint64(x.Start))
 	}
 	for i := range s.Open {
-		dst = Words(dst, uint64(s.Open[i].producer), uint64(s.Open[i].First))
+		dst = s.Open[i].appendState(dst)
 	}
-	return Words(dst, uint64(len(s.epochs)), uint64(len(s.Open)), uint64(s.LastStable()))
+	for i := range s.Ended {
+		dst = s.Ended[i].appendState(dst)
+	}
+	return Words(dst, uint64(len(s.epochs)), uint64(len(s.Open)), uint64(len(s.Ended)))
+}
+
+func (x *txn) appendState(dst []byte) []byte {
+	return Words(dst, uint64(x.producer), uint64(x.First), uint64(x.marker),
+		uint64(uint32(x.epoch))<<16|uint64(x.How)<<8|flagBits(x.below, x.thinned))
 }
 
 func (cp *ClusterPart) appendState(dst []byte) []byte {
@@ -240,14 +283,14 @@ func (cp *ClusterPart) appendState(dst []byte) []byte {
 		dst = Words(dst, uint64(m.Mirror)<<16|id.Bit64(m.ended)<<9|id.Bit64(m.positionEnded)<<8|uint64(m.state), uint64(m.Run))
 		dst = m.Position.Append(dst)
 	}
-	for i := range cp.proposed {
-		stored := typed.AsStateStored(&cp.proposed[i])
-		dst = Words(dst, uint64(stored.StateEpoch)<<24|uint64(stored.Mirror)<<16|uint64(stored.Before)<<8|uint64(stored.State),
-			uint64(stored.Run), uint64(stored.LeaderEpoch))
+	for _, e := range cp.proposed {
+		e.At, e.Op = 0, 0
+		dst = Words(dst, e.Mix(0))
 	}
 	h := cp.holder
 	dst = Words(dst, cp.History.Digest(),
-		uint64(h.epoch)<<11|id.Bit64(cp.recovered > cp.moved)<<10|uint64(h.node)<<2|flagBits(h.unclean, h.dark))
+		uint64(h.epoch)<<11|id.Bit64(cp.recovered > cp.moved)<<10|uint64(h.node)<<2|flagBits(h.unclean, h.dark),
+		flagBits(cp.Registered, cp.recovering.called > cp.moved))
 	dst = Words(dst, uint64(h.removedStart), uint64(cp.unmirrored), uint64(cp.highestStart),
 		uint64(uint16(cp.Failure.past))<<16|uint64(cp.Failure.steady)<<8|id.Bit64(cp.Copy))
 	for _, d := range cp.deleting {
@@ -263,6 +306,7 @@ func (cp *ClusterPart) appendState(dst []byte) []byte {
 		o := &cp.Pending[i]
 		dst = Words(dst, uint64(o.id), uint64(o.Crc), uint64(o.Floor), uint64(o.Order), uint64(o.Fresh),
 			uint64(cp.Era-o.Era), uint64(uint32(o.Epoch)), uint64(o.readOnly)<<16|id.Bit64(o.sent)<<1|uint64(o.appends)<<8)
+		dst = append(dst, byte(o.Client), o.Acks)
 		for k, b := range o.Stored {
 			if b != nil {
 				dst = Words(dst, uint64(k), uint64(b.Base), uint64(b.LeaderEpoch), uint64(cp.Era-o.storedIn[k]))
@@ -272,6 +316,7 @@ func (cp *ClusterPart) appendState(dst []byte) []byte {
 	for i := range cp.Acked {
 		a := &cp.Acked[i]
 		dst = Words(dst, uint64(a.Batch.Base), uint64(a.Batch.CRC), uint64(cp.Era-a.Era), flagBits(a.Deleted, a.Trimmed, a.Gone))
+		dst = Words(dst, uint64(a.Batch.LeaderEpoch), uint64(a.Client))
 	}
 	return Words(dst, uint64(len(cp.Mirrors)), uint64(len(cp.Pending)), uint64(len(cp.Acked)), uint64(len(cp.decided)),
 		id.Bit64(cp.Reset != nil))
@@ -283,8 +328,6 @@ func (cp *ClusterPart) appendScalars(dst []byte) []byte {
 		uint64(cp.replicas), uint64(cp.eligible), uint64(cp.lastKnown), uint64(cp.ElectedIn)<<1|id.Bit64(cp.Reassigning),
 		uint64(cp.ExcusedBelow), uint64(cp.dark), uint64(cp.corrupt)<<1|id.Bit64(cp.wasCorrupt), uint64(cp.ForgottenEnd),
 		uint64(cp.State)<<8|flagBits(cp.Begun, cp.followed, cp.committed, cp.Aligned, cp.Mirrored),
-		uint64(uint32(cp.position.Epoch)), uint64(cp.position.Offset), id.Bit64(cp.position.Known),
-		uint64(uint32(cp.recalled.Epoch)), uint64(cp.recalled.Offset), id.Bit64(cp.recalled.Known),
 		id.Bit64(cp.looked.known)<<1|id.Bit64(cp.looked.alignment.Found), uint64(uint32(cp.looked.alignment.Epoch)),
 		uint64(cp.Heard.Node)<<48|uint64(cp.Heard.Source)<<40|id.Bit64(cp.Heard.Known)<<32|
 			uint64(uint32(cp.Heard.LeaderEpoch)), uint64(cp.Heard.End), uint64(cp.EraFloor), uint64(cp.eraMax),
@@ -292,6 +335,7 @@ func (cp *ClusterPart) appendScalars(dst []byte) []byte {
 		uint64(cp.Stop.sourceEnd), uint64(cp.Stop.sourceStood), id.Bit64(cp.Stop.Active), uint64(cp.Probe.Source)<<40|
 			uint64(uint32(cp.Probe.Epoch))<<8|id.Bit64(cp.Probe.Diverging)<<1|id.Bit64(cp.Probe.Applied),
 		uint64(cp.Probe.Offset), uint64(cp.departed))
+	dst = cp.recalled.Append(cp.position.Append(dst))
 	progress := flagBits(cp.Failure.guards, cp.lostState != "", cp.refused)<<26 |
 		uint64(cp.Ignored)<<18 |
 		flagBits(cp.Leaving == cp.LeaderEpoch, cp.Halted)<<16 |
@@ -304,7 +348,7 @@ func (cp *ClusterPart) appendScalars(dst []byte) []byte {
 
 // Append appends the position to a state fingerprint.
 func (p MirrorPosition) Append(dst []byte) []byte {
-	return Words(dst, uint64(uint32(p.Epoch))<<32|uint64(uint32(p.Run)), uint64(p.Offset), id.Bit64(p.Known))
+	return Words(dst, uint64(uint32(p.Epoch))<<32|uint64(uint32(p.Run)), uint64(p.Offset), uint64(p.Mirror)<<1|id.Bit64(p.Known))
 }
 
 func (x *Losses) appendState(dst []byte) []byte {
@@ -313,16 +357,18 @@ func (x *Losses) appendState(dst []byte) []byte {
 		f := &x.Failovers[i]
 		dst = Words(dst, uint64(f.Source)<<32|uint64(f.Destination)<<24|uint64(f.Mirror)<<8|id.Bit64(f.Undone), uint64(f.Run),
 			uint64(f.Common), uint64(f.Boundary), uint64(uint32(f.sourceEpoch))<<32|uint64(uint32(f.epoch)))
+		dst = Words(dst, uint64(f.SourceEnd), uint64(f.moment))
 	}
 	for _, y := range x.turned {
 		dst = Words(dst, uint64(y.failovers)<<24|uint64(y.source)<<16|uint64(y.destination)<<8|flagBits(y.active, y.committed), y.promotedBy,
-			uint64(y.first), uint64(y.marker))
+			uint64(y.first), uint64(y.marker), uint64(y.producer), uint64(y.epoch))
 	}
 	dst = Words(dst, uint64(len(x.Failovers)), uint64(len(x.turned)))
 	for _, list := range x.lists() {
 		all := list.All()
 		for _, g := range slices.Concat(all, list.Held) {
-			dst = Words(dst, uint64(g.Cluster)<<1|id.Bit64(g.trimmed), uint64(g.Batch.Base), uint64(g.Batch.CRC), g.failovers)
+			dst = Words(dst, uint64(g.Cluster)<<1|id.Bit64(g.trimmed), uint64(g.Batch.Base), uint64(g.Batch.CRC), g.failovers,
+				uint64(g.Batch.LeaderEpoch))
 		}
 		dst = Words(dst, uint64(len(all)), uint64(len(list.Held)))
 	}
@@ -333,7 +379,7 @@ func (k *client) appendState(l *Ledger, dst []byte) []byte {
 	if k == nil {
 		return append(dst, 0)
 	}
-	dst = Words(append(dst, 1), uint64(k.Called-k.Returned))
+	dst = Words(append(dst, 1, id.Bit(k.group)), uint64(k.Called-k.Returned))
 	if n := len(k.Done); n > 0 {
 		dst = Words(dst, uint64(k.Done[n-1].Code), uint64(k.Done[n-1].Base))
 	}
@@ -343,6 +389,7 @@ func (k *client) appendState(l *Ledger, dst []byte) []byte {
 	for _, r := range k.reads {
 		dst = Words(dst, uint64(l.Parts[r.slot].ID.Word()), uint64(r.cluster), uint64(r.next), uint64(r.count),
 			uint64(r.server), uint64(r.offset), uint64(r.high), uint64(r.stable), uint64(id.Bit(r.committed)|id.Bit(r.given)<<1|id.Bit(r.left)<<2))
+		dst = append(dst, id.Bit(l.Parts[r.slot].cutSince(r.server, r.cuts)))
 	}
 	return Words(dst, uint64(len(k.admin)), uint64(len(k.reads)))
 }

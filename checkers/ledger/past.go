@@ -97,6 +97,9 @@ func (l *Ledger) Trimmed(pt *Part, c id.Cluster, offset int64) bool {
 // the same.
 type StopKey struct{ era, run int32 }
 
+// Append appends the key to a state fingerprint.
+func (k StopKey) Append(dst []byte) []byte { return Words(dst, uint64(k.era), uint64(k.run)) }
+
 // StopKey identifies the partition's latest stop.
 func (cp *ClusterPart) StopKey() StopKey { return StopKey{cp.Era, cp.Stop.Run} }
 

@@ -255,11 +255,12 @@ func (b *Book) Clone() Book { return Book{slices.Clone(b.writes), b.promised, b.
 
 // Digest hashes what fates depend on, without event indexes and whatever the order of the appends.
 func (b *Book) Digest() (sum uint64) {
-	sum = uint64(b.forgotten)
+	sum = event.Mix(uint64(b.forgotten), uint64(b.promised)<<32)
 	for i := range b.writes {
 		w := &b.writes[i]
 		h := uint64(w.Written)<<13 | uint64(w.Cluster)<<5 | id.Bit64(w.KeptByProduction)<<4 |
 			id.Bit64(w.Acknowledged)<<3 | id.Bit64(w.Promised)<<2 | id.Bit64(w.LeaderOnly)<<1 | id.Bit64(w.Compacted)
+		h = event.Mix(0, h)
 		for _, set := range [...]Clusters{w.Copies, w.LeftBehind, w.RemovedBy, w.TopicDeleted} {
 			h = event.Mix(h, uint64(set))
 		}
@@ -272,7 +273,7 @@ func (b *Book) Digest() (sum uint64) {
 		for _, d := range w.Deletions {
 			h = event.Mix(event.Mix(h, uint64(d.At)<<8|uint64(d.Cluster)), uint64(d.AwaitedBy))
 		}
-		sum += event.Mix(event.Mix(event.Mix(h, uint64(w.Offset)), w.Key), w.Value)
+		sum += event.MixBatch(event.Mix(event.Mix(event.Mix(h, uint64(w.Offset)), w.Key), w.Value), w.Batch)
 	}
 	return sum
 }

@@ -164,7 +164,8 @@ func (h *History) Clone() History { return History{slices.Clone(h.Batches), slic
 func (h *History) Digest() (sum uint64) {
 	for i := range h.Batches {
 		if x := &h.Batches[i]; x.Held || x.Withdrawn || x.Committed > 0 || x.Fate != None {
-			sum += event.MixBatch(event.Mix(uint64(x.PrevEnd), uint64(x.Replicas.Len())<<12|uint64(x.Fate)<<7|id.Bit64(x.Mirrored > 0)<<6|
+			place := event.Mix(event.Mix(0, uint64(x.PrevEnd)), uint64(x.Origin.Node))
+			sum += event.MixBatch(event.Mix(place, uint64(x.Replicas.Len())<<12|uint64(x.Fate)<<7|id.Bit64(x.Mirrored > 0)<<6|
 				uint64(x.DeletedBelow)<<21|id.Bit64(x.Withdrawn)<<20|id.Bit64(x.Committed > 0)<<5|id.Bit64(x.Acked > 0)<<4|
 				id.Bit64(x.Produced)<<3|id.Bit64(x.Held)<<2|id.Bit64(x.Expired)<<1|id.Bit64(x.Emptied)), x.Batch)
 		}

@@ -27,6 +27,14 @@ type Reader struct {
 // NewReader returns a Reader for a new run.
 func NewReader() Reader { return Reader{lives: map[resource]int64{}} }
 
+// AppendState appends the deleted entries to a fingerprint.
+func (r *Reader) AppendState(dst []byte) []byte {
+	for _, number := range r.orphaned {
+		dst = ledger.Words(dst, uint64(number))
+	}
+	return ledger.Words(dst, uint64(len(r.orphaned)))
+}
+
 // Share prepares r for being cloned by several goroutines at once.
 func (r *Reader) Share() {
 	if !r.shared { // so that concurrent calls only read

@@ -177,7 +177,7 @@ func checkMatch(f *fact.Accepted, r *check.Reporter) {
 
 func (x *exactCut) appendState(dst []byte) []byte {
 	for _, g := range x.removed {
-		dst = check.AppendInts(dst, g.batch.Base, int64(g.batch.CRC), g.gap, check.Bits(g.forLME))
+		dst = check.AppendInts(dst, g.batch.Base, int64(g.batch.CRC), int64(g.batch.LeaderEpoch), g.gap, check.Bits(g.forLME))
 	}
 	return check.AppendInts(dst, int64(len(x.removed))<<3|check.Bits(x.unconfirmed, x.localLME, x.rejectedAt > 0), int64(x.mayWipe))
 }

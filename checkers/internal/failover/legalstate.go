@@ -185,7 +185,7 @@ func (x *legalState) appendState(dst []byte) []byte {
 				dst = check.AppendInts(dst, stateAndCommitted, int64(v.StateEpoch), int64(v.Run), int64(v.LeaderEpoch), int64(readers))
 			}
 		}
-		dst = check.AppendInts(h.lme.Append(dst), int64(h.highest), int64(len(h.reads)))
+		dst = check.AppendInts(h.lme.Append(dst), int64(h.entry.Mirror), int64(h.highest), int64(len(h.reads)))
 	}
 	return append(dst, byte(len(x.entries)))
 }

@@ -109,8 +109,8 @@ func (c *Checks) AppendState(dst []byte) []byte {
 		dst = x.replicas.appendState(x.exactCut.appendState(x.prefix.appendState(dst)))
 		dst = x.groupOffset.appendState(x.stopKeeps.appendState(x.cleanSwitch.appendState(dst)))
 		dst = x.lme.appendState(x.states.appendState(x.transactions.appendState(dst)))
-		dst = x.failures.appendState(dst)
+		dst = check.AppendInts(x.failures.appendState(dst), int64(x.incarnation))
 		dst = check.AppendInts(dst, check.Bits(x.lowered.index > 0, x.lowered.reopened), x.lowered.end, x.lowered.start)
 	}
-	return dst
+	return c.reader.AppendState(dst)
 }

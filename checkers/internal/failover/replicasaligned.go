@@ -179,6 +179,7 @@ func (x *replicasAligned) check(f *fact.Head, from int64, r *check.Reporter) {
 func (x *replicasAligned) appendState(dst []byte) []byte {
 	for _, g := range x.removed {
 		dst = check.AppendInts(dst, g.batch.Base<<2|check.Bits(g.followed, g.everywhere), int64(g.batch.CRC), int64(g.assigned))
+		dst = check.AppendInts(dst, int64(g.batch.LeaderEpoch))
 	}
 	return check.AppendInts(dst, int64(len(x.removed))<<1|check.Bits(x.aligning))
 }

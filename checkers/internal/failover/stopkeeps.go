@@ -54,5 +54,5 @@ func (x *stopKeepsMirrored) check(f *fact.Truncated, r *check.Reporter) {
 }
 
 func (x *stopKeepsMirrored) appendState(dst []byte) []byte {
-	return check.AppendInts(dst, x.highWatermark<<1|check.Bits(x.index > 0))
+	return check.AppendInts(x.stop.Append(dst), x.highWatermark<<1|check.Bits(x.index > 0))
 }

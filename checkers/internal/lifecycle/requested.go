@@ -106,7 +106,7 @@ func (x *requested) affects(c id.Cluster, p id.Partition) bool {
 func (w requestedWork) appendState(dst []byte) []byte {
 	var sum uint64
 	for _, x := range w {
-		sum += event.Mix(uint64(x.partition.Word())+1, uint64(x.cluster)<<16|uint64(x.scope)<<8|id.Bit64(x.until == 0))
+		sum += event.Mix(event.Mix(0, uint64(x.partition.Word())+1), uint64(x.cluster)<<16|uint64(x.scope)<<8|id.Bit64(x.until == 0))
 	}
 	return ledger.Words(dst, sum)
 }

@@ -50,12 +50,12 @@ func (c *elections) AppendState(dst []byte) []byte {
 	for _, x := range c.Rows {
 		dst = append(dst, x.minISR, id.Bit(x.unclean))
 	}
-	for _, n := range c.incarnations {
+	for broker, n := range c.incarnations {
 		if n > 0 {
-			dst = append(dst, byte(n))
+			dst = append(dst, byte(broker), byte(n))
 		}
 	}
-	return ledger.Words(dst, uint64(c.fenced), uint64(c.restarting))
+	return ledger.Words(dst, uint64(c.fenced), uint64(c.restarting), id.Bit64(c.recorded))
 }
 
 func (c *elections) Observe(l *ledger.Ledger, e *event.Event, r *check.Reporter) {

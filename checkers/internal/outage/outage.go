@@ -132,7 +132,8 @@ func (s Set) End(retry id.Duration, counts func(Target) bool) id.Duration {
 func (s Set) Fingerprint() (sum uint64) {
 	for _, o := range s {
 		if o.Active {
-			sum += event.Mix(uint64(o.From)<<32|uint64(o.To), uint64(o.Kind)<<16|uint64(o.hindrance)<<1|id.Bit64(o.Drops))
+			link := event.Mix(^uint64(0), uint64(o.From)<<32|uint64(o.To))
+			sum += event.Mix(link, uint64(o.Kind)<<16|uint64(o.hindrance)<<1|id.Bit64(o.Drops))
 		}
 	}
 	return sum

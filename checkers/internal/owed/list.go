@@ -137,7 +137,7 @@ func (l *List) Clone() List {
 func (l *List) Digest() (sum uint64) {
 	sum = uint64(l.Unchecked) + uint64(l.forgotten)<<32
 	for _, x := range l.Corrupt {
-		sum += event.Mix(event.Mix(uint64(x.Node), uint64(x.Base)), x.Appended)
+		sum += event.Mix(event.Mix(event.Mix(^uint64(0), uint64(x.Node)), uint64(x.Base)), x.Appended)
 	}
 	for i := range l.records {
 		x := &l.records[i]
@@ -146,12 +146,12 @@ func (l *List) Digest() (sum uint64) {
 			state |= 1<<2 | id.Bit64(d.Excuse != "")<<3 | uint64(d.Source)<<4 | id.Bit64(x.InGap)<<32
 		}
 		if x.Marker != nil {
-			state = event.MixBatch(state, x.Marker)
+			state = event.MixBatch(event.Mix(0, state), x.Marker)
 		}
 		for _, next := range x.ReplacedBy {
-			state += event.Mix(uint64(next.Offset), next.Value)
+			state += event.MixBatch(event.Mix(event.Mix(0, uint64(next.Offset)), next.Value), next.Batch)
 		}
-		sum += event.Mix(event.Mix(event.Mix(uint64(x.Offset), x.Key), x.Value), state)
+		sum += event.Mix(event.Mix(event.Mix(event.Mix(event.MixBatch(0, x.Batch), uint64(x.Offset)), x.Key), x.Value), state)
 	}
 	return sum
 }

@@ -42,6 +42,19 @@ func (c *describedLag) Clone() check.Checker {
 	return &describedLag{heard: maps.Clone(c.heard), calls: slices.Clone(c.calls)}
 }
 
+// AppendState appends what the brokers have heard, and the lags during each call. The sum does not depend on the order of the map.
+func (c *describedLag) AppendState(dst []byte) []byte {
+	var sum uint64
+	for who, highWatermark := range c.heard {
+		sum += event.Mix(who.hash(), uint64(highWatermark))
+	}
+	for _, x := range c.calls {
+		dst = check.AppendInts(dst, int64(x.op), int64(x.cluster), int64(x.partition.Word()), int64(len(x.lags)))
+		dst = check.AppendInts(dst, x.lags...)
+	}
+	return ledger.Words(dst, sum, uint64(len(c.calls)))
+}
+
 func (c *describedLag) Observe(l *ledger.Ledger, e *event.Event, r *check.Reporter) {
 	switch {
 	case e.Kind == event.RecordingStarted:

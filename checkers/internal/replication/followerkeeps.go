@@ -32,6 +32,10 @@ type replicaID struct {
 	broker    id.Node
 }
 
+func (r replicaID) hash() uint64 {
+	return event.Mix(1, uint64(r.broker)<<40|uint64(r.partition.Word())<<8)
+}
+
 func (*followerKeepsShared) Properties() []property.ID {
 	return []property.ID{property.FollowerKeepsShared}
 }
@@ -42,6 +46,15 @@ func (*followerKeepsShared) Kinds() []event.Kind {
 
 func (c *followerKeepsShared) Clone() check.Checker {
 	return &followerKeepsShared{asked: maps.Clone(c.asked)}
+}
+
+// AppendState appends which replicas have been asked to truncate. The sum does not depend on the order of the map.
+func (c *followerKeepsShared) AppendState(dst []byte) []byte {
+	var sum uint64
+	for who := range c.asked {
+		sum += who.hash()
+	}
+	return ledger.Words(dst, sum)
 }
 
 func (c *followerKeepsShared) Observe(l *ledger.Ledger, e *event.Event, r *check.Reporter) {

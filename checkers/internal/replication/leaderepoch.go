@@ -48,7 +48,7 @@ func (c *leaderEpoch) AppendState(dst []byte) []byte {
 		for _, a := range x.ring[:min(x.n, len(x.ring))] {
 			dst = ledger.Words(dst, uint64(uint32(a.epoch))<<8|uint64(a.node))
 		}
-		dst = append(dst, byte(min(x.n, len(x.ring))))
+		dst = append(dst, byte(min(x.n, len(x.ring))), byte(x.n%len(x.ring)))
 	}
 	return dst
 }
