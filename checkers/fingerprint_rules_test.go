@@ -3,6 +3,7 @@ package checkers_test
 // specimenValues open the conditions under which AppendState reads other fields. Keys are names, as in a rule. 0 is also nil.
 var specimenValues = map[string]int64{
 	"Ledger.Clusters":            1,
+	"ACLBinding.Mirror":          4,
 	"Shadow.LostEnd":             128,
 	"ClusterPart.recovered":      1,
 	"ClusterPart.resetIndex":     1,
@@ -36,7 +37,7 @@ var fieldRules = []rule{
 	{reduced, "only the number of replicas decides a verdict", `
 		History.Batches.Replicas`},
 	{reduced, "it is kept for the entries that it selects", `
-		corruption.base pendingRead.node`},
+		pendingRead.node`},
 
 	{omitted, "a virtual time: worlds that differ only in times are merged by design", `
 		Ledger.Now Ledger.Calm Topic.DesiredAt partitionCount.Since partitionCount.Asked topicConfig.Since topicConfig.Asked

@@ -221,7 +221,8 @@ func (pt *Part) cutSince(n id.Node, cuts uint64) bool {
 
 // hasEntryOf reports whether the mirror that made the failover f has not been deleted since.
 func (pt *Part) hasEntryOf(f *Failover) bool {
-	return slices.ContainsFunc(pt.In[f.Destination].Mirrors, func(m MirrorEntry) bool { return m.Number == f.entry })
+	same := func(m MirrorEntry) bool { return m.Number == f.entry }
+	return slices.ContainsFunc(pt.In, func(cp *ClusterPart) bool { return slices.ContainsFunc(cp.Mirrors, same) })
 }
 
 func (s *Shadow) appendState(dst []byte) []byte {
@@ -242,9 +243,7 @@ func (s *Shadow) appendState(dst []byte) []byte {
 		}
 	}
 	for _, x := range s.corruptions {
-		if s.stillHas(x) {
-			dst = Words(dst, uint64(x.base))
-		}
+		dst = Words(dst, uint64(x.base)<<1|id.Bit64(s.stillHas(x)))
 	}
 	for _, x := range s.epochs {
 		dst = Words(dst, uint64(x.Epoch), uint64(x.Start))
