@@ -135,29 +135,7 @@ func (l *Ledger) AppendState(dst []byte) []byte {
 	}
 	dst = l.appendTopicLists(dst)
 	for _, x := range l.Index {
-		pt := l.Parts[x.Slot]
-		dst = Words(dst, uint64(x.word))
-		t := l.Topics[pt.Topic]
-		for c, d := range t.Desired {
-			dst = append(dst, byte(d), byte(t.Mirror[c]), t.MinISR[c], t.madeMinISR[c], byte(t.Partitions[c].N))
-			dst = t.configs[c].appendState(dst)
-		}
-		dst = Words(dst, t.unclean, t.electable)
-		for _, d := range t.Seen {
-			dst = append(dst, byte(d))
-		}
-		for _, s := range pt.Replicas {
-			dst = s.appendState(dst)
-		}
-		for _, cp := range pt.In {
-			dst = append(cp.appendState(dst), id.Bit(pt.cutSince(cp.Probe.Source, cp.Probe.Cuts)))
-		}
-		dst = l.appendFlows(dst, pt)
-		dst = append(pt.Loss.appendState(dst), id.Bit(pt.sides.both))
-		for i := range pt.Loss.Failovers {
-			dst = append(dst, id.Bit(pt.hasEntryOf(&pt.Loss.Failovers[i])))
-		}
-		dst = Words(dst, pt.book.Digest(), id.Bit64(t.failedOver != nil && *t.failedOver == pt.ID))
+		dst = l.appendPart(Words(dst, uint64(x.word)), l.Parts[x.Slot])
 	}
 	for _, x := range l.brokenLogs {
 		dst = Words(dst, uint64(x.broker), uint64(x.partition.Word()))
@@ -196,6 +174,31 @@ func (l *Ledger) AppendState(dst []byte) []byte {
 	for i := range l.Groups {
 		dst = l.Groups[i].appendState(l, dst)
 	}
+	return dst
+}
+
+func (l *Ledger) appendPart(dst []byte, pt *Part) []byte {
+	t := l.Topics[pt.Topic]
+	for c, d := range t.Desired {
+		dst = append(dst, byte(d), byte(t.Mirror[c]), t.MinISR[c], t.madeMinISR[c], byte(t.Partitions[c].N))
+		dst = t.configs[c].appendState(dst)
+	}
+	dst = Words(dst, t.unclean, t.electable)
+	for _, d := range t.Seen {
+		dst = append(dst, byte(d))
+	}
+	for _, s := range pt.Replicas {
+		dst = s.appendState(dst)
+	}
+	for _, cp := range pt.In {
+		dst = append(cp.appendState(dst), id.Bit(pt.cutSince(cp.Probe.Source, cp.Probe.Cuts)))
+	}
+	dst = l.appendFlows(dst, pt)
+	dst = append(pt.Loss.appendState(dst), id.Bit(pt.sides.both))
+	for i := range pt.Loss.Failovers {
+		dst = append(dst, id.Bit(pt.hasEntryOf(&pt.Loss.Failovers[i])))
+	}
+	dst = Words(dst, pt.book.Digest(), id.Bit64(t.failedOver != nil && *t.failedOver == pt.ID))
 	return dst
 }
 
