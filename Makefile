@@ -139,5 +139,8 @@ long: ## explore every finding at full depth, and benchmark a run of ten million
 	go test ./scenarios/explore ./scenarios/runner -short=false -run '^TestExploreFindings$$' -bench BenchmarkLong -benchtime 1x -long
 
 # The other packages run on one goroutine. The sweeps and searches of these call them concurrently.
-race: ## run the quick tests of the packages that start goroutines under the race detector (needs a C compiler)
-	go test -race $$(grep -rlE --include='*.go' --exclude-dir=testdata '^[[:space:]]+go [a-z]|\.Go\(' . | xargs -n1 dirname | sort -u)
+# MIRRORSIM_RACE keeps a long test from skipping itself. -short stays on, so a test that has two sizes takes the smaller one.
+race: GOROUTINE := ^[[:space:]]+go [a-z]|\.Go\(
+race: ## run the tests of the packages that start goroutines under the race detector, except .ci/race-skip (needs a C compiler)
+	MIRRORSIM_RACE=1 go test -race -timeout 30m -skip "$$(sed -n '/^Test/{s|/|$$/^|g;s|.*|^&$$|;p;}' .ci/race-skip | paste -sd '|' -)" \
+		$$(grep -rlE --include='*.go' --exclude-dir=testdata '$(GOROUTINE)' . | xargs -n1 dirname | sort -u)

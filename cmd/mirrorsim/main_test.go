@@ -20,10 +20,10 @@ func command(args ...string) (code int, out, diag string) {
 	return code, o.String(), d.String()
 }
 
-// sweeps leaves out a long test under -short, which the race detector takes, whose goroutines are those of package scenarios.
+// sweeps skips a slow test unless -short=false is given, or `make race` runs it.
 func sweeps(t *testing.T) {
 	t.Helper()
-	if testing.Short() {
+	if testing.Short() && os.Getenv("MIRRORSIM_RACE") == "" {
 		t.Skip("slow test; run with -short=false")
 	}
 }

@@ -3,7 +3,6 @@ package testdefaults
 import (
 	"flag"
 	"fmt"
-	"io/fs"
 	"os"
 	"os/exec"
 	"path"
@@ -41,24 +40,20 @@ func TestPackagesImportTheDefaults(t *testing.T) {
 	needs := regexp.MustCompile(`testing\.Short\(\)|(?m)^(import|\t) ?"pgregory\.net/rapid"`)
 	imports := regexp.MustCompile(`"mirrorsim/(cmd/testdefaults|scenarios/internal/testenv)"`)
 	root, needed, imported := os.DirFS("../.."), map[string]bool{}, map[string]bool{"cmd/testdefaults": true}
-	err := fs.WalkDir(root, ".", func(name string, entry fs.DirEntry, err error) error {
-		if err == nil && entry.IsDir() && name != "." && (name == "bin" || entry.Name() == "testdata" || entry.Name()[0] == '.') {
-			return fs.SkipDir
+	walkGoFiles(t, root, func(name string) {
+		if !strings.HasSuffix(name, "_test.go") {
+			return
 		}
-		if err != nil || !strings.HasSuffix(name, "_test.go") {
-			return err
-		}
-		text, err := fs.ReadFile(root, name)
-		if needs.Match(text) {
+		text := read(t, root, name)
+		if needs.MatchString(text) {
 			needed[path.Dir(name)] = true
 		}
-		if imports.Match(text) {
+		if imports.MatchString(text) {
 			imported[path.Dir(name)] = true
 		}
-		return err
 	})
-	if err != nil || len(needed) < 2 {
-		t.Fatalf("found %d packages: %v", len(needed), err)
+	if len(needed) < 2 {
+		t.Fatalf("found %d packages", len(needed))
 	}
 	for dir := range needed {
 		if !imported[dir] {

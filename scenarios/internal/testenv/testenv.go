@@ -1,15 +1,16 @@
 package testenv
 
 import (
+	"os"
 	"testing"
 
 	_ "mirrorsim/cmd/testdefaults" // makes -short the default
 )
 
-// Long skips a slow test unless -short=false is given.
+// Long skips a slow test unless -short=false is given, or `make race` runs it.
 func Long(t testing.TB) {
 	t.Helper()
-	if testing.Short() {
+	if testing.Short() && os.Getenv("MIRRORSIM_RACE") == "" {
 		t.Skip("slow test; run with -short=false")
 	}
 }
