@@ -50,7 +50,7 @@ var fieldRules = []rule{
 		Failover.began Write.Appended Record.Committed Drop.Index row.detected Event.Index Origin.Event
 		cleanSwitch.index failedWrite.index clamp.index groupCommit.index entryHistory.forgotten entryHistory.highestAt removal.by
 		noOpenTransaction.index sealedLME.index truncatedBatch.index pendingStop.index busySecond.first halt.storedAt sight.index
-		rejection.index metadataChange.index appender.index followerKeepsShared.asked.value`},
+		rejection.index acknowledgement.index metadataChange.index appender.index followerKeepsShared.asked.value`},
 	{omitted, "an incarnation, named by its offset in the metadata log: it is left out as event indexes are", `
 		Event.Life Entry.Life Reader.lives`},
 	{omitted, "the same in every world of a search", `
