@@ -20,6 +20,13 @@
 //   - __mirror_state: lookups, describe requests and late state writes.
 //   - The controller's metadata: config and ACL changes, elections and repeated mirror requests.
 //
+// # Drills
+//
+// A drill runs one operation at a time while a partition or a message that it needs is impaired. Some drills aim the operation's
+// requests at a new leader whose high watermark is still low, or at a coordinator that is still loading. A tenth are migrations: the
+// source is unmodified Kafka. Its configs and ACLs then change only before the start, and it is not reassigned, because no revision
+// can make those safe (see docs/proposal.md).
+//
 // # Coverage
 //
 // Under hardened, each safety property about data, transactions or offsets is exercised in at least half of the swarm runs, and every
