@@ -25,6 +25,7 @@ var insides = []inside{
 				without: "fault crash b1, fault heal b1", crashes: 1, from: 5, to: 5},
 		},
 	},
+	{name: "abort-that-failed-read-back"},
 	{name: "aborted-read-after-bulk-copy", unjudged: readsBack},
 	{name: "aborted-read-from-a-mirror", unjudged: readsBack},
 	{name: "acknowledged-after-truncation",

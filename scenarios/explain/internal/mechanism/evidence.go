@@ -48,6 +48,7 @@ var evidence = map[string][]fact{
 	"epoch-reused-after-a-restart":        {violates("era-boundary"), (*scene).reusesEpoch},
 
 	// Transactions at a stop.
+	"abort-that-failed-read-back":   {violates("client-transactions"), says("stuck-last-stable-offset"), happened(stopped)},
 	"abort-that-failed":             {violates("no-open-transaction", "consumer-progress"), says("transaction"), happened(stopped)},
 	"cut-to-the-last-stable-offset": {happened(removal, truncated(event.CutToLastStable))},
 	"transaction-of-the-log-before": {violates("no-open-transaction"), (*scene).deletesOpenTransaction, happened(stopped)},
