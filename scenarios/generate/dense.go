@@ -26,6 +26,7 @@ const (
 	lmeWriteOf
 	migrationOf
 	briefStateOf
+	impatienceOf
 )
 
 // densePercent is the share of swarm seeds that get a dense scenario, including drills.

@@ -304,7 +304,12 @@ func (d *dense) drillStart() {
 		d.from, d.to = d.to, d.from
 	}
 	lookup := on(d.internal(d.from, format.StateTopic), wire.ReadMirrorStates, wire.LastMirroredPosition)
-	d.drill(append(d.truncationNeeds(), lookup), func() { d.send(format.StartTopics, d.to) })
+	d.drill(append(d.truncationNeeds(), lookup), func() {
+		d.send(format.StartTopics, d.to)
+		if d.chance(impatienceOf, 35) {
+			d.pauseAndResume()
+		}
+	})
 	d.useClients(d.target(d.from))
 	for _, group := range d.groups() { // it resumes after new records have taken the truncated offsets
 		if d.chance(groupMoveOf, 50) {
@@ -312,4 +317,12 @@ func (d *dense) drillStart() {
 			d.visit(group, d.to)
 		}
 	}
+}
+
+// pauseAndResume restarts the destination's fetcher under the same leader, as an operator does whose mirror seems to be stuck.
+func (d *dense) pauseAndResume() {
+	d.now += roundTrips * pick[id.Duration](d, impatienceOf, 1, 2, 4)
+	d.do(request(format.PauseTopics, d.to))
+	d.now += roundTrips / 2
+	d.do(request(format.ResumeTopics, d.to))
 }
