@@ -14,6 +14,9 @@ import (
 // receiveAdmin takes the requests of admins: some are answered by the partition's leader, all others are forwarded to the
 // active controller, and its answers go back to the client (section 2 of the design).
 func (b *Broker) receiveAdmin(from id.Node, body wire.Body, env *replica.Env) {
+	if b.cannotDescribeYet(body) {
+		return
+	}
 	switch m := body.(type) {
 	case *wire.MirrorTopicsRequest, *wire.DeleteMirrorRequest:
 		b.mirror.Check(from, body, env)
@@ -46,6 +49,16 @@ func (b *Broker) receiveAdmin(from id.Node, body wire.Body, env *replica.Env) {
 			env.Out.Send(client, wire.ForClient(body, id.None))
 		}
 	}
+}
+
+// cannotDescribeYet reports whether body asks for topics, configs or ACLs before this broker has loaded the metadata. A Kafka broker
+// accepts no connection until then, so the request gets no response. One from the empty image would deny that they exist.
+func (b *Broker) cannotDescribeYet(body wire.Body) bool {
+	switch body.(type) {
+	case *wire.DescribeTopicPartitionsRequest, *wire.DescribeConfigsRequest, *wire.DescribeAclsRequest:
+		return b.image.Offset == 0
+	}
+	return false
 }
 
 // describe has the partition's leader answer, which knows the lag. Where nobody leads, this broker reads the coordinator
