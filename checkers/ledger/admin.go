@@ -18,7 +18,7 @@ func (l *Ledger) foldAdmin(e *event.Event) {
 	case event.BatchSent:
 		l.foldBatchSent(typed.AsBatchSent(e))
 	case event.BatchPolled:
-		if k := l.Clients[e.Node]; k != nil && k.group {
+		if k := l.Clients[e.Node]; k != nil {
 			k.polled = append(k.polled, typed.AsBatchPolled(e).Batch)
 		}
 	case event.MirrorIncludes:

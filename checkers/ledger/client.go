@@ -52,7 +52,7 @@ type client struct {
 	ended            uint64     // index of the event that told of its last transaction's end
 	admin            []OpResult // under way
 	reads            []readState
-	polled           []*record.Batch // what a group's member gets with its next ConsumerRead
+	polled           []*record.Batch // what a consumer gets with its next ConsumerRead
 	Done             []OpResult      // the last results, oldest first; appended to or cut, never changed in place
 }
 
@@ -318,9 +318,9 @@ func (l *Ledger) foldConsumerMoved(consumer id.Node, moved typed.ConsumerMoved) 
 	l.foldGroupMoved(consumer, moved)
 }
 
-// foldConsumerRead advances a consumer's position. It walks the serving broker's log over the offsets read, to count the records and
-// to compute the digest that the read should have. Both are reliable only if that log was not truncated while the response was in
-// flight, which Was.Judgeable says. Under read_committed, the batches that the application does not get are left out.
+// foldConsumerRead advances a consumer's position and counts the records that it got. It walks the serving broker's log over the offsets
+// read, to compute the digest that the read should have. That is reliable only if the log was not truncated while the response was in
+// flight, which Was.Judgeable says. Under read_committed, the batches that the application should not get are left out.
 func (l *Ledger) foldConsumerRead(consumer id.Node, read typed.ConsumerRead) {
 	pt := l.Part(read.Partition)
 	r := l.client(consumer).read(pt.Slot, read.Cluster)
@@ -348,6 +348,9 @@ func (l *Ledger) foldConsumerRead(consumer id.Node, read typed.ConsumerRead) {
 			continue
 		}
 		l.Was.Digest = event.MixBatch(l.Was.Digest, b)
+	}
+	batches, _ := l.client(consumer).received(s, read)
+	for _, b := range batches {
 		for n := range b.Records {
 			if b.OffsetOf(n) >= read.From {
 				r.count++
@@ -355,6 +358,15 @@ func (l *Ledger) foldConsumerRead(consumer id.Node, read typed.ConsumerRead) {
 		}
 	}
 	l.foldGroupRead(pt, s, consumer, read)
+}
+
+// received returns the batches that the application got in a read from the log s, even those that it should not have got.
+// A history need not record them. They are then taken to be what the log would serve.
+func (k *client) received(s *Shadow, read typed.ConsumerRead) (batches []*record.Batch, recorded bool) {
+	if len(k.polled) > 0 || read.Digest == 0 {
+		return k.polled, true
+	}
+	return s.served(read), false
 }
 
 // groupReturned finishes an offset commit, or a request to leave the group. A member that has left reads nothing more on that cluster.

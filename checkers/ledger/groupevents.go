@@ -105,10 +105,7 @@ func (l *Ledger) foldGroupRead(pt *Part, s *Shadow, member id.Node, read typed.C
 		return
 	}
 	g, log := l.ReadsOfGroup(member, pt.Slot), l.groupLog(pt, read.Cluster, s)
-	batches, recorded := k.polled, len(k.polled) > 0 || read.Digest == 0
-	if !recorded { // a history need not have the outside view's events
-		batches = s.served(read)
-	}
+	batches, recorded := k.received(s, read)
 	for _, b := range batches {
 		g.at(read.Cluster).Again += g.receive(b, read.From)
 	}
