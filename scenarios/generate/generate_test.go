@@ -75,7 +75,7 @@ func TestGeneratedScenariosRoundTrip(t *testing.T) {
 	testenv.Long(t)
 	same := cmp.Options{cmpopts.IgnoreFields(format.Pos{}, "Line"), cmpopts.EquateEmpty()}
 	for _, level := range allLevels {
-		for seed := range uint64(300) {
+		for seed := range uint64(1000) {
 			want := Generate(seed, level)
 			text := want.AppendText(nil)
 			got, err := format.Parse("made.scn", text)

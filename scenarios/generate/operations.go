@@ -304,6 +304,9 @@ func (d *dense) drillStart() {
 		d.from, d.to = d.to, d.from
 	}
 	lookup := on(d.internal(d.from, format.StateTopic), wire.ReadMirrorStates, wire.LastMirroredPosition)
+	if d.migrates { // the source stores no mirror states
+		lookup = on(d.target(d.from), wire.LastMirroredPosition)
+	}
 	d.drill(append(d.truncationNeeds(), lookup), func() {
 		d.send(format.StartTopics, d.to)
 		if d.chance(impatienceOf, 35) {
