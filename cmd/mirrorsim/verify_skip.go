@@ -47,7 +47,7 @@ func (rep *verified) skip(out io.Writer, x verifySkipped) {
 	rep.Skipped = append(rep.Skipped, x)
 	reason := "needs the built-in leader for %s"
 	if x.Wrong == "" && strings.Contains(x.Needs[0], "=") {
-		reason = "needs %s, which the leader has not declared"
+		reason = "needs %s, which is not among this leader's options"
 	}
 	fmt.Fprintf(out, "SKIPPED %s: "+reason+"\n", strings.TrimSpace(x.Scenario+" "+x.Wrong), strings.Join(x.Needs, ", "))
 }

@@ -40,7 +40,7 @@ record from A.
 
 9. delete-records A/t-0 before=8
 10. until start A/t-0=8
-11. until start B/t-0=5
+11. until start B/t-0>=5
 12. until start B/t-0@b0=8
 13. until start B/t-0@b1=8
 14. until quiet

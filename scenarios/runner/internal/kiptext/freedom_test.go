@@ -77,6 +77,41 @@ func hesitantLeader(seed, maxSleep uint64) *protocol.Leader {
 	return l
 }
 
+// patient is the kip leader, but it fetches again only when its followers have what it has appended.
+type patient struct {
+	leader.Machine
+	access   leader.Access
+	appended *leader.Input // the reply that is put off
+}
+
+func (m *patient) Clone() leader.Machine { return &patient{m.Machine.Clone(), m.access, m.appended} }
+
+func (m *patient) Step(in leader.Input) leader.Output {
+	switch {
+	case in.Kind == leader.Append && !in.Rejected && in.Failure == "":
+		m.appended = &in
+		return leader.Output{Access: m.access, Commands: []leader.Command{{Kind: leader.Await, Until: leader.Replication{Committed: true}}}}
+	case in.Kind == leader.Await && m.appended != nil:
+		view := in.View
+		in, m.appended = *m.appended, nil
+		in.View = view
+	}
+	out := m.Machine.Step(in)
+	for i, c := range out.Commands {
+		if c.Of == leader.Append && m.appended != nil {
+			out.Commands[i].Of, m.appended = leader.Await, nil
+		}
+	}
+	m.access = out.Access
+	return out
+}
+
+func patientLeader() *protocol.Leader {
+	l := protocol.KIPLeader()
+	l.New = func(rules kip1279.Revision) leader.Machine { return &patient{Machine: leader.NewKIP(rules)} }
+	return l
+}
+
 // allMarkersAtOnce appends the ABORT markers and the reset marker in one request.
 func allMarkersAtOnce(in leader.Input, step func(leader.Input) leader.Output) leader.Output {
 	out := step(in)
@@ -148,7 +183,8 @@ func clearsCountInMemory(in leader.Input, step func(leader.Input) leader.Output)
 
 // freeLeaders differ from the kip leader only where the text is silent.
 func freeLeaders() map[string]*protocol.Leader {
-	leaders := map[string]*protocol.Leader{"short sleeps": hesitantLeader(1, 20), "longer sleeps": hesitantLeader(2, 200)}
+	leaders := map[string]*protocol.Leader{"short sleeps": hesitantLeader(1, 20), "longer sleeps": hesitantLeader(2, 200),
+		"replicated appends": patientLeader()}
 	for name, e := range map[string]edit{
 		"the kip leader":        nil,
 		"slow writes":           onCommand(leader.WriteState, func(c *leader.Command) { c.BackOff = true }),
