@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"cmp"
 	"os"
 	"path/filepath"
 	"testing"
@@ -9,12 +10,14 @@ import (
 	"mirrorsim/scenarios/runner"
 )
 
-// Each variant adds to a known loss a circumstance that is no exception to promotion-keeps. The loss must still be the only problem.
+// Each variant adds a circumstance to a known limit. The limit's violation must still be the only problem. Most are variants of a loss,
+// and add something that is no exception to promotion-keeps.
 func TestVariantsOfKnownLimits(t *testing.T) {
 	files, err := filepath.Glob("corpus/limits/variants/*.scn")
 	if err != nil || len(files) == 0 {
 		t.Fatalf("%v: %d files", err, len(files))
 	}
+	otherProperty := map[string]string{"chain-follows-a-paused-leader": "exact-cut"}
 	for _, file := range files {
 		t.Run(filepath.Base(file), func(t *testing.T) {
 			source, err := os.ReadFile(file)
@@ -33,8 +36,9 @@ func TestVariantsOfKnownLimits(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if problems := r.Problems(); len(problems) != 1 || problems[0].Property != "promotion-keeps" {
-				t.Errorf("got %v, want one violation of promotion-keeps", problems)
+			want := cmp.Or(otherProperty[s.Name], "promotion-keeps")
+			if problems := r.Problems(); len(problems) != 1 || problems[0].Property != want {
+				t.Errorf("got %v, want one violation of %s", problems, want)
 			}
 		})
 	}
