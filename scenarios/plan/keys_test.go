@@ -224,7 +224,7 @@ func TestEveryKeyCanChangeTheAnswer(t *testing.T) {
 		}
 	}
 	check(keyEffects, Options{Count: 1})
-	check(faultKeys, Options{Count: 60, Level: faults.Swarm})
+	check(faultKeys, Options{Count: 200, Level: faults.Swarm})
 	for key, change := range checkedKeys {
 		if _, err := parseEdited(t, change); err == nil {
 			t.Errorf("%s: %q is accepted", key, change[1])

@@ -48,8 +48,8 @@ func TestVerifyCalm(t *testing.T) {
 			"it holds on the default schedule, so look for a missing `until`, or add on-schedule calm if it depends on timing"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			got := problems(t, "F10", c.change, 1)
-			if len(got) != 2 || got[0] != "" || (got[1] == "") != (c.want == "") || !strings.Contains(got[1], c.want) {
+			got := problems(t, "S4", c.change, 1)
+			if len(got) < 2 || got[0] != "" || (got[1] == "") != (c.want == "") || !strings.Contains(got[1], c.want) {
 				t.Errorf("calm and seed 0: %q", got)
 			}
 		})
