@@ -94,6 +94,8 @@ var fieldRules = []rule{
 	{omitted, "another field implies it", `
 		Topic.ID Topic.Internal Topic.states Topic.Offsets GroupReads.Seen electionRules.before
 		Successor.Record.Key ClusterPart.Reset.CRC`},
+	{omitted, "it only explains the gaps of a response in flight, which the world's own fingerprint has", `
+		Shadow.unrefilled`},
 	{omitted, "it is kept once, in the history of the partition", `
 		Origin.Node`},
 	{exact, "that history", `

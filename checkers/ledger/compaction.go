@@ -93,23 +93,26 @@ func (l *Ledger) adopt(pt *Part, n id.Node, s *Shadow, b *record.Batch, index ui
 	for m := range pt.Replicas {
 		from = append(from, id.Node(m))
 	}
+	from = slices.DeleteFunc(from, func(m id.Node) bool { return m == n || int(m) >= len(pt.Replicas) || pt.Replicas[m] == nil })
 	for _, trimmed := range [2]bool{false, true} {
 		for _, m := range from {
-			if was, r = l.adoptFrom(pt, n, m, s, b, trimmed, index); was != nil {
+			if was, r = l.adoptFrom(pt.Replicas[m], s, b, trimmed, index); was != nil {
 				return was, r
 			}
+		}
+	}
+	for _, m := range from { // the sender may have refilled the gap since it responded
+		former := pt.Replicas[m].unrefilled
+		if was, r = l.adoptFrom(&Shadow{Log: former.entries, Start: former.start}, s, b, false, index); was != nil {
+			return was, r
 		}
 	}
 	return b, Removal{}
 }
 
-// adoptFrom does so from the log of node m; nil where that cannot be the one that b came from. trimmed is that its log start may
+// adoptFrom does so from the log o; nil where that cannot be the one that b came from. trimmed is that its log start may
 // have passed what was removed, so that it tells of b alone.
-func (l *Ledger) adoptFrom(pt *Part, n, m id.Node, s *Shadow, b *record.Batch, trimmed bool, index uint64) (*record.Batch, Removal) {
-	if int(m) >= len(pt.Replicas) || pt.Replicas[m] == nil || m == n {
-		return nil, Removal{}
-	}
-	o := pt.Replicas[m]
+func (l *Ledger) adoptFrom(o, s *Shadow, b *record.Batch, trimmed bool, index uint64) (*record.Batch, Removal) {
 	i := o.Position(b.Base)
 	if i == len(o.Log) || !committed.SameRecords(o.Log[i].Batch, b) || !o.Log[i].Batch.Covers(b) {
 		return nil, Removal{}

@@ -13,6 +13,9 @@ import (
 func (l *Ledger) foldRefilled(pt *Part, s *Shadow, e *event.Event) {
 	b := typed.AsRefilled(e).Batch
 	s.noteCorruption(typed.Corrupted{BaseOffset: b.Base}) // the refill replaces the copy on disk
+	if s.unrefilled.until != e.At {                       // the batches of one refill are restored at once
+		s.unrefilled = formerLog{s.Log, s.Start, e.At}
+	}
 	from := s.Position(b.Base)
 	to := from
 	for to < len(s.Log) && s.Log[to].Batch.Base <= b.Last {

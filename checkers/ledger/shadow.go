@@ -59,6 +59,14 @@ type Shadow struct {
 	Thinned     bool   // compaction has removed something of the partition, here or in another log
 
 	corruptions []corruption // never changed in place
+	unrefilled  formerLog    // a response that is still in flight may have its gaps
+}
+
+// formerLog is a log as it was until its gaps were last refilled. Its entries are never changed in place.
+type formerLog struct {
+	entries []Entry
+	start   int64
+	until   id.Duration
 }
 
 // Entry is a batch of a shadow log. The sums run over the log up to and including the batch. Because the hash of a
