@@ -36,7 +36,11 @@ func TestForward(t *testing.T) {
 			r := running(t)
 			r.message(admin, request)
 			same(t, "sent", r.sent[len(r.sent)-1].To, c0)
-			same(t, "request", r.sent[len(r.sent)-1].Body, wire.ForClient(request, admin))
+			want := wire.ForClient(request, admin)
+			if deletion, ok := want.(*wire.DeleteMirrorRequest); ok {
+				deletion.ReadAt = 11 // the end of a running broker's metadata
+			}
+			same(t, "request", r.sent[len(r.sent)-1].Body, want)
 			r.message(c0, answer)
 			same(t, "answered to", r.sent[len(r.sent)-1].To, admin)
 			same(t, "answer", r.sent[len(r.sent)-1].Body, wire.ForClient(answer, id.None))

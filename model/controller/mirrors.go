@@ -75,7 +75,8 @@ func (c *Controller) deleteMirror(q request, req *wire.DeleteMirrorRequest, out 
 }
 
 // validateDeletion returns the records that delete a mirror and make its topics ordinary. Every topic must be stopped, and every
-// partition STOPPED according to the broker that forwarded the request.
+// partition STOPPED according to the broker that forwarded the request. A STOPPED that it read before a restart says nothing of
+// the current run.
 func (c *Controller) validateDeletion(req *wire.DeleteMirrorRequest) ([]record.Metadata, wire.Code) {
 	if c.image.Mirror(req.Mirror) == nil {
 		return nil, wire.UnknownClusterMirror
@@ -89,7 +90,8 @@ func (c *Controller) validateDeletion(req *wire.DeleteMirrorRequest) ([]record.M
 		if t.Desired == record.WantNone || t.Mirror != req.Mirror {
 			continue
 		}
-		if t.Desired != record.WantStopped || !every(req.Actual, t, is(record.Stopped)) {
+		restarted := req.ReadAt > 0 && t.StartedAt >= req.ReadAt
+		if t.Desired != record.WantStopped || restarted || !every(req.Actual, t, is(record.Stopped)) {
 			return nil, wire.ClusterMirrorNotEmpty
 		}
 		records = append(records, intent(t, record.WantNone))

@@ -19,6 +19,7 @@ type Topic struct {
 	Recovery  int32
 	Taken     []Taken             // ordered by admin; shared, never changed
 	CreatedAt int64               // offset of the record that created it
+	StartedAt int64               // offset of the record that last made it follow a source
 	Configs   []Config            // dynamic configs, ordered by key; shared, never changed
 	Made      *record.TopicRecord // as it was created: what its configs say where they are not set
 }
@@ -113,6 +114,9 @@ func (m *Image) Apply(r record.Metadata) {
 	case *record.MirrorTopicRecord:
 		t := m.Topic(r.Topic)
 		assert.That(t != nil, "a desired state refers to an existing topic")
+		if r.Desired == record.WantMirroring && !t.FollowsSource() {
+			t.StartedAt = m.Offset
+		}
 		t.Mirror, t.Desired, t.Recovery = r.Mirror, r.Desired, r.Recovery
 		t.take(r)
 	case *record.RefusalRecord:

@@ -39,6 +39,9 @@ func (m *Manager) Check(from id.Node, request wire.Body, env *replica.Env) {
 			}
 		}
 	case *wire.DeleteMirrorRequest:
+		stamped := *r
+		stamped.ReadAt = env.Image.Offset
+		g.request = &stamped
 		for i := range env.Image.Topics {
 			g.readTopic(r.Mirror, env.Image.Topics[i].Topic, env)
 		}

@@ -98,6 +98,7 @@ type CreateMirrorResponse struct {
 type DeleteMirrorRequest struct {
 	Mirror      id.Mirror
 	Actual      []ActualState
+	ReadAt      int64   // the end of that broker's metadata when it began to read; 0 if unknown
 	Client      id.Node // who asked first; None until a broker forwards it
 	Number      uint32  // as in MirrorTopicsRequest
 	Correlation uint32

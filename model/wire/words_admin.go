@@ -30,7 +30,7 @@ func (b *CreateMirrorResponse) Words(dst []uint64) []uint64 {
 
 // Words of the message; see Body.
 func (b *DeleteMirrorRequest) Words(dst []uint64) []uint64 {
-	return actualWords(append(dst, uint64(b.Mirror), uint64(b.Number)<<8|uint64(b.Client)), b.Actual)
+	return actualWords(append(dst, uint64(b.Mirror), uint64(b.Number)<<8|uint64(b.Client), uint64(b.ReadAt)), b.Actual)
 }
 
 // Words of the message; see Body.
