@@ -99,6 +99,7 @@ func (r *Execution) consume(step int, a *format.Consume) done {
 		r.World.Inject(r.Node[a.Client], command)
 		if r.review != nil {
 			r.review.assigned = append(r.review.assigned, assignment{a.Client, tp})
+			r.review.consumed[a.Client] = lastConsume{r.World.Now(), view{r}.Read(a.Client)}
 		}
 	}
 	return atOnce

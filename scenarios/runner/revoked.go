@@ -3,15 +3,24 @@ package runner
 import (
 	"slices"
 
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
+	"mirrorsim/model/record"
 )
 
 // revocation is an ACL that a user has removed from a cluster, and that no user has added to any cluster since.
 type revocation struct {
 	cluster id.Cluster
 	acl     uint64
+}
+
+// grant is an ACL that a mirror's sync has added to a cluster.
+type grant struct {
+	revocation // what a user's removal of it would be
+	mirror     id.Mirror
+	passes     int // the mirror's finished syncs when a user last removed it
 }
 
 // reviewACL warns if e is a sync that grants a revoked ACL again. That need not violate a property: a failback copies the ACLs of a
@@ -23,14 +32,49 @@ func (r *Execution) reviewACL(e *event.Event) {
 	v := r.review
 	change := typed.AsAclChanged(e)
 	this := revocation{r.Cluster[e.Node], change.ACL}
+	r.trackGrant(this, change)
 	switch byUser := change.ByMirror == 0; {
 	case byUser && change.Added:
 		v.revoked = slices.DeleteFunc(v.revoked, func(x revocation) bool { return x.acl == this.acl })
 	case byUser:
 		v.revoked = append(v.revoked, this)
 	case change.Added && slices.Contains(v.revoked, this):
-		names := r.Ledger().Topology.Names
-		v.warn(DeletionUndone, 0, "acl "+names.Acl(this.acl)+" on "+names.Cluster(this.cluster),
-			"was revoked, and mirror "+names.Mirror(change.ByMirror)+" granted it again", "revoke it on the mirror's source too")
+		r.warnOfRevocation(this, "was revoked, and mirror "+r.Names.Mirror(change.ByMirror)+" granted it again")
 	}
+}
+
+func (r *Execution) trackGrant(this revocation, change typed.AclChanged) {
+	v := r.review
+	i := slices.IndexFunc(v.granted, func(g grant) bool { return g.revocation == this })
+	switch {
+	case i < 0 && change.Added && change.ByMirror != 0:
+		v.granted = append(v.granted, grant{revocation: this, mirror: change.ByMirror})
+	case i >= 0 && !change.Added:
+		v.granted[i].passes, _ = r.Ledger().Passes(this.cluster, v.granted[i].mirror)
+	}
+}
+
+// reviewRevocations warns if the run ends before a sync that would undo a revocation.
+func (r *Execution) reviewRevocations() {
+	l := r.Ledger()
+	for _, g := range r.review.granted {
+		passes, _ := l.Passes(g.cluster, g.mirror)
+		if !slices.Contains(r.review.revoked, g.revocation) || passes > g.passes || !r.syncsACLs(g.cluster, g.mirror) {
+			continue
+		}
+		if source := l.SourceCluster(g.cluster, g.mirror); source != ledger.NoCluster && l.HasAcl(source, g.acl) {
+			r.warnOfRevocation(g.revocation, "was revoked, but the run ends before mirror "+r.Names.Mirror(g.mirror)+" syncs it again")
+		}
+	}
+}
+
+// syncsACLs reports whether a mirror's next sync covers ACLs.
+func (r *Execution) syncsACLs(c id.Cluster, m id.Mirror) bool {
+	copied := func(t *ledger.Topic) bool { return t.Mirror[c] == m && t.Desired[c] == record.WantMirroring }
+	return r.config.ReplacesACLs() || slices.ContainsFunc(r.Ledger().Topics, copied)
+}
+
+func (r *Execution) warnOfRevocation(x revocation, problem string) {
+	names := r.Ledger().Topology.Names
+	r.review.warn(DeletionUndone, 0, "acl "+names.Acl(x.acl)+" on "+names.Cluster(x.cluster), problem, "revoke it on the mirror's source too")
 }

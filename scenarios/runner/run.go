@@ -131,8 +131,9 @@ func Run(s *format.Scenario, o Options) (_ *Result, err error) {
 		})
 	}
 	if r.Options.Strict || !generated(r.Scenario) { // a generated scenario's random faults and requests often have no effect
-		r.review = &review{}
+		r.review = &review{consumed: map[string]lastConsume{}}
 		r.AlsoListen(r.reviewACL)
+		r.AlsoListen(r.reviewPromotion)
 		r.AlsoListen(r.reviewEffect)
 	}
 	if err := r.Boot(); err != nil {

@@ -69,15 +69,19 @@ func (r *Execution) vacuous(e format.Expectation) (vacuous bool, why, remedy str
 	case format.Aborted:
 		return r.noTransaction(e.TP)
 	case format.ReadsAre:
-		consuming := hasStep(r, func(a *format.Consume) bool { return a.Client == e.Client })
-		return !consuming, e.Client + " is not consuming", "put `consume` before it"
+		if !hasStep(r, func(a *format.Consume) bool { return a.Client == e.Client }) {
+			return true, e.Client + " is not consuming", "put `consume` before it"
+		}
+		return r.hadNoTimeToRead(e.Client)
 	case format.GroupReadIs:
 		if c, p := r.partition(e.TP); e.PassedOver && !e.AtMost && !r.Ledger().GroupResumed(r.Node[e.Client], c, p) {
 			return true, fmt.Sprintf("%s has not resumed from a committed offset on %v, and records skipped by reset= do not count", e.Client, e.TP),
 				"put `until committed` before `consume`, or use `expect reads`"
 		}
-		return !slices.Contains(r.review.assigned, assignment{e.Client, e.TP}),
-			fmt.Sprintf("%s has not consumed %v", e.Client, e.TP), "name the partition that it reads, after `consume`"
+		if !slices.Contains(r.review.assigned, assignment{e.Client, e.TP}) {
+			return true, fmt.Sprintf("%s has not consumed %v", e.Client, e.TP), "name the partition that it reads, after `consume`"
+		}
+		return r.hadNoTimeToRead(e.Client)
 	case format.AclIs:
 		return e.Absent && !hasStep(r, func(a *format.AlterAcl) bool { return a.Acl == e.Acl && !a.Remove }),
 			"no cluster has had this ACL", "put `acl add` before it"

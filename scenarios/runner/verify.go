@@ -66,6 +66,9 @@ func Verify(ctx context.Context, name string, s *format.Scenario, d *Design, see
 		c := Check{Scenario: name, Seed: seed, Command: Reproduce(name, d, seed), Result: r}
 		if r.Violated() {
 			c.Problem = r.Summary()
+			if r.CutShort != "" && len(r.Failures) == 0 { // the steps that were left out may have prevented it
+				c.Problem += "; " + r.CutShort
+			}
 			if calm = calm && i >= 0; calm && r.onlyExpected() {
 				c.Problem += "; it holds on the default schedule, so look for a missing `until`, or add on-schedule calm if it depends on timing"
 			}

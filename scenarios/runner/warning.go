@@ -24,6 +24,8 @@ const (
 	TombstoneExpired WarningKind = "tombstone-expired" // a copy keeps a deleted key, because its tombstone expired before it was mirrored
 	MarkerExpired    WarningKind = "marker-expired"    // a transaction has another outcome on a replica that missed its expired marker
 	DeletionUndone   WarningKind = "deletion-undone"   // records that DeleteRecords had deleted, or a revoked ACL, came back
+	ConfigMissed     WarningKind = "config-missed"     // a copy was promoted without a config change of its source
+	PartitionFailed  WarningKind = "partition-failed"  // a partition ends FAILED without further retries, and no expectation says so
 )
 
 // Warning is a statement of a scenario that did not test what it seems to. See [Options.Strict].
@@ -52,13 +54,18 @@ func (w Warning) sameStatement(o Warning) bool { return w.Line == o.Line && w.Te
 // conclusive reports whether no other schedule can make up for w: something went wrong, or the statement applies to one schedule only.
 func (w Warning) conclusive() bool {
 	return w.Kind == RequestFailed || w.Kind == PropertyExcused || w.Kind == TombstoneExpired || w.Kind == MarkerExpired ||
-		w.Kind == DeletionUndone || w.Kind == ChoiceUnused || strings.HasSuffix(w.Text, " on-schedule calm")
+		w.Kind == DeletionUndone || w.Kind == ConfigMissed || w.Kind == PartitionFailed || w.Kind == ChoiceUnused ||
+		strings.HasSuffix(w.Text, " on-schedule calm")
 }
 
 // review collects the evidence for warnings during [Run]. It never affects the run, and forks have none.
 type review struct {
 	faults   []*faultUse
 	revoked  []revocation
+	granted  []grant
+	mirrored []mirroredTopic
+	missed   []missedConfig
+	consumed map[string]lastConsume // by client
 	effects  []effect
 	assigned []assignment
 	warnings []Warning
@@ -87,6 +94,9 @@ func (r *Execution) warnings() []Warning {
 	r.reviewChoices()
 	r.reviewLosses()
 	r.reviewNoLoss()
+	r.reviewFailedPartitions()
+	r.reviewMissedConfigs()
+	r.reviewRevocations()
 	r.reviewGroupFilters()
 	r.reviewTopicFilters()
 	slices.SortStableFunc(r.review.warnings, func(a, b Warning) int { return cmp.Compare(a.Line, b.Line) })

@@ -115,7 +115,7 @@ func TestVacuousExpectations(t *testing.T) {
 			{"!expect unexplained A/u-0=0", "expect unexplained B/t-0=0"},
 			{"!expect aborted B/t-0=0", "produce tx A/t-0 1; commit tx; expect aborted B/t-0=0"},
 			{"!expect hanging B/t-0=0", "produce tx A/t-0 1; commit tx; expect hanging B/t-0=0"},
-			{"!expect reads g=0", "consume g A/u-0; expect reads g=0"},
+			{"!expect reads g=0", "consume g A/u-0; wait 1s; expect reads g=0"},
 			{"consume g A/t-0; !expect passed-over g B/t-0=0", "consume g A/t-0; wait 9s; expect read-again g A/t-0=0"},
 			{readOnA + resumeOnB, readOnA + "until committed g B/t-0=3; " + resumeOnB},
 			{"start u in m; until quiet; !expect followed B/u-0=0", "produce p A/u-0 1; start u in m; until quiet; expect followed B/u-0=0"},

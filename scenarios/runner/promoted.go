@@ -1,0 +1,91 @@
+package runner
+
+import (
+	"fmt"
+	"slices"
+
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+	"mirrorsim/scenarios/format"
+)
+
+// mirroredTopic is a topic on the destination of a mirror, between a start and a stop.
+type mirroredTopic struct {
+	cluster id.Cluster
+	topic   id.Topic
+	started uint64 // the index of the start
+}
+
+// missedConfig is a config that the source had changed since the start, and that differed on the copy at its stop.
+type missedConfig struct {
+	mirroredTopic
+	source  id.Cluster
+	key     record.ConfigKey
+	stopped uint64 // the index of the stop
+	want    string // the source's value at the stop
+}
+
+// reviewPromotion notes the config changes that a copy has missed when e stops its mirror. promoted-configs does not cover them, because
+// changes after the start are asynchronous.
+func (r *Execution) reviewPromotion(e *event.Event) {
+	if e.Kind != event.IntentChanged {
+		return
+	}
+	v, intent := r.review, typed.AsIntentChanged(e)
+	this := mirroredTopic{r.Cluster[e.Node], intent.Topic, e.Index}
+	i := slices.IndexFunc(v.mirrored, func(x mirroredTopic) bool { return x.cluster == this.cluster && x.topic == this.topic })
+	switch {
+	case intent.Desired == record.WantMirroring && i < 0:
+		v.mirrored = append(v.mirrored, this)
+	case intent.Desired == record.WantStopped && i >= 0:
+		if booted := r.World != nil; booted { // the stop of an initial state has missed nothing
+			v.missed = append(v.missed, missedConfigs(r.Ledger(), v.mirrored[i], intent.Mirror, e.Index)...)
+		}
+		v.mirrored = slices.Delete(v.mirrored, i, i+1)
+	}
+}
+
+func missedConfigs(l *ledger.Ledger, x mirroredTopic, mirror id.Mirror, now uint64) (missed []missedConfig) {
+	source := l.SourceCluster(x.cluster, mirror)
+	i := slices.IndexFunc(l.Topology.Sync, func(s ledger.SyncLists) bool { return s.Cluster == x.cluster && s.Mirror == mirror })
+	if source == ledger.NoCluster || i < 0 {
+		return nil
+	}
+	t := l.Topics[l.TopicIndex(x.topic)]
+	for key := range t.ConfigLimit(source) {
+		want, got := t.Config(source, key), t.Config(x.cluster, key)
+		differs := want.Set != got.Set || want.Set && want.Number != got.Number
+		if differs && want.Index > max(x.started, got.Index) && !l.Topology.Sync[i].Excluded[key] {
+			missed = append(missed, missedConfig{x, source, key, now, describeConfig(key, want.Number, want.Set)})
+		}
+	}
+	return missed
+}
+
+func describeConfig(key record.ConfigKey, number int64, set bool) string {
+	if !set {
+		return "the default"
+	}
+	return record.ConfigText(key, number)
+}
+
+// reviewMissedConfigs warns of each missed change that nothing has made up for, unless the scenario expects a value of that config.
+func (r *Execution) reviewMissedConfigs() {
+	l := r.Ledger()
+	for _, x := range r.review.missed {
+		t, cluster := l.Topics[l.TopicIndex(x.topic)], r.Names.Cluster(x.cluster)
+		topic, got := view{r}.bareName(x.topic), t.Config(x.cluster, x.key)
+		expected := func(e format.ConfigIs) bool { return e.Topic == topic && e.On == cluster && e.Key == x.key }
+		mirrorsAgain := t.Desired[x.cluster] == record.WantMirroring || t.Desired[x.cluster] == record.WantPaused
+		if got.Index > x.stopped || mirrorsAgain || expects(r, expected) {
+			continue
+		}
+		r.review.warn(ConfigMissed, 0, fmt.Sprintf("%s of %s on %s", x.key, topic, cluster),
+			fmt.Sprintf("is %s after the failover, although %s had changed it to %s",
+				describeConfig(x.key, got.Number, got.Set), r.Names.Cluster(x.source), x.want),
+			"set it on the copy, or wait for a sync before the stop; no sync copies the removal of a config")
+	}
+}
