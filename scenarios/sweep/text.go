@@ -362,7 +362,7 @@ func (r *SweepReport) otherProperties(verbose bool) string {
 	text := propertyCounts(held, violated, len(undecided), len(unexercised))
 	if !verbose {
 		return text + labelled("Checked in the fewest runs: ", rarest) + labelled("Inconclusive: ", undecided) +
-			labelled("Skipped where a fault or operator mistake voids the guarantee: ", excused) + r.blindShare()
+			labelled("Skipped where a generated fault or request voids the guarantee: ", excused) + r.blindShare()
 	}
 	return text + labelled("Excused (outside the fault model): ", excused) + labelled("Not exercised: ", unexercised) +
 		labelled("Least exercised: ", rarest) + labelled("Inconclusive: ", undecided) + r.blindChecks()
@@ -383,7 +383,7 @@ func propertyCounts(held, violated, undecided, unexercised int) string {
 	if violated > 0 {
 		text = checkers.Several(violated, "property was", "properties were") + " violated."
 	}
-	text += fmt.Sprintf(" Checked without a violation: %d.", held)
+	text += fmt.Sprintf(" Properties checked: %d.", held)
 	if undecided > 0 {
 		text += fmt.Sprintf(" Undecided: %d.", undecided)
 	}
