@@ -112,13 +112,7 @@ func (m *Image) Apply(r record.Metadata) {
 	case *record.RemoveMirrorRecord:
 		m.removeMirror(r.Mirror)
 	case *record.MirrorTopicRecord:
-		t := m.Topic(r.Topic)
-		assert.That(t != nil, "a desired state refers to an existing topic")
-		if r.Desired == record.WantMirroring && !t.FollowsSource() {
-			t.StartedAt = m.Offset
-		}
-		t.Mirror, t.Desired, t.Recovery = r.Mirror, r.Desired, r.Recovery
-		t.take(r)
+		m.applyDesired(r)
 	case *record.RefusalRecord:
 		m.applyRefusal(r)
 	case *record.SyncRecord:
@@ -144,6 +138,16 @@ func (m *Image) Apply(r record.Metadata) {
 	for _, w := range words {
 		m.Sum = event.Mix(m.Sum, w)
 	}
+}
+
+func (m *Image) applyDesired(r *record.MirrorTopicRecord) {
+	t := m.Topic(r.Topic)
+	assert.That(t != nil, "a desired state refers to an existing topic")
+	if r.Desired == record.WantMirroring && !t.FollowsSource() {
+		t.StartedAt = m.Offset
+	}
+	t.Mirror, t.Desired, t.Recovery = r.Mirror, r.Desired, r.Recovery
+	t.take(r)
 }
 
 // growTopic changes the number of partitions; records are shared, so that the topic gets another one.
