@@ -41,7 +41,7 @@ var fieldRules = []rule{
 
 	{omitted, "a virtual time: worlds that differ only in times are merged by design", `
 		Ledger.Now Ledger.Calm Topic.DesiredAt partitionCount.Since partitionCount.Asked topicConfig.Since topicConfig.Asked
-		ACLBinding.Since ACLBinding.Asked passes.Recent retry.since sides.since sides.total txn.at Write.Timestamp Event.At Origin.At
+		ACLBinding.Since ACLBinding.Asked passes.Recent retry.since sides.since sides.total txn.at Write.Timestamp Event.At proposal.at Origin.At
 		Outage.delay Outage.settled Outage.dropped noOpenTransaction.at attempt.silentSince busySecond.second halt.trouble sight.at
 		rejection.since mirrorRun.at`},
 	{omitted, "an event index: worlds that differ only in indexes are merged by design", `
@@ -52,7 +52,7 @@ var fieldRules = []rule{
 		noOpenTransaction.index sealedLME.index truncatedBatch.index pendingStop.index busySecond.first halt.storedAt sight.index
 		rejection.index acknowledgement.index metadataChange.index appender.index followerKeepsShared.asked.value`},
 	{omitted, "an incarnation, named by its offset in the metadata log: it is left out as event indexes are", `
-		Event.Life Entry.Life Reader.lives`},
+		Event.Life proposal.life Entry.Life Reader.lives`},
 	{omitted, "the same in every world of a search", `
 		Ledger.Topology nodeState.Cluster Suite.byKind Reporter.selected`},
 	{omitted, "set when the run ends, and no world is compared after that", `
@@ -66,7 +66,7 @@ var fieldRules = []rule{
 	{omitted, "a number in the order of first sight, which only has to be unique or the newest", `
 		Part.Slot Ledger.entries Ledger.moment`},
 	{omitted, "it only pairs a response with its request", `
-		deletion.op recovery.op ClusterPart.proposed.Op requested.op pendingStop.op failedWrite.request storedState.request
+		deletion.op recovery.op proposal.stored.Op requested.op pendingStop.op failedWrite.request storedState.request
 		pendingRead.request`},
 	{omitted, "it describes a call to the scenario that made it, and no checker reads it", `
 		OpResult.Client OpResult.Cluster OpResult.Partition OpResult.Admin OpResult.Done client.Done.Op`},

@@ -285,9 +285,8 @@ func (cp *ClusterPart) appendState(dst []byte) []byte {
 		dst = Words(dst, uint64(m.Mirror)<<16|id.Bit64(m.ended)<<9|id.Bit64(m.positionEnded)<<8|uint64(m.state), uint64(m.Run))
 		dst = m.Position.Append(dst)
 	}
-	for _, e := range cp.proposed {
-		e.At, e.Op = 0, 0
-		dst = Words(dst, e.Mix(0))
+	for _, p := range cp.proposed {
+		dst = Words(dst, p.digest())
 	}
 	h := cp.holder
 	dst = Words(dst, cp.History.Digest(),

@@ -5,7 +5,6 @@ import (
 	"math"
 
 	"mirrorsim/checkers/internal/committed"
-	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -36,9 +35,9 @@ type ClusterPart struct {
 	wasCorrupt   bool // corrupt has been above 0
 	corrupt      int  // batches on disks of which a bit is not as it was written
 	Mirrors      []MirrorEntry
-	proposed     []event.Event // the StateStored events whose states have not taken effect; never changed in place
-	State        record.State  // committed last, over all mirrors
-	committed    bool          // PREPARING of a run is committed, and STOPPED is not: clients must not be acknowledged
+	proposed     []proposal   // oldest first; never changed in place
+	State        record.State // committed last, over all mirrors
+	committed    bool         // PREPARING of a run is committed, and STOPPED is not: clients must not be acknowledged
 	position     MirrorPosition
 	recalled     MirrorPosition // what this cluster's own last stop recorded, where alignment goes by it too (D22)
 	ForgottenEnd int64          // the highest failover offset whose LME was deleted with its mirror

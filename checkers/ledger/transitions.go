@@ -20,6 +20,21 @@ type stateVersion struct {
 	stateEpoch int32
 }
 
+// proposal is a state that a coordinator has stored, and that has not taken effect.
+type proposal struct {
+	stored      typed.StateStored
+	coordinator id.Node
+	at          id.Duration
+	life        int64
+}
+
+// digest leaves out the time, the incarnation and the request number.
+func (p proposal) digest() uint64 {
+	p.stored.Op = 0
+	packed := p.stored.Pack()
+	return packed.Mix(uint64(p.coordinator))
+}
+
 // foldStateStored notes a state that a coordinator has appended. It changes no role until it takes effect.
 func (l *Ledger) foldStateStored(cp *ClusterPart, c id.Cluster, e *event.Event) {
 	stored := typed.AsStateStored(e)
@@ -35,7 +50,7 @@ func (l *Ledger) foldStateStored(cp *ClusterPart, c id.Cluster, e *event.Event) 
 		return // it has not heard of STOPPED, or of the run that came after it, and nobody will hear of this
 	}
 	x.ended = false
-	cp.proposed = append(slices.Clip(cp.proposed[max(0, len(cp.proposed)-maxProposed):]), *e)
+	cp.proposed = append(slices.Clip(cp.proposed[max(0, len(cp.proposed)-maxProposed):]), proposal{stored, e.Node, e.At, e.Life})
 	if home := l.Nodes[e.Node].States; home != nil && !deposed { // the only ISR member commits a batch before it reports the state
 		pt := l.Part(*home)
 		if s := pt.Replicas[e.Node]; s != nil && s.Newest() != nil && s.HighWatermark == s.End {
@@ -59,16 +74,15 @@ func (l *Ledger) foldStateLearned(pt *Part, c id.Cluster, learned stateVersion, 
 // nothing if that state has already taken effect.
 func (l *Ledger) takeEffect(pt *Part, c id.Cluster, version stateVersion, index uint64) {
 	cp := pt.In[c]
-	i := slices.IndexFunc(cp.proposed, func(e event.Event) bool {
-		stored := typed.AsStateStored(&e)
-		return version == stateVersion{stored.Mirror, stored.State, stored.StateEpoch}
+	i := slices.IndexFunc(cp.proposed, func(p proposal) bool {
+		return version == stateVersion{p.stored.Mirror, p.stored.State, p.stored.StateEpoch}
 	})
 	if i < 0 {
 		return
 	}
-	proposal := &cp.proposed[i]
+	taken := &cp.proposed[i]
 	cp.proposed = cp.proposed[i+1:]
-	stored := typed.AsStateStored(proposal)
+	stored := taken.stored
 	entry := l.Entry(cp, stored.Mirror)
 	fault := l.InternalFault(c, cp.Began, committed.MirrorEntry(pt.ID))
 	discontinuous := stored.Before != entry.state || stored.Before == record.Unknown && cp.Aligned
@@ -106,8 +120,8 @@ func (l *Ledger) takeEffect(pt *Part, c id.Cluster, version stateVersion, index 
 	l.trackFlows(pt, c, index)
 
 	transition := stored.Pack()
-	transition.Index, transition.At = index, proposal.At
-	transition.Node, transition.Life = proposal.Node, proposal.Life
+	transition.Index, transition.At = index, taken.at
+	transition.Node, transition.Life = taken.coordinator, taken.life
 	l.Transitions = append(l.Transitions, transition)
 }
 
