@@ -140,7 +140,7 @@ long: ## explore every finding at full depth, and benchmark a run of ten million
 
 # The other packages run on one goroutine. The sweeps and searches of these call them concurrently.
 # MIRRORSIM_RACE keeps a long test from skipping itself. -short stays on, so a test that has two sizes takes the smaller one.
-race: GOROUTINE := ^[[:space:]]+go [a-z]|\.Go\(
+GOROUTINE := ^[[:space:]]+go [a-z]|\.Go\(
 race: ## run the tests of the packages that start goroutines under the race detector, except .ci/race-skip (needs a C compiler)
 	MIRRORSIM_RACE=1 go test -race -timeout 30m -skip "$$(sed -n '/^Test/{s|/|$$/^|g;s|.*|^&$$|;p;}' .ci/race-skip | paste -sd '|' -)" \
 		$$(grep -rlE --include='*.go' --exclude-dir=testdata '$(GOROUTINE)' . | xargs -n1 dirname | sort -u)

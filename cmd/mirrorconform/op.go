@@ -26,8 +26,10 @@ const (
 	powerLoss     verb = "power-loss" // checkpointed high watermark, lost batches, lost epoch entries
 )
 
-var arity = map[verb]int{produce: 5, replicate: 6, stage: 6, fetch: 2, elect: 1, highWatermark: 1, deleteRecords: 1, truncate: 1, startAt: 1,
-	roll: 0, restart: 1, crash: 1, powerLoss: 3}
+var arity = map[verb]int{
+	produce: 5, replicate: 6, stage: 6, fetch: 2, elect: 1, highWatermark: 1, deleteRecords: 1, truncate: 1, startAt: 1,
+	roll: 0, restart: 1, crash: 1, powerLoss: 3,
+}
 
 type batchKind string
 

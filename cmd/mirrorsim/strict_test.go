@@ -83,7 +83,7 @@ func TestExcusedAndUnexercisedAreNamed(t *testing.T) {
 	}
 	wantOutput(t, "merge --verbose "+storedBfedb13+"holds-shard-0.json "+storedBfedb13+"holds-shard-1.json", 0,
 		"Excused (outside the fault model): ", "durability (22 runs)",
-		"No property was violated. Properties checked: ", "not recorded")
+		"No property was violated. Properties that held: ", "not recorded")
 }
 
 func TestSweepCountsExercisedRuns(t *testing.T) {

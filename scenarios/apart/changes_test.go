@@ -25,7 +25,7 @@ func (x *everyKind) String() string {
 }
 
 func TestChangesReachEveryKindAndAreUndone(t *testing.T) {
-	x := &everyKind{mixed: []any{flag{}, &flag{}}, byKey: map[bool]bool{false: false}}
+	x := &everyKind{empty: []flag{}, mixed: []any{flag{on: false}, &flag{}}, byKey: map[bool]bool{false: false}}
 	var got []string
 	Changes(x, func(path []string) {
 		got = append(got, strings.TrimPrefix(strings.Join(path, " "), "everyKind.")+": "+x.String())

@@ -82,7 +82,9 @@ func TestMalformedClientsAndMirrors(t *testing.T) {
 				`exclude-groups=PATTERN,PATTERN, exclude-configs=PATTERN,PATTERN, acls=TYPE:PATTERN,TYPE:PATTERN`},
 		{"mirror twice", "scenario a\ncluster A brokers=2\ncluster B brokers=2\nmirror m from A to B\nmirror m from A to B",
 			`x.scn:5: "m": cluster B already has a mirror with this name; accepted: another name, another destination`},
-		{"error without a step", "scenario a\ncluster A brokers=2\nexpect error last=NONE", `x.scn:3: "last=NONE": there is no step above this line; accepted: a step with produce, consume, move, commit, abort, leave, elect or a request`},
+		{"error without a step", "scenario a\ncluster A brokers=2\nexpect error last=NONE",
+			`x.scn:3: "last=NONE": there is no step above this line; accepted: ` +
+				`a step with produce, consume, move, commit, abort, leave, elect or a request`},
 		{"internal topic absent", "scenario a\ncluster A brokers=2\ntopic __mirror_state on A partitions=1 replicas=1 absent",
 			`x.scn:3: "absent": an internal topic cannot be absent`},
 		{"topic without a statement", strings.Replace(head, "topic t on B partitions=1 replicas=2 id-of=A\n", "", 1) + "create-topics t on B",
@@ -319,7 +321,8 @@ func TestMalformedBlocks(t *testing.T) {
 		{"too many", wide, `x.scn:16: "produce": the scenario has more than 100000 steps, counting repeats`},
 		{"choice twice", "choose net-drop 1 #0=1\nchoose net-drop 1 #0=2\n", `x.scn:15: "#0=2": duplicate choose line`},
 		{"error of a wait", "until quiet\nexpect error last=NONE\n",
-			`x.scn:15: "last=NONE": step 2 is until, which has no result; accepted: a step with produce, consume, move, commit, abort, leave, elect or a request`},
+			`x.scn:15: "last=NONE": step 2 is until, which has no result; accepted: ` +
+				`a step with produce, consume, move, commit, abort, leave, elect or a request`},
 	}
 	for _, c := range table {
 		t.Run(c.name, func(t *testing.T) { refused(t, head+c.text, c.want) })

@@ -28,7 +28,8 @@ func (e *expiries) add(s *study, p *part, f *forecast.Prediction) {
 func (e *expiries) warnings(s *study) (lines []string) {
 	for c, x := range e {
 		if x.parts != nil {
-			lines = append(lines, fmt.Sprintf("%s: %s expired on %s but not yet on %s. No group has any of these left to read, so they are not a loss",
+			lines = append(lines, fmt.Sprintf("%s: %s expired on %s but not yet on %s. "+
+				"No group has any of these left to read, so they are not a loss",
 				list(few(titles(x.parts))), when(x.besides, "another ")+records(roundUp(x.records)), s.Clusters[1-c].Name, s.Clusters[c].Name))
 		}
 	}

@@ -48,7 +48,8 @@ var groupIsSafe = result{answers: Never}
 func TestPartitionThatAnIdleGroupOmits(t *testing.T) {
 	second := func(end string, more ...string) []string {
 		side := "log-start: 0, end: " + end + "}"
-		return append(more, "groups:\n", "      1: {east: {replicas: [1], "+side+", west: {replicas: [11], "+side+", state: MIRRORING}\ngroups:\n")
+		return append(more, "groups:\n",
+			"      1: {east: {replicas: [1], "+side+", west: {replicas: [11], "+side+", state: MIRRORING}\ngroups:\n")
 	}
 	open := result{4, NotAnswered, nil, "only some partitions of orders"}
 	writes := edit("producers: {}", "producers: {app: {cluster: east, topics: orders, rate: 1}}")

@@ -383,7 +383,7 @@ func propertyCounts(held, violated, undecided, unexercised int) string {
 	if violated > 0 {
 		text = checkers.Several(violated, "property was", "properties were") + " violated."
 	}
-	text += fmt.Sprintf(" Properties checked: %d.", held)
+	text += fmt.Sprintf(" Properties that held: %d.", held)
 	if undecided > 0 {
 		text += fmt.Sprintf(" Undecided: %d.", undecided)
 	}

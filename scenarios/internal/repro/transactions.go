@@ -9,7 +9,8 @@ import (
 )
 
 // transactionProgram defines the shell function transact.
-const transactionProgram = `# No tool aborts a transaction, so this program writes them. It needs a JDK. Each key is larger than index.interval.bytes.
+const transactionProgram = `# No tool aborts a transaction, so this program writes them. It needs a JDK. ` +
+	`Each key is larger than index.interval.bytes.
 cat >"$dir/Transact.java" <<'EOF'
 import java.util.*;
 import org.apache.kafka.clients.producer.*;

@@ -116,7 +116,8 @@ func TestAnUndeclaredOptionIsNamed(t *testing.T) {
 
 // Stop 5.2 says "the current leader epoch", and Stop 4 moves any partition to STOPPING.
 func TestTheTextIsNotBlamedForOurReading(t *testing.T) {
-	for scenario, option := range map[string]string{"epoch-of-the-leader": "epoch-source=leader", "grown-and-stopped": "unknown-stop=stopping"} {
+	optionFor := map[string]string{"epoch-of-the-leader": "epoch-source=leader", "grown-and-stopped": "unknown-stop=stopping"}
+	for scenario, option := range optionFor {
 		if got := brokenRule(t, scenario, following(t, "start-stop", option)); !strings.Contains(got, "That rule is our reading") {
 			t.Errorf("%s: %q", option, got)
 		}
