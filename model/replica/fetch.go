@@ -15,10 +15,11 @@ import (
 // earlier topic of this id is of another count, which the follower begins anew with the topic.
 func (r *Replica) Fetch(from id.Node, req *wire.FetchRequest, env *Env) {
 	if f := r.follower(req.Replica); f != nil && !r.ofAnother(req) {
-		if f.fetch != 0 && req.Correlation <= f.fetch {
+		order := uint64(req.BrokerEpoch)<<32 | uint64(req.Correlation) // a long life can count past the next one's first correlation
+		if f.fetch != 0 && order <= f.fetch {
 			return
 		}
-		f.fetch = req.Correlation
+		f.fetch = order
 	}
 	r.unpark(from, env)
 	res := r.read(req, new(wire.FetchResponse), env)

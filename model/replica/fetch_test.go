@@ -128,6 +128,18 @@ func TestLateFetch(t *testing.T) {
 	equal(t, "high watermark after a fetch of now", l.Log.HighWatermark(), 10)
 }
 
+// A follower that has polled for a week has used higher correlations than it begins with after a restart.
+func TestARestartedFollowerIsAnsweredAfterALongLife(t *testing.T) {
+	l := newHost(t, a, spec{}).hold(t, "0-5@4").commit(6)
+	l.register(a, 7, a, b)
+	as := func(brokerEpoch, correlation uint32) func(*wire.FetchRequest) {
+		return func(r *wire.FetchRequest) { r.BrokerEpoch, r.Correlation = brokerEpoch, correlation }
+	}
+	failIf(t, l.fetch(b, 3, 4, as(1, 3<<20)) == nil, "the first life is not answered")
+	failIf(t, l.fetch(b, 3, 4, as(2, 2<<20+1)) == nil, "the second life is not answered")
+	failIf(t, l.fetch(b, 3, 4, as(1, 3<<20+1)) != nil, "a late fetch of the first life is answered")
+}
+
 // A follower that restarts numbers its fetches above those of its former life, so that one of these cannot come behind.
 func TestFetchOfAFormerLife(t *testing.T) {
 	f := newHost(t, b, spec{}).hold(t, "0-9@1")

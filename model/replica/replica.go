@@ -114,7 +114,7 @@ type follower struct {
 	end       int64 // log end offset as last fetched; unknownEnd before the first fetch
 	lastEpoch int32 // last fetched epoch of that fetch
 	cut       uint32
-	fetch     uint32 // correlation of its newest fetch
+	fetch     uint64 // broker epoch and correlation of its newest fetch
 	leaderEnd int64  // this leader's log end when that fetch came
 	sentHW    int64  // the high watermark that it was told last
 	recent    bool   // caught up within replica.lag.time.max.ms
