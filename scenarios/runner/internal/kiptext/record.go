@@ -83,8 +83,10 @@ func (m *Monitor) checkStateEpoch(r *leader.Record) *departure {
 func (m *Monitor) checkAligned(r *leader.Record) *departure {
 	prepared := m.record.State == kip1279.Preparing && r.State == kip1279.Mirroring
 	aligned := prepared || m.record.Aligned && r.Run == m.record.Run
+	// A FAILED that overwrites another leader's MIRRORING loses the flag, but still shows that some leader has finished PREPARING.
+	failedWhileMirroring := m.record.State == kip1279.Failed && m.record.Previous == kip1279.Mirroring && r.Run == m.record.Run
 	switch {
-	case r.Aligned && !aligned:
+	case r.Aligned && !aligned && !failedWhileMirroring:
 		return departs("stores %s with aligned, but PREPARING has not finished in run %d", r.State, r.Run)
 	case !r.Aligned && aligned && m.rules.Fixes.ComparesLogs:
 		return departs("stores %s without aligned, so that a stop would record no LME", r.State).under("alignment-wait")

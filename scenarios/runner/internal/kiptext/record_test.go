@@ -19,6 +19,8 @@ func TestANewLeaderStoresWhatItInherits(t *testing.T) {
 		Attempts: 2,
 		Recovery: 1,
 	}
+	failedEarly := failed
+	failedEarly.Previous = kip1279.Preparing
 	mirroring := leader.Record{State: kip1279.Mirroring, Run: 1, Attempts: 2, Recovery: 1}
 	for _, c := range []struct {
 		inherited leader.Record
@@ -33,6 +35,8 @@ func TestANewLeaderStoresWhatItInherits(t *testing.T) {
 		{failed, 1, func(r *leader.Record) { r.Recovery = 0 }, "recovery=0, but has read 1"},
 		{failed, 1, func(r *leader.Record) { r.Recovery = 2 }, "the last request is 1"},
 		{failed, 2, func(r *leader.Record) { r.Recovery, r.Attempts = 2, 0 }, "takes recovery request 2, but stores FAILED again"},
+		{failed, 1, func(r *leader.Record) { r.Aligned = true }, ""},
+		{failedEarly, 1, func(r *leader.Record) { r.Aligned = true }, "PREPARING has not finished"},
 		{mirroring, 1, func(r *leader.Record) { r.Attempts = 0 }, ""},
 		{mirroring, 1, func(r *leader.Record) { r.Attempts = 3 }, "attempts=3 after attempts=2"},
 		{mirroring, 1, func(r *leader.Record) { r.Reason = leader.CorruptBatch }, "only FAILED has one"},
