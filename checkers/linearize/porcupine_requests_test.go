@@ -1,4 +1,4 @@
-package checkers_test
+package linearize_test
 
 import (
 	"strings"
