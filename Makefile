@@ -16,7 +16,7 @@ ALL       ?=
 PROFILE       ?= cmd/mirrorsim/sweep.pgo
 DIST          ?= bin/dist
 PLATFORMS     ?= linux/amd64 linux/arm64 darwin/amd64 darwin/arm64 windows/amd64
-RELEASES      := ffa82ac bfedb13 8dd45c1 fbba4b36 bc75bc2a 46e93478
+RELEASES      := ffa82ac bfedb13 8dd45c1 fbba4b36 bc75bc2a 46e93478 c65579ed
 RELEASE       := $(firstword $(RELEASES))
 LATEST        := $(lastword $(RELEASES))
 JAVA_LEADER   := java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Xmn8m -cp bin/java Main
@@ -62,7 +62,7 @@ explore: ## try every schedule of a failover and failback within DEPARTURES=0 pe
 
 proof: ## show that every property, or NAME=exact-cut, can fail, and compare the checkers with porcupine
 	go run ./cmd/mirrorproof $(NAME)
-	@test -n "$(NAME)" || go test ./checkers -short=false -run '^TestSecondOpinionAgrees$$' -v -histories 10000
+	@test -n "$(NAME)" || go test ./checkers/linearize -short=false -run '^TestSecondOpinionAgrees$$' -v -histories 10000
 
 score: ## measure the CPU time to detect each bug in DIR; ARGS="-search rapid" or fuzz replaces the sweep
 	go run ./cmd/mirrorproof -score $(or $(DIR),checkers/defects) $(ARGS)

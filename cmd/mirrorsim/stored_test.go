@@ -24,12 +24,16 @@ const (
 	storedFbba4b36 = "testdata/fbba4b36/"
 	storedBc75bc2a = "testdata/bc75bc2a/"
 	stored46e93478 = "testdata/46e93478/"
+	storedC65579ed = "testdata/c65579ed/"
 )
+
+// releases lists those directories, oldest first.
+var releases = []string{storedV1, storedBfedb13, stored8dd45c1, storedFbba4b36, storedBc75bc2a, stored46e93478, storedC65579ed}
 
 // stored returns the paths of the named fixtures in every release.
 func stored(names ...string) (paths []string) {
 	for _, name := range names {
-		for _, release := range []string{storedV1, storedBfedb13, stored8dd45c1, storedFbba4b36, storedBc75bc2a, stored46e93478} {
+		for _, release := range releases {
 			paths = append(paths, release+name)
 		}
 	}
@@ -94,7 +98,7 @@ func TestStoredRecordings(t *testing.T) {
 		}
 	}
 	namesEvent := regexp.MustCompile(`event \d+ `)
-	swarm := []string{storedFbba4b36 + "swarm.rec.gz", storedBc75bc2a + "swarm.rec.gz", stored46e93478 + "swarm.rec.gz"}
+	swarm := stored("swarm.rec.gz")[3:] // the first three releases have none
 	for _, name := range append(stored("failback.rec", "aligned.rec"), swarm...) {
 		recording, err := runner.ParseRecording(name, []byte(contentOf(t, name)))
 		noError(t, err)
@@ -128,6 +132,7 @@ func TestStoredHistories(t *testing.T) {
 		storedFbba4b36 + "holds.jsonl.gz", storedFbba4b36 + "violated.jsonl.gz", storedFbba4b36 + "swarm.jsonl.gz",
 		storedBc75bc2a + "holds.jsonl.gz", storedBc75bc2a + "violated.jsonl.gz", storedBc75bc2a + "swarm.jsonl.gz",
 		stored46e93478 + "holds.jsonl.gz", stored46e93478 + "violated.jsonl.gz", stored46e93478 + "swarm.jsonl.gz",
+		storedC65579ed + "holds.jsonl.gz", storedC65579ed + "violated.jsonl.gz", storedC65579ed + "swarm.jsonl.gz",
 	} {
 		base, _, _ := strings.Cut(name, ".")
 		want, got := storedJSON[report](t, base+".verdicts.json"), commandJSON[report](t, "check", name)
@@ -169,8 +174,10 @@ func TestStoredPlan(t *testing.T) {
 		storedFbba4b36 + "imported.yaml": {Plan: "imported", Revision: "aligned", Partitions: 5, Runs: 2},
 		storedBc75bc2a + "plan.yaml":     example,
 		stored46e93478 + "plan.yaml":     example,
+		storedC65579ed + "plan.yaml":     example,
 		storedBc75bc2a + "imported.yaml": {Plan: "imported", Revision: "aligned", Partitions: 5, Runs: 2},
 		stored46e93478 + "imported.yaml": {Plan: "imported", Revision: "aligned", Partitions: 5, Runs: 2},
+		storedC65579ed + "imported.yaml": {Plan: "imported", Revision: "aligned", Partitions: 5, Runs: 2},
 	} {
 		if got := commandJSON[report](t, "plan", name, "--count", "2", "--faults", "none"); got != want {
 			t.Errorf("%s: got %+v, want %+v", name, got, want)
@@ -183,7 +190,7 @@ func TestStoredShards(t *testing.T) {
 	for base, want := range map[string]int{
 		storedBfedb13 + "holds": 0, storedBfedb13 + "violated": 1, stored8dd45c1 + "holds": 0, stored8dd45c1 + "violated": 1,
 		storedFbba4b36 + "holds": 0, storedFbba4b36 + "violated": 1, storedBc75bc2a + "holds": 0, storedBc75bc2a + "violated": 1,
-		stored46e93478 + "holds": 0, stored46e93478 + "violated": 1,
+		stored46e93478 + "holds": 0, stored46e93478 + "violated": 1, storedC65579ed + "holds": 0, storedC65579ed + "violated": 1,
 	} {
 		args := []string{"merge", base + "-shard-1.json", base + "-shard-0.json"}
 		released, got := storedJSON[sweep.SweepReport](t, base+"-merged.json"), commandJSON[sweep.SweepReport](t, args...)
@@ -200,7 +207,7 @@ func TestStoredShards(t *testing.T) {
 
 // The stored runs are continued by the same simulation version, and reported as earlier results by any other.
 func TestStoredResumeFileIsReadWhole(t *testing.T) {
-	for _, release := range []string{storedBfedb13, stored8dd45c1, storedFbba4b36, storedBc75bc2a, stored46e93478} {
+	for _, release := range releases[1:] {
 		t.Run(release, func(t *testing.T) { testResumeFile(t, release+"sweep.jsonl") })
 	}
 }
