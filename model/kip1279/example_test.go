@@ -46,7 +46,7 @@ func (p *partition) truncate(offset int64) {
 // mirror is PREPARING, and then MIRRORING until the copy has caught up.
 func (p *partition) mirror(source *partition, lme kip1279.LME) {
 	p.truncate(p.rules.Truncate(p.log, lme))
-	for {
+	for range len(p.batches) + 1 { // each truncation removes at least one batch
 		res := source.rules.Fetch.Answer(source.log, kip1279.FetchRequest{Offset: p.log.End, LastFetchedEpoch: p.log.LatestEpoch()})
 		switch action := p.rules.Fetch.OnFetch(p.log, res, false); action.Kind {
 		case kip1279.Truncate:
@@ -60,6 +60,7 @@ func (p *partition) mirror(source *partition, lme kip1279.LME) {
 			panic("no record is deleted in this example")
 		}
 	}
+	panic("the fetcher makes no progress")
 }
 
 // failOver is STOPPING. It returns the LME that the coordinator would store.

@@ -1,0 +1,3 @@
+package kip1279
+
+import _ "mirrorsim/cmd/testdefaults"
