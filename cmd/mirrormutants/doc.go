@@ -22,6 +22,11 @@
 // There are some 4,500 mutants, which -list -all prints. 300 of them, drawn each by its own lot so that a change of the model
 // leaves most of the sample as it was, take some six minutes of processor time with all that is built for them.
 //
+// The rules in model/kip1279 are held to a stricter standard: that package's own tests must kill each of its mutants that
+// EQUIVALENT.txt does not list. A long test checks that:
+//
+//	go test ./cmd/mirrormutants -short=false -run TestRulesKillTheirOwnMutants -v
+//
 // Read run.go first, then parts.go (what is built and run), judge.go (one mutant), report.go; package rewrite says what the
 // mutants are and what is left out.
 package main

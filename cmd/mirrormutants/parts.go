@@ -67,6 +67,11 @@ func (l *laboratory) buildTests(ctx context.Context, o *overlay.Overlay) error {
 	if err != nil {
 		return err
 	}
+	return l.buildTestsOf(ctx, o, packages...)
+}
+
+// buildTestsOf is buildTests for the given packages only. The overlay must have been written.
+func (l *laboratory) buildTestsOf(ctx context.Context, o *overlay.Overlay, packages ...string) error {
 	// go vet does not find a package that stands in the overlay only.
 	into := l.dir + string(filepath.Separator)
 	args := []string{"test", "-c", "-vet=off", "-trimpath", "-buildvcs=false", "-overlay", filepath.Join(l.dir, "overlay.json"), "-o", into}
