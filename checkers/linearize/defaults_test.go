@@ -1,0 +1,3 @@
+package linearize
+
+import _ "mirrorsim/cmd/testdefaults"
