@@ -17,6 +17,7 @@ import (
 const (
 	screenLines      = 50 // the most that run and check print without --verbose
 	descriptionLines = 8
+	toSeeItFail      = "To see it fail: "
 )
 
 // head returns a description of what is about to run, and attaches the events or the summary to it.
@@ -112,6 +113,9 @@ func (f *runFlags) printResult(out io.Writer, x *source, r *runner.Result, prefa
 		next = "Reproduce: " + x.command + "\n"
 	} else if !f.quiet && r.ExitStatus() == 0 {
 		next = runner.ReliesOnFixes(x.design.Revision)
+		if f.replayFrom == "" {
+			next += x.findingHint()
+		}
 		if x.made && f.what.reported == "" {
 			next += "This is simulation version " + runner.SimulationVersion() + ". In another one, the seed is a different run.\n"
 		}
@@ -138,22 +142,40 @@ func statedFlaw(s *format.Scenario) (flaw *format.Wrong) {
 	return flaw
 }
 
-// failureHint returns a line with the command under which the scenario says that it fails, or "".
-// For a finding it also says that the fix is on, since the description is that of the flaw.
+// failureHint returns a line for the top of a run, or "". For a finding it says that the fix is on, since the description is that of
+// the flaw. For another scenario it has the command under which the scenario says that it fails.
 func (x *source) failureHint() string {
 	flaw := statedFlaw(x.scenario)
 	if flaw == nil || x.design.Override != "" || x.design.Config.Leader != nil { // a wrong line describes the built-in leader
 		return ""
 	}
 	flawed, err := x.design.Under(flaw)
-	if err != nil || flawed.Revision == x.design.Revision && len(flaw.Sets) == 0 {
+	switch {
+	case err != nil || flawed.Revision == x.design.Revision && len(flaw.Sets) == 0:
+	case x.scenario.Finding == nil:
+		return toSeeItFail + runner.Reproduce(x.name, flawed, nil) + "\n"
+	case x.design.Revision == findings.Hardened && len(x.design.Sets) == 0:
+		return "The fix is on in this run.\n"
+	}
+	return ""
+}
+
+// findingHint returns the line that follows the pass of a finding's scenario, with the command under which its file says that it fails.
+// It returns "" for any other scenario.
+func (x *source) findingHint() string {
+	flaw := statedFlaw(x.scenario)
+	if x.scenario.Finding == nil || flaw == nil {
 		return ""
 	}
-	hint := "To see it fail: " + runner.Reproduce(x.name, flawed, nil) + "\n"
-	if x.scenario.Finding != nil && x.design.Revision == findings.Hardened && len(x.design.Sets) == 0 {
-		return "The fix is on in this run.\n" + hint
+	flawed, err := new(runner.Design).Under(flaw) // with the built-in leader, whichever this run had
+	if err != nil {
+		return ""
 	}
-	return hint
+	command := runner.Reproduce(x.name, flawed, nil)
+	if command == x.command { // it has just passed, so the file's claim is out of date
+		return ""
+	}
+	return toSeeItFail + command + "\n"
 }
 
 // warn prints the warnings of a run that did not fail. It leaves choose lines to warnUnusedChoices, which knows their line numbers.

@@ -134,19 +134,45 @@ func TestUnusedChooseLines(t *testing.T) {
 	}
 }
 
-func TestFindingSaysThatItsFixIsOn(t *testing.T) {
-	const notice = "The fix is on in this run.\nTo see it fail: mirrorsim "
-	for i, file := range findings.All() {
-		if testing.Short() && i%10 != 0 {
+// Whichever flags make a finding's scenario pass, the verdict is followed by a command that fails.
+func TestPassingFindingPrintsAFailingCommand(t *testing.T) {
+	const fixIsOn, hint = "The fix is on in this run.\n", "\nTo see it fail: mirrorsim "
+	runs := []string{
+		"run cut-into-a-gap --protocol hardened --strict",
+		"run cut-into-a-gap --protocol aligned --set divergence=refill-first",
+		"run cut-into-a-gap --leader reference",
+		"run cut-into-a-gap --seed 7 --verbose",
+		"run failover-with-dead-source --protocol start-stop",
+	}
+	for _, file := range findings.All() {
+		runs = append(runs, "run "+file.Name)
+	}
+	for _, run := range runs {
+		code, out, _ := command(strings.Fields(run)...)
+		if code != 0 || strings.Count(out, hint) != 1 {
+			t.Errorf("%s: exit %d, want 0 and one failing command:\n%s", run, code, out)
 			continue
 		}
-		_, out, _ := command("run", file.Name)
-		wantInOrder(t, out, notice, "Finding: ")
-		_, rest, _ := strings.Cut(out, notice)
-		args, _, _ := strings.Cut(rest, "\n")
-		if code, out, _ := command(strings.Fields(args)...); code != 1 || strings.Contains(out, notice) {
-			t.Errorf("%s: exit %d:\n%s", args, code, out)
+		wantInOrder(t, out, "\nholds: ", hint)
+		if !strings.Contains(run, "--") {
+			wantInOrder(t, out, fixIsOn, "Finding: ")
 		}
+		_, rest, _ := strings.Cut(out, hint)
+		failing, _, _ := strings.Cut(rest, "\n")
+		if code, out, _ := command(strings.Fields(failing)...); code != 1 || strings.Contains(out, hint) || strings.Contains(out, fixIsOn) {
+			t.Errorf("%s: exit %d, want 1 and no hint:\n%s", failing, code, out)
+		}
+	}
+}
+
+func TestFindingThatNoLongerFailsDoesNotSuggestTheSameCommand(t *testing.T) {
+	_, text, _ := command("run", "cut-into-a-gap", "--print")
+	t.Chdir(t.TempDir())
+	if err := os.WriteFile("harmless.scn", []byte(strings.Replace(text, "compact A/t-0\n", "", 1)), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if code, out, diag := command("run", "harmless.scn", "--protocol", "aligned"); code != 0 || strings.Contains(out, "To see it fail") {
+		t.Errorf("exit %d, want 0 and no hint:\n%s%s", code, out, diag)
 	}
 }
 
