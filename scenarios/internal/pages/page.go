@@ -27,23 +27,23 @@ var families = []family{
 
 const pageHead = `# Scenarios
 
-The built-in test cases are a conformance suite for the five [revisions](docs/protocol.md#12-decisions-and-revisions). A cell is "ok"
-if the case passes with --strict. Otherwise it names the [finding](FINDINGS.md) whose fix removes the violation.
-† means that the case overrides an option of that revision.
+The built-in test cases are a conformance suite for the five [revisions](docs/protocol.md#12-decisions-and-revisions). Each row has the
+outcome that the case expects, and its result under each revision. The result is "ok" if the case passes with --strict. Otherwise it names
+the [finding](FINDINGS.md) whose fix removes the violation. † means that the case overrides an option of that revision.
 
-    mirrorsim scenarios show F1                    # print a case, with its expected outcome
+    mirrorsim scenarios show F1                    # print a case
     mirrorsim run F1 --protocol aligned            # run it
     mirrorsim scenarios verify --protocol aligned  # run them all; exit 1
 
 <!-- Generated from scenarios/catalogue: go test ./scenarios/internal/pages -run Pages -update -->
 `
 
-// Page returns SCENARIOS.md: the name and title of every case, and its outcome under every revision.
+// Page returns SCENARIOS.md: the name, title and expected outcome of every case, and its result under every revision.
 // It fails unless each run passes or exposes a finding.
 func Page() (string, error) {
 	var b strings.Builder
 	b.WriteString(pageHead)
-	columns := []string{"Name", "Case"}
+	columns := []string{"Name", "Case", "Expected outcome"}
 	for _, revision := range protocol.Revisions() {
 		columns = append(columns, revision.Name)
 	}
@@ -87,7 +87,11 @@ func number(name string) int {
 
 // writeCase writes a table row.
 func writeCase(b *strings.Builder, s *format.Scenario) error {
-	fmt.Fprintf(b, "| %s |%s|", s.Name, s.Title.Text)
+	expected, err := expectedOutcome(s)
+	if err != nil {
+		return err
+	}
+	fmt.Fprintf(b, "| %s |%s|%s|", s.Name, s.Title.Text, expected)
 	for _, revision := range protocol.Revisions() {
 		cell, err := conformance(s, revision.Name)
 		if err != nil {
@@ -96,4 +100,14 @@ func writeCase(b *strings.Builder, s *format.Scenario) error {
 		b.WriteString(cell + "|")
 	}
 	return b.WriteByte('\n')
+}
+
+// expectedOutcome returns the text after "Expected:" in a case's description, as a table cell.
+func expectedOutcome(s *format.Scenario) (string, error) {
+	_, text, _ := strings.Cut(s.Story, "Expected:")
+	words := strings.Fields(text)
+	if len(words) == 0 {
+		return "", fmt.Errorf("%s does not state its expected outcome", s.Name)
+	}
+	return strings.ReplaceAll(strings.Join(words, " "), "|", `\|`), nil
 }

@@ -93,9 +93,22 @@ func TestPageHasEveryCase(t *testing.T) {
 		if n := strings.Count(page, "\n| "+f.Name+" |"); n != 1 {
 			t.Errorf("the page has %s %d times", f.Name, n)
 		}
-		if !strings.Contains(string(f.Source), "Expected:") {
-			t.Errorf("%s does not state its expected outcome", f.Name)
-		}
+	}
+}
+
+func TestRowHasTheExpectedOutcomeOfItsFile(t *testing.T) {
+	s := must(must(catalogue.Find("F1")).Scenario())
+	s.Story = "B is promoted.\nExpected: A truncates\nto 3 | 4.\n"
+	var row strings.Builder
+	if err := writeCase(&row, s); err != nil {
+		t.Fatal(err)
+	}
+	if want := `| F1 |Failover and failback|A truncates to 3 \| 4.|ok|`; !strings.HasPrefix(row.String(), want) {
+		t.Errorf("got %q, want it to begin with %q", &row, want)
+	}
+	s.Story = "B is promoted.\n"
+	if err := writeCase(&row, s); err == nil {
+		t.Error("a case without an expected outcome was accepted")
 	}
 }
 

@@ -2,7 +2,7 @@ K3: --protocol first
 
 Replays a run of the July 2026 prototype. After a failover, A overwrites the keys at offsets 3 and 4 and compacts them
 away. Under aligned, as on the brokers, the failback truncates the new values, and A reports lag 0 without either key.
-Expected: A truncates below the gap and copies both records back from B.
+Expected: A copies both compacted records back from B.
 
 1. produce p A/c-0 5
       0.1s  a0      c-0 appends 0-4@0 from a producer
