@@ -1,6 +1,7 @@
 package main
 
 import (
+	_ "embed"
 	"fmt"
 	"strings"
 
@@ -9,6 +10,11 @@ import (
 	"mirrorsim/scenarios"
 	"mirrorsim/scenarios/history"
 )
+
+// languageRules has the exact rules of the statements that docs/scenario-language.md only introduces.
+//
+//go:embed language.txt
+var languageRules string
 
 // helpTopics returns the reference tables that "mirrorsim help TOPIC" prints.
 func helpTopics() []*cobra.Command {
@@ -20,8 +26,8 @@ func helpTopics() []*cobra.Command {
 			"In Go, each kind is a struct of mirrorsim/model/event/typed.\n\n" + plainTables(history.Tables()),
 	}, {
 		Use:   "language",
-		Short: "Fault kinds, failpoints, loss categories, failure reasons and topic configs",
-		Long:  "Names for scenario files; see docs/scenario-language.md.\n\n" + plainTables(language),
+		Short: "Fault kinds, failpoints, loss categories, warnings and the exact rules of scenario statements",
+		Long:  "Names and rules for scenario files. Start with docs/scenario-language.md.\n\n" + plainTables(language) + "\n" + languageRules,
 	}}
 }
 

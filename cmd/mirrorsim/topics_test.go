@@ -1,10 +1,12 @@
 package main
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 
 	"mirrorsim/scenarios"
+	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/history"
 )
 
@@ -23,6 +25,38 @@ func TestHelpTopicsPrintEveryCell(t *testing.T) {
 			if cell = strings.Trim(cell, "#- "); !strings.Contains(out.String(), cell) {
 				t.Errorf("help %s lacks %q", topic, cell)
 			}
+		}
+	}
+}
+
+// The examples of the language topic are indented by four spaces, after a blank line.
+func TestLanguageTopicHasValidExamples(t *testing.T) {
+	_, help, _ := command("help", "language")
+	examples := regexp.MustCompile(`\n(\n    \S.*)+`).FindAllString(help, -1)
+	if len(examples) < 4 {
+		t.Fatalf("found only %d examples in:\n%s", len(examples), help)
+	}
+	const declarations = `scenario example
+cluster A brokers=2
+cluster B brokers=2
+topic orders on A partitions=1 replicas=2
+topic users on A partitions=1 replicas=2
+mirror m from A to B
+`
+	if _, err := format.Parse("help language", []byte(declarations+strings.Join(examples, ""))); err != nil {
+		t.Error(err)
+	}
+}
+
+func TestLanguageTopicListsEveryWarning(t *testing.T) {
+	kinds := regexp.MustCompile(`WarningKind = "(.+?)"`).FindAllStringSubmatch(contentOf(t, "../../scenarios/runner/warning.go"), -1)
+	if len(kinds) == 0 {
+		t.Fatal("found no kinds of warning")
+	}
+	_, help, _ := command("help", "language")
+	for _, kind := range kinds {
+		if !strings.Contains(help, "\n  - "+kind[1]+": ") {
+			t.Errorf("help language does not list the warning %s", kind[1])
 		}
 	}
 }

@@ -4,4 +4,16 @@
 // paragraph, which gives details and the limits of the evidence. FINDINGS.md and docs/findings are generated from these files.
 //
 //	files := findings.All()
+//
+// # Metadata
+//
+// These lines feed the generated pages, and do not affect the run:
+//
+//	finding class=prototype harm=consumers likelihood=occasional basis=code upstream=read
+//	evidence abortOngoingTransactions
+//	fix retry the marker
+//	cost the failover waits for the ISR
+//
+// The classes design, prototype and kafka count as flaws. The classes question, interpretation, operator and fixed do not. The
+// likelihood is optional: common, occasional or rare. Class and likelihood are model-labelled: a language model judged them.
 package findings
