@@ -13,7 +13,7 @@ import (
 // under each of its wrong lines the property falls that it was found by.
 func TestCorpus(t *testing.T) { verifyFiles(t, "corpus/*.scn") }
 
-// These scenarios retell what upstream's code and tests say, under aligned. docs/fidelity.md lists the tests.
+// These scenarios retell what upstream's code and tests say, under aligned. Each file names its source.
 func TestUpstreamBehaviour(t *testing.T) { verifyFiles(t, "testdata/upstream/*.scn") }
 
 // These scenarios check what a group reads and skips after a failover is undone, and after retention on the old source.

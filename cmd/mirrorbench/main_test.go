@@ -39,17 +39,17 @@ func TestAViolationCountsOnlyIfTheControlPasses(t *testing.T) {
 	}
 }
 
-// tooRareToSearch lists the decisions in which the harm of first's choice is too rare for 2,000 seeds. docs/performance.md names them.
+// tooRareToSearch lists the decisions in which the harm of first's choice is too rare for 2,000 seeds. doc.go names them.
 var tooRareToSearch = []string{
 	"alignment-truncation", "below-source-start", "cancelled-start", "config-sync", "coordinator-read",
 	"offset-reclamp", "producer-ids", "reset-scope", "source-epoch", "source-lacks",
 }
 
 func TestDocsNameTheChoicesThatAreTooRareToSearch(t *testing.T) {
-	page, first := string(must(os.ReadFile("../../docs/performance.md"))), must(protocol.Revision("first"))
+	page, first := string(must(os.ReadFile("doc.go"))), must(protocol.Revision("first"))
 	for _, name := range tooRareToSearch {
-		if option := "`" + name + "=" + first.Get(name) + "`"; !strings.Contains(page, option) {
-			t.Errorf("docs/performance.md does not name %s", option)
+		if option := name + "=" + first.Get(name); !slices.Contains(strings.Fields(strings.ReplaceAll(page, ",", "")), option) {
+			t.Errorf("doc.go does not name %s", option)
 		}
 	}
 }

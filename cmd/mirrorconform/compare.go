@@ -10,7 +10,7 @@ import (
 // outcome classifies a sequence by its first difference.
 type outcome string
 
-// docs/fidelity.md explains the deliberate differences.
+// model/plog/doc.go explains the deliberate differences.
 const (
 	identical     outcome = "identical"
 	failedReplay  outcome = "deliberate (failed replay)"

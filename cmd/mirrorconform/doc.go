@@ -3,7 +3,7 @@
 //
 //	make conformance OPS=100000
 //
-// which needs JDK 17 and Maven. It exits with status 1 on a difference that docs/fidelity.md does not list, and 2 on bad
+// which needs JDK 17 and Maven. It exits with status 1 on a difference that model/plog/doc.go does not list, and 2 on bad
 // input or a harness failure. Kafka syncs often, so point TMPDIR at a tmpfs.
 //
 // A sequence has 60 operations: leader appends, follower appends of one or several batches, read_committed fetches of a few batches,

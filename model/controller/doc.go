@@ -3,4 +3,14 @@
 // records of the metadata log leave. Its quorum is not simulated message by message (section 1 of the design). Read
 // log.go first, then controller.go, elections.go and partitions.go; the requests of section 2 are in mirrors.go,
 // mirrortopics.go, starts.go, patterns.go, topics.go and newtopics.go, those of configs and ACLs in configs.go and acls.go.
+//
+// # Differences from Kafka
+//
+//   - Transactional ids and topic ids are synthetic, so they hash to other coordinator partitions than in Kafka.
+//   - A topic's min-isr= in a scenario acts as a broker default, not as a topic config. A "config" step with the same value therefore
+//     counts as a change and clears the eligible leader replicas (ELR). Kafka writes no record, and keeps the ELR, if the topic config
+//     already has that value.
+//   - Electing the last known leader is a clean election. Kafka's code counts it as unclean and marks the partition RECOVERING, which
+//     the new leader clears without any recovery. The leader, epoch and ISR are the same, and mirroring does not read the mark. The
+//     checkers excuse losses after an unclean election, so counting this one as unclean would hide some losses.
 package controller

@@ -3,4 +3,12 @@
 // appends. Requests and answers enter, effects and completions leave. Read replica.go first, then leader.go, fetch.go,
 // isr.go and follower.go; divergence.go is the rule that followers and mirror fetchers share, realign.go how a replica that
 // was away finds where it diverges, marker.go the append of a transaction's end, state.go clones and encodes.
+//
+// # Differences from Kafka
+//
+//   - A waiting acks=all request times out in the client, not in the broker.
+//   - A follower with an empty log sends no last fetched epoch.
+//   - A follower retries a rejected batch, where Kafka parks the partition until the next leader epoch. It stays behind either way.
+//   - The model backs off in two cases where Kafka retries at once. One is a follower's out-of-range fetch, if the network latency is
+//     zero. The other is a consumer whose offset reset returns the offset that was just refused.
 package replica

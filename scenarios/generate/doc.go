@@ -37,4 +37,22 @@
 // Generated faults heal, which would hide a wait that only a dead node can end. So about every second swarm run forks when a partition
 // enters a waiting state. The fork takes a follower, the source or the coordinator down for good, stops the topic and runs the liveness
 // phase. If that violates a property, it becomes the run, and the minimized scenario has a "choose outage" line.
+//
+// # The mix of scenarios
+//
+// The mix below detects bugs sooner than dense scenarios alone.
+//
+//   - 42% of swarm seeds are dense: one partition goes through several failovers. Each operator request is surrounded by a random
+//     selection of disturbances, such as election bursts, absent replicas, deposed leaders, back-to-back requests, two faults on one
+//     follower, and a promotion while a compacted topic fails back.
+//   - 30% are drills.
+//   - One seed in 320 waits for 2 or 8 days between two steps, long enough for Kafka's expiry times to pass. Most of that time is
+//     skipped.
+//
+// To simulate less idle time, 99% of the scenarios raise fetch-max-wait to 6 or 12 s and broker-heartbeat to 4 s. A held fetch still
+// returns as soon as there is data, but a lost fetch or a new log start offset is noticed later. The other 1% keep Kafka's defaults. The
+// intervals are ordinary "setting" lines, so written scenarios and recordings are unaffected.
+//
+// Under swarm faults, the network delays, reorders or repeats any message by up to 100 ms. In a fifth of the runs it also holds back the
+// brokers' state-changing requests for up to a minute. In a fifth it delivers such a request again, if its sender would retry it.
 package generate

@@ -11,4 +11,12 @@
 // Until then the log is unchanged, so a failover or an election can drop the side log at any time. No record below the divergence is
 // ever removed, so followers and downstream mirrors see nothing but that truncation. A mirror's leader refills from the source, and
 // each follower from its leader.
+//
+// # Rules
+//
+//   - A batch is restored only if the local leader-epoch cache has the same epoch for its offsets. A refill is therefore safe even if
+//     the two logs diverge inside the range.
+//   - A corrupt batch blocks a refill only if the replica needs it and has no intact copy with all its records.
+//   - A replica may have copied a compaction gap, but not yet the newer record of the removed key. It then also refills when its leader
+//     changes or truncates.
 package refill

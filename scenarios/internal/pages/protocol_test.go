@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -72,11 +73,11 @@ func TestSectionCitationsResolve(t *testing.T) {
 	}
 }
 
-// A link to Go source names a function in that file, as name or receiver.name. Every section with rules has such links.
+// A link to a Go file other than doc.go names a function in it, as name or receiver.name. Every section with rules has such links.
 func TestProtocolLinksNameFunctions(t *testing.T) {
 	link := regexp.MustCompile(`\[([^]]+)\]\(([^)]+\.go)\)`)
 	for number, section := range strings.Split(protocolPage(t), "\n## ") {
-		links := link.FindAllStringSubmatch(section, -1)
+		links := slices.DeleteFunc(link.FindAllStringSubmatch(section, -1), func(l []string) bool { return filepath.Base(l[2]) == "doc.go" })
 		if len(links) == 0 && number >= 2 && number <= 11 {
 			t.Errorf("section %d links to no function", number)
 		}

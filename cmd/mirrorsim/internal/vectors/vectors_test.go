@@ -73,13 +73,13 @@ func TestNamedVectors(t *testing.T) {
 }
 
 func TestEveryRuleIsDocumented(t *testing.T) {
-	page, err := os.ReadFile("../../../../docs/rules.md")
+	page, err := os.ReadFile("doc.go")
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, r := range rules() {
-		if name := r.(testedRule).ruleName(); !bytes.Contains(page, []byte("\n| `"+name+"` |")) {
-			t.Errorf("docs/rules.md has no row for the rule %s", name)
+		if name := r.(testedRule).ruleName(); !bytes.Contains(page, []byte("\n//   - "+name+": ")) {
+			t.Errorf("doc.go does not list the rule %s", name)
 		}
 	}
 }

@@ -4,4 +4,29 @@
 //
 // With sync-recheck=versioned each write names the version of the source's state that it copies. The controller and the group
 // coordinators store that version with the write and refuse older ones, whichever broker sends them and however late they arrive.
+//
+// # Changed filters
+//
+// Excluding a mirroring topic by config fails it over, as in the prototype's enforceExcludePatterns. The model differs from the
+// prototype in two ways:
+//
+//   - The controller refuses the stop if the topic is no longer excluded.
+//   - The sync stops topics only for exclude entries that a config change has set, not for those that a stop request has added. If a
+//     stop by pattern skips a paused topic, that topic therefore mirrors again once it is resumed.
+//
+// A sync reads the group filters from its broker's metadata at the moment when the source returns its list of groups. A sync in progress
+// can therefore still commit the offset of a group that has just been excluded. An excluded group keeps the offsets that it has on the
+// destination.
+//
+// # Versions
+//
+// For topics, configs and ACLs, the version is the metadata offset of the source's last such change. The controller stores one per
+// source cluster. For a group offset, it is the source coordinator's epoch and the commit's offset in __consumer_offsets, stored with
+// the synced offset.
+//
+// # A pause during an alignment
+//
+// A pause can be accepted because the stored state is still MIRRORING from an earlier run. The new run's alignment then happens while
+// the topic is paused. With config-sync=even-if-paused, that alignment still copies the configs. The controller accepts that write only
+// if the leader's metadata is current.
 package metasync

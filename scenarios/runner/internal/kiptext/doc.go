@@ -17,4 +17,18 @@
 // A refusal says whether its rule is from the text, from our reading of it or from a declared option (departure.go).
 //
 // The monitor shares the rules of package kip1279 with leader.NewKIP, and no other code. Each is the other's test.
+//
+// # Failures that count against a leader
+//
+// docs/implementing.md says when a violated property is attributed to the design instead of the leader. These cases have their own
+// rules:
+//
+//   - A broken leader contract, a failed assertion and a custom invariant always count.
+//   - A false expectation or an unfinished step always counts in a user's scenario. In a built-in case, it does not count if the kip
+//     leader has it too.
+//   - If the leader broke no rule, two more kinds of line do not count: those marked "on-schedule calm", and those of a run in which the
+//     leader handled a failure in its own way or bumped the epoch without EPOCH_FENCING. "mirrorsim scenarios verify" lists them under
+//     each case.
+//   - An option that can add flaws, such as open-transactions=leave, excuses nothing. A violation then counts unless the kip leader has
+//     it without that option. docs/rules.md marks these options.
 package kiptext
