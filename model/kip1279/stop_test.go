@@ -34,7 +34,9 @@ func TestAbortMarkersEndEveryOpenTransaction(t *testing.T) {
 
 func TestMarkersOfTheOtherSteps(t *testing.T) {
 	reset := Batch{Type: PIDReset, Base: 10, Last: 10, LeaderEpoch: 6, ProducerID: None, ProducerEpoch: None, BaseSequence: None}
-	for step, want := range map[Step][]Batch{ResetProducers: {reset}, RemoveFetchers: nil, RecordLME: nil, BumpEpoch: nil, TruncateToLSO: nil} {
+	for step, want := range map[Step][]Batch{
+		ResetProducers: {reset}, RemoveFetchers: nil, RecordLME: nil, BumpEpoch: nil, TruncateToLSO: nil,
+	} {
 		if got := Markers(step, 10, 6, []OpenTransaction{{ProducerID: 7}}); !slices.Equal(got, want) {
 			t.Errorf("%s: got %+v, want %+v", step, got, want)
 		}
