@@ -30,7 +30,8 @@ func Edits(input []byte) (edits []uint64) {
 
 // Edit returns a copy of s, and options to run it, in which each edit has changed one step, added one fault or perturbed one stretch of
 // the schedule. An edit means the same whatever the others are. The operator's mirror requests stay, because a wrong one loses records
-// under any protocol. The copy has no expectations, and its waits may time out.
+// under any protocol. The copy has no expectations, and its waits may time out. It ends with a liveness phase, unless s leaves
+// something broken on purpose.
 func Edit(s *format.Scenario, o runner.Options, edits []uint64, level faults.Level) (*format.Scenario, runner.Options, error) {
 	c, targets, err := prepare(s)
 	if err != nil {
@@ -61,6 +62,9 @@ func Edit(s *format.Scenario, o runner.Options, edits []uint64, level faults.Lev
 	}
 	c.Expect, c.Wrong = nil, nil
 	assemble(c, before, longest)
+	if !endsLive(s) && cannotRecover(s) {
+		c.Steps = c.Steps[:len(c.Steps)-1] // the liveness phase that assemble has added
+	}
 	c.Steps = slices.DeleteFunc(c.Steps, func(step format.Step) bool { return step.Do == nil })
 	if c, err = format.Build(c); err != nil && len(edits) > 0 { // such as a write to a partition that a dropped step had added
 		return Edit(s, o, edits[:len(edits)-1], level)
@@ -74,6 +78,21 @@ func Edit(s *format.Scenario, o runner.Options, edits []uint64, level faults.Lev
 		}
 	}
 	return c, o, nil
+}
+
+// cannotRecover reports whether s leaves damage that a liveness phase does not repair and would report: a partition that starts
+// without a leader, or a batch that stays corrupt while a consumer reads.
+func cannotRecover(s *format.Scenario) bool {
+	corrupts, consumes := false, false
+	for _, due := range s.Unroll()[1:] {
+		switch a := due.Step.Do.(type) {
+		case *format.Fault:
+			corrupts = corrupts || a.Plan.Fault.Kind == faults.Corrupt && a.Plan.Fault.For == 0
+		case *format.Consume:
+			consumes = true
+		}
+	}
+	return corrupts && consumes || slices.ContainsFunc(s.Initial.Logs, func(log format.InitialLog) bool { return log.Leaderless })
 }
 
 // editor collects edits. They all refer to the steps of the original scenario.

@@ -25,3 +25,22 @@ after 1s consume g A/t read-committed
 		t.Errorf("%v\n%v", err, edited)
 	}
 }
+
+func TestEditAddsNoLivenessPhaseAfterLastingDamage(t *testing.T) {
+	const head = "scenario x\ncluster A brokers=1\ntopic t on A partitions=1 replicas=1\nclient r consumer on A\n"
+	for steps, want := range map[string]bool{
+		"fault corrupt A/t-0 offset=0\nconsume r A/t-0\n":                              false,
+		"initial log A/t-0 start=0 leader-epoch=0 leaderless batches=0-4@0\nwait 1s\n": false,
+		"fault corrupt A/t-0 offset=0 for 1s\nconsume r A/t-0\n":                       true,
+		"fault corrupt A/t-0 offset=0\n":                                               true,
+		"fault corrupt A/t-0 offset=0\nconsume r A/t-0\nlive\n":                        true,
+	} {
+		s, err := format.Parse("x.scn", []byte(head+steps))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if edited, _, err := Edit(s, runner.Options{}, nil, faults.Swarm); err != nil || endsLive(edited) != want {
+			t.Errorf("want a liveness phase: %v; got %v\n%v", want, err, edited)
+		}
+	}
+}
