@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/fuzzrun"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/sim/choice"
 )
@@ -53,19 +54,21 @@ produce p A/t-0 3
 `
 
 // FuzzWorld runs one rich scenario under the deviations that the input spells, 8 bytes each, at most 64: no assertion of the
-// model may fire, no safety property may be violated, and nothing may panic. Minimizing an input costs hundreds of runs, so
-// fuzz with -fuzzminimizetime 1x.
+// model may fire, no safety property may be violated, and nothing may panic.
 func FuzzWorld(f *testing.F) {
 	rich, err := format.Parse("rich.scn", []byte(richScenario))
 	if err != nil {
 		f.Fatal(err)
 	}
 	f.Add([]byte(nil))
+	run := fuzzrun.Start(f, 1)
 	f.Fuzz(func(t *testing.T, data []byte) {
+		defer run.Count(t)
 		s := *rich
 		s.Schedule = choice.FromBytes(data[:min(len(data), mostDeviations*choice.Size)])
 		mustBeSafe(t, &s, false) // the goroutines of porcupine would make every run look like new coverage
 	})
+	run.Finish()
 }
 
 // The fuzzer's scenario is as rich as it says: calm, it has a stop and a failback, and what its faults are to hit was hit.

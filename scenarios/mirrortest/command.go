@@ -10,6 +10,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"mirrorsim/scenarios/internal/fuzzrun"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -22,7 +23,7 @@ func rerun(t TB, input string) string {
 		return "Run go test with the -run and -rapid.seed that rapid prints above." // there is no fail file to replay
 	}
 	name := t.Name()
-	if fuzzing() {
+	if fuzzrun.InWorker() {
 		// A worker's test name lacks the input. Go saves any failing input but a starting one, and the whole target runs the saved ones.
 		name, _, _ = strings.Cut(name, "/")
 		name = strings.TrimSuffix(name+"/"+input, "/")
@@ -88,6 +89,3 @@ func flagValue(name string) string {
 	}
 	return ""
 }
-
-// fuzzing reports whether this process is a worker of go test -fuzz.
-func fuzzing() bool { return flagValue("test.fuzzworker") == "true" }

@@ -46,8 +46,8 @@ func newFailingModule(t *testing.T) *failingModule {
 }
 
 // link makes go test in later commands run one binary, because linking it for each command would take a minute.
-func (m *failingModule) link() *failingModule {
-	command(m.T, m.dir, "go", "test", "-c", "-vet=off", "-o", "failing.test")
+func (m *failingModule) link(buildFlags ...string) *failingModule {
+	command(m.T, m.dir, "go", append([]string{"test", "-c", "-vet=off", "-o", "failing.test"}, buildFlags...)...)
 	const script = `#!/usr/bin/env bash
 cd "$3" && shift 3
 for word; do
@@ -177,8 +177,9 @@ func TestPrintedCommandsOfFuzzingAndBenchmarksFail(t *testing.T) {
 	const fuzz = "-run '^$' -parallel 1 -fuzzcachedir cache -fuzz "
 	m.reproduces(fuzz+"FuzzRule", 1)
 	command(t, m.dir, "./failing.test", "-test.run", "FuzzLate")
-	out := m.reproduces(fuzz+"FuzzLate", 1)
-	match := regexp.MustCompile(`seed corpus entry: FuzzLate/(seed#\d+)`).FindStringSubmatch(out)
+	m.reproduces(fuzz+"FuzzLate", 1)
+	out := m.reproduces(fuzz+"FuzzEarly", 1)
+	match := regexp.MustCompile(`seed corpus entry: FuzzEarly/(seed#\d+)`).FindStringSubmatch(out)
 	if match == nil || !strings.Contains(out, "/^"+match[1]+"$") {
 		t.Errorf("want a command for the starting input that Go names:\n%s", out)
 	}

@@ -16,7 +16,7 @@ var started = time.Now()
 func deadlineOf(t TB) (deadline time.Time) {
 	if t, ok := t.(interface{ Deadline() (time.Time, bool) }); ok {
 		deadline, _ = t.Deadline()
-	} else if timeout, _ := time.ParseDuration(flagValue("test.timeout")); timeout > 0 && !fuzzing() {
+	} else if timeout, _ := time.ParseDuration(flagValue("test.timeout")); timeout > 0 {
 		deadline = started.Add(timeout) // a *rapid.T hides its test's deadline
 	}
 	return deadline

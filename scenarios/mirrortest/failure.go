@@ -11,6 +11,7 @@ import (
 
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/fuzzrun"
 	"mirrorsim/scenarios/report"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/shrink"
@@ -105,7 +106,7 @@ func (f *failure) needsGo() bool {
 // minimize returns a self-contained scenario that fails in the same way, and a heading for it.
 func (f *failure) minimize() (s *format.Scenario, heading string) {
 	limit := shrinkTime
-	if fuzzing() {
+	if fuzzrun.InWorker() {
 		limit = fuzzShrinkTime
 	}
 	ctx, cancel := halfOfTimeLeft(f.deadline)

@@ -83,10 +83,9 @@ func FuzzReferenceLeader(f *testing.F) {
 // A fuzz target cannot be expected to fail, so this checks the seed corpus as Fuzz does.
 func TestLeaderFromAFuzzSeed(t *testing.T) {
 	wantHastyReport(t, failureOf(t, func(r *recorder) {
-		c := configure(r, []Option{Leader(newHasty)})
-		z := &fuzzer{config: c, level: faults.Swarm, design: c.design(r, nil)}
-		for seed := range uint64(fuzzingSeeds) {
-			c.check(r, z.trialOf(r, numberOf(seed), nil))
+		z := newFuzzer(r, faults.Swarm, Leader(newHasty))
+		for seed := range uint64(defaultFuzzSeeds) {
+			z.check(r, z.trialOf(r, numberOf(seed), nil))
 		}
 	}))
 }

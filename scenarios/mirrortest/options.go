@@ -32,7 +32,7 @@ type config struct {
 	known      map[string]int      // with AllowKnown, the runs of each finding; otherwise nil
 	tally      explain.LeaderTally // logged with AllowKnown and Leader
 	inject     faults.Level
-	bases      []string // of StartFrom
+	startFrom  []string
 	view       report.View
 	err        error // an invalid option
 }

@@ -23,6 +23,9 @@ type trial struct {
 	input    string // the name of a fuzz target's starting input; "" for any other trial
 
 	propertiesOnly bool // a step that does not finish is no failure
+
+	// postpone, if not nil, ends the test when there is no time to decide the trial. It does not return.
+	postpone func()
 }
 
 func (c *config) trial(s *format.Scenario, d *runner.Design) *trial {
@@ -145,7 +148,7 @@ func (c *config) fail(t TB, x *trial, result *runner.Result, problems []runner.P
 }
 
 // newProblems logs the known findings of a failed run. It returns the first new failure, if any, with the run that shows it, and
-// makes x that run. Every failure counts as new if there is no time to classify it.
+// makes x that run. If there is no time to classify a failure, and x cannot be postponed, it counts as new.
 func (c *config) newProblems(t TB, x *trial, result *runner.Result) ([]runner.Problem, *runner.Result) {
 	t.Helper()
 	ctx, cancel := halfOfTimeLeft(deadlineOf(t))
@@ -157,6 +160,9 @@ func (c *config) newProblems(t TB, x *trial, result *runner.Result) ([]runner.Pr
 		}
 		return err
 	})
+	if v == nil && x.postpone != nil {
+		x.postpone()
+	}
 	if v == nil {
 		t.Logf("this failure may be a known finding: the test's deadline left no time to find out")
 		return problemsOf(result), result

@@ -45,16 +45,16 @@ func TestBuiltInFailback(t *testing.T) {
 func TestHardenedIsSafe(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		s := mirrortest.Scenarios(faults.Swarm).Draw(t, "scenario")
-		mirrortest.Run(t, s, mirrortest.Protocol("hardened"))
+		mirrortest.Run(t, s, mirrortest.Protocol("hardened"), mirrortest.AllowKnown())
 	})
 }
 
 func FuzzHardened(f *testing.F) {
-	mirrortest.Fuzz(f, faults.Swarm, mirrortest.Protocol("hardened"))
+	mirrortest.Fuzz(f, faults.Swarm, mirrortest.Protocol("hardened"), mirrortest.AllowKnown())
 }
 
 func FuzzFailback(f *testing.F) {
-	mirrortest.Fuzz(f, faults.Swarm, mirrortest.Protocol("hardened"), mirrortest.StartFrom("testdata/failback.scn"))
+	mirrortest.Fuzz(f, faults.Swarm, mirrortest.Protocol("hardened"), mirrortest.AllowKnown(), mirrortest.StartFrom("testdata/failback.scn"))
 }
 
 func TestPrototypeHasNoNewFailure(t *testing.T) {

@@ -13,6 +13,7 @@ import (
 	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
+	"mirrorsim/scenarios/internal/fuzzrun"
 	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
 )
@@ -229,10 +230,14 @@ func TestHistoriesThatContradictThemselves(t *testing.T) {
 // FuzzHistoryCheck is the same, with edits that fuzzing looks for.
 func FuzzHistoryCheck(f *testing.F) {
 	bases := historyBases(f)
-	for op := range byte(8) {
+	const starting = 8
+	for op := range byte(starting) {
 		f.Add(op, []byte{op, 0, 90, 1, 40, 7})
 	}
+	run := fuzzrun.Start(f, starting)
 	f.Fuzz(func(t *testing.T, base byte, edits []byte) {
+		defer run.Count(t)
 		checkEdited(t, bases[int(base)%len(bases)], edits[:min(len(edits), 16*editSize)])
 	})
+	run.Finish()
 }

@@ -96,7 +96,7 @@ var graph = map[string][]string{
 	"scenarios/guide":   scenario("format", "generate", "runner"),
 	"scenarios/audit":   scenario("format", "internal/kafkalog"),
 	"scenarios/mirrortest": scenario("explain", "catalogue", "corpus", "findings", "format", "generate", "inject",
-		"internal/mutate", "report", "runner", "shrink", "sweep"),
+		"internal/fuzzrun", "internal/mutate", "report", "runner", "shrink", "sweep"),
 	"scenarios/internal/...":            scenario(),
 	"scenarios/internal/mutate":         scenario("format", "generate", "runner"),
 	"scenarios/plan/internal/kafkatool": scenario("format", "internal/kafkalog", "plan/internal/kafkastate"),

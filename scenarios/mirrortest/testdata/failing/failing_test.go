@@ -110,15 +110,6 @@ func TestOwnFlag(t *testing.T) {
 
 func BenchmarkCustom(b *testing.B) { mirrortest.RunText(b, crash, noCrash) }
 
-// FuzzLate fails at a starting input that a plain go test does not run.
-func FuzzLate(f *testing.F) { mirrortest.Fuzz(f, faults.None, mirrortest.Seeds(1), noCrash) }
-
-// FuzzEdited passes its only starting input, and fails once an edit has added a crash.
-func FuzzEdited(f *testing.F) {
-	path := filepath.Join("testdata", "failback.scn")
-	mirrortest.Fuzz(f, faults.Swarm, mirrortest.Protocol("hardened"), mirrortest.StartFrom(path), noCrash)
-}
-
 // TestKilledWhileMinimizing ends the process as a timeout does, without flushing the test's log.
 func TestKilledWhileMinimizing(t *testing.T) {
 	violated := false

@@ -1,0 +1,72 @@
+package mirrortest
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+	"testing"
+	"time"
+
+	"mirrorsim/checkers"
+	"mirrorsim/scenarios/internal/fuzzrun"
+)
+
+// workerTime is the deadline of one input while fuzzing. Go reports an input that takes 10 seconds as a deadlock.
+const workerTime = 8 * time.Second
+
+// postponedRecords has the inputs that the workers could not decide in time, as JSON.
+const postponedRecords = "postponed"
+
+// timed is a test with another deadline. The zero time means that there is none.
+type timed struct {
+	TB
+	deadline time.Time
+}
+
+// Deadline is that of testing.T.
+func (t timed) Deadline() (time.Time, bool) { return t.deadline, !t.deadline.IsZero() }
+
+// checkOrPostpone checks x in a worker. If the run, or the search for a known cause of its failure, takes too long, the input neither
+// passes nor fails, and the coordinator checks it after fuzzing.
+func (z *fuzzer) checkOrPostpone(t *testing.T, x *trial, run *fuzzrun.Run, in fuzzInput) {
+	t.Helper()
+	x.postpone = func() {
+		record, err := json.Marshal(in)
+		must(t, err)
+		run.Send(t, postponedRecords, string(record))
+		t.SkipNow()
+	}
+	limited := timed{t, time.Now().Add(workerTime)}
+	ctx, cancel := halfOfTimeLeft(limited.deadline)
+	defer cancel()
+	o := x.options
+	o.Stop = func() bool { return ctx.Err() != nil }
+	result := x.run(limited, o)
+	if result.Stopped {
+		x.postpone()
+	}
+	z.judge(limited, x, result)
+}
+
+// checkPostponed checks the postponed inputs without a deadline, and saves the first that fails. -timeout does not apply to fuzzing.
+func (z *fuzzer) checkPostponed(f *testing.F, run *fuzzrun.Run) {
+	f.Helper()
+	records := slices.Compact(slices.Sorted(slices.Values(run.Received(postponedRecords))))
+	if len(records) == 0 {
+		return
+	}
+	_, _ = fmt.Fprintf(announcements, "mirrortest: checking %s that took too long for the fuzzer\n", // only to explain the wait
+		checkers.Several(len(records), "input", "inputs"))
+	var in fuzzInput
+	defer func() {
+		if f.Failed() {
+			path, err := in.save(fuzzrun.SavedDir(f))
+			must(f, err)
+			f.Logf("Failing input written to %s", path)
+		}
+	}()
+	for _, record := range records {
+		must(f, json.Unmarshal([]byte(record), &in))
+		z.check(timed{TB: f}, z.trialOf(f, in.Number, in.Data))
+	}
+}

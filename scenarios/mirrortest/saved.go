@@ -1,0 +1,51 @@
+package mirrortest
+
+import (
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strconv"
+)
+
+// savedNumber matches the number in the file of a fuzz input.
+var savedNumber = regexp.MustCompile(`(?m)^uint64\((\d+)\)`)
+
+// pinSaved rewrites the inputs that Go has saved in the index form, so that they run the same scenario after the list of bases changes.
+func (z *fuzzer) pinSaved(dir string) error {
+	files, err := os.ReadDir(dir)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	for _, file := range files {
+		if file.IsDir() {
+			continue
+		}
+		path := filepath.Join(dir, file.Name())
+		text, err := os.ReadFile(path)
+		if err != nil {
+			return err
+		}
+		match := savedNumber.FindSubmatch(text)
+		if match == nil {
+			continue
+		}
+		if number, err := strconv.ParseUint(string(match[1]), 10, 64); err == nil && z.pinned(number) != number {
+			text = savedNumber.ReplaceAllLiteral(text, fmt.Appendf(nil, "uint64(%d)", z.pinned(number)))
+			if err := os.WriteFile(path, text, 0o666); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// save writes the input as Go does for a failing one, and returns its path.
+func (in fuzzInput) save(dir string) (string, error) {
+	text := fmt.Appendf(nil, "go test fuzz v1\nuint64(%d)\n[]byte(%q)\n", in.Number, in.Data)
+	path := filepath.Join(dir, fmt.Sprintf("%.8x", sha256.Sum256(text)))
+	return path, errors.Join(os.MkdirAll(dir, 0o777), os.WriteFile(path, text, 0o666))
+}
