@@ -93,7 +93,7 @@ fuzz: ## run every fuzz target for FUZZTIME=10s; NAME=FuzzWorld runs one
 	@targets=$$(grep -rEo --include='*_test.go' --exclude-dir=testdata '^func $(or $(NAME),Fuzz[A-Za-z0-9_]*)\(' . | sed 's|/[^/]*:func | |; s|($$||'); \
 	test -n "$$targets" || { echo "no fuzz target is called $(NAME)"; exit 2; }; \
 	echo "$$targets" | while read -r dir name; do \
-		echo "$$dir $$name"; go test "$$dir" -short=false -run '^$$' -fuzz "^$$name\$$" -fuzztime $(FUZZTIME) -fuzzminimizetime 1x || exit 1; \
+		echo "$$dir $$name"; go test "$$dir" -short=false -run '^$$' -fuzz "^$$name\$$" -fuzztime $(FUZZTIME) -fuzzminimizetime 0 || exit 1; \
 	done
 
 java-leader: ## test the leader in docs/examples/java on the scenarios and on COUNT=2000 swarm seeds (needs JDK 17)
