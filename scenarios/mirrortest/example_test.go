@@ -80,7 +80,8 @@ func ExampleRules() {
 	rules := protocol.Rules{
 		TruncationOffset: func(in protocol.TruncationInput) int64 { return in.LastMirroredOffset - 1 },
 	}
-	result := mirrortest.RunFile(t, "testdata/failback.scn", mirrortest.Rules(rules), mirrortest.WantViolation("exact-cut"))
+	result := mirrortest.RunFile(t, "testdata/failback.scn", mirrortest.Protocol("hardened"), mirrortest.Rules(rules),
+		mirrortest.WantViolation("exact-cut"))
 	fmt.Println(result.ViolatedProperties())
 	// Output: [exact-cut clean-switch]
 }

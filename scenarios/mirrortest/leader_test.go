@@ -73,7 +73,8 @@ func TestLeaderUnderRapid(t *testing.T) {
 	setFlag(t, "rapid.checks", "25")
 	rapid.Check(t, under(Leader(leader.NewReference)))
 	setFlag(t, "rapid.checks", "2000")
-	wantHastyReport(t, failureOf(t, func(r *recorder) { rapid.Check(r, under(Leader(newHasty))) }))
+	minimized := saved(t, failureOf(t, func(r *recorder) { rapid.Check(r, under(Leader(newHasty))) }))
+	wantHastyReport(t, failureOf(t, func(r *recorder) { Run(r, minimized, Leader(newHasty)) }))
 }
 
 func FuzzReferenceLeader(f *testing.F) {
@@ -91,7 +92,7 @@ func TestLeaderFromAFuzzSeed(t *testing.T) {
 }
 
 func TestLeaderIsToldTheRevision(t *testing.T) {
-	for revision, want := range map[string]string{"": "hardened", "aligned": "aligned"} {
+	for revision, want := range map[string]string{"": "start-stop", "aligned": "aligned"} {
 		var got string
 		RunFile(t, failback, Protocol(revision), Leader(func(rules kip1279.Revision) leader.Machine {
 			return listening{leader.NewReference(rules), &got}

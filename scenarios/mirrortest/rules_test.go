@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"mirrorsim/faults"
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/internal/testenv"
 	view "mirrorsim/scenarios/report"
@@ -12,9 +13,18 @@ import (
 
 var neverTruncate = protocol.Rules{TruncationOffset: func(in protocol.TruncationInput) int64 { return in.Log.End() }}
 
+// The options are those of TestFailback and TestFailbackUnderFaults.
+func TestGuidesFirstTestsNeedLMETruncation(t *testing.T) {
+	for name, option := range map[string]Option{"strict": Strict(), "faults": Inject(faults.Light)} {
+		t.Run(name, func(t *testing.T) {
+			RunFile(t, failback, option, Seeds(20), Rules(neverTruncate), WantViolation("log-matching"))
+		})
+	}
+}
+
 func TestCheckRulesFindsAMaskedMistake(t *testing.T) {
 	testenv.Long(t)
-	RunFile(t, failback, Rules(neverTruncate))
+	RunFile(t, failback, Protocol("hardened"), Rules(neverTruncate))
 	report := failureOf(t, func(r *recorder) { CheckRules(r, neverTruncate) })
 	if strings.Contains(report, "mirrorsim run") || !strings.Contains(report, "go test") {
 		t.Errorf("want only the go test command:\n%s", report)
