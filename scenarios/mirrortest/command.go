@@ -8,8 +8,6 @@ import (
 	"runtime/debug"
 	"strings"
 
-	"pgregory.net/rapid"
-
 	"mirrorsim/scenarios/internal/fuzzrun"
 	"mirrorsim/scenarios/runner"
 )
@@ -19,7 +17,7 @@ var packageDir, _ = os.Getwd()
 
 // rerun returns the line of a report that says how to repeat t. input is the name of a fuzz target's starting input, or "".
 func rerun(t TB, input string) string {
-	if _, ok := t.(*rapid.T); ok && flagValue("rapid.nofailfile") == "true" {
+	if underRapid(t) && flagValue("rapid.nofailfile") == "true" {
 		return "Run go test with the -run and -rapid.seed that rapid prints above." // there is no fail file to replay
 	}
 	name := t.Name()

@@ -37,9 +37,15 @@ var (
 	announced sync.Map
 )
 
-// announce prints the first failure of a test at once, before any minimizing.
+// announce prints the first failure of a test at once, before any minimizing. Under rapid it omits the text: rapid stops shrinking
+// before the deadline, and reports the failure of another scenario.
 func announce(t TB, text string) {
-	if _, repeated := announced.LoadOrStore(t.Name(), true); !repeated {
-		_, _ = fmt.Fprintf(announcements, "mirrortest: %s fails in %s\n", t.Name(), text) // the log repeats it
+	if _, repeated := announced.LoadOrStore(t.Name(), true); repeated {
+		return
 	}
+	line := "fails in " + text
+	if underRapid(t) {
+		line = "fails, and rapid is shrinking the failure"
+	}
+	_, _ = fmt.Fprintf(announcements, "mirrortest: %s %s\n", t.Name(), line) // the log has the details
 }

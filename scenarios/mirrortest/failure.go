@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"mirrorsim/checkers"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/fuzzrun"
@@ -34,9 +35,12 @@ type failure struct {
 	deadline time.Time // of the test; zero if it has none
 	isNew    bool      // AllowKnown has found it to be no known finding
 	view     report.View
+
+	underRapid bool
 }
 
-// String minimizes the scenario, saves it and returns the report.
+// String minimizes the scenario, saves it and returns the report. It prints no second scenario after the one that rapid has logged,
+// unless a view refers to it.
 func (f *failure) String() string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%v\nFound in %s.\n", f.problem, f.where())
@@ -49,20 +53,37 @@ func (f *failure) String() string {
 		fmt.Fprintf(&b, "  %s\n", f.command)
 	}
 	s, heading := f.minimize()
-	if path, err := save(s); err != nil {
+	wantsView := f.view.Trace || f.view.At != ""
+	path, err := save(s)
+	switch {
+	case err != nil:
 		fmt.Fprintf(&b, "The scenario could not be saved: %v\n", err)
-	} else if needsGo {
-		fmt.Fprintf(&b, "The scenario below is saved as %s. Pass it to RunFile with this test's leader, rules and invariants.\n", path)
-	} else {
+	case needsGo:
+		fmt.Fprintf(&b, "The scenario is saved as %s. Pass it to RunFile with this test's leader, rules and invariants.\n", path)
+	default:
 		fmt.Fprintf(&b, "  mirrorsim run %s\n", runner.Quoted(path))
 	}
-	fmt.Fprintf(&b, "\n%s:\n\n%s", heading, s)
-	if needsGo || f.view.Trace || f.view.At != "" {
-		if err := recovered(func() error { return f.inspect(&b, s) }); err != nil {
-			fmt.Fprintln(&b, "\nThe view could not be shown:", err)
-		}
+	if logged := f.underRapid && f.scenario.Name == drawnName; logged && err == nil && !wantsView {
+		fmt.Fprintf(&b, "%s: %s, in that file.", heading, checkers.Several(len(s.Steps), "step", "steps"))
+	} else {
+		f.print(&b, s, heading, needsGo || wantsView)
 	}
 	return b.String()
+}
+
+// print writes the minimized scenario, and optionally the view of its run.
+func (f *failure) print(b *strings.Builder, s *format.Scenario, heading string, withView bool) {
+	shown := *s
+	if f.underRapid {
+		shown.Story = "" // it repeats the violation
+	}
+	fmt.Fprintf(b, "\n%s:\n\n%s", heading, &shown)
+	if !withView {
+		return
+	}
+	if err := recovered(func() error { return f.inspect(b, s) }); err != nil {
+		fmt.Fprintln(b, "\nThe view could not be shown:", err)
+	}
 }
 
 // errNoTime says why a stage of the report was left out.

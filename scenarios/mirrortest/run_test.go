@@ -69,7 +69,7 @@ func saved(t *testing.T, report string) *format.Scenario {
 	}
 	text, err := os.ReadFile(match[1])
 	must(t, err)
-	if !strings.Contains(report, "Minimized scenario:\n\n"+string(text)) {
+	if !strings.Contains(report, "[rapid] failed") && !strings.Contains(report, "Minimized scenario:\n\n"+string(text)) {
 		t.Errorf("the saved scenario is not the printed one:\n%s", report)
 	}
 	s, err := format.Parse(match[1], text)
