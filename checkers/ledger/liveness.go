@@ -20,6 +20,10 @@ type Pending struct {
 	Facts     [2]string // what is asked for, and what is so
 	Accepted  bool      // the wait is one that the design accepts (section 13): a limit, and no violation
 	Excuse    string    // why nothing is promised of it: the run went beyond the budget of faults; "" if it did not
+
+	// RetryStart is when the partition left a FAILED state in which it was allowed to stay, or 0. It may return to that state, so the
+	// outcome is open until the retry ends.
+	RetryStart id.Duration
 }
 
 // Task is one partition on one cluster of which one liveness property is asked.
@@ -154,7 +158,7 @@ func (l *Ledger) lost(c id.Cluster, core id.Set) bool {
 
 // PendingOf tells whether t is not done, and says why.
 func (l *Ledger) PendingOf(t Task, core id.Set) (Pending, bool) {
-	p := Pending{Property: t.Property, Cluster: t.Cluster, Partition: t.Pt.ID}
+	p := Pending{Property: t.Property, Cluster: t.Cluster, Partition: t.Pt.ID, RetryStart: optionalRetryStart(l, t, core)}
 	at := depend.At(t.Cluster, t.Pt.ID)
 	switch t.Property {
 	case property.IsrHeals:

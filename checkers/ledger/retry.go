@@ -34,23 +34,45 @@ func (r *retry) fold(stored typed.StateStored, now id.Duration) {
 
 // unretried says why a FAILED partition should have been tried again: the operator has asked for it, or the cause has passed.
 func (l *Ledger) unretried(t Task, core id.Set) (string, [2]string) {
-	cp, source := t.Cp, l.upstream(t.Pt, t.Cluster)
-	if cp.State != record.Failed || source == NoCluster || l.lost(source, core) {
+	if t.Cp.State != record.Failed {
 		return "", [2]string{}
 	}
-	from, reason, why := t.Pt.In[source], cp.Failure.reason, ""
-	passed := reason == record.SourceUnreachable || reason == record.StorageError || reason == record.PartitionMissing ||
-		reason == record.ReverseActive && !l.leadsBack(t.Pt, t.Cluster) || reason == record.CorruptBatch && from.corrupt == 0
-	switch {
-	case cp.recovered > cp.moved:
-		why = "RecoverMirrorTopics succeeded afterwards"
-	case passed && from.Registered && cp.Failure.inARow() <= l.Topology.PromptRetries:
-		why = "that is no longer true"
-	default:
+	reason := t.Cp.Failure.reason
+	why := owedRetry(l, t, reason, core)
+	if why == "" {
 		return "", [2]string{}
 	}
 	failed := "FAILED because " + reason.String()
 	return "is still " + failed + ", although " + why, [2]string{"the partition is " + failed, why}
+}
+
+// owedRetry says why the liveness phase requires t's partition to get over a failure with this reason. It returns "" if the partition
+// may stay FAILED.
+func owedRetry(l *Ledger, t Task, reason record.Reason, core id.Set) string {
+	cp, source := t.Cp, l.upstream(t.Pt, t.Cluster)
+	if source == NoCluster || l.lost(source, core) {
+		return ""
+	}
+	from := t.Pt.In[source]
+	passed := reason == record.SourceUnreachable || reason == record.StorageError || reason == record.PartitionMissing ||
+		reason == record.ReverseActive && !l.leadsBack(t.Pt, t.Cluster) || reason == record.CorruptBatch && from.corrupt == 0
+	switch {
+	case cp.recovered > cp.moved:
+		return "RecoverMirrorTopics succeeded afterwards"
+	case passed && from.Registered && cp.Failure.inARow() <= l.Topology.PromptRetries:
+		return "that is no longer true"
+	}
+	return ""
+}
+
+// optionalRetryStart returns when t's partition began the retry that it is in. It returns 0 if there is none, or if the partition
+// was not allowed to stay FAILED.
+func optionalRetryStart(l *Ledger, t Task, core id.Set) id.Duration {
+	r := &t.Cp.retry
+	if !r.underWay || l.Topics[t.Pt.Topic].Desired[t.Cluster] == record.WantStopped || owedRetry(l, t, r.reason, core) != "" {
+		return 0
+	}
+	return r.since
 }
 
 // foldRecoveryCalled notes a RecoverMirrorTopics request on each partition of its topic. index is that of the event.

@@ -49,10 +49,12 @@ func (r *Execution) converge(core id.Set, within id.Duration, keepMinISR bool, r
 			core = r.withMinISR(core)
 		}
 		r.settleNodes(r.upForGood(core))
-		if ready() && len(r.Ledger().Pending(core)) == 0 || r.World.Now() >= limit || r.ended() {
+		pending := r.Ledger().Pending(core)
+		end := phaseEnd(pending, limit, within)
+		if ready() && len(pending) == 0 || r.World.Now() >= end || r.ended() {
 			break
 		}
-		r.awaitEvent(limit)
+		r.awaitEvent(end)
 	}
 	if r.ended() {
 		return core, false
@@ -64,6 +66,18 @@ func (r *Execution) converge(core id.Set, within id.Duration, keepMinISR bool, r
 	}
 	r.Result.Accepted = r.watch().suite.Accepted()
 	return core, true
+}
+
+// phaseEnd returns when to judge the pending work. That is the limit, unless it falls within the retry of a partition that may stay
+// FAILED. Such a retry has the phase's length to end in, from its own start or from the limit, whichever is earlier.
+func phaseEnd(pending []checkers.Pending, limit, within id.Duration) id.Duration {
+	end := limit
+	for _, p := range pending {
+		if !p.Accepted {
+			end = max(end, min(p.RetryStart, limit)+within)
+		}
+	}
+	return end
 }
 
 // awaitEvent lets time pass in units of liveStep until the history has grown, because only an event changes what is pending.
