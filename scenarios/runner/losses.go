@@ -6,6 +6,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/model/id"
+	"mirrorsim/scenarios/runner/internal/reuse"
 )
 
 // ReportRecord is a record that the loss report lists.
@@ -50,6 +51,21 @@ func (r *Execution) reviewLosses() {
 		warnRanges(MarkerExpired, report.Uncommitted,
 			"was committed, but is aborted or open on a replica that missed the expired COMMIT marker", retainLonger)
 	}
+}
+
+// reuseWarnings warns of each range of offsets that a promoted copy uses again. Generated scenarios get these warnings too, because the
+// loss report does not show them.
+func reuseWarnings(ranges []reuse.Range, names *id.Names) (warnings []Warning) {
+	for _, x := range ranges {
+		warnings = append(warnings, Warning{
+			Kind: OffsetsReused,
+			Text: names.Cluster(x.Cluster) + "/" + names.Partition(x.Partition) + " " + offsetRange(x.First, x.Last),
+			Problem: "had been read by a consumer, but will hold new records: the copy had followed its source's log start offset back, " +
+				"and was promoted before it had caught up",
+			Remedy: "wait for a lag of 0 before the stop; a consumer that keeps its offset without a leader epoch skips the new records",
+		})
+	}
+	return warnings
 }
 
 // consecutive returns how many of the leading records are on one cluster at consecutive offsets.

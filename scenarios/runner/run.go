@@ -12,6 +12,7 @@ import (
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/history"
 	"mirrorsim/scenarios/runner/internal/measure"
+	"mirrorsim/scenarios/runner/internal/reuse"
 	"mirrorsim/sim"
 	"mirrorsim/sim/choice"
 )
@@ -136,6 +137,12 @@ func Run(s *format.Scenario, o Options) (_ *Result, err error) {
 		r.AlsoListen(r.reviewPromotion)
 		r.AlsoListen(r.reviewEffect)
 	}
+	var offsets reuse.Tracker
+	r.AlsoListen(func(e *event.Event) {
+		if r.World != nil {
+			offsets.Observe(r.Ledger(), e)
+		}
+	})
 	if err := r.Boot(); err != nil {
 		return nil, err
 	}
@@ -145,7 +152,7 @@ func Run(s *format.Scenario, o Options) (_ *Result, err error) {
 	}
 	r.Finish()
 	if !r.breached() {
-		r.Result.Warnings = r.warnings()
+		r.Result.Warnings = append(reuseWarnings(offsets.Reused(), r.Ledger().Topology.Names), r.warnings()...)
 	}
 	return r.Result, nil
 }

@@ -26,6 +26,7 @@ const (
 	DeletionUndone   WarningKind = "deletion-undone"   // records that DeleteRecords had deleted, or a revoked ACL, came back
 	ConfigMissed     WarningKind = "config-missed"     // a copy was promoted without a config change of its source
 	PartitionFailed  WarningKind = "partition-failed"  // a partition ends FAILED without further retries, and no expectation says so
+	OffsetsReused    WarningKind = "offsets-reused"    // a promoted copy gives new records the offsets of deleted ones that consumers had read
 )
 
 // Warning is a statement of a scenario that did not test what it seems to. See [Options.Strict].
@@ -55,7 +56,7 @@ func (w Warning) sameStatement(o Warning) bool { return w.Line == o.Line && w.Te
 func (w Warning) conclusive() bool {
 	return w.Kind == RequestFailed || w.Kind == PropertyExcused || w.Kind == TombstoneExpired || w.Kind == MarkerExpired ||
 		w.Kind == DeletionUndone || w.Kind == ConfigMissed || w.Kind == PartitionFailed || w.Kind == ChoiceUnused ||
-		strings.HasSuffix(w.Text, " on-schedule calm")
+		w.Kind == OffsetsReused || strings.HasSuffix(w.Text, " on-schedule calm")
 }
 
 // review collects the evidence for warnings during [Run]. It never affects the run, and forks have none.

@@ -119,6 +119,7 @@ var graph = map[string][]string{
 
 	"scenarios/runner/internal/expiry":  {"model/id", "model/record"},
 	"scenarios/runner/internal/measure": scenario(),
+	"scenarios/runner/internal/reuse":   scenario(),
 
 	"scenarios/brokers":                  scenario("catalogue", "findings", "format", "runner", "brokers/internal/...", "internal/cluster"),
 	"scenarios/internal/cluster":         {},
