@@ -17,7 +17,7 @@ func TestKnownLimits(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	rows := regexp.MustCompile("(corpus/limits/.*\\.scn)\\) \\| `([a-z-]+)`").FindAllStringSubmatch(string(page), -1)
+	rows := regexp.MustCompile("(corpus/limits/.*\\.scn)\\) \\|.*\\| `([a-z-]+)` \\|").FindAllStringSubmatch(string(page), -1)
 	if files, err := filepath.Glob("corpus/limits/*.scn"); err != nil || len(files) != len(rows) {
 		t.Fatalf("%d scenarios for %d rows in the manual (%v)", len(files), len(rows), err)
 	}

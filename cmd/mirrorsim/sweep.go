@@ -36,7 +36,7 @@ type sweepFlags struct {
 // sweepShrinkRuns is how many runs a sweep takes to shrink one failure, unless said.
 const sweepShrinkRuns = 600
 
-const allowKnownUsage = "name the published findings that occur, and fail only for other causes;\n" +
+const allowKnownUsage = "name the published findings and limits of hardened that occur, and fail only for other causes;\n" +
 	"with --leader, put the flaws of the KIP's text down to the design, and fail only for the leader's own"
 
 func sweepCommand(asJSON *bool) *cobra.Command {

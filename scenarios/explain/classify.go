@@ -15,7 +15,7 @@ import (
 
 // Verdict divides the failures of a run into known findings and the first new failure.
 type Verdict struct {
-	// Findings account for the known failures, in the order of the run. See [Finding.SameFix].
+	// Findings account for the known failures, in the order of the run. Limits come last. See [Finding.SameFix] and [Finding.Limit].
 	Findings []Finding
 	// New is the first failure that no finding accounts for, or nil.
 	New *runner.Problem
@@ -32,12 +32,15 @@ type Verdict struct {
 	Advice string
 }
 
-// Classify decides whether a run fails only by published findings. r is the result of running s with o under d, which may be nil
-// for the scenario's own protocol.
+// Classify decides whether a run fails only by published findings and known limits. r is the result of running s with o under d, which
+// may be nil for the scenario's own protocol.
 //
 // A violation is known if a finding's fix removes it, and not by chance. The fix is trusted if the finding's own scenario has the
 // same symptom. Any other symptom is minimized and confirmed as [Explain] does it. The run is repeated with more and more fixes
 // until it passes, and once with all of them, so a known failure cannot hide a later one.
+//
+// The known limits of hardened have no fix. A violation is put down to one if the run shows that limit's mechanism for the very record,
+// broker or group that the violation names, and if the same check fails under plain hardened.
 //
 // A failure is always new if it needs the caller's rules or options, if it violates a custom invariant, or if this build violates
 // the property in a finding's scenario where the published revision does not. A published fix among those options does not make a
@@ -79,10 +82,12 @@ func classifyCauses(ctx context.Context, s *format.Scenario, d *runner.Design, o
 	}
 	c.results[c.design.Config] = r
 	v := c.classify(ctx)
+	v.Findings = appendNew(v.Findings, c.limitsIn(ctx, v.Design.Config)...)
 	if v.New != nil {
 		v.Design = fixed(c.design, c.needed(ctx, v.Design.Config))
 		v.Result = c.run(ctx, v.Design.Config)
-		*v.New, _ = v.Result.Find(v.New.Property, v.New.Group)
+		first, _ := v.Result.Find(v.New.Property, v.New.Group)
+		*v.New, _ = c.otherThanLimit(ctx, v.Design.Config, first, first.Group)
 	}
 	if v.New == nil && c.hung != nil {
 		v.Findings, v.Result = nil, c.hung
@@ -110,7 +115,7 @@ func Exposed(ctx context.Context, s *format.Scenario, d *runner.Design) ([]Findi
 	}
 	c.own, c.baseline, c.published = nil, c.design.Config, c.design.Config
 	if v := c.classify(ctx); c.hung == nil && (v.New == nil || v.New.Property == runner.Expectation) {
-		return v.Findings, c.err
+		return appendNew(v.Findings, c.limitsIn(ctx, v.Design.Config)...), c.err
 	}
 	return nil, c.err
 }
@@ -184,9 +189,9 @@ func (c *inquiry) classify(ctx context.Context) *Verdict {
 	}
 	// An option can hide a failure by shifting its timing. The run with all fixes is a second chance to see it.
 	if all := fixed(c.design, allFixes(c.design.Config, c.own)); len(v.Findings) > 0 {
-		r := c.run(ctx, all.Config)
-		if problems := r.Problems(); len(problems) > 0 && problems[0].Property != runner.Expectation { // violations come first
-			v.New, v.Why, v.Design, v.Result = &problems[0], unexplained(nil), all, r
+		problems := c.beyondLimits(ctx, all.Config)
+		if len(problems) > 0 && problems[0].Property != runner.Expectation { // violations come first
+			v.New, v.Why, v.Design, v.Result = &problems[0], unexplained(nil), all, c.run(ctx, all.Config)
 		}
 	}
 	return v
@@ -261,11 +266,11 @@ func (c *inquiry) familiar(p runner.Problem) bool {
 		slices.ContainsFunc(flaws(), func(f *flaw) bool { return f.property == p.Property && f.appliesTo(c.baseline) })
 }
 
-// problems returns the failures of the run under d. An expectation that the user's protocol meets does not count, since it may
-// describe what a fix changes. All count if a step ended the user's run early.
+// problems returns the failures of the run under d, without known limits. An expectation that the user's protocol meets does not count,
+// since it may describe what a fix changes. All count if a step ended the user's run early.
 func (c *inquiry) problems(ctx context.Context, d *runner.Design) []runner.Problem {
 	cutShort := slices.ContainsFunc(c.run(ctx, c.design.Config).Failures, unfinished)
-	return slices.DeleteFunc(c.run(ctx, d.Config).Problems(), func(p runner.Problem) bool {
+	return slices.DeleteFunc(c.beyondLimits(ctx, d.Config), func(p runner.Problem) bool {
 		return p.Property == runner.Expectation && !cutShort && !c.shows(ctx, c.design.Config, p)
 	})
 }

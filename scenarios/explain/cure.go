@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"mirrorsim/model/protocol"
+	"mirrorsim/scenarios/explain/internal/mechanism"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 )
@@ -16,6 +17,7 @@ type trial struct {
 	options    runner.Options
 	results    map[protocol.Config]*runner.Result
 	mechanisms map[failureUnder]mechanisms
+	limits     map[failureUnder]*mechanism.Limit
 	hung       *runner.Result // a run in which a leader under test gave no answer; it shows no failure, but proves no fix
 	err        error          // the first error; every later run is then empty
 }
@@ -29,6 +31,7 @@ type failureUnder struct {
 // newTrial takes the schedule and the invariants from o, and none of its listeners.
 func newTrial(s *format.Scenario, o runner.Options) *trial {
 	return &trial{scenario: s, results: map[protocol.Config]*runner.Result{}, mechanisms: map[failureUnder]mechanisms{},
+		limits:  map[failureUnder]*mechanism.Limit{},
 		options: runner.Options{Choices: o.Choices, Net: o.Net, Invariants: o.Invariants, Strict: o.Strict, CrossCheck: true}}
 }
 

@@ -5,6 +5,8 @@
 //
 //	x, err := explain.Explain(ctx, scenario, shrink.ShrinkOptions{Design: design})
 //
+// A failure that no fix removes is new, unless it shows the mechanism of a known limit of hardened. [Finding.Limit] marks those.
+//
 // # Confirming a fix
 //
 // An option can hide a failure by shifting its timing, so a fix must work on most of up to nine failing schedules. An option can also

@@ -17,7 +17,7 @@ import (
 
 // Explanation says why a run fails.
 type Explanation struct {
-	Known    bool       `json:"known"`              // every failure is a published finding
+	Known    bool       `json:"known"`              // every failure is a published finding or a known limit
 	Partial  bool       `json:"partial,omitempty"`  // only the selected failure was examined
 	Findings []string   `json:"findings"`           // the names of all findings below, and of their root causes
 	SameFix  []string   `json:"same_fix,omitempty"` // those of the names whose fix was needed, but whose mechanism was not seen
@@ -72,13 +72,12 @@ func Explain(ctx context.Context, s *format.Scenario, o shrink.ShrinkOptions) (*
 		x.add(f)
 		o.Design = fixed(o.Design, f.cure)
 		x.Fixes = difference(o.Design.Config, c.design.Config).strings()
-		rest := c.problems(ctx, o.Design)
-		if single || len(f.cure) == 0 || len(rest) == 0 || len(x.Failures) == maxFailures {
+		if single || len(f.cure) == 0 && f.New != "" || len(x.Failures) == maxFailures {
 			break
 		}
-		next := c.run(ctx, o.Design.Config).Ranked()[0]
-		if next.Property == runner.Expectation {
-			next = rest[0] // some expectations do not count
+		next, found := c.nextFailure(ctx, o.Design, x.Findings)
+		if !found {
+			break
 		}
 		o.Property, o.Group = next.Property, next.Group
 	}
@@ -96,6 +95,20 @@ func Explain(ctx context.Context, s *format.Scenario, o shrink.ShrinkOptions) (*
 		x.add(f)
 	}
 	return x, c.err
+}
+
+// nextFailure returns the worst failure of the run under d, apart from the limits that have been named.
+func (c *inquiry) nextFailure(ctx context.Context, d *runner.Design, named []string) (runner.Problem, bool) {
+	for _, p := range c.run(ctx, d.Config).Ranked() {
+		limit := c.limitOfGroup(ctx, d.Config, p)
+		if p.Property != runner.Expectation && (limit == nil || !slices.Contains(named, limit.Name)) {
+			return p, true
+		}
+	}
+	if rest := c.problems(ctx, d); len(rest) > 0 { // some expectations do not count
+		return rest[0], true
+	}
+	return runner.Problem{}, false
 }
 
 // maxFailures ends the search if fixes keep undoing each other.
@@ -126,6 +139,11 @@ func (c *inquiry) explain(ctx context.Context, o shrink.ShrinkOptions, keep fix)
 	if o.Found != "" {
 		o.Found = strings.Join(append([]string{o.Found}, c.needed(ctx, config).strings()...), " --set ")
 	}
+	if p, found := selected(c.run(ctx, config), o.Property, o.Group); found {
+		if limit := c.limitOfGroup(ctx, config, p); limit != nil {
+			return c.explainLimit(ctx, o, p, limit)
+		}
+	}
 	guess := c.guess(ctx, &o, keep)
 	small, err := shrink.Shrink(ctx, c.scenario, o)
 	if err != nil {
@@ -133,12 +151,8 @@ func (c *inquiry) explain(ctx context.Context, o shrink.ShrinkOptions, keep fix)
 	}
 	p := small.Problem
 	k := newConfirmation(ctx, small.Scenario, config, p, o.Invariants)
-	f := &Failure{Property: p.Property, Harm: p.Harm, Sentence: p.Sentence, Findings: []Finding{}, New: c.introduced(ctx, o.Design, p),
-		Original: small.Original.Sentence, OriginalHarm: small.Original.Harm, Reproduce: o.Found,
-		Steps: small.After.Steps, Scenario: string(small.Scenario.AppendText(nil))}
-	if !c.shows(ctx, c.design.Config, small.Original) {
-		f.after = c.needed(ctx, config)
-	}
+	f := c.minimizedFailure(ctx, o, small)
+	f.New = c.introduced(ctx, o.Design, p)
 	r := k.schedules[0].run(ctx, config)
 	occurred := c.occurred(ctx, config, small.Original)
 	suspects := occurred.first(c.suspects(config, p.Property, r, c.scenario, small.Scenario))
@@ -177,6 +191,18 @@ func (c *inquiry) explain(ctx context.Context, o shrink.ShrinkOptions, keep fix)
 	return f, k.schedules[0].err
 }
 
+// minimizedFailure describes the result of minimizing with o. It has no cause yet.
+func (c *inquiry) minimizedFailure(ctx context.Context, o shrink.ShrinkOptions, small *shrink.Shrunk) *Failure {
+	p := small.Problem
+	f := &Failure{Property: p.Property, Harm: p.Harm, Sentence: p.Sentence, Findings: []Finding{},
+		Original: small.Original.Sentence, OriginalHarm: small.Original.Harm, Reproduce: o.Found,
+		Steps: small.After.Steps, Scenario: string(small.Scenario.AppendText(nil))}
+	if !c.shows(ctx, c.design.Config, small.Original) {
+		f.after = c.needed(ctx, o.Design.Config)
+	}
+	return f
+}
+
 // worse returns the worst violation of each property that does more harm than f in the whole run, and that f's cure removes.
 // No later failure reports them, and minimizing drops them.
 func (c *inquiry) worse(ctx context.Context, config protocol.Config, f *Failure) (list []runner.Problem) {
@@ -194,7 +220,8 @@ func (c *inquiry) worse(ctx context.Context, config protocol.Config, f *Failure)
 // guess returns a cure for the selected failure of the whole run, or nil. Many causes share a group, so it also has o keep the
 // cause while minimizing: the cure must still work, and the mechanisms that it addresses must still occur. But once a smaller
 // scenario fails even with every fix, that failure is kept instead, because the cure may only have avoided the trigger of another
-// bug. That holds only for violations: any protocol misses an expectation once the steps that lead up to it are gone.
+// bug. That holds only for violations: any protocol misses an expectation once the steps that lead up to it are gone. No failure is
+// minimized into a known limit.
 func (c *inquiry) guess(ctx context.Context, o *shrink.ShrinkOptions, keep fix) fix {
 	config := o.Design.Config
 	r := c.run(ctx, config)
@@ -216,7 +243,7 @@ func (c *inquiry) guess(ctx context.Context, o *shrink.ShrinkOptions, keep fix) 
 		if !incurable && p.Property == runner.Expectation {
 			return false
 		}
-		remains := t.shows(ctx, allFixed, p)
+		remains := t.shows(ctx, allFixed, p) && c.limitWhenMinimized(ctx, s, allFixed, p) == nil
 		incurable = incurable || remains
 		return remains
 	}

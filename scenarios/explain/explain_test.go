@@ -102,8 +102,9 @@ func TestExplainTellsTheWholeCause(t *testing.T) {
 
 func TestExplainSaysThatACauseIsUnknown(t *testing.T) {
 	testenv.Long(t)
-	limit := must(format.Parse("limit", must(os.ReadFile("../corpus/limits/both-compacted-after-expiry.scn"))))
-	x := explained(t, limit, design("aligned"))
+	never := runner.Invariant{Name: "never", AtEnd: func(*checkers.Ledger) error { return errors.New("the run has ended") }}
+	x := must(Explain(t.Context(), anonymous("cut-into-a-gap"),
+		shrink.ShrinkOptions{Design: design("hardened"), Invariants: []runner.Invariant{never}}))
 	if text := x.Text(false); x.Known || len(x.Failures[len(x.Failures)-1].Fixes) > 0 || !strings.Contains(text, "The cause is unknown") {
 		t.Errorf("a failure without a fix was explained:\n%s", x.Text(false))
 	}

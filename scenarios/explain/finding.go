@@ -12,7 +12,8 @@ import (
 	"mirrorsim/scenarios/runner"
 )
 
-// Finding is a published flaw. `mirrorsim run NAME` runs its scenario.
+// Finding is a published flaw, or a known limit of hardened. `mirrorsim run NAME` runs a flaw's scenario, and a limit's is in
+// scenarios/corpus/limits.
 type Finding struct {
 	Name  string `json:"name"`
 	Title string `json:"title"`
@@ -21,6 +22,8 @@ type Finding struct {
 	// SameFix says that the finding's fix removes the failure, but its mechanism was not seen in the run. Title and Harm then do not
 	// describe the run.
 	SameFix bool `json:"same_fix,omitempty"`
+	// Limit says that this is a known limit of hardened, which has no fix. docs/properties.md lists them.
+	Limit bool `json:"limit,omitempty"`
 }
 
 // Label returns the finding's name, after "has the same fix as" if its mechanism was not seen.
@@ -36,6 +39,9 @@ func (f Finding) String() string {
 	if f.SameFix {
 		return f.Label()
 	}
+	if f.Limit {
+		return f.Name + ": " + f.Title + " (a limit of hardened, with no fix)"
+	}
 	return f.Name + ": " + f.Title
 }
 
@@ -48,6 +54,9 @@ func LeadFindings(ctx context.Context, s *format.Scenario, d *runner.Design, o r
 		return nil, err
 	}
 	c.results[c.design.Config] = r
+	if limit := c.limitBehind(ctx, c.design.Config, ranked[0]); limit != nil {
+		return []Finding{describeLimit(limit)}, c.err
+	}
 	if foreign, _ := c.foreign(ctx, c.design, ranked[:1]); foreign != nil {
 		return nil, c.err
 	}
@@ -126,7 +135,7 @@ func summary(findings []Finding, occurred mechanisms) (list []Finding) {
 }
 
 func describe(s *format.Scenario, sameFix bool) Finding {
-	return Finding{s.Name, s.Title.Text, s.Finding.Harm, s.Finding.Cause, sameFix}
+	return Finding{Name: s.Name, Title: s.Title.Text, Harm: s.Finding.Harm, Cause: s.Finding.Cause, SameFix: sameFix}
 }
 
 func findingNamed(name string) *format.Scenario {

@@ -27,9 +27,9 @@ func (x *Explanation) Text(verbose bool) string {
 		b.WriteString("Only the selected failure was examined. The run may have others, which may be new.\n")
 	}
 	if x.Known {
-		narrate.WriteFolded(&b, "known: ", strings.Join(x.labels(), ", ")+" (see FINDINGS.md)")
+		narrate.WriteFolded(&b, "known: ", strings.Join(x.labels(), ", ")+" (see "+strings.Join(x.pages(), " and ")+")")
 	} else {
-		b.WriteString("new: the run has a failure that is not a known finding of this revision\n")
+		b.WriteString("new: the run has a failure that is not a known finding or limit of this revision\n")
 	}
 	return b.String()
 }
@@ -38,6 +38,20 @@ func (x *Explanation) labels() (list []string) {
 	for _, f := range x.Failures {
 		for _, finding := range f.Findings {
 			list = appendNew(list, finding.Label())
+		}
+	}
+	return list
+}
+
+// pages returns the pages that describe the findings and limits.
+func (x *Explanation) pages() (list []string) {
+	for _, f := range x.Failures {
+		for _, finding := range f.Findings {
+			if finding.Limit {
+				list = appendNew(list, "docs/properties.md#known-limits-of-hardened")
+			} else {
+				list = appendNew(list, "FINDINGS.md")
+			}
 		}
 	}
 	return list
@@ -58,6 +72,8 @@ func (f *Failure) write(b *strings.Builder, scenario bool) {
 			narrate.WriteFolded(b, "  Also:      ", "another part of the failure "+finding.String())
 		case finding.SameFix:
 			narrate.WriteFolded(b, "  Finding:   ", "no known mechanism was seen in this run, but the failure "+finding.String())
+		case finding.Limit:
+			narrate.WriteFolded(b, "  Limit:     ", finding.String())
 		case finding.Cause != "":
 			narrate.WriteFolded(b, "  Finding:   ", finding.String()+" (a variant of "+finding.Cause+")")
 		default:

@@ -12,6 +12,21 @@ import (
 // Occurred repeats a run that has failure p, and returns the sorted names of the findings whose evidence precedes p.
 // An unmet expectation has no evidence.
 func Occurred(s *format.Scenario, o runner.Options, p runner.Problem) (names []string, err error) {
+	scene, err := sceneOf(s, o, p)
+	if scene == nil {
+		return nil, err
+	}
+	for name, facts := range evidence {
+		if all(facts...)(scene) {
+			names = append(names, name)
+		}
+	}
+	slices.Sort(names)
+	return names, nil
+}
+
+// sceneOf repeats a run and returns the scene of its violation p. It returns nil if p is no violation of that run.
+func sceneOf(s *format.Scenario, o runner.Options, p runner.Problem) (*scene, error) {
 	if p.Property == runner.Expectation {
 		return nil, nil
 	}
@@ -26,13 +41,8 @@ func Occurred(s *format.Scenario, o runner.Options, p runner.Problem) (names []s
 		return nil, nil
 	}
 	scene := newScene(rec.history, r.Ledger, p.Property, v, rec.complete)
-	for name, facts := range evidence {
-		if all(facts...)(scene) {
-			names = append(names, name)
-		}
-	}
-	slices.Sort(names)
-	return names, nil
+	scene.clusters = s.Clusters
+	return scene, nil
 }
 
 // recorder keeps the events of a run up to the one that reveals a problem. If only the end of the run reveals it, it keeps all.

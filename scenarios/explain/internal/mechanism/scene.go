@@ -11,6 +11,7 @@ import (
 	"mirrorsim/checkers"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
+	"mirrorsim/scenarios/format"
 )
 
 // scene is one violation with the events that led up to it.
@@ -18,6 +19,7 @@ type scene struct {
 	checkers.Violation
 	property  string
 	ledger    *checkers.Ledger // at the end of the run; only for names and the topology
+	clusters  []format.Cluster // as declared, by id
 	history   events           // of the whole run, up to the violation
 	cluster   id.Cluster       // of the violation
 	partition id.Partition     // of the violation; topic 0 if it concerns none
@@ -75,6 +77,11 @@ func (s *scene) number(pattern *regexp.Regexp) int64 {
 	}
 	n, _ := strconv.ParseInt(m[1], 10, 64) // the group has matched digits
 	return n
+}
+
+// cited returns the event with one of the violation's indexes, or nil.
+func (s *scene) cited(index uint64) *event.Event {
+	return s.history.last(func(e *event.Event) bool { return e.Index == index })
 }
 
 func (s *scene) clusterOf(n id.Node) id.Cluster { return s.ledger.Cluster(n) }

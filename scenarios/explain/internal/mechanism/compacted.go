@@ -1,0 +1,159 @@
+package mechanism
+
+import (
+	"regexp"
+	"slices"
+
+	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// logRecord is one record of the violated partition, on whichever cluster.
+type logRecord struct {
+	record.Record
+	offset int64
+}
+
+var (
+	recordOffset = regexp.MustCompile(`offsets? (\d+)`)
+	recordKey    = regexp.MustCompile(`key=(\d+)`)
+	recordCount  = regexp.MustCompile(`without (\d+) records`)
+)
+
+// forEachNamedRecord requires a statement about the record that the sentence names. If the sentence counts further records, the
+// statement must hold for that many.
+func forEachNamedRecord(holds func(*scene, logRecord) bool) fact {
+	return func(s *scene) bool {
+		matching := slices.DeleteFunc(s.records(), func(x logRecord) bool { return !holds(s, x) })
+		named := func(x logRecord) bool {
+			return x.offset == s.number(recordOffset) && int64(x.Key) == s.number(recordKey)
+		}
+		return slices.ContainsFunc(matching, named) && int64(len(matching)) >= s.number(recordCount)
+	}
+}
+
+// records returns every record that the violated cluster has appended.
+func (s *scene) records() (list []logRecord) {
+	for _, e := range s.here.where(kind(event.Appended)) {
+		for _, x := range recordsOf(typed.AsAppended(&e).Batch) {
+			if !slices.Contains(list, x) {
+				list = append(list, x)
+			}
+		}
+	}
+	return list
+}
+
+// recordsOf returns the records of b, which may be nil.
+func recordsOf(b *record.Batch) (list []logRecord) {
+	if b == nil {
+		return nil
+	}
+	for i, r := range b.Records {
+		list = append(list, logRecord{r, b.OffsetOf(i)})
+	}
+	return list
+}
+
+// stores selects the appends and refills that put a matching record into a log.
+func stores(matches func(logRecord) bool) test {
+	return func(e *event.Event) bool {
+		switch e.Kind {
+		case event.Appended:
+			return slices.ContainsFunc(recordsOf(typed.AsAppended(e).Batch), matches)
+		case event.Refilled:
+			return slices.ContainsFunc(recordsOf(typed.AsRefilled(e).Batch), matches)
+		}
+		return false
+	}
+}
+
+func (x logRecord) equals(y logRecord) bool { return x == y }
+
+func (x logRecord) isOlderThan(y logRecord) bool { return x.Key == y.Key && x.offset < y.offset }
+
+// compactionIn returns the last compaction among one cluster's events that removed x from a log while the cluster had a newer record of
+// its key, or nil.
+func (x logRecord) compactionIn(h events) *event.Event {
+	return h.last(compactionOf(x.offset), func(e *event.Event) bool {
+		earlier := h.before(e)
+		remains := slices.Contains(recordsOf(typed.AsCompacted(e).Batch), x)
+		return !remains && earlier.has(by(e.Node), stores(x.equals)) && earlier.has(stores(x.isOlderThan))
+	})
+}
+
+// failbackAfterCompacting returns the lookup of an alignment in which cluster c truncated its log after it had compacted x, or nil.
+func (s *scene) failbackAfterCompacting(c id.Cluster, x logRecord) *event.Event {
+	h := s.on(c)
+	cut := h.after(h.first(compactionOf(x.offset))).last(removal)
+	if x.compactionIn(h.before(cut)) == nil {
+		return nil
+	}
+	return h.before(cut).last(answeredLookup)
+}
+
+// compactedOnBothClusters: a cluster compacted x and failed back, and x had expired on its source in favour of a record that the violated
+// cluster has not committed. The cluster that failed back is the violated one, or one that it follows.
+func (s *scene) compactedOnBothClusters(x logRecord) bool {
+	for c := range id.Cluster(s.ledger.Clusters) {
+		lookup := s.failbackAfterCompacting(c, x)
+		if lookup == nil || c != s.cluster && !s.followedTruncation(c, x) {
+			continue
+		}
+		source := s.on(s.sourceOf(lookup))
+		// A cleaner that chooses by key keeps the value at the failover. Only its expiry, which names the offsets, may remove it.
+		if expiry := x.compactionIn(source); expiry != nil && !typed.AsCompacted(expiry).ByKey && !s.copiedSuccessor(x, source) {
+			return true
+		}
+	}
+	return false
+}
+
+// followedTruncation: the violated cluster truncated x after cluster c had truncated that offset.
+func (s *scene) followedTruncation(c id.Cluster, x logRecord) bool {
+	return s.here.after(s.on(c).first(truncationOf(x.offset))).has(truncationOf(x.offset))
+}
+
+// copiedSuccessor: the log that the sentence names holds a committed record of x's key that the source wrote after x.
+func (s *scene) copiedSuccessor(x logRecord, source events) bool {
+	sourcesOwn := func(y logRecord) bool { return x.isOlderThan(y) && source.has(ownWrite, stores(y.equals)) }
+	return s.here.has(s.byNamedNode, stores(sourcesOwn), kind(event.Appended), func(e *event.Event) bool {
+		b, later := typed.AsAppended(e).Batch, s.here.after(e)
+		commits := is(func(write typed.Appended) bool {
+			return write.Batch.Control == record.Commit && write.ProducerID == b.ProducerID
+		})
+		return !later.has(by(e.Node), truncationOf(b.Last)) && (!b.Transactional || later.has(by(e.Node), commits))
+	})
+}
+
+// survivesOnOneReplica: the violated cluster compacted x and failed back to a source that had copied the gap, while one of its replicas
+// kept x.
+func (s *scene) survivesOnOneReplica(x logRecord) bool {
+	lookup := s.failbackAfterCompacting(s.cluster, x)
+	if lookup == nil || typed.AsLookupReturned(lookup).Offset <= x.offset || s.on(s.sourceOf(lookup)).has(stores(x.equals)) {
+		return false
+	}
+	return s.here.has(stores(x.equals), func(e *event.Event) bool {
+		own := s.here.after(e).where(by(e.Node))
+		compacted := own.has(compactionOf(x.offset), func(e *event.Event) bool {
+			return !slices.Contains(recordsOf(typed.AsCompacted(e).Batch), x)
+		})
+		return !compacted && !own.has(truncationOf(x.offset))
+	})
+}
+
+var batchEpoch = regexp.MustCompile(`\(leader epoch (\d+)`)
+
+// initialLogsShareNamedEpoch: the initial logs have different batches at the offset that the sentence names, both in the named epoch.
+func (s *scene) initialLogsShareNamedEpoch() bool {
+	offset := s.offset()
+	initial := s.history.where(appendedInEpoch(int32(s.number(batchEpoch))), func(e *event.Event) bool {
+		write := typed.AsAppended(e)
+		return e.At == 0 && write.Partition == s.partition && write.BaseOffset <= offset && offset < write.LogEnd
+	})
+	return initial.has(func(e *event.Event) bool {
+		return typed.AsAppended(e).Batch.CRC != typed.AsAppended(&initial[0]).Batch.CRC
+	})
+}

@@ -1,0 +1,88 @@
+package mechanism
+
+import (
+	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// registeredLeader returns the leader in the metadata log after the events of one partition on one cluster, or id.None.
+func (h events) registeredLeader() id.Node {
+	registration := h.last(kind(event.PartitionChanged))
+	if registration == nil {
+		return id.None
+	}
+	return typed.AsPartitionChanged(registration).Leader
+}
+
+// believesItLeads reports whether broker n takes itself for the leader after the events of one partition.
+func (h events) believesItLeads(n id.Node) bool {
+	role := h.last(by(n), kind(event.BecameLeader, event.BecameFollower, event.Recovered))
+	return role != nil && role.Kind == event.BecameLeader
+}
+
+// followsUndoneTruncation: the mirror truncated no further than a leader of its source had, and another broker, which never truncated
+// the named batch, has since taken over there.
+func (s *scene) followsUndoneTruncation() bool {
+	removesBatch := truncationOf(s.offset())
+	cut := s.cited(s.Events[0])
+	if cut == nil || !removesBatch(cut) {
+		return false
+	}
+	fetch := s.on(s.clusterOf(cut.Node)).before(cut).last(kind(event.MirrorFetched), by(cut.Node))
+	if fetch == nil {
+		return false
+	}
+	deposed := typed.AsMirrorFetched(fetch).Source
+	source := s.on(s.clusterOf(deposed))
+	theirs := source.before(cut).last(by(deposed), removesBatch)
+	if theirs == nil || !source.before(theirs).believesItLeads(deposed) {
+		return false
+	}
+	successor := source.registeredLeader()
+	undone := successor != deposed && !source.after(theirs).has(by(successor), removesBatch)
+	return undone && typed.AsTruncated(cut).LogEnd >= typed.AsTruncated(theirs).LogEnd
+}
+
+// readsDeposedLeader: after the leader had truncated the skipped offset, the group read that offset on a deposed leader that had not.
+func (s *scene) readsDeposedLeader() bool {
+	skipped := s.offset()
+	e := s.history.last(s.byNamedNode, is(func(read typed.ConsumerRead) bool {
+		return read.Partition == s.partition && read.Cluster == s.cluster && read.From <= skipped && skipped < read.To
+	}))
+	if e == nil {
+		return false
+	}
+	broker, earlier := typed.AsConsumerRead(e).Broker, s.here.before(e)
+	cut := earlier.last(truncationOf(skipped), func(x *event.Event) bool { return s.here.before(x).believesItLeads(x.Node) })
+	if cut == nil || cut.Node == broker || earlier.after(cut).has(by(broker), truncationOf(skipped)) {
+		return false
+	}
+	return earlier.registeredLeader() != broker
+}
+
+// asksDeposedCoordinator: the group fetched an offset above the skipped one after its coordinator had lowered it, and at that lowering
+// another broker still took itself for the coordinator.
+func (s *scene) asksDeposedCoordinator() bool {
+	skipped := s.offset()
+	fetch := s.history.last(s.byNamedNode, is(func(fetch typed.OffsetFetched) bool {
+		return fetch.Partition == s.partition && fetch.Cluster == s.cluster && fetch.Offset > skipped
+	}))
+	lowering := s.here.before(fetch).last(is(func(commit typed.OffsetStored) bool {
+		return commit.Origin == record.CommitLower && commit.Group == fetch.Node && commit.Offset <= skipped
+	}))
+	if lowering == nil {
+		return false
+	}
+	earlier := s.history.before(lowering)
+	write := earlier.last(by(lowering.Node), appended(event.FromInternal)) // to the group's partition of __consumer_offsets
+	if write == nil {
+		return false
+	}
+	offsets := earlier.where(func(e *event.Event) bool { return e.Partition == write.Partition })
+	return offsets.has(kind(event.BecameLeader), func(e *event.Event) bool {
+		down := earlier.after(e).has(by(e.Node), kind(event.Crashed))
+		return e.Node != lowering.Node && s.clusterOf(e.Node) == s.cluster && !down && offsets.believesItLeads(e.Node)
+	})
+}

@@ -1,0 +1,99 @@
+package mechanism
+
+import (
+	"slices"
+
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
+)
+
+// Limit is a way in which hardened is known to violate a property.
+type Limit struct {
+	Name       string // of its scenario in scenarios/corpus/limits
+	Title      string
+	Harm       string // as in format.Finding
+	properties []string
+	evidence   fact
+}
+
+var limits = []Limit{
+	{
+		Name:       "both-compacted-after-expiry",
+		Title:      "A key that both clusters have compacted is lost by an early promotion",
+		Harm:       "loss",
+		properties: []string{"promotion-keeps"},
+		evidence:   forEachNamedRecord((*scene).compactedOnBothClusters),
+	},
+	{
+		Name:       "old-value-on-one-replica",
+		Title:      "A failback leaves a compacted value on one replica only",
+		Harm:       "loss",
+		properties: []string{"promotion-keeps", "electable-complete", "client-records"},
+		evidence: all(either(says("no newer record of its key"), says("replica-differs")),
+			forEachNamedRecord((*scene).survivesOnOneReplica)),
+	},
+	{
+		Name:       "initial-state-shared-epoch",
+		Title:      "A refill mixes two clusters' batches of one leader epoch",
+		Harm:       "divergence",
+		properties: []string{"log-matching"},
+		evidence:   all(says("refilled a compaction gap"), (*scene).initialLogsShareNamedEpoch),
+	},
+	{
+		Name:       "chain-follows-a-deposed-truncation",
+		Title:      "A mirror follows the truncation of a source leader that is deposed",
+		Harm:       "recopy",
+		properties: []string{"exact-cut"},
+		evidence:   all(says("still has that batch"), not(says("kept a gap")), (*scene).followsUndoneTruncation),
+	},
+	{
+		Name:       "consumer-reads-a-deposed-leader",
+		Title:      "A consumer that reads a deposed leader skips records after a failback",
+		Harm:       "consumers",
+		properties: []string{"group-offset"},
+		evidence:   all(skipsNewRecords, (*scene).readsDeposedLeader),
+	},
+	{
+		Name:       "consumer-asks-a-deposed-coordinator",
+		Title:      "A deposed group coordinator returns an offset that a failback has lowered",
+		Harm:       "consumers",
+		properties: []string{"group-offset"},
+		evidence:   all(skipsNewRecords, (*scene).asksDeposedCoordinator),
+	},
+	{
+		Name:       "migration-promoted-before-a-sync",
+		Title:      "A copy of an unmodified source is promoted before the first metadata sync",
+		Harm:       "misconfiguration",
+		properties: []string{"promoted-configs"},
+		evidence:   all(says("was promoted"), (*scene).hasUnmodifiedSource, (*scene).promotedBeforeSync),
+	},
+	{
+		Name:       "migration-sync-overtaken",
+		Title:      "A delayed sync from an unmodified source restores older metadata",
+		Harm:       "bookkeeping",
+		properties: []string{"metadata-sync"},
+		evidence:   all(says("had already applied newer metadata"), (*scene).hasUnmodifiedSource, (*scene).syncWasHeldUp),
+	},
+}
+
+// Limits returns the known limits of hardened.
+func Limits() []Limit { return slices.Clone(limits) }
+
+// LimitViolates reports whether some limit violates the property.
+func LimitViolates(property string) bool {
+	return slices.ContainsFunc(limits, func(l Limit) bool { return slices.Contains(l.properties, property) })
+}
+
+// LimitBehind repeats a run that has failure p, and returns the limit whose evidence precedes p, or nil.
+func LimitBehind(s *format.Scenario, o runner.Options, p runner.Problem) (*Limit, error) {
+	scene, err := sceneOf(s, o, p)
+	if scene == nil {
+		return nil, err
+	}
+	for i := range limits {
+		if l := &limits[i]; slices.Contains(l.properties, p.Property) && l.evidence(scene) {
+			return l, nil
+		}
+	}
+	return nil, nil
+}

@@ -1,0 +1,141 @@
+package explain
+
+import (
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"mirrorsim/scenarios/explain/internal/mechanism"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/testenv"
+	"mirrorsim/scenarios/runner"
+)
+
+const limitsDir = "../corpus/limits"
+
+// limitScenario reads a file of limitsDir. edits are pairs of old and new text.
+func limitScenario(name string, edits ...string) *format.Scenario {
+	text := string(must(os.ReadFile(filepath.Join(limitsDir, name+".scn"))))
+	return must(format.Parse(name, []byte(strings.NewReplacer(edits...).Replace(text))))
+}
+
+func requireOnlyLimit(t *testing.T, v *Verdict, name string) {
+	t.Helper()
+	if v.New != nil || len(v.Findings) != 1 || v.Findings[0].Name != name || !v.Findings[0].Limit {
+		t.Errorf("want only the limit %s; got findings %v and the new failure %v", name, v.Findings, v.New)
+	}
+}
+
+func TestEachLimitHasAScenarioAndARowInTheManual(t *testing.T) {
+	page := string(must(os.ReadFile("../../docs/properties.md")))
+	var want []string
+	for _, limit := range mechanism.Limits() {
+		want = append(want, filepath.Join(limitsDir, limit.Name+".scn"))
+		if !strings.Contains(page, "| [`"+limit.Name+"`]") {
+			t.Errorf("docs/properties.md has no row for %s", limit.Name)
+		}
+		if format.HarmRank(limit.Harm) < 0 {
+			t.Errorf("%s has the unknown harm %q", limit.Name, limit.Harm)
+		}
+	}
+	slices.Sort(want)
+	if diff := cmp.Diff(want, must(filepath.Glob(limitsDir+"/*.scn"))); diff != "" {
+		t.Errorf("scenarios of limits (-want +got):\n%s", diff)
+	}
+}
+
+func TestClassifyAcceptsEachLimit(t *testing.T) {
+	for _, limit := range mechanism.Limits() {
+		t.Run(limit.Name, func(t *testing.T) {
+			requireOnlyLimit(t, classified(t, limitScenario(limit.Name), design("hardened")), limit.Name)
+		})
+	}
+}
+
+func TestClassifyAcceptsTheVariantsOfLimits(t *testing.T) {
+	for _, file := range must(filepath.Glob(limitsDir + "/variants/*.scn")) {
+		variant := strings.TrimSuffix(filepath.Base(file), ".scn")
+		want := "both-compacted-after-expiry"
+		if strings.HasPrefix(variant, "chain-") {
+			want = "chain-follows-a-deposed-truncation"
+		}
+		t.Run(variant, func(t *testing.T) {
+			requireOnlyLimit(t, classified(t, limitScenario("variants/"+variant), design("hardened")), want)
+		})
+	}
+}
+
+func TestExplainNamesEachLimit(t *testing.T) {
+	testenv.Long(t)
+	for _, limit := range mechanism.Limits() {
+		t.Run(limit.Name, func(t *testing.T) {
+			t.Parallel()
+			x := explained(t, limitScenario(limit.Name), design("hardened"))
+			if !x.Known || !slices.Equal(x.Findings, []string{limit.Name}) || !strings.Contains(x.Text(false), "Limit:") {
+				t.Fatal(x.Text(true))
+			}
+			minimized := must(format.Parse("minimized", []byte(x.Failures[0].Scenario)))
+			requireOnlyLimit(t, classified(t, minimized, design("hardened")), limit.Name)
+		})
+	}
+}
+
+// The finding has a fix, after which the limit remains.
+func TestALimitIsKnownUnderAPublishedRevision(t *testing.T) {
+	testenv.Long(t)
+	x := explained(t, limitScenario("variants/both-compacted-while-mirroring"), design("aligned"))
+	if !x.Known || len(x.Fixes) == 0 || !slices.Contains(x.Findings, "both-compacted-after-expiry") {
+		t.Error(x.Text(false))
+	}
+}
+
+// Partition 0 meets the limit. Partition 1 then loses a key in the same words, but by an option that lets the cleaner remove the value
+// at the failover before it has expired.
+func TestALimitHidesNoLaterViolationOfItsProperty(t *testing.T) {
+	s := limitScenario("both-compacted-after-expiry",
+		"partitions=1", "partitions=2",
+		"start t in m\n", "produce p A/t-1 1 key=1\nstart t in m\nuntil hw B/t-1=1\n",
+		"compact A/t-0\n", `until writable B/t-1
+produce p A/t-1 1 key=1
+produce p A/t-1 1
+produce q B/t-1 1 key=1
+produce q B/t-1 1
+wait 1s
+compact A/t-1
+compact B/t-1
+compact A/t-0
+`,
+		"until writable A/t-0\n", "until writable A/t\n")
+	v := classified(t, s, design("hardened", "failover-compaction=across"))
+	if v.New == nil || !strings.Contains(v.New.Sentence, "A/t-1") || !strings.Contains(v.New.Sentence, "compacted on both clusters") {
+		t.Errorf("want the loss in A/t-1 as new; got %v", v.New)
+	}
+	if !slices.Contains(names(v.Findings), "both-compacted-after-expiry") {
+		t.Errorf("the limit in A/t-0 is not named: %v", v.Findings)
+	}
+}
+
+// Each edit takes away the circumstance that makes the failure unavoidable, and an option brings the violation back.
+func TestAViolationWithoutTheMechanismIsNoLimit(t *testing.T) {
+	for name, c := range map[string]struct {
+		edits  []string
+		option string
+	}{
+		"migration-promoted-before-a-sync": {[]string{" unmodified\n", "\n"}, "config-sync=periodic"},
+		"both-compacted-after-expiry":      {[]string{" keep=1,2,3", ""}, "failover-compaction=across"},
+	} {
+		s, d := limitScenario(name, c.edits...), design("hardened", c.option)
+		trial := newTrial(s, runner.Options{})
+		problems := trial.run(t.Context(), d.Config).Problems()
+		if len(problems) == 0 {
+			t.Fatalf("%s: the run passes", name)
+		}
+		if limit := must(mechanism.LimitBehind(s, trial.optionsFor(t.Context(), d.Config), problems[0])); limit != nil {
+			t.Errorf("%s: %v is taken for %s", name, problems[0], limit.Name)
+		}
+	}
+}
