@@ -38,9 +38,10 @@ install: ## install mirrorsim into GOBIN (by default ~/go/bin)
 dist: ## write archives for Linux, macOS and Windows, with checksums, to bin/dist
 	sh cmd/mirrorsim/dist.sh "$(DIST)" $(PLATFORMS)
 
-run: ## run a failover and failback under the KIP's text, then 500 random scenarios with faults
-	go run ./cmd/mirrorsim run --strict --protocol start-stop
-	go run ./cmd/mirrorsim sweep --count 500 --faults light --protocol hardened
+run: ## run a failback that needs the LME, then random scenarios with faults under the KIP's text and under our fixes
+	go run ./cmd/mirrorsim run F4 --strict --protocol start-stop
+	go run ./cmd/mirrorsim sweep --count 60 --faults light --protocol start-stop --allow-known
+	go run ./cmd/mirrorsim sweep --count 200 --faults light --protocol hardened
 
 sweep: ## run random scenarios: COUNT=2000 SEED=0 FAULTS=light ARGS=--protocol=aligned
 	go run ./cmd/mirrorsim sweep --count $(COUNT) --seed-start $(SEED) --faults $(FAULTS) $(ARGS)
