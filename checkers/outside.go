@@ -66,7 +66,7 @@ func (v *outsideView) AppendState(dst []byte) []byte {
 
 func setupOf(t *Topology) outside.Setup {
 	setup := outside.Setup{Names: t.Names, Cluster: t.Cluster, DropsEarlyPauses: t.DropsEarlyPauses, HandsOverStopped: t.HandsOverStopped,
-		ClampsToStable: t.LowersOffsets}
+		ClampsToStable: t.LowersOffsets, ResetAborts: t.ResetClosesTransactions}
 	for _, s := range t.Sync {
 		m := outside.Mirror{Cluster: s.Cluster, ID: s.Mirror, ExcludedConfigs: s.Excluded}
 		for _, a := range s.Acls {

@@ -30,6 +30,7 @@ type Setup struct {
 	Mirrors          []Mirror
 	DropsEarlyPauses bool // an accepted pause may have no effect
 	HandsOverStopped bool // any mirror may start a stopped topic
+	ResetAborts      bool // a reset marker aborts the transactions that are open
 	ClampsToStable   bool // a sync or a stop may leave a group offset at the copy's last stable offset
 }
 

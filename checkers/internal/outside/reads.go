@@ -17,6 +17,7 @@ type read struct {
 	broker           id.Node
 	from, to         int64
 	committed, whole bool
+	resetAborts      bool // Setup.ResetAborts
 	batches          []*record.Batch
 	entries          []entry
 	isolated         *read // of a whole read_uncommitted read: the read_committed one just before it
@@ -92,7 +93,7 @@ func (h *history) indexReads(complete bool) {
 // newRead returns the read of the ConsumerRead or LogRead at position at.
 func (h *history) newRead(at int, batches []*record.Batch) *read {
 	e := &h.events[at]
-	r := &read{place: h.placeOf(e), at: at, batches: batches, whole: e.Kind == event.LogRead}
+	r := &read{place: h.placeOf(e), at: at, batches: batches, whole: e.Kind == event.LogRead, resetAborts: h.ResetAborts}
 	if r.whole {
 		log := typed.AsLogRead(e)
 		r.broker = log.Broker
@@ -164,13 +165,16 @@ func (r *read) firstKnown() int64 { return r.from + min(r.from, 1) }
 const undecided = record.Data
 
 // outcome returns the marker that ends x's transaction in a read_uncommitted read. Other records count as committed.
-// A reset marker ends every producer's session, so a marker after it belongs to another transaction.
+// A reset marker ends every producer's session, so a marker after it belongs to another transaction. It may abort the open ones.
 func (r *read) outcome(x entry) record.Control {
 	if !x.batch.Transactional {
 		return record.Commit
 	}
 	for _, b := range r.batchesFrom(x.offset) {
 		if b.Control == record.MirrorPidReset {
+			if r.resetAborts {
+				return record.Abort
+			}
 			break
 		}
 		if b.ProducerID == x.batch.ProducerID && !b.IsData() {
