@@ -60,8 +60,8 @@ func FuzzWorld(f *testing.F) {
 	if err != nil {
 		f.Fatal(err)
 	}
-	f.Add([]byte(nil))
-	run := fuzzrun.Start(f, 1)
+	run := fuzzrun.Start(f)
+	run.Add([]byte(nil))
 	f.Fuzz(func(t *testing.T, data []byte) {
 		defer run.Count(t)
 		s := *rich

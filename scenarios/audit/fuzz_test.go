@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"mirrorsim/scenarios/internal/fuzzrun"
 )
 
 // sealAll corrects every CRC, so that mutations reach the code behind the CRC check.
@@ -26,17 +28,19 @@ func sealAll(data []byte) []byte {
 
 // FuzzAudit checks that any two segments give a report, with the same divergence in either argument order.
 func FuzzAudit(f *testing.F) {
+	fuzzing := fuzzrun.Start(f)
 	read := func(dir string) []byte {
 		data, err := os.ReadFile(segment(dir, 0))
 		check(f, err)
 		return data
 	}
-	f.Add(read(mirrored+"failover/A-t-0"), read(mirrored+"failover/B-t-0"), int8(0))
-	f.Add(read(mirrored+"gap/B-c-0"), read(mirrored + "gap/B-c-0")[72:], int8(11))
-	f.Add(read(kafka+"a/compacted-0"), read(kafka+"b/compacted-0"), int8(-1))
-	f.Add(read(kafka+"a/mixed-0"), read(kafka+"a/mixed-0"), int8(2))
+	fuzzing.Add(read(mirrored+"failover/A-t-0"), read(mirrored+"failover/B-t-0"), int8(0))
+	fuzzing.Add(read(mirrored+"gap/B-c-0"), read(mirrored + "gap/B-c-0")[72:], int8(11))
+	fuzzing.Add(read(kafka+"a/compacted-0"), read(kafka+"b/compacted-0"), int8(-1))
+	fuzzing.Add(read(kafka+"a/mixed-0"), read(kafka+"a/mixed-0"), int8(2))
 	a, b := filepath.Join(f.TempDir(), "t-0"), filepath.Join(f.TempDir(), "t-0")
 	f.Fuzz(func(t *testing.T, source, mirror []byte, lme int8) {
+		defer fuzzing.Count(t)
 		writeFile(t, segment(a, 0), sealAll(source))
 		writeFile(t, segment(b, 0), sealAll(mirror))
 		r, err := Run(t.Context(), a, b, Options{LME: map[string]LME{"": {Epoch: max(int32(lme), -1)}}})
@@ -46,4 +50,5 @@ func FuzzAudit(f *testing.F) {
 			t.Errorf("%s, but swapped: %s", summary(p), summary(q))
 		}
 	})
+	fuzzing.Finish()
 }

@@ -7,13 +7,16 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"mirrorsim/scenarios/internal/fuzzrun"
 )
 
 // FuzzScenarioParse has no text make the parser panic; what parses is printed, and parses again as the same scenario.
 func FuzzScenarioParse(f *testing.F) {
-	f.Add([]byte(messy))
-	f.Add([]byte(head + "repeat 2\nuntil quiet within 3s\nend\nexpect log A/t-0=[0-2]@0 3:abort@1 on-schedule calm\n"))
-	f.Add([]byte(head + "at 3s fault delay leader B/t-0 by=1s for 2s at-point state.stored nth=3\n"))
+	run := fuzzrun.Start(f)
+	run.Add([]byte(messy))
+	run.Add([]byte(head + "repeat 2\nuntil quiet within 3s\nend\nexpect log A/t-0=[0-2]@0 3:abort@1 on-schedule calm\n"))
+	run.Add([]byte(head + "at 3s fault delay leader B/t-0 by=1s for 2s at-point state.stored nth=3\n"))
 	files, err := filepath.Glob("../catalogue/*.scn")
 	if err != nil || len(files) == 0 {
 		f.Fatalf("%d files, %v", len(files), err)
@@ -23,9 +26,10 @@ func FuzzScenarioParse(f *testing.F) {
 		if err != nil {
 			f.Fatal(err)
 		}
-		f.Add(text)
+		run.Add(text)
 	}
 	f.Fuzz(func(t *testing.T, text []byte) {
+		defer run.Count(t)
 		s, err := Parse("fuzz.scn", text)
 		if err != nil {
 			var e *SyntaxError
@@ -46,4 +50,5 @@ func FuzzScenarioParse(f *testing.F) {
 			t.Fatalf("printed\n%s\nand again\n%s", printed, twice)
 		}
 	})
+	run.Finish()
 }

@@ -26,11 +26,10 @@ import (
 func Fuzz(f *testing.F, level faults.Level, options ...Option) {
 	f.Helper()
 	z := newFuzzer(f, level, options...)
-	starting := z.startingNumbers(f)
+	run, starting := fuzzrun.Start(f), z.startingNumbers(f)
 	for _, number := range starting {
-		f.Add(number, []byte{})
+		run.Add(number, []byte{})
 	}
-	run := fuzzrun.Start(f, len(starting))
 	f.Fuzz(func(t *testing.T, number uint64, data []byte) {
 		defer run.Count(t)
 		x := z.trialOf(t, number, data)

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/fuzzrun"
 )
 
 // sound is a plan that is accepted; what is refused is it with one thing changed.
@@ -225,8 +226,9 @@ func TestDarkCluster(t *testing.T) {
 
 // Any bytes are a plan whose scenario parses, or an error with a place.
 func FuzzParse(f *testing.F) {
-	f.Add([]byte(sound))
-	f.Add([]byte(Example))
+	run := fuzzrun.Start(f)
+	run.Add([]byte(sound))
+	run.Add([]byte(Example))
 	files, err := filepath.Glob("testdata/*.yaml")
 	if err != nil || len(files) < 7 {
 		f.Fatalf("%v: %v", files, err)
@@ -236,9 +238,10 @@ func FuzzParse(f *testing.F) {
 		if err != nil {
 			f.Fatal(err)
 		}
-		f.Add(src)
+		run.Add(src)
 	}
 	f.Fuzz(func(t *testing.T, src []byte) {
+		defer run.Count(t)
 		p, err := Parse("mine.yaml", src)
 		if err != nil {
 			var e *format.SyntaxError
@@ -253,4 +256,5 @@ func FuzzParse(f *testing.F) {
 			}
 		}
 	})
+	run.Finish()
 }

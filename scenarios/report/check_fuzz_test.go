@@ -230,11 +230,10 @@ func TestHistoriesThatContradictThemselves(t *testing.T) {
 // FuzzHistoryCheck is the same, with edits that fuzzing looks for.
 func FuzzHistoryCheck(f *testing.F) {
 	bases := historyBases(f)
-	const starting = 8
-	for op := range byte(starting) {
-		f.Add(op, []byte{op, 0, 90, 1, 40, 7})
+	run := fuzzrun.Start(f)
+	for op := range byte(8) {
+		run.Add(op, []byte{op, 0, 90, 1, 40, 7})
 	}
-	run := fuzzrun.Start(f, starting)
 	f.Fuzz(func(t *testing.T, base byte, edits []byte) {
 		defer run.Count(t)
 		checkEdited(t, bases[int(base)%len(bases)], edits[:min(len(edits), 16*editSize)])

@@ -17,7 +17,7 @@ const dirVariable = "MIRRORSIM_FUZZ_DIR"
 const countRecords = "count"
 
 // Run is one process's part in fuzzing a target. The coordinator starts the workers, and the workers run the inputs.
-// The methods do nothing if the target is not being fuzzed.
+// Only Add has an effect if the target is not being fuzzed.
 type Run struct {
 	f         *testing.F
 	dir       string // shared by the coordinator and its workers; "" without fuzzing
@@ -38,21 +38,21 @@ func InWorker() bool { return flagValue("test.fuzzworker") == "true" }
 // SavedDir returns the directory in which Go saves the failing inputs of f.
 func SavedDir(f *testing.F) string { return filepath.Join("testdata", "fuzz", f.Name()) }
 
-// Start must precede f.Fuzz. starting is the number of calls of f.Add.
-func Start(f *testing.F, starting int) *Run {
+// Start must precede f.Fuzz.
+func Start(f *testing.F) *Run {
 	f.Helper()
 	r := &Run{f: f}
 	switch {
 	case InWorker():
 		r.dir = os.Getenv(dirVariable)
 	case Selected(f):
-		must(f, r.coordinate(starting))
+		must(f, r.coordinate())
 	}
 	return r
 }
 
 // coordinate gives the fuzzer a temporary cache with a part of the real one. The saved inputs are not in any cache, so all of them run.
-func (r *Run) coordinate(starting int) error {
+func (r *Run) coordinate() error {
 	r.dir, r.cache = r.f.TempDir(), filepath.Join(flagValue("test.fuzzcachedir"), r.f.Name())
 	r.f.Setenv(dirVariable, r.dir)
 	saved, err := newestFirst(SavedDir(r.f))
@@ -63,7 +63,7 @@ func (r *Run) coordinate(starting int) error {
 	if err != nil {
 		return err
 	}
-	r.unmutated = starting + len(saved) + cached
+	r.unmutated = len(saved) + cached
 	minimize := false
 	flag.Visit(func(given *flag.Flag) { minimize = minimize || given.Name == "test.fuzzminimizetime" })
 	if !minimize {
@@ -73,6 +73,12 @@ func (r *Run) coordinate(starting int) error {
 }
 
 func (r *Run) temporaryCache() string { return filepath.Join(r.dir, r.f.Name()) }
+
+// Add adds a starting input. It replaces f.Add.
+func (r *Run) Add(args ...any) {
+	r.f.Add(args...)
+	r.unmutated++
+}
 
 // Count notes that an input has run. The fuzz function must call it for every input.
 func (r *Run) Count(t *testing.T) {
