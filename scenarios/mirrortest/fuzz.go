@@ -42,12 +42,15 @@ func Fuzz(f *testing.F, level faults.Level, options ...Option) {
 			z.check(t, x)
 		}
 	})
-	if f.Failed() && fuzzrun.Selected(f) {
+	found := f.Failed()
+	if found && fuzzrun.Selected(f) {
 		must(f, z.pinSaved(fuzzrun.SavedDir(f)))
 	}
 	run.Finish()
-	if !f.Failed() {
+	if !found {
 		z.checkPostponed(f, run)
+	}
+	if !f.Failed() {
 		z.conclude(f, z.design.Revision)
 	}
 }

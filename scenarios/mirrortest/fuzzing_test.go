@@ -110,14 +110,14 @@ func testFuzzingAllowsKnownFindings(m *failingModule) {
 }
 
 func testFuzzingPostponesASlowPass(m *failingModule) {
-	wantAll(m.T, m.fuzz("FuzzSlow", 2), "checking 1 input that took too long")
+	wantAll(m.T, m.fuzz("FuzzSlow", 2), "that took too long")
 	if saved := m.files("testdata/fuzz/FuzzSlow"); len(saved) > 0 {
 		m.Errorf("saved inputs: %q", saved)
 	}
 }
 
 func testFuzzingPostponesASlowFailure(m *failingModule) {
-	wantAll(m.T, m.fuzzFails("FuzzSlowToClassify", 2), "that took too long", "this failure is new", "Failing input written to")
+	wantAll(m.T, m.fuzzFails("FuzzSlowToClassify", 1), "that took too long", "this failure is new", "Failing input written to")
 	saved := m.files("testdata/fuzz/FuzzSlowToClassify")
 	if len(saved) != 1 {
 		m.Fatalf("saved inputs: %q", saved)

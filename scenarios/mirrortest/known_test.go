@@ -1,6 +1,7 @@
 package mirrortest
 
 import (
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -30,4 +31,18 @@ func TestAllowKnownWithRapid(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		Run(t, Scenarios(faults.Light).Draw(t, "scenario"), Protocol("aligned"), AllowKnown())
 	})
+}
+
+// A fuzz input drops the expectations of its base and adds a liveness phase, so its failure is not exactly that of the file.
+func TestAllowKnownAcceptsTheLimitsAsFuzzInputs(t *testing.T) {
+	testenv.Long(t)
+	limits, err := filepath.Glob("../corpus/limits/*.scn")
+	must(t, err)
+	z := newFuzzer(t, faults.Swarm, Protocol("hardened"), AllowKnown(), StartFrom(limits...))
+	for i, path := range limits {
+		t.Run(filepath.Base(path), func(t *testing.T) { z.check(t, z.trialOf(t, numberOf(z.bases[i]), nil)) })
+	}
+	if len(z.known) == 0 {
+		t.Errorf("none of %d files reaches a known limit", len(limits))
+	}
 }

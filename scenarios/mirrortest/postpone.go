@@ -57,16 +57,19 @@ func (z *fuzzer) checkPostponed(f *testing.F, run *fuzzrun.Run) {
 	}
 	_, _ = fmt.Fprintf(announcements, "mirrortest: checking %s that took too long for the fuzzer\n", // only to explain the wait
 		checkers.Several(len(records), "input", "inputs"))
-	var in fuzzInput
+	var failing *fuzzInput // stays set if its check ends the test
 	defer func() {
-		if f.Failed() {
-			path, err := in.save(fuzzrun.SavedDir(f))
+		if failing != nil {
+			path, err := failing.save(fuzzrun.SavedDir(f))
 			must(f, err)
 			f.Logf("Failing input written to %s", path)
 		}
 	}()
 	for _, record := range records {
+		var in fuzzInput
 		must(f, json.Unmarshal([]byte(record), &in))
+		failing = &in
 		z.check(timed{TB: f}, z.trialOf(f, in.Number, in.Data))
+		failing = nil
 	}
 }
