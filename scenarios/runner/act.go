@@ -10,6 +10,7 @@ import (
 	"mirrorsim/model/metadata"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner/internal/env"
 )
 
 // condition tells whether something is so in a run by now; if not, it says in words what is so instead. It works on the run that
@@ -130,7 +131,7 @@ func (r *Execution) retain(a *format.Retention) done {
 	defer r.reviewCleaning(a.Partition, r.cleaned(a.Partition), "it needs a writable leader and a whole committed batch below before=")
 	c, p := r.partition(a.Partition)
 	if leader, _ := r.Ledger().Leader(c, p); leader != id.None {
-		r.reportCleaning(c, p, event.DeleteBefore, a.Before)
+		env.ReportCleaning(handle{r}, c, p, event.DeleteBefore, a.Before)
 		r.World.Inject(leader, &wire.RetentionCommand{Partition: p, Before: a.Before})
 		r.until(never, r.World.Now())
 	}
@@ -148,7 +149,7 @@ func (r *Execution) compact(a *format.Compact) done {
 	if a.Keep != nil {
 		how = event.CompactByOffset
 	}
-	r.reportCleaning(c, p, how, 0)
+	env.ReportCleaning(handle{r}, c, p, how, 0)
 	for _, n := range r.brokersOf(c) {
 		r.World.Inject(n, &wire.CompactCommand{Partition: p, Keep: r.keepOn(n, p, a.Keep), ExpireMarkers: a.Keep != nil && !a.KeepMarkers})
 	}
@@ -160,22 +161,13 @@ func (r *Execution) compact(a *format.Compact) done {
 // conclude has a client finish its work on a cluster, its home if none is named. A group's member commits its positions, and
 // then stays or leaves; a producer commits or aborts its transaction.
 func (r *Execution) conclude(step int, name, on string, commit bool) done {
-	client, c := r.clientOn(name, on)
+	client, c := r.layout.ClientOn(name, on)
 	var command wire.Body = &wire.TransactionCommand{Cluster: c, Commit: commit}
 	if r.Scenario.IsGroup(name) {
 		command = &wire.GroupCommand{Cluster: c, Leave: !commit}
 	}
 	r.World.Inject(client, command)
 	return r.asked(step, client, 1)
-}
-
-// clientOn is a client's node, and the cluster that an act means: its home if none is named.
-func (r *Execution) clientOn(name, on string) (id.Node, id.Cluster) {
-	client := r.Node[name]
-	if on == "" {
-		return client, r.Cluster[client]
-	}
-	return client, r.clusterOf(on)
 }
 
 // asked waits until n operations that a step asks of a client have returned.

@@ -9,6 +9,7 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
+	"mirrorsim/scenarios/runner/internal/env"
 	"mirrorsim/scenarios/runner/internal/expiry"
 )
 
@@ -91,10 +92,10 @@ func (r *Execution) check() {
 func (r *Execution) command(x expired, keep []int64) {
 	switch x.what {
 	case expiredRecords:
-		r.reportCleaning(x.cluster, x.partition, event.DeleteBefore, x.upTo)
+		env.ReportCleaning(handle{r}, x.cluster, x.partition, event.DeleteBefore, x.upTo)
 		r.World.Inject(x.node, &wire.RetentionCommand{Partition: x.partition, Before: x.upTo, ByClock: true})
 	case expiredTombstonesOrMarkers:
-		r.reportCleaning(x.cluster, x.partition, event.CompactByOffset, 0)
+		env.ReportCleaning(handle{r}, x.cluster, x.partition, event.CompactByOffset, 0)
 		r.World.Inject(x.node, &wire.CompactCommand{Partition: x.partition, Keep: keep, ExpireMarkers: true})
 	case expiredOffset:
 		deletion := typed.OffsetValue{Stage: event.Requested, Cluster: x.cluster, Partition: x.partition, Group: x.node, Offset: -1, Epoch: -1}

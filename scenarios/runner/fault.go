@@ -99,7 +99,7 @@ func (r *Execution) adminActs(f faults.Fault) bool {
 func (r *Execution) adminFault(f faults.Fault) (c id.Cluster, request wire.Body, results int) {
 	switch f.Kind {
 	case faults.FenceProducer:
-		client, c := r.clientOn(f.Target.Node, f.Target.Peer)
+		client, c := r.layout.ClientOn(f.Target.Node, f.Target.Peer)
 		return c, &wire.InitProducerIdRequest{Client: client, Transactional: true, ProducerID: record.NoProducer, ProducerEpoch: -1}, 1
 	case faults.RepeatRequest:
 		c = r.clusterOf(f.Target.Node)

@@ -13,7 +13,7 @@ import (
 // groupFilter returns the record that sets a group filter of mirror m, with what the filter means for each group.
 func (r *Execution) groupFilter(m *format.Mirror, exclude bool, entries []string) *record.GroupFilterRecord {
 	filter := &record.GroupFilterRecord{Mirror: r.mirror[m.Name], Exclude: exclude, Patterns: entries}
-	for _, g := range r.groups() {
+	for _, g := range r.layout.Groups() {
 		filter.Intent = append(filter.Intent, record.GroupIntent{Group: g.Client, Passes: passesFilter(exclude, entries, g.Name)})
 	}
 	return filter
@@ -46,7 +46,7 @@ func (r *Execution) reviewGroupFilters() {
 		}
 		for _, entry := range a.Patterns {
 			matches := func(g record.Group) bool { return matchesAny([]string{entry}, g.Name) }
-			if !slices.ContainsFunc(r.groups(), matches) {
+			if !slices.ContainsFunc(r.layout.Groups(), matches) {
 				r.review.warn(StepUnused, due.Step.Line, string(a.AppendText(nil)), "excludes no group by "+entry, "name a group client")
 			}
 		}

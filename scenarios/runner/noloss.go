@@ -97,7 +97,7 @@ func (r *Execution) covers(e format.NoLoss, p id.Partition) bool {
 	if e.TP == (format.TP{}) {
 		return true
 	}
-	return r.bareName(p.Topic) == e.TP.Topic && (e.TP.Partition == format.AllPartitions || e.TP.Partition == int(p.Index))
+	return r.layout.TopicName(p.Topic) == e.TP.Topic && (e.TP.Partition == format.AllPartitions || e.TP.Partition == int(p.Index))
 }
 
 // Losses describes what the partitions of e have lost so far, by their loss reports. If those list nothing, it describes the violations
@@ -186,7 +186,7 @@ func (v view) undecided(report *checkers.LossReport) string {
 	for _, c := range report.Candidates {
 		names = append(names, v.Names.Cluster(c))
 	}
-	topic := v.bareName(report.Partition.Topic)
+	topic := v.layout.TopicName(report.Partition.Topic)
 	return fmt.Sprintf("cannot tell whether %s is in production on %s, so each must have every record (add `production %s on CLUSTER`)",
 		topic, strings.Join(names, " or "), topic)
 }

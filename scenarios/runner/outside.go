@@ -14,16 +14,10 @@ import (
 	"mirrorsim/scenarios/internal/readback"
 )
 
-// settlingTime bounds how late a request or a metadata change can take effect without a fault. It allows for a few lost fetches.
-func (w *wiring) settlingTime() id.Duration {
-	s := &w.Settings
-	return max(10*id.Second, 3*s.FetchTimeout+id.Second) + 8*max(s.LatencyInside, s.LatencyBetween) + 4*s.TimerQuantum
-}
-
 // declare tells the outside view which topics and mirrors the operator has set up.
 func (r *Execution) declare() {
 	r.World.Report(r.admin[0], typed.RecordingStarted{
-		Settle:             r.settlingTime(),
+		Settle:             r.layout.SettlingTime(),
 		StartCreatesTopics: r.config.OnMissingTopic() != protocol.StartRefuses,
 	}.Pack())
 	for i := range r.Scenario.Topics {
@@ -54,7 +48,7 @@ func (r *Execution) declare() {
 			r.World.Report(admin, typed.MirrorValue{Stage: event.Declared, Mirror: mirror, Source: r.clusterOf(m.From)}.Pack())
 		}
 		r.declareTopicsOf(m)
-		for _, g := range r.groups() {
+		for _, g := range r.layout.Groups() {
 			if includesGroup(m, g.Name) {
 				r.World.Report(admin, typed.MirrorIncludes{Mirror: mirror, Group: g.Client}.Pack())
 			}
@@ -67,23 +61,10 @@ func (r *Execution) declare() {
 // declareTopicsOf reports the topics that the patterns of m cover.
 func (r *Execution) declareTopicsOf(m *format.Mirror) {
 	for _, t := range slices.Sorted(maps.Keys(r.Names.Topics)) {
-		if includesTopic(m, r.bareName(t)) {
+		if includesTopic(m, r.layout.TopicName(t)) {
 			r.World.Report(r.admin[r.clusterOf(m.To)], typed.MirrorIncludes{Mirror: r.mirror[m.Name], Topic: t, Group: id.None}.Pack())
 		}
 	}
-}
-
-func (w *wiring) groups() (list []record.Group) {
-	for _, c := range w.Scenario.Clients {
-		if c.Kind == format.Group {
-			list = append(list, record.Group{Client: w.Node[c.Name], Name: c.Name})
-		}
-	}
-	return list
-}
-
-func (r *Execution) reportCleaning(c id.Cluster, p id.Partition, how event.Cleaning, before int64) {
-	r.World.Report(r.admin[c], typed.LogCleaned{Partition: p, Cleaning: how, Before: before}.Pack())
 }
 
 // readBack reads the surviving clusters until the outside view accepts what they return, or until every periodic sync has had
@@ -109,12 +90,12 @@ func (r *Execution) readBack(core id.Set) {
 			Brokers:  slices.DeleteFunc(r.brokersOf(id.Cluster(c)), func(n id.Node) bool { return !core.Has(n) }),
 			Internal: []id.Topic{r.topic[topicOn{id.Cluster(c), format.StateTopic}], r.topic[topicOn{id.Cluster(c), format.GroupTopic}]}})
 	}
-	reader := readback.New(r.World, clusters, r.groups(), len(r.Names.Mirrors), r.settlingTime())
+	reader := readback.New(r.World, clusters, r.layout.Groups(), len(r.Names.Mirrors), r.layout.SettlingTime())
 	refresh := r.Settings.MetadataRefresh
 	deadline, operations := id.Duration(0), -1
 	for pause := 4 * id.Second; !r.ended(); pause = min(2*pause, max(refresh/2, 16*id.Second)) {
 		if n := r.operationsReturned(); n != operations { // a producer that was blocked may have begun a transaction
-			operations, deadline = n, r.World.Now()+r.settlingTime()+5*refresh+r.Settings.GroupSession+r.Settings.TxnTimeout
+			operations, deadline = n, r.World.Now()+r.layout.SettlingTime()+5*refresh+r.Settings.GroupSession+r.Settings.TxnTimeout
 		}
 		if complete := reader.ReadLeaders(); r.World.Now() >= deadline || r.Suite().ReadBackAccepted() {
 			if !reader.ReadFollowers() || !complete {

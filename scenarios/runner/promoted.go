@@ -77,7 +77,7 @@ func (r *Execution) reviewMissedConfigs() {
 	l := r.Ledger()
 	for _, x := range r.review.missed {
 		t, cluster := l.Topics[l.TopicIndex(x.topic)], r.Names.Cluster(x.cluster)
-		topic, got := view{r}.bareName(x.topic), t.Config(x.cluster, x.key)
+		topic, got := r.layout.TopicName(x.topic), t.Config(x.cluster, x.key)
 		expected := func(e format.ConfigIs) bool { return e.Topic == topic && e.On == cluster && e.Key == x.key }
 		mirrorsAgain := t.Desired[x.cluster] == record.WantMirroring || t.Desired[x.cluster] == record.WantPaused
 		if got.Index > x.stopped || mirrorsAgain || expects(r, expected) {

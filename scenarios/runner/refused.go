@@ -40,7 +40,7 @@ func (r *Execution) unexpectedError(s *stepWork) wire.Code {
 		return s.code
 	}
 	for _, t := range s.topics {
-		if t.Code != wire.OK && !r.expectsError(s.step, r.bareName(t.Topic)) {
+		if t.Code != wire.OK && !r.expectsError(s.step, r.layout.TopicName(t.Topic)) {
 			return t.Code
 		}
 	}

@@ -39,7 +39,7 @@ func (r *Execution) reviewEffect(e *event.Event) {
 
 // asksFor reports whether e is a change that a asks for. It knows the requests that fail when they are repeated.
 func (r *Execution) asksFor(a format.Act, e *event.Event) bool {
-	named := func(topics []string) bool { return slices.Contains(topics, r.bareName(e.Partition.Topic)) }
+	named := func(topics []string) bool { return slices.Contains(topics, r.layout.TopicName(e.Partition.Topic)) }
 	switch a := a.(type) {
 	case *format.Operate:
 		if e.Kind != event.IntentChanged {

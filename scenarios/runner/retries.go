@@ -61,7 +61,7 @@ func (r *Execution) awaitedPartitions(text, got string) (list []format.TP) {
 	words := strings.FieldsFunc(text+" "+got, func(c rune) bool { return strings.ContainsRune(" =<>,;:@", c) })
 	for _, p := range r.Ledger().Partitions() {
 		for _, cluster := range r.Names.Clusters {
-			tp := format.TP{Cluster: cluster, Topic: r.bareName(p.Topic), Partition: int(p.Index)}
+			tp := format.TP{Cluster: cluster, Topic: r.layout.TopicName(p.Topic), Partition: int(p.Index)}
 			all := format.TP{Cluster: cluster, Topic: tp.Topic, Partition: format.AllPartitions}
 			if slices.Contains(words, tp.String()) || slices.Contains(words, all.String()) {
 				list = append(list, tp)
@@ -81,7 +81,7 @@ func (r *Execution) awaitedPartitions(text, got string) (list []format.TP) {
 
 // feeds reports whether tp is partition p on cluster c, or mirrors it through any number of clusters.
 func (r *Execution) feeds(c id.Cluster, p id.Partition, tp format.TP) bool {
-	if tp.Topic != r.bareName(p.Topic) || tp.Partition != int(p.Index) && tp.Partition != format.AllPartitions {
+	if tp.Topic != r.layout.TopicName(p.Topic) || tp.Partition != int(p.Index) && tp.Partition != format.AllPartitions {
 		return false
 	}
 	l, at := r.Ledger(), r.clusterOf(tp.Cluster)
@@ -106,6 +106,6 @@ func (r *Execution) recoverStep(c id.Cluster, p id.Partition) string {
 	if slices.ContainsFunc(r.Scenario.Mirrors, func(m format.Mirror) bool { return m.Name == mirror.Name && m.To != cluster }) {
 		mirror.Cluster = cluster
 	}
-	step := format.Operate{Request: format.RecoverTopics, Topics: []string{r.bareName(p.Topic)}, Mirror: mirror}
+	step := format.Operate{Request: format.RecoverTopics, Topics: []string{r.layout.TopicName(p.Topic)}, Mirror: mirror}
 	return string(step.AppendText(nil))
 }

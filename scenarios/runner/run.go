@@ -176,7 +176,7 @@ func (r *Execution) Boot() error {
 		cluster: r.Cluster,
 		clients: make([]clientWork, len(r.boots)),
 		listen:  r.Options.Listen,
-		bare:    r.bareName,
+		bare:    r.layout.TopicName,
 	}
 	r.created = map[topicOn]int{}
 	w.invariants = startInvariants(r.Options.Invariants)

@@ -124,8 +124,9 @@ func (r *Execution) Insert(step format.Step) bool {
 		}
 		changed := *r.Scenario
 		changed.Steps = slices.Insert(slices.Clone(changed.Steps), n-1, step)
-		rewired := *r.wiring
-		rewired.Scenario = &changed
+		rewired, layout := *r.wiring, *r.layout
+		layout.Scenario = &changed
+		rewired.Scenario, rewired.layout = &changed, &layout
 		r.wiring, r.At.Steps = &rewired, changed.Unroll()
 		return true
 	}

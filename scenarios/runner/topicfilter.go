@@ -16,7 +16,7 @@ import (
 func (r *Execution) topicFilter(m *format.Mirror, exclude bool, entries []string) *record.TopicFilterRecord {
 	filter := &record.TopicFilterRecord{Mirror: r.mirror[m.Name], Exclude: exclude, Patterns: entries}
 	for _, t := range slices.Sorted(maps.Keys(r.Names.Topics)) {
-		filter.Intent = append(filter.Intent, record.TopicIntent{Topic: t, Passes: passesTopicFilter(exclude, entries, r.bareName(t))})
+		filter.Intent = append(filter.Intent, record.TopicIntent{Topic: t, Passes: passesTopicFilter(exclude, entries, r.layout.TopicName(t))})
 	}
 	return filter
 }
@@ -54,7 +54,7 @@ func (r *Execution) pendingExclusions() (list []exclusion) {
 			paused := t.Desired[c] == record.WantPaused
 			if _, excluded := l.TopicRejected(c, t.Mirror[c], t.ID); excluded && (paused || t.Desired[c] == record.WantMirroring) {
 				mirror := format.MirrorRef{Cluster: r.Names.Cluster(c), Name: r.Names.Mirror(t.Mirror[c])}
-				list = append(list, exclusion{mirror, r.bareName(t.ID), paused})
+				list = append(list, exclusion{mirror, r.layout.TopicName(t.ID), paused})
 			}
 		}
 	}
@@ -88,7 +88,7 @@ func (r *Execution) reviewTopicFilters() {
 			pending = slices.DeleteFunc(pending, ofStep)
 		}
 		for _, entry := range a.Patterns {
-			matches := func(t id.Topic) bool { return matchesAny([]string{entry}, r.bareName(t)) }
+			matches := func(t id.Topic) bool { return matchesAny([]string{entry}, r.layout.TopicName(t)) }
 			if entry != metadata.DefaultExclude && !slices.ContainsFunc(slices.Collect(maps.Keys(r.Names.Topics)), matches) {
 				warn("excludes no topic by "+entry, "name a declared topic")
 			}

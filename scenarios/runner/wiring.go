@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"strconv"
-	"strings"
 
 	"mirrorsim/checkers"
 	"mirrorsim/model/broker"
@@ -19,6 +18,7 @@ import (
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/history"
+	"mirrorsim/scenarios/runner/internal/env"
 )
 
 // wiring is a scenario's topology as nodes of a world: what boots them, and what they are called. It is never changed once
@@ -35,8 +35,9 @@ type wiring struct {
 	topic    map[topicOn]id.Topic   // as the topic statements say; see run.topicOn
 	again    map[topicOn][]id.Topic // ids for what create-topics steps create anew, in their order
 	mirror   map[string]id.Mirror
-	admin    []id.Node // by cluster
-	Brokers  int       // the nodes below are brokers
+	admin    []id.Node   // by cluster
+	Brokers  int         // the nodes below are brokers
+	layout   *env.Layout // the same, for the packages in internal
 }
 
 type topicOn struct {
@@ -54,6 +55,7 @@ const upstreamAttempts = 20
 func wireUp(s *format.Scenario, config protocol.Config) (*wiring, error) {
 	w := &wiring{Scenario: s, config: config, Settings: setting.Default(), Node: map[string]id.Node{},
 		topic: map[topicOn]id.Topic{}, again: map[topicOn][]id.Topic{}, mirror: map[string]id.Mirror{}}
+	w.layout = &env.Layout{Scenario: s, Protocol: &w.config, Settings: &w.Settings, Names: &w.Names, Node: w.Node, Mirror: w.mirror}
 	w.Settings.FailureAttempts = ScenarioAttempts
 	if config.CountsAlignmentFailures() {
 		w.Settings.FailureAttempts = upstreamAttempts
@@ -68,6 +70,7 @@ func wireUp(s *format.Scenario, config protocol.Config) (*wiring, error) {
 	}
 	w.nameMirrors()
 	w.nameNodes()
+	w.layout.Cluster, w.layout.Admin, w.layout.Brokers = w.Cluster, w.admin, w.Brokers
 	if err := w.nameTopics(); err != nil {
 		return nil, err
 	}
@@ -119,15 +122,9 @@ func (w *wiring) nameNodes() {
 	}
 }
 
-// clusterOf is the cluster of that name; the format has checked that there is one.
-func (w *wiring) clusterOf(name string) id.Cluster {
-	for c := range w.Scenario.Clusters {
-		if w.Scenario.Clusters[c].Name == name {
-			return id.Cluster(c)
-		}
-	}
-	panic("scenarios: no cluster " + name)
-}
+func (w *wiring) clusterOf(name string) id.Cluster { return w.layout.ClusterOf(name) }
+
+func (w *wiring) brokersOf(c id.Cluster) []id.Node { return w.layout.BrokersOf(c) }
 
 // maxTopicIDs is the number of topics that an id.Topic can tell apart in one cluster.
 const maxTopicIDs = 4095
@@ -188,23 +185,6 @@ func (w *wiring) nameNewTopics(another func(c id.Cluster, name string) id.Topic)
 			w.again[at] = append(w.again[at], another(c, name+"#"+strconv.Itoa(len(w.again[at])+2)))
 		}
 	}
-}
-
-// bareName is the name of a topic, also of one that was created anew.
-func (w *wiring) bareName(t id.Topic) string {
-	name, _, _ := strings.Cut(w.Names.Topic(t), "#")
-	return name
-}
-
-// brokersOf are the nodes of a cluster's brokers.
-func (w *wiring) brokersOf(c id.Cluster) []id.Node {
-	var list []id.Node
-	for n := range w.Brokers {
-		if w.Cluster[n] == c {
-			list = append(list, id.Node(n))
-		}
-	}
-	return list
 }
 
 // configOf returns the protocol that c runs. An unmodified cluster gets aligned, which treats ordinary topics as Kafka does.

@@ -118,6 +118,7 @@ var graph = map[string][]string{
 		"runner/internal/..."),
 
 	"scenarios/runner/internal/expiry":  {"model/id", "model/record"},
+	"scenarios/runner/internal/env":     scenario("format"),
 	"scenarios/runner/internal/measure": scenario(),
 	"scenarios/runner/internal/reuse":   scenario(),
 
