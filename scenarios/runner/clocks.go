@@ -213,7 +213,7 @@ func (r *Execution) keptInSync(commit expiry.Commit) bool {
 	for range l.Clusters { // the member may be further up a chain
 		mirror := l.Topics[l.Seek(commit.Partition).Topic].Mirror[c]
 		source, known := l.Source(c, mirror)
-		if !known || l.State(c, commit.Partition) != record.Mirroring || !r.syncsGroup(c, mirror, commit.Client) {
+		if !known || l.State(c, commit.Partition) != record.Mirroring || !r.watch().filters.Syncs(r.layout, c, mirror, commit.Client) {
 			return false
 		}
 		if offsets.Active(expiry.Group{Cluster: source, Client: commit.Client}) {

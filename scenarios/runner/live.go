@@ -11,6 +11,7 @@ import (
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner/internal/filter"
 	"mirrorsim/sim"
 )
 
@@ -19,7 +20,7 @@ const liveStep = 250 * id.Millisecond
 
 // live runs the liveness phase of a step, and the read-back.
 func (r *Execution) live(a *format.Live) {
-	core, judged := r.converge(r.core(a), a.Limit(), a.ReadBack, r.exclusionsSettled)
+	core, judged := r.converge(r.core(a), a.Limit(), a.ReadBack, func() bool { return filter.ExclusionsSettled(handle{r}) })
 	switch {
 	case !judged && !r.ended():
 		r.cutShort("it had already violated " + checkers.NoHotLoop.String() + "; liveness and the read-back were not checked")

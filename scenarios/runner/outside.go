@@ -12,6 +12,7 @@ import (
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/readback"
+	"mirrorsim/scenarios/runner/internal/filter"
 )
 
 // declare tells the outside view which topics and mirrors the operator has set up.
@@ -49,7 +50,7 @@ func (r *Execution) declare() {
 		}
 		r.declareTopicsOf(m)
 		for _, g := range r.layout.Groups() {
-			if includesGroup(m, g.Name) {
+			if filter.IncludesGroup(m, g.Name) {
 				r.World.Report(admin, typed.MirrorIncludes{Mirror: mirror, Group: g.Client}.Pack())
 			}
 		}
@@ -61,7 +62,7 @@ func (r *Execution) declare() {
 // declareTopicsOf reports the topics that the patterns of m cover.
 func (r *Execution) declareTopicsOf(m *format.Mirror) {
 	for _, t := range slices.Sorted(maps.Keys(r.Names.Topics)) {
-		if includesTopic(m, r.layout.TopicName(t)) {
+		if filter.IncludesTopic(m, r.layout.TopicName(t)) {
 			r.World.Report(r.admin[r.clusterOf(m.To)], typed.MirrorIncludes{Mirror: r.mirror[m.Name], Topic: t, Group: id.None}.Pack())
 		}
 	}

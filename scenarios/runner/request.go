@@ -5,6 +5,7 @@ import (
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner/internal/filter"
 )
 
 // request is the request of an admin that an act stands for, the cluster whose admin sends it, and how many results the
@@ -49,9 +50,9 @@ func (r *Execution) request(a format.Act) (c id.Cluster, request wire.Body, resu
 	case *format.ConfigMirror:
 		req := &wire.IncrementalAlterConfigsRequest{Client: id.None}
 		if m := r.Scenario.FindMirror(a.Mirror); a.Topics {
-			req.TopicFilter = r.topicFilter(m, a.Exclude, a.Patterns)
+			req.TopicFilter = filter.TopicRecord(r.layout, m, a.Exclude, a.Patterns)
 		} else {
-			req.GroupFilter = r.groupFilter(m, a.Exclude, a.Patterns)
+			req.GroupFilter = filter.GroupRecord(r.layout, m, a.Exclude, a.Patterns)
 		}
 		return r.clusterOf(a.Mirror.Cluster), req, 1
 	case *format.AlterAcl:

@@ -11,6 +11,7 @@ import (
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner/internal/filter"
 )
 
 // view shows a run under way to waits and expectations, by the scenario's names.
@@ -199,6 +200,12 @@ func (v view) Config(cluster, topic string, k record.ConfigKey) (string, bool) {
 		return "", false
 	}
 	return record.ConfigText(k, n), true
+}
+
+// MirrorFilters returns the filters of a mirror by the metadata log of its cluster.
+func (v view) MirrorFilters(ref format.MirrorRef) (m format.Mirror, exists bool) {
+	mirror, c := v.mirrorOf(ref)
+	return filter.Stored(v.World.Disk(v.Node[v.Scenario.Clusters[c].Log()]).Metadata, mirror)
 }
 
 // HasAcl tells whether the cluster has the binding by its metadata log.

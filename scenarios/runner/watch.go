@@ -13,6 +13,7 @@ import (
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner/internal/expiry"
+	"mirrorsim/scenarios/runner/internal/filter"
 	"mirrorsim/scenarios/runner/internal/measure"
 	"mirrorsim/sim"
 )
@@ -36,9 +37,9 @@ type watch struct {
 	waiting  waitingPartition      // since the previous turn
 	idle     idleness
 	offsets  expiry.Offsets
-	filters  []changedFilter // oldest first; never changed in place
-	consumed []consumption   // oldest first; never changed in place
-	holders  atomic.Int32    // how many worlds share it at most; 0: it is one world's alone
+	filters  filter.Groups
+	consumed []consumption // oldest first; never changed in place
+	holders  atomic.Int32  // how many worlds share it at most; 0: it is one world's alone
 
 	led    bool    // a mirrored partition has entered a state, so its leader has run
 	breach *breach // nil unless a leader under test has ended the run
@@ -157,7 +158,7 @@ func (w *watch) Observe(e *event.Event) {
 	case event.GroupStored, event.OffsetStored:
 		w.observeOffsets(e)
 	case event.GroupFilterChanged, event.MirrorRemoved:
-		w.observeGroupFilters(e)
+		w.filters.Observe(w.cluster[e.Node], e)
 	case event.TopicCreated:
 		w.topicCreated(topicOn{w.cluster[e.Node], w.bare(e.Partition.Topic)}, e.Partition.Topic)
 	case event.StateEntered:

@@ -7,6 +7,7 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner/internal/filter"
 )
 
 // nameAcls notes the words of every ACL binding that a step adds or removes: mirrors only carry them on.
@@ -34,10 +35,10 @@ func (w *wiring) syncLists() (list []checkers.SyncLists) {
 		r := w.mirrorRecord(m)
 		x := checkers.SyncLists{Cluster: w.clusterOf(m.To), Mirror: r.Mirror}
 		for k := range record.ConfigKeys {
-			x.Excluded[k] = excludesConfig(m, record.ConfigKey(k))
+			x.Excluded[k] = filter.ExcludesConfig(m, record.ConfigKey(k))
 		}
 		for _, a := range w.acls() {
-			if !includesACL(m, a) {
+			if !filter.IncludesACL(m, a) {
 				continue
 			}
 			synced := checkers.SyncedAcl{Word: a.Word()}
