@@ -10,6 +10,7 @@ import (
 	"mirrorsim/model/metadata"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner/internal/calls"
 	"mirrorsim/scenarios/runner/internal/env"
 )
 
@@ -76,7 +77,7 @@ func (r *Execution) do(step int, a format.Act) done {
 		return done{met: always, atRest: true}
 	}
 	if c, request, results := r.request(a); request != nil {
-		r.watchToChange().remember(r.admin[c], request, results)
+		r.watchToChange().calls.Remember(r.admin[c], request, results)
 		r.World.Inject(r.admin[c], &wire.AdminCommand{Request: request})
 		return r.asked(step, r.admin[c], results)
 	}
@@ -95,8 +96,7 @@ func (r *Execution) consume(step int, a *format.Consume) done {
 	for _, tp := range partitions {
 		c, p := r.partition(tp)
 		command := &wire.ConsumeCommand{Cluster: c, Partition: p, ReadCommitted: a.ReadCommitted, Reset: resets[a.Reset]}
-		w := r.watchToChange()
-		w.consumed = append(w.consumed, consumption{of: r.doing, step: step, client: r.Node[a.Client], cluster: c, partition: p})
+		r.watchToChange().calls.Assign(calls.Assignment{Step: r.doing, Number: step, Client: r.Node[a.Client], Cluster: c, Partition: p})
 		r.World.Inject(r.Node[a.Client], command)
 		if r.review != nil {
 			r.review.assigned = append(r.review.assigned, assignment{a.Client, tp})
@@ -118,12 +118,12 @@ func (r *Execution) produce(step int, a *format.Produce) done {
 func (r *Execution) move(step int, a *format.Move) done {
 	from, p := r.partition(a.From)
 	client := r.Node[a.Client]
-	before := r.watch().clients[client].returned
-	r.watchToChange().clients[client].moving = true
+	before := r.watch().calls.Returned(client)
+	r.watchToChange().calls.SetMoving(client, true)
 	r.World.Inject(client, &wire.MoveCommand{From: from, To: r.clusterOf(a.To.Cluster), Partition: p})
 	r.until(never, r.World.Now())
-	r.watchToChange().clients[client].moving = false
-	return r.asked(step, client, r.watch().clients[client].returned-before)
+	r.watchToChange().calls.SetMoving(client, false)
+	return r.asked(step, client, r.watch().calls.Returned(client)-before)
 }
 
 // retain has retention look at the log of whoever leads now; where nobody does nothing happens.
@@ -172,19 +172,14 @@ func (r *Execution) conclude(step int, name, on string, commit bool) done {
 
 // asked waits until n operations that a step asks of a client have returned.
 func (r *Execution) asked(step int, client id.Node, n int) done {
-	at := r.watchToChange().ask(r.doing, step, client, n)
+	ticket := r.watchToChange().calls.Ask(r.doing, step, client, n)
 	holds := func(r *Execution) bool {
-		c := &r.watch().clients[client]
-		return c.steps[at].done(c)
+		_, complete := r.watch().calls.Waiting(ticket)
+		return complete
 	}
 	return done{limit: stepLimit, holds: holds, met: func(r *Execution) (string, bool) {
-		c := &r.watch().clients[client]
-		s := &c.steps[at]
-		left := s.upto - c.returned
-		if s.op != 0 {
-			left = s.waits
-		}
-		return fmt.Sprintf("%s is still waiting for %s", r.Names.Node(client), checkers.Several(left, "response", "responses")), s.done(c)
+		left, complete := r.watch().calls.Waiting(ticket)
+		return fmt.Sprintf("%s is still waiting for %s", r.Names.Node(client), checkers.Several(left, "response", "responses")), complete
 	}}
 }
 

@@ -2,48 +2,22 @@ package runner
 
 import (
 	"fmt"
-	"slices"
 
-	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
 )
 
-// consumption is one partition of a consume step.
-type consumption struct {
-	of        *format.Step
-	step      int
-	client    id.Node
-	cluster   id.Cluster
-	partition id.Partition
-	code      wire.Code // the error with which the consumer has stopped there, or OK
-}
-
-// consumerMoved credits an error to the step that last assigned the partition.
-func (w *watch) consumerMoved(client id.Node, moved typed.ConsumerMoved) {
-	if moved.Code == wire.OK {
-		return
-	}
-	for i, x := range slices.Backward(w.consumed) {
-		if x.client == client && x.cluster == moved.Cluster && x.partition == moved.Partition {
-			w.consumed = slices.Clone(w.consumed)
-			w.consumed[i].code = moved.Code
-			return
-		}
-	}
-}
-
 // reviewConsumers warns of a consumer that has stopped with an error, unless the scenario expects that error.
 func (r *Execution) reviewConsumers() {
-	for _, x := range r.watch().consumed {
-		expected := func(e format.ErrorIs) bool { return e.Step == x.step && e.Code == x.code }
-		if x.code == wire.OK || x.of == nil || expects(r, expected) {
+	for _, x := range r.watch().calls.Assignments() {
+		expected := func(e format.ErrorIs) bool { return e.Step == x.Number && e.Code == x.Code }
+		if x.Code == wire.OK || x.Step == nil || expects(r, expected) {
 			continue
 		}
-		r.review.warn(RequestFailed, x.of.Line, string(x.of.Do.AppendText(nil)),
-			fmt.Sprintf("stopped with %v on %s, and reads no more there", x.code, r.Names.Partition(x.partition)),
-			fmt.Sprintf("give it a valid offset or another reset=, or end the scenario with `expect error %d=%v`", x.step, x.code))
+		r.review.warn(RequestFailed, x.Step.Line, string(x.Step.Do.AppendText(nil)),
+			fmt.Sprintf("stopped with %v on %s, and reads no more there", x.Code, r.Names.Partition(x.Partition)),
+			fmt.Sprintf("give it a valid offset or another reset=, or end the scenario with `expect error %d=%v`", x.Number, x.Code))
 	}
 }
 

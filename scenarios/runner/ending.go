@@ -6,6 +6,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/scenarios/internal/narrate"
+	"mirrorsim/scenarios/runner/internal/calls"
 )
 
 // cutShort records why the run ends before its scenario does. The first reason stands.
@@ -30,10 +31,8 @@ func (r *Execution) noteEarlyEnd() {
 
 // unanswered returns the steps that have failed only since the given refusals. At the end of a run the clients give up their open
 // requests, and the history records that as a timeout, because the checkers need a result for every request.
-func (r *Execution) unanswered(refused []Refusal) []Refusal {
-	return slices.DeleteFunc(r.refusals(), func(x Refusal) bool {
-		return slices.ContainsFunc(refused, func(y Refusal) bool { return x.Step == y.Step && x.Line == y.Line && x.Text == y.Text })
-	})
+func (r *Execution) unanswered(refused []calls.Refusal) []calls.Refusal {
+	return slices.DeleteFunc(r.refusals(), func(x calls.Refusal) bool { return slices.ContainsFunc(refused, x.SameStep) })
 }
 
 func (r *Execution) reviewUnanswered() {

@@ -88,7 +88,7 @@ func (r *Execution) adminActs(f faults.Fault) bool {
 		return false
 	}
 	r.fell(f.Kind, faults.Resolved{Node: r.admin[c], Peer: id.None})
-	r.watchToChange().ask(nil, 0, r.admin[c], results) // a fault is no step that could be refused
+	r.watchToChange().calls.Ask(nil, 0, r.admin[c], results) // a fault is no step that could be refused
 	r.World.Inject(r.admin[c], &wire.AdminCommand{Request: request})
 	return true
 }
@@ -103,7 +103,7 @@ func (r *Execution) adminFault(f faults.Fault) (c id.Cluster, request wire.Body,
 		return c, &wire.InitProducerIdRequest{Client: client, Transactional: true, ProducerID: record.NoProducer, ProducerEpoch: -1}, 1
 	case faults.RepeatRequest:
 		c = r.clusterOf(f.Target.Node)
-		request, results = r.watch().requested(r.admin[c], int(f.Nth))
+		request, results = r.watch().calls.Remembered(r.admin[c], int(f.Nth))
 		return c, request, results
 	}
 	name, tp, _ := f.Target.Coordinator()

@@ -65,8 +65,8 @@ func (u *faultUse) applied(r *Execution, f faults.Fault, reported bool) {
 	case f.Kind == faults.MoveCoordinator:
 		c, _, _ := r.adminFault(f)
 		admin := r.admin[c]
-		request := len(r.watch().clients[admin].steps) - 1
-		u.hit, u.refusal = true, func() wire.Code { return r.watch().clients[admin].steps[request].code }
+		request := len(r.watch().calls.Of(admin)) - 1
+		u.hit, u.refusal = true, func() wire.Code { return r.watch().calls.Of(admin)[request].Code }
 	case f.Kind.Downs() || f.Kind == faults.Corrupt:
 		u.hit = reported // the node may be down, or the offset missing
 	case f.Kind == faults.Heal && r.wholeCluster(f):

@@ -104,11 +104,11 @@ func (r *Execution) failOverWithout(down id.Set, x waitingPartition) {
 		r.Options.Story.step(r, r.At.Steps[r.At.Next].Number, "instead of the remaining steps: "+failover)
 	}
 	admin := r.admin[x.cluster]
-	r.watchToChange().ask(nil, 0, admin, 1)
+	r.watchToChange().calls.Ask(nil, 0, admin, 1)
 	r.World.Inject(admin, &wire.AdminCommand{Request: &wire.MirrorTopicsRequest{Action: wire.StopMirrorTopics, Mirror: x.mirror,
 		Topics: []id.Topic{x.partition.Topic}, Client: id.None}})
 	r.converge(r.core(&format.Live{})&^down, format.DefaultLive, true, func() bool {
-		return r.watch().clients[admin].returned >= r.watch().clients[admin].asked
+		return !r.watch().calls.Busy(admin)
 	})
 	r.At.Phase = Finished
 }

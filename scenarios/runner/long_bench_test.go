@@ -10,6 +10,7 @@ import (
 	"mirrorsim/checkers"
 	"mirrorsim/model/event"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner/internal/calls"
 	"mirrorsim/sim"
 )
 
@@ -154,9 +155,7 @@ func (x *long) does(s *format.Scenario) {
 	}
 	w := x.watch()
 	w.points = w.points[:0]
-	for i := range w.clients {
-		w.clients[i] = clientWork{}
-	}
+	w.calls = calls.New(len(x.boots))
 }
 
 // retainAll has retention leave the newest 200 offsets of each log.

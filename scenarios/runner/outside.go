@@ -95,7 +95,7 @@ func (r *Execution) readBack(core id.Set) {
 	refresh := r.Settings.MetadataRefresh
 	deadline, operations := id.Duration(0), -1
 	for pause := 4 * id.Second; !r.ended(); pause = min(2*pause, max(refresh/2, 16*id.Second)) {
-		if n := r.operationsReturned(); n != operations { // a producer that was blocked may have begun a transaction
+		if n := r.watch().calls.TotalReturned(); n != operations { // a producer that was blocked may have begun a transaction
 			operations, deadline = n, r.World.Now()+r.layout.SettlingTime()+5*refresh+r.Settings.GroupSession+r.Settings.TxnTimeout
 		}
 		if complete := reader.ReadLeaders(); r.World.Now() >= deadline || r.Suite().ReadBackAccepted() {
@@ -108,13 +108,6 @@ func (r *Execution) readBack(core id.Set) {
 	}
 }
 
-func (r *Execution) operationsReturned() (n int) {
-	for _, c := range r.watch().clients {
-		n += c.returned
-	}
-	return n
-}
-
 func (r *Execution) pending(core id.Set) bool {
 	return slices.ContainsFunc(r.Ledger().Pending(core), func(p checkers.Pending) bool { return !p.Accepted && p.Excuse == "" })
 }
@@ -122,7 +115,7 @@ func (r *Execution) pending(core id.Set) bool {
 // changing reports whether a surviving cluster is still handling an operator's request.
 func (r *Execution) changing(core id.Set) bool {
 	for c, admin := range r.admin {
-		if work := &r.watch().clients[admin]; r.holds(core, id.Cluster(c)) && work.returned < work.asked {
+		if r.holds(core, id.Cluster(c)) && r.watch().calls.Busy(admin) {
 			return true
 		}
 	}

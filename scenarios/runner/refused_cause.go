@@ -29,9 +29,9 @@ func (r *Execution) reviewEffect(e *event.Event) {
 	if r.World == nil || e.Kind.Group() != event.MetadataEvents {
 		return
 	}
-	for _, s := range r.watch().clients[r.admin[r.Cluster[e.Node]]].steps {
-		if s.of != nil && s.op != 0 && s.waits > 0 && r.asksFor(s.of.Do, e) {
-			r.review.effects = append(r.review.effects, effect{s.op, e.Partition.Topic})
+	for _, s := range r.watch().calls.Of(r.admin[r.Cluster[e.Node]]) {
+		if s.Step != nil && s.InFlight() && r.asksFor(s.Step.Do, e) {
+			r.review.effects = append(r.review.effects, effect{s.Op, e.Partition.Topic})
 			return
 		}
 	}
@@ -64,14 +64,12 @@ func (r *Execution) asksFor(a format.Act, e *event.Event) bool {
 
 // tookEffect reports whether the request of x succeeded for every topic for which the admin reported an error.
 func (r *Execution) tookEffect(x Refusal) bool {
-	for _, c := range r.watch().clients {
-		for _, s := range c.steps {
-			refused := func(t wire.TopicResult) bool {
-				return t.Code != wire.OK && !slices.Contains(r.review.effects, effect{s.op, t.Topic})
-			}
-			if s.step == x.Step && s.of != nil && s.of.Line == x.Line && s.code != wire.OK {
-				return s.op != 0 && !slices.ContainsFunc(s.topics, refused)
-			}
+	for _, s := range r.watch().calls.All() {
+		refused := func(t wire.TopicResult) bool {
+			return t.Code != wire.OK && !slices.Contains(r.review.effects, effect{s.Op, t.Topic})
+		}
+		if s.Number == x.Step && s.Step != nil && s.Step.Line == x.Line && s.Code != wire.OK {
+			return s.Op != 0 && !slices.ContainsFunc(s.Topics, refused)
 		}
 	}
 	return false

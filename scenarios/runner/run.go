@@ -11,6 +11,7 @@ import (
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/history"
+	"mirrorsim/scenarios/runner/internal/calls"
 	"mirrorsim/scenarios/runner/internal/measure"
 	"mirrorsim/scenarios/runner/internal/reuse"
 	"mirrorsim/sim"
@@ -174,7 +175,7 @@ func (r *Execution) Boot() error {
 		reach:   measure.NewReaching(r.Brokers),
 		cost:    measure.NewCosting(r.Cluster),
 		cluster: r.Cluster,
-		clients: make([]clientWork, len(r.boots)),
+		calls:   calls.New(len(r.boots)),
 		listen:  r.Options.Listen,
 		bare:    r.layout.TopicName,
 	}
@@ -188,7 +189,7 @@ func (r *Execution) Boot() error {
 		Deliver: r.Options.Deliver, Tap: r.Options.Tap, Monitor: w, Disks: disks, Past: past,
 		LatencyInside: r.Settings.LatencyInside, LatencyBetween: r.Settings.LatencyBetween,
 		Quantum: r.Settings.TimerQuantum, Lead: r.Settings.TimerLead})
-	clear(w.clients) // requests in the past belong to no step
+	w.calls = calls.New(len(r.boots)) // requests in the past belong to no step
 	r.World.SetHost(r)
 	if disks == nil && !r.Lean {
 		r.declare()
@@ -239,7 +240,7 @@ func (r *Execution) Finish() {
 	if r.Options.History != nil && !res.Stopped && !r.breached() { // a history without an end cannot pass
 		r.Options.History.End(r.World.Now(), res.Assertion)
 	}
-	res.Refused, res.Unanswered = refused, r.unanswered(refused)
+	res.Refused, res.Unanswered = publicRefusals(refused), publicRefusals(r.unanswered(refused))
 	res.points, res.cluster, res.detected = r.watch().points, r.Cluster, detections(r.watch().suite, res)
 	res.Deviations, res.Virtual = r.World.Choices().Deviations(), r.World.Now()
 	res.Deliveries, res.Events, res.Choices = r.World.Count()

@@ -180,11 +180,11 @@ func (v view) Mirrors(tp format.TP, source string) bool {
 }
 
 // Code is the result of a step.
-func (v view) Code(step int) (wire.Code, bool) { return v.watch().result(step) }
+func (v view) Code(step int) (wire.Code, bool) { return v.watch().calls.Result(step) }
 
 // TopicCode is the result of a step for one topic.
 func (v view) TopicCode(step int, topic string) (wire.Code, bool) {
-	return v.watch().topicResult(step, func(t id.Topic) bool { return v.layout.TopicName(t) == topic })
+	return v.watch().calls.TopicResult(step, func(t id.Topic) bool { return v.layout.TopicName(t) == topic })
 }
 
 // Config is the value of a dynamic config by the metadata log.

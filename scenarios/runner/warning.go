@@ -117,12 +117,10 @@ func (r *Execution) reviewRequests() {
 			}
 		}
 	}
-	for _, c := range r.watch().clients {
-		for _, s := range c.steps {
-			if s.of != nil && !s.done(&c) {
-				request := string(s.of.Do.AppendText(nil))
-				r.review.warn(RequestFailed, s.of.Line, request, "got no response", "send it while its client is up, and wait for it")
-			}
+	for ticket, x := range r.watch().calls.All() {
+		if _, done := r.watch().calls.Waiting(ticket); x.Step != nil && !done {
+			request := string(x.Step.Do.AppendText(nil))
+			r.review.warn(RequestFailed, x.Step.Line, request, "got no response", "send it while its client is up, and wait for it")
 		}
 	}
 }

@@ -120,6 +120,7 @@ var graph = map[string][]string{
 	"scenarios/runner/internal/expiry":  {"model/id", "model/record"},
 	"scenarios/runner/internal/env":     scenario("format"),
 	"scenarios/runner/internal/filter":  scenario("format", "runner/internal/env"),
+	"scenarios/runner/internal/calls":   scenario("format", "runner/internal/env"),
 	"scenarios/runner/internal/measure": scenario(),
 	"scenarios/runner/internal/reuse":   scenario(),
 

@@ -1,0 +1,209 @@
+package calls
+
+import (
+	"cmp"
+	"slices"
+
+	"mirrorsim/faults"
+	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
+	"mirrorsim/model/id"
+	"mirrorsim/model/wire"
+	"mirrorsim/scenarios/format"
+)
+
+// Tracker follows the calls of one run.
+type Tracker struct {
+	clients     []client     // by node
+	assignments []Assignment // oldest first; never changed in place
+}
+
+// client is what the steps have asked of one node, and what has returned.
+type client struct {
+	asked, returned int
+	begun           int  // operations of a producer or group member
+	moving          bool // a move step is about to ask for the batches that it has the producer resend
+	calls           []Call
+	repeatable      []request // of an admin, newest last, at most faults.MostRepeated; never changed in place
+}
+
+// request is an admin's request and the number of its results.
+type request struct {
+	body    wire.Body
+	results int
+}
+
+// Call is one step's share of a client's operations, or one request of an admin.
+type Call struct {
+	Step   *format.Step       // nil if a fault made the call
+	Number int                // of the step, as expect error counts them
+	Op     uint32             // of an admin's request; 0 until it is sent
+	Code   wire.Code          // the first error
+	Topics []wire.TopicResult // of an admin's request
+
+	through int // the client's operations up to this one belong to this call or an earlier one
+	missing int // the results that an admin's request lacks
+}
+
+// Ticket names a call in a tracker and in its clones.
+type Ticket struct {
+	client id.Node
+	index  int
+}
+
+// Assignment is one partition of a consume step.
+type Assignment struct {
+	Step      *format.Step
+	Number    int
+	Client    id.Node
+	Cluster   id.Cluster
+	Partition id.Partition
+	Code      wire.Code // the error with which the consumer has stopped there, or OK
+}
+
+// New returns a tracker for a world with that many nodes.
+func New(nodes int) Tracker { return Tracker{clients: make([]client, nodes)} }
+
+// Ask records that a step asks n operations of a client, or of an admin a request with n results.
+func (t *Tracker) Ask(step *format.Step, number int, node id.Node, n int) Ticket {
+	c := &t.clients[node]
+	c.asked += n
+	c.calls = append(c.calls, Call{Step: step, Number: number, through: c.asked, missing: n})
+	return Ticket{node, len(c.calls) - 1}
+}
+
+// Assign records that a consume step gives a partition to a client.
+func (t *Tracker) Assign(x Assignment) { t.assignments = append(t.assignments, x) }
+
+// SetMoving says whether a producer is resending batches for a move step, which asks for them afterwards.
+func (t *Tracker) SetMoving(node id.Node, moving bool) { t.clients[node].moving = moving }
+
+// Remember keeps an admin's request if a fault may repeat it. Those are the requests about mirrors and their topics.
+func (t *Tracker) Remember(admin id.Node, body wire.Body, results int) {
+	switch body.(type) {
+	case *wire.MirrorTopicsRequest, *wire.CreateMirrorRequest, *wire.DeleteMirrorRequest:
+	default:
+		return
+	}
+	c := &t.clients[admin]
+	if len(c.repeatable) == faults.MostRepeated {
+		c.repeatable = c.repeatable[1:]
+	}
+	c.repeatable = append(slices.Clip(c.repeatable), request{body, results})
+}
+
+// Remembered returns the nth last request that Remember has kept, counting from 1. The body is nil if there are fewer.
+func (t *Tracker) Remembered(admin id.Node, nth int) (body wire.Body, results int) {
+	kept := t.clients[admin].repeatable
+	if nth > len(kept) {
+		return nil, 0
+	}
+	x := kept[len(kept)-nth]
+	return x.body, x.results
+}
+
+// Observe takes the next event.
+func (t *Tracker) Observe(e *event.Event) {
+	switch e.Kind {
+	case event.ConsumerMoved:
+		t.consumerMoved(e.Node, typed.AsConsumerMoved(e))
+	case event.AdminCalled:
+		t.clients[e.Node].adminCalled(typed.AsAdminCalled(e).Op)
+	case event.AdminReturned:
+		t.clients[e.Node].adminReturned(typed.AsAdminReturned(e))
+	case event.ProduceCalled, event.TransactionCalled, event.GroupCalled:
+		t.clients[e.Node].operationCalled()
+	case event.ProduceReturned, event.TransactionReturned, event.GroupReturned:
+		code, _ := typed.Code(e)
+		t.clients[e.Node].operationReturned(code)
+	}
+}
+
+// consumerMoved credits an error to the step that last assigned the partition.
+func (t *Tracker) consumerMoved(node id.Node, moved typed.ConsumerMoved) {
+	if moved.Code == wire.OK {
+		return
+	}
+	for i, x := range slices.Backward(t.assignments) {
+		if x.Client == node && x.Cluster == moved.Cluster && x.Partition == moved.Partition {
+			t.assignments = slices.Clone(t.assignments)
+			t.assignments[i].Code = moved.Code
+			return
+		}
+	}
+}
+
+// adminCalled gives an operation to the oldest call without one, because an admin sends its requests in the order of the steps.
+func (c *client) adminCalled(op uint32) {
+	for i := range c.calls {
+		switch c.calls[i].Op {
+		case op: // another topic of the same request
+			return
+		case 0:
+			c.calls[i].Op = op
+			return
+		}
+	}
+}
+
+// adminReturned takes one result of a request. A request about a partition has it for that partition's topic.
+func (c *client) adminReturned(result typed.AdminReturned) {
+	c.returned++
+	for i := range c.calls {
+		if x := &c.calls[i]; x.Op == result.Op {
+			x.Code = cmp.Or(x.Code, result.Code)
+			x.Topics = append(x.Topics, wire.TopicResult{Topic: result.Topic, Code: result.Code})
+			x.missing--
+			return
+		}
+	}
+}
+
+// operationCalled counts an operation. A producer that renumbers a failed batch sends it as an operation that no step asked for. Its
+// first result is then taken back, or every later result would be credited to the wrong step.
+func (c *client) operationCalled() {
+	if c.begun < c.asked || c.moving {
+		c.begun++
+	} else if c.returned > 0 {
+		c.returned--
+	}
+}
+
+// operationReturned credits the result of an operation to the oldest call that waits for one.
+func (c *client) operationReturned(code wire.Code) {
+	c.returned++
+	for i := range c.calls {
+		if x := &c.calls[i]; x.through >= c.returned {
+			x.Code = cmp.Or(x.Code, code)
+			return
+		}
+	}
+}
+
+// Clone returns an independent copy.
+func (t *Tracker) Clone() Tracker {
+	c := Tracker{slices.Clone(t.clients), slices.Clip(t.assignments)}
+	for i := range c.clients {
+		list := slices.Clone(c.clients[i].calls)
+		for k := range list {
+			list[k].Topics = slices.Clip(list[k].Topics)
+		}
+		c.clients[i].calls = list
+	}
+	return c
+}
+
+// AppendState appends the results so far.
+func (t *Tracker) AppendState(dst []byte) []byte {
+	for i := range t.clients {
+		dst = append(dst, byte(t.clients[i].returned))
+		for k := range t.clients[i].calls {
+			x := &t.clients[i].calls[k]
+			dst = append(dst, byte(x.Code), byte(x.missing))
+			for _, r := range x.Topics {
+				dst = append(dst, byte(r.Topic>>8), byte(r.Topic), byte(r.Code))
+			}
+		}
+	}
+	return dst
+}
