@@ -6,6 +6,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/model/id"
+	"mirrorsim/scenarios/runner/internal/loss"
 	"mirrorsim/scenarios/runner/internal/reuse"
 )
 
@@ -36,7 +37,7 @@ func (r *Execution) reviewLosses() {
 		warnRanges := func(kind WarningKind, records []checkers.LostRecord, problem, remedy string) {
 			for len(records) > 0 {
 				n := consecutive(records)
-				r.review.warn(kind, 0, where(records[0])+" "+offsetRange(records[0].Offset, records[n-1].Offset), problem, remedy)
+				r.review.warn(kind, 0, where(records[0])+" "+loss.OffsetRange(records[0].Offset, records[n-1].Offset), problem, remedy)
 				records = records[n:]
 			}
 		}
@@ -59,7 +60,7 @@ func reuseWarnings(ranges []reuse.Range, names *id.Names) (warnings []Warning) {
 	for _, x := range ranges {
 		warnings = append(warnings, Warning{
 			Kind: OffsetsReused,
-			Text: names.Cluster(x.Cluster) + "/" + names.Partition(x.Partition) + " " + offsetRange(x.First, x.Last),
+			Text: names.Cluster(x.Cluster) + "/" + names.Partition(x.Partition) + " " + loss.OffsetRange(x.First, x.Last),
 			Problem: "had been read by a consumer, but will hold new records: the copy had followed its source's log start offset back, " +
 				"and was promoted before it had caught up",
 			Remedy: "wait for a lag of 0 before the stop; a consumer that keeps its offset without a leader epoch skips the new records",
@@ -75,13 +76,6 @@ func consecutive(records []checkers.LostRecord) int {
 		n++
 	}
 	return n
-}
-
-func offsetRange(first, last int64) string {
-	if first == last {
-		return fmt.Sprint("offset ", first)
-	}
-	return fmt.Sprintf("offsets %d-%d", first, last)
 }
 
 // ReportRecords returns the records of all loss reports, by partition and category.

@@ -9,6 +9,7 @@ import (
 	"mirrorsim/checkers"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner/internal/loss"
 )
 
 // reviewExpectation warns if e, which is due now, is skipped on the file's own schedule or has nothing to check.
@@ -30,10 +31,10 @@ func (r *Execution) reviewExpectation(e *format.Expect, skipped bool) {
 // vacuousForTopic is like vacuous for an expectation that may name a whole topic. It checks nothing if that is so for each partition.
 // A total of zero losses also hides any partition with records that its category does not count.
 func (r *Execution) vacuousForTopic(e format.Expectation) (vacuous bool, why, remedy string) {
-	if _, noLoss := e.(format.NoLoss); noLoss || isBound(e) && !r.At.complete {
+	if _, noLoss := e.(format.NoLoss); noLoss || loss.IsBound(e) && !r.At.complete {
 		return false, "", "" // decided when the run ends
 	}
-	if bound, ok := e.(format.ReportIs); ok && boundsLostRecords(bound) {
+	if bound, ok := e.(format.ReportIs); ok && loss.BoundsRecords(bound) {
 		return r.vacuousLossBound(bound)
 	}
 	each := format.PerPartition(e, view{r})

@@ -12,6 +12,7 @@ import (
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner/internal/filter"
+	"mirrorsim/scenarios/runner/internal/loss"
 )
 
 // view shows a run under way to waits and expectations, by the scenario's names.
@@ -131,7 +132,7 @@ func (v view) Listed(h format.Heading, tp format.TP) int64 {
 	case format.Hanging:
 		return count(r.Hanging, func(x *checkers.HangingTransaction) bool { return x.Cluster == c })
 	}
-	return count(recordsOf(&r, h), func(x *checkers.LostRecord) bool { return x.Cluster == c })
+	return count(loss.Records(&r, h), func(x *checkers.LostRecord) bool { return x.Cluster == c })
 }
 
 func count[T any](list []T, is func(*T) bool) (n int64) {

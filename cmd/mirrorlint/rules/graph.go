@@ -121,6 +121,7 @@ var graph = map[string][]string{
 	"scenarios/runner/internal/env":     scenario("format"),
 	"scenarios/runner/internal/filter":  scenario("format", "runner/internal/env"),
 	"scenarios/runner/internal/calls":   scenario("format", "runner/internal/env"),
+	"scenarios/runner/internal/loss":    scenario("format", "runner/internal/env"),
 	"scenarios/runner/internal/measure": scenario(),
 	"scenarios/runner/internal/reuse":   scenario(),
 

@@ -1,0 +1,50 @@
+package loss
+
+import (
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"mirrorsim/checkers"
+	"mirrorsim/scenarios/format"
+)
+
+func TestOffsetRanges(t *testing.T) {
+	for want, offsets := range map[string][]int64{
+		"offset 3":                {3, 3},
+		"offsets 3-5, 9":          {9, 4, 3, 5},
+		"offsets 1, 3, 5, 7, ...": {1, 3, 5, 7, 9},
+	} {
+		if got := offsetRanges(offsets); got != want {
+			t.Errorf("%v: got %q, want %q", offsets, got, want)
+		}
+	}
+}
+
+func TestLostRecordsAreGroupedByClusterAndCause(t *testing.T) {
+	var got lostRecords
+	got.add(checkers.LostRecord{Offset: 1}, "truncated")
+	got.add(checkers.LostRecord{Offset: 2}, "deleted")
+	got.add(checkers.LostRecord{Offset: 3}, "truncated")
+	got.add(checkers.LostRecord{Offset: 3}, "truncated")
+	got.add(checkers.LostRecord{Cluster: 1, Offset: 3}, "truncated")
+	want := lostRecords{{0, "truncated", []int64{1, 3}}, {0, "deleted", []int64{2}}, {1, "truncated", []int64{3}}}
+	if diff := cmp.Diff(want, got, cmp.AllowUnexported(lostGroup{})); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
+	}
+}
+
+func TestOnlyABoundOnLostRecordsCountsOtherLosses(t *testing.T) {
+	for _, c := range []struct {
+		e              format.ReportIs
+		bound, records bool
+	}{
+		{format.ReportIs{Heading: format.Lost, AtMost: true}, true, true},
+		{format.ReportIs{Heading: format.Lost}, false, false},
+		{format.ReportIs{Heading: format.Duplicates, AtMost: true}, true, false},
+	} {
+		if IsBound(c.e) != c.bound || BoundsRecords(c.e) != c.records {
+			t.Errorf("%+v: IsBound is %t, BoundsRecords is %t", c.e, IsBound(c.e), BoundsRecords(c.e))
+		}
+	}
+}
