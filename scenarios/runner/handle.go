@@ -18,3 +18,7 @@ func (h handle) Sim() *sim.World { return h.r.World }
 func (h handle) Ledger() *ledger.Ledger { return h.r.Ledger() }
 
 func (h handle) Partition(tp format.TP) (id.Cluster, id.Partition) { return h.r.partition(tp) }
+
+func (h handle) SyncsGroup(c id.Cluster, m id.Mirror, group id.Node) bool {
+	return h.r.watch().filters.Syncs(h.r.layout, c, m, group)
+}

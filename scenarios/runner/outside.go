@@ -75,7 +75,7 @@ func (r *Execution) readBack(core id.Set) {
 	if r.Lean || r.pending(core) {
 		return
 	}
-	r.clocks.stopped = true
+	r.watchToChange().clock.Stop()
 	if in := &r.Scenario.Initial; len(in.Logs)+len(in.Offsets) > 0 {
 		r.warnStep("is not judged in a scenario with an initial state", "remove `read-back`, or build the state with steps")
 	}

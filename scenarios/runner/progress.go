@@ -32,9 +32,6 @@ type Execution struct {
 
 	epochNames map[format.TP]map[int64]int64 // bound so far by expectations and waits
 
-	clocks      clocks
-	skipAgainAt id.Duration // idle time is not looked for before then
-
 	quietHint uint // where isQuiet resumes its search; no result depends on it
 
 	FaultsEnd bool // faults that have not fallen yet never do
@@ -171,7 +168,9 @@ func (r *Execution) Elapse(at id.Duration) bool {
 	if len(r.Due) > 0 && r.Due[0].At < at {
 		limit = r.Due[0].At
 	}
-	r.skipIdle(limit)
+	if r.watch().clock.Idle(&r.Settings, r.World.Now()) && !r.Options.neverSkip {
+		r.Result.Skipped += r.watchToChange().clock.Skip(handle{r}, limit)
+	}
 	check := r.nextCheck()
 	switch {
 	case r.World.NextUntil(min(limit, check)):
@@ -179,7 +178,7 @@ func (r *Execution) Elapse(at id.Duration) bool {
 	case r.failed():
 		return false
 	case check < limit:
-		r.check()
+		r.watchToChange().clock.Check(handle{r})
 		return true
 	case limit == at:
 		return false
@@ -189,6 +188,8 @@ func (r *Execution) Elapse(at id.Duration) bool {
 	d.do(r)
 	return true
 }
+
+func (r *Execution) nextCheck() id.Duration { return r.watch().clock.NextCheck(&r.Settings) }
 
 // GiveUp ends a wait when no more happens in its time. A step that is waited for is due then.
 func (r *Execution) GiveUp() {

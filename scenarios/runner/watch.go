@@ -31,8 +31,7 @@ type watch struct {
 	points  []pointReached        // so far
 	last    pointReached          // where the last event was: its node and partition
 	waiting waitingPartition      // since the previous turn
-	idle    idleness
-	offsets expiry.Offsets
+	clock   expiry.Clock
 	filters filter.Groups
 	holders atomic.Int32 // how many worlds share it at most; 0: it is one world's alone
 
@@ -59,11 +58,9 @@ func (w *watch) Observe(e *event.Event) {
 		w.reach.Node = e.Node // who is there
 	}
 	w.note(e)
-	w.idle.observe(e)
+	w.clock.Observe(w.cluster[e.Node], e)
 	w.calls.Observe(e)
 	switch e.Kind {
-	case event.GroupStored, event.OffsetStored:
-		w.observeOffsets(e)
 	case event.GroupFilterChanged, event.MirrorRemoved:
 		w.filters.Observe(w.cluster[e.Node], e)
 	case event.TopicCreated:
@@ -115,9 +112,8 @@ func (w *watch) Clone() sim.Monitor {
 		bare:    w.bare,
 		led:     w.led,
 		breach:  w.breach,
-		idle:    w.idle,
 		filters: w.filters,
-		offsets: w.offsets.Clone(),
+		clock:   w.clock.Clone(),
 	}
 	if !w.lean {
 		c.cover, c.reach, c.cost = w.cover.Clone(), w.reach.Clone(), w.cost.Clone()
@@ -129,6 +125,8 @@ func (w *watch) Clone() sim.Monitor {
 func (w *watch) AppendState(dst []byte) []byte {
 	dst = w.suite.AppendState(dst)
 	dst = w.calls.AppendState(dst)
+	dst = w.clock.AppendState(dst)
+	dst = w.filters.AppendState(dst)
 	for _, x := range w.topics {
 		dst = append(dst, byte(x.on.cluster), byte(x.topic>>8), byte(x.topic))
 	}

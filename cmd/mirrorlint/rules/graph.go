@@ -117,7 +117,7 @@ var graph = map[string][]string{
 	"scenarios/runner": scenario("format", "history", "internal/declared", "internal/noise", "internal/readback",
 		"runner/internal/..."),
 
-	"scenarios/runner/internal/expiry":  {"model/id", "model/record"},
+	"scenarios/runner/internal/expiry":  scenario("runner/internal/env"),
 	"scenarios/runner/internal/env":     scenario("format"),
 	"scenarios/runner/internal/filter":  scenario("format", "runner/internal/env"),
 	"scenarios/runner/internal/calls":   scenario("format", "runner/internal/env"),

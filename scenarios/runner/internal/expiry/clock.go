@@ -1,0 +1,163 @@
+package expiry
+
+import (
+	"encoding/binary"
+	"slices"
+
+	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+	"mirrorsim/model/setting"
+	"mirrorsim/model/wire"
+	"mirrorsim/scenarios/runner/internal/env"
+)
+
+// Run is what a Clock needs of a run.
+type Run interface {
+	env.Run
+	// SyncsGroup reports whether the filters of mirror m on cluster c let the group through.
+	SyncsGroup(c id.Cluster, m id.Mirror, group id.Node) bool
+}
+
+// Clock runs the retention checks of one world. The zero value is that of a new world.
+type Clock struct {
+	offsets     Offsets
+	activity    activity
+	last        lastCheck
+	skipAgainAt id.Duration // idle time is not looked for before then
+	stopped     bool
+}
+
+// lastCheck is what the latest retention check has done.
+type lastCheck struct {
+	at       id.Duration
+	issued   []expired   // never changed in place
+	activeAt id.Duration // activity.active after the check
+}
+
+// Observe takes the next event, which happened on cluster c.
+func (k *Clock) Observe(c id.Cluster, e *event.Event) {
+	k.activity.observe(e)
+	switch e.Kind {
+	case event.GroupStored:
+		stored := typed.AsGroupStored(e)
+		k.offsets.SetActive(Group{Cluster: c, Client: stored.Group}, stored.Active, e.At)
+	case event.OffsetStored:
+		stored := typed.AsOffsetStored(e)
+		if g := (Group{Cluster: c, Client: stored.Group}); stored.Tombstone {
+			k.offsets.Delete(g, stored.Partition)
+		} else {
+			k.offsets.Renew(g, stored.Partition, e.At)
+		}
+	}
+}
+
+// Stop ends the checks for good. The read-back needs that, because it compares logs that it reads at different times.
+func (k *Clock) Stop() { k.stopped = true }
+
+// NextCheck returns the time of the next retention check, or Never.
+func (k *Clock) NextCheck(s *setting.Settings) id.Duration { return k.checkAtOrAfter(s, k.last.at+1) }
+
+func (k *Clock) checkAtOrAfter(s *setting.Settings, t id.Duration) id.Duration {
+	interval := s.RetentionCheck
+	if interval == 0 || k.stopped || t >= Never {
+		return Never
+	}
+	return (t + interval - 1) / interval * interval
+}
+
+// nextExpiry returns the first check at which something will expire, if nothing else happens until then.
+func (k *Clock) nextExpiry(r Run) id.Duration {
+	s := r.Layout().Settings
+	if s.RetentionCheck == 0 {
+		return Never
+	}
+	found := k.scan(r)
+	if slices.ContainsFunc(found.expired, k.needsCommand) {
+		return k.NextCheck(s)
+	}
+	return max(k.checkAtOrAfter(s, found.next), k.NextCheck(s))
+}
+
+// needsCommand reports whether a command for x can have an effect. One that had none is repeated only once something has happened.
+func (k *Clock) needsCommand(x expired) bool {
+	return k.last.activeAt != k.activity.active || !slices.Contains(k.last.issued, x)
+}
+
+// Check is a retention check on every cluster.
+func (k *Clock) Check(r Run) {
+	k.renewSyncedOffsets(r)
+	found := k.scan(r)
+	for _, x := range found.expired {
+		if k.needsCommand(x) {
+			command(r, x, found.keep[x])
+		}
+	}
+	k.last = lastCheck{at: r.Sim().Now(), issued: found.expired, activeAt: k.activity.active}
+}
+
+// command has x deleted. keep is what stays of a compacted log.
+func command(r Run, x expired, keep []int64) {
+	w, layout := r.Sim(), r.Layout()
+	switch x.what {
+	case expiredRecords:
+		env.ReportCleaning(r, x.cluster, x.partition, event.DeleteBefore, x.upTo)
+		w.Inject(x.node, &wire.RetentionCommand{Partition: x.partition, Before: x.upTo, ByClock: true})
+	case expiredTombstonesOrMarkers:
+		env.ReportCleaning(r, x.cluster, x.partition, event.CompactByOffset, 0)
+		w.Inject(x.node, &wire.CompactCommand{Partition: x.partition, Keep: keep, ExpireMarkers: true})
+	case expiredOffset:
+		deletion := typed.OffsetValue{Stage: event.Requested, Cluster: x.cluster, Partition: x.partition, Group: x.node, Offset: -1, Epoch: -1}
+		w.Report(layout.Admin[x.cluster], deletion.Pack())
+		group := record.Group{Client: x.node, Name: layout.Names.Node(x.node)}
+		for _, broker := range layout.BrokersOf(x.cluster) { // only the coordinator acts
+			w.Inject(broker, &wire.OffsetRetentionCommand{Group: group, Partition: x.partition})
+		}
+	}
+}
+
+// keptInSync reports whether a running mirror syncs an offset from a cluster on which the group has a member.
+func (k *Clock) keptInSync(r Run, commit Commit) bool {
+	l, c := r.Ledger(), commit.Cluster
+	for range l.Clusters { // the member may be further up a chain
+		mirror := l.Topics[l.Seek(commit.Partition).Topic].Mirror[c]
+		source, known := l.Source(c, mirror)
+		if !known || l.State(c, commit.Partition) != record.Mirroring || !r.SyncsGroup(c, mirror, commit.Client) {
+			return false
+		}
+		if k.offsets.Active(Group{Cluster: source, Client: commit.Client}) {
+			return true
+		}
+		c = source
+	}
+	return false
+}
+
+// renewSyncedOffsets notes the syncs that count as commits. They store nothing, so no event shows them.
+func (k *Clock) renewSyncedOffsets(r Run) {
+	for _, commit := range k.offsets.Commits() {
+		if k.keptInSync(r, commit) {
+			k.offsets.Renew(commit.Group, commit.Partition, r.Sim().Now())
+		}
+	}
+}
+
+// Clone returns an independent copy.
+func (k *Clock) Clone() Clock {
+	c := *k
+	c.offsets = k.offsets.Clone()
+	return c
+}
+
+// AppendState appends what the nodes do not show: whether the checks go on, and the commands that the next one would not repeat. Like
+// every fingerprint, it leaves out times.
+func (k *Clock) AppendState(dst []byte) []byte {
+	dst = append(dst, id.Bit(k.stopped))
+	for _, x := range k.last.issued {
+		dst = append(dst, byte(x.what), byte(x.node))
+		dst = binary.AppendUvarint(dst, uint64(x.partition.Word()))
+		dst = binary.AppendVarint(dst, x.upTo)
+	}
+	return dst
+}

@@ -1,0 +1,84 @@
+package expiry
+
+import (
+	"slices"
+	"testing"
+
+	"mirrorsim/model/event/typed"
+	"mirrorsim/model/id"
+	"mirrorsim/model/setting"
+)
+
+func observeAt(k *Clock, at id.Duration, x typed.Event) {
+	e := x.Pack()
+	e.At = at
+	k.Observe(0, &e)
+}
+
+func TestChecksAreAtMultiplesOfTheInterval(t *testing.T) {
+	const interval = 5 * id.Minute
+	for _, c := range []struct {
+		name     string
+		clock    Clock
+		interval id.Duration
+		want     id.Duration
+	}{
+		{"new", Clock{}, interval, interval},
+		{"after a check", Clock{last: lastCheck{at: interval}}, interval, 2 * interval},
+		{"after a skip", Clock{last: lastCheck{at: 7 * id.Minute}}, interval, 2 * interval},
+		{"turned off", Clock{}, 0, Never},
+		{"stopped", Clock{stopped: true}, interval, Never},
+	} {
+		if got := c.clock.NextCheck(&setting.Settings{RetentionCheck: c.interval}); got != c.want {
+			t.Errorf("%s: the next check is at %v, want %v", c.name, got, c.want)
+		}
+	}
+}
+
+func TestOnlyPollsLeaveARunIdle(t *testing.T) {
+	const now = 20 * id.Minute
+	s := new(setting.Default())
+	for _, c := range []struct {
+		event typed.Event
+		ago   id.Duration
+		idle  bool
+	}{
+		{typed.FetchAnswered{}, id.Second, true},
+		{typed.Crashed{}, settleTime - 1, false},
+		{typed.Crashed{}, settleTime, true},
+		{typed.StartMoved{}, id.Second, false},
+		{typed.StartMoved{}, 5 * id.Minute, true},
+	} {
+		var k Clock
+		observeAt(&k, now-c.ago, c.event)
+		if got := k.Idle(s, now); got != c.idle {
+			t.Errorf("%v after %T, idle is %t", c.ago, c.event, got)
+		}
+	}
+}
+
+func TestACommandIsRepeatedOnlyAfterActivity(t *testing.T) {
+	x := expired{what: expiredRecords, upTo: 3}
+	k := Clock{last: lastCheck{issued: []expired{x}}}
+	if k.needsCommand(x) || !k.needsCommand(expired{what: expiredRecords, upTo: 4}) {
+		t.Error("only the command that was not issued yet is needed")
+	}
+	observeAt(&k, id.Second, typed.Crashed{})
+	if !k.needsCommand(x) {
+		t.Error("the command is not repeated after a crash")
+	}
+}
+
+func TestACloneOfAClockIsIndependent(t *testing.T) {
+	var k Clock
+	observeAt(&k, 0, typed.GroupStored{Group: 1, Active: true})
+	clone := k.Clone()
+	observeAt(&clone, id.Second, typed.GroupStored{Group: 1})
+	clone.Stop()
+	if g := (Group{Client: 1}); !k.offsets.Active(g) || clone.offsets.Active(g) {
+		t.Error("the group must be active in the original only")
+	}
+	if slices.Equal(k.AppendState(nil), clone.AppendState(nil)) {
+		t.Error("the stop is missing from the fingerprint")
+	}
+}
