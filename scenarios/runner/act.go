@@ -12,6 +12,7 @@ import (
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner/internal/calls"
 	"mirrorsim/scenarios/runner/internal/env"
+	"mirrorsim/scenarios/runner/internal/strike"
 )
 
 // condition tells whether something is so in a run by now; if not, it says in words what is so instead. It works on the run that
@@ -57,7 +58,8 @@ func (r *Execution) do(step int, a format.Act) done {
 	case *format.Abort:
 		return r.conclude(step, a.Client, a.On, false)
 	case *format.Fault:
-		return r.faultStep(a)
+		strike.Step(handle{r}, a, r.followFault())
+		return atOnce
 	case *format.Until:
 		met := func(r *Execution) (string, bool) { return r.guardedMet(a.Cond) }
 		return done{met: met, holds: predicate(a.Cond), limit: a.Limit(), orGoOn: a.OrGoOn}

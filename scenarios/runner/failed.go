@@ -6,6 +6,7 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner/internal/env"
 )
 
 // reviewFailedPartitions warns of a partition that ends FAILED without further retries, unless the scenario expects a failure there.
@@ -41,6 +42,6 @@ func (r *Execution) expectsFailure(c id.Cluster, p id.Partition) bool {
 			return ok && failed(now)
 		})
 	}
-	return expectsOfPartition(r, failed) || hasStep(r, awaitsFailure) ||
+	return expectsOfPartition(r, failed) || env.HasStep(handle{r}, awaitsFailure) ||
 		expectsOfPartition(r, func(e format.ReasonIs) bool { return e.Reason != record.NoReason && here(e.TP) })
 }

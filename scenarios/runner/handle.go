@@ -2,13 +2,17 @@ package runner
 
 import (
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/faults"
 	"mirrorsim/model/id"
+	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner/internal/calls"
 	"mirrorsim/scenarios/runner/internal/env"
+	"mirrorsim/scenarios/runner/internal/strike"
 	"mirrorsim/sim"
 )
 
-// handle is a run as the packages in internal see it. Its methods are no part of the API of Execution.
+// handle is a run as the packages in internal see it. Their Run interfaces document its methods, which are no part of the API of Execution.
 type handle struct{ r *Execution }
 
 func (h handle) Layout() *env.Layout { return h.r.layout }
@@ -19,6 +23,42 @@ func (h handle) Ledger() *ledger.Ledger { return h.r.Ledger() }
 
 func (h handle) Partition(tp format.TP) (id.Cluster, id.Partition) { return h.r.partition(tp) }
 
+func (h handle) Begun() []format.Due { return h.r.At.Steps[1 : h.r.At.Next+1] }
+
+func (h handle) Calls() *calls.Tracker { return &h.r.watch().calls }
+
+func (h handle) SendUnasked(c id.Cluster, request wire.Body, results int) {
+	h.r.watchToChange().calls.Ask(nil, 0, h.r.admin[c], results)
+	h.r.World.Inject(h.r.admin[c], &wire.AdminCommand{Request: request})
+}
+
+// For package expiry.
+
 func (h handle) SyncsGroup(c id.Cluster, m id.Mirror, group id.Node) bool {
 	return h.r.watch().filters.Syncs(h.r.layout, c, m, group)
 }
+
+// For package strike.
+
+func (handle) In(w *sim.World) strike.Run { return handle{runOf(w)} }
+
+func (h handle) After(d id.Duration, kind faults.Kind, do func(strike.Run)) {
+	h.r.after(d, kind, func(r *Execution) { do(handle{r}) })
+}
+
+func (h handle) FaultsEnded() bool { return h.r.FaultsEnd }
+
+func (h handle) Outages() *strike.Outages { return &h.r.watchToChange().outages }
+
+func (h handle) AtFailpoint() id.Node { return h.r.watch().reach.Node }
+
+func (h handle) StatePartition(mirror format.MirrorRef, c id.Cluster, p id.Partition) id.Partition {
+	return h.r.statePartition(mirror, c, p)
+}
+
+func (h handle) CountFault(kind faults.Kind, nodes []id.Node) {
+	w := h.r.watchToChange()
+	w.reach.Fell(kind, w.suite.Ledger(), h.r.Cluster, nodes...)
+}
+
+func (h handle) Election(a *format.Elect) (id.Cluster, wire.Body, int) { return h.r.elect(a) }

@@ -104,9 +104,8 @@ func (r *Execution) failOverWithout(down id.Set, x waitingPartition) {
 		r.Options.Story.step(r, r.At.Steps[r.At.Next].Number, "instead of the remaining steps: "+failover)
 	}
 	admin := r.admin[x.cluster]
-	r.watchToChange().calls.Ask(nil, 0, admin, 1)
-	r.World.Inject(admin, &wire.AdminCommand{Request: &wire.MirrorTopicsRequest{Action: wire.StopMirrorTopics, Mirror: x.mirror,
-		Topics: []id.Topic{x.partition.Topic}, Client: id.None}})
+	handle{r}.SendUnasked(x.cluster, &wire.MirrorTopicsRequest{Action: wire.StopMirrorTopics, Mirror: x.mirror,
+		Topics: []id.Topic{x.partition.Topic}, Client: id.None}, 1)
 	r.converge(r.core(&format.Live{})&^down, format.DefaultLive, true, func() bool {
 		return !r.watch().calls.Busy(admin)
 	})

@@ -26,7 +26,6 @@ type Execution struct {
 	doing   *format.Step    // nil before the first one
 	turns   uint            // of waits, for Options.Stop
 	created map[topicOn]int // create-topics steps so far
-	outages [id.None]outage // by node
 	Result  *Result
 	review  *review // nil: no warnings are collected
 

@@ -9,6 +9,7 @@ import (
 	"mirrorsim/checkers"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner/internal/env"
 	"mirrorsim/scenarios/runner/internal/loss"
 )
 
@@ -70,7 +71,7 @@ func (r *Execution) vacuous(e format.Expectation) (vacuous bool, why, remedy str
 	case format.Aborted:
 		return r.noTransaction(e.TP)
 	case format.ReadsAre:
-		if !hasStep(r, func(a *format.Consume) bool { return a.Client == e.Client }) {
+		if !env.HasStep(handle{r}, func(a *format.Consume) bool { return a.Client == e.Client }) {
 			return true, e.Client + " is not consuming", "put `consume` before it"
 		}
 		return r.hadNoTimeToRead(e.Client)
@@ -84,13 +85,13 @@ func (r *Execution) vacuous(e format.Expectation) (vacuous bool, why, remedy str
 		}
 		return r.hadNoTimeToRead(e.Client)
 	case format.AclIs:
-		return e.Absent && !hasStep(r, func(a *format.AlterAcl) bool { return a.Acl == e.Acl && !a.Remove }),
+		return e.Absent && !env.HasStep(handle{r}, func(a *format.AlterAcl) bool { return a.Acl == e.Acl && !a.Remove }),
 			"no cluster has had this ACL", "put `acl add` before it"
 	case format.ConfigIs:
-		configured := hasStep(r, func(a *format.Config) bool { return a.Changes(e.Key) }) ||
+		configured := env.HasStep(handle{r}, func(a *format.Config) bool { return a.Changes(e.Key) }) ||
 			slices.ContainsFunc(r.Scenario.Topics, func(t format.Topic) bool { return t.Configs[e.Key.String()] != "" })
 		if e.Key == record.MirrorName {
-			started := configured || hasStep(r, func(*format.Operate) bool { return true })
+			started := configured || env.HasStep(handle{r}, func(*format.Operate) bool { return true })
 			return e.Value == "" && !started, "no step has started a mirror or tried to set this config", "put `start` before it"
 		}
 		return e.Value == "" && !configured, "no step has set this config", "put `config` before it"
@@ -104,14 +105,6 @@ type assignment struct {
 	partition format.TP
 }
 
-// hasStep reports whether a matching step of type A has begun.
-func hasStep[A format.Act](r *Execution, match func(A) bool) bool {
-	return slices.ContainsFunc(r.At.Steps[1:r.At.Next+1], func(d format.Due) bool {
-		a, ok := d.Step.Do.(A)
-		return ok && match(a)
-	})
-}
-
 func (r *Execution) neverMirror(tp format.TP) (vacuous bool, why, remedy string) {
 	c, p := r.partition(tp)
 	stopped := slices.ContainsFunc(r.Ledger().LossReport(p).Failovers, func(f checkers.Failover) bool { return f.Destination == c })
@@ -120,7 +113,7 @@ func (r *Execution) neverMirror(tp format.TP) (vacuous bool, why, remedy string)
 }
 
 func (r *Execution) noTransaction(tp format.TP) (vacuous bool, why, remedy string) {
-	written := hasStep(r, func(a *format.Produce) bool {
+	written := env.HasStep(handle{r}, func(a *format.Produce) bool {
 		transactionalWriter := func(c format.Client) bool { return c.Name == a.Client && c.Kind == format.Transactional }
 		return a.To.Topic == tp.Topic && slices.ContainsFunc(r.Scenario.Clients, transactionalWriter)
 	})
@@ -130,7 +123,7 @@ func (r *Execution) noTransaction(tp format.TP) (vacuous bool, why, remedy strin
 // written reports whether the scenario has put records into the partition, on any cluster.
 func (r *Execution) written(tp format.TP) bool {
 	same := func(o format.TP) bool { return o.Topic == tp.Topic && o.Partition == tp.Partition }
-	return hasStep(r, func(a *format.Produce) bool { return same(a.To) }) ||
+	return env.HasStep(handle{r}, func(a *format.Produce) bool { return same(a.To) }) ||
 		slices.ContainsFunc(r.Scenario.Initial.Logs, func(l format.InitialLog) bool { return same(l.TP) && len(l.Batches) > 0 })
 }
 

@@ -11,6 +11,7 @@ import (
 	"mirrorsim/scenarios/runner/internal/expiry"
 	"mirrorsim/scenarios/runner/internal/filter"
 	"mirrorsim/scenarios/runner/internal/measure"
+	"mirrorsim/scenarios/runner/internal/strike"
 	"mirrorsim/sim"
 )
 
@@ -32,6 +33,7 @@ type watch struct {
 	last    pointReached          // where the last event was: its node and partition
 	waiting waitingPartition      // since the previous turn
 	clock   expiry.Clock
+	outages strike.Outages
 	filters filter.Groups
 	holders atomic.Int32 // how many worlds share it at most; 0: it is one world's alone
 
@@ -114,6 +116,7 @@ func (w *watch) Clone() sim.Monitor {
 		breach:  w.breach,
 		filters: w.filters,
 		clock:   w.clock.Clone(),
+		outages: w.outages.Clone(),
 	}
 	if !w.lean {
 		c.cover, c.reach, c.cost = w.cover.Clone(), w.reach.Clone(), w.cost.Clone()
@@ -126,6 +129,7 @@ func (w *watch) AppendState(dst []byte) []byte {
 	dst = w.suite.AppendState(dst)
 	dst = w.calls.AppendState(dst)
 	dst = w.clock.AppendState(dst)
+	dst = w.outages.AppendState(dst)
 	dst = w.filters.AppendState(dst)
 	for _, x := range w.topics {
 		dst = append(dst, byte(x.on.cluster), byte(x.topic>>8), byte(x.topic))

@@ -1,6 +1,8 @@
 package env
 
 import (
+	"slices"
+
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -18,6 +20,16 @@ type Run interface {
 	Ledger() *ledger.Ledger
 	// Partition returns the partition that tp names now. A name can pass to a recreated topic.
 	Partition(tp format.TP) (id.Cluster, id.Partition)
+	// Begun returns the steps up to the one that is under way or waited for.
+	Begun() []format.Due
+}
+
+// HasStep reports whether a matching step of type A is among those that [Run.Begun] returns.
+func HasStep[A format.Act](r Run, match func(A) bool) bool {
+	return slices.ContainsFunc(r.Begun(), func(d format.Due) bool {
+		a, ok := d.Step.Do.(A)
+		return ok && match(a)
+	})
 }
 
 // ReportCleaning tells the outside view that records may now be removed from a partition.

@@ -1,0 +1,84 @@
+package strike
+
+import (
+	"slices"
+
+	"mirrorsim/faults"
+	"mirrorsim/model/id"
+)
+
+// Outages says which nodes the scenario's own steps keep down, so that no other fault's end restarts them. The zero value has none.
+type Outages struct {
+	byNode [id.None]outage
+}
+
+// Clone returns an independent copy.
+func (o *Outages) Clone() Outages { return *o }
+
+// AppendState appends the nodes that are kept down, and why.
+func (o *Outages) AppendState(dst []byte) []byte {
+	for n, x := range o.byNode[:] {
+		if x != noOutage {
+			dst = append(dst, byte(n), byte(x))
+		}
+	}
+	return append(dst, byte(id.None))
+}
+
+// outage says why the scenario's own steps keep a node down. Background faults do not count.
+type outage uint8
+
+const (
+	noOutage      outage = iota
+	nodeOutage           // a fault named the node, or its role
+	clusterOutage        // a fault named its cluster
+)
+
+// wholeCluster reports whether f crashes or heals a cluster.
+func (r injector) wholeCluster(f faults.Fault) bool {
+	t := f.Target
+	return (f.Kind.Downs() || f.Kind == faults.Heal) && t.Role == "" && t.Peer == "" && r.isCluster(t.Node)
+}
+
+// resolveCluster returns the targets of a fault for which wholeCluster is true. Healing restores the cluster's links and restarts
+// only the nodes that went down with the cluster.
+func (r injector) resolveCluster(f faults.Fault) (list []faults.Resolved) {
+	if f.Kind == faults.Heal {
+		list = r.border(r.Layout().ClusterOf(f.Target.Node))
+	}
+	for _, name := range r.Layout().Scenario.Ends(f.Target.Node) {
+		if n := r.Layout().Node[name]; f.Kind != faults.Heal || r.Outages().byNode[n] == clusterOutage {
+			list = append(list, faults.Resolved{Node: n, Peer: id.None})
+		}
+	}
+	return list
+}
+
+// beginOutage records the effect of a fault that is not a background fault.
+func (r injector) beginOutage(f faults.Fault, at []faults.Resolved) {
+	for _, x := range at {
+		switch {
+		case x.Peer != id.None:
+		case f.Kind == faults.Heal:
+			r.Outages().byNode[x.Node] = noOutage
+		case r.wholeCluster(f):
+			r.Outages().byNode[x.Node] = clusterOutage
+		case f.Kind.Downs() || f.Kind == faults.Shutdown:
+			r.Outages().byNode[x.Node] = max(r.Outages().byNode[x.Node], nodeOutage)
+		}
+	}
+}
+
+// endOutage returns the targets on which a timed fault ends. A background fault leaves other outages alone.
+func (r injector) endOutage(f faults.Fault, at []faults.Resolved, background bool) []faults.Resolved {
+	if !f.Kind.Downs() && f.Kind != faults.Shutdown {
+		return at
+	}
+	if background {
+		return slices.DeleteFunc(slices.Clone(at), func(x faults.Resolved) bool { return r.Outages().byNode[x.Node] != noOutage })
+	}
+	for _, x := range at {
+		r.Outages().byNode[x.Node] = noOutage
+	}
+	return at
+}

@@ -1,0 +1,66 @@
+package strike
+
+import (
+	"slices"
+
+	"mirrorsim/faults"
+	"mirrorsim/model/id"
+	"mirrorsim/model/wire"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner/internal/env"
+	"mirrorsim/sim"
+)
+
+// Use is what one execution of a fault step has done so far.
+type Use struct {
+	Triggered bool             // it is not waiting for a failpoint
+	Catching  bool             // it began to wait for messages
+	Hit       bool             // it took effect
+	LeftDown  bool             // it healed a cluster that was not isolated, and a node that crashed on its own stayed down
+	Ends      id.Duration      // when its effect is over; 0 if it is not timed
+	Arrives   id.Duration      // when the last message that it delayed or copied is due, which `live` does not wait for
+	Hosted    func() bool      // for a fault of one log: whether the broker has that log, which it may get later
+	Refusal   func() wire.Code // for a fault that is an election
+}
+
+// noteEffect records the effect of a fault that has just been applied. reported says that it has added to the history.
+func (u *Use) noteEffect(r injector, f faults.Fault, reported bool) {
+	w, layout := r.Sim(), r.Layout()
+	if f.For > 0 {
+		u.Ends = w.Now() + f.For
+	}
+	switch {
+	case f.Kind.OfMessages() || f.Kind == faults.Stale:
+		u.Catching = true
+		w.WhenCaught(func(in *sim.World) {
+			if in != w {
+				return
+			}
+			if u.Hit = true; f.Amount > 0 {
+				u.Arrives = w.Now() + id.Duration(f.Amount)
+			}
+		})
+	case f.Kind == faults.MoveCoordinator:
+		c, _, _ := r.adminFault(f)
+		admin := layout.Admin[c]
+		request := len(r.Calls().Of(admin)) - 1
+		u.Hit, u.Refusal = true, func() wire.Code { return r.Calls().Of(admin)[request].Code }
+	case f.Kind.Downs() || f.Kind == faults.Corrupt:
+		u.Hit = reported // the node may be down, or the offset missing
+	case f.Kind == faults.Heal && r.wholeCluster(f):
+		keptDown := func(name string) bool { return r.Outages().byNode[layout.Node[name]] != noOutage }
+		isolates := func(a *format.Fault) bool { return a.Plan.Fault.Kind == faults.Isolate }
+		u.Hit = true
+		u.LeftDown = slices.ContainsFunc(layout.Scenario.Ends(f.Target.Node), keptDown) && !env.HasStep(r, isolates)
+	case f.Kind == faults.DiskError && f.TP != "":
+		tp, _ := format.ParseTP(f.TP)
+		_, p := r.Partition(tp)
+		broker := r.resolve(f)[0].Node
+		u.Hosted = func() bool { return r.Ledger().Log(broker, p) != nil }
+		u.Hit = u.Hosted()
+	case f.Kind == faults.Shutdown || f.Kind == faults.Pause:
+		u.Hit = w.Node(r.resolve(f)[0].Node) != nil
+	default:
+		u.Hit = true
+	}
+}
