@@ -49,7 +49,8 @@ mirror m from A to B
 }
 
 func TestLanguageTopicListsEveryWarning(t *testing.T) {
-	kinds := regexp.MustCompile(`WarningKind = "(.+?)"`).FindAllStringSubmatch(contentOf(t, "../../scenarios/runner/warning.go"), -1)
+	kinds := regexp.MustCompile(`(?m)^\t\w+ += "(.+?)"`).
+		FindAllStringSubmatch(contentOf(t, "../../scenarios/runner/internal/review/warning.go"), -1)
 	if len(kinds) == 0 {
 		t.Fatal("found no kinds of warning")
 	}

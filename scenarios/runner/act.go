@@ -58,7 +58,7 @@ func (r *Execution) do(step int, a format.Act) done {
 	case *format.Abort:
 		return r.conclude(step, a.Client, a.On, false)
 	case *format.Fault:
-		strike.Step(handle{r}, a, r.followFault())
+		strike.Step(handle{r}, a, r.review.Fault())
 		return atOnce
 	case *format.Until:
 		met := func(r *Execution) (string, bool) { return r.guardedMet(a.Cond) }
@@ -66,9 +66,11 @@ func (r *Execution) do(step int, a format.Act) done {
 	case *format.Wait:
 		return done{met: never, limit: a.For, orGoOn: true}
 	case *format.Retention:
-		return r.retain(a)
+		r.review.Retention(a, func() { r.retain(a) })
+		return atOnce
 	case *format.Compact:
-		return r.compact(a)
+		r.review.Compaction(a, func() { r.compact(a) })
+		return atOnce
 	case *format.Production:
 		for _, topic := range r.topicsOn(a.On, a.Topics) {
 			r.World.Report(r.admin[r.clusterOf(a.On)], typed.ProductionNamed{Topic: topic}.Pack())
@@ -100,10 +102,7 @@ func (r *Execution) consume(step int, a *format.Consume) done {
 		command := &wire.ConsumeCommand{Cluster: c, Partition: p, ReadCommitted: a.ReadCommitted, Reset: resets[a.Reset]}
 		r.watchToChange().calls.Assign(calls.Assignment{Step: r.doing, Number: step, Client: r.Node[a.Client], Cluster: c, Partition: p})
 		r.World.Inject(r.Node[a.Client], command)
-		if r.review != nil {
-			r.review.assigned = append(r.review.assigned, assignment{a.Client, tp})
-			r.review.consumed[a.Client] = lastConsume{r.World.Now(), view{r}.Read(a.Client)}
-		}
+		r.review.Assigned(a.Client, tp)
 	}
 	return atOnce
 }
@@ -129,23 +128,17 @@ func (r *Execution) move(step int, a *format.Move) done {
 }
 
 // retain has retention look at the log of whoever leads now; where nobody does nothing happens.
-func (r *Execution) retain(a *format.Retention) done {
-	defer r.reviewCleaning(a.Partition, r.cleaned(a.Partition), "it needs a writable leader and a whole committed batch below before=")
+func (r *Execution) retain(a *format.Retention) {
 	c, p := r.partition(a.Partition)
 	if leader, _ := r.Ledger().Leader(c, p); leader != id.None {
 		env.ReportCleaning(handle{r}, c, p, event.DeleteBefore, a.Before)
 		r.World.Inject(leader, &wire.RetentionCommand{Partition: p, Before: a.Before})
 		r.until(never, r.World.Now())
 	}
-	return atOnce
 }
 
 // compact has the cleaner of each broker of the cluster look at its replica.
-func (r *Execution) compact(a *format.Compact) done {
-	if r.review != nil && (a.Keep != nil || !r.holdsFailoverValue(a.Partition)) {
-		defer r.reviewCleaning(a.Partition, r.cleaned(a.Partition),
-			"the newest batch is never cleaned, so overwrite a key and then produce once more")
-	}
+func (r *Execution) compact(a *format.Compact) {
 	c, p := r.partition(a.Partition)
 	how := event.CompactByKey
 	if a.Keep != nil {
@@ -156,8 +149,6 @@ func (r *Execution) compact(a *format.Compact) done {
 		r.World.Inject(n, &wire.CompactCommand{Partition: p, Keep: r.keepOn(n, p, a.Keep), ExpireMarkers: a.Keep != nil && !a.KeepMarkers})
 	}
 	r.until(never, r.World.Now())
-	r.reviewKept(a)
-	return atOnce
 }
 
 // conclude has a client finish its work on a cluster, its home if none is named. A group's member commits its positions, and

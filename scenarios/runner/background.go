@@ -14,8 +14,3 @@ func (r *Execution) hasBackgroundFaults() bool {
 func (r *Execution) perturbed() bool {
 	return len(r.World.Choices().Deviations()) > 0 || r.hasBackgroundFaults()
 }
-
-// injected reports whether package inject added the step. The user cannot act on a warning about such a step.
-func (r *Execution) injected(step *format.Step) bool {
-	return step.Line == 0 && r.hasBackgroundFaults()
-}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"mirrorsim/checkers"
+	"mirrorsim/scenarios/runner/internal/review"
 )
 
 // Caveats lists what the runs of one scenario did not show, even if they passed. The zero value has no runs.
@@ -40,7 +41,7 @@ func (c *Caveats) Add(r *Result, seed *uint64) {
 		return !w.conclusive() && !slices.ContainsFunc(r.Warnings, w.sameStatement)
 	})
 	for _, w := range r.Warnings {
-		if first || w.Text == injectedFaults && !c.seeded || w.conclusive() && !slices.ContainsFunc(c.Warnings, w.sameStatement) {
+		if first || w.Text == review.InjectedFaults && !c.seeded || w.conclusive() && !slices.ContainsFunc(c.Warnings, w.sameStatement) {
 			w.Seed = seed
 			c.Warnings = append(c.Warnings, w)
 		}

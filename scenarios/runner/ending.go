@@ -34,10 +34,3 @@ func (r *Execution) noteEarlyEnd() {
 func (r *Execution) unanswered(refused []calls.Refusal) []calls.Refusal {
 	return slices.DeleteFunc(r.refusals(), func(x calls.Refusal) bool { return slices.ContainsFunc(refused, x.SameStep) })
 }
-
-func (r *Execution) reviewUnanswered() {
-	for _, x := range r.Result.Unanswered {
-		r.review.warn(RequestFailed, x.Line, x.Text, "had no response when the run ended",
-			"wait for its result, and end the faults that block it")
-	}
-}

@@ -28,22 +28,6 @@ func (r *Execution) declareGroupFilters(m *format.Mirror) {
 	}
 }
 
-// reviewGroupFilters warns of a step that excludes no group by one of its entries, which is usually a misspelt name.
-func (r *Execution) reviewGroupFilters() {
-	for _, due := range r.At.Steps[1:] {
-		a, ok := due.Step.Do.(*format.ConfigMirror)
-		if !ok || !a.Exclude || a.Topics {
-			continue
-		}
-		for _, entry := range a.Patterns {
-			matches := func(g record.Group) bool { return filter.MatchesAny([]string{entry}, g.Name) }
-			if !slices.ContainsFunc(r.layout.Groups(), matches) {
-				r.review.warn(StepUnused, due.Step.Line, string(a.AppendText(nil)), "excludes no group by "+entry, "name a group client")
-			}
-		}
-	}
-}
-
 // changesFilter reports whether a step changes one of the topic filters of m, or else one of its group filters.
 func (r *Execution) changesFilter(m *format.Mirror, topics bool) bool {
 	var changes func(format.Step) bool

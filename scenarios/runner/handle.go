@@ -8,6 +8,7 @@ import (
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner/internal/calls"
 	"mirrorsim/scenarios/runner/internal/env"
+	"mirrorsim/scenarios/runner/internal/loss"
 	"mirrorsim/scenarios/runner/internal/strike"
 	"mirrorsim/sim"
 )
@@ -62,3 +63,19 @@ func (h handle) CountFault(kind faults.Kind, nodes []id.Node) {
 }
 
 func (h handle) Election(a *format.Elect) (id.Cluster, wire.Body, int) { return h.r.elect(a) }
+
+// For package review.
+
+func (h handle) View() format.View { return view{h.r} }
+
+func (h handle) Losses() loss.Counter { return h.r.losses() }
+
+func (h handle) Steps() []format.Due { return h.r.At.Steps[1:] }
+
+func (h handle) Current() *format.Step { return h.r.doing }
+
+func (h handle) Seeded() bool { return h.r.Options.Choices != nil }
+
+func (h handle) Perturbed() bool { return h.r.perturbed() }
+
+func (h handle) Injected(step *format.Step) bool { return step.Line == 0 && h.r.hasBackgroundFaults() }

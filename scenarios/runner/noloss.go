@@ -2,9 +2,7 @@ package runner
 
 import (
 	"slices"
-	"strings"
 
-	"mirrorsim/checkers"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner/internal/loss"
 )
@@ -48,28 +46,6 @@ func (r *Execution) judgeLossesAtEnd() {
 		failed := func(f Failure) bool { return f.Line == e.Line && f.Text == e.String() }
 		if _, noLoss := e.Do.(format.NoLoss); (noLoss || loss.IsBound(e.Do)) && !slices.ContainsFunc(r.Result.Failures, failed) {
 			r.judge([]*format.Expect{e})
-		}
-	}
-}
-
-// reviewNoLoss warns of a no-loss expectation that had no record to protect, or that leaves out records which a user would miss.
-// The second applies to a bound on lost records too.
-func (r *Execution) reviewNoLoss() {
-	for _, e := range r.Scenario.Expect {
-		x, noLoss := e.Do.(format.NoLoss)
-		if bound, ok := e.Do.(format.ReportIs); ok && loss.BoundsRecords(bound) {
-			x.TP = bound.TP
-		} else if !noLoss {
-			continue
-		}
-		if noLoss && !slices.ContainsFunc(r.losses().Reports(x), func(report checkers.LossReport) bool { return report.Promised > 0 }) {
-			r.review.warn(CannotFail, e.Line, e.String(), "checks nothing: no record was acknowledged",
-				"add `produce`, and commit a transaction")
-		}
-		if topics := r.losses().LeftBehind(x); len(topics) > 0 {
-			r.review.warn(CannotFail, e.Line, e.String(),
-				"does not count the records of "+strings.Join(topics, ", ")+", which were never mirrored although another topic failed over",
-				"mirror every topic, or name the topics that must survive in the expectation")
 		}
 	}
 }

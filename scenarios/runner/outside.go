@@ -77,7 +77,7 @@ func (r *Execution) readBack(core id.Set) {
 	}
 	r.watchToChange().clock.Stop()
 	if in := &r.Scenario.Initial; len(in.Logs)+len(in.Offsets) > 0 {
-		r.warnStep("is not judged in a scenario with an initial state", "remove `read-back`, or build the state with steps")
+		r.review.StepUnused("is not judged in a scenario with an initial state", "remove `read-back`, or build the state with steps")
 	}
 	for deadline := r.World.Now() + format.DefaultLive; r.changing(core) && r.World.Now() < deadline && !r.ended(); {
 		r.until(never, r.World.Now()+2*id.Second)
@@ -100,7 +100,7 @@ func (r *Execution) readBack(core id.Set) {
 		}
 		if complete := reader.ReadLeaders(); r.World.Now() >= deadline || r.Suite().ReadBackAccepted() {
 			if !reader.ReadFollowers() || !complete {
-				r.warnStep("could not read every log and coordinator", "end corruptions with `for`, and keep their brokers in the core")
+				r.review.StepUnused("could not read every log and coordinator", "end corruptions with `for`, and keep their brokers in the core")
 			}
 			return
 		}

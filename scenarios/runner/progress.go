@@ -9,6 +9,7 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner/internal/review"
 	"mirrorsim/sim"
 	"mirrorsim/sim/choice"
 )
@@ -27,7 +28,7 @@ type Execution struct {
 	turns   uint            // of waits, for Options.Stop
 	created map[topicOn]int // create-topics steps so far
 	Result  *Result
-	review  *review // nil: no warnings are collected
+	review  *review.Review // nil: no warnings are collected
 
 	epochNames map[format.TP]map[int64]int64 // bound so far by expectations and waits
 
@@ -201,7 +202,7 @@ func (r *Execution) GiveUp() {
 		r.At.Phase = Finished
 	default:
 		if _, until := step.Step.Do.(*format.Until); until && r.At.Phase == UnderWay && r.review != nil {
-			r.warnStep("timed out: "+r.waitsFor(r.At.wait.met), "allow more time, or use `wait` if that is intended")
+			r.review.StepUnused("timed out: "+r.waitsFor(r.At.wait.met), "allow more time, or use `wait` if that is intended")
 		}
 		r.completed()
 	}

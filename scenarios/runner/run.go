@@ -14,6 +14,7 @@ import (
 	"mirrorsim/scenarios/runner/internal/calls"
 	"mirrorsim/scenarios/runner/internal/measure"
 	"mirrorsim/scenarios/runner/internal/reuse"
+	"mirrorsim/scenarios/runner/internal/review"
 	"mirrorsim/sim"
 	"mirrorsim/sim/choice"
 )
@@ -133,10 +134,8 @@ func Run(s *format.Scenario, o Options) (_ *Result, err error) {
 		})
 	}
 	if r.Options.Strict || !generated(r.Scenario) { // a generated scenario's random faults and requests often have no effect
-		r.review = &review{consumed: map[string]lastConsume{}}
-		r.AlsoListen(r.reviewACL)
-		r.AlsoListen(r.reviewPromotion)
-		r.AlsoListen(r.reviewEffect)
+		r.review = review.New(handle{r})
+		r.AlsoListen(r.review.Observe)
 	}
 	var offsets reuse.Tracker
 	r.AlsoListen(func(e *event.Event) {
@@ -152,9 +151,7 @@ func Run(s *format.Scenario, o Options) (_ *Result, err error) {
 		o.Story.end(r)
 	}
 	r.Finish()
-	if !r.breached() {
-		r.Result.Warnings = append(reuseWarnings(offsets.Reused(), r.Ledger().Topology.Names), r.warnings()...)
-	}
+	r.Result.Warnings = r.warnings(offsets.Reused())
 	return r.Result, nil
 }
 
@@ -265,7 +262,7 @@ func (r *Execution) judge(list []*format.Expect) {
 				continue
 			}
 		}
-		r.reviewExpectation(e, skipped)
+		r.review.Expectation(e, skipped)
 	}
 }
 
@@ -273,5 +270,5 @@ func (r *Execution) fail(line int, text, got string) {
 	if r.breached() { // the run was cut short, so this says nothing
 		return
 	}
-	r.Result.Failures = append(r.Result.Failures, Failure{line, text, got + r.recoveryHint(text, got) + r.refused()})
+	r.Result.Failures = append(r.Result.Failures, Failure{line, text, got + review.RecoveryHint(handle{r}, text, got) + r.refused()})
 }

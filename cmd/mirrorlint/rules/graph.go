@@ -123,6 +123,7 @@ var graph = map[string][]string{
 	"scenarios/runner/internal/calls":   scenario("format", "runner/internal/env"),
 	"scenarios/runner/internal/loss":    scenario("format", "runner/internal/env"),
 	"scenarios/runner/internal/strike":  scenario("format", "runner/internal/calls", "runner/internal/env", "runner/internal/measure"),
+	"scenarios/runner/internal/review":  scenario("format", "runner/internal/..."),
 	"scenarios/runner/internal/measure": scenario(),
 	"scenarios/runner/internal/reuse":   scenario(),
 

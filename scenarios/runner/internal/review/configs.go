@@ -1,4 +1,4 @@
-package runner
+package review
 
 import (
 	"fmt"
@@ -28,23 +28,23 @@ type missedConfig struct {
 	want    string // the source's value at the stop
 }
 
-// reviewPromotion notes the config changes that a copy has missed when e stops its mirror. promoted-configs does not cover them, because
+// observePromotion notes the config changes that a copy has missed when e stops its mirror. promoted-configs does not cover them, because
 // changes after the start are asynchronous.
-func (r *Execution) reviewPromotion(e *event.Event) {
+func (r *Review) observePromotion(e *event.Event) {
 	if e.Kind != event.IntentChanged {
 		return
 	}
-	v, intent := r.review, typed.AsIntentChanged(e)
-	this := mirroredTopic{r.Cluster[e.Node], intent.Topic, e.Index}
-	i := slices.IndexFunc(v.mirrored, func(x mirroredTopic) bool { return x.cluster == this.cluster && x.topic == this.topic })
+	intent := typed.AsIntentChanged(e)
+	this := mirroredTopic{r.Layout().Cluster[e.Node], intent.Topic, e.Index}
+	i := slices.IndexFunc(r.mirrored, func(x mirroredTopic) bool { return x.cluster == this.cluster && x.topic == this.topic })
 	switch {
 	case intent.Desired == record.WantMirroring && i < 0:
-		v.mirrored = append(v.mirrored, this)
+		r.mirrored = append(r.mirrored, this)
 	case intent.Desired == record.WantStopped && i >= 0:
-		if booted := r.World != nil; booted { // the stop of an initial state has missed nothing
-			v.missed = append(v.missed, missedConfigs(r.Ledger(), v.mirrored[i], intent.Mirror, e.Index)...)
+		if booted := r.Sim() != nil; booted { // the stop of an initial state has missed nothing
+			r.missed = append(r.missed, missedConfigs(r.Ledger(), r.mirrored[i], intent.Mirror, e.Index)...)
 		}
-		v.mirrored = slices.Delete(v.mirrored, i, i+1)
+		r.mirrored = slices.Delete(r.mirrored, i, i+1)
 	}
 }
 
@@ -72,20 +72,20 @@ func describeConfig(key record.ConfigKey, number int64, set bool) string {
 	return record.ConfigText(key, number)
 }
 
-// reviewMissedConfigs warns of each missed change that nothing has made up for, unless the scenario expects a value of that config.
-func (r *Execution) reviewMissedConfigs() {
+// checkMissedConfigs warns of each missed change that nothing has made up for, unless the scenario expects a value of that config.
+func (r *Review) checkMissedConfigs() {
 	l := r.Ledger()
-	for _, x := range r.review.missed {
-		t, cluster := l.Topics[l.TopicIndex(x.topic)], r.Names.Cluster(x.cluster)
-		topic, got := r.layout.TopicName(x.topic), t.Config(x.cluster, x.key)
+	for _, x := range r.missed {
+		t, cluster := l.Topics[l.TopicIndex(x.topic)], r.Layout().Names.Cluster(x.cluster)
+		topic, got := r.Layout().TopicName(x.topic), t.Config(x.cluster, x.key)
 		expected := func(e format.ConfigIs) bool { return e.Topic == topic && e.On == cluster && e.Key == x.key }
 		mirrorsAgain := t.Desired[x.cluster] == record.WantMirroring || t.Desired[x.cluster] == record.WantPaused
 		if got.Index > x.stopped || mirrorsAgain || expects(r, expected) {
 			continue
 		}
-		r.review.warn(ConfigMissed, 0, fmt.Sprintf("%s of %s on %s", x.key, topic, cluster),
+		r.warn(ConfigMissed, 0, fmt.Sprintf("%s of %s on %s", x.key, topic, cluster),
 			fmt.Sprintf("is %s after the failover, although %s had changed it to %s",
-				describeConfig(x.key, got.Number, got.Set), r.Names.Cluster(x.source), x.want),
+				describeConfig(x.key, got.Number, got.Set), r.Layout().Names.Cluster(x.source), x.want),
 			"set it on the copy, or wait for a sync before the stop; no sync copies the removal of a config")
 	}
 }

@@ -1,4 +1,4 @@
-package runner
+package review
 
 import (
 	"fmt"
@@ -8,20 +8,21 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner/internal/env"
 )
 
-// recoveryHint names the recover steps that a failed wait needs, because a partition that it depends on is FAILED and will not be
+// RecoveryHint names the recover steps that a failed wait needs, because a partition that it depends on is FAILED and will not be
 // retried. The result is a suffix for got, or "".
-func (r *Execution) recoveryHint(text, got string) string {
+func RecoveryHint(run env.Run, text, got string) string {
 	if !strings.HasPrefix(text, "until ") {
 		return ""
 	}
-	l := r.Ledger()
+	r, l := retries{run}, run.Ledger()
 	var first string
 	var steps []string
 	awaited := r.awaitedPartitions(text, got)
 	for _, p := range l.Partitions() {
-		for i := range r.Names.Clusters {
+		for i := range r.Layout().Names.Clusters {
 			c := id.Cluster(i)
 			why := r.whyNotRetried(c, p)
 			if why == "" || len(awaited) > 0 && !slices.ContainsFunc(awaited, func(tp format.TP) bool { return r.feeds(c, p, tp) }) {
@@ -41,15 +42,18 @@ func (r *Execution) recoveryHint(text, got string) string {
 	return fmt.Sprintf("; %s, so add %s before this step, once the cause is gone", first, strings.Join(steps, " and "))
 }
 
+// retries answers questions about the FAILED partitions of a run.
+type retries struct{ env.Run }
+
 // whyNotRetried describes a FAILED partition that waits for the operator. It returns "" for any other partition.
-func (r *Execution) whyNotRetried(c id.Cluster, p id.Partition) string {
+func (r retries) whyNotRetried(c id.Cluster, p id.Partition) string {
 	reason, attempts := r.Ledger().Failure(c, p)
 	switch {
 	case r.Ledger().State(c, p) != record.Failed || r.Ledger().Desired(c, p) == record.WantNone:
 		return ""
 	case attempts == record.NotRetryable:
 		return fmt.Sprintf("is FAILED with an error that is not retried (%v)", reason)
-	case int64(attempts) > r.Settings.FailureAttempts:
+	case int64(attempts) > r.Layout().Settings.FailureAttempts:
 		return fmt.Sprintf("is FAILED and has no retries left (attempt %d: %v)", attempts, reason)
 	}
 	return ""
@@ -57,11 +61,11 @@ func (r *Execution) whyNotRetried(c id.Cluster, p id.Partition) string {
 
 // awaitedPartitions returns the partitions that a failed wait names, or else those that its consumer reads. A wait with neither, such
 // as one for a config, can depend on any partition.
-func (r *Execution) awaitedPartitions(text, got string) (list []format.TP) {
+func (r retries) awaitedPartitions(text, got string) (list []format.TP) {
 	words := strings.FieldsFunc(text+" "+got, func(c rune) bool { return strings.ContainsRune(" =<>,;:@", c) })
 	for _, p := range r.Ledger().Partitions() {
-		for _, cluster := range r.Names.Clusters {
-			tp := format.TP{Cluster: cluster, Topic: r.layout.TopicName(p.Topic), Partition: int(p.Index)}
+		for _, cluster := range r.Layout().Names.Clusters {
+			tp := format.TP{Cluster: cluster, Topic: r.Layout().TopicName(p.Topic), Partition: int(p.Index)}
 			all := format.TP{Cluster: cluster, Topic: tp.Topic, Partition: format.AllPartitions}
 			if slices.Contains(words, tp.String()) || slices.Contains(words, all.String()) {
 				list = append(list, tp)
@@ -71,7 +75,7 @@ func (r *Execution) awaitedPartitions(text, got string) (list []format.TP) {
 	if len(list) > 0 {
 		return list
 	}
-	for _, due := range r.At.Steps[1 : r.At.Next+1] {
+	for _, due := range r.Begun() {
 		if consume, ok := due.Step.Do.(*format.Consume); ok && slices.Contains(words, consume.Client) {
 			list = append(list, consume.From)
 		}
@@ -80,12 +84,12 @@ func (r *Execution) awaitedPartitions(text, got string) (list []format.TP) {
 }
 
 // feeds reports whether tp is partition p on cluster c, or mirrors it through any number of clusters.
-func (r *Execution) feeds(c id.Cluster, p id.Partition, tp format.TP) bool {
-	if tp.Topic != r.layout.TopicName(p.Topic) || tp.Partition != int(p.Index) && tp.Partition != format.AllPartitions {
+func (r retries) feeds(c id.Cluster, p id.Partition, tp format.TP) bool {
+	if tp.Topic != r.Layout().TopicName(p.Topic) || tp.Partition != int(p.Index) && tp.Partition != format.AllPartitions {
 		return false
 	}
-	l, at := r.Ledger(), r.clusterOf(tp.Cluster)
-	for range r.Names.Clusters {
+	l, at := r.Ledger(), r.Layout().ClusterOf(tp.Cluster)
+	for range r.Layout().Names.Clusters {
 		if at == c {
 			return true
 		}
@@ -99,13 +103,13 @@ func (r *Execution) feeds(c id.Cluster, p id.Partition, tp format.TP) bool {
 }
 
 // recoverStep returns the statement that recovers p on cluster c.
-func (r *Execution) recoverStep(c id.Cluster, p id.Partition) string {
+func (r retries) recoverStep(c id.Cluster, p id.Partition) string {
 	l := r.Ledger()
-	mirror := format.MirrorRef{Name: r.Names.Mirror(l.Topics[l.Seek(p).Topic].Mirror[c])}
-	cluster := r.Names.Cluster(c)
-	if slices.ContainsFunc(r.Scenario.Mirrors, func(m format.Mirror) bool { return m.Name == mirror.Name && m.To != cluster }) {
+	mirror := format.MirrorRef{Name: r.Layout().Names.Mirror(l.Topics[l.Seek(p).Topic].Mirror[c])}
+	cluster := r.Layout().Names.Cluster(c)
+	if slices.ContainsFunc(r.Layout().Scenario.Mirrors, func(m format.Mirror) bool { return m.Name == mirror.Name && m.To != cluster }) {
 		mirror.Cluster = cluster
 	}
-	step := format.Operate{Request: format.RecoverTopics, Topics: []string{r.layout.TopicName(p.Topic)}, Mirror: mirror}
+	step := format.Operate{Request: format.RecoverTopics, Topics: []string{r.Layout().TopicName(p.Topic)}, Mirror: mirror}
 	return string(step.AppendText(nil))
 }

@@ -1,4 +1,4 @@
-package runner
+package review
 
 import (
 	"fmt"
@@ -11,23 +11,37 @@ import (
 	"mirrorsim/scenarios/runner/internal/strike"
 )
 
-// injectedFaults is the text of the warning about all injected faults together.
-const injectedFaults = "injected faults"
+// faultUse follows one execution of a fault step.
+type faultUse struct {
+	step *format.Step
+	strike.Use
+}
 
-func (r *Execution) reviewFaults() {
-	const recovery = 30 * id.Second
-	now := r.World.Now()
-	healed := env.HasStep(handle{r}, func(*format.Live) bool { return true })
-	injected := slices.DeleteFunc(slices.Clone(r.review.faults), func(u *faultUse) bool { return !r.injected(u.step) })
-	if len(injected) > 0 && !slices.ContainsFunc(injected, func(u *faultUse) bool { return u.Hit }) {
-		r.review.warn(FaultUnused, 0, injectedFaults, "had no effect", "run more seeds")
+// Fault returns where to record the effect of the current step's fault, or nil for a nil Review.
+func (r *Review) Fault() *strike.Use {
+	if r == nil {
+		return nil
 	}
-	for _, u := range r.review.faults {
-		warn := func(kind WarningKind, problem, remedy string) {
-			r.review.warn(kind, u.step.Line, u.step.String(), problem, remedy)
+	u := &faultUse{step: r.Current()}
+	r.faults = append(r.faults, u)
+	return &u.Use
+}
+
+// checkFaults warns of a fault that had no effect, or whose effect outlasted the run.
+func (r *Review) checkFaults() {
+	const recovery = 30 * id.Second
+	now := r.Sim().Now()
+	healed := env.HasStep(r, func(*format.Live) bool { return true })
+	injected := slices.DeleteFunc(slices.Clone(r.faults), func(u *faultUse) bool { return !r.Injected(u.step) })
+	if len(injected) > 0 && !slices.ContainsFunc(injected, func(u *faultUse) bool { return u.Hit }) {
+		r.warn(FaultUnused, 0, InjectedFaults, "had no effect", "run more seeds")
+	}
+	for _, u := range r.faults {
+		warn := func(kind string, problem, remedy string) {
+			r.warn(kind, u.step.Line, u.step.String(), problem, remedy)
 		}
 		switch {
-		case r.injected(u.step):
+		case r.Injected(u.step):
 		case !u.Triggered:
 			warn(FaultUnused, "never fired", "arm it before the step that reaches the failpoint, and check nth= and on=")
 		case u.LeftDown:
@@ -45,19 +59,4 @@ func (r *Execution) reviewFaults() {
 				fmt.Sprintf("end with `wait %ds` or `live`", (u.Ends-now+recovery)/id.Second))
 		}
 	}
-}
-
-// faultUse follows one execution of a fault step.
-type faultUse struct {
-	step *format.Step
-	strike.Use
-}
-
-func (r *Execution) followFault() *strike.Use {
-	if r.review == nil {
-		return nil
-	}
-	u := &faultUse{step: r.doing}
-	r.review.faults = append(r.review.faults, u)
-	return &u.Use
 }

@@ -1,4 +1,4 @@
-package runner
+package review
 
 import (
 	"fmt"
@@ -9,22 +9,39 @@ import (
 	"mirrorsim/scenarios/format"
 )
 
-// warnStep warns that the current step had no effect.
-func (r *Execution) warnStep(problem, remedy string) {
-	if r.review != nil && !r.injected(r.doing) {
-		r.review.warn(StepUnused, r.doing.Line, r.doing.String(), problem, remedy)
+// Retention runs a retention step by calling do, and warns if it removes nothing.
+func (r *Review) Retention(a *format.Retention, do func()) {
+	if r == nil {
+		do()
+		return
+	}
+	before := r.cleaned(a.Partition)
+	do()
+	if r.cleaned(a.Partition) == before {
+		r.StepUnused("removed nothing", "it needs a writable leader and a whole committed batch below before=")
+	}
+}
+
+// Compaction runs a compact step by calling do, and warns if it removes nothing, or keeps a marker that it was asked to remove.
+func (r *Review) Compaction(a *format.Compact, do func()) {
+	if r == nil {
+		do()
+		return
+	}
+	before, mustRemove := r.cleaned(a.Partition), a.Keep != nil || !r.holdsFailoverValue(a.Partition)
+	do()
+	r.checkKeptMarkers(a)
+	if mustRemove && r.cleaned(a.Partition) == before {
+		r.StepUnused("removed nothing", "the newest batch is never cleaned, so overwrite a key and then produce once more")
 	}
 }
 
 // cleaning sums what retention and compaction have removed from the replicas of a partition.
 type cleaning struct{ logStarts, compacted int64 }
 
-func (r *Execution) cleaned(tp format.TP) (sum cleaning) {
-	if r.review == nil {
-		return sum
-	}
-	c, p := r.partition(tp)
-	for _, n := range r.brokersOf(c) {
+func (r *Review) cleaned(tp format.TP) (sum cleaning) {
+	c, p := r.Partition(tp)
+	for _, n := range r.Layout().BrokersOf(c) {
 		log := r.Ledger().Log(n, p)
 		if log == nil {
 			continue
@@ -41,23 +58,17 @@ func (r *Execution) cleaned(tp format.TP) (sum cleaning) {
 	return sum
 }
 
-func (r *Execution) reviewCleaning(tp format.TP, before cleaning, remedy string) {
-	if r.cleaned(tp) == before {
-		r.warnStep("removed nothing", remedy)
-	}
-}
-
-// reviewKept warns of the first transaction marker that keep= omits and that stays, although its transaction has no record left.
-func (r *Execution) reviewKept(a *format.Compact) {
+// checkKeptMarkers warns of the first transaction marker that keep= omits and that stays, although its transaction has no record left.
+func (r *Review) checkKeptMarkers(a *format.Compact) {
 	log := r.leaderLog(a.Partition)
-	if r.review == nil || a.Keep == nil || a.KeepMarkers || log == nil {
+	if a.Keep == nil || a.KeepMarkers || log == nil {
 		return
 	}
 	hasRecords := func(b *record.Batch) bool { return b.Size() > 0 }
 	for _, b := range log.Batches() {
 		omitted := b.Transactional && !b.IsData() && !slices.Contains(a.Keep, b.Base)
 		if omitted && !slices.ContainsFunc(log.BatchesEndedBy(b), hasRecords) {
-			r.warnStep(fmt.Sprintf("cannot remove the marker at offset %d, because %s", b.Base, whyKept(log, b)), "add it to keep=")
+			r.StepUnused(fmt.Sprintf("cannot remove the marker at offset %d, because %s", b.Base, whyKept(log, b)), "add it to keep=")
 			return
 		}
 	}
@@ -77,9 +88,9 @@ func whyKept(log *checkers.Shadow, marker *record.Batch) string {
 
 // holdsFailoverValue reports whether failover-compaction=between is all that keeps a record of the leader's log from being compacted.
 // A compaction that removes nothing has then tested that option.
-func (r *Execution) holdsFailoverValue(tp format.TP) bool {
+func (r *Review) holdsFailoverValue(tp format.TP) bool {
 	log := r.leaderLog(tp)
-	if log == nil || !r.Options.Protocol.KeepsFailoverValues() {
+	if log == nil || !r.Layout().Protocol.KeepsFailoverValues() {
 		return false
 	}
 	written := map[uint64]int64{} // the offset of each key's last record
@@ -98,8 +109,8 @@ func (r *Execution) holdsFailoverValue(tp format.TP) bool {
 	return false
 }
 
-func (r *Execution) leaderLog(tp format.TP) *checkers.Shadow {
-	c, p := r.partition(tp)
+func (r *Review) leaderLog(tp format.TP) *checkers.Shadow {
+	c, p := r.Partition(tp)
 	leader, _ := r.Ledger().Leader(c, p)
 	return r.Ledger().Log(leader, p)
 }

@@ -1,4 +1,4 @@
-package runner
+package review
 
 import (
 	"cmp"
@@ -11,7 +11,37 @@ import (
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner/internal/calls"
 )
+
+// checkRequests warns of the requests that were refused, and of those that did not complete.
+func (r *Review) checkRequests(outcome *Outcome) {
+	for _, x := range outcome.Refused {
+		problem, remedy := r.diagnose(x)
+		r.warn(RequestFailed, x.Line, x.Text, problem, remedy)
+	}
+	for _, pt := range r.Ledger().Parts {
+		for c, cp := range pt.In {
+			if cp.Reassigning {
+				r.warn(StepUnused, 0, "reassign "+r.Ledger().Where(pt, id.Cluster(c)), "never completed",
+					"every added replica must join the ISR, even one that a later reassignment has removed again")
+			}
+		}
+	}
+	for ticket, x := range r.Calls().All() {
+		if _, done := r.Calls().Waiting(ticket); x.Step != nil && !done {
+			request := string(x.Step.Do.AppendText(nil))
+			r.warn(RequestFailed, x.Step.Line, request, "got no response", "send it while its client is up, and wait for it")
+		}
+	}
+}
+
+func (r *Review) checkUnanswered(outcome *Outcome) {
+	for _, x := range outcome.Unanswered {
+		r.warn(RequestFailed, x.Line, x.Text, "had no response when the run ended",
+			"wait for its result, and end the faults that block it")
+	}
+}
 
 // effect records that the controller made the change that an admin request asks for, while the request awaited its response.
 type effect struct {
@@ -24,22 +54,22 @@ var desiredAfter = map[format.Request]record.Desired{
 	format.PauseTopics: record.WantPaused, format.StopTopics: record.WantStopped,
 }
 
-// reviewEffect credits a metadata change to the oldest pending step that asks for it.
-func (r *Execution) reviewEffect(e *event.Event) {
-	if r.World == nil || e.Kind.Group() != event.MetadataEvents {
+// observeEffect credits a metadata change to the oldest pending step that asks for it.
+func (r *Review) observeEffect(e *event.Event) {
+	if r.Sim() == nil || e.Kind.Group() != event.MetadataEvents {
 		return
 	}
-	for _, s := range r.watch().calls.Of(r.admin[r.Cluster[e.Node]]) {
+	for _, s := range r.Calls().Of(r.Layout().Admin[r.Layout().Cluster[e.Node]]) {
 		if s.Step != nil && s.InFlight() && r.asksFor(s.Step.Do, e) {
-			r.review.effects = append(r.review.effects, effect{s.Op, e.Partition.Topic})
+			r.effects = append(r.effects, effect{s.Op, e.Partition.Topic})
 			return
 		}
 	}
 }
 
 // asksFor reports whether e is a change that a asks for. It knows the requests that fail when they are repeated.
-func (r *Execution) asksFor(a format.Act, e *event.Event) bool {
-	named := func(topics []string) bool { return slices.Contains(topics, r.layout.TopicName(e.Partition.Topic)) }
+func (r *Review) asksFor(a format.Act, e *event.Event) bool {
+	named := func(topics []string) bool { return slices.Contains(topics, r.Layout().TopicName(e.Partition.Topic)) }
 	switch a := a.(type) {
 	case *format.Operate:
 		if e.Kind != event.IntentChanged {
@@ -47,7 +77,7 @@ func (r *Execution) asksFor(a format.Act, e *event.Event) bool {
 		}
 		intent := typed.AsIntentChanged(e)
 		bySync := intent.Discovered || intent.Excluded
-		return intent.Mirror == r.mirror[a.Mirror.Name] && named(a.Topics) && intent.Desired == desiredAfter[a.Request] && !bySync
+		return intent.Mirror == r.Layout().Mirror[a.Mirror.Name] && named(a.Topics) && intent.Desired == desiredAfter[a.Request] && !bySync
 	case *format.CreateTopics:
 		return e.Kind == event.TopicCreated && named(a.Topics)
 	case *format.DeleteTopics:
@@ -55,18 +85,18 @@ func (r *Execution) asksFor(a format.Act, e *event.Event) bool {
 	case *format.CreatePartitions:
 		return e.Kind == event.TopicGrown && typed.AsTopicGrown(e).ByMirror == 0 && named(a.Topics)
 	case *format.CreateMirror:
-		return e.Kind == event.MirrorCreated && e.Mirror == r.mirror[a.Mirror.Name]
+		return e.Kind == event.MirrorCreated && e.Mirror == r.Layout().Mirror[a.Mirror.Name]
 	case *format.DeleteMirror:
-		return e.Kind == event.MirrorRemoved && e.Mirror == r.mirror[a.Mirror.Name]
+		return e.Kind == event.MirrorRemoved && e.Mirror == r.Layout().Mirror[a.Mirror.Name]
 	}
 	return false
 }
 
 // tookEffect reports whether the request of x succeeded for every topic for which the admin reported an error.
-func (r *Execution) tookEffect(x Refusal) bool {
-	for _, s := range r.watch().calls.All() {
+func (r *Review) tookEffect(x calls.Refusal) bool {
+	for _, s := range r.Calls().All() {
 		refused := func(t wire.TopicResult) bool {
-			return t.Code != wire.OK && !slices.Contains(r.review.effects, effect{s.Op, t.Topic})
+			return t.Code != wire.OK && !slices.Contains(r.effects, effect{s.Op, t.Topic})
 		}
 		if s.Number == x.Step && s.Step != nil && s.Step.Line == x.Line && s.Code != wire.OK {
 			return s.Op != 0 && !slices.ContainsFunc(s.Topics, refused)
@@ -82,9 +112,9 @@ var refusalRemedies = map[wire.Code]string{
 }
 
 // diagnose says why a step got an error, and what the scenario can do about it.
-func (r *Execution) diagnose(x Refusal) (problem, remedy string) {
+func (r *Review) diagnose(x calls.Refusal) (problem, remedy string) {
 	accept := fmt.Sprintf("add `expect error last=%v` after it", x.Code)
-	if r.Options.Choices != nil {
+	if r.Seeded() {
 		accept = "add `expect error last=NONE on-schedule calm` after it, which accepts any result under a seed"
 	}
 	switch {

@@ -1,4 +1,4 @@
-package runner_test
+package review_test
 
 import (
 	"testing"

@@ -1,0 +1,50 @@
+package review
+
+import (
+	"fmt"
+
+	"mirrorsim/model/id"
+	"mirrorsim/model/wire"
+	"mirrorsim/scenarios/format"
+)
+
+// assignment is a partition that a consume step has given to a client.
+type assignment struct {
+	client    string
+	partition format.TP
+}
+
+// Assigned records that the current step has given a partition to a consumer.
+func (r *Review) Assigned(client string, tp format.TP) {
+	if r != nil {
+		r.assigned = append(r.assigned, assignment{client, tp})
+		r.consumed[client] = lastConsume{r.Sim().Now(), r.View().Read(client)}
+	}
+}
+
+// checkConsumers warns of a consumer that has stopped with an error, unless the scenario expects that error.
+func (r *Review) checkConsumers() {
+	for _, x := range r.Calls().Assignments() {
+		expected := func(e format.ErrorIs) bool { return e.Step == x.Number && e.Code == x.Code }
+		if x.Code == wire.OK || x.Step == nil || expects(r, expected) {
+			continue
+		}
+		r.warn(RequestFailed, x.Step.Line, string(x.Step.Do.AppendText(nil)),
+			fmt.Sprintf("stopped with %v on %s, and reads no more there", x.Code, r.Layout().Names.Partition(x.Partition)),
+			fmt.Sprintf("give it a valid offset or another reset=, or end the scenario with `expect error %d=%v`", x.Number, x.Code))
+	}
+}
+
+// lastConsume is when a client's latest consume step began, and how many records the client had read by then.
+type lastConsume struct {
+	at   id.Duration
+	read int64
+}
+
+// hadNoTimeToRead reports whether a count of a client's reads says nothing yet of its latest consume step.
+func (r *Review) hadNoTimeToRead(client string) (vacuous bool, why, remedy string) {
+	const enough = id.Second // to join a group, fetch its offset and get the first records
+	last := r.consumed[client]
+	vacuous = r.Sim().Now()-last.at < enough && r.View().Read(client) == last.read
+	return vacuous, client + " has had no time to read since its last `consume`", "put `until read` or `wait 1s` before it"
+}

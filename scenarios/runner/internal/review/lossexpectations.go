@@ -1,0 +1,135 @@
+package review
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"mirrorsim/checkers"
+	"mirrorsim/model/record"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner/internal/env"
+	"mirrorsim/scenarios/runner/internal/loss"
+)
+
+// checkNoLoss warns of a no-loss expectation that had no record to protect, or that leaves out records which a user would miss.
+// The second applies to a bound on lost records too.
+func (r *Review) checkNoLoss() {
+	for _, e := range r.Layout().Scenario.Expect {
+		x, noLoss := e.Do.(format.NoLoss)
+		if bound, ok := e.Do.(format.ReportIs); ok && loss.BoundsRecords(bound) {
+			x.TP = bound.TP
+		} else if !noLoss {
+			continue
+		}
+		if noLoss && !slices.ContainsFunc(r.Losses().Reports(x), func(report checkers.LossReport) bool { return report.Promised > 0 }) {
+			r.warn(CannotFail, e.Line, e.String(), "checks nothing: no record was acknowledged",
+				"add `produce`, and commit a transaction")
+		}
+		if topics := r.Losses().LeftBehind(x); len(topics) > 0 {
+			r.warn(CannotFail, e.Line, e.String(),
+				"does not count the records of "+strings.Join(topics, ", ")+", which were never mirrored although another topic failed over",
+				"mirror every topic, or name the topics that must survive in the expectation")
+		}
+	}
+}
+
+// vacuousLoss reports whether e expects no loss or bounds it, of an empty partition, or on a cluster or at a time where its
+// category does not count.
+func (r *Review) vacuousLoss(e format.ReportIs) (vacuous bool, why, remedy string) {
+	if e.N > 0 && !e.AtMost {
+		return false, "", ""
+	}
+	if !r.written(e.TP) {
+		return true, "no record has been written to the partition", "put `produce` before it"
+	}
+	if r.truncationPending(e) {
+		return true, "the mirror has not aligned its log yet",
+			"put `until state` or `until quiet` before it, or expect the state that it is stuck in"
+	}
+	c, p := r.Partition(e.TP)
+	var demoted, promoted bool
+	for _, f := range r.Ledger().LossReport(p).Failovers {
+		demoted = demoted || f.Source == c || f.Undone && f.Destination == c
+		promoted = promoted || f.Destination == c
+	}
+	unmirrored, _, _ := r.neverMirror(e.TP)
+	plain, _, _ := r.noTransaction(e.TP)
+	switch e.Heading {
+	case format.Lost, format.TakenAfter:
+		vacuous = !demoted
+	case format.Discarded:
+		vacuous = !demoted || unmirrored
+	case format.CutByStop, format.Duplicates:
+		vacuous = !promoted
+	case format.TurnedRound:
+		vacuous = !promoted || plain
+	case format.Trimmed, format.CopiedAgain, format.Followed:
+		vacuous = unmirrored
+	case format.Unexplained:
+		vacuous = !demoted && unmirrored
+	case format.Hanging:
+		vacuous = plain
+	case format.Faulted:
+		vacuous = !r.faultRemovedData()
+	}
+	if !vacuous && demoted && promoted {
+		return false, "", "" // the cluster has had both roles, so it cannot be the wrong one
+	}
+	for _, cluster := range r.Layout().Scenario.Clusters {
+		other := e.TP
+		other.Cluster = cluster.Name
+		stated := func(x format.ReportIs) bool { return x.Heading == e.Heading && x.TP == other }
+		if n := r.View().Listed(e.Heading, other); n > 0 && !expectsOfPartition(r, stated) {
+			return true, fmt.Sprintf("the count is %d on %s", n, cluster.Name), fmt.Sprintf("expect `%v` of %v", e.Heading, other)
+		}
+	}
+	return vacuous, fmt.Sprintf("`%v` counts on %s", e.Heading, e.Heading.Cluster()), "name that cluster, or move the line further down"
+}
+
+// truncationPending reports whether e counts records truncated by log alignment while the partition is still trying to align,
+// in a state that the scenario does not expect.
+func (r *Review) truncationPending(e format.ReportIs) bool {
+	state := r.Ledger().State(r.Partition(e.TP))
+	return slices.Contains([]format.Heading{format.Discarded, format.Trimmed, format.CopiedAgain}, e.Heading) &&
+		(state == record.Preparing || state == record.Failed) &&
+		!expectsOfPartition(r, func(now format.Now) bool {
+			is, ok := now.Condition.(format.StateIs)
+			return ok && is.TP == e.TP
+		})
+}
+
+// written reports whether the scenario has put records into the partition, on any cluster.
+func (r *Review) written(tp format.TP) bool {
+	same := func(o format.TP) bool { return o.Topic == tp.Topic && o.Partition == tp.Partition }
+	return env.HasStep(r, func(a *format.Produce) bool { return same(a.To) }) ||
+		slices.ContainsFunc(r.Layout().Scenario.Initial.Logs, func(l format.InitialLog) bool { return same(l.TP) && len(l.Batches) > 0 })
+}
+
+// vacuousLossBound reports whether a bound on lost records allows for every record that the scenario has written.
+func (r *Review) vacuousLossBound(e format.ReportIs) (vacuous bool, why, remedy string) {
+	written := r.recordsWritten(e.TP)
+	if written == 0 {
+		return true, "no record has been written to " + e.TP.String(), "put `produce` before it"
+	}
+	return written <= e.N, fmt.Sprintf("the scenario writes only %s there", checkers.Several(written, "record", "records")),
+		"lower the bound, or produce more"
+}
+
+// recordsWritten returns an upper limit for the records that the scenario has put into a partition or topic, on any cluster.
+func (r *Review) recordsWritten(tp format.TP) (n int64) {
+	covered := func(o format.TP) bool {
+		return o.Topic == tp.Topic && (tp.Partition == format.AllPartitions || o.Partition == tp.Partition)
+	}
+	for _, due := range r.Begun() {
+		if a, ok := due.Step.Do.(*format.Produce); ok && covered(a.To) {
+			n += int64(a.Count)
+		}
+	}
+	for _, log := range r.Layout().Scenario.Initial.Logs {
+		if covered(log.TP) && len(log.Batches) > 0 {
+			n += log.Batches[len(log.Batches)-1].Last - log.Batches[0].First + 1
+		}
+	}
+	return n
+}

@@ -1,0 +1,91 @@
+package review
+
+import (
+	"cmp"
+	"slices"
+
+	"mirrorsim/checkers"
+	"mirrorsim/model/event"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner/internal/calls"
+	"mirrorsim/scenarios/runner/internal/env"
+	"mirrorsim/scenarios/runner/internal/loss"
+	"mirrorsim/sim/choice"
+)
+
+// Run is what a review reads of its run.
+type Run interface {
+	env.Run
+	View() format.View
+	Calls() *calls.Tracker
+	Losses() loss.Counter
+	// Steps returns all steps, with repeats unrolled. Current returns the one that has begun last.
+	Steps() []format.Due
+	Current() *format.Step
+	// Seeded reports whether the choices come from elsewhere than the scenario's own choose lines.
+	Seeded() bool
+	// Perturbed reports whether the run is off the default schedule.
+	Perturbed() bool
+	// Injected reports whether package inject has added the step.
+	Injected(*format.Step) bool
+}
+
+// Review collects the evidence for the warnings of one run.
+type Review struct {
+	Run
+	faults   []*faultUse
+	revoked  []revocation
+	granted  []grant
+	mirrored []mirroredTopic
+	missed   []missedConfig
+	consumed map[string]lastConsume // by client
+	assigned []assignment
+	effects  []effect
+	skipped  bool // a seed skipped an expectation for the default schedule
+	warnings []Warning
+}
+
+// Outcome is the part of a finished run's result that a review needs.
+type Outcome struct {
+	Verdicts            []checkers.Verdict
+	Refused, Unanswered []calls.Refusal
+	Deviations          []choice.Deviation
+	UnusedChoices       int  // choose lines that did not apply
+	SkipsChecks         bool // the scenario has checks for other protocols only
+}
+
+// New returns the review of a run that has not booted yet.
+func New(run Run) *Review { return &Review{Run: run, consumed: map[string]lastConsume{}} }
+
+// Observe takes the next event, which the ledger has already folded.
+func (r *Review) Observe(e *event.Event) {
+	if r != nil {
+		r.observeACL(e)
+		r.observePromotion(e)
+		r.observeEffect(e)
+	}
+}
+
+// Finish returns the warnings of the finished run, ordered by line. A statement gets only the first warning that applies to it.
+func (r *Review) Finish(outcome *Outcome) []Warning {
+	if r == nil {
+		return nil
+	}
+	r.checkFaults()
+	r.checkRequests(outcome)
+	r.checkUnanswered(outcome)
+	r.checkConsumers()
+	r.checkHolds(outcome)
+	r.checkExcuses(outcome)
+	r.checkScenario(outcome)
+	r.checkChoices(outcome)
+	r.checkLosses()
+	r.checkNoLoss()
+	r.checkFailedPartitions()
+	r.checkMissedConfigs()
+	r.checkRevocations()
+	r.checkGroupFilters()
+	r.checkTopicFilters()
+	slices.SortStableFunc(r.warnings, func(a, b Warning) int { return cmp.Compare(a.Line, b.Line) })
+	return r.warnings
+}

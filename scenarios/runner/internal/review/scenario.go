@@ -1,0 +1,99 @@
+package review
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"mirrorsim/checkers"
+	"mirrorsim/model/record"
+	"mirrorsim/scenarios/format"
+)
+
+// checkScenario warns if the run as a whole did or checked nothing.
+func (r *Review) checkScenario(outcome *Outcome) {
+	s := r.Layout().Scenario
+	checksSomething := func(e format.Expect) bool {
+		_, excuse := e.Do.(format.Excused)
+		return !excuse
+	}
+	checks := slices.ContainsFunc(s.Expect, func(e format.Expect) bool { return !e.Calm && checksSomething(e) })
+	switch {
+	case len(r.Steps()) == 0:
+		r.warn(CannotFail, 0, "scenario "+s.Name, "has no steps", "add some, such as `produce` and `start`")
+	case outcome.SkipsChecks && !slices.ContainsFunc(s.Expect, checksSomething):
+		r.warn(CannotFail, 0, "scenario "+s.Name, "has no expectation for this protocol", "state its outcome with `under`")
+	case r.skipped && !checks:
+		r.warn(CannotFail, 0, "scenario "+s.Name, "has no expectation for a random schedule", "add one without `on-schedule calm`")
+	}
+}
+
+// checkChoices warns of the first choose line that did not apply.
+func (r *Review) checkChoices(outcome *Outcome) {
+	if outcome.UnusedChoices == 0 || r.Seeded() {
+		return
+	}
+	for _, d := range r.Layout().Scenario.Schedule {
+		if !slices.Contains(outcome.Deviations, d) {
+			r.warn(ChoiceUnused, 0, fmt.Sprint("choose ", d), "never applied", "remove it, or minimize the failure again")
+			return // the later ones usually follow from the first
+		}
+	}
+}
+
+// checkHolds uses the final verdicts, because some properties are checked only at the end of a run.
+func (r *Review) checkHolds(outcome *Outcome) {
+	for _, e := range r.Layout().Scenario.Expect {
+		holds, ok := e.Do.(format.Holds)
+		if !ok || e.Calm && r.Perturbed() {
+			continue
+		}
+		i := slices.IndexFunc(outcome.Verdicts, func(v checkers.Verdict) bool { return v.Property == holds.Property })
+		switch {
+		case i < 0 || outcome.Verdicts[i].Status == checkers.NotExercised:
+			r.warn(CannotFail, e.Line, e.String(), "checks nothing: the property was not exercised",
+				"add steps that exercise it (`live`, for a liveness property)")
+		case outcome.Verdicts[i].Status == checkers.NotPromised:
+			r.warn(CannotFail, e.Line, e.String(), "was excused: "+outcome.Verdicts[i].Why, "remove that fault or this line")
+		}
+	}
+}
+
+// checkExcuses warns of excuses that the scenario does not expect. Which properties a fault breaks depends on the schedule,
+// so an expected excuse need not occur.
+func (r *Review) checkExcuses(outcome *Outcome) {
+	excused := slices.DeleteFunc(slices.Clone(outcome.Verdicts), func(v checkers.Verdict) bool { return v.Status != checkers.NotPromised })
+	var expected, unexpected []string
+	for _, e := range r.Layout().Scenario.Expect {
+		want, ok := e.Do.(format.Excused)
+		if !ok || e.Calm && r.Perturbed() {
+			continue
+		}
+		expected = append(expected, want.Properties...)
+		if len(excused) == 0 && !r.faultRemovedData() {
+			const why = "is unused: no fault removed committed data"
+			r.warn(CannotFail, e.Line, e.String(), why, "check the timing of the fault, or remove the line")
+		}
+	}
+	if slices.Contains(expected, checkers.Durability.String()) { // the same damage excuses these, and older scenarios cannot name them
+		expected = append(expected, checkers.PromotionKeeps.String(), checkers.ElectableComplete.String())
+	}
+	for _, x := range excused {
+		if !slices.Contains(expected, x.Property) {
+			unexpected = append(unexpected, x.Property)
+		}
+	}
+	if list := strings.Join(unexpected, ","); list != "" {
+		r.warn(PropertyExcused, 0, list, "passed only because it was excused",
+			"remove the cause on the `Excused` line or, if it is intended, add `expect excused "+list+"`")
+	}
+}
+
+func (r *Review) faultRemovedData() bool {
+	for _, pt := range r.Ledger().Parts {
+		if pt.Fault(0, func(*record.Batch) bool { return true }) != "" {
+			return true
+		}
+	}
+	return false
+}
