@@ -17,5 +17,5 @@ package faults
 //
 //  1. Append the kind in faults/kind.go, and implement its start and end in faults/apply.go.
 //  2. If the world needs a new mechanism, add it to sim and report it as an event.
-//  3. Let generated runs draw it, in faults/level.go and faults/adversary.go. The liveness phase (scenarios/runner/live.go) must heal
+//  3. Let generated runs draw it, in faults/level.go and faults/adversary.go. The liveness phase (scenarios/runner/internal/live) must heal
 //     it.

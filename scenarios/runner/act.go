@@ -12,6 +12,7 @@ import (
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner/internal/calls"
 	"mirrorsim/scenarios/runner/internal/env"
+	"mirrorsim/scenarios/runner/internal/live"
 	"mirrorsim/scenarios/runner/internal/strike"
 )
 
@@ -77,7 +78,7 @@ func (r *Execution) do(step int, a format.Act) done {
 		}
 		return atOnce
 	case *format.Live:
-		r.live(a)
+		live.Step(handle{r}, a)
 		return done{met: always, atRest: true}
 	}
 	if c, request, results := r.request(a); request != nil {

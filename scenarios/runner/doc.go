@@ -5,12 +5,12 @@
 //
 // Searches step and fork a run through [Prepare] and [Execution].
 //
-// # The liveness phase
+// This package steps, forks and performs the steps. Each other job has a package in internal, which sees the run through a handle:
 //
-// The phase runs until no work is pending. Pending work includes a prepared transaction, and a FAILED partition whose cause has passed
-// or that the operator has recovered. Failures from before the mirror last caught up do not count towards its retry limit, nor do
-// attempts that were stored without a failure.
-//
-// A partition that may stay FAILED is still retried, so the end of the phase can fall within a retry. The phase then goes on until that
-// retry has ended. A retry that takes longer than the whole phase hangs, and is a violation.
+//   - calls matches the steps' requests with their results.
+//   - strike injects faults.
+//   - expiry runs the retention checks, and skips idle time.
+//   - live runs the liveness phase and the read-back.
+//   - loss and filter say what a loss expectation covers, and what a mirror's filters select.
+//   - review and reuse find the warnings.
 package runner

@@ -1,6 +1,7 @@
 package runner
 
 import (
+	"mirrorsim/checkers"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
@@ -79,3 +80,44 @@ func (h handle) Seeded() bool { return h.r.Options.Choices != nil }
 func (h handle) Perturbed() bool { return h.r.perturbed() }
 
 func (h handle) Injected(step *format.Step) bool { return step.Line == 0 && h.r.hasBackgroundFaults() }
+
+// For package live.
+
+func (h handle) Suite() *checkers.Suite { return h.r.Suite() }
+
+func (h handle) DeclaredTopic(c id.Cluster, name string) id.Topic { return h.r.topic[topicOn{c, name}] }
+
+func (h handle) Generated() bool {
+	_, _, seeded := origin(h.r.Scenario)
+	return seeded
+}
+
+func (h handle) Lean() bool { return h.r.Lean }
+
+func (h handle) RunUntil(at id.Duration) { h.r.until(never, at) }
+
+func (h handle) Ended() bool { return h.r.ended() }
+
+func (h handle) BeginPhase() {
+	h.r.finishFaults()
+	h.r.Due = nil
+	h.r.watchToChange().cover.Over = true
+}
+
+func (h handle) JudgePhase(core id.Set, within id.Duration) {
+	r := h.r
+	waits := r.Waits()
+	r.watchToChange().suite.JudgeLive(core, within, waits)
+	if r.Options.History != nil {
+		r.Options.History.Live(r.World.Now(), core, within, waits)
+	}
+	r.Result.Accepted = r.Suite().Accepted()
+}
+
+func (h handle) StopClock() { h.r.watchToChange().clock.Stop() }
+
+func (h handle) SetPermanentFault(down bool) { h.r.watchToChange().cover.PermanentFault = down }
+
+func (h handle) CutShort(why string) { h.r.cutShort(why) }
+
+func (h handle) StepUnused(problem, remedy string) { h.r.review.StepUnused(problem, remedy) }

@@ -8,8 +8,8 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
-	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/narrate"
+	"mirrorsim/scenarios/runner/internal/live"
 	"mirrorsim/sim/choice"
 )
 
@@ -95,7 +95,6 @@ func (r *Execution) blockingBrokers(x waitingPartition, b blocker) id.Set {
 }
 
 // failOverWithout replaces the remaining steps with a stop of the waiting topic and a liveness phase without some brokers.
-// That phase keeps a broker up if a partition needs it for a leader or for min.insync.replicas.
 func (r *Execution) failOverWithout(down id.Set, x waitingPartition) {
 	failover := fmt.Sprintf("stop %s in %s/%s, with %v down for good", r.Names.Topic(x.partition.Topic), r.Names.Cluster(x.cluster),
 		r.Names.Mirror(x.mirror), (&narrate.Teller{Names: &r.Names}).Brokers(down))
@@ -106,8 +105,6 @@ func (r *Execution) failOverWithout(down id.Set, x waitingPartition) {
 	admin := r.admin[x.cluster]
 	handle{r}.SendUnasked(x.cluster, &wire.MirrorTopicsRequest{Action: wire.StopMirrorTopics, Mirror: x.mirror,
 		Topics: []id.Topic{x.partition.Topic}, Client: id.None}, 1)
-	r.converge(r.core(&format.Live{})&^down, format.DefaultLive, true, func() bool {
-		return !r.watch().calls.Busy(admin)
-	})
+	live.Without(handle{r}, down, func() bool { return !r.watch().calls.Busy(admin) })
 	r.At.Phase = Finished
 }

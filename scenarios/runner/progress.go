@@ -288,3 +288,15 @@ func (r *Execution) after(d id.Duration, of faults.Kind, do func(*Execution)) {
 	i := sort.Search(len(r.Due), func(i int) bool { return r.Due[i].At > t.At })
 	r.Due = slices.Insert(r.Due, i, t)
 }
+
+// finishFaults ends the temporary faults that healing a node does not: corruptions and shutdowns.
+func (r *Execution) finishFaults() {
+	for _, t := range r.Due {
+		if t.Kind == faults.Corrupt || t.Kind == faults.Shutdown {
+			t.do(r)
+		}
+	}
+}
+
+// ended tells whether nothing happens any more.
+func (r *Execution) ended() bool { return r.failed() || r.Result.Stopped }

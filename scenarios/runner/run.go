@@ -12,6 +12,7 @@ import (
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/history"
 	"mirrorsim/scenarios/runner/internal/calls"
+	"mirrorsim/scenarios/runner/internal/live"
 	"mirrorsim/scenarios/runner/internal/measure"
 	"mirrorsim/scenarios/runner/internal/reuse"
 	"mirrorsim/scenarios/runner/internal/review"
@@ -189,11 +190,9 @@ func (r *Execution) Boot() error {
 	w.calls = calls.New(len(r.boots)) // requests in the past belong to no step
 	r.World.SetHost(r)
 	if disks == nil && !r.Lean {
-		r.declare()
-		return nil
-	}
-	for i := range r.Scenario.Mirrors { // the loss report needs these even without the outside view
-		r.declareTopicsOf(&r.Scenario.Mirrors[i])
+		live.Declare(handle{r})
+	} else {
+		live.DeclareIncludedTopics(handle{r})
 	}
 	return nil
 }

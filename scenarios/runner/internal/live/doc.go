@@ -1,0 +1,13 @@
+// Package live runs the liveness phase and the read-back, and declares to the outside view what the operator has set up.
+//
+//	live.Step(run, step)
+//
+// The phase runs until no work is pending. Pending work includes a prepared transaction, and a FAILED partition whose cause has passed
+// or that the operator has recovered. Failures from before the mirror last caught up do not count towards its retry limit, nor do
+// attempts that were stored without a failure.
+//
+// A partition that may stay FAILED is still retried, so the end of the phase can fall within a retry. The phase then goes on until that
+// retry has ended. A retry that takes longer than the whole phase hangs, and is a violation.
+//
+// A phase runs to its end within one call, so no fork happens during it, and the package has no state to clone.
+package live

@@ -1,0 +1,158 @@
+package live
+
+import (
+	"cmp"
+	"slices"
+
+	"mirrorsim/checkers"
+	"mirrorsim/faults"
+	"mirrorsim/model/id"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/sim"
+)
+
+// liveStep is how often the second phase looks whether all is done.
+const liveStep = 250 * id.Millisecond
+
+// converge heals the core, makes every other fault permanent, and runs until ready reports true and nothing is pending. It judges what
+// is still pending after the given time, and returns the core with the brokers that it had to add. A generated run with a hot loop has
+// already failed and would spend the whole phase in that loop, so it is not judged.
+func (r phase) converge(core id.Set, within id.Duration, keepMinISR bool, ready func() bool) (_ id.Set, judged bool) {
+	r.Sim().SetNetwork(sim.Network{})
+	r.Sim().Disarm()
+	r.Sim().ReleaseAll()
+	r.BeginPhase()
+	limit := r.Sim().Now() + within
+	seeded := r.Generated()
+	for {
+		if seeded && r.Suite().Count(checkers.NoHotLoop) > 0 {
+			return core, false
+		}
+		// A fault may have hit just before the phase, and the metadata log names an ISR without the core only now.
+		if core = r.widen(core); keepMinISR {
+			core = r.withMinISR(core)
+		}
+		r.settleNodes(r.upForGood(core))
+		pending := r.Ledger().Pending(core)
+		end := phaseEnd(pending, limit, within)
+		if ready() && len(pending) == 0 || r.Sim().Now() >= end || r.Ended() {
+			break
+		}
+		r.awaitEvent(end)
+	}
+	if r.Ended() {
+		return core, false
+	}
+	r.JudgePhase(core, within)
+	return core, true
+}
+
+// phaseEnd returns when to judge the pending work. That is the limit, unless it falls within the retry of a partition that may stay
+// FAILED. Such a retry has the phase's length to end in, from its own start or from the limit, whichever is earlier.
+func phaseEnd(pending []checkers.Pending, limit, within id.Duration) id.Duration {
+	end := limit
+	for _, p := range pending {
+		if !p.Accepted {
+			end = max(end, min(p.RetryStart, limit)+within)
+		}
+	}
+	return end
+}
+
+// awaitEvent lets time pass in units of liveStep until the history has grown, because only an event changes what is pending.
+func (r phase) awaitEvent(limit id.Duration) {
+	_, before, _ := r.Sim().Count()
+	for events := before; events == before && r.Sim().Now() < limit && !r.Ended(); _, events, _ = r.Sim().Count() {
+		r.RunUntil(min(r.Sim().Now()+liveStep, limit))
+	}
+}
+
+// core is the brokers that the step names.
+func (r phase) core(a *format.Live) id.Set {
+	var core id.Set
+	for _, name := range a.Core {
+		core = core.With(r.Layout().Node[name])
+	}
+	for n := 0; n < r.Layout().Brokers && len(a.Core) == 0; n++ {
+		core = core.With(id.Node(n))
+	}
+	return core
+}
+
+// widen adds the first electable replica to the core for each partition of its clusters that has none there.
+func (r phase) widen(core id.Set) id.Set {
+	for _, pt := range r.Ledger().Parts {
+		for c, cp := range pt.In {
+			if electable := cmp.Or(cp.ISR, cp.Electable()); electable&core == 0 && r.holds(core, id.Cluster(c)) {
+				core |= electable & -electable
+			}
+		}
+	}
+	return core
+}
+
+// withMinISR adds the replicas of each partition that could not commit without them. Its min.insync.replicas may yet be synced
+// from another cluster.
+func (r phase) withMinISR(core id.Set) id.Set {
+	l := r.Ledger()
+	for _, pt := range l.Parts {
+		for c := range id.Cluster(l.Clusters) {
+			if replicas := l.Replicas(c, pt.ID); r.holds(core, c) && (replicas&core).Len() < int(slices.Max(l.Topics[pt.Topic].MinISR)) {
+				core |= replicas
+			}
+		}
+	}
+	return core
+}
+
+// holds tells whether a broker of the cluster is in the core.
+func (r phase) holds(core id.Set, c id.Cluster) bool {
+	for n := range id.Node(r.Layout().Brokers) {
+		if core.Has(n) && r.Layout().Cluster[n] == c {
+			return true
+		}
+	}
+	return false
+}
+
+// upForGood tells of each node whether it is to be up: brokers of the core, clients and admins, and the controllers and
+// metadata logs of clusters that have a broker in the core.
+func (r phase) upForGood(core id.Set) []bool {
+	up := make([]bool, len(r.Layout().Cluster))
+	for n := range up {
+		up[n] = core.Has(id.Node(n)) || n >= r.Layout().Brokers
+	}
+	for c := range r.Layout().Scenario.Clusters {
+		x := &r.Layout().Scenario.Clusters[c]
+		up[r.Layout().Node[x.Log()]] = r.holds(core, id.Cluster(c))
+		for i := range x.Controllers {
+			up[r.Layout().Node[x.Controller(i)]] = r.holds(core, id.Cluster(c))
+		}
+	}
+	return up
+}
+
+// settleNodes takes down for good what is not to be up, mends the links between the other nodes, and starts those that
+// are down.
+func (r phase) settleNodes(up []bool) {
+	for n := range up {
+		if !up[n] {
+			r.Sim().Crash(id.Node(n), nil)
+		}
+		for m := range up {
+			if n == m || !up[n] || !up[m] {
+				continue
+			}
+			if ok, delay := r.Sim().LinkState(id.Node(n), id.Node(m)); !ok || delay > 0 {
+				r.Sim().Link(id.Node(n), id.Node(m), true, 0)
+			}
+		}
+	}
+	for n := range up {
+		if up[n] {
+			faults.Mend(r.Sim(), id.Node(n))
+			r.Sim().Restart(id.Node(n))
+		}
+	}
+	r.SetPermanentFault(slices.Contains(up, false))
+}

@@ -1,0 +1,67 @@
+package live
+
+import (
+	"slices"
+
+	"mirrorsim/checkers"
+	"mirrorsim/model/id"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/readback"
+)
+
+// readBack reads the surviving clusters until the outside view accepts what they return, or until every periodic sync has had
+// ample time since the last client operation. Then it reads from the other replicas. It does nothing after a liveness violation,
+// because the run is not quiet.
+func (r phase) readBack(core id.Set) {
+	if r.Lean() || r.pending(core) {
+		return
+	}
+	r.StopClock()
+	if in := &r.Layout().Scenario.Initial; len(in.Logs)+len(in.Offsets) > 0 {
+		r.StepUnused("is not judged in a scenario with an initial state", "remove `read-back`, or build the state with steps")
+	}
+	for deadline := r.Sim().Now() + format.DefaultLive; r.changing(core) && r.Sim().Now() < deadline && !r.Ended(); {
+		r.RunUntil(r.Sim().Now() + 2*id.Second)
+	}
+	layout := r.Layout()
+	var clusters []readback.Cluster
+	for c, admin := range layout.Admin {
+		if !r.holds(core, id.Cluster(c)) {
+			continue
+		}
+		clusters = append(clusters, readback.Cluster{ID: id.Cluster(c), Admin: admin,
+			Brokers:  slices.DeleteFunc(layout.BrokersOf(id.Cluster(c)), func(n id.Node) bool { return !core.Has(n) }),
+			Internal: []id.Topic{r.DeclaredTopic(id.Cluster(c), format.StateTopic), r.DeclaredTopic(id.Cluster(c), format.GroupTopic)}})
+	}
+	reader := readback.New(r.Sim(), clusters, layout.Groups(), len(layout.Names.Mirrors), layout.SettlingTime())
+	refresh := layout.Settings.MetadataRefresh
+	ample := layout.SettlingTime() + 5*refresh + layout.Settings.GroupSession + layout.Settings.TxnTimeout
+	deadline, operations := id.Duration(0), -1
+	for pause := 4 * id.Second; !r.Ended(); pause = min(2*pause, max(refresh/2, 16*id.Second)) {
+		if n := r.Calls().TotalReturned(); n != operations { // a producer that was blocked may have begun a transaction
+			operations, deadline = n, r.Sim().Now()+ample
+		}
+		if complete := reader.ReadLeaders(); r.Sim().Now() >= deadline || r.Suite().ReadBackAccepted() {
+			if !reader.ReadFollowers() || !complete {
+				r.StepUnused("could not read every log and coordinator", "end corruptions with `for`, and keep their brokers in the core")
+			}
+			return
+		}
+		r.RunUntil(r.Sim().Now() + pause)
+	}
+}
+
+// pending reports whether a liveness property is violated now.
+func (r phase) pending(core id.Set) bool {
+	return slices.ContainsFunc(r.Ledger().Pending(core), func(p checkers.Pending) bool { return !p.Accepted && p.Excuse == "" })
+}
+
+// changing reports whether a surviving cluster is still handling an operator's request.
+func (r phase) changing(core id.Set) bool {
+	for c, admin := range r.Layout().Admin {
+		if r.holds(core, id.Cluster(c)) && r.Calls().Busy(admin) {
+			return true
+		}
+	}
+	return r.pending(core)
+}

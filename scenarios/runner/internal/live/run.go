@@ -1,0 +1,63 @@
+package live
+
+import (
+	"mirrorsim/checkers"
+	"mirrorsim/model/id"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner/internal/calls"
+	"mirrorsim/scenarios/runner/internal/env"
+	"mirrorsim/scenarios/runner/internal/filter"
+)
+
+// Run is what the liveness phase needs of a run.
+type Run interface {
+	env.Run
+	Suite() *checkers.Suite
+	Calls() *calls.Tracker
+	// DeclaredTopic returns the id that the topic statements give to a name on a cluster, or 0.
+	DeclaredTopic(c id.Cluster, name string) id.Topic
+	// Generated reports whether the scenario is that of a seed.
+	Generated() bool
+	// Lean reports whether the run leaves out the outside view.
+	Lean() bool
+
+	// RunUntil handles everything that is due by that time, unless the run ends first.
+	RunUntil(at id.Duration)
+	// Ended reports whether an assertion or the caller has ended the run.
+	Ended() bool
+	// BeginPhase ends the temporary faults that healing a node does not end, and cancels all other scheduled faults.
+	BeginPhase()
+	// JudgePhase judges what is still pending.
+	JudgePhase(core id.Set, within id.Duration)
+	// StopClock ends the retention checks.
+	StopClock()
+
+	// SetPermanentFault tells the coverage whether a node stays down.
+	SetPermanentFault(bool)
+	// CutShort records why the run ends early.
+	CutShort(why string)
+	// StepUnused warns of the current step.
+	StepUnused(problem, remedy string)
+}
+
+// phase is the liveness phase of one run.
+type phase struct{ Run }
+
+// Step runs the liveness phase of a live step, and its read-back.
+func Step(run Run, a *format.Live) {
+	r := phase{run}
+	core, judged := r.converge(r.core(a), a.Limit(), a.ReadBack, func() bool { return filter.ExclusionsSettled(r) })
+	switch {
+	case !judged && !r.Ended():
+		r.CutShort("it had already violated " + checkers.NoHotLoop.String() + "; liveness and the read-back were not checked")
+	case judged && a.ReadBack:
+		r.readBack(core)
+	}
+}
+
+// Without runs a liveness phase in which the brokers of down stay down, and which lasts at least until ready reports true. It keeps
+// a broker up if a partition needs it for a leader or for min.insync.replicas.
+func Without(run Run, down id.Set, ready func() bool) {
+	r := phase{run}
+	r.converge(r.core(&format.Live{})&^down, format.DefaultLive, true, ready)
+}

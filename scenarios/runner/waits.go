@@ -1,0 +1,33 @@
+package runner
+
+import (
+	"regexp"
+	"strconv"
+	"strings"
+
+	"mirrorsim/model/id"
+)
+
+// Waits returns what each node waits for, as "NODE says: WHAT".
+func (r *Execution) Waits() []string {
+	var list []string
+	r.World.Waits(func(n id.Node, what string) bool {
+		list = append(list, r.Names.Node(n)+" says: "+r.withNodes(r.Names.Request(what)))
+		return true
+	})
+	return list
+}
+
+// nodeNumber is a node as one of the model's speaks of it: nodes have no names there.
+var nodeNumber = regexp.MustCompile(`\bnode ?(\d+)\b`)
+
+// withNodes is what a node says, with the names of the nodes of which it speaks.
+func (r *Execution) withNodes(what string) string {
+	return nodeNumber.ReplaceAllStringFunc(what, func(word string) string {
+		n, err := strconv.ParseUint(strings.TrimLeft(word, "node "), 10, 8)
+		if err != nil || int(n) >= len(r.Names.Nodes) {
+			return word
+		}
+		return r.Names.Node(id.Node(n))
+	})
+}
