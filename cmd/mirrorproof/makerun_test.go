@@ -12,7 +12,7 @@ import (
 // make run is the first command in the README. It must pass, and fail when any of the KIP's main rules is disabled.
 func TestMakeRunFailsWithoutEachCoreRule(t *testing.T) {
 	if testing.Short() {
-		t.Skip("builds mirrorsim with four defects")
+		t.Skip("builds mirrorsim with several defects")
 	}
 	root, err := moduleRoot()
 	if err != nil {

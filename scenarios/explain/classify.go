@@ -43,7 +43,8 @@ type Verdict struct {
 // broker or group that the violation names, and if the same check fails under plain hardened.
 //
 // A failure is always new if it needs the caller's rules or options, if it violates a custom invariant, or if this build violates
-// the property in a finding's scenario where the published revision does not. A published fix among those options does not make a
+// the property in a finding's scenario, or in one of a few controls, where the published revision does not.
+// A published fix among those options does not make a
 // failure new if the scenario needs that fix to finish, or if a finding describes the failure.
 //
 // A run with a false expectation or an unfinished step always has a new failure, even if a finding is the cause: the scenario does

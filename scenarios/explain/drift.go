@@ -5,6 +5,7 @@ import (
 	"sync"
 
 	"mirrorsim/model/protocol"
+	"mirrorsim/scenarios/explain/internal/controls"
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
@@ -12,8 +13,9 @@ import (
 
 // A defect in the code of a flawed option looks like that option's finding: it violates the same property, and the same fix
 // removes it. But it also changes what the findings' own scenarios do, and their wrong lines list every violation of every revision.
+// Package controls adds scenarios that have none.
 
-// drifts maps each revision to a function that returns, by property, a finding that violates it although no wrong line says so.
+// drifts maps each revision to a function that returns, by property, a scenario that violates it although no wrong line says so.
 var drifts = sync.OnceValue(func() map[string]func() map[string]string {
 	all := map[string]func() map[string]string{}
 	for _, revision := range protocol.Revisions() {
@@ -22,10 +24,10 @@ var drifts = sync.OnceValue(func() map[string]func() map[string]string {
 	return all
 })
 
-// unlisted runs every finding under c, which stands for the revision.
+// unlisted runs every finding and control under c, which stands for the revision.
 func unlisted(revision string, c protocol.Config) map[string]string {
 	witnesses := map[string]string{}
-	for _, file := range slices.Backward(findings.All()) {
+	for _, file := range slices.Backward(slices.Concat(controls.All(), findings.All())) {
 		s := must(file.Scenario())
 		var needs format.Wrong // the options that the scenario needs on top of the revision
 		if i := slices.IndexFunc(s.Wrong, func(w format.Wrong) bool { return w.Revision == revision }); i >= 0 {

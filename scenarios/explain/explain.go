@@ -149,12 +149,13 @@ func (c *inquiry) explain(ctx context.Context, o shrink.ShrinkOptions, keep fix)
 	if err != nil {
 		return nil, err
 	}
+	original, _ := c.otherThanLimit(ctx, config, small.Original, small.Original.Group)
 	p := small.Problem
 	k := newConfirmation(ctx, small.Scenario, config, p, o.Invariants)
-	f := c.minimizedFailure(ctx, o, small)
+	f := c.minimizedFailure(ctx, o, small, original)
 	f.New = c.introduced(ctx, o.Design, p)
 	r := k.schedules[0].run(ctx, config)
-	occurred := c.occurred(ctx, config, small.Original)
+	occurred := c.occurred(ctx, config, original)
 	suspects := occurred.first(c.suspects(config, p.Property, r, c.scenario, small.Scenario))
 	// Several fixes may work. Prefer the one that the minimized scenario suggests, so that explaining it gives the same answer.
 	if i := slices.IndexFunc(suspects, func(s *flaw) bool {
@@ -191,13 +192,13 @@ func (c *inquiry) explain(ctx context.Context, o shrink.ShrinkOptions, keep fix)
 	return f, k.schedules[0].err
 }
 
-// minimizedFailure describes the result of minimizing with o. It has no cause yet.
-func (c *inquiry) minimizedFailure(ctx context.Context, o shrink.ShrinkOptions, small *shrink.Shrunk) *Failure {
+// minimizedFailure describes the result of minimizing the original failure with o. It has no cause yet.
+func (c *inquiry) minimizedFailure(ctx context.Context, o shrink.ShrinkOptions, small *shrink.Shrunk, original runner.Problem) *Failure {
 	p := small.Problem
 	f := &Failure{Property: p.Property, Harm: p.Harm, Sentence: p.Sentence, Findings: []Finding{},
-		Original: small.Original.Sentence, OriginalHarm: small.Original.Harm, Reproduce: o.Found,
+		Original: original.Sentence, OriginalHarm: original.Harm, Reproduce: o.Found,
 		Steps: small.After.Steps, Scenario: string(small.Scenario.AppendText(nil))}
-	if !c.shows(ctx, c.design.Config, small.Original) {
+	if !c.trial.shows(ctx, c.design.Config, original) {
 		f.after = c.needed(ctx, o.Design.Config)
 	}
 	return f
@@ -234,7 +235,11 @@ func (c *inquiry) guess(ctx context.Context, o *shrink.ShrinkOptions, keep fix) 
 	f := cure(config, suspects, keep, func(f fix) bool { return !c.shows(ctx, f.on(config), p) })
 	named := slices.DeleteFunc(slices.Clone(occurred), func(name string) bool { return !f.addresses(findingNamed(name)) })
 	incurable, allFixed := len(f) == 0, allFixes(config, keep).on(config)
+	besideLimit := len(c.limitsIn(ctx, config)) > 0
 	o.Keep = func(s *format.Scenario, r *runner.Result) bool {
+		if besideLimit && c.limitWhenMinimized(ctx, s, config, p) != nil {
+			return false
+		}
 		t := newTrial(s, runner.Options{Invariants: o.Invariants})
 		if !incurable && !t.shows(ctx, f.on(config), p) {
 			smaller, _ := selected(r, p.Property, p.Group)

@@ -17,7 +17,7 @@ import (
 // also fail under plain hardened. That leaves a failure with a fix to its finding, and one that needs the user's changes to the user.
 func (c *inquiry) limitBehind(ctx context.Context, config protocol.Config, p runner.Problem) *mechanism.Limit {
 	plainHardened := allFixes(c.published, nil).on(c.published)
-	if !mechanism.LimitViolates(p.Property) || !c.shows(ctx, plainHardened, p) || dropsViolations(c.run(ctx, config), p.Property) {
+	if !mechanism.LimitViolates(p.Property) || !c.trial.shows(ctx, plainHardened, p) || dropsViolations(c.run(ctx, config), p.Property) {
 		return nil
 	}
 	key := failureUnder{config, p.Property, p.Sentence}
@@ -25,6 +25,12 @@ func (c *inquiry) limitBehind(ctx context.Context, config protocol.Config, p run
 		c.limits[key], c.err = mechanism.LimitBehind(c.scenario, c.optionsFor(ctx, config), p)
 	}
 	return c.limits[key]
+}
+
+// shows reports whether the run under config fails in the group of p, by anything but a known limit.
+func (c *inquiry) shows(ctx context.Context, config protocol.Config, p runner.Problem) bool {
+	first, found := c.run(ctx, config).Find(p.Property, p.Group)
+	return found && c.limitOfGroup(ctx, config, first) == nil
 }
 
 // dropsViolations reports whether the run may have violations of the property that its verdict does not list.
@@ -95,7 +101,7 @@ func (c *inquiry) explainLimit(ctx context.Context, o shrink.ShrinkOptions, p ru
 	if err != nil {
 		return nil, err
 	}
-	f := c.minimizedFailure(ctx, o, small)
+	f := c.minimizedFailure(ctx, o, small, small.Original)
 	f.Findings, f.Fixes = []Finding{describeLimit(limit)}, []string{}
 	return f, nil
 }

@@ -117,6 +117,11 @@ compact A/t-0
 	if !slices.Contains(names(v.Findings), "both-compacted-after-expiry") {
 		t.Errorf("the limit in A/t-0 is not named: %v", v.Findings)
 	}
+	testenv.Long(t)
+	x := explained(t, s, design("hardened", "failover-compaction=across"))
+	if f := x.Failures[0]; x.Known || !strings.Contains(f.Original, "A/t-1") || !strings.Contains(f.New, "failover-compaction=across") {
+		t.Errorf("want the loss in A/t-1, and the option as its cause:\n%s", x.Text(false))
+	}
 }
 
 // Each edit takes away the circumstance that makes the failure unavoidable, and an option brings the violation back.

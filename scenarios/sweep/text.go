@@ -360,6 +360,9 @@ func (r *SweepReport) otherProperties(verbose bool) string {
 		}
 	}
 	text := propertyCounts(held, violated, len(undecided), len(unexercised))
+	if r.AllowKnown && violated > 0 && len(r.Failures) == 0 {
+		text += "Every violation has a known cause, which --allow-known accepts.\n"
+	}
 	if !verbose {
 		return text + labelled("Checked in the fewest runs: ", rarest) + labelled("Inconclusive: ", undecided) +
 			labelled("Skipped where a generated fault or request voids the guarantee: ", excused) + r.blindShare()

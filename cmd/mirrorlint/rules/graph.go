@@ -91,7 +91,7 @@ var graph = map[string][]string{
 	"scenarios/shrink":                  scenario("format", "runner"),
 	"scenarios/sweep": scenario("apart", "atomicfile", "explain", "format", "generate", "report/webpage", "runner",
 		"shrink"),
-	"scenarios/explain": scenario("explain/internal/mechanism", "findings", "format", "internal/declared", "runner", "shrink"),
+	"scenarios/explain": scenario("explain/internal/...", "findings", "format", "internal/declared", "runner", "shrink"),
 	"scenarios/explore": scenario("format", "runner"),
 	"scenarios/guide":   scenario("format", "generate", "runner"),
 	"scenarios/audit":   scenario("format", "internal/kafkalog"),
@@ -110,7 +110,7 @@ var graph = map[string][]string{
 	"scenarios/internal/testenv":         {"cmd/testdefaults"},
 	"scenarios/plan/internal/kafkaadmin": scenario("format", "plan/internal/kafkastate"),
 	"scenarios/plan/internal/planwriter": scenario("format", "plan/internal/kafkastate"),
-	"scenarios/explain/internal/...":     scenario("format", "runner"),
+	"scenarios/explain/internal/...":     scenario("catalogue", "format", "runner"),
 	"scenarios/plan/internal/kafkastate": scenario(),
 	"scenarios/plan/internal/forecast":   {"model/protocol", "model/record"},
 
