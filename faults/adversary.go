@@ -57,6 +57,7 @@ const (
 	thereOf // does it fall upon whoever is at the point?
 	netHold
 	netEcho
+	timerPhase
 )
 
 // even are the odds under which each of n answers is as likely as the calm one.

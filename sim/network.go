@@ -22,6 +22,8 @@ type Network struct {
 	Outage uint16
 	// Hold and Echo are the odds that a broker's request to change state is late, or arrives again, by up to a minute.
 	Hold, Echo uint16
+	// Phase is for the runner: the odds that it shifts a cluster's retention check, and likewise its metadata sync.
+	Phase uint16
 }
 
 // DefaultMaxDelay is the longest delay where a network names none.

@@ -101,6 +101,14 @@ func (w *World) setTimer(n id.Node, op *node.TimerOp) {
 	}
 }
 
+// Rearm has a timer that is armed on a running node fire after the given time instead. It does nothing to any other timer.
+func (w *World) Rearm(n id.Node, t node.Timer, after id.Duration) {
+	w.notBusy("Rearm")
+	if w.nodes[n].alive && w.timers.slots[w.timers.slot(n, t)].armed {
+		w.setTimer(n, &node.TimerOp{Timer: t, After: after})
+	}
+}
+
 func (w *World) queueTimer(slot uint32) {
 	t := &w.timers.slots[slot]
 	t.queuedAt, t.queuedSeq = t.at, t.seq

@@ -17,6 +17,16 @@ const (
 	slowHintEvents = 200_000
 )
 
+// hintPhase says so if a failure depends on the phase of a periodic timer.
+func (x *source) hintPhase(ctx context.Context, diag io.Writer, r *runner.Result) {
+	if r.Events > maxHintEvents {
+		return
+	}
+	if note := runner.PhaseNote(ctx, x.scenario, x.options, r); note != "" {
+		fmt.Fprintln(diag, "mirrorsim:", note)
+	}
+}
+
 // hintFix names the next step for a written scenario, if it had a false expectation or an unfinished step.
 func (x *source) hintFix(ctx context.Context, diag io.Writer, r *runner.Result) {
 	switch {

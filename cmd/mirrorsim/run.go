@@ -155,6 +155,7 @@ func (f *runFlags) run(ctx context.Context, out, diag io.Writer) error {
 		return err
 	}
 	x.warnUnusedChoices(diag, r.Result)
+	x.hintPhase(ctx, diag, r.Result)
 	x.hintFix(ctx, diag, r.Result)
 	if code := r.Result.ExitStatus(); code != 0 {
 		return status(code)

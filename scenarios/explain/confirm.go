@@ -32,9 +32,11 @@ func newConfirmation(
 	own := newTrial(s, runner.Options{Invariants: invariants, Strict: true})
 	k := &confirmation{config: c, problem: p, schedules: []*trial{own}}
 	k.excused = append(undone(own.run(ctx, c), p), undone(own.run(ctx, difference(hardened(), c).on(c)), p)...)
+	net := runner.Noise()
+	net.Phase = 0 // the timers keep the phases with which the scenario fails
 	for seed := range uint64(extraSchedules) {
 		choices := overlay{choice.Replay(s.Schedule, nil), choice.Seeded(seed)}
-		if t := newTrial(s, runner.Options{Invariants: invariants, Choices: choices, Net: runner.Noise()}); t.shows(ctx, c, p) {
+		if t := newTrial(s, runner.Options{Invariants: invariants, Choices: choices, Net: net}); t.shows(ctx, c, p) {
 			k.schedules = append(k.schedules, t)
 		}
 	}

@@ -134,9 +134,12 @@ func (c *config) fail(t TB, x *trial, result *runner.Result, problems []runner.P
 	announce(t, x.where()+": "+firstLine(p.String()))
 	t.Logf("%v", &failure{trial: x, result: result, problem: p, others: problems[1:], rerun: rerun(t, x.input), deadline: deadlineOf(t),
 		isNew: c.known != nil, underRapid: underRapid(t), view: c.view})
+	ctx, cancel := halfOfTimeLeft(deadlineOf(t))
+	defer cancel()
+	if note := runner.PhaseNote(ctx, x.scenario, x.options, result); note != "" {
+		t.Logf("%s", note)
+	}
 	if c.known == nil && len(result.Failures) > 0 && x.design.Config.Leader == nil { // AllowKnown has named the fix already
-		ctx, cancel := halfOfTimeLeft(deadlineOf(t))
-		defer cancel()
 		if _, advice, err := explain.Advise(ctx, x.scenario, x.design, x.options, result); err == nil {
 			t.Logf("%s", advice)
 		}

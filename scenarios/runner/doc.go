@@ -10,6 +10,7 @@
 //   - calls matches the steps' requests with their results.
 //   - strike injects faults.
 //   - expiry runs the retention checks, and skips idle time.
+//   - timing chooses when the retention checks and the metadata syncs first fire.
 //   - live runs the liveness phase and the read-back.
 //   - loss and filter say what a loss expectation covers, and what a mirror's filters select.
 //   - review and reuse find the warnings.

@@ -189,7 +189,7 @@ func (r *Execution) Elapse(at id.Duration) bool {
 	return true
 }
 
-func (r *Execution) nextCheck() id.Duration { return r.watch().clock.NextCheck(&r.Settings) }
+func (r *Execution) nextCheck() id.Duration { return r.watch().clock.NextCheck() }
 
 // GiveUp ends a wait when no more happens in its time. A step that is waited for is due then.
 func (r *Execution) GiveUp() {

@@ -12,10 +12,12 @@ import (
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/history"
 	"mirrorsim/scenarios/runner/internal/calls"
+	"mirrorsim/scenarios/runner/internal/expiry"
 	"mirrorsim/scenarios/runner/internal/live"
 	"mirrorsim/scenarios/runner/internal/measure"
 	"mirrorsim/scenarios/runner/internal/reuse"
 	"mirrorsim/scenarios/runner/internal/review"
+	"mirrorsim/scenarios/runner/internal/timing"
 	"mirrorsim/sim"
 	"mirrorsim/sim/choice"
 )
@@ -90,6 +92,7 @@ type Result struct {
 	Ledger  *checkers.Ledger
 	points  []pointReached // in order, for the groups of failures
 	cluster []id.Cluster   // by node
+	shifts  []timing.Shift // the timers that are off their default phase
 
 	detected map[string]uint64 // by violated property: the event that revealed it, or 0 for the end of the run
 
@@ -173,6 +176,7 @@ func (r *Execution) Boot() error {
 		reach:   measure.NewReaching(r.Brokers),
 		cost:    measure.NewCosting(r.Cluster),
 		cluster: r.Cluster,
+		clock:   expiry.NewClock(r.layout),
 		calls:   calls.New(len(r.boots)),
 		listen:  r.Options.Listen,
 		bare:    r.layout.TopicName,
@@ -189,6 +193,7 @@ func (r *Execution) Boot() error {
 		Quantum: r.Settings.TimerQuantum, Lead: r.Settings.TimerLead})
 	w.calls = calls.New(len(r.boots)) // requests in the past belong to no step
 	r.World.SetHost(r)
+	r.shiftTimers()
 	if disks == nil && !r.Lean {
 		live.Declare(handle{r})
 	} else {

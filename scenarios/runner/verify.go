@@ -17,7 +17,8 @@ import (
 )
 
 // Noise is what a seed may do to the network of a scenario run: messages are late, and all behind them on their link, as
-// on a connection; timers fire late. Nothing is lost, doubled or overtaken on its link; that takes a fault.
+// on a connection; timers fire late, and the periodic ones have any phase. Nothing is lost, doubled or overtaken on its link; that
+// takes a fault.
 func Noise() sim.Network { return *noise.Network }
 
 // WithSeed returns o with the schedule of a seed, from 0 to 2^53-1, as in "mirrorsim run SCENARIO --seed N". For the
@@ -69,7 +70,10 @@ func Verify(ctx context.Context, name string, s *format.Scenario, d *Design, see
 			if r.CutShort != "" && len(r.Failures) == 0 { // the steps that were left out may have prevented it
 				c.Problem += "; " + r.CutShort
 			}
-			if calm = calm && i >= 0; calm && r.onlyExpected() {
+			calm = calm && i >= 0
+			if note := PhaseNote(ctx, s, o, r); note != "" {
+				c.Problem += "; " + note
+			} else if calm && r.onlyExpected() {
 				c.Problem += "; it holds on the default schedule, so look for a missing `until`, or add on-schedule calm if it depends on timing"
 			}
 		}

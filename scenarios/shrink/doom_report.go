@@ -131,6 +131,8 @@ func drawn(c choice.Deviation, n *id.Names) string {
 	switch c.Key.Label {
 	case choice.Order:
 		return fmt.Sprintf("%s=%d", c.Key.Label, c.Value)
+	case choice.TimerPhase:
+		return fmt.Sprintf("%s %s=%d", c.Key.Label, n.Cluster(id.Cluster(a)), c.Value)
 	case choice.NodeFault:
 		return fmt.Sprintf("%s %s=%d", c.Key.Label, n.Node(id.Node(c.Key.Subject)), c.Value)
 	case choice.NetDrop, choice.NetDelay, choice.NetDuplicate, choice.NetReorder, choice.NetHold, choice.NetEcho:

@@ -158,6 +158,10 @@ func renumbered(from, to *format.Scenario) []choice.Deviation {
 		case choice.TimerJitter, choice.PowerLossKeep, choice.PointFault:
 			a, ok = number(a)
 			d.Key.Subject = choice.Pair(a, b)
+		case choice.TimerPhase:
+			same := func(c format.Cluster) bool { return int(a) < len(from.Clusters) && c.Name == from.Clusters[a].Name }
+			cluster := slices.IndexFunc(to.Clusters, same)
+			d.Key.Subject, ok = choice.Pair(uint8(cluster), b), cluster >= 0
 		}
 		if ok {
 			list = append(list, d)

@@ -41,7 +41,7 @@ func TestBytesRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		list := rapid.SliceOf(rapid.Custom(func(t *rapid.T) Deviation {
 			return Deviation{Key{
-				Label(rapid.IntRange(0, Labels-1).Draw(t, "label")),
+				Label(rapid.IntRange(0, byteLabels-1).Draw(t, "label")),
 				rapid.Uint32Range(0, 1<<16-1).Draw(t, "subject"),
 				rapid.Uint32Range(0, 1<<24-1).Draw(t, "nth"),
 			}, rapid.Uint32Range(1, 1<<16-1).Draw(t, "value")}
@@ -63,7 +63,7 @@ func TestAnyBytesAreADeviation(t *testing.T) {
 			t.Fatal(err)
 		}
 	})
-	got := FromBytes([]byte{byte(Labels) + 1, 1, 2, 0, 0, 3, 0, 4, 0, 0, 0, 0, 0, 0, 0, 0, 9, 9})
+	got := FromBytes([]byte{14 + 1, 1, 2, 0, 0, 3, 0, 4, 0, 0, 0, 0, 0, 0, 0, 0, 9, 9})
 	want := []Deviation{{Key{NetDelay, 258, 3}, 4}} // the second has value 0, the rest is cut off
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Error(diff)

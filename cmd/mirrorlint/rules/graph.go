@@ -125,6 +125,7 @@ var graph = map[string][]string{
 	"scenarios/runner/internal/review": scenario("format", "runner/internal/..."),
 	"scenarios/runner/internal/live": scenario("format", "internal/readback", "runner/internal/calls",
 		"runner/internal/env", "runner/internal/filter"),
+	"scenarios/runner/internal/timing":  scenario("format", "runner/internal/env"),
 	"scenarios/runner/internal/measure": scenario(),
 	"scenarios/runner/internal/reuse":   scenario(),
 

@@ -8,4 +8,4 @@ import (
 )
 
 // Network is what runner.Noise returns. Importing package scenarios points it at scenarios.Noise.
-var Network = &sim.Network{Delay: 1 << 12, Jitter: 1 << 14, MaxDelay: 100 * id.Millisecond}
+var Network = &sim.Network{Delay: 1 << 12, Jitter: 1 << 14, Phase: 1<<16 - 1, MaxDelay: 100 * id.Millisecond}

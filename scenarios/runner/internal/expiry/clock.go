@@ -8,7 +8,6 @@ import (
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
-	"mirrorsim/model/setting"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/runner/internal/env"
 )
@@ -20,21 +19,28 @@ type Run interface {
 	SyncsGroup(c id.Cluster, m id.Mirror, group id.Node) bool
 }
 
-// Clock runs the retention checks of one world. The zero value is that of a new world.
+// Clock runs the retention checks of one world.
 type Clock struct {
+	schedule    schedule
 	offsets     Offsets
 	activity    activity
 	last        lastCheck
 	skipAgainAt id.Duration // idle time is not looked for before then
-	stopped     bool
 }
 
 // lastCheck is what the latest retention check has done.
 type lastCheck struct {
-	at       id.Duration
 	issued   []expired   // never changed in place
 	activeAt id.Duration // activity.active after the check
 }
+
+// NewClock returns the clock of a new world, in which every cluster checks at the multiples of the setting retention-check.
+func NewClock(l *env.Layout) Clock {
+	return Clock{schedule: newSchedule(len(l.Scenario.Clusters), l.Settings.RetentionCheck)}
+}
+
+// SetPhase has the first check of cluster c at the given time. It must precede every check.
+func (k *Clock) SetPhase(c id.Cluster, first id.Duration) { k.schedule.setPhase(c, first) }
 
 // Observe takes the next event, which happened on cluster c.
 func (k *Clock) Observe(c id.Cluster, e *event.Event) {
@@ -54,30 +60,21 @@ func (k *Clock) Observe(c id.Cluster, e *event.Event) {
 }
 
 // Stop ends the checks for good. The read-back needs that, because it compares logs that it reads at different times.
-func (k *Clock) Stop() { k.stopped = true }
+func (k *Clock) Stop() { k.schedule = newSchedule(0, 0) }
 
-// NextCheck returns the time of the next retention check, or Never.
-func (k *Clock) NextCheck(s *setting.Settings) id.Duration { return k.checkAtOrAfter(s, k.last.at+1) }
+// NextCheck returns the time of the next retention check on any cluster, or Never.
+func (k *Clock) NextCheck() id.Duration { return k.schedule.next }
 
-func (k *Clock) checkAtOrAfter(s *setting.Settings, t id.Duration) id.Duration {
-	interval := s.RetentionCheck
-	if interval == 0 || k.stopped || t >= Never {
-		return Never
-	}
-	return (t + interval - 1) / interval * interval
-}
-
-// nextExpiry returns the first check at which something will expire, if nothing else happens until then.
+// nextExpiry returns the first check at which something can expire, if nothing else happens until then.
 func (k *Clock) nextExpiry(r Run) id.Duration {
-	s := r.Layout().Settings
-	if s.RetentionCheck == 0 {
+	if k.NextCheck() == Never {
 		return Never
 	}
 	found := k.scan(r)
 	if slices.ContainsFunc(found.expired, k.needsCommand) {
-		return k.NextCheck(s)
+		return k.NextCheck()
 	}
-	return max(k.checkAtOrAfter(s, found.next), k.NextCheck(s))
+	return k.schedule.firstFrom(found.next)
 }
 
 // needsCommand reports whether a command for x can have an effect. One that had none is repeated only once something has happened.
@@ -85,16 +82,22 @@ func (k *Clock) needsCommand(x expired) bool {
 	return k.last.activeAt != k.activity.active || !slices.Contains(k.last.issued, x)
 }
 
-// Check is a retention check on every cluster.
+// Check is a retention check on the clusters that are due for one.
 func (k *Clock) Check(r Run) {
+	due := k.schedule.pass(r.Sim().Now())
 	k.renewSyncedOffsets(r)
 	found := k.scan(r)
+	var issued []expired
 	for _, x := range found.expired {
 		if k.needsCommand(x) {
+			if !slices.Contains(due, x.cluster) {
+				continue
+			}
 			command(r, x, found.keep[x])
 		}
+		issued = append(issued, x)
 	}
-	k.last = lastCheck{at: r.Sim().Now(), issued: found.expired, activeAt: k.activity.active}
+	k.last = lastCheck{issued: issued, activeAt: k.activity.active}
 }
 
 // command has x deleted. keep is what stays of a compacted log.
@@ -153,7 +156,7 @@ func (k *Clock) Clone() Clock {
 // AppendState appends what the nodes do not show: whether the checks go on, and the commands that the next one would not repeat. Like
 // every fingerprint, it leaves out times.
 func (k *Clock) AppendState(dst []byte) []byte {
-	dst = append(dst, id.Bit(k.stopped))
+	dst = append(dst, id.Bit(k.NextCheck() == Never))
 	for _, x := range k.last.issued {
 		dst = append(dst, byte(x.what), byte(x.node))
 		dst = binary.AppendUvarint(dst, uint64(x.partition.Word()))

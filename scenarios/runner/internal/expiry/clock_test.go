@@ -15,26 +15,6 @@ func observeAt(k *Clock, at id.Duration, x typed.Event) {
 	k.Observe(0, &e)
 }
 
-func TestChecksAreAtMultiplesOfTheInterval(t *testing.T) {
-	const interval = 5 * id.Minute
-	for _, c := range []struct {
-		name     string
-		clock    Clock
-		interval id.Duration
-		want     id.Duration
-	}{
-		{"new", Clock{}, interval, interval},
-		{"after a check", Clock{last: lastCheck{at: interval}}, interval, 2 * interval},
-		{"after a skip", Clock{last: lastCheck{at: 7 * id.Minute}}, interval, 2 * interval},
-		{"turned off", Clock{}, 0, Never},
-		{"stopped", Clock{stopped: true}, interval, Never},
-	} {
-		if got := c.clock.NextCheck(&setting.Settings{RetentionCheck: c.interval}); got != c.want {
-			t.Errorf("%s: the next check is at %v, want %v", c.name, got, c.want)
-		}
-	}
-}
-
 func TestOnlyPollsLeaveARunIdle(t *testing.T) {
 	const now = 20 * id.Minute
 	s := new(setting.Default())
@@ -70,7 +50,7 @@ func TestACommandIsRepeatedOnlyAfterActivity(t *testing.T) {
 }
 
 func TestACloneOfAClockIsIndependent(t *testing.T) {
-	var k Clock
+	k := Clock{schedule: newSchedule(1, id.Minute)}
 	observeAt(&k, 0, typed.GroupStored{Group: 1, Active: true})
 	clone := k.Clone()
 	observeAt(&clone, id.Second, typed.GroupStored{Group: 1})

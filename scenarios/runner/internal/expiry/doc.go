@@ -1,13 +1,13 @@
 // Package expiry has Kafka's rules for what expires when: records by retention.ms, tombstones and transaction markers by
 // delete.retention.ms, and committed offsets by offsets.retention.minutes.
 //
-// Nodes store no absolute time, so a [Clock] keeps it for them. At each multiple of the setting retention-check it applies the rules, and
-// commands the brokers to delete what has expired. It also skips idle time, because it knows when something will expire next.
+// Nodes store no absolute time, so a [Clock] keeps it for them. At each retention check of a cluster it applies the rules, and commands
+// the brokers to delete what has expired. It also skips idle time, because it knows when something will expire next.
 //
 // The model has no segments, so each rule takes the earliest time that Kafka allows. Retention treats every batch as a segment of its
 // own. The cleaner reaches a batch as soon as a later one has taken it out of the active segment.
 //
 //	clock.Observe(cluster, e)        // for every event
-//	at := clock.NextCheck(settings) // and at that time:
+//	at := clock.NextCheck()         // and at that time:
 //	clock.Check(run)
 package expiry

@@ -1,0 +1,87 @@
+package runner
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"mirrorsim/model/mirror"
+	"mirrorsim/model/node"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner/internal/timing"
+	"mirrorsim/sim/choice"
+)
+
+// shiftTimers gives the periodic timers of a world that has just booted their phases. A search with a timer quantum moves timers itself.
+func (r *Execution) shiftTimers() {
+	if r.Lean || r.Settings.TimerQuantum > 0 {
+		return
+	}
+	r.Result.shifts = timing.Choose(r.layout, r.World.Choices(), r.Options.Net.Phase)
+	for _, s := range r.Result.shifts {
+		switch s.Timer {
+		case timing.RetentionCheck:
+			r.watchToChange().clock.SetPhase(s.Cluster, s.Offset)
+		case timing.MetadataSync:
+			for _, broker := range r.brokersOf(s.Cluster) {
+				r.World.Rearm(broker, node.Timer{Kind: mirror.TimerSync}, s.Offset)
+			}
+		}
+	}
+}
+
+// PhaseNote returns a sentence if the first failure of r depends on when a retention check or a metadata sync fires, and otherwise "".
+// r is the result of running s with o. It repeats the run once, and if the phases matter, once more for each shifted timer.
+func PhaseNote(ctx context.Context, s *format.Scenario, o Options, r *Result) string {
+	ranked := r.Ranked()
+	if len(ranked) == 0 || len(r.shifts) == 0 {
+		return ""
+	}
+	chooser := o.Choices
+	if chooser == nil {
+		chooser = choice.Replay(s.Schedule, nil)
+	}
+	o, err := o.resolve(s)
+	if err != nil {
+		return ""
+	}
+	failsWithout := func(shifts []timing.Shift) bool {
+		again, err := Run(s, Options{Protocol: o.Protocol, Choices: unshifted{chooser, shifts}, Net: o.Net, Invariants: o.Invariants,
+			CrossCheck: o.CrossCheck, Stop: func() bool { return ctx.Err() != nil }})
+		if err != nil || again.Stopped {
+			return true // nothing is claimed
+		}
+		_, fails := again.Find(ranked[0].Property, ranked[0].Group)
+		return fails
+	}
+	if failsWithout(r.shifts) {
+		return ""
+	}
+	var needless []timing.Shift
+	var needed []string
+	for _, x := range r.shifts {
+		if more := append(slices.Clip(needless), x); failsWithout(more) {
+			needless = more
+		} else {
+			needed = append(needed, x.Describe(r.Names))
+		}
+	}
+	if len(needed) == 0 { // the search was interrupted
+		return ""
+	}
+	return "this failure depends on when a timer fires: it needs " + strings.Join(needed, ", and ") +
+		". Brokers start these timers at boot, so a real cluster can have any phase"
+}
+
+// unshifted is a schedule in which some timers have their default phase.
+type unshifted struct {
+	choice.Chooser
+	shifts []timing.Shift
+}
+
+func (u unshifted) Choose(k choice.Key, n uint32, odds uint16) uint32 {
+	if slices.ContainsFunc(u.shifts, func(s timing.Shift) bool { return s.Key() == k }) {
+		return 0
+	}
+	return u.Chooser.Choose(k, n, odds)
+}
