@@ -13,5 +13,6 @@
 //   - timing chooses when the retention checks and the metadata syncs first fire.
 //   - live runs the liveness phase and the read-back.
 //   - loss and filter say what a loss expectation covers, and what a mirror's filters select.
+//   - settle says whether the groups have shown where they read.
 //   - review and reuse find the warnings.
 package runner

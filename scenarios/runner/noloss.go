@@ -5,6 +5,7 @@ import (
 
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner/internal/loss"
+	"mirrorsim/scenarios/runner/internal/settle"
 )
 
 func (r *Execution) losses() loss.Counter { return loss.Counter{Run: handle{r}, Final: r.At.complete} }
@@ -36,6 +37,18 @@ func (v view) SkippedByReset(group string, tp format.TP) int64 {
 	return v.Ledger().SkippedByReset(v.Node[group], c, p)
 }
 
+// settleReaders goes on after the last step until every group has shown where it reads, for at most settle.Limit.
+func (r *Execution) settleReaders() {
+	settled := func(r *Execution) (string, bool) { return "", len(r.watch().readers.Unsettled()) == 0 }
+	if _, ok := settled(r); ok || r.InLivenessPhase() { // that phase has waited for them already
+		return
+	}
+	r.until(settled, r.World.Now()+settle.Limit)
+	for _, x := range r.watch().readers.Unsettled() {
+		r.review.Unsettled(x)
+	}
+}
+
 // judgeLossesAtEnd checks each no-loss expectation and each bound again, because a loss can happen or become known after its line.
 func (r *Execution) judgeLossesAtEnd() {
 	if !r.At.complete {
@@ -44,7 +57,7 @@ func (r *Execution) judgeLossesAtEnd() {
 	for i := range r.Scenario.Expect {
 		e := &r.Scenario.Expect[i]
 		failed := func(f Failure) bool { return f.Line == e.Line && f.Text == e.String() }
-		if _, noLoss := e.Do.(format.NoLoss); (noLoss || loss.IsBound(e.Do)) && !slices.ContainsFunc(r.Result.Failures, failed) {
+		if loss.IsCheckedAtEnd(*e) && !slices.ContainsFunc(r.Result.Failures, failed) {
 			r.judge([]*format.Expect{e})
 		}
 	}

@@ -128,6 +128,7 @@ func (r *Execution) Begin() {
 // await waits until the nth step is due; behind the last one the run is over.
 func (r *Execution) await(n int) {
 	if n == len(r.At.Steps) {
+		r.settleReaders()
 		r.At.Phase, r.At.complete = Finished, true
 		r.judgeLossesAtEnd()
 		return

@@ -14,6 +14,7 @@ import (
 	"mirrorsim/scenarios/runner/internal/calls"
 	"mirrorsim/scenarios/runner/internal/expiry"
 	"mirrorsim/scenarios/runner/internal/live"
+	"mirrorsim/scenarios/runner/internal/loss"
 	"mirrorsim/scenarios/runner/internal/measure"
 	"mirrorsim/scenarios/runner/internal/reuse"
 	"mirrorsim/scenarios/runner/internal/review"
@@ -176,6 +177,7 @@ func (r *Execution) Boot() error {
 		reach:   measure.NewReaching(r.Brokers),
 		cost:    measure.NewCosting(r.Cluster),
 		cluster: r.Cluster,
+		settles: !r.Lean && slices.ContainsFunc(r.Scenario.Expect, loss.IsCheckedAtEnd),
 		clock:   expiry.NewClock(r.layout),
 		calls:   calls.New(len(r.boots)),
 		listen:  r.Options.Listen,

@@ -11,6 +11,7 @@ import (
 	"mirrorsim/scenarios/runner/internal/expiry"
 	"mirrorsim/scenarios/runner/internal/filter"
 	"mirrorsim/scenarios/runner/internal/measure"
+	"mirrorsim/scenarios/runner/internal/settle"
 	"mirrorsim/scenarios/runner/internal/strike"
 	"mirrorsim/sim"
 )
@@ -34,6 +35,8 @@ type watch struct {
 	waiting waitingPartition      // since the previous turn
 	clock   expiry.Clock
 	outages strike.Outages
+	readers settle.Readers // empty unless settles
+	settles bool           // the run waits for its groups at the end
 	filters filter.Groups
 	holders atomic.Int32 // how many worlds share it at most; 0: it is one world's alone
 
@@ -62,6 +65,9 @@ func (w *watch) Observe(e *event.Event) {
 	w.note(e)
 	w.clock.Observe(w.cluster[e.Node], e)
 	w.calls.Observe(e)
+	if w.settles {
+		w.readers.Observe(w.cluster[e.Node], e)
+	}
 	switch e.Kind {
 	case event.GroupFilterChanged, event.MirrorRemoved:
 		w.filters.Observe(w.cluster[e.Node], e)
@@ -117,6 +123,8 @@ func (w *watch) Clone() sim.Monitor {
 		filters: w.filters,
 		clock:   w.clock.Clone(),
 		outages: w.outages.Clone(),
+		readers: w.readers.Clone(),
+		settles: w.settles,
 	}
 	if !w.lean {
 		c.cover, c.reach, c.cost = w.cover.Clone(), w.reach.Clone(), w.cost.Clone()
@@ -130,6 +138,7 @@ func (w *watch) AppendState(dst []byte) []byte {
 	dst = w.calls.AppendState(dst)
 	dst = w.clock.AppendState(dst)
 	dst = w.outages.AppendState(dst)
+	dst = w.readers.AppendState(dst)
 	dst = w.filters.AppendState(dst)
 	for _, x := range w.topics {
 		dst = append(dst, byte(x.on.cluster), byte(x.topic>>8), byte(x.topic))

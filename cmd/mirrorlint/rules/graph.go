@@ -126,6 +126,7 @@ var graph = map[string][]string{
 	"scenarios/runner/internal/live": scenario("format", "internal/readback", "runner/internal/calls",
 		"runner/internal/env", "runner/internal/filter"),
 	"scenarios/runner/internal/timing":  scenario("format", "runner/internal/env"),
+	"scenarios/runner/internal/settle":  scenario(),
 	"scenarios/runner/internal/measure": scenario(),
 	"scenarios/runner/internal/reuse":   scenario(),
 

@@ -20,6 +20,12 @@ func IsBound(e format.Expectation) bool {
 	return false
 }
 
+// IsCheckedAtEnd reports whether e is no-loss or a bound. A loss can happen or become known after their line.
+func IsCheckedAtEnd(e format.Expect) bool {
+	_, noLoss := e.Do.(format.NoLoss)
+	return noLoss || IsBound(e.Do)
+}
+
 // BoundsRecords reports whether e is a bound on a category of lost records. Such a bound also counts the other categories.
 func BoundsRecords(e format.ReportIs) bool {
 	switch e.Heading {

@@ -6,6 +6,7 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner/internal/settle"
 )
 
 // assignment is a partition that a consume step has given to a client.
@@ -47,4 +48,16 @@ func (r *Review) hadNoTimeToRead(client string) (vacuous bool, why, remedy strin
 	last := r.consumed[client]
 	vacuous = r.Sim().Now()-last.at < enough && r.View().Read(client) == last.read
 	return vacuous, client + " has had no time to read since its last `consume`", "put `until read` or `wait 1s` before it"
+}
+
+// Unsettled warns of a group that may still skip records, because the run has ended before a leader accepted its position.
+func (r *Review) Unsettled(x settle.Reader) {
+	if r == nil {
+		return
+	}
+	names := r.Layout().Names
+	where := names.Cluster(x.Cluster) + "/" + names.Topic(x.Partition.Topic)
+	r.warn(CannotFail, 0, "group "+names.Node(x.Group)+" on "+where,
+		fmt.Sprintf("had no accepted position %v after the last step, so the records that it skips are not counted", settle.Limit),
+		"end what blocks it, or `leave` the group")
 }
