@@ -30,7 +30,7 @@ const (
 	MirrorUncleanElection
 	DeleteRetentionMs
 
-	// These have no effect in the model. They are only stored and synced.
+	// These have no effect in the model. They are only stored and synced. The runner's clock reads min.compaction.lag.ms.
 	compressionGzipLevel
 	compressionLz4Level
 	compressionType

@@ -72,6 +72,8 @@ type RetentionCommand struct {
 type OffsetRetentionCommand struct {
 	Group     record.Group
 	Partition id.Partition
+
+	Unsubscribed bool // the group's member does not subscribe to the topic, so the offset goes although the group is not empty
 }
 
 // API is that of a RetentionCommand.
@@ -79,7 +81,7 @@ func (*OffsetRetentionCommand) API() API { return RetentionCommandAPI }
 
 // Words of the message; see Body.
 func (b *OffsetRetentionCommand) Words(dst []uint64) []uint64 {
-	return append(dst, uint64(b.Partition.Word()), uint64(b.Group.Client), 0)
+	return append(dst, uint64(b.Partition.Word()), uint64(b.Group.Client), id.Bit64(b.Unsubscribed))
 }
 
 // CompactCommand is a pass of a broker's log cleaner over its replica of a partition.

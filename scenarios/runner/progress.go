@@ -170,7 +170,7 @@ func (r *Execution) Elapse(at id.Duration) bool {
 		limit = r.Due[0].At
 	}
 	if r.watch().clock.Idle(&r.Settings, r.World.Now()) && !r.Options.neverSkip {
-		r.Result.Skipped += r.watchToChange().clock.Skip(handle{r}, limit)
+		r.Result.Skipped += r.watchToChange().clock.Skip(handle{r}, min(limit, r.earliestEndOfWait()))
 	}
 	check := r.nextCheck()
 	switch {

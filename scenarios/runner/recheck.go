@@ -1,6 +1,10 @@
 package runner
 
-import "mirrorsim/scenarios/format"
+import (
+	"mirrorsim/model/id"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner/internal/expiry"
+)
 
 // over reports whether the wait's condition is met. Conditions read only facts derived from the history, so a condition is
 // evaluated again only after a new event.
@@ -41,4 +45,21 @@ func predicate(c format.Condition) func(*Execution) bool {
 func (r *Execution) isQuiet() (met bool) {
 	met, r.quietHint = r.Ledger().QuietFrom(r.quietHint)
 	return met
+}
+
+// earliestEndOfWait returns a time before which polls alone cannot end the current wait. They can end only a wait for metadata syncs.
+func (r *Execution) earliestEndOfWait() id.Duration {
+	if r.At.Phase != UnderWay {
+		return expiry.Never
+	}
+	until, ok := r.At.Steps[r.At.Next].Step.Do.(*format.Until)
+	if !ok {
+		return expiry.Never
+	}
+	syncs, ok := until.Cond.(format.PassesAre)
+	if !ok {
+		return expiry.Never
+	}
+	done, _ := view{r}.Passes(syncs.Mirror)
+	return r.World.Now() + id.Duration(int(syncs.N)-done-1)*r.Settings.MetadataRefresh
 }

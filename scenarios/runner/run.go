@@ -181,7 +181,7 @@ func (r *Execution) Boot() error {
 		clock:   expiry.NewClock(r.layout),
 		calls:   calls.New(len(r.boots)),
 		listen:  r.Options.Listen,
-		bare:    r.layout.TopicName,
+		layout:  r.layout,
 	}
 	r.created = map[topicOn]int{}
 	w.invariants = startInvariants(r.Options.Invariants)

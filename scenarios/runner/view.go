@@ -217,7 +217,8 @@ func (v view) HasAcl(cluster string, a record.Acl) bool {
 // Passes is how many passes over a mirror's topics are done, and the last one's requests to the controller.
 func (v view) Passes(m format.MirrorRef) (int, int) {
 	x, c := v.mirrorOf(m)
-	return v.Ledger().Passes(c, x)
+	done, asked := v.Ledger().Passes(c, x)
+	return done + v.watch().clock.SkippedSyncs(c, x), asked
 }
 
 // Violated tells whether the property is violated so far.

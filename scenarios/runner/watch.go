@@ -8,6 +8,7 @@ import (
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/runner/internal/calls"
+	"mirrorsim/scenarios/runner/internal/env"
 	"mirrorsim/scenarios/runner/internal/expiry"
 	"mirrorsim/scenarios/runner/internal/filter"
 	"mirrorsim/scenarios/runner/internal/measure"
@@ -28,11 +29,11 @@ type watch struct {
 	calls   calls.Tracker
 	cross   *checkers.CrossCheck // nil: nobody asked for it
 	listen  func(*event.Event)
-	topics  []namedTopic          // in the order in which the names were first used
-	bare    func(id.Topic) string // the name of a topic, also of one that was created anew
-	points  []pointReached        // so far
-	last    pointReached          // where the last event was: its node and partition
-	waiting waitingPartition      // since the previous turn
+	topics  []namedTopic // in the order in which the names were first used
+	layout  *env.Layout
+	points  []pointReached   // so far
+	last    pointReached     // where the last event was: its node and partition
+	waiting waitingPartition // since the previous turn
 	clock   expiry.Clock
 	outages strike.Outages
 	readers settle.Readers // empty unless settles
@@ -63,7 +64,7 @@ func (w *watch) Observe(e *event.Event) {
 		w.reach.Node = e.Node // who is there
 	}
 	w.note(e)
-	w.clock.Observe(w.cluster[e.Node], e)
+	w.clock.Observe(w.layout, e)
 	w.calls.Observe(e)
 	if w.settles {
 		w.readers.Observe(w.cluster[e.Node], e)
@@ -72,7 +73,7 @@ func (w *watch) Observe(e *event.Event) {
 	case event.GroupFilterChanged, event.MirrorRemoved:
 		w.filters.Observe(w.cluster[e.Node], e)
 	case event.TopicCreated:
-		w.topicCreated(topicOn{w.cluster[e.Node], w.bare(e.Partition.Topic)}, e.Partition.Topic)
+		w.topicCreated(topicOn{w.cluster[e.Node], w.layout.TopicName(e.Partition.Topic)}, e.Partition.Topic)
 	case event.StateEntered:
 		w.led = true
 		w.stateEntered(e)
@@ -117,7 +118,7 @@ func (w *watch) Clone() sim.Monitor {
 		last:    w.last,
 		waiting: w.waiting,
 		topics:  slices.Clone(w.topics),
-		bare:    w.bare,
+		layout:  w.layout,
 		led:     w.led,
 		breach:  w.breach,
 		filters: w.filters,

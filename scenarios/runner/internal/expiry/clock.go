@@ -23,6 +23,8 @@ type Run interface {
 type Clock struct {
 	schedule    schedule
 	offsets     Offsets
+	horizons    horizons
+	syncs       skippedSyncs
 	activity    activity
 	last        lastCheck
 	skipAgainAt id.Duration // idle time is not looked for before then
@@ -42,20 +44,14 @@ func NewClock(l *env.Layout) Clock {
 // SetPhase has the first check of cluster c at the given time. It must precede every check.
 func (k *Clock) SetPhase(c id.Cluster, first id.Duration) { k.schedule.setPhase(c, first) }
 
-// Observe takes the next event, which happened on cluster c.
-func (k *Clock) Observe(c id.Cluster, e *event.Event) {
+// Observe takes the next event.
+func (k *Clock) Observe(l *env.Layout, e *event.Event) {
+	c := l.Cluster[e.Node]
 	k.activity.observe(e)
-	switch e.Kind {
-	case event.GroupStored:
-		stored := typed.AsGroupStored(e)
-		k.offsets.SetActive(Group{Cluster: c, Client: stored.Group}, stored.Active, e.At)
-	case event.OffsetStored:
-		stored := typed.AsOffsetStored(e)
-		if g := (Group{Cluster: c, Client: stored.Group}); stored.Tombstone {
-			k.offsets.Delete(g, stored.Partition)
-		} else {
-			k.offsets.Renew(g, stored.Partition, e.At)
-		}
+	k.offsets.Observe(c, e)
+	k.syncs.observe(c, e, l.Settings.MetadataRefresh)
+	if e.Kind == event.Started && e.At > 0 && int(e.Node) < l.Brokers {
+		k.schedule.restarted(c, e.At)
 	}
 }
 
@@ -85,6 +81,7 @@ func (k *Clock) needsCommand(x expired) bool {
 // Check is a retention check on the clusters that are due for one.
 func (k *Clock) Check(r Run) {
 	due := k.schedule.pass(r.Sim().Now())
+	k.horizons = k.horizons.afterCleaning(r, due)
 	k.renewSyncedOffsets(r)
 	found := k.scan(r)
 	var issued []expired
@@ -110,26 +107,33 @@ func command(r Run, x expired, keep []int64) {
 	case expiredTombstonesOrMarkers:
 		env.ReportCleaning(r, x.cluster, x.partition, event.CompactByOffset, 0)
 		w.Inject(x.node, &wire.CompactCommand{Partition: x.partition, Keep: keep, ExpireMarkers: true})
-	case expiredOffset:
+	case supersededValues:
+		env.ReportCleaning(r, x.cluster, x.partition, event.CompactByKey, 0)
+		w.Inject(x.node, &wire.CompactCommand{Partition: x.partition})
+	case expiredOffset, expiredUnreadOffset:
 		deletion := typed.OffsetValue{Stage: event.Requested, Cluster: x.cluster, Partition: x.partition, Group: x.node, Offset: -1, Epoch: -1}
 		w.Report(layout.Admin[x.cluster], deletion.Pack())
 		group := record.Group{Client: x.node, Name: layout.Names.Node(x.node)}
 		for _, broker := range layout.BrokersOf(x.cluster) { // only the coordinator acts
-			w.Inject(broker, &wire.OffsetRetentionCommand{Group: group, Partition: x.partition})
+			w.Inject(broker, &wire.OffsetRetentionCommand{Group: group, Partition: x.partition, Unsubscribed: x.what == expiredUnreadOffset})
 		}
 	}
 }
 
-// keptInSync reports whether a running mirror syncs an offset from a cluster on which the group has a member.
+// keptInSync reports whether a running mirror syncs an offset from a cluster on which the group reads its topic. A group that has a
+// member refuses the commits of a sync.
 func (k *Clock) keptInSync(r Run, commit Commit) bool {
 	l, c := r.Ledger(), commit.Cluster
+	if k.offsets.Active(commit.Group) {
+		return false
+	}
 	for range l.Clusters { // the member may be further up a chain
 		mirror := l.Topics[l.Seek(commit.Partition).Topic].Mirror[c]
 		source, known := l.Source(c, mirror)
 		if !known || l.State(c, commit.Partition) != record.Mirroring || !r.SyncsGroup(c, mirror, commit.Client) {
 			return false
 		}
-		if k.offsets.Active(Group{Cluster: source, Client: commit.Client}) {
+		if k.offsets.Reads(Group{Cluster: source, Client: commit.Client}, commit.Partition.Topic) {
 			return true
 		}
 		c = source
@@ -149,14 +153,15 @@ func (k *Clock) renewSyncedOffsets(r Run) {
 // Clone returns an independent copy.
 func (k *Clock) Clone() Clock {
 	c := *k
-	c.offsets = k.offsets.Clone()
+	c.offsets, c.syncs = k.offsets.Clone(), slices.Clone(k.syncs)
 	return c
 }
 
-// AppendState appends what the nodes do not show: whether the checks go on, and the commands that the next one would not repeat. Like
-// every fingerprint, it leaves out times.
+// AppendState appends what the nodes do not show: whether the checks go on, the limits behind the delete horizons, and the commands
+// that the next check would not repeat. Like every fingerprint, it leaves out times.
 func (k *Clock) AppendState(dst []byte) []byte {
 	dst = append(dst, id.Bit(k.NextCheck() == Never))
+	dst = k.horizons.appendState(dst)
 	for _, x := range k.last.issued {
 		dst = append(dst, byte(x.what), byte(x.node))
 		dst = binary.AppendUvarint(dst, uint64(x.partition.Word()))

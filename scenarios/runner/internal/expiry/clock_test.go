@@ -7,12 +7,13 @@ import (
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/setting"
+	"mirrorsim/scenarios/runner/internal/env"
 )
 
 func observeAt(k *Clock, at id.Duration, x typed.Event) {
 	e := x.Pack()
 	e.At = at
-	k.Observe(0, &e)
+	k.Observe(&env.Layout{Cluster: []id.Cluster{0}, Settings: new(setting.Default())}, &e)
 }
 
 func TestOnlyPollsLeaveARunIdle(t *testing.T) {

@@ -56,7 +56,7 @@ func (k *Clock) Skip(r Run, limit id.Duration) id.Duration {
 	if w.Skip(r.Layout().Admin[0], min(limit, k.nextExpiry(r))-before-1, unit, settleTime) <= 0 {
 		return 0
 	}
-	k.schedule.pass(w.Now()) // the checks in between would have found nothing
+	k.horizons = k.horizons.afterCleaning(r, k.schedule.pass(w.Now())) // the checks in between would have removed nothing
 	k.renewSyncedOffsets(r)
 	return w.Now() - before
 }

@@ -6,6 +6,9 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
+
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -55,6 +58,8 @@ func TestRetention(t *testing.T) {
 	}
 }
 
+var oneDay = Policy{Limit: func(*record.Batch, id.Duration) id.Duration { return Day }}
+
 func TestClean(t *testing.T) {
 	for _, c := range []struct {
 		name, log string
@@ -71,7 +76,7 @@ func TestClean(t *testing.T) {
 		{"a committed transaction whose records are superseded", "at bt COMMIT a b c", 29, []int64{0, 1, 2}},
 	} {
 		log := hourly(c.log)
-		clean := func(now id.Duration) Cleaning { return Clean(log, int64(len(log)), Day, now) }
+		clean := func(now id.Duration) Cleaning { return Clean(log, int64(len(log)), oneDay, now) }
 		if c.expires == 0 {
 			if got := clean(1000 * Day); len(got.Removed) > 0 || got.Next != Never {
 				t.Errorf("%s: %+v", c.name, got)
@@ -88,7 +93,34 @@ func TestClean(t *testing.T) {
 }
 
 func TestCleanStopsAtTheLastStableOffset(t *testing.T) {
-	if got := Clean(hourly("a bt a- c"), 1, Day, 10*Day); len(got.Removed) > 0 {
+	if got := Clean(hourly("a bt a- c"), 1, oneDay, 10*Day); len(got.Removed) > 0 {
 		t.Errorf("%+v", got)
+	}
+}
+
+func TestCleanRemovesSupersededValues(t *testing.T) {
+	lagged, keeping := oneDay, oneDay
+	lagged.Lag, keeping.KeepsFailoverValues = 10*hour, true
+	acrossAReset := hourly("a x a b")
+	acrossAReset[1] = &record.Batch{Base: 1, Last: 1, Control: record.MirrorPidReset}
+	for _, c := range []struct {
+		name   string
+		log    []*record.Batch
+		policy Policy
+		now    id.Duration
+		want   Cleaning
+	}{
+		{"by key", hourly("a a b b c"), oneDay, 4 * hour, Cleaning{Superseded: 2, Next: Never}},
+		{"all within the lag", hourly("a a b b c"), lagged, 10 * hour, Cleaning{Next: 11 * hour}},
+		{"some within the lag", hourly("a a b b c"), lagged, 11 * hour, Cleaning{Removed: map[int64]bool{0: true}, Next: 13 * hour}},
+		{"after the lag", hourly("a a b b c"), lagged, 13 * hour, Cleaning{Superseded: 2, Next: Never}},
+		{"a tombstone is dated after the lag", hourly("a- b"), lagged, 33 * hour, Cleaning{Next: 34 * hour}},
+		{"across a reset marker", acrossAReset, oneDay, 3 * hour, Cleaning{Superseded: 1, Next: Never}},
+		{"the value at a failover", acrossAReset, keeping, 26 * hour, Cleaning{Next: 27 * hour}},
+		{"once that has expired", acrossAReset, keeping, 27 * hour, Cleaning{Removed: map[int64]bool{0: true}, Next: Never}},
+	} {
+		if diff := cmp.Diff(c.want, Clean(c.log, int64(len(c.log)), c.policy, c.now), cmpopts.EquateEmpty()); diff != "" {
+			t.Errorf("%s (-want +got):\n%s", c.name, diff)
+		}
 	}
 }

@@ -3,18 +3,29 @@ package expiry
 import (
 	"slices"
 
+	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 )
 
 // Offsets knows since when each committed offset has gone unused. It applies the same rule as a failover plan:
 //
-//   - Offsets do not expire while the group has a member.
+//   - Offsets do not expire while the group has a member that reads their topic. For any other topic, the time then counts from the
+//     last commit.
 //   - Once a classic group has had a member, the time counts from when it became empty, whatever is committed later.
 //   - Otherwise it counts from the last commit. The KIP does not require a sync to commit an unchanged offset, so a sync counts only
-//     for as long as the group has a member on the source.
+//     for as long as the group reads the topic on the source.
 type Offsets struct {
-	groups  []membership
-	commits []Commit
+	groups        []membership
+	commits       []Commit
+	subscriptions []subscription
+}
+
+// subscription is a topic that a group's latest member reads, or has read.
+type subscription struct {
+	Group
+	topic id.Topic
+	left  bool
 }
 
 // Group is a consumer group on one cluster.
@@ -38,7 +49,32 @@ type Commit struct {
 }
 
 // Clone returns an independent copy.
-func (o *Offsets) Clone() Offsets { return Offsets{slices.Clone(o.groups), slices.Clone(o.commits)} }
+func (o *Offsets) Clone() Offsets {
+	return Offsets{slices.Clone(o.groups), slices.Clone(o.commits), slices.Clone(o.subscriptions)}
+}
+
+// Observe takes the next event, which happened on cluster c.
+func (o *Offsets) Observe(c id.Cluster, e *event.Event) {
+	switch e.Kind {
+	case event.GroupStored:
+		stored := typed.AsGroupStored(e)
+		o.SetActive(Group{c, stored.Group}, stored.Active, e.At)
+	case event.OffsetStored:
+		stored := typed.AsOffsetStored(e)
+		if g := (Group{c, stored.Group}); stored.Tombstone {
+			o.Delete(g, stored.Partition)
+		} else {
+			o.Renew(g, stored.Partition, e.At)
+		}
+	case event.ConsumerAssigned:
+		assigned := typed.AsConsumerAssigned(e)
+		o.Subscribe(Group{assigned.Cluster, e.Node}, assigned.Partition.Topic)
+	case event.GroupCalled:
+		if call := typed.AsGroupCalled(e); call.Leave {
+			o.leaving(Group{call.Cluster, e.Node})
+		}
+	}
+}
 
 // Commits returns the committed offsets. The caller must not change them.
 func (o *Offsets) Commits() []Commit { return o.commits }
@@ -54,6 +90,26 @@ func (o *Offsets) membership(g Group) *membership {
 func (o *Offsets) Active(g Group) bool {
 	m := o.membership(g)
 	return m != nil && m.active
+}
+
+// Reads reports whether the group has a member that subscribes to the topic.
+func (o *Offsets) Reads(g Group, t id.Topic) bool {
+	return o.Active(g) && slices.ContainsFunc(o.subscriptions, func(s subscription) bool { return s.Group == g && s.topic == t })
+}
+
+// Subscribe records that the group's member is to read a topic. A member that has left begins with no other.
+func (o *Offsets) Subscribe(g Group, t id.Topic) {
+	o.subscriptions = slices.DeleteFunc(o.subscriptions, func(s subscription) bool { return s.Group == g && (s.left || s.topic == t) })
+	o.subscriptions = append(o.subscriptions, subscription{Group: g, topic: t})
+}
+
+// leaving records that the member has begun to leave. Its subscriptions stand until the group is empty, or has a new member.
+func (o *Offsets) leaving(g Group) {
+	for i := range o.subscriptions {
+		if s := &o.subscriptions[i]; s.Group == g {
+			s.left = true
+		}
+	}
 }
 
 // SetActive records that the group has a member now, or is empty.
@@ -85,9 +141,9 @@ func (o *Offsets) Delete(g Group, p id.Partition) {
 // Expires returns when a commit expires unless it is renewed, or Never. synced says that syncs keep renewing it.
 func (o *Offsets) Expires(c Commit, limit id.Duration, synced bool) id.Duration {
 	switch m := o.membership(c.Group); {
-	case m == nil && synced, m != nil && m.active:
+	case m == nil && synced, o.Reads(c.Group, c.Partition.Topic):
 		return Never
-	case m == nil:
+	case m == nil, m.active:
 		return c.renewed + limit
 	default:
 		return m.emptied + limit

@@ -23,7 +23,9 @@ type expiredKind uint8
 const (
 	expiredRecords expiredKind = iota
 	expiredTombstonesOrMarkers
+	supersededValues
 	expiredOffset
+	expiredUnreadOffset // of a group that has a member
 )
 
 // findings is the result of a scan.
@@ -35,7 +37,7 @@ type findings struct {
 
 // scan applies the rules to every log and committed offset. It changes nothing.
 func (k *Clock) scan(r Run) findings {
-	l, found := r.Ledger(), findings{next: Never}
+	l, found := r.Ledger(), findings{next: Never, keep: map[expired][]int64{}}
 	for _, pt := range l.Parts {
 		topic := l.Topics[pt.Topic]
 		for c, cp := range pt.In {
@@ -43,12 +45,11 @@ func (k *Clock) scan(r Run) findings {
 				continue
 			}
 			cluster := id.Cluster(c)
-			policy := record.ConfigText(record.CleanupPolicy, topic.Config(cluster, record.CleanupPolicy).Number)
-			if policy != "compact" {
+			if cleanupPolicy(topic, cluster) != "compact" {
 				found.scanRecords(r, pt, cluster)
 			}
-			if policy != "delete" {
-				found.scanCompacted(r, pt, cluster)
+			if compacts(topic, cluster) {
+				k.scanCompacted(r, pt, cluster, &found)
 			}
 		}
 	}
@@ -56,13 +57,21 @@ func (k *Clock) scan(r Run) findings {
 	return found
 }
 
+func cleanupPolicy(t *ledger.Topic, c id.Cluster) string {
+	return record.ConfigText(record.CleanupPolicy, t.Config(c, record.CleanupPolicy).Number)
+}
+
+func compacts(t *ledger.Topic, c id.Cluster) bool { return cleanupPolicy(t, c) != "delete" }
+
 // configuredLimit returns a topic config in milliseconds, or Kafka's default.
-func configuredLimit(r Run, pt *ledger.Part, c id.Cluster, key record.ConfigKey, kafkaDefault id.Duration) id.Duration {
-	if config := r.Ledger().Topics[pt.Topic].Config(c, key); config.Set {
+func configuredLimit(t *ledger.Topic, c id.Cluster, key record.ConfigKey, kafkaDefault id.Duration) id.Duration {
+	if config := t.Config(c, key); config.Set {
 		return Limit(config.Number)
 	}
 	return kafkaDefault
 }
+
+var minCompactionLag, _ = record.ParseConfigKey("min.compaction.lag.ms")
 
 // scanRecords applies retention.ms to the leader's log. Its followers take its log start offset.
 func (found *findings) scanRecords(r Run, pt *ledger.Part, c id.Cluster) {
@@ -77,7 +86,7 @@ func (found *findings) scanRecords(r Run, pt *ledger.Part, c id.Cluster) {
 	if !writable && keepsNewest && len(batches) > 0 { // the broker would ignore a command to delete that one
 		batches = batches[:len(batches)-1]
 	}
-	limit := configuredLimit(r, pt, c, record.RetentionMs, DefaultRetention)
+	limit := configuredLimit(l.Topics[pt.Topic], c, record.RetentionMs, DefaultRetention)
 	before, next := Retention(batches, log.HighWatermark, limit, r.Sim().Now())
 	found.next = min(found.next, next)
 	if before > log.Start {
@@ -85,25 +94,35 @@ func (found *findings) scanRecords(r Run, pt *ledger.Part, c id.Cluster) {
 	}
 }
 
-// scanCompacted applies delete.retention.ms to each replica, because each has a cleaner of its own.
-func (found *findings) scanCompacted(r Run, pt *ledger.Part, c id.Cluster) {
-	limit := configuredLimit(r, pt, c, record.DeleteRetentionMs, DefaultDeleteRetention)
+// scanCompacted applies the cleaner's rules to each replica, because each has a cleaner of its own.
+func (k *Clock) scanCompacted(r Run, pt *ledger.Part, c id.Cluster, found *findings) {
+	topic := r.Ledger().Topics[pt.Topic]
+	current := configuredLimit(topic, c, record.DeleteRetentionMs, DefaultDeleteRetention)
 	for _, broker := range r.Layout().BrokersOf(c) {
 		log := pt.Replicas[broker]
 		if log == nil || log.Role == ledger.NoRole {
 			continue
 		}
+		policy := Policy{
+			Lag:                 configuredLimit(topic, c, minCompactionLag, 0),
+			KeepsFailoverValues: !r.Layout().Scenario.Clusters[c].Unmodified && r.Layout().Protocol.KeepsFailoverValues(),
+			Limit: func(b *record.Batch, since id.Duration) id.Duration {
+				if limit, cleaned := k.horizons.limitOf(c, topic.ID, log.At(b.Base).Index, since); cleaned {
+					return limit
+				}
+				return current
+			},
+		}
 		batches := log.Batches()
-		cleaning := Clean(batches, log.LastStable(), limit, r.Sim().Now())
+		cleaning := Clean(batches, log.LastStable(), policy, r.Sim().Now())
 		found.next = min(found.next, cleaning.Next)
-		if len(cleaning.Removed) == 0 {
-			continue
+		if len(cleaning.Removed) > 0 {
+			x := expired{c, pt.ID, broker, log.Version, expiredTombstonesOrMarkers, int64(len(cleaning.Removed))}
+			found.expired, found.keep[x] = append(found.expired, x), offsetsExcept(batches, cleaning.Removed)
 		}
-		x := expired{c, pt.ID, broker, log.Version, expiredTombstonesOrMarkers, int64(len(cleaning.Removed))}
-		if found.keep == nil {
-			found.keep = map[expired][]int64{}
+		if cleaning.Superseded > 0 {
+			found.expired = append(found.expired, expired{c, pt.ID, broker, log.Version, supersededValues, int64(cleaning.Superseded)})
 		}
-		found.expired, found.keep[x] = append(found.expired, x), offsetsExcept(batches, cleaning.Removed)
 	}
 }
 
@@ -127,9 +146,12 @@ func (k *Clock) scanOffsets(r Run, found *findings) {
 		expires := k.offsets.Expires(commit, r.Layout().Settings.OffsetsRetention, k.keptInSync(r, commit))
 		if expires > r.Sim().Now() {
 			found.next = min(found.next, expires)
-		} else {
-			found.expired = append(found.expired, expired{cluster: commit.Cluster, partition: commit.Partition, node: commit.Client,
-				what: expiredOffset})
+			continue
 		}
+		what := expiredOffset
+		if k.offsets.Active(commit.Group) {
+			what = expiredUnreadOffset
+		}
+		found.expired = append(found.expired, expired{cluster: commit.Cluster, partition: commit.Partition, node: commit.Client, what: what})
 	}
 }

@@ -6,11 +6,21 @@ import (
 	"mirrorsim/model/id"
 )
 
+// initialTaskDelay is the time from a broker's start to its first retention check (log.initial.task.delay.ms).
+const initialTaskDelay = 30 * id.Second
+
 // schedule says when each cluster has its retention checks.
 type schedule struct {
 	period id.Duration   // 0 if there are no checks
 	due    []id.Duration // by cluster: its next periodic check; never changed in place
+	extra  []extraCheck  // never changed in place
 	next   id.Duration   // the earliest check of all, or Never
+}
+
+// extraCheck is a check off a cluster's period.
+type extraCheck struct {
+	cluster id.Cluster
+	at      id.Duration
 }
 
 // newSchedule returns the schedule in which every cluster checks at the multiples of period.
@@ -32,6 +42,14 @@ func (s *schedule) setPhase(c id.Cluster, first id.Duration) {
 	s.update()
 }
 
+// restarted adds the first check of a broker that has restarted now. It covers the broker's whole cluster, which is the worst case.
+func (s *schedule) restarted(c id.Cluster, now id.Duration) {
+	if s.period > 0 {
+		s.extra = append(slices.Clip(s.extra), extraCheck{c, now + initialTaskDelay})
+		s.update()
+	}
+}
+
 // firstFrom returns the first check on any cluster that is still to come, and not before t.
 func (s *schedule) firstFrom(t id.Duration) id.Duration {
 	first := Never
@@ -40,6 +58,11 @@ func (s *schedule) firstFrom(t id.Duration) id.Duration {
 	}
 	for _, due := range s.due {
 		first = min(first, s.periodicFrom(due, t))
+	}
+	for _, x := range s.extra {
+		if x.at >= t {
+			first = min(first, x.at)
+		}
 	}
 	return first
 }
@@ -58,6 +81,12 @@ func (s *schedule) pass(now id.Duration) (clusters []id.Cluster) {
 			s.due[c] = s.periodicFrom(due, now+1)
 		}
 	}
+	s.extra = slices.DeleteFunc(slices.Clone(s.extra), func(x extraCheck) bool {
+		if x.at <= now && !slices.Contains(clusters, x.cluster) {
+			clusters = append(clusters, x.cluster)
+		}
+		return x.at <= now
+	})
 	s.update()
 	return clusters
 }

@@ -36,8 +36,20 @@ func TestEachClusterKeepsItsPhase(t *testing.T) {
 	}
 }
 
+func TestARestartAddsOneCheck(t *testing.T) {
+	s := newSchedule(2, id.Minute)
+	s.restarted(1, 10*id.Second)
+	s.restarted(1, 10*id.Second)
+	want := []check{{40 * id.Second, []id.Cluster{1}}, {id.Minute, []id.Cluster{0, 1}}, {2 * id.Minute, []id.Cluster{0, 1}}}
+	if diff := cmp.Diff(want, nextChecks(s, 3)); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
+	}
+}
+
 func TestAPeriodOfZeroHasNoChecks(t *testing.T) {
-	if s := newSchedule(2, 0); s.next != Never || s.firstFrom(5) != Never {
+	s := newSchedule(2, 0)
+	s.restarted(0, id.Second)
+	if s.next != Never || s.firstFrom(5) != Never {
 		t.Errorf("%+v", s)
 	}
 }

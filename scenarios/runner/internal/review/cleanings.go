@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	"mirrorsim/checkers"
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
 )
@@ -23,16 +25,32 @@ func (r *Review) Retention(a *format.Retention, do func()) {
 }
 
 // Compaction runs a compact step by calling do, and warns if it removes nothing, or keeps a marker that it was asked to remove.
+// A step that a retention check has left nothing to do gets no warning.
 func (r *Review) Compaction(a *format.Compact, do func()) {
 	if r == nil {
 		do()
 		return
 	}
-	before, mustRemove := r.cleaned(a.Partition), a.Keep != nil || !r.holdsFailoverValue(a.Partition)
+	c, p := r.Partition(a.Partition)
+	before := r.cleaned(a.Partition)
+	mustRemove := !r.compacted[place{c, p}] && (a.Keep != nil || !r.holdsFailoverValue(a.Partition))
 	do()
+	delete(r.compacted, place{c, p})
 	r.checkKeptMarkers(a)
 	if mustRemove && r.cleaned(a.Partition) == before {
 		r.StepUnused("removed nothing", "the newest batch is never cleaned, so overwrite a key and then produce once more")
+	}
+}
+
+// place is a partition on one cluster.
+type place struct {
+	cluster   id.Cluster
+	partition id.Partition
+}
+
+func (r *Review) observeCompaction(e *event.Event) {
+	if e.Kind == event.Compacted {
+		r.compacted[place{r.Layout().Cluster[e.Node], e.Partition}] = true
 	}
 }
 

@@ -33,16 +33,17 @@ type Run interface {
 // Review collects the evidence for the warnings of one run.
 type Review struct {
 	Run
-	faults   []*faultUse
-	revoked  []revocation
-	granted  []grant
-	mirrored []mirroredTopic
-	missed   []missedConfig
-	consumed map[string]lastConsume // by client
-	assigned []assignment
-	effects  []effect
-	skipped  bool // a seed skipped an expectation for the default schedule
-	warnings []Warning
+	faults    []*faultUse
+	revoked   []revocation
+	granted   []grant
+	mirrored  []mirroredTopic
+	missed    []missedConfig
+	consumed  map[string]lastConsume // by client
+	assigned  []assignment
+	effects   []effect
+	compacted map[place]bool // since the last compact step there
+	skipped   bool           // a seed skipped an expectation for the default schedule
+	warnings  []Warning
 }
 
 // Outcome is the part of a finished run's result that a review needs.
@@ -55,7 +56,9 @@ type Outcome struct {
 }
 
 // New returns the review of a run that has not booted yet.
-func New(run Run) *Review { return &Review{Run: run, consumed: map[string]lastConsume{}} }
+func New(run Run) *Review {
+	return &Review{Run: run, consumed: map[string]lastConsume{}, compacted: map[place]bool{}}
+}
 
 // Observe takes the next event, which the ledger has already folded.
 func (r *Review) Observe(e *event.Event) {
@@ -63,6 +66,7 @@ func (r *Review) Observe(e *event.Event) {
 		r.observeACL(e)
 		r.observePromotion(e)
 		r.observeEffect(e)
+		r.observeCompaction(e)
 	}
 }
 
