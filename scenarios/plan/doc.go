@@ -74,6 +74,9 @@
 //     plan does not rely on that for an idle group. A sync does not renew a classic group that has had a member on the cluster, as after
 //     a failover, until that group has expired once.
 //
+// Kafka also expires the offsets of a topic to which no member subscribes. A plan does not list subscriptions, so a member that runs where
+// a topic is still a mirror, as in a migration in waves, is not taken to renew that topic's offsets.
+//
 // The report lists the assumption offsets-retention once such a time reaches an hour.
 //
 // The time for which records stay unread counts while the group has records to read and no member, or while producers write where its

@@ -39,6 +39,7 @@ func expiryCases() map[string]expiryCase {
 	var (
 		active    = edit("active: false", "active: true", "east: 500, west: 500", "east: 1000, west: 1000")
 		waitFirst = edit("  - wait: 192h\n", "", "steps:\n", "steps:\n  - wait: 192h\n")
+		moveFirst = edit("  - wait: 192h\n"+move, "", "steps:\n", "steps:\n"+move+"  - wait: 192h\n")
 		failback  = func(mirrored, stopped string) []string {
 			return slices.Concat(active, edit("to: west}}", "to: west}, back: {name: dr, from: west, to: east}}", "  - wait: 192h\n", "",
 				move, move+"  - start: {mirror: back}\n  - wait: "+mirrored+"\n  - stop: {mirror: back}\n  - wait: "+stopped+
@@ -54,6 +55,8 @@ func expiryCases() map[string]expiryCase {
 		"idle while the mirror runs":    {waitFirst, "west"},
 		"active while the mirror runs":  {slices.Concat(active, waitFirst), ""},
 		"active after the move":         {slices.Concat(active, edit("  - wait: 192h\n"+move, move+"  - wait: 192h\n")), ""},
+		"moved with an earlier wave":    {slices.Concat(active, moveFirst), "west"},
+		"earlier wave, short wait":      {slices.Concat(active, moveFirst, edit("192h", "160h")), ""},
 		"active, but no longer synced":  {active, "west"},
 		"active, but excluded":          {slices.Concat(active, waitFirst, edit("from: east", "exclude-groups: batch, from: east")), "west"},
 		"stopped by a step":             {slices.Concat(active, waitFirst, edit("steps:\n", "steps:\n  - stop-groups: batch\n")), "west"},
