@@ -59,7 +59,7 @@ var fieldRules = []rule{
 		Suite.finished Suite.lived Suite.accepted`},
 	{omitted, "written and read within one step of the world", `
 		Ledger.Was Ledger.Cut Ledger.thinned Ledger.cleaned Ledger.endedInGap Ledger.startBefore Ledger.Missing Ledger.Expired
-		Ledger.Report Ledger.Transitions nodeState.States client.polled Reporter.unlocated row.last
+		Ledger.ExpiredEarly Ledger.Report Ledger.Transitions nodeState.States client.polled Reporter.unlocated row.last
 		Reader.appended Reader.accepted Reader.committed Reader.responded`},
 	{omitted, "it only saves work or memory", `
 		Ledger.last Topic.shared Shadow.shared Reader.shared holder.confirmed receipts.widest member.checked member.checkedTo`},

@@ -57,6 +57,22 @@ var accountCases = []accountCase{
 	{"a lost record supersedes nothing", "newest-value-removed", nil, []string{"lost on B: t-0 [1 2]"}},
 	{"a mirrored record supersedes one that was not", "newest-value-removed", []string{"compact B/t-0 keep=0,3\n", ""}, nil},
 
+	{"the copy lacks a longer retention", "missed-retention", nil, []string{"expired-early on B: t-0 [0 1]"}},
+	{"the copy lacks the removal of a short retention", "missed-retention", []string{"retention.ms=864000000", "retention.ms="},
+		[]string{"expired-early on B: t-0 [0 1]"}},
+	{"a failback follows the early deletion", "missed-retention",
+		[]string{"wait 2h\n", "wait 2h\nstart t in back\nwait 1m\nstop t in back\nuntil writable A/t-0\n"},
+		[]string{"trimmed on A: t-0 [0 1]"}},
+	{"the copy still compacts", "missed-retention", []string{
+		"retention.ms=3600000", "cleanup.policy=compact", "retention.ms=864000000", "cleanup.policy=delete", "wait 2h", "compact B/t-0",
+	}, []string{"expired-early on B: t-0 [0]"}},
+	{"the operator chooses the copy's retention", "missed-retention", []string{"wait 2h", "config t on B retention.ms=60000\nwait 2h"}, nil},
+	{"the operator chooses it before the stop", "missed-retention", []string{"stop t in m", "config t on B retention.ms=60000\nstop t in m"},
+		nil},
+	{"the source's retention has passed too", "missed-retention", []string{"retention.ms=864000000", "retention.ms=3601000"}, nil},
+	{"the old source's config changes after the failover", "missed-retention",
+		[]string{"config t on A retention.ms=864000000\n", "", "wait 2h", "config t on A retention.ms=864000000\nwait 2h"}, nil},
+
 	{"a refill replaces a corrupt batch", "refilled-over-corruption", nil, []string{"discarded on A: t-0 [5 6 7]"}},
 }
 

@@ -25,6 +25,12 @@ type verdict struct {
 	strict   bool     // the run has no warning
 }
 
+var wipedForLackOfAConfig = verdict{
+	violated: []string{"promoted-configs"},
+	unmet:    []string{"expect no-loss"},
+	line:     "Deleted for lack of the source's config: 5 records",
+}
+
 var verdicts = map[string]verdict{
 	"aborted-alarm": {extra: "expect lost A/t-0=3", line: allClear, strict: true},
 	"batch-hides-skip": {
@@ -53,6 +59,9 @@ var verdicts = map[string]verdict{
 	"drill-abort-then-retention": {line: allClear},
 	"expired-tombstone":          {unmet: []string{"expect no-loss"}, line: "Tombstones that expired before they were mirrored: 1 record"},
 	"partition-left-behind":      {unmet: []string{"expect no-loss"}, line: "Not mirrored before the failover: 2 records"},
+
+	"day-zero-config":  wipedForLackOfAConfig,
+	"known-hides-wipe": wipedForLackOfAConfig,
 
 	// A later step does not erase a loss.
 	"aborted-commit-then-retention":    {unmet: []string{"expect no-loss"}, line: "Committed transactions aborted by a failover: 1"},

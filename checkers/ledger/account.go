@@ -137,7 +137,7 @@ func (a *audit) deletedOnEvery(w *account.Write) bool {
 // owed reports whether the absence of w, which the entry describes, breaks the promise of no loss.
 func (a *audit) owed(w *account.Write, entry AccountEntry) bool {
 	d, deleted := a.deletion(w, entry.On)
-	settled := deleted && w.Unmirrored(d) == 0 || a.supersededByProduction(w, entry.On)
+	settled := deleted && !d.Unintended && w.Unmirrored(d) == 0 || a.supersededByProduction(w, entry.On)
 	servedWrongly := a.logs[entry.On].servesOlderValue(w) || a.servedDeletedValue(w, entry.On) ||
 		entry.Fate == account.Reversed || a.pt.Loss.reverses(w)
 	return w.Promised && (!settled || servedWrongly)
@@ -286,6 +286,10 @@ func (a *audit) fateInBook(w *account.Write, c id.Cluster) AccountEntry {
 	stale := a.logs[c].servesOlderValue(w) && !a.holds(w, c) // the deletion did not reach this log, and nor did the record
 	deletion, deleted := a.deletion(w, c)
 	switch {
+	case deleted && deletion.Unintended:
+		entry := a.entry(w, c, account.ExpiredEarly, "")
+		entry.Cluster = deletion.Cluster
+		return entry
 	case deleted && w.Unmirrored(deletion) != 0:
 		mirror := slices.Collect(w.Unmirrored(deletion).All())[0]
 		return a.entry(w, c, account.Overtaken, account.Overtaken.Description()+" to "+a.name(mirror))

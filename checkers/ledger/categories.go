@@ -37,6 +37,7 @@ func (r *LossReport) field(c account.Category) *[]LostRecord {
 		account.NeverStored:      &r.NeverStored,
 		account.TopicDeleted:     &r.TopicDeleted,
 		account.Unavailable:      &r.Unavailable,
+		account.ExpiredEarly:     &r.ExpiredEarly,
 		account.NotCopiedAgain:   &r.NotCopiedAgain,
 		account.CopiedAgain:      &r.Recopied,
 		account.Undeleted:        &r.Undeleted,

@@ -1,6 +1,7 @@
 package ledger
 
 import (
+	"mirrorsim/checkers/internal/retention"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -14,23 +15,35 @@ type topicConfig struct {
 	Since  id.Duration // when it was set or deleted last
 	Index  uint64      // of the event that says so
 	Asked  id.Duration // when a user set or deleted it last
+
+	// missed says that the cluster was promoted without ofSource, its source's value, and that the config has not changed since.
+	missed   bool
+	ofSource retention.Config
 }
+
+func (x topicConfig) value() retention.Config { return retention.Config{Set: x.Set, Number: x.Number} }
+
+// intended returns the value that the operator takes the config to have.
+func (x topicConfig) intended() retention.Config {
+	if x.missed {
+		return x.ofSource
+	}
+	return x.value()
+}
+
+// byUser reports whether the last change was made by a user, and not by a mirror.
+func (x topicConfig) byUser() bool { return x.Index > 0 && x.Asked == x.Since }
 
 // topicConfigs are those of a topic on one cluster, by key, up to the highest key that was ever set.
 type topicConfigs []topicConfig
 
-// foldConfig records that a config of a topic was set or deleted on cluster c, and leaves the previous one in Was. Clones share the
-// list of configs, so it is replaced.
+// foldConfig records that a config of a topic was set or deleted on cluster c, and leaves the previous one in Was.
 func (l *Ledger) foldConfig(e *event.Event, c id.Cluster) {
 	change := typed.AsConfigChanged(e)
 	t := l.topicToChange(l.TopicIndex(change.Topic))
-	next := make(topicConfigs, max(len(t.configs[c]), int(change.Config)+1))
-	copy(next, t.configs[c])
-	t.configs[c] = next
-	config := &next[change.Config]
+	config := t.configToChange(c, change.Config)
 	l.Was.Config = *config
-	config.Set, config.Number = change.Set, change.Value
-	config.Since, config.Index = e.At, e.Index
+	*config = topicConfig{Set: change.Set, Number: change.Value, Since: e.At, Index: e.Index, Asked: config.Asked}
 	if byUser := change.ByMirror == 0; byUser {
 		config.Asked = e.At
 	}
@@ -40,6 +53,14 @@ func (l *Ledger) foldConfig(e *event.Event, c id.Cluster) {
 			t.MinISR[c] = uint8(min(change.Value, 255))
 		}
 	}
+}
+
+// configToChange returns the entry of a config on cluster c. Clones share the list of configs, so it is replaced.
+func (t *Topic) configToChange(c id.Cluster, k record.ConfigKey) *topicConfig {
+	next := make(topicConfigs, max(len(t.configs[c]), int(k)+1))
+	copy(next, t.configs[c])
+	t.configs[c] = next
+	return &next[k]
 }
 
 // Config is a config of a topic on cluster c.
@@ -75,6 +96,9 @@ func (x topicConfigs) appendState(dst []byte) []byte {
 	for k, c := range x {
 		if c.Set {
 			dst = Words(dst, uint64(k), uint64(c.Number))
+		}
+		if c.missed {
+			dst = Words(dst, ^uint64(k), id.Bit64(c.ofSource.Set), uint64(c.ofSource.Number))
 		}
 	}
 	return dst

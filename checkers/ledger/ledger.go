@@ -100,7 +100,9 @@ type Ledger struct {
 	startBefore int64     // Truncated: the log start offset before
 	Missing     []missing // committed batches that this event showed to be lost
 	Expired     bool      // StartMoved: a leader has removed only records that were older than its cluster's retention.ms
-	Report      replicaReport
+	// ExpiredEarly narrows Expired: the leader's cluster was promoted without a config of its source that keeps one of the records.
+	ExpiredEarly bool
+	Report       replicaReport
 
 	damaged        bool   // some History has damage
 	internalDamage string // the first damage to an internal topic

@@ -100,6 +100,7 @@ type LossReport struct {
 	Unreplicated []LostRecord // acknowledged with acks=1, and lost with their leader
 	NeverStored  []LostRecord // acknowledged as the duplicate of another producer's batch
 	TopicDeleted []LostRecord // deleted with their topic, and on no other cluster that has to serve them
+	ExpiredEarly []LostRecord // deleted by a promoted cluster because it lacks its source's retention.ms or cleanup.policy
 	Unavailable  []LostRecord // in a log, but out of a consumer's reach; or missing from a cluster whose failover has not finished
 
 	// ExpiredTombstones were compacted away before a cluster copied them, so that it serves the value that they deleted.

@@ -86,6 +86,8 @@ func (l *Ledger) recordFailover(pt *Part, cp *ClusterPart, c id.Cluster) {
 	}
 	if again >= 0 {
 		x.Failovers = x.Failovers[:again:again]
+	} else {
+		l.noteMissedConfigs(pt, c, f.Source)
 	}
 	var source *Shadow
 	if f.Source != NoCluster {

@@ -1,34 +1,37 @@
 package ledger
 
 import (
-	"strings"
+	"slices"
 
 	"mirrorsim/checkers/internal/account"
+	"mirrorsim/checkers/internal/retention"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
 
-// defaultRetentionMs is Kafka's default of retention.ms.
-const defaultRetentionMs = 7 * 24 * 60 * 60 * 1000
+// policy returns the retention configs that are in force on cluster c.
+func (t *Topic) policy(c id.Cluster) retention.Policy {
+	return retention.Policy{CleanupPolicy: t.Config(c, record.CleanupPolicy).value(), RetentionMs: t.Config(c, record.RetentionMs).value()}
+}
+
+// intendedPolicy returns the retention configs that cluster c would have if it had missed none of its source's.
+func (t *Topic) intendedPolicy(c id.Cluster) retention.Policy {
+	return retention.Policy{
+		CleanupPolicy: t.Config(c, record.CleanupPolicy).intended(),
+		RetentionMs:   t.Config(c, record.RetentionMs).intended(),
+	}
+}
 
 // outlived reports whether the configs of cluster c let retention delete w by now.
 func (l *Ledger) outlived(pt *Part, c id.Cluster, w *account.Write) bool {
-	limit := int64(defaultRetentionMs)
-	if config := l.Topics[pt.Topic].Config(c, record.RetentionMs); config.Set {
-		limit = config.Number
-	}
-	return l.cleanupPolicy(pt, c) != "compact" && limit >= 0 && int64((l.Now-w.Timestamp)/id.Millisecond) >= limit
-}
-
-func (l *Ledger) cleanupPolicy(pt *Part, c id.Cluster) string {
-	return record.ConfigText(record.CleanupPolicy, l.Topics[pt.Topic].Config(c, record.CleanupPolicy).Number)
+	return l.Topics[pt.Topic].policy(c).Deletes(l.Now - w.Timestamp)
 }
 
 // compactsUnlikeProduction reports whether the configs of cluster c compact the topic, and those of production do not.
 func (l *Ledger) compactsUnlikeProduction(pt *Part, c id.Cluster) bool {
-	compacts := func(c id.Cluster) bool { return strings.Contains(l.cleanupPolicy(pt, c), "compact") }
+	t := l.Topics[pt.Topic]
 	current, ok := pt.Loss.timeline.Current()
-	return ok && compacts(c) && !compacts(current)
+	return ok && t.policy(c).Compacts() && !t.policy(current).Compacts()
 }
 
 // bookOverdue is called before a standby takes over production. A record that the standby has deleted counts as deleted by production
@@ -39,8 +42,36 @@ func (l *Ledger) bookOverdue(pt *Part, standby id.Cluster) {
 	for i := 0; ok && i < len(all); i++ {
 		w := &all[i]
 		served := w.Copies.Has(current) && !w.LeftBehind.Has(current)
-		if served && w.RemovedBy.Has(standby) && l.outlived(pt, current, w) {
+		if served && w.RemovedBy.Has(standby) && l.Topics[pt.Topic].intendedPolicy(current).Deletes(l.Now-w.Timestamp) {
 			w.Delete(account.Deletion{Act: l.actOf(current)})
 		}
 	}
+}
+
+// noteMissedConfigs records which retention configs cluster c lacks as it takes over from source.
+func (l *Ledger) noteMissedConfigs(pt *Part, c, source id.Cluster) {
+	for _, key := range retention.Keys {
+		want := l.inheritedConfig(pt, c, source, key, l.Clusters)
+		if own := l.Topics[pt.Topic].Config(c, key); want != own.intended() {
+			config := l.topicToChange(pt.Topic).configToChange(c, key)
+			config.missed, config.ofSource = true, want
+		}
+	}
+}
+
+// inheritedConfig returns the value that a config is meant to have on cluster c, which mirrors source. That is the source's, from at
+// most hops mirrors up the chain, unless the operator has excluded the config from the sync or has chosen a value for c. A value from
+// before the start is such a choice only if no sync would overwrite it.
+func (l *Ledger) inheritedConfig(pt *Part, c, source id.Cluster, key record.ConfigKey, hops int) retention.Config {
+	t := l.Topics[pt.Topic]
+	own := t.Config(c, key)
+	excludes := func(x SyncLists) bool { return x.Cluster == c && x.Mirror == t.Mirror[c] && x.Excluded[key] }
+	if hops == 0 || source == NoCluster || !pt.In[source].Registered || slices.ContainsFunc(l.Topology.Sync, excludes) {
+		return own.intended()
+	}
+	theirs := l.inheritedConfig(pt, source, l.upstream(pt, source), key, hops-1)
+	if own.byUser() && (own.Index > pt.In[c].Began || !theirs.Set) {
+		return own.value()
+	}
+	return theirs
 }

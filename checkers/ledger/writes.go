@@ -122,9 +122,14 @@ func (l *Ledger) bookStartMoving(pt *Part, broker id.Node, s *Shadow, start int6
 		}
 	}
 	readOnly := l.Topics[pt.Topic].Seen[broker] != record.WantNone && s.Knows && s.Known != record.Stopped
+	byRetention := l.Expired && !readOnly && len(pt.In[c].deleting) == 0
+	l.ExpiredEarly = false
 	for _, w := range removed {
 		if !readOnly || l.outlived(pt, c, w) {
-			w.Delete(l.deletionOf(pt, c, w))
+			deletion := l.deletionOf(pt, c, w)
+			deletion.Unintended = byRetention && !l.Topics[pt.Topic].intendedPolicy(c).Deletes(l.Now-w.Timestamp)
+			l.ExpiredEarly = l.ExpiredEarly || deletion.Unintended
+			w.Delete(deletion)
 		}
 	}
 }
@@ -137,9 +142,14 @@ func (l *Ledger) bookCompacting(pt *Part, c id.Cluster, s *Shadow, compacted typ
 		return
 	}
 	log, left := searchable{Shadow: s}, Entry{Now: compacted.Batch}
+	topic := l.Topics[pt.Topic]
+	unintended := !pt.In[c].Mirrored && topic.policy(c).Compacts() && !topic.intendedPolicy(c).Compacts()
 	for w := range pt.book.Of(entry.Now) {
 		switch {
 		case left.HoldsAt(w.Offset):
+		case unintended && w.Promised:
+			w.Compacted, w.KeptByProduction = true, true
+			w.Delete(account.Deletion{Act: l.actOf(c), Unintended: true})
 		case compacted.ByKey || log.supersedes(w):
 			w.Supersede(l.actOf(c))
 			if l.compactsUnlikeProduction(pt, c) {

@@ -81,6 +81,8 @@ type Write struct {
 type Deletion struct {
 	production.Act
 	AwaitedBy Clusters // the clusters that were mirroring the topic from it, directly or through a chain
+	// Unintended says that the cluster deleted the record only because it was promoted without a config of its source. That is a loss.
+	Unintended bool
 }
 
 // ID returns the identity of the record.
@@ -112,7 +114,7 @@ func (w *Write) Unmirrored(d Deletion) Clusters {
 
 // Contested reports whether a deletion of w has done harm on some cluster. No later deletion settles that.
 func (w *Write) Contested() bool {
-	return len(w.Undeletions) > 0 || slices.ContainsFunc(w.Deletions, func(d Deletion) bool { return w.Unmirrored(d) != 0 })
+	return len(w.Undeletions) > 0 || slices.ContainsFunc(w.Deletions, func(d Deletion) bool { return d.Unintended || w.Unmirrored(d) != 0 })
 }
 
 // Book has the records of one partition, by offset. Records of diverged logs can share an offset.
@@ -271,7 +273,7 @@ func (b *Book) Digest() (sum uint64) {
 			h = event.Mix(^h, uint64(act.At)<<8|uint64(act.Cluster))
 		}
 		for _, d := range w.Deletions {
-			h = event.Mix(event.Mix(h, uint64(d.At)<<8|uint64(d.Cluster)), uint64(d.AwaitedBy))
+			h = event.Mix(event.Mix(h, uint64(d.At)<<9|id.Bit64(d.Unintended)<<8|uint64(d.Cluster)), uint64(d.AwaitedBy))
 		}
 		sum += event.MixBatch(event.Mix(event.Mix(event.Mix(h, uint64(w.Offset)), w.Key), w.Value), w.Batch)
 	}

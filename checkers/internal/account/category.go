@@ -7,7 +7,7 @@ type Category uint8
 
 // The categories that are no fate.
 const (
-	NotCopiedAgain Category = Category(Unavailable) + 1 + iota
+	NotCopiedAgain Category = Category(ExpiredEarly) + 1 + iota
 	CopiedAgain
 	Undeleted
 	Returned
@@ -122,6 +122,14 @@ var Categories = []Wording{
 		Heading:   "overtaken",
 		Meaning:   "removed by retention or DeleteRecords before a running mirror had copied them",
 		Predicate: "removed by retention or DeleteRecords before being mirrored",
+	},
+	{
+		Category:  Category(ExpiredEarly),
+		Name:      "expired-early",
+		Label:     "Deleted for lack of the source's config",
+		Heading:   "expired-early",
+		Meaning:   "deleted by a promoted cluster that lacks its source's retention.ms or cleanup.policy",
+		Predicate: "deleted after the failover, for lack of the source's retention.ms or cleanup.policy",
 	},
 	{
 		Category:  Category(Unreplicated),

@@ -26,6 +26,7 @@ const (
 	NeverStored
 	TopicDeleted
 	Unavailable
+	ExpiredEarly
 )
 
 // String returns the name of the fate, which for a loss is its category in a JSON report.

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/internal/check"
+	"mirrorsim/checkers/internal/retention"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
@@ -16,6 +17,8 @@ import (
 // promotedConfigs checks that a topic that has reached MIRRORING is promoted with the configs that its source had at the
 // start, and that its retention deletes nothing before it has them. Later changes are asynchronous like records, and a failover may
 // lose them. A missing config is outside the fault model if the source's brokers may not have known of it yet.
+//
+// A missing config is a hazard at the promotion, and a loss once retention deletes records that the config would have kept.
 type promotedConfigs struct {
 	check.Defaults
 	runs []mirrorRun // by topic and cluster
@@ -26,12 +29,17 @@ func configPropagation(t *ledger.Topology) id.Duration {
 	return max(t.MetadataRetry, 2*id.Second) + id.Second
 }
 
-// mirrorRun is the period from the start of a mirror topic to its stop.
+// mirrorRun is the period from one start of a mirror topic to the next.
 type mirrorRun struct {
 	at       id.Duration
 	index    uint64 // of the start; 0 if the topic is not started
 	mirrored bool   // a partition has been aligned and has reached MIRRORING
 	stale    bool   // the source's metadata may have been stale during that alignment
+
+	// Set by the stop. The mirror may be deleted afterwards.
+	promoted bool
+	mirror   id.Mirror
+	source   id.Cluster
 }
 
 func (*promotedConfigs) Properties() []property.ID { return []property.ID{property.PromotedConfigs} }
@@ -46,7 +54,7 @@ func (c *promotedConfigs) Clone() check.Checker {
 
 func (c *promotedConfigs) AppendState(dst []byte) []byte {
 	for _, x := range c.runs {
-		dst = append(dst, id.Bit(x.index > 0)|id.Bit(x.mirrored)<<1|id.Bit(x.stale)<<2)
+		dst = append(dst, id.Bit(x.index > 0)|id.Bit(x.mirrored)<<1|id.Bit(x.stale)<<2|id.Bit(x.promoted)<<3, byte(x.mirror), byte(x.source))
 	}
 	return dst
 }
@@ -66,6 +74,8 @@ func (c *promotedConfigs) Observe(l *ledger.Ledger, e *event.Event, r *check.Rep
 	}
 	run, src := &c.runs[k], l.SourceCluster(dst, mirror)
 	switch {
+	case e.Kind == event.StartMoved && run.promoted:
+		run.checkPromotedRetention(l, e, dst, r)
 	case src == ledger.NoCluster:
 	case e.Kind == event.StartMoved:
 		run.checkRetention(l, e, mirror, src, dst, r)
@@ -88,15 +98,15 @@ func (run *mirrorRun) firstMirroring(l *ledger.Ledger, state record.State, p id.
 	return state == record.Mirroring && run.index != 0 && !run.mirrored && l.Part(p).In[dst].Began > run.index
 }
 
-// intentChanged ends the run at a stop, and begins one at a start.
+// intentChanged checks the promotion at a stop, and begins a run at a start.
 func (run *mirrorRun) intentChanged(l *ledger.Ledger, e *event.Event, src, dst id.Cluster, r *check.Reporter) {
 	switch desired := typed.AsIntentChanged(e).Desired; {
-	case desired == record.WantStopped:
-		if run.mirrored {
-			run.check(l, e, src, dst, r)
-		}
+	case desired == record.WantStopped && !run.mirrored:
 		*run = mirrorRun{}
-	case desired == record.WantMirroring && run.index == 0:
+	case desired == record.WantStopped && !run.promoted:
+		run.check(l, e, src, dst, r)
+		run.promoted, run.mirror, run.source = true, e.Mirror, src
+	case desired == record.WantMirroring && (run.index == 0 || run.promoted):
 		*run = mirrorRun{at: e.At, index: e.Index}
 	}
 }
@@ -117,8 +127,20 @@ func (run *mirrorRun) checkRetention(l *ledger.Ledger, e *event.Event, m id.Mirr
 		return
 	}
 	effect := fmt.Sprintf(" deleted the records below offset %d by its own retention on %s,", moved.LogStart, l.Topology.Names.Cluster(dst))
-	for _, k := range []record.ConfigKey{record.RetentionMs, record.CleanupPolicy} {
+	for _, k := range retention.Keys {
 		run.require(configCheck{l, e, m, src, dst, k}, effect, property.DataLost, r)
+	}
+}
+
+// checkPromotedRetention compares the same configs when a promoted copy deletes, at e, records that its source's configs would keep.
+func (run *mirrorRun) checkPromotedRetention(l *ledger.Ledger, e *event.Event, dst id.Cluster, r *check.Reporter) {
+	if !l.ExpiredEarly {
+		return
+	}
+	effect := fmt.Sprintf(" was promoted on %s and deleted the records below offset %d,", l.Topology.Names.Cluster(dst),
+		typed.AsStartMoved(e).LogStart)
+	for _, k := range retention.Keys {
+		run.require(configCheck{l, e, run.mirror, run.source, dst, k}, effect, property.DataLost, r)
 	}
 }
 
@@ -147,7 +169,8 @@ func (run *mirrorRun) require(c configCheck, did string, harm property.Harm, r *
 	config := c.key.String() + "=" + record.ConfigText(c.key, want.Number)
 	effect := names.Topic(t.ID) + did + " without " + config
 	class := check.Structural(r)
-	if run.stale || run.at-want.Since < configPropagation(&l.Topology) {
+	recent := want.Since > 0 && run.at-want.Since < configPropagation(&l.Topology) // a config of time 0 is older than the history
+	if run.stale || recent {
 		class = check.Limit(r, "the brokers of "+names.Cluster(c.src)+" may not have known of "+config+" when mirroring started")
 	}
 	v := ledger.Complaint(effect+", which "+names.Cluster(c.src)+" had before mirroring started",

@@ -53,6 +53,7 @@ var graph = map[string][]string{
 	"checkers/internal/committed":  observed,
 	"checkers/internal/depend":     with(observed, "checkers/internal/committed"),
 	"checkers/internal/owed":       observed,
+	"checkers/internal/retention":  observed,
 	"checkers/internal/outage":     {"model/event/...", "model/id"},
 	"checkers/internal/account":    with(observed, "checkers/internal/production"),
 	"checkers/internal/delivery":   with(observed, "checkers/internal/account", "checkers/internal/production"),
@@ -63,7 +64,7 @@ var graph = map[string][]string{
 	"checkers/internal/checktest": with(observed, "checkers", "checkers/ledger", "checkers/property"),
 	"checkers/property":           observed,
 	"checkers/ledger": with(judging, "checkers/internal/account", "checkers/internal/delivery", "checkers/internal/outage",
-		"checkers/internal/production", "checkers/property"),
+		"checkers/internal/production", "checkers/internal/retention", "checkers/property"),
 	"checkers/linearize": with(observed, "checkers/internal/codes", "checkers/internal/committed", "checkers/property",
 		"checkers/ledger"),
 
@@ -71,7 +72,7 @@ var graph = map[string][]string{
 	"checkers/internal/failover":    family("checkers/internal/fact"),
 	"checkers/internal/lifecycle":   family("checkers/internal/outage"),
 	"checkers/internal/loss":        family("checkers/internal/account", "checkers/internal/owed"),
-	"checkers/internal/metadata":    family(),
+	"checkers/internal/metadata":    family("checkers/internal/retention"),
 	"checkers/internal/replication": family(),
 
 	"scenarios":                         scenario("..."),
