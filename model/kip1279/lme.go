@@ -49,20 +49,26 @@ func EpochAndMirroredEnd(s Stop, epoch int32) LME {
 }
 
 // mirroredEnd returns the end of the log without the markers of an earlier attempt at this stop, or None if nothing else is left.
-// Under BumpToOwnRange the markers are in an epoch of this cluster, above the stored one.
+// Under BumpToOwnRange the markers are in an epoch of this cluster, above the stored one. The cleaner may have removed the batches that
+// they aborted, and then the ABORT markers too, so a stored offset between the last mirrored batch and the first marker stands.
 func mirroredEnd(s Stop) int64 {
 	if s.Stored == nil { // markers follow the LME, so there are none yet
 		return s.Log.End
 	}
+	end, firstMarker := int64(None), int64(None)
 	for _, b := range slices.Backward(s.Batches) {
 		if !OwnsEpoch(s.Cluster, b.LeaderEpoch) || b.LeaderEpoch <= s.Stored.Epoch {
-			return b.Last + 1
+			end = b.Last + 1
+			break
 		}
-		if b.Base == s.Stored.Offset {
-			return b.Base // even if the cleaner has since removed the aborted batches before the markers
+		if firstMarker = b.Base; firstMarker == s.Stored.Offset {
+			break
 		}
 	}
-	return None
+	if end <= s.Stored.Offset && s.Stored.Offset <= firstMarker {
+		return s.Stored.Offset
+	}
+	return end
 }
 
 // ReplaceAlways lets the last write win.

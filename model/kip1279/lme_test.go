@@ -62,6 +62,10 @@ func TestRepeatedStopUnderANewLeader(t *testing.T) {
 	earlier, local := epochOf(1, 0, 0), epochOf(2, 0, 0) // both are in cluster 0's ranges
 	compacted := records{1, 1, 1, local}.stop(local)
 	compacted.Batches = slices.Delete(compacted.Batches, 1, 3)
+	expired := records{1, 1, local, local}.stop(local)
+	expired.Batches = slices.Delete(expired.Batches, 1, 3)
+	emptied := records{1, local, local}.stop(local)
+	emptied.Batches = emptied.Batches[2:]
 	for _, c := range []struct {
 		name     string
 		stop     Stop
@@ -74,6 +78,8 @@ func TestRepeatedStopUnderANewLeader(t *testing.T) {
 		{"it has mirrored less", records{1, local}.stop(local), LME{1, 2}, 1, true},
 		{"it has only markers", records{local, local}.stop(local), LME{1, 2}, None, true},
 		{"the cleaner has removed the batches before the markers", compacted, LME{1, 3}, 3, false},
+		{"the cleaner has removed the first marker too", expired, LME{1, 2}, 2, false},
+		{"the cleaner has left only the last marker", emptied, LME{1, 1}, 1, false},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			c.stop.Stored = &c.stored

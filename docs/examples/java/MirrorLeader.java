@@ -761,12 +761,17 @@ final class Rules {
     /** EpochAndMirroredEnd: the end of the log without the markers of an earlier attempt at this stop, or NONE if nothing else is left. */
     static long mirroredEnd(View view, int cluster, Lme stored) {
         if (stored == null) return view.log().end(); // markers follow the LME, so there are none yet
+        long end = NONE, firstMarker = NONE;
         for (int i = view.tail().size() - 1; i >= 0; i--) {
             Batch batch = view.tail().get(i);
-            if (!ownsEpoch(cluster, batch.leaderEpoch()) || batch.leaderEpoch() <= stored.epoch()) return batch.lastOffset() + 1;
-            if (batch.baseOffset() == stored.offset()) return batch.baseOffset(); // the cleaner may have removed the batches before it
+            if (!ownsEpoch(cluster, batch.leaderEpoch()) || batch.leaderEpoch() <= stored.epoch()) {
+                end = batch.lastOffset() + 1;
+                break;
+            }
+            firstMarker = batch.baseOffset();
+            if (firstMarker == stored.offset()) break;
         }
-        return NONE;
+        return end <= stored.offset() && stored.offset() <= firstMarker ? stored.offset() : end; // the cleaner may have left a gap there
     }
 
     /** BumpToOwnRange: the first epoch of this cluster's range in the next generation, so that no two clusters write in one epoch. */
