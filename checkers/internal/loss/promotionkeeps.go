@@ -106,6 +106,7 @@ func (c *promotionKeeps) replicaChanged(e replicaEvent, r *check.Reporter) {
 		cleaned := typed.AsCompacted(e.Event)
 		c.replaced(e, cleaned)
 		c.compacted(e, cleaned)
+		c.tombstonesExpired(e, cleaned)
 	case e.Kind == event.BecameFollower, e.Kind == event.Recovered,
 		e.Kind == event.WritableChanged && !typed.AsWritableChanged(e.Event).Writable:
 		c.list(e).Unchecked = c.list(e).Unchecked.Without(e.Node)
@@ -319,6 +320,23 @@ func (c *promotionKeeps) compacted(e replicaEvent, cleaned typed.Compacted) {
 		for k := range older {
 			if older[k].Key == r.Key && !serves(e.log, &older[k]) {
 				older[k].Status = owed.Deleted
+			}
+		}
+	}
+}
+
+// tombstonesExpired settles a key up to each tombstone that has expired, even if a newer record of the key follows. A log that has no
+// older value shows the key as deleted, so it needs neither the tombstone nor that newer record.
+func (c *promotionKeeps) tombstonesExpired(e replicaEvent, cleaned typed.Compacted) {
+	for _, tombstone := range expiredTombstones(e.ledger, e.part, e.Event, cleaned) {
+		older := c.list(e).Between(0, tombstone.Offset+1)
+		served := func(x owed.Record) bool { return x.Key == tombstone.Key && serves(e.log, &x) }
+		if slices.ContainsFunc(older, served) {
+			continue
+		}
+		for i := range older {
+			if older[i].Key == tombstone.Key && e.log.Mirrors(older[i].Batch) {
+				older[i].Status = owed.Deleted
 			}
 		}
 	}

@@ -71,7 +71,7 @@ var graph = map[string][]string{
 	"checkers/internal/clients":     family(),
 	"checkers/internal/failover":    family("checkers/internal/fact"),
 	"checkers/internal/lifecycle":   family("checkers/internal/outage"),
-	"checkers/internal/loss":        family("checkers/internal/account", "checkers/internal/owed"),
+	"checkers/internal/loss":        family("checkers/internal/account", "checkers/internal/owed", "checkers/internal/retention"),
 	"checkers/internal/metadata":    family("checkers/internal/retention"),
 	"checkers/internal/replication": family(),
 
