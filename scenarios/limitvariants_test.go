@@ -1,9 +1,9 @@
 package scenarios
 
 import (
-	"cmp"
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 
 	"mirrorsim/scenarios/format"
@@ -17,7 +17,10 @@ func TestVariantsOfKnownLimits(t *testing.T) {
 	if err != nil || len(files) == 0 {
 		t.Fatalf("%v: %d files", err, len(files))
 	}
-	otherProperty := map[string]string{"chain-follows-a-paused-leader": "exact-cut"}
+	otherProperties := map[string][]string{
+		"chain-follows-a-paused-leader":            {"exact-cut"},
+		"replica-misses-a-marker-without-a-mirror": {"consumer-progress"},
+	}
 	for _, file := range files {
 		t.Run(filepath.Base(file), func(t *testing.T) {
 			source, err := os.ReadFile(file)
@@ -36,9 +39,13 @@ func TestVariantsOfKnownLimits(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			want := cmp.Or(otherProperty[s.Name], "promotion-keeps")
-			if problems := r.Problems(); len(problems) != 1 || problems[0].Property != want {
-				t.Errorf("got %v, want one violation of %s", problems, want)
+			want, listed := otherProperties[s.Name]
+			if !listed {
+				want = []string{"promotion-keeps"}
+			}
+			violates := func(p runner.Problem, property string) bool { return p.Property == property }
+			if problems := r.Problems(); !slices.EqualFunc(problems, want, violates) {
+				t.Errorf("got %v, want one violation of each of %v", problems, want)
 			}
 		})
 	}

@@ -62,6 +62,8 @@ func TestClassifyAcceptsTheVariantsOfLimits(t *testing.T) {
 		want := "both-compacted-after-expiry"
 		if strings.HasPrefix(variant, "chain-") {
 			want = "chain-follows-a-deposed-truncation"
+		} else if strings.HasPrefix(variant, "replica-") {
+			want = "replica-misses-an-expired-marker"
 		}
 		t.Run(variant, func(t *testing.T) {
 			requireOnlyLimit(t, classified(t, limitScenario("variants/"+variant), design("hardened")), want)

@@ -33,6 +33,13 @@ var limits = []Limit{
 			forEachNamedRecord((*scene).survivesOnOneReplica)),
 	},
 	{
+		Name:       "replica-misses-an-expired-marker",
+		Title:      "A replica that misses an expired transaction marker blocks read_committed consumers",
+		Harm:       "consumers",
+		properties: []string{"client-records", "client-transactions", "consumer-progress"},
+		evidence:   either((*scene).readEndsAtMissedMarker, all(says("the last stable offset is stuck"), (*scene).leaderMissedMarker)),
+	},
+	{
 		Name:       "initial-state-shared-epoch",
 		Title:      "A refill mixes two clusters' batches of one leader epoch",
 		Harm:       "divergence",
