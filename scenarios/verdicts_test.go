@@ -57,8 +57,11 @@ var verdicts = map[string]verdict{
 
 	"compaction-in-a-drill":      {line: allClear},
 	"drill-abort-then-retention": {line: allClear},
-	"expired-tombstone":          {unmet: []string{"expect no-loss"}, line: "Tombstones that expired before they were mirrored: 1 record"},
+	"expired-tombstone":          {unmet: []string{"expect no-loss"}, line: "Tombstones that expired before they were copied: 1 record"},
 	"partition-left-behind":      {unmet: []string{"expect no-loss"}, line: "Not mirrored before the failover: 2 records"},
+
+	"follower-copies-a-tombstone": {line: "", strict: true},
+	"follower-misses-a-tombstone": {unmet: []string{"expect no-loss"}, line: "Kept because the tombstone expired"},
 
 	"day-zero-config":  wipedForLackOfAConfig,
 	"known-hides-wipe": wipedForLackOfAConfig,

@@ -1,7 +1,6 @@
 package ledger
 
 import (
-	"cmp"
 	"slices"
 
 	"mirrorsim/checkers/internal/committed"
@@ -77,28 +76,4 @@ func (s *Shadow) lacksKey(b *record.Batch, k int) bool {
 		}
 	}
 	return true
-}
-
-// undeleted returns the values that a copy keeps because the source's cleaner removed their tombstone before it was mirrored, with no
-// newer record of the key as the reason. The copy's shadow lists such a tombstone, but does not hold it.
-func (l *Ledger) undeleted(pt *Part) (all []Loss) {
-	for c, cp := range pt.In {
-		deleted := map[uint64]bool{} // by key, once a newer record has settled it
-		s := cmp.Or(l.StandingLog(pt, id.Cluster(c)), &Shadow{})
-		for i := len(s.Log) - 1; i >= 0 && s.Thinned; i-- {
-			x := &s.Log[i]
-			for k, r := range slices.Backward(x.Batch.Records) {
-				switch gone, settled := deleted[r.Key]; {
-				case s.Hidden(x.Batch):
-				case x.HoldsAt(x.Batch.OffsetOf(k)):
-					if deleted[r.Key] = false; gone && !r.Tombstone() {
-						all = slices.Insert(all, 0, Loss{Cluster: id.Cluster(c), Batch: x.Batch.Compact(func(n int) bool { return n == k })})
-					}
-				case !settled:
-					deleted[r.Key] = r.Tombstone() && !x.Copied && cp.History.Has(x.Batch, func(y committed.Batch) bool { return y.Mirrored > 0 })
-				}
-			}
-		}
-	}
-	return all
 }

@@ -89,7 +89,7 @@ type LossReport struct {
 	Faulted []LostRecord
 	// Unexplained is the committed records that are gone without a justified fate, including orphans. They violate loss-accounted.
 	Unexplained []LostRecord
-	Undeleted   []LostRecord // kept by a copy, because the tombstone that deleted the key expired before it was mirrored
+	Undeleted   []LostRecord // kept by a replica, because the tombstone that deleted the key expired before it was copied
 	Returned    []LostRecord // served again at some time after a successful DeleteRecords
 	// Unaborted and Uncommitted are the records whose ABORT or COMMIT marker expired before a replica copied it. On that replica their
 	// transaction is open, or has the opposite outcome.
@@ -172,7 +172,7 @@ func (l *Ledger) lossReport(pt *Part) LossReport {
 	r.Recopied = l.records(pt, l.copiedAgain(pt))
 	r.NotCopiedAgain = l.records(pt, l.notCopiedAgain(pt))
 	r.Turned, r.Hanging, r.Duplicates = l.turnedTransactions(pt), l.hangingTransactions(pt), l.duplicates(pt)
-	r.Groups, r.Undeleted = l.groupReports(pt), l.records(pt, l.undeleted(pt))
+	r.Groups, r.Undeleted = l.groupReports(pt), l.undeleted(pt)
 	r.Returned = distinct(l.records(pt, x.returned.All()))
 	r.Unaborted, r.Uncommitted = l.unmarked(pt, record.Abort), l.unmarked(pt, record.Commit)
 	r.BothWritable = pt.sides.duration(l.Now)

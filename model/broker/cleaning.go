@@ -1,6 +1,11 @@
 package broker
 
 import (
+	"slices"
+	"strings"
+
+	"mirrorsim/model/id"
+	"mirrorsim/model/metadata"
 	"mirrorsim/model/record"
 	"mirrorsim/model/replica"
 	"mirrorsim/model/wire"
@@ -33,9 +38,21 @@ func (b *Broker) retain(c *wire.RetentionCommand, env *replica.Env) {
 // is compacted like any other: offsets stay, and what goes is what a newer record of the same history has outdated.
 func (b *Broker) compact(c *wire.CompactCommand, env *replica.Env) {
 	if r := b.find(c.Partition); r != nil && !r.Failed {
-		r.Log.Compact(c.Keep, env.Out)
+		keep := c.Keep
+		if keep != nil && b.compacts(c.Partition.Topic) {
+			keep = append(slices.Clip(keep), r.Log.NeededTombstones(keep)...)
+		}
+		r.Log.Compact(keep, env.Out)
 		if c.ExpireMarkers {
 			r.Log.ExpireMarkers(c.Keep, env.Out)
 		}
 	}
+}
+
+// compacts reports whether the topic's cleanup.policy includes compact.
+func (b *Broker) compacts(topic id.Topic) bool {
+	t := b.image.Topic(topic)
+	return t != nil && slices.ContainsFunc(t.Configs, func(c metadata.Config) bool {
+		return c.Key == record.CleanupPolicy && strings.Contains(c.Value, "compact")
+	})
 }

@@ -187,7 +187,7 @@ func (r *CheckedHistory) warnings() []string {
 	}
 	losses := r.Ledger.LossReports()
 	if slices.ContainsFunc(losses, func(x checkers.LossReport) bool { return len(x.Undeleted) > 0 }) {
-		list = append(list, "a deleted key survives on a copy, because its tombstone expired before it was mirrored")
+		list = append(list, "a deleted key survives on a replica, because its tombstone expired before it was copied")
 	}
 	if slices.ContainsFunc(losses, func(x checkers.LossReport) bool { return len(x.Returned) > 0 }) {
 		list = append(list, "records were served again after DeleteRecords had succeeded")

@@ -118,7 +118,7 @@ func TestExpiredTombstone(t *testing.T) {
 			warned := slices.ContainsFunc(r.Warnings, func(w runner.Warning) bool {
 				return w.Kind == runner.TombstoneExpired && w.Text == "B/users-0 key=1"
 			})
-			listed := strings.Contains(text, "Kept because the tombstone expired before it was mirrored: 1 record (1 acknowledged) in B/users-0 0@0")
+			listed := strings.Contains(text, "Kept because the tombstone expired before it was copied: 1 record (1 acknowledged) in B/users-0 0@0")
 			if r.Violated() || warned != c.kept || listed != c.kept || (r.ExitStatus() == 4) != c.kept {
 				t.Errorf("exit status %d, warnings %v: %s", r.ExitStatus(), r.Warnings, text)
 			}

@@ -21,7 +21,7 @@ const (
 	RequestFailed    WarningKind = review.RequestFailed    // a request got an unexpected error, or no response
 	StepUnused       WarningKind = review.StepUnused       // a wait timed out, a cleaning removed nothing, or a read-back was incomplete
 	PropertyExcused  WarningKind = review.PropertyExcused  // a property was excused, and no expectation says so
-	TombstoneExpired WarningKind = review.TombstoneExpired // a copy keeps a deleted key, because its tombstone expired before it was mirrored
+	TombstoneExpired WarningKind = review.TombstoneExpired // a replica keeps a deleted key, because it missed the expired tombstone
 	MarkerExpired    WarningKind = review.MarkerExpired    // a transaction has another outcome on a replica that missed its expired marker
 	DeletionUndone   WarningKind = review.DeletionUndone   // records that DeleteRecords had deleted, or a revoked ACL, came back
 	ConfigMissed     WarningKind = review.ConfigMissed     // a copy was promoted without a config change of its source

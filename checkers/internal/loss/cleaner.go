@@ -14,7 +14,8 @@ import (
 
 // checkCleaner verifies, for durability, what a cleaner has removed from one batch. The batch must be below the last stable offset,
 // and each removed record must be aborted or superseded. A scenario that lists the offsets to keep is held only to the first rule.
-// It may also expire a transaction marker, once no batch of the transaction is left.
+// It may also expire a transaction marker, once no batch of the transaction is left. An expired tombstone must take the older
+// values of its key with it.
 func checkCleaner(l *ledger.Ledger, pt *ledger.Part, e *event.Event, r *check.Reporter) {
 	r.Exercised(property.Durability)
 	cleaned := typed.AsCompacted(e)
@@ -37,6 +38,8 @@ func checkCleaner(l *ledger.Ledger, pt *ledger.Part, e *event.Event, r *check.Re
 		why = wronglyCleaned(s, l.Cut[0].Now, cleaned.Batch, stable)
 	case !l.Cut[0].Now.IsData():
 		why = wronglyExpired(s, l.Cut[0].Now)
+	default:
+		why = wronglyRevived(s, expiredTombstones(l, pt, e, cleaned))
 	}
 	if why != "" {
 		did := "the cleaner of " + where + " compacted " + ledger.Contents(l.Cut[0].Now)

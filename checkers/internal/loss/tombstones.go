@@ -31,3 +31,25 @@ func expiredTombstones(l *ledger.Ledger, pt *ledger.Part, e *event.Event, cleane
 	}
 	return expired
 }
+
+// wronglyRevived says which deleted key the log s serves again, now that the given tombstones are gone. It returns "" if there is none.
+func wronglyRevived(s *ledger.Shadow, tombstones []account.Key) string {
+	for _, tombstone := range tombstones {
+		if x, found := newestRecord(s, tombstone.Key); found && !x.Tombstone() && s.Start <= x.Offset && x.Offset < tombstone.Offset {
+			return "it kept the value at offset " + ledger.Num(x.Offset) + ", so the deleted key is back"
+		}
+	}
+	return ""
+}
+
+// newestRecord returns the last record of a key that a read_committed consumer of s gets.
+func newestRecord(s *ledger.Shadow, key uint64) (newest account.Key, found bool) {
+	for _, entry := range s.Log {
+		for k := range account.KeysOf(entry.Now) {
+			if k.Key == key && !s.Hidden(entry.Now) {
+				newest, found = k, true
+			}
+		}
+	}
+	return newest, found
+}

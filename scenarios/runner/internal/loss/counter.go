@@ -69,7 +69,7 @@ func (k Counter) eachLoss(report *checkers.LossReport, visit func(x checkers.Los
 		}
 	}
 	for _, x := range report.Undeleted {
-		visit(x, "kept, because the key's tombstone expired before it was mirrored")
+		visit(x, "kept, because the key's tombstone expired before it was copied")
 	}
 	for _, x := range report.Uncommitted {
 		visit(x, "no longer committed, because the COMMIT marker expired before it was copied")

@@ -26,7 +26,7 @@ func (r *Review) checkLosses() {
 		}
 		for _, x := range report.Undeleted {
 			r.warn(TombstoneExpired, 0, fmt.Sprintf("%s key=%d", where(x), x.Key),
-				"survives on the copy, because its tombstone expired on the source before it was mirrored", retainLonger)
+				"survives on a replica, because its tombstone expired before it was copied", retainLonger)
 		}
 		warnRanges(DeletionUndone, report.Returned, "came back after DeleteRecords had succeeded",
 			"wait until every replica and mirror has the new log start offset, or repeat the request after a failover, failback or election")
