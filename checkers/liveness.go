@@ -15,6 +15,9 @@ import (
 func (s *Suite) JudgeLive(core id.Set, bound id.Duration, waits []string) {
 	s.lived = true
 	s.ledger.Tasks(core, func(t ledger.Task) {
+		if t.Property == IsrHeals { // which is asked once of every partition on every surviving cluster
+			s.judgeExclusion(t, bound)
+		}
 		s.tally.Exercised(t.Property)
 		p, pending := s.ledger.PendingOf(t, core)
 		if !pending {

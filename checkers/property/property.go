@@ -141,7 +141,7 @@ var Table = [Count]Property{
 		Doc:   "after the last fault, the lag of every mirroring partition returns to 0"},
 	BecomesWritable: {ID: "becomes-writable", Harm: Unavailable, Liveness: true,
 		Asked: "the leader of each partition that should be stopped accepts client writes, even if the source is lost",
-		Doc:   "after the last fault, every stopped partition becomes writable, even if its source is lost"},
+		Doc:   "after the last fault, every stopped or excluded partition becomes writable, even if its source is lost"},
 	IsrHeals: {ID: "isr-heals", Harm: Unavailable, Liveness: true,
 		Asked: "each partition, including those of internal topics, has a leader and all its live replicas in the ISR",
 		Doc:   "after the last fault, every partition has a leader and every live replica rejoins the ISR"},

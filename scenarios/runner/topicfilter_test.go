@@ -188,3 +188,13 @@ func TestExcludingAPausedTopicIsAWarning(t *testing.T) {
 		}
 	}
 }
+
+// A phase that ends before the next sync says nothing about the exclusion.
+func TestShortLivenessPhaseOnlyWarnsOfAnExclusion(t *testing.T) {
+	text := strings.Replace(topicsTAndU, fastSync, "setting metadata-refresh=10m\n", 1) +
+		"\nstart u in m\n" + uMirrors + excludeU + "live\n"
+	r := runText(t, text, Options{Protocol: withLeader(t, "hardened", nil)})
+	if got := complaints(r); r.Violated() || !strings.Contains(got, "has not stopped B/u yet") {
+		t.Errorf("got %q, want only a warning", got)
+	}
+}

@@ -1,0 +1,37 @@
+package checkers
+
+import (
+	"mirrorsim/checkers/internal/check"
+	"mirrorsim/checkers/internal/depend"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// exclusionSyncs is how many metadata syncs a failover by exclusion gets. The first may come while its cluster is still recovering.
+const exclusionSyncs = 2
+
+// judgeExclusion requires, for becomes-writable, that the liveness phase has stopped the topic of t if a config change has excluded it
+// from its mirror. The metadata sync sends that stop, and needs nothing from the source. A phase that is too short for the syncs
+// shows nothing.
+func (s *Suite) judgeExclusion(t ledger.Task, bound id.Duration) {
+	l := s.ledger
+	topic, refresh := l.Topics[t.Pt.Topic], l.Topology.MetadataRefresh
+	mirror := topic.Mirror[t.Cluster]
+	_, excluded := l.TopicRejected(t.Cluster, mirror, topic.ID)
+	if !excluded || topic.Desired[t.Cluster] != record.WantMirroring || refresh == 0 || bound < exclusionSyncs*refresh+ledger.SyncSettles {
+		return
+	}
+	where, site := l.Where(t.Pt, t.Cluster), t.Site()
+	site.Check = "excluded"
+	asked := "a config change has excluded " + where + " from mirror " + l.Topology.Names.Mirror(mirror)
+	found := "its failover has not begun, and it is " + t.Cp.State.Name(l.Topology.Names)
+	class := check.Stored(&s.tally.Reporter, l, depend.At(t.Cluster, t.Pt.ID).MirrorStates())
+	class.Exercised(property.BecomesWritable)
+	class.Violated(property.BecomesWritable, Violation{
+		Facts:    [2]string{asked, found},
+		Sentence: asked + ", but " + bound.String() + " after the last fault " + found,
+		Site:     site,
+	})
+}
