@@ -51,6 +51,9 @@ func TestJavaLeader(t *testing.T) {
 		for _, name := range []string{"F1", "F6", "K3", "T1", "S9-recover", "E1", "L1", "C7", "C9-mended", "stop-that-runs-again"} {
 			runs = append(runs, []string{"run", name})
 		}
+		for _, name := range []string{"restart-from-an-unmodified-source", "restart-refills-from-an-unmodified-source"} {
+			runs = append(runs, []string{"run", "corpus:" + name})
+		}
 		for seed := range 20 {
 			runs = append(runs, []string{"run", "--seed", strconv.Itoa(seed), "--faults", "swarm"})
 		}

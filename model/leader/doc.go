@@ -22,7 +22,8 @@ package leader
 //
 //   - The stored scenarios and a sweep pass under both Go leaders, and hardened has golden hashes under each.
 //   - In each revision, the built-in leader and the readable one stop a partition by the same steps in the same order.
-//   - The Java leader's histories equal the reference's, and its comments cite the same findings.
+//   - Both Go leaders leave the same log when a mirror restarts, for each kind of source and each change to the logs since the stop.
+//   - The Java leader's histories equal the reference's, with an unmodified source too, and its comments cite the same findings.
 //
 // The checkers depend on the host's events. An event that comes too early can switch a check off without failing anything, so
 // TestEachPropertyIsExercisedUnderBothLeaders compares how often each property is checked.

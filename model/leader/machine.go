@@ -46,7 +46,7 @@ const (
 	// Fetch sends one fetch from the log end to the leader that FindSource found last. It is illegal before any has been found. It uses
 	// LongPoll, and changes nothing by itself. The reply has Fetched, Error, or rarely Failure.
 	Fetch Kind = "fetch"
-	// Refill prepares a truncation to Offset that a Fetch has asked for. The cleaner may have removed records below Offset in favour of
+	// Refill prepares a truncation to Offset, after a Fetch. The cleaner may have removed records below Offset in favour of
 	// records above it. Refill reads those from the source again, and the next Truncate restores them. It is illegal before any Fetch has
 	// succeeded. The reply has Error, Failure or neither, and comes at once if there is nothing to read.
 	Refill Kind = "refill"

@@ -44,6 +44,7 @@ type reference struct {
 type work struct {
 	ownLME      *kip1279.LME // PREPARING: how far this cluster has mirrored the source before
 	lookedUp    bool         // PREPARING: truncateTo is known
+	divergesAt  int64        // PREPARING: a divergence that the source will not report, or 0
 	truncateTo  int64        // the offset of the next truncation
 	sourceStart int64        // the source's log start offset when it reported the divergence
 	step        int          // STOPPING: the index of the current step
@@ -272,11 +273,15 @@ func (m *reference) lookedUp(in Input) {
 	m.record.SourceEpoch = max(m.record.SourceEpoch, in.SourceEpoch)
 	m.work.lookedUp = true
 	m.work.truncateTo = m.rules.Truncate(m.view.Log, latest(in.LME, m.work.ownLME)) // KIP: truncate to the LME
-	// An unmodified source reports no divergence for an epoch above its own.
-	sourceMirrors := in.SourceNumber != 0
-	if m.rules.OnlyAtDivergence && hasLME && sourceMirrors && len(m.view.Tail) > 0 {
+	switch offset, log := m.work.truncateTo, m.view.Log; {
+	case !m.rules.OnlyAtDivergence || !hasLME || len(m.view.Tail) == 0:
+	case in.SourceNumber != 0:
 		// Safeguard (promoted-before-the-recopy): the logs may agree beyond the LME, so leave it to verify to find where they differ.
 		m.work.truncateTo = math.MaxInt64
+	case log.Start < offset && offset < log.End:
+		// An unmodified source reports no divergence for an epoch above its own, so the LME stands in for one.
+		// Safeguard (cut-into-a-gap): leave the truncation to verify, which refills first.
+		m.work.divergesAt, m.work.truncateTo = offset, math.MaxInt64
 	}
 	if !m.record.Intact {
 		m.truncateToLME()
@@ -332,6 +337,9 @@ func (m *reference) verify(in Input) bool {
 // compare handles a fetch response for verify.
 func (m *reference) compare(in Input) {
 	action := m.actionFor(in)
+	if m.work.divergesAt > 0 && in.Error == "" {
+		action = kip1279.Action{Kind: kip1279.Truncate, Offset: m.work.divergesAt}
+	}
 	if action.Kind != kip1279.Retry && m.record.State == kip1279.Preparing {
 		m.verified = action.Kind == kip1279.Append
 	}
@@ -402,7 +410,9 @@ func (m *reference) refilled(in Input) {
 
 // truncated finishes any truncation.
 func (m *reference) truncated(in Input) {
-	m.mustLower = m.mustLower || in.Removed
+	if in.Removed {
+		m.mustLower, m.work.divergesAt = true, 0
+	}
 	if start := m.view.Log.Start; m.rules.OnlyAtDivergence && in.Removed && len(m.view.Tail) == 0 && start > 0 {
 		// Safeguard (alignment-truncation): the deleted batches may have diverged too, so forget their epochs and producers.
 		m.do(Command{Kind: Restart, Offset: start})

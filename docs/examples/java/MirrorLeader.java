@@ -35,6 +35,7 @@ final class MirrorLeader {
     private static final class Work {
         Lme ownLme;                          // PREPARING: how far this cluster has mirrored the source before
         boolean lookedUp;                    // PREPARING: truncateTo is known
+        long divergesAt;                     // PREPARING: a divergence that the source will not report, or 0
         long truncateTo;                     // the offset of the next truncation
         long sourceStart;                    // the source's log start offset when it reported the divergence
         StopStep step = StopStep.RECORD_LME; // STOPPING: the current step
@@ -255,11 +256,18 @@ final class MirrorLeader {
         }
         record.sourceEpoch = Math.max(record.sourceEpoch, in.sourceEpoch());
         work.lookedUp = true;
-        if (hasLme && in.sourceNumber() != 0 && !view.tail().isEmpty()) {
+        long offset = Rules.truncationOffset(view.log(), Lme.NOTHING.max(in.lme()).max(work.ownLme));
+        boolean sharesRecords = hasLme && !view.tail().isEmpty();
+        if (sharesRecords && in.sourceNumber() != 0) {
             // Safeguard (promoted-before-the-recopy): the logs may agree beyond the LME, so leave it to verify to find where they differ.
             work.truncateTo = Long.MAX_VALUE;
+        } else if (sharesRecords && view.log().start() < offset && offset < view.log().end()) {
+            // An unmodified source reports no divergence for an epoch above its own, so the LME stands in for one.
+            // Safeguard (cut-into-a-gap): leave the truncation to verify, which refills first.
+            work.divergesAt = offset;
+            work.truncateTo = Long.MAX_VALUE;
         } else {
-            work.truncateTo = Rules.truncationOffset(view.log(), Lme.NOTHING.max(in.lme()).max(work.ownLme)); // KIP: truncate to the LME
+            work.truncateTo = offset; // KIP: truncate to the LME
         }
         if (!record.intact) {
             truncateToLme();
@@ -304,6 +312,7 @@ final class MirrorLeader {
     /** Handles a fetch response for verify. */
     private void compare(Input in) {
         Rules.Action action = actionFor(in);
+        if (work.divergesAt > 0 && in.error().isEmpty()) action = new Rules.Action(Rules.ActionKind.TRUNCATE, work.divergesAt, true);
         if (action.kind() != Rules.ActionKind.RETRY && record.state == State.PREPARING) verified = action.kind() == Rules.ActionKind.APPEND;
         switch (action.kind()) {
             case RETRY -> askSourceAgain(Kind.FIND_SOURCE);
@@ -365,6 +374,7 @@ final class MirrorLeader {
     /** Finishes any truncation. */
     private void truncated(Input in) {
         mustLower |= in.removed();
+        if (in.removed()) work.divergesAt = 0;
         if (in.removed() && view.tail().isEmpty() && view.log().start() > 0) {
             // Safeguard (alignment-truncation): the deleted batches may have diverged too, so forget their epochs and producers.
             send(Command.at(Kind.RESTART, view.log().start()));
