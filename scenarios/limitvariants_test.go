@@ -20,6 +20,9 @@ func TestVariantsOfKnownLimits(t *testing.T) {
 	otherProperties := map[string][]string{
 		"chain-follows-a-paused-leader":            {"exact-cut"},
 		"replica-misses-a-marker-without-a-mirror": {"consumer-progress"},
+		"migration-write-of-a-deleted-config":      {"metadata-sync"},
+		"migration-config-write-held-up":           {"metadata-sync"},
+		"migration-sync-from-a-stale-broker":       {"metadata-sync"},
 	}
 	for _, file := range files {
 		t.Run(filepath.Base(file), func(t *testing.T) {

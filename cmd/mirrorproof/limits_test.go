@@ -13,7 +13,7 @@ import (
 // limitProperties are the properties that the known limits of hardened violate.
 var limitProperties = []string{
 	"client-records", "client-transactions", "consumer-progress", "electable-complete", "exact-cut", "group-offset", "log-matching",
-	"metadata-sync", "promoted-configs", "promotion-keeps",
+	"metadata-sync", "promotion-keeps",
 }
 
 // A known limit is recognized by its mechanism, so it excuses no defect that violates the same property.

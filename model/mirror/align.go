@@ -5,6 +5,7 @@ import (
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/kip1279"
+	"mirrorsim/model/mirror/internal/metasync"
 	"mirrorsim/model/point"
 	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
@@ -23,6 +24,8 @@ type alignment struct {
 	lme         kip1279.LME // the LME to truncate to
 	hasLME      bool        // one of the two clusters has recorded it, and the source supports mirroring
 	sourceEpoch int32       // the source's leader epoch at the lookup
+
+	pending metasync.PendingLookup // while the request in flight is DescribeConfigs
 }
 
 type alignmentStep uint8
@@ -60,6 +63,7 @@ func (a *alignment) run(l leader) {
 			l.send(l.Self, &wire.LastMirroredPositionRequest{Asker: r.Source, Mirror: l.mirror, Partition: l.id, Own: true, Correlation: n})
 		}
 	case lookUpSourceLME:
+		a.pending = metasync.PendingLookup{}
 		l.send(l.nextSourceBroker(),
 			&wire.LastMirroredPositionRequest{Asker: l.Cluster, Mirror: l.mirror, Partition: l.id, Correlation: l.request()})
 	case announceTruncation:
@@ -101,8 +105,21 @@ func (m *Manager) LookedUp(from id.Node, res *wire.LastMirroredPositionResponse,
 	case !ok:
 	case a.step == lookUpLocalLME:
 		a.localResponded(l, res)
+	case metasync.NeedsDescribeConfigs(res, env):
+		a.pending = metasync.DescribeConfigs(from, res, l.request(), env)
 	default:
 		a.sourceResponded(l, from, res)
+	}
+}
+
+// completeLookup passes the source's configs to the alignment that has asked for them, if there is one.
+func (m *Manager) completeLookup(configs *wire.DescribeConfigsResponse, env *replica.Env) {
+	for _, p := range m.partitions {
+		if a, ok := p.activity.(*alignment); ok && a.pending.Waiting() && p.wait.awaits(configs.Correlation) {
+			from, res := a.pending.Complete(configs)
+			a.sourceResponded(leader{p, env, m}, from, res)
+			return
+		}
 	}
 }
 
@@ -125,9 +142,10 @@ func (a *alignment) localResponded(l leader, res *wire.LastMirroredPositionRespo
 
 // sourceResponded decides whether it is safe to truncate. Each retry asks another source broker.
 func (a *alignment) sourceResponded(l leader, from id.Node, res *wire.LastMirroredPositionResponse) {
-	if res.Code == wire.UnsupportedVersion { // a source without mirroring has no LME
+	unmodified := res.Code == wire.UnsupportedVersion
+	if unmodified { // a source without mirroring has no LME
 		res = &wire.LastMirroredPositionResponse{Cluster: res.Cluster, LeaderEpoch: res.LeaderEpoch,
-			Epoch: record.NoPosition, Offset: record.NoPosition}
+			Epoch: record.NoPosition, Offset: record.NoPosition, Configs: res.Configs}
 	}
 	l.Out.Report(typed.LookupReturned{
 		Partition: l.id,
@@ -154,6 +172,9 @@ func (a *alignment) sourceResponded(l leader, from id.Node, res *wire.LastMirror
 	case res.Code == wire.OK && !found && l.Config.MissingRowFails(holdsRecords(l.replica.Log)):
 		l.fail(record.PositionMissing)
 	case l.manager.syncer.AwaitsConfigs(r, res.Configs, l.manager.syncEnv(l.Env)):
+		if unmodified {
+			l.source.turn-- // ask the same broker again: without versions, two that disagree would undo each other's configs forever
+		}
 		l.wait.backOff(l)
 	default:
 		l.noteSourceEpoch(res.LeaderEpoch)

@@ -80,6 +80,8 @@ func (a *alignment) Waits(l leader) string {
 	switch {
 	case a.step == lookUpLocalLME:
 		return "the local coordinators have not returned the last mirrored epoch"
+	case a.pending.Waiting():
+		return "the source has not returned the topic's configs"
 	case a.step == lookUpSourceLME:
 		return "the source has not returned the last mirrored epoch"
 	case l.side.Filling():

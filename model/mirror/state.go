@@ -99,7 +99,7 @@ func (t *transition) appendState(dst []byte) []byte {
 }
 
 func (a *alignment) appendState(dst []byte) []byte {
-	dst = append(dst, 'a', byte(a.step), flags(a.hasLocal, a.hasLME))
+	dst = a.pending.AppendState(append(dst, 'a', byte(a.step), flags(a.hasLocal, a.hasLME)))
 	return appendInts(dst, int64(a.local.Epoch), a.local.Offset, int64(a.lme.Epoch), a.lme.Offset, int64(a.sourceEpoch))
 }
 

@@ -60,8 +60,10 @@ func (m *Manager) TopicsTold(res *wire.DescribeTopicPartitionsResponse, env *rep
 	m.syncer.TopicsTold(res, m.syncEnv(env))
 }
 
-// ConfigsTold passes the source's topic configs to the metadata sync.
+// ConfigsTold passes the source's topic configs to the alignment or the metadata sync that has asked for them.
 func (m *Manager) ConfigsTold(res *wire.DescribeConfigsResponse, env *replica.Env) {
+	m.completeLookup(res, env)
+	m.hosts.ConfigsDescribed(res, m.hostEnv(env))
 	m.syncer.ConfigsTold(res, m.syncEnv(env))
 }
 

@@ -64,6 +64,8 @@ func TestClassifyAcceptsTheVariantsOfLimits(t *testing.T) {
 			want = "chain-follows-a-deposed-truncation"
 		} else if strings.HasPrefix(variant, "replica-") {
 			want = "replica-misses-an-expired-marker"
+		} else if strings.HasPrefix(variant, "migration-") {
+			want = "migration-sync-overtaken"
 		}
 		t.Run(variant, func(t *testing.T) {
 			requireOnlyLimit(t, classified(t, limitScenario("variants/"+variant), design("hardened")), want)
@@ -132,8 +134,10 @@ func TestAViolationWithoutTheMechanismIsNoLimit(t *testing.T) {
 		edits  []string
 		option string
 	}{
-		"migration-promoted-before-a-sync": {[]string{" unmodified\n", "\n"}, "config-sync=periodic"},
-		"both-compacted-after-expiry":      {[]string{" keep=1,2,3", ""}, "failover-compaction=across"},
+		"variants/migration-sync-from-a-stale-broker":  {[]string{" unmodified\n", "\n"}, "sync-recheck=none"},
+		"variants/migration-write-of-a-deleted-config": {[]string{" unmodified\n", "\n"}, "sync-recheck=none"},
+		"migration-sync-overtaken":                     {[]string{" unmodified\n", "\n"}, "sync-recheck=none"},
+		"both-compacted-after-expiry":                  {[]string{" keep=1,2,3", ""}, "failover-compaction=across"},
 	} {
 		s, d := limitScenario(name, c.edits...), design("hardened", c.option)
 		trial := newTrial(s, runner.Options{})

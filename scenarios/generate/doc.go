@@ -24,7 +24,7 @@
 //
 // A drill runs one operation at a time while a partition or a message that it needs is impaired. Some drills aim the operation's
 // requests at a new leader whose high watermark is still low, or at a coordinator that is still loading. A tenth are migrations: the
-// source is unmodified Kafka. Its configs and ACLs then change only before the start, and it is not reassigned, because no revision
+// source is unmodified Kafka. Its ACLs then change only before the start, and it is not reassigned, because no revision
 // can make those safe (see docs/proposal.md).
 //
 // # Coverage

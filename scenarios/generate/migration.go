@@ -16,12 +16,11 @@ func (d *dense) leaveSourceUnmodified() {
 }
 
 // keepWithinPromises leaves out the steps that no revision can make safe on an unmodified source. Such a source reports no versions, so
-// its configs and ACLs change only before the first start. It has Kafka's bug in the eligible leader replicas, so it is never reassigned.
+// its ACLs change only before the first start. It has Kafka's bug in the eligible leader replicas, so it is never reassigned.
+// The configs of the setup move before that start too, so that alignment has some to read.
 func (d *dense) keepWithinPromises() {
 	unsafe := func(step format.Step) bool {
 		switch a := step.Do.(type) {
-		case *format.Config:
-			return a.On == d.from
 		case *format.AlterAcl:
 			return a.On == d.from
 		case *format.Reassign:
@@ -29,6 +28,13 @@ func (d *dense) keepWithinPromises() {
 		}
 		return false
 	}
-	first := slices.DeleteFunc(slices.Clone(d.s.Steps[:d.setup]), func(step format.Step) bool { return !unsafe(step) })
-	d.s.Steps = append(first, slices.DeleteFunc(d.s.Steps, unsafe)...)
+	var first, setup []format.Step
+	for _, step := range d.s.Steps[:d.setup] {
+		if config, ok := step.Do.(*format.Config); unsafe(step) || ok && config.On == d.from {
+			first = append(first, step)
+		} else {
+			setup = append(setup, step)
+		}
+	}
+	d.s.Steps = slices.Concat(first, setup, slices.DeleteFunc(d.s.Steps[d.setup:], unsafe))
 }

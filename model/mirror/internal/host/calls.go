@@ -5,6 +5,7 @@ import (
 
 	"mirrorsim/model/id"
 	"mirrorsim/model/leader"
+	"mirrorsim/model/mirror/internal/metasync"
 	"mirrorsim/model/node"
 	"mirrorsim/model/point"
 	"mirrorsim/model/record"
@@ -31,6 +32,8 @@ type call struct {
 	forSideLog bool    // Fetch, Refill: the attempt in flight reads below the log end
 	token      int64   // LowerOffsets: the fencing token
 	acked      uint64  // LowerOffsets: a bit for each partition of __consumer_offsets that has answered
+
+	pending metasync.PendingLookup // LookUp: while the request in flight is DescribeConfigs
 }
 
 func (p partition) startCall(c leader.Command) {

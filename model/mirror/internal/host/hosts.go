@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"mirrorsim/model/id"
+	"mirrorsim/model/leader"
 	"mirrorsim/model/metadata"
 	"mirrorsim/model/node"
 	"mirrorsim/model/point"
@@ -100,6 +101,18 @@ func (s *Hosts) Responded(from id.Node, x id.Partition, correlation uint32, res 
 		s.run(h, env)
 	}
 	return h != nil
+}
+
+// ConfigsDescribed passes the source's configs to the host whose lookup has asked for them, if there is one.
+func (s *Hosts) ConfigsDescribed(configs *wire.DescribeConfigsResponse, env Env) {
+	for _, h := range s.list {
+		if c := h.call(leader.LookUp); c != nil && c.pending.Waiting() && c.correlation == configs.Correlation {
+			from, res := c.pending.Complete(configs)
+			h.with(env).lookedUp(c, from, res)
+			s.run(h, env)
+			return
+		}
+	}
 }
 
 // run lets h continue until it has nothing to do or reaches a failpoint. A host at a failpoint only queues its inputs.

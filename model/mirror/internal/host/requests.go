@@ -6,6 +6,7 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/internal/plain"
 	"mirrorsim/model/leader"
+	"mirrorsim/model/mirror/internal/metasync"
 	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
@@ -22,6 +23,7 @@ func (p partition) attempt(c *call) {
 	case leader.LookUpOwn:
 		p.lookUpOwn(c)
 	case leader.LookUp:
+		c.pending = metasync.PendingLookup{}
 		p.send(p.nextSourceBroker(),
 			&wire.LastMirroredPositionRequest{Asker: p.Cluster, Mirror: p.mirror, Partition: p.id, Correlation: p.expect(c, timeout)})
 	case leader.FindSource:

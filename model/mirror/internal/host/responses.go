@@ -9,6 +9,7 @@ import (
 	"mirrorsim/model/internal/plain"
 	"mirrorsim/model/kip1279"
 	"mirrorsim/model/leader"
+	"mirrorsim/model/mirror/internal/metasync"
 	"mirrorsim/model/point"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
@@ -26,9 +27,12 @@ func (p partition) responded(from id.Node, correlation uint32, body wire.Body) {
 	case *wire.WriteMirrorStatesResponse:
 		p.written(c, res)
 	case *wire.LastMirroredPositionResponse:
-		if c.Kind == leader.LookUpOwn {
+		switch {
+		case c.Kind == leader.LookUpOwn:
 			p.lookedUpOwn(c, res)
-		} else {
+		case metasync.NeedsDescribeConfigs(res, p.Env.Env):
+			c.pending = metasync.DescribeConfigs(from, res, p.expect(c, p.Settings.FetchTimeout), p.Env.Env)
+		default:
 			p.lookedUp(c, from, res)
 		}
 	case *wire.MetadataResponse:
@@ -111,9 +115,10 @@ func (p partition) lookedUpOwn(c *call, res *wire.LastMirroredPositionResponse) 
 }
 
 func (p partition) lookedUp(c *call, from id.Node, res *wire.LastMirroredPositionResponse) {
-	if res.Code == wire.UnsupportedVersion { // a source without mirroring has no LME
+	unmodified := res.Code == wire.UnsupportedVersion
+	if unmodified { // a source without mirroring has no LME
 		res = &wire.LastMirroredPositionResponse{Cluster: res.Cluster, LeaderEpoch: res.LeaderEpoch,
-			Epoch: record.NoPosition, Offset: record.NoPosition}
+			Epoch: record.NoPosition, Offset: record.NoPosition, Configs: res.Configs}
 	}
 	p.Out.Report(typed.LookupReturned{
 		Partition: p.id,
@@ -131,7 +136,12 @@ func (p partition) lookedUp(c *call, from id.Node, res *wire.LastMirroredPositio
 	switch {
 	case failure != "":
 		p.answer(leader.Input{Kind: c.Kind, Failure: failure})
-	case res.Code != wire.OK, p.AwaitsConfigs(p.mirror, res, p.Env.Env):
+	case res.Code != wire.OK:
+		p.backOff(c)
+	case p.AwaitsConfigs(p.mirror, res, p.Env.Env):
+		if unmodified {
+			p.source.turn-- // ask the same broker again: without versions, two that disagree would undo each other's configs forever
+		}
 		p.backOff(c)
 	default:
 		p.seen.alignmentDue = p.seen.state == record.Preparing

@@ -40,6 +40,7 @@ func (s *Hosts) AppendState(dst []byte) []byte {
 			d.text(string(c.Kind))
 			d.ints(int64(c.attempts), c.token, int64(c.acked))
 			d.bools(c.inFlight, c.forSideLog)
+			dst = c.pending.AppendState(dst)
 		}
 		dst = h.side.AppendState(binary.AppendUvarint(dst, uint64(d)))
 	}

@@ -24,6 +24,9 @@
 // source cluster. For a group offset, it is the source coordinator's epoch and the commit's offset in __consumer_offsets, stored with
 // the synced offset.
 //
+// An unmodified source reports no versions. The sync of topics, configs and ACLs then stays with one source broker until a request to it
+// times out. A stale broker delays changes for as long as it is stale, and can undo one only after the sync has switched to it.
+//
 // # A pause during an alignment
 //
 // A pause can be accepted because the stored state is still MIRRORING from an earlier run. The new run's alignment then happens while

@@ -45,7 +45,7 @@ func (m *Syncer) syncTopics(x id.Mirror, env Env) {
 	for len(m.turns) <= int(x) {
 		m.turns = append(m.turns, 0)
 	}
-	m.turns[x]++ // another broker each time: one of them may be down, or its metadata old
+	m.turns[x]++ // another broker each time, but see passDone: one of them may be down, or its metadata old
 	p := &pass{mirror: x, server: r.Bootstrap[int(m.turns[x])%len(r.Bootstrap)]}
 	i := 0
 	for i < len(m.passes) && m.passes[i].mirror < x {
@@ -206,6 +206,10 @@ func (m *Syncer) passDone(p *pass, env Env) {
 		// Nothing differs, but an older version may. An empty request makes the controller store this one.
 		env.Out.Send(env.Controller,
 			&wire.IncrementalAlterConfigsRequest{Mirror: p.mirror, Synced: p.version, Client: env.Self, Correlation: env.NextCorrelation()})
+	}
+	if env.Config.VersionsSync() && p.version.Offset == 0 {
+		// An unmodified source reports no version. One broker's metadata only moves forward, so ask this one for as long as it responds.
+		m.turns[p.mirror]--
 	}
 	env.Out.Report(typed.MirrorSynced{Mirror: p.mirror, Source: p.server, Requests: p.changes}.Pack())
 	m.EndPass(p.mirror, env)

@@ -68,18 +68,13 @@ var limits = []Limit{
 		evidence:   all(skipsNewRecords, (*scene).asksDeposedCoordinator),
 	},
 	{
-		Name:       "migration-promoted-before-a-sync",
-		Title:      "A copy of an unmodified source is promoted before the first metadata sync",
-		Harm:       "misconfiguration",
-		properties: []string{"promoted-configs"},
-		evidence:   all(says("was promoted"), (*scene).hasUnmodifiedSource, (*scene).promotedBeforeSync),
-	},
-	{
 		Name:       "migration-sync-overtaken",
-		Title:      "A delayed sync from an unmodified source restores older metadata",
+		Title:      "A delayed or stale response from an unmodified source restores older metadata",
 		Harm:       "bookkeeping",
 		properties: []string{"metadata-sync"},
-		evidence:   all(says("had already applied newer metadata"), (*scene).hasUnmodifiedSource, (*scene).syncWasHeldUp),
+		evidence: all((*scene).hasUnmodifiedSource, either(
+			all(says("had already applied newer metadata"), either((*scene).syncWasHeldUp, (*scene).sourceReportedReplacedValue)),
+			all(either(says("had already applied newer metadata"), says("is not the source's value")), (*scene).configWriteWasOvertaken))),
 	},
 }
 

@@ -1,9 +1,13 @@
 package mechanism
 
 import (
+	"slices"
+
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
+	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
 )
 
 // revealing returns the event at which the checker found the violation, or nil.
@@ -26,23 +30,72 @@ func (s *scene) syncsOf(of *event.Event) test {
 	}
 }
 
-// promotedBeforeSync: no sync was completed between the topic's start and the stop that revealed the violation.
-func (s *scene) promotedBeforeSync() bool {
-	stop := s.revealing()
-	intents := s.history.before(stop).where(by(stop.Node), is(func(intent typed.IntentChanged) bool {
-		return intent.Topic == stop.Partition.Topic
-	}))
-	if previousStop := intents.last(desired(record.WantStopped)); previousStop != nil {
-		intents = intents.after(previousStop)
-	}
-	start := intents.first(desired(record.WantMirroring))
-	return start != nil && !s.history.after(start).has(s.syncsOf(stop))
-}
-
 // syncWasHeldUp: a fault has delayed or repeated a message, or two brokers have run the mirror's sync. Without either, syncs are applied
 // in the order in which they read the source.
 func (s *scene) syncWasHeldUp() bool {
 	syncs := s.history.where(s.syncsOf(s.revealing()))
 	moved := syncs.has(func(e *event.Event) bool { return e.Node != syncs[0].Node })
 	return moved || s.history.has(is(func(caught typed.Caught) bool { return caught.Became != event.Lost }))
+}
+
+// delivery is a message of a metadata sync: a source broker's configs or ACLs, or a config write.
+type delivery struct {
+	at       id.Duration
+	from, to id.Node
+	body     wire.Body
+}
+
+// sourceReportedReplacedValue: the sync wrote a value that a source broker reported after its cluster had replaced that value. The broker
+// had stale metadata, or its response was overtaken.
+func (s *scene) sourceReportedReplacedValue() bool {
+	replaced, write := s.cited(s.Events[0]), s.revealing()
+	return replaced != nil && slices.ContainsFunc(s.deliveries, func(d delivery) bool {
+		return d.at > replaced.At && s.clusterOf(d.from) == s.clusterOf(replaced.Node) && s.clusterOf(d.to) == s.clusterOf(write.Node) &&
+			d.reports(write)
+	})
+}
+
+// configWriteWasOvertaken: a broker read the value from the source and sent the write, and it or another broker had read the source's
+// configs again by the time that the write arrived. A broker's correlation ids give the order in which it sent its requests.
+func (s *scene) configWriteWasOvertaken() bool {
+	write := s.revealing()
+	if write.Kind != event.ConfigChanged {
+		return false
+	}
+	for i, sent := range slices.Backward(s.deliveries) {
+		req, ok := sent.body.(*wire.IncrementalAlterConfigsRequest)
+		if !ok || req.Mirror != write.Mirror || s.clusterOf(sent.to) != s.clusterOf(write.Node) || !hasConfig(req.Changes, write) {
+			continue
+		}
+		var readBefore, readAgain bool
+		for _, d := range s.deliveries[:i] {
+			switch res, ok := d.body.(*wire.DescribeConfigsResponse); {
+			case !ok || s.clusterOf(d.to) != s.clusterOf(sent.from):
+			case d.to != sent.from || res.Correlation > req.Correlation:
+				readAgain = true
+			case d.reports(write):
+				readBefore, readAgain = true, false
+			}
+		}
+		return readBefore && readAgain
+	}
+	return false
+}
+
+// reports tells whether d is a response that has the config or ACL as the event has set it.
+func (d delivery) reports(write *event.Event) bool {
+	switch res := d.body.(type) {
+	case *wire.DescribeConfigsResponse:
+		return write.Kind == event.ConfigChanged && hasConfig(res.Configs, write)
+	case *wire.DescribeAclsResponse:
+		change, ok := typed.Unpack(write).(typed.AclChanged)
+		return ok && slices.ContainsFunc(res.Acls, func(a record.Acl) bool { return a.Word() == change.ACL }) == change.Added
+	}
+	return false
+}
+
+// hasConfig reports whether configs has the value that a ConfigChanged has set.
+func hasConfig(configs []wire.TopicConfig, write *event.Event) bool {
+	c := typed.AsConfigChanged(write)
+	return slices.Contains(configs, wire.TopicConfig{Topic: c.Topic, Key: c.Config.String(), Value: record.ConfigText(c.Config, c.Value)})
 }

@@ -5,6 +5,8 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 )
@@ -32,6 +34,7 @@ func sceneOf(s *format.Scenario, o runner.Options, p runner.Problem) (*scene, er
 	}
 	rec := &recorder{problem: p}
 	o.Story = &runner.Hooks{Start: rec.start}
+	o.Deliver = rec.delivered
 	r, err := runner.Run(s, o)
 	if err != nil {
 		return nil, err
@@ -41,7 +44,7 @@ func sceneOf(s *format.Scenario, o runner.Options, p runner.Problem) (*scene, er
 		return nil, nil
 	}
 	scene := newScene(rec.history, r.Ledger, p.Property, v, rec.complete)
-	scene.clusters = s.Clusters
+	scene.clusters, scene.deliveries = s.Clusters, rec.deliveries
 	return scene, nil
 }
 
@@ -50,6 +53,17 @@ type recorder struct {
 	problem  runner.Problem
 	history  events
 	complete bool
+
+	deliveries []delivery
+}
+
+func (rec *recorder) delivered(at id.Duration, from, to id.Node, body wire.Body) {
+	switch body.(type) {
+	case *wire.DescribeConfigsResponse, *wire.DescribeAclsResponse, *wire.IncrementalAlterConfigsRequest:
+		if !rec.complete {
+			rec.deliveries = append(rec.deliveries, delivery{at, from, to, body})
+		}
+	}
 }
 
 func (rec *recorder) start(r *runner.Execution) {
