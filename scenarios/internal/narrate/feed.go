@@ -31,6 +31,7 @@ type Feed struct {
 	faulty   map[[2]id.Node]bool // the links that are down or slow
 	aborting map[id.Node]bool    // the producers that have asked to abort their transaction
 	links    Line                // not emitted yet
+	fetcher  event.Event         // the latest MirrorFetched or Truncated
 }
 
 // NewFeed returns a feed for nodes that belong to the given clusters. emit must copy what it keeps.
@@ -57,9 +58,9 @@ func (f *Feed) Add(l *checkers.Ledger, e *event.Event) {
 			line.Remark = ", the first of a range that only this cluster uses (stop-bump=own-era)"
 		}
 	case event.StartMoved:
-		if moved := typed.AsStartMoved(e); l != nil && l.Expired && moved.LogStart > moved.LogStartBefore {
-			line.Remark = " (past retention.ms)"
-		}
+		line.Remark = logStartRemark(l, e, &f.fetcher)
+	case event.MirrorFetched, event.Truncated:
+		f.fetcher = *e
 	case event.StopStepDone:
 		if l != nil && typed.AsStopStepDone(e).Step == protocol.StepTransactions {
 			line.Remark = openTransactionRemark(l, e.Node, e.Partition)
