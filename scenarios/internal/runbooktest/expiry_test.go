@@ -15,6 +15,10 @@ func (b *builder) pass(length hours) {
 	for _, p := range b.active().partitions() {
 		l := b.active().logs[p]
 		s.mayDelete = append(s.mayDelete, l.serials(0, b.retainedFrom(l, b.recordLife()))...)
+		if b.policy != deleteOnly {
+			s.mayDelete = append(s.mayDelete, l.supersededFrom(0)...)
+			s.deletes = append(s.deletes, l.supersededFrom(l.start)...)
+		}
 		s.deletes = append(s.deletes, b.expireTombstones(p)...)
 		s.deletes = append(s.deletes, b.expireRecords(l)...)
 	}
