@@ -40,6 +40,7 @@ func (l *Ledger) foldAdmin(e *event.Event) {
 		l.foldDescribed(l.Cluster(e.Node), typed.AsMirrorDescribed(e))
 	case event.LogCleaned:
 		l.foldDeletionCalled(l.Cluster(e.Node), typed.AsLogCleaned(e))
+		l.foldRetentionCheck(l.Cluster(e.Node), typed.AsLogCleaned(e))
 	}
 }
 

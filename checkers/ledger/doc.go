@@ -182,7 +182,8 @@
 // when STOPPED takes effect, and the batches that the source had and the destination lacks are listed then. Other batches are listed when
 // they get their fate. A batch stops counting as lost once the active cluster holds it again.
 //
-//   - Events: those of the committed history and the mirror state; LogCleaned and AdminReturned for DeleteRecords.
+//   - Events: those of the committed history and the mirror state; LogCleaned for retention checks, and with AdminReturned for
+//     DeleteRecords.
 //   - Files: reportlosses.go records failovers and the active cluster, and losslist.go has the list. report.go builds a [LossReport] from
 //     the account, categories.go lists its categories, and reporttext.go prints it.
 //     Four files each find special cases. reporttransactions.go: reversed and hanging

@@ -5,6 +5,8 @@ import (
 
 	"mirrorsim/checkers/internal/account"
 	"mirrorsim/checkers/internal/retention"
+	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -22,9 +24,18 @@ func (t *Topic) intendedPolicy(c id.Cluster) retention.Policy {
 	}
 }
 
-// outlived reports whether the configs of cluster c let retention delete w by now.
+// foldRetentionCheck notes a retention check on cluster c.
+func (l *Ledger) foldRetentionCheck(c id.Cluster, cleaned typed.LogCleaned) {
+	requested := cleaned.Op != 0
+	if pt := l.Seek(cleaned.Partition); pt != nil && !requested && cleaned.Cleaning == event.DeleteBefore {
+		pt.In[c].check = retention.Check{At: l.Now, Policy: l.Topics[pt.Topic].policy(c)}
+	}
+}
+
+// outlived reports whether the configs of cluster c let retention delete w by now, or did at the check that its leader has yet to finish.
 func (l *Ledger) outlived(pt *Part, c id.Cluster, w *account.Write) bool {
-	return l.Topics[pt.Topic].policy(c).Deletes(l.Now - w.Timestamp)
+	now := retention.Check{At: l.Now, Policy: l.Topics[pt.Topic].policy(c)}
+	return now.Deletes(w.Timestamp) || pt.In[c].check.Deletes(w.Timestamp)
 }
 
 // compactsUnlikeProduction reports whether the configs of cluster c compact the topic, and those of production do not.

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/internal/account"
+	"mirrorsim/checkers/internal/retention"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -131,6 +132,9 @@ func (l *Ledger) bookStartMoving(pt *Part, broker id.Node, s *Shadow, start int6
 			l.ExpiredEarly = l.ExpiredEarly || deletion.Unintended
 			w.Delete(deletion)
 		}
+	}
+	if s.Role == Leading {
+		pt.In[c].check = retention.Check{}
 	}
 }
 

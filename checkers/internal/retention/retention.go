@@ -46,6 +46,17 @@ func (p Policy) cleanup() string {
 	return record.ConfigText(record.CleanupPolicy, p.CleanupPolicy.Number)
 }
 
+// Check is a retention check. A paused or slow leader finishes it later, by the configs that it began with. The zero value is no check.
+type Check struct {
+	At     id.Duration
+	Policy Policy
+}
+
+// Deletes reports whether the check may delete a record with that timestamp.
+func (c Check) Deletes(timestamp id.Duration) bool {
+	return c != Check{} && c.Policy.Deletes(c.At-timestamp)
+}
+
 // TombstoneExpired reports whether the cleaner may remove a tombstone of that age, given the topic's delete.retention.ms.
 func TombstoneExpired(deleteRetentionMs Config, age id.Duration) bool {
 	return deleteRetentionMs.passed(age, defaultDeleteRetentionMs)
