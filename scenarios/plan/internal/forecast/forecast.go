@@ -230,7 +230,7 @@ func (f *Forecast) film(c *course, t timeline, pace *pace, frames []frame) []fra
 		x, parted := &t[i], c.common
 		c.advance(x, pace.limits[x.step])
 		if x.kind != flowing || x.seconds > 0 || i == len(t)-1 {
-			frames = append(frames, frame{phase: x, logs: c.logs, parted: parted, slowed: c.slowed})
+			frames = append(frames, frame{phase: x, logs: c.logs, parted: parted, slowed: c.slowed, stable: c.stableAtSync(x)})
 		}
 	}
 	reach := c.common

@@ -13,6 +13,7 @@ type frame struct {
 	parted float64 // where the logs parted before the phase
 	reach  float64 // how far the logs will agree before either is truncated
 	slowed bool    // a mirror was behind when it last copied, and might be faster
+	stable float64 // at a sync: the lowest last stable offset that the mirror can have
 }
 
 // Resumption is how a consumer finds its position.
@@ -245,6 +246,14 @@ func (r *reader) sync(f *frame, c int) {
 			return // no record precedes it, so it has no epoch
 		}
 		x.Commit = Commit{f.high[c], c, math.Inf(1), Yes, -1}
+	}
+	// The last stable offset never falls below an offset that an earlier sync has stored.
+	stable := max(f.stable, r.commits[c].Offset)
+	if f.kind == syncing && config.FencesOffsets() && !r.world.high(NextSync) && x.Offset > stable {
+		if stable <= f.start[c] {
+			return
+		}
+		x.Commit = Commit{stable, c, math.Inf(1), Yes, -1}
 	}
 	if x.Offset < f.start[c] && config.OffsetAtLeast(int64(x.Offset), int64(f.start[c])) > int64(x.Offset) {
 		x.Commit = Commit{f.start[c], c, math.Inf(1), No, -1}

@@ -44,6 +44,18 @@ func (c *course) transactionRate(cluster, step int) (sum float64) {
 	return sum
 }
 
+// stableAtSync returns the lowest last stable offset that the mirror can have if x is a sync, and otherwise 0.
+func (c *course) stableAtSync(x *phase) float64 {
+	if x.kind != syncing {
+		return 0
+	}
+	open := c.abort(1 - x.cluster)
+	if open.Unbounded {
+		return c.start[x.cluster]
+	}
+	return c.high[x.cluster] - open.Aborted
+}
+
 // abort bounds the records of a source that are in open transactions on its mirror.
 func (c *course) abort(source int) (r Removal) {
 	stable := c.LastStable[1-source]
