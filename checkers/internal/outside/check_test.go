@@ -364,7 +364,7 @@ func TestSuiteExcusesOnlyRealDamage(t *testing.T) {
 		{harmful, true, checkers.Violated},
 		{harmful, false, checkers.NotPromised},
 	} {
-		r := play(t, c.steps)
+		r := play(t, "config t on A retention.ms=-1\n"+c.steps) // or the check after a restart empties the log
 		if c.lose {
 			setBatch(&r.all[r.polled(r.log(source, leader))[1].Index], &record.Batch{Base: 1, Last: 1})
 		}
