@@ -21,6 +21,7 @@ const (
 	timers
 )
 
+// String returns the name of the timer in a sentence.
 func (t Timer) String() string { return [timers]string{"retention check", "metadata sync"}[t] }
 
 // aim is the time from a step to the timer, for an answer that aims at the step.
