@@ -59,7 +59,18 @@ func (s *scene) readsDeposedLeader() bool {
 	if cut == nil || cut.Node == broker || earlier.after(cut).has(by(broker), truncationOf(skipped)) {
 		return false
 	}
-	return earlier.registeredLeader() != broker
+	return earlier.registeredLeader() != broker && !s.resumesFromLoweredOffset(e)
+}
+
+// resumesFromLoweredOffset reports whether the group has since replaced the position of a read by an offset that a leader has lowered.
+// Such an offset keeps its epoch, from which the consumer must detect the truncation.
+func (s *scene) resumesFromLoweredOffset(read *event.Event) bool {
+	lowering := s.here.after(read).first(is(func(commit typed.OffsetStored) bool {
+		return commit.Origin == record.CommitLower && commit.Group == read.Node
+	}))
+	return lowering != nil && s.history.after(lowering).has(by(read.Node), is(func(fetch typed.OffsetFetched) bool {
+		return fetch.Partition == s.partition && fetch.Cluster == s.cluster && fetch.Offset == typed.AsOffsetStored(lowering).Offset
+	}))
 }
 
 // asksDeposedCoordinator: the group fetched an offset above the skipped one after its coordinator had lowered it, and at that lowering
