@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"slices"
 
+	"mirrorsim/checkers/internal/retention"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 )
@@ -294,8 +295,9 @@ func (cp *ClusterPart) appendState(dst []byte) []byte {
 		flagBits(cp.Registered, cp.recovering.called > cp.moved))
 	dst = Words(dst, uint64(h.removedStart), uint64(cp.unmirrored), uint64(cp.highestStart),
 		uint64(uint16(cp.Failure.past))<<16|uint64(cp.Failure.steady)<<8|id.Bit64(cp.Copy))
-	if check := cp.check; check.At > 0 {
-		dst = Words(dst, uint64(check.At), uint64(check.Policy.RetentionMs.Number), uint64(check.Policy.CleanupPolicy.Number))
+	if cp.check != (retention.Check{}) {
+		limit, cleanup := cp.check.Policy.RetentionMs, cp.check.Policy.CleanupPolicy
+		dst = Words(dst, uint64(cp.check.At), uint64(limit.Number), uint64(cleanup.Number), flagBits(limit.Set, cleanup.Set))
 	}
 	for _, d := range cp.deleting {
 		dst = Words(dst, uint64(d.before), uint64(d.reached))
