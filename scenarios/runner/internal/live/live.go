@@ -132,7 +132,7 @@ func (r phase) upForGood(core id.Set) []bool {
 	return up
 }
 
-// settleNodes takes down for good what is not to be up, mends the links between the other nodes, and starts those that
+// settleNodes takes down for good what is not to be up, heals the links between the other nodes, and starts those that
 // are down.
 func (r phase) settleNodes(up []bool) {
 	for n := range up {
