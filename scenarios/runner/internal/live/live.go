@@ -8,6 +8,7 @@ import (
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner/internal/filter"
 	"mirrorsim/sim"
 )
 
@@ -35,7 +36,7 @@ func (r phase) converge(core id.Set, within id.Duration, keepMinISR bool, ready 
 		r.settleNodes(r.upForGood(core))
 		pending := r.Ledger().Pending(core)
 		end := phaseEnd(pending, limit, within)
-		if ready() && len(pending) == 0 || r.Sim().Now() >= end || r.Ended() {
+		if ready() && filter.ExclusionsSettled(r) && len(pending) == 0 || r.Sim().Now() >= end || r.Ended() {
 			break
 		}
 		r.awaitEvent(end)

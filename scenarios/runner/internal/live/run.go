@@ -6,7 +6,6 @@ import (
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner/internal/calls"
 	"mirrorsim/scenarios/runner/internal/env"
-	"mirrorsim/scenarios/runner/internal/filter"
 )
 
 // Run is what the liveness phase needs of a run.
@@ -46,7 +45,7 @@ type phase struct{ Run }
 // Step runs the liveness phase of a live step, and its read-back.
 func Step(run Run, a *format.Live) {
 	r := phase{run}
-	core, judged := r.converge(r.core(a), a.Limit(), a.ReadBack, func() bool { return filter.ExclusionsSettled(r) })
+	core, judged := r.converge(r.core(a), a.Limit(), a.ReadBack, func() bool { return true })
 	switch {
 	case !judged && !r.Ended():
 		r.CutShort("it had already violated " + checkers.NoHotLoop.String() + "; liveness and the read-back were not checked")
