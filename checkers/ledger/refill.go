@@ -62,7 +62,11 @@ func (l *Ledger) refoldTransactions(s *Shadow, from int, e *event.Event) {
 	s.Reset = (&Shadow{Log: s.Log[:from]}).lastReset()
 	s.cutTransactions(s.Log[from].Batch.Base)
 	for _, x := range s.Log[from:] {
-		if b := x.Now; b != nil && (b.Transactional || b.Control == record.MirrorPidReset) {
+		b := x.Now
+		if b == nil && !x.Copied && x.Batch.Transactional && !x.Batch.IsData() && len(s.BatchesEndedBy(x.Batch)) == 0 {
+			b = x.Batch // the marker has expired after all its records, so the transaction does not reopen
+		}
+		if b != nil && (b.Transactional || b.Control == record.MirrorPidReset) {
 			s.foldTransaction(b, x.Index, e.At, l.Topology.ResetClosesTransactions)
 		}
 	}

@@ -99,7 +99,7 @@ func (l *Log) replayFrom(offset int64) {
 	f := l.files
 	l.deleteSnapshots(func(at int64) bool { return at > offset })
 	l.truncateAborted(offset)
-	l.state = l.stateAt(offset)
+	l.state = l.stateBeforeRefill(offset)
 	l.unreplicated = without(l.unreplicated, func(t transaction) bool { return t.marker >= offset })
 	segments := slices.DeleteFunc(slices.Clone(f.Segments), func(base int64) bool { return base <= offset })
 	var unreported node.Effects // the history already has the events of these batches
@@ -113,4 +113,19 @@ func (l *Log) replayFrom(offset int64) {
 		l.takeSnapshot(base, &l.state)
 	}
 	l.markReplicated(l.hw)
+}
+
+// stateBeforeRefill returns the producer state at offset. It uses no snapshot that has an open transaction: the cleaner or retention
+// may have removed that transaction's marker since, and the replay would leave it open forever.
+func (l *Log) stateBeforeRefill(offset int64) producerState {
+	state, from := l.loadSnapshot(offset)
+	if len(state.Open) > 0 {
+		state, from = producerState{}, 0
+	}
+	l.scanSegments(from, func(b *record.Batch) {
+		if b.Last < offset {
+			state.apply(b, l.rules)
+		}
+	})
+	return state
 }
