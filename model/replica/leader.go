@@ -171,9 +171,13 @@ func (r *Replica) AppendMirrored(b *record.Batch, env *Env) {
 
 // dropUnusedEpochs implements unused-epoch=drop before b is appended to a mirrored log: it removes higher epochs that have no records.
 // An empty log is restarted, because recovery would find those epochs again in the deleted part of its active segment.
+// follower-restart=no-overlap restarts a log whose deleted batches have such an epoch too: they are no part of the new history.
 func (r *Replica) dropUnusedEpochs(b *record.Batch, env *Env) {
 	switch l := r.Log; {
-	case !r.mirrored || !env.Config.DropsUnusedEpoch():
+	case !r.mirrored:
+	case env.Config.RestartsWithoutOverlap() && l.Start() == l.End() && b.LeaderEpoch < l.DeletedEpoch():
+		l.RestartAt(l.End(), r.Reg.LeaderEpoch, env.Out)
+	case !env.Config.DropsUnusedEpoch():
 	case b.LeaderEpoch >= max(l.LatestEpoch(), l.DeletedEpoch()):
 	case l.Start() == l.End() && l.Start() > 0:
 		l.RestartAt(l.End(), r.Reg.LeaderEpoch, env.Out)
