@@ -7,6 +7,7 @@ import (
 	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/checkers/internal/production"
+	"mirrorsim/checkers/internal/retention"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -221,6 +222,8 @@ func (a *audit) fate(w *account.Write, c id.Cluster) AccountEntry {
 		return a.entry(w, c, account.Superseded, "")
 	case found == cleaned && w.Tombstone() && (log.servesOlderValue(w) || a.leftValueOnMirror(w, c)):
 		return a.entry(w, c, account.TombstoneExpired, "")
+	case found == cleaned && len(removals) > 0 && removals[0].fate == account.Unexplained && a.tombstoneExpired(w, c):
+		return a.entry(w, c, account.Deleted, "")
 	case len(removals) > 0:
 		return a.removed(w, c, removals[0])
 	case found == cleaned && w.Tombstone():
@@ -236,6 +239,12 @@ func (a *audit) superseded(w *account.Write, c id.Cluster) bool {
 		return false
 	}
 	return a.logs[c].supersedes(w) && (!w.LeftBehind.Has(c) || !a.logs[c].servesOlderValue(w))
+}
+
+// tombstoneExpired reports whether w is a tombstone that the cleaner of cluster c may have removed by its age, without a newer record.
+func (a *audit) tombstoneExpired(w *account.Write, c id.Cluster) bool {
+	limit := a.Topics[a.pt.Topic].Config(c, record.DeleteRetentionMs).value()
+	return w.Tombstone() && retention.TombstoneExpired(limit, a.Now-w.Timestamp)
 }
 
 // leftValueOnMirror reports whether production removed the tombstone w before a mirror that had a value of its key had copied it.

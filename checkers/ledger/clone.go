@@ -246,6 +246,10 @@ func (s *Shadow) appendState(dst []byte) []byte {
 			}
 		}
 	}
+	if s.check != (retention.Check{}) {
+		limit, cleanup := s.check.Policy.RetentionMs, s.check.Policy.CleanupPolicy
+		dst = Words(dst, uint64(s.check.At), uint64(limit.Number), uint64(cleanup.Number), flagBits(limit.Set, cleanup.Set))
+	}
 	for _, x := range s.corruptions {
 		dst = Words(dst, uint64(x.base)<<1|id.Bit64(s.stillHas(x)))
 	}
@@ -294,11 +298,7 @@ func (cp *ClusterPart) appendState(dst []byte) []byte {
 		uint64(h.epoch)<<11|id.Bit64(cp.recovered > cp.moved)<<10|uint64(h.node)<<2|flagBits(h.unclean, h.dark),
 		flagBits(cp.Registered, cp.recovering.called > cp.moved))
 	dst = Words(dst, uint64(h.removedStart), uint64(cp.unmirrored), uint64(cp.highestStart),
-		uint64(uint16(cp.Failure.past))<<16|uint64(cp.Failure.steady)<<8|id.Bit64(cp.Copy))
-	if cp.check != (retention.Check{}) {
-		limit, cleanup := cp.check.Policy.RetentionMs, cp.check.Policy.CleanupPolicy
-		dst = Words(dst, uint64(cp.check.At), uint64(limit.Number), uint64(cleanup.Number), flagBits(limit.Set, cleanup.Set))
-	}
+		uint64(uint16(cp.Failure.past))<<16|uint64(cp.Failure.steady)<<8|flagBits(cp.Failure.unstored, cp.Copy))
 	for _, d := range cp.deleting {
 		dst = Words(dst, uint64(d.before), uint64(d.reached))
 	}

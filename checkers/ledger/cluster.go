@@ -5,7 +5,6 @@ import (
 	"math"
 
 	"mirrorsim/checkers/internal/committed"
-	"mirrorsim/checkers/internal/retention"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -26,8 +25,6 @@ type ClusterPart struct {
 
 	deleting     []deletion // never changed in place
 	highestStart int64      // the highest log start offset that a leader has had
-
-	check retention.Check // the latest one, until the leader has moved its log start offset
 
 	// The latest fault outside the fault model. It excuses only the damage that History records.
 	ExcusedBelow int32 // it deposed the leaders of lower epochs

@@ -19,6 +19,9 @@ type failure struct {
 	past    int16 // of Attempts, those from before the mirror last caught up. They are not failures in a row
 	counted int16 // the transitions to FAILED since Attempts was last stored as 0
 	steady  steadiness
+
+	// unstored says that the leader has asked to store FAILED, which has not been stored since. A leader that goes on has failed all the same.
+	unstored bool
 }
 
 // steadiness says how well a leader has mirrored since it last read or wrote its state.
@@ -38,9 +41,10 @@ func (f *failure) fold(stored typed.StateStored, now id.Duration) {
 	switch {
 	case stored.Attempts == 0, now == 0: // an initial state stands for failures from before the history began
 		f.counted = max(stored.Attempts, 0)
-	case stored.State == record.Failed && stored.Before != record.Failed:
+	case stored.State == record.Failed && stored.Before != record.Failed, f.unstored && stored.State != record.Failed:
 		f.counted = min(f.counted, math.MaxInt16-1) + 1
 	}
+	f.unstored = false
 	f.reason, f.Attempts = stored.Reason, stored.Attempts
 	f.guards = f.guards && f.reason == record.PositionMissing
 }
@@ -54,7 +58,10 @@ func (f *failure) foldProgress(e *event.Event) {
 		if typed.AsStateEntered(e).State == record.Mirroring {
 			f.steady = entered
 		}
-	case event.StateReadCalled, event.StateWriteCalled, event.MirrorFetchStopped:
+	case event.StateWriteCalled:
+		f.steady = unsteady
+		f.unstored = f.unstored || typed.AsStateWriteCalled(e).State == record.Failed
+	case event.StateReadCalled, event.MirrorFetchStopped:
 		f.steady = unsteady
 	case event.MirrorFetched:
 		fetch := typed.AsMirrorFetched(e)

@@ -24,18 +24,24 @@ func (t *Topic) intendedPolicy(c id.Cluster) retention.Policy {
 	}
 }
 
-// foldRetentionCheck notes a retention check on cluster c.
+// foldRetentionCheck notes a retention check on cluster c. A leader may be deposed before it finishes the check.
 func (l *Ledger) foldRetentionCheck(c id.Cluster, cleaned typed.LogCleaned) {
 	requested := cleaned.Op != 0
-	if pt := l.Seek(cleaned.Partition); pt != nil && !requested && cleaned.Cleaning == event.DeleteBefore {
-		pt.In[c].check = retention.Check{At: l.Now, Policy: l.Topics[pt.Topic].policy(c)}
+	pt := l.Seek(cleaned.Partition)
+	if pt == nil || requested || cleaned.Cleaning != event.DeleteBefore {
+		return
+	}
+	for broker, s := range pt.Replicas {
+		if s != nil && s.Role == Leading && l.Cluster(id.Node(broker)) == c {
+			s.check = retention.Check{At: l.Now, Policy: l.Topics[pt.Topic].policy(c)}
+		}
 	}
 }
 
-// outlived reports whether the configs of cluster c let retention delete w by now, or did at the check that its leader has yet to finish.
-func (l *Ledger) outlived(pt *Part, c id.Cluster, w *account.Write) bool {
+// outlived reports whether the configs of cluster c let retention delete w by now, or did at the check that log s has yet to finish.
+func (l *Ledger) outlived(pt *Part, c id.Cluster, s *Shadow, w *account.Write) bool {
 	now := retention.Check{At: l.Now, Policy: l.Topics[pt.Topic].policy(c)}
-	return now.Deletes(w.Timestamp) || pt.In[c].check.Deletes(w.Timestamp)
+	return now.Deletes(w.Timestamp) || s.check.Deletes(w.Timestamp)
 }
 
 // compactsUnlikeProduction reports whether the configs of cluster c compact the topic, and those of production do not.

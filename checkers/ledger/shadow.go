@@ -4,6 +4,7 @@ import (
 	"slices"
 	"sort"
 
+	"mirrorsim/checkers/internal/retention"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -60,6 +61,8 @@ type Shadow struct {
 
 	corruptions []corruption // never changed in place
 	unrefilled  formerLog    // a response that is still in flight may have its gaps
+
+	check retention.Check // the latest one that began while it led, until it has moved its log start offset
 }
 
 // formerLog is a log as it was until its gaps were last refilled. Its entries are never changed in place.

@@ -119,14 +119,14 @@ func (l *Ledger) bookStartMoving(pt *Part, broker id.Node, s *Shadow, start int6
 	for below, i := pt.book.Between(s.Start, start), 0; s.Role == Leading && i < len(below); i++ {
 		if found, _ := log.find(&below[i]); found != absent {
 			removed = append(removed, &below[i])
-			l.Expired = l.Expired && (found == cleaned || l.outlived(pt, c, &below[i]))
+			l.Expired = l.Expired && (found == cleaned || l.outlived(pt, c, s, &below[i]))
 		}
 	}
 	readOnly := l.Topics[pt.Topic].Seen[broker] != record.WantNone && s.Knows && s.Known != record.Stopped
 	byRetention := l.Expired && !readOnly && len(pt.In[c].deleting) == 0
 	l.ExpiredEarly = false
 	for _, w := range removed {
-		if !readOnly || l.outlived(pt, c, w) {
+		if !readOnly || l.outlived(pt, c, s, w) {
 			deletion := l.deletionOf(pt, c, w)
 			deletion.Unintended = byRetention && !l.Topics[pt.Topic].intendedPolicy(c).Deletes(l.Now-w.Timestamp)
 			l.ExpiredEarly = l.ExpiredEarly || deletion.Unintended
@@ -134,7 +134,7 @@ func (l *Ledger) bookStartMoving(pt *Part, broker id.Node, s *Shadow, start int6
 		}
 	}
 	if s.Role == Leading {
-		pt.In[c].check = retention.Check{}
+		s.check = retention.Check{}
 	}
 }
 

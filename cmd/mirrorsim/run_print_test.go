@@ -99,11 +99,12 @@ func TestFailuresFitOneScreen(t *testing.T) {
 	}
 }
 
-// A copies offset 5 from B after the violation, so its final log differs from the one shown.
+// A's high watermark reaches 6 after the violation, so its final log differs from the one shown.
 func TestLogsAreThoseOfTheViolation(t *testing.T) {
 	for _, flags := range []string{"", "--quiet"} {
 		_, out, _ := command(strings.Fields("run cut-into-a-gap --protocol aligned " + flags)...)
-		wantInOrder(t, out, "VIOLATED exact-cut", "compaction removes batch 3", "truncates from offset 8 to 5", "Logs at", "A/t-0 a0  0-2@0   ")
+		wantInOrder(t, out, "VIOLATED exact-cut", "compaction removes batch 3", "truncates from offset 8 to 5", "Logs at",
+			"A/t-0 a0  0-2@0 5:reset@10  leader a0, epoch 20, HW 5")
 	}
 }
 

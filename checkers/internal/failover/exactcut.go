@@ -3,6 +3,7 @@ package failover
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/internal/fact"
@@ -22,7 +23,7 @@ type exactCut struct {
 	localLME    bool      // the leader has found an LME on its own cluster
 	mayWipe     id.Set    // the leader, if it was rightly told that there is no LME
 	rejectedAt  uint64    // the event of the source's first rejection since the last truncation or accepted fetch, or 0
-	removed     []removal // since the last accepted fetch
+	removed     []removal // since the last accepted fetch; a gap stays until the leader appends again
 }
 
 // removal is a batch that a truncation has taken from the mirror while the source had it.
@@ -52,6 +53,10 @@ func (x *exactCut) observe(f fact.Fact, r *check.Reporter) {
 		if x.rejectedAt = 0; x.unconfirmed {
 			x.unconfirmed = false
 			checkMatch(f, r)
+			x.reportBatches(&f.Head, r)
+		}
+	case *fact.Appended:
+		if f.FromSource && !f.Follower && !x.unconfirmed {
 			x.reportRemoved(&f.Head, property.NeedlessRecopy, r)
 		}
 	case *fact.Finished:
@@ -114,21 +119,33 @@ func sharedRemovals(f *fact.Truncated, since uint64) (shared []*record.Batch) {
 	return shared
 }
 
+// reportBatches is reportRemoved without the gaps, of which it keeps those that the source could fill. An accepted fetch can be what
+// makes a leader go back to refill one.
+func (x *exactCut) reportBatches(f *fact.Head, r *check.Reporter) {
+	isGap := func(g removal) bool { return g.gap >= 0 }
+	gaps := slices.DeleteFunc(slices.Clone(x.removed), func(g removal) bool { return !isGap(g) || !g.isMissing(f) })
+	x.removed = slices.DeleteFunc(x.removed, isGap)
+	x.reportRemoved(f, property.NeedlessRecopy, r)
+	x.removed = gaps
+}
+
 // reportRemoved reports the first removed record that the mirror still lacks and the source still has.
 func (x *exactCut) reportRemoved(f *fact.Head, harm property.Harm, r *check.Reporter) {
+	if len(x.removed) == 0 {
+		return
+	}
 	l, removed := f.Ledger, x.removed
 	x.removed = nil
-	source, ok := f.Source()
+	source, _ := f.Source()
 	for _, g := range removed {
-		offset, what, found := g.batch.Base, "removed "+ledger.Contents(g.batch), harm
+		if !g.isMissing(f) {
+			continue
+		}
+		what, found := "removed "+ledger.Contents(g.batch), harm
 		if g.gap >= 0 { // no fetch goes back for it
-			offset, found = g.gap, property.DataLost
+			found = property.DataLost
 			what = fmt.Sprintf("kept a gap at offset %d, where compaction had removed %s in favour of a record that is now truncated",
 				g.gap, ledger.Contents(g.batch))
-		}
-		gapTruncated := g.gap >= 0 && l.Topology.MirroredAt(f.Log(), g.batch) == nil // so the next fetch fills it
-		if !ok || !hasRecord(l, source.Log(), g, offset) || hasRecord(l, f.Log(), g, offset) || gapTruncated {
-			continue
 		}
 		v := f.Violation(g.by.Index, fmt.Sprintf("broker %s truncated %s to offset %d and %s", l.Name(g.by.Node), f, g.by.To, what),
 			fmt.Sprintf("the source %s still has that batch", source))
@@ -148,9 +165,16 @@ func (x *exactCut) reportRemoved(f *fact.Head, harm property.Harm, r *check.Repo
 	}
 }
 
+// isMissing reports whether the mirror still lacks what was removed, while the source has it.
+func (g removal) isMissing(f *fact.Head) bool {
+	source, ok := f.Source()
+	gapTruncated := g.gap >= 0 && f.Ledger.Topology.MirroredAt(f.Log(), g.batch) == nil // so the next fetch fills it
+	return ok && hasRecord(f.Ledger, source.Log(), g) && !hasRecord(f.Ledger, f.Log(), g) && !gapTruncated
+}
+
 // hasRecord reports whether the log has the removed batch, or its record in the gap.
-func hasRecord(l *ledger.Ledger, log *ledger.Shadow, g removal, offset int64) bool {
-	return l.Topology.MirroredAt(log, g.batch) != nil && !log.Cleaned(g.batch) && (g.gap < 0 || log.At(g.batch.Base).HoldsAt(offset))
+func hasRecord(l *ledger.Ledger, log *ledger.Shadow, g removal) bool {
+	return l.Topology.MirroredAt(log, g.batch) != nil && !log.Cleaned(g.batch) && (g.gap < 0 || log.At(g.batch.Base).HoldsAt(g.gap))
 }
 
 // checkMatch compares the logs, unless one of them has changed since the source answered.

@@ -109,8 +109,15 @@ func endsMirroredBatch(a fact.At, lme ledger.MirrorPosition, from, to int64) boo
 	if lme.Nothing() || !l.Topology.PositionEpoch && !l.Topology.PositionOffset {
 		return false
 	}
-	if len(batches) == 0 { // every log has deleted them, so only the offset can be wrong
-		return to > 0 && (!l.Topology.PositionOffset || lme.Offset == to)
+	deletedBelow := to // every log has deleted the batches below it, so there only the offset can be wrong
+	if len(batches) > 0 {
+		deletedBelow = batches[0].Base
+	}
+	if len(batches) == 0 && !l.Topology.PositionOffset {
+		return to > 0
+	}
+	if l.Topology.PositionOffset && max(from, 1) <= lme.Offset && lme.Offset <= deletedBelow {
+		return true
 	}
 	return slices.ContainsFunc(batches, func(b committed.Batch) bool {
 		return b.Last+1 >= from && (b.Held || l.WasTrimmed(a.Part, b.Batch)) && (a.Aligned || a.SourceHas(b.Batch)) &&

@@ -145,8 +145,8 @@ func (c *promotionKeeps) damageTo(e replicaEvent, x *owed.Record) string {
 }
 
 // evidence selects the batches on which x depends: its own and its COMMIT marker. If x was compacted, it also selects those of the
-// record that replaced it, and so on. Every cluster counts, because a log can copy a compaction gap, or follow the
-// truncation of one.
+// record that replaced it, and so on, and the reset markers after x, which hold back the cleaner. Every cluster counts, because a log
+// can copy a compaction gap, or follow the truncation of one.
 func (c *promotionKeeps) evidence(e replicaEvent, x *owed.Record) committed.Evidence {
 	compacted := wasCompacted(e, x) || x.Dropped != nil && x.InGap
 	chain := owed.Record{ReplacedBy: []owed.Successor{{Record: x.Record, Offset: x.Offset, Batch: x.Batch}}}
@@ -164,6 +164,9 @@ func (c *promotionKeeps) evidence(e replicaEvent, x *owed.Record) committed.Evid
 		}
 	}
 	return func(b *record.Batch) bool {
+		if compacted && b.Control == record.MirrorPidReset && b.Base > x.Offset {
+			return true
+		}
 		return slices.ContainsFunc(chain.ReplacedBy, func(link owed.Successor) bool { return committed.SameRecords(b, link.Batch) }) ||
 			slices.ContainsFunc(markers, func(marker *record.Batch) bool { return committed.Same(b, marker) })
 	}

@@ -158,8 +158,14 @@ func (r *read) batchAt(offset int64) *record.Batch {
 }
 
 // firstKnown returns the lowest last stable offset that the log itself can explain. A transaction whose records were all deleted
-// holds the last stable offset at the log start, on those replicas that once had them.
-func (r *read) firstKnown() int64 { return r.from + min(r.from, 1) }
+// holds the last stable offset at the log start, on those replicas that once had them. A consumer sees it at the first batch,
+// which is later if the log starts with a compaction gap.
+func (r *read) firstKnown() int64 {
+	if r.from > 0 && len(r.batches) > 0 {
+		return max(r.from, r.batches[0].Base) + 1
+	}
+	return r.from + min(r.from, 1)
+}
 
 // undecided is the outcome of a transaction that has no marker yet.
 const undecided = record.Data
