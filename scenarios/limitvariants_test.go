@@ -23,6 +23,15 @@ func TestVariantsOfKnownLimits(t *testing.T) {
 		"migration-write-of-a-deleted-config":      {"metadata-sync"},
 		"migration-config-write-held-up":           {"metadata-sync"},
 		"migration-sync-from-a-stale-broker":       {"metadata-sync"},
+
+		"both-compacted-except-on-a-follower":             {"electable-complete"},
+		"consumer-reads-a-response-in-flight":             {"group-offset"},
+		"replica-misses-a-marker-before-a-stop":           {"no-open-transaction"},
+		"replica-misses-an-abort-before-a-commit":         {"client-transactions"},
+		"replica-misses-an-abort-on-the-isr":              {"electable-complete"},
+		"replica-misses-the-marker-of-deleted-records":    {"client-transactions"},
+		"replica-misses-the-marker-that-replaces-its-own": {"consumer-progress"},
+		"source-without-a-leader-takes-no-marker":         {"isr-heals", "consumer-progress"},
 	}
 	for _, file := range files {
 		t.Run(filepath.Base(file), func(t *testing.T) {

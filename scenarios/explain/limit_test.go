@@ -57,16 +57,22 @@ func TestClassifyAcceptsEachLimit(t *testing.T) {
 }
 
 func TestClassifyAcceptsTheVariantsOfLimits(t *testing.T) {
+	const bothCompacted = "both-compacted-after-expiry"
+	limitOf := map[string]string{
+		"both":      bothCompacted,
+		"compacted": bothCompacted,
+		"promoted":  bothCompacted,
+		"unrelated": bothCompacted,
+		"chain":     "chain-follows-a-deposed-truncation",
+		"consumer":  "consumer-reads-a-deposed-leader",
+		"migration": "migration-sync-overtaken",
+		"replica":   "replica-misses-an-expired-marker",
+		"source":    "migration-source-without-a-leader",
+	}
 	for _, file := range must(filepath.Glob(limitsDir + "/variants/*.scn")) {
 		variant := strings.TrimSuffix(filepath.Base(file), ".scn")
-		want := "both-compacted-after-expiry"
-		if strings.HasPrefix(variant, "chain-") {
-			want = "chain-follows-a-deposed-truncation"
-		} else if strings.HasPrefix(variant, "replica-") {
-			want = "replica-misses-an-expired-marker"
-		} else if strings.HasPrefix(variant, "migration-") {
-			want = "migration-sync-overtaken"
-		}
+		firstWord, _, _ := strings.Cut(variant, "-")
+		want := limitOf[firstWord]
 		t.Run(variant, func(t *testing.T) {
 			requireOnlyLimit(t, classified(t, limitScenario("variants/"+variant), design("hardened")), want)
 		})

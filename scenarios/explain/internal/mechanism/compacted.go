@@ -79,9 +79,15 @@ func (x logRecord) isOlderThan(y logRecord) bool { return x.Key == y.Key && x.of
 func (x logRecord) compactionIn(h events) *event.Event {
 	return h.last(compactionOf(x.offset), func(e *event.Event) bool {
 		earlier := h.before(e)
-		remains := slices.Contains(recordsOf(typed.AsCompacted(e).Batch), x)
-		return !remains && earlier.has(by(e.Node), stores(x.equals)) && earlier.has(stores(x.isOlderThan))
+		stored := earlier.last(by(e.Node), stores(x.equals))
+		first := !earlier.after(stored).has(by(e.Node), compactionOf(x.offset), x.isGoneAfter)
+		return x.isGoneAfter(e) && stored != nil && first && earlier.has(stores(x.isOlderThan))
 	})
+}
+
+// isGoneAfter reports whether the compaction of x's batch has left it without x.
+func (x logRecord) isGoneAfter(e *event.Event) bool {
+	return !slices.Contains(recordsOf(typed.AsCompacted(e).Batch), x)
 }
 
 // failbackAfterCompacting returns the lookup of an alignment in which cluster c truncated its log after it had compacted x, or nil.
@@ -94,21 +100,39 @@ func (s *scene) failbackAfterCompacting(c id.Cluster, x logRecord) *event.Event 
 	return h.before(cut).last(answeredLookup)
 }
 
-// compactedOnBothClusters: a cluster compacted x and failed back, and x had expired on its source in favour of a record that the violated
-// cluster has not committed. The cluster that failed back is the violated one, or one that it follows.
+// compactedOnBothClusters: x has expired on both clusters, or a newer record of its key has, which had replaced x on both.
 func (s *scene) compactedOnBothClusters(x logRecord) bool {
+	return slices.ContainsFunc(s.records(), func(y logRecord) bool { return (x.equals(y) || x.isOlderThan(y)) && s.expiredOnBothClusters(y) })
+}
+
+// expiredOnBothClusters: a cluster compacted x and was aligned again, and its source had compacted x in favour of a record that the violated
+// cluster has not committed. The cluster that was aligned is the violated one, or one that it follows.
+func (s *scene) expiredOnBothClusters(x logRecord) bool {
 	for c := range id.Cluster(s.ledger.Clusters) {
 		lookup := s.failbackAfterCompacting(c, x)
 		if lookup == nil || c != s.cluster && !s.followedTruncation(c, x) {
 			continue
 		}
 		source := s.on(s.sourceOf(lookup))
-		// A cleaner that chooses by key keeps the value at the failover. Only its expiry, which names the offsets, may remove it.
-		if expiry := x.compactionIn(source); expiry != nil && !typed.AsCompacted(expiry).ByKey && !s.copiedSuccessor(x, source) {
+		if x.compactionIn(source) != nil && x.keptUntilExpiry(source) && x.keptUntilExpiry(s.on(c)) && !s.copiedSuccessor(x, source) {
 			return true
 		}
 	}
 	return false
+}
+
+// keptUntilExpiry reports whether a cluster kept x for as long as hardened promises. A cleaner that chooses by key keeps the value that
+// a key had at a failover to that cluster. Only its expiry, which names the offsets, may remove it.
+func (x logRecord) keptUntilExpiry(h events) bool {
+	removal := x.compactionIn(h)
+	earlier := h.before(removal)
+	valueAtFailover := earlier.has(ownWrite, is(func(write typed.Appended) bool {
+		if write.Batch == nil || write.Batch.Control != record.MirrorPidReset || write.BaseOffset < x.offset {
+			return false
+		}
+		return !earlier.has(stores(func(y logRecord) bool { return x.isOlderThan(y) && y.offset < write.BaseOffset }))
+	}))
+	return !valueAtFailover || !typed.AsCompacted(removal).ByKey
 }
 
 // followedTruncation: the violated cluster truncated x after cluster c had truncated that offset.
@@ -137,10 +161,7 @@ func (s *scene) survivesOnOneReplica(x logRecord) bool {
 	}
 	return s.here.has(stores(x.equals), func(e *event.Event) bool {
 		own := s.here.after(e).where(by(e.Node))
-		compacted := own.has(compactionOf(x.offset), func(e *event.Event) bool {
-			return !slices.Contains(recordsOf(typed.AsCompacted(e).Batch), x)
-		})
-		return !compacted && !own.has(truncationOf(x.offset))
+		return !own.has(compactionOf(x.offset), x.isGoneAfter) && !own.has(truncationOf(x.offset))
 	})
 }
 

@@ -45,18 +45,29 @@ func (s *scene) followsUndoneTruncation() bool {
 	return undone && typed.AsTruncated(cut).LogEnd >= typed.AsTruncated(theirs).LogEnd
 }
 
-// readsDeposedLeader: after the leader had truncated the skipped offset, the group read that offset on a deposed leader that had not.
+// readsDeposedLeader: after the leader had truncated the skipped offset, the group passed that offset on a deposed leader that had not.
+// It read the offset there, or was reset to that broker's log start offset.
 func (s *scene) readsDeposedLeader() bool {
 	skipped := s.offset()
-	e := s.history.last(s.byNamedNode, is(func(read typed.ConsumerRead) bool {
-		return read.Partition == s.partition && read.Cluster == s.cluster && read.From <= skipped && skipped < read.To
+	reads := s.history.where(s.byNamedNode, is(func(read typed.ConsumerRead) bool {
+		return read.Partition == s.partition && read.Cluster == s.cluster
 	}))
+	e := reads.last(func(e *event.Event) bool {
+		read, previous := typed.AsConsumerRead(e), reads.before(e).last()
+		continuesAbove := previous != nil && read.From > skipped && typed.AsConsumerRead(previous).To == read.From
+		return skipped < read.To && !continuesAbove
+	})
 	if e == nil {
 		return false
 	}
 	broker, earlier := typed.AsConsumerRead(e).Broker, s.here.before(e)
 	cut := earlier.last(truncationOf(skipped), func(x *event.Event) bool { return s.here.before(x).believesItLeads(x.Node) })
-	if cut == nil || cut.Node == broker || earlier.after(cut).has(by(broker), truncationOf(skipped)) {
+	if cut == nil || cut.Node == broker {
+		return false
+	}
+	// The broker may have truncated while its response was in flight. The group has then read an epoch that it no longer has.
+	own := earlier.after(cut).first(by(broker), truncationOf(skipped))
+	if own != nil && earlier.after(own).has(by(broker), appendedInEpoch(typed.AsConsumerRead(e).LeaderEpoch)) {
 		return false
 	}
 	return earlier.registeredLeader() != broker && !s.resumesFromLoweredOffset(e)

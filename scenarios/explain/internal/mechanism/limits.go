@@ -21,7 +21,7 @@ var limits = []Limit{
 		Name:       "both-compacted-after-expiry",
 		Title:      "A key that both clusters have compacted is lost by an early promotion",
 		Harm:       "loss",
-		properties: []string{"promotion-keeps"},
+		properties: []string{"promotion-keeps", "electable-complete"},
 		evidence:   forEachNamedRecord((*scene).compactedOnBothClusters),
 	},
 	{
@@ -34,10 +34,14 @@ var limits = []Limit{
 	},
 	{
 		Name:       "replica-misses-an-expired-marker",
-		Title:      "A replica that misses an expired transaction marker blocks read_committed consumers",
+		Title:      "A replica that misses an expired transaction marker blocks or misleads read_committed consumers",
 		Harm:       "consumers",
-		properties: []string{"client-records", "client-transactions", "consumer-progress"},
-		evidence:   either((*scene).readEndsAtMissedMarker, all(says("the last stable offset is stuck"), (*scene).leaderMissedMarker)),
+		properties: []string{"client-records", "client-transactions", "consumer-progress", "electable-complete", "no-open-transaction"},
+		evidence: either(
+			(*scene).readEndsAtMissedMarker,
+			all(says("the last stable offset is stuck"), (*scene).leaderMissedMarker),
+			all(says("is still open"), (*scene).transactionMissedMarker),
+			all(either(says("aborted-read"), violates("electable-complete")), (*scene).recordMissedMarker)),
 	},
 	{
 		Name:       "initial-state-shared-epoch",
@@ -75,6 +79,29 @@ var limits = []Limit{
 		evidence: all((*scene).hasUnmodifiedSource, either(
 			all(says("had already applied newer metadata"), either((*scene).syncWasHeldUp, (*scene).sourceReportedReplacedValue)),
 			all(either(says("had already applied newer metadata"), says("is not the source's value")), (*scene).configWriteWasOvertaken))),
+	},
+	{
+		Name:       "migration-source-without-a-leader",
+		Title:      "An unmodified source keeps Kafka's bug that leaves a partition without a leader",
+		Harm:       "unavailable",
+		properties: []string{"isr-heals", "reaches-desired", "lag-drains", "consumer-progress"},
+		evidence: either(
+			(*scene).lostLeaderOnUnmodifiedCluster,
+			all(says("still has the transaction of"), (*scene).unmodifiedClusterLostALeader)),
+	},
+	{
+		Name:       "migration-lme-in-own-epoch",
+		Title:      "After an unclean election, the copy of an unmodified source cannot be aligned again",
+		Harm:       "unavailable",
+		properties: []string{"reaches-desired", "lag-drains"},
+		evidence:   all(says("no fetch has confirmed"), (*scene).asksUnmodifiedSourceForOwnEpoch),
+	},
+	{
+		Name:       "divergence-below-the-log-start",
+		Title:      "A follower misses a divergence among deleted records, and later acknowledges a write that was never committed",
+		Harm:       "consumers",
+		properties: []string{"cross-check"},
+		evidence:   (*scene).acknowledgesUntruncatedWrite,
 	},
 }
 

@@ -16,6 +16,17 @@ func (s *scene) readEndsAtMissedMarker() bool {
 	return s.missedMarker(s.byNamedNode, s.number(readEnd))
 }
 
+// recordMissedMarker: a named broker has missed the marker of the transaction that wrote the named record.
+func (s *scene) recordMissedMarker() bool {
+	return s.missedMarker(s.byNamedNode, s.number(recordOffset))
+}
+
+// transactionMissedMarker: a broker has missed the marker of the transaction that the sentence names. Others may have refilled its
+// batches from that broker.
+func (s *scene) transactionMissedMarker() bool {
+	return s.missedMarker(kind(event.Appended), s.number(transactionOffset))
+}
+
 // leaderMissedMarker: the last leader has missed the marker of the transaction that the sentence names.
 func (s *scene) leaderMissedMarker() bool {
 	elected := s.here.last(kind(event.BecameLeader))
@@ -28,16 +39,28 @@ func (s *scene) missedMarker(broker test, stable int64) bool {
 	partition := s.history.where(func(e *event.Event) bool { return e.Partition == s.partition })
 	return s.here.has(broker, kind(event.Appended), func(e *event.Event) bool {
 		open := typed.AsAppended(e).Batch
-		if open == nil || !open.IsData() || !open.Transactional || stable < open.Base || stable > open.Last {
+		if open == nil || !open.IsData() || !open.Transactional || stable < open.Base {
 			return false
 		}
-		written := partition.first(endsTransactionOf(open))
-		if written == nil {
+		own := s.here.after(e).where(by(e.Node))
+		deleted := own.has(is(func(move typed.StartMoved) bool { return move.LogStart > open.Last })) // the transaction stays open
+		if stable > open.Last && !deleted {
 			return false
 		}
-		marker, own := typed.AsAppended(written).Batch, s.here.after(e).where(by(e.Node))
-		skip := own.first(is(func(write typed.Appended) bool { return write.LogEnd > marker.Base }))
-		return skip != nil && typed.AsAppended(skip).BaseOffset > marker.Base && partition.before(skip).has(compactionOf(marker.Base))
+		kept := own.first(endsTransactionOf(open), func(marker *event.Event) bool {
+			return !own.after(marker).has(truncationOf(typed.AsAppended(marker).BaseOffset))
+		})
+		if kept != nil {
+			own = own[:own.search(kept.Index)+1] // a later transaction's marker can be the append that skips
+		}
+		// Each cluster that was promoted meanwhile has written a marker of its own.
+		return partition.has(ownWrite, endsTransactionOf(open), func(marker *event.Event) bool {
+			offset := typed.AsAppended(marker).BaseOffset
+			return own.has(kind(event.Appended), func(skip *event.Event) bool {
+				skips := s.here.before(skip).logEnd(e.Node) <= offset && offset < typed.AsAppended(skip).BaseOffset
+				return skips && partition.after(marker).before(skip).has(compactionOf(offset))
+			})
+		})
 	})
 }
 

@@ -99,3 +99,43 @@ func hasConfig(configs []wire.TopicConfig, write *event.Event) bool {
 	c := typed.AsConfigChanged(write)
 	return slices.Contains(configs, wire.TopicConfig{Topic: c.Topic, Key: c.Config.String(), Value: record.ConfigText(c.Config, c.Value)})
 }
+
+// lostLeaderOnUnmodifiedCluster: on a cluster that runs unmodified Kafka, min.insync.replicas changed while the violated partition had no
+// leader, and it has had none since.
+func (s *scene) lostLeaderOnUnmodifiedCluster() bool {
+	for c, declared := range s.clusters {
+		if declared.Unmodified && s.on(id.Cluster(c)).minISRChangedWithoutLeader() {
+			return true
+		}
+	}
+	return false
+}
+
+// unmodifiedClusterLostALeader: the same has happened to any partition of the violated cluster, which can then take no transaction marker.
+func (s *scene) unmodifiedClusterLostALeader() bool {
+	return s.clusters[s.cluster].Unmodified && s.history.has(created, func(e *event.Event) bool {
+		other := *s
+		other.partition, other.byCluster = e.Partition, map[id.Cluster]events{}
+		return other.on(s.cluster).minISRChangedWithoutLeader()
+	})
+}
+
+// asksUnmodifiedSourceForOwnEpoch: an unclean election brought back a batch that the cluster had written itself, a later stop took that
+// batch for a mirrored one, and the source runs unmodified Kafka, which cannot say where a foreign epoch diverges.
+func (s *scene) asksUnmodifiedSourceForOwnEpoch() bool {
+	lookup := s.here.last(answeredLookup)
+	if lookup == nil || !s.clusters[s.sourceOf(lookup)].Unmodified {
+		return false
+	}
+	elected := s.here.before(lookup).last(uncleanElection)
+	if elected == nil {
+		return false
+	}
+	broker := typed.AsPartitionChanged(elected).Leader
+	return s.here.before(elected).has(by(broker), kind(event.Appended), func(e *event.Event) bool {
+		write := typed.AsAppended(e)
+		own := s.here.has(ownWrite, appendedInEpoch(write.BatchEpoch))
+		kept := !s.here.after(e).has(by(broker), truncationOf(write.BaseOffset))
+		return own && kept && s.here.after(elected).has(stopped)
+	})
+}

@@ -2,6 +2,7 @@ package mechanism
 
 import (
 	"cmp"
+	"regexp"
 
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -140,7 +141,27 @@ func (s *scene) reassignedAway() bool {
 }
 
 // minISRChangedWithoutLeader: min.insync.replicas changed after the partition had lost its last leader.
-func (s *scene) minISRChangedWithoutLeader() bool {
-	led := s.here.last(is(func(change typed.PartitionChanged) bool { return change.Leader != id.None }))
-	return s.here.after(s.here.after(led).first(kind(event.PartitionChanged))).has(config("min.insync.replicas"))
+func (s *scene) minISRChangedWithoutLeader() bool { return s.here.minISRChangedWithoutLeader() }
+
+func (h events) minISRChangedWithoutLeader() bool {
+	led := h.last(is(func(change typed.PartitionChanged) bool { return change.Leader != id.None }))
+	return h.after(h.after(led).first(kind(event.PartitionChanged))).has(config("min.insync.replicas"))
+}
+
+var uncommittedAppend = regexp.MustCompile(`at offset (\d+): it was acknowledged but not committed there`)
+
+// acknowledgesUntruncatedWrite: a broker acknowledged its own old batch at an offset where a later leader had written another one. It
+// never truncated that batch, because that leader had deleted the offset before the broker fetched from it.
+func (s *scene) acknowledgesUntruncatedWrite() bool {
+	offset := s.number(uncommittedAppend)
+	writesOffset := is(func(write typed.Appended) bool { return write.BaseOffset <= offset && offset < write.LogEnd })
+	deletesOffset := is(func(move typed.StartMoved) bool { return move.LogStart > offset })
+	return s.history.has(is(func(ack typed.ProduceReturned) bool {
+		if ack.Partition != s.partition || ack.Code != wire.OK || ack.BaseOffset != offset || s.clusterOf(ack.Broker) != s.cluster {
+			return false
+		}
+		later := s.here.after(s.here.last(by(ack.Broker), writesOffset))
+		replaced := later.first(ownWrite, writesOffset)
+		return replaced != nil && later.has(by(replaced.Node), deletesOffset) && !later.has(by(ack.Broker), truncationOf(offset))
+	}))
 }
