@@ -30,7 +30,8 @@
 // # Coverage
 //
 // Under hardened, each safety property about data, transactions or offsets is exercised in at least half of the swarm runs, and every
-// other property in at least a tenth. No generated run exhausts a producer epoch or has two members in one group.
+// other property in at least a tenth. No generated run exhausts a producer epoch or has two members in one group. Every setting, topic
+// config and step form occurs in 2,000 swarm seeds, except those that varied_test.go lists with a reason.
 //
 // # Permanent outages
 //
@@ -48,6 +49,8 @@
 //   - 30% are drills.
 //   - One seed in 320 waits for 2 or 8 days between two steps, long enough for Kafka's expiry times to pass. Most of that time is
 //     skipped.
+//   - A quarter of the swarm seeds are then varied. They draw settings and topic configs from the product's tables, with times scaled to
+//     the run, so that records, tombstones, markers and offsets expire. They also write some steps in their other forms.
 //
 // To simulate less idle time, 99% of the scenarios raise fetch-max-wait to 6 or 12 s and broker-heartbeat to 4 s. A held fetch still
 // returns as soon as there is data, but a lost fetch or a new log start offset is noticed later. The other 1% keep Kafka's defaults. The

@@ -30,6 +30,7 @@ func GenerateFrom(c *choice.Source, level faults.Level) *format.Scenario {
 	g.live()
 	g.detachTransactions()
 	if level.Budget().Portfolio {
+		g.maybeVary()
 		g.maybeStayLong()
 	}
 	return g.s
@@ -110,6 +111,7 @@ const (
 	reloadOf
 	settingOf
 	staysOf
+	varyOf
 )
 
 // The bounds of the number of records of a run.
