@@ -298,7 +298,7 @@ func (cp *ClusterPart) appendState(dst []byte) []byte {
 		uint64(h.epoch)<<11|id.Bit64(cp.recovered > cp.moved)<<10|uint64(h.node)<<2|flagBits(h.unclean, h.dark),
 		flagBits(cp.Registered, cp.recovering.called > cp.moved))
 	dst = Words(dst, uint64(h.removedStart), uint64(cp.unmirrored), uint64(cp.highestStart),
-		uint64(uint16(cp.Failure.past))<<16|uint64(cp.Failure.steady)<<8|flagBits(cp.Failure.unstored, cp.Copy))
+		uint64(uint16(cp.Failure.past))<<16|uint64(cp.Failure.steady)<<8|flagBits(cp.Failure.requested, cp.Copy))
 	for _, d := range cp.deleting {
 		dst = Words(dst, uint64(d.before), uint64(d.reached))
 	}

@@ -17,11 +17,10 @@ type failure struct {
 	guards   bool // the leader that found no LME had records that mirroring could overwrite
 
 	past    int16 // of Attempts, those from before the mirror last caught up. They are not failures in a row
-	counted int16 // the transitions to FAILED since Attempts was last stored as 0
+	counted int16 // the failures that leaders have reported since Attempts was last stored as 0
 	steady  steadiness
 
-	// unstored says that the leader has asked to store FAILED, which has not been stored since. A leader that goes on has failed all the same.
-	unstored bool
+	requested bool // the state that a leader last asked to store is FAILED
 }
 
 // steadiness says how well a leader has mirrored since it last read or wrote its state.
@@ -38,15 +37,22 @@ func (f *failure) fold(stored typed.StateStored, now id.Duration) {
 	if stored.Attempts < f.Attempts {
 		f.past = 0
 	}
-	switch {
-	case stored.Attempts == 0, now == 0: // an initial state stands for failures from before the history began
+	if stored.Attempts == 0 || now == 0 { // an initial state stands for failures from before the history began
 		f.counted = max(stored.Attempts, 0)
-	case stored.State == record.Failed && stored.Before != record.Failed, f.unstored && stored.State != record.Failed:
-		f.counted = min(f.counted, math.MaxInt16-1) + 1
 	}
-	f.unstored = false
+	if now == 0 {
+		f.requested = stored.State == record.Failed
+	}
 	f.reason, f.Attempts = stored.Reason, stored.Attempts
 	f.guards = f.guards && f.reason == record.PositionMissing
+}
+
+// foldRequest counts a failure when a leader asks to store it. The leader has failed even if no current coordinator stores that.
+func (f *failure) foldRequest(state record.State) {
+	if state == record.Failed && !f.requested {
+		f.counted = min(f.counted, math.MaxInt16-1) + 1
+	}
+	f.requested = state == record.Failed
 }
 
 // foldProgress applies an event of the current leader. The first fetch that catches up must reset the stored count. A second one
@@ -58,10 +64,7 @@ func (f *failure) foldProgress(e *event.Event) {
 		if typed.AsStateEntered(e).State == record.Mirroring {
 			f.steady = entered
 		}
-	case event.StateWriteCalled:
-		f.steady = unsteady
-		f.unstored = f.unstored || typed.AsStateWriteCalled(e).State == record.Failed
-	case event.StateReadCalled, event.MirrorFetchStopped:
+	case event.StateReadCalled, event.StateWriteCalled, event.MirrorFetchStopped:
 		f.steady = unsteady
 	case event.MirrorFetched:
 		fetch := typed.AsMirrorFetched(e)

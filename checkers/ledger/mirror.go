@@ -88,7 +88,9 @@ func (l *Ledger) foldMirrorEntry(pt *Part, c id.Cluster, e *event.Event) {
 			l.foldStateLearned(pt, c, stateVersion{read.Mirror, read.State, read.StateEpoch}, e)
 		}
 	case event.StateWriteCalled:
-		if write := typed.AsStateWriteCalled(e); write.State != cp.State {
+		write := typed.AsStateWriteCalled(e)
+		cp.Failure.foldRequest(write.State)
+		if write.State != cp.State {
 			cp.Leaving = write.LeaderEpoch
 			cp.refused, cp.Ignored = false, 0
 		}

@@ -48,7 +48,8 @@ func (s *scene) missedMarker(broker test, stable int64) bool {
 			return false
 		}
 		kept := own.first(endsTransactionOf(open), func(marker *event.Event) bool {
-			return !own.after(marker).has(truncationOf(typed.AsAppended(marker).BaseOffset))
+			offset, later := typed.AsAppended(marker).BaseOffset, own.after(marker)
+			return !later.has(truncationOf(offset)) && !later.has(is(func(log typed.Recovered) bool { return log.LogEnd <= offset }))
 		})
 		if kept != nil {
 			own = own[:own.search(kept.Index)+1] // a later transaction's marker can be the append that skips
