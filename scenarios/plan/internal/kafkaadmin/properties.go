@@ -208,11 +208,14 @@ func (c *clientConfig) store(prefix string, inline ...string) (key string, data 
 			return "", nil, c.errorAt(key, fmt.Sprint("cannot be read: ", errors.Unwrap(err)))
 		}
 	}
-	if _, err := c.choice(prefix+".type", "JKS", "JKS", "PKCS12", "PEM"); err != nil {
+	if _, err := c.choice(prefix+".type", "JKS", "JKS", "PKCS12", "PEM", "JCEKS"); err != nil {
 		return "", nil, err
 	}
 	s := store{password: c.get(prefix + ".password"), keyPassword: c.get("ssl.key.password"), withKey: prefix == "ssl.keystore"}
 	if err := s.read(data); err != nil {
+		if errors.As(err, new(unsupportedError)) && key == prefix+".location" {
+			err = fmt.Errorf("%w; convert it with: %s", err, s.conversion(c.get(key)))
+		}
 		return "", nil, c.errorAt(key, fmt.Sprint("cannot be read: ", err))
 	}
 	return key, s.text, nil

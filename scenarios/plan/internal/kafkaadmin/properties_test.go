@@ -62,7 +62,8 @@ func TestRefusedProperties(t *testing.T) {
 		{withTLS + "ssl.keystore.location=testdata/trust.jks\nssl.keystore.password=hunter2", "its private key"},
 		{withTLS + "ssl.keystore.location=testdata/pbes2.pem\nssl.key.password=hunter2", "ssl.key.password is wrong"},
 		{withTLS + "ssl.keystore.location=testdata/pbes1.pem\nssl.key.password=hunter2-key", "PBES1, which is not supported"},
-		{withTLS + "ssl.keystore.type=JCEKS\nssl.keystore.location=testdata/key.p12", ":2: ssl.keystore.type JCEKS is not supported"},
+		{withTLS + "ssl.keystore.type=BCFKS\nssl.keystore.location=testdata/key.p12", ":2: ssl.keystore.type BCFKS is not supported"},
+		{withTLS + "ssl.keystore.type=JCEKS\nssl.keystore.location=testdata/secret.jceks", "convert it with: keytool -importkeystore"},
 		{
 			withTLS + "ssl.truststore.type=PEM\nssl.truststore.location=none\\\nssl.key.password=hunter2",
 			":3: ssl.truststore.location cannot be read",

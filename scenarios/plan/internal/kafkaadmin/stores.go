@@ -12,6 +12,7 @@ import (
 	"errors"
 	"regexp"
 	"slices"
+	"strings"
 	"unicode/utf16"
 
 	"github.com/pavlo-v-chernykh/keystore-go/v4"
@@ -34,9 +35,25 @@ func (s *store) add(kind string, der []byte) {
 // pemBlock does not need line breaks, which a continued property has lost.
 var pemBlock = regexp.MustCompile(`-----BEGIN ([A-Z ]+)-----([^-]*)-----END [A-Z ]+-----`)
 
+const jksMagic = "\xfe\xed\xfe\xed"
+
+func isJCEKS(data []byte) bool { return bytes.HasPrefix(data, []byte("\xce\xce\xce\xce")) }
+
+// conversion returns the keytool command that writes a store's file in a form that read accepts.
+func (s *store) conversion(path string) string {
+	from := "'" + strings.ReplaceAll(path, "'", `'\''`) + "'"
+	if s.withKey {
+		return "keytool -importkeystore -srckeystore " + from + " -srcalias ALIAS -destkeystore converted.p12 -deststoretype PKCS12"
+	}
+	return "keytool -list -rfc -keystore " + from + " > converted.pem"
+}
+
+// unsupportedError is the error for a store that Java may be able to read.
+type unsupportedError struct{ error }
+
 // read recognizes the format by content, since Java reads JKS and PKCS12 under either type name.
 func (s *store) read(data []byte) error {
-	if bytes.HasPrefix(data, []byte("\xfe\xed\xfe\xed")) {
+	if bytes.HasPrefix(data, []byte(jksMagic)) || isJCEKS(data) {
 		return s.readJKS(data)
 	} else if !pemBlock.Match(data) {
 		return s.readPKCS12(data)
@@ -56,13 +73,17 @@ func (s *store) read(data []byte) error {
 	return nil
 }
 
-// readJKS takes the first key of a key store.
+// readJKS takes the first key of a key store. JCEKS differs from JKS only in its magic number and its keys.
 func (s *store) readJKS(data []byte) error {
 	jks := keystore.New(keystore.WithOrderedAliases(), keystore.WithCaseExactAliases())
 	// The library checks the digest last, and only for ISO 8859-1 passwords. As in Java, a store without a password skips that check.
-	rest := bytes.NewReader(data)
+	rest := bytes.NewReader(append([]byte(jksMagic), data[len(jksMagic):]...))
 	err := jks.Load(rest, nil)
-	if err != nil && err.Error() != "got invalid digest" || s.password != "" && !signedWith(s.password, data[:len(data)-rest.Len()]) {
+	unreadable := err != nil && err.Error() != "got invalid digest"
+	if isJCEKS(data) && (unreadable || s.withKey) {
+		return unsupportedError{errors.New("the keys of a JCEKS store are not supported")}
+	}
+	if unreadable || s.password != "" && !signedWith(s.password, data[:len(data)-rest.Len()]) {
 		return errors.New("the password is wrong, or the file is damaged")
 	}
 	keyPassword, err := charmap.ISO8859_1.NewEncoder().String(cmp.Or(s.keyPassword, s.password))
@@ -94,8 +115,8 @@ func signedWith(password string, jks []byte) bool {
 
 func (s *store) readPKCS12(data []byte) error {
 	key, first, list, err := pkcs12.DecodeChain(data, s.password)
-	if err != nil && err.Error() == "pkcs12: no MAC in data" { // Java ignores the password of a store that has none
-		s.password = ""
+	if err != nil && err.Error() == "pkcs12: no MAC in data" { // Java accepts that, and still decrypts with the password
+		data = withMAC(data, s.password)
 		key, first, list, err = pkcs12.DecodeChain(data, s.password)
 	}
 	if signer, ok := key.(crypto.Signer); ok {
@@ -109,7 +130,11 @@ func (s *store) readPKCS12(data []byte) error {
 		list, err = pkcs12.DecodeTrustStore(data, s.password)
 	}
 	if err != nil {
-		return errors.New("it is neither JKS nor PEM, and as PKCS12: " + err.Error())
+		wrongPassword := errors.Is(err, pkcs12.ErrIncorrectPassword) || errors.Is(err, pkcs12.ErrDecryption)
+		if err = errors.New("it is neither JKS nor PEM, and as PKCS12: " + err.Error()); wrongPassword {
+			return err
+		}
+		return unsupportedError{err}
 	}
 	for _, c := range list {
 		s.add("CERTIFICATE", c.Raw)

@@ -62,6 +62,12 @@ func TestStoresOfKeytool(t *testing.T) {
 func TestTrustStoresThatKafkaLoads(t *testing.T) {
 	for name, c := range map[string]struct{ file, password, want string }{
 		"no password":                {"passwordless.p12", "changeit", ""},
+		"no MAC, encrypted":          {"nomac.p12", "testpass", ""},
+		"no MAC, wrong password":     {"nomac.p12", "hunter2", "cannot be read"},
+		"JCEKS":                      {"trust.jceks", "hunter2\nssl.truststore.type=JCEKS", ""},
+		"wrong JCEKS password":       {"trust.jceks", "changeit", "the password is wrong"},
+		"JCEKS with a secret key":    {"secret.jceks", "hunter2", "keytool -list -rfc -keystore 'testdata/secret.jceks' >"},
+		"PKCS12 with a secret key":   {"secret.p12", "hunter2", "keytool -list -rfc -keystore 'testdata/secret.p12' >"},
 		"ISO 8859-1":                 {"umlaut.jks", `gr\u00FC\u00DFe2026`, ""},
 		"beyond ISO 8859-1":          {"euro.jks", `hunter\u20AC`, ""},
 		"negative serial":            {"negative.p12", "changeit", ""},

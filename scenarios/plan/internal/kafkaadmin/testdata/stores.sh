@@ -1,8 +1,8 @@
 #!/bin/sh
 # Writes the stores in this directory with keytool (Java 17) and OpenSSL. Their keys protect nothing.
 set -e
-# It does not write passwordless.p12, umlaut.jks and negative.p12, which each hold one throwaway CA certificate.
-rm -f both.* ca.* euro.jks key.p12 legacy.p12 pbes?.pem trust.*
+# It does not write passwordless.p12, nomac.p12, umlaut.jks and negative.p12, which each hold one throwaway CA certificate.
+rm -f both.* ca.* euro.jks key.p12 legacy.p12 pbes?.pem secret.* trust.*
 k() { keytool -noprompt -storepass hunter2 "$@"; }
 new="-genkeypair -keyalg EC -validity 36500 -startdate 2020/01/01"
 k $new -keystore ca.p12 -alias ca -dname CN=ca -ext bc:c
@@ -25,3 +25,8 @@ key() { openssl pkcs12 -in key.p12 -passin pass:hunter2 -nocerts -nodes | openss
 key -v2 aes256 >pbes2.pem
 key -v1 PBE-SHA1-3DES >pbes1.pem
 rm ca.p12 certificate.pem
+# Trust stores of rarer kinds. Those with a secret key have to be converted.
+k -importcert -keystore trust.jceks -storetype JCEKS -alias ca -file ca.pem
+cp trust.jceks secret.jceks
+cp trust.p12 secret.p12
+for store in secret.jceks secret.p12; do k -genseckey -keyalg AES -keysize 128 -keystore $store -alias secret -keypass hunter2; done
