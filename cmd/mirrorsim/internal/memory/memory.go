@@ -1,15 +1,20 @@
 package memory
 
 import (
+	"runtime"
 	"runtime/debug"
 	"time"
 )
 
 // Shares of the address space that is free at the start, in percent.
 const (
+	stacksAt  = 10 // the stacks of the threads that run goroutines fit into this
 	collectAt = 60 // the collector keeps the heap below this if it can
 	refuseAt  = 75 // the rest must hold the largest allocation between two checks
 )
+
+// threadStack is the usual size of a thread's stack in a program that links the C library.
+const threadStack = 8 << 20
 
 const checkInterval = 5 * time.Millisecond
 
@@ -21,6 +26,9 @@ func Guard(exhausted func(limit uint64)) {
 		return
 	}
 	percent := (limit - start) / 100
+	if threads := int(max(2, stacksAt*percent/threadStack)); threads < runtime.GOMAXPROCS(0) {
+		runtime.GOMAXPROCS(threads)
+	}
 	debug.SetMemoryLimit(min(int64(collectAt*percent), debug.SetMemoryLimit(-1)))
 	go func() {
 		for addressSpace() < start+refuseAt*percent {

@@ -24,3 +24,15 @@ func addressSpace() uint64 {
 	}
 	return pages * uint64(os.Getpagesize())
 }
+
+// init restarts the program with one malloc arena, if it has a limit and the user has not chosen a number. Otherwise glibc reserves 64 MiB
+// of address space for each thread, which Go never uses. main would be too late: by then the first collection has started the threads.
+func init() {
+	const variable = "MALLOC_ARENA_MAX"
+	if _, chosen := os.LookupEnv(variable); chosen || addressSpaceLimit() == 0 {
+		return
+	}
+	if program, err := os.Executable(); err == nil {
+		_ = syscall.Exec(program, os.Args, append(os.Environ(), variable+"=1")) // if it fails, this process goes on
+	}
+}
