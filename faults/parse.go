@@ -293,7 +293,7 @@ func (r *reader) when() When {
 func (r *reader) time(w string) id.Duration {
 	d, err := id.ParseDuration(w)
 	if err != nil || d == 0 {
-		r.fail(w, "not a positive duration", "an integer with unit us, ms, s, m, h or d, such as 500ms")
+		r.fail(w, "not a positive duration", "numbers with d, h, m, s, ms or us, such as 500ms, 1.5s or 2d16h")
 	}
 	return d
 }

@@ -2,8 +2,8 @@ package id
 
 import (
 	"fmt"
+	"regexp"
 	"strconv"
-	"strings"
 )
 
 var units = []struct {
@@ -21,16 +21,34 @@ func (d Duration) String() string {
 	return "0s"
 }
 
-// ParseDuration reads a whole number and a unit: us, ms, s, m, h or d. The result is at most 2^53 microseconds.
+// ParseDuration reads numbers with the units d, h, m, s, ms and us, such as 500ms, 0.281s or 2d16h. Each unit comes at most once,
+// the largest first. The result is a whole number of microseconds, and at most 2^53.
 func ParseDuration(s string) (Duration, error) {
-	i := len(s) - len(strings.TrimLeft(s, "0123456789"))
-	n, err := strconv.ParseInt(s[:i], 10, 64)
-	if err == nil {
-		for _, u := range units {
-			if u.name == s[i:] && n <= 1<<53/int64(u.size) {
-				return Duration(n) * u.size, nil
+	var total Duration
+	rest := s
+	for _, u := range units {
+		if m := durationTerm.FindStringSubmatch(rest); m != nil && m[3] == u.name {
+			if d, ok := scale(m[1], m[2], u.size); ok {
+				total, rest = total+d, rest[len(m[0]):]
 			}
 		}
 	}
-	return 0, fmt.Errorf("%q is not a time: a whole number and us, ms, s, m, h or d, such as 500ms", s)
+	if s == "" || rest != "" || total > longestDuration {
+		return 0, fmt.Errorf("%q is not a duration: use numbers with d, h, m, s, ms or us, such as 500ms, 1.5s or 2d16h", s)
+	}
+	return total, nil
+}
+
+const longestDuration = 1 << 53
+
+// durationTerm matches a whole number, up to six decimals and a unit.
+var durationTerm = regexp.MustCompile(`^(\d+)(?:\.(\d{1,6}))?([a-z]+)`)
+
+// scale multiplies a unit by a decimal number. ok is false if the result is too long, or has a fraction of a microsecond.
+func scale(whole, decimals string, unit Duration) (d Duration, ok bool) {
+	const million = 1_000_000
+	n, err := strconv.ParseInt(whole, 10, 64)
+	millionths, _ := strconv.ParseInt((decimals + "000000")[:6], 10, 64) // always six digits
+	fraction := Duration(millionths) * unit
+	return Duration(n)*unit + fraction/million, err == nil && n <= longestDuration/int64(unit) && fraction%million == 0
 }

@@ -12,9 +12,22 @@ func TestDurations(t *testing.T) {
 	if s := (90 * Second).String(); s != "90s" {
 		t.Errorf("90 seconds print as %s", s)
 	}
-	for _, bad := range []string{"", "5", "s", "-1s", "1.5s", "5sec", "99999999999h", "1 s"} {
+	for _, bad := range []string{"", "5", "s", "-1s", "1.5us", "1.s", ".5s", "1m30m", "30s1m", "1m30", "1e3s", "5sec", "99999999999h", "1 s"} {
 		if d, err := ParseDuration(bad); err == nil {
 			t.Errorf("%q is read as %v", bad, d)
+		}
+	}
+}
+
+func TestDurationsOfReports(t *testing.T) {
+	const hour = 60 * Minute
+	for text, want := range map[string]Duration{
+		"2d16h": 64 * hour, "1m30s": 90 * Second, "0.281s": 281 * Millisecond, "2d03h05m": 51*hour + 5*Minute,
+		"3h08m09s": 3*hour + 8*Minute + 9*Second, "1.5h": 90 * Minute, "1m0.000001s": Minute + 1, "1m5ms": Minute + 5*Millisecond,
+		"010s": 10 * Second, "9007199254740992us": 1 << 53,
+	} {
+		if got, err := ParseDuration(text); err != nil || got != want {
+			t.Errorf("%s is %v, %v; want %v", text, got, err, want)
 		}
 	}
 }

@@ -4,7 +4,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"time"
 
 	"go.yaml.in/yaml/v4"
 
@@ -134,7 +133,7 @@ const legal = "1 to 249 letters, digits, '.', '_' or '-'"
 // pairsOf are keys with values that try accepts.
 func (p *parser) pairsOf(n *yaml.Node, what string, try func(key, value string) error) (list []Setting) {
 	for _, x := range p.pairs(n, what) {
-		value := inOneUnit(p.text(x.value, "a value of "+what))
+		value := p.text(x.value, "a value of "+what)
 		if err := try(x.name, value); err != nil {
 			p.fail(x.key, x.name, err.Error())
 			continue
@@ -175,12 +174,12 @@ func (p *parser) clusters(n *yaml.Node) {
 
 // offsetsRetention reads offsets.retention.minutes, which may be longer than any plan.
 func (p *parser) offsetsRetention(n *yaml.Node) id.Duration {
-	d, err := time.ParseDuration(n.Value)
-	if err != nil || !compoundDuration.MatchString(n.Value) || d < time.Minute {
-		p.fail(n, wordOf(n), "offsets-retention must be a duration of at least 1m", "whole numbers of h or m, such as 168h or 10080m")
+	d, err := id.ParseDuration(n.Value)
+	if err != nil || d < id.Minute {
+		p.fail(n, wordOf(n), "offsets-retention must be a duration of at least 1m", "numbers with d, h or m, such as 7d or 10080m")
 		return 0
 	}
-	return id.Duration(d.Microseconds())
+	return d
 }
 
 const maxBroker = 1<<31 - 1

@@ -10,7 +10,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 	"unicode"
 
 	"go.yaml.in/yaml/v4"
@@ -432,24 +431,12 @@ func (r *reader) truth(n *yaml.Node, what string) bool {
 
 // duration is a time such as 30s or 1h30m.
 func (r *reader) duration(n *yaml.Node, what string) id.Duration {
-	d, err := id.ParseDuration(inOneUnit(n.Value))
+	d, err := id.ParseDuration(n.Value)
 	if n.Kind != yaml.ScalarNode || err != nil || d < 0 || d > longest {
-		r.fail(n, wordOf(n), what+" must be a duration", "whole numbers of h, m, s, ms or us, up to 1000h, such as 30s or 1h30m")
+		r.fail(n, wordOf(n), what+" must be a duration", "numbers with d, h, m, s, ms or us, up to 1000h, such as 30s or 1h30m")
 		return 0
 	}
 	return d
-}
-
-// compoundDuration has each unit at most once, the largest first. A slip such as 1m30m does not match.
-var compoundDuration = regexp.MustCompile(`^(\d+h)?(\d+m)?(\d+s)?(\d+ms)?(\d+us)?$`)
-
-// inOneUnit rewrites a duration such as 1h30m as 90m, the form that scenarios and settings take. It returns other text unchanged.
-func inOneUnit(text string) string {
-	d, err := time.ParseDuration(text)
-	if err != nil || !compoundDuration.MatchString(text) {
-		return text
-	}
-	return id.Duration(d.Microseconds()).String()
 }
 
 // longest is the longest time of a plan.

@@ -79,11 +79,13 @@ func (v View) Attach(o *runner.Options) (*Inspection, error) {
 
 // parseTime returns the range of times that a trace prints as text, which rounds them to milliseconds.
 func parseTime(flag, text string, alternatives ...string) (first, last id.Duration, err error) {
-	d, err := time.ParseDuration(text)
-	if err != nil || d < 0 {
+	t, err := id.ParseDuration(text)
+	if d, notGo := time.ParseDuration(text); notGo == nil && d >= 0 { // Go's forms, such as 0, are accepted too
+		t, err = id.Duration(d.Microseconds()), nil
+	}
+	if err != nil {
 		return 0, 0, badView(flag, text, "not a moment of the run", append([]string{"a time such as 43.05s"}, alternatives...)...)
 	}
-	t := id.Duration(d.Microseconds())
 	if t%id.Millisecond != 0 {
 		return t, t, nil
 	}
