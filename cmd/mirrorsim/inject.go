@@ -48,7 +48,9 @@ func verifyRuns(
 	d *runner.Design,
 	seeds int,
 	level generate.Level,
+	progress func(runner.Progress),
 ) ([]runner.Check, error) {
+	ctx = runner.WithProgress(ctx, progress)
 	if level == generate.NoFaults {
 		return runner.Verify(ctx, name, s, d, seeds)
 	}
@@ -65,6 +67,10 @@ func verifyRuns(
 			return nil, err
 		}
 		x.options.Stop = func() bool { return ctx.Err() != nil }
+		x.options.Progress = func(p runner.Progress) {
+			p.Seed = &seed
+			progress(p)
+		}
 		r, err := runner.Run(x.scenario, x.options)
 		if err != nil || ctx.Err() != nil {
 			return list, err

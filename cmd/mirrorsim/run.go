@@ -8,7 +8,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"mirrorsim/checkers"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/report"
 	"mirrorsim/scenarios/runner"
@@ -189,11 +188,19 @@ func (f *runFlags) execute(
 	} else {
 		fmt.Fprint(out, head) // before the events that --verbose prints as they happen
 	}
+	progress := newStatusLine(diag, x.name)
+	if f.verbose && isTerminal(out) { // the events show the progress
+		progress.columns = 0
+	}
+	x.options.Progress = progress.update
 	played, err := run()
+	x.options.Progress = nil
+	progress.erase()
 	switch {
 	case err != nil:
 		return nil, err
 	case played.Result.Stopped:
+		progress.tellInterruption()
 		return nil, f.stopped(x, played.Result, out, diag)
 	case inspection != nil:
 		if err = inspection.Finish(played.Result); err == nil {
@@ -243,7 +250,7 @@ func (f *runFlags) stopped(x *source, r *runner.Result, out, diag io.Writer) err
 	if *f.json {
 		printJSON(out, x.report(r))
 	}
-	fmt.Fprintf(diag, "mirrorsim: interrupted after %s; there is no verdict\n", checkers.Several(r.Events, "event", "events"))
+	fmt.Fprintln(diag, "mirrorsim: there is no verdict")
 	for _, file := range []string{f.recordTo, f.historyTo, f.reportTo} {
 		if file != "" {
 			fmt.Fprintf(diag, "mirrorsim: %s is not written\n", file)

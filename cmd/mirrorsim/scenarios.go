@@ -226,7 +226,8 @@ type verifyFlags struct {
 	seeds              int
 	inject             string
 	strict, allowKnown bool
-	added              []string // the regression scenarios among the names
+	diag               io.Writer // for the progress
+	added              []string  // the regression scenarios among the names
 }
 
 func verifyCommand(asJSON *bool) *cobra.Command {
@@ -262,7 +263,8 @@ func verifyCommand(asJSON *bool) *cobra.Command {
 				f.added = f.regressions()
 				args = append(args, f.added...)
 			}
-			return interruptible(c, func(ctx context.Context, out, _ io.Writer) error {
+			return interruptible(c, func(ctx context.Context, out, diag io.Writer) error {
+				f.diag = diag
 				return verify(ctx, out, args, &f, *asJSON)
 			})
 		},
@@ -384,7 +386,11 @@ func (rep *verified) verifyScenario(
 		rep.skip(out, verifySkipped{Scenario: name, Needs: needs})
 		return nil
 	}
-	checks, err := verifyRuns(ctx, name, s, d, f.seeds, level)
+	progress := newStatusLine(f.diag, name)
+	checks, err := verifyRuns(ctx, name, s, d, f.seeds, level, progress.update)
+	if progress.erase(); ctx.Err() != nil {
+		progress.tellInterruption()
+	}
 	if err != nil {
 		return err
 	}

@@ -53,6 +53,8 @@ const (
 	segmentIndexBytes
 	segmentJitterMs
 	segmentMs
+	deadLetterQueueEnable
+	maxDecompressedBytes
 
 	ConfigKeys int = iota
 )
@@ -114,6 +116,8 @@ var configKinds = [ConfigKeys]configKind{
 	segmentIndexBytes:        {name: "segment.index.bytes", least: 4, most: math.MaxInt32},
 	segmentJitterMs:          {name: "segment.jitter.ms"},
 	segmentMs:                {name: "segment.ms", least: 1},
+	deadLetterQueueEnable:    {name: "errors.deadletterqueue.group.enable", words: booleans},
+	maxDecompressedBytes:     {name: "max.decompressed.message.bytes", least: 1, most: math.MaxInt32 - 8},
 }
 
 // DefaultConfigExclude are the topic configs that are not synchronised where a mirror does not say which: throttles,

@@ -63,7 +63,7 @@ func (a *Config) Simpler() []Act {
 //	expect config orders on B min.insync.replicas=
 //	expect config orders on B mirror.name=m.paused
 type ConfigIs struct {
-	Topic, On string
+	Topic, On string // Topic may be AllTopics
 	Key       record.ConfigKey
 	Value     string // as record.ConfigValue has it; empty: not set
 }
@@ -72,7 +72,12 @@ func parseConfigIs(l *line) Expectation {
 	if l.configuresMirror() {
 		return mirrorFilterIs{*parseConfigMirror(l)}
 	}
-	topics, on := l.topicsOnCluster()
+	topics, on := l.namesOnCluster()
+	if l.namesAll(topics) {
+		l.checkAnyTopic(AllTopics, on)
+	} else {
+		l.checkTopicsOn(on, topics)
+	}
 	key, value := l.setting()
 	e := ConfigIs{On: on, Value: value}
 	if l.err != nil {
@@ -89,7 +94,7 @@ func parseConfigIs(l *line) Expectation {
 	} else if v, ok := record.ParseConfig(e.Key, value); ok {
 		e.Value = v.Text
 	} else if value != "" {
-		l.fail(key+"="+value, "invalid value for this config", record.ConfigForm(e.Key))
+		l.fail(key+"="+value, "invalid value for this config", configForm(e.Key, value))
 	}
 	return e
 }
@@ -101,6 +106,16 @@ func (e ConfigIs) AppendText(dst []byte) []byte {
 
 // Check compares the value.
 func (e ConfigIs) Check(v View) error {
+	err := errNoTopic
+	for e.Topic = range topicsMeant(v, e.On, e.Topic) {
+		if err = e.checkTopic(v); err != nil {
+			break
+		}
+	}
+	return err
+}
+
+func (e ConfigIs) checkTopic(v View) error {
 	switch value, set := v.Config(e.On, e.Topic, e.Key); {
 	case value == e.Value:
 		return nil

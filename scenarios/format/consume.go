@@ -1,5 +1,7 @@
 package format
 
+import "slices"
+
 // Consume has a consumer read a partition from its log start on, to the end of the run:
 //
 //	consume r B/orders-0
@@ -9,7 +11,7 @@ package format
 // It has completed when the consumer was told. How far it got is for `until read` and `expect`.
 type Consume struct {
 	Client        string
-	From          TP // a partition or a whole topic
+	From          TP // a partition, a whole topic or all topics
 	ReadCommitted bool
 	Reset         Reset
 }
@@ -46,13 +48,7 @@ func (a *Consume) Partitions(v View) []TP {
 	if a.From.Partition != AllPartitions {
 		return []TP{a.From}
 	}
-	view, ok := v.(partitionsView)
-	if !ok {
-		return nil
-	}
-	return numbered(view.Partitions(a.From.Cluster, a.From.Topic), func(n int) TP {
-		return TP{Cluster: a.From.Cluster, Topic: a.From.Topic, Partition: n}
-	})
+	return slices.Collect(expand(v, a.From))
 }
 
 // Keyword is consume.
@@ -73,7 +69,7 @@ func (a *Consume) Simpler() (simpler []Act) {
 	if plain := (Consume{Client: a.Client, From: a.From}); plain != *a {
 		simpler = append(simpler, &plain)
 	}
-	if first := *a; a.From.Partition == AllPartitions {
+	if first := *a; a.From.Partition == AllPartitions && a.From.Topic != AllTopics {
 		first.From.Partition = 0
 		simpler = append(simpler, &first)
 	}

@@ -69,7 +69,7 @@ func parseExpect(l *line) {
 }
 
 func (e *Expect) appendText(dst []byte) []byte {
-	dst = e.Do.AppendText(append(dst, "expect "...))
+	dst = e.appendPadded(append(dst, "expect "...), e.Do)
 	return appendFlag(dst, " on-schedule calm", e.Calm)
 }
 

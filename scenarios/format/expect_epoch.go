@@ -19,6 +19,7 @@ type EpochIs struct {
 var comparisons = []string{"!=", "<=", ">=", "=", "<", ">"}
 
 func parseEpochIs(l *line) Expectation {
+	l.joinComparison()
 	w := l.word("TP=N")
 	e := EpochIs{}
 	for _, op := range comparisons {

@@ -107,8 +107,30 @@ func (l *line) option(of string, want ...string) (key, value string) {
 	return "", ""
 }
 
-// pair reads one word of the form key=value.
+// joinComparison makes one word of a comparison that is typed with spaces, such as A/orders <= 2.
+func (l *line) joinComparison() {
+	const operators = "!<>="
+	following := func() string {
+		if l.more() && l.next+1 < len(l.words) {
+			return l.words[l.next+1]
+		}
+		return ""
+	}
+	join := func() {
+		l.words = slices.Concat(l.words[:l.next], []string{l.peek() + following()}, l.words[l.next+2:])
+	}
+	if !strings.ContainsAny(l.peek(), operators) && strings.IndexAny(following(), operators) == 0 {
+		join()
+	}
+	lacksValue := strings.TrimRight(l.peek(), operators) != l.peek()
+	if lacksValue && !slices.Contains([]string{"", "within", "or-go-on", "on-schedule"}, following()) {
+		join()
+	}
+}
+
+// pair reads key=value.
 func (l *line) pair(form string) (key, value string) {
+	l.joinComparison()
 	w := l.word(form)
 	key, value, ok := strings.Cut(w, "=")
 	if l.err == nil && (!ok || key == "" || value == "") {
@@ -141,7 +163,7 @@ func (l *line) count(what string, most int64) int {
 func (l *line) time(word, text string) id.Duration {
 	d, err := id.ParseDuration(text)
 	if l.err == nil && err != nil {
-		l.fail(word, "not a duration", "an integer with unit us, ms, s, m, h or d, such as 500ms")
+		l.fail(word, "not a duration", "numbers with d, h, m, s, ms or us, such as 500ms, 1.5s or 2d16h")
 	}
 	return d
 }

@@ -18,7 +18,7 @@ func TestFiveMistakes(t *testing.T) {
 		`x.scn:6: "brokrs=2": unknown option for cluster (did you mean brokers=N?); accepted: brokers=N, controllers=N, number=N, unmodified`,
 		`x.scn:12: "A/order-0": cluster A has no topic order; accepted: orders`,
 		`x.scn:14: "B/orders-0=MIRORING": unknown state; accepted: ` + strings.Join(stateNames(), ", "),
-		`x.scn:16: "5": not a duration; accepted: an integer with unit us, ms, s, m, h or d, such as 500ms`,
+		`x.scn:16: "5": not a duration; accepted: numbers with d, h, m, s, ms or us, such as 500ms, 1.5s or 2d16h`,
 		`x.scn:20: "B/orders-0@b1": not of the form TP=N; accepted: TP=N`,
 	}, "\n"))
 }

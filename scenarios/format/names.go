@@ -35,11 +35,13 @@ func (l *line) parseTP(word, text string) TP {
 	}
 	forms := []string{"CLUSTER/TOPIC-N", "CLUSTER/TOPIC-N@BROKER"}
 	if l.acceptsTopics {
-		forms = append(forms, "CLUSTER/TOPIC")
+		forms = append(forms, "CLUSTER/TOPIC", "CLUSTER/*")
 	}
-	switch named, whole := l.p.s.parseWholeTopic(text); {
+	switch named, whole := l.p.parseWholeTopic(text); {
 	case whole && l.acceptsTopics:
 		t, ok, l.namesTopic = named, true, true
+	case whole && named.Topic == AllTopics:
+		l.fail(word, "this statement takes one partition: write a line for each")
 	case whole && l.p.s.hasTopic(named):
 		named.Partition = 0
 		l.fail(word, "this statement takes one partition: write a line for each, such as "+named.String())
@@ -53,6 +55,27 @@ func (l *line) parseTP(word, text string) TP {
 		l.fail(word, "unknown cluster "+t.Cluster, l.p.s.clusters()...)
 		return t
 	}
+	if t.Topic == AllTopics && t.Partition == AllPartitions {
+		l.checkAnyTopic(word, t.Cluster)
+	} else {
+		l.checkPartition(word, t)
+		l.notePadding(text, t)
+	}
+	if t.Node != "" && c.broker(t.Node) < 0 {
+		l.fail(word, "cluster "+t.Cluster+" has no broker "+t.Node, c.brokers()...)
+	}
+	return t
+}
+
+// checkAnyTopic refuses * on a cluster that can never have a topic.
+func (l *line) checkAnyTopic(word, cluster string) {
+	if !slices.ContainsFunc(l.p.s.Topics, func(t Topic) bool { return l.p.s.Covers(TP{Cluster: cluster, Topic: AllTopics}, t.Name, 0) }) {
+		l.fail(word, "cluster "+cluster+" has no topic")
+	}
+}
+
+// checkPartition looks up the topic and the partition of t.
+func (l *line) checkPartition(word string, t TP) {
 	topic := l.p.s.TopicOf(t.Cluster, t.Topic)
 	if l.p.s.hasInternal(t.Topic, t.Cluster) {
 		internal := l.p.s.InternalTopic(t.Topic, t.Cluster, l.p.settings())
@@ -63,10 +86,7 @@ func (l *line) parseTP(word, text string) TP {
 		l.fail(word, "cluster "+t.Cluster+" has no topic "+t.Topic, l.p.s.topicsAt(t.Cluster)...)
 	case t.Partition >= topic.Partitions && t.Partition >= l.p.partitionsOf(t.Cluster, topic):
 		l.fail(word, "the topic has no such partition", "0 to "+itoa(l.p.partitionsOf(t.Cluster, topic)-1))
-	case t.Node != "" && c.broker(t.Node) < 0:
-		l.fail(word, "cluster "+t.Cluster+" has no broker "+t.Node, c.brokers()...)
 	}
-	return t
 }
 
 // client reads the name of a client of one of those kinds.

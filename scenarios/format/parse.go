@@ -83,9 +83,11 @@ type parser struct {
 	grown    []*CreatePartitions
 	replaced []*CreateMirror // those with another source
 	created  map[string]int  // topics that the steps create so far, by cluster, repeats counted out
-	errors   []*SyntaxError  // so far
-	doubtful []string        // names that refused lines were to declare
-	lost     bool            // a step was refused: steps are numbered otherwise than the file means
+	topics   topicChanges
+	padded   bool           // the current line has a partition with a leading zero
+	errors   []*SyntaxError // so far
+	doubtful []string       // names that refused lines were to declare
+	lost     bool           // a step was refused: steps are numbered otherwise than the file means
 
 	misspelled *SyntaxError // of the first config step with a misspelled name
 }
@@ -119,7 +121,8 @@ func ParseLines(file string, lines iter.Seq[string]) (*Scenario, error) {
 }
 
 func parseLines(file string, lines iter.Seq[string], commentBytes int) (*Scenario, error) {
-	p := &parser{file: file, s: &Scenario{}, notes: notes{room: commentBytes}, chosen: map[choice.Key]bool{}, created: map[string]int{}}
+	p := &parser{file: file, s: &Scenario{}, notes: notes{room: commentBytes}, chosen: map[choice.Key]bool{}, created: map[string]int{},
+		topics: newTopicChanges()}
 	continued, inComment := false, false
 	for text := range lines {
 		if !continued {
@@ -189,6 +192,7 @@ func (p *parser) parseLine(text string) bool {
 // parseWords reads a line that has words. The error is the first of the line.
 func (p *parser) parseWords(words []string) *SyntaxError {
 	l := &line{p: p, words: words}
+	p.padded = false
 	if len(words) > maxWords {
 		l.fail(words[0], "the line has too many words", "at most "+itoa(maxWords))
 		return l.err
@@ -256,7 +260,7 @@ func keywords() []string {
 }
 
 // pos takes the comment lines that were waiting.
-func (p *parser) pos() Pos { return Pos{p.line, p.notes.take(), p.scope} }
+func (p *parser) pos() Pos { return Pos{p.line, p.notes.take(), p.scope, p.padded} }
 
 // finish looks at what only the end of the file shows.
 func (p *parser) finish() {

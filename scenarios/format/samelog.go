@@ -29,6 +29,9 @@ func parseSameLog(l *line) Expectation {
 	if (a.Partition == AllPartitions) != (b.Partition == AllPartitions) {
 		l.fail(second, "a whole topic cannot be compared with one partition", "two topics", "two partitions")
 	}
+	if (a.Topic == AllTopics) != (b.Topic == AllTopics) {
+		l.fail(second, "all topics cannot be compared with one topic", "CLUSTER/* twice", "two topics")
+	}
 	return SameLog{a, b}
 }
 

@@ -43,6 +43,8 @@ type Pos struct {
 	Note string
 	// Scope limits a topic, step, expectation or wrong line to some protocols, as in "under aligned"; see [Scenario.Under].
 	Scope string
+	// Padded says that a partition whose name is also a topic's is written with a leading zero, as in A/t-00; see [Scenario.Ambiguities].
+	Padded bool
 }
 
 // Set is one decision with its option, or one setting with its value, as text.

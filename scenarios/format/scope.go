@@ -62,12 +62,14 @@ func (s *Scenario) Under(c protocol.Config) (*Scenario, error) {
 	u.Expect = slices.DeleteFunc(slices.Clone(s.Expect), func(e Expect) bool { return excluded(e.Pos) })
 	u.Wrong = slices.DeleteFunc(slices.Clone(s.Wrong), func(w Wrong) bool { return excluded(w.Pos) })
 	if len(u.Topics) < len(s.Topics) {
-		if _, err := Build(&u); err != nil {
+		built, err := Build(&u)
+		if err != nil {
 			return nil, &InputError{Word: s.Name, Message: "scenario " + s.Name + " needs a topic that is out of scope: " + err.Error()}
 		}
+		u.Steps = built.Steps // * now stands for fewer topics
 	}
-	u.Steps = slices.Clone(s.Steps)
-	for i, step := range s.Steps {
+	u.Steps = slices.Clone(u.Steps)
+	for i, step := range u.Steps {
 		if u.Steps[i].Scope = ""; excluded(step.Pos) {
 			u.Steps[i].Do = skipped{step.Do}
 		}

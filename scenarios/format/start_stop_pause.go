@@ -8,6 +8,7 @@ import (
 // Operate is a request of the destination's admin for topics of a mirror:
 //
 //	start orders in m
+//	start * in m
 //	stop orders payments in B/m
 //	stop in m pattern=orders-.*,users
 //	pause orders in m
@@ -20,6 +21,10 @@ type Operate struct {
 	Topics   []string // at least one, or of a stop a pattern
 	Mirror   MirrorRef
 	Patterns []string // of a stop: literals and RE2 patterns
+
+	// All says that the step is written with *. [Parse] and [Build] then set Topics: for a start to the source's topics that the mirror
+	// does not exclude, and for another request to the topics that the mirror has been given.
+	All bool
 }
 
 // Request is which of the mirror requests of section 2 of the design an Operate is.
@@ -50,7 +55,11 @@ func parseOperate(l *line) Act {
 		a.Patterns = l.list(key+"="+value, value)
 		l.checkPatterns(a.Patterns)
 	}
-	l.checkTopics(a)
+	if a.All = l.namesAll(a.Topics); a.All {
+		a.Topics = l.allTopicsOf(a)
+	} else {
+		l.checkTopics(a)
+	}
 	return a
 }
 
@@ -91,7 +100,7 @@ func (a *Operate) Keyword() string { return a.Request.String() }
 
 // AppendText appends the line.
 func (a *Operate) AppendText(dst []byte) []byte {
-	dst = append(dst, strings.Join(append([]string{a.Request.String()}, a.Topics...), " ")...)
+	dst = append(dst, strings.TrimSpace(a.Request.String()+" "+topicList(a.Topics, a.All))...)
 	dst = append(dst, " in "+a.Mirror.String()...)
 	return appendList(dst, "pattern", a.Patterns)
 }
@@ -103,10 +112,10 @@ func (a *Operate) Simpler() []Act {
 	}
 	var list []Act
 	for i := range a.Topics {
-		list = append(list, &Operate{a.Request, slices.Delete(slices.Clone(a.Topics), i, i+1), a.Mirror, a.Patterns})
+		list = append(list, &Operate{a.Request, slices.Delete(slices.Clone(a.Topics), i, i+1), a.Mirror, a.Patterns, false})
 	}
 	for i := range a.Patterns {
-		list = append(list, &Operate{a.Request, a.Topics, a.Mirror, slices.Delete(slices.Clone(a.Patterns), i, i+1)})
+		list = append(list, &Operate{a.Request, a.Topics, a.Mirror, slices.Delete(slices.Clone(a.Patterns), i, i+1), a.All})
 	}
 	return list
 }

@@ -102,6 +102,9 @@ func (l *line) addStep(when When, do Act) {
 	if a, ok := do.(*Produce); ok && l.err == nil {
 		l.countProduced(a, int64(times))
 	}
+	if l.err == nil {
+		l.p.followTopics(do)
+	}
 	l.p.add(Step{l.p.pos(), when, do})
 }
 
@@ -128,7 +131,7 @@ func (s *Step) appendText(dst []byte, indent string) []byte {
 	if r, ok := s.Do.(*Repeat); ok {
 		return r.appendText(dst, indent)
 	}
-	return s.Do.AppendText(s.When.appendText(dst))
+	return s.appendPadded(s.When.appendText(dst), s.Do)
 }
 
 func (w When) appendText(dst []byte) []byte {
@@ -144,7 +147,7 @@ func (w When) appendText(dst []byte) []byte {
 // String is the step as it stands in the file, without its comment and scope.
 func (s *Step) String() string {
 	bare := *s
-	bare.Pos = Pos{}
+	bare.Pos = Pos{Padded: s.Padded}
 	return strings.TrimSpace(string(bare.appendText(nil, "")))
 }
 

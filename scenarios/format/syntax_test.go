@@ -134,7 +134,7 @@ func TestMalformedClientsAndMirrors(t *testing.T) {
 func TestMalformedSteps(t *testing.T) {
 	table := []struct{ text, want string }{
 		{"prodce p A/t-0 1", `"prodce": unknown statement (did you mean produce?); accepted: ` + strings.Join(keywords(), ", ")},
-		{"at 5 stop t in n", `"5": not a duration; accepted: an integer with unit us, ms, s, m, h or d, such as 500ms`},
+		{"at 5 stop t in n", `"5": not a duration; accepted: numbers with d, h, m, s, ms or us, such as 500ms, 1.5s or 2d16h`},
 		{"at 5s until quiet", `"until": unknown action; accepted: ` + strings.Join(Acts(), ", ")},
 		{"produce", `incomplete statement; accepted: the name of a client`},
 		{"produce s A/t-0 1", `"s": unknown client; accepted: p, q, tx`},

@@ -2,6 +2,7 @@ package format
 
 import (
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -9,7 +10,8 @@ import (
 	"mirrorsim/model/wire"
 )
 
-// ConfigRecords returns the configs of the statement, ordered by name and without a topic id. It leaves out any that [Build] would refuse.
+// ConfigRecords returns the configs of the statement, ordered by name and without a topic id. It leaves out lists of throttled
+// replicas, which the model does not store, and any config that [Build] would refuse.
 func (t *Topic) ConfigRecords() (records []record.TopicConfigRecord) {
 	if len(t.Configs) == 0 {
 		return nil
@@ -30,10 +32,28 @@ func (t *Topic) appendConfigs(dst []byte) []byte {
 	return dst
 }
 
+// throttledReplicas matches a list of PARTITION:BROKER, which may be empty.
+var throttledReplicas = regexp.MustCompile(`^(\d+:\d+(,\d+:\d+)*)?$`)
+
+func isThrottle(k record.ConfigKey) bool {
+	return k == record.LeaderThrottled || k == record.FollowerThrottled
+}
+
+// nextPair matches a comma that ends one NAME=VALUE and begins the next.
+var nextPair = regexp.MustCompile(`,([\w.-]+=)`)
+
+// splitPasted separates pairs that are joined by commas, as kafka-topics --describe prints them. A value may have commas too.
+func splitPasted(words []string) (pairs []string) {
+	for _, word := range words {
+		pairs = append(pairs, strings.Fields(nextPair.ReplaceAllString(word, " $1"))...)
+	}
+	return pairs
+}
+
 // takeConfigs removes the topic configs from the rest of the line and returns them, which leaves the statement's own options.
 func (l *line) takeConfigs() (configs map[string]string) {
 	options := slices.Clone(l.words[:l.next])
-	for _, word := range l.words[l.next:] {
+	for _, word := range splitPasted(l.words[l.next:]) {
 		name, text, _ := strings.Cut(word, "=")
 		key, known := record.ParseConfigKey(name)
 		if !known {
@@ -43,9 +63,11 @@ func (l *line) takeConfigs() (configs map[string]string) {
 			options = append(options, word)
 			continue
 		}
-		value, valid := record.ParseConfig(key, text)
-		if !valid {
-			l.fail(word, "invalid value for this config", record.ConfigForm(key))
+		value, valid := record.ParseConfig(key, strings.Trim(text, "[]")) // kafka-configs takes a list in brackets
+		if isThrottle(key) && strings.Contains(word, "=") && throttledReplicas.MatchString(text) {
+			value.Text = text
+		} else if !valid {
+			l.fail(word, "invalid value for this config", configForm(key, text))
 		}
 		if _, twice := configs[key.String()]; twice {
 			l.fail(word, "this config is given twice")
@@ -57,17 +79,6 @@ func (l *line) takeConfigs() (configs map[string]string) {
 	}
 	l.words = options
 	return configs
-}
-
-// unknownConfig is the message for a name that is no config. The list of all configs would be too long for it.
-func unknownConfig(name string) string {
-	if name == record.MirrorName.String() {
-		return "only the controller sets this config"
-	}
-	if near := Nearest(name, append(record.ConfigNames(), record.MirrorName.String())); near != "" {
-		return "unknown config (did you mean " + near + "?)"
-	}
-	return "unknown config (`mirrorsim help language` lists them)"
 }
 
 // noteMisspelledConfig keeps an error for the end of the file if a config step names something close to a config.

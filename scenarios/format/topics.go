@@ -39,10 +39,23 @@ type DeleteRecords struct {
 
 // topicsOnCluster reads the topics of a request, and the cluster that it goes to.
 func (l *line) topicsOnCluster() (topics []string, cluster string) {
+	topics, cluster = l.namesOnCluster()
+	l.checkTopicsOn(cluster, topics)
+	return topics, cluster
+}
+
+// namesOnCluster is topicsOnCluster without looking the topics up.
+func (l *line) namesOnCluster() (topics []string, cluster string) {
 	for l.err == nil && !l.skip("on") {
 		topics = append(topics, l.word("on CLUSTER"))
 	}
-	cluster = l.cluster().Name
+	return topics, l.cluster().Name
+}
+
+func (l *line) checkTopicsOn(cluster string, topics []string) {
+	if slices.Contains(topics, AllTopics) {
+		l.fail(AllTopics, "this statement needs the topics by name", l.p.s.topicsAt(cluster)...)
+	}
 	if l.err == nil && len(topics) == 0 {
 		l.fail("on", "the request names no topic", l.p.s.topicsAt(cluster)...)
 	}
@@ -54,7 +67,6 @@ func (l *line) topicsOnCluster() (topics []string, cluster string) {
 			l.fail(t, "the request names this topic twice")
 		}
 	}
-	return topics, cluster
 }
 
 func parseDeleteTopics(l *line) Act {

@@ -11,7 +11,7 @@ import (
 //	B/orders-0@b1
 type TP struct {
 	Cluster   string
-	Topic     string
+	Topic     string // or AllTopics
 	Partition int    // or AllPartitions
 	Node      string // empty: the leader's replica, or the partition as a whole
 }
@@ -34,11 +34,14 @@ func (t TP) String() string { return string(t.AppendText(nil)) }
 
 // AppendText appends the text form.
 func (t TP) AppendText(dst []byte) []byte {
-	partition := strconv.Itoa(t.Partition)
-	if t.Partition == AllPartitions {
-		partition = "*"
+	partition := "-" + strconv.Itoa(t.Partition)
+	switch {
+	case t.Partition == AllPartitions && t.Topic == AllTopics:
+		partition = ""
+	case t.Partition == AllPartitions:
+		partition = "-*"
 	}
-	return appendValue(append(dst, t.Cluster+"/"+t.Topic+"-"+partition...), "@", t.Node)
+	return appendValue(append(dst, t.Cluster+"/"+t.Topic+partition...), "@", t.Node)
 }
 
 // ParseTP takes the text form apart; ok is false when it has not that form. It looks no name up.

@@ -125,6 +125,7 @@ func (l *line) partitionIs(form string) (tp TP, word, value string) {
 
 // compared is like pair, but names the mistake if the word has a comparison that is not among the accepted ones.
 func (l *line) compared(form string, accepted ...string) (key, value string) {
+	l.joinComparison()
 	word := l.peek()
 	if i := strings.IndexAny(word, "!<>="); i > 0 {
 		op := strings.TrimSuffix(word[i:], strings.TrimLeft(word[i:], "!<>="))

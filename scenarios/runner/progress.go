@@ -85,7 +85,7 @@ func (r *Execution) Fork(c choice.Chooser) *Execution {
 	f := new(Execution)
 	*f = *r
 	f.Options.Deliver, f.Options.Listen, f.Options.Story, f.Options.History = nil, nil, nil, nil
-	f.Options.BeforeStep, f.review = nil, nil
+	f.Options.BeforeStep, f.Options.Progress, f.review = nil, nil, nil
 	f.World = r.World.Fork(c)
 	f.World.SetHost(f)
 	f.Due = slices.Clone(r.Due)
@@ -269,8 +269,9 @@ const stopEvery = 512
 // stopped tells whether the run is to end at once.
 func (r *Execution) stopped() bool {
 	slow := len(r.Options.Invariants) > 0 || r.config.Leader != nil // the caller's code may take any time in each turn
-	if r.turns++; (slow || r.turns%stopEvery == 0) && r.Options.Stop != nil && r.Options.Stop() {
-		r.Result.Stopped = true
+	if r.turns++; slow || r.turns%stopEvery == 0 {
+		r.reportProgress()
+		r.Result.Stopped = r.Options.Stop != nil && r.Options.Stop() || r.Result.Stopped
 	}
 	return r.Result.Stopped
 }

@@ -45,6 +45,8 @@ type Options struct {
 	History *history.Writer
 	// Stop is asked at least every few hundred inputs whether the run is to end at once; nil: it never is.
 	Stop func() bool
+	// Progress, if not nil, is called as often as Stop, with how far the run has come.
+	Progress func(Progress)
 	// Invariants are checked in addition to the built-in properties. Forking a run drops them.
 	Invariants []Invariant
 	// Strict makes a run with warnings inconclusive, unless it fails. Without it, a generated scenario gets no warnings.

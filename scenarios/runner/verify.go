@@ -60,10 +60,12 @@ func Verify(ctx context.Context, name string, s *format.Scenario, d *Design, see
 			n := uint64(i)
 			o, seed = options.WithSeed(n), &n
 		}
+		o.Progress = progressOf(ctx, seed)
 		r, err := Run(s, o)
 		if err != nil || r.Stopped || ctx.Err() != nil {
 			return list, err
 		}
+		o.Progress = nil
 		c := Check{Scenario: name, Seed: seed, Command: Reproduce(name, d, seed), Result: r}
 		if r.Violated() {
 			c.Problem = r.Summary()

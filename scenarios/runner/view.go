@@ -1,6 +1,7 @@
 package runner
 
 import (
+	"iter"
 	"slices"
 
 	"mirrorsim/checkers"
@@ -157,6 +158,20 @@ func (v view) Partitions(cluster, topic string) int {
 		n = max(n, t.Partitions[source].N)
 	}
 	return int(n)
+}
+
+// Topics yields the names of the cluster's topics, except the internal ones.
+func (v view) Topics(cluster string) iter.Seq[string] {
+	return func(yield func(string) bool) {
+		seen := map[string]bool{}
+		for i := range v.Scenario.Topics {
+			name := v.Scenario.Topics[i].Name
+			if !seen[name] && !format.Internal(name) && v.Partitions(cluster, name) > 0 && !yield(name) {
+				return
+			}
+			seen[name] = true
+		}
+	}
 }
 
 // Mirrors reports whether the desired states have tp mirrored from the source cluster, directly or through other clusters.

@@ -27,6 +27,7 @@ const (
 	ConfigMissed     WarningKind = review.ConfigMissed     // a copy was promoted without a config change of its source
 	PartitionFailed  WarningKind = review.PartitionFailed  // a partition ends FAILED without further retries, and no expectation says so
 	OffsetsReused    WarningKind = review.OffsetsReused    // a promoted copy gives new records offsets that consumers had read
+	AmbiguousName    WarningKind = review.AmbiguousName    // a name is both a partition and a topic, or both a node and a cluster
 )
 
 // Warning is a statement of a scenario that did not test what it seems to. See [Options.Strict].

@@ -154,7 +154,7 @@ func OperatesMirror(a format.Act) bool {
 // yet, which would fail the step for the whole topic.
 func (e *editor) splitConsume(i int) {
 	whole, ok := e.steps[i].Do.(*format.Consume)
-	if !ok || whole.From.Partition != format.AllPartitions || format.Internal(whole.From.Topic) {
+	if !ok || whole.From.Partition != format.AllPartitions || format.Internal(whole.From.Topic) || whole.From.Topic == format.AllTopics {
 		return
 	}
 	step := e.steps[i]

@@ -126,6 +126,9 @@ func (x *script) commands(i int, after snapshot) (lines []string, err error) {
 			return nil, nil
 		}
 	case *format.Consume:
+		if a.From.Topic == format.AllTopics {
+			return nil, refuse(step, "the consumer reads one topic")
+		}
 		partOfTopic := a.From.Partition != format.AllPartitions && partitionCount(after, a.From) > 1
 		if a.Reset != format.Earliest || x.IsGroup(a.Client) && partOfTopic {
 			return nil, refuse(step, "the consumer starts at the earliest offset, and a group reads every partition")

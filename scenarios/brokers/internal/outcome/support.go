@@ -86,6 +86,9 @@ func (x *Script) unsupported(step *format.Step) string {
 	case *format.Produce:
 		return when(a.Acks >= 0 || a.PID >= 0, "acks=0, acks=1 and pid= are not supported")
 	case *format.Consume:
+		if a.From.Topic == format.AllTopics {
+			return "consume needs the topic by name"
+		}
 		return when(Has(x.Steps, func(b *format.Consume) bool {
 			return a.Client == b.Client && a.From.Cluster == b.From.Cluster && (a.ReadCommitted != b.ReadCommitted || a.Reset != b.Reset)
 		}), "a consumer cannot change its isolation level or reset policy")

@@ -1,36 +1,13 @@
 package filter
 
 import (
-	"regexp"
 	"slices"
 	"strings"
-	"sync"
 
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/pattern"
 )
-
-var (
-	literalName = regexp.MustCompile(`^[\w.-]*$`)
-	patterns    sync.Map // filter entry → *regexp.Regexp, nil if the entry is invalid
-)
-
-// MatchesAny reports whether a name equals a literal entry, or matches an RE2 entry as a whole.
-func MatchesAny(entries []string, name string) bool {
-	return slices.ContainsFunc(entries, func(entry string) bool {
-		cached, ok := patterns.Load(entry)
-		if !ok {
-			text := entry
-			if literalName.MatchString(entry) {
-				text = regexp.QuoteMeta(entry)
-			}
-			cached, _ = regexp.Compile(`^(?:` + text + `)$`)
-			patterns.Store(entry, cached)
-		}
-		pattern, _ := cached.(*regexp.Regexp)
-		return pattern != nil && pattern.MatchString(name)
-	})
-}
 
 func orDefault(entries []string, defaults ...string) []string {
 	if len(entries) == 0 {
@@ -47,9 +24,9 @@ func IncludesTopic(m *format.Mirror, name string) bool {
 // PassesTopic reports whether mirror.topics.exclude, or else mirror.topics.include, lets a topic through.
 func PassesTopic(exclude bool, entries []string, topic string) bool {
 	if exclude {
-		return !MatchesAny(orDefault(entries, "__.*"), topic)
+		return !pattern.MatchesAny(orDefault(entries, "__.*"), topic)
 	}
-	return MatchesAny(entries, topic)
+	return pattern.MatchesAny(entries, topic)
 }
 
 // IncludesGroup reports whether the filters that m is declared with sync a group.
@@ -59,13 +36,13 @@ func IncludesGroup(m *format.Mirror, name string) bool {
 
 // passesGroup reports whether mirror.groups.exclude, or else mirror.groups.include, lets a group through.
 func passesGroup(exclude bool, entries []string, group string) bool {
-	return len(entries) == 0 || MatchesAny(entries, group) != exclude
+	return len(entries) == 0 || pattern.MatchesAny(entries, group) != exclude
 }
 
 // ExcludesConfig reports whether m leaves a topic config out of its sync.
 func ExcludesConfig(m *format.Mirror, k record.ConfigKey) bool {
 	if len(m.ExcludeConfigs) > 0 {
-		return slices.ContainsFunc(k.Names(), func(name string) bool { return MatchesAny(m.ExcludeConfigs, name) })
+		return slices.ContainsFunc(k.Names(), func(name string) bool { return pattern.MatchesAny(m.ExcludeConfigs, name) })
 	}
 	return slices.Contains([]record.ConfigKey{record.FollowerThrottled, record.LeaderThrottled, record.TimestampAfterMax,
 		record.TimestampBeforeMax, record.TimestampType, record.UncleanElection, record.MirrorUncleanElection, record.MinInsyncReplicas}, k)
@@ -74,7 +51,7 @@ func ExcludesConfig(m *format.Mirror, k record.ConfigKey) bool {
 // IncludesACL reports whether m syncs an ACL.
 func IncludesACL(m *format.Mirror, a record.Acl) bool {
 	return a.Resource != record.MirrorResource && slices.ContainsFunc(orDefault(m.Acls, "topic:.*", "group:.*"), func(entry string) bool {
-		pattern, ok := strings.CutPrefix(entry, record.ResourceTypes()[a.Resource]+":")
-		return ok && MatchesAny([]string{pattern}, a.Name)
+		names, ok := strings.CutPrefix(entry, record.ResourceTypes()[a.Resource]+":")
+		return ok && pattern.MatchesAny([]string{names}, a.Name)
 	})
 }

@@ -33,7 +33,7 @@ func (k Counter) covers(e format.NoLoss, p id.Partition) bool {
 	if e.TP == (format.TP{}) {
 		return true
 	}
-	return k.Run.Layout().TopicName(p.Topic) == e.TP.Topic && (e.TP.Partition == format.AllPartitions || e.TP.Partition == int(p.Index))
+	return k.Run.Layout().Scenario.Covers(e.TP, k.Run.Layout().TopicName(p.Topic), int(p.Index))
 }
 
 // Losses describes what the partitions of e have lost so far, by their loss reports. If those list nothing, it describes the violations

@@ -78,7 +78,9 @@ func (r *Review) checkMissedConfigs() {
 	for _, x := range r.missed {
 		t, cluster := l.Topics[l.TopicIndex(x.topic)], r.Layout().Names.Cluster(x.cluster)
 		topic, got := r.Layout().TopicName(x.topic), t.Config(x.cluster, x.key)
-		expected := func(e format.ConfigIs) bool { return e.Topic == topic && e.On == cluster && e.Key == x.key }
+		expected := func(e format.ConfigIs) bool {
+			return (e.Topic == topic || e.Topic == format.AllTopics) && e.On == cluster && e.Key == x.key
+		}
 		mirrorsAgain := t.Desired[x.cluster] == record.WantMirroring || t.Desired[x.cluster] == record.WantPaused
 		if got.Index > x.stopped || mirrorsAgain || expects(r, expected) {
 			continue

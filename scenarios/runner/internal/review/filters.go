@@ -8,6 +8,7 @@ import (
 	"mirrorsim/model/metadata"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/pattern"
 	"mirrorsim/scenarios/runner/internal/filter"
 )
 
@@ -19,7 +20,7 @@ func (r *Review) checkGroupFilters() {
 			continue
 		}
 		for _, entry := range a.Patterns {
-			matches := func(g record.Group) bool { return filter.MatchesAny([]string{entry}, g.Name) }
+			matches := func(g record.Group) bool { return pattern.MatchesAny([]string{entry}, g.Name) }
 			if !slices.ContainsFunc(r.Layout().Groups(), matches) {
 				r.warn(StepUnused, due.Step.Line, string(a.AppendText(nil)), "excludes no group by "+entry, "name a group client")
 			}
@@ -51,7 +52,7 @@ func (r *Review) checkTopicFilters() {
 			pending = slices.DeleteFunc(pending, ofStep)
 		}
 		for _, entry := range a.Patterns {
-			matches := func(t id.Topic) bool { return filter.MatchesAny([]string{entry}, r.Layout().TopicName(t)) }
+			matches := func(t id.Topic) bool { return pattern.MatchesAny([]string{entry}, r.Layout().TopicName(t)) }
 			if entry != metadata.DefaultExclude && !slices.ContainsFunc(slices.Collect(maps.Keys(r.Layout().Names.Topics)), matches) {
 				warn("excludes no topic by "+entry, "name a declared topic")
 			}

@@ -119,7 +119,7 @@ func (r *Review) vacuousLossBound(e format.ReportIs) (vacuous bool, why, remedy 
 // recordsWritten returns an upper limit for the records that the scenario has put into a partition or topic, on any cluster.
 func (r *Review) recordsWritten(tp format.TP) (n int64) {
 	covered := func(o format.TP) bool {
-		return o.Topic == tp.Topic && (tp.Partition == format.AllPartitions || o.Partition == tp.Partition)
+		return r.Layout().Scenario.Covers(tp, o.Topic, o.Partition)
 	}
 	for _, due := range r.Begun() {
 		if a, ok := due.Step.Do.(*format.Produce); ok && covered(a.To) {

@@ -123,6 +123,19 @@ func (r *Review) diagnose(x calls.Refusal) (problem, remedy string) {
 	case x.Code == wire.RequestTimedOut:
 		return "timed out, so its outcome is unknown", "end the fault that blocks it first, or " + accept
 	}
+	if why := r.whyInvalid(x); why != "" {
+		return fmt.Sprint("was refused with ", x.Code, ": ", why), "correct it, or accept the result with `expect error`"
+	}
 	remedy = cmp.Or(refusalRemedies[x.Code], "wait for the state that it needs with `until`")
 	return fmt.Sprint("was refused with ", x.Code), remedy + ", or accept the result with `expect error`"
+}
+
+// whyInvalid says what is wrong with the name or value of a config step that was refused for it. It returns "" for other refusals.
+func (r *Review) whyInvalid(x calls.Refusal) string {
+	for _, due := range r.Begun() {
+		if a, ok := due.Step.Do.(*format.Config); ok && x.Code == wire.InvalidConfig && string(a.AppendText(nil)) == x.Text {
+			return a.WhyInvalid()
+		}
+	}
+	return ""
 }

@@ -85,7 +85,7 @@ func (r retries) awaitedPartitions(text, got string) (list []format.TP) {
 
 // feeds reports whether tp is partition p on cluster c, or mirrors it through any number of clusters.
 func (r retries) feeds(c id.Cluster, p id.Partition, tp format.TP) bool {
-	if tp.Topic != r.Layout().TopicName(p.Topic) || tp.Partition != int(p.Index) && tp.Partition != format.AllPartitions {
+	if !r.Layout().Scenario.Covers(tp, r.Layout().TopicName(p.Topic), int(p.Index)) {
 		return false
 	}
 	l, at := r.Ledger(), r.Layout().ClusterOf(tp.Cluster)

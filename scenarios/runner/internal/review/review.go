@@ -57,7 +57,9 @@ type Outcome struct {
 
 // New returns the review of a run that has not booted yet.
 func New(run Run) *Review {
-	return &Review{Run: run, consumed: map[string]lastConsume{}, compacted: map[place]bool{}}
+	r := &Review{Run: run, consumed: map[string]lastConsume{}, compacted: map[place]bool{}}
+	r.checkNames()
+	return r
 }
 
 // Observe takes the next event, which the ledger has already folded.

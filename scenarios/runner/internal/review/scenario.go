@@ -28,6 +28,13 @@ func (r *Review) checkScenario(outcome *Outcome) {
 	}
 }
 
+// checkNames warns of the names with two meanings. It runs first, because the wrong meaning explains any other warning of its line.
+func (r *Review) checkNames() {
+	for _, x := range r.Layout().Scenario.Ambiguities() {
+		r.warn(AmbiguousName, x.Line, x.Statement, x.Problem, x.Remedy)
+	}
+}
+
 // checkChoices warns of the first choose line that did not apply.
 func (r *Review) checkChoices(outcome *Outcome) {
 	if outcome.UnusedChoices == 0 || r.Seeded() {

@@ -19,6 +19,7 @@ const (
 	ConfigMissed     = "config-missed"
 	PartitionFailed  = "partition-failed"
 	OffsetsReused    = "offsets-reused"
+	AmbiguousName    = "ambiguous-name"
 )
 
 // InjectedFaults is the text of the warning about all injected faults together.

@@ -1,0 +1,74 @@
+package main
+
+import (
+	"bytes"
+	"strings"
+	"testing"
+
+	"mirrorsim/scenarios/runner"
+)
+
+const typedInputs = "testdata/typed/"
+
+// editedInput returns a copy of an input in which each old text is replaced by the new one that follows it.
+func editedInput(t *testing.T, name string, oldNew ...string) string {
+	t.Helper()
+	return runbookFile(t, strings.NewReplacer(oldNew...).Replace(contentOf(t, typedInputs+name+".scn")))
+}
+
+func TestTypedInputs(t *testing.T) {
+	for name, c := range map[string]struct {
+		exit int
+		want string
+	}{
+		"all-topics":              {0, "holds"},
+		"broker-retention-hint":   {2, "use retention.ms, in milliseconds"},
+		"config-step-value":       {4, `retention.ms accepts a whole number of at least -1 \(1d is 86400000\)`},
+		"kafka-44-configs":        {0, "holds"},
+		"pasted-configs":          {0, "holds"},
+		"spaced-bound":            {0, "holds"},
+		"client-named-as-cluster": {4, "is ambiguous: prod is read as the client.*rename the client"},
+		"topic-or-partition":      {4, `is ambiguous.*east/orders-retry-0-\* for the topic, or east/orders-retry-00 for the partition`},
+	} {
+		wantText(t, "run --strict "+typedInputs+name+".scn", c.exit, "", c.want)
+	}
+}
+
+func TestEachMeaningOfAnAmbiguousNameCanBeWritten(t *testing.T) {
+	const line = "no-loss east/orders-retry-0"
+	wantText(t, "run --strict "+editedInput(t, "topic-or-partition", line, line+"0"), 0, "ambiguous")
+	wantText(t, "run --strict "+editedInput(t, "topic-or-partition", line, line+"-*"), 1, "ambiguous", "5 records")
+}
+
+func TestAllTopicsMissesNone(t *testing.T) {
+	forgotten := editedInput(t, "all-topics", "start * in dr", "start orders in dr")
+	wantText(t, "run "+forgotten, 1, "", `until same-log east/\* west/\*: west/users-0 has no leader`)
+	late := editedInput(t, "all-topics", "production * on west", "produce app east/orders-0 2\nproduce app east/users-0 2")
+	wantText(t, "run "+late, 1, "", `lost east/\*<=3: 4 records`, `no-loss east/\*: 2 records of east/orders-0.*2 records of east/users-0`)
+	early := editedInput(t, "all-topics", "after 5s start", "expect state west/*=UNKNOWN\nexpect config * on west segment.ms=\nafter 5s start")
+	wantText(t, "run "+early, 1, "", "UNKNOWN: the topic does not exist", "segment.ms=: the topic does not exist")
+}
+
+func TestAnInterruptionNamesTheSimulatedTime(t *testing.T) {
+	code, _, diag := underway(1, "run", typedInputs+"run-progress.scn")
+	if code != exitUnknown || !strings.Contains(diag, "of simulated time, run-progress.scn:") || strings.Contains(diag, eraseLine) {
+		t.Errorf("exit %d: %q", code, diag)
+	}
+}
+
+func TestStatusLineFollowsAVerification(t *testing.T) {
+	s, err := load(typedInputs + "spaced-bound.scn")
+	noError(t, err)
+	var terminal bytes.Buffer
+	line := &statusLine{w: &terminal, columns: 40, name: "x.scn"}
+	_, err = runner.Verify(runner.WithProgress(t.Context(), line.update), "x.scn", s, &runner.Design{}, 1)
+	noError(t, err)
+	line.erase()
+	drawn := strings.Split(terminal.String(), eraseLine)
+	if len(drawn) < 3 || len(drawn[1]) != 39 || drawn[len(drawn)-1] != "" {
+		t.Errorf("the terminal got %q", drawn)
+	}
+	if at := line.position(); !strings.Contains(at, "of simulated time, seed 0, x.scn:") {
+		t.Errorf("the last position is %q", at)
+	}
+}

@@ -1,0 +1,4 @@
+// Package pattern matches names against the entries of a mirror's filters.
+//
+//	pattern.MatchesAny([]string{"orders-.*", "users"}, "orders-eu")
+package pattern
