@@ -57,9 +57,7 @@ type Outcome struct {
 
 // New returns the review of a run that has not booted yet.
 func New(run Run) *Review {
-	r := &Review{Run: run, consumed: map[string]lastConsume{}, compacted: map[place]bool{}}
-	r.checkNames()
-	return r
+	return &Review{Run: run, consumed: map[string]lastConsume{}, compacted: map[place]bool{}}
 }
 
 // Observe takes the next event, which the ledger has already folded.
@@ -77,6 +75,7 @@ func (r *Review) Finish(outcome *Outcome) []Warning {
 	if r == nil {
 		return nil
 	}
+	r.checkNames()
 	r.checkFaults()
 	r.checkRequests(outcome)
 	r.checkUnanswered(outcome)

@@ -28,9 +28,10 @@ func (r *Review) checkScenario(outcome *Outcome) {
 	}
 }
 
-// checkNames warns of the names with two meanings. It runs first, because the wrong meaning explains any other warning of its line.
+// checkNames warns of the names with two meanings. That replaces any other warning of the line, which the wrong meaning can explain.
 func (r *Review) checkNames() {
 	for _, x := range r.Layout().Scenario.Ambiguities() {
+		r.warnings = slices.DeleteFunc(r.warnings, func(w Warning) bool { return w.Line == x.Line && w.Text == x.Statement })
 		r.warn(AmbiguousName, x.Line, x.Statement, x.Problem, x.Remedy)
 	}
 }
