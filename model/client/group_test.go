@@ -184,7 +184,8 @@ func TestGroupLeaves(t *testing.T) {
 	}
 }
 
-// TestGroupCoordinatorMoves: a request without an answer is sent to another coordinator, which is looked for first.
+// TestGroupCoordinatorMoves: a request without an answer is sent to another coordinator, which is looked for first, at another
+// broker than the silent one.
 func TestGroupCoordinatorMoves(t *testing.T) {
 	d := at5(t)
 	d.read(5, 2)
@@ -193,11 +194,11 @@ func TestGroupCoordinatorMoves(t *testing.T) {
 	d.fire(groupTimer)
 	d.quiet()
 	d.fire(groupRetryTimer)
-	find := request[*wire.FindCoordinatorRequest](d, 1)
-	d.answer(1, &wire.FindCoordinatorResponse{Code: wire.CoordinatorNotAvailable, Coordinator: id.None, Correlation: find.Correlation})
+	find := request[*wire.FindCoordinatorRequest](d, 0)
+	d.answer(0, &wire.FindCoordinatorResponse{Code: wire.CoordinatorNotAvailable, Coordinator: id.None, Correlation: find.Correlation})
 	d.fire(groupRetryTimer)
-	find = request[*wire.FindCoordinatorRequest](d, 0)
-	d.answer(0, &wire.FindCoordinatorResponse{Coordinator: 1, Correlation: find.Correlation})
+	find = request[*wire.FindCoordinatorRequest](d, 1)
+	d.answer(1, &wire.FindCoordinatorResponse{Coordinator: 1, Correlation: find.Correlation})
 	d.commitAnswered(d.wantCommit(7, 1, 7, 3), wire.OK)
 }
 

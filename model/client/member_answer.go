@@ -101,6 +101,9 @@ func (g *groupConsumer) coordinatorFailed(m *member, body wire.Body, code wire.C
 		g.failOp(m, code)
 	default:
 		if _, finding := body.(*wire.FindCoordinatorResponse); !finding && code != wire.CoordinatorLoadInProgress {
+			if brokers := g.clusters[m.cluster].Bootstrap; body == nil && brokers[int(m.turn)%len(brokers)] == m.coordinator {
+				g.bootstrap(m.cluster, &m.turn) // Java's client does not ask the broker whose connection it has just given up
+			}
 			m.coordinator = id.None
 		}
 		m.waiting = true

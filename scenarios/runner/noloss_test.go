@@ -75,9 +75,9 @@ until same-log A/u B/u
 const promotedAndLossy = twoTopics + "stop t u in m\nuntil writable B/t\nproduce p A/t-0 1\nproduce p A/t-2 2\n"
 
 func TestNoLossIsAlsoCheckedWhereItStands(t *testing.T) {
-	const repaired = "start t u in m\nuntil same-log A/t B/t\n"
-	met(t, promotedAndLossy+repaired+"expect no-loss\n")
-	wantUnmet(t, promotedAndLossy+"expect no-loss\n"+repaired, "expect no-loss", "2 records of A/t-2 (offsets 0-1)")
+	const repaired = "leave g on B\nreset-offset g B/t-0 to=2\nconsume g B/t\nuntil read g=5\n"
+	met(t, groupSkips+"wait 1s\n"+repaired+"expect no-loss\n")
+	wantUnmet(t, groupSkips+"wait 1s\nexpect no-loss\n"+repaired, "expect no-loss", "3 records of B/t-0 skipped")
 }
 
 func TestNoLossOfATopicCoversEveryCluster(t *testing.T) {
@@ -197,4 +197,14 @@ func TestNoLossTellsAPromotedClusterFromAnOldSource(t *testing.T) {
 		"2 records of B/t-0 (offsets 4-5) written only to a promoted cluster on which production does not end")
 	wantUnmet(t, failedOverAndUsed+"produce p A/t-0 1\nexpect no-loss\n", "expect no-loss",
 		"1 record of A/t-0 (offset 3) written to the old source")
+}
+
+// The coordinator is also the broker that the member would ask for the next one.
+func TestAGroupOutlivesARollingRestart(t *testing.T) {
+	text := "scenario rolling\ncluster A brokers=3\ntopic t on A partitions=1 replicas=3\nclient p producer on A\nclient g group on A\n"
+	text += "produce p A/t-0 1\nconsume g A/t\n"
+	for _, broker := range []string{"a0", "a1", "a2", "a1", "a0", "a2"} {
+		text += "fault shutdown " + broker + " for 2m\nuntil isr A/t-0=2\nproduce p A/t-0 1\nuntil isr A/t-0=3\n"
+	}
+	met(t, text+"wait 1m\nexpect reads g=7\n")
 }
