@@ -26,14 +26,17 @@ type lossView interface {
 const namedLosses = 5
 
 func parseNoLoss(l *line) Expectation {
-	if !l.more() || l.peek() == "on-schedule" {
-		return NoLoss{}
+	var e NoLoss
+	if l.more() && l.peek() != "on-schedule" && l.peek() != "except" {
+		e.TP = l.tp()
 	}
-	tp := l.tp()
-	if Internal(tp.Topic) {
-		l.fail(tp.Topic, "an internal topic has no records of clients", l.p.s.topicsAt(tp.Cluster)...)
+	if Internal(e.TP.Topic) {
+		l.fail(e.TP.Topic, "an internal topic has no records of clients", l.p.s.topicsAt(e.TP.Cluster)...)
 	}
-	return NoLoss{tp}
+	if l.skip("except") {
+		return NoLossExcept{e, l.allowances(e.TP)}
+	}
+	return e
 }
 
 // AppendText appends the expectation.
@@ -48,12 +51,19 @@ func (e NoLoss) AppendText(dst []byte) []byte {
 func (e NoLoss) Check(v View) error {
 	view, ok := v.(lossView)
 	if !ok {
-		return errors.New("this view does not show losses")
+		return errNoLossView
 	}
-	if losses := view.Losses(e); len(losses) > 0 {
-		return errors.New(joinLosses(losses))
+	return lossError(view.Losses(e))
+}
+
+var errNoLossView = errors.New("this view does not show losses")
+
+// lossError is nil if there are no losses.
+func lossError(losses []string) error {
+	if len(losses) == 0 {
+		return nil
 	}
-	return nil
+	return errors.New(joinLosses(losses))
 }
 
 // joinLosses lists the first few losses.

@@ -43,7 +43,7 @@ func (l *line) expectation(parse func(*line) Expectation) Expectation {
 	l.acceptsTopics = true
 	e := parse(l)
 	switch e.(type) {
-	case ReportIs, GroupReadIs, NoLoss: // these cover a topic by themselves
+	case ReportIs, GroupReadIs, NoLoss, NoLossExcept: // these cover a topic by themselves
 		return e
 	}
 	if l.namesTopic {

@@ -11,7 +11,12 @@ import (
 func (r *Execution) losses() loss.Counter { return loss.Counter{Run: handle{r}, Final: r.At.complete} }
 
 // Losses describes what the partitions of e have lost so far.
-func (v view) Losses(e format.NoLoss) []string { return v.losses().Losses(e, v.Suite().Verdicts) }
+func (v view) Losses(e format.NoLoss) []string { return v.LossesExcept(format.NoLossExcept{NoLoss: e}) }
+
+// LossesExcept describes what the partitions of e have lost so far, beyond its allowances.
+func (v view) LossesExcept(e format.NoLossExcept) []string {
+	return v.losses().Losses(e, v.Suite().Verdicts)
+}
 
 // OtherLosses counts and describes the lost records of e's partitions that no bound counts in its own category.
 func (v view) OtherLosses(e format.ReportIs) (n int64, losses []string) {
@@ -40,8 +45,11 @@ func (v view) SkippedByReset(group string, tp format.TP) int64 {
 // settleReaders goes on after the last step until every group has shown where it reads, for at most settle.Limit.
 func (r *Execution) settleReaders() {
 	settled := func(r *Execution) (string, bool) { return "", len(r.watch().readers.Unsettled()) == 0 }
-	if _, ok := settled(r); ok || r.InLivenessPhase() { // that phase has waited for them already
+	if !r.watch().settles || r.InLivenessPhase() { // that phase has waited for them already
 		return
+	}
+	if slices.ContainsFunc(r.Scenario.Clients, func(c format.Client) bool { return c.Kind == format.Group }) {
+		r.until(never, r.World.Now()) // a consume step completes before its client has received the command
 	}
 	r.until(settled, r.World.Now()+settle.Limit)
 	for _, x := range r.watch().readers.Unsettled() {
@@ -49,11 +57,35 @@ func (r *Execution) settleReaders() {
 	}
 }
 
+// doubtedFailure is a failure of a loss expectation, with what it relied on.
+type doubtedFailure struct {
+	Failure
+	doubt loss.Doubt
+}
+
+// doubtLastFailure notes the basis of the failure that e has just had, if a later step can change where production was.
+func (r *Execution) doubtLastFailure(e *format.Expect) {
+	if n := len(r.Result.Failures); n > 0 && !r.At.complete && loss.IsCheckedAtEnd(*e) {
+		r.doubted = append(slices.Clip(r.doubted), doubtedFailure{r.Result.Failures[n-1], r.losses().Doubt(e.Do)})
+	}
+}
+
+// withdrawRefutedFailures removes the failures that took a drill for a failover.
+func (r *Execution) withdrawRefutedFailures() {
+	for _, x := range r.doubted {
+		if i := slices.Index(r.Result.Failures, x.Failure); i >= 0 && r.losses().Refutes(x.doubt) {
+			r.Result.Failures = slices.Delete(r.Result.Failures, i, i+1)
+		}
+	}
+	r.doubted = nil
+}
+
 // judgeLossesAtEnd checks each no-loss expectation and each bound again, because a loss can happen or become known after its line.
 func (r *Execution) judgeLossesAtEnd() {
 	if !r.At.complete {
 		return
 	}
+	r.withdrawRefutedFailures()
 	for i := range r.Scenario.Expect {
 		e := &r.Scenario.Expect[i]
 		failed := func(f Failure) bool { return f.Line == e.Line && f.Text == e.String() }

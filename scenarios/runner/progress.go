@@ -32,6 +32,8 @@ type Execution struct {
 
 	epochNames map[format.TP]map[int64]int64 // bound so far by expectations and waits
 
+	doubted []doubtedFailure // never changed in place
+
 	quietHint uint // where isQuiet resumes its search; no result depends on it
 
 	FaultsEnd bool // faults that have not fallen yet never do

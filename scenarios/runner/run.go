@@ -265,6 +265,7 @@ func (r *Execution) judge(list []*format.Expect) {
 		if !skipped {
 			if err := r.guardedCheck(e.Do); err != nil {
 				r.fail(e.Line, e.String(), err.Error())
+				r.doubtLastFailure(e)
 				continue
 			}
 		}

@@ -22,7 +22,7 @@ func IsBound(e format.Expectation) bool {
 
 // IsCheckedAtEnd reports whether e is no-loss or a bound. A loss can happen or become known after their line.
 func IsCheckedAtEnd(e format.Expect) bool {
-	_, noLoss := e.Do.(format.NoLoss)
+	_, noLoss := AsNoLoss(e.Do)
 	return noLoss || IsBound(e.Do)
 }
 
@@ -57,6 +57,11 @@ func Records(report *checkers.LossReport, h format.Heading) []checkers.LostRecor
 func (k Counter) OtherLosses(e format.ReportIs, bounds []format.ReportIs) (n int64, losses []string) {
 	counted := k.boundedRecords(bounds)
 	for _, report := range k.Reports(format.NoLoss{TP: e.TP}) {
+		for _, x := range report.Owed {
+			if k.countsAsAfter(x, report.Partition, bounds) && !k.isAfterBoundOf(e, x, report.Partition) {
+				counted[idOf(report.Partition, x.LostRecord)] = true
+			}
+		}
 		for _, kept := range report.Undeleted { // a missed deletion is one loss: that of its tombstone
 			if slices.ContainsFunc(report.ExpiredTombstones, func(x checkers.LostRecord) bool { return x.Key == kept.Key }) {
 				counted[idOf(report.Partition, kept)] = true
@@ -73,6 +78,15 @@ func (k Counter) OtherLosses(e format.ReportIs, bounds []format.ReportIs) (n int
 		losses = append(losses, k.describeLost(report.Partition, lost)...)
 	}
 	return n, losses
+}
+
+// countsAsAfter reports whether x was written after a failover, has since been discarded, and has a bound on after.
+func (k Counter) countsAsAfter(x ledger.AccountEntry, p id.Partition, bounds []format.ReportIs) bool {
+	return slices.ContainsFunc(bounds, func(bound format.ReportIs) bool { return k.isAfterBoundOf(bound, x, p) })
+}
+
+func (k Counter) isAfterBoundOf(bound format.ReportIs, x ledger.AccountEntry, p id.Partition) bool {
+	return bound.Heading == format.TakenAfter && x.Fate.String() == format.Discarded.String() && k.names(bound.TP, x.Cluster, p)
 }
 
 // boundedRecords returns the records in the categories that the bounds name.

@@ -36,10 +36,11 @@ func (k Counter) covers(e format.NoLoss, p id.Partition) bool {
 	return k.Run.Layout().TopicName(p.Topic) == e.TP.Topic && (e.TP.Partition == format.AllPartitions || e.TP.Partition == int(p.Index))
 }
 
-// Losses describes what the partitions of e have lost so far, by their loss reports. If those list nothing, it describes the violations
-// that the checkers rate as lost data: a record can be lost to one leader and come back with the next.
-func (k Counter) Losses(e format.NoLoss, verdicts func() []checkers.Verdict) (losses []string) {
-	for _, report := range k.Reports(e) {
+// Losses describes what the partitions of e have lost so far beyond its allowances, by their loss reports. If those list nothing, it
+// describes the violations that the checkers rate as lost data: a record can be lost to one leader and come back with the next.
+func (k Counter) Losses(e format.NoLossExcept, verdicts func() []checkers.Verdict) []string {
+	reports, losses := k.unallowed(k.Reports(e.NoLoss), e.Allowances)
+	for _, report := range reports {
 		for _, loss := range k.lossesOf(&report) {
 			if !slices.Contains(losses, loss) {
 				losses = append(losses, loss)
@@ -51,7 +52,7 @@ func (k Counter) Losses(e format.NoLoss, verdicts func() []checkers.Verdict) (lo
 	}
 	for _, verdict := range verdicts() {
 		i := slices.IndexFunc(verdict.Violations, func(x checkers.Violation) bool {
-			return x.Harm == property.DataLost && (x.Site.Partition.Topic == 0 || k.covers(e, x.Site.Partition))
+			return x.Harm == property.DataLost && (x.Site.Partition.Topic == 0 || k.covers(e.NoLoss, x.Site.Partition))
 		})
 		if i >= 0 && verdict.Status == checkers.Violated {
 			losses = append(losses, verdict.Property+" is violated: "+verdict.Violations[i].Sentence)

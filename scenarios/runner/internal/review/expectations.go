@@ -31,7 +31,7 @@ func (r *Review) Expectation(e *format.Expect, skipped bool) {
 // vacuousForTopic is like vacuous for an expectation that may name a whole topic. It checks nothing if that is so for each partition.
 // A total of zero losses also hides any partition with records that its category does not count.
 func (r *Review) vacuousForTopic(e format.Expectation) (vacuous bool, why, remedy string) {
-	if _, noLoss := e.(format.NoLoss); noLoss || loss.IsBound(e) && !r.Losses().Final {
+	if _, noLoss := loss.AsNoLoss(e); noLoss || loss.IsBound(e) && !r.Losses().Final {
 		return false, "", "" // decided when the run ends
 	}
 	if bound, ok := e.(format.ReportIs); ok && loss.BoundsRecords(bound) {

@@ -16,7 +16,8 @@ import (
 // The second applies to a bound on lost records too.
 func (r *Review) checkNoLoss() {
 	for _, e := range r.Layout().Scenario.Expect {
-		x, noLoss := e.Do.(format.NoLoss)
+		except, noLoss := loss.AsNoLoss(e.Do)
+		x := except.NoLoss
 		if bound, ok := e.Do.(format.ReportIs); ok && loss.BoundsRecords(bound) {
 			x.TP = bound.TP
 		} else if !noLoss {

@@ -85,6 +85,8 @@ func (r *Review) Finish(outcome *Outcome) []Warning {
 	r.checkChoices(outcome)
 	r.checkLosses()
 	r.checkNoLoss()
+	r.checkAllowances()
+	r.checkUncheckedLosses()
 	r.checkFailedPartitions()
 	r.checkMissedConfigs()
 	r.checkRevocations()

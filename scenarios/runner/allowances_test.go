@@ -1,0 +1,89 @@
+package runner
+
+import (
+	"slices"
+	"strings"
+	"testing"
+)
+
+const failBack = "start t u in back\nuntil same-log A/t B/t\n"
+
+func TestAllowanceAcceptsOnlyItsCause(t *testing.T) {
+	const straggler = twoLost + "produce p A/t-1 3\n"
+	met(t, twoLost+"expect no-loss except lost A/t<=2\n")
+	met(t, straggler+"expect no-loss except lost A/t-0<=2 after A/t<=3\n")
+	for line, got := range map[string]string{
+		"lost A/t<=1 after A/t<=9":   "2 records are more than `lost A/t-*<=1` allows",
+		"lost A/t<=9":                "3 records of A/t-1 (offsets 0-2) written to the old source",
+		"lost B/t<=9 after A/t<=9":   "2 records of A/t-0",
+		"lost A/u<=9 after A/t<=9":   "2 records of A/t-0",
+		"lost A/t<=9 after A/t-0<=9": "3 records of A/t-1",
+	} {
+		wantUnmet(t, straggler+"expect no-loss except "+line+"\n", "expect no-loss except", got)
+	}
+}
+
+func TestAFailbackChangesNoAllowanceOrBound(t *testing.T) {
+	const straggler = twoLost + "produce p A/t-1 3\n" + failBack
+	met(t, straggler+"expect no-loss except lost A/t<=2 after A/t<=3\n")
+	met(t, straggler+"expect no-loss except lost A/t<=2 discarded A/t<=3\n")
+	met(t, straggler+"expect lost A/t<=2\nexpect after A/t<=3\n")
+	wantUnmet(t, straggler+"expect no-loss except lost A/t<=9 after A/t<=2\n", "expect no-loss", "3 records are more than `after")
+	wantUnmet(t, straggler+"expect lost A/t<=3\nexpect after A/t<=2\n", "expect after", "above the bound of 2")
+}
+
+// groupSkips has g skip 3 records on B, where its offset was never synced.
+const groupSkips = twoTopics + `consume g A/t
+until read g=2
+leave g on A
+produce p A/t-0 3
+until same-log A/t B/t
+stop t u in m
+until writable B/t
+consume g B/t reset=latest
+`
+
+func TestNoLossWaitsForAGroupThatTheLastStepStarts(t *testing.T) {
+	wantUnmet(t, groupSkips+"expect no-loss\n", "expect no-loss", "3 records of B/t-0 skipped by group g")
+}
+
+func TestAllowancesStillCheckGroups(t *testing.T) {
+	wantUnmet(t, groupSkips+"expect no-loss except lost A/t<=3\n", "expect no-loss", "skipped by group g")
+	wantUnmet(t, groupSkips+"expect no-loss except passed-over g B/t<=2\n", "expect no-loss", "3 records are more than")
+	met(t, groupSkips+"expect no-loss except passed-over g B/t<=3\n")
+}
+
+func TestABoundWarnsOfLossesThatNothingChecks(t *testing.T) {
+	const otherTopic = twoLost + "produce p A/u-0 1\nexpect lost A/t<=2\n"
+	for text, want := range map[string]string{
+		groupSkips + "expect lost A/t<=1\n":                              "skipped by group g",
+		groupSkips + "expect lost A/t<=1\nexpect passed-over g B/t<=3\n": "",
+		otherTopic:                          "1 record of A/u-0",
+		otherTopic + "expect after A/u=1\n": "",
+	} {
+		r := play(t, text, nil)
+		i := slices.IndexFunc(r.Warnings, func(w Warning) bool { return strings.HasPrefix(w.Problem, "does not count") })
+		if r.Violated() || (i >= 0) != (want != "") || i >= 0 && !strings.Contains(r.Warnings[i].Problem, want) {
+			t.Errorf("warnings %v and %s, want a warning with %q, in\n%s", r.Warnings, r.Summary(), want, text)
+		}
+	}
+}
+
+func TestAnAllowanceForAllRecordsWarns(t *testing.T) {
+	for limit, want := range map[string]bool{"3": false, "4": true} {
+		r := play(t, twoLost+"expect no-loss except lost A/t<="+limit+"\n", nil)
+		if got := slices.ContainsFunc(r.Warnings, func(w Warning) bool { return w.Kind == CannotFail }); got != want {
+			t.Errorf("an allowance of %s: warnings %v", limit, r.Warnings)
+		}
+	}
+}
+
+func TestALossExpectationInsideADrill(t *testing.T) {
+	const endDrill = "start t u in m\nuntil same-log A/t B/t\n"
+	for _, line := range []string{"expect no-loss", "expect lost A/t-*<=1"} {
+		met(t, promotedAndLossy+line+"\n"+endDrill)
+		met(t, promotedAndLossy+line+"\nproduction t u on A\n")
+		wantUnmet(t, promotedAndLossy+line+"\n"+failBack, line, "written to the old source")
+	}
+	wantUnmet(t, promotedAndLossy+"produce q B/t-0 1\nexpect no-loss\n"+endDrill, "expect no-loss", "1 record of B/t-0")
+}

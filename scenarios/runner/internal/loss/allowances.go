@@ -1,0 +1,154 @@
+package loss
+
+import (
+	"fmt"
+	"slices"
+
+	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/id"
+	"mirrorsim/scenarios/format"
+)
+
+// AsNoLoss returns e with its allowances, if it is a no-loss expectation. A plain one has none.
+func AsNoLoss(e format.Expectation) (format.NoLossExcept, bool) {
+	switch e := e.(type) {
+	case format.NoLoss:
+		return format.NoLossExcept{NoLoss: e}, true
+	case format.NoLossExcept:
+		return e, true
+	}
+	return format.NoLossExcept{}, false
+}
+
+// cause is why one record is lost, in the terms of an allowance.
+type cause struct {
+	category  string
+	group     string // that skipped it
+	cluster   id.Cluster
+	partition id.Partition
+}
+
+// sameCause maps each of two categories to the other. A write to a cluster that is not in production is listed as after, and as
+// discarded once that cluster has become a mirror.
+var sameCause = map[string]string{"after": "discarded", "discarded": "after"}
+
+// allowances applies those of one expectation.
+type allowances struct {
+	Counter
+	list   []format.Allowance
+	counts []map[recordID]bool // by allowance: the records that it covers
+}
+
+// unallowed returns the reports without the losses that the allowances accept, and describes each allowance that is exceeded. The losses of
+// such an allowance all stay in the reports.
+func (k Counter) unallowed(reports []checkers.LossReport, list []format.Allowance) (_ []checkers.LossReport, exceeded []string) {
+	if len(list) == 0 {
+		return reports, nil
+	}
+	a := allowances{k, list, make([]map[recordID]bool, len(list))}
+	for i := range reports {
+		a.deleteLosses(reports[i], a.count)
+	}
+	for i, x := range list {
+		if n := len(a.counts[i]); int64(n) > x.N {
+			exceeded = append(exceeded, fmt.Sprintf("%s more than `%v` allows", checkers.Several(n, "record is", "records are"), x))
+		}
+	}
+	for i := range reports {
+		reports[i] = a.deleteLosses(reports[i], a.accepts)
+	}
+	return reports, exceeded
+}
+
+// deleteLosses returns a copy of the report without the losses for which remove returns true.
+func (k Counter) deleteLosses(report checkers.LossReport, remove func(cause, recordID) bool) checkers.LossReport {
+	p := report.Partition
+	before := report.Owed
+	report.Owed = slices.DeleteFunc(slices.Clone(before), func(x ledger.AccountEntry) bool {
+		counts := k.Final || !x.Fate.Provisional()
+		return counts && remove(cause{category: x.Fate.String(), cluster: x.Cluster, partition: p}, idOf(p, x.LostRecord))
+	})
+	report.Missed = slices.DeleteFunc(slices.Clone(report.Missed), func(x ledger.MissedRecord) bool {
+		return remove(cause{"passed-over", k.Run.Ledger().Name(x.Group), x.Cluster, p}, idOf(p, x.LostRecord))
+	})
+	report.Uncommitted = slices.DeleteFunc(slices.Clone(report.Uncommitted), func(x checkers.LostRecord) bool {
+		return remove(cause{category: "uncommitted", cluster: x.Cluster, partition: p}, idOf(p, x))
+	})
+	// A missed deletion is one loss, that of its tombstone. The value that survives goes with it.
+	report.Undeleted = slices.DeleteFunc(slices.Clone(report.Undeleted), func(kept checkers.LostRecord) bool {
+		isTombstone := func(x ledger.AccountEntry) bool { return x.Key == kept.Key && slices.Contains(report.ExpiredTombstones, x.LostRecord) }
+		return slices.ContainsFunc(before, isTombstone) && !slices.ContainsFunc(report.Owed, isTombstone)
+	})
+	return report
+}
+
+// count adds a record to its allowance. It removes nothing.
+func (a allowances) count(c cause, x recordID) bool {
+	if i := a.find(c); i >= 0 {
+		if a.counts[i] == nil {
+			a.counts[i] = map[recordID]bool{}
+		}
+		a.counts[i][x] = true
+	}
+	return false
+}
+
+func (a allowances) accepts(c cause, _ recordID) bool {
+	i := a.find(c)
+	return i >= 0 && int64(len(a.counts[i])) <= a.list[i].N
+}
+
+// find returns the index of the first allowance for a cause, or -1.
+func (a allowances) find(c cause) int {
+	for _, category := range []string{c.category, sameCause[c.category]} {
+		i := slices.IndexFunc(a.list, func(x format.Allowance) bool {
+			return x.Category == category && x.Group == c.group && a.names(x.TP, c.cluster, c.partition)
+		})
+		if i >= 0 {
+			return i
+		}
+	}
+	return -1
+}
+
+// names reports whether tp, which may be a whole topic, has partition p on cluster c.
+func (k Counter) names(tp format.TP, c id.Cluster, p id.Partition) bool {
+	return k.Run.Layout().Names.Cluster(c) == tp.Cluster && k.covers(format.NoLoss{TP: tp}, p)
+}
+
+// Unchecked describes the losses that none of the expectations counts.
+func (k Counter) Unchecked(expectations []format.Expect) (losses []string) {
+	for _, report := range k.Reports(format.NoLoss{}) {
+		rest := k.deleteLosses(report, func(c cause, _ recordID) bool {
+			return slices.ContainsFunc(expectations, func(e format.Expect) bool { return k.counts(e.Do, c) })
+		})
+		if slices.ContainsFunc(expectations, func(e format.Expect) bool { return k.countsAllRecords(e.Do, report.Partition) }) {
+			rest.Undeleted = nil
+		}
+		losses = append(losses, k.lossesOf(&rest)...)
+	}
+	return losses
+}
+
+// counts reports whether e counts the losses that have a cause.
+func (k Counter) counts(e format.Expectation, c cause) bool {
+	switch e := e.(type) {
+	case format.GroupReadIs:
+		return e.PassedOver && e.Client == c.group && k.names(e.TP, c.cluster, c.partition)
+	case format.ReportIs:
+		category := e.Heading.String()
+		named := (category == c.category || category == sameCause[c.category]) && k.names(e.TP, c.cluster, c.partition)
+		return named || c.group == "" && k.countsAllRecords(e, c.partition)
+	}
+	return k.countsAllRecords(e, c.partition)
+}
+
+// countsAllRecords reports whether e counts the lost records of p in every category.
+func (k Counter) countsAllRecords(e format.Expectation, p id.Partition) bool {
+	if bound, ok := e.(format.ReportIs); ok {
+		return BoundsRecords(bound) && k.covers(format.NoLoss{TP: bound.TP}, p)
+	}
+	noLoss, ok := AsNoLoss(e)
+	return ok && k.covers(noLoss.NoLoss, p)
+}

@@ -1,0 +1,47 @@
+package review
+
+import (
+	"fmt"
+	"slices"
+
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner/internal/loss"
+)
+
+// checkAllowances warns of a recovery point objective that allows for every record that the scenario writes.
+func (r *Review) checkAllowances() {
+	for _, e := range r.Layout().Scenario.Expect {
+		noLoss, _ := loss.AsNoLoss(e.Do)
+		for _, a := range noLoss.Allowances {
+			if a.Category != format.Lost.String() || a.N == 0 {
+				continue
+			}
+			if vacuous, why, remedy := r.vacuousLossBound(format.ReportIs{TP: a.TP, N: a.N}); vacuous {
+				r.warn(CannotFail, e.Line, e.String(), fmt.Sprintf("cannot exceed `%v`: %s", a, why), remedy)
+			}
+		}
+	}
+}
+
+// checkUncheckedLosses warns, at the first bound on lost records, of the losses that no expectation counts. Such a bound says that the
+// user cares about losses, but it covers neither groups nor other topics.
+func (r *Review) checkUncheckedLosses() {
+	all := r.Layout().Scenario.Expect
+	i := slices.IndexFunc(all, func(e format.Expect) bool {
+		bound, ok := e.Do.(format.ReportIs)
+		return ok && loss.BoundsRecords(bound)
+	})
+	if i < 0 || !r.Losses().Final {
+		return
+	}
+	losses := r.Losses().Unchecked(all)
+	if len(losses) == 0 {
+		return
+	}
+	problem := "does not count " + losses[0]
+	if more := len(losses) - 1; more > 0 {
+		problem += fmt.Sprintf(", and %d more", more)
+	}
+	bound := all[i].Do.AppendText(nil)
+	r.warn(CannotFail, all[i].Line, all[i].String(), problem, fmt.Sprintf("write `expect no-loss except %s` to check everything else", bound))
+}
