@@ -33,6 +33,8 @@ type runbook struct {
 	failedOver   bool     // production has moved at least once
 	harm         string   // the harmful phase; "" if there is none
 	longestStay  hours    // 0 if it has no stay
+	allowable    string   // the category and partition of an allowance that covers the harm; "" if it has no single cause
+	except       string   // the allowances of each no-loss line
 	features     []string // the phases and variations that it has
 }
 
@@ -45,10 +47,12 @@ func (r *runbook) text(revision string) string {
 	lines := []string{"# Production ends on " + r.production + ". " + intent, "scenario runbook", "protocol " + revision}
 	lines = append(lines, r.declarations...)
 	for _, s := range r.steps {
-		lines = append(lines, s.text)
+		lines = append(lines, strings.Replace(s.text, noLoss, noLoss+r.except, 1))
 	}
-	return strings.Join(append(lines, "expect no-loss\n"), "\n")
+	return strings.Join(append(lines, noLoss+r.except+"\n"), "\n")
 }
+
+const noLoss = "expect no-loss"
 
 // stepAt returns the step on a line of the text, counting from 1.
 func (r *runbook) stepAt(line int) step {
@@ -124,6 +128,13 @@ func buildAsPlanned(p plan) *builder {
 		b.run(ph)
 	}
 	b.run(phase{kind: &phaseKind{name: "finish", write: (*builder).finish}})
+	switch {
+	case p.last != nil:
+		b.runLast(*p.last)
+	case p.groupMovesLast:
+		b.runLast(phase{kind: &phaseKind{name: "group moves last", write: func(b *builder) { b.resume(b.pickGroup(), b.active()) }}})
+	}
+	b.production = b.active().name
 	return b
 }
 
@@ -143,7 +154,14 @@ func (b *builder) finish() {
 		b.endTransactions()
 	}
 	b.awaitMembers()
-	b.production = b.active().name
+}
+
+// runLast writes a phase that ends by starting a group, and does not wait for that group.
+func (b *builder) runLast(ph phase) {
+	b.run(ph)
+	for strings.HasPrefix(b.steps[len(b.steps)-1].text, "wait ") {
+		b.steps = b.steps[:len(b.steps)-1]
+	}
 }
 
 // run writes a phase, which may be nested in another.

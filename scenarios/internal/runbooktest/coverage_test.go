@@ -15,7 +15,8 @@ var variations = []string{
 	"commit", "abort", "unmirrored transaction", "aborted transaction on a drill copy",
 	"transaction open across a drill", "transaction open across a failover",
 	"read-committed", "group starts at latest", "group leaves", "group resumes with latest", "group on a drill copy",
-	"member stays on the old source", "group moves without a sync", "synced group resumes with latest",
+	"member stays on the old source", "group moves without a sync", "synced group resumes with latest", "group moves last",
+	"production line during a promotion", "production line after a promotion", "drill that never ends", "expectation inside a drill",
 }
 
 // stayVariations are the states, clocks and outcomes that stays note.

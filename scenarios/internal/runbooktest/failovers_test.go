@@ -27,6 +27,12 @@ func (b *builder) takeOver(target *cluster) (old *cluster, open []*transaction) 
 	}
 	old.role, b.transactions, b.failedOver = oldSource, nil, true
 	b.promote(target, inProduction)
+	b.leaveBehind(old, target)
+	return old, open
+}
+
+// leaveBehind updates the old source and its followers, once production has moved to target.
+func (b *builder) leaveBehind(old, target *cluster) {
 	for p, l := range old.logs {
 		if promoted := target.logs[p]; promoted != nil {
 			l.shared = promoted.shared
@@ -37,7 +43,6 @@ func (b *builder) takeOver(target *cluster) (old *cluster, open []*transaction) 
 	for _, c := range b.clustersWhere(func(c *cluster) bool { return c.follows(old) }) {
 		c.unsettled = true
 	}
-	return old, open
 }
 
 // A failover is a planned switch or a disaster.
@@ -179,6 +184,9 @@ func (b *builder) runNestedPhases() {
 	for _, ph := range b.phase.nested {
 		b.note(ph.kind.name + " during a drill")
 		b.run(ph)
+	}
+	if b.maybe("expectation inside a drill") {
+		b.do(noLoss)
 	}
 }
 

@@ -6,10 +6,12 @@ func (b *builder) pickOutage() outage { return pickOne(b, noOutage, crash, isola
 
 func (b *builder) failOverWithLag() {
 	b.failOver(failover{target: b.failoverTarget(), outage: b.pickOutage(), unmirrored: func() {
+		p := b.pickPartition()
+		b.allowable = "lost " + b.active().at(p)
 		if b.pick(2) == 0 {
-			b.writeToProduction()
+			b.write(b.active(), p)
 		} else {
-			b.end(b.begin(b.active(), b.pickPartition()), commit)
+			b.end(b.begin(b.active(), p), commit)
 		}
 	}})
 }
@@ -21,7 +23,9 @@ func (b *builder) failOverFromLiveSource() (old *cluster, open []*transaction) {
 
 func (b *builder) writeToOldSource() {
 	old, _ := b.failOverFromLiveSource()
-	b.write(old, b.pickPartition())
+	p := b.pickPartition()
+	b.allowable = "after " + old.at(p)
+	b.write(old, p)
 }
 
 func (b *builder) commitOnOldSource() {
@@ -36,6 +40,35 @@ func (b *builder) writeToDrillCopy() {
 	b.write(c, b.pickPartition())
 	b.runNestedPhases()
 	b.endDrill(c)
+}
+
+// forgetRestart never ends a drill. The real failover is then a stop of topics that are stopped already.
+func (b *builder) forgetRestart() {
+	b.endTransactions()
+	c := b.failoverTarget()
+	b.beginDrill(c)
+	b.nameProduction(c, "drill that never ends")
+	b.writeToProduction()
+	b.awaitMembers()
+	old := b.active()
+	old.role, c.role, b.failedOver = oldSource, inProduction, true
+	b.do("stop %s in %s", topicList(c), c.mirror())
+	if b.patterns {
+		b.stopByPattern(c)
+	}
+	b.leaveBehind(old, c)
+}
+
+// skipAddedPartition has a group that has read one partition start a new one at its end.
+func (b *builder) skipAddedPartition() {
+	b.tidyUp()
+	g := b.newGroup(b.active(), b.pickPartition())
+	b.consume(g, b.active(), false)
+	b.leave(g)
+	g.partition = b.growTopic(g.partition.topic)
+	b.catchUpAll()
+	b.consume(g, b.active(), true)
+	b.retire(g)
 }
 
 // writeVictims writes twice to production. Deleting before the returned offset removes the first write and keeps the second.

@@ -172,8 +172,15 @@ func (b *builder) promote(c *cluster, as role) {
 	if byPattern {
 		b.stopByPattern(c)
 	}
+	naming := b.pick(6)
+	if naming == 4 {
+		b.nameProduction(c, "production line during a promotion")
+	}
 	for _, topic := range c.topics() {
 		b.until("writable %s/%s", c.name, topic)
+	}
+	if naming == 5 {
+		b.nameProduction(c, "production line after a promotion")
 	}
 	for _, l := range c.logs {
 		l.shared, l.promoted = l.end(), true
@@ -182,6 +189,15 @@ func (b *builder) promote(c *cluster, as role) {
 			l.close(tx, abort, b.now)
 		}
 		l.appendMarker(b.now) // the reset marker
+	}
+}
+
+// nameProduction says where production is for the topics of c, which has been stopped. That is true, so it changes no verdict.
+func (b *builder) nameProduction(c *cluster, feature string) {
+	topics := slices.DeleteFunc(c.topics(), func(topic string) bool { return !slices.Contains(b.active().topics(), topic) })
+	if len(topics) > 0 {
+		b.note(feature)
+		b.do("production %s on %s", strings.Join(topics, " "), b.active().name)
 	}
 }
 

@@ -177,7 +177,9 @@ func (o *oracle) group(name string) *groupView {
 }
 
 func (o *oracle) moved(g *groupView, p id.Partition, c id.Cluster, position int64) {
-	if !g.begun {
+	if g.begun { // a group that has begun one partition owes all of an added one
+		g.partition = p
+	} else {
 		g.begun, g.partition = true, p
 		for _, r := range o.below(p, position) {
 			g.settled[r.serial] = true
@@ -225,6 +227,18 @@ func (o *oracle) below(p id.Partition, offset int64) []*sentRecord {
 	})
 }
 
+// lacking returns how many promised records production lacks. It is valid after the final read.
+func (o *oracle) lacking() (n int) {
+	for _, r := range o.records {
+		if r.isLacking() {
+			n++
+		}
+	}
+	return n
+}
+
+func (r *sentRecord) isLacking() bool { return r.promised && !r.readable && !r.deleted }
+
 // losses describes each broken promise. It is valid after the final read.
 func (o *oracle) losses() (losses []string) {
 	for _, r := range o.records {
@@ -232,7 +246,7 @@ func (o *oracle) losses() (losses []string) {
 			continue
 		}
 		name := fmt.Sprintf("%s offset %d (key %d)", o.names.Partition(r.partition), r.offset, r.Key)
-		if !r.readable && !r.deleted {
+		if r.isLacking() {
 			losses = append(losses, "production lacks "+name)
 		}
 		for _, g := range o.groups {

@@ -11,6 +11,7 @@ type phaseKind struct {
 	name    string
 	write   func(*builder)
 	harmful bool
+	final   bool          // no phase may follow it
 	adjust  func(*layout) // makes a layout suit a harmful phase; nil if all do
 }
 
@@ -57,6 +58,9 @@ var harms = []*phaseKind{
 	{name: "partition-left-behind", harmful: true, write: (*builder).leavePartitionBehind},
 	{name: "skip-after-retention", harmful: true, write: (*builder).skipAfterRetention},
 	{name: "delete-topic", harmful: true, write: (*builder).deleteTopic},
+	{name: "forgotten-restart", harmful: true, write: (*builder).forgetRestart},
+	{name: "skip-added-partition", harmful: true, write: (*builder).skipAddedPartition},
+	{name: "skip-in-the-last-step", harmful: true, final: true, write: func(b *builder) { b.skipAtFailover() }},
 }
 
 // stays let time pass. Each costs as much as several runbooks without one, so plans draws them separately.
@@ -100,14 +104,16 @@ func (l *layout) usePatterns() { l.patterns = true }
 
 type plan struct {
 	layout
-	phases []phase
+	phases         []phase
+	last           *phase // a final phase, or nil
+	groupMovesLast bool   // unless there is a final phase, the last step starts a group in production
 }
 
 // GoString keeps rapid's log of the draws short. A failure prints the whole runbook.
 func (ph phase) GoString() string { return ph.kind.name }
 
 // GoString lists the layout and the kinds of the phases.
-func (p plan) GoString() string { return fmt.Sprintf("%+v %#v", p.layout, p.phases) }
+func (p plan) GoString() string { return fmt.Sprintf("%+v %#v %#v", p.layout, p.phases, p.last) }
 
 // with returns a copy of p that has ph at the given index.
 func (p plan) with(index int, ph phase) plan {
@@ -176,12 +182,17 @@ var plans = rapid.Custom(func(t *rapid.T) plan {
 		topicConfig:         topicConfigs.Draw(t, "config"),
 	}}
 	p.phases = rapid.SliceOfN(harmlessPhases, 0, 10).Draw(t, "before")
+	p.groupMovesLast = uniform(4).Draw(t, "group moves last") == 3
 	if rapid.Bool().Draw(t, "harmful") {
 		harm := harmfulPhases.Draw(t, "harm")
 		if harm.kind.adjust != nil {
 			harm.kind.adjust(&p.layout)
 		}
-		p.phases = append(p.phases, harm)
+		if harm.kind.final {
+			p.last = &harm
+		} else {
+			p.phases = append(p.phases, harm)
+		}
 	}
 	p.phases = append(p.phases, rapid.SliceOfN(harmlessPhases, 0, 4).Draw(t, "after")...)
 	for range stayCounts.Draw(t, "stays") {

@@ -217,12 +217,15 @@ func (b *builder) tidyUp() {
 	}
 }
 
-func (b *builder) createPartition() {
-	topic := b.pickPartition().topic
+func (b *builder) createPartition() { b.growTopic(b.pickPartition().topic) }
+
+// growTopic adds a partition in production, writes to it and returns it.
+func (b *builder) growTopic(topic string) partition {
 	count := len(slices.DeleteFunc(b.active().partitions(), func(p partition) bool { return p.topic != topic }))
 	b.do("create-partitions %s on %s partitions=%d", topic, b.active().name, count+1)
 	b.do("wait 100ms")
 	b.addPartition(partition{topic, count})
+	return partition{topic, count}
 }
 
 // elect moves a partition's leadership in production. Ten elections reach the leader epoch to which aligned bumps a mirror.

@@ -37,6 +37,7 @@ type run struct {
 	violated   []string // properties
 	unfinished []string // steps that timed out, and requests that failed
 	losses     []string // according to the oracle
+	lacking    int      // how many of those are records that production lacks
 	erasedSkip bool     // as in oracle
 }
 
@@ -49,22 +50,26 @@ type fataler interface {
 // execute runs the text of a runbook on the default schedule, as "mirrorsim run" does.
 func execute(t fataler, book *runbook, revision string) *run {
 	t.Helper()
+	return executeWith(t, book, revision, runner.Options{})
+}
+
+func executeWith(t fataler, book *runbook, revision string, options runner.Options) *run {
+	t.Helper()
 	text := book.text(revision)
 	scenario, err := format.Parse("runbook.scn", []byte(text))
 	if err != nil {
 		t.Fatalf("generator error: %v\n%s", err, text)
 	}
 	clients := newOracle()
-	execution, err := runner.Prepare(scenario, runner.Options{
-		Listen: clients.observe,
-		BeforeStep: func(_ *checkers.Ledger, s *format.Step) {
-			intent := book.stepAt(s.Line)
-			if revision == aligned {
-				intent.deletes = slices.Concat(intent.deletes, intent.mayDelete)
-			}
-			clients.beginStep(intent)
-		},
-	})
+	options.Listen = clients.observe
+	options.BeforeStep = func(_ *checkers.Ledger, s *format.Step) {
+		intent := book.stepAt(s.Line)
+		if revision == aligned {
+			intent.deletes = slices.Concat(intent.deletes, intent.mayDelete)
+		}
+		clients.beginStep(intent)
+	}
+	execution, err := runner.Prepare(scenario, options)
 	if err == nil {
 		clients.names = &execution.Names
 		err = execution.Boot()
@@ -82,6 +87,7 @@ func execute(t fataler, book *runbook, revision string) *run {
 	fork.SetListener(clients.observe)
 	readback.New(fork.World, []readback.Cluster{clusterNamed(fork, book.production)}, nil, 0, 10*id.Second).ReadLeaders()
 	r.losses, r.erasedSkip = clients.losses(), clients.erasedSkip
+	r.lacking = clients.lacking()
 	return r
 }
 

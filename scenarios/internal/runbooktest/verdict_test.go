@@ -2,12 +2,14 @@ package runbooktest
 
 import (
 	"flag"
+	"fmt"
 	"strconv"
 	"testing"
 
 	"pgregory.net/rapid"
 
 	_ "mirrorsim/cmd/testdefaults"
+	"mirrorsim/scenarios/runner"
 )
 
 // check runs a property on quick or long plans, depending on the suite. -rapid.checks overrides both numbers.
@@ -88,11 +90,46 @@ func (r *run) wrongVerdict() string {
 	return r.falseAlarm()
 }
 
+// checkAllowance requires that an allowance for exactly the records that the clients miss accepts them, and that a smaller one does not.
+func checkAllowance(t *rapid.T, r *run) {
+	if r.allowable == "" || len(r.losses) != r.lacking {
+		return
+	}
+	for _, limit := range []int{r.lacking, r.lacking - 1} {
+		book := *r.runbook
+		book.except = fmt.Sprintf(" except %s<=%d", r.allowable, limit)
+		if allowed := execute(t, &book, hardened); allowed.noLossMet != (limit == r.lacking) {
+			t.Fatalf("the clients miss %d records\n%v", r.lacking, allowed)
+		}
+	}
+}
+
+// checkUnderSeed compares the verdict with the oracle under a random schedule. Other timing can add or avert harm, so the intent does not
+// decide. It can also keep a step from finishing, and such a run fails whatever it has lost.
+func checkUnderSeed(t *rapid.T, book *runbook, seed uint64) {
+	r := executeWith(t, book, hardened, runner.Options{}.WithSeed(seed))
+	problem := ""
+	switch {
+	case len(r.unfinished) > 0:
+		t.Log("a step did not finish under the seed")
+	case len(r.losses) > 0:
+		problem = r.missedLoss()
+	case r.harm == "" && !r.erasedSkip:
+		problem = r.falseAlarm()
+	}
+	if problem != "" {
+		t.Fatalf("with --seed %d: %s\n%v", seed, problem, r)
+	}
+}
+
 func TestHardenedVerdictMatchesIntent(t *testing.T) {
-	check(t, 30, 400, func(t *rapid.T) {
-		if r := runHardened(t, plans.Draw(t, "plan")); r.wrongVerdict() != "" {
+	check(t, 15, 250, func(t *rapid.T) {
+		r := runHardened(t, plans.Draw(t, "plan"))
+		if r.wrongVerdict() != "" {
 			t.Fatalf("%s\n%v", r.wrongVerdict(), r)
 		}
+		checkAllowance(t, r)
+		checkUnderSeed(t, r.runbook, 1+rapid.Uint64Range(0, 1<<40).Draw(t, "seed"))
 	})
 }
 
@@ -155,7 +192,9 @@ func TestHarmlessPhaseChangesNoVerdict(t *testing.T) {
 func TestBatchSizeChangesNoVerdict(t *testing.T) {
 	check(t, 5, 75, func(t *rapid.T) {
 		p := plans.Draw(t, "plan")
-		requireSameVerdict(t, p, plan{p.layout, redrawBatchSizes(t, p.phases)})
+		changed := p
+		changed.phases = redrawBatchSizes(t, p.phases)
+		requireSameVerdict(t, p, changed)
 	})
 }
 
