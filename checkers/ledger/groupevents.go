@@ -94,6 +94,9 @@ func (l *Ledger) foldGroupMoved(member id.Node, moved typed.ConsumerMoved) {
 	}
 	pt := l.Part(moved.Partition)
 	g := l.ReadsOfGroup(member, pt.Slot)
+	if moved.Epoch < 0 { // a committed offset, or else a reset, which a failed validation causes without any fetch
+		g.delivery.OutOfRange(moved.Cluster)
+	}
 	g.delivery.Moved(l.groupLog(pt, moved.Cluster, l.StandingLog(pt, moved.Cluster)), moved.Position)
 	l.countSkips(g)
 }

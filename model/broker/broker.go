@@ -358,6 +358,8 @@ func (b *Broker) receive(from id.Node, body wire.Body, env *replica.Env) {
 		b.produce(from, m, env)
 	case *wire.ListOffsetsRequest:
 		b.listOffsets(from, m, env)
+	case *wire.OffsetForLeaderEpochRequest:
+		b.offsetForLeaderEpoch(from, m, env)
 	case *wire.MetadataRequest:
 		if !m.Confirm || !b.holdIfMissing(from, m, m.Partition, env) {
 			b.answerMetadata(from, m, env)

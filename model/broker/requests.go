@@ -60,6 +60,16 @@ func (b *Broker) listOffsets(from id.Node, req *wire.ListOffsetsRequest, env *re
 	r.ListOffsets(from, req, env)
 }
 
+func (b *Broker) offsetForLeaderEpoch(from id.Node, req *wire.OffsetForLeaderEpochRequest, env *replica.Env) {
+	r := b.find(req.Partition)
+	if r == nil {
+		env.Out.Send(from, &wire.OffsetForLeaderEpochResponse{Partition: req.Partition, Code: wire.NotLeaderOrFollower,
+			LeaderEpoch: -1, EndOffset: -1, Correlation: req.Correlation})
+		return
+	}
+	r.OffsetForLeaderEpoch(from, req, env)
+}
+
 // answerMetadata answers what this broker's image holds of a partition; it may be old.
 func (b *Broker) answerMetadata(from id.Node, req *wire.MetadataRequest, env *replica.Env) {
 	res := &wire.MetadataResponse{Partition: req.Partition, Cluster: b.spec.Cluster, Leader: id.None, LeaderEpoch: -1,

@@ -23,14 +23,15 @@ type ConsumerSpec struct {
 type phase uint8
 
 const (
-	locating phase = iota // it asks for an end of the log to start from
+	locating   phase = iota // it asks for an end of the log to start from
+	validating              // it asks where the epoch of its position ends
 	fetching
 	resuming // of a group: it waits for the committed offset
 	stopped  // by an error that it was not configured to pass over, or by a ReportCommand
 )
 
 // reader is a consumer's reading of one partition of one cluster. Its position carries the leader epoch of the record
-// before it, by which a leader finds out that the history was truncated (KIP-320).
+// before it. Like Java's consumer, it checks that epoch only after it has learned of a new leader epoch, and never in a fetch (KIP-320).
 type reader struct {
 	metadata  metadata
 	committed bool // isolation.level=read_committed
@@ -42,6 +43,7 @@ type reader struct {
 	peer      id.Node // who was asked last
 	position  int64
 	epoch     int32  // of the record before the position, -1 if there is none
+	checkedIn int32  // the leader epoch that the consumer knew when it sent its last request
 	asking    uint32 // the correlation of the request under way, 0 if there is none
 
 	// Of a group: the position that is committed, and the one of the commit under way, each with its epoch.
@@ -74,6 +76,10 @@ func (c *consumer) Step(in node.Input, out *node.Effects) {
 	case *wire.ListOffsetsResponse:
 		if r := c.answered(body.Correlation, out); r != nil {
 			c.located(r, body, out)
+		}
+	case *wire.OffsetForLeaderEpochResponse:
+		if r := c.answered(body.Correlation, out); r != nil {
+			c.validated(r, body, out)
 		}
 	case *wire.MetadataResponse:
 		c.metadataAnswered(body, out)
@@ -115,12 +121,20 @@ func (c *consumer) ask(r *reader, out *node.Effects) {
 		return
 	}
 	r.asking, r.peer = c.nextCorrelation(), r.metadata.leader
-	if r.phase == locating {
+	if r.phase == fetching && r.epoch >= 0 && r.checkedIn != r.metadata.epoch {
+		r.phase = validating
+	}
+	r.checkedIn = r.metadata.epoch
+	switch r.phase {
+	case locating:
 		out.Send(r.peer, &wire.ListOffsetsRequest{Partition: r.metadata.partition, Earliest: !r.latest,
 			ReadCommitted: r.committed, Correlation: r.asking})
-	} else {
+	case validating:
+		out.Send(r.peer, &wire.OffsetForLeaderEpochRequest{Partition: r.metadata.partition, CurrentLeaderEpoch: r.metadata.epoch,
+			LeaderEpoch: r.epoch, Correlation: r.asking})
+	default:
 		out.Send(r.peer, &wire.FetchRequest{Partition: r.metadata.partition, Replica: id.None,
-			CurrentLeaderEpoch: r.metadata.epoch, LastFetchedEpoch: r.epoch, FetchOffset: r.position,
+			CurrentLeaderEpoch: r.metadata.epoch, LastFetchedEpoch: -1, FetchOffset: r.position,
 			MaxWait: c.settings.FetchMaxWait, ReadCommitted: r.committed, Correlation: r.asking})
 	}
 	out.Arm(r.timer(requestTimer), c.settings.RequestTimeout, 0)
@@ -143,37 +157,50 @@ func (c *consumer) answered(correlation uint32, out *node.Effects) *reader {
 func (c *consumer) fetched(r *reader, f *wire.FetchResponse, out *node.Effects) {
 	switch {
 	case f.Code == wire.OffsetOutOfRange:
-		if r.reset == wire.NoReset {
-			r.moved(wire.OffsetOutOfRange, out)
-			r.phase = stopped
-			return
-		}
-		r.phase, r.latest = locating, r.reset == wire.ResetLatest
-	case f.Code != wire.OK:
+		r.resetPosition(wire.OffsetOutOfRange, out)
+	case f.Code != wire.OK || !r.read(f, out):
 		c.retry(r, out)
 		return
-	case f.Diverging:
-		r.diverged(f, out)
-	default:
-		if !r.read(f, out) {
-			c.retry(r, out)
-			return
-		}
 	}
 	r.tries = 0
 	c.ask(r, out)
 }
 
-// diverged moves the position to the end that the leader has of the epoch it shares with the consumer, whatever the reset
-// policy; without a policy the consumer stops there, so that the application may decide (KIP-320).
-func (r *reader) diverged(f *wire.FetchResponse, out *node.Effects) {
-	r.position, r.epoch = min(r.position, f.DivergingOffset), f.DivergingEpoch
-	if r.reset == wire.NoReset {
-		r.moved(wire.LogTruncation, out)
-		r.phase = stopped
+// validated takes the end of the position's epoch, as Kafka's SubscriptionState.maybeCompleteValidation does. A position above that
+// end moves down to it, whatever the reset policy. Without a policy the consumer stops there, so that the application may decide.
+func (c *consumer) validated(r *reader, v *wire.OffsetForLeaderEpochResponse, out *node.Effects) {
+	if v.Code != wire.OK {
+		c.retry(r, out)
 		return
 	}
-	r.moved(wire.OK, out)
+	r.phase, r.tries = fetching, 0
+	switch {
+	case v.EndOffset < 0:
+		r.resetPosition(wire.LogTruncation, out)
+	case v.EndOffset < r.position:
+		r.position, r.epoch = v.EndOffset, v.LeaderEpoch
+		if r.reset == wire.NoReset {
+			r.fail(wire.LogTruncation, out)
+			return
+		}
+		r.moved(wire.OK, out)
+	}
+	c.ask(r, out)
+}
+
+// resetPosition gives up the position. The reset policy says where reading goes on. Without one, reading ends with the error.
+func (r *reader) resetPosition(code wire.Code, out *node.Effects) {
+	if r.reset == wire.NoReset {
+		r.fail(code, out)
+		return
+	}
+	r.phase, r.latest = locating, r.reset == wire.ResetLatest
+}
+
+// fail ends the reading with an error for the application.
+func (r *reader) fail(code wire.Code, out *node.Effects) {
+	r.phase = stopped
+	r.moved(code, out)
 }
 
 // read takes the batches from the position on. In read_committed the application gets neither control batches nor those of
@@ -303,7 +330,7 @@ func (c *consumer) AppendState(dst []byte) []byte {
 		dst = r.metadata.appendState(dst)
 		dst = word(dst, uint64(r.position))
 		dst = word(dst, uint64(uint32(r.epoch))<<32|uint64(r.phase)<<24|uint64(r.reset)<<16|uint64(r.peer)<<8|uint64(r.tries))
-		dst = word(dst, flags(r.committed, r.latest, r.retrying, r.asking != 0))
+		dst = word(dst, uint64(uint32(r.checkedIn))<<32|flags(r.committed, r.latest, r.retrying, r.asking != 0))
 		dst = word(dst, uint64(r.saved))
 		dst = word(dst, uint64(r.asked))
 		dst = word(dst, uint64(uint32(r.savedEpoch))<<32|uint64(uint32(r.askedEpoch)))
@@ -335,6 +362,8 @@ func (r *reader) waitsFor() string {
 		return "leader discovery"
 	case r.retrying:
 		return "its back-off"
+	case r.phase == validating:
+		return "the end of its position's leader epoch from " + describeNode(r.peer)
 	case r.phase == locating:
 		return "the log end offset from " + describeNode(r.peer)
 	}

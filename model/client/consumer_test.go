@@ -44,9 +44,9 @@ func at12(t testing.TB, reset wire.Reset) *driver {
 	return d
 }
 
-func wantFetch(t testing.TB, f *wire.FetchRequest, current, last int32, offset int64) {
+func wantFetch(t testing.TB, f *wire.FetchRequest, current int32, offset int64) {
 	t.Helper()
-	want := &wire.FetchRequest{Partition: tp, Replica: id.None, CurrentLeaderEpoch: current, LastFetchedEpoch: last,
+	want := &wire.FetchRequest{Partition: tp, Replica: id.None, CurrentLeaderEpoch: current, LastFetchedEpoch: -1,
 		FetchOffset: offset, MaxWait: settings.FetchMaxWait, Correlation: f.Correlation}
 	if diff := cmp.Diff(want, f); diff != "" {
 		t.Fatalf("fetch (-want +got):\n%s", diff)
@@ -56,7 +56,7 @@ func wantFetch(t testing.TB, f *wire.FetchRequest, current, last int32, offset i
 func TestConsumerReads(t *testing.T) {
 	d := reading(t, wire.NoReset)
 	f := request[*wire.FetchRequest](d, 0)
-	wantFetch(t, f, 3, -1, 0)
+	wantFetch(t, f, 3, 0)
 	got := []*record.Batch{batch(0, 2, 1), record.NewReset().At(2, 2)}
 	d.answer(0, &wire.FetchResponse{Partition: tp, LeaderEpoch: 3, Batches: got, Correlation: f.Correlation})
 	digest := event.MixBatch(event.MixBatch(0, got[0]), got[1])
@@ -64,11 +64,11 @@ func TestConsumerReads(t *testing.T) {
 	d.answer(0, &wire.FetchResponse{Partition: tp, LeaderEpoch: 3, Batches: got, Correlation: f.Correlation})
 	d.history() // a duplicate
 	f = request[*wire.FetchRequest](d, 0)
-	wantFetch(t, f, 3, 2, 3)
+	wantFetch(t, f, 3, 3)
 	d.answer(0, &wire.FetchResponse{Partition: tp, LeaderEpoch: 3, FetchOffset: 3, Correlation: f.Correlation})
 	d.history() // nothing to read
 	f = request[*wire.FetchRequest](d, 0)
-	wantFetch(t, f, 3, 2, 3)
+	wantFetch(t, f, 3, 3)
 	if w := waits(d.node); w != nil {
 		t.Errorf("a consumer at the end waits for %v", w)
 	}
@@ -86,7 +86,7 @@ func TestConsumerChecksTheCRC(t *testing.T) {
 	}
 	d.leader(1, 0, 3)
 	f = request[*wire.FetchRequest](d, 0)
-	wantFetch(t, f, 3, 1, 2)
+	wantFetch(t, f, 3, 2)
 	d.answer(0, &wire.FetchResponse{Partition: tp, LeaderEpoch: 3, Batches: []*record.Batch{bad.Flipped()}, Correlation: f.Correlation})
 	d.history()
 }
@@ -106,6 +106,34 @@ func TestConsumerReadsCommitted(t *testing.T) {
 	d.history("moved 1/0 NONE to 5@-1", fmt.Sprintf("read 1/0 from 3 [5,7) @1 committed 1 digest %x", event.MixBatch(0, b)))
 }
 
+// fenced refuses the fetch under way. The consumer learns that broker 0 now leads in epoch 4, and its back-off ends.
+func (d *driver) fenced() {
+	d.t.Helper()
+	f := request[*wire.FetchRequest](d, 0)
+	d.answer(0, &wire.FetchResponse{Partition: tp, Code: wire.FencedLeaderEpoch, Correlation: f.Correlation})
+	d.leader(1, 0, 4)
+	d.fire(retryTimer)
+}
+
+// validate expects the consumer to ask a leader of epoch current for the end of epoch asked, and responds.
+func (d *driver) validate(leader id.Node, current, asked, epoch int32, end int64) {
+	d.t.Helper()
+	v := request[*wire.OffsetForLeaderEpochRequest](d, leader)
+	if v.CurrentLeaderEpoch != current || v.LeaderEpoch != asked {
+		d.t.Fatalf("got %+v, want epoch %d from the leader of epoch %d", *v, asked, current)
+	}
+	d.answer(leader, &wire.OffsetForLeaderEpochResponse{Partition: tp, LeaderEpoch: epoch, EndOffset: end, Correlation: v.Correlation})
+}
+
+func TestConsumerResetsIfItsEpochIsUnknown(t *testing.T) {
+	d := at12(t, wire.ResetLatest)
+	d.fenced()
+	d.validate(0, 4, 3, -1, -1)
+	if l := request[*wire.ListOffsetsRequest](d, 0); l.Earliest {
+		t.Error("the consumer does not follow its reset policy")
+	}
+}
+
 // KIP-320: at 12@3, epoch 3 now ends at 10.
 func TestConsumerFindsItsHistoryTruncated(t *testing.T) {
 	for _, c := range []struct {
@@ -113,24 +141,23 @@ func TestConsumerFindsItsHistoryTruncated(t *testing.T) {
 		reset  wire.Reset
 		offset int64
 		epoch  int32
-		want   string
+		want   []string
 		stops  bool
 		next   int64
 	}{
-		{"no policy", wire.NoReset, 10, 3, "moved 0/0 LOG_TRUNCATION to 10@3", true, 0},
-		{"earliest", wire.ResetEarliest, 10, 3, "moved 0/0 NONE to 10@3", false, 10},
-		{"latest", wire.ResetLatest, 10, 3, "moved 0/0 NONE to 10@3", false, 10},
-		{"never above the position", wire.ResetLatest, 15, 2, "moved 0/0 NONE to 12@2", false, 12},
+		{"no policy", wire.NoReset, 10, 3, []string{"moved 0/0 LOG_TRUNCATION to 10@3"}, true, 0},
+		{"earliest", wire.ResetEarliest, 10, 3, []string{"moved 0/0 NONE to 10@3"}, false, 10},
+		{"latest", wire.ResetLatest, 10, 3, []string{"moved 0/0 NONE to 10@3"}, false, 10},
+		{"no policy, and an unknown epoch", wire.NoReset, -1, -1, []string{"moved 0/0 LOG_TRUNCATION to 12@3"}, true, 0},
+		{"never above the position", wire.ResetLatest, 15, 2, nil, false, 12},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			d := at12(t, c.reset)
-			f := request[*wire.FetchRequest](d, 0)
-			wantFetch(t, f, 3, 3, 12)
-			d.answer(0, &wire.FetchResponse{Partition: tp, LeaderEpoch: 3, Diverging: true, DivergingEpoch: c.epoch,
-				DivergingOffset: c.offset, Correlation: f.Correlation})
-			d.history(c.want)
+			d.fenced()
+			d.validate(0, 4, 3, c.epoch, c.offset)
+			d.history(c.want...)
 			if !c.stops {
-				wantFetch(t, request[*wire.FetchRequest](d, 0), 3, c.epoch, c.next)
+				wantFetch(t, request[*wire.FetchRequest](d, 0), 4, c.next)
 			}
 			d.quiet()
 		})
@@ -146,7 +173,7 @@ func TestConsumerAsksAgain(t *testing.T) {
 			d := at12(t, wire.ResetLatest)
 			for range 3 {
 				f := request[*wire.FetchRequest](d, 0)
-				wantFetch(t, f, 3, 3, 12)
+				wantFetch(t, f, 3, 12)
 				d.answer(0, &wire.FetchResponse{Partition: tp, Code: code, LeaderEpoch: 2, Correlation: f.Correlation})
 				if d.sent[0].To == 1 { // metadata of the zombie's time
 					d.leader(1, 1, 2)
@@ -180,7 +207,8 @@ func TestConsumerFollowsTheLeader(t *testing.T) {
 	d.fire(metadataRetryTimer)
 	d.leader(0, 1, 5)
 	d.answer(0, &wire.FetchResponse{Partition: tp, Batches: []*record.Batch{batch(12, 1, 3)}, Correlation: late.Correlation})
-	wantFetch(t, request[*wire.FetchRequest](d, 1), 5, 3, 12)
+	d.validate(1, 5, 3, 3, 12)
+	wantFetch(t, request[*wire.FetchRequest](d, 1), 5, 12)
 	d.history()
 }
 
@@ -203,7 +231,7 @@ func TestConsumerOutOfRange(t *testing.T) {
 			d.fire(retryTimer)
 			l = request[*wire.ListOffsetsRequest](d, 1)
 			d.answer(1, &wire.ListOffsetsResponse{Partition: tp, Offset: 20, LeaderEpoch: 4, Correlation: l.Correlation})
-			wantFetch(t, request[*wire.FetchRequest](d, 1), 4, -1, 20)
+			wantFetch(t, request[*wire.FetchRequest](d, 1), 4, 20)
 			d.history("moved 0/0 NONE to 20@-1")
 		})
 	}
@@ -225,7 +253,8 @@ func TestMetadataAges(t *testing.T) {
 	d.leader(1, 1, 4) // the fetch under way goes on
 	d.quiet()
 	d.answer(0, &wire.FetchResponse{Partition: tp, Correlation: f.Correlation})
-	wantFetch(t, request[*wire.FetchRequest](d, 1), 4, 3, 12)
+	d.validate(1, 4, 3, 3, 12)
+	wantFetch(t, request[*wire.FetchRequest](d, 1), 4, 12)
 }
 
 func TestConsumerReportAndRestart(t *testing.T) {

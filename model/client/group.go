@@ -104,7 +104,7 @@ func (g *groupConsumer) member(c id.Cluster) *member {
 }
 
 // resume goes on from the committed offset. Without one the reset policy says where reading starts. Its epoch is the last
-// that the consumer has seen, and goes into the next fetch, by which the leader finds a truncation (KIP-320).
+// that the consumer has seen, and is validated before the first fetch (KIP-320).
 func (g *groupConsumer) resume(r *reader, res *wire.OffsetFetchResponse, out *node.Effects) {
 	out.Report(typed.OffsetFetched{
 		Partition: r.metadata.partition,
@@ -112,17 +112,17 @@ func (g *groupConsumer) resume(r *reader, res *wire.OffsetFetchResponse, out *no
 		Offset:    res.Offset,
 		Epoch:     res.Epoch,
 	}.Pack())
-	switch {
-	case res.Offset >= 0:
+	if res.Offset >= 0 {
 		r.position, r.epoch, r.phase = res.Offset, res.Epoch, fetching
+		if res.Epoch >= 0 {
+			r.phase = validating
+		}
 		r.saved, r.savedEpoch = res.Offset, res.Epoch
 		r.metadata.seen(res.Epoch)
 		r.moved(wire.OK, out)
-	case r.reset == wire.NoReset: // Kafka's NoOffsetForPartitionException
-		r.phase = stopped
-		r.moved(wire.OffsetOutOfRange, out)
-	default:
-		r.saved, r.phase, r.latest = -1, locating, r.reset == wire.ResetLatest
+	} else {
+		r.saved = -1
+		r.resetPosition(wire.OffsetOutOfRange, out) // without a policy, Kafka's NoOffsetForPartitionException
 	}
 	g.ask(r, out)
 }

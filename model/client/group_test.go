@@ -52,14 +52,15 @@ func at5(t testing.TB) *driver {
 	d.committed(5, 2)
 	d.history("committed 0/0 is 5@2", "moved 0/0 NONE to 5@2")
 	d.leader(0, 0, 3)
+	d.validate(0, 3, 2, 2, 5)
 	return d
 }
 
 // read has the leader answer two records of epoch 3 from the position on.
-func (d *driver) read(position int64, last int32) {
+func (d *driver) read(position int64) {
 	d.t.Helper()
 	f := request[*wire.FetchRequest](d, 0)
-	wantFetch(d.t, f, 3, last, position)
+	wantFetch(d.t, f, 3, position)
 	d.answer(0, &wire.FetchResponse{Partition: tp, LeaderEpoch: 3, Batches: []*record.Batch{batch(position, 2, 3)}, Correlation: f.Correlation})
 	request[*wire.FetchRequest](d, 0)
 	d.lines = nil
@@ -84,7 +85,7 @@ func (d *driver) commitAnswered(c *wire.OffsetCommitRequest, code wire.Code) {
 // stays.
 func TestGroupCommits(t *testing.T) {
 	d := at5(t)
-	d.read(5, 2)
+	d.read(5)
 	d.fire(commitTimer)
 	d.commitAnswered(d.wantCommit(7, 1, 7, 3), wire.OK)
 	d.fire(commitTimer)
@@ -127,7 +128,8 @@ func TestGroupWaitsForEpoch(t *testing.T) {
 	}
 	d.fire(metadataRetryTimer)
 	d.leader(0, 0, 7)
-	wantFetch(t, request[*wire.FetchRequest](d, 0), 7, 7, 5)
+	d.validate(0, 7, 7, 7, 5)
+	wantFetch(t, request[*wire.FetchRequest](d, 0), 7, 5)
 }
 
 // TestGroupJoinsAgain: a member that is not of its group's generation gives up its positions, joins, and goes on from what
@@ -135,21 +137,22 @@ func TestGroupWaitsForEpoch(t *testing.T) {
 func TestGroupJoinsAgain(t *testing.T) {
 	for code, old := range map[wire.Code]uint32{wire.IllegalGeneration: 7, wire.UnknownMemberId: 0} {
 		d := at5(t)
-		d.read(5, 2)
+		d.read(5)
 		d.command(&wire.GroupCommand{})
 		d.commitAnswered(d.wantCommit(7, 1, 7, 3), code)
 		d.history("group op1 on 0 leave 0")
 		d.join(old, 8, 2)
 		d.history("joined on 0 in generation 2", "group op1 returned "+code.String()+" on 0")
 		d.committed(4, 2)
-		wantFetch(t, request[*wire.FetchRequest](d, 0), 3, 2, 4)
+		d.validate(0, 3, 2, 2, 5)
+		wantFetch(t, request[*wire.FetchRequest](d, 0), 3, 4)
 	}
 }
 
 // TestGroupCommitsToATopicThatIsGone: what cannot be committed any more is not asked for again, and the command has that result.
 func TestGroupCommitsToATopicThatIsGone(t *testing.T) {
 	d := at5(t)
-	d.read(5, 2)
+	d.read(5)
 	d.command(&wire.GroupCommand{})
 	d.commitAnswered(d.wantCommit(7, 1, 7, 3), wire.UnknownTopicOrPartition)
 	d.history("group op1 on 0 leave 0", "group op1 returned UNKNOWN_TOPIC_OR_PARTITION on 0")
@@ -163,7 +166,7 @@ func TestGroupCommitsToATopicThatIsGone(t *testing.T) {
 // joins as a new member.
 func TestGroupLeaves(t *testing.T) {
 	d := at5(t)
-	d.read(5, 2)
+	d.read(5)
 	d.command(&wire.GroupCommand{Leave: true})
 	c := d.wantCommit(7, 1, 7, 3)
 	d.commitAnswered(c, wire.CoordinatorLoadInProgress)
@@ -187,7 +190,7 @@ func TestGroupLeaves(t *testing.T) {
 // TestGroupCoordinatorMoves: a request without an answer is sent to another coordinator, which is looked for first.
 func TestGroupCoordinatorMoves(t *testing.T) {
 	d := at5(t)
-	d.read(5, 2)
+	d.read(5)
 	d.fire(commitTimer)
 	d.wantCommit(7, 1, 7, 3)
 	d.fire(groupTimer)
@@ -205,7 +208,7 @@ func TestGroupCoordinatorMoves(t *testing.T) {
 // knows of it.
 func TestGroupDeadlines(t *testing.T) {
 	d := at5(t)
-	d.read(5, 2)
+	d.read(5)
 	d.command(&wire.GroupCommand{})
 	d.wantCommit(7, 1, 7, 3)
 	d.command(&wire.GroupCommand{Leave: true})
@@ -224,7 +227,7 @@ func TestGroupDeadlines(t *testing.T) {
 
 func TestGroupClone(t *testing.T) {
 	d := at5(t)
-	d.read(5, 2)
+	d.read(5)
 	before := d.state()
 	c := d.node.Clone(&disk.Disk{})
 	d.command(&wire.ConsumeCommand{Partition: tp1})

@@ -87,15 +87,8 @@ func (r *Replica) ready(req *wire.FetchRequest, res *wire.FetchResponse) bool {
 // read fills res from the log as it is now. Most answers are never sent, so res stays on the caller's stack.
 func (r *Replica) read(req *wire.FetchRequest, res *wire.FetchResponse, env *Env) *wire.FetchResponse {
 	*res = wire.FetchResponse{Partition: r.ID(), LeaderEpoch: r.LeaderEpoch(), FetchOffset: req.FetchOffset, Correlation: req.Correlation}
-	switch {
-	case r.Role != Leader:
-		res.Code = r.notLeader()
-		return res
-	case req.CurrentLeaderEpoch >= 0 && req.CurrentLeaderEpoch < r.Reg.LeaderEpoch:
-		res.Code = wire.FencedLeaderEpoch
-		return res
-	case req.CurrentLeaderEpoch > r.Reg.LeaderEpoch:
-		res.Code = wire.UnknownLeaderEpoch
+	switch res.Code = r.checkLeader(req.CurrentLeaderEpoch); {
+	case res.Code != wire.OK:
 		return res
 	case req.Replica != id.None && r.follower(req.Replica) == nil:
 		// Not one of the replicas (KAFKA-9672): Kafka's Partition.followerReplicaOrThrow.
@@ -138,10 +131,23 @@ func (r *Replica) read(req *wire.FetchRequest, res *wire.FetchResponse, env *Env
 	return res
 }
 
+// checkLeader returns the error for a request that expects this replica to lead in the given epoch. An epoch of -1 matches any.
+func (r *Replica) checkLeader(epoch int32) wire.Code {
+	switch {
+	case r.Role != Leader:
+		return r.notLeader()
+	case epoch >= 0 && epoch < r.Reg.LeaderEpoch:
+		return wire.FencedLeaderEpoch
+	case epoch > r.Reg.LeaderEpoch:
+		return wire.UnknownLeaderEpoch
+	}
+	return wire.OK
+}
+
 // rejectsPosition checks the fetch offset and the last fetched epoch against this log. It reports whether it has put
 // OFFSET_OUT_OF_RANGE or a divergence into res.
 func (r *Replica) rejectsPosition(req *wire.FetchRequest, res *wire.FetchResponse, env *Env) bool {
-	answer := kip1279.AnswerLikeKafka // for a consumer, which would otherwise seek to the end of a deposed leader (KAFKA-9840)
+	answer := kip1279.AnswerLikeKafka
 	if req.Replica != id.None || req.Mirror {
 		answer = env.Config.FetchRules().Answer
 	}
@@ -213,6 +219,17 @@ func (r *Replica) ListOffsets(from id.Node, req *wire.ListOffsetsRequest, env *E
 		res.Offset, res.LeaderEpoch = r.Log.LastStable(), r.Reg.LeaderEpoch
 	default:
 		res.Offset, res.LeaderEpoch = r.Log.HighWatermark(), r.Reg.LeaderEpoch
+	}
+	env.Out.Send(from, res)
+}
+
+// OffsetForLeaderEpoch responds with the end of a leader epoch, as Kafka's Partition.lastOffsetForLeaderEpoch does.
+func (r *Replica) OffsetForLeaderEpoch(from id.Node, req *wire.OffsetForLeaderEpochRequest, env *Env) {
+	res := &wire.OffsetForLeaderEpochResponse{Partition: r.ID(), LeaderEpoch: -1, EndOffset: -1, Correlation: req.Correlation}
+	if res.Code = r.checkLeader(req.CurrentLeaderEpoch); res.Code == wire.OK {
+		if epoch, end, ok := r.Log.EndOffsetFor(req.LeaderEpoch); ok {
+			res.LeaderEpoch, res.EndOffset = epoch, end
+		}
 	}
 	env.Out.Send(from, res)
 }

@@ -46,6 +46,9 @@ func (b *MetadataResponse) asked() Asked       { return placed(b.Partition, b.Co
 func (b *InitProducerIdRequest) asked() Asked  { return unplaced(b.Correlation) }
 func (b *InitProducerIdResponse) asked() Asked { return unplaced(b.Correlation) }
 
+func (b *OffsetForLeaderEpochRequest) asked() Asked  { return placed(b.Partition, b.Correlation) }
+func (b *OffsetForLeaderEpochResponse) asked() Asked { return placed(b.Partition, b.Correlation) }
+
 // Messages of brokers, controllers and mirrors.
 
 func (b *AlterPartitionRequest) asked() Asked        { return placed(b.Partition, b.Correlation) }

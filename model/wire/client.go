@@ -29,7 +29,7 @@ type FetchRequest struct {
 	Partition          id.Partition
 	Replica            id.Node // None: a consumer or a mirror fetcher
 	CurrentLeaderEpoch int32   // -1: not known, not checked
-	LastFetchedEpoch   int32   // -1: the fetcher's log is empty
+	LastFetchedEpoch   int32   // -1: the fetcher's log is empty, or it is a consumer
 	FetchOffset        int64
 	LogStart           int64       // of a follower
 	MaxWait            id.Duration // how long the leader may hold the request when there is nothing to read

@@ -67,6 +67,7 @@ const (
 	MoveControllerCommandAPI
 	ShutdownCommandAPI
 	AlterPartitionReassignments
+	OffsetForLeaderEpoch
 	apis
 )
 
@@ -77,7 +78,8 @@ var apiNames = [apis / 2]string{"Produce", "Fetch", "ListOffsets", "Metadata", "
 	"BumpLeaderEpoch", "BrokerHeartbeat", "AllocateProducerIds", "ControllerHeartbeat", "AppendMetadata", "MetadataFetch",
 	"IncrementalAlterConfigs", "DescribeConfigs", "DescribeTopicPartitions", "CreateAcls", "DeleteAcls", "DescribeAcls", "CreateTopics",
 	"ProduceCommand", "ConsumeCommand", "MoveCommand", "TransactionCommand", "GroupCommand", "AdminCommand", "RetentionCommand",
-	"CompactCommand", "ReportCommand", "MoveControllerCommand", "ShutdownCommand", "AlterPartitionReassignments"}
+	"CompactCommand", "ReportCommand", "MoveControllerCommand", "ShutdownCommand", "AlterPartitionReassignments",
+	"OffsetForLeaderEpoch"}
 
 // Answer tells whether it is a response.
 func (a API) Answer() bool { return !a.command() && a%2 == 1 }

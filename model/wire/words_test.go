@@ -13,6 +13,7 @@ import (
 func bodies() []Body {
 	batch := record.NewData(1, 0, 0, []record.Record{{Key: 1, Value: 2}})
 	return []Body{&ProduceRequest{Batch: batch}, &ProduceResponse{}, &FetchRequest{}, &FetchResponse{}, &ListOffsetsRequest{},
+		&OffsetForLeaderEpochRequest{}, &OffsetForLeaderEpochResponse{},
 		&ListOffsetsResponse{}, &MetadataRequest{}, &MetadataResponse{}, &InitProducerIdRequest{}, &InitProducerIdResponse{},
 		&ElectLeadersRequest{}, &ElectLeadersResponse{}, &MirrorTopicsRequest{}, &MirrorTopicsResponse{},
 		&CreateMirrorRequest{Mirror: &record.MirrorRecord{}}, &CreateMirrorResponse{}, &DeleteMirrorRequest{}, &DeleteMirrorResponse{},
