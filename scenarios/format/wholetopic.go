@@ -2,7 +2,6 @@ package format
 
 import (
 	"errors"
-	"fmt"
 	"reflect"
 	"strings"
 )
@@ -78,7 +77,7 @@ func (e everyPartition) Check(v View) error {
 		case err == nil:
 			verdict = nil
 		case !errors.Is(err, errEmptyLogs):
-			return fmt.Errorf("in partition %d, %w", n, err)
+			return &partitionError{whole: e, part: x, index: n, err: err}
 		}
 	}
 	return verdict

@@ -30,12 +30,14 @@ var (
 type done struct {
 	met   condition
 	holds func(*Execution) bool // met without the cost of its message; may be nil
+	cond  format.Condition      // of an until step; nil for any other
 	limit id.Duration
 
 	orGoOn bool // one that has not completed by then is no failure
 	atRest bool // the run need not go on behind it
 
-	recheckAt uint64 // the condition is known to be false while the history has fewer events
+	recheckAt uint64                 // the condition is known to be false while the history has fewer events
+	obstacle  func(format.View) bool // the condition is known to be false while this is true; may be nil
 }
 
 var (
@@ -63,7 +65,7 @@ func (r *Execution) do(step int, a format.Act) done {
 		return atOnce
 	case *format.Until:
 		met := func(r *Execution) (string, bool) { return r.guardedMet(a.Cond) }
-		return done{met: met, holds: predicate(a.Cond), limit: a.Limit(), orGoOn: a.OrGoOn}
+		return done{met: met, holds: predicate(a.Cond), cond: a.Cond, limit: a.Limit(), orGoOn: a.OrGoOn}
 	case *format.Wait:
 		return done{met: never, limit: a.For, orGoOn: true}
 	case *format.Retention:

@@ -13,14 +13,25 @@ func (d *done) over(r *Execution) bool {
 	if events < d.recheckAt {
 		return false
 	}
-	var met bool
-	if d.holds != nil {
-		met = d.holds(r)
-	} else {
-		_, met = d.met(r)
-	}
+	met := d.evaluate(r)
 	if !met {
 		d.recheckAt = events + 1
+	}
+	return met
+}
+
+// evaluate reports whether the condition is met now. Of a wait for whole topics, it looks only at the partition that failed last,
+// until that one passes.
+func (d *done) evaluate(r *Execution) bool {
+	if d.holds != nil {
+		return d.holds(r)
+	}
+	if d.obstacle != nil && d.obstacle(view{r}) {
+		return false
+	}
+	_, met := d.met(r)
+	if !met {
+		d.obstacle = format.Obstacle(d.cond, view{r})
 	}
 	return met
 }
