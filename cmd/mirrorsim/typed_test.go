@@ -49,6 +49,13 @@ func TestAllTopicsMissesNone(t *testing.T) {
 	wantText(t, "run "+early, 1, "", "UNKNOWN: the topic does not exist", "segment.ms=: the topic does not exist")
 }
 
+func TestAnAllowanceForAllTopicsIsOneTotal(t *testing.T) {
+	for allowed, exit := range map[string]int{"3": 1, "4": 0} {
+		wantText(t, "run "+editedInput(t, "all-topics", "production * on west", "produce app east/orders-0 2\nproduce app east/users-0 2",
+			"expect lost east/*<=3", "", "no-loss east/*", "no-loss except after east/*<="+allowed), exit, "")
+	}
+}
+
 func TestAnInterruptionNamesTheSimulatedTime(t *testing.T) {
 	code, _, diag := underway(1, "run", typedInputs+"run-progress.scn")
 	if code != exitUnknown || !strings.Contains(diag, "of simulated time, run-progress.scn:") || strings.Contains(diag, eraseLine) {

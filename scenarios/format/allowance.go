@@ -51,7 +51,7 @@ func (l *line) allowances(scope TP) (list []Allowance) {
 		switch {
 		case !atMost:
 			l.fail(word, "an allowance is an upper limit", "TP<=N")
-		case scope != TP{} && scope.Topic != a.TP.Topic:
+		case scope != TP{} && scope.Topic != AllTopics && scope.Topic != a.TP.Topic:
 			l.fail(word, "this no-loss checks only "+scope.Topic)
 		case slices.ContainsFunc(list, sameCause):
 			l.fail(word, "this allowance is given twice")

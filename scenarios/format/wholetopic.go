@@ -2,7 +2,6 @@ package format
 
 import (
 	"errors"
-	"fmt"
 	"iter"
 	"reflect"
 	"slices"
@@ -109,7 +108,7 @@ func (e everyPartition) Check(v View) error {
 		case err == nil:
 			verdict = nil
 		case !errors.Is(err, errEmptyLogs):
-			return e.inPartition(tp, err)
+			return &partitionError{whole: e, part: x, tp: tp, err: err}
 		case verdict != nil:
 			verdict = errEmptyLogs
 		}
@@ -118,17 +117,6 @@ func (e everyPartition) Check(v View) error {
 }
 
 var errNoTopic = errors.New("the topic does not exist on that cluster")
-
-// inPartition adds the partition to its error, with the topic unless the statement names it.
-func (e everyPartition) inPartition(tp TP, err error) error {
-	switch {
-	case partitionsIn(e.Expectation)[0].Topic != AllTopics:
-		return fmt.Errorf("in partition %d, %w", tp.Partition, err)
-	case strings.Contains(err.Error(), fmt.Sprintf("/%s-%d", tp.Topic, tp.Partition)):
-		return err
-	}
-	return fmt.Errorf("in %v, %w", tp, err)
-}
 
 // PerPartition returns e for each partition of the whole topics that it names, or e alone if it names none.
 func PerPartition(e Expectation, v View) (each []Expectation) {
@@ -155,8 +143,7 @@ func eachPartition(e Expectation, v View) iter.Seq2[TP, Expectation] {
 	}
 }
 
-// expand yields the partitions of the first of some whole topics. A topic has as many as it has in any of them, so that a comparison
-// of two clusters misses none.
+// expand yields the partitions of the first of some whole topics.
 func expand(v View, wholes ...TP) iter.Seq[TP] {
 	return func(yield func(TP) bool) {
 		view, ok := v.(partitionsView)
@@ -164,17 +151,25 @@ func expand(v View, wholes ...TP) iter.Seq[TP] {
 			return
 		}
 		for topic := range topicsMeant(v, wholes[0].Cluster, wholes[0].Topic) {
-			count := 0
-			for _, whole := range wholes {
-				count = max(count, view.Partitions(whole.Cluster, whole.narrowed(topic, 0).Topic))
-			}
-			for n := range count {
+			for n := range partitionsAcross(view, wholes, topic) {
 				if !yield(wholes[0].narrowed(topic, n)) {
 					return
 				}
 			}
 		}
 	}
+}
+
+// partitionsAcross returns the most partitions that any of some whole topics has, so that a comparison of two clusters misses none.
+// AllTopics stands for the named topic, provided that the first cluster has it.
+func partitionsAcross(view partitionsView, wholes []TP, topic string) (count int) {
+	for _, whole := range wholes {
+		count = max(count, view.Partitions(whole.Cluster, whole.narrowed(topic, 0).Topic))
+		if count == 0 && whole.Topic == AllTopics {
+			break
+		}
+	}
+	return count
 }
 
 // narrowed returns one partition of a whole topic, or of the named one of all topics.
@@ -219,6 +214,8 @@ func withPartitions[T any](x T, replace func(TP) TP) T {
 			*field = replace(*field)
 		case *NoLoss:
 			*field = withPartitions(*field, replace)
+		case *[]Allowance:
+			*field = mapped(*field, func(a Allowance) Allowance { return withPartitions(a, replace) })
 		case *Condition:
 			*field = withPartitions(*field, replace)
 		case *Expectation:

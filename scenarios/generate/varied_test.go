@@ -23,6 +23,9 @@ var neverGenerated = map[string]string{
 	"step production":   sendsNoRequest,
 	"Production.Topics": sendsNoRequest,
 	"Production.On":     sendsNoRequest,
+	"Production.All":    sendsNoRequest,
+
+	"Operate.All": "The parser replaces * by a list of topics, and seeds draw such lists",
 }
 
 const sendsNoRequest = "It sends no request, and states a fact that a random run does not know"

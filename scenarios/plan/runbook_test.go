@@ -234,7 +234,7 @@ func TestCompoundDurations(t *testing.T) {
 		"end: 1000000", "end: 1000000, age: 1m6s")
 	got := fmt.Sprint(p.Steps[2].For, p.Measured, *p.Mirrors[0].nextSync, p.Steps[4].Within, p.Steps[4].Takes,
 		*p.Topics[0].Partitions[0].Sides[0].Age, " ", p.Settings[0].Value)
-	if want := "90m 65s {1.5 70} 121s 61s 66s 90s"; got != want {
+	if want := "90m 65s {1.5 70} 121s 61s 66s 1m30s"; got != want {
 		t.Errorf("got %s, want %s", got, want)
 	}
 	safeResult.check(t, p)
