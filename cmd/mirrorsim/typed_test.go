@@ -45,7 +45,8 @@ func TestAllTopicsMissesNone(t *testing.T) {
 	wantText(t, "run "+forgotten, 1, "", `until same-log east/\* west/\*: west/users-0 has no leader`)
 	late := editedInput(t, "all-topics", "production * on west", "produce app east/orders-0 2\nproduce app east/users-0 2")
 	wantText(t, "run "+late, 1, "", `lost east/\*<=3: 4 records`, `no-loss east/\*: 2 records of east/orders-0.*2 records of east/users-0`)
-	early := editedInput(t, "all-topics", "after 5s start", "expect state west/*=UNKNOWN\nexpect config * on west segment.ms=\nafter 5s start")
+	early := editedInput(t, "all-topics", "after 5s start",
+		"expect state west/*=UNKNOWN\nexpect config * on west segment.ms=\nafter 5s start")
 	wantText(t, "run "+early, 1, "", "UNKNOWN: the topic does not exist", "segment.ms=: the topic does not exist")
 }
 

@@ -12,7 +12,8 @@ func TestDurations(t *testing.T) {
 	if s := (90 * Second).String(); s != "90s" {
 		t.Errorf("90 seconds print as %s", s)
 	}
-	for _, bad := range []string{"", "5", "s", "-1s", "1.5us", "1.s", ".5s", "1m30m", "30s1m", "1m30", "1e3s", "5sec", "99999999999h", "1 s"} {
+	for _, bad := range []string{"", "5", "s", "-1s", "1.5us", "1.s", ".5s", "1m30m", "30s1m", "1m30",
+		"1e3s", "5sec", "99999999999h", "1 s"} {
 		if d, err := ParseDuration(bad); err == nil {
 			t.Errorf("%q is read as %v", bad, d)
 		}
