@@ -13,11 +13,12 @@ func TestAllowanceAcceptsOnlyItsCause(t *testing.T) {
 	met(t, twoLost+"expect no-loss except lost A/t<=2\n")
 	met(t, straggler+"expect no-loss except lost A/t-0<=2 after A/t<=3\n")
 	for line, got := range map[string]string{
-		"lost A/t<=1 after A/t<=9":   "2 records are more than `lost A/t-*<=1` allows",
-		"lost A/t<=9":                "3 records of A/t-1 (offsets 0-2) written to the old source",
-		"lost B/t<=9 after A/t<=9":   "2 records of A/t-0",
-		"lost A/u<=9 after A/t<=9":   "2 records of A/t-0",
-		"lost A/t<=9 after A/t-0<=9": "3 records of A/t-1",
+		"lost A/t<=1 after A/t<=9":               "2 records are more than `lost A/t-*<=1` allows",
+		"lost A/*<=9 lost A/t-0<=1 after A/t<=9": "2 records are more than `lost A/t-0<=1` allows",
+		"lost A/t<=9":                            "3 records of A/t-1 (offsets 0-2) written to the old source",
+		"lost B/t<=9 after A/t<=9":               "2 records of A/t-0",
+		"lost A/u<=9 after A/t<=9":               "2 records of A/t-0",
+		"lost A/t<=9 after A/t-0<=9":             "3 records of A/t-1",
 	} {
 		wantUnmet(t, straggler+"expect no-loss except "+line+"\n", "expect no-loss except", got)
 	}

@@ -77,15 +77,17 @@ func (k Counter) deleteLosses(report checkers.LossReport, remove func(cause, rec
 	})
 	// A missed deletion is one loss, that of its tombstone. The value that survives goes with it.
 	report.Undeleted = slices.DeleteFunc(slices.Clone(report.Undeleted), func(kept checkers.LostRecord) bool {
-		isTombstone := func(x ledger.AccountEntry) bool { return x.Key == kept.Key && slices.Contains(report.ExpiredTombstones, x.LostRecord) }
+		isTombstone := func(x ledger.AccountEntry) bool {
+			return x.Key == kept.Key && slices.Contains(report.ExpiredTombstones, x.LostRecord)
+		}
 		return slices.ContainsFunc(before, isTombstone) && !slices.ContainsFunc(report.Owed, isTombstone)
 	})
 	return report
 }
 
-// count adds a record to its allowance. It removes nothing.
+// count adds a record to each of its allowances. It removes nothing.
 func (a allowances) count(c cause, x recordID) bool {
-	if i := a.find(c); i >= 0 {
+	for _, i := range a.matching(c) {
 		if a.counts[i] == nil {
 			a.counts[i] = map[recordID]bool{}
 		}
@@ -94,22 +96,25 @@ func (a allowances) count(c cause, x recordID) bool {
 	return false
 }
 
+// accepts reports whether a cause has an allowance, and none that is exceeded. A partition's limit thus holds within that of its topic.
 func (a allowances) accepts(c cause, _ recordID) bool {
-	i := a.find(c)
-	return i >= 0 && int64(len(a.counts[i])) <= a.list[i].N
+	matching := a.matching(c)
+	return len(matching) > 0 && !slices.ContainsFunc(matching, func(i int) bool { return int64(len(a.counts[i])) > a.list[i].N })
 }
 
-// find returns the index of the first allowance for a cause, or -1.
-func (a allowances) find(c cause) int {
+// matching returns the indexes of the allowances for a cause.
+func (a allowances) matching(c cause) (indexes []int) {
 	for _, category := range []string{c.category, sameCause[c.category]} {
-		i := slices.IndexFunc(a.list, func(x format.Allowance) bool {
-			return x.Category == category && x.Group == c.group && a.names(x.TP, c.cluster, c.partition)
-		})
-		if i >= 0 {
-			return i
+		for i, x := range a.list {
+			if x.Category == category && x.Group == c.group && a.names(x.TP, c.cluster, c.partition) {
+				indexes = append(indexes, i)
+			}
+		}
+		if len(indexes) > 0 {
+			break
 		}
 	}
-	return -1
+	return indexes
 }
 
 // names reports whether tp, which may be a whole topic, has partition p on cluster c.

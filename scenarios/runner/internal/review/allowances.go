@@ -42,6 +42,6 @@ func (r *Review) checkUncheckedLosses() {
 	if more := len(losses) - 1; more > 0 {
 		problem += fmt.Sprintf(", and %d more", more)
 	}
-	bound := all[i].Do.AppendText(nil)
-	r.warn(CannotFail, all[i].Line, all[i].String(), problem, fmt.Sprintf("write `expect no-loss except %s` to check everything else", bound))
+	remedy := fmt.Sprintf("write `expect no-loss except %s` to check everything else", all[i].Do.AppendText(nil))
+	r.warn(CannotFail, all[i].Line, all[i].String(), problem, remedy)
 }
