@@ -39,6 +39,10 @@ func (v view) SkippedByReset(group string, tp format.TP) int64 {
 
 // settleReaders goes on after the last step until every group has shown where it reads, for at most settle.Limit.
 func (r *Execution) settleReaders() {
+	if r.doing != nil && r.doing.Do.Keyword() == "consume" && r.watch().settles { // its group has not received the command yet
+		for r.World.NextUntil(r.World.Now()) {
+		}
+	}
 	settled := func(r *Execution) (string, bool) { return "", len(r.watch().readers.Unsettled()) == 0 }
 	if _, ok := settled(r); ok || r.InLivenessPhase() { // that phase has waited for them already
 		return
