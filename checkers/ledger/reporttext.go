@@ -1,7 +1,6 @@
 package ledger
 
 import (
-	"fmt"
 	"slices"
 	"strconv"
 
@@ -120,16 +119,23 @@ func (x *TurnedTransaction) text(names *id.Names) string {
 		Several(x.Records, "record", "records") + ", aborted at offset " + Num(x.Abort)
 }
 
-// SpellAge formats a time in whole milliseconds, or from one hour on in days, hours and whole minutes.
+// SpellAge formats a time in whole milliseconds. From one minute on it has the format of every report, such as 4m10s or 2d16h: whole
+// seconds, or from one day on whole minutes, without the units that are zero.
 func SpellAge(d id.Duration) string {
 	const hour, day = 60 * id.Minute, 24 * 60 * id.Minute
-	switch {
-	case d >= day:
-		return fmt.Sprintf("%dd%02dh%02dm", d/day, d%day/hour, d%hour/id.Minute)
-	case d >= hour:
-		return fmt.Sprintf("%dh%02dm", d/hour, d%hour/id.Minute)
+	if d < id.Minute {
+		return (d / id.Millisecond * id.Millisecond).String()
 	}
-	return (d / id.Millisecond * id.Millisecond).String()
+	if d >= day {
+		d -= d % id.Minute
+	}
+	var text string
+	for i, unit := range [...]id.Duration{day, hour, id.Minute, id.Second} {
+		if d >= unit {
+			text, d = text+Num(int64(d/unit))+"dhms"[i:i+1], d%unit
+		}
+	}
+	return text
 }
 
 // printed returns the records that a verbose report lists under a category. No record is both copied again and not.

@@ -216,6 +216,8 @@ type verifyFailed struct {
 	Unmet      []runner.ReportFailure `json:"unmet,omitempty"`       // false expectations and unfinished steps
 	PassesWith []string               `json:"passes_with,omitempty"` // with unmet: the options, as NAME=TOKEN, with which this run passes
 
+	Result *runner.ResultTable `json:"result,omitempty"` // of the run; absent under a wrong line
+
 	remedy       string // the next step, in words; empty if no fix was looked for
 	unclassified bool   // the run violated a property under a seed, which only --allow-known traces to a finding
 }

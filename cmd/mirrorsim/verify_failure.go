@@ -27,6 +27,7 @@ func (rep *verified) diagnose(ctx context.Context, s *format.Scenario, d *runner
 	if x.Wrong != "" {
 		return failure, nil, nil
 	}
+	failure.Result = x.Result.Table()
 	for _, f := range x.Result.Failures {
 		failure.Unmet = append(failure.Unmet, runner.ReportFailure{Line: f.Line, Expect: f.Text, Got: f.Got})
 	}
@@ -74,12 +75,23 @@ func (rep *verified) findCause(ctx context.Context, x *verifyFailed, run *source
 
 func unmetText(f runner.ReportFailure) string { return runner.AtLine(f.Line) + f.Expect + ": " + f.Got }
 
+// resultEntries limits the lists of a result table.
+const resultEntries = 3
+
 // printFailures prints the failures of one scenario. Identical ones are printed once, with the first one's command.
+// The first has its result table, and so has each one whose losses have another cause.
 func printFailures(out io.Writer, failures []verifyFailed) {
+	explained := map[string]bool{}
 	for left := slices.Clone(failures); len(left) > 0; {
 		first, before := left[0], len(left)
 		left = slices.DeleteFunc(left, first.repeatedBy)
 		first.print(out, before-len(left))
+		if t := first.Result; t != nil && !explained[t.Causes()] {
+			explained[t.Causes()] = true
+			for _, line := range t.Lines(resultEntries) {
+				fmt.Fprintln(out, "  "+line)
+			}
+		}
 	}
 }
 

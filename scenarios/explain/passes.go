@@ -1,6 +1,7 @@
 package explain
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"regexp"
@@ -34,8 +35,8 @@ func Remedy(fixes []string) string {
 }
 
 // Advise is like [PassesWith], and also returns a sentence that names the next step. If no fix makes the whole run pass, the sentence
-// names the fix of the first failure and what fails next with it, or a missing recover step, or says that the scenario's own
-// steps lose records.
+// names the fix of the first failure and what fails next with it, or a missing recover step, or the step that
+// loses records.
 func Advise(ctx context.Context, s *format.Scenario, d *runner.Design, o runner.Options, r *runner.Result) (
 	passesWith []string, advice string, err error) {
 	c, err := newInquiry(s, d, o)
@@ -88,14 +89,10 @@ func (c *inquiry) partialRemedy(ctx context.Context, suspects []*flaw, r *runner
 	if losing := awaitedLoss(r, first); losing != "" && unfinished(first) && len(r.ViolatedProperties()) == 0 {
 		return losing + " has lost records, which may be why this step cannot finish; no published fix of the protocol helps"
 	}
-	const ownLoss = "the runbook's own steps lose the records, and no published fix of the protocol prevents that"
-	losesRecords := c.stepsLoseRecords(ctx, r)
+	ownLoss := c.lossAdvice(ctx, r)
 	lead := r.Ranked()[0]
 	if lead.Property == runner.Expectation {
-		if losesRecords {
-			return ownLoss
-		}
-		return Remedy(nil)
+		return cmp.Or(ownLoss, Remedy(nil))
 	}
 	f := c.smallestFix(ctx, suspects, func(fixed *runner.Result) bool {
 		_, remains := fixed.Find(lead.Property, lead.Group)
@@ -105,7 +102,7 @@ func (c *inquiry) partialRemedy(ctx context.Context, suspects []*flaw, r *runner
 		return Remedy(nil)
 	}
 	removes := fmt.Sprintf("%s removes the violation of %s, but ", setFlags(f.strings()), lead.Property)
-	if losesRecords {
+	if ownLoss != "" {
 		return removes + ownLoss
 	}
 	return fmt.Sprintf("%sno published fix helps with %s%s, so check the scenario's steps and expectations", removes,
@@ -153,13 +150,15 @@ func nextFailure(r *runner.Result) string {
 	return "the run passes"
 }
 
-// stepsLoseRecords reports whether every failed statement of r is about lost records, and whether the first one also fails without
-// the user's own options and with every published fix.
-func (c *inquiry) stepsLoseRecords(ctx context.Context, r *runner.Result) bool {
-	first := r.Failures[0]
-	return !slices.ContainsFunc(r.Failures, func(f runner.Failure) bool { return !reportsLoss(f) }) &&
-		failsAt(c.run(ctx, allFixes(c.design.Config, c.own).on(c.design.Config)), first) &&
-		(c.baseline == c.design.Config || failsAt(c.run(ctx, c.baseline), first))
+// lossAdvice names the cause of the records that r has lost. It returns "" unless a failed statement is about lost records, and the first
+// such statement also fails without the user's own options and with every published fix.
+func (c *inquiry) lossAdvice(ctx context.Context, r *runner.Result) string {
+	i := slices.IndexFunc(r.Failures, reportsLoss)
+	if i < 0 || !failsAt(c.run(ctx, allFixes(c.design.Config, c.own).on(c.design.Config)), r.Failures[i]) ||
+		c.baseline != c.design.Config && !failsAt(c.run(ctx, c.baseline), r.Failures[i]) {
+		return ""
+	}
+	return r.Table().Advice()
 }
 
 var (

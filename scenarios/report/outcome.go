@@ -9,6 +9,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/scenarios/internal/narrate"
+	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/report/internal/scene"
 	"mirrorsim/scenarios/runner"
 )
@@ -18,6 +19,7 @@ type outcome struct {
 	verdict, totals string
 	verdicts        []checkers.Verdict
 	ledger          *checkers.Ledger
+	table           *result.Table
 	violations      []scene.Violation // the lead violation first
 	fallback        *scene.Scene      // shown if no property is violated
 	failures        []runner.Failure
@@ -90,11 +92,8 @@ func (s *screen) write() {
 	list(s, s.notes, "notes", func(note string) string { return note })
 	if s.verbose {
 		s.writeTables()
-	} else {
-		for _, line := range scene.LossLines(s.ledger, len(violated) > 0 || s.mayHaveLost) {
-			s.say(line)
-		}
 	}
+	s.writeResult()
 	if len(violated)+len(s.failures) == 0 {
 		caveats := s.caveats()
 		if !s.verbose {
@@ -105,6 +104,18 @@ func (s *screen) write() {
 		}
 	}
 	s.say(s.verdictLine())
+}
+
+// writeResult adds the result table. It gives the all-clear only if no property is violated either.
+func (s *screen) writeResult() {
+	limit := max(s.items, 2)
+	if s.verbose {
+		limit = 0
+	}
+	s.lines = append(s.lines, s.table.Lines(limit)...)
+	if s.table.Lossless() && len(s.violations) == 0 && !s.mayHaveLost {
+		s.say(result.AllClear)
+	}
 }
 
 // say adds a message, wrapped and limited to the length of a paragraph.
@@ -148,7 +159,7 @@ func failureText(f runner.Failure) string {
 
 // writeFailures lists the unmet expectations. It prints an unfinished step in full, because the end of its message names the next step.
 func (s *screen) writeFailures() {
-	unmet := slices.DeleteFunc(slices.Clone(s.failures), scene.Unfinished)
+	unmet := slices.DeleteFunc(scene.LossFirst(s.failures), scene.Unfinished)
 	list(s, unmet, "unmet", failureText)
 	for _, f := range s.failures {
 		if scene.Unfinished(f) {

@@ -9,6 +9,7 @@ import (
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/internal/narrate"
+	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/report/internal/scene"
 	"mirrorsim/scenarios/runner"
 )
@@ -33,7 +34,7 @@ func (s *Summary) Narrator() runner.Narrator {
 
 // Text returns the summary of the finished run.
 func (s *Summary) Text(r *runner.Result) string {
-	o := outcome{verdict: r.Verdict(), verdicts: r.Verdicts, ledger: r.Ledger, failures: r.Failures, refused: r.Refused,
+	o := outcome{verdict: r.Verdict(), verdicts: r.Verdicts, ledger: r.Ledger, table: r.Table(), failures: r.Failures, refused: r.Refused,
 		ending: scene.Ending(r), accepted: r.Accepted, pictures: s.Pictures, mayHaveLost: scene.LossNotRuledOut(r),
 		totals: totals(r.Events, r.Virtual) + skippedTime(r.Skipped) + fmt.Sprintf(", hash %016x", r.Hash)}
 	if !r.Violated() {
@@ -62,7 +63,7 @@ func (s *Summary) Text(r *runner.Result) string {
 // HistoryText returns the summary of a checked history. It needs no narrator.
 func (s *Summary) HistoryText(r *CheckedHistory) string {
 	o := outcome{verdict: r.Verdict(), verdicts: r.Table(), ledger: r.Ledger, accepted: r.Accepted, violations: r.violations,
-		lineOf: r.Line, mayHaveLost: r.Stopped || !r.Complete, totals: totals(r.Events, r.Virtual)}
+		table: result.New(r.Ledger, nil), lineOf: r.Line, mayHaveLost: r.Stopped || !r.Complete, totals: totals(r.Events, r.Virtual)}
 	switch {
 	case r.Stopped:
 		o.notes = append(o.notes, "UNKNOWN interrupted before the end of the history; end-of-run checks were skipped")

@@ -46,7 +46,7 @@ func writeLosses(b *strings.Builder, r *runner.Result) {
 	for i := range reports {
 		text := string(reports[i].AppendText(nil, r.Names))
 		name := r.Names.Partition(reports[i].Partition)
-		if both := reports[i].BothWritable; both < 60*id.Minute {
+		if both := reports[i].BothWritable; both < id.Minute {
 			text = bothWritable.ReplaceAllString(text, fmt.Sprintf("${1}%.1fs", float64(both)/float64(id.Second)))
 		}
 		text = strings.TrimPrefix(text, "partition "+name)

@@ -77,17 +77,33 @@ func (v View) Attach(o *runner.Options) (*Inspection, error) {
 	return x, nil
 }
 
-// parseTime returns the range of times that a trace prints as text, which rounds them to milliseconds.
+// parseTime returns the range of times that a trace prints as text, which rounds them to milliseconds, and from one minute on
+// omits the smaller units.
 func parseTime(flag, text string, alternatives ...string) (first, last id.Duration, err error) {
-	d, err := time.ParseDuration(text)
+	d, err := parseDays(text)
 	if err != nil || d < 0 {
 		return 0, 0, badView(flag, text, "not a moment of the run", append([]string{"a time such as 43.05s"}, alternatives...)...)
 	}
 	t := id.Duration(d.Microseconds())
-	if t%id.Millisecond != 0 {
+	switch {
+	case t%id.Millisecond != 0:
 		return t, t, nil
+	case t >= id.Minute && narrate.Time(t+id.Minute-1) == text:
+		return t, t + id.Minute - 1, nil
+	case t >= id.Minute && narrate.Time(t) == text:
+		return t, t + id.Second - 1, nil
 	}
 	return t - id.Millisecond/2, t + id.Millisecond/2 - 1, nil
+}
+
+// parseDays is time.ParseDuration, but the text may begin with a number of days.
+func parseDays(text string) (time.Duration, error) {
+	days, rest, _ := strings.Cut(text, "d")
+	n, err := strconv.ParseUint(days, 10, 16)
+	if err != nil || days == text {
+		return time.ParseDuration(text)
+	}
+	return time.ParseDuration(fmt.Sprint(24*n, "h", rest))
 }
 
 func badView(flag, value, why string, want ...string) error {

@@ -45,8 +45,8 @@ func (m *monitoredMachine) Step(in leader.Input) leader.Output {
 			now = r.World.Now()
 		}
 		node := id.Node(m.config.Node)
-		r.Result.Nonconformance = fmt.Sprintf("at %ss, the leader of %s/%s-%d on %s %v",
-			narrate.InSeconds(int64(now)), r.Names.Cluster(r.Cluster[node]), m.config.Topic, m.config.Partition, r.Names.Node(node), err)
+		r.Result.Nonconformance = fmt.Sprintf("at %s, the leader of %s/%s-%d on %s %v",
+			narrate.Time(now), r.Names.Cluster(r.Cluster[node]), m.config.Topic, m.config.Partition, r.Names.Node(node), err)
 	}
 	return out
 }

@@ -174,7 +174,7 @@ func (o *Outline) add(n outlineRow) {
 
 func (o *Outline) write(r *outlineRow) {
 	at := fmt.Sprintf("%.1fs", float64(r.at)/float64(id.Second))
-	if r.at >= 60*id.Minute {
+	if r.at >= id.Minute {
 		at = narrate.Time(r.at)
 	}
 	if at == o.said {

@@ -106,7 +106,7 @@ func (r *Result) Problems() []Problem {
 
 // Ranked returns every failure of a finished run in the order in which `mirrorsim run` prints them. The first is the run's lead.
 // Properties are ordered by their worst harm and then by detection, and the violations of one property by harm. Unmet expectations
-// come last.
+// come last, with those of no-loss first.
 func (r *Result) Ranked() []Problem {
 	violated := slices.DeleteFunc(slices.Clone(r.Verdicts), func(v checkers.Verdict) bool { return v.Status != checkers.Violated })
 	detected := func(v checkers.Verdict) uint64 { return cmp.Or(r.detected[v.Property], math.MaxUint64) }
@@ -121,7 +121,7 @@ func (r *Result) Ranked() []Problem {
 		}
 		slices.SortStableFunc(list[first:], func(a, b Problem) int { return cmp.Compare(b.Harm, a.Harm) })
 	}
-	for _, f := range r.Failures {
+	for _, f := range r.lossFirst() {
 		list = append(list, Unmet(f))
 	}
 	return list

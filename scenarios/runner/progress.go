@@ -92,7 +92,7 @@ func (r *Execution) Fork(c choice.Chooser) *Execution {
 	f.created, f.epochNames = maps.Clone(r.created), maps.Clone(r.epochNames)
 	f.Result = new(Result)
 	*f.Result = *r.Result
-	f.Result.Failures = slices.Clone(r.Result.Failures)
+	f.Result.Failures, f.Result.journal = slices.Clone(r.Result.Failures), nil
 	return f
 }
 
@@ -227,6 +227,7 @@ func (r *Execution) start(step *format.Due) {
 		r.Options.BeforeStep(r.Ledger(), step.Step)
 	}
 	r.doing = step.Step
+	r.Result.journal.Begin(step.Step, r.World.Now())
 	if _, fault := step.Step.Do.(*format.Fault); fault && r.FaultsEnd {
 		r.At.wait = atOnce
 	} else {

@@ -55,6 +55,7 @@ type Report struct {
 	Nonconformance string `json:"nonconformance,omitempty"` // where a leader under test first broke one of its rules
 
 	LossReport []ReportRecord `json:"loss_report,omitempty"` // its records, without transactions and duplicates
+	Result     *ResultTable   `json:"result,omitempty"`      // absent if the run was interrupted
 }
 
 // ReportReplay says how a replay compares with its recording.
@@ -175,7 +176,7 @@ func (r *Result) Report(name string, d *Design, seed *uint64) *Report {
 	rep.Warnings, rep.NotPromised, rep.NotExercised, rep.OutOfScope = c.Warnings, c.Excused, c.NotExercised, c.OutOfScope
 	rep.Accepted = append(rep.Accepted, r.Accepted...)
 	if r.Ledger != nil {
-		rep.LossReport = ReportRecords(r.Ledger)
+		rep.LossReport, rep.Result = ReportRecords(r.Ledger), r.Table()
 	}
 	for _, f := range r.Failures {
 		rep.Failures = append(rep.Failures, ReportFailure{f.Line, f.Text, f.Got})

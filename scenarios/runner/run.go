@@ -11,6 +11,7 @@ import (
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/history"
+	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/runner/internal/calls"
 	"mirrorsim/scenarios/runner/internal/expiry"
 	"mirrorsim/scenarios/runner/internal/live"
@@ -97,6 +98,8 @@ type Result struct {
 
 	detected map[string]uint64 // by violated property: the event that revealed it, or 0 for the end of the run
 
+	journal *result.Journal // nil unless Run made the result
+
 	outOfScope []int // the lines of the checks that do not apply to this protocol
 }
 
@@ -143,9 +146,12 @@ func Run(s *format.Scenario, o Options) (_ *Result, err error) {
 		r.AlsoListen(r.review.Observe)
 	}
 	var offsets reuse.Tracker
+	journal := result.NewJournal(r.Scenario, handle{r}.SyncsGroup)
+	r.Result.journal = journal
 	r.AlsoListen(func(e *event.Event) {
 		if r.World != nil {
 			offsets.Observe(r.Ledger(), e)
+			journal.Observe(r.Ledger(), e)
 		}
 	})
 	if err := r.Boot(); err != nil {
@@ -156,6 +162,7 @@ func Run(s *format.Scenario, o Options) (_ *Result, err error) {
 		o.Story.end(r)
 	}
 	r.Finish()
+	journal.End(r.World.Now())
 	r.Result.Warnings = r.warnings(offsets.Reused())
 	return r.Result, nil
 }

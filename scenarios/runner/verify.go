@@ -232,12 +232,12 @@ func (r *Result) onlyExpected() bool {
 	return !AnyIs(r.Verdicts, checkers.Violated) && len(r.Failures) > 0 && strings.HasPrefix(r.Failures[0].Text, "expect ")
 }
 
-// Summary is one sentence: the worst violation, or else the first unmet expectation.
+// Summary is one sentence: the worst violation, or else the first loss or other unmet expectation.
 func (r *Result) Summary() string {
 	if worst := Worst(r.Verdicts...); worst.Property != "" {
 		return worst.String()
 	}
-	for _, f := range r.Failures {
+	for _, f := range r.lossFirst() {
 		return AtLine(f.Line) + f.Text + ": " + f.Got
 	}
 	return ""

@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"slices"
 
+	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/assert"
 	"mirrorsim/scenarios/runner"
 )
@@ -35,19 +37,27 @@ func meant(r *runner.Result, name, property, group string, leftOut func(*runner.
 type target struct {
 	runner.Problem
 	ahead []runner.Problem // the failures that outrank it in the original run
+
+	committed bool // it is lost data, and the original run lost a record whose commit a producer was told of
 }
 
 func newTarget(r *runner.Result, p runner.Problem) target {
 	ranked := r.Ranked()
-	return target{p, ranked[:slices.IndexFunc(ranked, func(q runner.Problem) bool { return alike(p, q) })]}
+	ahead := ranked[:slices.IndexFunc(ranked, func(q runner.Problem) bool { return alike(p, q) })]
+	return target{p, ahead, p.Harm == property.DataLost && losesCommitted(r)}
+}
+
+func losesCommitted(r *runner.Result) bool {
+	return slices.ContainsFunc(r.Ledger.LossReports(), func(x checkers.LossReport) bool { return len(x.Owed) > 0 })
 }
 
 // in returns the target as the run r has it. It must have the same harm, and only failures that outranked it in the original run
 // may outrank it. So the lead stays the lead, and no smaller run has a violation that is worse than those of the original.
+// If the original lost a committed record, so must r.
 func (t target) in(r *runner.Result) (runner.Problem, bool) {
 	for _, p := range r.Ranked() {
 		if alike(p, t.Problem) {
-			return p, true
+			return p, !t.committed || losesCommitted(r)
 		}
 		if !slices.ContainsFunc(t.ahead, func(q runner.Problem) bool { return q.Property == p.Property && q.Harm >= p.Harm }) {
 			break

@@ -90,6 +90,7 @@ var graph = map[string][]string{
 	"scenarios/report/webpage":          scenario("explain", "format", "report/internal/inspect", "report/internal/scene", "runner"),
 	"scenarios/report/internal/scene":   scenario("format", "report/internal/inspect", "runner"),
 	"scenarios/report/internal/inspect": scenario("format", "runner"),
+	"scenarios/internal/result":         scenario("format"),
 	"scenarios/shrink":                  scenario("format", "runner"),
 	"scenarios/sweep": scenario("apart", "atomicfile", "explain", "format", "generate", "report/webpage", "runner",
 		"shrink"),
@@ -178,7 +179,7 @@ func family(more ...string) []string {
 // scenario returns the row of a package under scenarios/: the lower layers, the shared helpers and the named siblings.
 func scenario(siblings ...string) []string {
 	may := []string{"checkers/...", "faults/...", "model/...", "sim/...", "scenarios/internal/narrate", "scenarios/internal/stats",
-		"scenarios/internal/textfile", "scenarios/internal/ballast"}
+		"scenarios/internal/textfile", "scenarios/internal/ballast", "scenarios/internal/result"}
 	for _, name := range siblings {
 		may = append(may, "scenarios/"+name)
 	}

@@ -14,6 +14,7 @@ import (
 	"mirrorsim/checkers"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
+	table "mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/report/internal/scene"
 	"mirrorsim/scenarios/runner"
 )
@@ -53,7 +54,8 @@ type runPage struct {
 	Verdicts         []checkers.Verdict
 	Caveats          *runner.Caveats // nil if the run failed
 	Unexercised      int             // properties, if the run did not fail
-	LossTotals       []string
+	Result           *runner.ResultTable
+	AllClear         string // empty unless the run is known to have lost nothing
 	Losses, Scenario string
 	Trace            []byte // gzipped JSON, which the template writes as base64
 }
@@ -91,7 +93,7 @@ func run(w io.Writer, s *format.Scenario, o runner.Options, command string, find
 		Title: s.Name, Verdict: result.Verdict(), Description: s.Story, Command: command,
 		failures: t.pinFailures(result), Ending: scene.Ending(result),
 
-		Unmet: result.Failures, Verdicts: result.Verdicts, Scenario: t.run.Scenario.String(),
+		Unmet: scene.LossFirst(result.Failures), Verdicts: result.Verdicts, Scenario: t.run.Scenario.String(),
 	}
 	if page.Findings, err = findings(result); err != nil {
 		return nil, err
@@ -106,7 +108,9 @@ func run(w io.Writer, s *format.Scenario, o runner.Options, command string, find
 	if s.Title.Text != "" {
 		page.Title += ": " + s.Title.Text
 	}
-	page.LossTotals = scene.LossLines(result.Ledger, scene.LossNotRuledOut(result))
+	if page.Result = result.Table(); page.Result.Lossless() && !scene.LossNotRuledOut(result) {
+		page.AllClear = table.AllClear
+	}
 	for _, losses := range result.Ledger.LossReports() {
 		page.Losses += string(losses.AppendText(nil, result.Names))
 	}

@@ -72,7 +72,7 @@ func (r *Row) Fate() string {
 	if r.Dropped != "" {
 		words = append(words, "dropped: "+r.Dropped)
 	} else if r.Delay > 0 {
-		words = append(words, "delayed "+narrate.InSeconds(int64(r.Delay))+"s")
+		words = append(words, "delayed "+narrate.Time(r.Delay))
 	}
 	return strings.Join(words, ", ")
 }

@@ -31,6 +31,7 @@ type Observer struct {
 	usage      map[string]usage          // by client
 	reads      map[reader]*readLog
 	unmet      *Scene // at the first unmet expectation
+	failures   int    // how many failures Unmet has seen
 }
 
 // NewObserver returns an observer that has seen nothing.
@@ -160,8 +161,11 @@ func (o *Observer) Violations(l *checkers.Ledger, verdicts []checkers.Verdict) [
 
 // Unmet returns the scene of the first unmet expectation, or nil. It is captured at the first call that has one.
 func (o *Observer) Unmet(l *checkers.Ledger, failures []runner.Failure) *Scene {
-	if o.unmet == nil && len(failures) > 0 {
-		o.unmet = o.captureFailure(l, failures[0])
+	if len(failures) > o.failures {
+		if lead := LossFirst(failures)[0]; !slices.Contains(failures[:o.failures], lead) {
+			o.unmet = o.captureFailure(l, lead)
+		}
+		o.failures = len(failures)
 	}
 	return o.unmet
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"mirrorsim/checkers"
+	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -13,6 +14,11 @@ const NotAsExpected = "not as expected"
 
 // Unfinished reports whether f is a step that did not finish, and not an unmet expectation.
 func Unfinished(f runner.Failure) bool { return !strings.HasPrefix(f.Text, "expect ") }
+
+// LossFirst returns a copy of the failures in the order in which reports show them.
+func LossFirst(failures []runner.Failure) []runner.Failure {
+	return result.LossFirst(failures, func(f runner.Failure) string { return f.Text })
+}
 
 // LossNotRuledOut reports whether a report must not say that r lost no record: the run violated a property, ended early, or failed a
 // no-loss expectation.

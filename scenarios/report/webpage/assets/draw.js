@@ -2,16 +2,15 @@
 
 const WIDTH = 1200;
 const byId = id => document.getElementById(id);
-const twoDigits = n => String(Math.floor(n)).padStart(2, "0");
+// From one minute on, this is the format of the text reports.
 const seconds = ({ seconds: s }) => {
-  if (s < 3600) return s.toFixed(3) + " s";
-  const minutes = twoDigits(s % 3600 / 60) + "m";
-  if (s < 86400) return Math.floor(s / 3600) + "h" + minutes + twoDigits(s % 60) + "s";
-  return Math.floor(s / 86400) + "d" + twoDigits(s % 86400 / 3600) + "h" + minutes;
+  if (s < 60) return s.toFixed(3) + " s";
+  const units = { d: s / 86400, h: s % 86400 / 3600, m: s % 3600 / 60, s: s < 86400 ? s % 60 : 0 };
+  return Object.entries(units).filter(([, n]) => n >= 1).map(([unit, n]) => Math.floor(n) + unit).join("");
 };
 const roughly = s => {
   if (s < 1) return Math.round(s * 1000) + " ms";
-  return s < 3600 ? Math.round(s) + " s" : seconds({ seconds: s });
+  return s < 60 ? Math.round(s) + " s" : seconds({ seconds: s });
 };
 const clamp = (n, low, high) => Math.max(low, Math.min(n, high));
 

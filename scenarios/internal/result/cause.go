@@ -1,0 +1,127 @@
+package result
+
+import (
+	"cmp"
+	"slices"
+
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+	"mirrorsim/scenarios/format"
+)
+
+// causeOf explains why cluster on lacks x, which the ledger lists in the given category.
+func (q *inquiry) causeOf(category string, x ledger.LostRecord, on id.Cluster) cause {
+	if q.Journal == nil {
+		return cause{}
+	}
+	w := q.writeOf(x)
+	switch category {
+	case "lost", "turned-round":
+		return q.leftBehind(x, w, q.successor(x.Cluster, on))
+	case "after":
+		if stop, _ := q.promotionAfter(w.moment, on); stop != nil && on != w.cluster {
+			return q.leftBehind(x, w, on)
+		}
+		return q.writtenElsewhere(x, w)
+	case "discarded", "trimmed":
+		return q.writtenElsewhere(x, w)
+	case "overtaken":
+		return q.expiry(w, x.Offset, on, "the records")
+	case "tombstone-expired":
+		return q.expiry(w, x.Offset, on, "the tombstone")
+	case "undeleted":
+		return q.missedTombstone(x, w)
+	case "uncommitted":
+		return q.expiry(w, -1, x.Cluster, "the COMMIT marker")
+	case "expired-early":
+		return blame(q.lastPromotion(x.Cluster),
+			"it promoted %s before the metadata sync had copied the topic's configs. Add `wait 2m` before it.", q.name(x.Cluster))
+	case "cut-by-stop":
+		stop, _ := q.promotionAfter(w.moment, x.Cluster)
+		return blame(stop, "it truncated the log to an open transaction. End every transaction before it.")
+	case "topic-deleted":
+		return q.deletedTopic(w, on)
+	case "never-stored":
+		return blame(nil, "another producer with the same ID, epoch and sequence had written a batch before.")
+	case "unavailable":
+		return q.unavailable(x, on)
+	case "unexplained":
+		return q.unexplained(x, w)
+	}
+	return q.faulted(x, w)
+}
+
+// missedTombstone explains why a cluster keeps the value x.
+func (q *inquiry) missedTombstone(x ledger.LostRecord, w *entry) cause {
+	deletes := func(r record.Record) bool { return r.Key == x.Key && r.Tombstone() }
+	t := first(q.ofPart, w.moment, func(e *entry) bool { return e.kind == written && slices.ContainsFunc(e.batch.Records, deletes) })
+	if t == nil {
+		return q.expiry(w, -1, x.Cluster, "the tombstone")
+	}
+	return q.expiry(t, t.batch.OffsetOf(slices.IndexFunc(t.batch.Records, deletes)), x.Cluster, "the tombstone")
+}
+
+// expiry explains why the cluster of w removed an offset before cluster to had copied it. An offset of -1 stands for any later one.
+func (q *inquiry) expiry(w *entry, offset int64, to id.Cluster, what string) cause {
+	gone := q.removal(expired, w.cluster, offset, w.moment)
+	if offset < 0 {
+		gone = first(q.ofPart, w.moment, func(e *entry) bool { return e.kind == expired && e.from >= w.to })
+	}
+	if gone == nil {
+		return blame(nil, "%s expired before the copy was made.", what)
+	}
+	remover, source := q.during(gone.moment), q.name(gone.cluster)
+	if to == gone.cluster { // production never left, so look for the mirror that lacks the records
+		if mirror := last(q.ofTopic, gone.moment, func(e *entry) bool { return e.kind == desiredChanged && e.cluster != to }); mirror != nil {
+			to = mirror.cluster
+		}
+	}
+	if change := last(q.ofTopic, gone.moment, on(desiredChanged, to)); change != nil && change.desired != record.WantStopped {
+		if c, blocked := q.obstacle(gone.cluster, to, gone.moment, source+" removed "+what+", during "+remover.String()); blocked {
+			c.acceptable = false
+			return c
+		}
+	}
+	if remover != nil && removes(remover) {
+		return blame(remover, "it removed %s from %s before every copy was made. Add `until same-log` before it.", what, source)
+	}
+	config := "delete.retention.ms"
+	if what == "the records" {
+		config = "retention.ms"
+	}
+	return blame(remover, "%s expired on %s during this step, before the copy on %s was made. Start mirroring sooner, or raise %s.",
+		what, source, q.name(to), config)
+}
+
+func (q *inquiry) deletedTopic(w *entry, from id.Cluster) cause {
+	deletion := func(c id.Cluster) *step {
+		return first(q.steps, w.moment, is(func(a *format.DeleteTopics) bool { return a.On == q.name(c) && q.hasTopic(a.Topics) }))
+	}
+	return blame(cmp.Or(deletion(from), deletion(w.cluster)),
+		"it deleted the topic, and no cluster in production has a copy of the records.")
+}
+
+func (q *inquiry) unavailable(x ledger.LostRecord, on id.Cluster) cause {
+	why := "unreadable when the run ends"
+	if i := slices.IndexFunc(q.report.Owed, func(e ledger.AccountEntry) bool { return e.Fate.Provisional() && e.On == on }); i >= 0 {
+		why = q.report.Owed[i].Why
+	}
+	s := cmp.Or(q.outageAt(q.end(), x.Cluster, on), q.faultBefore(q.end()), q.lastPromotion(on))
+	return blame(s, "the records were %s.", why)
+}
+
+func (q *inquiry) unexplained(x ledger.LostRecord, w *entry) cause {
+	if start, source := q.truncatingStart(x, w); start != nil && q.removal(truncated, x.Cluster, x.Offset, w.moment) != nil {
+		return blame(start, "it made %s a copy of %s, which lacks the records. No failover explains that.", q.name(x.Cluster), source)
+	}
+	return blame(nil, "no step explains it, so see the violation.")
+}
+
+// faulted explains a record that a fault removed from the cluster that had written it.
+func (q *inquiry) faulted(x ledger.LostRecord, w *entry) cause {
+	unclean := first(q.steps, w.moment, is(func(a *format.Elect) bool { return a.Unclean && q.isPartition(a.Partition, w.cluster) }))
+	down := first(q.steps, w.moment, is(func(a *format.Fault) bool { return a.Plan.Fault.Kind.Downs() }))
+	cut := cmp.Or(q.removal(truncated, x.Cluster, x.Offset, w.moment), &entry{moment: q.end()})
+	return blame(cmp.Or(unclean, down, q.faultBefore(cut.moment)), "it left %s with a leader that lacks the records.", q.name(w.cluster))
+}

@@ -1,0 +1,194 @@
+package result
+
+import (
+	"cmp"
+	"slices"
+
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+	"mirrorsim/scenarios/format"
+)
+
+// successor returns the cluster that took over from source, on the way to cluster on.
+func (q *inquiry) successor(source, on id.Cluster) id.Cluster {
+	next := on
+	for _, f := range slices.Backward(q.report.Failovers) {
+		if !f.Undone && f.Source == source {
+			if next = f.Destination; next == on {
+				break
+			}
+		}
+	}
+	return next
+}
+
+// leftBehind explains why cluster to was promoted without x.
+func (q *inquiry) leftBehind(x ledger.LostRecord, w *entry, to id.Cluster) cause {
+	if gone := q.removal(expired, to, x.Offset, w.moment); gone != nil && q.hadCopied(to, x, gone) {
+		return q.deletedCopy(gone)
+	}
+	stop, at := q.promotionAfter(w.moment, to)
+	if stop == nil {
+		return q.writtenElsewhere(x, w)
+	}
+	if c, blocked := q.obstacle(x.Cluster, to, at, stop.String()+" promoted "+q.name(to)); blocked {
+		if fault := q.outageAt(at, x.Cluster, to); c.acceptable && fault.order > w.order {
+			c = q.caughtByFault(fault, w, to)
+		}
+		if c.step == "" {
+			c.line, c.step = stop.Line, stop.text()
+		}
+		return c
+	}
+	if stop.order < w.order {
+		return q.writtenElsewhere(x, w)
+	}
+	return blame(stop, "it promoted %s before the mirror had caught up with %v. Stop the producers and add `until same-log` before it.",
+		q.name(to), q.producer(w))
+}
+
+// caughtByFault explains a record that was written before the fault that ended mirroring to cluster to. It was in flight only if the mirror
+// was running when it was written.
+func (q *inquiry) caughtByFault(fault *step, w *entry, to id.Cluster) cause {
+	if started := last(q.ofTopic, fault.moment, on(desiredChanged, to)); started != nil && started.order > w.order {
+		return blame(q.behind(started), "the mirror had not caught up since this step when %v ended the copying. "+
+			"Add `until same-log` after it.", fault)
+	}
+	c := blame(fault, "the mirror had not copied the records yet. Mirroring is asynchronous, so no step can avoid that.")
+	c.inFlight, c.acceptable = true, true
+	return c
+}
+
+// deletedCopy explains why a cluster removed records that production kept. It blames the cluster's own config, if a step has set one.
+func (q *inquiry) deletedCopy(gone *entry) cause {
+	here, remover := q.name(gone.cluster), q.during(gone.moment)
+	if remover != nil && removes(remover) {
+		return blame(remover, "it removed the records from %s, which was promoted later.", here)
+	}
+	config := last(q.steps, gone.moment, is(func(a *format.Config) bool {
+		return a.On == here && q.hasTopic(a.Topics) && (a.Key == "retention.ms" || a.Key == "cleanup.policy")
+	}))
+	return blame(cmp.Or(config, remover), "%s removed its copy of the records during %v, and was promoted later. "+
+		"Give it the retention.ms and the cleanup.policy of production.", here, remover)
+}
+
+// removes reports whether a step removes records itself, instead of waiting while they expire.
+func removes(s *step) bool {
+	switch s.Do.(type) {
+	case *format.DeleteRecords, *format.Retention, *format.Compact:
+		return true
+	}
+	return false
+}
+
+// hadCopied reports whether a cluster deleted x by its own rules, instead of skipping what its source had deleted first.
+func (q *inquiry) hadCopied(c id.Cluster, x ledger.LostRecord, gone *entry) bool {
+	atSource := q.removal(expired, x.Cluster, x.Offset, moment{})
+	stop := last(q.ofTopic, gone.moment, desired(record.WantStopped, c))
+	i := slices.IndexFunc(q.report.Failovers, func(f ledger.Failover) bool { return f.Destination == c && !f.Undone })
+	return (atSource == nil || atSource.order > gone.order) && (stop == nil || i < 0 || x.Offset < q.report.Failovers[i].Common)
+}
+
+// obstacle says why cluster to was not mirroring from source at m, when something happened that the clause then describes.
+func (q *inquiry) obstacle(source, to id.Cluster, m moment, then string) (c cause, blocked bool) {
+	change := last(q.ofTopic, m, on(desiredChanged, to))
+	fault, healthy := q.outageAt(m, source, to), m
+	if fault != nil {
+		healthy = fault.moment // a failure after that follows from the fault
+	}
+	state := last(q.ofPart, healthy, on(stateStored, to))
+	discovers := change == nil && q.report.StayedOn != ledger.NoCluster || change != nil && change.desired == record.WantMirroring
+	created := last(q.steps, m, func(s *step) bool {
+		grow, grows := s.Do.(*format.CreatePartitions)
+		create, creates := s.Do.(*format.CreateTopics)
+		return grows && q.hasTopic(grow.Topics) || creates && q.hasTopic(create.Topics)
+	})
+	switch {
+	case state == nil && discovers && created != nil && (change == nil || change.order < created.order):
+		return blame(created, "the mirror had not found the new partitions when %s. "+
+			"It looks for them once a minute, so add `wait 2m` after this step.", then), true
+	case change == nil && state == nil:
+		return blame(nil, "the topic had never been mirrored to %s when %s. Add it to a `start`.", q.name(to), then), true
+	case change != nil && change.desired == record.WantPaused:
+		return blame(q.behind(change), "the mirror was still paused when %s. Resume it sooner, and let it catch up.", then), true
+	case change != nil && change.desired != record.WantMirroring:
+		return q.notRestarted(source, to, change, m, then), true
+	case state != nil && state.state == record.Failed:
+		return blame(q.faultBefore(state.moment), "the mirror failed after this step, and was still FAILED when %s. "+
+			"Add a `recover` once the fault has ended, and let the mirror catch up.", then), true
+	case fault != nil:
+		c = blame(fault, "the mirror could not copy from %s to %s from this step until %s.", q.name(source), q.name(to), then)
+		c.acceptable = true
+		return c, true
+	}
+	return cause{}, false
+}
+
+// notRestarted blames the last failover before m, after which no step started the mirror to cluster to again.
+func (q *inquiry) notRestarted(source, to id.Cluster, stopped *entry, m moment, then string) cause {
+	since := q.behind(stopped)
+	if back := last(q.ofTopic, m, desired(record.WantStopped, source)); back != nil && back.order > stopped.order {
+		since = q.behind(back)
+	}
+	return blame(since, "no `start` of the mirror from %s to %s follows this step, so nothing was being copied when %s.",
+		q.name(source), q.name(to), then)
+}
+
+// writtenElsewhere explains a record that was written to a cluster on which production did not stay.
+func (q *inquiry) writtenElsewhere(x ledger.LostRecord, w *entry) cause {
+	produce, here := q.producer(w), q.name(w.cluster)
+	failover := last(q.ofTopic, w.moment, func(e *entry) bool { return e.kind == desiredChanged && e.desired == record.WantStopped })
+	start, source := q.truncatingStart(x, w)
+	const truncation = "it made %s a copy of %s, and so truncated what %v had written. " +
+		"To keep those records, mirror from %[1]s to %[2]s instead."
+	var c cause
+	switch {
+	case start != nil && (failover == nil || failover.cluster == w.cluster):
+		c = blame(start, truncation, q.name(x.Cluster), source, produce)
+		c.acceptable = failover != nil
+		return c
+	case failover == nil:
+		c = blame(produce, "it wrote to %s, where production does not end.", here)
+	case failover.cluster == w.cluster:
+		c = blame(produce, "it wrote to %s, which %v had promoted, but production does not end there and nothing mirrored the records.",
+			here, q.behind(failover))
+		c.acceptable = true
+	case start == nil:
+		c = blame(produce, "it wrote to %s after %v had moved production away. Move this producer. "+
+			"If that stop was only a drill, start its mirror again.", here, q.behind(failover))
+	case q.clientsMoved(failover, w.cluster, start.moment):
+		c = blame(produce, "it wrote to %s after %v had moved production away, and %v truncated the records. Move this producer. "+
+			"If that stop was only a drill, that start has the wrong direction.", here, q.behind(failover), start)
+	default:
+		return blame(start, truncation+" If %[4]v was a real failover, move that producer.",
+			q.name(x.Cluster), source, produce, q.behind(failover))
+	}
+	if produce != nil {
+		c.client = produce.Do.(*format.Produce).Client + " " + here
+	}
+	return c
+}
+
+// truncatingStart returns the start whose alignment truncated x, and the source of its mirror. It returns nil if there is none.
+func (q *inquiry) truncatingStart(x ledger.LostRecord, w *entry) (start *step, source string) {
+	cut := cmp.Or(q.removal(truncated, x.Cluster, x.Offset, w.moment), &entry{moment: q.end()})
+	start = last(q.steps, cut.moment, q.request(format.StartTopics, x.Cluster))
+	if start == nil || cut.kind != truncated && start.order < w.order {
+		return nil, ""
+	}
+	return start, q.mirrorOn(start.Do.(*format.Operate).Mirror, x.Cluster).From
+}
+
+// clientsMoved guesses whether a promotion was meant as a failover from cluster old, and not as a drill. It was if the promoted cluster
+// took more of the topic's records until m, or took some and is failed back from.
+func (q *inquiry) clientsMoved(promotion *entry, old id.Cluster, m moment) bool {
+	produced := map[string]int{}
+	for _, s := range q.steps {
+		if a, ok := s.Do.(*format.Produce); ok && a.To.Topic == q.topic && promotion.order < s.order && s.order < m.order {
+			produced[a.To.Cluster] += a.Count
+		}
+	}
+	moved := produced[q.name(promotion.cluster)]
+	return moved > produced[q.name(old)] || moved > 0 && first(q.ofTopic, m, desired(record.WantStopped, old)) != nil
+}

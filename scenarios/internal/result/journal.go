@@ -1,0 +1,188 @@
+package result
+
+import (
+	"slices"
+
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+	"mirrorsim/scenarios/format"
+)
+
+// Journal records when the steps of a run began, and the events that can explain a loss.
+type Journal struct {
+	scenario *format.Scenario
+	syncs    func(c id.Cluster, m id.Mirror, group id.Node) bool
+
+	clock   moment // of the latest entry
+	steps   []step
+	topics  map[id.Topic][]entry
+	parts   map[id.Partition][]entry
+	outages []outage // by the ledger's slot
+}
+
+// moment is a point of the run. Its order decides between entries of the same virtual time.
+type moment struct {
+	order int
+	time  id.Duration
+}
+
+// step is a step that has begun.
+type step struct {
+	*format.Step
+	moment
+}
+
+// entry is an event on one cluster.
+type entry struct {
+	moment
+	kind     kind
+	cluster  id.Cluster
+	from, to int64 // the offsets that it is about; to is exclusive
+	batch    *record.Batch
+	group    id.Node
+	mirror   id.Mirror
+	desired  record.Desired
+	state    record.State
+}
+
+type kind uint8
+
+const (
+	// Of a topic:
+	desiredChanged kind = iota
+	topicRemoved
+
+	// Of a partition:
+	written   // by a producer
+	truncated // by a leader
+	expired   // by retention, DeleteRecords or the cleaner
+	stateStored
+	offsetStored
+	offsetRemoved
+	groupMoved // to offset to
+)
+
+// NewJournal returns an empty journal for a run of s. syncs reports whether the filters of a mirror cover a group.
+func NewJournal(s *format.Scenario, syncs func(c id.Cluster, m id.Mirror, group id.Node) bool) *Journal {
+	return &Journal{scenario: s, syncs: syncs, topics: map[id.Topic][]entry{}, parts: map[id.Partition][]entry{}}
+}
+
+// Begin notes that a step begins. It does nothing if j is nil.
+func (j *Journal) Begin(s *format.Step, now id.Duration) {
+	if j != nil {
+		j.steps = append(j.steps, step{s, j.tick(now)})
+	}
+}
+
+// End notes when the run has ended, which can be long after its last event.
+func (j *Journal) End(now id.Duration) { j.tick(now) }
+
+func (j *Journal) tick(now id.Duration) moment {
+	j.clock = moment{j.clock.order + 1, now}
+	return j.clock
+}
+
+// Observe takes the next event, which l has already folded.
+func (j *Journal) Observe(l *ledger.Ledger, e *event.Event) {
+	switch e.Kind {
+	case event.IntentChanged:
+		x := typed.AsIntentChanged(e)
+		j.noteTopic(l, e, x.Topic, entry{kind: desiredChanged, desired: x.Desired, mirror: x.Mirror})
+	case event.TopicRemoved:
+		j.noteTopic(l, e, typed.AsTopicRemoved(e).Topic, entry{kind: topicRemoved})
+	case event.Appended:
+		if x := typed.AsAppended(e); x.Origin == event.FromClient {
+			j.note(e, entry{kind: written, cluster: l.Cluster(e.Node), from: x.BaseOffset, to: x.LogEnd, batch: x.Batch})
+		}
+	case event.Truncated:
+		x := typed.AsTruncated(e)
+		j.noteOfLeader(l, e, entry{kind: truncated, from: x.LogEnd, to: x.LogEndBefore})
+	case event.StartMoved:
+		x := typed.AsStartMoved(e)
+		j.noteOfLeader(l, e, entry{kind: expired, from: x.LogStartBefore, to: x.LogStart})
+	case event.Compacted:
+		x := typed.AsCompacted(e)
+		j.noteOfLeader(l, e, entry{kind: expired, from: x.BaseOffset, to: x.End})
+	case event.StateStored:
+		j.note(e, entry{kind: stateStored, cluster: l.Cluster(e.Node), state: typed.AsStateStored(e).State})
+	case event.OffsetStored:
+		x, k := typed.AsOffsetStored(e), offsetStored
+		if x.Tombstone {
+			k = offsetRemoved
+		}
+		j.note(e, entry{kind: k, cluster: l.Cluster(e.Node), group: x.Group, to: x.Offset})
+	case event.ConsumerMoved:
+		x := typed.AsConsumerMoved(e)
+		j.note(e, entry{kind: groupMoved, cluster: x.Cluster, group: e.Node, to: x.Position})
+	}
+	j.watchOutages(l, e)
+}
+
+func (j *Journal) noteTopic(l *ledger.Ledger, e *event.Event, t id.Topic, x entry) {
+	x.moment, x.cluster = j.tick(e.At), l.Cluster(e.Node)
+	j.topics[t] = append(j.topics[t], x)
+}
+
+func (j *Journal) note(e *event.Event, x entry) {
+	x.moment = j.tick(e.At)
+	j.parts[e.Partition] = append(j.parts[e.Partition], x)
+}
+
+func (j *Journal) noteOfLeader(l *ledger.Ledger, e *event.Event, x entry) {
+	x.cluster = l.Cluster(e.Node)
+	if leader, _ := l.Leader(x.cluster, e.Partition); leader == e.Node {
+		j.note(e, x)
+	}
+}
+
+func (m moment) when() int { return m.order }
+
+// dated is a step or an entry. A list of them is in the order of the run.
+type dated interface{ when() int }
+
+func position[T dated](list []T, m moment) (int, bool) {
+	return slices.BinarySearchFunc(list, m.order, func(x T, order int) int { return x.when() - order })
+}
+
+// last returns the latest match before m, or nil.
+func last[T dated](list []T, m moment, match func(*T) bool) *T {
+	i, _ := position(list, m)
+	for i--; i >= 0; i-- {
+		if match(&list[i]) {
+			return &list[i]
+		}
+	}
+	return nil
+}
+
+// first returns the earliest match after m, or nil.
+func first[T dated](list []T, m moment, match func(*T) bool) *T {
+	for i, _ := position(list, moment{order: m.order + 1}); i < len(list); i++ {
+		if match(&list[i]) {
+			return &list[i]
+		}
+	}
+	return nil
+}
+
+// end returns a moment after every entry.
+func (j *Journal) end() moment { return moment{j.clock.order + 1, j.clock.time} }
+
+// during returns the step that was under way at m, or nil.
+func (j *Journal) during(m moment) *step { return last(j.steps, m, func(*step) bool { return true }) }
+
+// is matches the steps of type A that meet a condition.
+func is[A format.Act](match func(A) bool) func(*step) bool {
+	return func(s *step) bool {
+		a, ok := s.Do.(A)
+		return ok && match(a)
+	}
+}
+
+// on matches the entries of one kind on one cluster.
+func on(k kind, c id.Cluster) func(*entry) bool {
+	return func(x *entry) bool { return x.kind == k && x.cluster == c }
+}

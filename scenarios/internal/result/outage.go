@@ -1,0 +1,78 @@
+package result
+
+import (
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
+	"mirrorsim/model/id"
+)
+
+// outage measures for how long no cluster accepts the writes of one partition, once one has accepted them.
+type outage struct {
+	began   bool
+	down    bool
+	since   id.Duration // if down
+	longest id.Duration // of those that have ended
+}
+
+func (o *outage) longestAt(now id.Duration) id.Duration {
+	if o.down {
+		return max(o.longest, now-o.since)
+	}
+	return o.longest
+}
+
+// watchOutages looks again at the partitions that an event can make writable or read-only.
+func (j *Journal) watchOutages(l *ledger.Ledger, e *event.Event) {
+	switch e.Kind {
+	case event.BecameLeader, event.BecameFollower, event.ReplicaFailed, event.ReplicaRemoved, event.WritableChanged,
+		event.PartitionChanged:
+		if pt := l.Seek(e.Partition); pt != nil {
+			j.measure(l, pt)
+		}
+	case event.IntentSeen:
+		j.measureTopic(l, typed.AsIntentSeen(e).Topic)
+	case event.TopicRemoved:
+		j.measureTopic(l, typed.AsTopicRemoved(e).Topic)
+	case event.ConfigChanged:
+		j.measureTopic(l, typed.AsConfigChanged(e).Topic)
+	case event.Crashed:
+		for _, pt := range l.Parts {
+			j.measure(l, pt)
+		}
+	}
+}
+
+func (j *Journal) measureTopic(l *ledger.Ledger, t id.Topic) {
+	for p := (id.Partition{Topic: t}); l.Seek(p) != nil; p.Index++ {
+		j.measure(l, l.Seek(p))
+	}
+}
+
+func (j *Journal) measure(l *ledger.Ledger, pt *ledger.Part) {
+	topic := l.Topics[pt.Topic]
+	if topic.Internal {
+		return
+	}
+	var exists, writable bool
+	for c, cp := range pt.In {
+		exists = exists || cp.Registered
+		writable = writable || l.PartWritable(pt, id.Cluster(c)) && !l.Nodes[cp.Leader].Down && cp.ISR.Len() >= int(topic.MinISR[c])
+	}
+	for len(j.outages) <= int(pt.Slot) {
+		j.outages = append(j.outages, outage{})
+	}
+	o := &j.outages[pt.Slot]
+	o.began = exists && (o.began || writable)
+	if down := o.began && !writable; down != o.down {
+		o.longest, o.down, o.since = o.longestAt(l.Now), down, l.Now
+	}
+}
+
+// unwritable returns the longest time for which no cluster has accepted the writes of pt.
+func (j *Journal) unwritable(pt *ledger.Part) id.Duration {
+	if int(pt.Slot) >= len(j.outages) {
+		return 0
+	}
+	return j.outages[pt.Slot].longestAt(j.clock.time)
+}

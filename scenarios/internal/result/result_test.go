@@ -1,0 +1,130 @@
+package result_test
+
+import (
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"mirrorsim/model/id"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/result"
+	"mirrorsim/scenarios/runner"
+)
+
+func read(t *testing.T, name string) string {
+	t.Helper()
+	text, err := os.ReadFile(filepath.Join("testdata", name))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(text)
+}
+
+func run(t *testing.T, text string) *runner.Result {
+	t.Helper()
+	s, err := format.Parse("test.scn", []byte(text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := runner.Run(s, runner.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return r
+}
+
+// A comment marks the line that causes the losses of each file. A file without that comment loses nothing.
+func TestEachLossNamesTheLineThatCausedIt(t *testing.T) {
+	files, err := os.ReadDir("testdata")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, file := range files {
+		t.Run(file.Name(), func(t *testing.T) {
+			text := read(t, file.Name())
+			want := 1 + slices.IndexFunc(strings.Split(text, "\n"), func(line string) bool { return strings.HasSuffix(line, "# the cause") })
+			r := run(t, text)
+			table := r.Table()
+			if lossy := want > 0; table.Lossless() == lossy || r.Violated() != lossy {
+				t.Fatalf("the run has the losses %+v and the failures %v", table.Losses, r.Failures)
+			}
+			for _, x := range table.Losses {
+				if x.Line != want || x.Cause == "" || strings.Contains(x.Cause, "%!") || x.InFlight != (file.Name() == "in-flight.scn") {
+					t.Errorf("got %+v, want line %d", x, want)
+				}
+			}
+		})
+	}
+}
+
+func TestRecordsInFlightAreBlamedOnNoStep(t *testing.T) {
+	table := run(t, read(t, "in-flight.scn")).Table()
+	for _, text := range []string{table.Advice(), table.Paragraphs()[0].Cause} {
+		if !strings.Contains(text, "no step can avoid") || !strings.Contains(text, "`expect no-loss except lost east/orders<=4`") {
+			t.Errorf("got %q", text)
+		}
+	}
+}
+
+func TestALossLeadsTheOtherFailures(t *testing.T) {
+	r := run(t, read(t, "drill-wrong-direction.scn"))
+	if !strings.HasPrefix(r.Failures[0].Text, "expect committed") || !strings.Contains(r.Summary(), "expect no-loss fra/orders") {
+		t.Errorf("the summary is %q, and the first failure %v", r.Summary(), r.Failures[0])
+	}
+	paragraphs := r.Table().Paragraphs()
+	if len(paragraphs) != 1 || paragraphs[0].Headline != "Discarded at failback: 6 records of fra/orders, fra/accounts, missing from dub" {
+		t.Errorf("got %+v", paragraphs)
+	}
+}
+
+func TestTheTableOfARunWithoutALoss(t *testing.T) {
+	want := []string{
+		"Topic     Production  Lost  Longest unwritable  Ever mirrored",
+		"payments  east        0     1m                  yes",
+		"Group    Skipped  Read again",
+		"billing  0        40",
+	}
+	if diff := cmp.Diff(want, run(t, read(t, "weekend-read-twice.scn")).Table().Lines(0)); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
+	}
+}
+
+func TestRowsWithNothingToReportAreFolded(t *testing.T) {
+	var topics string
+	for _, name := range []string{"a", "b", "c", "d"} {
+		topics += "topic " + name + " on east partitions=1 replicas=1\n"
+	}
+	text := strings.Replace(read(t, "early-stop.scn"), "client pe", topics+"client audit group on east\nclient pe", 1)
+	grids := run(t, text).Table().Grids()
+	want := [][]string{{"orders", "west", "5", "0s", "yes"}, {"a, b and 2 more", "east", "0", "0s", "no"}, {"audit, billing", "0", "0"}}
+	if diff := cmp.Diff(want, slices.Concat(grids[0].Rows, grids[1].Rows)); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
+	}
+}
+
+func TestAnOutageThatNeverEndsCounts(t *testing.T) {
+	text := strings.Replace(read(t, "dead-at-the-end.scn"), "fault crash west", "fault crash east\nfault crash west", 1)
+	if got := id.Duration(run(t, text).Table().Topics[0].UnwritableUs); got < id.Minute {
+		t.Errorf("unwritable for %v", got)
+	}
+}
+
+func TestAViolationOfLossAccountedIsALossInTheTable(t *testing.T) {
+	r := run(t, read(t, "open-transaction.scn"))
+	if lost := r.Table().Topics[0].Lost; lost != 1 || !slices.Contains(r.ViolatedProperties(), "loss-accounted") {
+		t.Errorf("%d records are lost, and %v is violated", lost, r.ViolatedProperties())
+	}
+}
+
+func TestATableWithoutAJournalHasCountsOnly(t *testing.T) {
+	lines := result.New(run(t, read(t, "early-stop.scn")).Ledger, nil).Lines(0)
+	want := []string{"orders  west        5     unknown             yes",
+		"Not mirrored before the failover: 5 records of east/orders, missing from west"}
+	if diff := cmp.Diff(want, lines[1:]); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
+	}
+}

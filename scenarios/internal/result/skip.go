@@ -1,0 +1,92 @@
+package result
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+	"mirrorsim/scenarios/format"
+)
+
+// causeOfSkip explains why a group moved past a record.
+func (q *inquiry) causeOfSkip(x ledger.MissedRecord) cause {
+	if q.Journal == nil {
+		return cause{}
+	}
+	group, here := q.names.Node(x.Group), q.name(x.Cluster)
+	moved := first(q.ofPart, q.writeOf(x.LostRecord).moment, func(e *entry) bool {
+		return on(groupMoved, x.Cluster)(e) && e.group == x.Group && e.to > x.Offset
+	})
+	at := cmp.Or(moved, &entry{moment: q.end()}).moment
+	consume := last(q.steps, at, is(func(a *format.Consume) bool { return a.Client == group && q.isPartition(a.From, x.Cluster) }))
+	if x.ByReset {
+		return q.noOffset(x, at, fmt.Sprintf("%v therefore began at the end of the log", consume), consume)
+	}
+	cut := last(q.ofPart, at, func(e *entry) bool { return on(truncated, x.Cluster)(e) && e.from <= x.Offset })
+	if cut != nil {
+		if start := last(q.steps, cut.moment, q.request(format.StartTopics, x.Cluster)); start != nil {
+			return blame(start, "it truncated %s below the group's offset, and other records then took those offsets. "+
+				"Have the group leave %[1]s first, and add `wait 2m` before it returns.", here)
+		}
+	}
+	return blame(consume, "the group resumed on %s from an offset above records that it had not received.", here)
+}
+
+// noOffset explains why a group had no usable committed offset at m. The clause so describes the consequence.
+func (q *inquiry) noOffset(x ledger.MissedRecord, m moment, so string, consume *step) cause {
+	here := q.name(x.Cluster)
+	ofGroup := func(e *entry) bool { return (e.kind == offsetStored || e.kind == offsetRemoved) && e.group == x.Group }
+	local := last(q.ofPart, m, func(e *entry) bool { return ofGroup(e) && e.cluster == x.Cluster })
+	latest := last(q.ofPart, m, ofGroup)
+	mirror := last(q.ofTopic, m, desired(record.WantMirroring, x.Cluster))
+	switch {
+	case mirror != nil && !q.syncs(x.Cluster, mirror.mirror, x.Group):
+		return q.filteredGroup(x.Cluster, mirror.mirror, so)
+	case local != nil && local.kind == offsetRemoved:
+		return q.expiredOffset(local, so)
+	case local != nil:
+		return blame(consume, "the group's offset on %s, %d, was outside the log, so it began at the end. Use reset=earliest.",
+			here, local.to)
+	case latest == nil:
+		return blame(consume, "the group had never committed an offset for partition %d, so it began at the end of the log. "+
+			"Use reset=earliest.", q.report.Partition.Index)
+	case latest.kind == offsetRemoved:
+		return q.expiredOffset(latest, so)
+	}
+	stop := last(q.ofTopic, m, desired(record.WantStopped, x.Cluster))
+	if stop == nil {
+		return blame(consume, "the group's offset had not been synced to %s yet, so it began at the end of the log. "+
+			"Add `wait 2m` before it.", here)
+	}
+	if fault := q.outageAt(stop.moment, latest.cluster, x.Cluster); fault != nil {
+		return blame(fault, "it came before the group's offset was synced to %s, and %s. Use reset=earliest.", here, so)
+	}
+	return blame(q.behind(stop), "it ended the sync before the group's offset was on %s, and %s. "+
+		"Have the group leave, and add `wait 2m` before this step.", here, so)
+}
+
+func (q *inquiry) expiredOffset(removed *entry, so string) cause {
+	return blame(q.during(removed.moment), "the group's offset expired on %s during this step, and %s. "+
+		"Shorten the step, raise offsets.retention.minutes, or use reset=earliest.", q.name(removed.cluster), so)
+}
+
+// filteredGroup blames the statement that set the group filters of a mirror.
+func (q *inquiry) filteredGroup(c id.Cluster, m id.Mirror, so string) cause {
+	ref := format.MirrorRef{Name: q.names.Mirror(m)}
+	changed := last(q.steps, q.end(), is(func(a *format.ConfigMirror) bool {
+		return !a.Topics && a.Mirror.Name == ref.Name && q.mirrorOn(a.Mirror, c) != nil
+	}))
+	why := blame(changed, "its filter keeps the group's offsets from being synced to %s, and %s. Sync the group, or use reset=earliest.",
+		q.name(c), so)
+	if declared := q.mirrorOn(ref, c); changed == nil && declared != nil {
+		words := []string{"mirror", declared.Name, "from", declared.From, "to", declared.To,
+			"groups=" + strings.Join(declared.Groups, ","), "exclude-groups=" + strings.Join(declared.NoGroups, ",")}
+		words = slices.DeleteFunc(words, func(w string) bool { return strings.HasSuffix(w, "=") })
+		why.line, why.step = declared.Line, strings.Join(words, " ")
+	}
+	return why
+}

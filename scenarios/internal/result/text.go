@@ -1,0 +1,230 @@
+package result
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"text/tabwriter"
+
+	"mirrorsim/model/id"
+	"mirrorsim/scenarios/internal/narrate"
+)
+
+// AllClear is the sentence for a run that is known to have lost nothing.
+const AllClear = "No record was lost to a failover or failback."
+
+// Grid is the topics or the groups of a table, as people read them.
+type Grid struct {
+	Head []string
+	Rows [][]string
+}
+
+// Paragraph describes the losses that have one cause.
+type Paragraph struct {
+	Headline string
+	Cause    string // empty if the run has no steps
+}
+
+// Grids returns the topics and the groups, unless there are none. Rows with something to report come first, and the others are folded.
+func (t *Table) Grids() []Grid {
+	topics := Grid{Head: []string{"Topic", "Production", "Lost", "Longest unwritable", "Ever mirrored"}}
+	sorted := slices.SortedStableFunc(slices.Values(t.Topics), func(a, b Topic) int {
+		return cmp.Or(cmp.Compare(b.Lost, a.Lost), cmp.Compare(id.Bit(a.Mirrored), id.Bit(b.Mirrored)), cmp.Compare(b.minutes(), a.minutes()))
+	})
+	for _, same := range fold(sorted, foldable) {
+		x := slices.MaxFunc(same, func(a, b Topic) int { return cmp.Compare(a.UnwritableUs, b.UnwritableUs) })
+		topics.Rows = append(topics.Rows, []string{listOf(same, func(x Topic) string { return x.Name }),
+			cmp.Or(strings.Join(x.Production, " or "), "deleted"), strconv.Itoa(x.Lost), t.unwritable(x),
+			[...]string{"no", "yes"}[id.Bit(x.Mirrored)]})
+	}
+	groups := Grid{Head: []string{"Group", "Skipped", "Read again"}}
+	worstFirst := slices.SortedStableFunc(slices.Values(t.Groups), func(a, b Group) int {
+		return cmp.Or(cmp.Compare(b.Skipped, a.Skipped), cmp.Compare(b.ReadAgain, a.ReadAgain))
+	})
+	for _, same := range fold(worstFirst, func(a, b Group) bool { return a.Skipped+b.Skipped == 0 && a.ReadAgain+b.ReadAgain == 0 }) {
+		groups.Rows = append(groups.Rows, []string{listOf(same, func(g Group) string { return g.Name }),
+			strconv.Itoa(same[0].Skipped), strconv.FormatInt(same[0].ReadAgain, 10)})
+	}
+	return slices.DeleteFunc([]Grid{topics, groups}, func(g Grid) bool { return len(g.Rows) == 0 })
+}
+
+func (x Topic) minutes() int64 { return x.UnwritableUs / int64(id.Minute) }
+
+// foldable reports whether two topics can share a row, which then shows the longer time.
+func foldable(a, b Topic) bool {
+	return a.Lost+b.Lost == 0 && a.Mirrored == b.Mirrored && a.minutes() == b.minutes() && slices.Equal(a.Production, b.Production)
+}
+
+func (t *Table) unwritable(x Topic) string {
+	switch {
+	case !t.timed:
+		return "unknown"
+	case x.UnwritableUs == 0:
+		return "0s"
+	}
+	return narrate.Time(id.Duration(x.UnwritableUs))
+}
+
+// fold puts each item into the first list whose first item is like it.
+func fold[T any](items []T, alike func(a, b T) bool) (lists [][]T) {
+	for _, x := range items {
+		if i := slices.IndexFunc(lists, func(list []T) bool { return alike(list[0], x) }); i >= 0 {
+			lists[i] = append(lists[i], x)
+		} else {
+			lists = append(lists, []T{x})
+		}
+	}
+	return lists
+}
+
+// listOf names the first few distinct items, and counts the rest.
+func listOf[T any](items []T, name func(T) string) string {
+	const shown = 3
+	var names []string
+	for _, x := range items {
+		names = appendNew(names, name(x))
+	}
+	if len(names) > shown {
+		return fmt.Sprintf("%s and %d more", strings.Join(names[:shown-1], ", "), len(names)-shown+1)
+	}
+	return strings.Join(names, ", ")
+}
+
+// byCause groups the losses. Those that nobody can have intended come first.
+func byCause(losses []Loss) [][]Loss {
+	lists := fold(losses, func(a, b Loss) bool { return a.sameCause(&b) })
+	slices.SortStableFunc(lists, func(a, b []Loss) int { return cmp.Compare(id.Bit(a[0].Allowance != ""), id.Bit(b[0].Allowance != "")) })
+	return lists
+}
+
+func headline(same []Loss) string {
+	total := 0
+	for _, x := range same {
+		total += x.Records
+	}
+	topics := listOf(same, func(x Loss) string { return x.Cluster + "/" + x.Topic })
+	text := fmt.Sprintf("%s: %s of %s", same[0].label, records(total), topics)
+	if on := same[0].MissingFrom; on != "" {
+		text += ", missing from " + on
+	}
+	return text
+}
+
+// Paragraphs describes the losses, one paragraph for each cause.
+func (t *Table) Paragraphs() (list []Paragraph) {
+	for _, same := range byCause(t.Losses) {
+		x, p := same[0], Paragraph{Headline: headline(same)}
+		switch {
+		case x.InFlight:
+			p.Cause = "In flight at " + x.statement() + ": " + x.Cause
+		case x.Step != "":
+			p.Cause = "Caused by " + x.statement() + ": " + x.Cause
+		case x.Cause != "":
+			p.Cause = "Cause: " + x.Cause
+		}
+		if x.Allowance != "" {
+			p.Cause += " To accept the loss, write " + acceptance(same) + "."
+		}
+		list = append(list, p)
+	}
+	return list
+}
+
+func (x *Loss) statement() string { return quote(x.Line, x.Step) }
+
+// quote names a statement. Those of a generated scenario have no line.
+func quote(line int, text string) string {
+	const longest = 70
+	if len(text) > longest {
+		text = text[:strings.LastIndexByte(text[:longest], ' ')+1] + "..."
+	}
+	if line == 0 {
+		return "`" + text + "`"
+	}
+	return fmt.Sprintf("line %d (`%s`)", line, text)
+}
+
+func acceptance(losses []Loss) string {
+	var allowances []string
+	for _, x := range losses {
+		allowances = appendNew(allowances, x.Allowance)
+	}
+	return "`expect no-loss except " + strings.Join(allowances, " ") + "`"
+}
+
+// Advice names the next step for a run whose losses no fix of the protocol prevents. It is "" if no loss has a known cause.
+func (t *Table) Advice() string {
+	var steps []string
+	for _, same := range byCause(t.Losses) {
+		if x := &same[0]; !x.InFlight && x.Step != "" {
+			steps = append(steps, x.statement())
+		}
+	}
+	inFlight := slices.DeleteFunc(slices.Clone(t.Losses), func(x Loss) bool { return !x.InFlight })
+	switch {
+	case len(steps) > 0:
+		return "the loss is caused by " + listOf(steps, strings.Clone) + ", and no published fix of the protocol prevents it"
+	case len(inFlight) == 0:
+		return ""
+	case slices.ContainsFunc(inFlight, func(x Loss) bool { return x.Allowance == "" }):
+		return "the records were in flight, so no step can avoid this loss"
+	}
+	return "the records were in flight, so no step can avoid this loss; accept it with " + acceptance(inFlight) +
+		", or with your recovery point objective as the limit"
+}
+
+// Causes returns a key that is equal for tables whose losses have the same causes.
+func (t *Table) Causes() string {
+	var reasons []string
+	for _, x := range t.Losses {
+		reasons = appendNew(reasons, x.reason)
+	}
+	return strings.Join(slices.Sorted(slices.Values(reasons)), "\n")
+}
+
+// Lines returns the table as text. If limit is above 0, it shortens each list to about that many entries.
+func (t *Table) Lines(limit int) (lines []string) {
+	for _, g := range t.Grids() {
+		lines = append(lines, g.lines(2*limit)...)
+	}
+	paragraphs, more := shorten(t.Paragraphs(), limit)
+	for _, p := range paragraphs {
+		lines = append(lines, narrate.Wrap(p.Headline, "    ")...)
+		if p.Cause != "" {
+			lines = append(lines, narrate.Wrap("  "+p.Cause, "    ")...)
+		}
+	}
+	lines = append(lines, more...)
+	notes, more := shorten(t.Notes, limit)
+	for _, note := range notes {
+		lines = append(lines, narrate.Wrap(note, "    ")...)
+	}
+	return append(lines, more...)
+}
+
+func (g Grid) lines(limit int) []string {
+	var text strings.Builder
+	w := tabwriter.NewWriter(&text, 0, 0, 2, ' ', 0)
+	rows, more := shorten(g.Rows, limit)
+	for _, row := range slices.Concat([][]string{g.Head}, rows) {
+		fmt.Fprintln(w, strings.Join(row, "\t"))
+	}
+	_ = w.Flush() // a strings.Builder does not fail
+	return append(strings.Split(strings.TrimSuffix(text.String(), "\n"), "\n"), more...)
+}
+
+// shorten returns the first items, and a line that counts the others if there are any.
+func shorten[T any](items []T, limit int) (shown []T, more []string) {
+	if limit == 0 || len(items) <= limit+1 {
+		return items, nil
+	}
+	return items[:limit], []string{fmt.Sprintf("    (%d more; `run --verbose` lists all)", len(items)-limit)}
+}
+
+// LossFirst returns the failures of a run with those of `expect no-loss` first. statement returns the text of a failure's line.
+func LossFirst[T any](failures []T, statement func(T) string) []T {
+	rank := func(f T) uint8 { return id.Bit(!strings.HasPrefix(statement(f), "expect no-loss")) }
+	return slices.SortedStableFunc(slices.Values(failures), func(a, b T) int { return cmp.Compare(rank(a), rank(b)) })
+}
