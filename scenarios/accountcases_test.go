@@ -90,8 +90,9 @@ func TestEveryReaderOfTheAccountAgrees(t *testing.T) {
 			if lines := summaryLines(r); slices.Contains(lines, allClear) == lossy {
 				t.Errorf("the summary is %q", lines)
 			}
-			if lines := summaryLines(r); c.file == "two-promoted" && slices.Contains(lines, "Missing from C: 3 records") != lossy {
-				t.Errorf("the summary is %q", lines)
+			text := new(report.Summary).Text(r)
+			if c.file == "two-promoted" && strings.Contains(text, ": 3 records of A/t, missing from C\n") != lossy {
+				t.Errorf("the summary is %q", text)
 			}
 			failed := len(r.Failures) == 1 && r.Failures[0].Text == "expect no-loss"
 			if failed != lossy || !lossy && len(r.Failures) > 0 || len(r.ViolatedProperties()) > 0 {

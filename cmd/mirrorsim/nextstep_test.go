@@ -127,15 +127,15 @@ until writable B/t
 }
 
 func TestALossByTheRunbooksOwnStepsIsCalledThat(t *testing.T) {
-	const ownSteps = "the runbook's own steps lose the records"
+	const ownSteps = "the loss is caused by line [0-9]+ .`produce p A/t-0 1`., and no published fix"
 	for _, expect := range []string{"expect no-loss\n", "expect after A/t=0\n"} {
 		file := runbookFile(t, smallRunbook+"produce p A/t-0 1\n"+expect)
 		wantText(t, "run "+file, 1, "No record was lost|check the scenario", "mirrorsim: "+ownSteps+"[^:]*$")
-		wantText(t, "scenarios verify "+file, 1, "", ownSteps)
+		wantText(t, "scenarios verify "+file, 1, "", ownSteps, "Topic +Production +Lost", "Caused by line")
 	}
-	for _, tail := range []string{"expect after A/t=1\n", "produce p A/t-0 1\nexpect no-loss\nexpect state B/t=PAUSED\n"} {
-		wantText(t, "run "+runbookFile(t, smallRunbook+tail), 1, ownSteps, "no published fix")
-	}
+	wantText(t, "run "+runbookFile(t, smallRunbook+"expect after A/t=1\n"), 1, ownSteps, "no published fix")
+	wantText(t, "run "+runbookFile(t, smallRunbook+"produce p A/t-0 1\nexpect state B/t=PAUSED\nexpect no-loss\n"), 1, "",
+		"expect no-loss.*expect state.*"+ownSteps)
 }
 
 func TestReportsOfARunThatIsNotAsExpected(t *testing.T) {

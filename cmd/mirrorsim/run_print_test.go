@@ -41,12 +41,13 @@ func TestFirstRun(t *testing.T) {
 		"A/t-0 a0,a1  0-4@0 ",
 		"truncates from offset 5 to 3",
 		"A/t-0 a0,a1  0-2@0 3:reset@1 4@1",
-		"Discarded at failback: 2 records (2 acknowledged) in A/t-0 3-4@0",
+		"\nTopic  Production  Lost",
+		"Discarded at failback: 2 records of A/t, missing from B\n  Caused by line ",
 		"\nholds: ",
 		"our fixes",
 		"--report",
 	)
-	if n := strings.Count(out, "\n"); n > 36 {
+	if n := strings.Count(out, "\n"); n > 38 {
 		t.Errorf("%d lines:\n%s", n, out)
 	}
 }

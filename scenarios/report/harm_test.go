@@ -52,7 +52,7 @@ func wantAll(t *testing.T, text string, parts ...string) {
 func TestDrillIsOnlyAHazard(t *testing.T) {
 	_, text, asJSON := summarize(t, "testdata/harm/dr-drill.scn")
 	wantAll(t, text, "VIOLATED era-boundary (only a hazard so far): ", "can turn the hazard into harm",
-		"Discarded at failback: 4 records (4 acknowledged)", "violated: only a hazard so far; ")
+		"Discarded at failback: 4 records of ", "violated: only a hazard so far; ")
 	wantAll(t, asJSON, `"harm":"only-a-hazard"`)
 }
 
@@ -74,18 +74,18 @@ func TestWorstHarmLeads(t *testing.T) {
 
 func TestRecordsStayAcknowledgedOnACopy(t *testing.T) {
 	_, text, asJSON := summarize(t, "../findings/deposed-source-after-alignment.scn", "\nprotocol hardened\n", "\nprotocol first\n")
-	wantAll(t, text, "Truncated from a mirror and not copied again: 3 records (3 acknowledged)")
+	wantAll(t, text, "Truncated from a mirror and not copied again: 3 records of ")
 	wantAll(t, asJSON, `"verdict":"violated","harm":"data-lost"`)
 	if strings.Contains(text, "Not mirrored") {
 		t.Errorf("the records were mirrored:\n%s", text)
 	}
 	_, text, _ = summarize(t, "testdata/harm/retained.scn")
-	wantAll(t, text, "Dropped below the source's log start: 3 records (3 acknowledged)")
+	wantAll(t, text, "Deleted before a running mirror had copied them: 3 records of A/t, missing from B")
 }
 
 func TestWipedCopyIsNoAllClear(t *testing.T) {
 	_, text, _ := summarize(t, "testdata/harm/wiped-copy.scn")
-	wantAll(t, text, "Truncated from a mirror and not copied again: 5 records (5 acknowledged)")
+	wantAll(t, text, "Truncated from a mirror and not copied again: 5 records of ")
 }
 
 func TestExpiredTombstone(t *testing.T) {
@@ -118,7 +118,7 @@ func TestExpiredTombstone(t *testing.T) {
 			warned := slices.ContainsFunc(r.Warnings, func(w runner.Warning) bool {
 				return w.Kind == runner.TombstoneExpired && w.Text == "B/users-0 key=1"
 			})
-			listed := strings.Contains(text, "Kept because the tombstone expired before it was copied: 1 record (1 acknowledged) in B/users-0 0@0")
+			listed := strings.Contains(text, "Kept because the tombstone expired before it was copied: 1 record of B/users")
 			if r.Violated() || warned != c.kept || listed != c.kept || (r.ExitStatus() == 4) != c.kept {
 				t.Errorf("exit status %d, warnings %v: %s", r.ExitStatus(), r.Warnings, text)
 			}
@@ -140,16 +140,16 @@ func TestDeletedRecordsThatReturn(t *testing.T) {
 		edits []string
 		want  string // "" if nothing returns
 	}{
-		"failback":            {failback, nil, "12 records (12 acknowledged)"},
+		"failback":            {failback, nil, "12 records of "},
 		"some deleted":        {failback, []string{deletion, "delete-records A/t-0 before=2\nproduce p A/t-0 1\n" + deletion}, "12 records"},
 		"deleted again":       {failback, []string{"live read-back", "delete-records B/t-0\nuntil start A/t-0=7"}, "12 records"},
 		"deletion mirrored":   {failback, []string{stop, "resume t in m\nuntil start B/t-0=6\n" + stop}, ""},
-		"no failback":         {failback, []string{"start t in back\nuntil hw A/t-0=7\n", ""}, "6 records (6 acknowledged) in B"},
-		"failover":            {failover, nil, "3 records (3 acknowledged) in B/t-0 0-2@0"},
+		"no failback":         {failback, []string{"start t in back\nuntil hw A/t-0=7\n", ""}, "6 records of B"},
+		"failover":            {failover, nil, "3 records of B/t"},
 		"no failover":         {failover, []string{stop + promoted, ""}, ""},
 		"deleted afterwards":  {failover, []string{"delete-records A/t-0 before=3\n", "", promoted, promoted + deletion}, ""},
 		"retention":           {failback, []string{deletion, "retention A/t-0 before=6\n"}, ""},
-		"election":            {election, nil, "3 records (3 acknowledged) in A/t-0 0-2@0"},
+		"election":            {election, nil, "3 records of A/t"},
 		"deletion replicated": {election, []string{"fault cut a0>a1 for 2s\n", "", "elect A", "wait 1s\nelect A"}, ""},
 		"deletion timed out":  {election, []string{"set deletion-ack=leader\n", "", "for 2s", "for 70s"}, ""},
 	} {
@@ -202,8 +202,8 @@ func TestExpiredMarker(t *testing.T) {
 		keep      = "keep=3,4"
 		early     = "abort tx\nuntil hw B/accounts-0=3\n"
 		consume   = "consume r B/accounts-0 read-committed\n"
-		aborted   = "No longer aborted, because the marker expired: 2 records (2 acknowledged) in B/accounts-0 0-1@0"
-		committed = "No longer committed, because the marker expired: 2 records (2 acknowledged) in B/accounts-0 0-1@0"
+		aborted   = "No longer aborted, because the marker expired: 2 records of B/accounts"
+		committed = "No longer committed, because the marker expired: 2 records of B/accounts"
 	)
 	for name, c := range map[string]struct {
 		edits           []string

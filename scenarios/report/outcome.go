@@ -229,7 +229,7 @@ func (s *screen) writeScene(x *scene.Scene) {
 	}
 	s.writeExchanges(x)
 	if len(x.Logs) > 0 {
-		heading := "Logs at " + narrate.Time(x.At)
+		heading := "Logs at " + narrate.Timestamp(x.At)
 		if len(x.Logs) > s.logs {
 			heading += fmt.Sprintf(" (%d of %d)", s.logs, len(x.Logs))
 		}

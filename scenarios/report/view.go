@@ -77,7 +77,7 @@ func (v View) Attach(o *runner.Options) (*Inspection, error) {
 	return x, nil
 }
 
-// parseTime returns the range of times that a trace prints as text, which rounds them to milliseconds, and from one minute on
+// parseTime returns the range of times that a trace prints as text, which rounds them to milliseconds, and from one hour on
 // omits the smaller units.
 func parseTime(flag, text string, alternatives ...string) (first, last id.Duration, err error) {
 	d, err := parseDays(text)
@@ -88,9 +88,9 @@ func parseTime(flag, text string, alternatives ...string) (first, last id.Durati
 	switch {
 	case t%id.Millisecond != 0:
 		return t, t, nil
-	case t >= id.Minute && narrate.Time(t+id.Minute-1) == text:
+	case narrate.Timestamp(t+id.Minute-1) == text:
 		return t, t + id.Minute - 1, nil
-	case t >= id.Minute && narrate.Time(t) == text:
+	case narrate.Timestamp(t+id.Second-1) == text:
 		return t, t + id.Second - 1, nil
 	}
 	return t - id.Millisecond/2, t + id.Millisecond/2 - 1, nil
@@ -148,7 +148,7 @@ func (x *Inspection) Finish(r *runner.Result) error {
 	case x.event != math.MaxUint64 && x.event >= r.Events:
 		return badView("at", v.At, fmt.Sprint("the last event is ", r.Events-1))
 	case x.at != math.MaxInt64 && x.at-id.Millisecond > r.Virtual:
-		return badView("at", v.At, "the run ends at "+narrate.Time(r.Virtual))
+		return badView("at", v.At, "the run ends at "+narrate.Timestamp(r.Virtual))
 	}
 	if x.shown = cmp.Or(x.states[x.shownProperty], x.states[""]); x.shown.state != nil { // some properties are checked at the end
 		x.rows = x.rows[:x.shown.rows]
@@ -194,7 +194,7 @@ func (x *Inspection) Text() string {
 		b.WriteString("\nNOTE a view is empty, because nothing matches its filters at that time\n")
 	}
 	if s := x.shown.state; s != nil {
-		fmt.Fprintf(&b, "\nState at %s, after event #%d", narrate.Time(s.At), s.Event)
+		fmt.Fprintf(&b, "\nState at %s, after event #%d", narrate.Timestamp(s.At), s.Event)
 		if x.shownProperty != "" {
 			fmt.Fprintf(&b, ", where the failure of %s was detected", x.shownProperty)
 		} else if x.event < s.Event {

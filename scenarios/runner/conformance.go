@@ -46,7 +46,7 @@ func (m *monitoredMachine) Step(in leader.Input) leader.Output {
 		}
 		node := id.Node(m.config.Node)
 		r.Result.Nonconformance = fmt.Sprintf("at %s, the leader of %s/%s-%d on %s %v",
-			narrate.Time(now), r.Names.Cluster(r.Cluster[node]), m.config.Topic, m.config.Partition, r.Names.Node(node), err)
+			narrate.Timestamp(now), r.Names.Cluster(r.Cluster[node]), m.config.Topic, m.config.Partition, r.Names.Node(node), err)
 	}
 	return out
 }

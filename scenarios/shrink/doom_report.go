@@ -182,7 +182,7 @@ func (r *DoomReport) place(m *DoomMoment) string {
 }
 
 func (m *DoomMoment) when() string {
-	return fmt.Sprintf("turn %d at %s", m.Turn, narrate.Time(id.Duration(m.TimeUs)))
+	return fmt.Sprintf("turn %d at %s", m.Turn, narrate.Timestamp(id.Duration(m.TimeUs)))
 }
 
 func (m *DoomMoment) words() string {
@@ -233,7 +233,7 @@ func (r *DoomReport) WriteText(w io.Writer) {
 			fail += fmt.Sprintf("+%d", *m.Again)
 		}
 		bar := strings.Repeat("#", (m.Fail*barWidth+r.Each-1)/r.Each)
-		columns := fmt.Sprintf("  %7d  %9s  %-7s  %-*s  ", m.Turn, narrate.Time(id.Duration(m.TimeUs)), fail, barWidth, bar)
+		columns := fmt.Sprintf("  %7d  %9s  %-7s  %-*s  ", m.Turn, narrate.Timestamp(id.Duration(m.TimeUs)), fail, barWidth, bar)
 		fmt.Fprint(w, narrate.Folded(columns, marks[m]+m.words()))
 	}
 	fmt.Fprintln(w)

@@ -75,20 +75,22 @@ var graph = map[string][]string{
 	"checkers/internal/metadata":    family("checkers/internal/retention"),
 	"checkers/internal/replication": family(),
 
-	"scenarios":                         scenario("..."),
-	"scenarios/atomicfile":              {},
-	"scenarios/apart":                   scenario(),
-	"scenarios/format":                  scenario(),
-	"scenarios/history":                 scenario("format"),
-	"scenarios/catalogue":               scenario("format"),
-	"scenarios/findings":                scenario("catalogue", "format"),
-	"scenarios/generate":                scenario("format", "generate/internal/vary"),
-	"scenarios/generate/internal/vary":  scenario("format"),
-	"scenarios/inject":                  scenario("format", "internal/mutate"),
-	"scenarios/corpus":                  scenario("catalogue"),
-	"scenarios/report":                  scenario("format", "history", "report/internal/inspect", "report/internal/scene", "runner"),
-	"scenarios/report/webpage":          scenario("explain", "format", "report/internal/inspect", "report/internal/scene", "runner"),
-	"scenarios/report/internal/scene":   scenario("format", "report/internal/inspect", "runner"),
+	"scenarios":                        scenario("..."),
+	"scenarios/atomicfile":             {},
+	"scenarios/apart":                  scenario(),
+	"scenarios/format":                 scenario(),
+	"scenarios/history":                scenario("format"),
+	"scenarios/catalogue":              scenario("format"),
+	"scenarios/findings":               scenario("catalogue", "format"),
+	"scenarios/generate":               scenario("format", "generate/internal/vary"),
+	"scenarios/generate/internal/vary": scenario("format"),
+	"scenarios/inject":                 scenario("format", "internal/mutate"),
+	"scenarios/corpus":                 scenario("catalogue"),
+	"scenarios/report": scenario("format", "history", "internal/result", "report/internal/inspect", "report/internal/scene",
+		"runner"),
+	"scenarios/report/webpage": scenario("explain", "format", "internal/result", "report/internal/inspect", "report/internal/scene",
+		"runner"),
+	"scenarios/report/internal/scene":   scenario("format", "internal/result", "report/internal/inspect", "runner"),
 	"scenarios/report/internal/inspect": scenario("format", "runner"),
 	"scenarios/internal/result":         scenario("format"),
 	"scenarios/shrink":                  scenario("format", "runner"),
@@ -117,7 +119,7 @@ var graph = map[string][]string{
 	"scenarios/plan/internal/kafkastate": scenario(),
 	"scenarios/plan/internal/forecast":   {"model/protocol", "model/record"},
 
-	"scenarios/runner": scenario("format", "history", "internal/declared", "internal/noise", "runner/internal/..."),
+	"scenarios/runner": scenario("format", "history", "internal/declared", "internal/noise", "internal/result", "runner/internal/..."),
 
 	"scenarios/runner/internal/expiry": scenario("runner/internal/env"),
 	"scenarios/runner/internal/env":    scenario("format"),
@@ -179,7 +181,7 @@ func family(more ...string) []string {
 // scenario returns the row of a package under scenarios/: the lower layers, the shared helpers and the named siblings.
 func scenario(siblings ...string) []string {
 	may := []string{"checkers/...", "faults/...", "model/...", "sim/...", "scenarios/internal/narrate", "scenarios/internal/stats",
-		"scenarios/internal/textfile", "scenarios/internal/ballast", "scenarios/internal/result"}
+		"scenarios/internal/textfile", "scenarios/internal/ballast"}
 	for _, name := range siblings {
 		may = append(may, "scenarios/"+name)
 	}

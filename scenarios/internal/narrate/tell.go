@@ -85,7 +85,7 @@ func (t *Teller) Row(e *event.Event, text string) string {
 
 // Columns formats a line of a trace.
 func Columns(at id.Duration, who, text string) string {
-	return fmt.Sprintf("  %10s  %-14s %s", Time(at), who, text)
+	return fmt.Sprintf("  %10s  %-14s %s", Timestamp(at), who, text)
 }
 
 // TextColumn indents a line to the text of [Columns].

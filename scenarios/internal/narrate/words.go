@@ -108,6 +108,15 @@ func ExitStatus(verdict string) int {
 	return 4
 }
 
+// Timestamp is [Time] for the moment of an event. It keeps the milliseconds for the first hour, as in 4m10.208s.
+func Timestamp(d id.Duration) string {
+	rounded := (d + id.Millisecond/2) / id.Millisecond * id.Millisecond
+	if rounded < id.Minute || rounded >= 60*id.Minute {
+		return Time(d)
+	}
+	return fmt.Sprint(int64(rounded/id.Minute), "m", Time(rounded%id.Minute))
+}
+
 // Time formats a virtual time or a duration in at most ten characters, if it is below 100 days: 12.345s, 4m10s or 2d16h.
 func Time(d id.Duration) string {
 	if d >= id.Minute {

@@ -48,8 +48,8 @@ func (q *inquiry) leftBehind(x ledger.LostRecord, w *entry, to id.Cluster) cause
 		q.name(to), q.producer(w))
 }
 
-// caughtByFault explains a record that was written before the fault that ended mirroring to cluster to. It was in flight only if the mirror
-// was running when it was written.
+// caughtByFault explains a record that was written before the fault that ended mirroring to cluster to. It was in flight only if the
+// mirror was running when it was written.
 func (q *inquiry) caughtByFault(fault *step, w *entry, to id.Cluster) cause {
 	if started := last(q.ofTopic, fault.moment, on(desiredChanged, to)); started != nil && started.order > w.order {
 		return blame(q.behind(started), "the mirror had not caught up since this step when %v ended the copying. "+
@@ -180,15 +180,25 @@ func (q *inquiry) truncatingStart(x ledger.LostRecord, w *entry) (start *step, s
 	return start, q.mirrorOn(start.Do.(*format.Operate).Mirror, x.Cluster).From
 }
 
-// clientsMoved guesses whether a promotion was meant as a failover from cluster old, and not as a drill. It was if the promoted cluster
-// took more of the topic's records until m, or took some and is failed back from.
+// clientsMoved guesses whether a promotion was meant as a failover from cluster old, and not as a drill. The steps cannot decide that, so
+// the cause names both readings. It was a failover if, until m, a group moved to the promoted cluster, or that cluster took a third of the
+// topic's records, or if it took any and is failed back from.
 func (q *inquiry) clientsMoved(promotion *entry, old id.Cluster, m moment) bool {
-	produced := map[string]int{}
+	promoted, produced, readOnOld := q.name(promotion.cluster), map[string]int{}, map[string]bool{}
 	for _, s := range q.steps {
-		if a, ok := s.Do.(*format.Produce); ok && a.To.Topic == q.topic && promotion.order < s.order && s.order < m.order {
-			produced[a.To.Cluster] += a.Count
+		between := promotion.order < s.order && s.order < m.order
+		switch a := s.Do.(type) {
+		case *format.Produce:
+			if between && a.To.Topic == q.topic {
+				produced[a.To.Cluster] += a.Count
+			}
+		case *format.Consume:
+			if between && a.From.Cluster == promoted && readOnOld[a.Client] {
+				return true
+			}
+			readOnOld[a.Client] = readOnOld[a.Client] || a.From.Cluster == q.name(old)
 		}
 	}
-	moved := produced[q.name(promotion.cluster)]
-	return moved > produced[q.name(old)] || moved > 0 && first(q.ofTopic, m, desired(record.WantStopped, old)) != nil
+	failedBack := first(q.ofTopic, m, desired(record.WantStopped, old)) != nil
+	return produced[promoted] > 0 && (failedBack || 2*produced[promoted] >= produced[q.name(old)])
 }

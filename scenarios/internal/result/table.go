@@ -126,29 +126,25 @@ func (b *builder) addTopic(reports []*ledger.LossReport) {
 	b.Topics = append(b.Topics, row)
 }
 
-// production names the clusters on which the production of a topic ends. A topic that no mirror has moved stays where it is.
+// production names the clusters on which the production of a topic ends. Its partitions follow the one that has seen the most failovers.
 func (b *builder) production(reports []*ledger.LossReport) []string {
-	var decided, holding []id.Cluster
-	for _, r := range reports {
-		if decided = append(decided, r.Candidates...); r.Authority != ledger.NoCluster {
-			decided = append(decided, r.Authority)
-		}
-		for _, x := range r.Owed {
-			if r.StayedOn != ledger.NoCluster {
-				decided = append(decided, x.On)
-			}
-		}
+	r := slices.MaxFunc(reports, func(x, y *ledger.LossReport) int { return len(x.Failovers) - len(y.Failovers) })
+	clusters := r.Candidates
+	switch {
+	case len(clusters) > 0:
+	case r.StayedOn != ledger.NoCluster && len(r.Owed) > 0: // its clients have moved with the other topics of the pattern
+		clusters = []id.Cluster{r.Owed[0].On}
+	case r.Authority != ledger.NoCluster:
+		clusters = []id.Cluster{r.Authority}
+	case !r.Decided: // no mirror has moved it
 		for c, cp := range b.l.Seek(r.Partition).In {
-			if cp.Registered && !cp.Mirrored && !r.Decided {
-				holding = append(holding, id.Cluster(c))
+			if cp.Registered && !cp.Mirrored {
+				clusters = append(clusters, id.Cluster(c))
 			}
 		}
-	}
-	if len(decided) == 0 {
-		decided = holding
 	}
 	names := []string{}
-	for _, c := range slices.Compact(slices.Sorted(slices.Values(decided))) {
+	for _, c := range clusters {
 		names = append(names, b.names.Cluster(c))
 	}
 	return names

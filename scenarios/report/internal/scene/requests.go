@@ -71,7 +71,7 @@ func (r *requests) remark(l *checkers.Ledger, e *event.Event) string {
 			}
 		}
 		if a := r.asked[granted]; a.overtaken && !intent.Discovered && !intent.Excluded {
-			return "; last requested at " + narrate.Time(a.at)
+			return "; last requested at " + narrate.Timestamp(a.at)
 		}
 	}
 	return ""

@@ -3,14 +3,17 @@
 const WIDTH = 1200;
 const byId = id => document.getElementById(id);
 // From one minute on, this is the format of the text reports.
-const seconds = ({ seconds: s }) => {
-  if (s < 60) return s.toFixed(3) + " s";
+const inUnits = s => {
   const units = { d: s / 86400, h: s % 86400 / 3600, m: s % 3600 / 60, s: s < 86400 ? s % 60 : 0 };
   return Object.entries(units).filter(([, n]) => n >= 1).map(([unit, n]) => Math.floor(n) + unit).join("");
 };
+const seconds = ({ seconds: s }) => {
+  if (s < 60) return s.toFixed(3) + " s";
+  return s < 3600 ? Math.floor(s / 60) + "m" + (s % 60).toFixed(3) + "s" : inUnits(s);
+};
 const roughly = s => {
   if (s < 1) return Math.round(s * 1000) + " ms";
-  return s < 60 ? Math.round(s) + " s" : seconds({ seconds: s });
+  return s < 60 ? Math.round(s) + " s" : inUnits(s);
 };
 const clamp = (n, low, high) => Math.max(low, Math.min(n, high));
 
