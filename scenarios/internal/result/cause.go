@@ -17,7 +17,13 @@ func (q *inquiry) causeOf(category string, x ledger.LostRecord, on id.Cluster) c
 	}
 	w := q.writeOf(x)
 	switch category {
-	case "lost", "turned-round":
+	case "lost":
+		to := q.successor(x.Cluster, on)
+		if gone := q.removal(expired, to, x.Offset, w.moment); gone != nil && q.hadCopied(to, x, gone) {
+			return q.deletedCopy(gone)
+		}
+		return q.leftBehind(x, w, to)
+	case "turned-round":
 		return q.leftBehind(x, w, q.successor(x.Cluster, on))
 	case "after":
 		if stop, _ := q.promotionAfter(w.moment, on); stop != nil && on != w.cluster {
@@ -92,6 +98,14 @@ func (q *inquiry) expiry(w *entry, offset int64, to id.Cluster, what string) cau
 	}
 	return blame(remover, "%s expired on %s during this step, before the copy on %s was made. Start mirroring sooner, or raise %s.",
 		what, source, q.name(to), config)
+}
+
+// notCopiedAgain explains a record that cluster c had copied, and then truncated.
+func (q *inquiry) notCopiedAgain(c id.Cluster) cause {
+	if q.Journal == nil {
+		return cause{}
+	}
+	return blame(q.lastPromotion(c), "it promoted %s before the mirror had copied the truncated records again.", q.name(c))
 }
 
 func (q *inquiry) deletedTopic(w *entry, from id.Cluster) cause {

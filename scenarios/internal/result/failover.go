@@ -25,9 +25,6 @@ func (q *inquiry) successor(source, on id.Cluster) id.Cluster {
 
 // leftBehind explains why cluster to was promoted without x.
 func (q *inquiry) leftBehind(x ledger.LostRecord, w *entry, to id.Cluster) cause {
-	if gone := q.removal(expired, to, x.Offset, w.moment); gone != nil && q.hadCopied(to, x, gone) {
-		return q.deletedCopy(gone)
-	}
 	stop, at := q.promotionAfter(w.moment, to)
 	if stop == nil {
 		return q.writtenElsewhere(x, w)

@@ -150,20 +150,28 @@ func (b *builder) production(reports []*ledger.LossReport) []string {
 	return names
 }
 
+// identity identifies a record of a partition on every cluster.
+type identity struct {
+	offset     int64
+	key, value uint64
+}
+
+func identityOf(x ledger.LostRecord) identity { return identity{x.Offset, x.Key, x.Value} }
+
 // addLosses adds the lost records of a partition, and returns their number. A record without an explanation violates loss-accounted, so
 // it counts even if its producer was not yet told of its commit.
 func (b *builder) addLosses(q *inquiry) int {
-	type identity struct {
-		offset     int64
-		key, value uint64
-	}
 	type absence struct {
 		identity
 		on id.Cluster
 	}
 	r, lost, listed, labels := q.report, map[identity]bool{}, map[absence]bool{}, labelsOf(q.report)
+	uncopied := map[identity]bool{}
+	for _, x := range r.NotCopiedAgain {
+		uncopied[identityOf(x)] = true
+	}
 	add := func(category string, x ledger.LostRecord, on id.Cluster) {
-		at := absence{identity{x.Offset, x.Key, x.Value}, on}
+		at := absence{identityOf(x), on}
 		if listed[at] {
 			return
 		}
@@ -171,6 +179,11 @@ func (b *builder) addLosses(q *inquiry) int {
 		loss := Loss{Category: category, Cluster: b.names.Cluster(x.Cluster), label: labels[category]}
 		if on != x.Cluster {
 			loss.MissingFrom = b.names.Cluster(on)
+		}
+		if category == "lost" && uncopied[at.identity] { // it had been mirrored
+			loss.label = "Truncated by a mirror, which was promoted before it had them again"
+			b.count(loss, q, q.notCopiedAgain(on))
+			return
 		}
 		b.count(loss, q, q.causeOf(category, x, on))
 	}

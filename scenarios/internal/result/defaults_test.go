@@ -1,0 +1,3 @@
+package result_test
+
+import _ "mirrorsim/cmd/testdefaults"
