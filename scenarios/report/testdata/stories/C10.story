@@ -112,13 +112,13 @@ would silently lose the record that C lacks. To adopt C's history, delete B's co
 20. wait 1m
 
 21. live
-     60.7s  network is restored between cluster A and all other nodes
+        1m  network is restored between cluster A and all other nodes
 
 t-0: C is the active cluster
   failover A -> C by mirror k: mirrored up to offset 2, source log end 2, LME 0
   failover A -> B by mirror m: mirrored up to offset 3, source log end 3, LME 0, undone
   alignment C <- A by mirror k: no LME, so the log is copied from scratch
   alignment B <- A by mirror m: no LME, so the log is copied from scratch
-  both clusters were writable for 60.4s
+  both clusters were writable for 1m
   after: 1 written to the old source after the failover and stored only there
     A 2@0 key=13 value=3, acknowledged

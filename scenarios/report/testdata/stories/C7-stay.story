@@ -33,7 +33,7 @@ known lag.
   | B/t-0  0-2@0  leader b0 in epoch 0
 
 7. after 1m produce q B/t-0 1
-     60.4s  q       t-0 produce fails: READ_ONLY_TOPIC
+        1m  q       t-0 produce fails: READ_ONLY_TOPIC
 
 8. stop t in m
 9. until state B/t-0=STOPPED

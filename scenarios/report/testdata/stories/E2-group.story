@@ -54,7 +54,7 @@ forever.
             b1      t-0 state EPOCH_FENCING -> MIRRORING
       0.5s  b1      t-0 fetches from a1 at offset 0 (source leader epoch 7)
             b1      t-0 appends 0-2@7 from the source
-     60.1s  b1      t-0 offset of group g is set to 3@7 by the mirror
+        1m  b1      t-0 offset of group g is set to 3@7 by the mirror
   | A/t-0  0-2@7  leader a1 in epoch 7
   | B/t-0  0-2@7  leader b1 in epoch 7
 
@@ -78,9 +78,9 @@ forever.
 15. until read g=4 within 1m
             b1      t-0 appends 4@8 from a producer
             q       t-0 acknowledged at 4 by b1
-     60.2s  g       joins its group on B, generation 1
+            g       joins its group on B, generation 1
             g       t-0 committed offset is 3@7 on B
-     60.3s  g       t-0 consumes 3-4
+            g       t-0 consumes 3-4
   | A/t-0  0-2@7  leader a1 in epoch 7
   | B/t-0  0-2@7 3:reset@8 4@8  leader b1 in epoch 8
 

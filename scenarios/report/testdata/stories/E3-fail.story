@@ -69,7 +69,7 @@ Expected: The partition truncates, fails and waits for the operator. It is not r
   | B/t-0  0-19@0  leader b0 in epoch 0
 
 14. after 5m describe B/t-0 in m
-    332.4s  b-admin t-0 described: desired mirroring, FAILED (the source's history differs from what was mirrored), attempts -1, lag unknown, last mirrored epoch -1
+     5m32s  b-admin t-0 described: desired mirroring, FAILED (the source's history differs from what was mirrored), attempts -1, lag unknown, last mirrored epoch -1
 
 15. stop t in m
 20. until state B/t-0=STOPPED

@@ -77,7 +77,7 @@ could bring back the 10 records that A lost.
   |      b1: 0-29@0
 
 17. after 1m describe B/t-0 in m
-    131.1s  b-admin t-0 described: desired mirroring, ULE_RECOVERY, lag unknown, last mirrored epoch -1
+     2m11s  b-admin t-0 described: desired mirroring, ULE_RECOVERY, lag unknown, last mirrored epoch -1
 
 18. fault heal b1
 19. until state B/t-0=MIRRORING
@@ -90,12 +90,12 @@ could bring back the 10 records that A lost.
             b1      t-0 truncates from offset 30 to 20 (diverging epoch)
             b0      t-0 state ULE_RECOVERY -> MIRRORING
             b-log   t-0 ISR is [b0 b1]
-    131.2s  b0      t-0 fetches from a1 at offset 20 (source leader epoch 1)
+            b0      t-0 fetches from a1 at offset 20 (source leader epoch 1)
             b0      t-0 state MIRRORING -> EPOCH_FENCING
             b0      t-0 stops fetching at offset 20 (2 times)
             b-log   t-0 leader epoch bumped to 1
             b0      t-0 state EPOCH_FENCING -> MIRRORING
-    131.3s  b0      t-0 fetches from a1 at offset 20 (source leader epoch 1)
+            b0      t-0 fetches from a1 at offset 20 (source leader epoch 1)
             b0      t-0 appends 20-24@1 from the source
   | A/t-0  0-19@0 20-24@1  leader a1 in epoch 1
   | B/t-0  0-19@0 20-24@1  leader b0 in epoch 1

@@ -48,10 +48,10 @@ Expected: No topic is partly stopped. All 50 keep mirroring, and a second reques
 8. at 20100ms fault crash b-c0 for 70s
      20.1s  b-c0    crashes
      21.0s  network is restored from b-c0 to b-log
-     80.0s  b-admin t01 … t50 (50) request fails: REQUEST_TIMED_OUT
+     1m20s  b-admin t01 … t50 (50) request fails: REQUEST_TIMED_OUT
 
 9. at 85s describe B/t01-0 in m
-     85.0s  b-admin t01-0 described: desired mirroring, MIRRORING, lag 0, last mirrored epoch -1
+     1m25s  b-admin t01-0 described: desired mirroring, MIRRORING, lag 0, last mirrored epoch -1
 
 10. produce p A/t01-0 1
             a0      t01-0 appends 1@0 from a producer
@@ -72,13 +72,13 @@ Expected: No topic is partly stopped. All 50 keep mirroring, and a second reques
             a0      t50-0 appends 1@0 from a producer
             p       t50-0 acknowledged at 1 by a0
             b0      t01-0, t25-0, t50-0 appends 1@0 from the source
-     90.1s  b-c0    restarts (incarnation 2)
+     1m30s  b-c0    restarts (incarnation 2)
   | A/t01-0, t25-0, t50-0  0-1@0  leader a0 in epoch 0
   | B/t01-0, t25-0, t50-0  0-1@0  leader b0 in epoch 0
 
 16. after 10s stop t01 … t50 in m
 17. until quiet
-     95.0s  b-log   t01 … t50 (50) is asked to stop mirroring and fail over (mirror m)
+     1m35s  b-log   t01 … t50 (50) is asked to stop mirroring and fail over (mirror m)
             b0      t02-0 … t50-0 (24) state MIRRORING -> STOPPING
             b1      t01-0 … t49-0 (26) state MIRRORING -> STOPPING
             b0      t02-0 … t49-0 (47) stops fetching at offset 0
@@ -92,7 +92,7 @@ Expected: No topic is partly stopped. All 50 keep mirroring, and a second reques
             b0      t02-0 … t23-0 (14) state STOPPING -> STOPPED
             b0      t02-0 … t23-0 (14) is writable
             b0      t01-0, t25-0, t50-0 appends reset marker 2@1 while stopping
-     95.1s  b0      t25-0 … t50-0 (10) state STOPPING -> STOPPED
+            b0      t25-0 … t50-0 (10) state STOPPING -> STOPPED
             b0      t25-0 … t50-0 (10) is writable
             b1      t01-0 … t49-0 (26) state STOPPING -> STOPPED
             b0      t01-0 … t49-0 (26) is writable

@@ -85,7 +85,7 @@ state.
 orders-0: B is the active cluster
   failover A -> B by mirror m: mirrored up to offset 1, source log end 1, LME 0
   alignment B <- A by mirror m: no LME, so the log is copied from scratch
-  both clusters were writable for 150.0s
+  both clusters were writable for 2m29s
   no records lost
 logs-0: no failover completed
   alignment B <- A by mirror m: no LME, so the log is copied from scratch

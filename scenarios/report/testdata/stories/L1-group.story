@@ -37,7 +37,7 @@ might skip the remaining records.
             b1      t-0 state PREPARING -> MIRRORING
             b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
       0.4s  b0      t-0 appends 0-49@0 from the source
-     60.1s  b1      t-0 offset of group g is set to 30@0 by the mirror
+        1m  b1      t-0 offset of group g is set to 30@0 by the mirror
   | A/t-0  0-49@0  leader a0 in epoch 0
   | B/t-0  0-49@0  leader b0 in epoch 0
 
@@ -67,21 +67,21 @@ might skip the remaining records.
             b-log   t is asked to start mirroring (mirror m)
             b1      t-0 state PAUSED -> MIRRORING
             b0      t-0 fetches from a0 at offset 50 (source leader epoch 0)
-     60.2s  b0      t-0 drops its log, which ended at offset 50, and restarts empty at offset 100
+            b0      t-0 drops its log, which ended at offset 50, and restarts empty at offset 100
             b0      t-0 log start offset moves from 0 to 100
             b1      t-0 drops its log, which ended at offset 50, and restarts empty at offset 100
             b1      t-0 log start offset moves from 0 to 100
             b0      t-0 appends 100-109@0 from the source
-     60.6s  a1      t-0 log start offset moves from 0 to 100
-    120.1s  b1      t-0 offset of group g is set to 100@-1 by the mirror
+            a1      t-0 log start offset moves from 0 to 100
+        2m  b1      t-0 offset of group g is set to 100@-1 by the mirror
   | A/t-0  [100-109]@0  log start 100  leader a0 in epoch 0
   | B/t-0  [100-109]@0  log start 100  leader b0 in epoch 0
 
 18. consume g B/t-0
 19. until read g=40
-    120.2s  g       joins its group on B, generation 1
+            g       joins its group on B, generation 1
             g       t-0 committed offset is 100@-1 on B
-    120.3s  g       t-0 consumes 100-109
+            g       t-0 consumes 100-109
 
 20. leave g on B
             b1      t-0 offset of group g is set to 110@0 by its consumer

@@ -43,7 +43,7 @@ Expected: The group skips none of the destination's new records. It resumes at 7
 9. until committed g B/t-0=7 within 2m or-go-on
             a1      t-0 offset of group g is set to 10@0 by its consumer
       4.4s  b0      t-0 fetches from a0 at offset 7 (source leader epoch 0) (14 times)
-     60.1s  b1      t-0 offset of group g is set to 7@0 by the mirror
+        1m  b1      t-0 offset of group g is set to 7@0 by the mirror
 
 11. stop t in m
 12. until state B/t-0=STOPPED
@@ -59,16 +59,16 @@ Expected: The group skips none of the destination's new records. It resumes at 7
   | B/t-0  0-6@0 7:reset@1  leader b0 in epoch 1
 
 13. after 2s produce q B/t-0 4
-     62.1s  b0      t-0 appends 8-11@1 from a producer
+      1m2s  b0      t-0 appends 8-11@1 from a producer
             q       t-0 acknowledged at 8-11 by b0
   | A/t-0  0-9@0  leader a0 in epoch 0
   | B/t-0  0-6@0 7:reset@1 8-11@1  leader b0 in epoch 1
 
 14. consume g B/t-0
 15. until read g=14 within 1m or-go-on
-     62.2s  g       joins its group on B, generation 1
+            g       joins its group on B, generation 1
             g       t-0 committed offset is 7@0 on B
-     62.3s  g       t-0 consumes 7-11
+            g       t-0 consumes 7-11
 
 17. leave g on B
             b1      t-0 offset of group g is set to 12@1 by its consumer

@@ -48,23 +48,23 @@ Expected: A synced offset always lies within the destination's log. It is 7, the
             a0      t-0 appends 10-11@0 from a producer
             p       t-0 acknowledged at 10-11 by a0
       4.4s  b0      t-0 fetches from a0 at offset 7 (source leader epoch 0) (14 times)
-     60.1s  b1      t-0 offset of group g is set to 7@0 by the mirror
-     61.0s  b0      t-0 fetches from a0 at offset 7 (source leader epoch 0) (9 times)
-     90.4s  network is restored from a0 to b0
-     91.3s  b0      t-0 appends 7-11@0 from the source
-    120.1s  b1      t-0 offset of group g is set to 10@0 by the mirror
+        1m  b1      t-0 offset of group g is set to 7@0 by the mirror
+            b0      t-0 fetches from a0 at offset 7 (source leader epoch 0) (9 times)
+     1m30s  network is restored from a0 to b0
+     1m31s  b0      t-0 appends 7-11@0 from the source
+        2m  b1      t-0 offset of group g is set to 10@0 by the mirror
   | A/t-0  0-11@0  leader a0 in epoch 0
   | B/t-0  0-11@0  leader b0 in epoch 0
 
 13. delete-records A/t-0 before=5
 14. until start B/t-0=5
             a0      t-0 log start offset moves from 0 to 5
-    120.5s  b0      t-0 log start offset moves from 0 to 5
+            b0      t-0 log start offset moves from 0 to 5
   | A/t-0  5-11@0  log start 5  leader a0 in epoch 0
   | B/t-0  5-11@0  log start 5  leader b0 in epoch 0
 
 15. reset-offset g A/t-0 to=3
 16. until committed g B/t-0=5 within 5m or-go-on
             a1      t-0 offset of group g is set to 3@-1 by an admin
-    180.1s  b1      t-0 offset of group g is set to 5@-1 by the mirror
+        3m  b1      t-0 offset of group g is set to 5@-1 by the mirror
 

@@ -30,7 +30,7 @@ Expected: Commits made after the failover are not overwritten. The offset stays 
             b1      t-0 state PREPARING -> MIRRORING
             b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
       0.4s  b0      t-0 appends 0-49@0 from the source
-     60.1s  b1      t-0 offset of group g is set to 50@0 by the mirror
+        1m  b1      t-0 offset of group g is set to 50@0 by the mirror
   | A/t-0  0-49@0  leader a0 in epoch 0
   | B/t-0  0-49@0  leader b0 in epoch 0
 
@@ -49,18 +49,18 @@ Expected: Commits made after the failover are not overwritten. The offset stays 
 9. consume g B/t-0
 10. until committed g B/t-0=51
             b0      t-0 is writable
-     60.2s  g       joins its group on B, generation 1
+            g       joins its group on B, generation 1
             g       t-0 committed offset is 50@0 on B
-     60.3s  g       t-0 consumes 50
-     65.2s  b1      t-0 offset of group g is set to 51@1 by its consumer
+            g       t-0 consumes 50
+      1m5s  b1      t-0 offset of group g is set to 51@1 by its consumer
 
 11. leave g on B
 
 12. after 190s describe B/t-0 in m
-    255.3s  b-admin t-0 described: desired stopped, STOPPED, lag unknown, last mirrored epoch 0
+     4m15s  b-admin t-0 described: desired stopped, STOPPED, lag unknown, last mirrored epoch 0
 
 t-0: B is the active cluster
   failover A -> B by mirror m: mirrored up to offset 50, source log end 50, LME 0
   alignment B <- A by mirror m: no LME, so the log is copied from scratch
-  both clusters were writable for 195.2s
+  both clusters were writable for 3m15s
   no records lost

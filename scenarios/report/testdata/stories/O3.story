@@ -34,5 +34,5 @@ Expected: An active group's offsets are not overwritten. B stays at 5 for three 
       5.5s  a1      t-0 offset of group g is set to 2@-1 by an admin
 
 7. after 190s describe B/t-0 in m
-    195.5s  b-admin t-0 described: desired mirroring, MIRRORING, lag 0, last mirrored epoch -1
+     3m15s  b-admin t-0 described: desired mirroring, MIRRORING, lag 0, last mirrored epoch -1
 

@@ -66,17 +66,17 @@ Expected: Offsets are synced only for topics that are being mirrored.
             b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
             b0      t-0 appends 0-1@0 from the source
       5.3s  a1      t-0, u-0, v-0 offset of group g is set to 2@0 by its consumer
-     60.1s  b1      t-0 offset of group g is set to 2@0 by the mirror
+        1m  b1      t-0 offset of group g is set to 2@0 by the mirror
   | A/t-0  0-1@0  leader a0 in epoch 0
   | B/t-0  0-1@0  leader b0 in epoch 0
 
 15. after 130s describe B/t-0 in m
-    190.1s  b-admin t-0 described: desired mirroring, MIRRORING, lag 0, last mirrored epoch -1
+     3m10s  b-admin t-0 described: desired mirroring, MIRRORING, lag 0, last mirrored epoch -1
 
 u-0: B is the active cluster
   failover A -> B by mirror m: mirrored up to offset 0, source log end 0, LME -1
   alignment B <- A by mirror m: no LME, so the log is copied from scratch
-  both clusters were writable for 189.8s
+  both clusters were writable for 3m9s
   after: 2 written to the old source after the failover and stored only there
     A 0@0 key=9 value=3, acknowledged
     A 1@0 key=9 value=4, acknowledged

@@ -26,7 +26,7 @@ Expected: The group rereads records and skips none. The report counts the 5 reco
             b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
       0.4s  b0      t-0 appends 0-4@0 from the source
       5.1s  a1      t-0 offset of group g is set to 5@0 by its consumer
-     60.1s  b1      t-0 offset of group g is set to 5@0 by the mirror
+        1m  b1      t-0 offset of group g is set to 5@0 by the mirror
   | A/t-0  0-4@0  leader a0 in epoch 0
   | B/t-0  0-4@0  leader b0 in epoch 0
 
@@ -53,7 +53,7 @@ Expected: The group rereads records and skips none. The report counts the 5 reco
             b1      t-0 state MIRRORING -> STOPPING
             b0      t-0 stops fetching at offset 10
             b1      t-0 stores the last mirrored epoch (LME): epoch 0
-     60.2s  b-log   t-0 leader epoch bumped to 1
+            b-log   t-0 leader epoch bumped to 1
             b0      t-0 appends reset marker 10@1 while stopping
             b1      t-0 state STOPPING -> STOPPED
   | A/t-0  0-9@0  leader a0 in epoch 0
@@ -63,9 +63,9 @@ Expected: The group rereads records and skips none. The report counts the 5 reco
 13. until committed g B/t-0=11
             b0      t-0 is writable
             g       joins its group on B, generation 1
-     60.3s  g       t-0 committed offset is 5@0 on B
-     60.4s  g       t-0 consumes 5-10
-     65.3s  b1      t-0 offset of group g is set to 11@1 by its consumer
+            g       t-0 committed offset is 5@0 on B
+            g       t-0 consumes 5-10
+      1m5s  b1      t-0 offset of group g is set to 11@1 by its consumer
 
 14. leave g on B
 

@@ -74,20 +74,20 @@ Expected: The new leader accepts no writes. Log alignment would truncate anythin
      40.4s  b2      t-0 state FAILED -> PREPARING
      50.4s  b2      t-0 state PREPARING -> FAILED: no broker of the source answers; attempt 1
      51.4s  b2      t-0 state FAILED -> PREPARING
-     61.4s  b2      t-0 state PREPARING -> FAILED: no broker of the source answers; attempt 1
-     62.4s  b2      t-0 state FAILED -> PREPARING
-     72.4s  b2      t-0 state PREPARING -> FAILED: no broker of the source answers; attempt 1
-     73.4s  b2      t-0 state FAILED -> PREPARING
-     83.4s  b2      t-0 state PREPARING -> FAILED: no broker of the source answers; attempt 1
-     84.4s  b2      t-0 state FAILED -> PREPARING
-     94.4s  b2      t-0 state PREPARING -> FAILED: no broker of the source answers; attempt 1
-     95.4s  b2      t-0 state FAILED -> PREPARING
-    105.4s  b2      t-0 state PREPARING -> FAILED: no broker of the source answers; attempt 1
-    106.4s  b2      t-0 state FAILED -> PREPARING
-    116.4s  b2      t-0 state PREPARING -> FAILED: no broker of the source answers; attempt 1
-    117.4s  b2      t-0 state FAILED -> PREPARING
-    127.4s  b2      t-0 state PREPARING -> FAILED: no broker of the source answers; attempt 1
-    128.4s  b2      t-0 state FAILED -> PREPARING
+      1m1s  b2      t-0 state PREPARING -> FAILED: no broker of the source answers; attempt 1
+      1m2s  b2      t-0 state FAILED -> PREPARING
+     1m12s  b2      t-0 state PREPARING -> FAILED: no broker of the source answers; attempt 1
+     1m13s  b2      t-0 state FAILED -> PREPARING
+     1m23s  b2      t-0 state PREPARING -> FAILED: no broker of the source answers; attempt 1
+     1m24s  b2      t-0 state FAILED -> PREPARING
+     1m34s  b2      t-0 state PREPARING -> FAILED: no broker of the source answers; attempt 1
+     1m35s  b2      t-0 state FAILED -> PREPARING
+     1m45s  b2      t-0 state PREPARING -> FAILED: no broker of the source answers; attempt 1
+     1m46s  b2      t-0 state FAILED -> PREPARING
+     1m56s  b2      t-0 state PREPARING -> FAILED: no broker of the source answers; attempt 1
+     1m57s  b2      t-0 state FAILED -> PREPARING
+      2m7s  b2      t-0 state PREPARING -> FAILED: no broker of the source answers; attempt 1
+      2m8s  b2      t-0 state FAILED -> PREPARING
 
 t-0: A is the active cluster
   failover A -> B by mirror m: mirrored up to offset 3, source log end 3, LME 0, undone

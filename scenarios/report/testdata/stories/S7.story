@@ -88,7 +88,7 @@ Expected: Stopped and paused topics stay as they are. There is no second reset m
   | B/users-0  0-2@0  leader b0 in epoch 0
 
 17. after 1m describe B/users-0 in m
-     60.4s  b-admin users-0 described: desired paused, PAUSED, lag unknown, last mirrored epoch -1
+        1m  b-admin users-0 described: desired paused, PAUSED, lag unknown, last mirrored epoch -1
 
 18. describe B/orders-0 in m
 19. until quiet
@@ -97,6 +97,6 @@ Expected: Stopped and paused topics stay as they are. There is no second reset m
 orders-0: B is the active cluster
   failover A -> B by mirror m: mirrored up to offset 3, source log end 3, LME 0
   alignment B <- A by mirror m: no LME, so the log is copied from scratch
-  both clusters were writable for 60.0s
+  both clusters were writable for 1m
   after: 1 written to the old source after the failover and stored only there
     A 3@0 key=9 value=7, acknowledged

@@ -42,7 +42,7 @@ Expected: The partition stays FAILED until the operator recovers it. Recovery re
      11.4s  b1      t-0 state FAILED -> MIRRORING
      21.4s  b0      t-0 stops fetching at offset 3
             b1      t-0 state MIRRORING -> FAILED: no broker of the source answers; attempt 2
-    120.4s  a0      restarts (incarnation 2)
+        2m  a0      restarts (incarnation 2)
             a1      restarts (incarnation 2)
             a-log   a0 is fenced
             a-log   a1 is fenced
@@ -57,10 +57,10 @@ Expected: The partition stays FAILED until the operator recovers it. Recovery re
 
 10. after 3m describe B/t-0 in m
 11. until isr A/t-0=2
-    201.4s  b-admin t-0 described: desired mirroring, FAILED (no broker of the source answers), attempts 2, lag unknown, last mirrored epoch -1
+     3m21s  b-admin t-0 described: desired mirroring, FAILED (no broker of the source answers), attempts 2, lag unknown, last mirrored epoch -1
 
 12. produce p A/t-0 1
-    201.5s  a1      t-0 appends 3@3 from a producer
+            a1      t-0 appends 3@3 from a producer
             p       t-0 acknowledged at 3 by a1
   | A/t-0  0-2@0 3@3  leader a1 in epoch 3
   | B/t-0  0-2@0  leader b0 in epoch 0
@@ -72,12 +72,12 @@ Expected: The partition stays FAILED until the operator recovers it. Recovery re
             b-log   t is asked to start mirroring (mirror m), recovery request 1
             b1      t-0 state FAILED -> MIRRORING
             b0      t-0 fetches from a1 at offset 3 (source leader epoch 3)
-    201.6s  b1      t-0 state MIRRORING -> EPOCH_FENCING
+            b1      t-0 state MIRRORING -> EPOCH_FENCING
             b0      t-0 stops fetching at offset 3 (2 times)
             b-log   t-0 leader epoch bumped to 3
             b1      t-0 state EPOCH_FENCING -> MIRRORING
             b0      t-0 fetches from a1 at offset 3 (source leader epoch 3)
-    201.7s  b0      t-0 appends 3@3 from the source
+            b0      t-0 appends 3@3 from the source
   | A/t-0  0-2@0 3@3  leader a1 in epoch 3
   | B/t-0  0-2@0 3@3  leader b0 in epoch 3
 

@@ -72,5 +72,5 @@ from there on.
 t-0: B is the active cluster
   failover A -> B by mirror m: mirrored up to offset 1, source log end 1, LME 0
   alignment B <- A by mirror m: no LME, so the log is copied from scratch
-  both clusters were writable for 121.0s
+  both clusters were writable for 2m1s
   no records lost
