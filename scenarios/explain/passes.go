@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -158,7 +159,7 @@ func (c *inquiry) lossAdvice(ctx context.Context, r *runner.Result) string {
 		c.baseline != c.design.Config && !failsAt(c.run(ctx, c.baseline), r.Failures[i]) {
 		return ""
 	}
-	return r.Table().Advice()
+	return result.Advice(r.Table())
 }
 
 var (

@@ -96,7 +96,7 @@ var graph = map[string][]string{
 	"scenarios/shrink":                  scenario("format", "runner"),
 	"scenarios/sweep": scenario("apart", "atomicfile", "explain", "format", "generate", "report/webpage", "runner",
 		"shrink"),
-	"scenarios/explain": scenario("explain/internal/...", "findings", "format", "internal/declared", "runner", "shrink"),
+	"scenarios/explain": scenario("explain/internal/...", "findings", "format", "internal/declared", "internal/result", "runner", "shrink"),
 	"scenarios/explore": scenario("format", "runner"),
 	"scenarios/guide":   scenario("format", "generate", "runner"),
 	"scenarios/audit":   scenario("format", "internal/kafkalog"),

@@ -63,7 +63,7 @@ func TestEachLossNamesTheLineThatCausedIt(t *testing.T) {
 
 func TestRecordsInFlightAreBlamedOnNoStep(t *testing.T) {
 	table := run(t, read(t, "in-flight.scn")).Table()
-	for _, text := range []string{table.Advice(), table.Paragraphs()[0].Cause} {
+	for _, text := range []string{result.Advice(table), result.Paragraphs(table)[0].Cause} {
 		if !strings.Contains(text, "no step can avoid") || !strings.Contains(text, "`expect no-loss except lost east/orders<=4`") {
 			t.Errorf("got %q", text)
 		}
@@ -75,7 +75,7 @@ func TestALossLeadsTheOtherFailures(t *testing.T) {
 	if !strings.HasPrefix(r.Failures[0].Text, "expect committed") || !strings.Contains(r.Summary(), "expect no-loss fra/orders") {
 		t.Errorf("the summary is %q, and the first failure %v", r.Summary(), r.Failures[0])
 	}
-	paragraphs := r.Table().Paragraphs()
+	paragraphs := result.Paragraphs(r.Table())
 	if len(paragraphs) != 1 || paragraphs[0].Headline != "Discarded at failback: 6 records of fra/orders, fra/accounts, missing from dub" {
 		t.Errorf("got %+v", paragraphs)
 	}
@@ -99,7 +99,7 @@ func TestRowsWithNothingToReportAreFolded(t *testing.T) {
 		topics += "topic " + name + " on east partitions=1 replicas=1\n"
 	}
 	text := strings.Replace(read(t, "early-stop.scn"), "client pe", topics+"client audit group on east\nclient pe", 1)
-	grids := run(t, text).Table().Grids()
+	grids := result.Grids(run(t, text).Table())
 	want := [][]string{{"orders", "west", "5", "0s", "yes"}, {"a, b and 2 more", "east", "0", "0s", "no"}, {"audit, billing", "0", "0"}}
 	if diff := cmp.Diff(want, slices.Concat(grids[0].Rows, grids[1].Rows)); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)

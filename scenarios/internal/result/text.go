@@ -28,7 +28,7 @@ type Paragraph struct {
 }
 
 // Grids returns the topics and the groups, unless there are none. Rows with something to report come first, and the others are folded.
-func (t *Table) Grids() []Grid {
+func Grids(t *Table) []Grid {
 	topics := Grid{Head: []string{"Topic", "Production", "Lost", "Longest unwritable", "Ever mirrored"}}
 	sorted := slices.SortedStableFunc(slices.Values(t.Topics), func(a, b Topic) int {
 		return cmp.Or(cmp.Compare(b.Lost, a.Lost), cmp.Compare(id.Bit(a.Mirrored), id.Bit(b.Mirrored)), cmp.Compare(b.minutes(), a.minutes()))
@@ -113,7 +113,7 @@ func headline(same []Loss) string {
 }
 
 // Paragraphs describes the losses, one paragraph for each cause.
-func (t *Table) Paragraphs() (list []Paragraph) {
+func Paragraphs(t *Table) (list []Paragraph) {
 	for _, same := range byCause(t.Losses) {
 		x, p := same[0], Paragraph{Headline: headline(same)}
 		switch {
@@ -155,7 +155,7 @@ func acceptance(losses []Loss) string {
 }
 
 // Advice names the next step for a run whose losses no fix of the protocol prevents. It is "" if no loss has a known cause.
-func (t *Table) Advice() string {
+func Advice(t *Table) string {
 	var steps []string
 	for _, same := range byCause(t.Losses) {
 		if x := &same[0]; !x.InFlight && x.Step != "" {
@@ -186,10 +186,10 @@ func (t *Table) Causes() string {
 
 // Lines returns the table as text. If limit is above 0, it shortens each list to about that many entries.
 func (t *Table) Lines(limit int) (lines []string) {
-	for _, g := range t.Grids() {
+	for _, g := range Grids(t) {
 		lines = append(lines, g.lines(2*limit)...)
 	}
-	paragraphs, more := shorten(t.Paragraphs(), limit)
+	paragraphs, more := shorten(Paragraphs(t), limit)
 	for _, p := range paragraphs {
 		lines = append(lines, narrate.Wrap(p.Headline, "    ")...)
 		if p.Cause != "" {

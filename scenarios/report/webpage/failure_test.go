@@ -113,6 +113,17 @@ func TestRunThatIsCutShort(t *testing.T) {
 	}
 }
 
+func TestTheResultTableComesFirst(t *testing.T) {
+	s := stored(t, "../../../internal/result/testdata/early-stop.scn")
+	page, _ := render(t, s, options(t, s, ""))
+	top, _, _ := strings.Cut(string(page), "Reproduce: ")
+	for _, want := range []string{"<th>Production", "<td>orders<td>west<td>5", "Caused by line 16"} {
+		if !strings.Contains(top, want) {
+			t.Errorf("%q is missing from the top of the page", want)
+		}
+	}
+}
+
 func TestOpensAtAnUnmetExpectation(t *testing.T) {
 	s, err := format.Parse("x", []byte("scenario x\ncluster A brokers=1\ntopic t on A partitions=2 replicas=1\nclient p producer on A\n"+
 		"produce p A/t-1 2\nuntil leo A/t-1=3 within 1s\nproduce p A/t-0 4\n"))

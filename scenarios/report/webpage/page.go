@@ -54,8 +54,9 @@ type runPage struct {
 	Verdicts         []checkers.Verdict
 	Caveats          *runner.Caveats // nil if the run failed
 	Unexercised      int             // properties, if the run did not fail
-	Result           *runner.ResultTable
-	AllClear         string // empty unless the run is known to have lost nothing
+	Grids            []table.Grid
+	Causes           []table.Paragraph
+	Notes            []string // of the result table, with the all-clear if the run is known to have lost nothing
 	Losses, Scenario string
 	Trace            []byte // gzipped JSON, which the template writes as base64
 }
@@ -108,9 +109,7 @@ func run(w io.Writer, s *format.Scenario, o runner.Options, command string, find
 	if s.Title.Text != "" {
 		page.Title += ": " + s.Title.Text
 	}
-	if page.Result = result.Table(); page.Result.Lossless() && !scene.LossNotRuledOut(result) {
-		page.AllClear = table.AllClear
-	}
+	page.setResult(result)
 	for _, losses := range result.Ledger.LossReports() {
 		page.Losses += string(losses.AppendText(nil, result.Names))
 	}
@@ -121,6 +120,14 @@ func run(w io.Writer, s *format.Scenario, o runner.Options, command string, find
 	}
 	page.Trace = packed.Bytes()
 	return result, pages.ExecuteTemplate(w, "run", page)
+}
+
+func (p *runPage) setResult(r *runner.Result) {
+	t := r.Table()
+	p.Grids, p.Causes, p.Notes = table.Grids(t), table.Paragraphs(t), t.Notes
+	if t.Lossless() && !scene.LossNotRuledOut(r) {
+		p.Notes = append(p.Notes, table.AllClear)
+	}
 }
 
 // Index is the front page of a sweep's report.
