@@ -77,7 +77,8 @@ func (v View) Attach(o *runner.Options) (*Inspection, error) {
 	return x, nil
 }
 
-// parseTime returns the range of times that a trace prints as text, which rounds them to milliseconds.
+// parseTime returns the range of times that a trace prints as text, which rounds them to milliseconds, and from one hour on
+// omits the smaller units.
 func parseTime(flag, text string, alternatives ...string) (first, last id.Duration, err error) {
 	t, err := id.ParseDuration(text)
 	if d, notGo := time.ParseDuration(text); notGo == nil && d >= 0 { // Go's forms, such as 0, are accepted too
@@ -86,8 +87,13 @@ func parseTime(flag, text string, alternatives ...string) (first, last id.Durati
 	if err != nil {
 		return 0, 0, badView(flag, text, "not a moment of the run", append([]string{"a time such as 43.05s"}, alternatives...)...)
 	}
-	if t%id.Millisecond != 0 {
+	switch {
+	case t%id.Millisecond != 0:
 		return t, t, nil
+	case narrate.Timestamp(t+id.Minute-1) == text:
+		return t, t + id.Minute - 1, nil
+	case narrate.Timestamp(t+id.Second-1) == text:
+		return t, t + id.Second - 1, nil
 	}
 	return t - id.Millisecond/2, t + id.Millisecond/2 - 1, nil
 }
@@ -134,7 +140,7 @@ func (x *Inspection) Finish(r *runner.Result) error {
 	case x.event != math.MaxUint64 && x.event >= r.Events:
 		return badView("at", v.At, fmt.Sprint("the last event is ", r.Events-1))
 	case x.at != math.MaxInt64 && x.at-id.Millisecond > r.Virtual:
-		return badView("at", v.At, "the run ends at "+narrate.Time(r.Virtual))
+		return badView("at", v.At, "the run ends at "+narrate.Timestamp(r.Virtual))
 	}
 	if x.shown = cmp.Or(x.states[x.shownProperty], x.states[""]); x.shown.state != nil { // some properties are checked at the end
 		x.rows = x.rows[:x.shown.rows]
@@ -180,7 +186,7 @@ func (x *Inspection) Text() string {
 		b.WriteString("\nNOTE a view is empty, because nothing matches its filters at that time\n")
 	}
 	if s := x.shown.state; s != nil {
-		fmt.Fprintf(&b, "\nState at %s, after event #%d", narrate.Time(s.At), s.Event)
+		fmt.Fprintf(&b, "\nState at %s, after event #%d", narrate.Timestamp(s.At), s.Event)
 		if x.shownProperty != "" {
 			fmt.Fprintf(&b, ", where the failure of %s was detected", x.shownProperty)
 		} else if x.event < s.Event {

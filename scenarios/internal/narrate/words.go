@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 )
 
@@ -107,14 +108,19 @@ func ExitStatus(verdict string) int {
 	return 4
 }
 
-// Time formats a virtual time or a duration in at most ten characters, if it is below 100 days: 12.345s, 3h05m07s or 2d03h05m.
+// Timestamp is [Time] for the moment of an event. It keeps the milliseconds for the first hour, as in 4m10.208s.
+func Timestamp(d id.Duration) string {
+	rounded := (d + id.Millisecond/2) / id.Millisecond * id.Millisecond
+	if rounded < id.Minute || rounded >= 60*id.Minute {
+		return Time(d)
+	}
+	return fmt.Sprint(int64(rounded/id.Minute), "m", Time(rounded%id.Minute))
+}
+
+// Time formats a virtual time or a duration in at most ten characters, if it is below 100 days: 12.345s, 4m10s or 2d16h.
 func Time(d id.Duration) string {
-	const hour, day = 60 * id.Minute, 24 * 60 * id.Minute
-	switch {
-	case d >= day:
-		return fmt.Sprintf("%dd%02dh%02dm", d/day, d%day/hour, d%hour/id.Minute)
-	case d >= hour:
-		return fmt.Sprintf("%dh%02dm%02ds", d/hour, d%hour/id.Minute, d%id.Minute/id.Second)
+	if d >= id.Minute {
+		return ledger.SpellAge(d)
 	}
 	return InSeconds(int64(d)) + "s"
 }

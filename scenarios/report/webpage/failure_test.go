@@ -97,7 +97,7 @@ func TestRunThatIsCutShort(t *testing.T) {
 	summary, _ := terminal(t, s, options(t, s, ""))
 	page, result := render(t, s, options(t, s, ""))
 	for _, text := range []string{summary, oneLine(html.UnescapeString(string(page)))} {
-		for _, want := range []string{"cut short at 88.556s", "9 steps had no response yet", "not copied again: 32",
+		for _, want := range []string{"cut short at 1m28s", "9 steps had no response yet", "not copied again: 32",
 			"15.484s b1 coordinator t-0 stores the last mirrored epoch (LME): epoch 12"} {
 			if !strings.Contains(text, want) {
 				t.Errorf("%q is missing from %.3000s", want, text)
@@ -110,6 +110,17 @@ func TestRunThatIsCutShort(t *testing.T) {
 	}
 	if r := result.Report("", &runner.Design{}, nil); r.CutShort == "" || len(r.Unanswered) != 9 || len(r.Refused) != 3 {
 		t.Errorf("cut short %q, unanswered %v, refused %v", r.CutShort, r.Unanswered, r.Refused)
+	}
+}
+
+func TestTheResultTableComesFirst(t *testing.T) {
+	s := stored(t, "../../../internal/result/testdata/early-stop.scn")
+	page, _ := render(t, s, options(t, s, ""))
+	top, _, _ := strings.Cut(string(page), "Reproduce: ")
+	for _, want := range []string{"<th>Production", "<td>orders<td>west<td>5", "Caused by line 16"} {
+		if !strings.Contains(top, want) {
+			t.Errorf("%q is missing from the top of the page", want)
+		}
 	}
 }
 
