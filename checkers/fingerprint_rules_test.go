@@ -93,7 +93,7 @@ var fieldRules = []rule{
 		Op.Producer Op.Sequence Op.built Op.Stored.CRC`},
 	{omitted, "another field implies it", `
 		Topic.ID Topic.Internal Topic.states Topic.Offsets GroupReads.Seen electionRules.before
-		Successor.Record.Key ClusterPart.Reset.CRC`},
+		Successor.Record.Key ClusterPart.Reset.CRC Timeline.terms Timeline.candidates Timeline.mirrors`},
 	{omitted, "it only explains the gaps of a response in flight, which the world's own fingerprint has", `
 		Shadow.unrefilled`},
 	{omitted, "it is kept once, in the history of the partition", `

@@ -2,6 +2,7 @@ package ledger
 
 import (
 	"slices"
+	"sync"
 
 	"mirrorsim/checkers/internal/account"
 	"mirrorsim/checkers/internal/committed"
@@ -49,6 +50,8 @@ type audit struct {
 	promoting account.Clusters // those that were asked to stop mirroring, and have not finished
 	logs      []searchable     // the standing logs, by cluster
 	removals  map[account.Key][]removal
+
+	forgottenOn func() id.Cluster // the result of ForgottenOn, computed on demand
 }
 
 // removal is a reason on record why a cluster lost a record or left it behind.
@@ -68,6 +71,7 @@ func (l *Ledger) newAudit(pt *Part) *audit {
 			a.promoting |= account.Only(id.Cluster(c))
 		}
 	}
+	a.forgottenOn = sync.OnceValue(func() id.Cluster { return l.ForgottenOn(pt.ID) })
 	x, after := &pt.Loss, l.After(pt)
 	a.addRemovals(account.Unexplained, x.Unexplained.All(), l.neverCopiedAgain(pt, after), l.Orphans(pt))
 	a.addRemovals(account.Faulted, x.faulted.All())
@@ -267,6 +271,9 @@ func (a *audit) fateInLog(w *account.Write, c id.Cluster, entry *Entry) AccountE
 		}
 	}
 	if why := a.whyUnavailable(a.pt, c, log, w); why != "" {
+		if a.forgottenOn() == c {
+			why += "; " + a.Topology.Names.Topic(a.pt.ID.Topic) + " is in no mirror"
+		}
 		unavailable := a.entry(w, c, account.Unavailable, "acknowledged, but "+why)
 		unavailable.Cluster = c
 		return unavailable
@@ -301,7 +308,11 @@ func (a *audit) fateInBook(w *account.Write, c id.Cluster) AccountEntry {
 		return entry
 	case deleted && w.Unmirrored(deletion) != 0:
 		mirror := slices.Collect(w.Unmirrored(deletion).All())[0]
-		return a.entry(w, c, account.Overtaken, account.Overtaken.Description()+" to "+a.name(mirror))
+		why := account.Overtaken.Description()
+		if deletion.Unmarked.Has(mirror) {
+			why = "removed by retention or DeleteRecords before the COMMIT marker was mirrored"
+		}
+		return a.entry(w, c, account.Overtaken, why+" to "+a.name(mirror))
 	case deleted && !stale:
 		return a.entry(w, c, account.Deleted, "")
 	case w.TopicDeleted.Has(c) && (!w.LeftBehind.Has(c) || w.Copies == account.Only(c)), a.deletedWithDrill(w):
@@ -327,7 +338,7 @@ func (a *audit) inherited(w *account.Write, c id.Cluster) bool {
 	log := a.logs[c].Shadow
 	found, _ := a.logs[c].find(w)
 	deletedEarlier := w.RemovedBy != 0 && log != nil && (w.Offset < log.Start || found == cleaned)
-	mirroring := a.pt.In[c].Mirrored && c != a.pt.Loss.Authority
+	mirroring := a.pt.In[c].Mirrored && !a.pt.Loss.answersFor(c)
 	return w.Copies.Has(c) && !w.LeftBehind.Has(c) && !deletedEarlier && !mirroring
 }
 

@@ -31,10 +31,12 @@ func (l *Ledger) foldAdmin(e *event.Event) {
 		call := typed.AsAdminCalled(e)
 		l.client(e.Node).adminCalled(e.Node, call)
 		l.foldRecoveryCalled(call, e.Index)
+		l.foldStopCalled(call)
 	case event.AdminReturned:
 		result := typed.AsAdminReturned(e)
 		l.client(e.Node).adminReturned(result)
 		l.foldRecoveryReturned(result)
+		l.foldStopReturned(result, e.Index)
 		l.foldDeletionReturned(result)
 	case event.MirrorDescribed:
 		l.foldDescribed(l.Cluster(e.Node), typed.AsMirrorDescribed(e))

@@ -306,6 +306,7 @@ func (l *Ledger) foldConsumerAssigned(consumer id.Node, assigned typed.ConsumerA
 	r := l.client(consumer).read(l.Part(assigned.Partition).Slot, assigned.Cluster)
 	r.next = -1
 	r.given, r.left = false, false
+	l.foldGroupAssigned(consumer, l.Part(assigned.Partition))
 }
 
 // foldConsumerMoved sets a consumer's position. With an error code, the consumer has stopped reading.

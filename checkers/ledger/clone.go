@@ -141,6 +141,9 @@ func (l *Ledger) AppendState(dst []byte) []byte {
 	for _, x := range l.brokenLogs {
 		dst = Words(dst, uint64(x.broker), uint64(x.partition.Word()))
 	}
+	for _, x := range l.repeatedStops {
+		dst = Words(dst, uint64(x.op), uint64(x.cluster), uint64(x.topic))
+	}
 	var open uint64
 	for _, x := range l.openWrites {
 		open += event.MixBatch(uint64(x.client)<<40|uint64(x.cluster)<<32|uint64(l.Parts[x.slot].ID.Word()), x.batch)

@@ -258,7 +258,7 @@ func (t tracker) truncationFate(x *committed.Batch, cause event.TruncateCause) c
 	lastCopy := !demoted && t.cp.followed && x.Mirrored > t.cp.Began && from.born > 0 && !t.WasTrimmed(t.pt, x.Batch) &&
 		sourceFateIs(committed.Deleted)
 	sourceLost := !x.Produced && x.Mirrored > t.cp.Began && sourceFateIs(committed.Faulted)
-	active := t.c == loss.Authority || loss.repointed.Has(t.c) && !t.cp.followed && !trimmed && t.pt.book.Promises(x.Batch)
+	active := loss.answersFor(t.c) || loss.repointed.Has(t.c) && !t.cp.followed && !trimmed && t.pt.book.Promises(x.Batch)
 	protected := !promoting && !x.Expired && !sourceLost && (active || lastCopy || local && !failedOver && !trimmed)
 	switch {
 	case cause == event.CutToLastStable:

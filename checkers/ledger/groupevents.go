@@ -66,6 +66,37 @@ func (v *groupLog) mayBeOwed(w *account.Write) bool {
 	return w.RemovedBy.Has(v.cluster) || v.pt.activeHolds(v.cluster, w.Batch)
 }
 
+// foldInitialOffsets applies the committed offsets of the initial state, which only the logs of __consumer_offsets show.
+func (l *Ledger) foldInitialOffsets() {
+	for _, offsets := range l.Parts {
+		for c := range id.Cluster(l.Clusters) {
+			log := l.StandingLog(offsets, c)
+			for i := 0; l.Topics[offsets.Topic].Offsets && log != nil && i < len(log.Log); i++ {
+				l.foldInitialCommits(c, log.Log[i].Batch.Groups)
+			}
+		}
+	}
+}
+
+func (l *Ledger) foldInitialCommits(c id.Cluster, records []record.GroupRecord) {
+	for _, r := range records {
+		if pt := l.Seek(r.Partition); r.Kind == record.OffsetCommit && pt != nil {
+			l.ReadsOfGroup(r.Group.Client, pt.Slot).delivery.ConsumedBefore(l.groupLog(pt, c, l.StandingLog(pt, c)), r.Offset)
+		}
+	}
+}
+
+// foldGroupAssigned applies that a group which has consumed any partition of a topic has begun to consume all of it. Partitions that are
+// assigned before the group has a position in any of them belong to its first start.
+func (l *Ledger) foldGroupAssigned(member id.Node, pt *Part) {
+	for i := range l.Groups {
+		if g := &l.Groups[i]; g.group == member && l.Parts[g.slot].Topic == pt.Topic && g.delivery.Consumed() {
+			l.ReadsOfGroup(member, pt.Slot).delivery.Begin()
+			return
+		}
+	}
+}
+
 // foldOffsetStored applies an offset that a group coordinator of cluster c has appended.
 func (l *Ledger) foldOffsetStored(c id.Cluster, stored typed.OffsetStored) {
 	pt := l.Part(stored.Partition)

@@ -165,7 +165,7 @@ func (l *Ledger) GroupReads(group id.Node, c id.Cluster, p id.Partition) (again,
 }
 
 // SkippedByReset returns how many unread records of p a group has skipped on cluster c because it had no usable committed offset there.
-// The records that were written before the group first consumed p do not count.
+// The records below the positions at which the group first started on the topic do not count.
 func (l *Ledger) SkippedByReset(group id.Node, c id.Cluster, p id.Partition) (n int64) {
 	for _, skip := range l.seekGroup(group, p).delivery.Skips() {
 		if skip.Cluster == c && skip.Cause == delivery.ByResetPolicy && skip.Standing == delivery.Committed {
@@ -173,6 +173,12 @@ func (l *Ledger) SkippedByReset(group id.Node, c id.Cluster, p id.Partition) (n 
 		}
 	}
 	return n
+}
+
+// UnreadAtReset returns how many records of p a group would have skipped with auto.offset.reset=latest, if its last move on cluster c
+// was a reset after it had begun to consume. Otherwise it returns 0.
+func (l *Ledger) UnreadAtReset(group id.Node, c id.Cluster, p id.Partition) int64 {
+	return l.seekGroup(group, p).delivery.UnreadAtReset(c)
 }
 
 // GroupResumed reports whether a group has fetched p on cluster c from a committed offset, or has passed over records there.

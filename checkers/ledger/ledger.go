@@ -17,7 +17,7 @@ import (
 // and the choices of the protocol that change what a correct history looks like.
 type Topology struct {
 	Cluster []id.Cluster // by node
-	Names   *id.Names    // for printing only; nil prints numbers
+	Names   *id.Names    // nil prints numbers; a topic named orders#2 is a later topic of the name orders
 
 	RewritesEpochs          bool // D8=rewrite: a mirrored batch carries the destination's leader epoch
 	RewritesProducers       bool // D9=map-negative: a mirrored batch carries another producer id
@@ -106,6 +106,8 @@ type Ledger struct {
 
 	damaged        bool   // some History has damage
 	internalDamage string // the first damage to an internal topic
+
+	repeatedStops []repeatedStop // never changed in place
 
 	Transitions []event.Event // the StateStored events whose states took effect with this event
 }
@@ -259,6 +261,7 @@ func (l *Ledger) foldWorld(e *event.Event) {
 	case event.Started:
 		if !l.started && e.At == 0 {
 			l.bookInitialLogs()
+			l.foldInitialOffsets()
 		}
 		l.started = true
 		l.Nodes[e.Node].Down, l.Nodes[e.Node].erased = false, false

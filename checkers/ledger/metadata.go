@@ -90,6 +90,7 @@ func (l *Ledger) foldIntentChanged(e *event.Event, c id.Cluster) {
 	l.Was.Desired, l.Was.DesiredBy = t.Desired[c], t.DesiredBy[c]
 	t.Desired[c], t.Mirror[c] = intent.Desired, intent.Mirror
 	t.DesiredAt[c], t.DesiredBy[c] = e.At, e.Index
+	l.recordIntent(c, l.Was.Desired, intent)
 }
 
 // foldMirrorCreated records the source of a mirror on cluster c.

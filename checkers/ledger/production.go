@@ -1,12 +1,15 @@
 package ledger
 
 import (
+	"cmp"
 	"slices"
+	"strings"
 
 	"mirrorsim/checkers/internal/account"
 	"mirrorsim/checkers/internal/production"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
+	"mirrorsim/model/record"
 )
 
 // This file passes the operator's steps to each partition's production.Timeline. Losses.Authority and Failover.Undone follow from it.
@@ -40,6 +43,9 @@ func (l *Ledger) recordPromotion(pt *Part) {
 	source := f.Source
 	if source == NoCluster {
 		source = f.Destination
+	}
+	if l.Topics[pt.Topic].Desired[f.Destination] != record.WantStopped { // the latest request did not ask for this
+		x.timeline.Request(f.Destination)
 	}
 	l.bookOverdue(pt, f.Destination)
 	f.moment = l.nextMoment()
@@ -88,6 +94,7 @@ func (l *Ledger) foldProductionNamed(c id.Cluster, topic id.Topic) {
 				pt.Loss.timeline.Begin(id.Cluster(home))
 			}
 		}
+		l.bookOverdue(pt, c)
 		pt.Loss.timeline.Name(c, l.nextMoment())
 		pt.Loss.moved = l.moment
 		l.topicToChange(pt.Topic).failedOver = &pt.ID
@@ -126,7 +133,7 @@ func (l *Ledger) productionOf(pt *Part) *production.Timeline { return &l.leading
 // Clients move by topic, and an operator who mirrors by pattern moves every topic that it covers. A cluster that was promoted for one of
 // those partitions therefore has to serve pt too, even if it never had it, unless its own mirror of pt is still running.
 func (l *Ledger) leadingPart(pt *Part) *Part {
-	leading := l.coveringPart(pt)
+	leading := cmp.Or(l.coveringPart(pt), l.namesakePart(pt))
 	if latest := l.Topics[pt.Topic].failedOver; latest != nil {
 		leading = l.Seek(*latest)
 	}
@@ -158,6 +165,69 @@ func (l *Ledger) coveringPart(pt *Part) *Part {
 	}
 	return nil
 }
+
+// namesakePart returns a partition of the topic that pt has replaced on an old source, or nil. Clients know a topic by its name, so
+// production stays where that topic has moved.
+func (l *Ledger) namesakePart(pt *Part) *Part {
+	name, _, recreated := strings.Cut(l.Topology.Names.Topics[pt.ID.Topic], "#")
+	if !recreated {
+		return nil
+	}
+	for _, t := range slices.Backward(l.Topics) {
+		if other, _, _ := strings.Cut(l.Topology.Names.Topics[t.ID], "#"); other != name || t.failedOver == nil {
+			continue
+		}
+		namesake := l.Seek(*t.failedOver)
+		_, exists := namesake.Loss.timeline.Current()
+		for c, cp := range pt.In {
+			if exists && cp.Registered && namesake.Loss.timeline.HasLeft(id.Cluster(c)) {
+				return namesake
+			}
+		}
+	}
+	return nil
+}
+
+// ProductionLeft reports whether the production of p has moved away from cluster c, other than in a drill, and whether it is back there.
+func (l *Ledger) ProductionLeft(p id.Partition, c id.Cluster) (left, back bool) {
+	pt := l.Seek(p)
+	if pt == nil {
+		return false, false
+	}
+	timeline := l.productionOf(pt)
+	return timeline.HasLeft(c), timeline.IsCandidate(c)
+}
+
+// ForgottenOn returns the cluster on which p has stayed because its topic was never mirrored, while another topic has failed over from
+// there. Otherwise it returns NoCluster.
+func (l *Ledger) ForgottenOn(p id.Partition) id.Cluster {
+	pt := l.Seek(p)
+	if pt == nil || slices.ContainsFunc(l.Parts, func(other *Part) bool { return other.Topic == pt.Topic && l.wasMirrored(other) }) {
+		return NoCluster
+	}
+	serving := l.serving(pt)
+	for c, cp := range pt.In {
+		left := func(other *Part) bool { return other.Loss.timeline.HasLeft(id.Cluster(c)) }
+		if cp.Registered && (serving == 0 || serving.Has(id.Cluster(c))) && slices.ContainsFunc(l.Parts, left) {
+			return id.Cluster(c)
+		}
+	}
+	return NoCluster
+}
+
+// wasMirrored reports whether a copy of pt has been promoted, or has a log that is not empty.
+func (l *Ledger) wasMirrored(pt *Part) bool {
+	for c, cp := range pt.In {
+		if log := l.StandingLog(pt, id.Cluster(c)); cp.Mirrored && log != nil && log.End > 0 {
+			return true
+		}
+	}
+	return len(pt.Loss.Failovers) > 0
+}
+
+// answersFor reports whether the protocol has to keep the records of cluster c, because c is in production. A read-only copy that the
+// operator has named still follows its source, so what it lacks is the runbook's loss.
+func (x *Losses) answersFor(c id.Cluster) bool { return c == x.Authority && !x.timeline.OnCopy() }
 
 // stayedOn returns the cluster on which pt has stayed, although a mirror whose patterns cover it has failed over, or NoCluster.
 func (l *Ledger) stayedOn(pt *Part) id.Cluster {

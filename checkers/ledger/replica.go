@@ -179,6 +179,9 @@ func (l *Ledger) foldAppended(pt *Part, s *Shadow, e *event.Event) {
 	if appended.Origin != event.FromLeader || l.Log(s.Leader, pt.ID) == nil { // a follower appends nothing new
 		pt.book.Add(b, l.actOf(l.Cluster(e.Node)), e)
 	}
+	if b.Control == record.Commit && appended.Origin == event.FromMirror {
+		pt.bookMarker(l.Cluster(e.Node), b)
+	}
 	if s.deleted { // the broker has not heard of the topic's deletion yet
 		for w := range pt.book.Of(b) {
 			w.TopicDeleted |= account.Only(l.Cluster(e.Node))

@@ -16,9 +16,9 @@ import (
 // The lists are the causes from which [Ledger.Account] names a loss. They do not decide whether a record is lost.
 //
 // Authority is the cluster in production, or the most recent of several candidates. Package production defines it, from these steps:
-//   - A stop counts when it is done, which is when STOPPED takes effect, whatever state it was accepted in. If the log was not aligned
-//     yet, the cluster takes over with the log that it has.
-//   - A start counts when a leader begins to align its log.
+//   - A stop counts once it is done, which is when STOPPED takes effect, whatever state it was accepted in. If the log was not aligned
+//     yet, the cluster takes over with the log that it has. A stop of a stopped topic is done when it succeeds.
+//   - A start counts once a leader begins to align its log.
 type Losses struct {
 	Authority   id.Cluster // NoCluster before the first mirror is started, and once production has deleted the topic
 	timeline    production.Timeline
@@ -296,7 +296,7 @@ func (pt *Part) list(c id.Cluster, b *committed.Batch) {
 	if list == nil || b.Fate >= committed.Faulted && pt.activeHolds(c, b.Batch) {
 		return
 	}
-	if list.Add(c, b.Batch); b.Fate == committed.Recopied && c == x.Authority {
+	if list.Add(c, b.Batch); b.Fate == committed.Recopied && x.answersFor(c) {
 		x.owed.Add(c, b.Batch)
 	}
 }

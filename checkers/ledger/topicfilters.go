@@ -37,6 +37,9 @@ func (l *Ledger) foldTopicFilterChanged(c id.Cluster, x typed.TopicFilterChanged
 	case x.Passes:
 	case before.passes:
 		next.rejectedAt = at
+		if x.Exclude {
+			l.recordExclusion(c, x.Mirror, x.Topic)
+		}
 	default:
 		next.rejectedAt = before.rejectedAt
 	}

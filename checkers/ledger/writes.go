@@ -130,6 +130,7 @@ func (l *Ledger) bookStartMoving(pt *Part, broker id.Node, s *Shadow, start int6
 			deletion := l.deletionOf(pt, c, w)
 			deletion.Unintended = byRetention && !l.Topics[pt.Topic].intendedPolicy(c).Deletes(l.Now-w.Timestamp)
 			l.ExpiredEarly = l.ExpiredEarly || deletion.Unintended
+			deletion.Marker, deletion.Unmarked = l.unmarkedCopies(pt, c, s, w)
 			w.Delete(deletion)
 		}
 	}
@@ -173,23 +174,58 @@ func (l *Ledger) bookCompacting(pt *Part, c id.Cluster, s *Shadow, compacted typ
 	}
 }
 
-// deletionOf describes the deletion of w that the writable cluster c makes now. A mirror whose log starts above w was not going to
-// copy it, or to pass it on.
+// deletionOf describes the deletion of w that the writable cluster c makes now.
 func (l *Ledger) deletionOf(pt *Part, c id.Cluster, w *account.Write) account.Deletion {
+	return account.Deletion{Act: l.actOf(c), AwaitedBy: l.runningMirrors(pt, c, w.Offset)}
+}
+
+// unmarkedCopies returns the offset of the COMMIT marker of w in s, a log of cluster c, and the running mirrors that have copied w and
+// not that marker. They cannot serve w yet.
+func (l *Ledger) unmarkedCopies(pt *Part, c id.Cluster, s *Shadow, w *account.Write) (marker int64, copies account.Clusters) {
+	if !w.Batch.Transactional {
+		return 0, 0
+	}
+	x := s.TransactionOf(w.Batch)
+	if x == nil || x.How != committedTxn {
+		return 0, 0
+	}
+	for other := range (l.runningMirrors(pt, c, x.marker) & w.Copies).All() {
+		if log := l.StandingLog(pt, other); log != nil && log.End <= x.marker {
+			copies |= account.Only(other)
+		}
+	}
+	return x.marker, copies
+}
+
+// bookMarker notes that cluster c has appended a COMMIT marker, whose records another cluster may have deleted.
+func (pt *Part) bookMarker(c id.Cluster, marker *record.Batch) {
+	var deletedBelow int64
+	for _, cp := range pt.In {
+		deletedBelow = max(deletedBelow, cp.highestStart)
+	}
+	deleted := pt.book.Below(deletedBelow)
+	for i := range deleted {
+		deleted[i].MarkerCopied(c, marker)
+	}
+}
+
+// runningMirrors returns the clusters that mirror pt from cluster c, directly or through a chain. A mirror whose log starts above the
+// offset is not going to copy it, or to pass it on.
+func (l *Ledger) runningMirrors(pt *Part, c id.Cluster, offset int64) account.Clusters {
 	topic, reached := l.Topics[pt.Topic], account.Only(c)
 	for range l.Clusters { // each round follows the chains one mirror further
 		for other, desired := range topic.Desired {
-			running := desired == record.WantMirroring || desired == record.WantPaused || pt.In[other].Mirrored
+			running := mirrors(desired) || pt.In[other].Mirrored
 			source := l.SourceCluster(id.Cluster(other), topic.Mirror[other])
 			if !running || source == NoCluster || !reached.Has(source) {
 				continue
 			}
-			if log := l.StandingLog(pt, id.Cluster(other)); log == nil || log.deleted || log.Start <= w.Offset {
+			if log := l.StandingLog(pt, id.Cluster(other)); log == nil || log.deleted || log.Start <= offset {
 				reached |= account.Only(id.Cluster(other))
 			}
 		}
 	}
-	return account.Deletion{Act: l.actOf(c), AwaitedBy: reached &^ account.Only(c)}
+	return reached &^ account.Only(c)
 }
 
 // bookTopicDeleting notes the records that cluster c is about to delete with their topic.

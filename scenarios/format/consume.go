@@ -12,6 +12,7 @@ type Consume struct {
 	From          TP // a partition or a whole topic
 	ReadCommitted bool
 	Reset         Reset
+	NamesEarliest bool // the line says reset=earliest, instead of leaving it to the default
 }
 
 // Reset is a consumer's auto.offset.reset.
@@ -36,6 +37,7 @@ func parseConsume(l *line) Act {
 		flagOption("read-committed", &a.ReadCommitted),
 		option{"reset=earliest|latest|none", func(word, value string) {
 			a.Reset = Reset(l.index(word, value, "unknown reset policy", resets, "reset=earliest", "reset=latest", "reset=none"))
+			a.NamesEarliest = a.Reset == Earliest
 		}})
 	return a
 }
@@ -62,7 +64,7 @@ func (a *Consume) Keyword() string { return "consume" }
 func (a *Consume) AppendText(dst []byte) []byte {
 	dst = a.From.AppendText(append(dst, "consume "+a.Client+" "...))
 	dst = appendFlag(dst, " read-committed", a.ReadCommitted)
-	if a.Reset != Earliest {
+	if a.Reset != Earliest || a.NamesEarliest {
 		dst = append(dst, " reset="+a.Reset.String()...)
 	}
 	return dst

@@ -221,8 +221,10 @@ func drawAct(t *rapid.T, s *Scenario) Act {
 		return p
 	case 1:
 		client := rapid.SampledFrom([]string{"r", "g"}).Draw(t, "client")
-		return &Consume{client, drawTP(t, s), rapid.Bool().Draw(t, "committed"),
-			Reset(rapid.IntRange(0, 2).Draw(t, "reset"))}
+		a := &Consume{Client: client, From: drawTP(t, s), ReadCommitted: rapid.Bool().Draw(t, "committed")}
+		a.Reset = Reset(rapid.IntRange(0, 2).Draw(t, "reset"))
+		a.NamesEarliest = a.Reset == Earliest && rapid.Bool().Draw(t, "named")
+		return a
 	case 2:
 		return &Commit{rapid.SampledFrom([]string{"tx", "g"}).Draw(t, "client"), rapid.SampledFrom([]string{"", "B"}).Draw(t, "on")}
 	case 3:

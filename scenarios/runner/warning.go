@@ -27,6 +27,8 @@ const (
 	ConfigMissed     WarningKind = review.ConfigMissed     // a copy was promoted without a config change of its source
 	PartitionFailed  WarningKind = review.PartitionFailed  // a partition ends FAILED without further retries, and no expectation says so
 	OffsetsReused    WarningKind = review.OffsetsReused    // a promoted copy gives new records offsets that consumers had read
+	DefaultReset     WarningKind = review.DefaultReset     // a group names no reset policy, and Java's default would have skipped records
+	MemberRejoined   WarningKind = review.MemberRejoined   // a group has moved, and its old member is active on the old source
 )
 
 // Warning is a statement of a scenario that did not test what it seems to. See [Options.Strict].
@@ -56,7 +58,7 @@ func (w Warning) sameStatement(o Warning) bool { return w.Line == o.Line && w.Te
 func (w Warning) conclusive() bool {
 	return w.Kind == RequestFailed || w.Kind == PropertyExcused || w.Kind == TombstoneExpired || w.Kind == MarkerExpired ||
 		w.Kind == DeletionUndone || w.Kind == ConfigMissed || w.Kind == PartitionFailed || w.Kind == ChoiceUnused ||
-		w.Kind == OffsetsReused || strings.HasSuffix(w.Text, " on-schedule calm")
+		w.Kind == OffsetsReused || w.Kind == DefaultReset || w.Kind == MemberRejoined || strings.HasSuffix(w.Text, " on-schedule calm")
 }
 
 // warnings returns the warnings of the finished run, ordered by line.

@@ -83,6 +83,9 @@ type Deletion struct {
 	AwaitedBy Clusters // the clusters that were mirroring the topic from it, directly or through a chain
 	// Unintended says that the cluster deleted the record only because it was promoted without a config of its source. That is a loss.
 	Unintended bool
+	// Unmarked has the running mirrors that had the record, and have yet to copy its COMMIT marker at offset Marker.
+	Unmarked Clusters
+	Marker   int64
 }
 
 // ID returns the identity of the record.
@@ -104,12 +107,22 @@ func (w *Write) Supersede(act production.Act) {
 	}
 }
 
-// Unmirrored returns the mirrors that were running at a deletion of w, and never got it.
+// MarkerCopied notes that cluster c has appended a COMMIT marker.
+func (w *Write) MarkerCopied(c id.Cluster, marker *record.Batch) {
+	for i, d := range w.Deletions {
+		if d.Unmarked.Has(c) && d.Marker == marker.Base {
+			w.Deletions = slices.Clone(w.Deletions)
+			w.Deletions[i].Unmarked &^= Only(c)
+		}
+	}
+}
+
+// Unmirrored returns the mirrors that were running at a deletion of w, and never got it or its COMMIT marker.
 func (w *Write) Unmirrored(d Deletion) Clusters {
 	if w.Compacted {
 		return 0
 	}
-	return d.AwaitedBy &^ w.Copies
+	return d.AwaitedBy&^w.Copies | d.Unmarked
 }
 
 // Contested reports whether a deletion of w has done harm on some cluster. No later deletion settles that.
@@ -274,6 +287,7 @@ func (b *Book) Digest() (sum uint64) {
 		}
 		for _, d := range w.Deletions {
 			h = event.Mix(event.Mix(h, uint64(d.At)<<9|id.Bit64(d.Unintended)<<8|uint64(d.Cluster)), uint64(d.AwaitedBy))
+			h = event.Mix(event.Mix(h, uint64(d.Unmarked)), uint64(d.Marker))
 		}
 		sum += event.MixBatch(event.Mix(event.Mix(event.Mix(h, uint64(w.Offset)), w.Key), w.Value), w.Batch)
 	}

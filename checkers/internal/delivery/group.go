@@ -17,8 +17,9 @@ type Group struct {
 	withheld keys   // not committed when the group read past them
 	skips    []Skip // ordered by record; a record is skipped at most once
 
-	began  bool
-	latest int64 // the offset that its member or an operator gave it last, on any cluster
+	began    bool  // a reset no longer says where it starts
+	consumed bool  // its member has had a position, in this run or before it
+	latest   int64 // the offset that its member or an operator gave it last, on any cluster
 
 	// Each of these bounds covers records that a log did not have when the group's offset moved to the bound.
 	setTo    int64 // by an operator, above the high watermark
@@ -78,7 +79,7 @@ func (g *Group) Receive(b *record.Batch, from int64) (again int64) {
 // ReadThrough records that a fetch from the log has moved the group from one offset to another. Receive must have been called for each
 // of its batches. The group is not owed what compaction had removed there.
 func (g *Group) ReadThrough(log Log, from, to int64) {
-	g.began, g.latest = true, to
+	g.began, g.consumed, g.latest = true, true, to
 	writes := log.Writes(from, to)
 	for i := range writes {
 		w := &writes[i]
@@ -144,7 +145,7 @@ func (g *Group) AppendState(dst []byte) []byte {
 		}
 	}
 	addKey := func(k account.Key) { add(k.Offset, int64(k.Key), int64(k.Value)) }
-	add(int64(id.Bit(g.began)), g.latest, g.setTo, g.resetTo, g.raisedTo)
+	add(int64(id.Bit(g.began)), int64(id.Bit(g.consumed)), g.latest, g.setTo, g.resetTo, g.raisedTo)
 	add(int64(len(g.received.list)), int64(len(g.waived)), int64(len(g.withheld)), int64(len(g.skips)), int64(len(g.members)))
 	for _, r := range g.received.list {
 		add(r.Offset, max(r.from, r.Offset), int64(len(r.batch.Records)), int64(r.batch.Records[0].Key), int64(r.batch.Records[0].Value))
@@ -157,7 +158,7 @@ func (g *Group) AppendState(dst []byte) []byte {
 		add(int64(s.Cluster), int64(s.At), int64(s.Cause), int64(s.Standing), int64(s.Deletions), int64(id.Bit(s.Received)))
 	}
 	for _, m := range g.members {
-		add(int64(m.cluster), int64(m.phase), int64(id.Bit(m.resumed)))
+		add(int64(m.cluster), int64(m.phase), int64(id.Bit(m.resumed)), m.unread)
 	}
 	return dst
 }

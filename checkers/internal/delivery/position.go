@@ -12,7 +12,8 @@ import (
 type member struct {
 	cluster id.Cluster
 	phase   phase
-	resumed bool // a leader has accepted a position that came from a committed offset
+	resumed bool  // a leader has accepted a position that came from a committed offset
+	unread  int64 // see Group.UnreadAtReset
 
 	// The records below checkedTo have been judged against a log with these contents. This only saves work.
 	checked   Contents
@@ -51,6 +52,27 @@ func (g *Group) member(c id.Cluster) *member {
 // Resumed reports whether a leader of cluster c has accepted a committed offset as the group's position.
 func (g *Group) Resumed(c id.Cluster) bool {
 	return slices.ContainsFunc(g.members, func(m member) bool { return m.cluster == c && m.resumed })
+}
+
+// Consumed reports whether the group's member has had a position in the partition.
+func (g *Group) Consumed() bool { return g.consumed }
+
+// Begin records that the group has consumed another partition of the topic. It is therefore owed all records of this one too.
+func (g *Group) Begin() { g.began = true }
+
+// ConsumedBefore records that the group had committed an offset on the log's cluster before the history began.
+func (g *Group) ConsumedBefore(log Log, offset int64) {
+	g.OffsetStored(log, offset, -1, record.CommitAdmin)
+	g.consumed = true
+}
+
+// UnreadAtReset returns how many records a reset to the end of the log would have skipped, if the last move of the member on cluster c
+// was a reset after the group had begun. Otherwise it returns 0.
+func (g *Group) UnreadAtReset(c id.Cluster) int64 {
+	if i := slices.IndexFunc(g.members, func(m member) bool { return m.cluster == c }); i >= 0 {
+		return g.members[i].unread
+	}
+	return 0
 }
 
 // OffsetFetched records that the member on cluster c has fetched its committed offset, which is negative if there is none.
@@ -100,17 +122,35 @@ func (g *Group) OffsetStored(log Log, offset int64, epoch int32, origin record.C
 // Moved records that the member on the log's cluster has a position at which no read has left it.
 func (g *Group) Moved(log Log, position int64) {
 	bounds := log.Bounds()
-	switch m := g.member(bounds.Now.Cluster); m.phase {
+	m := g.member(bounds.Now.Cluster)
+	m.unread = 0
+	switch m.phase {
 	case fetched:
 		m.phase = resuming
 	case resetting:
 		m.phase = reading
+		if g.began {
+			m.unread = g.unread(log, position)
+		}
 		g.reset(log, position)
 		if position > bounds.HighWatermark {
 			g.resetTo = max(g.resetTo, position)
 		}
 	}
-	g.began, g.latest = true, position
+	g.began, g.consumed, g.latest = true, true, position
+}
+
+// unread counts the committed records of the log from an offset on that the group is owed and has not received.
+func (g *Group) unread(log Log, from int64) (n int64) {
+	writes := log.Writes(from, log.Bounds().HighWatermark)
+	for i := range writes {
+		w := &writes[i]
+		waived := w.Offset < g.latest && g.waived.has(w.ID())
+		if !waived && !g.received.has(w.ID()) && log.Standing(w) == Committed {
+			n++
+		}
+	}
+	return n
 }
 
 // startAt waives the records of the log below an offset at which the group is meant to start.

@@ -11,6 +11,9 @@
 //   - The operator can name the cluster. No promotion then moves production, except that of one of its mirrors, and deleting the
 //     topic there ends no drill.
 //
+// Steps count in the order in which the operator took them, even if a promotion finishes after a later step. A stop of a stopped topic
+// is a promotion too.
+//
 // Because a drill is recognized only when it ends, a later step can change the answer for an earlier moment. Callers therefore keep
 // each [Act], and ask about it when they need the answer:
 //

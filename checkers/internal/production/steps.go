@@ -6,19 +6,17 @@ import (
 	"mirrorsim/model/id"
 )
 
-// Begin puts production on cluster c, unless the timeline has begun.
-func (t *Timeline) Begin(c id.Cluster) {
+// This file has the rule of each step. order.go decides the order in which they apply.
+
+func (t *Timeline) begin(c id.Cluster) {
 	if !t.Begun() {
-		t.unshare()
 		t.candidates = []termIndex{t.ensureTerm(c)}
 	}
 }
 
-// Follow records that cluster c has begun to mirror source. The cluster that was in production from the start stays there, because no
-// promotion has put another in its place.
-func (t *Timeline) Follow(c, source id.Cluster, now Moment) {
-	t.Begin(source)
-	t.unshare()
+// follow leaves the cluster that was in production from the start there, because no promotion has put another in its place.
+func (t *Timeline) follow(c, source id.Cluster, now Moment) {
+	t.begin(source)
 	t.stopMirror(c)
 	t.mirrors = append(t.mirrors, mirror{c, source})
 	own := t.ensureTerm(c)
@@ -38,15 +36,8 @@ func (t *Timeline) Follow(c, source id.Cluster, now Moment) {
 	t.endDrill(own, now)
 }
 
-// Unchanged reports whether Follow has already been applied to this mirror, and has moved production away from its destination.
-func (t *Timeline) Unchanged(c, source id.Cluster) bool {
-	return slices.Contains(t.mirrors, mirror{c, source}) && !t.isCandidate(t.termOf(c))
-}
-
-// Relay is Follow for a cluster without records. If it was production from the start, that was only because a chain of mirrors was
-// started from its far end.
-func (t *Timeline) Relay(c, source id.Cluster, now Moment) {
-	t.Follow(c, source, now)
+func (t *Timeline) relay(c, source id.Cluster, now Moment) {
+	t.follow(c, source, now)
 	own := t.termOf(c)
 	if chain, loops := t.chain(c); !loops && t.current() == own && !t.terms[own].promoted {
 		t.candidates = []termIndex{t.termOf(chain[len(chain)-1])}
@@ -70,13 +61,11 @@ func (t *Timeline) giveBack(own, head termIndex) {
 	t.candidates = append(t.candidates, head)
 }
 
-// Promote records that cluster c has stopped mirroring source, and accepts writes. If the source is not known, it is c.
-func (t *Timeline) Promote(c, source id.Cluster, now Moment) {
-	t.Begin(source)
-	t.unshare()
+func (t *Timeline) promote(c, source id.Cluster, now Moment) {
+	t.begin(source)
 	t.stopMirror(c)
 	if own := t.termOf(c); t.isCandidate(own) && !t.terms[own].deleted {
-		t.terms[own].promoted = true
+		t.terms[own].promoted, t.terms[own].readOnly = true, false
 		t.withdraw(own)
 		t.candidates = append(t.candidates, own)
 		return
@@ -116,9 +105,7 @@ func (t *Timeline) upstreamOf(c id.Cluster) termIndex {
 	return t.ensureTerm(chain[len(chain)-1])
 }
 
-// Delete records that cluster c has deleted the topic.
-func (t *Timeline) Delete(c id.Cluster, now Moment) {
-	t.unshare()
+func (t *Timeline) deleteTopic(c id.Cluster, now Moment) {
 	t.stopMirror(c)
 	own := t.ensureTerm(c)
 	t.terms[own].deleted = true
@@ -134,19 +121,18 @@ func (t *Timeline) Delete(c id.Cluster, now Moment) {
 	t.endDrill(own, now)
 }
 
-// Name records that the operator says that cluster c is in production. Any promotion that has replaced c since it last became writable
-// was a drill.
-func (t *Timeline) Name(c id.Cluster, now Moment) {
-	t.Begin(c)
-	t.unshare()
+func (t *Timeline) name(c id.Cluster, now Moment) {
+	t.begin(c)
 	own := t.termOf(c)
 	interrupted := own != noTerm && t.running(own) && t.precedes(own, t.current())
 	if !t.isCandidate(own) && !interrupted {
 		replaced := t.current()
 		t.withdraw(replaced)
 		own = t.beginTerm(c, replaced, now)
+		_, t.terms[own].readOnly = t.sourceOf(c)
 	}
 	t.terms[own].named = true
+	t.terms[own].from = min(t.terms[own].from, now) // an earlier stop may have finished later
 	t.settleOn(own)
 }
 
@@ -203,9 +189,4 @@ func (t *Timeline) ensureTerm(c id.Cluster) termIndex {
 		t.terms = append(t.terms, term{cluster: c, previous: noTerm})
 	}
 	return t.termOf(c)
-}
-
-// unshare gives the timeline slices of its own, which a step may change.
-func (t *Timeline) unshare() {
-	t.terms, t.candidates, t.mirrors = slices.Clone(t.terms), slices.Clone(t.candidates), slices.Clone(t.mirrors)
 }

@@ -20,6 +20,8 @@ type Act struct {
 // Timeline is the history of production for one partition. The zero value has not begun. A copy is independent of the original,
 // because steps change no slice in place.
 type Timeline struct {
+	steps []step // in the operator's order; the other fields follow from them
+
 	terms      []term
 	candidates []termIndex // the terms that may be production now, the most recent last; never empty once the timeline has begun
 	mirrors    []mirror    // at most one for each destination
@@ -37,6 +39,7 @@ type term struct {
 	previous termIndex // the term from which it took over production
 	promoted bool      // a promotion has begun or confirmed it
 	named    bool      // the operator has said that it is production
+	readOnly bool      // and the cluster was a mirror then, which has not been promoted since
 	deleted  bool      // the cluster has deleted the topic
 	drill    bool      // it never was production
 	drillEnd Moment    // if it is a drill, the moment from which the cluster is no longer in it
@@ -68,6 +71,29 @@ func (t *Timeline) Candidates() []id.Cluster {
 		clusters[i] = t.terms[candidate].cluster
 	}
 	return clusters
+}
+
+// IsCandidate reports whether cluster c may be in production.
+func (t *Timeline) IsCandidate(c id.Cluster) bool { return t.isCandidate(t.termOf(c)) }
+
+// OnCopy reports whether production is on a read-only copy, because the operator has named one.
+func (t *Timeline) OnCopy() bool { return t.Begun() && t.terms[t.current()].readOnly }
+
+// HasLeft reports whether production has at some time moved away from cluster c. It may have returned since. A drill does not count.
+func (t *Timeline) HasLeft(c id.Cluster) bool {
+	for _, candidate := range t.candidates {
+		for i := t.terms[candidate].previous; i != noTerm; i = t.terms[i].previous {
+			if x := &t.terms[i]; x.cluster == c && !x.drill {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// Unchanged reports whether Follow has already been applied to this mirror, and has moved production away from its destination.
+func (t *Timeline) Unchanged(c, source id.Cluster) bool {
+	return slices.Contains(t.mirrors, mirror{c, source}) && !t.IsCandidate(c)
 }
 
 // ByProduction reports whether the cluster of an act was in production at that moment, given that production ends on cluster end.
@@ -162,16 +188,9 @@ func (t *Timeline) chain(c id.Cluster) (clusters []id.Cluster, loops bool) {
 
 // AppendState appends a fingerprint of the timeline.
 func (t *Timeline) AppendState(dst []byte) []byte {
-	dst = append(dst, byte(len(t.terms)), byte(len(t.candidates)), byte(len(t.mirrors)))
-	for _, x := range t.terms {
-		dst = append(dst, byte(x.cluster), byte(x.previous), id.Bit(x.promoted), id.Bit(x.named), id.Bit(x.deleted), id.Bit(x.drill))
-		dst = binary.AppendUvarint(binary.AppendUvarint(dst, uint64(x.from)), uint64(x.drillEnd))
-	}
-	for _, candidate := range t.candidates {
-		dst = append(dst, byte(candidate))
-	}
-	for _, m := range t.mirrors {
-		dst = append(dst, byte(m.destination), byte(m.source))
+	dst = binary.AppendUvarint(dst, uint64(len(t.steps)))
+	for _, s := range t.steps {
+		dst = binary.AppendUvarint(append(dst, byte(s.kind), byte(s.cluster), byte(s.source)), uint64(s.at))
 	}
 	return dst
 }

@@ -11,7 +11,7 @@ import (
 // play applies steps, of which the nth is at moment n:
 //
 //	B<A  B begins to mirror A    B<<A  the same, while B has no records    B!  B is promoted
-//	B-   B deletes the topic     B=    the operator names B
+//	B-   B deletes the topic     B=    the operator names B     B?  the operator asks B to start or stop
 func play(steps string) (t Timeline, end Moment) {
 	sources := map[id.Cluster]id.Cluster{}
 	for _, step := range strings.Fields(steps) {
@@ -28,6 +28,8 @@ func play(steps string) (t Timeline, end Moment) {
 			t.Promote(c, sources[c], end)
 		case step[1] == '-':
 			t.Delete(c, end)
+		case step[1] == '?':
+			t.Request(c)
 		default:
 			t.Name(c, end)
 		}
@@ -89,6 +91,12 @@ func TestProductionAtEachMoment(t *testing.T) {
 		{"a drill that never ends", "B<A B! A=", "AAA"},
 		{"a failover from the named cluster", "B<A A= B!", "AAB"},
 		{"a cluster is named before its promotion", "B<A B= B!", "ABB"},
+		{"a promotion finishes after the source is named", "B<A B? A= B!", "AAAA"},
+		{"a promotion finishes after its cluster is named", "B<A B? B= B!", "AABB"},
+		{"the stop is repeated after the source is named", "B<A B? A= B? B!", "AAAAB"},
+		{"a stop of a stopped topic", "B<A B? B! A= B? B!", "AAAAAB"},
+		{"a start takes effect after the stop was asked for", "B? B? A= B<A B!", "AAAAA"},
+		{"two promotions along a chain finish out of order", "B<A C<B B? C? C! B!", "AAAACC"},
 	} {
 		if timeline, end := play(c.steps); histories(&timeline, end) != c.want {
 			t.Errorf("%s (%s): production is %s, want %s", c.name, c.steps, histories(&timeline, end), c.want)
@@ -131,6 +139,22 @@ func TestAnActIsFinalOnceNoUndoCanChangeIt(t *testing.T) {
 	for steps, want := range map[string]bool{"B<A B!": false, "B<A B! A<B": true, "B<A B! A-": true, "B<A B! B<A": false} {
 		if timeline, _ := play(steps); timeline.Final(Act{cluster('B'), 2}) != want {
 			t.Errorf("%s: an act of the promoted cluster is final: %t", steps, !want)
+		}
+	}
+}
+
+func TestADrillLeavesNoCluster(t *testing.T) {
+	for steps, want := range map[string]bool{"B<A": false, "B<A B!": true, "B<A B! B<A": false, "B<A B! A=": false, "B<A B! A<B A!": true} {
+		if timeline, _ := play(steps); timeline.HasLeft(cluster('A')) != want {
+			t.Errorf("%s: production has left A: %t", steps, !want)
+		}
+	}
+}
+
+func TestANamedCopyIsReadOnlyUntilItsPromotion(t *testing.T) {
+	for steps, want := range map[string]bool{"B<A B=": true, "B? B= B<A": true, "B<A B= B!": false, "B<A A=": false} {
+		if timeline, _ := play(steps); timeline.OnCopy() != want {
+			t.Errorf("%s: production is on a copy: %t", steps, !want)
 		}
 	}
 }

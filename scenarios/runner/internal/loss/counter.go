@@ -76,35 +76,15 @@ func (k Counter) eachLoss(report *checkers.LossReport, visit func(x checkers.Los
 	}
 }
 
-// LeftBehind names the topics of e whose acknowledged records are on a cluster that only other topics have failed over from, and of
-// which no record was ever mirrored.
+// LeftBehind names the topics of e that were written to and never mirrored, on a cluster that other topics have failed over from. It
+// leaves out a partition that has a loss, because e counts that.
 func (k Counter) LeftBehind(e format.NoLoss) (topics []string) {
-	l := k.Run.Ledger()
-	abandoned, mirrored := map[id.Cluster]bool{}, map[id.Topic]bool{}
-	for _, pt := range l.Parts {
-		for _, f := range pt.Loss.Failovers {
-			abandoned[f.Source] = true
-		}
-		mirrored[pt.ID.Topic] = mirrored[pt.ID.Topic] || len(pt.Loss.Failovers) > 0 || hasCopy(l, pt)
-	}
+	names := k.Run.Layout().Names
 	for _, report := range k.Reports(e) {
-		p := report.Partition
-		for _, x := range l.Account(p) {
-			if log := l.StandingLog(l.Seek(p), x.On); abandoned[x.On] && !mirrored[p.Topic] && log != nil && x.Offset >= log.Start {
-				topics = append(topics, k.Run.Layout().Names.Cluster(x.On)+"/"+k.Run.Layout().Names.Topic(p.Topic))
-			}
+		if c := k.Run.Ledger().ForgottenOn(report.Partition); c != ledger.NoCluster && report.Promised > 0 && len(report.Owed) == 0 {
+			topics = append(topics, names.Cluster(c)+"/"+names.Topic(report.Partition.Topic))
 		}
 	}
 	slices.Sort(topics)
 	return slices.Compact(topics)
-}
-
-// hasCopy reports whether a mirror of the partition has a log that is not empty.
-func hasCopy(l *ledger.Ledger, pt *ledger.Part) bool {
-	for c, cp := range pt.In {
-		if log := l.StandingLog(pt, id.Cluster(c)); cp.Mirrored && log != nil && log.End > 0 {
-			return true
-		}
-	}
-	return false
 }

@@ -44,6 +44,11 @@ type Review struct {
 	compacted map[place]bool // since the last compact step there
 	skipped   bool           // a seed skipped an expectation for the default schedule
 	warnings  []Warning
+
+	members     []member
+	anyReplaced bool     // some member has been replaced; this only saves work
+	rejoined    []member // as they were then
+	resets      []defaultReset
 }
 
 // Outcome is the part of a finished run's result that a review needs.
@@ -67,6 +72,7 @@ func (r *Review) Observe(e *event.Event) {
 		r.observePromotion(e)
 		r.observeEffect(e)
 		r.observeCompaction(e)
+		r.observeGroups(e)
 	}
 }
 
@@ -79,6 +85,7 @@ func (r *Review) Finish(outcome *Outcome) []Warning {
 	r.checkRequests(outcome)
 	r.checkUnanswered(outcome)
 	r.checkConsumers()
+	r.checkGroups()
 	r.checkHolds(outcome)
 	r.checkExcuses(outcome)
 	r.checkScenario(outcome)

@@ -19,6 +19,8 @@ const (
 	ConfigMissed     = "config-missed"
 	PartitionFailed  = "partition-failed"
 	OffsetsReused    = "offsets-reused"
+	DefaultReset     = "default-reset"
+	MemberRejoined   = "member-rejoined"
 )
 
 // InjectedFaults is the text of the warning about all injected faults together.

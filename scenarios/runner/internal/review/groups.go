@@ -1,0 +1,132 @@
+package review
+
+import (
+	"fmt"
+	"slices"
+
+	"mirrorsim/checkers"
+	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
+	"mirrorsim/model/id"
+	"mirrorsim/model/wire"
+	"mirrorsim/scenarios/format"
+)
+
+// member is a group's consumer of one partition on one cluster, from its consume step until it leaves.
+type member struct {
+	group id.Node
+	place
+	step *format.Step
+
+	replaced  bool // the group has since been given the topic on another cluster
+	restarted bool // and after that, a node of this cluster has started
+}
+
+// defaultReset counts the records that a consume step without reset= would have skipped with reset=latest.
+type defaultReset struct {
+	step   *format.Step
+	unread int64
+}
+
+// observeGroups follows the members of the groups.
+func (r *Review) observeGroups(e *event.Event) {
+	switch e.Kind {
+	case event.ConsumerAssigned:
+		r.memberAssigned(e.Node, typed.AsConsumerAssigned(e))
+	case event.GroupCalled:
+		if call := typed.AsGroupCalled(e); call.Leave {
+			r.members = slices.DeleteFunc(r.members, func(m member) bool { return m.group == e.Node && m.cluster == call.Cluster })
+		}
+	case event.ConsumerMoved:
+		r.memberMoved(e.Node, typed.AsConsumerMoved(e))
+	case event.Started:
+		for i := range r.members {
+			m := &r.members[i]
+			m.restarted = m.restarted || m.replaced && m.cluster == r.Layout().Cluster[e.Node]
+		}
+	case event.GroupJoined:
+		c := typed.AsGroupJoined(e).Cluster
+		r.noteOldMembers(e.Node, func(m member) bool { return m.cluster == c })
+	case event.ConsumerRead:
+		read := typed.AsConsumerRead(e)
+		r.noteOldMembers(e.Node, func(m member) bool { return m.place == place{read.Cluster, read.Partition} })
+	case event.FetchAnswered: // a member whose session has outlived its coordinator needs no JoinGroup
+		if fetch := typed.AsFetchAnswered(e); fetch.Code == wire.OK {
+			at := place{r.Layout().Cluster[e.Node], fetch.Partition}
+			r.noteOldMembers(fetch.To, func(m member) bool { return m.restarted && m.place == at })
+		}
+	}
+}
+
+func (r *Review) memberAssigned(client id.Node, assigned typed.ConsumerAssigned) {
+	if !r.Layout().Scenario.IsGroup(r.Layout().Names.Node(client)) {
+		return
+	}
+	next := member{group: client, place: place{assigned.Cluster, assigned.Partition}}
+	for _, x := range slices.Backward(r.Calls().Assignments()) {
+		if x.Client == client && next.place == (place{x.Cluster, x.Partition}) {
+			next.step = x.Step
+			break
+		}
+	}
+	r.members = slices.DeleteFunc(r.members, func(m member) bool { return m.group == client && m.place == next.place })
+	for i := range r.members {
+		if m := &r.members[i]; m.group == client && m.cluster != next.cluster && m.partition == next.partition {
+			m.replaced, r.anyReplaced = true, true
+		}
+	}
+	if next.step != nil {
+		r.members = append(r.members, next)
+	}
+}
+
+// memberMoved notes a reset whose outcome the default policy has decided.
+func (r *Review) memberMoved(group id.Node, moved typed.ConsumerMoved) {
+	i := slices.IndexFunc(r.members, func(m member) bool { return m.group == group && m.place == place{moved.Cluster, moved.Partition} })
+	if i < 0 || moved.Code != wire.OK {
+		return
+	}
+	step := r.members[i].step
+	if a, ok := step.Do.(*format.Consume); !ok || a.Reset != format.Earliest || a.NamesEarliest {
+		return
+	}
+	unread := r.Ledger().UnreadAtReset(group, moved.Cluster, moved.Partition)
+	if k := slices.IndexFunc(r.resets, func(x defaultReset) bool { return x.step == step }); k >= 0 {
+		r.resets[k].unread += unread
+	} else if unread > 0 {
+		r.resets = append(r.resets, defaultReset{step, unread})
+	}
+}
+
+// noteOldMembers notes the active members of a group that have been replaced, on a cluster that production has left.
+func (r *Review) noteOldMembers(group id.Node, active func(member) bool) {
+	for i := 0; r.anyReplaced && i < len(r.members); i++ {
+		m := r.members[i]
+		if m.group != group || !m.replaced || !active(m) || slices.Contains(r.rejoined, m) {
+			continue
+		}
+		if left, back := r.Ledger().ProductionLeft(m.partition, m.cluster); left && !back {
+			r.rejoined = append(r.rejoined, m)
+		}
+	}
+}
+
+// checkGroups warns of the resets that Java's default policy would have turned into a loss, and of the old members that came back.
+func (r *Review) checkGroups() {
+	for _, x := range r.resets {
+		r.warn(DefaultReset, x.step.Line, x.step.String(),
+			"had no usable committed offset, and reset to earliest by default; Java's default is latest, which would have skipped "+
+				checkers.Several(x.unread, "record", "records"),
+			"add your consumer's auto.offset.reset, as reset=latest or reset=earliest")
+	}
+	for _, m := range r.rejoined {
+		if left, _ := r.Ledger().ProductionLeft(m.partition, m.cluster); !left { // the failover was a drill
+			continue
+		}
+		group, cluster := r.Layout().Names.Node(m.group), r.Layout().Names.Cluster(m.cluster)
+		r.warn(MemberRejoined, m.step.Line, m.step.String(),
+			fmt.Sprintf("was never ended, so the old member of %s rejoined on %s after the group had moved: "+
+				"it reads records again there, and no sync updates its offsets", group, cluster),
+			fmt.Sprintf("add `leave %s on %s` before the group moves, or before %[2]s is back", group, cluster))
+	}
+}
