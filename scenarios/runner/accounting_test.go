@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"mirrorsim/scenarios/internal/testenv"
 )
 
 // accountingCase is a runbook of testdata/accounting, or a variant of it, with its right result.
@@ -60,14 +62,17 @@ func (c accountingCase) text(t *testing.T) string {
 }
 
 func TestProductionFollowsTheOrderOfSteps(t *testing.T) {
+	testenv.Long(t)
 	const stop, named = "stop orders in dr\n", "production orders on east\n"
 	checkAccounting(t, []accountingCase{
-		{file: "second-stop", edits: []string{"wait 2d", "wait 2m"}, loss: "30 records of east/orders-0 (offsets 5-34) lost at failover"},
+		{file: "second-stop", loss: "30 records of east/orders-0 (offsets 5-34) lost at failover"},
 		{file: "second-stop", variant: "without writes", edits: []string{"produce app east/orders-0 30\nwait 2d\n", ""}},
 		{file: "second-stop", variant: "as another drill", edits: []string{"wait 2d\n" + stop, stop + named}},
 		{file: "production-after-stop"},
 		{file: "production-after-stop", variant: "reversed", edits: []string{stop + named, named + stop}, loss: "written to the old source"},
-		{file: "production-after-stop", variant: "stopped again", edits: []string{named, named + stop}, loss: "5 records of east/orders-0"},
+		{file: "production-after-stop", variant: "stopped again",
+			edits: []string{"aligned", "hardened", "produce app east/orders-0 5\nwait", stop + "produce app east/orders-0 5\nwait"},
+			loss:  "written to the old source"},
 		{file: "production-after-stop", variant: "by exclusion", edits: []string{
 			stop, "config dr on west exclude=orders\n", "until writable west/orders", "until writable west/orders within 3m",
 		}},
@@ -77,7 +82,8 @@ func TestProductionFollowsTheOrderOfSteps(t *testing.T) {
 		}},
 		{file: "named-copy-is-truncated", edits: []string{"start t in A/m\n", "commit tA1\nstart t in A/m\nwait 1m\nexpect no-loss\n"},
 			loss: "1 record of"},
-		{file: "named-copy-drops-its-log", edits: []string{"start t in A/m\n", "start t in A/m\nwait 3m\nexpect no-loss\n"}, loss: "1 record of"},
+		{file: "named-copy-drops-its-log", edits: []string{"start t in A/m\n", "start t in A/m\nwait 3m\nexpect no-loss\n"},
+			loss: "1 record of"},
 	})
 }
 
@@ -90,16 +96,16 @@ func TestTopicsThatStayBehind(t *testing.T) {
 		{file: "recreated-on-the-old-source", variant: "without writes", edits: []string{"produce batch-job legacy/invoices-0 4\n", ""}},
 		{file: "recreated-on-the-old-source", variant: "as production", edits: []string{
 			"create-topics invoices on legacy\n", "create-topics invoices on legacy\nproduction invoices on legacy\n",
-		}},
+		}, warning: CannotFail},
 	})
 }
 
 func TestACopyNeedsTheCommitMarker(t *testing.T) {
+	testenv.Long(t)
 	const pause = "pause pay in dr\nuntil state west/pay=PAUSED\n"
-	short := []string{"retention.ms=86400000", "retention.ms=600000", "wait 2d", "wait 30m"}
 	checkAccounting(t, []accountingCase{
-		{file: "commit-never-copied", edits: short, loss: "before the COMMIT marker was mirrored to west"},
-		{file: "commit-never-copied", variant: "paused after it", edits: append(short, pause+"commit tx\n", "commit tx\nwait 2s\n"+pause)},
+		{file: "commit-never-copied", loss: "before the COMMIT marker was mirrored to west", warning: DefaultReset},
+		{file: "commit-never-copied", variant: "paused after it", edits: []string{pause + "commit tx\n", "commit tx\nwait 2s\n" + pause}},
 	})
 }
 
@@ -116,17 +122,20 @@ func TestAGroupBeginsOnAWholeTopic(t *testing.T) {
 }
 
 func TestGroupWarnings(t *testing.T) {
+	testenv.Long(t)
 	const consume = "consume billing west/refunds"
 	expire := func(edits ...string) []string {
 		return append(edits, "protocol aligned\n", "protocol aligned\nsetting offsets-retention=10m\n", "wait 8d", "wait 30m")
 	}
 	weekend := func(edits ...string) []string { return append(edits, "wait 2d", "wait 5m") }
 	checkAccounting(t, []accountingCase{
-		{file: "default-reset", edits: expire(), warning: DefaultReset},
+		{file: "default-reset", warning: DefaultReset},
 		{file: "default-reset", variant: "earliest", edits: expire(consume, consume+" reset=earliest")},
 		{file: "default-reset", variant: "latest", edits: expire(consume, consume+" reset=latest"), loss: "5 records of west/refunds-0 skipped"},
 		{file: "default-reset", variant: "nothing unread", edits: expire("produce west-app west/refunds-0 5\n", "")},
-		{file: "weekend-read-twice", edits: weekend(), warning: MemberRejoined},
+		{file: "weekend-read-twice", warning: MemberRejoined},
+		{file: "weekend-read-twice", variant: "leaves when east is back",
+			edits: weekend("heal east\n", "heal east\nwait 30s\nleave billing on east\n")},
 		{file: "weekend-read-twice", variant: "left", edits: weekend("fault crash east", "leave billing on east\nfault crash east")},
 	})
 }

@@ -41,13 +41,13 @@ func (t *Timeline) Request(c id.Cluster) {
 
 // Follow records that cluster c has begun to mirror source.
 func (t *Timeline) Follow(c, source id.Cluster, now Moment) {
-	t.insert(t.placeOf(c), step{followed, c, source, now})
+	t.insertStart(step{followed, c, source, now})
 }
 
 // Relay is Follow for a cluster without records. If it was production from the start, that was only because a chain of mirrors was
 // started from its far end.
 func (t *Timeline) Relay(c, source id.Cluster, now Moment) {
-	t.insert(t.placeOf(c), step{relayed, c, source, now})
+	t.insertStart(step{relayed, c, source, now})
 }
 
 // Promote records that cluster c has stopped mirroring source, and accepts writes. If the source is not known, it is c.
@@ -65,6 +65,15 @@ func (t *Timeline) Delete(c id.Cluster, now Moment) {
 // was a drill.
 func (t *Timeline) Name(c id.Cluster, now Moment) {
 	t.insert(len(t.steps), step{kind: named, cluster: c, at: now})
+}
+
+// insertStart adds a step by which a cluster begins to mirror. If that closes a loop, the other mirrors have aligned their logs first and
+// this one has to wait, whichever the operator asked for first.
+func (t *Timeline) insertStart(s step) {
+	if upstream, _ := t.chain(s.source); slices.Contains(upstream, s.cluster) {
+		t.Request(s.cluster)
+	}
+	t.insert(t.placeOf(s.cluster), s)
 }
 
 // placeOf returns the index in steps of the request for cluster c, or the end if there is none.

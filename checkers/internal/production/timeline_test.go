@@ -96,6 +96,7 @@ func TestProductionAtEachMoment(t *testing.T) {
 		{"the stop is repeated after the source is named", "B<A B? A= B? B!", "AAAAB"},
 		{"a stop of a stopped topic", "B<A B? B! A= B? B!", "AAAAAB"},
 		{"a start takes effect after the stop was asked for", "B? B? A= B<A B!", "AAAAA"},
+		{"a failback overtakes the undoing of the failover", "B<A B! B? A? A<B B<A", "ABBBBB"},
 		{"two promotions along a chain finish out of order", "B<A C<B B? C? C! B!", "AAAACC"},
 	} {
 		if timeline, end := play(c.steps); histories(&timeline, end) != c.want {

@@ -20,6 +20,8 @@ type member struct {
 
 	replaced  bool // the group has since been given the topic on another cluster
 	restarted bool // and after that, a node of this cluster has started
+	rejoined  bool // and then the member was active, while production was elsewhere
+	read      bool // and it has read from the partition
 }
 
 // defaultReset counts the records that a consume step without reset= would have skipped with reset=latest.
@@ -35,7 +37,7 @@ func (r *Review) observeGroups(e *event.Event) {
 		r.memberAssigned(e.Node, typed.AsConsumerAssigned(e))
 	case event.GroupCalled:
 		if call := typed.AsGroupCalled(e); call.Leave {
-			r.members = slices.DeleteFunc(r.members, func(m member) bool { return m.group == e.Node && m.cluster == call.Cluster })
+			r.memberLeft(e.Node, call.Cluster)
 		}
 	case event.ConsumerMoved:
 		r.memberMoved(e.Node, typed.AsConsumerMoved(e))
@@ -46,14 +48,14 @@ func (r *Review) observeGroups(e *event.Event) {
 		}
 	case event.GroupJoined:
 		c := typed.AsGroupJoined(e).Cluster
-		r.noteOldMembers(e.Node, func(m member) bool { return m.cluster == c })
+		r.noteOldMembers(e.Node, false, func(m member) bool { return m.cluster == c })
 	case event.ConsumerRead:
 		read := typed.AsConsumerRead(e)
-		r.noteOldMembers(e.Node, func(m member) bool { return m.place == place{read.Cluster, read.Partition} })
+		r.noteOldMembers(e.Node, true, func(m member) bool { return m.place == place{read.Cluster, read.Partition} })
 	case event.FetchAnswered: // a member whose session has outlived its coordinator needs no JoinGroup
 		if fetch := typed.AsFetchAnswered(e); fetch.Code == wire.OK {
 			at := place{r.Layout().Cluster[e.Node], fetch.Partition}
-			r.noteOldMembers(fetch.To, func(m member) bool { return m.restarted && m.place == at })
+			r.noteOldMembers(fetch.To, false, func(m member) bool { return m.restarted && m.place == at })
 		}
 	}
 }
@@ -69,7 +71,7 @@ func (r *Review) memberAssigned(client id.Node, assigned typed.ConsumerAssigned)
 			break
 		}
 	}
-	r.members = slices.DeleteFunc(r.members, func(m member) bool { return m.group == client && m.place == next.place })
+	r.endMembers(func(m member) bool { return m.group == client && m.place == next.place })
 	for i := range r.members {
 		if m := &r.members[i]; m.group == client && m.cluster != next.cluster && m.partition == next.partition {
 			m.replaced, r.anyReplaced = true, true
@@ -78,6 +80,22 @@ func (r *Review) memberAssigned(client id.Node, assigned typed.ConsumerAssigned)
 	if next.step != nil {
 		r.members = append(r.members, next)
 	}
+}
+
+// memberLeft ends the members of a group on cluster c. One that came back and has read nothing has done no harm.
+func (r *Review) memberLeft(group id.Node, c id.Cluster) {
+	leaves := func(m member) bool { return m.group == group && m.cluster == c }
+	r.members = slices.DeleteFunc(r.members, func(m member) bool { return leaves(m) && !m.read })
+	r.endMembers(leaves)
+}
+
+func (r *Review) endMembers(ends func(member) bool) {
+	for _, m := range r.members {
+		if m.rejoined && ends(m) {
+			r.rejoined = append(r.rejoined, m)
+		}
+	}
+	r.members = slices.DeleteFunc(r.members, ends)
 }
 
 // memberMoved notes a reset whose outcome the default policy has decided.
@@ -99,14 +117,14 @@ func (r *Review) memberMoved(group id.Node, moved typed.ConsumerMoved) {
 }
 
 // noteOldMembers notes the active members of a group that have been replaced, on a cluster that production has left.
-func (r *Review) noteOldMembers(group id.Node, active func(member) bool) {
+func (r *Review) noteOldMembers(group id.Node, read bool, active func(member) bool) {
 	for i := 0; r.anyReplaced && i < len(r.members); i++ {
-		m := r.members[i]
-		if m.group != group || !m.replaced || !active(m) || slices.Contains(r.rejoined, m) {
+		m := &r.members[i]
+		if m.group != group || !m.replaced || m.read || !active(*m) {
 			continue
 		}
 		if left, back := r.Ledger().ProductionLeft(m.partition, m.cluster); left && !back {
-			r.rejoined = append(r.rejoined, m)
+			m.rejoined, m.read = true, read
 		}
 	}
 }
@@ -119,14 +137,15 @@ func (r *Review) checkGroups() {
 				checkers.Several(x.unread, "record", "records"),
 			"add your consumer's auto.offset.reset, as reset=latest or reset=earliest")
 	}
+	r.endMembers(func(member) bool { return true })
 	for _, m := range r.rejoined {
 		if left, _ := r.Ledger().ProductionLeft(m.partition, m.cluster); !left { // the failover was a drill
 			continue
 		}
 		group, cluster := r.Layout().Names.Node(m.group), r.Layout().Names.Cluster(m.cluster)
 		r.warn(MemberRejoined, m.step.Line, m.step.String(),
-			fmt.Sprintf("was never ended, so the old member of %s rejoined on %s after the group had moved: "+
-				"it reads records again there, and no sync updates its offsets", group, cluster),
+			fmt.Sprintf("was still running after the group had moved, so the old member of %s rejoined on %s: "+
+				"it reads there as well, and no sync updates its offsets", group, cluster),
 			fmt.Sprintf("add `leave %s on %s` before the group moves, or before %[2]s is back", group, cluster))
 	}
 }

@@ -47,7 +47,7 @@ type Review struct {
 
 	members     []member
 	anyReplaced bool     // some member has been replaced; this only saves work
-	rejoined    []member // as they were then
+	rejoined    []member // the members that have rejoined, and have ended since
 	resets      []defaultReset
 }
 
