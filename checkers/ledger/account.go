@@ -51,7 +51,7 @@ type audit struct {
 	logs      []searchable     // the standing logs, by cluster
 	removals  map[account.Key][]removal
 
-	forgottenOn func() id.Cluster // the result of ForgottenOn, computed on demand
+	forgottenOn func() (id.Cluster, bool) // the result of ForgottenOn, computed on demand
 }
 
 // removal is a reason on record why a cluster lost a record or left it behind.
@@ -71,7 +71,7 @@ func (l *Ledger) newAudit(pt *Part) *audit {
 			a.promoting |= account.Only(id.Cluster(c))
 		}
 	}
-	a.forgottenOn = sync.OnceValue(func() id.Cluster { return l.ForgottenOn(pt.ID) })
+	a.forgottenOn = sync.OnceValues(func() (id.Cluster, bool) { return l.ForgottenOn(pt.ID) })
 	x, after := &pt.Loss, l.After(pt)
 	a.addRemovals(account.Unexplained, x.Unexplained.All(), l.neverCopiedAgain(pt, after), l.Orphans(pt))
 	a.addRemovals(account.Faulted, x.faulted.All())
@@ -271,7 +271,7 @@ func (a *audit) fateInLog(w *account.Write, c id.Cluster, entry *Entry) AccountE
 		}
 	}
 	if why := a.whyUnavailable(a.pt, c, log, w); why != "" {
-		if a.forgottenOn() == c {
+		if on, inMirror := a.forgottenOn(); on == c && !inMirror {
 			why += "; " + a.Topology.Names.Topic(a.pt.ID.Topic) + " is in no mirror"
 		}
 		unavailable := a.entry(w, c, account.Unavailable, "acknowledged, but "+why)

@@ -199,20 +199,20 @@ func (l *Ledger) ProductionLeft(p id.Partition, c id.Cluster) (left, back bool) 
 }
 
 // ForgottenOn returns the cluster on which p has stayed because its topic was never mirrored, while another topic has failed over from
-// there. Otherwise it returns NoCluster.
-func (l *Ledger) ForgottenOn(p id.Partition) id.Cluster {
+// there. Otherwise it returns NoCluster. inMirror says that a mirror has the topic, and has copied nothing yet.
+func (l *Ledger) ForgottenOn(p id.Partition) (on id.Cluster, inMirror bool) {
 	pt := l.Seek(p)
 	if pt == nil || slices.ContainsFunc(l.Parts, func(other *Part) bool { return other.Topic == pt.Topic && l.wasMirrored(other) }) {
-		return NoCluster
+		return NoCluster, false
 	}
 	serving := l.serving(pt)
 	for c, cp := range pt.In {
 		left := func(other *Part) bool { return other.Loss.timeline.HasLeft(id.Cluster(c)) }
 		if cp.Registered && (serving == 0 || serving.Has(id.Cluster(c))) && slices.ContainsFunc(l.Parts, left) {
-			return id.Cluster(c)
+			return id.Cluster(c), slices.ContainsFunc(l.Topics[pt.Topic].Desired, mirrors)
 		}
 	}
-	return NoCluster
+	return NoCluster, false
 }
 
 // wasMirrored reports whether a copy of pt has been promoted, or has a log that is not empty.

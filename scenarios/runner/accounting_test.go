@@ -91,6 +91,8 @@ func TestTopicsThatStayBehind(t *testing.T) {
 	checkAccounting(t, []accountingCase{
 		{file: "drill-warns-of-local-topic"},
 		{file: "forgotten-topic-expired", warning: CannotFail},
+		{file: "forgotten-topic-expired", variant: "empty",
+			edits: []string{"produce app old/refunds-0 7\nwait 8d\n", ""}, warning: CannotFail},
 		{file: "forgotten-topic-two-messages", loss: "; refunds is in no mirror"},
 		{file: "recreated-on-the-old-source", loss: "4 records of legacy/invoices#2-0 (offsets 0-3) written to the old source"},
 		{file: "recreated-on-the-old-source", variant: "without writes", edits: []string{"produce batch-job legacy/invoices-0 4\n", ""}},
@@ -117,7 +119,8 @@ func TestAGroupBeginsOnAWholeTopic(t *testing.T) {
 		}},
 		{file: "group-new-partition", variant: "default policy", edits: []string{" reset=latest", ""}, warning: DefaultReset},
 		{file: "initial-offset-skips", loss: "7 records of south/clicks-0 skipped by group counter"},
-		{file: "initial-offset-skips", variant: "synced", edits: []string{" exclude-groups=counter", "", "stop clicks", "wait 2m\nstop clicks"}},
+		{file: "initial-offset-skips", variant: "synced",
+			edits: []string{" exclude-groups=counter", "", "stop clicks", "wait 2m\nstop clicks"}},
 	})
 }
 
@@ -131,7 +134,8 @@ func TestGroupWarnings(t *testing.T) {
 	checkAccounting(t, []accountingCase{
 		{file: "default-reset", warning: DefaultReset},
 		{file: "default-reset", variant: "earliest", edits: expire(consume, consume+" reset=earliest")},
-		{file: "default-reset", variant: "latest", edits: expire(consume, consume+" reset=latest"), loss: "5 records of west/refunds-0 skipped"},
+		{file: "default-reset", variant: "latest",
+			edits: expire(consume, consume+" reset=latest"), loss: "5 records of west/refunds-0 skipped"},
 		{file: "default-reset", variant: "nothing unread", edits: expire("produce west-app west/refunds-0 5\n", "")},
 		{file: "weekend-read-twice", warning: MemberRejoined},
 		{file: "weekend-read-twice", variant: "leaves when east is back",

@@ -90,10 +90,15 @@ func (t *Timeline) forgetRequest(c id.Cluster) {
 	}
 }
 
-// insert adds a step at index i, and derives the timeline from scratch.
+// insert adds a step at index i. If a later step has been applied already, it derives the timeline from scratch.
 func (t *Timeline) insert(i int, s step) {
-	*t = Timeline{steps: slices.Concat(t.steps[:i], []step{s}, t.steps[i:])}
-	for _, next := range t.steps {
+	steps := slices.Concat(t.steps[:i], []step{s}, t.steps[i:])
+	if slices.ContainsFunc(t.steps[i:], func(later step) bool { return later.kind != requested }) {
+		*t, i = Timeline{steps: steps}, 0
+	} else {
+		*t = Timeline{steps, slices.Clone(t.terms), slices.Clone(t.candidates), slices.Clone(t.mirrors)}
+	}
+	for _, next := range steps[i:] {
 		t.apply(next)
 	}
 }

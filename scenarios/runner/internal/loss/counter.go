@@ -76,15 +76,19 @@ func (k Counter) eachLoss(report *checkers.LossReport, visit func(x checkers.Los
 	}
 }
 
-// LeftBehind names the topics of e that were written to and never mirrored, on a cluster that other topics have failed over from. It
-// leaves out a partition that has a loss, because e counts that.
+// LeftBehind names the topics of e that were never mirrored, on a cluster that other topics have failed over from. It leaves out an
+// empty topic that a mirror has, and a topic with a loss, because e counts that.
 func (k Counter) LeftBehind(e format.NoLoss) (topics []string) {
-	names := k.Run.Layout().Names
+	names, counted := k.Run.Layout().Names, map[string]bool{}
 	for _, report := range k.Reports(e) {
-		if c := k.Run.Ledger().ForgottenOn(report.Partition); c != ledger.NoCluster && report.Promised > 0 && len(report.Owed) == 0 {
-			topics = append(topics, names.Cluster(c)+"/"+names.Topic(report.Partition.Topic))
+		c, inMirror := k.Run.Ledger().ForgottenOn(report.Partition)
+		if c == ledger.NoCluster || inMirror && report.Promised == 0 {
+			continue
 		}
+		topic := names.Cluster(c) + "/" + names.Topic(report.Partition.Topic)
+		topics = append(topics, topic)
+		counted[topic] = counted[topic] || len(report.Owed) > 0
 	}
 	slices.Sort(topics)
-	return slices.Compact(topics)
+	return slices.DeleteFunc(slices.Compact(topics), func(topic string) bool { return counted[topic] })
 }
