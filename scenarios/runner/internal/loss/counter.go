@@ -77,35 +77,19 @@ func (k Counter) eachLoss(report *checkers.LossReport, visit func(x checkers.Los
 	}
 }
 
-// LeftBehind names the topics of e whose acknowledged records are on a cluster that only other topics have failed over from, and of
-// which no record was ever mirrored.
+// LeftBehind names the topics of e that were never mirrored, on a cluster that other topics have failed over from. It leaves out an
+// empty topic that a mirror has, and a topic with a loss, because e counts that.
 func (k Counter) LeftBehind(e format.NoLoss) (topics []string) {
-	l := k.Run.Ledger()
-	abandoned, mirrored := map[id.Cluster]bool{}, map[id.Topic]bool{}
-	for _, pt := range l.Parts {
-		for _, f := range pt.Loss.Failovers {
-			abandoned[f.Source] = true
-		}
-		mirrored[pt.ID.Topic] = mirrored[pt.ID.Topic] || len(pt.Loss.Failovers) > 0 || hasCopy(l, pt)
-	}
+	names, counted := k.Run.Layout().Names, map[string]bool{}
 	for _, report := range k.Reports(e) {
-		p := report.Partition
-		for _, x := range l.Account(p) {
-			if log := l.StandingLog(l.Seek(p), x.On); abandoned[x.On] && !mirrored[p.Topic] && log != nil && x.Offset >= log.Start {
-				topics = append(topics, k.Run.Layout().Names.Cluster(x.On)+"/"+k.Run.Layout().Names.Topic(p.Topic))
-			}
+		c, inMirror := k.Run.Ledger().ForgottenOn(report.Partition)
+		if c == ledger.NoCluster || inMirror && report.Promised == 0 {
+			continue
 		}
+		topic := names.Cluster(c) + "/" + names.Topic(report.Partition.Topic)
+		topics = append(topics, topic)
+		counted[topic] = counted[topic] || len(report.Owed) > 0
 	}
 	slices.Sort(topics)
-	return slices.Compact(topics)
-}
-
-// hasCopy reports whether a mirror of the partition has a log that is not empty.
-func hasCopy(l *ledger.Ledger, pt *ledger.Part) bool {
-	for c, cp := range pt.In {
-		if log := l.StandingLog(pt, id.Cluster(c)); cp.Mirrored && log != nil && log.End > 0 {
-			return true
-		}
-	}
-	return false
+	return slices.DeleteFunc(slices.Compact(topics), func(topic string) bool { return counted[topic] })
 }

@@ -20,6 +20,8 @@ const (
 	PartitionFailed  = "partition-failed"
 	OffsetsReused    = "offsets-reused"
 	AmbiguousName    = "ambiguous-name"
+	DefaultReset     = "default-reset"
+	MemberRejoined   = "member-rejoined"
 )
 
 // InjectedFaults is the text of the warning about all injected faults together.
