@@ -35,6 +35,9 @@ func withoutMirroring(sends []node.Send) {
 			res.Offset = 0
 		case *wire.OffsetFetchResponse:
 			res.Version, res.CoordinatorEpoch = 0, 0
+			for i := range res.Offsets {
+				res.Offsets[i].Version = 0
+			}
 		}
 	}
 }

@@ -58,19 +58,41 @@ func (c *Coordinator) Commit(from id.Node, req *wire.OffsetCommitRequest, r *rep
 		CreatedAt: t.CreatedAt, Synced: cmp.Or(req.Synced, newest.synced(env))}}, to, r, env)
 }
 
-// Fetch answers what a group has committed of a partition, below the high watermark. Its member reads the partition from there on.
+// Fetch answers what a group has committed of one partition or of all, below the high watermark. Its member reads the partition from
+// there on.
 func (c *Coordinator) Fetch(from id.Node, req *wire.OffsetFetchRequest, env *replica.Env) {
 	res := &wire.OffsetFetchResponse{Group: req.Group, Partition: req.Partition, Offset: -1, Epoch: -1, Correlation: req.Correlation}
 	s, code := c.route(req.Group, env)
 	if res.Code = code; code == wire.OK {
 		g := s.find(req.Group)
-		g.reading(req.Member, req.Partition, env)
-		stored := &g.of(req.Partition).stored
-		res.Version = stored.version
 		res.CoordinatorEpoch = env.Image.Partition(s.Partition).LeaderEpoch
-		if stored.lives(env) {
-			res.Offset, res.Epoch = stored.record.Offset, stored.record.Epoch
+		if req.All {
+			res.Offsets = g.fetchAll(env)
+		} else {
+			g.reading(req.Member, req.Partition, env)
+			o := g.of(req.Partition).fetch(env)
+			res.Offset, res.Epoch, res.Version = o.Offset, o.Epoch, o.Version
 		}
 	}
 	env.Out.Send(from, res)
+}
+
+// fetchAll returns the offsets that the group has.
+func (g *group) fetchAll(env *replica.Env) (list []wire.CommittedOffset) {
+	for i := range g.offsets {
+		if o := g.offsets[i].fetch(env); o.Offset >= 0 {
+			list = append(list, o)
+		}
+	}
+	return list
+}
+
+// fetch returns what is committed below the high watermark. Offset and epoch are -1 if nothing is.
+func (o *offset) fetch(env *replica.Env) wire.CommittedOffset {
+	stored := &o.stored
+	res := wire.CommittedOffset{Partition: o.partition, Offset: -1, Epoch: -1, Version: stored.version}
+	if stored.lives(env) {
+		res.Offset, res.Epoch = stored.record.Offset, stored.record.Epoch
+	}
+	return res
 }

@@ -87,6 +87,7 @@ type OffsetFetchRequest struct {
 	Group       record.Group
 	Member      uint32
 	Partition   id.Partition
+	All         bool // every partition that has an offset, in place of Partition
 	Correlation uint32
 }
 
@@ -101,6 +102,16 @@ type OffsetFetchResponse struct {
 	Correlation uint32
 
 	CoordinatorEpoch int32 // with Version, it orders the responses of different coordinators
+
+	Offsets []CommittedOffset // for a request with All, in place of Offset, Epoch and Version; ordered by partition
+}
+
+// CommittedOffset is a group's offset of one partition. Its fields are those of OffsetFetchResponse.
+type CommittedOffset struct {
+	Partition id.Partition
+	Offset    int64
+	Epoch     int32
+	Version   int64
 }
 
 // ListGroupsRequest asks a broker which groups it coordinates.

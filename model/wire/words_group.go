@@ -45,11 +45,15 @@ func (b *OffsetCommitResponse) Words(dst []uint64) []uint64 {
 
 // Words of the message; see Body.
 func (b *OffsetFetchRequest) Words(dst []uint64) []uint64 {
-	return append(b.Group.Words(dst), uint64(b.Member), uint64(b.Partition.Word()))
+	return append(b.Group.Words(dst), uint64(b.Member), uint64(b.Partition.Word()), id.Bit64(b.All))
 }
 
 // Words of the message; see Body.
 func (b *OffsetFetchResponse) Words(dst []uint64) []uint64 {
+	dst = append(dst, uint64(len(b.Offsets)))
+	for _, o := range b.Offsets {
+		dst = append(dst, uint64(o.Partition.Word()), uint64(o.Offset), uint64(o.Epoch), uint64(o.Version))
+	}
 	return append(b.Group.Words(dst), uint64(b.Partition.Word()), uint64(b.Code), uint64(b.Offset), uint64(b.Epoch), uint64(b.Version),
 		uint64(b.CoordinatorEpoch))
 }

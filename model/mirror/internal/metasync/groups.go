@@ -1,6 +1,7 @@
 package metasync
 
 import (
+	"cmp"
 	"encoding/binary"
 	"slices"
 
@@ -18,7 +19,29 @@ type groupSync struct {
 	mirror  id.Mirror
 	source  id.Cluster
 	listing []listed
-	offsets []groupOffset
+	fetches []groupFetch
+	offsets []groupOffset // only appended to, so that their indexes stay
+	asked   []askedOffset // ordered by correlation
+}
+
+// groupFetch is a group whose offsets the source's coordinator has been asked for.
+type groupFetch struct {
+	group       record.Group
+	correlation uint32
+	topics      []syncedTopic // as they were then; never changed
+}
+
+// syncedTopic is a topic whose offsets are synced.
+type syncedTopic struct {
+	topic      id.Topic
+	partitions uint16
+	createdAt  int64 // where the metadata log here created it
+}
+
+// askedOffset is a request that was sent for the offset with that index.
+type askedOffset struct {
+	correlation uint32
+	index       int
 }
 
 // listed is a broker of the source that has been asked for its groups.
@@ -45,17 +68,17 @@ type groupOffset struct {
 type syncStage uint8
 
 const (
-	committedThere syncStage = iota // the source's coordinator: what is committed
-	committedHere                   // the coordinator here: what is committed, so that nothing else is replaced (D32)
-	bounding                        // the partition's leader here: the bounded offset
-	committing                      // the coordinator here: the commit
+	finished      syncStage = iota // nothing: it is committed, or left to the next pass
+	committedHere                  // the coordinator here: what is committed, so that nothing else is replaced (D32)
+	bounding                       // the partition's leader here: the bounded offset
+	committing                     // the coordinator here: the commit
 )
 
 // syncGroups begins a pass for x, in the place of the last one.
 func (m *Syncer) syncGroups(x id.Mirror, env Env) {
 	m.syncs = slices.DeleteFunc(m.syncs, func(s *groupSync) bool { return s.mirror == x })
 	r := env.Image.Mirror(x)
-	if env.Image.GroupTopic == nil || len(m.syncedPartitions(x, env)) == 0 {
+	if env.Image.GroupTopic == nil || len(syncedTopics(x, env)) == 0 {
 		return
 	}
 	s := &groupSync{mirror: x, source: r.Source}
@@ -67,12 +90,11 @@ func (m *Syncer) syncGroups(x id.Mirror, env Env) {
 	m.syncs = append(m.syncs, s)
 }
 
-// syncedPartitions are those of the topics of mirror x whose desired state has their offsets synchronised.
-func (m *Syncer) syncedPartitions(x id.Mirror, env Env) (list []id.Partition) {
+// syncedTopics returns the topics of mirror x whose desired state has their offsets synchronised.
+func syncedTopics(x id.Mirror, env Env) (list []syncedTopic) {
 	for i := range env.Image.Topics {
-		t := &env.Image.Topics[i]
-		for n := uint16(0); n < t.Partitions && t.Mirror == x && syncsOffsets(t.Desired, env.Config); n++ {
-			list = append(list, id.Partition{Topic: t.Topic, Index: n})
+		if t := &env.Image.Topics[i]; t.Partitions > 0 && t.Mirror == x && syncsOffsets(t.Desired, env.Config) {
+			list = append(list, syncedTopic{topic: t.Topic, partitions: t.Partitions, createdAt: t.CreatedAt})
 		}
 	}
 	return list
@@ -87,57 +109,49 @@ func (m *Syncer) Listed(from id.Node, res *wire.ListGroupsResponse, env Env) {
 			continue
 		}
 		s.listing[i].correlation = 0
-		r := env.Image.Mirror(s.mirror)
+		r, topics := env.Image.Mirror(s.mirror), syncedTopics(s.mirror, env)
 		for _, g := range res.Groups {
-			if r == nil || !metadata.IncludesGroup(r, g.Name) || s.has(g) {
+			if r == nil || len(topics) == 0 || !metadata.IncludesGroup(r, g.Name) || s.has(g) {
 				continue
 			}
-			for _, p := range m.syncedPartitions(s.mirror, env) {
-				correlation := env.NextCorrelation()
-				s.offsets = append(s.offsets, groupOffset{group: g, partition: p, correlation: correlation, expected: wire.AnyVersion,
-					createdAt: env.Image.Topic(p.Topic).CreatedAt})
-				env.Out.Send(from, &wire.OffsetFetchRequest{Group: g, Partition: p, Correlation: correlation})
-			}
+			correlation := env.NextCorrelation()
+			s.fetches = append(s.fetches, groupFetch{group: g, correlation: correlation, topics: topics})
+			env.Out.Send(from, &wire.OffsetFetchRequest{Group: g, All: true, Correlation: correlation})
 		}
 	}
 }
 
+// has reports whether the pass is working on group g.
 func (s *groupSync) has(g record.Group) bool {
-	return slices.ContainsFunc(s.offsets, func(o groupOffset) bool { return o.group.Client == g.Client })
+	return slices.ContainsFunc(s.fetches, func(f groupFetch) bool { return f.group.Client == g.Client }) ||
+		slices.ContainsFunc(s.offsets, func(o groupOffset) bool { return o.group.Client == g.Client && o.stage != finished })
 }
 
 // syncing finds the pass and the offset that wait, at that stage, for the answer with that correlation.
 func (m *Syncer) syncing(stage syncStage, correlation uint32) (*groupSync, int) {
 	for _, s := range m.syncs {
-		for i := range s.offsets {
-			if o := &s.offsets[i]; o.correlation == correlation && o.stage == stage {
-				return s, i
-			}
+		at, found := slices.BinarySearchFunc(s.asked, correlation, func(a askedOffset, c uint32) int { return cmp.Compare(a.correlation, c) })
+		if !found {
+			continue
+		}
+		if i := s.asked[at].index; s.offsets[i].correlation == correlation && s.offsets[i].stage == stage {
+			return s, i
 		}
 	}
 	return nil, 0
 }
 
-func (s *groupSync) drop(i int) { s.offsets = slices.Delete(s.offsets, i, i+1) }
+func (s *groupSync) drop(i int) { s.offsets[i].stage = finished }
 
-// OffsetFetched takes what a group has committed: at the source, or here. Where nothing is, there is nothing to write.
+// OffsetFetched takes what a group has committed: at the source, or here.
 func (m *Syncer) OffsetFetched(res *wire.OffsetFetchResponse, env Env) {
-	if s, i := m.syncing(committedThere, res.Correlation); s != nil {
-		if res.Code != wire.OK || res.Offset < 0 {
-			s.drop(i)
+	for _, s := range m.syncs {
+		if i := slices.IndexFunc(s.fetches, func(f groupFetch) bool { return f.correlation == res.Correlation }); i >= 0 {
+			f := s.fetches[i]
+			s.fetches = slices.Delete(s.fetches, i, i+1)
+			m.copyOffsets(s, f, res, env)
 			return
 		}
-		o := &s.offsets[i]
-		o.offset, o.epoch = res.Offset, res.Epoch
-		if env.Config.VersionsSync() {
-			o.version = record.SourceVersion{Cluster: s.source, Epoch: res.CoordinatorEpoch, Offset: res.Version}
-		}
-		if env.Config.OffsetsAfterStop() == protocol.SyncFenced {
-			m.askOffset(s, i, committedHere, env)
-			return
-		}
-		m.askOffset(s, i, bounding, env)
-		return
 	}
 	if s, i := m.syncing(committedHere, res.Correlation); s != nil {
 		if res.Code != wire.OK {
@@ -149,12 +163,34 @@ func (m *Syncer) OffsetFetched(res *wire.OffsetFetchResponse, env Env) {
 	}
 }
 
+// copyOffsets begins to copy each offset of the source's response that belongs to a synced partition. An error comes with no offsets.
+func (m *Syncer) copyOffsets(s *groupSync, f groupFetch, res *wire.OffsetFetchResponse, env Env) {
+	first := bounding
+	if env.Config.OffsetsAfterStop() == protocol.SyncFenced {
+		first = committedHere
+	}
+	for _, c := range res.Offsets {
+		t := slices.IndexFunc(f.topics, func(t syncedTopic) bool { return t.topic == c.Partition.Topic })
+		if t < 0 || c.Partition.Index >= f.topics[t].partitions {
+			continue
+		}
+		o := groupOffset{group: f.group, partition: c.Partition, offset: c.Offset, epoch: c.Epoch, expected: wire.AnyVersion,
+			createdAt: f.topics[t].createdAt}
+		if env.Config.VersionsSync() {
+			o.version = record.SourceVersion{Cluster: s.source, Epoch: res.CoordinatorEpoch, Offset: c.Version}
+		}
+		s.offsets = append(s.offsets, o)
+		m.askOffset(s, len(s.offsets)-1, first, env)
+	}
+}
+
 // askOffset sends the request of the next stage of an offset; where nobody is there to be asked the offset is left to the next
 // pass.
 func (m *Syncer) askOffset(s *groupSync, i int, stage syncStage, env Env) {
 	correlation := env.NextCorrelation()
 	o := &s.offsets[i]
 	o.stage, o.correlation = stage, correlation
+	s.asked = append(s.asked, askedOffset{correlation, i})
 	to, body := env.Image.GroupCoordinator(o.group), wire.Body(nil)
 	switch stage {
 	case committedHere:
@@ -215,23 +251,33 @@ func (m *Syncer) OffsetCommitted(res *wire.OffsetCommitResponse) {
 func (s *groupSync) clone() *groupSync {
 	c := *s
 	c.listing, c.offsets = slices.Clone(s.listing), slices.Clone(s.offsets)
+	c.fetches, c.asked = slices.Clone(s.fetches), slices.Clone(s.asked)
 	return &c
 }
 
 // appendState appends what the pass waits for, without correlations.
 func (s *groupSync) appendState(dst []byte) []byte {
-	dst = append(dst, byte(s.mirror), byte(s.source), byte(len(s.offsets)))
+	dst = append(dst, byte(s.mirror), byte(s.source), byte(len(s.fetches)))
 	for _, l := range s.listing {
 		dst = append(dst, byte(l.broker), id.Bit(l.correlation != 0))
 	}
+	for _, f := range s.fetches {
+		dst = binary.AppendUvarint(append(dst, byte(f.group.Client)), uint64(len(f.topics)))
+		for _, t := range f.topics {
+			dst = binary.AppendVarint(binary.AppendUvarint(dst, uint64(t.topic)<<16|uint64(t.partitions)), t.createdAt)
+		}
+	}
 	for i := range s.offsets {
 		o := &s.offsets[i]
-		dst = append(dst, byte(o.group.Client), byte(o.stage))
+		if o.stage == finished {
+			continue
+		}
+		dst = append(dst, byte(o.stage), byte(o.group.Client))
 		for _, w := range [...]uint64{uint64(o.partition.Word())<<32 | uint64(uint32(o.epoch)), uint64(o.offset), uint64(o.expected),
 			uint64(o.createdAt), uint64(o.token)} {
 			dst = binary.LittleEndian.AppendUint64(dst, w)
 		}
 		dst = appendVersion(dst, o.version)
 	}
-	return dst
+	return append(dst, byte(finished))
 }
