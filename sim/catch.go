@@ -52,7 +52,10 @@ func (c *catch) print(h *lanes) {
 }
 
 // Catch has c wait. A message counts when it is sent on a link that is up to a node that is up.
-func (w *World) Catch(c Catch) { w.catches = append(w.catches, catch{Catch: c, left: c.Nth}) }
+func (w *World) Catch(c Catch) {
+	w.resumePolls()
+	w.catches = append(w.catches, catch{Catch: c, left: c.Nth})
+}
 
 // WhenCaught calls then for each message caught by the Catch that was just added. then must not change the world.
 func (w *World) WhenCaught(then func(*World)) { w.catches[len(w.catches)-1].then = then }

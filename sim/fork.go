@@ -25,6 +25,7 @@ func (w *World) Fork(c choice.Chooser) *World {
 	f.queue, f.near = roomy(w.queue), roomy(w.near)
 	f.messages = roomy(w.messages)
 	f.timers.slots = slices.Clone(w.timers.slots)
+	f.polls = w.polls.clone()
 	f.nodes = slices.Clone(w.nodes)
 	for i := range f.nodes {
 		f.nodes[i].backlog = slices.Clone(w.nodes[i].backlog)

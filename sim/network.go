@@ -52,9 +52,10 @@ type message struct {
 	sent, at id.Duration
 	seq      uint64 // of its entry in the queue; 0: the slot is free
 	from, to id.Node
-	held     bool  // it has arrived, and its receiver has not handled it yet
-	copy     bool  // the network has duplicated it
-	next     int32 // the next free slot
+	held     bool   // it has arrived, and its receiver has not handled it yet
+	copy     bool   // the network has duplicated it
+	next     int32  // the next free slot
+	poll     uint32 // polls.current when it was sent
 	print    part
 	asked    wire.Asked // with a quantum; the zero value if it has none
 }
@@ -63,6 +64,7 @@ type message struct {
 // n is down.
 func (w *World) Inject(n id.Node, b wire.Body) {
 	if w.nodes[n].alive {
+		w.resumePolls()
 		w.put(id.None, n, b, w.now)
 	}
 }
@@ -200,7 +202,7 @@ func (w *World) put(from, to id.Node, b wire.Body, at id.Duration) *message {
 	w.seq++
 	m := &w.messages[slot]
 	m.body, m.at, m.seq, m.from, m.to, m.held, m.print.known = b, at, w.messageSeq(from, to), from, to, false, false
-	m.sent, m.copy = w.now, false
+	m.sent, m.copy, m.poll = w.now, false, w.polls.current
 	if m.asked = (wire.Asked{}); w.quantum > 0 {
 		m.asked, _ = wire.AskedOf(b)
 	}
@@ -231,7 +233,7 @@ func (w *World) takeMessage(e entry) bool {
 		return false
 	}
 	m := &w.messages[e.slot]
-	to, in, cut := m.to, m.arrive(), w.cut(m)
+	to, in, cut, poll := m.to, m.arrive(), w.cut(m), m.poll
 	if !cut && w.nodes[to].hinders() {
 		m.held = true
 		w.hold(to, held{Deliver, e.slot, e.seq, e.at})
@@ -244,7 +246,11 @@ func (w *World) takeMessage(e entry) bool {
 	}
 	w.ended(m, e.at, "")
 	w.drop(e.slot)
-	w.happen(e.at, to, in)
+	if poll != 0 {
+		w.deliverAndRecord(poll-1, e.at, to, in)
+	} else {
+		w.happen(e.at, to, in)
+	}
 	return true
 }
 

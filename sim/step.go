@@ -3,6 +3,7 @@ package sim
 import (
 	"math"
 	"slices"
+	"strconv"
 
 	"mirrorsim/model/assert"
 	"mirrorsim/model/event"
@@ -14,6 +15,9 @@ import (
 
 // maxResumes bounds how often one input may be resumed: more means that a node yields for ever.
 const maxResumes = 1000
+
+// resumesPerPartition is added to that for each partition of the node, because one input may take all of them through some points.
+const resumesPerPartition = 16
 
 // Next lets the next thing happen, in calm order: earliest, then oldest. It answers false when nothing is left to happen
 // or an assertion has ended the run.
@@ -63,8 +67,8 @@ func (w *World) input(n id.Node, in node.Input) {
 	was := w.busy // a restart at a point boots inside another node's step
 	w.busy = true
 	for i := 0; w.feed(n, in); i++ {
-		if i == maxResumes {
-			w.fail(n, "an input is resumed at most 1000 times")
+		if limit := maxResumes + resumesPerPartition*len(w.nodes[n].disk.Partitions); i >= limit {
+			w.fail(n, "an input is resumed at most "+strconv.Itoa(limit)+" times")
 			break
 		}
 		in = node.Input{Resume: true, From: id.None}

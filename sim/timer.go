@@ -91,6 +91,12 @@ func (w *World) setTimer(n id.Node, op *node.TimerOp) {
 	w.seq++
 	t.long = after > shortWait
 	t.armed, t.at, t.seq = true, w.tick(w.now+after), w.timerSeq(t)
+	w.queueInTime(s)
+}
+
+// queueInTime gives an armed timer an entry of the queue, unless it has one that is not too late.
+func (w *World) queueInTime(s uint32) {
+	t := &w.timers.slots[s]
 	if t.queuedSeq != 0 && t.queuedAt <= t.at {
 		return
 	}
@@ -137,7 +143,14 @@ func (w *World) takeTimer(e entry) bool {
 		w.hold(t.node, held{Fire, e.slot, t.seq, e.at})
 		return false
 	}
-	w.happen(e.at, t.node, t.fire())
+	switch {
+	case !w.polls.on:
+		w.happen(e.at, t.node, t.fire())
+	case w.skipRounds(e):
+		return false
+	default:
+		w.fireAndRecord(e)
+	}
 	return true
 }
 

@@ -65,6 +65,7 @@ type World struct {
 	messages    []message
 	free        int32 // the first free slot of messages, -1 if none
 	timers      timers
+	polls       polls
 	nodes       []member
 	links       []link // by sender and receiver; shared by forks until one side sets a link
 	linksShared bool
@@ -230,6 +231,9 @@ func (w *World) observe(n id.Node, e *event.Event) {
 	}
 	w.events++
 	w.hash = e.Mix(w.hash)
+	if w.polls.on {
+		w.resumePollsFor(e)
+	}
 	if w.monitor == nil {
 		return
 	}

@@ -32,7 +32,8 @@ type Execution struct {
 
 	epochNames map[format.TP]map[int64]int64 // bound so far by expectations and waits
 
-	quietHint uint // where isQuiet resumes its search; no result depends on it
+	skipsPolls bool // rounds of idle fetches are skipped
+	quietHint  uint // where isQuiet resumes its search; no result depends on it
 
 	FaultsEnd bool // faults that have not fallen yet never do
 }
@@ -109,7 +110,7 @@ func (r *Execution) Turn() bool {
 	if !r.Waiting() {
 		return false
 	}
-	if !r.Elapse(r.At.Limit) {
+	if !r.elapseInWait() {
 		r.GiveUp()
 	}
 	if r.watch().waiting.state != record.Unknown && r.At.Phase != Finished {

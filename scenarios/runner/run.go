@@ -53,6 +53,7 @@ type Options struct {
 	Tap sim.Tap
 
 	neverSkip bool // simulate idle time too; for the test that skipping changes nothing
+	asIfLarge bool // skip idle polls however few partitions there are; for the same test
 }
 
 // Result is what a run came to.
@@ -195,6 +196,7 @@ func (r *Execution) Boot() error {
 		Quantum: r.Settings.TimerQuantum, Lead: r.Settings.TimerLead})
 	w.calls = calls.New(len(r.boots)) // requests in the past belong to no step
 	r.World.SetHost(r)
+	r.skipsPolls = r.maySkipPolls()
 	r.shiftTimers()
 	if disks == nil && !r.Lean {
 		live.Declare(handle{r})

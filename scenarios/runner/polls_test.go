@@ -1,0 +1,87 @@
+package runner
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+	"pgregory.net/rapid"
+
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/sim/choice"
+)
+
+// withShortWait is withLongWait with a wait that only the polls skip.
+func withShortWait(t *rapid.T) (*format.Scenario, Options) {
+	s, o := withLongWait(t)
+	for i := range s.Steps {
+		if wait, ok := s.Steps[i].Do.(*format.Wait); ok && s.Steps[i].Line == 0 {
+			wait.For /= 11
+		}
+	}
+	return s, o
+}
+
+func TestSkippingPollsChangesNoVerdict(t *testing.T) {
+	var simulated, left uint64
+	rapid.Check(t, func(t *rapid.T) {
+		s, o := withShortWait(t)
+		whole := mustRun(t, s, o)
+		o.asIfLarge = true
+		skipped := mustRun(t, s, o)
+		if diff := cmp.Diff(conclusion(whole), conclusion(skipped)); diff != "" {
+			t.Fatalf("(-simulated +skipped):\n%s\n%v", diff, s)
+		}
+		simulated, left = simulated+whole.Events, left+skipped.Events
+	})
+	if 2*left > simulated {
+		t.Errorf("%d of %d events are left", left, simulated)
+	}
+}
+
+func TestSeededRunsWithSkippedPollsReplayExactly(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		s, o := withShortWait(t)
+		o.asIfLarge = true
+		first := mustRun(t, s, o.WithSeed(rapid.Uint64().Draw(t, "seed")))
+		o = o.WithSeed(0)
+		o.Choices = choice.Replay(first.Deviations, nil)
+		if replayed := mustRun(t, s, o); replayed.Hash != first.Hash {
+			t.Fatalf("hashes %x and %x replayed, of\n%v", first.Hash, replayed.Hash, s)
+		}
+	})
+}
+
+// Records are written at all phases of the mirror's poll. Then a follower crashes, and leaves the ISR.
+func TestSkippedPollsKeepTheTimeOfEveryOtherEvent(t *testing.T) {
+	text := "scenario idle\nprotocol hardened\nsetting latency-between=150ms\ncluster A brokers=3\ncluster B brokers=1\n" +
+		"topic t on A partitions=1 replicas=3\nclient p producer on A\nmirror m from A to B\nstart t in m\n"
+	for i := range 8 {
+		text += fmt.Sprintf("wait %dms\nproduce p A/t-0 1\n", 20_000+100*i)
+	}
+	s, err := format.Parse(t.Name(), []byte(text+"wait 17s\nfault crash follower A/t-0\nwait 1m\n"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	history := func(large bool) (times map[event.Kind][]id.Duration, polls int) {
+		times = map[event.Kind][]id.Duration{}
+		_, err := Run(s, Options{asIfLarge: large, Listen: func(e *event.Event) {
+			if e.Kind == event.FetchAnswered || e.Kind == event.MirrorFetched {
+				polls++
+			} else {
+				times[e.Kind] = append(times[e.Kind], e.At)
+			}
+		}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		return times, polls
+	}
+	want, all := history(false)
+	got, left := history(true)
+	if diff := cmp.Diff(want, got); diff != "" || 2*left > all {
+		t.Errorf("%d of %d polls are left; times (-simulated +skipped):\n%s", left, all, diff)
+	}
+}
