@@ -54,6 +54,7 @@ type Broker struct {
 	lent       replica.Env
 
 	replicas    []*replica.Replica // ordered by partition
+	keys        sorted.Keys        // of replicas
 	coordinator coordinator.Coordinator
 	mirror      mirror.Manager
 	transaction txn.Coordinator
@@ -75,7 +76,8 @@ func Boot(spec *Spec) node.Boot {
 		b := &Broker{self: self, spec: spec, disk: d, controller: id.None, sequence: first}
 		env := b.env(out)
 		for _, files := range d.Partitions {
-			b.replicas = append(b.replicas, replica.Open(files, env))
+			r := replica.Open(files, env)
+			b.replicas, b.keys = append(b.replicas, r), append(b.keys, r.ID())
 		}
 		b.fetchMetadata(out)
 		b.mirror.Start(first, env)
@@ -258,19 +260,15 @@ func (b *Broker) isState(p id.Partition) bool {
 
 // find is the replica of p here, nil if there is none.
 func (b *Broker) find(p id.Partition) *replica.Replica {
-	if i, ok := b.search(p); ok {
+	if i, ok := b.keys.Search(p); ok {
 		return b.replicas[i]
 	}
 	return nil
 }
 
-func (b *Broker) search(p id.Partition) (int, bool) {
-	return sorted.Search(b.replicas, p, func(r **replica.Replica) id.Partition { return (*r).ID() })
-}
-
 // create is the replica of p here, made empty if there is none.
 func (b *Broker) create(p id.Partition, env *replica.Env) *replica.Replica {
-	i, ok := b.search(p)
+	i, ok := b.keys.Search(p)
 	if ok {
 		return b.replicas[i]
 	}
@@ -279,7 +277,7 @@ func (b *Broker) create(p id.Partition, env *replica.Env) *replica.Replica {
 	r := replica.Open(files, env)
 	b.replicas = append(b.replicas, nil)
 	copy(b.replicas[i+1:], b.replicas[i:])
-	b.replicas[i] = r
+	b.replicas[i], b.keys = r, b.keys.With(i, p)
 	return r
 }
 

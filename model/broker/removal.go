@@ -56,8 +56,8 @@ func (b *Broker) deleteReplica(r *replica.Replica, env *replica.Env) {
 	b.mirror.Lost(r.ID(), env)
 	r.Close(env)
 	b.after(r, env)
-	i, _ := b.search(r.ID())
-	b.replicas = append(b.replicas[:i], b.replicas[i+1:]...)
+	i, _ := b.keys.Search(r.ID())
+	b.replicas, b.keys = append(b.replicas[:i], b.replicas[i+1:]...), b.keys.Without(i)
 	b.disk.Remove(r.ID())
 }
 

@@ -29,6 +29,7 @@ const (
 // Manager drives the mirrored partitions that its broker leads.
 type Manager struct {
 	partitions []*partition   // ordered by id
+	keys       sorted.Keys    // of partitions
 	hosts      host.Hosts     // instead of partitions; see hosted.go
 	yielded    []id.Partition // in the order in which they reached a failpoint
 	gathers    []*gather      // ordered by slot
@@ -70,8 +71,8 @@ func (m *Manager) add(r *replica.Replica, t *metadata.Topic, env *replica.Env) {
 		store:   stateStore{wait: wait{timer: TimerBehind}},
 		offsets: offsetLowering{due: true}, // the previous leader may have truncated and then crashed
 	}
-	i, _ := m.search(p.id)
-	m.partitions = slices.Insert(m.partitions, i, p)
+	i, _ := m.keys.Search(p.id)
+	m.partitions, m.keys = slices.Insert(m.partitions, i, p), m.keys.With(i, p.id)
 	leader{p, env, m}.start(&stateRead{})
 }
 
@@ -90,7 +91,9 @@ func (m *Manager) remove(l leader) {
 	for _, kind := range [...]uint8{TimerRetry, TimerFailure, TimerEpoch, TimerBehind} {
 		l.Out.Cancel(l.timer(kind))
 	}
-	m.partitions = slices.DeleteFunc(m.partitions, func(p *partition) bool { return p == l.partition })
+	if i := slices.Index(m.partitions, l.partition); i >= 0 {
+		m.partitions, m.keys = slices.Delete(m.partitions, i, i+1), m.keys.Without(i)
+	}
 }
 
 // Intent reports a new desired state for the topic of r, which this broker leads.
@@ -212,12 +215,8 @@ func (m *Manager) leader(x id.Partition, env *replica.Env) (leader, bool) {
 	return leader{p, env, m}, p != nil
 }
 
-func (m *Manager) search(x id.Partition) (int, bool) {
-	return sorted.Search(m.partitions, x, func(p **partition) id.Partition { return (*p).id })
-}
-
 func (m *Manager) find(x id.Partition) *partition {
-	if i, ok := m.search(x); ok {
+	if i, ok := m.keys.Search(x); ok {
 		return m.partitions[i]
 	}
 	return nil

@@ -32,7 +32,7 @@ func TestStateTellsFieldsApart(t *testing.T) {
 		g := &gather{request: &wire.LastMirroredPositionRequest{}, reads: make([]read, 1), asks: make([]ask, 1)}
 		return &Manager{gathers: []*gather{g}}
 	}, state, ".sequence", ".yielded", ".gathers.reads.correlation", ".gathers.asks.correlation", ".gathers.asks.answer.Topic",
-		".gathers.chain.asked", ".gathers.chain.loops"))
+		".gathers.chain.asked", ".gathers.chain.loops", ".keys")) // keys only repeats the ids of the partitions
 }
 
 func TestStateTellsActivitiesApart(t *testing.T) {
@@ -60,7 +60,7 @@ func TestStateTellsFailpointsApart(t *testing.T) {
 	for _, at := range []point.Point{point.StateStored, point.LogAligned} {
 		for _, order := range [][]id.Partition{{x, y}, {y, x}} {
 			w := wait{on: onFailpoint, failpoint: at}
-			m := &Manager{partitions: []*partition{{id: x, wait: w}, {id: y, wait: w}}, yielded: order}
+			m := &Manager{partitions: []*partition{{id: x, wait: w}, {id: y, wait: w}}, keys: []id.Partition{x, y}, yielded: order}
 			states[string(m.AppendState(nil))] = true
 		}
 	}

@@ -105,8 +105,8 @@ func (r *Execution) consume(step int, a *format.Consume) done {
 		command := &wire.ConsumeCommand{Cluster: c, Partition: p, ReadCommitted: a.ReadCommitted, Reset: resets[a.Reset]}
 		r.watchToChange().calls.Assign(calls.Assignment{Step: r.doing, Number: step, Client: r.Node[a.Client], Cluster: c, Partition: p})
 		r.World.Inject(r.Node[a.Client], command)
-		r.review.Assigned(a.Client, tp)
 	}
+	r.review.Assigned(a.Client, partitions...)
 	return atOnce
 }
 

@@ -61,7 +61,7 @@ func TestSkippedPollsKeepTheTimeOfEveryOtherEvent(t *testing.T) {
 	for i := range 8 {
 		text += fmt.Sprintf("wait %dms\nproduce p A/t-0 1\n", 20_000+100*i)
 	}
-	s, err := format.Parse(t.Name(), []byte(text+"wait 17s\nfault crash follower A/t-0\nwait 1m\n"))
+	s, err := format.Parse(t.Name(), []byte(text+"wait 17s\nfault crash a2\nwait 1m\n"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -68,10 +68,10 @@ type groupOffset struct {
 type syncStage uint8
 
 const (
-	finished      syncStage = iota // nothing: it is committed, or left to the next pass
-	committedHere                  // the coordinator here: what is committed, so that nothing else is replaced (D32)
+	committedHere syncStage = iota // the coordinator here: what is committed, so that nothing else is replaced (D32)
 	bounding                       // the partition's leader here: the bounded offset
 	committing                     // the coordinator here: the commit
+	finished                       // nothing: it is committed, or left to the next pass
 )
 
 // syncGroups begins a pass for x, in the place of the last one.

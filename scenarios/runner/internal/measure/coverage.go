@@ -141,7 +141,7 @@ func isPromoted(l *checkers.Ledger, c id.Cluster, p id.Partition) bool {
 }
 
 func (c *Covering) stop(l *checkers.Ledger, e *event.Event) {
-	if !c.FinishedStop && c.waiting.every(l, c.cluster[e.Node], e.Partition.Topic, isPromoted) {
+	if !c.FinishedStop && c.everyPartition(l, e, isPromoted) {
 		c.promoted, c.FinishedStop = c.cluster[e.Node], true
 	}
 }
@@ -150,9 +150,12 @@ func (c *Covering) failedBack(l *checkers.Ledger, e *event.Event) {
 	if c.FinishedFailback || !c.FinishedStop || c.promoted == c.cluster[e.Node] {
 		return
 	}
-	// Trying the event's partition first keeps the events of internal topics from moving the cursor through every slot.
-	if l.Seek(e.Partition) != nil && !isCaughtUp(l, c.cluster[e.Node], e.Partition) {
-		return
-	}
-	c.FinishedFailback = c.waiting.every(l, c.cluster[e.Node], e.Partition.Topic, isCaughtUp)
+	c.FinishedFailback = c.everyPartition(l, e, isCaughtUp)
+}
+
+// everyPartition reports whether so holds for all partitions of the event's topic, on its cluster. Trying the event's own partition first
+// keeps the events of other topics from moving the cursor through every slot.
+func (c *Covering) everyPartition(l *checkers.Ledger, e *event.Event, so func(*checkers.Ledger, id.Cluster, id.Partition) bool) bool {
+	on := c.cluster[e.Node]
+	return (l.Seek(e.Partition) == nil || so(l, on, e.Partition)) && c.waiting.every(l, on, e.Partition.Topic, so)
 }

@@ -15,10 +15,12 @@ type assignment struct {
 	partition format.TP
 }
 
-// Assigned records that the current step has given a partition to a consumer.
-func (r *Review) Assigned(client string, tp format.TP) {
-	if r != nil {
-		r.assigned = append(r.assigned, assignment{client, tp})
+// Assigned records that the current step has given partitions to a consumer.
+func (r *Review) Assigned(client string, partitions ...format.TP) {
+	if r != nil && len(partitions) > 0 {
+		for _, tp := range partitions {
+			r.assigned = append(r.assigned, assignment{client, tp})
+		}
 		r.consumed[client] = lastConsume{r.Sim().Now(), r.View().Read(client)}
 	}
 }

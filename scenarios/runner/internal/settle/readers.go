@@ -51,6 +51,9 @@ func (r *Readers) Observe(c id.Cluster, e *event.Event) {
 		}
 	case event.FetchAnswered:
 		fetch := typed.AsFetchAnswered(e)
+		if fetch.Fetcher != event.Consumer {
+			return
+		}
 		if x := r.find(Reader{fetch.To, c, fetch.Partition}); x != nil && x.position == fetch.FetchOffset {
 			x.settled = x.settled || fetch.Code == wire.OK && !fetch.Diverging
 		}

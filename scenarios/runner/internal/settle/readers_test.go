@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
@@ -20,7 +21,7 @@ func observe(r *Readers, events ...typed.Event) {
 }
 
 func TestAReaderSettlesWhenAFetchAtItsPositionIsAccepted(t *testing.T) {
-	at5, accepted := typed.ConsumerMoved{Position: 5}, typed.FetchAnswered{To: group, FetchOffset: 5}
+	at5, accepted := typed.ConsumerMoved{Position: 5}, typed.FetchAnswered{To: group, Fetcher: event.Consumer, FetchOffset: 5}
 	for _, c := range []struct {
 		name    string
 		events  []typed.Event
@@ -29,7 +30,8 @@ func TestAReaderSettlesWhenAFetchAtItsPositionIsAccepted(t *testing.T) {
 		{"no position", nil, false},
 		{"a position", []typed.Event{at5}, false},
 		{"an accepted fetch", []typed.Event{at5, accepted}, true},
-		{"a refused fetch", []typed.Event{at5, typed.FetchAnswered{To: group, FetchOffset: 5, Code: wire.OffsetOutOfRange}}, false},
+		{"a refused fetch", []typed.Event{at5,
+			typed.FetchAnswered{To: group, Fetcher: event.Consumer, FetchOffset: 5, Code: wire.OffsetOutOfRange}}, false},
 		{"a fetch at an earlier position", []typed.Event{typed.ConsumerMoved{Position: 9}, accepted}, false},
 		{"a reset", []typed.Event{at5, accepted, typed.ConsumerMoved{Position: 9}}, false},
 		{"a truncation below it", []typed.Event{at5, accepted, typed.Truncated{LogEnd: 4, LogEndBefore: 7}}, false},
