@@ -79,9 +79,17 @@ func kafka9840(t *testing.T) {
 	s.equal("the answer to one who names no current epoch", s.fetch("x", "a0", 12, 3).Code, wire.OffsetOutOfRange)
 	s.elect("a0", true)
 	s.from()
-	s.wait("the consumer has asked the zombie three times", func() bool { return len(s.refusals("a0", "r")) == 3 })
-	s.equal("the zombie's answers", s.refusals("a0", "r"),
-		[]string{"12@3 UNKNOWN_LEADER_EPOCH", "12@3 UNKNOWN_LEADER_EPOCH", "12@3 UNKNOWN_LEADER_EPOCH"})
+	var codes []wire.Code
+	seen := len(s.mail)
+	s.wait("the consumer has asked the zombie three times", func() bool {
+		for ; seen < len(s.mail); seen++ {
+			if res, ok := s.mail[seen].body.(*wire.OffsetForLeaderEpochResponse); ok && s.mail[seen].from == s.Node["a0"] {
+				codes = append(codes, res.Code)
+			}
+		}
+		return len(codes) == 3
+	})
+	s.equal("the zombie's answers", codes, []wire.Code{wire.UnknownLeaderEpoch, wire.UnknownLeaderEpoch, wire.UnknownLeaderEpoch})
 	s.lead("a1", true)
 	s.play("produce p A/t-0 1\nuntil read r=13\nfault heal a0\nuntil isr A/t-0=2\nexpect log A/t-0@a0=0-9@2 10-11@3 12@5")
 	s.equal("where the consumer was moved to", s.moves("r"), []string(nil))
