@@ -6,7 +6,7 @@ import (
 )
 
 func TestConsumerResetsAfterATruncationWithinOneLeaderEpoch(t *testing.T) {
-	r := runText(t, readFile(t, "testdata/groups/truncation-same-epoch.scn"))
+	r := runText(t, readFile(t, "testdata/truncation-same-epoch.scn"))
 	if violated := r.ViolatedProperties(); len(violated) > 0 {
 		t.Errorf("violated: %v", violated)
 	}
