@@ -84,10 +84,8 @@ func set(t *testing.T, v reflect.Value) {
 		*x = []*record.Batch{record.NewReset()}
 	case *LogTail:
 		x.Last = record.NewReset()
-	case *[]CommittedOffset:
-		*x = []CommittedOffset{{Offset: 1}}
-	case *[]EpochStart:
-		*x = []EpochStart{{Epoch: 1}}
+	case *[]EpochStart, *[]CommittedOffset:
+		v.Set(reflect.MakeSlice(v.Type(), 1, 1))
 	case *[]id.Partition:
 		*x = []id.Partition{{Topic: 3}}
 	case *[]id.Topic:

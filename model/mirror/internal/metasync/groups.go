@@ -130,7 +130,9 @@ func (s *groupSync) has(g record.Group) bool {
 // syncing finds the pass and the offset that wait, at that stage, for the answer with that correlation.
 func (m *Syncer) syncing(stage syncStage, correlation uint32) (*groupSync, int) {
 	for _, s := range m.syncs {
-		at, found := slices.BinarySearchFunc(s.asked, correlation, func(a askedOffset, c uint32) int { return cmp.Compare(a.correlation, c) })
+		at, found := slices.BinarySearchFunc(s.asked, correlation, func(a askedOffset, c uint32) int {
+			return cmp.Compare(a.correlation, c)
+		})
 		if !found {
 			continue
 		}
