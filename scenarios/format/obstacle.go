@@ -22,7 +22,7 @@ func (e *partitionError) Unwrap() error { return e.err }
 // alone: while the test is true, the condition is false. The result is nil if there is no such partition.
 func Obstacle(c Condition, v View) (remains func(View) bool) {
 	becomes, ok := c.(Becomes)
-	if !ok {
+	if _, whole := becomes.Expectation.(everyPartition); !ok || !whole {
 		return nil
 	}
 	var failure *partitionError
