@@ -63,7 +63,7 @@ func (l *Ledger) refoldTransactions(s *Shadow, from int, e *event.Event) {
 	s.cutTransactions(s.Log[from].Batch.Base)
 	for _, x := range s.Log[from:] {
 		b := x.Now
-		if b == nil && !x.Copied && x.Batch.Transactional && !x.Batch.IsData() && len(s.BatchesEndedBy(x.Batch)) == 0 {
+		if b == nil && !x.Copied && x.Batch.Transactional && !x.Batch.IsData() && !s.holdsOpenBatch(x.Batch) {
 			b = x.Batch // the marker has expired after all its records, so the transaction does not reopen
 		}
 		if b != nil && (b.Transactional || b.Control == record.MirrorPidReset) {
@@ -71,6 +71,15 @@ func (l *Ledger) refoldTransactions(s *Shadow, from int, e *event.Event) {
 		}
 	}
 	s.Reset = reset
+}
+
+// holdsOpenBatch reports whether the log still has a batch, below a marker, of the transaction that its producer has open.
+func (s *Shadow) holdsOpenBatch(marker *record.Batch) bool {
+	return slices.ContainsFunc(s.Open, func(open txn) bool {
+		return open.producer == marker.ProducerID && slices.ContainsFunc(s.Log, func(x Entry) bool {
+			return x.Now != nil && x.Now.ProducerID == open.producer && open.First <= x.Now.Last && x.Now.Base < marker.Base
+		})
+	})
 }
 
 // restored adds the entry of s at index i to the history. The cluster may have copied the gap without ever having had the batch.

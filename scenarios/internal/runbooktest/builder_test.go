@@ -33,7 +33,7 @@ type runbook struct {
 	failedOver   bool     // production has moved at least once
 	harm         string   // the harmful phase; "" if there is none
 	longestStay  hours    // 0 if it has no stay
-	allowable    string   // the category and partition of an allowance that covers the harm; "" if it has no single cause
+	allowable    string   // the category and topics of an allowance that covers the harm; "" if it has no single cause
 	except       string   // the allowances of each no-loss line
 	features     []string // the phases and variations that it has
 }

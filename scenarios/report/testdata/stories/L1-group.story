@@ -77,7 +77,7 @@ might skip the remaining records.
   | A/t-0  [100-109]@0  log start 100  leader a0 in epoch 0
   | B/t-0  [100-109]@0  log start 100  leader b0 in epoch 0
 
-18. consume g B/t-0
+18. consume g B/t-0 reset=earliest
 19. until read g=40
             g       joins its group on B, generation 1
             g       t-0 committed offset is 100@-1 on B

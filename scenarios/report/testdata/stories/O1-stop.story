@@ -64,7 +64,7 @@ Expected: The group skips none of the destination's new records. It resumes at 7
   | A/t-0  0-9@0  leader a0 in epoch 0
   | B/t-0  0-6@0 7:reset@1 8-11@1  leader b0 in epoch 1
 
-14. consume g B/t-0
+14. consume g B/t-0 reset=earliest
 15. until read g=14 within 1m or-go-on
             g       joins its group on B, generation 1
             g       t-0 committed offset is 7@0 on B
