@@ -35,8 +35,8 @@ func withoutMirroring(sends []node.Send) {
 			res.Offset = 0
 		case *wire.OffsetFetchResponse:
 			res.Version, res.CoordinatorEpoch = 0, 0
-			for i := range res.Offsets {
-				res.Offsets[i].Version = 0
+			for i := 0; res.Offsets != nil && i < len(*res.Offsets); i++ {
+				(*res.Offsets)[i].Version = 0
 			}
 		}
 	}

@@ -67,7 +67,8 @@ func (c *Coordinator) Fetch(from id.Node, req *wire.OffsetFetchRequest, env *rep
 		g := s.find(req.Group)
 		res.CoordinatorEpoch = env.Image.Partition(s.Partition).LeaderEpoch
 		if req.All {
-			res.Offsets = g.fetchAll(env)
+			offsets := g.fetchAll(env)
+			res.Offsets = &offsets
 		} else {
 			g.reading(req.Member, req.Partition, env)
 			o := g.of(req.Partition).fetch(env)

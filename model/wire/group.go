@@ -103,7 +103,9 @@ type OffsetFetchResponse struct {
 
 	CoordinatorEpoch int32 // with Version, it orders the responses of different coordinators
 
-	Offsets []CommittedOffset // for a request with All, in place of Offset, Epoch and Version; ordered by partition
+	// Offsets answers a request with All, in place of Offset, Epoch and Version. It is ordered by partition, and nil after an error.
+	// A pointer keeps the response comparable.
+	Offsets *[]CommittedOffset
 }
 
 // CommittedOffset is a group's offset of one partition. Its fields are those of OffsetFetchResponse.

@@ -50,8 +50,12 @@ func (b *OffsetFetchRequest) Words(dst []uint64) []uint64 {
 
 // Words of the message; see Body.
 func (b *OffsetFetchResponse) Words(dst []uint64) []uint64 {
-	dst = append(dst, uint64(len(b.Offsets)))
-	for _, o := range b.Offsets {
+	var offsets []CommittedOffset
+	if b.Offsets != nil {
+		offsets = *b.Offsets
+	}
+	dst = append(dst, uint64(len(offsets)))
+	for _, o := range offsets {
 		dst = append(dst, uint64(o.Partition.Word()), uint64(o.Offset), uint64(o.Epoch), uint64(o.Version))
 	}
 	return append(b.Group.Words(dst), uint64(b.Partition.Word()), uint64(b.Code), uint64(b.Offset), uint64(b.Epoch), uint64(b.Version),

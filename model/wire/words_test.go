@@ -116,6 +116,8 @@ func set(t *testing.T, v reflect.Value) {
 		*x = &DescribeConfigsResponse{}
 	case **record.MirrorRecord:
 		*x = &record.MirrorRecord{Mirror: 2}
+	case **[]CommittedOffset:
+		*x = &[]CommittedOffset{{Offset: 1}}
 	case **record.GroupFilterRecord, **record.TopicFilterRecord:
 		v.Set(reflect.New(v.Type().Elem()))
 	case *record.MirrorState:

@@ -167,11 +167,14 @@ func (m *Syncer) OffsetFetched(res *wire.OffsetFetchResponse, env Env) {
 
 // copyOffsets begins to copy each offset of the source's response that belongs to a synced partition. An error comes with no offsets.
 func (m *Syncer) copyOffsets(s *groupSync, f groupFetch, res *wire.OffsetFetchResponse, env Env) {
+	if res.Offsets == nil {
+		return
+	}
 	first := bounding
 	if env.Config.OffsetsAfterStop() == protocol.SyncFenced {
 		first = committedHere
 	}
-	for _, c := range res.Offsets {
+	for _, c := range *res.Offsets {
 		t := slices.IndexFunc(f.topics, func(t syncedTopic) bool { return t.topic == c.Partition.Topic })
 		if t < 0 || c.Partition.Index >= f.topics[t].partitions {
 			continue
