@@ -88,3 +88,25 @@ func TestALossExpectationInsideADrill(t *testing.T) {
 	}
 	wantUnmet(t, promotedAndLossy+"produce q B/t-0 1\nexpect no-loss\n"+endDrill, "expect no-loss", "1 record of B/t-0")
 }
+
+func TestAProductionLineIsNoFailover(t *testing.T) {
+	const named = "production * on B\nexpect no-loss\n"
+	for steps, want := range map[string]bool{
+		"":                                  true,
+		"stop t in m\nuntil writable B/t\n": true,
+		"stop * in m\nuntil writable B/*\n": false,
+	} {
+		r := play(t, twoTopics+steps+named, nil)
+		if got := slices.ContainsFunc(r.Warnings, func(w Warning) bool { return strings.Contains(w.Problem, "read-only copy") }); got != want {
+			t.Errorf("after %q: warnings %v", steps, r.Warnings)
+		}
+	}
+}
+
+func TestTheTableSaysThatAnOutageNeverEnds(t *testing.T) {
+	for steps, want := range map[string]bool{"fault crash A\n": true, "fault crash A for 1s\nwait 1m\n": false} {
+		if row := play(t, twoTopics+steps, nil).Table().Topics[0]; row.EndsUnwritable != want {
+			t.Errorf("after %q: %+v", steps, row)
+		}
+	}
+}

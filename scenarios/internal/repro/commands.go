@@ -126,14 +126,7 @@ func (x *script) commands(i int, after snapshot) (lines []string, err error) {
 			return nil, nil
 		}
 	case *format.Consume:
-		if a.From.Topic == format.AllTopics {
-			return nil, refuse(step, "the consumer reads one topic")
-		}
-		partOfTopic := a.From.Partition != format.AllPartitions && partitionCount(after, a.From) > 1
-		if a.Reset != format.Earliest || x.IsGroup(a.Client) && partOfTopic {
-			return nil, refuse(step, "the consumer starts at the earliest offset, and a group reads every partition")
-		}
-		return []string{x.consumer(a.Client, a.From, a.ReadCommitted)}, nil
+		return x.consume(step, a, after)
 	case *format.Operate:
 		if a.Request == format.RecoverTopics || a.Patterns != nil {
 			return nil, refuse(step, "the mirror tool has no such option")
@@ -184,6 +177,17 @@ func (x *script) commands(i int, after snapshot) (lines []string, err error) {
 		return x.fault(i)
 	}
 	return nil, refuse(step, "no command is known for this step")
+}
+
+func (x *script) consume(step format.Step, a *format.Consume, after snapshot) ([]string, error) {
+	if a.From.Topic == format.AllTopics {
+		return nil, refuse(step, "the consumer reads one topic")
+	}
+	partOfTopic := a.From.Partition != format.AllPartitions && partitionCount(after, a.From) > 1
+	if a.Reset != format.Earliest || x.IsGroup(a.Client) && partOfTopic {
+		return nil, refuse(step, "the consumer starts at the earliest offset, and a group reads every partition")
+	}
+	return []string{x.consumer(a.Client, a.From, a.ReadCommitted)}, nil
 }
 
 // adminReassignment takes the cluster, the topic, the partition and the replicas.

@@ -121,7 +121,7 @@ func (q *inquiry) unavailable(x ledger.LostRecord, on id.Cluster) cause {
 	if i := slices.IndexFunc(q.report.Owed, func(e ledger.AccountEntry) bool { return e.Fate.Provisional() && e.On == on }); i >= 0 {
 		why = q.report.Owed[i].Why
 	}
-	s := cmp.Or(q.outageAt(q.end(), x.Cluster, on), q.faultBefore(q.end()), q.lastPromotion(on))
+	s := cmp.Or(q.outageAt(q.end(), on, on), q.outageAt(q.end(), x.Cluster, on), q.faultBefore(q.end()), q.lastPromotion(on))
 	return blame(s, "the records were %s.", why)
 }
 

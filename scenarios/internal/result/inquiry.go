@@ -191,7 +191,7 @@ func (q *inquiry) outageAt(m moment, a, b id.Cluster) *step {
 		target, k := f.Plan.Fault.Target, f.Plan.Fault.Kind
 		ends := []string{q.clusterOf(target.Node), q.clusterOf(target.Peer)}
 		cuts := k == faults.Cut || k == faults.Delay
-		if cuts && slices.Contains(ends, q.name(a)) && slices.Contains(ends, q.name(b)) {
+		if cuts && a != b && slices.Contains(ends, q.name(a)) && slices.Contains(ends, q.name(b)) {
 			return s
 		}
 		if target.Peer == "" && (k.Downs() || k == faults.Shutdown || cuts) {

@@ -69,10 +69,9 @@ func (j *Journal) measure(l *ledger.Ledger, pt *ledger.Part) {
 	}
 }
 
-// unwritable returns the longest time for which no cluster has accepted the writes of pt.
-func (j *Journal) unwritable(pt *ledger.Part) id.Duration {
+func (j *Journal) outageOf(pt *ledger.Part) *outage {
 	if int(pt.Slot) >= len(j.outages) {
-		return 0
+		return new(outage)
 	}
-	return j.outages[pt.Slot].longestAt(j.clock.time)
+	return &j.outages[pt.Slot]
 }

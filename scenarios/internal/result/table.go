@@ -30,6 +30,8 @@ type Topic struct {
 	Lost         int      `json:"lost"`          // records
 	UnwritableUs int64    `json:"unwritable_us"` // the longest time for which no cluster accepted the writes of one of its partitions
 	Mirrored     bool     `json:"mirrored"`      // at any time
+
+	EndsUnwritable bool `json:"ends_unwritable,omitempty"` // no cluster accepts the writes of one of its partitions when the run ends
 }
 
 // Group is the result for one consumer group.
@@ -117,7 +119,8 @@ func (b *builder) addTopic(reports []*ledger.LossReport) {
 		row.Mirrored = row.Mirrored || len(r.Failovers)+len(r.Alignments) > 0 ||
 			slices.ContainsFunc(pt.In, func(cp *ledger.ClusterPart) bool { return cp.Mirrored || len(cp.Mirrors) > 0 })
 		if b.j != nil {
-			row.UnwritableUs = max(row.UnwritableUs, int64(b.j.unwritable(pt)))
+			row.UnwritableUs = max(row.UnwritableUs, int64(b.j.outageOf(pt).longestAt(b.j.clock.time)))
+			row.EndsUnwritable = row.EndsUnwritable || b.j.outageOf(pt).down
 		}
 		q := newInquiry(b.l, b.j, r)
 		row.Lost += b.addLosses(q)
@@ -236,7 +239,7 @@ func (b *builder) count(x Loss, q *inquiry, c cause) {
 		}
 	}
 	x.Records, x.Line, x.Step, x.Cause, x.InFlight = 1, c.line, c.step, c.text, c.inFlight
-	if c.acceptable && slices.Contains([]string{"lost", "after", "discarded"}, x.Category) {
+	if c.acceptable && slices.Contains([]string{"lost", "after", "discarded", "turned-round"}, x.Category) {
 		x.Allowance = x.Category + " " + x.Cluster + "/" + q.topic
 	}
 	b.Losses = append(b.Losses, x)

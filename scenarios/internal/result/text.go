@@ -54,13 +54,16 @@ func (x Topic) minutes() int64 { return x.UnwritableUs / int64(id.Minute) }
 
 // foldable reports whether two topics can share a row, which then shows the longer time.
 func foldable(a, b Topic) bool {
-	return a.Lost+b.Lost == 0 && a.Mirrored == b.Mirrored && a.minutes() == b.minutes() && slices.Equal(a.Production, b.Production)
+	sameOutage := a.minutes() == b.minutes() && a.EndsUnwritable == b.EndsUnwritable
+	return a.Lost+b.Lost == 0 && a.Mirrored == b.Mirrored && sameOutage && slices.Equal(a.Production, b.Production)
 }
 
 func (t *Table) unwritable(x Topic) string {
 	switch {
 	case !t.timed:
 		return "unknown"
+	case x.EndsUnwritable:
+		return "never ends"
 	case x.UnwritableUs == 0:
 		return "0s"
 	}

@@ -94,6 +94,7 @@ func (r *Review) Finish(outcome *Outcome) []Warning {
 	r.checkLosses()
 	r.checkNoLoss()
 	r.checkAllowances()
+	r.checkNamedProduction()
 	r.checkUncheckedLosses()
 	r.checkFailedPartitions()
 	r.checkMissedConfigs()

@@ -1,0 +1,32 @@
+package review
+
+import (
+	"fmt"
+	"slices"
+
+	"mirrorsim/scenarios/format"
+)
+
+// checkNamedProduction warns of a production step whose cluster ends in production as a read-only copy. The step sends no request, so
+// it cannot stand in for a failover.
+func (r *Review) checkNamedProduction() {
+	names := r.Layout().Names
+	for _, pt := range r.Ledger().Parts {
+		c := pt.Loss.Authority
+		if int(c) >= len(pt.In) || !pt.In[c].Mirrored {
+			continue
+		}
+		topic := r.Layout().TopicName(pt.ID.Topic)
+		for _, due := range slices.Backward(r.Begun()) {
+			named, ok := due.Step.Do.(*format.Production)
+			if !ok || !slices.Contains(named.Topics, topic) {
+				continue
+			}
+			if named.On == names.Cluster(c) {
+				problem := fmt.Sprintf("sends no request, and %s/%s is still a read-only copy when the run ends", named.On, topic)
+				r.warn(StepUnused, due.Step.Line, due.Step.String(), problem, "add a `stop` of the topic, and `until writable`")
+			}
+			break
+		}
+	}
+}
