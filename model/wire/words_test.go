@@ -84,12 +84,10 @@ func set(t *testing.T, v reflect.Value) {
 		*x = []*record.Batch{record.NewReset()}
 	case *LogTail:
 		x.Last = record.NewReset()
-	case *[]EpochStart, *[]CommittedOffset:
+	case *[]EpochStart, *[]id.Topic:
 		v.Set(reflect.MakeSlice(v.Type(), 1, 1))
 	case *[]id.Partition:
 		*x = []id.Partition{{Topic: 3}}
-	case *[]id.Topic:
-		*x = []id.Topic{3}
 	case *[]ActualState:
 		*x = []ActualState{{State: 1}}
 	case *[]TopicResult:

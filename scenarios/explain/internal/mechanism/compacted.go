@@ -105,8 +105,8 @@ func (s *scene) compactedOnBothClusters(x logRecord) bool {
 	return slices.ContainsFunc(s.records(), func(y logRecord) bool { return (x.equals(y) || x.isOlderThan(y)) && s.expiredOnBothClusters(y) })
 }
 
-// expiredOnBothClusters: a cluster compacted x and was aligned again, and its source had compacted x in favour of a record that the violated
-// cluster has not committed. The cluster that was aligned is the violated one, or one that it follows.
+// expiredOnBothClusters: a cluster compacted x and was aligned again, and its source had compacted x in favour of a record that the
+// violated cluster has not committed. The cluster that was aligned is the violated one, or one that it follows.
 func (s *scene) expiredOnBothClusters(x logRecord) bool {
 	for c := range id.Cluster(s.ledger.Clusters) {
 		lookup := s.failbackAfterCompacting(c, x)
