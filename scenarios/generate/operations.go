@@ -263,7 +263,7 @@ func (d *dense) drillUncleanElection() {
 // drillStop fails over. Clients then use both clusters, so that the logs and the groups' offsets diverge.
 func (d *dense) drillStop() {
 	d.moment()
-	planned := d.chance(plannedOf, 40)
+	planned := d.chance(plannedOf, 55)
 	if planned {
 		d.now = max(d.now, d.healedAt+recovery)
 	} else {
