@@ -40,7 +40,7 @@ client h group on B
 mirror ab from A to B acls=topic:a,group:.*
 mirror bc from B to C acls=topic:a
 mirror ba from B to A
-mirror ca from C to A
+mirror ca from C to A acls=topic:a
 
 start a in ab
 start a in bc
@@ -129,7 +129,7 @@ func TestLargeRun(t *testing.T) {
 		"group-offset", "metadata-sync"} {
 		i := slices.IndexFunc(first.Verdicts, func(v checkers.Verdict) bool { return v.Property == property })
 		if v := first.Verdicts[i]; v.Status != checkers.Holds || v.Occasions < 5 {
-			t.Errorf("%s: %v on %d occasions", property, v.Status, v.Occasions)
+			t.Errorf("%s: %v on %d occasions: %s", property, v.Status, v.Occasions, v.Why)
 		}
 	}
 	if first.Virtual < 10*id.Minute {

@@ -3,6 +3,7 @@ package webpage
 import (
 	"fmt"
 	"html"
+	"math"
 	"os"
 	"strings"
 	"testing"
@@ -11,8 +12,10 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"mirrorsim/faults"
+	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
+	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/report"
 	"mirrorsim/scenarios/runner"
@@ -77,10 +80,13 @@ func TestPageAgreesWithTheTerminal(t *testing.T) {
 				t.Errorf("seed %d: the summary lacks the key event %s", seed, row.Text)
 			}
 		}
+		stamp := func(seconds float64) string {
+			return narrate.Timestamp(id.Duration(math.Round(seconds * float64(id.Second))))
+		}
 		pin, open := trace.Events[lead.Event], trace.Events[trace.Opening.Event]
 		for _, want := range []string{
-			fmt.Sprintf("#%d %.3fs VIOLATED %s", pin.Index, pin.Seconds, lead.Property),
-			oneLine(fmt.Sprintf("#%d %.3fs %s %s %s", open.Index, open.Seconds, open.Node, open.Role, open.Text)),
+			fmt.Sprintf("#%d %s VIOLATED %s", pin.Index, stamp(pin.Seconds), lead.Property),
+			oneLine(fmt.Sprintf("#%d %s %s %s %s", open.Index, stamp(open.Seconds), open.Node, open.Role, open.Text)),
 		} {
 			if !strings.Contains(rows, want) {
 				t.Errorf("seed %d: the trace lacks %q", seed, want)
@@ -165,7 +171,7 @@ func TestOpensAtTheCauseInBrowser(t *testing.T) {
 	b, s := newBrowser(t), stored(t, "cut-short.scn")
 	page, _ := render(t, s, options(t, s, ""))
 	b.open(page)
-	b.expect("#now", `^#3660 .* a2 \(leader\) · t-0 truncates from offset 48 to 0`)
+	b.expect("#now", `^#3661 .* a2 \(leader\) · t-0 truncates from offset 48 to 0`)
 	b.expect("#sequence .lane", "a2 .*b1")
 	b.expect("#timeline text.violation.bold", "^exact-cut$")
 	b.expect("#timeline text.small.request", "^stop stop start start ")
@@ -188,6 +194,6 @@ func TestOpensAtTheCauseInBrowser(t *testing.T) {
 	page, _ = render(t, s, options(t, s, ""))
 	b.open(page)
 	b.expect("#logs > text.bold", "Cluster B · UNKNOWN, desired stopped, read-only")
-	b.expect("#timeline title", `UNKNOWN for 30\d s`)
+	b.expect("#timeline title", `UNKNOWN for 5m\ds`)
 	b.expect("#sequence .lane", "b1")
 }

@@ -83,11 +83,15 @@ func TestWatchingALeaderChangesNothingAndSkipsForks(t *testing.T) {
 			t.Fatal(err)
 		}
 		own := steps
+		exchanges := func() (*runner.Result, []*Row) { // idle polls have no row
+			r, rows, _ := probed(t, s, o, func(*Probe) {})
+			return r, slices.DeleteFunc(rows, func(r *Row) bool { return r.Kind != Exchange })
+		}
+		_, unforked := exchanges()
 		o.Net.Outage, steps = 1<<12, 0
-		watched, rows, _ := probed(t, s, o, func(*Probe) {})
-		rows = slices.DeleteFunc(rows, func(r *Row) bool { return r.Kind != Exchange })
-		if watched.Hash != plain.Hash || len(rows) != own {
-			t.Errorf("seed %d: hash %x with %d exchanges, want %x with %d", seed, watched.Hash, len(rows), plain.Hash, own)
+		watched, rows := exchanges()
+		if watched.Hash != plain.Hash || len(rows) != len(unforked) || len(rows) == 0 {
+			t.Errorf("seed %d: hash %x with %d exchanges, want %x with %d", seed, watched.Hash, len(rows), plain.Hash, len(unforked))
 		}
 		if i := slices.IndexFunc(rows, func(r *Row) bool { return r.Led.Topic == 0 }); i >= 0 {
 			t.Errorf("seed %d: no partition in %v", seed, rows[i])

@@ -25,6 +25,7 @@ type hesitant struct {
 	access   leader.Access
 	sleeps   bool // the outstanding sleep is this type's own
 	backsOff bool // it is the kip leader's
+	removed  bool // a truncation has removed records. The kip leader must learn that even if it cancels the reply
 }
 
 func (m *hesitant) Clone() leader.Machine {
@@ -43,7 +44,7 @@ func (m *hesitant) Step(in leader.Input) leader.Output {
 	if in.Kind == leader.Sleep && m.sleeps {
 		m.sleeps = false
 	} else {
-		m.queue = append(m.queue, in)
+		m.queue, m.removed = append(m.queue, in), m.removed || in.Removed
 	}
 	for len(m.queue) > 0 && !m.sleeps {
 		if commands == nil && in.Kind != leader.Sleep && !m.backsOff && m.draw(3) == 0 {
@@ -54,6 +55,7 @@ func (m *hesitant) Step(in leader.Input) leader.Output {
 		// One input at a time, because the view does not show the effect of the commands yet.
 		next := m.queue[0]
 		m.queue, next.View = m.queue[1:], in.View
+		next.Removed, m.removed = m.removed, false
 		out := m.Machine.Step(next)
 		m.access, commands = out.Access, out.Commands
 		m.backsOff = m.backsOff && next.Kind != leader.Sleep
