@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -59,9 +60,14 @@ func TestTheReferenceLeaderPassesASwarmSweep(t *testing.T) {
 	if r.Holds+r.Violated != o.Count || !testing.Short() && (len(r.Short) > 0 || r.Canary == nil) {
 		t.Error(r.Text(false))
 	}
-	for _, f := range r.Failures { // docs/properties.md names this limit of hardened
-		if f.Runs > 1 || !strings.Contains(f.Sentence, "was compacted on both clusters") {
-			t.Error(r.Text(false))
+	for _, f := range r.Failures { // each must be a limit of hardened, which the built-in leader meets in the same way
+		for _, seed := range f.Seeds {
+			builtIn := SweepOptions{Start: seed, Count: 1, Level: faults.Swarm, Designs: []*runner.Design{hardenedOf(t)}}
+			same := slices.ContainsFunc(mustSweep(t, builtIn).Failures, func(x *SweepFailure) bool { return x.Property == f.Property })
+			builtIn.AllowKnown = true
+			if !same || mustSweep(t, builtIn).Known != 1 {
+				t.Errorf("seed %d is no known limit:\n%s", seed, r.Text(false))
+			}
 		}
 	}
 }
