@@ -84,11 +84,11 @@ func (l *Ledger) recordTopicDeletion(pt *Part, c id.Cluster) {
 
 // foldProductionNamed applies the operator's statement that a topic is in production on cluster c.
 func (l *Ledger) foldProductionNamed(c id.Cluster, topic id.Topic) {
-	for _, pt := range l.Parts {
-		if pt.ID.Topic != topic {
-			continue
-		}
+	parts := slices.DeleteFunc(slices.Clone(l.Parts), func(pt *Part) bool { return pt.ID.Topic != topic })
+	for _, pt := range parts { // before any is named, which would look like a failover that the others have missed
 		pt.Loss.timeline = *l.productionOf(pt)
+	}
+	for _, pt := range parts {
 		for home, cp := range pt.In {
 			if cp.Registered { // without a mirror, the topic has been in production where it is
 				pt.Loss.timeline.Begin(id.Cluster(home))

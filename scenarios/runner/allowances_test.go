@@ -110,3 +110,16 @@ func TestTheTableSaysThatAnOutageNeverEnds(t *testing.T) {
 		}
 	}
 }
+
+// Each partition keeps its own history of drills when a production line names their topic.
+func TestAProductionLineKeepsEarlierDrills(t *testing.T) {
+	const drill, end = "stop t in m\nuntil writable B/t\n", "start t in m\nuntil same-log A/t B/t\nuntil state B/t=MIRRORING\n"
+	r := play(t, twoTopics+drill+end+drill+"production t on A\n"+end, nil)
+	for _, report := range r.Ledger.LossReports() {
+		for i, f := range report.Failovers {
+			if !f.Undone {
+				t.Errorf("failover %d of %v is not undone", i, report.Partition)
+			}
+		}
+	}
+}

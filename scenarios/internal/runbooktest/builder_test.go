@@ -29,11 +29,12 @@ type step struct {
 type runbook struct {
 	declarations []string
 	steps        []step
-	production   string   // the cluster in production at the end
-	failedOver   bool     // production has moved at least once
-	harm         string   // the harmful phase; "" if there is none
-	longestStay  hours    // 0 if it has no stay
-	allowable    string   // the category and topics of an allowance that covers the harm; "" if it has no single cause
+	production   string // the cluster in production at the end
+	failedOver   bool   // production has moved at least once
+	harm         string // the harmful phase; "" if there is none
+	longestStay  hours  // 0 if it has no stay
+	allowable    string // the category of an allowance that covers the harm; "" if it has no single cause
+	clusterNames []string
 	except       string   // the allowances of each no-loss line
 	features     []string // the phases and variations that it has
 }
@@ -118,7 +119,7 @@ func buildAsPlanned(p plan) *builder {
 	b := &builder{layout: p.layout, required: p.layout, names: map[string]int{}, lastKey: sharedKeys}
 	for _, name := range []string{"A", "B", "C"}[:p.clusterCount] {
 		c := &cluster{name: name, logs: map[partition]*partitionLog{}}
-		b.clusters = append(b.clusters, c)
+		b.clusters, b.clusterNames = append(b.clusters, c), append(b.clusterNames, name)
 		b.declare("cluster %s brokers=%d", name, p.brokers)
 		b.declare("client %s producer on %s", c.producer(), name)
 	}

@@ -7,7 +7,7 @@ func (b *builder) pickOutage() outage { return pickOne(b, noOutage, crash, isola
 func (b *builder) failOverWithLag() {
 	b.failOver(failover{target: b.failoverTarget(), outage: b.pickOutage(), unmirrored: func() {
 		p := b.pickPartition()
-		b.allowable = "lost " + b.active().name + "/*"
+		b.allowable = "lost"
 		if b.pick(2) == 0 {
 			b.write(b.active(), p)
 		} else {
@@ -23,9 +23,8 @@ func (b *builder) failOverFromLiveSource() (old *cluster, open []*transaction) {
 
 func (b *builder) writeToOldSource() {
 	old, _ := b.failOverFromLiveSource()
-	p := b.pickPartition()
-	b.allowable = "after " + old.name + "/*"
-	b.write(old, p)
+	b.allowable = "after"
+	b.write(old, b.pickPartition())
 }
 
 func (b *builder) commitOnOldSource() {

@@ -97,7 +97,10 @@ func checkAllowance(t *rapid.T, r *run) {
 	}
 	for _, limit := range []int{r.lacking, r.lacking - 1} {
 		book := *r.runbook
-		book.except = fmt.Sprintf(" except %s<=%d", r.allowable, limit)
+		book.except = " except"
+		for _, name := range r.clusterNames { // in a chain, the report names a mirror of the cluster that took the writes
+			book.except += fmt.Sprintf(" %s %s/*<=%d", r.allowable, name, limit)
+		}
 		if allowed := execute(t, &book, hardened); allowed.noLossMet != (limit == r.lacking) {
 			t.Fatalf("the clients miss %d records\n%v", r.lacking, allowed)
 		}
