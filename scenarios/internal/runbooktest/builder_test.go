@@ -29,12 +29,12 @@ type step struct {
 type runbook struct {
 	declarations []string
 	steps        []step
-	production   string // the cluster in production at the end
-	failedOver   bool   // production has moved at least once
-	harm         string // the harmful phase; "" if there is none
-	longestStay  hours  // 0 if it has no stay
-	allowable    string // the category of an allowance that covers the harm; "" if it has no single cause
-	clusterNames []string
+	production   string   // the cluster in production at the end
+	failedOver   bool     // production has moved at least once
+	harm         string   // the harmful phase; "" if there is none
+	longestStay  hours    // 0 if it has no stay
+	allowable    string   // the category of an allowance that covers the harm; "" if it has no single cause
+	clusterNames []string // of those that have had a topic
 	except       string   // the allowances of each no-loss line
 	features     []string // the phases and variations that it has
 }
@@ -119,7 +119,7 @@ func buildAsPlanned(p plan) *builder {
 	b := &builder{layout: p.layout, required: p.layout, names: map[string]int{}, lastKey: sharedKeys}
 	for _, name := range []string{"A", "B", "C"}[:p.clusterCount] {
 		c := &cluster{name: name, logs: map[partition]*partitionLog{}}
-		b.clusters, b.clusterNames = append(b.clusters, c), append(b.clusterNames, name)
+		b.clusters = append(b.clusters, c)
 		b.declare("cluster %s brokers=%d", name, p.brokers)
 		b.declare("client %s producer on %s", c.producer(), name)
 	}
@@ -216,6 +216,9 @@ func (b *builder) do(format string, args ...any) *step {
 		s.text, b.comment = s.text+" # "+b.comment, ""
 	}
 	for _, c := range b.clusters {
+		if len(c.logs) > 0 && !slices.Contains(b.clusterNames, c.name) {
+			b.clusterNames = append(b.clusterNames, c.name)
+		}
 		if b.isCurrent(c) {
 			s.current = append(s.current, c.name)
 		}
