@@ -23,13 +23,21 @@ func (l *Ledger) unmarked(pt *Part, marker record.Control) []LostRecord {
 				continue
 			}
 			for _, b := range s.BatchesEndedBy(x.Batch) {
-				if t := s.TransactionOf(b); t == nil || t.How != outcome {
+				if t := s.TransactionOf(b); t == nil || l.outcomeOf(t) != outcome {
 					all.Add(l.Cluster(id.Node(n)), b)
 				}
 			}
 		}
 	}
 	return distinct(l.records(pt, all.Live))
+}
+
+// outcomeOf returns how t has ended for a consumer of its log.
+func (l *Ledger) outcomeOf(t *txn) ending {
+	if t.How == dropped && l.Topology.ResetAbortsTransactions {
+		return aborted
+	}
+	return t.How
 }
 
 // markerExpired reports whether a cleaner removed the COMMIT marker of the transaction of b before the log copied it.

@@ -22,6 +22,7 @@ type Topology struct {
 	RewritesEpochs          bool // D8=rewrite: a mirrored batch carries the destination's leader epoch
 	RewritesProducers       bool // D9=map-negative: a mirrored batch carries another producer id
 	ResetClosesTransactions bool // D21=producers-and-transactions
+	ResetAbortsTransactions bool // D21=producers-and-abort: the transactions that a reset closes count as aborted
 	PositionEpoch           bool // D1: a last mirrored position has an epoch
 	PositionOffset          bool // D1: it has an offset; with neither, nothing is stored
 	DropsEarlyPauses        bool // D25=drop: a pause may be answered as a success and never done

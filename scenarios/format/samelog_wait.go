@@ -1,6 +1,7 @@
 package format
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -15,6 +16,12 @@ type equivalentLogs SameLog
 type mirrorView interface {
 	// Mirrors reports whether tp is to be mirrored from the source cluster, directly or through other clusters.
 	Mirrors(tp TP, source string) bool
+}
+
+// resetView is the optional part of a View that says how a reset marker ends the transactions that are open below it.
+type resetView interface {
+	// ResetAborts reports whether they count as aborted.
+	ResetAborts() bool
 }
 
 // forWait returns the form of e that a wait checks.
@@ -48,7 +55,9 @@ func (e equivalentLogs) Check(v View) error {
 		return differentEnds(a, b)
 	}
 	start := max(a.Start, b.Start)
-	x, y := contentsOf(a, start), contentsOf(b, start)
+	resets, ok := v.(resetView)
+	resetAborts := ok && resets.ResetAborts()
+	x, y := contentsOf(a, start, resetAborts), contentsOf(b, start, resetAborts)
 	if err := x.coveredBy(y); err != nil {
 		return err
 	}
@@ -68,6 +77,7 @@ type logEntry struct {
 	leaderEpoch   int32
 	producerID    int64
 	producerEpoch int16
+	transactional bool
 	outcome       record.Control // Commit, Abort, or Data in an open transaction. A record outside a transaction has Commit.
 }
 
@@ -78,9 +88,10 @@ type logContents struct {
 	newest  map[uint64]int64   // by key: the offset of its newest committed record
 }
 
-func contentsOf(log Log, start int64) logContents {
+func contentsOf(log Log, start int64, resetAborts bool) logContents {
 	c := logContents{log.Node, map[int64]logEntry{}, map[uint64]int64{}}
 	nextMarker := map[int64]record.Control{} // by producer id
+	unmarked := record.Data                  // the outcome of a transaction without a marker
 	for _, b := range slices.Backward(log.Batches) {
 		if b.Last < start {
 			break
@@ -89,10 +100,13 @@ func contentsOf(log Log, start int64) logContents {
 		switch {
 		case b.Control == record.MirrorPidReset:
 			clear(nextMarker)
+			if resetAborts {
+				unmarked = record.Abort
+			}
 		case !b.IsData():
 			nextMarker[b.ProducerID] = b.Control
 		case b.Transactional:
-			entry.outcome = nextMarker[b.ProducerID]
+			entry.transactional, entry.outcome = true, cmp.Or(nextMarker[b.ProducerID], unmarked)
 		default:
 			entry.outcome = record.Commit
 		}
@@ -127,11 +141,24 @@ func (c logContents) coveredBy(other logContents) error {
 		case entry.control == record.Commit || entry.control == record.Abort || entry.outcome == record.Abort:
 		case entry.control != record.Data:
 			return fmt.Errorf("%s has a %v marker at offset %d that %s lacks", c.broker, entry.control, offset, other.broker)
-		case other.newest[entry.record.Key] <= offset:
+		case other.newest[entry.record.Key] > offset:
+		default:
 			return fmt.Errorf("broker %s has offset %d (key %d), but broker %s has neither that record nor a newer one of the key; "+
-				"if the key was deleted, its tombstone expired before it was mirrored, so raise delete.retention.ms or mirror sooner",
-				c.broker, offset, entry.record.Key, other.broker)
+				"%s expired before it was mirrored, so raise delete.retention.ms or mirror sooner",
+				c.broker, offset, entry.record.Key, other.broker, entry.whatExpired())
 		}
 	}
 	return nil
+}
+
+// whatExpired names what a log has missed if it keeps a record that another log has compacted away. A transaction that has missed its
+// ABORT marker takes the outcome of its producer's next one.
+func (e logEntry) whatExpired() string {
+	switch {
+	case e.outcome == record.Data:
+		return "its transaction's marker"
+	case e.transactional:
+		return "if its transaction was aborted or the key was deleted, the ABORT marker or the tombstone"
+	}
+	return "if the key was deleted, its tombstone"
 }

@@ -14,6 +14,7 @@
 //   - position_epoch, position_offset: it stores a last mirrored epoch, or a last mirrored offset.
 //   - rewrites_epochs, rewrites_producers: it changes the leader epoch, or the producer id, of mirrored batches.
 //   - reset_closes_transactions: it closes open transactions with MIRROR_PID_RESET.
+//   - reset_aborts_transactions: those transactions count as aborted.
 //   - hands_over_stopped: it lets any mirror start a stopped topic.
 //   - drops_early_pauses: it may acknowledge a pause and never apply it.
 //   - stops_deleted: it stops mirroring a topic that the source deleted.

@@ -67,6 +67,7 @@ type Design struct {
 	RewritesEpochs          bool  `json:"rewrites_epochs,omitzero"`
 	RewritesProducers       bool  `json:"rewrites_producers,omitzero"`
 	ResetClosesTransactions bool  `json:"reset_closes_transactions,omitzero"`
+	ResetAbortsTransactions bool  `json:"reset_aborts_transactions,omitzero"`
 	DropsEarlyPauses        bool  `json:"drops_early_pauses,omitzero"`
 	StopsDeleted            bool  `json:"stops_deleted,omitzero"`
 	HandsOverStopped        bool  `json:"hands_over_stopped,omitzero"`
@@ -99,7 +100,7 @@ func HeaderOf(t *checkers.Topology, roles []Role, about string) *Header {
 	}
 	h.Design = &Design{PositionEpoch: t.PositionEpoch, PositionOffset: t.PositionOffset, RewritesEpochs: t.RewritesEpochs,
 		RewritesProducers: t.RewritesProducers, ResetClosesTransactions: t.ResetClosesTransactions,
-		HandsOverStopped: t.HandsOverStopped,
+		HandsOverStopped: t.HandsOverStopped, ResetAbortsTransactions: t.ResetAbortsTransactions,
 		DropsEarlyPauses: t.DropsEarlyPauses, StopsDeleted: t.StopsDeleted, RefusesFailed: t.RefusesFailed, ChecksReverse: t.ChecksReverse,
 		MetadataRefreshUs: int64(t.MetadataRefresh), LowersOffsets: t.LowersOffsets, PromptRetries: t.PromptRetries,
 		MetadataRetryUs: int64(t.MetadataRetry), ReportsCauses: t.ReportsCauses, FetchTimeoutUs: int64(t.FetchTimeout)}
@@ -214,6 +215,7 @@ func (h *Header) topology() (*checkers.Topology, *names, *format.SyntaxError) {
 	t.PositionEpoch, t.PositionOffset = d.PositionEpoch, d.PositionOffset
 	t.RewritesEpochs, t.RewritesProducers = d.RewritesEpochs, d.RewritesProducers
 	t.ResetClosesTransactions, t.DropsEarlyPauses, t.StopsDeleted = d.ResetClosesTransactions, d.DropsEarlyPauses, d.StopsDeleted
+	t.ResetAbortsTransactions = d.ResetAbortsTransactions
 	t.RefusesFailed, t.ChecksReverse, t.HandsOverStopped = d.RefusesFailed, d.ChecksReverse, d.HandsOverStopped
 	t.MetadataRefresh, t.PromptRetries, t.LowersOffsets = id.Duration(d.MetadataRefreshUs), d.PromptRetries, d.LowersOffsets
 	t.MetadataRetry = id.Duration(d.MetadataRetryUs)

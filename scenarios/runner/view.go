@@ -58,6 +58,9 @@ func (v view) Writable(tp format.TP) bool {
 	return part != nil && v.Ledger().PartWritable(part, c)
 }
 
+// ResetAborts reports whether a reset marker aborts the transactions that are open below it.
+func (v view) ResetAborts() bool { return v.Ledger().Topology.ResetAbortsTransactions }
+
 // State is the last committed actual mirror state.
 func (v view) State(tp format.TP) record.State { return v.Ledger().State(v.partition(tp)) }
 

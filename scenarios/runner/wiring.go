@@ -340,6 +340,7 @@ func (w *wiring) topology() checkers.Topology {
 		RewritesEpochs:          epoch != 1,
 		RewritesProducers:       producer != 0,
 		ResetClosesTransactions: w.config.ResetClearsTransactions(),
+		ResetAbortsTransactions: w.config.ResetAbortsTransactions(),
 		PositionEpoch:           byEpoch,
 		PositionOffset:          byOffset,
 		DropsEarlyPauses:        w.config.OnEarlyPause() == protocol.EarlyPauseDropped,
