@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
 )
 
@@ -21,6 +22,7 @@ type check struct {
 var (
 	valueLine   = regexp.MustCompile(`(?m)^r\d+$`)
 	leaderWords = regexp.MustCompile(`Leader: \w+`)
+	stopState   = regexp.MustCompile(`STOPP(ING|ED)\b`)
 	replicaLine = regexp.MustCompile(`(?m)^broker \d:.*$`)
 	offsetLine  = regexp.MustCompile(`(?m)^committed offset .*$`)
 )
@@ -31,7 +33,7 @@ func (p *prediction) checks() (list []check) {
 		list = append(list, check{subject: "the consumer of " + place(tp) + " prints", pattern: valueLine,
 			predict: func(s snapshot) ([]string, bool) { return s.read, true }})
 	}
-	for _, kind := range []func(format.TP) check{p.recordsCheck, p.leaderCheck, p.replicasCheck} {
+	for _, kind := range []func(format.TP) check{p.stopCheck, p.recordsCheck, p.leaderCheck, p.replicasCheck} {
 		for _, tp := range p.partitions {
 			list = append(list, kind(tp))
 		}
@@ -63,6 +65,22 @@ func place(tp format.TP) string {
 
 func describePartition(tp format.TP) string {
 	return tool("topics", tp.Cluster, `--describe --topic %s | grep -E 'Partition: %d\s'`, tp.Topic, tp.Partition)
+}
+
+// stopCheck applies if the flawed run leaves a partition with a leader in STOPPING. It adds the error that the brokers have logged.
+func (p *prediction) stopCheck(tp format.TP) check {
+	flawed := p.last().partitions[tp]
+	return check{
+		subject: "the state of " + place(tp) + " is",
+		commands: []string{
+			tool("cluster-mirrors", tp.Cluster, "--describe"),
+			fmt.Sprintf(`grep -h -A1 'STOPPING transition failed' "$dir"/%s[0-8].log | grep Exception`, tp.Cluster),
+		},
+		pattern: stopState,
+		predict: func(s snapshot) ([]string, bool) {
+			return []string{s.partitions[tp].state.String()}, flawed.state == record.Stopping && flawed.leader != ""
+		},
+	}
 }
 
 // recordsCheck also asks for the end offset if the consumer will print nothing, to show that the partition can be reached.

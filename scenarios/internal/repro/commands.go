@@ -58,7 +58,7 @@ func (x *script) declarations() []string {
 		}
 		lines = append(lines, tool("cluster-mirrors", m.To, "--create --mirror %s --mirror-config <(%s)", m.Name, config))
 	}
-	if x.endsTransactions() {
+	if x.usesProgram() {
 		lines = append(lines, transactionProgram)
 	}
 	return lines
@@ -66,6 +66,9 @@ func (x *script) declarations() []string {
 
 func (x *script) brokerConfigs(cluster string) string {
 	var compacting, session string
+	if x.hasCompactedTopic() {
+		compacting = compactingConfigs
+	}
 	for _, step := range x.steps {
 		switch a := step.Do.(type) {
 		case *format.Compact:
@@ -256,7 +259,7 @@ func (x *script) produce(i int, after snapshot) ([]string, error) {
 		return nil, refuse(x.steps[i], "acks=, pid=, batch= and tombstone are not supported")
 	}
 	if x.client(a.Client).Kind == format.Transactional {
-		if x.endsTransactions() {
+		if x.usesProgram() {
 			return x.transact(i)
 		}
 		if a.Count > openTransaction || partitions > 1 {
@@ -272,14 +275,32 @@ func (x *script) produce(i int, after snapshot) ([]string, error) {
 		}, nil
 	}
 	records, options := x.values(i), ""
-	if x.compacts() || partitions > 1 {
+	if x.compacts() || x.hasCompactedTopic() || partitions > 1 {
 		options = " --property parse.key=true --property key.separator=:"
 		for n := range records {
 			records[n] = key(a, n, partitions) + ":" + records[n]
 		}
 	}
-	return []string{fmt.Sprintf(`printf '%%s\n' %s | `, strings.Join(records, " ")) +
-		tool("console-producer", a.To.Cluster, "--topic %s --sync%s", a.To.Topic, options)}, nil
+	producer := tool("console-producer", a.To.Cluster, "--topic %s --sync%s", a.To.Topic, options)
+	if x.hasCompactedTopic() {
+		return oneAtATime(records, producer), nil
+	}
+	return []string{fmt.Sprintf(`printf '%%s\n' %s | `, strings.Join(records, " ")) + producer}, nil
+}
+
+// oneAtATime writes each record in a call of its own, because the cleaner passes over a log again only if it has a new segment. The
+// calls are not idempotent: each would take another producer id, unlike the model's one producer.
+func oneAtATime(records []string, producer string) []string {
+	producer += " --producer-property enable.idempotence=false"
+	if len(records) == 1 {
+		return []string{"echo " + records[0] + " | " + producer}
+	}
+	return []string{
+		"for record in " + strings.Join(records, " ") + "; do",
+		"  echo $record | " + producer,
+		"  sleep 5",
+		"done",
+	}
 }
 
 // key returns the key of record n. The console producer cannot name a partition, so a suffix makes the key hash to the right one.

@@ -116,7 +116,7 @@ func (p *prediction) observe(v format.View, i, number int) {
 	var now snapshot
 	now.result, _ = v.Code(number)
 	a, writes := p.steps[i].Do.(*format.Produce)
-	if writes && now.result == wire.OK && (p.client(a.Client).Kind == format.Producer || p.endsTransactions()) {
+	if writes && now.result == wire.OK && (p.client(a.Client).Kind == format.Producer || p.usesProgram()) {
 		log, _ := v.Log(a.To)
 		written := records(log, log.End)
 		for n, value := range p.script.values(i) {

@@ -10,6 +10,7 @@ import (
 
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
+	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
 )
 
@@ -91,7 +92,7 @@ func newScript(s *format.Scenario) (*script, error) {
 // lengthenOpenTransactions gives each transaction the records that kafka-producer-perf-test.sh writes, if the script uses that tool.
 func (x *script) lengthenOpenTransactions() {
 	for i, step := range x.steps {
-		if a, ok := step.Do.(*format.Produce); ok && x.client(a.Client).Kind == format.Transactional && !x.endsTransactions() {
+		if a, ok := step.Do.(*format.Produce); ok && x.client(a.Client).Kind == format.Transactional && !x.usesProgram() {
 			longer := *a
 			longer.Count = max(a.Count, openTransaction)
 			x.steps[i].Do = &longer
@@ -193,6 +194,12 @@ func (x *script) broker(name string) (cluster string, node int) {
 }
 
 func (x *script) compacts() bool { return len(actions[*format.Compact](x.steps)) > 0 }
+
+func (x *script) hasCompactedTopic() bool {
+	return slices.ContainsFunc(x.Topics, func(t format.Topic) bool {
+		return strings.Contains(t.Configs[record.CleanupPolicy.String()], "compact")
+	})
+}
 
 // values returns the values of the records of step i. They are numbered through the script: r1, r2 and so on.
 func (x *script) values(i int) (list []string) {

@@ -31,9 +31,10 @@ class Transact {
 EOF
 transact() { bin/kafka-run-class.sh "$dir/Transact.java" "$@"; } # SERVERS TOPIC PARTITION ID commit|abort|leave-open VALUE...`
 
-// endsTransactions reports whether the script commits or aborts one. All of its transactions then use transactionProgram.
-func (x *script) endsTransactions() bool {
-	return slices.ContainsFunc(x.steps, func(step format.Step) bool { return x.ender(step.Do) != "" })
+// usesProgram reports whether the script's transactions need transactionProgram. No tool ends one, or gives its records keys.
+func (x *script) usesProgram() bool {
+	keyed := x.hasCompactedTopic() && slices.ContainsFunc(x.Clients, func(c format.Client) bool { return c.Kind == format.Transactional })
+	return keyed || slices.ContainsFunc(x.steps, func(step format.Step) bool { return x.ender(step.Do) != "" })
 }
 
 // ender returns the transactional producer whose transaction a ends, or "".
