@@ -55,6 +55,8 @@ func (l *Ledger) foldReplica(e *event.Event) {
 		l.foldRefilled(pt, s, e)
 	case event.Recovered:
 		l.foldRecovered(pt.In[c], s, e.Node, typed.AsRecovered(e))
+	case event.TransactionForgotten:
+		s.forgetTransaction(typed.AsTransactionForgotten(e))
 	case event.BecameLeader:
 		l.foldBecameLeader(pt, s, e)
 	case event.BecameFollower:

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -97,6 +98,13 @@ func (s *Shadow) endTransaction(i int, marker int64, how ending) {
 	s.Open = slices.Delete(s.Open, i, i+1)
 	x.marker, x.How = marker, how
 	s.Ended = append(s.Ended, x)
+}
+
+// forgetTransaction ends a transaction that a restart has dropped. The replica finds it again if its last batch so far is truncated.
+func (s *Shadow) forgetTransaction(lost typed.TransactionForgotten) {
+	if i := slices.IndexFunc(s.Open, func(x txn) bool { return x.producer == lost.ProducerID && x.below }); i >= 0 {
+		s.endTransaction(i, s.End-1, dropped)
+	}
 }
 
 // cutTransactions takes the transactions back to what they were below offset end, at which what was cut began: a marker

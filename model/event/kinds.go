@@ -210,9 +210,13 @@ const (
 	TopicFilterValue Kind = 98
 	// SyncAcknowledged says that the controller has answered a request of a metadata sync that carries the version of its source's metadata.
 	SyncAcknowledged Kind = 99
+	// StopBlocked says that the leader has given up a stop, because it cannot abort an open transaction.
+	StopBlocked Kind = 100
+	// TransactionForgotten says that a restarted replica no longer knows a transaction that has no marker in its log.
+	TransactionForgotten Kind = 101
 
 	// Kinds is one more than the highest kind.
-	Kinds int = 99 + 1
+	Kinds int = 101 + 1
 )
 
 var groups = [Kinds]Group{
@@ -315,6 +319,8 @@ var groups = [Kinds]Group{
 	TopicFilterChanged:    MetadataEvents,
 	TopicFilterValue:      OutsideEvents,
 	SyncAcknowledged:      MetadataEvents,
+	StopBlocked:           MirrorEvents,
+	TransactionForgotten:  ReplicaEvents,
 }
 
 var schemas = [Kinds]Schema{
@@ -417,6 +423,8 @@ var schemas = [Kinds]Schema{
 	TopicFilterChanged:    {"topic-filter-changed", []string{"Mirror", "Partition:topic", "From:exclude", "To:passes"}},
 	TopicFilterValue:      {"topic-filter-value", []string{"Cause:stage", "Op", "Mirror", "Partition:topic", "From:exclude", "To:passes"}},
 	SyncAcknowledged:      {"sync-acknowledged", []string{"Mirror", "From:source", "Offset:version", "To:changed"}},
+	StopBlocked:           {"stop-blocked", []string{"Partition", "Mirror", "ProducerID", "Offset:first offset"}},
+	TransactionForgotten:  {"transaction-forgotten", []string{"Partition", "ProducerID", "Offset:first offset"}},
 }
 
 // values returns the fields of e with the types that package typed gives them.
@@ -1183,6 +1191,19 @@ func (e *Event) values() []value {
 			{"source", id.Cluster(e.From)},
 			{"version", e.Offset},
 			{"changed", e.To != 0},
+		}
+	case StopBlocked:
+		return []value{
+			{"partition", e.Partition},
+			{"mirror", e.Mirror},
+			{"producer id", e.ProducerID},
+			{"first offset", e.Offset},
+		}
+	case TransactionForgotten:
+		return []value{
+			{"partition", e.Partition},
+			{"producer id", e.ProducerID},
+			{"first offset", e.Offset},
 		}
 	}
 	return nil

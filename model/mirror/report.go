@@ -118,6 +118,8 @@ func (s *stop) Waits(l leader) string {
 		return fmt.Sprintf("replica node %d has not truncated to the last stable offset", l.replica.Laggard(protocol.WaitISR, l.Env))
 	case awaitGroupOffsets:
 		return l.offsets.Waits(l)
+	case awaitNewLeader:
+		return "the stop has given up, because an open transaction has no producer entry"
 	}
 	return "the ISR has not replicated the ABORT markers or the reset marker"
 }

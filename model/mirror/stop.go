@@ -1,6 +1,8 @@
 package mirror
 
 import (
+	"slices"
+
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -38,6 +40,7 @@ const (
 	awaitTruncation
 	awaitGroupOffsets
 	awaitAppend
+	awaitNewLeader // the stop has given up
 )
 
 func (s *stop) run(l leader) {
@@ -56,6 +59,7 @@ func (s *stop) run(l leader) {
 		s.finishTruncation(l)
 	case awaitGroupOffsets:
 		l.sendLowerOffsets()
+	case awaitNewLeader:
 	case awaitAppend: // timed out, but the batches are in the log and may still be replicated
 		if !s.skipFailedAbort(l) {
 			l.wait.expect(l, l.Settings.RequestTimeout)
@@ -229,7 +233,8 @@ func (s *stop) bumped(l leader) { s.requestDone(l) }
 func (s *stop) abortTransactions(l leader) {
 	log := l.replica.Log
 	switch {
-	case len(log.OpenTransactions()) == 0 && (!s.rerun || log.HighWatermark() == log.End()):
+	case s.blockedByOrphan(l):
+	case len(l.abortable()) == 0 && (!s.rerun || log.HighWatermark() == log.End()):
 		s.stepDone(l)
 	case l.replica.Refusal(l.Env) != wire.OK: // the ISR is too small or the disk is full
 		if !s.skipFailedAbort(l) {
@@ -239,6 +244,30 @@ func (s *stop) abortTransactions(l leader) {
 		l.appendMarkers(kip1279.AbortTransactions)
 		s.replicate(l)
 	}
+}
+
+// blockedByOrphan gives up the stop if the producer of an open transaction has no entry, and reports whether it did. The prototype
+// takes each marker's epochs from that entry, and throws a NullPointerException before it has appended any.
+func (s *stop) blockedByOrphan(l leader) bool {
+	if !l.Config.TransactionsNeedEntries() {
+		return false
+	}
+	log := l.replica.Log
+	producers := log.ProducerState()
+	for _, t := range producers.Open {
+		if log.Orphaned(t) && producers.Find(t.ProducerID) == nil {
+			s.pending = awaitNewLeader
+			l.wait.done(l)
+			l.Out.Report(typed.StopBlocked{Partition: l.id, Mirror: l.mirror, ProducerID: t.ProducerID, FirstOffset: t.Start}.Pack())
+			return true
+		}
+	}
+	return false
+}
+
+// abortable returns the open transactions that an ABORT marker would end.
+func (l leader) abortable() []kip1279.OpenTransaction {
+	return slices.DeleteFunc(l.replica.Log.OpenTransactions(), l.replica.Log.Orphaned)
 }
 
 // skipFailedAbort moves on without the ABORT markers under abort-failure=ignore, and reports whether it did.
@@ -303,7 +332,7 @@ func (s *stop) resetProducers(l leader) {
 }
 
 func (l leader) appendMarkers(step kip1279.Step) {
-	for _, m := range kip1279.Markers(step, l.replica.Log.End(), l.epoch(), l.replica.Log.OpenTransactions()) {
+	for _, m := range kip1279.Markers(step, l.replica.Log.End(), l.epoch(), l.abortable()) {
 		l.replica.AppendOwn(plain.Marker(m), event.FromStop, l.Env)
 	}
 }

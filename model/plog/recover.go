@@ -43,6 +43,7 @@ func Open(files *disk.Partition, rules Rules, out *node.Effects) *Log {
 		}
 	}
 	l.rebuild()
+	l.forgetOrphans(out)
 	l.updateHighWatermark(files.HighWatermark)
 	l.emitHighWatermark(-1, out)
 	l.reportReload(-1, out)

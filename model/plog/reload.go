@@ -21,11 +21,18 @@ type keptBatch struct {
 // kept returns the state of each batch. end is the live log's, because a restart closes a gap at the log end.
 func (l *Log) kept(end int64) *[]keptBatch {
 	list, seen := make([]keptBatch, len(l.files.Batches)), map[int64]bool{}
+	nextReset := int64(-1)
 	for i, b := range slices.Backward(l.files.Batches) {
 		x := &list[i]
 		x.replicated, x.aborted = b.Last < l.hw, b.IsData() && l.aborted(b)
 		covers := func(t OpenTransaction) bool { return t.ProducerID == b.ProducerID && t.Start <= b.Base }
 		x.open = b.IsData() && b.Transactional && slices.ContainsFunc(l.state.Open, covers)
+		if b.Control == record.MirrorPidReset && l.losesOrphans() {
+			nextReset = b.Base
+		}
+		if nextReset >= 0 { // a restart forgets a transaction that was open at a reset
+			x.open, x.aborted = false, x.aborted && l.abortMarker(b) < nextReset
+		}
 		if b.Last+1 == end && b.Base >= l.Start() && !b.Compacted() {
 			if p := l.state.Find(b.ProducerID); p != nil && b.IsData() && !seen[p.ID] {
 				x.producerEpoch, x.last = p.Epoch, lastBatchOf(p)

@@ -87,6 +87,7 @@ type Config struct {
 	TieredCheck         TieredCheck         // D78
 	MirrorRetention     MirrorRetention     // D79
 	AbortIndex          AbortIndex          // D80
+	OrphanedTransaction OrphanedTransaction // D81
 
 	Naming       Naming // no decision: what the revision calls things
 	LogAlignment bool   // no decision: PREPARING is called LOG_ALIGNMENT

@@ -10,6 +10,7 @@ var leaderSide = []string{
 	"failure-state", "position-end", "absent-replica", "bump-compare", "unknown-stop", "lookup-missing", "lso-moment", "reset-rerun",
 	"source-error", "alignment-min-isr", "failed-stop", "coordinator-move", "below-source-start", "retry-limit", "unused-epoch",
 	"stopped-sync", "cancelled-start", "source-epoch", "deposed-fetcher", "alignment-truncation", "offset-reclamp", "tiered-check",
+	"orphaned-transaction",
 }
 
 // LeaderSide returns the names of the decisions in which c differs from base, and which a [Leader] makes by itself. Unless the

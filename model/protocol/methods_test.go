@@ -65,6 +65,7 @@ var simpleAnswers = []answer{
 	yes("D70", (*protocol.Config).DeletionAwaitsReplicas, false, true),
 	yes("D71", (*protocol.Config).KeepsLocalTransactions, false, true),
 	yes("D80", (*protocol.Config).IndexesAfterFetch, true, false),
+	yes("D81", (*protocol.Config).TransactionsNeedEntries, false, true),
 	yes("D74", (*protocol.Config).KeepsELRSafe, false, true),
 	yes("D78", (*protocol.Config).FailsTieredInAnyState, false, true),
 	yes("D79", func(c *protocol.Config) bool { retains, _ := c.RetainsOnMirror(); return retains }, false, true, true),

@@ -375,4 +375,5 @@ var table = []row{
 	choose("D78", "while-mirroring*", "while-mirroring*", "any-state†").in("MirrorMetadataManager.applyStateTransition"),
 	choose("D79", "source*", "source*", "own†").in("LogManager.cleanupLogs, July 2026"),
 	choose("D80", "kafka*", "kafka*", "kafka†").in("ProducerStateManager.lastStableOffset, Kafka 4.4.0"),
+	choose("D81", "abort*", "abort*", "block-stop†").in("UnifiedLog.buildEndTransactionRecords, July 2026"),
 }

@@ -92,6 +92,7 @@ D77 failover-compaction across*         across*          across*
 D78 tiered-check       while-mirroring* while-mirroring* any-state†
 D79 mirror-retention   source*          source*          own†
 D80 abort-index        kafka*           kafka*           kafka†
+D81 orphaned-transaction abort*         abort*           block-stop†
 `
 
 // harmless are the choices for the cells of the table that choose nothing.

@@ -45,6 +45,7 @@ var readers = map[string]string{
 	"FailoverCompaction":  "KeepsFailoverValues",
 	"TieredCheck":         "FailsTieredInAnyState",
 	"AbortIndex":          "IndexesAfterFetch",
+	"OrphanedTransaction": "TransactionsNeedEntries",
 	"MirrorRetention":     "RetainsOnMirror",
 	"ACLSync":             "ReplacesACLs",
 	"ELRUpkeep":           "KeepsELRSafe",

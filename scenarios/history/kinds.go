@@ -1060,4 +1060,23 @@ var rows = [event.Kinds]row{
 			{name: "changed", slot: slotTo, form: flag, means: "the request has changed a topic, a config or an ACL"},
 		},
 	},
+	event.StopBlocked: {
+		doc:  "StopBlocked says that the leader has given up a stop, because it cannot abort an open transaction.",
+		from: []Role{Broker},
+		fields: []field{
+			{name: "partition", slot: slotPartition, form: partition},
+			{name: "mirror", slot: slotMirror, form: mirror},
+			{name: "producer_id", slot: slotProducerID, form: number(0, 9007199254740992), means: "the transaction's producer"},
+			{name: "first_offset", slot: slotOffset, form: number(0, 9007199254740992), means: "the transaction's first offset"},
+		},
+	},
+	event.TransactionForgotten: {
+		doc:  "TransactionForgotten says that a restarted replica no longer knows a transaction that has no marker in its log.",
+		from: []Role{Broker},
+		fields: []field{
+			{name: "partition", slot: slotPartition, form: partition},
+			{name: "producer_id", slot: slotProducerID, form: number(0, 9007199254740992), means: "the transaction's producer"},
+			{name: "first_offset", slot: slotOffset, form: number(0, 9007199254740992), means: "the transaction's first offset"},
+		},
+	},
 }

@@ -75,6 +75,12 @@ type CauseSeen struct {
 	Reason record.Reason
 }
 
+// StopBlocked says that a broker has given up a stop, because it cannot abort the open transaction of Producer.
+type StopBlocked struct {
+	Head
+	Producer int64
+}
+
 // SourceResponded says that a broker has the source's response to an LME lookup or a fetch.
 type SourceResponded struct {
 	Head

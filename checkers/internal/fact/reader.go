@@ -77,6 +77,8 @@ func (r *Reader) Read(l *ledger.Ledger, e *event.Event, deliver func(Fact)) {
 		if pt := l.Part(e.Partition); pt.In[c].Era > 0 || e.Kind == event.ReplicaReported { // the others concern only mirrors
 			r.readReplica(head(l, pt, c, e), e, deliver)
 		}
+	case event.StopBlocked:
+		deliver(&StopBlocked{head(l, l.Part(e.Partition), c, e), typed.AsStopBlocked(e).ProducerID})
 	case event.FailureCauseSeen:
 		deliver(&CauseSeen{head(l, l.Part(e.Partition), c, e), typed.AsFailureCauseSeen(e).Reason})
 	case event.StateWriteCalled, event.StateStored, event.StateCommitted, event.StateEntered, event.StateReadCalled, event.StateReadReturned,

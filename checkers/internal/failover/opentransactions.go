@@ -14,6 +14,7 @@ import (
 // noOpenTransaction checks that a failover leaves no transaction open:
 //   - From STOPPED until the next start, no ISR member has an open transaction from before the failover.
 //   - The leader's last stable offset passes the failover within stableBound of the last fault.
+//   - No leader gives up its stop because of an open transaction.
 //
 // A stop that cancels a start may leave local transactions to their coordinators.
 type noOpenTransaction struct {
@@ -44,6 +45,8 @@ func (x *noOpenTransaction) observe(f fact.Fact, r *check.Reporter) {
 		if f.Registration {
 			x.checkOpen(&f.Head, r)
 		}
+	case *fact.StopBlocked:
+		reportBlockedStop(f, r)
 	case *fact.Finished:
 		x.checkOpen(&f.Head, r)
 		x.checkStable(&f.Head, r)
@@ -71,6 +74,34 @@ func (x *noOpenTransaction) checkOpen(f *fact.Head, r *check.Reporter) {
 			}
 		}
 	}
+}
+
+func reportBlockedStop(f *fact.StopBlocked, r *check.Reporter) {
+	transaction, why, since := "a transaction of producer "+ledger.Num(f.Producer), "", f.Index
+	log := f.Part.Replicas[f.Node]
+	for i := range log.Open {
+		if t := &log.Open[i]; t.Producer() == f.Producer {
+			transaction, why, since = ledger.SpellTxn(t), whyUnmarked(log, f.Producer, t.First), t.Index
+			break
+		}
+	}
+	class := check.Derived(r, f.Ledger, f.Place())
+	class.Exercised(property.NoOpenTransaction)
+	class.Violated(property.NoOpenTransaction,
+		f.Violation(since, "the stop of "+f.Replica(f.Node)+" has to abort "+transaction, "it has given up and stays in STOPPING"+why))
+}
+
+// whyUnmarked says why a log has no marker for the producer's transaction that begins at offset first, as a suffix of a sentence.
+func whyUnmarked(log *ledger.Shadow, producer, first int64) string {
+	for _, x := range log.Log[log.Position(first):] {
+		switch b := x.Batch; {
+		case b.Control == record.MirrorPidReset:
+			return fmt.Sprintf(": the reset marker at offset %d removed its producer while it was open", b.Base)
+		case b.ProducerID == producer && !b.IsData() && x.Now == nil:
+			return fmt.Sprintf(": its %v marker at offset %d expired before it was copied", b.Control, b.Base)
+		}
+	}
+	return ""
 }
 
 func (x *noOpenTransaction) checkStable(f *fact.Head, r *check.Reporter) {

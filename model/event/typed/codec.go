@@ -212,6 +212,10 @@ func Unpack(e *event.Event) Event {
 		return AsTopicFilterValue(e)
 	case event.SyncAcknowledged:
 		return AsSyncAcknowledged(e)
+	case event.StopBlocked:
+		return AsStopBlocked(e)
+	case event.TransactionForgotten:
+		return AsTransactionForgotten(e)
 	}
 	return nil
 }
@@ -3299,3 +3303,57 @@ func (x SyncAcknowledged) Pack() event.Event {
 
 // String describes x on one line.
 func (x SyncAcknowledged) String() string { return x.Pack().Description() }
+
+// AsStopBlocked unpacks e. It panics if e is of another kind.
+func AsStopBlocked(e *event.Event) StopBlocked {
+	if e.Kind != event.StopBlocked {
+		panic(wrongKind{e.Kind, event.StopBlocked})
+	}
+	return StopBlocked{
+		Partition:   e.Partition,
+		Mirror:      e.Mirror,
+		ProducerID:  e.ProducerID,
+		FirstOffset: e.Offset,
+	}
+}
+
+// Pack returns the packed form of x.
+func (x StopBlocked) Pack() event.Event {
+	return event.Event{
+		Kind:       event.StopBlocked,
+		Partition:  x.Partition,
+		Mirror:     x.Mirror,
+		ProducerID: x.ProducerID,
+		Offset:     x.FirstOffset,
+		Peer:       id.None,
+	}
+}
+
+// String describes x on one line.
+func (x StopBlocked) String() string { return x.Pack().Description() }
+
+// AsTransactionForgotten unpacks e. It panics if e is of another kind.
+func AsTransactionForgotten(e *event.Event) TransactionForgotten {
+	if e.Kind != event.TransactionForgotten {
+		panic(wrongKind{e.Kind, event.TransactionForgotten})
+	}
+	return TransactionForgotten{
+		Partition:   e.Partition,
+		ProducerID:  e.ProducerID,
+		FirstOffset: e.Offset,
+	}
+}
+
+// Pack returns the packed form of x.
+func (x TransactionForgotten) Pack() event.Event {
+	return event.Event{
+		Kind:       event.TransactionForgotten,
+		Partition:  x.Partition,
+		ProducerID: x.ProducerID,
+		Offset:     x.FirstOffset,
+		Peer:       id.None,
+	}
+}
+
+// String describes x on one line.
+func (x TransactionForgotten) String() string { return x.Pack().Description() }

@@ -103,6 +103,16 @@ type StopStepDone struct {
 	LastBatchEpoch int32         `slot:"BatchEpoch" file:"batch_epoch" range:"-1.."` // the leader epoch of the last batch, or -1
 }
 
+// StopBlocked says that the leader has given up a stop, because it cannot abort an open transaction.
+//
+//event:kind number=100 group=Mirror from=broker
+type StopBlocked struct {
+	Partition   id.Partition
+	Mirror      id.Mirror
+	ProducerID  int64 // the transaction's producer
+	FirstOffset int64 `slot:"Offset"` // the transaction's first offset
+}
+
 // WritableChanged says that the leader starts or stops accepting client writes.
 //
 //event:kind number=57 group=Mirror from=broker

@@ -112,6 +112,15 @@ type ProducersReset struct {
 	Entries   int32 `slot:"Sequence" range:"0..65535"` // the number of producers left
 }
 
+// TransactionForgotten says that a restarted replica no longer knows a transaction that has no marker in its log.
+//
+//event:kind number=101 group=Replica from=broker
+type TransactionForgotten struct {
+	Partition   id.Partition
+	ProducerID  int64 // the transaction's producer
+	FirstOffset int64 `slot:"Offset"` // the transaction's first offset
+}
+
 // FetchAnswered says that a leader has responded to a fetch of a follower, mirror fetcher or consumer.
 //
 //event:kind number=30 group=Replica from=broker

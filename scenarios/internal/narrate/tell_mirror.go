@@ -51,6 +51,8 @@ func (t *Teller) mirror(e *event.Event) string {
 		return fmt.Sprintf("%s has a cause to fail: %s", p, x.Reason.Token())
 	case typed.StopStepDone:
 		return fmt.Sprintf("%s completes stop step %q", p, x.Step)
+	case typed.StopBlocked:
+		return fmt.Sprintf("%s gives up its stop: the open transaction at offset %d has no producer entry", p, x.FirstOffset)
 	case typed.MirrorSynced:
 		mirror, source := t.Names.Mirror(x.Mirror), t.Names.Node(x.Source)
 		return fmt.Sprintf("mirror %s syncs metadata from %s (controller requests: %d)", mirror, source, x.Requests)

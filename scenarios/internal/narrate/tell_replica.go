@@ -31,6 +31,8 @@ func (t *Teller) replica(e *event.Event) string {
 		return fmt.Sprintf("%s refills a compaction gap: batch %s has %d of its records", p, Span(x.BaseOffset, x.End-1), x.Batch.Size())
 	case typed.ReplicaRemoved:
 		return p + " replica and its log are deleted" + choose(x.Reassigned, " after a reassignment", "")
+	case typed.TransactionForgotten:
+		return fmt.Sprintf("%s forgets the open transaction at offset %d, whose records now count as committed", p, x.FirstOffset)
 	case typed.ProducersReset:
 		return fmt.Sprintf("%s resets producer state at offset %d (entries left: %d)", p, x.Offset, x.Entries)
 	}
