@@ -11,6 +11,7 @@ import (
 	"mirrorsim/scenarios/brokers/internal/drive"
 	"mirrorsim/scenarios/brokers/internal/outcome"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/repro"
 	"mirrorsim/scenarios/internal/testenv"
 )
 
@@ -81,11 +82,17 @@ func TestModelAgreesWithEvidence(t *testing.T) {
 	}
 }
 
+// restsOnItsSteps reports whether a finding's evidence is a recording of package repro: it needs no mirror, or brokers refuse its scenario.
+func restsOnItsSteps(s *format.Scenario) bool {
+	_, refused := outcome.NewScript(s)
+	return s.Finding.Class == "kafka" || refused != nil && repro.Recorded(s.Name)
+}
+
 // A finding is marked as reproduced exactly if two recorded runs in three show a violation that it names.
 func TestFindingStatusComesFromEvidence(t *testing.T) {
 	testenv.Long(t)
 	for _, s := range load(must(filepath.Glob("../findings/*.scn"))...) {
-		if s.Finding.Class == "kafka" { // its evidence is a recording of package repro
+		if restsOnItsSteps(s) {
 			continue
 		}
 		var runs []*drive.Run

@@ -69,6 +69,12 @@ func rootCauses() ([]*entry, error) {
 	return causes, nil
 }
 
+// HasBrokerRuns reports whether a finding with steps also has runs in scenarios/findings/evidence. The command brokers cannot run a
+// scenario that needs a clock.
+func (e *entry) HasBrokerRuns() bool {
+	return e.Finding.Class != "kafka" && !slices.ContainsFunc(e.Settings, func(s format.Set) bool { return s.Key == "retention-check" })
+}
+
 func newEntry(s *format.Scenario) (e *entry, err error) {
 	e = &entry{Scenario: s, Violation: latestViolation(s)}
 	if s.Finding == nil || e.Violation == nil {

@@ -48,10 +48,13 @@ var evidence = map[string][]fact{
 	"epoch-reused-after-a-restart":        {violates("era-boundary"), (*scene).reusesEpoch},
 
 	// Transactions at a stop.
-	"abort-that-failed-read-back":   {violates("client-transactions"), says("stuck-last-stable-offset"), happened(stopped)},
-	"abort-that-failed":             {violates("no-open-transaction", "consumer-progress"), says("transaction"), happened(stopped)},
-	"cut-to-the-last-stable-offset": {happened(removal, truncated(event.CutToLastStable))},
-	"transaction-of-the-log-before": {violates("no-open-transaction"), (*scene).deletesOpenTransaction, happened(stopped)},
+	"abort-that-failed-read-back":        {violates("client-transactions"), says("stuck-last-stable-offset"), happened(stopped)},
+	"abort-that-failed":                  {violates("no-open-transaction", "consumer-progress"), says("transaction"), happened(stopped)},
+	"cut-to-the-last-stable-offset":      {happened(removal, truncated(event.CutToLastStable))},
+	"transaction-of-the-log-before":      {violates("no-open-transaction"), (*scene).deletesOpenTransaction, happened(stopped)},
+	"failback-after-the-abort-expired":   {either(violates("no-open-transaction"), stuck), (*scene).stopBlockedByMissedMarker},
+	"failback-with-a-reused-producer-id": {violates("no-open-transaction", "consumer-progress"), (*scene).stopSkipsMissedMarker},
+	"aborted-read-after-a-stuck-stop":    {abortedRead, happened(kind(event.TransactionForgotten))},
 
 	// Mirror states.
 	"failover-with-dead-source":      {refusedStop},

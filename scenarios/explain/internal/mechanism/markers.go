@@ -72,3 +72,14 @@ func endsTransactionOf(b *record.Batch) test {
 		return m != nil && m.Base > b.Last && m.ProducerID == b.ProducerID && (m.Control == record.Commit || m.Control == record.Abort)
 	})
 }
+
+// stopBlockedByMissedMarker: a leader has given up the last stop, because of a transaction whose marker it has missed.
+func (s *scene) stopBlockedByMissedMarker() bool {
+	blocked := lastStop(s.here).during.last(kind(event.StopBlocked))
+	return blocked != nil && s.missedMarker(by(blocked.Node), typed.AsStopBlocked(blocked).FirstOffset)
+}
+
+// stopSkipsMissedMarker: the last stop has ended, and its leader has missed the marker of the transaction that the sentence names.
+func (s *scene) stopSkipsMissedMarker() bool {
+	return s.here.after(s.here.last(entered(record.Stopping))).has(stopped) && s.leaderMissedMarker()
+}
