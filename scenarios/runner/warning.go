@@ -30,6 +30,9 @@ const (
 	AmbiguousName    WarningKind = review.AmbiguousName    // a name is both a partition and a topic, or both a node and a cluster
 	DefaultReset     WarningKind = review.DefaultReset     // a group names no reset policy, and Java's default would have skipped records
 	MemberRejoined   WarningKind = review.MemberRejoined   // a group has moved, and its old member is active on the old source
+
+	// TransactionalIDBlocked says that under aligned a transaction has to end on a read-only partition.
+	TransactionalIDBlocked WarningKind = review.TransactionalIDBlocked
 )
 
 // Warning is a statement of a scenario that did not test what it seems to. See [Options.Strict].
@@ -59,7 +62,8 @@ func (w Warning) sameStatement(o Warning) bool { return w.Line == o.Line && w.Te
 func (w Warning) conclusive() bool {
 	return w.Kind == RequestFailed || w.Kind == PropertyExcused || w.Kind == TombstoneExpired || w.Kind == MarkerExpired ||
 		w.Kind == DeletionUndone || w.Kind == ConfigMissed || w.Kind == PartitionFailed || w.Kind == ChoiceUnused ||
-		w.Kind == OffsetsReused || w.Kind == DefaultReset || w.Kind == MemberRejoined || strings.HasSuffix(w.Text, " on-schedule calm")
+		w.Kind == OffsetsReused || w.Kind == DefaultReset || w.Kind == MemberRejoined || w.Kind == TransactionalIDBlocked ||
+		strings.HasSuffix(w.Text, " on-schedule calm")
 }
 
 // warnings returns the warnings of the finished run, ordered by line.

@@ -6,6 +6,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/model/event"
+	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner/internal/calls"
 	"mirrorsim/scenarios/runner/internal/env"
@@ -49,6 +50,8 @@ type Review struct {
 	anyReplaced bool     // some member has been replaced; this only saves work
 	rejoined    []member // the members that have rejoined, and have ended since
 	resets      []defaultReset
+
+	transactions transactions
 }
 
 // Outcome is the part of a finished run's result that a review needs.
@@ -62,7 +65,8 @@ type Outcome struct {
 
 // New returns the review of a run that has not booted yet.
 func New(run Run) *Review {
-	return &Review{Run: run, consumed: map[string]lastConsume{}, compacted: map[place]bool{}}
+	return &Review{Run: run, consumed: map[string]lastConsume{}, compacted: map[place]bool{},
+		transactions: transactions{starts: map[topicOn]*format.Step{}, booted: map[id.Cluster]id.Duration{}}}
 }
 
 // Observe takes the next event, which the ledger has already folded.
@@ -73,6 +77,7 @@ func (r *Review) Observe(e *event.Event) {
 		r.observeEffect(e)
 		r.observeCompaction(e)
 		r.observeGroups(e)
+		r.observeTransactions(e)
 	}
 }
 
@@ -87,6 +92,7 @@ func (r *Review) Finish(outcome *Outcome) []Warning {
 	r.checkUnanswered(outcome)
 	r.checkConsumers()
 	r.checkGroups()
+	r.checkTransactionalIDs()
 	r.checkHolds(outcome)
 	r.checkExcuses(outcome)
 	r.checkScenario(outcome)

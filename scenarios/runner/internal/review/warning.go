@@ -22,6 +22,8 @@ const (
 	AmbiguousName    = "ambiguous-name"
 	DefaultReset     = "default-reset"
 	MemberRejoined   = "member-rejoined"
+
+	TransactionalIDBlocked = "transactional-id-blocked"
 )
 
 // InjectedFaults is the text of the warning about all injected faults together.
