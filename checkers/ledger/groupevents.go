@@ -29,10 +29,16 @@ func (l *Ledger) groupLog(pt *Part, c id.Cluster, s *Shadow) *groupLog {
 func (v *groupLog) Bounds() delivery.Bounds {
 	bounds := delivery.Bounds{Now: v.ledger.actOf(v.cluster), Contents: delivery.Contents{Broker: id.None}}
 	if s := v.log.Shadow; s != nil && !s.deleted {
-		bounds.Contents = delivery.Contents{Broker: id.Node(slices.Index(v.pt.Replicas, s)), Cuts: s.Cuts}
+		bounds.Contents = delivery.Contents{Broker: id.Node(slices.Index(v.pt.Replicas, s)), Cuts: s.Cuts, Detached: v.detached()}
 		bounds.LastStable, bounds.HighWatermark = s.LastStable(), s.HighWatermark
 	}
 	return bounds
+}
+
+// detached reports whether another cluster is active, and this one does not mirror the partition.
+func (v *groupLog) detached() bool {
+	active := v.pt.Loss.Authority
+	return active != NoCluster && active != v.cluster && v.ledger.AligningTo(v.pt.In[v.cluster], v.cluster) == NoCluster
 }
 
 func (v *groupLog) Writes(from, to int64) []account.Write { return v.pt.book.Between(from, to) }
@@ -48,7 +54,7 @@ func (v *groupLog) Standing(w *account.Write) delivery.Standing {
 		return delivery.Aborted
 	case found == cleaned:
 		return delivery.Compacted
-	case s == nil || w.Offset >= s.Start:
+	case s == nil || w.Offset >= s.Start, v.detached() && !w.Copies.Has(v.cluster):
 		return delivery.Foreign
 	case v.mayBeOwed(w):
 		return delivery.Uncopied

@@ -28,6 +28,9 @@ type Bounds struct {
 type Contents struct {
 	Broker id.Node
 	Cuts   uint64
+	// Detached says that another cluster is active, and that this one does not mirror the partition. What the other cluster writes is
+	// then foreign to this log, wherever the log starts.
+	Detached bool
 }
 
 // Standing is what a log has of a record.
