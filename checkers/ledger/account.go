@@ -41,6 +41,16 @@ func (l *Ledger) Account(p id.Partition) (entries []AccountEntry) {
 	return entries
 }
 
+// IsStray reports whether the record of an entry of p was written to a cluster that was not in production then.
+func (l *Ledger) IsStray(p id.Partition, x AccountEntry) bool {
+	pt := l.Seek(p)
+	if pt == nil {
+		return false
+	}
+	w := pt.book.Find(account.Key{Offset: x.Offset, Record: record.Record{Key: x.Key, Value: x.Value}})
+	return w != nil && !l.productionOf(pt).ByProduction(x.On, production.Act{Cluster: w.Cluster, At: w.Written})
+}
+
 // audit decides the fates of the records of one partition.
 type audit struct {
 	*Ledger
@@ -315,7 +325,7 @@ func (a *audit) fateInBook(w *account.Write, c id.Cluster) AccountEntry {
 		return a.entry(w, c, account.Overtaken, why+" to "+a.name(mirror))
 	case deleted && !stale:
 		return a.entry(w, c, account.Deleted, "")
-	case w.TopicDeleted.Has(c) && (!w.LeftBehind.Has(c) || w.Copies == account.Only(c)), a.deletedWithDrill(w):
+	case a.deletedWithTopic(w, c), a.deletedWithDrill(w):
 		return a.entry(w, c, account.TopicDeleted, "")
 	case w.LeaderOnly && w.RemovedBy == 0 && w.TopicDeleted == 0 && !a.holds(w, w.Cluster):
 		return a.entry(w, c, account.Unreplicated, "")
@@ -325,6 +335,12 @@ func (a *audit) fateInBook(w *account.Write, c id.Cluster) AccountEntry {
 		return a.removed(w, c, removal{account.Faulted, c, w.Batch.LeaderEpoch})
 	}
 	return a.removed(w, c, removal{account.Unexplained, c, w.Batch.LeaderEpoch})
+}
+
+// deletedWithTopic reports whether cluster c lacks w because it has deleted the topic. A stray write to an old source was lost before that.
+func (a *audit) deletedWithTopic(w *account.Write, c id.Cluster) bool {
+	onlyCopy := w.Copies == account.Only(c) && a.timeline.ByProduction(c, production.Act{Cluster: w.Cluster, At: w.Written})
+	return w.TopicDeleted.Has(c) && (!w.LeftBehind.Has(c) || onlyCopy)
 }
 
 // deletedWithDrill reports whether w was written in a drill, and went with the drill's topic.

@@ -123,3 +123,16 @@ func TestAProductionLineKeepsEarlierDrills(t *testing.T) {
 		}
 	}
 }
+
+func TestAStrayWriteKeepsItsAllowance(t *testing.T) {
+	const stray = twoLost + "produce p A/t-1 3\n"
+	for name, steps := range map[string]string{
+		"the old source deletes the topic":     "delete-topics t on A\nwait 1s\n",
+		"the new source's log starts above it": "produce p B/t-1 9\ndelete-records B/t-1 before=8\n",
+	} {
+		t.Run(name, func(t *testing.T) {
+			met(t, stray+steps+failBack+"expect no-loss except lost A/t<=2 after A/t<=3\n")
+			wantUnmet(t, stray+steps+failBack+"expect no-loss except lost A/t<=9 after A/t<=2\n", "expect no-loss", "3 records are more than")
+		})
+	}
+}

@@ -27,11 +27,20 @@ type cause struct {
 	group     string // that skipped it
 	cluster   id.Cluster
 	partition id.Partition
+	stray     bool // it was written to a cluster that was not in production
 }
 
-// sameCause maps each of two categories to the other. A write to a cluster that is not in production is listed as after, and as
-// discarded once that cluster has become a mirror.
-var sameCause = map[string]string{"after": "discarded", "discarded": "after"}
+// categories returns the categories that cover the cause, its own first. A write to a cluster that is not in production is listed as after.
+// Once that cluster has become a mirror, it is listed as discarded, or as trimmed if the new source's log starts above it.
+func (c cause) categories() []string {
+	switch {
+	case c.category == "after":
+		return []string{"after", "discarded"}
+	case c.category == "discarded", c.category == "trimmed" && c.stray:
+		return []string{c.category, "after", "discarded"}
+	}
+	return []string{c.category}
+}
 
 // allowances applies those of one expectation.
 type allowances struct {
@@ -67,10 +76,12 @@ func (k Counter) deleteLosses(report checkers.LossReport, remove func(cause, rec
 	before := report.Owed
 	report.Owed = slices.DeleteFunc(slices.Clone(before), func(x ledger.AccountEntry) bool {
 		counts := k.Final || !x.Fate.Provisional()
-		return counts && remove(cause{category: x.Fate.String(), cluster: x.Cluster, partition: p}, idOf(p, x.LostRecord))
+		why := cause{category: x.Fate.String(), cluster: x.Cluster, partition: p, stray: k.Run.Ledger().IsStray(p, x)}
+		return counts && remove(why, idOf(p, x.LostRecord))
 	})
 	report.Missed = slices.DeleteFunc(slices.Clone(report.Missed), func(x ledger.MissedRecord) bool {
-		return remove(cause{"passed-over", k.Run.Ledger().Name(x.Group), x.Cluster, p}, idOf(p, x.LostRecord))
+		why := cause{category: "passed-over", group: k.Run.Ledger().Name(x.Group), cluster: x.Cluster, partition: p}
+		return remove(why, idOf(p, x.LostRecord))
 	})
 	report.Uncommitted = slices.DeleteFunc(slices.Clone(report.Uncommitted), func(x checkers.LostRecord) bool {
 		return remove(cause{category: "uncommitted", cluster: x.Cluster, partition: p}, idOf(p, x))
@@ -104,7 +115,7 @@ func (a allowances) accepts(c cause, _ recordID) bool {
 
 // matching returns the indexes of the allowances for a cause.
 func (a allowances) matching(c cause) (indexes []int) {
-	for _, category := range []string{c.category, sameCause[c.category]} {
+	for _, category := range c.categories() {
 		for i, x := range a.list {
 			if x.Category == category && x.Group == c.group && a.names(x.TP, c.cluster, c.partition) {
 				indexes = append(indexes, i)
@@ -142,8 +153,7 @@ func (k Counter) counts(e format.Expectation, c cause) bool {
 	case format.GroupReadIs:
 		return e.PassedOver && e.Client == c.group && k.names(e.TP, c.cluster, c.partition)
 	case format.ReportIs:
-		category := e.Heading.String()
-		named := (category == c.category || category == sameCause[c.category]) && k.names(e.TP, c.cluster, c.partition)
+		named := slices.Contains(c.categories(), e.Heading.String()) && k.names(e.TP, c.cluster, c.partition)
 		return named || c.group == "" && k.countsAllRecords(e, c.partition)
 	}
 	return k.countsAllRecords(e, c.partition)
