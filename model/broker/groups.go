@@ -40,6 +40,10 @@ func (b *Broker) receiveGroup(from id.Node, body wire.Body, env *replica.Env) bo
 		}
 	case *wire.OffsetCommitRequest:
 		b.commitOffset(from, m, env)
+	case *wire.TxnOffsetCommitRequest: // it comes on the producer's connection, so it is not ordered with the member's requests
+		if r := b.groupsOf(m.Group); r == nil || !b.verifier.HoldOffset(from, m, r, env) {
+			b.commitInTransaction(from, m, env)
+		}
 	case *wire.OffsetFetchRequest:
 		b.group.Fetch(from, m, env)
 	case *wire.OffsetRetentionCommand:
@@ -66,5 +70,12 @@ func (b *Broker) commitOffset(from id.Node, req *wire.OffsetCommitRequest, env *
 	}
 	r := b.groupsOf(req.Group)
 	b.group.Commit(from, req, r, env)
+	b.after(r, env)
+}
+
+// commitInTransaction passes an offset whose transaction has been verified to the group coordinator.
+func (b *Broker) commitInTransaction(from id.Node, req *wire.TxnOffsetCommitRequest, env *replica.Env) {
+	r := b.groupsOf(req.Group)
+	b.group.CommitInTransaction(from, req, r, env)
 	b.after(r, env)
 }

@@ -29,12 +29,19 @@ func (b *Broker) receiveTransaction(from id.Node, body wire.Body, env *replica.E
 		} else {
 			b.coordinate(from, m, m.Correlation, env)
 		}
+	case *wire.AddOffsetsToTxnRequest:
+		b.coordinate(from, m, m.Correlation, env)
 	case *wire.EndTxnRequest:
 		b.coordinate(from, m, m.Correlation, env)
 	case *wire.AddPartitionsToTxnResponse:
-		client, requests := b.verifier.Verified(m, env)
-		for _, req := range requests {
-			b.verified(client, req, env)
+		client, requests := b.verifier.Release(m, env)
+		for _, body := range requests {
+			switch req := body.(type) {
+			case *wire.ProduceRequest:
+				b.verified(client, req, env)
+			case *wire.TxnOffsetCommitRequest:
+				b.commitInTransaction(client, req, env)
+			}
 		}
 	case *wire.WriteTxnMarkersRequest:
 		b.writeMarker(from, m, env)
@@ -70,6 +77,8 @@ func (b *Broker) endOrInit(from id.Node, body wire.Body, fresh int64, env *repli
 		needsID = b.transaction.Init(from, m, fresh, r, env)
 	case *wire.AddPartitionsToTxnRequest:
 		b.transaction.AddPartitions(from, m, r, env)
+	case *wire.AddOffsetsToTxnRequest:
+		b.transaction.AddOffsets(from, m, r, env)
 	case *wire.EndTxnRequest:
 		needsID = b.transaction.End(from, m, fresh, r, env)
 	}
@@ -120,6 +129,10 @@ func (b *Broker) writeMarker(from id.Node, req *wire.WriteTxnMarkersRequest, env
 		env.Out.Send(from, &wire.WriteTxnMarkersResponse{Partition: req.Partition, Code: code, Correlation: req.Correlation})
 		return
 	}
-	r.WriteMarker(from, req, env)
+	if b.isGroups(r.ID()) {
+		b.group.WriteMarker(from, req, r, env)
+	} else {
+		r.WriteMarker(from, req, env)
+	}
 	b.after(r, env)
 }

@@ -59,6 +59,8 @@ func emitArguments(request wire.Body, c id.Cluster, op uint32, out *node.Effects
 			Offset:    r.Offset,
 			Epoch:     r.Epoch,
 		}.Pack())
+	case *wire.TxnOffsetCommitRequest:
+		emitArguments(&wire.OffsetCommitRequest{Group: r.Group, Partition: r.Partition, Offset: r.Offset, Epoch: r.Epoch}, c, op, out)
 	case *wire.DeleteRecordsRequest:
 		out.Report(typed.LogCleaned{Op: op, Partition: r.Partition, Cleaning: event.DeleteBefore, Before: r.Offset}.Pack())
 	}
@@ -123,14 +125,14 @@ func setOptions(called *typed.AdminCalled, request wire.Body) {
 	}
 }
 
-// emitCommitted reports that the coordinator has acknowledged the last commit of r's partition.
-func (g *groupConsumer) emitCommitted(r *reader, out *node.Effects) {
+// emitAcknowledged reports that cluster c has acknowledged a member's commit of an offset.
+func emitAcknowledged(group id.Node, c id.Cluster, x nextInput, out *node.Effects) {
 	out.Report(typed.OffsetValue{
 		Stage:     event.Acknowledged,
-		Partition: r.metadata.partition,
-		Cluster:   r.metadata.cluster,
-		Group:     g.self,
-		Offset:    r.saved,
-		Epoch:     r.savedEpoch,
+		Partition: x.partition,
+		Cluster:   c,
+		Group:     group,
+		Offset:    x.offset,
+		Epoch:     x.epoch,
 	}.Pack())
 }

@@ -9,6 +9,7 @@ import (
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
+	"mirrorsim/model/record"
 	"mirrorsim/model/setting"
 	"mirrorsim/model/wire"
 )
@@ -54,7 +55,8 @@ type reader struct {
 // consumer is Kafka's consumer with assigned partitions; that of a group is made of it.
 type consumer struct {
 	base
-	readers []reader // by cluster and partition
+	readers       []reader // by cluster and partition
+	transactional bool     // it reads for a processor, whose producer commits the offsets
 }
 
 // NewConsumer boots a consumer. It takes *wire.ConsumeCommand and *wire.ReportCommand.
@@ -154,16 +156,23 @@ func (c *consumer) answered(correlation uint32, out *node.Effects) *reader {
 
 // fetched takes the answer to a fetch. An answer about leader epochs never moves the position: the broker or the consumer
 // is behind, so the consumer looks for the leader and asks again (KAFKA-9840).
-func (c *consumer) fetched(r *reader, f *wire.FetchResponse, out *node.Effects) {
+// It returns the batches that a processor gets, and nil for any other consumer.
+func (c *consumer) fetched(r *reader, f *wire.FetchResponse, out *node.Effects) (polled []*record.Batch) {
+	deliver := func(b *record.Batch) {
+		if c.transactional {
+			polled = append(polled, b)
+		}
+	}
 	switch {
 	case f.Code == wire.OffsetOutOfRange:
 		r.resetPosition(wire.OffsetOutOfRange, out)
-	case f.Code != wire.OK || !r.read(f, out):
+	case f.Code != wire.OK || !r.read(f, deliver, out):
 		c.retry(r, out)
-		return
+		return polled
 	}
 	r.tries = 0
 	c.ask(r, out)
+	return polled
 }
 
 // validated takes the end of the position's epoch, as Kafka's SubscriptionState.maybeCompleteValidation does. A position above that
@@ -206,7 +215,7 @@ func (r *reader) fail(code wire.Code, out *node.Effects) {
 // read takes the batches from the position on. In read_committed the application gets neither control batches nor those of
 // aborted transactions, and the event's digest is of what it gets; otherwise it is of all of them. It answers false when it
 // came to a batch that does not have its CRC (check.crcs): it is asked for again.
-func (r *reader) read(f *wire.FetchResponse, out *node.Effects) bool {
+func (r *reader) read(f *wire.FetchResponse, deliver func(*record.Batch), out *node.Effects) bool {
 	from, digest, intact := r.position, uint64(0), true
 	skip := aborted{pending: f.Aborted}
 	for _, b := range f.Batches {
@@ -220,6 +229,7 @@ func (r *reader) read(f *wire.FetchResponse, out *node.Effects) bool {
 		if !hidden {
 			digest = event.MixBatch(digest, b)
 			out.Report(typed.BatchPolled{Batch: b}.Pack())
+			deliver(b)
 		}
 		r.position, r.epoch = b.Last+1, b.LeaderEpoch
 	}

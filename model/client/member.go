@@ -17,6 +17,7 @@ type member struct {
 	id         uint32 // that the coordinator gave, 0 before
 	generation int32
 	beat       bool           // a heartbeat is due
+	busy       bool           // a processor has records to finish before it leaves
 	todo       []id.Partition // whose positions are to be committed, in order
 	ops        []groupOp      // commands, in order; the first one is under way
 
@@ -81,6 +82,9 @@ func (g *groupConsumer) begin(m *member, out *node.Effects) {
 
 // unsaved are the partitions whose position is known and is not the one that was committed last.
 func (g *groupConsumer) unsaved(m *member) (list []id.Partition) {
+	if g.transactional {
+		return nil
+	}
 	for _, p := range m.partitions {
 		if r := g.reader(m.cluster, p); r.phase == fetching && (r.position != r.saved || r.epoch != r.savedEpoch) {
 			list = append(list, p)
@@ -102,12 +106,12 @@ func (g *groupConsumer) next(m *member) wire.Body {
 		r.asked, r.askedEpoch = r.position, r.epoch
 		return &wire.OffsetCommitRequest{Group: g.group(), Member: m.id, Generation: m.generation, Partition: m.todo[0],
 			Offset: r.position, Epoch: r.epoch, Expected: wire.AnyVersion, Correlation: n}
-	case len(m.ops) > 0 && m.ops[0].leave:
+	case m.leaving() && !m.busy:
 		return &wire.LeaveGroupRequest{Group: g.group(), Member: m.id, Correlation: n}
 	}
 	for _, p := range m.partitions {
 		if g.reader(m.cluster, p).phase == resuming {
-			return &wire.OffsetFetchRequest{Group: g.group(), Member: m.id, Partition: p, Correlation: n}
+			return &wire.OffsetFetchRequest{Group: g.group(), Member: m.id, Partition: p, RequireStable: g.transactional, Correlation: n}
 		}
 	}
 	if m.beat {
@@ -115,6 +119,9 @@ func (g *groupConsumer) next(m *member) wire.Body {
 	}
 	return nil
 }
+
+// leaving reports whether the command in progress is a leave.
+func (m *member) leaving() bool { return len(m.ops) > 0 && m.ops[0].leave }
 
 // ended returns the first command. With a leave the membership is over.
 func (g *groupConsumer) ended(m *member, out *node.Effects) {
@@ -183,7 +190,7 @@ func (m *member) timer(k timerKind) node.Timer { return timer(k, m.cluster, id.P
 
 func (m *member) appendState(dst []byte) []byte {
 	dst = word(dst, uint64(m.cluster)<<48|uint64(m.coordinator)<<40|uint64(m.tries)<<32|uint64(m.turn)<<24|
-		flags(m.joined, m.beat, m.asking != 0, m.waiting))
+		flags(m.joined, m.beat, m.asking != 0, m.waiting, m.busy))
 	dst = word(dst, uint64(m.id)<<32|uint64(uint32(m.generation)))
 	dst = word(dst, uint64(len(m.partitions))<<32|uint64(len(m.todo))<<16|uint64(len(m.ops)))
 	for _, p := range m.partitions {

@@ -66,7 +66,8 @@ func (g *groupConsumer) succeeded(m *member, body wire.Body, out *node.Effects) 
 		g.ended(m, out)
 	case *wire.OffsetCommitResponse:
 		g.saved(m, b)
-		g.emitCommitted(g.reader(m.cluster, b.Partition), out)
+		r := g.reader(m.cluster, b.Partition)
+		emitAcknowledged(g.self, m.cluster, nextInput{b.Partition, r.saved, r.savedEpoch}, out)
 	case *wire.OffsetFetchResponse:
 		if r := g.reader(m.cluster, b.Partition); r.phase == resuming {
 			g.resume(r, b, out)
@@ -100,7 +101,7 @@ func (g *groupConsumer) coordinatorFailed(m *member, body wire.Body, code wire.C
 		m.todo = m.todo[1:]
 		g.failOp(m, code)
 	default:
-		if _, finding := body.(*wire.FindCoordinatorResponse); !finding && code != wire.CoordinatorLoadInProgress {
+		if _, finding := body.(*wire.FindCoordinatorResponse); !finding && code != wire.CoordinatorLoadInProgress && code != wire.UnstableOffsetCommit {
 			if brokers := g.clusters[m.cluster].Bootstrap; body == nil && brokers[int(m.turn)%len(brokers)] == m.coordinator {
 				g.bootstrap(m.cluster, &m.turn) // Java's client does not ask the broker whose connection it has just given up
 			}

@@ -93,12 +93,7 @@ func (p *producer) produce(c *wire.ProduceCommand, out *node.Effects) {
 		p.idRequest.stop(out)
 		p.as = identity{c.ProducerID, 0}
 	}
-	p.addSequences(c.Partition)
-	a := p.accumulator(c.Cluster, c.Partition)
-	group, free := a.freeGroup()
-	if free && c.Count > 0 {
-		out.Arm(a.timer(deliveryTimer, group), p.settings.DeliveryTimeout, 0)
-	}
+	a, group := p.beginDelivery(c.Cluster, c.Partition, c.Count, out)
 	for left := c.Count; left > 0; {
 		n := min(left, max(c.Batch, 1))
 		b := producerBatch{first: p.values + 1, count: n, acks: c.Acks, peer: id.None, group: group, tombstone: c.Tombstone,
@@ -114,6 +109,28 @@ func (p *producer) produce(c *wire.ProduceCommand, out *node.Effects) {
 		left -= n
 	}
 	p.drain(a, out)
+}
+
+// produceRecords queues the given records as one batch of the transaction, which must not be ending.
+func (p *producer) produceRecords(c id.Cluster, q id.Partition, records []record.Record, out *node.Effects) {
+	p.begin(c, out)
+	count := int32(len(records))
+	a, group := p.beginDelivery(c, q, count, out)
+	b := producerBatch{records: records, first: records[0].Value, count: count, acks: wire.AcksAll, idempotent: true}
+	b.peer, b.group = id.None, group
+	a.queue = append(a.queue, b)
+	p.drain(a, out)
+}
+
+// beginDelivery returns the accumulator of a partition, and starts a delivery timer for count records that are about to be queued there.
+func (p *producer) beginDelivery(c id.Cluster, q id.Partition, count int32, out *node.Effects) (a *accumulator, group uint8) {
+	p.addSequences(q)
+	a = p.accumulator(c, q)
+	group, free := a.freeGroup()
+	if free && count > 0 {
+		out.Arm(a.timer(deliveryTimer, group), p.settings.DeliveryTimeout, 0)
+	}
+	return a, group
 }
 
 // accumulator finds or makes the accumulator of a partition of a cluster.

@@ -13,9 +13,10 @@ import (
 
 // producerBatch is one batch that was not returned yet.
 type producerBatch struct {
-	batch       *record.Batch // nil before it is first sent
-	first       uint64        // the producer's count at its first record
-	key         uint32        // of its first record; 0: the producer's own key
+	batch       *record.Batch   // nil before it is first sent
+	records     []record.Record // of a processor; nil if recordsOf makes them
+	first       uint64          // the producer's count at its first record
+	key         uint32          // of its first record; 0: the producer's own key
 	tombstone   bool
 	count       int32
 	attempts    int32 // of the present operation
@@ -107,6 +108,9 @@ const valuesPerProducer = 1_000_000_000
 func (p *producer) recordsOf(b *producerBatch) []record.Record {
 	if b.batch != nil {
 		return b.batch.Records
+	}
+	if b.records != nil {
+		return b.records
 	}
 	records := make([]record.Record, b.count)
 	for i := range records {

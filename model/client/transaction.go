@@ -37,6 +37,13 @@ type transaction struct {
 	waiting     bool    // back-off before the next request
 	tries       uint8
 	turn        uint8
+
+	// Only a processor uses these.
+	initializes      bool // get a producer id at once, as initTransactions does
+	offsets          txnOffsets
+	groupCoordinator id.Node   // None: not known
+	askedGroup       bool      // the last request was for the group coordinator, or looked for it
+	outcome          wire.Code // of the last command to end a transaction
 }
 
 // takeTransactional handles what a transactional producer alone gets.
@@ -46,13 +53,21 @@ func (p *producer) takeTransactional(body wire.Body, out *node.Effects) {
 		p.end(m, out)
 	case *wire.FindCoordinatorResponse:
 		if p.coordinatorAnswered(m.Correlation, m.Code, out) {
-			p.transaction.coordinator = m.Coordinator
+			*p.transaction.addressee() = m.Coordinator
 			p.drainAll(out)
 		}
 	case *wire.AddPartitionsToTxnResponse:
 		if p.coordinatorAnswered(m.Correlation, m.Code, out) {
 			p.transaction.added = append(p.transaction.added, m.Partition)
 			p.drainAll(out)
+		}
+	case *wire.AddOffsetsToTxnResponse:
+		if p.coordinatorAnswered(m.Correlation, m.Code, out) {
+			p.transaction.offsets.added = true
+		}
+	case *wire.TxnOffsetCommitResponse:
+		if p.coordinatorAnswered(m.Correlation, m.Code, out) {
+			p.transaction.offsets.left = p.transaction.offsets.left[1:]
 		}
 	case *wire.EndTxnResponse:
 		if p.coordinatorAnswered(m.Correlation, m.Code, out) {
@@ -169,6 +184,9 @@ func (p *producer) advance(out *node.Effects) {
 }
 
 func (p *producer) incomplete() bool {
+	if t := p.transaction; len(t.offsets.left) > 0 && !t.aborting() {
+		return true
+	}
 	return slices.ContainsFunc(p.accumulators, func(a accumulator) bool { return len(a.queue) > 0 })
 }
 
@@ -223,6 +241,7 @@ func (p *producer) ended(as identity, code wire.Code, out *node.Effects) {
 		p.as = noIdentity
 	}
 	commands := t.deferred
+	t.offsets, t.outcome = txnOffsets{}, code
 	t.open, t.asked, t.added, t.failed, t.fatal, t.ending, t.deferred = false, false, t.added[:0], wire.OK, false, false, nil
 	for _, c := range commands {
 		p.take(node.Input{Body: c, From: id.None}, out)

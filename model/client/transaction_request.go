@@ -22,16 +22,30 @@ func (p *producer) coordinate(out *node.Effects) {
 	if req == nil {
 		return
 	}
-	to := t.coordinator
+	_, t.askedGroup = req.(*wire.TxnOffsetCommitRequest)
+	to := *t.addressee()
 	if to == id.None {
-		req, to = &wire.FindCoordinatorRequest{Correlation: p.correlation + 1}, p.bootstrap(t.cluster, &t.turn)
+		find := &wire.FindCoordinatorRequest{Correlation: p.correlation + 1}
+		if t.askedGroup {
+			find.Group = t.offsets.group
+		}
+		req, to = find, p.bootstrap(t.cluster, &t.turn)
 	}
 	t.asking = p.nextCorrelation()
 	if _, adds := req.(*wire.AddPartitionsToTxnRequest); adds {
 		t.asked = true
 	}
 	out.Send(to, req)
+	emitArguments(req, t.cluster, 0, out)
 	out.Arm(t.timer(coordinatorTimer), p.settings.RequestTimeout, 0)
+}
+
+// addressee is the coordinator for which the last request was meant.
+func (t *transaction) addressee() *id.Node {
+	if t.askedGroup {
+		return &t.groupCoordinator
+	}
+	return &t.coordinator
 }
 
 // nextRequest is what the coordinator is to be asked next, nil if nothing; it carries the next correlation.
@@ -43,6 +57,9 @@ func (p *producer) nextRequest() wire.Body {
 	if t.aborting() {
 		return nil
 	}
+	if t.initializes && p.as.id == record.NoProducer {
+		return p.initRequest(n)
+	}
 	for i := range p.accumulators {
 		a := &p.accumulators[i]
 		q := a.metadata.partition
@@ -50,12 +67,16 @@ func (p *producer) nextRequest() wire.Body {
 			continue
 		}
 		if p.as.id == record.NoProducer {
-			return &wire.InitProducerIdRequest{Client: p.self, Transactional: true, ProducerID: record.NoProducer, ProducerEpoch: -1,
-				Correlation: n}
+			return p.initRequest(n)
 		}
 		return &wire.AddPartitionsToTxnRequest{Client: p.self, ProducerID: p.as.id, ProducerEpoch: p.as.epoch, Partition: q, Correlation: n}
 	}
-	return nil
+	return t.offsets.request(p.as, n)
+}
+
+func (p *producer) initRequest(correlation uint32) wire.Body {
+	return &wire.InitProducerIdRequest{Client: p.self, Transactional: true, ProducerID: record.NoProducer, ProducerEpoch: -1,
+		Correlation: correlation}
 }
 
 // initialized takes the producer id and epoch. Every partition's sequences begin anew, also when the pair is the one of
@@ -98,10 +119,12 @@ func (p *producer) coordinatorFailed(code wire.Code, out *node.Effects) {
 	switch {
 	case code.Retriable():
 		if code == wire.RequestTimedOut || code == wire.NotCoordinator || code == wire.CoordinatorNotAvailable {
-			t.coordinator = id.None
+			*t.addressee() = id.None
 		}
 		t.waiting = true
 		p.armBackoff(t.timer(coordinatorRetryTimer), &t.tries, out)
+	case code == wire.IllegalGeneration || code == wire.UnknownMemberId: // the group has refused the offsets
+		t.fail(code, false)
 	case t.ending && !p.incomplete():
 		t.fatal = true
 		p.ended(p.as, code, out)

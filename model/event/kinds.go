@@ -210,9 +210,13 @@ const (
 	TopicFilterValue Kind = 98
 	// SyncAcknowledged says that the controller has answered a request of a metadata sync that carries the version of its source's metadata.
 	SyncAcknowledged Kind = 99
+	// ProcessorAssigned says that a processor is to write one result to a topic for each record of a partition.
+	ProcessorAssigned Kind = 100
+	// BatchProcessed says that a processor has made one result for each record of a polled batch, for one output topic.
+	BatchProcessed Kind = 101
 
 	// Kinds is one more than the highest kind.
-	Kinds int = 99 + 1
+	Kinds int = 101 + 1
 )
 
 var groups = [Kinds]Group{
@@ -315,6 +319,8 @@ var groups = [Kinds]Group{
 	TopicFilterChanged:    MetadataEvents,
 	TopicFilterValue:      OutsideEvents,
 	SyncAcknowledged:      MetadataEvents,
+	ProcessorAssigned:     ClientEvents,
+	BatchProcessed:        ClientEvents,
 }
 
 var schemas = [Kinds]Schema{
@@ -417,6 +423,8 @@ var schemas = [Kinds]Schema{
 	TopicFilterChanged:    {"topic-filter-changed", []string{"Mirror", "Partition:topic", "From:exclude", "To:passes"}},
 	TopicFilterValue:      {"topic-filter-value", []string{"Cause:stage", "Op", "Mirror", "Partition:topic", "From:exclude", "To:passes"}},
 	SyncAcknowledged:      {"sync-acknowledged", []string{"Mirror", "From:source", "Offset:version", "To:changed"}},
+	ProcessorAssigned:     {"processor-assigned", []string{"Partition", "From:cluster", "Sequence:output", "To:whole topic"}},
+	BatchProcessed:        {"batch-processed", []string{"Partition", "From:cluster", "Offset:from", "Digest:first value", "Batch"}},
 }
 
 // values returns the fields of e with the types that package typed gives them.
@@ -1183,6 +1191,21 @@ func (e *Event) values() []value {
 			{"source", id.Cluster(e.From)},
 			{"version", e.Offset},
 			{"changed", e.To != 0},
+		}
+	case ProcessorAssigned:
+		return []value{
+			{"partition", e.Partition},
+			{"cluster", id.Cluster(e.From)},
+			{"output", id.Topic(e.Sequence)},
+			{"whole topic", e.To != 0},
+		}
+	case BatchProcessed:
+		return []value{
+			{"partition", e.Partition},
+			{"cluster", id.Cluster(e.From)},
+			{"from", e.Offset},
+			{"first value", e.Digest},
+			{"batch", e.Batch},
 		}
 	}
 	return nil

@@ -63,6 +63,9 @@ func (c *Coordinator) Commit(from id.Node, req *wire.OffsetCommitRequest, r *rep
 func (c *Coordinator) Fetch(from id.Node, req *wire.OffsetFetchRequest, env *replica.Env) {
 	res := &wire.OffsetFetchResponse{Group: req.Group, Partition: req.Partition, Offset: -1, Epoch: -1, Correlation: req.Correlation}
 	s, code := c.route(req.Group, env)
+	if code == wire.OK && req.RequireStable && !s.isStable(s.find(req.Group), req.Partition) {
+		code = wire.UnstableOffsetCommit
+	}
 	if res.Code = code; code == wire.OK {
 		g := s.find(req.Group)
 		res.CoordinatorEpoch = env.Image.Partition(s.Partition).LeaderEpoch

@@ -6,5 +6,5 @@
 //
 // A group has one member, the client that it is named after; a join replaces the member there was and raises the generation.
 // A group without a member is empty, and takes foreign commits. A group's partition is metadata.Image.GroupsOf. Read
-// shard.go first, then coordinator.go, member.go, commit.go and lower.go.
+// shard.go first, then coordinator.go, member.go, commit.go, transaction.go (offsets in transactions) and lower.go.
 package group

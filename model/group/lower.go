@@ -28,7 +28,8 @@ func (c *Coordinator) Lower(from id.Node, req *wire.LowerOffsetsRequest, r *repl
 	var list []record.GroupRecord
 	if order > 0 { // a duplicate must not lower offsets that were committed since
 		for i := range s.groups {
-			list = s.groups[i].lowered(list, req, env)
+			g := &s.groups[i]
+			list = g.lowered(list, req, s.highestInTransactions(g, req.Partition), env)
 		}
 		if env.Config.FencesOffsets() {
 			list = append(list, record.GroupRecord{Kind: record.OffsetFence, Partition: req.Partition, Offset: req.Token, CreatedAt: req.CreatedAt})
@@ -54,15 +55,25 @@ func fencedByStop(req *wire.LowerOffsetsRequest, env *replica.Env) bool {
 
 // lowered appends the records that lower the group's offset for the request's partition. After a truncation its member has to
 // rejoin in any case, because its position may be too high. A stop without a truncation disturbs only a group that it lowers.
-func (g *group) lowered(list []record.GroupRecord, req *wire.LowerOffsetsRequest, env *replica.Env) []record.GroupRecord {
+//
+// inTransaction is the highest offset that an open transaction has stored, or -1. If it is too high, a later record supersedes it.
+func (g *group) lowered(list []record.GroupRecord, req *wire.LowerOffsetsRequest, inTransaction int64, env *replica.Env) []record.GroupRecord {
 	newest := &g.of(req.Partition).newest
 	x := newest.record
 	fences := env.Config.FencesOffsets()
 	lowers := newest.lives(env) && x.Offset > req.Offset && (req.All || fences || x.Origin == record.CommitMirror)
-	if g.member != 0 && (fences && lowers || req.All && (newest.lives(env) || g.reads.may(req.Partition))) {
+	supersedes := inTransaction > req.Offset && (req.All || fences)
+	if g.member != 0 && (supersedes || fences && lowers || req.All && (newest.lives(env) || g.reads.may(req.Partition))) {
 		list = append(list, g.membership(g.generation+1, g.member)...)
 	}
-	if !lowers {
+	switch {
+	case lowers:
+	case supersedes && newest.lives(env):
+		x.Origin, x.Generation, x.Mirror = record.CommitLower, -1, req.Mirror
+		return append(list, x)
+	case supersedes:
+		return append(list, g.tombstone(req.Partition))
+	default:
 		return list
 	}
 	epoch := req.Epoch
@@ -71,6 +82,11 @@ func (g *group) lowered(list []record.GroupRecord, req *wire.LowerOffsetsRequest
 	}
 	return append(list, record.GroupRecord{Kind: record.OffsetCommit, Group: g.id, Partition: req.Partition, Generation: -1,
 		Offset: req.Offset, Epoch: epoch, Origin: record.CommitLower, Mirror: req.Mirror, CreatedAt: x.CreatedAt, Synced: x.Synced})
+}
+
+// tombstone is the record that deletes the group's offset of p.
+func (g *group) tombstone(p id.Partition) record.GroupRecord {
+	return record.GroupRecord{Kind: record.OffsetCommit, Group: g.id, Partition: p, Tombstone: true, Generation: -1, Offset: -1, Epoch: -1}
 }
 
 // Removed tells the coordinator that a topic is gone from its broker's image. find answers the replica of a partition of
@@ -118,8 +134,7 @@ func (s *shard) outlived(env *replica.Env) []record.GroupRecord {
 		g, before := &s.groups[i], len(list)
 		for k := range g.offsets {
 			if o := &g.offsets[k]; o.newest.exists() && !o.newest.lives(env) {
-				list = append(list, record.GroupRecord{Kind: record.OffsetCommit, Group: g.id, Partition: o.partition, Tombstone: true,
-					Generation: -1, Offset: -1, Epoch: -1})
+				list = append(list, g.tombstone(o.partition))
 			}
 		}
 		if len(list) > before && g.member != 0 && env.Config.FencesRecreatedTopic() {

@@ -21,6 +21,8 @@ type shard struct {
 	groups  []group              // ordered by client
 	pending []write              // appended, and not below the high watermark yet, in their order
 	fences  []record.GroupRecord // the last OffsetFence of each partition
+
+	inTransactions []txnOffset // oldest first
 }
 
 // group is what the coordinator knows of one group. Membership is what was appended last: a request is judged by it, as
@@ -64,8 +66,8 @@ func (c *committed) synced(env *replica.Env) record.SourceVersion {
 
 // write is one appended batch.
 type write struct {
-	end     int64 // offset after it
-	records []record.GroupRecord
+	end     int64       // offset after it
+	offsets []committed // that take effect with it
 	reply   reply
 }
 
@@ -107,6 +109,7 @@ func (s *shard) clone() *shard {
 		c.groups[i].reads.partitions = append([]readOf(nil), s.groups[i].reads.partitions...)
 	}
 	c.fences = append([]record.GroupRecord(nil), s.fences...)
+	c.inTransactions = slices.Clone(s.inTransactions)
 	c.pending = append([]write(nil), s.pending...)
 	return &c
 }
@@ -123,6 +126,20 @@ func (s *shard) take(r record.GroupRecord, version int64) {
 		return
 	}
 	g.of(r.Partition).newest = committed{r, version}
+}
+
+// replay applies a batch of the shard's log.
+func (s *shard) replay(b *record.Batch) {
+	if !b.IsData() {
+		s.endTransaction(b.ProducerID, b.Control == record.Commit)
+	}
+	for i, x := range b.Groups {
+		if version := b.OffsetOf(i) + 1; b.Transactional {
+			s.inTransactions = append(s.inTransactions, txnOffset{committed{x, version}, b.ProducerID})
+		} else {
+			s.take(x, version)
+		}
+	}
 }
 
 // Elected begins to coordinate the partition of __consumer_offsets that r is. An election of the same broker (a new leader
@@ -155,11 +172,7 @@ func (c *Coordinator) Load(r *replica.Replica, env *replica.Env) {
 	if s == nil || s.Replayed {
 		return
 	}
-	s.Replay(r, func(b *record.Batch) {
-		for i := range b.Groups {
-			s.take(b.Groups[i], b.OffsetOf(i)+1)
-		}
-	})
+	s.Replay(r, s.replay)
 	c.Advanced(r, env)
 }
 
@@ -197,13 +210,9 @@ func (c *Coordinator) Advanced(r *replica.Replica, env *replica.Env) {
 
 // commit takes over a batch that is below the high watermark, and answers its request.
 func (w *write) commit(s *shard, env *replica.Env) {
-	for i, r := range w.records {
-		if r.Kind != record.OffsetCommit {
-			continue
-		}
-		version := w.end - int64(len(w.records)-i-1)
-		s.find(r.Group).of(r.Partition).stored = committed{r, version}
-		emitCommitted(r, version, env)
+	for _, x := range w.offsets {
+		s.find(x.record.Group).of(x.record.Partition).stored = x
+		emitCommitted(x.record, x.version, env)
 	}
 	w.reply.answer(wire.OK, env)
 }
@@ -216,6 +225,7 @@ func (s *shard) store(records []record.GroupRecord, to reply, r *replica.Replica
 		return false
 	}
 	b := r.AppendOwn(record.NewGroups(records), event.FromInternal, env)
+	w := write{end: b.Last + 1, reply: to}
 	for i, x := range records {
 		version := b.Base + int64(i) + 1
 		s.take(x, version)
@@ -223,6 +233,7 @@ func (s *shard) store(records []record.GroupRecord, to reply, r *replica.Replica
 			continue
 		}
 		if x.Kind == record.OffsetCommit {
+			w.offsets = append(w.offsets, committed{x, version})
 			emitStored(x, version, r.LeaderEpoch(), env)
 			continue
 		}
@@ -233,7 +244,7 @@ func (s *shard) store(records []record.GroupRecord, to reply, r *replica.Replica
 			CoordinatorEpoch: r.LeaderEpoch(),
 		}.Pack())
 	}
-	s.pending = append(s.pending, write{b.Last + 1, records, to})
+	s.pending = append(s.pending, w)
 	return true
 }
 
@@ -288,6 +299,8 @@ func (p reply) answer(code wire.Code, env *replica.Env) {
 		env.Out.Send(p.to, &wire.LeaveGroupResponse{Group: req.Group, Code: code, Correlation: req.Correlation})
 	case *wire.OffsetCommitRequest:
 		env.Out.Send(p.to, &wire.OffsetCommitResponse{Group: req.Group, Partition: req.Partition, Code: code, Correlation: req.Correlation})
+	case *wire.TxnOffsetCommitRequest:
+		env.Out.Send(p.to, &wire.TxnOffsetCommitResponse{Partition: req.Partition, Code: code, Correlation: req.Correlation})
 	case *wire.LowerOffsetsRequest:
 		env.Out.Send(p.to, &wire.LowerOffsetsResponse{Groups: req.Groups, Partition: req.Partition, Code: code, Correlation: req.Correlation})
 	}

@@ -133,7 +133,21 @@ func emptied(e *entry) record.Transaction {
 // AddPartitions adds a partition to a client's transaction, which begins with the first one; or tells a partition's leader
 // whether it was added.
 func (c *Coordinator) AddPartitions(from id.Node, req *wire.AddPartitionsToTxnRequest, r *replica.Replica, env *replica.Env) {
+	c.add(req, reply{from, req.Correlation, req}, r, env)
+}
+
+// AddOffsets adds the partition of __consumer_offsets that has a group's offsets to the transaction of the transactional id from.
+func (c *Coordinator) AddOffsets(from id.Node, req *wire.AddOffsetsToTxnRequest, r *replica.Replica, env *replica.Env) {
 	to := reply{from, req.Correlation, req}
+	p, ok := env.Image.GroupsOf(req.Group)
+	if !ok {
+		to.answer(wire.CoordinatorNotAvailable, &entry{}, env)
+		return
+	}
+	c.add(&wire.AddPartitionsToTxnRequest{Client: from, ProducerID: req.ProducerID, ProducerEpoch: req.ProducerEpoch, Partition: p}, to, r, env)
+}
+
+func (c *Coordinator) add(req *wire.AddPartitionsToTxnRequest, to reply, r *replica.Replica, env *replica.Env) {
 	e, code := c.route(req.Client, env)
 	if code != wire.OK {
 		to.answer(code, e, env)

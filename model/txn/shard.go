@@ -192,6 +192,8 @@ func (p reply) answer(code wire.Code, e *entry, env *replica.Env) {
 		env.Out.Send(p.to, &wire.InitProducerIdResponse{Code: code, ProducerID: pid, ProducerEpoch: epoch, Correlation: p.correlation})
 	case *wire.AddPartitionsToTxnRequest:
 		env.Out.Send(p.to, &wire.AddPartitionsToTxnResponse{Partition: req.Partition, Code: code, Correlation: p.correlation})
+	case *wire.AddOffsetsToTxnRequest:
+		env.Out.Send(p.to, &wire.AddOffsetsToTxnResponse{Code: code, Correlation: p.correlation})
 	case *wire.EndTxnRequest:
 		env.Out.Send(p.to, &wire.EndTxnResponse{Code: code, ProducerID: pid, ProducerEpoch: epoch, Correlation: p.correlation})
 	}

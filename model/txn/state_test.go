@@ -20,6 +20,6 @@ func TestStateTellsFieldsApart(t *testing.T) {
 	found(apart.Collisions(func() *Coordinator { return &Coordinator{shards: []*shard{{entries: make([]entry, 1)}}} },
 		func(c *Coordinator) []byte { return c.AppendState(nil) }, ".Heard", ".sequence", ".points", ".shards.Shard.goal",
 		".shards.entries.known", ".shards.entries.stored", ".shards.entries.next", ".shards.entries.reply.correlation"))
-	found(apart.Collisions(func() *Verifier { return &Verifier{held: []held{{requests: []*wire.ProduceRequest{}}}} },
+	found(apart.Collisions(func() *Verifier { return &Verifier{held: []held{{requests: []wire.Body{}}}} },
 		func(v *Verifier) []byte { return v.AppendState(nil) }, ".sequence", ".held.correlation"))
 }

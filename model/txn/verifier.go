@@ -25,7 +25,7 @@ type held struct {
 	producerID  int64
 	epoch       int16
 	correlation uint32
-	requests    []*wire.ProduceRequest
+	requests    []wire.Body // ProduceRequests, or TxnOffsetCommitRequests for a partition of __consumer_offsets
 }
 
 // Start is called when the broker boots; first is below the correlations of this start.
@@ -34,8 +34,16 @@ func (v *Verifier) Start(first uint32) { v.sequence = first }
 // Hold keeps a batch, or answers it, until the coordinator has confirmed that r is in its transaction. It is false when the
 // batch needs no confirmation: verification is off (setting transaction-verification), or the transaction is open here.
 func (v *Verifier) Hold(from id.Node, req *wire.ProduceRequest, r *replica.Replica, env *replica.Env) bool {
-	b := req.Batch
-	if env.Settings.TxnVerify == 0 || !b.Transactional || !r.IsLeader() || r.Log.InTransaction(b.ProducerID, b.ProducerEpoch) {
+	return req.Batch.Transactional && v.hold(from, req, req.Batch.ProducerID, req.Batch.ProducerEpoch, r, env)
+}
+
+// HoldOffset is like Hold for an offset that is to be appended to r, a partition of __consumer_offsets.
+func (v *Verifier) HoldOffset(from id.Node, req *wire.TxnOffsetCommitRequest, r *replica.Replica, env *replica.Env) bool {
+	return v.hold(from, req, req.ProducerID, req.ProducerEpoch, r, env)
+}
+
+func (v *Verifier) hold(from id.Node, req wire.Body, producerID int64, epoch int16, r *replica.Replica, env *replica.Env) bool {
+	if env.Settings.TxnVerify == 0 || !r.IsLeader() || r.Log.InTransaction(producerID, epoch) {
 		return false
 	}
 	for i := range v.held {
@@ -43,7 +51,7 @@ func (v *Verifier) Hold(from id.Node, req *wire.ProduceRequest, r *replica.Repli
 		if h.partition != r.ID() || h.client != from {
 			continue
 		}
-		if h.producerID == b.ProducerID && h.epoch == b.ProducerEpoch {
+		if h.producerID == producerID && h.epoch == epoch {
 			h.requests = append(h.requests, req)
 			return true
 		}
@@ -51,14 +59,14 @@ func (v *Verifier) Hold(from id.Node, req *wire.ProduceRequest, r *replica.Repli
 		break
 	}
 	v.sequence++
-	v.held = append(v.held, held{r.ID(), from, b.ProducerID, b.ProducerEpoch, v.sequence, []*wire.ProduceRequest{req}})
+	v.held = append(v.held, held{r.ID(), from, producerID, epoch, v.sequence, []wire.Body{req}})
 	coordinator := env.Image.TransactionCoordinator(from)
 	if coordinator == id.None {
 		v.refuse(len(v.held)-1, wire.NotEnoughReplicas, env)
 		return true
 	}
-	env.Out.Send(coordinator, &wire.AddPartitionsToTxnRequest{Client: from, ProducerID: b.ProducerID,
-		ProducerEpoch: b.ProducerEpoch, Partition: r.ID(), VerifyOnly: true, Metadata: metadataOffset(env), Correlation: v.sequence})
+	env.Out.Send(coordinator, &wire.AddPartitionsToTxnRequest{Client: from, ProducerID: producerID,
+		ProducerEpoch: epoch, Partition: r.ID(), VerifyOnly: true, Metadata: metadataOffset(env), Correlation: v.sequence})
 	env.Out.Arm(timer(r.ID(), from), env.Settings.RetryBackoffMax, 0)
 	return true
 }
@@ -67,9 +75,20 @@ func timer(p id.Partition, client id.Node) node.Timer {
 	return node.Timer{Kind: TimerVerify, Partition: p, Peer: client}
 }
 
-// Verified takes the coordinator's answer. It gives back the requests to go on with, and whose they are; what is refused is
+// Verified is like Release, but returns only the ProduceRequests.
+func (v *Verifier) Verified(res *wire.AddPartitionsToTxnResponse, env *replica.Env) (client id.Node, requests []*wire.ProduceRequest) {
+	client, released := v.Release(res, env)
+	for _, body := range released {
+		if req, ok := body.(*wire.ProduceRequest); ok {
+			requests = append(requests, req)
+		}
+	}
+	return client, requests
+}
+
+// Release takes the coordinator's answer. It gives back the requests to go on with, and whose they are; what is refused is
 // answered. A coordinator that could not be asked is NOT_ENOUGH_REPLICAS, as in Kafka: the producer tries again.
-func (v *Verifier) Verified(res *wire.AddPartitionsToTxnResponse, env *replica.Env) (id.Node, []*wire.ProduceRequest) {
+func (v *Verifier) Release(res *wire.AddPartitionsToTxnResponse, env *replica.Env) (id.Node, []wire.Body) {
 	for i := range v.held {
 		h := v.held[i]
 		if h.partition != res.Partition || h.correlation != res.Correlation {
@@ -118,9 +137,25 @@ func (v *Verifier) Lost(p id.Partition, env *replica.Env) {
 func (v *Verifier) refuse(i int, code wire.Code, env *replica.Env) {
 	h := v.held[i]
 	v.forget(i, env)
-	for _, req := range h.requests {
-		env.Out.Send(h.client, &wire.ProduceResponse{Partition: h.partition, Code: code, Base: -1, Correlation: req.Correlation})
+	for _, body := range h.requests {
+		switch req := body.(type) {
+		case *wire.ProduceRequest:
+			env.Out.Send(h.client, &wire.ProduceResponse{Partition: h.partition, Code: code, Base: -1, Correlation: req.Correlation})
+		case *wire.TxnOffsetCommitRequest:
+			env.Out.Send(h.client, &wire.TxnOffsetCommitResponse{Partition: req.Partition, Code: groupError(code), Correlation: req.Correlation})
+		}
 	}
+}
+
+// groupError translates an error of the log into the one that a group coordinator gives.
+func groupError(code wire.Code) wire.Code {
+	switch code {
+	case wire.NotEnoughReplicas:
+		return wire.CoordinatorNotAvailable
+	case wire.NotLeaderOrFollower:
+		return wire.NotCoordinator
+	}
+	return code
 }
 
 func (v *Verifier) forget(i int, env *replica.Env) {
@@ -132,7 +167,7 @@ func (v *Verifier) forget(i int, env *replica.Env) {
 func (v *Verifier) Clone() Verifier {
 	c := Verifier{held: append([]held(nil), v.held...), sequence: v.sequence}
 	for i := range c.held {
-		c.held[i].requests = append([]*wire.ProduceRequest(nil), v.held[i].requests...)
+		c.held[i].requests = slices.Clone(v.held[i].requests)
 	}
 	return c
 }
@@ -144,8 +179,13 @@ func (v *Verifier) AppendState(dst []byte) []byte {
 		dst = binary.LittleEndian.AppendUint32(dst, h.partition.Word())
 		dst = append(dst, byte(h.client), byte(h.epoch), byte(h.epoch>>8), byte(len(h.requests)))
 		dst = binary.LittleEndian.AppendUint64(dst, uint64(h.producerID))
-		for _, req := range h.requests {
-			dst = binary.LittleEndian.AppendUint32(dst, uint32(req.Batch.BaseSequence))
+		for _, body := range h.requests {
+			switch req := body.(type) {
+			case *wire.ProduceRequest:
+				dst = binary.LittleEndian.AppendUint32(dst, uint32(req.Batch.BaseSequence))
+			case *wire.TxnOffsetCommitRequest:
+				dst = binary.LittleEndian.AppendUint32(dst, req.Partition.Word())
+			}
 		}
 	}
 	return dst

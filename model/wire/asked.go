@@ -99,6 +99,11 @@ func (b *FindCoordinatorResponse) asked() Asked    { return unplaced(b.Correlati
 func (b *EndTxnRequest) asked() Asked              { return unplaced(b.Correlation) }
 func (b *EndTxnResponse) asked() Asked             { return unplaced(b.Correlation) }
 
+func (b *AddOffsetsToTxnRequest) asked() Asked  { return unplaced(b.Correlation) }
+func (b *AddOffsetsToTxnResponse) asked() Asked { return unplaced(b.Correlation) }
+func (b *TxnOffsetCommitRequest) asked() Asked  { return placed(b.Partition, b.Correlation) }
+func (b *TxnOffsetCommitResponse) asked() Asked { return placed(b.Partition, b.Correlation) }
+
 // Messages of admins for topics and mirrors.
 
 func (b *DeleteRecordsRequest) asked() Asked               { return placed(b.Partition, b.Correlation) }

@@ -56,11 +56,12 @@ const (
 	UnknownMemberId              // the group has another member, or none; or it is active and the commit is foreign
 	IllegalGeneration            // the group has had a join since
 	InvalidConfig
-	KafkaStorageError  // the disk of this broker cannot take or read the log
-	OffsetNotAvailable // a new leader's high watermark is below the start of its epoch (KIP-207)
-	PolicyViolation    // DeleteRecords on a compact-only topic
-	InvalidPartitions  // CreatePartitions does not increase the count
-	UnknownServerError // a reassignment would elect a broker that it adds
+	KafkaStorageError    // the disk of this broker cannot take or read the log
+	OffsetNotAvailable   // a new leader's high watermark is below the start of its epoch (KIP-207)
+	PolicyViolation      // DeleteRecords on a compact-only topic
+	InvalidPartitions    // CreatePartitions does not increase the count
+	UnknownServerError   // a reassignment would elect a broker that it adds
+	UnstableOffsetCommit // an open transaction has an offset of that partition (KIP-447)
 	codes
 )
 
@@ -76,7 +77,8 @@ var codeNames = [...]string{"NONE", "UNKNOWN_TOPIC_OR_PARTITION", "UNSUPPORTED_V
 	"ELIGIBLE_LEADERS_NOT_AVAILABLE", "INVALID_UPDATE_VERSION", "STALE_BROKER_EPOCH", "LEADER_NOT_AVAILABLE",
 	"INELIGIBLE_REPLICA", "LOG_TRUNCATION", "COORDINATOR_NOT_AVAILABLE", "CONCURRENT_TRANSACTIONS", "PRODUCER_FENCED",
 	"INVALID_PRODUCER_ID_MAPPING", "TRANSACTION_COORDINATOR_FENCED", "UNKNOWN_MEMBER_ID", "ILLEGAL_GENERATION", "INVALID_CONFIG",
-	"KAFKA_STORAGE_ERROR", "OFFSET_NOT_AVAILABLE", "POLICY_VIOLATION", "INVALID_PARTITIONS", "UNKNOWN_SERVER_ERROR"}
+	"KAFKA_STORAGE_ERROR", "OFFSET_NOT_AVAILABLE", "POLICY_VIOLATION", "INVALID_PARTITIONS", "UNKNOWN_SERVER_ERROR",
+	"UNSTABLE_OFFSET_COMMIT"}
 
 var _ = [codes]string(codeNames) // compiles only if every code has a name
 
@@ -99,7 +101,8 @@ func (c Code) Retriable() bool {
 	switch c {
 	case UnknownTopicOrPartition, NotController, NotCoordinator, CoordinatorLoadInProgress, RequestTimedOut,
 		NotLeaderOrFollower, FencedLeaderEpoch, UnknownLeaderEpoch, NotEnoughReplicas, NotEnoughReplicasAfterAppend,
-		LeaderNotAvailable, StaleBrokerEpoch, CoordinatorNotAvailable, ConcurrentTransactions, KafkaStorageError, OffsetNotAvailable:
+		LeaderNotAvailable, StaleBrokerEpoch, CoordinatorNotAvailable, ConcurrentTransactions, KafkaStorageError, OffsetNotAvailable,
+		UnstableOffsetCommit:
 		return true
 	}
 	return false

@@ -56,6 +56,7 @@ var codeDocs = [codes]string{
 	PolicyViolation:              "DeleteRecords: the topic's cleanup.policy does not include delete",
 	InvalidPartitions:            "CreatePartitions: the topic already has at least that many partitions",
 	UnknownServerError:           "reassign: a broker to add is up and still eligible, and would be elected at once",
+	UnstableOffsetCommit:         "OffsetFetch of a processor: an open transaction may still change the offset",
 }
 
 // Doc says in a sentence when the code is returned.

@@ -89,6 +89,8 @@ type OffsetFetchRequest struct {
 	Partition   id.Partition
 	All         bool // every partition that has an offset, in place of Partition
 	Correlation uint32
+
+	RequireStable bool // respond UnstableOffsetCommit while a transaction may still change the offset (KIP-447)
 }
 
 // OffsetFetchResponse answers what is committed, below the high watermark; offset and epoch are -1 where nothing is.

@@ -68,6 +68,8 @@ const (
 	ShutdownCommandAPI
 	AlterPartitionReassignments
 	OffsetForLeaderEpoch
+	AddOffsetsToTxn
+	TxnOffsetCommit
 	apis
 )
 
@@ -79,7 +81,7 @@ var apiNames = [apis / 2]string{"Produce", "Fetch", "ListOffsets", "Metadata", "
 	"IncrementalAlterConfigs", "DescribeConfigs", "DescribeTopicPartitions", "CreateAcls", "DeleteAcls", "DescribeAcls", "CreateTopics",
 	"ProduceCommand", "ConsumeCommand", "MoveCommand", "TransactionCommand", "GroupCommand", "AdminCommand", "RetentionCommand",
 	"CompactCommand", "ReportCommand", "MoveControllerCommand", "ShutdownCommand", "AlterPartitionReassignments",
-	"OffsetForLeaderEpoch"}
+	"OffsetForLeaderEpoch", "AddOffsetsToTxn", "TxnOffsetCommit"}
 
 // Answer tells whether it is a response.
 func (a API) Answer() bool { return !a.command() && a%2 == 1 }

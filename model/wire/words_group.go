@@ -45,7 +45,7 @@ func (b *OffsetCommitResponse) Words(dst []uint64) []uint64 {
 
 // Words of the message; see Body.
 func (b *OffsetFetchRequest) Words(dst []uint64) []uint64 {
-	return append(b.Group.Words(dst), uint64(b.Member), uint64(b.Partition.Word()), id.Bit64(b.All))
+	return append(b.Group.Words(dst), uint64(b.Member), uint64(b.Partition.Word()), id.Bit64(b.All)|id.Bit64(b.RequireStable)<<1)
 }
 
 // Words of the message; see Body.

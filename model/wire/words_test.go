@@ -33,6 +33,7 @@ func bodies() []Body {
 		&DescribeConfigsRequest{}, &DescribeConfigsResponse{}, &DescribeTopicPartitionsRequest{}, &DescribeTopicPartitionsResponse{},
 		&CreateTopicsRequest{}, &CreateTopicsResponse{}, &CreateAclsRequest{}, &CreateAclsResponse{}, &DeleteAclsRequest{}, &DeleteAclsResponse{}, &DescribeAclsRequest{}, &DescribeAclsResponse{},
 		&AlterPartitionReassignmentsRequest{}, &AlterPartitionReassignmentsResponse{},
+		&AddOffsetsToTxnRequest{}, &AddOffsetsToTxnResponse{}, &TxnOffsetCommitRequest{}, &TxnOffsetCommitResponse{}, &ProcessCommand{},
 		&ProduceCommand{}, &ConsumeCommand{}, &MoveCommand{},
 		&AdminCommand{&ElectLeadersRequest{}}, &ReportCommand{},
 		&RetentionCommand{}, &CompactCommand{}, &MoveControllerCommand{}, &ShutdownCommand{}}

@@ -212,6 +212,10 @@ func Unpack(e *event.Event) Event {
 		return AsTopicFilterValue(e)
 	case event.SyncAcknowledged:
 		return AsSyncAcknowledged(e)
+	case event.ProcessorAssigned:
+		return AsProcessorAssigned(e)
+	case event.BatchProcessed:
+		return AsBatchProcessed(e)
 	}
 	return nil
 }
@@ -311,6 +315,10 @@ func Cluster(e *event.Event) (id.Cluster, bool) {
 	case event.AdminReturned:
 		return id.Cluster(e.From), true
 	case event.OffsetValue:
+		return id.Cluster(e.From), true
+	case event.ProcessorAssigned:
+		return id.Cluster(e.From), true
+	case event.BatchProcessed:
 		return id.Cluster(e.From), true
 	}
 	return 0, false
@@ -412,6 +420,8 @@ func Batch(e *event.Event) (*record.Batch, bool) {
 	case event.BatchPolled:
 		return e.Batch, true
 	case event.Refilled:
+		return e.Batch, true
+	case event.BatchProcessed:
 		return e.Batch, true
 	}
 	return nil, false
@@ -3299,3 +3309,61 @@ func (x SyncAcknowledged) Pack() event.Event {
 
 // String describes x on one line.
 func (x SyncAcknowledged) String() string { return x.Pack().Description() }
+
+// AsProcessorAssigned unpacks e. It panics if e is of another kind.
+func AsProcessorAssigned(e *event.Event) ProcessorAssigned {
+	if e.Kind != event.ProcessorAssigned {
+		panic(wrongKind{e.Kind, event.ProcessorAssigned})
+	}
+	return ProcessorAssigned{
+		Partition:  e.Partition,
+		Cluster:    id.Cluster(e.From),
+		Output:     id.Topic(e.Sequence),
+		WholeTopic: e.To != 0,
+	}
+}
+
+// Pack returns the packed form of x.
+func (x ProcessorAssigned) Pack() event.Event {
+	return event.Event{
+		Kind:      event.ProcessorAssigned,
+		Partition: x.Partition,
+		From:      uint8(x.Cluster),
+		Sequence:  int32(x.Output),
+		To:        id.Bit(x.WholeTopic),
+		Peer:      id.None,
+	}
+}
+
+// String describes x on one line.
+func (x ProcessorAssigned) String() string { return x.Pack().Description() }
+
+// AsBatchProcessed unpacks e. It panics if e is of another kind.
+func AsBatchProcessed(e *event.Event) BatchProcessed {
+	if e.Kind != event.BatchProcessed {
+		panic(wrongKind{e.Kind, event.BatchProcessed})
+	}
+	return BatchProcessed{
+		Partition:  e.Partition,
+		Cluster:    id.Cluster(e.From),
+		From:       e.Offset,
+		FirstValue: e.Digest,
+		Batch:      e.Batch,
+	}
+}
+
+// Pack returns the packed form of x.
+func (x BatchProcessed) Pack() event.Event {
+	return event.Event{
+		Kind:      event.BatchProcessed,
+		Partition: x.Partition,
+		From:      uint8(x.Cluster),
+		Offset:    x.From,
+		Digest:    x.FirstValue,
+		Batch:     x.Batch,
+		Peer:      id.None,
+	}
+}
+
+// String describes x on one line.
+func (x BatchProcessed) String() string { return x.Pack().Description() }
