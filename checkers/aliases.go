@@ -116,6 +116,7 @@ const (
 	FaultIsolation       = property.FaultIsolation
 	Crossed              = property.Crossed
 	FailoverAvailable    = property.FailoverAvailable
+	ExactlyOnce          = property.ExactlyOnce
 	SafeDiscovery        = property.SafeDiscovery
 	PromotedConfigs      = property.PromotedConfigs
 	ClientRecords        = property.ClientRecords

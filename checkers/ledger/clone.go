@@ -22,6 +22,10 @@ func (l *Ledger) Clone() *Ledger {
 	for i := range l.Groups {
 		c.Groups[i] = l.Groups[i].clone()
 	}
+	c.apps = nil
+	for i := range l.apps {
+		c.apps = append(c.apps, l.apps[i].Clone())
+	}
 	c.Cut, c.Missing, c.Transitions = nil, nil, nil
 	c.Report.Epochs, c.Report.Producers = slices.Clone(l.Report.Epochs), slices.Clone(l.Report.Producers)
 	c.Report.orphans = slices.Clone(l.Report.orphans)
@@ -177,6 +181,9 @@ func (l *Ledger) AppendState(dst []byte) []byte {
 	}
 	for i := range l.Groups {
 		dst = l.Groups[i].appendState(l, dst)
+	}
+	for i := range l.apps {
+		dst = l.apps[i].AppendState(dst)
 	}
 	return dst
 }

@@ -6,6 +6,7 @@ import (
 
 	"mirrorsim/checkers/internal/account"
 	"mirrorsim/checkers/internal/outage"
+	"mirrorsim/checkers/internal/processing"
 	"mirrorsim/checkers/internal/production"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -57,6 +58,7 @@ type Ledger struct {
 	entries      int               // how many (cluster, mirror, partition) have an entry number
 	Txns         []Coordinated     // by cluster and transactional id
 	Groups       []GroupReads      // in the order in which they first read
+	apps         []processing.App  // the processors that have been started
 	commits      []GroupCommit     // committed offsets, in the order in which they were first committed
 	started      bool              // a node has started, so the initial state is complete
 	openWrites   []openWrite       // never changed in place
@@ -235,6 +237,9 @@ func (l *Ledger) Fold(e *event.Event) {
 		l.foldClient(e)
 	case event.AdminEvents, event.OutsideEvents:
 		l.foldAdmin(e)
+	}
+	if len(l.apps) > 0 || e.Kind == event.ProcessorAssigned {
+		l.foldProcessors(e)
 	}
 }
 

@@ -90,6 +90,9 @@ func (c *inquiry) partialRemedy(ctx context.Context, suspects []*flaw, r *runner
 	if losing := awaitedLoss(r, first); losing != "" && unfinished(first) && len(r.ViolatedProperties()) == 0 {
 		return losing + " has lost records, which may be why this step cannot finish; no published fix of the protocol helps"
 	}
+	if len(r.ViolatedProperties()) == 0 && strings.HasPrefix(first.Text, "expect exactly-once") {
+		return "KIP-1279 does not promise exactly-once across a failover; docs/runbooks.md has the order of steps that keeps it"
+	}
 	ownLoss := c.lossAdvice(ctx, r)
 	lead := r.Ranked()[0]
 	if lead.Property == runner.Expectation {

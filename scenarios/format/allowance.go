@@ -43,7 +43,7 @@ func (l *line) allowances(scope TP) (list []Allowance) {
 	for l.err == nil && (len(list) == 0 || l.more() && l.peek() != "on-schedule") {
 		a := Allowance{Category: allowedCategories[l.oneOf("no category of loss", allowedCategories...)]}
 		if a.Category == passedOver {
-			a.Group = l.client("skip records", Group)
+			a.Group = l.client("skip records", Group, Processor)
 		}
 		word, atMost := l.peek(), false
 		a.TP, a.N, atMost = l.partitionCount(1 << 53)

@@ -25,12 +25,19 @@ const (
 	Transactional
 	Consumer
 	Group
+	Processor // reads in a group and writes in transactions, both under its own name
 )
 
-var clientKinds = []string{"producer", "transactional", "consumer", "group"}
+var clientKinds = []string{"producer", "transactional", "consumer", "group", "processor"}
 
 // String is the word in the file.
 func (k ClientKind) String() string { return clientKinds[k] }
+
+// HasGroup reports whether a client of this kind is the member of a consumer group.
+func (k ClientKind) HasGroup() bool { return k == Group || k == Processor }
+
+// HasTransactions reports whether a client of this kind has a transactional id.
+func (k ClientKind) HasTransactions() bool { return k == Transactional || k == Processor }
 
 func parseClient(l *line) {
 	c := Client{Name: l.name("a name for the client")}

@@ -29,6 +29,7 @@ var expectations = []keyed[Expectation]{
 	{"acl", parseAclIs},
 	{"no-acl", parseAclIs},
 	{"no-loss", parseNoLoss},
+	{"exactly-once", parseExactlyOnce},
 	{"lost", parseReportIs},
 	{"after", parseReportIs},
 	{"cut-by-stop", parseReportIs},

@@ -24,7 +24,7 @@ type CommittedIs struct {
 const noOffset = "none"
 
 func parseCommittedIs(l *line) Expectation {
-	e := CommittedIs{Client: l.client("commit", Group), Offset: -1}
+	e := CommittedIs{Client: l.client("commit", Group, Processor), Offset: -1}
 	tp, word, value := l.partitionIs("TP=N")
 	e.TP = tp
 	if value == noOffset {

@@ -26,7 +26,7 @@ type GroupReadIs struct {
 var groupReadWords = []string{"read-again", "passed-over"}
 
 func parseGroupReadIs(l *line) Expectation {
-	e := GroupReadIs{PassedOver: l.keywordIndex(groupReadWords) == 1, Client: l.client("be read", Group)}
+	e := GroupReadIs{PassedOver: l.keywordIndex(groupReadWords) == 1, Client: l.client("be read", Group, Processor)}
 	e.TP, e.N, e.AtMost = l.partitionCount(math.MaxInt64)
 	return e
 }

@@ -145,7 +145,7 @@ func (l *line) checkMove(f faults.Fault) {
 
 // checkFence wants a client that has a transactional id: no other can be fenced by one.
 func (l *line) checkFence(t faults.Target) {
-	able := l.p.s.clients(Transactional)
+	able := l.p.s.clients(Transactional, Processor)
 	if len(able) == 0 {
 		able = []string{"client NAME transactional on CLUSTER, above"}
 	}

@@ -190,7 +190,7 @@ func (l *line) checkInitialState(x *InitialState) {
 }
 
 func parseInitialOffset(l *line) {
-	x := InitialOffset{Group: l.client("have a committed offset", Group)}
+	x := InitialOffset{Group: l.client("have a committed offset", Group, Processor)}
 	tp, word, value := l.partitionIs("TP=N")
 	l.initialTopic(tp)
 	x.TP, x.Offset, x.Pos = tp, l.number(word, value, 0, maxInitialOffset), l.p.pos()

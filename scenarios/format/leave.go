@@ -6,14 +6,14 @@ package format
 //	leave g on B
 //
 // Without on it is the client's home cluster. It has completed when the client has left. Its offsets stay, and a consume on
-// that cluster joins the group again.
+// that cluster joins the group again. A processor first finishes the records that it has polled.
 type Leave struct {
 	Client string
 	On     string // a cluster; empty: the client's home
 }
 
 func parseLeave(l *line) Act {
-	a := &Leave{Client: l.client("leave", Group)}
+	a := &Leave{Client: l.client("leave", Group, Processor)}
 	a.On = l.onCluster(a.Client)
 	return a
 }

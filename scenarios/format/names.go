@@ -169,21 +169,21 @@ func (s *Scenario) hasInternal(topic, cluster string) bool {
 // Transactional tells whether every cluster has __transaction_state: there is a transactional client, or the file says what
 // the topic is like.
 func (s *Scenario) Transactional() bool {
-	return slices.ContainsFunc(s.Clients, func(c Client) bool { return c.Kind == Transactional }) ||
+	return slices.ContainsFunc(s.Clients, func(c Client) bool { return c.Kind.HasTransactions() }) ||
 		slices.ContainsFunc(s.Topics, func(t Topic) bool { return t.Name == TransactionTopic })
 }
 
 // Grouped tells whether every cluster has __consumer_offsets: there is a group client, or the file says what the topic is
 // like.
 func (s *Scenario) Grouped() bool {
-	return slices.ContainsFunc(s.Clients, func(c Client) bool { return c.Kind == Group }) ||
+	return slices.ContainsFunc(s.Clients, func(c Client) bool { return c.Kind.HasGroup() }) ||
 		slices.ContainsFunc(s.Topics, func(t Topic) bool { return t.Name == GroupTopic })
 }
 
 // IsGroup tells whether the client of that name is a group's member.
 func (s *Scenario) IsGroup(client string) bool {
 	c := s.client(client)
-	return c != nil && c.Kind == Group
+	return c != nil && c.Kind.HasGroup()
 }
 
 func (s *Scenario) cluster(name string) *Cluster {

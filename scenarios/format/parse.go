@@ -67,27 +67,28 @@ const (
 
 // parser is the state between the lines.
 type parser struct {
-	file     string
-	line     int
-	s        *Scenario
-	notes    notes
-	scope    string  // of the current line
-	named    bool    // the scenario statement was seen
-	open     []*Step // the repeats that are not ended yet, outermost first
-	steps    int     // steps of the run so far, repeats counted out
-	records  int64   // produced by those steps
-	batches  int64   // in which they are produced
-	replicas int     // of all partitions that exist at the start
-	badLines int     // refused so far, whether reported or not
-	chosen   map[choice.Key]bool
-	grown    []*CreatePartitions
-	replaced []*CreateMirror // those with another source
-	created  map[string]int  // topics that the steps create so far, by cluster, repeats counted out
-	topics   topicChanges
-	padded   bool           // the current line has a partition with a leading zero
-	errors   []*SyntaxError // so far
-	doubtful []string       // names that refused lines were to declare
-	lost     bool           // a step was refused: steps are numbered otherwise than the file means
+	file      string
+	line      int
+	s         *Scenario
+	notes     notes
+	scope     string  // of the current line
+	named     bool    // the scenario statement was seen
+	open      []*Step // the repeats that are not ended yet, outermost first
+	steps     int     // steps of the run so far, repeats counted out
+	records   int64   // produced by those steps
+	batches   int64   // in which they are produced
+	replicas  int     // of all partitions that exist at the start
+	badLines  int     // refused so far, whether reported or not
+	chosen    map[choice.Key]bool
+	grown     []*CreatePartitions
+	replaced  []*CreateMirror // those with another source
+	created   map[string]int  // topics that the steps create so far, by cluster, repeats counted out
+	topics    topicChanges
+	processes []*Process
+	padded    bool           // the current line has a partition with a leading zero
+	errors    []*SyntaxError // so far
+	doubtful  []string       // names that refused lines were to declare
+	lost      bool           // a step was refused: steps are numbered otherwise than the file means
 
 	misspelled *SyntaxError // of the first config step with a misspelled name
 }

@@ -30,7 +30,7 @@ func (l *line) clientRead(most int64) ReadIs {
 	}
 	key, value := l.pair("CLIENT=N")
 	word := key + "=" + value
-	l.checkClient(word, key, "read", Consumer, Group)
+	l.checkClient(word, key, "read", Consumer, Group, Processor)
 	return ReadIs{key, l.number(word, value, 0, most)}
 }
 

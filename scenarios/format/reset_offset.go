@@ -17,7 +17,7 @@ type ResetOffset struct {
 }
 
 func parseResetOffset(l *line) Act {
-	a := &ResetOffset{Client: l.client("have its offset reset", Group), Partition: l.tp()}
+	a := &ResetOffset{Client: l.client("have its offset reset", Group, Processor), Partition: l.tp()}
 	key, value := l.option("reset-offset", "to=N[@EPOCH]")
 	offset, epoch, hasEpoch := strings.Cut(value, "@")
 	a.To = l.number(key+"="+value, offset, 0, math.MaxInt64)

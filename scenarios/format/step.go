@@ -10,6 +10,7 @@ var acts = []keyed[Act]{
 	{"produce", parseProduce},
 	{"move", parseMove},
 	{"consume", parseConsume},
+	{"process", parseProcess},
 	{"commit", parseCommit},
 	{"abort", parseAbort},
 	{"leave", parseLeave},

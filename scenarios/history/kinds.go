@@ -1060,4 +1060,25 @@ var rows = [event.Kinds]row{
 			{name: "changed", slot: slotTo, form: flag, means: "the request has changed a topic, a config or an ACL"},
 		},
 	},
+	event.ProcessorAssigned: {
+		doc:  "ProcessorAssigned says that a processor is to write one result to a topic for each record of a partition.",
+		from: []Role{Client},
+		fields: []field{
+			{name: "partition", slot: slotPartition, form: clientPartition},
+			{name: "cluster", slot: slotFrom, form: cluster, means: "the cluster addressed"},
+			{name: "output", slot: slotSequence, form: topic, means: "the topic of the results"},
+			{name: "whole_topic", slot: slotTo, form: flag, optional: true, means: "every partition of the input topic is to be processed"},
+		},
+	},
+	event.BatchProcessed: {
+		doc:  "BatchProcessed says that a processor has made one result for each record of a polled batch, for one output topic.",
+		from: []Role{Client},
+		fields: []field{
+			{name: "partition", slot: slotPartition, form: clientPartition},
+			{name: "cluster", slot: slotFrom, form: cluster, means: "the cluster addressed"},
+			{name: "from", slot: slotOffset, form: number(0, 9007199254740992), means: "records below this offset are left out"},
+			{name: "first_value", slot: slotDigest, form: digest, means: "the value of the first result; the others count up from it"},
+			{name: "batch", slot: slotBatch, form: wholeBatch, means: "the input, as it was fetched"},
+		},
+	},
 }

@@ -52,6 +52,8 @@ func (r *Execution) do(step int, a format.Act) done {
 		return r.produce(step, a)
 	case *format.Consume:
 		return r.consume(step, a)
+	case *format.Process:
+		return r.process(step, a)
 	case *format.Move:
 		return r.move(step, a)
 	case *format.Commit:

@@ -48,7 +48,7 @@ func (r *Execution) settleReaders() {
 	if !r.watch().settles || r.InLivenessPhase() { // that phase has waited for them already
 		return
 	}
-	if slices.ContainsFunc(r.Scenario.Clients, func(c format.Client) bool { return c.Kind == format.Group }) {
+	if slices.ContainsFunc(r.Scenario.Clients, func(c format.Client) bool { return c.Kind.HasGroup() }) {
 		r.until(never, r.World.Now()) // a consume step completes before its client has received the command
 	}
 	r.until(settled, r.World.Now()+settle.Limit)
@@ -80,7 +80,7 @@ func (r *Execution) withdrawRefutedFailures() {
 	r.doubted = nil
 }
 
-// judgeLossesAtEnd checks each no-loss expectation and each bound again, because a loss can happen or become known after its line.
+// judgeLossesAtEnd checks no-loss, exactly-once and each bound again, because a loss can happen or become known after its line.
 func (r *Execution) judgeLossesAtEnd() {
 	if !r.At.complete {
 		return
@@ -89,7 +89,7 @@ func (r *Execution) judgeLossesAtEnd() {
 	for i := range r.Scenario.Expect {
 		e := &r.Scenario.Expect[i]
 		failed := func(f Failure) bool { return f.Line == e.Line && f.Text == e.String() }
-		if loss.IsCheckedAtEnd(*e) && !slices.ContainsFunc(r.Result.Failures, failed) {
+		if (loss.IsCheckedAtEnd(*e) || isExactlyOnce(*e)) && !slices.ContainsFunc(r.Result.Failures, failed) {
 			r.judge([]*format.Expect{e})
 		}
 	}

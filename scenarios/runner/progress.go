@@ -132,6 +132,7 @@ func (r *Execution) Begin() {
 func (r *Execution) await(n int) {
 	if n == len(r.At.Steps) {
 		r.settleReaders()
+		r.settleProcessors()
 		r.At.Phase, r.At.complete = Finished, true
 		r.judgeLossesAtEnd()
 		return

@@ -228,6 +228,8 @@ func (w *wiring) bootNodes() {
 			w.boots = append(w.boots, client.NewConsumer(reads))
 		case format.Group:
 			w.boots = append(w.boots, client.NewGroup(client.GroupSpec{ConsumerSpec: reads, Name: x.Name}))
+		case format.Processor:
+			w.boots = append(w.boots, client.NewProcessor(client.GroupSpec{ConsumerSpec: reads, Name: x.Name}))
 		default:
 			w.boots = append(w.boots, client.NewProducer(client.ProducerSpec{Clusters: clusters, Idempotent: !x.Plain,
 				Transactional: x.Kind == format.Transactional, Settings: &w.Settings}))

@@ -12,5 +12,6 @@ func Checkers() []check.Checker {
 		producerResetChecker{},
 		transactionIsolationChecker{},
 		readsChecker{},
+		exactlyOnceChecker{},
 	}
 }

@@ -16,7 +16,7 @@ import (
 var Kinds = []event.Kind{
 	event.Started, event.Crashed, event.LinkSet, event.NodeSet, event.Caught, event.Corrupted,
 	event.ProducerIdReceived, event.ProduceCalled, event.BatchSent, event.ProduceReturned, event.TransactionCalled, event.TransactionReturned,
-	event.BatchPolled, event.ConsumerRead, event.ConsumerMoved, event.ConsumerAssigned,
+	event.BatchPolled, event.ConsumerRead, event.ConsumerMoved, event.ConsumerAssigned, event.ProcessorAssigned,
 	event.GroupJoined, event.GroupReturned, event.OffsetFetched,
 	event.AdminCalled, event.AdminReturned, event.MirrorDescribed, event.LogCleaned, event.MirrorIncludes,
 	event.MirrorValue, event.TopicValue, event.ConfigValue, event.ACLValue, event.OffsetValue, event.GroupFilterValue,

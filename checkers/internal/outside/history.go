@@ -1,6 +1,7 @@
 package outside
 
 import (
+	"maps"
 	"slices"
 
 	"mirrorsim/model/event"
@@ -149,28 +150,44 @@ func (c *call) finish(at int, e *event.Event) {
 	}
 }
 
+// producer is what has one transaction at a time: a client, or the instance of a processor on one cluster.
+type producer struct {
+	client  id.Node
+	cluster id.Cluster
+}
+
 // indexSends groups the batches by record and by transaction.
 func (h *history) indexSends(calls []*call, complete bool) {
 	commits := map[id.Node]bool{} // a batch that expires unsent has no producer fields, so its client tells whether it is transactional
+	processors := map[id.Node]bool{}
 	for at := range h.events {
-		if e := &h.events[at]; e.Kind == event.TransactionCalled {
+		switch e := &h.events[at]; e.Kind {
+		case event.TransactionCalled:
 			commits[e.Node] = true
+		case event.ProcessorAssigned:
+			processors[e.Node] = true
 		}
 	}
-	open := map[id.Node]*transaction{}
-	current := func(producer id.Node) *transaction {
-		if open[producer] == nil {
-			open[producer] = &transaction{}
-			h.transactions = append(h.transactions, open[producer])
+	open := map[producer]*transaction{}
+	producerOf := func(client id.Node, c id.Cluster) producer {
+		if processors[client] {
+			return producer{client, c}
 		}
-		return open[producer]
+		return producer{client, anyCluster}
+	}
+	current := func(p producer) *transaction {
+		if open[p] == nil {
+			open[p] = &transaction{}
+			h.transactions = append(h.transactions, open[p])
+		}
+		return open[p]
 	}
 	for at, c := range calls {
 		switch e := &h.events[at]; {
 		case e.Kind == event.BatchSent && c != nil:
 			s := &send{call: c, batch: typed.AsBatchSent(e).Batch}
 			if s.batch.Transactional || commits[e.Node] {
-				s.transaction = current(e.Node)
+				s.transaction = current(producerOf(e.Node, c.cluster))
 				s.transaction.sends = append(s.transaction.sends, s)
 			}
 			h.sends = append(h.sends, s)
@@ -180,12 +197,16 @@ func (h *history) indexSends(calls []*call, complete bool) {
 				}
 			}
 		case e.Kind == event.TransactionCalled && typed.AsTransactionCalled(e).Commit:
-			current(e.Node).commit = c
-		case e.Kind == event.TransactionReturned, e.Kind == event.Crashed:
-			if t := open[e.Node]; t != nil {
-				t.ended = e.Kind == event.TransactionReturned && typed.AsTransactionReturned(e).Code == wire.OK && at < h.lastRound
+			current(producerOf(e.Node, typed.AsTransactionCalled(e).Cluster)).commit = c
+		case e.Kind == event.TransactionReturned:
+			result := typed.AsTransactionReturned(e)
+			p := producerOf(e.Node, result.Cluster)
+			if t := open[p]; t != nil {
+				t.ended = result.Code == wire.OK && at < h.lastRound
 			}
-			delete(open, e.Node)
+			delete(open, p)
+		case e.Kind == event.Crashed:
+			maps.DeleteFunc(open, func(p producer, _ *transaction) bool { return p.client == e.Node })
 		}
 	}
 }

@@ -25,6 +25,7 @@ var silentKinds = []event.Kind{
 
 	// The first steps of client operations. The trace shows the result.
 	event.ProducerIdReceived, event.ProduceCalled, event.ProduceSent, event.ConsumerAssigned, event.GroupCalled, event.AdminCalled,
+	event.ProcessorAssigned, event.BatchProcessed,
 
 	// The contents of client and operator calls, recorded for the outside view.
 	event.RecordingStarted, event.BatchSent, event.BatchPolled, event.LogCleaned, event.MirrorIncludes, event.MirrorValue,

@@ -162,7 +162,7 @@ func (q *inquiry) writtenElsewhere(x ledger.LostRecord, w *entry) cause {
 			q.name(x.Cluster), source, produce, q.behind(failover))
 	}
 	if produce != nil {
-		c.client = produce.Do.(*format.Produce).Client + " " + here
+		c.client = produce.writer() + " " + here
 	}
 	return c
 }

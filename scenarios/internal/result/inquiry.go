@@ -43,6 +43,14 @@ func (s *step) text() string {
 	return string(s.Do.AppendText(nil))
 }
 
+// writer returns the client of a produce or process step.
+func (s *step) writer() string {
+	if a, ok := s.Do.(*format.Process); ok {
+		return a.Client
+	}
+	return s.Do.(*format.Produce).Client
+}
+
 // String names the step within a sentence.
 func (s *step) String() string {
 	if s == nil {
@@ -89,7 +97,11 @@ func (q *inquiry) writeOf(x ledger.LostRecord) *entry {
 
 // producer returns the step that made a write, or nil.
 func (q *inquiry) producer(w *entry) *step {
-	return last(q.steps, w.moment, is(func(a *format.Produce) bool { return q.isPartition(a.To, w.cluster) }))
+	produces := is(func(a *format.Produce) bool { return q.isPartition(a.To, w.cluster) })
+	processes := is(func(a *format.Process) bool {
+		return a.From.Cluster == q.name(w.cluster) && slices.Contains(a.To, q.topic)
+	})
+	return last(q.steps, w.moment, func(s *step) bool { return produces(s) || processes(s) })
 }
 
 func (q *inquiry) isPartition(tp format.TP, c id.Cluster) bool {

@@ -23,6 +23,7 @@ func (q *inquiry) causeOfSkip(x ledger.MissedRecord) cause {
 	})
 	at := cmp.Or(moved, &entry{moment: q.end()}).moment
 	consume := last(q.steps, at, is(func(a *format.Consume) bool { return a.Client == group && q.isPartition(a.From, x.Cluster) }))
+	consume = cmp.Or(consume, q.lastProcess(group, at))
 	if x.ByReset {
 		return q.noOffset(x, at, fmt.Sprintf("%v therefore began at the end of the log", consume), consume)
 	}

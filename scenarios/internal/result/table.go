@@ -9,7 +9,6 @@ import (
 	"mirrorsim/checkers"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
-	"mirrorsim/scenarios/format"
 )
 
 // Table is the result of a run for its topics and consumer groups.
@@ -18,6 +17,8 @@ type Table struct {
 	Groups []Group  `json:"groups"`
 	Losses []Loss   `json:"losses"`
 	Notes  []string `json:"notes,omitempty"` // sentences on harm that is not a loss, such as duplicates
+
+	Processors []Processor `json:"processors,omitempty"`
 
 	judged bool // some partition has failed over or lost records
 	timed  bool // the times are known
@@ -68,7 +69,7 @@ func New(l *ledger.Ledger, j *Journal) *Table {
 	b := builder{Table: t, l: l, j: j, names: l.Topology.Names}
 	if j != nil {
 		for _, c := range j.scenario.Clients {
-			if c.Kind == format.Group {
+			if c.Kind.HasGroup() {
 				b.group(c.Name)
 			}
 		}
@@ -88,12 +89,16 @@ func New(l *ledger.Ledger, j *Journal) *Table {
 		}
 	}
 	b.Notes = notes(b.names, reports)
+	b.addProcessors()
 	b.sumAllowances()
 	return b.Table
 }
 
-// Lossless reports whether the run has a failover to judge, and neither a topic nor a group has lost a record.
-func (t *Table) Lossless() bool { return t.judged && len(t.Losses) == 0 }
+// Lossless reports whether the run has a failover to judge, neither a topic nor a group has lost a record, and every processor has
+// one result for each input.
+func (t *Table) Lossless() bool {
+	return t.judged && len(t.Losses) == 0 && !slices.ContainsFunc(t.Processors, func(p Processor) bool { return !p.exact() })
+}
 
 type builder struct {
 	*Table

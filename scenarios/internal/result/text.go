@@ -27,7 +27,7 @@ type Paragraph struct {
 	Cause    string // empty if the run has no steps
 }
 
-// Grids returns the topics and the groups, unless there are none. Rows with something to report come first, and the others are folded.
+// Grids returns the topics, groups and processors that there are. Rows with something to report come first, and the others are folded.
 func Grids(t *Table) []Grid {
 	topics := Grid{Head: []string{"Topic", "Production", "Lost", "Longest unwritable", "Ever mirrored"}}
 	sorted := slices.SortedStableFunc(slices.Values(t.Topics), func(a, b Topic) int {
@@ -47,7 +47,7 @@ func Grids(t *Table) []Grid {
 		groups.Rows = append(groups.Rows, []string{listOf(same, func(g Group) string { return g.Name }),
 			strconv.Itoa(same[0].Skipped), strconv.FormatInt(same[0].ReadAgain, 10)})
 	}
-	return slices.DeleteFunc([]Grid{topics, groups}, func(g Grid) bool { return len(g.Rows) == 0 })
+	return slices.DeleteFunc([]Grid{topics, groups, processorGrid(t)}, func(g Grid) bool { return len(g.Rows) == 0 })
 }
 
 func (x Topic) minutes() int64 { return x.UnwritableUs / int64(id.Minute) }
@@ -132,6 +132,9 @@ func Paragraphs(t *Table) (list []Paragraph) {
 		}
 		list = append(list, p)
 	}
+	for _, p := range t.Processors {
+		list = append(list, p.paragraphs...)
+	}
 	return list
 }
 
@@ -183,6 +186,11 @@ func (t *Table) Causes() string {
 	var reasons []string
 	for _, x := range t.Losses {
 		reasons = appendNew(reasons, x.reason)
+	}
+	for _, p := range t.Processors {
+		for _, x := range p.paragraphs {
+			reasons = appendNew(reasons, x.Cause)
+		}
 	}
 	return strings.Join(slices.Sorted(slices.Values(reasons)), "\n")
 }

@@ -41,7 +41,7 @@ var idleConsumer = consumerStatus{Position: none, Committed: none, CommittedEpoc
 func (t *trace) updateConsumers(p *partition, c id.Cluster, e *event.Event) {
 	addressed, _ := typed.Cluster(e)
 	for _, client := range t.run.Scenario.Clients {
-		if client.Kind != format.Consumer && client.Kind != format.Group {
+		if client.Kind != format.Consumer && !client.Kind.HasGroup() {
 			continue
 		}
 		n, before := t.run.Node[client.Name], idleConsumer
@@ -66,7 +66,7 @@ func (t *trace) updateConsumers(p *partition, c id.Cluster, e *event.Event) {
 		if x == nil && now == idleConsumer {
 			continue
 		} else if x == nil {
-			x = &consumer{Name: client.Name, Group: client.Kind == format.Group}
+			x = &consumer{Name: client.Name, Group: client.Kind.HasGroup()}
 			p.Sides[c].Consumers[n] = x
 		}
 		x.Changes.set(e.Index, now)

@@ -23,6 +23,7 @@ type client struct {
 	asked, returned int
 	begun           int  // operations of a producer or group member
 	moving          bool // a move step is about to ask for the batches that it has the producer resend
+	processor       bool // no step asks for its writes and transactions
 	calls           []Call
 	repeatable      []request // of an admin, newest last, at most faults.MostRepeated; never changed in place
 }
@@ -111,11 +112,17 @@ func (t *Tracker) Observe(e *event.Event) {
 		t.clients[e.Node].adminCalled(typed.AsAdminCalled(e).Op)
 	case event.AdminReturned:
 		t.clients[e.Node].adminReturned(typed.AsAdminReturned(e))
+	case event.ProcessorAssigned:
+		t.clients[e.Node].processor = true
 	case event.ProduceCalled, event.TransactionCalled, event.GroupCalled:
-		t.clients[e.Node].operationCalled()
+		if c := &t.clients[e.Node]; !c.processor || e.Kind == event.GroupCalled {
+			c.operationCalled()
+		}
 	case event.ProduceReturned, event.TransactionReturned, event.GroupReturned:
-		code, _ := typed.Code(e)
-		t.clients[e.Node].operationReturned(code)
+		if c := &t.clients[e.Node]; !c.processor || e.Kind == event.GroupReturned {
+			code, _ := typed.Code(e)
+			c.operationReturned(code)
+		}
 	}
 }
 

@@ -46,7 +46,7 @@ func (l *Layout) BrokersOf(c id.Cluster) (list []id.Node) {
 // Groups returns the consumer groups in the order of their declarations.
 func (l *Layout) Groups() (list []record.Group) {
 	for _, c := range l.Scenario.Clients {
-		if c.Kind == format.Group {
+		if c.Kind.HasGroup() {
 			list = append(list, record.Group{Client: l.Node[c.Name], Name: c.Name})
 		}
 	}

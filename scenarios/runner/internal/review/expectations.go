@@ -70,7 +70,8 @@ func (r *Review) vacuous(e format.Expectation) (vacuous bool, why, remedy string
 	case format.Aborted:
 		return r.noTransaction(e.TP)
 	case format.ReadsAre:
-		if !env.HasStep(r, func(a *format.Consume) bool { return a.Client == e.Client }) {
+		consumes := env.HasStep(r, func(a *format.Consume) bool { return a.Client == e.Client })
+		if !consumes && !env.HasStep(r, func(a *format.Process) bool { return a.Client == e.Client }) {
 			return true, e.Client + " is not consuming", "put `consume` before it"
 		}
 		return r.hadNoTimeToRead(e.Client)
@@ -110,6 +111,7 @@ func (r *Review) noTransaction(tp format.TP) (vacuous bool, why, remedy string) 
 		transactionalWriter := func(c format.Client) bool { return c.Name == a.Client && c.Kind == format.Transactional }
 		return a.To.Topic == tp.Topic && slices.ContainsFunc(r.Layout().Scenario.Clients, transactionalWriter)
 	})
+	written = written || env.HasStep(r, func(a *format.Process) bool { return slices.Contains(a.To, tp.Topic) })
 	return !written, "no transaction has written to " + tp.Topic, "produce with a transactional client first"
 }
 

@@ -96,6 +96,7 @@ func (r *Review) Finish(outcome *Outcome) []Warning {
 	r.checkAllowances()
 	r.checkNamedProduction()
 	r.checkUncheckedLosses()
+	r.checkProcessors()
 	r.checkFailedPartitions()
 	r.checkMissedConfigs()
 	r.checkRevocations()

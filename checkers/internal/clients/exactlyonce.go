@@ -1,0 +1,62 @@
+package clients
+
+import (
+	"fmt"
+
+	"mirrorsim/checkers/internal/check"
+	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/checkers/internal/depend"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
+	"mirrorsim/model/event"
+)
+
+// exactlyOnceChecker judges each period in which a processor depends on one cluster alone, when that period or the run ends.
+type exactlyOnceChecker struct{ check.Defaults }
+
+func (exactlyOnceChecker) Properties() []property.ID { return []property.ID{property.ExactlyOnce} }
+
+func (exactlyOnceChecker) Kinds() []event.Kind {
+	return []event.Kind{event.IntentChanged, event.TopicRemoved, event.OffsetStored}
+}
+
+func (c exactlyOnceChecker) Clone() check.Checker { return c }
+
+func (exactlyOnceChecker) Observe(l *ledger.Ledger, e *event.Event, r *check.Reporter) {
+	for _, stay := range l.ProcessorStays(false) {
+		judgeStay(l, &stay, e, r)
+	}
+}
+
+func (exactlyOnceChecker) Finish(l *ledger.Ledger, r *check.Reporter) {
+	for _, stay := range l.ProcessorStays(true) {
+		judgeStay(l, &stay, &event.Event{At: l.Now}, r)
+	}
+}
+
+func judgeStay(l *ledger.Ledger, stay *ledger.ProcessorStay, e *event.Event, r *check.Reporter) {
+	if stay.Inputs == 0 && stay.Faults() == 0 {
+		return
+	}
+	var dependencies []depend.Dependency
+	for _, p := range stay.Partitions {
+		at := depend.At(stay.Cluster, p)
+		dependencies = append(dependencies, at.Log(committed.Any), at.MirrorStates(), at.Offset(stay.Client))
+	}
+	at := depend.At(stay.Cluster, stay.Partitions[0])
+	class := check.Stored(r, l, append(dependencies, at.Membership(stay.Client), at.TransactionalID(stay.Client))...)
+	class.Exercised(property.ExactlyOnce)
+	report := func(faults []ledger.ProcessFault, wrong string) {
+		if len(faults) == 0 {
+			return
+		}
+		x := faults[0]
+		claim := fmt.Sprintf("%s has processed offset %d of %s on that cluster alone", l.Name(stay.Client), x.Offset,
+			l.Where(l.Seek(x.Partition), x.Cluster))
+		contradiction := fmt.Sprintf(wrong, x.Output)
+		class.Violated(property.ExactlyOnce, ledger.Complaint(claim+", but "+contradiction, claim, contradiction, 0, e))
+	}
+	report(stay.NoResult, "%s has no result for it")
+	report(stay.Several, "%s has several results for it")
+	report(stay.NoInput, "read_committed does not return that input, and %s has a result for it")
+}

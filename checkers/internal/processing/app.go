@@ -1,0 +1,203 @@
+package processing
+
+import (
+	"encoding/binary"
+	"slices"
+
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
+)
+
+// App is what one application has done, on all clusters.
+type App struct {
+	Client id.Node
+
+	inputs  []input       // in the order of their first assignment
+	batches []resultBatch // oldest first
+	stays   []Stay
+	commits int // how many it has begun
+}
+
+// input is a partition that the application reads.
+type input struct {
+	partition  id.Partition
+	outputs    []string // the names of the topics that get its results; never changed in place
+	wholeTopic bool     // the other partitions of its topic are inputs too
+	started    bool     // it has fetched a committed offset
+	from       int64    // the offset that it started at; records below it belong to an earlier run of the application
+	resumesAt  int64    // the position that it has just fetched or reached; -1 if that does not bind it
+	missed     int64    // offsets that were deleted before it came to them
+}
+
+// resultBatch is the results of one polled batch, for one output topic.
+type resultBatch struct {
+	cluster    id.Cluster
+	partition  id.Partition // of the inputs
+	inputs     *record.Batch
+	from       int64  // records below this offset have no result here
+	firstValue uint64 // the values of the results count up from it
+
+	output  id.Partition // the zero value until it is sent
+	op      uint32       // of its produce call
+	base    int64        // where it was acknowledged, or -1
+	commit  int          // the number of its transaction; 0 until the commit begins
+	outcome outcome
+}
+
+// outcome is what the application knows of a transaction.
+type outcome uint8
+
+const (
+	unknown outcome = iota
+	committed
+	aborted
+)
+
+func (a *App) input(p id.Partition) *input {
+	if i := slices.IndexFunc(a.inputs, func(in input) bool { return in.partition == p }); i >= 0 {
+		return &a.inputs[i]
+	}
+	return nil
+}
+
+// Assign records that each record of partition p is to have one result in the topic named output.
+func (a *App) Assign(p id.Partition, output string, wholeTopic bool) {
+	if a.input(p) == nil {
+		a.inputs = append(a.inputs, input{partition: p, resumesAt: -1})
+	}
+	in := a.input(p)
+	in.wholeTopic = in.wholeTopic || wholeTopic
+	if !slices.Contains(in.outputs, output) {
+		in.outputs = append(slices.Clip(in.outputs), output)
+	}
+}
+
+// Outputs returns the names of the topics that get the results of p. The caller must not change them.
+func (a *App) Outputs(p id.Partition) []string {
+	if in := a.input(p); in != nil {
+		return in.outputs
+	}
+	return nil
+}
+
+// Fetched records that the application has fetched its committed offset of p, which is negative if there is none.
+func (a *App) Fetched(p id.Partition, offset int64) {
+	in := a.input(p)
+	if in == nil {
+		return
+	}
+	if !in.started {
+		in.started, in.from = true, max(offset, 0)
+	}
+	in.resumesAt = offset
+}
+
+// Moved records that the application's position in p is one at which no read has left it. It moves up only if records were deleted.
+func (a *App) Moved(p id.Partition, position int64) {
+	if in := a.input(p); in != nil {
+		if in.resumesAt >= 0 {
+			in.missed += max(position-in.resumesAt, 0)
+		}
+		in.resumesAt = position
+	}
+}
+
+// Read records that a read has moved the application's position in p.
+func (a *App) Read(p id.Partition, position int64) {
+	if in := a.input(p); in != nil {
+		in.resumesAt = position
+	}
+}
+
+// Process records that the application on cluster c has made results of the records of b from an offset on.
+func (a *App) Process(c id.Cluster, p id.Partition, b *record.Batch, from int64, firstValue uint64) {
+	a.batches = append(a.batches, resultBatch{cluster: c, partition: p, inputs: b, from: from, firstValue: firstValue, base: -1})
+}
+
+// newest returns the last batch that matches, or nil.
+func (a *App) newest(match func(*resultBatch) bool) *resultBatch {
+	for i := len(a.batches) - 1; i >= 0; i-- {
+		if match(&a.batches[i]) {
+			return &a.batches[i]
+		}
+	}
+	return nil
+}
+
+// Sent records that the produce call op carries results to partition p.
+func (a *App) Sent(op uint32, p id.Partition, results *record.Batch) {
+	if results == nil || len(results.Records) == 0 {
+		return
+	}
+	if b := a.newest(func(b *resultBatch) bool { return b.firstValue == results.Records[0].Value }); b != nil {
+		b.op, b.output = op, p
+	}
+}
+
+// Acknowledged records that the produce call op has succeeded at offset base.
+func (a *App) Acknowledged(op uint32, base int64) {
+	if b := a.newest(func(b *resultBatch) bool { return b.op == op }); b != nil {
+		b.base = base
+	}
+}
+
+// Committing records that the application begins to commit the results that it has just made.
+func (a *App) Committing() {
+	a.commits++
+	for i := len(a.batches) - 1; i >= 0 && a.batches[i].commit == 0; i-- {
+		a.batches[i].commit = a.commits
+	}
+}
+
+// Ended records the result of the last commit on cluster c. A commit that fails may still have taken effect, unless a write had failed.
+func (a *App) Ended(c id.Cluster, code wire.Code) {
+	end := len(a.batches)
+	for end > 0 && a.batches[end-1].cluster != c {
+		end--
+	}
+	start := end
+	for start > 0 && a.batches[start-1].commit == a.batches[end-1].commit {
+		start--
+	}
+	transaction, result := a.batches[start:end], unknown
+	if code == wire.OK {
+		result = committed
+	} else if slices.ContainsFunc(transaction, func(b resultBatch) bool { return b.base < 0 }) {
+		result = aborted
+	}
+	for i := range transaction {
+		transaction[i].outcome = result
+	}
+}
+
+// Clone returns an independent copy.
+func (a *App) Clone() App {
+	c := *a
+	c.inputs, c.batches, c.stays = slices.Clone(a.inputs), slices.Clone(a.batches), slices.Clone(a.stays)
+	return c
+}
+
+// AppendState appends a fingerprint of everything that decides a later tally.
+func (a *App) AppendState(dst []byte) []byte {
+	add := func(words ...int64) {
+		for _, word := range words {
+			dst = binary.AppendVarint(dst, word)
+		}
+	}
+	add(int64(a.Client), int64(a.commits), int64(len(a.inputs)), int64(len(a.batches)), int64(len(a.stays)))
+	for _, in := range a.inputs {
+		add(int64(in.partition.Word()), int64(id.Bit(in.wholeTopic)), int64(id.Bit(in.started)), in.from, in.resumesAt, in.missed)
+		for _, name := range in.outputs {
+			dst = append(append(dst, name...), 0)
+		}
+	}
+	for _, b := range a.batches {
+		add(int64(b.cluster), int64(b.partition.Word()), b.inputs.Base, int64(b.inputs.CRC), b.from, int64(b.firstValue))
+		add(int64(b.output.Word()), b.base, int64(b.commit), int64(b.outcome))
+	}
+	for _, s := range a.stays {
+		add(int64(s.Cluster), int64(s.Partition.Word()), int64(id.Bit(s.Over)), s.from, s.to, int64(s.firstBatch))
+	}
+	return dst
+}

@@ -1,0 +1,201 @@
+package processing
+
+import (
+	"cmp"
+	"iter"
+	"maps"
+	"slices"
+
+	"mirrorsim/checkers/internal/account"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// Logs is the partitions as a consumer finds them, each on the cluster that counts.
+type Logs interface {
+	// Read yields the records of p that are not aborted. stable is false for those that a read_committed consumer does not get yet.
+	Read(p id.Partition) iter.Seq2[account.Key, bool]
+	// Cluster returns the cluster that Read reads p on.
+	Cluster(p id.Partition) id.Cluster
+	// Removed reports whether retention or compaction is the reason why Read does not yield a committed record of p.
+	Removed(p id.Partition, k account.Key) bool
+	// Partitions returns the partitions of a topic.
+	Partitions(t id.Topic) []id.Partition
+	// Name returns the name of a topic.
+	Name(t id.Topic) string
+}
+
+// Tally is the verdict on an application's inputs. Each list is ordered by partition and offset.
+type Tally struct {
+	Inputs    int     // that were judged
+	NoResult  []Fault // one for each input that lacks a result in some output topic
+	Several   []Fault // one for each input that has more than one result in some output topic
+	NoInput   []Fault // one for each result whose input is not there
+	Undecided int64   // inputs that may have exactly one result, and offsets that were deleted before the application read them
+}
+
+// Fault is an input whose results are wrong in one output topic.
+type Fault struct {
+	Partition   id.Partition
+	Offset      int64
+	Output      string
+	ProcessedOn account.Clusters // where it was processed in a transaction that committed
+}
+
+// Faults returns the number of faults.
+func (t *Tally) Faults() int { return len(t.NoResult) + len(t.Several) + len(t.NoInput) }
+
+// Judge counts the results of every input from where the application first started.
+func (a *App) Judge(logs Logs) Tally {
+	j := newJudge(logs)
+	for i := range a.batches {
+		j.addResults(&a.batches[i])
+	}
+	for _, in := range a.allInputs(logs) {
+		j.judgeInputs(in.partition, in.outputs, func(offset int64, _ bool) bool { return offset >= in.from })
+		j.tally.Undecided += in.missed
+	}
+	return j.tally
+}
+
+// allInputs returns the inputs in order, with the partitions that were added to a whole topic after its assignment.
+func (a *App) allInputs(logs Logs) []input {
+	all := slices.Clone(a.inputs)
+	for _, in := range a.inputs {
+		for _, p := range logs.Partitions(in.partition.Topic) {
+			if in.wholeTopic && !slices.ContainsFunc(all, func(x input) bool { return x.partition == p }) {
+				all = append(all, input{partition: p, outputs: in.outputs})
+			}
+		}
+	}
+	slices.SortFunc(all, func(x, y input) int { return cmp.Compare(x.partition.Word(), y.partition.Word()) })
+	return all
+}
+
+// judge counts results against one reading of the logs.
+type judge struct {
+	logs    Logs
+	results map[id.Partition]map[record.Record]copies // by output partition; filled on demand
+	inputs  map[id.Partition]map[account.Key]*results // what the application has polled
+	tally   Tally
+}
+
+// copies counts how often a log has one result.
+type copies struct{ stable, pending int }
+
+// results is what has become of the results of one input.
+type results struct {
+	certain, possible map[string]int // by output topic; possible results were removed, and the outcome of their commit is unknown
+	processedOn       account.Clusters
+}
+
+func newJudge(logs Logs) *judge {
+	return &judge{logs: logs, results: map[id.Partition]map[record.Record]copies{}, inputs: map[id.Partition]map[account.Key]*results{}}
+}
+
+// copiesOf looks a result up in its output partition.
+func (j *judge) copiesOf(p id.Partition, r record.Record) copies {
+	if j.results[p] == nil {
+		found := map[record.Record]copies{}
+		for k, stable := range j.logs.Read(p) {
+			n := found[k.Record]
+			n.stable, n.pending = n.stable+int(id.Bit(stable)), n.pending+int(id.Bit(!stable))
+			found[k.Record] = n
+		}
+		j.results[p] = found
+	}
+	return j.results[p][r]
+}
+
+func (j *judge) resultsOf(p id.Partition, k account.Key) *results {
+	if j.inputs[p] == nil {
+		j.inputs[p] = map[account.Key]*results{}
+	}
+	if j.inputs[p][k] == nil {
+		j.inputs[p][k] = &results{certain: map[string]int{}, possible: map[string]int{}}
+	}
+	return j.inputs[p][k]
+}
+
+// addResults credits the results of b to their inputs.
+func (j *judge) addResults(b *resultBatch) {
+	if b.output == (id.Partition{}) {
+		return
+	}
+	output, n := j.logs.Name(b.output.Topic), int64(0)
+	for in := range account.KeysOf(b.inputs) {
+		if in.Offset < b.from {
+			continue
+		}
+		result := account.Key{Offset: b.base + n, Record: record.Record{Key: in.Key, Value: b.firstValue + uint64(n)}}
+		n++
+		certain, possible := j.count(b, result)
+		r := j.resultsOf(b.partition, in)
+		r.certain[output] += certain
+		r.possible[output] += possible
+		if certain > 0 || b.outcome == committed {
+			r.processedOn |= account.Only(b.cluster)
+		}
+	}
+}
+
+// count returns how often a consumer of the output gets one result of b, and how often it may get or may have got it besides.
+func (j *judge) count(b *resultBatch, result account.Key) (certain, possible int) {
+	found := j.copiesOf(b.output, result.Record)
+	unseen := 0
+	switch {
+	case found.pending > 0 && j.logs.Cluster(b.output) == b.cluster: // only the cluster that wrote it can still add a marker
+		unseen = found.pending
+	case found == copies{} && b.base >= 0 && j.logs.Removed(b.output, result):
+		unseen = 1
+	}
+	switch b.outcome {
+	case committed:
+		return found.stable + unseen, 0
+	case unknown:
+		return found.stable, unseen
+	}
+	return found.stable, 0
+}
+
+// judgeInputs adds the inputs of p to the tally. owed says whether an input must have its results by now.
+func (j *judge) judgeInputs(p id.Partition, outputs []string, owed func(offset int64, inLog bool) bool) {
+	inLog := map[account.Key]bool{}
+	for k, stable := range j.logs.Read(p) {
+		if inLog[k] = true; stable {
+			j.resultsOf(p, k)
+		}
+	}
+	byOffset := func(x, y account.Key) int {
+		return cmp.Or(cmp.Compare(x.Offset, y.Offset), cmp.Compare(x.Key, y.Key), cmp.Compare(x.Value, y.Value))
+	}
+	for _, k := range slices.SortedFunc(maps.Keys(j.inputs[p]), byOffset) {
+		r := j.inputs[p][k]
+		fault := Fault{Partition: p, Offset: k.Offset, ProcessedOn: r.processedOn}
+		if inLog[k] || j.logs.Removed(p, k) {
+			j.judgeInput(fault, r, outputs, owed(k.Offset, inLog[k]))
+			continue
+		}
+		for _, fault.Output = range outputs {
+			j.tally.NoInput = append(j.tally.NoInput, slices.Repeat([]Fault{fault}, r.certain[fault.Output])...)
+		}
+	}
+}
+
+// judgeInput adds one input that exists to the tally.
+func (j *judge) judgeInput(fault Fault, r *results, outputs []string, owed bool) {
+	t := &j.tally
+	t.Inputs += int(id.Bit(owed))
+	before := t.Faults()
+	report := func(list *[]Fault, wrong func(output string) bool) {
+		if i := slices.IndexFunc(outputs, wrong); i >= 0 {
+			fault.Output = outputs[i]
+			*list = append(*list, fault)
+		}
+	}
+	report(&t.NoResult, func(output string) bool { return owed && r.certain[output]+r.possible[output] == 0 })
+	report(&t.Several, func(output string) bool { return r.certain[output] > 1 })
+	if t.Faults() == before && slices.ContainsFunc(outputs, func(output string) bool { return r.possible[output] > 0 }) {
+		t.Undecided++
+	}
+}

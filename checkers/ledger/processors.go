@@ -1,0 +1,114 @@
+package ledger
+
+import (
+	"slices"
+	"strings"
+
+	"mirrorsim/checkers/internal/processing"
+	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
+)
+
+// This file passes the events of processors to package processing. processorreport.go shows it the logs.
+
+// foldProcessors applies an event, after the rest of the ledger has.
+func (l *Ledger) foldProcessors(e *event.Event) {
+	switch e.Kind {
+	case event.ProcessorAssigned:
+		if l.app(e.Node) == nil {
+			l.apps = append(l.apps, processing.App{Client: e.Node})
+		}
+	case event.IntentChanged, event.TopicRemoved, event.OffsetStored:
+		for i := range l.apps {
+			app := &l.apps[i]
+			app.EndStays(func(s processing.Stay) bool {
+				return !l.isLocal(app, s.Cluster, s.Partition) || l.overwrites(e, app, s)
+			})
+		}
+		return
+	}
+	if app := l.app(e.Node); app != nil && l.inTopology(e) {
+		l.foldProcessor(app, e)
+	}
+}
+
+func (l *Ledger) app(client id.Node) *processing.App {
+	for i := range l.apps {
+		if l.apps[i].Client == client {
+			return &l.apps[i]
+		}
+	}
+	return nil
+}
+
+// userName returns the name under which clients use a topic. Topics with different ids can share it.
+func (l *Ledger) userName(t id.Topic) string {
+	name, _, _ := strings.Cut(l.Topology.Names.Topic(t), "#")
+	return name
+}
+
+// foldProcessor applies an event of the application's own client.
+func (l *Ledger) foldProcessor(app *processing.App, e *event.Event) {
+	switch x := typed.Unpack(e).(type) {
+	case typed.ProcessorAssigned:
+		app.Assign(x.Partition, l.userName(x.Output), x.WholeTopic)
+	case typed.OffsetFetched:
+		app.Fetched(x.Partition, x.Offset)
+		if l.isLocal(app, x.Cluster, x.Partition) {
+			app.BeginStay(x.Cluster, x.Partition, x.Offset)
+		}
+	case typed.ConsumerMoved:
+		app.Moved(x.Partition, x.Position)
+	case typed.ConsumerRead:
+		app.Read(x.Partition, x.To)
+	case typed.BatchProcessed:
+		if x.Batch != nil {
+			app.Process(x.Cluster, x.Partition, x.Batch, x.From, x.FirstValue)
+		}
+	case typed.BatchSent:
+		app.Sent(x.Op, x.Partition, x.Batch)
+	case typed.ProduceReturned:
+		if x.Code == wire.OK {
+			app.Acknowledged(x.Op, x.BaseOffset)
+		}
+	case typed.TransactionCalled:
+		app.Committing()
+	case typed.TransactionReturned:
+		app.Ended(x.Cluster, x.Code)
+	case typed.OffsetValue:
+		if x.Stage == event.Acknowledged {
+			app.OffsetCommitted(x.Cluster, x.Partition, x.Offset)
+		}
+	}
+}
+
+// overwrites reports whether in e somebody other than the application stores its offset of the stay's partition.
+func (l *Ledger) overwrites(e *event.Event, app *processing.App, s processing.Stay) bool {
+	if e.Kind != event.OffsetStored || l.Cluster(e.Node) != s.Cluster {
+		return false
+	}
+	stored := typed.AsOffsetStored(e)
+	return stored.Group == app.Client && stored.Partition == s.Partition && (stored.Origin != record.CommitMember || stored.Tombstone)
+}
+
+// partsOf returns the input p and the partitions of its output topics that cluster c has. ok is false if c lacks one of these topics.
+func (l *Ledger) partsOf(app *processing.App, c id.Cluster, p id.Partition) (parts []*Part, ok bool) {
+	missing := slices.Clone(app.Outputs(p))
+	for _, pt := range l.Parts {
+		name := l.userName(pt.ID.Topic)
+		if pt.In[c].Registered && (pt.ID == p || slices.Contains(app.Outputs(p), name)) {
+			parts = append(parts, pt)
+			missing = slices.DeleteFunc(missing, func(output string) bool { return output == name })
+		}
+	}
+	return parts, len(missing) == 0 && slices.Contains(parts, l.Seek(p))
+}
+
+// isLocal reports whether cluster c has the input p and its outputs, and neither mirrors nor has been asked to mirror any of them.
+func (l *Ledger) isLocal(app *processing.App, c id.Cluster, p id.Partition) bool {
+	parts, ok := l.partsOf(app, c, p)
+	return ok && !slices.ContainsFunc(parts, func(pt *Part) bool { return pt.In[c].Mirrored || mirrors(l.Topics[pt.Topic].Desired[c]) })
+}

@@ -1,0 +1,189 @@
+package result
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/scenarios/format"
+)
+
+// Processor is the result for one exactly-once application, where production ends.
+type Processor struct {
+	Name       string `json:"name"`
+	Inputs     int    `json:"inputs"`
+	NoResult   int    `json:"no_result"`            // inputs that lack a result in some output topic
+	Several    int    `json:"several_results"`      // inputs that have more than one
+	NoInput    int    `json:"no_input"`             // results whose input is not there
+	Undecided  int64  `json:"undecided,omitempty"`  // inputs of which no read can tell
+	Unreadable string `json:"unreadable,omitempty"` // why a consumer cannot read one of its topics
+
+	paragraphs []Paragraph
+}
+
+// exact reports whether the processor is known to have one result for each input.
+func (p Processor) exact() bool {
+	return p.NoResult+p.Several+p.NoInput == 0 && p.Undecided == 0 && p.Unreadable == ""
+}
+
+// NotExactlyOnce gives the counts of a report that has a fault, and returns "" for any other.
+func NotExactlyOnce(r *ledger.ProcessorReport) string {
+	var parts []string
+	add := func(n int, one, many string) {
+		if n > 0 {
+			parts = append(parts, checkers.Several(n, one, many))
+		}
+	}
+	add(len(r.NoResult), "input has no result", "inputs have no result")
+	add(len(r.Several), "input has several results", "inputs have several results")
+	add(len(r.NoInput), "result has no input", "results have no input")
+	if r.Unreadable != "" {
+		parts = append(parts, r.Unreadable)
+	}
+	return strings.Join(parts, "; ")
+}
+
+func (b *builder) addProcessors() {
+	for _, r := range b.l.ProcessorReports() {
+		row := Processor{
+			Name:       b.names.Node(r.Client),
+			Inputs:     r.Inputs,
+			NoResult:   len(r.NoResult),
+			Several:    len(r.Several),
+			NoInput:    len(r.NoInput),
+			Undecided:  r.Undecided,
+			Unreadable: r.Unreadable,
+		}
+		row.paragraphs = slices.Concat(
+			b.explain(&r, r.NoResult, "No result from %s: %s of %s", "input", b.causeOfNoResult),
+			b.explain(&r, r.Several, "Several results from %s: %s of %s", "input", (*inquiry).causeOfSeveral),
+			b.explain(&r, r.NoInput, "No input: %s wrote %s for records that %s lacks", "result", b.causeOfNoInput),
+		)
+		if r.Undecided > 0 {
+			b.Notes = append(b.Notes, fmt.Sprintf("Not known for %s: up to %s, which were deleted or are still being committed.",
+				row.Name, checkers.Several(r.Undecided, "input", "inputs")))
+		}
+		if r.Unreadable != "" {
+			b.Notes = append(b.Notes, "Not known for "+row.Name+": "+r.Unreadable+".")
+		}
+		b.Processors = append(b.Processors, row)
+	}
+}
+
+// faultExplainer finds the cause of one fault of a processor.
+type faultExplainer func(q *inquiry, app string, x ledger.ProcessFault) cause
+
+// explain returns one paragraph for each cause among the faults. The headline takes the processor, a count of units and the topics.
+func (b *builder) explain(r *ledger.ProcessorReport, faults []ledger.ProcessFault, headline, unit string, why faultExplainer) []Paragraph {
+	type explained struct {
+		cause
+		topic string
+	}
+	var all []explained
+	app := b.names.Node(r.Client)
+	for _, x := range faults {
+		q := newInquiry(b.l, b.j, &ledger.LossReport{Partition: x.Partition})
+		all = append(all, explained{topic: q.name(x.Cluster) + "/" + q.topic})
+		if b.j != nil {
+			all[len(all)-1].cause = why(q, app, x)
+		}
+	}
+	var paragraphs []Paragraph
+	for _, same := range fold(all, func(x, y explained) bool { return x.cause == y.cause }) {
+		topics := listOf(same, func(x explained) string { return x.topic })
+		p := Paragraph{Headline: fmt.Sprintf(headline, app, checkers.Several(len(same), unit, unit+"s"), topics)}
+		if c := same[0].cause; c.step != "" {
+			p.Cause = "Caused by " + quote(c.line, c.step) + ": " + c.text
+		} else if c.text != "" {
+			p.Cause = "Cause: " + c.text
+		}
+		paragraphs = append(paragraphs, p)
+	}
+	return paragraphs
+}
+
+// resumption returns the last move of a processor's position in the partition that matches, or nil.
+func (q *inquiry) resumption(app string, match func(*entry) bool) *entry {
+	return last(q.ofPart, q.end(), func(e *entry) bool { return e.kind == groupMoved && q.names.Node(e.group) == app && match(e) })
+}
+
+// lastProcess returns the last step that started a processor on the partition, on whichever cluster.
+func (q *inquiry) lastProcess(app string, before moment) *step {
+	return last(q.steps, before, is(func(a *format.Process) bool { return a.Client == app && a.From.Topic == q.topic }))
+}
+
+// offsetSetter returns the last step before a resumption that decided its offset: a reset, or else the stop that ended the offset sync.
+func (q *inquiry) offsetSetter(app string, resumed *entry) (s *step, isReset bool) {
+	reset := is(func(a *format.ResetOffset) bool {
+		return a.Client == app && q.isPartition(a.Partition, resumed.cluster)
+	})
+	stop := q.request(format.StopTopics, resumed.cluster)
+	s = last(q.steps, resumed.moment, func(s *step) bool { return reset(s) || stop(s) })
+	return s, s != nil && reset(s)
+}
+
+func (q *inquiry) causeOfSeveral(app string, x ledger.ProcessFault) cause {
+	resumed := q.resumption(app, func(e *entry) bool { return e.to <= x.Offset })
+	if resumed == nil {
+		return cause{}
+	}
+	here := q.name(resumed.cluster)
+	ofApp := func(e *entry) bool { return e.cluster == resumed.cluster && q.names.Node(e.group) == app }
+	stored := last(q.ofPart, resumed.moment, func(e *entry) bool { return ofApp(e) && (e.kind == offsetStored || e.kind == offsetRemoved) })
+	switch setter, isReset := q.offsetSetter(app, resumed); {
+	case isReset:
+		return blame(setter, "it moved %s back on %s, to inputs that already had results.", app, here)
+	case stored != nil && stored.kind == offsetRemoved:
+		return q.expiredOffset(stored, app+" therefore began again at the start of the log")
+	case setter == nil:
+		return blame(q.lastProcess(app, resumed.moment), "%s resumed on %s at inputs that already had results.", app, here)
+	default:
+		return blame(setter, "the offset of %s on %s was behind the results that had been mirrored, so %[1]s processed those inputs "+
+			"again. In a planned switch, have it leave first, and wait for an offset sync before the stop.", app, here)
+	}
+}
+
+func (b *builder) causeOfNoResult(q *inquiry, app string, x ledger.ProcessFault) cause {
+	here := q.name(x.Cluster)
+	resumed := q.resumption(app, func(e *entry) bool { return e.cluster == x.Cluster })
+	switch {
+	case resumed == nil:
+		return blame(nil, "%s never read this partition on %s, where production ends. Add a `process` step there.", app, here)
+	case resumed.to <= x.Offset:
+		return blame(nil, "%s had not processed them on %s when the run ended. It had left, had failed or could not commit.", app, here)
+	}
+	setter, isReset := q.offsetSetter(app, resumed)
+	if isReset || len(x.ProcessedOn) == 0 {
+		return blame(cmp.Or(setter, q.lastProcess(app, resumed.moment)), "%s then resumed on %s above inputs that had no result.", app, here)
+	}
+	return b.followsFromLoss(x.Output, "%s had committed their results on %s, and %s lacks them. Its offset on %s is past those inputs, so "+
+		"it never processes them again.", app, q.name(x.ProcessedOn[0]), x.Output, here)
+}
+
+func (b *builder) causeOfNoInput(q *inquiry, app string, x ledger.ProcessFault) cause {
+	return b.followsFromLoss(q.topic, "%s has the results, but the inputs that %s read are missing from %s.", x.Output, app, q.name(x.Cluster))
+}
+
+// followsFromLoss returns a cause that has the step of a topic's lost records, if one step is to blame for all of them.
+func (b *builder) followsFromLoss(topic, text string, args ...any) cause {
+	c := blame(nil, text+" In a planned switch, promote inputs and outputs together, once the logs are equal.", args...)
+	losses := slices.DeleteFunc(slices.Clone(b.Losses), func(x Loss) bool { return x.Topic != topic || x.Category == skipped })
+	if len(losses) > 0 && !slices.ContainsFunc(losses, func(x Loss) bool { return x.Line != losses[0].Line }) {
+		c.line, c.step = losses[0].Line, losses[0].Step
+	}
+	return c
+}
+
+// processorGrid has one row for each processor.
+func processorGrid(t *Table) Grid {
+	grid := Grid{Head: []string{"Processor", "Inputs", "No result", "Several results", "Results without input"}}
+	for _, p := range t.Processors {
+		grid.Rows = append(grid.Rows,
+			[]string{p.Name, strconv.Itoa(p.Inputs), strconv.Itoa(p.NoResult), strconv.Itoa(p.Several), strconv.Itoa(p.NoInput)})
+	}
+	return grid
+}
