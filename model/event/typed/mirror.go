@@ -105,7 +105,7 @@ type StopStepDone struct {
 
 // StopBlocked says that the leader has given up a stop, because it cannot abort an open transaction.
 //
-//event:kind number=100 group=Mirror from=broker
+//event:kind number=102 group=Mirror from=broker
 type StopBlocked struct {
 	Partition   id.Partition
 	Mirror      id.Mirror

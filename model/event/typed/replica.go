@@ -114,7 +114,7 @@ type ProducersReset struct {
 
 // TransactionForgotten says that a restarted replica no longer knows a transaction that has no marker in its log.
 //
-//event:kind number=101 group=Replica from=broker
+//event:kind number=103 group=Replica from=broker
 type TransactionForgotten struct {
 	Partition   id.Partition
 	ProducerID  int64 // the transaction's producer
