@@ -3,6 +3,7 @@ package ledger
 import (
 	"iter"
 	"slices"
+	"strings"
 
 	"mirrorsim/checkers/internal/account"
 	"mirrorsim/checkers/internal/delivery"
@@ -35,6 +36,23 @@ type ProcessFault struct {
 
 // Faults returns the length of the three lists together.
 func (r *ProcessorReport) Faults() int { return len(r.NoResult) + len(r.Several) + len(r.NoInput) }
+
+// Summary gives the counts of a report that has a fault or cannot read a record, and returns "" for any other.
+func (r *ProcessorReport) Summary() string {
+	var parts []string
+	add := func(faults []ProcessFault, one, many string) {
+		if len(faults) > 0 {
+			parts = append(parts, Several(len(faults), one, many))
+		}
+	}
+	add(r.NoResult, "input has no result", "inputs have no result")
+	add(r.Several, "input has several results", "inputs have several results")
+	add(r.NoInput, "result has no input", "results have no input")
+	if r.Unreadable != "" {
+		parts = append(parts, r.Unreadable)
+	}
+	return strings.Join(parts, "; ")
+}
 
 // ProcessorReports judges each processor that has been started, where production is now. If that is undecided, a report is for the
 // cluster on which it has the most faults.

@@ -7,7 +7,6 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/runner/internal/calls"
 	"mirrorsim/scenarios/runner/internal/settle"
 )
@@ -52,7 +51,7 @@ func (v view) NotExactlyOnce(client string) string {
 	}
 	for _, report := range v.Ledger().ProcessorReports() {
 		if report.Client == v.Node[client] {
-			return result.NotExactlyOnce(&report)
+			return report.Summary()
 		}
 	}
 	return client + " has processed nothing, because no `process` step has started it"

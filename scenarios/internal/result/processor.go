@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
-	"strings"
 
 	"mirrorsim/checkers"
 	"mirrorsim/checkers/ledger"
@@ -28,23 +27,6 @@ type Processor struct {
 // exact reports whether the processor is known to have one result for each input.
 func (p Processor) exact() bool {
 	return p.NoResult+p.Several+p.NoInput == 0 && p.Undecided == 0 && p.Unreadable == ""
-}
-
-// NotExactlyOnce gives the counts of a report that has a fault, and returns "" for any other.
-func NotExactlyOnce(r *ledger.ProcessorReport) string {
-	var parts []string
-	add := func(n int, one, many string) {
-		if n > 0 {
-			parts = append(parts, checkers.Several(n, one, many))
-		}
-	}
-	add(len(r.NoResult), "input has no result", "inputs have no result")
-	add(len(r.Several), "input has several results", "inputs have several results")
-	add(len(r.NoInput), "result has no input", "results have no input")
-	if r.Unreadable != "" {
-		parts = append(parts, r.Unreadable)
-	}
-	return strings.Join(parts, "; ")
 }
 
 func (b *builder) addProcessors() {
@@ -154,7 +136,7 @@ func (b *builder) causeOfNoResult(q *inquiry, app string, x ledger.ProcessFault)
 	case resumed == nil:
 		return blame(nil, "%s never read this partition on %s, where production ends. Add a `process` step there.", app, here)
 	case resumed.to <= x.Offset:
-		return blame(nil, "%s had not processed them on %s when the run ended. It had left, had failed or could not commit.", app, here)
+		return blame(nil, "%s had not processed them on %s when the run ended. It had left, crashed, failed or could not commit.", app, here)
 	}
 	setter, isReset := q.offsetSetter(app, resumed)
 	if isReset || len(x.ProcessedOn) == 0 {

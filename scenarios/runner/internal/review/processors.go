@@ -6,7 +6,6 @@ import (
 	"mirrorsim/checkers"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/runner/internal/loss"
 )
 
@@ -19,7 +18,7 @@ func (r *Review) checkProcessors() {
 	all := r.Layout().Scenario.Expect
 	for _, report := range r.Ledger().ProcessorReports() {
 		app := r.Ledger().Name(report.Client)
-		wrong := result.NotExactlyOnce(&report)
+		wrong := report.Summary()
 		own := slices.IndexFunc(all, func(e format.Expect) bool { return e.Do == format.ExactlyOnce{Client: app} })
 		other := slices.IndexFunc(all, loss.IsCheckedAtEnd)
 		switch {
