@@ -73,7 +73,7 @@ type readState struct {
 
 	committed bool // isolation.level=read_committed
 	given     bool // it has told the application of an error, and reads no more
-	left      bool // it has left its group there
+	left      bool // it has left its group there, or has crashed
 }
 
 // OpResult is one operation of a client.
@@ -377,6 +377,13 @@ func (k *client) groupReturned(member id.Node, result typed.GroupReturned) {
 		if r := &k.reads[i]; result.Leave && r.cluster == result.Cluster {
 			r.left = true
 		}
+	}
+}
+
+// crashed ends the readings of a client, which restarts with no assignment.
+func (k *client) crashed() {
+	for i := range k.reads {
+		k.reads[i].left = true
 	}
 }
 

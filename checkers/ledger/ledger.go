@@ -275,6 +275,9 @@ func (l *Ledger) foldWorld(e *event.Event) {
 		n, lost := &l.Nodes[e.Node], crash.Cause.LosesWrites()
 		n.Down, n.lostPower = true, n.Down && n.lostPower || lost
 		n.erased = n.erased || crash.Cause == event.DiskLost
+		if k := l.Clients[e.Node]; k != nil {
+			k.crashed()
+		}
 		for _, pt := range l.Parts {
 			if s := pt.Replicas[e.Node]; s != nil {
 				s.forgetRole()
