@@ -30,6 +30,7 @@ func GenerateFrom(c *choice.Source, level faults.Level) *format.Scenario {
 	g.live()
 	g.detachTransactions()
 	if level.Budget().Portfolio {
+		g.maybeAddApplication()
 		g.maybeVary()
 		g.maybeStayLong()
 	}
@@ -112,6 +113,7 @@ const (
 	settingOf
 	staysOf
 	varyOf
+	applicationOf
 )
 
 // The bounds of the number of records of a run.
