@@ -17,7 +17,7 @@ func TestConsumerResetsAfterATruncationWithinOneLeaderEpoch(t *testing.T) {
 
 func TestOnlyAGroupNoticesARefillWithinOneLeaderEpoch(t *testing.T) {
 	text := readFile(t, "testdata/stalled-consumer-in-a-drill.scn")
-	asGroup := strings.NewReplacer("r consumer", "r group", "expect reads r=17", "expect passed-over r B/t=0").Replace(text)
+	asGroup := strings.NewReplacer("r consumer", "r group", "expect reads r=17\n", "", "r B/t=4", "r B/t=0").Replace(text)
 	for _, text := range []string{text, asGroup} {
 		if r := runText(t, text); r.Violated() {
 			t.Errorf("violated %v, failures %v, of\n%s", r.ViolatedProperties(), r.Failures, text)

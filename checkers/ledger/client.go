@@ -316,7 +316,7 @@ func (l *Ledger) foldConsumerMoved(consumer id.Node, moved typed.ConsumerMoved) 
 	r.committed = moved.ReadCommitted
 	r.given = moved.Code != wire.OK
 	r.left = false
-	l.foldGroupMoved(consumer, moved)
+	l.foldReaderMoved(consumer, moved)
 }
 
 // foldConsumerRead advances a consumer's position and counts the records that it got. It walks the serving broker's log over the offsets
@@ -358,7 +358,7 @@ func (l *Ledger) foldConsumerRead(consumer id.Node, read typed.ConsumerRead) {
 			}
 		}
 	}
-	l.foldGroupRead(pt, s, consumer, read)
+	l.foldReaderRead(pt, s, consumer, read)
 }
 
 // received returns the batches that the application got in a read from the log s, even those that it should not have got.

@@ -148,7 +148,7 @@ func (l *Ledger) AppendState(dst []byte) []byte {
 	for _, x := range l.openWrites {
 		open += event.MixBatch(uint64(x.client)<<40|uint64(x.cluster)<<32|uint64(l.Parts[x.slot].ID.Word()), x.batch)
 	}
-	dst = Words(dst, open)
+	dst = l.atomicity.AppendState(Words(dst, open))
 	for _, k := range l.Clients {
 		dst = k.appendState(l, dst)
 	}

@@ -6,13 +6,22 @@ import (
 	"mirrorsim/checkers/internal/account"
 	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/internal/delivery"
+	"mirrorsim/checkers/internal/production"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 )
 
-// This file passes the events of consumer groups to package delivery, and shows it the logs.
+// This file passes the events of consumer groups to package delivery, and shows it the logs. A consumer without a group is judged as a
+// group that commits no offset.
+
+// readsOf returns the entry of a consumer that has a position in pt. A group's member has joined before that.
+func (l *Ledger) readsOf(consumer id.Node, pt *Part) *GroupReads {
+	g := l.ReadsOfGroup(consumer, pt.Slot)
+	g.standalone = !l.client(consumer).group
+	return g
+}
 
 // groupLog is a replica's log as package delivery sees it.
 type groupLog struct {
@@ -64,6 +73,29 @@ func (v *groupLog) mayBeOwed(w *account.Write) bool {
 		return false
 	}
 	return w.RemovedBy.Has(v.cluster) || v.pt.activeHolds(v.cluster, w.Batch)
+}
+
+// origins returns the logs in which an application may have reached an offset that it now uses on this cluster: the cluster's own, past
+// and present, and those of the clusters that production has left. A drill on another cluster does not count.
+func (v *groupLog) origins(offset int64) (branches []committed.Branch) {
+	for c, cp := range v.pt.In {
+		if id.Cluster(c) == v.cluster {
+			branches = append(branches, cp.History.BranchesTo(offset)...)
+		} else if v.ledger.productionOf(v.pt).HasLeft(id.Cluster(c)) {
+			branches = append(branches, slices.DeleteFunc(cp.History.BranchesTo(offset), v.hasDrillWrite)...)
+		}
+	}
+	return branches
+}
+
+// hasDrillWrite reports whether the newest record of a branch was written in a drill.
+func (v *groupLog) hasDrillWrite(b committed.Branch) bool {
+	for _, batch := range slices.Backward(b) {
+		for w := range v.pt.book.Of(batch) {
+			return v.ledger.productionOf(v.pt).InDrill(production.Act{Cluster: w.Cluster, At: w.Written})
+		}
+	}
+	return false
 }
 
 // foldInitialOffsets applies the committed offsets of the initial state, which only the logs of __consumer_offsets show.
@@ -118,30 +150,31 @@ func (l *Ledger) foldOffsetFetched(member id.Node, fetched typed.OffsetFetched) 
 	l.ReadsOfGroup(member, l.Part(fetched.Partition).Slot).delivery.OffsetFetched(fetched.Cluster, fetched.Offset)
 }
 
-// foldGroupMoved applies a position that is not where the member's last read ended.
-func (l *Ledger) foldGroupMoved(member id.Node, moved typed.ConsumerMoved) {
-	if moved.Code != wire.OK || !l.client(member).group {
+// foldReaderMoved applies a position that is not where the consumer's last read ended.
+func (l *Ledger) foldReaderMoved(member id.Node, moved typed.ConsumerMoved) {
+	if moved.Code != wire.OK {
 		return
 	}
 	pt := l.Part(moved.Partition)
-	g := l.ReadsOfGroup(member, pt.Slot)
-	if moved.Epoch < 0 { // a committed offset, or else a reset, which a failed validation causes without any fetch
+	g, log := l.readsOf(member, pt), l.groupLog(pt, moved.Cluster, l.StandingLog(pt, moved.Cluster))
+	switch {
+	case moved.Seek:
+		g.delivery.Seek(log, delivery.Seek{Offset: moved.Position, ReadCommitted: moved.ReadCommitted, Origins: log.origins(moved.Position)})
+	case moved.Epoch < 0: // a committed offset, or else a reset, which a failed validation causes without any fetch
 		g.delivery.OutOfRange(moved.Cluster)
 	}
-	g.delivery.Moved(l.groupLog(pt, moved.Cluster, l.StandingLog(pt, moved.Cluster)), moved.Position)
+	g.delivery.Moved(log, moved.Position)
 	l.countSkips(g)
 }
 
-// foldGroupRead applies what a group's member has read from the log s.
-func (l *Ledger) foldGroupRead(pt *Part, s *Shadow, member id.Node, read typed.ConsumerRead) {
-	k := l.client(member)
-	if !k.group {
-		return
-	}
-	g, log := l.ReadsOfGroup(member, pt.Slot), l.groupLog(pt, read.Cluster, s)
-	batches, recorded := k.received(s, read)
+// foldReaderRead applies what a consumer has read from the log s.
+func (l *Ledger) foldReaderRead(pt *Part, s *Shadow, member id.Node, read typed.ConsumerRead) {
+	g, log := l.readsOf(member, pt), l.groupLog(pt, read.Cluster, s)
+	batches, recorded := l.client(member).received(s, read)
 	for _, b := range batches {
-		g.at(read.Cluster).Again += g.receive(b, read.From)
+		if again := g.receive(b, read.From); !g.standalone { // which starts at the log start offset by design
+			g.at(read.Cluster).Again += again
+		}
 	}
 	if !recorded && !l.Was.Judgeable { // the log has changed since it responded, so nothing tells what the member got
 		g.delivery.Waive(log, read.From, read.To)
@@ -176,17 +209,17 @@ func (s *Shadow) standingOf(b *record.Batch) delivery.Standing {
 	return delivery.Aborted
 }
 
-// foldAnswerToGroup judges the position of a member whose fetch the broker with the log s has answered. The group has skipped the
+// foldAnswerToReader judges the position of a consumer whose fetch the broker with the log s has answered. It has skipped the
 // unread records below an accepted position, whether or not another record is ever written.
-func (l *Ledger) foldAnswerToGroup(pt *Part, s *Shadow, broker id.Node, fetch typed.FetchAnswered) {
+func (l *Ledger) foldAnswerToReader(pt *Part, s *Shadow, broker id.Node, fetch typed.FetchAnswered) {
 	c := l.Cluster(broker)
 	r := l.client(fetch.To).read(pt.Slot, c)
 	if r.next != fetch.FetchOffset || r.left { // the member is not waiting for this response
 		return
 	}
-	g := l.ReadsOfGroup(fetch.To, pt.Slot)
+	g := l.readsOf(fetch.To, pt)
 	switch {
-	case fetch.Code == wire.OffsetOutOfRange:
+	case fetch.Code == wire.OffsetOutOfRange && !g.standalone: // the response may be lost, and only a group's next commit would show that
 		g.delivery.OutOfRange(c)
 	case fetch.Code == wire.OK && !fetch.Diverging && pt.In[c].Current(broker, s):
 		before := len(g.delivery.Skips())
@@ -214,7 +247,7 @@ func (l *Ledger) foldMemberCommitted(c id.Cluster, commit typed.OffsetCommitted)
 // publish passes the judgement of a position to the checkers. The group had skipsBefore skips before it.
 func (l *Ledger) publish(g *GroupReads, skipsBefore int, position int64, finding delivery.Finding) {
 	l.Was.Resumed = resumed{
-		Judged:   finding.Resumed || finding.Skipped > 0,
+		Judged:   !g.standalone && (finding.Resumed || finding.Skipped > 0),
 		At:       position,
 		Skipped:  finding.Skipped,
 		First:    finding.First,

@@ -12,10 +12,11 @@ import (
 
 // GroupReads is what a group has read of a partition, on whichever cluster. A mirrored record is the same record.
 type GroupReads struct {
-	group id.Node
-	slot  int32
-	Seen  []delivery.Receipt // the batches of which it has received records, by offset
-	On    []GroupOn
+	group      id.Node
+	slot       int32
+	standalone bool               // it is a consumer without a group
+	Seen       []delivery.Receipt // the batches of which it has received records, by offset
+	On         []GroupOn
 
 	delivery delivery.Group // Seen and the counts of skips in On are derived from it
 }
@@ -45,6 +46,7 @@ type MissedRecord struct {
 	LostRecord         // its Cluster is the one on which the group skipped it
 	Group      id.Node // named by its member
 	ByReset    bool    // the group had no usable committed offset, and its reset policy moved it past the record
+	NoGroup    bool    // Group is a consumer without a group
 }
 
 // ReadsOfGroup returns what a group has read of the partition in a slot. It creates an entry that is missing.
@@ -133,7 +135,7 @@ func (l *Ledger) missedRecords(pt *Part) (missed []MissedRecord) {
 			}
 			w := pt.book.Find(skip.Key)
 			lost := LostRecord{skip.Cluster, w.Offset, w.Batch.LeaderEpoch, w.Key, w.Value, w.Acknowledged}
-			missed = append(missed, MissedRecord{lost, g.group, skip.Cause == delivery.ByResetPolicy})
+			missed = append(missed, MissedRecord{lost, g.group, skip.Cause == delivery.ByResetPolicy, g.standalone})
 		}
 	}
 	return missed
@@ -182,9 +184,11 @@ func (l *Ledger) UnreadAtReset(group id.Node, c id.Cluster, p id.Partition) int6
 }
 
 // GroupResumed reports whether a group has fetched p on cluster c from a committed offset, or has passed over records there.
+// A consumer without a group needs no committed offset, so any position counts.
 func (l *Ledger) GroupResumed(group id.Node, c id.Cluster, p id.Partition) bool {
 	_, skipped := l.GroupReads(group, c, p)
-	return skipped > 0 || l.seekGroup(group, p).delivery.Resumed(c)
+	g := l.seekGroup(group, p)
+	return skipped > 0 || g.standalone || g.delivery.Resumed(c)
 }
 
 // seekGroup is like ReadsOfGroup, but does not add an entry to the ledger.
@@ -201,7 +205,7 @@ func (l *Ledger) seekGroup(group id.Node, p id.Partition) *GroupReads {
 func (l *Ledger) groupReports(pt *Part) (list []GroupReport) {
 	for g := range l.groupsOf(pt) {
 		for _, o := range g.On {
-			if o.Again+o.Skipped > 0 {
+			if o.Again+o.Skipped > 0 && !g.standalone {
 				list = append(list, GroupReport{g.group, o.Cluster, o.Again, o.Skipped})
 			}
 		}
@@ -217,7 +221,7 @@ func (g *GroupReads) clone() GroupReads {
 }
 
 func (g *GroupReads) appendState(l *Ledger, dst []byte) []byte {
-	dst = Words(dst, uint64(g.group)<<32|uint64(l.Parts[g.slot].ID.Word()), uint64(len(g.On)))
+	dst = Words(dst, uint64(g.group)<<32|uint64(l.Parts[g.slot].ID.Word()), uint64(len(g.On))<<1|id.Bit64(g.standalone))
 	for _, o := range g.On {
 		dst = Words(dst, uint64(o.Cluster), uint64(o.Again), uint64(o.Skipped))
 	}

@@ -5,6 +5,7 @@ import (
 	"sort"
 
 	"mirrorsim/checkers/internal/account"
+	"mirrorsim/checkers/internal/atomicity"
 	"mirrorsim/checkers/internal/outage"
 	"mirrorsim/checkers/internal/production"
 	"mirrorsim/model/event"
@@ -60,6 +61,7 @@ type Ledger struct {
 	commits      []GroupCommit     // committed offsets, in the order in which they were first committed
 	started      bool              // a node has started, so the initial state is complete
 	openWrites   []openWrite       // never changed in place
+	atomicity    atomicity.Tracker // never changed in place
 	brokenLogs   []brokenLog       // never changed in place
 	inclusions   []inclusion       // never changed in place
 	topicFilters []topicFilter     // oldest first; never changed in place

@@ -302,7 +302,5 @@ func (l *Ledger) foldAnswerToConsumer(pt *Part, s *Shadow, broker id.Node, fetch
 	}
 	r.server, r.offset = broker, fetch.FetchOffset
 	r.high, r.stable = s.HighWatermark, s.LastStable()
-	if l.client(consumer).group {
-		l.foldAnswerToGroup(pt, s, broker, fetch)
-	}
+	l.foldAnswerToReader(pt, s, broker, fetch)
 }

@@ -116,8 +116,8 @@ type LossReport struct {
 }
 
 // Lossless reports whether the partition keeps the promise of no loss. Every record whose commit a producer was told of is readable
-// where production ends, or was superseded or deleted on purpose by the cluster then in production; and no group that had begun to
-// consume has moved past such a record without receiving it, unless an operator set its offset.
+// where production ends, or was superseded or deleted on purpose by the cluster then in production; and no group or consumer that had
+// begun to consume has moved past such a record without receiving it, unless an operator set its offset.
 //
 // A deletion is a loss if a mirror still had to copy the record, its tombstone or its COMMIT marker.
 func (r *LossReport) Lossless() bool {

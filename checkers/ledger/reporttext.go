@@ -64,11 +64,19 @@ func (r *LossReport) appendMissed(dst []byte, names *id.Names) []byte {
 	for i := range r.Missed {
 		missed := &r.Missed[i]
 		if i == 0 || r.Missed[i-1].Group != missed.Group {
-			dst = append(dst, "  never received by group "+names.Node(missed.Group)+":\n"...)
+			dst = append(dst, "  never received by "+missed.Reader(names)+":\n"...)
 		}
 		dst = missed.appendText(dst, names)
 	}
 	return dst
+}
+
+// Reader names the client that has skipped the record, as "group g" or "consumer r".
+func (x *MissedRecord) Reader(names *id.Names) string {
+	if x.NoGroup {
+		return "consumer " + names.Node(x.Group)
+	}
+	return "group " + names.Node(x.Group)
 }
 
 // appendTransactions appends what became of transactions, and what stands twice.

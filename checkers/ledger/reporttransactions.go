@@ -163,6 +163,7 @@ func (l *Ledger) foldTransactionReturned(e *event.Event) {
 	k.finish(OpResult{Op: result.Op, Client: e.Node, Cluster: result.Cluster, Done: true, Code: uint8(result.Code)})
 	previousEnd := k.ended
 	k.ended = e.Index
+	l.atomicity.Ended(e.Node, result)
 	if result.Code == wire.OK {
 		l.bookTransactionEnded(e.Node, result)
 	}

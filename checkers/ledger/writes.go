@@ -59,6 +59,7 @@ func (l *Ledger) bookAcknowledged(pt *Part, c id.Cluster, o *Op, base int64, e *
 	}
 	if b.Transactional {
 		l.openWrites = append(slices.Clip(l.openWrites), openWrite{o.Client, c, pt.Slot, b})
+		l.atomicity.Acknowledged(o.Client, c, pt.ID, b)
 	}
 }
 
@@ -265,6 +266,7 @@ func (l *Ledger) forgetWrites(pt *Part, low int64) {
 		unpromised := !w.Promised && (!w.Acknowledged || w.RemovedBy != 0)
 		return (deleted || unpromised) && !pt.Loss.mentions(w) && !l.skipped(pt, w)
 	})
+	l.atomicity.Forget(l.knows)
 }
 
 // skipped reports whether a group has skipped w.

@@ -95,12 +95,23 @@ func (c *consumer) Step(in node.Input, out *node.Effects) {
 	}
 }
 
-// consume starts to read a partition from its log start; one that is being read already starts again.
+// consume starts to read a partition from its log start, or from the command's offset. One that is being read already starts again.
 func (c *consumer) consume(cmd *wire.ConsumeCommand, out *node.Effects) {
 	r := c.reader(cmd.Cluster, cmd.Partition)
 	r.stop(out)
 	*r = reader{metadata: r.metadata, committed: cmd.ReadCommitted, reset: cmd.Reset, peer: id.None, epoch: -1}
+	if cmd.Seek {
+		r.seek(cmd.Offset, out)
+	}
 	c.ask(r, out)
+}
+
+// seek is KafkaConsumer.seek with a plain offset. The position has no leader epoch, so it is never validated.
+func (r *reader) seek(offset int64, out *node.Effects) {
+	r.position, r.phase = offset, fetching
+	move := r.move(wire.OK)
+	move.Seek = true
+	out.Report(move.Pack())
 }
 
 // reader finds or makes the reader of a partition of a cluster.
@@ -259,8 +270,10 @@ func (c *consumer) located(r *reader, l *wire.ListOffsetsResponse, out *node.Eff
 }
 
 // moved reports the position: that reading goes on from there, or the error that ended it.
-func (r *reader) moved(code wire.Code, out *node.Effects) {
-	out.Report(typed.ConsumerMoved{
+func (r *reader) moved(code wire.Code, out *node.Effects) { out.Report(r.move(code).Pack()) }
+
+func (r *reader) move(code wire.Code) typed.ConsumerMoved {
+	return typed.ConsumerMoved{
 		Partition:      r.metadata.partition,
 		Cluster:        r.metadata.cluster,
 		Position:       r.position,
@@ -268,7 +281,7 @@ func (r *reader) moved(code wire.Code, out *node.Effects) {
 		Code:           code,
 		ReadCommitted:  r.committed,
 		ResetsToLatest: r.reset == wire.ResetLatest,
-	}.Pack())
+	}
 }
 
 // retry asks for the leader again at once, and repeats the request after a back-off.

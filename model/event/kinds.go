@@ -385,7 +385,7 @@ var schemas = [Kinds]Schema{
 	ProduceSent:           {"produce-sent", []string{"Partition", "Op", "From:cluster", "Peer:broker", "Sequence:attempt"}},
 	ProduceReturned:       {"produce-returned", []string{"Partition", "Op", "From:cluster", "Peer:broker", "Offset:base offset", "To:code"}},
 	ConsumerRead:          {"consumer-read", []string{"Partition", "From:cluster", "Peer:broker", "Offset:from", "End:to", "LeaderEpoch", "To:read committed", "Digest"}},
-	ConsumerMoved:         {"consumer-moved", []string{"Partition", "From:cluster", "Offset:position", "LeaderEpoch:epoch", "To:code", "Cause:read committed", "Sequence:resets to latest"}},
+	ConsumerMoved:         {"consumer-moved", []string{"Partition", "From:cluster", "Offset:position", "LeaderEpoch:epoch", "To:code", "Cause:read committed", "Sequence:resets to latest", "BatchEpoch:seek"}},
 	TransactionCalled:     {"transaction-called", []string{"Op", "From:cluster", "ProducerID", "BatchEpoch:producer epoch", "To:commit"}},
 	TransactionReturned:   {"transaction-returned", []string{"Op", "From:cluster", "ProducerID", "BatchEpoch:producer epoch", "To:code", "Cause:commit"}},
 	ConsumerAssigned:      {"consumer-assigned", []string{"Partition", "From:cluster"}},
@@ -960,6 +960,7 @@ func (e *Event) values() []value {
 			{"code", wire.Code(e.To)},
 			{"read committed", e.Cause != 0},
 			{"resets to latest", e.Sequence != 0},
+			{"seek", e.BatchEpoch != 0},
 		}
 	case TransactionCalled:
 		return []value{

@@ -17,12 +17,14 @@ type ProduceCommand struct {
 	Tombstone  bool
 }
 
-// ConsumeCommand has a consumer read a partition from its log start on, for good.
+// ConsumeCommand has a consumer read a partition until the run ends. It starts at the log start offset, unless Seek is set.
 type ConsumeCommand struct {
 	Cluster       id.Cluster
 	Partition     id.Partition
 	ReadCommitted bool
 	Reset         Reset
+	Seek          bool // start at Offset, which has no leader epoch; not for a group
+	Offset        int64
 }
 
 // Reset is a consumer's auto.offset.reset.

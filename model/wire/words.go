@@ -190,7 +190,8 @@ func (b *ProduceCommand) Words(dst []uint64) []uint64 {
 
 // Words of the message; see Body.
 func (b *ConsumeCommand) Words(dst []uint64) []uint64 {
-	return append(dst, uint64(b.Cluster), uint64(b.Partition.Word()), id.Bit64(b.ReadCommitted), uint64(b.Reset))
+	return append(dst, uint64(b.Cluster), uint64(b.Partition.Word()), id.Bit64(b.ReadCommitted)|id.Bit64(b.Seek)<<1,
+		uint64(b.Reset)|uint64(b.Offset)<<2)
 }
 
 // Words of the message; see Body.

@@ -18,12 +18,12 @@ type Allowance struct {
 	// Category is the name of a category of the loss report, or passed-over. A failback turns after into discarded, so each of these two
 	// covers the other unless that has an allowance of its own.
 	Category string
-	Group    string // the group that skips, for passed-over
+	Group    string // the group or consumer that skips, for passed-over
 	TP       TP     // a topic or a partition, on the cluster that the loss report names
 	N        int64
 }
 
-// passedOver is the category of an allowance for records that a group skips.
+// passedOver is the category of an allowance for records that a group or a consumer skips.
 const passedOver = "passed-over"
 
 // allowedCategories are the causes that a runbook can accept. An unexplained loss is a flaw of the protocol, and is not among them.
@@ -43,7 +43,7 @@ func (l *line) allowances(scope TP) (list []Allowance) {
 	for l.err == nil && (len(list) == 0 || l.more() && l.peek() != "on-schedule") {
 		a := Allowance{Category: allowedCategories[l.oneOf("no category of loss", allowedCategories...)]}
 		if a.Category == passedOver {
-			a.Group = l.client("skip records", Group)
+			a.Group = l.client("skip records", Group, Consumer)
 		}
 		word, atMost := l.peek(), false
 		a.TP, a.N, atMost = l.partitionCount(1 << 53)

@@ -1,12 +1,19 @@
 package format
 
-import "slices"
+import (
+	"slices"
+	"strconv"
+)
 
 // Consume has a consumer read a partition from its log start on, to the end of the run:
 //
 //	consume r B/orders-0
 //	consume r B/orders-0 read-committed reset=latest
 //	consume g B/orders
+//	consume r B/orders-0 from=48
+//
+// With from=, a consumer without a group starts at an offset that it keeps itself. That offset has no leader epoch, so nothing
+// validates it. If it is outside the log, the reset policy applies.
 //
 // It has completed when the consumer was told. How far it got is for `until read` and `expect`.
 type Consume struct {
@@ -14,7 +21,9 @@ type Consume struct {
 	From          TP // a partition, a whole topic or all topics
 	ReadCommitted bool
 	Reset         Reset
-	NamesEarliest bool // the line says reset=earliest, instead of leaving it to the default
+	NamesEarliest bool  // the line says reset=earliest, instead of leaving it to the default
+	Seeks         bool  // the line has from=
+	Offset        int64 // the value of from=
 }
 
 // Reset is a consumer's auto.offset.reset.
@@ -40,8 +49,24 @@ func parseConsume(l *line) Act {
 		option{"reset=earliest|latest|none", func(word, value string) {
 			a.Reset = Reset(l.index(word, value, "unknown reset policy", resets, "reset=earliest", "reset=latest", "reset=none"))
 			a.NamesEarliest = a.Reset == Earliest
-		}})
+		}},
+		option{"from=OFFSET", func(word, value string) { l.startOffset(a, word, value) }})
 	return a
+}
+
+// startOffset reads from=. A whole topic stands for its only partition.
+func (l *line) startOffset(a *Consume, word, value string) {
+	a.Seeks, a.Offset = true, l.number(word, value, 0, 1<<53)
+	switch tp := a.From; {
+	case l.err != nil:
+	case l.p.s.IsGroup(a.Client):
+		l.fail(word, "a group starts at its committed offset: use reset-offset, or a consumer client")
+	case tp.Partition != AllPartitions:
+	case tp.Topic == AllTopics || l.p.partitionsOf(tp.Cluster, l.p.s.TopicOf(tp.Cluster, tp.Topic)) > 1:
+		l.fail(word, "an offset belongs to one partition", "CLUSTER/TOPIC-PARTITION")
+	default:
+		a.From.Partition = 0
+	}
 }
 
 // Partitions returns the partitions that the step would assign now. Those of a whole topic include any that its mirror has yet to
@@ -63,13 +88,19 @@ func (a *Consume) AppendText(dst []byte) []byte {
 	if a.Reset != Earliest || a.NamesEarliest {
 		dst = append(dst, " reset="+a.Reset.String()...)
 	}
+	if a.Seeks {
+		dst = strconv.AppendInt(append(dst, " from="...), a.Offset, 10)
+	}
 	return dst
 }
 
-// Simpler returns the step without its options, and for a whole topic the step for its first partition.
+// Simpler returns the step without its options, then with from= alone, and for a whole topic the step for its first partition.
 func (a *Consume) Simpler() (simpler []Act) {
 	if plain := (Consume{Client: a.Client, From: a.From}); plain != *a {
 		simpler = append(simpler, &plain)
+	}
+	if seek := (Consume{Client: a.Client, From: a.From, Seeks: true, Offset: a.Offset}); a.Seeks && seek != *a {
+		simpler = append(simpler, &seek)
 	}
 	if first := *a; a.From.Partition == AllPartitions && a.From.Topic != AllTopics {
 		first.From.Partition = 0

@@ -12,6 +12,8 @@ import (
 //
 //	expect read-again g B/orders-0=3
 //	expect passed-over g B/orders-0=0
+//
+// passed-over also accepts a consumer without a group.
 type GroupReadIs struct {
 	PassedOver bool
 	Client     string
@@ -26,7 +28,11 @@ type GroupReadIs struct {
 var groupReadWords = []string{"read-again", "passed-over"}
 
 func parseGroupReadIs(l *line) Expectation {
-	e := GroupReadIs{PassedOver: l.keywordIndex(groupReadWords) == 1, Client: l.client("be read", Group)}
+	e, kinds := GroupReadIs{PassedOver: l.keywordIndex(groupReadWords) == 1}, []ClientKind{Group}
+	if e.PassedOver {
+		kinds = append(kinds, Consumer)
+	}
+	e.Client = l.client("be read", kinds...)
 	e.TP, e.N, e.AtMost = l.partitionCount(math.MaxInt64)
 	return e
 }

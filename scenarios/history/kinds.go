@@ -745,6 +745,7 @@ var rows = [event.Kinds]row{
 			{name: "code", slot: slotTo, form: codeWords, means: "the error code"},
 			{name: "read_committed", slot: slotCause, form: flag, means: "isolation.level is read_committed"},
 			{name: "resets_to_latest", slot: slotSequence, form: flag, optional: true, means: "auto.offset.reset is latest"},
+			{name: "seek", slot: slotBatchEpoch, form: flag, optional: true, means: "the application chose the position, as with KafkaConsumer.seek"},
 		},
 	},
 	event.TransactionCalled: {

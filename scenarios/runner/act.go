@@ -102,7 +102,8 @@ func (r *Execution) consume(step int, a *format.Consume) done {
 	}
 	for _, tp := range partitions {
 		c, p := r.partition(tp)
-		command := &wire.ConsumeCommand{Cluster: c, Partition: p, ReadCommitted: a.ReadCommitted, Reset: resets[a.Reset]}
+		command := &wire.ConsumeCommand{Cluster: c, Partition: p, ReadCommitted: a.ReadCommitted, Reset: resets[a.Reset],
+			Seek: a.Seeks, Offset: a.Offset}
 		r.watchToChange().calls.Assign(calls.Assignment{Step: r.doing, Number: step, Client: r.Node[a.Client], Cluster: c, Partition: p})
 		r.World.Inject(r.Node[a.Client], command)
 	}

@@ -42,13 +42,22 @@ func (v view) SkippedByReset(group string, tp format.TP) int64 {
 	return v.Ledger().SkippedByReset(v.Node[group], c, p)
 }
 
-// settleReaders goes on after the last step until every group has shown where it reads, for at most settle.Limit.
+// hasSeek reports whether a consume step has from=.
+func hasSeek(s *format.Scenario) bool {
+	return slices.ContainsFunc(s.Steps, func(step format.Step) bool {
+		a, ok := step.Do.(*format.Consume)
+		return ok && a.Seeks
+	})
+}
+
+// settleReaders goes on after the last step until every group, and every consumer with from=, has shown where it reads. It waits for at
+// most settle.Limit.
 func (r *Execution) settleReaders() {
 	settled := func(r *Execution) (string, bool) { return "", len(r.watch().readers.Unsettled()) == 0 }
 	if !r.watch().settles || r.InLivenessPhase() { // that phase has waited for them already
 		return
 	}
-	if slices.ContainsFunc(r.Scenario.Clients, func(c format.Client) bool { return c.Kind == format.Group }) {
+	if hasSeek(r.Scenario) || slices.ContainsFunc(r.Scenario.Clients, func(c format.Client) bool { return c.Kind == format.Group }) {
 		r.until(never, r.World.Now()) // a consume step completes before its client has received the command
 	}
 	r.until(settled, r.World.Now()+settle.Limit)

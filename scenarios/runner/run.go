@@ -187,7 +187,7 @@ func (r *Execution) Boot() error {
 		reach:   measure.NewReaching(r.Brokers),
 		cost:    measure.NewCosting(r.Cluster),
 		cluster: r.Cluster,
-		settles: !r.Lean && slices.ContainsFunc(r.Scenario.Expect, loss.IsCheckedAtEnd),
+		settles: !r.Lean && (slices.ContainsFunc(r.Scenario.Expect, loss.IsCheckedAtEnd) || hasSeek(r.Scenario)),
 		clock:   expiry.NewClock(r.layout),
 		calls:   calls.New(len(r.boots)),
 		listen:  r.Options.Listen,

@@ -16,5 +16,8 @@
 //	g.Receive(batch, 0)    // offsets 0 to 2
 //	g.Accepted(logOfB, 5)  // finds that offsets 3 and 4 were skipped
 //
+// A consumer without a group is judged in the same way. If it starts at an offset that it keeps itself, [Group.Seek] decides what the
+// application had read before.
+//
 // Package ledger feeds a Group from the history, and decides which skips are losses.
 package delivery

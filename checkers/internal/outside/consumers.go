@@ -21,8 +21,8 @@ type position struct {
 	resumed bool // that event gave it a committed offset
 }
 
-// checkConsumers follows each consumer's position. Polls and commits use it, and only a reset to the log start, to the latest
-// offset or to the committed offset moves it past records.
+// checkConsumers follows each consumer's position. Polls and commits use it, and only a seek, or a reset to the log start, to the
+// latest offset or to the committed offset moves it past records.
 func (h *history) checkConsumers() {
 	positions := map[reader]position{}
 	for at := range h.events {
@@ -78,6 +78,7 @@ func (h *history) jump(was position, offset int64, e *event.Event) string {
 	ahead := offset > was.offset
 	switch {
 	case e.Kind == event.OffsetFetched, offset == was.offset:
+	case e.Kind == event.ConsumerMoved && typed.AsConsumerMoved(e).Seek:
 	case e.Kind == event.OffsetValue:
 		if ahead {
 			return "commit-ahead"

@@ -56,7 +56,8 @@ var graph = map[string][]string{
 	"checkers/internal/retention":  observed,
 	"checkers/internal/outage":     {"model/event/...", "model/id"},
 	"checkers/internal/account":    with(observed, "checkers/internal/production"),
-	"checkers/internal/delivery":   with(observed, "checkers/internal/account", "checkers/internal/production"),
+	"checkers/internal/delivery":   with(observed, "checkers/internal/account", "checkers/internal/committed", "checkers/internal/production"),
+	"checkers/internal/atomicity":  with(observed, "checkers/internal/account"),
 	"checkers/internal/production": {"model/id"},
 	"checkers/internal/outside": {"checkers/internal/committed", "checkers/internal/depend", "checkers/internal/outage", "checkers/property",
 		"model/event/...", "model/id", "model/record", "model/wire"},
@@ -64,7 +65,7 @@ var graph = map[string][]string{
 	"checkers/internal/checktest": with(observed, "checkers", "checkers/ledger", "checkers/property"),
 	"checkers/property":           observed,
 	"checkers/ledger": with(judging, "checkers/internal/account", "checkers/internal/delivery", "checkers/internal/outage",
-		"checkers/internal/production", "checkers/internal/retention", "checkers/property"),
+		"checkers/internal/atomicity", "checkers/internal/production", "checkers/internal/retention", "checkers/property"),
 	"checkers/linearize": with(observed, "checkers/internal/codes", "checkers/internal/committed", "checkers/property",
 		"checkers/ledger"),
 

@@ -71,12 +71,13 @@ type ConsumerRead struct {
 //event:kind number=68 group=Client from=client
 type ConsumerMoved struct {
 	Partition      id.Partition `form:"clientPartition"`
-	Cluster        id.Cluster   `slot:"From"`                      // the cluster addressed
-	Position       int64        `slot:"Offset" range:"-1.."`       // the next offset to read
-	Epoch          int32        `slot:"LeaderEpoch" range:"-1.."`  // the leader epoch of the previous record, or -1
-	Code           wire.Code    `slot:"To"`                        // the error code
-	ReadCommitted  bool         `slot:"Cause"`                     // isolation.level is read_committed
-	ResetsToLatest bool         `slot:"Sequence" file:",optional"` // auto.offset.reset is latest
+	Cluster        id.Cluster   `slot:"From"`                        // the cluster addressed
+	Position       int64        `slot:"Offset" range:"-1.."`         // the next offset to read
+	Epoch          int32        `slot:"LeaderEpoch" range:"-1.."`    // the leader epoch of the previous record, or -1
+	Code           wire.Code    `slot:"To"`                          // the error code
+	ReadCommitted  bool         `slot:"Cause"`                       // isolation.level is read_committed
+	ResetsToLatest bool         `slot:"Sequence" file:",optional"`   // auto.offset.reset is latest
+	Seek           bool         `slot:"BatchEpoch" file:",optional"` // the application chose the position, as with KafkaConsumer.seek
 }
 
 // TransactionCalled says that a producer asks to commit or abort its transaction.

@@ -2407,6 +2407,7 @@ func AsConsumerMoved(e *event.Event) ConsumerMoved {
 		Code:           wire.Code(e.To),
 		ReadCommitted:  e.Cause != 0,
 		ResetsToLatest: e.Sequence != 0,
+		Seek:           e.BatchEpoch != 0,
 	}
 }
 
@@ -2421,6 +2422,7 @@ func (x ConsumerMoved) Pack() event.Event {
 		To:          uint8(x.Code),
 		Cause:       id.Bit(x.ReadCommitted),
 		Sequence:    int32(id.Bit(x.ResetsToLatest)),
+		BatchEpoch:  int32(id.Bit(x.Seek)),
 		Peer:        id.None,
 	}
 }

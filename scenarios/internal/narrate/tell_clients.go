@@ -72,6 +72,9 @@ func (t *Teller) client(e *event.Event) string {
 	case typed.ConsumerRead:
 		return fmt.Sprintf("%s consumes %s on %s", p, Span(x.From, x.To-1), t.Names.Cluster(x.Cluster))
 	case typed.ConsumerMoved:
+		if x.Seek {
+			return fmt.Sprintf("%s consumer starts at its own offset %d on %s", p, x.Position, t.Names.Cluster(x.Cluster))
+		}
 		return fmt.Sprintf("%s consumer is at offset %d (%s)", p, x.Position, x.Code)
 	}
 	return ""

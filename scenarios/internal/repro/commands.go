@@ -184,7 +184,7 @@ func (x *script) consume(step format.Step, a *format.Consume, after snapshot) ([
 		return nil, refuse(step, "the consumer reads one topic")
 	}
 	partOfTopic := a.From.Partition != format.AllPartitions && partitionCount(after, a.From) > 1
-	if a.Reset != format.Earliest || x.IsGroup(a.Client) && partOfTopic {
+	if a.Reset != format.Earliest || a.Seeks || x.IsGroup(a.Client) && partOfTopic {
 		return nil, refuse(step, "the consumer starts at the earliest offset, and a group reads every partition")
 	}
 	return []string{x.consumer(a.Client, a.From, a.ReadCommitted)}, nil

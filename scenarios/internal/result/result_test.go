@@ -43,7 +43,7 @@ func TestEachLossNamesTheLineThatCausedIt(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, file := range files {
+	for _, file := range slices.DeleteFunc(files, os.DirEntry.IsDir) {
 		t.Run(file.Name(), func(t *testing.T) {
 			text := read(t, file.Name())
 			want := 1 + slices.IndexFunc(strings.Split(text, "\n"), func(line string) bool { return strings.HasSuffix(line, "# the cause") })

@@ -19,6 +19,8 @@ type Table struct {
 	Losses []Loss   `json:"losses"`
 	Notes  []string `json:"notes,omitempty"` // sentences on harm that is not a loss, such as duplicates
 
+	Transactions []Transaction `json:"transactions,omitempty"` // those that a failover has broken; the first notes describe them
+
 	judged bool // some partition has failed over or lost records
 	timed  bool // the times are known
 }
@@ -49,6 +51,10 @@ type Loss struct {
 	Group       string `json:"group,omitempty"`        // that skipped them
 	MissingFrom string `json:"missing_from,omitempty"` // the cluster that has to serve them
 	Records     int    `json:"records"`
+
+	Consumer  string  `json:"consumer,omitempty"`  // that skipped them, if it has no group
+	Partition string  `json:"partition,omitempty"` // in which that consumer skipped them
+	Offsets   []int64 `json:"offsets,omitempty"`   // that it skipped
 
 	Line      int    `json:"line,omitempty"`      // of the statement that caused the loss
 	Step      string `json:"step,omitempty"`      // the text of that statement
@@ -87,13 +93,14 @@ func New(l *ledger.Ledger, j *Journal) *Table {
 			b.addTopic(reports)
 		}
 	}
-	b.Notes = notes(b.names, reports)
+	b.Transactions = brokenTransactions(b.names, l.BrokenTransactions())
+	b.Notes = append(transactionNotes(b.Transactions), notes(b.names, reports)...)
 	b.sumAllowances()
 	return b.Table
 }
 
-// Lossless reports whether the run has a failover to judge, and neither a topic nor a group has lost a record.
-func (t *Table) Lossless() bool { return t.judged && len(t.Losses) == 0 }
+// Lossless reports whether the run has a failover to judge, no record was lost or skipped, and no transaction was broken.
+func (t *Table) Lossless() bool { return t.judged && len(t.Losses)+len(t.Transactions) == 0 }
 
 type builder struct {
 	*Table
@@ -222,6 +229,10 @@ func (b *builder) addGroups(q *inquiry) {
 		b.group(b.names.Node(g.Group)).ReadAgain += g.Again
 	}
 	for _, x := range q.report.Missed {
+		if x.NoGroup {
+			b.addConsumerSkip(q, x)
+			continue
+		}
 		g := b.group(b.names.Node(x.Group))
 		g.Skipped++
 		loss := Loss{Category: skipped, Cluster: b.names.Cluster(x.Cluster), Group: g.Name, label: "Skipped by group " + g.Name}
@@ -234,7 +245,7 @@ func (b *builder) count(x Loss, q *inquiry, c cause) {
 	x.Topic, x.reason, x.label = b.names.Topic(q.report.Partition.Topic), c.reason(), cmp.Or(x.label, x.Category)
 	for i := len(b.Losses) - 1; i >= 0 && b.Losses[i].Topic == x.Topic; i-- {
 		if y := &b.Losses[i]; y.sameCause(&x) && y.Cluster == x.Cluster {
-			y.Records++
+			y.Records, y.Offsets = y.Records+1, append(y.Offsets, x.Offsets...)
 			return
 		}
 	}
@@ -246,7 +257,8 @@ func (b *builder) count(x Loss, q *inquiry, c cause) {
 }
 
 func (x *Loss) sameCause(y *Loss) bool {
-	return x.Category == y.Category && x.Group == y.Group && x.MissingFrom == y.MissingFrom && x.reason == y.reason
+	sameReader := x.Group == y.Group && x.Consumer == y.Consumer && x.Partition == y.Partition
+	return x.Category == y.Category && sameReader && x.MissingFrom == y.MissingFrom && x.reason == y.reason
 }
 
 // sumAllowances gives each allowance its size, which covers every acceptable loss of its category and topic.

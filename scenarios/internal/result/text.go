@@ -102,12 +102,20 @@ func byCause(losses []Loss) [][]Loss {
 	return lists
 }
 
+// placeOf names the topic of a loss, or its partition and offsets if it has them.
+func placeOf(x Loss) string {
+	if x.Partition == "" {
+		return x.Cluster + "/" + x.Topic
+	}
+	return placeOfOffsets(x.Cluster, x.Partition, x.Offsets)
+}
+
 func headline(same []Loss) string {
 	total := 0
 	for _, x := range same {
 		total += x.Records
 	}
-	topics := listOf(same, func(x Loss) string { return x.Cluster + "/" + x.Topic })
+	topics := listOf(same, placeOf)
 	text := fmt.Sprintf("%s: %s of %s", same[0].label, records(total), topics)
 	if on := same[0].MissingFrom; on != "" {
 		text += ", missing from " + on

@@ -88,8 +88,12 @@ func (t *trace) noteGroup(p *partition, c id.Cluster, x *consumer, before consum
 		add(kindCommit, now.Committed, t.commitSentence(typed.AsOffsetCommitted(e)))
 	}
 	if resumed := t.run.Ledger().Was.Resumed; now.Skipped > before.Skipped && resumed.First != nil {
+		who := "consumer"
+		if x.Group {
+			who = "group"
+		}
 		x.Skips = append(x.Skips, change[offsetRange]{e.Index, offsetRange{From: resumed.First.Base, To: resumed.At}})
-		add(kindSkip, resumed.First.Base, fmt.Sprintf("%s group %s resumed at offset %d and skipped %s, from offset %d on", p.Name, x.Name,
+		add(kindSkip, resumed.First.Base, fmt.Sprintf("%s %s %s resumed at offset %d and skipped %s, from offset %d on", p.Name, who, x.Name,
 			resumed.At, checkers.Several(now.Skipped-before.Skipped, "record", "records"), resumed.First.Base))
 	}
 }

@@ -89,6 +89,9 @@ func (x *Script) unsupported(step *format.Step) string {
 		if a.From.Topic == format.AllTopics {
 			return "consume needs the topic by name"
 		}
+		if a.Seeks {
+			return "from= is not supported"
+		}
 		return when(Has(x.Steps, func(b *format.Consume) bool {
 			return a.Client == b.Client && a.From.Cluster == b.From.Cluster && (a.ReadCommitted != b.ReadCommitted || a.Reset != b.Reset)
 		}), "a consumer cannot change its isolation level or reset policy")

@@ -136,6 +136,14 @@ func (k Counter) Unchecked(expectations []format.Expect) (losses []string) {
 	return losses
 }
 
+// UncheckedSkips describes the records of a partition that a client has skipped, unless one of the expectations counts them.
+func (k Counter) UncheckedSkips(expectations []format.Expect, client string, p id.Partition) []string {
+	report := k.deleteLosses(k.Run.Ledger().LossReport(p), func(c cause, _ recordID) bool {
+		return c.group != client || slices.ContainsFunc(expectations, func(e format.Expect) bool { return k.counts(e.Do, c) })
+	})
+	return k.lossesOf(&checkers.LossReport{Partition: p, Missed: report.Missed})
+}
+
 // counts reports whether e counts the losses that have a cause.
 func (k Counter) counts(e format.Expectation, c cause) bool {
 	switch e := e.(type) {

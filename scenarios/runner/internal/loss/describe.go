@@ -8,6 +8,7 @@ import (
 	"mirrorsim/checkers"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
+	"mirrorsim/scenarios/internal/narrate"
 )
 
 // lossesOf describes the losses of one partition.
@@ -25,15 +26,15 @@ func (k Counter) lossesOf(report *checkers.LossReport) []string {
 	}
 	var skipped lostRecords
 	for _, x := range report.Missed {
-		how := "skipped by group " + l.Name(x.Group)
-		if x.ByReset {
+		how := "skipped by " + x.Reader(l.Topology.Names)
+		if x.ByReset && !x.NoGroup {
 			how += " for lack of a usable committed offset"
 		}
 		skipped.add(x.LostRecord, how)
 	}
 	for _, g := range skipped {
 		losses = append(losses, fmt.Sprintf("%s of %s %s (%s)", checkers.Several(len(g.offsets), "record", "records"),
-			l.Where(pt, g.cluster), g.how, offsetRanges(g.offsets)))
+			l.Where(pt, g.cluster), g.how, narrate.Offsets(g.offsets)))
 	}
 	if len(losses) > 0 && len(report.Candidates) > 0 {
 		losses = slices.Insert(losses, 0, k.undecided(report))
@@ -45,7 +46,7 @@ func (k Counter) describeLost(p id.Partition, lost lostRecords) (losses []string
 	l := k.Run.Ledger()
 	for _, g := range lost {
 		losses = append(losses, fmt.Sprintf("%s of %s (%s) %s", checkers.Several(len(g.offsets), "record", "records"),
-			l.Where(l.Seek(p), g.cluster), offsetRanges(g.offsets), g.how))
+			l.Where(l.Seek(p), g.cluster), narrate.Offsets(g.offsets), g.how))
 	}
 	return losses
 }
@@ -86,31 +87,6 @@ func (l *lostRecords) add(x checkers.LostRecord, how string) {
 	if g := &(*l)[i]; !slices.Contains(g.offsets, x.Offset) {
 		g.offsets = append(g.offsets, x.Offset)
 	}
-}
-
-// offsetRanges formats offsets as "offsets 3-5, 9". It leaves out all but the first few ranges.
-func offsetRanges(offsets []int64) string {
-	const shown = 4
-	offsets = slices.Compact(slices.Sorted(slices.Values(offsets)))
-	if len(offsets) == 1 {
-		return OffsetRange(offsets[0], offsets[0])
-	}
-	var ranges []string
-	for len(offsets) > 0 && len(ranges) < shown {
-		n := 1
-		for n < len(offsets) && offsets[n] == offsets[n-1]+1 {
-			n++
-		}
-		text := fmt.Sprint(offsets[0])
-		if n > 1 {
-			text += fmt.Sprint("-", offsets[n-1])
-		}
-		ranges, offsets = append(ranges, text), offsets[n:]
-	}
-	if len(offsets) > 0 {
-		ranges = append(ranges, "...")
-	}
-	return "offsets " + strings.Join(ranges, ", ")
 }
 
 // OffsetRange formats "offset 3" or "offsets 3-5".

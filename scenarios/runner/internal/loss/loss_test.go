@@ -9,18 +9,6 @@ import (
 	"mirrorsim/scenarios/format"
 )
 
-func TestOffsetRanges(t *testing.T) {
-	for want, offsets := range map[string][]int64{
-		"offset 3":                {3, 3},
-		"offsets 3-5, 9":          {9, 4, 3, 5},
-		"offsets 1, 3, 5, 7, ...": {1, 3, 5, 7, 9},
-	} {
-		if got := offsetRanges(offsets); got != want {
-			t.Errorf("%v: got %q, want %q", offsets, got, want)
-		}
-	}
-}
-
 func TestLostRecordsAreGroupedByClusterAndCause(t *testing.T) {
 	var got lostRecords
 	got.add(checkers.LostRecord{Offset: 1}, "truncated")

@@ -24,14 +24,18 @@ func (r *Review) checkAllowances() {
 }
 
 // checkUncheckedLosses warns, at the first bound on lost records, of the losses that no expectation counts. Such a bound says that the
-// user cares about losses, but it covers neither groups nor other topics.
+// user cares about losses, but it covers neither groups nor other topics. Without one, only the skips of from= get a warning.
 func (r *Review) checkUncheckedLosses() {
 	all := r.Layout().Scenario.Expect
 	i := slices.IndexFunc(all, func(e format.Expect) bool {
 		bound, ok := e.Do.(format.ReportIs)
 		return ok && loss.BoundsRecords(bound)
 	})
-	if i < 0 || !r.Losses().Final {
+	if !r.Losses().Final {
+		return
+	}
+	if i < 0 {
+		r.checkOwnOffsets()
 		return
 	}
 	losses := r.Losses().Unchecked(all)

@@ -38,6 +38,22 @@ func (r *Review) checkConsumers() {
 	}
 }
 
+// checkOwnOffsets warns of the records that a consumer with from= has skipped, if no expectation counts them. A group that skips by
+// its offset violates a property, but nothing else would tell this run from a clean one.
+func (r *Review) checkOwnOffsets() {
+	for _, x := range r.Calls().Assignments() {
+		if x.Step == nil {
+			continue
+		}
+		if a, ok := x.Step.Do.(*format.Consume); ok && a.Seeks {
+			if skips := r.Losses().UncheckedSkips(r.Layout().Scenario.Expect, a.Client, x.Partition); len(skips) > 0 {
+				r.warn(CannotFail, x.Step.Line, string(a.AppendText(nil)), "has a skip that no expectation counts: "+skips[0],
+					fmt.Sprintf("add `expect no-loss`, or accept it with `expect passed-over %s %v<=N`", a.Client, a.From))
+			}
+		}
+	}
+}
+
 // lastConsume is when a client's latest consume step began, and how many records the client had read by then.
 type lastConsume struct {
 	at   id.Duration
@@ -52,14 +68,17 @@ func (r *Review) hadNoTimeToRead(client string) (vacuous bool, why, remedy strin
 	return vacuous, client + " has had no time to read since its last `consume`", "put `until read` or `wait 1s` before it"
 }
 
-// Unsettled warns of a group that may still skip records, because the run has ended before a leader accepted its position.
+// Unsettled warns of a group or a consumer that may still skip records, because the run has ended before a leader accepted its position.
 func (r *Review) Unsettled(x settle.Reader) {
 	if r == nil {
 		return
 	}
 	names := r.Layout().Names
 	where := names.Cluster(x.Cluster) + "/" + names.Topic(x.Partition.Topic)
-	r.warn(CannotFail, 0, "group "+names.Node(x.Group)+" on "+where,
-		fmt.Sprintf("had no accepted position %v after the last step, so the records that it skips are not counted", settle.Limit),
-		"end what blocks it, or `leave` the group")
+	who, remedy := "consumer ", "end what blocks it"
+	if r.Layout().Scenario.IsGroup(names.Node(x.Group)) {
+		who, remedy = "group ", remedy+", or `leave` the group"
+	}
+	r.warn(CannotFail, 0, who+names.Node(x.Group)+" on "+where,
+		fmt.Sprintf("had no accepted position %v after the last step, so the records that it skips are not counted", settle.Limit), remedy)
 }

@@ -12,7 +12,7 @@ import (
 // Limit bounds the time for which a run waits for its groups. It allows for a session timeout, and a rejoin after it.
 const Limit = id.Minute
 
-// Reader is a group's member in one partition.
+// Reader is a group's member in one partition, or a consumer without a group that has started at an offset of its own.
 type Reader struct {
 	Group     id.Node
 	Cluster   id.Cluster
@@ -33,15 +33,13 @@ type reader struct {
 
 // Observe takes the next event, which happened on cluster c.
 func (r *Readers) Observe(c id.Cluster, e *event.Event) {
-	if len(r.list) == 0 && e.Kind != event.ConsumerAssigned {
+	if len(r.list) == 0 && e.Kind != event.ConsumerAssigned && e.Kind != event.ConsumerMoved {
 		return
 	}
 	switch e.Kind {
 	case event.ConsumerAssigned:
 		assigned := typed.AsConsumerAssigned(e)
-		x := Reader{e.Node, assigned.Cluster, assigned.Partition}
-		r.remove(func(y Reader) bool { return y == x })
-		r.list = append(r.list, reader{Reader: x, position: -1})
+		r.add(Reader{e.Node, assigned.Cluster, assigned.Partition})
 	case event.ConsumerMoved:
 		r.moved(e.Node, typed.AsConsumerMoved(e))
 	case event.ConsumerRead:
@@ -68,8 +66,16 @@ func (r *Readers) Observe(c id.Cluster, e *event.Event) {
 	}
 }
 
+func (r *Readers) add(x Reader) {
+	r.remove(func(y Reader) bool { return y == x })
+	r.list = append(r.list, reader{Reader: x, position: -1})
+}
+
 func (r *Readers) moved(group id.Node, move typed.ConsumerMoved) {
 	at := Reader{group, move.Cluster, move.Partition}
+	if move.Seek {
+		r.add(at)
+	}
 	if move.Code != wire.OK {
 		r.remove(func(x Reader) bool { return x == at })
 	} else if x := r.find(at); x != nil {

@@ -1,0 +1,105 @@
+package ledger
+
+import (
+	"mirrorsim/checkers/internal/account"
+	"mirrorsim/checkers/internal/atomicity"
+	"mirrorsim/checkers/internal/delivery"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// BrokenTransaction is a transaction that is readable in part where production ends, or whose commit was refused after a failover.
+type BrokenTransaction = atomicity.Broken
+
+// BrokenTransactions returns the transactions that failovers have broken. Unlike a [LossReport], each covers several partitions, and
+// also records whose commit no producer was told of.
+func (l *Ledger) BrokenTransactions() []BrokenTransaction {
+	return l.atomicity.Broken(productionView{l, map[id.Partition]*audit{}})
+}
+
+// knows reports whether the book of p still has a record of b.
+func (l *Ledger) knows(p id.Partition, b *record.Batch) bool {
+	for range l.Seek(p).book.Of(b) {
+		return true
+	}
+	return false
+}
+
+// productionView is production as package atomicity sees it.
+type productionView struct {
+	ledger *Ledger
+	audits map[id.Partition]*audit // built on demand
+}
+
+func (v productionView) audit(p id.Partition) *audit {
+	if v.audits[p] == nil {
+		v.audits[p] = v.ledger.newAudit(v.ledger.Seek(p))
+	}
+	return v.audits[p]
+}
+
+func (v productionView) Serving(p id.Partition, written id.Cluster) account.Clusters {
+	a := v.audit(p)
+	if a.serving != 0 {
+		return a.serving
+	}
+	if source, ok := a.timeline.Current(); ok {
+		return account.Only(source)
+	}
+	return account.Only(written)
+}
+
+func (v productionView) Promoted(p id.Partition, k account.Key) (promoted account.Clusters) {
+	pt := v.ledger.Seek(p)
+	w := pt.book.Find(k)
+	for _, f := range v.ledger.leadingPart(pt).Loss.Failovers {
+		if w != nil && (f.moment > w.Written || f.Destination != w.Cluster) {
+			promoted |= account.Only(f.Destination)
+		}
+	}
+	return promoted
+}
+
+func (v productionView) Visibility(p id.Partition, k account.Key, c id.Cluster, confirmed bool) atomicity.Visibility {
+	a := v.audit(p)
+	switch w := a.pt.book.Find(k); {
+	case w == nil && confirmed: // production has deleted it
+		return atomicity.Visible
+	case w == nil:
+		return atomicity.Undecided
+	case w.Promised:
+		return visibilityOf(a.fate(w, c).Fate)
+	default:
+		return a.visibilityInLog(w, c)
+	}
+}
+
+func visibilityOf(fate Fate) atomicity.Visibility {
+	switch fate {
+	case account.Readable, account.Superseded, account.Deleted:
+		return atomicity.Visible
+	case account.Unavailable, account.Overtaken, account.TombstoneExpired, account.ExpiredEarly, account.TopicDeleted:
+		return atomicity.Undecided
+	default:
+		return atomicity.Invisible
+	}
+}
+
+// visibilityInLog judges a record that has no fate, because no producer was told of its commit.
+func (a *audit) visibilityInLog(w *account.Write, c id.Cluster) atomicity.Visibility {
+	log := &a.logs[c]
+	found, entry := log.find(w)
+	switch {
+	case found == cleaned && (entry == nil || !log.aborts(entry)), found == absent && (w.RemovedBy | w.TopicDeleted).Has(c):
+		return atomicity.Undecided
+	case found != held:
+		return atomicity.Invisible
+	}
+	switch x := log.TransactionOf(entry.Now); {
+	case log.standingOf(entry.Now) == delivery.Committed:
+		return atomicity.Visible
+	case x == nil || x.How == committedTxn || x.How == open && a.AwaitsCoordinator(a.pt, c, x):
+		return atomicity.Undecided
+	}
+	return atomicity.Invisible
+}

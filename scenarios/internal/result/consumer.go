@@ -1,0 +1,67 @@
+package result
+
+import (
+	"cmp"
+	"fmt"
+
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/record"
+	"mirrorsim/scenarios/format"
+)
+
+// addConsumerSkip adds a record that a consumer without a group has skipped.
+func (b *builder) addConsumerSkip(q *inquiry, x ledger.MissedRecord) {
+	b.count(Loss{
+		Category:  skipped,
+		Cluster:   b.names.Cluster(x.Cluster),
+		Consumer:  b.names.Node(x.Group),
+		Partition: b.names.Partition(q.report.Partition),
+		Offsets:   []int64{x.Offset},
+		label:     "Skipped by " + x.Reader(b.names),
+	}, q, q.causeOfConsumerSkip(x))
+}
+
+// causeOfConsumerSkip explains why a consumer without a group moved past a record.
+func (q *inquiry) causeOfConsumerSkip(x ledger.MissedRecord) cause {
+	if q.Journal == nil {
+		return cause{}
+	}
+	here, write := q.name(x.Cluster), q.writeOf(x.LostRecord)
+	moved := first(q.ofPart, write.moment, func(e *entry) bool {
+		return on(groupMoved, x.Cluster)(e) && e.group == x.Group && e.to > x.Offset
+	})
+	at := cmp.Or(moved, &entry{moment: q.end()}).moment
+	consume := last(q.steps, at, is(func(a *format.Consume) bool {
+		return a.Client == q.names.Node(x.Group) && (q.isPartition(a.From, x.Cluster) || a.From.Topic == format.AllTopics)
+	}))
+	if consume == nil {
+		return blame(nil, "the consumer's position on %s was above records that it had not received.", here)
+	}
+	a := consume.Do.(*format.Consume)
+	removal := cmp.Or(
+		last(q.ofPart, at, func(e *entry) bool { return on(truncated, x.Cluster)(e) && e.from <= x.Offset }),
+		last(q.ofTopic, at, on(topicRemoved, x.Cluster)))
+	switch {
+	case x.ByReset && a.Reset == format.Latest:
+		return blame(consume, "the consumer's offset was outside the log on %s, so it went on at the end. Use reset=earliest.", here)
+	case x.ByReset:
+		return blame(consume, "%s had deleted the records when the consumer came to its log start offset.", here)
+	case removal != nil && removal.order > consume.order:
+		start := last(q.steps, removal.moment, q.request(format.StartTopics, x.Cluster))
+		return blame(cmp.Or(start, q.during(removal.moment)), "%s replaced its records below the consumer's position, and no new leader "+
+			"epoch made the consumer validate it. Restart the consumer afterwards, or use a group.", here)
+	case a.Seeks:
+		return blame(consume, "offset %d has no leader epoch, so nothing validated it. The application cannot have read these records%s. "+
+			"Start at the first of them, or discard the stored offset.", a.Offset, q.whenWritten(write))
+	}
+	return blame(consume, "the consumer's position on %s was above records that it had not received.", here)
+}
+
+// whenWritten returns a clause about records that were written to a promoted cluster, or "".
+func (q *inquiry) whenWritten(write *entry) string {
+	change := last(q.ofTopic, write.moment, on(desiredChanged, write.cluster))
+	if change == nil || change.desired != record.WantStopped {
+		return ""
+	}
+	return fmt.Sprintf(", which were written to %s after the failover", q.name(write.cluster))
+}
