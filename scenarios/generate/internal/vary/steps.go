@@ -25,7 +25,6 @@ func (p *pass) varySteps() {
 			step.When = format.When{Kind: format.After, Time: p.shortTime()}
 		}
 	}
-	p.restartConsumers()
 	for i := range p.s.Mirrors {
 		m := &p.s.Mirrors[i]
 		if p.oneIn(4) {
@@ -37,25 +36,11 @@ func (p *pass) varySteps() {
 	}
 }
 
-// restartConsumers has some consumers start again later in the run, at an offset of their own. Most first start on an empty log.
-func (p *pass) restartConsumers() {
-	for _, step := range slices.Clone(p.s.Steps) {
-		a, ok := step.Do.(*format.Consume)
-		if ok && p.is(format.Consumer, a.Client) && a.From.Partition != format.AllPartitions && p.oneIn(3) {
-			again := *a
-			again.Seeks, again.Offset = true, p.startOffset()
-			p.insert(&again)
-		}
-	}
-}
-
 // otherForm returns an action of the same kind with another option or a bound of a range, or the action itself.
 func (p *pass) otherForm(do format.Act) format.Act {
 	switch a := do.(type) {
 	case *format.Consume:
-		if p.is(format.Consumer, a.Client) && a.From.Partition != format.AllPartitions && p.oneIn(2) {
-			a.Seeks, a.Offset = true, p.startOffset()
-		} else if p.alwaysExists(a.From) {
+		if p.alwaysExists(a.From) {
 			a.From.Partition = format.AllPartitions
 		}
 	case *format.ResetOffset:
@@ -66,7 +51,7 @@ func (p *pass) otherForm(do format.Act) format.Act {
 	case *format.Retention:
 		a.Before = oneOf[int64](p, 1, 1<<53)
 	case *format.Commit:
-		if a.On != "" && p.is(format.Transactional, a.Client) {
+		if a.On != "" && p.isTransactional(a.Client) {
 			return &format.Abort{Client: a.Client, On: a.On}
 		}
 	case *format.AlterAcl:
@@ -83,11 +68,8 @@ func (p *pass) otherForm(do format.Act) format.Act {
 	return do
 }
 
-// startOffset is most often inside a generated partition, and otherwise a bound of the range.
-func (p *pass) startOffset() int64 { return oneOf(p, 0, int64(p.draw(8)), int64(p.draw(40)), 1<<53) }
-
-func (p *pass) is(kind format.ClientKind, client string) bool {
-	return slices.ContainsFunc(p.s.Clients, func(c format.Client) bool { return c.Name == client && c.Kind == kind })
+func (p *pass) isTransactional(client string) bool {
+	return slices.ContainsFunc(p.s.Clients, func(c format.Client) bool { return c.Name == client && c.Kind == format.Transactional })
 }
 
 // alwaysExists reports whether the topic exists throughout the run. A step that names all partitions of a missing topic is an error.

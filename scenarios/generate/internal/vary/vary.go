@@ -21,6 +21,7 @@ func Scenario(s *format.Scenario, length id.Duration, draw Draw) {
 	p.varySettings()
 	p.varyConfigs()
 	p.varySteps()
+	p.seekConsumers()
 }
 
 // oneIn is true once in n draws.
