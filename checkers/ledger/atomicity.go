@@ -60,12 +60,10 @@ func (v productionView) Promoted(p id.Partition, k account.Key) (promoted accoun
 	return promoted
 }
 
-func (v productionView) Visibility(p id.Partition, k account.Key, c id.Cluster, confirmed bool) atomicity.Visibility {
+func (v productionView) Visibility(p id.Partition, k account.Key, c id.Cluster) atomicity.Visibility {
 	a := v.audit(p)
 	switch w := a.pt.book.Find(k); {
-	case w == nil && confirmed: // production has deleted it
-		return atomicity.Visible
-	case w == nil:
+	case w == nil: // production has deleted it
 		return atomicity.Undecided
 	case w.Promised:
 		return visibilityOf(a.fate(w, c).Fate)
@@ -76,9 +74,9 @@ func (v productionView) Visibility(p id.Partition, k account.Key, c id.Cluster, 
 
 func visibilityOf(fate Fate) atomicity.Visibility {
 	switch fate {
-	case account.Readable, account.Superseded, account.Deleted:
+	case account.Readable, account.Superseded:
 		return atomicity.Visible
-	case account.Unavailable, account.Overtaken, account.TombstoneExpired, account.ExpiredEarly, account.TopicDeleted:
+	case account.Deleted, account.Unavailable, account.Overtaken, account.TombstoneExpired, account.ExpiredEarly, account.TopicDeleted:
 		return atomicity.Undecided
 	default:
 		return atomicity.Invisible

@@ -80,9 +80,9 @@ func (v *groupLog) mayBeOwed(w *account.Write) bool {
 func (v *groupLog) origins(offset int64) (branches []committed.Branch) {
 	for c, cp := range v.pt.In {
 		if id.Cluster(c) == v.cluster {
-			branches = append(branches, cp.History.BranchesTo(offset)...)
+			branches = append(branches, committed.BranchesTo(&cp.History, offset)...)
 		} else if v.ledger.productionOf(v.pt).HasLeft(id.Cluster(c)) {
-			branches = append(branches, slices.DeleteFunc(cp.History.BranchesTo(offset), v.hasDrillWrite)...)
+			branches = append(branches, slices.DeleteFunc(committed.BranchesTo(&cp.History, offset), v.hasDrillWrite)...)
 		}
 	}
 	return branches
@@ -159,7 +159,8 @@ func (l *Ledger) foldReaderMoved(member id.Node, moved typed.ConsumerMoved) {
 	g, log := l.readsOf(member, pt), l.groupLog(pt, moved.Cluster, l.StandingLog(pt, moved.Cluster))
 	switch {
 	case moved.Seek:
-		g.delivery.Seek(log, delivery.Seek{Offset: moved.Position, ReadCommitted: moved.ReadCommitted, Origins: log.origins(moved.Position)})
+		origins := log.origins(moved.Position)
+		g.delivery.Seek(log, delivery.Seek{Offset: moved.Position, ReadCommitted: moved.ReadCommitted, Origins: origins})
 	case moved.Epoch < 0: // a committed offset, or else a reset, which a failed validation causes without any fetch
 		g.delivery.OutOfRange(moved.Cluster)
 	}
@@ -219,7 +220,7 @@ func (l *Ledger) foldAnswerToReader(pt *Part, s *Shadow, broker id.Node, fetch t
 	}
 	g := l.readsOf(fetch.To, pt)
 	switch {
-	case fetch.Code == wire.OffsetOutOfRange && !g.standalone: // the response may be lost, and only a group's next commit would show that
+	case fetch.Code == wire.OffsetOutOfRange && !g.standalone: // if that response is lost, the consumer keeps its position
 		g.delivery.OutOfRange(c)
 	case fetch.Code == wire.OK && !fetch.Diverging && pt.In[c].Current(broker, s):
 		before := len(g.delivery.Skips())

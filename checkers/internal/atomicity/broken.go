@@ -15,8 +15,8 @@ type View interface {
 	Serving(p id.Partition, written id.Cluster) account.Clusters
 	// Promoted returns the clusters that have been promoted for a partition. A record's own cluster counts only after the write.
 	Promoted(p id.Partition, k account.Key) account.Clusters
-	// Visibility says whether cluster c serves a record. confirmed says that its producer was told of its commit.
-	Visibility(p id.Partition, k account.Key, c id.Cluster, confirmed bool) Visibility
+	// Visibility says whether cluster c serves a record.
+	Visibility(p id.Partition, k account.Key, c id.Cluster) Visibility
 }
 
 // Visibility says whether a read_committed consumer gets a record.
@@ -25,7 +25,7 @@ type Visibility uint8
 // The visibilities.
 const (
 	Undecided Visibility = iota // its coordinator has yet to write the marker, its cluster is down, or a deletion hides the answer
-	Visible                     // or it was, until retention or compaction removed it
+	Visible                     // or compaction has replaced it with a newer record
 	Invisible                   // the cluster lacks it, or has it in a transaction that is aborted or hangs
 )
 
@@ -94,7 +94,7 @@ func (x *transaction) split(v View, end id.Cluster) Broken {
 			c = slices.Collect(serving.All())[0]
 		}
 		for k := range account.KeysOf(w.batch) {
-			switch visibility := v.Visibility(w.partition, k, c, x.confirmed()); {
+			switch visibility := v.Visibility(w.partition, k, c); {
 			case visibility == Visible:
 				b.Readable = addOffset(b.Readable, c, w.partition, k.Offset)
 			case visibility == Invisible, x.crossed(): // nothing can commit it any more

@@ -10,9 +10,9 @@ import (
 // Branch is a cluster's log as it was at some time, ordered by offset. It lacks the batches that the history has forgotten.
 type Branch []*record.Batch
 
-// BranchesTo returns each log in which the cluster has committed the offset before end, up to that offset. A consumer can have had the
-// position end in any of them.
-func (h *History) BranchesTo(end int64) (branches []Branch) {
+// BranchesTo returns each log in which the cluster of h has committed the offset before end, up to that offset. A consumer can have had
+// the position end in any of them.
+func BranchesTo(h *History, end int64) (branches []Branch) {
 	below := h.Below(end)
 	for i := range below {
 		if below[i].Committed > 0 && below[i].Last >= end-1 {

@@ -122,7 +122,8 @@ func TestAnOffsetOutsideTheLogIsOutOfRange(t *testing.T) {
 	for _, start := range []string{"reset=none from=1000", "reset=none from=3"} {
 		text := variant(t, "streams-state-after-a-failback",
 			"consume restorer", "delete-records A/changelog-0 before=10\nconsume restorer", "from=25", start)
-		if table := passing(t, text+"wait 1s\nexpect error 13=OFFSET_OUT_OF_RANGE\nexpect reads restorer=0\n").Table(); consumerSkips(table) != "" {
+		text += "wait 1s\nexpect error 13=OFFSET_OUT_OF_RANGE\nexpect reads restorer=0\n"
+		if table := passing(t, text).Table(); consumerSkips(table) != "" {
 			t.Errorf("%s: got %+v", start, table.Losses)
 		}
 	}

@@ -62,8 +62,9 @@ func TestWhichTransactionsAFailoverBreaks(t *testing.T) {
 		{"it is aborted", inPart, []string{commit, "abort task\nwait 1s\n"}, "", true},
 		{"one part is not mirrored at all", inPart, []string{"until same-log north/totals-changelog south/totals-changelog\n" + cut, "",
 			changelog, cut + changelog}, half, false},
-		{"the aborted part is compacted away", inPart, []string{"wait 10s", "produce task south/totals-changelog-0 1\ncommit task on south\n" +
-			"wait 2d"}, half, false},
+		{"the aborted part is compacted away", inPart, []string{"wait 10s",
+			"produce task south/totals-changelog-0 1\ncommit task on south\nwait 2d"}, half, false},
+		{"the readable part is deleted", inPart, []string{"wait 10s", "delete-records south/alerts-0 before=5"}, "", false},
 		{"only one topic fails over", inPart, []string{crash, "", stop, "stop totals-changelog in standby\n",
 			"until writable south/alerts\n", ""}, "[{north alerts-0 [2 3]}] [{south totals-changelog-0 [5 6 7]}]", false},
 		{"the failover is a drill", inPart, []string{crash, "", "wait 10s",
@@ -71,7 +72,8 @@ func TestWhichTransactionsAFailoverBreaks(t *testing.T) {
 		{"the producer aborts on south", refused, []string{retry, "abort aggregator on south\n"}, "", true},
 		{"the producer never returns", refused, []string{retry, ""}, "", true},
 		{"the producer writes to south first", refused, []string{retry, "produce aggregator south/rollups-0 1\n" + retry}, nine, false},
-		{"the records are not mirrored", refused, []string{"produce aggregator north/rollups-0 9\nuntil same-log north/rollups south/rollups\n",
+		{"the records are not mirrored", refused, []string{
+			"produce aggregator north/rollups-0 9\nuntil same-log north/rollups south/rollups\n",
 			"wait 1s\nfault cut north>south\nproduce aggregator north/rollups-0 9\n"}, nine, false},
 		{"retention has deleted them since", refused, []string{crash, "", "wait 10s", "wait 8d"}, nine, false},
 	} {

@@ -93,8 +93,8 @@ func (t *trace) noteGroup(p *partition, c id.Cluster, x *consumer, before consum
 			who = "group"
 		}
 		x.Skips = append(x.Skips, change[offsetRange]{e.Index, offsetRange{From: resumed.First.Base, To: resumed.At}})
-		add(kindSkip, resumed.First.Base, fmt.Sprintf("%s %s %s resumed at offset %d and skipped %s, from offset %d on", p.Name, who, x.Name,
-			resumed.At, checkers.Several(now.Skipped-before.Skipped, "record", "records"), resumed.First.Base))
+		add(kindSkip, resumed.First.Base, fmt.Sprintf("%s %s %s resumed at offset %d and skipped %s, from offset %d on",
+			p.Name, who, x.Name, resumed.At, checkers.Several(now.Skipped-before.Skipped, "record", "records"), resumed.First.Base))
 	}
 }
 
