@@ -51,7 +51,7 @@ func NewAdmin(spec AdminSpec) node.Boot {
 	return func(self id.Node, d *disk.Disk, _ *node.Effects) node.Node {
 		clusters := make([]Cluster, int(spec.Cluster)+1)
 		clusters[spec.Cluster] = Cluster{spec.Bootstrap}
-		a := &admin{base: newBase(self, clusters, spec.Settings), cluster: spec.Cluster}
+		a := &admin{base: newBase(self, d, clusters, spec.Settings), cluster: spec.Cluster}
 		a.correlation = d.Incarnation << 20 // coordinators drop what is not newer than they have heard
 		return a
 	}

@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 
 	"mirrorsim/model/assert"
+	"mirrorsim/model/disk"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
@@ -52,6 +53,9 @@ func splitKind(t node.Timer) (timerKind, id.Cluster) {
 	return timerKind(t.Kind >> 4), id.Cluster(t.Kind & (maxClusters - 1))
 }
 
+// incarnationOpsShift leaves each incarnation of a client about a million operation numbers.
+const incarnationOpsShift = 20
+
 // base is what the clients share.
 type base struct {
 	self        id.Node
@@ -61,9 +65,10 @@ type base struct {
 	ops         uint32    // the number of the newest operation
 }
 
-func newBase(self id.Node, clusters []Cluster, s *setting.Settings) base {
+// newBase numbers the operations of each incarnation from a range of its own, because a crash can leave some without a result.
+func newBase(self id.Node, d *disk.Disk, clusters []Cluster, s *setting.Settings) base {
 	assert.That(len(clusters) <= maxClusters, "a client knows at most 16 clusters")
-	return base{self: self, settings: s, clusters: clusters}
+	return base{self: self, settings: s, clusters: clusters, ops: (max(d.Incarnation, 1) - 1) << incarnationOpsShift}
 }
 
 // nextCorrelation numbers a request. An answer counts only while its number is the one that is waited for: Kafka drops

@@ -47,6 +47,10 @@ type reader struct {
 	checkedIn int32  // the leader epoch that the consumer knew when it sent its last request
 	asking    uint32 // the correlation of the request under way, 0 if there is none
 
+	// A processor has polled records whose transaction has not ended. Java's consumer resets and validates a position only in poll, so
+	// until then the position moves by fetches alone.
+	processing bool
+
 	// Of a group: the position that is committed, and the one of the commit under way, each with its epoch.
 	saved, asked           int64
 	savedEpoch, askedEpoch int32
@@ -61,8 +65,8 @@ type consumer struct {
 
 // NewConsumer boots a consumer. It takes *wire.ConsumeCommand and *wire.ReportCommand.
 func NewConsumer(spec ConsumerSpec) node.Boot {
-	return func(self id.Node, _ *disk.Disk, _ *node.Effects) node.Node {
-		return &consumer{base: newBase(self, spec.Clusters, spec.Settings)}
+	return func(self id.Node, d *disk.Disk, _ *node.Effects) node.Node {
+		return &consumer{base: newBase(self, d, spec.Clusters, spec.Settings)}
 	}
 }
 
@@ -133,10 +137,13 @@ func (c *consumer) ask(r *reader, out *node.Effects) {
 	if r.phase >= resuming || r.asking != 0 || r.retrying || !r.metadata.known(&c.base, out) {
 		return
 	}
-	r.asking, r.peer = c.nextCorrelation(), r.metadata.leader
 	if r.phase == fetching && r.epoch >= 0 && r.checkedIn != r.metadata.epoch {
 		r.phase = validating
 	}
+	if r.processing && r.phase != fetching {
+		return
+	}
+	r.asking, r.peer = c.nextCorrelation(), r.metadata.leader
 	r.checkedIn = r.metadata.epoch
 	switch r.phase {
 	case locating:
@@ -171,7 +178,7 @@ func (c *consumer) answered(correlation uint32, out *node.Effects) *reader {
 func (c *consumer) fetched(r *reader, f *wire.FetchResponse, out *node.Effects) (polled []*record.Batch) {
 	deliver := func(b *record.Batch) {
 		if c.transactional {
-			polled = append(polled, b)
+			polled, r.processing = append(polled, b), true
 		}
 	}
 	switch {
@@ -353,7 +360,7 @@ func (c *consumer) AppendState(dst []byte) []byte {
 		dst = r.metadata.appendState(dst)
 		dst = word(dst, uint64(r.position))
 		dst = word(dst, uint64(uint32(r.epoch))<<32|uint64(r.phase)<<24|uint64(r.reset)<<16|uint64(r.peer)<<8|uint64(r.tries))
-		dst = word(dst, uint64(uint32(r.checkedIn))<<32|flags(r.committed, r.latest, r.retrying, r.asking != 0))
+		dst = word(dst, uint64(uint32(r.checkedIn))<<32|flags(r.committed, r.latest, r.retrying, r.asking != 0, r.processing))
 		dst = word(dst, uint64(r.saved))
 		dst = word(dst, uint64(r.asked))
 		dst = word(dst, uint64(uint32(r.savedEpoch))<<32|uint64(uint32(r.askedEpoch)))

@@ -27,8 +27,8 @@ type groupConsumer struct {
 
 // NewGroup boots the member of a group. It takes *wire.ConsumeCommand, *wire.GroupCommand and *wire.ReportCommand.
 func NewGroup(spec GroupSpec) node.Boot {
-	return func(self id.Node, _ *disk.Disk, _ *node.Effects) node.Node {
-		return &groupConsumer{consumer: consumer{base: newBase(self, spec.Clusters, spec.Settings)}, name: spec.Name}
+	return func(self id.Node, d *disk.Disk, _ *node.Effects) node.Node {
+		return &groupConsumer{consumer: consumer{base: newBase(self, d, spec.Clusters, spec.Settings)}, name: spec.Name}
 	}
 }
 
@@ -62,7 +62,8 @@ func (g *groupConsumer) Step(in node.Input, out *node.Effects) {
 func (g *groupConsumer) assign(cmd *wire.ConsumeCommand, out *node.Effects) {
 	r := g.reader(cmd.Cluster, cmd.Partition)
 	r.stop(out)
-	*r = reader{metadata: r.metadata, committed: cmd.ReadCommitted, reset: cmd.Reset, phase: resuming, peer: id.None, epoch: -1}
+	*r = reader{metadata: r.metadata, processing: r.processing, phase: resuming, peer: id.None, epoch: -1}
+	r.committed, r.reset = cmd.ReadCommitted, cmd.Reset
 	out.Report(typed.ConsumerAssigned{Partition: cmd.Partition, Cluster: cmd.Cluster}.Pack())
 	m := g.member(cmd.Cluster)
 	if !slices.Contains(m.partitions, cmd.Partition) {

@@ -54,10 +54,27 @@ func (p *processor) drive(x *instance, out *node.Effects) {
 	case len(x.polled) > 0:
 		p.transact(x, m, out)
 	}
-	if busy := len(x.polled)+len(x.offsets) > 0; busy != m.busy {
+	released := p.release(x, out)
+	if busy := len(x.polled)+len(x.offsets) > 0; busy != m.busy || released {
 		m.busy = busy
 		p.advance(m, out)
 	}
+}
+
+// release lets the readers go on whose records have all been committed or dropped. It reports whether there was one.
+func (p *processor) release(x *instance, out *node.Effects) (released bool) {
+	for _, task := range x.tasks {
+		if r := p.reader(x.cluster, task.Partition); r.processing && !x.hasRecordsOf(task.Partition) {
+			r.processing, released = false, true
+			p.ask(r, out)
+		}
+	}
+	return released
+}
+
+func (x *instance) hasRecordsOf(p id.Partition) bool {
+	return slices.ContainsFunc(x.polled, func(in input) bool { return in.next.partition == p }) ||
+		slices.ContainsFunc(x.offsets, func(o nextInput) bool { return o.partition == p })
 }
 
 // transact writes the results of all polled records and the offsets after them, and commits.
@@ -141,9 +158,7 @@ func (x *instance) clone() *instance {
 }
 
 func (x *instance) appendState(dst []byte) []byte {
-	t := x.producer.transaction
-	dst = t.offsets.appendState(x.producer.AppendState(dst))
-	dst = word(dst, uint64(t.groupCoordinator)<<16|uint64(x.failures)<<8|flags(t.initializes, t.askedGroup))
+	dst = word(x.producer.AppendState(dst), uint64(x.cluster)<<8|uint64(x.failures))
 	dst = word(dst, uint64(len(x.tasks))<<48|uint64(len(x.offsets))<<32|uint64(len(x.polled)))
 	for _, task := range x.tasks {
 		for _, w := range task.Words(nil) {

@@ -110,7 +110,7 @@ func (g *groupConsumer) next(m *member) wire.Body {
 		return &wire.LeaveGroupRequest{Group: g.group(), Member: m.id, Correlation: n}
 	}
 	for _, p := range m.partitions {
-		if g.reader(m.cluster, p).phase == resuming {
+		if r := g.reader(m.cluster, p); r.phase == resuming && !r.processing {
 			return &wire.OffsetFetchRequest{Group: g.group(), Member: m.id, Partition: p, RequireStable: g.transactional, Correlation: n}
 		}
 	}

@@ -39,7 +39,8 @@ type producer struct {
 // transactional *wire.TransactionCommand.
 func NewProducer(spec ProducerSpec) node.Boot {
 	return func(self id.Node, d *disk.Disk, _ *node.Effects) node.Node {
-		p := &producer{base: newBase(self, spec.Clusters, spec.Settings), idempotent: spec.Idempotent, as: noIdentity}
+		p := &producer{base: newBase(self, d, spec.Clusters, spec.Settings), idempotent: spec.Idempotent, as: noIdentity}
+		p.values = uint64(p.ops) // records stay unique across a crash too
 		if spec.Transactional {
 			p.transaction = &transaction{coordinator: id.None}
 			p.correlation = d.Incarnation << 20 // the coordinator drops what is not newer than it has heard

@@ -17,17 +17,25 @@ func TestStateTellsFieldsApart(t *testing.T) {
 	one := []id.Partition{{Topic: 1}}
 	found := apart.Found(t, 9)
 	found(apart.Collisions(func() *consumer { return &consumer{readers: make([]reader, 1)} },
-		func(c *consumer) []byte { return c.AppendState(nil) }, ".base", ".readers.asking", ".readers.metadata.asking"))
+		func(c *consumer) []byte { return c.AppendState(nil) }, ".base", ".transactional", ".readers.asking", ".readers.metadata.asking"))
 	found(apart.Collisions(func() *groupConsumer {
 		return &groupConsumer{members: []*member{{partitions: slices.Clone(one), todo: slices.Clone(one), ops: make([]groupOp, 1)}}}
-	}, func(g *groupConsumer) []byte { return g.AppendState(nil) }, ".consumer.base", ".members.asking", ".members.ops.op"))
+	}, func(g *groupConsumer) []byte { return g.AppendState(nil) }, ".consumer.base", ".consumer.transactional", ".members.asking",
+		".members.ops.op"))
 	batch := producerBatch{sequenced: true, batch: &record.Batch{}}
 	found(apart.Collisions(func() *producer {
 		return &producer{sequences: make([]sequences, 1), accumulators: []accumulator{{queue: []producerBatch{batch}}},
 			transaction: &transaction{added: slices.Clone(one)}}
 	}, func(p *producer) []byte { return p.AppendState(nil) }, ".base", ".idempotent", ".idRequest.asking", ".transaction.asking",
 		".transaction.op", ".accumulators.metadata.asking", ".accumulators.inFlight", ".accumulators.slots", ".accumulators.queue.op",
-		".accumulators.queue.correlation", ".accumulators.queue.attempts"))
+		".accumulators.queue.correlation", ".accumulators.queue.attempts", ".transaction.offsets.group",
+		".accumulators.queue.records in length"))
+	found(apart.Collisions(func() *instance {
+		x := newInstance(0)
+		x.tasks = []*wire.ProcessCommand{{}}
+		x.polled, x.offsets = []input{{batch: &record.Batch{}}}, make([]nextInput, 1)
+		return x
+	}, func(x *instance) []byte { return x.appendState(nil) }, ".producer", ".tasks in length", ".polled in length"))
 	found(apart.Collisions(func() *admin { return &admin{calls: []call{{request: &wire.DeleteTopicsRequest{}}}} },
 		func(a *admin) []byte { return a.AppendState(nil) }, ".base", ".cluster", ".calls in length", ".calls.op", ".calls.code",
 		".calls.peer", ".calls.correlation", ".calls.number"))

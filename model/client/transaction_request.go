@@ -164,7 +164,8 @@ func (t *transaction) appendState(dst []byte) []byte {
 			dst = word(dst, w)
 		}
 	}
-	return dst
+	dst = word(dst, uint64(t.groupCoordinator)<<16|uint64(t.outcome)<<8|flags(t.initializes, t.askedGroup))
+	return t.offsets.appendState(dst)
 }
 
 func (t *transaction) waitOf() string {

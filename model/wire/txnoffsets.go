@@ -60,8 +60,8 @@ func (*TxnOffsetCommitRequest) API() API { return TxnOffsetCommit }
 // API implements Body.
 func (*TxnOffsetCommitResponse) API() API { return TxnOffsetCommit + 1 }
 
-// API is that of a ConsumeCommand.
-func (*ProcessCommand) API() API { return ConsumeCommandAPI }
+// API implements Body.
+func (*ProcessCommand) API() API { return ProcessCommandAPI }
 
 // Words implements Body.
 func (b *AddOffsetsToTxnRequest) Words(dst []uint64) []uint64 {

@@ -70,6 +70,7 @@ const (
 	OffsetForLeaderEpoch
 	AddOffsetsToTxn
 	TxnOffsetCommit
+	ProcessCommandAPI
 	apis
 )
 
@@ -81,12 +82,14 @@ var apiNames = [apis / 2]string{"Produce", "Fetch", "ListOffsets", "Metadata", "
 	"IncrementalAlterConfigs", "DescribeConfigs", "DescribeTopicPartitions", "CreateAcls", "DeleteAcls", "DescribeAcls", "CreateTopics",
 	"ProduceCommand", "ConsumeCommand", "MoveCommand", "TransactionCommand", "GroupCommand", "AdminCommand", "RetentionCommand",
 	"CompactCommand", "ReportCommand", "MoveControllerCommand", "ShutdownCommand", "AlterPartitionReassignments",
-	"OffsetForLeaderEpoch", "AddOffsetsToTxn", "TxnOffsetCommit"}
+	"OffsetForLeaderEpoch", "AddOffsetsToTxn", "TxnOffsetCommit", "ProcessCommand"}
 
 // Answer tells whether it is a response.
 func (a API) Answer() bool { return !a.command() && a%2 == 1 }
 
-func (a API) command() bool { return a >= ProduceCommandAPI && a <= ShutdownCommandAPI+1 }
+func (a API) command() bool {
+	return a >= ProduceCommandAPI && a <= ShutdownCommandAPI+1 || a&^1 == ProcessCommandAPI
+}
 
 // Messages are the requests and responses: all but the commands of the runner.
 func Messages() []API {
