@@ -95,6 +95,19 @@ func (h *History) At(base int64) []Batch {
 	return h.Batches[from:to]
 }
 
+// Aborted reports whether b belongs to a transaction that a marker in the newest leader's log aborts.
+func (h *History) Aborted(b *record.Batch) bool {
+	if !b.Transactional {
+		return false
+	}
+	for _, x := range h.Batches[len(h.Below(b.Last+1)):] {
+		if x.Held && x.ProducerID == b.ProducerID && (x.Control == record.Abort || x.Control == record.Commit) {
+			return x.Control == record.Abort
+		}
+	}
+	return false
+}
+
 // Find returns the entry of b, or nil. It is valid until the next call of Add.
 func (h *History) Find(b *record.Batch) *Batch {
 	at := h.At(b.Base)

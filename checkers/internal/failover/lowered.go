@@ -58,8 +58,11 @@ func (x *loweredOffsets) check(f *fact.Appended, h *committed.History, r *check.
 		limit = max(firstUndecided(f), x.start)
 	}
 	for _, b := range slices.Backward(h.Batches) {
+		if !b.Held || b.Committed == 0 || h.Aborted(b.Batch) {
+			continue
+		}
 		for _, g := range b.Groups {
-			if !b.Held || b.Committed == 0 || g.Kind != record.OffsetCommit || g.Partition != f.Part.ID || slices.Contains(seen, g.Group) {
+			if g.Kind != record.OffsetCommit || g.Partition != f.Part.ID || slices.Contains(seen, g.Group) {
 				continue
 			}
 			seen = append(seen, g.Group)
