@@ -194,6 +194,15 @@ func (v *processorLogs) noteUnreadable(a *audit, c id.Cluster, k account.Key) {
 	}
 }
 
+func (v *processorLogs) Compacted(p id.Partition, k account.Key) bool {
+	a := v.auditOf(p)
+	if a == nil {
+		return false
+	}
+	w := a.pt.book.Find(k)
+	return w != nil && w.Compacted
+}
+
 func (v *processorLogs) Removed(p id.Partition, k account.Key) bool {
 	a, c := v.auditOf(p), v.Cluster(p)
 	if a == nil {

@@ -19,6 +19,8 @@ type Logs interface {
 	Cluster(p id.Partition) id.Cluster
 	// Removed reports whether retention or compaction is the reason why Read does not yield a committed record of p.
 	Removed(p id.Partition, k account.Key) bool
+	// Compacted reports whether some cleaner has removed a record of p. Replicas are cleaned separately, so Read may still yield it.
+	Compacted(p id.Partition, k account.Key) bool
 	// Partitions returns the partitions of a topic.
 	Partitions(t id.Topic) []id.Partition
 	// Name returns the name of a topic.
@@ -173,7 +175,8 @@ func (j *judge) judgeInputs(p id.Partition, outputs []string, owed func(offset i
 		r := j.inputs[p][k]
 		fault := Fault{Partition: p, Offset: k.Offset, ProcessedOn: r.processedOn}
 		if inLog[k] || j.logs.Removed(p, k) {
-			j.judgeInput(fault, r, outputs, owed(k.Offset, inLog[k]))
+			superseded := r.processedOn == 0 && j.logs.Compacted(p, k) // the application may have been served the log without it
+			j.judgeInput(fault, r, outputs, !superseded && owed(k.Offset, inLog[k]))
 			continue
 		}
 		for _, fault.Output = range outputs {
