@@ -73,7 +73,7 @@ type readState struct {
 
 	committed bool // isolation.level=read_committed
 	given     bool // it has told the application of an error, and reads no more
-	left      bool // it has left its group there
+	left      bool // it has left its group there, or has crashed
 }
 
 // OpResult is one operation of a client.
@@ -316,7 +316,7 @@ func (l *Ledger) foldConsumerMoved(consumer id.Node, moved typed.ConsumerMoved) 
 	r.committed = moved.ReadCommitted
 	r.given = moved.Code != wire.OK
 	r.left = false
-	l.foldGroupMoved(consumer, moved)
+	l.foldReaderMoved(consumer, moved)
 }
 
 // foldConsumerRead advances a consumer's position and counts the records that it got. It walks the serving broker's log over the offsets
@@ -358,7 +358,7 @@ func (l *Ledger) foldConsumerRead(consumer id.Node, read typed.ConsumerRead) {
 			}
 		}
 	}
-	l.foldGroupRead(pt, s, consumer, read)
+	l.foldReaderRead(pt, s, consumer, read)
 }
 
 // received returns the batches that the application got in a read from the log s, even those that it should not have got.
@@ -377,6 +377,13 @@ func (k *client) groupReturned(member id.Node, result typed.GroupReturned) {
 		if r := &k.reads[i]; result.Leave && r.cluster == result.Cluster {
 			r.left = true
 		}
+	}
+}
+
+// crashed ends the readings of a client, which restarts with no assignment.
+func (k *client) crashed() {
+	for i := range k.reads {
+		k.reads[i].left = true
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 	"sort"
 
 	"mirrorsim/checkers/internal/account"
+	"mirrorsim/checkers/internal/atomicity"
 	"mirrorsim/checkers/internal/outage"
 	"mirrorsim/checkers/internal/processing"
 	"mirrorsim/checkers/internal/production"
@@ -63,6 +64,7 @@ type Ledger struct {
 	commits      []GroupCommit     // committed offsets, in the order in which they were first committed
 	started      bool              // a node has started, so the initial state is complete
 	openWrites   []openWrite       // never changed in place
+	atomicity    atomicity.Tracker // never changed in place
 	brokenLogs   []brokenLog       // never changed in place
 	inclusions   []inclusion       // never changed in place
 	topicFilters []topicFilter     // oldest first; never changed in place
@@ -276,6 +278,9 @@ func (l *Ledger) foldWorld(e *event.Event) {
 		n, lost := &l.Nodes[e.Node], crash.Cause.LosesWrites()
 		n.Down, n.lostPower = true, n.Down && n.lostPower || lost
 		n.erased = n.erased || crash.Cause == event.DiskLost
+		if k := l.Clients[e.Node]; k != nil {
+			k.crashed()
+		}
 		for _, pt := range l.Parts {
 			if s := pt.Replicas[e.Node]; s != nil {
 				s.forgetRole()
