@@ -85,7 +85,9 @@ func TestEveryOptionFixesAFindingOfItsGroup(t *testing.T) {
 }
 
 // maskedBy maps a safeguard to a newer one that prevents the same violations. docs/proposal.md explains each entry.
-var maskedBy = map[string]string{"lookup-above": "alignment-truncation", "lookup-over": "alignment-truncation"}
+var maskedBy = map[string]string{
+	"lookup-above": "alignment-truncation", "lookup-over": "alignment-truncation", "orphaned-transaction": "reset-scope",
+}
 
 // TestEverySafeguardIsNeeded wants, for each difference from aligned, a scenario that passes under hardened and violates a
 // property without that one option. A masked safeguard must instead be needed once the newer one is removed. The test tries the files
