@@ -67,7 +67,7 @@ var fieldRules = []rule{
 		Part.Slot Ledger.entries Ledger.moment`},
 	{omitted, "it only pairs a response with its request", `
 		deletion.op recovery.op proposal.stored.Op requested.op pendingStop.op failedWrite.request storedState.request
-		pendingRead.request`},
+		pendingRead.request resultBatch.op`},
 	{omitted, "it describes a call to the scenario that made it, and no checker reads it", `
 		OpResult.Client OpResult.Cluster OpResult.Partition OpResult.Admin OpResult.Done client.Done.Op`},
 	{omitted, "it is only printed", `
@@ -77,6 +77,7 @@ var fieldRules = []rule{
 	{exact, "kept, although the rest of the alignment is not", `
 		lookedUp.alignment.Found lookedUp.alignment.Epoch`},
 	{omitted, "no checker reads it", `
+		resultBatch.inputs.LeaderEpoch
 		ClusterPart.Past ClusterPart.PreviousStop ClusterPart.stopStep Shadow.Version Heard.Version probe.Version Entry.Produced`},
 	{omitted, "it is never set there", `
 		client.admin.Base client.Done.waits besidePartitions.busySecond.elections besidePartitions.busySecond.fetched`},

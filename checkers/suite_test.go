@@ -16,7 +16,7 @@ func TestF1Holds(t *testing.T) {
 		switch v.Property {
 		case NoOpenTransaction.String(), TransactionIsolation.String(), GroupOffset.String(), MetadataSync.String(),
 			FailoverAvailable.String(), SafeDiscovery.String(), PromotedConfigs.String(),
-			ClientRecords.String(), ClientTransactions.String(), ClientMetadata.String(), MirrorComplete.String():
+			ClientRecords.String(), ClientTransactions.String(), ClientMetadata.String(), MirrorComplete.String(), ExactlyOnce.String():
 			continue
 		}
 		if v.Status != Holds || v.Occasions == 0 {

@@ -162,7 +162,7 @@ var Table = [Count]Property{
 		Doc: "an include pattern never turns a writable topic into a mirror of its own copy"},
 	PromotedConfigs: {ID: "promoted-configs", Harm: Hazard, Beside: true,
 		Doc: "a copy has the configs that its source had when mirroring started, before it is promoted or its retention deletes records"},
-	ExactlyOnce: {ID: "exactly-once", Harm: ConsumersAffected,
+	ExactlyOnce: {ID: "exactly-once", Harm: ConsumersAffected, Beside: true,
 		Doc: "while a processor depends on one cluster alone, each input has one result in each output topic, and each result has its input"},
 	ClientRecords: {ID: "client-records", Harm: ConsumersAffected,
 		Doc: "consumers and every replica return the records that producers were acknowledged for, once, in order and at the same offsets"},

@@ -72,6 +72,8 @@ func partitionsOrTopics(do any) []TP {
 	switch do := do.(type) {
 	case *Consume:
 		list = []TP{do.From}
+	case *Process:
+		list = []TP{do.From}
 	case *Until:
 		list = partitionsIn(do.Cond)
 	case Expectation:

@@ -61,7 +61,7 @@ func answers(a Act) bool {
 	switch a.(type) {
 	case *Produce, *Consume, *Move, *Commit, *Abort, *Operate, *CreateMirror, *DeleteMirror, *Describe, *DeleteTopics, *CreatePartitions,
 		*DeleteRecords, *Elect, *Reassign, *Leave, *ResetOffset, *ResetOffsetWithEpoch,
-		*CreateTopics, *Config, *ConfigMirror, *AlterAcl:
+		*CreateTopics, *Config, *ConfigMirror, *AlterAcl, *Process:
 		return true
 	}
 	return false

@@ -273,6 +273,13 @@ var topic = form{"a topic, by its id in the header",
 		return v << 16, bad
 	}}
 
+// bareTopic is a topic in a slot that holds no partition.
+var bareTopic = form{topic.accepts,
+	func(dst []byte, n *names, v int64) ([]byte, bool) { return topic.put(dst, n, v<<16) },
+	func(raw jsontext.Value, n *names) (int64, *refusal) {
+		return found(raw, n, n.topics, "not a topic", n.topicNames)
+	}}
+
 // partition is a partition that the topic has had by then.
 var partition = form{"a partition: the id of its topic, a hyphen and the index",
 	func(dst []byte, n *names, v int64) ([]byte, bool) {

@@ -12,12 +12,12 @@ import (
 )
 
 // process starts a processor on each partition of the step. The results of partition n go to partition n of each output topic, modulo
-// its size. The step fails if one of its topics does not exist.
+// its size. If one of its topics does not exist, the step only warns.
 func (r *Execution) process(step int, a *format.Process) done {
 	partitionsOf := func(tp format.TP) []format.TP {
 		partitions := (&format.Consume{From: tp}).Partitions(view{r})
 		if len(partitions) == 0 {
-			r.fail(r.doing.Line, string(a.AppendText(nil)), tp.Topic+" does not exist on that cluster: first create it, or wait for its mirror")
+			handle{r}.StepUnused("starts nothing, because "+tp.Topic+" does not exist there", "first create it, or wait for its mirror")
 		}
 		return partitions
 	}
@@ -60,7 +60,7 @@ func (v view) NotExactlyOnce(client string) string {
 // settleProcessors goes on after the last step until the processors have nothing left to do, for at most settle.Limit. That is so once
 // none of them waits for anything, or has read anything for a second.
 func (r *Execution) settleProcessors() {
-	if !slices.ContainsFunc(r.Scenario.Expect, isExactlyOnce) || r.InLivenessPhase() {
+	if !slices.ContainsFunc(r.Scenario.Expect, isExactlyOnce) {
 		return
 	}
 	before := int64(-1)

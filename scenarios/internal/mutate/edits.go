@@ -88,7 +88,7 @@ func cannotRecover(s *format.Scenario) bool {
 		switch a := due.Step.Do.(type) {
 		case *format.Fault:
 			corrupts = corrupts || a.Plan.Fault.Kind == faults.Corrupt && a.Plan.Fault.For == 0
-		case *format.Consume:
+		case *format.Consume, *format.Process:
 			consumes = true
 		}
 	}

@@ -101,11 +101,13 @@ func New(l *ledger.Ledger, j *Journal) *Table {
 	return b.Table
 }
 
-// Lossless reports whether the run has a failover to judge, no record was lost or skipped, no transaction was broken, and every
-// processor has one result for each input.
-func (t *Table) Lossless() bool {
+// Lossless reports whether the run has a failover to judge, and is harmless.
+func (t *Table) Lossless() bool { return t.judged && t.Harmless() }
+
+// Harmless reports whether no record was lost or skipped, no transaction was broken, and every processor has one result for each input.
+func (t *Table) Harmless() bool {
 	inexact := slices.ContainsFunc(t.Processors, func(p Processor) bool { return !p.exact() })
-	return t.judged && len(t.Losses)+len(t.Transactions) == 0 && !inexact
+	return len(t.Losses)+len(t.Transactions) == 0 && !inexact
 }
 
 type builder struct {

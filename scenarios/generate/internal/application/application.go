@@ -98,18 +98,13 @@ func (p *pass) start() (acts []format.Act) {
 		return nil
 	}
 	from := format.TP{Cluster: p.active, Topic: p.input, Partition: format.AllPartitions}
-	if !slices.ContainsFunc(p.s.Steps, deletesTopics) { // a step that names all partitions of a missing topic is an error
+	if !p.oneIn(4) {
 		return []format.Act{&format.Process{Client: client, From: from, To: p.outputs}}
 	}
 	for from.Partition = range p.s.Topics[i].Partitions {
 		acts = append(acts, &format.Process{Client: client, From: from, To: p.outputs})
 	}
 	return acts
-}
-
-func deletesTopics(step format.Step) bool {
-	_, ok := step.Do.(*format.DeleteTopics)
-	return ok
 }
 
 // disturbance returns an action that interrupts the application or its transactions.

@@ -26,6 +26,8 @@ func (o *Observer) noteStep(step format.Act) {
 	switch a := step.(type) {
 	case *format.Consume:
 		o.usage[a.Client] = usage{true, appendMissing(o.usage[a.Client].targets, a.From)}
+	case *format.Process:
+		o.usage[a.Client] = usage{true, appendMissing(o.usage[a.Client].targets, a.From)}
 	case *format.Produce:
 		o.usage[a.Client] = usage{false, appendMissing(o.usage[a.Client].targets, a.To)}
 	}

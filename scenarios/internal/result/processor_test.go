@@ -1,0 +1,151 @@
+package result_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"mirrorsim/scenarios/runner"
+)
+
+// plannedFailback follows any of the files in which app processes input to output, and has failed over from A to B.
+const plannedFailback = `fault heal a0
+leave app on A
+produce feed B/input-0 2
+wait 5s
+leave app on B
+start input output in ba
+until same-log B/input A/input
+until same-log B/output A/output
+wait 2m
+stop input output in ba
+until writable A/input
+until writable A/output
+process app A/input to output
+`
+
+const expectation = "expect exactly-once app\n"
+
+func counts(r *runner.Result) string {
+	p := r.Table().Processors[0]
+	return fmt.Sprintf("%d without a result, %d with several, %d without an input", p.NoResult, p.Several, p.NoInput)
+}
+
+func warnings(r *runner.Result) string { return fmt.Sprint(r.Warnings) }
+
+// Each kind of outcome was seen on the prototype, where a planned failback did not change it either.
+func TestWhatAFailoverDoesToAProcessor(t *testing.T) {
+	const (
+		exact   = "0 without a result, 0 with several, 0 without an input"
+		several = "0 without a result, 3 with several, 0 without an input"
+		gaps    = "3 without a result, 0 with several, 0 without an input"
+		orphans = "0 without a result, 0 with several, 3 without an input"
+	)
+	for _, c := range []struct{ file, want, failure, cause string }{
+		{"closed-and-synced", exact, "", `"processors":[{"name":"app","inputs":8,"no_result":0,"several_results":0,"no_input":0}]`},
+		{"exactly-once-duplicates", several, "3 inputs have several results", "(`stop input output in ab`): the offset of app on B was behind"},
+		{"stop-under-load", several, "3 inputs have several results", "the offset of app on B was behind"},
+		{"frozen-source", several, "3 inputs have several results", "the offset of app on B was behind"},
+		{"output-lags", gaps, "3 inputs have no result", "app had committed their results on A, and output lacks them"},
+		{"exactly-once-gaps", gaps, "3 inputs have no result", "app had committed their results on A, and output lacks them"},
+		{"input-lags", orphans, "3 results have no input", "the inputs that app read are missing from B"},
+	} {
+		t.Run(c.file, func(t *testing.T) {
+			text := read(t, "applications/"+c.file+".scn")
+			r := run(t, text)
+			wantIn(t, r.Table(), c.cause)
+			if r.Violated() != (c.failure != "") || !strings.Contains(fmt.Sprint(r.Failures), c.failure) {
+				t.Errorf("failures %v, want %q", r.Failures, c.failure)
+			}
+			if counts(r) != c.want || r.Table().Lossless() != (c.want == exact) {
+				t.Errorf("got %s, want %s", counts(r), c.want)
+			}
+			back := run(t, strings.Replace(text, expectation, plannedFailback+expectation, 1))
+			if production := back.Table().Topics[0].Production; counts(back) != c.want || fmt.Sprint(production) != "[A]" {
+				t.Errorf("after a failback to %v: got %s, want %s", production, counts(back), c.want)
+			}
+		})
+	}
+}
+
+func TestExactlyOnceFailsIfAnInputIsLeftUnprocessed(t *testing.T) {
+	const resume, more = "process app B/input to output\n", "produce feed B/input-0 2\n"
+	text := read(t, "applications/closed-and-synced.scn")
+	for name, c := range map[string]struct{ steps, cause string }{
+		"it is never started there": {more, "app never read this partition on B"},
+		"it has left":               {resume + "wait 1s\nleave app on B\n" + more, "app had not processed them on B when the run ended"},
+		"it has crashed":            {resume + "wait 1s\nfault crash app for 1s\nwait 2s\n" + more, "app had not processed them on B"},
+		"its offset is reset":       {more + "reset-offset app B/input-0 to=11\n" + resume, "app then resumed on B above inputs"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			r := run(t, strings.Replace(text, resume, c.steps, 1))
+			wantIn(t, r.Table(), c.cause)
+			if !strings.Contains(fmt.Sprint(r.Failures), "2 inputs have no result") {
+				t.Errorf("failures: %v", r.Failures)
+			}
+		})
+	}
+}
+
+const oneCluster = `scenario s
+protocol hardened
+cluster A brokers=2
+topic input on A partitions=1 replicas=2
+topic output on A partitions=1 replicas=2
+topic later on A partitions=1 replicas=2 absent
+client feed producer on A
+client app processor on A
+`
+
+func TestAProcessorKeepsExactlyOnceWithinOneCluster(t *testing.T) {
+	const start, restart = "process app A/input to output\nproduce feed A/input-0 2\nuntil read app=2\n", "process app A/input to output\n"
+	for name, steps := range map[string]string{
+		"it crashes in a transaction": "fault crash app for 1s\nwait 2s\n" + restart,
+		"it is fenced":                "fault late app by=2s api=EndTxnRequest\nwait 1s\nfault fence-producer app\n",
+		"its commit is repeated":      "fault twice app by=1s api=TxnOffsetCommitRequest\n",
+		"its coordinator moves":       "elect A/__consumer_offsets-0\nelect A/__consumer_offsets-1\n",
+		"it starts while it leaves":   "fault late app by=1s api=EndTxnRequest\nat 1s leave app\nat 1100ms " + restart + "wait 9s\n" + restart,
+	} {
+		t.Run(name, func(t *testing.T) {
+			r := passing(t, oneCluster+start+steps+"produce feed A/input-0 3\n"+expectation+"live\n")
+			if p := r.Table().Processors[0]; p.Inputs != 5 || !r.Table().Harmless() {
+				t.Errorf("got %+v, want 5 inputs with one result each", p)
+			}
+		})
+	}
+}
+
+func TestAProcessorThatIsNotCheckedGetsAWarning(t *testing.T) {
+	const start = "process app A/input to output\n"
+	unchecked := strings.Replace(read(t, "applications/exactly-once-duplicates.scn"), expectation, "wait 5s\nexpect no-loss\n", 1)
+	deleted := start + "produce feed A/input-0 1\nuntil read app=1\nleave app\nproduce feed A/input-0 2\ndelete-records A/input-0 before=3\n"
+	for want, text := range map[string]string{
+		"does not check the results of app: 3 inputs have several results": unchecked,
+		"the processor has no input":                                       oneCluster + start + expectation,
+		"cannot judge up to 2 inputs":                                      oneCluster + deleted + start + expectation,
+		"starts nothing, because later does not exist there":               oneCluster + "process app A/input to later\n",
+	} {
+		if got := warnings(passing(t, text)); !strings.Contains(got, want) {
+			t.Errorf("no %q in %s", want, got)
+		}
+	}
+}
+
+func TestAProcessorStopsOnAReadOnlyOutput(t *testing.T) {
+	text := read(t, "applications/closed-and-synced.scn")
+	text, _, _ = strings.Cut(text, "process app A/input to output\n")
+	passing(t, text+"until same-log A/input B/input\nprocess app B/input to output\nwait 5s\nexpect error 4=READ_ONLY_TOPIC\n")
+}
+
+func TestACrashedClientGoesOnWithNewRecords(t *testing.T) {
+	passing(t, oneCluster+`client r consumer on A
+consume r A/input-0
+produce feed A/input-0 2
+fault crash r for 1s
+fault crash feed for 1s
+wait 2s
+produce feed A/input-0 2
+expect no-loss
+live read-back
+`)
+}
