@@ -1067,7 +1067,7 @@ var rows = [event.Kinds]row{
 		fields: []field{
 			{name: "partition", slot: slotPartition, form: clientPartition},
 			{name: "cluster", slot: slotFrom, form: cluster, means: "the cluster addressed"},
-			{name: "output", slot: slotSequence, form: topic, means: "the topic of the results"},
+			{name: "output", slot: slotSequence, form: bareTopic, means: "the topic of the results"},
 			{name: "whole_topic", slot: slotTo, form: flag, optional: true, means: "every partition of the input topic is to be processed"},
 		},
 	},

@@ -10,9 +10,9 @@ import (
 //event:kind number=100 group=Client from=client
 type ProcessorAssigned struct {
 	Partition  id.Partition `form:"clientPartition"`
-	Cluster    id.Cluster   `slot:"From"`                // the cluster addressed
-	Output     id.Topic     `slot:"Sequence"`            // the topic of the results
-	WholeTopic bool         `slot:"To" file:",optional"` // every partition of the input topic is to be processed
+	Cluster    id.Cluster   `slot:"From"`                      // the cluster addressed
+	Output     id.Topic     `slot:"Sequence" form:"bareTopic"` // the topic of the results
+	WholeTopic bool         `slot:"To" file:",optional"`       // every partition of the input topic is to be processed
 }
 
 // BatchProcessed says that a processor has made one result for each record of a polled batch, for one output topic.
