@@ -98,10 +98,10 @@ var limits = []Limit{
 	},
 	{
 		Name:       "divergence-below-the-log-start",
-		Title:      "A follower misses a divergence among deleted records, and later acknowledges a write that was never committed",
+		Title:      "A follower misses a divergence among deleted records, and keeps their producer state",
 		Harm:       "consumers",
-		properties: []string{"cross-check"},
-		evidence:   (*scene).acknowledgesUntruncatedWrite,
+		properties: []string{"cross-check", "no-open-transaction"},
+		evidence:   either((*scene).acknowledgesUntruncatedWrite, all(says("is still open"), (*scene).keepsDeletedTransaction)),
 	},
 }
 

@@ -165,3 +165,22 @@ func (s *scene) acknowledgesUntruncatedWrite() bool {
 		return replaced != nil && later.has(by(replaced.Node), deletesOffset) && !later.has(by(ack.Broker), truncationOf(offset))
 	}))
 }
+
+// keepsDeletedTransaction: the named broker had deleted the first batch of the open transaction when another broker truncated that
+// offset. It has neither truncated that offset nor copied a marker since.
+func (s *scene) keepsDeletedTransaction() bool {
+	offset := s.number(transactionOffset)
+	writesOffset := is(func(write typed.Appended) bool { return write.BaseOffset == offset })
+	deletesOffset := is(func(move typed.StartMoved) bool { return move.LogStart > offset })
+	written := s.here.last(s.byNamedNode, writesOffset)
+	if written == nil {
+		return false
+	}
+	deleted := s.here.after(written).first(by(written.Node), deletesOffset)
+	if deleted == nil {
+		return false
+	}
+	later := s.here.after(deleted)
+	return later.has(truncationOf(offset)) && !later.has(by(written.Node), truncationOf(offset)) &&
+		!later.has(by(written.Node), kind(event.Appended), func(e *event.Event) bool { return !typed.AsAppended(e).Batch.IsData() })
+}
