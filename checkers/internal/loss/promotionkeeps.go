@@ -172,7 +172,8 @@ func (c *promotionKeeps) commitTransaction(e replicaEvent, before []ledger.Entry
 	}
 }
 
-// add adds the records that the entry still holds. A deposed leader cannot make the cluster owe a record a second time.
+// add adds the records that the entry still holds. A deposed leader cannot make the cluster owe a record a second time. It can commit
+// one that its successor has already dropped, which then counts as dropped.
 func (c *promotionKeeps) add(e replicaEvent, entry *ledger.Entry, status owed.Status, marker *record.Batch) {
 	if entry.Now == nil {
 		return
@@ -183,12 +184,22 @@ func (c *promotionKeeps) add(e replicaEvent, entry *ledger.Entry, status owed.St
 		switch known := list.Find(fresh.Offset, r); {
 		case fresh.Offset < e.log.Start:
 		case known == nil:
+			if status == owed.Owed && droppedBySuccessor(e, entry.Batch) {
+				c.dropped(e, &fresh, dropBy(e))
+			}
 			list.Add(fresh)
 		case status == owed.Owed && known.Status != owed.Deleted && e.standing():
 			fresh.ReplacedBy = known.ReplacedBy
 			*known = fresh
 		}
 	}
+}
+
+// droppedBySuccessor reports whether the replica has been deposed by a leader that had b, and no longer has it.
+func droppedBySuccessor(e replicaEvent, b *record.Batch) bool {
+	cp := e.part.In[e.cluster]
+	x := cp.History.Find(b)
+	return !e.standing() && x != nil && !x.Held && x.Replicas.Has(cp.Leader)
 }
 
 // truncated accounts for every owed record that the leader cannot serve after its truncation. That includes a record whose COMMIT
@@ -219,10 +230,13 @@ func (c *promotionKeeps) startMoved(e replicaEvent) {
 	readOnly := inMirror && e.log.Knows && e.log.Known != record.Stopped
 	drop := dropBy(e)
 	for i := range records {
-		if !readOnly || e.ledger.Expired {
-			records[i].Status = owed.Deleted
-		} else if records[i].Status == owed.Owed {
-			c.dropped(e, &records[i], drop)
+		switch x := &records[i]; {
+		case !readOnly || e.ledger.Expired:
+			x.Status = owed.Deleted
+		case x.Status == owed.Owed:
+			c.dropped(e, x, drop)
+		case drop.Source != ledger.NoCluster && c.onSource(e, x, drop.Source).Status == owed.Deleted: // before its COMMIT marker
+			x.Status = owed.Deleted
 		}
 	}
 	list.Forget(min(e.log.Start, lowestStart(e, e.cluster)))
@@ -263,14 +277,23 @@ func (c *promotionKeeps) dropped(e replicaEvent, x *owed.Record, drop *owed.Drop
 	if drop.Source == ledger.NoCluster {
 		return
 	}
-	x.Status = owed.Released
-	theirs := c.At(e.ledger, e.part, drop.Source).Find(x.Offset, x.Record)
-	if theirs != nil && e.ledger.Topology.Mirrors(theirs.Batch, x.Batch) { // and not a retry of the batch that got the same offset there
-		x.Status = theirs.Status
+	theirs := c.onSource(e, x, drop.Source)
+	x.Status = theirs.Status
+	if theirs.Batch != nil {
 		x.InGap = theirs.Dropped != nil && (len(theirs.ReplacedBy) > 0 || theirs.InGap)
-	} else if x.Offset < lowestStart(e, drop.Source) { // the source's list has forgotten these offsets
-		x.Status = owed.Deleted
 	}
+}
+
+// onSource returns the source's entry for x. If its list has none, the result has only a status.
+func (c *promotionKeeps) onSource(e replicaEvent, x *owed.Record, source id.Cluster) owed.Record {
+	theirs := c.At(e.ledger, e.part, source).Find(x.Offset, x.Record)
+	switch {
+	case theirs != nil && e.ledger.Topology.Mirrors(theirs.Batch, x.Batch): // and not a retry of the batch that got the same offset there
+		return *theirs
+	case x.Offset < lowestStart(e, source): // the source's list has forgotten these offsets
+		return owed.Record{Status: owed.Deleted}
+	}
+	return owed.Record{Status: owed.Released}
 }
 
 // replaced records in favour of which record a cleaner has removed each record of a batch.
