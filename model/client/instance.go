@@ -122,12 +122,12 @@ func (p *processor) transactionEnded(x *instance, outcome wire.Code, out *node.E
 		return
 	}
 	x.polled = nil
+	p.halt(m, out) // its positions are above records that have no result
 	switch {
 	case m.leaving():
 	case outcome == wire.ReadOnlyTopic:
 		p.stopReading(m, outcome, out)
 	default:
-		p.halt(m, out)
 		m.joined, m.waiting = false, true
 		p.armBackoff(m.timer(groupRetryTimer), &x.failures, out)
 	}

@@ -71,8 +71,9 @@ func (g *group) lowered(list []record.GroupRecord, req *wire.LowerOffsetsRequest
 	case supersedes && newest.lives(env):
 		x.Origin, x.Generation, x.Mirror = record.CommitLower, -1, req.Mirror
 		return append(list, x)
-	case supersedes:
-		return append(list, g.tombstone(req.Partition))
+	case supersedes: // the transaction may yet be aborted, so only offset 0 is sure to skip nothing
+		return append(list, record.GroupRecord{Kind: record.OffsetCommit, Group: g.id, Partition: req.Partition, Generation: -1, Epoch: -1,
+			Origin: record.CommitLower, Mirror: req.Mirror, CreatedAt: req.CreatedAt})
 	default:
 		return list
 	}
