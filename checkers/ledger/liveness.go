@@ -1,6 +1,7 @@
 package ledger
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
@@ -197,7 +198,7 @@ func (l *Ledger) PendingOf(t Task, core id.Set) (Pending, bool) {
 		}
 		p.Why, p.Facts, p.Accepted = l.unread(t, core)
 		if t.read.committed { // derived, like everything about transactions
-			p.Excuse = l.damageToLastStable(t)
+			p.Excuse = cmp.Or(l.damageToLastStable(t), l.damageToProcessor(t))
 		}
 	}
 	return p, p.Why != ""

@@ -8,6 +8,7 @@ import (
 	"mirrorsim/checkers/internal/account"
 	"mirrorsim/checkers/internal/delivery"
 	"mirrorsim/checkers/internal/processing"
+	"mirrorsim/checkers/internal/production"
 	"mirrorsim/model/id"
 )
 
@@ -23,6 +24,8 @@ type ProcessorReport struct {
 	Undecided int64
 	// Unreadable describes a record of its topics that is there, but that a consumer cannot get. It is "" if there is none.
 	Unreadable string
+	// Rehearsal says that it has written results, and all of them in drills.
+	Rehearsal bool
 }
 
 // ProcessFault is an input whose results are wrong in an output topic.
@@ -69,9 +72,25 @@ func (l *Ledger) ProcessorReports() (reports []ProcessorReport) {
 				worst = &r
 			}
 		}
+		worst.Rehearsal = l.wroteOnlyInDrills(&l.apps[i])
 		reports = append(reports, *worst)
 	}
 	return reports
+}
+
+func (l *Ledger) wroteOnlyInDrills(app *processing.App) (only bool) {
+	logs := &processorLogs{ledger: l}
+	for p, k := range app.Results {
+		a := logs.auditOf(p)
+		if a == nil {
+			return false
+		}
+		if w := a.pt.book.Find(k); w == nil || !a.timeline.InDrill(production.Act{Cluster: w.Cluster, At: w.Written}) {
+			return false
+		}
+		only = true
+	}
+	return only
 }
 
 // ProcessorStay is the report on a period in which a processor depended on one cluster alone, for one input partition.
@@ -122,10 +141,29 @@ func (v *processorLogs) report(client id.Node, t processing.Tally) ProcessorRepo
 		}
 		return list
 	}
-	return ProcessorReport{client, t.Inputs, convert(t.NoResult), convert(t.Several), convert(t.NoInput), t.Undecided, v.unreadable}
+	return ProcessorReport{
+		Client:     client,
+		Inputs:     t.Inputs,
+		NoResult:   convert(t.NoResult),
+		Several:    convert(t.Several),
+		NoInput:    convert(t.NoInput),
+		Undecided:  t.Undecided,
+		Unreadable: v.unreadable,
+	}
 }
 
 func (v *processorLogs) Name(t id.Topic) string { return v.ledger.userName(t) }
+
+func (v *processorLogs) On(c id.Cluster) processing.Logs {
+	return &processorLogs{ledger: v.ledger, preferred: c, local: true, audits: v.audits}
+}
+
+func (v *processorLogs) Start(p id.Partition) int64 {
+	if a, c := v.auditOf(p), v.Cluster(p); a != nil && a.logs[c].Shadow != nil {
+		return a.logs[c].Start
+	}
+	return 0
+}
 
 func (v *processorLogs) Partitions(t id.Topic) (list []id.Partition) {
 	for _, pt := range v.ledger.Parts {

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/checkers/internal/processing"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -54,9 +56,8 @@ func (l *Ledger) userName(t id.Topic) string {
 func (l *Ledger) foldProcessor(app *processing.App, e *event.Event) {
 	switch x := typed.Unpack(e).(type) {
 	case typed.ProcessorAssigned:
-		app.Assign(x.Partition, l.userName(x.Output), x.WholeTopic)
+		app.Assign(x.Cluster, x.Partition, l.userName(x.Output), x.WholeTopic)
 	case typed.OffsetFetched:
-		app.Fetched(x.Partition, x.Offset)
 		if l.isLocal(app, x.Cluster, x.Partition) {
 			app.BeginStay(x.Cluster, x.Partition, x.Offset)
 		}
@@ -105,6 +106,22 @@ func (l *Ledger) partsOf(app *processing.App, c id.Cluster, p id.Partition) (par
 		}
 	}
 	return parts, len(missing) == 0 && slices.Contains(parts, l.Seek(p))
+}
+
+// damageToProcessor describes the damage that can block the transactions of t's consumer, if it is a processor.
+func (l *Ledger) damageToProcessor(t Task) string {
+	app := l.app(t.client)
+	if app == nil {
+		return ""
+	}
+	here := depend.At(t.Cluster, t.Pt.ID)
+	dependencies := []depend.Dependency{here.TransactionalID(t.client)}
+	parts, _ := l.partsOf(app, t.Cluster, t.Pt.ID)
+	for _, pt := range parts {
+		at := depend.At(t.Cluster, pt.ID)
+		dependencies = append(dependencies, at.Log(committed.Any), at.MirrorStates())
+	}
+	return l.DamageTo(dependencies...)
 }
 
 // isLocal reports whether cluster c has the input p and its outputs, and neither mirrors nor has been asked to mirror any of them.

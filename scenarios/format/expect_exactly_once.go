@@ -1,25 +1,68 @@
 package format
 
-import "errors"
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+)
 
 // ExactlyOnce expects that each input of a processor has one result in each output topic, and each result has its input. Wherever the line
-// stands, it is checked when the run ends, on the clusters where production ends:
+// stands, it is checked when the run ends, on the clusters where production ends. Allowances accept up to a number of each fault:
 //
 //	expect exactly-once app
+//	expect exactly-once app except several<=100 no-input<=20
 type ExactlyOnce struct {
-	Client string
+	Client   string
+	NoResult int // inputs that may have no result
+	Several  int // inputs that may have several
+	NoInput  int // results that may have no input
 }
+
+var processorFaults = []string{"no-result", "several", "no-input"}
+
+// allowances returns the fields that processorFaults names.
+func (e *ExactlyOnce) allowances() []*int { return []*int{&e.NoResult, &e.Several, &e.NoInput} }
 
 // processorView is the optional part of a View that ExactlyOnce needs.
 type processorView interface {
-	// NotExactlyOnce describes what is wrong with a processor's results. It returns "" if nothing is, or if the run has not ended.
-	NotExactlyOnce(client string) string
+	// NotExactlyOnce describes what is wrong with a processor's results. It returns "" if the expectation allows that, or if the run has
+	// not ended.
+	NotExactlyOnce(ExactlyOnce) string
 }
 
-func parseExactlyOnce(l *line) Expectation { return ExactlyOnce{l.client("process", Processor)} }
+func parseExactlyOnce(l *line) Expectation {
+	e := ExactlyOnce{Client: l.client("process", Processor)}
+	if l.peek() != "except" {
+		return e
+	}
+	l.keyword("except")
+	for first := true; l.err == nil && (first || l.more() && l.peek() != "on-schedule"); first = false {
+		word := l.word("an allowance, such as several<=10")
+		fault, limit, _ := strings.Cut(word, "<=")
+		switch i := slices.Index(processorFaults, fault); {
+		case i < 0:
+			l.fail(word, "no allowance of exactly-once", "no-result<=N", "several<=N", "no-input<=N")
+		case *e.allowances()[i] > 0:
+			l.fail(word, "this allowance is given twice")
+		default:
+			*e.allowances()[i] = int(l.number(word, limit, 1, 1<<30))
+		}
+	}
+	return e
+}
 
 // AppendText appends the expectation.
-func (e ExactlyOnce) AppendText(dst []byte) []byte { return append(dst, "exactly-once "+e.Client...) }
+func (e ExactlyOnce) AppendText(dst []byte) []byte {
+	dst = append(dst, "exactly-once "+e.Client...)
+	before := " except"
+	for i, limit := range e.allowances() {
+		if *limit > 0 {
+			dst, before = fmt.Appendf(dst, "%s %s<=%d", before, processorFaults[i], *limit), ""
+		}
+	}
+	return dst
+}
 
 // Check gives the counts.
 func (e ExactlyOnce) Check(v View) error {
@@ -27,7 +70,7 @@ func (e ExactlyOnce) Check(v View) error {
 	if !ok {
 		return errors.New("this view does not show processors")
 	}
-	if wrong := view.NotExactlyOnce(e.Client); wrong != "" {
+	if wrong := view.NotExactlyOnce(e); wrong != "" {
 		return errors.New(wrong)
 	}
 	return nil

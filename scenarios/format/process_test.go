@@ -32,6 +32,9 @@ func TestProcessPrintsAsItParses(t *testing.T) {
 
 func TestProcessRefusesBadForms(t *testing.T) {
 	for lines, want := range map[string]string{
+		"process app A/a to b\nexpect exactly-once app except":                       "s.scn:10",
+		"process app A/a to b\nexpect exactly-once app except several=1":             "no allowance of exactly-once",
+		"process app A/a to b\nexpect exactly-once app except several<=1 several<=2": "given twice",
 		"process g A/a to b":                             "s.scn:9",
 		"process app A/a":                                "s.scn:9",
 		"process app A/a to none":                        "s.scn:9",

@@ -44,17 +44,21 @@ func (r *Execution) process(step int, a *format.Process) done {
 	return atOnce
 }
 
-// NotExactlyOnce describes what is wrong with a processor's results where production ends.
-func (v view) NotExactlyOnce(client string) string {
+// NotExactlyOnce describes what is wrong with a processor's results where production ends, unless e allows all of it.
+func (v view) NotExactlyOnce(e format.ExactlyOnce) string {
 	if !v.At.complete {
 		return ""
 	}
-	for _, report := range v.Ledger().ProcessorReports() {
-		if report.Client == v.Node[client] {
-			return report.Summary()
+	for _, x := range v.Ledger().ProcessorReports() {
+		switch {
+		case x.Client != v.Node[e.Client]:
+		case len(x.NoResult) <= e.NoResult && len(x.Several) <= e.Several && len(x.NoInput) <= e.NoInput && x.Unreadable == "":
+			return ""
+		default:
+			return x.Summary()
 		}
 	}
-	return client + " has processed nothing, because no `process` step has started it"
+	return e.Client + " has processed nothing, because no `process` step has started it"
 }
 
 // settleProcessors goes on after the last step until the processors have nothing left to do, for at most settle.Limit. That is so once

@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"slices"
 
+	"mirrorsim/checkers/internal/account"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
@@ -22,12 +23,26 @@ type App struct {
 // input is a partition that the application reads.
 type input struct {
 	partition  id.Partition
-	outputs    []string // the names of the topics that get its results; never changed in place
-	wholeTopic bool     // the other partitions of its topic are inputs too
-	started    bool     // it has fetched a committed offset
-	from       int64    // the offset that it started at; records below it belong to an earlier run of the application
-	resumesAt  int64    // the position that it has just fetched or reached; -1 if that does not bind it
-	missed     int64    // offsets that were deleted before it came to them
+	outputs    []string   // the names of the topics that get its results; never changed in place
+	wholeTopic bool       // the other partitions of its topic are inputs too
+	cluster    id.Cluster // on which it was last assigned
+	from       int64      // the offset that it started at; records below it belong to an earlier run of the application
+	reached    int64      // the highest position that it has had, or -1 before the first
+	skipped    []span     // offsets that it has moved past without reading them; never changed in place
+}
+
+// span is the offsets from one up to another, which is exclusive.
+type span struct{ from, to int64 }
+
+// missed returns how many offsets below a log start offset the application has not read.
+func (in *input) missed(logStart int64) (n int64) {
+	if in.reached < 0 {
+		return 0
+	}
+	for _, s := range append(slices.Clip(in.skipped), span{in.reached, logStart}) {
+		n += max(min(s.to, logStart)-s.from, 0)
+	}
+	return n
 }
 
 // resultBatch is the results of one polled batch, for one output topic.
@@ -43,6 +58,27 @@ type resultBatch struct {
 	base    int64        // where it was acknowledged, or -1
 	commit  int          // the number of its transaction; 0 until the commit begins
 	outcome outcome
+}
+
+// pairs yields each input of b with its result. The result's offset is valid once b has been acknowledged.
+func (b *resultBatch) pairs(yield func(in, result account.Key) bool) {
+	n := int64(0)
+	for in := range account.KeysOf(b.inputs) {
+		if in.Offset < b.from {
+			continue
+		}
+		if !yield(in, account.Key{Offset: b.base + n, Record: record.Record{Key: in.Key, Value: b.firstValue + uint64(n)}}) {
+			return
+		}
+		n++
+	}
+}
+
+func (b *resultBatch) firstResult() (account.Key, bool) {
+	for _, result := range b.pairs {
+		return result, true
+	}
+	return account.Key{}, false
 }
 
 // outcome is what the application knows of a transaction.
@@ -61,13 +97,18 @@ func (a *App) input(p id.Partition) *input {
 	return nil
 }
 
-// Assign records that each record of partition p is to have one result in the topic named output.
-func (a *App) Assign(p id.Partition, output string, wholeTopic bool) {
+// Assign records that the application is to process partition p on cluster c, with one result for each record in the topic named output.
+// It owes all records of a partition that is added to a topic after it has started on that topic as a whole.
+func (a *App) Assign(c id.Cluster, p id.Partition, output string, wholeTopic bool) {
 	if a.input(p) == nil {
-		a.inputs = append(a.inputs, input{partition: p, resumesAt: -1})
+		fresh := input{partition: p, reached: -1}
+		if slices.ContainsFunc(a.inputs, func(x input) bool { return x.partition.Topic == p.Topic && x.wholeTopic && x.reached >= 0 }) {
+			fresh.reached = 0
+		}
+		a.inputs = append(a.inputs, fresh)
 	}
 	in := a.input(p)
-	in.wholeTopic = in.wholeTopic || wholeTopic
+	in.cluster, in.wholeTopic = c, in.wholeTopic || wholeTopic
 	if !slices.Contains(in.outputs, output) {
 		in.outputs = append(slices.Clip(in.outputs), output)
 	}
@@ -81,32 +122,30 @@ func (a *App) Outputs(p id.Partition) []string {
 	return nil
 }
 
-// Fetched records that the application has fetched its committed offset of p, which is negative if there is none.
-func (a *App) Fetched(p id.Partition, offset int64) {
-	in := a.input(p)
-	if in == nil {
-		return
-	}
-	if !in.started {
-		in.started, in.from = true, max(offset, 0)
-	}
-	in.resumesAt = offset
-}
-
-// Moved records that the application's position in p is one at which no read has left it. It moves up only if records were deleted.
+// Moved records that the application's position in p is one at which no read has left it.
 func (a *App) Moved(p id.Partition, position int64) {
-	if in := a.input(p); in != nil {
-		if in.resumesAt >= 0 {
-			in.missed += max(position-in.resumesAt, 0)
-		}
-		in.resumesAt = position
+	switch in := a.input(p); {
+	case in == nil:
+	case in.reached < 0:
+		in.from, in.reached = position, position
+	case position > in.reached:
+		in.skipped, in.reached = append(slices.Clip(in.skipped), span{in.reached, position}), position
 	}
 }
 
 // Read records that a read has moved the application's position in p.
 func (a *App) Read(p id.Partition, position int64) {
 	if in := a.input(p); in != nil {
-		in.resumesAt = position
+		in.reached = max(in.reached, position)
+	}
+}
+
+// Results yields the output partition and the first record of each acknowledged batch of results.
+func (a *App) Results(yield func(id.Partition, account.Key) bool) {
+	for _, b := range a.batches {
+		if first, ok := b.firstResult(); ok && b.base >= 0 && !yield(b.output, first) {
+			return
+		}
 	}
 }
 
@@ -187,7 +226,10 @@ func (a *App) AppendState(dst []byte) []byte {
 	}
 	add(int64(a.Client), int64(a.commits), int64(len(a.inputs)), int64(len(a.batches)), int64(len(a.stays)))
 	for _, in := range a.inputs {
-		add(int64(in.partition.Word()), int64(id.Bit(in.wholeTopic)), int64(id.Bit(in.started)), in.from, in.resumesAt, in.missed)
+		add(int64(in.partition.Word()), int64(id.Bit(in.wholeTopic)), int64(in.cluster), in.from, in.reached, int64(len(in.skipped)))
+		for _, s := range in.skipped {
+			add(s.from, s.to)
+		}
 		for _, name := range in.outputs {
 			dst = append(append(dst, name...), 0)
 		}

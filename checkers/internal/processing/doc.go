@@ -4,13 +4,13 @@
 // responses to its writes and commits. [App.Judge] compares that with a read_committed read of its input and output topics, and counts
 // the results of each input. It looks at no committed offset and at no coordinator.
 //
-//	app.Assign(input, "invoices", true)
+//	app.Assign(cluster, input, "invoices", true)
 //	app.Process(cluster, input, batch, from, firstValue)
 //	...
 //	tally := app.Judge(logs)
 //
-// A read cannot show a record that retention or compaction has removed. Such a result counts if its commit was acknowledged, and such an
-// input counts if the application has polled it. If the outcome of the commit is unknown too, the input is undecided.
+// A read cannot show a record that retention or compaction has removed. Such a result counts if its transaction is known to have
+// committed, and such an input counts if the application has polled it. If the outcome is unknown too, the input is undecided.
 //
 // A [Stay] is a period in which one cluster alone decides the application's fate. Kafka promises exactly-once for each stay, but KIP-1279
 // does not promise it from one stay to the next.

@@ -17,6 +17,10 @@ type Logs interface {
 	Read(p id.Partition) iter.Seq2[account.Key, bool]
 	// Cluster returns the cluster that Read reads p on.
 	Cluster(p id.Partition) id.Cluster
+	// On returns the logs of one cluster, wherever production is.
+	On(c id.Cluster) Logs
+	// Start returns the log start offset of p.
+	Start(p id.Partition) int64
 	// Removed reports whether retention or compaction is the reason why Read does not yield a committed record of p.
 	Removed(p id.Partition, k account.Key) bool
 	// Compacted reports whether some cleaner has removed a record of p. Replicas are cleaned separately, so Read may still yield it.
@@ -47,17 +51,33 @@ type Fault struct {
 // Faults returns the number of faults.
 func (t *Tally) Faults() int { return len(t.NoResult) + len(t.Several) + len(t.NoInput) }
 
+// add appends the verdict on further inputs.
+func (t *Tally) add(u Tally) {
+	t.Inputs, t.Undecided = t.Inputs+u.Inputs, t.Undecided+u.Undecided
+	t.NoResult, t.Several, t.NoInput = append(t.NoResult, u.NoResult...), append(t.Several, u.Several...), append(t.NoInput, u.NoInput...)
+}
+
 // Judge counts the results of every input from where the application first started.
-func (a *App) Judge(logs Logs) Tally {
-	j := newJudge(logs)
-	for i := range a.batches {
-		j.addResults(&a.batches[i])
-	}
+//
+// The results must be where their own topic is in production. If the application last ran where its input is in production, they must be
+// on that cluster too, which may have lost the output topic or have another one of that name. The worse count stands.
+func (a *App) Judge(logs Logs) (total Tally) {
+	inProduction, local := newJudge(logs, a.batches), map[id.Cluster]*judge{}
 	for _, in := range a.allInputs(logs) {
-		j.judgeInputs(in.partition, in.outputs, func(offset int64, _ bool) bool { return offset >= in.from })
-		j.tally.Undecided += in.missed
+		owed := func(offset int64, _ bool) bool { return offset >= in.from }
+		tally := inProduction.judgeInputs(in.partition, in.outputs, owed)
+		if c := in.cluster; c == logs.Cluster(in.partition) {
+			if local[c] == nil {
+				local[c] = newJudge(logs.On(c), a.batches)
+			}
+			if there := local[c].judgeInputs(in.partition, in.outputs, owed); there.Faults() > tally.Faults() {
+				tally = there
+			}
+		}
+		tally.Undecided += in.missed(logs.Start(in.partition))
+		total.add(tally)
 	}
-	return j.tally
+	return total
 }
 
 // allInputs returns the inputs in order, with the partitions that were added to a whole topic after its assignment.
@@ -66,7 +86,7 @@ func (a *App) allInputs(logs Logs) []input {
 	for _, in := range a.inputs {
 		for _, p := range logs.Partitions(in.partition.Topic) {
 			if in.wholeTopic && !slices.ContainsFunc(all, func(x input) bool { return x.partition == p }) {
-				all = append(all, input{partition: p, outputs: in.outputs})
+				all = append(all, input{partition: p, outputs: in.outputs, cluster: in.cluster, reached: min(in.reached, 0)})
 			}
 		}
 	}
@@ -79,7 +99,6 @@ type judge struct {
 	logs    Logs
 	results map[id.Partition]map[record.Record]copies // by output partition; filled on demand
 	inputs  map[id.Partition]map[account.Key]*results // what the application has polled
-	tally   Tally
 }
 
 // copies counts how often a log has one result.
@@ -91,8 +110,24 @@ type results struct {
 	processedOn       account.Clusters
 }
 
-func newJudge(logs Logs) *judge {
-	return &judge{logs: logs, results: map[id.Partition]map[record.Record]copies{}, inputs: map[id.Partition]map[account.Key]*results{}}
+// newJudge credits the results of the batches to their inputs. A transaction has committed if a consumer gets any of its results, even if
+// the application was never told so.
+func newJudge(logs Logs, batches []resultBatch) *judge {
+	j := &judge{logs: logs, results: map[id.Partition]map[record.Record]copies{}, inputs: map[id.Partition]map[account.Key]*results{}}
+	sent := slices.DeleteFunc(slices.Clone(batches), func(b resultBatch) bool { return b.output == id.Partition{} })
+	seen := map[int]bool{}
+	for _, b := range sent {
+		if first, ok := b.firstResult(); ok && b.outcome == unknown && j.copiesOf(b.output, first.Record).stable > 0 {
+			seen[b.commit] = true
+		}
+	}
+	for _, b := range sent {
+		if seen[b.commit] {
+			b.outcome = committed
+		}
+		j.addResults(&b)
+	}
+	return j
 }
 
 // copiesOf looks a result up in its output partition.
@@ -121,16 +156,8 @@ func (j *judge) resultsOf(p id.Partition, k account.Key) *results {
 
 // addResults credits the results of b to their inputs.
 func (j *judge) addResults(b *resultBatch) {
-	if b.output == (id.Partition{}) {
-		return
-	}
-	output, n := j.logs.Name(b.output.Topic), int64(0)
-	for in := range account.KeysOf(b.inputs) {
-		if in.Offset < b.from {
-			continue
-		}
-		result := account.Key{Offset: b.base + n, Record: record.Record{Key: in.Key, Value: b.firstValue + uint64(n)}}
-		n++
+	output := j.logs.Name(b.output.Topic)
+	for in, result := range b.pairs {
 		certain, possible := j.count(b, result)
 		r := j.resultsOf(b.partition, in)
 		r.certain[output] += certain
@@ -160,8 +187,8 @@ func (j *judge) count(b *resultBatch, result account.Key) (certain, possible int
 	return found.stable, 0
 }
 
-// judgeInputs adds the inputs of p to the tally. owed says whether an input must have its results by now.
-func (j *judge) judgeInputs(p id.Partition, outputs []string, owed func(offset int64, inLog bool) bool) {
+// judgeInputs returns the verdict on the inputs of p. owed says whether an input must have its results by now.
+func (j *judge) judgeInputs(p id.Partition, outputs []string, owed func(offset int64, inLog bool) bool) (t Tally) {
 	inLog := map[account.Key]bool{}
 	for k, stable := range j.logs.Read(p) {
 		if inLog[k] = true; stable {
@@ -176,18 +203,18 @@ func (j *judge) judgeInputs(p id.Partition, outputs []string, owed func(offset i
 		fault := Fault{Partition: p, Offset: k.Offset, ProcessedOn: r.processedOn}
 		if inLog[k] || j.logs.Removed(p, k) {
 			superseded := r.processedOn == 0 && j.logs.Compacted(p, k) // the application may have been served the log without it
-			j.judgeInput(fault, r, outputs, !superseded && owed(k.Offset, inLog[k]))
+			t.addInput(fault, r, outputs, !superseded && owed(k.Offset, inLog[k]))
 			continue
 		}
 		for _, fault.Output = range outputs {
-			j.tally.NoInput = append(j.tally.NoInput, slices.Repeat([]Fault{fault}, r.certain[fault.Output])...)
+			t.NoInput = append(t.NoInput, slices.Repeat([]Fault{fault}, r.certain[fault.Output])...)
 		}
 	}
+	return t
 }
 
-// judgeInput adds one input that exists to the tally.
-func (j *judge) judgeInput(fault Fault, r *results, outputs []string, owed bool) {
-	t := &j.tally
+// addInput adds the verdict on one input that exists.
+func (t *Tally) addInput(fault Fault, r *results, outputs []string, owed bool) {
 	t.Inputs += int(id.Bit(owed))
 	before := t.Faults()
 	report := func(list *[]Fault, wrong func(output string) bool) {

@@ -52,12 +52,8 @@ func (a *App) Stays() []Stay { return a.stays }
 // JudgeStay counts the results that the application has made during s, in the logs of its cluster. An input may lack a result until an
 // offset above it has been committed.
 func (a *App) JudgeStay(s Stay, logs Logs) Tally {
-	j := newJudge(logs)
-	for i := range a.batches[s.firstBatch:] {
-		if b := &a.batches[s.firstBatch+i]; b.cluster == s.Cluster && b.partition == s.Partition {
-			j.addResults(b)
-		}
-	}
-	j.judgeInputs(s.Partition, a.Outputs(s.Partition), func(offset int64, inLog bool) bool { return inLog && s.from <= offset && offset < s.to })
-	return j.tally
+	elsewhere := func(b resultBatch) bool { return b.cluster != s.Cluster || b.partition != s.Partition }
+	j := newJudge(logs, slices.DeleteFunc(slices.Clone(a.batches[s.firstBatch:]), elsewhere))
+	owed := func(offset int64, inLog bool) bool { return inLog && s.from <= offset && offset < s.to }
+	return j.judgeInputs(s.Partition, a.Outputs(s.Partition), owed)
 }

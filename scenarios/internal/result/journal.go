@@ -8,6 +8,7 @@ import (
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
 )
 
@@ -46,6 +47,7 @@ type entry struct {
 	mirror   id.Mirror
 	desired  record.Desired
 	state    record.State
+	code     wire.Code // with which a group has stopped reading
 }
 
 type kind uint8
@@ -116,7 +118,7 @@ func (j *Journal) Observe(l *ledger.Ledger, e *event.Event) {
 		j.note(e, entry{kind: k, cluster: l.Cluster(e.Node), group: x.Group, to: x.Offset})
 	case event.ConsumerMoved:
 		x := typed.AsConsumerMoved(e)
-		j.note(e, entry{kind: groupMoved, cluster: x.Cluster, group: e.Node, to: x.Position})
+		j.note(e, entry{kind: groupMoved, cluster: x.Cluster, group: e.Node, to: x.Position, code: x.Code})
 	}
 	j.watchOutages(l, e)
 }

@@ -8,6 +8,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
 )
 
@@ -46,7 +47,7 @@ func (b *builder) addProcessors() {
 			b.explain(&r, r.NoInput, "No input: %s wrote %s for records that %s lacks", "result", b.causeOfNoInput),
 		)
 		if r.Undecided > 0 {
-			b.Notes = append(b.Notes, fmt.Sprintf("Not known for %s: up to %s, which were deleted or are still being committed.",
+			b.Notes = append(b.Notes, fmt.Sprintf("Not known for %s: up to %s, because records were deleted or are still being committed.",
 				row.Name, checkers.Several(r.Undecided, "input", "inputs")))
 		}
 		if r.Unreadable != "" {
@@ -125,25 +126,30 @@ func (q *inquiry) causeOfSeveral(app string, x ledger.ProcessFault) cause {
 		return blame(q.lastProcess(app, resumed.moment), "%s resumed on %s at inputs that already had results.", app, here)
 	default:
 		return blame(setter, "the offset of %s on %s was behind the results that had been mirrored, so %[1]s processed those inputs "+
-			"again. In a planned switch, have it leave first, and wait for an offset sync before the stop.", app, here)
+			"again. In a planned switch, have it leave first, and wait for an offset sync before the stop. After a crash, reset "+
+			"its offsets to match the results, or accept this with `except several<=N`.", app, here)
 	}
 }
 
 func (b *builder) causeOfNoResult(q *inquiry, app string, x ledger.ProcessFault) cause {
 	here := q.name(x.Cluster)
-	resumed := q.resumption(app, func(e *entry) bool { return e.cluster == x.Cluster })
-	switch {
+	if len(x.ProcessedOn) > 0 {
+		return b.followsFromLoss(x.Output, "%s had committed their results on %s, but %s lacks them where production ends, and %[1]s has "+
+			"not processed those inputs again.", app, q.name(x.ProcessedOn[0]), x.Output)
+	}
+	started := q.lastProcess(app, q.end())
+	switch resumed := q.resumption(app, func(e *entry) bool { return e.cluster == x.Cluster }); {
 	case resumed == nil:
-		return blame(nil, "%s never read this partition on %s, where production ends. Add a `process` step there.", app, here)
+		return blame(nil, "%s never read this partition on %s, where production ends. It needs a `process` step there, at a time when it "+
+			"is up and its topics exist.", app, here)
+	case resumed.code != wire.OK:
+		return blame(started, "%s then stopped on %s with %v. Promote its outputs before it starts.", app, here, resumed.code)
 	case resumed.to <= x.Offset:
-		return blame(nil, "%s had not processed them on %s when the run ended. It had left, crashed, failed or could not commit.", app, here)
+		return blame(nil, "%s had not processed them on %s when the run ended. It had left, crashed or could not commit.", app, here)
+	default:
+		setter, _ := q.offsetSetter(app, resumed)
+		return blame(cmp.Or(setter, started), "%s then resumed on %s above inputs that had no result.", app, here)
 	}
-	setter, isReset := q.offsetSetter(app, resumed)
-	if isReset || len(x.ProcessedOn) == 0 {
-		return blame(cmp.Or(setter, q.lastProcess(app, resumed.moment)), "%s then resumed on %s above inputs that had no result.", app, here)
-	}
-	return b.followsFromLoss(x.Output, "%s had committed their results on %s, and %s lacks them. Its offset on %s is past those inputs, so "+
-		"it never processes them again.", app, q.name(x.ProcessedOn[0]), x.Output, here)
 }
 
 func (b *builder) causeOfNoInput(q *inquiry, app string, x ledger.ProcessFault) cause {

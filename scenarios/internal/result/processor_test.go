@@ -24,7 +24,10 @@ until writable A/output
 process app A/input to output
 `
 
-const expectation = "expect exactly-once app\n"
+const (
+	expectation  = "expect exactly-once app\n"
+	newPartition = "create-partitions input on B partitions=2\nuntil writable B/input-1\nproduce feed B/input-1 2\n"
+)
 
 func counts(r *runner.Result) string {
 	p := r.Table().Processors[0]
@@ -46,8 +49,8 @@ func TestWhatAFailoverDoesToAProcessor(t *testing.T) {
 		{"exactly-once-duplicates", several, "3 inputs have several results", "(`stop input output in ab`): the offset of app on B was behind"},
 		{"stop-under-load", several, "3 inputs have several results", "the offset of app on B was behind"},
 		{"frozen-source", several, "3 inputs have several results", "the offset of app on B was behind"},
-		{"output-lags", gaps, "3 inputs have no result", "app had committed their results on A, and output lacks them"},
-		{"exactly-once-gaps", gaps, "3 inputs have no result", "app had committed their results on A, and output lacks them"},
+		{"output-lags", gaps, "3 inputs have no result", "app had committed their results on A, but output lacks them"},
+		{"exactly-once-gaps", gaps, "3 inputs have no result", "app had committed their results on A, but output lacks them"},
 		{"input-lags", orphans, "3 results have no input", "the inputs that app read are missing from B"},
 	} {
 		t.Run(c.file, func(t *testing.T) {
@@ -148,4 +151,84 @@ produce feed A/input-0 2
 expect no-loss
 live read-back
 `)
+}
+
+// switchedTo returns a planned switch in which the steps replace the start of the processor on B.
+func switchedTo(t *testing.T, steps string, edits ...string) string {
+	t.Helper()
+	edits = append(edits, "process app B/input to output\n", steps)
+	return strings.NewReplacer(edits...).Replace(read(t, "applications/closed-and-synced.scn"))
+}
+
+func TestResultsMustBeWhereTheProcessorEnds(t *testing.T) {
+	const resume = "process app B/input to output\n"
+	onlyInput := []string{"stop input output", "stop input", "until writable B/output\n", ""}
+	for name, c := range map[string]struct{ text, failure, cause string }{
+		"the output is deleted": {switchedTo(t, resume+"wait 1s\ndelete-topics output on B\n"), "8 inputs have no result", "output lacks them"},
+		"the output is another topic": {
+			switchedTo(t, resume, append(onlyInput, "start input output", "start input", "until same-log A/output B/output\n", "",
+				"client feed", "topic output on B partitions=1 replicas=1\nclient feed")...),
+			"8 inputs have no result", "output lacks them",
+		},
+		"the output is read-only": {
+			switchedTo(t, resume+"produce feed B/input-0 2\n", onlyInput...), "2 inputs have no result", "stopped on B with READ_ONLY_TOPIC",
+		},
+		"a new partition is skipped": {
+			switchedTo(t, newPartition+"reset-offset app B/input-1 to=3\n"+resume),
+			"2 inputs have no result", "resumed on B above inputs",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			r := run(t, c.text)
+			wantIn(t, r.Table(), c.cause)
+			if !strings.Contains(fmt.Sprint(r.Failures), c.failure) {
+				t.Errorf("failures %v, want %q", r.Failures, c.failure)
+			}
+		})
+	}
+}
+
+func TestSkippedInputsThatAreDeletedCannotBeJudged(t *testing.T) {
+	const more, remove = "produce feed B/input-0 2\n", "delete-records B/input-0\n"
+	for _, steps := range []string{
+		more + remove,
+		more + "reset-offset app B/input-0 to=11\nprocess app B/input to output\nwait 1s\n" + remove,
+		newPartition + "delete-records B/input-1\n",
+	} {
+		if got := warnings(passing(t, switchedTo(t, steps))); !strings.Contains(got, "cannot judge up to") {
+			t.Errorf("%q: warnings %s", steps, got)
+		}
+	}
+}
+
+func TestAnAllowanceOfExactlyOnceCoversOnlyItsOwnFault(t *testing.T) {
+	for _, c := range []struct {
+		file, allowance string
+		holds           bool
+	}{
+		{"frozen-source", "several<=3", true},
+		{"frozen-source", "several<=2", false},
+		{"frozen-source", "no-result<=3 no-input<=3", false},
+		{"output-lags", "no-result<=3", true},
+		{"output-lags", "several<=3 no-input<=3", false},
+		{"input-lags", "no-input<=3", true},
+		{"input-lags", "no-result<=3 several<=3", false},
+	} {
+		text := strings.Replace(read(t, "applications/"+c.file+".scn"), expectation, "expect exactly-once app except "+c.allowance+"\n", 1)
+		if r := run(t, text); r.Violated() == c.holds || r.Table().Lossless() {
+			t.Errorf("%s with %s: failures %v", c.file, c.allowance, r.Failures)
+		}
+	}
+}
+
+func TestASecondProcessorOfTheSameWorkGetsAWarningExceptInADrill(t *testing.T) {
+	const second, warning = "process other B/input to output\nwait 1s\n", "does not count the results that other writes"
+	declared := []string{"client feed", "client other processor on B\nclient feed"}
+	if got := warnings(passing(t, switchedTo(t, second, declared...))); !strings.Contains(got, warning) {
+		t.Errorf("no %q in %s", warning, got)
+	}
+	drill := second + "leave other\nstart input output in ab\nuntil same-log A/output B/output\nexpect no-loss except discarded B/output<=8\n"
+	if r := passing(t, switchedTo(t, drill, declared...)); strings.Contains(warnings(r), "other") {
+		t.Errorf("warnings: %s", warnings(r))
+	}
 }

@@ -6,6 +6,7 @@ import (
 	"mirrorsim/checkers"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner/internal/env"
 	"mirrorsim/scenarios/runner/internal/loss"
 )
 
@@ -16,28 +17,54 @@ func (r *Review) checkProcessors() {
 		return
 	}
 	all := r.Layout().Scenario.Expect
-	for _, report := range r.Ledger().ProcessorReports() {
+	reports := slices.DeleteFunc(r.Ledger().ProcessorReports(), func(x ledger.ProcessorReport) bool { return x.Rehearsal })
+	for _, report := range reports {
 		app := r.Ledger().Name(report.Client)
-		wrong := report.Summary()
-		own := slices.IndexFunc(all, func(e format.Expect) bool { return e.Do == format.ExactlyOnce{Client: app} })
-		other := slices.IndexFunc(all, loss.IsCheckedAtEnd)
-		switch {
-		case own >= 0 && wrong == "":
+		own := slices.IndexFunc(all, func(e format.Expect) bool {
+			x, ok := e.Do.(format.ExactlyOnce)
+			return ok && x.Client == app
+		})
+		switch other := slices.IndexFunc(all, loss.IsCheckedAtEnd); {
+		case own >= 0:
 			r.checkExactlyOnce(&all[own], &report)
-		case own < 0 && other >= 0 && report.Faults() > 0:
-			r.warn(CannotFail, all[other].Line, all[other].String(), "does not check the results of "+app+": "+wrong,
-				"add `expect exactly-once "+app+"`")
+			r.checkSharedWork(&all[own], app, reports)
+		case other >= 0 && report.Faults() > 0:
+			r.warn(CannotFail, all[other].Line, all[other].String(), "does not check the results of "+app+": "+report.Summary(),
+				"add `expect exactly-once "+app+"`, with allowances if you accept that")
 		}
 	}
 }
 
 func (r *Review) checkExactlyOnce(e *format.Expect, report *ledger.ProcessorReport) {
+	allowed, _ := e.Do.(format.ExactlyOnce)
 	switch {
 	case report.Undecided > 0:
 		problem := "cannot judge up to " + checkers.Several(report.Undecided, "input", "inputs") +
-			", which were deleted or are still being committed"
+			", because records were deleted or are still being committed"
 		r.warn(CannotFail, e.Line, e.String(), problem, "keep the records for longer, or let the processor finish")
-	case report.Inputs == 0:
+	case report.Inputs == 0 && report.Faults() == 0:
 		r.warn(CannotFail, e.Line, e.String(), "checks nothing: the processor has no input", "produce to its input topic")
+	case allowed.NoResult > 0 && allowed.NoResult >= report.Inputs:
+		r.warn(CannotFail, e.Line, e.String(), "allows every input to have no result", "lower the allowance, or produce more records")
 	}
+}
+
+// checkSharedWork warns if another processor writes results of the same input to the same topic. Each is judged alone.
+func (r *Review) checkSharedWork(e *format.Expect, app string, reports []ledger.ProcessorReport) {
+	for _, report := range reports {
+		other := r.Ledger().Name(report.Client)
+		shares := func(mine *format.Process) bool {
+			return mine.Client == app && env.HasStep(r, func(a *format.Process) bool { return a.Client == other && overlap(mine, a) })
+		}
+		if other != app && env.HasStep(r, shares) {
+			r.warn(CannotFail, e.Line, e.String(), "does not count the results that "+other+" writes for the same inputs to the same topic",
+				"use one processor on every cluster, or give each its own outputs")
+		}
+	}
+}
+
+func overlap(a, b *format.Process) bool {
+	whole := a.From.Partition == format.AllPartitions || b.From.Partition == format.AllPartitions
+	sameInput := a.From.Topic == b.From.Topic && (whole || a.From.Partition == b.From.Partition)
+	return sameInput && slices.ContainsFunc(a.To, func(output string) bool { return slices.Contains(b.To, output) })
 }
