@@ -101,7 +101,8 @@ func (g *groupConsumer) coordinatorFailed(m *member, body wire.Body, code wire.C
 		m.todo = m.todo[1:]
 		g.failOp(m, code)
 	default:
-		if _, finding := body.(*wire.FindCoordinatorResponse); !finding && code != wire.CoordinatorLoadInProgress && code != wire.UnstableOffsetCommit {
+		_, finding := body.(*wire.FindCoordinatorResponse)
+		if !finding && code != wire.CoordinatorLoadInProgress && code != wire.UnstableOffsetCommit {
 			if brokers := g.clusters[m.cluster].Bootstrap; body == nil && brokers[int(m.turn)%len(brokers)] == m.coordinator {
 				g.bootstrap(m.cluster, &m.turn) // Java's client does not ask the broker whose connection it has just given up
 			}

@@ -57,7 +57,8 @@ func fencedByStop(req *wire.LowerOffsetsRequest, env *replica.Env) bool {
 // rejoin in any case, because its position may be too high. A stop without a truncation disturbs only a group that it lowers.
 //
 // inTransaction is the highest offset that an open transaction has stored, or -1. If it is too high, a later record supersedes it.
-func (g *group) lowered(list []record.GroupRecord, req *wire.LowerOffsetsRequest, inTransaction int64, env *replica.Env) []record.GroupRecord {
+func (g *group) lowered(list []record.GroupRecord, req *wire.LowerOffsetsRequest, inTransaction int64,
+	env *replica.Env) []record.GroupRecord {
 	newest := &g.of(req.Partition).newest
 	x := newest.record
 	fences := env.Config.FencesOffsets()

@@ -144,7 +144,8 @@ func (c *Coordinator) AddOffsets(from id.Node, req *wire.AddOffsetsToTxnRequest,
 		to.answer(wire.CoordinatorNotAvailable, &entry{}, env)
 		return
 	}
-	c.add(&wire.AddPartitionsToTxnRequest{Client: from, ProducerID: req.ProducerID, ProducerEpoch: req.ProducerEpoch, Partition: p}, to, r, env)
+	add := &wire.AddPartitionsToTxnRequest{Client: from, ProducerID: req.ProducerID, ProducerEpoch: req.ProducerEpoch, Partition: p}
+	c.add(add, to, r, env)
 }
 
 func (c *Coordinator) add(req *wire.AddPartitionsToTxnRequest, to reply, r *replica.Replica, env *replica.Env) {

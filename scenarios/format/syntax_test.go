@@ -64,7 +64,8 @@ func TestMalformedFiles(t *testing.T) {
 
 func TestMalformedClientsAndMirrors(t *testing.T) {
 	table := []struct{ name, text, want string }{
-		{"client kind", "scenario a\ncluster A brokers=2\nclient p writer on A", `x.scn:3: "writer": unknown kind of client; accepted: producer, transactional, consumer, group, processor`},
+		{"client kind", "scenario a\ncluster A brokers=2\nclient p writer on A",
+			`x.scn:3: "writer": unknown kind of client; accepted: producer, transactional, consumer, group, processor`},
 		{"client option", "scenario a\ncluster A brokers=2\nclient p producer on A plane",
 			`x.scn:3: "plane": unknown option for a producer; accepted: idempotent, plain`},
 		{"topic called on", "scenario a\ncluster A brokers=2\ntopic on on A",

@@ -153,10 +153,10 @@ live read-back
 `)
 }
 
-// switchedTo returns a planned switch in which the steps replace the start of the processor on B.
+// switchedTo returns a planned switch under hardened, in which the steps replace the start of the processor on B.
 func switchedTo(t *testing.T, steps string, edits ...string) string {
 	t.Helper()
-	edits = append(edits, "process app B/input to output\n", steps)
+	edits = append(edits, "protocol aligned", "protocol hardened", "process app B/input to output\n", steps)
 	return strings.NewReplacer(edits...).Replace(read(t, "applications/closed-and-synced.scn"))
 }
 
