@@ -1,0 +1,56 @@
+schema: mirrorsim.evidence/1
+scenario: seed-730123
+kafka: 4.2.0-SNAPSHOT c941059667
+runs:
+  - count: 1
+    steps:
+      - do: produce txA A/t-0 1
+        A/t-0 isr: "2"
+        A/t-0 log: 0:k11@0
+        A/t-0 offsets: start=0 lso=0 hw=1
+      - do: start t in toB
+        B/t-0 isr: "2"
+        B/t-0 log: 0:k11@0
+        B/t-0 offsets: start=0 lso=0 hw=1
+        B/t-0 state: MIRRORING
+      - do: produce pA A/t-0 4 batch=2
+        A/t-0 log: 0:k11@0 1-4:k9@0
+        A/t-0 offsets: start=0 lso=0 hw=5
+        B/t-0 log: 0:k11@0 1-4:k9@0
+        B/t-0 offsets: start=0 lso=0 hw=5
+      - do: start t in toB
+        result: INVALID_CLUSTER_MIRROR_STATE
+      - do: stop t in toB
+        B/t-0 lme: '@0'
+        B/t-0 log: 0:k11@0 1-4:k9@0 5:abort@11 6:reset@11
+        B/t-0 offsets: start=0 lso=7 hw=7
+        B/t-0 state: STOPPED
+      - do: consume g B/t-0
+        B/t-0 group g: "7"
+        g reads: "5"
+      - do: leave g on B
+      - do: produce pA A/t-0 1
+        A/t-0 log: 0:k11@0 1-5:k9@0
+        A/t-0 offsets: start=0 lso=0 hw=6
+      - do: start t in toA
+        A/t-0 group g: "7"
+        A/t-0 log: 0:k11@0 1-4:k9@0 5:abort@11 6:reset@11
+        A/t-0 offsets: start=0 lso=7 hw=7
+        A/t-0 state: MIRRORING
+      - do: elect B/t-0
+      - do: start t in toA
+        result: INVALID_CLUSTER_MIRROR_STATE
+      - do: stop t in toA
+        A/t-0 lme: '@11'
+        A/t-0 log: 0:k11@0 1-4:k9@0 5:abort@11 6:reset@11 7:reset@22
+        A/t-0 offsets: start=0 lso=8 hw=8
+        A/t-0 state: STOPPED
+      - do: reset-offset g A/t-0 to=1
+        A/t-0 group g: "1"
+      - do: produce pB B/t-0 4 batch=2
+        B/t-0 log: 0:k11@0 1-4:k9@0 5:abort@11 6:reset@11 7-10:k10@12
+        B/t-0 offsets: start=0 lso=11 hw=11
+      - do: abort txA on A
+        A/t-0 log: 0:k11@0 1-4:k9@0 5:abort@11 6:reset@11 7:reset@22 8:abort@22
+        A/t-0 offsets: start=0 lso=9 hw=9
+      - do: wait 5s
