@@ -241,6 +241,15 @@ func (v *processorLogs) Compacted(p id.Partition, k account.Key) bool {
 	return w != nil && w.Compacted
 }
 
+func (v *processorLogs) Deleted(p id.Partition, k account.Key) bool {
+	a := v.auditOf(p)
+	if a == nil {
+		return false
+	}
+	w := a.pt.book.Find(k)
+	return w == nil || w.RemovedBy.Has(v.Cluster(p))
+}
+
 func (v *processorLogs) Removed(p id.Partition, k account.Key) bool {
 	a, c := v.auditOf(p), v.Cluster(p)
 	if a == nil {

@@ -25,6 +25,8 @@ type Logs interface {
 	Removed(p id.Partition, k account.Key) bool
 	// Compacted reports whether some cleaner has removed a record of p. Replicas are cleaned separately, so Read may still yield it.
 	Compacted(p id.Partition, k account.Key) bool
+	// Deleted reports whether the cluster of p has ever deleted a record on purpose. An election can bring it back.
+	Deleted(p id.Partition, k account.Key) bool
 	// Partitions returns the partitions of a topic.
 	Partitions(t id.Topic) []id.Partition
 	// Name returns the name of a topic.
@@ -64,7 +66,7 @@ func (t *Tally) add(u Tally) {
 func (a *App) Judge(logs Logs) (total Tally) {
 	inProduction, local := newJudge(logs, a.batches), map[id.Cluster]*judge{}
 	for _, in := range a.allInputs(logs) {
-		owed := func(offset int64, _ bool) bool { return offset >= in.from }
+		owed := func(k account.Key, _ bool) bool { return k.Offset >= in.from }
 		tally := inProduction.judgeInputs(in.partition, in.outputs, owed)
 		if c := in.cluster; c == logs.Cluster(in.partition) {
 			if local[c] == nil {
@@ -188,7 +190,7 @@ func (j *judge) count(b *resultBatch, result account.Key) (certain, possible int
 }
 
 // judgeInputs returns the verdict on the inputs of p. owed says whether an input must have its results by now.
-func (j *judge) judgeInputs(p id.Partition, outputs []string, owed func(offset int64, inLog bool) bool) (t Tally) {
+func (j *judge) judgeInputs(p id.Partition, outputs []string, owed func(k account.Key, inLog bool) bool) (t Tally) {
 	inLog := map[account.Key]bool{}
 	for k, stable := range j.logs.Read(p) {
 		if inLog[k] = true; stable {
@@ -203,7 +205,7 @@ func (j *judge) judgeInputs(p id.Partition, outputs []string, owed func(offset i
 		fault := Fault{Partition: p, Offset: k.Offset, ProcessedOn: r.processedOn}
 		if inLog[k] || j.logs.Removed(p, k) {
 			superseded := r.processedOn == 0 && j.logs.Compacted(p, k) // the application may have been served the log without it
-			t.addInput(fault, r, outputs, !superseded && owed(k.Offset, inLog[k]))
+			t.addInput(fault, r, outputs, !superseded && owed(k, inLog[k]))
 			continue
 		}
 		for _, fault.Output = range outputs {
