@@ -65,6 +65,7 @@ func TestClassifyAcceptsTheVariantsOfLimits(t *testing.T) {
 		"unrelated": bothCompacted,
 		"chain":     "chain-follows-a-deposed-truncation",
 		"consumer":  "consumer-reads-a-deposed-leader",
+		"follower":  "divergence-below-the-log-start",
 		"migration": "migration-sync-overtaken",
 		"replica":   "replica-misses-an-expired-marker",
 		"source":    "migration-source-without-a-leader",

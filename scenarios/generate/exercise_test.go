@@ -38,6 +38,9 @@ func TestSwarmExercisesEveryProperty(t *testing.T) {
 		if p.Liveness || slices.Contains(aboutMetadata, p.ID) {
 			want = 10
 		}
+		if p.ID == property.ExactlyOnce.String() { // only a share of the seeds has a processor
+			want = 5
+		}
 		t.Logf("%s: %d%%", p.ID, got)
 		if got < want {
 			t.Errorf("%s is exercised in %d%% of the runs, want at least %d%%", p.ID, got, want)

@@ -41,12 +41,15 @@ type layout struct {
 	items     int // entries of each list
 	logs      int // lines of each group of logs
 	paragraph int // lines of each message
+	results   int // entries of each list of the result table; 0 for all
 }
 
 var (
 	// layouts are tried in order until the text fits.
-	layouts       = []layout{{14, 3, 9, 6}, {12, 2, 6, 4}, {12, 1, 6, 4}, {9, 1, 6, 3}, {6, 1, 4, 3}, {4, 1, 3, 2}}
-	verboseLayout = layout{30, math.MaxInt, math.MaxInt, math.MaxInt}
+	layouts = []layout{
+		{14, 3, 9, 6, 3}, {12, 2, 6, 4, 2}, {12, 1, 6, 4, 2}, {9, 1, 6, 3, 2}, {6, 1, 4, 3, 2}, {4, 1, 3, 2, 2}, {4, 1, 3, 2, 1},
+	}
+	verboseLayout = layout{30, math.MaxInt, math.MaxInt, math.MaxInt, 0}
 )
 
 // screen is a summary being laid out.
@@ -108,11 +111,7 @@ func (s *screen) write() {
 
 // writeResult adds the result table. It gives the all-clear only if no property is violated either.
 func (s *screen) writeResult() {
-	limit := max(s.items, 2)
-	if s.verbose {
-		limit = 0
-	}
-	s.lines = append(s.lines, s.table.Lines(limit)...)
+	s.lines = append(s.lines, s.table.Lines(s.results)...)
 	if s.table.Lossless() && len(s.violations) == 0 && !s.mayHaveLost {
 		s.say(result.AllClear)
 	}

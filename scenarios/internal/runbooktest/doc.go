@@ -23,6 +23,5 @@
 //
 // A failure prints the minimized runbook, which "mirrorsim run" accepts unchanged.
 //
-// Under hardened, 5,000 of 5,000 runbooks get the correct verdict. Under aligned, none of 2,000 reports no loss when its consumers'
-// reads show one. About 6% of those 2,000 fail because they do not finish.
+// Under hardened, 5,000 of 5,000 runbooks get the correct verdict.
 package runbooktest
