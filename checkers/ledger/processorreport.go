@@ -100,8 +100,8 @@ type ProcessorStay struct {
 	Partitions []id.Partition // the input and its outputs
 }
 
-// ProcessorStays judges the stays that the last IntentChanged, TopicRemoved or OffsetStored has ended. With inProgress, it judges the
-// other ones. A stay is left out if one of its topics has been deleted.
+// ProcessorStays judges the stays that the last IntentChanged, TopicRemoved, OffsetStored or ConsumerMoved has ended. With inProgress,
+// it judges the other ones. A stay is left out if one of its topics has been deleted.
 func (l *Ledger) ProcessorStays(inProgress bool) (stays []ProcessorStay) {
 	for i := range l.apps {
 		app := &l.apps[i]

@@ -23,14 +23,17 @@ func (l *Ledger) foldProcessors(e *event.Event) {
 		if l.app(e.Node) == nil {
 			l.apps = append(l.apps, processing.App{Client: e.Node})
 		}
-	case event.IntentChanged, event.TopicRemoved, event.OffsetStored:
+	case event.FetchAnswered:
+		if fetch := typed.AsFetchAnswered(e); fetch.Code == wire.OffsetOutOfRange && l.app(fetch.To) != nil {
+			l.app(fetch.To).OutOfRange(l.Cluster(e.Node), fetch.Partition)
+		}
+	case event.IntentChanged, event.TopicRemoved, event.OffsetStored, event.ConsumerMoved:
 		for i := range l.apps {
 			app := &l.apps[i]
 			app.EndStays(func(s processing.Stay) bool {
-				return !l.isLocal(app, s.Cluster, s.Partition) || l.overwrites(e, app, s)
+				return s.Overtaken || !l.isLocal(app, s.Cluster, s.Partition) || l.overwrites(e, app, s)
 			})
 		}
-		return
 	}
 	if app := l.app(e.Node); app != nil && l.inTopology(e) {
 		l.foldProcessor(app, e)

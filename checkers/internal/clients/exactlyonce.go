@@ -17,7 +17,7 @@ type exactlyOnceChecker struct{ check.Defaults }
 func (exactlyOnceChecker) Properties() []property.ID { return []property.ID{property.ExactlyOnce} }
 
 func (exactlyOnceChecker) Kinds() []event.Kind {
-	return []event.Kind{event.IntentChanged, event.TopicRemoved, event.OffsetStored}
+	return []event.Kind{event.IntentChanged, event.TopicRemoved, event.OffsetStored, event.ConsumerMoved}
 }
 
 func (c exactlyOnceChecker) Clone() check.Checker { return c }

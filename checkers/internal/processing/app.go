@@ -239,7 +239,7 @@ func (a *App) AppendState(dst []byte) []byte {
 		add(int64(b.output.Word()), b.base, int64(b.commit), int64(b.outcome))
 	}
 	for _, s := range a.stays {
-		add(int64(s.Cluster), int64(s.Partition.Word()), int64(id.Bit(s.Over)), s.from, s.to, int64(s.firstBatch))
+		add(int64(s.Cluster), int64(s.Partition.Word()), int64(id.Bit(s.Over)), int64(id.Bit(s.Overtaken)), s.from, s.to, int64(s.firstBatch))
 	}
 	return dst
 }

@@ -8,11 +8,13 @@ import (
 )
 
 // Stay is a period in which the application processes one partition on one cluster, and nothing from outside interferes: no mirror
-// writes its topics there, and nobody else changes its committed offset. It begins when the application fetches that offset.
+// writes its topics there, nobody else changes its committed offset, and its position stays in the log. It begins when the application
+// fetches that offset.
 type Stay struct {
 	Cluster   id.Cluster
 	Partition id.Partition
 	Over      bool // it has just ended
+	Overtaken bool // a fetch was out of range, so the reset policy decides the next position
 
 	from, to   int64 // the offset at which it began, and the highest whose commit has been acknowledged
 	firstBatch int   // the index of its first batch of results
@@ -36,6 +38,13 @@ func (a *App) BeginStay(c id.Cluster, p id.Partition, offset int64) {
 func (a *App) OffsetCommitted(c id.Cluster, p id.Partition, offset int64) {
 	if s := a.stay(c, p); s != nil {
 		s.to = max(s.to, offset)
+	}
+}
+
+// OutOfRange records that cluster c has answered a fetch of p with OFFSET_OUT_OF_RANGE.
+func (a *App) OutOfRange(c id.Cluster, p id.Partition) {
+	if s := a.stay(c, p); s != nil {
+		s.Overtaken = true
 	}
 }
 
