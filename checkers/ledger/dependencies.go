@@ -51,10 +51,18 @@ func (l *Ledger) damageOn(c id.Cluster, until uint64, pt *Part, d depend.Selecto
 		why = cmp.Or(why, committed.FaultBetween(stored, 0, until, func(b *record.Batch) bool {
 			return slices.ContainsFunc(b.States, d.HasState) ||
 				slices.ContainsFunc(b.Groups, d.HasGroupRecord) ||
+				decidesGroupRecord(d, b, stored) ||
 				slices.ContainsFunc(b.Transactions, hasTransaction)
 		}))
 	}
 	return why
+}
+
+// decidesGroupRecord reports whether b is a marker of a producer that has written a group record of d in a transaction.
+func decidesGroupRecord(d depend.Selector, b *record.Batch, stored *committed.History) bool {
+	return !b.IsData() && slices.ContainsFunc(stored.Below(b.Base), func(x committed.Batch) bool {
+		return x.Transactional && x.ProducerID == b.ProducerID && slices.ContainsFunc(x.Groups, d.HasGroupRecord)
+	})
 }
 
 // dependsOnTransaction reports whether d includes the record t of __transaction_state on cluster c. stored is the history of its
