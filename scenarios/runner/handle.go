@@ -1,6 +1,8 @@
 package runner
 
 import (
+	"strings"
+
 	"mirrorsim/checkers"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/faults"
@@ -88,7 +90,8 @@ func (h handle) Suite() *checkers.Suite { return h.r.Suite() }
 func (h handle) DeclaredTopic(c id.Cluster, name string) id.Topic { return h.r.topic[topicOn{c, name}] }
 
 func (h handle) Generated() bool {
-	_, _, seeded := origin(h.r.Scenario)
+	name, _, _ := strings.Cut(h.r.Scenario.Name, "-shrunk")
+	_, _, seeded := origin(&format.Scenario{Name: name})
 	return seeded
 }
 

@@ -15,7 +15,7 @@ type Run interface {
 	Calls() *calls.Tracker
 	// DeclaredTopic returns the id that the topic statements give to a name on a cluster, or 0.
 	DeclaredTopic(c id.Cluster, name string) id.Topic
-	// Generated reports whether the scenario is that of a seed.
+	// Generated reports whether the scenario is that of a seed, or was minimized from one.
 	Generated() bool
 	// Lean reports whether the run leaves out the outside view.
 	Lean() bool
