@@ -147,11 +147,14 @@ func (r *Replica) LeaderEpoch() int32 {
 }
 
 // SetTopic tells the replica what its topic's metadata say.
+//
+// As in Kafka, a new min.insync.replicas applies only after the registration that has arrived with it. A deposed leader would
+// otherwise commit records on the strength of its old ISR.
 func (r *Replica) SetTopic(t *metadata.Topic, env *Env) {
 	altered := r.minISR != int(t.MinISR)
 	r.minISR, r.createdAt = int(t.MinISR), t.CreatedAt
 	r.followsSource, r.mirrored = t.FollowsSource(), t.Desired != record.WantNone
-	if altered && r.Role == Leader {
+	if altered && r.Role == Leader && r.Reg.PartitionEpoch >= env.Image.Partition(r.id).PartitionEpoch {
 		r.Progress = true // log alignment may be waiting for min.insync.replicas
 		r.raiseHighWatermark(env)
 	}
