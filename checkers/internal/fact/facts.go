@@ -148,11 +148,11 @@ type OffsetStored struct {
 	Deposed    bool       // the coordinator is outside its ISR, so the offset cannot be committed
 }
 
-// OffsetBounded says that a leader has told the offset sync its log start offset and high watermark.
+// OffsetBounded says that a leader has bounded a synced offset by its log, which had these offsets.
 type OffsetBounded struct {
 	Head
-	Start, HighWatermark int64
-	LeaderEpoch          int32
+	Start, LastStable, HighWatermark int64
+	LeaderEpoch                      int32
 }
 
 // Resumed says that a group has continued from a committed offset, or committed one that skips records.

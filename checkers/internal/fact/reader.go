@@ -184,6 +184,7 @@ func (r *Reader) readReplica(h Head, e *event.Event, deliver func(Fact)) {
 			deliver(&OffsetBounded{
 				Head:          h,
 				Start:         report.LogStart,
+				LastStable:    h.Part.Replicas[e.Node].LastStable(),
 				HighWatermark: h.Part.Replicas[e.Node].HighWatermark,
 				LeaderEpoch:   report.LeaderEpoch,
 			})

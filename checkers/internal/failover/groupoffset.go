@@ -29,8 +29,13 @@ type groupOffset struct {
 
 // clamp is a range to which a leader has clamped synced offsets.
 type clamp struct {
-	start, highWatermark int64
-	index                uint64 // of the last time
+	start, lastStable, highWatermark int64
+	index                            uint64 // of the last time
+}
+
+// yields reports whether clamping the source's offset can give result. Revisions differ in the upper bound.
+func (c clamp) yields(offset, result int64) bool {
+	return result == max(c.start, min(offset, c.highWatermark)) || result == max(c.start, min(offset, c.lastStable))
 }
 
 // groupCommit is a commit made since STOPPED, or a mirror's commit that a truncation has overtaken.
@@ -44,10 +49,10 @@ type groupCommit struct {
 func (x *groupOffset) observe(f fact.Fact, r *check.Reporter) {
 	switch f := f.(type) {
 	case *fact.OffsetBounded:
-		if last := x.lastClamp(); last.start == f.Start && last.highWatermark == f.HighWatermark {
+		if last := x.lastClamp(); last.start == f.Start && last.lastStable == f.LastStable && last.highWatermark == f.HighWatermark {
 			x.clamps = x.clamps[:len(x.clamps)-1]
 		}
-		x.clamps, x.leaderEpoch = append(x.clamps, clamp{f.Start, f.HighWatermark, f.Index}), f.LeaderEpoch
+		x.clamps, x.leaderEpoch = append(x.clamps, clamp{f.Start, f.LastStable, f.HighWatermark, f.Index}), f.LeaderEpoch
 	case *fact.Started:
 		x.commits = slices.DeleteFunc(x.commits, func(c groupCommit) bool { return c.lowerTo < 0 })
 	case *fact.OffsetStored:
@@ -162,7 +167,7 @@ func (x *groupOffset) wasInLog(f *fact.OffsetStored, log *ledger.Shadow, raised 
 		if c.index < since {
 			break
 		}
-		if original.Had(since, c.index, func(offset int64) bool { return max(c.start, min(offset, c.highWatermark)) == f.Offset }) {
+		if original.Had(since, c.index, func(offset int64) bool { return c.yields(offset, f.Offset) }) {
 			return true
 		}
 	}
@@ -208,7 +213,7 @@ func (x *groupOffset) appendState(dst []byte) []byte {
 		dst = check.AppendInts(dst, int64(c.group), c.offset, c.lowerTo)
 	}
 	for _, c := range x.clamps {
-		dst = check.AppendInts(dst, c.start, c.highWatermark)
+		dst = check.AppendInts(dst, c.start, c.lastStable, c.highWatermark)
 	}
 	return check.AppendInts(dst, int64(len(x.commits)), int64(len(x.clamps)), int64(x.leaderEpoch))
 }
