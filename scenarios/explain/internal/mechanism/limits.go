@@ -103,6 +103,20 @@ var limits = []Limit{
 		properties: []string{"cross-check", "no-open-transaction"},
 		evidence:   either((*scene).acknowledgesUntruncatedWrite, all(says("is still open"), (*scene).keepsDeletedTransaction)),
 	},
+	{
+		Name:       "migration-follower-starts-above-a-record",
+		Title:      "After an unclean election in an unmodified cluster, a follower with an empty log skips new records",
+		Harm:       "loss",
+		properties: []string{"electable-complete"},
+		evidence:   (*scene).resumesAboveNamedOffset,
+	},
+	{
+		Name:       "refused-isr-change-arrives-late",
+		Title:      "A late copy of a refused AlterPartition request adds a lagging replica to the ISR",
+		Harm:       "loss",
+		properties: []string{"durability", "electable-complete"},
+		evidence:   (*scene).joinsByRefusedRequest,
+	},
 }
 
 // Limits returns the known limits of hardened.

@@ -59,7 +59,8 @@ type recorder struct {
 
 func (rec *recorder) delivered(at id.Duration, from, to id.Node, body wire.Body) {
 	switch body.(type) {
-	case *wire.DescribeConfigsResponse, *wire.DescribeAclsResponse, *wire.IncrementalAlterConfigsRequest:
+	case *wire.DescribeConfigsResponse, *wire.DescribeAclsResponse, *wire.IncrementalAlterConfigsRequest,
+		*wire.AlterPartitionRequest, *wire.AlterPartitionResponse:
 		if !rec.complete {
 			rec.deliveries = append(rec.deliveries, delivery{at, from, to, body})
 		}

@@ -25,7 +25,7 @@ type scene struct {
 	partition id.Partition     // of the violation; topic 0 if it concerns none
 	here      events           // on(cluster)
 
-	deliveries []delivery // of the metadata syncs, up to the violation
+	deliveries []delivery // of the metadata syncs and of AlterPartition, up to the violation
 
 	// Many findings ask for these, so each is computed once.
 	byCluster map[id.Cluster]events
