@@ -5,6 +5,9 @@ import (
 	"strings"
 	"testing"
 
+	"mirrorsim/faults"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/inject"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -122,7 +125,9 @@ func TestAProcessorThatIsNotCheckedGetsAWarning(t *testing.T) {
 	const start = "process app A/input to output\n"
 	unchecked := strings.Replace(read(t, "applications/exactly-once-duplicates.scn"), expectation, "wait 5s\nexpect no-loss\n", 1)
 	deleted := start + "produce feed A/input-0 1\nuntil read app=1\nleave app\nproduce feed A/input-0 2\ndelete-records A/input-0 before=3\n"
+	allowsAll := start + "produce feed A/input-0 2\nexpect exactly-once app except no-result<=2\n"
 	for want, text := range map[string]string{
+		"allows every input to have no result":                             oneCluster + allowsAll,
 		"does not check the results of app: 3 inputs have several results": unchecked,
 		"the processor has no input":                                       oneCluster + start + expectation,
 		"cannot judge up to 2 inputs":                                      oneCluster + deleted + start + expectation,
@@ -230,5 +235,49 @@ func TestASecondProcessorOfTheSameWorkGetsAWarningExceptInADrill(t *testing.T) {
 	drill := second + "leave other\nstart input output in ab\nuntil same-log A/output B/output\nexpect no-loss except discarded B/output<=8\n"
 	if r := passing(t, switchedTo(t, drill, declared...)); strings.Contains(warnings(r), "other") {
 		t.Errorf("warnings: %s", warnings(r))
+	}
+}
+
+func TestOnlyTheRunbookIsBlamedForAnOldMember(t *testing.T) {
+	const steps = `scenario dead-source
+protocol hardened
+cluster A brokers=3
+cluster B brokers=3
+topic input on A partitions=3 replicas=3
+topic output on A partitions=1 replicas=3
+client feed producer on A
+client app processor on A
+mirror ab from A to B
+start * in ab
+process app A/input to output
+produce feed A/input-0 4
+wait 2m
+fault crash A
+wait 1m
+stop * in ab
+until writable B/*
+process app B/input to output
+wait 1s
+`
+	const rejoined = "the old member of app rejoined on A"
+	if got := warnings(passing(t, steps+"fault heal A\nwait 1m\n"+expectation)); !strings.Contains(got, rejoined) {
+		t.Errorf("the runbook restarts the source: warnings %s", got)
+	}
+	s, err := format.Parse("test.scn", []byte(steps+expectation))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for seed := range uint64(4) {
+		faulty, err := inject.Faults(s, seed, faults.Light)
+		if err != nil {
+			t.Fatal(err)
+		}
+		r, err := runner.Run(faulty, runner.Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := warnings(r); strings.Contains(got, rejoined) {
+			t.Errorf("seed %d restarts the source: warnings %s", seed, got)
+		}
 	}
 }

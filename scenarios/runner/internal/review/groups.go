@@ -117,8 +117,12 @@ func (r *Review) memberMoved(group id.Node, moved typed.ConsumerMoved) {
 }
 
 // noteOldMembers notes the active members of a group that have been replaced, on a cluster that production has left.
+// An injected liveness phase restarts a source that the runbook leaves down, so what happens then is not the runbook's fault.
 func (r *Review) noteOldMembers(group id.Node, read bool, active func(member) bool) {
-	for i := 0; r.anyReplaced && i < len(r.members); i++ {
+	if !r.anyReplaced || r.Injected(r.Current()) {
+		return
+	}
+	for i := range r.members {
 		m := &r.members[i]
 		if m.group != group || !m.replaced || m.read || !active(*m) {
 			continue
