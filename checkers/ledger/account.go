@@ -311,6 +311,8 @@ func (a *audit) transactionFate(c id.Cluster, log *Shadow, entry *Entry) Fate {
 func (a *audit) fateInBook(w *account.Write, c id.Cluster) AccountEntry {
 	stale := a.logs[c].servesOlderValue(w) && !a.holds(w, c) // the deletion did not reach this log, and nor did the record
 	deletion, deleted := a.deletion(w, c)
+	damaged := a.DamageTo(depend.At(c, a.pt.ID).Log(committed.Offsets(w.Offset, w.Offset))) != ""
+	lostAtHome := damaged && w.Cluster == c
 	switch {
 	case deleted && deletion.Unintended:
 		entry := a.entry(w, c, account.ExpiredEarly, "")
@@ -329,9 +331,9 @@ func (a *audit) fateInBook(w *account.Write, c id.Cluster) AccountEntry {
 		return a.entry(w, c, account.TopicDeleted, "")
 	case w.LeaderOnly && w.RemovedBy == 0 && w.TopicDeleted == 0 && !a.holds(w, w.Cluster):
 		return a.entry(w, c, account.Unreplicated, "")
-	case !a.inherited(w, c) || stale && deleted:
+	case !lostAtHome && (!a.inherited(w, c) || stale && deleted):
 		return a.leftBehind(w, c)
-	case a.DamageTo(depend.At(c, a.pt.ID).Log(committed.Offsets(w.Offset, w.Offset))) != "":
+	case damaged:
 		return a.removed(w, c, removal{account.Faulted, c, w.Batch.LeaderEpoch})
 	}
 	return a.removed(w, c, removal{account.Unexplained, c, w.Batch.LeaderEpoch})

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/faults"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
@@ -102,10 +103,11 @@ func (q *inquiry) expiry(w *entry, offset int64, to id.Cluster, what string) cau
 
 // notCopiedAgain explains a record that cluster c had copied, and then truncated.
 func (q *inquiry) notCopiedAgain(c id.Cluster) cause {
+	const heading = "Truncated by a mirror, which was promoted before it had them again"
 	if q.Journal == nil {
-		return cause{}
+		return cause{}.under(heading)
 	}
-	return blame(q.lastPromotion(c), "it promoted %s before the mirror had copied the truncated records again.", q.name(c))
+	return blame(q.lastPromotion(c), "it promoted %s before the mirror had copied the truncated records again.", q.name(c)).under(heading)
 }
 
 func (q *inquiry) deletedTopic(w *entry, from id.Cluster) cause {
@@ -135,7 +137,8 @@ func (q *inquiry) unexplained(x ledger.LostRecord, w *entry) cause {
 // faulted explains a record that a fault removed from the cluster that had written it.
 func (q *inquiry) faulted(x ledger.LostRecord, w *entry) cause {
 	unclean := first(q.steps, w.moment, is(func(a *format.Elect) bool { return a.Unclean && q.isPartition(a.Partition, w.cluster) }))
-	down := first(q.steps, w.moment, is(func(a *format.Fault) bool { return a.Plan.Fault.Kind.Downs() }))
+	takesReplicas := func(a *format.Fault) bool { return a.Plan.Fault.Kind.Downs() || a.Plan.Fault.Kind == faults.DiskError }
+	down := first(q.steps, w.moment, is(takesReplicas))
 	cut := cmp.Or(q.removal(truncated, x.Cluster, x.Offset, w.moment), &entry{moment: q.end()})
 	return blame(cmp.Or(unclean, down, q.faultBefore(cut.moment)), "it left %s with a leader that lacks the records.", q.name(w.cluster))
 }

@@ -10,6 +10,13 @@ import (
 	"mirrorsim/scenarios/format"
 )
 
+// Headings for losses whose category has several causes.
+const (
+	deletedFromCopy  = "Deleted from the copy before its promotion"
+	truncatedByStart = "Truncated when the cluster became a mirror"
+	strayWrite       = "Written to a cluster on which production does not end"
+)
+
 // successor returns the cluster that took over from source, on the way to cluster on.
 func (q *inquiry) successor(source, on id.Cluster) id.Cluster {
 	next := on
@@ -61,13 +68,13 @@ func (q *inquiry) caughtByFault(fault *step, w *entry, to id.Cluster) cause {
 func (q *inquiry) deletedCopy(gone *entry) cause {
 	here, remover := q.name(gone.cluster), q.during(gone.moment)
 	if remover != nil && removes(remover) {
-		return blame(remover, "it removed the records from %s, which was promoted later.", here)
+		return blame(remover, "it removed the records from %s, which was promoted later.", here).under(deletedFromCopy)
 	}
 	config := last(q.steps, gone.moment, is(func(a *format.Config) bool {
 		return a.On == here && q.hasTopic(a.Topics) && (a.Key == "retention.ms" || a.Key == "cleanup.policy")
 	}))
 	return blame(cmp.Or(config, remover), "%s removed its copy of the records during %v, and was promoted later. "+
-		"Give it the retention.ms and the cleanup.policy of production.", here, remover)
+		"Give it the retention.ms and the cleanup.policy of production.", here, remover).under(deletedFromCopy)
 }
 
 // removes reports whether a step removes records itself, instead of waiting while they expire.
@@ -142,14 +149,14 @@ func (q *inquiry) writtenElsewhere(x ledger.LostRecord, w *entry) cause {
 	var c cause
 	switch {
 	case start != nil && (failover == nil || failover.cluster == w.cluster):
-		c = blame(start, truncation, q.name(x.Cluster), source, produce)
+		c = blame(start, truncation, q.name(x.Cluster), source, produce).under(truncatedByStart)
 		c.acceptable = failover != nil
 		return c
 	case failover == nil:
-		c = blame(produce, "it wrote to %s, where production does not end.", here)
+		c = blame(produce, "it wrote to %s, where production does not end.", here).under(strayWrite)
 	case failover.cluster == w.cluster:
 		c = blame(produce, "it wrote to %s, which %v had promoted, but production does not end there and nothing mirrored the records.",
-			here, q.behind(failover))
+			here, q.behind(failover)).under(strayWrite)
 		c.acceptable = true
 	case start == nil:
 		c = blame(produce, "it wrote to %s after %v had moved production away. Move this producer. "+

@@ -19,6 +19,7 @@ type cause struct {
 	step string
 	text string
 
+	heading    string // replaces the label of the category, if that would suggest another cause
 	kind       string // tells apart the causes that one step can be
 	client     string // if set, all steps of this client are one cause
 	inFlight   bool
@@ -26,6 +27,11 @@ type cause struct {
 }
 
 func (c cause) reason() string { return c.kind + "\n" + cmp.Or(c.client, fmt.Sprint(c.line, c.step)) }
+
+func (c cause) under(heading string) cause {
+	c.heading = heading
+	return c
+}
 
 // blame returns a cause. s is nil if no step is to blame.
 func blame(s *step, text string, args ...any) cause {

@@ -128,3 +128,30 @@ func TestATableWithoutAJournalHasCountsOnly(t *testing.T) {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
 }
+
+func TestAHeadingMatchesItsCause(t *testing.T) {
+	for file, want := range map[string]string{
+		"early-stop.scn":                      "Not mirrored before the failover",
+		"forgotten-producer.scn":              "Written to the old source after the failover",
+		"short-retention-on-the-copy.scn":     "Deleted from the copy before its promotion",
+		"failback-in-the-wrong-direction.scn": "Truncated when the cluster became a mirror",
+		"unclean-election.scn":                "Removed by a fault outside the fault model",
+		"unclean-election-undeletes.scn":      "Removed by a fault outside the fault model",
+	} {
+		paragraphs := result.Paragraphs(run(t, read(t, file)).Table())
+		if len(paragraphs) != 1 || !strings.HasPrefix(paragraphs[0].Headline, want+": ") {
+			t.Errorf("%s: got %+v, want the heading %q", file, paragraphs, want)
+		}
+	}
+}
+
+func TestAnAllowanceDoesNotHideAPartitionThatWasNotPromoted(t *testing.T) {
+	text := strings.Replace(read(t, "late-partition.scn"), "expect no-loss", "expect no-loss except lost east/orders<=4", 1)
+	if got := warnings(passing(t, text)); !strings.Contains(got, "west/orders-1 is missing or read-only") {
+		t.Errorf("a partition that the mirror has not found: warnings %s", got)
+	}
+	text = strings.Replace(read(t, "in-flight.scn"), "expect no-loss", "expect no-loss except lost east/orders<=4", 1)
+	if got := passing(t, text).Warnings; len(got) > 0 {
+		t.Errorf("every partition is promoted: warnings %v", got)
+	}
+}

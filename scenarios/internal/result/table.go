@@ -199,7 +199,6 @@ func (b *builder) addLosses(q *inquiry) int {
 			loss.MissingFrom = b.names.Cluster(on)
 		}
 		if category == "lost" && uncopied[at.identity] { // it had been mirrored
-			loss.label = "Truncated by a mirror, which was promoted before it had them again"
 			b.count(loss, q, q.notCopiedAgain(on))
 			return
 		}
@@ -250,7 +249,7 @@ func (b *builder) addGroups(q *inquiry) {
 
 // count adds one record to the loss that has the same category, place and cause.
 func (b *builder) count(x Loss, q *inquiry, c cause) {
-	x.Topic, x.reason, x.label = b.names.Topic(q.report.Partition.Topic), c.reason(), cmp.Or(x.label, x.Category)
+	x.Topic, x.reason, x.label = b.names.Topic(q.report.Partition.Topic), c.reason(), cmp.Or(c.heading, x.label, x.Category)
 	for i := len(b.Losses) - 1; i >= 0 && b.Losses[i].Topic == x.Topic; i-- {
 		if y := &b.Losses[i]; y.sameCause(&x) && y.Cluster == x.Cluster {
 			y.Records, y.Offsets = y.Records+1, append(y.Offsets, x.Offsets...)
