@@ -200,6 +200,8 @@ type verified struct {
 type verifyCaveats struct {
 	Scenario string `json:"scenario"`
 	runner.Caveats
+
+	Result *runner.ResultTable `json:"result,omitempty"` // of a file's run on the default schedule, if that has passed
 }
 
 // verifyFailed is one run of a verification that did not come out as its file says.
@@ -410,6 +412,9 @@ func (rep *verified) verifyScenario(
 		failure, known, err := rep.diagnose(ctx, s, d, x, level)
 		if err == nil || ctx.Err() != nil && failure != nil { // an interruption loses only the names of a failure's findings
 			rep.add(out, &caveats, x, failure, known)
+			if isFile(name) && failure == nil && x.Wrong == "" && x.Seed == nil {
+				caveats.Result = x.Result.Table()
+			}
 			if rep.LeaderTally != nil && known != nil {
 				leaders.Add(x.Result, known, "")
 			}
@@ -417,7 +422,11 @@ func (rep *verified) verifyScenario(
 			return err
 		}
 	}
-	printFailures(out, rep.Problems[len(before.Problems):])
+	if failures := rep.Problems[len(before.Problems):]; len(failures) > 0 {
+		printFailures(out, failures)
+	} else {
+		printResult(out, caveats.Result)
+	}
 	rep.Caveats = append(rep.Caveats, caveats)
 	for _, w := range caveats.Warnings {
 		fmt.Fprintln(out, w.In(name))

@@ -88,10 +88,18 @@ func printFailures(out io.Writer, failures []verifyFailed) {
 		first.print(out, before-len(left))
 		if t := first.Result; t != nil && !explained[t.Causes()] {
 			explained[t.Causes()] = true
-			for _, line := range t.Lines(resultEntries) {
-				fmt.Fprintln(out, "  "+line)
-			}
+			printResult(out, t)
 		}
+	}
+}
+
+// printResult prints a result table, if there is one.
+func printResult(out io.Writer, t *runner.ResultTable) {
+	if t == nil {
+		return
+	}
+	for _, line := range t.Lines(resultEntries) {
+		fmt.Fprintln(out, "  "+line)
 	}
 }
 
