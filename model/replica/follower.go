@@ -25,7 +25,7 @@ func (r *Replica) becomeFollower(env *Env) {
 }
 
 // fetch asks the leader for what follows this log. The divergence check goes by this log's last epoch, also when the
-// leader's name is the same as before (KAFKA-7164). As in Kafka, that is the epoch cache's last entry, which outlives deleted records.
+// leader's name is the same as before (KAFKA-7164).
 func (r *Replica) fetch(env *Env) {
 	t := node.Timer{Kind: TimerFetch, Partition: r.ID()}
 	if r.Role != Follower || r.Reg.Leader == id.None {
@@ -34,12 +34,21 @@ func (r *Replica) fetch(env *Env) {
 	}
 	r.fetches++
 	req := &wire.FetchRequest{Partition: r.ID(), Replica: env.Self, LogStart: r.Log.Start(),
-		CurrentLeaderEpoch: r.Reg.LeaderEpoch, LastFetchedEpoch: r.Log.LatestEpoch(), FetchOffset: r.Log.End(),
+		CurrentLeaderEpoch: r.Reg.LeaderEpoch, LastFetchedEpoch: r.lastEpoch(), FetchOffset: r.Log.End(),
 		MaxWait: env.Settings.FetchMaxWait, CreatedAt: r.createdAt, Cut: r.heardCuts,
 		BrokerEpoch: brokerEpoch(env.Self, env), Tail: r.tail(env), Correlation: r.fetches}
 	r.side.Redirect(req)
 	env.Out.Send(r.Reg.Leader, req)
 	env.Out.Arm(t, env.Settings.FetchDeadline(env.Settings.FetchMaxWait), 0)
+}
+
+// lastEpoch returns the epoch cache's last entry, which outlives deleted records, as Kafka's fetcher does. The empty log of a mirror has
+// none. Its leader may have no epoch either, and would answer every fetch with OFFSET_OUT_OF_RANGE.
+func (r *Replica) lastEpoch() int32 {
+	if r.mirrored && r.Log.Start() == r.Log.End() {
+		return -1
+	}
+	return r.Log.LatestEpoch()
 }
 
 // FetchAgain is the fetch timer: the back-off is over, or the answer was lost.
