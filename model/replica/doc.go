@@ -7,7 +7,7 @@
 // # Differences from Kafka
 //
 //   - A waiting acks=all request times out in the client, not in the broker.
-//   - A follower with an empty log sends no last fetched epoch.
+//   - A follower of a mirrored topic sends no last fetched epoch if its log is empty.
 //   - A follower retries a rejected batch, where Kafka parks the partition until the next leader epoch. It stays behind either way.
 //   - The model backs off in two cases where Kafka retries at once. One is a follower's out-of-range fetch, if the network latency is
 //     zero. The other is a consumer whose offset reset returns the offset that was just refused.
