@@ -77,9 +77,10 @@ func (x *groupOffset) stored(f *fact.OffsetStored, r *check.Reporter) {
 	if !byMirror || f.Deposed {
 		return
 	}
+	// A leader can act on a start after a later stop has been accepted. That run lowers offsets like any other, and may begin in STOPPING.
+	runBegan := max(f.Began, f.Stop.Index)
 	for _, c := range x.commits {
-		// A leader can act on a start after a later stop has been accepted. That run lowers offsets like any other.
-		if restarted := f.By == record.CommitLower && f.Began > c.index; c.group == f.Group && c.lowerTo < 0 && !restarted {
+		if restarted := f.By == record.CommitLower && runBegan > c.index; c.group == f.Group && c.lowerTo < 0 && !restarted {
 			claim := fmt.Sprintf("offset %d was committed after STOPPED", c.offset)
 			class := check.Stored(r, l, f.Place().MirrorStates(), f.Place().Offset(f.Group))
 			class.Violated(property.GroupOffset, f.Violation(c.index, claim, describeCommit(f)+", overwriting it"))
