@@ -36,12 +36,10 @@ func (b *Broker) retain(c *wire.RetentionCommand, env *replica.Env) {
 // compact is a pass of this broker's cleaner over its replica of a partition, leading or following: every replica is cleaned
 // by itself, up to its own last stable offset, so that logs of one history may differ in what is left of it. A mirrored topic
 // is compacted like any other: offsets stay, and what goes is what a newer record of the same history has outdated.
-//
-// As in Kafka, the cleaner starts only once the broker has its metadata.
 func (b *Broker) compact(c *wire.CompactCommand, env *replica.Env) {
-	if r := b.find(c.Partition); r != nil && !r.Failed && b.started {
+	if r := b.find(c.Partition); r != nil && !r.Failed {
 		keep := c.Keep
-		if keep != nil && b.compacts(c.Partition.Topic) {
+		if keep != nil && (!b.started || b.compacts(c.Partition.Topic)) { // without metadata, the topic may be a compacted one
 			keep = append(slices.Clip(keep), r.Log.NeededTombstones(keep)...)
 		}
 		r.Log.Compact(keep, env.Out)

@@ -280,7 +280,7 @@ func TestFollowerAppends(t *testing.T) {
 	})
 }
 
-// A fetch names the last epoch of the log; an empty log has none, also above offset 0 and with an entry in the cache.
+// A fetch names the last epoch of the log; that of an empty log is in its epoch cache, unless the topic is mirrored.
 func TestLastFetchedEpoch(t *testing.T) {
 	f := newHost(t, b, spec{})
 	f.register(a, 1, a, b)
@@ -291,7 +291,11 @@ func TestLastFetchedEpoch(t *testing.T) {
 	equal(t, "an empty log that starts at 7", [2]int64{req.FetchOffset, int64(req.LastFetchedEpoch)}, [2]int64{7, -1})
 	f.register(b, 2, b)
 	f.register(a, 3, a, b)
-	equal(t, "an empty log that was a leader's", f.request().LastFetchedEpoch, -1)
+	equal(t, "an empty log that was a leader's", f.request().LastFetchedEpoch, 2)
+	mirror := newHost(t, b, spec{desired: record.WantStopped})
+	mirror.register(b, 2, b)
+	mirror.register(a, 3, a, b)
+	equal(t, "the same in a mirrored topic", mirror.request().LastFetchedEpoch, -1)
 	f.hold(t, "7@3")
 	f.FetchAgain(&f.env)
 	equal(t, "one record", f.request().LastFetchedEpoch, 3)

@@ -154,10 +154,19 @@ func (r *Replica) SetTopic(t *metadata.Topic, env *Env) {
 	altered := r.minISR != int(t.MinISR)
 	r.minISR, r.createdAt = int(t.MinISR), t.CreatedAt
 	r.followsSource, r.mirrored = t.FollowsSource(), t.Desired != record.WantNone
-	if altered && r.Role == Leader && r.Reg.PartitionEpoch >= env.Image.Partition(r.id).PartitionEpoch {
+	if altered && r.Role == Leader && !r.awaitsRegistration(env) {
 		r.Progress = true // log alignment may be waiting for min.insync.replicas
 		r.raiseHighWatermark(env)
 	}
+}
+
+// awaitsRegistration reports whether the broker's metadata has a newer registration than this replica has applied.
+func (r *Replica) awaitsRegistration(env *Env) bool {
+	if env.Image == nil {
+		return false
+	}
+	newest := env.Image.Partition(r.id)
+	return newest != nil && newest.PartitionEpoch > r.Reg.PartitionEpoch
 }
 
 // SetRegistration applies a newer registration of the partition. It answers whether the leader or the leader epoch
