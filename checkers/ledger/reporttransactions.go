@@ -221,12 +221,29 @@ func (l *Ledger) abortedByStop(pt *Part, cp *ClusterPart, c id.Cluster, s *Shado
 				return x.producer == y.producer && x.epoch == y.epoch && x.last >= y.first
 			})
 	}
+	y.committed = y.committed || pt.promised(s, &y)
 	pt.Loss.turned = slices.DeleteFunc(slices.Clone(pt.Loss.turned), func(z turned) bool {
 		again := z.destination == c && z.is(&x)
 		y.committed = y.committed || again && z.committed // the source has been turned round meanwhile, too
 		return again
 	})
 	pt.Loss.turned = append(pt.Loss.turned, y)
+}
+
+// promised reports whether a producer was told of the commit of y's records in log s. The book knows that even if the source has
+// deleted the topic.
+func (pt *Part) promised(s *Shadow, y *turned) bool {
+	for _, entry := range s.Log[s.Position(y.first):] {
+		if entry.Batch.ProducerID != y.producer || entry.Batch.Base >= y.marker {
+			continue
+		}
+		for w := range pt.book.Of(entry.Batch) {
+			if w.Promised && w.Batch.Transactional {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // producedOn returns the cluster on which a client wrote the batch of x, or NoCluster if that is unknown. x may be nil.
