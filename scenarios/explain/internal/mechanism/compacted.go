@@ -178,3 +178,16 @@ func (s *scene) initialLogsShareNamedEpoch() bool {
 		return typed.AsAppended(e).Batch.CRC != typed.AsAppended(&initial[0]).Batch.CRC
 	})
 }
+
+// earlierSourceHadTheGap: the violated cluster had compacted the named offset when it truncated for another source, which had compacted
+// that offset too.
+func (s *scene) earlierSourceHadTheGap() bool {
+	current, compacted := s.here.last(answeredLookup), compactionOf(s.offset())
+	return current != nil && s.here.has(answeredLookup, func(lookup *event.Event) bool {
+		source, since := s.sourceOf(lookup), s.here.after(lookup).before(current)
+		if source == s.sourceOf(current) || !since.has(removal) {
+			return false
+		}
+		return s.here.before(since.first(removal)).has(compacted) && s.on(source).before(since.first(removal)).has(compacted)
+	})
+}

@@ -58,6 +58,13 @@ var limits = []Limit{
 		evidence:   all(says("still has that batch"), not(says("kept a gap")), (*scene).followsUndoneTruncation),
 	},
 	{
+		Name:       "gap-of-an-earlier-source",
+		Title:      "A compaction gap that one source could not refill is not refilled from the next",
+		Harm:       "divergence",
+		properties: []string{"exact-cut"},
+		evidence:   all(says("kept a gap"), (*scene).earlierSourceHadTheGap),
+	},
+	{
 		Name:       "consumer-reads-a-deposed-leader",
 		Title:      "A consumer that reads a deposed leader skips records after a failback",
 		Harm:       "consumers",
