@@ -39,7 +39,7 @@ var verdicts = map[string]verdict{
 		line:     "Skipped by group g: 1 record",
 	},
 	"deleted-drill-alarm": {extra: "expect after A/t-0=0", line: allClear},
-	"drill-deletion":      {unmet: []string{"expect no-loss"}, line: "Not mirrored before the failover: 6 records"},
+	"drill-deletion":      {unmet: []string{"expect no-loss"}, line: "Deleted from the copy before its promotion: 6 records"},
 	"drill-erases-loss":   {unmet: []string{"expect no-loss"}, line: "Not mirrored before the failover: 3 records of A/t, missing from B"},
 	"keep-on-follower":    {line: "Discarded at failback: 1 record"},
 	"late-excuse":         {violated: []string{"client-transactions"}, line: "No longer aborted"},
@@ -51,7 +51,7 @@ var verdicts = map[string]verdict{
 	},
 	"repointed-alarm":     {line: allClear, strict: true},
 	"reset-latest":        {line: "Skipped by group g: 5 records", strict: true},
-	"trimmed-alarm":       {extra: "expect trimmed west/orders-0=3", line: "Discarded at failback: 3 records", strict: true},
+	"trimmed-alarm":       {extra: "expect trimmed west/orders-0=3", line: "Truncated when the cluster became a mirror: 3", strict: true},
 	"unmirrored-topic":    {line: "Left behind, although the mirror's pattern covers it: A/t2", strict: true},
 	"write-during-delete": {line: "Deleted with the topic: 1 record"},
 

@@ -422,25 +422,28 @@ func (rep *verified) verifyScenario(
 			return err
 		}
 	}
-	if failures := rep.Problems[len(before.Problems):]; len(failures) > 0 {
+	rep.Caveats = append(rep.Caveats, caveats)
+	caveats.print(out, rep.Runs-before.Runs, rep.Problems[len(before.Problems):], &leaders)
+	return nil
+}
+
+// print prints the outcome of one scenario's runs.
+func (c *verifyCaveats) print(out io.Writer, runs int, failures []verifyFailed, leaders *explain.LeaderTally) {
+	if len(failures) > 0 {
 		printFailures(out, failures)
 	} else {
-		printResult(out, caveats.Result)
+		printResult(out, c.Result)
 	}
-	rep.Caveats = append(rep.Caveats, caveats)
-	for _, w := range caveats.Warnings {
-		fmt.Fprintln(out, w.In(name))
+	for _, w := range c.Warnings {
+		fmt.Fprintln(out, w.In(c.Scenario))
 	}
-	runs := checkers.Several(rep.Runs-before.Runs, "run", "runs")
-	failed := len(rep.Problems) - len(before.Problems)
-	fmt.Fprintf(out, "%-18s %s, %d failed\n", name, runs, failed)
+	fmt.Fprintf(out, "%-18s %s, %d failed\n", c.Scenario, checkers.Several(runs, "run", "runs"), len(failures))
 	if leaders.Runs > 0 {
 		fmt.Fprintln(out, "  Not counted against the leader:", strings.Join(slices.Sorted(maps.Keys(leaders.Properties)), ", "))
 	}
-	for _, line := range (&runner.Caveats{Excused: caveats.Excused, OutOfScope: caveats.OutOfScope}).PropertyLines() {
+	for _, line := range (&runner.Caveats{Excused: c.Excused, OutOfScope: c.OutOfScope}).PropertyLines() {
 		fmt.Fprintln(out, " ", line)
 	}
-	return nil
 }
 
 // add counts a run, and keeps what diagnose has returned for it. It prints each known finding once.

@@ -58,9 +58,10 @@ var headingDocs = [...]struct{ counts, cluster string }{
 	Followed:    {"records truncated from the mirror because the source lost them", "the mirror, which at failback is the old source"},
 	Unexplained: {"records truncated by log alignment that no failover explains", "the mirror, or the old source after a failover"},
 	Duplicates:  {"records written both before and after a producer reset", "the destination, after a failover"},
-	TurnedRound: {"transactions aborted at failover but committed on the source", "the destination, after a transaction and a failover"},
-	Hanging:     {"open transactions that no coordinator will end", "any cluster, after a transaction"},
-	Faulted:     {"records removed by an unclean election or a power loss on the whole ISR", "the cluster with that fault"},
+	TurnedRound: {"transactions aborted at failover but committed on the source",
+		"the destination, after a transaction and a failover; in an allowance, the old source"},
+	Hanging: {"open transactions that no coordinator will end", "any cluster, after a transaction"},
+	Faulted: {"records removed by an unclean election or a power loss on the whole ISR", "the cluster with that fault"},
 }
 
 // String is the heading's word.

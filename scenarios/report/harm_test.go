@@ -51,7 +51,7 @@ func wantAll(t *testing.T, text string, parts ...string) {
 
 func TestDrillIsOnlyAHazard(t *testing.T) {
 	_, text, asJSON := summarize(t, "testdata/harm/dr-drill.scn")
-	wantAll(t, text, "VIOLATED era-boundary (only a hazard so far): ", "Discarded at failback: 4 records of ",
+	wantAll(t, text, "VIOLATED era-boundary (only a hazard so far): ", "Truncated when the cluster became a mirror: 4 records of ",
 		"violated: only a hazard so far; ")
 	wantAll(t, asJSON, `"harm":"only-a-hazard"`)
 	const unaffected = "no user was affected in this run, but other steps or faults can turn the hazard into harm"

@@ -61,7 +61,7 @@ var Categories = []Wording{
 		Label:     "Discarded at failback",
 		Heading:   "discarded",
 		Meaning:   "truncated during alignment and missing from the new source",
-		Predicate: "discarded at failback",
+		Predicate: "discarded at failback, or at the end of a drill",
 	},
 	{
 		Category:  Category(Trimmed),

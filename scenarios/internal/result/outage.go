@@ -5,9 +5,10 @@ import (
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
+	"mirrorsim/model/record"
 )
 
-// outage measures for how long no cluster accepts the writes of one partition, once one has accepted them.
+// outage measures for how long no cluster accepts the writes of one partition, once one has accepted them or has been asked to.
 type outage struct {
 	began   bool
 	down    bool
@@ -54,16 +55,17 @@ func (j *Journal) measure(l *ledger.Ledger, pt *ledger.Part) {
 	if topic.Internal {
 		return
 	}
-	var exists, writable bool
+	var exists, writable, promoted bool
 	for c, cp := range pt.In {
 		exists = exists || cp.Registered
+		promoted = promoted || cp.Registered && topic.Desired[c] == record.WantStopped
 		writable = writable || l.PartWritable(pt, id.Cluster(c)) && !l.Nodes[cp.Leader].Down && cp.ISR.Len() >= int(topic.MinISR[c])
 	}
 	for len(j.outages) <= int(pt.Slot) {
 		j.outages = append(j.outages, outage{})
 	}
 	o := &j.outages[pt.Slot]
-	o.began = exists && (o.began || writable)
+	o.began = exists && (o.began || writable || promoted)
 	if down := o.began && !writable; down != o.down {
 		o.longest, o.down, o.since = o.longestAt(l.Now), down, l.Now
 	}

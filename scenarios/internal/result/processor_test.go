@@ -281,3 +281,11 @@ wait 1s
 		}
 	}
 }
+
+func TestAnAllowanceCanNameAProcessorsOutput(t *testing.T) {
+	const allowances = "expect exactly-once app except no-result<=3\nexpect no-loss except lost A/output<=3\n"
+	text := strings.Replace(read(t, "applications/output-lags.scn"), expectation, allowances, 1)
+	if got := warnings(passing(t, text)); strings.Contains(got, "cannot exceed") {
+		t.Errorf("warnings %s", got)
+	}
+}

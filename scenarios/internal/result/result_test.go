@@ -1,6 +1,7 @@
 package result_test
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
@@ -145,13 +146,48 @@ func TestAHeadingMatchesItsCause(t *testing.T) {
 	}
 }
 
-func TestAnAllowanceDoesNotHideAPartitionThatWasNotPromoted(t *testing.T) {
-	text := strings.Replace(read(t, "late-partition.scn"), "expect no-loss", "expect no-loss except lost east/orders<=4", 1)
-	if got := warnings(passing(t, text)); !strings.Contains(got, "west/orders-1 is missing or read-only") {
-		t.Errorf("a partition that the mirror has not found: warnings %s", got)
+func TestNoLossWarnsOfAPartitionThatWasNotPromoted(t *testing.T) {
+	const warning = "west/orders-1 is missing or read-only"
+	late := read(t, "late-partition.scn")
+	for name, text := range map[string]string{
+		"its records are allowed for": strings.Replace(late, "expect no-loss", "expect no-loss except lost east/orders<=4", 1),
+		"it has no records":           strings.Replace(late, "produce pe east/orders-1 4\n", "", 1),
+		"it is added afterwards":      grownAfterTheFailover(t),
+	} {
+		if got := warnings(passing(t, text)); !strings.Contains(got, warning) {
+			t.Errorf("%s: warnings %s", name, got)
+		}
 	}
-	text = strings.Replace(read(t, "in-flight.scn"), "expect no-loss", "expect no-loss except lost east/orders<=4", 1)
+	text := strings.Replace(read(t, "in-flight.scn"), "expect no-loss", "expect no-loss except lost east/orders<=4", 1)
 	if got := passing(t, text).Warnings; len(got) > 0 {
 		t.Errorf("every partition is promoted: warnings %v", got)
+	}
+}
+
+func grownAfterTheFailover(t *testing.T) string {
+	t.Helper()
+	return strings.NewReplacer(
+		"create-partitions orders on east partitions=2 # the cause\nproduce pe east/orders-1 4\n", "",
+		"expect no-loss", "create-partitions orders on west partitions=2\nwait 2m\nexpect no-loss",
+	).Replace(read(t, "late-partition.scn"))
+}
+
+func TestAPartitionThatIsNeverWritableIsAnOutage(t *testing.T) {
+	if x := run(t, grownAfterTheFailover(t)).Table().Topics[0]; !x.EndsUnwritable || id.Duration(x.UnwritableUs) < id.Minute {
+		t.Errorf("got %+v", x)
+	}
+}
+
+func TestAdviceLeavesOutAnAllowedLoss(t *testing.T) {
+	const lateWrite = "produce pe east/orders-0 2\nexpect no-loss except lost east/orders<=%d"
+	for limit, wantStop := range map[int]bool{5: false, 4: true} {
+		table := run(t, strings.Replace(read(t, "early-stop.scn"), "expect no-loss", fmt.Sprintf(lateWrite, limit), 1)).Table()
+		advice := result.Advice(table)
+		if !strings.Contains(advice, "`produce pe east/orders-0 2`") || strings.Contains(advice, "`stop orders") != wantStop {
+			t.Errorf("with %d records allowed: %s", limit, advice)
+		}
+		if text := fmt.Sprint(result.Paragraphs(table)); strings.Contains(text, "An allowance accepts") == wantStop {
+			t.Errorf("with %d records allowed: %s", limit, text)
+		}
 	}
 }

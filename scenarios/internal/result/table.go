@@ -63,8 +63,9 @@ type Loss struct {
 	InFlight  bool   `json:"in_flight,omitempty"` // the fault of that line caught the records before they were mirrored
 	Allowance string `json:"allowance,omitempty"` // accepts the loss, after "expect no-loss except"; only if the loss may be intended
 
-	label  string // of the category
-	reason string // equal for losses with the same cause
+	label   string // of the category
+	reason  string // equal for losses with the same cause
+	allowed bool   // an allowance of the scenario accepts it
 }
 
 const skipped = "skipped"
@@ -98,6 +99,7 @@ func New(l *ledger.Ledger, j *Journal) *Table {
 	b.Notes = append(transactionNotes(b.Transactions), notes(b.names, reports)...)
 	b.addProcessors()
 	b.sumAllowances()
+	b.markAllowed()
 	return b.Table
 }
 

@@ -135,7 +135,9 @@ func Paragraphs(t *Table) (list []Paragraph) {
 		case x.Cause != "":
 			p.Cause = "Cause: " + x.Cause
 		}
-		if x.Allowance != "" {
+		if allAllowed(same) {
+			p.Cause += " An allowance accepts this loss."
+		} else if x.Allowance != "" {
 			p.Cause += " To accept the loss, write " + acceptance(same) + "."
 		}
 		list = append(list, p)
@@ -170,13 +172,17 @@ func acceptance(losses []Loss) string {
 
 // Advice names the next step for a run whose losses no fix of the protocol prevents. It is "" if no loss has a known cause.
 func Advice(t *Table) string {
+	losses := t.Losses
+	if !allAllowed(losses) {
+		losses = slices.DeleteFunc(slices.Clone(losses), func(x Loss) bool { return x.allowed })
+	}
 	var steps []string
-	for _, same := range byCause(t.Losses) {
+	for _, same := range byCause(losses) {
 		if x := &same[0]; !x.InFlight && x.Step != "" {
 			steps = append(steps, x.statement())
 		}
 	}
-	inFlight := slices.DeleteFunc(slices.Clone(t.Losses), func(x Loss) bool { return !x.InFlight })
+	inFlight := slices.DeleteFunc(slices.Clone(losses), func(x Loss) bool { return !x.InFlight })
 	switch {
 	case len(steps) > 0:
 		return "the loss is caused by " + listOf(steps, strings.Clone) + ", and no published fix of the protocol prevents it"

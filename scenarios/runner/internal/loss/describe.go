@@ -76,16 +76,17 @@ type lostRecords []lostGroup
 type lostGroup struct {
 	cluster id.Cluster
 	how     string
-	offsets []int64
+	offsets []int64 // one for each record; two epochs can have a record at one offset
+	records map[recordID]bool
 }
 
 func (l *lostRecords) add(x checkers.LostRecord, how string) {
 	i := slices.IndexFunc(*l, func(g lostGroup) bool { return g.cluster == x.Cluster && g.how == how })
 	if i < 0 {
-		i, *l = len(*l), append(*l, lostGroup{cluster: x.Cluster, how: how})
+		i, *l = len(*l), append(*l, lostGroup{cluster: x.Cluster, how: how, records: map[recordID]bool{}})
 	}
-	if g := &(*l)[i]; !slices.Contains(g.offsets, x.Offset) {
-		g.offsets = append(g.offsets, x.Offset)
+	if g, record := &(*l)[i], idOf(id.Partition{}, x); !g.records[record] {
+		g.records[record], g.offsets = true, append(g.offsets, x.Offset)
 	}
 }
 

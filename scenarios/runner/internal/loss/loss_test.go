@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"mirrorsim/checkers"
 	"mirrorsim/scenarios/format"
@@ -15,9 +16,10 @@ func TestLostRecordsAreGroupedByClusterAndCause(t *testing.T) {
 	got.add(checkers.LostRecord{Offset: 2}, "deleted")
 	got.add(checkers.LostRecord{Offset: 3}, "truncated")
 	got.add(checkers.LostRecord{Offset: 3}, "truncated")
+	got.add(checkers.LostRecord{Offset: 3, Value: 7}, "truncated")
 	got.add(checkers.LostRecord{Cluster: 1, Offset: 3}, "truncated")
-	want := lostRecords{{0, "truncated", []int64{1, 3}}, {0, "deleted", []int64{2}}, {1, "truncated", []int64{3}}}
-	if diff := cmp.Diff(want, got, cmp.AllowUnexported(lostGroup{})); diff != "" {
+	want := lostRecords{{0, "truncated", []int64{1, 3, 3}, nil}, {0, "deleted", []int64{2}, nil}, {1, "truncated", []int64{3}, nil}}
+	if diff := cmp.Diff(want, got, cmp.AllowUnexported(lostGroup{}), cmpopts.IgnoreFields(lostGroup{}, "records")); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
 }

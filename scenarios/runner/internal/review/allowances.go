@@ -4,14 +4,11 @@ import (
 	"fmt"
 	"slices"
 
-	"mirrorsim/checkers/ledger"
-	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner/internal/loss"
 )
 
-// checkAllowances warns of a recovery point objective that allows for every record that the scenario writes, or that hides a partition
-// which production cannot write to.
+// checkAllowances warns of a recovery point objective that allows for every record that the scenario writes.
 func (r *Review) checkAllowances() {
 	for _, e := range r.Layout().Scenario.Expect {
 		noLoss, _ := loss.AsNoLoss(e.Do)
@@ -23,32 +20,7 @@ func (r *Review) checkAllowances() {
 				r.warn(CannotFail, e.Line, e.String(), fmt.Sprintf("cannot exceed `%v`: %s", a, why), remedy)
 			}
 		}
-		if len(noLoss.Allowances) == 0 {
-			continue
-		}
-		if where := r.partitionNotPromoted(r.Losses().Reports(noLoss.NoLoss)); where != "" {
-			r.warn(CannotFail, e.Line, e.String(), "does not notice that "+where+" is missing or read-only, although production ends there",
-				"let the mirror find every partition before the `stop`, or add the partition afterwards")
-		}
 	}
-}
-
-// partitionNotPromoted names the first partition that takes no writes on the cluster that another one of its topic has failed over to.
-// It returns "" if there is none.
-func (r *Review) partitionNotPromoted(reports []ledger.LossReport) string {
-	l := r.Ledger()
-	for _, report := range reports {
-		c, promoted := report.Authority, l.Seek(report.Partition)
-		if len(report.Failovers) == 0 || c == ledger.NoCluster || !l.PartWritable(promoted, c) {
-			continue
-		}
-		for p := (id.Partition{Topic: report.Partition.Topic}); l.Seek(p) != nil; p.Index++ {
-			if pt := l.Seek(p); !l.PartWritable(pt, c) {
-				return l.Where(pt, c)
-			}
-		}
-	}
-	return ""
 }
 
 // checkUncheckedLosses warns, at the first bound on lost records, of the losses that no expectation counts. Such a bound says that the

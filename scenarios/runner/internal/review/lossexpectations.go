@@ -104,7 +104,8 @@ func (r *Review) truncationPending(e format.ReportIs) bool {
 func (r *Review) written(tp format.TP) bool {
 	same := func(o format.TP) bool { return o.Topic == tp.Topic && o.Partition == tp.Partition }
 	return env.HasStep(r, func(a *format.Produce) bool { return same(a.To) }) ||
-		slices.ContainsFunc(r.Layout().Scenario.Initial.Logs, func(l format.InitialLog) bool { return same(l.TP) && len(l.Batches) > 0 })
+		slices.ContainsFunc(r.Layout().Scenario.Initial.Logs, func(l format.InitialLog) bool { return same(l.TP) && len(l.Batches) > 0 }) ||
+		env.HasStep(r, func(a *format.Process) bool { return slices.Contains(a.To, tp.Topic) })
 }
 
 // vacuousLossBound reports whether a bound on lost records allows for every record that the scenario has written.
@@ -131,6 +132,14 @@ func (r *Review) recordsWritten(tp format.TP) (n int64) {
 		if covered(log.TP) && len(log.Batches) > 0 {
 			n += log.Batches[len(log.Batches)-1].Last - log.Batches[0].First + 1
 		}
+	}
+	return max(n, r.recordsPromised(tp))
+}
+
+// recordsPromised counts the committed records of a topic or partition. They include a processor's results, which no step counts.
+func (r *Review) recordsPromised(tp format.TP) (n int64) {
+	for _, report := range r.Losses().Reports(format.NoLoss{TP: tp}) {
+		n += int64(report.Promised)
 	}
 	return n
 }

@@ -121,7 +121,7 @@ func (r *Review) diagnose(x calls.Refusal) (problem, remedy string) {
 	case r.tookEffect(x):
 		return fmt.Sprint("took effect, but its response was lost and the retry failed with ", x.Code), accept
 	case x.Code == wire.RequestTimedOut:
-		return "timed out, so its outcome is unknown", "end the fault that blocks it first, or " + accept
+		return "timed out, so its outcome is unknown", "end the fault or create the partition that it waits for, or " + accept
 	}
 	if why := r.whyInvalid(x); why != "" {
 		return fmt.Sprint("was refused with ", x.Code, ": ", why), "correct it, or accept the result with `expect error`"

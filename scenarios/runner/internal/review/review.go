@@ -100,6 +100,7 @@ func (r *Review) Finish(outcome *Outcome) []Warning {
 	r.checkLosses()
 	r.checkNoLoss()
 	r.checkAllowances()
+	r.checkPromotedPartitions()
 	r.checkNamedProduction()
 	r.checkUncheckedLosses()
 	r.checkProcessors()
