@@ -105,11 +105,25 @@ func (a *audit) addRemovals(fate Fate, lists ...[]Loss) {
 			if leftBehind && a.deletedOnEvery(a.pt.book.Find(k)) { // production had it after all
 				continue
 			}
-			if r := (removal{fate, g.Cluster, g.Batch.LeaderEpoch}); !slices.Contains(a.removals[k], r) {
+			r := removal{fate, g.Cluster, g.Batch.LeaderEpoch}
+			if fate == account.WrittenAfter && a.wasInFlightTo(g.Cluster, a.pt.book.Find(k)) {
+				r.fate = account.NotMirrored
+			}
+			if !slices.Contains(a.removals[k], r) {
 				a.removals[k] = append(a.removals[k], r)
 			}
 		}
 	}
+}
+
+// wasInFlightTo reports whether w, which may be nil, was written further up a chain before the last failover from cluster c began.
+func (a *audit) wasInFlightTo(c id.Cluster, w *account.Write) bool {
+	for _, f := range slices.Backward(a.pt.Loss.Failovers) {
+		if !f.Undone && f.Source == c {
+			return w != nil && w.Cluster != c && w.Appended < f.began
+		}
+	}
+	return false
 }
 
 // leftByFailovers returns the batches that a failover has left behind. A drill has left nothing.
