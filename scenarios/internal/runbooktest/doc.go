@@ -23,5 +23,6 @@
 //
 // A failure prints the minimized runbook, which "mirrorsim run" accepts unchanged.
 //
-// Under hardened, 5,000 of 5,000 runbooks get the correct verdict.
+// Under hardened, a fresh run of that size can still find a rare false alarm. One is open, with -rapid.seed=11841384304384536797: a
+// tombstone that only mirrors had expired counts as lost after a stay of nine days.
 package runbooktest
