@@ -25,10 +25,13 @@ const (
 	storedBc75bc2a = "testdata/bc75bc2a/"
 	stored46e93478 = "testdata/46e93478/"
 	storedC65579ed = "testdata/c65579ed/"
+	storedF22bea02 = "testdata/f22bea02/"
 )
 
 // releases lists those directories, oldest first.
-var releases = []string{storedV1, storedBfedb13, stored8dd45c1, storedFbba4b36, storedBc75bc2a, stored46e93478, storedC65579ed}
+var releases = []string{
+	storedV1, storedBfedb13, stored8dd45c1, storedFbba4b36, storedBc75bc2a, stored46e93478, storedC65579ed, storedF22bea02,
+}
 
 // stored returns the paths of the named fixtures in every release.
 func stored(names ...string) (paths []string) {
@@ -133,6 +136,7 @@ func TestStoredHistories(t *testing.T) {
 		storedBc75bc2a + "holds.jsonl.gz", storedBc75bc2a + "violated.jsonl.gz", storedBc75bc2a + "swarm.jsonl.gz",
 		stored46e93478 + "holds.jsonl.gz", stored46e93478 + "violated.jsonl.gz", stored46e93478 + "swarm.jsonl.gz",
 		storedC65579ed + "holds.jsonl.gz", storedC65579ed + "violated.jsonl.gz", storedC65579ed + "swarm.jsonl.gz",
+		storedF22bea02 + "holds.jsonl.gz", storedF22bea02 + "violated.jsonl.gz", storedF22bea02 + "swarm.jsonl.gz",
 	} {
 		base, _, _ := strings.Cut(name, ".")
 		want, got := storedJSON[report](t, base+".verdicts.json"), commandJSON[report](t, "check", name)
@@ -175,9 +179,11 @@ func TestStoredPlan(t *testing.T) {
 		storedBc75bc2a + "plan.yaml":     example,
 		stored46e93478 + "plan.yaml":     example,
 		storedC65579ed + "plan.yaml":     example,
+		storedF22bea02 + "plan.yaml":     example,
 		storedBc75bc2a + "imported.yaml": {Plan: "imported", Revision: "aligned", Partitions: 5, Runs: 2},
 		stored46e93478 + "imported.yaml": {Plan: "imported", Revision: "aligned", Partitions: 5, Runs: 2},
 		storedC65579ed + "imported.yaml": {Plan: "imported", Revision: "aligned", Partitions: 5, Runs: 2},
+		storedF22bea02 + "imported.yaml": {Plan: "imported", Revision: "aligned", Partitions: 5, Runs: 2},
 	} {
 		if got := commandJSON[report](t, "plan", name, "--count", "2", "--faults", "none"); got != want {
 			t.Errorf("%s: got %+v, want %+v", name, got, want)
@@ -191,6 +197,7 @@ func TestStoredShards(t *testing.T) {
 		storedBfedb13 + "holds": 0, storedBfedb13 + "violated": 1, stored8dd45c1 + "holds": 0, stored8dd45c1 + "violated": 1,
 		storedFbba4b36 + "holds": 0, storedFbba4b36 + "violated": 1, storedBc75bc2a + "holds": 0, storedBc75bc2a + "violated": 1,
 		stored46e93478 + "holds": 0, stored46e93478 + "violated": 1, storedC65579ed + "holds": 0, storedC65579ed + "violated": 1,
+		storedF22bea02 + "holds": 0, storedF22bea02 + "violated": 1,
 	} {
 		args := []string{"merge", base + "-shard-1.json", base + "-shard-0.json"}
 		released, got := storedJSON[sweep.SweepReport](t, base+"-merged.json"), commandJSON[sweep.SweepReport](t, args...)
