@@ -1,6 +1,45 @@
 package main
 
-import "testing"
+import (
+	"testing"
+
+	"mirrorsim/model/protocol"
+	"mirrorsim/scenarios/catalogue"
+)
+
+func TestEveryRevisionPassesWithAllowKnown(t *testing.T) {
+	sweeps(t)
+	for _, revision := range protocol.Revisions() {
+		wantOutput(t, "scenarios verify --allow-known --protocol "+revision.Name, 0, "0 with new failures")
+	}
+}
+
+func TestOnlyBuiltInCasesHavePins(t *testing.T) {
+	sweeps(t)
+	t.Chdir(t.TempDir())
+	f, err := catalogue.Find("F7")
+	if err != nil {
+		t.Fatal(err)
+	}
+	saveAs(t, "F7", string(f.Source))
+	saveAs(t, "F7.scn", string(f.Source))
+	const verify, refused = "scenarios verify --protocol start-stop ", "this run passes only with a fix"
+	wantOutput(t, verify+"--allow-known f7", 0, "KNOWN started-both-ways", "1 with only known findings")
+	wantOutput(t, verify+"F7", 1, refused)
+	wantOutput(t, verify+"--allow-known ./F7", 1, refused)
+	wantOutput(t, verify+"--allow-known F7.scn", 1, refused)
+}
+
+func TestPinsWithSeedsAndOptions(t *testing.T) {
+	sweeps(t)
+	const verify = "scenarios verify --protocol start-stop --allow-known "
+	wantOutput(t, verify+"F7 E2 --seeds 2", 0, "6 with only known findings")
+	wantOutput(t, verify+"F2 --seeds 2 --inject light", 0, "KNOWN position-under-another-name")
+	wantOutput(t, verify+"F7 --set epoch-source=log", 0, "KNOWN started-both-ways") // the fix of another finding
+	wantOutput(t, verify+"F7 --set reverse-check=checked", 0, "0 with only known findings")
+	wantOutput(t, verify+"F7 --set marker=none", 1, "F7: line ") // it fails in another way
+	wantOutput(t, verify+"K4 --set absent-replica=realign --set marker=none", 1, "without marker=none")
+}
 
 func TestVerifyUnderARevision(t *testing.T) {
 	sweeps(t)

@@ -243,8 +243,11 @@ func verifyCommand(asJSON *bool) *cobra.Command {
 			"schedule and on --seeds random ones. Expectations marked \"on-schedule calm\" apply to the default schedule only.\n" +
 			"Each \"wrong\" line must violate the property that it names, and no safety property that the file does not list.\n" +
 			"With --protocol, the built-in cases are a conformance suite. A failure names the finding whose fix removes it.\n" +
-			"With --allow-known, a run passes if published findings cause all its violations. A false expectation, an unfinished step\n" +
-			"or a false \"wrong\" line always fails. For the first two, the output names the fix with which the run would pass.\n" +
+			"With --allow-known, a built-in case may fail as it is known to under that revision: by the same findings, with the same\n" +
+			"violations, and on the same lines with the same actual values. On the default schedule and without --set, nothing else is\n" +
+			"accepted. Any other run passes if published findings cause all its violations. Its false expectations and unfinished steps\n" +
+			"always fail, and the output names the fix with which it would pass. A file is never a built-in case, even if it is a copy.\n" +
+			"A false \"wrong\" line always fails.\n" +
 			"With --leader and --allow-known, under start-stop or add-remove, a run passes if the KIP's text is at fault and not the\n" +
 			"leader. That includes an unmet line of a built-in case, if --leader kip does not meet it either, or if the leader has\n" +
 			"broken no rule and differs only in timing or in a choice that the rules leave open. --set declares an option of the leader.\n" +
@@ -255,7 +258,7 @@ func verifyCommand(asJSON *bool) *cobra.Command {
 			"A \"wrong\" line that fails differently with the leader depends on the built-in leader's timing, and is skipped too.\n\n" +
 			"Exit status: 0 verified, 1 a claim is false, 2 bad input, 3 internal error, 4 inconclusive or interrupted.",
 		Example: "  mirrorsim scenarios verify F1 --strict --seeds 20\n  mirrorsim scenarios verify F4 --seeds 20 --inject light\n" +
-			"  mirrorsim scenarios verify --protocol hardened",
+			"  mirrorsim scenarios verify --protocol hardened\n  mirrorsim scenarios verify --protocol start-stop --allow-known",
 		RunE: func(c *cobra.Command, args []string) error {
 			if err := retainedCount("seeds", f.seeds); err != nil {
 				return err

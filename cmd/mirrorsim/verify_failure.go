@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"mirrorsim/checkers"
+	"mirrorsim/cmd/internal/pins"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
@@ -38,7 +39,7 @@ func (rep *verified) diagnose(ctx context.Context, s *format.Scenario, d *runner
 	if !rep.AllowKnown {
 		return failure, nil, rep.findCause(ctx, failure, run, d, x.Result)
 	}
-	if known, err = explain.Classify(ctx, run.scenario, d, run.options, x.Result); err != nil || known.New == nil {
+	if known, err = pins.Judge(ctx, run.scenario, d, run.options, x); err != nil || known.New == nil {
 		return nil, known, err
 	}
 	failure.New = known.Why

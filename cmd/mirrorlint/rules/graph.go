@@ -146,14 +146,15 @@ var graph = map[string][]string{
 	"scenarios/brokers/internal/drive": scenario("audit", "format", "brokers/internal/outcome", "internal/cluster", "internal/kafkalog",
 		"internal/readback"),
 
-	"cmd/mirrorsim/...": {"checkers", "checkers/property", "cmd/mirrorsim/...", "model/id", "model/leader", "model/protocol",
-		"model/setting", "scenarios/...", "sim/choice"},
+	"cmd/mirrorsim/...": {"checkers", "checkers/property", "cmd/internal/pins", "cmd/mirrorsim/...", "model/id", "model/leader",
+		"model/protocol", "model/setting", "scenarios/...", "sim/choice"},
 	"cmd/mirrorsim/internal/vectors": {"model/kip1279"},
 	"cmd/mirrorsim/internal/child":   {"model/assert", "model/kip1279", "model/leader", "model/protocol"},
 	"cmd/mirrorproof":                {"checkers", "cmd/overlay", "scenarios/..."},
 	"cmd/mirrorbench":                {"checkers", "checkers/property", "faults", "model/protocol", "scenarios/..."},
 	"cmd/testdefaults":               {},
 	"cmd/internal/eventgen":          {},
+	"cmd/internal/pins":              {"scenarios/catalogue", "scenarios/explain", "scenarios/format", "scenarios/runner"},
 	"cmd/overlay":                    {},
 	"cmd/mirrorcompat/...":           {"cmd/mirrorcompat/..."},
 	"cmd/mirrorlint/...":             {"cmd/mirrorlint/..."},
@@ -161,7 +162,7 @@ var graph = map[string][]string{
 		"model/disk", "model/event/...", "model/id", "model/node", "model/plog", "model/record", "model/wire", "scenarios/atomicfile",
 	},
 	"cmd/mirrormutants/...": {
-		"cmd/mirrormutants/rewrite", "cmd/overlay", "scenarios/...",
+		"cmd/internal/pins", "cmd/mirrormutants/rewrite", "cmd/overlay", "scenarios/...",
 	},
 }
 

@@ -31,9 +31,13 @@ The built-in test cases are a conformance suite for the five [revisions](docs/pr
 outcome that the case expects, and its result under each revision. The result is "ok" if the case passes with --strict. Otherwise it names
 the [finding](FINDINGS.md) whose fix removes the violation. † means that the case overrides an option of that revision.
 
-    mirrorsim scenarios show F1                    # print a case
-    mirrorsim run F1 --protocol aligned            # run it
-    mirrorsim scenarios verify --protocol aligned  # run them all; exit 1
+    mirrorsim scenarios show F1                                  # print a case
+    mirrorsim run F1 --protocol aligned                          # run it
+    mirrorsim scenarios verify --protocol aligned                # run them all; exit 1
+    mirrorsim scenarios verify --protocol aligned --allow-known  # accept the failures below; exit 0
+
+With --allow-known, a case may fail only as [pins.txt](cmd/internal/pins/pins.txt) lists: by the same findings, with the same violations,
+and on the same lines with the same actual values. A copy of a case in a file has no such entry.
 
 <!-- Generated from scenarios/catalogue: go test ./scenarios/internal/pages -run Pages -update -->
 `

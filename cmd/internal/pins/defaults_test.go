@@ -1,0 +1,3 @@
+package pins
+
+import _ "mirrorsim/cmd/testdefaults"
