@@ -117,6 +117,7 @@ const (
 	Crossed              = property.Crossed
 	FailoverAvailable    = property.FailoverAvailable
 	ExactlyOnce          = property.ExactlyOnce
+	KIPStep              = property.KIPStep
 	SafeDiscovery        = property.SafeDiscovery
 	PromotedConfigs      = property.PromotedConfigs
 	ClientRecords        = property.ClientRecords

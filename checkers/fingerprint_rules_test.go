@@ -67,7 +67,7 @@ var fieldRules = []rule{
 		Part.Slot Ledger.entries Ledger.moment`},
 	{omitted, "it only pairs a response with its request", `
 		deletion.op recovery.op proposal.stored.Op requested.op pendingStop.op failedWrite.request storedState.request
-		pendingRead.request resultBatch.op`},
+		pendingRead.request resultBatch.op write.op request.op`},
 	{omitted, "it describes a call to the scenario that made it, and no checker reads it", `
 		OpResult.Client OpResult.Cluster OpResult.Partition OpResult.Admin OpResult.Done client.Done.Op`},
 	{omitted, "it is only printed", `
@@ -79,6 +79,10 @@ var fieldRules = []rule{
 	{omitted, "no checker reads it", `
 		resultBatch.inputs.LeaderEpoch
 		ClusterPart.Past ClusterPart.PreviousStop ClusterPart.stopStep Shadow.Version Heard.Version probe.Version Entry.Produced`},
+	{omitted, "only a recorded history sets it, and those are not searched", `
+		checker.occurred checker.doubtful`},
+	{omitted, "only a test reads it", `
+		checker.exercised`},
 	{omitted, "it is never set there", `
 		client.admin.Base client.Done.waits besidePartitions.busySecond.elections besidePartitions.busySecond.fetched`},
 	{omitted, "only the sums of the dropped entries are stored", `

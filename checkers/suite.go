@@ -7,6 +7,7 @@ import (
 	"mirrorsim/checkers/internal/clients"
 	"mirrorsim/checkers/internal/fact"
 	"mirrorsim/checkers/internal/failover"
+	"mirrorsim/checkers/internal/kipsteps"
 	"mirrorsim/checkers/internal/lifecycle"
 	"mirrorsim/checkers/internal/loss"
 	"mirrorsim/checkers/internal/metadata"
@@ -20,6 +21,7 @@ import (
 func newCheckers() []Checker {
 	return slices.Concat(
 		[]Checker{assertionChecker{}},
+		kipsteps.Checkers(),
 		replication.Checkers(),
 		loss.Checkers(),
 		clients.Checkers(),

@@ -16,7 +16,8 @@ func TestF1Holds(t *testing.T) {
 		switch v.Property {
 		case NoOpenTransaction.String(), TransactionIsolation.String(), GroupOffset.String(), MetadataSync.String(),
 			FailoverAvailable.String(), SafeDiscovery.String(), PromotedConfigs.String(),
-			ClientRecords.String(), ClientTransactions.String(), ClientMetadata.String(), MirrorComplete.String(), ExactlyOnce.String():
+			ClientRecords.String(), ClientTransactions.String(), ClientMetadata.String(), MirrorComplete.String(), ExactlyOnce.String(),
+			KIPStep.String():
 			continue
 		}
 		if v.Status != Holds || v.Occasions == 0 {

@@ -42,6 +42,12 @@ type Topology struct {
 	MetadataRefresh id.Duration // mirror.metadata.refresh.interval.ms
 	MetadataRetry   id.Duration // after which a broker repeats an unanswered metadata fetch; 0 if unknown
 	Sync            []SyncLists // of each mirror
+
+	// Options has the token that the run chose for each decision, by the decision's name, and whether its "leader" is "built-in".
+	// A token is "custom" where the user's code has replaced the rule. Without Options, kip-step is not exercised.
+	Options map[string]string
+	// MayLackEvents says that the history was recorded, and that a whole kind of event may be missing from it.
+	MayLackEvents bool
 }
 
 // Ledger is one fold of a history. Every checker, wait, expectation, report and story reads it, so that they cannot

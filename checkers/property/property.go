@@ -54,6 +54,7 @@ const (
 	PromotionKeeps
 	ElectableComplete
 	ExactlyOnce
+	KIPStep
 	Count int = iota
 )
 
@@ -164,6 +165,8 @@ var Table = [Count]Property{
 		Doc: "a copy has the configs that its source had when mirroring started, before it is promoted or its retention deletes records"},
 	ExactlyOnce: {ID: "exactly-once", Harm: ConsumersAffected, Beside: true,
 		Doc: "while a processor depends on one cluster alone, each input has one result in each output topic, and each result has its input"},
+	KIPStep: {ID: "kip-step", Harm: Hazard, Beside: true,
+		Doc: "each numbered step of the KIP does what its text says, given what the node knew"},
 	ClientRecords: {ID: "client-records", Harm: ConsumersAffected,
 		Doc: "consumers and every replica return the records that producers were acknowledged for, once, in order and at the same offsets"},
 	ClientTransactions: {ID: "client-transactions", Harm: ConsumersAffected,

@@ -6,13 +6,22 @@ import (
 	"slices"
 	"strings"
 
+	"mirrorsim/checkers"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/shrink"
 )
 
+// wrongStep says why a violation of kip-step is never known.
+const wrongStep = "a step of the KIP was not done as its text says, and no flaw of the design explains that"
+
+func isWrongStep(p runner.Problem) bool { return p.Property == checkers.KIPStep.String() }
+
 // foreign returns the first of problems that cannot be a known finding or follow from one, and the reason.
 func (c *inquiry) foreign(ctx context.Context, d *runner.Design, problems []runner.Problem) (*runner.Problem, string) {
+	if i := slices.IndexFunc(problems, isWrongStep); i >= 0 {
+		return &problems[i], wrongStep
+	}
 	for _, p := range problems {
 		if p.Property == runner.LeaderContract {
 			return &p, "no finding breaks the leader's contract"

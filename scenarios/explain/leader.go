@@ -48,6 +48,8 @@ func (c *inquiry) classifyLeader(ctx context.Context, r *runner.Result) *Verdict
 func (l leaderInquiry) whyNew(ctx context.Context, p runner.Problem) string {
 	nonconformance := l.result.Nonconformance
 	switch {
+	case isWrongStep(p):
+		return wrongStep
 	case !l.kip.Leader.Implements(l.revision):
 		return "a leader's failures are put down to the design only under " + strings.Join(l.kip.Leader.Revisions, " and ")
 	case p.Property == runner.Expectation:

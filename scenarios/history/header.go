@@ -30,6 +30,8 @@ type Header struct {
 	Topics   []Topic  `json:"topics,omitempty"`
 	Mirrors  []Mirror `json:"mirrors,omitempty"`
 	Design   *Design  `json:"design"` // required: what is promised depends on it
+
+	Options map[string]string `json:"options,omitempty"` // see [checkers.Topology]
 }
 
 // Node is a broker, or whatever else an event may come from.
@@ -83,7 +85,7 @@ type Design struct {
 
 // HeaderOf is the header of a run whose nodes have these roles. Its topics are in the order of their ids.
 func HeaderOf(t *checkers.Topology, roles []Role, about string) *Header {
-	h := &Header{Schema: Schema, About: about, Clusters: t.Names.Clusters}
+	h := &Header{Schema: Schema, About: about, Clusters: t.Names.Clusters, Options: t.Options}
 	for n, c := range t.Cluster {
 		h.Nodes = append(h.Nodes, Node{t.Names.Node(id.Node(n)), t.Names.Cluster(c), roles[n].String()})
 	}
@@ -166,7 +168,7 @@ func parseHeader(line []byte) (*Header, *format.SyntaxError) {
 }
 
 // headerFields are what would be accepted in a header.
-var headerFields = []string{"schema", "about", "clusters", "nodes", "topics", "mirrors", "design"}
+var headerFields = []string{"schema", "about", "clusters", "nodes", "topics", "mirrors", "design", "options"}
 
 // headerError says in one clause what is wrong with a header.
 func headerError(err error) *format.SyntaxError {
@@ -207,6 +209,7 @@ func (h *Header) topology() (*checkers.Topology, *names, *format.SyntaxError) {
 	if d.MetadataRefreshUs < 0 || d.MetadataRefreshUs > maxTime {
 		b.fail(fmt.Sprint(d.MetadataRefreshUs), "design.metadata_refresh_us is not a duration", "microseconds from 0 to 2^53")
 	}
+	b.options(h.Options)
 	if b.err != nil {
 		return nil, nil, b.err
 	}
@@ -219,6 +222,7 @@ func (h *Header) topology() (*checkers.Topology, *names, *format.SyntaxError) {
 	t.RefusesFailed, t.ChecksReverse, t.HandsOverStopped = d.RefusesFailed, d.ChecksReverse, d.HandsOverStopped
 	t.MetadataRefresh, t.PromptRetries, t.LowersOffsets = id.Duration(d.MetadataRefreshUs), d.PromptRetries, d.LowersOffsets
 	t.MetadataRetry = id.Duration(d.MetadataRetryUs)
+	t.Options = h.Options
 	t.ReportsCauses, t.FetchTimeout = d.ReportsCauses, id.Duration(d.FetchTimeoutUs)
 	return t, b.names, nil
 }

@@ -132,7 +132,7 @@ func (w *Writer) End(at id.Duration, assertion string) {
 
 // marshal writes a line that is no event.
 func (w *Writer) marshal(line any) {
-	text, err := json.Marshal(line)
+	text, err := json.Marshal(line, json.Deterministic(true))
 	w.fail(err)
 	w.buf = append(w.buf[:0], text...)
 	w.flushLine()

@@ -357,6 +357,7 @@ func (w *wiring) topology() checkers.Topology {
 		FetchTimeout:            w.shortestTimeout(),
 		MetadataRetry:           w.Settings.BrokerHeartbeat,
 		HandsOverStopped:        w.config.OnRepeat() == protocol.RepeatInvalidState,
+		Options:                 chosenOptions(&w.config),
 	}
 }
 

@@ -74,6 +74,7 @@ var graph = map[string][]string{
 
 	"checkers/internal/clients":     family(),
 	"checkers/internal/failover":    family("checkers/internal/fact"),
+	"checkers/internal/kipsteps":    family(),
 	"checkers/internal/lifecycle":   family("checkers/internal/outage"),
 	"checkers/internal/loss":        family("checkers/internal/account", "checkers/internal/owed", "checkers/internal/retention"),
 	"checkers/internal/metadata":    family("checkers/internal/retention"),
@@ -170,8 +171,8 @@ func with(list []string, more ...string) []string { return slices.Concat(list, m
 
 // families are the packages of checkers that the suite runs.
 var families = []string{
-	"checkers/internal/clients", "checkers/internal/failover", "checkers/internal/lifecycle", "checkers/internal/loss",
-	"checkers/internal/metadata", "checkers/internal/replication",
+	"checkers/internal/clients", "checkers/internal/failover", "checkers/internal/kipsteps", "checkers/internal/lifecycle",
+	"checkers/internal/loss", "checkers/internal/metadata", "checkers/internal/replication",
 }
 
 // judging is what a package needs to say which damage excuses a check.

@@ -1,0 +1,33 @@
+// Package kipsteps is an executable specification of the numbered steps of KIP-1279, and the checker of the property kip-step. It asks
+// whether each step did what the text says, given what the node knew. It never asks whether the result did harm, so a flaw of the
+// design does not violate it, and neither damage nor a finding excuses a violation. It shares no rule with package kip1279.
+//
+// Add and Remove are from the early text (revision add-remove). Stop, Pause and Resume are from the later one (start-stop).
+// Read these files beside the KIP, in this order. docs/rules.md maps each step to its rule, its check and its scenario.
+//
+//	requests.go  what the controller validates and writes    Add 3, 4   Remove 2     Stop 3     Pause 2     Resume 2
+//	states.go    the suffix, the next state and its storage  Add 5, 6, 10   Remove 3, 5   Stop 4, 6   Pause 3, 5, 6   Resume 3, 4
+//	prepare.go   the LME lookup, the truncation, the wait    Add 7
+//	fetch.go     the mirror fetcher                          Add 8, 9   Pause 4      Resume 5
+//	stop.go      the five steps of STOPPING, and their order Remove 4   Stop 5
+//	sync.go      what a pause halts besides the fetcher      Pause 5
+//
+// The other files route the events (checker.go), report (judge.go, steps.go) and follow what each node can know (knowledge.go).
+//
+// # What is skipped
+//
+// A skipped check counts as not exercised. There are four reasons to skip one:
+//
+//   - An option replaces the step. Each check names the options under which it applies. Where the texts are silent, they select
+//     the reading that is checked.
+//   - A custom rule or a leader under test replaces it. The controller's steps and the source's responses are still checked.
+//   - The history does not show what the node knew. For example, a request may have reached a deposed controller.
+//   - A recorded history has no options in its header, or lacks a kind of event that the step needs.
+//
+// # What other checks cover
+//
+// That a step happens at all is a matter of liveness: reaches-desired, lag-drains and becomes-writable check it, and so do the waits of
+// a scenario. metadata-sync and mirror-complete check that the sync copies everything (Add 11, Resume 6). A history has neither the
+// patterns of a stop (Stop 2), nor the topic id that is hashed (Add 10), and the texts name no error codes. Expectations in the catalogue
+// check those three.
+package kipsteps

@@ -1,0 +1,154 @@
+package kipsteps
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/event/typed"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
+)
+
+// lme is a last mirrored epoch. The texts have no offset, but marker=epoch-and-offset adds one.
+type lme struct {
+	epoch  int32
+	offset int64
+}
+
+var noLME = lme{record.NoPosition, record.NoPosition}
+
+func (x lme) compare(y lme) int {
+	return cmp.Or(cmp.Compare(x.epoch, y.epoch), cmp.Compare(x.offset, y.offset))
+}
+
+func (x lme) String() string {
+	if x.offset == record.NoPosition {
+		return "LME " + strconv.Itoa(int(x.epoch))
+	}
+	return "LME " + strconv.Itoa(int(x.epoch)) + " (offset " + ledger.Num(x.offset) + ")"
+}
+
+// preparation is a leader's progress through PREPARING.
+type preparation struct {
+	phase    phase
+	informed id.Set // the source's brokers whose answer is known; see knowledge.go
+	own, lme lme    // this cluster's own LME (lookup-over=latest-run-or-own), and the one to truncate to
+	found    bool   // either cluster has recorded one
+	offset   int64  // at which the log has to be truncated
+}
+
+type phase uint8
+
+const (
+	lookingUp phase = iota
+	truncating
+	waiting
+	aligned
+)
+
+func (p phase) String() string {
+	return [...]string{"has no LME yet", "has not truncated", "has not waited for the replicas", "has finished"}[p]
+}
+
+func (j *judge) beginPreparing(x *leader) {
+	x.prepare.own = noLME
+	if source, ok := j.l.Source(j.cluster, j.e.Mirror); ok && j.storeIsKnown(source) {
+		x.prepare.informed = j.informedBrokers(source)
+	}
+}
+
+// lookupReturned checks the source's answer: the LME that its stop recorded for this partition, or -1 if it has none.
+func (j *judge) lookupReturned(x *leader, answer typed.LookupReturned) {
+	got := lme{answer.Epoch, answer.Offset}
+	if answer.Code == wire.OK && x.prepare.informed.Has(answer.Source) {
+		j.checkLookup(j.l.Cluster(answer.Source), got)
+	}
+	x.prepare.found = x.prepare.found || answer.Found
+	switch {
+	case answer.Code == wire.OK, answer.Code == wire.UnsupportedVersion: // a source without mirroring has no LME
+		x.prepare.phase, x.prepare.lme = truncating, slices.MaxFunc([]lme{got, x.prepare.own}, lme.compare)
+	case j.option("lookup-failure", "minus-one"):
+		x.prepare.phase, x.prepare.lme = truncating, noLME
+	default:
+		x.prepare.phase = lookingUp
+	}
+}
+
+func (j *judge) checkLookup(source id.Cluster, got lme) {
+	recorded, known := j.recordedLMEs(source, func(m id.Mirror) bool {
+		from, _ := j.l.Source(source, m)
+		return from == j.cluster && (m == j.e.Mirror || !j.option("lookup-over", "same-name"))
+	})
+	if len(recorded) == 0 {
+		recorded = []lme{noLME}
+	}
+	if known && (len(recorded) == 1 || j.option("lookup-over", "max")) {
+		want := slices.MaxFunc(recorded, lme.compare)
+		j.require(returnLME, got == want, "expected %v, as stored on the source, but the lookup returned %v", want, got)
+	}
+}
+
+// truncationOffset is Add 7: with an LME of -1 the destination truncates everything, and otherwise it truncates at the start offset
+// of the first epoch beyond the LME.
+func (j *judge) truncationOffset(log *ledger.Shadow, last lme) int64 {
+	if last.epoch == record.NoPosition && last.offset == record.NoPosition {
+		return 0
+	}
+	offset, epochs := log.End, log.Epochs()
+	if i := slices.IndexFunc(epochs, func(e ledger.Epoch) bool { return e.Epoch > last.epoch }); i >= 0 {
+		offset = min(offset, epochs[i].Start)
+	}
+	if j.option("marker", "epoch-and-offset") {
+		offset = min(offset, max(last.offset, 0))
+	}
+	if j.option("lookup-above", "cut-all") && len(epochs) > 0 && last.epoch > log.NewestEpoch().Epoch {
+		return 0
+	}
+	return offset
+}
+
+// truncatedToLME checks the truncation when it happens. Afterwards a fetch may repair a wrong one.
+func (j *judge) truncatedToLME(x *leader, log *ledger.Shadow, cut typed.Truncated) {
+	p := &x.prepare
+	if x.entered != record.Preparing {
+		j.require(resumeDirectly, false, "expected no truncation to the LME in %s, but it truncated to offset %d",
+			j.name(x.entered), cut.LogEnd)
+		return
+	}
+	before := p.phase
+	p.phase = waiting
+	usesLME := j.option("alignment-truncation", "lme") || j.option("alignment-truncation", "divergence") && !p.found
+	if !usesLME || !j.option("marker", "epoch", "epoch-and-offset") {
+		return
+	}
+	if j.option("divergence", "truncate-or-recover", "refill-first") && (log.Thinned || before == waiting) {
+		return // these go further back, to copy a compaction gap or a divided batch again
+	}
+	j.require(truncateToLME, before == truncating, "expected one truncation after the lookup, but it truncated when it %v", before)
+	j.require(truncateToLME, before != truncating || cut.LogEnd == p.offset,
+		"expected offset %d for %v, but it truncated to offset %d", p.offset, p.lme, cut.LogEnd)
+}
+
+// replicasAwaited checks the end of the wait: all ISR members have truncated, or all replicas if the topic supports unclean elections.
+// The leader goes by their fetch offsets, so a replica that has grown since its last fetch does not count against it.
+func (j *judge) replicasAwaited(x *leader, log *ledger.Shadow) {
+	j.require(truncateToLME, x.prepare.phase == waiting, "expected a truncation, but the leader %v", x.prepare.phase)
+	x.prepare.phase = aligned
+	if !j.option("alignment-wait", "isr", "isr-or-all", "source-then-isr-or-all") {
+		return
+	}
+	members := j.knownMembers(log)
+	awaited := members.isr
+	if !j.option("alignment-wait", "isr") && j.knowsUncleanSupport() {
+		awaited = members.replicas
+	}
+	for n := range id.Node(id.MaxBrokers) {
+		if follower := j.l.Log(n, j.e.Partition); awaited.Has(n) && n != j.e.Node && follower != nil {
+			j.require(awaitReplicas, follower.End <= log.End || j.replica(n).mayHaveFetchedUpTo(log.End),
+				"expected it to wait until %s has truncated to offset %d, but that log ends at %d", j.l.Name(n), log.End, follower.End)
+		}
+	}
+}

@@ -1,0 +1,212 @@
+package kipsteps
+
+import (
+	"slices"
+	"strings"
+
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/event/typed"
+	"mirrorsim/model/protocol"
+	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
+)
+
+// stop is a leader's progress through STOPPING. The texts order the steps differently, and stop-order says which order applies:
+//
+//	Remove 4  fetchers, bump, transactions (truncate to the LSO), record, reset
+//	Stop 5    fetchers, record, bump, transactions (ABORT markers), reset
+type stop struct {
+	repeated       bool // an earlier attempt may have left its LME and its markers
+	done           int8 // the number of finished steps
+	fetcherRemoved bool
+
+	// These are about the current step.
+	leaderEpoch int32 // when it began
+	lastStable  int64 // before the current event
+	open        int32 // the number of open transactions before the current event
+	effects     int32 // the writes, truncations or markers so far
+	lme         lme   // that the leader has sent
+	write       write // of that LME
+	acked       bool  // the coordinator has acknowledged it
+}
+
+// stepDue returns the step that the leader has to run now, as stop-order spells it.
+func (j *judge) stepDue(x *leader) string {
+	order := strings.Split(j.l.Topology.Options["stop-order"], ",")
+	if x.entered != record.Stopping || int(x.stop.done) >= len(order) {
+		return "none"
+	}
+	return order[x.stop.done]
+}
+
+// inStep checks that an effect belongs to the step that is due.
+func (j *judge) inStep(x *leader, s protocol.Step) {
+	due := j.stepDue(x)
+	j.require(stopInOrder, due == s.String(), "expected the step %q in %s, but it runs %q", due, j.name(x.entered), s)
+}
+
+// stepDone checks that a step has had its whole effect before the next one starts.
+func (j *judge) stepDone(x *leader, log *ledger.Shadow, done typed.StopStepDone) {
+	j.inStep(x, done.Step)
+	switch done.Step {
+	case protocol.StepFetchers:
+		j.require(removeFetchers, !x.fetcher.running, "expected no fetcher, but one is running")
+		x.stop.fetcherRemoved = true
+	case protocol.StepRecord:
+		j.lmeRecorded(x, log)
+	case protocol.StepBump:
+		j.epochBumped(x, log, done.LeaderEpoch)
+	case protocol.StepTransactions:
+		j.transactionsEnded(x, log)
+	case protocol.StepReset:
+		j.producersReset(x, log)
+	}
+	x.stop = stop{repeated: x.stop.repeated, done: x.stop.done + 1, fetcherRemoved: x.stop.fetcherRemoved, leaderEpoch: done.LeaderEpoch}
+}
+
+func (j *judge) stopFinished(x *leader) {
+	if due := j.stepDue(x); j.option("stopped-when", "after-reset") {
+		j.require(becomeWritable, x.entered == record.Stopping && due == "none", "expected the step %q first, but it stores STOPPED", due)
+	}
+}
+
+// lmeOf returns the LME of a log. Remove 4.4 does not say which epoch that is, and Stop 5.2 says "the current leader epoch".
+// epoch-source selects the reading. ok is false where an option replaces the step.
+func (j *judge) lmeOf(x *leader, log *ledger.Shadow) (want lme, ok bool) {
+	want, last := noLME, log.Newest()
+	switch {
+	case !j.option("marker", "epoch", "epoch-and-offset"), x.stop.repeated && !j.option("marker-rerun", "overwrite"):
+		return noLME, false
+	case j.option("epoch-source", "cache"):
+		want.epoch = log.NewestEpoch().Epoch
+	case !j.option("epoch-source", "log", "leader"):
+		return noLME, false
+	case last != nil && j.option("epoch-source", "log"):
+		want.epoch = last.LeaderEpoch
+	case last != nil:
+		want.epoch = log.LeaderEpoch
+	}
+	if j.option("marker", "epoch-and-offset") && (last != nil || want != noLME) {
+		want.offset = log.End
+	}
+	return want, true
+}
+
+func (j *judge) lmeSent(x *leader, log *ledger.Shadow, call typed.PositionWriteCalled) {
+	j.inStep(x, protocol.StepRecord)
+	sent := lme{call.Epoch, call.Offset}
+	want, ok := j.lmeOf(x, log)
+	if x.stop.effects > 0 { // a retry
+		want = x.stop.lme
+	}
+	if ok {
+		j.require(recordLME, sent == want, "expected %v, but it records %v", want, sent)
+	}
+	x.stop.write, x.stop.lme = write{op: call.Op}, sent
+	x.stop.effects++
+}
+
+func (j *judge) lmeWritten(x *leader, result typed.PositionWriteReturned) {
+	if x.stop.acked = result.Code == wire.OK; x.stop.acked && j.option("marker-rerun", "overwrite") {
+		j.require(recordLME, x.stop.write.stored, "expected %v in __mirror_state, but it was acknowledged without that", x.stop.lme)
+	}
+}
+
+func (j *judge) lmeRecorded(x *leader, log *ledger.Shadow) {
+	mayKeepOld := j.option("alignment-wait", "source-then-isr-or-all") // if the source has not compared the logs yet
+	if want, ok := j.lmeOf(x, log); ok && want != noLME && !mayKeepOld {
+		j.require(recordLME, x.stop.effects > 0, "expected %v, but it records none", want)
+	}
+	if x.stop.effects > 0 && j.option("marker-write", "await") {
+		j.require(recordLME, x.stop.acked, "expected it to wait until %v is stored, but it goes on", x.stop.lme)
+	}
+}
+
+// epochBumped checks that new records will be in a higher epoch than the mirrored ones, and than the leader's before the bump.
+func (j *judge) epochBumped(x *leader, log *ledger.Shadow, epoch int32) {
+	if !x.stop.fetcherRemoved || !j.option("bump-done", "metadata") {
+		return
+	}
+	if j.option("stop-bump", "plus-one", "above-log", "above-position", "own-era") {
+		j.require(bumpEpoch, epoch > x.stop.leaderEpoch, "expected a leader epoch above %d, but it is %d", x.stop.leaderEpoch, epoch)
+	}
+	if last := log.Newest(); last != nil && j.option("stop-bump", "if-not-above", "above-log", "above-position", "own-era") {
+		j.require(bumpEpoch, epoch > last.LeaderEpoch, "expected a leader epoch above the last batch's %d, but it is %d", last.LeaderEpoch, epoch)
+	}
+}
+
+func (j *judge) truncatedToLSO(x *leader, cut typed.Truncated) {
+	j.inStep(x, protocol.StepTransactions)
+	j.require(truncateToLSO, j.option("open-transactions", "truncate-to-lso"), "expected no truncation, but it truncated to %d", cut.LogEnd)
+	j.require(truncateToLSO, cut.LogEnd == x.stop.lastStable, "expected offset %d, but it truncated to offset %d", x.stop.lastStable, cut.LogEnd)
+	x.stop.effects++
+}
+
+// markerAppended checks an ABORT or MIRROR_PID_RESET marker. Both are in the leader's epoch, which the bump has raised by then.
+func (j *judge) markerAppended(x *leader, log *ledger.Shadow, b *record.Batch) {
+	x.stop.effects++
+	if b.Control == record.MirrorPidReset {
+		j.inStep(x, protocol.StepReset)
+		j.require(resetProducers, b.LeaderEpoch == log.LeaderEpoch, "expected a marker in epoch %d, but it is in %d", log.LeaderEpoch, b.LeaderEpoch)
+		j.require(resetProducers, x.stop.effects == 1, "expected one reset marker, but it appended %d", x.stop.effects)
+		return
+	}
+	j.inStep(x, protocol.StepTransactions)
+	j.require(abortTransactions, b.Control == record.Abort && j.option("open-transactions", "abort"),
+		"expected no such marker, but it appended %s", ledger.Spell(b))
+	j.require(abortTransactions, b.LeaderEpoch == log.LeaderEpoch, "expected a marker in epoch %d, but it is in %d", log.LeaderEpoch, b.LeaderEpoch)
+	ends := len(log.Open) < int(x.stop.open) && log.Ended[len(log.Ended)-1].Epoch() == int32(b.ProducerEpoch)
+	j.require(abortTransactions, ends,
+		"expected a marker for an open transaction, but producer %d has none in epoch %d", b.ProducerID, b.ProducerEpoch)
+}
+
+func (j *judge) transactionsEnded(x *leader, log *ledger.Shadow) {
+	nothingDone := x.stop.effects == 0
+	switch {
+	case nothingDone && j.mayKeepTransactions(log), j.option("producer-ids", "map-negative"): // which hides mirrored transactions
+	case j.option("open-transactions", "truncate-to-lso") && nothingDone:
+		j.require(truncateToLSO, log.LastStable() == log.End, "expected offset %d, but the log still ends at %d", log.LastStable(), log.End)
+	case !j.option("open-transactions", "abort"), nothingDone && j.option("abort-failure", "ignore") && j.mayRefuseAppends(log):
+	default:
+		open := j.abortable(log)
+		j.require(abortTransactions, open == 0, "expected an ABORT marker for each open transaction, but %d of %d got none",
+			open, open+int(x.stop.effects))
+		if !nothingDone && j.option("abort-failure", "retry") {
+			j.markersCommitted(abortTransactions, log)
+		}
+	}
+}
+
+// abortable counts the open transactions that the leader must know of. It cannot know one of which compaction has left no batch.
+func (j *judge) abortable(log *ledger.Shadow) (n int) {
+	for _, t := range log.Open {
+		belongs := func(e ledger.Entry) bool { return e.Now != nil && e.Now.IsData() && e.Now.ProducerID == t.Producer() }
+		reachable := t.First > log.Reset || j.option("orphaned-transaction", "abort") // the prototype cannot abort below a reset marker
+		if reachable && slices.ContainsFunc(log.Log[log.Position(t.First):], belongs) {
+			n++
+		}
+	}
+	return n
+}
+
+func (j *judge) producersReset(x *leader, log *ledger.Shadow) {
+	reuses := x.stop.repeated && j.option("reset-rerun", "skip-if-last-batch-is-reset")
+	if j.option("producer-ids", "keep-and-reset", "own-range") && (x.stop.effects > 0 || !reuses && !j.mayKeepTransactions(log)) {
+		j.require(resetProducers, x.stop.effects > 0, "expected a MIRROR_PID_RESET marker, but it appended none")
+		j.markersCommitted(resetProducers, log)
+	}
+}
+
+// producersExpired checks the effect of a reset marker on any replica.
+func (j *judge) producersExpired(reset typed.ProducersReset) {
+	j.require(resetProducers, reset.Entries == 0, "expected no producer state after the marker, but %d entries are left", reset.Entries)
+}
+
+func (j *judge) markersCommitted(s step, log *ledger.Shadow) {
+	j.require(s, log.HighWatermark == log.End, "expected it to wait for the high watermark %d, but it goes on at %d", log.End, log.HighWatermark)
+}
+
+// mayKeepTransactions reports whether cancelled-start may leave the open transactions to their coordinators, and append no marker.
+func (j *judge) mayKeepTransactions(log *ledger.Shadow) bool {
+	return j.option("cancelled-start", "keep-transactions") && len(log.Open) > 0
+}

@@ -1,0 +1,73 @@
+package kipsteps
+
+import (
+	"slices"
+
+	"mirrorsim/checkers/internal/check"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/event/typed"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// syncDrains is the time after which a sync that began before a pause has no write in flight, unless a fault holds it up. A seed
+// delays a request by at most a minute. metadata-sync judges the writes before then, which are a flaw of the design.
+const syncDrains = 120 * id.Second
+
+// pausedFor returns for how long every broker must have known that a topic is paused. It is 0 unless that exceeds syncDrains.
+func (j *judge) pausedFor(t *ledger.Topic) id.Duration {
+	source, ok := j.l.Source(j.cluster, t.Mirror[j.cluster])
+	if !ok || t.Desired[j.cluster] != record.WantPaused {
+		return 0
+	}
+	if j.l.Now-max(t.DesiredAt[j.cluster], check.UndisturbedSince(j.l, j.cluster, source)) <= syncDrains {
+		return 0
+	}
+	return j.l.Now - t.DesiredAt[j.cluster]
+}
+
+// syncWrote checks Pause 5: the sync of configs, groups and ACLs is halted for a paused topic.
+func (j *judge) syncWrote(t *ledger.Topic, what string) {
+	if paused := j.pausedFor(t); paused > 0 {
+		j.require(haltSync, false, "expected no sync of topic %s, which has been paused for %v, but it wrote %s",
+			j.l.Topology.Names.Topic(t.ID), paused, what)
+	}
+}
+
+// syncEnded counts a sync that could have written to a paused topic.
+func (j *judge) syncEnded() {
+	for _, t := range j.l.Topics {
+		if t.Mirror[j.cluster] == j.e.Mirror && j.pausedFor(t) > 0 {
+			j.exercise(haltSync)
+		}
+	}
+}
+
+func (j *judge) configSynced(change typed.ConfigChanged) {
+	if change.ByMirror != 0 && j.option("config-sync", "periodic", "before-mirroring") {
+		j.syncWrote(j.facts(), "the config "+change.Config.String())
+	}
+}
+
+func (j *judge) offsetSynced(commit typed.OffsetStored) {
+	if commit.Origin == record.CommitMirror {
+		j.syncWrote(j.facts(), "an offset of group "+j.l.Name(commit.Group))
+	}
+}
+
+func (j *judge) aclSynced(change typed.AclChanged) {
+	if change.ByMirror == 0 || !j.option("acl-sync", "included") {
+		return
+	}
+	for _, lists := range j.l.Topology.Sync {
+		i := slices.IndexFunc(lists.Acls, func(a ledger.SyncedAcl) bool { return a.Word == change.ACL })
+		if lists.Cluster != j.cluster || lists.Mirror != change.ByMirror || i < 0 {
+			continue
+		}
+		for _, t := range j.l.Topics {
+			if t.Mirror[j.cluster] == change.ByMirror && slices.Contains(lists.Acls[i].Topics, t.ID) {
+				j.syncWrote(t, "the ACL "+j.l.Topology.Names.Acl(change.ACL))
+			}
+		}
+	}
+}
