@@ -81,6 +81,9 @@ func newFuzzer(t TB, level faults.Level, options ...Option) *fuzzer {
 	if c.want != "" {
 		t.Fatalf("mirrortest: Fuzz does not support WantViolation")
 	}
+	if c.hasSometimes() {
+		t.Fatalf("mirrortest: Fuzz does not support Sometimes, because it judges each input alone; use Sweep")
+	}
 	z := &fuzzer{config: c, level: level, design: c.design(t, nil), own: map[uint64]catalogue.File{}}
 	z.loadBases(t)
 	return z

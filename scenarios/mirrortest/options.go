@@ -25,6 +25,7 @@ type config struct {
 	first      uint64
 	count      int
 	invariants []runner.Invariant
+	sometimes  sightings
 	rules      *protocol.Rules
 	leader     *protocol.Leader // without its revision
 	want       string
@@ -139,6 +140,7 @@ func configure(t TB, options []Option) *config {
 	must(t, c.err)
 	must(t, c.checkLeader())
 	must(t, c.checkWant())
+	must(t, c.checkSometimes(t))
 	return c
 }
 

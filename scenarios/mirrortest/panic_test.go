@@ -55,6 +55,8 @@ func TestPanicNamesTheRunTheInputAndTheFunction(t *testing.T) {
 			[]string{"NewCheck of invariant mine panicked"}},
 		"AtEnd": {named(Invariants(runner.Invariant{Name: "mine", AtEnd: func(*checkers.Ledger) error { explode(); return nil }})),
 			[]string{"AtEnd of invariant mine panicked", "the ledger at "}},
+		"Sometimes": {named(Sometimes("mine", func(*checkers.Ledger, *event.Event) bool { return explode() })),
+			[]string{"scenario F1", `Sometimes("mine") panicked`, "Input: event "}},
 		"constructor": {named(Leader(func(kip1279.Revision) leader.Machine { explode(); return nil })),
 			[]string{"the leader's constructor panicked", "the rules of hardened"}},
 		"Step": {named(Leader(func(kip1279.Revision) leader.Machine { return explosive{} })),

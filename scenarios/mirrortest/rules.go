@@ -20,7 +20,7 @@ const defaultRuleSeeds = 50
 // It runs the built-in scenarios, without their expect lines, and the generated scenarios of 50 seeds with light faults. It does so
 // first with the revision's safeguards and then without them, and logs the inputs that each rule got. A failure counts only if the run
 // passes with the revision's own rules. The default revision is [runner.DefaultRevision], under which two clusters can write in the same
-// leader epoch. The options [Protocol], [Seeds], [SeedRange], [Invariants] and [WantViolation] apply.
+// leader epoch. The options [Protocol], [Seeds], [SeedRange], [Invariants], [Sometimes] and [WantViolation] apply.
 func CheckRules(t TB, rules protocol.Rules, options ...Option) {
 	t.Helper()
 	c := configure(t, options)
@@ -99,7 +99,7 @@ func (p *rulePass) try(t TB, x *trial, flawed bool) (found bool) {
 	var calls ruleCalls
 	o := x.options
 	o.Protocol.Rules = calls.record(*p.rules)
-	result := x.run(t, o)
+	result, matches := p.sometimes.observe(t, x, o)
 	if len(calls) == 0 {
 		return false
 	}
@@ -108,6 +108,7 @@ func (p *rulePass) try(t TB, x *trial, flawed bool) (found bool) {
 		return false
 	}
 	p.calls, p.counted = append(p.calls, calls...), p.counted+1
+	p.sometimes.add(matches)
 	return p.judge(t, x, result)
 }
 

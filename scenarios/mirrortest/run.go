@@ -165,6 +165,7 @@ func (c *config) conclude(t TB, revision string) {
 	if c.want != "" {
 		t.Fatalf("no run violated %s", c.want)
 	}
+	c.sometimes.conclude(t)
 	if c.known != nil && c.leader != nil {
 		t.Logf("%s", strings.TrimSpace(c.tally.Text()))
 	}
@@ -173,12 +174,12 @@ func (c *config) conclude(t TB, revision string) {
 	}
 }
 
-// subtest calls f, as a subtest if t supports them, and stops t if f fails. A search for a wanted violation has no subtests, because
-// its result must not depend on -run.
+// subtest calls f, as a subtest if t supports them, and stops t if f fails. A search for a wanted violation or event has no
+// subtests, because its result must not depend on -run.
 func (c *config) subtest(t TB, name string, f func(TB)) {
 	t.Helper()
 	parent, ok := t.(*testing.T)
-	if !ok || c.want != "" {
+	if !ok || c.want != "" || c.hasSometimes() {
 		f(t)
 	} else if !parent.Run(name, func(t *testing.T) { t.Helper(); f(t) }) {
 		parent.FailNow()

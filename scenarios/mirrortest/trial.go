@@ -81,7 +81,8 @@ func (x *trial) run(t TB, o runner.Options) (result *runner.Result) {
 // check runs x and judges the result.
 func (c *config) check(t TB, x *trial) (result *runner.Result, found bool) {
 	t.Helper()
-	result = x.run(t, x.options)
+	result, matches := c.sometimes.observe(t, x, x.options)
+	c.sometimes.add(matches)
 	return result, c.judge(t, x, result)
 }
 

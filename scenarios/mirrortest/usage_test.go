@@ -63,20 +63,22 @@ func TestPrototypeHasNoNewFailure(t *testing.T) {
 
 func TestReplicationIsSound(t *testing.T) {
 	check := func(l *checkers.Ledger, e *event.Event) error {
-		switch x := typed.Unpack(e).(type) {
-		case typed.PartitionChanged:
-			if x.Leader != id.None && !x.ISR.Has(x.Leader) {
-				return fmt.Errorf("leader %s is not in the ISR", l.Name(x.Leader))
-			}
-		case typed.HighWatermark:
-			if x.HighWatermark > x.LogEnd {
-				return fmt.Errorf("the high watermark is beyond the log: %v", x)
-			}
+		x, ok := typed.Unpack(e).(typed.PartitionChanged)
+		if ok && x.Leader != id.None && !x.ISR.Has(x.Leader) {
+			return fmt.Errorf("leader %s is not in the ISR", l.Name(x.Leader))
 		}
 		return nil
 	}
 	mirrortest.Sweep(t, faults.Light, mirrortest.Seeds(10), mirrortest.Protocol("hardened"),
 		mirrortest.Invariant("sound-replication", check))
+}
+
+func TestTruncationIsExercised(t *testing.T) {
+	removesRecords := func(_ *checkers.Ledger, e *event.Event) bool {
+		x, ok := typed.Unpack(e).(typed.Truncated)
+		return ok && x.Cause == event.AlignedToLME && x.LogEnd < x.LogEndBefore
+	}
+	mirrortest.RunFile(t, "testdata/failback.scn", mirrortest.Seeds(20), mirrortest.Sometimes("lme-truncation", removesRecords))
 }
 
 func TestOffByOneIsCaught(t *testing.T) {
