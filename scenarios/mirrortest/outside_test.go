@@ -62,8 +62,8 @@ func testReplacement(t *testing.T, replacement string) {
 	command(t, dir, "go", "mod", "init", "outside")
 	command(t, dir, "go", "mod", "edit", "-require=mirrorsim@v0.0.0", "-replace=mirrorsim="+replacement)
 	out := command(t, dir, "go", "test", "-vet=off", "-short", "-v")
-	for _, name := range []string{"TestFailback/seed=19", "TestHardenedIsSafe", "FuzzHardened",
-		"TestReplicationIsSound", "TestOffByOneIsCaught"} {
+	for _, name := range []string{"TestFailback/seed=19", "TestHardenedIsSafe", "FuzzHardened", "FuzzKIPTruncation",
+		"TestTruncationIsExercised", "TestReplicationIsSound", "TestOffByOneIsCaught"} {
 		if !strings.Contains(out, "--- PASS: "+name) {
 			t.Errorf("%s did not pass:\n%s", name, out)
 		}

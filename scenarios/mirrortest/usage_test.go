@@ -53,6 +53,12 @@ func FuzzHardened(f *testing.F) {
 	mirrortest.Fuzz(f, faults.Swarm, mirrortest.Protocol("hardened"), mirrortest.AllowKnown())
 }
 
+func FuzzKIPTruncation(f *testing.F) {
+	kip := mirrortest.Protocol("hardened",
+		"alignment-truncation=lme", "marker=epoch", "producer-ids=keep-and-reset", "absent-replica=fetch-only")
+	mirrortest.Fuzz(f, faults.Swarm, kip, mirrortest.AllowKnown(), mirrortest.StartFrom("testdata/failback.scn"))
+}
+
 func FuzzFailback(f *testing.F) {
 	mirrortest.Fuzz(f, faults.Swarm, mirrortest.Protocol("hardened"), mirrortest.AllowKnown(), mirrortest.StartFrom("testdata/failback.scn"))
 }
