@@ -2,8 +2,6 @@ package pages
 
 import (
 	"embed"
-	"errors"
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -87,18 +85,6 @@ func findingPages() (map[string]string, error) {
 		}
 	}
 	return pages, nil
-}
-
-var readmeTable = regexp.MustCompile(`(?s)(\n## What it has found\n.*?\n)(?:\|[^\n]*\n)+`)
-
-// Readme returns the README with the current ranking in the table under "What it has found".
-func Readme(old string) (string, error) {
-	table, err := renderRanking("readme")
-	match := readmeTable.FindStringSubmatchIndex(old)
-	if match == nil {
-		return "", errors.New(`the README has no table under "What it has found"`)
-	}
-	return old[:match[3]] + table + old[match[1]:], err
 }
 
 func renderRanking(name string) (string, error) {

@@ -28,6 +28,7 @@ var figures = []figure{
 	{`in \d+ of (\d+) random failover scenarios`, "docs/fidelity.md", `brokers --seeds (\d+)`},
 	{`(\w+) recorded runs of the prototype`, "docs/fidelity.md", `logs of (\w+) runs`},
 	{`detected (\d+) of (\d+) planted bugs`, "docs/performance.md", `detected (\d+) of (\d+) bugs`},
+	{`Batches ranged from (\d+) of (\d+) \(the latest\) to (\d+) of (\d+)`, "docs/performance.md", `from (\d+) of (\d+) to (\d+) of (\d+)`},
 	{`fails (\S+) of (\S+) random scenarios`, "docs/properties.md", `(\S+) of (\S+) fresh swarm seeds`},
 	{`a (\w+ \d+) build of the KIP-1279 prototype`, "docs/fidelity.md", `an older version from (\w+ \d+)`},
 }
@@ -104,6 +105,17 @@ func TestWrongOrUnsourcedFigureIsDetected(t *testing.T) {
 		if !strings.Contains(strings.Join(problems, "\n"), want) {
 			t.Errorf("after adding %q, got %q, want %q", line, problems, want)
 		}
+	}
+}
+
+func TestReadmeCountsOurInterpretations(t *testing.T) {
+	readme := readFile("README.md")
+	stale := readmeCount.ReplaceAllLiteralString(readme, "0 of `start-stop`'s 0 decisions are our interpretation")
+	if current := must(withInterpretations(stale)); current != readme {
+		t.Errorf("the README must say %q; rewrite it with make generate", readmeCount.FindString(current))
+	}
+	if _, err := withInterpretations(readmeCount.ReplaceAllLiteralString(readme, "")); err == nil {
+		t.Error("a README without the count was accepted")
 	}
 }
 
