@@ -17,6 +17,7 @@ type family struct{ letters, title string }
 
 var families = []family{
 	{"K", "Runs recorded on real brokers"},
+	{"N", "The KIP's numbered steps"},
 	{"F", "Failover and failback"},
 	{"T", "Transactions and producers"},
 	{"S", "State machine, coordinator, controller"},
