@@ -22,8 +22,9 @@
 //	linearize  an independent linearizability check
 //
 // The checkers themselves are internal. Package internal/check is their framework, and its documentation shows how to write one.
-// They come in six families, none of which may import another:
+// They come in seven families, none of which may import another:
 //
+//	internal/kipsteps     each numbered step of the KIP does what its text says
 //	internal/replication  leader epochs, matching logs and electable replicas
 //	internal/loss         committed and acknowledged records are kept, or their loss is reported
 //	internal/clients      the answers that producers and consumers get

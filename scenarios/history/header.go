@@ -222,7 +222,7 @@ func (h *Header) topology() (*checkers.Topology, *names, *format.SyntaxError) {
 	t.RefusesFailed, t.ChecksReverse, t.HandsOverStopped = d.RefusesFailed, d.ChecksReverse, d.HandsOverStopped
 	t.MetadataRefresh, t.PromptRetries, t.LowersOffsets = id.Duration(d.MetadataRefreshUs), d.PromptRetries, d.LowersOffsets
 	t.MetadataRetry = id.Duration(d.MetadataRetryUs)
-	t.Options = h.Options
+	t.Options, t.MayLackEvents = h.Options, true
 	t.ReportsCauses, t.FetchTimeout = d.ReportsCauses, id.Duration(d.FetchTimeoutUs)
 	return t, b.names, nil
 }

@@ -59,7 +59,6 @@ func CheckHistory(ctx context.Context, file string, src io.Reader, crossCheck bo
 		return nil, err
 	}
 	t := in.Topology()
-	t.MayLackEvents = true
 	suite, err := checkers.NewSuite(t)
 	if err != nil {
 		return nil, err

@@ -105,13 +105,14 @@ func (r *Result) Problems() []Problem {
 }
 
 // Ranked returns every failure of a finished run in the order in which `mirrorsim run` prints them. The first is the run's lead.
-// Properties are ordered by their worst harm and then by detection, and the violations of one property by harm. Unmet expectations
-// come last, with those of no-loss first.
+// A wrong step of the KIP leads, because the rest may follow from it. Other properties are ordered by their worst harm and then by
+// detection, and the violations of one property by harm. Unmet expectations come last, with those of no-loss first.
 func (r *Result) Ranked() []Problem {
 	violated := slices.DeleteFunc(slices.Clone(r.Verdicts), func(v checkers.Verdict) bool { return v.Status != checkers.Violated })
 	detected := func(v checkers.Verdict) uint64 { return cmp.Or(r.detected[v.Property], math.MaxUint64) }
+	isStep := func(v checkers.Verdict) uint8 { return id.Bit(v.Property == checkers.KIPStep.String()) }
 	slices.SortStableFunc(violated, func(a, b checkers.Verdict) int {
-		return cmp.Or(cmp.Compare(Worst(b).Harm, Worst(a).Harm), cmp.Compare(detected(a), detected(b)))
+		return cmp.Or(cmp.Compare(isStep(b), isStep(a)), cmp.Compare(Worst(b).Harm, Worst(a).Harm), cmp.Compare(detected(a), detected(b)))
 	})
 	var list []Problem
 	for _, v := range violated {

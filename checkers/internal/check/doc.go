@@ -42,7 +42,7 @@
 //
 //  1. In checkers/property, append an ID and its row of Table. The row must state the property's Harm. Alias the ID in
 //     checkers/aliases.go.
-//  2. Choose one of the six families in checkers/doc.go. Implement check.Checker there, and list it in the family's family.go and
+//  2. Choose one of the seven families in checkers/doc.go. Implement check.Checker there, and list it in the family's family.go and
 //     doc.go. Package ledger lists the facts that a checker can read. The failover family is a single checker, so it takes no new ones.
 //  3. Test it beside the checker, on a small history from package checktest. Then run "go test ./checkers/...", because the existing
 //     histories are judged against the new property too.

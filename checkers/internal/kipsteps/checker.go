@@ -37,7 +37,7 @@ func (*checker) Kinds() []event.Kind {
 		event.Started, event.Crashed, event.AdminCalled, event.AdminReturned, event.OffsetStored, event.MirrorSynced,
 		event.TopicCreated, event.TopicGrown, event.TopicRemoved, event.PartitionChanged, event.MirrorCreated, event.MirrorRemoved,
 		event.IntentChanged, event.ConfigChanged, event.AclChanged, event.BrokerChanged, event.ControllerElected,
-		event.StateStored, event.StateCommitted, event.PositionStored, event.PositionCommitted,
+		event.StateStored, event.StateCommitted, event.PositionStored, event.PositionCommitted, event.EntryRemoved,
 		event.IntentSeen, event.BecameLeader, event.BecameFollower, event.ReplicaRemoved, event.ReplicaFailed, event.FetchAnswered,
 		event.Appended, event.Truncated, event.StartMoved, event.EpochAdded, event.HighWatermark, event.Compacted, event.ProducersReset,
 		event.StateReadReturned, event.StateWriteCalled, event.StateWriteReturned, event.StateEntered, event.WritableChanged,
@@ -105,6 +105,7 @@ func (j *judge) observeNode() {
 	case event.Started:
 		if e.Node < id.MaxBrokers {
 			j.started = j.started.With(e.Node)
+			j.upset()
 		}
 	case event.Crashed:
 		j.crashed()
@@ -120,6 +121,8 @@ func (j *judge) observeNode() {
 		j.offsetSynced(typed.AsOffsetStored(e))
 	case event.MirrorSynced:
 		j.syncEnded()
+	case event.EntryRemoved:
+		j.clusters[j.cluster].hasDeleted = true
 	case event.StateStored:
 		j.stateStored(typed.AsStateStored(e))
 	case event.StateCommitted:

@@ -85,7 +85,7 @@ func (j *judge) sourceAnswered(log *ledger.Shadow, answer typed.FetchAnswered) p
 	if want == (position{}) && !j.option("stop-bump", "plus-one", "above-log", "above-position", "if-not-above") {
 		return got // with own-era, the source also compares the last batches
 	}
-	j.require(truncateDivergence, got == want, "expected %v for a fetch from offset %d in epoch %d, but the answer was %v",
+	j.require(reportDivergence, got == want, "expected %v for a fetch from offset %d in epoch %d, but the answer was %v",
 		want, answer.FetchOffset, answer.LastFetchedEpoch, got)
 	return got
 }

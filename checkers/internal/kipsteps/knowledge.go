@@ -276,12 +276,16 @@ func (j *judge) requestCalled(call typed.AdminCalled) {
 		return
 	}
 	q.intents = []intent{j.topic().before(nil)}
-	readable := j.storeIsKnown(j.cluster) && j.informedBrokers(j.cluster) == cluster.brokers
+	readable := j.storeIsKnown(j.cluster)
+	var unread set[record.State] // a broker that forwards the request with older metadata reads no state
+	if cluster.brokers&j.l.Up()&^j.informedBrokers(j.cluster) != 0 {
+		unread = setOf(record.Unknown)
+	}
 	for index := range j.facts().Partitions[j.cluster].N {
 		states := anyState
 		if pt := j.l.Seek(id.Partition{Topic: call.Topic, Index: index}); readable && pt != nil && !j.storeIsDamaged(j.cluster, pt.ID) {
 			if stored := j.partitions.At(j.l, pt, j.cluster).entry(call.Mirror).state; !stored.pending {
-				states = setOf(stored.value)
+				states = setOf(stored.value) | unread
 			}
 		}
 		q.states = append(q.states, states)

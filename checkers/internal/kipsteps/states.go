@@ -52,12 +52,16 @@ func requested(from record.State, desired record.Desired) (record.State, step) {
 		return from, becomeWritable
 	case from == record.Unknown, from == record.Stopped:
 		return record.Preparing, enterPreparing
-	case desired == record.WantPaused && from == record.Mirroring:
-		return record.Pausing, detectPause
-	case desired == record.WantPaused:
-		return from, enterPaused
+	case from == record.Preparing:
+		return record.Mirroring, enterMirroring
+	case from == record.Stopping:
+		return record.Stopped, becomeWritable
+	case from == record.Pausing, from == record.Paused && desired == record.WantPaused:
+		return record.Paused, enterPaused
 	case from == record.Paused:
 		return record.Mirroring, resumeDirectly
+	case desired == record.WantPaused:
+		return record.Pausing, detectPause
 	}
 	return from, detectStart
 }
@@ -80,6 +84,7 @@ func (j *judge) stateChosen(x *leader, call typed.StateWriteCalled) {
 		j.require(enterMirroring, x.prepare.phase == aligned, "expected PREPARING to be complete, but the leader %v", x.prepare.phase)
 	case from == record.Pausing && to == record.Paused:
 		j.require(haltFetcher, !x.fetcher.running, "expected no fetcher at the end of PAUSING, but one is running")
+		j.exercise(enterPaused)
 	case from == record.Stopping && to == record.Stopped:
 		j.stopFinished(x)
 	default:

@@ -21,6 +21,7 @@ const (
 	awaitReplicas
 	enterMirroring
 	fetchAsConsumer
+	reportDivergence
 	truncateDivergence
 	keepBatchEpoch
 	persistState
@@ -62,7 +63,8 @@ var steps = [stepCount]description{
 	awaitReplicas:      {"Add 7", "wait for the replicas", prepareEvents.with(event.FetchAnswered)},
 	enterMirroring:     {"Add 8", "go to MIRRORING", prepareEvents},
 	fetchAsConsumer:    {"Add 8", "fetch as a consumer", fetchEvents},
-	truncateDivergence: {"Add 8", "truncate a divergence", fetchEvents.with(event.Truncated)},
+	reportDivergence:   {"Add 8", "report a divergence", fetchEvents.with(event.StartMoved)},
+	truncateDivergence: {"Add 8", "truncate a divergence", fetchEvents},
 	keepBatchEpoch:     {"Add 9", "keep the batch's leader epoch", fetchEvents},
 	persistState:       {"Add 10 / Pause 6", "persist the state", leaderEvents.with(event.StateStored)},
 	stopInOrder:        {"Remove 4 / Stop 5", "run the steps in order", stopEvents},
@@ -87,7 +89,7 @@ var (
 		event.StateEntered)
 	logEvents     = leaderEvents.with(event.PartitionChanged, event.BecameLeader, event.Appended, event.EpochAdded, event.HighWatermark)
 	prepareEvents = logEvents.with(event.LookupReturned, event.Truncated, event.Aligned)
-	fetchEvents   = logEvents.with(event.MirrorFetchStarted, event.FetchAnswered, event.MirrorFetched)
+	fetchEvents   = logEvents.with(event.Truncated, event.MirrorFetchStarted, event.FetchAnswered, event.MirrorFetched)
 	stopEvents    = logEvents.with(event.StopStepDone)
 	lmeEvents     = stopEvents.with(event.PositionWriteCalled, event.PositionStored, event.PositionWriteReturned)
 )

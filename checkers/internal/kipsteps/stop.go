@@ -131,30 +131,33 @@ func (j *judge) epochBumped(x *leader, log *ledger.Shadow, epoch int32) {
 		j.require(bumpEpoch, epoch > x.stop.leaderEpoch, "expected a leader epoch above %d, but it is %d", x.stop.leaderEpoch, epoch)
 	}
 	if last := log.Newest(); last != nil && j.option("stop-bump", "if-not-above", "above-log", "above-position", "own-era") {
-		j.require(bumpEpoch, epoch > last.LeaderEpoch, "expected a leader epoch above the last batch's %d, but it is %d", last.LeaderEpoch, epoch)
+		j.require(bumpEpoch, epoch > last.LeaderEpoch,
+			"expected a leader epoch above the last batch's %d, but it is %d", last.LeaderEpoch, epoch)
 	}
 }
 
 func (j *judge) truncatedToLSO(x *leader, cut typed.Truncated) {
 	j.inStep(x, protocol.StepTransactions)
 	j.require(truncateToLSO, j.option("open-transactions", "truncate-to-lso"), "expected no truncation, but it truncated to %d", cut.LogEnd)
-	j.require(truncateToLSO, cut.LogEnd == x.stop.lastStable, "expected offset %d, but it truncated to offset %d", x.stop.lastStable, cut.LogEnd)
+	j.require(truncateToLSO, cut.LogEnd == x.stop.lastStable,
+		"expected offset %d, but it truncated to offset %d", x.stop.lastStable, cut.LogEnd)
 	x.stop.effects++
 }
 
 // markerAppended checks an ABORT or MIRROR_PID_RESET marker. Both are in the leader's epoch, which the bump has raised by then.
 func (j *judge) markerAppended(x *leader, log *ledger.Shadow, b *record.Batch) {
+	const wrongEpoch = "expected a marker in epoch %d, but it is in epoch %d"
 	x.stop.effects++
 	if b.Control == record.MirrorPidReset {
 		j.inStep(x, protocol.StepReset)
-		j.require(resetProducers, b.LeaderEpoch == log.LeaderEpoch, "expected a marker in epoch %d, but it is in %d", log.LeaderEpoch, b.LeaderEpoch)
+		j.require(resetProducers, b.LeaderEpoch == log.LeaderEpoch, wrongEpoch, log.LeaderEpoch, b.LeaderEpoch)
 		j.require(resetProducers, x.stop.effects == 1, "expected one reset marker, but it appended %d", x.stop.effects)
 		return
 	}
 	j.inStep(x, protocol.StepTransactions)
 	j.require(abortTransactions, b.Control == record.Abort && j.option("open-transactions", "abort"),
 		"expected no such marker, but it appended %s", ledger.Spell(b))
-	j.require(abortTransactions, b.LeaderEpoch == log.LeaderEpoch, "expected a marker in epoch %d, but it is in %d", log.LeaderEpoch, b.LeaderEpoch)
+	j.require(abortTransactions, b.LeaderEpoch == log.LeaderEpoch, wrongEpoch, log.LeaderEpoch, b.LeaderEpoch)
 	ends := len(log.Open) < int(x.stop.open) && log.Ended[len(log.Ended)-1].Epoch() == int32(b.ProducerEpoch)
 	j.require(abortTransactions, ends,
 		"expected a marker for an open transaction, but producer %d has none in epoch %d", b.ProducerID, b.ProducerEpoch)
@@ -203,7 +206,8 @@ func (j *judge) producersExpired(reset typed.ProducersReset) {
 }
 
 func (j *judge) markersCommitted(s step, log *ledger.Shadow) {
-	j.require(s, log.HighWatermark == log.End, "expected it to wait for the high watermark %d, but it goes on at %d", log.End, log.HighWatermark)
+	j.require(s, log.HighWatermark == log.End,
+		"expected it to wait for the high watermark %d, but it goes on at %d", log.End, log.HighWatermark)
 }
 
 // mayKeepTransactions reports whether cancelled-start may leave the open transactions to their coordinators, and append no marker.
