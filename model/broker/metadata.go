@@ -35,15 +35,17 @@ func (b *Broker) replay(res *wire.MetadataFetchResponse, env *replica.Env) {
 		return
 	}
 	var moved []id.Partition
-	for _, r := range res.Records {
+	records := make([]record.Metadata, len(res.Records))
+	for i, r := range res.Records {
 		if p, ok := b.moves(r); ok {
 			moved = append(moved, p)
 		}
-		b.image.Apply(r)
+		records[i] = b.detect(r, env)
+		b.image.Apply(records[i])
 	}
 	b.dropUnassigned(res, env)
 	if b.started {
-		b.act(res.Records, moved, env)
+		b.act(records, moved, env)
 	} else {
 		b.start(env)
 	}

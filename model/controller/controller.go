@@ -214,6 +214,7 @@ func (c *Controller) enqueue(q request, out *node.Effects) {
 // commit appends records and keeps the answer until the log has them. Without records the answer is sent at once.
 func (c *Controller) commit(q request, records []record.Metadata, answer wire.Body, out *node.Effects) {
 	assert.That(c.under == nil, "a controller has at most one append in flight")
+	c.formatMirrorNames(records)
 	records = c.withSyncRecord(records, q.body)
 	if len(records) == 0 {
 		if answer != nil {

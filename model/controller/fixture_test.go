@@ -249,7 +249,7 @@ func (r *rig) unfence(t *testing.T, n id.Node) {
 
 func equal[T any](t *testing.T, what string, got, want T) {
 	t.Helper()
-	if diff := cmp.Diff(want, got); diff != "" {
+	if diff := cmp.Diff(want, got, exceptMirrorName); diff != "" {
 		t.Errorf("%s (-want +got):\n%s", what, diff)
 	}
 }

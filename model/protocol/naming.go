@@ -62,9 +62,8 @@ func NameRune(r rune) bool {
 }
 
 // MirrorNameConfig is the value of the topic config mirror.name for a topic of the mirror of that name: the name alone
-// while mirroring is desired, otherwise with the suffix of the one desired state that is set. The model stores that fact as a
-// record of its own (record.MirrorTopicRecord), as the later public design does; this is what the seeds call it, and why names
-// may not end in a suffix.
+// while mirroring is desired, otherwise with the suffix of the one desired state that is set. The controller stores the value in
+// record.MirrorTopicRecord and the brokers parse it, which is why names may not end in a suffix.
 func (n Naming) MirrorNameConfig(mirror string, paused, stopped bool) string {
 	switch {
 	case stopped:

@@ -80,6 +80,9 @@ type MirrorTopicRecord struct {
 	Topic   id.Topic
 	Mirror  id.Mirror
 	Desired Desired // WantNone: the topic leaves its mirror
+	// MirrorName is the value of mirror.name that spells Mirror and Desired, or nil if the revision has no such config. An empty value
+	// deletes the config. Where there is a value, a broker reads it instead of those two fields. It is shared, and never changed.
+	MirrorName *string
 	// Recovery counts the RecoverMirrorTopics requests for the topic: a partition whose FAILED was stored before the
 	// newest one returns to the state that it failed from.
 	Recovery int32

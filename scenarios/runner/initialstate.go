@@ -7,6 +7,7 @@ import (
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
+	"mirrorsim/model/kip1279"
 	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
@@ -43,7 +44,11 @@ func (p *preload) desire(c id.Cluster, m id.Mirror, t id.Topic, desired record.D
 			Mirror:  m,
 			Client:  id.None,
 		}.Pack())
-		p.appendMetadata(c, &record.MirrorTopicRecord{Topic: t, Mirror: m, Desired: d})
+		r := &record.MirrorTopicRecord{Topic: t, Mirror: m, Desired: d}
+		if rules := p.config.MirrorNameRules(); rules.InConfig {
+			r.MirrorName = new(rules.Format(p.Names.Mirror(m), kip1279.Desired(d.String())))
+		}
+		p.appendMetadata(c, r)
 		p.addPast(n, typed.AdminReturned{Op: op, Cluster: c, Topic: t, Mirror: m, Code: wire.OK}.Pack())
 	}
 }

@@ -41,7 +41,7 @@ var polls = []wire.API{wire.Fetch, wire.MetadataFetch, wire.BrokerHeartbeat, wir
 // messageRow describes m. It leaves Idle to the caller.
 func messageRow(run *runner.Execution, m sim.Message) *Row {
 	names := &run.Names
-	api, p := m.Body.API(), printer{names: names, mirrorName: run.Options.Protocol.MirrorNameRules()}
+	api, p := m.Body.API(), printer{names: names}
 	name := names.Request(wire.MessageOf(m.Body).String())
 	r := &Row{Kind: Message, At: m.At, Node: names.Node(m.From), To: names.Node(m.To), Name: name, Sent: &m.Sent, Delay: m.Late,
 		Duplicate: m.Copy, Dropped: string(m.Lost), Text: p.fields(reflect.ValueOf(m.Body).Elem())}
@@ -57,9 +57,8 @@ func messageRow(run *runner.Execution, m sim.Message) *Row {
 
 // printer formats values with the scenario's names, and collects the partitions and topics that it has named.
 type printer struct {
-	names      *id.Names
-	mirrorName kip1279.MirrorName
-	about      []Subject
+	names *id.Names
+	about []Subject
 }
 
 func (p *printer) fields(v reflect.Value) string {
@@ -151,7 +150,7 @@ func (p *printer) value(v reflect.Value) string {
 func (p *printer) composite(v reflect.Value) string {
 	switch v.Kind() {
 	case reflect.Interface: // a metadata record
-		if r, ok := v.Interface().(*record.MirrorTopicRecord); ok && p.mirrorName.InConfig {
+		if r, ok := v.Interface().(*record.MirrorTopicRecord); ok && r.MirrorName != nil {
 			return p.mirrorNameRecord(r)
 		}
 		return v.Elem().Elem().Type().Name() + p.value(v.Elem())
@@ -178,8 +177,7 @@ func (p *printer) composite(v reflect.Value) string {
 
 // mirrorNameRecord prints a desired state as the KIP texts store it. An empty value deletes the config.
 func (p *printer) mirrorNameRecord(r *record.MirrorTopicRecord) string {
-	value := p.mirrorName.Format(p.names.Mirror(r.Mirror), kip1279.Desired(r.Desired.String()))
-	text := p.value(reflect.ValueOf(r.Topic)) + " " + kip1279.MirrorNameConfig + "=" + value
+	text := p.value(reflect.ValueOf(r.Topic)) + " " + kip1279.MirrorNameConfig + "=" + *r.MirrorName
 	return "ConfigRecord{" + text + when(r.Recovery > 0, fmt.Sprint(" recovery=", r.Recovery)) + "}"
 }
 
