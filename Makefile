@@ -38,10 +38,11 @@ install: ## install mirrorsim into GOBIN (by default ~/go/bin)
 dist: ## write archives for Linux, macOS and Windows, with checksums, to bin/dist
 	sh cmd/mirrorsim/dist.sh "$(DIST)" $(PLATFORMS)
 
-run: ## run a failback that needs the LME, then random scenarios with faults under the KIP's text and under our fixes
+run: ## run a failback that needs the LME, random scenarios under the KIP's text and under our fixes, and the test cases
 	go run ./cmd/mirrorsim run F4 --strict --protocol start-stop
 	go run ./cmd/mirrorsim sweep --count 60 --faults light --protocol start-stop --allow-known
 	go run ./cmd/mirrorsim sweep --count 200 --faults light --protocol hardened
+	go run ./cmd/mirrorsim scenarios verify --protocol start-stop --allow-known
 
 sweep: ## run random scenarios: COUNT=2000 SEED=0 FAULTS=light ARGS=--protocol=aligned
 	go run ./cmd/mirrorsim sweep --count $(COUNT) --seed-start $(SEED) --faults $(FAULTS) $(ARGS)

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"strings"
 	"testing"
 
 	"mirrorsim/model/protocol"
@@ -10,7 +11,13 @@ import (
 func TestEveryRevisionPassesWithAllowKnown(t *testing.T) {
 	sweeps(t)
 	for _, revision := range protocol.Revisions() {
-		wantOutput(t, "scenarios verify --allow-known --protocol "+revision.Name, 0, "0 with new failures")
+		code, out, diag := command("scenarios", "verify", "--allow-known", "--protocol", revision.Name)
+		if code != 0 || !strings.Contains(lastLineOf(out), "0 with new failures") {
+			t.Errorf("under %s: exit status %d\n%s%s", revision.Name, code, out, diag)
+		}
+		if strings.Contains(out, "\nF1 ") || revision.Name == "start-stop" && !strings.Contains(out, "\nF2 ") {
+			t.Errorf("under %s, want the cases with a known failure and not those that pass:\n%s", revision.Name, out)
+		}
 	}
 }
 

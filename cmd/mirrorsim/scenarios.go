@@ -232,6 +232,7 @@ type verifyFlags struct {
 	strict, allowKnown bool
 	diag               io.Writer // for the progress
 	added              []string  // the regression scenarios among the names
+	brief              bool      // list only the scenarios that have a failure, a known one included, or an open question
 }
 
 func verifyCommand(asJSON *bool) *cobra.Command {
@@ -247,7 +248,7 @@ func verifyCommand(asJSON *bool) *cobra.Command {
 			"violations, and on the same lines with the same actual values. On the default schedule and without --set, nothing else is\n" +
 			"accepted. Any other run passes if published findings cause all its violations. Its false expectations and unfinished steps\n" +
 			"always fail, and the output names the fix with which it would pass. A file is never a built-in case, even if it is a copy.\n" +
-			"A false \"wrong\" line always fails.\n" +
+			"A false \"wrong\" line always fails. Without a SCENARIO, --allow-known lists only the cases with a failure or a warning.\n" +
 			"With --leader and --allow-known, under start-stop or add-remove, a run passes if the KIP's text is at fault and not the\n" +
 			"leader. That includes an unmet line of a built-in case, if --leader kip does not meet it either, or if the leader has\n" +
 			"broken no rule and differs only in timing or in a choice that the rules leave open. --set declares an option of the leader.\n" +
@@ -267,7 +268,7 @@ func verifyCommand(asJSON *bool) *cobra.Command {
 				for _, f := range catalogue.All() {
 					args = append(args, f.Name)
 				}
-				f.added = f.regressions()
+				f.added, f.brief = f.regressions(), f.allowKnown && !f.verbose && f.design.leader == nil
 				args = append(args, f.added...)
 			}
 			return interruptible(c, func(ctx context.Context, out, diag io.Writer) error {
@@ -282,7 +283,7 @@ func verifyCommand(asJSON *bool) *cobra.Command {
 	addInject(c, &f.inject, "--seeds")
 	c.Flags().BoolVar(&f.allowKnown, "allow-known", false, allowKnownUsage)
 	c.Flags().IntVar(&f.seeds, "seeds", 0, "number of random schedules to run besides the default one")
-	c.Flags().BoolVarP(&f.verbose, "verbose", "v", false, "name the properties that no scenario exercised")
+	c.Flags().BoolVarP(&f.verbose, "verbose", "v", false, "list every scenario, and name the properties that none exercised")
 	return c
 }
 
@@ -426,7 +427,11 @@ func (rep *verified) verifyScenario(
 		}
 	}
 	rep.Caveats = append(rep.Caveats, caveats)
-	caveats.print(out, rep.Runs-before.Runs, rep.Problems[len(before.Problems):], &leaders)
+	failures := rep.Problems[len(before.Problems):]
+	clean := len(failures) == 0 && len(caveats.Warnings) == 0 && rep.Known == before.Known && rep.Undecided == before.Undecided
+	if !clean || !f.brief {
+		caveats.print(out, rep.Runs-before.Runs, failures, &leaders)
+	}
 	return nil
 }
 
