@@ -8,23 +8,31 @@ import (
 	"mirrorsim/model/protocol"
 )
 
-// options checks the header's protocol options. A misspelled one would silently skip the checks that depend on it.
+// customRules are the decisions that a protocol.Rules can replace.
+var customRules = []string{"epoch-source", "alignment-truncation", "stop-bump"}
+
+// options checks the header's protocol options, if it has any. With one missing or misspelled, kip-step would check the wrong steps.
 func (b *headerBuilder) options(options map[string]string) {
-	for _, name := range slices.Sorted(maps.Keys(options)) {
-		token := options[name]
-		if name == "leader" {
-			if token != "built-in" && token != "custom" {
-				b.fail(token, "options.leader has an unknown value", "built-in", "custom")
-			}
-			continue
-		}
-		if !slices.ContainsFunc(protocol.Decisions(), func(d protocol.Decision) bool { return d.Name == name }) {
-			b.fail(name, "options has an unknown decision", `"leader"`, `a name that "mirrorsim protocols" lists`)
-			continue
-		}
+	if len(options) == 0 {
+		return
+	}
+	unused := maps.Clone(options)
+	for _, d := range protocol.Decisions() {
+		token, ok := options[d.Name]
 		var unknown *protocol.UnknownError
-		if token != "custom" && errors.As(new(protocol.Config).Set(name, token), &unknown) {
-			b.fail(token, "options."+name+" has an unknown value", unknown.Want...)
+		switch {
+		case !ok:
+			b.fail(d.Name, "options lacks this decision", "every decision, as `mirrorsim run --history` writes them")
+		case token == "custom" && slices.Contains(customRules, d.Name):
+		case errors.As(new(protocol.Config).Set(d.Name, token), &unknown):
+			b.fail(token, "options."+d.Name+" has an unknown value", unknown.Want...)
 		}
+		delete(unused, d.Name)
+	}
+	if leader := options["leader"]; leader != "built-in" && leader != "custom" {
+		b.fail(leader, "options.leader is missing or has an unknown value", "built-in", "custom")
+	}
+	if delete(unused, "leader"); len(unused) > 0 {
+		b.fail(slices.Min(slices.Collect(maps.Keys(unused))), "options has an unknown decision", "a name that `mirrorsim protocols` lists")
 	}
 }

@@ -82,20 +82,20 @@ func (j *judge) observeMetadata() {
 		if n := typed.AsControllerElected(e).Controller; !slices.Contains(cluster.controllers, n) {
 			cluster.controllers = append(cluster.controllers, n)
 		}
-		j.upset()
+		j.forgetInFlight()
 	case event.TopicCreated:
 		if created := typed.AsTopicCreated(e); created.Flags.Has(event.MirrorStateTopic) {
 			cluster.stateTopic = created.Topic
 		}
-		j.upset()
+		j.forgetInFlight()
 	case event.TopicGrown:
-		j.upset()
+		j.forgetInFlight()
 	case event.TopicRemoved:
 		j.intentChanged(intent{})
 		fallthrough
 	case event.MirrorRemoved:
 		cluster.hasDeleted = true
-		j.upset()
+		j.forgetInFlight()
 	}
 }
 
@@ -105,7 +105,7 @@ func (j *judge) observeNode() {
 	case event.Started:
 		if e.Node < id.MaxBrokers {
 			j.started = j.started.With(e.Node)
-			j.upset()
+			j.forgetInFlight()
 		}
 	case event.Crashed:
 		j.crashed()
@@ -127,7 +127,7 @@ func (j *judge) observeNode() {
 		j.stateStored(typed.AsStateStored(e))
 	case event.StateCommitted:
 		if commit := typed.AsStateCommitted(e); !j.l.ToldLate(j.cluster, e) {
-			j.partitionOn(j.cluster).entry(commit.Mirror).state.commit(commit.State)
+			j.partitionOn(j.cluster).entry(commit.Mirror).state.commit(commit.State, commit.StateEpoch)
 		}
 	case event.PositionStored:
 		j.lmeStored(typed.AsPositionStored(e))
@@ -168,13 +168,13 @@ func (j *judge) fetchAnswered(log *ledger.Shadow, answer typed.FetchAnswered) {
 	case answer.Fetcher == event.MirrorFetcher && hasPosition:
 		next := answers{count: 1, lastEpoch: answer.LastFetchedEpoch, position: j.sourceAnswered(log, answer)}
 		if next.position.outOfRange {
-			next.start, next.high = log.Start, log.End
+			next.logStart, next.logEnd = log.Start, log.End
 		}
-		sent := &j.replica(answer.To).leader.fetcher.answers
-		if sent.count > 0 && *sent != next {
+		f := &j.replica(answer.To).leader.fetcher
+		if f.answers.count > 0 && f.answers != next {
 			next = answers{count: 2}
 		}
-		*sent = next
+		f.answers, f.sourceHW = next, max(f.sourceHW, log.HighWatermark)
 	}
 }
 
@@ -197,7 +197,7 @@ func (j *judge) observeLeader(x *leader, log *ledger.Shadow) {
 		}
 	case event.PositionRecalled:
 		own := typed.AsPositionRecalled(e)
-		x.prepare.own, x.prepare.found = lme{own.Epoch, own.Offset}, own.Found
+		x.prepare.own, x.prepare.found, x.prepare.recalled = lme{own.Epoch, own.Offset}, own.Found, true
 	case event.LookupReturned:
 		j.lookupReturned(x, typed.AsLookupReturned(e))
 	case event.Aligned:
@@ -226,9 +226,9 @@ func (j *judge) observeLeader(x *leader, log *ledger.Shadow) {
 		case event.AlignedToLME:
 			j.truncatedToLME(x, log, cut)
 		case event.CutToLastStable:
-			j.truncatedToLSO(x, cut)
-		case event.Diverged:
-			j.truncatedDivergence(x, cut)
+			j.truncatedToLSO(x, log, cut)
+		case event.Diverged, event.RestartedAt:
+			j.truncatedByFetcher(x, cut)
 		}
 	}
 }
@@ -239,14 +239,15 @@ func (j *judge) remember(x *leader, log *ledger.Shadow) {
 	case x.entered == record.Preparing && x.prepare.phase == truncating:
 		x.prepare.offset = j.truncationOffset(log, x.prepare.lme)
 	case x.entered == record.Stopping:
-		x.stop.lastStable, x.stop.open = log.LastStable(), int32(len(log.Open))
+		x.step.lastStable, x.step.open = log.LastStable(), len(log.Open)
+		x.step.removesAll = x.step.lastStable == log.Start
 	}
 }
 
 // These return the state of the event's topic, partition and replicas. The checker's own is created at first sight.
 
 func (j *judge) part() *ledger.Part         { return j.l.Part(j.e.Partition) }
-func (j *judge) facts() *ledger.Topic       { return j.l.Topics[j.l.TopicIndex(j.e.Partition.Topic)] }
+func (j *judge) metadata() *ledger.Topic    { return j.l.Topics[j.l.TopicIndex(j.e.Partition.Topic)] }
 func (j *judge) topic() *topicFacts         { return j.topicOn(j.cluster) }
 func (j *judge) replica(n id.Node) *replica { return j.replicaIn(j.part(), n) }
 

@@ -13,10 +13,11 @@
 //	sync.go      what a pause halts besides the fetcher      Pause 5
 //
 // The other files route the events (checker.go), report (judge.go, steps.go) and follow what each node can know (knowledge.go).
+// A call such as j.option("stop-bump", "above-log") tests the run's options, which "mirrorsim protocols --explain stop-bump" describes.
 //
 // # What is skipped
 //
-// A skipped check counts as not exercised. There are four reasons to skip one:
+// The property is not exercised if no step was checked, and its verdict says nothing of a skipped step. There are four reasons to skip one:
 //
 //   - An option replaces the step. Each check names the options under which it applies. Where the texts are silent, they select
 //     the reading that is checked.
@@ -27,7 +28,7 @@
 // # What other checks cover
 //
 // That a step happens at all is a matter of liveness: reaches-desired, lag-drains and becomes-writable check it, and so do the waits of
-// a scenario. metadata-sync and mirror-complete check that the sync copies everything (Add 11, Resume 6). A history has neither the
-// patterns of a stop (Stop 2), nor the topic id that is hashed (Add 10), and the texts name no error codes. Expectations in the catalogue
-// check those three.
+// a scenario. metadata-sync and mirror-complete check that the sync copies everything (Add 11, Resume 6), legal-state what a read of
+// the coordinator returns (Add 5), and era-boundary the epoch of new records (Remove 5). A history has neither the patterns of a stop
+// (Stop 2) nor the topic id that is hashed (Add 10), and the texts name no error codes. Expectations in the catalogue check those three.
 package kipsteps

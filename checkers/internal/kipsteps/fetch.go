@@ -13,18 +13,19 @@ import (
 
 // fetcher is a leader's mirror fetcher.
 type fetcher struct {
-	running  bool
-	answers  answers // that the source has sent since the last one was applied
-	sourceHW int64   // in the response that was applied last
-	due      truncation
+	running   bool
+	answers   answers // that the source has sent since the last one was applied
+	sourceHW  int64   // the source's highest high watermark at any answer to this fetcher
+	responded bool    // it has had a response since it found the source's leader
+	due       truncation
 }
 
 // answers is a source's response to a mirror fetch. With duplicated or late requests there can be several.
 type answers struct {
-	count       uint8 // 2 stands for any that differ, and then nobody knows which one the fetcher gets
-	lastEpoch   int32 // in the request
-	position    position
-	start, high int64 // the bounds of the source's log, if the position is out of range
+	count            uint8 // 2 stands for any that differ, and then nobody knows which one the fetcher gets
+	lastEpoch        int32 // in the request
+	position         position
+	logStart, logEnd int64 // the bounds of the source's log, if the position is out of range
 }
 
 // position is what a leader tells a fetcher about the end of the fetcher's log (KIP-595).
@@ -105,8 +106,20 @@ func (j *judge) mayFetch(x *leader) {
 
 func (j *judge) fetcherStarted(x *leader, log *ledger.Shadow, start typed.MirrorFetchStarted) {
 	j.mayFetch(x)
-	j.require(resumeFetcher, start.FetchOffset == log.End, "expected a fetch from offset %d, but it is from %d", log.End, start.FetchOffset)
-	x.fetcher.running, x.fetcher.answers = true, answers{}
+	j.fetchesFromEnd(x, log, start.FetchOffset)
+	x.fetcher.running, x.fetcher.responded, x.fetcher.answers = true, false, answers{}
+}
+
+// fetchStep returns the step that has started the fetcher.
+func fetchStep(x *leader) step {
+	if x.resumed {
+		return resumeFetcher
+	}
+	return fetchAsConsumer
+}
+
+func (j *judge) fetchesFromEnd(x *leader, log *ledger.Shadow, offset int64) {
+	j.require(fetchStep(x), offset == log.End, "expected a fetch from offset %d, but it is from %d", log.End, offset)
 }
 
 // fetched checks a fetch when its response arrives, and works out the truncation that the response requires.
@@ -115,16 +128,15 @@ func (j *judge) fetched(x *leader, log *ledger.Shadow, response typed.MirrorFetc
 	j.mayFetch(x)
 	j.require(truncateDivergence, !f.due.needed, "expected a truncation to offset %d, but it fetches from %d", f.due.offset, log.End)
 	a := f.answers
-	f.answers, f.sourceHW, f.due = answers{}, response.SourceHighWatermark, truncation{}
-	if response.Code != wire.OK && response.Code != wire.OffsetOutOfRange || !j.option("divergence", "truncate", "fail-or-recover") {
+	f.answers, f.responded, f.due = answers{}, true, truncation{}
+	if response.Code != wire.OK && response.Code != wire.OffsetOutOfRange {
 		return
 	}
-	j.require(resumeFetcher, response.FetchOffset == log.End,
-		"expected a fetch from offset %d, but it is from %d", log.End, response.FetchOffset)
 	j.require(fetchAsConsumer, a.count > 0, "expected a consumer's fetch, but the source answered none from this mirror")
-	if a.count != 1 {
+	if a.count != 1 || !j.truncatesLikeFollower() {
 		return
 	}
+	j.fetchesFromEnd(x, log, response.FetchOffset)
 	if last := log.Newest(); last != nil {
 		j.require(truncateDivergence, a.lastEpoch == last.LeaderEpoch,
 			"expected the fetch to name the last batch's epoch %d, but it names %d", last.LeaderEpoch, a.lastEpoch)
@@ -136,8 +148,8 @@ func (j *judge) fetched(x *leader, log *ledger.Shadow, response typed.MirrorFetc
 // divergenceOffset is the destination's half of Add 8: it truncates to where the source's epoch ends, or its own if that is lower
 // (KIP-279). It returns the log end offset if nothing is to be removed.
 func divergenceOffset(log *ledger.Shadow, a answers) int64 {
-	if a.position.outOfRange && log.End >= a.start {
-		return min(a.high, log.End)
+	if a.position.outOfRange && log.End >= a.logStart {
+		return min(a.logEnd, log.End)
 	}
 	if !a.position.diverging {
 		return log.End
@@ -152,9 +164,19 @@ func divergenceOffset(log *ledger.Shadow, a answers) int64 {
 	}
 }
 
-func (j *judge) truncatedDivergence(x *leader, cut typed.Truncated) {
-	due := &x.fetcher.due
-	if due.known && (due.needed || cut.LogEnd < cut.LogEndBefore) {
+// truncatesLikeFollower is false under the options that refill compaction gaps first, or ignore a divergence.
+func (j *judge) truncatesLikeFollower() bool {
+	return j.option("divergence", "truncate", "fail-or-recover")
+}
+
+// truncatedByFetcher checks that in MIRRORING only a response removes records, and exactly those that it requires.
+func (j *judge) truncatedByFetcher(x *leader, cut typed.Truncated) {
+	due, removes := &x.fetcher.due, cut.LogEnd < cut.LogEndBefore
+	if removes && x.entered == record.Mirroring && j.truncatesLikeFollower() {
+		j.require(fetchStep(x), x.fetcher.responded, "expected a fetch from offset %d, but it truncated to offset %d first",
+			cut.LogEndBefore, cut.LogEnd)
+	}
+	if due.known && cut.Cause == event.Diverged && (due.needed || removes) {
 		j.require(truncateDivergence, cut.LogEnd == due.offset, "expected offset %d, but it truncated to offset %d", due.offset, cut.LogEnd)
 	}
 	*due = truncation{}
@@ -163,8 +185,8 @@ func (j *judge) truncatedDivergence(x *leader, cut typed.Truncated) {
 // batchMirrored checks a batch that the leader has copied. A consumer reads only below the high watermark, and the batch keeps its epoch.
 func (j *judge) batchMirrored(x *leader, b *record.Batch) {
 	j.mayFetch(x)
-	j.require(fetchAsConsumer, b.Base < x.fetcher.sourceHW,
-		"expected only batches below the source's high watermark %d, but it appended offset %d", x.fetcher.sourceHW, b.Base)
+	j.require(fetchAsConsumer, b.Last < x.fetcher.sourceHW,
+		"expected only batches below the source's high watermark %d, but it appended offset %d", x.fetcher.sourceHW, b.Last)
 	if original := j.original(b); original != nil && j.option("batch-epoch", "preserve") {
 		j.require(keepBatchEpoch, b.LeaderEpoch == original.LeaderEpoch,
 			"expected offset %d in the source's epoch %d, but it is in epoch %d", b.Base, original.LeaderEpoch, b.LeaderEpoch)

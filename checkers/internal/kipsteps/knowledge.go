@@ -49,16 +49,23 @@ type entry struct {
 	mirror id.Mirror
 	state  register[record.State]
 	lme    register[lme]
+	lmeRun int32 // the latest run for which an LME was stored, or -1
 }
 
 // register is a stored value. Unless it is pending, a read of the current coordinator returns it.
 type register[T comparable] struct {
 	value   T
+	version int32 // tells the latest write from an earlier one of the same value
 	pending bool
 }
 
-func (r *register[T]) store(v T)  { r.pending, r.value = r.pending || v != r.value, v }
-func (r *register[T]) commit(v T) { r.pending = v != r.value }
+func (r *register[T]) store(v T, version int32) {
+	*r = register[T]{v, version, r.pending || v != r.value}
+}
+
+func (r *register[T]) commit(v T, version int32) {
+	r.pending = v != r.value || r.pending && version != r.version
+}
 
 // replica is one broker's replica of a partition.
 type replica struct {
@@ -70,7 +77,7 @@ type replica struct {
 
 func (r *replica) mayHaveFetchedUpTo(end int64) bool { return r.hasFetched && r.fetchOffset <= end }
 
-// followerAnswered notes a follower's fetch offset. Only one that the current leader has accepted replaces the previous one.
+// followerAnswered notes a follower's fetch offset. It rises only when the current leader has accepted a higher one.
 func (j *judge) followerAnswered(answer typed.FetchAnswered, accepted bool) {
 	r := j.replica(answer.To)
 	leader, _ := j.l.Leader(j.cluster, answer.Partition)
@@ -79,13 +86,15 @@ func (j *judge) followerAnswered(answer typed.FetchAnswered, accepted bool) {
 	}
 }
 
-// before returns the intent that precedes the given end of the list.
-func (t *topicFacts) before(ahead []intent) intent {
-	if n := len(t.intents) - len(ahead); n > 0 {
-		return t.intents[n-1]
+// before returns the intent that precedes the one with index i.
+func (t *topicFacts) before(i int) intent {
+	if i > 0 {
+		return t.intents[i-1]
 	}
 	return intent{}
 }
+
+func (t *topicFacts) current() intent { return t.before(len(t.intents)) }
 
 func (t *topicFacts) cursor(n id.Node) *cursor {
 	for len(t.cursors) <= int(n) {
@@ -104,7 +113,7 @@ func newIntent(mirror id.Mirror, desired record.Desired) intent {
 // intentChanged adds a value of mirror.name. A broker may have read the states for a pending request before or after it.
 func (j *judge) intentChanged(next intent) {
 	t := j.topic()
-	j.intentWritten(t.before(nil), next)
+	j.intentWritten(t.current(), next)
 	t.intents = append(slices.Clip(t.intents), next)
 	for q := range j.pendingRequests() {
 		q.intents = append(slices.Clip(q.intents), next)
@@ -119,7 +128,7 @@ func (j *judge) intentSeen(seen intent) {
 	at := t.cursor(j.e.Node)
 	first := int(max(at.reported, at.replayed-1))
 	if at.reported++; first < len(t.intents) {
-		j.suffixDetected(t.intents[first:], seen)
+		j.suffixDetected(t.before(first), t.intents[first:], seen)
 		at.replayed = int32(first + slices.Index(t.intents[first:], seen) + 1)
 	}
 	for _, pt := range j.l.Parts {
@@ -129,12 +138,12 @@ func (j *judge) intentSeen(seen intent) {
 	}
 }
 
-// seen returns the desired state that the event's broker sees for the topic.
-func (j *judge) seen() record.Desired { return j.facts().Seen[j.e.Node] }
+// desiredSeen returns the desired state that the event's broker sees for the topic.
+func (j *judge) desiredSeen() record.Desired { return j.metadata().Seen[j.e.Node] }
 
 // informedBrokers returns the brokers of a cluster that know the topic's current intent and all of its partitions.
 func (j *judge) informedBrokers(c id.Cluster) (informed id.Set) {
-	t, facts := j.topicOn(c), j.facts()
+	t, facts := j.topicOn(c), j.metadata()
 	if len(t.intents) == 0 {
 		return j.clusters[c].brokers
 	}
@@ -148,7 +157,7 @@ func (j *judge) informedBrokers(c id.Cluster) (informed id.Set) {
 
 // knowsUncleanSupport reports whether the event's broker must know that the topic supports unclean elections.
 func (j *judge) knowsUncleanSupport() bool {
-	t := j.facts()
+	t := j.metadata()
 	setBeforeIntent := t.Config(j.cluster, record.MirrorUncleanElection).Index < t.DesiredBy[j.cluster]
 	return j.l.UncleanSupport(j.part(), j.cluster) && setBeforeIntent && j.informedBrokers(j.cluster).Has(j.e.Node)
 }
@@ -171,7 +180,7 @@ func (j *judge) partitionChanged(change typed.PartitionChanged) {
 	if change.Cause == event.PartitionCreated || change.LeaderEpoch != j.l.Was.LeaderEpoch {
 		*m = members{change.ISR, change.Replicas}
 		if change.Partition.Topic == j.clusters[j.cluster].stateTopic {
-			j.upset()
+			j.forgetInFlight()
 		}
 	}
 	m.isr, m.replicas = m.isr&change.ISR, m.replicas&change.Replicas
@@ -200,8 +209,8 @@ func (j *judge) storeIsDamaged(c id.Cluster, p id.Partition) bool {
 	return j.l.DamageTo(depend.At(c, p).MirrorStates()) != ""
 }
 
-// upset forgets the requests and lookups in flight to the event's cluster, which another node may now answer from older state.
-func (j *judge) upset() {
+// forgetInFlight forgets the requests and lookups in flight to the event's cluster, which another node may now answer from older state.
+func (j *judge) forgetInFlight() {
 	j.requests = slices.DeleteFunc(j.requests, func(q request) bool { return q.cluster == j.cluster })
 	for _, pt := range j.l.Parts {
 		j.doubtLookups(pt)
@@ -221,7 +230,7 @@ func (j *judge) doubtLookups(pt *ledger.Part) {
 func (j *judge) recordedLMEs(c id.Cluster, counts func(id.Mirror) bool) (recorded []lme, known bool) {
 	known = !j.storeIsDamaged(c, j.e.Partition)
 	for _, x := range j.partitionOn(c).entries {
-		if known = known && !x.lme.pending; counts(x.mirror) && x.lme.value != noLME {
+		if known = known && !x.lme.pending; counts(x.mirror) && x.lmeRun >= 0 {
 			recorded = append(recorded, x.lme.value)
 		}
 	}
@@ -231,34 +240,37 @@ func (j *judge) recordedLMEs(c id.Cluster, counts func(id.Mirror) bool) (recorde
 func (p *partitionFacts) entry(m id.Mirror) *entry {
 	i := slices.IndexFunc(p.entries, func(x entry) bool { return x.mirror == m })
 	if i < 0 {
-		i, p.entries = len(p.entries), append(p.entries, entry{mirror: m, lme: register[lme]{value: noLME}})
+		i, p.entries = len(p.entries), append(p.entries, entry{mirror: m, lme: register[lme]{value: noLME}, lmeRun: -1})
 	}
 	return &p.entries[i]
 }
 
 func (j *judge) stateStored(stored typed.StateStored) {
-	j.partitionOn(j.cluster).entry(stored.Mirror).state.store(stored.State)
+	j.partitionOn(j.cluster).entry(stored.Mirror).state.store(stored.State, stored.StateEpoch)
 	for q := range j.pendingRequests() {
 		if int(stored.Partition.Index) < len(q.states) {
 			q.states[stored.Partition.Index] |= setOf(stored.State)
 		}
 	}
 	if x := &j.replica(stored.Writer).leader; x.write.op == stored.Op && x.chosen == stored.State {
-		x.write.stored = true
+		x.write.appended = true
 	}
 }
 
 func (j *judge) lmeStored(stored typed.PositionStored) {
 	value := lme{stored.Epoch, stored.Offset}
-	j.partitionOn(j.cluster).entry(stored.Mirror).lme.store(value)
+	x := j.partitionOn(j.cluster).entry(stored.Mirror)
+	x.lme.store(value, stored.Run)
+	x.lmeRun = max(x.lmeRun, stored.Run)
 	j.doubtLookups(j.part())
-	if s := &j.replica(stored.Writer).leader.stop; s.write.op == stored.Op && s.lme == value {
-		s.write.stored = true
+	mayKeepFirst := !j.option("marker-rerun", "overwrite")
+	if s := &j.replica(stored.Writer).leader.step; s.write.op == stored.Op && (s.lme == value || mayKeepFirst) {
+		s.write.appended = true
 	}
 }
 
 func (j *judge) lmeCommitted(commit typed.PositionCommitted) {
-	j.partitionOn(j.cluster).entry(commit.Mirror).lme.commit(lme{commit.Epoch, commit.Offset})
+	j.partitionOn(j.cluster).entry(commit.Mirror).lme.commit(lme{commit.Epoch, commit.Offset}, commit.Run)
 	j.doubtLookups(j.part())
 }
 
@@ -275,13 +287,13 @@ func (j *judge) requestCalled(call typed.AdminCalled) {
 		j.requests = append(j.requests, q)
 		return
 	}
-	q.intents = []intent{j.topic().before(nil)}
+	q.intents = []intent{j.topic().current()}
 	readable := j.storeIsKnown(j.cluster)
 	var unread set[record.State] // a broker that forwards the request with older metadata reads no state
 	if cluster.brokers&j.l.Up()&^j.informedBrokers(j.cluster) != 0 {
 		unread = setOf(record.Unknown)
 	}
-	for index := range j.facts().Partitions[j.cluster].N {
+	for index := range j.metadata().Partitions[j.cluster].N {
 		states := anyState
 		if pt := j.l.Seek(id.Partition{Topic: call.Topic, Index: index}); readable && pt != nil && !j.storeIsDamaged(j.cluster, pt.ID) {
 			if stored := j.partitions.At(j.l, pt, j.cluster).entry(call.Mirror).state; !stored.pending {
@@ -311,7 +323,7 @@ func (j *judge) crashed() {
 	if !cluster.brokers.Has(n) {
 		return
 	}
-	j.upset()
+	j.forgetInFlight()
 	for _, pt := range j.l.Parts {
 		j.replicaIn(pt, n).leader = leader{}
 	}
@@ -323,7 +335,7 @@ func (j *judge) crashed() {
 
 // original returns the source's batch of which b is a copy, or nil. A retry can have put the same records there in several epochs.
 func (j *judge) original(b *record.Batch) (found *record.Batch) {
-	source, ok := j.l.Source(j.cluster, j.facts().Mirror[j.cluster])
+	source, ok := j.l.Source(j.cluster, j.metadata().Mirror[j.cluster])
 	if !ok || !j.informedBrokers(j.cluster).Has(j.e.Node) {
 		return nil
 	}

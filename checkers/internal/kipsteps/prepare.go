@@ -36,8 +36,9 @@ type preparation struct {
 	phase    phase
 	informed id.Set // the source's brokers whose answer is known; see knowledge.go
 	own, lme lme    // this cluster's own LME (lookup-over=latest-run-or-own), and the one to truncate to
+	recalled bool   // it has read its own
 	found    bool   // either cluster has recorded one
-	offset   int64  // at which the log has to be truncated
+	offset   int64  // at which the log has to be truncated; see remember
 }
 
 type phase uint8
@@ -46,7 +47,7 @@ const (
 	lookingUp phase = iota
 	truncating
 	waiting
-	aligned
+	prepared
 )
 
 func (p phase) String() string {
@@ -94,17 +95,18 @@ func (j *judge) checkLookup(source id.Cluster, got lme) {
 // truncationOffset is Add 7: with an LME of -1 the destination truncates everything, and otherwise it truncates at the start offset
 // of the first epoch beyond the LME.
 func (j *judge) truncationOffset(log *ledger.Shadow, last lme) int64 {
-	if last.epoch == record.NoPosition && last.offset == record.NoPosition {
+	if last == noLME {
 		return 0
 	}
 	offset, epochs := log.End, log.Epochs()
-	if i := slices.IndexFunc(epochs, func(e ledger.Epoch) bool { return e.Epoch > last.epoch }); i >= 0 {
+	if i := slices.IndexFunc(epochs, func(e ledger.Epoch) bool { return e.Epoch > last.epoch }); i >= 0 && last.epoch >= 0 {
 		offset = min(offset, epochs[i].Start)
 	}
+	// The rest is the prototype's: an offset limits the log too, and an epoch that the log cannot place empties it.
 	if j.option("marker", "epoch-and-offset") {
 		offset = min(offset, max(last.offset, 0))
 	}
-	if j.option("lookup-above", "cut-all") && len(epochs) > 0 && last.epoch > log.NewestEpoch().Epoch {
+	if j.option("lookup-above", "cut-all") && len(epochs) > 0 && (last.epoch < 0 || last.epoch > log.NewestEpoch().Epoch) {
 		return 0
 	}
 	return offset
@@ -114,29 +116,42 @@ func (j *judge) truncationOffset(log *ledger.Shadow, last lme) int64 {
 func (j *judge) truncatedToLME(x *leader, log *ledger.Shadow, cut typed.Truncated) {
 	p := &x.prepare
 	if x.entered != record.Preparing {
-		j.require(resumeDirectly, false, "expected no truncation to the LME in %s, but it truncated to offset %d",
-			j.name(x.entered), cut.LogEnd)
+		s := truncateToLME
+		if x.resumed {
+			s = resumeDirectly
+		}
+		j.require(s, false, "expected no truncation to the LME in %s, but it truncated to offset %d", j.name(x.entered), cut.LogEnd)
 		return
 	}
 	before := p.phase
-	p.phase = waiting
-	usesLME := j.option("alignment-truncation", "lme") || j.option("alignment-truncation", "divergence") && !p.found
-	if !usesLME || !j.option("marker", "epoch", "epoch-and-offset") {
+	if p.phase = waiting; j.replacesTruncation(p, log, before == waiting) {
 		return
-	}
-	if j.option("divergence", "truncate-or-recover", "refill-first") && (log.Thinned || before == waiting) {
-		return // these go further back, to copy a compaction gap or a divided batch again
 	}
 	j.require(truncateToLME, before == truncating, "expected one truncation after the lookup, but it truncated when it %v", before)
 	j.require(truncateToLME, before != truncating || cut.LogEnd == p.offset,
 		"expected offset %d for %v, but it truncated to offset %d", p.offset, p.lme, cut.LogEnd)
 }
 
+// replacesTruncation reports whether an option puts something else in place of Add 7's truncation.
+func (j *judge) replacesTruncation(p *preparation, log *ledger.Shadow, second bool) bool {
+	switch {
+	case !j.option("marker", "epoch", "epoch-and-offset"): // the LME has no epoch
+		return true
+	case j.option("lookup-over", "latest-run-or-own") && !p.recalled: // the history lacks the other LME
+		return true
+	case j.option("divergence", "truncate-or-recover", "refill-first") && (log.Thinned || second): // it goes back to refill a gap
+		return true
+	case j.option("alignment-truncation", "divergence"): // given an LME, it leaves the truncation to the first fetch
+		return p.found
+	}
+	return !j.option("alignment-truncation", "lme")
+}
+
 // replicasAwaited checks the end of the wait: all ISR members have truncated, or all replicas if the topic supports unclean elections.
 // The leader goes by their fetch offsets, so a replica that has grown since its last fetch does not count against it.
 func (j *judge) replicasAwaited(x *leader, log *ledger.Shadow) {
-	j.require(truncateToLME, x.prepare.phase == waiting, "expected a truncation, but the leader %v", x.prepare.phase)
-	x.prepare.phase = aligned
+	j.require(truncateToLME, x.prepare.phase >= waiting, "expected a truncation, but the leader %v", x.prepare.phase)
+	x.prepare.phase = prepared
 	if !j.option("alignment-wait", "isr", "isr-or-all", "source-then-isr-or-all") {
 		return
 	}

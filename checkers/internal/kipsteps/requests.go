@@ -35,7 +35,7 @@ func (j *judge) rule(action wire.MirrorAction) rule {
 		return rule{validatePause, setOf(mirroring), setOf(record.Mirroring), paused}
 	case action == wire.ResumeMirrorTopics: // it has the suffix .paused
 		return rule{validateResume, setOf(paused), anyState, mirroring}
-	case j.option("stop-from", "mirroring"): // Remove 2: it belongs to the mirror and is MIRRORING
+	case j.option("stop-from", "mirroring"): // Remove 2: it belongs to the mirror and is MIRRORING, even if a pause is on its way
 		return rule{validateStop, setOf(mirroring, paused), setOf(record.Mirroring), stopped}
 	case j.option("stop-from", "mirroring-or-paused"):
 		return rule{validateStop, setOf(mirroring, paused), setOf(record.Mirroring, record.Paused), stopped}
@@ -102,7 +102,7 @@ func (j *judge) requestReturned(q request, result typed.AdminReturned) {
 			"expected a refusal for mirror %s because the topic is %s, but the request was accepted",
 			j.l.Topology.Names.Mirror(q.mirror), j.spell(q.intents[0]))
 		j.require(r.step, neverReady < 0,
-			"expected a refusal because partition %d is not MIRRORING, but the request was accepted", neverReady)
+			"expected a refusal because of the state of partition %d, but the request was accepted", neverReady)
 		j.require(resultPerTopic, slices.Contains(q.intents, written),
 			"expected the accepted topic to be %s, but it is %s", j.spell(written), j.spell(q.intents[len(q.intents)-1]))
 	case j.option("repeat-request", "invalid-state"): // one topic in the wrong state refuses them all

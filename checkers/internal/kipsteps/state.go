@@ -51,6 +51,7 @@ func (c *checker) AppendState(dst []byte) []byte {
 		dst = put(dst, int64(p.members.isr), int64(p.members.replicas), int64(len(p.entries)))
 		for _, x := range p.entries {
 			dst = put(dst, int64(x.mirror), int64(x.state.value), check.Bits(x.state.pending, x.lme.pending))
+			dst = put(dst, int64(x.state.version), int64(x.lme.version), int64(x.lmeRun))
 			dst = x.lme.value.appendState(dst)
 		}
 	}
@@ -71,14 +72,15 @@ func (c *checker) AppendState(dst []byte) []byte {
 }
 
 func (x *leader) appendState(dst []byte) []byte {
-	p, f, s := &x.prepare, &x.fetcher, &x.stop
+	p, f, s := &x.prepare, &x.fetcher, &x.step
 	at := f.answers.position
-	dst = put(dst, int64(x.stored), int64(x.entered), int64(x.desired), int64(x.chosen), check.Bits(x.hasRead, x.write.stored))
-	dst = p.lme.appendState(p.own.appendState(put(dst, int64(p.phase), int64(p.informed), p.offset, check.Bits(p.found))))
-	dst = put(dst, f.sourceHW, f.due.offset, check.Bits(f.running, f.due.needed, f.due.known, at.outOfRange, at.diverging))
-	dst = put(dst, int64(f.answers.count), int64(f.answers.lastEpoch), f.answers.start, f.answers.high, int64(at.epoch), at.end)
-	dst = put(dst, int64(s.done), int64(s.leaderEpoch), s.lastStable, int64(s.open), int64(s.effects))
-	return s.lme.appendState(put(dst, check.Bits(s.repeated, s.fetcherRemoved, s.write.stored, s.acked)))
+	dst = put(dst, int64(x.stored), int64(x.entered), int64(x.desired), int64(x.chosen), check.Bits(x.hasRead, x.resumed, x.write.appended))
+	dst = p.lme.appendState(p.own.appendState(put(dst, int64(p.phase), int64(p.informed), p.offset, check.Bits(p.found, p.recalled))))
+	dst = put(dst, f.sourceHW, f.due.offset, check.Bits(f.running, f.responded, f.due.needed, f.due.known, at.outOfRange, at.diverging))
+	dst = put(dst, int64(f.answers.count), int64(f.answers.lastEpoch), f.answers.logStart, f.answers.logEnd, int64(at.epoch), at.end)
+	dst = put(dst, int64(x.stop.from), int64(x.stop.done), check.Bits(x.stop.mayHaveLME, x.stop.fetcherRemoved))
+	dst = put(dst, int64(s.leaderEpoch), s.lastStable, int64(s.open), int64(s.effects))
+	return s.lme.appendState(put(dst, check.Bits(s.removesAll, s.write.appended, s.acked)))
 }
 
 func (x lme) appendState(dst []byte) []byte { return put(dst, int64(x.epoch), x.offset) }

@@ -8,36 +8,38 @@ import (
 	"mirrorsim/model/wire"
 )
 
-// leader is what the leader of a mirrored partition has been told, and how far it has come. A new leader starts with the zero value.
+// leader is what the leader of a mirrored partition has been told, and how far it has come. It is reset when the broker steps down.
 type leader struct {
 	hasRead bool
 	stored  record.State        // as it has last read or written it
 	entered record.State        // the state whose action it runs
 	desired set[record.Desired] // that it has seen since it learned of stored, and so may be acting on
+	resumed bool                // it has entered MIRRORING from PAUSED
 	chosen  record.State        // that it has asked to store
 	write   write               // of chosen
 
 	prepare preparation
 	fetcher fetcher
 	stop    stop
+	step    progress
 }
 
 // write is the leader's latest write of a state, or of an LME, to the coordinator.
 type write struct {
-	op     uint32
-	stored bool // the coordinator has appended it as it was sent
+	op       uint32
+	appended bool // by the coordinator, with the value that was sent
 }
 
 // suffixDetected checks a broker's reading of mirror.name. The broker replays the metadata log in order, so it must see a value that
-// the controller has written and that it has not yet passed.
-func (j *judge) suffixDetected(ahead []intent, seen intent) {
+// the controller has written and that it has not yet passed. Those are ahead, and previous is the one before them.
+func (j *judge) suffixDetected(previous intent, ahead []intent, seen intent) {
 	next, s := ahead[0], detectStart
 	switch {
 	case next.desired == record.WantStopped:
 		s = detectStop
 	case next.desired == record.WantPaused:
 		s = detectPause
-	case j.topic().before(ahead).desired == record.WantPaused:
+	case previous.desired == record.WantPaused:
 		s = detectResume
 	}
 	j.require(s, slices.Contains(ahead, seen), "expected it to see the topic as %s, but it sees it as %s", j.spell(next), j.spell(seen))
@@ -81,21 +83,21 @@ func (j *judge) stateChosen(x *leader, call typed.StateWriteCalled) {
 	switch {
 	case from == to, !inText.has(from), !inText.has(to):
 	case from == record.Preparing && to == record.Mirroring:
-		j.require(enterMirroring, x.prepare.phase == aligned, "expected PREPARING to be complete, but the leader %v", x.prepare.phase)
+		j.require(enterMirroring, x.prepare.phase == prepared, "expected PREPARING to be complete, but the leader %v", x.prepare.phase)
 	case from == record.Pausing && to == record.Paused:
 		j.require(haltFetcher, !x.fetcher.running, "expected no fetcher at the end of PAUSING, but one is running")
 		j.exercise(enterPaused)
 	case from == record.Stopping && to == record.Stopped:
 		j.stopFinished(x)
 	default:
-		want, s := requested(from, j.seen())
+		want, s := requested(from, j.desiredSeen())
 		for _, desired := range []record.Desired{record.WantMirroring, record.WantPaused, record.WantStopped} {
 			if earlier, by := requested(from, desired); x.desired.has(desired) && earlier == to {
 				want, s = earlier, by
 			}
 		}
 		j.require(s, to == want, "expected %s after %s with the desired state %v, but it stores %s",
-			j.name(want), j.name(from), j.seen(), j.name(to))
+			j.name(want), j.name(from), j.desiredSeen(), j.name(to))
 	}
 }
 
@@ -105,13 +107,13 @@ func (j *judge) stateWritten(x *leader, result typed.StateWriteReturned) {
 		return
 	}
 	if j.option("persist-order", "persist-first") && j.option("illegal-edge", "error") {
-		j.require(persistState, x.write.stored, "expected %s in __mirror_state, but it was acknowledged without that", j.name(result.State))
+		j.require(persistState, x.write.appended, "expected %s in __mirror_state, but it was acknowledged without that", j.name(result.State))
 	}
 	j.stateLearned(x, result.State)
 }
 
 func (j *judge) stateLearned(x *leader, state record.State) {
-	x.hasRead, x.stored, x.desired = true, state, setOf(j.seen())
+	x.hasRead, x.stored, x.desired = true, state, setOf(j.desiredSeen())
 }
 
 // stateEntered checks that a state is stored before its action runs, and begins that action.
@@ -120,12 +122,15 @@ func (j *judge) stateEntered(x *leader, entered typed.StateEntered) {
 		j.require(persistState, entered.State == x.stored,
 			"expected it to store %s before it acts on it, but the stored state is %s", j.name(entered.State), j.name(x.stored))
 	}
-	x.entered, x.prepare, x.stop = entered.State, preparation{}, stop{}
+	x.entered, x.prepare, x.stop, x.step = entered.State, preparation{}, stop{}, progress{}
 	switch entered.State {
 	case record.Preparing:
 		j.beginPreparing(x)
 	case record.Stopping:
-		x.stop = stop{repeated: entered.Before != record.Mirroring && entered.Before != record.Paused, leaderEpoch: entered.LeaderEpoch}
+		x.stop = stop{from: entered.Before, mayHaveLME: j.partitionOn(j.cluster).entry(entered.Mirror).lmeRun >= entered.Run}
+		x.step.leaderEpoch = entered.LeaderEpoch
+	case record.Mirroring:
+		x.resumed = entered.Before == record.Paused
 	}
 }
 
@@ -133,6 +138,6 @@ func (j *judge) stateEntered(x *leader, entered typed.StateEntered) {
 func (j *judge) madeWritable(x *leader) {
 	if j.option("persist-order", "persist-first") && j.option("stopped-when", "after-reset") {
 		j.require(becomeWritable, x.entered == record.Stopped && x.desired.has(record.WantStopped),
-			"expected it to be read-only in %s with the desired state %v, but it accepts writes", j.name(x.entered), j.seen())
+			"expected it to be read-only in %s with the desired state %v, but it accepts writes", j.name(x.entered), j.desiredSeen())
 	}
 }

@@ -16,33 +16,44 @@ import (
 //	Remove 4  fetchers, bump, transactions (truncate to the LSO), record, reset
 //	Stop 5    fetchers, record, bump, transactions (ABORT markers), reset
 type stop struct {
-	repeated       bool // an earlier attempt may have left its LME and its markers
-	done           int8 // the number of finished steps
+	from           record.State // STOPPING if the stop is repeated, as by a new leader
+	mayHaveLME     bool         // an earlier attempt at this stop may have recorded one
+	done           int          // the number of finished steps
 	fetcherRemoved bool
+}
 
-	// These are about the current step.
+// progress is what has happened in the current step of a stop.
+type progress struct {
 	leaderEpoch int32 // when it began
-	lastStable  int64 // before the current event
-	open        int32 // the number of open transactions before the current event
+	lastStable  int64 // before the current event; see remember
+	removesAll  bool  // lastStable is the log start offset
+	open        int   // the number of open transactions before the current event
 	effects     int32 // the writes, truncations or markers so far
 	lme         lme   // that the leader has sent
 	write       write // of that LME
 	acked       bool  // the coordinator has acknowledged it
 }
 
+// copied reports whether the partition was past PREPARING when it was stopped.
+func (s *stop) copied() bool {
+	return setOf(record.Mirroring, record.Pausing, record.Paused).has(s.from)
+}
+
+const noStep = "no step"
+
 // stepDue returns the step that the leader has to run now, as stop-order spells it.
 func (j *judge) stepDue(x *leader) string {
 	order := strings.Split(j.l.Topology.Options["stop-order"], ",")
-	if x.entered != record.Stopping || int(x.stop.done) >= len(order) {
-		return "none"
+	if x.entered != record.Stopping || x.stop.done >= len(order) {
+		return noStep
 	}
-	return order[x.stop.done]
+	return "the step " + order[x.stop.done]
 }
 
 // inStep checks that an effect belongs to the step that is due.
 func (j *judge) inStep(x *leader, s protocol.Step) {
 	due := j.stepDue(x)
-	j.require(stopInOrder, due == s.String(), "expected the step %q in %s, but it runs %q", due, j.name(x.entered), s)
+	j.require(stopInOrder, due == "the step "+s.String(), "expected %s in %s, but it runs the step %v", due, j.name(x.entered), s)
 }
 
 // stepDone checks that a step has had its whole effect before the next one starts.
@@ -61,12 +72,13 @@ func (j *judge) stepDone(x *leader, log *ledger.Shadow, done typed.StopStepDone)
 	case protocol.StepReset:
 		j.producersReset(x, log)
 	}
-	x.stop = stop{repeated: x.stop.repeated, done: x.stop.done + 1, fetcherRemoved: x.stop.fetcherRemoved, leaderEpoch: done.LeaderEpoch}
+	x.stop.done++
+	x.step = progress{leaderEpoch: done.LeaderEpoch}
 }
 
 func (j *judge) stopFinished(x *leader) {
 	if due := j.stepDue(x); j.option("stopped-when", "after-reset") {
-		j.require(becomeWritable, x.entered == record.Stopping && due == "none", "expected the step %q first, but it stores STOPPED", due)
+		j.require(becomeWritable, x.entered == record.Stopping && due == noStep, "expected %s first, but it stores STOPPED", due)
 	}
 }
 
@@ -75,7 +87,7 @@ func (j *judge) stopFinished(x *leader) {
 func (j *judge) lmeOf(x *leader, log *ledger.Shadow) (want lme, ok bool) {
 	want, last := noLME, log.Newest()
 	switch {
-	case !j.option("marker", "epoch", "epoch-and-offset"), x.stop.repeated && !j.option("marker-rerun", "overwrite"):
+	case !j.option("marker", "epoch", "epoch-and-offset"), x.stop.mayHaveLME && j.option("marker-rerun", "keep-longest"):
 		return noLME, false
 	case j.option("epoch-source", "cache"):
 		want.epoch = log.NewestEpoch().Epoch
@@ -96,29 +108,29 @@ func (j *judge) lmeSent(x *leader, log *ledger.Shadow, call typed.PositionWriteC
 	j.inStep(x, protocol.StepRecord)
 	sent := lme{call.Epoch, call.Offset}
 	want, ok := j.lmeOf(x, log)
-	if x.stop.effects > 0 { // a retry
-		want = x.stop.lme
+	if x.step.effects > 0 { // a retry
+		want = x.step.lme
 	}
 	if ok {
 		j.require(recordLME, sent == want, "expected %v, but it records %v", want, sent)
 	}
-	x.stop.write, x.stop.lme = write{op: call.Op}, sent
-	x.stop.effects++
+	x.step.write, x.step.lme = write{op: call.Op}, sent
+	x.step.effects++
 }
 
 func (j *judge) lmeWritten(x *leader, result typed.PositionWriteReturned) {
-	if x.stop.acked = result.Code == wire.OK; x.stop.acked && j.option("marker-rerun", "overwrite") {
-		j.require(recordLME, x.stop.write.stored, "expected %v in __mirror_state, but it was acknowledged without that", x.stop.lme)
+	if x.step.acked = result.Code == wire.OK; x.step.acked {
+		j.require(recordLME, x.step.write.appended, "expected %v in __mirror_state, but it was acknowledged without that", x.step.lme)
 	}
 }
 
 func (j *judge) lmeRecorded(x *leader, log *ledger.Shadow) {
-	mayKeepOld := j.option("alignment-wait", "source-then-isr-or-all") // if the source has not compared the logs yet
+	mayKeepOld := j.option("alignment-wait", "source-then-isr-or-all") && !x.stop.copied() // the source has not compared the logs
 	if want, ok := j.lmeOf(x, log); ok && want != noLME && !mayKeepOld {
-		j.require(recordLME, x.stop.effects > 0, "expected %v, but it records none", want)
+		j.require(recordLME, x.step.effects > 0, "expected %v, but it records none", want)
 	}
-	if x.stop.effects > 0 && j.option("marker-write", "await") {
-		j.require(recordLME, x.stop.acked, "expected it to wait until %v is stored, but it goes on", x.stop.lme)
+	if x.step.effects > 0 && j.option("marker-write", "await") {
+		j.require(recordLME, x.step.acked, "expected it to wait until %v is stored, but it goes on", x.step.lme)
 	}
 }
 
@@ -128,7 +140,7 @@ func (j *judge) epochBumped(x *leader, log *ledger.Shadow, epoch int32) {
 		return
 	}
 	if j.option("stop-bump", "plus-one", "above-log", "above-position", "own-era") {
-		j.require(bumpEpoch, epoch > x.stop.leaderEpoch, "expected a leader epoch above %d, but it is %d", x.stop.leaderEpoch, epoch)
+		j.require(bumpEpoch, epoch > x.step.leaderEpoch, "expected a leader epoch above %d, but it is %d", x.step.leaderEpoch, epoch)
 	}
 	if last := log.Newest(); last != nil && j.option("stop-bump", "if-not-above", "above-log", "above-position", "own-era") {
 		j.require(bumpEpoch, epoch > last.LeaderEpoch,
@@ -136,45 +148,52 @@ func (j *judge) epochBumped(x *leader, log *ledger.Shadow, epoch int32) {
 	}
 }
 
-func (j *judge) truncatedToLSO(x *leader, cut typed.Truncated) {
+// truncatedToLSO checks Remove 4.3. A transaction that began below the log start offset removes every batch, from whatever offset.
+func (j *judge) truncatedToLSO(x *leader, log *ledger.Shadow, cut typed.Truncated) {
 	j.inStep(x, protocol.StepTransactions)
 	j.require(truncateToLSO, j.option("open-transactions", "truncate-to-lso"), "expected no truncation, but it truncated to %d", cut.LogEnd)
-	j.require(truncateToLSO, cut.LogEnd == x.stop.lastStable,
-		"expected offset %d, but it truncated to offset %d", x.stop.lastStable, cut.LogEnd)
-	x.stop.effects++
+	if j.tracksTransactions() {
+		j.require(truncateToLSO, cut.LogEnd == x.step.lastStable || x.step.removesAll && log.Newest() == nil,
+			"expected offset %d, but it truncated to offset %d", x.step.lastStable, cut.LogEnd)
+	}
+	x.step.effects++
 }
 
-// markerAppended checks an ABORT or MIRROR_PID_RESET marker. Both are in the leader's epoch, which the bump has raised by then.
+// markerAppended checks an ABORT or MIRROR_PID_RESET marker. Both are in the leader's current epoch, which the texts have bumped by then.
 func (j *judge) markerAppended(x *leader, log *ledger.Shadow, b *record.Batch) {
 	const wrongEpoch = "expected a marker in epoch %d, but it is in epoch %d"
-	x.stop.effects++
+	x.step.effects++
 	if b.Control == record.MirrorPidReset {
 		j.inStep(x, protocol.StepReset)
 		j.require(resetProducers, b.LeaderEpoch == log.LeaderEpoch, wrongEpoch, log.LeaderEpoch, b.LeaderEpoch)
-		j.require(resetProducers, x.stop.effects == 1, "expected one reset marker, but it appended %d", x.stop.effects)
+		j.require(resetProducers, x.step.effects == 1, "expected one reset marker, but it appended %d", x.step.effects)
 		return
 	}
 	j.inStep(x, protocol.StepTransactions)
 	j.require(abortTransactions, b.Control == record.Abort && j.option("open-transactions", "abort"),
 		"expected no such marker, but it appended %s", ledger.Spell(b))
 	j.require(abortTransactions, b.LeaderEpoch == log.LeaderEpoch, wrongEpoch, log.LeaderEpoch, b.LeaderEpoch)
-	ends := len(log.Open) < int(x.stop.open) && log.Ended[len(log.Ended)-1].Epoch() == int32(b.ProducerEpoch)
+	ends := len(log.Open) < x.step.open && len(log.Ended) > 0 && log.Ended[len(log.Ended)-1].Epoch() == int32(b.ProducerEpoch)
 	j.require(abortTransactions, ends,
 		"expected a marker for an open transaction, but producer %d has none in epoch %d", b.ProducerID, b.ProducerEpoch)
 }
 
+// transactionsEnded checks that the step has left nothing out. A fetcher that is still running can open another transaction at any time.
 func (j *judge) transactionsEnded(x *leader, log *ledger.Shadow) {
-	nothingDone := x.stop.effects == 0
-	switch {
-	case nothingDone && j.mayKeepTransactions(log), j.option("producer-ids", "map-negative"): // which hides mirrored transactions
-	case j.option("open-transactions", "truncate-to-lso") && nothingDone:
-		j.require(truncateToLSO, log.LastStable() == log.End, "expected offset %d, but the log still ends at %d", log.LastStable(), log.End)
-	case !j.option("open-transactions", "abort"), nothingDone && j.option("abort-failure", "ignore") && j.mayRefuseAppends(log):
-	default:
+	idle := x.step.effects == 0
+	if !x.stop.fetcherRemoved || !j.tracksTransactions() || idle && j.mayKeepTransactions(x, log) {
+		return
+	}
+	if last := log.Newest(); j.option("open-transactions", "truncate-to-lso") && idle {
+		j.require(truncateToLSO, last == nil || last.Last < log.LastStable(),
+			"expected offset %d, but the log still ends at %d", log.LastStable(), log.End)
+	}
+	gaveUp := idle && j.option("abort-failure", "ignore") && j.mayRefuseAppends(log)
+	if j.option("open-transactions", "abort") && !gaveUp {
 		open := j.abortable(log)
 		j.require(abortTransactions, open == 0, "expected an ABORT marker for each open transaction, but %d of %d got none",
-			open, open+int(x.stop.effects))
-		if !nothingDone && j.option("abort-failure", "retry") {
+			open, open+int(x.step.effects))
+		if !idle && j.option("abort-failure", "retry") {
 			j.markersCommitted(abortTransactions, log)
 		}
 	}
@@ -184,7 +203,8 @@ func (j *judge) transactionsEnded(x *leader, log *ledger.Shadow) {
 func (j *judge) abortable(log *ledger.Shadow) (n int) {
 	for _, t := range log.Open {
 		belongs := func(e ledger.Entry) bool { return e.Now != nil && e.Now.IsData() && e.Now.ProducerID == t.Producer() }
-		reachable := t.First > log.Reset || j.option("orphaned-transaction", "abort") // the prototype cannot abort below a reset marker
+		// The prototype cannot abort a transaction below a reset marker, which may have been deleted since.
+		reachable := t.First > log.Reset && t.First >= log.Start || j.option("orphaned-transaction", "abort")
 		if reachable && slices.ContainsFunc(log.Log[log.Position(t.First):], belongs) {
 			n++
 		}
@@ -193,9 +213,13 @@ func (j *judge) abortable(log *ledger.Shadow) (n int) {
 }
 
 func (j *judge) producersReset(x *leader, log *ledger.Shadow) {
-	reuses := x.stop.repeated && j.option("reset-rerun", "skip-if-last-batch-is-reset")
-	if j.option("producer-ids", "keep-and-reset", "own-range") && (x.stop.effects > 0 || !reuses && !j.mayKeepTransactions(log)) {
-		j.require(resetProducers, x.stop.effects > 0, "expected a MIRROR_PID_RESET marker, but it appended none")
+	idle := x.step.effects == 0
+	mayReuse := x.stop.from == record.Stopping && j.option("reset-rerun", "skip-if-last-batch-is-reset")
+	if !j.option("producer-ids", "keep-and-reset", "own-range") || idle && (mayReuse || j.mayKeepTransactions(x, log)) {
+		return
+	}
+	j.require(resetProducers, !idle, "expected a MIRROR_PID_RESET marker, but it appended none")
+	if x.stop.fetcherRemoved {
 		j.markersCommitted(resetProducers, log)
 	}
 }
@@ -211,6 +235,9 @@ func (j *judge) markersCommitted(s step, log *ledger.Shadow) {
 }
 
 // mayKeepTransactions reports whether cancelled-start may leave the open transactions to their coordinators, and append no marker.
-func (j *judge) mayKeepTransactions(log *ledger.Shadow) bool {
-	return j.option("cancelled-start", "keep-transactions") && len(log.Open) > 0
+func (j *judge) mayKeepTransactions(x *leader, log *ledger.Shadow) bool {
+	return j.option("cancelled-start", "keep-transactions") && !x.stop.copied() && len(log.Open) > 0
 }
+
+// tracksTransactions is false if mirrored batches get negative producer ids, for which a log keeps no transactions.
+func (j *judge) tracksTransactions() bool { return !j.option("producer-ids", "map-negative") }

@@ -14,7 +14,7 @@ import (
 // delays a request by at most a minute. metadata-sync judges the writes before then, which are a flaw of the design.
 const syncDrains = 120 * id.Second
 
-// pausedFor returns for how long every broker must have known that a topic is paused. It is 0 unless that exceeds syncDrains.
+// pausedFor returns for how long a topic has been paused. It is 0 until syncDrains has passed without a fault.
 func (j *judge) pausedFor(t *ledger.Topic) id.Duration {
 	source, ok := j.l.Source(j.cluster, t.Mirror[j.cluster])
 	if !ok || t.Desired[j.cluster] != record.WantPaused {
@@ -45,13 +45,13 @@ func (j *judge) syncEnded() {
 
 func (j *judge) configSynced(change typed.ConfigChanged) {
 	if change.ByMirror != 0 && j.option("config-sync", "periodic", "before-mirroring") {
-		j.syncWrote(j.facts(), "the config "+change.Config.String())
+		j.syncWrote(j.metadata(), "the config "+change.Config.String())
 	}
 }
 
 func (j *judge) offsetSynced(commit typed.OffsetStored) {
 	if commit.Origin == record.CommitMirror {
-		j.syncWrote(j.facts(), "an offset of group "+j.l.Name(commit.Group))
+		j.syncWrote(j.metadata(), "an offset of group "+j.l.Name(commit.Group))
 	}
 }
 
