@@ -17,7 +17,7 @@ import (
 // of running s with o under d. The list is empty if there is no such fix, or if the leader is not the built-in one.
 func PassesWith(ctx context.Context, s *format.Scenario, d *runner.Design, o runner.Options, r *runner.Result) ([]string, error) {
 	c, err := newInquiry(s, d, o)
-	if err != nil || c.design.Config.Leader != nil || !r.Violated() {
+	if err != nil || c.design.Config.Leader != nil || !r.Violated() || slices.ContainsFunc(r.Problems(), isWrongStep) {
 		return nil, err
 	}
 	f := c.smallestFix(ctx, c.suspectsOf(ctx, r), passed)
@@ -43,6 +43,9 @@ func Advise(ctx context.Context, s *format.Scenario, d *runner.Design, o runner.
 	c, err := newInquiry(s, d, o)
 	if err != nil || c.design.Config.Leader != nil || !r.Violated() {
 		return nil, "", err
+	}
+	if slices.ContainsFunc(r.Problems(), isWrongStep) { // an option that replaces the step would only hide it
+		return nil, wrongStep, nil
 	}
 	suspects := c.suspectsOf(ctx, r)
 	passesWith = c.smallestFix(ctx, suspects, passed).strings()

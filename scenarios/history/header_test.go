@@ -12,6 +12,7 @@ import (
 func TestHeaderHasTheWholeTopology(t *testing.T) {
 	want := checkers.Topology{Cluster: []id.Cluster{0}, Names: &id.Names{Nodes: []string{"b0"}, Clusters: []string{"B"},
 		Topics: map[id.Topic]string{}, Mirrors: []string{"", "m"}}, Sync: []checkers.SyncLists{{Mirror: 1}}}
+	want.Options = allOptions(t)
 	v := reflect.ValueOf(&want).Elem()
 	for i := range v.NumField() {
 		switch f := v.Field(i); f.Kind() {

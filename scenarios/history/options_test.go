@@ -7,11 +7,19 @@ import (
 	"mirrorsim/model/protocol"
 )
 
-func TestHeaderOptions(t *testing.T) {
+func allOptions(t *testing.T) map[string]string {
 	config, err := protocol.Revision("start-stop")
 	if err != nil {
 		t.Fatal(err)
 	}
+	options := map[string]string{"leader": "custom"}
+	for _, d := range protocol.Decisions() {
+		options[d.Name] = config.Get(d.Name)
+	}
+	return options
+}
+
+func TestHeaderOptions(t *testing.T) {
 	for name, test := range map[string]struct{ key, value, want string }{ // an empty value removes the key
 		"complete":            {"leader", "built-in", ""},
 		"a custom rule":       {"stop-bump", "custom", ""},
@@ -22,10 +30,7 @@ func TestHeaderOptions(t *testing.T) {
 		"no leader":           {"leader", "", "options.leader is missing"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			options := map[string]string{"leader": "custom"}
-			for _, d := range protocol.Decisions() {
-				options[d.Name] = config.Get(d.Name)
-			}
+			options := allOptions(t)
 			if options[test.key] = test.value; test.value == "" {
 				delete(options, test.key)
 			}

@@ -234,8 +234,13 @@ func (r *Result) onlyExpected() bool {
 	return !AnyIs(r.Verdicts, checkers.Violated) && len(r.Failures) > 0 && strings.HasPrefix(r.Failures[0].Text, "expect ")
 }
 
-// Summary is one sentence: the worst violation, or else the first loss or other unmet expectation.
+// Summary is one sentence: a wrong step of the KIP, the worst violation, or else the first loss or other unmet expectation.
 func (r *Result) Summary() string {
+	for _, v := range r.Verdicts {
+		if v.Property == checkers.KIPStep.String() && v.Status == checkers.Violated {
+			return Worst(v).String()
+		}
+	}
 	if worst := Worst(r.Verdicts...); worst.Property != "" {
 		return worst.String()
 	}

@@ -6,6 +6,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/model/event"
+	"mirrorsim/model/id"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
@@ -155,7 +156,10 @@ func (o *Observer) Violations(l *checkers.Ledger, verdicts []checkers.Verdict) [
 		}
 		all = append(all, x)
 	}
-	slices.SortFunc(all, func(a, b Violation) int { return cmp.Or(cmp.Compare(b.Worst.Harm, a.Worst.Harm), a.Order-b.Order) })
+	isStep := func(v Violation) uint8 { return id.Bit(v.Property == checkers.KIPStep.String()) } // it leads, as in Result.Ranked
+	slices.SortFunc(all, func(a, b Violation) int {
+		return cmp.Or(cmp.Compare(isStep(b), isStep(a)), cmp.Compare(b.Worst.Harm, a.Worst.Harm), a.Order-b.Order)
+	})
 	return all
 }
 

@@ -1,0 +1,32 @@
+package explain
+
+import (
+	"slices"
+	"testing"
+
+	"mirrorsim/checkers"
+	"mirrorsim/scenarios/catalogue"
+	"mirrorsim/scenarios/runner"
+)
+
+// Every other run of this scenario is without the wrong step, so any finding's fix seems to remove it.
+func TestAWrongStepIsNeverKnown(t *testing.T) {
+	s, d := must(must(catalogue.Find("K3")).Scenario()), design("start-stop")
+	s.Expect = nil
+	r := must(runner.Run(s, runner.Options{Protocol: d.Config}))
+	if v := must(Classify(t.Context(), s, d, runner.Options{}, r)); v.New != nil {
+		t.Fatalf("without the wrong step: %v", v.New)
+	}
+	v := &r.Verdicts[slices.IndexFunc(r.Verdicts, func(v checkers.Verdict) bool { return v.Property == "kip-step" })]
+	v.Status, v.Violations = checkers.Violated, []checkers.Violation{{Sentence: "wrong", Harm: checkers.KIPStep.Harm()}}
+
+	if got := must(Classify(t.Context(), s, d, runner.Options{}, r)); got.New == nil || got.New.Property != "kip-step" {
+		t.Errorf("the new failure is %v", got.New)
+	}
+	if got := must(LeadFindings(t.Context(), s, d, runner.Options{}, r)); got != nil {
+		t.Errorf("the run is put down to %v", got)
+	}
+	if fixes, advice, err := Advise(t.Context(), s, d, runner.Options{}, r); err != nil || fixes != nil || advice != wrongStep {
+		t.Errorf("got the fixes %v, the advice %q and the error %v", fixes, advice, err)
+	}
+}
