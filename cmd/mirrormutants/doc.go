@@ -27,6 +27,12 @@
 //
 //	go test ./cmd/mirrormutants -short=false -run TestRulesKillTheirOwnMutants -v
 //
+// The built-in test cases are held to one too. If a mutant of model/kip1279 changes the history of a case under add-remove or
+// start-stop, `mirrorsim scenarios verify --allow-known` must fail under that revision, unless EXCUSED.txt lists the mutant. The test
+// prints each survivor's first differing event. With -mutants TEXT it runs only the mutants whose name contains TEXT:
+//
+//	go test ./cmd/mirrormutants -short=false -run TestCatalogueKillsTheRulesMutants -v
+//
 // Read run.go first, then parts.go (what is built and run), judge.go (one mutant), report.go; package rewrite says what the
 // mutants are and what is left out.
 package main

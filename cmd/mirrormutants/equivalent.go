@@ -18,14 +18,15 @@ func readEquivalent(root string) (map[string]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	return parseEquivalent(text)
+	return parseReasons(equivalentFile, text)
 }
 
-func parseEquivalent(text []byte) (map[string]string, error) {
+// parseReasons reads a file in the format of equivalentFile.
+func parseReasons(file string, text []byte) (map[string]string, error) {
 	reasons, key, at := map[string]string{}, "", 0
 	missing := func() error {
 		if key != "" && reasons[key] == "" {
-			return fmt.Errorf("%s:%d: missing reason; add it on the next line, indented with a tab", equivalentFile, at)
+			return fmt.Errorf("%s:%d: missing reason; add it on the next line, indented with a tab", file, at)
 		}
 		return nil
 	}
@@ -34,7 +35,7 @@ func parseEquivalent(text []byte) (map[string]string, error) {
 		switch {
 		case line == "" || strings.HasPrefix(line, "#"):
 		case indented && key == "":
-			return nil, fmt.Errorf("%s:%d: a reason without a mutant above it", equivalentFile, i+1)
+			return nil, fmt.Errorf("%s:%d: a reason without a mutant above it", file, i+1)
 		case indented:
 			reasons[key] = strings.TrimSpace(reasons[key] + " " + reason)
 		default:
@@ -42,7 +43,7 @@ func parseEquivalent(text []byte) (map[string]string, error) {
 				return nil, err
 			}
 			if key, at = line, i+1; reasons[key] != "" {
-				return nil, fmt.Errorf("%s:%d: duplicate mutant", equivalentFile, i+1)
+				return nil, fmt.Errorf("%s:%d: duplicate mutant", file, i+1)
 			}
 		}
 	}

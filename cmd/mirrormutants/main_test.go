@@ -45,7 +45,7 @@ func TestEquivalentInStep(t *testing.T) {
 }
 
 func TestParseEquivalent(t *testing.T) {
-	got, err := parseEquivalent([]byte("# what\n\nmodel/a f: x => y\n\tOne\n\treason.\nmodel/a g: x => y (2)\n\tAnother.\n"))
+	got, err := parseReasons(equivalentFile, []byte("# what\n\nmodel/a f: x => y\n\tOne\n\treason.\nmodel/a g: x => y (2)\n\tAnother.\n"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -60,7 +60,7 @@ func TestParseEquivalent(t *testing.T) {
 		{"twice", "a f: x => y\n\tWhy.\na f: x => y\n\tWhy.\n", ":3: duplicate mutant"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			if _, err := parseEquivalent([]byte(c.text)); err == nil || !strings.Contains(err.Error(), equivalentFile+c.want) {
+			if _, err := parseReasons(equivalentFile, []byte(c.text)); err == nil || !strings.Contains(err.Error(), equivalentFile+c.want) {
 				t.Errorf("%v, want %s", err, c.want)
 			}
 		})

@@ -46,6 +46,12 @@ func Judge(ctx context.Context, s *format.Scenario, d *runner.Design, o runner.O
 	return explain.Classify(ctx, s, d, o, x.Result)
 }
 
+// Has reports whether a built-in test case has a pin under a revision.
+func Has(name, revision string) bool {
+	pins, _ := published() // Judge reports a malformed file
+	return pins[key{name, revision}] != nil
+}
+
 // judge compares a failed run of test case s with p, which is nil if the case has no pin.
 func (p *pin) judge(ctx context.Context, s *format.Scenario, d *runner.Design, x runner.Check) (*explain.Verdict, error) {
 	subject, got := s.Name+" under "+d.Revision, failuresOf(x.Result)

@@ -163,7 +163,7 @@ var graph = map[string][]string{
 		"model/disk", "model/event/...", "model/id", "model/node", "model/plog", "model/record", "model/wire", "scenarios/atomicfile",
 	},
 	"cmd/mirrormutants/...": {
-		"cmd/internal/pins", "cmd/mirrormutants/rewrite", "cmd/overlay", "scenarios/...",
+		"cmd/internal/pins", "cmd/mirrormutants/rewrite", "cmd/overlay", "model/event", "scenarios/...",
 	},
 }
 
