@@ -16,7 +16,6 @@ import (
 	"sync"
 	"time"
 
-	"github.com/Shopify/toxiproxy/v2"
 	"github.com/twmb/franz-go/pkg/kgo"
 	"github.com/twmb/franz-go/pkg/kmsg"
 	"github.com/twmb/franz-go/pkg/kversion"
@@ -40,7 +39,7 @@ type Cluster struct {
 	kafka           *Kafka
 	dir, id, quorum string
 	nodes           []*node
-	proxies         map[string][]*toxiproxy.Proxy // by peer and broker
+	proxies         map[string][]*proxy // by peer and broker
 	archive         sync.Once
 	tools           chan struct{} // limits concurrent tool runs, which would starve the brokers
 }
@@ -60,7 +59,7 @@ const startLimit = 5 * time.Minute
 // Start formats a cluster in dir and waits for its brokers. They are killed by Close, or when ctx is done.
 func Start(ctx context.Context, k *Kafka, dir string, spec Spec) (*Cluster, error) {
 	// A cluster id is 16 bytes in base64, so its last character has only two bits.
-	c := &Cluster{Spec: spec, kafka: k, dir: dir, id: rand.Text()[:21] + "A", proxies: map[string][]*toxiproxy.Proxy{},
+	c := &Cluster{Spec: spec, kafka: k, dir: dir, id: rand.Text()[:21] + "A", proxies: map[string][]*proxy{},
 		tools: make(chan struct{}, runtime.NumCPU()+1)}
 	for i := range spec.Brokers {
 		c.nodes = append(c.nodes, &node{id: i, dir: filepath.Join(dir, fmt.Sprint("broker-", i))})
@@ -267,7 +266,7 @@ func (c *Cluster) Close() {
 	}
 	for _, proxies := range c.proxies {
 		for _, p := range proxies {
-			p.Stop()
+			p.stop()
 		}
 	}
 }

@@ -42,8 +42,8 @@ func (c *Cluster) configure(n *node) error {
 			protocols += ",SECURE:SASL_SSL"
 		}
 		for i, peer := range c.Links {
-			proxy := c.proxies[peer][n.id]
-			listen(fmt.Sprint("LINK", i), proxy.Upstream, proxy.Listen)
+			p := c.proxies[peer][n.id]
+			listen(fmt.Sprint("LINK", i), p.upstream, p.listen)
 			protocols += fmt.Sprintf(",LINK%d:PLAINTEXT", i)
 		}
 	}

@@ -2,11 +2,7 @@ package cluster
 
 import (
 	"context"
-	"errors"
 	"strings"
-
-	"github.com/Shopify/toxiproxy/v2"
-	"github.com/rs/zerolog"
 )
 
 // Crash kills a broker and waits until the others have seen it fenced.
@@ -43,14 +39,13 @@ func (c *Cluster) Heal(ctx context.Context, broker int) (err error) {
 }
 
 func (c *Cluster) startProxies() error {
-	server := toxiproxy.NewServer(toxiproxy.NewMetricsContainer(nil), zerolog.Nop()) // its HTTP API is never started
 	for _, peer := range c.Links {
 		for range c.Brokers {
-			var listen, upstream string
-			if err := reserve(&listen, &upstream); err != nil {
+			p := &proxy{}
+			if err := reserve(&p.listen, &p.upstream); err != nil {
 				return err
 			}
-			c.proxies[peer] = append(c.proxies[peer], toxiproxy.NewProxy(server, peer, listen, upstream))
+			c.proxies[peer] = append(c.proxies[peer], p)
 		}
 		if err := c.SetLink(peer, true); err != nil {
 			return err
@@ -63,8 +58,8 @@ func (c *Cluster) startProxies() error {
 func (c *Cluster) SetLink(peer string, up bool) error {
 	for _, p := range c.proxies[peer] {
 		if !up {
-			p.Stop()
-		} else if err := p.Start(); err != nil && !errors.Is(err, toxiproxy.ErrProxyAlreadyStarted) {
+			p.stop()
+		} else if err := p.start(); err != nil {
 			return err
 		}
 	}
@@ -77,7 +72,7 @@ func (c *Cluster) Bootstrap(peer string) string {
 	for i := range addresses {
 		addresses[i] = c.nodes[i].address
 		if proxies := c.proxies[peer]; proxies != nil {
-			addresses[i] = proxies[i].Listen
+			addresses[i] = proxies[i].listen
 		}
 	}
 	return strings.Join(addresses, ",")
