@@ -182,9 +182,7 @@ func (j *judge) fetchAnswered(log *ledger.Shadow, answer typed.FetchAnswered) {
 func (j *judge) observeLeader(x *leader, log *ledger.Shadow) {
 	switch e := j.e; e.Kind {
 	case event.StateReadReturned:
-		if read := typed.AsStateReadReturned(e); read.Code == wire.OK {
-			j.stateLearned(x, read.State)
-		}
+		j.stateRead(x, typed.AsStateReadReturned(e))
 	case event.StateWriteCalled:
 		j.stateChosen(x, typed.AsStateWriteCalled(e))
 	case event.StateWriteReturned:

@@ -106,6 +106,7 @@ var mistakes = []struct {
 	{"N3", "start-stop", drop(func(x typed.Truncated) bool { return x.Cause == event.AlignedToLME }),
 		"Add 7 (truncate to the LME)", "expected a truncation, but the leader has not truncated"},
 	{"N3", "start-stop", alignsEarly, "Add 7 (wait for the replicas)", "has truncated to offset 4, but that log ends at 8"},
+	{"S12-started", "start-stop", stores(rec.Preparing, rec.Mirroring), "Add 8 (go to MIRRORING)", "to finish PREPARING, in which it failed"},
 	{"N3", "start-stop", drop(all[typed.Aligned]), "Add 8 (go to MIRRORING)", "has not waited for the replicas"},
 	{"N5", "start-stop", drop(func(x typed.HighWatermark) bool { return x.HighWatermark == 9 }),
 		"Add 8 (fetch as a consumer)", "expected only batches below the source's high watermark 8, but it appended offset 8"},

@@ -55,7 +55,7 @@ func (p phase) String() string {
 }
 
 func (j *judge) beginPreparing(x *leader) {
-	x.prepare.own = noLME
+	x.unprepared, x.prepare.own = true, noLME
 	if source, ok := j.l.Source(j.cluster, j.e.Mirror); ok && j.storeIsKnown(source) {
 		x.prepare.informed = j.informedBrokers(source)
 	}
@@ -151,7 +151,7 @@ func (j *judge) replacesTruncation(p *preparation, log *ledger.Shadow, second bo
 // The leader goes by their fetch offsets, so a replica that has grown since its last fetch does not count against it.
 func (j *judge) replicasAwaited(x *leader, log *ledger.Shadow) {
 	j.require(truncateToLME, x.prepare.phase >= waiting, "expected a truncation, but the leader %v", x.prepare.phase)
-	x.prepare.phase = prepared
+	x.unprepared, x.prepare.phase = false, prepared
 	if !j.option("alignment-wait", "isr", "isr-or-all", "source-then-isr-or-all") {
 		return
 	}

@@ -10,13 +10,14 @@ import (
 
 // leader is what the leader of a mirrored partition has been told, and how far it has come. It is reset when the broker steps down.
 type leader struct {
-	hasRead bool
-	stored  record.State        // as it has last read or written it
-	entered record.State        // the state whose action it runs
-	desired set[record.Desired] // that it has seen since it learned of stored, and so may be acting on
-	resumed bool                // it has entered MIRRORING from PAUSED
-	chosen  record.State        // that it has asked to store
-	write   write               // of chosen
+	hasRead    bool
+	stored     record.State        // as it has last read or written it
+	entered    record.State        // the state whose action it runs
+	desired    set[record.Desired] // that it has seen since it learned of stored, and so may be acting on
+	unprepared bool                // it has entered PREPARING since it read the state, and has not finished it
+	resumed    bool                // it has entered MIRRORING from PAUSED
+	chosen     record.State        // that it has asked to store
+	write      write               // of chosen
 
 	prepare preparation
 	fetcher fetcher
@@ -46,8 +47,10 @@ func (j *judge) suffixDetected(previous intent, ahead []intent, seen intent) {
 }
 
 // requested returns the state to which a desired state leads from a stored one, and the step that says so.
-func requested(from record.State, desired record.Desired) (record.State, step) {
+func (j *judge) requested(from record.State, desired record.Desired) (record.State, step) {
 	switch {
+	case desired == record.WantStopped && from == record.Unknown && j.option("unknown-stop", "illegal"):
+		return from, detectStop
 	case desired == record.WantStopped && from != record.Stopped:
 		return record.Stopping, detectStop
 	case desired == record.WantStopped:
@@ -81,6 +84,8 @@ func (j *judge) stateChosen(x *leader, call typed.StateWriteCalled) {
 	}
 	j.require(detectStart, x.hasRead, "expected it to read the stored state first, but it stores %s", j.name(to))
 	switch {
+	case from == record.Failed && to == record.Mirroring:
+		j.require(enterMirroring, !x.unprepared, "expected it to finish PREPARING, in which it failed, but it stores MIRRORING")
 	case from == to, !inText.has(from), !inText.has(to):
 	case from == record.Preparing && to == record.Mirroring:
 		j.require(enterMirroring, x.prepare.phase == prepared, "expected PREPARING to be complete, but the leader %v", x.prepare.phase)
@@ -90,9 +95,9 @@ func (j *judge) stateChosen(x *leader, call typed.StateWriteCalled) {
 	case from == record.Stopping && to == record.Stopped:
 		j.stopFinished(x)
 	default:
-		want, s := requested(from, j.desiredSeen())
+		want, s := j.requested(from, j.desiredSeen())
 		for _, desired := range []record.Desired{record.WantMirroring, record.WantPaused, record.WantStopped} {
-			if earlier, by := requested(from, desired); x.desired.has(desired) && earlier == to {
+			if earlier, by := j.requested(from, desired); x.desired.has(desired) && earlier == to {
 				want, s = earlier, by
 			}
 		}
@@ -110,6 +115,13 @@ func (j *judge) stateWritten(x *leader, result typed.StateWriteReturned) {
 		j.require(persistState, x.write.appended, "expected %s in __mirror_state, but it was acknowledged without that", j.name(result.State))
 	}
 	j.stateLearned(x, result.State)
+}
+
+func (j *judge) stateRead(x *leader, read typed.StateReadReturned) {
+	if read.Code == wire.OK {
+		x.unprepared = false
+		j.stateLearned(x, read.State)
+	}
 }
 
 func (j *judge) stateLearned(x *leader, state record.State) {

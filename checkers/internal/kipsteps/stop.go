@@ -113,6 +113,7 @@ func (j *judge) lmeSent(x *leader, log *ledger.Shadow, call typed.PositionWriteC
 	}
 	if ok {
 		j.require(recordLME, sent == want, "expected %v, but it records %v", want, sent)
+		j.require(recordLME, want != noLME || !j.option("marker-rerun", "overwrite"), "expected none for an empty log, but it records %v", sent)
 	}
 	x.step.write, x.step.lme = write{op: call.Op}, sent
 	x.step.effects++
