@@ -3,6 +3,7 @@ package format
 import (
 	"fmt"
 	"slices"
+	"strings"
 )
 
 // NoLossExcept is a [NoLoss] that accepts a stated number of lost records, and still checks everything else:
@@ -40,7 +41,8 @@ type allowanceView interface {
 
 // allowances reads the list after the word except.
 func (l *line) allowances(scope TP) (list []Allowance) {
-	for l.err == nil && (len(list) == 0 || l.more() && l.peek() != "on-schedule") {
+	l.someItems(strings.Join(allowedCategories, ", "), "on-schedule", func() {
+		l.acceptReportWords(allowedCategories)
 		a := Allowance{Category: allowedCategories[l.oneOf("no category of loss", allowedCategories...)]}
 		if a.Category == passedOver {
 			a.Group = l.client("skip records", Group, Processor, Consumer)
@@ -57,7 +59,7 @@ func (l *line) allowances(scope TP) (list []Allowance) {
 			l.fail(word, "this allowance is given twice")
 		}
 		list = append(list, a)
-	}
+	})
 	return list
 }
 

@@ -59,7 +59,7 @@ func expectKeywords() []string { return keywordsOf(expectations) }
 //	expect epoch B/orders-0=1 on-schedule calm
 func parseExpect(l *line) {
 	e := Expect{After: len(l.p.s.Steps)}
-	l.acceptReportWords()
+	l.acceptReportWords(expectKeywords())
 	e.Do = l.expectation(expectations[l.oneOf("unknown expectation", expectKeywords()...)].parse)
 	if l.skip("on-schedule") {
 		l.keyword("calm")

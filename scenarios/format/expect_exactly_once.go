@@ -33,22 +33,24 @@ type processorView interface {
 
 func parseExactlyOnce(l *line) Expectation {
 	e := ExactlyOnce{Client: l.client("process", Processor)}
-	if l.peek() != "except" {
+	if !l.skip("except") {
 		return e
 	}
-	l.keyword("except")
-	for first := true; l.err == nil && (first || l.more() && l.peek() != "on-schedule"); first = false {
-		word := l.word("an allowance, such as several<=10")
-		fault, limit, _ := strings.Cut(word, "<=")
+	var given []string
+	l.someItems("an allowance, such as several<=10", "on-schedule", func() {
+		l.joinComparison()
+		word := l.word("an allowance")
+		fault, limit, bounded := strings.Cut(word, "<=")
 		switch i := slices.Index(processorFaults, fault); {
-		case i < 0:
+		case i < 0 || !bounded:
 			l.fail(word, "no allowance of exactly-once", "no-result<=N", "several<=N", "no-input<=N")
-		case *e.allowances()[i] > 0:
+		case slices.Contains(given, fault):
 			l.fail(word, "this allowance is given twice")
 		default:
-			*e.allowances()[i] = int(l.number(word, limit, 1, 1<<30))
+			*e.allowances()[i] = int(l.number(word, limit, 0, 1<<30))
 		}
-	}
+		given = append(given, fault)
+	})
 	return e
 }
 

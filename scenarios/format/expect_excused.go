@@ -1,6 +1,9 @@
 package format
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
 // Excused declares that a fault outside the fault model may break these properties:
 //
@@ -8,11 +11,14 @@ import "strings"
 type Excused struct{ Properties []string }
 
 func parseExcused(l *line) Expectation {
-	w := l.word("PROPERTY,PROPERTY")
-	e := Excused{l.list(w, w)}
-	for _, p := range e.Properties {
-		l.checkOneOf(p, "unknown property", Properties())
-	}
+	var e Excused
+	l.someItems("PROPERTY,PROPERTY", "on-schedule", func() {
+		p := l.property()
+		if slices.Contains(e.Properties, p) {
+			l.fail(p, "this property is given twice")
+		}
+		e.Properties = append(e.Properties, p)
+	})
 	return e
 }
 

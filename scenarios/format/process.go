@@ -24,7 +24,9 @@ func parseProcess(l *line) Act {
 		l.fail(a.From.Topic, "a processor needs its input topic by name, and cannot read an internal one", l.p.s.topicsAt(a.From.Cluster)...)
 	}
 	l.keyword("to")
-	a.To = strings.Split(l.word("the output topics, such as invoices,totals"), ",")
+	if a.To = l.topicNames(endOfLine); len(a.To) == 0 {
+		l.fail("", "incomplete statement", "the output topics, such as invoices,totals")
+	}
 	l.checkTopicsOn(a.From.Cluster, a.To)
 	l.checkOutputs(a)
 	l.p.processes = append(l.p.processes, a)

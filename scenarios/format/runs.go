@@ -3,6 +3,7 @@ package format
 import (
 	"fmt"
 	"strconv"
+	"slices"
 	"strings"
 
 	"mirrorsim/model/record"
@@ -22,19 +23,20 @@ type Run struct {
 
 var controls = []record.Control{record.Abort, record.Commit, record.MirrorPidReset}
 
-// parseRuns reads words up to on-schedule: none as "empty".
-func (l *line) parseRuns(first string) []Run {
-	if first == "empty" {
+// parseRuns reads a list of offset ranges, or "empty". first is its first word, which has been read with the partition.
+func (l *line) parseRuns(first string) (runs []Run) {
+	if first == "empty" || l.err != nil {
 		return nil
 	}
-	runs := []Run{l.parseRun(first)}
-	for l.more() && l.peek() != "on-schedule" {
+	l.next--
+	l.words = slices.Concat(l.words[:l.next], []string{first}, l.words[l.next+1:])
+	l.someItems("an offset range", "on-schedule", func() {
 		r := l.parseRun(l.word("an offset range"))
-		if last := runs[len(runs)-1]; l.err == nil && (r.First <= last.Last || leastEpoch(int64(r.Epoch)) < leastEpoch(int64(last.Epoch))) {
+		if n := len(runs); n > 0 && (r.First <= runs[n-1].Last || leastEpoch(int64(r.Epoch)) < leastEpoch(int64(runs[n-1].Epoch))) {
 			l.fail(string(appendRun(nil, r)), "offsets must increase and epochs must not decrease")
 		}
 		runs = append(runs, r)
-	}
+	})
 	return runs
 }
 

@@ -26,13 +26,14 @@ func (p *parser) cutScope(words []string) (scope string, rest []string, err *Syn
 	}
 	scope, rest = strings.TrimSuffix(strings.Join(words[:colon+1], " "), ":"), words[colon+1:]
 	l.words, l.next = strings.Fields(scope), 1
-	for first := true; first || l.more(); first = false {
+	l.someItems("REVISION or DECISION=OPTION", endOfLine, func() {
 		if strings.Contains(l.peek(), "=") {
 			l.decision()
 		} else {
 			l.revision()
 		}
-	}
+	})
+	l.words = slices.DeleteFunc(l.words, func(w string) bool { return w == "," })
 	if words[0] == "unless" && coversEveryProtocol(l.words) {
 		l.fail(words[0], "no protocol is in this scope", "fewer revisions or options")
 	}

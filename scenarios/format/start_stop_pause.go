@@ -46,9 +46,7 @@ func (r Request) String() string { return requests[r] }
 
 func parseOperate(l *line) Act {
 	a := &Operate{Request: Request(slices.Index(requests, l.words[l.next-1]))}
-	for l.err == nil && !l.skip("in") {
-		a.Topics = append(a.Topics, l.word("in MIRROR"))
-	}
+	a.Topics = l.topicNamesBefore("in", "MIRROR")
 	a.Mirror = l.mirror()
 	if a.Request == StopTopics && l.more() {
 		key, value := l.option("stop", "pattern=PATTERN,PATTERN")

@@ -46,9 +46,7 @@ func (l *line) topicsOnCluster() (topics []string, cluster string) {
 
 // namesOnCluster is topicsOnCluster without looking the topics up.
 func (l *line) namesOnCluster() (topics []string, cluster string) {
-	for l.err == nil && !l.skip("on") {
-		topics = append(topics, l.word("on CLUSTER"))
-	}
+	topics = l.topicNamesBefore("on", "CLUSTER")
 	return topics, l.cluster().Name
 }
 

@@ -91,7 +91,7 @@ func (c Becomes) Met(v View) (string, bool) {
 func conditionKeywords() []string { return keywordsOf(conditions) }
 
 func parseUntil(l *line) {
-	l.acceptReportWords()
+	l.acceptReportWords(expectKeywords())
 	a := &Until{Cond: l.condition(conditions[l.oneOf("unknown condition", conditionKeywords()...)].parse)}
 	a.Within = l.positiveAfter("within", "the timeout cannot be zero")
 	a.OrGoOn = l.skip("or-go-on")
