@@ -118,12 +118,14 @@ func (e everyPartition) Check(v View) error {
 
 var errNoTopic = errors.New("the topic does not exist on that cluster")
 
-// PerPartition returns e for each partition of the whole topics that it names, or e alone if it names none.
+// PerPartition returns e for each partition of the whole topics that it names, or e alone if it names none. A [NoLossExcept] is
+// returned alone too: its allowances are totals, and each names a topic of its own.
 func PerPartition(e Expectation, v View) (each []Expectation) {
 	if every, ok := e.(everyPartition); ok {
 		e = every.Expectation
 	}
-	if !slices.ContainsFunc(partitionsIn(e), func(tp TP) bool { return tp.Partition == AllPartitions }) {
+	_, hasAllowances := e.(NoLossExcept)
+	if hasAllowances || !slices.ContainsFunc(partitionsIn(e), func(tp TP) bool { return tp.Partition == AllPartitions }) {
 		return []Expectation{e}
 	}
 	for _, x := range eachPartition(e, v) {
