@@ -208,12 +208,17 @@ func (c *clientConfig) store(prefix string, inline ...string) (key string, data 
 			return "", nil, c.errorAt(key, fmt.Sprint("cannot be read: ", errors.Unwrap(err)))
 		}
 	}
+	s := store{password: c.get(prefix + ".password"), keyPassword: c.get("ssl.key.password"), withKey: prefix == "ssl.keystore"}
+	inFile := key == prefix+".location"
 	if _, err := c.choice(prefix+".type", "JKS", "JKS", "PKCS12", "PEM", "JCEKS"); err != nil {
+		if refusal, ok := errors.AsType[*format.SyntaxError](err); ok && inFile && !s.withKey {
+			refusal.Message += "; add its -storetype and provider to this command, which converts it: " + s.conversion(c.get(key))
+		}
 		return "", nil, err
 	}
-	s := store{password: c.get(prefix + ".password"), keyPassword: c.get("ssl.key.password"), withKey: prefix == "ssl.keystore"}
 	if err := s.read(data); err != nil {
-		if errors.As(err, new(unsupportedError)) && key == prefix+".location" {
+		// Java reads a trust store without its password, so one that seems to have a wrong password may be convertible too.
+		if inFile && (!s.withKey || errors.As(err, new(unsupportedError))) {
 			err = fmt.Errorf("%w; convert it with: %s", err, s.conversion(c.get(key)))
 		}
 		return "", nil, c.errorAt(key, fmt.Sprint("cannot be read: ", err))

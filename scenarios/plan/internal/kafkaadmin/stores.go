@@ -131,6 +131,9 @@ func (s *store) readPKCS12(data []byte) error {
 	}
 	if err != nil {
 		wrongPassword := errors.Is(err, pkcs12.ErrIncorrectPassword) || errors.Is(err, pkcs12.ErrDecryption)
+		if wrongPassword && s.password == "" {
+			return errors.New("this PKCS12 store needs its password, and none is set")
+		}
 		if err = errors.New("it is neither JKS nor PEM, and as PKCS12: " + err.Error()); wrongPassword {
 			return err
 		}

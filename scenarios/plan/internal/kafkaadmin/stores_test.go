@@ -73,6 +73,9 @@ func TestTrustStoresThatKafkaLoads(t *testing.T) {
 		"negative serial":            {"negative.p12", "changeit", ""},
 		"wrong JKS password":         {"umlaut.jks", `gr\u00F6\u00DFe2026`, "the password is wrong"},
 		"only the low byte is right": {"euro.jks", `hunter\u00AC`, "the password is wrong"},
+		"MAC and no password":        {"trust.p12", "", "needs its password"},
+		"no store":                   {"stores.sh", "", "neither JKS nor PEM"},
+		"another type":               {"trust.jks", "hunter2\nssl.truststore.type=BCFKS", "BCFKS is not supported"},
 		"wrong PKCS12 password":      {"negative.p12", "hunter2", "password incorrect"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -80,6 +83,10 @@ func TestTrustStoresThatKafkaLoads(t *testing.T) {
 			_, err := securityOptions(WriteFile(t, "p", text))
 			if (err == nil) != (c.want == "") || err != nil && !strings.Contains(err.Error(), c.want) {
 				t.Errorf("got %v, want %q", err, c.want)
+			}
+			conversion := "keytool -list -rfc -keystore 'testdata/" + c.file + "' > converted.pem"
+			if err != nil && !strings.Contains(err.Error(), conversion) {
+				t.Errorf("got %v, want the command %s", err, conversion)
 			}
 		})
 	}
