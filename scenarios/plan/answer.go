@@ -49,6 +49,7 @@ func (s *simulation) answer(answers *[questions]answerer, idle idleGroups, r *Pl
 	}
 	var prediction forecast.Prediction
 	var expired expiries
+	var idleProducers remarks
 	for _, p := range s.parts {
 		in := p.input
 		for _, g := range p.groups {
@@ -62,12 +63,13 @@ func (s *simulation) answer(answers *[questions]answerer, idle idleGroups, r *Pl
 		idle.add(p, &prediction)
 		answers[Writing].writing(p, writes[p.class])
 		refused.add(s.study, p, writes[p.class])
+		s.warnOfIdleProducers(&idleProducers, p, writes[p.class])
 	}
 	for _, x := range refused.list {
 		r.Findings = append(r.Findings, answers[Finished].refused(x))
 	}
 	answers[Finished].finished(f)
-	r.Warnings = append(r.Warnings, expired.warnings(s.study)...)
+	r.Warnings = append(r.Warnings, slices.Concat(idleProducers.lines(), expired.warnings(s.study))...)
 	r.Findings, r.Violations = append(r.Findings, groups.stalls.lines()...), append(r.Violations, groups.violations...)
 }
 

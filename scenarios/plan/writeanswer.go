@@ -34,6 +34,27 @@ func (a *answerer) writing(p *part, writes []forecast.Writes) {
 	}
 }
 
+// warnOfIdleProducers names the producers that Q4 and Q5 would report for p if their rate were above 0. A rate of 0 may only mean that
+// the producer was idle when it was measured.
+func (s *study) warnOfIdleProducers(r *remarks, p *part, writes []forecast.Writes) {
+	for w := range writes {
+		for _, producer := range p.load.writers[w].producers {
+			if s.writeRate(producer, p).Most > 0 {
+				continue
+			}
+			for c := range letters {
+				idle := "producer " + s.Producers[producer].Name + " has a rate of 0, but "
+				const remedy = "; stop it first and move it afterwards, or give its average rate"
+				if writes[w].Stray[c].Most > 0 {
+					r.add(p.title(), idle+"still points at the old side, "+s.Clusters[c].Name+", after the stop"+remedy)
+				} else if writes[w].Refused[c].Most > 0 {
+					r.add(p.title(), idle+"points at "+s.Clusters[c].Name+" while that refuses writes"+remedy)
+				}
+			}
+		}
+	}
+}
+
 func product(a, b interval) interval {
 	return interval{Least: a.Least * b.Least, Most: a.Most * b.Most}
 }
