@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -32,6 +33,68 @@ func TestTypedInputs(t *testing.T) {
 	} {
 		wantText(t, "run --strict "+typedInputs+name+".scn", c.exit, "", c.want)
 	}
+}
+
+func TestTypedRunbooks(t *testing.T) {
+	for name, c := range map[string]struct {
+		flags string
+		exit  int
+		want  string
+	}{
+		"comma-and-space":             {"", 0, ""},
+		"comma-between-allowances":    {"", 0, ""},
+		"commas-in-start":             {"", 0, ""},
+		"other-spelling-in-allowance": {"", 0, ""},
+		"spaced-allowance":            {"", 0, ""},
+		"zero-allowance":              {"", 0, ""},
+		"output-with-cluster":         {"", 2, `"east/invoices": a topic in this list takes no cluster; accepted: invoices`},
+		"leave-on-the-wrong-cluster":  {"--strict", 4, "leave billing.* billing does not run on east.*`on west`"},
+		"read-only-advice":            {"--strict", 4, "stopped with READ_ONLY_TOPIC.* promote its output topics first"},
+	} {
+		wantText(t, "scenarios verify --seeds 1 "+c.flags+" "+typedInputs+name+".scn", c.exit, "reset=", c.want)
+	}
+}
+
+func TestStepsWithoutEffect(t *testing.T) {
+	const input, wrongLeave = "leave-on-the-wrong-cluster", "leave billing\nwait 1m"
+	const rightLeave = "leave billing on west\nwait 1m"
+	wantText(t, "run --strict "+editedInput(t, input, wrongLeave, rightLeave), 0, "has no effect")
+	wantText(t, "run --strict "+editedInput(t, input, wrongLeave, rightLeave+"\ncommit g"), 4, "`on ", "commit g.* g does not run on east")
+	transactional := editedInput(t, "comma-and-space", "shop producer", "shop transactional", "orders-0 10", "orders-0 10 pid=7\ncommit shop")
+	wantText(t, "run --strict "+transactional, 4, "", "ignores pid=")
+	wantText(t, "run --strict "+editedInput(t, "comma-and-space", "orders-0 10", "orders-0 10 pid=7"), 0, "ignores pid=")
+}
+
+// The review of a FAILED partition looks at every expectation, and allowances have no partition of their own to look up.
+func TestAllowancesBesideAFailedPartition(t *testing.T) {
+	const failed = `scenario x
+cluster A brokers=1
+cluster B brokers=1
+topic t on A partitions=1 replicas=1
+mirror m from A to B
+start t in m
+until state B/t=MIRRORING
+delete-topics t on A
+wait 5m
+`
+	for _, scope := range []string{"", "A/t", "A/t-0", "A/*"} {
+		wantText(t, "run "+runbookFile(t, failed+"expect no-loss "+scope+" except lost A/t<=5"), 0, "", "ends FAILED")
+	}
+	sweeps(t)
+	wantText(t, "scenarios verify --allow-known "+runbookInputs+"forgotten-changelog.scn", 1, "", "FAILED", "records of fra/fraud-store-changelog|changelog-0")
+}
+
+func TestAnIdleProducerIsNamed(t *testing.T) {
+	const plan = "plan --faults none --count 8 "
+	edited := func(oldNew ...string) string {
+		file := filepath.Join(t.TempDir(), "plan.yaml")
+		saveAs(t, file, strings.NewReplacer(oldNew...).Replace(contentOf(t, typedInputs+"idle-job.yaml")))
+		return file
+	}
+	wantText(t, plan+edited(), 0, "", "WARNING .*export-job has a rate of 0, but still points at the old side")
+	wantText(t, plan+edited("producers: shop", "producers: [shop, export-job]"), 0, "export-job")
+	early := edited("  - stop-producers: shop", "  - move-producers: {producers: export-job, to: new}\n  - stop-producers: shop")
+	wantText(t, plan+early, 0, "", "WARNING .*export-job has a rate of 0, but points at new while that refuses writes")
 }
 
 func TestEachMeaningOfAnAmbiguousNameCanBeWritten(t *testing.T) {

@@ -2,6 +2,7 @@ package runner
 
 import (
 	"fmt"
+	"slices"
 
 	"mirrorsim/checkers"
 	"mirrorsim/model/event"
@@ -114,6 +115,11 @@ func (r *Execution) consume(step int, a *format.Consume) done {
 }
 
 func (r *Execution) produce(step int, a *format.Produce) done {
+	transactional := func(c format.Client) bool { return c.Name == a.Client && c.Kind == format.Transactional }
+	if a.PID >= 0 && slices.ContainsFunc(r.Scenario.Clients, transactional) {
+		r.review.StepUnused("ignores pid=, because a transactional client gets its producer id from its coordinator",
+			"remove pid=, or use a `producer` client")
+	}
 	c, p := r.partition(a.To)
 	r.World.Inject(r.Node[a.Client], &wire.ProduceCommand{Cluster: c, Partition: p, Count: int32(a.Count),
 		Batch: int32(a.Batch), Acks: a.Acks, ProducerID: a.PID, Key: uint32(a.Key), Tombstone: a.Tombstone})
@@ -163,6 +169,7 @@ func (r *Execution) conclude(step int, name, on string, commit bool) done {
 	client, c := r.layout.ClientOn(name, on)
 	var command wire.Body = &wire.TransactionCommand{Cluster: c, Commit: commit}
 	if r.Scenario.IsGroup(name) {
+		r.review.GroupCommand(name, c, !commit)
 		command = &wire.GroupCommand{Cluster: c, Leave: !commit}
 	}
 	r.World.Inject(client, command)

@@ -19,7 +19,7 @@ const (
 	ChoiceUnused     WarningKind = review.ChoiceUnused     // a choose line never applied
 	CannotFail       WarningKind = review.CannotFail       // an expectation had nothing to check
 	RequestFailed    WarningKind = review.RequestFailed    // a request got an unexpected error, or no response
-	StepUnused       WarningKind = review.StepUnused       // a wait timed out, a cleaning removed nothing, or a read-back was incomplete
+	StepUnused       WarningKind = review.StepUnused       // a step had no effect, a wait timed out, or a read-back was incomplete
 	PropertyExcused  WarningKind = review.PropertyExcused  // a property was excused, and no expectation says so
 	TombstoneExpired WarningKind = review.TombstoneExpired // a replica keeps a deleted key, because it missed the expired tombstone
 	MarkerExpired    WarningKind = review.MarkerExpired    // a transaction has another outcome on a replica that missed its expired marker

@@ -22,6 +22,33 @@ func (r *Review) Assigned(client string, partitions ...format.TP) {
 			r.assigned = append(r.assigned, assignment{client, tp})
 		}
 		r.consumed[client] = lastConsume{r.Sim().Now(), r.View().Read(client)}
+		r.runs[clientOn{client, r.Layout().ClusterOf(partitions[0].Cluster)}] = true
+	}
+}
+
+// clientOn is a client's instance on one cluster.
+type clientOn struct {
+	client  string
+	cluster id.Cluster
+}
+
+// GroupCommand records that the current step makes a group or a processor commit on a cluster, and perhaps leave. It warns if no
+// step has started the client there.
+func (r *Review) GroupCommand(client string, c id.Cluster, leaves bool) {
+	if r == nil {
+		return
+	}
+	if !r.runs[clientOn{client, c}] {
+		clusters, remedy := r.Layout().Scenario.Clusters, "remove it, or start the client there first"
+		for other := range clusters {
+			if r.runs[clientOn{client, id.Cluster(other)}] {
+				remedy = "name the cluster where it runs, with `on " + clusters[other].Name + "`"
+			}
+		}
+		r.StepUnused("has no effect, because "+client+" does not run on "+clusters[c].Name, remedy)
+	}
+	if leaves {
+		delete(r.runs, clientOn{client, c})
 	}
 }
 
@@ -34,7 +61,19 @@ func (r *Review) checkConsumers() {
 		}
 		r.warn(RequestFailed, x.Step.Line, string(x.Step.Do.AppendText(nil)),
 			fmt.Sprintf("stopped with %v on %s, and reads no more there", x.Code, r.Layout().Names.Partition(x.Partition)),
-			fmt.Sprintf("give it a valid offset or another reset=, or end the scenario with `expect error %d=%v`", x.Number, x.Code))
+			fmt.Sprintf("%s, or end the scenario with `expect error %d=%v`", remedyForStop(x.Step.Do, x.Code), x.Number, x.Code))
+	}
+}
+
+// remedyForStop says how to keep the client of a consume or process step from stopping with an error.
+func remedyForStop(step format.Act, code wire.Code) string {
+	switch _, processes := step.(*format.Process); {
+	case !processes:
+		return "give it a valid offset or another reset="
+	case code == wire.ReadOnlyTopic:
+		return "promote its output topics first, with `stop` and `until writable`"
+	default:
+		return "remove the cause and repeat the `process` step"
 	}
 }
 

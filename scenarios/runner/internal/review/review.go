@@ -41,6 +41,7 @@ type Review struct {
 	missed    []missedConfig
 	consumed  map[string]lastConsume // by client
 	assigned  []assignment
+	runs      map[clientOn]bool // from a consume or process step until the leave
 	effects   []effect
 	compacted map[place]bool // since the last compact step there
 	skipped   bool           // a seed skipped an expectation for the default schedule
@@ -65,7 +66,7 @@ type Outcome struct {
 
 // New returns the review of a run that has not booted yet.
 func New(run Run) *Review {
-	return &Review{Run: run, consumed: map[string]lastConsume{}, compacted: map[place]bool{},
+	return &Review{Run: run, consumed: map[string]lastConsume{}, runs: map[clientOn]bool{}, compacted: map[place]bool{},
 		transactions: transactions{starts: map[topicOn]*format.Step{}, booted: map[id.Cluster]id.Duration{}}}
 }
 
