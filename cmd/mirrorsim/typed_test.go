@@ -59,7 +59,9 @@ func TestStepsWithoutEffect(t *testing.T) {
 	const input, wrongLeave = "leave-on-the-wrong-cluster", "leave billing\nwait 1m"
 	const rightLeave = "leave billing on west\nwait 1m"
 	wantText(t, "run --strict "+editedInput(t, input, wrongLeave, rightLeave), 0, "has no effect")
-	wantText(t, "run --strict "+editedInput(t, input, wrongLeave, rightLeave+"\ncommit g"), 4, "`on ", "commit g.* g does not run on east")
+	wantText(t, "run --strict "+editedInput(t, input, wrongLeave, rightLeave+"\nleave billing"), 0, "has no effect")
+	wrongCommit := editedInput(t, input, wrongLeave, rightLeave+"\nconsume g west/orders reset=earliest\ncommit g")
+	wantText(t, "run --strict "+wrongCommit, 4, "", "commit g.* g does not run on east.*`on west`")
 	transactional := editedInput(t, "comma-and-space", "shop producer", "shop transactional", "orders-0 10", "orders-0 10 pid=7\ncommit shop")
 	wantText(t, "run --strict "+transactional, 4, "", "ignores pid=")
 	wantText(t, "run --strict "+editedInput(t, "comma-and-space", "orders-0 10", "orders-0 10 pid=7"), 0, "ignores pid=")
@@ -68,6 +70,7 @@ func TestStepsWithoutEffect(t *testing.T) {
 // The review of a FAILED partition looks at every expectation, and allowances have no partition of their own to look up.
 func TestAllowancesBesideAFailedPartition(t *testing.T) {
 	const failed = `scenario x
+set source-deleted=fail
 cluster A brokers=1
 cluster B brokers=1
 topic t on A partitions=1 replicas=1
@@ -75,13 +78,17 @@ mirror m from A to B
 start t in m
 until state B/t=MIRRORING
 delete-topics t on A
-wait 5m
+wait 5s
 `
 	for _, scope := range []string{"", "A/t", "A/t-0", "A/*"} {
 		wantText(t, "run "+runbookFile(t, failed+"expect no-loss "+scope+" except lost A/t<=5"), 0, "", "ends FAILED")
 	}
+}
+
+func TestAFailbackThatForgetsAChangelog(t *testing.T) {
 	sweeps(t)
-	wantText(t, "scenarios verify --allow-known "+runbookInputs+"forgotten-changelog.scn", 1, "", "FAILED", "records of fra/fraud-store-changelog|changelog-0")
+	wantText(t, "scenarios verify --allow-known "+runbookInputs+"forgotten-changelog.scn", 1, "", "FAILED",
+		`records of \w+/fraud-store-changelog-0`)
 }
 
 func TestAnIdleProducerIsNamed(t *testing.T) {

@@ -32,20 +32,18 @@ type clientOn struct {
 	cluster id.Cluster
 }
 
-// GroupCommand records that the current step makes a group or a processor commit on a cluster, and perhaps leave. It warns if no
-// step has started the client there.
+// GroupCommand records that the current step makes a group or a processor commit on a cluster, and perhaps leave. It warns if the
+// client runs only on another cluster.
 func (r *Review) GroupCommand(client string, c id.Cluster, leaves bool) {
 	if r == nil {
 		return
 	}
-	if !r.runs[clientOn{client, c}] {
-		clusters, remedy := r.Layout().Scenario.Clusters, "remove it, or start the client there first"
-		for other := range clusters {
-			if r.runs[clientOn{client, id.Cluster(other)}] {
-				remedy = "name the cluster where it runs, with `on " + clusters[other].Name + "`"
-			}
+	clusters := r.Layout().Scenario.Clusters
+	for other := range clusters {
+		if !r.runs[clientOn{client, c}] && r.runs[clientOn{client, id.Cluster(other)}] {
+			r.StepUnused("has no effect, because "+client+" does not run on "+clusters[c].Name,
+				"name the cluster where it runs, with `on "+clusters[other].Name+"`")
 		}
-		r.StepUnused("has no effect, because "+client+" does not run on "+clusters[c].Name, remedy)
 	}
 	if leaves {
 		delete(r.runs, clientOn{client, c})
