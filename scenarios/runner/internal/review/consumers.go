@@ -69,7 +69,7 @@ func remedyForStop(step format.Act, code wire.Code) string {
 	case !processes:
 		return "give it a valid offset or another reset="
 	case code == wire.ReadOnlyTopic:
-		return "promote its output topics first, with `stop` and `until writable`"
+		return "promote its output topics first (`stop`, then `until writable`), or `leave` before they become read-only"
 	default:
 		return "remove the cause and repeat the `process` step"
 	}
