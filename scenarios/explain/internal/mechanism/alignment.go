@@ -31,12 +31,16 @@ func (s *scene) sourceOf(lookup *event.Event) id.Cluster {
 	return s.clusterOf(typed.AsLookupReturned(lookup).Source)
 }
 
-// findAlignment prefers the truncation that the violation cites, then the last one that removed the batch it names, then the last one.
+// findAlignment prefers the lookup or the truncation that the violation cites, then the last truncation that removed the batch it names,
+// then the last one.
 func (s *scene) findAlignment() alignment {
 	cuts := s.here.where(removal, s.aligns)
 	cited := func(e *event.Event) bool { return slices.Contains(s.Events[:], e.Index) }
 	cut := cmp.Or(cuts.last(cited), cuts.last(truncationOf(s.offset())), cuts.last())
 	lookup := cmp.Or(s.here.before(cut).last(answeredLookup), s.here.last(answeredLookup))
+	if revealing := s.here.last(answeredLookup, cited); revealing != nil && revealing.Index > lookup.Index {
+		lookup, cut = revealing, nil
+	}
 	if lookup == nil {
 		return alignment{}
 	}
@@ -143,12 +147,10 @@ func (s *scene) cutsNamedBatch() bool {
 
 func (a alignment) followsDeletion() bool { return a.earlier.has(kind(event.StartMoved)) }
 
-func (a alignment) followsDeletionAtSource() bool { return a.source.has(kind(event.StartMoved)) }
-
-// emptiesLog: the leader truncated to its log start offset or below.
-func (a alignment) emptiesLog() bool {
-	start := a.earlier.last(kind(event.StartMoved), by(a.lookup.Node))
-	return a.truncates() && start != nil && a.cutTo <= typed.AsStartMoved(start).LogStart
+// alignsAfterDeletionAtSource: the source had deleted records when the leader truncated or, if it did not, when it looked up the LME.
+func (s *scene) alignsAfterDeletionAtSource() bool {
+	a := s.alignment()
+	return a.lookup != nil && s.on(s.sourceOf(a.lookup)).before(cmp.Or(a.cut, a.lookup)).has(kind(event.StartMoved))
 }
 
 func (a alignment) isPromoted() bool { return a.later.has(stored(record.Stopping)) }
@@ -159,15 +161,23 @@ func (s *scene) gapFarBelowCut() bool {
 	return a.truncates() && s.compactsNamedBatch() && !a.earlier.has(compactionOf(a.cutTo-1))
 }
 
-// loop returns the number of clusters in the chain of running mirrors that led from the aligning cluster back to it, or 0.
+// loop returns the number of clusters in the chain of running mirrors that led from the aligning cluster back to it, or 0. The chain
+// must exist at the lookup. A batch that comes back can also have used one that another cluster closed later.
 func (s *scene) loop() int {
 	lookup := s.alignment().lookup
 	if lookup == nil {
 		return 0
 	}
+	if s.property == "no-loop" {
+		return cmp.Or(s.loopAt(lookup, lookup), s.loopAt(lookup, s.history.last()))
+	}
+	return s.loopAt(lookup, lookup)
+}
+
+func (s *scene) loopAt(lookup, moment *event.Event) int {
 	source := s.sourceOf(lookup)
 	for length := 2; length <= s.ledger.Clusters; length++ {
-		h := s.on(source).before(lookup)
+		h := s.on(source).before(moment)
 		own := h.last(answeredLookup)
 		if own == nil || h.after(own).has(stopped) {
 			return 0

@@ -64,6 +64,20 @@ func (a alignment) keepsOffsetAboveCut() bool {
 	return a.truncates() && a.earlier.has(is(func(commit typed.OffsetStored) bool { return commit.Offset > a.cutTo }))
 }
 
+// syncsTruncatedOffset: the mirror has copied an offset that the group had committed on the source, before a failback there truncated
+// the record below it.
+func (s *scene) syncsTruncatedOffset() bool {
+	e := s.here.last(kind(event.OffsetStored))
+	if e == nil || typed.AsOffsetStored(e).Origin != record.CommitMirror {
+		return false
+	}
+	synced, source := typed.AsOffsetStored(e), s.on(s.ledger.SourceCluster(s.cluster, e.Mirror))
+	original := source.last(is(func(commit typed.OffsetStored) bool {
+		return commit.Group == synced.Group && commit.Offset == synced.Offset && commit.Epoch == synced.Epoch
+	}))
+	return source.after(source.after(original).first(answeredLookup)).has(truncationOf(synced.Offset - 1))
+}
+
 func (s *scene) recreatesTopic() bool {
 	return s.here.after(s.here.first(kind(event.TopicRemoved))).has(kind(event.TopicCreated))
 }

@@ -153,10 +153,14 @@ func (s *scene) copiedSuccessor(x logRecord, source events) bool {
 }
 
 // survivesOnOneReplica: the violated cluster compacted x and failed back to a source that had copied the gap, while one of its replicas
-// kept x.
+// kept x. The newer record that had replaced x was truncated.
 func (s *scene) survivesOnOneReplica(x logRecord) bool {
 	lookup := s.failbackAfterCompacting(s.cluster, x)
 	if lookup == nil || typed.AsLookupReturned(lookup).Offset <= x.offset || s.on(s.sourceOf(lookup)).has(stores(x.equals)) {
+		return false
+	}
+	sinceCompaction := s.here.after(s.here.first(compactionOf(x.offset)))
+	if !slices.ContainsFunc(s.records(), func(y logRecord) bool { return x.isOlderThan(y) && sinceCompaction.has(truncationOf(y.offset)) }) {
 		return false
 	}
 	return s.here.has(stores(x.equals), func(e *event.Event) bool {

@@ -1,10 +1,13 @@
 package mechanism
 
 import (
+	"slices"
+
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
 )
 
 // registeredLeader returns the leader in the metadata log after the events of one partition on one cluster, or id.None.
@@ -84,8 +87,8 @@ func (s *scene) resumesFromLoweredOffset(read *event.Event) bool {
 	}))
 }
 
-// asksDeposedCoordinator: the group fetched an offset above the skipped one after its coordinator had lowered it, and at that lowering
-// another broker still took itself for the coordinator.
+// asksDeposedCoordinator: the group fetched an offset above the skipped one after its coordinator had lowered it. The response came
+// from another broker, which still took itself for the coordinator at that lowering.
 func (s *scene) asksDeposedCoordinator() bool {
 	skipped := s.offset()
 	fetch := s.history.last(s.byNamedNode, is(func(fetch typed.OffsetFetched) bool {
@@ -103,8 +106,18 @@ func (s *scene) asksDeposedCoordinator() bool {
 		return false
 	}
 	offsets := earlier.where(func(e *event.Event) bool { return e.Partition == write.Partition })
-	return offsets.has(kind(event.BecameLeader), func(e *event.Event) bool {
+	return offsets.has(kind(event.BecameLeader), by(s.respondingCoordinator(fetch)), func(e *event.Event) bool {
 		down := earlier.after(e).has(by(e.Node), kind(event.Crashed))
 		return e.Node != lowering.Node && s.clusterOf(e.Node) == s.cluster && !down && offsets.believesItLeads(e.Node)
 	})
+}
+
+// respondingCoordinator returns the broker whose response an OffsetFetched reports, or id.None.
+func (s *scene) respondingCoordinator(fetch *event.Event) id.Node {
+	for _, d := range slices.Backward(s.deliveries) {
+		if _, ok := d.body.(*wire.OffsetFetchResponse); ok && d.to == fetch.Node && d.at <= fetch.At {
+			return d.from
+		}
+	}
+	return id.None
 }

@@ -87,6 +87,25 @@ func (h events) logEnd(n id.Node) int64 {
 	return 0 // the replica was removed
 }
 
+// logStart returns the log start offset of broker n after the events of one partition.
+func (h events) logStart(n id.Node) (start int64) {
+	for _, e := range h.where(by(n), kind(event.StartMoved, event.Recovered, event.Truncated, event.ReplicaRemoved)) {
+		switch x := typed.Unpack(&e).(type) {
+		case typed.StartMoved:
+			start = x.LogStart
+		case typed.Recovered:
+			start = x.LogStart
+		case typed.Truncated:
+			if x.Cause == event.RestartedAt || x.LogEnd < start {
+				start = x.LogEnd
+			}
+		default: // the replica was removed
+			start = 0
+		}
+	}
+	return start
+}
+
 func kind(kinds ...event.Kind) test {
 	return func(e *event.Event) bool { return slices.Contains(kinds, e.Kind) }
 }
@@ -136,6 +155,11 @@ func appended(origin event.Origin) test {
 // appendedInEpoch selects the appends of batches that have the leader epoch.
 func appendedInEpoch(epoch int32) test {
 	return is(func(write typed.Appended) bool { return write.BatchEpoch == epoch })
+}
+
+// writesOffset selects the appends of the batch that includes the offset.
+func writesOffset(offset int64) test {
+	return is(func(write typed.Appended) bool { return write.BaseOffset <= offset && offset < write.LogEnd })
 }
 
 func truncated(cause event.TruncateCause) test {

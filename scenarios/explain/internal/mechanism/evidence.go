@@ -23,10 +23,12 @@ var (
 	electableGap   = all(violates("electable-complete"), says("has no newer record of its key"))
 	compactedKey   = all(inAlignment(alignment.followsCompaction), either(says("kept a gap"), says("unsynced-records"), lostKey, electableGap))
 	wipedLog       = all(either(loss, recopy), inAlignment(alignment.wipes))
+	lostInLoop     = either(wipedLog, all(loss, (*scene).cutsNamedBatch))
 	lateAck        = all(either(loss, violates("cross-check", "ack-offset")), inAlignment(alignment.acknowledgesTruncatedWrite))
 	olderLME       = all(inAlignment(alignment.truncates), inAlignment(alignment.restartsStoppedMirror))
 	lostAtFailover = either(violates("promotion-keeps"), says("the failover to", "lost it"))
 	refusedStop    = all(violates("failover-available"), says("cannot reach its source", "refused"))
+	notStoppable   = either(says("cannot be stopped in that state"), says("should be stopped"))
 	neverStarted   = all(stuck, says("in UNKNOWN"))
 )
 
@@ -39,9 +41,9 @@ var evidence = map[string][]fact{
 	"offset-of-records-of-one-replica":    {badLME, inStop(func(x stop) bool { return x.handover() < 0 })},
 	"stop-of-an-empty-log":                {violates("position-durable"), inStop(stop.ofEmptyLog), inStop(stop.storesAnLME)},
 	"epoch-of-the-leader":                 {badLME, inStop(stop.storesLeaderEpoch)},
-	"stop-that-runs-again":                {badLME, (*scene).rerunsAfterRestart},
+	"stop-that-runs-again":                {badLME, inStop(stop.storesOwnEpochInRerun)},
 	"own-epoch-recorded":                  {divergence, not(recopy), inStop(stop.recordsOwnEpoch)},
-	"position-not-waited-for":             {badLME, (*scene).lostLMEWhileDown},
+	"position-not-waited-for":             {badLME, inStop(stop.losesUnawaitedLME)},
 	"position-of-a-deposed-leader":        {inStop(stop.acceptsStaleLME)},
 	"position-of-an-earlier-run":          {inStop(stop.acceptsLMEOfEarlierStop)},
 	"stop-before-the-logs-are-compared":   {says("alignment did not finish"), not(inStop(stop.ofEmptyLog)), inStop(stop.storesAnLME)},
@@ -60,7 +62,7 @@ var evidence = map[string][]fact{
 	"failover-with-dead-source":      {refusedStop},
 	"stop-during-log-alignment":      {refusedStop, either(says("is LOG_ALIGNMENT"), says("is PREPARING"))},
 	"stop-during-a-recovery":         {refusedStop, says("is ULE_RECOVERY")},
-	"failed-and-never-stopped":       {stuck, failed(record.SourceDeleted)},
+	"failed-and-never-stopped":       {stuck, (*scene).failedForGood, notStoppable},
 	"failed-over-own-records":        {stuck, failed(record.PositionMissing)},
 	"grown-and-stopped":              {neverStarted, (*scene).addedAfterStop},
 	"stopped-before-it-began":        {neverStarted, not((*scene).addedAfterStop), happened(desired(record.WantStopped))},
@@ -75,8 +77,8 @@ var evidence = map[string][]fact{
 		not((*scene).mirrorsOwnMirror), not((*scene).closesRing)},
 	"partition-added-at-the-old-source": {wipedLog, inAlignment(alignment.sourceLacksPartition)},
 	"partition-added-then-matched":      {wipedLog, inAlignment(alignment.waitedForSourcePartition)},
-	"started-both-ways":                 {wipedLog, (*scene).mirrorsOwnMirror},
-	"ring-of-three":                     {wipedLog, (*scene).closesRing},
+	"started-both-ways":                 {lostInLoop, (*scene).mirrorsOwnMirror},
+	"ring-of-three":                     {lostInLoop, (*scene).closesRing},
 	"mirrored-in-a-circle":              {violates("no-loop"), (*scene).mirrorsOwnMirror},
 	"record-around-a-ring":              {violates("no-loop"), (*scene).closesRing},
 	"two-way-patterns":                  {violates("safe-discovery"), says("a copy of its own topic")},
@@ -97,7 +99,7 @@ var evidence = map[string][]fact{
 		inAlignment(alignment.isPromoted)},
 	"trimmed-beyond-the-boundary": {skipsStart, inAlignment(alignment.failsBack), inAlignment(alignment.followsDeletion)},
 	"mirroring-below-a-log-start": {violates("mirror-prefix"), inAlignment(alignment.failsBack),
-		inAlignment(alignment.followsDeletionAtSource)},
+		(*scene).alignsAfterDeletionAtSource},
 	"source-that-begins-below": {skipsStart, (*scene).sourceTruncatesBelowEmptyMirror},
 
 	// Leader epochs that two clusters have used.
@@ -110,10 +112,10 @@ var evidence = map[string][]fact{
 	"beside-a-failed-partition": {violates("fault-isolation"), loopsOutOfRange(event.MirrorFetcher)},
 	"failback-after-two-unclean-elections": {loopsOutOfRange(event.Follower), (*scene).hadUncleanElections, (*scene).stuckInAlignment,
 		inAlignment(alignment.failsBack)},
-	"follower-of-an-empty-leader": {loopsOutOfRange(event.Follower), inAlignment(alignment.emptiesLog)},
+	"follower-of-an-empty-leader": {(*scene).followerLoopsOnEmptyLeader},
 
 	// Replicas within one cluster.
-	"replica-that-missed-the-alignment": {divergence, (*scene).replicaMissesAlignment},
+	"replica-that-missed-the-alignment": {either(all(divergence, (*scene).replicaMissesAlignment), (*scene).followerLoopsOnTruncatedEpoch)},
 	"diverged-replica-is-elected":       {(*scene).electsAbsentReplica},
 	"empty-replica-joins-the-isr":       {(*scene).joinsISRWithoutRecords},
 	"high-watermark-over-a-cut":         {divergence, (*scene).commitsOverCut},
@@ -123,24 +125,26 @@ var evidence = map[string][]fact{
 	"min-isr-changed-without-a-leader":  {says("no leader"), (*scene).minISRChangedWithoutLeader},
 
 	// Producers and consumers.
-	"aborted-read-after-bulk-copy":      {abortedRead, copiesLaterTransaction(event.FromLeader)},
-	"aborted-read-from-a-mirror":        {abortedRead, copiesLaterTransaction(event.FromMirror)},
-	"moved-producer-id":                 {(*scene).sharesProducerID},
-	"consumer-ahead-of-the-epoch":       {violates("client-epoch", "consumer-progress"), (*scene).mirrorsHigherEpoch},
-	"consumer-that-waits":               {violates("consumer-progress"), (*scene).mirrorsHigherEpoch, (*scene).resumesGroup},
-	"topic-id-that-comes-back":          {violates("client-epoch", "consumer-progress"), (*scene).recreatesTopic},
-	"commit-behind-the-stop":            {violates("group-offset"), says("was committed after STOPPED")},
-	"group-offset-below-the-log-start":  {violates("group-offset"), says("the mirror committed", "below the log start offset")},
-	"group-offset-without-records":      {violates("group-offset"), says("the mirror committed", "above the high watermark")},
-	"offset-epoch-above-the-leaders":    {violates("client-epoch", "group-offset"), (*scene).syncsHigherEpoch},
-	"group-that-reads-on-at-the-source": {violates("group-offset"), skipsNewRecords, inAlignment(alignment.keepsOffsetAboveCut)},
-	"group-skips-a-commit":              {violates("group-offset"), withheld, inAlignment(alignment.truncates)},
+	"aborted-read-after-bulk-copy":     {abortedRead, copiesLaterTransaction(event.FromLeader)},
+	"aborted-read-from-a-mirror":       {abortedRead, copiesLaterTransaction(event.FromMirror)},
+	"moved-producer-id":                {(*scene).sharesProducerID},
+	"consumer-ahead-of-the-epoch":      {violates("client-epoch", "consumer-progress"), (*scene).mirrorsHigherEpoch},
+	"consumer-that-waits":              {violates("consumer-progress"), (*scene).mirrorsHigherEpoch, (*scene).resumesGroup},
+	"topic-id-that-comes-back":         {violates("client-epoch", "consumer-progress"), (*scene).recreatesTopic},
+	"commit-behind-the-stop":           {violates("group-offset"), says("was committed after STOPPED")},
+	"group-offset-below-the-log-start": {violates("group-offset"), says("the mirror committed", "below the log start offset")},
+	"group-offset-without-records":     {violates("group-offset"), says("the mirror committed", "above the high watermark")},
+	"offset-epoch-above-the-leaders":   {violates("client-epoch", "group-offset"), (*scene).syncsHigherEpoch},
+	"group-that-reads-on-at-the-source": {violates("group-offset"), either(
+		all(skipsNewRecords, inAlignment(alignment.keepsOffsetAboveCut)),
+		all(says("the mirror committed", "the preceding batch"), (*scene).syncsTruncatedOffset))},
+	"group-skips-a-commit": {violates("group-offset"), withheld, inAlignment(alignment.truncates)},
 
 	// The metadata sync.
 	"acl-that-changes-sides":           {either((*scene).idleMirrorWritesACL, says("ACL", "although the desired state of"))},
 	"acl-outside-the-rules":            {says("removed ACL", "not in its include list")},
 	"revoked-acl-returns":              {says("added ACL", "undoing a user's newer change"), (*scene).reverseMirrorWritesACL},
-	"sync-goes-back":                   {says("added ACL", "had already applied newer metadata")},
+	"sync-goes-back":                   {says("had already applied newer metadata"), (*scene).writesWhatItRead},
 	"late-config-sync":                 {stoppedConfig},
 	"config-sync-after-failover":       {stoppedConfig, (*scene).revertsUsersConfig},
 	"retention-after-failover":         {stoppedConfig, (*scene).copiesShorterRetention},

@@ -84,7 +84,8 @@ var limits = []Limit{
 		Harm:       "bookkeeping",
 		properties: []string{"metadata-sync"},
 		evidence: all((*scene).hasUnmodifiedSource, either(
-			all(says("had already applied newer metadata"), either((*scene).syncWasHeldUp, (*scene).sourceReportedReplacedValue)),
+			all(says("had already applied newer metadata"), (*scene).writesWhatItRead,
+				either((*scene).syncWasHeldUp, (*scene).sourceReportedReplacedValue)),
 			all(either(says("had already applied newer metadata"), says("is not the source's value")), (*scene).configWriteWasOvertaken))),
 	},
 	{
@@ -94,7 +95,7 @@ var limits = []Limit{
 		properties: []string{"isr-heals", "reaches-desired", "lag-drains", "consumer-progress"},
 		evidence: either(
 			(*scene).lostLeaderOnUnmodifiedCluster,
-			all(says("still has the transaction of"), (*scene).unmodifiedClusterLostALeader)),
+			all(says("still has the transaction of"), (*scene).transactionLostALeader)),
 	},
 	{
 		Name:       "migration-lme-in-own-epoch",
@@ -140,10 +141,14 @@ func LimitBehind(s *format.Scenario, o runner.Options, p runner.Problem) (*Limit
 	if scene == nil {
 		return nil, err
 	}
+	return scene.limit(), nil
+}
+
+func (s *scene) limit() *Limit {
 	for i := range limits {
-		if l := &limits[i]; slices.Contains(l.properties, p.Property) && l.evidence(scene) {
-			return l, nil
+		if l := &limits[i]; slices.Contains(l.properties, s.property) && l.evidence(s) {
+			return l
 		}
 	}
-	return nil, nil
+	return nil
 }

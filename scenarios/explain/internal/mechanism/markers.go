@@ -34,7 +34,7 @@ func (s *scene) leaderMissedMarker() bool {
 }
 
 // missedMarker reports whether a selected broker has appended a transactional batch at offset stable, and then skipped the marker that
-// ended the transaction, which a cleaner had removed by then.
+// ended the transaction, which had expired by then.
 func (s *scene) missedMarker(broker test, stable int64) bool {
 	partition := s.history.where(func(e *event.Event) bool { return e.Partition == s.partition })
 	return s.here.has(broker, kind(event.Appended), func(e *event.Event) bool {
@@ -59,11 +59,14 @@ func (s *scene) missedMarker(broker test, stable int64) bool {
 			offset := typed.AsAppended(marker).BaseOffset
 			return own.has(kind(event.Appended), func(skip *event.Event) bool {
 				skips := s.here.before(skip).logEnd(e.Node) <= offset && offset < typed.AsAppended(skip).BaseOffset
-				return skips && partition.after(marker).before(skip).has(compactionOf(offset))
+				return skips && partition.after(marker).before(skip).has(compactionOf(offset), expiry)
 			})
 		})
 	})
 }
+
+// expiry selects the compactions that name their offsets. A cleaner that chooses by key never removes a marker.
+var expiry = is(func(batch typed.Compacted) bool { return !batch.ByKey })
 
 // endsTransactionOf selects the appends of a COMMIT or ABORT marker of b's producer above b.
 func endsTransactionOf(b *record.Batch) test {

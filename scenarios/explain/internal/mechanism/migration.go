@@ -38,11 +38,66 @@ func (s *scene) syncWasHeldUp() bool {
 	return moved || s.history.has(is(func(caught typed.Caught) bool { return caught.Became != event.Lost }))
 }
 
-// delivery is a message of a metadata sync: a source broker's configs or ACLs, or a config write.
+// delivery is a message that a recognizer needs, because no event says who sent it or what it carried.
 type delivery struct {
 	at       id.Duration
 	from, to id.Node
 	body     wire.Body
+}
+
+// writesWhatItRead: the broker that sent the revealing write had the value from the last response that it had asked the source for. A
+// broker's correlation ids give the order of its requests. The writes of ACLs are not recorded, so any response with the ACL counts.
+func (s *scene) writesWhatItRead() bool {
+	write := s.revealing()
+	if write == nil {
+		return false
+	}
+	if write.Kind == event.AclChanged {
+		return slices.ContainsFunc(s.deliveries, func(d delivery) bool {
+			return s.clusterOf(d.to) == s.clusterOf(write.Node) && d.reports(write)
+		})
+	}
+	for i, sent := range slices.Backward(s.deliveries) {
+		sentAs, ok := sent.requests(write)
+		if !ok || s.clusterOf(sent.to) != s.clusterOf(write.Node) {
+			continue
+		}
+		var newest uint32
+		var faithful bool
+		for _, d := range s.deliveries[:i] {
+			readAs, ok := d.reads(write)
+			if ok && d.to == sent.from && s.clusterOf(d.from) != s.clusterOf(d.to) && readAs < sentAs && (readAs > newest || d.reports(write)) {
+				newest, faithful = readAs, d.reports(write)
+			}
+		}
+		return faithful
+	}
+	return false
+}
+
+// requests returns the correlation id of d, if it is a sync's request for the write of a config or of a group's offset.
+func (d delivery) requests(write *event.Event) (correlation uint32, ok bool) {
+	switch req := d.body.(type) {
+	case *wire.IncrementalAlterConfigsRequest:
+		return req.Correlation, write.Kind == event.ConfigChanged && req.Mirror == write.Mirror && hasConfig(req.Changes, write)
+	case *wire.OffsetCommitRequest:
+		commit, ok := typed.Unpack(write).(typed.OffsetCommitted)
+		same := req.Mirror == commit.Mirror && req.Group.Client == commit.Group && req.Partition == commit.Partition
+		return req.Correlation, ok && same && req.Offset == commit.Offset
+	}
+	return 0, false
+}
+
+// reads returns the correlation id of d, if it is a response with the configs or the group's offsets that the write concerns.
+func (d delivery) reads(write *event.Event) (correlation uint32, ok bool) {
+	switch res := d.body.(type) {
+	case *wire.DescribeConfigsResponse:
+		return res.Correlation, write.Kind == event.ConfigChanged && len(res.Configs) > 0
+	case *wire.OffsetFetchResponse:
+		commit, ok := typed.Unpack(write).(typed.OffsetCommitted)
+		return res.Correlation, ok && res.Offsets != nil && res.Group.Client == commit.Group
+	}
+	return 0, false
 }
 
 // sourceReportedReplacedValue: the sync wrote a value that a source broker reported after its cluster had replaced that value. The broker
@@ -63,15 +118,15 @@ func (s *scene) configWriteWasOvertaken() bool {
 		return false
 	}
 	for i, sent := range slices.Backward(s.deliveries) {
-		req, ok := sent.body.(*wire.IncrementalAlterConfigsRequest)
-		if !ok || req.Mirror != write.Mirror || s.clusterOf(sent.to) != s.clusterOf(write.Node) || !hasConfig(req.Changes, write) {
+		sentAs, ok := sent.requests(write)
+		if !ok || s.clusterOf(sent.to) != s.clusterOf(write.Node) {
 			continue
 		}
 		var readBefore, readAgain bool
 		for _, d := range s.deliveries[:i] {
 			switch res, ok := d.body.(*wire.DescribeConfigsResponse); {
 			case !ok || s.clusterOf(d.to) != s.clusterOf(sent.from):
-			case d.to != sent.from || res.Correlation > req.Correlation:
+			case d.to != sent.from || res.Correlation > sentAs:
 				readAgain = true
 			case d.reports(write):
 				readBefore, readAgain = true, false
@@ -82,7 +137,7 @@ func (s *scene) configWriteWasOvertaken() bool {
 	return false
 }
 
-// reports tells whether d is a response that has the config or ACL as the event has set it.
+// reports tells whether d is a response that has the config, ACL or group offset as the event has set it.
 func (d delivery) reports(write *event.Event) bool {
 	switch res := d.body.(type) {
 	case *wire.DescribeConfigsResponse:
@@ -90,6 +145,10 @@ func (d delivery) reports(write *event.Event) bool {
 	case *wire.DescribeAclsResponse:
 		change, ok := typed.Unpack(write).(typed.AclChanged)
 		return ok && slices.ContainsFunc(res.Acls, func(a record.Acl) bool { return a.Word() == change.ACL }) == change.Added
+	case *wire.OffsetFetchResponse:
+		commit, ok := typed.Unpack(write).(typed.OffsetCommitted)
+		isCopied := func(c wire.CommittedOffset) bool { return c.Partition == commit.Partition && c.Offset == commit.Offset }
+		return ok && res.Offsets != nil && res.Group.Client == commit.Group && slices.ContainsFunc(*res.Offsets, isCopied)
 	}
 	return false
 }
@@ -101,38 +160,57 @@ func hasConfig(configs []wire.TopicConfig, write *event.Event) bool {
 }
 
 // lostLeaderOnUnmodifiedCluster: on a cluster that runs unmodified Kafka, min.insync.replicas changed while the violated partition had no
-// leader, and it has had none since.
+// leader, and it has had none since. That is the violated cluster, or one that it is to mirror, directly or through others.
 func (s *scene) lostLeaderOnUnmodifiedCluster() bool {
-	for c, declared := range s.clusters {
-		if declared.Unmodified && s.on(id.Cluster(c)).minISRChangedWithoutLeader() {
-			return true
+	c := s.cluster
+	for range s.clusters {
+		h := s.on(c)
+		if h.registeredLeader() == id.None {
+			return s.clusters[c].Unmodified && h.minISRChangedWithoutLeader()
+		}
+		intent := h.last(kind(event.IntentChanged))
+		if intent == nil || desired(record.WantStopped)(intent) || desired(record.WantNone)(intent) {
+			return false
+		}
+		if c = s.ledger.SourceCluster(c, intent.Mirror); int(c) >= len(s.clusters) {
+			return false
 		}
 	}
 	return false
 }
 
-// unmodifiedClusterLostALeader: the same has happened to any partition of the violated cluster, which can then take no transaction marker.
-func (s *scene) unmodifiedClusterLostALeader() bool {
-	return s.clusters[s.cluster].Unmodified && s.history.has(created, func(e *event.Event) bool {
-		other := *s
-		other.partition, other.byCluster = e.Partition, map[id.Cluster]events{}
-		return other.on(s.cluster).minISRChangedWithoutLeader()
+// transactionLostALeader: the same has happened to a partition of the named client's last transaction, which can then take no marker.
+func (s *scene) transactionLostALeader() bool {
+	var partitions []id.Partition
+	for _, e := range s.here.where(kind(event.Appended)) {
+		for _, t := range typed.AsAppended(&e).Batch.Transactions {
+			if s.names(t.Client) && len(t.Partitions) > 0 {
+				partitions = t.Partitions
+			}
+		}
+	}
+	return s.clusters[s.cluster].Unmodified && slices.ContainsFunc(partitions, func(p id.Partition) bool {
+		return s.at(s.cluster, p).minISRChangedWithoutLeader()
 	})
 }
 
 // asksUnmodifiedSourceForOwnEpoch: an unclean election brought back a batch that the cluster had written itself, a later stop took that
-// batch for a mirrored one, and the source runs unmodified Kafka, which cannot say where a foreign epoch diverges.
+// batch for a mirrored one, and the source runs unmodified Kafka, which cannot say where a foreign epoch diverges. The leader's last
+// fetch names that batch's epoch.
 func (s *scene) asksUnmodifiedSourceForOwnEpoch() bool {
 	lookup := s.here.last(answeredLookup)
 	if lookup == nil || !s.clusters[s.sourceOf(lookup)].Unmodified {
 		return false
 	}
 	elected := s.here.before(lookup).last(uncleanElection)
-	if elected == nil {
+	fetch := s.on(s.sourceOf(lookup)).last(is(func(response typed.FetchAnswered) bool {
+		return response.Fetcher == event.MirrorFetcher && s.clusterOf(response.To) == s.cluster
+	}))
+	if elected == nil || fetch == nil {
 		return false
 	}
 	broker := typed.AsPartitionChanged(elected).Leader
-	return s.here.before(elected).has(by(broker), kind(event.Appended), func(e *event.Event) bool {
+	return s.here.before(elected).has(by(broker), appendedInEpoch(typed.AsFetchAnswered(fetch).LastFetchedEpoch), func(e *event.Event) bool {
 		write := typed.AsAppended(e)
 		own := s.here.has(ownWrite, appendedInEpoch(write.BatchEpoch))
 		kept := !s.here.after(e).has(by(broker), truncationOf(write.BaseOffset))

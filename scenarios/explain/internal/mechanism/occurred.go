@@ -13,18 +13,23 @@ import (
 
 // Occurred repeats a run that has failure p, and returns the sorted names of the findings whose evidence precedes p.
 // An unmet expectation has no evidence.
-func Occurred(s *format.Scenario, o runner.Options, p runner.Problem) (names []string, err error) {
+func Occurred(s *format.Scenario, o runner.Options, p runner.Problem) ([]string, error) {
 	scene, err := sceneOf(s, o, p)
 	if scene == nil {
 		return nil, err
 	}
+	return scene.findings(), nil
+}
+
+func (s *scene) findings() (names []string) {
+	sites := s.sites()
 	for name, facts := range evidence {
-		if all(facts...)(scene) {
+		if slices.ContainsFunc(sites, all(facts...)) {
 			names = append(names, name)
 		}
 	}
 	slices.Sort(names)
-	return names, nil
+	return names
 }
 
 // sceneOf repeats a run and returns the scene of its violation p. It returns nil if p is no violation of that run.
@@ -60,7 +65,7 @@ type recorder struct {
 func (rec *recorder) delivered(at id.Duration, from, to id.Node, body wire.Body) {
 	switch body.(type) {
 	case *wire.DescribeConfigsResponse, *wire.DescribeAclsResponse, *wire.IncrementalAlterConfigsRequest,
-		*wire.AlterPartitionRequest, *wire.AlterPartitionResponse:
+		*wire.OffsetFetchResponse, *wire.OffsetCommitRequest, *wire.AlterPartitionRequest, *wire.AlterPartitionResponse:
 		if !rec.complete {
 			rec.deliveries = append(rec.deliveries, delivery{at, from, to, body})
 		}

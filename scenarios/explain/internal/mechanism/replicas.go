@@ -1,7 +1,6 @@
 package mechanism
 
 import (
-	"cmp"
 	"regexp"
 
 	"mirrorsim/model/event"
@@ -11,30 +10,58 @@ import (
 	"mirrorsim/model/wire"
 )
 
-// loopsOutOfRange requires that a fetcher of the kind got OFFSET_OUT_OF_RANGE in its last two fetches, from a broker that had
-// truncated its log. The fetcher or that broker belongs to the violated cluster.
+// outOfRangeLoops returns the last response to each fetcher of the kind that got OFFSET_OUT_OF_RANGE in its last two fetches. The fetcher
+// or the responding broker belongs to the violated cluster.
+func (s *scene) outOfRangeLoops(fetcher event.Fetcher) events {
+	responses := s.history.where(is(func(response typed.FetchAnswered) bool {
+		return response.Partition == s.partition && response.Fetcher == fetcher
+	}))
+	refusals, last := map[id.Node]int{}, map[id.Node]uint64{}
+	for _, e := range responses {
+		response := typed.AsFetchAnswered(&e)
+		if response.Code == wire.OffsetOutOfRange {
+			refusals[response.To]++
+		} else {
+			refusals[response.To] = 0
+		}
+		last[response.To] = e.Index
+	}
+	return responses.where(func(e *event.Event) bool {
+		to := typed.AsFetchAnswered(e).To
+		return e.Index == last[to] && refusals[to] >= 2 && (s.clusterOf(to) == s.cluster || s.clusterOf(e.Node) == s.cluster)
+	})
+}
+
+// loopsOutOfRange requires such a loop at a broker that had truncated its log.
 func loopsOutOfRange(fetcher event.Fetcher) fact {
 	return func(s *scene) bool {
-		partition := s.history.where(func(e *event.Event) bool { return e.Partition == s.partition })
-		refusals, stuck := map[id.Node]int{}, map[id.Node]*event.Event{}
-		toFetcher := is(func(response typed.FetchAnswered) bool { return response.Fetcher == fetcher })
-		for _, e := range partition.where(toFetcher) {
-			response := typed.AsFetchAnswered(&e)
-			if response.Code == wire.OffsetOutOfRange {
-				refusals[response.To]++
-			} else {
-				refusals[response.To] = 0
-			}
-			stuck[response.To] = &e
-		}
-		for n, e := range stuck {
-			local := s.clusterOf(n) == s.cluster || s.clusterOf(e.Node) == s.cluster
-			if refusals[n] >= 2 && local && partition.has(kind(event.Truncated), by(e.Node)) {
-				return true
-			}
-		}
-		return false
+		return s.outOfRangeLoops(fetcher).has(func(e *event.Event) bool {
+			return s.on(s.clusterOf(e.Node)).has(kind(event.Truncated), by(e.Node))
+		})
 	}
+}
+
+// followerLoopsOnEmptyLeader: a follower names a leader epoch, and is refused again and again by a leader whose log is empty.
+func (s *scene) followerLoopsOnEmptyLeader() bool {
+	return s.outOfRangeLoops(event.Follower).has(func(e *event.Event) bool {
+		earlier := s.here.before(e)
+		return typed.AsFetchAnswered(e).LastFetchedEpoch >= 0 && earlier.logStart(e.Node) >= earlier.logEnd(e.Node)
+	})
+}
+
+// followerLoopsOnTruncatedEpoch: a follower is refused again and again for an epoch above that of its leader's last batch. An alignment
+// has truncated the follower's last batch, and the follower has missed that.
+func (s *scene) followerLoopsOnTruncatedEpoch() bool {
+	return s.outOfRangeLoops(event.Follower).has(func(e *event.Event) bool {
+		refusal, earlier := typed.AsFetchAnswered(e), s.here.before(e)
+		end := earlier.logEnd(e.Node)
+		newest := earlier.last(by(e.Node), is(func(write typed.Appended) bool { return write.LogEnd == end }))
+		if newest != nil && typed.AsAppended(newest).BatchEpoch >= refusal.LastFetchedEpoch {
+			return false
+		}
+		copied := earlier.last(by(refusal.To), appendedInEpoch(refusal.LastFetchedEpoch))
+		return earlier.after(copied).has(truncationOf(refusal.FetchOffset-1), s.aligns)
+	})
 }
 
 // stuckInAlignment: the last stored state is LOG_ALIGNMENT.
@@ -48,7 +75,8 @@ func (s *scene) hadUncleanElections() bool { return len(s.here.where(uncleanElec
 // absentReplica returns a replica that the sentence names, and that had not truncated when the alignment ended, or id.None.
 func (s *scene) absentReplica() id.Node {
 	a := s.alignment()
-	end := a.later.after(a.cut).first(kind(event.Aligned))
+	// The fetcher can truncate after the state has become MIRRORING. The alignment then ends with the first mirrored batch.
+	end := a.later.after(a.cut).first(func(e *event.Event) bool { return e.Kind == event.Aligned || appended(event.FromMirror)(e) })
 	registration := s.here.before(end).last(kind(event.PartitionChanged))
 	if registration == nil {
 		return id.None
@@ -106,17 +134,25 @@ func (s *scene) leaderCut() *event.Event {
 	})
 }
 
-// commitsOverCut: a leader truncated, and its high watermark passed that offset before a follower that the sentence names truncated.
+// commitsOverCut: a leader truncated, and its high watermark passed that offset on the strength of the old log end of a follower that
+// the sentence names. The leader had accepted no fetch from that follower in between.
 func (s *scene) commitsOverCut() bool {
-	cut := cmp.Or(s.leaderCut(), s.alignment().cut)
+	cut := s.here.last(removal, func(e *event.Event) bool { return s.here.before(e).believesItLeads(e.Node) })
 	if cut == nil {
 		return false
 	}
 	cutTo := typed.AsTruncated(cut).LogEnd
 	commit := s.here.after(cut).first(by(cut.Node), is(func(move typed.HighWatermark) bool { return move.HighWatermark > cutTo }))
-	beyondCut := is(func(write typed.Appended) bool { return write.LogEnd > cutTo })
-	return commit != nil && s.here.before(cut).has(beyondCut, s.byNamedNode, func(e *event.Event) bool {
-		return e.Node != cut.Node && !s.here.after(cut).before(commit).has(removal, by(e.Node))
+	return commit != nil && s.here.before(cut).has(kind(event.BecameFollower), s.byNamedNode, func(e *event.Event) bool {
+		hadMore := e.Node != cut.Node && s.here.before(cut).logEnd(e.Node) > cutTo
+		return hadMore && !s.here.after(cut).before(commit).has(acceptedFetchOf(e.Node))
+	})
+}
+
+// acceptedFetchOf selects the responses in which a leader finds nothing wrong with the log of follower n.
+func acceptedFetchOf(n id.Node) test {
+	return is(func(response typed.FetchAnswered) bool {
+		return response.To == n && response.Code == wire.OK && !response.Diverging
 	})
 }
 
@@ -154,15 +190,18 @@ var uncommittedAppend = regexp.MustCompile(`at offset (\d+): it was acknowledged
 // never truncated that batch, because that leader had deleted the offset before the broker fetched from it.
 func (s *scene) acknowledgesUntruncatedWrite() bool {
 	offset := s.number(uncommittedAppend)
-	writesOffset := is(func(write typed.Appended) bool { return write.BaseOffset <= offset && offset < write.LogEnd })
 	deletesOffset := is(func(move typed.StartMoved) bool { return move.LogStart > offset })
 	return s.history.has(is(func(ack typed.ProduceReturned) bool {
 		if ack.Partition != s.partition || ack.Code != wire.OK || ack.BaseOffset != offset || s.clusterOf(ack.Broker) != s.cluster {
 			return false
 		}
-		later := s.here.after(s.here.last(by(ack.Broker), writesOffset))
-		replaced := later.first(ownWrite, writesOffset)
-		return replaced != nil && later.has(by(replaced.Node), deletesOffset) && !later.has(by(ack.Broker), truncationOf(offset))
+		later := s.here.after(s.here.last(by(ack.Broker), writesOffset(offset)))
+		replaced := later.first(ownWrite, writesOffset(offset))
+		if replaced == nil || later.has(by(ack.Broker), truncationOf(offset)) {
+			return false
+		}
+		deleted := later.first(by(replaced.Node), deletesOffset)
+		return deleted != nil && !later.after(replaced).before(deleted).has(by(replaced.Node), acceptedFetchOf(ack.Broker))
 	}))
 }
 

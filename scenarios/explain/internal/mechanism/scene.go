@@ -25,7 +25,7 @@ type scene struct {
 	partition id.Partition     // of the violation; topic 0 if it concerns none
 	here      events           // on(cluster)
 
-	deliveries []delivery // of the metadata syncs and of AlterPartition, up to the violation
+	deliveries []delivery // of the metadata syncs, group offsets and AlterPartition, up to the violation
 
 	// Many findings ask for these, so each is computed once.
 	byCluster map[id.Cluster]events
@@ -36,9 +36,26 @@ type scene struct {
 func newScene(history events, l *checkers.Ledger, property string, v checkers.Violation, online bool) *scene {
 	s := &scene{Violation: v, property: property, ledger: l, history: history, cluster: v.Site.Cluster, partition: v.Site.Partition}
 	s.locate(online)
-	s.byCluster, s.alignment = map[id.Cluster]events{}, sync.OnceValue(s.findAlignment)
-	s.here = s.on(s.cluster)
-	return s
+	return s.at(s.cluster, s.partition)
+}
+
+// at returns the scene as it is seen from another cluster or partition.
+func (s *scene) at(c id.Cluster, p id.Partition) *scene {
+	other := *s
+	other.cluster, other.partition = c, p
+	other.byCluster, other.alignment = map[id.Cluster]events{}, sync.OnceValue(other.findAlignment)
+	other.here = other.on(c)
+	return &other
+}
+
+// sites returns the scene. A record that one cluster accepted may be missing from the final log of another, whose scene then follows.
+func (s *scene) sites() []*scene {
+	for c := range id.Cluster(s.ledger.Clusters) {
+		if c != s.cluster && strings.Contains(s.Sentence, "the final log of "+s.ledger.Topology.Names.Cluster(c)+"/") {
+			return []*scene{s, s.at(c, s.partition)}
+		}
+	}
+	return []*scene{s}
 }
 
 var (

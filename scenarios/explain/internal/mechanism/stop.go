@@ -6,6 +6,7 @@ import (
 
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
+	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
 )
 
@@ -24,7 +25,8 @@ func lastStop(h events) stop {
 	}
 	request := cmp.Or(h.before(begun).last(desired(record.WantStopped)), begun)
 	x := stop{earlier: h.before(request), during: h.after(request)}
-	if end := h.after(begun).first(stopped); end != nil {
+	// A write of STOPPED that is never committed does not end the stop: STOPPING is then stored again.
+	if end := cmp.Or(h.after(h.last(stored(record.Stopping))).first(stopped), h.after(begun).first(stopped)); end != nil {
 		x.during, x.later = x.during.before(end), h.after(end)
 	}
 	return x
@@ -43,9 +45,20 @@ func (s *scene) stop() stop {
 // inStop makes a fact of a statement about that failover.
 func inStop(holds func(stop) bool) fact { return func(s *scene) bool { return holds(s.stop()) } }
 
-// wrongLME returns the stop's last write of an LME if no mirrored batch has that epoch, and otherwise nil.
+// finalWrite returns the last write of an LME by the stop's newest leader, or nil. A deposed leader may still write after it.
+func (x stop) finalWrite() (final *event.Event) {
+	writes := x.during.where(kind(event.PositionWriteCalled))
+	for i := range writes {
+		if final == nil || typed.AsPositionWriteCalled(&writes[i]).LeaderEpoch >= typed.AsPositionWriteCalled(final).LeaderEpoch {
+			final = &writes[i]
+		}
+	}
+	return final
+}
+
+// wrongLME returns the stop's final write of an LME if no mirrored batch has that epoch, and otherwise nil.
 func (x stop) wrongLME() *event.Event {
-	write := x.during.last(kind(event.PositionWriteCalled))
+	write := x.finalWrite()
 	if write == nil {
 		return nil
 	}
@@ -88,11 +101,29 @@ func (x stop) storesAnLME() bool {
 // recordsOwnEpoch: the stop ran again after it had appended a marker, and then stored an unmirrored epoch.
 func (x stop) recordsOwnEpoch() bool { return x.during.before(x.wrongLME()).has(ownWrite) }
 
-// rerunsAfterRestart: the stop wrote an LME, its leader restarted, and a second write replaced the first with an unmirrored epoch.
-func (s *scene) rerunsAfterRestart() bool {
-	x := s.stop()
-	first := x.during.first(kind(event.PositionWriteCalled))
-	return first != nil && s.history.after(first).before(x.wrongLME()).has(kind(event.Started), by(first.Node))
+// storesOwnEpochInRerun: the stop began again from its first step, and wrote an LME that its first pass had not written. That LME
+// describes what the cluster has done since the stop was requested: it is the writer's leader epoch, or the epoch of one of the markers.
+func (x stop) storesOwnEpochInRerun() bool {
+	final := x.finalWrite()
+	steps := x.during.before(final).where(kind(event.StopStepDone))
+	if len(steps) == 0 {
+		return false
+	}
+	lme := typed.AsPositionWriteCalled(final)
+	firstPass := x.during.before(steps[1:].first(stepDone(typed.AsStopStepDone(&steps[0]).Step)))
+	isOwn := lme.Epoch == lme.LeaderEpoch || x.during.before(final).has(ownWrite, appendedInEpoch(lme.Epoch))
+	return len(firstPass) > 0 && isOwn && !firstPass.has(writesLME(lme))
+}
+
+// writesLME selects the writes of the same epoch and offset.
+func writesLME(lme typed.PositionWriteCalled) test {
+	return is(func(write typed.PositionWriteCalled) bool {
+		return write.Epoch == lme.Epoch && write.Offset == lme.Offset
+	})
+}
+
+func stepDone(step protocol.Step) test {
+	return is(func(done typed.StopStepDone) bool { return done.Step == step })
 }
 
 // handover returns by how much the log of the leader that finished the stop was longer than that of the leader that began it.
@@ -120,15 +151,20 @@ func (x stop) wipesEpochCache() bool {
 	})
 }
 
-// lostLMEWhileDown: the stop ended without its LME being committed, and the coordinator had crashed.
-func (s *scene) lostLMEWhileDown() bool {
-	x := s.stop()
-	write := x.during.last(kind(event.PositionWriteCalled))
-	if write == nil || x.during.has(kind(event.PositionCommitted)) {
-		return false
-	}
-	coordinator := x.during.last(kind(event.StateStored))
-	return coordinator != nil && s.history.before(x.during.last()).after(coordinator).has(kind(event.Crashed), by(coordinator.Node))
+// losesUnawaitedLME: a leader went on to its next step without a response to its write of the LME, and that LME had not been committed
+// when the stop ended or wrote another one.
+func (x stop) losesUnawaitedLME() bool {
+	return x.during.has(kind(event.PositionWriteCalled), func(e *event.Event) bool {
+		write, since := typed.AsPositionWriteCalled(e), x.during.after(e)
+		next := since.first(by(e.Node), kind(event.StopStepDone))
+		if next == nil || since.before(next).has(is(func(response typed.PositionWriteReturned) bool { return response.Op == write.Op })) {
+			return false
+		}
+		if other := since.first(kind(event.PositionWriteCalled), func(w *event.Event) bool { return !writesLME(write)(w) }); other != nil {
+			since = since.before(other)
+		}
+		return !since.has(kind(event.PositionCommitted))
+	})
 }
 
 // staleWrite returns the last write of kind k that a coordinator accepted after a write from a newer leader, or nil.
@@ -182,6 +218,12 @@ func failed(reason record.Reason) fact {
 		e := s.here.last(kind(event.StateStored))
 		return e != nil && failedFor(reason)(e)
 	}
+}
+
+// failedForGood: the partition's last stored state is FAILED, and it is not retried.
+func (s *scene) failedForGood() bool {
+	e := s.here.last(kind(event.StateStored))
+	return e != nil && stored(record.Failed)(e) && typed.AsStateStored(e).Attempts == record.NotRetryable
 }
 
 // failsPromoted selects a write that moves a STOPPED partition to FAILED.

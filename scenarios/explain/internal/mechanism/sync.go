@@ -46,16 +46,22 @@ func (s *scene) copiesShorterRetention() bool {
 	return !old.Set || typed.AsConfigChanged(write).Value < old.Value
 }
 
-// syncedACL returns a mirror's last write of the ACL that the sentence names, or nil.
-func (s *scene) syncedACL() *event.Event {
-	return s.history.last(kind(event.AclChanged), func(e *event.Event) bool {
-		return !byUser(e) && strings.Contains(s.Sentence, s.ledger.Topology.Names.Acl(typed.AsAclChanged(e).ACL))
+// syncsOfACL returns the mirrors' writes of the ACL that the sentence names.
+func (s *scene) syncsOfACL() events {
+	return s.history.where(kind(event.AclChanged), func(e *event.Event) bool {
+		_, rest, named := strings.Cut(s.Sentence, s.ledger.Topology.Names.Acl(typed.AsAclChanged(e).ACL))
+		return !byUser(e) && named && !strings.HasPrefix(rest, " deny")
 	})
 }
 
-// idleMirrorWritesACL: the mirror that wrote the ACL had no topic to mirror.
+// idleMirrorWritesACL: the mirror that wrote the ACL last, on any cluster or on the violated one, had no topic to mirror.
 func (s *scene) idleMirrorWritesACL() bool {
-	write := s.syncedACL()
+	writes := s.syncsOfACL()
+	isHere := func(e *event.Event) bool { return s.clusterOf(e.Node) == s.cluster }
+	return s.isByIdleMirror(writes.last()) || s.isByIdleMirror(writes.last(isHere))
+}
+
+func (s *scene) isByIdleMirror(write *event.Event) bool {
 	intents := s.history.before(write).where(kind(event.IntentChanged), func(e *event.Event) bool { return e.Node == write.Node })
 	return write != nil && !intents.has(desired(record.WantMirroring), func(e *event.Event) bool {
 		replaced := intents.after(e).has(func(later *event.Event) bool { return later.Partition.Topic == e.Partition.Topic })
@@ -65,7 +71,7 @@ func (s *scene) idleMirrorWritesACL() bool {
 
 // reverseMirrorWritesACL: the source of the mirror that wrote the ACL has a mirror of this cluster.
 func (s *scene) reverseMirrorWritesACL() bool {
-	write := s.syncedACL()
+	write := s.syncsOfACL().last()
 	if write == nil {
 		return false
 	}
