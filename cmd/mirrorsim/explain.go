@@ -29,14 +29,14 @@ func explainCommand(asJSON *bool) *cobra.Command {
 		Short: "Name the findings behind a failing run, and their fixes",
 		Long: `Minimize the failure that run prints first, and find the fixes that remove it. Then do the same for any failure that
 remains with those fixes. A finding is named only if its mechanism occurred in the run. Otherwise the failure "has the
-same fix as" a finding, or its cause is unknown. The known limits of hardened have no fix, and are named likewise.
-See docs/search.md.
+same fix as" a finding, and the last line counts it as unconfirmed, or its cause is unknown. The known limits of hardened
+have no fix, and are named likewise. See docs/search.md.
 
 SCENARIO is a built-in name, a scenario file or a recording. Without it, --seed and --faults generate the scenario.
 A finding's name alone selects a revision that has its flaw.
 
-Exit status: 0 every failure (or the selected one) is a known finding or limit, 1 a failure is new, 2 bad input or
-no failure, 3 internal error, 4 interrupted.`,
+Exit status: 0 every failure (or the selected one) is a known finding or limit, or unconfirmed, 1 a failure is new,
+2 bad input or no failure, 3 internal error, 4 interrupted.`,
 		Example: "  mirrorsim explain --seed 3 --faults light --protocol aligned\n  mirrorsim explain cut-into-a-gap --protocol aligned --json",
 	}
 	f.add(c, "select a failure group", f.run)

@@ -146,6 +146,7 @@ func runManyCommand(asJSON *bool) *cobra.Command {
 	}
 	f.what.add(c, faultsNamed)
 	addStrict(c, &f.strict)
+	c.Flags().Lookup("strict").Usage += ";\nwith --allow-known, also if a run is unconfirmed: it needs a finding's fix without showing its mechanism"
 	c.Flags().BoolVarP(&f.verbose, "verbose", "v", false, "print every violation, property and lost record")
 	return c
 }
@@ -179,7 +180,7 @@ type verified struct {
 	Problems     []verifyFailed `json:"problems"`      // runs that did not come out as their file says
 	StoppedEarly bool           `json:"stopped_early"` // it was interrupted: the last scenario is not verified to its end
 
-	Strict       bool            `json:"strict"`        // warnings make the verdict unknown
+	Strict       bool            `json:"strict"`        // warnings and unconfirmed runs make the verdict unknown
 	Caveats      []verifyCaveats `json:"caveats"`       // one per scenario
 	NotExercised []string        `json:"not_exercised"` // by any scenario
 	Undecided    int             `json:"undecided"`     // runs in which a check did not finish
@@ -187,6 +188,8 @@ type verified struct {
 	AllowKnown bool              `json:"allow_known,omitempty"` // --allow-known was given: problems are only the new failures
 	Known      int               `json:"known,omitempty"`       // with it: runs that failed only by published findings
 	Findings   []explain.Finding `json:"findings,omitempty"`    // with it: the findings of all runs
+
+	Unconfirmed int `json:"unconfirmed"` // those of the known runs that need the fix of a finding without showing its mechanism
 
 	Leader  string          `json:"leader,omitempty"`  // the value of --leader
 	Skipped []verifySkipped `json:"skipped,omitempty"` // with it: what was not verified, and counts in neither scenarios nor runs
@@ -341,7 +344,7 @@ func (rep *verified) conclude(out io.Writer, total int, verbose, asJSON bool) er
 	switch {
 	case len(rep.Problems) > 0:
 		rep.Verdict, code = "violated", 1
-	case rep.StoppedEarly || rep.allSkipped() || rep.Undecided > 0 || nonconforming || rep.Strict && warnings > 0:
+	case rep.StoppedEarly || rep.allSkipped() || rep.Undecided > 0 || nonconforming || rep.Strict && warnings+rep.Unconfirmed > 0:
 		rep.Verdict, code = "unknown", exitUnknown
 	}
 	switch {
@@ -358,9 +361,7 @@ func (rep *verified) conclude(out io.Writer, total int, verbose, asJSON bool) er
 	case nonconforming:
 		fmt.Fprintln(out, "UNKNOWN: the leader breaks a rule; no harm was traced to that, but the text's flaws can hide it")
 	case code == exitUnknown:
-		fmt.Fprintf(out, "UNKNOWN: %s, %s\n",
-			checkers.Several(warnings, "warning", "warnings"),
-			checkers.Several(rep.Undecided, "undecided run", "undecided runs"))
+		fmt.Fprintln(out, rep.unknownLine(warnings))
 	}
 	return exitWith(code)
 }
@@ -476,14 +477,17 @@ func (rep *verified) add(out io.Writer, caveats *verifyCaveats, run runner.Check
 	if x == nil {
 		rep.Known++
 	}
+	if known.Unconfirmed() {
+		rep.Unconfirmed++
+	}
 	for _, f := range known.Findings {
 		if !slices.Contains(rep.Findings, f) {
 			rep.Findings = append(rep.Findings, f)
-			subject := ""
+			label := "KNOWN"
 			if f.SameFix {
-				subject = "a violation "
+				label = "UNCONFIRMED a violation"
 			}
-			fmt.Fprintf(out, "KNOWN %s%v\n", subject, f)
+			fmt.Fprintln(out, label, f)
 		}
 	}
 }

@@ -59,7 +59,7 @@ With --leader, the seeds test that leader, and options that belong to the leader
 add --allow-known to fail only for what the leader does wrong, and not for the flaws of the KIP's text.
 
 Exit status: 0 passed, 1 a property was violated, 2 bad input, 3 internal error,
-4 inconclusive (interrupted, too little coverage, canary missed, or outside the fault model).`,
+4 inconclusive (interrupted, too little coverage, canary missed, outside the fault model, or unconfirmed with --strict).`,
 		Example: `  mirrorsim sweep --faults light --protocol hardened
   mirrorsim sweep --faults swarm --protocol start-stop --leader kip --allow-known
   mirrorsim sweep --faults swarm --protocol aligned --report failures
@@ -93,6 +93,8 @@ Exit status: 0 passed, 1 a property was violated, 2 bad input, 3 internal error,
 	c.Flags().BoolVar(&f.options.Doom, "doom", false, "find the point of no return of each minimized failure, like mirrorsim doom")
 	addFaultsEnd(c, &f.options.FaultsEnd, "with --doom: ")
 	c.Flags().BoolVar(&f.options.AllowKnown, "allow-known", false, allowKnownUsage)
+	c.Flags().BoolVar(&f.options.Strict, "strict", false,
+		"with --allow-known: exit 4 if a run is unconfirmed, because it needs a finding's fix without showing its mechanism")
 	c.Flags().Bool("no-shrink", false, "do not minimize failures")
 	return c
 }
@@ -119,6 +121,9 @@ func (f *sweepFlags) parse() (o sweep.SweepOptions, err error) {
 	}
 	if o.Doom && o.Shrink == 0 {
 		return o, together("doom", "needs minimized failures", "--doom without --no-shrink or --shrink-runs 0")
+	}
+	if o.Strict && !o.AllowKnown {
+		return o, together("strict", "a sweep is strict only about what --allow-known accepts", "with --allow-known")
 	}
 	if o.FaultsEnd && !o.Doom {
 		return o, endWithoutDoom()

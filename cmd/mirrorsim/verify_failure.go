@@ -163,7 +163,20 @@ func (rep *verified) knownCauses() string {
 	if rep.LeaderTally != nil {
 		return "flaws of the design"
 	}
+	if rep.Unconfirmed > 0 {
+		return fmt.Sprintf("known findings (%d unconfirmed)", rep.Unconfirmed)
+	}
 	return "known findings"
+}
+
+// unknownLine is the last line of a verification that its warnings, undecided runs or unconfirmed runs keep from passing.
+func (rep *verified) unknownLine(warnings int) string {
+	line := "UNKNOWN: " + checkers.Several(warnings, "warning", "warnings")
+	line += ", " + checkers.Several(rep.Undecided, "undecided run", "undecided runs")
+	if rep.Unconfirmed > 0 {
+		line += ", " + checkers.Several(rep.Unconfirmed, "unconfirmed run", "unconfirmed runs")
+	}
+	return line
 }
 
 // passedLine is the last line of a verification that holds.

@@ -30,14 +30,27 @@ type Verdict struct {
 	PassesWith []string
 	// Advice is the sentence of [Advise] in that case.
 	Advice string
+
+	doubt *doubt // the first failure with an unconfirmed attribution
 }
+
+// doubt is a failure of the run under design that a finding's fix removes, although it does not show that finding's mechanism.
+type doubt struct {
+	design  *runner.Design
+	problem runner.Problem
+}
+
+// Unconfirmed reports whether the run has no new failure, but one that only has the same fix as a finding. A new bug that the fix masks
+// looks the same.
+func (v *Verdict) Unconfirmed() bool { return v.New == nil && unconfirmed(v.Findings) }
 
 // Classify decides whether a run fails only by published findings and known limits. r is the result of running s with o under d, which
 // may be nil for the scenario's own protocol.
 //
 // A violation is known if a finding's fix removes it, and not by chance. The fix is trusted if the finding's own scenario has the
 // same symptom. Any other symptom is minimized and confirmed as [Explain] does it. The run is repeated with more and more fixes
-// until it passes, and once with all of them, so a known failure cannot hide a later one.
+// until it passes, and once with all of them, so a known failure cannot hide a later one. If the run does not show the mechanism of a
+// finding whose fix it needs, the failure still counts as known, but see [Verdict.Unconfirmed].
 //
 // The known limits of hardened have no fix. A violation is put down to one if the run shows that limit's mechanism for the very record,
 // broker or group that the violation names, and if the same check fails under plain hardened.
@@ -179,8 +192,11 @@ func (c *inquiry) classify(ctx context.Context) *Verdict {
 				v.New, v.Why = &p, cmp.Or(f.New, unexplained(nil))
 				return v
 			}
-			occurred := c.occurred(ctx, v.Design.Config, p)
-			v.Findings = appendNew(v.Findings, summary(name(v.Design.Config, f.cure, f.causes, occurred), occurred)...)
+			findings := c.findingsOf(ctx, v.Design.Config, p, f)
+			v.Findings = appendNew(v.Findings, summary(findings, c.occurred(ctx, v.Design.Config, p))...)
+			if v.doubt == nil && unconfirmed(findings) {
+				v.doubt = &doubt{v.Design, p}
+			}
 			first = cmp.Or(first, f)
 		}
 		v.Design = fixed(v.Design, first.cure)
@@ -218,12 +234,17 @@ func (c *inquiry) behindLead(ctx context.Context) []Finding {
 	if f.New != "" {
 		return nil
 	}
-	return slices.DeleteFunc(summary(name(c.design.Config, f.cure, f.causes, occurred), occurred), func(x Finding) bool { return x.SameFix })
+	return slices.DeleteFunc(summary(c.findingsOf(ctx, c.design.Config, lead, f), occurred), func(x Finding) bool { return x.SameFix })
 }
 
 // attribute finds the cause of failure p of the run under d. That is a finding, or else the published fixes that the user has set.
 func (c *inquiry) attribute(ctx context.Context, d *runner.Design, p runner.Problem) *Failure {
 	f := c.findCure(ctx, d, p)
+	if f.New == "" {
+		c.preferSeen(ctx, d.Config, p, f, func(cure fix) bool {
+			return !slices.ContainsFunc(cure, c.own.decides) && !c.shows(ctx, cure.on(d.Config), p)
+		})
+	}
 	if f.New == "" && c.knownDespiteUsersFixes(ctx, d, p, f) {
 		return f
 	}

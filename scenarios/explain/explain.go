@@ -23,6 +23,9 @@ type Explanation struct {
 	SameFix  []string   `json:"same_fix,omitempty"` // those of the names whose fix was needed, but whose mechanism was not seen
 	Fixes    []string   `json:"fixes"`              // all fixes below, as NAME=TOKEN
 	Failures []*Failure `json:"failures"`           // the run's lead first; each remains after the fixes of those before it
+
+	// Unconfirmed counts the failures that are not new, but need the fix of a finding whose mechanism was not seen. They count as known.
+	Unconfirmed int `json:"unconfirmed"`
 }
 
 // Failure is one cause of a failed run.
@@ -50,6 +53,8 @@ type Failure struct {
 	causes []*format.Scenario
 	worse  []runner.Problem // the run's violations with a worse harm that the cure removes too
 }
+
+func (f *Failure) unconfirmed() bool { return f.New == "" && unconfirmed(f.Findings) }
 
 // Explain minimizes the failure that `mirrorsim run` prints first, finds the fixes that remove it, and names the findings. It repeats
 // that with the fixes applied until the run passes or a failure has no fix. With o.Property or o.Group it explains only that failure.
@@ -84,8 +89,9 @@ func Explain(ctx context.Context, s *format.Scenario, o shrink.ShrinkOptions) (*
 	if x.Partial = single; single || !x.Known {
 		return x, c.err
 	}
-	// A fix for an early failure may also have removed a later one that is no known finding.
-	if v := c.classify(ctx); v.New != nil {
+	// A fix for one failure may also have removed another that is no known finding, or is not confirmed as one.
+	switch v := c.classify(ctx); {
+	case v.New != nil:
 		o.Design, o.Property, o.Group = v.Design, v.New.Property, v.New.Group
 		f, err := c.explain(ctx, o, nil)
 		if err != nil {
@@ -93,6 +99,15 @@ func Explain(ctx context.Context, s *format.Scenario, o shrink.ShrinkOptions) (*
 		}
 		f.New = v.Why
 		x.add(f)
+	case v.doubt != nil && x.Unconfirmed == 0:
+		o.Design, o.Property, o.Group = v.doubt.design, v.doubt.problem.Property, v.doubt.problem.Group
+		f, err := c.explain(ctx, o, nil)
+		if err != nil {
+			return nil, err
+		}
+		if f.unconfirmed() {
+			x.add(f)
+		}
 	}
 	return x, c.err
 }
@@ -116,6 +131,9 @@ const maxFailures = 32
 
 func (x *Explanation) add(f *Failure) {
 	x.Failures, x.Known = append(x.Failures, f), x.Known && f.New == ""
+	if f.unconfirmed() {
+		x.Unconfirmed++
+	}
 	var seen []string
 	x.SameFix = nil
 	for _, failure := range x.Failures {
@@ -175,7 +193,10 @@ func (c *inquiry) explain(ctx context.Context, o shrink.ShrinkOptions, keep fix)
 		f.causes = blame(config, f.cure, c.suspects(config, anyProperty, r, small.Scenario))
 		f.New = cmp.Or(f.New, "an unmet expectation never counts as known")
 	}
-	f.Findings = append(f.Findings, name(config, f.cure, f.causes, occurred)...)
+	c.preferSeen(ctx, config, original, f, func(cure fix) bool {
+		return !slices.ContainsFunc(cure, keep.decides) && k.removedBy(ctx, cure.on(config)) && !c.shows(ctx, cure.on(config), p)
+	})
+	f.Findings = append(f.Findings, c.findingsOf(ctx, config, original, f)...)
 	if whole := completed(config, f.cure, f.Findings, keep); !k.shows(ctx, whole.on(config)) && !c.shows(ctx, whole.on(config), p) {
 		f.cure = whole
 	}

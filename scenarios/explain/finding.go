@@ -5,6 +5,7 @@ import (
 	"context"
 	"slices"
 
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/explain/internal/mechanism"
@@ -20,7 +21,7 @@ type Finding struct {
 	Harm  string `json:"harm"`            // see format.Finding
 	Cause string `json:"cause,omitempty"` // the finding that describes the root cause, if this one is a variant
 	// SameFix says that the finding's fix removes the failure, but its mechanism was not seen in the run. Title and Harm then do not
-	// describe the run.
+	// describe the run, and the attribution is unconfirmed.
 	SameFix bool `json:"same_fix,omitempty"`
 	// Limit says that this is a known limit of hardened, which has no fix. docs/properties.md lists them.
 	Limit bool `json:"limit,omitempty"`
@@ -64,7 +65,7 @@ func LeadFindings(ctx context.Context, s *format.Scenario, d *runner.Design, o r
 	if f.New != "" {
 		return nil, c.err
 	}
-	return name(c.design.Config, f.cure, f.causes, c.occurred(ctx, c.design.Config, ranked[0])), c.err
+	return c.findingsOf(ctx, c.design.Config, ranked[0], f), c.err
 }
 
 // mechanisms lists the findings whose evidence precedes a failure, by name.
@@ -79,11 +80,81 @@ func (t *trial) occurred(ctx context.Context, c protocol.Config, p runner.Proble
 	return t.mechanisms[key]
 }
 
-// first returns the suspects with those in front whose mechanism occurred, and whose fix addresses it.
+// shows reports whether the mechanism of f occurred, and its fix addresses it.
+func (m mechanisms) shows(f *flaw) bool {
+	return slices.Contains(m, f.finding.Name) && f.fix.addresses(f.finding)
+}
+
+// first returns the suspects with those in front that m shows.
 func (m mechanisms) first(suspects []*flaw) []*flaw {
-	seen := func(f *flaw) bool { return slices.Contains(m, f.finding.Name) && f.fix.addresses(f.finding) }
-	rest := slices.DeleteFunc(slices.Clone(suspects), seen)
-	return append(slices.DeleteFunc(slices.Clone(suspects), func(f *flaw) bool { return !seen(f) }), rest...)
+	rest := slices.DeleteFunc(slices.Clone(suspects), m.shows)
+	return append(slices.DeleteFunc(slices.Clone(suspects), func(f *flaw) bool { return !m.shows(f) }), rest...)
+}
+
+// addressedBy reports whether f changes a decision that causes one of the mechanisms.
+func (m mechanisms) addressedBy(f fix) bool {
+	return slices.ContainsFunc(m, func(name string) bool { return f.addresses(findingNamed(name)) })
+}
+
+// flawsOf returns the flaws of c that m shows.
+func (m mechanisms) flawsOf(c protocol.Config) []*flaw {
+	return slices.DeleteFunc(slices.Clone(flaws()), func(f *flaw) bool { return !m.shows(f) || !f.appliesTo(c) })
+}
+
+// harms gives the harm of a violation that a finding's harm stands for.
+var harms = map[string]property.Harm{
+	"loss": property.DataLost, "divergence": property.LogsDiverged, "consumers": property.ConsumersAffected, "recopy": property.NeedlessRecopy,
+}
+
+// preferSeen replaces an unconfirmed cure of failure p by the fix of a finding that p does show, if that fix works too. The search for
+// a cure skips such a finding if its own scenario violates another property. It must still do the same harm as p.
+func (c *inquiry) preferSeen(ctx context.Context, config protocol.Config, p runner.Problem, f *Failure, works func(fix) bool) {
+	if !unconfirmed(c.findingsOf(ctx, config, p, f)) {
+		return
+	}
+	for _, seen := range c.occurred(ctx, config, p).flawsOf(config) {
+		harm, rated := harms[seen.finding.Finding.Harm]
+		if cure := difference(seen.fix.on(config), config); rated && harm == p.Harm && works(cure) {
+			f.cure, f.causes = cure, []*format.Scenario{seen.finding}
+			return
+		}
+	}
+}
+
+// findingsOf returns the findings to report for failure p of the run under config, whose cure and causes f has.
+//
+// A cure must remove p's whole group, so it can have options for other violations than p. Those are examined only if p itself has a known
+// mechanism: each option is then judged by the violation that remains with the rest of the cure and the fix of that mechanism.
+func (c *inquiry) findingsOf(ctx context.Context, config protocol.Config, p runner.Problem, f *Failure) []Finding {
+	needed, occurred := f.cure, c.occurred(ctx, config, p)
+	findings := name(config, needed, f.causes, occurred)
+	if !unconfirmed(findings) || len(occurred) == 0 {
+		return findings
+	}
+	var ownFix fix
+	for _, seen := range occurred.flawsOf(config) {
+		ownFix = ownFix.with(seen.fix)
+	}
+	for _, option := range f.cure {
+		if occurred.addressedBy(fix{option}) {
+			continue
+		}
+		rest := needed.without(fix{option}.decides)
+		if occurred.addressedBy(rest) && !c.shows(ctx, rest.on(config), p) { // the option is no part of the cause
+			needed = rest
+			continue
+		}
+		others := rest.with(ownFix.without(fix{option}.decides)).on(config)
+		if remaining, found := c.run(ctx, others).Find(p.Property, p.Group); found {
+			occurred = slices.Concat(occurred, c.occurred(ctx, others, remaining))
+		}
+	}
+	return name(config, needed, f.causes, occurred)
+}
+
+// unconfirmed reports whether one of the findings is named only for its fix.
+func unconfirmed(findings []Finding) bool {
+	return slices.ContainsFunc(findings, func(f Finding) bool { return f.SameFix })
 }
 
 // name returns the findings to report for a cure of c that causes account for. A finding is named if its mechanism occurred and
@@ -101,23 +172,26 @@ func name(c protocol.Config, cure fix, causes []*format.Scenario, occurred mecha
 	isRoot := func(s *format.Scenario) int { return int(id.Bit(s.Finding.Cause == "")) }
 	specific := slices.SortedStableFunc(slices.Values(candidates), func(a, b *format.Scenario) int { return isRoot(a) - isRoot(b) })
 	open := cure
-	report := func(s *format.Scenario, sameFix bool) {
-		list = append(list, describe(s, sameFix))
+	report := func(s *format.Scenario) {
+		list = append(list, describe(s, !slices.Contains(occurred, s.Name)))
 		open = open.without(publishedFix(s).with(mainOptions(s)).decides)
+	}
+	for _, name := range occurred { // a revision can have a flaw that the finding's own scenario does not reach under it
+		specific = appendNew(specific, findingNamed(name))
 	}
 	for _, s := range specific {
 		if slices.Contains(occurred, s.Name) && open.addresses(s) {
-			report(s, false)
+			report(s)
 		}
 	}
 	for _, s := range candidates {
 		if root := rootOf(s); len(publishedFix(root)) > 0 && slices.Contains(open, publishedFix(root)[0]) {
-			report(root, true)
+			report(root)
 		}
 	}
 	if len(list) == 0 { // the cure is no finding's published fix, but a wrong line of each cause has it
 		for _, s := range causes {
-			report(s, true)
+			report(s)
 		}
 	}
 	return list

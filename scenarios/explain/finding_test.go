@@ -127,3 +127,37 @@ func TestAFailureThatNeedsAnEarlierFixSaysSo(t *testing.T) {
 		t.Error(x.Text(false))
 	}
 }
+
+// Each file shows a finding with another trigger or symptom than the finding's own scenario.
+func TestAFindingIsConfirmedBeyondItsOwnScenario(t *testing.T) {
+	testenv.Long(t)
+	for file, want := range map[string]string{
+		"acl-swapped-by-an-idle-mirror":  "acl-that-changes-sides",
+		"commit-cut-on-the-next-cluster": "cut-to-the-last-stable-offset",
+		"lme-write-is-dropped":           "position-not-waited-for",
+		"loop-with-an-lme":               "started-both-ways",
+		"promoted-in-a-loop":             "started-both-ways",
+		"rerun-of-an-empty-log":          "stop-that-runs-again",
+		"stale-offset-is-synced":         "group-that-reads-on-at-the-source",
+	} {
+		s := stored(file)
+		v := classified(t, s, must(runner.Choose(s, "", nil)))
+		if v.New != nil || v.Unconfirmed() || !slices.Contains(labels(v.Findings), want) {
+			t.Errorf("%s: findings %q, want %s; new failure %v", file, labels(v.Findings), want, v.New)
+		}
+	}
+}
+
+func TestAnUnconfirmedRunIsNotCalledKnown(t *testing.T) {
+	testenv.Long(t)
+	s, d := stored("unconfirmed"), design("aligned")
+	if v := classified(t, s, d); !v.Unconfirmed() {
+		t.Errorf("findings %q, new failure %v", labels(v.Findings), v.New)
+	}
+	x := explained(t, s, d)
+	text := x.Text(false)
+	last := text[strings.LastIndex(strings.TrimSpace(text), "\n")+1:]
+	if !x.Known || x.Unconfirmed != 1 || !strings.HasPrefix(last, "unconfirmed: 1 of ") || strings.Contains(text, "known: ") {
+		t.Errorf("known %t, %d unconfirmed:\n%s", x.Known, x.Unconfirmed, text)
+	}
+}

@@ -26,12 +26,25 @@ func (x *Explanation) Text(verbose bool) string {
 	if x.Partial {
 		b.WriteString("Only the selected failure was examined. The run may have others, which may be new.\n")
 	}
-	if x.Known {
-		narrate.WriteFolded(&b, "known: ", strings.Join(x.labels(), ", ")+" (see "+strings.Join(x.pages(), " and ")+")")
-	} else {
-		b.WriteString("new: the run has a failure that is not a known finding or limit of this revision\n")
-	}
+	x.writeVerdict(&b)
 	return b.String()
+}
+
+// writeVerdict writes the last line. It says "known" only if the run shows the mechanism behind every failure.
+func (x *Explanation) writeVerdict(b *strings.Builder) {
+	findings := strings.Join(x.labels(), ", ") + " (see " + strings.Join(x.pages(), " and ") + ")"
+	count := fmt.Sprintf("%d of %s", x.Unconfirmed, checkers.Several(len(x.Failures), "failure", "failures"))
+	switch {
+	case !x.Known && x.Unconfirmed > 0:
+		fmt.Fprintf(b, "new: the run has a failure that is not a known finding or limit of this revision; %s unconfirmed\n", count)
+	case !x.Known:
+		b.WriteString("new: the run has a failure that is not a known finding or limit of this revision\n")
+	case x.Unconfirmed > 0:
+		narrate.WriteFolded(b, "Findings: ", findings)
+		fmt.Fprintf(b, "unconfirmed: %s; a finding's fix works, but its mechanism was not seen, so the cause may be new\n", count)
+	default:
+		narrate.WriteFolded(b, "known: ", findings)
+	}
 }
 
 func (x *Explanation) labels() (list []string) {

@@ -46,3 +46,15 @@ func TestAllowKnownAcceptsTheLimitsAsFuzzInputs(t *testing.T) {
 		t.Errorf("none of %d files reaches a known limit", len(limits))
 	}
 }
+
+func TestStrictRefusesAnUnconfirmedRun(t *testing.T) {
+	testenv.Long(t)
+	file, err := filepath.Abs("../explain/testdata/unconfirmed.scn")
+	if err != nil {
+		t.Fatal(err)
+	}
+	RunFile(t, file, AllowKnown())
+	RunNamed(t, "election-in-stopping", Protocol("aligned"), AllowKnown(), Strict())
+	wantAll(t, failureOf(t, func(r *recorder) { RunFile(r, file, AllowKnown(), Strict()) }),
+		"unconfirmed: a failure has the same fix as chain-across-a-failback", "has an unconfirmed failure in strict mode")
+}

@@ -173,12 +173,15 @@ func (c *config) newProblems(t TB, x *trial, result *runner.Result) ([]runner.Pr
 	}
 	for _, f := range v.Findings {
 		if c.known[f.Label()]++; f.SameFix {
-			t.Logf("a known failure %v", f)
+			t.Logf("unconfirmed: a failure %v, but does not show its mechanism", f)
 		} else {
 			t.Logf("known finding %v", f)
 		}
 	}
 	c.tally.Add(result, v, x.where())
+	if c.strict && c.want == "" && v.Unconfirmed() {
+		t.Fatalf("inconclusive: %s has an unconfirmed failure in strict mode", x.where())
+	}
 	if v.New == nil {
 		return nil, result
 	}

@@ -45,6 +45,8 @@ func (o *SweepOptions) resolve() (err error) {
 		return fmt.Errorf("sweep: %d seeds from %d go past the last seed, 2^53-1", o.Count, o.Start)
 	case !o.Shard.valid() || o.Shard.Count > 1 && o.seeds() == 0:
 		return fmt.Errorf("sweep: shard %v has no seeds", o.Shard)
+	case o.Strict && !o.AllowKnown:
+		return errors.New("sweep: Strict needs AllowKnown")
 	case o.RandomStart && o.Shard.Count > 1:
 		return errors.New("sweep: shards need a common Start, so they cannot use RandomStart")
 	}

@@ -63,19 +63,48 @@ func (r *SweepReport) addFindings(more ...SweepFinding) {
 	})
 }
 
-// findingsText lists the known findings with their numbers of runs.
+// hasUnconfirmed reports whether a known run is unconfirmed. An older report has no count, but marks the findings of such runs.
+func (r *SweepReport) hasUnconfirmed() bool {
+	if r.Unconfirmed == nil {
+		return r.Known > 0 && slices.ContainsFunc(r.Findings, func(f SweepFinding) bool { return f.SameFix })
+	}
+	return *r.Unconfirmed > 0
+}
+
+func (r *SweepReport) unconfirmedCount() string {
+	if r.Unconfirmed == nil {
+		return "some"
+	}
+	return fmt.Sprint(*r.Unconfirmed)
+}
+
+// refusedAsUnconfirmed says why a strict sweep is no pass, if it has an unconfirmed run.
+func (r *SweepReport) refusedAsUnconfirmed() []string {
+	if !r.Strict || !r.hasUnconfirmed() {
+		return nil
+	}
+	return []string{"--strict accepts no unconfirmed run, and this sweep has " + r.unconfirmedCount()}
+}
+
+// findingsText lists the known findings with their numbers of runs, and then the unconfirmed attributions with a seed.
 func (r *SweepReport) findingsText(verbose bool) string {
-	var list []string
+	var known, unconfirmed []string
 	var b strings.Builder
 	for _, f := range r.Findings {
-		list = append(list, fmt.Sprintf("%s (%d)", f.Label(), f.Runs))
-		narrate.WriteFolded(&b, "KNOWN ", fmt.Sprintf("in %s: %v", checkers.Several(f.Runs, "run", "runs"), f.Finding))
+		label, runs := "KNOWN ", checkers.Several(f.Runs, "run", "runs")
+		if f.SameFix {
+			label = "UNCONFIRMED "
+			unconfirmed = append(unconfirmed, fmt.Sprintf("%s in %s%s", f.Label(), runs, r.example(f.Seed)))
+		} else {
+			known = append(known, fmt.Sprintf("%s (%d)", f.Name, f.Runs))
+		}
+		narrate.WriteFolded(&b, label, fmt.Sprintf("in %s: %v", runs, f.Finding))
 		fmt.Fprintf(&b, "  Explain: %s\n", cmp.Or(f.Explain, fmt.Sprint("in Go, with seed ", f.Seed)))
 	}
 	if verbose {
 		return b.String()
 	}
-	return labelled("Known findings, worst first: ", list)
+	return labelled("Known findings, worst first: ", known) + labelled("Unconfirmed: ", unconfirmed)
 }
 
 // indexedSeeds bounds the seeds that a report without findings classifies for its index page.

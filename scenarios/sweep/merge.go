@@ -96,6 +96,7 @@ func (r *SweepReport) settings() []string {
 		fmt.Sprint("--shrink-runs ", r.ShrinkRuns),
 		fmt.Sprintf("--doom=%t --faults-end=%t", r.Doom, r.FaultsEnd),
 		fmt.Sprint("--allow-known=", r.AllowKnown),
+		fmt.Sprint("--strict=", r.Strict),
 		"the properties " + strings.Join(properties, ", "),
 	}
 }

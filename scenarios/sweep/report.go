@@ -55,6 +55,11 @@ type SweepReport struct {
 	Findings     []SweepFinding `json:"findings,omitempty"`      // with it: those findings, by harm and then by frequency
 	BlindPercent *float64       `json:"blind_percent,omitempty"` // the properties' blind checks, of all checks; absent in older reports
 	Hang         string         `json:"hang,omitempty"`          // how a leader under test first failed to answer, and in which run
+	// Unconfirmed counts those of the Known runs that need the fix of a finding without showing its mechanism. It is absent without
+	// AllowKnown, and if an older version has done some of the runs.
+	Unconfirmed *int `json:"unconfirmed,omitempty"`
+	// Strict means that --strict was given. An unconfirmed run then makes the verdict unknown.
+	Strict bool `json:"strict,omitempty"`
 	// LeaderTally is what AllowKnown has accepted from a leader under test. Known counts its runs, and there are no Findings.
 	LeaderTally *explain.LeaderTally `json:"leader_tally,omitempty"`
 	// Earlier holds the results of other simulation versions in the resume file. This report does not count them.
@@ -154,6 +159,9 @@ func newSweepReport(o *SweepOptions) *SweepReport {
 		r.Protocols = append(r.Protocols, d.Report())
 	}
 	r.Protocol = r.Protocols[0]
+	if o.AllowKnown {
+		r.Unconfirmed, r.Strict = new(0), o.Strict
+	}
 	if o.AllowKnown && o.Designs[0].Config.Leader != nil {
 		r.LeaderTally = &explain.LeaderTally{}
 	}
@@ -188,6 +196,9 @@ func (r *SweepReport) add(x *swept) {
 		r.Unknown++
 	case x.known != nil:
 		r.Known++
+		if x.known.Unconfirmed() {
+			*r.Unconfirmed++
+		}
 	case x.result.Unpromised:
 		r.NotPromised++
 	default:
@@ -317,6 +328,7 @@ func (r *SweepReport) conclude(stopped bool) {
 	if c := r.Canary; c != nil && c.Seed == nil {
 		r.Short = append(r.Short, c.missed())
 	}
+	r.Short = append(r.Short, r.refusedAsUnconfirmed()...)
 	r.Short = append(r.Short, r.idleLeader()...)
 	r.Short = append(r.Short, r.nonconformingLeader()...)
 	if r.level != faults.None && r.Shard.Count <= 1 && r.Runs > 0 {

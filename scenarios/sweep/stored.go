@@ -73,6 +73,9 @@ func (r *SweepReport) consistent() bool {
 		}
 		grouped += f.Runs
 	}
+	if n := r.Unconfirmed; n != nil && (*n < 0 || *n > r.Known) {
+		return false
+	}
 	return len(r.Protocols) > 0 && len(r.Properties) > 0 && r.Shard.valid() && !slices.Contains(r.Arms, nil) &&
 		min(r.Count, r.Holds, r.Violated, r.Unknown, r.NotPromised, r.Known) >= 0 && (r.AllowKnown || r.Known == 0) &&
 		r.Runs == r.Holds+r.Violated+r.Unknown+r.NotPromised+r.Known && grouped == r.Violated &&

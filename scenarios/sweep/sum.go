@@ -19,6 +19,11 @@ func (r *SweepReport) absorb(o *SweepReport) {
 	r.Hang = cmp.Or(r.Hang, o.Hang)
 	r.NotPromised += o.NotPromised
 	r.Known += o.Known
+	if r.Unconfirmed != nil && o.Unconfirmed != nil {
+		r.Unconfirmed = new(*r.Unconfirmed + *o.Unconfirmed)
+	} else {
+		r.Unconfirmed = nil
+	}
 	r.addFindings(o.Findings...)
 	if r.LeaderTally != nil && o.LeaderTally != nil {
 		r.LeaderTally.Merge(*o.LeaderTally)

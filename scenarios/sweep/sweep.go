@@ -26,6 +26,8 @@ type SweepOptions struct {
 	Invariants []runner.Invariant
 	// AllowKnown counts the published findings by name, and fails only for other causes. See [explain.Classify].
 	AllowKnown bool
+	// Strict, with AllowKnown, makes the sweep inconclusive if a run is unconfirmed. See [explain.Verdict.Unconfirmed].
+	Strict bool
 
 	// RandomStart replaces Start with a random seed, or with the first seed of the resume file.
 	RandomStart bool

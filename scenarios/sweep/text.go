@@ -133,6 +133,9 @@ func (r *SweepReport) counts() string {
 		if r.LeaderTally != nil {
 			known = "flaws of the design"
 		}
+		if r.hasUnconfirmed() {
+			known += " (" + r.unconfirmedCount() + " unconfirmed)"
+		}
 		text = fmt.Sprintf("%s, %d passed, %d with only %s, %d with new failures", checkers.Several(r.Runs, "run", "runs"),
 			r.Holds, r.Known, known, r.Violated)
 	}
@@ -360,7 +363,7 @@ func (r *SweepReport) otherProperties(verbose bool) string {
 		}
 	}
 	text := propertyCounts(held, violated, len(undecided), len(unexercised))
-	if r.AllowKnown && violated > 0 && len(r.Failures) == 0 {
+	if r.AllowKnown && violated > 0 && len(r.Failures) == 0 && !r.hasUnconfirmed() {
 		text += "Every violation has a known cause, which --allow-known accepts.\n"
 	}
 	if !verbose {
