@@ -64,20 +64,31 @@ func (t *trial) shows(ctx context.Context, c protocol.Config, p runner.Problem) 
 // cure returns a fix that works: that of one suspect, or else a minimal part of theirs together or of all options of hardened.
 // It never changes a decision of keep, and returns nil if nothing works.
 func cure(c protocol.Config, suspects []*flaw, keep fix, works func(fix) bool) fix {
-	needless := func(s runner.Set) bool { return keep.decides(s) || c.Get(s.Name) == s.Token }
-	var together fix
-	for _, suspect := range suspects {
-		f := suspect.fix.without(needless)
-		if together = together.with(f); len(f) > 0 && works(f) {
-			return f
-		}
+	found, together := cureAmong(c, suspects, keep, works)
+	if len(found) > 0 {
+		return found
 	}
-	for _, f := range []fix{together, together.with(allFixes(c, keep)), allFixes(c, keep)} {
+	for _, f := range []fix{together.with(allFixes(c, keep)), allFixes(c, keep)} {
 		if len(f) > 0 && works(f) {
 			return reduce(f, works)
 		}
 	}
 	return nil
+}
+
+// cureAmong is cure with only the suspects' fixes. If they do not work, it returns them together.
+func cureAmong(c protocol.Config, suspects []*flaw, keep fix, works func(fix) bool) (found, together fix) {
+	needless := func(s runner.Set) bool { return keep.decides(s) || c.Get(s.Name) == s.Token }
+	for _, suspect := range suspects {
+		f := suspect.fix.without(needless)
+		if together = together.with(f); len(f) > 0 && works(f) {
+			return f, nil
+		}
+	}
+	if len(together) > 0 && works(together) {
+		return reduce(together, works), nil
+	}
+	return nil, together
 }
 
 // reduce drops ever shorter stretches of f, last ones first, as long as it still works.

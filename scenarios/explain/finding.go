@@ -106,18 +106,19 @@ var harms = map[string]property.Harm{
 	"loss": property.DataLost, "divergence": property.LogsDiverged, "consumers": property.ConsumersAffected, "recopy": property.NeedlessRecopy,
 }
 
-// preferSeen replaces an unconfirmed cure of failure p by the fix of a finding that p does show, if that fix works too. The search for
-// a cure skips such a finding if its own scenario violates another property. It must still do the same harm as p.
+// preferSeen replaces an unconfirmed cure of failure p by the fixes of findings that p does show, if those work too. The search for a
+// cure skips such a finding if its own scenario violates another property. It must still do the same harm as p.
 func (c *inquiry) preferSeen(ctx context.Context, config protocol.Config, p runner.Problem, f *Failure, works func(fix) bool) {
 	if !unconfirmed(c.findingsOf(ctx, config, p, f)) {
 		return
 	}
-	for _, seen := range c.occurred(ctx, config, p).flawsOf(config) {
-		harm, rated := harms[seen.finding.Finding.Harm]
-		if cure := difference(seen.fix.on(config), config); rated && harm == p.Harm && works(cure) {
-			f.cure, f.causes = cure, []*format.Scenario{seen.finding}
-			return
-		}
+	seen := slices.DeleteFunc(c.occurred(ctx, config, p).flawsOf(config), func(f *flaw) bool {
+		harm, rated := harms[f.finding.Finding.Harm]
+		return !rated || harm != p.Harm
+	})
+	cure, _ := cureAmong(config, seen, nil, works)
+	if causes := blame(config, cure, seen); len(causes) > 0 {
+		f.cure, f.causes = cure, causes
 	}
 }
 

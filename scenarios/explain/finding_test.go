@@ -36,7 +36,7 @@ func TestTheLeadIsNamedOnlyByItsMechanism(t *testing.T) {
 		{"acl-of-a-stopped-topic", "acl-that-changes-sides", "acl-sync=included"},
 		{"added-partition", "partition-added-at-the-old-source", "lookup-missing=fail-over-records stop-from=any failed-stop=at-once"},
 		{"seed-770002", "failed-and-never-stopped", "stop-from=any failed-stop=at-once"},
-		{"seed-770004", "has the same fix as chain-across-a-failback", "stop-bump=own-era"}, // it has one failover and no divergence
+		{"seed-770004", "epoch-reused-after-a-restart", "stop-bump=own-era"}, // not its root cause, because no logs diverge
 	} {
 		t.Run(c.file, func(t *testing.T) {
 			if strings.HasPrefix(c.file, "seed-") {
@@ -58,7 +58,7 @@ func TestTheLeadIsNamedOnlyByItsMechanism(t *testing.T) {
 
 func TestAFindingThatOnlySharesTheFixHasNoTitleInTheText(t *testing.T) {
 	testenv.Long(t)
-	x := explained(t, stored("seed-770004"), design("aligned"))
+	x := explained(t, stored("unconfirmed"), design("add-remove"))
 	if text := x.Text(false); !x.Known || !slices.Equal(x.SameFix, x.Findings) || strings.Contains(text, x.Failures[0].Findings[0].Title) {
 		t.Errorf("same fix: %q of %q\n%s", x.SameFix, x.Findings, text)
 	}
@@ -150,7 +150,7 @@ func TestAFindingIsConfirmedBeyondItsOwnScenario(t *testing.T) {
 
 func TestAnUnconfirmedRunIsNotCalledKnown(t *testing.T) {
 	testenv.Long(t)
-	s, d := stored("unconfirmed"), design("aligned")
+	s, d := stored("unconfirmed"), design("add-remove")
 	if v := classified(t, s, d); !v.Unconfirmed() {
 		t.Errorf("findings %q, new failure %v", labels(v.Findings), v.New)
 	}

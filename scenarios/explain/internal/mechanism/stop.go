@@ -195,15 +195,34 @@ func (s *scene) acceptsStaleState() bool {
 	return stop{earlier: s.here}.staleWrite(event.StateStored) != nil
 }
 
-// reusesEpoch: the cluster wrote in one leader epoch after each of two stops.
+// reusesEpoch: the stop skipped its bump, because the leader epoch was above the log's. The cluster then wrote in that leader epoch, as it
+// had done before the stop.
 func (s *scene) reusesEpoch() bool {
 	x := lastStop(s.here)
 	write := slices.Concat(x.during, x.later).first(ownWrite)
 	if write == nil {
 		return false
 	}
-	previous := lastStop(x.earlier)
-	return slices.Concat(previous.during, previous.later).has(ownWrite, appendedInEpoch(typed.AsAppended(write).BatchEpoch))
+	epoch := typed.AsAppended(write).BatchEpoch
+	wasAbove := x.during.has(is(func(done typed.StopStepDone) bool { return done.LeaderEpoch == epoch && done.LastBatchEpoch < epoch }))
+	return wasAbove && x.earlier.has(ownWrite, appendedInEpoch(epoch))
+}
+
+// addsOwnEpochBelowMirrored: the entry that revealed the violation is the partition's leader epoch, and the broker's previous entry is
+// the higher epoch of a mirrored batch.
+func (s *scene) addsOwnEpochBelowMirrored() bool {
+	added := s.revealing()
+	if added == nil || added.Kind != event.EpochAdded {
+		return false
+	}
+	earlier := s.here.before(added)
+	previous, registration := earlier.last(kind(event.EpochAdded), by(added.Node)), earlier.last(kind(event.PartitionChanged))
+	if previous == nil || registration == nil {
+		return false
+	}
+	own, mirrored := typed.AsEpochAdded(added).Epoch, typed.AsEpochAdded(previous).Epoch
+	isLeaderEpoch := own == typed.AsPartitionChanged(registration).LeaderEpoch
+	return isLeaderEpoch && own < mirrored && earlier.has(appended(event.FromMirror), appendedInEpoch(mirrored))
 }
 
 // addedAfterStop: the partition was created when its topic was already to be stopped.
