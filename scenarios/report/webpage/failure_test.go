@@ -5,6 +5,7 @@ import (
 	"html"
 	"math"
 	"os"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -119,14 +120,54 @@ func TestRunThatIsCutShort(t *testing.T) {
 	}
 }
 
-func TestTheResultTableComesFirst(t *testing.T) {
-	s := stored(t, "../../../internal/result/testdata/early-stop.scn")
-	page, _ := render(t, s, options(t, s, ""))
-	top, _, _ := strings.Cut(string(page), "Reproduce: ")
-	for _, want := range []string{"<th>Production", "<td>orders<td>west<td>5", "Caused by line 16"} {
-		if !strings.Contains(top, want) {
-			t.Errorf("%q is missing from the top of the page", want)
+var (
+	folded = regexp.MustCompile(`(?s)<details(?: id="[\w-]+")?>(<summary>.*?</summary>).*?</details>`)
+	tag    = regexp.MustCompile(`<[^>]*>`)
+)
+
+// visibleTop returns the text between the title and the timeline, without what is folded.
+func visibleTop(page []byte) string {
+	_, top, _ := strings.Cut(string(page), "</h1>")
+	top, _, _ = strings.Cut(top, "<noscript>")
+	return oneLine(html.UnescapeString(tag.ReplaceAllString(folded.ReplaceAllString(top, "$1"), " ")))
+}
+
+func TestThePageLeadsWithTheResult(t *testing.T) {
+	const oneTopic = "scenario x\ncluster A brokers=1\ntopic t on A partitions=1 replicas=1\nclient p producer on A\nproduce p A/t-0 2\n"
+	parsed := func(steps string) *format.Scenario {
+		s, err := format.Parse("x", []byte(oneTopic+steps))
+		if err != nil {
+			t.Fatal(err)
 		}
+		return s
+	}
+	for name, c := range map[string]struct {
+		scenario *format.Scenario
+		sets     []string
+		want     string
+	}{
+		"violation": {failback(t), []string{"marker=none"},
+			`^Violated: log-matching \(logs diverged\) .* Also violated: .* Also not as expected: .* Topic Production .* t B 2 .* Caused by line`},
+		"loss": {stored(t, "../../../internal/result/testdata/early-stop.scn"), nil,
+			`^Unmet expectation .* expect no-loss .* Topic Production .* orders west 5 .* Caused by line 16`},
+		"unmet expectations": {parsed("expect leo A/t-0=3\nexpect leo A/t-0=4\n"), nil,
+			`^Unmet expectation · Line 6: expect leo A/t-0=3 .* Also not as expected: expect leo A/t-0=4 Topic Production`},
+		"unfinished step": {parsed("until leo A/t-0=3 within 1s\n"), nil, `^Unfinished step · Line 6: until leo .* Topic Production`},
+		"warning":         {parsed("fault crash a0\nproduce p A/t-0 1\n"), nil, `^Warning: line 7: produce .* Topic Production`},
+		"pass":            {parsed(""), nil, `^Topic Production .* t A 0 `},
+	} {
+		t.Run(name, func(t *testing.T) {
+			const comment = "A comment above the scenario."
+			c.scenario.Story = comment
+			page, _ := render(t, c.scenario, options(t, c.scenario, "start-stop", c.sets...))
+			top := visibleTop(page)
+			if !regexp.MustCompile(c.want).MatchString(top) || strings.Contains(top, "`") {
+				t.Errorf("the page starts with\n%s\nwant %s, and no backtick", top, c.want)
+			}
+			if strings.Contains(top, comment) || !strings.Contains(string(page), comment) {
+				t.Error("the comment is missing, or is not folded")
+			}
+		})
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"errors"
 	"html/template"
 	"io"
+	"regexp"
 	"strings"
 
 	"mirrorsim/checkers"
@@ -25,10 +26,18 @@ var assets embed.FS
 var pages = template.Must(template.New("").Funcs(template.FuncMap{
 	"simulation": runner.SimulationVersion,
 	"unfinished": scene.Unfinished,
+	"prose":      prose,
 	"className":  func(words string) string { return strings.ReplaceAll(words, " ", "-") },
 	"style":      inline[template.CSS]("style.css"),
 	"script":     inline[template.JS]("draw.js", "timeline.js", "logs.js", "consumers.js", "sequence.js", "state.js", "main.js"),
 }).ParseFS(assets, "assets/pages.html"))
+
+var codeSpan = regexp.MustCompile("`([^`]+)`")
+
+// prose escapes text, and renders what is between backticks as code.
+func prose(text string) template.HTML {
+	return template.HTML(codeSpan.ReplaceAllString(template.HTMLEscapeString(text), "<code>$1</code>"))
+}
 
 // inline returns a template function that concatenates assets.
 func inline[T template.CSS | template.JS](names ...string) func() (T, error) {

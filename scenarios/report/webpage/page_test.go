@@ -117,6 +117,19 @@ func TestUserTextStaysText(t *testing.T) {
 	}
 }
 
+func TestBackticksBecomeCode(t *testing.T) {
+	for text, want := range map[string]string{
+		"line 3 (`wait 4d`) and `stop`": "line 3 (<code>wait 4d</code>) and <code>stop</code>",
+		"`lost A/t<=2` <b>":             "<code>lost A/t&lt;=2</code> &lt;b&gt;",
+		"`</code><img>`":                "<code>&lt;/code&gt;&lt;img&gt;</code>",
+		"`paired` and `unpaired":        "<code>paired</code> and `unpaired",
+	} {
+		if got := prose(text); string(got) != want {
+			t.Errorf("prose(%q) = %s, want %s", text, got, want)
+		}
+	}
+}
+
 func TestLongRunStaysSmall(t *testing.T) {
 	testenv.Long(t)
 	s, err := format.Parse("long.scn", []byte(`scenario long
