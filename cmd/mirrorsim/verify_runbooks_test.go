@@ -175,7 +175,7 @@ func TestVerifyPrintsIdenticalFailuresOnce(t *testing.T) {
 
 func TestVerifyPrintsTheTableOfAFileThatPasses(t *testing.T) {
 	const file = shippedRunbooks + "drill.scn"
-	wantOutput(t, "scenarios verify "+file, 0, "Longest unwritable", "An allowance accepts this loss")
+	wantOutput(t, "scenarios verify "+file, 0, "Longest unwritable", "The scenario already allows this loss")
 	wantOutput(t, "scenarios verify --json "+file, 0, `"result":{"topics":[`)
 	if out := commandSays(t, "scenarios verify F4", 0); strings.Contains(out, "Longest unwritable") {
 		t.Errorf("a built-in case has a table:\n%s", out)

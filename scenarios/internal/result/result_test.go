@@ -186,7 +186,7 @@ func TestAdviceLeavesOutAnAllowedLoss(t *testing.T) {
 		if !strings.Contains(advice, "`produce pe east/orders-0 2`") || strings.Contains(advice, "`stop orders") != wantStop {
 			t.Errorf("with %d records allowed: %s", limit, advice)
 		}
-		if text := fmt.Sprint(result.Paragraphs(table)); strings.Contains(text, "An allowance accepts") == wantStop {
+		if text := fmt.Sprint(result.Paragraphs(table)); strings.Contains(text, "already allows") == wantStop {
 			t.Errorf("with %d records allowed: %s", limit, text)
 		}
 	}

@@ -136,7 +136,7 @@ func Paragraphs(t *Table) (list []Paragraph) {
 			p.Cause = "Cause: " + x.Cause
 		}
 		if allAllowed(same) {
-			p.Cause += " An allowance accepts this loss."
+			p.Cause += " The scenario already allows this loss."
 		} else if x.Allowance != "" {
 			p.Cause += " To accept the loss, write " + acceptance(same) + "."
 		}
