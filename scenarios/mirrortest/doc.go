@@ -29,9 +29,9 @@
 // printed go test command for the full report. Go saves a failing input in testdata/fuzz, where every later go test runs it, unless it
 // is one of the starting inputs. A generated base changes with the generator, so keep the minimized scenario as the regression test.
 //
-// Most inputs reach new code, so Go caches them, and it would run them all again before it mutates one. Fuzz gives it only the newest:
-// one for each second of -fuzztime, one in 20 of a -fuzztime like 1000x, or 32 without that flag. The others stay in the cache until
-// go clean -fuzzcache. Go's own minimizer is off unless -fuzzminimizetime is given.
+// Most inputs reach new code, so Go caches them, and it would run them all again before it mutates one. To leave time for mutation,
+// Fuzz reuses only the newest: 30 with -fuzztime 30s, 50 with -fuzztime 1000x, and 32 without that flag. The others stay in the cache
+// until go clean -fuzzcache. Go's own minimizer is off unless -fuzzminimizetime is given.
 //
 // Go reports an input that takes 10 s as a hang, and [AllowKnown] can need longer to find the cause of a failure. An input that is still
 // undecided after about 4 s is therefore checked when fuzzing ends, whether by -fuzztime or by one interrupt.
