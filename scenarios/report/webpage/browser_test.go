@@ -143,4 +143,24 @@ produce p A/t-0 1
 	b.expect("#sequence .message.fault", `FetchRequest \[dropped: the link is down\] t-0 .*fetchOffset=1`)
 	b.expect("#state td", `a0 leader .* 0-1@0\sstart 0, end 2, HW 1, LSO 1 .*a1 follower .* 0@0\s`)
 	b.expect("#state p", "network partition between a1 and all other nodes")
+
+	// The advice of an unfinished step is code wherever it is shown.
+	s, err = format.Parse("outage", []byte(`scenario outage
+cluster A brokers=1
+cluster B brokers=1
+topic t on A partitions=1 replicas=1
+mirror m from A to B
+start t in m
+until state B/t-0=MIRRORING
+fault isolate A
+wait 2h
+until state B/t-0=MIRRORING within 1s
+`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	page, _ = render(t, s, options(t, s, "aligned"))
+	b.open(page)
+	b.do(chromedp.Click("#events tr.violation"))
+	b.expect("body > .problem code, #now code, #events code", "( recover t in m){3}$")
 }

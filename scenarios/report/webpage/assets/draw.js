@@ -1,7 +1,11 @@
-// Helpers shared by the timeline and the log strips. Text from the run only ever reaches the page through textContent.
+// Helpers shared by the timeline and the log strips. Text from the run only ever reaches the page as text nodes.
 
 const WIDTH = 1200;
 const byId = id => document.getElementById(id);
+// prose splits text into strings, and code elements for what is between backticks.
+const prose = text => text.split(/`([^`]+)`/).map((part, i) => {
+  return i % 2 ? Object.assign(document.createElement("code"), {textContent: part}) : part;
+});
 // From one minute on, this is the format of the text reports.
 const inUnits = s => {
   const units = { d: s / 86400, h: s % 86400 / 3600, m: s % 3600 / 60, s: s < 86400 ? s % 60 : 0 };

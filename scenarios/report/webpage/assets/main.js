@@ -37,7 +37,7 @@ function seek(position) {
   const event = events[cursor];
   byId("time").value = cursor;
   byId("time").setAttribute("aria-valuetext", seconds(event));
-  byId("now").textContent = `#${event.index} · ${seconds(event)} · ${who(event)} · ${event.text}`;
+  byId("now").replaceChildren(`#${event.index} · ${seconds(event)} · ${who(event)} · `, ...prose(event.text));
   const offset = events.findLast((e, i) => i <= cursor && e.offset >= 0)?.offset ?? 0;
   const inView = offset - byId("offset").valueAsNumber;
   if (inView < 2 || inView > MOST_OFFSETS - 4) byId("offset").value = offset - MOST_OFFSETS / 2;
@@ -77,7 +77,7 @@ function redraw() {
   byId("events").replaceChildren();
   for (const i of listed.slice(first, first + 17)) {
     const row = byId("events").insertRow(), event = events[i];
-    for (const text of ["#" + event.index, seconds(event), who(event), event.text]) row.insertCell().textContent = text;
+    for (const text of ["#" + event.index, seconds(event), who(event), event.text]) row.insertCell().append(...prose(text));
     row.className = event.kind + (i > cursor ? " future" : "");
     if (i === cursor) row.setAttribute("aria-current", "step");
     row.onclick = () => seek(i);
