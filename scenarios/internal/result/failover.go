@@ -162,8 +162,8 @@ func (q *inquiry) writtenElsewhere(x ledger.LostRecord, w *entry) cause {
 		c = blame(produce, "it wrote to %s after %v had moved production away. Move this producer. "+
 			"If that stop was only a drill, start its mirror again.", here, q.behind(failover))
 	case q.clientsMoved(failover, w.cluster, start.moment):
-		c = blame(produce, "it wrote to %s after %v had moved production away, and %v truncated the records. Move this producer. "+
-			"If that stop was only a drill, that start has the wrong direction.", here, q.behind(failover), start)
+		c = blame(produce, "it wrote to %s after %v had moved production away. Move this producer. "+
+			"If that stop was only a drill, %v has the wrong direction.", here, q.behind(failover), start)
 	default:
 		return blame(start, truncation+" If %[4]v was a real failover, move that producer.",
 			q.name(x.Cluster), source, produce, q.behind(failover))

@@ -171,6 +171,15 @@ func TestThePageLeadsWithTheResult(t *testing.T) {
 	}
 }
 
+// Without an LME, the failback truncates nothing.
+func TestThePageOfADivergedLogClaimsNoTruncation(t *testing.T) {
+	s := failback(t)
+	page, _ := render(t, s, options(t, s, "start-stop", "marker=none"))
+	if top := visibleTop(page); !strings.Contains(top, "Caused by line") || strings.Contains(top, "truncated") {
+		t.Errorf("the page starts with\n%s", top)
+	}
+}
+
 func TestOpensAtAnUnmetExpectation(t *testing.T) {
 	s, err := format.Parse("x", []byte("scenario x\ncluster A brokers=1\ntopic t on A partitions=2 replicas=1\nclient p producer on A\n"+
 		"produce p A/t-1 2\nuntil leo A/t-1=3 within 1s\nproduce p A/t-0 4\n"))
