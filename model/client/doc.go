@@ -6,8 +6,8 @@
 // Read client.go and metadata.go first: what the clients share. Then producer.go (the commands and the answers), send.go
 // (which batch goes next) and sequence.go (producer id, epoch and sequences); transaction.go and
 // transaction_request.go (what a transactional producer adds); consumer.go and aborted.go; group.go, member.go and
-// member_answer.go (what a group adds to a consumer); processor.go, instance.go and txnoffsets.go (an exactly-once application, made
-// of a member and a producer); admin.go.
+// member_answer.go (what a group adds to a consumer); processor.go, instance.go, stall.go and txnoffsets.go (an exactly-once
+// application, made of a member and a producer); admin.go.
 //
 // Op is one for each batch of a producer and for each request of an admin. A batch that must be sent with another
 // producer epoch or sequence is another batch for a broker; its records get a new Op, and the old one is returned with the

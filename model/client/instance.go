@@ -128,8 +128,8 @@ func (p *processor) transactionEnded(x *instance, outcome wire.Code, out *node.E
 	case outcome == wire.ReadOnlyTopic:
 		p.stopReading(m, outcome, out)
 	default:
-		m.joined, m.waiting = false, true
-		p.armBackoff(m.timer(groupRetryTimer), &x.failures, out)
+		m.joined = false
+		p.pause(x, m, out)
 	}
 }
 

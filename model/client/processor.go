@@ -49,6 +49,10 @@ func (p *processor) Step(in node.Input, out *node.Effects) {
 func (p *processor) route(in node.Input, out *node.Effects) {
 	switch body := in.Body.(type) {
 	case *wire.ProcessCommand:
+		if body.Wake {
+			p.wake(out)
+			return
+		}
 		p.start(body, out)
 	case *wire.FetchResponse:
 		p.poll(body, out)

@@ -46,6 +46,7 @@ type ProcessCommand struct {
 	Partition  id.Partition
 	Outputs    []id.Partition
 	WholeTopic bool // the application is meant to process every partition of the topic
+	Wake       bool // the command only ends the long pause of a processor whose transactions keep failing
 }
 
 // API implements Body.
@@ -87,5 +88,5 @@ func (b *ProcessCommand) Words(dst []uint64) []uint64 {
 	for _, p := range b.Outputs {
 		dst = append(dst, uint64(p.Word()))
 	}
-	return append(dst, uint64(b.Cluster), uint64(b.Partition.Word()), id.Bit64(b.WholeTopic))
+	return append(dst, uint64(b.Cluster), uint64(b.Partition.Word()), id.Bit64(b.WholeTopic)|id.Bit64(b.Wake)<<1)
 }

@@ -53,6 +53,7 @@ type Review struct {
 	resets      []defaultReset
 
 	transactions transactions
+	streaks      []failureStreak
 }
 
 // Outcome is the part of a finished run's result that a review needs.
@@ -79,6 +80,7 @@ func (r *Review) Observe(e *event.Event) {
 		r.observeCompaction(e)
 		r.observeGroups(e)
 		r.observeTransactions(e)
+		r.observeFailureStreaks(e)
 	}
 }
 
@@ -92,6 +94,7 @@ func (r *Review) Finish(outcome *Outcome) []Warning {
 	r.checkRequests(outcome)
 	r.checkUnanswered(outcome)
 	r.checkConsumers()
+	r.checkStalledProcessors()
 	r.checkGroups()
 	r.checkTransactionalIDs()
 	r.checkHolds(outcome)
