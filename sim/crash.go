@@ -53,7 +53,7 @@ func (w *World) Keep(n id.Node, odds uint16) func(f disk.File, synced, written i
 
 // Restart boots n from what its disk kept. A node that is up stays as it is.
 func (w *World) Restart(n id.Node) {
-	if !w.nodes[n].alive && !w.failed {
+	if !w.nodes[n].alive && !w.halted {
 		w.nodes[n].alive = true
 		w.start(n)
 	}
@@ -62,7 +62,7 @@ func (w *World) Restart(n id.Node) {
 // start boots n, which counts as up already: the disk's incarnation rises, Started is reported, then what the boot
 // answers happens like a step.
 func (w *World) start(n id.Node) {
-	if w.failed {
+	if w.halted {
 		return
 	}
 	m := w.own(n)

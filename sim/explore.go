@@ -28,7 +28,7 @@ type Action struct {
 // node is slow. Messages on a link that is down are not among them, nor is what a paused node would handle, nor, in a world with
 // a quantum, a message that has another one before it on its link.
 func (w *World) Enabled(dst []Action) []Action {
-	if w.failed {
+	if w.halted {
 		return dst
 	}
 	begin := len(dst)
@@ -114,7 +114,7 @@ func (w *World) earlier(e *entry) bool {
 }
 
 func (w *World) enabled(a Action) bool {
-	if w.failed || int(a.Node) < len(w.nodes) && w.nodes[a.Node].paused {
+	if w.halted || int(a.Node) < len(w.nodes) && w.nodes[a.Node].paused {
 		return false
 	}
 	if a.Kind == Fire {

@@ -33,7 +33,7 @@ func (w *World) Fork(c choice.Chooser) *World {
 	f.flows = slices.Clone(w.flows)
 	f.armed, f.catches = slices.Clone(w.armed), slices.Clone(w.catches)
 	f.choices = w.choices.Fork(c)
-	f.space, f.deliver, f.intercept, f.tap = nil, nil, nil, nil
+	f.space, f.deliver, f.intercept, f.tap, f.meter = nil, nil, nil, nil, nil
 	return f
 }
 

@@ -72,7 +72,7 @@ func (w *World) place(from, to id.Node) uint64 {
 
 // Ready tells whether something can happen at limit or before.
 func (w *World) Ready(limit id.Duration) bool {
-	if w.failed {
+	if w.halted {
 		return false
 	}
 	for i := range w.messages {

@@ -20,7 +20,7 @@ const maxResumes = 1000
 const resumesPerPartition = 16
 
 // Next lets the next thing happen, in calm order: earliest, then oldest. It answers false when nothing is left to happen
-// or an assertion has ended the run.
+// or the world has halted.
 func (w *World) Next() bool { return w.next(math.MaxInt64) }
 
 // NextUntil is Next for what happens at t or before. When that is nothing, the clock moves to t and the answer is false:
@@ -29,7 +29,7 @@ func (w *World) NextUntil(t id.Duration) bool {
 	if w.next(t) {
 		return true
 	}
-	if !w.failed {
+	if !w.halted {
 		w.before(t)
 		w.now = max(w.now, t)
 	}
@@ -46,7 +46,7 @@ func (w *World) next(limit id.Duration) bool {
 
 // pop lets the first thing of the queue happen that is due at limit or before.
 func (w *World) pop(limit id.Duration) bool {
-	for q := first(&w.near, &w.queue); !w.failed && len(*q) > 0 && (*q)[0].at <= limit; q = first(&w.near, &w.queue) {
+	for q := first(&w.near, &w.queue); !w.halted && len(*q) > 0 && (*q)[0].at <= limit; q = first(&w.near, &w.queue) {
 		w.before((*q)[0].at)
 		e := q.pop()
 		if e.kind == Deliver && w.takeMessage(e) || e.kind == Fire && w.takeTimer(e) || e.kind == wake && w.takeHeld(e) {
@@ -66,6 +66,7 @@ func (w *World) happen(at id.Duration, n id.Node, in node.Input) {
 func (w *World) input(n id.Node, in node.Input) {
 	was := w.busy // a restart at a point boots inside another node's step
 	w.busy = true
+	first := in
 	for i := 0; w.feed(n, in); i++ {
 		if limit := maxResumes + resumesPerPartition*len(w.nodes[n].disk.Partitions); i >= limit {
 			w.fail(n, "an input is resumed at most "+strconv.Itoa(limit)+" times")
@@ -74,6 +75,9 @@ func (w *World) input(n id.Node, in node.Input) {
 		in = node.Input{Resume: true, From: id.None}
 	}
 	w.busy = was
+	if w.meter != nil && !w.halted && !w.meter.Charge(n, first) {
+		w.halted = true
+	}
 }
 
 // feed is one step of n. It tells whether n is to be resumed.
@@ -139,13 +143,13 @@ func (w *World) EndWith(n id.Node, b assert.Breach) {
 		w.fail(n, b.Text)
 		return
 	}
-	w.failed, w.failure = true, b.Text
+	w.halted, w.failed, w.failure = true, true, b.Text
 	w.MonitorToChange().(BreachMonitor).Breached(n, b)
 }
 
 // fail ends the run. What the step did before its assertion fired is not part of the history.
 func (w *World) fail(n id.Node, text string) {
-	w.failed, w.failure = true, text
+	w.halted, w.failed, w.failure = true, true, text
 	w.report(n, typed.Asserted{}.Pack())
 }
 

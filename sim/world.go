@@ -87,11 +87,13 @@ type World struct {
 	reached       uint32 // how often a point was
 	deliver       func(at id.Duration, from, to id.Node, b wire.Body)
 	tap           Tap
+	meter         Meter
 	intercept     func(to id.Node, b wire.Body) bool
 
 	space      *Workspace // nil: none yet
 	busy       bool       // between the begin of a step and the end of its last resume
-	failed     bool
+	halted     bool       // nothing more happens
+	failed     bool       // by an assertion or a breach
 	failure    string
 	hash       uint64
 	deliveries uint64

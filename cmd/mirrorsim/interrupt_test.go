@@ -80,6 +80,13 @@ func TestInterrupted(t *testing.T) {
 	}
 }
 
+func TestInterruptedPrintHasNoScenario(t *testing.T) {
+	code, out, diag := underway(0, "run", "--seed", "7", "--faults", "light", "--protocol", "first", "--print")
+	if code != exitUnknown || out != "" || !strings.Contains(diag, "interrupted") {
+		t.Errorf("exit status %d: %s%s", code, out, diag)
+	}
+}
+
 // What was done by then is printed: of scenarios those before, of a run that leaves files none.
 func TestInterruptedUnderway(t *testing.T) {
 	const first, second = "F1                 1 run, 0 failed\n", "F2 "

@@ -139,6 +139,7 @@ func (f *runFlags) run(ctx context.Context, out, diag io.Writer) error {
 	if err != nil {
 		return err
 	}
+	x.options.Stop = func() bool { return ctx.Err() != nil }
 	if f.print {
 		return f.printScenario(out, diag, x)
 	}
@@ -231,6 +232,10 @@ func (f *runFlags) printScenario(out, diag io.Writer, x *source) error {
 		r, err := runner.Run(s, x.options)
 		if err != nil {
 			return err
+		}
+		if r.Stopped {
+			fmt.Fprintln(diag, "mirrorsim: interrupted before the schedule was known; nothing is printed")
+			return status(exitUnknown)
 		}
 		s = runner.Baked(s, x.design, r)
 	} else if x.seed != nil && !*f.json {

@@ -450,7 +450,7 @@ func (c *verifyCaveats) print(out io.Writer, runs int, failures []verifyFailed, 
 	if leaders.Runs > 0 {
 		fmt.Fprintln(out, "  Not counted against the leader:", strings.Join(slices.Sorted(maps.Keys(leaders.Properties)), ", "))
 	}
-	for _, line := range (&runner.Caveats{Excused: c.Excused, OutOfScope: c.OutOfScope}).PropertyLines() {
+	for _, line := range (&runner.Caveats{Excused: c.Excused, OutOfScope: c.OutOfScope, ReachedBound: c.ReachedBound}).PropertyLines() {
 		fmt.Fprintln(out, " ", line)
 	}
 }

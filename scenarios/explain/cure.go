@@ -45,8 +45,8 @@ func (t *trial) run(ctx context.Context, c protocol.Config) *runner.Result {
 	if t.results[c] == nil && t.err == nil {
 		t.results[c], t.err = runner.Run(t.scenario, t.optionsFor(ctx, c))
 		t.err = cmp.Or(t.err, ctx.Err())
-		if t.err == nil && t.results[c].Hung() {
-			t.hung = t.results[c]
+		if r := t.results[c]; t.err == nil && (r.Hung() || r.ReachedBound && !r.Violated()) {
+			t.hung = r
 		}
 	}
 	if t.err != nil {

@@ -42,7 +42,7 @@ func (e *expander) runAhead(y *successor) {
 		t := passed{id: s.key(), moves: y.ran, over: s.over}
 		known = e.visited.has(t.id, s.departures) && !e.options.Apart
 		if s.over && !known {
-			s.Finish()
+			e.finish(s)
 		}
 		if breaks || s.over && !known {
 			t.broken = s.violates()

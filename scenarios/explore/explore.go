@@ -324,6 +324,8 @@ type expander struct {
 	enabled []sim.Action
 	list    []successor
 	held    func(*state) // a move that is still to be made
+
+	reachedBound bool // some run has reached the bound on its work
 }
 
 // successor is what a move led to. Of a state that is known it has only that there was a move.

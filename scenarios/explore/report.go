@@ -31,7 +31,7 @@ type ExploreReport struct {
 	Complete bool `json:"complete"`
 	// TimerLead is the world's setting: how much earlier than the next event a timer may fire. Without one there is no limit.
 	TimerLead string `json:"timer_lead,omitempty"`
-	// Cut is what else limited the search: max-states or stopped.
+	// Cut is what else limited the search: max-states, stopped, or work-bound if a run reached the bound on its work.
 	Cut string `json:"cut,omitempty"`
 	// Stopped means that the search was interrupted.
 	Stopped bool `json:"stopped_early"`
@@ -77,6 +77,7 @@ type ExploreViolation struct {
 const (
 	cutByStates = "max-states"
 	cutByStop   = "stopped"
+	cutByWork   = "work-bound"
 )
 
 // cut notes that not everything was followed to its end.
@@ -93,6 +94,9 @@ func (x *exploration) finish(took time.Duration) error {
 		r.Violations = append(r.Violations, *v)
 	}
 	r.NeverFinished = x.neverFinished()
+	if r.Complete && slices.ContainsFunc(x.cores, func(e *expander) bool { return e.reachedBound }) {
+		r.cut(cutByWork)
+	}
 	switch {
 	case len(r.Violations) > 0:
 		r.Verdict = checkers.Violated.String()

@@ -74,13 +74,19 @@ func (e *expander) arrived(s *state) {
 		return
 	}
 	if s.over {
-		s.Finish()
+		e.finish(s)
 	}
 	y := successor{state: s, broken: s.violates(), failed: len(s.Result.Failures) > 0, stall: s.stalled()}
 	if len(y.broken) > 0 {
 		y.schedule = s.World.Choices().Deviations()
 	}
 	e.list = append(e.list, y)
+}
+
+// finish judges a run that is over.
+func (e *expander) finish(s *state) {
+	s.Finish()
+	e.reachedBound = e.reachedBound || s.Result.ReachedBound
 }
 
 // violates are the properties that a run violates so far and, if it is over, whether an expectation was not met. A wait that did

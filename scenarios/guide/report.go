@@ -30,6 +30,8 @@ type GuideReport struct {
 	Failures     []*GuideFailure       `json:"failures"`      // by group
 	StoppedEarly bool                  `json:"stopped_early"` // it was interrupted
 	Verdict      string                `json:"verdict"`       // violated, holds, not-promised or unknown
+
+	reachedBound bool // some run has reached the bound on its work
 }
 
 // GuideFailure is a group of failures; all but Runs is of the first of its runs.
@@ -50,6 +52,7 @@ type GuideFailure struct {
 // add takes in a run.
 func (r *GuideReport) add(g *guide, x *GuidedRun) {
 	r.Runs, r.Deliveries = x.Number, x.Total
+	r.reachedBound = r.reachedBound || x.result.ReachedBound
 	if n := len(x.Branches); n == 0 {
 		r.Seeds++
 	} else {
@@ -85,7 +88,7 @@ func (r *GuideReport) finish(g *guide) {
 	switch {
 	case r.Violated > 0:
 		r.Verdict = narrate.Status(checkers.Violated)
-	case r.StoppedEarly:
+	case r.StoppedEarly || r.reachedBound:
 		r.Verdict = narrate.Status(checkers.Unknown)
 	case !g.options.Level.Promised():
 		r.Verdict = narrate.Status(checkers.NotPromised)

@@ -108,6 +108,9 @@ func (c *config) judge(t TB, x *trial, result *runner.Result) (found bool) {
 	if c.want == "" && len(problems) > 0 {
 		c.fail(t, x, failed, problems)
 	}
+	if result.ReachedBound && result.Unknown() {
+		t.Fatalf("inconclusive: in %s, %s", x.where(), result.CutShort)
+	}
 	for _, v := range result.Verdicts {
 		if v.Status == checkers.Unknown {
 			t.Logf("%s could not be decided", v.Property)

@@ -48,6 +48,9 @@ func (o *observer) finish(r *runner.Result) *outcome {
 	o.ledger = r.Ledger
 	x := &o.outcome
 	x.work = r.Deliveries
+	if r.ReachedBound && len(o.Steps) > 0 {
+		x.problems = append(x.problems, stepProblem{step: min(max(0, len(x.trace)-1), len(o.Steps)-1), why: r.CutShort})
+	}
 	for len(x.trace) < len(o.Steps)+2 { // more than once if a step did not complete
 		o.endStep()
 	}

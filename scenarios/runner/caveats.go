@@ -17,6 +17,9 @@ type Caveats struct {
 	NotExercised []string       `json:"not_exercised"`          // the properties that no run exercised
 	OutOfScope   []int          `json:"out_of_scope,omitempty"` // the lines of the checks that do not apply to the protocol
 
+	// ReachedBound describes the first run that reached the bound on its work.
+	ReachedBound string `json:"reached_bound,omitempty"`
+
 	hang   string // the first run that a leader under test left undecided
 	seeded bool   // a run with a seed was added
 }
@@ -47,6 +50,11 @@ func (c *Caveats) Add(r *Result, seed *uint64) {
 		}
 	}
 	c.seeded = c.seeded || seed != nil
+	if r.ReachedBound && c.ReachedBound == "" {
+		if c.ReachedBound = r.CutShort; seed != nil {
+			c.ReachedBound = fmt.Sprintf("under seed %d %s", *seed, r.CutShort)
+		}
+	}
 	for _, v := range r.Verdicts {
 		if v.Property == LeaderContract && v.Status == checkers.Unknown && c.hang == "" {
 			c.hang = v.Why
@@ -61,10 +69,13 @@ func (c *Caveats) Add(r *Result, seed *uint64) {
 }
 
 // PropertyLines returns a line for each reason to excuse properties, then one each for the checks that were out of scope and the
-// properties that were not exercised. If a leader under test has hung, it describes that instead.
+// properties that were not exercised. If a leader under test has hung, or a run has reached the bound, it describes that instead.
 func (c *Caveats) PropertyLines() (lines []string) {
 	if c.hang != "" {
 		return strings.Split("Inconclusive: "+strings.ReplaceAll(c.hang, "\n", "\n    "), "\n")
+	}
+	if c.ReachedBound != "" {
+		return []string{"Not checked to the end: " + c.ReachedBound}
 	}
 	excused := map[string][]string{}
 	for _, x := range c.Excused {

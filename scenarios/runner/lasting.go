@@ -15,7 +15,8 @@ import (
 
 // Most faults heal, so a wait that nothing else can end goes unnoticed. When a partition enters a waiting state, the run may therefore
 // try a lasting outage in a fork: it takes down what the partition could be waiting for, asks for a failover and runs the liveness
-// phase. If the fork violates a property, the run itself takes that course, so its history and recording show the failure.
+// phase. If the fork violates a property or reaches the bound on work, the run itself takes that course, so its history and recording
+// show the failure.
 
 // waitWeights lists the waiting states. A run seldom enters some of them, so they get more of the forks.
 var waitWeights = [record.States]uint16{record.Preparing: 2, record.EpochFencing: 2, record.UleRecovery: 16, record.Pausing: 8,
@@ -65,9 +66,12 @@ func (r *Execution) tryOutage() {
 	}
 	f := r.Fork(nil)
 	f.failOverWithout(down, x)
+	r.Result.Stopped = f.Result.Stopped
 	own.holders.Store(0) // the fork has its own copy by now, and this run keeps its listeners
-	if len(f.ViolatedProperties()) > 0 {
+	if len(f.ViolatedProperties()) > 0 || f.Result.ReachedBound {
 		r.failOverWithout(down, x)
+	} else {
+		r.meter.ChargeFork(f.inputs - r.inputs)
 	}
 	if b := f.watch().breach; b != nil && !r.failed() { // a hang is not tried again, and a crash need not recur
 		r.World.EndWith(b.node, b.Breach)
@@ -102,6 +106,7 @@ func (r *Execution) failOverWithout(down id.Set, x waitingPartition) {
 	if r.Options.Story != nil {
 		r.Options.Story.step(r, r.At.Steps[r.At.Next].Number, "instead of the remaining steps: "+failover)
 	}
+	r.beforeChange()
 	admin := r.admin[x.cluster]
 	handle{r}.SendUnasked(x.cluster, &wire.MirrorTopicsRequest{Action: wire.StopMirrorTopics, Mirror: x.mirror,
 		Topics: []id.Topic{x.partition.Topic}, Client: id.None}, 1)

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/client"
 	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
@@ -42,6 +43,15 @@ func (r *Execution) process(step int, a *format.Process) done {
 	}
 	r.review.Assigned(a.Client, inputs...)
 	return atOnce
+}
+
+// wakeProcessors has each stalled processor try again.
+func (r *Execution) wakeProcessors() {
+	for n := id.Node(r.Brokers); int(n) < len(r.boots); n++ {
+		if client.Stalled(r.World.Node(n)) {
+			r.World.Inject(n, &wire.ProcessCommand{Wake: true})
+		}
+	}
 }
 
 // NotExactlyOnce describes what is wrong with a processor's results where production ends, unless e allows all of it.

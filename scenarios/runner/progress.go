@@ -5,11 +5,13 @@ import (
 	"slices"
 	"sort"
 
+	"mirrorsim/checkers"
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner/internal/review"
+	"mirrorsim/scenarios/runner/internal/work"
 	"mirrorsim/sim"
 	"mirrorsim/sim/choice"
 )
@@ -36,6 +38,11 @@ type Execution struct {
 
 	skipsPolls bool // rounds of idle fetches are skipped
 	quietHint  uint // where isQuiet resumes its search; no result depends on it
+
+	meter           work.Meter
+	inputs          int64              // that the meter was charged for
+	records         int64              // that the steps have produced so far, and the batches of the initial logs
+	verdictsAtBound []checkers.Verdict // nil unless the run has reached the bound; never changed
 
 	FaultsEnd bool // faults that have not fallen yet never do
 }
@@ -91,6 +98,7 @@ func (r *Execution) Fork(c choice.Chooser) *Execution {
 	f.Options.BeforeStep, f.Options.Progress, f.review = nil, nil, nil
 	f.World = r.World.Fork(c)
 	f.World.SetHost(f)
+	f.World.SetMeter(handle{f})
 	f.Due = slices.Clone(r.Due)
 	f.created, f.epochNames = maps.Clone(r.created), maps.Clone(r.epochNames)
 	f.Result = new(Result)
@@ -133,7 +141,7 @@ func (r *Execution) await(n int) {
 	if n == len(r.At.Steps) {
 		r.settleReaders()
 		r.settleProcessors()
-		r.At.Phase, r.At.complete = Finished, true
+		r.At.Phase, r.At.complete = Finished, !r.abandoned()
 		r.judgeLossesAtEnd()
 		return
 	}
@@ -155,13 +163,14 @@ func (r *Execution) dueAt(w format.When) id.Duration {
 // themselves.
 func (r *Execution) Waiting() bool {
 	for r.At.Phase != Finished {
-		if !r.At.wait.over(r) {
-			if r.stopped() {
-				r.At.Phase = Finished
-			}
-			return r.At.Phase != Finished
+		switch {
+		case r.stopped():
+			r.At.Phase = Finished
+		case !r.At.wait.over(r):
+			return true
+		default:
+			r.completed()
 		}
-		r.completed()
 	}
 	return false
 }
@@ -174,13 +183,16 @@ func (r *Execution) Elapse(at id.Duration) bool {
 		limit = r.Due[0].At
 	}
 	if r.watch().clock.Idle(&r.Settings, r.World.Now()) && !r.Options.neverSkip {
-		r.Result.Skipped += r.watchToChange().clock.Skip(handle{r}, min(limit, r.earliestEndOfWait()))
+		if skipped := r.watchToChange().clock.Skip(handle{r}, min(limit, r.earliestEndOfWait())); skipped > 0 {
+			r.Result.Skipped += skipped
+			r.meter.Renew()
+		}
 	}
 	check := r.nextCheck()
 	switch {
 	case r.World.NextUntil(min(limit, check)):
 		return true
-	case r.failed():
+	case r.World.Halted():
 		return false
 	case check < limit:
 		r.watchToChange().clock.Check(handle{r})
@@ -190,6 +202,7 @@ func (r *Execution) Elapse(at id.Duration) bool {
 	}
 	d := r.Due[0]
 	r.Due = r.Due[1:]
+	r.beforeChange()
 	d.do(r)
 	return true
 }
@@ -200,6 +213,8 @@ func (r *Execution) nextCheck() id.Duration { return r.watch().clock.NextCheck()
 func (r *Execution) GiveUp() {
 	step := &r.At.Steps[r.At.Next]
 	switch {
+	case r.abandoned():
+		r.At.Phase = Finished
 	case r.At.Phase == awaited:
 		r.start(step)
 	case r.At.Phase == UnderWay && (!r.At.wait.orGoOn || r.failed()):
@@ -231,6 +246,7 @@ func (r *Execution) start(step *format.Due) {
 		r.Options.BeforeStep(r.Ledger(), step.Step)
 	}
 	r.doing = step.Step
+	r.beforeChange()
 	r.Result.journal.Begin(step.Step, r.World.Now())
 	if _, fault := step.Step.Do.(*format.Fault); fault && r.FaultsEnd {
 		r.At.wait = atOnce
@@ -268,18 +284,25 @@ func (r *Execution) until(met condition, at id.Duration) (waits string, ok bool)
 	}
 }
 
-// stopEvery is how many waits lie between two questions whether to stop: far less than a second's work.
+// stopEvery is how many waits, or inputs, lie between two questions whether to stop: far less than a second's work.
 const stopEvery = 512
 
 // stopped tells whether the run is to end at once.
 func (r *Execution) stopped() bool {
 	slow := len(r.Options.Invariants) > 0 || r.config.Leader != nil // the caller's code may take any time in each turn
 	if r.turns++; slow || r.turns%stopEvery == 0 {
-		r.reportProgress()
-		r.Result.Stopped = r.Options.Stop != nil && r.Options.Stop() || r.Result.Stopped
+		r.pollStop()
 	}
-	return r.Result.Stopped
+	return r.abandoned()
 }
+
+func (r *Execution) pollStop() {
+	r.reportProgress()
+	r.Result.Stopped = r.Options.Stop != nil && r.Options.Stop() || r.Result.Stopped
+}
+
+// abandoned reports whether the caller or the bound on work has ended the run.
+func (r *Execution) abandoned() bool { return r.Result.Stopped || r.Result.ReachedBound }
 
 func (r *Execution) failed() bool {
 	_, failed := r.World.Failure()
@@ -306,4 +329,4 @@ func (r *Execution) finishFaults() {
 }
 
 // ended tells whether nothing happens any more.
-func (r *Execution) ended() bool { return r.failed() || r.Result.Stopped }
+func (r *Execution) ended() bool { return r.failed() || r.abandoned() }

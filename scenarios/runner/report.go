@@ -52,6 +52,8 @@ type Report struct {
 	CutShort   string `json:"cut_short,omitempty"`  // why the run ended before its scenario did
 	Unanswered []int  `json:"unanswered,omitempty"` // the steps that had no response yet when the run ended
 
+	ReachedBound bool `json:"reached_bound,omitempty"` // the run was cut short because it had done too much work
+
 	Nonconformance string `json:"nonconformance,omitempty"` // where a leader under test first broke one of its rules
 
 	LossReport []ReportRecord `json:"loss_report,omitempty"` // its records, without transactions and duplicates
@@ -184,7 +186,7 @@ func (r *Result) Report(name string, d *Design, seed *uint64) *Report {
 	for _, x := range r.Refused {
 		rep.Refused = append(rep.Refused, ReportRefusal{x.Step, x.Line, x.Text, x.Code.String()})
 	}
-	rep.CutShort, rep.Nonconformance = r.CutShort, r.Nonconformance
+	rep.CutShort, rep.ReachedBound, rep.Nonconformance = r.CutShort, r.ReachedBound, r.Nonconformance
 	for _, x := range r.Unanswered {
 		rep.Unanswered = append(rep.Unanswered, x.Step)
 	}

@@ -76,6 +76,10 @@ type Result struct {
 	Strict     bool      // Options.Strict
 	Warnings   []Warning // ordered by line; set by [Run] only
 
+	// ReachedBound says that the run ended because it had done too much work. It has a violation or is inconclusive, and CutShort says
+	// which nodes kept sending what.
+	ReachedBound bool
+
 	// Nonconformance says where a leader under test first broke a rule of the KIP's text, of our reading of it, or of an option that it
 	// has declared. It is "" if the leader never did, and under any revision but add-remove and start-stop. By itself it is no violation.
 	Nonconformance string
@@ -198,6 +202,9 @@ func (r *Execution) Boot() error {
 	if r.Options.CrossCheck {
 		w.cross = checkers.NewCrossCheck(r.topology())
 	}
+	for i := range r.Scenario.Initial.Logs {
+		r.records += int64(len(r.Scenario.Initial.Logs[i].Batches))
+	}
 	disks, past := r.initialDisks()
 	r.World = sim.New(sim.Spec{Boot: r.boots, Cluster: r.Cluster, Choices: choice.NewSource(chooser), Net: r.Options.Net,
 		Deliver: r.Options.Deliver, Tap: r.Options.Tap, Monitor: w, Disks: disks, Past: past,
@@ -205,6 +212,8 @@ func (r *Execution) Boot() error {
 		Quantum: r.Settings.TimerQuantum, Lead: r.Settings.TimerLead})
 	w.calls = calls.New(len(r.boots)) // requests in the past belong to no step
 	r.World.SetHost(r)
+	r.World.SetMeter(handle{r})
+	r.meter.Resize(r.size())
 	r.skipsPolls = r.maySkipPolls()
 	r.shiftTimers()
 	if disks == nil && !r.Lean {
@@ -251,7 +260,7 @@ func (r *Execution) Finish() {
 		res.Assertion, _ = r.World.Failure()
 	}
 	NameAssertion(res.Verdicts, res.Assertion)
-	if r.Options.History != nil && !res.Stopped && !r.breached() { // a history without an end cannot pass
+	if r.Options.History != nil && !r.abandoned() && !r.breached() { // a history without an end cannot pass
 		r.Options.History.End(r.World.Now(), res.Assertion)
 	}
 	res.Refused, res.Unanswered = publicRefusals(refused), publicRefusals(r.unanswered(refused))
@@ -267,6 +276,7 @@ func (r *Execution) Finish() {
 	}
 	r.judgeLossesAtEnd() // some checkers report only now
 	r.judgeContract(res)
+	r.judgeBound(res)
 }
 
 // judge judges expectations at the present moment.
@@ -285,7 +295,7 @@ func (r *Execution) judge(list []*format.Expect) {
 }
 
 func (r *Execution) fail(line int, text, got string) {
-	if r.breached() { // the run was cut short, so this says nothing
+	if r.breached() || r.abandoned() { // the run was cut short, so this says nothing
 		return
 	}
 	r.Result.Failures = append(r.Result.Failures, Failure{line, text, got + review.RecoveryHint(handle{r}, text, got) + r.refused()})

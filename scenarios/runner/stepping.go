@@ -49,6 +49,7 @@ func (r *Execution) ResultSoFar() *Result {
 	_, events, _ := r.World.Count()
 	res := &Result{Verdicts: r.Suite().Verdicts(), Events: events, Names: &r.Names, points: r.watch().points, cluster: r.Cluster}
 	r.judgeContract(res)
+	r.judgeBound(res)
 	return res
 }
 

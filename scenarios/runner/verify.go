@@ -88,7 +88,7 @@ func Verify(ctx context.Context, name string, s *format.Scenario, d *Design, see
 	claims := *s // its steps stay scoped, since a wrong line changes the protocol
 	claims.Wrong = own.Wrong
 	for i := range claims.Wrong {
-		c, err := VerifyWrong(name, &claims, d, &claims.Wrong[i])
+		c, err := checkWrong(name, &claims, d, &claims.Wrong[i], options.Stop)
 		if err != nil || ctx.Err() != nil {
 			return list, err
 		}
@@ -99,14 +99,19 @@ func Verify(ctx context.Context, name string, s *format.Scenario, d *Design, see
 
 // VerifyWrong runs s under a wrong line.
 func VerifyWrong(name string, s *format.Scenario, d *Design, w *format.Wrong) (Check, error) {
-	c, err := verifyWrong(name, s, d, w)
+	return checkWrong(name, s, d, w, nil)
+}
+
+// checkWrong is VerifyWrong with an [Options.Stop].
+func checkWrong(name string, s *format.Scenario, d *Design, w *format.Wrong, stop func() bool) (Check, error) {
+	c, err := verifyWrong(name, s, d, w, stop)
 	if err == nil && d.Config.Leader != nil && c.Problem != "" {
 		c = c.withLeader()
 	}
 	return c, err
 }
 
-func verifyWrong(name string, s *format.Scenario, d *Design, w *format.Wrong) (Check, error) {
+func verifyWrong(name string, s *format.Scenario, d *Design, w *format.Wrong, stop func() bool) (Check, error) {
 	if w.Defect != "" {
 		return Check{}, &format.SyntaxError{File: name, Line: w.Line, Word: "defect", Want: []string{"set DECISION=TOKEN"},
 			Message: "verify cannot apply code defects"}
@@ -118,11 +123,11 @@ func verifyWrong(name string, s *format.Scenario, d *Design, w *format.Wrong) (C
 	if err != nil {
 		return Check{}, err
 	}
-	r, err := Run(s, Options{Protocol: broken.Config, CrossCheck: true})
+	r, err := Run(s, Options{Protocol: broken.Config, CrossCheck: true, Stop: stop})
 	if err != nil {
 		return Check{}, err
 	}
-	if r.Hung() {
+	if r.Hung() || r.ReachedBound && !slices.Contains(r.ViolatedProperties(), w.Property) {
 		return undecided(name, broken, r), nil
 	}
 	c := Check{Scenario: name, Wrong: w.String(), Command: Reproduce(name, broken, nil), Result: r}
@@ -135,10 +140,10 @@ func verifyWrong(name string, s *format.Scenario, d *Design, w *format.Wrong) (C
 	if err != nil {
 		return Check{}, err
 	}
-	if c.Mended, err = Run(s, Options{Protocol: mended.Config, CrossCheck: true}); err != nil {
+	if c.Mended, err = Run(s, Options{Protocol: mended.Config, CrossCheck: true, Stop: stop}); err != nil {
 		return Check{}, err
 	}
-	if c.Mended.Hung() {
+	if c.Mended.Hung() || c.Mended.ReachedBound && !c.Mended.Violated() {
 		return undecided(name, mended, c.Mended), nil
 	}
 	if c.Problem = notMended(c.Mended, w.Property, listed); c.Problem != "" {
@@ -147,7 +152,8 @@ func verifyWrong(name string, s *format.Scenario, d *Design, w *format.Wrong) (C
 	return c, nil
 }
 
-// undecided is the check of a wrong line whose run has hung. It neither proves nor refutes the line, so it counts as an ordinary run.
+// undecided is the check of a wrong line whose run has hung or reached the bound. It neither proves nor refutes the line, so it counts
+// as an ordinary run.
 func undecided(name string, d *Design, r *Result) Check {
 	return Check{Scenario: name, Command: Reproduce(name, d, nil), Result: r}
 }

@@ -69,7 +69,7 @@ func (w Warning) conclusive() bool {
 // warnings returns the warnings of the finished run, ordered by line.
 func (r *Execution) warnings(reused []reuse.Range) (list []Warning) {
 	res := r.Result
-	if r.breached() || res.Stopped {
+	if r.breached() || r.abandoned() {
 		return nil
 	}
 	outcome := review.Outcome{Verdicts: res.Verdicts, Deviations: res.Deviations, UnusedChoices: res.Unused,

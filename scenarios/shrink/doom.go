@@ -236,7 +236,8 @@ func (d *dooming) goOn(at, n, m int) (fail, group int, ok bool) {
 		for f.Turn() {
 		}
 		f.Finish()
-		cutShort := f.Result.Hung() || f.Result.Breach != nil && d.problem.Property != runner.LeaderContract
+		cutShort := f.Result.Hung() || f.Result.ReachedBound && !f.Result.Violated() ||
+			f.Result.Breach != nil && d.problem.Property != runner.LeaderContract
 		if f.Result.Stopped || cutShort { // such a continuation must not count as one that passed
 			d.giveUp()
 			return 0, 0, false

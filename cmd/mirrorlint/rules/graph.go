@@ -131,6 +131,7 @@ var graph = map[string][]string{
 	"scenarios/runner/internal/env":    scenario("format"),
 	"scenarios/runner/internal/filter": scenario("format", "runner/internal/env"),
 	"scenarios/runner/internal/calls":  scenario("format", "runner/internal/env"),
+	"scenarios/runner/internal/work":   scenario(),
 	"scenarios/runner/internal/loss":   scenario("format", "runner/internal/env"),
 	"scenarios/runner/internal/strike": scenario("format", "runner/internal/calls", "runner/internal/env", "runner/internal/measure"),
 	"scenarios/runner/internal/review": scenario("format", "runner/internal/..."),

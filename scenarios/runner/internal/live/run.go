@@ -15,14 +15,12 @@ type Run interface {
 	Calls() *calls.Tracker
 	// DeclaredTopic returns the id that the topic statements give to a name on a cluster, or 0.
 	DeclaredTopic(c id.Cluster, name string) id.Topic
-	// Generated reports whether the scenario is that of a seed, or was minimized from one.
-	Generated() bool
 	// Lean reports whether the run leaves out the outside view.
 	Lean() bool
 
 	// RunUntil handles everything that is due by that time, unless the run ends first.
 	RunUntil(at id.Duration)
-	// Ended reports whether an assertion or the caller has ended the run.
+	// Ended reports whether an assertion, the bound on work or the caller has ended the run.
 	Ended() bool
 	// BeginPhase ends the temporary faults that healing a node does not end, and cancels all other scheduled faults.
 	BeginPhase()
@@ -33,8 +31,6 @@ type Run interface {
 
 	// SetPermanentFault tells the coverage whether a node stays down.
 	SetPermanentFault(bool)
-	// CutShort records why the run ends early.
-	CutShort(why string)
 	// StepUnused warns of the current step.
 	StepUnused(problem, remedy string)
 }
@@ -46,10 +42,7 @@ type phase struct{ Run }
 func Step(run Run, a *format.Live) {
 	r := phase{run}
 	core, judged := r.converge(r.core(a), a.Limit(), a.ReadBack, func() bool { return true })
-	switch {
-	case !judged && !r.Ended():
-		r.CutShort("it had already violated " + checkers.NoHotLoop.String() + "; liveness and the read-back were not checked")
-	case judged && a.ReadBack:
+	if judged && a.ReadBack {
 		r.readBack(core)
 	}
 }
