@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"mirrorsim/checkers"
+	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/narrate"
@@ -86,25 +87,64 @@ func (r *SweepReport) refusedAsUnconfirmed() []string {
 	return []string{"--strict accepts no unconfirmed run, and this sweep has " + r.unconfirmedCount()}
 }
 
-// findingsText lists the known findings with their numbers of runs, and then the unconfirmed attributions with a seed.
-func (r *SweepReport) findingsText(verbose bool) string {
-	var known, unconfirmed []string
+// findingsText lists every finding with its number of runs and the command that explains one of them.
+func (r *SweepReport) findingsText() string {
 	var b strings.Builder
 	for _, f := range r.Findings {
-		label, runs := "KNOWN ", checkers.Several(f.Runs, "run", "runs")
+		label := "KNOWN "
 		if f.SameFix {
 			label = "UNCONFIRMED "
-			unconfirmed = append(unconfirmed, fmt.Sprintf("%s in %s%s", f.Label(), runs, r.example(f.Seed)))
-		} else {
-			known = append(known, fmt.Sprintf("%s (%d)", f.Name, f.Runs))
 		}
-		narrate.WriteFolded(&b, label, fmt.Sprintf("in %s: %v", runs, f.Finding))
+		narrate.WriteFolded(&b, label, fmt.Sprintf("in %s: %v", checkers.Several(f.Runs, "run", "runs"), f.Finding))
 		fmt.Fprintf(&b, "  Explain: %s\n", cmp.Or(f.Explain, fmt.Sprint("in Go, with seed ", f.Seed)))
 	}
-	if verbose {
-		return b.String()
+	return b.String()
+}
+
+// shownFindings is the number of findings that findingsSummary names.
+const shownFindings = 3
+
+// findingsSummary says how many seeds met known flaws, names the commonest, and says whether a failure was new.
+// Unconfirmed findings come with a seed, because they may be new flaws.
+func (r *SweepReport) findingsSummary() string {
+	if len(r.Findings) == 0 {
+		return ""
 	}
-	return labelled("Known findings, worst first: ", known) + labelled("Unconfirmed: ", unconfirmed)
+	var commonest, unconfirmed []string
+	byRuns := func(a, b SweepFinding) int { return b.Runs - a.Runs }
+	for _, f := range slices.SortedStableFunc(slices.Values(r.Findings), byRuns) {
+		runs := checkers.Several(f.Runs, "run", "runs")
+		if f.SameFix {
+			unconfirmed = append(unconfirmed, fmt.Sprintf("%s in %s%s", f.Label(), runs, r.example(f.Seed)))
+		} else {
+			commonest = append(commonest, fmt.Sprintf("%s (%s)", f.Name, runs))
+		}
+	}
+	text := fmt.Sprintf("%d of %s met only known flaws of %s, which FINDINGS.md describes.\n",
+		r.Known, checkers.Several(r.Runs, "seed", "seeds"), r.flawedDesign())
+	text += labelled("Commonest: ", firstOf(commonest, shownFindings+1)) + labelled("Unconfirmed: ", firstOf(unconfirmed, shownFindings))
+	switch {
+	case r.Violated > 0:
+		return text + checkers.Several(r.Violated, "seed has", "seeds have") + " a new failure, which is shown above.\n"
+	case r.hasUnconfirmed():
+		text += "No failure was shown to be new"
+	default:
+		text += "No failure was new"
+	}
+	if r.ExitStatus() == 0 {
+		text += ", so the sweep passes"
+	}
+	return text + ". --verbose lists every flaw with a seed.\n"
+}
+
+// flawedDesign names what the findings are flaws of.
+func (r *SweepReport) flawedDesign() string {
+	for _, p := range r.Protocols {
+		if !protocol.KIPLeader().Implements(p.Revision) {
+			return "the protocol"
+		}
+	}
+	return "the KIP's text"
 }
 
 // indexedSeeds bounds the seeds that a report without findings classifies for its index page.

@@ -58,9 +58,14 @@ func (r *SweepReport) body(verbose bool) string {
 		reasons = r.Short
 		r.writeTables(&b)
 	}
-	b.WriteString(r.harms() + r.violatedProperties(shown))
-	b.WriteString(r.findingsText(verbose) + r.tallyText())
-	b.WriteString(r.otherProperties(verbose))
+	switch {
+	case verbose:
+		b.WriteString(r.harms() + r.violatedProperties(shown) + r.findingsText() + r.tallyText() + r.otherProperties(true))
+	case r.Known > 0 && len(r.Failures) == 0 && !r.hasLeader():
+		b.WriteString(r.findingsSummary() + labelled("Inconclusive: ", r.undecidedProperties()))
+	default:
+		b.WriteString(r.harms() + r.violatedProperties(shown) + r.findingsSummary() + r.tallyText() + r.otherProperties(false))
+	}
 	if c := r.Canary; c != nil && c.Seed != nil {
 		b.WriteString(c.caught(verbose))
 	}
@@ -342,14 +347,14 @@ func (r *SweepReport) otherProperties(verbose bool) string {
 	}
 	inRuns := func(id string, n int) string { return id + " (" + checkers.Several(n, "run", "runs") + ")" }
 	var held, violated int
-	var excused, rarest, unexercised, undecided []string
+	var excused, rarest, unexercised []string
+	undecided := r.undecidedProperties()
 	for _, p := range slices.SortedStableFunc(slices.Values(r.Properties), func(a, b SweepProperty) int { return a.Exercised - b.Exercised }) {
 		switch p.status() {
 		case checkers.Violated:
 			violated++
 			continue
-		case checkers.Unknown:
-			undecided = append(undecided, p.ID)
+		case checkers.Unknown: // in undecided
 		case checkers.NotExercised:
 			unexercised = append(unexercised, p.ID)
 		default:
@@ -372,6 +377,16 @@ func (r *SweepReport) otherProperties(verbose bool) string {
 	}
 	return text + labelled("Excused (outside the fault model): ", excused) + labelled("Not exercised: ", unexercised) +
 		labelled("Least exercised: ", rarest) + labelled("Inconclusive: ", undecided) + r.blindChecks()
+}
+
+func (r *SweepReport) undecidedProperties() []string {
+	var ids []string
+	for _, p := range r.Properties {
+		if p.status() == checkers.Unknown {
+			ids = append(ids, p.ID)
+		}
+	}
+	return ids
 }
 
 // blindShare is the short form of blindChecks. It is empty if the share rounds to zero or was not recorded.
