@@ -52,9 +52,9 @@ func TestVerifyUnderARevision(t *testing.T) {
 	sweeps(t)
 	wantOutput(t, "scenarios verify F1 K3 --protocol hardened --strict", 0)
 	wantOutput(t, "scenarios verify F1 K3 --protocol aligned", 1,
-		"finding: cut-into-a-gap: Failback of a compacted topic loses keys", "FAILED: 1 of 3 runs; 1 of them show a known flaw")
+		"finding: cut-into-a-gap: Failback of a compacted topic loses keys", "violated: 1 of 3 runs failed; 1 of them show a known flaw")
 	wantOutput(t, "scenarios verify K3 --protocol aligned --json", 1, `"findings":[{"name":"cut-into-a-gap"`)
-	wantOutput(t, "scenarios verify T4 --set producer-ids=keep", 1, "FAILED: ")
+	wantOutput(t, "scenarios verify T4 --set producer-ids=keep", 1, "violated: ")
 }
 
 func TestUnknownRevisionInAScope(t *testing.T) {

@@ -19,6 +19,7 @@ type runFlags struct {
 	quiet      bool
 	verbose    bool
 	strict     bool
+	allowKnown bool
 	print      bool
 	recordTo   string
 	replayFrom string
@@ -45,6 +46,8 @@ network partitions and other faults to a SCENARIO.
 To see inside a run, --trace lists its messages and events, and --at shows every replica, mirror, fault and message in
 flight at one moment. Together they show the trace up to that moment. Neither changes the run.
 PREPARING and LOG_ALIGNMENT are one state: aligned prints the second name, and a scenario may use either.
+
+With --allow-known, the run is judged as by "scenarios verify": it passes if published findings cause all its violations.
 
 --leader runs another partition leader in place of the built-in one. --set then declares an option that this leader follows.
 A file that was stored from such a run needs the same --leader again; a file never starts a program.
@@ -79,6 +82,7 @@ A file that was stored from such a run needs the same --leader again; a file nev
 	f.what.add(c, faultsGenerated)
 	f.what.design.addLeader(c)
 	addStrict(c, &f.strict)
+	addAllowKnown(c, &f.allowKnown)
 	c.Flags().BoolVar(&f.quiet, "quiet", false, "print only failures, losses and the verdict")
 	c.Flags().BoolVarP(&f.verbose, "verbose", "v", false,
 		"print every event and lost record, and name every property, exercised or not (with --quiet, no events);\n"+
@@ -102,6 +106,12 @@ A file that was stored from such a run needs the same --leader again; a file nev
 
 func addStrict(c *cobra.Command, strict *bool) {
 	c.Flags().BoolVar(strict, "strict", false, "exit 4 on a warning, such as a fault that never fired or a refused request")
+}
+
+// addAllowKnown adds --allow-known to a command that has --strict.
+func addAllowKnown(c *cobra.Command, allow *bool) {
+	c.Flags().BoolVar(allow, "allow-known", false, allowKnownUsage)
+	c.Flags().Lookup("strict").Usage += ";\nwith --allow-known, also if a run is unconfirmed: it needs a finding's fix without showing its mechanism"
 }
 
 // fit refuses what does nothing in a run that is only printed, or in one that repeats a recording.
@@ -146,7 +156,7 @@ func (f *runFlags) run(ctx context.Context, out, diag io.Writer) error {
 	if err := creatable("record", f.recordTo); err != nil {
 		return err
 	}
-	x.options.Strict = f.strict
+	x.options.Strict = f.strict && !f.allowKnown // judgeKnown applies --strict as verify does
 	r, err := f.execute(ctx, x, out, diag, func() (*runner.Replay, error) {
 		r, err := f.make(x)
 		return &runner.Replay{Result: r}, err
@@ -156,8 +166,13 @@ func (f *runFlags) run(ctx context.Context, out, diag io.Writer) error {
 	}
 	x.warnUnusedChoices(diag, r.Result)
 	x.hintPhase(ctx, diag, r.Result)
-	x.hintFix(ctx, diag, r.Result)
-	if code := r.Result.ExitStatus(); code != 0 {
+	code := r.Result.ExitStatus()
+	if x.known != nil {
+		code = x.known.code
+	} else {
+		x.hintFix(ctx, diag, r.Result)
+	}
+	if code != 0 {
 		return status(code)
 	}
 	if f.what.foreign() {
@@ -213,6 +228,9 @@ func (f *runFlags) execute(
 	}
 	if err == nil {
 		err = f.writeReport(ctx, x, played.Result, diag)
+	}
+	if err == nil && f.allowKnown {
+		x.known, err = f.judgeKnown(ctx, x, played.Result)
 	}
 	if err == nil {
 		err = f.printRun(out, x, played, inspection)

@@ -89,11 +89,15 @@ func (f *runFlags) printRun(out io.Writer, x *source, played *runner.Replay, ins
 			rep.Replay.Differs = played.Differs.String()
 		}
 	}
+	if x.known != nil {
+		rep.Verdict = x.known.verdict
+	}
 	if *f.json {
 		printJSON(out, struct {
 			*runner.Report
+			*knownRun
 			Inspection *report.Inspection `json:"inspection,omitempty"`
-		}{rep, inspection})
+		}{rep, x.known, inspection})
 		return nil
 	}
 	if inspection != nil {
@@ -129,7 +133,11 @@ func (f *runFlags) printResult(out io.Writer, x *source, r *runner.Result, prefa
 	}
 	x.summary.Pictures = pictures
 	x.summary.MaxLines -= strings.Count(preface+next, "\n")
-	fmt.Fprint(out, preface, x.summary.Text(r), next)
+	if x.known == nil {
+		fmt.Fprint(out, preface, x.summary.Text(r), next)
+		return
+	}
+	fmt.Fprint(out, preface, x.summary.Text(r), next, "\nWith --allow-known:\n", x.known.text)
 }
 
 // statedFlaw returns a wrong line that names a revision, or nil. It prefers the last unmodified revision.

@@ -146,7 +146,6 @@ func runManyCommand(asJSON *bool) *cobra.Command {
 	}
 	f.what.add(c, faultsNamed)
 	addStrict(c, &f.strict)
-	c.Flags().Lookup("strict").Usage += ";\nwith --allow-known, also if a run is unconfirmed: it needs a finding's fix without showing its mechanism"
 	c.Flags().BoolVarP(&f.verbose, "verbose", "v", false, "print every violation, property and lost record")
 	return c
 }
@@ -223,6 +222,7 @@ type verifyFailed struct {
 
 	Result *runner.ResultTable `json:"result,omitempty"` // of the run; absent under a wrong line
 
+	violates     bool   // the problem is a violated property, and not only an unmet line
 	remedy       string // the next step, in words; empty if no fix was looked for
 	unclassified bool   // the run violated a property under a seed, which only --allow-known traces to a finding
 }
@@ -283,8 +283,8 @@ func verifyCommand(asJSON *bool) *cobra.Command {
 	f.design.add(c, ofScenario)
 	f.design.addLeader(c)
 	addStrict(c, &f.strict)
+	addAllowKnown(c, &f.allowKnown)
 	addInject(c, &f.inject, "--seeds")
-	c.Flags().BoolVar(&f.allowKnown, "allow-known", false, allowKnownUsage)
 	c.Flags().IntVar(&f.seeds, "seeds", 0, "number of random schedules to run besides the default one")
 	c.Flags().BoolVarP(&f.verbose, "verbose", "v", false, "list every scenario, and name the properties that none exercised")
 	return c
@@ -339,29 +339,11 @@ func (rep *verified) conclude(out io.Writer, total int, verbose, asJSON bool) er
 	if !asJSON && rep.LeaderTally != nil {
 		fmt.Fprint(out, rep.LeaderTally.Text())
 	}
-	nonconforming := rep.LeaderTally != nil && rep.LeaderTally.Nonconforming > 0
-	code := 0
-	switch {
-	case len(rep.Problems) > 0:
-		rep.Verdict, code = "violated", 1
-	case rep.StoppedEarly || rep.allSkipped() || rep.Undecided > 0 || nonconforming || rep.Strict && warnings+rep.Unconfirmed > 0:
-		rep.Verdict, code = "unknown", exitUnknown
-	}
-	switch {
-	case asJSON:
+	code := rep.decide(warnings)
+	if asJSON {
 		printJSON(out, rep)
-	case rep.StoppedEarly:
-		fmt.Fprintf(out, "UNKNOWN: stopped early, when %d of %s were verified\n", rep.Scenarios, checkers.Several(total, "scenario", "scenarios"))
-	case rep.allSkipped():
-		fmt.Fprintln(out, "UNKNOWN: every scenario was skipped")
-	case code == 1:
-		fmt.Fprintln(out, rep.failedLine())
-	case code == 0:
-		fmt.Fprintln(out, rep.passedLine(warnings))
-	case nonconforming:
-		fmt.Fprintln(out, "UNKNOWN: the leader breaks a rule; no harm was traced to that, but the text's flaws can hide it")
-	case code == exitUnknown:
-		fmt.Fprintln(out, rep.unknownLine(warnings))
+	} else {
+		fmt.Fprintln(out, rep.lastLine(total, warnings))
 	}
 	return exitWith(code)
 }

@@ -71,6 +71,7 @@ type source struct {
 	command  string // that repeats it
 	chosenAt []int  // the lines of the scenario's file that have its schedule
 	summary  report.Summary
+	known    *knownRun // nil without --allow-known
 }
 
 // load finds the scenario and makes the options of the run.

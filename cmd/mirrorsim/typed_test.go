@@ -87,7 +87,7 @@ wait 5s
 
 func TestAFailbackThatForgetsAChangelog(t *testing.T) {
 	sweeps(t)
-	wantText(t, "scenarios verify --allow-known "+runbookInputs+"forgotten-changelog.scn", 1, "", "FAILED",
+	wantText(t, "scenarios verify --allow-known "+runbookInputs+"forgotten-changelog.scn", 1, "", "1 of 1 run failed",
 		`records of \w+/fraud-store-changelog-0`)
 }
 

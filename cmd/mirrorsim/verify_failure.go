@@ -24,6 +24,7 @@ func (rep *verified) diagnose(ctx context.Context, s *format.Scenario, d *runner
 	}
 	failure = &verifyFailed{Scenario: x.Scenario, Wrong: x.Wrong, Problem: x.Problem, Reproduce: x.Command,
 		Harm: runner.Worst(cmp.Or(x.Mended, x.Result).Verdicts...).Harm}
+	failure.violates = x.Wrong == "" && runner.AnyIs(x.Result.Verdicts, checkers.Violated)
 	failure.unclassified = x.Seed != nil && runner.AnyIs(x.Result.Verdicts, checkers.Violated)
 	if x.Wrong != "" {
 		return failure, nil, nil
@@ -48,7 +49,7 @@ func (rep *verified) diagnose(ctx context.Context, s *format.Scenario, d *runner
 			failure.PassesWith, failure.remedy = known.PassesWith, known.Advice
 		}
 		if runner.AnyIs(x.Result.Verdicts, checkers.Violated) { // the violations are known, so they are not the problem
-			failure.Problem = unmetText(failure.Unmet[0])
+			failure.Problem, failure.violates = unmetText(failure.Unmet[0]), false
 		}
 		return failure, known, nil
 	}
@@ -129,66 +130,4 @@ func (x *verifyFailed) print(out io.Writer, runs int) {
 	} else if x.New != "" {
 		fmt.Fprintf(out, "  new: %s\n", x.New)
 	}
-}
-
-// failedLine is the last line of a verification that has problems.
-func (rep *verified) failedLine() string {
-	var unmet, flawed int
-	for _, p := range rep.Problems {
-		unmet += min(len(p.Unmet), 1)
-		if slices.ContainsFunc(p.Findings, func(f explain.Finding) bool { return !f.SameFix }) {
-			flawed++
-		}
-	}
-	line := fmt.Sprintf("FAILED: %d of %s", len(rep.Problems), checkers.Several(rep.Runs, "run", "runs"))
-	if !rep.AllowKnown && rep.Leader == "" {
-		if flawed > 0 {
-			line += fmt.Sprintf("; %d of them show a known flaw of the protocol (FINDINGS.md)", flawed)
-		}
-		if slices.ContainsFunc(rep.Problems, func(p verifyFailed) bool { return p.unclassified }) {
-			line += "; runs with a seed are classified only with --allow-known"
-		}
-	}
-	if unmet > 0 {
-		line += fmt.Sprintf("; %d with a false expectation or an unfinished step", unmet)
-	}
-	if rep.Known > 0 {
-		line += fmt.Sprintf("; %d more with only %s", rep.Known, rep.knownCauses())
-	}
-	return line
-}
-
-// knownCauses names what --allow-known accepts.
-func (rep *verified) knownCauses() string {
-	if rep.LeaderTally != nil {
-		return "flaws of the design"
-	}
-	if rep.Unconfirmed > 0 {
-		return fmt.Sprintf("known findings (%d unconfirmed)", rep.Unconfirmed)
-	}
-	return "known findings"
-}
-
-// unknownLine is the last line of a verification that its warnings, undecided runs or unconfirmed runs keep from passing.
-func (rep *verified) unknownLine(warnings int) string {
-	line := "UNKNOWN: " + checkers.Several(warnings, "warning", "warnings")
-	line += ", " + checkers.Several(rep.Undecided, "undecided run", "undecided runs")
-	if rep.Unconfirmed > 0 {
-		line += ", " + checkers.Several(rep.Unconfirmed, "unconfirmed run", "unconfirmed runs")
-	}
-	return line
-}
-
-// passedLine is the last line of a verification that holds.
-func (rep *verified) passedLine(warnings int) string {
-	line := "holds: " + checkers.Several(rep.Runs, "run", "runs")
-	if rep.AllowKnown {
-		line += fmt.Sprintf(", %d with only %s, 0 with new failures", rep.Known, rep.knownCauses())
-	} else {
-		line += ", 0 failed"
-	}
-	if warnings > 0 {
-		line += ", " + checkers.Several(warnings, "warning", "warnings") + " (--strict does not accept warnings)"
-	}
-	return line
 }

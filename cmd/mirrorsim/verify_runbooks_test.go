@@ -45,7 +45,7 @@ func TestVerifyEndsWithItsVerdict(t *testing.T) {
 	for line, want := range map[string]string{
 		"F1":                                "holds: 1 run, 0 failed",
 		"F1 --leader reference":             "holds: ",
-		runbookInputs + "unfinished.scn":    "FAILED: 1 of 1 run; ",
+		runbookInputs + "unfinished.scn":    "not as expected: 1 of 1 run failed; ",
 		"testdata/strict/never-fires.scn":   "holds: 1 run, 0 failed, 2 warnings",
 		"F1 --allow-known --protocol first": "holds: ",
 	} {
@@ -163,7 +163,7 @@ func TestVerifyPrintsIdenticalFailuresOnce(t *testing.T) {
 	code, out, diag := command("scenarios", "verify", file, "--seeds", "3")
 	once := strings.Count(out, "expect no-loss") == 1 && strings.Count(out, "reproduce:") == 1
 	if code != 1 || !once || !strings.Contains(out, "the same in 4 runs") ||
-		lastLineOf(out) != "FAILED: 4 of 4 runs; 4 with a false expectation or an unfinished step" {
+		lastLineOf(out) != "not as expected: 4 of 4 runs failed; 4 with a false expectation or an unfinished step" {
 		t.Errorf("exit %d: %s%s", code, out, diag)
 	}
 	_, out, _ = command("scenarios", "verify", file, "--seeds", "3", "--json")

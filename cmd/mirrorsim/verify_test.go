@@ -67,7 +67,7 @@ func TestAnUnconfirmedRunIsUnknownOnlyUnderStrict(t *testing.T) {
 	sweeps(t)
 	const verify = "scenarios verify ../../scenarios/explain/testdata/unconfirmed.scn --allow-known"
 	wantOutput(t, verify, 0, "UNCONFIRMED a violation has the same fix as", "holds: 1 run, 1 with only known findings (1 unconfirmed)")
-	wantOutput(t, verify+" --strict", exitUnknown, "UNKNOWN: 0 warnings, 0 undecided runs, 1 unconfirmed run")
+	wantOutput(t, verify+" --strict", exitUnknown, "unknown: 0 warnings, 0 undecided runs, 1 unconfirmed run")
 	wantOutput(t, verify+" --strict --json", exitUnknown, `"known":1`, `"unconfirmed":1`)
 	wantOutput(t, "sweep --count 1 --strict", exitBadInput, "with --allow-known")
 }
