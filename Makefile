@@ -23,7 +23,7 @@ JAVA_LEADER   := java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData 
 GOLANGCI_LINT ?= go run github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
 
 .DEFAULT_GOAL := help
-.PHONY: help generate fuzz fuzz-hardened build install dist run sweep compare reach explore soak proposal proof score mutants test test-long java-leader conformance compat lint bench bench-search bench-speed pgo long race
+.PHONY: help generate fuzz fuzz-hardened build install dist run sweep compare reach explore soak proposal proof score mutants quick test test-long java-leader conformance compat lint bench bench-search bench-speed pgo long race
 
 help: ## print this list
 	@awk -F ':.*## ' '/^[a-z-]+:/ { printf "make %-13s %s\n", $$1, $$2 }' Makefile
@@ -39,6 +39,7 @@ dist: ## write archives for Linux, macOS and Windows, with checksums, to bin/dis
 	sh cmd/mirrorsim/dist.sh "$(DIST)" $(PLATFORMS)
 
 run: ## run a failback that needs the LME, random scenarios under the KIP's text and under our fixes, and the test cases
+	@echo "Compiling mirrorsim. The first time, this takes a minute or two."
 	go run ./cmd/mirrorsim run F4 --strict --protocol start-stop
 	go run ./cmd/mirrorsim sweep --count 60 --faults light --protocol start-stop --allow-known
 	go run ./cmd/mirrorsim sweep --count 200 --faults light --protocol hardened
@@ -73,7 +74,12 @@ mutants: ## test 300 mutations of model/, or all with ALL=1; resumes from mutant
 	go run ./cmd/mirrormutants $(if $(ALL),-all) $(ARGS)
 
 # The compiler and the tests spend about a fifth of their time in the garbage collector at Go's default of 100.
-test test-long race compat: export GOGC ?= 400
+quick test test-long race compat: export GOGC ?= 400
+
+quick: ## the inner loop: test model, sim, faults and checkers, the built-in cases and a sample of the corpus
+	go test ./model/... ./sim/... ./faults/... ./checkers/...
+	go run ./cmd/mirrorsim scenarios verify
+	go test ./scenarios -run '^TestCorpus$$'
 
 # In this repository go test defaults to -short and a fixed rapid seed (cmd/testdefaults). RAPID_SEED=0 draws a fresh seed.
 test: ## run the quick tests, as a plain go test ./... does
