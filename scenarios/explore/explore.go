@@ -185,6 +185,7 @@ func (x *exploration) bounds(first *state) error {
 
 // search goes from layer to layer.
 func (x *exploration) search(ctx context.Context, first *state) error {
+	first.Options.Stop = func() bool { return ctx.Err() != nil }
 	first.id = first.key()
 	x.visited.add(first.id, 0)
 	o := &x.options
@@ -192,16 +193,16 @@ func (x *exploration) search(ctx context.Context, first *state) error {
 	for depth := 1; len(layer) > 0; depth++ {
 		x.next = nil
 		for block := range slices.Chunk(layer, blockSize) {
-			switch {
-			case ctx.Err() != nil:
-				x.report.cut(cutByStop)
-				return nil
-			case o.MaxStates > 0 && x.visited.used >= o.MaxStates:
+			if o.MaxStates > 0 && x.visited.used >= o.MaxStates {
 				x.report.cut(cutByStates)
 				return nil
 			}
-			if err := x.block(block, depth); err != nil {
+			if err := x.block(ctx, block, depth); err != nil {
 				return err
+			}
+			if ctx.Err() != nil {
+				x.report.cut(cutByStop)
+				return nil
 			}
 			clear(block)
 			if x.options.Progress != nil {
@@ -214,8 +215,9 @@ func (x *exploration) search(ctx context.Context, first *state) error {
 	return nil
 }
 
-// block expands some states of a layer and merges what follows. The error is a *PanicError.
-func (x *exploration) block(block []*state, depth int) error {
+// block expands some states of a layer and merges what follows. It merges nothing after an interruption, which may have cut runs
+// short. The error is a *PanicError.
+func (x *exploration) block(ctx context.Context, block []*state, depth int) error {
 	after := make([][]successor, len(block))
 	var g errgroup.Group
 	for job, e := range x.cores {
@@ -225,7 +227,7 @@ func (x *exploration) block(block []*state, depth int) error {
 					err = &runner.PanicError{Reproduce: x.options.Command, Reason: p, Stack: string(debug.Stack())}
 				}
 			}()
-			for i := job; i < len(block); i += x.options.Jobs {
+			for i := job; i < len(block) && ctx.Err() == nil; i += x.options.Jobs {
 				after[i] = e.expand(block[i])
 				for k := range after[i] {
 					e.runAhead(&after[i][k])
@@ -237,7 +239,7 @@ func (x *exploration) block(block []*state, depth int) error {
 			return nil
 		})
 	}
-	if err := g.Wait(); err != nil {
+	if err := g.Wait(); err != nil || ctx.Err() != nil {
 		return err
 	}
 	for _, list := range after {

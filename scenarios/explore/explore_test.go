@@ -375,7 +375,7 @@ func TestExplorePanics(t *testing.T) {
 		t.Fatal(err)
 	}
 	var panicked *runner.PanicError
-	if err := x.block([]*state{nil}, 1); !errors.As(err, &panicked) || panicked.Reproduce != "mirrorsim explore one-stop" {
+	if err := x.block(t.Context(), []*state{nil}, 1); !errors.As(err, &panicked) || panicked.Reproduce != "mirrorsim explore one-stop" {
 		t.Errorf("got %v", err)
 	}
 }
