@@ -65,7 +65,10 @@ func TestAKnownSweepSaysWhetherAnythingWasNew(t *testing.T) {
 	if code != 0 || strings.Count(out, "\n") > 9 {
 		t.Errorf("exit %d, want 0 and at most 9 lines\n%s%s", code, out, diag)
 	}
-	for _, text := range []string{"of 6 seeds met only known flaws of the KIP's text", "Commonest: ", "No failure was new, so the sweep passes"} {
+	for _, text := range []string{
+		"of 6 seeds broke a guarantee through known flaws of the KIP's text", "Commonest: ", "Worst: ",
+		"No failure was new, so the sweep passes",
+	} {
 		if !strings.Contains(out, text) {
 			t.Errorf("the output lacks %q:\n%s", text, out)
 		}

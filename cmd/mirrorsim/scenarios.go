@@ -413,13 +413,13 @@ func (rep *verified) verifyScenario(
 	failures := rep.Problems[len(before.Problems):]
 	clean := len(failures) == 0 && len(caveats.Warnings) == 0 && rep.Known == before.Known && rep.Undecided == before.Undecided
 	if !clean || !f.brief {
-		caveats.print(out, rep.Runs-before.Runs, failures, &leaders)
+		caveats.print(out, rep.Runs-before.Runs, rep.Known-before.Known, failures, &leaders)
 	}
 	return nil
 }
 
 // print prints the outcome of one scenario's runs.
-func (c *verifyCaveats) print(out io.Writer, runs int, failures []verifyFailed, leaders *explain.LeaderTally) {
+func (c *verifyCaveats) print(out io.Writer, runs, known int, failures []verifyFailed, leaders *explain.LeaderTally) {
 	if len(failures) > 0 {
 		printFailures(out, failures)
 	} else {
@@ -428,7 +428,11 @@ func (c *verifyCaveats) print(out io.Writer, runs int, failures []verifyFailed, 
 	for _, w := range c.Warnings {
 		fmt.Fprintln(out, w.In(c.Scenario))
 	}
-	fmt.Fprintf(out, "%-18s %s, %d failed\n", c.Scenario, checkers.Several(runs, "run", "runs"), len(failures))
+	counts := checkers.Several(runs, "run", "runs")
+	if known > 0 {
+		counts += fmt.Sprintf(", %d with a known flaw", known)
+	}
+	fmt.Fprintf(out, "%-18s %s, %d failed\n", c.Scenario, counts, len(failures))
 	if leaders.Runs > 0 {
 		fmt.Fprintln(out, "  Not counted against the leader:", strings.Join(slices.Sorted(maps.Keys(leaders.Properties)), ", "))
 	}

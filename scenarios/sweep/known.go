@@ -101,10 +101,10 @@ func (r *SweepReport) findingsText() string {
 	return b.String()
 }
 
-// shownFindings is the number of findings that findingsSummary names.
+// shownFindings limits each list of findingsSummary.
 const shownFindings = 3
 
-// findingsSummary says how many seeds met known flaws, names the commonest, and says whether a failure was new.
+// findingsSummary says how many seeds met known flaws, names the commonest and the worst, and says whether a failure was new.
 // Unconfirmed findings come with a seed, because they may be new flaws.
 func (r *SweepReport) findingsSummary() string {
 	if len(r.Findings) == 0 {
@@ -116,20 +116,27 @@ func (r *SweepReport) findingsSummary() string {
 		runs := checkers.Several(f.Runs, "run", "runs")
 		if f.SameFix {
 			unconfirmed = append(unconfirmed, fmt.Sprintf("%s in %s%s", f.Label(), runs, r.example(f.Seed)))
-		} else {
+		} else if len(commonest) < shownFindings {
 			commonest = append(commonest, fmt.Sprintf("%s (%s)", f.Name, runs))
 		}
 	}
-	text := fmt.Sprintf("%d of %s met only known flaws of %s, which FINDINGS.md describes.\n",
+	text := fmt.Sprintf("%d of %s broke a guarantee through known flaws of %s, which FINDINGS.md describes.\n",
 		r.Known, checkers.Several(r.Runs, "seed", "seeds"), r.flawedDesign())
-	text += labelled("Commonest: ", firstOf(commonest, shownFindings+1)) + labelled("Unconfirmed: ", firstOf(unconfirmed, shownFindings))
-	switch {
-	case r.Violated > 0:
-		return text + checkers.Several(r.Violated, "seed has", "seeds have") + " a new failure, which is shown above.\n"
-	case r.hasUnconfirmed():
-		text += "No failure was shown to be new"
-	default:
-		text += "No failure was new"
+	text += labelled("Commonest: ", commonest)
+	if worst := r.Findings[0]; !worst.SameFix {
+		text += fmt.Sprintf("Worst: %v\n", worst.Finding)
+	}
+	return text + labelled("Unconfirmed: ", firstOf(unconfirmed, shownFindings)) + r.newFailuresLine()
+}
+
+// newFailuresLine says whether the sweep found anything besides the known flaws.
+func (r *SweepReport) newFailuresLine() string {
+	if r.Violated > 0 {
+		return checkers.Several(r.Violated, "seed has", "seeds have") + " a new failure, which is shown above.\n"
+	}
+	text := "No failure was new"
+	if r.hasUnconfirmed() {
+		text = "No failure was shown to be new"
 	}
 	if r.ExitStatus() == 0 {
 		text += ", so the sweep passes"
