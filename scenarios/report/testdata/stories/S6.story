@@ -17,7 +17,7 @@ Expected: The stop completes without the source. The reset marker is the first b
       0.2s  b1      t-0 state UNKNOWN -> PREPARING
 
 5. stop t in m
-6. until state B/t-0=STOPPED within 30s
+6. until state B/t-0=STOPPED within 5s
             network partition from cluster A to cluster B
             b-log   t is asked to stop mirroring and fail over (mirror m)
             b1      t-0 state PREPARING -> STOPPING
