@@ -18,26 +18,26 @@ var (
 	withheld        = says("withheld from it as aborted")
 	skipsNewRecords = all(says("skipped"), not(withheld))
 
-	stoppedConfig   = says("set config", "whose desired state is stopped")
-	lostKey         = all(loss, (*scene).compactsNamedBatch, not((*scene).cutsNamedBatch))
-	electableGap    = all(violates("electable-complete"), says("has no newer record of its key"))
-	compactedKey    = all(inAlignment(alignment.followsCompaction), either(says("kept a gap"), says("unsynced-records"), lostKey, electableGap))
-	wipedLog        = all(either(loss, recopy), inAlignment(alignment.wipes))
-	lostInLoop      = either(wipedLog, all(loss, (*scene).cutsNamedBatch))
-	lateAck         = all(either(loss, violates("cross-check", "ack-offset")), inAlignment(alignment.acknowledgesTruncatedWrite))
-	olderLME        = all(inAlignment(alignment.truncates), inAlignment(alignment.restartsStoppedMirror))
-	lostAtFailover  = either(violates("promotion-keeps"), says("the failover to", "lost it"))
-	refusedStop     = all(violates("failover-available"), says("cannot reach its source", "refused"))
-	wipedEpochCache = either(inStop(stop.wipesEpochCache), (*scene).addsOwnEpochBelowMirrored)
-	notStoppable    = either(says("cannot be stopped in that state"), says("should be stopped"))
-	neverStarted    = all(stuck, says("in UNKNOWN"))
+	stoppedConfig  = says("set config", "whose desired state is stopped")
+	lostKey        = all(loss, (*scene).compactsNamedBatch, not((*scene).cutsNamedBatch))
+	electableGap   = all(violates("electable-complete"), says("has no newer record of its key"))
+	compactedKey   = all(inAlignment(alignment.followsCompaction), either(says("kept a gap"), says("unsynced-records"), lostKey, electableGap))
+	wipedLog       = all(either(loss, recopy), inAlignment(alignment.wipes))
+	lostInLoop     = either(wipedLog, all(loss, (*scene).cutsNamedBatch))
+	lateAck        = all(either(loss, violates("cross-check", "ack-offset")), inAlignment(alignment.acknowledgesTruncatedWrite))
+	olderLME       = all(inAlignment(alignment.truncates), inAlignment(alignment.restartsStoppedMirror))
+	lostAtFailover = either(violates("promotion-keeps"), says("the failover to", "lost it"))
+	refusedStop    = all(violates("failover-available"), says("cannot reach its source", "refused"))
+	wipedCache     = either(inStop(stop.wipesEpochCache), (*scene).addsOwnEpochBelowMirrored)
+	notStoppable   = either(says("cannot be stopped in that state"), says("should be stopped"))
+	neverStarted   = all(stuck, says("in UNKNOWN"))
 )
 
 // evidence lists, for every finding, the facts that must all hold before a violation is called by the finding's name.
 var evidence = map[string][]fact{
 	// The stop and its LME.
 	"election-in-stopping":                {badLME, inStop(stop.storesElectedEpoch)},
-	"epoch-cache-wiped-by-a-stop":         {violates("epoch-order", "follower-keeps-shared"), wipedEpochCache},
+	"epoch-cache-wiped-by-a-stop":         {violates("epoch-order", "follower-keeps-shared"), wipedCache},
 	"position-below-the-next-leaders-log": {badLME, inStop(func(x stop) bool { return x.handover() > 0 })},
 	"offset-of-records-of-one-replica":    {badLME, inStop(func(x stop) bool { return x.handover() < 0 })},
 	"stop-of-an-empty-log":                {violates("position-durable"), inStop(stop.ofEmptyLog), inStop(stop.storesAnLME)},

@@ -40,7 +40,7 @@ func withoutOn(cluster string, selected test) rewrite {
 var otherCausesOfLimits = map[string][]otherCause{
 	"both-compacted-after-expiry": {
 		{"both-compacted-after-expiry", "promotion-keeps", "the cleaner removes the failover's value before it expires", byKey},
-		{"both-compacted-after-expiry", "promotion-keeps", "the refill skips a record that the source has", withoutOn("B", kind(event.Compacted))},
+		{"both-compacted-after-expiry", "promotion-keeps", "the refill skips a record of the source", withoutOn("B", kind(event.Compacted))},
 	},
 	"old-value-on-one-replica": {
 		{"old-value-on-one-replica", "electable-complete", "the key's newer value is lost, but not by a truncation",
