@@ -6,8 +6,8 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/model/event"
-	"mirrorsim/model/id"
 	"mirrorsim/model/event/typed"
+	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/narrate"
