@@ -54,12 +54,14 @@ func (r *Execution) size() work.Size {
 		Copies: r.records * nodes,
 		Active: max(activeTime, retries),
 	}
-	if !r.hasClaims() {
-		return size
-	}
-	size.Active = max(size.Active, activeTimeWithClaims)
-	if r.InLivenessPhase() { // a claim may be about what a busy loop holds up
-		size.Loop = format.DefaultLive
+	switch {
+	case r.hasClaims():
+		size.Active = max(size.Active, activeTimeWithClaims)
+		if r.InLivenessPhase() { // a claim may be about what a busy loop holds up
+			size.Loop = format.DefaultLive
+		}
+	case r.InLivenessPhase(): // minimizing repeats a failed run hundreds of times
+		size.Failed = r.Suite().Count(checkers.NoHotLoop) > 0
 	}
 	return size
 }

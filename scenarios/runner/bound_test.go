@@ -69,6 +69,9 @@ func TestABusyLoopReachesTheBound(t *testing.T) {
 			if got := r.ViolatedProperties(); !slices.Equal(got, []string{"no-hot-loop"}) || len(r.Failures) > 0 || r.Unknown() != c.undecided {
 				t.Errorf("violated %v, failures %v, undecided %v", got, r.Failures, r.Unknown())
 			}
+			if strings.Contains(c.steps, "live") && r.Deliveries > 50_000 {
+				t.Errorf("a run that had failed went on for %d inputs", r.Deliveries)
+			}
 			if again := runBounded(t, busyLoop+c.steps, runner.Options{}); again.Hash != r.Hash || again.CutShort != r.CutShort {
 				t.Errorf("a second run ended elsewhere: %s", again.CutShort)
 			}
