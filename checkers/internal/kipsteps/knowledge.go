@@ -49,7 +49,9 @@ type entry struct {
 	mirror id.Mirror
 	state  register[record.State]
 	lme    register[lme]
-	lmeRun int32 // the latest run for which an LME was stored, or -1
+
+	lmeRun     int32 // the latest run for which an LME was stored, or -1
+	alignedRun int32 // the run that last went from PREPARING to MIRRORING, or -1; a late write can bring back another run
 }
 
 // register is a stored value. Unless it is pending, a read of the current coordinator returns it.
@@ -240,13 +242,17 @@ func (j *judge) recordedLMEs(c id.Cluster, counts func(id.Mirror) bool) (recorde
 func (p *partitionFacts) entry(m id.Mirror) *entry {
 	i := slices.IndexFunc(p.entries, func(x entry) bool { return x.mirror == m })
 	if i < 0 {
-		i, p.entries = len(p.entries), append(p.entries, entry{mirror: m, lme: register[lme]{value: noLME}, lmeRun: -1})
+		i, p.entries = len(p.entries), append(p.entries, entry{mirror: m, lme: register[lme]{value: noLME}, lmeRun: -1, alignedRun: -1})
 	}
 	return &p.entries[i]
 }
 
 func (j *judge) stateStored(stored typed.StateStored) {
-	j.partitionOn(j.cluster).entry(stored.Mirror).state.store(stored.State, stored.StateEpoch)
+	entry := j.partitionOn(j.cluster).entry(stored.Mirror)
+	entry.state.store(stored.State, stored.StateEpoch)
+	if stored.Before == record.Preparing && stored.State == record.Mirroring {
+		entry.alignedRun = stored.Run
+	}
 	for q := range j.pendingRequests() {
 		if int(stored.Partition.Index) < len(q.states) {
 			q.states[stored.Partition.Index] |= setOf(stored.State)

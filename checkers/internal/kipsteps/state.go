@@ -51,7 +51,7 @@ func (c *checker) AppendState(dst []byte) []byte {
 		dst = put(dst, int64(p.members.isr), int64(p.members.replicas), int64(len(p.entries)))
 		for _, x := range p.entries {
 			dst = put(dst, int64(x.mirror), int64(x.state.value), check.Bits(x.state.pending, x.lme.pending))
-			dst = put(dst, int64(x.state.version), int64(x.lme.version), int64(x.lmeRun))
+			dst = put(dst, int64(x.state.version), int64(x.lme.version), int64(x.lmeRun), int64(x.alignedRun))
 			dst = x.lme.value.appendState(dst)
 		}
 	}
@@ -78,8 +78,8 @@ func (x *leader) appendState(dst []byte) []byte {
 	dst = p.lme.appendState(p.own.appendState(put(dst, int64(p.phase), int64(p.informed), p.offset, check.Bits(p.found, p.recalled))))
 	dst = put(dst, f.sourceHW, f.due.offset, check.Bits(f.running, f.responded, f.due.needed, f.due.known, at.outOfRange, at.diverging))
 	dst = put(dst, int64(f.answers.count), int64(f.answers.lastEpoch), f.answers.logStart, f.answers.logEnd, int64(at.epoch), at.end)
-	dst = put(dst, int64(x.stop.from), int64(x.stop.done), check.Bits(x.stop.mayHaveLME, x.stop.fetcherRemoved))
-	dst = put(dst, int64(s.leaderEpoch), s.lastStable, int64(s.open), int64(s.effects))
+	dst = put(dst, int64(x.stop.from), int64(x.stop.done), check.Bits(x.stop.mayHaveLME, x.stop.aligned, x.stop.fetcherRemoved))
+	dst = put(dst, int64(s.leaderEpoch), s.lastStable, s.oldestOpen, int64(s.open), int64(s.effects))
 	return s.lme.appendState(put(dst, check.Bits(s.removesAll, s.write.appended, s.acked)))
 }
 

@@ -139,7 +139,8 @@ func (j *judge) stateEntered(x *leader, entered typed.StateEntered) {
 	case record.Preparing:
 		j.beginPreparing(x)
 	case record.Stopping:
-		x.stop = stop{from: entered.Before, mayHaveLME: j.partitionOn(j.cluster).entry(entered.Mirror).lmeRun >= entered.Run}
+		stored := j.partitionOn(j.cluster).entry(entered.Mirror)
+		x.stop = stop{from: entered.Before, mayHaveLME: stored.lmeRun >= entered.Run, aligned: stored.alignedRun == entered.Run}
 		x.step.leaderEpoch = entered.LeaderEpoch
 	case record.Mirroring:
 		x.resumed = entered.Before == record.Paused

@@ -18,6 +18,7 @@ import (
 type stop struct {
 	from           record.State // STOPPING if the stop is repeated, as by a new leader
 	mayHaveLME     bool         // an earlier attempt at this stop may have recorded one
+	aligned        bool         // the run that it ends has finished PREPARING
 	done           int          // the number of finished steps
 	fetcherRemoved bool
 }
@@ -26,6 +27,7 @@ type stop struct {
 type progress struct {
 	leaderEpoch int32 // when it began
 	lastStable  int64 // before the current event; see remember
+	oldestOpen  int64 // the first offset of the oldest open transaction, or lastStable if that is lower
 	removesAll  bool  // lastStable is the log start offset
 	open        int   // the number of open transactions before the current event
 	effects     int32 // the writes, truncations or markers so far
@@ -36,7 +38,7 @@ type progress struct {
 
 // copied reports whether the partition was past PREPARING when it was stopped.
 func (s *stop) copied() bool {
-	return setOf(record.Mirroring, record.Pausing, record.Paused).has(s.from)
+	return s.aligned && setOf(record.Mirroring, record.Pausing, record.Paused).has(s.from)
 }
 
 const noStep = "no step"
@@ -113,7 +115,8 @@ func (j *judge) lmeSent(x *leader, log *ledger.Shadow, call typed.PositionWriteC
 	}
 	if ok {
 		j.require(recordLME, sent == want, "expected %v, but it records %v", want, sent)
-		j.require(recordLME, want != noLME || !j.option("marker-rerun", "overwrite"), "expected none for an empty log, but it records %v", sent)
+		empty := want == noLME && log.Newest() == nil
+		j.require(recordLME, !empty || !j.option("marker-rerun", "overwrite"), "expected none for an empty log, but it records %v", sent)
 	}
 	x.step.write, x.step.lme = write{op: call.Op}, sent
 	x.step.effects++
@@ -150,11 +153,13 @@ func (j *judge) epochBumped(x *leader, log *ledger.Shadow, epoch int32) {
 }
 
 // truncatedToLSO checks Remove 4.3. A transaction that began below the log start offset removes every batch, from whatever offset.
+// If compaction has removed the first batches of a transaction, the leader may or may not remember where it began.
 func (j *judge) truncatedToLSO(x *leader, log *ledger.Shadow, cut typed.Truncated) {
 	j.inStep(x, protocol.StepTransactions)
 	j.require(truncateToLSO, j.option("open-transactions", "truncate-to-lso"), "expected no truncation, but it truncated to %d", cut.LogEnd)
 	if j.tracksTransactions() {
-		j.require(truncateToLSO, cut.LogEnd == x.step.lastStable || x.step.removesAll && log.Newest() == nil,
+		atLSO := x.step.oldestOpen <= cut.LogEnd && cut.LogEnd <= x.step.lastStable
+		j.require(truncateToLSO, atLSO || x.step.removesAll && log.Newest() == nil,
 			"expected offset %d, but it truncated to offset %d", x.step.lastStable, cut.LogEnd)
 	}
 	x.step.effects++
@@ -174,9 +179,18 @@ func (j *judge) markerAppended(x *leader, log *ledger.Shadow, b *record.Batch) {
 	j.require(abortTransactions, b.Control == record.Abort && j.option("open-transactions", "abort"),
 		"expected no such marker, but it appended %s", ledger.Spell(b))
 	j.require(abortTransactions, b.LeaderEpoch == log.LeaderEpoch, wrongEpoch, log.LeaderEpoch, b.LeaderEpoch)
-	ends := len(log.Open) < x.step.open && len(log.Ended) > 0 && log.Ended[len(log.Ended)-1].Epoch() == int32(b.ProducerEpoch)
-	j.require(abortTransactions, ends,
+	j.require(abortTransactions, len(log.Open) < x.step.open && endedInItsEpoch(log, b),
 		"expected a marker for an open transaction, but producer %d has none in epoch %d", b.ProducerID, b.ProducerEpoch)
+}
+
+// endedInItsEpoch reports whether the marker has the producer epoch of the transaction that ended last. The log does not show that epoch
+// for a transaction that began below its start offset.
+func endedInItsEpoch(log *ledger.Shadow, marker *record.Batch) bool {
+	if len(log.Ended) == 0 {
+		return false
+	}
+	t := &log.Ended[len(log.Ended)-1]
+	return t.Epoch() == int32(marker.ProducerEpoch) || t.First < log.Start
 }
 
 // transactionsEnded checks that the step has left nothing out. A fetcher that is still running can open another transaction at any time.
@@ -203,7 +217,9 @@ func (j *judge) transactionsEnded(x *leader, log *ledger.Shadow) {
 // abortable counts the open transactions that the leader must know of. It cannot know one of which compaction has left no batch.
 func (j *judge) abortable(log *ledger.Shadow) (n int) {
 	for _, t := range log.Open {
-		belongs := func(e ledger.Entry) bool { return e.Now != nil && e.Now.IsData() && e.Now.ProducerID == t.Producer() }
+		belongs := func(e ledger.Entry) bool {
+			return e.Now != nil && e.Now.IsData() && e.Now.Transactional && e.Now.ProducerID == t.Producer()
+		}
 		// The prototype cannot abort a transaction below a reset marker, which may have been deleted since.
 		reachable := t.First > log.Reset && t.First >= log.Start || j.option("orphaned-transaction", "abort")
 		if reachable && slices.ContainsFunc(log.Log[log.Position(t.First):], belongs) {
