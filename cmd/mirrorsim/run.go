@@ -30,12 +30,7 @@ type runFlags struct {
 	json       *bool
 }
 
-func runCommand(asJSON *bool) *cobra.Command {
-	f := &runFlags{json: asJSON}
-	c := &cobra.Command{
-		Use:   "run [SCENARIO]",
-		Short: "Run one scenario and check every property",
-		Long: `Run one scenario and summarize it. A failure shows the violated property, the logs at that moment, the events
+const runHelp = `Run one scenario and summarize it. A failure shows the violated property, the logs at that moment, the events
 that led to it and the command that reproduces it.
 
 SCENARIO is a file or a name from "mirrorsim scenarios list". The default is F1, a failover and failback.
@@ -52,7 +47,14 @@ With --allow-known, the run is judged as by "scenarios verify": it passes if pub
 --leader runs another partition leader in place of the built-in one. --set then declares an option that this leader follows.
 A file that was stored from such a run needs the same --leader again; a file never starts a program.
 
-` + exitStatusHelp,
+` + exitStatusHelp
+
+func runCommand(asJSON *bool) *cobra.Command {
+	f := &runFlags{json: asJSON}
+	c := &cobra.Command{
+		Use:   "run [SCENARIO]",
+		Short: "Run one scenario and check every property",
+		Long:  runHelp,
 		Example: `  mirrorsim run
   mirrorsim run abort-that-failed --protocol aligned --report run.html
   mirrorsim run F4 --protocol start-stop --set marker=none
