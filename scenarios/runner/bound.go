@@ -54,14 +54,12 @@ func (r *Execution) size() work.Size {
 		Copies: r.records * nodes,
 		Active: max(activeTime, retries),
 	}
-	switch {
-	case r.hasClaims():
-		size.Active = max(size.Active, activeTimeWithClaims)
-		if r.InLivenessPhase() { // a claim may be about what a busy loop holds up
-			size.Loop = format.DefaultLive
-		}
-	case r.InLivenessPhase(): // minimizing repeats a failed run hundreds of times
-		size.Failed = r.Suite().Count(checkers.NoHotLoop) > 0
+	if !r.hasClaims() {
+		return size
+	}
+	size.Active = max(size.Active, activeTimeWithClaims)
+	if r.InLivenessPhase() { // a claim may be about what a busy loop holds up
+		size.Loop = format.DefaultLive
 	}
 	return size
 }

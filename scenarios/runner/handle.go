@@ -1,6 +1,8 @@
 package runner
 
 import (
+	"strings"
+
 	"mirrorsim/checkers"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/faults"
@@ -87,6 +89,12 @@ func (h handle) Suite() *checkers.Suite { return h.r.Suite() }
 
 func (h handle) DeclaredTopic(c id.Cluster, name string) id.Topic { return h.r.topic[topicOn{c, name}] }
 
+func (h handle) Generated() bool {
+	name, _, _ := strings.Cut(h.r.Scenario.Name, "-shrunk")
+	_, _, seeded := origin(&format.Scenario{Name: name})
+	return seeded
+}
+
 func (h handle) Lean() bool { return h.r.Lean }
 
 func (h handle) RunUntil(at id.Duration) { h.r.until(never, at) }
@@ -112,5 +120,7 @@ func (h handle) JudgePhase(core id.Set, within id.Duration) {
 func (h handle) StopClock() { h.r.watchToChange().clock.Stop() }
 
 func (h handle) SetPermanentFault(down bool) { h.r.watchToChange().cover.PermanentFault = down }
+
+func (h handle) CutShort(why string) { h.r.cutShort(why) }
 
 func (h handle) StepUnused(problem, remedy string) { h.r.review.StepUnused(problem, remedy) }

@@ -16,14 +16,19 @@ import (
 const liveStep = 250 * id.Millisecond
 
 // converge heals the core, makes every other fault permanent, and runs until ready reports true and nothing is pending. It judges what
-// is still pending after the given time, and returns the core with the brokers that it had to add. A run that ends first is not judged.
+// is still pending after the given time, and returns the core with the brokers that it had to add. A generated run with a hot loop has
+// already failed and would spend the whole phase in that loop, so it is not judged.
 func (r phase) converge(core id.Set, within id.Duration, keepMinISR bool, ready func() bool) (_ id.Set, judged bool) {
 	r.Sim().SetNetwork(sim.Network{})
 	r.Sim().Disarm()
 	r.Sim().ReleaseAll()
 	r.BeginPhase()
 	limit := r.Sim().Now() + within
+	seeded := r.Generated()
 	for {
+		if seeded && r.Suite().Count(checkers.NoHotLoop) > 0 {
+			return core, false
+		}
 		// A fault may have hit just before the phase, and the metadata log names an ISR without the core only now.
 		if core = r.widen(core); keepMinISR {
 			core = r.withMinISR(core)

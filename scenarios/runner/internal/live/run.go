@@ -15,6 +15,8 @@ type Run interface {
 	Calls() *calls.Tracker
 	// DeclaredTopic returns the id that the topic statements give to a name on a cluster, or 0.
 	DeclaredTopic(c id.Cluster, name string) id.Topic
+	// Generated reports whether the scenario is that of a seed, or was minimized from one.
+	Generated() bool
 	// Lean reports whether the run leaves out the outside view.
 	Lean() bool
 
@@ -31,6 +33,8 @@ type Run interface {
 
 	// SetPermanentFault tells the coverage whether a node stays down.
 	SetPermanentFault(bool)
+	// CutShort records why the run ends early.
+	CutShort(why string)
 	// StepUnused warns of the current step.
 	StepUnused(problem, remedy string)
 }
@@ -42,7 +46,10 @@ type phase struct{ Run }
 func Step(run Run, a *format.Live) {
 	r := phase{run}
 	core, judged := r.converge(r.core(a), a.Limit(), a.ReadBack, func() bool { return true })
-	if judged && a.ReadBack {
+	switch {
+	case !judged && !r.Ended():
+		r.CutShort("it had already violated " + checkers.NoHotLoop.String() + "; liveness and the read-back were not checked")
+	case judged && a.ReadBack:
 		r.readBack(core)
 	}
 }

@@ -15,11 +15,8 @@ const (
 	perUnitAndSecond = 10 // an idle unit needs one or two
 )
 
-// The terms of the stretch, in inputs.
-const (
-	stretchPerUnitAndSecond = 3      // the average rate that a run may keep up while it is not idle
-	failedStretch           = 10_000 // enough for a liveness phase in which the loop has ended
-)
+// stretchPerUnitAndSecond is the average rate, in inputs, that a run may keep up while it is not idle.
+const stretchPerUnitAndSecond = 3
 
 // Size is what the work of a run grows with.
 type Size struct {
@@ -27,7 +24,6 @@ type Size struct {
 	Copies int64       // records that the steps have produced so far, times the nodes that may handle each
 	Active id.Duration // how long the run may take to become idle
 	Loop   id.Duration // how long the run has to last with one busy loop
-	Failed bool        // a busy loop has failed the run, and little is left to learn from it
 }
 
 func (s Size) burst() int64 {
@@ -35,9 +31,6 @@ func (s Size) burst() int64 {
 }
 
 func (s Size) stretch() int64 {
-	if s.Failed {
-		return failedStretch
-	}
 	return s.burst() + stretchPerUnitAndSecond*s.Units*int64(s.Active/id.Second)
 }
 
