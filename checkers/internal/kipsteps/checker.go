@@ -238,10 +238,7 @@ func (j *judge) remember(x *leader, log *ledger.Shadow) {
 		x.prepare.offset = j.truncationOffset(log, x.prepare.lme)
 	case x.entered == record.Stopping:
 		x.step.lastStable, x.step.open = log.LastStable(), len(log.Open)
-		x.step.removesAll, x.step.oldestOpen = x.step.lastStable == log.Start, x.step.lastStable
-		for _, t := range log.Open {
-			x.step.oldestOpen = min(x.step.oldestOpen, t.First)
-		}
+		x.step.removesAll = x.step.lastStable == log.Start
 	}
 }
 

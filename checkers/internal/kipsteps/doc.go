@@ -22,7 +22,8 @@
 //   - An option replaces the step. Each check names the options under which it applies. Where the texts are silent, they select
 //     the reading that is checked.
 //   - A custom rule or a leader under test replaces it. The controller's steps and the source's responses are still checked.
-//   - The history does not show what the node knew. For example, a request may have reached a deposed controller.
+//   - The history does not show what the node knew. For example, a request may have reached a deposed controller, and a
+//     compacted log does not show which transactions its leader takes for open.
 //   - A recorded history has no options in its header, or lacks a kind of event that the step needs.
 //
 // # What other checks cover

@@ -79,7 +79,7 @@ func (x *leader) appendState(dst []byte) []byte {
 	dst = put(dst, f.sourceHW, f.due.offset, check.Bits(f.running, f.responded, f.due.needed, f.due.known, at.outOfRange, at.diverging))
 	dst = put(dst, int64(f.answers.count), int64(f.answers.lastEpoch), f.answers.logStart, f.answers.logEnd, int64(at.epoch), at.end)
 	dst = put(dst, int64(x.stop.from), int64(x.stop.done), check.Bits(x.stop.mayHaveLME, x.stop.aligned, x.stop.fetcherRemoved))
-	dst = put(dst, int64(s.leaderEpoch), s.lastStable, s.oldestOpen, int64(s.open), int64(s.effects))
+	dst = put(dst, int64(s.leaderEpoch), s.lastStable, int64(s.open), int64(s.effects))
 	return s.lme.appendState(put(dst, check.Bits(s.removesAll, s.write.appended, s.acked)))
 }
 

@@ -27,7 +27,6 @@ type stop struct {
 type progress struct {
 	leaderEpoch int32 // when it began
 	lastStable  int64 // before the current event; see remember
-	oldestOpen  int64 // the first offset of the oldest open transaction, or lastStable if that is lower
 	removesAll  bool  // lastStable is the log start offset
 	open        int   // the number of open transactions before the current event
 	effects     int32 // the writes, truncations or markers so far
@@ -153,13 +152,11 @@ func (j *judge) epochBumped(x *leader, log *ledger.Shadow, epoch int32) {
 }
 
 // truncatedToLSO checks Remove 4.3. A transaction that began below the log start offset removes every batch, from whatever offset.
-// If compaction has removed the first batches of a transaction, the leader may or may not remember where it began.
 func (j *judge) truncatedToLSO(x *leader, log *ledger.Shadow, cut typed.Truncated) {
 	j.inStep(x, protocol.StepTransactions)
 	j.require(truncateToLSO, j.option("open-transactions", "truncate-to-lso"), "expected no truncation, but it truncated to %d", cut.LogEnd)
-	if j.tracksTransactions() {
-		atLSO := x.step.oldestOpen <= cut.LogEnd && cut.LogEnd <= x.step.lastStable
-		j.require(truncateToLSO, atLSO || x.step.removesAll && log.Newest() == nil,
+	if j.knowsTransactions(log) {
+		j.require(truncateToLSO, cut.LogEnd == x.step.lastStable || x.step.removesAll && log.Newest() == nil,
 			"expected offset %d, but it truncated to offset %d", x.step.lastStable, cut.LogEnd)
 	}
 	x.step.effects++
@@ -179,8 +176,10 @@ func (j *judge) markerAppended(x *leader, log *ledger.Shadow, b *record.Batch) {
 	j.require(abortTransactions, b.Control == record.Abort && j.option("open-transactions", "abort"),
 		"expected no such marker, but it appended %s", ledger.Spell(b))
 	j.require(abortTransactions, b.LeaderEpoch == log.LeaderEpoch, wrongEpoch, log.LeaderEpoch, b.LeaderEpoch)
-	j.require(abortTransactions, len(log.Open) < x.step.open && endedInItsEpoch(log, b),
-		"expected a marker for an open transaction, but producer %d has none in epoch %d", b.ProducerID, b.ProducerEpoch)
+	if j.knowsTransactions(log) {
+		j.require(abortTransactions, len(log.Open) < x.step.open && endedInItsEpoch(log, b),
+			"expected a marker for an open transaction, but producer %d has none in epoch %d", b.ProducerID, b.ProducerEpoch)
+	}
 }
 
 // endedInItsEpoch reports whether the marker has the producer epoch of the transaction that ended last. The log does not show that epoch
@@ -196,7 +195,7 @@ func endedInItsEpoch(log *ledger.Shadow, marker *record.Batch) bool {
 // transactionsEnded checks that the step has left nothing out. A fetcher that is still running can open another transaction at any time.
 func (j *judge) transactionsEnded(x *leader, log *ledger.Shadow) {
 	idle := x.step.effects == 0
-	if !x.stop.fetcherRemoved || !j.tracksTransactions() || idle && j.mayKeepTransactions(x, log) {
+	if !x.stop.fetcherRemoved || !j.knowsTransactions(log) || idle && j.mayKeepTransactions(x, log) {
 		return
 	}
 	if last := log.Newest(); j.option("open-transactions", "truncate-to-lso") && idle {
@@ -214,7 +213,7 @@ func (j *judge) transactionsEnded(x *leader, log *ledger.Shadow) {
 	}
 }
 
-// abortable counts the open transactions that the leader must know of. It cannot know one of which compaction has left no batch.
+// abortable counts the open transactions that the leader must know of. It need not know one of which no batch is left.
 func (j *judge) abortable(log *ledger.Shadow) (n int) {
 	for _, t := range log.Open {
 		belongs := func(e ledger.Entry) bool {
@@ -256,5 +255,8 @@ func (j *judge) mayKeepTransactions(x *leader, log *ledger.Shadow) bool {
 	return j.option("cancelled-start", "keep-transactions") && !x.stop.copied() && len(log.Open) > 0
 }
 
-// tracksTransactions is false if mirrored batches get negative producer ids, for which a log keeps no transactions.
-func (j *judge) tracksTransactions() bool { return !j.option("producer-ids", "map-negative") }
+// knowsTransactions reports whether the history shows which transactions the leader takes for open. A log keeps none for negative
+// producer ids. After compaction, they depend on the snapshot from which the leader last rebuilt its producer state.
+func (j *judge) knowsTransactions(log *ledger.Shadow) bool {
+	return !j.option("producer-ids", "map-negative") && !log.Thinned
+}
