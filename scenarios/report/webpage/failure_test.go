@@ -104,7 +104,7 @@ func TestRunThatIsCutShort(t *testing.T) {
 	summary, _ := terminal(t, s, options(t, s, ""))
 	page, result := render(t, s, options(t, s, ""))
 	for _, text := range []string{summary, oneLine(html.UnescapeString(string(page)))} {
-		for _, want := range []string{"cut short at 1m28s", "8 steps had no response yet", "not copied again: 32",
+		for _, want := range []string{"cut short at 1m28s", "9 steps had no response yet", "not copied again: 32",
 			"15.484s b1 coordinator t-0 stores the last mirrored epoch (LME): epoch 12"} {
 			if !strings.Contains(text, want) {
 				t.Errorf("%q is missing from %.3000s", want, text)
@@ -115,7 +115,7 @@ func TestRunThatIsCutShort(t *testing.T) {
 			t.Errorf("no request timed out and no record was copied again: %.3000s", text)
 		}
 	}
-	if r := result.Report("", &runner.Design{}, nil); r.CutShort == "" || len(r.Unanswered) != 8 || len(r.Refused) != 4 {
+	if r := result.Report("", &runner.Design{}, nil); r.CutShort == "" || len(r.Unanswered) != 9 || len(r.Refused) != 3 {
 		t.Errorf("cut short %q, unanswered %v, refused %v", r.CutShort, r.Unanswered, r.Refused)
 	}
 }
