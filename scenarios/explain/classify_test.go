@@ -1,6 +1,7 @@
 package explain
 
 import (
+	"context"
 	"errors"
 	"os"
 	"slices"
@@ -201,17 +202,25 @@ func TestAnUnmetExpectationIsNotAFinding(t *testing.T) {
 
 func TestPublishedRevisionsHaveNotDrifted(t *testing.T) {
 	testenv.Long(t)
-	for revision, drift := range drifts() {
-		if got := drift(); len(got) > 0 {
-			t.Errorf("%s: %v", revision, got)
+	for _, revision := range protocol.Revisions() {
+		if got, err := driftOf(t.Context(), revision.Name); err != nil || len(got) > 0 {
+			t.Errorf("%s: %v, %v", revision.Name, got, err)
 		}
+	}
+}
+
+func TestTheSearchForDriftCanBeInterrupted(t *testing.T) {
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+	if got, err := unlisted(ctx, "aligned", design("aligned").Config); err == nil {
+		t.Errorf("got %v, want an error", got)
 	}
 }
 
 // epoch-source=leader stands for a defect in the code of epoch-source=cache: the same fix removes both.
 func TestADefectThatLooksLikeAFindingIsDrift(t *testing.T) {
 	testenv.Long(t)
-	if got := unlisted("aligned", design("aligned", "epoch-source=leader").Config); got["position-durable"] == "" {
-		t.Errorf("got %v, want position-durable", got)
+	if got, err := unlisted(t.Context(), "aligned", design("aligned", "epoch-source=leader").Config); got["position-durable"] == "" {
+		t.Errorf("got %v and %v, want position-durable", got, err)
 	}
 }

@@ -1,6 +1,8 @@
 package explain
 
 import (
+	"cmp"
+	"context"
 	"slices"
 	"sync"
 
@@ -15,19 +17,33 @@ import (
 // removes it. But it also changes what the findings' own scenarios do, and their wrong lines list every violation of every revision.
 // Package controls adds scenarios that have none.
 
-// drifts maps each revision to a function that returns, by property, a scenario that violates it although no wrong line says so.
-var drifts = sync.OnceValue(func() map[string]func() map[string]string {
-	all := map[string]func() map[string]string{}
-	for _, revision := range protocol.Revisions() {
-		all[revision.Name] = sync.OnceValue(func() map[string]string { return unlisted(revision.Name, must(protocol.Revision(revision.Name))) })
-	}
-	return all
-})
+// drifts holds the finished results of driftOf, by revision.
+var drifts = struct {
+	sync.Mutex
+	witnesses map[string]map[string]string
+}{witnesses: map[string]map[string]string{}}
 
-// unlisted runs every finding and control under c, which stands for the revision.
-func unlisted(revision string, c protocol.Config) map[string]string {
+// driftOf returns, by property, a scenario that violates it under the revision although no wrong line says so.
+func driftOf(ctx context.Context, revision string) (map[string]string, error) {
+	drifts.Lock()
+	defer drifts.Unlock()
+	if drifts.witnesses[revision] == nil {
+		witnesses, err := unlisted(ctx, revision, must(protocol.Revision(revision)))
+		if err != nil {
+			return nil, err
+		}
+		drifts.witnesses[revision] = witnesses
+	}
+	return drifts.witnesses[revision], nil
+}
+
+// unlisted runs every finding and control under c, which stands for the revision. It fails only if ctx is done.
+func unlisted(ctx context.Context, revision string, c protocol.Config) (map[string]string, error) {
 	witnesses := map[string]string{}
 	for _, file := range slices.Backward(slices.Concat(controls.All(), findings.All())) {
+		if err := ctx.Err(); err != nil {
+			return nil, err
+		}
 		s := must(file.Scenario())
 		var needs format.Wrong // the options that the scenario needs on top of the revision
 		if i := slices.IndexFunc(s.Wrong, func(w format.Wrong) bool { return w.Revision == revision }); i >= 0 {
@@ -39,14 +55,17 @@ func unlisted(revision string, c protocol.Config) map[string]string {
 			}
 		}
 	}
-	return witnesses
+	return witnesses, nil
 }
 
 // drifted says why this build's violations of a property cannot be taken for findings of the revision, or returns "".
-func drifted(revision, property string) string {
-	witness := drifts()[revision]()[property]
+func (c *inquiry) drifted(ctx context.Context, property string) string {
+	witnesses, err := driftOf(ctx, c.revision)
+	c.err = cmp.Or(c.err, err)
+	witness := witnesses[property]
 	if witness == "" {
 		return ""
 	}
-	return "in this build, " + revision + " also violates " + property + " in scenario " + witness + ", where the published revision does not"
+	return "in this build, " + c.revision + " also violates " + property + " in scenario " + witness +
+		", where the published revision does not"
 }

@@ -53,6 +53,18 @@ func difference(c, base protocol.Config) (f fix) {
 	return f
 }
 
+// cachedDifference returns [difference] with a cache. Callers must not change its results.
+func cachedDifference() func(c, base protocol.Config) fix {
+	cache := map[[2]protocol.Config]fix{}
+	return func(c, base protocol.Config) fix {
+		key := [2]protocol.Config{c, base}
+		if _, found := cache[key]; !found {
+			cache[key] = slices.Clip(difference(c, base))
+		}
+		return cache[key]
+	}
+}
+
 // allFixes returns the options that take c to hardened, except for the decisions of keep.
 func allFixes(c protocol.Config, keep fix) fix {
 	return difference(hardened(), c).without(keep.decides)
@@ -80,6 +92,7 @@ var hardened = sync.OnceValue(func() protocol.Config { return must(protocol.Revi
 // another fix than its first line come last.
 var flaws = sync.OnceValue(func() []*flaw {
 	var list, incidental []*flaw
+	difference := cachedDifference() // Ctrl-C has to wait for this function, and most wrong lines repeat the options of another
 	for _, file := range findings.All() {
 		s := must(format.Parse(file.Path, file.Source))
 		var first *flaw

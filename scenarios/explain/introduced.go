@@ -40,7 +40,7 @@ func (c *inquiry) foreign(ctx context.Context, d *runner.Design, problems []runn
 // changes to the protocol, or a change to the code.
 func (c *inquiry) introduced(ctx context.Context, d *runner.Design, p runner.Problem) string {
 	if c.shows(ctx, difference(d.Config, c.design.Config).without(c.own.decides).on(c.baseline), p) {
-		return drifted(c.revision, p.Property)
+		return c.drifted(ctx, p.Property)
 	}
 	changes := c.own.strings()
 	if c.design.Config.Rules != c.baseline.Rules {
