@@ -39,7 +39,7 @@ func wantLastLine(t *testing.T, r *SweepReport, status int, want string) {
 	}
 }
 
-func TestAnUnconfirmedRunIsUnknownOnlyUnderStrict(t *testing.T) {
+func TestAnUnconfirmedSeedIsUnknownOnlyUnderStrict(t *testing.T) {
 	const counts = "2 runs, 0 passed, 2 with only known findings"
 	lenient := knownRuns(t, SweepOptions{Count: 2}, confirmedRun, unconfirmedRun)
 	wantLastLine(t, lenient, 0, "holds: "+counts+" (1 unconfirmed), 0 with new failures")
