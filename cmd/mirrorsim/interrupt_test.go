@@ -91,7 +91,8 @@ func TestInterruptedPrintHasNoScenario(t *testing.T) {
 func TestInterruptedUnderway(t *testing.T) {
 	const first, second = "F1                 1 run, 0 failed\n", "F2 "
 	code, out, _ := underway(1, "scenarios", "verify", "F1", "F2")
-	if code != exitUnknown || !strings.Contains(out, first) || strings.Contains(out, second) || !strings.Contains(out, "unknown: stopped early") {
+	if code != exitUnknown || !strings.Contains(out, first) || strings.Contains(out, second) ||
+		!strings.Contains(out, "unknown: stopped early") {
 		t.Errorf("exit status %d: %s", code, out)
 	}
 	code, out, diag := underway(1, "scenarios", "run", "F1", "F2")

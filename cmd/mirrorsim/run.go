@@ -113,7 +113,8 @@ func addStrict(c *cobra.Command, strict *bool) {
 // addAllowKnown adds --allow-known to a command that has --strict.
 func addAllowKnown(c *cobra.Command, allow *bool) {
 	c.Flags().BoolVar(allow, "allow-known", false, allowKnownUsage)
-	c.Flags().Lookup("strict").Usage += ";\nwith --allow-known, also if a run is unconfirmed: it needs a finding's fix without showing its mechanism"
+	c.Flags().Lookup("strict").Usage += ";\nwith --allow-known, also if a run is unconfirmed: " +
+		"it needs a finding's fix without showing its mechanism"
 }
 
 // fit refuses what does nothing in a run that is only printed, or in one that repeats a recording.

@@ -74,7 +74,8 @@ func (c *checker) AppendState(dst []byte) []byte {
 func (x *leader) appendState(dst []byte) []byte {
 	p, f, s := &x.prepare, &x.fetcher, &x.step
 	at := f.answers.position
-	dst = put(dst, int64(x.stored), int64(x.entered), int64(x.desired), int64(x.chosen), check.Bits(x.hasRead, x.unprepared, x.resumed, x.write.appended))
+	dst = put(dst, int64(x.stored), int64(x.entered), int64(x.desired), int64(x.chosen))
+	dst = put(dst, check.Bits(x.hasRead, x.unprepared, x.resumed, x.write.appended))
 	dst = p.lme.appendState(p.own.appendState(put(dst, int64(p.phase), int64(p.informed), p.offset, check.Bits(p.found, p.recalled))))
 	dst = put(dst, f.sourceHW, f.due.offset, check.Bits(f.running, f.responded, f.due.needed, f.due.known, at.outOfRange, at.diverging))
 	dst = put(dst, int64(f.answers.count), int64(f.answers.lastEpoch), f.answers.logStart, f.answers.logEnd, int64(at.epoch), at.end)
