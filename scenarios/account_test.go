@@ -81,6 +81,7 @@ func compareAccount(t *testing.T, seed uint64, config protocol.Config, counts ma
 // blocked may.
 func (v *clientView) readWhenQuiet() {
 	r := v.run
+	r.World.SetMeter(nil) // the reads must finish even beside a busy loop, and simulated time limits them
 	for v.written = true; v.written; {
 		v.written, v.reads = false, nil
 		for end := r.World.Now() + r.Settings.TxnTimeout + 15*id.Second; r.World.NextUntil(end); {

@@ -45,7 +45,7 @@ func TestVerifyEndsWithItsVerdict(t *testing.T) {
 	for line, want := range map[string]string{
 		"F1":                                "holds: 1 run, 0 failed",
 		"F1 --leader reference":             "holds: ",
-		runbookInputs + "unfinished.scn":    "not as expected: 1 of 1 run failed; ",
+		runbookInputs + "unfinished.scn":    "violated: 1 of 1 run failed; ",
 		"testdata/strict/never-fires.scn":   "holds: 1 run, 0 failed, 2 warnings",
 		"F1 --allow-known --protocol first": "holds: ",
 	} {
