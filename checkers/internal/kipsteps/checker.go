@@ -23,7 +23,8 @@ type checker struct {
 	partitions check.PerCluster[partitionFacts]
 	replicas   [][]replica // by the partition's slot, and then by node
 	requests   []request
-	started    id.Set // the brokers that have started; their earlier events only declare an initial state
+	started    id.Set  // the brokers that have started; their earlier events only declare an initial state
+	registered []int32 // by broker: its newest incarnation in the metadata log
 
 	occurred  kindSet // in a history that may lack some
 	doubtful  []doubtful
@@ -77,7 +78,7 @@ func (j *judge) observeMetadata() {
 	case event.AclChanged:
 		j.aclSynced(typed.AsAclChanged(e))
 	case event.BrokerChanged:
-		cluster.brokers = cluster.brokers.With(typed.AsBrokerChanged(e).Broker)
+		j.brokerChanged(typed.AsBrokerChanged(e))
 	case event.ControllerElected:
 		if n := typed.AsControllerElected(e).Controller; !slices.Contains(cluster.controllers, n) {
 			cluster.controllers = append(cluster.controllers, n)
@@ -105,7 +106,6 @@ func (j *judge) observeNode() {
 	case event.Started:
 		if e.Node < id.MaxBrokers {
 			j.started = j.started.With(e.Node)
-			j.forgetInFlight()
 		}
 	case event.Crashed:
 		j.crashed()
@@ -163,6 +163,7 @@ func (j *judge) observeReplica(x *leader, log *ledger.Shadow) {
 func (j *judge) fetchAnswered(log *ledger.Shadow, answer typed.FetchAnswered) {
 	switch hasPosition := answer.Code == wire.OK || answer.Code == wire.OffsetOutOfRange; {
 	case answer.To >= id.MaxBrokers:
+	case answer.Fetcher == event.MirrorFetcher && !j.replica(answer.To).leader.hasRead: // the fetcher went with its leadership
 	case answer.Fetcher == event.Follower:
 		j.followerAnswered(answer, answer.Code == wire.OK && !answer.Diverging)
 	case answer.Fetcher == event.MirrorFetcher && hasPosition:

@@ -18,6 +18,7 @@ import (
 // clusterFacts says whether a cluster's controller and mirror coordinators answer from current state.
 type clusterFacts struct {
 	brokers     id.Set
+	absent      id.Set    // the brokers that have crashed and not registered again; no lookup is followed meanwhile
 	controllers []id.Node // that have been active and have not crashed since; a deposed one may still answer
 	stateTopic  id.Topic  // __mirror_state
 	hasDeleted  bool      // a topic or a mirror, whose entries each broker invalidates at its own pace
@@ -296,7 +297,7 @@ func (j *judge) requestCalled(call typed.AdminCalled) {
 	q.intents = []intent{j.topic().current()}
 	readable := j.storeIsKnown(j.cluster)
 	var unread set[record.State] // a broker that forwards the request with older metadata reads no state
-	if cluster.brokers&j.l.Up()&^j.informedBrokers(j.cluster) != 0 {
+	if cluster.brokers&^j.informedBrokers(j.cluster) != 0 {
 		unread = setOf(record.Unknown)
 	}
 	for index := range j.metadata().Partitions[j.cluster].N {
@@ -322,20 +323,38 @@ func (j *judge) pendingRequests() func(yield func(*request) bool) {
 	}
 }
 
-// crashed forgets all that a node had in memory. A broker that restarts replays at least the metadata that exists now.
+// brokerChanged notes a registration. A broker starts only when it has replayed its own, and so every intent before it. The time of a
+// crash gives a bound too, but one that tells apart two orders of unrelated events, which the exhaustive search takes for one.
+func (j *judge) brokerChanged(change typed.BrokerChanged) {
+	n, cluster := change.Broker, &j.clusters[j.cluster]
+	cluster.brokers = cluster.brokers.With(n)
+	for len(j.registered) <= int(n) {
+		j.registered = append(j.registered, 0)
+	}
+	if change.Incarnation <= j.registered[n] {
+		return
+	}
+	j.registered[n], cluster.absent = change.Incarnation, cluster.absent.Without(n)
+	for i := int(j.cluster); i < len(j.topics); i += j.l.Clusters {
+		t := &j.topics[i]
+		*t.cursor(n) = cursor{reported: int32(max(len(t.intents)-1, 0))}
+	}
+}
+
+// crashed forgets all that a node had in memory.
 func (j *judge) crashed() {
 	n, cluster := j.e.Node, &j.clusters[j.cluster]
 	cluster.controllers = slices.DeleteFunc(cluster.controllers, func(c id.Node) bool { return c == n })
 	if !cluster.brokers.Has(n) {
 		return
 	}
+	cluster.absent = cluster.absent.With(n)
 	j.forgetInFlight()
 	for _, pt := range j.l.Parts {
 		j.replicaIn(pt, n).leader = leader{}
 	}
 	for i := int(j.cluster); i < len(j.topics); i += j.l.Clusters {
-		t := &j.topics[i]
-		*t.cursor(n) = cursor{reported: int32(max(len(t.intents)-1, 0))}
+		*j.topics[i].cursor(n) = cursor{}
 	}
 }
 

@@ -56,7 +56,7 @@ func (p phase) String() string {
 
 func (j *judge) beginPreparing(x *leader) {
 	x.unprepared, x.prepare.own = true, noLME
-	if source, ok := j.l.Source(j.cluster, j.e.Mirror); ok && j.storeIsKnown(source) {
+	if source, ok := j.l.Source(j.cluster, j.e.Mirror); ok && j.storeIsKnown(source) && j.clusters[source].absent == 0 {
 		x.prepare.informed = j.informedBrokers(source)
 	}
 }
@@ -75,7 +75,9 @@ func (j *judge) lookupReturned(x *leader, answer typed.LookupReturned) {
 		x.prepare.phase, x.prepare.lme = truncating, noLME
 	default:
 		x.prepare.phase = lookingUp
+		return
 	}
+	x.prepare.informed = 0 // the lookup is over, so a crash on the source no longer changes this state
 }
 
 func (j *judge) checkLookup(source id.Cluster, got lme) {

@@ -10,7 +10,7 @@ import (
 func (c *checker) Clone() check.Checker {
 	d := *c
 	d.clusters, d.topics, d.partitions = slices.Clone(c.clusters), slices.Clone(c.topics), c.partitions.Copy()
-	d.replicas, d.requests = slices.Clone(c.replicas), slices.Clone(c.requests)
+	d.replicas, d.requests, d.registered = slices.Clone(c.replicas), slices.Clone(c.requests), slices.Clone(c.registered)
 	for i := range d.clusters {
 		d.clusters[i].controllers = slices.Clone(d.clusters[i].controllers)
 	}
@@ -31,8 +31,11 @@ func (c *checker) Clone() check.Checker {
 
 func (c *checker) AppendState(dst []byte) []byte {
 	dst = put(dst, int64(c.started))
+	for _, incarnation := range c.registered {
+		dst = put(dst, int64(incarnation))
+	}
 	for _, x := range c.clusters {
-		dst = put(dst, int64(x.brokers), int64(x.stateTopic), check.Bits(x.hasDeleted), int64(len(x.controllers)))
+		dst = put(dst, int64(x.brokers), int64(x.absent), int64(x.stateTopic), check.Bits(x.hasDeleted), int64(len(x.controllers)))
 		for _, n := range x.controllers {
 			dst = put(dst, int64(n))
 		}
