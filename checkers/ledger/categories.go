@@ -2,6 +2,41 @@ package ledger
 
 import "mirrorsim/checkers/internal/account"
 
+// Category is a cause of loss, or of other harm to records. A [Fate] that is a loss converts to its category.
+type Category = account.Category
+
+// The categories that an expectation or a cause tells apart. The fields of [LossReport] say what each one counts.
+const (
+	LossUnexplained      = Category(account.Unexplained)
+	LossFaulted          = Category(account.Faulted)
+	LossNotMirrored      = Category(account.NotMirrored)
+	LossWrittenAfter     = Category(account.WrittenAfter)
+	LossCutByStop        = Category(account.CutByStop)
+	LossDiscarded        = Category(account.Discarded)
+	LossTrimmed          = Category(account.Trimmed)
+	LossFollowed         = Category(account.Followed)
+	LossReversed         = Category(account.Reversed)
+	LossMarkerExpired    = Category(account.MarkerExpired)
+	LossTombstoneExpired = Category(account.TombstoneExpired)
+	LossOvertaken        = Category(account.Overtaken)
+	LossNeverStored      = Category(account.NeverStored)
+	LossTopicDeleted     = Category(account.TopicDeleted)
+	LossUnavailable      = Category(account.Unavailable)
+	LossExpiredEarly     = Category(account.ExpiredEarly)
+	LossCopiedAgain      = account.CopiedAgain
+	LossUndeleted        = account.Undeleted
+	LossSkipped          = account.Skipped
+)
+
+// Categories returns every category, in the order of the reports.
+func Categories() []Category {
+	all := make([]Category, len(account.Categories))
+	for i, w := range account.Categories {
+		all[i] = w.Category
+	}
+	return all
+}
+
 // LossCategory is one list of records in a [LossReport].
 type LossCategory struct {
 	Name    string // in JSON reports and scenarios; empty if they do not have the category
@@ -10,12 +45,21 @@ type LossCategory struct {
 }
 
 // Categories returns every list of records in the report, even an empty one, in the order in which they are printed.
-func (r *LossReport) Categories() []LossCategory {
-	all := make([]LossCategory, len(account.Categories))
-	for i, w := range account.Categories {
-		all[i] = LossCategory{Name: w.Name, Label: w.Label, Records: *r.field(w.Category)}
+func (r *LossReport) Categories() (all []LossCategory) {
+	for _, w := range account.Categories {
+		if w.Category != account.Skipped {
+			all = append(all, LossCategory{Name: w.Name, Label: w.Label, Records: r.Records(w.Category)})
+		}
 	}
 	return all
+}
+
+// Records returns the records of a category. Skipped records are in Missed instead.
+func (r *LossReport) Records(c Category) []LostRecord {
+	if c == account.Skipped {
+		return nil
+	}
+	return *r.field(c)
 }
 
 // field returns the field that has the records of a category.

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/runner"
@@ -168,15 +169,11 @@ func (c *inquiry) lossAdvice(ctx context.Context, r *runner.Result) string {
 	return result.Advice(r.Table())
 }
 
-var (
-	lossHeadings = []format.Heading{format.Lost, format.TakenAfter, format.CutByStop, format.Discarded, format.Trimmed, format.Followed,
-		format.TurnedRound, format.Faulted}
-	zeroCount = regexp.MustCompile(`^[^;]* 0 (records|transactions) `)
-)
+var zeroCount = regexp.MustCompile(`^[^;]* 0 (records|transactions) `)
 
 // reportsLoss reports whether f is a no-loss expectation, or a count of lost or skipped records that found some.
 func reportsLoss(f runner.Failure) bool {
 	keyword, _, _ := strings.Cut(strings.TrimPrefix(f.Text, "expect "), " ")
-	counts := keyword == "passed-over" || slices.ContainsFunc(lossHeadings, func(h format.Heading) bool { return h.String() == keyword })
+	counts := slices.ContainsFunc(ledger.Categories(), func(c ledger.Category) bool { return c.Wording().Allowable && c.String() == keyword })
 	return !unfinished(f) && (keyword == "no-loss" || counts && !zeroCount.MatchString(f.Got))
 }

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"mirrorsim/checkers/ledger"
 )
 
 // NoLossExcept is a [NoLoss] that accepts a stated number of lost records, and still checks everything else:
@@ -25,13 +27,17 @@ type Allowance struct {
 }
 
 // passedOver is the category of an allowance for records that a group or a consumer skips.
-const passedOver = "passed-over"
+var passedOver = ledger.LossSkipped.String()
 
 // allowedCategories are the causes that a runbook can accept. An unexplained loss is a flaw of the protocol, and is not among them.
-var allowedCategories = []string{
-	"lost", "after", "discarded", "cut-by-stop", "trimmed", "followed", "turned-round", "overtaken", "expired-early", "tombstone-expired",
-	"uncommitted", "unreplicated", "never-stored", "topic-deleted", "unavailable", "outside-the-fault-model", passedOver,
-}
+var allowedCategories = func() (names []string) {
+	for _, c := range ledger.Categories() {
+		if c.Wording().Allowable {
+			names = append(names, c.String())
+		}
+	}
+	return names
+}()
 
 // allowanceView is the optional part of a View that NoLossExcept needs.
 type allowanceView interface {

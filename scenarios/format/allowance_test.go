@@ -1,11 +1,8 @@
 package format
 
 import (
-	"slices"
 	"strings"
 	"testing"
-
-	"mirrorsim/checkers"
 )
 
 const allowanceHead = `scenario x
@@ -40,18 +37,6 @@ func TestBadAllowances(t *testing.T) {
 		_, err := Parse("x.scn", []byte(allowanceHead+"expect no-loss "+rest+"\n"))
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: got %v, want an error with %q", rest, err, want)
-		}
-	}
-}
-
-func TestAllowancesNameCategoriesOfTheLossReport(t *testing.T) {
-	names := []string{passedOver}
-	for _, category := range new(checkers.LossReport).Categories() {
-		names = append(names, category.Name)
-	}
-	for _, name := range allowedCategories {
-		if !slices.Contains(names, name) {
-			t.Errorf("the loss report has no category %s", name)
 		}
 	}
 }

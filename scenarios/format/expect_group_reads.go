@@ -25,7 +25,7 @@ type GroupReadIs struct {
 	AtMost bool
 }
 
-var groupReadWords = []string{"read-again", "passed-over"}
+var groupReadWords = []string{"read-again", passedOver}
 
 func parseGroupReadIs(l *line) Expectation {
 	e, kinds := GroupReadIs{PassedOver: l.keywordIndex(groupReadWords) == 1}, []ClientKind{Group, Processor}

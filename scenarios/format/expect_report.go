@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 )
 
 // ReportIs is that so many records, or transactions for TurnedRound and Hanging, stand under a heading of the loss report:
@@ -45,8 +46,21 @@ const (
 	Faulted                    // removed by a fault outside the fault model
 )
 
-var headings = []string{"lost", "after", "cut-by-stop", "discarded", "trimmed", "copied-again", "followed", "unexplained",
-	"duplicates", "turned-round", "hanging", "outside-the-fault-model"}
+// headings are the words of the headings. Two of them are no category of lost records.
+var headings = []string{
+	Lost:        ledger.LossNotMirrored.String(),
+	TakenAfter:  ledger.LossWrittenAfter.String(),
+	CutByStop:   ledger.LossCutByStop.String(),
+	Discarded:   ledger.LossDiscarded.String(),
+	Trimmed:     ledger.LossTrimmed.String(),
+	CopiedAgain: ledger.LossCopiedAgain.String(),
+	Followed:    ledger.LossFollowed.String(),
+	Unexplained: ledger.LossUnexplained.String(),
+	Duplicates:  "duplicates",
+	TurnedRound: ledger.LossReversed.String(),
+	Hanging:     "hanging",
+	Faulted:     ledger.LossFaulted.String(),
+}
 
 var headingDocs = [...]struct{ counts, cluster string }{
 	Lost:        {"records not yet mirrored at failover", "the old source, after a failover"},

@@ -169,7 +169,7 @@ func Run(s *format.Scenario, o Options) (_ *Result, err error) {
 		o.Story.end(r)
 	}
 	r.Finish()
-	journal.End(r.World.Now())
+	journal.End(r.World.Now(), r.losses().Accepted(r.Scenario.Expect))
 	r.Result.Warnings = r.warnings(offsets.Reused())
 	return r.Result, nil
 }

@@ -2,7 +2,7 @@ package account
 
 import "slices"
 
-// Category identifies a list of records in the loss report. Each fate that is a loss has one, Category(fate).
+// Category is a cause of loss, or of other harm to records. Each fate that is a loss has one, Category(fate).
 type Category uint8
 
 // The categories that are no fate.
@@ -12,9 +12,10 @@ const (
 	Undeleted
 	Returned
 	Unaborted
+	Skipped // by a reader; the only one for which the loss report has no list of records
 )
 
-// Wording is how the reports name a category.
+// Wording is how reports and scenarios name and treat a category.
 type Wording struct {
 	Category  Category
 	Name      string // in JSON and in scenarios; empty if they do not have the category
@@ -22,12 +23,18 @@ type Wording struct {
 	Heading   string // precedes its records in a verbose report
 	Meaning   string // follows that heading
 	Predicate string // completes a sentence about its records; empty if they are no loss
+
+	Allowable bool // an allowance can accept it
+	Intended  bool // a runbook may mean to cause it, so advice offers the allowance
 }
 
 // Wording returns the row of c in Categories.
 func (c Category) Wording() *Wording {
 	return &Categories[slices.IndexFunc(Categories, func(w Wording) bool { return w.Category == c })]
 }
+
+// String returns the name of c in JSON and in scenarios.
+func (c Category) String() string { return c.Wording().Name }
 
 // Categories is the table of loss categories, in the order of every report.
 var Categories = []Wording{
@@ -38,6 +45,8 @@ var Categories = []Wording{
 		Heading:   "lost",
 		Meaning:   "not yet mirrored when the failover began",
 		Predicate: "lost at failover",
+		Allowable: true,
+		Intended:  true,
 	},
 	{
 		Category:  Category(WrittenAfter),
@@ -46,6 +55,8 @@ var Categories = []Wording{
 		Heading:   "after",
 		Meaning:   "written to the old source after the failover and stored only there",
 		Predicate: "written to the old source after the failover, and only there",
+		Allowable: true,
+		Intended:  true,
 	},
 	{
 		Category:  Category(CutByStop),
@@ -54,6 +65,7 @@ var Categories = []Wording{
 		Heading:   "cut-by-stop",
 		Meaning:   "removed when the failover truncated to the last stable offset",
 		Predicate: "truncated by the failover",
+		Allowable: true,
 	},
 	{
 		Category:  Category(Discarded),
@@ -62,6 +74,8 @@ var Categories = []Wording{
 		Heading:   "discarded",
 		Meaning:   "truncated during alignment and missing from the new source",
 		Predicate: "discarded at failback, or at the end of a drill",
+		Allowable: true,
+		Intended:  true,
 	},
 	{
 		Category:  Category(Trimmed),
@@ -70,6 +84,7 @@ var Categories = []Wording{
 		Heading:   "trimmed",
 		Meaning:   "truncated, and below the new source's log start offset",
 		Predicate: "trimmed: truncated below the new source's log start offset",
+		Allowable: true,
 	},
 	{
 		Category:  Category(Faulted),
@@ -78,6 +93,7 @@ var Categories = []Wording{
 		Heading:   "outside the fault model",
 		Meaning:   "removed by an unclean election or a power loss on the whole ISR",
 		Predicate: "removed by an unclean election or the loss of every replica",
+		Allowable: true,
 	},
 	{
 		Category:  Category(Unexplained),
@@ -94,6 +110,7 @@ var Categories = []Wording{
 		Heading:   "followed",
 		Meaning:   "truncated from the destination to match the source",
 		Predicate: "truncated because the source had lost them",
+		Allowable: true,
 	},
 	{
 		Category: CopiedAgain,
@@ -114,6 +131,8 @@ var Categories = []Wording{
 		Heading:   "turned-round",
 		Meaning:   "committed by their producer, but aborted or left open by the failover",
 		Predicate: "committed, but aborted or left open by the failover",
+		Allowable: true,
+		Intended:  true,
 	},
 	{
 		Category:  Category(Overtaken),
@@ -122,6 +141,7 @@ var Categories = []Wording{
 		Heading:   "overtaken",
 		Meaning:   "removed by retention or DeleteRecords before a running mirror had copied them",
 		Predicate: "removed by retention or DeleteRecords before being mirrored",
+		Allowable: true,
 	},
 	{
 		Category:  Category(ExpiredEarly),
@@ -130,6 +150,7 @@ var Categories = []Wording{
 		Heading:   "expired-early",
 		Meaning:   "deleted by a promoted cluster that lacks its source's retention.ms or cleanup.policy",
 		Predicate: "deleted after the failover, for lack of the source's retention.ms or cleanup.policy",
+		Allowable: true,
 	},
 	{
 		Category:  Category(Unreplicated),
@@ -138,6 +159,7 @@ var Categories = []Wording{
 		Heading:   "unreplicated",
 		Meaning:   "acknowledged with acks=1, and lost with the leader",
 		Predicate: "acknowledged with acks=1, but lost with the leader",
+		Allowable: true,
 	},
 	{
 		Category:  Category(NeverStored),
@@ -146,6 +168,7 @@ var Categories = []Wording{
 		Heading:   "never-stored",
 		Meaning:   "acknowledged as a duplicate of another batch, and never stored",
 		Predicate: "acknowledged as a duplicate of another batch, and never stored",
+		Allowable: true,
 	},
 	{
 		Category:  Category(TopicDeleted),
@@ -154,6 +177,7 @@ var Categories = []Wording{
 		Heading:   "topic-deleted",
 		Meaning:   "deleted with the topic",
 		Predicate: "acknowledged, but deleted with the topic",
+		Allowable: true,
 	},
 	{
 		Category:  Category(Unavailable),
@@ -162,6 +186,7 @@ var Categories = []Wording{
 		Heading:   "unavailable",
 		Meaning:   "out of a consumer's reach when the run ends",
 		Predicate: "acknowledged, but unreadable when the run ends",
+		Allowable: true,
 	},
 	{
 		Category:  Category(TombstoneExpired),
@@ -170,6 +195,7 @@ var Categories = []Wording{
 		Heading:   "tombstone-expired",
 		Meaning:   "tombstones that expired before they were copied",
 		Predicate: "lost, because the tombstone expired before it was copied",
+		Allowable: true,
 	},
 	{
 		Category:  Undeleted,
@@ -200,5 +226,11 @@ var Categories = []Wording{
 		Heading:   "uncommitted",
 		Meaning:   "committed, but open or aborted on a replica that missed the expired COMMIT marker",
 		Predicate: "no longer committed, because the COMMIT marker expired before it was copied",
+		Allowable: true,
+	},
+	{
+		Category:  Skipped,
+		Name:      "passed-over",
+		Allowable: true,
 	},
 }

@@ -9,51 +9,56 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/breach"
 )
 
-// causeOf explains why cluster on lacks x, which the ledger lists in the given category.
-func (q *inquiry) causeOf(category string, x ledger.LostRecord, on id.Cluster) cause {
+// causeOf explains a breach other than a skip.
+func (q *inquiry) causeOf(b breach.Breach) cause {
+	x, on := b.LostRecord, b.On
+	if b.Category == ledger.LossNotMirrored && q.wasNotCopiedAgain(b) {
+		return q.notCopiedAgain(on)
+	}
 	if q.Journal == nil {
 		return cause{}
 	}
 	w := q.writeOf(x)
-	switch category {
-	case "lost":
+	switch b.Category {
+	case ledger.LossNotMirrored:
 		to := q.successor(x.Cluster, on)
 		if gone := q.removal(expired, to, x.Offset, w.moment); gone != nil && q.hadCopied(to, x, gone) {
 			return q.deletedCopy(gone)
 		}
 		return q.leftBehind(x, w, to)
-	case "turned-round":
+	case ledger.LossReversed:
 		return q.leftBehind(x, w, q.successor(x.Cluster, on))
-	case "after":
+	case ledger.LossWrittenAfter:
 		if stop, _ := q.promotionAfter(w.moment, on); stop != nil && on != w.cluster {
 			return q.leftBehind(x, w, on)
 		}
 		return q.writtenElsewhere(x, w)
-	case "discarded", "trimmed":
+	case ledger.LossDiscarded, ledger.LossTrimmed:
 		return q.writtenElsewhere(x, w)
-	case "overtaken":
+	case ledger.LossOvertaken:
 		return q.expiry(w, x.Offset, on, "the records")
-	case "tombstone-expired":
+	case ledger.LossTombstoneExpired:
 		return q.expiry(w, x.Offset, on, "the tombstone")
-	case "undeleted":
+	case ledger.LossUndeleted:
 		return q.missedTombstone(x, w)
-	case "uncommitted":
+	case ledger.LossMarkerExpired:
 		return q.expiry(w, -1, x.Cluster, "the COMMIT marker")
-	case "expired-early":
+	case ledger.LossExpiredEarly:
 		return blame(q.lastPromotion(x.Cluster),
 			"it promoted %s before the metadata sync had copied the topic's configs. Add `wait 2m` before it.", q.name(x.Cluster))
-	case "cut-by-stop":
+	case ledger.LossCutByStop:
 		stop, _ := q.promotionAfter(w.moment, x.Cluster)
 		return blame(stop, "it truncated the log to an open transaction. End every transaction before it.")
-	case "topic-deleted":
+	case ledger.LossTopicDeleted:
 		return q.deletedTopic(w, on)
-	case "never-stored":
+	case ledger.LossNeverStored:
 		return blame(nil, "another producer with the same ID, epoch and sequence had written a batch before.")
-	case "unavailable":
+	case ledger.LossUnavailable:
 		return q.unavailable(x, on)
-	case "unexplained":
+	case ledger.LossUnexplained:
 		return q.unexplained(x, w)
 	}
 	return q.faulted(x, w)
@@ -99,6 +104,17 @@ func (q *inquiry) expiry(w *entry, offset int64, to id.Cluster, what string) cau
 	}
 	return blame(remover, "%s expired on %s during this step, before the copy on %s was made. Start mirroring sooner, or raise %s.",
 		what, source, q.name(to), config)
+}
+
+// wasNotCopiedAgain reports whether a mirror has truncated the record of b although its source had it, and still lacks it.
+func (q *inquiry) wasNotCopiedAgain(b breach.Breach) bool {
+	if q.uncopied == nil {
+		q.uncopied = map[breach.Record]bool{}
+		for _, x := range q.report.NotCopiedAgain {
+			q.uncopied[breach.RecordOf(b.Partition, x)] = true
+		}
+	}
+	return q.uncopied[b.Record()]
 }
 
 // notCopiedAgain explains a record that cluster c had copied, and then truncated.

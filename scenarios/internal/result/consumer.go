@@ -9,18 +9,6 @@ import (
 	"mirrorsim/scenarios/format"
 )
 
-// addConsumerSkip adds a record that a consumer without a group has skipped.
-func (b *builder) addConsumerSkip(q *inquiry, x ledger.MissedRecord) {
-	b.count(Loss{
-		Category:  skipped,
-		Cluster:   b.names.Cluster(x.Cluster),
-		Consumer:  b.names.Node(x.Group),
-		Partition: b.names.Partition(q.report.Partition),
-		Offsets:   []int64{x.Offset},
-		label:     "Skipped by " + x.Reader(b.names),
-	}, q, q.causeOfConsumerSkip(x))
-}
-
 // causeOfConsumerSkip explains why a consumer without a group moved past a record.
 func (q *inquiry) causeOfConsumerSkip(x ledger.MissedRecord) cause {
 	if q.Journal == nil {

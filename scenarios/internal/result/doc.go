@@ -6,7 +6,7 @@
 //	j := result.NewJournal(scenario, syncs)
 //	j.Begin(step, now) // as each step begins
 //	j.Observe(l, e)    // for each event
-//	j.End(now)
+//	j.End(now, accepted)
 //	lines := result.New(l, j).Lines(0)
 //
 // A history has no steps. Its table is built with a nil journal, and has neither causes nor times.

@@ -11,6 +11,7 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/breach"
 )
 
 // cause explains a loss. The zero value says nothing.
@@ -68,13 +69,14 @@ func (s *step) String() string {
 // inquiry looks up the steps and the entries of a journal that concern one partition.
 type inquiry struct {
 	*Journal
-	names   *id.Names
-	ledger  *ledger.Ledger
-	report  *ledger.LossReport
-	topic   string // as steps name it
-	ofTopic []entry
-	ofPart  []entry
-	writes  map[record.Record]*entry // filled when first needed
+	names    *id.Names
+	ledger   *ledger.Ledger
+	report   *ledger.LossReport
+	topic    string // as steps name it
+	ofTopic  []entry
+	ofPart   []entry
+	writes   map[record.Record]*entry // filled when first needed
+	uncopied map[breach.Record]bool   // likewise
 }
 
 func newInquiry(l *ledger.Ledger, j *Journal, r *ledger.LossReport) *inquiry {

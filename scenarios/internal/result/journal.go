@@ -10,12 +10,14 @@ import (
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/breach"
 )
 
 // Journal records when the steps of a run began, and the events that can explain a loss.
 type Journal struct {
 	scenario *format.Scenario
 	syncs    func(c id.Cluster, m id.Mirror, group id.Node) bool
+	accepted map[breach.Breach]bool // by the scenario's allowances
 
 	clock   moment // of the latest entry
 	steps   []step
@@ -79,8 +81,11 @@ func (j *Journal) Begin(s *format.Step, now id.Duration) {
 	}
 }
 
-// End notes when the run has ended, which can be long after its last event.
-func (j *Journal) End(now id.Duration) { j.tick(now) }
+// End notes when the run has ended, which can be long after its last event, and which losses its verdict has accepted.
+func (j *Journal) End(now id.Duration, accepted map[breach.Breach]bool) {
+	j.tick(now)
+	j.accepted = accepted
+}
 
 func (j *Journal) tick(now id.Duration) moment {
 	j.clock = moment{j.clock.order + 1, now}

@@ -191,3 +191,25 @@ func TestAdviceLeavesOutAnAllowedLoss(t *testing.T) {
 		}
 	}
 }
+
+func TestTheTableAcceptsWhatTheVerdictAccepts(t *testing.T) {
+	for _, c := range []struct {
+		file, allowance string
+		accepted        bool
+	}{
+		{"forgotten-producer-failback.scn", "discarded east/orders<=2", true},
+		{"forgotten-producer-failback.scn", "after east/orders<=2", true},
+		{"early-stop.scn", "lost east/orders<=5", true},
+		{"early-stop.scn", "lost east/orders-0<=5", true},
+		{"unsynced-offsets.scn", "passed-over billing west/orders<=5", true},
+		{"early-stop.scn", "lost east/orders<=4", false},
+		{"early-stop.scn", "lost east/orders<=5 lost east/orders-0<=4", false},
+		{"early-stop.scn", "lost east/orders<=5\nexpect no-loss east/orders", false},
+	} {
+		r := run(t, strings.Replace(read(t, c.file), "expect no-loss", "expect no-loss except "+c.allowance, 1))
+		text := fmt.Sprint(result.Paragraphs(r.Table()))
+		if r.Violated() == c.accepted || strings.Contains(text, "already allows") != c.accepted {
+			t.Errorf("except %s: violated: %t: %s", c.allowance, r.Violated(), text)
+		}
+	}
+}

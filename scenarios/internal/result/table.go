@@ -1,7 +1,6 @@
 package result
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -44,32 +43,6 @@ type Group struct {
 	ReadAgain int64  `json:"read_again"` // records
 }
 
-// Loss counts the records of one topic that were lost in the same way and for the same reason.
-type Loss struct {
-	Category    string `json:"category"` // a category of the loss report, or "skipped"
-	Cluster     string `json:"cluster"`  // the one that had the records, or on which the group skipped them
-	Topic       string `json:"topic"`
-	Group       string `json:"group,omitempty"`        // that skipped them
-	MissingFrom string `json:"missing_from,omitempty"` // the cluster that has to serve them
-	Records     int    `json:"records"`
-
-	Consumer  string  `json:"consumer,omitempty"`  // that skipped them, if it has no group
-	Partition string  `json:"partition,omitempty"` // in which that consumer skipped them
-	Offsets   []int64 `json:"offsets,omitempty"`   // that it skipped
-
-	Line      int    `json:"line,omitempty"`      // of the statement that caused the loss
-	Step      string `json:"step,omitempty"`      // the text of that statement
-	Cause     string `json:"cause,omitempty"`     // what it did, and what to change
-	InFlight  bool   `json:"in_flight,omitempty"` // the fault of that line caught the records before they were mirrored
-	Allowance string `json:"allowance,omitempty"` // accepts the loss, after "expect no-loss except"; only if the loss may be intended
-
-	label   string // of the category
-	reason  string // equal for losses with the same cause
-	allowed bool   // an allowance of the scenario accepts it
-}
-
-const skipped = "skipped"
-
 // New returns the table of a finished run. j may be nil.
 func New(l *ledger.Ledger, j *Journal) *Table {
 	t := &Table{Topics: []Topic{}, Groups: []Group{}, Losses: []Loss{}, timed: j != nil}
@@ -99,7 +72,6 @@ func New(l *ledger.Ledger, j *Journal) *Table {
 	b.Notes = append(transactionNotes(b.Transactions), notes(b.names, reports)...)
 	b.addProcessors()
 	b.sumAllowances()
-	b.markAllowed()
 	return b.Table
 }
 
@@ -139,9 +111,10 @@ func (b *builder) addTopic(reports []*ledger.LossReport) {
 			row.UnwritableUs = max(row.UnwritableUs, int64(b.j.outageOf(pt).longestAt(b.j.clock.time)))
 			row.EndsUnwritable = row.EndsUnwritable || b.j.outageOf(pt).down
 		}
-		q := newInquiry(b.l, b.j, r)
-		row.Lost += b.addLosses(q)
-		b.addGroups(q)
+		for _, g := range r.Groups {
+			b.group(b.names.Node(g.Group)).ReadAgain += g.Again
+		}
+		row.Lost += b.addLosses(newInquiry(b.l, b.j, r))
 	}
 	b.Topics = append(b.Topics, row)
 }
@@ -170,119 +143,6 @@ func (b *builder) production(reports []*ledger.LossReport) []string {
 	return names
 }
 
-// identity identifies a record of a partition on every cluster.
-type identity struct {
-	offset     int64
-	key, value uint64
-}
-
-func identityOf(x ledger.LostRecord) identity { return identity{x.Offset, x.Key, x.Value} }
-
-// addLosses adds the lost records of a partition, and returns their number. A record without an explanation violates loss-accounted, so
-// it counts even if its producer was not yet told of its commit.
-func (b *builder) addLosses(q *inquiry) int {
-	type absence struct {
-		identity
-		on id.Cluster
-	}
-	r, lost, listed, labels := q.report, map[identity]bool{}, map[absence]bool{}, labelsOf(q.report)
-	uncopied := map[identity]bool{}
-	for _, x := range r.NotCopiedAgain {
-		uncopied[identityOf(x)] = true
-	}
-	add := func(category string, x ledger.LostRecord, on id.Cluster) {
-		at := absence{identityOf(x), on}
-		if listed[at] {
-			return
-		}
-		listed[at], lost[at.identity] = true, true
-		loss := Loss{Category: category, Cluster: b.names.Cluster(x.Cluster), label: labels[category]}
-		if on != x.Cluster {
-			loss.MissingFrom = b.names.Cluster(on)
-		}
-		if category == "lost" && uncopied[at.identity] { // it had been mirrored
-			b.count(loss, q, q.notCopiedAgain(on))
-			return
-		}
-		b.count(loss, q, q.causeOf(category, x, on))
-	}
-	for _, x := range r.Owed {
-		add(x.Fate.String(), x.LostRecord, x.On)
-	}
-	for _, x := range r.Missing {
-		if x.Fate.String() == "unexplained" {
-			add(x.Fate.String(), x.LostRecord, x.On)
-		}
-	}
-	for _, x := range r.Undeleted {
-		add("undeleted", x, x.Cluster)
-	}
-	for _, x := range r.Uncommitted {
-		add("uncommitted", x, x.Cluster)
-	}
-	return len(lost)
-}
-
-func labelsOf(r *ledger.LossReport) map[string]string {
-	labels := map[string]string{}
-	for _, c := range r.Categories() {
-		if len(c.Records) > 0 {
-			labels[c.Name] = c.Label
-		}
-	}
-	return labels
-}
-
-func (b *builder) addGroups(q *inquiry) {
-	for _, g := range q.report.Groups {
-		b.group(b.names.Node(g.Group)).ReadAgain += g.Again
-	}
-	for _, x := range q.report.Missed {
-		if x.NoGroup {
-			b.addConsumerSkip(q, x)
-			continue
-		}
-		g := b.group(b.names.Node(x.Group))
-		g.Skipped++
-		loss := Loss{Category: skipped, Cluster: b.names.Cluster(x.Cluster), Group: g.Name, label: "Skipped by group " + g.Name}
-		b.count(loss, q, q.causeOfSkip(x))
-	}
-}
-
-// count adds one record to the loss that has the same category, place and cause.
-func (b *builder) count(x Loss, q *inquiry, c cause) {
-	x.Topic, x.reason, x.label = b.names.Topic(q.report.Partition.Topic), c.reason(), cmp.Or(c.heading, x.label, x.Category)
-	for i := len(b.Losses) - 1; i >= 0 && b.Losses[i].Topic == x.Topic; i-- {
-		if y := &b.Losses[i]; y.sameCause(&x) && y.Cluster == x.Cluster {
-			y.Records, y.Offsets = y.Records+1, append(y.Offsets, x.Offsets...)
-			return
-		}
-	}
-	x.Records, x.Line, x.Step, x.Cause, x.InFlight = 1, c.line, c.step, c.text, c.inFlight
-	if c.acceptable && slices.Contains([]string{"lost", "after", "discarded", "turned-round"}, x.Category) {
-		x.Allowance = x.Category + " " + x.Cluster + "/" + q.topic
-	}
-	b.Losses = append(b.Losses, x)
-}
-
-func (x *Loss) sameCause(y *Loss) bool {
-	sameReader := x.Group == y.Group && x.Consumer == y.Consumer && x.Partition == y.Partition
-	return x.Category == y.Category && sameReader && x.MissingFrom == y.MissingFrom && x.reason == y.reason
-}
-
-// sumAllowances gives each allowance its size, which covers every acceptable loss of its category and topic.
-func (b *builder) sumAllowances() {
-	sizes := map[string]int{}
-	for _, x := range b.Losses {
-		sizes[x.Allowance] += x.Records
-	}
-	for i := range b.Losses {
-		if x := &b.Losses[i]; x.Allowance != "" {
-			x.Allowance = fmt.Sprintf("%s<=%d", x.Allowance, sizes[x.Allowance])
-		}
-	}
-}
-
 // notes describes the harm that is not a loss.
 func notes(names *id.Names, reports []ledger.LossReport) (lines []string) {
 	var aborted, hanging, duplicates int
@@ -297,10 +157,10 @@ func notes(names *id.Names, reports []ledger.LossReport) (lines []string) {
 		if len(r.Candidates) > 0 {
 			lines = appendNew(lines, "Production of "+topic+" is undecided, so each of its clusters must have every record")
 		}
-		for _, c := range r.Categories() {
-			for _, x := range c.Records {
-				if c.Label != "" && slices.Contains([]string{"", "returned", "unaborted"}, c.Name) {
-					others = append(others, Loss{Category: c.Label, label: c.Label, Cluster: names.Cluster(x.Cluster), Topic: topic, Records: 1})
+		for _, c := range ledger.Categories() {
+			for _, x := range r.Records(c) {
+				if w := c.Wording(); w.Label != "" && w.Predicate == "" {
+					others = append(others, Loss{Category: w.Label, label: w.Label, Cluster: names.Cluster(x.Cluster), Topic: topic, Records: 1})
 				}
 			}
 		}

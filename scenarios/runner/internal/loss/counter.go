@@ -8,6 +8,7 @@ import (
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/breach"
 	"mirrorsim/scenarios/runner/internal/env"
 )
 
@@ -39,9 +40,11 @@ func (k Counter) covers(e format.NoLoss, p id.Partition) bool {
 // Losses describes what the partitions of e have lost so far beyond its allowances, by their loss reports. If those list nothing, it
 // describes the violations that the checkers rate as lost data: a record can be lost to one leader and come back with the next.
 func (k Counter) Losses(e format.NoLossExcept, verdicts func() []checkers.Verdict) []string {
-	reports, losses := k.unallowed(k.Reports(e.NoLoss), e.Allowances)
+	reports := k.Reports(e.NoLoss)
+	allowed := k.allowancesOver(reports, e.Allowances)
+	losses := allowed.exceeded()
 	for _, report := range reports {
-		for _, loss := range k.lossesOf(&report) {
+		for _, loss := range k.describe(&report, breach.Without(k.breaches(&report), allowed.accepts)) {
 			if !slices.Contains(losses, loss) {
 				losses = append(losses, loss)
 			}
@@ -61,20 +64,9 @@ func (k Counter) Losses(e format.NoLossExcept, verdicts func() []checkers.Verdic
 	return losses
 }
 
-// eachLoss visits the records of one partition that break the promise. A record that may still become readable counts only when the
-// run ends.
-func (k Counter) eachLoss(report *checkers.LossReport, visit func(x checkers.LostRecord, how string)) {
-	for _, x := range report.Owed {
-		if k.Final || !x.Fate.Provisional() {
-			visit(x.LostRecord, x.Why+k.missingFrom(report, x))
-		}
-	}
-	for _, x := range report.Undeleted {
-		visit(x, "kept, because the key's tombstone expired before it was copied")
-	}
-	for _, x := range report.Uncommitted {
-		visit(x, "no longer committed, because the COMMIT marker expired before it was copied")
-	}
+// breaches returns those of one partition. A record that may still become readable counts only when the run ends.
+func (k Counter) breaches(report *checkers.LossReport) []breach.Breach {
+	return slices.DeleteFunc(breach.List(k.Run.Ledger(), report), func(b breach.Breach) bool { return b.Provisional() && !k.Final })
 }
 
 // LeftBehind names the topics of e that were never mirrored, on a cluster that other topics have failed over from. It leaves out an

@@ -6,47 +6,56 @@ import (
 	"strings"
 
 	"mirrorsim/checkers"
-	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
+	"mirrorsim/scenarios/internal/breach"
 	"mirrorsim/scenarios/internal/narrate"
 )
 
-// lossesOf describes the losses of one partition.
-func (k Counter) lossesOf(report *checkers.LossReport) []string {
+// describe puts some breaches of a report into words.
+func (k Counter) describe(report *checkers.LossReport, breaches []breach.Breach) []string {
 	l := k.Run.Ledger()
-	pt := l.Seek(report.Partition)
-	var lost lostRecords
-	k.eachLoss(report, lost.add)
-	losses := k.describeLost(report.Partition, lost)
+	losses := k.describeRecords(report, breaches)
 	for _, t := range report.Turned {
-		if slices.ContainsFunc(report.Owed, func(x ledger.AccountEntry) bool { return t.First <= x.Offset && x.Offset < t.Abort }) {
+		if slices.ContainsFunc(breaches, func(b breach.Breach) bool { return !b.Skipped() && t.First <= b.Offset && b.Offset < t.Abort }) {
 			losses = append(losses, fmt.Sprintf("a transaction of %s (from offset %d) committed, but aborted by the failover to %s",
-				l.Where(pt, t.Source), t.First, k.Run.Layout().Names.Cluster(t.Destination)))
+				l.Where(l.Seek(report.Partition), t.Source), t.First, k.Run.Layout().Names.Cluster(t.Destination)))
 		}
 	}
-	var skipped lostRecords
-	for _, x := range report.Missed {
-		how := "skipped by " + x.Reader(l.Topology.Names)
-		if x.ByReset && !x.NoGroup {
-			how += " for lack of a usable committed offset"
-		}
-		skipped.add(x.LostRecord, how)
-	}
-	for _, g := range skipped {
-		losses = append(losses, fmt.Sprintf("%s of %s %s (%s)", checkers.Several(len(g.offsets), "record", "records"),
-			l.Where(pt, g.cluster), g.how, narrate.Offsets(g.offsets)))
-	}
+	losses = append(losses, k.describeSkips(report.Partition, breaches)...)
 	if len(losses) > 0 && len(report.Candidates) > 0 {
 		losses = slices.Insert(losses, 0, k.undecided(report))
 	}
 	return losses
 }
 
-func (k Counter) describeLost(p id.Partition, lost lostRecords) (losses []string) {
+// describeRecords describes the breaches that are no skips.
+func (k Counter) describeRecords(report *checkers.LossReport, breaches []breach.Breach) (losses []string) {
+	var lost lostRecords
+	for _, b := range breaches {
+		if !b.Skipped() {
+			lost.add(b.LostRecord, b.Why+k.missingFrom(report, b))
+		}
+	}
 	l := k.Run.Ledger()
 	for _, g := range lost {
 		losses = append(losses, fmt.Sprintf("%s of %s (%s) %s", checkers.Several(len(g.offsets), "record", "records"),
-			l.Where(l.Seek(p), g.cluster), narrate.Offsets(g.offsets), g.how))
+			l.Where(l.Seek(report.Partition), g.cluster), narrate.Offsets(g.offsets), g.how))
+	}
+	return losses
+}
+
+// describeSkips describes the breaches that are skips in partition p.
+func (k Counter) describeSkips(p id.Partition, breaches []breach.Breach) (losses []string) {
+	var skipped lostRecords
+	for _, b := range breaches {
+		if b.Skipped() {
+			skipped.add(b.LostRecord, b.Why)
+		}
+	}
+	l := k.Run.Ledger()
+	for _, g := range skipped {
+		losses = append(losses, fmt.Sprintf("%s of %s %s (%s)", checkers.Several(len(g.offsets), "record", "records"),
+			l.Where(l.Seek(p), g.cluster), g.how, narrate.Offsets(g.offsets)))
 	}
 	return losses
 }
@@ -63,8 +72,8 @@ func (k Counter) undecided(report *checkers.LossReport) string {
 }
 
 // missingFrom names the cluster that lacks x, unless that is the active one.
-func (k Counter) missingFrom(report *checkers.LossReport, x ledger.AccountEntry) string {
-	if x.On == report.Authority || x.On == x.Cluster || x.Fate.Provisional() {
+func (k Counter) missingFrom(report *checkers.LossReport, x breach.Breach) string {
+	if x.On == report.Authority || x.On == x.Cluster || x.Provisional() {
 		return ""
 	}
 	return ", and missing from " + k.Run.Layout().Names.Cluster(x.On)
@@ -77,15 +86,15 @@ type lostGroup struct {
 	cluster id.Cluster
 	how     string
 	offsets []int64 // one for each record; two epochs can have a record at one offset
-	records map[recordID]bool
+	records map[breach.Record]bool
 }
 
 func (l *lostRecords) add(x checkers.LostRecord, how string) {
 	i := slices.IndexFunc(*l, func(g lostGroup) bool { return g.cluster == x.Cluster && g.how == how })
 	if i < 0 {
-		i, *l = len(*l), append(*l, lostGroup{cluster: x.Cluster, how: how, records: map[recordID]bool{}})
+		i, *l = len(*l), append(*l, lostGroup{cluster: x.Cluster, how: how, records: map[breach.Record]bool{}})
 	}
-	if g, record := &(*l)[i], idOf(id.Partition{}, x); !g.records[record] {
+	if g, record := &(*l)[i], breach.RecordOf(id.Partition{}, x); !g.records[record] {
 		g.records[record], g.offsets = true, append(g.offsets, x.Offset)
 	}
 }

@@ -1,0 +1,121 @@
+package result
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/id"
+	"mirrorsim/scenarios/internal/breach"
+)
+
+// Loss counts the records of one topic that were lost in the same way and for the same reason.
+type Loss struct {
+	Category    string `json:"category"` // a category of the loss report, or "skipped"
+	Cluster     string `json:"cluster"`  // the one that had the records, or on which the group skipped them
+	Topic       string `json:"topic"`
+	Group       string `json:"group,omitempty"`        // that skipped them
+	MissingFrom string `json:"missing_from,omitempty"` // the cluster that has to serve them
+	Records     int    `json:"records"`
+
+	Consumer  string  `json:"consumer,omitempty"`  // that skipped them, if it has no group
+	Partition string  `json:"partition,omitempty"` // in which that consumer skipped them
+	Offsets   []int64 `json:"offsets,omitempty"`   // that it skipped
+
+	Line      int    `json:"line,omitempty"`      // of the statement that caused the loss
+	Step      string `json:"step,omitempty"`      // the text of that statement
+	Cause     string `json:"cause,omitempty"`     // what it did, and what to change
+	InFlight  bool   `json:"in_flight,omitempty"` // the fault of that line caught the records before they were mirrored
+	Allowance string `json:"allowance,omitempty"` // accepts the loss, after "expect no-loss except"; only if the loss may be intended
+
+	label   string // of the category
+	reason  string // equal for losses with the same cause
+	allowed bool   // an allowance of the scenario accepts it
+}
+
+const skipped = "skipped"
+
+// addLosses adds the lost and skipped records of a partition, and returns the number of lost ones. A record without an explanation
+// violates loss-accounted, so it counts even if its producer was not yet told of its commit.
+func (b *builder) addLosses(q *inquiry) int {
+	type absence struct {
+		breach.Record
+		on id.Cluster
+	}
+	r, lost, listed := q.report, map[breach.Record]bool{}, map[absence]bool{}
+	all := breach.List(b.l, r)
+	var unexplained []breach.Breach
+	for _, x := range r.Missing {
+		if ledger.Category(x.Fate) == ledger.LossUnexplained {
+			unexplained = append(unexplained, breach.OfEntry(b.l, r.Partition, x))
+		}
+	}
+	for _, x := range slices.Insert(all, len(r.Owed), unexplained...) {
+		switch at := (absence{x.Record(), x.On}); {
+		case x.Skipped():
+			b.addSkip(q, x)
+		case !listed[at]:
+			listed[at], lost[at.Record] = true, true
+			loss := Loss{Category: x.Category.String(), label: x.Category.Wording().Label}
+			if x.On != x.Cluster {
+				loss.MissingFrom = b.names.Cluster(x.On)
+			}
+			b.count(loss, x, q, q.causeOf(x))
+		}
+	}
+	return len(lost)
+}
+
+// addSkip adds a record that a group, or a consumer without one, has skipped.
+func (b *builder) addSkip(q *inquiry, x breach.Breach) {
+	loss := Loss{Category: skipped, label: "Skipped by " + x.MissedRecord.Reader(b.names)}
+	if x.NoGroup {
+		loss.Consumer, loss.Partition, loss.Offsets = x.Reader, b.names.Partition(x.Partition), []int64{x.Offset}
+		b.count(loss, x, q, q.causeOfConsumerSkip(x.MissedRecord))
+		return
+	}
+	loss.Group = x.Reader
+	b.group(x.Reader).Skipped++
+	b.count(loss, x, q, q.causeOfSkip(x.MissedRecord))
+}
+
+// count adds one record to the loss that has the same category, place and cause.
+func (b *builder) count(x Loss, record breach.Breach, q *inquiry, c cause) {
+	x.Cluster, x.Topic = b.names.Cluster(record.Cluster), b.names.Topic(record.Partition.Topic)
+	x.reason, x.label = c.reason(), cmp.Or(c.heading, x.label)
+	x.allowed = b.j != nil && b.j.accepted[record]
+	for i := len(b.Losses) - 1; i >= 0 && b.Losses[i].Topic == x.Topic; i-- {
+		if y := &b.Losses[i]; y.sameCause(&x) && y.Cluster == x.Cluster {
+			y.Records, y.Offsets, y.allowed = y.Records+1, append(y.Offsets, x.Offsets...), y.allowed && x.allowed
+			return
+		}
+	}
+	x.Records, x.Line, x.Step, x.Cause, x.InFlight = 1, c.line, c.step, c.text, c.inFlight
+	if c.acceptable && record.Category.Wording().Intended {
+		x.Allowance = x.Category + " " + x.Cluster + "/" + q.topic
+	}
+	b.Losses = append(b.Losses, x)
+}
+
+func (x *Loss) sameCause(y *Loss) bool {
+	sameReader := x.Group == y.Group && x.Consumer == y.Consumer && x.Partition == y.Partition
+	return x.Category == y.Category && sameReader && x.MissingFrom == y.MissingFrom && x.reason == y.reason
+}
+
+func allAllowed(losses []Loss) bool {
+	return !slices.ContainsFunc(losses, func(x Loss) bool { return !x.allowed })
+}
+
+// sumAllowances gives each allowance its size, which covers every acceptable loss of its category and topic.
+func (b *builder) sumAllowances() {
+	sizes := map[string]int{}
+	for _, x := range b.Losses {
+		sizes[x.Allowance] += x.Records
+	}
+	for i := range b.Losses {
+		if x := &b.Losses[i]; x.Allowance != "" {
+			x.Allowance = fmt.Sprintf("%s<=%d", x.Allowance, sizes[x.Allowance])
+		}
+	}
+}
