@@ -83,7 +83,7 @@ func (l *Ledger) newAudit(pt *Part) *audit {
 	}
 	a.forgottenOn = sync.OnceValues(func() (id.Cluster, bool) { return l.ForgottenOn(pt.ID) })
 	x, after := &pt.Loss, l.After(pt)
-	a.addRemovals(account.Unexplained, x.Unexplained.All(), l.neverCopiedAgain(pt, after), l.Orphans(pt))
+	a.addRemovals(account.Unexplained, x.Unexplained.All(), a.neverCopiedAgain(after), l.Orphans(pt))
 	a.addRemovals(account.Faulted, x.faulted.All())
 	a.addRemovals(account.NotMirrored, x.leftByFailovers())
 	a.addRemovals(account.WrittenAfter, after)
@@ -294,7 +294,7 @@ func (a *audit) fateInLog(w *account.Write, c id.Cluster, entry *Entry) AccountE
 			return a.entry(w, c, fate, "")
 		}
 	}
-	if why := a.whyUnavailable(a.pt, c, log, w); why != "" {
+	if why := a.whyUnavailable(c, log, w); why != "" {
 		if on, inMirror := a.forgottenOn(); on == c && !inMirror {
 			why += "; " + a.Topology.Names.Topic(a.pt.ID.Topic) + " is in no mirror"
 		}

@@ -79,15 +79,15 @@ func (s *Shadow) abortOver(w *account.Write) *txn {
 
 // whyUnavailable says why a consumer cannot reach w, which the standing log of cluster c has, or returns "". Intact followers do not make
 // up for a corrupt leader, because Kafka neither repairs nor replaces it.
-func (l *Ledger) whyUnavailable(pt *Part, c id.Cluster, standing *Shadow, w *account.Write) string {
+func (a *audit) whyUnavailable(c id.Cluster, standing *Shadow, w *account.Write) string {
 	const undecided = " when the run ends, so a loss cannot be ruled out"
-	name := l.Topology.Names.Cluster
+	name := a.Topology.Names.Cluster
 	if base := standing.firstCorrupt(); base <= w.Offset {
 		return "unreadable when the run ends: the batch at offset " + Num(base) + " is corrupt on the leader of " + name(c)
 	}
 	for i := range standing.Open {
 		x := &standing.Open[i]
-		willEnd := !pt.In[c].Mirrored && l.AwaitsCoordinator(pt, c, x) // a mirror takes no marker from its own coordinator
+		willEnd := !a.pt.In[c].Mirrored && a.AwaitsCoordinator(a.pt, c, x) // a mirror takes no marker from its own coordinator
 		if !willEnd && standing.blocksFrom(x) <= w.Offset {
 			return "unreadable when the run ends: a transaction stays open from offset " + Num(x.First) + " on " + name(c)
 		}
@@ -98,16 +98,16 @@ func (l *Ledger) whyUnavailable(pt *Part, c id.Cluster, standing *Shadow, w *acc
 	// The reason is the one of the replica that comes closest to serving w.
 	reasons := [...]string{"on no running broker of ", "on no working disk of a running broker of ", "on no leader or electable replica of "}
 	closest := 0
-	for n, s := range pt.Replicas {
+	for n, s := range a.pt.Replicas {
 		broker := id.Node(n)
-		if s == nil || l.Nodes[n].Cluster != c || l.Nodes[n].Down {
+		if s == nil || a.Nodes[n].Cluster != c || a.Nodes[n].Down {
 			continue
 		}
 		switch found, _ := (&searchable{Shadow: s}).find(w); {
 		case found != held:
-		case l.broken(broker, pt.ID) || s.firstCorrupt() <= w.Offset:
+		case a.broken(broker, a.pt.ID) || s.firstCorrupt() <= w.Offset:
 			closest = max(closest, 1)
-		case !l.canLead(pt.In[c], broker):
+		case !a.canLead(a.pt.In[c], broker):
 			closest = 2
 		default:
 			return ""
@@ -117,10 +117,10 @@ func (l *Ledger) whyUnavailable(pt *Part, c id.Cluster, standing *Shadow, w *acc
 }
 
 // canLead reports whether a broker is the leader, or the controller can elect it without an unclean election.
-func (l *Ledger) canLead(cp *ClusterPart, broker id.Node) bool {
-	return cp.Leader == broker || cp.Electable().Has(broker) && !l.Nodes[broker].fenced
+func (a *audit) canLead(cp *ClusterPart, broker id.Node) bool {
+	return cp.Leader == broker || cp.Electable().Has(broker) && !a.Nodes[broker].fenced
 }
 
-func (l *Ledger) broken(broker id.Node, p id.Partition) bool {
-	return slices.Contains(l.brokenLogs, brokenLog{broker, p}) || slices.Contains(l.brokenLogs, brokenLog{broker: broker})
+func (a *audit) broken(broker id.Node, p id.Partition) bool {
+	return slices.Contains(a.brokenLogs, brokenLog{broker, p}) || slices.Contains(a.brokenLogs, brokenLog{broker: broker})
 }

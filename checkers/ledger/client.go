@@ -293,7 +293,7 @@ func (l *Ledger) foldProduceReturned(e *event.Event) {
 	}
 	b, era := o.storedAt(result.BaseOffset, rank)
 	if result.Code == wire.OK {
-		l.bookAcknowledged(pt, result.Cluster, o, result.BaseOffset, e)
+		l.bookkeeper(pt).acknowledged(result.Cluster, o, result.BaseOffset, e)
 	}
 	if result.Code == wire.OK && int8(o.Acks) == wire.AcksAll && b != nil {
 		l.track(pt, result.Cluster, e).acknowledged(b, era)

@@ -10,31 +10,31 @@ import (
 // unmarked returns the records that a replica holds without the marker that ended their transaction, and with another outcome.
 // A cleaner removed that marker before the replica copied it, so the transaction stayed open until the producer's next marker.
 // The replica's shadow lists such a marker, but does not hold it.
-func (l *Ledger) unmarked(pt *Part, marker record.Control) []LostRecord {
+func (a *audit) unmarked(marker record.Control) []LostRecord {
 	var all LossList
 	outcome := committedTxn
 	if marker == record.Abort {
 		outcome = aborted
 	}
-	for n, s := range pt.Replicas {
+	for n, s := range a.pt.Replicas {
 		for i := 0; s != nil && s.Thinned && i < len(s.Log); i++ {
 			x := &s.Log[i]
 			if x.Now != nil || x.Batch.Control != marker {
 				continue
 			}
 			for _, b := range s.BatchesEndedBy(x.Batch) {
-				if t := s.TransactionOf(b); t == nil || l.outcomeOf(t) != outcome {
-					all.Add(l.Cluster(id.Node(n)), b)
+				if t := s.TransactionOf(b); t == nil || a.outcomeOf(t) != outcome {
+					all.Add(a.Cluster(id.Node(n)), b)
 				}
 			}
 		}
 	}
-	return distinct(l.records(pt, all.Live))
+	return distinct(a.records(all.Live))
 }
 
 // outcomeOf returns how t has ended for a consumer of its log.
-func (l *Ledger) outcomeOf(t *txn) ending {
-	if t.How == dropped && l.Topology.ResetAbortsTransactions {
+func (a *audit) outcomeOf(t *txn) ending {
+	if t.How == dropped && a.Topology.ResetAbortsTransactions {
 		return aborted
 	}
 	return t.How

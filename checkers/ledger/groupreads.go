@@ -126,14 +126,14 @@ func (l *Ledger) countSkips(g *GroupReads) {
 }
 
 // missedRecords returns the skips that break the promise of no loss. A skip in a drill counts only while the group is still past it.
-func (l *Ledger) missedRecords(pt *Part) (missed []MissedRecord) {
-	for g := range l.groupsOf(pt) {
+func (a *audit) missedRecords() (missed []MissedRecord) {
+	for g := range a.groupsOf(a.pt) {
 		for _, skip := range g.delivery.Skips() {
-			erased := l.productionOf(pt).InDrill(skip.Act) && !l.isPast(g, skip)
-			if skip.Received || erased || !l.owedAt(pt, skip) {
+			erased := a.timeline.InDrill(skip.Act) && !a.isPast(g, skip)
+			if skip.Received || erased || !a.owedAt(a.pt, skip) {
 				continue
 			}
-			w := pt.book.Find(skip.Key)
+			w := a.pt.book.Find(skip.Key)
 			lost := LostRecord{skip.Cluster, w.Offset, w.Batch.LeaderEpoch, w.Key, w.Value, w.Acknowledged}
 			missed = append(missed, MissedRecord{lost, g.group, skip.Cause == delivery.ByResetPolicy, g.standalone})
 		}
@@ -142,15 +142,14 @@ func (l *Ledger) missedRecords(pt *Part) (missed []MissedRecord) {
 }
 
 // isPast reports whether a member of the group is reading above a skipped record, or would resume above it in production.
-func (l *Ledger) isPast(g *GroupReads, skip delivery.Skip) bool {
-	pt := l.Parts[g.slot]
-	for _, r := range l.Clients[g.group].reads {
-		if r.slot == g.slot && !r.left && pt.In[r.cluster].Registered && r.next > skip.Offset {
+func (a *audit) isPast(g *GroupReads, skip delivery.Skip) bool {
+	for _, r := range a.Clients[g.group].reads {
+		if r.slot == g.slot && !r.left && a.pt.In[r.cluster].Registered && r.next > skip.Offset {
 			return true
 		}
 	}
-	return slices.ContainsFunc(l.productionOf(pt).Candidates(), func(c id.Cluster) bool {
-		offset, _, _ := l.CommittedOffset(g.group, c, pt.ID)
+	return slices.ContainsFunc(a.timeline.Candidates(), func(c id.Cluster) bool {
+		offset, _, _ := a.CommittedOffset(g.group, c, a.pt.ID)
 		return offset > skip.Offset
 	})
 }
@@ -202,8 +201,8 @@ func (l *Ledger) seekGroup(group id.Node, p id.Partition) *GroupReads {
 }
 
 // groupReports returns the reports of a partition, in the order of the groups' first reads.
-func (l *Ledger) groupReports(pt *Part) (list []GroupReport) {
-	for g := range l.groupsOf(pt) {
+func (a *audit) groupReports() (list []GroupReport) {
+	for g := range a.groupsOf(a.pt) {
 		for _, o := range g.On {
 			if o.Again+o.Skipped > 0 && !g.standalone {
 				list = append(list, GroupReport{g.group, o.Cluster, o.Again, o.Skipped})

@@ -184,7 +184,7 @@ func (l *Ledger) foldTopicRemoved(t id.Topic, c id.Cluster) {
 	x.Desired[c], x.Mirror[c], x.configs[c], x.Partitions[c] = record.WantNone, 0, nil, partitionCount{}
 	for _, pt := range l.Parts {
 		if pt.ID.Topic == t {
-			l.bookTopicDeleting(pt, c)
+			l.bookkeeper(pt).topicDeleting(c)
 			l.recordTopicDeletion(pt, c)
 			cp := newClusterPart()
 			old := pt.In[c]

@@ -37,7 +37,7 @@ func (l *Ledger) forget(pt *Part) {
 	for _, list := range pt.Loss.lists() {
 		list.Settle(low)
 	}
-	l.forgetWrites(pt, low)
+	l.bookkeeper(pt).forget(low)
 	for g := range l.groupsOf(pt) {
 		g.forget(low, &pt.book)
 	}

@@ -226,7 +226,7 @@ func (v *processorLogs) Read(p id.Partition) iter.Seq2[account.Key, bool] {
 // noteUnreadable keeps the first reason why production cannot serve a record that it has promised.
 func (v *processorLogs) noteUnreadable(a *audit, c id.Cluster, k account.Key) {
 	if w := a.pt.book.Find(k); !v.local && v.unreadable == "" && w != nil && w.Promised {
-		if why := a.whyUnavailable(a.pt, c, a.logs[c].Shadow, w); why != "" {
+		if why := a.whyUnavailable(c, a.logs[c].Shadow, w); why != "" {
 			v.unreadable = "offset " + Num(k.Offset) + " of " + a.Where(a.pt, c) + " is " + why
 		}
 	}

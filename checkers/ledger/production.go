@@ -47,13 +47,13 @@ func (l *Ledger) recordPromotion(pt *Part) {
 	if l.Topics[pt.Topic].Desired[f.Destination] != record.WantStopped { // the latest request did not ask for this
 		x.timeline.Request(f.Destination)
 	}
-	l.bookOverdue(pt, f.Destination)
+	l.bookkeeper(pt).deleteOverdue(f.Destination)
 	f.moment = l.nextMoment()
 	x.timeline.Promote(f.Destination, source, f.moment)
 	x.moved, x.repointed = f.moment, x.repointed&^account.Only(f.Destination)
 	l.topicToChange(pt.Topic).failedOver = &pt.ID
 	l.applyTimeline(pt, f.Source == x.Authority)
-	l.bookActive(pt, f.Destination)
+	l.bookkeeper(pt).activated(f.Destination)
 	x.inheritAborts(l.StandingLog(pt, f.Destination))
 }
 
@@ -94,7 +94,7 @@ func (l *Ledger) foldProductionNamed(c id.Cluster, topic id.Topic) {
 				pt.Loss.timeline.Begin(id.Cluster(home))
 			}
 		}
-		l.bookOverdue(pt, c)
+		l.bookkeeper(pt).deleteOverdue(c)
 		pt.Loss.timeline.Name(c, l.nextMoment())
 		pt.Loss.moved = l.moment
 		l.topicToChange(pt.Topic).failedOver = &pt.ID
@@ -118,7 +118,7 @@ func (l *Ledger) applyTimeline(pt *Part, tookOver bool) {
 			x.moved = l.moment
 		}
 		l.setAuthority(pt, current, tookOver)
-		l.bookActive(pt, current)
+		l.bookkeeper(pt).activated(current)
 	}
 	for i := range l.Groups {
 		l.countSkips(&l.Groups[i])
@@ -230,13 +230,13 @@ func (l *Ledger) wasMirrored(pt *Part) bool {
 func (x *Losses) answersFor(c id.Cluster) bool { return c == x.Authority && !x.timeline.OnCopy() }
 
 // stayedOn returns the cluster on which pt has stayed, although a mirror whose patterns cover it has failed over, or NoCluster.
-func (l *Ledger) stayedOn(pt *Part) id.Cluster {
-	covering := l.coveringPart(pt)
+func (a *audit) stayedOn() id.Cluster {
+	covering := a.coveringPart(a.pt)
 	if covering == nil {
 		return NoCluster
 	}
 	moved, _ := covering.Loss.timeline.Current()
-	for c, cp := range pt.In {
+	for c, cp := range a.pt.In {
 		if cp.Registered && !cp.Mirrored && id.Cluster(c) != moved {
 			return id.Cluster(c)
 		}

@@ -43,13 +43,13 @@ func (l *Ledger) foldReplica(e *event.Event) {
 		l.foldTruncated(pt, s, e)
 	case event.StartMoved:
 		start := typed.AsStartMoved(e).LogStart
-		l.bookStartMoving(pt, e.Node, s, start)
+		l.bookkeeper(pt).startMoving(e.Node, s, start)
 		deleted := s.moveStart(start)
 		l.track(pt, c, e).expired(s, deleted)
 		pt.In[c].noteLogStart(s)
 		l.forget(pt)
 	case event.Compacted:
-		l.bookCompacting(pt, c, s, typed.AsCompacted(e))
+		l.bookkeeper(pt).compacting(c, s, typed.AsCompacted(e))
 		l.foldCompacted(pt, c, s, typed.AsCompacted(e))
 	case event.Refilled:
 		l.foldRefilled(pt, s, e)

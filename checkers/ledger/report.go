@@ -141,7 +141,7 @@ func (l *Ledger) LossReports() []LossReport {
 		if l.Topics[pt.Topic].Internal {
 			continue
 		}
-		r := l.lossReport(pt)
+		r := l.newAudit(pt).report()
 		surprises := len(r.Hanging) + len(r.Returned) + len(r.Undeleted) + len(r.Unaborted) + len(r.Uncommitted)
 		if pt.Loss.Judged(pt) || len(r.Missing)+len(r.Missed)+surprises > 0 || r.StayedOn != NoCluster {
 			all = append(all, r)
@@ -153,29 +153,29 @@ func (l *Ledger) LossReports() []LossReport {
 // LossReport is the report of partition p.
 func (l *Ledger) LossReport(p id.Partition) LossReport {
 	if pt := l.Seek(p); pt != nil {
-		return l.lossReport(pt)
+		return l.newAudit(pt).report()
 	}
 	return LossReport{Partition: p, Authority: NoCluster, StayedOn: NoCluster}
 }
 
-func (l *Ledger) lossReport(pt *Part) LossReport {
-	x := &pt.Loss
-	r := LossReport{Partition: pt.ID, Decided: len(x.Failovers) > 0, Authority: x.Authority}
+func (a *audit) report() LossReport {
+	x := &a.pt.Loss
+	r := LossReport{Partition: a.pt.ID, Decided: len(x.Failovers) > 0, Authority: x.Authority}
 	r.Failovers = append(r.Failovers, x.Failovers...)
 	r.Alignments = append(r.Alignments, x.alignments...)
-	r.Promised = pt.book.Promised()
-	r.addLosses(l.newAudit(pt))
-	r.Missed, r.StayedOn = l.missedRecords(pt), l.stayedOn(pt)
-	if candidates := l.productionOf(pt).Candidates(); len(candidates) > 1 {
+	r.Promised = a.pt.book.Promised()
+	r.addLosses(a)
+	r.Missed, r.StayedOn = a.missedRecords(), a.stayedOn()
+	if candidates := a.timeline.Candidates(); len(candidates) > 1 {
 		r.Candidates = slices.Sorted(slices.Values(candidates))
 	}
-	r.Recopied = l.records(pt, l.copiedAgain(pt))
-	r.NotCopiedAgain = l.records(pt, l.notCopiedAgain(pt))
-	r.Turned, r.Hanging, r.Duplicates = l.turnedTransactions(pt), l.hangingTransactions(pt), l.duplicates(pt)
-	r.Groups, r.Undeleted = l.groupReports(pt), l.undeleted(pt)
-	r.Returned = distinct(l.records(pt, x.returned.All()))
-	r.Unaborted, r.Uncommitted = l.unmarked(pt, record.Abort), l.unmarked(pt, record.Commit)
-	r.BothWritable = pt.sides.duration(l.Now)
+	r.Recopied = a.records(a.copiedAgain())
+	r.NotCopiedAgain = a.records(a.notCopiedAgain())
+	r.Turned, r.Hanging, r.Duplicates = a.turnedTransactions(), a.hangingTransactions(), a.duplicates()
+	r.Groups, r.Undeleted = a.groupReports(), a.undeleted()
+	r.Returned = distinct(a.records(x.returned.All()))
+	r.Unaborted, r.Uncommitted = a.unmarked(record.Abort), a.unmarked(record.Commit)
+	r.BothWritable = a.pt.sides.duration(a.Now)
 	return r
 }
 
@@ -231,40 +231,40 @@ func (l *Ledger) After(pt *Part) []Loss {
 }
 
 // copiedAgain returns the batches that were truncated because the new source had them, and that the active cluster has or has deleted.
-func (l *Ledger) copiedAgain(pt *Part) []Loss {
-	return slices.DeleteFunc(slices.Clone(pt.Loss.Recopied.All()), func(g Loss) bool { return l.awaitsCopy(pt, g) })
+func (a *audit) copiedAgain() []Loss {
+	return slices.DeleteFunc(slices.Clone(a.pt.Loss.Recopied.All()), func(g Loss) bool { return a.awaitsCopy(g) })
 }
 
 // neverCopiedAgain returns the batches that the active cluster has truncated and still lacks, unless a failover explains that.
-func (l *Ledger) neverCopiedAgain(pt *Part, after []Loss) []Loss {
-	x := &pt.Loss
+func (a *audit) neverCopiedAgain(after []Loss) []Loss {
+	x := &a.pt.Loss
 	return slices.DeleteFunc(slices.Clone(x.Recopied.All()), func(g Loss) bool {
-		return !l.awaitsCopy(pt, g) || !listed(x.owed.All(), g.Cluster, g.Batch) || x.Accounts(g.Batch) || Named(after, g.Batch)
+		return !a.awaitsCopy(g) || !listed(x.owed.All(), g.Cluster, g.Batch) || x.Accounts(g.Batch) || Named(after, g.Batch)
 	})
 }
 
 // awaitsCopy reports whether the active cluster lacks a batch that was truncated in order to be copied again.
-func (l *Ledger) awaitsCopy(pt *Part, g Loss) bool {
-	if pt.Loss.Authority == NoCluster || g.trimmed {
+func (a *audit) awaitsCopy(g Loss) bool {
+	if a.pt.Loss.Authority == NoCluster || g.trimmed {
 		return false
 	}
-	final := l.StandingLog(pt, pt.Loss.Authority)
+	final := a.StandingLog(a.pt, a.pt.Loss.Authority)
 	return final != nil && !final.Mirrors(g.Batch)
 }
 
-func (l *Ledger) notCopiedAgain(pt *Part) []Loss {
-	return slices.DeleteFunc(slices.Clone(pt.Loss.Recopied.Live), func(x Loss) bool {
-		log := l.StandingLog(pt, x.Cluster)
+func (a *audit) notCopiedAgain() []Loss {
+	return slices.DeleteFunc(slices.Clone(a.pt.Loss.Recopied.Live), func(x Loss) bool {
+		log := a.StandingLog(a.pt, x.Cluster)
 		return log == nil || log.Mirrors(x.Batch) || x.Batch.Last < log.Start
 	})
 }
 
 // records spells batches out.
-func (l *Ledger) records(pt *Part, from []Loss) []LostRecord {
+func (a *audit) records(from []Loss) []LostRecord {
 	var all []LostRecord
 	for _, x := range from {
 		for k := range account.KeysOf(x.Batch) {
-			w := pt.book.Find(k)
+			w := a.pt.book.Find(k)
 			all = append(all, LostRecord{x.Cluster, k.Offset, x.Batch.LeaderEpoch, k.Key, k.Value, w != nil && w.Acknowledged})
 		}
 	}

@@ -281,32 +281,32 @@ func (s *Shadow) outcome(y *turned) ending {
 }
 
 // committedAgain reports whether every serving cluster has the transaction as committed, as it does after the failover was undone.
-func (l *Ledger) committedAgain(pt *Part, y *turned) bool {
-	serving := l.serving(pt)
+func (a *audit) committedAgain(y *turned) bool {
+	serving := a.serving
 	for c := range serving.All() {
-		s := l.StandingLog(pt, c)
+		s := a.StandingLog(a.pt, c)
 		if s == nil {
 			return false
 		}
-		if expired := pt.Loss.inDrill(y) && y.first < s.Start && s.outcome(y) == open; !expired && s.outcome(y) != committedTxn {
+		if expired := a.pt.Loss.inDrill(y) && y.first < s.Start && s.outcome(y) == open; !expired && s.outcome(y) != committedTxn {
 			return false
 		}
 	}
 	return serving != 0
 }
 
-func (l *Ledger) turnedTransactions(pt *Part) []TurnedTransaction {
+func (a *audit) turnedTransactions() []TurnedTransaction {
 	var all []TurnedTransaction
-	for _, x := range pt.Loss.turned {
-		if !x.committed || l.committedAgain(pt, &x) {
+	for _, x := range a.pt.Loss.turned {
+		if !x.committed || a.committedAgain(&x) {
 			continue
 		}
 		t := TurnedTransaction{Source: x.source, Destination: x.destination, ProducerID: x.producer, Epoch: x.epoch,
 			First: x.first, Abort: x.marker, AtSource: "gone"}
-		if s := l.StandingLog(pt, x.source); s != nil && s.At(x.first) != nil {
+		if s := a.StandingLog(a.pt, x.source); s != nil && s.At(x.first) != nil {
 			t.AtSource = s.outcome(&x).String()
 		}
-		if s := l.StandingLog(pt, x.destination); s != nil {
+		if s := a.StandingLog(a.pt, x.destination); s != nil {
 			for i := s.Position(x.first); i < len(s.Log) && s.Log[i].Batch.Base < x.marker; i++ {
 				if b := s.Log[i].Now; b != nil && b.Transactional && b.ProducerID == x.producer {
 					t.Records += len(b.Records)
@@ -351,16 +351,16 @@ func (l *Ledger) AwaitsCoordinator(pt *Part, c id.Cluster, x *txn) bool {
 	return local && !x.below && !l.hanging(c, x)
 }
 
-func (l *Ledger) hangingTransactions(pt *Part) []HangingTransaction {
+func (a *audit) hangingTransactions() []HangingTransaction {
 	var all []HangingTransaction
-	for c, cp := range pt.In {
-		s := l.StandingLog(pt, id.Cluster(c))
+	for c, cp := range a.pt.In {
+		s := a.StandingLog(a.pt, id.Cluster(c))
 		if s == nil || cp.Mirrored {
 			continue
 		}
 		for i := range s.Open {
-			if x := &s.Open[i]; l.hanging(id.Cluster(c), x) {
-				all = append(all, HangingTransaction{id.Cluster(c), x.producer, x.epoch, x.First, l.Now - x.at})
+			if x := &s.Open[i]; a.hanging(id.Cluster(c), x) {
+				all = append(all, HangingTransaction{id.Cluster(c), x.producer, x.epoch, x.First, a.Now - x.at})
 			}
 		}
 	}
@@ -368,12 +368,12 @@ func (l *Ledger) hangingTransactions(pt *Part) []HangingTransaction {
 }
 
 // duplicates walks the log of the cluster in charge, if it holds a reset.
-func (l *Ledger) duplicates(pt *Part) []DuplicateRecord {
-	c := pt.Loss.Authority
+func (a *audit) duplicates() []DuplicateRecord {
+	c := a.pt.Loss.Authority
 	if c == NoCluster {
 		return nil
 	}
-	s := l.StandingLog(pt, c)
+	s := a.StandingLog(a.pt, c)
 	if s == nil || s.Reset < 0 {
 		return nil
 	}

@@ -39,28 +39,28 @@ func (l *Ledger) foldRetentionCheck(c id.Cluster, cleaned typed.LogCleaned) {
 }
 
 // outlived reports whether the configs of cluster c let retention delete w by now, or did at the check that log s has yet to finish.
-func (l *Ledger) outlived(pt *Part, c id.Cluster, s *Shadow, w *account.Write) bool {
-	now := retention.Check{At: l.Now, Policy: l.Topics[pt.Topic].policy(c)}
+func (k bookkeeper) outlived(c id.Cluster, s *Shadow, w *account.Write) bool {
+	now := retention.Check{At: k.Now, Policy: k.Topics[k.pt.Topic].policy(c)}
 	return now.Deletes(w.Timestamp) || s.check.Deletes(w.Timestamp)
 }
 
 // compactsUnlikeProduction reports whether the configs of cluster c compact the topic, and those of production do not.
-func (l *Ledger) compactsUnlikeProduction(pt *Part, c id.Cluster) bool {
-	t := l.Topics[pt.Topic]
-	current, ok := pt.Loss.timeline.Current()
+func (k bookkeeper) compactsUnlikeProduction(c id.Cluster) bool {
+	t := k.Topics[k.pt.Topic]
+	current, ok := k.pt.Loss.timeline.Current()
 	return ok && t.policy(c).Compacts() && !t.policy(current).Compacts()
 }
 
-// bookOverdue is called before a standby takes over production. A record that the standby has deleted counts as deleted by production
+// deleteOverdue is called before a standby takes over production. A record that the standby has deleted counts as deleted by production
 // if production had it, and its retention has passed too. Production would have deleted it, had it been running.
-func (l *Ledger) bookOverdue(pt *Part, standby id.Cluster) {
-	current, ok := pt.Loss.timeline.Current()
-	all := pt.book.All()
+func (k bookkeeper) deleteOverdue(standby id.Cluster) {
+	current, ok := k.pt.Loss.timeline.Current()
+	all := k.pt.book.All()
 	for i := 0; ok && i < len(all); i++ {
 		w := &all[i]
 		served := w.Copies.Has(current) && !w.LeftBehind.Has(current)
-		if served && w.RemovedBy.Has(standby) && l.Topics[pt.Topic].intendedPolicy(current).Deletes(l.Now-w.Timestamp) {
-			w.Delete(account.Deletion{Act: l.actOf(current)})
+		if served && w.RemovedBy.Has(standby) && k.Topics[k.pt.Topic].intendedPolicy(current).Deletes(k.Now-w.Timestamp) {
+			w.Delete(account.Deletion{Act: k.actOf(current)})
 		}
 	}
 }

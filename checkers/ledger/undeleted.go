@@ -8,18 +8,18 @@ import (
 
 // undeleted returns the deleted values that a cluster serves, or would serve after a clean election. A mirror or a follower keeps such a
 // value if the tombstone expired before it was copied.
-func (l *Ledger) undeleted(pt *Part) []LostRecord {
+func (a *audit) undeleted() []LostRecord {
 	var all []Loss
-	for n, s := range pt.Replicas {
+	for n, s := range a.pt.Replicas {
 		if s == nil || !s.Thinned {
 			continue
 		}
-		c := l.Cluster(id.Node(n))
-		if s == l.StandingLog(pt, c) || !s.deleted && pt.In[c].Electable().Has(id.Node(n)) {
+		c := a.Cluster(id.Node(n))
+		if s == a.StandingLog(a.pt, c) || !s.deleted && a.pt.In[c].Electable().Has(id.Node(n)) {
 			all = append(all, s.undeleted(c)...)
 		}
 	}
-	return distinct(l.records(pt, all))
+	return distinct(a.records(all))
 }
 
 // undeleted returns the values that s, a log of cluster c, holds below a tombstone that it lists and does not hold. A tombstone that was

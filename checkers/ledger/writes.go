@@ -13,7 +13,13 @@ import (
 	"mirrorsim/model/wire"
 )
 
-// This file applies events to a partition's book of records. account.go turns the book into fates.
+// bookkeeper applies events to the book of records of one partition. An audit turns the book into fates.
+type bookkeeper struct {
+	*Ledger
+	pt *Part
+}
+
+func (l *Ledger) bookkeeper(pt *Part) bookkeeper { return bookkeeper{l, pt} }
 
 // openWrite is an acknowledged batch of a transaction that its client has not ended yet.
 type openWrite struct {
@@ -32,34 +38,34 @@ func (l *Ledger) foldBatchSent(sent typed.BatchSent) {
 	}
 }
 
-// bookAcknowledged notes that cluster c has acknowledged o at offset base. That promises the records, unless they are in a transaction.
+// acknowledged notes that cluster c has acknowledged o at offset base. That promises the records, unless they are in a transaction.
 // Another cluster may have appended them: a promoted one recognizes the retry of a batch that it has mirrored. No cluster has if
 // the broker took them for the retry of another producer's batch with the same ID, epoch and sequence.
-func (l *Ledger) bookAcknowledged(pt *Part, c id.Cluster, o *Op, base int64, e *event.Event) {
+func (k bookkeeper) acknowledged(c id.Cluster, o *Op, base int64, e *event.Event) {
 	if o.Acks == 0 {
 		return
 	}
 	appended, _ := o.StoredAt(base, nil)
-	b := cmp.Or(appended, pt.book.BatchAt(base, o.Crc))
-	if b == nil && o.built != nil && base >= pt.In[c].highestStart { // the book forgets deleted records
-		b = o.built.At(base, pt.In[c].LeaderEpoch)
-		pt.book.AddUnstored(b, l.actOf(c), e)
+	b := cmp.Or(appended, k.pt.book.BatchAt(base, o.Crc))
+	if b == nil && o.built != nil && base >= k.pt.In[c].highestStart { // the book forgets deleted records
+		b = o.built.At(base, k.pt.In[c].LeaderEpoch)
+		k.pt.book.AddUnstored(b, k.actOf(c), e)
 	}
 	if b == nil {
 		return
 	}
-	for w := range pt.book.Of(b) {
+	for w := range k.pt.book.Of(b) {
 		if w.Acknowledged = true; appended != nil {
 			w.Cluster = c
 		}
-		w.LeaderOnly = int8(o.Acks) != wire.AcksAll && !pt.In[c].committedOnce(b)
+		w.LeaderOnly = int8(o.Acks) != wire.AcksAll && !k.pt.In[c].committedOnce(b)
 		if !b.Transactional {
-			pt.book.Promise(w)
+			k.pt.book.Promise(w)
 		}
 	}
 	if b.Transactional {
-		l.openWrites = append(slices.Clip(l.openWrites), openWrite{o.Client, c, pt.Slot, b})
-		l.atomicity.Acknowledged(o.Client, c, pt.ID, b)
+		k.openWrites = append(slices.Clip(k.openWrites), openWrite{o.Client, c, k.pt.Slot, b})
+		k.atomicity.Acknowledged(o.Client, c, k.pt.ID, b)
 	}
 }
 
@@ -111,27 +117,27 @@ func (l *Ledger) bookTransactionEnded(client id.Node, result typed.TransactionRe
 	l.openWrites = others
 }
 
-// bookStartMoving notes the records that a leader is about to delete by moving the start of its log s. A read-only leader deletes
+// startMoving notes the records that a leader is about to delete by moving the start of its log s. A read-only leader deletes
 // records of its own accord only if they have outlived its retention.ms. Otherwise it follows its source.
-func (l *Ledger) bookStartMoving(pt *Part, broker id.Node, s *Shadow, start int64) {
-	c, log := l.Cluster(broker), searchable{Shadow: s}
+func (k bookkeeper) startMoving(broker id.Node, s *Shadow, start int64) {
+	c, log := k.Cluster(broker), searchable{Shadow: s}
 	var removed []*account.Write
-	l.Expired = s.Role == Leading && start <= s.End
-	for below, i := pt.book.Between(s.Start, start), 0; s.Role == Leading && i < len(below); i++ {
+	k.Expired = s.Role == Leading && start <= s.End
+	for below, i := k.pt.book.Between(s.Start, start), 0; s.Role == Leading && i < len(below); i++ {
 		if found, _ := log.find(&below[i]); found != absent {
 			removed = append(removed, &below[i])
-			l.Expired = l.Expired && (found == cleaned || l.outlived(pt, c, s, &below[i]))
+			k.Expired = k.Expired && (found == cleaned || k.outlived(c, s, &below[i]))
 		}
 	}
-	readOnly := l.Topics[pt.Topic].Seen[broker] != record.WantNone && s.Knows && s.Known != record.Stopped
-	byRetention := l.Expired && !readOnly && len(pt.In[c].deleting) == 0
-	l.ExpiredEarly = false
+	readOnly := k.Topics[k.pt.Topic].Seen[broker] != record.WantNone && s.Knows && s.Known != record.Stopped
+	byRetention := k.Expired && !readOnly && len(k.pt.In[c].deleting) == 0
+	k.ExpiredEarly = false
 	for _, w := range removed {
-		if !readOnly || l.outlived(pt, c, s, w) {
-			deletion := l.deletionOf(pt, c, w)
-			deletion.Unintended = byRetention && !l.Topics[pt.Topic].intendedPolicy(c).Deletes(l.Now-w.Timestamp)
-			l.ExpiredEarly = l.ExpiredEarly || deletion.Unintended
-			deletion.Marker, deletion.Unmarked = l.unmarkedCopies(pt, c, s, w)
+		if !readOnly || k.outlived(c, s, w) {
+			deletion := k.deletionOf(c, w)
+			deletion.Unintended = byRetention && !k.Topics[k.pt.Topic].intendedPolicy(c).Deletes(k.Now-w.Timestamp)
+			k.ExpiredEarly = k.ExpiredEarly || deletion.Unintended
+			deletion.Marker, deletion.Unmarked = k.unmarkedCopies(c, s, w)
 			w.Delete(deletion)
 		}
 	}
@@ -140,49 +146,49 @@ func (l *Ledger) bookStartMoving(pt *Part, broker id.Node, s *Shadow, start int6
 	}
 }
 
-// bookCompacting notes the records that the cleaner of log s is about to remove from a batch. A writable cluster that removes the newest
+// compacting notes the records that the cleaner of log s is about to remove from a batch. A writable cluster that removes the newest
 // record of a key, as "compact keep=" and the expiry of a tombstone do, deletes the key on purpose.
-func (l *Ledger) bookCompacting(pt *Part, c id.Cluster, s *Shadow, compacted typed.Compacted) {
+func (k bookkeeper) compacting(c id.Cluster, s *Shadow, compacted typed.Compacted) {
 	entry := s.At(compacted.BaseOffset)
 	if entry == nil {
 		return
 	}
 	log, left := searchable{Shadow: s}, Entry{Now: compacted.Batch}
-	topic := l.Topics[pt.Topic]
-	unintended := !pt.In[c].Mirrored && topic.policy(c).Compacts() && !topic.intendedPolicy(c).Compacts()
-	for w := range pt.book.Of(entry.Now) {
+	topic := k.Topics[k.pt.Topic]
+	unintended := !k.pt.In[c].Mirrored && topic.policy(c).Compacts() && !topic.intendedPolicy(c).Compacts()
+	for w := range k.pt.book.Of(entry.Now) {
 		switch {
 		case left.HoldsAt(w.Offset):
 		case unintended && w.Promised:
 			w.Compacted, w.KeptByProduction = true, true
-			w.Delete(account.Deletion{Act: l.actOf(c), Unintended: true})
+			w.Delete(account.Deletion{Act: k.actOf(c), Unintended: true})
 		case compacted.ByKey || log.supersedes(w):
-			w.Supersede(l.actOf(c))
-			if l.compactsUnlikeProduction(pt, c) {
+			w.Supersede(k.actOf(c))
+			if k.compactsUnlikeProduction(c) {
 				w.KeptByProduction = true
 				w.RemovedBy |= account.Only(c)
 			}
-		case pt.In[c].Mirrored: // which settles nothing, because the source still has to serve it
+		case k.pt.In[c].Mirrored: // which settles nothing, because the source still has to serve it
 			w.Compacted = true
 			w.RemovedBy |= account.Only(c)
 		case w.Tombstone(): // only a mirror that has a value of the key needs it
-			deletion := l.deletionOf(pt, c, w)
-			deletion.AwaitedBy &= pt.book.CopiesOfOlderValues(w)
+			deletion := k.deletionOf(c, w)
+			deletion.AwaitedBy &= k.pt.book.CopiesOfOlderValues(w)
 			w.Delete(deletion)
 		default:
-			w.Delete(l.deletionOf(pt, c, w))
+			w.Delete(k.deletionOf(c, w))
 		}
 	}
 }
 
 // deletionOf describes the deletion of w that the writable cluster c makes now.
-func (l *Ledger) deletionOf(pt *Part, c id.Cluster, w *account.Write) account.Deletion {
-	return account.Deletion{Act: l.actOf(c), AwaitedBy: l.runningMirrors(pt, c, w.Offset)}
+func (k bookkeeper) deletionOf(c id.Cluster, w *account.Write) account.Deletion {
+	return account.Deletion{Act: k.actOf(c), AwaitedBy: k.runningMirrors(c, w.Offset)}
 }
 
 // unmarkedCopies returns the offset of the COMMIT marker of w in s, a log of cluster c, and the running mirrors that have copied w and
 // not that marker. They cannot serve w yet.
-func (l *Ledger) unmarkedCopies(pt *Part, c id.Cluster, s *Shadow, w *account.Write) (marker int64, copies account.Clusters) {
+func (k bookkeeper) unmarkedCopies(c id.Cluster, s *Shadow, w *account.Write) (marker int64, copies account.Clusters) {
 	if !w.Batch.Transactional {
 		return 0, 0
 	}
@@ -190,8 +196,8 @@ func (l *Ledger) unmarkedCopies(pt *Part, c id.Cluster, s *Shadow, w *account.Wr
 	if x == nil || x.How != committedTxn {
 		return 0, 0
 	}
-	for other := range (l.runningMirrors(pt, c, x.marker) & w.Copies).All() {
-		if log := l.StandingLog(pt, other); log != nil && log.End <= x.marker {
+	for other := range (k.runningMirrors(c, x.marker) & w.Copies).All() {
+		if log := k.StandingLog(k.pt, other); log != nil && log.End <= x.marker {
 			copies |= account.Only(other)
 		}
 	}
@@ -212,16 +218,16 @@ func (pt *Part) bookMarker(c id.Cluster, marker *record.Batch) {
 
 // runningMirrors returns the clusters that mirror pt from cluster c, directly or through a chain. A mirror whose log starts above the
 // offset is not going to copy it, or to pass it on.
-func (l *Ledger) runningMirrors(pt *Part, c id.Cluster, offset int64) account.Clusters {
-	topic, reached := l.Topics[pt.Topic], account.Only(c)
-	for range l.Clusters { // each round follows the chains one mirror further
+func (k bookkeeper) runningMirrors(c id.Cluster, offset int64) account.Clusters {
+	topic, reached := k.Topics[k.pt.Topic], account.Only(c)
+	for range k.Clusters { // each round follows the chains one mirror further
 		for other, desired := range topic.Desired {
-			running := mirrors(desired) || pt.In[other].Mirrored
-			source := l.SourceCluster(id.Cluster(other), topic.Mirror[other])
+			running := mirrors(desired) || k.pt.In[other].Mirrored
+			source := k.SourceCluster(id.Cluster(other), topic.Mirror[other])
 			if !running || source == NoCluster || !reached.Has(source) {
 				continue
 			}
-			if log := l.StandingLog(pt, id.Cluster(other)); log == nil || log.deleted || log.Start <= offset {
+			if log := k.StandingLog(k.pt, id.Cluster(other)); log == nil || log.deleted || log.Start <= offset {
 				reached |= account.Only(id.Cluster(other))
 			}
 		}
@@ -229,9 +235,9 @@ func (l *Ledger) runningMirrors(pt *Part, c id.Cluster, offset int64) account.Cl
 	return reached &^ account.Only(c)
 }
 
-// bookTopicDeleting notes the records that cluster c is about to delete with their topic.
-func (l *Ledger) bookTopicDeleting(pt *Part, c id.Cluster) {
-	log, all := searchable{Shadow: l.StandingLog(pt, c)}, pt.book.All()
+// topicDeleting notes the records that cluster c is about to delete with their topic.
+func (k bookkeeper) topicDeleting(c id.Cluster) {
+	log, all := searchable{Shadow: k.StandingLog(k.pt, c)}, k.pt.book.All()
 	for i := range all {
 		if found, _ := log.find(&all[i]); found != absent {
 			all[i].TopicDeleted |= account.Only(c)
@@ -239,9 +245,9 @@ func (l *Ledger) bookTopicDeleting(pt *Part, c id.Cluster) {
 	}
 }
 
-// bookActive notes the records that cluster c cannot serve as it becomes active.
-func (l *Ledger) bookActive(pt *Part, c id.Cluster) {
-	log, all := searchable{Shadow: l.StandingLog(pt, c)}, pt.book.All()
+// activated notes the records that cluster c cannot serve as it becomes active.
+func (k bookkeeper) activated(c id.Cluster) {
+	log, all := searchable{Shadow: k.StandingLog(k.pt, c)}, k.pt.book.All()
 	for i := range all {
 		w := &all[i]
 		w.LeftBehind &^= account.Only(c)
@@ -250,28 +256,28 @@ func (l *Ledger) bookActive(pt *Part, c id.Cluster) {
 			w.LeftBehind |= account.Only(c)
 		}
 		if found == cleaned && w.Tombstone() && w.Promised && log.servesOlderValue(w) {
-			w.Undeletions = append(slices.Clip(w.Undeletions), l.actOf(c))
+			w.Undeletions = append(slices.Clip(w.Undeletions), k.actOf(c))
 		}
 	}
 }
 
-// forgetWrites drops the records below every log start offset that no report can list any more.
-func (l *Ledger) forgetWrites(pt *Part, low int64) {
-	if len(pt.book.Below(low)) == 0 {
+// forget drops the records below every log start offset that no report can list any more.
+func (k bookkeeper) forget(low int64) {
+	if len(k.pt.book.Below(low)) == 0 {
 		return
 	}
-	timeline := l.productionOf(pt)
-	pt.book.Forget(low, func(w *account.Write) bool {
+	timeline := k.productionOf(k.pt)
+	k.pt.book.Forget(low, func(w *account.Write) bool {
 		deleted := slices.ContainsFunc(w.Deletions, func(d account.Deletion) bool { return timeline.Final(d.Act) }) && !w.Contested()
 		unpromised := !w.Promised && (!w.Acknowledged || w.RemovedBy != 0)
-		return (deleted || unpromised) && !pt.Loss.mentions(w) && !l.skipped(pt, w)
+		return (deleted || unpromised) && !k.pt.Loss.mentions(w) && !k.skipped(w)
 	})
-	l.atomicity.Forget(l.knows)
+	k.atomicity.Forget(k.knows)
 }
 
 // skipped reports whether a group has skipped w.
-func (l *Ledger) skipped(pt *Part, w *account.Write) bool {
-	for g := range l.groupsOf(pt) {
+func (k bookkeeper) skipped(w *account.Write) bool {
+	for g := range k.groupsOf(k.pt) {
 		if g.delivery.Skipped(w.ID()) {
 			return true
 		}
