@@ -7,6 +7,7 @@ import (
 	"mirrorsim/checkers/internal/account"
 	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/internal/depend"
+	"mirrorsim/checkers/internal/handover"
 	"mirrorsim/checkers/internal/production"
 	"mirrorsim/checkers/internal/retention"
 	"mirrorsim/model/id"
@@ -22,6 +23,8 @@ type AccountEntry struct {
 	On         id.Cluster // the cluster that has to serve it
 	Fate       Fate
 	Why        string // completes a sentence that begins with the record
+	// DeletedByCopy says that the record was lost at a failover because the promoted cluster had deleted its copy.
+	DeletedByCopy bool
 }
 
 // Account returns the fate of each record of p on each cluster that has to serve it, by offset. It is the only place that decides what is
@@ -60,6 +63,7 @@ type audit struct {
 	promoting account.Clusters // those that were asked to stop mirroring, and have not finished
 	logs      []searchable     // the standing logs, by cluster
 	removals  map[account.Key][]removal
+	failovers []Failover // that have moved the partition's clients
 
 	forgottenOn func() (id.Cluster, bool) // the result of ForgottenOn, computed on demand
 }
@@ -81,6 +85,7 @@ func (l *Ledger) newAudit(pt *Part) *audit {
 			a.promoting |= account.Only(id.Cluster(c))
 		}
 	}
+	a.failovers = l.leadingPart(pt).Loss.Failovers
 	a.forgottenOn = sync.OnceValues(func() (id.Cluster, bool) { return l.ForgottenOn(pt.ID) })
 	x, after := &pt.Loss, l.After(pt)
 	a.addRemovals(account.Unexplained, x.Unexplained.All(), a.neverCopiedAgain(after), l.Orphans(pt))
@@ -106,24 +111,16 @@ func (a *audit) addRemovals(fate Fate, lists ...[]Loss) {
 				continue
 			}
 			r := removal{fate, g.Cluster, g.Batch.LeaderEpoch}
-			if fate == account.WrittenAfter && a.wasInFlightTo(g.Cluster, a.pt.book.Find(k)) {
-				r.fate = account.NotMirrored
+			if w := a.pt.book.Find(k); fate == account.WrittenAfter && w != nil && w.Cluster != g.Cluster {
+				if x := a.atFailovers(w, a.pt.Loss.Authority); x.Owed && x.From == g.Cluster { // it was still on its way down a chain
+					r.fate = account.NotMirrored
+				}
 			}
 			if !slices.Contains(a.removals[k], r) {
 				a.removals[k] = append(a.removals[k], r)
 			}
 		}
 	}
-}
-
-// wasInFlightTo reports whether w, which may be nil, was written further up a chain before the last failover from cluster c began.
-func (a *audit) wasInFlightTo(c id.Cluster, w *account.Write) bool {
-	for _, f := range slices.Backward(a.pt.Loss.Failovers) {
-		if !f.Undone && f.Source == c {
-			return w != nil && w.Cluster != c && w.Appended < f.began
-		}
-	}
-	return false
 }
 
 // leftByFailovers returns the batches that a failover has left behind. A drill has left nothing.
@@ -266,7 +263,7 @@ func (a *audit) superseded(w *account.Write, c id.Cluster) bool {
 	if w.KeptByProduction && !a.supersededByProduction(w, c) {
 		return false
 	}
-	return a.logs[c].supersedes(w) && (!w.LeftBehind.Has(c) || !a.logs[c].servesOlderValue(w))
+	return a.logs[c].supersedes(w) && (!w.Trail.MissedBy(c) || !a.logs[c].servesOlderValue(w))
 }
 
 // tombstoneExpired reports whether w is a tombstone that the cleaner of cluster c may have removed by its age, without a newer record.
@@ -326,7 +323,7 @@ func (a *audit) fateInBook(w *account.Write, c id.Cluster) AccountEntry {
 	stale := a.logs[c].servesOlderValue(w) && !a.holds(w, c) // the deletion did not reach this log, and nor did the record
 	deletion, deleted := a.deletion(w, c)
 	damaged := a.DamageTo(depend.At(c, a.pt.ID).Log(committed.Offsets(w.Offset, w.Offset))) != ""
-	lostAtHome := damaged && w.Cluster == c
+	failover := a.atFailovers(w, c)
 	switch {
 	case deleted && deletion.Unintended:
 		entry := a.entry(w, c, account.ExpiredEarly, "")
@@ -341,12 +338,18 @@ func (a *audit) fateInBook(w *account.Write, c id.Cluster) AccountEntry {
 		return a.entry(w, c, account.Overtaken, why+" to "+a.name(mirror))
 	case deleted && !stale:
 		return a.entry(w, c, account.Deleted, "")
+	case failover.Standing == handover.Gone && !stale && w.Tombstone():
+		return a.entry(w, c, account.Deleted, "")
+	case failover.Standing == handover.Gone && !stale:
+		return a.entry(w, c, account.Superseded, "")
 	case a.deletedWithTopic(w, c), a.deletedWithDrill(w):
 		return a.entry(w, c, account.TopicDeleted, "")
 	case w.LeaderOnly && w.RemovedBy == 0 && w.TopicDeleted == 0 && !a.holds(w, w.Cluster):
 		return a.entry(w, c, account.Unreplicated, "")
-	case !lostAtHome && (!a.inherited(w, c) || stale && deleted):
-		return a.leftBehind(w, c)
+	case damaged && w.Cluster == c:
+		return a.removed(w, c, removal{account.Faulted, c, w.Batch.LeaderEpoch})
+	case failover.Standing.Missed(), !a.answersFor(w, c), stale && deleted:
+		return a.leftBehind(w, c, failover)
 	case damaged:
 		return a.removed(w, c, removal{account.Faulted, c, w.Batch.LeaderEpoch})
 	}
@@ -356,7 +359,7 @@ func (a *audit) fateInBook(w *account.Write, c id.Cluster) AccountEntry {
 // deletedWithTopic reports whether cluster c lacks w because it has deleted the topic. A stray write to an old source was lost before that.
 func (a *audit) deletedWithTopic(w *account.Write, c id.Cluster) bool {
 	onlyCopy := w.Copies == account.Only(c) && a.timeline.ByProduction(c, production.Act{Cluster: w.Cluster, At: w.Written})
-	return w.TopicDeleted.Has(c) && (!w.LeftBehind.Has(c) || onlyCopy)
+	return w.TopicDeleted.Has(c) && (!w.Trail.MissedBy(c) || onlyCopy)
 }
 
 // deletedWithDrill reports whether w was written in a drill, and went with the drill's topic.
@@ -364,40 +367,41 @@ func (a *audit) deletedWithDrill(w *account.Write) bool {
 	return w.TopicDeleted.Has(w.Cluster) && a.timeline.InDrill(production.Act{Cluster: w.Cluster, At: w.Written})
 }
 
-// inherited reports whether cluster c had w for good when it became active. It did not if w was deleted earlier, on an old source
-// or a mirror: a replica that has applied the deletion may be elected later.
-func (a *audit) inherited(w *account.Write, c id.Cluster) bool {
+// answersFor reports whether cluster c has had w, and has to keep it. A mirror only has to follow its source. Nor does c have to keep a
+// record that an old source or a mirror has deleted: a replica that has applied the deletion may be elected later.
+func (a *audit) answersFor(w *account.Write, c id.Cluster) bool {
 	log := a.logs[c].Shadow
 	found, _ := a.logs[c].find(w)
 	deletedEarlier := w.RemovedBy != 0 && log != nil && (w.Offset < log.Start || found == cleaned)
 	mirroring := a.pt.In[c].Mirrored && !a.pt.Loss.answersFor(c)
-	return w.Copies.Has(c) && !w.LeftBehind.Has(c) && !deletedEarlier && !mirroring
+	return w.Copies.Has(c) && !w.Trail.MissedBy(c) && !deletedEarlier && !mirroring
 }
 
-// leftBehind returns the entry of a record that cluster c did not get from another one. It is lost at a failover if it was written to an
-// active cluster, before the failover to c began.
-func (a *audit) leftBehind(w *account.Write, c id.Cluster) AccountEntry {
-	r := removal{account.WrittenAfter, w.Cluster, w.Batch.LeaderEpoch}
-	var lastBefore, lastToC *Failover
-	failovers := a.leadingPart(a.pt).Loss.Failovers
-	for i := range failovers {
-		f := &failovers[i]
-		if !f.Undone && f.began < w.Appended {
-			lastBefore = f
-		}
-		if !f.Undone && f.Destination == c {
-			lastToC = f
+// atFailovers returns the failover that accounts for the absence of w, if production ends on cluster c.
+func (a *audit) atFailovers(w *account.Write, c id.Cluster) handover.Outcome {
+	var standing []handover.Failover
+	for _, f := range a.failovers {
+		if !f.Undone {
+			onTheWay := a.timeline.ByProduction(c, production.Act{Cluster: f.Destination, At: f.moment})
+			standing = append(standing, handover.Failover{From: f.Source, To: f.Destination, At: f.moment, Began: f.began, OnTheWay: onTheWay})
 		}
 	}
-	if lastToC != nil && w.Appended < lastToC.began && (lastBefore == nil || lastBefore.Destination == w.Cluster) {
-		r.fate = account.NotMirrored
-		if lastToC.Source != NoCluster && w.Copies.Has(lastToC.Source) {
-			r.cluster = lastToC.Source
-		}
+	return w.Handover().Follow(standing)
+}
+
+// leftBehind returns the entry of a record that cluster c did not get from another one.
+func (a *audit) leftBehind(w *account.Write, c id.Cluster, x handover.Outcome) AccountEntry {
+	if !x.Owed {
+		return a.removed(w, c, removal{account.WrittenAfter, w.Cluster, w.Batch.LeaderEpoch})
+	}
+	r := removal{account.NotMirrored, w.Cluster, w.Batch.LeaderEpoch}
+	if x.From != NoCluster && w.Copies.Has(x.From) {
+		r.cluster = x.From
 	}
 	entry := a.removed(w, c, r)
-	if r.fate == account.NotMirrored && w.RemovedBy.Has(c) {
-		entry.Why += ", because " + a.name(c) + " had deleted its copy before the promotion"
+	entry.DeletedByCopy = x.Standing == handover.DeletedByCopy || !x.Standing.Missed() && w.RemovedBy.Has(x.To)
+	if entry.DeletedByCopy {
+		entry.Why += ", because " + a.name(x.To) + " had deleted its copy before the promotion"
 	}
 	return entry
 }
@@ -417,7 +421,7 @@ func (a *audit) entry(w *account.Write, c id.Cluster, fate Fate, why string) Acc
 	if why == "" {
 		why = fate.Description()
 	}
-	return AccountEntry{LostRecord{w.Cluster, w.Offset, w.Batch.LeaderEpoch, w.Key, w.Value, w.Acknowledged}, c, fate, why}
+	return AccountEntry{LostRecord{w.Cluster, w.Offset, w.Batch.LeaderEpoch, w.Key, w.Value, w.Acknowledged}, c, fate, why, false}
 }
 
 func (a *audit) holds(w *account.Write, c id.Cluster) bool {

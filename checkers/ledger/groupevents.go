@@ -63,19 +63,12 @@ func (v *groupLog) Standing(w *account.Write) delivery.Standing {
 		return delivery.Aborted
 	case found == cleaned:
 		return delivery.Compacted
-	case s == nil || w.Offset >= s.Start, v.detached() && !v.descendsFrom(w):
+	case s == nil || w.Offset >= s.Start, v.detached() && !w.Copies.Has(v.cluster) && !w.Trail.Precedes(v.cluster):
 		return delivery.Foreign
 	case v.mayBeOwed(w):
 		return delivery.Uncopied
 	}
 	return delivery.Deleted
-}
-
-// descendsFrom reports whether w is part of this log's history. That includes a record below the offset at which the cluster began to copy.
-func (v *groupLog) descendsFrom(w *account.Write) bool {
-	return w.Copies.Has(v.cluster) || slices.ContainsFunc(v.pt.Loss.Failovers, func(f Failover) bool {
-		return f.Destination == v.cluster && w.Appended < f.began && w.Offset < f.Common
-	})
 }
 
 // mayBeOwed reports whether a group that starts above w in this log may have missed it. An old source's own retention leaves such

@@ -2,6 +2,7 @@ package ledger
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"strings"
 
@@ -53,7 +54,7 @@ func (l *Ledger) recordPromotion(pt *Part) {
 	x.moved, x.repointed = f.moment, x.repointed&^account.Only(f.Destination)
 	l.topicToChange(pt.Topic).failedOver = &pt.ID
 	l.applyTimeline(pt, f.Source == x.Authority)
-	l.bookkeeper(pt).activated(f.Destination)
+	l.bookkeeper(pt).activated(f.Destination, f.began)
 	x.inheritAborts(l.StandingLog(pt, f.Destination))
 }
 
@@ -118,7 +119,7 @@ func (l *Ledger) applyTimeline(pt *Part, tookOver bool) {
 			x.moved = l.moment
 		}
 		l.setAuthority(pt, current, tookOver)
-		l.bookkeeper(pt).activated(current)
+		l.bookkeeper(pt).activated(current, math.MaxUint64)
 	}
 	for i := range l.Groups {
 		l.countSkips(&l.Groups[i])

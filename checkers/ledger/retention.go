@@ -51,14 +51,14 @@ func (k bookkeeper) compactsUnlikeProduction(c id.Cluster) bool {
 	return ok && t.policy(c).Compacts() && !t.policy(current).Compacts()
 }
 
-// deleteOverdue is called before a standby takes over production. A record that the standby has deleted counts as deleted by production
-// if production had it, and its retention has passed too. Production would have deleted it, had it been running.
+// deleteOverdue is called before a standby takes over production. A record that the standby has deleted counts as deleted by
+// production if production had it, and its retention has passed too. Production would have deleted it, had it been running.
 func (k bookkeeper) deleteOverdue(standby id.Cluster) {
 	current, ok := k.pt.Loss.timeline.Current()
 	all := k.pt.book.All()
 	for i := 0; ok && i < len(all); i++ {
 		w := &all[i]
-		served := w.Copies.Has(current) && !w.LeftBehind.Has(current)
+		served := w.Copies.Has(current) && !w.Trail.MissedBy(current)
 		if served && w.RemovedBy.Has(standby) && k.Topics[k.pt.Topic].intendedPolicy(current).Deletes(k.Now-w.Timestamp) {
 			w.Delete(account.Deletion{Act: k.actOf(current)})
 		}

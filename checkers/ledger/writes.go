@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/internal/account"
+	"mirrorsim/checkers/internal/handover"
 	"mirrorsim/checkers/internal/retention"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -245,16 +246,22 @@ func (k bookkeeper) topicDeleting(c id.Cluster) {
 	}
 }
 
-// activated notes the records that cluster c cannot serve as it becomes active.
-func (k bookkeeper) activated(c id.Cluster) {
+// activated notes where each record stands as cluster c becomes active. It has copied nothing since the event began.
+func (k bookkeeper) activated(c id.Cluster, began uint64) {
 	log, all := searchable{Shadow: k.StandingLog(k.pt, c)}, k.pt.book.All()
 	for i := range all {
 		w := &all[i]
-		w.LeftBehind &^= account.Only(c)
 		found, _ := log.find(w)
-		if found != held {
-			w.LeftBehind |= account.Only(c)
+		sight := handover.Sight{
+			Held:       found == held,
+			BelowStart: log.Shadow != nil && !log.deleted && w.Offset < log.Start,
+			Late:       w.Handover().IsLate(c, began),
+			Deleted:    w.RemovedBy.Has(c),
 		}
+		if found == cleaned || sight.BelowStart && w.Compacted {
+			sight.Redundant = !w.KeptByProduction && (w.Tombstone() || log.supersedes(w)) && !log.servesOlderValue(w)
+		}
+		w.Trail = w.Trail.With(k.actOf(c), sight.Standing())
 		if found == cleaned && w.Tombstone() && w.Promised && log.servesOlderValue(w) {
 			w.Undeletions = append(slices.Clip(w.Undeletions), k.actOf(c))
 		}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sort"
 
+	"mirrorsim/checkers/internal/handover"
 	"mirrorsim/checkers/internal/production"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
@@ -66,11 +67,11 @@ type Write struct {
 	KeptByProduction bool
 
 	Copies       Clusters // those that have ever appended it
-	LeftBehind   Clusters // those that could not serve it when they last became active
 	RemovedBy    Clusters // those that deleted it on purpose, whether or not they were in production
 	TopicDeleted Clusters // those that deleted its topic while they had it
 
 	// These are oldest first, and never changed in place.
+	Trail         handover.Trail
 	Deletions     []Deletion
 	Supersessions []production.Act // the cleaner removed it in favour of a newer record, or because it was aborted
 	Undeletions   []production.Act // it is an expired tombstone, and a cluster became active with a value that it had deleted
@@ -90,6 +91,16 @@ type Deletion struct {
 
 // ID returns the identity of the record.
 func (w *Write) ID() Key { return Key{w.Offset, w.Record} }
+
+// Handover returns what package handover needs to know of w.
+func (w *Write) Handover() handover.Record {
+	return handover.Record{
+		Trail:    w.Trail,
+		Written:  production.Act{Cluster: w.Cluster, At: w.Written},
+		Appended: w.Appended,
+		Copied:   w.Copies.Has,
+	}
+}
 
 // Delete adds a deletion. Only the first replica of a cluster that applies it counts.
 func (w *Write) Delete(d Deletion) {
@@ -276,8 +287,11 @@ func (b *Book) Digest() (sum uint64) {
 		h := uint64(w.Written)<<13 | uint64(w.Cluster)<<5 | id.Bit64(w.KeptByProduction)<<4 |
 			id.Bit64(w.Acknowledged)<<3 | id.Bit64(w.Promised)<<2 | id.Bit64(w.LeaderOnly)<<1 | id.Bit64(w.Compacted)
 		h = event.Mix(0, h)
-		for _, set := range [...]Clusters{w.Copies, w.LeftBehind, w.RemovedBy, w.TopicDeleted} {
+		for _, set := range [...]Clusters{w.Copies, w.RemovedBy, w.TopicDeleted} {
 			h = event.Mix(h, uint64(set))
+		}
+		for _, note := range w.Trail {
+			h = event.Mix(h, uint64(note.At)<<16|uint64(note.Standing)<<8|uint64(note.Cluster))
 		}
 		for _, act := range w.Supersessions {
 			h = event.Mix(h, uint64(act.At)<<8|uint64(act.Cluster))

@@ -55,7 +55,8 @@ var graph = map[string][]string{
 	"checkers/internal/owed":      observed,
 	"checkers/internal/retention": observed,
 	"checkers/internal/outage":    {"model/event/...", "model/id"},
-	"checkers/internal/account":   with(observed, "checkers/internal/production"),
+	"checkers/internal/handover":  {"checkers/internal/production", "model/id"},
+	"checkers/internal/account":   with(observed, "checkers/internal/handover", "checkers/internal/production"),
 	"checkers/internal/delivery": with(observed, "checkers/internal/account", "checkers/internal/committed",
 		"checkers/internal/production"),
 	"checkers/internal/atomicity":  with(observed, "checkers/internal/account"),
@@ -68,7 +69,7 @@ var graph = map[string][]string{
 	"checkers/property":           observed,
 	"checkers/ledger": with(judging, "checkers/internal/account", "checkers/internal/delivery", "checkers/internal/outage",
 		"checkers/internal/atomicity", "checkers/internal/processing", "checkers/internal/production", "checkers/internal/retention",
-		"checkers/property"),
+		"checkers/internal/handover", "checkers/property"),
 	"checkers/linearize": with(observed, "checkers/internal/codes", "checkers/internal/committed", "checkers/property",
 		"checkers/ledger"),
 

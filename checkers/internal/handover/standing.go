@@ -1,0 +1,44 @@
+package handover
+
+// Standing is where a record stood when a cluster took over.
+type Standing uint8
+
+// The standings. In the first two, the cluster could serve whatever a consumer needs of the record.
+const (
+	Held          Standing = iota
+	Gone                   // compacted away without harm
+	BelowStart             // the copy began above it
+	DeletedByCopy          // the cluster had removed it by its own retention or cleaner, or on request
+	NotCopied
+	Late // written elsewhere after the cluster had stopped copying
+)
+
+// Missed reports whether the cluster took over without the record.
+func (s Standing) Missed() bool { return s > Gone }
+
+// Sight is what is known of a record as a cluster takes over.
+type Sight struct {
+	Held       bool // the cluster's log has it
+	BelowStart bool // its offset is below the start of that log
+	Late       bool // it was written elsewhere after the cluster had stopped copying
+	// Redundant says that a cleaner has removed it from that log, and a consumer of the log ends up with the right value of its key.
+	Redundant bool
+	Deleted   bool // the cluster has deleted it on purpose
+}
+
+// Standing classifies s.
+func (s Sight) Standing() Standing {
+	switch {
+	case s.Held:
+		return Held
+	case s.Late:
+		return Late
+	case s.Redundant:
+		return Gone
+	case s.Deleted:
+		return DeletedByCopy
+	case s.BelowStart:
+		return BelowStart
+	}
+	return NotCopied
+}
