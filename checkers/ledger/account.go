@@ -1,6 +1,7 @@
 package ledger
 
 import (
+	"cmp"
 	"slices"
 	"sync"
 
@@ -8,6 +9,7 @@ import (
 	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/checkers/internal/handover"
+	"mirrorsim/checkers/internal/processing"
 	"mirrorsim/checkers/internal/production"
 	"mirrorsim/checkers/internal/retention"
 	"mirrorsim/model/id"
@@ -169,6 +171,29 @@ func (a *audit) owed(w *account.Write, entry AccountEntry) bool {
 	return w.Promised && (!settled || servedWrongly)
 }
 
+// settlement says whether cluster c lacks w because production deleted or superseded it. Such a deletion may have been a loss, as when a
+// mirror had yet to copy w, but consumers of production could read w until then.
+func (a *audit) settlement(w *account.Write, c id.Cluster) processing.Settlement {
+	found, _ := a.logs[c].find(w)
+	if found == held || a.pt.Loss.reverses(w) {
+		return processing.Unsettled
+	}
+	d, deleted := a.deletion(w, c)
+	if !deleted && !a.supersededByProduction(w, c) && a.fate(w, c).Fate.Lost() {
+		return processing.Unsettled
+	}
+	return settlementBy(cmp.Or(a.logs[c].outcomeOf(w), d.Outcome))
+}
+
+// settlementBy returns the settlement of a removed record whose transaction has the given outcome.
+func settlementBy(outcome account.Outcome) processing.Settlement {
+	return [...]processing.Settlement{
+		account.InDoubt:   processing.SettledInDoubt,
+		account.Committed: processing.SettledCommitted,
+		account.Aborted:   processing.Unsettled,
+	}[outcome]
+}
+
 // supersededByProduction reports whether the cleaner of the cluster then in production removed w, if production ends on cluster c.
 func (a *audit) supersededByProduction(w *account.Write, c id.Cluster) bool {
 	return a.anyByProduction(c, w.Supersessions)
@@ -285,7 +310,7 @@ func (a *audit) fateInLog(w *account.Write, c id.Cluster, entry *Entry) AccountE
 		return a.entry(w, c, account.Readable, "")
 	}
 	if log.Hidden(entry.Now) {
-		if fate := a.transactionFate(c, log, entry); fate == account.MarkerExpired {
+		if fate := a.transactionFate(c, log, entry); fate == account.MarkerExpired || fate == account.Faulted {
 			return a.removed(w, c, removal{fate, c, entry.Batch.LeaderEpoch})
 		} else if fate.Lost() {
 			return a.entry(w, c, fate, "")
@@ -312,10 +337,22 @@ func (a *audit) transactionFate(c id.Cluster, log *Shadow, entry *Entry) Fate {
 		return account.Unexplained
 	case x.How == open && a.AwaitsCoordinator(a.pt, c, x):
 		return account.Readable
+	case a.faultRemovedMarker(c, entry.Batch):
+		return account.Faulted
 	case a.explainsOutcome(a.pt, c, x):
 		return account.Reversed
 	}
 	return account.Unexplained
+}
+
+// faultRemovedMarker reports whether a fault outside the fault model has removed the COMMIT marker of b's transaction from cluster c.
+func (a *audit) faultRemovedMarker(c id.Cluster, b *record.Batch) bool {
+	for _, x := range a.pt.In[c].History.Batches {
+		if x.Base > b.Last && x.ProducerID == b.ProducerID && (x.Control == record.Commit || x.Control == record.Abort) && x.Committed > 0 {
+			return x.Control == record.Commit && x.Fate == committed.Faulted
+		}
+	}
+	return false
 }
 
 // fateInBook decides the fate of a promised record that cluster c lacks, although no removal is on record.

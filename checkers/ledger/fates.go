@@ -148,6 +148,7 @@ func (t tracker) takeOver(n id.Node, epoch int32) {
 			t.pt.Loss.TakenAgain(t.c, x.Batch)
 		case !has && x.Held:
 			t.vanished(x, faulted)
+			t.reloadTransactions(s, x.Transactions)
 		case !has && x.Expired && x.Fate == committed.Deleted && x.Last >= s.Start && faulted && changed:
 			t.damage(x.Batch, " removed ") // a deleted marker still shapes the producer state
 		}

@@ -119,7 +119,9 @@ func (l *Ledger) foldInitialOffsets() {
 func (l *Ledger) foldInitialCommits(c id.Cluster, records []record.GroupRecord) {
 	for _, r := range records {
 		if pt := l.Seek(r.Partition); r.Kind == record.OffsetCommit && pt != nil {
-			l.ReadsOfGroup(r.Group.Client, pt.Slot).delivery.ConsumedBefore(l.groupLog(pt, c, l.StandingLog(pt, c)), r.Offset)
+			g := l.ReadsOfGroup(r.Group.Client, pt.Slot)
+			g.initialOffset = max(g.initialOffset, r.Offset)
+			g.delivery.ConsumedBefore(l.groupLog(pt, c, l.StandingLog(pt, c)), r.Offset)
 		}
 	}
 }

@@ -12,11 +12,12 @@ import (
 
 // GroupReads is what a group has read of a partition, on whichever cluster. A mirrored record is the same record.
 type GroupReads struct {
-	group      id.Node
-	slot       int32
-	standalone bool               // it is a consumer without a group
-	Seen       []delivery.Receipt // the batches of which it has received records, by offset
-	On         []GroupOn
+	group         id.Node
+	slot          int32
+	standalone    bool               // it is a consumer without a group
+	Seen          []delivery.Receipt // the batches of which it has received records, by offset
+	On            []GroupOn
+	initialOffset int64 // the highest that it has committed in the initial state
 
 	delivery delivery.Group // Seen and the counts of skips in On are derived from it
 }

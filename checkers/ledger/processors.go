@@ -14,7 +14,7 @@ import (
 	"mirrorsim/model/wire"
 )
 
-// This file passes the events of processors to package processing. processorreport.go shows it the logs.
+// This file passes the events of processors to package processing. processorlogs.go shows it the logs.
 
 // foldProcessors applies an event, after the rest of the ledger has.
 func (l *Ledger) foldProcessors(e *event.Event) {
@@ -60,14 +60,18 @@ func (l *Ledger) foldProcessor(app *processing.App, e *event.Event) {
 	switch x := typed.Unpack(e).(type) {
 	case typed.ProcessorAssigned:
 		app.Assign(x.Cluster, x.Partition, l.userName(x.Output), x.WholeTopic)
+		if offset := l.seekGroup(app.Client, x.Partition).initialOffset; offset > 0 {
+			app.Begin(x.Partition, func() processing.Past { return pastOf(l.Part(x.Partition), offset, true) })
+		}
 	case typed.OffsetFetched:
 		if l.isLocal(app, x.Cluster, x.Partition) {
 			app.BeginStay(x.Cluster, x.Partition, x.Offset)
 		}
 	case typed.ConsumerMoved:
-		app.Moved(x.Partition, x.Position)
-	case typed.ConsumerRead:
-		app.Read(x.Partition, x.To)
+		if x.Position >= 0 {
+			app.Begin(x.Partition, func() processing.Past { return pastOf(l.Part(x.Partition), x.Position, false) })
+			app.Positioned(x.Partition)
+		}
 	case typed.BatchProcessed:
 		if x.Batch != nil {
 			app.Process(x.Cluster, x.Partition, x.Batch, x.From, x.FirstValue)
@@ -87,6 +91,15 @@ func (l *Ledger) foldProcessor(app *processing.App, e *event.Event) {
 			app.OffsetCommitted(x.Cluster, x.Partition, x.Offset)
 		}
 	}
+}
+
+// pastOf returns the records that pt has had below an offset so far.
+func pastOf(pt *Part, offset int64, processed bool) processing.Past {
+	past := processing.Past{Processed: processed}
+	for _, w := range pt.book.Below(offset) {
+		past.Inputs = append(past.Inputs, w.ID())
+	}
+	return past
 }
 
 // overwrites reports whether in e somebody other than the application stores its offset of the stay's partition.

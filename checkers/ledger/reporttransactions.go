@@ -115,6 +115,29 @@ func (l *Ledger) foldTransactionStored(c id.Cluster, stored typed.TransactionSto
 	}
 }
 
+// reloadTransactions applies that the log s of a new transaction coordinator lacks some records. Each of their transactional ids goes
+// back to its newest record in that log, or is forgotten.
+func (t tracker) reloadTransactions(s *Shadow, lost []record.Transaction) {
+	for _, gone := range lost {
+		t.Txns = slices.DeleteFunc(t.Txns, func(x Coordinated) bool { return x.Cluster == t.c && x.Client == gone.Client })
+		if x, ok := s.newestTransaction(gone.Client); ok {
+			t.Txns = append(t.Txns, Coordinated{t.c, x.Client, x.ProducerID, int32(x.ProducerEpoch), x.State})
+		}
+	}
+}
+
+// newestTransaction returns the last record of a transactional id in a log of __transaction_state.
+func (s *Shadow) newestTransaction(client id.Node) (record.Transaction, bool) {
+	for _, entry := range slices.Backward(s.Log) {
+		for _, x := range slices.Backward(entry.Batch.Transactions) {
+			if x.Client == client {
+				return x, true
+			}
+		}
+	}
+	return record.Transaction{}, false
+}
+
 // decided takes note that a coordinator commits its transaction, in whichever partition a stop has aborted it: after a
 // failback the log there takes no COMMIT marker any more.
 func (x *Losses) decided(by *Coordinated) {

@@ -1,6 +1,9 @@
 package ledger
 
-import "mirrorsim/checkers/internal/account"
+import (
+	"mirrorsim/checkers/internal/account"
+	"mirrorsim/checkers/internal/delivery"
+)
 
 // presence says whether a log has a record.
 type presence uint8
@@ -101,4 +104,20 @@ func (s *searchable) addKeys(entry *Entry) {
 // aborts reports whether the log aborts the transaction of an entry. It also knows that of a batch which compaction has removed.
 func (s *searchable) aborts(entry *Entry) bool {
 	return AbortedIn(s.Log[s.Position(entry.Batch.Base):], entry.Batch)
+}
+
+// outcomeOf returns what the log shows of the transaction of w.
+func (s *searchable) outcomeOf(w *account.Write) account.Outcome {
+	if !w.Batch.Transactional {
+		return account.Committed
+	}
+	switch found, entry := s.find(w); {
+	case entry == nil:
+		return account.InDoubt
+	case s.aborts(entry):
+		return account.Aborted
+	case found == cleaned || s.standingOf(entry.Now) == delivery.Committed: // the cleaner stays below the last stable offset
+		return account.Committed
+	}
+	return account.InDoubt
 }

@@ -6,6 +6,7 @@ import (
 
 	"mirrorsim/checkers/internal/account"
 	"mirrorsim/checkers/internal/handover"
+	"mirrorsim/checkers/internal/processing"
 	"mirrorsim/checkers/internal/retention"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -139,6 +140,7 @@ func (k bookkeeper) startMoving(broker id.Node, s *Shadow, start int64) {
 			deletion.Unintended = byRetention && !k.Topics[k.pt.Topic].intendedPolicy(c).Deletes(k.Now-w.Timestamp)
 			k.ExpiredEarly = k.ExpiredEarly || deletion.Unintended
 			deletion.Marker, deletion.Unmarked = k.unmarkedCopies(c, s, w)
+			deletion.Outcome = log.outcomeOf(w)
 			w.Delete(deletion)
 		}
 	}
@@ -268,9 +270,10 @@ func (k bookkeeper) activated(c id.Cluster, began uint64) {
 	}
 }
 
-// forget drops the records below every log start offset that no report can list any more.
+// forget drops the records below every log start offset that no report can list any more. The report on a processor needs all records
+// of its topics.
 func (k bookkeeper) forget(low int64) {
-	if len(k.pt.book.Below(low)) == 0 {
+	if len(k.pt.book.Below(low)) == 0 || k.isProcessed() {
 		return
 	}
 	timeline := k.productionOf(k.pt)
@@ -280,6 +283,12 @@ func (k bookkeeper) forget(low int64) {
 		return (deleted || unpromised) && !k.pt.Loss.mentions(w) && !k.skipped(w)
 	})
 	k.atomicity.Forget(k.knows)
+}
+
+// isProcessed reports whether a processor reads or writes the topic.
+func (k bookkeeper) isProcessed() bool {
+	topic := k.pt.ID.Topic
+	return slices.ContainsFunc(k.apps, func(app processing.App) bool { return app.Uses(topic, k.userName(topic)) })
 }
 
 // skipped reports whether a group has skipped w.

@@ -87,7 +87,18 @@ type Deletion struct {
 	// Unmarked has the running mirrors that had the record, and have yet to copy its COMMIT marker at offset Marker.
 	Unmarked Clusters
 	Marker   int64
+	Outcome  Outcome // of its transaction, as the log that deleted it showed
 }
+
+// Outcome is how the transaction of a record has ended. A record outside a transaction is committed.
+type Outcome uint8
+
+// The outcomes.
+const (
+	InDoubt Outcome = iota
+	Committed
+	Aborted
+)
 
 // ID returns the identity of the record.
 func (w *Write) ID() Key { return Key{w.Offset, w.Record} }
@@ -300,7 +311,7 @@ func (b *Book) Digest() (sum uint64) {
 			h = event.Mix(^h, uint64(act.At)<<8|uint64(act.Cluster))
 		}
 		for _, d := range w.Deletions {
-			h = event.Mix(event.Mix(h, uint64(d.At)<<9|id.Bit64(d.Unintended)<<8|uint64(d.Cluster)), uint64(d.AwaitedBy))
+			h = event.Mix(event.Mix(h, uint64(d.At)<<11|uint64(d.Outcome)<<9|id.Bit64(d.Unintended)<<8|uint64(d.Cluster)), uint64(d.AwaitedBy))
 			h = event.Mix(event.Mix(h, uint64(d.Unmarked)), uint64(d.Marker))
 		}
 		sum += event.MixBatch(event.Mix(event.Mix(event.Mix(h, uint64(w.Offset)), w.Key), w.Value), w.Batch)

@@ -39,21 +39,21 @@ func (lossAccountedChecker) Finish(l *ledger.Ledger, r *check.Reporter) {
 		for _, x := range report.Missing {
 			switch {
 			case x.Fate == account.Unexplained:
-				reportUnexplained(l, pt, x, r)
+				reportMissing(l, pt, x, recordAndSuccessors(l.StandingLog(pt, x.On), x.LostRecord), r)
 			case x.Fate == account.Faulted && x.Acknowledged:
-				lossCheck(r, l, pt, x, committed.Offsets(x.Offset, x.Offset)).Violated(property.LossAccounted, missingRecord(l, pt, x))
+				reportMissing(l, pt, x, committed.Offsets(x.Offset, x.Offset), r)
 			}
 		}
 	}
 }
 
-// reportUnexplained reports a record that a cluster lacks, or has in a transaction that its log does not commit.
-func reportUnexplained(l *ledger.Ledger, pt *ledger.Part, x ledger.AccountEntry, r *check.Reporter) {
+// reportMissing reports a record that a cluster has in a transaction that its log does not commit, or else lacks. In that case, damage to
+// the given evidence excuses it.
+func reportMissing(l *ledger.Ledger, pt *ledger.Part, x ledger.AccountEntry, evidence committed.Evidence, r *check.Reporter) {
 	if b := batchWith(l.StandingLog(pt, x.On), x.LostRecord); b != nil {
 		lossCheck(r, l, pt, x, committed.Producer(b.ProducerID)).Violated(property.LossAccounted, uncommittedBatch(l, pt, x, b))
 		return
 	}
-	evidence := recordAndSuccessors(l.StandingLog(pt, x.On), x.LostRecord)
 	lossCheck(r, l, pt, x, evidence).Violated(property.LossAccounted, missingRecord(l, pt, x))
 }
 

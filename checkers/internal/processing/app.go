@@ -26,23 +26,15 @@ type input struct {
 	outputs    []string   // the names of the topics that get its results; never changed in place
 	wholeTopic bool       // the other partitions of its topic are inputs too
 	cluster    id.Cluster // on which it was last assigned
-	from       int64      // the offset that it started at; records below it belong to an earlier run of the application
-	reached    int64      // the highest position that it has had, or -1 before the first
-	skipped    []span     // offsets that it has moved past without reading them; never changed in place
+	past       Past
+	begun      bool // its past is known
+	positioned bool // the application has had a position in it
 }
 
-// span is the offsets from one up to another, which is exclusive.
-type span struct{ from, to int64 }
-
-// missed returns how many offsets below a log start offset the application has not read.
-func (in *input) missed(logStart int64) (n int64) {
-	if in.reached < 0 {
-		return 0
-	}
-	for _, s := range append(slices.Clip(in.skipped), span{in.reached, logStart}) {
-		n += max(min(s.to, logStart)-s.from, 0)
-	}
-	return n
+// Past is the inputs of a partition that lie below the point at which an application first started.
+type Past struct {
+	Inputs    []account.Key // never changed in place
+	Processed bool          // an earlier run of the application has committed an offset above them, so each has one result
 }
 
 // resultBatch is the results of one polled batch, for one output topic.
@@ -101,11 +93,8 @@ func (a *App) input(p id.Partition) *input {
 // It owes all records of a partition that is added to a topic after it has started on that topic as a whole.
 func (a *App) Assign(c id.Cluster, p id.Partition, output string, wholeTopic bool) {
 	if a.input(p) == nil {
-		fresh := input{partition: p, reached: -1}
-		if slices.ContainsFunc(a.inputs, func(x input) bool { return x.partition.Topic == p.Topic && x.wholeTopic && x.reached >= 0 }) {
-			fresh.reached = 0
-		}
-		a.inputs = append(a.inputs, fresh)
+		added := slices.ContainsFunc(a.inputs, func(x input) bool { return x.partition.Topic == p.Topic && x.wholeTopic && x.positioned })
+		a.inputs = append(a.inputs, input{partition: p, begun: added})
 	}
 	in := a.input(p)
 	in.cluster, in.wholeTopic = c, in.wholeTopic || wholeTopic
@@ -122,22 +111,23 @@ func (a *App) Outputs(p id.Partition) []string {
 	return nil
 }
 
-// Moved records that the application's position in p is one at which no read has left it.
-func (a *App) Moved(p id.Partition, position int64) {
-	switch in := a.input(p); {
-	case in == nil:
-	case in.reached < 0:
-		in.from, in.reached = position, position
-	case position > in.reached:
-		in.skipped, in.reached = append(slices.Clip(in.skipped), span{in.reached, position}), position
+// Begin sets the past of the input p, unless it has one.
+func (a *App) Begin(p id.Partition, past func() Past) {
+	if in := a.input(p); in != nil && !in.begun {
+		in.past, in.begun = past(), true
 	}
 }
 
-// Read records that a read has moved the application's position in p.
-func (a *App) Read(p id.Partition, position int64) {
+// Positioned records that the application has a position in p.
+func (a *App) Positioned(p id.Partition) {
 	if in := a.input(p); in != nil {
-		in.reached = max(in.reached, position)
+		in.positioned = true
 	}
+}
+
+// Uses reports whether the application reads a topic, or writes to one of that name.
+func (a *App) Uses(t id.Topic, name string) bool {
+	return slices.ContainsFunc(a.inputs, func(in input) bool { return in.partition.Topic == t || slices.Contains(in.outputs, name) })
 }
 
 // Results yields the output partition and the first record of each acknowledged batch of results.
@@ -226,10 +216,8 @@ func (a *App) AppendState(dst []byte) []byte {
 	}
 	add(int64(a.Client), int64(a.commits), int64(len(a.inputs)), int64(len(a.batches)), int64(len(a.stays)))
 	for _, in := range a.inputs {
-		add(int64(in.partition.Word()), int64(id.Bit(in.wholeTopic)), int64(in.cluster), in.from, in.reached, int64(len(in.skipped)))
-		for _, s := range in.skipped {
-			add(s.from, s.to)
-		}
+		add(int64(in.partition.Word()), int64(in.cluster), int64(len(in.past.Inputs)))
+		dst = append(dst, id.Bit(in.wholeTopic), id.Bit(in.begun), id.Bit(in.positioned), id.Bit(in.past.Processed))
 		for _, name := range in.outputs {
 			dst = append(append(dst, name...), 0)
 		}

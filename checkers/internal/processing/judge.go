@@ -2,8 +2,6 @@ package processing
 
 import (
 	"cmp"
-	"iter"
-	"maps"
 	"slices"
 
 	"mirrorsim/checkers/internal/account"
@@ -11,75 +9,61 @@ import (
 	"mirrorsim/model/record"
 )
 
-// Logs is the partitions as a consumer finds them, each on the cluster that counts.
-type Logs interface {
-	// Read yields the records of p that are not aborted. stable is false for those that a read_committed consumer does not get yet.
-	Read(p id.Partition) iter.Seq2[account.Key, bool]
-	// Cluster returns the cluster that Read reads p on.
-	Cluster(p id.Partition) id.Cluster
-	// On returns the logs of one cluster, wherever production is.
-	On(c id.Cluster) Logs
-	// Start returns the log start offset of p.
-	Start(p id.Partition) int64
-	// Removed reports whether retention or compaction is the reason why Read does not yield a committed record of p.
-	Removed(p id.Partition, k account.Key) bool
-	// Compacted reports whether some cleaner has removed a record of p. Replicas are cleaned separately, so Read may still yield it.
-	Compacted(p id.Partition, k account.Key) bool
-	// Deleted reports whether the cluster of p has ever deleted a record on purpose. An election can bring it back.
-	Deleted(p id.Partition, k account.Key) bool
-	// Partitions returns the partitions of a topic.
-	Partitions(t id.Topic) []id.Partition
-	// Name returns the name of a topic.
-	Name(t id.Topic) string
-}
-
-// Tally is the verdict on an application's inputs. Each list is ordered by partition and offset.
-type Tally struct {
-	Inputs    int     // that were judged
-	NoResult  []Fault // one for each input that lacks a result in some output topic
-	Several   []Fault // one for each input that has more than one result in some output topic
-	NoInput   []Fault // one for each result whose input is not there
-	Undecided int64   // inputs that may have exactly one result, and offsets that were deleted before the application read them
-}
-
-// Fault is an input whose results are wrong in one output topic.
-type Fault struct {
-	Partition   id.Partition
-	Offset      int64
-	Output      string
-	ProcessedOn account.Clusters // where it was processed in a transaction that committed
-}
-
-// Faults returns the number of faults.
-func (t *Tally) Faults() int { return len(t.NoResult) + len(t.Several) + len(t.NoInput) }
-
-// add appends the verdict on further inputs.
-func (t *Tally) add(u Tally) {
-	t.Inputs, t.Undecided = t.Inputs+u.Inputs, t.Undecided+u.Undecided
-	t.NoResult, t.Several, t.NoInput = append(t.NoResult, u.NoResult...), append(t.Several, u.Several...), append(t.NoInput, u.NoInput...)
-}
-
-// Judge counts the results of every input from where the application first started.
+// Judge counts the results of every input from where the application first started. There is one reading of the logs for each cluster
+// on which production may end.
 //
 // The results must be where their own topic is in production. If the application last ran where its input is in production, they must be
-// on that cluster too, which may have lost the output topic or have another one of that name. The worse count stands.
-func (a *App) Judge(logs Logs) (total Tally) {
-	inProduction, local := newJudge(logs, a.batches), map[id.Cluster]*judge{}
-	for _, in := range a.allInputs(logs) {
-		owed := func(k account.Key, _ bool) bool { return k.Offset >= in.from }
-		tally := inProduction.judgeInputs(in.partition, in.outputs, owed)
-		if c := in.cluster; c == logs.Cluster(in.partition) {
-			if local[c] == nil {
-				local[c] = newJudge(logs.On(c), a.batches)
+// on that cluster too, which may have lost the output topic or have another one of that name.
+func (a *App) Judge(readings ...Logs) (total Tally) {
+	inputs := a.allInputs(readings[0])
+	byInput := make([]verdicts, len(inputs))
+	for i := range byInput {
+		byInput[i] = verdicts{}
+	}
+	for _, logs := range readings {
+		inProduction, withInput := newJudge(logs, a.batches), map[id.Topic]*judge{}
+		for i, in := range inputs {
+			p, duty := in.partition, in.past.duty()
+			byInput[i].merge(inProduction.judgeInputs(p, in.outputs, duty))
+			if in.cluster != logs.Cluster(p) {
+				continue
 			}
-			if there := local[c].judgeInputs(in.partition, in.outputs, owed); there.Faults() > tally.Faults() {
-				tally = there
+			if j := withInput[p.Topic]; j == nil || j.logs.Cluster(p) != in.cluster {
+				withInput[p.Topic] = newJudge(logs.With(p), a.batches)
 			}
+			byInput[i].merge(withInput[p.Topic].judgeInputs(p, in.outputs, duty))
 		}
-		tally.Undecided += in.missed(logs.Start(in.partition))
-		total.add(tally)
+	}
+	for _, all := range byInput {
+		total.add(all)
 	}
 	return total
+}
+
+// duty is what an application has to do about an input.
+type duty uint8
+
+const (
+	owesResult duty = iota
+	owesNothing
+	hasResult // an earlier run of it has made one, which no log shows
+)
+
+// duty returns the duty for each input of a partition that has the past p.
+func (p Past) duty() func(k account.Key, inLog bool) duty {
+	past := make(map[account.Key]bool, len(p.Inputs))
+	for _, k := range p.Inputs {
+		past[k] = true
+	}
+	return func(k account.Key, _ bool) duty {
+		switch {
+		case !past[k]:
+			return owesResult
+		case p.Processed:
+			return hasResult
+		}
+		return owesNothing
+	}
 }
 
 // allInputs returns the inputs in order, with the partitions that were added to a whole topic after its assignment.
@@ -88,7 +72,7 @@ func (a *App) allInputs(logs Logs) []input {
 	for _, in := range a.inputs {
 		for _, p := range logs.Partitions(in.partition.Topic) {
 			if in.wholeTopic && !slices.ContainsFunc(all, func(x input) bool { return x.partition == p }) {
-				all = append(all, input{partition: p, outputs: in.outputs, cluster: in.cluster, reached: min(in.reached, 0)})
+				all = append(all, input{partition: p, outputs: in.outputs, cluster: in.cluster})
 			}
 		}
 	}
@@ -112,15 +96,16 @@ type results struct {
 	processedOn       account.Clusters
 }
 
-// newJudge credits the results of the batches to their inputs. A transaction has committed if a consumer gets any of its results, even if
-// the application was never told so.
+// newJudge credits the results of the batches to their inputs. A transaction has committed if a consumer gets or could get any of its
+// results, even if the application was never told so.
 func newJudge(logs Logs, batches []resultBatch) *judge {
 	j := &judge{logs: logs, results: map[id.Partition]map[record.Record]copies{}, inputs: map[id.Partition]map[account.Key]*results{}}
 	sent := slices.DeleteFunc(slices.Clone(batches), func(b resultBatch) bool { return b.output == id.Partition{} })
 	seen := map[int]bool{}
 	for _, b := range sent {
-		if first, ok := b.firstResult(); ok && b.outcome == unknown && j.copiesOf(b.output, first.Record).stable > 0 {
-			seen[b.commit] = true
+		if first, ok := b.firstResult(); ok && b.outcome == unknown {
+			certain, _ := j.count(&b, first)
+			seen[b.commit] = seen[b.commit] || certain > 0
 		}
 	}
 	for _, b := range sent {
@@ -177,8 +162,9 @@ func (j *judge) count(b *resultBatch, result account.Key) (certain, possible int
 	switch {
 	case found.pending > 0 && j.logs.Cluster(b.output) == b.cluster: // only the cluster that wrote it can still add a marker
 		unseen = found.pending
-	case found == copies{} && b.base >= 0 && j.logs.Removed(b.output, result):
-		unseen = 1
+	case found == copies{} && b.base >= 0:
+		settled := j.logs.Settled(b.output, result)
+		found.stable, unseen = int(id.Bit(settled == SettledCommitted)), int(id.Bit(settled == SettledInDoubt))
 	}
 	switch b.outcome {
 	case committed:
@@ -189,45 +175,58 @@ func (j *judge) count(b *resultBatch, result account.Key) (certain, possible int
 	return found.stable, 0
 }
 
-// judgeInputs returns the verdict on the inputs of p. owed says whether an input must have its results by now.
-func (j *judge) judgeInputs(p id.Partition, outputs []string, owed func(k account.Key, inLog bool) bool) (t Tally) {
+// judgeInputs returns the verdicts on the inputs of p. Those are the records that the application has polled, that a consumer gets, or
+// that were promised and have since been deleted or superseded by production.
+func (j *judge) judgeInputs(p id.Partition, outputs []string, dutyFor func(k account.Key, inLog bool) duty) verdicts {
 	inLog := map[account.Key]bool{}
 	for k, stable := range j.logs.Read(p) {
 		if inLog[k] = true; stable {
 			j.resultsOf(p, k)
 		}
 	}
-	byOffset := func(x, y account.Key) int {
-		return cmp.Or(cmp.Compare(x.Offset, y.Offset), cmp.Compare(x.Key, y.Key), cmp.Compare(x.Value, y.Value))
-	}
-	for _, k := range slices.SortedFunc(maps.Keys(j.inputs[p]), byOffset) {
-		r := j.inputs[p][k]
-		fault := Fault{Partition: p, Offset: k.Offset, ProcessedOn: r.processedOn}
-		if inLog[k] || j.logs.Removed(p, k) {
-			superseded := r.processedOn == 0 && j.logs.Compacted(p, k) // the application may have been served the log without it
-			t.addInput(fault, r, outputs, !superseded && owed(k, inLog[k]))
-			continue
-		}
-		for _, fault.Output = range outputs {
-			t.NoInput = append(t.NoInput, slices.Repeat([]Fault{fault}, r.certain[fault.Output])...)
+	for k := range j.logs.Promised(p) {
+		if !inLog[k] {
+			j.resultsOf(p, k)
 		}
 	}
-	return t
+	all := verdicts{}
+	for k, r := range j.inputs[p] {
+		fault := Fault{Cluster: j.logs.Cluster(p), Partition: p, Offset: k.Offset, ProcessedOn: r.processedOn}
+		switch {
+		case !inLog[k] && j.logs.Settled(p, k) == Unsettled:
+			all[k] = r.withoutInput(fault, outputs)
+		case r.processedOn == 0 && j.logs.Compacted(p, k): // the application may have been served the log without it
+			all[k] = r.withInput(fault, outputs, owesNothing)
+		default:
+			all[k] = r.withInput(fault, outputs, dutyFor(k, inLog[k]))
+		}
+	}
+	return all
 }
 
-// addInput adds the verdict on one input that exists.
-func (t *Tally) addInput(fault Fault, r *results, outputs []string, owed bool) {
-	t.Inputs += int(id.Bit(owed))
-	before := t.Faults()
-	report := func(list *[]Fault, wrong func(output string) bool) {
-		if i := slices.IndexFunc(outputs, wrong); i >= 0 {
-			fault.Output = outputs[i]
-			*list = append(*list, fault)
-		}
+// withoutInput returns the verdict on an input that is lost.
+func (r *results) withoutInput(fault Fault, outputs []string) (v verdict) {
+	for _, fault.Output = range outputs {
+		v.noInput = append(v.noInput, slices.Repeat([]Fault{fault}, r.certain[fault.Output])...)
 	}
-	report(&t.NoResult, func(output string) bool { return owed && r.certain[output]+r.possible[output] == 0 })
-	report(&t.Several, func(output string) bool { return r.certain[output] > 1 })
-	if t.Faults() == before && slices.ContainsFunc(outputs, func(output string) bool { return r.possible[output] > 0 }) {
-		t.Undecided++
+	return v
+}
+
+// withInput returns the verdict on an input that exists, or existed until production removed it.
+func (r *results) withInput(fault Fault, outputs []string, d duty) verdict {
+	first := func(wrong func(output string) bool) []Fault {
+		i := slices.IndexFunc(outputs, wrong)
+		if i < 0 {
+			return nil
+		}
+		fault.Output = outputs[i]
+		return []Fault{fault}
+	}
+	earlier := int(id.Bit(d == hasResult))
+	return verdict{
+		judged:    d == owesResult || d == hasResult && r.processedOn != 0,
+		undecided: slices.ContainsFunc(outputs, func(output string) bool { return r.possible[output] > 0 }),
+		noResult:  first(func(output string) bool { return d == owesResult && r.certain[output]+r.possible[output] == 0 }),
+		several:   first(func(output string) bool { return earlier+r.certain[output] > 1 }),
 	}
 }

@@ -25,7 +25,8 @@ type state uint8
 const (
 	readable state = iota
 	pending        // its transaction is still open
-	expired        // retention has removed it
+	expired        // retention has removed it while its transaction was open
+	settled        // retention has removed it after its transaction had committed
 	lost           // a failover has left it behind, or it was aborted
 )
 
@@ -44,7 +45,6 @@ type cluster struct {
 func newCluster() *cluster {
 	c := &cluster{logs: map[id.Partition][]stored{}}
 	c.app.Assign(0, input, "output", false)
-	c.app.Moved(input, 0)
 	c.app.BeginStay(0, input, 0)
 	return c
 }
@@ -67,7 +67,6 @@ func (c *cluster) process(x attempt) {
 	in := c.logs[input][0].Record
 	result := record.Record{Key: in.Key, Value: 100 + uint64(c.ops)}
 	c.app.Process(0, input, &record.Batch{Records: []record.Record{in}}, 0, result.Value)
-	c.app.Read(input, 1)
 	c.app.Sent(c.ops, output, &record.Batch{Records: []record.Record{result}})
 	c.app.Acknowledged(c.ops, c.append(output, result, x.result))
 	c.app.Committing()
@@ -84,24 +83,35 @@ func (c *cluster) Read(p id.Partition) iter.Seq2[account.Key, bool] {
 	}
 }
 
-func (c *cluster) Removed(p id.Partition, k account.Key) bool {
-	return slices.Contains(c.logs[p], stored{k, expired})
-}
-
-func (c *cluster) Deleted(p id.Partition, k account.Key) bool { return c.Removed(p, k) }
-func (*cluster) Compacted(id.Partition, account.Key) bool     { return false }
-func (*cluster) Cluster(id.Partition) id.Cluster              { return 0 }
-func (c *cluster) On(id.Cluster) processing.Logs              { return c }
-func (*cluster) Partitions(t id.Topic) []id.Partition         { return []id.Partition{{Topic: t}} }
-func (*cluster) Name(t id.Topic) string                       { return [...]string{1: "input", 2: "output"}[t] }
-
-func (c *cluster) Start(p id.Partition) int64 {
-	start := 0
-	for start < len(c.logs[p]) && c.logs[p][start].state == expired {
-		start++
+func (c *cluster) Promised(p id.Partition) iter.Seq[account.Key] {
+	return func(yield func(account.Key) bool) {
+		for _, r := range c.logs[p] {
+			if r.state != pending && !yield(r.Key) {
+				return
+			}
+		}
 	}
-	return int64(start)
 }
+
+func (c *cluster) Settled(p id.Partition, k account.Key) processing.Settlement {
+	switch {
+	case slices.Contains(c.logs[p], stored{k, expired}):
+		return processing.SettledInDoubt
+	case slices.Contains(c.logs[p], stored{k, settled}):
+		return processing.SettledCommitted
+	}
+	return processing.Unsettled
+}
+
+func (c *cluster) Deleted(p id.Partition, k account.Key) bool {
+	return c.Settled(p, k) != processing.Unsettled
+}
+
+func (*cluster) Compacted(id.Partition, account.Key) bool { return false }
+func (*cluster) Cluster(id.Partition) id.Cluster          { return 0 }
+func (c *cluster) With(id.Partition) processing.Logs      { return c }
+func (*cluster) Partitions(t id.Topic) []id.Partition     { return []id.Partition{{Topic: t}} }
+func (*cluster) Name(t id.Topic) string                   { return [...]string{1: "input", 2: "output"}[t] }
 
 type counts struct{ NoResult, Several, NoInput, Undecided int }
 
@@ -130,7 +140,8 @@ func TestJudgeCountsTheResultsOfAnInput(t *testing.T) {
 		{"the marker is on its way", readable, []attempt{{told, pending}}, counts{}},
 		{"the commit is in doubt", readable, []attempt{{untold, pending}}, counts{Undecided: 1}},
 		{"a result in doubt has expired", readable, []attempt{{untold, expired}}, counts{Undecided: 1}},
-		{"the input expired unread", expired, nil, counts{Undecided: 1}},
+		{"the input expired unread", settled, nil, counts{NoResult: 1}},
+		{"a commit that timed out has expired", readable, []attempt{{untold, settled}, {told, readable}}, counts{Several: 1}},
 		{"the input is not committed yet", pending, nil, counts{}},
 	} {
 		t.Run(test.name, func(t *testing.T) {
@@ -171,5 +182,44 @@ func TestAStayIgnoresTheResultsOfEarlierStays(t *testing.T) {
 	}
 	if got := countsOf(c.app.Judge(c)); got != (counts{Several: 1}) {
 		t.Errorf("the whole run: %+v", got)
+	}
+}
+
+func TestAnInputOfAnEarlierRun(t *testing.T) {
+	for _, test := range []struct {
+		processed bool
+		attempts  int
+		want      counts
+	}{
+		{processed: true, attempts: 0},
+		{processed: true, attempts: 1, want: counts{Several: 1}},
+		{processed: false, attempts: 0},
+		{processed: false, attempts: 1},
+		{processed: false, attempts: 2, want: counts{Several: 1}},
+	} {
+		c := newCluster()
+		c.append(input, record.Record{Key: 1, Value: 1}, readable)
+		c.app.Begin(input, func() processing.Past {
+			return processing.Past{Inputs: slices.Collect(c.Promised(input)), Processed: test.processed}
+		})
+		for range test.attempts {
+			c.process(attempt{wire.OK, readable})
+		}
+		if got := countsOf(c.app.Judge(c)); got != test.want {
+			t.Errorf("%+v: got %+v", test, got)
+		}
+	}
+}
+
+func TestAnInputHasEveryFaultThatSomeReadingFinds(t *testing.T) {
+	twice, never := newCluster(), newCluster()
+	for _, c := range []*cluster{twice, never} {
+		c.append(input, record.Record{Key: 1, Value: 1}, readable)
+	}
+	twice.process(attempt{wire.OK, readable})
+	twice.process(attempt{wire.OK, readable})
+	tally := twice.app.Judge(twice, never)
+	if got := countsOf(tally); got != (counts{NoResult: 1, Several: 1}) || tally.Inputs != 1 {
+		t.Errorf("got %+v for %d inputs", got, tally.Inputs)
 	}
 }

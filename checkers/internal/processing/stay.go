@@ -61,11 +61,14 @@ func (a *App) Stays() []Stay { return a.stays }
 
 // JudgeStay counts the results that the application has made during s, in the logs of its cluster. An input may lack a result until an
 // offset above it has been committed, or if it was deleted.
-func (a *App) JudgeStay(s Stay, logs Logs) Tally {
+func (a *App) JudgeStay(s Stay, logs Logs) (t Tally) {
 	elsewhere := func(b resultBatch) bool { return b.cluster != s.Cluster || b.partition != s.Partition }
 	j := newJudge(logs, slices.DeleteFunc(slices.Clone(a.batches[s.firstBatch:]), elsewhere))
-	owed := func(k account.Key, inLog bool) bool {
-		return inLog && s.from <= k.Offset && k.Offset < s.to && !logs.Deleted(s.Partition, k)
-	}
-	return j.judgeInputs(s.Partition, a.Outputs(s.Partition), owed)
+	t.add(j.judgeInputs(s.Partition, a.Outputs(s.Partition), func(k account.Key, inLog bool) duty {
+		if inLog && s.from <= k.Offset && k.Offset < s.to && !logs.Deleted(s.Partition, k) {
+			return owesResult
+		}
+		return owesNothing
+	}))
+	return t
 }
