@@ -60,6 +60,8 @@ var verdicts = map[string]verdict{
 	"expired-tombstone":          {unmet: []string{"expect no-loss"}, line: "Tombstones that expired before they were copied: 1 record"},
 	"partition-left-behind":      {unmet: []string{"expect no-loss"}, line: "Not mirrored before the failover: 1 record of B/t1"},
 
+	"compacted-on-a-mirror-then-expired": {line: allClear, strict: true},
+
 	"follower-copies-a-tombstone": {line: "", strict: true},
 	"follower-misses-a-tombstone": {unmet: []string{"expect no-loss"}, line: "Kept because the tombstone expired"},
 
@@ -68,9 +70,9 @@ var verdicts = map[string]verdict{
 
 	// A later step does not erase a loss.
 	"aborted-commit-then-retention":    {unmet: []string{"expect no-loss"}, line: "Committed transactions aborted by a failover: 1"},
-	"expired-tombstone-then-deletion":  {unmet: []string{"expect no-loss"}, line: "Deleted before"},
+	"expired-tombstone-then-deletion":  {unmet: []string{"expect no-loss"}, line: "Tombstones that expired"},
 	"expired-tombstone-then-retention": {unmet: []string{"expect no-loss"}, line: "Tombstones that expired"},
-	"early-expiry-then-failback":       {unmet: []string{"expect no-loss"}, line: "Not mirrored before the failover: 2 records"},
+	"early-expiry-then-failback":       {unmet: []string{"expect no-loss"}, line: "Deleted from the copy before its promotion: 2 records"},
 	"unmirrored-expiry-then-drill":     {unmet: []string{"expect no-loss"}, line: "Deleted before"},
 }
 

@@ -366,6 +366,8 @@ func (a *audit) fateInBook(w *account.Write, c id.Cluster) AccountEntry {
 		entry := a.entry(w, c, account.ExpiredEarly, "")
 		entry.Cluster = deletion.Cluster
 		return entry
+	case deleted && w.Unmirrored(deletion) != 0 && deletion.ByCleaner:
+		return a.entry(w, c, account.TombstoneExpired, "")
 	case deleted && w.Unmirrored(deletion) != 0:
 		mirror := slices.Collect(w.Unmirrored(deletion).All())[0]
 		why := account.Overtaken.Description()
@@ -435,12 +437,7 @@ func (a *audit) leftBehind(w *account.Write, c id.Cluster, x handover.Outcome) A
 	if x.From != NoCluster && w.Copies.Has(x.From) {
 		r.cluster = x.From
 	}
-	entry := a.removed(w, c, r)
-	entry.DeletedByCopy = x.Standing == handover.DeletedByCopy || !x.Standing.Missed() && w.RemovedBy.Has(x.To)
-	if entry.DeletedByCopy {
-		entry.Why += ", because " + a.name(x.To) + " had deleted its copy before the promotion"
-	}
-	return entry
+	return a.removed(w, c, r)
 }
 
 // removed returns the entry of a record whose fate on cluster c is the removal r.
@@ -449,6 +446,14 @@ func (a *audit) removed(w *account.Write, c id.Cluster, r removal) AccountEntry 
 	entry.Cluster, entry.Epoch = r.cluster, r.epoch
 	if r.fate == account.WrittenAfter && a.pt.Loss.wasPromoted(production.Act{Cluster: r.cluster, At: w.Written}) {
 		entry.Why = "written only to a promoted cluster on which production does not end"
+	}
+	if r.fate != account.NotMirrored {
+		return entry
+	}
+	x := a.atFailovers(w, c)
+	entry.DeletedByCopy = x.Standing == handover.DeletedByCopy || x.Owed && !x.Standing.Missed() && w.RemovedBy.Has(x.To)
+	if entry.DeletedByCopy {
+		entry.Why += ", because " + a.name(x.To) + " had deleted its copy before the promotion"
 	}
 	return entry
 }

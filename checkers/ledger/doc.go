@@ -166,12 +166,14 @@
 //
 // [Ledger.Account] gives each record one [Fate] on each cluster that has to serve it. It is the only place that decides what is lost. It
 // looks at the cluster's standing log first. If the record is not there, the lists of the next section name the cause. If they do not, the
-// partition's book says whether the record was deleted on purpose or left behind. Otherwise its loss is unexplained.
+// partition's book says whether the record was deleted on purpose, and its trail says at which failover it was left behind
+// ([mirrorsim/checkers/internal/handover]). Otherwise its loss is unexplained. The reports on processors use the same account.
 //
 //   - Events: Appended, ProduceReturned, TransactionReturned, StartMoved, Compacted, TopicRemoved, Corrupted, NodeSet, and failovers.
-//   - Files: writes.go keeps the book. production.go decides which clusters have to serve a record, from the timeline of
-//     [mirrorsim/checkers/internal/production]. account.go decides the fates, with searchable.go to find a record in a log and
-//     availability.go to tell whether a consumer can reach it. retention.go says whether a record has outlived retention.ms.
+//   - Files: the bookkeeper of writes.go keeps the book. production.go decides which clusters have to serve a record, from the timeline of
+//     [mirrorsim/checkers/internal/production]. The audit of account.go decides the fates, with searchable.go to find a record in a log
+//     and availability.go to tell whether a consumer can reach it. retention.go says whether a record has outlived retention.ms.
+//     processorlogs.go shows the account to [mirrorsim/checkers/internal/processing].
 //   - Accessors: [Ledger.Account], LossReport.Missing for the records that are gone, and [LossReport.Lossless] for the verdict.
 //   - Readers: loss, runner, and the reports in scenarios.
 //

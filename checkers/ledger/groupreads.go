@@ -222,6 +222,7 @@ func (g *GroupReads) clone() GroupReads {
 
 func (g *GroupReads) appendState(l *Ledger, dst []byte) []byte {
 	dst = Words(dst, uint64(g.group)<<32|uint64(l.Parts[g.slot].ID.Word()), uint64(len(g.On))<<1|id.Bit64(g.standalone))
+	dst = Words(dst, uint64(g.initialOffset))
 	for _, o := range g.On {
 		dst = Words(dst, uint64(o.Cluster), uint64(o.Again), uint64(o.Skipped))
 	}

@@ -176,6 +176,7 @@ func (k bookkeeper) compacting(c id.Cluster, s *Shadow, compacted typed.Compacte
 			w.RemovedBy |= account.Only(c)
 		case w.Tombstone(): // only a mirror that has a value of the key needs it
 			deletion := k.deletionOf(c, w)
+			deletion.ByCleaner = true
 			deletion.AwaitedBy &= k.pt.book.CopiesOfOlderValues(w)
 			w.Delete(deletion)
 		default:

@@ -116,7 +116,7 @@ func (f *runFlags) printResult(out io.Writer, x *source, r *runner.Result, prefa
 	if r.Violated() {
 		next = "Reproduce: " + x.command + "\n"
 	} else if !f.quiet && r.ExitStatus() == 0 {
-		next = runner.ReliesOnFixes(x.design.Revision)
+		next = x.design.ReliesOnFixes()
 		if f.replayFrom == "" {
 			next += x.findingHint()
 		}

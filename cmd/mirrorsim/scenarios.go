@@ -414,6 +414,11 @@ func (rep *verified) verifyScenario(
 	clean := len(failures) == 0 && len(caveats.Warnings) == 0 && rep.Known == before.Known && rep.Undecided == before.Undecided
 	if !clean || !f.brief {
 		caveats.print(out, rep.Runs-before.Runs, rep.Known-before.Known, failures, &leaders)
+		if isFile(name) && len(failures) == 0 {
+			for line := range strings.Lines(d.ReliesOnFixes()) {
+				fmt.Fprint(out, "  ", line)
+			}
+		}
 	}
 	return nil
 }

@@ -81,9 +81,15 @@ func (c *inquiry) smallestFix(ctx context.Context, suspects []*flaw, acceptable 
 // recoverSteps matches the advice in the message of a wait for a partition that is no longer retried.
 var recoverSteps = regexp.MustCompile("add `recover [^;]*")
 
+// stoppedTopic matches the reason in the message of a stop that was refused for a stopped topic.
+var stoppedTopic = regexp.MustCompile(`\S+` + result.AlreadyStopped + `[^;]*`)
+
 // partialRemedy returns the advice for a run that has an unmet expectation or an unfinished step, and that no fix makes pass.
 func (c *inquiry) partialRemedy(ctx context.Context, suspects []*flaw, r *runner.Result) string {
 	first := r.Failures[0]
+	if why := stoppedTopic.FindString(first.Got); why != "" { // a fix that accepts the stop would promote a stale copy
+		return why + ", so start its mirror again, or leave it out of the stop"
+	}
 	if f := c.smallestFix(ctx, suspects, func(fixed *runner.Result) bool { return getsPast(fixed, r) }); len(f) > 0 {
 		return fmt.Sprintf("%s fixes the first failure (%s%s). With it, %s", setFlags(f.strings()), runner.AtLine(first.Line), first.Text,
 			nextFailure(c.run(ctx, f.on(c.design.Config))))
@@ -95,7 +101,7 @@ func (c *inquiry) partialRemedy(ctx context.Context, suspects []*flaw, r *runner
 		return losing + " has lost records, which may be why this step cannot finish; no published fix of the protocol helps"
 	}
 	if len(r.ViolatedProperties()) == 0 && strings.HasPrefix(first.Text, "expect exactly-once") {
-		return "KIP-1279 does not promise exactly-once across a failover; docs/runbooks.md has the order of steps that keeps it"
+		return exactlyOnceAdvice(r)
 	}
 	ownLoss := c.lossAdvice(ctx, r)
 	lead := r.Ranked()[0]
@@ -115,6 +121,14 @@ func (c *inquiry) partialRemedy(ctx context.Context, suspects []*flaw, r *runner
 	}
 	return fmt.Sprintf("%sno published fix helps with %s%s, so check the scenario's steps and expectations", removes,
 		runner.AtLine(first.Line), first.Text)
+}
+
+// exactlyOnceAdvice returns the advice for an unmet exactly-once expectation.
+func exactlyOnceAdvice(r *runner.Result) string {
+	if !slices.ContainsFunc(r.Ledger.LossReports(), func(x ledger.LossReport) bool { return x.Decided }) {
+		return "no failover is involved, so check the processor's steps"
+	}
+	return "KIP-1279 does not promise exactly-once across a failover; docs/runbooks.md has the order of steps that keeps it"
 }
 
 // awaitedLoss names a partition that has lost records and that step f may be waiting for, or returns "". A step that names no topic

@@ -51,7 +51,7 @@ func Fuzz(f *testing.F, level faults.Level, options ...Option) {
 		z.checkPostponed(f, run)
 	}
 	if !f.Failed() {
-		z.conclude(f, z.design.Revision)
+		z.conclude(f, z.design.ReliesOnFixes())
 	}
 }
 

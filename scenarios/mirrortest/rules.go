@@ -44,7 +44,7 @@ func CheckRules(t TB, rules protocol.Rules, options ...Option) {
 	if untested := slices.DeleteFunc(rulesIn(rules), bare.calls.include); len(untested) > 0 {
 		t.Fatalf("inconclusive: no passing scenario calls %v under this protocol", untested)
 	}
-	c.conclude(t, c.revision)
+	c.conclude(t, runner.ReliesOnFixes(c.revision))
 }
 
 // withoutSafeguards returns the options that turn off what would make up for a wrong rule. With this alignment-wait, alignment

@@ -156,11 +156,11 @@ func (c *config) eachSeed(t TB, name string, d *runner.Design, caveats *runner.C
 	if n := len(caveats.Warnings); c.strict && c.want == "" && n > 0 {
 		t.Fatalf("inconclusive: %s in strict mode", checkers.Several(n, "warning", "warnings"))
 	}
-	c.conclude(t, d.Revision)
+	c.conclude(t, d.ReliesOnFixes())
 }
 
-// conclude ends a test in which no run has failed.
-func (c *config) conclude(t TB, revision string) {
+// conclude ends a test in which no run has failed. The note, which may be empty, qualifies the pass.
+func (c *config) conclude(t TB, note string) {
 	t.Helper()
 	if c.want != "" {
 		t.Fatalf("no run violated %s", c.want)
@@ -169,7 +169,7 @@ func (c *config) conclude(t TB, revision string) {
 	if c.known != nil && c.leader != nil {
 		t.Logf("%s", strings.TrimSpace(c.tally.Text()))
 	}
-	if note := runner.ReliesOnFixes(revision); note != "" {
+	if note != "" {
 		t.Logf("%s", strings.TrimSpace(note))
 	}
 }

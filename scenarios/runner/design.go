@@ -28,6 +28,27 @@ type Design struct {
 	Override string // what of the file the command line overrides, in words; "" if nothing
 }
 
+// ReliesOnFixes returns the lines that qualify a pass under d: for one of our own revisions, and for the options that d sets and the
+// prototype lacks. It is "" if there are none.
+func (d *Design) ReliesOnFixes() string {
+	prototype, _ := protocol.Revision("aligned")
+	hardened, _ := protocol.Revision("hardened")
+	revision, _ := protocol.Revision(d.Revision)
+	var own []string
+	what := "those fixes"
+	for _, s := range d.Sets {
+		if token := d.Config.Get(s.Name); token != prototype.Get(s.Name) && token != revision.Get(s.Name) {
+			if own = append(own, s.Name+"="+token); token != hardened.Get(s.Name) {
+				what = "those options"
+			}
+		}
+	}
+	if len(own) == 0 {
+		return ReliesOnFixes(d.Revision)
+	}
+	return ReliesOnFixes(d.Revision) + "This pass used " + strings.Join(own, ", ") + ". No broker has " + what + ".\n"
+}
+
 // Set is one decision by its name, with the token of its option.
 type Set struct{ Name, Token string }
 

@@ -9,6 +9,7 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/runner/internal/calls"
 	"mirrorsim/scenarios/runner/internal/env"
 	"mirrorsim/scenarios/runner/internal/loss"
@@ -70,6 +71,15 @@ func (h handle) Election(a *format.Elect) (id.Cluster, wire.Body, int) { return 
 // For package review.
 
 func (h handle) View() format.View { return view{h.r} }
+
+func (h handle) Table() *result.Table { return result.New(h.r.Ledger(), h.r.Result.journal) }
+
+func (h handle) WhyRefused(x calls.Refusal) string {
+	if x.Code != wire.InvalidClusterMirrorState && x.Code != wire.MirrorTopicBeingStopped {
+		return ""
+	}
+	return h.r.Result.journal.WhyRefused(h.r.Ledger(), x.Step)
+}
 
 func (h handle) Losses() loss.Counter { return h.r.losses() }
 

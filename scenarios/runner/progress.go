@@ -247,7 +247,7 @@ func (r *Execution) start(step *format.Due) {
 	}
 	r.doing = step.Step
 	r.beforeChange()
-	r.Result.journal.Begin(step.Step, r.World.Now())
+	r.Result.journal.Begin(step, r.World.Now())
 	if _, fault := step.Step.Do.(*format.Fault); fault && r.FaultsEnd {
 		r.At.wait = atOnce
 	} else {

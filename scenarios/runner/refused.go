@@ -34,6 +34,9 @@ func (r *Execution) refused() string {
 	list := r.refusals()
 	for _, x := range list[max(len(list)-toldRefusals, 0):] {
 		text += fmt.Sprintf("; step %d, `%s`, failed with %v", x.Step, x.Text, x.Code)
+		if why := (handle{r}).WhyRefused(x); why != "" {
+			text += ": " + why
+		}
 	}
 	return text
 }

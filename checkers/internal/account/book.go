@@ -84,6 +84,7 @@ type Deletion struct {
 	AwaitedBy Clusters // the clusters that were mirroring the topic from it, directly or through a chain
 	// Unintended says that the cluster deleted the record only because it was promoted without a config of its source. That is a loss.
 	Unintended bool
+	ByCleaner  bool // the record is a tombstone that has expired
 	// Unmarked has the running mirrors that had the record, and have yet to copy its COMMIT marker at offset Marker.
 	Unmarked Clusters
 	Marker   int64
@@ -311,7 +312,7 @@ func (b *Book) Digest() (sum uint64) {
 			h = event.Mix(^h, uint64(act.At)<<8|uint64(act.Cluster))
 		}
 		for _, d := range w.Deletions {
-			h = event.Mix(event.Mix(h, uint64(d.At)<<11|uint64(d.Outcome)<<9|id.Bit64(d.Unintended)<<8|uint64(d.Cluster)), uint64(d.AwaitedBy))
+			h = event.Mix(event.Mix(h, uint64(d.At)<<12|id.Bit64(d.ByCleaner)<<11|uint64(d.Outcome)<<9|id.Bit64(d.Unintended)<<8|uint64(d.Cluster)), uint64(d.AwaitedBy))
 			h = event.Mix(event.Mix(h, uint64(d.Unmarked)), uint64(d.Marker))
 		}
 		sum += event.MixBatch(event.Mix(event.Mix(event.Mix(h, uint64(w.Offset)), w.Key), w.Value), w.Batch)

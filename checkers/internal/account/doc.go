@@ -17,6 +17,8 @@
 // A promoted cluster is meant to keep what its source's retention.ms and cleanup.policy kept at the promotion. If it lacks one of them,
 // whatever it deletes earlier is lost. That does not hold for a config that the operator has set there, or has excluded from the sync.
 //
+// [Categories] is the only table of the causes of loss. Reports, allowances and bounds take their names from it.
+//
 // TestAccountAgreesWithAConsumer in package scenarios compares the accounting with what a new read_committed consumer reads at the end
 // of a swarm run. Package runbooktest generates runbooks whose correct verdict is known by construction.
 package account

@@ -217,6 +217,9 @@ func (a *App) AppendState(dst []byte) []byte {
 	add(int64(a.Client), int64(a.commits), int64(len(a.inputs)), int64(len(a.batches)), int64(len(a.stays)))
 	for _, in := range a.inputs {
 		add(int64(in.partition.Word()), int64(in.cluster), int64(len(in.past.Inputs)))
+		for _, k := range in.past.Inputs {
+			add(k.Offset, int64(k.Key), int64(k.Value))
+		}
 		dst = append(dst, id.Bit(in.wholeTopic), id.Bit(in.begun), id.Bit(in.positioned), id.Bit(in.past.Processed))
 		for _, name := range in.outputs {
 			dst = append(append(dst, name...), 0)

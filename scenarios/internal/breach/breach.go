@@ -16,6 +16,7 @@ type Breach struct {
 	Why                 string     // completes a sentence that begins with the record
 	Reader              string     // the name of the group or consumer that skipped it
 	Stray               bool       // it was written to a cluster that was not in production
+	DeletedByCopy       bool       // a promoted cluster had deleted its copy
 }
 
 // List returns the breaches of a report. It is empty exactly if the report is lossless.
@@ -54,12 +55,13 @@ func List(l *ledger.Ledger, r *ledger.LossReport) (all []Breach) {
 // OfEntry returns the breach that an entry of the account of partition p stands for. Its fate must be a loss.
 func OfEntry(l *ledger.Ledger, p id.Partition, x ledger.AccountEntry) Breach {
 	return Breach{
-		MissedRecord: ledger.MissedRecord{LostRecord: x.LostRecord},
-		Partition:    p,
-		Category:     ledger.Category(x.Fate),
-		On:           x.On,
-		Why:          x.Why,
-		Stray:        l.IsStray(p, x),
+		MissedRecord:  ledger.MissedRecord{LostRecord: x.LostRecord},
+		Partition:     p,
+		Category:      ledger.Category(x.Fate),
+		On:            x.On,
+		Why:           x.Why,
+		Stray:         l.IsStray(p, x),
+		DeletedByCopy: x.DeletedByCopy,
 	}
 }
 

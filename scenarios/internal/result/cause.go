@@ -24,11 +24,10 @@ func (q *inquiry) causeOf(b breach.Breach) cause {
 	w := q.writeOf(x)
 	switch b.Category {
 	case ledger.LossNotMirrored:
-		to := q.successor(x.Cluster, on)
-		if gone := q.removal(expired, to, x.Offset, w.moment); gone != nil && q.hadCopied(to, x, gone) {
-			return q.deletedCopy(gone)
+		if b.DeletedByCopy {
+			return q.deletedCopy(x, w, q.successor(x.Cluster, on))
 		}
-		return q.leftBehind(x, w, to)
+		return q.leftBehind(x, w, q.successor(x.Cluster, on))
 	case ledger.LossReversed:
 		return q.leftBehind(x, w, q.successor(x.Cluster, on))
 	case ledger.LossWrittenAfter:
@@ -156,5 +155,9 @@ func (q *inquiry) faulted(x ledger.LostRecord, w *entry) cause {
 	takesReplicas := func(a *format.Fault) bool { return a.Plan.Fault.Kind.Downs() || a.Plan.Fault.Kind == faults.DiskError }
 	down := first(q.steps, w.moment, is(takesReplicas))
 	cut := cmp.Or(q.removal(truncated, x.Cluster, x.Offset, w.moment), &entry{moment: q.end()})
-	return blame(cmp.Or(unclean, down, q.faultBefore(cut.moment)), "it left %s with a leader that lacks the records.", q.name(w.cluster))
+	lacks := "the records"
+	if log := q.ledger.StandingLog(q.ledger.Seek(q.report.Partition), x.Cluster); log != nil && w.batch != nil && log.Mirrors(w.batch) {
+		lacks = "their COMMIT marker"
+	}
+	return blame(cmp.Or(unclean, down, q.faultBefore(cut.moment)), "it left %s with a leader that lacks %s.", q.name(w.cluster), lacks)
 }

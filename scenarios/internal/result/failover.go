@@ -17,6 +17,12 @@ const (
 	strayWrite       = "Written to a cluster on which production does not end"
 )
 
+// Causes of a lost record that are not the lag of a running mirror.
+const (
+	idleMirror       = "a paused or failed mirror never copied"
+	deletedByStandby = "the standby had copied and then deleted"
+)
+
 // successor returns the cluster that took over from source, on the way to cluster on.
 func (q *inquiry) successor(source, on id.Cluster) id.Cluster {
 	next := on
@@ -32,6 +38,15 @@ func (q *inquiry) successor(source, on id.Cluster) id.Cluster {
 
 // leftBehind explains why cluster to was promoted without x.
 func (q *inquiry) leftBehind(x ledger.LostRecord, w *entry, to id.Cluster) cause {
+	c := q.promotedWithout(x, w, to)
+	if q.wasIdle(to, w.moment) {
+		c.avoidable = idleMirror
+	}
+	return c
+}
+
+// promotedWithout names the step that kept cluster to from copying x in time.
+func (q *inquiry) promotedWithout(x ledger.LostRecord, w *entry, to id.Cluster) cause {
 	stop, at := q.promotionAfter(w.moment, to)
 	if stop == nil {
 		return q.writtenElsewhere(x, w)
@@ -41,7 +56,7 @@ func (q *inquiry) leftBehind(x ledger.LostRecord, w *entry, to id.Cluster) cause
 			c = q.caughtByFault(fault, w, to)
 		}
 		if c.step == "" {
-			c.line, c.step = stop.Line, stop.text()
+			c.statement = stop.statement()
 		}
 		return c
 	}
@@ -64,17 +79,27 @@ func (q *inquiry) caughtByFault(fault *step, w *entry, to id.Cluster) cause {
 	return c
 }
 
-// deletedCopy explains why a cluster removed records that production kept. It blames the cluster's own config, if a step has set one.
-func (q *inquiry) deletedCopy(gone *entry) cause {
+// deletedCopy explains why a promoted cluster had removed x, which production kept.
+func (q *inquiry) deletedCopy(x ledger.LostRecord, w *entry, to id.Cluster) cause {
+	c := blame(q.lastPromotion(to), "it promoted %s, which had removed its copy of the records.", q.name(to))
+	if gone := q.removal(expired, to, x.Offset, w.moment); gone != nil {
+		c = q.deleter(gone)
+	}
+	c.avoidable = deletedByStandby
+	return c.under(deletedFromCopy)
+}
+
+// deleter blames the step that removed records from a copy, or else the cluster's own config, if a step has set one.
+func (q *inquiry) deleter(gone *entry) cause {
 	here, remover := q.name(gone.cluster), q.during(gone.moment)
 	if remover != nil && removes(remover) {
-		return blame(remover, "it removed the records from %s, which was promoted later.", here).under(deletedFromCopy)
+		return blame(remover, "it removed the records from %s, which was promoted later.", here)
 	}
 	config := last(q.steps, gone.moment, is(func(a *format.Config) bool {
 		return a.On == here && q.hasTopic(a.Topics) && (a.Key == "retention.ms" || a.Key == "cleanup.policy")
 	}))
 	return blame(cmp.Or(config, remover), "%s removed its copy of the records during %v, and was promoted later. "+
-		"Give it the retention.ms and the cleanup.policy of production.", here, remover).under(deletedFromCopy)
+		"Give it the retention.ms and the cleanup.policy of production.", here, remover)
 }
 
 // removes reports whether a step removes records itself, instead of waiting while they expire.
@@ -84,14 +109,6 @@ func removes(s *step) bool {
 		return true
 	}
 	return false
-}
-
-// hadCopied reports whether a cluster deleted x by its own rules, instead of skipping what its source had deleted first.
-func (q *inquiry) hadCopied(c id.Cluster, x ledger.LostRecord, gone *entry) bool {
-	atSource := q.removal(expired, x.Cluster, x.Offset, moment{})
-	stop := last(q.ofTopic, gone.moment, desired(record.WantStopped, c))
-	i := slices.IndexFunc(q.report.Failovers, func(f ledger.Failover) bool { return f.Destination == c && !f.Undone })
-	return (atSource == nil || atSource.order > gone.order) && (stop == nil || i < 0 || x.Offset < q.report.Failovers[i].Common)
 }
 
 // obstacle says why cluster to was not mirroring from source at m, when something happened that the clause then describes.
@@ -115,12 +132,16 @@ func (q *inquiry) obstacle(source, to id.Cluster, m moment, then string) (c caus
 	case change == nil && state == nil:
 		return blame(nil, "the topic had never been mirrored to %s when %s. Add it to a `start`.", q.name(to), then), true
 	case change != nil && change.desired == record.WantPaused:
-		return blame(q.behind(change), "the mirror was still paused when %s. Resume it sooner, and let it catch up.", then), true
+		c = blame(q.behind(change), "the mirror was still paused when %s. Resume it sooner, and let it catch up.", then)
+		c.avoidable = idleMirror
+		return c, true
 	case change != nil && change.desired != record.WantMirroring:
 		return q.notRestarted(source, to, change, m, then), true
 	case state != nil && state.state == record.Failed:
-		return blame(q.faultBefore(state.moment), "the mirror failed after this step, and was still FAILED when %s. "+
-			"Add a `recover` once the fault has ended, and let the mirror catch up.", then), true
+		c = blame(q.faultBefore(state.moment), "the mirror failed after this step, and was still FAILED when %s. "+
+			"Add a `recover` once the fault has ended, and let the mirror catch up.", then)
+		c.avoidable = idleMirror
+		return c, true
 	case fault != nil:
 		c = blame(fault, "the mirror could not copy from %s to %s from this step until %s.", q.name(source), q.name(to), then)
 		c.acceptable = true

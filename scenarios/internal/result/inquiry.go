@@ -9,6 +9,7 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
+	"mirrorsim/model/point"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/breach"
@@ -16,18 +17,40 @@ import (
 
 // cause explains a loss. The zero value says nothing.
 type cause struct {
-	line int
-	step string
+	statement
 	text string
 
 	heading    string // replaces the label of the category, if that would suggest another cause
 	kind       string // tells apart the causes that one step can be
 	client     string // if set, all steps of this client are one cause
 	inFlight   bool
-	acceptable bool // a runbook may intend it
+	acceptable bool   // a runbook may intend it
+	avoidable  string // why a recovery point objective should not accept it, as a relative clause on the records; usually empty
 }
 
-func (c cause) reason() string { return c.kind + "\n" + cmp.Or(c.client, fmt.Sprint(c.line, c.step)) }
+// statement is a line of a scenario. One of a generated scenario has only its number as a step. The zero value is none.
+type statement struct {
+	line, number int
+	step         string
+}
+
+// String names the statement within a sentence.
+func (s statement) String() string {
+	const longest = 70
+	text := s.step
+	if len(text) > longest {
+		text = text[:strings.LastIndexByte(text[:longest], ' ')+1] + "..."
+	}
+	switch {
+	case s.line > 0:
+		return fmt.Sprintf("line %d (`%s`)", s.line, text)
+	case s.number > 0:
+		return fmt.Sprintf("step %d (`%s`)", s.number, text)
+	}
+	return "`" + text + "`"
+}
+
+func (c cause) reason() string { return c.kind + "\n" + cmp.Or(c.client, c.statement.String()) }
 
 func (c cause) under(heading string) cause {
 	c.heading = heading
@@ -38,9 +61,16 @@ func (c cause) under(heading string) cause {
 func blame(s *step, text string, args ...any) cause {
 	c := cause{text: fmt.Sprintf(text, args...), kind: text}
 	if s != nil {
-		c.line, c.step = s.Line, s.text()
+		c.statement = s.statement()
 	}
 	return c
+}
+
+func (s *step) statement() statement {
+	if s.Line > 0 {
+		return statement{line: s.Line, step: s.text()}
+	}
+	return statement{number: s.number, step: s.text()}
 }
 
 func (s *step) text() string {
@@ -63,7 +93,7 @@ func (s *step) String() string {
 	if s == nil {
 		return "the initial state"
 	}
-	return quote(s.Line, s.text())
+	return s.statement().String()
 }
 
 // inquiry looks up the steps and the entries of a journal that concern one partition.
@@ -105,9 +135,13 @@ func (q *inquiry) writeOf(x ledger.LostRecord) *entry {
 
 // producer returns the step that made a write, or nil.
 func (q *inquiry) producer(w *entry) *step {
-	produces := is(func(a *format.Produce) bool { return q.isPartition(a.To, w.cluster) })
+	client, ok := q.writer(w)
+	if !ok {
+		return nil
+	}
+	produces := is(func(a *format.Produce) bool { return a.Client == client && q.isPartition(a.To, w.cluster) })
 	processes := is(func(a *format.Process) bool {
-		return a.From.Cluster == q.name(w.cluster) && slices.Contains(a.To, q.topic)
+		return a.Client == client && a.From.Cluster == q.name(w.cluster) && slices.Contains(a.To, q.topic)
 	})
 	return last(q.steps, w.moment, func(s *step) bool { return produces(s) || processes(s) })
 }
@@ -180,14 +214,28 @@ func (q *inquiry) promotionAfter(m moment, c id.Cluster) (*step, moment) {
 	if change := first(q.ofTopic, m, desired(record.WantStopped, c)); change != nil {
 		return q.behind(change), change.moment
 	}
-	s := cmp.Or(first(q.steps, m, q.request(format.StopTopics, c)), first(q.steps, m, named))
+	s := cmp.Or(q.acceptedStop(m, c, func(t id.Topic) bool { return t == q.report.Partition.Topic }), first(q.steps, m, named))
 	if s == nil && last(q.ofTopic, q.end(), on(desiredChanged, c)) == nil { // the topic moves with the others of its mirror
-		s = first(q.steps, m, is(func(a *format.Operate) bool { return a.Request == format.StopTopics && q.mirrorOn(a.Mirror, c) != nil }))
+		s = q.acceptedStop(m, c, func(id.Topic) bool { return true })
 	}
 	if s == nil {
 		return nil, moment{}
 	}
 	return s, s.moment
+}
+
+// acceptedStop returns the first step after m whose stop cluster c has accepted for a topic that counts, or nil. A refused stop promotes
+// nothing.
+func (q *inquiry) acceptedStop(m moment, c id.Cluster, counts func(id.Topic) bool) (s *step) {
+	isStop := is(func(a *format.Operate) bool { return a.Request == format.StopTopics && q.mirrorOn(a.Mirror, c) != nil })
+	accepted := first(q.stops, m, func(e *entry) bool {
+		s = last(q.steps, e.moment, isStop)
+		return e.cluster == c && counts(e.topic) && s != nil && s.order > m.order
+	})
+	if accepted == nil {
+		return nil
+	}
+	return s
 }
 
 // lastPromotion returns the last step that promoted cluster c, or nil.
@@ -198,8 +246,11 @@ func (q *inquiry) lastPromotion(c id.Cluster) *step {
 	return nil
 }
 
+// longestFetch is for how long a mirror may wait for a slow source before that counts as an outage: Kafka's request.timeout.ms.
+const longestFetch = 30 * id.Second
+
 // outageAt returns the step whose fault separates two clusters at m, or nil. It counts a fault of some brokers only if it takes them all
-// down, or cuts a link to the other cluster.
+// down, or cuts a link to the other cluster. It does not count one through which the mirror on cluster b has gone on fetching.
 func (q *inquiry) outageAt(m moment, a, b id.Cluster) *step {
 	var down []string
 	for i := range q.steps {
@@ -211,16 +262,25 @@ func (q *inquiry) outageAt(m moment, a, b id.Cluster) *step {
 		target, k := f.Plan.Fault.Target, f.Plan.Fault.Kind
 		ends := []string{q.clusterOf(target.Node), q.clusterOf(target.Peer)}
 		cuts := k == faults.Cut || k == faults.Delay
-		if cuts && a != b && slices.Contains(ends, q.name(a)) && slices.Contains(ends, q.name(b)) {
-			return s
-		}
+		separates := cuts && a != b && slices.Contains(ends, q.name(a)) && slices.Contains(ends, q.name(b))
 		if target.Peer == "" && (k.Downs() || k == faults.Shutdown || cuts) {
-			if down = append(down, target.Node); q.allDown(a, down) || q.allDown(b, down) {
-				return s
-			}
+			down = append(down, target.Node)
+			separates = q.allDown(a, down) || q.allDown(b, down)
+		}
+		if separates && !q.copiedThrough(s, f, b, m) {
+			return s
 		}
 	}
 	return nil
+}
+
+// copiedThrough reports whether the mirror on cluster c was still copying at m, despite the fault f of step s. A fetch shows that only if
+// the fault began with its step.
+func (q *inquiry) copiedThrough(s *step, f *format.Fault, c id.Cluster, m moment) bool {
+	if f.Plan.Fault.Kind == faults.Delay && m.time-s.time < longestFetch {
+		return true
+	}
+	return f.Plan.When.Point == point.None && f.In == 0 && q.fetchedBetween(c, s.moment, m)
 }
 
 func (q *inquiry) allDown(c id.Cluster, down []string) bool {

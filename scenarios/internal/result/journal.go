@@ -23,7 +23,14 @@ type Journal struct {
 	steps   []step
 	topics  map[id.Topic][]entry
 	parts   map[id.Partition][]entry
+	stops   []entry // that a controller has accepted, one for each topic
+	members []entry
 	outages []outage // by the ledger's slot
+
+	fullDisks  id.Set
+	stopOps    map[uint32]bool
+	fetches    map[replicaSet]fetchCount
+	lastFilter filterResult
 }
 
 // moment is a point of the run. Its order decides between entries of the same virtual time.
@@ -36,6 +43,7 @@ type moment struct {
 type step struct {
 	*format.Step
 	moment
+	number int // as expect error counts it
 }
 
 // entry is an event on one cluster.
@@ -45,7 +53,9 @@ type entry struct {
 	cluster  id.Cluster
 	from, to int64 // the offsets that it is about; to is exclusive
 	batch    *record.Batch
-	group    id.Node
+	topic    id.Topic
+	group    id.Node   // or the client that sent the batch
+	unsynced []id.Node // at a stop, the groups that the mirror's filters left out
 	mirror   id.Mirror
 	desired  record.Desired
 	state    record.State
@@ -60,24 +70,38 @@ const (
 	topicRemoved
 
 	// Of a partition:
-	written   // by a producer
+	sent      // by a producer
+	written   // for a producer
+	fetched   // by a mirror; see countFetch
 	truncated // by a leader
 	expired   // by retention, DeleteRecords or the cleaner
 	stateStored
 	offsetStored
 	offsetRemoved
 	groupMoved // to offset to
+
+	// Of a client:
+	memberJoined
+	memberLeft
+	memberCrashed
 )
 
 // NewJournal returns an empty journal for a run of s. syncs reports whether the filters of a mirror cover a group.
 func NewJournal(s *format.Scenario, syncs func(c id.Cluster, m id.Mirror, group id.Node) bool) *Journal {
-	return &Journal{scenario: s, syncs: syncs, topics: map[id.Topic][]entry{}, parts: map[id.Partition][]entry{}}
+	return &Journal{
+		scenario: s,
+		syncs:    syncs,
+		topics:   map[id.Topic][]entry{},
+		parts:    map[id.Partition][]entry{},
+		stopOps:  map[uint32]bool{},
+		fetches:  map[replicaSet]fetchCount{},
+	}
 }
 
 // Begin notes that a step begins. It does nothing if j is nil.
-func (j *Journal) Begin(s *format.Step, now id.Duration) {
+func (j *Journal) Begin(s *format.Due, now id.Duration) {
 	if j != nil {
-		j.steps = append(j.steps, step{s, j.tick(now)})
+		j.steps = append(j.steps, step{s.Step, j.tick(now), s.Number})
 	}
 }
 
@@ -96,10 +120,13 @@ func (j *Journal) tick(now id.Duration) moment {
 func (j *Journal) Observe(l *ledger.Ledger, e *event.Event) {
 	switch e.Kind {
 	case event.IntentChanged:
-		x := typed.AsIntentChanged(e)
-		j.noteTopic(l, e, x.Topic, entry{kind: desiredChanged, desired: x.Desired, mirror: x.Mirror})
+		j.noteIntent(l, e, typed.AsIntentChanged(e))
 	case event.TopicRemoved:
 		j.noteTopic(l, e, typed.AsTopicRemoved(e).Topic, entry{kind: topicRemoved})
+	case event.BatchSent:
+		if b := typed.AsBatchSent(e).Batch; b != nil {
+			j.note(e, entry{kind: sent, cluster: ledger.NoCluster, group: e.Node, batch: b})
+		}
 	case event.Appended:
 		if x := typed.AsAppended(e); x.Origin == event.FromClient {
 			j.note(e, entry{kind: written, cluster: l.Cluster(e.Node), from: x.BaseOffset, to: x.LogEnd, batch: x.Batch})
@@ -115,6 +142,7 @@ func (j *Journal) Observe(l *ledger.Ledger, e *event.Event) {
 		j.noteOfLeader(l, e, entry{kind: expired, from: x.BaseOffset, to: x.End})
 	case event.StateStored:
 		j.note(e, entry{kind: stateStored, cluster: l.Cluster(e.Node), state: typed.AsStateStored(e).State})
+		delete(j.fetches, replicaSet{l.Cluster(e.Node), e.Partition})
 	case event.OffsetStored:
 		x, k := typed.AsOffsetStored(e), offsetStored
 		if x.Tombstone {
@@ -125,6 +153,7 @@ func (j *Journal) Observe(l *ledger.Ledger, e *event.Event) {
 		x := typed.AsConsumerMoved(e)
 		j.note(e, entry{kind: groupMoved, cluster: x.Cluster, group: e.Node, to: x.Position, code: x.Code})
 	}
+	j.observeFacts(l, e)
 	j.watchOutages(l, e)
 }
 

@@ -29,9 +29,13 @@ type Loss struct {
 	InFlight  bool   `json:"in_flight,omitempty"` // the fault of that line caught the records before they were mirrored
 	Allowance string `json:"allowance,omitempty"` // accepts the loss, after "expect no-loss except"; only if the loss may be intended
 
+	blamed  statement
 	label   string // of the category
 	reason  string // equal for losses with the same cause
 	allowed bool   // an allowance of the scenario accepts it
+
+	avoidable    int    // how many of the records a recovery point objective should not accept
+	whyAvoidable string // a relative clause on those
 }
 
 const skipped = "skipped"
@@ -51,12 +55,14 @@ func (b *builder) addLosses(q *inquiry) int {
 			unexplained = append(unexplained, breach.OfEntry(b.l, r.Partition, x))
 		}
 	}
-	for _, x := range slices.Insert(all, len(r.Owed), unexplained...) {
+	for _, x := range slices.Concat(all[:len(r.Owed)], unexplained, all[len(r.Owed):]) {
 		switch at := (absence{x.Record(), x.On}); {
 		case x.Skipped():
 			b.addSkip(q, x)
 		case !listed[at]:
-			listed[at], lost[at.Record] = true, true
+			if listed[at] = true; !x.GoesWithTombstone(all) {
+				lost[at.Record] = true
+			}
 			loss := Loss{Category: x.Category.String(), label: x.Category.Wording().Label}
 			if x.On != x.Cluster {
 				loss.MissingFrom = b.names.Cluster(x.On)
@@ -84,14 +90,17 @@ func (b *builder) addSkip(q *inquiry, x breach.Breach) {
 func (b *builder) count(x Loss, record breach.Breach, q *inquiry, c cause) {
 	x.Cluster, x.Topic = b.names.Cluster(record.Cluster), b.names.Topic(record.Partition.Topic)
 	x.reason, x.label = c.reason(), cmp.Or(c.heading, x.label)
+	x.avoidable, x.whyAvoidable = int(id.Bit(c.avoidable != "")), c.avoidable
 	x.allowed = b.j != nil && b.j.accepted[record]
 	for i := len(b.Losses) - 1; i >= 0 && b.Losses[i].Topic == x.Topic; i-- {
 		if y := &b.Losses[i]; y.sameCause(&x) && y.Cluster == x.Cluster {
 			y.Records, y.Offsets, y.allowed = y.Records+1, append(y.Offsets, x.Offsets...), y.allowed && x.allowed
+			y.avoidable, y.whyAvoidable = y.avoidable+x.avoidable, cmp.Or(y.whyAvoidable, x.whyAvoidable)
 			return
 		}
 	}
 	x.Records, x.Line, x.Step, x.Cause, x.InFlight = 1, c.line, c.step, c.text, c.inFlight
+	x.blamed = c.statement
 	if c.acceptable && record.Category.Wording().Intended {
 		x.Allowance = x.Category + " " + x.Cluster + "/" + q.topic
 	}
@@ -101,6 +110,27 @@ func (b *builder) count(x Loss, record breach.Breach, q *inquiry, c cause) {
 func (x *Loss) sameCause(y *Loss) bool {
 	sameReader := x.Group == y.Group && x.Consumer == y.Consumer && x.Partition == y.Partition
 	return x.Category == y.Category && sameReader && x.MissingFrom == y.MissingFrom && x.reason == y.reason
+}
+
+// Avoidable is records that an allowance for lost records has accepted, although the lag of a running mirror is not their cause.
+type Avoidable struct {
+	Cluster, Topic string
+	Text           string // names the records and the cause
+}
+
+// AvoidablyLost returns the accepted losses that a recovery point objective does not stand for.
+func AvoidablyLost(t *Table) (list []Avoidable) {
+	for _, x := range t.Losses {
+		if !x.allowed || x.avoidable == 0 || x.Category != ledger.LossNotMirrored.String() {
+			continue
+		}
+		text := fmt.Sprintf("%s of %s that %s", records(x.avoidable), placeOf(x), x.whyAvoidable)
+		if x.Step != "" {
+			text += ", because of " + x.blamed.String()
+		}
+		list = append(list, Avoidable{x.Cluster, x.Topic, text})
+	}
+	return list
 }
 
 func allAllowed(losses []Loss) bool {

@@ -37,10 +37,25 @@ func (j *Journal) watchOutages(l *ledger.Ledger, e *event.Event) {
 		j.measureTopic(l, typed.AsTopicRemoved(e).Topic)
 	case event.ConfigChanged:
 		j.measureTopic(l, typed.AsConfigChanged(e).Topic)
-	case event.Crashed:
-		for _, pt := range l.Parts {
-			j.measure(l, pt)
+	case event.NodeSet:
+		if set := typed.AsNodeSet(e); set.Hindrance == event.DiskFull {
+			j.setDiskFull(e.Node, set.Begins)
+			j.measureAll(l)
 		}
+	case event.Crashed:
+		j.measureAll(l)
+	}
+}
+
+func (j *Journal) setDiskFull(broker id.Node, full bool) {
+	if j.fullDisks = j.fullDisks.Without(broker); full {
+		j.fullDisks = j.fullDisks.With(broker)
+	}
+}
+
+func (j *Journal) measureAll(l *ledger.Ledger) {
+	for _, pt := range l.Parts {
+		j.measure(l, pt)
 	}
 }
 
@@ -59,7 +74,8 @@ func (j *Journal) measure(l *ledger.Ledger, pt *ledger.Part) {
 	for c, cp := range pt.In {
 		exists = exists || cp.Registered
 		promoted = promoted || cp.Registered && topic.Desired[c] == record.WantStopped
-		writable = writable || l.PartWritable(pt, id.Cluster(c)) && !l.Nodes[cp.Leader].Down && cp.ISR.Len() >= int(topic.MinISR[c])
+		leads := l.PartWritable(pt, id.Cluster(c)) && !l.Nodes[cp.Leader].Down && !j.fullDisks.Has(cp.Leader)
+		writable = writable || leads && (cp.ISR&^j.fullDisks).Len() >= int(topic.MinISR[c])
 	}
 	for len(j.outages) <= int(pt.Slot) {
 		j.outages = append(j.outages, outage{})

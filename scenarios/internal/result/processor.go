@@ -8,6 +8,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
 )
@@ -47,7 +48,7 @@ func (b *builder) addProcessors() {
 			b.explain(&r, r.NoInput, "No input: %s wrote %s for records that %s lacks", "result", b.causeOfNoInput),
 		)
 		if r.Undecided > 0 {
-			b.Notes = append(b.Notes, fmt.Sprintf("Not known for %s: up to %s, because records were deleted or are still being committed.",
+			b.Notes = append(b.Notes, fmt.Sprintf("Not known for %s: %s, because the outcome of a commit is unknown.",
 				row.Name, checkers.Several(r.Undecided, "input", "inputs")))
 		}
 		if r.Unreadable != "" {
@@ -80,7 +81,7 @@ func (b *builder) explain(r *ledger.ProcessorReport, faults []ledger.ProcessFaul
 		topics := listOf(same, func(x explained) string { return x.topic })
 		p := Paragraph{Headline: fmt.Sprintf(headline, app, checkers.Several(len(same), unit, unit+"s"), topics)}
 		if c := same[0].cause; c.step != "" {
-			p.Cause = "Caused by " + quote(c.line, c.step) + ": " + c.text
+			p.Cause = "Caused by " + c.statement.String() + ": " + c.text
 		} else if c.text != "" {
 			p.Cause = "Cause: " + c.text
 		}
@@ -104,9 +105,13 @@ func (q *inquiry) offsetSetter(app string, resumed *entry) (s *step, isReset boo
 	reset := is(func(a *format.ResetOffset) bool {
 		return a.Client == app && q.isPartition(a.Partition, resumed.cluster)
 	})
-	stop := q.request(format.StopTopics, resumed.cluster)
-	s = last(q.steps, resumed.moment, func(s *step) bool { return reset(s) || stop(s) })
-	return s, s != nil && reset(s)
+	if stop := last(q.ofTopic, resumed.moment, desired(record.WantStopped, resumed.cluster)); stop != nil {
+		s = q.behind(stop)
+	}
+	if r := last(q.steps, resumed.moment, reset); r != nil && (s == nil || r.order > s.order) {
+		return r, true
+	}
+	return s, false
 }
 
 func (q *inquiry) causeOfSeveral(app string, x ledger.ProcessFault) cause {
@@ -117,18 +122,34 @@ func (q *inquiry) causeOfSeveral(app string, x ledger.ProcessFault) cause {
 	here := q.name(resumed.cluster)
 	ofApp := func(e *entry) bool { return e.cluster == resumed.cluster && q.names.Node(e.group) == app }
 	stored := last(q.ofPart, resumed.moment, func(e *entry) bool { return ofApp(e) && (e.kind == offsetStored || e.kind == offsetRemoved) })
+	filter := q.filterAgainst(resumed.group, resumed.cluster, resumed.moment)
 	switch setter, isReset := q.offsetSetter(app, resumed); {
 	case isReset:
 		return blame(setter, "it moved %s back on %s, to inputs that already had results.", app, here)
+	case filter != nil:
+		return q.filteredGroup(filter, resumed.moment, app+" therefore processed inputs again. Sync the group.")
 	case stored != nil && stored.kind == offsetRemoved:
 		return q.expiredOffset(stored, app+" therefore began again at the start of the log")
 	case setter == nil:
 		return blame(q.lastProcess(app, resumed.moment), "%s resumed on %s at inputs that already had results.", app, here)
+	case q.liveMember(resumed.group, resumed.cluster, setter.moment) != nil:
+		return q.oldMember(app, q.liveMember(resumed.group, resumed.cluster, setter.moment), setter)
 	default:
 		return blame(setter, "the offset of %s on %s was behind the results that had been mirrored, so %[1]s processed those inputs "+
 			"again. In a planned switch, have it leave first, and wait for an offset sync before the stop. After a crash, reset "+
 			"its offsets to match the results, or accept this with `except several<=N`.", app, here)
 	}
+}
+
+// oldMember blames the step that started a member of app which was still alive at the stop. The sync skips a group that has a member.
+func (q *inquiry) oldMember(app string, joined *entry, stop *step) cause {
+	here, survived := q.name(joined.cluster), ""
+	crash := first(q.steps, joined.moment, is(func(a *format.Fault) bool { return a.Plan.Fault.Kind.Downs() && a.Plan.Fault.Target.Node == here }))
+	if crash != nil && crash.order < stop.order {
+		survived = fmt.Sprintf(" It had survived %v, which leaves clients running.", crash)
+	}
+	return blame(q.lastProcess(app, joined.moment), "this old member of %s on %s was still alive at %v, so no sync had updated its offsets "+
+		"there.%s Have it leave, or add `fault crash %[1]s`.", app, here, stop, survived)
 }
 
 func (b *builder) causeOfNoResult(q *inquiry, app string, x ledger.ProcessFault) cause {
@@ -160,8 +181,8 @@ func (b *builder) causeOfNoInput(q *inquiry, app string, x ledger.ProcessFault) 
 func (b *builder) followsFromLoss(topic, text string, args ...any) cause {
 	c := blame(nil, text+" In a planned switch, promote inputs and outputs together, once the logs are equal.", args...)
 	losses := slices.DeleteFunc(slices.Clone(b.Losses), func(x Loss) bool { return x.Topic != topic || x.Category == skipped })
-	if len(losses) > 0 && !slices.ContainsFunc(losses, func(x Loss) bool { return x.Line != losses[0].Line }) {
-		c.line, c.step = losses[0].Line, losses[0].Step
+	if len(losses) > 0 && !slices.ContainsFunc(losses, func(x Loss) bool { return x.blamed != losses[0].blamed }) {
+		c.statement = losses[0].blamed
 	}
 	return c
 }

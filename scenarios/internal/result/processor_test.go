@@ -124,13 +124,11 @@ func TestAProcessorKeepsExactlyOnceWithinOneCluster(t *testing.T) {
 func TestAProcessorThatIsNotCheckedGetsAWarning(t *testing.T) {
 	const start = "process app A/input to output\n"
 	unchecked := strings.Replace(read(t, "applications/exactly-once-duplicates.scn"), expectation, "wait 5s\nexpect no-loss\n", 1)
-	deleted := start + "produce feed A/input-0 1\nuntil read app=1\nleave app\nproduce feed A/input-0 2\ndelete-records A/input-0 before=3\n"
 	allowsAll := start + "produce feed A/input-0 2\nexpect exactly-once app except no-result<=2\n"
 	for want, text := range map[string]string{
 		"allows every input to have no result":                             oneCluster + allowsAll,
 		"does not check the results of app: 3 inputs have several results": unchecked,
 		"the processor has no input":                                       oneCluster + start + expectation,
-		"cannot judge up to 2 inputs":                                      oneCluster + deleted + start + expectation,
 		"starts nothing, because later does not exist there":               oneCluster + "process app A/input to later\n",
 	} {
 		if got := warnings(passing(t, text)); !strings.Contains(got, want) {
@@ -193,16 +191,31 @@ func TestResultsMustBeWhereTheProcessorEnds(t *testing.T) {
 	}
 }
 
-func TestSkippedInputsThatAreDeletedCannotBeJudged(t *testing.T) {
+func TestInputsThatAreDeletedUnreadHaveNoResult(t *testing.T) {
 	const more, remove = "produce feed B/input-0 2\n", "delete-records B/input-0\n"
 	for _, steps := range []string{
 		more + remove,
 		more + "reset-offset app B/input-0 to=11\nprocess app B/input to output\nwait 1s\n" + remove,
 		newPartition + "delete-records B/input-1\n",
 	} {
-		if got := warnings(passing(t, switchedTo(t, steps))); !strings.Contains(got, "cannot judge up to") {
-			t.Errorf("%q: warnings %s", steps, got)
+		if r := run(t, switchedTo(t, steps)); !strings.Contains(fmt.Sprint(r.Failures), "2 inputs have no result") {
+			t.Errorf("%q: failures %v", steps, r.Failures)
 		}
+	}
+}
+
+func TestInputsOfACommitInDoubtCannotBeJudged(t *testing.T) {
+	const steps = `setting transaction-timeout=1h
+process app A/input to output
+wait 1s
+fault drop app api=EndTxnRequest
+produce feed A/input-0 1
+wait 1s
+fault crash app
+`
+	text := oneCluster + steps + expectation
+	if got := warnings(run(t, text)); !strings.Contains(got, "cannot judge 1 input, because the outcome of a commit is unknown") {
+		t.Errorf("warnings: %s", got)
 	}
 }
 
@@ -288,4 +301,11 @@ func TestAnAllowanceCanNameAProcessorsOutput(t *testing.T) {
 	if got := warnings(passing(t, text)); strings.Contains(got, "cannot exceed") {
 		t.Errorf("warnings %s", got)
 	}
+}
+
+func TestAnOldMemberThatSurvivedItsSiteIsBlamed(t *testing.T) {
+	text := read(t, "applications/zombie-blame.scn")
+	table := run(t, text).Table()
+	wantIn(t, table, "this old member of fraud on fra was still alive at line 46 (`stop * in home`)")
+	wantIn(t, table, "It had survived line 28 (`fault crash fra`)")
 }

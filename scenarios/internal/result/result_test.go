@@ -84,8 +84,8 @@ func TestALossLeadsTheOtherFailures(t *testing.T) {
 
 func TestTheTableOfARunWithoutALoss(t *testing.T) {
 	want := []string{
-		"Topic     Production  Lost  Longest unwritable  Ever mirrored",
-		"payments  east        0     1m                  yes",
+		"Topic     Production  Lost  Longest unwritable  Mirror at the end",
+		"payments  east        0     1m                  stopped on west, 0 behind",
 		"Group    Skipped  Read again",
 		"billing  0        40",
 	}
@@ -101,7 +101,11 @@ func TestRowsWithNothingToReportAreFolded(t *testing.T) {
 	}
 	text := strings.Replace(read(t, "early-stop.scn"), "client pe", topics+"client audit group on east\nclient pe", 1)
 	grids := result.Grids(run(t, text).Table())
-	want := [][]string{{"orders", "west", "5", "0s", "yes"}, {"a, b and 2 more", "east", "0", "0s", "no"}, {"audit, billing", "0", "0"}}
+	want := [][]string{
+		{"orders", "west", "5", "0s", "none running"},
+		{"a, b and 2 more", "east", "0", "0s", "never mirrored"},
+		{"audit, billing", "0", "0"},
+	}
 	if diff := cmp.Diff(want, slices.Concat(grids[0].Rows, grids[1].Rows)); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
@@ -123,7 +127,7 @@ func TestAViolationOfLossAccountedIsALossInTheTable(t *testing.T) {
 
 func TestATableWithoutAJournalHasCountsOnly(t *testing.T) {
 	lines := result.New(run(t, read(t, "early-stop.scn")).Ledger, nil).Lines(0)
-	want := []string{"orders  west        5     unknown             yes",
+	want := []string{"orders  west        5     unknown             none running",
 		"Not mirrored before the failover: 5 records of east/orders, missing from west"}
 	if diff := cmp.Diff(want, lines[1:]); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
@@ -210,6 +214,33 @@ func TestTheTableAcceptsWhatTheVerdictAccepts(t *testing.T) {
 		text := fmt.Sprint(result.Paragraphs(r.Table()))
 		if r.Violated() == c.accepted || strings.Contains(text, "already allows") != c.accepted {
 			t.Errorf("except %s: violated: %t: %s", c.allowance, r.Violated(), text)
+		}
+	}
+}
+
+func TestTheTableSaysWhetherAMirrorRunsAtTheEnd(t *testing.T) {
+	const start = `scenario s
+protocol hardened
+cluster A brokers=1
+cluster B brokers=1
+topic t on A partitions=2 replicas=1
+client p producer on A
+mirror m from A to B
+start t in m
+produce p A/t-0 2
+until same-log A/t B/t
+`
+	for steps, want := range map[string]string{
+		"":                                  "running on B, 0 behind",
+		"pause t in m":                      "paused on B, 3 behind",
+		"fault crash B":                     "down on B, 3 behind",
+		"fault cut A>B\nwait 2h":            "failed on B, 3 behind",
+		"stop t in m\nproduction t on A":    "stopped on B, 3 behind",
+		"stop t in m\nuntil writable B/t\n": "none running",
+	} {
+		table := run(t, start+steps+"\nwait 2s\nproduce p A/t-1 3\nwait 2s\n").Table()
+		if got := result.Grids(table)[0].Rows[0][4]; got != want {
+			t.Errorf("after %q: got %q, want %q", steps, got, want)
 		}
 	}
 }

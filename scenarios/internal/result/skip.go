@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"mirrorsim/checkers/ledger"
-	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
 )
@@ -43,10 +42,10 @@ func (q *inquiry) noOffset(x ledger.MissedRecord, m moment, so string, consume *
 	ofGroup := func(e *entry) bool { return (e.kind == offsetStored || e.kind == offsetRemoved) && e.group == x.Group }
 	local := last(q.ofPart, m, func(e *entry) bool { return ofGroup(e) && e.cluster == x.Cluster })
 	latest := last(q.ofPart, m, ofGroup)
-	mirror := last(q.ofTopic, m, desired(record.WantMirroring, x.Cluster))
+	filter := q.filterAgainst(x.Group, x.Cluster, m)
 	switch {
-	case mirror != nil && !q.syncs(x.Cluster, mirror.mirror, x.Group):
-		return q.filteredGroup(x.Cluster, mirror.mirror, so)
+	case filter != nil:
+		return q.filteredGroup(filter, m, so+". Sync the group, or use reset=earliest.")
 	case local != nil && local.kind == offsetRemoved:
 		return q.expiredOffset(local, so)
 	case local != nil:
@@ -75,19 +74,21 @@ func (q *inquiry) expiredOffset(removed *entry, so string) cause {
 		"Shorten the step, raise offsets.retention.minutes, or use reset=earliest.", q.name(removed.cluster), so)
 }
 
-// filteredGroup blames the statement that set the group filters of a mirror.
-func (q *inquiry) filteredGroup(c id.Cluster, m id.Mirror, so string) cause {
-	ref := format.MirrorRef{Name: q.names.Mirror(m)}
-	changed := last(q.steps, q.end(), is(func(a *format.ConfigMirror) bool {
+// filteredGroup blames the statement that had set the group filters of a mirror by m. The clause so describes the consequence.
+func (q *inquiry) filteredGroup(mirror *entry, m moment, so string) cause {
+	ref, c := format.MirrorRef{Name: q.names.Mirror(mirror.mirror)}, mirror.cluster
+	if mirror.desired == record.WantStopped {
+		m = mirror.moment
+	}
+	changed := last(q.steps, m, is(func(a *format.ConfigMirror) bool {
 		return !a.Topics && a.Mirror.Name == ref.Name && q.mirrorOn(a.Mirror, c) != nil
 	}))
-	why := blame(changed, "its filter keeps the group's offsets from being synced to %s, and %s. Sync the group, or use reset=earliest.",
-		q.name(c), so)
+	why := blame(changed, "its filter keeps the group's offsets from being synced to %s, and %s", q.name(c), so)
 	if declared := q.mirrorOn(ref, c); changed == nil && declared != nil {
 		words := []string{"mirror", declared.Name, "from", declared.From, "to", declared.To,
 			"groups=" + strings.Join(declared.Groups, ","), "exclude-groups=" + strings.Join(declared.NoGroups, ",")}
 		words = slices.DeleteFunc(words, func(w string) bool { return strings.HasSuffix(w, "=") })
-		why.line, why.step = declared.Line, strings.Join(words, " ")
+		why.statement = statement{line: declared.Line, step: strings.Join(words, " ")}
 	}
 	return why
 }

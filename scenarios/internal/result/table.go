@@ -33,6 +33,8 @@ type Topic struct {
 	UnwritableUs int64    `json:"unwritable_us"` // the longest time for which no cluster accepted the writes of one of its partitions
 	Mirrored     bool     `json:"mirrored"`      // at any time
 
+	Standbys []standby `json:"standbys,omitempty"` // the clusters that mirror it from production when the run ends
+
 	EndsUnwritable bool `json:"ends_unwritable,omitempty"` // no cluster accepts the writes of one of its partitions when the run ends
 }
 
@@ -102,7 +104,11 @@ func (b *builder) group(name string) *Group {
 // addTopic adds a topic, given the reports of its partitions.
 func (b *builder) addTopic(reports []*ledger.LossReport) {
 	topic := reports[0].Partition.Topic
-	row := Topic{Name: b.names.Topic(topic), Production: b.production(reports)}
+	production := b.production(reports)
+	row := Topic{Name: b.names.Topic(topic), Production: []string{}, Standbys: b.standbys(reports, production)}
+	for _, c := range production {
+		row.Production = append(row.Production, b.names.Cluster(c))
+	}
 	for _, r := range reports {
 		pt := b.l.Seek(r.Partition)
 		row.Mirrored = row.Mirrored || len(r.Failovers)+len(r.Alignments) > 0 ||
@@ -119,8 +125,8 @@ func (b *builder) addTopic(reports []*ledger.LossReport) {
 	b.Topics = append(b.Topics, row)
 }
 
-// production names the clusters on which the production of a topic ends. Its partitions follow the one that has seen the most failovers.
-func (b *builder) production(reports []*ledger.LossReport) []string {
+// production returns the clusters on which the production of a topic ends. Its partitions follow the one that has seen the most failovers.
+func (b *builder) production(reports []*ledger.LossReport) []id.Cluster {
 	r := slices.MaxFunc(reports, func(x, y *ledger.LossReport) int { return len(x.Failovers) - len(y.Failovers) })
 	clusters := r.Candidates
 	switch {
@@ -136,11 +142,7 @@ func (b *builder) production(reports []*ledger.LossReport) []string {
 			}
 		}
 	}
-	names := []string{}
-	for _, c := range clusters {
-		names = append(names, b.names.Cluster(c))
-	}
-	return names
+	return clusters
 }
 
 // notes describes the harm that is not a loss.

@@ -29,15 +29,15 @@ type Paragraph struct {
 
 // Grids returns the topics, groups and processors that there are. Rows with something to report come first, and the others are folded.
 func Grids(t *Table) []Grid {
-	topics := Grid{Head: []string{"Topic", "Production", "Lost", "Longest unwritable", "Ever mirrored"}}
+	topics := Grid{Head: []string{"Topic", "Production", "Lost", "Longest unwritable", "Mirror at the end"}}
 	sorted := slices.SortedStableFunc(slices.Values(t.Topics), func(a, b Topic) int {
-		return cmp.Or(cmp.Compare(b.Lost, a.Lost), cmp.Compare(id.Bit(a.Mirrored), id.Bit(b.Mirrored)), cmp.Compare(b.minutes(), a.minutes()))
+		return cmp.Or(cmp.Compare(b.Lost, a.Lost), cmp.Compare(b.exposure(), a.exposure()), cmp.Compare(b.minutes(), a.minutes()))
 	})
 	for _, same := range fold(sorted, foldable) {
 		x := slices.MaxFunc(same, func(a, b Topic) int { return cmp.Compare(a.UnwritableUs, b.UnwritableUs) })
 		topics.Rows = append(topics.Rows, []string{listOf(same, func(x Topic) string { return x.Name }),
 			cmp.Or(strings.Join(x.Production, " or "), "deleted"), strconv.Itoa(x.Lost), t.unwritable(x),
-			[...]string{"no", "yes"}[id.Bit(x.Mirrored)]})
+			x.protection()})
 	}
 	groups := Grid{Head: []string{"Group", "Skipped", "Read again"}}
 	worstFirst := slices.SortedStableFunc(slices.Values(t.Groups), func(a, b Group) int {
@@ -55,7 +55,7 @@ func (x Topic) minutes() int64 { return x.UnwritableUs / int64(id.Minute) }
 // foldable reports whether two topics can share a row, which then shows the longer time.
 func foldable(a, b Topic) bool {
 	sameOutage := a.minutes() == b.minutes() && a.EndsUnwritable == b.EndsUnwritable
-	return a.Lost+b.Lost == 0 && a.Mirrored == b.Mirrored && sameOutage && slices.Equal(a.Production, b.Production)
+	return a.Lost+b.Lost == 0 && a.protection() == b.protection() && sameOutage && slices.Equal(a.Production, b.Production)
 }
 
 func (t *Table) unwritable(x Topic) string {
@@ -129,9 +129,9 @@ func Paragraphs(t *Table) (list []Paragraph) {
 		x, p := same[0], Paragraph{Headline: headline(same)}
 		switch {
 		case x.InFlight:
-			p.Cause = "In flight at " + x.statement() + ": " + x.Cause
+			p.Cause = "In flight at " + x.blamed.String() + ": " + x.Cause
 		case x.Step != "":
-			p.Cause = "Caused by " + x.statement() + ": " + x.Cause
+			p.Cause = "Caused by " + x.blamed.String() + ": " + x.Cause
 		case x.Cause != "":
 			p.Cause = "Cause: " + x.Cause
 		}
@@ -146,20 +146,6 @@ func Paragraphs(t *Table) (list []Paragraph) {
 		list = append(list, p.paragraphs...)
 	}
 	return list
-}
-
-func (x *Loss) statement() string { return quote(x.Line, x.Step) }
-
-// quote names a statement. Those of a generated scenario have no line.
-func quote(line int, text string) string {
-	const longest = 70
-	if len(text) > longest {
-		text = text[:strings.LastIndexByte(text[:longest], ' ')+1] + "..."
-	}
-	if line == 0 {
-		return "`" + text + "`"
-	}
-	return fmt.Sprintf("line %d (`%s`)", line, text)
 }
 
 func acceptance(losses []Loss) string {
@@ -179,7 +165,7 @@ func Advice(t *Table) string {
 	var steps []string
 	for _, same := range byCause(losses) {
 		if x := &same[0]; !x.InFlight && x.Step != "" {
-			steps = append(steps, x.statement())
+			steps = append(steps, x.blamed.String())
 		}
 	}
 	inFlight := slices.DeleteFunc(slices.Clone(losses), func(x Loss) bool { return !x.InFlight })

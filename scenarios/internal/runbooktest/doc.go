@@ -17,12 +17,12 @@
 // To add a phase, write a method of builder and list it in plan_test.go. A phase must establish its own preconditions, so that it can
 // stand anywhere in a plan. A harmless phase must neither lose a record nor bring back one that an earlier phase lost.
 //
-// To run 5,000 fresh runbooks:
+// A second kind of plan has exactly-once processors, with purges, drills, repeated failovers and stays beyond every retention. Each of its
+// harms has a known size, so the result table must have exactly the intended counts. For both kinds, a last idle stay must change no count.
 //
-//	RAPID_SEED=0 go test ./scenarios/internal/runbooktest -run TestHardenedVerdictMatchesIntent -rapid.checks 5000
+// To run 5,000 fresh runbooks of each kind:
+//
+//	RAPID_SEED=0 go test ./scenarios/internal/runbooktest -run 'VerdictMatchesIntent|CountsMatchIntent' -rapid.checks 5000 -timeout 1h
 //
 // A failure prints the minimized runbook, which "mirrorsim run" accepts unchanged.
-//
-// Under hardened, a fresh run of that size can still find a rare false alarm. One is open, with -rapid.seed=11841384304384536797: a
-// tombstone that only mirrors had expired counts as lost after a stay of nine days.
 package runbooktest

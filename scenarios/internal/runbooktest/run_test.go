@@ -31,6 +31,7 @@ type run struct {
 	revision string
 
 	verdict
+	counts     counts
 	summary    []string
 	listsLoss  bool
 	unmet      string   // why no-loss is not met
@@ -106,6 +107,7 @@ func clusterNamed(execution *runner.Execution, name string) readback.Cluster {
 }
 
 func (r *run) takeResult(result *runner.Result) {
+	r.counts = countsOf(result.Table())
 	r.violated = result.ViolatedProperties()
 	r.summary = strings.Split(new(report.Summary).Text(result), "\n")
 	r.listsLoss = slices.ContainsFunc(result.Ledger.LossReports(), func(x checkers.LossReport) bool { return !x.Lossless() })

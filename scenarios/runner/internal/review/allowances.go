@@ -3,8 +3,11 @@ package review
 import (
 	"fmt"
 	"slices"
+	"strings"
+	"sync"
 
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/runner/internal/loss"
 )
 
@@ -18,6 +21,26 @@ func (r *Review) checkAllowances() {
 			}
 			if vacuous, why, remedy := r.vacuousLossBound(format.ReportIs{TP: a.TP, N: a.N}); vacuous {
 				r.warn(CannotFail, e.Line, e.String(), fmt.Sprintf("cannot exceed `%v`: %s", a, why), remedy)
+			}
+		}
+	}
+}
+
+// checkAvoidableLosses warns of a recovery point objective that accepts more than the lag of a running mirror.
+func (r *Review) checkAvoidableLosses() {
+	scenario := r.Layout().Scenario
+	avoidable := sync.OnceValue(func() []result.Avoidable { return result.AvoidablyLost(r.Table()) })
+	for _, e := range scenario.Expect {
+		noLoss, _ := loss.AsNoLoss(e.Do)
+		for _, a := range noLoss.Allowances {
+			if a.Category != format.Lost.String() || !r.Losses().Final {
+				continue
+			}
+			for _, x := range avoidable() {
+				if topic, _, _ := strings.Cut(x.Topic, "#"); x.Cluster == a.TP.Cluster && scenario.Covers(a.TP, topic, a.TP.Partition) {
+					r.warn(AvoidableLoss, e.Line, e.String(), "accepts "+x.Text,
+						"a recovery point objective is only for the lag of a running mirror, so remove that cause")
+				}
 			}
 		}
 	}

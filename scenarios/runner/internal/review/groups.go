@@ -22,6 +22,7 @@ type member struct {
 	restarted bool // and after that, a node of this cluster has started
 	rejoined  bool // and then the member was active, while production was elsewhere
 	read      bool // and it has read from the partition
+	failover  int  // the index of the partition's latest failover when it rejoined, or -1 if it had none
 }
 
 // defaultReset counts the records that a consume step without reset= would have skipped with reset=latest.
@@ -124,13 +125,25 @@ func (r *Review) noteOldMembers(group id.Node, read bool, active func(member) bo
 	}
 	for i := range r.members {
 		m := &r.members[i]
+		if m.group == group && r.rejoinedInDrill(*m) {
+			m.rejoined, m.read = false, false
+		}
 		if m.group != group || !m.replaced || m.read || !active(*m) {
 			continue
 		}
 		if left, back := r.Ledger().ProductionLeft(m.partition, m.cluster); left && !back {
-			m.rejoined, m.read = true, read
+			m.rejoined, m.read, m.failover = true, read, len(r.Ledger().Seek(m.partition).Loss.Failovers)-1
 		}
 	}
+}
+
+// rejoinedInDrill reports whether the failover after which m was active has turned out to be a drill. m was serving production then.
+func (r *Review) rejoinedInDrill(m member) bool {
+	if !m.rejoined {
+		return false
+	}
+	left, _ := r.Ledger().ProductionLeft(m.partition, m.cluster)
+	return !left || m.failover >= 0 && r.Ledger().Seek(m.partition).Loss.Failovers[m.failover].Undone
 }
 
 // checkGroups warns of the resets that Java's default policy would have turned into a loss, and of the old members that came back.
@@ -143,7 +156,7 @@ func (r *Review) checkGroups() {
 	}
 	r.endMembers(func(member) bool { return true })
 	for _, m := range r.rejoined {
-		if left, _ := r.Ledger().ProductionLeft(m.partition, m.cluster); !left { // the failover was a drill
+		if r.rejoinedInDrill(m) {
 			continue
 		}
 		group, cluster := r.Layout().Names.Node(m.group), r.Layout().Names.Cluster(m.cluster)

@@ -39,9 +39,8 @@ func (r *Review) checkExactlyOnce(e *format.Expect, report *ledger.ProcessorRepo
 	allowed, _ := e.Do.(format.ExactlyOnce)
 	switch {
 	case report.Undecided > 0:
-		problem := "cannot judge up to " + checkers.Several(report.Undecided, "input", "inputs") +
-			", because records were deleted or are still being committed"
-		r.warn(CannotFail, e.Line, e.String(), problem, "keep the records for longer, or let the processor finish")
+		problem := "cannot judge " + checkers.Several(report.Undecided, "input", "inputs") + ", because the outcome of a commit is unknown"
+		r.warn(CannotFail, e.Line, e.String(), problem, "let the processor finish, and keep its results until it has")
 	case report.Inputs == 0 && report.Faults() == 0:
 		r.warn(CannotFail, e.Line, e.String(), "checks nothing: the processor has no input", "produce to its input topic")
 	case allowed.NoResult > 0 && allowed.NoResult >= report.Inputs:

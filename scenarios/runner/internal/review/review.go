@@ -8,6 +8,7 @@ import (
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/runner/internal/calls"
 	"mirrorsim/scenarios/runner/internal/env"
 	"mirrorsim/scenarios/runner/internal/loss"
@@ -20,6 +21,10 @@ type Run interface {
 	View() format.View
 	Calls() *calls.Tracker
 	Losses() loss.Counter
+	// Table returns the result table of the finished run.
+	Table() *result.Table
+	// WhyRefused returns a clause on the cause of a refusal, or "" if none is known.
+	WhyRefused(calls.Refusal) string
 	// Steps returns all steps, with repeats unrolled. Current returns the one that has begun last.
 	Steps() []format.Due
 	Current() *format.Step
@@ -104,6 +109,7 @@ func (r *Review) Finish(outcome *Outcome) []Warning {
 	r.checkLosses()
 	r.checkNoLoss()
 	r.checkAllowances()
+	r.checkAvoidableLosses()
 	r.checkPromotedPartitions()
 	r.checkNamedProduction()
 	r.checkUncheckedLosses()

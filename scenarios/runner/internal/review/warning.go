@@ -22,6 +22,7 @@ const (
 	AmbiguousName    = "ambiguous-name"
 	DefaultReset     = "default-reset"
 	MemberRejoined   = "member-rejoined"
+	AvoidableLoss    = "avoidable-loss"
 
 	TransactionalIDBlocked = "transactional-id-blocked"
 )

@@ -1,0 +1,158 @@
+package result
+
+import (
+	"slices"
+
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
+)
+
+// A step only says what the operator asked for. This file records what then happened: which stops were accepted, which groups a filter left
+// out, whether a mirror still fetched, and which members were alive.
+
+// replicaSet is a partition on one cluster.
+type replicaSet struct {
+	cluster   id.Cluster
+	partition id.Partition
+}
+
+// fetchCount counts the successful fetches of a mirror since some step or change of state.
+type fetchCount struct {
+	step int // how many had begun
+	n    int
+}
+
+// observeFacts takes the events that are about no single log.
+func (j *Journal) observeFacts(l *ledger.Ledger, e *event.Event) {
+	switch e.Kind {
+	case event.MirrorFetched:
+		if typed.AsMirrorFetched(e).Code == wire.OK {
+			j.countFetch(replicaSet{l.Cluster(e.Node), e.Partition}, e)
+		}
+	case event.AdminCalled:
+		call := typed.AsAdminCalled(e)
+		if action, ok := call.Request.Action(); ok && action == wire.StopMirrorTopics {
+			j.stopOps[call.Op] = true
+		}
+	case event.AdminReturned: // a stop of a stopped topic changes no metadata
+		if x := typed.AsAdminReturned(e); x.Code == wire.OK && j.stopOps[x.Op] {
+			j.stops = append(j.stops, entry{moment: j.tick(e.At), cluster: x.Cluster, topic: x.Topic})
+		}
+	case event.ProcessorAssigned:
+		j.noteMember(e, memberJoined, typed.AsProcessorAssigned(e).Cluster)
+	case event.GroupCalled:
+		if call := typed.AsGroupCalled(e); call.Leave {
+			j.noteMember(e, memberLeft, call.Cluster)
+		}
+	case event.Crashed:
+		j.noteMember(e, memberCrashed, ledger.NoCluster)
+	}
+}
+
+// countFetch notes the second response since the current step began. The first may answer a request from before a fault of that step.
+func (j *Journal) countFetch(at replicaSet, e *event.Event) {
+	count := j.fetches[at]
+	if count.step != len(j.steps) {
+		count = fetchCount{step: len(j.steps)}
+	}
+	if count.n == 2 {
+		return
+	}
+	if count.n++; count.n == 2 {
+		j.note(e, entry{kind: fetched, cluster: at.cluster})
+	}
+	j.fetches[at] = count
+}
+
+func (j *Journal) noteMember(e *event.Event, k kind, c id.Cluster) {
+	j.members = append(j.members, entry{moment: j.tick(e.At), kind: k, cluster: c, group: e.Node})
+}
+
+// noteIntent records a change of a topic's desired state, and at a stop the groups whose offsets the mirror was not syncing.
+func (j *Journal) noteIntent(l *ledger.Ledger, e *event.Event, x typed.IntentChanged) {
+	change, c := entry{kind: desiredChanged, desired: x.Desired, mirror: x.Mirror}, l.Cluster(e.Node)
+	if x.Desired == record.WantStopped {
+		change.unsynced = j.unsyncedGroups(l, c, x.Mirror)
+	}
+	j.noteTopic(l, e, x.Topic, change)
+	if x.Desired == record.WantStopped {
+		j.stops = append(j.stops, entry{moment: j.tick(e.At), cluster: c, topic: x.Topic})
+	}
+}
+
+// unsyncedGroups returns the groups that the filters of a mirror leave out. The topics of one step share the answer.
+func (j *Journal) unsyncedGroups(l *ledger.Ledger, c id.Cluster, m id.Mirror) []id.Node {
+	if x := &j.lastFilter; x.step == len(j.steps) && x.cluster == c && x.mirror == m {
+		return x.unsynced
+	}
+	var unsynced []id.Node
+	for _, client := range j.scenario.Clients {
+		if n := id.Node(slices.Index(l.Topology.Names.Nodes, client.Name)); client.Kind.HasGroup() && !j.syncs(c, m, n) {
+			unsynced = append(unsynced, n)
+		}
+	}
+	j.lastFilter = filterResult{len(j.steps), c, m, unsynced}
+	return unsynced
+}
+
+// filterResult is what the group filters of a mirror left out during a step.
+type filterResult struct {
+	step     int
+	cluster  id.Cluster
+	mirror   id.Mirror
+	unsynced []id.Node
+}
+
+// writer returns the client that sent the batch of a write. ok is false for a record of an initial log.
+func (q *inquiry) writer(w *entry) (client string, ok bool) {
+	send := last(q.ofPart, w.moment, func(e *entry) bool {
+		return e.kind == sent && len(e.batch.Records) > 0 && slices.Contains(w.batch.Records, e.batch.Records[0])
+	})
+	if send == nil {
+		return "", false
+	}
+	return q.names.Node(send.group), true
+}
+
+// fetchedBetween reports whether the mirror on cluster c has completed a fetch that it began after one moment, by another.
+func (q *inquiry) fetchedBetween(c id.Cluster, from, to moment) bool {
+	fetch := last(q.ofPart, to, on(fetched, c))
+	return fetch != nil && fetch.order > from.order
+}
+
+// wasIdle reports whether the mirror on cluster c was paused at m, or had failed and not fetched since.
+func (q *inquiry) wasIdle(c id.Cluster, m moment) bool {
+	change := last(q.ofTopic, m, on(desiredChanged, c))
+	if change == nil || change.desired == record.WantStopped {
+		return false
+	}
+	failure := last(q.ofPart, m, func(e *entry) bool { return on(stateStored, c)(e) && e.state == record.Failed })
+	return change.desired == record.WantPaused || failure != nil && failure.order > change.order && !q.fetchedBetween(c, failure.moment, m)
+}
+
+// filterAgainst returns the mirror to cluster c whose filters left a group out, when it was stopped before m or else at the end.
+func (q *inquiry) filterAgainst(group id.Node, c id.Cluster, m moment) (mirror *entry) {
+	change := last(q.ofTopic, m, on(desiredChanged, c))
+	switch {
+	case change == nil || change.desired == record.WantNone:
+		return nil
+	case change.desired == record.WantStopped && slices.Contains(change.unsynced, group):
+		return change
+	case change.desired != record.WantStopped && !q.syncs(c, change.mirror, group):
+		return change
+	}
+	return nil
+}
+
+// liveMember returns the entry at which a processor that is a member on cluster c at m joined there, or nil.
+func (q *inquiry) liveMember(app id.Node, c id.Cluster, m moment) *entry {
+	latest := last(q.members, m, func(e *entry) bool { return e.group == app && (e.cluster == c || e.kind == memberCrashed) })
+	if latest == nil || latest.kind != memberJoined {
+		return nil
+	}
+	return latest
+}

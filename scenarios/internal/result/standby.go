@@ -1,0 +1,94 @@
+package result
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// standby is a cluster whose mirror of a topic has production as its source when the run ends.
+type standby struct {
+	Cluster string `json:"cluster"`
+	State   string `json:"state"`  // running; or down, failed, paused or stopped if one of its partitions is
+	Behind  int    `json:"behind"` // the records in production's logs that it has yet to copy
+}
+
+const running = "running"
+
+// standbys returns the clusters that have a mirror of a topic directly from one of the given clusters.
+func (b *builder) standbys(reports []*ledger.LossReport, production []id.Cluster) (list []standby) {
+	first := b.l.Seek(reports[0].Partition)
+	topic := b.l.Topics[first.Topic]
+	for c := range id.Cluster(b.l.Clusters) {
+		source, ok := b.l.Source(c, topic.Mirror[c])
+		inMirror := ok && first.In[c].Registered && topic.Desired[c] != record.WantNone
+		if !inMirror || !slices.Contains(production, source) || slices.Contains(production, c) {
+			continue
+		}
+		x := standby{Cluster: b.names.Cluster(c), State: running}
+		for _, r := range reports {
+			pt := b.l.Seek(r.Partition)
+			if x.State == running {
+				x.State = b.stateOfCopy(pt, c)
+			}
+			x.Behind += uncopied(b.l.StandingLog(pt, source), b.l.StandingLog(pt, c))
+		}
+		list = append(list, x)
+	}
+	return list
+}
+
+// stateOfCopy describes the mirror of pt on cluster c. A partition that the mirror has yet to discover counts as running.
+func (b *builder) stateOfCopy(pt *ledger.Part, c id.Cluster) string {
+	cp := pt.In[c]
+	switch desired := b.l.Topics[pt.Topic].Desired[c]; {
+	case desired == record.WantStopped:
+		return "stopped"
+	case cp.Registered && (cp.Leader == id.None || b.l.Nodes[cp.Leader].Down):
+		return "down"
+	case desired == record.WantPaused:
+		return "paused"
+	case b.l.State(c, pt.ID) == record.Failed:
+		return "failed"
+	}
+	return running
+}
+
+// uncopied counts the records of a source's log that a copy lacks, above the copy's log start offset. Either log may be nil.
+func uncopied(source, copied *ledger.Shadow) (n int) {
+	if source == nil {
+		return 0
+	}
+	for _, entry := range source.Log {
+		b := entry.Now
+		if b != nil && b.IsData() && (copied == nil || b.Last >= copied.Start && !copied.Mirrors(entry.Batch)) {
+			n += len(b.Records)
+		}
+	}
+	return n
+}
+
+// protection says whether a mirror of the topic is running when the run ends.
+func (x Topic) protection() string {
+	var texts []string
+	for _, s := range x.Standbys {
+		texts = append(texts, fmt.Sprintf("%s on %s, %d behind", s.State, s.Cluster, s.Behind))
+	}
+	switch {
+	case len(texts) > 0:
+		return strings.Join(texts, "; ")
+	case x.Mirrored:
+		return "none running"
+	}
+	return "never mirrored"
+}
+
+// exposure ranks a topic by how little protects it, for the order of the rows.
+func (x Topic) exposure() uint8 {
+	protected := slices.ContainsFunc(x.Standbys, func(s standby) bool { return s.State == running })
+	return id.Bit(!x.Mirrored) + id.Bit(!protected)
+}
