@@ -66,9 +66,11 @@ type base struct {
 }
 
 // newBase numbers the operations of each incarnation from a range of its own, because a crash can leave some without a result.
+// So are its requests, because a coordinator drops one that is not newer than the last that it has heard from the client.
 func newBase(self id.Node, d *disk.Disk, clusters []Cluster, s *setting.Settings) base {
 	assert.That(len(clusters) <= maxClusters, "a client knows at most 16 clusters")
-	return base{self: self, settings: s, clusters: clusters, ops: (max(d.Incarnation, 1) - 1) << incarnationOpsShift}
+	first := (max(d.Incarnation, 1) - 1) << incarnationOpsShift
+	return base{self: self, settings: s, clusters: clusters, correlation: first, ops: first}
 }
 
 // nextCorrelation numbers a request. An answer counts only while its number is the one that is waited for: Kafka drops

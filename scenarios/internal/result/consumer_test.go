@@ -147,3 +147,16 @@ func TestExpectationsCountTheSkipOfAConsumer(t *testing.T) {
 		}
 	}
 }
+
+func TestAGroupRejoinsAfterItsMemberHasCrashed(t *testing.T) {
+	passing(t, oneCluster+`client g group on A
+consume g A/input
+produce feed A/input-0 2
+wait 10m
+fault crash g for 1s
+wait 2s
+produce feed A/input-0 3
+consume g A/input
+until read g=5 within 1m
+`)
+}
