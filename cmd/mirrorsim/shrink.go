@@ -87,7 +87,7 @@ func (x *source) unusable(diag io.Writer, err error, want string) error {
 	if !errors.As(err, &none) {
 		return err
 	}
-	if none.Hang != nil {
+	if none.Hang != nil || none.CutShort != "" {
 		fmt.Fprintf(diag, "mirrorsim: %v\n", err)
 		return status(exitUnknown)
 	}

@@ -18,6 +18,9 @@ func meant(r *runner.Result, name, property, group string, leftOut func(*runner.
 	if r.Hung() {
 		e.Hang = r.Breach
 	}
+	if r.ReachedBound && r.Unknown() {
+		e.CutShort = r.CutShort
+	}
 	for _, p := range r.Ranked() {
 		if leftOut != nil && leftOut(&p) {
 			e.Calm = true
@@ -91,13 +94,17 @@ type NoFailureError struct {
 	Fails           []string // the properties by which the run fails, each once, but for what is left out
 	Calm            bool     // expectations on the calm schedule are left out, and one was not met
 
-	Hang *assert.Breach // not nil if a leader under test left the run undecided
+	Hang     *assert.Breach // not nil if a leader under test left the run undecided
+	CutShort string         // not empty if the run is undecided because it reached the bound on its work
 }
 
 // Error is one sentence.
 func (e *NoFailureError) Error() string {
 	if e.Hang != nil {
 		return e.Name + " is inconclusive: " + e.Hang.Error()
+	}
+	if e.CutShort != "" {
+		return e.Name + " is inconclusive: " + e.CutShort
 	}
 	text := e.Name + " does not fail"
 	if e.Property != "" {
