@@ -165,21 +165,24 @@ func (a *audit) deletedOnEvery(w *account.Write) bool {
 // owed reports whether the absence of w, which the entry describes, breaks the promise of no loss.
 func (a *audit) owed(w *account.Write, entry AccountEntry) bool {
 	d, deleted := a.deletion(w, entry.On)
-	settled := deleted && !d.Unintended && w.Unmirrored(d) == 0 || a.supersededByProduction(w, entry.On)
+	superseded := a.supersededByProduction(w, entry.On) && a.atFailovers(w, entry.On).Standing != handover.Outdated
+	settled := deleted && !d.Unintended && w.Unmirrored(d) == 0 || superseded
 	servedWrongly := a.logs[entry.On].servesOlderValue(w) || a.servedDeletedValue(w, entry.On) ||
 		entry.Fate == account.Reversed || a.pt.Loss.reverses(w)
 	return w.Promised && (!settled || servedWrongly)
 }
 
 // settlement says whether cluster c lacks w because production deleted or superseded it. Such a deletion may have been a loss, as when a
-// mirror had yet to copy w, but consumers of production could read w until then.
+// mirror had yet to copy w, but consumers of production could read w until then. A newer record that a failover has lost
+// supersedes nothing.
 func (a *audit) settlement(w *account.Write, c id.Cluster) processing.Settlement {
 	found, _ := a.logs[c].find(w)
 	if found == held || a.pt.Loss.reverses(w) {
 		return processing.Unsettled
 	}
 	d, deleted := a.deletion(w, c)
-	if !deleted && !a.supersededByProduction(w, c) && a.fate(w, c).Fate.Lost() {
+	superseded := a.supersededByProduction(w, c) && !a.atFailovers(w, c).Standing.Unreached()
+	if !deleted && !superseded && a.fate(w, c).Fate.Lost() {
 		return processing.Unsettled
 	}
 	return settlementBy(cmp.Or(a.logs[c].outcomeOf(w), d.Outcome))

@@ -3,7 +3,24 @@ package ledger
 import "mirrorsim/checkers/internal/account"
 
 // Category is a cause of loss, or of other harm to records. A [Fate] that is a loss converts to its category.
-type Category = account.Category
+type Category uint8
+
+func (c Category) row() *account.Wording { return account.Category(c).Wording() }
+
+// String returns the name of c in JSON and in scenarios, or "" if they do not have it.
+func (c Category) String() string { return c.row().Name }
+
+// Label begins the line of c in a summary. It is "" if c has none.
+func (c Category) Label() string { return c.row().Label }
+
+// Predicate completes a sentence about the records of c. It is "" if they are not lost.
+func (c Category) Predicate() string { return c.row().Predicate }
+
+// Allowable reports whether an allowance can accept c.
+func (c Category) Allowable() bool { return c.row().Allowable }
+
+// Intended reports whether a runbook may mean to cause c, so that advice can offer the allowance.
+func (c Category) Intended() bool { return c.row().Intended }
 
 // The categories that an expectation or a cause tells apart. The fields of [LossReport] say what each one counts.
 const (
@@ -23,16 +40,16 @@ const (
 	LossTopicDeleted     = Category(account.TopicDeleted)
 	LossUnavailable      = Category(account.Unavailable)
 	LossExpiredEarly     = Category(account.ExpiredEarly)
-	LossCopiedAgain      = account.CopiedAgain
-	LossUndeleted        = account.Undeleted
-	LossSkipped          = account.Skipped
+	LossCopiedAgain      = Category(account.CopiedAgain)
+	LossUndeleted        = Category(account.Undeleted)
+	LossSkipped          = Category(account.Skipped)
 )
 
 // Categories returns every category, in the order of the reports.
 func Categories() []Category {
 	all := make([]Category, len(account.Categories))
 	for i, w := range account.Categories {
-		all[i] = w.Category
+		all[i] = Category(w.Category)
 	}
 	return all
 }
@@ -48,7 +65,7 @@ type LossCategory struct {
 func (r *LossReport) Categories() (all []LossCategory) {
 	for _, w := range account.Categories {
 		if w.Category != account.Skipped {
-			all = append(all, LossCategory{Name: w.Name, Label: w.Label, Records: r.Records(w.Category)})
+			all = append(all, LossCategory{Name: w.Name, Label: w.Label, Records: *r.field(w.Category)})
 		}
 	}
 	return all
@@ -56,10 +73,10 @@ func (r *LossReport) Categories() (all []LossCategory) {
 
 // Records returns the records of a category. Skipped records are in Missed instead.
 func (r *LossReport) Records(c Category) []LostRecord {
-	if c == account.Skipped {
+	if c == LossSkipped {
 		return nil
 	}
-	return *r.field(c)
+	return *r.field(account.Category(c))
 }
 
 // field returns the field that has the records of a category.

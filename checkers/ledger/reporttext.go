@@ -149,7 +149,7 @@ func SpellAge(d id.Duration) string {
 // printed returns the records that a verbose report lists under a category. No record is both copied again and not.
 func (r *LossReport) printed(c account.Category) []LostRecord {
 	if c != account.CopiedAgain {
-		return r.Records(c)
+		return r.Records(Category(c))
 	}
 	lacking := make(map[LostRecord]bool, len(r.NotCopiedAgain))
 	for _, x := range r.NotCopiedAgain {

@@ -261,8 +261,9 @@ func (k bookkeeper) activated(c id.Cluster, began uint64) {
 			Late:       w.Handover().IsLate(c, began),
 			Deleted:    w.RemovedBy.Has(c),
 		}
+		sight.OlderValue = (found == cleaned || found == absent && w.Compacted) && log.servesOlderValue(w)
 		if found == cleaned || sight.BelowStart && w.Compacted {
-			sight.Redundant = !w.KeptByProduction && (w.Tombstone() || log.supersedes(w)) && !log.servesOlderValue(w)
+			sight.Redundant = !w.KeptByProduction && (w.Tombstone() || log.supersedes(w)) && !sight.OlderValue
 		}
 		w.Trail = w.Trail.With(k.actOf(c), sight.Standing())
 		if found == cleaned && w.Tombstone() && w.Promised && log.servesOlderValue(w) {

@@ -60,6 +60,8 @@ func TestARecoveryPointObjectiveIsOnlyForTheLagOfARunningMirror(t *testing.T) {
 	const input, pause = "rpo-accepts-idle-mirror", "pause * in to-west\nwait 2s"
 	wantText(t, "run --strict "+editedLossInput(t, input, pause, "fault cut east>west", "wait 3d", "wait 1s"), 0, "warning")
 	wantText(t, "run --strict "+editedLossInput(t, input, pause, "fault cut east>west\nwait 2h"), 4, "", "failed mirror never copied")
+	resumed := editedLossInput(t, input, "fault crash east", "fault cut east>west\nresume * in to-west\nfault crash east")
+	wantText(t, "run --strict "+resumed, 4, "In flight", "never copied, because of line 19 .`pause")
 }
 
 func TestOnlyOptionsThatNoBrokerHasQualifyAPass(t *testing.T) {

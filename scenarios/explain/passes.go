@@ -188,6 +188,6 @@ var zeroCount = regexp.MustCompile(`^[^;]* 0 (records|transactions) `)
 // reportsLoss reports whether f is a no-loss expectation, or a count of lost or skipped records that found some.
 func reportsLoss(f runner.Failure) bool {
 	keyword, _, _ := strings.Cut(strings.TrimPrefix(f.Text, "expect "), " ")
-	counts := slices.ContainsFunc(ledger.Categories(), func(c ledger.Category) bool { return c.Wording().Allowable && c.String() == keyword })
+	counts := slices.ContainsFunc(ledger.Categories(), func(c ledger.Category) bool { return c.Allowable() && c.String() == keyword })
 	return !unfinished(f) && (keyword == "no-loss" || counts && !zeroCount.MatchString(f.Got))
 }

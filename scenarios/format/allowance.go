@@ -32,7 +32,7 @@ var passedOver = ledger.LossSkipped.String()
 // allowedCategories are the causes that a runbook can accept. An unexplained loss is a flaw of the protocol, and is not among them.
 var allowedCategories = func() (names []string) {
 	for _, c := range ledger.Categories() {
-		if c.Wording().Allowable {
+		if c.Allowable() {
 			names = append(names, c.String())
 		}
 	}

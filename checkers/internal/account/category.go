@@ -33,9 +33,6 @@ func (c Category) Wording() *Wording {
 	return &Categories[slices.IndexFunc(Categories, func(w Wording) bool { return w.Category == c })]
 }
 
-// String returns the name of c in JSON and in scenarios.
-func (c Category) String() string { return c.Wording().Name }
-
 // Categories is the table of loss categories, in the order of every report.
 var Categories = []Wording{
 	{

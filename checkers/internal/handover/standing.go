@@ -10,11 +10,15 @@ const (
 	BelowStart             // the copy began above it
 	DeletedByCopy          // the cluster had removed it by its own retention or cleaner, or on request
 	NotCopied
-	Late // written elsewhere after the cluster had stopped copying
+	Outdated // not copied, and the cluster had an older value of its key
+	Late     // written elsewhere after the cluster had stopped copying
 )
 
 // Missed reports whether the cluster took over without the record.
 func (s Standing) Missed() bool { return s > Gone }
+
+// Unreached reports whether the copy had not got as far as the record. It then lacks any newer record of its key too.
+func (s Standing) Unreached() bool { return s >= NotCopied }
 
 // Sight is what is known of a record as a cluster takes over.
 type Sight struct {
@@ -23,7 +27,9 @@ type Sight struct {
 	Late       bool // it was written elsewhere after the cluster had stopped copying
 	// Redundant says that a cleaner has removed it from that log, and a consumer of the log ends up with the right value of its key.
 	Redundant bool
-	Deleted   bool // the cluster has deleted it on purpose
+	// OlderValue says that a cleaner has removed it somewhere, and a consumer of that log ends up with an older value of its key.
+	OlderValue bool
+	Deleted    bool // the cluster has deleted it on purpose
 }
 
 // Standing classifies s.
@@ -39,6 +45,8 @@ func (s Sight) Standing() Standing {
 		return DeletedByCopy
 	case s.BelowStart:
 		return BelowStart
+	case s.OlderValue:
+		return Outdated
 	}
 	return NotCopied
 }

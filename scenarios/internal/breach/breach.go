@@ -31,7 +31,7 @@ func List(l *ledger.Ledger, r *ledger.LossReport) (all []Breach) {
 				Partition:    r.Partition,
 				Category:     category,
 				On:           x.Cluster,
-				Why:          category.Wording().Predicate,
+				Why:          category.Predicate(),
 			})
 		}
 	}

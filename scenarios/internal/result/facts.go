@@ -124,14 +124,19 @@ func (q *inquiry) fetchedBetween(c id.Cluster, from, to moment) bool {
 	return fetch != nil && fetch.order > from.order
 }
 
-// wasIdle reports whether the mirror on cluster c was paused at m, or had failed and not fetched since.
-func (q *inquiry) wasIdle(c id.Cluster, m moment) bool {
+// idleSince returns the step since which the mirror on cluster c has been paused at m, or has failed and not fetched, and which of the
+// two it is. state is "" if it is neither. The step is nil if no fault explains a failure.
+func (q *inquiry) idleSince(c id.Cluster, m moment) (since *step, state string) {
 	change := last(q.ofTopic, m, on(desiredChanged, c))
-	if change == nil || change.desired == record.WantStopped {
-		return false
-	}
 	failure := last(q.ofPart, m, func(e *entry) bool { return on(stateStored, c)(e) && e.state == record.Failed })
-	return change.desired == record.WantPaused || failure != nil && failure.order > change.order && !q.fetchedBetween(c, failure.moment, m)
+	switch {
+	case change == nil || change.desired == record.WantStopped:
+	case change.desired == record.WantPaused:
+		return q.behind(change), "paused"
+	case failure != nil && failure.order > change.order && !q.fetchedBetween(c, failure.moment, m):
+		return q.faultBefore(failure.moment), "failed"
+	}
+	return nil, ""
 }
 
 // filterAgainst returns the mirror to cluster c whose filters left a group out, when it was stopped before m or else at the end.

@@ -39,9 +39,15 @@ func (q *inquiry) successor(source, on id.Cluster) id.Cluster {
 // leftBehind explains why cluster to was promoted without x.
 func (q *inquiry) leftBehind(x ledger.LostRecord, w *entry, to id.Cluster) cause {
 	c := q.promotedWithout(x, w, to)
-	if q.wasIdle(to, w.moment) {
-		c.avoidable = idleMirror
+	since, state := q.idleSince(to, w.moment)
+	if state == "" || c.avoidable != "" {
+		return c
 	}
+	if since != nil && since.statement() != c.statement {
+		c = blame(since, "the mirror was %s after this step, when the records were written, and had not caught up when %s was promoted.",
+			state, q.name(to))
+	}
+	c.avoidable = idleMirror
 	return c
 }
 
@@ -171,7 +177,8 @@ func (q *inquiry) writtenElsewhere(x ledger.LostRecord, w *entry) cause {
 	switch {
 	case start != nil && (failover == nil || failover.cluster == w.cluster):
 		c = blame(start, truncation, q.name(x.Cluster), source, produce).under(truncatedByStart)
-		c.acceptable = failover != nil
+		writer, _ := q.writer(w)
+		c.kind, c.acceptable = c.kind+writer, failover != nil
 		return c
 	case failover == nil:
 		c = blame(produce, "it wrote to %s, where production does not end.", here).under(strayWrite)

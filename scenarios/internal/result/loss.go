@@ -63,7 +63,7 @@ func (b *builder) addLosses(q *inquiry) int {
 			if listed[at] = true; !x.GoesWithTombstone(all) {
 				lost[at.Record] = true
 			}
-			loss := Loss{Category: x.Category.String(), label: x.Category.Wording().Label}
+			loss := Loss{Category: x.Category.String(), label: x.Category.Label()}
 			if x.On != x.Cluster {
 				loss.MissingFrom = b.names.Cluster(x.On)
 			}
@@ -101,7 +101,7 @@ func (b *builder) count(x Loss, record breach.Breach, q *inquiry, c cause) {
 	}
 	x.Records, x.Line, x.Step, x.Cause, x.InFlight = 1, c.line, c.step, c.text, c.inFlight
 	x.blamed = c.statement
-	if c.acceptable && record.Category.Wording().Intended {
+	if c.acceptable && record.Category.Intended() {
 		x.Allowance = x.Category + " " + x.Cluster + "/" + q.topic
 	}
 	b.Losses = append(b.Losses, x)

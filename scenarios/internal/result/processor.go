@@ -159,12 +159,16 @@ func (b *builder) causeOfNoResult(q *inquiry, app string, x ledger.ProcessFault)
 			"not processed those inputs again.", app, q.name(x.ProcessedOn[0]), x.Output)
 	}
 	started := q.lastProcess(app, q.end())
+	gone := q.removal(expired, x.Cluster, x.Offset, moment{})
 	switch resumed := q.resumption(app, func(e *entry) bool { return e.cluster == x.Cluster }); {
 	case resumed == nil:
 		return blame(nil, "%s never read this partition on %s, where production ends. It needs a `process` step there, at a time when it "+
 			"is up and its topics exist.", app, here)
 	case resumed.code != wire.OK:
 		return blame(started, "%s then stopped on %s with %v. Promote its outputs before it starts.", app, here, resumed.code)
+	case gone != nil && gone.order < resumed.order:
+		gone = first(q.ofPart, moment{}, func(e *entry) bool { return e.kind == expired && e.from <= x.Offset && x.Offset < e.to })
+		return blame(q.during(gone.moment), "%s deleted the inputs during this step, before %s had processed them.", q.name(gone.cluster), app)
 	case resumed.to <= x.Offset:
 		return blame(nil, "%s had not processed them on %s when the run ended. It had left, crashed or could not commit.", app, here)
 	default:

@@ -309,3 +309,51 @@ func TestAnOldMemberThatSurvivedItsSiteIsBlamed(t *testing.T) {
 	wantIn(t, table, "this old member of fraud on fra was still alive at line 46 (`stop * in home`)")
 	wantIn(t, table, "It had survived line 28 (`fault crash fra`)")
 }
+
+// East compacts three of four new results, which all have one key, and then dies.
+const compactedResults = `scenario s
+protocol hardened
+setting failure-attempts=3
+cluster east brokers=1
+cluster west brokers=1
+topic input on east partitions=1 replicas=1 retention.ms=-1
+topic state on east partitions=1 replicas=1 cleanup.policy=compact,delete
+client feed producer on east
+client app processor on east
+mirror m from east to west
+start * in m
+process app east/input to state
+produce feed east/input-0 2
+wait 2m
+OBSTACLE
+wait 2s
+produce feed east/input-0 4
+wait 10m
+fault crash east
+fault crash app for 1s
+stop * in m
+until writable west/*
+wait 2s
+process app west/input to state
+wait 5s
+`
+
+func TestAResultThatIsLostSupersedesNothing(t *testing.T) {
+	for obstacle, want := range map[string]string{
+		"fault cut east>west": "0 without a result, 0 with several, 0 without an input",
+		"pause state in m":    "4 without a result, 0 with several, 0 without an input",
+	} {
+		for _, stay := range []string{"", "wait 9d\n"} {
+			r := run(t, strings.Replace(compactedResults, "OBSTACLE", obstacle, 1)+stay)
+			if lost := r.Table().Topics[1].Lost; counts(r) != want || lost != 4 {
+				t.Errorf("%s, %q: %s, and %d results lost", obstacle, stay, counts(r), lost)
+			}
+		}
+	}
+}
+
+func TestADeletionOfUnreadInputsIsBlamed(t *testing.T) {
+	const start = "process app A/input to output\n"
+	r := run(t, oneCluster+start+"wait 1s\nleave app\nproduce feed A/input-0 2\ndelete-records A/input-0\n"+start+expectation)
+	wantIn(t, r.Table(), "(`delete-records A/input-0`): A deleted the inputs during this step, before app had processed them")
+}

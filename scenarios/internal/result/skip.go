@@ -71,7 +71,7 @@ func (q *inquiry) noOffset(x ledger.MissedRecord, m moment, so string, consume *
 
 func (q *inquiry) expiredOffset(removed *entry, so string) cause {
 	return blame(q.during(removed.moment), "the group's offset expired on %s during this step, and %s. "+
-		"Shorten the step, raise offsets.retention.minutes, or use reset=earliest.", q.name(removed.cluster), so)
+		"Shorten the step, or raise offsets.retention.minutes.", q.name(removed.cluster), so)
 }
 
 // filteredGroup blames the statement that had set the group filters of a mirror by m. The clause so describes the consequence.

@@ -46,10 +46,10 @@ func (b *builder) standbys(reports []*ledger.LossReport, production []id.Cluster
 func (b *builder) stateOfCopy(pt *ledger.Part, c id.Cluster) string {
 	cp := pt.In[c]
 	switch desired := b.l.Topics[pt.Topic].Desired[c]; {
-	case desired == record.WantStopped:
-		return "stopped"
 	case cp.Registered && (cp.Leader == id.None || b.l.Nodes[cp.Leader].Down):
 		return "down"
+	case desired == record.WantStopped:
+		return "stopped"
 	case desired == record.WantPaused:
 		return "paused"
 	case b.l.State(c, pt.ID) == record.Failed:

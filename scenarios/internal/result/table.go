@@ -161,8 +161,8 @@ func notes(names *id.Names, reports []ledger.LossReport) (lines []string) {
 		}
 		for _, c := range ledger.Categories() {
 			for _, x := range r.Records(c) {
-				if w := c.Wording(); w.Label != "" && w.Predicate == "" {
-					others = append(others, Loss{Category: w.Label, label: w.Label, Cluster: names.Cluster(x.Cluster), Topic: topic, Records: 1})
+				if label := c.Label(); label != "" && c.Predicate() == "" {
+					others = append(others, Loss{Category: label, label: label, Cluster: names.Cluster(x.Cluster), Topic: topic, Records: 1})
 				}
 			}
 		}
