@@ -173,8 +173,8 @@ func (a *audit) owed(w *account.Write, entry AccountEntry) bool {
 }
 
 // settlement says whether cluster c lacks w because production deleted or superseded it. Such a deletion may have been a loss, as when a
-// mirror had yet to copy w, but consumers of production could read w until then. A newer record that a failover has lost
-// supersedes nothing.
+// mirror had yet to copy w, but consumers of production could read w until then. A newer record that a failover has lost supersedes
+// nothing.
 func (a *audit) settlement(w *account.Write, c id.Cluster) processing.Settlement {
 	found, _ := a.logs[c].find(w)
 	if found == held || a.pt.Loss.reverses(w) {

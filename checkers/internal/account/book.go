@@ -312,7 +312,8 @@ func (b *Book) Digest() (sum uint64) {
 			h = event.Mix(^h, uint64(act.At)<<8|uint64(act.Cluster))
 		}
 		for _, d := range w.Deletions {
-			h = event.Mix(event.Mix(h, uint64(d.At)<<12|id.Bit64(d.ByCleaner)<<11|uint64(d.Outcome)<<9|id.Bit64(d.Unintended)<<8|uint64(d.Cluster)), uint64(d.AwaitedBy))
+			how := id.Bit64(d.ByCleaner)<<3 | uint64(d.Outcome)<<1 | id.Bit64(d.Unintended)
+			h = event.Mix(event.Mix(h, uint64(d.At)<<12|how<<8|uint64(d.Cluster)), uint64(d.AwaitedBy))
 			h = event.Mix(event.Mix(h, uint64(d.Unmarked)), uint64(d.Marker))
 		}
 		sum += event.MixBatch(event.Mix(event.Mix(event.Mix(h, uint64(w.Offset)), w.Key), w.Value), w.Batch)

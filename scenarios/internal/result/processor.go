@@ -144,7 +144,9 @@ func (q *inquiry) causeOfSeveral(app string, x ledger.ProcessFault) cause {
 // oldMember blames the step that started a member of app which was still alive at the stop. The sync skips a group that has a member.
 func (q *inquiry) oldMember(app string, joined *entry, stop *step) cause {
 	here, survived := q.name(joined.cluster), ""
-	crash := first(q.steps, joined.moment, is(func(a *format.Fault) bool { return a.Plan.Fault.Kind.Downs() && a.Plan.Fault.Target.Node == here }))
+	crash := first(q.steps, joined.moment, is(func(a *format.Fault) bool {
+		return a.Plan.Fault.Kind.Downs() && a.Plan.Fault.Target.Node == here
+	}))
 	if crash != nil && crash.order < stop.order {
 		survived = fmt.Sprintf(" It had survived %v, which leaves clients running.", crash)
 	}
