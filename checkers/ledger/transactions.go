@@ -129,6 +129,21 @@ func (s *Shadow) cutTransactions(end int64) {
 	s.Open = slices.DeleteFunc(s.Open, func(x txn) bool { return x.First >= end })
 	for i := range s.Open {
 		s.Open[i].below = s.Open[i].First < s.Reset
+		s.restoreEpoch(&s.Open[i], end)
+	}
+}
+
+// restoreEpoch gives the open transaction x the producer epoch of its newest batch below offset end, if the log has one. After an unclean
+// election has removed a marker, one transaction can have batches of several epochs.
+func (s *Shadow) restoreEpoch(x *txn, end int64) {
+	for _, entry := range s.Log[s.Position(x.First):] {
+		b := entry.Batch
+		if b.Base >= end || b.Control == record.MirrorPidReset {
+			return
+		}
+		if b.IsData() && b.Transactional && b.ProducerID == x.producer {
+			x.epoch = int32(b.ProducerEpoch)
+		}
 	}
 }
 
