@@ -50,7 +50,7 @@ func (s statement) String() string {
 	return "`" + text + "`"
 }
 
-func (c cause) reason() string { return c.kind + "\n" + cmp.Or(c.client, c.statement.String()) }
+func (c cause) reason() string { return c.kind + "\n" + cmp.Or(c.client, fmt.Sprint(c.statement)) }
 
 func (c cause) under(heading string) cause {
 	c.heading = heading

@@ -81,7 +81,7 @@ func (b *builder) explain(r *ledger.ProcessorReport, faults []ledger.ProcessFaul
 		topics := listOf(same, func(x explained) string { return x.topic })
 		p := Paragraph{Headline: fmt.Sprintf(headline, app, checkers.Several(len(same), unit, unit+"s"), topics)}
 		if c := same[0].cause; c.step != "" {
-			p.Cause = "Caused by " + c.statement.String() + ": " + c.text
+			p.Cause = fmt.Sprintf("Caused by %v: %s", c.statement, c.text)
 		} else if c.text != "" {
 			p.Cause = "Cause: " + c.text
 		}
