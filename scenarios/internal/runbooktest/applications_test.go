@@ -254,8 +254,8 @@ func (b *applicationBuilder) drill(ph applicationPhase) {
 	b.mirror()
 }
 
-// disaster kills production together with its processors. mend ends whatever has kept the standby from copying.
-func (b *applicationBuilder) disaster(ph applicationPhase, mend ...string) {
+// disaster kills production together with its processors. The repairs end whatever has kept the standby from copying.
+func (b *applicationBuilder) disaster(ph applicationPhase, repairs ...string) {
 	b.do("fault crash %s", b.active)
 	for _, app := range b.processors() {
 		b.do("fault crash %s for 1s", app)
@@ -263,7 +263,7 @@ func (b *applicationBuilder) disaster(ph applicationPhase, mend ...string) {
 	b.do("wait 2s")
 	b.takeOver(ph)
 	b.do("fault heal %s", b.standby)
-	b.lines = append(b.lines, mend...)
+	b.lines = append(b.lines, repairs...)
 	b.do("wait 1m") // for the sessions of the dead members
 	b.mirror()
 }
