@@ -242,7 +242,9 @@ func (b *bench) findOut(at *benched, in node.Input) (*foot, []wire.Body) {
 		var out node.Effects
 		ok := step(at.node, in, &out) == nil
 		bodies = f.take(p, at.n, &out, bodies)
-		if f.failed = !ok || out.Exit; f.failed || out.Yield == point.None { // an exit is not predicted
+		// Neither an exit nor a receiver that depends on other nodes is predicted.
+		f.failed = !ok || out.Exit || slices.ContainsFunc(out.Sends, func(s node.Send) bool { return s.Others != 0 })
+		if f.failed || out.Yield == point.None {
 			break
 		}
 		f.points = true

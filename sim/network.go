@@ -131,6 +131,20 @@ func (w *World) LinkState(from, to id.Node) (up bool, delay id.Duration) {
 
 func (w *World) link(from, to id.Node) *link { return &w.links[int(from)*len(w.nodes)+int(to)] }
 
+// receiver returns the node to which s goes. The network has no connections, so this stands for a client that is refused by a dead
+// broker and connects to the next one.
+func (w *World) receiver(s *node.Send) id.Node {
+	if s.Others == 0 {
+		return s.To
+	}
+	for i := range id.Node(id.MaxBrokers) {
+		if n := (s.To + i) % id.MaxBrokers; (n == s.To || s.Others.Has(n)) && w.nodes[n].alive {
+			return n
+		}
+	}
+	return s.To
+}
+
 // send has the network carry a message.
 func (w *World) send(from, to id.Node, b wire.Body) {
 	w.ask(from, b)

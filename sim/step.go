@@ -164,7 +164,7 @@ func (w *World) apply(n id.Node) bool {
 		w.setTimer(n, &out.Timers[i])
 	}
 	for i := range out.Sends {
-		w.send(n, out.Sends[i].To, out.Sends[i].Body)
+		w.send(n, w.receiver(&out.Sends[i]), out.Sends[i].Body)
 	}
 	if out.Exit {
 		w.halt(n, event.CleanShutdown)

@@ -82,7 +82,7 @@ func (w *World) setTimer(n id.Node, op *node.TimerOp) {
 		w.timers.slots[s].armed = false
 		return
 	}
-	after := op.After
+	after := max(op.After, op.NotBefore-w.now)
 	if op.Jitter > 0 {
 		v := w.choices.Int(choice.TimerJitter, choice.Pair(uint8(n), op.Timer.Kind), steps+1, w.net.Jitter)
 		after += op.Jitter * id.Duration(v) / steps

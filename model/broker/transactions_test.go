@@ -225,7 +225,9 @@ func transaction(state record.TransactionState, pid int64, epoch int16, in ...id
 // and sends the markers of a prepared end with its own epoch.
 func TestCoordinatorResumes(t *testing.T) {
 	r := coordinating(t, transaction(record.TransactionOngoing, 7, 3, far))
-	same(t, "timer", r.fire(txn.TimerExpire).After, r.setting.TxnTimeout)
+	expiry := r.fire(txn.TimerExpire)
+	same(t, "first check", expiry.After, 10*id.Second)
+	same(t, "deadline of a transaction that began at 0", expiry.NotBefore, r.setting.TxnTimeout)
 	same(t, "marker", r.marker().ProducerEpoch, int16(4))
 
 	r = running(t)

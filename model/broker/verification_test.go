@@ -68,7 +68,7 @@ func TestVerification(t *testing.T) {
 func TestVerificationCodes(t *testing.T) {
 	for answer, want := range map[wire.Code]wire.Code{
 		wire.InvalidTxnState:           wire.InvalidTxnState,
-		wire.InvalidProducerIdMapping:  wire.InvalidTxnState,
+		wire.InvalidProducerIdMapping:  wire.InvalidProducerIdMapping,
 		wire.ProducerFenced:            wire.InvalidProducerEpoch,
 		wire.ConcurrentTransactions:    wire.ConcurrentTransactions,
 		wire.NotCoordinator:            wire.NotEnoughReplicas,

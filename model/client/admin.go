@@ -143,7 +143,7 @@ func (a *admin) freeSlot() uint8 {
 // the partition's leader takes, a commit, which the group's coordinator takes, and InitProducerId, which the transaction
 // coordinator takes, find it by asking one broker after the other.
 func (a *admin) send(c *call, out *node.Effects) {
-	c.peer, c.correlation = a.bootstrap(a.cluster, &a.turn), a.nextCorrelation()
+	c.correlation = a.nextCorrelation()
 	body := wire.Numbered(c.request, c.correlation)
 	assert.That(body != nil, "an admin command holds one of an admin's requests")
 	c.number = cmp.Or(c.number, c.correlation)
@@ -155,7 +155,7 @@ func (a *admin) send(c *call, out *node.Effects) {
 	case *wire.DeleteMirrorRequest:
 		m.Number = c.number
 	}
-	out.Send(c.peer, body)
+	c.peer = a.sendToAny(a.cluster, &a.turn, body, out)
 	out.Arm(a.timer(requestTimer, c.slot), a.settings.RequestTimeout, 0)
 }
 

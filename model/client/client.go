@@ -94,6 +94,14 @@ func (b *base) bootstrap(c id.Cluster, turn *uint8) id.Node {
 	return n
 }
 
+// sendToAny sends a request that every broker of cluster c takes, and returns the broker whose turn it was. Dead brokers cost no
+// request timeout: Java's clients fail to connect to them, and leave them out once they have metadata.
+func (b *base) sendToAny(c id.Cluster, turn *uint8, request wire.Body, out *node.Effects) id.Node {
+	to := b.bootstrap(c, turn)
+	out.Sends = append(out.Sends, node.Send{To: to, Body: request, Others: id.SetOf(b.clusters[c].Bootstrap...).Without(to)})
+	return to
+}
+
 // armBackoff arms t for the pause before the next try and counts the try: retry.backoff.ms, doubled with each one up to
 // retry.backoff.max.ms, with up to 20 % of jitter.
 func (b *base) armBackoff(t node.Timer, tries *uint8, out *node.Effects) {

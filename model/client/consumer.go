@@ -101,13 +101,16 @@ func (c *consumer) Step(in node.Input, out *node.Effects) {
 	}
 }
 
-// consume starts to read a partition from its log start, or from the command's offset. One that is being read already starts again.
+// consume starts to read a partition from the command's offset, or else where the reset policy says. One that is being read already
+// starts again.
 func (c *consumer) consume(cmd *wire.ConsumeCommand, out *node.Effects) {
 	r := c.reader(cmd.Cluster, cmd.Partition)
 	r.stop(out)
 	*r = reader{metadata: r.metadata, committed: cmd.ReadCommitted, reset: cmd.Reset, peer: id.None, epoch: -1}
 	if cmd.Seek {
 		r.seek(cmd.Offset, out)
+	} else {
+		r.resetPosition(wire.OffsetOutOfRange, out) // without a policy, Kafka's NoOffsetForPartitionException
 	}
 	c.ask(r, out)
 }

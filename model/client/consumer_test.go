@@ -18,12 +18,17 @@ func batch(base int64, n int, epoch int32) *record.Batch {
 	return record.NewData(record.NoProducer, -1, record.NoSequence, make([]record.Record, n)).At(base, epoch)
 }
 
-// reading is a consumer that has located the log start 0 at leader 0, which leads in epoch 3, and sent its first fetch.
+// reading is a consumer that has sent its first fetch at offset 0 to leader 0, which leads in epoch 3. Under earliest it has located
+// that offset, and otherwise the application has given it.
 func reading(t testing.TB, reset wire.Reset) *driver {
 	t.Helper()
 	d := drive(t, NewConsumer(ConsumerSpec{Clusters: clusters, Settings: &settings}))
-	d.command(&wire.ConsumeCommand{Partition: tp, Reset: reset})
+	d.command(&wire.ConsumeCommand{Partition: tp, Reset: reset, Seek: reset != wire.ResetEarliest})
 	d.leader(0, 0, 3)
+	if reset != wire.ResetEarliest {
+		d.lines = nil
+		return d
+	}
 	l := request[*wire.ListOffsetsRequest](d, 0)
 	if !l.Earliest {
 		t.Fatal("reading does not start at the log start")
@@ -93,7 +98,7 @@ func TestConsumerChecksTheCRC(t *testing.T) {
 
 func TestConsumerReadsCommitted(t *testing.T) {
 	d := drive(t, NewConsumer(ConsumerSpec{Clusters: clusters, Settings: &settings}))
-	d.command(&wire.ConsumeCommand{Cluster: 1, Partition: tp, ReadCommitted: true})
+	d.command(&wire.ConsumeCommand{Cluster: 1, Partition: tp, ReadCommitted: true, Reset: wire.ResetEarliest})
 	d.leader(2, 3, 1)
 	l := request[*wire.ListOffsetsRequest](d, 3)
 	d.answer(3, &wire.ListOffsetsResponse{Partition: tp, Offset: 5, LeaderEpoch: 0, Correlation: l.Correlation})
@@ -267,11 +272,11 @@ func TestConsumerReportAndRestart(t *testing.T) {
 	if d.armed(requestTimer) != 0 {
 		t.Error("a request timer is still armed")
 	}
-	d.command(&wire.ConsumeCommand{Partition: tp})
+	d.command(&wire.ConsumeCommand{Partition: tp, Reset: wire.ResetEarliest})
 	l := request[*wire.ListOffsetsRequest](d, 0)
 	d.answer(0, &wire.ListOffsetsResponse{Partition: tp, Code: wire.LeaderNotAvailable, Correlation: l.Correlation})
 	request[*wire.MetadataRequest](d, 1)
-	d.command(&wire.ConsumeCommand{Partition: tp}) // during the back-off
+	d.command(&wire.ConsumeCommand{Partition: tp, Reset: wire.ResetEarliest}) // during the back-off
 	request[*wire.ListOffsetsRequest](d, 0)
 	if d.armed(retryTimer) != 0 {
 		t.Error("the back-off of the reading before is still under way")

@@ -133,14 +133,18 @@ func (p *processor) transactionEnded(x *instance, outcome wire.Code, out *node.E
 	}
 }
 
-// stopReading ends the processing of every partition of the member with an error for the application.
+// stopReading shuts the instance down with an error for the application. Like Kafka Streams it sends no LeaveGroup, so it stays in
+// its group until its session has expired.
 func (p *processor) stopReading(m *member, code wire.Code, out *node.Effects) {
 	for _, partition := range m.partitions {
 		if r := p.reader(m.cluster, partition); r.phase != stopped {
 			r.stop(out)
 			r.fail(code, out)
 		}
+		p.reader(m.cluster, partition).metadata.stop(out)
 	}
+	p.giveUp(m, out)
+	m.id = 0
 }
 
 // closeProducer gives up what the producer of an instance that has left still has in progress. A later start gets a new producer epoch.

@@ -59,13 +59,13 @@ func (g *groupConsumer) advance(m *member, out *node.Effects) {
 	if body == nil {
 		return
 	}
-	to := m.coordinator
-	if to == id.None {
-		body, to = &wire.FindCoordinatorRequest{Group: g.group(), Correlation: g.correlation + 1}, g.bootstrap(m.cluster, &m.turn)
-	}
 	m.asking = g.nextCorrelation()
-	out.Send(to, body)
-	emitArguments(body, m.cluster, 0, out)
+	if m.coordinator == id.None {
+		g.sendToAny(m.cluster, &m.turn, &wire.FindCoordinatorRequest{Group: g.group(), Correlation: m.asking}, out)
+	} else {
+		out.Send(m.coordinator, body)
+		emitArguments(body, m.cluster, 0, out)
+	}
 	out.Arm(m.timer(groupTimer), g.settings.RequestTimeout, 0)
 }
 

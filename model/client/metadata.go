@@ -56,7 +56,7 @@ func (m *metadata) refresh(b *base, out *node.Effects) {
 		return
 	}
 	m.asking = b.nextCorrelation()
-	out.Send(b.bootstrap(m.cluster, &m.turn), &wire.MetadataRequest{Partition: m.partition, Correlation: m.asking})
+	b.sendToAny(m.cluster, &m.turn, &wire.MetadataRequest{Partition: m.partition, Correlation: m.asking}, out)
 	out.Arm(m.timer(metadataTimer), b.settings.RequestTimeout, 0)
 }
 

@@ -214,7 +214,7 @@ func (p *producer) askProducerID(out *node.Effects) {
 		}
 	}
 	r.asking = p.nextCorrelation()
-	out.Send(p.bootstrap(r.cluster, &r.turn), &wire.InitProducerIdRequest{Correlation: r.asking})
+	p.sendToAny(r.cluster, &r.turn, &wire.InitProducerIdRequest{Correlation: r.asking}, out)
 	out.Arm(r.timer(producerIDTimer), p.settings.RequestTimeout, 0)
 }
 

@@ -23,21 +23,22 @@ func (p *producer) coordinate(out *node.Effects) {
 		return
 	}
 	_, t.askedGroup = req.(*wire.TxnOffsetCommitRequest)
+	t.asking = p.nextCorrelation()
+	out.Arm(t.timer(coordinatorTimer), p.settings.RequestTimeout, 0)
 	to := *t.addressee()
 	if to == id.None {
-		find := &wire.FindCoordinatorRequest{Correlation: p.correlation + 1}
+		find := &wire.FindCoordinatorRequest{Correlation: t.asking}
 		if t.askedGroup {
 			find.Group = t.offsets.group
 		}
-		req, to = find, p.bootstrap(t.cluster, &t.turn)
+		p.sendToAny(t.cluster, &t.turn, find, out)
+		return
 	}
-	t.asking = p.nextCorrelation()
 	if _, adds := req.(*wire.AddPartitionsToTxnRequest); adds {
 		t.asked = true
 	}
 	out.Send(to, req)
 	emitArguments(req, t.cluster, 0, out)
-	out.Arm(t.timer(coordinatorTimer), p.settings.RequestTimeout, 0)
 }
 
 // addressee is the coordinator for which the last request was meant.

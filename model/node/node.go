@@ -52,27 +52,31 @@ type Effects struct {
 type Send struct {
 	To   id.Node
 	Body wire.Body
+	// Others are the brokers that can take the request too. If To is down, the first of them after To that is running gets it.
+	Others id.Set
 }
 
 // TimerOp arms a timer: it fires After to After+Jitter from now. After < 0 cancels it.
 type TimerOp struct {
 	Timer         Timer
 	After, Jitter id.Duration
+	// NotBefore postpones the timer until that time. A node reads no clock, so it derives the time from a batch's timestamp.
+	NotBefore id.Duration
 }
 
 // Boot makes a node at the start of the run and after every crash, from what its disk kept.
 type Boot func(self id.Node, d *disk.Disk, out *Effects) Node
 
 // Send adds a message.
-func (e *Effects) Send(to id.Node, b wire.Body) { e.Sends = append(e.Sends, Send{to, b}) }
+func (e *Effects) Send(to id.Node, b wire.Body) { e.Sends = append(e.Sends, Send{To: to, Body: b}) }
 
 // Arm arms a timer, replacing the one of that name.
 func (e *Effects) Arm(t Timer, after, jitter id.Duration) {
-	e.Timers = append(e.Timers, TimerOp{t, after, jitter})
+	e.Timers = append(e.Timers, TimerOp{Timer: t, After: after, Jitter: jitter})
 }
 
 // Cancel drops a timer.
-func (e *Effects) Cancel(t Timer) { e.Timers = append(e.Timers, TimerOp{t, -1, 0}) }
+func (e *Effects) Cancel(t Timer) { e.Timers = append(e.Timers, TimerOp{Timer: t, After: -1}) }
 
 // Report adds an event, which a struct of package typed has packed. The world sets Index, At and Node.
 func (e *Effects) Report(packed event.Event) { e.Events = append(e.Events, packed) }

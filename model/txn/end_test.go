@@ -173,7 +173,7 @@ func TestEndNearTheLastEpoch(t *testing.T) {
 // A transaction that has lasted too long is aborted under the next epoch, which the producer does not have.
 func TestExpired(t *testing.T) {
 	r := lead(t, entry(3, record.TransactionOngoing, data0))
-	same(t, "armed by the load", r.armed(txn.TimerExpire), r.setting.TxnTimeout)
+	same(t, "armed by the load", r.armed(txn.TimerExpire), 10*id.Second)
 	r.expire()
 	same(t, "stored", r.stored(), []string{"1/4 Ongoing>PrepareAbort 1"})
 	m := r.markers()

@@ -20,6 +20,7 @@ func (s *shard) checkReload(r *replica.Replica, env *replica.Env) {
 		}
 		reload.Same("a new transaction coordinator loads the same state", s, c.shards[0], "Shard.goal",
 			"entry.markers", "entry.dropped", "entry.seen", // it sends all markers again, with its own metadata offset
+			"entry.began",              // only a load reads it
 			"entry.next", "entry.last") // neither is part of the stored record
 	}
 }

@@ -27,12 +27,13 @@ type entry struct {
 	known   bool // something is stored
 	stored  record.Transaction
 	next    record.Transaction
-	end     int64    // offset after next; 0: nothing is on its way
-	reply   reply    // to whom, once next is below the high watermark
-	markers []marker // of a prepared end, without answer yet
-	dropped bool     // the markers are not sent any more: another coordinator has come
-	last    int16    // producer epoch before the newest InitProducerId that named one; -1: none
-	seen    int64    // the highest metadata offset of a leader that has verified a batch
+	end     int64       // offset after next; 0: nothing is on its way
+	reply   reply       // to whom, once next is below the high watermark
+	markers []marker    // of a prepared end, without answer yet
+	dropped bool        // the markers are not sent any more: another coordinator has come
+	last    int16       // producer epoch before the newest InitProducerId that named one; -1: none
+	began   id.Duration // the timestamp of the record that made a loaded transaction ongoing
+	seen    int64       // the highest metadata offset of a leader that has verified a batch
 }
 
 // reply is an answer that is owed; To is id.None when nobody waits.
@@ -106,6 +107,9 @@ func (c *Coordinator) Load(r *replica.Replica, env *replica.Env) {
 	s.Replay(r, func(b *record.Batch) {
 		for i := range b.Transactions {
 			e := s.find(b.Transactions[i].Client)
+			if e.stored.State != record.TransactionOngoing {
+				e.began = b.Origin.At
+			}
 			e.stored, e.known = b.Transactions[i], true
 		}
 	})
@@ -133,12 +137,15 @@ func (c *Coordinator) Advanced(r *replica.Replica, env *replica.Env) {
 	s.checkReload(r, env)
 }
 
-// resume goes on with what an earlier coordinator began. The time-out of a transaction starts anew: a record carries no
-// time, since a node knows none.
+// timeoutCheck is transaction.abort.timed.out.transaction.cleanup.interval.ms.
+const timeoutCheck = 10 * id.Second
+
+// resume continues a loaded transaction. Its timeout counts from its start. If it is overdue, the first check aborts it.
 func (c *Coordinator) resume(s *shard, e *entry, env *replica.Env) {
-	switch e.stored.State {
+	switch timeout := env.Settings.TxnTimeout; e.stored.State {
 	case record.TransactionOngoing:
-		env.Out.Arm(s.timer(TimerExpire, e.client), env.Settings.TxnTimeout, 0)
+		expiry := node.TimerOp{Timer: s.timer(TimerExpire, e.client), After: min(timeoutCheck, timeout), NotBefore: e.began + timeout}
+		env.Out.Timers = append(env.Out.Timers, expiry)
 	case record.PrepareCommit, record.PrepareAbort:
 		c.prepared(s, e, env)
 	}
@@ -149,8 +156,11 @@ func (c *Coordinator) committed(s *shard, e *entry, env *replica.Env) {
 	before, to := e.stored.State, e.reply
 	e.stored, e.known, e.end, e.reply = e.next, true, 0, noReply
 	to.answer(wire.OK, e, env)
-	if e.stored.State != record.TransactionOngoing || before != record.TransactionOngoing {
+	switch {
+	case e.stored.State != record.TransactionOngoing:
 		c.resume(s, e, env)
+	case before != record.TransactionOngoing:
+		env.Out.Arm(s.timer(TimerExpire, e.client), env.Settings.TxnTimeout, 0)
 	}
 }
 

@@ -15,11 +15,12 @@ func TestStateTellsFieldsApart(t *testing.T) {
 		return &Coordinator{shards: []*shard{{entries: []entry{{markers: make([]marker, 1)}}}}}
 	}, func(c *Coordinator) []byte { return c.AppendState(nil) },
 		".Heard", ".sequence", ".points", ".shards.Shard.goal",
-		".shards.entries.known", ".shards.entries.stored", ".shards.entries.next",
+		".shards.entries.known", ".shards.entries.stored", ".shards.entries.next", ".shards.entries.began",
 		".shards.entries.reply.correlation", ".shards.entries.markers.correlation"))
 	found(apart.Collisions(func() *Coordinator { return &Coordinator{shards: []*shard{{entries: make([]entry, 1)}}} },
 		func(c *Coordinator) []byte { return c.AppendState(nil) }, ".Heard", ".sequence", ".points", ".shards.Shard.goal",
-		".shards.entries.known", ".shards.entries.stored", ".shards.entries.next", ".shards.entries.reply.correlation"))
+		".shards.entries.known", ".shards.entries.stored", ".shards.entries.next", ".shards.entries.began",
+		".shards.entries.reply.correlation"))
 	found(apart.Collisions(func() *Verifier { return &Verifier{held: []held{{requests: []wire.Body{}}}} },
 		func(v *Verifier) []byte { return v.AppendState(nil) }, ".sequence", ".held.correlation"))
 }

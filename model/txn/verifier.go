@@ -101,8 +101,6 @@ func (v *Verifier) Release(res *wire.AddPartitionsToTxnResponse, env *replica.En
 			return h.client, h.requests
 		case wire.ProducerFenced:
 			code = wire.InvalidProducerEpoch
-		case wire.InvalidProducerIdMapping:
-			code = wire.InvalidTxnState // the transactional id is unknown here (section 1 of the design)
 		case wire.NotCoordinator, wire.CoordinatorLoadInProgress, wire.CoordinatorNotAvailable:
 			code = wire.NotEnoughReplicas
 		}

@@ -94,7 +94,7 @@ func TestNotHeld(t *testing.T) {
 func TestRefused(t *testing.T) {
 	for code, want := range map[wire.Code]wire.Code{
 		wire.InvalidTxnState:           wire.InvalidTxnState,
-		wire.InvalidProducerIdMapping:  wire.InvalidTxnState,
+		wire.InvalidProducerIdMapping:  wire.InvalidProducerIdMapping,
 		wire.ProducerFenced:            wire.InvalidProducerEpoch,
 		wire.ConcurrentTransactions:    wire.ConcurrentTransactions,
 		wire.NotCoordinator:            wire.NotEnoughReplicas,

@@ -210,12 +210,14 @@ func (g *generator) elections() {
 func (g *generator) consume() {
 	for _, c := range g.s.Clients {
 		if c.Kind == format.Consumer {
-			g.then(&format.Consume{
+			a := &format.Consume{
 				Client:        c.Name,
 				From:          g.anyPartition(c.On),
 				ReadCommitted: c.Name == committedReader,
 				Reset:         format.Reset(g.ask(resetOf, 3)),
-			})
+			}
+			a.Seeks = a.Reset == format.NoReset // without an offset, it would stop before its first fetch
+			g.then(a)
 		}
 	}
 	for _, client := range g.groups() {

@@ -54,7 +54,8 @@ func kafka9338(t *testing.T) {
 func kip320(t *testing.T) {
 	s := newStage(t, staging{epoch: 3})
 	s.play("produce p A/t-0 10\nuntil quiet\nfault cut a1\nproduce p A/t-0 2 acks=1\nuntil isr A/t-0=1\nexpect log A/t-0@a0=0-11@3")
-	s.play("consume r A/t-0 reset=none\nconsume s A/t-0\nconsume u A/t-0 reset=latest\nuntil read r=12\nuntil read s=12\nuntil read u=12")
+	s.play("consume r A/t-0 reset=none from=0\nconsume s A/t-0\nconsume u A/t-0 reset=latest from=0")
+	s.play("until read r=12\nuntil read s=12\nuntil read u=12")
 	s.play("fault crash a0\nfault heal a1")
 	s.pass(3 * id.Second)
 	s.from()

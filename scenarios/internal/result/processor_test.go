@@ -305,7 +305,8 @@ func TestAnAllowanceCanNameAProcessorsOutput(t *testing.T) {
 
 func TestAnOldMemberThatSurvivedItsSiteIsBlamed(t *testing.T) {
 	text := read(t, "applications/zombie-blame.scn")
-	table := run(t, text).Table()
+	// READ_ONLY_TOPIC has stopped that member, but its session has not expired by the stop.
+	table := run(t, strings.Replace(text, "wait 2m\n", "wait 10s\n", 1)).Table()
 	wantIn(t, table, "this old member of fraud on fra was still alive at line 46 (`stop * in home`)")
 	wantIn(t, table, "It had survived line 28 (`fault crash fra`)")
 }

@@ -40,7 +40,7 @@ func (p *pass) varySteps() {
 func (p *pass) otherForm(do format.Act) format.Act {
 	switch a := do.(type) {
 	case *format.Consume:
-		if p.alwaysExists(a.From) {
+		if !a.Seeks && p.alwaysExists(a.From) { // an offset belongs to one partition
 			a.From.Partition = format.AllPartitions
 		}
 	case *format.ResetOffset:

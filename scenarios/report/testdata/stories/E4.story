@@ -77,7 +77,7 @@ could bring back the 10 records that A lost.
   |      b1: 0-29@0
 
 17. after 1m describe B/t-0 in m
-     2m11s  b-admin t-0 described: desired mirroring, ULE_RECOVERY, lag unknown, last mirrored epoch -1
+     1m41s  b-admin t-0 described: desired mirroring, ULE_RECOVERY, lag unknown, last mirrored epoch -1
 
 18. fault heal b1
 19. until state B/t-0=MIRRORING

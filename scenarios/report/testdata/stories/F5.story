@@ -130,8 +130,7 @@ second the record of epoch 1. A waits for a0 because the topic supports unclean 
             a0      crashes
 
 28. produce y A/t-0 6
-     47.0s  a-log   a0 is fenced
-     1m39s  a1      t-0 appends 2-7@3 from a producer
+            a1      t-0 appends 2-7@3 from a producer
             y       t-0 acknowledged at 2-7 by a1
   | A/t-0  0@0 1@1 2-7@3  leader a1 in epoch 3
   |      a0: 0@0 1-2@2
@@ -141,14 +140,14 @@ second the record of epoch 1. A waits for a0 because the topic supports unclean 
 30. until state A/t-0=PREPARING
             a-log   t is asked to start mirroring (mirror m)
             a1      t-0 state UNKNOWN -> PREPARING
-            a1      t-0 looks up the LME at b1: epoch 2
+     39.8s  a1      t-0 looks up the LME at b1: epoch 2
             a1      t-0 truncates from offset 8 to 2 (alignment to the LME)
   | A/t-0  0@0 1@1  leader a1 in epoch 3
   |      a0: 0@0 1-2@2
   | B/t-0  0@0 1-2@2 3:reset@3 4-5@3  leader b0 in epoch 3
 
 31. after 5s describe A/t-0 in A/m
-     2m15s  a-admin t-0 described: desired mirroring, PREPARING, lag unknown, last mirrored epoch -1
+     44.7s  a-admin t-0 described: desired mirroring, PREPARING, lag unknown, last mirrored epoch -1
 
 32. fault heal a0
             network is restored from a0 to a1
@@ -165,7 +164,7 @@ second the record of epoch 1. A waits for a0 because the topic supports unclean 
             a1      t-0 finishes alignment at offset 2
             a1      t-0 state PREPARING -> MIRRORING
             a-log   t-0 ISR is [a0 a1]
-            a1      t-0 fetches from b0 at offset 2 (source leader epoch 3)
+     44.8s  a1      t-0 fetches from b0 at offset 2 (source leader epoch 3)
             b0      t-0 reports divergence to a1: epoch 0 ends at offset 1
             a1      t-0 state MIRRORING -> ULE_RECOVERY
             a1      t-0 stops fetching at offset 2
@@ -174,7 +173,7 @@ second the record of epoch 1. A waits for a0 because the topic supports unclean 
             a0      t-0 truncates from offset 2 to 1 (diverging epoch)
             a1      t-0 state ULE_RECOVERY -> MIRRORING
             a1      t-0 fetches from b0 at offset 1 (source leader epoch 3)
-            a1      t-0 appends 1-2@2 from the source
+     44.9s  a1      t-0 appends 1-2@2 from the source
             a1      t-0 appends reset marker 3@3 from the source
             a1      t-0 appends 4-5@3 from the source
   | A/t-0  0@0 1-2@2 3:reset@3 4-5@3  leader a1 in epoch 3
@@ -184,7 +183,7 @@ t-0: B is the active cluster
   failover A -> B by mirror m: mirrored up to offset 3, source log end 3, LME 2
   alignment B <- A by mirror m: no LME, so the log is copied from scratch
   alignment A <- B by mirror m: LME 2
-  both clusters were writable for 1m2s
+  both clusters were writable for 2.1s
   discarded: 6 truncated during alignment and missing from the new source
     A 2@3 key=11 value=1, acknowledged
     A 3@3 key=11 value=2, acknowledged

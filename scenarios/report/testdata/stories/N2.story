@@ -43,14 +43,13 @@ first is refused, although its other partitions are MIRRORING.
 13. until state B/isr-*=MIRRORING
 14. until state B/all-0=MIRRORING
 15. until state B/all-2=MIRRORING
-      9.0s  b-log   b2 is fenced
-     35.3s  b-log   all, isr is asked to start mirroring (mirror m)
+      5.2s  b-log   all, isr is asked to start mirroring (mirror m)
             b0      all-0 … isr-2 (6) state UNKNOWN -> PREPARING
             b0      all-0 … isr-2 (4) looks up the LME at a0: none
             b1      all-1, isr-1 looks up the LME at a0: none
             b0      all-0 … isr-2 (4) fetches from a0 at offset 0 (source leader epoch 0)
             b1      all-1, isr-1 fetches from a0 at offset 0 (source leader epoch 0)
-     35.4s  b0      all-0 … isr-2 (4) stops fetching at offset 0
+      5.3s  b0      all-0 … isr-2 (4) stops fetching at offset 0
             b0      all-0 … isr-2 (4) finishes alignment at offset 0
             b0      all-0 … isr-2 (4) state PREPARING -> MIRRORING
             b1      all-1, isr-1 stops fetching at offset 0
@@ -60,9 +59,10 @@ first is refused, although its other partitions are MIRRORING.
 16. wait 5s
             b0      all-0 … isr-2 (4) fetches from a0 at offset 0 (source leader epoch 0)
             b1      isr-1 fetches from a0 at offset 0 (source leader epoch 0)
+      9.0s  b-log   b2 is fenced
 
 17. pause all in m
-     40.4s  b-admin all request fails: INVALID_CLUSTER_MIRROR_STATE
+     10.3s  b-admin all request fails: INVALID_CLUSTER_MIRROR_STATE
 
 19. fault heal b2
 20. until state B/all-1=MIRRORING
@@ -75,7 +75,7 @@ first is refused, although its other partitions are MIRRORING.
             b0      all-1 state PREPARING -> MIRRORING
             b-log   all-1, isr-1 ISR is [b0 b1 b2]
             b1      all-1 fetches from a0 at offset 0 (source leader epoch 0)
-     40.5s  b1      all-1 appends 0-1@0 from the source
+     10.4s  b1      all-1 appends 0-1@0 from the source
   | A/all-1  0-1@0  leader a0 in epoch 0
   | B/all-1  0-1@0  leader b1 in epoch 1
 

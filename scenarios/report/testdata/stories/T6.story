@@ -49,7 +49,7 @@ left open.
   | B/t-0  0-2@0 3:abort@1 4:reset@1  leader b0 in epoch 1
 
 9. produce tx B/t-0 1
-      0.5s  tx      t-0 produce fails: INVALID_TXN_STATE
+      0.5s  tx      t-0 produce fails: INVALID_PRODUCER_ID_MAPPING
 
 10. commit tx on B
 11. until quiet

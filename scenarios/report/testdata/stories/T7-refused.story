@@ -34,7 +34,7 @@ forever.
             b-log   __transaction_state-1 elects leader b2 in epoch 1
 
 7. stop t in m
-     39.1s  b-log   t is asked to stop mirroring and fail over (mirror m)
+            b-log   t is asked to stop mirroring and fail over (mirror m)
             b2      t-0 state MIRRORING -> STOPPING
             b0      t-0 stops fetching at offset 2
 
@@ -48,7 +48,7 @@ forever.
             b-log   t-0 ISR is [b0]
             b-log   b1 is unfenced
      40.9s  b-log   t-0 ISR is [b0 b1]
-     41.6s  b0      t-0 appends abort marker 2@1 while stopping
+     41.5s  b0      t-0 appends abort marker 2@1 while stopping
             b0      t-0 appends reset marker 3@1 while stopping
             b2      t-0 state STOPPING -> STOPPED
             b0      t-0 is writable
