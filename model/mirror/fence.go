@@ -127,11 +127,11 @@ func (l leader) scheduleEpochCheck() {
 }
 
 // checkEpochsAfterSync schedules the check of epoch-floor=fenced, which the prototype runs at the end of each metadata sync, after
-// the group offsets have been written.
+// the group offsets have been written. It must be due before the next sync, which would postpone it.
 func (m *Manager) checkEpochsAfterSync(env *replica.Env) {
 	for _, p := range m.partitions {
 		if p.state == record.Mirroring && env.Config.Floor().KeepsAhead() {
-			env.Out.Arm(p.timer(TimerEpoch), env.Settings.FetchTimeout, 0)
+			env.Out.Arm(p.timer(TimerEpoch), min(env.Settings.FetchTimeout, env.Settings.MetadataRefresh/2), 0)
 		}
 	}
 }

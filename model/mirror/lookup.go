@@ -28,11 +28,11 @@ type chain struct {
 func (m *Manager) LookUp(from id.Node, req *wire.LastMirroredPositionRequest, env *replica.Env) {
 	g := &gather{from: from, request: req}
 	switch {
-	case env.Image.Partition(req.Partition) == nil && !env.Config.ReportsMissingPartition():
-		env.Out.Send(from, g.position(req, wire.OK, env))
-		return
 	case env.Image.Offset == 0: // a Kafka broker serves nothing until it has loaded the metadata
 		env.Out.Send(from, g.position(req, wire.CoordinatorLoadInProgress, env))
+		return
+	case env.Image.Partition(req.Partition) == nil && !env.Config.ReportsMissingPartition():
+		env.Out.Send(from, g.position(req, wire.OK, env))
 		return
 	case env.Image.Topic(req.Partition.Topic) == nil:
 		env.Out.Send(from, g.position(req, wire.UnknownTopicOrPartition, env))
