@@ -31,6 +31,7 @@ const (
 	DefaultReset     WarningKind = review.DefaultReset     // a group names no reset policy, and Java's default would have skipped records
 	MemberRejoined   WarningKind = review.MemberRejoined   // a group has moved, and its old member is active on the old source
 	AvoidableLoss    WarningKind = review.AvoidableLoss    // `except lost` accepts more than the lag of a running mirror
+	NotModelled      WarningKind = review.NotModelled      // Kafka would refuse a step, by a timeout that the model leaves out
 
 	// TransactionalIDBlocked says that under aligned a transaction has to end on a read-only partition.
 	TransactionalIDBlocked WarningKind = review.TransactionalIDBlocked
@@ -64,7 +65,7 @@ func (w Warning) conclusive() bool {
 	return w.Kind == RequestFailed || w.Kind == PropertyExcused || w.Kind == TombstoneExpired || w.Kind == MarkerExpired ||
 		w.Kind == DeletionUndone || w.Kind == ConfigMissed || w.Kind == PartitionFailed || w.Kind == ChoiceUnused ||
 		w.Kind == OffsetsReused || w.Kind == DefaultReset || w.Kind == MemberRejoined || w.Kind == TransactionalIDBlocked ||
-		w.Kind == AvoidableLoss || strings.HasSuffix(w.Text, " on-schedule calm")
+		w.Kind == AvoidableLoss || w.Kind == NotModelled || strings.HasSuffix(w.Text, " on-schedule calm")
 }
 
 // warnings returns the warnings of the finished run, ordered by line.

@@ -6,7 +6,6 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/model/event"
-	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/runner/internal/calls"
@@ -59,6 +58,7 @@ type Review struct {
 
 	transactions transactions
 	streaks      []failureStreak
+	clocks       unmodelledClocks
 }
 
 // Outcome is the part of a finished run's result that a review needs.
@@ -73,7 +73,7 @@ type Outcome struct {
 // New returns the review of a run that has not booted yet.
 func New(run Run) *Review {
 	return &Review{Run: run, consumed: map[string]lastConsume{}, runs: map[clientOn]bool{}, compacted: map[place]bool{},
-		transactions: transactions{starts: map[topicOn]*format.Step{}, booted: map[id.Cluster]id.Duration{}}}
+		transactions: transactions{starts: map[topicOn]*format.Step{}}, clocks: newUnmodelledClocks()}
 }
 
 // Observe takes the next event, which the ledger has already folded.
@@ -86,6 +86,7 @@ func (r *Review) Observe(e *event.Event) {
 		r.observeGroups(e)
 		r.observeTransactions(e)
 		r.observeFailureStreaks(e)
+		r.observeUnmodelledClocks(e)
 	}
 }
 

@@ -17,8 +17,7 @@ import (
 // partition refuses. The prototype's fails on it, and never completes the transaction.
 type transactions struct {
 	current []transaction
-	starts  map[topicOn]*format.Step   // the step that has made a topic read-only, while it is; nil for an initial state
-	booted  map[id.Cluster]id.Duration // when a node last started
+	starts  map[topicOn]*format.Step // the step that has made a topic read-only, while it is; nil for an initial state
 	blocked []blockedID
 }
 
@@ -33,7 +32,6 @@ type transaction struct {
 	cluster  id.Cluster
 	producer int64
 	begun    *format.Step   // the step during which it began
-	deadline id.Duration    // when it times out
 	ending   bool           // its outcome is stored, so later writes belong to the next one
 	unmarked []id.Partition // where it was sent, and no marker was appended yet
 }
@@ -53,15 +51,12 @@ func (r *Review) observeTransactions(e *event.Event) {
 	}
 	x, c := &r.transactions, r.Layout().Cluster[e.Node]
 	switch e.Kind {
-	case event.Started:
-		x.booted[c] = e.At
 	case event.IntentChanged:
-		x.dropOverdue(c, typed.AsIntentChanged(e).Topic, e.At)
 		x.intentChanged(c, typed.AsIntentChanged(e), r.Current())
 	case event.TopicRemoved:
 		delete(x.starts, topicOn{c, typed.AsTopicRemoved(e).Topic})
 	case event.TransactionStored:
-		x.stored(c, typed.AsTransactionStored(e), r.Current(), e.At+r.Layout().Settings.TxnTimeout)
+		x.stored(c, typed.AsTransactionStored(e), r.Current())
 	case event.ProduceSent:
 		sent := typed.AsProduceSent(e)
 		if t := x.of(e.Node, sent.Cluster); t != nil && !t.ending && !slices.Contains(t.unmarked, sent.Partition) {
@@ -79,22 +74,6 @@ func (x *transactions) of(client id.Node, c id.Cluster) *transaction {
 	return nil
 }
 
-// timeoutCheck is transaction.abort.timed.out.transaction.cleanup.interval.ms.
-const timeoutCheck = 10 * id.Second
-
-// dropOverdue forgets the markers that Kafka would have written to a writable topic by now. A coordinator that loads an overdue
-// transaction aborts it at its first check, whereas the model's starts the timeout again.
-func (x *transactions) dropOverdue(c id.Cluster, topic id.Topic, now id.Duration) {
-	if _, readOnly := x.starts[topicOn{c, topic}]; readOnly {
-		return
-	}
-	for i := range x.current {
-		if t := &x.current[i]; t.cluster == c && !t.ending && now >= max(t.deadline, x.booted[c])+timeoutCheck {
-			t.unmarked = slices.DeleteFunc(t.unmarked, func(p id.Partition) bool { return p.Topic == topic })
-		}
-	}
-}
-
 func (x *transactions) intentChanged(c id.Cluster, intent typed.IntentChanged, step *format.Step) {
 	topic := topicOn{c, intent.Topic}
 	switch _, readOnly := x.starts[topic]; {
@@ -105,12 +84,11 @@ func (x *transactions) intentChanged(c id.Cluster, intent typed.IntentChanged, s
 	}
 }
 
-func (x *transactions) stored(c id.Cluster, s typed.TransactionStored, step *format.Step, deadline id.Duration) {
+func (x *transactions) stored(c id.Cluster, s typed.TransactionStored, step *format.Step) {
 	switch t := x.of(s.TransactionalID, c); {
 	case t == nil:
 		if s.State == record.TransactionOngoing && step != nil {
-			x.current = append(x.current,
-				transaction{client: s.TransactionalID, cluster: c, producer: s.ProducerID, begun: step, deadline: deadline})
+			x.current = append(x.current, transaction{client: s.TransactionalID, cluster: c, producer: s.ProducerID, begun: step})
 		}
 	case s.State == record.TransactionOngoing, s.State == record.PrepareCommit, s.State == record.PrepareAbort:
 		t.ending = s.State != record.TransactionOngoing

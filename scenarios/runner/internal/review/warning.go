@@ -23,6 +23,7 @@ const (
 	DefaultReset     = "default-reset"
 	MemberRejoined   = "member-rejoined"
 	AvoidableLoss    = "avoidable-loss"
+	NotModelled      = "not-modelled"
 
 	TransactionalIDBlocked = "transactional-id-blocked"
 )
