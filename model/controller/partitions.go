@@ -35,6 +35,9 @@ func (c *Controller) alterPartition(q request, req *wire.AlterPartitionRequest, 
 	case req.ISR&^(c.image.Live()&id.SetOf(p.Replicas...)&^p.Offline) != 0 || !req.ISR.Has(p.Leader),
 		slices.ContainsFunc(p.Replicas, restarted):
 		res.Code = wire.IneligibleReplica
+		if c.spec.Config.FencesRefusedISR() { // the leader now gives the change up, so no copy of the request may succeed
+			records = append(records, changed(p, event.IsrChange))
+		}
 	default:
 		next := *p
 		next.ISR, res.PartitionEpoch = req.ISR, p.PartitionEpoch

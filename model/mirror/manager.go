@@ -52,7 +52,7 @@ func (m *Manager) Led(r *replica.Replica, env *replica.Env) {
 	if m.changeHosted(r, env) {
 		return
 	}
-	m.strays = slices.DeleteFunc(m.strays, func(s stray) bool { return s.failed.Partition == r.ID() })
+	m.strays = slices.DeleteFunc(m.strays, func(s stray) bool { return s.stored.Partition == r.ID() })
 	if l, ok := m.leader(r.ID(), env); ok {
 		l.epochChanged()
 	} else if t := env.Image.Topic(r.ID().Topic); t != nil {
@@ -186,6 +186,8 @@ func (m *Manager) Fired(t node.Timer, env *replica.Env) {
 		m.hosts.Fired(t, m.hostEnv(env))
 		if l, ok := m.leader(t.Partition, env); ok {
 			l.fired(t.Kind)
+		} else if t.Kind == TimerFailure {
+			m.retryStray(t.Partition, env)
 		}
 	}
 }

@@ -20,7 +20,7 @@ func (m *Manager) Clone(find func(id.Partition) *replica.Replica) Manager {
 		}
 		c.partitions[i] = q
 	}
-	c.yielded, c.strays = slices.Clone(m.yielded), slices.Clone(m.strays)
+	c.yielded, c.strays = slices.Clone(m.yielded), cloneStrays(m.strays, find)
 	c.gathers = make([]*gather, len(m.gathers))
 	for i, g := range m.gathers {
 		c.gathers[i] = g.clone()
@@ -44,7 +44,8 @@ func (m *Manager) AppendState(dst []byte) []byte {
 	}
 	dst = appendInts(dst, int64(m.fences))
 	for _, s := range m.strays {
-		dst = appendInts(dst, int64(s.failed.Partition.Word()), int64(s.failed.StateEpoch), s.offset, int64(s.source), int64(s.sourceEpoch))
+		dst = appendInts(dst, int64(s.stored.Partition.Word()), int64(s.stored.State), int64(s.stored.StateEpoch), int64(s.stored.Attempts))
+		dst = appendInts(dst, s.fetch.Offset, int64(s.fetch.LastFetchedEpoch), int64(s.source), int64(s.sourceEpoch))
 	}
 	for _, x := range m.yielded {
 		if p := m.find(x); p != nil && p.wait.on == onFailpoint {

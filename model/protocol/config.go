@@ -88,6 +88,7 @@ type Config struct {
 	MirrorRetention     MirrorRetention     // D79
 	AbortIndex          AbortIndex          // D80
 	OrphanedTransaction OrphanedTransaction // D81
+	ISRRefusal          ISRRefusal          // D82
 
 	Naming       Naming // no decision: what the revision calls things
 	LogAlignment bool   // no decision: PREPARING is called LOG_ALIGNMENT

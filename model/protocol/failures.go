@@ -70,7 +70,8 @@ func (DeposedFetcher) decision() Decision {
 	return decide("D75", "deposed-fetcher", "Does a leader that is deposed while it stores MIRRORING start a fetcher?",
 		"docs/protocol.md, section 11",
 		option("none", "No. It ignores the coordinator's response."),
-		option("started", "Yes. No stop removes that fetcher, and the first batch that it gets makes it store FAILED."))
+		option("started", "Yes. No stop removes that fetcher, and the first batch that it gets makes it store FAILED. Its retry "+
+			"truncates the broker's replica to the source's log end."))
 }
 
 // StartsDeposedFetcher reports whether a deposed leader starts a fetcher once its write of MIRRORING succeeds (D75).

@@ -1,23 +1,31 @@
 package protocol
 
-// FollowerRestart is D55: when a follower of a mirrored topic discards its log and starts at the leader's log start offset.
+// FollowerRestart is D55: when a follower discards its log and starts at the leader's log start offset.
 type FollowerRestart uint8
 
 // The options of D55.
 const (
 	RestartBelowStart FollowerRestart = iota // its log ends below the leader's log start offset, as in Kafka
-	RestartNoOverlap                         // also whenever the two logs have no offset in common
+	RestartNoOverlap                         // in a mirrored topic, also whenever the two logs have no offset in common
+	RestartAnyTopic                          // in other topics too, unless the follower can be elected
 )
 
 func (FollowerRestart) decision() Decision {
-	return decide("D55", "follower-restart", "When does a follower of a mirrored topic discard its log?",
+	return decide("D55", "follower-restart", "When does a follower discard its log?",
 		"Kafka's AbstractFetcherThread.fetchOffsetAndTruncate; docs/protocol.md, section 4",
 		option("below-start", "When it ends below the leader's log start offset, as in Kafka."),
-		option("no-overlap", "Whenever it has no offset in common with the leader's log."))
+		option("no-overlap", "In a mirrored topic, whenever it has no offset in common with the leader's log."),
+		option("any-topic", "Whenever it has no offset in common with the leader's log, if the topic is mirrored or the follower is "+
+			"in neither the ISR nor the ELR."))
 }
 
-// RestartsWithoutOverlap is D55 (follower-restart; section 4 of the design): true for no-overlap.
-func (c *Config) RestartsWithoutOverlap() bool { return c.FollowerRestart == RestartNoOverlap }
+// RestartsWithoutOverlap reports whether a follower of a mirrored topic discards a log that shares no offset with its leader's (D55).
+func (c *Config) RestartsWithoutOverlap() bool { return c.restartOption() != RestartBelowStart }
+
+// RestartsInAnyTopic reports whether the leader of any topic has such a log discarded before its follower can join the ISR (D55).
+func (c *Config) RestartsInAnyTopic() bool { return c.restartOption() == RestartAnyTopic }
+
+func (c *Config) restartOption() FollowerRestart { return c.FollowerRestart }
 
 // RecreatedTopic is D56: whether replication tells apart two topics with one id. Only a mirror creates a deleted topic id again.
 type RecreatedTopic uint8

@@ -56,7 +56,9 @@ var simpleAnswers = []answer{
 		return fmt.Sprint(c.ReadsCommitted(), c.ReadRule() == protocol.ReadAfterBarrier)
 	},
 		[]string{"true false", "false false", "true true"}},
-	yes("D55", (*protocol.Config).RestartsWithoutOverlap, false, true),
+	yes("D55", (*protocol.Config).RestartsWithoutOverlap, false, true, true),
+	yes("D55", (*protocol.Config).RestartsInAnyTopic, false, false, true),
+	yes("D82", (*protocol.Config).FencesRefusedISR, false, true),
 	yes("D56", (*protocol.Config).FencesRecreatedTopic, false, true),
 	yes("D65", (*protocol.Config).DiscoverySkipsCopies, false, true),
 	yes("D66", (*protocol.Config).SyncsConfigsFirst, false, true, true),

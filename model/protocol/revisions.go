@@ -212,6 +212,10 @@ func hardened() Preset {
 				"the source's configs."},
 			{"D61", "drop-transactions", Changed, "With drop, a source that restarts its log where the copy ends leaves the copy " +
 				"with a transaction that no marker will end."},
+			{"D55", "any-topic", Changed, "With no-overlap, a follower whose log is empty can keep a transaction open that its leader " +
+				"has truncated."},
+			{"D82", "new-epoch", Changed, "With kafka, a late AlterPartition request can add a follower to the ISR that lacks " +
+				"acknowledged records."},
 			{"D15", "fenced", Changed, asAligned},
 			{"D68", "truncate", Changed, asAligned},
 			{"D38", "ignore", Changed, asAligned},
@@ -376,4 +380,5 @@ var table = []row{
 	choose("D79", "source*", "source*", "own†").in("LogManager.cleanupLogs, July 2026"),
 	choose("D80", "kafka*", "kafka*", "kafka†").in("ProducerStateManager.lastStableOffset, Kafka 4.4.0"),
 	choose("D81", "abort*", "abort*", "block-stop†").in("UnifiedLog.buildEndTransactionRecords, July 2026"),
+	choose("D82", "kafka*", "kafka*", "kafka†").in("ReplicationControlManager.validateAlterPartitionData, Kafka 4.4.0"),
 }

@@ -93,6 +93,7 @@ D78 tiered-check       while-mirroring* while-mirroring* any-state†
 D79 mirror-retention   source*          source*          own†
 D80 abort-index        kafka*           kafka*           kafka†
 D81 orphaned-transaction abort*         abort*           block-stop†
+D82 isr-refusal        kafka*           kafka*           kafka†
 `
 
 // harmless are the choices for the cells of the table that choose nothing.

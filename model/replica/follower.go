@@ -20,7 +20,7 @@ func (r *Replica) becomeFollower(env *Env) {
 	env.Out.Report(typed.BecameFollower{Partition: r.ID(), LeaderEpoch: r.Reg.LeaderEpoch, Leader: r.Reg.Leader}.Pack())
 	r.fetches = max(r.fetches+1, firstCorrelation(env)) // an answer under way is of another leader epoch
 	r.side.Drop()
-	r.heardCuts = 0
+	r.heardCuts, r.stranded = 0, nil
 	r.fetch(env)
 }
 
@@ -36,8 +36,11 @@ func (r *Replica) fetch(env *Env) {
 	req := &wire.FetchRequest{Partition: r.ID(), Replica: env.Self, LogStart: r.Log.Start(),
 		CurrentLeaderEpoch: r.Reg.LeaderEpoch, LastFetchedEpoch: r.lastEpoch(), FetchOffset: r.Log.End(),
 		MaxWait: env.Settings.FetchMaxWait, CreatedAt: r.createdAt, Cut: r.heardCuts,
-		BrokerEpoch: brokerEpoch(env.Self, env), Tail: r.tail(env), Correlation: r.fetches}
+		BrokerEpoch: brokerEpoch(env.Self, env), Tail: r.tail(env), HasProducers: r.reportsProducers(env), Correlation: r.fetches}
 	r.side.Redirect(req)
+	if r.stranded != nil {
+		req.FetchOffset, req.LastFetchedEpoch = r.stranded.Offset, r.stranded.LastFetchedEpoch
+	}
 	env.Out.Send(r.Reg.Leader, req)
 	env.Out.Arm(t, env.Settings.FetchDeadline(env.Settings.FetchMaxWait), 0)
 }
@@ -57,7 +60,14 @@ func (r *Replica) FetchAgain(env *Env) { r.fetch(env) }
 // Fetched applies the leader's answer. One that is not the answer to the fetch under way is ignored, and so is one that
 // comes when this broker has become the leader meanwhile (KAFKA-13207).
 func (r *Replica) Fetched(from id.Node, res *wire.FetchResponse, env *Env) {
-	if r.Role != Follower || from != r.Reg.Leader || res.Correlation != r.fetches || res.FetchOffset != r.side.FetchOffset(r.Log) {
+	if r.Role != Follower || from != r.Reg.Leader || res.Correlation != r.fetches {
+		return
+	}
+	if r.stranded != nil {
+		r.fetchedWhileStranded(res, env)
+		return
+	}
+	if res.FetchOffset != r.side.FetchOffset(r.Log) {
 		return
 	}
 	r.mirrored = r.mirrored || res.Mirrored
@@ -162,14 +172,14 @@ func (r *Replica) startsWithLeader(cut int64, res *wire.FetchResponse, env *Env)
 
 // mustRestart implements follower-restart=no-overlap. It reports whether this log, truncated to cut, would have no offset in common with
 // the leader's. A mirror's leader may have restarted its own log, forgetting its epochs and open transactions, and no comparison of epochs
-// would show that. For other topics, see realigns.
+// would show that. In other topics the leader asks for the restart: see realigns and discardsFollower.
 func (r *Replica) mustRestart(cut int64, res *wire.FetchResponse, env *Env) bool {
 	above := cut <= r.Log.Start() && r.Log.Start() > res.LogStart
 	if cut == r.Log.Start() && !r.followsSource && r.Reg.ISR.Has(env.Self) {
 		above = false // it has only seen a deletion that the leader has not, and an ISR member must not end below the high watermark
 	}
 	below := res.LogStart > 0 && cut <= res.LogStart
-	realigned := res.Diverging && env.Config.AbsentReplicas() == protocol.AbsentRealigns // see realigns, which relies on the restart
+	realigned := res.Diverging && (env.Config.AbsentReplicas() == protocol.AbsentRealigns || env.Config.RestartsInAnyTopic())
 	enabled := r.mirrored && env.Config.RestartsWithoutOverlap() || realigned && (r.mirrored || !res.InISR)
 	return enabled && (above || below)
 }

@@ -22,7 +22,7 @@ import (
 func (r *Replica) becomeLeader(env *Env) {
 	again := r.Role == Leader
 	r.Role = Leader
-	r.side = refill.SideLog{}
+	r.side, r.stranded = refill.SideLog{}, nil
 	env.Out.Cancel(node.Timer{Kind: TimerFetch, Partition: r.ID()})
 	r.epochStart = r.Log.End()
 	if !r.followsSource {

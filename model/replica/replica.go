@@ -6,6 +6,7 @@ import (
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/internal/refill"
+	"mirrorsim/model/kip1279"
 	"mirrorsim/model/metadata"
 	"mirrorsim/model/node"
 	"mirrorsim/model/plog"
@@ -105,6 +106,7 @@ type Replica struct {
 	fetches   uint32 // correlation of the fetch under way
 	heardCuts uint32 // the newest FetchResponse.Cut of the present leader epoch
 	side      refill.SideLog
+	stranded  *kip1279.FetchRequest // where it fetches after TruncateUnderFetcher; never changed in place
 }
 
 // follower is what a leader knows of one other replica.

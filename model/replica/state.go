@@ -19,6 +19,10 @@ func (r *Replica) AppendState(dst []byte) []byte {
 	word(uint64(r.joiningEpoch))
 	word(uint64(r.cuts)<<32 | uint64(r.heardCuts))
 	word(uint64(r.pending))
+	if r.stranded != nil {
+		word(uint64(r.stranded.Offset))
+		word(uint64(uint32(r.stranded.LastFetchedEpoch)))
+	}
 	for i := range r.followers {
 		f := &r.followers[i]
 		word(uint64(f.node) | id.Bit64(f.recent)<<8 | uint64(f.cut)<<16)

@@ -39,6 +39,7 @@ type FetchRequest struct {
 	Cut                uint32      // the newest cut of the leader's own log that the follower has heard of (FetchResponse.Cut)
 	BrokerEpoch        uint32      // of a follower (KIP-903); 0: not checked
 	Tail               LogTail     // of a follower, with absent-replica=realign; of a mirror, with stop-bump=own-era
+	HasProducers       bool        // of a follower, with follower-restart=any-topic: it has producer state
 	Refill             bool        // divergence=refill-first: the fetcher reads offsets again, so FetchOffset is not its log end offset
 	Correlation        uint32
 }
