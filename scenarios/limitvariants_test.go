@@ -26,7 +26,7 @@ func TestVariantsOfKnownLimits(t *testing.T) {
 
 		"both-compacted-except-on-a-follower":             {"electable-complete"},
 		"consumer-reads-a-response-in-flight":             {"group-offset"},
-		"follower-keeps-a-deleted-transaction":            {"no-open-transaction"},
+		"replica-misses-the-marker-on-a-migrated-copy":    {"consumer-progress"},
 		"replica-loses-a-marker-with-the-power":           {"client-transactions"},
 		"replica-misses-a-marker-before-a-stop":           {"no-open-transaction"},
 		"replica-misses-an-abort-before-a-commit":         {"client-transactions"},

@@ -167,9 +167,6 @@ func (t tracker) reused(s *Shadow, start int64) {
 func (t tracker) vanished(x *committed.Batch, faulted bool) {
 	s := cmp.Or(t.Log(t.cp.holder.node, t.pt.ID), &Shadow{})
 	deleted := x.Last < s.Start && t.WasTrimmed(t.pt, x.Batch)
-	if x.Last < s.Start && t.cp.History.Fault(0, committed.Offsets(x.Base, x.Last)) != "" {
-		faulted = true // the log start offset belongs to the records that had these offsets before the fault
-	}
 	if faulted && !deleted && x.Committed > 0 {
 		t.damage(x.Batch, " removed ")
 	}

@@ -279,5 +279,10 @@ func Pinned(s *Shadow, stable int64) string {
 			}
 		}
 	}
+	for i := range s.Open {
+		if s.Open[i].First < stable { // its first batches have been deleted or compacted
+			return SpellTxn(&s.Open[i]) + " was open"
+		}
+	}
 	return "later offsets were not committed"
 }

@@ -92,9 +92,13 @@ func (c *promotionKeeps) deletedUpstream(e replicaEvent, x *owed.Record) bool {
 	return c.deletedOnSource(e, x) || belowBothStarts(e, x)
 }
 
-// deletedOnSource reports whether the source has deleted x since the cluster dropped it.
+// deletedOnSource reports whether the source had deleted x by the time that this log came to copy it, at first or after a drop.
 func (c *promotionKeeps) deletedOnSource(e replicaEvent, x *owed.Record) bool {
-	if x.Dropped == nil || x.Dropped.Source == ledger.NoCluster {
+	if x.Dropped == nil { // another replica has copied x, and this log the gap that the source's cleaner left in its place
+		source := dropBy(e).Source
+		return wasCompacted(e, x) && compactedOn(e, x, source) && c.onSource(e, x, source).Status == owed.Deleted
+	}
+	if x.Dropped.Source == ledger.NoCluster {
 		return false
 	}
 	theirs := c.At(e.ledger, e.part, x.Dropped.Source).Find(x.Offset, x.Record)
@@ -193,20 +197,20 @@ func markerExpired(log *ledger.Shadow, b *record.Batch) bool {
 	return expired
 }
 
-// compactedOnSource reports whether the cluster could not have refilled x from its source.
-func compactedOnSource(e replicaEvent, x *owed.Record) bool {
-	if x.Dropped == nil || x.Dropped.Source == ledger.NoCluster {
+// compactedOn reports whether a cleaner has removed x from the log of the source, which may be no cluster.
+func compactedOn(e replicaEvent, x *owed.Record, source id.Cluster) bool {
+	if source == ledger.NoCluster {
 		return false
 	}
-	source := e.ledger.StandingLog(e.part, x.Dropped.Source)
-	return source != nil && source.Mirrors(x.Batch) && !source.At(x.Batch.Base).HoldsAt(x.Offset)
+	log := e.ledger.StandingLog(e.part, source)
+	return log != nil && log.Mirrors(x.Batch) && !log.At(x.Batch.Base).HoldsAt(x.Offset)
 }
 
 func lostAtPromotion(e replicaEvent, lost []owed.Record) property.Violation {
 	l, first := e.ledger, &lost[0]
 	how, since := "is missing from its log", first.Committed
 	switch {
-	case wasCompacted(e, first) && compactedOnSource(e, first):
+	case wasCompacted(e, first) && first.Dropped != nil && compactedOn(e, first, first.Dropped.Source):
 		how = "was compacted on both clusters, each in favour of its own newer record, and the source's was not copied in time"
 	case wasCompacted(e, first):
 		how = "was compacted, and no newer record of its key is left"

@@ -5,12 +5,13 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/model/id"
+	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/readback"
 )
 
 // readBack reads the surviving clusters until the outside view accepts what they return, or until every periodic sync has had
-// ample time since the last client operation. Then it reads from the other replicas. It does nothing after a liveness violation,
+// ample time since it last got new work. Then it reads from the other replicas. It does nothing after a liveness violation,
 // because the run is not quiet.
 func (r phase) readBack(core id.Set) {
 	if r.Lean() || r.pending(core) {
@@ -36,9 +37,10 @@ func (r phase) readBack(core id.Set) {
 	reader := readback.New(r.Sim(), clusters, layout.Groups(), len(layout.Names.Mirrors), layout.SettlingTime())
 	refresh := layout.Settings.MetadataRefresh
 	ample := layout.SettlingTime() + 5*refresh + layout.Settings.GroupSession + layout.Settings.TxnTimeout
-	deadline, operations := id.Duration(0), -1
+	deadline, operations, resumed := id.Duration(0), -1, map[place]bool{}
 	for pause := 4 * id.Second; !r.Ended(); pause = min(2*pause, max(refresh/2, 16*id.Second)) {
-		if n := r.Calls().TotalReturned(); n != operations { // a producer that was blocked may have begun a transaction
+		// A producer that was blocked may have begun a transaction, and a partition that was FAILED can now have its offsets synced.
+		if n := r.Calls().TotalReturned(); r.noteMirroring(resumed) || n != operations {
 			operations, deadline = n, r.Sim().Now()+ample
 		}
 		if complete := reader.ReadLeaders(); r.Sim().Now() >= deadline || r.Suite().ReadBackAccepted() {
@@ -49,6 +51,24 @@ func (r phase) readBack(core id.Set) {
 		}
 		r.RunUntil(r.Sim().Now() + pause)
 	}
+}
+
+// place is a partition on one cluster.
+type place struct {
+	cluster   id.Cluster
+	partition id.Partition
+}
+
+// noteMirroring adds the partitions that are MIRRORING to seen, and reports whether one of them is new.
+func (r phase) noteMirroring(seen map[place]bool) (added bool) {
+	for _, pt := range r.Ledger().Parts {
+		for c, cp := range pt.In {
+			if at := (place{id.Cluster(c), pt.ID}); cp.State == record.Mirroring && !seen[at] {
+				seen[at], added = true, true
+			}
+		}
+	}
+	return added
 }
 
 // pending reports whether a liveness property is violated now.
