@@ -81,4 +81,21 @@ func TestABlockedTransactionalIDIsAWarning(t *testing.T) {
 func TestListedDifferencesHoldInTheModel(t *testing.T) {
 	wantText(t, prototypeRunbook(t, "epochs-climb-after-a-partial-failback")+" --set stopped-sync=continue", 0, "warning", "holds")
 	wantText(t, prototypeRunbook(t, "streams-protocol-offsets"), 0, "warning", "holds")
+	wantText(t, prototypeRunbook(t, "failover-after-a-mistaken-reverse-start"), 0, "warning", "holds")
+	wantText(t, prototypeRunbook(t, "marker-after-a-deleted-mirror", "wait 10s\n", "wait 10s\nexpect lso B/t-0=4\n"), 0, "warning", "holds")
+}
+
+func TestADeposedFetcherLosesAcknowledgedRecords(t *testing.T) {
+	const name = "deposed-fetcher-truncates-a-follower"
+	const july = " --set deposed-fetcher=started --set coordinator-fence=none --set stopped-sync=continue"
+	wantText(t, prototypeRunbook(t, name)+july, 1, "", "durability", "Lost without explanation: 3 records")
+	wantText(t, prototypeRunbook(t, name), 0, "VIOLATED")
+
+	// The follower cannot append the next record, and leaves the ISR before the election.
+	writesAgain := []string{"wait 45s\nelect B/t-0 to=b0\n", "wait 5s\nproduce q B/t-0 1 acks=1\nwait 45s\nexpect isr B/t-0=1\n"}
+	wantText(t, prototypeRunbook(t, name, writesAgain...)+july, 1, "UNMET|durability")
+}
+
+func TestFrequentSyncsDoNotPostponeTheEpochCheck(t *testing.T) {
+	wantText(t, prototypeRunbook(t, "epoch-check-starves", "wait 1m\n", "wait 1m\nexpect epoch B/t-0>10\n"), 0, "warning")
 }

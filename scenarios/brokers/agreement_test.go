@@ -92,16 +92,32 @@ func TestDocumentedAgreementComesFromRecordedSeeds(t *testing.T) {
 	for _, a := range []agreement{agreesPlainly, agreesWithOptions, endsAtListed, differsOtherwise, incomplete} {
 		t.Logf("%s: %v", a, seeds[a])
 	}
-	agreed := len(seeds[agreesPlainly]) + len(seeds[agreesWithOptions])
+	plainly, withOptions := len(seeds[agreesPlainly]), len(seeds[agreesWithOptions])
 	for path, want := range map[string]string{
-		"../../README.md": fmt.Sprintf("at every step in %d of %d random failover scenarios", agreed, len(files)),
-		"../../docs/fidelity.md": fmt.Sprintf("| `brokers --seeds %d --seed-start %d` | %d runs agree throughout, %d of them only with "+
+		"../../README.md": fmt.Sprintf("at every step in %d of %d random failover scenarios, and in %d more with options",
+			plainly, len(files), withOptions),
+		"../../docs/fidelity.md": fmt.Sprintf("| `brokers --seeds %d --seed-start %d` | %d runs agree throughout, and %d more with "+
 			"the July build's options. Ended by a listed difference: %d. Other differences: %d. Incomplete: %d |",
-			len(files), first, agreed, len(seeds[agreesWithOptions]), len(seeds[endsAtListed]), len(seeds[differsOtherwise]),
-			len(seeds[incomplete])),
+			len(files), first, plainly, withOptions, len(seeds[endsAtListed]), len(seeds[differsOtherwise]), len(seeds[incomplete])),
 	} {
 		if !strings.Contains(prose(path), want) {
 			t.Errorf("%s must say: %s", path, want)
+		}
+	}
+}
+
+func TestRecordedSeedsEndAtTheirListedDifference(t *testing.T) {
+	const bothWays, deleted = "mirrors that run in both directions", "deleting a mirror makes its stopped topics read-only"
+	for seed, want := range map[int]string{730119: bothWays, 730109: deleted} {
+		run := replay(t, fmt.Sprintf("%s/seed-%d.yaml", seedsDir, seed))[0]
+		if c := run.Compare(run.Actual); c.Differs || !strings.Contains(strings.Join(c.Listed, "\n"), want) {
+			t.Errorf("seed %d: got %q, want %q", seed, c.Listed, want)
+		}
+		// The same step with a record that nobody wrote is not listed.
+		step := run.Compare(run.Actual).Agreed
+		run.Actual[step]["A/t-0 log"] += " 99:k1@0"
+		if c := run.Compare(run.Actual); !c.Differs {
+			t.Errorf("seed %d with another log: got %q", seed, c.Listed)
 		}
 	}
 }

@@ -48,9 +48,7 @@ var listed = []struct {
 			slices.Contains([]string{"READ_ONLY_TOPIC", "MIRROR_TOPIC_NOT_STOPPED"}, d.predicted[Result])
 	}},
 	{"July prototype: deleting a mirror makes its stopped topics read-only", func(d difference) bool {
-		a, ok := d.act.(*format.Produce)
-		return ok && d.actual[Result] == "READ_ONLY_TOPIC" && d.predicted[Result] == "" && d.before[a.To.String()+" state"] == "" &&
-			Has(d.Steps, func(b *format.DeleteMirror) bool { return d.Scenario.FindMirror(b.Mirror).To == a.To.Cluster })
+		return slices.ContainsFunc(d.Partitions, func(tp format.TP) bool { return d.lostItsMirror(tp) && d.refusesAppend(tp) })
 	}},
 	{"July prototype: a group offset is not raised to the start of a log without epochs", func(d difference) bool {
 		return d.each(func(tp, fact string) bool {
@@ -110,8 +108,36 @@ var listed = []struct {
 	}},
 	{"race: mirrors that run in both directions keep bumping epochs, and a retry can skip the loop check", func(d difference) bool {
 		notStopped := func(tp, fact string) bool { return d.predicted[tp+" "+fact] != "STOPPED" }
-		return d.mirroredBothWays("MIRRORING", "FAILED", "PAUSED") && d.each(notStopped)
+		return d.mirroredBothWays("MIRRORING", "FAILED", "PAUSED") && (d.each(notStopped) || d.refusesStop())
 	}},
+}
+
+// lostItsMirror reports whether tp has no mirror state, and a mirror into its cluster has been deleted.
+func (d difference) lostItsMirror(tp format.TP) bool {
+	return d.before[tp.String()+" state"] == "" &&
+		Has(d.Steps, func(a *format.DeleteMirror) bool { return d.Scenario.FindMirror(a.Mirror).To == tp.Cluster })
+}
+
+// refusesAppend reports whether the brokers refused a write or a transaction marker that the model appends to tp. The client learns
+// nothing of a refused marker, because its transaction has ended by then.
+func (d difference) refusesAppend(tp format.TP) bool {
+	log := tp.String() + " log"
+	switch a := d.act.(type) {
+	case *format.Produce:
+		return a.To == tp && d.actual[Result] == "READ_ONLY_TOPIC" && d.predicted[Result] == ""
+	case *format.Commit, *format.Abort:
+		return d.actual[Result] == d.predicted[Result] && d.actual[log] == d.before[log] &&
+			slices.Contains(d.actual.Differing(d.predicted), log)
+	}
+	return false
+}
+
+// refusesStop reports whether a stop was refused, and changed no log. Each bump of a source's leader epoch fails the fetcher that
+// reads it, and a stop is not accepted in FAILED.
+func (d difference) refusesStop() bool {
+	a, ok := d.act.(*format.Operate)
+	return ok && a.Request == format.StopTopics && d.actual[Result] == "INVALID_CLUSTER_MIRROR_STATE" &&
+		!slices.ContainsFunc(d.Partitions, func(tp format.TP) bool { return d.actual[tp.String()+" log"] != d.before[tp.String()+" log"] })
 }
 
 var twoResets = regexp.MustCompile(`\d+-\d+:reset@\d+$`)
