@@ -65,7 +65,6 @@ func TestClassifyAcceptsTheVariantsOfLimits(t *testing.T) {
 		"unrelated": bothCompacted,
 		"chain":     "chain-follows-a-deposed-truncation",
 		"consumer":  "consumer-reads-a-deposed-leader",
-		"follower":  "divergence-below-the-log-start",
 		"migration": "migration-sync-overtaken",
 		"replica":   "replica-misses-an-expired-marker",
 		"source":    "migration-source-without-a-leader",
@@ -76,6 +75,26 @@ func TestClassifyAcceptsTheVariantsOfLimits(t *testing.T) {
 		want := limitOf[firstWord]
 		t.Run(variant, func(t *testing.T) {
 			requireOnlyLimit(t, classified(t, limitScenario("variants/"+variant), design("hardened")), want)
+		})
+	}
+}
+
+// hardened fixes these bugs of Kafka's, except in a cluster that runs unmodified Kafka.
+func TestKafkaBugsAreLimitsOnlyWhereUnmodified(t *testing.T) {
+	for finding, limit := range map[string]string{
+		"refused-isr-change-arrives-late":          "refused-isr-change-arrives-late",
+		"divergence-below-the-log-start":           "divergence-below-the-log-start",
+		"retry-acknowledged-at-another-record":     "divergence-below-the-log-start",
+		"migration-follower-starts-above-a-record": "migration-follower-starts-above-a-record",
+		"empty-follower-inside-the-leaders-log":    "migration-follower-starts-above-a-record",
+	} {
+		t.Run(finding, func(t *testing.T) {
+			unmodified := limitScenario("../../findings/"+finding, "\ntopic t on A", " unmodified\ntopic t on A")
+			requireOnlyLimit(t, classified(t, unmodified, design("hardened")), limit)
+			modified := limitScenario(limit, " unmodified\n", "\n")
+			if r := must(runner.Run(modified, runner.Options{Protocol: design("hardened").Config, CrossCheck: true})); r.Violated() {
+				t.Errorf("%s without an unmodified cluster: %s", limit, r.Summary())
+			}
 		})
 	}
 }

@@ -61,7 +61,7 @@ func (r ranking) Flaws() []*entry { return slices.Concat(r.Recorded, r.OtherFlaw
 func (r ranking) All() []*entry { return slices.Concat(r.Flaws(), r.NotFlaws) }
 
 // readmeRows is how many findings the README lists.
-const readmeRows = 6
+const readmeRows = 7
 
 // Top returns the README's findings.
 func (r ranking) Top() []*entry { return r.Recorded[:min(readmeRows, len(r.Recorded))] }

@@ -1,6 +1,7 @@
 package pages
 
 import (
+	"fmt"
 	"os"
 	"regexp"
 	"slices"
@@ -114,24 +115,31 @@ func TestReproducedFindingsNameTheirCode(t *testing.T) {
 }
 
 func TestReadmeHasTheTopOfTheRanking(t *testing.T) {
-	anchors := func(path, pattern string) (list []string) {
-		for _, match := range regexp.MustCompile(pattern).FindAllStringSubmatch(prose(root+path), -1) {
-			list = append(list, anchor(match[1]))
-		}
-		return list
+	var want, rows []string
+	for _, e := range must(rank()).Recorded[:readmeRows] {
+		want = append(want, anchor(e.Title.Text))
 	}
-	headings, rows := anchors("FINDINGS.md", `(?m)^### (.+)`), anchors("README.md", `(?m)^\| \[[^]]+\]\(FINDINGS.md#(.+?)\)`)
-	if d := cmp.Diff(headings[:readmeRows], rows); d != "" {
-		t.Errorf("-FINDINGS.md +README.md:\n%s", d)
+	for _, row := range regexp.MustCompile(`(?m)^\| \[[^]]+\]\(FINDINGS.md#(.+?)\)`).FindAllStringSubmatch(prose(root+"README.md"), -1) {
+		rows = append(rows, row[1])
+	}
+	if d := cmp.Diff(want, rows); d != "" {
+		t.Errorf("-ranking +README.md:\n%s", d)
 	}
 }
 
-func TestEveryKafkaBugIsInTheReadme(t *testing.T) {
-	r := must(rank())
-	for _, e := range r.All() {
-		if e.Finding.Class == "kafka" && (!slices.Contains(r.Top(), e) || !strings.HasPrefix(e.Status(), "reproduced on Kafka")) {
-			t.Errorf("%s is %s, and needs recorded steps and a row in the README", e.Name, e.Status())
+func TestEveryKafkaBugIsRecordedAndCounted(t *testing.T) {
+	bugs := 0
+	for _, e := range must(rank()).All() {
+		if e.Finding.Class != "kafka" {
+			continue
 		}
+		bugs++
+		if e.Recording == nil || !strings.HasPrefix(e.Status(), "reproduced on Kafka") {
+			t.Errorf("%s is %s, and needs recorded steps", e.Name, e.Status())
+		}
+	}
+	if want := fmt.Sprintf("%d bugs in released Kafka", bugs); !strings.Contains(flatten(readFile("README.md")), want) {
+		t.Errorf("the README must say %q", want)
 	}
 }
 
@@ -153,12 +161,12 @@ func TestRankOrder(t *testing.T) {
 			Finding: &format.Finding{Class: class, Likelihood: likelihood, Harm: harm}}}
 	}
 	ranked := []*entry{
-		finding("kafka", "rare", "unavailable", 1),
 		finding("design", "common", "loss", 2),
 		finding("prototype", "common", "loss", 3),
 		finding("design", "common", "consumers", 2),
 		finding("design", "occasional", "failover", 2),
 		finding("design", "rare", "failover", 2),
+		finding("kafka", "rare", "unavailable", 1),
 		finding("design", "", "failover", 2),
 	}
 	for i := 1; i < len(ranked); i++ {

@@ -10,6 +10,7 @@ import (
 // Their anchors stay, so that saved links still lead to the finding.
 var formerTitles = map[string][]string{
 	"acl-that-changes-sides":        {"After a failback, an ACL moves back and forth between the clusters"},
+	"fetcher-of-a-deposed-leader":   {"A deposed leader's fetcher fails the promoted partition"},
 	"first-mirror-over-own-records": {"Failback wipes a partition that the new source lacks"},
 	"promoted-without-configs":      {"An early failover drops the topic's configs"},
 	"retention-after-failover": {

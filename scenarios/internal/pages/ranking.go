@@ -33,14 +33,7 @@ var likelihoods = []string{"common", "occasional", "rare", ""}
 
 // compareRank orders by the rule that FINDINGS.md states.
 func compareRank(a, b *entry) int {
-	unreleased := func(e *entry) int {
-		if e.Finding.Class == "kafka" {
-			return 0
-		}
-		return 1
-	}
 	return cmp.Or(
-		unreleased(a)-unreleased(b),
 		slices.Index(likelihoods, a.Finding.Likelihood)-slices.Index(likelihoods, b.Finding.Likelihood),
 		format.HarmRank(a.Finding.Harm)-format.HarmRank(b.Finding.Harm),
 		len(a.Clusters)-len(b.Clusters),
@@ -75,6 +68,17 @@ func (e *entry) HasBrokerRuns() bool {
 	return e.Finding.Class != "kafka" && !slices.ContainsFunc(e.Settings, func(s format.Set) bool { return s.Key == "retention-check" })
 }
 
+// seedRuns names the recorded seed of each finding whose scenario has a race that mirrorsim brokers cannot set up.
+var seedRuns = map[string]string{"fetcher-of-a-deposed-leader": "seed-730133"}
+
+// BrokerRuns links to the recordings of mirrorsim brokers that show a finding, for a page in findingsDir.
+func (e *entry) BrokerRuns() string {
+	if seed, ok := seedRuns[e.Name]; ok {
+		return "[one recorded run](../../scenarios/brokers/testdata/seeds/" + seed + ".yaml)"
+	}
+	return "[recorded runs](../../scenarios/findings/evidence/" + e.Name + ".yaml)"
+}
+
 func newEntry(s *format.Scenario) (e *entry, err error) {
 	e = &entry{Scenario: s, Violation: latestViolation(s)}
 	if s.Finding == nil || e.Violation == nil {
@@ -83,7 +87,7 @@ func newEntry(s *format.Scenario) (e *entry, err error) {
 	if !repro.Recorded(s.Name) {
 		return e, nil
 	}
-	if e.Steps, err = repro.Derive(s); err != nil {
+	if e.Steps, err = repro.Of(s); err != nil {
 		return nil, err
 	}
 	e.Recording, err = e.Steps.Recording(s.Name)

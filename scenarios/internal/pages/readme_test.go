@@ -25,6 +25,7 @@ var figures = []figure{
 	{`agrees with Kafka (\S+) `, "docs/fidelity.md", `checked against Apache Kafka (\S+)\. `},
 	{`apart from (\w+) deliberate differences`, "docs/fidelity.md", `differs deliberately in (\w+) ways`},
 	{`in (\d+) of \d+ random failover scenarios`, "docs/fidelity.md", `(\d+) runs agree throughout`},
+	{`in (\d+) more with options`, "docs/fidelity.md", `and (\d+) more with the July`},
 	{`in \d+ of (\d+) random failover scenarios`, "docs/fidelity.md", `brokers --seeds (\d+)`},
 	{`(\w+) recorded runs of the prototype`, "docs/fidelity.md", `logs of (\w+) runs`},
 	{`detected (\d+) of (\d+) planted bugs`, "docs/performance.md", `detected (\d+) of (\d+) bugs`},

@@ -23,8 +23,10 @@ const revision = "aligned"
 // Steps reproduce a finding with Kafka's tools.
 type Steps struct {
 	Block    string // bash commands, to follow Preamble
-	Expected string // in Markdown: the result with the fix, according to the model
-	Actual   string // likewise, without the fix
+	Expected string // in Markdown: the result without the flaw
+	Actual   string // likewise, with the flaw
+	// Controlled means that Expected is the result of a control in the same run. Otherwise the model predicts it.
+	Controlled bool
 
 	pattern *regexp.Regexp
 	flawed  []string // the matches of pattern in the result of a build that has the flaw
@@ -36,8 +38,12 @@ type comparison struct {
 	check         check
 }
 
-// Derive returns the steps of a finding. It fails if a step has no command, or if no command would show the flaw.
-func Derive(s *format.Scenario) (*Steps, error) {
+// Of returns the steps of a finding. Unless they are written out, it derives them from the scenario. That fails if a step has no
+// command, or if no command would show the flaw.
+func Of(s *format.Scenario) (*Steps, error) {
+	if steps, ok := written[s.Name]; ok {
+		return writtenSteps(s.Name, steps)
+	}
 	steps, err := derive(s)
 	if err != nil {
 		return nil, fmt.Errorf("%s has no steps for Kafka's tools: %w", s.Name, err)

@@ -27,7 +27,7 @@ func edited(t *testing.T, name string, oldNew ...string) *format.Scenario {
 
 func stepsOf(t *testing.T, name string, oldNew ...string) *Steps {
 	t.Helper()
-	steps, err := Derive(edited(t, name, oldNew...))
+	steps, err := Of(edited(t, name, oldNew...))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -90,7 +90,7 @@ func TestStepsWithoutACommandAreRefused(t *testing.T) {
 		{"failover-with-dead-source", "fault crash a0", "fault cut A>B", "idle destination"},
 		{"abort-that-failed", "A/t-0 1", "A/t-0 3", "no tool leaves such a transaction open"},
 	} {
-		_, err := Derive(edited(t, c.finding, c.old, c.changed))
+		_, err := Of(edited(t, c.finding, c.old, c.changed))
 		if err == nil || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("%q in place of %q: got %v, want %s", c.changed, c.old, err, c.want)
 		}
@@ -107,7 +107,7 @@ func TestEveryBlockParses(t *testing.T) {
 		if s.Finding.Cause != "" {
 			continue
 		}
-		steps, err := Derive(s)
+		steps, err := Of(s)
 		if err != nil {
 			t.Log(err)
 			continue

@@ -31,6 +31,9 @@ var (
 	wipedCache     = either(inStop(stop.wipesEpochCache), (*scene).addsOwnEpochBelowMirrored)
 	notStoppable   = either(says("cannot be stopped in that state"), says("should be stopped"))
 	neverStarted   = all(stuck, says("in UNKNOWN"))
+
+	lossOnElection     = either(loss, violates("electable-complete", "cross-check"))
+	hangingTransaction = all(says("the last stable offset is stuck"), (*scene).hangsOnUntruncatedWrite)
 )
 
 // evidence lists, for every finding, the facts that must all hold before a violation is called by the finding's name.
@@ -124,6 +127,13 @@ var evidence = map[string][]fact{
 	"replica-that-was-away":             {divergence, (*scene).downAtLeaderCut, not((*scene).forgetsRecovery)},
 	"removed-replica-is-elected":        {either(loss, violates("electable-complete")), (*scene).reassignedAway},
 	"min-isr-changed-without-a-leader":  {says("no leader"), (*scene).minISRChangedWithoutLeader},
+	"refused-isr-change-arrives-late":   {lossOnElection, (*scene).joinsByRefusedRequest},
+
+	// Followers that have no offset in common with their leader.
+	"divergence-below-the-log-start":           {either(hangingTransaction, all(says("is still open"), (*scene).keepsDeletedTransaction))},
+	"retry-acknowledged-at-another-record":     {violates("cross-check", "loss-accounted"), (*scene).acknowledgesUntruncatedWrite},
+	"migration-follower-starts-above-a-record": {lossOnElection, (*scene).resumesAboveNamedOffset},
+	"empty-follower-inside-the-leaders-log":    {lossOnElection, (*scene).fetchesAboveNamedOffset},
 
 	// Producers and consumers.
 	"aborted-read-after-bulk-copy":     {abortedRead, copiesLaterTransaction(event.FromLeader)},

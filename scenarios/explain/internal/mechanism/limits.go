@@ -106,24 +106,24 @@ var limits = []Limit{
 	},
 	{
 		Name:       "divergence-below-the-log-start",
-		Title:      "A follower misses a divergence among deleted records, and keeps their producer state",
+		Title:      "In an unmodified cluster, a follower misses a divergence among deleted records, and keeps their producer state",
 		Harm:       "consumers",
-		properties: []string{"cross-check", "no-open-transaction"},
-		evidence:   either((*scene).acknowledgesUntruncatedWrite, all(says("is still open"), (*scene).keepsDeletedTransaction)),
+		properties: []string{"cross-check", "loss-accounted", "consumer-progress"},
+		evidence:   all((*scene).onUnmodifiedCluster, either((*scene).acknowledgesUntruncatedWrite, hangingTransaction)),
 	},
 	{
 		Name:       "migration-follower-starts-above-a-record",
 		Title:      "After an unclean election in an unmodified cluster, a follower with an empty log skips new records",
 		Harm:       "loss",
-		properties: []string{"electable-complete"},
-		evidence:   (*scene).resumesAboveNamedOffset,
+		properties: []string{"electable-complete", "durability", "linearizable-log", "loss-accounted"},
+		evidence:   all((*scene).onUnmodifiedCluster, either((*scene).resumesAboveNamedOffset, (*scene).fetchesAboveNamedOffset)),
 	},
 	{
 		Name:       "refused-isr-change-arrives-late",
-		Title:      "A late copy of a refused AlterPartition request adds a lagging replica to the ISR",
+		Title:      "In an unmodified cluster, a late copy of a refused AlterPartition request adds a lagging replica to the ISR",
 		Harm:       "loss",
-		properties: []string{"durability", "electable-complete"},
-		evidence:   (*scene).joinsByRefusedRequest,
+		properties: []string{"durability", "electable-complete", "linearizable-log", "loss-accounted", "cross-check"},
+		evidence:   all((*scene).onUnmodifiedCluster, (*scene).joinsByRefusedRequest),
 	},
 }
 

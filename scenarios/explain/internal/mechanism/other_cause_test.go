@@ -106,8 +106,6 @@ var otherCausesOfLimits = map[string][]otherCause{
 				s.replace(deletion, typed.AsFetchAnswered(fetch))
 				s.replace(fetch, typed.AsStartMoved(deletion))
 			}},
-		{"variants/follower-keeps-a-deleted-transaction", "no-open-transaction", "the follower misses the truncation of a batch that it has",
-			without(kind(event.StartMoved))},
 	},
 	"migration-follower-starts-above-a-record": {
 		{"migration-follower-starts-above-a-record", "electable-complete", "a follower that has a batch forgets its epoch",

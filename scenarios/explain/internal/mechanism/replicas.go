@@ -186,23 +186,34 @@ func (h events) minISRChangedWithoutLeader() bool {
 
 var uncommittedAppend = regexp.MustCompile(`at offset (\d+): it was acknowledged but not committed there`)
 
-// acknowledgesUntruncatedWrite: a broker acknowledged its own old batch at an offset where a later leader had written another one. It
-// never truncated that batch, because that leader had deleted the offset before the broker fetched from it.
+// acknowledgesUntruncatedWrite: a broker acknowledged the named batch, which it should have truncated.
 func (s *scene) acknowledgesUntruncatedWrite() bool {
-	offset := s.number(uncommittedAppend)
-	deletesOffset := is(func(move typed.StartMoved) bool { return move.LogStart > offset })
+	offset := max(s.number(uncommittedAppend), s.offset())
 	return s.history.has(is(func(ack typed.ProduceReturned) bool {
-		if ack.Partition != s.partition || ack.Code != wire.OK || ack.BaseOffset != offset || s.clusterOf(ack.Broker) != s.cluster {
-			return false
-		}
-		later := s.here.after(s.here.last(by(ack.Broker), writesOffset(offset)))
-		replaced := later.first(ownWrite, writesOffset(offset))
-		if replaced == nil || later.has(by(ack.Broker), truncationOf(offset)) {
-			return false
-		}
-		deleted := later.first(by(replaced.Node), deletesOffset)
-		return deleted != nil && !later.after(replaced).before(deleted).has(by(replaced.Node), acceptedFetchOf(ack.Broker))
+		return ack.Partition == s.partition && ack.Code == wire.OK && ack.BaseOffset == offset && s.clusterOf(ack.Broker) == s.cluster &&
+			s.missesDeletedDivergence(ack.Broker, offset)
 	}))
+}
+
+// hangsOnUntruncatedWrite: a blamed broker has a batch of the named transaction that it should have truncated.
+func (s *scene) hangsOnUntruncatedWrite() bool {
+	first := s.number(transactionOffset)
+	return first >= 0 && s.here.has(s.byBlamedBroker, kind(event.Appended), func(e *event.Event) bool {
+		b := typed.AsAppended(e).Batch
+		return b != nil && b.IsData() && b.Transactional && b.Base >= first && s.missesDeletedDivergence(e.Node, b.Base)
+	})
+}
+
+// missesDeletedDivergence reports whether a later leader has written another batch at an offset that the broker has, and had deleted
+// that offset before the broker fetched from it. The broker has not truncated it.
+func (s *scene) missesDeletedDivergence(broker id.Node, offset int64) bool {
+	later := s.here.after(s.here.last(by(broker), writesOffset(offset)))
+	replaced := later.first(ownWrite, writesOffset(offset))
+	if replaced == nil || later.has(by(broker), truncationOf(offset)) {
+		return false
+	}
+	deleted := later.first(by(replaced.Node), is(func(move typed.StartMoved) bool { return move.LogStart > offset }))
+	return deleted != nil && !later.after(replaced).before(deleted).has(by(replaced.Node), acceptedFetchOf(broker))
 }
 
 // keepsDeletedTransaction: the named broker had deleted the first batch of the open transaction when another broker truncated that
