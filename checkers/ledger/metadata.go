@@ -191,6 +191,7 @@ func (l *Ledger) foldTopicRemoved(t id.Topic, c id.Cluster) {
 			cp.Mirrors, cp.State, cp.position, cp.Pending = old.Mirrors, old.State, old.position, old.Pending
 			cp.Era, cp.born, cp.History = old.Era+1, old.Era+1, old.History
 			cp.highestStart = old.highestStart
+			cp.wasCorrupt = old.wasCorrupt // a response with that batch may still be in flight
 			cp.History.DeleteAll()
 			pt.In[c] = cp
 			for n, s := range pt.Replicas {
