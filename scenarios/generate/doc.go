@@ -49,7 +49,8 @@
 //   - 30% are drills.
 //   - One seed in 320 waits for 2 or 8 days between two steps, long enough for Kafka's expiry times to pass. Most of that time is
 //     skipped.
-//   - A fifth of the swarm seeds with transactions then get an exactly-once application, which processes the main topic.
+//   - A fifth of the swarm seeds with transactions then get an exactly-once application, which processes the main topic. A quarter of
+//     those get a second one. The operator sometimes resets the offset of one that has left.
 //   - A quarter of the swarm seeds are then varied. They draw settings and topic configs from the product's tables, with times scaled to
 //     the run, so that records, tombstones, markers and offsets expire. They also write some steps in their other forms.
 //

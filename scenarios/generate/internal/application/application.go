@@ -9,27 +9,37 @@ import (
 	"mirrorsim/scenarios/format"
 )
 
-// client is the application's name.
-const client = "app"
-
 // Draw returns one of n equally likely numbers, from 0 to n-1.
 type Draw func(n int) int
 
-// pass adds the application to one scenario.
+// pass adds one processor to a scenario.
 type pass struct {
 	s       *format.Scenario
+	client  string
 	input   string
 	outputs []string
 	draw    Draw
 	active  string // the cluster that the steps so far have promoted last
+	left    string // the cluster that it was asked to leave before the previous timed step, or ""
 }
 
-// Add adds an application that processes the input topic of s. The topic's first declaration is on the cluster where it starts.
+// Add adds a processor of the input topic of s. One time in four it adds a second one, of that topic or of the first one's results.
 func Add(s *format.Scenario, input string, draw Draw) {
-	home := s.Topics[slices.IndexFunc(s.Topics, func(t format.Topic) bool { return t.Name == input })].On
-	p := &pass{s: s, input: input, draw: draw, active: home}
-	p.outputs = oneOf(p, []string{"out"}, []string{"out"}, []string{"out", "sum"})
-	s.Clients = append(s.Clients, format.Client{Name: client, Kind: format.Processor, On: home})
+	first := &pass{s: s, client: "app", input: input, draw: draw}
+	first.outputs = oneOf(first, []string{"out"}, []string{"out"}, []string{"out", "sum"})
+	first.add()
+	if first.oneIn(4) {
+		second := &pass{s: s, client: "app2", input: oneOf(first, input, "out"), outputs: []string{"report"}, draw: draw}
+		second.add()
+	}
+}
+
+// add declares the processor and inserts its steps. It starts on the cluster where its input is declared first.
+func (p *pass) add() {
+	s := p.s
+	home := s.Topics[slices.IndexFunc(s.Topics, func(t format.Topic) bool { return t.Name == p.input })].On
+	p.active = home
+	s.Clients = append(s.Clients, format.Client{Name: p.client, Kind: format.Processor, On: home})
 	p.declareOutputs()
 	var steps []format.Step
 	started := false
@@ -81,8 +91,12 @@ func (p *pass) follow(step *format.Step) {
 
 // draft returns the actions, often none, that go before one timed step.
 func (p *pass) draft(first bool) (acts []format.Act) {
-	if first || p.oneIn(5) {
-		acts = p.start()
+	if p.left != "" && p.oneIn(2) {
+		acts = p.resetOffset(p.left)
+	}
+	p.left = ""
+	if first || len(acts) > 0 || p.oneIn(5) {
+		acts = append(acts, p.start()...)
 	}
 	if p.oneIn(6) {
 		acts = append(acts, p.disturbance())
@@ -90,19 +104,37 @@ func (p *pass) draft(first bool) (acts []format.Act) {
 	return acts
 }
 
+// resetOffset moves the processor's committed offset of one partition, back or forward. That is refused if it is still in its group.
+func (p *pass) resetOffset(cluster string) []format.Act {
+	input := p.inputOn(cluster)
+	if input == nil {
+		return nil
+	}
+	partition := format.TP{Cluster: cluster, Topic: p.input, Partition: p.draw(input.Partitions)}
+	return []format.Act{&format.ResetOffset{Client: p.client, Partition: partition, To: int64(oneOf(p, 0, p.draw(8), p.draw(40)))}}
+}
+
+// inputOn returns the declaration of the input on a cluster that has it from the beginning, or nil.
+func (p *pass) inputOn(cluster string) *format.Topic {
+	if i := slices.IndexFunc(p.s.Topics, func(t format.Topic) bool { return t.Name == p.input && t.On == cluster && !t.Absent }); i >= 0 {
+		return &p.s.Topics[i]
+	}
+	return nil
+}
+
 // start has the application process the input on the active cluster, if that has the topic from the beginning. That changes nothing
 // where it is running.
 func (p *pass) start() (acts []format.Act) {
-	i := slices.IndexFunc(p.s.Topics, func(t format.Topic) bool { return t.Name == p.input && t.On == p.active && !t.Absent })
-	if i < 0 {
+	input := p.inputOn(p.active)
+	if input == nil {
 		return nil
 	}
 	from := format.TP{Cluster: p.active, Topic: p.input, Partition: format.AllPartitions}
 	if !p.oneIn(4) {
-		return []format.Act{&format.Process{Client: client, From: from, To: p.outputs}}
+		return []format.Act{&format.Process{Client: p.client, From: from, To: p.outputs}}
 	}
-	for from.Partition = range p.s.Topics[i].Partitions {
-		acts = append(acts, &format.Process{Client: client, From: from, To: p.outputs})
+	for from.Partition = range input.Partitions {
+		acts = append(acts, &format.Process{Client: p.client, From: from, To: p.outputs})
 	}
 	return acts
 }
@@ -115,10 +147,11 @@ func (p *pass) disturbance() format.Act {
 		elsewhere = ""
 	}
 	coordinator := format.TP{Cluster: on, Topic: oneOf(p, format.GroupTopic, format.TransactionTopic)}
-	f := faults.Fault{Target: faults.Target{Node: client}}
+	f := faults.Fault{Target: faults.Target{Node: p.client}}
 	switch p.draw(7) {
 	case 0:
-		return &format.Leave{Client: client, On: elsewhere}
+		p.left = on
+		return &format.Leave{Client: p.client, On: elsewhere}
 	case 1:
 		return &format.Elect{Partition: coordinator}
 	case 2:
