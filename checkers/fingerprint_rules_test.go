@@ -67,7 +67,7 @@ var fieldRules = []rule{
 		Part.Slot Ledger.entries Ledger.moment`},
 	{omitted, "it only pairs a response with its request", `
 		deletion.op recovery.op proposal.stored.Op requested.op pendingStop.op failedWrite.request storedState.request
-		pendingRead.request resultBatch.op write.op request.op`},
+		retry.op pendingRead.request resultBatch.op write.op request.op`},
 	{omitted, "it describes a call to the scenario that made it, and no checker reads it", `
 		OpResult.Client OpResult.Cluster OpResult.Partition OpResult.Admin OpResult.Done client.Done.Op`},
 	{omitted, "it is only printed", `

@@ -235,15 +235,21 @@ func (l *Ledger) foldProduceCalled(e *event.Event) {
 }
 
 // foldProduceSent notes the log end at the moment of the first send. A broker that was deposed and does not know it may
-// answer acks=1, so the floor is the lowest end among all that believe to lead.
+// answer acks=1, so the floor is the lowest end among all that believe to lead. After a retry, Was.Op is its operation. After a first
+// attempt, Was.Op has no stored batch.
 func (l *Ledger) foldProduceSent(attempt typed.ProduceSent) {
 	pt := l.Part(attempt.Partition)
 	cp := pt.In[attempt.Cluster]
 	i := cp.find(attempt.Op)
-	if i < 0 || cp.Pending[i].sent {
+	l.Was.Op.Stored = [len(l.Was.Op.Stored)]*record.Batch{}
+	if i < 0 {
 		return
 	}
 	o := &cp.Pending[i]
+	if o.sent {
+		l.Was.Op = *o
+		return
+	}
 	o.sent = true
 	s := l.LeaderLog(pt, attempt.Cluster)
 	if s == nil {

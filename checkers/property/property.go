@@ -95,7 +95,8 @@ var Table = [Count]Property{
 	CleanSwitch: {ID: "clean-switch", Harm: DataLost,
 		Doc: "with an idle source, no lag and a caught-up ISR, failover loses nothing and failback truncates nothing"},
 	AckOffset: {ID: "ack-offset", Harm: DataLost,
-		Doc: "a batch is stored at its acknowledged offset, and an idempotent batch is stored only once"},
+		Doc: "a batch is stored at its acknowledged offset, and an idempotent batch is stored only once; " +
+			"a leader does not refuse the retry of one of a producer's last five batches as out of order"},
 	ReadOnly: {ID: "read-only", Harm: LogsDiverged,
 		Doc: "a broker that knows a topic is mirrored rejects client writes until the partition is STOPPED, and a copy " +
 			"takes no markers from its own cluster's transaction coordinator"},
@@ -114,7 +115,8 @@ var Table = [Count]Property{
 			"no sync restores an older config, ACL or group offset of its source, or copies an offset that a changed filter rejects, " +
 			"and a mirror that copies no topic undoes no user's newer ACL change"},
 	ClientEpoch: {ID: "client-epoch", Harm: ConsumersAffected,
-		Doc: "the epoch of a consumer's position or committed offset never exceeds the partition's leader epoch"},
+		Doc: "the epoch of a consumer's position or committed offset never exceeds the partition's leader epoch; " +
+			"a consumer does not read on past a record that a higher epoch has replaced"},
 	GroupOffset: {ID: "group-offset", Harm: ConsumersAffected,
 		Doc: "synced group offsets are valid in the log, overwrite no commit made after failover, and skip no records"},
 	ProducerReset: {ID: "producer-reset", Harm: Hazard,

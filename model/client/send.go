@@ -136,11 +136,12 @@ func (p *producer) send(a *accumulator, b *producerBatch, out *node.Effects) {
 	out.Send(b.peer, &wire.ProduceRequest{Partition: a.metadata.partition, Acks: b.acks, Batch: b.batch,
 		Correlation: correlation})
 	out.Report(typed.ProduceSent{
-		Partition: a.metadata.partition,
-		Op:        b.op,
-		Cluster:   a.metadata.cluster,
-		Broker:    b.peer,
-		Attempt:   b.attempts,
+		Partition:  a.metadata.partition,
+		Op:         b.op,
+		Cluster:    a.metadata.cluster,
+		Broker:     b.peer,
+		Attempt:    b.attempts,
+		OutOfOrder: b.attempts > 0 && b.code == wire.OutOfOrderSequenceNumber,
 	}.Pack())
 	b.attempts++
 	if b.acks == 0 {

@@ -394,7 +394,7 @@ var schemas = [Kinds]Schema{
 	OffsetCommitted:       {"offset-committed", []string{"Partition", "Peer:group", "Mirror", "Offset", "BatchEpoch:epoch", "Sequence:generation", "Cause:origin", "To:tombstone", "End:stored end"}},
 	ProducerIdReceived:    {"producer-id-received", []string{"From:cluster", "ProducerID", "BatchEpoch:producer epoch"}},
 	ProduceCalled:         {"produce-called", []string{"Partition", "Op", "From:cluster", "ProducerID", "BatchEpoch:producer epoch", "Sequence:base sequence", "End:records", "Digest:crc", "To:acks"}},
-	ProduceSent:           {"produce-sent", []string{"Partition", "Op", "From:cluster", "Peer:broker", "Sequence:attempt"}},
+	ProduceSent:           {"produce-sent", []string{"Partition", "Op", "From:cluster", "Peer:broker", "Sequence:attempt", "To:out of order"}},
 	ProduceReturned:       {"produce-returned", []string{"Partition", "Op", "From:cluster", "Peer:broker", "Offset:base offset", "To:code"}},
 	ConsumerRead:          {"consumer-read", []string{"Partition", "From:cluster", "Peer:broker", "Offset:from", "End:to", "LeaderEpoch", "To:read committed", "Digest"}},
 	ConsumerMoved:         {"consumer-moved", []string{"Partition", "From:cluster", "Offset:position", "LeaderEpoch:epoch", "To:code", "Cause:read committed", "Sequence:resets to latest", "BatchEpoch:seek"}},
@@ -946,6 +946,7 @@ func (e *Event) values() []value {
 			{"cluster", id.Cluster(e.From)},
 			{"broker", e.Peer},
 			{"attempt", e.Sequence},
+			{"out of order", e.To != 0},
 		}
 	case ProduceReturned:
 		return []value{

@@ -706,6 +706,7 @@ var rows = [event.Kinds]row{
 			{name: "cluster", slot: slotFrom, form: cluster, means: "the cluster addressed"},
 			{name: "broker", slot: slotPeer, form: broker, means: "the receiver"},
 			{name: "attempt", slot: slotSequence, form: number(0, 2147483647), means: "counts from 0"},
+			{name: "out_of_order", slot: slotTo, form: flag, optional: true, means: "the previous attempt was refused with OUT_OF_ORDER_SEQUENCE_NUMBER"},
 		},
 	},
 	event.ProduceReturned: {

@@ -149,6 +149,10 @@ func (t *tracer) compareWithoutOutsideView(e *event.Event) {
 		moved := typed.AsConsumerMoved(e)
 		moved.ResetsToLatest = false
 		old = moved.Pack()
+	case event.ProduceSent:
+		sent := typed.AsProduceSent(e)
+		sent.OutOfOrder = false
+		old = sent.Pack()
 	case event.Compacted:
 		compacted := typed.AsCompacted(e)
 		compacted.ByKey = false

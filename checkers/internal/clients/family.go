@@ -7,7 +7,9 @@ func Checkers() []check.Checker {
 	return []check.Checker{
 		coordinatorsChecker{},
 		acknowledgementChecker{},
+		&retryRecognition{},
 		clientEpochChecker{},
+		&positionValidation{},
 		committedOffsetsChecker{},
 		producerResetChecker{},
 		transactionIsolationChecker{},

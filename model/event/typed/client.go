@@ -33,11 +33,12 @@ type ProduceCalled struct {
 //
 //event:kind number=65 group=Client from=client
 type ProduceSent struct {
-	Partition id.Partition `form:"clientPartition"`
-	Op        uint32       // shared by the events of one request
-	Cluster   id.Cluster   `slot:"From"`     // the cluster addressed
-	Broker    id.Node      `slot:"Peer"`     // the receiver
-	Attempt   int32        `slot:"Sequence"` // counts from 0
+	Partition  id.Partition `form:"clientPartition"`
+	Op         uint32       // shared by the events of one request
+	Cluster    id.Cluster   `slot:"From"`                // the cluster addressed
+	Broker     id.Node      `slot:"Peer"`                // the receiver
+	Attempt    int32        `slot:"Sequence"`            // counts from 0
+	OutOfOrder bool         `slot:"To" file:",optional"` // the previous attempt was refused with OUT_OF_ORDER_SEQUENCE_NUMBER
 }
 
 // ProduceReturned is the outcome of a ProduceCalled.

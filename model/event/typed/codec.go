@@ -2319,11 +2319,12 @@ func AsProduceSent(e *event.Event) ProduceSent {
 		panic(wrongKind{e.Kind, event.ProduceSent})
 	}
 	return ProduceSent{
-		Partition: e.Partition,
-		Op:        e.Op,
-		Cluster:   id.Cluster(e.From),
-		Broker:    e.Peer,
-		Attempt:   e.Sequence,
+		Partition:  e.Partition,
+		Op:         e.Op,
+		Cluster:    id.Cluster(e.From),
+		Broker:     e.Peer,
+		Attempt:    e.Sequence,
+		OutOfOrder: e.To != 0,
 	}
 }
 
@@ -2336,6 +2337,7 @@ func (x ProduceSent) Pack() event.Event {
 		From:      uint8(x.Cluster),
 		Peer:      x.Broker,
 		Sequence:  x.Attempt,
+		To:        id.Bit(x.OutOfOrder),
 	}
 }
 
