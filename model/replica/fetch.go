@@ -108,7 +108,9 @@ func (r *Replica) read(req *wire.FetchRequest, res *wire.FetchResponse, env *Env
 	res.Eligible = req.Replica != id.None && r.Reg.Eligible.Has(req.Replica)
 	res.Mirrored = r.mirrored && env.Config.RestartsWithoutOverlap()
 	res.HighWatermark, res.LastStable, res.LogStart, res.LogEnd, res.Cut = l.HighWatermark(), l.LastStable(), l.Start(), l.End(), r.cuts
-	if r.rejectsPosition(req, res, env) || !req.Refill && (r.realigns(req, res, env) || r.discardsFollower(req, res, env)) || r.collides(req, res) {
+	if r.rejectsPosition(req, res, env) ||
+		!req.Refill && (r.realigns(req, res, env) || r.discardsFollower(req, res, env)) ||
+		r.collides(req, res) {
 		return res
 	}
 	bound := l.End()

@@ -19,7 +19,7 @@ var codeDocs = [codes]string{
 	OutOfOrderSequenceNumber:     "an idempotent batch does not follow the producer's last one",
 	InvalidProducerEpoch:         "the producer epoch is below one that the partition or the coordinator knows",
 	UnknownProducerId:            "the partition knows nothing of a producer whose sequence is above 0 (D35)",
-	InvalidTxnState:              "a transaction is ended the other way than before, or a batch is for a partition that is not in its transaction",
+	InvalidTxnState:              "a transaction is ended the other way than before, or a batch's partition is not in its transaction",
 	CorruptMessage:               "the batch does not have its CRC",
 	ReadOnlyTopic:                "the partition is mirrored here and not STOPPED, so that clients may not write",
 	InvalidClusterMirrorName:     "CreateMirror: the name is not legal in this revision",

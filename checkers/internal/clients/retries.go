@@ -145,7 +145,8 @@ func (c *retryRecognition) judgeRefusal(l *ledger.Ledger, x retry, e *event.Even
 		return
 	}
 	refused := l.Replica(l.Part(e.Partition), x.broker) + " refused a retry of " + l.Name(e.Node) + " with OUT_OF_ORDER_SEQUENCE_NUMBER"
-	holds := "its log has that batch at " + ledger.Spell(entry.Batch) + ", among the last five of producer " + ledger.Num(entry.Batch.ProducerID)
+	holds := "its log has that batch at " + ledger.Spell(entry.Batch) + ", among the last five of producer " +
+		ledger.Num(entry.Batch.ProducerID)
 	v := ledger.Complaint("unrecognized retry: "+refused+", although "+holds, holds, refused, entry.Index, e)
 	check.Structural(r).Violated(property.AckOffset, check.WithHarm(property.ConsumersAffected, v))
 }
