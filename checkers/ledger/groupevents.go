@@ -181,7 +181,7 @@ func (l *Ledger) foldReaderRead(pt *Part, s *Shadow, member id.Node, read typed.
 	g, log := l.readsOf(member, pt), l.groupLog(pt, read.Cluster, s)
 	batches, recorded := l.client(member).received(s, read)
 	for _, b := range batches {
-		if again := g.receive(b, read.From); !g.standalone { // which starts at the log start offset by design
+		if again := g.receive(b, read.From); !g.standalone { // a standalone consumer has no committed offset to resume from
 			g.at(read.Cluster).Again += again
 		}
 	}

@@ -140,7 +140,8 @@ func (c *Coordinator) Advanced(r *replica.Replica, env *replica.Env) {
 // timeoutCheck is transaction.abort.timed.out.transaction.cleanup.interval.ms.
 const timeoutCheck = 10 * id.Second
 
-// resume continues a loaded transaction. Its timeout counts from its start. If it is overdue, the first check aborts it.
+// resume takes the next step of a transaction from its stored state, after a load or a write. The timeout of an ongoing
+// transaction counts from its start. If it is overdue, the first check aborts it.
 func (c *Coordinator) resume(s *shard, e *entry, env *replica.Env) {
 	switch timeout := env.Settings.TxnTimeout; e.stored.State {
 	case record.TransactionOngoing:

@@ -5,7 +5,7 @@ import (
 	"strconv"
 )
 
-// Consume has a consumer read a partition from its log start on, to the end of the run:
+// Consume has a consumer read a partition until the run ends. Without a stored offset, it starts where its reset policy says:
 //
 //	consume r B/orders-0
 //	consume r B/orders-0 read-committed reset=latest
