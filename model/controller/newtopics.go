@@ -33,7 +33,7 @@ func (c *Controller) newTopic(t wire.NewTopic) ([]record.Metadata, wire.Code) {
 	for _, config := range t.Configs {
 		list = append(list, &config)
 	}
-	for i, replicas := range t.Replicas {
+	for i, replicas := range c.assignment(t) {
 		isr := id.SetOf(replicas...) & c.image.Live()
 		if isr == 0 {
 			return nil, wire.LeaderNotAvailable
@@ -42,4 +42,22 @@ func (c *Controller) newTopic(t wire.NewTopic) ([]record.Metadata, wire.Code) {
 			ISR: isr, Leader: first(replicas, isr), Cause: uint8(event.PartitionCreated)})
 	}
 	return list, wire.OK
+}
+
+// assignment returns the replicas of each partition of a new topic.
+func (c *Controller) assignment(t wire.NewTopic) [][]id.Node {
+	if len(t.Replicas) > 0 {
+		return t.Replicas
+	}
+	placed := make([][]id.Node, t.Record.Partitions)
+	for index := range t.Record.Partitions {
+		placed[index] = c.place(index, t.ReplicationFactor)
+	}
+	return placed
+}
+
+// place returns the replicas of a new partition. Like Kafka's StripedReplicaPlacer, it takes fenced brokers only if too few are live.
+func (c *Controller) place(index uint16, factor int) []id.Node {
+	live, fenced := nodesOf(c.image.Live()), nodesOf(c.image.Fenced())
+	return append(inTurn(live, index, factor), inTurn(fenced, index, factor-len(live))...)
 }

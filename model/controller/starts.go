@@ -102,14 +102,13 @@ const createdReplicas = 3
 // it. The live ones are in sync. At least one broker is live. Where the cluster has had a topic of that id before, D37 says in which
 // leader epoch they begin.
 func (c *Controller) created(t id.Topic, from, to uint16, factor int) []record.Metadata {
-	live, fenced := nodesOf(c.image.Live()), nodesOf(c.image.Fenced())
 	epoch := int32(0)
 	if c.spec.Config.OnMissingTopic() == protocol.StartCreatesAbove {
 		epoch = c.image.EarlierEpoch(t) + 1
 	}
 	var list []record.Metadata
 	for index := from; index < to; index++ {
-		replicas := append(inTurn(live, index, factor), inTurn(fenced, index, factor-len(live))...)
+		replicas := c.place(index, factor)
 		list = append(list, &record.PartitionRecord{Partition: id.Partition{Topic: t, Index: index}, Replicas: replicas,
 			ISR: id.SetOf(replicas...) & c.image.Live(), Leader: replicas[0], LeaderEpoch: epoch, Cause: uint8(event.PartitionCreated)})
 	}

@@ -5,7 +5,7 @@ import (
 	"mirrorsim/model/record"
 )
 
-// CreateTopicsRequest creates topics with the replicas that it names. Any broker forwards it to the active controller.
+// CreateTopicsRequest creates topics. Any broker forwards it to the active controller.
 type CreateTopicsRequest struct {
 	Topics      []NewTopic
 	Client      id.Node // who asked first; None until a broker forwards it
@@ -17,6 +17,9 @@ type NewTopic struct {
 	Record   *record.TopicRecord
 	Replicas [][]id.Node                // by partition, in assignment order
 	Configs  []record.TopicConfigRecord // valid, and with the topic of Record
+
+	// ReplicationFactor is for a topic without Replicas. The controller then places them, on live brokers first.
+	ReplicationFactor int
 }
 
 // CreateTopicsResponse has one result per topic, in the order of the request. Code is for the request as a whole.
@@ -42,6 +45,7 @@ func (b *CreateTopicsRequest) Words(dst []uint64) []uint64 {
 		for _, replicas := range t.Replicas {
 			dst = append(dst, uint64(id.SetOf(replicas...)))
 		}
+		dst = append(dst, uint64(t.ReplicationFactor))
 	}
 	return dst
 }

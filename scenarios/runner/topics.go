@@ -49,6 +49,9 @@ func (r *Execution) partition(tp format.TP) (id.Cluster, id.Partition) {
 func (r *Execution) anotherTopic(c id.Cluster, t *format.Topic) wire.NewTopic {
 	at := topicOn{c, t.Name}
 	made := r.newTopic(c, t)
+	if len(t.Assign) == 0 {
+		made.Replicas, made.ReplicationFactor = nil, t.Replicas
+	}
 	n := r.created[at]
 	r.created[at]++
 	if t.Absent {
