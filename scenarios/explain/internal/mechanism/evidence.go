@@ -32,7 +32,7 @@ var (
 	notStoppable   = either(says("cannot be stopped in that state"), says("should be stopped"))
 	neverStarted   = all(stuck, says("in UNKNOWN"))
 
-	lossOnElection     = either(loss, violates("electable-complete", "cross-check"))
+	lossOnElection     = either(loss, violates("electable-complete", "cross-check"), says("nonmonotonic-send"))
 	hangingTransaction = all(says("the last stable offset is stuck"), (*scene).hangsOnUntruncatedWrite)
 )
 

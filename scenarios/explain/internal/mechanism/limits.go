@@ -122,8 +122,8 @@ var limits = []Limit{
 		Name:       "refused-isr-change-arrives-late",
 		Title:      "In an unmodified cluster, a late copy of a refused AlterPartition request adds a lagging replica to the ISR",
 		Harm:       "loss",
-		properties: []string{"durability", "electable-complete", "linearizable-log", "loss-accounted", "cross-check"},
-		evidence:   all((*scene).onUnmodifiedCluster, (*scene).joinsByRefusedRequest),
+		properties: []string{"durability", "electable-complete", "linearizable-log", "loss-accounted", "cross-check", "client-records"},
+		evidence:   all(lossOnElection, (*scene).onUnmodifiedCluster, (*scene).joinsByRefusedRequest),
 	},
 }
 
