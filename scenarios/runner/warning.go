@@ -33,6 +33,8 @@ const (
 	AvoidableLoss    WarningKind = review.AvoidableLoss    // `except lost` accepts more than the lag of a running mirror
 	NotModelled      WarningKind = review.NotModelled      // Kafka would refuse a step, by a timeout that the model leaves out
 
+	// HangingTransaction says that a run without a liveness phase ends with a transaction that no coordinator will end.
+	HangingTransaction WarningKind = review.HangingTransaction
 	// TransactionalIDBlocked says that under aligned a transaction has to end on a read-only partition.
 	TransactionalIDBlocked WarningKind = review.TransactionalIDBlocked
 )
@@ -65,7 +67,8 @@ func (w Warning) conclusive() bool {
 	return w.Kind == RequestFailed || w.Kind == PropertyExcused || w.Kind == TombstoneExpired || w.Kind == MarkerExpired ||
 		w.Kind == DeletionUndone || w.Kind == ConfigMissed || w.Kind == PartitionFailed || w.Kind == ChoiceUnused ||
 		w.Kind == OffsetsReused || w.Kind == DefaultReset || w.Kind == MemberRejoined || w.Kind == TransactionalIDBlocked ||
-		w.Kind == AvoidableLoss || w.Kind == NotModelled || strings.HasSuffix(w.Text, " on-schedule calm")
+		w.Kind == AvoidableLoss || w.Kind == NotModelled || w.Kind == HangingTransaction ||
+		strings.HasSuffix(w.Text, " on-schedule calm")
 }
 
 // warnings returns the warnings of the finished run, ordered by line.

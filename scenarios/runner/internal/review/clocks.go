@@ -17,41 +17,35 @@ const transactionalIDExpiry = 7 * 24 * 60 * id.Minute
 
 // unmodelledClocks keeps two of Kafka's timeouts that the model leaves out, so that a step that Kafka would refuse gets a warning.
 type unmodelledClocks struct {
-	joined map[clientAt]bool        // the processors that are in their group
-	left   map[clientAt]id.Duration // when a processor left its group. Kafka Streams would still be a member for a session timeout
-	stored map[clientAt]id.Duration // when a coordinator last stored the state of a transactional id
+	joined map[clientOn]bool        // the processors that are in their group
+	left   map[clientOn]id.Duration // when a processor left its group. Kafka Streams would still be a member for a session timeout
+	stored map[clientOn]id.Duration // when a coordinator last stored the state of a transactional id
 }
 
 func newUnmodelledClocks() unmodelledClocks {
-	return unmodelledClocks{joined: map[clientAt]bool{}, left: map[clientAt]id.Duration{}, stored: map[clientAt]id.Duration{}}
-}
-
-// clientAt is a client's group or transactional id on one cluster.
-type clientAt struct {
-	client  id.Node
-	cluster id.Cluster
+	return unmodelledClocks{joined: map[clientOn]bool{}, left: map[clientOn]id.Duration{}, stored: map[clientOn]id.Duration{}}
 }
 
 func (r *Review) observeUnmodelledClocks(e *event.Event) {
 	switch e.Kind {
 	case event.GroupJoined:
-		r.clocks.joined[clientAt{e.Node, typed.AsGroupJoined(e).Cluster}] = r.isProcessor(e.Node)
+		r.clocks.joined[clientOn{e.Node, typed.AsGroupJoined(e).Cluster}] = r.isProcessor(e.Node)
 	case event.ConsumerMoved:
 		if move := typed.AsConsumerMoved(e); move.Code != wire.OK { // it has shut down, and the model lets its session expire
-			delete(r.clocks.joined, clientAt{e.Node, move.Cluster})
+			delete(r.clocks.joined, clientOn{e.Node, move.Cluster})
 		}
 	case event.GroupCalled:
 		call := typed.AsGroupCalled(e)
-		if who := (clientAt{e.Node, call.Cluster}); call.Leave && r.clocks.joined[who] {
+		if who := (clientOn{e.Node, call.Cluster}); call.Leave && r.clocks.joined[who] {
 			r.clocks.left[who], r.clocks.joined[who] = e.At, false
 		}
 	case event.AdminCalled:
 		if call := typed.AsAdminCalled(e); call.Request.Is(wire.OffsetCommit) {
-			r.checkResetAfterClose(clientAt{call.Client, call.Cluster}, e.At)
+			r.checkResetAfterClose(clientOn{call.Client, call.Cluster}, e.At)
 		}
 	case event.TransactionStored:
 		stored := typed.AsTransactionStored(e)
-		who := clientAt{stored.TransactionalID, r.Layout().Cluster[e.Node]}
+		who := clientOn{stored.TransactionalID, r.Layout().Cluster[e.Node]}
 		if stored.State == record.TransactionOngoing && stored.Before != record.TransactionOngoing {
 			r.checkIDExpiry(who, e.At)
 		}
@@ -60,7 +54,7 @@ func (r *Review) observeUnmodelledClocks(e *event.Event) {
 }
 
 // checkResetAfterClose warns of a reset of a processor's offset while Kafka Streams would still be in its group.
-func (r *Review) checkResetAfterClose(group clientAt, now id.Duration) {
+func (r *Review) checkResetAfterClose(group clientOn, now id.Duration) {
 	session := r.Layout().Settings.GroupSession
 	if left, ok := r.clocks.left[group]; ok && now-left < session {
 		r.notModelled(fmt.Sprintf("would be refused by Kafka, because Streams stays in its group for %v after close()", session),
@@ -70,7 +64,7 @@ func (r *Review) checkResetAfterClose(group clientAt, now id.Duration) {
 
 // checkIDExpiry warns of a transaction that begins under an id that Kafka would have forgotten. A producer that has just been
 // initialized has renewed its id, and Kafka Streams does that by itself after the error.
-func (r *Review) checkIDExpiry(producer clientAt, now id.Duration) {
+func (r *Review) checkIDExpiry(producer clientOn, now id.Duration) {
 	if last, ok := r.clocks.stored[producer]; ok && now-last > transactionalIDExpiry && !r.isProcessor(producer.client) {
 		r.notModelled("would fail on Kafka with INVALID_PRODUCER_ID_MAPPING, because the transactional id of "+
 			r.Layout().Names.Node(producer.client)+" has expired after 7 idle days",

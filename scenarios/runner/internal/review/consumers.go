@@ -22,13 +22,13 @@ func (r *Review) Assigned(client string, partitions ...format.TP) {
 			r.assigned = append(r.assigned, assignment{client, tp})
 		}
 		r.consumed[client] = lastConsume{r.Sim().Now(), r.View().Read(client)}
-		r.runs[clientOn{client, r.Layout().ClusterOf(partitions[0].Cluster)}] = true
+		r.runs[clientOn{r.Layout().Node[client], r.Layout().ClusterOf(partitions[0].Cluster)}] = true
 	}
 }
 
 // clientOn is a client's instance on one cluster.
 type clientOn struct {
-	client  string
+	client  id.Node
 	cluster id.Cluster
 }
 
@@ -38,15 +38,15 @@ func (r *Review) GroupCommand(client string, c id.Cluster, leaves bool) {
 	if r == nil {
 		return
 	}
-	clusters := r.Layout().Scenario.Clusters
+	clusters, node := r.Layout().Scenario.Clusters, r.Layout().Node[client]
 	for other := range clusters {
-		if !r.runs[clientOn{client, c}] && r.runs[clientOn{client, id.Cluster(other)}] {
+		if !r.runs[clientOn{node, c}] && r.runs[clientOn{node, id.Cluster(other)}] {
 			r.StepUnused("has no effect, because "+client+" does not run on "+clusters[c].Name,
 				"name the cluster where it runs, with `on "+clusters[other].Name+"`")
 		}
 	}
 	if leaves {
-		delete(r.runs, clientOn{client, c})
+		delete(r.runs, clientOn{node, c})
 	}
 }
 

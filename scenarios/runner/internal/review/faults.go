@@ -46,6 +46,9 @@ func (r *Review) checkFaults() {
 			warn(FaultUnused, "never fired", "arm it before the step that reaches the failpoint, and check nth= and on=")
 		case u.LeftDown:
 			warn(FaultUnused, "does not restart nodes that crashed one by one", "heal each node, or use `fault crash CLUSTER`")
+		case u.Reconnected:
+			warn(FaultUnfinished, "restarts the node, and also ends its part in a network partition",
+				"give the crash a `for` instead, or heal the links in a step before it")
 		case !u.Hit && u.Catching:
 			warn(FaultUnused, "caught no message", "put it before the step that sends the message, and check the link, api= and nth=")
 		case !u.Hit && (u.Hosted == nil || !u.Hosted()):

@@ -103,6 +103,8 @@ func (r *Review) Finish(outcome *Outcome) []Warning {
 	r.checkStalledProcessors()
 	r.checkGroups()
 	r.checkTransactionalIDs()
+	r.checkMisdirectedCommits()
+	r.checkHangingTransactions()
 	r.checkHolds(outcome)
 	r.checkExcuses(outcome)
 	r.checkScenario(outcome)

@@ -52,25 +52,31 @@ func TestAPassWarnsOfWhatItHasNotSeen(t *testing.T) {
 		{"that failure is expected", "hardened", restart + "expect state B/t-0=FAILED\n", nil},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			s, err := format.Parse("migration.scn", []byte(migration+c.steps+"expect leo B/t-0>=3\n"))
-			if err != nil {
-				t.Fatal(err)
-			}
-			d, err := runner.Choose(s, c.revision, nil)
-			if err != nil {
-				t.Fatal(err)
-			}
-			r, err := runner.Run(s, runner.Options{Protocol: d.Config})
-			if err != nil || r.Violated() {
-				t.Fatalf("error %v, or a violation: %+v", err, r.Problems())
-			}
-			var got []runner.WarningKind
-			for _, w := range r.Warnings {
-				got = append(got, w.Kind)
-			}
-			if diff := cmp.Diff(c.want, got); diff != "" {
-				t.Errorf("warnings %v (-want +got):\n%s", r.Warnings, diff)
-			}
+			requireWarnings(t, c.revision, migration+c.steps+"expect leo B/t-0>=3\n", c.want...)
 		})
+	}
+}
+
+// requireWarnings requires a scenario to pass with exactly these warnings.
+func requireWarnings(t *testing.T, revision, scenario string, want ...runner.WarningKind) {
+	t.Helper()
+	s, err := format.Parse("runbook.scn", []byte(scenario))
+	if err != nil {
+		t.Fatal(err)
+	}
+	d, err := runner.Choose(s, revision, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := runner.Run(s, runner.Options{Protocol: d.Config})
+	if err != nil || r.Violated() {
+		t.Fatalf("error %v, or a violation: %+v", err, r.Problems())
+	}
+	var got []runner.WarningKind
+	for _, w := range r.Warnings {
+		got = append(got, w.Kind)
+	}
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Errorf("warnings %v (-want +got):\n%s", r.Warnings, diff)
 	}
 }

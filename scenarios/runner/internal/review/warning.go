@@ -25,6 +25,7 @@ const (
 	AvoidableLoss    = "avoidable-loss"
 	NotModelled      = "not-modelled"
 
+	HangingTransaction     = "hanging-transaction"
 	TransactionalIDBlocked = "transactional-id-blocked"
 )
 

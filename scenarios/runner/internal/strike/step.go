@@ -46,10 +46,12 @@ func Step(run Run, a *format.Fault, use *Use) {
 	inject := func(w *sim.World) {
 		r := injector{run.In(w)}
 		_, before, _ := w.Count()
-		applied := r.fall(a.Plan.Fault, a.In > 0)
 		if use == nil || w != own {
+			r.fall(a.Plan.Fault, a.In > 0)
 			return
 		}
+		use.Reconnected = r.reconnects(a.Plan.Fault)
+		applied := r.fall(a.Plan.Fault, a.In > 0)
 		if use.Triggered = true; applied {
 			_, after, _ := w.Count()
 			use.noteEffect(r, a.Plan.Fault, after > before)

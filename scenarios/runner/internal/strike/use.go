@@ -21,6 +21,9 @@ type Use struct {
 	Arrives   id.Duration      // when the last message that it delayed or copied is due, which `live` does not wait for
 	Hosted    func() bool      // for a fault of one log: whether the broker has that log, which it may get later
 	Refusal   func() wire.Code // for a fault that is an election
+
+	// Reconnected says that it healed a crashed node, and thereby links that were cut for the node's whole cluster.
+	Reconnected bool
 }
 
 // noteEffect records the effect of a fault that has just been applied. reported says that it has added to the history.
@@ -63,4 +66,31 @@ func (u *Use) noteEffect(r injector, f faults.Fault, reported bool) {
 	default:
 		u.Hit = true
 	}
+}
+
+// reconnects reports whether f, which is about to be applied, heals a crashed node that has a cut link, although no cut can have meant
+// that node alone.
+func (r injector) reconnects(f faults.Fault) bool {
+	if f.Kind != faults.Heal || f.Target.Role != "" || f.Target.Peer != "" || r.wholeCluster(f) {
+		return false
+	}
+	w, n := r.Sim(), r.Layout().Node[f.Target.Node]
+	cutsNode := func(a *format.Fault) bool {
+		cut := a.Plan.Fault
+		names := cut.Target.Role != "" || cut.Target.Node == f.Target.Node || cut.Target.Peer == f.Target.Node
+		return names && (cut.Kind == faults.Cut || cut.Kind == faults.Isolate)
+	}
+	if w.Node(n) != nil || env.HasStep(r, cutsNode) {
+		return false
+	}
+	for _, cluster := range r.Layout().Scenario.Clusters {
+		for _, name := range r.Layout().Scenario.Ends(cluster.Name) {
+			out, _ := w.LinkState(n, r.Layout().Node[name])
+			in, _ := w.LinkState(r.Layout().Node[name], n)
+			if !out || !in {
+				return true
+			}
+		}
+	}
+	return false
 }
