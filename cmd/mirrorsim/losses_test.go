@@ -68,6 +68,7 @@ func TestOnlyOptionsThatNoBrokerHasQualifyAPass(t *testing.T) {
 	const run = "run " + lossInputs + "drill-not-rearmed.scn"
 	wantText(t, run, 0, "No broker")
 	wantText(t, run+" --set stop-from=any", 0, "", "This pass used stop-from=any. No broker has those fixes")
+	wantText(t, run+" --set stop-from=any --set stopped-sync=continue", 0, "", "The prototype that aligned models lacks those options")
 	wantText(t, run+" --protocol start-stop --set stop-from=mirroring-or-paused", 0, "No broker")
 }
 

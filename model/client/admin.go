@@ -459,7 +459,7 @@ func (a *admin) Waits(yield func(what string) bool) {
 		c := &a.calls[i]
 		what := "its back-off after " + c.code.String()
 		if c.correlation != 0 {
-			what = "a response from " + describeNode(c.peer)
+			what = "a response from " + describeNode(c.peer) + ", or the next live broker"
 		}
 		if !yield(wire.MessageOf(c.request).String() + " waits for " + what) {
 			return

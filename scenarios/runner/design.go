@@ -35,18 +35,18 @@ func (d *Design) ReliesOnFixes() string {
 	hardened, _ := protocol.Revision("hardened")
 	revision, _ := protocol.Revision(d.Revision)
 	var own []string
-	what := "those fixes"
+	caveat := "No broker has those fixes."
 	for _, s := range d.Sets {
 		if token := d.Config.Get(s.Name); token != prototype.Get(s.Name) && token != revision.Get(s.Name) {
 			if own = append(own, s.Name+"="+token); token != hardened.Get(s.Name) {
-				what = "those options"
+				caveat = "The prototype that aligned models lacks those options."
 			}
 		}
 	}
 	if len(own) == 0 {
 		return ReliesOnFixes(d.Revision)
 	}
-	return ReliesOnFixes(d.Revision) + "This pass used " + strings.Join(own, ", ") + ". No broker has " + what + ".\n"
+	return ReliesOnFixes(d.Revision) + "This pass used " + strings.Join(own, ", ") + ". " + caveat + "\n"
 }
 
 // Set is one decision by its name, with the token of its option.
