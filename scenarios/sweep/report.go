@@ -58,6 +58,9 @@ type SweepReport struct {
 	// Unconfirmed counts those of the Known runs that need the fix of a finding without showing its mechanism. It is absent without
 	// AllowKnown, and if an older version has done some of the runs.
 	Unconfirmed *int `json:"unconfirmed,omitempty"`
+	// UnknownSeed is the lowest seed that Unknown counts, and UnknownReproduce the command that runs it. Older reports lack both.
+	UnknownSeed      *uint64 `json:"unknown_seed,omitempty"`
+	UnknownReproduce string  `json:"unknown_reproduce,omitempty"`
 	// Strict means that --strict was given. An unconfirmed run then makes the verdict unknown.
 	Strict bool `json:"strict,omitempty"`
 	// LeaderTally is what AllowKnown has accepted from a leader under test. Known counts its runs, and there are no Findings.
@@ -194,6 +197,7 @@ func (r *SweepReport) add(x *swept) {
 		r.Violated++
 	case x.result.Unknown(), x.known != nil && x.known.Result.Unknown():
 		r.Unknown++
+		r.noteUnknown(new(x.seed), r.reproduce(x.design, x.seed, ""))
 	case x.known != nil:
 		r.Known++
 		if x.known.Unconfirmed() {

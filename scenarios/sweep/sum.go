@@ -16,6 +16,7 @@ func (r *SweepReport) absorb(o *SweepReport) {
 	r.Holds += o.Holds
 	r.Violated += o.Violated
 	r.Unknown += o.Unknown
+	r.noteUnknown(o.UnknownSeed, o.UnknownReproduce)
 	r.Hang = cmp.Or(r.Hang, o.Hang)
 	r.NotPromised += o.NotPromised
 	r.Known += o.Known
@@ -40,6 +41,13 @@ func (r *SweepReport) absorb(o *SweepReport) {
 	r.Reach = sumBy(r.Reach, o.Reach, func(s SweepReach) string { return s.ID }, sumReach)
 	r.Failures = sumBy(r.Failures, o.Failures, r.causeOf, sumFailures)
 	slices.SortFunc(r.Failures, func(a, b *SweepFailure) int { return cmp.Compare(a.Examples[0], b.Examples[0]) })
+}
+
+// noteUnknown keeps the lowest seed of an inconclusive run. seed is nil if there is none.
+func (r *SweepReport) noteUnknown(seed *uint64, reproduce string) {
+	if seed != nil && (r.UnknownSeed == nil || *seed < *r.UnknownSeed) {
+		r.UnknownSeed, r.UnknownReproduce = seed, reproduce
+	}
 }
 
 // sumBy adds each element of more to the element of list that has the same key, or appends it.

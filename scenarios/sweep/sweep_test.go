@@ -277,6 +277,25 @@ func TestSweepVerdict(t *testing.T) {
 	}
 }
 
+func TestASweepNamesItsFirstInconclusiveSeed(t *testing.T) {
+	shard := func(seeds ...uint64) *SweepReport {
+		r := newSweepReport(&SweepOptions{Count: 9, Level: faults.Light, Designs: []*runner.Design{designOf(t)}})
+		for _, seed := range seeds {
+			x := sweptRun(seed, checkers.Unknown)
+			x.design = designOf(t)
+			r.add(x)
+		}
+		r.finish(false)
+		return r
+	}
+	r := shard(7, 5)
+	r.absorb(shard(4, 8))
+	r.absorb(shard())
+	if text := r.Text(false); !strings.Contains(text, "First inconclusive run: mirrorsim run --seed 4 --faults light") {
+		t.Error(text)
+	}
+}
+
 // A run is filed once, under what it failed by first; of many only a few are named.
 func TestSweepFilesFailures(t *testing.T) {
 	a := runner.Problem{Property: "durability", Group: "000a", Sentence: "first"}

@@ -69,7 +69,7 @@ func (r *SweepReport) body(verbose bool) string {
 	if c := r.Canary; c != nil && c.Seed != nil {
 		b.WriteString(c.caught(verbose))
 	}
-	b.WriteString(r.Hang)
+	b.WriteString(cmp.Or(r.Hang, r.firstUnknown()))
 	for _, reason := range reasons {
 		narrate.WriteFolded(&b, "Incomplete: ", reason)
 	}
@@ -377,6 +377,14 @@ func (r *SweepReport) otherProperties(verbose bool) string {
 	}
 	return text + labelled("Excused (outside the fault model): ", excused) + labelled("Not exercised: ", unexercised) +
 		labelled("Least exercised: ", rarest) + labelled("Inconclusive: ", undecided) + r.blindChecks()
+}
+
+// firstUnknown names the first inconclusive run, if there is one.
+func (r *SweepReport) firstUnknown() string {
+	if r.UnknownSeed == nil {
+		return ""
+	}
+	return "First inconclusive run: " + cmp.Or(r.UnknownReproduce, fmt.Sprint("seed ", *r.UnknownSeed)) + "\n"
 }
 
 func (r *SweepReport) undecidedProperties() []string {
