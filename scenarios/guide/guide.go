@@ -187,12 +187,25 @@ func plant(r *runner.Execution, c *choice.Source, level faults.Level) (added []s
 	for _, p := range faults.DrawOne(c, budget, generate.Field(r.Scenario, now, end)) {
 		at := max(p.When.At, now)
 		p.When.At = 0
-		step := format.Step{When: format.When{Kind: format.At, Time: at}, Do: &format.Fault{Plan: p}}
-		if r.Insert(step) {
-			added = append(added, step.String())
+		for _, when := range []id.Duration{at, nextStepTime(r, at)} { // the time of another step changes no timer phase
+			step := format.Step{When: format.When{Kind: format.At, Time: when}, Do: &format.Fault{Plan: p}}
+			if r.Insert(step) {
+				added = append(added, step.String())
+				break
+			}
 		}
 	}
 	return added
+}
+
+// nextStepTime returns the time of the first timed step that is not due before at, or at itself if there is none.
+func nextStepTime(r *runner.Execution, at id.Duration) id.Duration {
+	for _, step := range r.Scenario.Steps {
+		if step.When.Kind == format.At && step.When.Time >= at {
+			return step.When.Time
+		}
+	}
+	return at
 }
 
 // differs has a failing run's file run from its start, and tells whether it comes to another history.

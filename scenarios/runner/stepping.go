@@ -7,6 +7,7 @@ import (
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner/internal/timing"
 )
 
 // Prepare builds the topology of s without starting it. To run it, call Boot and Begin, then Turn until it returns false,
@@ -115,7 +116,8 @@ func (r *Execution) ViolatedProperties() []string {
 	return r.ResultSoFar().ViolatedProperties()
 }
 
-// Insert puts a step before the first one that has a later time and is not looked at yet. It answers false if there is none.
+// Insert puts a step before the first one that has a later time and is not looked at yet. It returns false if there is none,
+// or if the changed scenario would boot with other timer phases than this run has.
 func (r *Execution) Insert(step format.Step) bool {
 	steps := r.At.Steps
 	for i := r.At.Next + 2; i < len(steps); i++ {
@@ -127,6 +129,9 @@ func (r *Execution) Insert(step format.Step) bool {
 		changed.Steps = slices.Insert(slices.Clone(changed.Steps), n-1, step)
 		rewired, layout := *r.wiring, *r.layout
 		layout.Scenario = &changed
+		if !timing.SamePhases(r.layout, &layout, r.World.Choices().Deviations()) {
+			return false
+		}
 		rewired.Scenario, rewired.layout = &changed, &layout
 		r.wiring, r.At.Steps = &rewired, changed.Unroll()
 		return true

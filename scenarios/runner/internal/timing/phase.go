@@ -78,6 +78,13 @@ func Choose(l *env.Layout, choices *choice.Source, odds uint16) (shifts []Shift)
 	return shifts
 }
 
+// SamePhases reports whether a schedule gives the timers of two scenarios the same phases. An answer that aims at a step depends on the
+// times of all steps.
+func SamePhases(a, b *env.Layout, schedule []choice.Deviation) bool {
+	phases := func(l *env.Layout) []Shift { return Choose(l, choice.NewSource(choice.Replay(schedule, nil)), 0) }
+	return slices.Equal(phases(a), phases(b))
+}
+
 // nominalTimes returns 0, and the distinct times at which the steps other than waits would begin if only waits took time.
 func nominalTimes(s *format.Scenario) []id.Duration {
 	times, now := []id.Duration{0}, id.Duration(0)
