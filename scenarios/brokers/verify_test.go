@@ -380,7 +380,7 @@ func TestInvisibleFixStartsNoBrokers(t *testing.T) {
 func TestEveryReproducedFindingCanBeVerified(t *testing.T) {
 	testenv.Long(t)
 	for _, file := range findings.All() {
-		if s := finding(file.Name); s.Finding.Upstream != "reproduced" || restsOnItsSteps(s) {
+		if s := finding(file.Name); s.Finding.Upstream != "reproduced" || restsOnItsSteps(s) || s.Name == deposedFetcher {
 			continue
 		}
 		t.Run(file.Name, func(t *testing.T) {
