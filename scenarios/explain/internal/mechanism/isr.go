@@ -11,8 +11,12 @@ import (
 	"mirrorsim/model/wire"
 )
 
-// blames reports whether the violation can be due to the log of broker n: the sentence names it, or it is the last to have been elected.
-func (s *scene) blames(n id.Node) bool { return s.names(n) || s.here.registeredLeader() == n }
+// blames reports whether the violation can be due to the log of broker n: the sentence names it, it is the last to have been elected, or it
+// was elected after the named batch was written. Its followers have then taken on its log.
+func (s *scene) blames(n id.Node) bool {
+	elected := is(func(change typed.PartitionChanged) bool { return change.Leader == n })
+	return s.names(n) || s.here.registeredLeader() == n || s.here.after(s.here.last(ownWrite, writesOffset(s.offset()))).has(elected)
+}
 
 // byBlamedBroker selects the events of such brokers.
 func (s *scene) byBlamedBroker(e *event.Event) bool { return s.blames(e.Node) }
