@@ -13,6 +13,8 @@ import (
 	"mirrorsim/model/kip1279"
 	"mirrorsim/model/leader"
 	"mirrorsim/model/protocol"
+	"mirrorsim/scenarios/explain"
+	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -60,16 +62,46 @@ func TestTheReferenceLeaderPassesASwarmSweep(t *testing.T) {
 	if r.Holds+r.Violated != o.Count || !testing.Short() && (len(r.Short) > 0 || r.Canary == nil) {
 		t.Error(r.Text(false))
 	}
-	for _, f := range r.Failures { // each must be a limit of hardened, which the built-in leader meets in the same way
+	for _, f := range r.Failures { // each must be a limit of hardened, which the built-in leader meets too
 		for _, seed := range f.Seeds {
-			builtIn := SweepOptions{Start: seed, Count: 1, Level: faults.Swarm, Designs: []*runner.Design{hardenedOf(t)}}
-			same := slices.ContainsFunc(mustSweep(t, builtIn).Failures, func(x *SweepFailure) bool { return x.Property == f.Property })
-			builtIn.AllowKnown = true
-			if !same || mustSweep(t, builtIn).Known != 1 {
+			if !meetsLimitInSeed(t, seed, f.Property) && !meetsLimitInMinimizedSeed(t, seed, o.Designs) {
 				t.Errorf("seed %d is no known limit:\n%s", seed, r.Text(false))
 			}
 		}
 	}
+}
+
+// meetsLimitInSeed reports whether the built-in leader violates the property in a swarm seed, by a known limit.
+func meetsLimitInSeed(t *testing.T, seed uint64, property string) bool {
+	t.Helper()
+	builtIn := SweepOptions{Start: seed, Count: 1, Level: faults.Swarm, Designs: []*runner.Design{hardenedOf(t)}}
+	same := slices.ContainsFunc(mustSweep(t, builtIn).Failures, func(x *SweepFailure) bool { return x.Property == property })
+	builtIn.AllowKnown = true
+	return same && mustSweep(t, builtIn).Known == 1
+}
+
+// meetsLimitInMinimizedSeed minimizes another leader's failure, and reports whether the built-in leader has it under some schedule, by a
+// known limit. Two correct leaders can differ by a round trip, which decides a race.
+func meetsLimitInMinimizedSeed(t *testing.T, seed uint64, other []*runner.Design) bool {
+	t.Helper()
+	failure := mustSweep(t, SweepOptions{Start: seed, Count: 1, Level: faults.Swarm, Designs: other, Shrink: 600}).Failures[0]
+	s, err := format.Parse("minimized.scn", []byte(failure.Shrunk))
+	if err != nil {
+		t.Fatal(err)
+	}
+	s.Leader = ""
+	for schedule := range uint64(100) {
+		o := runner.Options{Protocol: hardenedOf(t).Config}.WithLevel(schedule, faults.None)
+		r, err := runner.Run(s, o)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if _, fails := r.Find(failure.Property, failure.Group); fails {
+			verdict, err := explain.Classify(t.Context(), s, hardenedOf(t), o, r)
+			return err == nil && verdict.New == nil
+		}
+	}
+	return false
 }
 
 // silent is a leader that never answers.
