@@ -61,7 +61,8 @@ func TestAdminRetries(t *testing.T) {
 	d := newAdmin(t)
 	stopTopics(d)
 	late := request[*wire.MirrorTopicsRequest](d, 2)
-	if diff := cmp.Diff([]string{"StopMirrorTopicsRequest waits for a response from node2, or the next live broker"}, waits(d.node)); diff != "" {
+	wait := "StopMirrorTopicsRequest waits for a response from node2, or the next live broker"
+	if diff := cmp.Diff([]string{wait}, waits(d.node)); diff != "" {
 		t.Error(diff)
 	}
 	d.fire(requestTimer)
