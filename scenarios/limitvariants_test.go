@@ -34,6 +34,9 @@ func TestVariantsOfKnownLimits(t *testing.T) {
 		"replica-misses-the-marker-of-deleted-records":    {"client-transactions"},
 		"replica-misses-the-marker-that-replaces-its-own": {"consumer-progress"},
 		"source-without-a-leader-takes-no-marker":         {"isr-heals", "consumer-progress"},
+
+		"refused-isr-change-and-reused-offsets": {
+			"loss-accounted", "durability", "electable-complete", "linearizable-log", "cross-check", "client-records"},
 	}
 	for _, file := range files {
 		t.Run(filepath.Base(file), func(t *testing.T) {

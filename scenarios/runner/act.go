@@ -184,8 +184,12 @@ func (r *Execution) asked(step int, client id.Node, n int) done {
 		_, complete := r.watch().calls.Waiting(ticket)
 		return complete
 	}
+	wasDown := r.World.Node(client) == nil
 	return done{limit: stepLimit, holds: holds, met: func(r *Execution) (string, bool) {
 		left, complete := r.watch().calls.Waiting(ticket)
+		if wasDown {
+			return r.Names.Node(client) + " was down when the step began", complete
+		}
 		return fmt.Sprintf("%s is still waiting for %s", r.Names.Node(client), checkers.Several(left, "response", "responses")), complete
 	}}
 }

@@ -83,7 +83,7 @@ func TestRequests(t *testing.T) {
 		{"delete m", clusterB, &wire.DeleteMirrorRequest{Mirror: mirrorM, Client: none}, 1},
 		{"describe C/t-0 in n", clusterC, &wire.DescribeMirrorsRequest{Mirror: mirrorN, Partition: p, Client: none}, 1},
 		{"create-topics u on A", 0, &wire.CreateTopicsRequest{Topics: []wire.NewTopic{{Record: &record.TopicRecord{Topic: anotherU, Name: "u",
-			Partitions: 1, MinISR: 1}, Replicas: [][]id.Node{{0, 1}}}}, Client: none}, 1},
+			Partitions: 1, MinISR: 1}, ReplicationFactor: 2}}, Client: none}, 1},
 		{"delete-topics t u on C", clusterC, &wire.DeleteTopicsRequest{Topics: []id.Topic{topicT, topicU}, Client: none}, 2},
 		{"create-partitions t on B partitions=4", clusterB,
 			&wire.CreatePartitionsRequest{Topics: []id.Topic{topicT}, Partitions: 4, Client: none}, 1},

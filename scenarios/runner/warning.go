@@ -32,6 +32,7 @@ const (
 	MemberRejoined   WarningKind = review.MemberRejoined   // a group has moved, and its old member is active on the old source
 	AvoidableLoss    WarningKind = review.AvoidableLoss    // `except lost` accepts more than the lag of a running mirror
 	NotModelled      WarningKind = review.NotModelled      // Kafka would refuse a step, by a timeout that the model leaves out
+	EndsUnwritable   WarningKind = review.EndsUnwritable   // `expect no-loss` covers a mirrored topic that ends writable on no cluster
 
 	// HangingTransaction says that a run without a liveness phase ends with a transaction that no coordinator will end.
 	HangingTransaction WarningKind = review.HangingTransaction
@@ -67,7 +68,7 @@ func (w Warning) conclusive() bool {
 	return w.Kind == RequestFailed || w.Kind == PropertyExcused || w.Kind == TombstoneExpired || w.Kind == MarkerExpired ||
 		w.Kind == DeletionUndone || w.Kind == ConfigMissed || w.Kind == PartitionFailed || w.Kind == ChoiceUnused ||
 		w.Kind == OffsetsReused || w.Kind == DefaultReset || w.Kind == MemberRejoined || w.Kind == TransactionalIDBlocked ||
-		w.Kind == AvoidableLoss || w.Kind == NotModelled || w.Kind == HangingTransaction ||
+		w.Kind == AvoidableLoss || w.Kind == NotModelled || w.Kind == HangingTransaction || w.Kind == EndsUnwritable ||
 		strings.HasSuffix(w.Text, " on-schedule calm")
 }
 

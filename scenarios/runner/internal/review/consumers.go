@@ -21,6 +21,7 @@ func (r *Review) Assigned(client string, partitions ...format.TP) {
 		for _, tp := range partitions {
 			r.assigned = append(r.assigned, assignment{client, tp})
 		}
+		r.commanded(r.Layout().Node[client])
 		r.consumed[client] = lastConsume{r.Sim().Now(), r.View().Read(client)}
 		r.runs[clientOn{r.Layout().Node[client], r.Layout().ClusterOf(partitions[0].Cluster)}] = true
 	}

@@ -65,3 +65,49 @@ func TestAHealThatAlsoEndsACutIsAWarning(t *testing.T) {
 		t.Run(name, func(t *testing.T) { requireWarnings(t, "hardened", migration+c.steps+end, c.want...) })
 	}
 }
+
+func TestStepsThatTestNothingAreWarnings(t *testing.T) {
+	const failover = "stop t in m\nuntil writable B/t-0\n"
+	for name, c := range map[string]struct {
+		steps string
+		want  []runner.WarningKind
+	}{
+		"the consumer is down":      {"fault crash g for 10s\nconsume g A/t\nwait 1m\n", []runner.WarningKind{runner.StepUnused}},
+		"the consumer is back":      {"fault crash g for 10s\nwait 11s\nconsume g A/t\nwait 1m\n", nil},
+		"the consumer stays paused": {"fault pause g\nconsume g A/t\nwait 1m\n", []runner.WarningKind{runner.StepUnused}},
+		"the consumer resumes":      {"fault pause g for 10s\nconsume g A/t\nwait 1m\n", nil},
+		"it crashes in its pause": {"fault pause g\nconsume g A/t\nfault crash g for 1s\nwait 1m\n",
+			[]runner.WarningKind{runner.StepUnused}},
+		"the other direction is healed": {"fault cut A>B\nfault heal B>A\nwait 1m\n", []runner.WarningKind{runner.FaultUnused}},
+		"the cut is healed":             {"fault cut A>B\nfault heal A>B\nwait 1m\n", nil},
+		"the run ends with a cut":       {failover + "fault cut b0\n", []runner.WarningKind{runner.FaultUnfinished}},
+	} {
+		t.Run(name, func(t *testing.T) { requireWarnings(t, "hardened", migration+c.steps+"expect no-loss\n", c.want...) })
+	}
+}
+
+func TestATopicThatEndsUnwritableIsAWarning(t *testing.T) {
+	const runbook = `scenario both-read-only
+cluster A brokers=1
+cluster B brokers=1
+topic t on A partitions=1 replicas=1
+topic u on A partitions=1 replicas=1
+client p producer on A
+mirror m from A to B
+mirror back from B to A
+produce p A/u-0 1
+start t u in m
+produce p A/t-0 3
+until same-log A/t B/t
+stop t in m
+until writable B/t
+start t in back
+until state A/t=MIRRORING
+start t in m
+wait 1m
+`
+	requireWarnings(t, "hardened", runbook+"expect no-loss A/t\n", runner.EndsUnwritable)
+	requireWarnings(t, "hardened", runbook+"expect no-loss A/u\n")
+	requireWarnings(t, "hardened", runbook+"expect no-loss A/t\nexpect state A/t=MIRRORING\n")
+	requireWarnings(t, "hardened", runbook+"stop t in back\nuntil writable A/t\nexpect no-loss A/t\n")
+}

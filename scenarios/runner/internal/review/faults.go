@@ -49,6 +49,8 @@ func (r *Review) checkFaults() {
 		case u.Reconnected:
 			warn(FaultUnfinished, "restarts the node, and also ends its part in a network partition",
 				"give the crash a `for` instead, or heal the links in a step before it")
+		case u.Reversed:
+			warn(FaultUnused, "had no effect: only the opposite direction is cut or delayed", "swap the two ends")
 		case !u.Hit && u.Catching:
 			warn(FaultUnused, "caught no message", "put it before the step that sends the message, and check the link, api= and nth=")
 		case !u.Hit && (u.Hosted == nil || !u.Hosted()):
@@ -57,6 +59,8 @@ func (r *Review) checkFaults() {
 			warn(FaultUnused, fmt.Sprint("was refused with ", u.Refusal()), "give __mirror_state another in-sync replica")
 		case u.Arrives > 0 && u.Arrives >= now:
 			warn(FaultUnfinished, "delayed a message beyond the end of the run", fmt.Sprintf("add `wait %ds`", (u.Arrives-now+recovery)/id.Second))
+		case u.Silenced != nil && *u.Silenced == now:
+			warn(FaultUnfinished, "began when the run ended, so no node has noticed it", "add `wait 1m`")
 		case u.Ends > 0 && u.Ends >= now && !healed:
 			warn(FaultUnfinished, "outlasted the run, so the recovery was not tested",
 				fmt.Sprintf("end with `wait %ds` or `live`", (u.Ends-now+recovery)/id.Second))

@@ -59,6 +59,7 @@ type Review struct {
 	transactions transactions
 	streaks      []failureStreak
 	clocks       unmodelledClocks
+	paused       pausedClients
 }
 
 // Outcome is the part of a finished run's result that a review needs.
@@ -73,7 +74,7 @@ type Outcome struct {
 // New returns the review of a run that has not booted yet.
 func New(run Run) *Review {
 	return &Review{Run: run, consumed: map[string]lastConsume{}, runs: map[clientOn]bool{}, compacted: map[place]bool{},
-		transactions: transactions{starts: map[topicOn]*format.Step{}}, clocks: newUnmodelledClocks()}
+		transactions: transactions{starts: map[topicOn]*format.Step{}}, clocks: newUnmodelledClocks(), paused: pausedClients{}}
 }
 
 // Observe takes the next event, which the ledger has already folded.
@@ -87,6 +88,7 @@ func (r *Review) Observe(e *event.Event) {
 		r.observeTransactions(e)
 		r.observeFailureStreaks(e)
 		r.observeUnmodelledClocks(e)
+		r.observePauses(e)
 	}
 }
 
@@ -97,6 +99,7 @@ func (r *Review) Finish(outcome *Outcome) []Warning {
 	}
 	r.checkNames()
 	r.checkFaults()
+	r.checkPausedClients()
 	r.checkRequests(outcome)
 	r.checkUnanswered(outcome)
 	r.checkConsumers()
@@ -105,6 +108,7 @@ func (r *Review) Finish(outcome *Outcome) []Warning {
 	r.checkTransactionalIDs()
 	r.checkMisdirectedCommits()
 	r.checkHangingTransactions()
+	r.checkUnwritableTopics()
 	r.checkHolds(outcome)
 	r.checkExcuses(outcome)
 	r.checkScenario(outcome)

@@ -24,6 +24,7 @@ const (
 	MemberRejoined   = "member-rejoined"
 	AvoidableLoss    = "avoidable-loss"
 	NotModelled      = "not-modelled"
+	EndsUnwritable   = "ends-unwritable"
 
 	HangingTransaction     = "hanging-transaction"
 	TransactionalIDBlocked = "transactional-id-blocked"

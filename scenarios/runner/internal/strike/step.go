@@ -50,7 +50,7 @@ func Step(run Run, a *format.Fault, use *Use) {
 			r.fall(a.Plan.Fault, a.In > 0)
 			return
 		}
-		use.Reconnected = r.reconnects(a.Plan.Fault)
+		use.Reconnected, use.Reversed = r.reconnects(a.Plan.Fault), r.healsWrongWay(a.Plan.Fault)
 		applied := r.fall(a.Plan.Fault, a.In > 0)
 		if use.Triggered = true; applied {
 			_, after, _ := w.Count()

@@ -24,6 +24,10 @@ type Use struct {
 
 	// Reconnected says that it healed a crashed node, and thereby links that were cut for the node's whole cluster.
 	Reconnected bool
+	// Reversed says that it healed links that worked, although the opposite direction did not.
+	Reversed bool
+	// Silenced is when it cut off or paused its target for good, which other nodes notice only after a timeout. It is nil otherwise.
+	Silenced *id.Duration
 }
 
 // noteEffect records the effect of a fault that has just been applied. reported says that it has added to the history.
@@ -31,6 +35,8 @@ func (u *Use) noteEffect(r injector, f faults.Fault, reported bool) {
 	w, layout := r.Sim(), r.Layout()
 	if f.For > 0 {
 		u.Ends = w.Now() + f.For
+	} else if f.Kind == faults.Cut || f.Kind == faults.Isolate || f.Kind == faults.Pause {
+		u.Silenced = new(w.Now())
 	}
 	switch {
 	case f.Kind.OfMessages() || f.Kind == faults.Stale:
@@ -93,4 +99,18 @@ func (r injector) reconnects(f faults.Fault) bool {
 		}
 	}
 	return false
+}
+
+// healsWrongWay reports whether f, which is about to be applied, heals links that all work, and leaves one of their opposites impaired.
+func (r injector) healsWrongWay(f faults.Fault) bool {
+	if f.Kind != faults.Heal || f.Target.Peer == "" {
+		return false
+	}
+	impaired := func(from, to id.Node) bool {
+		up, delay := r.Sim().LinkState(from, to)
+		return !up || delay > 0
+	}
+	links := r.resolve(f)
+	forward := slices.ContainsFunc(links, func(x faults.Resolved) bool { return impaired(x.Node, x.Peer) })
+	return !forward && slices.ContainsFunc(links, func(x faults.Resolved) bool { return impaired(x.Peer, x.Node) })
 }
