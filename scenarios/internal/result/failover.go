@@ -59,7 +59,7 @@ func (q *inquiry) promotedWithout(x ledger.LostRecord, w *entry, to id.Cluster) 
 	}
 	if c, blocked := q.obstacle(x.Cluster, to, at, stop.String()+" promoted "+q.name(to)); blocked {
 		if fault := q.outageAt(at, x.Cluster, to); c.acceptable && fault.order > w.order {
-			c = q.caughtByFault(fault, w, to)
+			c = q.caughtByFault(fault, w, to, at)
 		}
 		if c.step == "" {
 			c.statement = stop.statement()
@@ -69,14 +69,24 @@ func (q *inquiry) promotedWithout(x ledger.LostRecord, w *entry, to id.Cluster) 
 	if stop.order < w.order {
 		return q.writtenElsewhere(x, w)
 	}
-	return blame(stop, "it promoted %s before the mirror had caught up with %v. Stop the producers and add `until same-log` before it.",
-		q.name(to), q.producer(w))
+	remedy := "Stop the producers and add `until same-log` before it."
+	if w.batch != nil && w.batch.Transactional {
+		remedy = "Commit the transaction, and then add `until same-log`, both before it."
+	}
+	return blame(stop, "it promoted %s before the mirror had caught up with %v. %s", q.name(to), q.producer(w), remedy)
 }
 
 // caughtByFault explains a record that was written before the fault that ended mirroring to cluster to. It was in flight only if the
-// mirror was running when it was written.
-func (q *inquiry) caughtByFault(fault *step, w *entry, to id.Cluster) cause {
-	if started := last(q.ofTopic, fault.moment, on(desiredChanged, to)); started != nil && started.order > w.order {
+// mirror was running when it was written. The cluster was promoted at the given moment.
+func (q *inquiry) caughtByFault(fault *step, w *entry, to id.Cluster, promoted moment) cause {
+	started := last(q.ofTopic, fault.moment, on(desiredChanged, to))
+	if started == nil || started.desired == record.WantStopped {
+		if late := last(q.ofTopic, promoted, desired(record.WantMirroring, to)); late != nil && late.order > fault.order {
+			return blame(q.behind(late), "it started the mirror after %v, so nothing was copied. "+
+				"End that fault, and add `until same-log` after this step.", fault)
+		}
+	}
+	if started != nil && started.order > w.order {
 		return blame(q.behind(started), "the mirror had not caught up since this step when %v ended the copying. "+
 			"Add `until same-log` after it.", fault)
 	}
