@@ -79,9 +79,10 @@ func (l *Ledger) foldOffsetCommitted(c id.Cluster, commit typed.OffsetCommitted,
 	x.offset, x.epoch = commit.Offset, commit.Epoch
 	x.origin = commit.Origin
 	newest := x.Last == nil || x.Last.Version < commit.StoredEnd // a deposed coordinator may report a commit late
+	deleted := l.ReadsOfGroup(commit.Group, slot).delivery.VersionCommitted(c, commit.StoredEnd)
 	x.remember(commit, index)
 	l.Was.Resumed = resumed{}
-	if newest && commit.Origin == record.CommitMember && !commit.Tombstone {
+	if newest && !deleted && commit.Origin == record.CommitMember && !commit.Tombstone {
 		l.foldMemberCommitted(c, commit)
 	}
 	if commit.Offset >= 0 {

@@ -142,7 +142,9 @@ func (l *Ledger) foldOffsetStored(c id.Cluster, stored typed.OffsetStored) {
 	pt := l.Part(stored.Partition)
 	log := l.groupLog(pt, c, l.StandingLog(pt, c))
 	l.Was.Resumed = resumed{}
-	l.ReadsOfGroup(stored.Group, pt.Slot).delivery.OffsetStored(log, stored.Offset, stored.Epoch, stored.Origin)
+	g := &l.ReadsOfGroup(stored.Group, pt.Slot).delivery
+	g.VersionStored(c, stored.StoredEnd, stored.Tombstone)
+	g.OffsetStored(log, stored.Offset, stored.Epoch, stored.Origin)
 }
 
 // foldGroupStored applies a new generation of a group on cluster c.

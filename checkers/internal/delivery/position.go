@@ -14,6 +14,8 @@ type member struct {
 	phase   phase
 	resumed bool  // a leader has accepted a position that came from a committed offset
 	unread  int64 // see Group.UnreadAtReset
+	// deleting is the version of a tombstone for the group's offset that is stored and not yet committed, or 0.
+	deleting int64
 
 	// The records below checkedTo have been judged against a log with these contents. This only saves work.
 	checked   Contents
@@ -100,7 +102,27 @@ func (g *Group) GenerationChanged(c id.Cluster) {
 
 // TopicDeleted records that cluster c has deleted the topic, and its committed offsets with it.
 func (g *Group) TopicDeleted(c id.Cluster) {
-	*g.member(c) = member{cluster: c, phase: topicGone, resumed: g.Resumed(c)}
+	*g.member(c) = member{cluster: c, phase: topicGone, resumed: g.Resumed(c), deleting: g.member(c).deleting}
+}
+
+// VersionStored records the end offset in __consumer_offsets at which cluster c has stored the group's offset, or its tombstone.
+func (g *Group) VersionStored(c id.Cluster, version int64, tombstone bool) {
+	switch m := g.member(c); {
+	case tombstone:
+		m.deleting = version
+	case version <= m.deleting: // a new coordinator lacks the tombstone
+		m.deleting = 0
+	}
+}
+
+// VersionCommitted records that this version has been committed. It reports whether a later tombstone had deleted it by then, as after
+// the deletion of its topic. Such an offset says nothing about the present log.
+func (g *Group) VersionCommitted(c id.Cluster, version int64) (deleted bool) {
+	m := g.member(c)
+	if version >= m.deleting {
+		m.deleting = 0
+	}
+	return m.deleting > 0
 }
 
 // OffsetStored records that the coordinator on the log's cluster has stored an offset for the group.
