@@ -51,6 +51,9 @@ type Batch struct {
 type History struct {
 	Batches []Batch
 	damage  []damage
+	// overhang is the end of a forgotten batch that reaches above the base of the first one, which is from a diverged log. It is 0 if
+	// there is none.
+	overhang int64
 }
 
 // SameRecords reports whether two batches hold the same records at the same offsets, ignoring compaction and the fields that a
@@ -166,12 +169,26 @@ func (h *History) DeleteAll() {
 // Forget drops the batches that are gone and end below offset.
 func (h *History) Forget(offset int64) {
 	for len(h.Batches) > 0 && h.Batches[0].Last < offset && !h.Batches[0].Held {
+		h.overhang = max(h.overhang, h.Batches[0].Last+1)
 		h.Batches = h.Batches[1:]
+	}
+	if len(h.Batches) == 0 || h.overhang <= h.Batches[0].Base {
+		h.overhang = 0
 	}
 }
 
+// ForgottenBelow returns an offset, at most limit, above which no forgotten batch ends.
+func (h *History) ForgottenBelow(limit int64) int64 {
+	if len(h.Batches) == 0 {
+		return limit
+	}
+	return min(limit, max(h.Batches[0].Base, h.overhang))
+}
+
 // Clone returns an independent copy.
-func (h *History) Clone() History { return History{slices.Clone(h.Batches), slices.Clip(h.damage)} }
+func (h *History) Clone() History {
+	return History{slices.Clone(h.Batches), slices.Clip(h.damage), h.overhang}
+}
 
 // Digest hashes what later verdicts depend on, without event indexes.
 func (h *History) Digest() (sum uint64) {
@@ -186,5 +203,5 @@ func (h *History) Digest() (sum uint64) {
 	for _, d := range h.damage {
 		sum = event.MixBatch(sum, d.batch)
 	}
-	return sum
+	return sum + uint64(h.overhang)
 }

@@ -109,10 +109,7 @@ func endsMirroredBatch(a fact.At, lme ledger.MirrorPosition, from, to int64) boo
 	if lme.Nothing() || !l.Topology.PositionEpoch && !l.Topology.PositionOffset {
 		return false
 	}
-	deletedBelow := to // every log has deleted the batches below it, so there only the offset can be wrong
-	if len(batches) > 0 {
-		deletedBelow = batches[0].Base
-	}
+	deletedBelow := a.History.ForgottenBelow(to) // every log has deleted the batches below it, so there only the offset can be wrong
 	if len(batches) == 0 && !l.Topology.PositionOffset {
 		return to > 0
 	}
