@@ -177,8 +177,8 @@ func (h *History) Forget(offset int64) {
 	}
 }
 
-// ForgottenBelow returns an offset, at most limit, above which no forgotten batch ends.
-func (h *History) ForgottenBelow(limit int64) int64 {
+// ForgottenBelow returns the offset up to which h may have forgotten batches, or limit if that is lower.
+func ForgottenBelow(h *History, limit int64) int64 {
 	if len(h.Batches) == 0 {
 		return limit
 	}

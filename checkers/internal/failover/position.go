@@ -109,7 +109,8 @@ func endsMirroredBatch(a fact.At, lme ledger.MirrorPosition, from, to int64) boo
 	if lme.Nothing() || !l.Topology.PositionEpoch && !l.Topology.PositionOffset {
 		return false
 	}
-	deletedBelow := a.History.ForgottenBelow(to) // every log has deleted the batches below it, so there only the offset can be wrong
+	// Every log has deleted the batches below it, so there only the offset can be wrong.
+	deletedBelow := committed.ForgottenBelow(&a.History, to)
 	if len(batches) == 0 && !l.Topology.PositionOffset {
 		return to > 0
 	}
