@@ -48,6 +48,7 @@ var (
 	// layouts are tried in order until the text fits.
 	layouts = []layout{
 		{14, 3, 9, 6, 3}, {12, 2, 6, 4, 2}, {12, 1, 6, 4, 2}, {9, 1, 6, 3, 2}, {6, 1, 4, 3, 2}, {4, 1, 3, 2, 2}, {4, 1, 3, 2, 1},
+		{2, 1, 2, 2, 1}, {2, 1, 2, 1, 1},
 	}
 	verboseLayout = layout{30, math.MaxInt, math.MaxInt, math.MaxInt, 0}
 )
