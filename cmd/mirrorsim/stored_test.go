@@ -26,11 +26,13 @@ const (
 	stored46e93478 = "testdata/46e93478/"
 	storedC65579ed = "testdata/c65579ed/"
 	storedF22bea02 = "testdata/f22bea02/"
+	stored7ac6717d = "testdata/7ac6717d/"
 )
 
 // releases lists those directories, oldest first.
 var releases = []string{
 	storedV1, storedBfedb13, stored8dd45c1, storedFbba4b36, storedBc75bc2a, stored46e93478, storedC65579ed, storedF22bea02,
+	stored7ac6717d,
 }
 
 // stored returns the paths of the named fixtures in every release.
@@ -137,6 +139,7 @@ func TestStoredHistories(t *testing.T) {
 		stored46e93478 + "holds.jsonl.gz", stored46e93478 + "violated.jsonl.gz", stored46e93478 + "swarm.jsonl.gz",
 		storedC65579ed + "holds.jsonl.gz", storedC65579ed + "violated.jsonl.gz", storedC65579ed + "swarm.jsonl.gz",
 		storedF22bea02 + "holds.jsonl.gz", storedF22bea02 + "violated.jsonl.gz", storedF22bea02 + "swarm.jsonl.gz",
+		stored7ac6717d + "holds.jsonl.gz", stored7ac6717d + "violated.jsonl.gz", stored7ac6717d + "swarm.jsonl.gz",
 	} {
 		base, _, _ := strings.Cut(name, ".")
 		want, got := storedJSON[report](t, base+".verdicts.json"), commandJSON[report](t, "check", name)
@@ -180,10 +183,12 @@ func TestStoredPlan(t *testing.T) {
 		stored46e93478 + "plan.yaml":     example,
 		storedC65579ed + "plan.yaml":     example,
 		storedF22bea02 + "plan.yaml":     example,
+		stored7ac6717d + "plan.yaml":     example,
 		storedBc75bc2a + "imported.yaml": {Plan: "imported", Revision: "aligned", Partitions: 5, Runs: 2},
 		stored46e93478 + "imported.yaml": {Plan: "imported", Revision: "aligned", Partitions: 5, Runs: 2},
 		storedC65579ed + "imported.yaml": {Plan: "imported", Revision: "aligned", Partitions: 5, Runs: 2},
 		storedF22bea02 + "imported.yaml": {Plan: "imported", Revision: "aligned", Partitions: 5, Runs: 2},
+		stored7ac6717d + "imported.yaml": {Plan: "imported", Revision: "aligned", Partitions: 5, Runs: 2},
 	} {
 		if got := commandJSON[report](t, "plan", name, "--count", "2", "--faults", "none"); got != want {
 			t.Errorf("%s: got %+v, want %+v", name, got, want)
@@ -198,6 +203,7 @@ func TestStoredShards(t *testing.T) {
 		storedFbba4b36 + "holds": 0, storedFbba4b36 + "violated": 1, storedBc75bc2a + "holds": 0, storedBc75bc2a + "violated": 1,
 		stored46e93478 + "holds": 0, stored46e93478 + "violated": 1, storedC65579ed + "holds": 0, storedC65579ed + "violated": 1,
 		storedF22bea02 + "holds": 0, storedF22bea02 + "violated": 1,
+		stored7ac6717d + "holds": 0, stored7ac6717d + "violated": 1,
 	} {
 		args := []string{"merge", base + "-shard-1.json", base + "-shard-0.json"}
 		released, got := storedJSON[sweep.SweepReport](t, base+"-merged.json"), commandJSON[sweep.SweepReport](t, args...)
