@@ -93,7 +93,7 @@ func Rules(rules protocol.Rules) Option {
 }
 
 // Strict fails a test whose scenario has a [runner.Warning], such as a fault that never fires, or leaves a property undecided.
-// With [Seeds], a fault or expectation must be effective in at least one run, and no run may have an unexpected refusal.
+// With [Seeds], a fault or expectation must be effective in at least one run, and no run may have a warning that reports harm.
 // With [AllowKnown], it also fails an unconfirmed run, which needs the fix of a finding without showing its mechanism.
 // It is for written scenarios: [Sweep] and [Fuzz] reject it.
 func Strict() Option { return func(c *config) { c.strict = true } }

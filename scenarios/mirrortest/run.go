@@ -140,8 +140,10 @@ func (c *config) eachSeed(t TB, name string, d *runner.Design, caveats *runner.C
 			return
 		}
 	}
-	if ran < c.count { // caveats are about all seeds together
-		t.Logf("-run or -skip selected %d of %d seeds, so warnings are not checked", ran, c.count)
+	if ran < c.count {
+		t.Logf("-run or -skip selected %d of %d seeds, so lines that tested nothing get no warning", ran, c.count)
+		caveats.Add(&runner.Result{}, nil) // stands for the other seeds, in which every line may be effective
+		c.checkWarnings(t, name, caveats)
 		return
 	}
 	for _, name := range slices.Sorted(maps.Keys(c.known)) {
@@ -150,13 +152,19 @@ func (c *config) eachSeed(t TB, name string, d *runner.Design, caveats *runner.C
 	for _, line := range caveats.PropertyLines() {
 		t.Logf("%s", line)
 	}
+	c.checkWarnings(t, name, caveats)
+	c.conclude(t, d.ReliesOnFixes())
+}
+
+// checkWarnings logs the warnings. In strict mode, any of them stops the test.
+func (c *config) checkWarnings(t TB, name string, caveats *runner.Caveats) {
+	t.Helper()
 	for _, w := range caveats.Warnings {
 		t.Logf("%s", w.In(name))
 	}
 	if n := len(caveats.Warnings); c.strict && c.want == "" && n > 0 {
 		t.Fatalf("inconclusive: %s in strict mode", checkers.Several(n, "warning", "warnings"))
 	}
-	c.conclude(t, d.ReliesOnFixes())
 }
 
 // conclude ends a test in which no run has failed. The note, which may be empty, qualifies the pass.

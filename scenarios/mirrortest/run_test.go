@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"os/exec"
 	"regexp"
 	"runtime"
 	"slices"
@@ -267,6 +268,25 @@ func TestStrict(t *testing.T) {
 	RunText(t, text+"live\n", Seeds(2), Strict())
 	if log := failureOf(t, func(r *recorder) { Sweep(r, faults.Light, Strict()) }); !strings.Contains(log, "written scenarios") {
 		t.Error(log)
+	}
+}
+
+// The test runs itself in a child process, in which -run selects one of two seeds.
+func TestHarmStandsIfOnlySomeSeedsAreSelected(t *testing.T) {
+	const stepsVariable = "MIRRORTEST_STEPS"
+	if steps := os.Getenv(stepsVariable); steps != "" {
+		RunText(t, "scenario s\ncluster A brokers=2\nclient p producer on A\ntopic t on A partitions=1 replicas=2\n"+steps, Seeds(2), Strict())
+		return
+	}
+	self, err := os.Executable()
+	must(t, err)
+	for steps, wantFailure := range map[string]bool{"fault pause a1 for 1h\n": false, "config t on A retention.ms=x\n": true} {
+		child := exec.CommandContext(t.Context(), self, "-test.run=^"+t.Name()+"$/^seed=1$")
+		child.Env = append(os.Environ(), stepsVariable+"="+steps)
+		out, err := child.CombinedOutput()
+		if (err != nil) != wantFailure || strings.Contains(string(out), "1 warning in strict mode") != wantFailure {
+			t.Errorf("%s: %v\n%s", steps, err, out)
+		}
 	}
 }
 

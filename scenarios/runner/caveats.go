@@ -11,7 +11,7 @@ import (
 
 // Caveats lists what the runs of one scenario did not show, even if they passed. The zero value has no runs.
 type Caveats struct {
-	// Warnings has the failed requests and unexpected excuses of any run, and the other statements that were ineffective in every run.
+	// Warnings has the harm of any run, and the statements that were ineffective in every run to which they apply.
 	Warnings     []Warning      `json:"warnings"`
 	Excused      []ReportExcuse `json:"not_promised"`           // in any run, with the first reason
 	NotExercised []string       `json:"not_exercised"`          // the properties that no run exercised
@@ -20,8 +20,9 @@ type Caveats struct {
 	// ReachedBound describes the first run that reached the bound on its work.
 	ReachedBound string `json:"reached_bound,omitempty"`
 
-	hang   string // the first run that a leader under test left undecided
-	seeded bool   // a run with a seed was added
+	ineffective []Warning // those of Warnings that a later run can withdraw
+	hang        string    // the first run that a leader under test left undecided
+	seeded      bool      // a run with a seed was added
 }
 
 // Caveats returns the caveats of this run alone.
@@ -40,13 +41,13 @@ func (c *Caveats) Add(r *Result, seed *uint64) {
 			c.NotExercised = append(c.NotExercised, p.ID)
 		}
 	}
-	c.Warnings = slices.DeleteFunc(c.Warnings, func(w Warning) bool {
-		return !w.conclusive() && !slices.ContainsFunc(r.Warnings, w.sameStatement)
-	})
+	c.withdrawWarnings(r)
 	for _, w := range r.Warnings {
-		if first || w.Text == review.InjectedFaults && !c.seeded || w.conclusive() && !slices.ContainsFunc(c.Warnings, w.sameStatement) {
-			w.Seed = seed
-			c.Warnings = append(c.Warnings, w)
+		stands := !slices.Contains(r.ineffective, w)
+		if w.Seed = seed; stands {
+			c.addStanding(w)
+		} else if first || w.Text == review.InjectedFaults && !c.seeded { // no earlier run has had this statement
+			c.Warnings, c.ineffective = append(c.Warnings, w), append(c.ineffective, w)
 		}
 	}
 	c.seeded = c.seeded || seed != nil
@@ -65,6 +66,23 @@ func (c *Caveats) Add(r *Result, seed *uint64) {
 		if v.Status == checkers.NotPromised && !slices.ContainsFunc(c.Excused, func(x ReportExcuse) bool { return x.Property == v.Property }) {
 			c.Excused = append(c.Excused, ReportExcuse{v.Property, v.Why})
 		}
+	}
+}
+
+// withdrawWarnings removes the warnings about statements that have been ineffective so far, and were effective in r.
+func (c *Caveats) withdrawWarnings(r *Result) {
+	effective := func(w Warning) bool { return !slices.ContainsFunc(r.ineffective, w.sameStatement) }
+	c.Warnings = slices.DeleteFunc(c.Warnings, func(w Warning) bool { return slices.Contains(c.ineffective, w) && effective(w) })
+	c.ineffective = slices.DeleteFunc(c.ineffective, effective)
+}
+
+// addStanding adds a warning that no run can withdraw, unless an earlier run has one of its kind for the same statement.
+func (c *Caveats) addStanding(w Warning) {
+	same := func(x Warning) bool {
+		return x.Kind == w.Kind && x.sameStatement(w) && !slices.Contains(c.ineffective, x)
+	}
+	if !slices.ContainsFunc(c.Warnings, same) {
+		c.Warnings = append(c.Warnings, w)
 	}
 }
 

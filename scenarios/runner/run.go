@@ -107,6 +107,8 @@ type Result struct {
 
 	journal *result.Journal // nil unless Run made the result
 
+	ineffective []Warning // those of Warnings that report no harm, and that another run can withdraw
+
 	outOfScope []int // the lines of the checks that do not apply to this protocol
 }
 
@@ -170,7 +172,7 @@ func Run(s *format.Scenario, o Options) (_ *Result, err error) {
 	}
 	r.Finish()
 	journal.End(r.World.Now(), r.losses().Accepted(r.Scenario.Expect))
-	r.Result.Warnings = r.warnings(offsets.Reused())
+	r.addWarnings(offsets.Reused())
 	return r.Result, nil
 }
 

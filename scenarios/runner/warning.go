@@ -2,14 +2,13 @@ package runner
 
 import (
 	"fmt"
-	"strings"
 
 	"mirrorsim/scenarios/runner/internal/calls"
 	"mirrorsim/scenarios/runner/internal/reuse"
 	"mirrorsim/scenarios/runner/internal/review"
 )
 
-// WarningKind says why a statement did not test what it seems to.
+// WarningKind is the cause of a [Warning].
 type WarningKind string
 
 // The kinds of warning.
@@ -40,7 +39,7 @@ const (
 	TransactionalIDBlocked WarningKind = review.TransactionalIDBlocked
 )
 
-// Warning is a statement of a scenario that did not test what it seems to. See [Options.Strict].
+// Warning is a statement of a scenario that did not test what it seems to, or harm that does not fail the run. See [Options.Strict].
 type Warning struct {
 	Kind    WarningKind `json:"kind"`
 	Line    int         `json:"line"` // 0 if unknown
@@ -63,20 +62,11 @@ func (w Warning) In(file string) string {
 
 func (w Warning) sameStatement(o Warning) bool { return w.Line == o.Line && w.Text == o.Text }
 
-// conclusive reports whether no other schedule can make up for w: something went wrong, or the statement applies to one schedule only.
-func (w Warning) conclusive() bool {
-	return w.Kind == RequestFailed || w.Kind == PropertyExcused || w.Kind == TombstoneExpired || w.Kind == MarkerExpired ||
-		w.Kind == DeletionUndone || w.Kind == ConfigMissed || w.Kind == PartitionFailed || w.Kind == ChoiceUnused ||
-		w.Kind == OffsetsReused || w.Kind == DefaultReset || w.Kind == MemberRejoined || w.Kind == TransactionalIDBlocked ||
-		w.Kind == AvoidableLoss || w.Kind == NotModelled || w.Kind == HangingTransaction || w.Kind == EndsUnwritable ||
-		strings.HasSuffix(w.Text, " on-schedule calm")
-}
-
-// warnings returns the warnings of the finished run, ordered by line.
-func (r *Execution) warnings(reused []reuse.Range) (list []Warning) {
+// addWarnings gives the result of the finished run its warnings, ordered by line.
+func (r *Execution) addWarnings(reused []reuse.Range) {
 	res := r.Result
 	if r.breached() || r.abandoned() {
-		return nil
+		return
 	}
 	outcome := review.Outcome{Verdicts: res.Verdicts, Deviations: res.Deviations, UnusedChoices: res.Unused,
 		SkipsChecks: len(res.outOfScope) > 0}
@@ -87,7 +77,14 @@ func (r *Execution) warnings(reused []reuse.Range) (list []Warning) {
 		outcome.Unanswered = append(outcome.Unanswered, calls.Refusal(x))
 	}
 	for _, w := range append(review.ReusedOffsets(reused, &r.Names), r.review.Finish(&outcome)...) {
-		list = append(list, Warning{Kind: WarningKind(w.Kind), Line: w.Line, Text: w.Text, Problem: w.Problem, Remedy: w.Remedy})
+		res.addWarning(w)
 	}
-	return list
+}
+
+func (r *Result) addWarning(x review.Warning) {
+	w := Warning{Kind: WarningKind(x.Kind), Line: x.Line, Text: x.Text, Problem: x.Problem, Remedy: x.Remedy}
+	r.Warnings = append(r.Warnings, w)
+	if x.Class == review.Ineffective {
+		r.ineffective = append(r.ineffective, w)
+	}
 }

@@ -1,13 +1,15 @@
 package runner
 
 import (
-	"slices"
 	"strings"
 	"testing"
+
+	"github.com/google/go-cmp/cmp"
 
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
+	"mirrorsim/scenarios/runner/internal/review"
 )
 
 const warningSetup = `scenario s
@@ -176,19 +178,61 @@ func TestGeneratedScenariosAreReviewedOnlyOnRequest(t *testing.T) {
 	}
 }
 
-func TestCaveatsOfSeveralRuns(t *testing.T) {
-	c := (&Result{Warnings: []Warning{
-		{Kind: FaultUnused, Line: 1}, // fires under the seed
-		{Kind: FaultUnused, Line: 2},
-		{Kind: CannotFail, Line: 3, Text: "expect lost B/t-0=0 on-schedule calm"},
-	}}).Caveats()
-	c.Add(&Result{Warnings: []Warning{{Kind: FaultUnfinished, Line: 2}, {Kind: FaultUnused, Line: 4}, {Kind: RequestFailed, Line: 5},
-		{Kind: PropertyExcused}}}, new(uint64(7)))
-	var lines []int
-	for _, w := range c.Warnings {
-		lines = append(lines, w.Line)
+func resultWith(warnings ...review.Warning) *Result {
+	r := &Result{}
+	for _, w := range warnings {
+		r.addWarning(w)
 	}
-	if !slices.Equal(lines, []int{2, 3, 5, 0}) || !strings.Contains(c.Warnings[2].In("s"), "under seed 7") {
-		t.Errorf("%+v", c.Warnings)
+	return r
+}
+
+func TestCaveatsOfSeveralRuns(t *testing.T) {
+	c := resultWith(
+		review.Warning{Class: review.Ineffective, Line: 1, Problem: "effective under a seed"},
+		review.Warning{Class: review.Ineffective, Line: 2, Problem: "never effective"},
+		review.Warning{Class: review.IneffectiveOnItsSchedule, Line: 3, Problem: "skipped under a seed"},
+		review.Warning{Class: review.Harm, Line: 4, Problem: "harm without a seed"},
+		review.Warning{Class: review.Ineffective, Line: 5, Problem: "ineffective before it has harm"},
+	).Caveats()
+	c.Add(resultWith(
+		review.Warning{Class: review.Ineffective, Line: 2},
+		review.Warning{Class: review.Ineffective, Line: 4},
+		review.Warning{Class: review.Ineffective, Line: 5},
+		review.Warning{Class: review.Harm, Line: 5, Problem: "harm"},
+		review.Warning{Class: review.Ineffective, Line: 6, Problem: "effective without a seed"},
+	), new(uint64(7)))
+	c.Add(resultWith(review.Warning{Class: review.Ineffective, Line: 2}), new(uint64(8)))
+	want := []Warning{
+		{Line: 2, Problem: "never effective"},
+		{Line: 3, Problem: "skipped under a seed"},
+		{Line: 4, Problem: "harm without a seed"},
+		{Line: 5, Problem: "harm", Seed: new(uint64(7))},
+	}
+	if diff := cmp.Diff(want, c.Warnings); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
+	}
+}
+
+// A run without warnings stands for a schedule under which every line works and nothing goes wrong.
+func TestOnlyAnIneffectiveLineIsWithdrawnByAnotherRun(t *testing.T) {
+	for steps, stands := range map[string]bool{
+		"fault crash a1 for 5m":                                                               false,
+		"FAILOVER; expect lost B/t-0=0":                                                       false,
+		"until writable B/t-0 within 5s or-go-on":                                             false,
+		"FAILOVER; expect lost B/t-0=0 on-schedule calm":                                      true,
+		"choose net-delay 9999 #0=1":                                                          true,
+		"produce p B/t-0 1":                                                                   true,
+		"FAILOVER; produce p A/t-0 1; expect after B/t-0=0":                                   true,
+		"produce p A/u-0 1; FAILOVER; expect no-loss":                                         true,
+		"production t on B; wait 1s":                                                          true,
+		"produce tx A/t-0 1; commit tx; FAILOVER; produce tx B/t-0 1; commit tx":              true,
+		uncleanLoss + "; expect excused durability,linearizable-log; expect holds durability": true,
+	} {
+		r, _ := strictRun(t, steps)
+		c := r.Caveats()
+		c.Add(&Result{}, new(uint64(1)))
+		if len(r.Warnings) == 0 || len(c.Warnings) > 0 != stands {
+			t.Errorf("%s: of the warnings %+v, these stand: %+v", steps, r.Warnings, c.Warnings)
+		}
 	}
 }

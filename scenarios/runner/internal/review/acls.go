@@ -74,5 +74,5 @@ func (r *Review) syncsACLs(c id.Cluster, m id.Mirror) bool {
 
 func (r *Review) warnOfRevocation(x revocation, problem string) {
 	names := r.Ledger().Topology.Names
-	r.warn(DeletionUndone, 0, "acl "+names.Acl(x.acl)+" on "+names.Cluster(x.cluster), problem, "revoke it on the mirror's source too")
+	r.harm(DeletionUndone, 0, "acl "+names.Acl(x.acl)+" on "+names.Cluster(x.cluster), problem, "revoke it on the mirror's source too")
 }

@@ -20,7 +20,7 @@ func (r *Review) checkAllowances() {
 				continue
 			}
 			if vacuous, why, remedy := r.vacuousLossBound(format.ReportIs{TP: a.TP, N: a.N}); vacuous {
-				r.warn(CannotFail, e.Line, e.String(), fmt.Sprintf("cannot exceed `%v`: %s", a, why), remedy)
+				r.cannotFail(&e, fmt.Sprintf("cannot exceed `%v`: %s", a, why), remedy)
 			}
 		}
 	}
@@ -38,7 +38,7 @@ func (r *Review) checkAvoidableLosses() {
 			}
 			for _, x := range avoidable() {
 				if topic, _, _ := strings.Cut(x.Topic, "#"); x.Cluster == a.TP.Cluster && scenario.Covers(a.TP, topic, a.TP.Partition) {
-					r.warn(AvoidableLoss, e.Line, e.String(), "accepts "+x.Text,
+					r.harm(AvoidableLoss, e.Line, e.String(), "accepts "+x.Text,
 						"a recovery point objective is only for the lag of a running mirror, so remove that cause")
 				}
 			}
@@ -70,5 +70,5 @@ func (r *Review) checkUncheckedLosses() {
 		problem += fmt.Sprintf(", and %d more", more)
 	}
 	remedy := fmt.Sprintf("write `expect no-loss except %s` to check everything else", all[i].Do.AppendText(nil))
-	r.warn(CannotFail, all[i].Line, all[i].String(), problem, remedy)
+	r.overlooks(&all[i], problem, remedy)
 }

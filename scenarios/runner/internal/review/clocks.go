@@ -74,7 +74,7 @@ func (r *Review) checkIDExpiry(producer clientOn, now id.Duration) {
 
 func (r *Review) notModelled(problem, remedy string) {
 	if step := r.Current(); step != nil {
-		r.warn(NotModelled, step.Line, step.String(), problem, remedy)
+		r.harm(NotModelled, step.Line, step.String(), problem, remedy)
 	}
 }
 

@@ -85,7 +85,7 @@ func (r *Review) checkMissedConfigs() {
 		if got.Index > x.stopped || mirrorsAgain || expects(r, expected) {
 			continue
 		}
-		r.warn(ConfigMissed, 0, fmt.Sprintf("%s of %s on %s", x.key, topic, cluster),
+		r.harm(ConfigMissed, 0, fmt.Sprintf("%s of %s on %s", x.key, topic, cluster),
 			fmt.Sprintf("is %s after the failover, although %s had changed it to %s",
 				describeConfig(x.key, got.Number, got.Set), r.Layout().Names.Cluster(x.source), x.want),
 			"set it on the copy, or wait for a sync before the stop; no sync copies the removal of a config")

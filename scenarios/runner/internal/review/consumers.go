@@ -58,7 +58,7 @@ func (r *Review) checkConsumers() {
 		if x.Code == wire.OK || x.Step == nil || expects(r, expected) {
 			continue
 		}
-		r.warn(RequestFailed, x.Step.Line, string(x.Step.Do.AppendText(nil)),
+		r.harm(RequestFailed, x.Step.Line, string(x.Step.Do.AppendText(nil)),
 			fmt.Sprintf("stopped with %v on %s, and reads no more there", x.Code, r.Layout().Names.Partition(x.Partition)),
 			fmt.Sprintf("%s, or end the scenario with `expect error %d=%v`", remedyForStop(x.Step.Do, x.Code), x.Number, x.Code))
 	}
@@ -85,7 +85,7 @@ func (r *Review) checkOwnOffsets() {
 		}
 		if a, ok := x.Step.Do.(*format.Consume); ok && a.Seeks {
 			if skips := r.Losses().UncheckedSkips(r.Layout().Scenario.Expect, a.Client, x.Partition); len(skips) > 0 {
-				r.warn(CannotFail, x.Step.Line, string(a.AppendText(nil)), "has a skip that no expectation counts: "+skips[0],
+				r.harm(CannotFail, x.Step.Line, string(a.AppendText(nil)), "has a skip that no expectation counts: "+skips[0],
 					fmt.Sprintf("add `expect no-loss`, or accept it with `expect passed-over %s %v<=N`", a.Client, a.From))
 			}
 		}
@@ -117,6 +117,6 @@ func (r *Review) Unsettled(x settle.Reader) {
 	if r.Layout().Scenario.IsGroup(names.Node(x.Group)) {
 		who, remedy = "group ", remedy+", or `leave` the group"
 	}
-	r.warn(CannotFail, 0, who+names.Node(x.Group)+" on "+where,
+	r.harm(CannotFail, 0, who+names.Node(x.Group)+" on "+where,
 		fmt.Sprintf("had no accepted position %v after the last step, so the records that it skips are not counted", settle.Limit), remedy)
 }

@@ -15,7 +15,7 @@ import (
 func (r *Review) checkMisdirectedCommits() {
 	for _, x := range r.Table().Transactions {
 		if x.Error == wire.OK.String() {
-			r.warn(StepUnused, 0, "commit "+x.Client,
+			r.harm(StepUnused, 0, "commit "+x.Client,
 				fmt.Sprintf("succeeded on %s, but its transaction is on %s, and is not committed", x.RefusedOn, x.Cluster),
 				fmt.Sprintf("write `commit %s on %s`", x.Client, x.Cluster))
 		}
@@ -31,7 +31,7 @@ func (r *Review) checkHangingTransactions() {
 	for _, report := range r.Ledger().LossReports() {
 		for _, x := range report.Hanging {
 			if !r.expectsHanging(x.Cluster, report.Partition) {
-				r.warn(HangingTransaction, 0, names.Cluster(x.Cluster)+"/"+names.Partition(report.Partition),
+				r.harm(HangingTransaction, 0, names.Cluster(x.Cluster)+"/"+names.Partition(report.Partition),
 					fmt.Sprintf("ends with a hanging transaction, which blocks read_committed consumers at offset %d", x.First),
 					"end with `live` to check that, or accept it with `expect hanging`")
 			}
@@ -55,7 +55,7 @@ func (r *Review) checkUnwritableTopics() {
 			return noLoss && (x.TP == format.TP{} || r.Layout().Scenario.Covers(x.TP, topic.Name, x.TP.Partition))
 		}
 		if topic.Mirrored && topic.EndsUnwritable && expects(r, covers) && !r.expectsOutage(topic.Name) {
-			r.warn(EndsUnwritable, 0, topic.Name, "is writable on no cluster when the run ends",
+			r.harm(EndsUnwritable, 0, topic.Name, "is writable on no cluster when the run ends",
 				"end the fault or stop a mirror, and add `until writable`; or accept it with `expect state`, `expect leader` or `expect isr`")
 		}
 	}

@@ -17,12 +17,13 @@ func (r *Review) Expectation(e *format.Expect, skipped bool) {
 	switch {
 	case r == nil:
 	case !skipped:
+		r.checkOtherClusters(e)
 		if vacuous, why, remedy := r.vacuousForTopic(e.Do); vacuous {
-			r.warn(CannotFail, e.Line, e.String(), "checks nothing: "+why, remedy)
+			r.cannotFail(e, "checks nothing: "+why, remedy)
 		}
 	case !r.Seeded():
 		const why = "is skipped, because the file has choose lines or background faults"
-		r.warn(CannotFail, e.Line, e.String(), why, "remove `on-schedule calm`")
+		r.cannotFail(e, why, "remove `on-schedule calm`")
 	default:
 		r.skipped = true
 	}

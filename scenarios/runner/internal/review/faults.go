@@ -34,11 +34,11 @@ func (r *Review) checkFaults() {
 	healed := env.HasStep(r, func(*format.Live) bool { return true })
 	injected := slices.DeleteFunc(slices.Clone(r.faults), func(u *faultUse) bool { return !r.Injected(u.step) })
 	if len(injected) > 0 && !slices.ContainsFunc(injected, func(u *faultUse) bool { return u.Hit }) {
-		r.warn(FaultUnused, 0, InjectedFaults, "had no effect", "run more seeds")
+		r.ineffective(FaultUnused, 0, InjectedFaults, "had no effect", "run more seeds")
 	}
 	for _, u := range r.faults {
 		warn := func(kind string, problem, remedy string) {
-			r.warn(kind, u.step.Line, u.step.String(), problem, remedy)
+			r.ineffective(kind, u.step.Line, u.step.String(), problem, remedy)
 		}
 		switch {
 		case r.Injected(u.step):

@@ -22,7 +22,7 @@ func (r *Review) checkGroupFilters() {
 		for _, entry := range a.Patterns {
 			matches := func(g record.Group) bool { return pattern.MatchesAny([]string{entry}, g.Name) }
 			if !slices.ContainsFunc(r.Layout().Groups(), matches) {
-				r.warn(StepUnused, due.Step.Line, string(a.AppendText(nil)), "excludes no group by "+entry, "name a group client")
+				r.ineffective(StepUnused, due.Step.Line, string(a.AppendText(nil)), "excludes no group by "+entry, "name a group client")
 			}
 		}
 	}
@@ -37,7 +37,7 @@ func (r *Review) checkTopicFilters() {
 			continue
 		}
 		warn := func(problem, remedy string) {
-			r.warn(StepUnused, due.Step.Line, string(a.AppendText(nil)), problem, remedy)
+			r.ineffective(StepUnused, due.Step.Line, string(a.AppendText(nil)), problem, remedy)
 		}
 		ofStep := func(x filter.Exclusion) bool {
 			return x.Mirror == a.Mirror && !filter.PassesTopic(true, a.Patterns, x.Topic)

@@ -149,7 +149,7 @@ func (r *Review) rejoinedInDrill(m member) bool {
 // checkGroups warns of the resets that Java's default policy would have turned into a loss, and of the old members that came back.
 func (r *Review) checkGroups() {
 	for _, x := range r.resets {
-		r.warn(DefaultReset, x.step.Line, x.step.String(),
+		r.harm(DefaultReset, x.step.Line, x.step.String(),
 			"had no usable committed offset, and reset to earliest by default; Java's default is latest, which would have skipped "+
 				checkers.Several(x.unread, "record", "records"),
 			"add your consumer's auto.offset.reset, as reset=latest or reset=earliest")
@@ -160,7 +160,7 @@ func (r *Review) checkGroups() {
 			continue
 		}
 		group, cluster := r.Layout().Names.Node(m.group), r.Layout().Names.Cluster(m.cluster)
-		r.warn(MemberRejoined, m.step.Line, m.step.String(),
+		r.harm(MemberRejoined, m.step.Line, m.step.String(),
 			fmt.Sprintf("was still running after the group had moved, so the old member of %s rejoined on %s: "+
 				"it reads there as well, and no sync updates its offsets", group, cluster),
 			fmt.Sprintf("add `leave %s on %s` before the group moves, or before %[2]s is back", group, cluster))

@@ -20,12 +20,12 @@ func (r *Review) checkLosses() {
 		warnRanges := func(kind string, records []checkers.LostRecord, problem, remedy string) {
 			for len(records) > 0 {
 				n := consecutive(records)
-				r.warn(kind, 0, where(records[0])+" "+loss.OffsetRange(records[0].Offset, records[n-1].Offset), problem, remedy)
+				r.harm(kind, 0, where(records[0])+" "+loss.OffsetRange(records[0].Offset, records[n-1].Offset), problem, remedy)
 				records = records[n:]
 			}
 		}
 		for _, x := range report.Undeleted {
-			r.warn(TombstoneExpired, 0, fmt.Sprintf("%s key=%d", where(x), x.Key),
+			r.harm(TombstoneExpired, 0, fmt.Sprintf("%s key=%d", where(x), x.Key),
 				"survives on a replica, because its tombstone expired before it was copied", retainLonger)
 		}
 		warnRanges(DeletionUndone, report.Returned, "came back after DeleteRecords had succeeded",
@@ -42,8 +42,9 @@ func (r *Review) checkLosses() {
 func ReusedOffsets(ranges []reuse.Range, names *id.Names) (warnings []Warning) {
 	for _, x := range ranges {
 		warnings = append(warnings, Warning{
-			Kind: OffsetsReused,
-			Text: names.Cluster(x.Cluster) + "/" + names.Partition(x.Partition) + " " + loss.OffsetRange(x.First, x.Last),
+			Class: Harm,
+			Kind:  OffsetsReused,
+			Text:  names.Cluster(x.Cluster) + "/" + names.Partition(x.Partition) + " " + loss.OffsetRange(x.First, x.Last),
 			Problem: "had been read by a consumer, but will hold new records: the copy had followed its source's log start offset back, " +
 				"and was promoted before it had caught up",
 			Remedy: "wait for a lag of 0 before the stop; a consumer that keeps its offset without a leader epoch skips the new records",

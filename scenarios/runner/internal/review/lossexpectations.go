@@ -24,11 +24,10 @@ func (r *Review) checkNoLoss() {
 			continue
 		}
 		if noLoss && !slices.ContainsFunc(r.Losses().Reports(x), func(report checkers.LossReport) bool { return report.Promised > 0 }) {
-			r.warn(CannotFail, e.Line, e.String(), "checks nothing: no record was acknowledged",
-				"add `produce`, and commit a transaction")
+			r.cannotFail(&e, "checks nothing: no record was acknowledged", "add `produce`, and commit a transaction")
 		}
 		if topics := r.Losses().LeftBehind(x); len(topics) > 0 {
-			r.warn(CannotFail, e.Line, e.String(),
+			r.overlooks(&e,
 				"does not count the records of "+strings.Join(topics, ", ")+", which were never mirrored although another topic failed over",
 				"mirror every topic, or name the topics that must survive in the expectation")
 		}
@@ -48,44 +47,67 @@ func (r *Review) vacuousLoss(e format.ReportIs) (vacuous bool, why, remedy strin
 		return true, "the mirror has not aligned its log yet",
 			"put `until state` or `until quiet` before it, or expect the state that it is stuck in"
 	}
-	c, p := r.Partition(e.TP)
-	var demoted, promoted bool
+	why = fmt.Sprintf("`%v` counts on %s", e.Heading, e.Heading.Cluster())
+	return !r.countsOn(e), why, "name that cluster, or move the line further down"
+}
+
+// roles reports whether the failovers so far have moved a partition away from its cluster, and to it.
+func (r *Review) roles(tp format.TP) (demoted, promoted bool) {
+	c, p := r.Partition(tp)
 	for _, f := range r.Ledger().LossReport(p).Failovers {
 		demoted = demoted || f.Source == c || f.Undone && f.Destination == c
 		promoted = promoted || f.Destination == c
 	}
+	return demoted, promoted
+}
+
+// countsOn reports whether the category of e can have records on its cluster by now.
+func (r *Review) countsOn(e format.ReportIs) bool {
+	demoted, promoted := r.roles(e.TP)
 	unmirrored, _, _ := r.neverMirror(e.TP)
 	plain, _, _ := r.noTransaction(e.TP)
 	switch e.Heading {
 	case format.Lost, format.TakenAfter:
-		vacuous = !demoted
+		return demoted
 	case format.Discarded:
-		vacuous = !demoted || unmirrored
+		return demoted && !unmirrored
 	case format.CutByStop, format.Duplicates:
-		vacuous = !promoted
+		return promoted
 	case format.TurnedRound:
-		vacuous = !promoted || plain
+		return promoted && !plain
 	case format.Trimmed, format.CopiedAgain, format.Followed:
-		vacuous = unmirrored
+		return !unmirrored
 	case format.Unexplained:
-		vacuous = !demoted && unmirrored
+		return demoted || !unmirrored
 	case format.Hanging:
-		vacuous = plain
+		return !plain
 	case format.Faulted:
-		vacuous = !r.faultRemovedData()
+		return r.faultRemovedData()
 	}
-	if !vacuous && demoted && promoted {
-		return false, "", "" // the cluster has had both roles, so it cannot be the wrong one
+	return true
+}
+
+// checkOtherClusters warns of an expectation of no loss in a category, if another cluster has such losses and no line states them.
+func (r *Review) checkOtherClusters(e *format.Expect) {
+	whole, ok := e.Do.(format.ReportIs)
+	if !ok || whole.N > 0 && !whole.AtMost || loss.BoundsRecords(whole) || loss.IsBound(whole) && !r.Losses().Final {
+		return
 	}
-	for _, cluster := range r.Layout().Scenario.Clusters {
-		other := e.TP
-		other.Cluster = cluster.Name
-		stated := func(x format.ReportIs) bool { return x.Heading == e.Heading && x.TP == other }
-		if n := r.View().Listed(e.Heading, other); n > 0 && !expectsOfPartition(r, stated) {
-			return true, fmt.Sprintf("the count is %d on %s", n, cluster.Name), fmt.Sprintf("expect `%v` of %v", e.Heading, other)
+	for _, x := range format.PerPartition(whole, r.View()) {
+		count, _ := x.(format.ReportIs)
+		if demoted, promoted := r.roles(count.TP); demoted && promoted && r.countsOn(count) {
+			continue // the cluster has had both roles, so it cannot be the wrong one
+		}
+		for _, cluster := range r.Layout().Scenario.Clusters {
+			other := count.TP
+			other.Cluster = cluster.Name
+			stated := func(x format.ReportIs) bool { return x.Heading == count.Heading && x.TP == other }
+			if n := r.View().Listed(count.Heading, other); n > 0 && !expectsOfPartition(r, stated) {
+				r.overlooks(e, fmt.Sprintf("checks nothing: the count is %d on %s", n, cluster.Name),
+					fmt.Sprintf("expect `%v` of %v", count.Heading, other))
+			}
 		}
 	}
-	return vacuous, fmt.Sprintf("`%v` counts on %s", e.Heading, e.Heading.Cluster()), "name that cluster, or move the line further down"
 }
 
 // truncationPending reports whether e counts records truncated by log alignment while the partition is still trying to align,

@@ -22,7 +22,7 @@ func (r *Review) checkFailedPartitions() {
 			if l.State(c, pt.ID) != record.Failed || attempts != record.NotRetryable || r.expectsFailure(c, pt.ID) {
 				continue
 			}
-			r.warn(PartitionFailed, 0, l.Where(pt, c), "ends FAILED, and is not retried: "+reason.String(),
+			r.harm(PartitionFailed, 0, l.Where(pt, c), "ends FAILED, and is not retried: "+reason.String(),
 				"remove the cause and `recover` it, or accept it with `expect state`")
 		}
 	}
@@ -57,7 +57,7 @@ func (r *Review) checkPromotedPartitions() {
 			continue
 		}
 		if where := r.partitionNotPromoted(r.Losses().Reports(noLoss.NoLoss)); where != "" {
-			r.warn(CannotFail, e.Line, e.String(), "does not notice that "+where+" is missing or read-only, although production ends there",
+			r.overlooks(&e, "does not notice that "+where+" is missing or read-only, although production ends there",
 				"add partitions on the source, two minutes or more before a `stop`; for those added later, see the finding grown-and-stopped")
 		}
 	}

@@ -29,7 +29,7 @@ func (r *Review) checkProcessors() {
 			r.checkExactlyOnce(&all[own], &report)
 			r.checkSharedWork(&all[own], app, reports)
 		case other >= 0 && report.Faults() > 0:
-			r.warn(CannotFail, all[other].Line, all[other].String(), "does not check the results of "+app+": "+report.Summary(),
+			r.overlooks(&all[other], "does not check the results of "+app+": "+report.Summary(),
 				"add `expect exactly-once "+app+"`, with allowances if you accept that")
 		}
 	}
@@ -40,11 +40,11 @@ func (r *Review) checkExactlyOnce(e *format.Expect, report *ledger.ProcessorRepo
 	switch {
 	case report.Undecided > 0:
 		problem := "cannot judge " + checkers.Several(report.Undecided, "input", "inputs") + ", because the outcome of a commit is unknown"
-		r.warn(CannotFail, e.Line, e.String(), problem, "let the processor finish, and keep its results until it has")
+		r.cannotFail(e, problem, "let the processor finish, and keep its results until it has")
 	case report.Inputs == 0 && report.Faults() == 0:
-		r.warn(CannotFail, e.Line, e.String(), "checks nothing: the processor has no input", "produce to its input topic")
+		r.cannotFail(e, "checks nothing: the processor has no input", "produce to its input topic")
 	case allowed.NoResult > 0 && allowed.NoResult >= report.Inputs:
-		r.warn(CannotFail, e.Line, e.String(), "allows every input to have no result", "lower the allowance, or produce more records")
+		r.cannotFail(e, "allows every input to have no result", "lower the allowance, or produce more records")
 	}
 }
 
@@ -56,7 +56,7 @@ func (r *Review) checkSharedWork(e *format.Expect, app string, reports []ledger.
 			return mine.Client == app && env.HasStep(r, func(a *format.Process) bool { return a.Client == other && overlap(mine, a) })
 		}
 		if other != app && env.HasStep(r, shares) {
-			r.warn(CannotFail, e.Line, e.String(), "does not count the results that "+other+" writes for the same inputs to the same topic",
+			r.overlooks(e, "does not count the results that "+other+" writes for the same inputs to the same topic",
 				"use one processor on every cluster, or give each its own outputs")
 		}
 	}

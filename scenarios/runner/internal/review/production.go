@@ -24,7 +24,7 @@ func (r *Review) checkNamedProduction() {
 			}
 			if named.On == names.Cluster(c) {
 				problem := fmt.Sprintf("sends no request, and %s/%s is still a read-only copy when the run ends", named.On, topic)
-				r.warn(StepUnused, due.Step.Line, due.Step.String(), problem, "add a `stop` of the topic, and `until writable`")
+				r.harm(StepUnused, due.Step.Line, due.Step.String(), problem, "add a `stop` of the topic, and `until writable`")
 			}
 			break
 		}

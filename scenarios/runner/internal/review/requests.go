@@ -18,12 +18,12 @@ import (
 func (r *Review) checkRequests(outcome *Outcome) {
 	for _, x := range outcome.Refused {
 		problem, remedy := r.diagnose(x)
-		r.warn(RequestFailed, x.Line, x.Text, problem, remedy)
+		r.harm(RequestFailed, x.Line, x.Text, problem, remedy)
 	}
 	for _, pt := range r.Ledger().Parts {
 		for c, cp := range pt.In {
 			if cp.Reassigning {
-				r.warn(StepUnused, 0, "reassign "+r.Ledger().Where(pt, id.Cluster(c)), "never completed",
+				r.ineffective(StepUnused, 0, "reassign "+r.Ledger().Where(pt, id.Cluster(c)), "never completed",
 					"every added replica must join the ISR, even one that a later reassignment has removed again")
 			}
 		}
@@ -31,14 +31,14 @@ func (r *Review) checkRequests(outcome *Outcome) {
 	for ticket, x := range r.Calls().All() {
 		if _, done := r.Calls().Waiting(ticket); x.Step != nil && !done {
 			request := string(x.Step.Do.AppendText(nil))
-			r.warn(RequestFailed, x.Step.Line, request, "got no response", "send it while its client is up, and wait for it")
+			r.harm(RequestFailed, x.Step.Line, request, "got no response", "send it while its client is up, and wait for it")
 		}
 	}
 }
 
 func (r *Review) checkUnanswered(outcome *Outcome) {
 	for _, x := range outcome.Unanswered {
-		r.warn(RequestFailed, x.Line, x.Text, "had no response when the run ended",
+		r.harm(RequestFailed, x.Line, x.Text, "had no response when the run ended",
 			"wait for its result, and end the faults that block it")
 	}
 }

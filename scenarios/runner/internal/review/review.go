@@ -92,7 +92,7 @@ func (r *Review) Observe(e *event.Event) {
 	}
 }
 
-// Finish returns the warnings of the finished run, ordered by line. A statement gets only the first warning that applies to it.
+// Finish returns the warnings of the finished run, ordered by line.
 func (r *Review) Finish(outcome *Outcome) []Warning {
 	if r == nil {
 		return nil

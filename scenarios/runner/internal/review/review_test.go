@@ -24,13 +24,19 @@ func TestANilReviewOnlyRunsTheCleanings(t *testing.T) {
 	}
 }
 
-func TestAStatementKeepsItsFirstWarning(t *testing.T) {
+func TestNoWarningHidesHarm(t *testing.T) {
 	r := New(nil)
-	r.warn(FaultUnused, 3, "fault crash a0", "first", "")
-	r.warn(FaultUnfinished, 3, "fault crash a0", "second", "")
-	r.warn(FaultUnused, 4, "fault crash a0", "another line", "")
-	want := []Warning{{FaultUnused, 3, "fault crash a0", "first", ""}, {FaultUnused, 4, "fault crash a0", "another line", ""}}
-	if diff := cmp.Diff(want, r.warnings); diff != "" {
+	r.ineffective(FaultUnused, 3, "fault crash a0", "first", "")
+	r.ineffective(FaultUnfinished, 3, "fault crash a0", "second", "")
+	r.ineffective(CannotFail, 4, "expect no-loss", "another line", "")
+	r.harm(CannotFail, 4, "expect no-loss", "harm", "")
+	r.harm(CannotFail, 4, "expect no-loss", "more of that kind", "")
+	r.harm(AvoidableLoss, 4, "expect no-loss", "another kind", "")
+	var got []string
+	for _, w := range r.warnings {
+		got = append(got, w.Problem)
+	}
+	if diff := cmp.Diff([]string{"first", "another line", "harm", "another kind"}, got); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
 }

@@ -20,19 +20,21 @@ func (r *Review) checkScenario(outcome *Outcome) {
 	checks := slices.ContainsFunc(s.Expect, func(e format.Expect) bool { return !e.Calm && checksSomething(e) })
 	switch {
 	case len(r.Steps()) == 0:
-		r.warn(CannotFail, 0, "scenario "+s.Name, "has no steps", "add some, such as `produce` and `start`")
+		r.ineffective(CannotFail, 0, "scenario "+s.Name, "has no steps", "add some, such as `produce` and `start`")
 	case outcome.SkipsChecks && !slices.ContainsFunc(s.Expect, checksSomething):
-		r.warn(CannotFail, 0, "scenario "+s.Name, "has no expectation for this protocol", "state its outcome with `under`")
+		r.ineffective(CannotFail, 0, "scenario "+s.Name, "has no expectation for this protocol", "state its outcome with `under`")
 	case r.skipped && !checks:
-		r.warn(CannotFail, 0, "scenario "+s.Name, "has no expectation for a random schedule", "add one without `on-schedule calm`")
+		r.ineffective(CannotFail, 0, "scenario "+s.Name, "has no expectation for a random schedule", "add one without `on-schedule calm`")
 	}
 }
 
-// checkNames warns of the names with two meanings. That replaces any other warning of the line, which the wrong meaning can explain.
+// checkNames warns of the names with two meanings. That replaces the line's other warnings that it tested nothing, which the wrong
+// meaning can explain.
 func (r *Review) checkNames() {
 	for _, x := range r.Layout().Scenario.Ambiguities() {
-		r.warnings = slices.DeleteFunc(r.warnings, func(w Warning) bool { return w.Line == x.Line && w.Text == x.Statement })
-		r.warn(AmbiguousName, x.Line, x.Statement, x.Problem, x.Remedy)
+		explained := func(w Warning) bool { return w.Class != Harm && w.Line == x.Line && w.Text == x.Statement }
+		r.warnings = slices.DeleteFunc(r.warnings, explained)
+		r.ineffective(AmbiguousName, x.Line, x.Statement, x.Problem, x.Remedy)
 	}
 }
 
@@ -43,7 +45,8 @@ func (r *Review) checkChoices(outcome *Outcome) {
 	}
 	for _, d := range r.Layout().Scenario.Schedule {
 		if !slices.Contains(outcome.Deviations, d) {
-			r.warn(ChoiceUnused, 0, fmt.Sprint("choose ", d), "never applied", "remove it, or minimize the failure again")
+			r.add(Warning{Class: IneffectiveOnItsSchedule, Kind: ChoiceUnused, Text: fmt.Sprint("choose ", d),
+				Problem: "never applied", Remedy: "remove it, or minimize the failure again"})
 			return // the later ones usually follow from the first
 		}
 	}
@@ -59,10 +62,10 @@ func (r *Review) checkHolds(outcome *Outcome) {
 		i := slices.IndexFunc(outcome.Verdicts, func(v checkers.Verdict) bool { return v.Property == holds.Property })
 		switch {
 		case i < 0 || outcome.Verdicts[i].Status == checkers.NotExercised:
-			r.warn(CannotFail, e.Line, e.String(), "checks nothing: the property was not exercised",
+			r.cannotFail(&e, "checks nothing: the property was not exercised",
 				"add steps that exercise it (`live`, for a liveness property)")
 		case outcome.Verdicts[i].Status == checkers.NotPromised:
-			r.warn(CannotFail, e.Line, e.String(), "was excused: "+outcome.Verdicts[i].Why, "remove that fault or this line")
+			r.overlooks(&e, "was excused: "+outcome.Verdicts[i].Why, "remove that fault or this line")
 		}
 	}
 }
@@ -80,7 +83,7 @@ func (r *Review) checkExcuses(outcome *Outcome) {
 		expected = append(expected, want.Properties...)
 		if len(excused) == 0 && !r.faultRemovedData() {
 			const why = "is unused: no fault removed committed data"
-			r.warn(CannotFail, e.Line, e.String(), why, "check the timing of the fault, or remove the line")
+			r.cannotFail(&e, why, "check the timing of the fault, or remove the line")
 		}
 	}
 	if slices.Contains(expected, checkers.Durability.String()) { // the same damage excuses these, and older scenarios cannot name them
@@ -92,7 +95,7 @@ func (r *Review) checkExcuses(outcome *Outcome) {
 		}
 	}
 	if list := strings.Join(unexpected, ","); list != "" {
-		r.warn(PropertyExcused, 0, list, "passed only because it was excused",
+		r.harm(PropertyExcused, 0, list, "passed only because it was excused",
 			"remove the cause on the `Excused` line or, if it is intended, add `expect excused "+list+"`")
 	}
 }

@@ -57,7 +57,7 @@ func (r *Review) checkStalledProcessors() {
 		if _, ok := x.Step.Do.(*format.Process); ok {
 			problem := fmt.Sprintf("cannot write its results: its last %d transactions failed, the first with %v",
 				r.streaks[i].count, r.streaks[i].first)
-			r.warn(RequestFailed, x.Step.Line, string(x.Step.Do.AppendText(nil)), problem,
+			r.harm(RequestFailed, x.Step.Line, string(x.Step.Do.AppendText(nil)), problem,
 				"keep its output topics writable, or `leave` the processor")
 		}
 	}

@@ -2,6 +2,8 @@ package review
 
 import (
 	"slices"
+
+	"mirrorsim/scenarios/format"
 )
 
 // The kinds of warning. Package runner documents them.
@@ -33,8 +35,22 @@ const (
 // InjectedFaults is the text of the warning about all injected faults together.
 const InjectedFaults = "injected faults"
 
-// Warning has the fields of runner.Warning that one run decides.
+// Class says what a warning reports. That decides whether another run of the same scenario can withdraw it.
+type Class uint8
+
+const (
+	// Harm is something that went wrong in the run. It stands whatever the other runs show.
+	Harm Class = iota
+	// Ineffective is a statement that tested nothing in this run. Any run in which it does test something withdraws the warning.
+	Ineffective
+	// IneffectiveOnItsSchedule is a statement that applies to one schedule only, and tested nothing there. The other runs skip it, so
+	// the warning stands.
+	IneffectiveOnItsSchedule
+)
+
+// Warning has the fields of runner.Warning that one run decides, and its class.
 type Warning struct {
+	Class   Class
 	Kind    string
 	Line    int
 	Text    string
@@ -42,11 +58,41 @@ type Warning struct {
 	Remedy  string
 }
 
-// warn adds a warning, unless its statement has one already.
-func (r *Review) warn(kind string, line int, text, problem, remedy string) {
-	if !slices.ContainsFunc(r.warnings, func(w Warning) bool { return w.Line == line && w.Text == text }) {
-		r.warnings = append(r.warnings, Warning{kind, line, text, problem, remedy})
+// repeats reports whether w adds nothing to an earlier warning. A statement that has a warning gets another only for a new kind of
+// harm, so no warning hides harm.
+func (w Warning) repeats(earlier Warning) bool {
+	sameStatement := w.Line == earlier.Line && w.Text == earlier.Text
+	return sameStatement && (w.Class != Harm || earlier.Class == Harm && earlier.Kind == w.Kind)
+}
+
+func (r *Review) add(w Warning) {
+	if !slices.ContainsFunc(r.warnings, w.repeats) {
+		r.warnings = append(r.warnings, w)
 	}
+}
+
+// harm warns of something that went wrong in the run.
+func (r *Review) harm(kind string, line int, text, problem, remedy string) {
+	r.add(Warning{Harm, kind, line, text, problem, remedy})
+}
+
+// ineffective warns of a statement that applies to every schedule, and tested nothing in this run.
+func (r *Review) ineffective(kind string, line int, text, problem, remedy string) {
+	r.add(Warning{Ineffective, kind, line, text, problem, remedy})
+}
+
+// cannotFail warns of an expectation that tested nothing in this run.
+func (r *Review) cannotFail(e *format.Expect, problem, remedy string) {
+	class := Ineffective
+	if e.Calm {
+		class = IneffectiveOnItsSchedule
+	}
+	r.add(Warning{class, CannotFail, e.Line, e.String(), problem, remedy})
+}
+
+// overlooks warns of an expectation that was met although the run has harm, which it does not count.
+func (r *Review) overlooks(e *format.Expect, problem, remedy string) {
+	r.harm(CannotFail, e.Line, e.String(), problem, remedy)
 }
 
 // StepUnused warns that the current step had no effect. The user cannot act on a step that was injected, so that gets no warning.
@@ -55,6 +101,6 @@ func (r *Review) StepUnused(problem, remedy string) {
 		return
 	}
 	if step := r.Current(); !r.Injected(step) {
-		r.warn(StepUnused, step.Line, step.String(), problem, remedy)
+		r.ineffective(StepUnused, step.Line, step.String(), problem, remedy)
 	}
 }
