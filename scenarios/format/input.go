@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"mirrorsim/model/protocol"
+	"mirrorsim/scenarios/internal/spelling"
 	"mirrorsim/scenarios/internal/textfile"
 )
 
@@ -58,7 +59,7 @@ func Nearest(word string, words []string) string {
 		if len(word) > 2*len(k)+maxOptionValue {
 			continue // cannot be a typo, and distance is quadratic
 		}
-		switch n := distance(word, k); {
+		switch n := spelling.Distance(word, k); {
 		case n == 0:
 			return ""
 		case n < most && alike(word, k):
@@ -79,26 +80,5 @@ func alike(a, b string) bool {
 	case pair && otherPair:
 		a, b = value, otherValue
 	}
-	return 3*distance(a, b) <= len(b)
-}
-
-// distance is how many letters must be put in, left out or changed to make b of a (Levenshtein).
-func distance(a, b string) int {
-	row := make([]int, len(b)+1)
-	for j := range row {
-		row[j] = j
-	}
-	for i := range len(a) {
-		last := row[0]
-		row[0] = i + 1
-		for j := range len(b) {
-			change := last
-			if a[i] != b[j] {
-				change++
-			}
-			last = row[j+1]
-			row[j+1] = min(change, row[j]+1, row[j+1]+1)
-		}
-	}
-	return row[len(b)]
+	return 3*spelling.Distance(a, b) <= len(b)
 }

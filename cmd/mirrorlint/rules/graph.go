@@ -190,7 +190,7 @@ func family(more ...string) []string {
 // scenario returns the row of a package under scenarios/: the lower layers, the shared helpers and the named siblings.
 func scenario(siblings ...string) []string {
 	may := []string{"checkers/...", "faults/...", "model/...", "sim/...", "scenarios/internal/narrate", "scenarios/internal/stats",
-		"scenarios/internal/textfile", "scenarios/internal/ballast", "scenarios/internal/pattern"}
+		"scenarios/internal/textfile", "scenarios/internal/ballast", "scenarios/internal/pattern", "scenarios/internal/spelling"}
 	for _, name := range siblings {
 		may = append(may, "scenarios/"+name)
 	}
