@@ -13,3 +13,15 @@ func TestHarmInAnyRunStandsUnderSeeds(t *testing.T) {
 	wantText(t, "scenarios verify --strict "+onlyUnderSeeds, 0, "warning")
 	wantText(t, "scenarios verify --strict --seeds 5 "+onlyUnderSeeds, exitUnknown, "", harm+".* under seed")
 }
+
+func TestForgottenStepsAreNotAPassInStrictMode(t *testing.T) {
+	for name, want := range map[string]string{
+		"group-left-on-old-source": "leaves g on east after the failover, so it never gets the 5 records",
+		"retries-used-up":          "no retries left, although its source is back; add `recover orders in m`",
+		"quoted-group-filter":      `excludes no group by "shipping"; to match shipping,`,
+	} {
+		file := "testdata/verdicts/" + name + ".scn"
+		wantText(t, "run --strict "+file, exitUnknown, "", want)
+		wantText(t, "run "+file, 0, "", want)
+	}
+}

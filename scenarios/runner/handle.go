@@ -112,6 +112,7 @@ func (h handle) RunUntil(at id.Duration) { h.r.until(never, at) }
 func (h handle) Ended() bool { return h.r.ended() }
 
 func (h handle) BeginPhase() {
+	h.r.review.BeginLivenessPhase()
 	h.r.finishFaults()
 	h.r.Due = nil
 	h.r.watchToChange().cover.Over = true

@@ -14,8 +14,11 @@ import (
 
 // Expectation warns if e, which is due now, is skipped on the file's own schedule or has nothing to check.
 func (r *Review) Expectation(e *format.Expect, skipped bool) {
+	if r == nil {
+		return
+	}
+	r.noteAcceptedExhaustion(e.Do)
 	switch {
-	case r == nil:
 	case !skipped:
 		r.checkOtherClusters(e)
 		if vacuous, why, remedy := r.vacuousForTopic(e.Do); vacuous {

@@ -6,27 +6,10 @@ import (
 
 	"mirrorsim/model/id"
 	"mirrorsim/model/metadata"
-	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/pattern"
 	"mirrorsim/scenarios/runner/internal/filter"
 )
-
-// checkGroupFilters warns of a step that excludes no group by one of its entries, which is usually a misspelt name.
-func (r *Review) checkGroupFilters() {
-	for _, due := range r.Steps() {
-		a, ok := due.Step.Do.(*format.ConfigMirror)
-		if !ok || !a.Exclude || a.Topics {
-			continue
-		}
-		for _, entry := range a.Patterns {
-			matches := func(g record.Group) bool { return pattern.MatchesAny([]string{entry}, g.Name) }
-			if !slices.ContainsFunc(r.Layout().Groups(), matches) {
-				r.ineffective(StepUnused, due.Step.Line, string(a.AppendText(nil)), "excludes no group by "+entry, "name a group client")
-			}
-		}
-	}
-}
 
 // checkTopicFilters warns of an exclusion whose failover the run has not reached, and of an entry that excludes no topic.
 func (r *Review) checkTopicFilters() {

@@ -53,10 +53,17 @@ func (r retries) whyNotRetried(c id.Cluster, p id.Partition) string {
 		return ""
 	case attempts == record.NotRetryable:
 		return fmt.Sprintf("is FAILED with an error that is not retried (%v)", reason)
-	case int64(attempts) > r.Layout().Settings.FailureAttempts:
+	case r.usedUp(c, p):
 		return fmt.Sprintf("is FAILED and has no retries left (attempt %d: %v)", attempts, reason)
 	}
 	return ""
+}
+
+// usedUp reports whether a partition of a mirror is FAILED, and has had all its retries.
+func (r retries) usedUp(c id.Cluster, p id.Partition) bool {
+	l := r.Ledger()
+	_, attempts := l.Failure(c, p)
+	return l.State(c, p) == record.Failed && l.Desired(c, p) != record.WantNone && int64(attempts) > r.Layout().Settings.FailureAttempts
 }
 
 // awaitedPartitions returns the partitions that a failed wait names, or else those that its consumer reads. A wait with neither, such

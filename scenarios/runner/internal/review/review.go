@@ -55,6 +55,11 @@ type Review struct {
 	anyReplaced bool     // some member has been replaced; this only saves work
 	rejoined    []member // the members that have rejoined, and have ended since
 	resets      []defaultReset
+	unreached   map[place]int64 // the records that production has taken since the place was cut off from it
+
+	acceptedExhaustion map[place]bool // an expectation has accepted that the partition needs a recover step
+	inLivenessPhase    bool
+	livenessInjected   bool // the scenario's own steps ended where that phase began
 
 	transactions transactions
 	streaks      []failureStreak
@@ -74,7 +79,8 @@ type Outcome struct {
 // New returns the review of a run that has not booted yet.
 func New(run Run) *Review {
 	return &Review{Run: run, consumed: map[string]lastConsume{}, runs: map[clientOn]bool{}, compacted: map[place]bool{},
-		transactions: transactions{starts: map[topicOn]*format.Step{}}, clocks: newUnmodelledClocks(), paused: pausedClients{}}
+		transactions: transactions{starts: map[topicOn]*format.Step{}}, clocks: newUnmodelledClocks(), paused: pausedClients{},
+		unreached: map[place]int64{}, acceptedExhaustion: map[place]bool{}}
 }
 
 // Observe takes the next event, which the ledger has already folded.
@@ -85,10 +91,23 @@ func (r *Review) Observe(e *event.Event) {
 		r.observeEffect(e)
 		r.observeCompaction(e)
 		r.observeGroups(e)
+		r.observeUnreached(e)
 		r.observeTransactions(e)
 		r.observeFailureStreaks(e)
 		r.observeUnmodelledClocks(e)
 		r.observePauses(e)
+	}
+}
+
+// BeginLivenessPhase is called before that phase heals the nodes. An injected one brings back a source that the runbook leaves down, so
+// the retries are judged before it.
+func (r *Review) BeginLivenessPhase() {
+	if r == nil || r.inLivenessPhase {
+		return
+	}
+	r.inLivenessPhase, r.livenessInjected = true, r.Injected(r.Current())
+	if r.livenessInjected {
+		r.checkExhaustedRetries()
 	}
 }
 
@@ -104,6 +123,7 @@ func (r *Review) Finish(outcome *Outcome) []Warning {
 	r.checkUnanswered(outcome)
 	r.checkConsumers()
 	r.checkStalledProcessors()
+	r.checkGroupsLeftBehind()
 	r.checkGroups()
 	r.checkTransactionalIDs()
 	r.checkMisdirectedCommits()
@@ -122,9 +142,12 @@ func (r *Review) Finish(outcome *Outcome) []Warning {
 	r.checkUncheckedLosses()
 	r.checkProcessors()
 	r.checkFailedPartitions()
+	if !r.livenessInjected {
+		r.checkExhaustedRetries()
+	}
 	r.checkMissedConfigs()
 	r.checkRevocations()
-	r.checkGroupFilters()
+	r.checkFilterSpelling()
 	r.checkTopicFilters()
 	slices.SortStableFunc(r.warnings, func(a, b Warning) int { return cmp.Compare(a.Line, b.Line) })
 	return r.warnings

@@ -1,0 +1,74 @@
+package review
+
+import (
+	"slices"
+
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+	"mirrorsim/scenarios/format"
+)
+
+// needsOnlyRecover reports whether a partition has used up its retries, although its source can be reached again.
+func (r *Review) needsOnlyRecover(at place) bool {
+	l := r.Ledger()
+	pt := l.Seek(at.partition)
+	if pt == nil || !(retries{r}).usedUp(at.cluster, at.partition) {
+		return false
+	}
+	source, ok := l.Source(at.cluster, l.Topics[pt.Topic].Mirror[at.cluster])
+	return ok && pt.In[source].Registered && r.answers(l, pt.In[source].Leader, pt.In[at.cluster].Leader)
+}
+
+// answers reports whether a broker is running, and no fault drops the messages between it and the one that asks.
+func (r *Review) answers(l *ledger.Ledger, broker, asker id.Node) bool {
+	if _, paused := r.paused[broker]; broker == id.None || l.Nodes[broker].Down || paused {
+		return false
+	}
+	ends := []id.Node{broker, asker}
+	for _, x := range l.Outages {
+		if x.Active && x.Drops && slices.Contains(ends, x.From) && slices.Contains(ends, x.To) {
+			return false
+		}
+	}
+	return true
+}
+
+// noteAcceptedExhaustion notes the partitions that e expects to have failed, if they need only a recover step now. An expectation
+// during the outage does not show that its author knows that the failure outlasts it.
+func (r *Review) noteAcceptedExhaustion(e format.Expectation) {
+	for _, x := range format.PerPartition(e, r.View()) {
+		if tp, ok := expectedToFail(x); ok {
+			if c, p := r.Partition(tp); r.needsOnlyRecover(place{c, p}) {
+				r.acceptedExhaustion[place{c, p}] = true
+			}
+		}
+	}
+}
+
+// expectedToFail returns the partition whose failure e describes.
+func expectedToFail(e format.Expectation) (_ format.TP, ok bool) {
+	switch e := e.(type) {
+	case format.Now:
+		is, ok := e.Condition.(format.StateIs)
+		return is.TP, ok && is.State == record.Failed
+	case format.ReasonIs:
+		return e.TP, e.Reason != record.NoReason
+	case format.AttemptsAre:
+		return e.TP, true
+	}
+	return format.TP{}, false
+}
+
+// checkExhaustedRetries warns of each partition that needs only a recover step. While its source is down, no step would help.
+func (r *Review) checkExhaustedRetries() {
+	l := r.Ledger()
+	for _, pt := range l.Parts {
+		for c := range id.Cluster(l.Clusters) {
+			if at := (place{c, pt.ID}); r.needsOnlyRecover(at) && !r.acceptedExhaustion[at] {
+				r.harm(PartitionFailed, 0, l.Where(pt, c), "ends FAILED with no retries left, although its source is back",
+					"add `"+retries{r}.recoverStep(c, pt.ID)+"` after the outage, or accept it with a final `expect state`")
+			}
+		}
+	}
+}
