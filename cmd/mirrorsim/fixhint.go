@@ -35,7 +35,7 @@ func (x *source) hintFix(ctx context.Context, diag io.Writer, r *runner.Result) 
 		fmt.Fprintf(diag, "mirrorsim: this run has too many events (%d) to try the fixes; mirrorsim scenarios verify does that\n", r.Events)
 	default:
 		if r.Events > slowHintEvents {
-			fmt.Fprintln(diag, "mirrorsim: repeating the run with the published fixes; press Ctrl-C to skip that")
+			fmt.Fprintln(diag, "mirrorsim: repeating the run to look for a known flaw or a missing step; press Ctrl-C to skip that")
 		}
 		if _, advice, err := explain.Advise(ctx, x.scenario, x.design, x.options, r); err == nil { // the verdict stands without a hint
 			fmt.Fprintln(diag, "mirrorsim:", advice)

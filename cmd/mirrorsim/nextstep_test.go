@@ -35,7 +35,7 @@ func runbookFile(t *testing.T, text string) string {
 
 func TestTheFixOfTheFirstFailureIsNamed(t *testing.T) {
 	sweeps(t)
-	const noFix = "no published fix "
+	const noFix = "no known flaw "
 	wantText(t, "run "+runbookInputs+"no-published-fix-misleads.scn", 1, noFix, "passes only with a fix: --set stop-from=any$")
 	for _, line := range []string{"run ", "scenarios verify ", "scenarios verify --allow-known "} {
 		wantText(t, line+runbookInputs+"false-after-the-fix.scn", 1, noFix,
@@ -127,13 +127,13 @@ until writable B/t
 }
 
 func TestALossByTheRunbooksOwnStepsIsCalledThat(t *testing.T) {
-	const ownSteps = "the loss is caused by line [0-9]+ .`produce p A/t-0 1`., and no published fix"
+	const ownSteps = "the loss is caused by line [0-9]+ .`produce p A/t-0 1`."
 	for _, expect := range []string{"expect no-loss\n", "expect after A/t=0\n"} {
 		file := runbookFile(t, smallRunbook+"produce p A/t-0 1\n"+expect)
 		wantText(t, "run "+file, 1, "No record was lost|check the scenario", "mirrorsim: "+ownSteps+"[^:]*$")
 		wantText(t, "scenarios verify "+file, 1, "", ownSteps, "Topic +Production +Lost", "Caused by line")
 	}
-	wantText(t, "run "+runbookFile(t, smallRunbook+"expect after A/t=1\n"), 1, ownSteps, "no published fix")
+	wantText(t, "run "+runbookFile(t, smallRunbook+"expect after A/t=1\n"), 1, ownSteps, "no known flaw")
 	wantText(t, "run "+runbookFile(t, smallRunbook+"produce p A/t-0 1\nexpect state B/t=PAUSED\nexpect no-loss\n"), 1, "",
 		"expect no-loss.*expect state.*"+ownSteps)
 }

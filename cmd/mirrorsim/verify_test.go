@@ -35,7 +35,7 @@ func TestVerifyAllowKnown(t *testing.T) {
 	}{
 		{"known.scn", 1, 0, ""},
 		{"known.scn --allow-known --seeds 2", 0, 3, ""},
-		{"unmet.scn --allow-known", 1, 0, "no published fix"},
+		{"unmet.scn --allow-known", 1, 0, "no known flaw"},
 		{"claim.scn --allow-known", 1, 1, ""},
 		{"F1 --allow-known --set epoch-source=leader", 1, 0, "without epoch-source=leader"},
 	} {

@@ -21,7 +21,7 @@ type Explanation struct {
 	Partial  bool       `json:"partial,omitempty"`  // only the selected failure was examined
 	Findings []string   `json:"findings"`           // the names of all findings below, and of their root causes
 	SameFix  []string   `json:"same_fix,omitempty"` // those of the names whose fix was needed, but whose mechanism was not seen
-	Fixes    []string   `json:"fixes"`              // all fixes below, as NAME=TOKEN
+	Fixes    []string   `json:"fixes"`              // the fixes below, as NAME=TOKEN; of a new failure only if its mechanism was seen
 	Failures []*Failure `json:"failures"`           // the run's lead first; each remains after the fixes of those before it
 
 	// Unconfirmed counts the failures that are not new, but need the fix of a finding whose mechanism was not seen. They count as known.
@@ -49,6 +49,7 @@ type Failure struct {
 	Reproduce string `json:"reproduce"`
 
 	cure   fix
+	seen   bool // the run shows the mechanism of each finding whose fix is in the cure
 	after  fix // the fixes without which the run does not have this failure
 	causes []*format.Scenario
 	worse  []runner.Problem // the run's violations with a worse harm that the cure removes too
@@ -69,14 +70,18 @@ func Explain(ctx context.Context, s *format.Scenario, o shrink.ShrinkOptions) (*
 	}
 	x := &Explanation{Known: true, Findings: []string{}}
 	single := o.Property != "" || o.Group != ""
+	advised := c.design.Config
 	for o.Design = c.design; ; {
-		f, err := c.explain(ctx, o, nil)
+		f, err := c.explainToUser(ctx, o)
 		if err = cmp.Or(err, c.err, ctx.Err()); err != nil {
 			return nil, err
 		}
 		x.add(f)
 		o.Design = fixed(o.Design, f.cure)
-		x.Fixes = difference(o.Design.Config, c.design.Config).strings()
+		if f.New == "" || f.seen {
+			advised = f.cure.on(advised)
+		}
+		x.Fixes = difference(advised, c.design.Config).strings()
 		if single || len(f.cure) == 0 && f.New != "" || len(x.Failures) == maxFailures {
 			break
 		}
@@ -93,7 +98,7 @@ func Explain(ctx context.Context, s *format.Scenario, o shrink.ShrinkOptions) (*
 	switch v := c.classify(ctx); {
 	case v.New != nil:
 		o.Design, o.Property, o.Group = v.Design, v.New.Property, v.New.Group
-		f, err := c.explain(ctx, o, nil)
+		f, err := c.explainToUser(ctx, o)
 		if err != nil {
 			return nil, err
 		}
@@ -110,6 +115,37 @@ func Explain(ctx context.Context, s *format.Scenario, o shrink.ShrinkOptions) (*
 		}
 	}
 	return x, c.err
+}
+
+// explainToUser explains the failure that o selects. An option that removes an unmet expectation may only shift the timing, so
+// such a failure keeps its fix only if [Advise] names it too.
+func (c *inquiry) explainToUser(ctx context.Context, o shrink.ShrinkOptions) (*Failure, error) {
+	f, err := c.explain(ctx, o, nil)
+	if err != nil {
+		return nil, err
+	}
+	if f.Property != runner.Expectation {
+		f.seen = len(f.Findings) > 0 && !unconfirmed(f.Findings)
+		return f, nil
+	}
+	advisor, err := newInquiry(c.scenario, o.Design, c.options)
+	if err != nil {
+		return nil, err
+	}
+	r := c.run(ctx, o.Design.Config)
+	suspects := advisor.suspectsOf(ctx, r)
+	passesWith, advice := advisor.advise(ctx, suspects, r)
+	if c.baseline == c.design.Config { // otherwise f.New may already blame the user's own options
+		f.New += "; " + advice
+	}
+	f.Findings = []Finding{}
+	if f.seen = len(passesWith) > 0 && len(passesWith.without(f.cure.decides)) == 0; !f.seen {
+		f.cure, f.Fixes, f.Schedules, f.Undone, f.worse = nil, []string{}, 0, nil, nil
+	}
+	for _, s := range blame(o.Design.Config, f.cure, suspects) {
+		f.Findings = append(f.Findings, describe(s, false))
+	}
+	return f, advisor.err
 }
 
 // nextFailure returns the worst failure of the run under d, apart from the limits that have been named.

@@ -9,13 +9,16 @@ import (
 	"strings"
 
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/scenarios/explain/internal/mechanism"
+	"mirrorsim/scenarios/explain/internal/missingwait"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/runner"
 )
 
 // PassesWith returns a minimal list of published fixes, as NAME=TOKEN, with which a failed run has no failure at all. r is the result
-// of running s with o under d. The list is empty if there is no such fix, or if the leader is not the built-in one.
+// of running s with o under d. Only the fixes of findings whose mechanism the run shows are tried, because any other option can make a
+// run pass merely by shifting its timing. The list is empty if those do not suffice, or if the leader is not the built-in one.
 func PassesWith(ctx context.Context, s *format.Scenario, d *runner.Design, o runner.Options, r *runner.Result) ([]string, error) {
 	c, err := newInquiry(s, d, o)
 	if err != nil || c.design.Config.Leader != nil || !r.Violated() || slices.ContainsFunc(r.Problems(), isWrongStep) {
@@ -28,17 +31,20 @@ func PassesWith(ctx context.Context, s *format.Scenario, d *runner.Design, o run
 	return f.strings(), nil
 }
 
+// noKnownFlaw begins a sentence about a failure that no fix is named for. A flaw whose mechanism was not seen may still be its cause.
+const noKnownFlaw = "no known flaw of the protocol was found to cause "
+
 // Remedy puts the result of [PassesWith] into words. [Advise] says more about a run that no fix makes pass.
 func Remedy(fixes []string) string {
 	if len(fixes) == 0 {
-		return "no published fix of the protocol makes this run pass, so check the scenario's steps and expectations first"
+		return noKnownFlaw + "this failure, so check the scenario's steps and expectations first"
 	}
 	return "this run passes only with a fix: " + setFlags(fixes)
 }
 
 // Advise is like [PassesWith], and also returns a sentence that names the next step. If no fix makes the whole run pass, the sentence
-// names the fix of the first failure and what fails next with it, or a missing recover step, or the step that
-// loses records.
+// names the fix of the first failure and what fails next with it, or a missing recover or until step, or else the step to
+// check.
 func Advise(ctx context.Context, s *format.Scenario, d *runner.Design, o runner.Options, r *runner.Result) (
 	passesWith []string, advice string, err error) {
 	c, err := newInquiry(s, d, o)
@@ -48,34 +54,45 @@ func Advise(ctx context.Context, s *format.Scenario, d *runner.Design, o runner.
 	if slices.ContainsFunc(r.Problems(), isWrongStep) { // an option that replaces the step would only hide it
 		return nil, wrongStep, nil
 	}
-	suspects := c.suspectsOf(ctx, r)
-	passesWith = c.smallestFix(ctx, suspects, passed).strings()
-	if advice = Remedy(passesWith); len(passesWith) == 0 && len(r.Failures) > 0 {
-		advice = c.partialRemedy(ctx, suspects, r)
-	}
+	f, advice := c.advise(ctx, c.suspectsOf(ctx, r), r)
 	if c.err != nil {
 		return nil, "", c.err
 	}
-	return passesWith, advice, nil
+	return f.strings(), advice, nil
+}
+
+func (c *inquiry) advise(ctx context.Context, suspects []*flaw, r *runner.Result) (passesWith fix, advice string) {
+	passesWith = c.smallestFix(ctx, suspects, passed)
+	if len(passesWith) == 0 && len(r.Failures) > 0 {
+		return nil, c.partialRemedy(ctx, suspects, r)
+	}
+	return passesWith, Remedy(passesWith.strings())
 }
 
 func setFlags(fixes []string) string { return "--set " + strings.Join(fixes, " --set ") }
 
-func passed(r *runner.Result) bool { return !r.Violated() }
+// passed is false for a run that was cut off, which has not checked everything.
+func passed(r *runner.Result) bool { return !r.Violated() && !r.ReachedBound }
 
-// suspectsOf returns the flaws that can cause a failure of r, the likeliest first.
+// suspectsOf returns the flaws whose mechanism precedes a violation of r, or has blocked one of its failovers.
 func (c *inquiry) suspectsOf(ctx context.Context, r *runner.Result) (suspects []*flaw) {
 	config := c.design.Config
 	for _, p := range r.Problems() {
-		suspects = appendNew(suspects, c.occurred(ctx, config, p).first(c.suspects(config, p.Property, r, c.scenario))...)
+		suspects = appendNew(suspects, c.occurred(ctx, config, p).flawsOf(config)...)
+	}
+	if len(r.Failures) > 0 && c.err == nil {
+		var blocking mechanisms
+		blocking, c.err = mechanism.BlockingFailover(c.scenario, c.optionsFor(ctx, config))
+		suspects = appendNew(suspects, blocking.flawsOf(config)...)
 	}
 	return suspects
 }
 
-// smallestFix returns a minimal list of published fixes with which the run is acceptable, or nil.
+// smallestFix returns a minimal list of the suspects' fixes with which the run is acceptable, or nil.
 func (c *inquiry) smallestFix(ctx context.Context, suspects []*flaw, acceptable func(*runner.Result) bool) fix {
 	works := func(f fix) bool { return acceptable(c.run(ctx, f.on(c.design.Config))) }
-	return reduce(cure(c.design.Config, suspects, c.own, works), works)
+	found, _ := cureAmong(c.design.Config, suspects, c.own, works)
+	return reduce(found, works)
 }
 
 // recoverSteps matches the advice in the message of a wait for a partition that is no longer retried.
@@ -97,8 +114,11 @@ func (c *inquiry) partialRemedy(ctx context.Context, suspects []*flaw, r *runner
 	if steps := recoverSteps.FindString(first.Got); steps != "" {
 		return fmt.Sprintf("%sthe mirror has stopped retrying, so %s", runner.AtLine(first.Line), steps)
 	}
-	if losing := awaitedLoss(r, first); losing != "" && unfinished(first) && len(r.ViolatedProperties()) == 0 {
-		return losing + " has lost records, which may be why this step cannot finish; no published fix of the protocol helps"
+	if advice := c.missingWait(ctx, r); advice != "" {
+		return advice
+	}
+	if losing := awaitedLoss(r, first); losing != "" && unfinished(first) && len(r.ViolatedProperties())+len(r.Refused) == 0 {
+		return losing + " has lost records, which may be why this step cannot finish"
 	}
 	if len(r.ViolatedProperties()) == 0 && strings.HasPrefix(first.Text, "expect exactly-once") {
 		return exactlyOnceAdvice(r)
@@ -106,20 +126,45 @@ func (c *inquiry) partialRemedy(ctx context.Context, suspects []*flaw, r *runner
 	ownLoss := c.lossAdvice(ctx, r)
 	lead := r.Ranked()[0]
 	if lead.Property == runner.Expectation {
-		return cmp.Or(ownLoss, Remedy(nil))
+		return cmp.Or(ownLoss, stepToCheck(r))
 	}
 	f := c.smallestFix(ctx, suspects, func(fixed *runner.Result) bool {
 		_, remains := fixed.Find(lead.Property, lead.Group)
 		return !remains
 	})
 	if len(f) == 0 {
-		return Remedy(nil)
+		return stepToCheck(r)
 	}
-	removes := fmt.Sprintf("%s removes the violation of %s, but ", setFlags(f.strings()), lead.Property)
-	if ownLoss != "" {
-		return removes + ownLoss
+	if fixed := c.run(ctx, f.on(c.design.Config)); len(fixed.Failures) > 0 { // the flaw may be why a step of r was refused
+		r = fixed
 	}
-	return fmt.Sprintf("%sno published fix helps with %s%s, so check the scenario's steps and expectations", removes,
+	return fmt.Sprintf("%s removes the violation of %s, but %s", setFlags(f.strings()), lead.Property, cmp.Or(ownLoss, stepToCheck(r)))
+}
+
+// missingWait names the until steps without which a request came too early. It returns "" unless the request succeeds with them, and
+// the run then gets past its first failure.
+func (c *inquiry) missingWait(ctx context.Context, r *runner.Result) string {
+	for _, guess := range missingwait.Guesses(c.scenario, r) {
+		t := newTrial(guess.Scenario, c.options)
+		waited := t.run(ctx, c.design.Config)
+		c.err = cmp.Or(c.err, t.err)
+		if t.hung == nil && !missingwait.Failed(guess.Scenario, waited, guess.Request) && getsPast(waited, r) {
+			return fmt.Sprintf("%s`%v` came too early, so add %s before it. With that, %s", runner.AtLine(guess.Request.Line),
+				guess.Request.String(), guess.Waits, nextFailure(waited))
+		}
+	}
+	return ""
+}
+
+// stepToCheck blames the first step that was refused, or else the first statement that failed.
+func stepToCheck(r *runner.Result) string {
+	if len(r.Refused) > 0 {
+		x := r.Refused[0]
+		return fmt.Sprintf("%sthe failure, so check the step that was refused with %v first (%s%s)", noKnownFlaw, x.Code,
+			runner.AtLine(x.Line), x.Text)
+	}
+	first := r.Failures[0]
+	return fmt.Sprintf("%sthe first failure (%s%s), so check the scenario's steps and expectations", noKnownFlaw,
 		runner.AtLine(first.Line), first.Text)
 }
 
@@ -173,11 +218,10 @@ func nextFailure(r *runner.Result) string {
 }
 
 // lossAdvice names the cause of the records that r has lost. It returns "" unless a failed statement is about lost records, and the first
-// such statement also fails without the user's own options and with every published fix.
+// such statement also fails without the user's own options.
 func (c *inquiry) lossAdvice(ctx context.Context, r *runner.Result) string {
 	i := slices.IndexFunc(r.Failures, reportsLoss)
-	if i < 0 || !failsAt(c.run(ctx, allFixes(c.design.Config, c.own).on(c.design.Config)), r.Failures[i]) ||
-		c.baseline != c.design.Config && !failsAt(c.run(ctx, c.baseline), r.Failures[i]) {
+	if i < 0 || c.baseline != c.design.Config && !failsAt(c.run(ctx, c.baseline), r.Failures[i]) {
 		return ""
 	}
 	return result.Advice(r.Table())

@@ -156,7 +156,7 @@ func acceptance(losses []Loss) string {
 	return "`expect no-loss except " + strings.Join(allowances, " ") + "`"
 }
 
-// Advice names the next step for a run whose losses no fix of the protocol prevents. It is "" if no loss has a known cause.
+// Advice names the next step for a run whose losses no known flaw explains. It is "" if no loss has a known cause.
 func Advice(t *Table) string {
 	losses := t.Losses
 	if !allAllowed(losses) {
@@ -171,7 +171,7 @@ func Advice(t *Table) string {
 	inFlight := slices.DeleteFunc(slices.Clone(losses), func(x Loss) bool { return !x.InFlight })
 	switch {
 	case len(steps) > 0:
-		return "the loss is caused by " + listOf(steps, strings.Clone) + ", and no published fix of the protocol prevents it"
+		return "the loss is caused by " + listOf(steps, strings.Clone)
 	case len(inFlight) == 0:
 		return ""
 	case slices.ContainsFunc(inFlight, func(x Loss) bool { return x.Allowance == "" }):
