@@ -65,7 +65,8 @@ type audit struct {
 	promoting account.Clusters // those that were asked to stop mirroring, and have not finished
 	logs      []searchable     // the standing logs, by cluster
 	removals  map[account.Key][]removal
-	failovers []Failover // that have moved the partition's clients
+	failovers []Failover        // that have moved the partition's clients
+	declared  []production.Move // the moves of production without a failover
 
 	forgottenOn func() (id.Cluster, bool) // the result of ForgottenOn, computed on demand
 }
@@ -87,13 +88,13 @@ func (l *Ledger) newAudit(pt *Part) *audit {
 			a.promoting |= account.Only(id.Cluster(c))
 		}
 	}
-	a.failovers = l.leadingPart(pt).Loss.Failovers
+	a.failovers, a.declared = l.leadingPart(pt).Loss.Failovers, a.timeline.DeclaredMoves()
 	a.forgottenOn = sync.OnceValues(func() (id.Cluster, bool) { return l.ForgottenOn(pt.ID) })
 	x, after := &pt.Loss, l.After(pt)
 	a.addRemovals(account.Unexplained, x.Unexplained.All(), a.neverCopiedAgain(after), l.Orphans(pt))
 	a.addRemovals(account.Faulted, x.faulted.All())
-	a.addRemovals(account.NotMirrored, x.leftByFailovers())
-	a.addRemovals(account.WrittenAfter, after)
+	a.addRemovals(account.NotMirrored, x.leftByFailovers(), a.leftByDeclaration(after, x.Discarded.All(), x.trimmed.All()))
+	a.addRemovals(account.WrittenAfter, slices.DeleteFunc(slices.Clone(after), a.wasLeftByDeclaration))
 	a.addRemovals(account.CutByStop, x.CutByStop.All())
 	a.addRemovals(account.Discarded, x.Discarded.All())
 	a.addRemovals(account.Trimmed, x.trimmed.All())
@@ -428,7 +429,7 @@ func (a *audit) atFailovers(w *account.Write, c id.Cluster) handover.Outcome {
 			standing = append(standing, handover.Failover{From: f.Source, To: f.Destination, At: f.moment, Began: f.began, OnTheWay: onTheWay})
 		}
 	}
-	return w.Handover().Follow(standing)
+	return w.Handover().Follow(a.withDeclaredMoves(standing, c))
 }
 
 // leftBehind returns the entry of a record that cluster c did not get from another one.

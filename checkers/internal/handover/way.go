@@ -5,11 +5,12 @@ import (
 	"mirrorsim/model/id"
 )
 
-// Failover is a promotion that was no drill.
+// Failover is a move of production that was no drill.
 type Failover struct {
 	From, To id.Cluster
 	At       production.Moment // when it was done
 	Began    uint64            // the event from which To copied nothing more
+	Declared bool              // the operator only said that To is production, so Began is not set
 	OnTheWay bool              // production descends from it; that is false for the other side of a fan-out
 }
 
@@ -26,6 +27,14 @@ func (r Record) IsLate(to id.Cluster, began uint64) bool {
 	return r.Written.Cluster != to && r.Appended >= began
 }
 
+// precedes reports whether r was written before f began.
+func (r Record) precedes(f Failover) bool {
+	if f.Declared {
+		return r.Written.At < f.At
+	}
+	return r.Appended < f.Began
+}
+
 // Outcome is a failover, and the standing of a record at it. The zero value says that the record is younger than every failover.
 type Outcome struct {
 	Failover
@@ -39,14 +48,14 @@ type Outcome struct {
 func (r Record) Follow(failovers []Failover) (x Outcome) {
 	stray := false
 	for _, f := range failovers {
-		if f.Began < r.Appended {
+		if !r.precedes(f) {
 			stray = f.To != r.Written.Cluster
 		}
 		if !f.OnTheWay || f.At <= r.Written.At {
 			continue
 		}
 		if s := r.standingAt(f); !s.Missed() || !x.Standing.Missed() {
-			x = Outcome{Failover: f, Standing: s, Owed: r.Appended < f.Began && !stray}
+			x = Outcome{Failover: f, Standing: s, Owed: r.precedes(f) && !stray}
 		}
 	}
 	return x
@@ -57,5 +66,5 @@ func (r Record) standingAt(f Failover) Standing {
 	if s, noted := r.Trail.latest(f.To, f.At); noted {
 		return s
 	}
-	return Sight{Held: r.Copied(f.To), Late: r.IsLate(f.To, f.Began)}.Standing()
+	return Sight{Held: r.Copied(f.To), Late: r.Written.Cluster != f.To && !r.precedes(f)}.Standing()
 }

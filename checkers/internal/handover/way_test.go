@@ -10,7 +10,11 @@ import (
 const a, b, c id.Cluster = 0, 1, 2
 
 // failovers go from a to b, back to a, and on to c. The nth is done at moment n, and began at event 10n.
-var failovers = []Failover{{a, b, 1, 10, true}, {b, a, 2, 20, true}, {a, c, 3, 30, true}}
+var failovers = []Failover{
+	{From: a, To: b, At: 1, Began: 10, OnTheWay: true},
+	{From: b, To: a, At: 2, Began: 20, OnTheWay: true},
+	{From: a, To: c, At: 3, Began: 30, OnTheWay: true},
+}
 
 func recordWith(written production.Act, appended uint64, standings ...Standing) Record {
 	r := Record{Written: written, Appended: appended, Copied: func(id.Cluster) bool { return true }}
@@ -53,7 +57,7 @@ func TestAPartitionThatMissedTheFailoverWasNotCopied(t *testing.T) {
 
 func TestTheOtherSideOfAFanOutLosesNothing(t *testing.T) {
 	r := recordWith(production.Act{Cluster: a}, 1, NotCopied)
-	if got := r.Follow([]Failover{{a, b, 1, 10, false}}); got != (Outcome{}) {
+	if got := r.Follow([]Failover{{From: a, To: b, At: 1, Began: 10}}); got != (Outcome{}) {
 		t.Errorf("got %+v", got)
 	}
 }

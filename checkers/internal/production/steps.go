@@ -65,7 +65,7 @@ func (t *Timeline) promote(c, source id.Cluster, now Moment) {
 	t.begin(source)
 	t.stopMirror(c)
 	if own := t.termOf(c); t.isCandidate(own) && !t.terms[own].deleted {
-		t.terms[own].promoted, t.terms[own].readOnly = true, false
+		t.terms[own].promoted, t.terms[own].declared, t.terms[own].readOnly = true, false, false
 		t.withdraw(own)
 		t.candidates = append(t.candidates, own)
 		return
@@ -129,6 +129,7 @@ func (t *Timeline) name(c id.Cluster, now Moment) {
 		replaced := t.current()
 		t.withdraw(replaced)
 		own = t.beginTerm(c, replaced, now)
+		t.terms[own].declared = true
 		_, t.terms[own].readOnly = t.sourceOf(c)
 	}
 	t.terms[own].named = true

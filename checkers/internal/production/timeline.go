@@ -39,6 +39,7 @@ type term struct {
 	previous termIndex // the term from which it took over production
 	promoted bool      // a promotion has begun or confirmed it
 	named    bool      // the operator has said that it is production
+	declared bool      // that statement has begun it, and no promotion has followed
 	readOnly bool      // and the cluster was a mirror then, which has not been promoted since
 	deleted  bool      // the cluster has deleted the topic
 	drill    bool      // it never was production
@@ -117,6 +118,27 @@ func (t *Timeline) Final(act Act) bool {
 		}
 	}
 	return true
+}
+
+// Move is a change of the cluster in production.
+type Move struct {
+	From, To id.Cluster
+	At       Moment
+}
+
+// DeclaredMoves returns the moves that were no drills, and that the operator has made by naming a cluster, without a promotion.
+func (t *Timeline) DeclaredMoves() (moves []Move) {
+	for _, x := range t.terms {
+		if !x.declared || x.drill {
+			continue
+		}
+		from := x.previous
+		for t.terms[from].drill && t.terms[from].previous != noTerm {
+			from = t.terms[from].previous
+		}
+		moves = append(moves, Move{t.terms[from].cluster, x.cluster, x.from})
+	}
+	return moves
 }
 
 // InDrill reports whether an act happened during a drill on its cluster.
