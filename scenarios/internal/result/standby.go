@@ -35,7 +35,7 @@ func (b *builder) standbys(reports []*ledger.LossReport, production []id.Cluster
 			if x.State == running {
 				x.State = b.stateOfCopy(pt, c)
 			}
-			x.Behind += uncopied(b.l.StandingLog(pt, source), b.l.StandingLog(pt, c))
+			x.Behind += b.uncopied(pt, source, c)
 		}
 		list = append(list, x)
 	}
@@ -58,18 +58,32 @@ func (b *builder) stateOfCopy(pt *ledger.Part, c id.Cluster) string {
 	return running
 }
 
-// uncopied counts the records of a source's log that a copy lacks, above the copy's log start offset. Either log may be nil.
-func uncopied(source, copied *ledger.Shadow) (n int) {
-	if source == nil {
+// uncopied counts the records in the log of cluster source that the copy on cluster c has yet to get.
+func (b *builder) uncopied(pt *ledger.Part, source, c id.Cluster) (n int) {
+	original, copied := b.l.StandingLog(pt, source), b.l.StandingLog(pt, c)
+	if original == nil {
 		return 0
 	}
-	for _, entry := range source.Log {
-		b := entry.Now
-		if b != nil && b.IsData() && (copied == nil || b.Last >= copied.Start && !copied.Mirrors(entry.Batch)) {
-			n += len(b.Records)
+	for _, entry := range original.Log {
+		if x := entry.Now; x != nil && x.IsData() && (copied == nil || !hasPassed(pt.In[c], copied, entry.Batch)) {
+			n += len(x.Records)
 		}
 	}
 	return n
+}
+
+// hasPassed reports whether a copy has a batch of its source, or has had it. A log start offset above the batch shows that only while the
+// log is aligned with the source's. A log that has diverged had other records at those offsets.
+func hasPassed(cp *ledger.ClusterPart, copied *ledger.Shadow, batch *record.Batch) bool {
+	if batch.Last >= copied.Start {
+		return copied.Mirrors(batch)
+	}
+	for _, had := range cp.History.At(batch.Base) {
+		if ledger.SameRecords(had.Batch, batch) {
+			return true
+		}
+	}
+	return cp.Mirrored && cp.Aligned
 }
 
 // protection says whether a mirror of the topic is running when the run ends.
