@@ -29,7 +29,12 @@ func (q *inquiry) causeOfConsumerSkip(x ledger.MissedRecord) cause {
 	removal := cmp.Or(
 		last(q.ofPart, at, func(e *entry) bool { return on(truncated, x.Cluster)(e) && e.from <= x.Offset }),
 		last(q.ofTopic, at, on(topicRemoved, x.Cluster)))
+	earlier := last(q.ofPart, at, func(e *entry) bool { return on(groupMoved, x.Cluster)(e) && e.group == x.Group })
+	hadOffset := a.Seeks || earlier != nil && earlier.order > consume.order // each consume step starts from scratch
 	switch {
+	case x.ByReset && a.Reset == format.Latest && !hadOffset:
+		return blame(consume, "the consumer had no offset on %s, so it started at the end. "+
+			"Pass its offset with from=, or use reset=earliest.", here)
 	case x.ByReset && a.Reset == format.Latest:
 		return blame(consume, "the consumer's offset was outside the log on %s, so it went on at the end. Use reset=earliest.", here)
 	case x.ByReset:
