@@ -36,7 +36,7 @@ func TestTheAccountOfEachRecord(t *testing.T) {
 		"drill-not-rearmed":            {0, "", []string{"invoices prod 0 0s stopped on standby, 9 behind", "running on standby, 0 behind"}},
 		"full-disk-is-writable":        {0, "", []string{"orders east 0 10m "}},
 		"pass-hides-set":               {0, "", []string{"used stop-from=any, failed-stop=at-once. No broker has those fixes"}},
-		"rpo-accepts-idle-mirror":      {4, "", []string{"accepts 15 records of east/orders that a paused or failed mirror never copied"}},
+		"rpo-accepts-idle-mirror":      {4, "", []string{"accepts 15 records of east/orders that a paused or stopped mirror never copied"}},
 		"rpo-accepts-standby-deletion": {4, "", []string{"accepts 14 records of east/orders that the standby had copied and then deleted"}},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -59,7 +59,7 @@ func TestAShorterStayGivesTheSameFaults(t *testing.T) {
 func TestARecoveryPointObjectiveIsOnlyForTheLagOfARunningMirror(t *testing.T) {
 	const input, pause = "rpo-accepts-idle-mirror", "pause * in to-west\nwait 2s"
 	wantText(t, "run --strict "+editedLossInput(t, input, pause, "fault cut east>west", "wait 3d", "wait 1s"), 0, "warning")
-	wantText(t, "run --strict "+editedLossInput(t, input, pause, "fault cut east>west\nwait 2h"), 4, "", "failed mirror never copied")
+	wantText(t, "run --strict "+editedLossInput(t, input, pause, "fault cut east>west\nwait 2h"), 4, "", "behind for more than 30m")
 	resumed := editedLossInput(t, input, "fault crash east", "fault cut east>west\nresume * in to-west\nfault crash east")
 	wantText(t, "run --strict "+resumed, 4, "In flight", "never copied, because of line 19 .`pause")
 }

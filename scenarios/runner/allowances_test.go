@@ -55,7 +55,7 @@ func TestAllowancesStillCheckGroups(t *testing.T) {
 }
 
 func TestABoundWarnsOfLossesThatNothingChecks(t *testing.T) {
-	const otherTopic = twoLost + "produce p A/u-0 1\nexpect lost A/t<=2\n"
+	const otherTopic = twoLost + "produce p A/u-0 1\nexpect lost A/t=2\nexpect lost A/t<=2\n"
 	for text, want := range map[string]string{
 		groupSkips + "expect lost A/t<=1\n":                              "skipped by group g",
 		groupSkips + "expect lost A/t<=1\nexpect passed-over g B/t<=3\n": "",

@@ -29,7 +29,7 @@ const (
 	AmbiguousName    WarningKind = review.AmbiguousName    // a name is both a partition and a topic, or both a node and a cluster
 	DefaultReset     WarningKind = review.DefaultReset     // a group names no reset policy, and Java's default would have skipped records
 	MemberRejoined   WarningKind = review.MemberRejoined   // a group has moved, and its old member is active on the old source
-	AvoidableLoss    WarningKind = review.AvoidableLoss    // `except lost` accepts more than the lag of a running mirror
+	AvoidableLoss    WarningKind = review.AvoidableLoss    // an allowance or a bound accepts more than the lag of a running mirror
 	NotModelled      WarningKind = review.NotModelled      // Kafka would refuse a step, by a timeout that the model leaves out
 	EndsUnwritable   WarningKind = review.EndsUnwritable   // `expect no-loss` covers a mirrored topic that ends writable on no cluster
 

@@ -99,7 +99,7 @@ var graph = map[string][]string{
 		"runner"),
 	"scenarios/report/internal/scene":   scenario("format", "internal/result", "report/internal/inspect", "runner"),
 	"scenarios/report/internal/inspect": scenario("format", "runner"),
-	"scenarios/internal/result":         scenario("format", "internal/breach"),
+	"scenarios/internal/result":         scenario("format", "internal/breach", "internal/result/internal/lag"),
 	"scenarios/shrink":                  scenario("format", "runner"),
 	"scenarios/sweep": scenario("apart", "atomicfile", "explain", "format", "generate", "report/webpage", "runner",
 		"shrink"),

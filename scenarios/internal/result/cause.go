@@ -27,12 +27,13 @@ func (q *inquiry) causeOf(b breach.Breach) cause {
 		if b.DeletedByCopy {
 			return q.deletedCopy(x, w, q.successor(x.Cluster, on))
 		}
-		return q.leftBehind(x, w, q.successor(x.Cluster, on))
+		return q.leftBehind(b, w, q.successor(x.Cluster, on))
 	case ledger.LossReversed:
-		return q.leftBehind(x, w, q.successor(x.Cluster, on))
+		return q.leftBehind(b, w, q.successor(x.Cluster, on))
 	case ledger.LossWrittenAfter:
-		if stop, _ := q.promotionAfter(w.moment, on); stop != nil && on != w.cluster {
-			return q.leftBehind(x, w, on)
+		names := is(func(*format.Production) bool { return true }) // what such a step leaves behind is in LossNotMirrored
+		if stop, _ := q.promotionAfter(w.moment, on); stop != nil && !names(stop) && on != w.cluster {
+			return q.leftBehind(b, w, on)
 		}
 		return q.writtenElsewhere(x, w)
 	case ledger.LossDiscarded, ledger.LossTrimmed:
@@ -50,6 +51,9 @@ func (q *inquiry) causeOf(b breach.Breach) cause {
 			"it promoted %s before the metadata sync had copied the topic's configs. Add `wait 2m` before it.", q.name(x.Cluster))
 	case ledger.LossCutByStop:
 		stop, _ := q.promotionAfter(w.moment, x.Cluster)
+		if cut := q.removal(truncated, x.Cluster, x.Offset, w.moment); cut != nil && cut.byStop {
+			return q.cutByStop(x, cut, stop)
+		}
 		return blame(stop, "it truncated the log to an open transaction. End every transaction before it.")
 	case ledger.LossTopicDeleted:
 		return q.deletedTopic(w, on)

@@ -9,5 +9,7 @@
 //	j.End(now, accepted)
 //	lines := result.New(l, j).Lines(0)
 //
+// Package [mirrorsim/scenarios/internal/result/internal/lag] decides whether a loss is the lag of a running mirror.
+//
 // A history has no steps. Its table is built with a nil journal, and has neither causes nor times.
 package result

@@ -12,27 +12,11 @@ import (
 )
 
 // A step only says what the operator asked for. This file records what then happened: which stops were accepted, which groups a filter left
-// out, whether a mirror still fetched, and which members were alive.
-
-// replicaSet is a partition on one cluster.
-type replicaSet struct {
-	cluster   id.Cluster
-	partition id.Partition
-}
-
-// fetchCount counts the successful fetches of a mirror since some step or change of state.
-type fetchCount struct {
-	step int // how many had begun
-	n    int
-}
+// out, and which members were alive.
 
 // observeFacts takes the events that are about no single log.
 func (j *Journal) observeFacts(l *ledger.Ledger, e *event.Event) {
 	switch e.Kind {
-	case event.MirrorFetched:
-		if typed.AsMirrorFetched(e).Code == wire.OK {
-			j.countFetch(replicaSet{l.Cluster(e.Node), e.Partition}, e)
-		}
 	case event.AdminCalled:
 		call := typed.AsAdminCalled(e)
 		if action, ok := call.Request.Action(); ok && action == wire.StopMirrorTopics {
@@ -51,21 +35,6 @@ func (j *Journal) observeFacts(l *ledger.Ledger, e *event.Event) {
 	case event.Crashed:
 		j.noteMember(e, memberCrashed, ledger.NoCluster)
 	}
-}
-
-// countFetch notes the second response since the current step began. The first may answer a request from before a fault of that step.
-func (j *Journal) countFetch(at replicaSet, e *event.Event) {
-	count := j.fetches[at]
-	if count.step != len(j.steps) {
-		count = fetchCount{step: len(j.steps)}
-	}
-	if count.n == 2 {
-		return
-	}
-	if count.n++; count.n == 2 {
-		j.note(e, entry{kind: fetched, cluster: at.cluster})
-	}
-	j.fetches[at] = count
 }
 
 func (j *Journal) noteMember(e *event.Event, k kind, c id.Cluster) {
@@ -116,27 +85,6 @@ func (q *inquiry) writer(w *entry) (client string, ok bool) {
 		return "", false
 	}
 	return q.names.Node(send.group), true
-}
-
-// fetchedBetween reports whether the mirror on cluster c has completed a fetch that it began after one moment, by another.
-func (q *inquiry) fetchedBetween(c id.Cluster, from, to moment) bool {
-	fetch := last(q.ofPart, to, on(fetched, c))
-	return fetch != nil && fetch.order > from.order
-}
-
-// idleSince returns the step since which the mirror on cluster c has been paused at m, or has failed and not fetched, and which of the
-// two it is. state is "" if it is neither. The step is nil if no fault explains a failure.
-func (q *inquiry) idleSince(c id.Cluster, m moment) (since *step, state string) {
-	change := last(q.ofTopic, m, on(desiredChanged, c))
-	failure := last(q.ofPart, m, func(e *entry) bool { return on(stateStored, c)(e) && e.state == record.Failed })
-	switch {
-	case change == nil || change.desired == record.WantStopped:
-	case change.desired == record.WantPaused:
-		return q.behind(change), "paused"
-	case failure != nil && failure.order > change.order && !q.fetchedBetween(c, failure.moment, m):
-		return q.faultBefore(failure.moment), "failed"
-	}
-	return nil, ""
 }
 
 // filterAgainst returns the mirror to cluster c whose filters left a group out, when it was stopped before m or else at the end.

@@ -8,19 +8,16 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/breach"
+	"mirrorsim/scenarios/internal/result/internal/lag"
 )
 
 // Headings for losses whose category has several causes.
 const (
 	deletedFromCopy  = "Deleted from the copy before its promotion"
+	truncatedByStop  = "Copied, and then truncated by the stop"
 	truncatedByStart = "Truncated when the cluster became a mirror"
 	strayWrite       = "Written to a cluster on which production does not end"
-)
-
-// Causes of a lost record that are not the lag of a running mirror.
-const (
-	idleMirror       = "a paused or failed mirror never copied"
-	deletedByStandby = "the standby had copied and then deleted"
 )
 
 // successor returns the cluster that took over from source, on the way to cluster on.
@@ -36,19 +33,18 @@ func (q *inquiry) successor(source, on id.Cluster) id.Cluster {
 	return next
 }
 
-// leftBehind explains why cluster to was promoted without x.
-func (q *inquiry) leftBehind(x ledger.LostRecord, w *entry, to id.Cluster) cause {
-	c := q.promotedWithout(x, w, to)
-	since, state := q.idleSince(to, w.moment)
-	if state == "" || c.avoidable != "" {
+// leftBehind explains why cluster to was promoted without the record of b. Unless that was lag, no cause calls it in flight or acceptable.
+func (q *inquiry) leftBehind(b breach.Breach, w *entry, to id.Cluster) cause {
+	c := q.promotedWithout(b.LostRecord, w, to)
+	switch v := q.judge(b, to); {
+	case v.Kind == lag.Halted:
+		return q.behindHalt(v, b.Cluster, to)
+	case v.Kind == lag.InLimit || !c.acceptable:
 		return c
+	case v.Kind == lag.Stale:
+		return q.fellBehind(v)
 	}
-	if since != nil && since.statement() != c.statement {
-		c = blame(since, "the mirror was %s after this step, when the records were written, and had not caught up when %s was promoted.",
-			state, q.name(to))
-	}
-	c.avoidable = idleMirror
-	return c
+	return blame(q.lastPromotion(to), "no mirror was copying from %s to %s at the promotion.", q.name(b.Cluster), q.name(to))
 }
 
 // promotedWithout names the step that kept cluster to from copying x in time.
@@ -56,6 +52,9 @@ func (q *inquiry) promotedWithout(x ledger.LostRecord, w *entry, to id.Cluster) 
 	stop, at := q.promotionAfter(w.moment, to)
 	if stop == nil {
 		return q.writtenElsewhere(x, w)
+	}
+	if cut := q.removal(truncated, to, x.Offset, at); cut != nil && cut.byStop && q.isStopOf(cut, at) {
+		return q.cutByStop(x, cut, stop).under(truncatedByStop)
 	}
 	if c, blocked := q.obstacle(x.Cluster, to, at, stop.String()+" promoted "+q.name(to)); blocked {
 		if fault := q.outageAt(at, x.Cluster, to); c.acceptable && fault.order > w.order {
@@ -74,6 +73,23 @@ func (q *inquiry) promotedWithout(x ledger.LostRecord, w *entry, to id.Cluster) 
 		remedy = "Commit the transaction, and then add `until same-log`, both before it."
 	}
 	return blame(stop, "it promoted %s before the mirror had caught up with %v. %s", q.name(to), q.producer(w), remedy)
+}
+
+// isStopOf reports whether a truncation belongs to the stop that was accepted at m, and not to a later one.
+func (q *inquiry) isStopOf(cut *entry, m moment) bool {
+	change := last(q.ofTopic, cut.moment, on(desiredChanged, cut.cluster))
+	return change != nil && change.order == m.order
+}
+
+// cutByStop explains why the record x was above the last stable offset, to which a stop has truncated the log.
+func (q *inquiry) cutByStop(x ledger.LostRecord, cut *entry, stop *step) cause {
+	here := q.name(cut.cluster)
+	if x.Offset < cut.highWatermark {
+		return blame(stop, "it truncated the log on %s to an open transaction. End every transaction before it, "+
+			"and let the mirror copy the markers.", here)
+	}
+	return blame(stop, "it truncated the records on %s, because a follower lacked them and the high watermark was still below them. "+
+		"Wait for the high watermark before it, with `until hw` on %[1]s.", here)
 }
 
 // caughtByFault explains a record that was written before the fault that ended mirroring to cluster to. It was in flight only if the
@@ -101,7 +117,6 @@ func (q *inquiry) deletedCopy(x ledger.LostRecord, w *entry, to id.Cluster) caus
 	if gone := q.removal(expired, to, x.Offset, w.moment); gone != nil {
 		c = q.deleter(gone)
 	}
-	c.avoidable = deletedByStandby
 	return c.under(deletedFromCopy)
 }
 
@@ -132,7 +147,7 @@ func (q *inquiry) obstacle(source, to id.Cluster, m moment, then string) (c caus
 	change := last(q.ofTopic, m, on(desiredChanged, to))
 	fault, healthy := q.outageAt(m, source, to), m
 	if fault != nil {
-		healthy = fault.moment // a failure after that follows from the fault
+		healthy = fault.moment // a failure after that follows from the fault, and a pause changes nothing
 	}
 	state := last(q.ofPart, healthy, on(stateStored, to))
 	discovers := change == nil && q.report.StayedOn != ledger.NoCluster || change != nil && change.desired == record.WantMirroring
@@ -147,17 +162,13 @@ func (q *inquiry) obstacle(source, to id.Cluster, m moment, then string) (c caus
 			"It looks for them once a minute, so add `wait 2m` after this step.", then), true
 	case change == nil && state == nil:
 		return blame(nil, "the topic had never been mirrored to %s when %s. Add it to a `start`.", q.name(to), then), true
-	case change != nil && change.desired == record.WantPaused:
-		c = blame(q.behind(change), "the mirror was still paused when %s. Resume it sooner, and let it catch up.", then)
-		c.avoidable = idleMirror
-		return c, true
-	case change != nil && change.desired != record.WantMirroring:
+	case change != nil && change.desired == record.WantPaused && change.order < healthy.order:
+		return blame(q.behind(change), "the mirror was still paused when %s. Resume it sooner, and let it catch up.", then), true
+	case change != nil && change.desired != record.WantMirroring && change.desired != record.WantPaused:
 		return q.notRestarted(source, to, change, m, then), true
 	case state != nil && state.state == record.Failed:
-		c = blame(q.faultBefore(state.moment), "the mirror failed after this step, and was still FAILED when %s. "+
-			"Add a `recover` once the fault has ended, and let the mirror catch up.", then)
-		c.avoidable = idleMirror
-		return c, true
+		return blame(q.faultBefore(state.moment), "the mirror failed after this step, and was still FAILED when %s. "+
+			"Add a `recover` once the fault has ended, and let the mirror catch up.", then), true
 	case fault != nil:
 		c = blame(fault, "the mirror could not copy from %s to %s from this step until %s.", q.name(source), q.name(to), then)
 		c.acceptable = true

@@ -24,8 +24,7 @@ type cause struct {
 	kind       string // tells apart the causes that one step can be
 	client     string // if set, all steps of this client are one cause
 	inFlight   bool
-	acceptable bool   // a runbook may intend it
-	avoidable  string // why a recovery point objective should not accept it, as a relative clause on the records; usually empty
+	acceptable bool // a runbook may intend it
 }
 
 // statement is a line of a scenario. One of a generated scenario has only its number as a step. The zero value is none.
@@ -73,11 +72,21 @@ func (s *step) statement() statement {
 	return statement{number: s.number, step: s.text()}
 }
 
+// text spells the step as a person would, with whole days as such.
 func (s *step) text() string {
-	if wait, ok := s.Do.(*format.Wait); ok && wait.For%(24*60*id.Minute) == 0 && wait.For > 0 {
-		return "wait " + ledger.SpellAge(wait.For)
+	inDays := func(d id.Duration) bool { return d > 0 && d%(24*60*id.Minute) == 0 }
+	text := string(s.Do.AppendText(nil))
+	switch a := s.Do.(type) {
+	case *format.Wait:
+		if inDays(a.For) {
+			return "wait " + ledger.SpellAge(a.For)
+		}
+	case *format.Fault:
+		if d := a.Plan.Fault.For; inDays(d) {
+			return strings.Replace(text, " for "+d.String(), " for "+ledger.SpellAge(d), 1)
+		}
 	}
-	return string(s.Do.AppendText(nil))
+	return text
 }
 
 // writer returns the client of a produce or process step.
@@ -263,24 +272,25 @@ func (q *inquiry) outageAt(m moment, a, b id.Cluster) *step {
 		ends := []string{q.clusterOf(target.Node), q.clusterOf(target.Peer)}
 		cuts := k == faults.Cut || k == faults.Delay
 		separates := cuts && a != b && slices.Contains(ends, q.name(a)) && slices.Contains(ends, q.name(b))
-		if target.Peer == "" && (k.Downs() || k == faults.Shutdown || cuts) {
+		silences := k.Downs() || k == faults.Shutdown || k == faults.Pause || k == faults.Isolate && a != b
+		if target.Peer == "" && (silences || cuts) {
 			down = append(down, target.Node)
 			separates = q.allDown(a, down) || q.allDown(b, down)
 		}
-		if separates && !q.copiedThrough(s, f, b, m) {
+		if separates && !q.copiedThrough(s, f, a, b, m) {
 			return s
 		}
 	}
 	return nil
 }
 
-// copiedThrough reports whether the mirror on cluster c was still copying at m, despite the fault f of step s. A fetch shows that only if
+// copiedThrough reports whether cluster c was still copying from source at m, despite the fault f of step s. A fetch shows that only if
 // the fault began with its step.
-func (q *inquiry) copiedThrough(s *step, f *format.Fault, c id.Cluster, m moment) bool {
+func (q *inquiry) copiedThrough(s *step, f *format.Fault, source, c id.Cluster, m moment) bool {
 	if f.Plan.Fault.Kind == faults.Delay && m.time-s.time < longestFetch {
 		return true
 	}
-	return f.Plan.When.Point == point.None && f.In == 0 && q.fetchedBetween(c, s.moment, m)
+	return f.Plan.When.Point == point.None && f.In == 0 && q.lag.CopiedBetween(q.report.Partition, source, c, s.time, m.time)
 }
 
 func (q *inquiry) allDown(c id.Cluster, down []string) bool {

@@ -11,6 +11,7 @@ import (
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/breach"
+	"mirrorsim/scenarios/internal/result/internal/lag"
 )
 
 // Journal records when the steps of a run began, and the events that can explain a loss.
@@ -26,11 +27,19 @@ type Journal struct {
 	stops   []entry // that a controller has accepted, one for each topic
 	members []entry
 	outages []outage // by the ledger's slot
+	lag     *lag.Tracker
 
-	fullDisks  id.Set
-	stopOps    map[uint32]bool
-	fetches    map[replicaSet]fetchCount
-	lastFilter filterResult
+	fullDisks      id.Set
+	frozen         id.Set
+	stopOps        map[uint32]bool
+	highWatermarks map[replica]int64
+	lastFilter     filterResult
+}
+
+// replica is a partition on one broker.
+type replica struct {
+	broker    id.Node
+	partition id.Partition
 }
 
 // moment is a point of the run. Its order decides between entries of the same virtual time.
@@ -60,6 +69,9 @@ type entry struct {
 	desired  record.Desired
 	state    record.State
 	code     wire.Code // with which a group has stopped reading
+
+	byStop        bool  // a stop has truncated the log to its last stable offset
+	highWatermark int64 // before a truncation
 }
 
 type kind uint8
@@ -72,7 +84,7 @@ const (
 	// Of a partition:
 	sent      // by a producer
 	written   // for a producer
-	fetched   // by a mirror; see countFetch
+	committed // by a COMMIT marker
 	truncated // by a leader
 	expired   // by retention, DeleteRecords or the cleaner
 	stateStored
@@ -89,12 +101,13 @@ const (
 // NewJournal returns an empty journal for a run of s. syncs reports whether the filters of a mirror cover a group.
 func NewJournal(s *format.Scenario, syncs func(c id.Cluster, m id.Mirror, group id.Node) bool) *Journal {
 	return &Journal{
-		scenario: s,
-		syncs:    syncs,
-		topics:   map[id.Topic][]entry{},
-		parts:    map[id.Partition][]entry{},
-		stopOps:  map[uint32]bool{},
-		fetches:  map[replicaSet]fetchCount{},
+		scenario:       s,
+		syncs:          syncs,
+		topics:         map[id.Topic][]entry{},
+		parts:          map[id.Partition][]entry{},
+		stopOps:        map[uint32]bool{},
+		highWatermarks: map[replica]int64{},
+		lag:            lag.NewTracker(),
 	}
 }
 
@@ -130,10 +143,15 @@ func (j *Journal) Observe(l *ledger.Ledger, e *event.Event) {
 	case event.Appended:
 		if x := typed.AsAppended(e); x.Origin == event.FromClient {
 			j.note(e, entry{kind: written, cluster: l.Cluster(e.Node), from: x.BaseOffset, to: x.LogEnd, batch: x.Batch})
+		} else if x.Batch != nil && x.Batch.Control == record.Commit {
+			j.noteOfLeader(l, e, entry{kind: committed, batch: x.Batch})
 		}
 	case event.Truncated:
 		x := typed.AsTruncated(e)
-		j.noteOfLeader(l, e, entry{kind: truncated, from: x.LogEnd, to: x.LogEndBefore})
+		j.noteOfLeader(l, e, entry{kind: truncated, from: x.LogEnd, to: x.LogEndBefore,
+			byStop: x.Cause == event.CutToLastStable, highWatermark: j.highWatermarks[replica{e.Node, e.Partition}]})
+	case event.HighWatermark:
+		j.highWatermarks[replica{e.Node, e.Partition}] = typed.AsHighWatermark(e).HighWatermark
 	case event.StartMoved:
 		x := typed.AsStartMoved(e)
 		j.noteOfLeader(l, e, entry{kind: expired, from: x.LogStartBefore, to: x.LogStart})
@@ -142,7 +160,6 @@ func (j *Journal) Observe(l *ledger.Ledger, e *event.Event) {
 		j.noteOfLeader(l, e, entry{kind: expired, from: x.BaseOffset, to: x.End})
 	case event.StateStored:
 		j.note(e, entry{kind: stateStored, cluster: l.Cluster(e.Node), state: typed.AsStateStored(e).State})
-		delete(j.fetches, replicaSet{l.Cluster(e.Node), e.Partition})
 	case event.OffsetStored:
 		x, k := typed.AsOffsetStored(e), offsetStored
 		if x.Tombstone {
@@ -155,6 +172,7 @@ func (j *Journal) Observe(l *ledger.Ledger, e *event.Event) {
 	}
 	j.observeFacts(l, e)
 	j.watchOutages(l, e)
+	j.lag.Observe(l, e)
 }
 
 func (j *Journal) noteTopic(l *ledger.Ledger, e *event.Event, t id.Topic, x entry) {

@@ -33,9 +33,6 @@ type Loss struct {
 	label   string // of the category
 	reason  string // equal for losses with the same cause
 	allowed bool   // an allowance of the scenario accepts it
-
-	avoidable    int    // how many of the records a recovery point objective should not accept
-	whyAvoidable string // a relative clause on those
 }
 
 const skipped = "skipped"
@@ -67,7 +64,9 @@ func (b *builder) addLosses(q *inquiry) int {
 			if x.On != x.Cluster {
 				loss.MissingFrom = b.names.Cluster(x.On)
 			}
-			b.count(loss, x, q, q.causeOf(x))
+			c := q.causeOf(x)
+			b.count(loss, x, q, c)
+			b.noteAvoidable(q, x, c)
 		}
 	}
 	return len(lost)
@@ -90,12 +89,10 @@ func (b *builder) addSkip(q *inquiry, x breach.Breach) {
 func (b *builder) count(x Loss, record breach.Breach, q *inquiry, c cause) {
 	x.Cluster, x.Topic = b.names.Cluster(record.Cluster), b.names.Topic(record.Partition.Topic)
 	x.reason, x.label = c.reason(), cmp.Or(c.heading, x.label)
-	x.avoidable, x.whyAvoidable = int(id.Bit(c.avoidable != "")), c.avoidable
 	x.allowed = b.j != nil && b.j.accepted[record]
 	for i := len(b.Losses) - 1; i >= 0 && b.Losses[i].Topic == x.Topic; i-- {
 		if y := &b.Losses[i]; y.sameCause(&x) && y.Cluster == x.Cluster {
 			y.Records, y.Offsets, y.allowed = y.Records+1, append(y.Offsets, x.Offsets...), y.allowed && x.allowed
-			y.avoidable, y.whyAvoidable = y.avoidable+x.avoidable, cmp.Or(y.whyAvoidable, x.whyAvoidable)
 			return
 		}
 	}
@@ -110,27 +107,6 @@ func (b *builder) count(x Loss, record breach.Breach, q *inquiry, c cause) {
 func (x *Loss) sameCause(y *Loss) bool {
 	sameReader := x.Group == y.Group && x.Consumer == y.Consumer && x.Partition == y.Partition
 	return x.Category == y.Category && sameReader && x.MissingFrom == y.MissingFrom && x.reason == y.reason
-}
-
-// Avoidable is records that an allowance for lost records has accepted, although the lag of a running mirror is not their cause.
-type Avoidable struct {
-	Cluster, Topic string
-	Text           string // names the records and the cause
-}
-
-// AvoidablyLost returns the accepted losses that a recovery point objective does not stand for.
-func AvoidablyLost(t *Table) (list []Avoidable) {
-	for _, x := range t.Losses {
-		if !x.allowed || x.avoidable == 0 || x.Category != ledger.LossNotMirrored.String() {
-			continue
-		}
-		text := fmt.Sprintf("%s of %s that %s", records(x.avoidable), placeOf(x), x.whyAvoidable)
-		if x.Step != "" {
-			text += ", because of " + x.blamed.String()
-		}
-		list = append(list, Avoidable{x.Cluster, x.Topic, text})
-	}
-	return list
 }
 
 func allAllowed(losses []Loss) bool {

@@ -38,19 +38,29 @@ func (j *Journal) watchOutages(l *ledger.Ledger, e *event.Event) {
 	case event.ConfigChanged:
 		j.measureTopic(l, typed.AsConfigChanged(e).Topic)
 	case event.NodeSet:
-		if set := typed.AsNodeSet(e); set.Hindrance == event.DiskFull {
-			j.setDiskFull(e.Node, set.Begins)
-			j.measureAll(l)
-		}
+		j.noteHindrance(l, e.Node, typed.AsNodeSet(e))
 	case event.Crashed:
-		j.measureAll(l)
+		j.noteHindrance(l, e.Node, typed.NodeSet{Hindrance: event.Paused}) // a pause ends with the process
 	}
 }
 
-func (j *Journal) setDiskFull(broker id.Node, full bool) {
-	if j.fullDisks = j.fullDisks.Without(broker); full {
-		j.fullDisks = j.fullDisks.With(broker)
+// noteHindrance applies the start or the end of a fault that keeps a running broker from taking writes.
+func (j *Journal) noteHindrance(l *ledger.Ledger, n id.Node, set typed.NodeSet) {
+	switch {
+	case n >= id.MaxBrokers:
+	case set.Hindrance == event.DiskFull:
+		j.fullDisks = withMember(j.fullDisks, n, set.Begins)
+	case set.Hindrance == event.Paused:
+		j.frozen = withMember(j.frozen, n, set.Begins)
 	}
+	j.measureAll(l)
+}
+
+func withMember(s id.Set, n id.Node, member bool) id.Set {
+	if member {
+		return s.With(n)
+	}
+	return s.Without(n)
 }
 
 func (j *Journal) measureAll(l *ledger.Ledger) {
@@ -75,7 +85,9 @@ func (j *Journal) measure(l *ledger.Ledger, pt *ledger.Part) {
 		exists = exists || cp.Registered
 		promoted = promoted || cp.Registered && topic.Desired[c] == record.WantStopped
 		leads := l.PartWritable(pt, id.Cluster(c)) && !l.Nodes[cp.Leader].Down && !j.fullDisks.Has(cp.Leader)
-		writable = writable || leads && (cp.ISR&^j.fullDisks).Len() >= int(topic.MinISR[c])
+		accepts := leads && (cp.ISR&^j.fullDisks).Len() >= int(topic.MinISR[c])
+		writable = writable || accepts
+		j.lag.SetWritable(l, pt.ID, id.Cluster(c), accepts && !j.frozen.Has(cp.Leader))
 	}
 	for len(j.outages) <= int(pt.Slot) {
 		j.outages = append(j.outages, outage{})

@@ -21,6 +21,8 @@ type Table struct {
 
 	Transactions []Transaction `json:"transactions,omitempty"` // those that a failover has broken; the first notes describe them
 
+	avoidable []Avoidable
+
 	judged bool // some partition has failed over or lost records
 	timed  bool // the times are known
 }

@@ -3,8 +3,6 @@ package review
 import (
 	"fmt"
 	"slices"
-	"strings"
-	"sync"
 
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/result"
@@ -26,24 +24,32 @@ func (r *Review) checkAllowances() {
 	}
 }
 
-// checkAvoidableLosses warns of a recovery point objective that accepts more than the lag of a running mirror.
+// checkAvoidableLosses warns of an allowance or a bound that accepts more than the lag of a running mirror.
 func (r *Review) checkAvoidableLosses() {
-	scenario := r.Layout().Scenario
-	avoidable := sync.OnceValue(func() []result.Avoidable { return result.AvoidablyLost(r.Table()) })
-	for _, e := range scenario.Expect {
-		noLoss, _ := loss.AsNoLoss(e.Do)
-		for _, a := range noLoss.Allowances {
-			if a.Category != format.Lost.String() || !r.Losses().Final {
-				continue
-			}
-			for _, x := range avoidable() {
-				if topic, _, _ := strings.Cut(x.Topic, "#"); x.Cluster == a.TP.Cluster && scenario.Covers(a.TP, topic, a.TP.Partition) {
-					r.harm(AvoidableLoss, e.Line, e.String(), "accepts "+x.Text,
-						"a recovery point objective is only for the lag of a running mirror, so remove that cause")
-				}
-			}
+	losses, all := r.Losses(), r.Layout().Scenario.Expect
+	if !losses.Final || !slices.ContainsFunc(all, loss.IsLimit) {
+		return
+	}
+	unstated := slices.DeleteFunc(slices.Clone(result.AvoidablyLost(r.Table())), r.isCountedExactly)
+	if len(unstated) == 0 {
+		return
+	}
+	for _, e := range all {
+		accepts := losses.AcceptedBy(e.Do, all, r.View())
+		accepted := slices.DeleteFunc(slices.Clone(unstated), func(x result.Avoidable) bool { return !accepts(x.Breach) })
+		if len(accepted) > 0 {
+			r.harm(AvoidableLoss, e.Line, e.String(), "accepts "+result.DescribeAvoidable(accepted),
+				"a recovery point objective is only for the lag of a running mirror, so remove that cause; "+
+					fmt.Sprintf("if you intend this loss, add `expect %s`", losses.ExactCount(accepted[0].Breach, r.View()).AppendText(nil)))
 		}
 	}
+}
+
+// isCountedExactly reports whether the scenario intends the loss of x. A count is taken where its line stands, so it must follow the write.
+func (r *Review) isCountedExactly(x result.Avoidable) bool {
+	return slices.ContainsFunc(r.Layout().Scenario.Expect, func(e format.Expect) bool {
+		return e.After >= x.Step && r.Losses().CountsExactly(e.Do, x.Breach)
+	})
 }
 
 // checkUncheckedLosses warns, at the first bound on lost records, of the losses that no expectation counts. Such a bound says that the

@@ -1,0 +1,97 @@
+package lag
+
+import (
+	"slices"
+
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// promotion is how far behind a standby was when the operator made it production.
+type promotion struct {
+	at    id.Duration
+	ended id.Duration // when the standby had stopped copying, or forever
+	// failover is how many failovers the ledger had by then, so the next one to the standby is this one. It may be noFailover.
+	failover int
+	// ofOtherTopic says that the topic was in no mirror. Its clients move with another topic if a pattern had yet to find it.
+	ofOtherTopic bool
+	gaps         []gap // one for each cluster up the chain of mirrors, the nearest first
+}
+
+const noFailover = -1
+
+// gap is how far a standby was behind one cluster, the origin.
+type gap struct {
+	origin   id.Cluster
+	route    []id.Cluster // the clusters whose mirrors lead from the origin to the standby, which is the first
+	caughtUp id.Duration  // the standby had everything that the origin had taken by then
+	behind   id.Duration  // for how long the origin was able to take writes since
+	cutOff   bool         // the origin still was, but a link of the route was cut
+	halt     *Halt        // the mirror of the route that had been paused or stopped while it could have copied, or nil
+}
+
+// promote returns the facts of a promotion of cluster c that happens now. Its mirror has the given source, which may be NoCluster.
+func (t *Tracker) promote(l *ledger.Ledger, pt *ledger.Part, c, source id.Cluster) promotion {
+	part := t.partition(l, pt.ID)
+	p := promotion{at: l.Now, ended: forever, failover: len(pt.Loss.Failovers)}
+	cut, direct := false, true // direct: no cluster on the route has been promoted before
+	for route := []id.Cluster{c}; source != ledger.NoCluster && !slices.Contains(route, source); source = sourceOf(l, pt, source) {
+		writable := part[source].writable
+		cut = cut || cutOff(l, pt, route[len(route)-1], source)
+		g := gap{origin: source, route: slices.Clip(route), caughtUp: part[c].recency[source]}
+		g.behind = writable.between(g.caughtUp, l.Now)
+		if direct { // otherwise the origin has left production, and its state now says nothing about this failover
+			g.cutOff = cut && writable.ongoing()
+			g.halt = t.haltAtPromotion(pt.ID, g, l.Now)
+		}
+		p.gaps, route = append(p.gaps, g), append(route, source)
+		direct = direct && l.Topics[pt.Topic].Desired[source] != record.WantStopped
+	}
+	return p
+}
+
+// haltAtPromotion returns the mirror that is holding back the records of a gap, or nil. A mirror that was halted only after the disaster
+// has held back nothing.
+func (t *Tracker) haltAtPromotion(p id.Partition, g gap, now id.Duration) *Halt {
+	for _, c := range g.route {
+		x := t.intentBefore(p.Topic, c, now)
+		afterDisaster := t.parts[p][g.origin].writable.between(x.at, now) == 0 || x.cutOff && g.cutOff
+		if x.halts() && !afterDisaster {
+			return &Halt{c, x.at}
+		}
+	}
+	return nil
+}
+
+// halts reports whether x has paused, stopped or deleted a mirror.
+func (x intent) halts() bool { return x != intent{} && x.desired != record.WantMirroring }
+
+// endPromotion notes that the cluster has stopped copying, if a promotion was waiting for that.
+func (s *replicaSet) endPromotion(now id.Duration) {
+	for i := range s.promotions {
+		s.promotions[i].ended = min(s.promotions[i].ended, now)
+	}
+}
+
+// sourceOf returns the source of the topic's latest mirror to cluster c, or NoCluster.
+func sourceOf(l *ledger.Ledger, pt *ledger.Part, c id.Cluster) id.Cluster {
+	topic := l.Topics[pt.Topic]
+	if topic.Desired[c] == record.WantNone {
+		return ledger.NoCluster
+	}
+	return l.SourceCluster(c, topic.Mirror[c])
+}
+
+// cutOff reports whether the link between the leaders of two clusters is cut in either direction. Any node stands for a missing leader.
+func cutOff(l *ledger.Ledger, pt *ledger.Part, a, b id.Cluster) bool {
+	leads := func(n id.Node, c id.Cluster) bool {
+		return pt.In[c].Leader == n || pt.In[c].Leader == id.None && l.Cluster(n) == c
+	}
+	for _, o := range l.Outages {
+		if o.Active && o.Drops && (leads(o.From, a) && leads(o.To, b) || leads(o.From, b) && leads(o.To, a)) {
+			return true
+		}
+	}
+	return false
+}
