@@ -27,7 +27,8 @@ var fieldRules = []rule{
 	{reduced, "an event index: only whether it is set, or its order against another one, is kept", `
 		ClusterPart.recovered ClusterPart.moved ClusterPart.resetIndex recovery.called stop.Index flow.last
 		History.Batches.Committed History.Batches.Acked History.Batches.Mirrored corruption.appended Shadow.Log.Index
-		exactCut.rejectedAt loweredOffsets.index stopKeepsMirrored.index storedState.replacedAt pendingRead.index mirrorRun.index`},
+		exactCut.rejectedAt loweredOffsets.index stopKeepsMirrored.index storedState.replacedAt pendingRead.index mirrorRun.index
+		aclOrigin.index`},
 	{reduced, "a virtual time: only whether it is set is kept", `
 		retry.longest topicFilter.rejectedAt requested.until`},
 	{reduced, "only whether it equals another field is kept", `

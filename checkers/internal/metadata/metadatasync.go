@@ -28,6 +28,7 @@ import (
 type metadataSync struct {
 	// The paused topics of which a partition has left PREPARING since the pause. Alignment may copy their configs.
 	alignedPaused []clusterTopic
+	aclOrigins    aclOrigins
 }
 
 type clusterTopic struct {
@@ -45,15 +46,15 @@ func (*metadataSync) Kinds() []event.Kind {
 
 // Clone returns a deep copy.
 func (c *metadataSync) Clone() check.Checker {
-	return &metadataSync{slices.Clone(c.alignedPaused)}
+	return &metadataSync{slices.Clone(c.alignedPaused), slices.Clone(c.aclOrigins)}
 }
 
-// AppendState appends the paused topics.
+// AppendState appends the paused topics and the origins of the ACLs.
 func (c *metadataSync) AppendState(dst []byte) []byte {
 	for _, x := range c.alignedPaused {
 		dst = check.AppendInts(dst, int64(x.cluster), int64(x.topic))
 	}
-	return dst
+	return c.aclOrigins.appendState(dst)
 }
 
 // Observe judges e.
@@ -78,6 +79,9 @@ func (c *metadataSync) Observe(l *ledger.Ledger, e *event.Event, r *check.Report
 	case e.Kind == event.TopicGrown:
 		r.Exercised(property.MetadataSync)
 		c.halted(l, e, e.Partition.Topic, "added partitions", r)
+	}
+	if e.Kind == event.AclChanged {
+		c.aclOrigins.observe(l, e)
 	}
 }
 

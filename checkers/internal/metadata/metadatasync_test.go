@@ -224,6 +224,21 @@ var syncCases = []struct {
 		b.acl(ALog, aclOfT, true, 0)
 		b.acl(BLog, aclOfT, true, MirrorM)
 	}, "the metadata sync of mirror m added ACL topic:t alice read, although the desired state of t is paused"},
+	{"a stopped mirror removes one that the reverse mirror has just copied to its source", func(b *syncing) {
+		b.desires(record.WantStopped, false)
+		b.emits(ALog, typed.MirrorCreated{Mirror: MirrorM, Source: ClusterB})
+		b.acl(BLog, aclOfGroup, true, 0)
+		b.acl(ALog, aclOfGroup, true, MirrorM)
+		b.acl(BLog, aclOfGroup, false, MirrorM)
+	}, "the metadata sync of mirror m removed ACL group:g alice read, undoing a user's newer change, although it mirrors no topic"},
+	{"a stopped mirror copies a user's removal that is newer than the user's addition", func(b *syncing) {
+		b.desires(record.WantStopped, false)
+		b.emits(ALog, typed.MirrorCreated{Mirror: MirrorM, Source: ClusterB})
+		b.acl(BLog, aclOfGroup, true, 0)
+		b.acl(ALog, aclOfGroup, true, MirrorM)
+		b.acl(ALog, aclOfGroup, false, 0)
+		b.acl(BLog, aclOfGroup, false, MirrorM)
+	}, ""},
 	{"one that is not included is added", func(b *syncing) {
 		b.acl(ALog, aclOfNone, true, 0)
 		b.acl(BLog, aclOfNone, true, MirrorM)

@@ -92,8 +92,8 @@ func (c *metadataSync) aclWritten(l *ledger.Ledger, e *event.Event, r *check.Rep
 		reportWrite(l, e, what+", which changed nothing", l.Was.ACL.Index, r)
 	case x.There != change.Added && longSince(l, cl, src, x.Since):
 		reportWrite(l, e, what+", which contradicts the source", x.Index, r)
-	case !mirrorsSome(l, cl, e.Mirror) && l.Was.ACL.Mirror == 0 && l.Was.ACL.Index > x.Index:
-		// Only a mirror that copies a topic makes its source the authority over a newer local change.
+	case !mirrorsSome(l, cl, e.Mirror) && c.aclOrigins.undoesNewer(l, e):
+		// Only a mirror that copies a topic makes its source the authority over a newer change.
 		reportWrite(l, e, what+", undoing a user's newer change, although it mirrors no topic", l.Was.ACL.Index, r)
 	default:
 		c.undone(l, change, e, what, x, r)
