@@ -120,7 +120,6 @@ func (l *Ledger) foldInitialCommits(c id.Cluster, records []record.GroupRecord) 
 	for _, r := range records {
 		if pt := l.Seek(r.Partition); r.Kind == record.OffsetCommit && pt != nil {
 			g := l.ReadsOfGroup(r.Group.Client, pt.Slot)
-			g.initialOffset = max(g.initialOffset, r.Offset)
 			g.delivery.ConsumedBefore(l.groupLog(pt, c, l.StandingLog(pt, c)), r.Offset)
 		}
 	}
@@ -191,6 +190,9 @@ func (l *Ledger) foldReaderRead(pt *Part, s *Shadow, member id.Node, read typed.
 		g.delivery.Waive(log, read.From, read.To)
 	}
 	g.delivery.ReadThrough(log, read.From, read.To)
+	if app := l.app(member); app != nil {
+		app.ReadPast(pt.ID, supersededIn(pt, read, batches))
+	}
 }
 
 // served returns the batches that the log would give to the application for a read.

@@ -12,12 +12,11 @@ import (
 
 // GroupReads is what a group has read of a partition, on whichever cluster. A mirrored record is the same record.
 type GroupReads struct {
-	group         id.Node
-	slot          int32
-	standalone    bool               // it is a consumer without a group
-	Seen          []delivery.Receipt // the batches of which it has received records, by offset
-	On            []GroupOn
-	initialOffset int64 // the highest that it has committed in the initial state
+	group      id.Node
+	slot       int32
+	standalone bool               // it is a consumer without a group
+	Seen       []delivery.Receipt // the batches of which it has received records, by offset
+	On         []GroupOn
 
 	delivery delivery.Group // Seen and the counts of skips in On are derived from it
 }
@@ -222,7 +221,6 @@ func (g *GroupReads) clone() GroupReads {
 
 func (g *GroupReads) appendState(l *Ledger, dst []byte) []byte {
 	dst = Words(dst, uint64(g.group)<<32|uint64(l.Parts[g.slot].ID.Word()), uint64(len(g.On))<<1|id.Bit64(g.standalone))
-	dst = Words(dst, uint64(g.initialOffset))
 	for _, o := range g.On {
 		dst = Words(dst, uint64(o.Cluster), uint64(o.Again), uint64(o.Skipped))
 	}

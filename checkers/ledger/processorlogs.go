@@ -78,9 +78,14 @@ func (clusterLogs) Promised(id.Partition) iter.Seq[account.Key] {
 	return slices.Values([]account.Key(nil))
 }
 
-func (v clusterLogs) Compacted(p id.Partition, k account.Key) bool {
+func (v clusterLogs) Superseded(p id.Partition, k account.Key) bool {
 	w := v.find(p, k)
-	return w != nil && w.Compacted
+	if w == nil {
+		return false
+	}
+	a := v.auditOf(p)
+	found, _ := a.logs[v.cluster].find(w)
+	return a.supersededByProduction(w, v.cluster) || found != held && w.SupersededFor(v.cluster)
 }
 
 func (v clusterLogs) Deleted(p id.Partition, k account.Key) bool {
@@ -169,6 +174,10 @@ func (v productionLogs) Promised(p id.Partition) iter.Seq[account.Key] {
 			}
 		}
 	}
+}
+
+func (v productionLogs) Superseded(p id.Partition, k account.Key) bool {
+	return v.on(p).Superseded(p, k)
 }
 
 func (v productionLogs) Deleted(p id.Partition, k account.Key) bool { return v.on(p).Deleted(p, k) }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"mirrorsim/checkers/internal/account"
 	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/checkers/internal/processing"
@@ -60,8 +61,8 @@ func (l *Ledger) foldProcessor(app *processing.App, e *event.Event) {
 	switch x := typed.Unpack(e).(type) {
 	case typed.ProcessorAssigned:
 		app.Assign(x.Cluster, x.Partition, l.userName(x.Output), x.WholeTopic)
-		if offset := l.seekGroup(app.Client, x.Partition).initialOffset; offset > 0 {
-			app.Begin(x.Partition, func() processing.Past { return pastOf(l.Part(x.Partition), offset, true) })
+		if earlier := l.seekGroup(app.Client, x.Partition).delivery.Earlier(); len(earlier) > 0 {
+			app.Begin(x.Partition, func() processing.Past { return processing.Past{Inputs: earlier, Processed: true} })
 		}
 	case typed.OffsetFetched:
 		if l.isLocal(app, x.Cluster, x.Partition) {
@@ -69,7 +70,7 @@ func (l *Ledger) foldProcessor(app *processing.App, e *event.Event) {
 		}
 	case typed.ConsumerMoved:
 		if x.Position >= 0 {
-			app.Begin(x.Partition, func() processing.Past { return pastOf(l.Part(x.Partition), x.Position, false) })
+			app.Begin(x.Partition, func() processing.Past { return pastOf(l.Part(x.Partition), x.Position) })
 			app.Positioned(x.Partition)
 		}
 	case typed.BatchProcessed:
@@ -94,12 +95,24 @@ func (l *Ledger) foldProcessor(app *processing.App, e *event.Event) {
 }
 
 // pastOf returns the records that pt has had below an offset so far.
-func pastOf(pt *Part, offset int64, processed bool) processing.Past {
-	past := processing.Past{Processed: processed}
+func pastOf(pt *Part, offset int64) (past processing.Past) {
 	for _, w := range pt.book.Below(offset) {
 		past.Inputs = append(past.Inputs, w.ID())
 	}
 	return past
+}
+
+// supersededIn returns the records of pt that a read has passed without receiving them, because newer values had replaced them.
+func supersededIn(pt *Part, read typed.ConsumerRead, received []*record.Batch) (keys []account.Key) {
+	writes := pt.book.Between(read.From, read.To)
+	for i := range writes {
+		w := &writes[i]
+		delivers := func(b *record.Batch) bool { return (&Entry{Now: b}).HoldsAt(w.Offset) }
+		if w.SupersededFor(read.Cluster) && !slices.ContainsFunc(received, delivers) {
+			keys = append(keys, w.ID())
+		}
+	}
+	return keys
 }
 
 // overwrites reports whether in e somebody other than the application stores its offset of the stay's partition.

@@ -1,6 +1,7 @@
 package account
 
 import (
+	"cmp"
 	"iter"
 	"slices"
 	"sort"
@@ -36,6 +37,11 @@ func (s Clusters) All() iter.Seq[id.Cluster] {
 type Key struct {
 	Offset int64
 	record.Record
+}
+
+// CompareKeys orders records by offset, and those of diverged logs by their contents.
+func CompareKeys(a, b Key) int {
+	return cmp.Or(cmp.Compare(a.Offset, b.Offset), cmp.Compare(a.Key, b.Key), cmp.Compare(a.Value, b.Value))
 }
 
 // KeysOf yields the records of a batch, which may be nil.
@@ -130,6 +136,16 @@ func (w *Write) Supersede(act production.Act) {
 	}
 }
 
+// SupersededFor reports whether a log of cluster c that lacks w does so because of a newer record. Either c's own cleaner has superseded
+// w, or another one has, and c has copied the gap instead of deleting w itself.
+func (w *Write) SupersededFor(c id.Cluster) bool {
+	return w.supersededBy(c) || len(w.Supersessions) > 0 && !w.RemovedBy.Has(c)
+}
+
+func (w *Write) supersededBy(c id.Cluster) bool {
+	return slices.ContainsFunc(w.Supersessions, func(act production.Act) bool { return act.Cluster == c })
+}
+
 // MarkerCopied notes that cluster c has appended a COMMIT marker.
 func (w *Write) MarkerCopied(c id.Cluster, marker *record.Batch) {
 	for i, d := range w.Deletions {
@@ -140,9 +156,10 @@ func (w *Write) MarkerCopied(c id.Cluster, marker *record.Batch) {
 	}
 }
 
-// Unmirrored returns the mirrors that were running at a deletion of w, and never got it or its COMMIT marker.
+// Unmirrored returns the mirrors that were running at a deletion of w, and never got it or its COMMIT marker. No mirror needs a
+// record that a newer one has replaced, unless only a copy compacts the topic.
 func (w *Write) Unmirrored(d Deletion) Clusters {
-	if w.Compacted {
+	if len(w.Supersessions) > 0 && !w.KeptByProduction || w.supersededBy(d.Cluster) {
 		return 0
 	}
 	return d.AwaitedBy&^w.Copies | d.Unmarked

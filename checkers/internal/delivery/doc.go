@@ -3,7 +3,7 @@
 // A record is identified by its offset and contents, so it is the same on every cluster. Whenever a leader accepts the group's
 // position, or its member commits it, each record below that position in the leader's log must be one of these:
 //
-//   - Received, on any cluster.
+//   - Received, on any cluster, or consumed before the history began.
 //   - Waived: it lay below the offset at which the group began or that an operator set, or compaction or retention had removed it when
 //     the group came to it.
 //   - Aborted in that log. It is judged again if a truncation ever undoes that.

@@ -13,6 +13,7 @@ import (
 // Group is what one consumer group has got of one partition, on all clusters. The zero value has not begun to consume.
 type Group struct {
 	received receipts
+	earlier  keys // below an offset that it had committed before the history began, so received then
 	waived   keys
 	withheld keys   // not committed when the group read past them
 	skips    []Skip // ordered by record; a record is skipped at most once
@@ -63,18 +64,31 @@ func (g *Group) Skipped(k account.Key) bool {
 }
 
 func (g *Group) findSkip(k account.Key) (int, bool) {
-	return slices.BinarySearchFunc(g.skips, k, func(s Skip, k account.Key) int { return compareKeys(s.Key, k) })
+	return slices.BinarySearchFunc(g.skips, k, func(s Skip, k account.Key) int { return account.CompareKeys(s.Key, k) })
 }
 
 // Receive records that the application got the records of b from an offset on. It returns how many of them it had got before.
 func (g *Group) Receive(b *record.Batch, from int64) (again int64) {
 	for k := range account.KeysOf(b) {
-		if i, found := g.findSkip(k); found && k.Offset >= from {
+		if k.Offset < from {
+			continue
+		}
+		if i, found := g.findSkip(k); found {
 			g.skips[i].Received = true
 		}
+		if g.hasReceived(k) {
+			again++
+		}
 	}
-	return g.received.add(b, from)
+	g.received.add(b, from)
+	return again
 }
+
+// hasReceived reports whether the application has got a record, in the history or before it.
+func (g *Group) hasReceived(k account.Key) bool { return g.received.has(k) || g.earlier.has(k) }
+
+// Earlier returns the records that the group had consumed before the history began, by offset.
+func (g *Group) Earlier() []account.Key { return slices.Clone(g.earlier) }
 
 // ReadThrough records that a fetch from the log has moved the group from one offset to another. Receive must have been called for each
 // of its batches. The group is not owed what compaction had removed there.
@@ -108,13 +122,14 @@ func (g *Group) Waive(log Log, from, to int64) {
 // accountsFor reports whether w has been received, waived or skipped.
 func (g *Group) accountsFor(w *account.Write) bool {
 	k := w.ID()
-	return g.received.has(k) || g.waived.has(k) || g.Skipped(k)
+	return g.hasReceived(k) || g.waived.has(k) || g.Skipped(k)
 }
 
 // Forget drops what the group has got of the records below an offset, unless a log can still show one of them. Skips stay.
 func (g *Group) Forget(low int64, shown func(account.Key) bool) {
 	gone := func(k account.Key) bool { return k.Offset < low && !shown(k) }
 	g.waived, g.withheld = slices.DeleteFunc(g.waived, gone), slices.DeleteFunc(g.withheld, gone)
+	g.earlier = slices.DeleteFunc(g.earlier, gone)
 	g.received.list = slices.DeleteFunc(g.received.list, func(r Receipt) bool {
 		if r.batch.Last >= low {
 			return false
@@ -131,7 +146,7 @@ func (g *Group) Forget(low int64, shown func(account.Key) bool) {
 // Clone returns an independent copy.
 func (g *Group) Clone() Group {
 	c := *g
-	c.received.list = slices.Clone(g.received.list)
+	c.received.list, c.earlier = slices.Clone(g.received.list), slices.Clone(g.earlier)
 	c.waived, c.withheld = slices.Clone(g.waived), slices.Clone(g.withheld)
 	c.skips, c.members = slices.Clone(g.skips), slices.Clone(g.members)
 	return c
@@ -146,11 +161,12 @@ func (g *Group) AppendState(dst []byte) []byte {
 	}
 	addKey := func(k account.Key) { add(k.Offset, int64(k.Key), int64(k.Value)) }
 	add(int64(id.Bit(g.began)), int64(id.Bit(g.consumed)), g.latest, g.setTo, g.resetTo, g.raisedTo)
-	add(int64(len(g.received.list)), int64(len(g.waived)), int64(len(g.withheld)), int64(len(g.skips)), int64(len(g.members)))
+	add(int64(len(g.received.list)), int64(len(g.earlier)), int64(len(g.waived)), int64(len(g.withheld)))
+	add(int64(len(g.skips)), int64(len(g.members)))
 	for _, r := range g.received.list {
 		add(r.Offset, max(r.from, r.Offset), int64(len(r.batch.Records)), int64(r.batch.Records[0].Key), int64(r.batch.Records[0].Value))
 	}
-	for _, k := range slices.Concat(g.waived, g.withheld) {
+	for _, k := range slices.Concat(g.earlier, g.waived, g.withheld) {
 		addKey(k)
 	}
 	for _, s := range g.skips {

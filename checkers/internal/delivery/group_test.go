@@ -215,6 +215,29 @@ func TestRecordsReadAgainAreCountedOneByOne(t *testing.T) {
 	}
 }
 
+func TestRecordsBelowAnInitialOffsetHaveBeenReceived(t *testing.T) {
+	for _, test := range []struct {
+		name    string
+		then    func(c *consumer)
+		again   int64
+		skipped string
+	}{
+		{"resumes there", func(c *consumer) { c.resume(onB("xxxx"), 3) }, 0, ""},
+		{"resumes below", func(c *consumer) { c.resume(onB("xxxx"), 1) }, 2, ""},
+		{"resets to the start of a log that has diverged", func(c *consumer) { c.resetTo(onB("xxyy"), 0) }, 2, ""},
+		{"resets to the end after a stale offset", func(c *consumer) {
+			c.ConsumedBefore(onB("xxxx"), 1)
+			c.resetTo(onB("xxxx"), 4)
+		}, 0, "3xr"},
+	} {
+		c := consumer{width: 2}
+		c.ConsumedBefore(onA("xxxx"), 3)
+		if test.then(&c); c.again != test.again || c.skipped() != test.skipped {
+			t.Errorf("a group that %s reads %d again and skips %q, want %d and %q", test.name, c.again, c.skipped(), test.again, test.skipped)
+		}
+	}
+}
+
 func TestForgetKeepsWhatALogCanStillShow(t *testing.T) {
 	c := consumer{width: 1}
 	c.resetTo(onA("xxx"), 0)

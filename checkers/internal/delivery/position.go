@@ -62,8 +62,15 @@ func (g *Group) Consumed() bool { return g.consumed }
 // Begin records that the group has consumed another partition of the topic. It is therefore owed all records of this one too.
 func (g *Group) Begin() { g.began = true }
 
-// ConsumedBefore records that the group had committed an offset on the log's cluster before the history began.
+// ConsumedBefore records that the group had committed an offset on the log's cluster before the history began. It has
+// therefore received the records of that log below the offset.
 func (g *Group) ConsumedBefore(log Log, offset int64) {
+	writes := log.Writes(0, offset)
+	for i := range writes {
+		if log.Standing(&writes[i]) != Foreign {
+			g.earlier.add(writes[i].ID())
+		}
+	}
 	g.OffsetStored(log, offset, -1, record.CommitAdmin)
 	g.consumed = true
 }
@@ -168,7 +175,7 @@ func (g *Group) unread(log Log, from int64) (n int64) {
 	for i := range writes {
 		w := &writes[i]
 		waived := w.Offset < g.latest && g.waived.has(w.ID())
-		if !waived && !g.received.has(w.ID()) && log.Standing(w) == Committed {
+		if !waived && !g.hasReceived(w.ID()) && log.Standing(w) == Committed {
 			n++
 		}
 	}
@@ -252,7 +259,7 @@ func (g *Group) pass(log Log, w *account.Write, cause Cause) bool {
 	at, skipped := g.findSkip(k)
 	undecided := skipped && g.skips[at].Standing == Open && g.skips[at].Cause == ByOffset
 	lapsed := cause == ByResetPolicy && w.Offset >= g.latest
-	if g.received.has(k) || g.waived.has(k) || skipped && !undecided || w.Offset < g.setTo && !lapsed {
+	if g.hasReceived(k) || g.waived.has(k) || skipped && !undecided || w.Offset < g.setTo && !lapsed {
 		return false
 	}
 	standing := log.Standing(w)

@@ -1,7 +1,6 @@
 package delivery
 
 import (
-	"cmp"
 	"slices"
 	"sort"
 
@@ -43,39 +42,27 @@ func (s *receipts) has(k account.Key) bool {
 	return false
 }
 
-// add adds the records of b from an offset on, and returns how many of them the set had already.
-func (s *receipts) add(b *record.Batch, from int64) (again int64) {
-	var fresh bool
+// add adds the records of b from an offset on.
+func (s *receipts) add(b *record.Batch, from int64) {
 	for k := range account.KeysOf(b) {
-		switch {
-		case k.Offset < from:
-		case s.has(k):
-			again++
-		default:
-			fresh = true
+		if k.Offset >= from && !s.has(k) {
+			s.list = slices.Insert(s.list, s.above(b.Base), Receipt{Offset: b.Base, batch: b, from: from})
+			s.widest = max(s.widest, b.Last-b.Base)
+			return
 		}
 	}
-	if fresh {
-		s.list = slices.Insert(s.list, s.above(b.Base), Receipt{Offset: b.Base, batch: b, from: from})
-		s.widest = max(s.widest, b.Last-b.Base)
-	}
-	return again
 }
 
 // keys is a set of records, ordered by offset.
 type keys []account.Key
 
-func compareKeys(a, b account.Key) int {
-	return cmp.Or(cmp.Compare(a.Offset, b.Offset), cmp.Compare(a.Key, b.Key), cmp.Compare(a.Value, b.Value))
-}
-
 func (s keys) has(k account.Key) bool {
-	_, found := slices.BinarySearchFunc(s, k, compareKeys)
+	_, found := slices.BinarySearchFunc(s, k, account.CompareKeys)
 	return found
 }
 
 func (s *keys) add(k account.Key) {
-	if i, found := slices.BinarySearchFunc(*s, k, compareKeys); !found {
+	if i, found := slices.BinarySearchFunc(*s, k, account.CompareKeys); !found {
 		*s = slices.Insert(*s, i, k)
 	}
 }

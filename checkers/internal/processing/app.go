@@ -27,8 +27,9 @@ type input struct {
 	wholeTopic bool       // the other partitions of its topic are inputs too
 	cluster    id.Cluster // on which it was last assigned
 	past       Past
-	begun      bool // its past is known
-	positioned bool // the application has had a position in it
+	readPast   []account.Key // superseded records that its reads have passed without them, by offset; never changed in place
+	begun      bool          // its past is known
+	positioned bool          // the application has had a position in it
 }
 
 // Past is the inputs of a partition that lie below the point at which an application first started.
@@ -125,6 +126,20 @@ func (a *App) Positioned(p id.Partition) {
 	}
 }
 
+// ReadPast records that the application was served a log of p from which compaction had removed records in favour of newer ones.
+func (a *App) ReadPast(p id.Partition, superseded []account.Key) {
+	if in := a.input(p); in != nil && len(superseded) > 0 {
+		all := slices.Concat(in.readPast, superseded)
+		slices.SortFunc(all, account.CompareKeys)
+		in.readPast = slices.Compact(all)
+	}
+}
+
+func (in *input) wasReadPast(k account.Key) bool {
+	_, found := slices.BinarySearchFunc(in.readPast, k, account.CompareKeys)
+	return found
+}
+
 // Uses reports whether the application reads a topic, or writes to one of that name.
 func (a *App) Uses(t id.Topic, name string) bool {
 	return slices.ContainsFunc(a.inputs, func(in input) bool { return in.partition.Topic == t || slices.Contains(in.outputs, name) })
@@ -216,8 +231,8 @@ func (a *App) AppendState(dst []byte) []byte {
 	}
 	add(int64(a.Client), int64(a.commits), int64(len(a.inputs)), int64(len(a.batches)), int64(len(a.stays)))
 	for _, in := range a.inputs {
-		add(int64(in.partition.Word()), int64(in.cluster), int64(len(in.past.Inputs)))
-		for _, k := range in.past.Inputs {
+		add(int64(in.partition.Word()), int64(in.cluster), int64(len(in.past.Inputs)), int64(len(in.readPast)))
+		for _, k := range slices.Concat(in.past.Inputs, in.readPast) {
 			add(k.Offset, int64(k.Key), int64(k.Value))
 		}
 		dst = append(dst, id.Bit(in.wholeTopic), id.Bit(in.begun), id.Bit(in.positioned), id.Bit(in.past.Processed))

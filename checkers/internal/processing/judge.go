@@ -24,14 +24,14 @@ func (a *App) Judge(readings ...Logs) (total Tally) {
 		inProduction, withInput := newJudge(logs, a.batches), map[id.Topic]*judge{}
 		for i, in := range inputs {
 			p, duty := in.partition, in.past.duty()
-			byInput[i].merge(inProduction.judgeInputs(p, in.outputs, duty))
+			byInput[i].merge(inProduction.judgeInputs(&in, duty))
 			if in.cluster != logs.Cluster(p) {
 				continue
 			}
 			if j := withInput[p.Topic]; j == nil || j.logs.Cluster(p) != in.cluster {
 				withInput[p.Topic] = newJudge(logs.With(p), a.batches)
 			}
-			byInput[i].merge(withInput[p.Topic].judgeInputs(p, in.outputs, duty))
+			byInput[i].merge(withInput[p.Topic].judgeInputs(&in, duty))
 		}
 	}
 	for _, all := range byInput {
@@ -175,9 +175,10 @@ func (j *judge) count(b *resultBatch, result account.Key) (certain, possible int
 	return found.stable, 0
 }
 
-// judgeInputs returns the verdicts on the inputs of p. Those are the records that the application has polled, that a consumer gets, or
-// that were promised and have since been deleted or superseded by production.
-func (j *judge) judgeInputs(p id.Partition, outputs []string, dutyFor func(k account.Key, inLog bool) duty) verdicts {
+// judgeInputs returns the verdicts on the inputs of a partition. Those are the records that the application has polled, that a consumer
+// gets, or that were promised and have since been deleted or superseded by production.
+func (j *judge) judgeInputs(in *input, dutyFor func(k account.Key, inLog bool) duty) verdicts {
+	p, outputs := in.partition, in.outputs
 	inLog := map[account.Key]bool{}
 	for k, stable := range j.logs.Read(p) {
 		if inLog[k] = true; stable {
@@ -195,7 +196,7 @@ func (j *judge) judgeInputs(p id.Partition, outputs []string, dutyFor func(k acc
 		switch {
 		case !inLog[k] && j.logs.Settled(p, k) == Unsettled:
 			all[k] = r.withoutInput(fault, outputs)
-		case r.processedOn == 0 && j.logs.Compacted(p, k): // the application may have been served the log without it
+		case r.processedOn == 0 && (in.wasReadPast(k) || j.logs.Superseded(p, k)): // a newer value stands in for it
 			all[k] = r.withInput(fault, outputs, owesNothing)
 		default:
 			all[k] = r.withInput(fault, outputs, dutyFor(k, inLog[k]))

@@ -107,11 +107,11 @@ func (c *cluster) Deleted(p id.Partition, k account.Key) bool {
 	return c.Settled(p, k) != processing.Unsettled
 }
 
-func (*cluster) Compacted(id.Partition, account.Key) bool { return false }
-func (*cluster) Cluster(id.Partition) id.Cluster          { return 0 }
-func (c *cluster) With(id.Partition) processing.Logs      { return c }
-func (*cluster) Partitions(t id.Topic) []id.Partition     { return []id.Partition{{Topic: t}} }
-func (*cluster) Name(t id.Topic) string                   { return [...]string{1: "input", 2: "output"}[t] }
+func (*cluster) Superseded(id.Partition, account.Key) bool { return false }
+func (*cluster) Cluster(id.Partition) id.Cluster           { return 0 }
+func (c *cluster) With(id.Partition) processing.Logs       { return c }
+func (*cluster) Partitions(t id.Topic) []id.Partition      { return []id.Partition{{Topic: t}} }
+func (*cluster) Name(t id.Topic) string                    { return [...]string{1: "input", 2: "output"}[t] }
 
 type counts struct{ NoResult, Several, NoInput, Undecided int }
 
@@ -167,6 +167,16 @@ func TestAStayOwesAResultOnlyBelowItsCommittedOffset(t *testing.T) {
 	c.app.OffsetCommitted(0, input, 1)
 	if got := judge(); got != (counts{NoResult: 1}) {
 		t.Errorf("after a commit without a result: %+v", got)
+	}
+}
+
+func TestAnInputThatWasSupersededBeforeItsReadOwesNoResult(t *testing.T) {
+	c := newCluster()
+	c.append(input, record.Record{Key: 1, Value: 1}, readable)
+	c.append(input, record.Record{Key: 2, Value: 2}, readable)
+	c.app.ReadPast(input, []account.Key{c.logs[input][0].Key})
+	if got := c.app.Judge(c); got.Inputs != 1 || len(got.NoResult) != 1 || got.NoResult[0].Offset != 1 {
+		t.Errorf("got %+v, want only the input at offset 1, without a result", got)
 	}
 }
 

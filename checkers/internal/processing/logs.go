@@ -15,8 +15,9 @@ type Logs interface {
 	Promised(p id.Partition) iter.Seq[account.Key]
 	// Settled says whether Read lacks a record because production deleted or superseded it.
 	Settled(p id.Partition, k account.Key) Settlement
-	// Compacted reports whether some cleaner has removed a record of p. Replicas are cleaned separately, so Read may still yield it.
-	Compacted(p id.Partition, k account.Key) bool
+	// Superseded reports whether a newer value has replaced a record of p, in production or in the log that Read reads. Replicas are
+	// cleaned separately, so Read may still yield it. An expired tombstone is not superseded.
+	Superseded(p id.Partition, k account.Key) bool
 	// Deleted reports whether the cluster of p has ever deleted a record on purpose. An election can bring it back.
 	Deleted(p id.Partition, k account.Key) bool
 

@@ -64,7 +64,7 @@ func (a *App) Stays() []Stay { return a.stays }
 func (a *App) JudgeStay(s Stay, logs Logs) (t Tally) {
 	elsewhere := func(b resultBatch) bool { return b.cluster != s.Cluster || b.partition != s.Partition }
 	j := newJudge(logs, slices.DeleteFunc(slices.Clone(a.batches[s.firstBatch:]), elsewhere))
-	t.add(j.judgeInputs(s.Partition, a.Outputs(s.Partition), func(k account.Key, inLog bool) duty {
+	t.add(j.judgeInputs(a.input(s.Partition), func(k account.Key, inLog bool) duty {
 		if inLog && s.from <= k.Offset && k.Offset < s.to && !logs.Deleted(s.Partition, k) {
 			return owesResult
 		}

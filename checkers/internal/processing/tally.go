@@ -1,7 +1,6 @@
 package processing
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 
@@ -58,10 +57,7 @@ func (all verdicts) merge(other verdicts) {
 
 // add counts the verdicts on one more partition.
 func (t *Tally) add(all verdicts) {
-	byOffset := func(x, y account.Key) int {
-		return cmp.Or(cmp.Compare(x.Offset, y.Offset), cmp.Compare(x.Key, y.Key), cmp.Compare(x.Value, y.Value))
-	}
-	for _, k := range slices.SortedFunc(maps.Keys(all), byOffset) {
+	for _, k := range slices.SortedFunc(maps.Keys(all), account.CompareKeys) {
 		v := all[k]
 		t.Inputs += int(id.Bit(v.judged))
 		t.NoResult = append(t.NoResult, v.noResult...)

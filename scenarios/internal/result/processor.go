@@ -169,7 +169,7 @@ func (b *builder) causeOfNoResult(q *inquiry, app string, x ledger.ProcessFault)
 	case resumed.code != wire.OK:
 		return blame(started, "%s then stopped on %s with %v. Promote its outputs before it starts.", app, here, resumed.code)
 	case gone != nil && gone.order < resumed.order:
-		gone = first(q.ofPart, moment{}, func(e *entry) bool { return e.kind == expired && e.from <= x.Offset && x.Offset < e.to })
+		gone = q.originOf(gone, x.Offset)
 		return blame(q.during(gone.moment), "%s deleted the inputs during this step, before %s had processed them.", q.name(gone.cluster), app)
 	case resumed.to <= x.Offset:
 		return blame(nil, "%s had not processed them on %s when the run ended. It had left, crashed or could not commit.", app, here)
@@ -177,6 +177,20 @@ func (b *builder) causeOfNoResult(q *inquiry, app string, x ledger.ProcessFault)
 		setter, _ := q.offsetSetter(app, resumed)
 		return blame(cmp.Or(setter, started), "%s then resumed on %s above inputs that had no result.", app, here)
 	}
+}
+
+// originOf returns the deletion of an offset that a mirror's deletion has followed. Any other deletion is its own origin.
+func (q *inquiry) originOf(deletion *entry, offset int64) *entry {
+	byMirror := func(e *entry) bool {
+		change := last(q.ofTopic, e.moment, on(desiredChanged, e.cluster))
+		return change != nil && (change.desired == record.WantMirroring || change.desired == record.WantPaused)
+	}
+	if !byMirror(deletion) {
+		return deletion
+	}
+	return cmp.Or(last(q.ofPart, deletion.moment, func(e *entry) bool {
+		return e.kind == expired && e.from <= offset && offset < e.to && !byMirror(e)
+	}), deletion)
 }
 
 func (b *builder) causeOfNoInput(q *inquiry, app string, x ledger.ProcessFault) cause {
