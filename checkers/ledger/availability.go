@@ -9,6 +9,7 @@ import (
 )
 
 // A record can be in a cluster's log and out of a consumer's reach. This file keeps the facts about disks that decide it.
+// replicaset.go has those about nodes and links.
 
 // brokenLog is a log that its broker can neither read nor write. The zero partition stands for all of the broker's logs.
 type brokenLog struct {
@@ -95,32 +96,58 @@ func (a *audit) whyUnavailable(c id.Cluster, standing *Shadow, w *account.Write)
 	if x := standing.abortOver(w); x != nil {
 		return "hidden on " + name(c) + " by the aborted transaction of another producer with its ID, from offset " + Num(x.First)
 	}
-	// The reason is the one of the replica that comes closest to serving w.
-	reasons := [...]string{"on no running broker of ", "on no working disk of a running broker of ", "on no leader or electable replica of "}
-	closest := 0
-	for n, s := range a.pt.Replicas {
-		broker := id.Node(n)
-		if s == nil || a.Nodes[n].Cluster != c || a.Nodes[n].Down {
-			continue
-		}
-		switch found, _ := (&searchable{Shadow: s}).find(w); {
-		case found != held:
-		case a.broken(broker, a.pt.ID) || s.firstCorrupt() <= w.Offset:
-			closest = max(closest, 1)
-		case !a.canLead(a.pt.In[c], broker):
-			closest = 2
-		default:
+	replicas, closest := replicaSet{a.Ledger, a.pt, c}, notRunning
+	for broker := range id.Node(len(a.pt.Replicas)) {
+		if closest = max(closest, replicas.obstacleTo(w, broker)); closest == noObstacle {
 			return ""
 		}
 	}
-	return reasons[closest] + name(c) + undecided
+	return obstacleWords[closest] + name(c) + undecided
 }
 
-// canLead reports whether a broker is the leader, or the controller can elect it without an unclean election.
-func (a *audit) canLead(cp *ClusterPart, broker id.Node) bool {
-	return cp.Leader == broker || cp.Electable().Has(broker) && !a.Nodes[broker].fenced
+// obstacle is what keeps a replica from serving a record. A replica with a later one comes closer to serving it.
+type obstacle uint8
+
+const (
+	notRunning obstacle = iota // or it lacks the record
+	badDisk
+	notElectable
+	cutOff
+	noController
+	stuckHighWatermark
+	noObstacle
+)
+
+// obstacleWords describe a record of which no replica comes closer. The name of the cluster completes them.
+var obstacleWords = [...]string{
+	notRunning:         "on no running broker of ",
+	badDisk:            "on no working disk of a running broker of ",
+	notElectable:       "on no leader or electable replica of ",
+	cutOff:             "on no reachable leader of ",
+	noController:       "on no working leader, and no controller can elect one on ",
+	stuckHighWatermark: "behind a high watermark that cannot advance on ",
 }
 
-func (a *audit) broken(broker id.Node, p id.Partition) bool {
-	return slices.Contains(a.brokenLogs, brokenLog{broker, p}) || slices.Contains(a.brokenLogs, brokenLog{broker: broker})
+// obstacleTo returns what keeps a broker from serving w, now and after any clean election.
+func (r replicaSet) obstacleTo(w *account.Write, broker id.Node) obstacle {
+	s := r.pt.Replicas[broker]
+	if s == nil || r.ledger.Nodes[broker].Cluster != r.cluster || r.ledger.Outages.Halts(broker) {
+		return notRunning
+	}
+	leads := r.pt.In[r.cluster].Current(broker, s) // a leader that has restarted has to register again first
+	switch found, _ := (&searchable{Shadow: s}).find(w); {
+	case found != held:
+		return notRunning
+	case r.broken(broker) || s.firstCorrupt() <= w.Offset:
+		return badDisk
+	case !r.electable(broker):
+		return notElectable
+	case !r.reachable(broker):
+		return cutOff
+	case !leads && !r.hasController(broker):
+		return noController
+	case s.LastStable() <= w.Offset && !r.canCommit(broker):
+		return stuckHighWatermark
+	}
+	return noObstacle
 }

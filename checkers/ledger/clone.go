@@ -132,7 +132,7 @@ func (x *Losses) lists() []*LossList {
 func (l *Ledger) AppendState(dst []byte) []byte {
 	for i := range l.Nodes {
 		dst = append(dst, id.Bit(l.Nodes[i].Down)|id.Bit(l.Nodes[i].Down && l.Nodes[i].lostPower)<<1|id.Bit(l.Nodes[i].erased)<<2|
-			id.Bit(l.Nodes[i].WasFull)<<3|id.Bit(l.Nodes[i].fenced)<<4)
+			id.Bit(l.Nodes[i].WasFull)<<3|id.Bit(l.Nodes[i].fenced)<<4|id.Bit(l.Nodes[i].metadataLog)<<5)
 	}
 	dst = Words(dst, l.Outages.Fingerprint(), flagBits(l.started, l.damaged, l.internalDamage != ""))
 	for _, controller := range l.control {

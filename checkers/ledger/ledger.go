@@ -164,6 +164,8 @@ type nodeState struct {
 	erased    bool          // its disk was lost, and it has not restarted since
 	WasFull   bool          // its disk has been full
 	States    *id.Partition // the partition of __mirror_state that it has appended to last; nil if it has to none
+
+	metadataLog bool // it has announced a controller's election
 }
 
 // Topic holds what is known of a topic: by cluster what the controller wants, by node what a broker has seen of it.

@@ -46,6 +46,7 @@ func (l *Ledger) FoldMetadata(e *event.Event) {
 	case event.ControllerElected:
 		l.Calm = e.At
 		l.control[c] = typed.AsControllerElected(e).Controller
+		l.Nodes[e.Node].metadataLog = true
 	}
 	if e.Kind == event.IntentChanged || e.Kind == event.TopicRemoved || e.Kind == event.MirrorRemoved {
 		for _, pt := range l.Parts {

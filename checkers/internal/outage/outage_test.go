@@ -45,3 +45,30 @@ func TestEnd(t *testing.T) {
 		})
 	}
 }
+
+func TestSeparates(t *testing.T) {
+	for _, c := range []struct {
+		name   string
+		events []typed.Event // of node 0
+		want   bool
+	}{
+		{"a node is down", []typed.Event{typed.Crashed{}}, true},
+		{"it has restarted", []typed.Event{typed.Crashed{}, typed.Started{}}, false},
+		{"it is paused", []typed.Event{typed.NodeSet{Hindrance: event.Paused, Begins: true}}, true},
+		{"it is slow", []typed.Event{typed.NodeSet{Hindrance: event.SlowInputs, Begins: true, Delay: 5}}, false},
+		{"one direction is cut", []typed.Event{typed.LinkSet{To: 1}}, true},
+		{"the link is slow", []typed.Event{typed.LinkSet{To: 1, Up: true, Delay: 5}}, false},
+		{"another link is cut", []typed.Event{typed.LinkSet{To: 2}}, false},
+		{"a message was lost", []typed.Event{typed.Caught{To: 1, Became: event.Lost}}, false},
+	} {
+		var s Set
+		for _, x := range c.events {
+			e := x.Pack()
+			e.Node = 0
+			s.Observe(&e)
+		}
+		if s.Separates(0, 1) != c.want || s.Separates(1, 0) != c.want {
+			t.Errorf("%s: want Separates to be %v in both directions", c.name, c.want)
+		}
+	}
+}

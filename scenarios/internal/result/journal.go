@@ -26,7 +26,7 @@ type Journal struct {
 	parts   map[id.Partition][]entry
 	stops   []entry // that a controller has accepted, one for each topic
 	members []entry
-	outages []outage // by the ledger's slot
+	outages []outages // by the ledger's slot
 	lag     *lag.Tracker
 
 	fullDisks      id.Set

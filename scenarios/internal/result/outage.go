@@ -1,6 +1,8 @@
 package result
 
 import (
+	"slices"
+
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -8,7 +10,7 @@ import (
 	"mirrorsim/model/record"
 )
 
-// outage measures for how long no cluster accepts the writes of one partition, once one has accepted them or has been asked to.
+// outage measures for how long the writes of one partition are not accepted, once they have been or a cluster has been asked to.
 type outage struct {
 	began   bool
 	down    bool
@@ -23,11 +25,41 @@ func (o *outage) longestAt(now id.Duration) id.Duration {
 	return o.longest
 }
 
+func (o *outage) set(down bool, now id.Duration) {
+	if down != o.down {
+		o.longest, o.down, o.since = o.longestAt(now), down, now
+	}
+}
+
+// outages are those of one partition. An old source that still accepts writes does not help the clients that have left it, so each
+// promoted cluster is measured on its own too. Only the end of the run tells whether its promotion was a drill.
+type outages struct {
+	everywhere outage
+	promoted   []outage // by the ledger's failover
+}
+
+// measurePromoted notes which clusters accept the writes of pt now.
+func (all *outages) measurePromoted(pt *ledger.Part, writable []bool, now id.Duration) {
+	failovers := pt.Loss.Failovers
+	all.promoted = append(all.promoted, make([]outage, len(failovers)-len(all.promoted))...)
+	inProduction := -1
+	for i, f := range failovers {
+		if !f.Undone && f.Destination == pt.Loss.Authority {
+			inProduction = i
+		}
+	}
+	for i, f := range failovers {
+		o := &all.promoted[i]
+		o.began = o.began || writable[f.Destination]
+		o.set(i == inProduction && o.began && !writable[f.Destination], now)
+	}
+}
+
 // watchOutages looks again at the partitions that an event can make writable or read-only.
 func (j *Journal) watchOutages(l *ledger.Ledger, e *event.Event) {
 	switch e.Kind {
 	case event.BecameLeader, event.BecameFollower, event.ReplicaFailed, event.ReplicaRemoved, event.WritableChanged,
-		event.PartitionChanged:
+		event.PartitionChanged, event.StateStored:
 		if pt := l.Seek(e.Partition); pt != nil {
 			j.measure(l, pt)
 		}
@@ -41,6 +73,12 @@ func (j *Journal) watchOutages(l *ledger.Ledger, e *event.Event) {
 		j.noteHindrance(l, e.Node, typed.AsNodeSet(e))
 	case event.Crashed:
 		j.noteHindrance(l, e.Node, typed.NodeSet{Hindrance: event.Paused}) // a pause ends with the process
+	case event.LinkSet:
+		if l.Cluster(e.Node) == l.Cluster(typed.AsLinkSet(e).To) {
+			j.measureAll(l)
+		}
+	case event.Started, event.ControllerElected, event.ProductionNamed:
+		j.measureAll(l)
 	}
 }
 
@@ -80,28 +118,36 @@ func (j *Journal) measure(l *ledger.Ledger, pt *ledger.Part) {
 	if topic.Internal {
 		return
 	}
-	var exists, writable, promoted bool
+	var exists, promoted bool
+	writableOn := make([]bool, len(pt.In))
 	for c, cp := range pt.In {
 		exists = exists || cp.Registered
 		promoted = promoted || cp.Registered && topic.Desired[c] == record.WantStopped
 		leads := l.PartWritable(pt, id.Cluster(c)) && !l.Nodes[cp.Leader].Down && !j.fullDisks.Has(cp.Leader)
-		accepts := leads && (cp.ISR&^j.fullDisks).Len() >= int(topic.MinISR[c])
-		writable = writable || accepts
-		j.lag.SetWritable(l, pt.ID, id.Cluster(c), accepts && !j.frozen.Has(cp.Leader))
+		writableOn[c] = leads && (cp.ISR&^j.fullDisks).Len() >= int(topic.MinISR[c]) && !pt.ISRStuck(l, id.Cluster(c))
+		j.lag.SetWritable(l, pt.ID, id.Cluster(c), writableOn[c] && !j.frozen.Has(cp.Leader))
 	}
+	writable := slices.Contains(writableOn, true)
 	for len(j.outages) <= int(pt.Slot) {
-		j.outages = append(j.outages, outage{})
+		j.outages = append(j.outages, outages{})
 	}
-	o := &j.outages[pt.Slot]
+	o := &j.outages[pt.Slot].everywhere
 	o.began = exists && (o.began || writable || promoted)
-	if down := o.began && !writable; down != o.down {
-		o.longest, o.down, o.since = o.longestAt(l.Now), down, l.Now
-	}
+	o.set(o.began && !writable, l.Now)
+	j.outages[pt.Slot].measurePromoted(pt, writableOn, l.Now)
 }
 
-func (j *Journal) outageOf(pt *ledger.Part) *outage {
+// outageOf returns the longest time for which production did not accept the writes of pt, and whether it ends that way.
+func (j *Journal) outageOf(pt *ledger.Part) (longest id.Duration, endsDown bool) {
 	if int(pt.Slot) >= len(j.outages) {
-		return new(outage)
+		return 0, false
 	}
-	return &j.outages[pt.Slot]
+	all := &j.outages[pt.Slot]
+	longest, endsDown = all.everywhere.longestAt(j.clock.time), all.everywhere.down
+	for i, o := range all.promoted {
+		if !pt.Loss.Failovers[i].Undone {
+			longest, endsDown = max(longest, o.longestAt(j.clock.time)), endsDown || o.down
+		}
+	}
+	return longest, endsDown
 }

@@ -32,12 +32,12 @@ type Topic struct {
 	Name         string   `json:"name"`
 	Production   []string `json:"production"`    // where it ends: several clusters if that is undecided, none if the topic was deleted
 	Lost         int      `json:"lost"`          // records
-	UnwritableUs int64    `json:"unwritable_us"` // the longest time for which no cluster accepted the writes of one of its partitions
+	UnwritableUs int64    `json:"unwritable_us"` // the longest time for which production refused the writes of one of its partitions
 	Mirrored     bool     `json:"mirrored"`      // at any time
 
 	Standbys []standby `json:"standbys,omitempty"` // the clusters that mirror it from production when the run ends
 
-	EndsUnwritable bool `json:"ends_unwritable,omitempty"` // no cluster accepts the writes of one of its partitions when the run ends
+	EndsUnwritable bool `json:"ends_unwritable,omitempty"` // production refuses the writes of one of its partitions when the run ends
 }
 
 // Group is the result for one consumer group.
@@ -116,8 +116,8 @@ func (b *builder) addTopic(reports []*ledger.LossReport) {
 		row.Mirrored = row.Mirrored || len(r.Failovers)+len(r.Alignments) > 0 ||
 			slices.ContainsFunc(pt.In, func(cp *ledger.ClusterPart) bool { return cp.Mirrored || len(cp.Mirrors) > 0 })
 		if b.j != nil {
-			row.UnwritableUs = max(row.UnwritableUs, int64(b.j.outageOf(pt).longestAt(b.j.clock.time)))
-			row.EndsUnwritable = row.EndsUnwritable || b.j.outageOf(pt).down
+			longest, endsDown := b.j.outageOf(pt)
+			row.UnwritableUs, row.EndsUnwritable = max(row.UnwritableUs, int64(longest)), row.EndsUnwritable || endsDown
 		}
 		for _, g := range r.Groups {
 			b.group(b.names.Node(g.Group)).ReadAgain += g.Again

@@ -46,7 +46,7 @@ func (r *Review) expectsHanging(c id.Cluster, p id.Partition) bool {
 	})
 }
 
-// checkUnwritableTopics warns of a mirrored topic that a no-loss expectation covers, and that is writable nowhere when the run ends.
+// checkUnwritableTopics warns of a mirrored topic that a no-loss expectation covers, and that is unwritable when the run ends.
 // No record need be lost then, but the runbook has not restored service.
 func (r *Review) checkUnwritableTopics() {
 	for _, topic := range r.Table().Topics {
@@ -55,7 +55,7 @@ func (r *Review) checkUnwritableTopics() {
 			return noLoss && (x.TP == format.TP{} || r.Layout().Scenario.Covers(x.TP, topic.Name, x.TP.Partition))
 		}
 		if topic.Mirrored && topic.EndsUnwritable && expects(r, covers) && !r.expectsOutage(topic.Name) {
-			r.harm(EndsUnwritable, 0, topic.Name, "is writable on no cluster when the run ends",
+			r.harm(EndsUnwritable, 0, topic.Name, "accepts no writes in production when the run ends",
 				"end the fault or stop a mirror, and add `until writable`; or accept it with `expect state`, `expect leader` or `expect isr`")
 		}
 	}

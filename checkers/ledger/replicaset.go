@@ -1,0 +1,83 @@
+package ledger
+
+import (
+	"slices"
+
+	"mirrorsim/model/id"
+)
+
+// replicaSet says what the replicas of a partition on one cluster can still do, if the faults that are in force never end. It asks what is
+// possible and not what has happened, so an election or a fetch that is under way changes nothing.
+type replicaSet struct {
+	ledger  *Ledger
+	pt      *Part
+	cluster id.Cluster
+}
+
+// ISRStuck reports whether the leader of pt on cluster c waits for an ISR member that cannot fetch from it, and that no controller can
+// remove. The high watermark then stays where it is, and no write with acks=all succeeds.
+func (pt *Part) ISRStuck(l *Ledger, c id.Cluster) bool {
+	r, leader := replicaSet{l, pt, c}, pt.In[c].Leader
+	return leader != id.None && !r.hasController(leader) && pt.In[c].ISR&^r.inSyncWith(leader) != 0
+}
+
+// connected reports whether two nodes are running and can exchange messages.
+func (r replicaSet) connected(a, b id.Node) bool { return !r.ledger.Outages.Separates(a, b) }
+
+// reachable reports whether any other node, such as a client, is connected to a broker.
+func (r replicaSet) reachable(broker id.Node) bool {
+	for n := range id.Node(len(r.ledger.Nodes)) {
+		if n != broker && r.connected(broker, n) {
+			return true
+		}
+	}
+	return false
+}
+
+// hasController reports whether the active controller can hear from a broker and write to the metadata log. A history that shows no
+// controller shows no fault of one either.
+func (r replicaSet) hasController(broker id.Node) bool {
+	controller := r.ledger.control[r.cluster]
+	if controller == id.None {
+		return true
+	}
+	log := slices.IndexFunc(r.ledger.Nodes, func(n nodeState) bool { return n.metadataLog && n.Cluster == r.cluster })
+	return r.connected(controller, broker) && r.connected(controller, id.Node(log))
+}
+
+// electable reports whether a broker is the leader, or a controller could elect it without an unclean election.
+func (r replicaSet) electable(broker id.Node) bool {
+	cp := r.pt.In[r.cluster]
+	return cp.Leader == broker || cp.Electable().Has(broker) && !r.ledger.Nodes[broker].fenced
+}
+
+// canCommit reports whether a broker, as the leader, can raise the high watermark to its log end.
+func (r replicaSet) canCommit(leader id.Node) bool {
+	cp, inSync := r.pt.In[r.cluster], r.inSyncWith(leader)
+	minISR := min(int(r.ledger.Topics[r.pt.Topic].MinISR[r.cluster]), cp.replicas.Len())
+	if r.hasController(leader) {
+		return inSync.Len() >= minISR
+	}
+	return cp.ISR&^inSync == 0 && cp.ISR.Len() >= minISR
+}
+
+// inSyncWith returns the replicas that can be in sync with a leader, itself included. A replica that has restarted learns its role only
+// through the controller.
+func (r replicaSet) inSyncWith(leader id.Node) (set id.Set) {
+	for n, s := range r.pt.Replicas {
+		broker := id.Node(n)
+		if !r.pt.In[r.cluster].replicas.Has(broker) || !r.connected(leader, broker) || r.broken(broker) {
+			continue
+		}
+		if s != nil && s.Role != NoRole || r.hasController(broker) {
+			set = set.With(broker)
+		}
+	}
+	return set
+}
+
+// broken reports whether the log directory of a broker's replica has failed.
+func (r replicaSet) broken(broker id.Node) bool {
+	logs := r.ledger.brokenLogs
+	return slices.Contains(logs, brokenLog{broker, r.pt.ID}) || slices.Contains(logs, brokenLog{broker: broker})
+}
