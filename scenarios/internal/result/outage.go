@@ -55,14 +55,19 @@ func (all *outages) measurePromoted(pt *ledger.Part, writable []bool, now id.Dur
 	}
 }
 
-// watchOutages looks again at the partitions that an event can make writable or read-only.
+// watchOutages looks again at the partitions that an event can make writable or read-only, or whose production it can move.
 func (j *Journal) watchOutages(l *ledger.Ledger, e *event.Event) {
+	for i := range l.Transitions {
+		j.measure(l, l.Seek(l.Transitions[i].Partition))
+	}
 	switch e.Kind {
 	case event.BecameLeader, event.BecameFollower, event.ReplicaFailed, event.ReplicaRemoved, event.WritableChanged,
-		event.PartitionChanged, event.StateStored:
+		event.PartitionChanged, event.StateEntered, event.LookupReturned:
 		if pt := l.Seek(e.Partition); pt != nil {
 			j.measure(l, pt)
 		}
+	case event.AdminReturned: // a stop of a stopped topic
+		j.measureTopic(l, typed.AsAdminReturned(e).Topic)
 	case event.IntentSeen:
 		j.measureTopic(l, typed.AsIntentSeen(e).Topic)
 	case event.TopicRemoved:
