@@ -121,6 +121,7 @@ func TestProductionMustBeReadableAtTheEnd(t *testing.T) {
 		{"leader and metadata log", ending("fault crash west-log", leader), 1, leaderless},
 		{"paused leader, cut controller", ending("fault cut west-c0", "fault pause west0"), 1, []string{"orders west 33 "}},
 		{"cut leader", ending(controller, "fault cut west0"), 1, leaderless},
+		{"every broker is cut off", ending("fault cut west0", "fault cut west1", "fault cut west2"), 1, []string{"on no reachable leader"}},
 		{"the ISR cannot shrink", ending(controller, follower, acksOne), 1, stuck},
 		{"the ISR is too small", ending(follower, "fault crash west2", acksOne), 1, stuck},
 		{"readable but not writable", ending(controller, follower), 4, []string{"orders west 0 never ends", "no writes in production"}},

@@ -80,7 +80,7 @@ func TestStepsThatTestNothingAreWarnings(t *testing.T) {
 			[]runner.WarningKind{runner.StepUnused}},
 		"the other direction is healed": {"fault cut A>B\nfault heal B>A\nwait 1m\n", []runner.WarningKind{runner.FaultUnused}},
 		"the cut is healed":             {"fault cut A>B\nfault heal A>B\nwait 1m\n", nil},
-		"the run ends with a cut":       {failover + "fault cut b0\n", []runner.WarningKind{runner.FaultUnfinished}},
+		"the run ends with a cut":       {failover + "fault cut a0\n", []runner.WarningKind{runner.FaultUnfinished}},
 	} {
 		t.Run(name, func(t *testing.T) { requireWarnings(t, "hardened", migration+c.steps+"expect no-loss\n", c.want...) })
 	}
