@@ -1,7 +1,9 @@
 package main
 
 import (
+	"context"
 	"github.com/spf13/cobra"
+	"io"
 
 	"mirrorsim/scenarios/sweep"
 )
@@ -28,7 +30,7 @@ Exit status: 0 passed, 1 a property was violated, 2 bad input (including missing
 			if err != nil {
 				return err
 			}
-			return output.write(c.OutOrStdout(), c.ErrOrStderr(), r)
+			return interruptible(c, func(ctx context.Context, out, diag io.Writer) error { return output.write(ctx, out, diag, r) })
 		},
 	}
 	output.add(c, asJSON)

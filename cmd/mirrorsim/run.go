@@ -3,6 +3,7 @@ package main
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 
@@ -233,7 +234,9 @@ func (f *runFlags) execute(
 		err = f.writeReport(ctx, x, played.Result, diag)
 	}
 	if err == nil && f.allowKnown {
-		x.known, err = f.judgeKnown(ctx, x, played.Result)
+		if x.known, err = f.judgeKnown(ctx, x, played.Result); errors.Is(err, context.Canceled) {
+			return nil, f.stoppedJudging(x, played.Result, out, diag)
+		}
 	}
 	if err == nil {
 		err = f.printRun(out, x, played, inspection)

@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"fmt"
+	"io"
 	"strings"
 
 	"mirrorsim/cmd/internal/pins"
@@ -57,4 +58,15 @@ func (f *runFlags) judgeKnown(ctx context.Context, x *source, r *runner.Result) 
 	k.verdict, k.Known, k.Unconfirmed, k.Findings = rep.Verdict, rep.Known, rep.Unconfirmed, rep.Findings
 	k.text = text.String()
 	return k, nil
+}
+
+// stoppedJudging tells of a failed run whose findings were still being looked for at the interruption. It may yet have passed.
+func (f *runFlags) stoppedJudging(x *source, r *runner.Result, out, diag io.Writer) error {
+	if *f.json {
+		stopped := *r
+		stopped.Stopped = true
+		printJSON(out, x.report(&stopped))
+	}
+	fmt.Fprintln(diag, "mirrorsim: interrupted while looking for the known findings of a failed run; there is no verdict")
+	return status(exitUnknown)
 }

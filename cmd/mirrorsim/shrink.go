@@ -208,7 +208,11 @@ func (f *shrinkFlags) run(ctx context.Context, out, diag io.Writer) error {
 			return err
 		}
 	}
-	return f.tell(out, diag, shrunk, doom)
+	if err := f.tell(out, diag, shrunk, doom); err != nil || !f.doom || doom != nil && !doom.StoppedEarly || ctx.Err() == nil {
+		return err
+	}
+	fmt.Fprintln(diag, "mirrorsim: stopped early; the search for the point of no return is incomplete")
+	return status(exitUnknown)
 }
 
 // lost says where the shrunk run was lost; nil when its failure is not one that continuations are judged by, or when it was stopped.
@@ -216,7 +220,10 @@ func (f *shrinkFlags) lost(ctx context.Context, diag io.Writer, x *shrink.Shrunk
 	bar := newBar(diag, shrink.DefaultDoomRuns, "doom")
 	defer bar.Exit()
 	r, err := x.Doom(ctx, d, f.faultsEnd, advance(bar))
-	if errors.As(err, new(*shrink.NoFailureError)) || errors.Is(err, context.Canceled) {
+	if errors.Is(err, context.Canceled) {
+		return nil, nil
+	}
+	if errors.As(err, new(*shrink.NoFailureError)) {
 		fmt.Fprintf(diag, "mirrorsim: cannot find the point of no return: %v\n", err)
 		return nil, nil
 	}

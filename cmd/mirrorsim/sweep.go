@@ -229,5 +229,5 @@ func (f *sweepFlags) run(ctx context.Context, out, diag io.Writer) error {
 	if err != nil {
 		return err
 	}
-	return f.output.write(out, diag, rep)
+	return f.output.write(ctx, out, diag, rep)
 }

@@ -1,6 +1,9 @@
 package main
 
 import (
+	"cmp"
+	"context"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -51,16 +54,22 @@ func (f *sweepOutput) check(others ...string) error {
 
 // write prints the report, writes its pages, and returns its exit status. Printing comes first, so that a full disk does not lose
 // the result.
-func (f *sweepOutput) write(out, diag io.Writer, r *sweep.SweepReport) error {
+func (f *sweepOutput) write(ctx context.Context, out, diag io.Writer, r *sweep.SweepReport) error {
 	r.HasPages = f.dir != ""
 	printReport(out, *f.json, r, r.Text(f.verbose))
-	if f.dir != "" {
-		if err := r.Pages(f.writePage); err != nil {
-			fmt.Fprintf(diag, "mirrorsim: --report %s: %v\n", f.dir, err)
-			return status(exitBadInput)
-		}
-		fmt.Fprintln(diag, "Wrote", filepath.Join(f.dir, "index.html"))
+	if f.dir == "" {
+		return exitWith(r.ExitStatus())
 	}
+	index := filepath.Join(f.dir, "index.html")
+	switch err := r.PagesContext(ctx, f.writePage); {
+	case errors.Is(err, context.Canceled):
+		fmt.Fprintf(diag, "mirrorsim: interrupted; %s lists every failure, but lacks the pages that need further runs\n", index)
+		return status(cmp.Or(r.ExitStatus(), exitUnknown))
+	case err != nil:
+		fmt.Fprintf(diag, "mirrorsim: --report %s: %v\n", f.dir, err)
+		return status(exitBadInput)
+	}
+	fmt.Fprintln(diag, "Wrote", index)
 	return exitWith(r.ExitStatus())
 }
 

@@ -167,5 +167,10 @@ func interruptible(c *cobra.Command, run func(ctx context.Context, out, diag io.
 	ctx, stop := signal.NotifyContext(c.Context(), syscall.SIGINT, syscall.SIGTERM)
 	defer stop()
 	context.AfterFunc(ctx, stop)
-	return run(ctx, c.OutOrStdout(), c.ErrOrStderr())
+	err := run(ctx, c.OutOrStdout(), c.ErrOrStderr())
+	if ctx.Err() != nil && errors.Is(err, context.Canceled) { // in whichever phase, an interruption is not bad input
+		fmt.Fprintln(c.ErrOrStderr(), "mirrorsim: interrupted; there is no result")
+		return status(exitUnknown)
+	}
+	return err
 }

@@ -76,6 +76,7 @@ func (t *trial) occurred(ctx context.Context, c protocol.Config, p runner.Proble
 	key := failureUnder{c, p.Property, p.Sentence}
 	if _, known := t.mechanisms[key]; !known && t.err == nil {
 		t.mechanisms[key], t.err = mechanism.Occurred(t.scenario, t.optionsFor(ctx, c), p)
+		t.err = cmp.Or(t.err, ctx.Err()) // an interrupted run shows no mechanism
 	}
 	return t.mechanisms[key]
 }

@@ -214,8 +214,8 @@ func (g *guide) differs(x *GuidedRun) (bool, error) {
 	if s == nil {
 		return true, nil
 	}
-	again, err := runner.Run(s, runner.Options{Protocol: g.options.Design.Config})
-	if err != nil {
+	again, err := runner.Run(s, g.rules)
+	if err != nil || again.Stopped {
 		return false, err
 	}
 	return again.Hash != x.result.Hash || again.Unused > 0, nil

@@ -158,7 +158,7 @@ func (r *SweepReport) flawedDesign() string {
 const indexedSeeds = 200
 
 // classified returns a report with findings: r itself, or else a sweep of its first seeds.
-func (r *SweepReport) classified() (*SweepReport, error) {
+func (r *SweepReport) classified(ctx context.Context) (*SweepReport, error) {
 	if r.AllowKnown || r.Violated == 0 || r.hasLeader() {
 		return r, nil
 	}
@@ -170,5 +170,5 @@ func (r *SweepReport) classified() (*SweepReport, error) {
 		}
 		o.Designs = append(o.Designs, d)
 	}
-	return Sweep(context.Background(), o)
+	return Sweep(ctx, o)
 }

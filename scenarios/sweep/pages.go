@@ -1,6 +1,7 @@
 package sweep
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"regexp"
@@ -20,6 +21,12 @@ var unsafeInName = regexp.MustCompile(`[^a-zA-Z0-9-]`)
 // It repeats the example runs, so r must come from this simulation version. The page of a group that was not minimized shows the
 // whole run.
 func (r *SweepReport) Pages(write func(name, content string) error) error {
+	return r.PagesContext(context.Background(), write)
+}
+
+// PagesContext is [SweepReport.Pages] with a context. Once that is done, it repeats no more runs. It still writes the minimized scenarios
+// and an index of all failures, and returns the context's error if anything is missing.
+func (r *SweepReport) PagesContext(ctx context.Context, write func(name, content string) error) error {
 	if r.Simulation != runner.SimulationVersion() {
 		return fmt.Errorf("cannot repeat the runs of %s: this build has simulation version %s", r.origin(), runner.SimulationVersion())
 	}
@@ -31,9 +38,13 @@ func (r *SweepReport) Pages(write func(name, content string) error) error {
 	if len(r.Short) > 0 {
 		index.Summary += "Incomplete: " + strings.Join(firstOf(r.Short, shownReasons), "; ") + "."
 	}
-	classified, err := r.classified()
+	classified, err := r.classified(ctx)
 	if err != nil {
 		return err
+	}
+	var interrupted error
+	if classified != r && ctx.Err() != nil { // the counts of a partial classification would mislead
+		classified, interrupted = r, ctx.Err()
 	}
 	if !r.hasLeader() {
 		index.Classified = classified.counts()
@@ -47,9 +58,12 @@ func (r *SweepReport) Pages(write func(name, content string) error) error {
 	}
 	for _, f := range r.worstFirst() {
 		name := fmt.Sprintf("%.60s-seed-%d", unsafeInName.ReplaceAllString(f.Property, "_"), f.Examples[0])
-		page, err := r.page(f, name+".scn")
-		if err == nil {
-			err = write(name+".html", page)
+		file := name + ".html"
+		page, err := r.page(ctx, f, name+".scn")
+		if ctx.Err() != nil {
+			file, interrupted, err = "", ctx.Err(), nil
+		} else if err == nil {
+			err = write(file, page)
 		}
 		if err == nil && f.Shrunk != "" {
 			err = write(name+".scn", f.Shrunk)
@@ -57,7 +71,7 @@ func (r *SweepReport) Pages(write func(name, content string) error) error {
 		if err != nil {
 			return err
 		}
-		index.Failures = append(index.Failures, webpage.Failure{Page: name + ".html", Property: f.Property, Harm: f.Harm.String(), Runs: f.Runs,
+		index.Failures = append(index.Failures, webpage.Failure{Page: file, Property: f.Property, Harm: f.Harm.String(), Runs: f.Runs,
 			Sentence: f.Sentence, Command: f.Reproduce,
 			Note: f.minimization() + ". " + r.seedsText("Seeds: ", f.seeds(), f.Runs, false), New: f.New})
 	}
@@ -65,10 +79,13 @@ func (r *SweepReport) Pages(write func(name, content string) error) error {
 	if err := index.Write(&b); err != nil {
 		return err
 	}
-	return write("index.html", b.String())
+	return cmp.Or(write("index.html", b.String()), interrupted)
 }
 
-func (r *SweepReport) page(f *SweepFailure, scenarioFile string) (string, error) {
+func (r *SweepReport) page(ctx context.Context, f *SweepFailure, scenarioFile string) (string, error) {
+	if err := ctx.Err(); err != nil {
+		return "", err
+	}
 	seed := f.Examples[0]
 	design, err := r.designOf(seed)
 	if err == nil {
@@ -77,7 +94,7 @@ func (r *SweepReport) page(f *SweepFailure, scenarioFile string) (string, error)
 	if err != nil {
 		return "", err
 	}
-	o := runner.Options{Protocol: design.Config, CrossCheck: true, Invariants: r.invariants}
+	o := runner.Options{Protocol: design.Config, CrossCheck: true, Invariants: r.invariants, Stop: func() bool { return ctx.Err() != nil }}
 	var s *format.Scenario
 	command := "mirrorsim run " + scenarioFile + design.Report().LeaderFlag()
 	if f.Shrunk == "" {
@@ -89,7 +106,7 @@ func (r *SweepReport) page(f *SweepFailure, scenarioFile string) (string, error)
 		command = fmt.Sprint("in Go, with seed ", seed)
 	}
 	var b strings.Builder
-	_, err = webpage.RunExplained(context.Background(), &b, s, design, o, command)
+	_, err = webpage.RunExplained(ctx, &b, s, design, o, command)
 	return b.String(), err
 }
 
