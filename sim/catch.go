@@ -84,6 +84,7 @@ func (w *World) catch(from, to id.Node, b wire.Body) (lost bool, late, overtaken
 		}
 		if c.left > 1 {
 			c.left--
+			w.waited = max(w.waited, w.now)
 			i++
 			continue
 		}

@@ -61,6 +61,7 @@ func (w *World) due(n id.Node, p point.Point) []func(*World) {
 	for _, a := range w.armed {
 		if a.point == p && (a.node == n || a.node == id.None) && (a.on == nil || a.on(w, n)) {
 			a.left--
+			w.waited = max(w.waited, w.now)
 		}
 		if a.left == 0 {
 			due = append(due, a.then)

@@ -41,3 +41,22 @@ func TestSkipIsAMultipleOfItsUnit(t *testing.T) {
 		}
 	}
 }
+
+func TestATimerOfHalfTheSettlingTimeIsShort(t *testing.T) {
+	w := withTimers(arm(1, hour), arm(2, 2*hour), arm(3, 30*hour))
+	for w.NextUntil(hour) {
+	}
+	if w.Skip(0, hour, id.Minute, id.Minute) != 0 {
+		t.Error("it skips right after a long timer")
+	}
+	for w.NextUntil(2 * hour) {
+	}
+	if got := w.Skip(0, 48*hour, hour, 2*hour); got != 0 {
+		t.Errorf("it skips %v right after a timer of more than half the settling time", got)
+	}
+	for w.NextUntil(4 * hour) {
+	}
+	if got := w.Skip(0, 48*hour, hour, 4*hour); got != 25*hour {
+		t.Errorf("it skips %v, want the whole hours before the longest timer", got)
+	}
+}

@@ -17,7 +17,7 @@ type timer struct {
 	name  node.Timer
 	node  id.Node
 	armed bool
-	long  bool        // it was armed for more than shortWait
+	wait  id.Duration // for how long it was armed
 	at    id.Duration // when it fires
 	seq   uint64      // its age, for the calm order
 	// The queue's entry of this slot; queuedSeq 0: none. It may be earlier than the timer, which was armed anew in the
@@ -89,7 +89,7 @@ func (w *World) setTimer(n id.Node, op *node.TimerOp) {
 	}
 	t := &w.timers.slots[s]
 	w.seq++
-	t.long = after > shortWait
+	t.wait = after
 	t.armed, t.at, t.seq = true, w.tick(w.now+after), w.timerSeq(t)
 	w.queueInTime(s)
 }
@@ -136,8 +136,8 @@ func (w *World) takeTimer(e entry) bool {
 		w.queueTimer(e.slot)
 		return false
 	}
-	if t.long {
-		w.waited = max(w.waited, e.at)
+	if t.wait > shortWait {
+		w.firings = w.firings.with(firing{t.wait, e.at})
 	}
 	if w.nodes[t.node].hinders() {
 		w.hold(t.node, held{Fire, e.slot, t.seq, e.at})

@@ -57,7 +57,8 @@ type Spec struct {
 // monitors, choosers and boot functions share allows it.
 type World struct {
 	now         id.Duration
-	waited      id.Duration // when the last long timer fired, or the last slow message arrives; see Skip
+	waited      id.Duration // when the last slow message arrives, or a waiting fault last counted down; see Skip
+	firings     firings     // of the timers that waited for more than shortWait
 	seq         uint64      // of the last thing that was queued, from 1
 	queue       queue       // of timers
 	near        queue       // of messages and backlogs, which are few and due soon, and so need not pass the timers in a heap

@@ -208,6 +208,9 @@ func (f *exploreFlags) print(out io.Writer, r *explore.ExploreReport, kept int) 
 	if r.NeverFinished != nil {
 		fmt.Fprintf(out, "No explored run gets past this step, so nothing after it was checked:\n  %s\n", unmetText(*r.NeverFinished))
 	}
+	if r.Cut == "work-bound" {
+		fmt.Fprintln(out, "A run reached the bound on its work. An exploration skips no idle time, so shorten the longest waits.")
+	}
 	complete := "complete"
 	if !r.Complete {
 		complete = "not complete (" + r.Cut + ")"

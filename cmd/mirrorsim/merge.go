@@ -2,8 +2,9 @@ package main
 
 import (
 	"context"
-	"github.com/spf13/cobra"
 	"io"
+
+	"github.com/spf13/cobra"
 
 	"mirrorsim/scenarios/sweep"
 )

@@ -27,11 +27,12 @@ type statusLine struct {
 	last    runner.Progress
 	due     time.Time // of the next drawing
 	drawn   bool
+	noticed map[string]bool // the steps that were reported as slow, each with its line
 }
 
 // newStatusLine returns a line that is drawn only if w is a terminal.
 func newStatusLine(w io.Writer, name string) *statusLine {
-	s := &statusLine{w: w, name: name, due: time.Now().Add(statusDelay)}
+	s := &statusLine{w: w, name: name, due: time.Now().Add(statusDelay), noticed: map[string]bool{}}
 	if f, ok := unescaped(w).(*os.File); ok && isTerminal(w) && os.Getenv("TERM") != "dumb" {
 		if s.columns, _, _ = term.GetSize(int(f.Fd())); s.columns <= 0 { // a new pseudo-terminal has no size
 			s.columns = 80
@@ -41,13 +42,26 @@ func newStatusLine(w io.Writer, name string) *statusLine {
 }
 
 func (s *statusLine) update(p runner.Progress) {
-	if s.last = p; s.columns == 0 || time.Now().Before(s.due) {
+	s.last = p
+	if p.Slow != "" {
+		s.tellSlow(p.Slow)
+	}
+	if s.columns == 0 || time.Now().Before(s.due) {
 		return
 	}
 	text := []rune(s.position())
 	fmt.Fprint(unescaped(s.w), eraseLine)
 	fmt.Fprint(s.w, string(text[:min(len(text), s.columns-1)])) // a line that wraps cannot be erased
 	s.due, s.drawn = time.Now().Add(statusInterval), true
+}
+
+// tellSlow says why the current step is slow, unless an earlier run of the scenario has done so. It also writes to a file or a pipe.
+func (s *statusLine) tellSlow(why string) {
+	if step := s.step(); !s.noticed[step] {
+		s.noticed[step] = true
+		s.erase()
+		fmt.Fprintf(s.w, "mirrorsim: %s: this wait is slow, because %s. Ctrl-C ends the run.\n", step, why)
+	}
 }
 
 func (s *statusLine) erase() {
@@ -66,7 +80,12 @@ func (s *statusLine) position() string {
 	if s.last.Seed != nil {
 		text += fmt.Sprintf("seed %d, ", *s.last.Seed)
 	}
-	return text + fmt.Sprintf("%s:%d: %v", filepath.Base(s.name), s.last.Step.Line, s.last.Step)
+	return text + s.step()
+}
+
+// step names the step of the last run.
+func (s *statusLine) step() string {
+	return fmt.Sprintf("%s:%d: %v", filepath.Base(s.name), s.last.Step.Line, s.last.Step)
 }
 
 // tellInterruption says where the last run was when it was interrupted.

@@ -1,12 +1,11 @@
 package generate
 
 import (
-	"fmt"
-
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/origin"
 	"mirrorsim/sim/choice"
 )
 
@@ -15,13 +14,13 @@ import (
 // options of Options.WithLevel with the same seed and level.
 func Generate(seed uint64, level faults.Level) *format.Scenario {
 	s := GenerateFrom(choice.NewSource(choice.Seeded(seed)), level)
-	s.Name = fmt.Sprintf("seed-%d-%v", seed, level)
+	s.Name = origin.OfSeed(seed, level)
 	return s
 }
 
 // GenerateFrom is Generate with other choices than those of a seed. The calm one is a small failover without a fault.
 func GenerateFrom(c *choice.Source, level faults.Level) *format.Scenario {
-	g := &generator{c: c, level: level, s: &format.Scenario{Name: "generated"}}
+	g := &generator{c: c, level: level, s: &format.Scenario{Name: origin.Unseeded}}
 	if level.Budget().Portfolio && g.chance(denseOf, densePercent) {
 		g.denseScenario()
 	} else {

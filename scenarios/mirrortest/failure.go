@@ -13,6 +13,7 @@ import (
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/fuzzrun"
+	"mirrorsim/scenarios/internal/origin"
 	"mirrorsim/scenarios/report"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/shrink"
@@ -63,7 +64,7 @@ func (f *failure) String() string {
 	default:
 		fmt.Fprintf(&b, "  mirrorsim run %s\n", runner.Quoted(path))
 	}
-	if logged := f.underRapid && f.scenario.Name == drawnName; logged && err == nil && !wantsView {
+	if logged := f.underRapid && f.scenario.Name == origin.Drawn; logged && err == nil && !wantsView {
 		fmt.Fprintf(&b, "%s: %s, in that file.", heading, checkers.Several(len(s.Steps), "step", "steps"))
 	} else {
 		f.print(&b, s, heading, needsGo || wantsView)

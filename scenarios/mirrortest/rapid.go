@@ -11,13 +11,11 @@ import (
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
 	"mirrorsim/scenarios/internal/mutate"
+	"mirrorsim/scenarios/internal/origin"
 	"mirrorsim/sim/choice"
 )
 
 const maxPerturbations = 64
-
-// drawnName is the name of every scenario of [Scenarios].
-const drawnName = "drawn"
 
 // underRapid reports whether t belongs to a property. rapid then shrinks a failure, and logs the values that were drawn.
 func underRapid(t TB) bool {
@@ -35,7 +33,7 @@ func Scenarios(level faults.Level) *rapid.Generator[*format.Scenario] {
 		must(t, checkLevel(level))
 		level := min(level, faults.Swarm)
 		s := generate.Generate(drawSeed(t), level)
-		s.Name, s.Steps = drawnName, drawSteps(t, s.Steps)
+		s.Name, s.Steps = origin.Drawn, drawSteps(t, s.Steps)
 		words := strings.Fields(string((&format.Scenario{Steps: s.Steps}).AppendText(nil)))
 		s.Clients = slices.DeleteFunc(s.Clients, func(c format.Client) bool { return !slices.Contains(words, c.Name) })
 		if level > faults.None {

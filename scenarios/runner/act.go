@@ -120,7 +120,6 @@ func (r *Execution) produce(step int, a *format.Produce) done {
 		r.review.StepUnused("ignores pid=, because a transactional client gets its producer id from its coordinator",
 			"remove pid=, or use a `producer` client")
 	}
-	r.records += int64(a.Count)
 	c, p := r.partition(a.To)
 	r.World.Inject(r.Node[a.Client], &wire.ProduceCommand{Cluster: c, Partition: p, Count: int32(a.Count),
 		Batch: int32(a.Batch), Acks: a.Acks, ProducerID: a.PID, Key: uint32(a.Key), Tombstone: a.Tombstone})

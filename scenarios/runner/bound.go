@@ -1,67 +1,85 @@
 package runner
 
 import (
+	"fmt"
 	"slices"
 
 	"mirrorsim/checkers"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
-	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/runner/internal/work"
+	"mirrorsim/scenarios/internal/origin"
+	"mirrorsim/scenarios/runner/internal/bound"
 )
+
+func (h handle) class() bound.Class {
+	switch {
+	case h.Lean():
+		return bound.Explored
+	case h.Generated(), origin.FromExploration(h.r.Scenario.Name): // such a path has a timer quantum, so no time is skipped
+		return bound.Generated
+	}
+	return bound.Written
+}
 
 // Charge implements sim.Meter. Every input of the run and its forks comes by here, whichever loop drives the world.
-func (h handle) Charge(to id.Node, in node.Input) bool {
+func (h handle) Charge(to id.Node, _ node.Input) bool {
 	r := h.r
-	if r.inputs++; r.inputs%stopEvery == 0 {
-		r.meter.Resize(r.size())
-		r.pollStop()
+	if r.inputs++; r.inputs%stopEvery != 0 || r.abandoned() {
+		return !r.abandoned()
 	}
-	if !r.meter.Charge(r.World.Now(), to, in) && !r.Result.ReachedBound {
+	reason := r.meter.Charge(stopEvery, r.World.Now(), r.Suite().Count(checkers.NoHotLoop))
+	if reason != bound.None {
 		r.Result.ReachedBound, r.verdictsAtBound = true, r.Suite().Verdicts()
 		r.Result.CutShort = "" // this reason matters more than an outage that has replaced the steps
-		r.cutShort("it reached the bound on its work: " + r.meter.Describe(&r.Names))
+		r.cutShort("it reached the bound on its work" + h.duringStep() + ": " + h.describeBound(reason, to))
 	}
-	return !r.Result.ReachedBound && !r.Result.Stopped
+	r.pollStop()
+	return !r.abandoned()
 }
 
-// beforeChange precedes whatever the scenario does to the world. The change may cause work, and may let a stalled processor go on.
+// duringStep names the step that is under way or not due yet, if there is one.
+func (h handle) duringStep() string {
+	at := &h.r.At
+	if at.Next == 0 {
+		return ""
+	}
+	step := at.Steps[at.Next].Step
+	if step.Line == 0 {
+		return fmt.Sprintf(" at `%v`", step)
+	}
+	return fmt.Sprintf(" at line %d (`%v`)", step.Line, step)
+}
+
+// describeBound says what has kept the run working. last is the node that handled the last input.
+func (h handle) describeBound(reason bound.Reason, last id.Node) string {
+	r := h.r
+	switch reason {
+	case bound.BusyLoop:
+		return describeBusyLoop(r.verdictsAtBound)
+	case bound.Standstill:
+		return r.Names.Node(last) + " keeps working while no time passes"
+	default:
+		return fmt.Sprintf("%s. %s", h.whyAwake(), r.meter.DescribeLimit())
+	}
+}
+
+func describeBusyLoop(verdicts []checkers.Verdict) string {
+	for _, v := range verdicts {
+		if v.Property == checkers.NoHotLoop.String() && len(v.Violations) > 0 {
+			return v.Violations[len(v.Violations)-1].Sentence
+		}
+	}
+	return "a busy loop does not end"
+}
+
+func (h handle) whyAwake() string {
+	return bound.WhyAwake(h, h.r.watch().clock.KeptAwakeBy(h.r.World.Now()))
+}
+
+// beforeChange precedes whatever the scenario does to the world. The change begins a new wait, and may let a stalled processor go on.
 func (r *Execution) beforeChange() {
-	r.meter.Resize(r.size())
-	r.meter.Renew()
+	r.meter.BeginWait(r.World.Now())
 	r.wakeProcessors()
-}
-
-const (
-	replicasPerCluster = 3                    // the margin of the bound covers a higher replication factor
-	usualPoll          = 500 * id.Millisecond // the default of replica.fetch.wait.max.ms, the shortest period of an idle run
-	longestRetryPeriod = 30 * id.Minute       // the rest of a longer pause between retries is skipped
-
-	// How long a run may take to become idle, unless its settings ask for longer retries.
-	activeTime           = 80 * id.Minute
-	activeTimeWithClaims = 6 * 60 * id.Minute
-)
-
-// size returns what the bound grows with. A scenario with claims gets more, because cutting it short leaves them unchecked.
-func (r *Execution) size() work.Size {
-	s := &r.Settings
-	nodes := int64(len(r.boots))
-	replicas := int64(len(r.Ledger().Parts) * min(r.Brokers, replicasPerCluster*len(r.Scenario.Clusters)))
-	poll := max(id.Millisecond, min(usualPoll, s.FetchMaxWait, s.MetadataRefresh, s.BrokerHeartbeat))
-	retries := id.Duration(s.FailureAttempts) * min(s.FailureRetryMax+s.SourceTimeout, longestRetryPeriod)
-	size := work.Size{
-		Units:  (nodes + replicas) * int64(usualPoll) / int64(poll),
-		Copies: r.records * nodes,
-		Active: max(activeTime, retries),
-	}
-	if !r.hasClaims() {
-		return size
-	}
-	size.Active = max(size.Active, activeTimeWithClaims)
-	if r.InLivenessPhase() { // a claim may be about what a busy loop holds up
-		size.Loop = format.DefaultLive
-	}
-	return size
 }
 
 // hasClaims reports whether the scenario says how its run should come out. A generated one does not.

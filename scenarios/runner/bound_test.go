@@ -53,21 +53,26 @@ func boundInput(t *testing.T, name string) string {
 }
 
 func TestABusyLoopReachesTheBound(t *testing.T) {
+	if testing.Short() {
+		t.Skip("it does all the work that the bound allows")
+	}
 	for name, c := range map[string]struct {
 		steps     string
 		undecided bool
 	}{
-		"in a wait":             {"wait 30d\n", false},
-		"in the liveness phase": {"at 86848ms live read-back\n", false},
-		"before an expectation": {"wait 30d\nexpect leo A/t-0=99\n", true},
+		"without claims":        {"at 86848ms live within 1h read-back\n", false},
+		"before an expectation": {"at 86848ms live within 1h\nexpect leo A/t-0=99\n", true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := runBounded(t, spinningFollower+c.steps, runner.Options{})
-			if !r.ReachedBound || !strings.Contains(r.CutShort, "a1 keeps sending FetchRequest to a0") {
+			if !r.ReachedBound || !strings.Contains(r.CutShort, "at line 18") || !strings.Contains(r.CutShort, "t-1 is in a busy loop") {
 				t.Errorf("the run was cut short because %q", r.CutShort)
 			}
 			if got := r.ViolatedProperties(); !slices.Equal(got, []string{"no-hot-loop"}) || len(r.Failures) > 0 || r.Unknown() != c.undecided {
 				t.Errorf("violated %v, failures %v, undecided %v", got, r.Failures, r.Unknown())
+			}
+			if c.undecided {
+				return
 			}
 			if again := runBounded(t, spinningFollower+c.steps, runner.Options{}); again.Hash != r.Hash || again.CutShort != r.CutShort {
 				t.Errorf("a second run ended elsewhere: %s", again.CutShort)
@@ -77,28 +82,33 @@ func TestABusyLoopReachesTheBound(t *testing.T) {
 }
 
 // A message that is in flight for days keeps the run from becoming idle, and violates nothing.
-func TestARunThatNeverBecomesIdleIsUnknown(t *testing.T) {
-	r := runBounded(t, `scenario never-idle
-cluster A brokers=2
-topic t on A partitions=1 replicas=2
-client p producer on A
-fault late p>A by=20d api=ProduceRequest overtaken
-produce p A/t-0 1
-wait 30d
-`, runner.Options{})
-	if !r.ReachedBound || r.Verdict() != "unknown" || r.Caveats().ReachedBound == "" {
-		t.Errorf("verdict %s, cut short because %q", r.Verdict(), r.CutShort)
-	}
-}
-
-// Two partitions go from PREPARING to FAILED and back for two days, and the run tries an outage in a fork again and again.
-func TestSeed1151ReachesTheBound(t *testing.T) {
+func TestOnlyAGeneratedRunIsCutShortForItsLength(t *testing.T) {
 	if testing.Short() {
 		t.Skip("it does all the work that the bound allows")
 	}
+	const neverIdle = `
+cluster A brokers=3
+topic t on A partitions=1 replicas=3
+client p producer on A
+fault late p>A by=20d api=ProduceRequest overtaken
+produce p A/t-0 1
+wait 4d
+`
+	generated := runBounded(t, "scenario seed-1-none"+neverIdle, runner.Options{})
+	if generated.Verdict() != "unknown" || !strings.Contains(generated.Caveats().ReachedBound, "a message is delayed") {
+		t.Errorf("verdict %s, cut short because %q", generated.Verdict(), generated.CutShort)
+	}
+	written := runBounded(t, "scenario runbook"+neverIdle, runner.Options{}.WithSeed(1))
+	if written.Verdict() != "holds" || written.Deliveries <= generated.Deliveries {
+		t.Errorf("verdict %s after %d inputs, cut short because %q", written.Verdict(), written.Deliveries, written.CutShort)
+	}
+}
+
+// Two partitions go from PREPARING to FAILED and back for two days, and each failure is attempt 1 again.
+func TestARetryThatStartsOverIsSkipped(t *testing.T) {
 	r := runBounded(t, boundInput(t, "seed-1151"), runner.Options{})
-	if !r.ReachedBound || r.Verdict() != "unknown" || !strings.Contains(r.CutShort, "a0 keeps sending WriteMirrorStatesRequest") {
-		t.Errorf("verdict %s, cut short because %q", r.Verdict(), r.CutShort)
+	if r.ReachedBound || r.Skipped < r.Virtual*9/10 {
+		t.Errorf("skipped %v of %v, cut short because %q", r.Skipped, r.Virtual, r.CutShort)
 	}
 }
 

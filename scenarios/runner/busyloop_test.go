@@ -36,6 +36,8 @@ func TestABusyLoopEndsASeedAndItsMinimizedFiles(t *testing.T) {
 		"seed-7-swarm":               true,
 		"seed-7-swarm-shrunk":        true,
 		"seed-7-swarm-shrunk-shrunk": true,
+		"drawn":                      true,
+		"runbook-fuzzed":             true,
 		"runbook":                    false,
 		"runbook-shrunk":             false,
 	} {

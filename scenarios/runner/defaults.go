@@ -2,12 +2,11 @@ package runner
 
 import (
 	"errors"
-	"fmt"
 	"slices"
 
-	"mirrorsim/faults"
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/origin"
 	"mirrorsim/sim/choice"
 )
 
@@ -43,7 +42,7 @@ func (o Options) resolve(s *format.Scenario) (Options, error) {
 		return o, err
 	}
 	if o.Net == Noise() { // set by WithSeed
-		if seed, level, ok := origin(s); ok && o.Choices == choice.Seeded(seed) {
+		if seed, level, ok := origin.Seed(s.Name); ok && o.Choices == choice.Seeded(seed) {
 			o = o.WithLevel(seed, level)
 		}
 	}
@@ -66,17 +65,6 @@ func validated(s *format.Scenario) (*format.Scenario, error) {
 
 // generated reports whether s comes straight from package generate.
 func generated(s *format.Scenario) bool {
-	_, _, seeded := origin(s)
-	return (seeded || s.Name == "generated") && len(s.Clusters) > 0 && s.Clusters[0].Line == 0
-}
-
-// origin returns the seed and fault level of a generated scenario. They are read from its name, which survives printing
-// and parsing.
-func origin(s *format.Scenario) (seed uint64, level faults.Level, ok bool) {
-	var word string
-	if _, err := fmt.Sscanf(s.Name, "seed-%d-%s", &seed, &word); err != nil {
-		return 0, 0, false
-	}
-	level, err := faults.ParseLevel(word)
-	return seed, level, err == nil
+	_, _, seeded := origin.Seed(s.Name)
+	return (seeded || s.Name == origin.Unseeded) && len(s.Clusters) > 0 && s.Clusters[0].Line == 0
 }

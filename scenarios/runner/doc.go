@@ -11,7 +11,7 @@
 //   - strike injects faults.
 //   - expiry runs the retention checks, and skips idle time.
 //   - timing chooses when the retention checks and the metadata syncs first fire.
-//   - work bounds the work of a run.
+//   - bound limits the work of a run, and says what keeps it from becoming idle.
 //   - live runs the liveness phase and the read-back.
 //   - loss and filter say what a loss expectation covers, and what a mirror's filters select.
 //   - settle says whether the groups have shown where they read.

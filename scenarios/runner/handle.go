@@ -1,14 +1,13 @@
 package runner
 
 import (
-	"strings"
-
 	"mirrorsim/checkers"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/origin"
 	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/runner/internal/calls"
 	"mirrorsim/scenarios/runner/internal/env"
@@ -99,11 +98,7 @@ func (h handle) Suite() *checkers.Suite { return h.r.Suite() }
 
 func (h handle) DeclaredTopic(c id.Cluster, name string) id.Topic { return h.r.topic[topicOn{c, name}] }
 
-func (h handle) Generated() bool {
-	name, _, _ := strings.Cut(h.r.Scenario.Name, "-shrunk")
-	_, _, seeded := origin(&format.Scenario{Name: name})
-	return seeded
-}
+func (h handle) Generated() bool { return origin.Generated(h.r.Scenario.Name) }
 
 func (h handle) Lean() bool { return h.r.Lean }
 

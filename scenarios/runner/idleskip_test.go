@@ -118,3 +118,80 @@ func TestSkippingPassesOverNothing(t *testing.T) {
 		}
 	}
 }
+
+// In each outage something is retried without effect. The steps after it must find what they would find if every retry were simulated.
+func TestSkippingRetriesChangesNoVerdict(t *testing.T) {
+	const head = "cluster A brokers=2\ncluster B brokers=3\ntopic t on A partitions=1 replicas=2\nclient p producer on A\n" +
+		"client g group on A\nmirror m from A to B\nproduce p A/t-0 2\nconsume g A/t\nstart t in m\n"
+	const mirroring = "until same-log A/t B/t\n"
+	const tail = "wait 50m\nuntil same-log A/t B/t\nstop t in m\nuntil writable B/t\nexpect no-loss\n"
+	for name, c := range map[string]struct{ revision, steps string }{
+		"a start without the source": {"first", "fault crash A for 40m\n"},
+		"a state write":              {"aligned", mirroring + "fault crash b0 for 40m\nfault crash b1 for 40m\nproduce p A/t-0 1\n"},
+		"a fetch onto a full disk": {"hardened", mirroring + "fault disk-full b0 for 40m\nfault disk-full b1 for 40m\n" +
+			"fault disk-full b2 for 40m\nproduce p A/t-0 1\n"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			skipped, whole := withAndWithoutSkipping(t, "scenario outage\nprotocol "+c.revision+"\n"+head+c.steps+tail)
+			if diff := cmp.Diff(conclusion(whole), conclusion(skipped)); diff != "" || skipped.Skipped < 15*id.Minute {
+				t.Errorf("%v skipped (-simulated +skipped):\n%s", skipped.Skipped, diff)
+			}
+		})
+	}
+}
+
+// Each of these happens only after a certain number of retries or polls. A fault that never fires gets a warning.
+func TestRetriesThatAreCountedAreSimulated(t *testing.T) {
+	const head = "scenario counted\nprotocol first\nsetting failure-retry-max=1m\nsetting failure-attempts=40\ncluster A brokers=1\n" +
+		"cluster B brokers=1\ntopic t on A partitions=1 replicas=1\nclient p producer on A\nmirror m from A to B\nproduce p A/t-0 1\n" +
+		"start t in m\n"
+	for name, steps := range map[string]string{
+		"by failure-attempts":     "until same-log A/t B/t\nfault crash A for 2h\nwait 3h\nexpect state B/t-0=FAILED\n",
+		"by a fault at a point":   "fault crash A\nfault crash b0 for 5s at-point state.stored nth=400\nwait 2h\n",
+		"by a fault of a message": "fault drop b0 api=BrokerHeartbeatRequest nth=1000\nwait 2h\n",
+	} {
+		t.Run(name, func(t *testing.T) {
+			r := play(t, head+steps, nil)
+			if r.Summary() != "" || r.Skipped == 0 || len(r.Warnings) > 0 {
+				t.Errorf("%v skipped; %s %v", r.Skipped, r.Summary(), r.Warnings)
+			}
+		})
+	}
+}
+
+// A config that changes after a skip reaches the copy at the next sync, which is at a multiple of the period.
+func TestARareMetadataSyncKeepsItsTimes(t *testing.T) {
+	r := play(t, `scenario rare-sync
+protocol aligned
+setting metadata-refresh=25m
+cluster A brokers=1
+cluster B brokers=1
+topic t on A partitions=1 replicas=1
+mirror m from A to B
+start t in m
+config t on A retention.ms=900000000
+at 2510m config t on A retention.ms=800000000
+wait 14m
+expect config t on B retention.ms=900000000
+wait 2m
+expect config t on B retention.ms=800000000
+`, nil)
+	if r.Summary() != "" || r.Skipped < r.Virtual*9/10 {
+		t.Errorf("%v of %v skipped; %s", r.Skipped, r.Virtual, r.Summary())
+	}
+}
+
+func withAndWithoutSkipping(t *testing.T, text string) (skipped, whole *Result) {
+	t.Helper()
+	s, err := format.Parse("test.scn", []byte(text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if skipped, err = Run(s, Options{}); err != nil {
+		t.Fatal(err)
+	}
+	if whole, err = Run(s, Options{neverSkip: true}); err != nil {
+		t.Fatal(err)
+	}
+	return skipped, whole
+}

@@ -61,7 +61,7 @@ func (r *Execution) tryOutage() {
 		return
 	}
 	down := r.blockingBrokers(x, b)
-	if down == 0 {
+	if down == 0 || !r.meter.MayFork(r.World.Now()) {
 		return
 	}
 	f := r.Fork(nil)
@@ -71,7 +71,7 @@ func (r *Execution) tryOutage() {
 	if len(f.ViolatedProperties()) > 0 || f.Result.ReachedBound {
 		r.failOverWithout(down, x)
 	} else {
-		r.meter.ChargeFork(f.inputs - r.inputs)
+		r.meter.ChargeFork(&f.meter)
 	}
 	if b := f.watch().breach; b != nil && !r.failed() { // a hang is not tried again, and a crash need not recur
 		r.World.EndWith(b.node, b.Breach)

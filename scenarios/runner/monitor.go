@@ -12,6 +12,7 @@ type Progress struct {
 	Virtual id.Duration  // the simulated time
 	Step    *format.Step // the step that is under way, or not due yet
 	Seed    *uint64      // of the run of a [Verify]; nil for the default schedule
+	Slow    string       // what keeps the run from becoming idle, once the step has taken much work; otherwise ""
 }
 
 type progressKey struct{}
@@ -34,7 +35,12 @@ func progressOf(ctx context.Context, seed *uint64) func(Progress) {
 }
 
 func (r *Execution) reportProgress() {
-	if r.Options.Progress != nil && r.At.Next > 0 {
-		r.Options.Progress(Progress{Virtual: r.World.Now(), Step: r.At.Steps[r.At.Next].Step})
+	if r.Options.Progress == nil || r.At.Next == 0 {
+		return
 	}
+	p := Progress{Virtual: r.World.Now(), Step: r.At.Steps[r.At.Next].Step}
+	if r.meter.Slow(p.Virtual) {
+		p.Slow = handle{r}.whyAwake()
+	}
+	r.Options.Progress(p)
 }

@@ -7,25 +7,25 @@ import (
 )
 
 // largeScenario is the number of partitions from which idle polls are skipped. A smaller run is cheap enough to simulate every fetch, so
-// that a seed can perturb any of them.
+// that a seed can perturb any of them, except in a long wait that does not become idle.
 const largeScenario = 32
 
 // shortTrip covers a round trip within one cluster, at the default latency.
 const shortTrip = 5 * id.Millisecond
 
-// maySkipPolls reports whether this run skips idle polls. A leader under test gets every response, because it may count them.
-func (r *Execution) maySkipPolls() bool {
+func isLarge(s *format.Scenario) bool {
 	partitions := 0
-	for i := range r.Scenario.Topics {
-		partitions += r.Scenario.Topics[i].Partitions
+	for i := range s.Topics {
+		partitions += s.Topics[i].Partitions
 	}
-	return (partitions >= largeScenario || r.Options.asIfLarge) && !r.Options.neverSkip && !r.Lean && r.config.Leader == nil
+	return partitions >= largeScenario
 }
 
 // elapseInWait is Elapse within the current wait. If that ends at a known time, the next step finds every fetch where it would have been.
 // Otherwise it may find one parked that would have been in flight, so only polls with a short round trip are skipped.
 func (r *Execution) elapseInWait() bool {
-	if !r.skipsPolls {
+	worthSkipping := r.large || r.meter.Long(r.World.Now())
+	if !worthSkipping || r.Options.neverSkip || r.Lean || r.config.Leader != nil { // a leader under test may count the responses
 		return r.Elapse(r.At.Limit)
 	}
 	maxTrip := shortTrip

@@ -10,8 +10,8 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner/internal/bound"
 	"mirrorsim/scenarios/runner/internal/review"
-	"mirrorsim/scenarios/runner/internal/work"
 	"mirrorsim/sim"
 	"mirrorsim/sim/choice"
 )
@@ -36,12 +36,11 @@ type Execution struct {
 
 	doubted []doubtedFailure // never changed in place
 
-	skipsPolls bool // rounds of idle fetches are skipped
-	quietHint  uint // where isQuiet resumes its search; no result depends on it
+	large     bool // the scenario has so many partitions that idle fetches are always skipped
+	quietHint uint // where isQuiet resumes its search; no result depends on it
 
-	meter           work.Meter
-	inputs          int64              // that the meter was charged for
-	records         int64              // that the steps have produced so far, and the batches of the initial logs
+	meter           bound.Meter
+	inputs          int64              // that the nodes have handled
 	verdictsAtBound []checkers.Verdict // nil unless the run has reached the bound; never changed
 
 	FaultsEnd bool // faults that have not fallen yet never do
@@ -185,7 +184,7 @@ func (r *Execution) Elapse(at id.Duration) bool {
 	if r.watch().clock.Idle(&r.Settings, r.World.Now()) && !r.Options.neverSkip {
 		if skipped := r.watchToChange().clock.Skip(handle{r}, min(limit, r.earliestEndOfWait())); skipped > 0 {
 			r.Result.Skipped += skipped
-			r.meter.Renew()
+			r.meter.Skip(skipped)
 		}
 	}
 	check := r.nextCheck()

@@ -12,6 +12,7 @@ import (
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/history"
 	"mirrorsim/scenarios/internal/result"
+	"mirrorsim/scenarios/runner/internal/bound"
 	"mirrorsim/scenarios/runner/internal/calls"
 	"mirrorsim/scenarios/runner/internal/expiry"
 	"mirrorsim/scenarios/runner/internal/live"
@@ -77,7 +78,7 @@ type Result struct {
 	Warnings   []Warning // ordered by line; set by [Run] only
 
 	// ReachedBound says that the run ended because it had done too much work. It has a violation or is inconclusive, and CutShort says
-	// which nodes kept sending what.
+	// what kept it working.
 	ReachedBound bool
 
 	// Nonconformance says where a leader under test first broke a rule of the KIP's text, of our reading of it, or of an option that it
@@ -200,12 +201,10 @@ func (r *Execution) Boot() error {
 		layout:  r.layout,
 	}
 	r.created = map[topicOn]int{}
+	r.meter = bound.NewMeter(handle{r}.class())
 	w.invariants = startInvariants(r.Options.Invariants)
 	if r.Options.CrossCheck {
 		w.cross = checkers.NewCrossCheck(r.topology())
-	}
-	for i := range r.Scenario.Initial.Logs {
-		r.records += int64(len(r.Scenario.Initial.Logs[i].Batches))
 	}
 	disks, past := r.initialDisks()
 	r.World = sim.New(sim.Spec{Boot: r.boots, Cluster: r.Cluster, Choices: choice.NewSource(chooser), Net: r.Options.Net,
@@ -215,8 +214,7 @@ func (r *Execution) Boot() error {
 	w.calls = calls.New(len(r.boots)) // requests in the past belong to no step
 	r.World.SetHost(r)
 	r.World.SetMeter(handle{r})
-	r.meter.Resize(r.size())
-	r.skipsPolls = r.maySkipPolls()
+	r.large = isLarge(r.Scenario) || r.Options.asIfLarge
 	r.shiftTimers()
 	if disks == nil && !r.Lean {
 		live.Declare(handle{r})

@@ -128,11 +128,11 @@ var graph = map[string][]string{
 
 	"scenarios/runner": scenario("format", "history", "internal/declared", "internal/noise", "internal/result", "runner/internal/..."),
 
-	"scenarios/runner/internal/expiry": scenario("runner/internal/env"),
+	"scenarios/runner/internal/expiry": scenario("format", "runner/internal/env"),
 	"scenarios/runner/internal/env":    scenario("format"),
 	"scenarios/runner/internal/filter": scenario("format", "runner/internal/env"),
 	"scenarios/runner/internal/calls":  scenario("format", "runner/internal/env"),
-	"scenarios/runner/internal/work":   scenario(),
+	"scenarios/runner/internal/bound":  scenario("runner/internal/env"),
 	"scenarios/runner/internal/loss":   scenario("format", "internal/breach", "runner/internal/env"),
 	"scenarios/runner/internal/strike": scenario("format", "runner/internal/calls", "runner/internal/env", "runner/internal/measure"),
 	"scenarios/runner/internal/review": scenario("format", "internal/result", "runner/internal/..."),
@@ -190,7 +190,8 @@ func family(more ...string) []string {
 // scenario returns the row of a package under scenarios/: the lower layers, the shared helpers and the named siblings.
 func scenario(siblings ...string) []string {
 	may := []string{"checkers/...", "faults/...", "model/...", "sim/...", "scenarios/internal/narrate", "scenarios/internal/stats",
-		"scenarios/internal/textfile", "scenarios/internal/ballast", "scenarios/internal/pattern", "scenarios/internal/spelling"}
+		"scenarios/internal/textfile", "scenarios/internal/ballast", "scenarios/internal/pattern", "scenarios/internal/spelling",
+		"scenarios/internal/origin"}
 	for _, name := range siblings {
 		may = append(may, "scenarios/"+name)
 	}

@@ -6,6 +6,7 @@ import (
 
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/origin"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -22,7 +23,10 @@ after 1s consume g A/t read-committed
 	edited, _, err := Edit(s, runner.Options{}, nil, faults.Swarm)
 	const want = "after 1s consume g A/t-0 read-committed\nconsume g A/t-1 read-committed\n"
 	if err != nil || !strings.Contains(edited.String(), want) {
-		t.Errorf("%v\n%v", err, edited)
+		t.Fatalf("%v\n%v", err, edited)
+	}
+	if !origin.Generated(edited.Name) {
+		t.Errorf("the name %s does not mark the copy as generated", edited.Name)
 	}
 }
 

@@ -33,7 +33,7 @@ type Clock struct {
 // lastCheck is what the latest retention check has done.
 type lastCheck struct {
 	issued   []expired   // never changed in place
-	activeAt id.Duration // activity.active after the check
+	activeAt id.Duration // activity.latest after the check
 }
 
 // NewClock returns the clock of a new world, in which every cluster checks at the multiples of the setting retention-check.
@@ -47,7 +47,7 @@ func (k *Clock) SetPhase(c id.Cluster, first id.Duration) { k.schedule.setPhase(
 // Observe takes the next event.
 func (k *Clock) Observe(l *env.Layout, e *event.Event) {
 	c := l.Cluster[e.Node]
-	k.activity.observe(e)
+	k.activity.observe(l, e)
 	k.offsets.Observe(c, e)
 	k.syncs.observe(c, e, l.Settings.MetadataRefresh)
 	if e.Kind == event.Started && e.At > 0 && int(e.Node) < l.Brokers {
@@ -75,7 +75,7 @@ func (k *Clock) nextExpiry(r Run) id.Duration {
 
 // needsCommand reports whether a command for x can have an effect. One that had none is repeated only once something has happened.
 func (k *Clock) needsCommand(x expired) bool {
-	return k.last.activeAt != k.activity.active || !slices.Contains(k.last.issued, x)
+	return k.last.activeAt != k.activity.latest() || !slices.Contains(k.last.issued, x)
 }
 
 // Check is a retention check on the clusters that are due for one.
@@ -94,7 +94,7 @@ func (k *Clock) Check(r Run) {
 		}
 		issued = append(issued, x)
 	}
-	k.last = lastCheck{issued: issued, activeAt: k.activity.active}
+	k.last = lastCheck{issued: issued, activeAt: k.activity.latest()}
 }
 
 // command has x deleted. keep is what stays of a compacted log.

@@ -2,63 +2,59 @@ package expiry
 
 import (
 	"mirrorsim/model/event"
-	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/setting"
 )
 
 // A run is idle once every periodic timer has fired twice, and nothing but polls has happened. It then repeats itself until the next
 // step, the end of a fault or an expiry, so the clock moves there. Syncs and checkpoints keep their times. Long polls go on
-// where they were, so each returns up to one period earlier or later than it would have.
+// where they were, so each returns up to one period earlier or later than it would have. So do retries that change nothing.
 
 // settleTime is twice the longest period of a timer with Kafka's defaults, metadata.max.age.ms. The world knows of longer timers.
 const settleTime = 10 * id.Minute
 
-// activity says when the history last had more than polls.
-type activity struct {
-	active  id.Duration // by anything but a cleaning
-	cleaned id.Duration // by a cleaning, or by what follows from one
-	syncing bool        // the last replica report was for an offset sync
-}
-
-func (x *activity) observe(e *event.Event) {
-	switch e.Kind {
-	case event.FetchAnswered, event.MirrorFetched, event.MirrorSynced, event.TimeSkipped:
-	case event.ReplicaReported:
-		x.syncing = typed.AsReplicaReported(e).Cause == event.ReportOffsetSync
-		fallthrough
-	case event.EpochReported, event.ProducerReported:
-		if !x.syncing {
-			x.cleaned = e.At
-		}
-	case event.LogCleaned, event.StartMoved, event.Compacted, event.OffsetValue, event.OffsetStored, event.OffsetCommitted,
-		event.Appended, event.HighWatermark, event.EpochAdded: // a client's write has events of other kinds too
-		x.cleaned = e.At
-	default:
-		x.active = e.At
-	}
-}
+// longestPoll is the longest wait of a timer that the world skips after settleTime.
+const longestPoll = 6 * id.Minute
 
 // Idle reports whether Skip is worth calling. It is cheap enough to ask before every input.
 func (k *Clock) Idle(s *setting.Settings, now id.Duration) bool {
-	if now < k.activity.active+settleTime || now < k.skipAgainAt {
+	if now < k.activity.latest()+settleTime || now < k.skipAgainAt {
 		return false
 	}
-	followUp := s.MetadataRefresh + s.Checkpoint + 10*id.Second // only a metadata sync or a checkpoint follows up on a cleaning
+	if k.activity.attempted > k.activity.cleaned { // the cleaning may have caused the attempts
+		return now >= k.activity.cleaned+settleTime
+	}
+	followUp := s.MetadataRefresh + s.Checkpoint + 10*id.Second // otherwise only a metadata sync or a checkpoint follows up on it
 	return now >= k.activity.cleaned+min(settleTime, followUp)
+}
+
+// KeptAwakeBy returns the latest event that was more than a poll, or nil if that is too long ago to keep the run from being idle.
+func (k *Clock) KeptAwakeBy(now id.Duration) *event.Event {
+	if last := k.activity.last; now < k.activity.latest()+settleTime || now < last.At+settleTime {
+		return &last
+	}
+	return nil
 }
 
 // Skip moves the time of an idle run towards limit, and returns by how much. It stops before the next expiry.
 func (k *Clock) Skip(r Run, limit id.Duration) id.Duration {
-	w, unit := r.Sim(), skipUnit(r.Layout().Settings)
+	w, s := r.Sim(), r.Layout().Settings
 	before := w.Now()
-	k.skipAgainAt = before + unit
-	if w.Skip(r.Layout().Admin[0], min(limit, k.nextExpiry(r))-before-1, unit, settleTime) <= 0 {
+	k.skipAgainAt = before + skipUnit(s)
+	room := min(limit, k.nextExpiry(r)) - before - 1
+	var skipped id.Duration
+	if period := s.MetadataRefresh; period > longestPoll && before >= max(k.activity.latest(), k.activity.cleaned)+2*period {
+		skipped = w.Skip(r.Layout().Admin[0], room, period, 2*period) // a rare sync has now shown that it is a poll too
+	}
+	if skipped == 0 {
+		skipped = w.Skip(r.Layout().Admin[0], room, skipUnit(s), settleTime)
+	}
+	if skipped == 0 {
 		return 0
 	}
 	k.horizons = k.horizons.afterCleaning(r, k.schedule.pass(w.Now())) // the checks in between would have removed nothing
 	k.renewSyncedOffsets(r)
-	return w.Now() - before
+	return skipped
 }
 
 // skipUnit returns the time of which every skip is a multiple, so that syncs and checkpoints happen when they would have.

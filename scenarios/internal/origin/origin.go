@@ -1,0 +1,62 @@
+package origin
+
+import (
+	"fmt"
+	"strings"
+
+	"mirrorsim/faults"
+)
+
+// The names of generated scenarios that no seed identifies.
+const (
+	Unseeded = "generated" // by the generator, from other choices than a seed's
+	Drawn    = "drawn"     // by rapid
+)
+
+// The suffixes of a scenario that is derived from another one.
+const (
+	Shrunk   = "-shrunk"
+	Explored = "-explored"
+	fuzzed   = "-fuzzed"
+)
+
+// OfSeed returns the name of the scenario that a seed generates.
+func OfSeed(seed uint64, level faults.Level) string { return fmt.Sprintf("seed-%d-%v", seed, level) }
+
+// Seed is the inverse of [OfSeed]. ok is false for any other name, including that of a scenario derived from a seed's.
+func Seed(name string) (seed uint64, level faults.Level, ok bool) {
+	var word string
+	if _, err := fmt.Sscanf(name, "seed-%d-%s", &seed, &word); err != nil {
+		return 0, 0, false
+	}
+	level, err := faults.ParseLevel(word)
+	return seed, level, err == nil
+}
+
+// Fuzzed returns the name of a scenario after the fuzzer has edited it. It is a generated one, whoever wrote the original.
+func Fuzzed(name string) string {
+	if Generated(name) {
+		return name
+	}
+	return name + fuzzed
+}
+
+// Generated reports whether a program chose the steps of the scenario with this name. Minimizing, exploring and injecting faults do not
+// change the answer.
+func Generated(name string) bool {
+	for _, suffix := range []string{Shrunk, Explored} {
+		if original, derived := strings.CutSuffix(name, suffix); derived {
+			return Generated(original)
+		}
+	}
+	_, _, seeded := Seed(name)
+	return seeded || name == Unseeded || name == Drawn || strings.HasSuffix(name, fuzzed)
+}
+
+// FromExploration reports whether the scenario with this name is a path of an exploration, minimized or not.
+func FromExploration(name string) bool {
+	if original, derived := strings.CutSuffix(name, Shrunk); derived {
+		return FromExploration(original)
+	}
+	return strings.HasSuffix(name, Explored)
+}
