@@ -21,6 +21,10 @@ const (
 	maxExploredInputs = 500_000 // an exploration keeps a fingerprint of every state on its path
 )
 
+// busyWeight is how many times an input of a busy loop counts in a search. The run has failed already, and such an input can cost ten
+// times as much as a poll.
+const busyWeight = 10
+
 // A wait is long once this much of it has been simulated instead of skipped. A run needs far less to become idle, unless something repeats.
 const longWait = 60 * id.Minute
 
@@ -82,9 +86,7 @@ func (m *Meter) Charge(inputs int64, now id.Duration, busySeconds uint64) Reason
 		m.busySeconds, m.busyUntil = busySeconds, now+2*id.Second // its next violation comes before the end of the next second
 	}
 	busy := now < m.busyUntil
-	if busy || m.class != Written {
-		m.counted += inputs
-	}
+	m.counted += inputs * m.weight(busy)
 	if now > m.now {
 		m.now, m.standing = now, 0
 	}
@@ -99,6 +101,19 @@ func (m *Meter) Charge(inputs int64, now id.Duration, busySeconds uint64) Reason
 		return Standstill
 	}
 	return TooLong
+}
+
+// weight returns how many times an input counts towards the bound.
+func (m *Meter) weight(busy bool) int64 {
+	switch {
+	case m.class == Written && busy:
+		return 1
+	case m.class == Written:
+		return 0
+	case busy:
+		return busyWeight
+	}
+	return 1
 }
 
 // ChargeFork counts the work of a fork that began with a copy of m, and that the run has dropped.

@@ -31,6 +31,7 @@ func TestLimits(t *testing.T) {
 		"no time passes":             {Written, maxInputs + 1, id.Second, 0, Standstill},
 		"a seed of some hours":       {Generated, 100, 3 * hour, 0, None},
 		"a seed that is never idle":  {Generated, 100, 24 * hour, 0, TooLong},
+		"a seed with a busy loop":    {Generated, 2000, 2 * id.Minute, hour, BusyLoop},
 		"a path of some hours":       {Explored, 100, 3 * hour, 0, TooLong},
 	} {
 		m := NewMeter(c.class)
