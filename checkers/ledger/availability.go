@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/internal/account"
+	"mirrorsim/checkers/internal/outage"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 )
@@ -131,7 +132,7 @@ var obstacleWords = [...]string{
 // obstacleTo returns what keeps a broker from serving w, now and after any clean election.
 func (r replicaSet) obstacleTo(w *account.Write, broker id.Node) obstacle {
 	s := r.pt.Replicas[broker]
-	if s == nil || r.ledger.Nodes[broker].Cluster != r.cluster || r.ledger.Outages.Halts(broker) {
+	if s == nil || r.ledger.Nodes[broker].Cluster != r.cluster || outage.Halts(r.ledger.Outages, broker) {
 		return notRunning
 	}
 	leads := r.pt.In[r.cluster].Current(broker, s) // a leader that has restarted has to register again first

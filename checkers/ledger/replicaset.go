@@ -3,6 +3,7 @@ package ledger
 import (
 	"slices"
 
+	"mirrorsim/checkers/internal/outage"
 	"mirrorsim/model/id"
 )
 
@@ -22,7 +23,7 @@ func (pt *Part) ISRStuck(l *Ledger, c id.Cluster) bool {
 }
 
 // connected reports whether two nodes are running and can exchange messages.
-func (r replicaSet) connected(a, b id.Node) bool { return !r.ledger.Outages.Separates(a, b) }
+func (r replicaSet) connected(a, b id.Node) bool { return !outage.Separates(r.ledger.Outages, a, b) }
 
 // reachable reports whether any other node, such as a client, is connected to a broker.
 func (r replicaSet) reachable(broker id.Node) bool {

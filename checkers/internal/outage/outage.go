@@ -129,15 +129,15 @@ func (s Set) End(retry id.Duration, counts func(Target) bool) id.Duration {
 }
 
 // Halts reports whether a node is down or paused.
-func (s Set) Halts(n id.Node) bool {
+func Halts(s Set, n id.Node) bool {
 	return slices.ContainsFunc(s, func(o Outage) bool {
 		return o.Active && o.From == n && (o.Kind == Down || o.Kind == Hindered && o.hindrance == event.Paused)
 	})
 }
 
 // Separates reports whether two nodes cannot exchange a request and its response, because one is halted or a link between them is cut.
-func (s Set) Separates(a, b id.Node) bool {
-	return s.Halts(a) || s.Halts(b) || slices.ContainsFunc(s, func(o Outage) bool {
+func Separates(s Set, a, b id.Node) bool {
+	return Halts(s, a) || Halts(s, b) || slices.ContainsFunc(s, func(o Outage) bool {
 		return o.Active && o.Kind == Link && o.Drops && (o.From == a && o.To == b || o.From == b && o.To == a)
 	})
 }

@@ -67,7 +67,7 @@ func TestSeparates(t *testing.T) {
 			e.Node = 0
 			s.Observe(&e)
 		}
-		if s.Separates(0, 1) != c.want || s.Separates(1, 0) != c.want {
+		if Separates(s, 0, 1) != c.want || Separates(s, 1, 0) != c.want {
 			t.Errorf("%s: want Separates to be %v in both directions", c.name, c.want)
 		}
 	}

@@ -1,6 +1,9 @@
 package review
 
 import (
+	"slices"
+
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
@@ -14,10 +17,21 @@ func (r *Review) needsOnlyRecover(at place) bool {
 		return false
 	}
 	source, ok := l.Source(at.cluster, l.Topics[pt.Topic].Mirror[at.cluster])
-	if !ok || !pt.In[source].Registered || pt.In[source].Leader == id.None {
+	return ok && pt.In[source].Registered && r.answers(l, pt.In[source].Leader, pt.In[at.cluster].Leader)
+}
+
+// answers reports whether a broker is running, and no fault drops the messages between it and the one that asks.
+func (r *Review) answers(l *ledger.Ledger, broker, asker id.Node) bool {
+	if _, paused := r.paused[broker]; broker == id.None || l.Nodes[broker].Down || paused {
 		return false
 	}
-	return !l.Outages.Separates(pt.In[source].Leader, pt.In[at.cluster].Leader)
+	ends := []id.Node{broker, asker}
+	for _, x := range l.Outages {
+		if x.Active && x.Drops && slices.Contains(ends, x.From) && slices.Contains(ends, x.To) {
+			return false
+		}
+	}
+	return true
 }
 
 // noteAcceptedExhaustion notes the partitions that e expects to have failed, if they need only a recover step now. An expectation
