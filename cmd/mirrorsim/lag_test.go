@@ -116,6 +116,7 @@ func TestALossThatIsNotLag(t *testing.T) {
 		"a standby down for 31m": {"wait 1h; fault crash west; wait 31m; WRITE; CRASH; fault heal west; wait 5m; WEST; RPO",
 			stale, "fault crash west"},
 		"cut off, and written later": {"fault isolate east; wait 31m; WRITE; WEST; RPO", stale, "fault isolate"},
+		"cut off only days later":    {"fault cut east>west for 2h; WRITE; wait 3d; fault isolate east; wait 1m; WEST; RPO", stale, "fault cut"},
 		"two periods of service": {"fault cut east>west; WRITE; wait 20m; fault crash east for 5h; wait 5h20m; CRASH; WEST; RPO",
 			stale, "fault cut"},
 		"a frozen standby": {"fault pause west0; fault pause west1; wait 2d; WRITE; CRASH; fault heal west0; fault heal west1; " +
@@ -158,6 +159,12 @@ func TestALossThatIsNotLag(t *testing.T) {
 			wantText(t, lagCommand+lagRunbook(t, c.steps), 4, "", c.why+", because of line \\d+ .`"+c.blamed)
 		})
 	}
+}
+
+func TestAStandbyOfAnotherClusterIsNotToldToRecover(t *testing.T) {
+	const steps = "FAN; CRASH; WEST; produce pw west/t-0 5; wait 5m; fault crash west; stop t in fan; until writable north/t; " +
+		"production t on north; expect no-loss"
+	wantText(t, lagCommand+lagRunbook(t, steps), 1, "`recover`", "no mirror was copying from west to north")
 }
 
 func TestAnExactCountStatesThatALossIsIntended(t *testing.T) {

@@ -39,6 +39,7 @@ func (q *inquiry) leftBehind(b breach.Breach, w *entry, to id.Cluster) cause {
 	switch v := q.judge(b, to); {
 	case v.Kind == lag.Halted:
 		return q.behindHalt(v, b.Cluster, to)
+	case v.Kind == lag.Unmirrored && v.OtherSource: // no step on the standby's own mirror would have helped
 	case v.Kind == lag.InLimit || !c.acceptable:
 		return c
 	case v.Kind == lag.Stale:

@@ -7,7 +7,7 @@
 //
 //   - Time in which the source was down does not count, so a slow decision after a crash changes nothing.
 //   - If the source is up at the promotion, but cut off from the standby, that cut was the disaster. Only the time up to the record's
-//     write counts.
+//     write counts, or up to the cut if that came later.
 //   - A loss is not lag if the time is above [Limit], or if the record waited behind a paused or stopped mirror.
 //
 // The age of the record is the wrong measure: a standby that has been down for days also lacks the record of a second ago.

@@ -28,6 +28,7 @@ type gap struct {
 	caughtUp id.Duration  // the standby had everything that the origin had taken by then
 	behind   id.Duration  // for how long the origin was able to take writes since
 	cutOff   bool         // the origin still was, but a link of the route was cut
+	cutAt    id.Duration  // when that cut began
 	halt     *Halt        // the mirror of the route that had been paused or stopped while it could have copied, or nil
 }
 
@@ -35,14 +36,14 @@ type gap struct {
 func (t *Tracker) promote(l *ledger.Ledger, pt *ledger.Part, c, source id.Cluster) promotion {
 	part := t.partition(l, pt.ID)
 	p := promotion{at: l.Now, ended: forever, failover: len(pt.Loss.Failovers)}
-	cut, direct := false, true // direct: no cluster on the route has been promoted before
+	cutAt, direct := forever, true // direct: no cluster on the route has been promoted before
 	for route := []id.Cluster{c}; source != ledger.NoCluster && !slices.Contains(route, source); source = sourceOf(l, pt, source) {
 		writable := part[source].writable
-		cut = cut || cutOff(l, pt, route[len(route)-1], source)
+		cutAt = min(cutAt, t.cuts.since(l, pt, route[len(route)-1], source))
 		g := gap{origin: source, route: slices.Clip(route), caughtUp: part[c].recency[source]}
 		g.behind = writable.between(g.caughtUp, l.Now)
 		if direct { // otherwise the origin has left production, and its state now says nothing about this failover
-			g.cutOff = cut && writable.ongoing()
+			g.cutOff, g.cutAt = cutAt != forever && writable.ongoing(), cutAt
 			g.halt = t.haltAtPromotion(pt.ID, g, l.Now)
 		}
 		p.gaps, route = append(p.gaps, g), append(route, source)
@@ -81,17 +82,4 @@ func sourceOf(l *ledger.Ledger, pt *ledger.Part, c id.Cluster) id.Cluster {
 		return ledger.NoCluster
 	}
 	return l.SourceCluster(c, topic.Mirror[c])
-}
-
-// cutOff reports whether the link between the leaders of two clusters is cut in either direction. Any node stands for a missing leader.
-func cutOff(l *ledger.Ledger, pt *ledger.Part, a, b id.Cluster) bool {
-	leads := func(n id.Node, c id.Cluster) bool {
-		return pt.In[c].Leader == n || pt.In[c].Leader == id.None && l.Cluster(n) == c
-	}
-	for _, o := range l.Outages {
-		if o.Active && o.Drops && (leads(o.From, a) && leads(o.To, b) || leads(o.From, b) && leads(o.To, a)) {
-			return true
-		}
-	}
-	return false
 }

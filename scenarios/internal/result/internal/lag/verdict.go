@@ -39,6 +39,8 @@ type Verdict struct {
 	Route    []id.Cluster // if Stale: the standby, and the clusters up its chain of mirrors
 	CaughtUp id.Duration  // if Stale: when the standby last caught up, or 0 if it never did
 	Halt     Halt         // if Halted
+
+	OtherSource bool // if Unmirrored: the standby was the mirror of another cluster
 }
 
 // Halt is a request that paused or stopped a mirror.
@@ -57,7 +59,7 @@ func (t *Tracker) Judge(r *ledger.LossReport, x Loss) Verdict {
 	if x.Committed <= p.at {
 		written = max(written, x.Committed)
 	}
-	verdict := Verdict{Kind: Unmirrored}
+	verdict := Verdict{Kind: Unmirrored, OtherSource: len(p.gaps) > 0}
 	for _, g := range p.gaps {
 		if g.origin != x.Source && g.origin != x.Writer {
 			continue
@@ -109,7 +111,7 @@ func (t *Tracker) judgeGap(p id.Partition, g gap, written id.Duration) Verdict {
 	}
 	behind := g.behind
 	if g.cutOff {
-		behind = t.parts[p][g.origin].writable.between(g.caughtUp, written)
+		behind = t.parts[p][g.origin].writable.between(g.caughtUp, max(written, g.cutAt))
 	}
 	if behind > Limit {
 		return Verdict{Kind: Stale, Route: append(g.route, g.origin), CaughtUp: g.caughtUp}
