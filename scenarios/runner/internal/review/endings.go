@@ -2,10 +2,13 @@ package review
 
 import (
 	"fmt"
+	"slices"
 
 	"mirrorsim/model/id"
+	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/runner/internal/env"
 	"mirrorsim/scenarios/runner/internal/loss"
 )
@@ -54,19 +57,20 @@ func (r *Review) checkUnwritableTopics() {
 			x, noLoss := loss.AsNoLoss(e)
 			return noLoss && (x.TP == format.TP{} || r.Layout().Scenario.Covers(x.TP, topic.Name, x.TP.Partition))
 		}
-		if topic.Mirrored && topic.EndsUnwritable && expects(r, covers) && !r.expectsOutage(topic.Name) {
+		if topic.Mirrored && topic.EndsUnwritable && expects(r, covers) && !r.expectsOutage(topic) {
 			r.harm(EndsUnwritable, 0, topic.Name, "accepts no writes in production when the run ends",
-				"end the fault or stop a mirror, and add `until writable`; or accept it with `expect state`, `expect leader` or `expect isr`")
+				"end the fault or stop a mirror, and add `until writable`; or accept it with an `expect state`, `expect leader` or `expect isr` "+
+					"that shows the outage")
 		}
 	}
 }
 
-// expectsOutage reports whether the scenario ends by expecting a mirror state, a leader or an ISR of the topic.
-func (r *Review) expectsOutage(topic string) bool {
+// expectsOutage reports whether the scenario ends with an expectation that can describe an outage of the topic.
+func (r *Review) expectsOutage(topic result.Topic) bool {
 	steps := r.Steps()
 	for _, e := range steps[len(steps)-1].Expect {
 		for _, x := range format.PerPartition(e.Do, r.View()) {
-			if availabilityOf(x).Topic == topic {
+			if r.describesOutage(x, topic) {
 				return true
 			}
 		}
@@ -74,17 +78,29 @@ func (r *Review) expectsOutage(topic string) bool {
 	return false
 }
 
-// availabilityOf returns the partition whose mirror state, leader or ISR e is about, or the zero value.
-func availabilityOf(e format.Expectation) format.TP {
+// describesOutage reports whether e is about the leader or the ISR of a topic in production, or about a mirror state that a healthy
+// topic does not have. STOPPED is healthy, and so is MIRRORING unless production is a mirror itself.
+func (r *Review) describesOutage(e format.Expectation, topic result.Topic) bool {
+	inProduction := func(tp format.TP) bool {
+		return tp.Topic == topic.Name && slices.Contains(topic.Production, tp.Cluster)
+	}
 	if leader, ok := e.(format.LeaderIs); ok {
-		return leader.TP
+		return inProduction(leader.TP)
 	}
 	now, _ := e.(format.Now)
 	switch c := now.Condition.(type) {
 	case format.StateIs:
-		return c.TP
+		if c.TP.Topic != topic.Name {
+			return false
+		}
+		isMirror := func(cluster string) bool {
+			state := r.View().State(format.TP{Cluster: cluster, Topic: topic.Name, Partition: c.TP.Partition})
+			return state != record.Stopped && state != record.Unknown
+		}
+		healthy := c.State == record.Stopped || c.State == record.Mirroring && !slices.ContainsFunc(topic.Production, isMirror)
+		return !healthy
 	case format.ISRIs:
-		return c.TP
+		return inProduction(c.TP)
 	}
-	return format.TP{}
+	return false
 }

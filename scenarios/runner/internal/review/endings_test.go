@@ -111,3 +111,15 @@ wait 1m
 	requireWarnings(t, "hardened", runbook+"expect no-loss A/t\nexpect state A/t=MIRRORING\n")
 	requireWarnings(t, "hardened", runbook+"stop t in back\nuntil writable A/t\nexpect no-loss A/t\n")
 }
+
+func TestAHealthyStateDoesNotAcceptAnOutage(t *testing.T) {
+	const outage = "stop t in m; until writable B/t; start t in back; until same-log B/t A/t; fault disk-full b0; wait 1m; expect no-loss; "
+	for expectation, warns := range map[string]bool{
+		"expect state B/t=STOPPED":   true,
+		"expect state A/t=MIRRORING": true,
+		"expect isr A/t=1":           true,
+		"expect isr B/t=1":           false,
+	} {
+		requireWarnings(t, "hardened", threeSites+steps(outage+expectation), kindIf(warns, runner.EndsUnwritable)...)
+	}
+}

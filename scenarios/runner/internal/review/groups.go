@@ -163,6 +163,6 @@ func (r *Review) checkGroups() {
 		r.harm(MemberRejoined, m.step.Line, m.step.String(),
 			fmt.Sprintf("was still running after the group had moved, so the old member of %s rejoined on %s: "+
 				"it reads there as well, and no sync updates its offsets", group, cluster),
-			fmt.Sprintf("add `leave %s on %s` before the group moves, or before %[2]s is back", group, cluster))
+			fmt.Sprintf("add `leave %s on %s` before the group moves or, if %[2]s is down then, `fault crash %[1]s for 1s`", group, cluster))
 	}
 }
