@@ -50,7 +50,7 @@ type Failure struct {
 
 	cure   fix
 	seen   bool // the run shows the mechanism of each finding whose fix is in the cure
-	after  fix // the fixes without which the run does not have this failure
+	after  fix  // the fixes without which the run does not have this failure
 	causes []*format.Scenario
 	worse  []runner.Problem // the run's violations with a worse harm that the cure removes too
 }

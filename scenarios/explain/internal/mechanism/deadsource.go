@@ -25,7 +25,9 @@ func BlockingFailover(s *format.Scenario, o runner.Options) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	stillFailed := func(response typed.AdminReturned) bool { return waitsForRetry(r.Ledger, response.Cluster, response.Topic) }
+	stillFailed := func(response typed.AdminReturned) bool {
+		return waitsForRetry(r.Ledger, response.Cluster, response.Topic)
+	}
 	if stops.refused || slices.ContainsFunc(stops.responses, stillFailed) {
 		return []string{"failover-with-dead-source"}, nil
 	}

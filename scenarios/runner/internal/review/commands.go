@@ -46,8 +46,8 @@ func (r *Review) checkPausedClients() {
 // warnUnhandled ends the pause of a node that will never handle its commands.
 func (r *Review) warnUnhandled(client id.Node) {
 	for _, step := range r.paused[client] {
-		r.ineffective(StepUnused, step.Line, step.String(), "has no effect, because "+r.Layout().Names.Node(client)+" is paused and never resumes",
-			"end the pause, and wait for the client")
+		r.ineffective(StepUnused, step.Line, step.String(),
+			"has no effect, because "+r.Layout().Names.Node(client)+" is paused and never resumes", "end the pause, and wait for the client")
 	}
 	delete(r.paused, client)
 }
