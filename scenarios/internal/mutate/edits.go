@@ -32,7 +32,7 @@ func Edits(input []byte) (edits []uint64) {
 // Edit returns a copy of s, and options to run it, in which each edit has changed one step, added one fault or perturbed one stretch of
 // the schedule. An edit means the same whatever the others are. The operator's mirror requests stay, because a wrong one loses records
 // under any protocol. The copy has no expectations, and its waits may time out. It ends with a liveness phase, unless s leaves
-// something broken on purpose. Its name marks it as generated.
+// something broken on purpose. After any edit, its name marks it as generated.
 func Edit(s *format.Scenario, o runner.Options, edits []uint64, level faults.Level) (*format.Scenario, runner.Options, error) {
 	c, targets, err := prepare(s)
 	if err != nil {
@@ -61,7 +61,10 @@ func Edit(s *format.Scenario, o runner.Options, edits []uint64, level faults.Lev
 	for i, step := range e.steps {
 		c.Steps[i], before[i] = step, append(before[i], e.added[i]...)
 	}
-	c.Name, c.Expect, c.Wrong = origin.Fuzzed(c.Name), nil, nil
+	if len(edits) > 0 {
+		c.Name = origin.Fuzzed(c.Name)
+	}
+	c.Expect, c.Wrong = nil, nil
 	assemble(c, before, longest)
 	if !endsLive(s) && cannotRecover(s) {
 		c.Steps = c.Steps[:len(c.Steps)-1] // the liveness phase that assemble has added

@@ -25,8 +25,9 @@ after 1s consume g A/t read-committed
 	if err != nil || !strings.Contains(edited.String(), want) {
 		t.Fatalf("%v\n%v", err, edited)
 	}
-	if !origin.Generated(edited.Name) {
-		t.Errorf("the name %s does not mark the copy as generated", edited.Name)
+	changed, _, err := Edit(s, runner.Options{}, []uint64{1}, faults.Swarm)
+	if err != nil || edited.Name != s.Name || !origin.Generated(changed.Name) {
+		t.Errorf("only an edit may mark the copy as generated; got the names %s and %v, and the error %v", edited.Name, changed, err)
 	}
 }
 
