@@ -1,9 +1,20 @@
 // Package findings embeds the scenarios in which a revision of the protocol violates a property.
 // Each file names the revision, the property and the options that fix it.
-// Its opening comment says what the scenario does, and then has a "Finding:" paragraph, which states the flaw, and optionally a "Note:"
-// paragraph, which gives details and the limits of the evidence. FINDINGS.md and docs/findings are generated from these files.
+// FINDINGS.md and docs/findings are generated from these files.
 //
 //	files := findings.All()
+//
+// # The opening comment
+//
+// The comment first says what the scenario does. Each further paragraph is Markdown, begins with a label, and ends at the next label:
+//
+//   - "Finding:" states the flaw.
+//   - "Note:" gives details and the limits of the evidence. It is optional.
+//   - "Rules:" states every rule that the options of the fix apply, as a numbered list if there are several. Each rule names the function
+//     that applies it, as in `model/controller.Controller.revise`. Every root cause has this paragraph.
+//   - "Alternative:" describes a fix that needs no upgrade of the other nodes, and the cases that it leaves open. It is optional.
+//   - "Tested:" says what was changed and run on Kafka or the prototype. Without it, the page says that the fix ran in the model only.
+//   - "Related:" describes another bug in the same code, which the model does not have. It is optional.
 //
 // # Metadata
 //
@@ -13,6 +24,9 @@
 //	evidence abortOngoingTransactions
 //	fix retry the marker
 //	cost the failover waits for the ISR
+//
+// The fix line sums up the rules. The cost line has every change to the wire or to stored records, any version gate, and any other option
+// that the fix needs.
 //
 // The classes design, prototype and kafka count as flaws. The classes question, interpretation, operator and fixed do not. The
 // likelihood is optional: common, occasional or rare. Class and likelihood are model-labelled: a language model judged them.

@@ -104,31 +104,6 @@ func latestViolation(s *format.Scenario) *format.Wrong {
 	return nil
 }
 
-// A finding's comment has up to three parts: what the scenario does, a "Finding:" paragraph and a "Note:" paragraph.
-func (e *entry) commentParts() (outline, explanation, note string) {
-	outline, rest, _ := strings.Cut(e.Story, "\nFinding: ")
-	explanation, note, _ = strings.Cut(rest, "\nNote: ")
-	return outline, explanation, note
-}
-
-// Outline says what the scenario does.
-func (e *entry) Outline() string {
-	outline, _, _ := e.commentParts()
-	return outline
-}
-
-// Explanation states the flaw.
-func (e *entry) Explanation() string {
-	_, explanation, _ := e.commentParts()
-	return explanation
-}
-
-// Note has the limits of the evidence and other details, which only the finding's own page prints. It may be empty.
-func (e *entry) Note() string {
-	_, _, note := e.commentParts()
-	return note
-}
-
 // Command runs the finding in the model.
 func (e *entry) Command() string {
 	return "mirrorsim run " + e.Name + " --protocol " + e.Violation.Revision + setFlags(e.Violation.Sets)
