@@ -17,7 +17,8 @@ func (CoordinatorFence) decision() Decision {
 		"docs/protocol.md, section 8",
 		option("none", "It does not."),
 		option("leader-epoch-equal", "The writer's leader epoch must equal the one in the coordinator's metadata."),
-		option("leader-epoch", "The writer's leader epoch must be at least the highest one stored."),
+		option("leader-epoch", "The writer's leader epoch must be at least the highest one stored. A new leader first stores the state "+
+			"again in its own epoch."),
 		option("leader-and-state-epoch", "As leader-epoch, and the writer's state epoch must be at least the stored one."),
 		option("compare-and-set", "As leader-epoch, and the state epochs must be equal, for an LME too. A leader stores the state "+
 			"again after every read."))
@@ -61,7 +62,7 @@ const (
 func (PositionFence) decision() Decision {
 	return decide("D39", "position-fence", "Is a write of the LME fenced?",
 		"docs/protocol.md, section 8",
-		option("as-state", "Yes, like a state write (see coordinator-fence)."),
+		option("as-state", "Yes, by leader epoch, like a state write (see coordinator-fence)."),
 		option("none", "No."))
 }
 

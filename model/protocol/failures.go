@@ -89,7 +89,7 @@ const (
 func (TieredCheck) decision() Decision {
 	return decide("D78", "tiered-check", "In which states does tiered storage make the partition FAILED?",
 		"docs/protocol.md, section 3",
-		option("while-mirroring", "PREPARING and MIRRORING. A promoted topic may use tiered storage."),
+		option("while-mirroring", "PREPARING and MIRRORING, on entry or when it is turned on. A promoted topic may use tiered storage."),
 		option("any-state", "All, until the mirror is deleted. A promoted topic becomes read-only."))
 }
 

@@ -45,7 +45,7 @@ func (EpochSource) decision() Decision {
 	return decide("D2", "epoch-source", "Which epoch is recorded as the LME?",
 		"add-remove text, Add 7 and Remove 4.4; start-stop text, Stop 5.2; docs/protocol.md, section 6",
 		option("mirrored", "That of the last batch that is neither a reset marker nor an ABORT marker."),
-		option("log", "That of the last batch, including the stop's own markers."),
+		option("log", "That of the last batch, including the stop's own markers. A log without a batch has no LME."),
 		option("cache", "The latest entry of the leader-epoch cache."),
 		option("leader", "The partition's leader epoch. The start-stop text says \"the current leader epoch\", but its prototype used "+
 			"the cache."))
@@ -74,7 +74,8 @@ func (MarkerRerun) decision() Decision {
 		"What happens to the stored LME when a stop runs again after a crash or leader change?",
 		"docs/protocol.md, section 7",
 		option("overwrite", "It is overwritten."),
-		option("keep-first", "The first LME of this stop is kept. An empty one may be overwritten."),
+		option("keep-first", "The coordinator keeps the first LME of this stop, which it recognizes by a run number. An empty log "+
+			"stores an empty LME, which may be overwritten."),
 		option("keep-longest", "As keep-first, unless the new leader has mirrored beyond the stored offset. With stop-bump=own-era "+
 			"and position-end=hw, a shorter log corrects it too."))
 }
@@ -98,7 +99,7 @@ const (
 func (MarkerWrite) decision() Decision {
 	return decide("D6", "marker-write", "Does a stop wait for a remote coordinator to store the LME?",
 		"start-stop text, Stop 5; docs/protocol.md, section 7",
-		option("await", "Yes. The next step waits for the response."),
+		option("await", "Yes. The next step waits for the response, and a failed write is retried."),
 		option("fire-and-forget", "No. The next step starts immediately, and an error is ignored."))
 }
 

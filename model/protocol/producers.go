@@ -55,7 +55,7 @@ func (AbortFailure) decision() Decision {
 	return decide("D23", "abort-failure", "What does a stop do when an ABORT marker cannot be appended?",
 		"docs/protocol.md, section 7",
 		option("ignore", "It continues, and the transaction stays open."),
-		option("retry", "It retries until the marker is written."))
+		option("retry", "It retries until the marker is written, and continues only once the ISR has it."))
 }
 
 // RetriesAbort is D23 (abort-failure; section 7 of the design): true when an ABORT append that failed is done again
@@ -126,7 +126,8 @@ func (ResetScope) decision() Decision {
 		"add-remove text, Remove 4.5; start-stop text, Stop 5.5; docs/protocol.md, section 7",
 		option("producers", "Producer state only. An open transaction still holds back the last stable offset."),
 		option("producers-and-transactions", "Producer state and open transactions, whose records then count as committed."),
-		option("producers-and-abort", "Producer state and open transactions, which count as aborted."))
+		option("producers-and-abort", "Producer state and open transactions, which enter the transaction index as aborted. A "+
+			"read_committed response ends at a reset marker that has aborted one."))
 }
 
 // ResetRule returns the reset-scope option.

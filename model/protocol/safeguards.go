@@ -71,10 +71,11 @@ const (
 func (SyncRecheck) decision() Decision {
 	return decide("D63", "sync-recheck", "Does a metadata sync check that its inputs are still current before it writes?",
 		"docs/protocol.md, section 9",
-		option("recheck", "Yes. It ignores outdated source metadata, and each write is checked against the topic's desired state."),
+		option("recheck", "Yes. It ignores outdated source metadata. The controller checks each write against the topic's desired "+
+			"state, for ACLs only with acl-sync=included. Brokers check a group offset before it is committed."),
 		option("none", "No. Config, ACL and offset writes are ordinary admin requests and can land after a pause or stop."),
 		option("versioned", "As recheck, and each write carries the version of the source's state. The controller and the group "+
-			"coordinators store it, and refuse an older one."))
+			"coordinators store it, and refuse an older one. The controller stores it even if nothing else changes."))
 }
 
 // RechecksSync reports whether a metadata sync discards outdated source metadata and writes that a pause or stop has

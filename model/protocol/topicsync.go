@@ -33,7 +33,8 @@ func (ConfigSync) decision() Decision {
 	return decide("D66", "config-sync", "When are topic configs copied from the source?",
 		"add-remove text, Add 11; docs/protocol.md, section 9",
 		option("periodic", "Once per metadata refresh interval."),
-		option("before-mirroring", "Once per metadata refresh interval, and with the LME lookup. Alignment waits for them."),
+		option("before-mirroring", "Once per metadata refresh interval, and with the LME lookup, or by DescribeConfigs from an "+
+			"unmodified source. Alignment waits for them, and copies none from a stale source broker."),
 		option("even-if-paused", "As before-mirroring, even if a pause was accepted before the alignment ended."))
 }
 
@@ -57,7 +58,7 @@ const (
 func (StoppedSync) decision() Decision {
 	return decide("D69", "stopped-sync", "Does the metadata sync continue for a stopped topic?",
 		"docs/protocol.md, section 9",
-		option("skip", "No. A promoted topic is independent of its old source."),
+		option("skip", "No. A promoted topic is independent of its old source, and does not fail if that deletes the topic."),
 		option("continue", "Yes, until the mirror is deleted. Configs and partitions are copied, and source-deleted=fail applies."))
 }
 
