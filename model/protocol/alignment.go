@@ -18,7 +18,7 @@ func (AlignmentWait) decision() Decision {
 		option("isr", "The ISR."),
 		option("isr-or-all", "The ISR, or all replicas with mirror.unclean.leader.election.enable."),
 		option("source-then-isr-or-all", "First the source, which must answer a fetch from the log end without divergence. Then as "+
-			"isr-or-all. A new leader in ULE_RECOVERY also asks the source."))
+			"isr-or-all. A stop before that answer records no LME. A new leader in ULE_RECOVERY also asks the source."))
 }
 
 // Wait says for which replicas alignment waits.
@@ -85,7 +85,8 @@ func (AbsentReplica) decision() Decision {
 		option("fetch-only", "By ordinary replication when it returns."),
 		option("wait-all", "Alignment waits for every replica."),
 		option("realign", "Its fetches identify its newest batches by content, and it drops those that the leader lacks. "+
-			"If it was reassigned away and back, it starts empty."))
+			"It restarts at the leader's log start offset if there is nothing to compare, or if it starts above a mirror's log. "+
+			"It leaves the ISR and the ELR before it drops anything. If it was reassigned away and back, it starts empty."))
 }
 
 // AbsentReplicas is D41 (absent-replica; section 6 of the design): what is done about replicas that were outside the ISR
@@ -98,7 +99,7 @@ type LeaderCut uint8
 
 // The options of D52.
 const (
-	CutForgets LeaderCut = iota // nothing, until a fetch that was sent after the cut
+	CutForgets LeaderCut = iota // nothing, until a fetch that was sent after the cut; truncated writes fail
 	CutKeeps                    // what it knew before
 )
 
@@ -106,7 +107,8 @@ func (LeaderCut) decision() Decision {
 	return decide("D52", "leader-cut",
 		"Does a leader keep its followers' log end offsets after it truncates its own log?",
 		"docs/protocol.md, section 4",
-		option("forget", "No. Each is unknown until that follower fetches again. The leader also computes its last stable offset again."),
+		option("forget", "No. Each is unknown until a fetch that was sent after the truncation, which a count in Fetch shows. The "+
+			"leader also fails the waiting writes that it has truncated, and computes its last stable offset again."),
 		option("keep", "Yes, even though they may refer to truncated records."))
 }
 

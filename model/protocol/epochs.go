@@ -22,8 +22,8 @@ func (StopBump) decision() Decision {
 		option("above-position", "max(leader epoch, epoch of the last batch, LME) + 1."),
 		option("if-not-above", "As above-log, but no bump if the leader epoch is already above the latest one in the epoch cache."),
 		option("own-era", "The start of a range reserved for this cluster: n * 2^20 + cluster * 2^16, where each run of a stop raises "+
-			"n, up to 2,047. No two promoted clusters write in the same epoch. In case they do, as with equal cluster "+
-			"numbers, the source also compares the last batches of each mirror with its own."))
+			"n, up to 2,047, also above a bump that is still in flight. No two promoted clusters write in the same epoch. Epochs can "+
+			"still collide, as with equal cluster numbers, so the source also compares the last batches of each mirror with its own."))
 }
 
 // ComparesMirrorTail reports whether a mirror's fetch carries its last batches (stop-bump=own-era). That needs an exact copy.

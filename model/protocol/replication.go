@@ -43,7 +43,9 @@ func (Divergence) decision() Decision {
 			"copies again any range that compaction or a gap could hide. An empty log that starts above the source's is restarted at "+
 			"the source's log start offset."),
 		option("refill-first", "As truncate-or-recover, but no shared record is truncated. Before any truncation, the leader and each "+
-			"follower fetch the range with their compaction gaps into a side log, and restore the missing records."))
+			"follower fetch the range with their compaction gaps into a side log. They restore the missing records of their own "+
+			"leader epochs, and rebuild producer state and the transaction index. Fetch responses carry the epochs inside gaps and "+
+			"the cleaner's offset. The finding cut-into-a-gap lists all the rules."))
 }
 
 // OnDivergence is D11 (divergence; seed 000, Add, 8; sections 6 and 10 of the design): what the destination leader does
@@ -71,7 +73,7 @@ func (FetchAbove) decision() Decision {
 	return decide("D33", "fetch-above", "How does a leader answer a fetch whose last epoch is above all of its own?",
 		"docs/protocol.md, section 4",
 		option("out-of-range", "With OFFSET_OUT_OF_RANGE."),
-		option("newest", "With a divergence at its latest epoch and log end offset."))
+		option("newest", "With a divergence at its latest epoch and log end offset, unless the fetch is below its log start offset."))
 }
 
 // AnswersNewestAbove is D33 (fetch-above; section 4 of the design): true when a fetch with an epoch above all entries
@@ -92,7 +94,7 @@ func (ISRJoin) decision() Decision {
 	return decide("D34", "isr-join",
 		"Besides reaching the high watermark, what does a follower of a mirrored partition need to join the ISR?",
 		"docs/protocol.md, section 4",
-		option("epoch-start", "It must reach the leader's log end offset at election, or a later truncation point."),
+		option("epoch-start", "It must reach the leader's log end offset at election, or a later truncation point below that."),
 		option("last-epoch", "Its log end offset must lie in the latest epoch of the leader's cache."))
 }
 

@@ -120,7 +120,7 @@ func (SourceEpoch) decision() Decision {
 		"docs/protocol.md, section 6",
 		option("per-fetcher", "Until its fetcher restarts. Stale metadata can then lead it to a deposed leader."),
 		option("stored", "Until the mirror is deleted. "+
-			"It stores that epoch with its state before it mirrors under it, and ignores older leaders."))
+			"It stores that epoch with its state before it mirrors under it, and ignores older leaders. The LME lookup reports it too."))
 }
 
 // StoresSourceEpoch reports whether a mirror keeps the source's highest leader epoch in __mirror_state (D72).
