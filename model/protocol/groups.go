@@ -21,7 +21,7 @@ func (OffsetClamp) decision() Decision {
 		option("leo", "The destination leader's log end offset."),
 		option("hw", "The destination's high watermark."),
 		option("hw-and-epoch", "The high watermark, and the local end of the offset's epoch. An offset whose epoch does not fit the "+
-			"local log is skipped."),
+			"local log is skipped. One without an epoch, or at the log start offset, needs no match. A lowered one takes the local epoch."),
 		option("local-leo", "The log end offset of the syncing broker's own replica, or the high watermark if it has none."))
 }
 
@@ -54,7 +54,7 @@ type OffsetReclamp uint8
 const (
 	ReclampNone   OffsetReclamp = iota // they stay
 	ReclampSynced                      // the synchronised ones are lowered
-	ReclampAll                         // those that clients committed here too
+	ReclampAll                         // those that clients committed here too, and active groups rejoin
 	ReclampFenced                      // as ReclampAll, at every stop too, and earlier syncs are fenced
 )
 
@@ -63,7 +63,8 @@ func (OffsetReclamp) decision() Decision {
 		"docs/protocol.md, section 9",
 		option("no", "They are kept."),
 		option("synced", "Those written by the mirror are lowered to the last stable offset of the truncated log."),
-		option("all", "All are lowered to that offset, including those committed by local consumers."),
+		option("all", "All are lowered to the last stable offset before the next append, including those of local consumers and open "+
+			"transactions. Active groups rejoin, and a new leader repeats the lowering. An offset keeps its epoch if that is older."),
 		option("all-and-fence", "As all, and to the log end at every stop. A sync stays at or below the last stable offset. Each group "+
 			"coordinator stores a token that fences earlier syncs, so a failover waits for all of them."))
 }
@@ -95,7 +96,8 @@ func (OffsetAfterStop) decision() Decision {
 		"docs/protocol.md, section 9",
 		option("stops", "No, but a commit already in flight can still land."),
 		option("continues", "Yes."),
-		option("fenced", "No. The leader approves an offset only while MIRRORING, and the commit is a compare-and-set."))
+		option("fenced", "No. The leader approves an offset only while MIRRORING, and the commit is a compare-and-set. The group "+
+			"coordinator refuses it for a stopped topic."))
 }
 
 // OffsetsAfterStop is D32 (offset-after-stop; section 9 of the design): whether group offsets are synchronised for a topic that
@@ -115,7 +117,7 @@ func (OffsetFloor) decision() Decision {
 	return decide("D44", "offset-floor", "What is the lower bound of a synchronized group offset?",
 		"docs/protocol.md, section 9",
 		option("none", "There is none."),
-		option("log-start", "The destination's log start offset."))
+		option("log-start", "The destination's log start offset. A raised offset has no leader epoch."))
 }
 
 // OffsetAtLeast is D44 (offset-floor; section 9 of the design): the same over a log that starts there.

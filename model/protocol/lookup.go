@@ -47,8 +47,8 @@ type LookupOver uint8
 const (
 	LookupSameName  LookupOver = iota // the mirror of the asker's mirror name only
 	LookupMax                         // the greatest position of all mirrors whose source was the asker
-	LookupLatestRun                   // the position of the highest run number among them
-	LookupOwnToo                      // that, or what the asker has recorded itself when it stopped mirroring from there
+	LookupLatestRun                   // the position that was stored last among them
+	LookupOwnToo                      // that, or the asker's own LME if it is newer; needs BumpToOwnEra
 )
 
 func (LookupOver) decision() Decision {
@@ -57,8 +57,10 @@ func (LookupOver) decision() Decision {
 		"docs/protocol.md, section 6",
 		option("same-name", "That of the mirror with the requester's mirror name, or -1."),
 		option("max", "The highest."),
-		option("latest-run", "The one with the highest run number. A run is one start of a partition in a mirror."),
-		option("latest-run-or-own", "As latest-run, or the LME of the requester's own last stop if that is higher."))
+		option("latest-run", "The one stored last, under any mirror name: by the leader epoch of its stop, and then by run number. "+
+			"A run is one start of a partition in a mirror."),
+		option("latest-run-or-own", "As latest-run, or the LME of the requester's own last stop if that has a higher epoch, or else a "+
+			"higher offset. It needs stop-bump=own-era, or the logs can diverge."))
 }
 
 // LookupOver is D22 (lookup-over; section 6 of the design): over which mirrors the answer to a position lookup is
@@ -80,7 +82,7 @@ func (LookupMissing) decision() Decision {
 		"add-remove text, Add 7; docs/protocol.md, section 6",
 		option("minus-one", "The LME counts as -1: the log is truncated to 0 and copied from scratch."),
 		option("fail", "The partition fails."),
-		option("fail-over-records", "The partition fails if its log holds anything other than a stop's markers."))
+		option("fail-over-records", "The partition fails, with no retry, if its log holds anything other than a stop's markers."))
 }
 
 // MissingRowFails is D49 (lookup-missing; seed 000, Add, 7; section 6 of the design): true when a partition whose

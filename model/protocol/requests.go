@@ -17,7 +17,7 @@ func (StopFrom) decision() Decision {
 		"add-remove text, Remove 2; start-stop text, Stop 2 and 3; docs/protocol.md, section 2",
 		option("mirroring", "MIRRORING."),
 		option("mirroring-or-paused", "MIRRORING or PAUSED. STOPPING is entered only from these and FAILED."),
-		option("any", "Any state, even if the topic is stopped already."))
+		option("any", "Any state, even if the topic is stopped already. STOPPING interrupts the action of the current state."))
 }
 
 // StopAccepted is D18 (stop-from; seed 000, Remove, 2; section 2 of the design): whether a stop is accepted of a topic
@@ -41,8 +41,8 @@ func (ReverseCheck) decision() Decision {
 	return decide("D20", "reverse-check", "Does alignment check for a mirror that runs the other way?",
 		"docs/protocol.md, section 6",
 		option("unchecked", "No."),
-		option("checked", "PREPARING fails until the reverse mirror is STOPPED. Loops of up to 8 clusters are detected, even with stale "+
-			"metadata at the source."),
+		option("checked", "PREPARING fails until the reverse mirror is STOPPED. The source also reads its stored states, in case its "+
+			"metadata is stale. Longer loops are followed for up to 8 hops, and a hop that does not answer fails the lookup."),
 		option("direct", "PREPARING fails while the source mirrors the topic from this cluster. Longer loops go undetected."))
 }
 

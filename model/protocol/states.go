@@ -116,7 +116,7 @@ func (UnknownStop) decision() Decision {
 	return decide("D46", "unknown-stop", "Can a partition in state UNKNOWN be stopped?",
 		"docs/protocol.md, section 3",
 		option("illegal", "No. It stays UNKNOWN and read-only."),
-		option("stopping", "Yes. It goes to STOPPING."))
+		option("stopping", "Yes. It goes to STOPPING. The check for a reverse mirror counts it as active until it is STOPPED."))
 }
 
 // StopsUnknown is D46 (unknown-stop; section 3 of the design): true when UNKNOWN goes to STOPPING where a stop is

@@ -6,14 +6,15 @@ type Discovery uint8
 // The options of D65.
 const (
 	DiscoverAny       Discovery = iota // every matching topic that is in no mirror
-	DiscoverOriginals                  // except a local topic that the source mirrors, or would discover, itself
+	DiscoverOriginals                  // except a local topic that the source has in a mirror, even a stopped one, or would discover
 )
 
 func (Discovery) decision() Decision {
 	return decide("D65", "discovery", "Can an include pattern start mirroring into an existing local topic?",
 		"docs/protocol.md, section 9",
 		option("any", "Yes, unless the topic already belongs to a mirror."),
-		option("skip-copies", "As any, but not if the source mirrors that topic or has a pattern for it."))
+		option("skip-copies", "As any, but not if the source has that topic in a mirror, even a paused or stopped one, or has a "+
+			"pattern for it."))
 }
 
 // DiscoverySkipsCopies is D65 (discovery; section 9 of the design): true for skip-copies.
