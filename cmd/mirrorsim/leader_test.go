@@ -129,7 +129,8 @@ func TestTheReferenceLeaderPassesTheStoredScenarios(t *testing.T) {
 	}{
 		{"catalogue", "alignment-wait divergence lookup-missing protocol source-deleted stop-bump stop-from", 0},
 		{"findings", "", 10},
-		{"corpus", "alignment-truncation cancelled-start coordinator-fence divergence lookup-missing protocol source-epoch source-error", 5},
+		{"corpus", "alignment-truncation cancelled-start coordinator-fence divergence failed-stop lookup-missing offset-reclamp protocol " +
+			"source-epoch source-error stop-from", 5},
 	} {
 		t.Run(c.dir, func(t *testing.T) {
 			if c.dir == "corpus" {
