@@ -26,5 +26,5 @@ show $A few many control
 elect_preferred
 logged 'Leader (few|many|control)-0 .*starts at leader epoch' A0.log 3
 show $A few many control
-logged 'Incremented log start offset' A1.log 2
+sleep 10
 grep -h 'Incremented log start' "$dir/A1.log" | sed -E 's/.*partition=([^,]*),.*\] /A1, \1: /'

@@ -48,7 +48,7 @@ attempt() { # TOPIC: in the control, the first request never arrives
   logged held proxy.log
   # After 30 s, the retry is refused.
   signal STOP A1
-  logged 'rejected the request with INELIGIBLE_REPLICA' A0.log
+  logged 'specified ineligible replicas' A9.log
   write r2 r3
   halt KILL A0
   signal CONT A1
