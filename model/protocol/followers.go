@@ -7,16 +7,18 @@ type FollowerRestart uint8
 const (
 	RestartBelowStart FollowerRestart = iota // its log ends below the leader's log start offset, as in Kafka
 	RestartNoOverlap                         // in a mirrored topic, also whenever the two logs have no offset in common
-	RestartAnyTopic                          // in other topics too, unless the follower can be elected
+	RestartAnyTopic                          // in other topics too, if the follower is outside the ISR
 )
 
 func (FollowerRestart) decision() Decision {
 	return decide("D55", "follower-restart", "When does a follower discard its log?",
 		"Kafka's AbstractFetcherThread.fetchOffsetAndTruncate; docs/protocol.md, section 4",
 		option("below-start", "When it ends below the leader's log start offset, as in Kafka."),
-		option("no-overlap", "In a mirrored topic, whenever it has no offset in common with the leader's log."),
+		option("no-overlap", "In a mirrored topic, whenever it has no offset in common with the leader's log. If it could lose "+
+			"committed offsets, it leaves the ISR and the ELR first."),
 		option("any-topic", "Whenever it has no offset in common with the leader's log, if the topic is mirrored or the follower is "+
-			"in neither the ISR nor the ELR."))
+			"outside the ISR. The leader asks for that before such a follower can join the ISR. If the follower could lose "+
+			"committed offsets, it leaves the ISR and the ELR first."))
 }
 
 // RestartsWithoutOverlap reports whether a follower of a mirrored topic discards a log that shares no offset with its leader's (D55).
@@ -81,8 +83,10 @@ func (ELRUpkeep) decision() Decision {
 	return decide("D74", "elr-upkeep", "What do reassignments and config changes do to the eligible leader replicas?",
 		"docs/protocol.md, section 4",
 		option("kafka", "A removed replica stays eligible. A change of min.insync.replicas clears them, with the last known leader."),
-		option("safe", "A removed replica is no longer eligible. A change of min.insync.replicas leaves partitions without a leader alone."))
+		option("safe", "A replica is no longer eligible once it has left the replica list. A change of min.insync.replicas leaves "+
+			"partitions with an empty ISR alone, and an election that meets the minimum empties the ELR."))
 }
 
-// KeepsELRSafe reports whether the eligible leader replicas follow reassignments and outlast config changes while they are needed (D74).
+// KeepsELRSafe reports whether the eligible leader replicas follow reassignments, outlast config changes while the ISR is empty, and are
+// cleared by an election that meets min.insync.replicas (D74).
 func (c *Config) KeepsELRSafe() bool { return c.ELRUpkeep == ELRSafe }
