@@ -15,7 +15,7 @@ func (FollowerRestart) decision() Decision {
 		"Kafka's AbstractFetcherThread.fetchOffsetAndTruncate; docs/protocol.md, section 4",
 		option("below-start", "When it ends below the leader's log start offset, as in Kafka."),
 		option("no-overlap", "In a mirrored topic, whenever it has no offset in common with the leader's log. If it could lose "+
-			"committed offsets, it leaves the ISR and the ELR first."),
+			"committed offsets after a divergence or an error, it leaves the ISR and the ELR first."),
 		option("any-topic", "Whenever it has no offset in common with the leader's log, if the topic is mirrored or the follower is "+
 			"outside the ISR. The leader asks for that before such a follower can join the ISR. If the follower could lose "+
 			"committed offsets, it leaves the ISR and the ELR first."))

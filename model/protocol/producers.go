@@ -127,7 +127,8 @@ func (ResetScope) decision() Decision {
 		option("producers", "Producer state only. An open transaction still holds back the last stable offset."),
 		option("producers-and-transactions", "Producer state and open transactions, whose records then count as committed."),
 		option("producers-and-abort", "Producer state and open transactions, which enter the transaction index as aborted. A "+
-			"read_committed response ends at a reset marker that has aborted one."))
+			"read_committed response ends at a reset marker that has aborted one. The cleaner ends such a transaction at that "+
+			"marker too."))
 }
 
 // ResetRule returns the reset-scope option.

@@ -73,7 +73,8 @@ func (FetchAbove) decision() Decision {
 	return decide("D33", "fetch-above", "How does a leader answer a fetch whose last epoch is above all of its own?",
 		"docs/protocol.md, section 4",
 		option("out-of-range", "With OFFSET_OUT_OF_RANGE."),
-		option("newest", "With a divergence at its latest epoch and log end offset, unless the fetch is below its log start offset."))
+		option("newest", "With a divergence at its latest epoch and log end offset, unless the fetch is below its log start offset. "+
+			"Only followers and mirrors get that answer."))
 }
 
 // AnswersNewestAbove is D33 (fetch-above; section 4 of the design): true when a fetch with an epoch above all entries

@@ -42,7 +42,8 @@ func (ReverseCheck) decision() Decision {
 		"docs/protocol.md, section 6",
 		option("unchecked", "No."),
 		option("checked", "PREPARING fails until the reverse mirror is STOPPED. The source also reads its stored states, in case its "+
-			"metadata is stale. Longer loops are followed for up to 8 hops, and a hop that does not answer fails the lookup."),
+			"metadata is stale, so that read must not be stale itself. Longer loops are followed for up to 8 hops, and a hop that does "+
+			"not answer fails the lookup."),
 		option("direct", "PREPARING fails while the source mirrors the topic from this cluster. Longer loops go undetected."))
 }
 

@@ -14,7 +14,7 @@ func (Discovery) decision() Decision {
 		"docs/protocol.md, section 9",
 		option("any", "Yes, unless the topic already belongs to a mirror."),
 		option("skip-copies", "As any, but not if the source has that topic in a mirror, even a paused or stopped one, or has a "+
-			"pattern for it."))
+			"pattern for it. A mirror that was deleted does not count."))
 }
 
 // DiscoverySkipsCopies is D65 (discovery; section 9 of the design): true for skip-copies.
