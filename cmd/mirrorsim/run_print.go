@@ -32,7 +32,7 @@ func (f *runFlags) head(out io.Writer, x *source) string {
 	if !f.quiet && f.replayFrom == "" && len(f.what.design.sets) == 0 {
 		text += x.failureHint()
 	}
-	if description := strings.TrimSpace(x.scenario.Story); description != "" && !f.quiet {
+	if description := f.description(x.scenario); description != "" && !f.quiet {
 		lines := strings.Split(description, "\n")
 		if len(lines) > descriptionLines && !f.verbose {
 			lines = append(lines[:descriptionLines-1], "...")
@@ -46,6 +46,15 @@ func (f *runFlags) head(out io.Writer, x *source) string {
 		x.summary.Attach(&x.options)
 	}
 	return text
+}
+
+// description returns the opening comment of s. The rules of a finding's fix, and what follows them, are for its page and for --verbose.
+func (f *runFlags) description(s *format.Scenario) string {
+	text := s.Story
+	if s.Finding != nil && !f.verbose {
+		text, _, _ = strings.Cut(text, "\nRules:")
+	}
+	return strings.TrimSpace(text)
 }
 
 // heading is a line that names the scenario, the protocol and the schedule.
