@@ -95,14 +95,29 @@ func (c *promotionKeeps) deletedUpstream(e replicaEvent, x *owed.Record) bool {
 // deletedOnSource reports whether the source had deleted x by the time that this log came to copy it, at first or after a drop.
 func (c *promotionKeeps) deletedOnSource(e replicaEvent, x *owed.Record) bool {
 	if x.Dropped == nil { // another replica has copied x, and this log the gap that the source's cleaner left in its place
-		source := dropBy(e).Source
-		return wasCompacted(e, x) && compactedOn(e, x, source) && c.onSource(e, x, source).Status == owed.Deleted
+		return wasCompacted(e, x) && c.purgedUpstream(e, x)
 	}
 	if x.Dropped.Source == ledger.NoCluster {
 		return false
 	}
 	theirs := c.At(e.ledger, e.part, x.Dropped.Source).Find(x.Offset, x.Record)
 	return theirs == nil || theirs.Status == owed.Deleted // the source owed it at the drop, so only a deletion can have ended the entry
+}
+
+// purgedUpstream reports whether a cleaner has deleted x on purpose on a cluster that this one has copied, directly or through a chain.
+func (c *promotionKeeps) purgedUpstream(e replicaEvent, x *owed.Record) bool {
+	upstream := c.list(e).Sources
+	for range e.ledger.Clusters { // each round follows the chains one mirror further
+		for source := range upstream.All() {
+			upstream |= c.At(e.ledger, e.part, source).Sources
+		}
+	}
+	for source := range upstream.All() {
+		if c.At(e.ledger, e.part, source).Purged.Has(x) {
+			return true
+		}
+	}
+	return false
 }
 
 // belowBothStarts reports whether x was copied from the source, and the log start offsets of both clusters have passed it. A mirror

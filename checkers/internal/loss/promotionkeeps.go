@@ -3,6 +3,7 @@ package loss
 import (
 	"slices"
 
+	"mirrorsim/checkers/internal/account"
 	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/checkers/internal/owed"
@@ -35,7 +36,7 @@ func (*promotionKeeps) Properties() []property.ID {
 
 func (*promotionKeeps) Kinds() []event.Kind {
 	return []event.Kind{event.HighWatermark, event.BecameLeader, event.Truncated, event.StartMoved, event.Compacted, event.TopicRemoved,
-		event.WritableChanged, event.BecameFollower, event.Recovered, event.Corrupted, event.PartitionChanged}
+		event.WritableChanged, event.BecameFollower, event.Recovered, event.Corrupted, event.PartitionChanged, event.MirrorFetchStarted}
 }
 
 func (c *promotionKeeps) Clone() check.Checker {
@@ -102,6 +103,8 @@ func (c *promotionKeeps) replicaChanged(e replicaEvent, r *check.Reporter) {
 	switch {
 	case e.Kind == event.Corrupted:
 		c.corrupted(e)
+	case e.Kind == event.MirrorFetchStarted:
+		c.list(e).Sources |= account.Only(e.ledger.Cluster(typed.AsMirrorFetchStarted(e.Event).Source))
 	case e.Kind == event.Compacted:
 		cleaned := typed.AsCompacted(e.Event)
 		c.replaced(e, cleaned)
@@ -342,7 +345,7 @@ func (c *promotionKeeps) compacted(e replicaEvent, cleaned typed.Compacted) {
 		older := c.list(e).Between(0, offset+1)
 		for k := range older {
 			if older[k].Key == r.Key && !serves(e.log, &older[k]) {
-				older[k].Status = owed.Deleted
+				c.list(e).Purged.Add(&older[k])
 			}
 		}
 	}
@@ -359,7 +362,7 @@ func (c *promotionKeeps) tombstonesExpired(e replicaEvent, cleaned typed.Compact
 		}
 		for i := range older {
 			if older[i].Key == tombstone.Key && e.log.Mirrors(older[i].Batch) {
-				older[i].Status = owed.Deleted
+				c.list(e).Purged.Add(&older[i])
 			}
 		}
 	}
@@ -388,7 +391,8 @@ func (c *promotionKeeps) corrupted(e replicaEvent) {
 func (c *promotionKeeps) topicDeleted(l *ledger.Ledger, topic id.Topic, cluster id.Cluster) {
 	for _, pt := range l.Parts {
 		if pt.ID.Topic == topic && cluster != ledger.NoCluster {
-			*c.At(l, pt, cluster) = owed.List{}
+			list := c.At(l, pt, cluster)
+			*list = owed.List{Purged: list.Purged}
 		}
 	}
 }

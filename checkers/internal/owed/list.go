@@ -4,6 +4,7 @@ import (
 	"slices"
 	"sort"
 
+	"mirrorsim/checkers/internal/account"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -70,6 +71,9 @@ type List struct {
 	Unchecked id.Set
 
 	Corrupt []Corruption // never changed in place
+
+	Purged  Purges
+	Sources account.Clusters // that it has fetched from, even through a mirror that has been deleted since
 }
 
 // Corruption is a batch that a fault has corrupted on one replica. A copy that the replica appends later is intact.
@@ -129,13 +133,16 @@ func (l *List) Forget(offset int64) {
 // Clone returns an independent copy.
 func (l *List) Clone() List {
 	c := *l
-	c.records = slices.Clone(l.records)
+	c.records, c.Purged = slices.Clone(l.records), l.Purged.clone()
 	return c
 }
 
 // Digest hashes what later verdicts depend on. The only event indexes in it are those that identify corrupt batches.
 func (l *List) Digest() (sum uint64) {
-	sum = uint64(l.Unchecked) + uint64(l.forgotten)<<32
+	sum = uint64(l.Unchecked) + uint64(l.forgotten)<<32 + l.Purged.digest()
+	for c := range l.Sources.All() {
+		sum += event.Mix(^uint64(0), uint64(c))
+	}
 	for _, x := range l.Corrupt {
 		sum += event.Mix(event.Mix(event.Mix(^uint64(0), uint64(x.Node)), uint64(x.Base)), x.Appended)
 	}

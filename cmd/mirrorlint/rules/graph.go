@@ -52,7 +52,7 @@ var graph = map[string][]string{
 	"checkers/internal/fact":      with(judging, "checkers/ledger", "checkers/property"),
 	"checkers/internal/committed": observed,
 	"checkers/internal/depend":    with(observed, "checkers/internal/committed"),
-	"checkers/internal/owed":      observed,
+	"checkers/internal/owed":      with(observed, "checkers/internal/account"),
 	"checkers/internal/retention": observed,
 	"checkers/internal/outage":    {"model/event/...", "model/id"},
 	"checkers/internal/handover":  {"checkers/internal/production", "model/id"},
