@@ -161,6 +161,8 @@ func (m *Manager) Fetched(from id.Node, res *wire.FetchResponse, env *replica.En
 		m.strayResponse(from, res.Partition, res.Correlation, res.Code, res, env)
 		return
 	}
+	// A request has one response. A duplicate is now ignored, and the timer that is still armed is no timeout.
+	l.fetcher.wait.on = onBackOff
 	if l.sourceRecreated(res) {
 		if !l.sourceDeleted() {
 			l.backOffFetcher()
@@ -174,7 +176,6 @@ func (m *Manager) Fetched(from id.Node, res *wire.FetchResponse, env *replica.En
 	switch next := l.handleFetch(res); {
 	case next == fetchNoMore, l.fetcher.source != from: // the fetcher was stopped or restarted
 	case l.storing(): // the next state decides
-		l.fetcher.wait.on = onBackOff // the source has responded, so the timer that is still armed is no timeout
 	case next == fetchLater:
 		l.backOffFetcher()
 	case l.state == record.Mirroring && l.mustLowerOffsets():
