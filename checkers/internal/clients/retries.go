@@ -20,7 +20,7 @@ const producerWindow = 5
 // retryRecognition checks, for ack-offset, that a retry is not refused with OUT_OF_ORDER_SEQUENCE_NUMBER by a leader that has the batch
 // among its producer's last five. The producer would write it twice, abort its transaction, or retry until it times out.
 //
-// Only the producer reports the refusal, so the leader must have had the batch both when the retry was sent and at that report.
+// Only the producer reports the refusal, so the leader must have had the batch from the time that the retry was sent until that report.
 // A producer snapshot keeps only the last batch of each producer, so the window starts again when a replica reloads its producer state.
 type retryRecognition struct {
 	check.Defaults
@@ -34,11 +34,13 @@ type reload struct {
 	end     int64
 }
 
-// retry is the last attempt of a produce, if its receiver had the batch when it was sent.
+// retry is the last attempt of a produce, if its receiver had the batch when it was sent and has only appended to its log since. Appends
+// never bring a batch back into the window, so a batch that is in the window now was in it at the refusal.
 type retry struct {
-	op     uint32
-	broker id.Node
-	base   int64
+	op        uint32
+	partition id.Partition
+	broker    id.Node
+	base      int64
 }
 
 func replicaWord(p id.Partition, broker id.Node) uint64 { return uint64(p.Word())<<8 | uint64(broker) }
@@ -46,7 +48,7 @@ func replicaWord(p id.Partition, broker id.Node) uint64 { return uint64(p.Word()
 func (*retryRecognition) Properties() []property.ID { return []property.ID{property.AckOffset} }
 
 func (*retryRecognition) Kinds() []event.Kind {
-	return []event.Kind{event.Recovered, event.Truncated, event.ProduceSent, event.ProduceReturned}
+	return []event.Kind{event.Recovered, event.ReplicaRemoved, event.Truncated, event.ProduceSent, event.ProduceReturned}
 }
 
 func (c *retryRecognition) Clone() check.Checker {
@@ -58,14 +60,14 @@ func (c *retryRecognition) AppendState(dst []byte) []byte {
 		dst = check.AppendInts(dst, int64(x.replica), x.end)
 	}
 	for _, x := range c.retries {
-		dst = check.AppendInts(dst, int64(x.broker), x.base)
+		dst = check.AppendInts(dst, int64(replicaWord(x.partition, x.broker)), x.base)
 	}
 	return dst
 }
 
 func (c *retryRecognition) Observe(l *ledger.Ledger, e *event.Event, r *check.Reporter) {
 	switch e.Kind {
-	case event.Recovered:
+	case event.Recovered, event.ReplicaRemoved:
 		c.reloaded(l, e)
 	case event.Truncated:
 		if cut := typed.AsTruncated(e); cut.LogEnd < cut.LogEndBefore {
@@ -86,7 +88,9 @@ func (c *retryRecognition) Observe(l *ledger.Ledger, e *event.Event, r *check.Re
 }
 
 // reloaded starts the windows of a replica again. One with fewer than two batches has nothing to forget.
+// The new log does not show what the replica knew when it answered an earlier retry.
 func (c *retryRecognition) reloaded(l *ledger.Ledger, e *event.Event) {
+	c.retries = slices.DeleteFunc(c.retries, func(x retry) bool { return x.partition == e.Partition && x.broker == e.Node })
 	replica, log := replicaWord(e.Partition, e.Node), l.Log(e.Node, e.Partition)
 	i, found := c.findReload(replica)
 	if found {
@@ -121,7 +125,7 @@ func (c *retryRecognition) sent(l *ledger.Ledger, attempt typed.ProduceSent) {
 	for _, b := range l.Was.Op.Stored {
 		if b != nil && b.HasProducer() && log != nil && log.Holds(b) {
 			i, _ := c.findRetry(attempt.Op)
-			c.retries = slices.Insert(c.retries, i, retry{attempt.Op, attempt.Broker, b.Base})
+			c.retries = slices.Insert(c.retries, i, retry{attempt.Op, attempt.Partition, attempt.Broker, b.Base})
 			return
 		}
 	}

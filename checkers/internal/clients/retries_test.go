@@ -18,6 +18,7 @@ func TestARefusedRetryIsReportedWithinTheWindow(t *testing.T) {
 		name     string
 		later    int32
 		before   func(*Builder) // the retry
+		after    func(*Builder) // the retry, and before the producer reports the refusal
 		givesUp  bool           // the producer reports the refusal as the outcome, and not with its next attempt
 		violated bool
 	}{
@@ -26,6 +27,8 @@ func TestARefusedRetryIsReportedWithinTheWindow(t *testing.T) {
 		{name: "the oldest of six", later: 5},
 		{name: "the newest, after a restart", before: restart, violated: true},
 		{name: "an older one, after a restart", later: 1, before: restart},
+		{name: "the oldest of six, and the others are then truncated", later: 5, after: func(b *Builder) { b.Truncate(A0, 1, event.Diverged) }},
+		{name: "a follower then restarts", after: func(b *Builder) { b.RestartsWith(A1, event.ProcessCrash, 0) }, violated: true},
 		{name: "truncated", before: func(b *Builder) { b.Truncate(A0, 0, event.Diverged) }},
 		{name: "below a reset marker", before: func(b *Builder) { b.Append(A0, record.NewReset(), event.FromStop) }},
 	} {
@@ -42,6 +45,9 @@ func TestARefusedRetryIsReportedWithinTheWindow(t *testing.T) {
 				c.before(b)
 			}
 			b.On(P1, typed.ProduceSent{Op: op, Broker: A0, Cluster: ClusterA, Attempt: 1})
+			if c.after != nil {
+				c.after(b)
+			}
 			if c.givesUp {
 				b.Returned(P1, ClusterA, op, -1, wire.OutOfOrderSequenceNumber)
 			} else {
