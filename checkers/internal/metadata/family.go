@@ -7,7 +7,6 @@ func Checkers() []check.Checker {
 	return []check.Checker{
 		topicIdentityChecker{},
 		&metadataSync{},
-		&syncOrder{},
 		&syncVersions{},
 		&offsetSyncOrder{},
 		safeDiscoveryChecker{},

@@ -20,7 +20,7 @@ import (
 // The time for it is two intervals. A message that is lost costs one more, and no event says so: judged is what is different
 // after syncPasses passes have begun and ended, or after syncIntervals intervals and syncSettles where they do not end. No time
 // counts in which a fault of either cluster is in force (check.UndisturbedSince), or before the source's side changed last, or this
-// one by a user: what mirror-wide work itself did here does not give it more time.
+// one by a user: what mirror-wide work itself did here does not give it more time, unless that was itself reported (staleWrites).
 //
 // An ACL binding that the lists of two mirrors into one cluster include is made equal to both sources in turn. The design says
 // nothing of it. Where the sources differ, each pass of one undoes what the other's wrote: that is told, and not promised, since
@@ -29,6 +29,8 @@ type metadataSync struct {
 	// The paused topics of which a partition has left PREPARING since the pause. Alignment may copy their configs.
 	alignedPaused []clusterTopic
 	aclOrigins    aclOrigins
+	order         syncOrder
+	stale         staleWrites
 }
 
 type clusterTopic struct {
@@ -46,15 +48,17 @@ func (*metadataSync) Kinds() []event.Kind {
 
 // Clone returns a deep copy.
 func (c *metadataSync) Clone() check.Checker {
-	return &metadataSync{slices.Clone(c.alignedPaused), slices.Clone(c.aclOrigins)}
+	return &metadataSync{slices.Clone(c.alignedPaused), slices.Clone(c.aclOrigins), c.order.clone(), slices.Clone(c.stale)}
 }
 
-// AppendState appends the paused topics and the origins of the ACLs.
+// AppendState appends everything that a later verdict depends on.
 func (c *metadataSync) AppendState(dst []byte) []byte {
 	for _, x := range c.alignedPaused {
 		dst = check.AppendInts(dst, int64(x.cluster), int64(x.topic))
 	}
-	return c.aclOrigins.appendState(dst)
+	dst = c.aclOrigins.appendState(dst)
+	dst = c.order.appendState(dst)
+	return c.stale.appendState(dst)
 }
 
 // Observe judges e.
@@ -82,6 +86,11 @@ func (c *metadataSync) Observe(l *ledger.Ledger, e *event.Event, r *check.Report
 	}
 	if e.Kind == event.AclChanged {
 		c.aclOrigins.observe(l, e)
+	}
+	if e.Kind == event.ConfigChanged || e.Kind == event.AclChanged {
+		if outdated := c.order.observe(l, e, r); outdated {
+			c.stale.add(l, e)
+		}
 	}
 }
 
@@ -143,7 +152,8 @@ func (c *metadataSync) dueConfig(
 	l *ledger.Ledger, lists *ledger.SyncLists, src id.Cluster, t *ledger.Topic, k record.ConfigKey, r *check.Reporter,
 ) {
 	x, y := t.Config(src, k), t.Config(lists.Cluster, k)
-	if !overdue(l, lists, x.Since, y.Asked, t.DesiredAt[lists.Cluster]) {
+	staleAt := c.stale.last(lists.Cluster, metadataKey{t.ID, uint64(k)})
+	if !overdue(l, lists, x.Since, y.Asked, staleAt, t.DesiredAt[lists.Cluster]) {
 		return
 	}
 	r.Exercised(property.MetadataSync)
@@ -185,7 +195,7 @@ func (c *metadataSync) dueGrowth(l *ledger.Ledger, lists *ledger.SyncLists, src 
 func (c *metadataSync) dueAcls(l *ledger.Ledger, lists *ledger.SyncLists, src id.Cluster, began id.Duration, r *check.Reporter) {
 	for _, a := range lists.Acls {
 		x, y := l.ACL(src, a.Word), l.ACL(lists.Cluster, a.Word)
-		since := began
+		since := max(began, c.stale.last(lists.Cluster, metadataKey{name: a.Word}))
 		halted := false // a topic of that name is not to be mirrored now
 		for _, t := range l.Topics {
 			if slices.Contains(a.Topics, t.ID) {

@@ -35,6 +35,7 @@ func (c *metadataSync) configWritten(l *ledger.Ledger, e *event.Event, r *check.
 		reportWrite(l, e, what+" to "+record.ConfigText(k, change.Value)+", the value it already had", l.Was.Config.Index, r)
 	case (!x.Set || x.Number != change.Value) && longSince(l, cl, src, x.Since):
 		reportWrite(l, e, what+" to "+record.ConfigText(k, change.Value)+", which is not the source's value", x.Index, r)
+		c.stale.add(l, e)
 	}
 }
 
@@ -92,6 +93,7 @@ func (c *metadataSync) aclWritten(l *ledger.Ledger, e *event.Event, r *check.Rep
 		reportWrite(l, e, what+", which changed nothing", l.Was.ACL.Index, r)
 	case x.There != change.Added && longSince(l, cl, src, x.Since):
 		reportWrite(l, e, what+", which contradicts the source", x.Index, r)
+		c.stale.add(l, e)
 	case !mirrorsSome(l, cl, e.Mirror) && c.aclOrigins.undoesNewer(l, e):
 		// Only a mirror that copies a topic makes its source the authority over a newer change.
 		reportWrite(l, e, what+", undoing a user's newer change, although it mirrors no topic", l.Was.ACL.Index, r)

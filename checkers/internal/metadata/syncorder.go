@@ -18,7 +18,6 @@ import (
 // Each synced value dates the metadata that the sync has read: it is at least as recent as the change that set the value.
 // No later sync from that source may write a value that the source had replaced by then.
 type syncOrder struct {
-	check.Defaults
 	changes []metadataChange // of all clusters, oldest first; shared by clones
 	applied []int            // by destination and source: how many of changes the syncs have certainly seen
 }
@@ -39,17 +38,11 @@ type metadataKey struct {
 
 const unsetValue = math.MinInt64
 
-func (*syncOrder) Properties() []property.ID { return []property.ID{property.MetadataSync} }
-
-func (*syncOrder) Kinds() []event.Kind {
-	return []event.Kind{event.ConfigChanged, event.AclChanged}
+func (c *syncOrder) clone() syncOrder {
+	return syncOrder{changes: slices.Clip(c.changes), applied: slices.Clone(c.applied)}
 }
 
-func (c *syncOrder) Clone() check.Checker {
-	return &syncOrder{changes: slices.Clip(c.changes), applied: slices.Clone(c.applied)}
-}
-
-func (c *syncOrder) AppendState(dst []byte) []byte {
+func (c *syncOrder) appendState(dst []byte) []byte {
 	for _, x := range c.changes {
 		dst = check.AppendInts(dst, int64(x.cluster), int64(x.key.topic), int64(x.key.name), x.value)
 	}
@@ -59,12 +52,14 @@ func (c *syncOrder) AppendState(dst []byte) []byte {
 	return dst
 }
 
-func (c *syncOrder) Observe(l *ledger.Ledger, e *event.Event, r *check.Reporter) {
+// observe judges a ConfigChanged or AclChanged, and returns whether it has reported e for restoring an older value.
+func (c *syncOrder) observe(l *ledger.Ledger, e *event.Event, r *check.Reporter) (outdated bool) {
 	change := metadataChangeOf(l, e)
 	if source := l.SourceCluster(change.cluster, e.Mirror); source != ledger.NoCluster && copiesSource(l, e) {
-		c.synced(l, e, change, source, r)
+		outdated = c.synced(l, e, change, source, r)
 	}
 	c.changes = append(c.changes, change)
+	return outdated
 }
 
 // metadataChangeOf reads a ConfigChanged or AclChanged.
@@ -93,8 +88,8 @@ func copiesSource(l *ledger.Ledger, e *event.Event) bool {
 	return lists != nil && (e.Kind == event.ConfigChanged || slices.ContainsFunc(lists.Acls, includes))
 }
 
-// synced judges a change that a sync has copied from source.
-func (c *syncOrder) synced(l *ledger.Ledger, e *event.Event, copied metadataChange, source id.Cluster, r *check.Reporter) {
+// synced judges a change that a sync has copied from source, and returns whether it is outdated.
+func (c *syncOrder) synced(l *ledger.Ledger, e *event.Event, copied metadataChange, source id.Cluster, r *check.Reporter) bool {
 	r.Exercised(property.MetadataSync)
 	if c.applied == nil {
 		c.applied = make([]int, l.Clusters*l.Clusters)
@@ -106,19 +101,21 @@ func (c *syncOrder) synced(l *ledger.Ledger, e *event.Event, copied metadataChan
 			continue
 		}
 		if i >= *applied && value == copied.value {
-			return
+			return false
 		}
 		if value == copied.value {
 			replacedBy = x.index
 		}
 		if value = x.value; i >= *applied && value == copied.value {
 			*applied = i + 1
-			return
+			return false
 		}
 	}
-	if value != copied.value && replacedBy != 0 { // metadataSync reports a value that the source never had
+	outdated := value != copied.value && replacedBy != 0 // metadataSync reports a value that the source never had
+	if outdated {
 		reportOutdated(l, e, describeChange(l, e), source, replacedBy, check.Structural(r))
 	}
+	return outdated
 }
 
 func describeChange(l *ledger.Ledger, e *event.Event) string {
