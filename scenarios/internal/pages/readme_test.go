@@ -29,7 +29,7 @@ var figures = []figure{
 	{`in \d+ of (\d+) random failover scenarios`, "docs/fidelity.md", `brokers --seeds (\d+)`},
 	{`(\w+) recorded runs of the prototype`, "docs/fidelity.md", `logs of (\w+) runs`},
 	{`detected (\d+) of (\d+) planted bugs`, "docs/performance.md", `detected (\d+) of (\d+) bugs`},
-	{`Batches ranged from (\d+) of (\d+) \(the latest\) to (\d+) of (\d+)`, "docs/performance.md", `from (\d+) of (\d+) to (\d+) of (\d+)`},
+	{`Batches ranged from (\d+) of (\d+) to (\d+) of (\d+)`, "docs/performance.md", `from (\d+) of (\d+) to (\d+) of (\d+)`},
 	{`fails (\S+) of (\S+) random scenarios`, "docs/properties.md", `(\S+) of (\S+) fresh swarm seeds`},
 	{`a (\w+ \d+) build of the KIP-1279 prototype`, "docs/fidelity.md", `an older version from (\w+ \d+)`},
 }
@@ -149,6 +149,7 @@ func TestReadmePartsNameRealFunctions(t *testing.T) {
 	text := section(readFile("README.md"), "The protocol and its code")
 	_, table, _ := strings.Cut(text, "|---|\n")
 	for _, part := range []string{
+		"partition leader", "Each step of the KIP",
 		"state machine", "LME truncation", "Stop sequence", "Producer reset", "scheduler", "Linearizability", "Epoch checks",
 	} {
 		if !strings.Contains(table, part) {
@@ -156,9 +157,16 @@ func TestReadmePartsNameRealFunctions(t *testing.T) {
 		}
 	}
 	row := regexp.MustCompile("^\\| [^|]+ \\| \\[(.+)\\]\\((.+)\\) \\| `(.+)` \\|\n$")
+	pageRow := regexp.MustCompile(`^\| [^|]+ \| \[(.+\.md)\]\(.+\) \| (.+) \|\n$`)
 	for line := range strings.Lines(table) {
 		if !strings.HasPrefix(line, "|") {
 			break
+		}
+		if cells := pageRow.FindStringSubmatch(line); cells != nil {
+			if section(readFile(cells[1]), cells[2]) == "" {
+				t.Errorf("%s has no section %q", cells[1], cells[2])
+			}
+			continue
 		}
 		cells := row.FindStringSubmatch(line)
 		if cells == nil || cells[1] != cells[2] {
