@@ -26,6 +26,10 @@
 //     compacted log does not show which transactions its leader takes for open.
 //   - A recorded history has no options in its header, or lacks a kind of event that the step needs.
 //
+// Pause 5 is also skipped until 120 s have passed since the pause, the end of the last fault, and the last change of a leader, ISR, broker
+// registration or controller. Until then, an earlier sync may still have writes in flight. metadata-sync checks configs and ACLs in that
+// time. Group offsets are a gap: no check rejects the write itself, and client-metadata can notice it only if a client reads the offset.
+//
 // # What other checks cover
 //
 // That a step happens at all is a matter of liveness: reaches-desired, lag-drains and becomes-writable check it, and so do the waits of

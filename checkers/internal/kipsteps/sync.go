@@ -11,7 +11,8 @@ import (
 )
 
 // syncDrains is the time after which a sync that began before a pause has no write in flight, unless a fault holds it up. A seed
-// delays a request by at most a minute. metadata-sync judges the writes before then, which are a flaw of the design.
+// delays a request by at most a minute. A write before then can be a flaw of the design, so kip-step skips it. metadata-sync reports
+// such a write of a config or an ACL, but not one of a group offset.
 const syncDrains = 120 * id.Second
 
 // pausedFor returns for how long a topic has been paused. It is 0 until syncDrains has passed without a fault.
