@@ -14,8 +14,20 @@ import (
 // blames reports whether the violation can be due to the log of broker n: the sentence names it, it is the last to have been elected, or it
 // was elected after the named batch was written. Its followers have then taken on its log.
 func (s *scene) blames(n id.Node) bool {
-	elected := is(func(change typed.PartitionChanged) bool { return change.Leader == n })
-	return s.names(n) || s.here.registeredLeader() == n || s.here.after(s.here.last(ownWrite, writesOffset(s.offset()))).has(elected)
+	return s.names(n) || s.here.registeredLeader() == n || s.succeedsWriter(n)
+}
+
+// succeedsWriter reports whether broker n has led since the named batch was written, in a later leadership than the one that wrote it.
+func (s *scene) succeedsWriter(n id.Node) bool {
+	write := s.here.last(ownWrite, writesOffset(s.offset()))
+	if write == nil {
+		return false
+	}
+	leads := is(func(change typed.PartitionChanged) bool { return change.Leader == n })
+	if write.Node == n {
+		return s.here.after(write).has(leads, changedBy(event.CleanElection, event.UncleanElection))
+	}
+	return s.here.after(write).has(leads)
 }
 
 // byBlamedBroker selects the events of such brokers.
