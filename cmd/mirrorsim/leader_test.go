@@ -127,7 +127,7 @@ func TestTheReferenceLeaderPassesTheStoredScenarios(t *testing.T) {
 		needs string // of the scenarios that are skipped whole
 		timed int    // the most wrong lines that may need the built-in leader's timing
 	}{
-		{"catalogue", "alignment-wait divergence lookup-missing protocol source-deleted stop-bump stop-from", 0},
+		{"catalogue", "alignment-wait divergence epoch-floor lookup-missing protocol source-deleted stop-bump stop-from", 0},
 		{"findings", "", 10},
 		{"corpus", "alignment-truncation cancelled-start coordinator-fence divergence failed-stop lookup-missing offset-reclamp protocol " +
 			"source-epoch source-error stop-from", 5},

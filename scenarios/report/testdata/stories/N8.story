@@ -1,6 +1,6 @@
 N8: --protocol first
 
-B mirrors three topics by two patterns, and pauses orders-us. The operator stops the first pattern, and later clears the exclude list.
+B mirrors three topics through its include list. The operator stops orders-.* and two more patterns, and later clears the exclude list.
 Expected: The pattern moves from include to exclude, and the other entries stay. Only the matching topics stop, and a new one that
 matches is not started.
 
