@@ -33,7 +33,7 @@ func (d *designFlags) addLeader(c *cobra.Command) {
 			return run(c, args)
 		}
 		if allow, _ := c.Flags().GetBool("allow-known"); allow && !d.runsKIPText() {
-			return together("allow-known", "with --leader, it accepts only the flaws of the KIP's text",
+			return together("allow-known", "with --leader, it accepts only the flaws of our reading of the KIP",
 				"with --protocol start-stop", "with --protocol add-remove")
 		}
 		for _, l := range namedLeaders() {

@@ -66,8 +66,8 @@ func TestAKnownSweepSaysWhetherAnythingWasNew(t *testing.T) {
 		t.Errorf("exit %d, want 0 and at most 9 lines\n%s%s", code, out, diag)
 	}
 	for _, text := range []string{
-		"of 6 seeds broke a guarantee through known flaws of the KIP's text", "Commonest: ", "Worst: ",
-		"No failure was new, so the sweep passes",
+		"Under our reading of the KIP's text, ", "of 6 seeds broke a guarantee through known flaws (FINDINGS.md)",
+		"Commonest: ", "Worst: ", "No failure was new, so the sweep passes",
 	} {
 		if !strings.Contains(out, text) {
 			t.Errorf("the output lacks %q:\n%s", text, out)

@@ -37,7 +37,7 @@ type sweepFlags struct {
 const sweepShrinkRuns = 600
 
 const allowKnownUsage = "name the published findings and limits of hardened that occur, and fail only for other causes;\n" +
-	"with --leader, put the flaws of the KIP's text down to the design, and fail only for the leader's own"
+	"with --leader, accept the flaws of our reading of the KIP's text, and fail only for the leader's own"
 
 func sweepCommand(asJSON *bool) *cobra.Command {
 	f := &sweepFlags{}
@@ -56,7 +56,7 @@ Fault levels:
 A sweep with faults also checks its own coverage and, from 500 seeds, that it catches a planted bug (the canary).
 Several revisions (--protocol add-remove,aligned) take the seeds in turn. See docs/sweeps.md.
 With --leader, the seeds test that leader, and options that belong to the leader are refused. Under start-stop and add-remove,
-add --allow-known to fail only for what the leader does wrong, and not for the flaws of the KIP's text.
+add --allow-known to fail only for what the leader does wrong, and not for the flaws of our reading of the KIP's text.
 
 Exit status: 0 passed, 1 a property was violated, 2 bad input, 3 internal error,
 4 inconclusive (interrupted, too little coverage, canary missed, outside the fault model, or unconfirmed with --strict).`,

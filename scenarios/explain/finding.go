@@ -10,6 +10,7 @@ import (
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/explain/internal/mechanism"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/upstream"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -35,13 +36,16 @@ func (f Finding) Label() string {
 	return f.Name
 }
 
-// String returns the label, and the title if it describes the run.
+// String returns the label, and the title if it describes the run. It marks a limit, and a flaw that is fixed upstream.
 func (f Finding) String() string {
 	if f.SameFix {
 		return f.Label()
 	}
 	if f.Limit {
 		return f.Name + ": " + f.Title + " (a limit of hardened, with no fix)"
+	}
+	if upstream.Fixed(f.Name) {
+		return f.Name + ": " + f.Title + " (fixed upstream)"
 	}
 	return f.Name + ": " + f.Title
 }

@@ -12,41 +12,12 @@ import (
 // DefaultRevision is the revision of a run whose scenario and command name none.
 const DefaultRevision = "first"
 
-// ReliesOnFixes returns the line that qualifies a pass under one of our own revisions, or "" for a published one.
-func ReliesOnFixes(revision string) string {
-	if revision != DefaultRevision && revision != "hardened" {
-		return ""
-	}
-	return "No broker runs " + revision + ": this pass may rely on our fixes. The prototype is --protocol aligned.\n"
-}
-
 // Design is a protocol configuration and how it was chosen: a revision, then single decisions.
 type Design struct {
 	Config   protocol.Config
 	Revision string
 	Sets     []Set
 	Override string // what of the file the command line overrides, in words; "" if nothing
-}
-
-// ReliesOnFixes returns the lines that qualify a pass under d: for one of our own revisions, and for the options that d sets and the
-// prototype lacks. It is "" if there are none.
-func (d *Design) ReliesOnFixes() string {
-	prototype, _ := protocol.Revision("aligned")
-	hardened, _ := protocol.Revision("hardened")
-	revision, _ := protocol.Revision(d.Revision)
-	var own []string
-	caveat := "No broker has those fixes."
-	for _, s := range d.Sets {
-		if token := d.Config.Get(s.Name); token != prototype.Get(s.Name) && token != revision.Get(s.Name) {
-			if own = append(own, s.Name+"="+token); token != hardened.Get(s.Name) {
-				caveat = "The prototype that aligned models lacks those options."
-			}
-		}
-	}
-	if len(own) == 0 {
-		return ReliesOnFixes(d.Revision)
-	}
-	return ReliesOnFixes(d.Revision) + "This pass used " + strings.Join(own, ", ") + ". " + caveat + "\n"
 }
 
 // Set is one decision by its name, with the token of its option.

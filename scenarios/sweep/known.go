@@ -9,10 +9,10 @@ import (
 	"strings"
 
 	"mirrorsim/checkers"
-	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/narrate"
+	"mirrorsim/scenarios/internal/upstream"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -48,6 +48,21 @@ func (f SweepFinding) rank() int {
 		return math.MaxInt
 	}
 	return format.HarmRank(f.Harm)
+}
+
+// fixedUpstream reports whether the runs show a flaw that the prototype has fixed.
+func (f SweepFinding) fixedUpstream() bool { return !f.SameFix && !f.Limit && upstream.Fixed(f.Name) }
+
+// counted returns the name of a confirmed finding, with its number of runs and its status.
+func (f SweepFinding) counted() string {
+	details := checkers.Several(f.Runs, "run", "runs")
+	switch {
+	case f.Limit:
+		details += ", a limit of hardened"
+	case f.fixedUpstream():
+		details += ", fixed upstream"
+	}
+	return f.Name + " (" + details + ")"
 }
 
 // addFindings keeps the findings ordered by rank, and then by frequency.
@@ -113,16 +128,17 @@ func (r *SweepReport) findingsSummary() string {
 	var commonest, unconfirmed []string
 	byRuns := func(a, b SweepFinding) int { return b.Runs - a.Runs }
 	for _, f := range slices.SortedStableFunc(slices.Values(r.Findings), byRuns) {
-		runs := checkers.Several(f.Runs, "run", "runs")
 		if f.SameFix {
+			runs := checkers.Several(f.Runs, "run", "runs")
 			unconfirmed = append(unconfirmed, fmt.Sprintf("%s in %s%s", f.Label(), runs, r.example(f.Seed)))
 		} else if len(commonest) < shownFindings {
-			commonest = append(commonest, fmt.Sprintf("%s (%s)", f.Name, runs))
+			commonest = append(commonest, f.counted())
 		}
 	}
-	text := fmt.Sprintf("%d of %s broke a guarantee through known flaws of %s, which FINDINGS.md describes.\n",
-		r.Known, checkers.Several(r.Runs, "seed", "seeds"), r.flawedDesign())
-	text += labelled("Commonest: ", commonest)
+	var lead strings.Builder
+	narrate.WriteFolded(&lead, "", fmt.Sprintf("Under %s, %d of %s broke a guarantee through %s.",
+		r.subject(), r.Known, checkers.Several(r.Runs, "seed", "seeds"), r.knownCauses()))
+	text := lead.String() + labelled("Commonest: ", commonest)
 	if worst := r.Findings[0]; !worst.SameFix {
 		text += fmt.Sprintf("Worst: %v\n", worst.Finding)
 	}
@@ -144,14 +160,39 @@ func (r *SweepReport) newFailuresLine() string {
 	return text + ". --verbose lists every flaw with a seed.\n"
 }
 
-// flawedDesign names what the findings are flaws of.
-func (r *SweepReport) flawedDesign() string {
+// subject names the protocols of the sweep by what they stand for.
+func (r *SweepReport) subject() string {
+	var names []string
 	for _, p := range r.Protocols {
-		if !protocol.KIPLeader().Implements(p.Revision) {
-			return "the protocol"
+		name := "our revision " + p.Revision
+		switch p.Revision {
+		case "add-remove", "start-stop":
+			name = "our reading of the KIP's text"
+		case "aligned":
+			name = "our model of the prototype"
+		}
+		if len(p.Set) > 0 {
+			name += " with the given options"
+		}
+		if !slices.Contains(names, name) {
+			names = append(names, name)
 		}
 	}
-	return "the KIP's text"
+	return narrate.And(names)
+}
+
+const limitsPage = "docs/properties.md#known-limits-of-hardened"
+
+// knownCauses names the kinds of the sweep's findings, each with the page that describes it.
+func (r *SweepReport) knownCauses() string {
+	var causes []string
+	if slices.ContainsFunc(r.Findings, func(f SweepFinding) bool { return !f.Limit }) {
+		causes = append(causes, "known flaws (FINDINGS.md)")
+	}
+	if slices.ContainsFunc(r.Findings, func(f SweepFinding) bool { return f.Limit }) {
+		causes = append(causes, "known limits of hardened ("+limitsPage+")")
+	}
+	return strings.Join(causes, " or ")
 }
 
 // indexedSeeds bounds the seeds that a report without findings classifies for its index page.

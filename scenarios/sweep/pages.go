@@ -35,6 +35,7 @@ func (r *SweepReport) PagesContext(ctx context.Context, write func(name, content
 	}
 	index := webpage.Index{Title: r.title(), Verdict: r.Verdict,
 		Summary: r.counts() + ". " + r.harms() + r.violatedProperties(r.Failures) + r.tallyText() + r.otherProperties(true) + r.aboutFirst()}
+	index.Summary += r.passNotice()
 	if len(r.Short) > 0 {
 		index.Summary += "Incomplete: " + strings.Join(firstOf(r.Short, shownReasons), "; ") + "."
 	}
@@ -51,8 +52,13 @@ func (r *SweepReport) PagesContext(ctx context.Context, write func(name, content
 	}
 	for _, f := range classified.Findings {
 		row := webpage.Finding{Name: f.Name, Title: f.Title, Harm: f.Harm, Runs: f.Runs, Command: f.Explain}
-		if f.SameFix {
+		switch {
+		case f.SameFix:
 			row.Title, row.Harm = "Another failure, which "+f.Label(), "unknown"
+		case f.Limit:
+			row.Name += ", a limit of hardened with no fix; see " + limitsPage
+		case f.fixedUpstream():
+			row.Name += ", fixed upstream"
 		}
 		index.Findings = append(index.Findings, row)
 	}

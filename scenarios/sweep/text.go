@@ -90,13 +90,31 @@ func (r *SweepReport) body(verbose bool) string {
 		b.WriteString("Use mirrorsim explain to name a seed's findings, or --allow-known to report only new failures.\n")
 	}
 	if !r.AllowKnown && len(r.Failures) > 0 && r.hasLeader() && protocol.KIPLeader().Implements(r.Protocol.Revision) {
-		b.WriteString("The KIP's text has flaws of its own. Add --allow-known to report only the leader's failures.\n")
+		b.WriteString("Our reading of the KIP's text has flaws of its own. Add --allow-known to report only the leader's failures.\n")
 	}
 	b.WriteString(r.aboutFirst())
-	if r.ExitStatus() == 0 && len(r.Protocols) == 1 {
-		b.WriteString(runner.ReliesOnFixes(r.Protocol.Revision))
-	}
+	b.WriteString(r.passNotice())
 	return b.String() + "\n" + r.summary() + "\n"
+}
+
+// passNotice says which of our fixes a pass may rely on. It is "" for a sweep that has not passed.
+func (r *SweepReport) passNotice() string {
+	if r.ExitStatus() != 0 {
+		return ""
+	}
+	var lines []string
+	for _, p := range r.Protocols {
+		notice := runner.ReliesOnFixes(p.Revision)
+		if d, err := runner.Choose(nil, p.Revision, setsOf(p)); err == nil { // a stored report may have options that this build lacks
+			notice = d.ReliesOnFixes()
+		}
+		for line := range strings.Lines(notice) {
+			if !slices.Contains(lines, line) {
+				lines = append(lines, line)
+			}
+		}
+	}
+	return strings.Join(lines, "")
 }
 
 // aboutFirst qualifies failures under the default revision, whose name suggests the first text of the KIP.

@@ -16,6 +16,7 @@ import (
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
 	table "mirrorsim/scenarios/internal/result"
+	"mirrorsim/scenarios/internal/upstream"
 	"mirrorsim/scenarios/report/internal/scene"
 	"mirrorsim/scenarios/runner"
 )
@@ -26,6 +27,7 @@ var assets embed.FS
 var pages = template.Must(template.New("").Funcs(template.FuncMap{
 	"simulation": runner.SimulationVersion,
 	"unfinished": scene.Unfinished,
+	"fixed":      upstream.Fixed,
 	"prose":      prose,
 	"className":  func(words string) string { return strings.ReplaceAll(words, " ", "-") },
 	"style":      inline[template.CSS]("style.css"),

@@ -1,0 +1,71 @@
+package runner
+
+import (
+	"strings"
+
+	"mirrorsim/model/protocol"
+	"mirrorsim/scenarios/internal/narrate"
+)
+
+// ReliesOnFixes returns the line that qualifies a pass under one of our own revisions, or "" for a published one.
+// The line is true whatever options are set. [Design.ReliesOnFixes] adds what depends on them.
+func ReliesOnFixes(revision string) string {
+	if !isOurs(revision) {
+		return ""
+	}
+	return "No broker runs " + revision + ": this pass may rely on our fixes. The prototype is --protocol aligned.\n"
+}
+
+func isOurs(revision string) bool { return revision == DefaultRevision || revision == "hardened" }
+
+// ReliesOnFixes returns the lines that qualify a pass under d: for one of our own revisions, for the core rules of the KIP that it
+// replaces, and for the options that d sets and the prototype lacks. It is "" if there are none.
+func (d *Design) ReliesOnFixes() string {
+	text := ReliesOnFixes(d.Revision)
+	if rules := replacedRules(&d.Config); isOurs(d.Revision) && len(rules) > 0 {
+		text += "As run here, " + d.Revision + " replaces the KIP's " + narrate.And(rules) + ".\n"
+	}
+	return text + d.optionsNotice()
+}
+
+// replacedRules names the core rules of the KIP whose work c leaves to another mechanism, so that a mistake in them can pass.
+// Every reset-scope still depends on the KIP's reset to expire the producers, whereas producer-ids=own-range does not.
+func replacedRules(c *protocol.Config) (rules []string) {
+	kip, _ := protocol.Revision("start-stop")
+	differs := func(option string) bool { return c.Get(option) != kip.Get(option) }
+	if c.TruncatesOnlyAtDivergence() || differs("marker") {
+		rules = append(rules, "LME truncation")
+	}
+	if differs("stop-bump") {
+		rules = append(rules, "epoch bump")
+	}
+	if differs("producer-ids") {
+		rules = append(rules, "producer reset")
+	}
+	return rules
+}
+
+// optionsNotice names the options that d sets and the prototype lacks, except those that restore the KIP's choice in our own revision.
+func (d *Design) optionsNotice() string {
+	kip, _ := protocol.Revision("start-stop")
+	prototype, _ := protocol.Revision("aligned")
+	hardened, _ := protocol.Revision("hardened")
+	revision, _ := protocol.Revision(d.Revision)
+	var own []string
+	caveat := "No broker has those fixes."
+	for _, s := range d.Sets {
+		token := d.Config.Get(s.Name)
+		restoresKIP := isOurs(d.Revision) && token == kip.Get(s.Name)
+		if restoresKIP || token == prototype.Get(s.Name) || token == revision.Get(s.Name) {
+			continue
+		}
+		own = append(own, s.Name+"="+token)
+		if token != hardened.Get(s.Name) {
+			caveat = "The prototype that aligned models lacks those options."
+		}
+	}
+	if len(own) == 0 {
+		return ""
+	}
+	return "This pass used " + strings.Join(own, ", ") + ". " + caveat + "\n"
+}
