@@ -15,8 +15,8 @@ func TestEveryRevisionPassesWithAllowKnown(t *testing.T) {
 		if code != 0 || !strings.Contains(lastLineOf(out), "0 with new failures") {
 			t.Errorf("under %s: exit status %d\n%s%s", revision.Name, code, out, diag)
 		}
-		if strings.Contains(out, "\nF1 ") || revision.Name == "start-stop" && !strings.Contains(out, "\nF2 ") {
-			t.Errorf("under %s, want the cases with a known failure and not those that pass:\n%s", revision.Name, out)
+		if strings.Count(out, "\n") > 4 || strings.Contains(out, "warning") {
+			t.Errorf("under %s, want only the summary:\n%s", revision.Name, out)
 		}
 	}
 }

@@ -5,7 +5,6 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"maps"
 	"slices"
 	"strings"
 	"text/tabwriter"
@@ -196,6 +195,9 @@ type verified struct {
 	LeaderTally *explain.LeaderTally `json:"leader_tally,omitempty"` // with --leader and --allow-known: what was accepted
 
 	hardenedByDefault bool // there is a leader, and no --protocol
+
+	summary *catalogueSummary // nil if every scenario is printed
+	named   []explain.Finding // the findings that add does not print again
 }
 
 // verifyCaveats covers the runs of one scenario, except those under its wrong lines.
@@ -235,7 +237,7 @@ type verifyFlags struct {
 	strict, allowKnown bool
 	diag               io.Writer // for the progress
 	added              []string  // the regression scenarios among the names
-	brief              bool      // list only the scenarios that have a failure, a known one included, or an open question
+	brief              bool      // print only the scenarios that need attention, and a summary
 }
 
 func verifyCommand(asJSON *bool) *cobra.Command {
@@ -251,8 +253,10 @@ func verifyCommand(asJSON *bool) *cobra.Command {
 			"violations, and on the same lines with the same actual values. On the default schedule and without --set, nothing else is\n" +
 			"accepted. Any other run passes if published findings cause all its violations. Its false expectations and unfinished steps\n" +
 			"always fail, and the output names the fix with which it would pass. A file is never a built-in case, even if it is a copy.\n" +
-			"A false \"wrong\" line always fails. Without a SCENARIO, --allow-known lists only the cases with a failure or a warning.\n" +
-			"With --leader and --allow-known, under start-stop or add-remove, a run passes if the KIP's text is at fault and not the\n" +
+			"A false \"wrong\" line always fails.\n" +
+			"Without a SCENARIO, --leader or --verbose, the output is a summary. It lists only the cases that fail, are inconclusive or\n" +
+			"unconfirmed, or have a warning. Warnings that go away with the fix of an accepted flaw are left out, unless --strict is given.\n" +
+			"With --leader and --allow-known, under start-stop or add-remove, a run passes if our reading of the KIP is at fault and not the\n" +
 			"leader. That includes an unmet line of a built-in case, if --leader kip does not meet it either, or if the leader has\n" +
 			"broken no rule and differs only in timing or in a choice that the rules leave open. --set declares an option of the leader.\n" +
 			"With --leader under hardened, the default also includes the findings and the regression corpus (corpus:NAME).\n" +
@@ -271,7 +275,7 @@ func verifyCommand(asJSON *bool) *cobra.Command {
 				for _, f := range catalogue.All() {
 					args = append(args, f.Name)
 				}
-				f.added, f.brief = f.regressions(), f.allowKnown && !f.verbose && f.design.leader == nil
+				f.added, f.brief = f.regressions(), !f.verbose && f.design.leader == nil
 				args = append(args, f.added...)
 			}
 			return interruptible(c, func(ctx context.Context, out, diag io.Writer) error {
@@ -297,7 +301,13 @@ func verify(ctx context.Context, out io.Writer, names []string, f *verifyFlags, 
 	if rep.Leader != "" && rep.AllowKnown {
 		rep.LeaderTally = &explain.LeaderTally{}
 	}
+	if f.brief && !asJSON {
+		rep.summary = &catalogueSummary{}
+	}
 	for i, name := range names {
+		if rep.summary != nil { // an earlier case with the same finding may not have been printed
+			rep.named = nil
+		}
 		verifyOne := rep.verify
 		if slices.Contains(f.added, name) {
 			verifyOne = rep.verifyRegression
@@ -309,6 +319,9 @@ func verify(ctx context.Context, out io.Writer, names []string, f *verifyFlags, 
 			break
 		}
 		rep.Scenarios = i + 1 - rep.skippedScenarios()
+	}
+	if rep.summary != nil {
+		rep.summary.print(out, rep.Findings)
 	}
 	return rep.conclude(out, len(names), f.verbose, asJSON)
 }
@@ -385,100 +398,5 @@ func (rep *verified) verifyScenario(
 	if err != nil {
 		return err
 	}
-	skippedLines := out
-	if rep.LeaderTally != nil && !f.verbose { // every wrong line is skipped, and the summary counts them
-		skippedLines = io.Discard
-	}
-	before, caveats := *rep, verifyCaveats{Scenario: name}
-	var leaders explain.LeaderTally // of this scenario
-	for _, x := range checks {
-		if x.Skipped != "" {
-			rep.skip(skippedLines, verifySkipped{name, x.Wrong, strings.Split(x.Skipped, ", ")})
-			continue
-		}
-		failure, known, err := rep.diagnose(ctx, s, d, x, level)
-		if err == nil || ctx.Err() != nil && failure != nil { // an interruption loses only the names of a failure's findings
-			rep.add(out, &caveats, x, failure, known)
-			if isFile(name) && failure == nil && x.Wrong == "" && x.Seed == nil {
-				caveats.Result = x.Result.Table()
-			}
-			if rep.LeaderTally != nil && known != nil {
-				leaders.Add(x.Result, known, "")
-			}
-		} else if ctx.Err() == nil {
-			return err
-		}
-	}
-	rep.Caveats = append(rep.Caveats, caveats)
-	failures := rep.Problems[len(before.Problems):]
-	clean := len(failures) == 0 && len(caveats.Warnings) == 0 && rep.Known == before.Known && rep.Undecided == before.Undecided
-	if !clean || !f.brief {
-		caveats.print(out, rep.Runs-before.Runs, rep.Known-before.Known, failures, &leaders)
-		if isFile(name) && len(failures) == 0 {
-			for line := range strings.Lines(d.ReliesOnFixes()) {
-				fmt.Fprint(out, "  ", line)
-			}
-		}
-	}
-	return nil
-}
-
-// print prints the outcome of one scenario's runs.
-func (c *verifyCaveats) print(out io.Writer, runs, known int, failures []verifyFailed, leaders *explain.LeaderTally) {
-	if len(failures) > 0 {
-		printFailures(out, failures)
-	} else {
-		printResult(out, c.Result)
-	}
-	for _, w := range c.Warnings {
-		fmt.Fprintln(out, w.In(c.Scenario))
-	}
-	counts := checkers.Several(runs, "run", "runs")
-	if known > 0 {
-		counts += fmt.Sprintf(", %d with a known flaw", known)
-	}
-	fmt.Fprintf(out, "%-18s %s, %d failed\n", c.Scenario, counts, len(failures))
-	if leaders.Runs > 0 {
-		fmt.Fprintln(out, "  Not counted against the leader:", strings.Join(slices.Sorted(maps.Keys(leaders.Properties)), ", "))
-	}
-	for _, line := range (&runner.Caveats{Excused: c.Excused, OutOfScope: c.OutOfScope, ReachedBound: c.ReachedBound}).PropertyLines() {
-		fmt.Fprintln(out, " ", line)
-	}
-}
-
-// add counts a run, and keeps what diagnose has returned for it. It prints each known finding once.
-func (rep *verified) add(out io.Writer, caveats *verifyCaveats, run runner.Check, x *verifyFailed, known *explain.Verdict) {
-	if rep.Runs++; run.Wrong == "" {
-		caveats.Add(run.Result, run.Seed)
-		if rep.LeaderTally != nil {
-			rep.LeaderTally.Add(run.Result, known, run.Command)
-		}
-		if run.Result.Unknown() || known != nil && known.Result.Unknown() {
-			rep.Undecided++
-		}
-	} else if rep.Leader != "" && run.Result.Unknown() {
-		rep.Undecided++
-	}
-	if x != nil {
-		rep.Problems = append(rep.Problems, *x)
-	}
-	if known == nil {
-		return
-	}
-	if x == nil {
-		rep.Known++
-	}
-	if known.Unconfirmed() {
-		rep.Unconfirmed++
-	}
-	for _, f := range known.Findings {
-		if !slices.Contains(rep.Findings, f) {
-			rep.Findings = append(rep.Findings, f)
-			label := "KNOWN"
-			if f.SameFix {
-				label = "UNCONFIRMED a violation"
-			}
-			fmt.Fprintln(out, label, f)
-		}
-	}
+	return rep.addScenario(ctx, out, &scenarioRuns{name, s, d, level, checks}, f.verbose)
 }

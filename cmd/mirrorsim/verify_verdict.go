@@ -48,10 +48,12 @@ func (rep *verified) lastLine(total, warnings int) string {
 // failedLine is the last line of a verification that has problems.
 func (rep *verified) failedLine() string {
 	var unmet, flawed int
+	var causes []explain.Finding
 	for _, p := range rep.Problems {
 		unmet += min(len(p.Unmet), 1)
 		if slices.ContainsFunc(p.Findings, func(f explain.Finding) bool { return !f.SameFix }) {
 			flawed++
+			causes = append(causes, p.Findings...)
 		}
 	}
 	verdict := "not as expected"
@@ -61,7 +63,7 @@ func (rep *verified) failedLine() string {
 	line := fmt.Sprintf("%s: %d of %s failed", verdict, len(rep.Problems), checkers.Several(rep.Runs, "run", "runs"))
 	if !rep.AllowKnown && rep.Leader == "" {
 		if flawed > 0 {
-			line += fmt.Sprintf("; %d of them show a known flaw of the protocol (FINDINGS.md)", flawed)
+			line += fmt.Sprintf("; %d of them show a known flaw of the protocol (%s)", flawed, pagesOf(causes))
 		}
 		if slices.ContainsFunc(rep.Problems, func(p verifyFailed) bool { return p.unclassified }) {
 			line += "; runs with a seed are classified only with --allow-known"
@@ -104,6 +106,9 @@ func (rep *verified) passedLine(warnings int) string {
 		line += fmt.Sprintf(", %d with only %s, 0 with new failures", rep.Known, rep.knownCauses())
 	} else {
 		line += ", 0 failed"
+	}
+	if rep.summary != nil {
+		warnings -= rep.summary.omittedWarnings
 	}
 	if warnings > 0 {
 		line += ", " + checkers.Several(warnings, "warning", "warnings") + " (--strict does not accept warnings)"

@@ -1,0 +1,136 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"mirrorsim/checkers"
+	"mirrorsim/scenarios/explain"
+	"mirrorsim/scenarios/findings"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
+)
+
+// catalogueSummary counts the test cases of a verification that prints only those that need attention. It never affects the verdict.
+type catalogueSummary struct {
+	passed          int // with no failure and no warning
+	known           int // with only confirmed known flaws, and the warnings that they cause
+	listed          int // printed in full
+	excusing        int // those of passed and known in which a property was excused
+	omittedWarnings int // of the known cases
+}
+
+// omit counts a case that is not printed.
+func (s *catalogueSummary) omit(c *verifyCaveats, known bool) {
+	if known {
+		s.known++
+	} else {
+		s.passed++
+	}
+	if len(c.Excused) > 0 {
+		s.excusing++
+	}
+	s.omittedWarnings += len(c.Warnings)
+}
+
+// print writes the counts. causes are the findings of all runs.
+func (s *catalogueSummary) print(out io.Writer, causes []explain.Finding) {
+	counts := fmt.Sprintf("%d passed", s.passed)
+	if s.known > 0 {
+		counts += fmt.Sprintf(", %d showed only known flaws (%s)", s.known, pagesOf(causes))
+	}
+	if s.listed > 0 {
+		counts += fmt.Sprintf(", %d listed above", s.listed)
+	}
+	total := checkers.Several(s.passed+s.known+s.listed, "test case", "test cases")
+	fmt.Fprintf(out, "%s: %s. --verbose lists each case and its runs.\n", total, counts)
+	if s.excusing > 0 {
+		fmt.Fprintf(out, "In %d of them, some checks were skipped because a fault or request voids the guarantee.\n", s.excusing)
+	}
+}
+
+// pagesOf names the pages that describe the findings.
+func pagesOf(causes []explain.Finding) string {
+	var pages []string
+	if slices.ContainsFunc(causes, func(f explain.Finding) bool { return !f.Limit }) {
+		pages = append(pages, "FINDINGS.md")
+	}
+	if slices.ContainsFunc(causes, func(f explain.Finding) bool { return f.Limit }) {
+		pages = append(pages, "docs/properties.md#known-limits-of-hardened")
+	}
+	return strings.Join(pages, " and ")
+}
+
+// needsAttention reports whether the case that was verified since before has a failed, inconclusive or unconfirmed run, or a warning
+// that --strict refuses.
+func (rep *verified) needsAttention(before *verified, c *verifyCaveats) bool {
+	failed := len(rep.Problems) > len(before.Problems)
+	inconclusive := rep.Undecided > before.Undecided || c.ReachedBound != ""
+	unconfirmed := rep.Unconfirmed > before.Unconfirmed
+	return failed || inconclusive || unconfirmed || rep.Strict && len(c.Warnings) > 0
+}
+
+// acceptedRun is a run of a test case that has no new failure, and is not that of a wrong line.
+type acceptedRun struct {
+	runner.Check
+	known *explain.Verdict // nil if the run has passed
+}
+
+// flawsCause reports whether known flaws cause the warnings in every run that has them. It is false if an error leaves that open.
+func (r *scenarioRuns) flawsCause(ctx context.Context, warnings []runner.Warning, accepted []acceptedRun) bool {
+	for _, x := range accepted {
+		own := slices.DeleteFunc(slices.Clone(warnings), func(w runner.Warning) bool { return !warnsOf(x.Result, w) })
+		if len(own) == 0 {
+			continue
+		}
+		if x.known == nil {
+			return false
+		}
+		fixed, err := r.design.With(fixesOf(x.known.Findings))
+		if err != nil {
+			return false
+		}
+		run, err := verifiedRun(r.scenario, r.name, fixed, x.Seed, r.injected)
+		if err != nil || !passesWithout(ctx, run, own) {
+			return false
+		}
+	}
+	return true
+}
+
+// fixesOf returns the options that fix the findings, according to the wrong lines of their files. A limit has none.
+func fixesOf(list []explain.Finding) (fixes []format.Set) {
+	for _, f := range list {
+		file, err := findings.Find(f.Name)
+		if err != nil || f.Limit {
+			continue
+		}
+		if s, err := file.Scenario(); err == nil {
+			for _, w := range s.Wrong {
+				fixes = append(fixes, w.Mend...)
+			}
+		}
+	}
+	return fixes
+}
+
+// passesWithout reports whether the run passes and has none of the warnings.
+func passesWithout(ctx context.Context, run *source, warnings []runner.Warning) bool {
+	options := run.options
+	options.Stop = func() bool { return ctx.Err() != nil }
+	fixed, err := runner.Run(run.scenario, options)
+	if err != nil {
+		return false
+	}
+	skipped := fixed.Caveats().OutOfScope // a line that did not run proves nothing
+	remains := func(w runner.Warning) bool { return warnsOf(fixed, w) || slices.Contains(skipped, w.Line) }
+	return fixed.ExitStatus() == 0 && !slices.ContainsFunc(warnings, remains)
+}
+
+// warnsOf reports whether r has a warning about the same statement as w.
+func warnsOf(r *runner.Result, w runner.Warning) bool {
+	return slices.ContainsFunc(r.Warnings, func(x runner.Warning) bool { return x.Line == w.Line && x.Text == w.Text })
+}
