@@ -38,12 +38,18 @@ install: ## install mirrorsim into GOBIN (by default ~/go/bin)
 dist: ## write archives for Linux, macOS and Windows, with checksums, to bin/dist
 	sh cmd/mirrorsim/dist.sh "$(DIST)" $(PLATFORMS)
 
-run: ## run a failback that needs the LME, random scenarios under the KIP's text and under our fixes, and the test cases
-	@echo "Compiling mirrorsim. The first time, this takes a minute or two."
+run: ## run a failback, random scenarios under our reading of the KIP and with our fixes, and the test cases
+	@echo "Compiling mirrorsim, a simulator of Kafka cluster mirroring (KIP-1279). The first time, this takes a minute or two."
+	@echo "=== 1/4: One failover and failback under our reading of the KIP. It must discard 2 stale writes, as designed."
 	go run ./cmd/mirrorsim run F4 --strict --protocol start-stop
+	@echo "=== 2/4: 60 random scenarios with faults under that reading. It has known flaws, so only a new failure counts."
 	go run ./cmd/mirrorsim sweep --count 60 --faults light --protocol start-stop --allow-known
-	go run ./cmd/mirrorsim sweep --count 200 --faults light --protocol hardened
+	@echo "=== 3/4: 200 random scenarios with our fixes, but with the KIP's LME truncation and producer reset. All must pass."
+	go run ./cmd/mirrorsim sweep --count 200 --faults light --protocol hardened \
+		--set alignment-truncation=lme --set marker=epoch --set producer-ids=keep-and-reset --set absent-replica=fetch-only
+	@echo "=== 4/4: The built-in test cases under our reading of the KIP. Each must pass, or fail exactly as it is known to."
 	go run ./cmd/mirrorsim scenarios verify --protocol start-stop --allow-known
+	@echo "=== All 4 parts passed: no failure but the known flaws in parts 2 and 4. Everything was simulated; no Kafka broker ran."
 
 sweep: ## run random scenarios: COUNT=2000 SEED=0 FAULTS=light ARGS=--protocol=aligned
 	go run ./cmd/mirrorsim sweep --count $(COUNT) --seed-start $(SEED) --faults $(FAULTS) $(ARGS)

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bytes"
 	"os"
 	"os/exec"
 	"regexp"
@@ -9,7 +10,13 @@ import (
 	"mirrorsim/cmd/overlay"
 )
 
-// make run is the first command in the README. It must pass, and fail when any of the KIP's main rules is disabled.
+const makeRunLines = 75
+
+// passingSweep matches the command of make run that accepts no failure, with its continuation lines.
+var passingSweep = regexp.MustCompile(`(?m)^go run \S+ sweep .*--protocol hardened(?:.*\\\n)*.*`)
+
+// make run is the first command in the README. It must pass within makeRunLines, and fail when any of the KIP's main rules is disabled.
+// Its passing sweep must notice a wrong LME truncation by itself.
 func TestMakeRunFailsWithoutEachCoreRule(t *testing.T) {
 	if testing.Short() {
 		t.Skip("builds mirrorsim with several defects")
@@ -30,19 +37,30 @@ func TestMakeRunFailsWithoutEachCoreRule(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	makeRun := func(defect string) ([]byte, error) {
-		c := exec.CommandContext(t.Context(), "make", "run")
+	const makeRun = "make --no-print-directory run"
+	shell := func(line, defect string) ([]byte, error) {
+		c := exec.CommandContext(t.Context(), "sh", "-c", line)
 		c.Dir = root
-		c.Env = append(os.Environ(), "GOFLAGS=-overlay="+list, defectVariable+"="+defect)
+		c.Env = append(os.Environ(), "GOFLAGS="+os.Getenv("GOFLAGS")+" -overlay="+list, "MAKEFLAGS=", defectVariable+"="+defect)
 		return c.CombinedOutput()
 	}
-	if out, err := makeRun(""); err != nil {
-		t.Fatalf("without a defect: %v\n%s", err, out)
+	passed, err := shell(makeRun, "")
+	if err != nil {
+		t.Fatalf("without a defect: %v\n%s", err, passed)
+	}
+	if lines := bytes.Count(passed, []byte("\n")); lines > makeRunLines {
+		t.Errorf("make run prints %d lines, want at most %d:\n%s", lines, makeRunLines, passed)
 	}
 	violated := regexp.MustCompile(`(?m)^(NEW: )?VIOLATED (?s:.*)^exit status 1$`)
+	t.Run("passing sweep", func(t *testing.T) {
+		sweep := string(passingSweep.Find(passed))
+		if out, err := shell(sweep+" --no-shrink", "no-lme-truncation"); err == nil || !violated.Match(out) {
+			t.Errorf("%q: want a violation, got %v:\n%s", sweep, err, out)
+		}
+	})
 	for _, d := range defects {
 		t.Run(d.name, func(t *testing.T) {
-			if out, err := makeRun(d.name); err == nil || !violated.Match(out) {
+			if out, err := shell(makeRun, d.name); err == nil || !violated.Match(out) {
 				t.Errorf("want a violation, got %v:\n%s", err, out)
 			}
 		})
