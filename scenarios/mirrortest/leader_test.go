@@ -127,7 +127,7 @@ func TestLeaderRefusesWhatItWouldIgnore(t *testing.T) {
 		"producer-ids=keep":    func(r *recorder) { RunText(r, withSet, reference) },
 		"custom Rules":         func(r *recorder) { RunFile(r, failback, Rules(neverTruncate), reference) },
 		"CheckRules does not":  func(r *recorder) { CheckRules(r, neverTruncate, reference) },
-		"flaws of the KIP":     func(r *recorder) { Sweep(r, faults.None, reference, AllowKnown()) },
+		"flaws of our reading of the KIP":     func(r *recorder) { Sweep(r, faults.None, reference, AllowKnown()) },
 		"Leader needs a funct": func(r *recorder) { RunFile(r, failback, Leader(nil)) },
 	} {
 		if report := failureOf(t, test); !strings.Contains(report, want) {

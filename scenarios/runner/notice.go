@@ -28,7 +28,7 @@ func (d *Design) ReliesOnFixes() string {
 	return text + d.optionsNotice()
 }
 
-// replacedRules names the core rules of the KIP whose work c leaves to another mechanism, so that a mistake in them can pass.
+// replacedRules names the core rules of the KIP whose work c leaves to another mechanism, so that a pass does not show that they suffice.
 // Every reset-scope still depends on the KIP's reset to expire the producers, whereas producer-ids=own-range does not.
 func replacedRules(c *protocol.Config) (rules []string) {
 	kip, _ := protocol.Revision("start-stop")
