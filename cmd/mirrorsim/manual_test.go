@@ -69,7 +69,8 @@ func TestManualNamesRealFlags(t *testing.T) {
 
 // The README quotes lines from the first command of make run, in their order. A line that ends in " ..." is the start of one.
 func TestReadmeQuotesMakeRun(t *testing.T) {
-	recipe := regexp.MustCompile(`(?m)^run:.*\n(?:\t@echo .*\n)+\tgo run ./cmd/mirrorsim (.*)`).FindStringSubmatch(contentOf(t, "../../Makefile"))
+	firstCommand := regexp.MustCompile(`(?m)^run:.*\n(?:\t@echo .*\n)+\tgo run ./cmd/mirrorsim (.*)`)
+	recipe := firstCommand.FindStringSubmatch(contentOf(t, "../../Makefile"))
 	quoted := regexp.MustCompile("(?s)\n```text\n(.+?)```").FindStringSubmatch(contentOf(t, "../../README.md"))
 	if recipe == nil || quoted == nil {
 		t.Fatalf("the recipe of make run is %q, and the README quotes %q", recipe, quoted)

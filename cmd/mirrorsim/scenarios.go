@@ -255,8 +255,8 @@ func verifyCommand(asJSON *bool) *cobra.Command {
 			"always fail, and the output names the fix with which it would pass. A file is never a built-in case, even if it is a copy.\n" +
 			"A false \"wrong\" line always fails.\n" +
 			"Without a SCENARIO, --leader or --verbose, the output is a summary. It lists only the cases that fail, are inconclusive or\n" +
-			"unconfirmed, or have a warning. Warnings that go away with the fix of an accepted flaw are left out, unless --strict is given.\n" +
-			"With --leader and --allow-known, under start-stop or add-remove, a run passes if our reading of the KIP is at fault and not the\n" +
+			"unconfirmed, or have a warning. Without --strict, it omits the warnings that an accepted flaw causes.\n" +
+			"With --leader and --allow-known under start-stop or add-remove, a run passes if our reading of the KIP is at fault, not the\n" +
 			"leader. That includes an unmet line of a built-in case, if --leader kip does not meet it either, or if the leader has\n" +
 			"broken no rule and differs only in timing or in a choice that the rules leave open. --set declares an option of the leader.\n" +
 			"With --leader under hardened, the default also includes the findings and the regression corpus (corpus:NAME).\n" +

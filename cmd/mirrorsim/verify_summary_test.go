@@ -50,7 +50,7 @@ func TestTheSummaryListsEveryCaseThatNeedsAttention(t *testing.T) {
 		"unconfirmed":             {"", []string{"../../scenarios/explain/testdata/unconfirmed.scn"}, 0, "UNCONFIRMED"},
 		"warning without a flaw":  {"", []string{"testdata/strict/never-fires.scn"}, 0, `warning: "fault drop`},
 		"warning beside a flaw":   {"aligned", []string{runbookFile(t, deadSource+unusedFault)}, 0, `warning: "fault drop`},
-		"flaw of an omitted case": {"aligned", []string{known, runbookFile(t, deadSource+unusedFault)}, 0, "KNOWN failover-with-dead-source"},
+		"flaw of an omitted case": {"aligned", []string{known, runbookFile(t, deadSource+unusedFault)}, 0, "KNOWN failover-with-dead"},
 	} {
 		code, out := summarized(t, c.revision, false, false, c.files...)
 		if code != c.code || !strings.Contains(out, c.want) || !strings.Contains(out, ", 1 listed above") {

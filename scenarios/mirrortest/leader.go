@@ -36,7 +36,8 @@ func (c *config) checkLeader() error {
 	case c.rules != nil:
 		return errors.New("only the built-in leader calls custom Rules; put them in the machine that Leader returns")
 	case c.known != nil && !protocol.KIPLeader().Implements(c.revision):
-		return errors.New(`AllowKnown with Leader accepts only the flaws of our reading of the KIP: add Protocol("start-stop") or "add-remove"`)
+		return errors.New(`AllowKnown with Leader accepts only the flaws of our reading of the KIP: ` +
+			`add Protocol("start-stop") or "add-remove"`)
 	}
 	return nil
 }

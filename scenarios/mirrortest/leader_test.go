@@ -122,13 +122,13 @@ func TestLeaderRefusesWhatItWouldIgnore(t *testing.T) {
 	reference := Leader(leader.NewReference)
 	const withSet = "scenario s\nset producer-ids=keep\ncluster A brokers=1\n"
 	for want, test := range map[string]func(*recorder){
-		"protocol first":       func(r *recorder) { Sweep(r, faults.None, reference, Protocol(runner.DefaultRevision)) },
-		"divergence=ignore":    func(r *recorder) { RunFile(r, failback, Protocol("", "divergence=ignore"), reference) },
-		"producer-ids=keep":    func(r *recorder) { RunText(r, withSet, reference) },
-		"custom Rules":         func(r *recorder) { RunFile(r, failback, Rules(neverTruncate), reference) },
-		"CheckRules does not":  func(r *recorder) { CheckRules(r, neverTruncate, reference) },
-		"flaws of our reading of the KIP":     func(r *recorder) { Sweep(r, faults.None, reference, AllowKnown()) },
-		"Leader needs a funct": func(r *recorder) { RunFile(r, failback, Leader(nil)) },
+		"protocol first":                  func(r *recorder) { Sweep(r, faults.None, reference, Protocol(runner.DefaultRevision)) },
+		"divergence=ignore":               func(r *recorder) { RunFile(r, failback, Protocol("", "divergence=ignore"), reference) },
+		"producer-ids=keep":               func(r *recorder) { RunText(r, withSet, reference) },
+		"custom Rules":                    func(r *recorder) { RunFile(r, failback, Rules(neverTruncate), reference) },
+		"CheckRules does not":             func(r *recorder) { CheckRules(r, neverTruncate, reference) },
+		"flaws of our reading of the KIP": func(r *recorder) { Sweep(r, faults.None, reference, AllowKnown()) },
+		"Leader needs a funct":            func(r *recorder) { RunFile(r, failback, Leader(nil)) },
 	} {
 		if report := failureOf(t, test); !strings.Contains(report, want) {
 			t.Errorf("want %q in:\n%s", want, report)
