@@ -42,9 +42,9 @@ run: ## run a failback, random scenarios under our reading of the KIP and with o
 	@echo "Compiling mirrorsim, a simulator of Kafka cluster mirroring (KIP-1279). The first time, this takes a minute or two."
 	@echo "=== 1/4: One failover and failback under our reading of the KIP. It must discard 2 stale writes, as designed."
 	go run ./cmd/mirrorsim run F4 --strict --protocol start-stop
-	@echo "=== 2/4: 60 random scenarios with faults under that reading. It has known flaws, so only a new failure counts."
+	@echo "=== 2/4: 60 random scenarios with crashes and network faults. That reading has known flaws, so only a new failure counts."
 	go run ./cmd/mirrorsim sweep --count 60 --faults light --protocol start-stop --allow-known
-	@echo "=== 3/4: 200 random scenarios with our fixes, but with the KIP's LME truncation and producer reset. All must pass."
+	@echo "=== 3/4: 200 such scenarios with our fixes, but with the KIP's LME truncation and producer reset. All must pass."
 	go run ./cmd/mirrorsim sweep --count 200 --faults light --protocol hardened \
 		--set alignment-truncation=lme --set marker=epoch --set producer-ids=keep-and-reset --set absent-replica=fetch-only
 	@echo "=== 4/4: The built-in test cases under our reading of the KIP. Each must pass, or fail exactly as it is known to."

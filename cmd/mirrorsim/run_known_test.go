@@ -62,8 +62,8 @@ func TestAKnownSweepSaysWhetherAnythingWasNew(t *testing.T) {
 	sweeps(t)
 	const sweep = "sweep --count 6 --faults light --protocol start-stop --allow-known"
 	code, out, diag := command(strings.Fields(sweep)...)
-	if code != 0 || strings.Count(out, "\n") > 9 {
-		t.Errorf("exit %d, want 0 and at most 9 lines\n%s%s", code, out, diag)
+	if code != 0 || strings.Count(out, "\n") > 10 {
+		t.Errorf("exit %d, want 0 and at most 10 lines\n%s%s", code, out, diag)
 	}
 	for _, text := range []string{
 		"Under our reading of the KIP's text, ", "of 6 seeds broke a guarantee through known flaws (FINDINGS.md)",

@@ -65,3 +65,20 @@ func TestOnlyAFixedFlawIsMarkedFixedUpstream(t *testing.T) {
 		}
 	}
 }
+
+func TestFixedFlawsDoNotHideTheOpenOnes(t *testing.T) {
+	fixed := explain.Finding{Name: "started-both-ways", Harm: "loss"}
+	open := explain.Finding{Name: "abort-that-failed", Harm: "consumers"}
+	unconfirmed := explain.Finding{Name: "cut-into-a-gap", SameFix: true}
+	summary := func(findings ...explain.Finding) string {
+		return knownRuns(t, SweepOptions{Count: 1}, findings).Text(false)
+	}
+
+	const want = "We know of no upstream fix for 1 of the 2 findings, such as abort-that-failed."
+	if text := summary(fixed, open, unconfirmed); !strings.Contains(text, want) {
+		t.Errorf("want %q in\n%s", want, text)
+	}
+	if text := summary(fixed, unconfirmed); strings.Contains(text, "no upstream fix") {
+		t.Errorf("no confirmed flaw is open:\n%s", text)
+	}
+}

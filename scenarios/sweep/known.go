@@ -142,7 +142,17 @@ func (r *SweepReport) findingsSummary() string {
 	if worst := r.Findings[0]; !worst.SameFix {
 		text += fmt.Sprintf("Worst: %v\n", worst.Finding)
 	}
-	return text + labelled("Unconfirmed: ", firstOf(unconfirmed, shownFindings)) + r.newFailuresLine()
+	return text + r.openFlawsLine() + labelled("Unconfirmed: ", firstOf(unconfirmed, shownFindings)) + r.newFailuresLine()
+}
+
+// openFlawsLine keeps the mark "fixed upstream" from standing for the whole sweep. It is "" unless only some flaws have that mark.
+func (r *SweepReport) openFlawsLine() string {
+	flaws := slices.DeleteFunc(slices.Clone(r.Findings), func(f SweepFinding) bool { return f.SameFix || f.Limit })
+	open := slices.DeleteFunc(slices.Clone(flaws), SweepFinding.fixedUpstream)
+	if len(open) == 0 || len(open) == len(flaws) {
+		return ""
+	}
+	return fmt.Sprintf("We know of no upstream fix for %d of the %d findings, such as %s.\n", len(open), len(flaws), open[0].Name)
 }
 
 // newFailuresLine says whether the sweep found anything besides the known flaws.
