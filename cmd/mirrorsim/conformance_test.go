@@ -15,7 +15,7 @@ func TestEveryRevisionPassesWithAllowKnown(t *testing.T) {
 		if code != 0 || !strings.Contains(lastLineOf(out), "0 with new failures") {
 			t.Errorf("under %s: exit status %d\n%s%s", revision.Name, code, out, diag)
 		}
-		if strings.Count(out, "\n") > 4 || strings.Contains(out, "warning") {
+		if strings.Count(out, "\n") > 7 || strings.Contains(out, "warning") {
 			t.Errorf("under %s, want only the summary:\n%s", revision.Name, out)
 		}
 	}

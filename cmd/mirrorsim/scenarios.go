@@ -302,7 +302,11 @@ func verify(ctx context.Context, out io.Writer, names []string, f *verifyFlags, 
 		rep.LeaderTally = &explain.LeaderTally{}
 	}
 	if f.brief && !asJSON {
-		rep.summary = &catalogueSummary{}
+		design, err := f.design.choose(nil)
+		if err != nil {
+			return err
+		}
+		rep.summary = &catalogueSummary{notice: design.ReliesOnFixes()}
 	}
 	for i, name := range names {
 		if rep.summary != nil { // an earlier case with the same finding may not have been printed
@@ -353,6 +357,9 @@ func (rep *verified) conclude(out io.Writer, total int, verbose, asJSON bool) er
 		fmt.Fprint(out, rep.LeaderTally.Text())
 	}
 	code := rep.decide(warnings)
+	if code == 0 && rep.summary != nil {
+		fmt.Fprint(out, rep.summary.notice)
+	}
 	if asJSON {
 		printJSON(out, rep)
 	} else {

@@ -60,14 +60,15 @@ func (rep *verified) addScenario(ctx context.Context, out io.Writer, runs *scena
 	failures := rep.Problems[len(before.Problems):]
 	if rep.summary != nil {
 		if ctx.Err() == nil && !rep.needsAttention(&before, &caveats) && runs.flawsCause(ctx, caveats.Warnings, accepted) {
-			rep.summary.omit(&caveats, rep.Known > before.Known)
+			rep.summary.omit(runs.scenario, &caveats, rep.Known > before.Known)
 			return nil
 		}
 		rep.summary.listed++
 	}
 	fmt.Fprint(out, findingLines.String())
 	caveats.print(out, rep.Runs-before.Runs, rep.Known-before.Known, failures, &leaders)
-	if isFile(name) && len(failures) == 0 {
+	ownOptions := len(runs.scenario.Sets) > 0 && rep.Leader == ""
+	if (isFile(name) || ownOptions) && len(failures) == 0 {
 		for line := range strings.Lines(runs.design.ReliesOnFixes()) {
 			fmt.Fprint(out, "  ", line)
 		}

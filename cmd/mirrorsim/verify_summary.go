@@ -20,11 +20,14 @@ type catalogueSummary struct {
 	known           int // with only confirmed known flaws, and the warnings that they cause
 	listed          int // printed in full
 	excusing        int // those of passed and known in which a property was excused
+	ownOptions      int // those of passed and known whose file has a set line
 	omittedWarnings int // of the known cases
+
+	notice string // qualifies a pass under the protocol of the command line
 }
 
 // omit counts a case that is not printed.
-func (s *catalogueSummary) omit(c *verifyCaveats, known bool) {
+func (s *catalogueSummary) omit(scenario *format.Scenario, c *verifyCaveats, known bool) {
 	if known {
 		s.known++
 	} else {
@@ -32,6 +35,9 @@ func (s *catalogueSummary) omit(c *verifyCaveats, known bool) {
 	}
 	if len(c.Excused) > 0 {
 		s.excusing++
+	}
+	if len(scenario.Sets) > 0 {
+		s.ownOptions++
 	}
 	s.omittedWarnings += len(c.Warnings)
 }
@@ -48,7 +54,12 @@ func (s *catalogueSummary) print(out io.Writer, causes []explain.Finding) {
 	total := checkers.Several(s.passed+s.known+s.listed, "test case", "test cases")
 	fmt.Fprintf(out, "%s: %s. --verbose lists each case and its runs.\n", total, counts)
 	if s.excusing > 0 {
-		fmt.Fprintf(out, "In %d of them, some checks were skipped because a fault or request voids the guarantee.\n", s.excusing)
+		fmt.Fprintf(out, "In %s, some checks were skipped because a fault or request voids the guarantee.\n",
+			checkers.Several(s.excusing, "case", "cases"))
+	}
+	if s.ownOptions > 0 {
+		fmt.Fprintf(out, "In %s, the file sets protocol options of its own, such as a fix that it tests.\n",
+			checkers.Several(s.ownOptions, "case", "cases"))
 	}
 }
 

@@ -58,3 +58,13 @@ func TestTheSummaryListsEveryCaseThatNeedsAttention(t *testing.T) {
 		}
 	}
 }
+
+func TestAPassOfTheTestCasesNamesTheFixesThatItReliesOn(t *testing.T) {
+	_, out := summarized(t, "hardened", false, false, "F1", "F9")
+	for _, want := range []string{"hardened replaces the KIP's LME truncation", "In 1 case, the file sets protocol options"} {
+		if !strings.Contains(out, want) {
+			t.Errorf("want %q in\n%s", want, out)
+		}
+	}
+	wantOutput(t, "scenarios verify F9 --protocol aligned", 0, "No broker has those fixes")
+}
