@@ -21,6 +21,7 @@ func TestVariantsOfKnownLimits(t *testing.T) {
 		"chain-follows-a-paused-leader":            {"exact-cut"},
 		"replica-misses-a-marker-without-a-mirror": {"consumer-progress"},
 		"migration-write-of-a-deleted-config":      {"metadata-sync"},
+		"migration-ends-before-the-next-sync":      {"metadata-sync"},
 		"migration-config-write-held-up":           {"metadata-sync"},
 		"migration-sync-from-a-stale-broker":       {"metadata-sync"},
 
