@@ -30,6 +30,8 @@
 // registration or controller. Until then, an earlier sync may still have writes in flight. metadata-sync checks configs and ACLs in that
 // time. Group offsets are a gap: no check rejects the write itself, and client-metadata can notice it only if a client reads the offset.
 //
+// The coordinator epoch in the ABORT markers of Stop 5.4 is not checked in a run. The test vectors of the rule "markers" have it.
+//
 // # What other checks cover
 //
 // That a step happens at all is a matter of liveness: reaches-desired, lag-drains and becomes-writable check it, and so do the waits of
