@@ -74,7 +74,7 @@ func TestFixedFlawsDoNotHideTheOpenOnes(t *testing.T) {
 		return knownRuns(t, SweepOptions{Count: 1}, findings).Text(false)
 	}
 
-	const want = "We know of no upstream fix for 1 of the 2 findings, such as abort-that-failed."
+	const want = "We know of no upstream fix for 1 of this sweep's 2 findings, such as abort-that-failed."
 	if text := summary(fixed, open, unconfirmed); !strings.Contains(text, want) {
 		t.Errorf("want %q in\n%s", want, text)
 	}

@@ -152,7 +152,7 @@ func (r *SweepReport) openFlawsLine() string {
 	if len(open) == 0 || len(open) == len(flaws) {
 		return ""
 	}
-	return fmt.Sprintf("We know of no upstream fix for %d of the %d findings, such as %s.\n", len(open), len(flaws), open[0].Name)
+	return fmt.Sprintf("We know of no upstream fix for %d of this sweep's %d findings, such as %s.\n", len(open), len(flaws), open[0].Name)
 }
 
 // newFailuresLine says whether the sweep found anything besides the known flaws.
