@@ -59,16 +59,17 @@ func TestClassifyAcceptsEachLimit(t *testing.T) {
 func TestClassifyAcceptsTheVariantsOfLimits(t *testing.T) {
 	const bothCompacted = "both-compacted-after-expiry"
 	limitOf := map[string]string{
-		"both":      bothCompacted,
-		"compacted": bothCompacted,
-		"promoted":  bothCompacted,
-		"unrelated": bothCompacted,
-		"chain":     "chain-follows-a-deposed-truncation",
-		"consumer":  "consumer-reads-a-deposed-leader",
-		"migration": "migration-sync-overtaken",
-		"refused":   "refused-isr-change-arrives-late",
-		"replica":   "replica-misses-an-expired-marker",
-		"source":    "migration-source-without-a-leader",
+		"both":       bothCompacted,
+		"compacted":  bothCompacted,
+		"promoted":   bothCompacted,
+		"unrelated":  bothCompacted,
+		"chain":      "chain-follows-a-deposed-truncation",
+		"consumer":   "consumer-reads-a-deposed-leader",
+		"divergence": "divergence-below-the-log-start",
+		"migration":  "migration-sync-overtaken",
+		"refused":    "refused-isr-change-arrives-late",
+		"replica":    "replica-misses-an-expired-marker",
+		"source":     "migration-source-without-a-leader",
 	}
 	for _, file := range must(filepath.Glob(limitsDir + "/variants/*.scn")) {
 		variant := strings.TrimSuffix(filepath.Base(file), ".scn")

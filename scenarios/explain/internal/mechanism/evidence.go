@@ -33,7 +33,8 @@ var (
 	neverStarted   = all(stuck, says("in UNKNOWN"))
 
 	lossOnElection     = either(loss, violates("electable-complete", "cross-check"), says("nonmonotonic-send"))
-	hangingTransaction = all(says("the last stable offset is stuck"), (*scene).hangsOnUntruncatedWrite)
+	hangingTransaction = all(says("the last stable offset is stuck"),
+		either((*scene).hangsOnUntruncatedWrite, (*scene).hangsOnDisplacedMarker))
 )
 
 // evidence lists, for every finding, the facts that must all hold before a violation is called by the finding's name.

@@ -99,6 +99,10 @@ var otherCausesOfLimits = map[string][]otherCause{
 			every(func(response *typed.FetchAnswered) { response.LastFetchedEpoch = 0 })},
 	},
 	"divergence-below-the-log-start": {
+		{"variants/divergence-hides-a-marker", "consumer-progress", "the follower skips a marker that its leader still has",
+			without(kind(event.StartMoved))},
+		{"variants/divergence-hides-a-marker", "consumer-progress", "the transaction gets no marker, and the divergence hides another's",
+			without(is(func(write typed.Appended) bool { return !write.Batch.IsData() && write.Batch.ProducerID == 0 }))},
 		{"divergence-below-the-log-start", "cross-check", "the leader overlooks the divergence while it still has the offset",
 			func(s *scene) {
 				deletion := s.here.first(kind(event.StartMoved))

@@ -204,6 +204,24 @@ func (s *scene) hangsOnUntruncatedWrite() bool {
 	})
 }
 
+// hangsOnDisplacedMarker: a leader has written the named transaction's marker at an offset where a blamed broker has a batch that it should
+// have truncated. That broker therefore never copied the marker.
+func (s *scene) hangsOnDisplacedMarker() bool {
+	begun := s.here.last(ownWrite, writesOffset(s.number(transactionOffset)))
+	if begun == nil {
+		return false
+	}
+	producer := typed.AsAppended(begun).Batch.ProducerID
+	isMarker := is(func(write typed.Appended) bool { return !write.Batch.IsData() && write.Batch.ProducerID == producer })
+	later := s.here.after(begun)
+	return later.has(ownWrite, isMarker, func(marker *event.Event) bool {
+		offset := typed.AsAppended(marker).BaseOffset
+		return later.before(marker).has(writesOffset(offset), s.byBlamedBroker, func(kept *event.Event) bool {
+			return !isMarker(kept) && s.missesDeletedDivergence(kept.Node, offset)
+		})
+	})
+}
+
 // missesDeletedDivergence reports whether a later leader has written another batch at an offset that the broker has, and had deleted
 // that offset before the broker fetched from it. The broker has not truncated it.
 func (s *scene) missesDeletedDivergence(broker id.Node, offset int64) bool {
