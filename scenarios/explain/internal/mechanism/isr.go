@@ -14,7 +14,12 @@ import (
 // blames reports whether the violation can be due to the log of broker n: the sentence names it, it is the last to have been elected, or it
 // was elected after the named batch was written. Its followers have then taken on its log.
 func (s *scene) blames(n id.Node) bool {
-	return s.names(n) || s.here.registeredLeader() == n || s.succeedsWriter(n)
+	blamed, known := s.blamed[n]
+	if !known {
+		blamed = s.names(n) || s.here.registeredLeader() == n || s.succeedsWriter(n)
+		s.blamed[n] = blamed
+	}
+	return blamed
 }
 
 // succeedsWriter reports whether broker n has led since the named batch was written, in a later leadership than the one that wrote it.

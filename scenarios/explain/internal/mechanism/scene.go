@@ -29,6 +29,7 @@ type scene struct {
 
 	// Many findings ask for these, so each is computed once.
 	byCluster map[id.Cluster]events
+	blamed    map[id.Node]bool
 	alignment func() alignment
 }
 
@@ -44,6 +45,7 @@ func (s *scene) at(c id.Cluster, p id.Partition) *scene {
 	other := *s
 	other.cluster, other.partition = c, p
 	other.byCluster, other.alignment = map[id.Cluster]events{}, sync.OnceValue(other.findAlignment)
+	other.blamed = map[id.Node]bool{}
 	other.here = other.on(c)
 	return &other
 }
