@@ -1,0 +1,127 @@
+package main
+
+import (
+	"cmp"
+	"fmt"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+)
+
+// resultInputs has runbooks whose opening comment states their right result.
+const resultInputs = "testdata/results/"
+
+// rightResult is what a command must report for a runbook. want and unwanted are regular expressions, or "".
+type rightResult struct {
+	command        string // `run --strict` if empty
+	exit           int
+	want, unwanted string
+}
+
+const (
+	about15m = `15m([\d.]+s)?`
+	about2h  = `2h([\d.]+s)?`
+)
+
+// unwritable matches the first row of the table of topics, if it has that time under "Longest unwritable".
+func unwritable(time string) string { return `Mirror at the end \S+ \S+ \d+ ` + time + " " }
+
+// neverGets matches the warning about a group that is left behind.
+func neverGets(group string, records int) string {
+	return fmt.Sprintf("warning: [^;]* leaves %s on [^;]* never gets the %d records ", group, records)
+}
+
+var rightResults = map[string]rightResult{
+	"acks-one-elsewhere":                      {exit: 0},
+	"acks-one-for-days":                       {exit: 0},
+	"advice-early-stop-empty":                 {exit: 1, want: "so add `until state west/orders=MIRRORING` before it"},
+	"advice-recover-before-wait":              {exit: 1, want: "line 19: the mirror .* add `recover orders in out` before this step"},
+	"advice-recover-forgotten-loss":           {exit: 1, want: "Add a `recover`"},
+	"advice-recover-race":                     {exit: 1, unwanted: "run passes"},
+	"advice-start-wrong-mirror":               {exit: 1, want: "the loss is caused by line 19 "},
+	"advice-truncates-and-passes":             {exit: 1, unwanted: "`start logs in to-west`"},
+	"advice-truncates-production":             {exit: 1, unwanted: "`start logs in to-west`"},
+	"drill-reader-after-failback":             {exit: 0},
+	"drill-reader-then-switch":                {exit: 0},
+	"flaw-abort-expired":                      {exit: 1, want: "--set reset-scope=producers-and-abort"},
+	"flaw-bulk":                               {exit: 1, want: "--set abort-index=at-marker"},
+	"flaw-compacted":                          {exit: 1, want: "--set divergence=refill-first"},
+	"flaw-dead-source":                        {exit: 1, want: "--set stop-from=any"},
+	"flaw-two-way":                            {exit: 1, want: "--set discovery=skip-copies"},
+	"group-crashes-after-moving":              {exit: 0},
+	"group-dead-no-failover":                  {exit: 0},
+	"group-dead-nothing-new":                  {exit: 0},
+	"group-dead-only-lost-records":            {exit: 0},
+	"group-dead-then-live":                    {exit: 0},
+	"group-drill-reader-killed":               {exit: 0},
+	"group-drill-reader-stays":                {exit: 0},
+	"group-left-production-down":              {exit: 4, want: neverGets("g", 5)},
+	"group-left-records-expire":               {exit: 4, want: neverGets("g", 5)},
+	"group-moved-then-retired":                {exit: 0},
+	"group-old-source-deleted-records-expire": {exit: 4, want: neverGets("g", 5)},
+	"group-old-source-deleted-some-expire":    {exit: 4, want: neverGets("g", 10)},
+	"group-pause-for-reverse-copy":            {exit: 0},
+	"group-restarted-after-failback":          {exit: 0},
+	"group-retired-after-return":              {exit: 0},
+	"group-retired-before-crash":              {exit: 0},
+	"group-retired-before-site-dies":          {exit: 0},
+	"group-standby-reader-dies":               {exit: 0},
+	"idle-topic-returns":                      {exit: 0, want: unwritable(about15m)},
+	"lag-acks-one-then-silence":               {exit: 0},
+	"lag-followers-full":                      {exit: 0},
+	"lag-slow-death":                          {exit: 0},
+	"left-behind-acks-zero":                   {exit: 4, want: neverGets("ship", 5)},
+	"left-behind-topic-deleted":               {exit: 4, want: neverGets("ship", 5)},
+	"misspelt-group":                          {exit: 4, want: "excludes no group by shp"},
+	"new-leader-read-only":                    {exit: 4, want: unwritable("never ends")},
+	"nodrill-full":                            {exit: 4, want: unwritable("never ends")},
+	"outage-before-failback":                  {exit: 0, want: unwritable("1h")},
+	"outage-failover-abandoned":               {exit: 0, want: unwritable(about15m)},
+	"outage-leader-restarts-after-failover":   {exit: 0, want: unwritable(`[1-9][\d.]*s`)},
+	"outage-of-drill-copy":                    {exit: 0, want: unwritable("0s")},
+	"outage-of-old-source":                    {exit: 0, want: unwritable("0s")},
+	"outage-of-once-named-source":             {exit: 0, want: unwritable("0s")},
+	"outage-old-source-grows":                 {exit: 4, want: unwritable("0s")},
+	"outage-topic-retired":                    {exit: 0, want: unwritable("0s")},
+	"purged-backlog":                          {exit: 0},
+	"recover-remedy-dropped":                  {exit: 1, want: "Add a `recover`"},
+	"restarted-on-one-topic":                  {exit: 0},
+	"second-standby":                          {exit: 0, want: unwritable(about15m)},
+	"slow-advice":                             {exit: 1, want: "check the step that was refused .*line 46: stop orders"},
+	"stop-then-outage":                        {exit: 0, want: unwritable(about2h)},
+	"stop-without-restart":                    {exit: 1, want: "so start its mirror again"},
+	"test-group-killed-then-drill":            {exit: 0},
+	"test-group-killed-then-failback":         {exit: 0},
+}
+
+var commentLine = regexp.MustCompile(`(?m)^#.*$`)
+
+// uncommented returns a runbook of resultInputs with blank lines in place of its comments, which `run` would print.
+func uncommented(t *testing.T, name string) string {
+	t.Helper()
+	return commentLine.ReplaceAllString(contentOf(t, resultInputs+name+".scn"), "")
+}
+
+func (x rightResult) check(t *testing.T, runbook string) {
+	t.Helper()
+	wantText(t, cmp.Or(x.command, "run --strict")+" "+runbookFile(t, runbook), x.exit, x.unwanted, x.want)
+}
+
+func TestRunbooksGiveTheirRightResult(t *testing.T) {
+	sweeps(t)
+	files, err := filepath.Glob(resultInputs + "*.scn")
+	if err != nil || len(files) != len(rightResults) {
+		t.Fatalf("%d files for %d results: %v", len(files), len(rightResults), err)
+	}
+	for _, file := range files {
+		name := strings.TrimSuffix(filepath.Base(file), ".scn")
+		t.Run(name, func(t *testing.T) {
+			right, listed := rightResults[name]
+			if !listed {
+				t.Fatal("the file has no entry in rightResults")
+			}
+			right.check(t, uncommented(t, name))
+		})
+	}
+}
