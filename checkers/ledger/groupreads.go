@@ -182,6 +182,27 @@ func (l *Ledger) UnreadAtReset(group id.Node, c id.Cluster, p id.Partition) int6
 	return l.seekGroup(group, p).delivery.UnreadAtReset(c)
 }
 
+// Unread returns, by group, how many acknowledged records in the log of cluster c the group has yet to reach. It covers the groups that
+// have had a position or an offset in pt, and the subscribers, which need have had neither.
+func (pt *Part) Unread(l *Ledger, c id.Cluster, subscribers []id.Node) map[id.Node]int64 {
+	if !pt.In[c].Registered {
+		return nil
+	}
+	log := l.groupLog(pt, c, l.StandingLog(pt, c))
+	unread := map[id.Node]int64{}
+	for g := range l.groupsOf(pt) {
+		if !g.standalone {
+			unread[g.group] = g.delivery.Ahead(log)
+		}
+	}
+	for _, group := range subscribers {
+		if _, counted := unread[group]; !counted {
+			unread[group] = new(delivery.Group).Ahead(log)
+		}
+	}
+	return unread
+}
+
 // GroupResumed reports whether a group has fetched p on cluster c from a committed offset, or has passed over records there.
 // A consumer without a group needs no committed offset, so any position counts.
 func (l *Ledger) GroupResumed(group id.Node, c id.Cluster, p id.Partition) bool {

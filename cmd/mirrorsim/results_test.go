@@ -93,6 +93,8 @@ var rightResults = map[string]rightResult{
 	"stop-without-restart":                    {exit: 1, want: "so start its mirror again"},
 	"test-group-killed-then-drill":            {exit: 0},
 	"test-group-killed-then-failback":         {exit: 0},
+
+	"unread-after-leave": {exit: 0, want: "Read again Unread g 0 0 5 "},
 }
 
 var commentLine = regexp.MustCompile(`(?m)^#.*$`)

@@ -2,6 +2,7 @@ package delivery
 
 import (
 	"encoding/binary"
+	"math"
 	"slices"
 
 	"mirrorsim/checkers/internal/account"
@@ -123,6 +124,22 @@ func (g *Group) Waive(log Log, from, to int64) {
 func (g *Group) accountsFor(w *account.Write) bool {
 	k := w.ID()
 	return g.hasReceived(k) || g.waived.has(k) || g.Skipped(k)
+}
+
+// Ahead counts the acknowledged records in a log that the group has yet to reach. The records of an acknowledged commit count even
+// while their marker is above the high watermark.
+func (g *Group) Ahead(log Log) (n int64) {
+	writes := log.Writes(0, math.MaxInt64)
+	for i := range writes {
+		w := &writes[i]
+		if !w.Promised || g.accountsFor(w) {
+			continue
+		}
+		if standing := log.Standing(w); standing == Committed || standing == Open {
+			n++
+		}
+	}
+	return n
 }
 
 // Forget drops what the group has got of the records below an offset, unless a log can still show one of them. Skips stay.

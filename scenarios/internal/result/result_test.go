@@ -86,8 +86,8 @@ func TestTheTableOfARunWithoutALoss(t *testing.T) {
 	want := []string{
 		"Topic     Production  Lost  Longest unwritable  Mirror at the end",
 		"payments  east        0     1m                  stopped on west, 0 behind",
-		"Group    Skipped  Read again",
-		"billing  0        40",
+		"Group    Skipped  Read again  Unread",
+		"billing  0        40          0",
 	}
 	if diff := cmp.Diff(want, run(t, read(t, "weekend-read-twice.scn")).Table().Lines(0)); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)
@@ -104,7 +104,7 @@ func TestRowsWithNothingToReportAreFolded(t *testing.T) {
 	want := [][]string{
 		{"orders", "west", "5", "0s", "none running"},
 		{"a, b and 2 more", "east", "0", "0s", "never mirrored"},
-		{"audit, billing", "0", "0"},
+		{"audit, billing", "0", "0", "0"},
 	}
 	if diff := cmp.Diff(want, slices.Concat(grids[0].Rows, grids[1].Rows)); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)

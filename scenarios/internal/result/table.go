@@ -45,6 +45,7 @@ type Group struct {
 	Name      string `json:"name"`
 	Skipped   int    `json:"skipped"`    // records that it has moved past and never received
 	ReadAgain int64  `json:"read_again"` // records
+	Unread    int64  `json:"unread"`     // acknowledged records in production at the end that it has yet to reach
 }
 
 // New returns the table of a finished run. j may be nil.
@@ -122,7 +123,9 @@ func (b *builder) addTopic(reports []*ledger.LossReport) {
 		for _, g := range r.Groups {
 			b.group(b.names.Node(g.Group)).ReadAgain += g.Again
 		}
-		row.Lost += b.addLosses(newInquiry(b.l, b.j, r))
+		q := newInquiry(b.l, b.j, r)
+		row.Lost += b.addLosses(q)
+		b.addUnread(q, production)
 	}
 	b.Topics = append(b.Topics, row)
 }

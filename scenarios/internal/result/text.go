@@ -39,15 +39,24 @@ func Grids(t *Table) []Grid {
 			cmp.Or(strings.Join(x.Production, " or "), "deleted"), strconv.Itoa(x.Lost), t.unwritable(x),
 			x.protection()})
 	}
-	groups := Grid{Head: []string{"Group", "Skipped", "Read again"}}
+	return slices.DeleteFunc([]Grid{topics, groupGrid(t), processorGrid(t)}, func(g Grid) bool { return len(g.Rows) == 0 })
+}
+
+func groupGrid(t *Table) Grid {
+	grid := Grid{Head: []string{"Group", "Skipped", "Read again", "Unread"}}
 	worstFirst := slices.SortedStableFunc(slices.Values(t.Groups), func(a, b Group) int {
-		return cmp.Or(cmp.Compare(b.Skipped, a.Skipped), cmp.Compare(b.ReadAgain, a.ReadAgain))
+		return cmp.Or(cmp.Compare(b.Skipped, a.Skipped), cmp.Compare(b.Unread, a.Unread), cmp.Compare(b.ReadAgain, a.ReadAgain))
 	})
-	for _, same := range fold(worstFirst, func(a, b Group) bool { return a.Skipped+b.Skipped == 0 && a.ReadAgain+b.ReadAgain == 0 }) {
-		groups.Rows = append(groups.Rows, []string{listOf(same, func(g Group) string { return g.Name }),
-			strconv.Itoa(same[0].Skipped), strconv.FormatInt(same[0].ReadAgain, 10)})
+	allZero := func(g Group) bool { return g == Group{Name: g.Name} }
+	for _, same := range fold(worstFirst, func(a, b Group) bool { return allZero(a) && allZero(b) }) {
+		grid.Rows = append(grid.Rows, []string{
+			listOf(same, func(g Group) string { return g.Name }),
+			strconv.Itoa(same[0].Skipped),
+			strconv.FormatInt(same[0].ReadAgain, 10),
+			strconv.FormatInt(same[0].Unread, 10),
+		})
 	}
-	return slices.DeleteFunc([]Grid{topics, groups, processorGrid(t)}, func(g Grid) bool { return len(g.Rows) == 0 })
+	return grid
 }
 
 func (x Topic) minutes() int64 { return x.UnwritableUs / int64(id.Minute) }

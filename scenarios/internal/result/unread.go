@@ -1,0 +1,48 @@
+package result
+
+import (
+	"maps"
+	"slices"
+
+	"mirrorsim/model/id"
+	"mirrorsim/scenarios/format"
+)
+
+// addUnread adds the records of one partition that each group has yet to reach. If production is undecided, the cluster with the most
+// counts. No verdict may depend on the count, because a healthy runbook can end with unread records.
+func (b *builder) addUnread(q *inquiry, production []id.Cluster) {
+	pt, subscribers := b.l.Seek(q.report.Partition), q.subscribers()
+	most := map[id.Node]int64{}
+	for _, c := range production {
+		for group, n := range pt.Unread(b.l, c, subscribers) {
+			if n > most[group] {
+				most[group] = n
+			}
+		}
+	}
+	for _, group := range slices.Sorted(maps.Keys(most)) {
+		b.group(b.names.Node(group)).Unread += most[group]
+	}
+}
+
+// subscribers returns the groups that a step has told to read the partition. A step for a whole topic also covers the partitions that
+// the topic gets later.
+func (q *inquiry) subscribers() (groups []id.Node) {
+	if q.Journal == nil {
+		return nil
+	}
+	subscribe := func(client string, to format.TP) {
+		if q.scenario.Covers(to, q.topic, int(q.report.Partition.Index)) && q.scenario.IsGroup(client) {
+			groups = append(groups, id.Node(slices.Index(q.names.Nodes, client)))
+		}
+	}
+	for _, s := range q.steps {
+		switch a := s.Do.(type) {
+		case *format.Consume:
+			subscribe(a.Client, a.From)
+		case *format.Process:
+			subscribe(a.Client, a.From)
+		}
+	}
+	return groups
+}
