@@ -199,6 +199,13 @@ func (l *Ledger) ProductionLeft(p id.Partition, c id.Cluster) (left, back bool) 
 	return timeline.HasLeft(c), timeline.IsCandidate(c)
 }
 
+// DrillTest returns a function that reports whether cluster c is in a drill of pt at the present moment. Only later steps tell a drill
+// from a failover, so the function takes a later ledger of the same run.
+func (pt *Part) DrillTest(l *Ledger, c id.Cluster) func(later *Ledger) bool {
+	p, now := pt.ID, l.actOf(c)
+	return func(later *Ledger) bool { return later.productionOf(later.Seek(p)).InDrill(now) }
+}
+
 // ForgottenOn returns the cluster on which p has stayed because its topic was never mirrored, while another topic has failed over from
 // there. Otherwise it returns NoCluster. inMirror says that a mirror has the topic, and has copied nothing yet.
 func (l *Ledger) ForgottenOn(p id.Partition) (on id.Cluster, inMirror bool) {

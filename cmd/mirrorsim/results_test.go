@@ -95,6 +95,12 @@ var rightResults = map[string]rightResult{
 	"test-group-killed-then-failback":         {exit: 0},
 
 	"unread-after-leave": {exit: 0, want: "Read again Unread g 0 0 5 "},
+
+	"dead-member-hides-group":      {exit: 4, want: neverGets("ship", 6)},
+	"group-dead-records-expire":    {exit: 4, want: neverGets("g", 5)},
+	"group-dies-with-its-site":     {exit: 4, want: "failover of orders, .* `leave cache-east on east` before the crash of east$"},
+	"reverse-mirror-before-writes": {exit: 4, want: neverGets("ship", 5)},
+	"reverse-mirror-hides-group":   {exit: 4, want: neverGets("ship", 5)},
 }
 
 var commentLine = regexp.MustCompile(`(?m)^#.*$`)

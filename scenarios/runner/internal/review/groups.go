@@ -18,6 +18,9 @@ type member struct {
 	place
 	step *format.Step
 
+	startedInDrill drillTest    // nil if the partition did not exist then
+	crash          *memberCrash // nil unless its client has crashed since
+
 	replaced  bool // the group has since been given the topic on another cluster
 	restarted bool // and after that, a node of this cluster has started
 	rejoined  bool // and then the member was active, while production was elsewhere
@@ -66,6 +69,9 @@ func (r *Review) memberAssigned(client id.Node, assigned typed.ConsumerAssigned)
 		return
 	}
 	next := member{group: client, place: place{assigned.Cluster, assigned.Partition}}
+	if pt := r.Ledger().Seek(next.partition); pt != nil {
+		next.startedInDrill = pt.DrillTest(r.Ledger(), next.cluster)
+	}
 	for _, x := range slices.Backward(r.Calls().Assignments()) {
 		if x.Client == client && next.place == (place{x.Cluster, x.Partition}) {
 			next.step = x.Step

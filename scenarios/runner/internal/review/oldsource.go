@@ -10,6 +10,7 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/narrate"
 )
 
 // cutOffFromProduction reports whether no new record reaches a partition on a cluster: production has left that cluster, or the one
@@ -46,6 +47,7 @@ func (r *Review) observeUnreached(e *event.Event) {
 		}
 		written = int64(len(appended.Batch.Records))
 	}
+	r.countForCrashedMembers(e.Partition, written)
 	for c := range id.Cluster(r.Ledger().Clusters) {
 		if at := (place{c, e.Partition}); r.cutOffFromProduction(at) {
 			r.unreached[at] += written
@@ -55,29 +57,75 @@ func (r *Review) observeUnreached(e *event.Event) {
 	}
 }
 
+// missedBy counts the records of production that a failover has put beyond the reach of m.
+func (r *Review) missedBy(m member) int64 {
+	l := r.Ledger()
+	ofDrill := m.startedInDrill != nil && m.startedInDrill(l)
+	switch {
+	case m.crash != nil && m.crash.strandedByFailover(l) && !ofDrill:
+		return m.crash.missed
+	case r.cutOffFromProduction(m.place):
+		return r.unreached[m.place]
+	}
+	return 0
+}
+
 // checkGroupsLeftBehind warns of a group that has neither moved nor left, and so misses what production has taken since a failover.
 // It skips nothing, so no loss is counted. A processor's missed inputs are counted, and a consumer without a group cannot leave.
 func (r *Review) checkGroupsLeftBehind() {
-	behind := func(m member) bool {
-		return !m.replaced && r.unreached[m.place] > 0 && r.cutOffFromProduction(m.place) && !r.isProcessor(m.group) && !r.readsProduction(m)
+	var steps []*format.Step
+	behind := map[*format.Step][]member{}
+	for _, m := range r.members {
+		if m.replaced || r.missedBy(m) == 0 || r.isProcessor(m.group) || r.readsProduction(m) {
+			continue
+		}
+		if behind[m.step] == nil {
+			steps = append(steps, m.step)
+		}
+		behind[m.step] = append(behind[m.step], m)
 	}
-	missed := map[*format.Step]int64{}
-	left := slices.DeleteFunc(slices.Clone(r.members), func(m member) bool { return !behind(m) })
-	for _, m := range left {
-		missed[m.step] += r.unreached[m.place]
-	}
-	for _, m := range left {
-		group, cluster := r.Layout().Names.Node(m.group), r.Layout().Names.Cluster(m.cluster)
-		r.harm(MemberRejoined, m.step.Line, m.step.String(),
-			fmt.Sprintf("leaves %s on %s after the failover, so it never gets the %s written in production since", group, cluster,
-				checkers.Several(missed[m.step], "record", "records")),
-			fmt.Sprintf("move the group with a `consume` on the promoted cluster, or retire it with `leave %s on %s`", group, cluster))
+	for _, step := range steps {
+		r.warnLeftBehind(behind[step])
 	}
 }
 
-// readsProduction reports whether the group of m has a member of the same partition that new records do reach.
+// warnLeftBehind warns of the members that one consume step has started.
+func (r *Review) warnLeftBehind(members []member) {
+	var missed int64
+	var topics []string
+	for _, m := range members {
+		missed += r.missedBy(m)
+		if topic := r.Layout().TopicName(m.partition.Topic); !slices.Contains(topics, topic) {
+			topics = append(topics, topic)
+		}
+	}
+	m, names := members[0], r.Layout().Names
+	problem := fmt.Sprintf("leaves %s on %s after the failover of %s, so it never gets the %s written in production since",
+		names.Node(m.group), names.Cluster(m.cluster), narrate.And(topics), checkers.Several(missed, "record", "records"))
+	r.harm(MemberRejoined, m.step.Line, m.step.String(), problem, r.moveOrRetire(m))
+}
+
+// moveOrRetire returns the remedy for a member that is left behind. A consume step needs a running client, and a leave step needs a
+// running cluster too.
+func (r *Review) moveOrRetire(m member) string {
+	group, cluster := r.Layout().Names.Node(m.group), r.Layout().Names.Cluster(m.cluster)
+	move := "move the group with a `consume` on the promoted cluster"
+	if r.Ledger().Nodes[m.group].Down {
+		move = fmt.Sprintf("add `fault heal %s` and %s", group, move)
+	}
+	retire := fmt.Sprintf("retire it with `leave %s on %s`", group, cluster)
+	switch {
+	case m.crash != nil && !m.crash.afterCluster:
+		retire += " before the crash of " + group
+	case m.crash != nil || r.clusterIsDown(m.cluster):
+		retire += " before the crash of " + cluster
+	}
+	return move + ", or " + retire
+}
+
+// readsProduction reports whether the group of m has a live member of the same partition that new records do reach.
 func (r *Review) readsProduction(m member) bool {
 	return slices.ContainsFunc(r.members, func(other member) bool {
-		return other.group == m.group && other.partition == m.partition && !r.cutOffFromProduction(other.place)
+		return other.group == m.group && other.partition == m.partition && other.crash == nil && !r.cutOffFromProduction(other.place)
 	})
 }

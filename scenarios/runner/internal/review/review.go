@@ -6,6 +6,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/model/event"
+	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/runner/internal/calls"
@@ -56,6 +57,7 @@ type Review struct {
 	rejoined    []member // the members that have rejoined, and have ended since
 	resets      []defaultReset
 	unreached   map[place]int64 // the records that production has taken since the place was cut off from it
+	crashes     map[id.Topic][]*memberCrash
 
 	acceptedExhaustion map[place]bool // an expectation has accepted that the partition needs a recover step
 	inLivenessPhase    bool
@@ -80,7 +82,7 @@ type Outcome struct {
 func New(run Run) *Review {
 	return &Review{Run: run, consumed: map[string]lastConsume{}, runs: map[clientOn]bool{}, compacted: map[place]bool{},
 		transactions: transactions{starts: map[topicOn]*format.Step{}}, clocks: newUnmodelledClocks(), paused: pausedClients{},
-		unreached: map[place]int64{}, acceptedExhaustion: map[place]bool{}}
+		unreached: map[place]int64{}, crashes: map[id.Topic][]*memberCrash{}, acceptedExhaustion: map[place]bool{}}
 }
 
 // Observe takes the next event, which the ledger has already folded.
@@ -91,6 +93,7 @@ func (r *Review) Observe(e *event.Event) {
 		r.observeEffect(e)
 		r.observeCompaction(e)
 		r.observeGroups(e)
+		r.observeCrashes(e)
 		r.observeUnreached(e)
 		r.observeTransactions(e)
 		r.observeFailureStreaks(e)
