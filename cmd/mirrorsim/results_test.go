@@ -101,6 +101,13 @@ var rightResults = map[string]rightResult{
 	"group-dies-with-its-site":     {exit: 4, want: "failover of orders, .* `leave cache-east on east` before the crash of east$"},
 	"reverse-mirror-before-writes": {exit: 4, want: neverGets("ship", 5)},
 	"reverse-mirror-hides-group":   {exit: 4, want: neverGets("ship", 5)},
+
+	"acks-one-link-down":       {exit: 4, want: "warning: .* more than 30m"},
+	"min-isr-above-replicas":   {exit: 4, want: unwritable(`0[\d.]*s`) + ".* warning: .* more than 30m"},
+	"declared-then-outage":     {exit: 0, want: unwritable(about2h)},
+	"drill-then-outage":        {exit: 0, want: unwritable(about2h)},
+	"drill-then-full":          {exit: 4, want: unwritable("never ends")},
+	"outage-named-before-stop": {exit: 0, want: unwritable(`10m([\d.]+s)?`)},
 }
 
 var commentLine = regexp.MustCompile(`(?m)^#.*$`)

@@ -8,6 +8,7 @@ import (
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/scenarios/internal/result/internal/lag"
 )
 
 // outage measures for how long the writes of one partition are not accepted, once they have been or a cluster has been asked to.
@@ -36,6 +37,24 @@ func (o *outage) set(down bool, now id.Duration) {
 type outages struct {
 	everywhere outage
 	promoted   []outage // by the ledger's failover
+	named      namedOutage
+}
+
+// namedOutage measures the cluster that the latest production step has named. It has begun once there is such a step.
+type namedOutage struct {
+	outage
+	cluster   id.Cluster
+	failovers int // how many the ledger had at that step
+}
+
+// measure notes which clusters accept the writes of pt now. The step stands until a failover that is no drill moves production away.
+func (o *namedOutage) measure(pt *ledger.Part, writable []bool, now id.Duration) {
+	if !o.began {
+		return
+	}
+	movesAway := func(f ledger.Failover) bool { return !f.Undone && f.Destination != o.cluster }
+	inProduction := pt.Loss.Authority == o.cluster && !slices.ContainsFunc(pt.Loss.Failovers[o.failovers:], movesAway)
+	o.set(inProduction && pt.In[o.cluster].Registered && !writable[o.cluster], now)
 }
 
 // measurePromoted notes which clusters accept the writes of pt now.
@@ -82,9 +101,28 @@ func (j *Journal) watchOutages(l *ledger.Ledger, e *event.Event) {
 		if l.Cluster(e.Node) == l.Cluster(typed.AsLinkSet(e).To) {
 			j.measureAll(l)
 		}
-	case event.Started, event.ControllerElected, event.ProductionNamed:
+	case event.ProductionNamed:
+		j.noteNamed(l, l.Cluster(e.Node), typed.AsProductionNamed(e).Topic)
+	case event.Started, event.ControllerElected:
 		j.measureAll(l)
 	}
+}
+
+// noteNamed applies a production step that names cluster c.
+func (j *Journal) noteNamed(l *ledger.Ledger, c id.Cluster, t id.Topic) {
+	for p := (id.Partition{Topic: t}); l.Seek(p) != nil; p.Index++ {
+		pt := l.Seek(p)
+		o := &j.outagesOf(pt).named
+		o.began, o.cluster, o.failovers = true, c, len(pt.Loss.Failovers)
+	}
+	j.measureAll(l)
+}
+
+func (j *Journal) outagesOf(pt *ledger.Part) *outages {
+	for len(j.outages) <= int(pt.Slot) {
+		j.outages = append(j.outages, outages{})
+	}
+	return &j.outages[pt.Slot]
 }
 
 // noteHindrance applies the start or the end of a fault that keeps a running broker from taking writes.
@@ -128,18 +166,33 @@ func (j *Journal) measure(l *ledger.Ledger, pt *ledger.Part) {
 	for c, cp := range pt.In {
 		exists = exists || cp.Registered
 		promoted = promoted || cp.Registered && topic.Desired[c] == record.WantStopped
-		leads := l.PartWritable(pt, id.Cluster(c)) && !l.Nodes[cp.Leader].Down && !j.fullDisks.Has(cp.Leader)
-		writableOn[c] = leads && (cp.ISR&^j.fullDisks).Len() >= int(topic.MinISR[c]) && !pt.ISRStuck(l, id.Cluster(c))
-		j.lag.SetWritable(l, pt.ID, id.Cluster(c), writableOn[c] && !j.frozen.Has(cp.Leader))
+		accepts := j.acceptance(l, pt, id.Cluster(c))
+		writableOn[c] = accepts == lag.AllWrites
+		if accepts != lag.NoWrites && j.frozen.Has(cp.Leader) {
+			accepts = lag.NoWrites
+		}
+		j.lag.SetAcceptance(l, pt.ID, id.Cluster(c), accepts)
 	}
 	writable := slices.Contains(writableOn, true)
-	for len(j.outages) <= int(pt.Slot) {
-		j.outages = append(j.outages, outages{})
-	}
-	o := &j.outages[pt.Slot].everywhere
+	all := j.outagesOf(pt)
+	o := &all.everywhere
 	o.began = exists && (o.began || writable || promoted)
 	o.set(o.began && !writable, l.Now)
-	j.outages[pt.Slot].measurePromoted(pt, writableOn, l.Now)
+	all.measurePromoted(pt, writableOn, l.Now)
+	all.named.measure(pt, writableOn, l.Now)
+}
+
+// acceptance says which writes to pt cluster c accepts now. Kafka caps min.insync.replicas at the number of replicas.
+func (j *Journal) acceptance(l *ledger.Ledger, pt *ledger.Part, c id.Cluster) lag.Acceptance {
+	cp := pt.In[c]
+	if !l.PartWritable(pt, c) || l.Nodes[cp.Leader].Down || j.fullDisks.Has(cp.Leader) {
+		return lag.NoWrites
+	}
+	minISR := min(int(l.Topics[pt.Topic].MinISR[c]), l.Replicas(c, pt.ID).Len())
+	if (cp.ISR&^j.fullDisks).Len() < minISR || pt.ISRStuck(l, c) {
+		return lag.LeaderOnlyWrites
+	}
+	return lag.AllWrites
 }
 
 // outageOf returns the longest time for which production did not accept the writes of pt, and whether it ends that way.
@@ -148,7 +201,8 @@ func (j *Journal) outageOf(pt *ledger.Part) (longest id.Duration, endsDown bool)
 		return 0, false
 	}
 	all := &j.outages[pt.Slot]
-	longest, endsDown = all.everywhere.longestAt(j.clock.time), all.everywhere.down
+	longest = max(all.everywhere.longestAt(j.clock.time), all.named.longestAt(j.clock.time))
+	endsDown = all.everywhere.down || all.named.down
 	for i, o := range all.promoted {
 		if !pt.Loss.Failovers[i].Undone {
 			longest, endsDown = max(longest, o.longestAt(j.clock.time)), endsDown || o.down

@@ -50,9 +50,12 @@ func (r *Review) expectsHanging(c id.Cluster, p id.Partition) bool {
 }
 
 // checkUnwritableTopics warns of a mirrored topic that a no-loss expectation covers, and that is unwritable when the run ends.
-// No record need be lost then, but the runbook has not restored service.
-func (r *Review) checkUnwritableTopics() {
+// No record need be lost then, but the runbook has not restored service. The explained topics have a more exact warning already.
+func (r *Review) checkUnwritableTopics(explained []string) {
 	for _, topic := range r.Table().Topics {
+		if slices.Contains(explained, topic.Name) {
+			continue
+		}
 		covers := func(e format.Expectation) bool {
 			x, noLoss := loss.AsNoLoss(e)
 			return noLoss && (x.TP == format.TP{} || r.Layout().Scenario.Covers(x.TP, topic.Name, x.TP.Partition))

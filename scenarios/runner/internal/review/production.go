@@ -8,8 +8,8 @@ import (
 )
 
 // checkNamedProduction warns of a production step whose cluster ends in production as a read-only copy. The step sends no request, so
-// it cannot stand in for a failover.
-func (r *Review) checkNamedProduction() {
+// it cannot stand in for a failover. It returns the topics that it has warned of.
+func (r *Review) checkNamedProduction() (readOnly []string) {
 	names := r.Layout().Names
 	for _, pt := range r.Ledger().Parts {
 		c := pt.Loss.Authority
@@ -25,8 +25,10 @@ func (r *Review) checkNamedProduction() {
 			if named.On == names.Cluster(c) {
 				problem := fmt.Sprintf("sends no request, and %s/%s is still a read-only copy when the run ends", named.On, topic)
 				r.harm(StepUnused, due.Step.Line, due.Step.String(), problem, "add a `stop` of the topic, and `until writable`")
+				readOnly = append(readOnly, topic)
 			}
 			break
 		}
 	}
+	return readOnly
 }

@@ -6,6 +6,7 @@
 // as its source.
 //
 //   - Time in which the source was down does not count, so a slow decision after a crash changes nothing.
+//   - Time in which the source was below its minimum ISR counts up to the last write that it accepted in that state.
 //   - If the source is up at the promotion, but cut off from the standby, that cut was the disaster. Only the time up to the record's
 //     write counts, or up to the cut if that came later.
 //   - A loss is not lag if the time is above [Limit], or if the record waited behind a paused or stopped mirror.
@@ -14,6 +15,6 @@
 //
 //	t := lag.NewTracker()
 //	t.Observe(l, e)                // for each event
-//	t.SetWritable(l, p, c, true)   // whenever that may have changed
+//	t.SetAcceptance(l, p, c, a)    // whenever that may have changed
 //	verdict := t.Judge(report, loss)
 package lag

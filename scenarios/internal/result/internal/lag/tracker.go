@@ -27,7 +27,7 @@ type partition []replicaSet
 // replicaSet is a partition on one cluster.
 type replicaSet struct {
 	progress
-	writable   periods
+	availability
 	promotions []promotion // oldest first
 }
 
@@ -59,10 +59,9 @@ func (t *Tracker) partition(l *ledger.Ledger, p id.Partition) partition {
 	return t.parts[p]
 }
 
-// SetWritable says whether cluster c is able to take writes to p from now on.
-func (t *Tracker) SetWritable(l *ledger.Ledger, p id.Partition, c id.Cluster, writable bool) {
-	s := &t.partition(l, p)[c]
-	s.writable = s.writable.with(writable, l.Now)
+// SetAcceptance says which writes to p cluster c is able to take from now on.
+func (t *Tracker) SetAcceptance(l *ledger.Ledger, p id.Partition, c id.Cluster, a Acceptance) {
+	t.partition(l, p)[c].setAcceptance(a, l.Now)
 }
 
 // Observe takes the next event, which l has already folded.
@@ -82,6 +81,10 @@ func (t *Tracker) Observe(l *ledger.Ledger, e *event.Event) {
 	case event.Appended:
 		if x := typed.AsAppended(e); x.Origin == event.FromMirror {
 			t.partition(l, e.Partition)[l.Cluster(e.Node)].reach(x.LogEnd, e.At, t.lastFault)
+		}
+	case event.ProduceReturned:
+		if x := typed.AsProduceReturned(e); x.Code == wire.OK {
+			t.partition(l, x.Partition)[x.Cluster].noteWrite(e.At)
 		}
 	case event.TimeSkipped:
 		t.skip(period{e.At - typed.AsTimeSkipped(e).Duration, e.At})
