@@ -88,6 +88,7 @@ func (a *groupAnswerer) partition(p *part, f *forecast.Prediction) {
 		}
 		for c := range letters {
 			a.addStall(subject, p, o, c, &x.Stalled[c])
+			a.openDeferred(subject, p, c, x.Deferred[c])
 		}
 		if x.BadEpoch {
 			a.violate(checkers.ClientEpoch, subject+": a synced offset can have an epoch above the partition's leader epoch")
@@ -114,6 +115,17 @@ func (a *groupAnswerer) partition(p *part, f *forecast.Prediction) {
 				a.addMove("read-again", subject, p, g, c, &x.Again[c])
 			}
 		}
+	}
+}
+
+// openDeferred leaves a group open if records that it jumps over can expire on cluster c before it returns to them.
+func (a *groupAnswerer) openDeferred(subject string, p *part, c int, seconds float64) {
+	if seconds == 0 {
+		return
+	}
+	if limit := a.patienceOn(p, c); seconds > limit.seconds {
+		a.open(subject, fmt.Sprintf("records that it jumps over can expire before it returns to them after %s, and %s. "+
+			"Shorten that time, or raise the config", inMinutes(seconds), limit.config))
 	}
 }
 
@@ -212,6 +224,15 @@ func explain(m *forecast.Move, cluster string) (why string) {
 	}
 	if m.Deleted > 0 {
 		why += fmt.Sprintf("; %s that the group has not read lie below the log start", records(roundUp(m.Deleted)))
+	}
+	if m.ReadLater {
+		why += "; records that it reads after a later move do not count as skipped"
+	}
+	if m.CatchesUp {
+		why += "; records that it had jumped over do not count as read again"
+	}
+	if m.CutShort {
+		why += "; only the records that it reaches before it next resumes count as read again"
 	}
 	return why
 }

@@ -16,7 +16,7 @@ func TestGroupMoves(t *testing.T) {
 		"active":          {[]string{"{offsets", "{active: true, offsets"}, counts{"read-again": 100}},
 		"synchronised":    {synced, nil},
 		"excluded":        {append([]string{"name: dr,", "name: dr, exclude-groups: 'g.*',"}, synced...), counts{"read-again": 90}},
-		"there and back":  {[]string{move, move + failback}, counts{"read-again": 90 + 80, "read-again at best": 90}},
+		"there and back":  {[]string{move, move + failback}, counts{"read-again": 90 + 80, "read-again at best": 10}},
 		"below both logs": {[]string{"east: 990, west: 900", "east: 60, west: 60", "{offsets", "{reset: earliest, offsets"}, nil},
 		"below the mirror's log": {[]string{"east: 990, west: 900", "east: 60, west: 60", "{offsets", "{reset: earliest, offsets",
 			"log-start: 100, end: 1030", "log-start: 0, end: 1030"}, counts{"skipped": 40}},

@@ -220,9 +220,9 @@ func (real *reality) check(t *rapid.T, r *PlanReport) {
 		if i := slices.IndexFunc(a.Totals, func(x Total) bool { return x.What == what }); i >= 0 {
 			want = a.Totals[i]
 		}
-		// The plan assumes the worst of a faulty revision. A group that moves twice can read what it first skipped.
-		// For one that stays stopped, the plan counts a resumption that the drill does not reach.
-		if len(r.Violations) > 0 || q == Groups && (real.moves > 1 || real.groupEndsStopped()) {
+		// The plan assumes the worst of a faulty revision.
+		// For a group that stays stopped, the plan counts a resumption that the drill does not reach.
+		if len(r.Violations) > 0 || q == Groups && real.groupEndsStopped() {
 			want.Least = 0
 		}
 		if n := real.counts[what]; len(a.Unanswered) == 0 && (n < want.Least || n > want.Most) {

@@ -184,9 +184,13 @@ type GroupPrediction struct {
 	ResetRefused            bool // a step can fail to set its offset
 	// Unrenewed is, by cluster, the most seconds for which a commit has been expiring when the group needs it.
 	Unrenewed [2]float64
+	// Deferred is, by cluster, the most seconds for which its retention must keep records that the group jumps over and reads later.
+	Deferred [2]float64
 
 	unaffected [2]bool  // in some world it does not resume there
 	reached    Interval // of reader.reached, in the current timeline
+	visits     []visit  // memory that the replays share
+	gaps       []gap    // likewise
 }
 
 // MoveTally is the range of a count of a Move, with its worst case.
@@ -241,7 +245,7 @@ func (f *Forecast) film(c *course, t timeline, pace *pace, frames []frame) []fra
 	}
 	for i := len(frames) - 1; i >= 0; i-- {
 		x := &frames[i]
-		if x.reach = reach; slices.ContainsFunc(x.events, func(e Event) bool { return e.Kind == Truncated }) {
+		if x.reach = reach; x.truncates(0) || x.truncates(1) {
 			reach = x.parted
 		}
 	}
@@ -275,7 +279,7 @@ func (f *Forecast) predictGroup(p *Partition, g *Group, at point, frames []frame
 		if i > 0 {
 			at.world = at.world.with(ReadRate)
 		}
-		r := reader{Group: g, plan: f.plan, part: p, steady: speed[0], final: speed[1], leavesEarly: i == 0}
+		r := reader{Group: g, plan: f.plan, part: p, steady: speed[0], final: speed[1], leavesEarly: i == 0, leavesLate: i == 2}
 		if consulted := result.explore(at, &r, frames, 0); !consulted.high(ReadRate) {
 			return
 		}
@@ -287,7 +291,9 @@ func (f *Forecast) predictGroup(p *Partition, g *Group, at point, frames []frame
 func (g *GroupPrediction) explore(at point, first *reader, frames []frame, fixed world) world {
 	r := *first
 	r.world = at.world
+	r.visits, r.received.gaps = g.visits[:0], g.gaps[:0]
 	r.replay(frames)
+	g.visits, g.gaps = r.visits, r.received.gaps
 	at.free = (at.free | (1<<facts - timelineWorlds)) &^ r.consulted
 	g.add(at, &r)
 	all := r.consulted
@@ -307,9 +313,12 @@ func (g *GroupPrediction) add(at point, r *reader) {
 	g.reached = Interval{min(g.reached.Least, r.reached), max(g.reached.Most, r.reached)}
 	for c := range r.moves {
 		m := &r.moves[c]
+		g.Deferred[c] = max(g.Deferred[c], r.deferred[c])
 		if m.done {
-			g.Skipped[c].add(at, m, m.skipped, m.skipped)
-			g.Again[c].add(at, m, m.again.Least, m.again.Most)
+			cause, n := r.total(c, func(v *visit) Interval { return Interval{v.skipped, v.skipped} })
+			g.Skipped[c].add(at, cause, n.Least, n.Most)
+			cause, n = r.total(c, func(v *visit) Interval { return Interval{v.again, max(v.again, v.ceiling)} })
+			g.Again[c].add(at, cause, n.Least, n.Most)
 		}
 		if g.unaffected[c] = g.unaffected[c] || !m.done; g.unaffected[c] {
 			g.Skipped[c].Least, g.Again[c].Least = 0, 0

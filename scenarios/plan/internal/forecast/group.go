@@ -2,6 +2,7 @@ package forecast
 
 import (
 	"math"
+	"slices"
 
 	"mirrorsim/model/protocol"
 )
@@ -16,6 +17,18 @@ type frame struct {
 	stable float64 // at a sync: the lowest last stable offset that the mirror can have
 }
 
+// recordsIn counts the records that cluster c has in a span, once the mirror has copied all that it will.
+func (f *frame) recordsIn(c int, s span) float64 {
+	later := f.logs
+	later.common = f.reach
+	return later.records(c, s.from, s.to)
+}
+
+// truncates reports whether the phase truncates the log of cluster c.
+func (x *phase) truncates(c int) bool {
+	return slices.ContainsFunc(x.events, func(e Event) bool { return e.Kind == Truncated && e.Cluster == c })
+}
+
 // Resumption is how a consumer finds its position.
 type Resumption uint8
 
@@ -27,17 +40,18 @@ const (
 	AtDivergence            // the consumer detects the truncation (KIP-320)
 )
 
-// Move is a group's resumption on a cluster. If there are several, the counts add up.
+// Move is a group's resumption on a cluster.
 type Move struct {
 	Before, Resume float64 // its old and its new position
 	How            Resumption
 	Deleted        float64 // of the skipped records: those below the log start offset
 	Obstacle       Obstacle
-	Mirror         int // the one that leads to the cluster
+	Mirror         int  // the one that leads to the cluster
+	ReadLater      bool // it jumps over records that it reads after a later move
+	CatchesUp      bool // it reads records that an earlier move jumped over
+	CutShort       bool // it resumes again before it has reread all that it had read
 
 	done           bool
-	skipped        float64
-	again          Interval
 	stall          Stall
 	skipsByCommit  bool
 	dependsOnEpoch bool
@@ -89,6 +103,7 @@ type reader struct {
 	// The group reads at the steady rate, except that it may use the final one after its last commit.
 	steady, final    float64
 	leavesEarly      bool // it stops reading at the start of the step that moves it
+	leavesLate       bool // it catches up until the end of that step
 	position, latest float64
 	at               int
 	reading          bool
@@ -97,17 +112,21 @@ type reader struct {
 	available        float64 // the high watermark at its last periodic commit
 	mirrored         [2]bool // a mirror to the cluster has run while the group was on the other one
 	disturbed        bool    // its log or its offset has changed while it had no member
-	seen             [2]float64
+	halted           bool    // its consumer has found no position, and neither reads nor commits
 	commits          [2]storedCommit
 	session          [2]float64 // seconds of uptime for which a cluster keeps a member that could not leave it
 
 	resetRefused bool
 
-	moves       [2]Move
-	resumptions int
-	evicted     bool // lowering its offset put its member out of the group
-	badOffset   bool // a sync stored an offset outside the log
-	badEpoch    bool // or one whose epoch may be above the leader epoch
+	received receipts
+	settled  float64 // the position up to which received includes its reads
+	visits   []visit
+	deferred [2]float64 // see GroupPrediction.Deferred
+
+	moves     [2]Move // the last one to each cluster
+	evicted   bool    // lowering its offset put its member out of the group
+	badOffset bool    // a sync stored an offset outside the log
+	badEpoch  bool    // or one whose epoch may be above the leader epoch
 }
 
 // decide returns a truth value in this world.
@@ -141,11 +160,7 @@ func (r *reader) replay(frames []frame) {
 			for c := range f.sides {
 				r.mirrored[c] = r.mirrored[c] || f.sides[c].Copying
 			}
-			for _, e := range f.events {
-				if e.Kind == Truncated {
-					r.truncated(f, e.Cluster)
-				}
-			}
+			r.followLogs(&frames[max(i-1, 0)], f)
 		case moving:
 			r.move(f)
 		case leaving:
@@ -171,7 +186,8 @@ func (r *reader) replay(frames []frame) {
 	if m := &r.moves[r.at]; m.done && !last.sides[r.at].Up {
 		m.stall = NoLeader
 	}
-	if active || r.resumptions > 1 {
+	r.finish(last)
+	if active || len(r.visits) > 1 {
 		r.consulted = r.consulted.with(ReadRate)
 	}
 }
@@ -195,6 +211,8 @@ func (r *reader) begin() {
 			r.readTo(r.latest, r.part.Start[r.at])
 		}
 	}
+	r.received.passed[r.at] = r.position
+	r.settled = r.position
 }
 
 // readTo advances the group's position in a log that begins at start. Once it has skipped a record, reached stays there.
@@ -215,7 +233,7 @@ func (r *reader) read(f *frame) {
 	}
 	seconds := r.plan.seconds(f.phase, r.part.Age[r.at])
 	left := r.leavesEarly && r.Moves[f.step] && r.plan.Steps[f.step].Cluster != r.at
-	if !r.reading || !f.sides[r.at].Up || seconds == 0 || left {
+	if !r.reading || r.halted || !f.sides[r.at].Up || seconds == 0 || left {
 		return
 	}
 	r.readTo(advance(r.position, r.steady*seconds, f.high[r.at]), f.start[r.at])
@@ -226,7 +244,7 @@ func (r *reader) read(f *frame) {
 }
 
 func (r *reader) commit() {
-	if x := &r.commits[r.at]; r.position != x.Offset {
+	if x := &r.commits[r.at]; r.position != x.Offset && !r.halted {
 		*x = storedCommit{Commit: Commit{r.position, r.at, math.Inf(1), r.Commits[r.Cluster].HasEpoch, -1}}
 	}
 }
@@ -266,8 +284,8 @@ func (r *reader) sync(f *frame, c int) {
 
 // overwrite stores a commit that the group did not make. The group has no member on that cluster.
 func (r *reader) overwrite(c int, x storedCommit) {
-	if r.at == c && x.Offset != r.commits[c].Offset && !r.disturbed {
-		r.disturbed, r.seen[c] = true, max(r.seen[c], r.position)
+	if r.at == c && x.Offset != r.commits[c].Offset {
+		r.disturbed = true
 	}
 	r.commits[c] = x
 }
@@ -307,6 +325,7 @@ func (r *reader) move(f *frame) {
 	if to != r.at {
 		wasReading := r.reading
 		if wasReading {
+			r.linger(f)
 			r.leave(f)
 		}
 		r.moves[to].Obstacle, r.moves[to].Mirror = r.obstacle(f, to, wasReading), f.sides[to].Mirror
@@ -315,6 +334,17 @@ func (r *reader) move(f *frame) {
 		r.resume(f, to)
 	}
 	r.reading, r.stopped = true, false
+}
+
+// linger lets a group that is behind its frontier read on through the step that moves it.
+// The longest visit begins early and ends late, and no timeline has both.
+func (r *reader) linger(f *frame) {
+	seconds := r.plan.Steps[f.step].Seconds
+	if !r.leavesLate || r.world.high(MoveTime) || r.halted || !f.sides[r.at].Up || seconds == 0 {
+		return
+	}
+	limit := min(r.received.frontier(r.at, f.reach), f.high[r.at])
+	r.latest = advance(r.latest, r.final*seconds, limit)
 }
 
 // leave stops the group's member. It commits its position if its cluster is up.
@@ -347,19 +377,32 @@ func (r *reader) obstacle(f *frame, c int, wasReading bool) Obstacle {
 	return StillReading
 }
 
+// followLogs applies the truncations and log start offsets by which f differs from the frame before it.
+func (r *reader) followLogs(before, f *frame) {
+	if f.truncates(r.at) || f.start[r.at] != before.start[r.at] {
+		r.settle(before, r.position)
+		if len(r.visits) > 0 { // its speed decides which records it has read by now
+			r.consulted = r.consulted.with(ReadRate)
+		}
+	}
+	for c := range f.sides {
+		if f.truncates(c) {
+			r.truncated(before, f, c)
+		}
+	}
+}
+
 // truncated cuts what the group knows of cluster c back to what both logs had.
-func (r *reader) truncated(f *frame, c int) {
+func (r *reader) truncated(before, f *frame, c int) {
 	affected := r.at == c && (r.latest > min(f.parted, f.end[c]) || r.position < f.start[c])
 	lowersSynced, lowersAll := r.plan.Protocol.LowersOffsets()
 	if affected && r.reading {
 		r.position, r.evicted = r.latest, r.evicted || lowersAll
+		r.settle(before, r.position)
 		r.commit()
 		r.commits[c].HasEpoch = Unknown // a member may fetch out of range before it hears of a new leader epoch
 	}
-	if r.at == c {
-		r.seen[c] = max(r.seen[c], r.position)
-	}
-	r.seen[1-c], r.seen[c] = max(r.seen[1-c], min(r.seen[c], f.parted)), 0
+	r.received.truncate(c, f.parted)
 	for i := range r.commits {
 		x := &r.commits[i]
 		if x.History == c {
@@ -374,33 +417,23 @@ func (r *reader) truncated(f *frame, c int) {
 	}
 }
 
-// resume applies the consumer's rules for finding its position on cluster c, and counts what it skips and reads again.
+// resume applies the consumer's rules for finding its position on cluster c, and begins a visit there.
 func (r *reader) resume(f *frame, c int) {
 	m, x := &r.moves[c], &r.commits[c]
-	if !r.disturbed || r.at != c {
-		r.seen[r.at] = max(r.seen[r.at], r.position)
-	}
-	m.done, m.Before, r.resumptions = true, r.position, r.resumptions+1
+	r.endVisit(f)
+	m.done, m.Before = true, r.position
 	diverged := r.locate(f, c, m)
 	side := &f.sides[c]
 	above := r.part.LeaderEpoch[c] != nil && x.Epoch > *r.part.LeaderEpoch[c]+side.EpochRaise
 	if above || side.EpochAhead || diverged && side.EpochBehind {
 		m.stall = EpochAbove
 	}
-	later := f.logs
-	later.common = f.reach
-	read := max(r.seen[c], min(r.seen[1-c], f.reach))
-	if r.NoReset && m.How != AtCommitted { // the consumer throws, so it neither skips nor rereads
+	r.halted = r.NoReset && m.How != AtCommitted
+	if r.halted { // the consumer throws, so it neither skips nor rereads
 		m.stall = NoPosition
-		m.Resume = max(read, f.start[c])
+		m.Resume = max(r.received.frontier(c, f.reach), f.start[c])
 	}
-	again := later.records(c, m.Resume, read)
-	if m.again.Least += again; f.slowed { // a faster mirror would have copied more of what the group has read
-		again = later.records(c, m.Resume, max(read, r.seen[1-c]))
-	}
-	passed := later.records(c, max(read, f.start[c]), m.Resume)
-	m.Deleted = max(f.start[c]-max(read, min(r.part.Start[0], r.part.Start[1])), 0) // not those that neither cluster had at the start
-	m.again.Most, m.skipped = m.again.Most+again, m.skipped+passed+m.Deleted
+	passed := r.beginVisit(f, c)
 	m.skipsByCommit = m.skipsByCommit || passed > 0 && m.How == AtCommitted && !m.dependsOnEpoch && !x.byHand
 	r.at, r.position, r.latest, r.disturbed = c, m.Resume, m.Resume, false
 	r.mirrored[1-c] = f.sides[1-c].Copying
