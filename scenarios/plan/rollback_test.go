@@ -58,6 +58,10 @@ func TestRollbacks(t *testing.T) {
 			[]string{west, east, stay, stop, west}, edit(" rate: 10,", ""),
 			result{1, Possible, atMost("skipped", 1000), "the group's rate"},
 		},
+		"started before it moves": {
+			[]string{east, stay, west}, edit(" rate: 10,", "", "west: none", "west: 999000"),
+			result{1, Possible, atMost("read-again", 1000), "the group's rate"},
+		},
 		"earliest":            {[]string{west, stay, stop, east}, earliest, certain("read-again", 300, 320, "")},
 		"earliest, restarted": {[]string{west, stay, stop, west}, earliest, result{1, Certain, counts{"read-again": 999_000}, ""}},
 		"deleted on the copy": {[]string{west, east}, edit("13], log-start: 0", "13], log-start: 999500"), groupIsSafe},

@@ -332,6 +332,8 @@ func (r *reader) move(f *frame) {
 	}
 	if to != r.at || r.disturbed || r.stopped {
 		r.resume(f, to)
+	} else { // it reads on where it was, so its speed decides where a later move finds it
+		r.consulted = r.consulted.with(ReadRate)
 	}
 	r.reading, r.stopped = true, false
 }
