@@ -108,6 +108,8 @@ var rightResults = map[string]rightResult{
 	"drill-then-outage":        {exit: 0, want: unwritable(about2h)},
 	"drill-then-full":          {exit: 4, want: unwritable("never ends")},
 	"outage-named-before-stop": {exit: 0, want: unwritable(`10m([\d.]+s)?`)},
+
+	"similar-group-name": {exit: 0},
 }
 
 var commentLine = regexp.MustCompile(`(?m)^#.*$`)

@@ -82,7 +82,8 @@ func TestWarningsAndTheirHarmlessTwins(t *testing.T) {
 			{"produce p A/u-0 3 key=1; !compact A/u-0", "produce p A/u-0 3; compact A/u-0"},
 			{"fault corrupt A/t-0 offset=1; !live read-back", "fault corrupt A/t-0 offset=1 for 1h; live read-back"},
 			{"!retention B/t-0 before=3", "retention A/t-0 before=3"},
-			{"!config m on B exclude-groups=g,h", "config m on B exclude-groups=g.*"},
+			{"!config m on B exclude-groups=G", "config m on B exclude-groups=g.*"},
+			{"!config m on B exclude-groups=G,h", "config m on B exclude-groups=g,h"},
 		},
 		PropertyExcused: {
 			{uncleanLoss, uncleanLoss + "; expect excused durability,linearizable-log"},

@@ -147,3 +147,22 @@ func TestAFilterThatJustMissesANameIsAWarning(t *testing.T) {
 		})
 	}
 }
+
+func TestASimilarGroupNameIsAWarningOnlyIfItIsOneSlipAway(t *testing.T) {
+	runbook := strings.Replace(threeSites, "client billing ", "client billing-12 ", 1)
+	for entry, warns := range map[string]bool{
+		"biling-12":    true,
+		"billnig-12":   true,
+		"bi1ling-12":   true,
+		"billing12":    true,
+		"billing-1":    false,
+		"billing-13":   false,
+		"billing-21":   false,
+		"billing-123":  false,
+		"billing-test": false,
+	} {
+		t.Run(entry, func(t *testing.T) {
+			requireWarnings(t, "aligned", runbook+"config m on B exclude-groups="+entry+"\n", kindIf(warns, runner.StepUnused)...)
+		})
+	}
+}

@@ -3,6 +3,7 @@ package review
 import (
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -16,6 +17,9 @@ import (
 type namespace struct {
 	noun  string
 	names []string
+
+	// isTypo reports whether an entry of an exclusion step was meant to be a name. It is nil if no such step selects from the names.
+	isTypo func(name, entry string) bool
 }
 
 // filterEntries is one filter of a mirror, as a statement writes it.
@@ -28,7 +32,7 @@ type filterEntries struct {
 // checkFilterSpelling warns of a filter entry that was meant for a name of the scenario, and misses it. An entry that resembles no name
 // gets no warning, because a filter from a real cluster also names what the scenario leaves out.
 func (r *Review) checkFilterSpelling() {
-	groups, topics, configs := r.groupNames(), r.topicNames(), namespace{"config", record.ConfigNames()}
+	groups, topics, configs := r.groupNames(), r.topicNames(), namespace{noun: "config", names: record.ConfigNames()}
 	for _, m := range r.Layout().Scenario.Mirrors {
 		for _, f := range []filterEntries{
 			{groups, "includes", m.Groups}, {groups, "excludes", m.NoGroups},
@@ -74,13 +78,42 @@ func (f filterEntries) missesByQuotesOrCase(name, entry string) bool {
 	return pattern.MatchesAny([]string{"(?i)" + unquoted}, name) && !pattern.MatchesAny(f.entries, name)
 }
 
-// misspells also allows for one wrong letter in every three, and for one in any name.
+// misspells also allows for a typing mistake.
 func (f filterEntries) misspells(name, entry string) bool {
-	return f.missesByQuotesOrCase(name, entry) || spelling.Distance(entry, name) <= max(1, len(name)/3)
+	return f.missesByQuotesOrCase(name, entry) || f.of.isTypo(name, entry)
+}
+
+// isTopicTypo allows for one wrong letter in every three, and for one in any name.
+func isTopicTypo(name, entry string) bool {
+	return spelling.Distance(entry, name) <= max(1, len(name)/3)
+}
+
+var number = regexp.MustCompile(`[0-9]+`)
+
+// isGroupTypo allows for only one slip, because real groups often have similar names. A name that is short, or that differs only in
+// a number, belongs to another group.
+func isGroupTypo(name, entry string) bool {
+	const shortest = 4
+	if len(name) < shortest || number.ReplaceAllString(name, "") == number.ReplaceAllString(entry, "") {
+		return false
+	}
+	return spelling.Distance(entry, name) == 1 || swapsTwoLetters(name, entry)
+}
+
+// swapsTwoLetters reports whether entry is name with two adjacent letters exchanged.
+func swapsTwoLetters(name, entry string) bool {
+	for i := 1; i < len(name); i++ {
+		swapped := []byte(name)
+		swapped[i-1], swapped[i] = swapped[i], swapped[i-1]
+		if string(swapped) == entry {
+			return true
+		}
+	}
+	return false
 }
 
 func (r *Review) groupNames() namespace {
-	groups := namespace{noun: "group"}
+	groups := namespace{noun: "group", isTypo: isGroupTypo}
 	for _, g := range r.Layout().Groups() {
 		groups.names = append(groups.names, g.Name)
 	}
@@ -88,7 +121,7 @@ func (r *Review) groupNames() namespace {
 }
 
 func (r *Review) topicNames() namespace {
-	topics := namespace{noun: "topic"}
+	topics := namespace{noun: "topic", isTypo: isTopicTypo}
 	for _, t := range slices.Sorted(maps.Keys(r.Layout().Names.Topics)) {
 		topics.names = append(topics.names, r.Layout().TopicName(t))
 	}
