@@ -110,6 +110,8 @@ var rightResults = map[string]rightResult{
 	"outage-named-before-stop": {exit: 0, want: unwritable(`10m([\d.]+s)?`)},
 
 	"similar-group-name": {exit: 0},
+
+	"timer-blamed": {command: "scenarios verify --strict --seeds 5", exit: 1, want: "put `until writable`", unwanted: "timer fires"},
 }
 
 var commentLine = regexp.MustCompile(`(?m)^#.*$`)

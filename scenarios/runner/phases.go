@@ -31,7 +31,7 @@ func (r *Execution) shiftTimers() {
 }
 
 // PhaseNote returns a sentence if the first failure of r depends on when a retention check or a metadata sync fires, and otherwise "".
-// r is the result of running s with o. It repeats the run once, and if the phases matter, once more for each shifted timer.
+// r is the result of running s with o. It repeats the run up to twice, and if the phases matter, once more for each shifted timer.
 func PhaseNote(ctx context.Context, s *format.Scenario, o Options, r *Result) string {
 	ranked := r.Ranked()
 	if len(ranked) == 0 || len(r.shifts) == 0 {
@@ -45,8 +45,8 @@ func PhaseNote(ctx context.Context, s *format.Scenario, o Options, r *Result) st
 	if err != nil {
 		return ""
 	}
-	failsWithout := func(shifts []timing.Shift) bool {
-		again, err := Run(s, Options{Protocol: o.Protocol, Choices: unshifted{chooser, shifts}, Net: o.Net, Invariants: o.Invariants,
+	failsUnder := func(schedule choice.Chooser) bool {
+		again, err := Run(s, Options{Protocol: o.Protocol, Choices: schedule, Net: o.Net, Invariants: o.Invariants,
 			CrossCheck: o.CrossCheck, Stop: func() bool { return ctx.Err() != nil }})
 		if err != nil || again.Stopped {
 			return true // nothing is claimed
@@ -54,7 +54,9 @@ func PhaseNote(ctx context.Context, s *format.Scenario, o Options, r *Result) st
 		_, fails := again.Find(ranked[0].Property, ranked[0].Group)
 		return fails
 	}
-	if failsWithout(r.shifts) {
+	failsWithout := func(shifts []timing.Shift) bool { return failsUnder(unshifted{chooser, shifts}) }
+	// A shift also changes which message gets which delay, and so can decide a race by chance. The shifts must suffice on their own.
+	if failsWithout(r.shifts) || !failsUnder(onlyShifted{chooser, r.shifts}) {
 		return ""
 	}
 	var needless []timing.Shift
@@ -80,8 +82,25 @@ type unshifted struct {
 }
 
 func (u unshifted) Choose(k choice.Key, n uint32, odds uint16) uint32 {
-	if slices.ContainsFunc(u.shifts, func(s timing.Shift) bool { return s.Key() == k }) {
+	if choosesShift(k, u.shifts) {
 		return 0
 	}
 	return u.Chooser.Choose(k, n, odds)
+}
+
+// onlyShifted is the default schedule, except that some timers have their phase from another one.
+type onlyShifted struct {
+	choice.Chooser
+	shifts []timing.Shift
+}
+
+func (o onlyShifted) Choose(k choice.Key, n uint32, odds uint16) uint32 {
+	if choosesShift(k, o.shifts) {
+		return o.Chooser.Choose(k, n, odds)
+	}
+	return 0
+}
+
+func choosesShift(k choice.Key, shifts []timing.Shift) bool {
+	return slices.ContainsFunc(shifts, func(s timing.Shift) bool { return s.Key() == k })
 }
