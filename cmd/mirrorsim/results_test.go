@@ -112,6 +112,8 @@ var rightResults = map[string]rightResult{
 	"similar-group-name": {exit: 0},
 
 	"timer-blamed": {command: "scenarios verify --strict --seeds 5", exit: 1, want: "put `until writable`", unwanted: "timer fires"},
+
+	"recover-from-dead-source": {exit: 1, want: "`expect no-loss except lost east/orders<=12`", unwanted: "`recover"},
 }
 
 var commentLine = regexp.MustCompile(`(?m)^#.*$`)

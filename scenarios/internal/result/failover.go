@@ -58,7 +58,7 @@ func (q *inquiry) promotedWithout(x ledger.LostRecord, w *entry, to id.Cluster) 
 		return q.cutByStop(x, cut, stop).under(truncatedByStop)
 	}
 	if c, blocked := q.obstacle(x.Cluster, to, at, stop.String()+" promoted "+q.name(to)); blocked {
-		if fault := q.outageAt(at, x.Cluster, to); c.acceptable && fault.order > w.order {
+		if fault := q.startOfOutage(at, x.Cluster, to); c.acceptable && fault.order > w.order {
 			c = q.caughtByFault(fault, w, to, at)
 		}
 		if c.step == "" {
@@ -146,7 +146,7 @@ func removes(s *step) bool {
 // obstacle says why cluster to was not mirroring from source at m, when something happened that the clause then describes.
 func (q *inquiry) obstacle(source, to id.Cluster, m moment, then string) (c cause, blocked bool) {
 	change := last(q.ofTopic, m, on(desiredChanged, to))
-	fault, healthy := q.outageAt(m, source, to), m
+	fault, healthy := q.startOfOutage(m, source, to), m
 	if fault != nil {
 		healthy = fault.moment // a failure after that follows from the fault, and a pause changes nothing
 	}

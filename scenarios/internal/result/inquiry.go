@@ -284,6 +284,14 @@ func (q *inquiry) outageAt(m moment, a, b id.Cluster) *step {
 	return nil
 }
 
+// startOfOutage is like outageAt, but goes back through overlapping faults to the first. The clusters have been separated ever since.
+func (q *inquiry) startOfOutage(m moment, a, b id.Cluster) (start *step) {
+	for fault := q.outageAt(m, a, b); fault != nil; fault = q.outageAt(moment{fault.order - 1, fault.time}, a, b) {
+		start = fault
+	}
+	return start
+}
+
 // copiedThrough reports whether cluster c was still copying from source at m, despite the fault f of step s. A fetch shows that only if
 // the fault began with its step.
 func (q *inquiry) copiedThrough(s *step, f *format.Fault, source, c id.Cluster, m moment) bool {
