@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -114,6 +115,8 @@ var rightResults = map[string]rightResult{
 	"timer-blamed": {command: "scenarios verify --strict --seeds 5", exit: 1, want: "put `until writable`", unwanted: "timer fires"},
 
 	"recover-from-dead-source": {exit: 1, want: "`expect no-loss except lost east/orders<=12`", unwanted: "`recover"},
+
+	"standby-broker-down": {exit: 0, want: `down \(west2\): west/orders\. The July 2026 prototype refuses .*INVALID_REPLICATION_FACTOR`},
 }
 
 var commentLine = regexp.MustCompile(`(?m)^#.*$`)
@@ -144,5 +147,36 @@ func TestRunbooksGiveTheirRightResult(t *testing.T) {
 			}
 			right.check(t, uncommented(t, name))
 		})
+	}
+}
+
+// variantOf returns a runbook of resultInputs with edits, which are pairs of old and new text.
+func variantOf(t *testing.T, name string, edits ...string) string {
+	t.Helper()
+	text := uncommented(t, name)
+	for edit := range slices.Chunk(edits, 2) {
+		if strings.Count(text, edit[0]) != 1 {
+			t.Fatalf("%s does not have %q exactly once", name, edit[0])
+		}
+		text = strings.Replace(text, edit[0], edit[1], 1)
+	}
+	return text
+}
+
+func TestOnlyANewCopyOnADeadBrokerGetsANote(t *testing.T) {
+	const start, crash = "start orders in dr\n", "fault crash west2\n"
+	noted, silent := rightResult{want: "INVALID_REPLICATION_FACTOR"}, rightResult{unwanted: "INVALID_REPLICATION_FACTOR"}
+	for name, c := range map[string]struct {
+		edits []string
+		right rightResult
+	}{
+		"a pattern creates it":     {[]string{"to west", "to west absent include=ord.*", start, "create dr\n"}, noted},
+		"the broker returns later": {[]string{start, start + "fault heal west2\n"}, noted},
+		"the broker dies later":    {[]string{crash, "", start, start + crash}, silent},
+		"three brokers are left":   {[]string{"west brokers=3", "west brokers=4"}, silent},
+		"the copy exists already":  {[]string{"client app", "topic orders on west partitions=1 replicas=3 id-of=east\nclient app"}, silent},
+		"the revision is hardened": {[]string{"aligned", "hardened"}, silent},
+	} {
+		t.Run(name, func(t *testing.T) { c.right.check(t, variantOf(t, "standby-broker-down", c.edits...)) })
 	}
 }

@@ -157,6 +157,9 @@ func Run(s *format.Scenario, o Options) (_ *Result, err error) {
 	}
 	var offsets reuse.Tracker
 	journal := result.NewJournal(r.Scenario, handle{r}.SyncsGroup)
+	if r.layout.Protocol.SaysLogAlignment() { // only aligned does
+		journal.CompareWithPrototype()
+	}
 	r.Result.journal = journal
 	r.AlsoListen(func(e *event.Event) {
 		if r.World != nil {

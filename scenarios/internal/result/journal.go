@@ -28,6 +28,7 @@ type Journal struct {
 	members []entry
 	outages []outages // by the ledger's slot
 	lag     *lag.Tracker
+	copies  *newCopies // nil unless the run follows the prototype
 
 	fullDisks      id.Set
 	frozen         id.Set
@@ -111,6 +112,9 @@ func NewJournal(s *format.Scenario, syncs func(c id.Cluster, m id.Mirror, group 
 	}
 }
 
+// CompareWithPrototype makes the table note the copies that the prototype would not have created. It must precede the first event.
+func (j *Journal) CompareWithPrototype() { j.copies = &newCopies{} }
+
 // Begin notes that a step begins. It does nothing if j is nil.
 func (j *Journal) Begin(s *format.Due, now id.Duration) {
 	if j != nil {
@@ -173,6 +177,9 @@ func (j *Journal) Observe(l *ledger.Ledger, e *event.Event) {
 	j.observeFacts(l, e)
 	j.watchOutages(l, e)
 	j.lag.Observe(l, e)
+	if j.copies != nil {
+		j.copies.observe(l, e)
+	}
 }
 
 func (j *Journal) noteTopic(l *ledger.Ledger, e *event.Event, t id.Topic, x entry) {

@@ -75,6 +75,9 @@ func New(l *ledger.Ledger, j *Journal) *Table {
 	}
 	b.Transactions = brokenTransactions(b.names, l.BrokenTransactions())
 	b.Notes = append(transactionNotes(b.Transactions), notes(b.names, reports)...)
+	if j != nil && j.copies != nil {
+		b.Notes = appendNew(b.Notes, j.copies.note(l))
+	}
 	b.addProcessors()
 	b.sumAllowances()
 	return b.Table
