@@ -117,6 +117,11 @@ var rightResults = map[string]rightResult{
 	"recover-from-dead-source": {exit: 1, want: "`expect no-loss except lost east/orders<=12`", unwanted: "`recover"},
 
 	"standby-broker-down": {exit: 0, want: `down \(west2\): west/orders\. The July 2026 prototype refuses .*INVALID_REPLICATION_FACTOR`},
+
+	"advice-recover-link-still-cut": {exit: 1, want: "mirrorsim: line 19: .* its source is still unreachable$", unwanted: "`recover"},
+	"early-stop-advice":             {exit: 1, want: "so add `until same-log west/orders east/orders` and .* the run passes$"},
+	"recover-at-wrong-line":         {exit: 1, want: "line 18: .* add `recover [^`]*` and then `until .* before `stop", unwanted: "this step"},
+	"stop-names-wrong-mirror":       {exit: 1, want: "mirrorsim: .* orders is mirroring in back", unwanted: "start its mirror"},
 }
 
 var commentLine = regexp.MustCompile(`(?m)^#.*$`)

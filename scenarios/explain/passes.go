@@ -10,7 +10,6 @@ import (
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/scenarios/explain/internal/mechanism"
-	"mirrorsim/scenarios/explain/internal/missingwait"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/runner"
@@ -63,10 +62,22 @@ func Advise(ctx context.Context, s *format.Scenario, d *runner.Design, o runner.
 
 func (c *inquiry) advise(ctx context.Context, suspects []*flaw, r *runner.Result) (passesWith fix, advice string) {
 	passesWith = c.smallestFix(ctx, suspects, passed)
-	if len(passesWith) == 0 && len(r.Failures) > 0 {
+	switch {
+	case len(passesWith) > 0:
+		return passesWith, c.fullRemedy(ctx, passesWith)
+	case len(r.Failures) > 0:
 		return nil, c.partialRemedy(ctx, suspects, r)
 	}
-	return passesWith, Remedy(passesWith.strings())
+	return nil, Remedy(nil)
+}
+
+// fullRemedy returns the advice for a run that passes with a fix.
+func (c *inquiry) fullRemedy(ctx context.Context, f fix) string {
+	advice := Remedy(f.strings())
+	if loss := lossOf(c.run(ctx, f.on(c.design.Config))); loss.records() > 0 {
+		advice += " (even then, " + loss.String() + ")"
+	}
+	return advice
 }
 
 func setFlags(fixes []string) string { return "--set " + strings.Join(fixes, " --set ") }
@@ -95,24 +106,18 @@ func (c *inquiry) smallestFix(ctx context.Context, suspects []*flaw, acceptable 
 	return reduce(found, works)
 }
 
-// recoverSteps matches the advice in the message of a wait for a partition that is no longer retried.
-var recoverSteps = regexp.MustCompile("add `recover [^;]*")
-
-// stoppedTopic matches the reason in the message of a stop that was refused for a stopped topic.
-var stoppedTopic = regexp.MustCompile(`\S+` + result.AlreadyStopped + `[^;]*`)
-
 // partialRemedy returns the advice for a run that has an unmet expectation or an unfinished step, and that no fix makes pass.
 func (c *inquiry) partialRemedy(ctx context.Context, suspects []*flaw, r *runner.Result) string {
 	first := r.Failures[0]
-	if why := stoppedTopic.FindString(first.Got); why != "" { // a fix that accepts the stop would promote a stale copy
-		return why + ", so start its mirror again, or leave it out of the stop"
+	if stopped := blockersOf(r, first).Stopped; stopped != nil { // a fix that accepts the stop would promote a stale copy
+		return stoppedTopicAdvice(stopped)
 	}
 	if f := c.smallestFix(ctx, suspects, func(fixed *runner.Result) bool { return getsPast(fixed, r) }); len(f) > 0 {
 		return fmt.Sprintf("%s fixes the first failure (%s%s). With it, %s", setFlags(f.strings()), runner.AtLine(first.Line), first.Text,
 			nextFailure(c.run(ctx, f.on(c.design.Config))))
 	}
-	if steps := recoverSteps.FindString(first.Got); steps != "" {
-		return fmt.Sprintf("%sthe mirror has stopped retrying, so %s", runner.AtLine(first.Line), steps)
+	if advice := c.missingRecover(ctx, r); advice != "" {
+		return advice
 	}
 	if advice := c.missingWait(ctx, r); advice != "" {
 		return advice
@@ -139,21 +144,6 @@ func (c *inquiry) partialRemedy(ctx context.Context, suspects []*flaw, r *runner
 		r = fixed
 	}
 	return fmt.Sprintf("%s removes the violation of %s, but %s", setFlags(f.strings()), lead.Property, cmp.Or(ownLoss, stepToCheck(r)))
-}
-
-// missingWait names the until steps without which a request came too early. It returns "" unless the request succeeds with them, and
-// the run then gets past its first failure.
-func (c *inquiry) missingWait(ctx context.Context, r *runner.Result) string {
-	for _, guess := range missingwait.Guesses(c.scenario, r) {
-		t := newTrial(guess.Scenario, c.options)
-		waited := t.run(ctx, c.design.Config)
-		c.err = cmp.Or(c.err, t.err)
-		if t.hung == nil && !missingwait.Failed(guess.Scenario, waited, guess.Request) && getsPast(waited, r) {
-			return fmt.Sprintf("%s`%v` came too early, so add %s before it. With that, %s", runner.AtLine(guess.Request.Line),
-				guess.Request.String(), guess.Waits, nextFailure(waited))
-		}
-	}
-	return ""
 }
 
 // stepToCheck blames the first step that was refused, or else the first statement that failed.
@@ -213,6 +203,9 @@ func nextFailure(r *runner.Result) string {
 	}
 	if ranked := r.Ranked(); len(ranked) > 0 {
 		return "the run violates " + ranked[0].String()
+	}
+	if loss := lossOf(r); loss.records() > 0 {
+		return "the run passes, but " + loss.String()
 	}
 	return "the run passes"
 }

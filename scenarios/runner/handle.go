@@ -73,9 +73,9 @@ func (h handle) View() format.View { return view{h.r} }
 
 func (h handle) Table() *result.Table { return result.New(h.r.Ledger(), h.r.Result.journal) }
 
-func (h handle) WhyRefused(x calls.Refusal) string {
+func (h handle) WhyRefused(x calls.Refusal) *result.StoppedTopic {
 	if x.Code != wire.InvalidClusterMirrorState && x.Code != wire.MirrorTopicBeingStopped {
-		return ""
+		return nil
 	}
 	return h.r.Result.journal.WhyRefused(h.r.Ledger(), x.Step)
 }

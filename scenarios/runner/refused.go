@@ -1,9 +1,11 @@
 package runner
 
 import (
+	"cmp"
 	"fmt"
 
 	"mirrorsim/model/wire"
+	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/runner/internal/calls"
 )
 
@@ -28,17 +30,20 @@ func publicRefusals(list []calls.Refusal) (public []Refusal) {
 // toldRefusals is how many refusals a failure is told with, the last ones before it.
 const toldRefusals = 3
 
-// refused says which steps before a failure were refused, to stand behind it; "" for none.
-func (r *Execution) refused() string {
-	var text string
+// blockers returns what may have kept a statement from succeeding, both as facts and as clauses that continue its message, got.
+func (r *Execution) blockers(text, got string) (facts result.Blockers, clauses string) {
+	if facts.Failed = r.review.FailedMirror(handle{r}, text, got); facts.Failed != nil {
+		clauses = "; " + facts.Failed.String()
+	}
 	list := r.refusals()
 	for _, x := range list[max(len(list)-toldRefusals, 0):] {
-		text += fmt.Sprintf("; step %d, `%s`, failed with %v", x.Step, x.Text, x.Code)
-		if why := (handle{r}).WhyRefused(x); why != "" {
-			text += ": " + why
+		clauses += fmt.Sprintf("; step %d, `%s`, failed with %v", x.Step, x.Text, x.Code)
+		if why := (handle{r}).WhyRefused(x); why != nil {
+			clauses += ": " + why.String()
+			facts.Stopped = cmp.Or(facts.Stopped, why)
 		}
 	}
-	return text
+	return facts, clauses
 }
 
 // AtLine says at which line of its file something stands, to stand before it; nothing of what was generated and has no file.

@@ -301,5 +301,7 @@ func (r *Execution) fail(line int, text, got string) {
 	if r.breached() || r.abandoned() { // the run was cut short, so this says nothing
 		return
 	}
-	r.Result.Failures = append(r.Result.Failures, Failure{line, text, got + review.RecoveryHint(handle{r}, text, got) + r.refused()})
+	facts, clauses := r.blockers(text, got)
+	r.Result.journal.Fail(line, text, facts)
+	r.Result.Failures = append(r.Result.Failures, Failure{line, text, got + clauses})
 }

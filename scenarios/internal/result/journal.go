@@ -19,6 +19,7 @@ type Journal struct {
 	scenario *format.Scenario
 	syncs    func(c id.Cluster, m id.Mirror, group id.Node) bool
 	accepted map[breach.Breach]bool // by the scenario's allowances
+	blockers map[statement]Blockers
 
 	clock   moment // of the latest entry
 	steps   []step
@@ -104,6 +105,7 @@ func NewJournal(s *format.Scenario, syncs func(c id.Cluster, m id.Mirror, group 
 	return &Journal{
 		scenario:       s,
 		syncs:          syncs,
+		blockers:       map[statement]Blockers{},
 		topics:         map[id.Topic][]entry{},
 		parts:          map[id.Partition][]entry{},
 		stopOps:        map[uint32]bool{},

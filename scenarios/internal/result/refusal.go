@@ -10,18 +10,32 @@ import (
 	"mirrorsim/scenarios/format"
 )
 
-// AlreadyStopped is part of every reason that [Journal.WhyRefused] gives.
-const AlreadyStopped = " is already STOPPED"
+// StoppedTopic says why a stop was refused: it named a topic that was already stopped.
+type StoppedTopic struct {
+	Since  string // a clause on the step that has left the topic stopped
+	Onward string // a clause on the mirror that has since been started from the promoted cluster, or ""
+}
+
+// String returns the reason as a clause, or "" if s is nil.
+func (s *StoppedTopic) String() string {
+	switch {
+	case s == nil:
+		return ""
+	case s.Onward == "":
+		return s.Since
+	}
+	return s.Since + ", and " + s.Onward
+}
 
 // WhyRefused says why the stop that is step number n was refused, if it names a topic that was already stopped. A refusal is for all
-// topics of a request. The result is "" for any other step, or if j is nil.
-func (j *Journal) WhyRefused(l *ledger.Ledger, n int) string {
+// topics of a request. The result is nil for any other step, or if j is nil.
+func (j *Journal) WhyRefused(l *ledger.Ledger, n int) *StoppedTopic {
 	if j == nil {
-		return ""
+		return nil
 	}
 	s := last(j.steps, j.end(), func(s *step) bool { return s.number == n })
 	if s == nil || !is(func(a *format.Operate) bool { return a.Request == format.StopTopics })(s) {
-		return ""
+		return nil
 	}
 	for _, p := range l.Partitions() {
 		if p.Index > 0 {
@@ -31,11 +45,11 @@ func (j *Journal) WhyRefused(l *ledger.Ledger, n int) string {
 		for c := range id.Cluster(l.Clusters) {
 			change := last(q.ofTopic, s.moment, on(desiredChanged, c))
 			if change != nil && change.desired == record.WantStopped && q.request(format.StopTopics, c)(s) {
-				return q.stillStopped(change, s)
+				return &StoppedTopic{Since: q.stillStopped(change, s), Onward: q.onwardMirror(change, s)}
 			}
 		}
 	}
-	return ""
+	return nil
 }
 
 // stillStopped says why the topic is as an earlier stop left it, when step s begins.
@@ -44,7 +58,23 @@ func (q *inquiry) stillStopped(stopped *entry, s *step) string {
 		return a.Request == format.StartTopics && q.mirrorOn(a.Mirror, stopped.cluster) != nil && !slices.Contains(a.Topics, q.topic)
 	}))
 	if start != nil && start.order > stopped.order {
-		return fmt.Sprintf("%s%s, because %v left it out", q.topic, AlreadyStopped, start)
+		return fmt.Sprintf("%s is already STOPPED, because %v left it out", q.topic, start)
 	}
-	return fmt.Sprintf("%s%s, since %v", q.topic, AlreadyStopped, q.behind(stopped))
+	return fmt.Sprintf("%s is already STOPPED, since %v", q.topic, q.behind(stopped))
+}
+
+// onwardMirror describes the mirror that has been started from a promoted cluster, and still has the topic when step s begins. It
+// returns "" if there is none.
+func (q *inquiry) onwardMirror(stopped *entry, s *step) string {
+	states := map[record.Desired]string{record.WantMirroring: "mirroring", record.WantPaused: "paused"}
+	for c := range id.Cluster(q.ledger.Clusters) {
+		x := last(q.ofTopic, s.moment, on(desiredChanged, c))
+		if x == nil || x.order < stopped.order || q.ledger.SourceCluster(c, x.mirror) != stopped.cluster {
+			continue
+		}
+		if state, has := states[x.desired]; has {
+			return fmt.Sprintf("%s is %s in %s, from %s to %s", q.topic, state, q.names.Mirror(x.mirror), q.name(stopped.cluster), q.name(c))
+		}
+	}
+	return ""
 }

@@ -22,6 +22,7 @@ type Table struct {
 	Transactions []Transaction `json:"transactions,omitempty"` // those that a failover has broken; the first notes describe them
 
 	avoidable []Avoidable
+	blockers  map[statement]Blockers
 
 	judged bool // some partition has failed over or lost records
 	timed  bool // the times are known
@@ -53,6 +54,7 @@ func New(l *ledger.Ledger, j *Journal) *Table {
 	t := &Table{Topics: []Topic{}, Groups: []Group{}, Losses: []Loss{}, timed: j != nil}
 	b := builder{Table: t, l: l, j: j, names: l.Topology.Names}
 	if j != nil {
+		t.blockers = j.blockers
 		for _, c := range j.scenario.Clients {
 			if c.Kind.HasGroup() {
 				b.group(c.Name)

@@ -1,4 +1,4 @@
-// Package missingwait finds the `until` steps that a runbook may have left out before a request that was refused.
+// Package missingwait finds the `until` and `recover` steps that a runbook may have left out before a step that has failed.
 //
 //	for _, x := range missingwait.Guesses(s, result) {
 //		again, err := runner.Run(x.Scenario, options)

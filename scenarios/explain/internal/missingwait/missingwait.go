@@ -2,7 +2,6 @@ package missingwait
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -22,46 +21,108 @@ var acceptedIn = map[format.Request]record.State{
 // Guess is a scenario that waits before one of its requests, until the request's topics are in a state that accepts it.
 type Guess struct {
 	Request  format.Step
-	Waits    string // the added steps, for a sentence
+	Added    []string // the added steps, quoted for a sentence
 	Scenario *format.Scenario
+	CaughtUp *Guess // for a stop, the guess that also waits until the copy has every record; otherwise nil
 }
 
-// Guesses returns a guess for each mirror request of s that has failed in r, in the order of the steps.
-func Guesses(s *format.Scenario, r *runner.Result) (guesses []Guess) {
+// Guesses returns a guess for each mirror request of s that has failed in r, in the order of the steps. Each guess sends the recover
+// requests before it waits.
+func Guesses(s *format.Scenario, r *runner.Result, recovers ...*format.Operate) (guesses []Guess) {
 	for i, step := range s.Steps {
-		if a, ok := step.Do.(*format.Operate); ok && Failed(s, r, step) {
-			if x, ok := waitBefore(s, i, a); ok {
-				guesses = append(guesses, x)
-			}
+		a, ok := step.Do.(*format.Operate)
+		if !ok || !Failed(s, r, step) {
+			continue
 		}
+		x := waitBefore(s, i, a, stepsOf(recovers))
+		if x == nil {
+			continue
+		}
+		if a.Request == format.StopTopics {
+			x.CaughtUp = waitBefore(s, i, a, append(stepsOf(recovers), sameLogWaits(s.FindMirror(a.Mirror), a.Topics)...))
+		}
+		guesses = append(guesses, *x)
 	}
 	return guesses
 }
 
-// waitBefore returns the guess for the request a, which is the step at an index of s.
+// RecoverBefore returns s with recover requests before the step on a line.
+func RecoverBefore(s *format.Scenario, line int, recovers []*format.Operate) (_ *format.Scenario, ok bool) {
+	c := *s
+	if i := slices.IndexFunc(s.Steps, func(step format.Step) bool { return step.Line == line }); i >= 0 {
+		c = *withSteps(s, i, stepsOf(recovers))
+	} else { // a repeat counts as one step, so no expectation changes its number
+		c.Steps = insertBefore(s.Steps, line, stepsOf(recovers))
+	}
+	built, err := format.Build(&c)
+	return built, err == nil && line > 0
+}
+
+// insertBefore returns a copy of steps with more before the one on a line, which may be in a repeat.
+func insertBefore(steps []format.Step, line int, more []format.Step) (edited []format.Step) {
+	for _, step := range steps {
+		if step.Line == line {
+			edited = append(edited, more...)
+		}
+		if repeat, ok := step.Do.(*format.Repeat); ok {
+			step.Do = &format.Repeat{Count: repeat.Count, Body: insertBefore(repeat.Body, line, more)}
+		}
+		edited = append(edited, step)
+	}
+	return edited
+}
+
+func stepsOf(requests []*format.Operate) (steps []format.Step) {
+	for _, request := range requests {
+		steps = append(steps, format.Step{Do: request})
+	}
+	return steps
+}
+
+func wholeTopic(cluster, topic string) format.TP {
+	return format.TP{Cluster: cluster, Topic: topic, Partition: format.AllPartitions}
+}
+
+func sameLogWaits(mirror *format.Mirror, topics []string) (waits []format.Step) {
+	for _, topic := range topics {
+		same := format.SameLog{A: wholeTopic(mirror.From, topic), B: wholeTopic(mirror.To, topic)}
+		waits = append(waits, format.Step{Do: &format.Until{Cond: format.Becomes{Expectation: same}}})
+	}
+	return waits
+}
+
+// waitBefore returns the guess for the request a, which is the step at an index of s, or nil. Its waits follow the given steps.
 //
 // A mirror that retries a dead source passes through MIRRORING too, and a wait for that only wins a race. The guess therefore also
 // expects that no retry is under way, so its run fails in that case.
-func waitBefore(s *format.Scenario, index int, a *format.Operate) (_ Guess, ok bool) {
+func waitBefore(s *format.Scenario, index int, a *format.Operate, steps []format.Step) *Guess {
 	state, known := acceptedIn[a.Request]
 	mirror := s.FindMirror(a.Mirror)
 	if !known || mirror == nil || len(a.Topics) == 0 {
-		return Guess{}, false
+		return nil
 	}
-	var waits []format.Step
-	var steady []format.Expect
-	var texts []string
 	for _, topic := range a.Topics {
-		all := format.TP{Cluster: mirror.To, Topic: topic, Partition: format.AllPartitions}
-		waits = append(waits, format.Step{Do: &format.Until{Cond: format.StateIs{TP: all, State: state}}})
-		steady = append(steady, format.Expect{After: index + len(a.Topics), Do: format.AttemptsAre{TP: all}})
-		texts = append(texts, fmt.Sprintf("`until state %s/%s=%v`", mirror.To, topic, state))
+		steps = append(steps, format.Step{Do: &format.Until{Cond: format.StateIs{TP: wholeTopic(mirror.To, topic), State: state}}})
 	}
-	waiting := withSteps(s, index, waits)
-	waiting.Expect = append(waiting.Expect, steady...)
+	waiting := withSteps(s, index, steps)
+	for _, topic := range a.Topics {
+		steady := format.Expect{After: index + len(steps), Do: format.AttemptsAre{TP: wholeTopic(mirror.To, topic)}}
+		waiting.Expect = append(waiting.Expect, steady)
+	}
 	slices.SortStableFunc(waiting.Expect, func(x, y format.Expect) int { return cmp.Compare(x.After, y.After) })
 	built, err := format.Build(waiting)
-	return Guess{s.Steps[index], strings.Join(texts, " and "), built}, err == nil
+	if err != nil {
+		return nil
+	}
+	return &Guess{Request: s.Steps[index], Added: quoted(steps), Scenario: built}
+}
+
+// quoted spells steps as a runbook does, which names a whole topic without "-*".
+func quoted(steps []format.Step) (texts []string) {
+	for _, step := range steps {
+		texts = append(texts, "`"+strings.ReplaceAll(step.String(), "-*", "")+"`")
+	}
+	return texts
 }
 
 // Failed reports whether a step of s has got an error in r that s does not expect.

@@ -11,17 +11,24 @@ import (
 
 // needsOnlyRecover reports whether a partition has used up its retries, although its source can be reached again.
 func (r *Review) needsOnlyRecover(at place) bool {
-	l := r.Ledger()
-	pt := l.Seek(at.partition)
-	if pt == nil || !(retries{r}).usedUp(at.cluster, at.partition) {
+	if r.Ledger().Seek(at.partition) == nil || !r.retries().usedUp(at.cluster, at.partition) {
 		return false
 	}
+	_, answers := r.retries().sourceOf(at)
+	return answers
+}
+
+// sourceOf reports whether a mirrored partition exists on its source, and whether its leader there can be reached.
+func (r retries) sourceOf(at place) (exists, answers bool) {
+	l := r.Ledger()
+	pt := l.Seek(at.partition)
 	source, ok := l.Source(at.cluster, l.Topics[pt.Topic].Mirror[at.cluster])
-	return ok && pt.In[source].Registered && r.answers(l, pt.In[source].Leader, pt.In[at.cluster].Leader)
+	exists = ok && pt.In[source].Registered
+	return exists, exists && r.answers(l, pt.In[source].Leader, pt.In[at.cluster].Leader)
 }
 
 // answers reports whether a broker is running, and no fault drops the messages between it and the one that asks.
-func (r *Review) answers(l *ledger.Ledger, broker, asker id.Node) bool {
+func (r retries) answers(l *ledger.Ledger, broker, asker id.Node) bool {
 	if _, paused := r.paused[broker]; broker == id.None || l.Nodes[broker].Down || paused {
 		return false
 	}
@@ -67,7 +74,7 @@ func (r *Review) checkExhaustedRetries() {
 		for c := range id.Cluster(l.Clusters) {
 			if at := (place{c, pt.ID}); r.needsOnlyRecover(at) && !r.acceptedExhaustion[at] {
 				r.harm(PartitionFailed, 0, l.Where(pt, c), "ends FAILED with no retries left, although its source is back",
-					"add `"+retries{r}.recoverStep(c, pt.ID)+"` after the outage, or accept it with a final `expect state`")
+					"add `"+string(r.retries().recoverStep(c, pt.ID).AppendText(nil))+"` after the outage, or accept it with a final `expect state`")
 			}
 		}
 	}

@@ -123,7 +123,7 @@ func (r *Review) diagnose(x calls.Refusal) (problem, remedy string) {
 	case x.Code == wire.RequestTimedOut:
 		return "timed out, so its outcome is unknown", "end the fault or create the partition that it waits for, or " + accept
 	}
-	if why := cmp.Or(r.whyInvalid(x), r.WhyRefused(x)); why != "" {
+	if why := cmp.Or(r.whyInvalid(x), r.WhyRefused(x).String()); why != "" {
 		return fmt.Sprint("was refused with ", x.Code, ": ", why), "correct it, or accept the result with `expect error`"
 	}
 	remedy = cmp.Or(refusalRemedies[x.Code], "wait for the state that it needs with `until`")

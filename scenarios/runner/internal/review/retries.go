@@ -7,43 +7,85 @@ import (
 
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/runner/internal/env"
+	"mirrorsim/scenarios/internal/result"
 )
 
-// RecoveryHint names the recover steps that a failed wait needs, because a partition that it depends on is FAILED and will not be
-// retried. The result is a suffix for got, or "".
-func RecoveryHint(run env.Run, text, got string) string {
+// FailedMirror describes the partitions that a failed wait of run depends on, and that are FAILED and will not be retried. It returns
+// nil if there are none. text is the wait, and got its message.
+func (r *Review) FailedMirror(run Run, text, got string) *result.FailedMirror {
 	if !strings.HasPrefix(text, "until ") {
-		return ""
+		return nil
 	}
-	r, l := retries{run}, run.Ledger()
-	var first string
-	var steps []string
-	awaited := r.awaitedPartitions(text, got)
-	for _, p := range l.Partitions() {
-		for i := range r.Layout().Names.Clusters {
-			c := id.Cluster(i)
-			why := r.whyNotRetried(c, p)
-			if why == "" || len(awaited) > 0 && !slices.ContainsFunc(awaited, func(tp format.TP) bool { return r.feeds(c, p, tp) }) {
-				continue
-			}
-			if first == "" {
-				first = l.Where(l.Seek(p), c) + " " + why
-			}
-			if step := "`" + r.recoverStep(c, p) + "`"; !slices.Contains(steps, step) {
-				steps = append(steps, step)
-			}
-		}
+	x := retries{Run: run}
+	if r != nil {
+		x = r.retries()
 	}
-	if first == "" {
-		return ""
-	}
-	return fmt.Sprintf("; %s, so add %s before this step, once the cause is gone", first, strings.Join(steps, " and "))
+	return x.describe(x.notRetried(x.awaitedPartitions(text, got)))
 }
 
 // retries answers questions about the FAILED partitions of a run.
-type retries struct{ env.Run }
+type retries struct {
+	Run
+	paused pausedClients // nil for a run without a review
+}
+
+func (r *Review) retries() retries { return retries{r.Run, r.paused} }
+
+// notRetried returns the partitions that wait for the operator, and that feed an awaited one. If none is awaited, any may be.
+func (r retries) notRetried(awaited []format.TP) (failed []place) {
+	for _, p := range r.Ledger().Partitions() {
+		for c := range id.Cluster(r.Ledger().Clusters) {
+			feeds := func(tp format.TP) bool { return r.feeds(c, p, tp) }
+			if r.whyNotRetried(c, p) != "" && (len(awaited) == 0 || slices.ContainsFunc(awaited, feeds)) {
+				failed = append(failed, place{c, p})
+			}
+		}
+	}
+	return failed
+}
+
+// describe returns the facts about partitions that wait for the operator. Those that a recover step can help take precedence.
+func (r retries) describe(failed []place) *result.FailedMirror {
+	if len(failed) == 0 {
+		return nil
+	}
+	recoverable := slices.DeleteFunc(slices.Clone(failed), func(at place) bool {
+		exists, answers := r.sourceOf(at)
+		return r.usedUp(at.cluster, at.partition) && exists && !answers
+	})
+	l, first := r.Ledger(), slices.Concat(recoverable, failed)[0]
+	m := &result.FailedMirror{State: l.Where(l.Seek(first.partition), first.cluster) + " " + r.whyNotRetried(first.cluster, first.partition)}
+	seen := map[topicOn]bool{}
+	for _, at := range recoverable {
+		if topic := (topicOn{cluster: at.cluster, topic: at.partition.Topic}); !seen[topic] {
+			seen[topic] = true
+			m.Recovers = append(m.Recovers, r.recoverStep(at.cluster, at.partition))
+			m.Refused = m.Refused || r.lastRequestRefused(topic)
+		}
+	}
+	return m
+}
+
+// lastRequestRefused reports whether the latest mirror request for a topic was refused for its state, against the scenario's
+// expectations.
+func (r retries) lastRequestRefused(on topicOn) bool {
+	for _, call := range slices.Backward(r.Calls().Of(r.Layout().Admin[on.cluster])) {
+		i := slices.IndexFunc(call.Topics, func(x wire.TopicResult) bool { return x.Topic == on.topic })
+		if i < 0 || call.Step == nil {
+			continue
+		}
+		if _, ofMirror := call.Step.Do.(*format.Operate); ofMirror {
+			expected := func(e format.Expect) bool {
+				x, ok := e.Do.(format.ErrorIs)
+				return ok && x.Step == call.Number && x.Code == wire.InvalidClusterMirrorState
+			}
+			return call.Topics[i].Code == wire.InvalidClusterMirrorState && !slices.ContainsFunc(r.Layout().Scenario.Expect, expected)
+		}
+	}
+	return false
+}
 
 // whyNotRetried describes a FAILED partition that waits for the operator. It returns "" for any other partition.
 func (r retries) whyNotRetried(c id.Cluster, p id.Partition) string {
@@ -110,13 +152,12 @@ func (r retries) feeds(c id.Cluster, p id.Partition, tp format.TP) bool {
 }
 
 // recoverStep returns the statement that recovers p on cluster c.
-func (r retries) recoverStep(c id.Cluster, p id.Partition) string {
+func (r retries) recoverStep(c id.Cluster, p id.Partition) *format.Operate {
 	l := r.Ledger()
 	mirror := format.MirrorRef{Name: r.Layout().Names.Mirror(l.Topics[l.Seek(p).Topic].Mirror[c])}
 	cluster := r.Layout().Names.Cluster(c)
 	if slices.ContainsFunc(r.Layout().Scenario.Mirrors, func(m format.Mirror) bool { return m.Name == mirror.Name && m.To != cluster }) {
 		mirror.Cluster = cluster
 	}
-	step := format.Operate{Request: format.RecoverTopics, Topics: []string{r.Layout().TopicName(p.Topic)}, Mirror: mirror}
-	return string(step.AppendText(nil))
+	return &format.Operate{Request: format.RecoverTopics, Topics: []string{r.Layout().TopicName(p.Topic)}, Mirror: mirror}
 }

@@ -23,8 +23,8 @@ type Run interface {
 	Losses() loss.Counter
 	// Table returns the result table of the finished run.
 	Table() *result.Table
-	// WhyRefused returns a clause on the cause of a refusal, or "" if none is known.
-	WhyRefused(calls.Refusal) string
+	// WhyRefused returns the cause of a refusal, or nil if none is known.
+	WhyRefused(calls.Refusal) *result.StoppedTopic
 	// Steps returns all steps, with repeats unrolled. Current returns the one that has begun last.
 	Steps() []format.Due
 	Current() *format.Step
