@@ -75,6 +75,9 @@ func TestRemediesMakeTheirRunbooksPass(t *testing.T) {
 		{"stop-names-wrong-mirror", []string{"in out\nuntil writable east", "in back\nuntil writable east"}},
 		{"stop-without-restart", []string{"-0 3\n", "-0 3\nstart orders in out\nuntil same-log east/orders west/orders\n",
 			"until same-log east/orders west/orders\n" + end, end}},
+		{"known-flaw-not-named", before("cluster east", "set unknown-stop=stopping\nset epoch-source=log")},
+		{"flaw-grown-in-repeat", before("cluster east", "set unknown-stop=stopping\nset epoch-source=log")},
+		{"flaw-min-isr", before("cluster east", "set elr-upkeep=safe")},
 		{"misspelt-group", []string{"groups=shp", "groups=ship"}},
 		{"timer-blamed", before("produce app2", "until writable west/orders")},
 	} {

@@ -33,6 +33,11 @@ func neverGets(group string, records int) string {
 	return fmt.Sprintf("warning: [^;]* leaves %s on [^;]* never gets the %d records ", group, records)
 }
 
+// knownFlaw matches the advice that names a finding and its fix.
+func knownFlaw(finding, fix string) string {
+	return "mirrorsim: known flaw " + finding + ": [^.]*--set " + fix
+}
+
 var rightResults = map[string]rightResult{
 	"acks-one-elsewhere":                      {exit: 0},
 	"acks-one-for-days":                       {exit: 0},
@@ -45,11 +50,11 @@ var rightResults = map[string]rightResult{
 	"advice-truncates-production":             {exit: 1, unwanted: "`start logs in to-west`"},
 	"drill-reader-after-failback":             {exit: 0},
 	"drill-reader-then-switch":                {exit: 0},
-	"flaw-abort-expired":                      {exit: 1, want: "--set reset-scope=producers-and-abort"},
-	"flaw-bulk":                               {exit: 1, want: "--set abort-index=at-marker"},
-	"flaw-compacted":                          {exit: 1, want: "--set divergence=refill-first"},
-	"flaw-dead-source":                        {exit: 1, want: "--set stop-from=any"},
-	"flaw-two-way":                            {exit: 1, want: "--set discovery=skip-copies"},
+	"flaw-abort-expired":                      {exit: 1, want: knownFlaw("failback-after-the-abort-expired", "reset-scope=producers-and-abort")},
+	"flaw-bulk":                               {exit: 1, want: knownFlaw("aborted-read-after-bulk-copy", "abort-index=at-marker")},
+	"flaw-compacted":                          {exit: 1, want: knownFlaw("cut-into-a-gap", "divergence=refill-first")},
+	"flaw-dead-source":                        {exit: 1, want: knownFlaw("failover-with-dead-source", "stop-from=any")},
+	"flaw-two-way":                            {exit: 1, want: knownFlaw("two-way-patterns", "discovery=skip-copies")},
 	"group-crashes-after-moving":              {exit: 0},
 	"group-dead-no-failover":                  {exit: 0},
 	"group-dead-nothing-new":                  {exit: 0},
@@ -122,6 +127,10 @@ var rightResults = map[string]rightResult{
 	"early-stop-advice":             {exit: 1, want: "so add `until same-log west/orders east/orders` and .* the run passes$"},
 	"recover-at-wrong-line":         {exit: 1, want: "line 18: .* add `recover [^`]*` and then `until .* before `stop", unwanted: "this step"},
 	"stop-names-wrong-mirror":       {exit: 1, want: "mirrorsim: .* orders is mirroring in back", unwanted: "start its mirror"},
+
+	"flaw-grown-in-repeat": {exit: 1, want: knownFlaw("grown-and-stopped", "unknown-stop=stopping")},
+	"known-flaw-not-named": {exit: 1, want: knownFlaw("grown-and-stopped", "unknown-stop=stopping")},
+	"flaw-min-isr":         {exit: 1, want: knownFlaw("min-isr-changed-without-a-leader", "elr-upkeep=safe")},
 }
 
 var commentLine = regexp.MustCompile(`(?m)^#.*$`)
@@ -184,4 +193,10 @@ func TestOnlyANewCopyOnADeadBrokerGetsANote(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) { c.right.check(t, variantOf(t, "standby-broker-down", c.edits...)) })
 	}
+}
+
+func TestAFlawIsNamedInALaterTurnOfARepeat(t *testing.T) {
+	const name, grow = "flaw-grown-in-repeat", "create-partitions orders on west partitions=2\n"
+	runbook := variantOf(t, name, grow, "", "end\n", grow+"end\n")
+	rightResults[name].check(t, runbook)
 }

@@ -11,6 +11,7 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/scenarios/explain/internal/mechanism"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/runner"
 )
@@ -64,7 +65,7 @@ func (c *inquiry) advise(ctx context.Context, suspects []*flaw, r *runner.Result
 	passesWith = c.smallestFix(ctx, suspects, passed)
 	switch {
 	case len(passesWith) > 0:
-		return passesWith, c.fullRemedy(ctx, passesWith)
+		return passesWith, c.flawsFixedBy(passesWith, suspects) + c.fullRemedy(ctx, passesWith)
 	case len(r.Failures) > 0:
 		return nil, c.partialRemedy(ctx, suspects, r)
 	}
@@ -80,12 +81,27 @@ func (c *inquiry) fullRemedy(ctx context.Context, f fix) string {
 	return advice
 }
 
+// flawsFixedBy names the suspects that f is for, as the start of a sentence. It returns "" if it has the fix of none.
+func (c *inquiry) flawsFixedBy(f fix, suspects []*flaw) string {
+	var names []string
+	for _, finding := range blame(c.design.Config, f, suspects) {
+		names = append(names, finding.Name)
+	}
+	switch len(names) {
+	case 0:
+		return ""
+	case 1:
+		return "known flaw " + names[0] + ": "
+	}
+	return "known flaws " + narrate.And(names) + ": "
+}
+
 func setFlags(fixes []string) string { return "--set " + strings.Join(fixes, " --set ") }
 
 // passed is false for a run that was cut off, which has not checked everything.
 func passed(r *runner.Result) bool { return !r.Violated() && !r.ReachedBound }
 
-// suspectsOf returns the flaws whose mechanism precedes a violation of r, or has blocked one of its failovers.
+// suspectsOf returns the flaws whose mechanism precedes a violation of r, or has blocked one of its failovers or waits.
 func (c *inquiry) suspectsOf(ctx context.Context, r *runner.Result) (suspects []*flaw) {
 	config := c.design.Config
 	for _, p := range r.Problems() {
@@ -96,7 +112,15 @@ func (c *inquiry) suspectsOf(ctx context.Context, r *runner.Result) (suspects []
 		blocking, c.err = mechanism.BlockingFailover(c.scenario, c.optionsFor(ctx, config))
 		suspects = appendNew(suspects, blocking.flawsOf(config)...)
 	}
+	if slices.ContainsFunc(r.Failures, unfinished) && len(c.fixOfFirstFailure(ctx, suspects, r)) == 0 {
+		suspects = appendNew(suspects, c.suspectsBehindWait(ctx, r)...)
+	}
 	return suspects
+}
+
+// fixOfFirstFailure returns a minimal list of the suspects' fixes with which the run gets past the first failed statement of r, or nil.
+func (c *inquiry) fixOfFirstFailure(ctx context.Context, suspects []*flaw, r *runner.Result) fix {
+	return c.smallestFix(ctx, suspects, func(fixed *runner.Result) bool { return getsPast(fixed, r) })
 }
 
 // smallestFix returns a minimal list of the suspects' fixes with which the run is acceptable, or nil.
@@ -112,9 +136,9 @@ func (c *inquiry) partialRemedy(ctx context.Context, suspects []*flaw, r *runner
 	if stopped := blockersOf(r, first).Stopped; stopped != nil { // a fix that accepts the stop would promote a stale copy
 		return stoppedTopicAdvice(stopped)
 	}
-	if f := c.smallestFix(ctx, suspects, func(fixed *runner.Result) bool { return getsPast(fixed, r) }); len(f) > 0 {
-		return fmt.Sprintf("%s fixes the first failure (%s%s). With it, %s", setFlags(f.strings()), runner.AtLine(first.Line), first.Text,
-			nextFailure(c.run(ctx, f.on(c.design.Config))))
+	if f := c.fixOfFirstFailure(ctx, suspects, r); len(f) > 0 {
+		return c.flawsFixedBy(f, suspects) + fmt.Sprintf("%s fixes the first failure (%s%s). With it, %s", setFlags(f.strings()),
+			runner.AtLine(first.Line), first.Text, nextFailure(c.run(ctx, f.on(c.design.Config))))
 	}
 	if advice := c.missingRecover(ctx, r); advice != "" {
 		return advice

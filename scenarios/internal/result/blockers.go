@@ -12,6 +12,7 @@ import (
 type Blockers struct {
 	Stopped *StoppedTopic // the reason for a refused stop shortly before, or nil
 	Failed  *FailedMirror // nil unless the statement is a wait that depends on such a mirror
+	Turn    int           // how often the step on its line had begun, as [Journal.Fail] has counted
 }
 
 // FailedMirror describes the FAILED partitions that a wait depends on, and that are not retried any more.
@@ -49,9 +50,15 @@ func (m *FailedMirror) String() string {
 
 // Fail notes that the statement with a line and a text has failed. It does nothing if j is nil.
 func (j *Journal) Fail(line int, text string, b Blockers) {
-	if j != nil {
-		j.blockers[statement{line: line, step: text}] = b
+	if j == nil {
+		return
 	}
+	for _, s := range j.steps {
+		if s.Line == line {
+			b.Turn++
+		}
+	}
+	j.blockers[statement{line: line, step: text}] = b
 }
 
 // BlockersOf returns what [Journal.Fail] has noted for a statement in the run of t.
