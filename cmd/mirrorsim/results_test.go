@@ -131,6 +131,11 @@ var rightResults = map[string]rightResult{
 	"flaw-grown-in-repeat": {exit: 1, want: knownFlaw("grown-and-stopped", "unknown-stop=stopping")},
 	"known-flaw-not-named": {exit: 1, want: knownFlaw("grown-and-stopped", "unknown-stop=stopping")},
 	"flaw-min-isr":         {exit: 1, want: knownFlaw("min-isr-changed-without-a-leader", "elr-upkeep=safe")},
+
+	"group-reads-both-then-dies":   {exit: 0},
+	"group-reads-both-then-misses": {exit: 4, want: neverGets("ship", 2)},
+	"fault-ends-before-write":      {exit: 1, want: "the loss is caused by line [0-9]+ .`fault isolate east`", unwanted: "`recover"},
+	"production-named-first":       {exit: 0, want: unwritable("0s")},
 }
 
 var commentLine = regexp.MustCompile(`(?m)^#.*$`)

@@ -93,7 +93,7 @@ func (q *inquiry) expiry(w *entry, offset int64, to id.Cluster, what string) cau
 		}
 	}
 	if change := last(q.ofTopic, gone.moment, on(desiredChanged, to)); change != nil && change.desired != record.WantStopped {
-		if c, blocked := q.obstacle(gone.cluster, to, gone.moment, source+" removed "+what+", during "+remover.String()); blocked {
+		if c, blocked := q.obstacle(w, gone.cluster, to, gone.moment, source+" removed "+what+", during "+remover.String()); blocked {
 			c.acceptable = false
 			return c
 		}

@@ -57,8 +57,8 @@ func (q *inquiry) promotedWithout(x ledger.LostRecord, w *entry, to id.Cluster) 
 	if cut := q.removal(truncated, to, x.Offset, at); cut != nil && cut.byStop && q.isStopOf(cut, at) {
 		return q.cutByStop(x, cut, stop).under(truncatedByStop)
 	}
-	if c, blocked := q.obstacle(x.Cluster, to, at, stop.String()+" promoted "+q.name(to)); blocked {
-		if fault := q.startOfOutage(at, x.Cluster, to); c.acceptable && fault.order > w.order {
+	if c, blocked := q.obstacle(w, x.Cluster, to, at, stop.String()+" promoted "+q.name(to)); blocked {
+		if fault := q.outageSince(w.moment, at, x.Cluster, to); c.acceptable && fault.order > w.order {
 			c = q.caughtByFault(fault, w, to, at)
 		}
 		if c.step == "" {
@@ -143,12 +143,12 @@ func removes(s *step) bool {
 	return false
 }
 
-// obstacle says why cluster to was not mirroring from source at m, when something happened that the clause then describes.
-func (q *inquiry) obstacle(source, to id.Cluster, m moment, then string) (c cause, blocked bool) {
+// obstacle says why cluster to was not mirroring the write w from source at m, when something happened that the clause then describes.
+func (q *inquiry) obstacle(w *entry, source, to id.Cluster, m moment, then string) (c cause, blocked bool) {
 	change := last(q.ofTopic, m, on(desiredChanged, to))
-	fault, healthy := q.startOfOutage(m, source, to), m
-	if fault != nil {
-		healthy = fault.moment // a failure after that follows from the fault, and a pause changes nothing
+	fault, healthy := q.outageSince(w.moment, m, source, to), m
+	if start := q.outageSince(moment{}, m, source, to); start != nil {
+		healthy = start.moment // a failure after that follows from the fault, and a pause changes nothing
 	}
 	state := last(q.ofPart, healthy, on(stateStored, to))
 	discovers := change == nil && q.report.StayedOn != ledger.NoCluster || change != nil && change.desired == record.WantMirroring

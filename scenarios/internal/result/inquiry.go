@@ -284,12 +284,13 @@ func (q *inquiry) outageAt(m moment, a, b id.Cluster) *step {
 	return nil
 }
 
-// startOfOutage is like outageAt, but goes back through overlapping faults to the first. The clusters have been separated ever since.
-func (q *inquiry) startOfOutage(m moment, a, b id.Cluster) (start *step) {
-	for fault := q.outageAt(m, a, b); fault != nil; fault = q.outageAt(moment{fault.order - 1, fault.time}, a, b) {
-		start = fault
+// outageSince is like outageAt, but goes back through overlapping faults, as far as the one that was in force at an earlier moment.
+func (q *inquiry) outageSince(earlier, m moment, a, b id.Cluster) *step {
+	fault := q.outageAt(m, a, b)
+	if fault == nil || fault.order < earlier.order {
+		return fault
 	}
-	return start
+	return cmp.Or(q.outageSince(earlier, moment{fault.order - 1, fault.time}, a, b), fault)
 }
 
 // copiedThrough reports whether cluster c was still copying from source at m, despite the fault f of step s. A fetch shows that only if

@@ -47,14 +47,16 @@ type namedOutage struct {
 	failovers int // how many the ledger had at that step
 }
 
-// measure notes which clusters accept the writes of pt now. The step stands until a failover that is no drill moves production away.
-func (o *namedOutage) measure(pt *ledger.Part, writable []bool, now id.Duration) {
+// measureNamed notes which clusters accept the writes of pt now. The step stands until a failover that is no drill moves production away.
+// The election of a new partition's first leader is no outage.
+func (all *outages) measureNamed(pt *ledger.Part, writable []bool, now id.Duration) {
+	o := &all.named
 	if !o.began {
 		return
 	}
 	movesAway := func(f ledger.Failover) bool { return !f.Undone && f.Destination != o.cluster }
 	inProduction := pt.Loss.Authority == o.cluster && !slices.ContainsFunc(pt.Loss.Failovers[o.failovers:], movesAway)
-	o.set(inProduction && pt.In[o.cluster].Registered && !writable[o.cluster], now)
+	o.set(inProduction && all.everywhere.began && pt.In[o.cluster].Registered && !writable[o.cluster], now)
 }
 
 // measurePromoted notes which clusters accept the writes of pt now.
@@ -179,7 +181,7 @@ func (j *Journal) measure(l *ledger.Ledger, pt *ledger.Part) {
 	o.began = exists && (o.began || writable || promoted)
 	o.set(o.began && !writable, l.Now)
 	all.measurePromoted(pt, writableOn, l.Now)
-	all.named.measure(pt, writableOn, l.Now)
+	all.measureNamed(pt, writableOn, l.Now)
 }
 
 // acceptance says which writes to pt cluster c accepts now. Kafka caps min.insync.replicas at the number of replicas.

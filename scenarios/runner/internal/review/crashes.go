@@ -51,15 +51,23 @@ func (r *Review) observeCrashes(e *event.Event) {
 	}
 }
 
+// clientCrashed applies a crash to the live members of a client. While one of them was reading production, the others missed nothing.
 func (r *Review) clientCrashed(client id.Node) {
-	for i := range r.members {
-		m := &r.members[i]
+	crashes := map[*member]*memberCrash{}
+	for i, m := range r.members {
 		if m.group != client || m.crash != nil {
 			continue
 		}
-		m.crash = &memberCrash{place: m.place, afterCluster: r.clusterIsDown(m.cluster)}
-		r.crashes[m.partition.Topic] = append(r.crashes[m.partition.Topic], m.crash)
-		r.noteIfStranded(m.crash)
+		c := &memberCrash{place: m.place, afterCluster: r.clusterIsDown(m.cluster)}
+		r.noteIfStranded(c)
+		if c.missed > 0 && r.readsProduction(m) {
+			c.missed = 0
+		}
+		crashes[&r.members[i]] = c
+		r.crashes[m.partition.Topic] = append(r.crashes[m.partition.Topic], c)
+	}
+	for m, c := range crashes { // only now, because readsProduction must see the members as they were
+		m.crash = c
 	}
 }
 

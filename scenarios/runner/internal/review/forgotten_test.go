@@ -154,6 +154,7 @@ func TestASimilarGroupNameIsAWarningOnlyIfItIsOneSlipAway(t *testing.T) {
 		"biling-12":    true,
 		"billnig-12":   true,
 		"bi1ling-12":   true,
+		"biling_12":    true,
 		"billing12":    true,
 		"billing-1":    false,
 		"billing-13":   false,

@@ -88,16 +88,19 @@ func isTopicTypo(name, entry string) bool {
 	return spelling.Distance(entry, name) <= max(1, len(name)/3)
 }
 
-var number = regexp.MustCompile(`[0-9]+`)
+var (
+	number    = regexp.MustCompile(`[0-9]+`)
+	hyphenate = strings.NewReplacer("_", "-", ".", "-").Replace
+)
 
-// isGroupTypo allows for only one slip, because real groups often have similar names. A name that is short, or that differs only in
-// a number, belongs to another group.
+// isGroupTypo allows for other separators and only one slip, because real groups often have similar names. A name that is short, or
+// that differs only in a number, belongs to another group.
 func isGroupTypo(name, entry string) bool {
 	const shortest = 4
 	if len(name) < shortest || number.ReplaceAllString(name, "") == number.ReplaceAllString(entry, "") {
 		return false
 	}
-	return spelling.Distance(entry, name) == 1 || swapsTwoLetters(name, entry)
+	return spelling.Distance(hyphenate(entry), hyphenate(name)) <= 1 || swapsTwoLetters(name, entry)
 }
 
 // swapsTwoLetters reports whether entry is name with two adjacent letters exchanged.
