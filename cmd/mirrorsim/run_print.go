@@ -48,10 +48,11 @@ func (f *runFlags) head(out io.Writer, x *source) string {
 	return text
 }
 
-// description returns the opening comment of s. The rules of a finding's fix, and what follows them, are for its page and for --verbose.
+// description returns the opening comment of s. A finding's fix, and what follows it, is for its page and for --verbose.
 func (f *runFlags) description(s *format.Scenario) string {
 	text := s.Story
 	if s.Finding != nil && !f.verbose {
+		text, _, _ = strings.Cut(text, "\nOptions:")
 		text, _, _ = strings.Cut(text, "\nRules:")
 	}
 	return strings.TrimSpace(text)

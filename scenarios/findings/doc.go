@@ -10,8 +10,12 @@
 //
 //   - "Finding:" states the flaw.
 //   - "Note:" gives details and the limits of the evidence. It is optional.
+//   - "Options:" lists every option that the fix needs, as NAME=TOKEN with spaces between them. It begins with the mended options of the
+//     wrong line that the page runs. The page's command and its "Cost" come from this list. Every root cause has this paragraph.
 //   - "Rules:" states every rule that the options of the fix apply, as a numbered list if there are several. Each rule names the function
-//     that applies it, as in `model/controller.Controller.revise`. Every root cause has this paragraph.
+//     that applies it, as in `model/controller.Controller.revise`. Every root cause has this paragraph. It may link to the page of
+//     another finding for the rules of a required option.
+//   - "Costs:" lists the costs of the fix, if there are too many for the cost line, which then sums them up. It is optional.
 //   - "Alternative:" describes a fix that needs no upgrade of the other nodes, and the cases that it leaves open. It is optional.
 //   - "Tested:" says what was changed and run on Kafka or the prototype. Without it, the page says that the fix ran in the model only.
 //   - "Related:" describes another bug in the same code, which the model does not have. It is optional.
@@ -25,8 +29,8 @@
 //	fix retry the marker
 //	cost the failover waits for the ISR
 //
-// The fix line sums up the rules. The cost line has every change to the wire or to stored records, any version gate, and any other option
-// that the fix needs.
+// The fix line sums up the rules. The cost line has every change to the wire or to stored records, and any version gate. It also names
+// each finding whose scenario, or a variant's, passes without the fix and fails with it.
 //
 // The classes design, prototype and kafka count as flaws. The classes question, interpretation, operator and fixed do not. The
 // likelihood is optional: common, occasional or rare. Class and likelihood are model-labelled: a language model judged them.

@@ -1,26 +1,15 @@
 package pages
 
 import (
-	"regexp"
-	"strings"
+	"cmp"
+
+	"mirrorsim/scenarios/internal/writeup"
 )
 
-// paragraphLabel matches the start of each paragraph of a finding's opening comment, except the first. Package findings describes them.
-var paragraphLabel = regexp.MustCompile(`\n(Finding|Note|Rules|Alternative|Tested|Related):[ \n]`)
-
-// paragraph returns the text from a label up to the next one, or "" if the comment lacks that label.
-func (e *entry) paragraph(label string) string {
-	texts := paragraphLabel.Split(e.Story, -1)
-	for i, match := range paragraphLabel.FindAllStringSubmatch(e.Story, -1) {
-		if match[1] == label {
-			return strings.TrimSpace(texts[i+1])
-		}
-	}
-	return ""
-}
+func (e *entry) paragraph(label string) string { return writeup.Paragraph(e.Scenario, label) }
 
 // Outline says what the scenario does.
-func (e *entry) Outline() string { return paragraphLabel.Split(e.Story, 2)[0] }
+func (e *entry) Outline() string { return writeup.Outline(e.Scenario) }
 
 // Explanation states the flaw.
 func (e *entry) Explanation() string { return e.paragraph("Finding") }
@@ -31,11 +20,17 @@ func (e *entry) Note() string { return e.paragraph("Note") }
 // Rules lists every rule of the fix, each with the function of the model that applies it.
 func (e *entry) Rules() string { return e.paragraph("Rules") }
 
+// Costs lists the costs that the cost line sums up. It may be empty.
+func (e *entry) Costs() string { return e.paragraph("Costs") }
+
 // Alternative describes a fix that needs no upgrade of the other nodes. It may be empty.
 func (e *entry) Alternative() string { return e.paragraph("Alternative") }
 
 // Tested describes the runs of the fix on patched brokers. It is empty if the fix ran in the model only.
-func (e *entry) Tested() string { return e.paragraph("Tested") }
+func (e *entry) Tested() string { return cmp.Or(e.paragraph("Tested"), e.paragraph("Tested in part")) }
+
+// TestedInPart reports whether those brokers had only part of the fix.
+func (e *entry) TestedInPart() bool { return e.paragraph("Tested in part") != "" }
 
 // Related describes another bug in the same code, which the model does not have. It may be empty.
 func (e *entry) Related() string { return e.paragraph("Related") }

@@ -84,6 +84,9 @@ func newEntry(s *format.Scenario) (e *entry, err error) {
 	if s.Finding == nil || e.Violation == nil {
 		return nil, errors.New("want a finding statement and a wrong line")
 	}
+	if isRoot, hasOptions := s.Finding.Cause == "", len(e.fixOptions()) > 0; isRoot != hasOptions {
+		return nil, errors.New(`want an "Options:" paragraph in a root cause, and none in a variant`)
+	}
 	if !repro.Recorded(s.Name) {
 		return e, nil
 	}
@@ -107,22 +110,6 @@ func latestViolation(s *format.Scenario) *format.Wrong {
 // Command runs the finding in the model.
 func (e *entry) Command() string {
 	return "mirrorsim run " + e.Name + " --protocol " + e.Violation.Revision + setFlags(e.Violation.Sets)
-}
-
-// FixedCommand adds to Command the fix of each violation that it reports, starting with the finding's own.
-func (e *entry) FixedCommand() string {
-	command := e.Command()
-	for _, w := range e.Wrong {
-		if w.Revision != e.Violation.Revision || setFlags(w.Sets) != setFlags(e.Violation.Sets) {
-			continue
-		}
-		for _, set := range w.Mend {
-			if !strings.Contains(command, " --set "+set.Key+"="+set.Token) {
-				command += setFlags([]format.Set{set})
-			}
-		}
-	}
-	return command
 }
 
 func setFlags(sets []format.Set) (flags string) {

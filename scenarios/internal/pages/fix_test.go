@@ -1,0 +1,102 @@
+package pages
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"testing"
+
+	"mirrorsim/model/protocol"
+	"mirrorsim/scenarios/findings"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/testenv"
+	"mirrorsim/scenarios/runner"
+)
+
+// configWith returns the protocol of the page's first command, with more options.
+func (e *entry) configWith(options []format.Set) protocol.Config {
+	return must(must(new(runner.Design).Under(e.Violation)).With(options)).Config
+}
+
+// runUnder identifies a run on the default schedule.
+type runUnder struct {
+	scenario *format.Scenario
+	config   protocol.Config
+}
+
+// failures remembers why each run fails. Many pages share a revision, and some share their options.
+type failures map[runUnder]string
+
+// of returns why s fails under config, or "" if it passes.
+func (f failures) of(s *format.Scenario, config protocol.Config) string {
+	key := runUnder{s, config}
+	if why, known := f[key]; known {
+		return why
+	}
+	switch r, err := runner.Run(s, runner.Options{Protocol: config, CrossCheck: true}); {
+	case err != nil:
+		f[key] = err.Error()
+	case r.Violated() || r.ReachedBound:
+		f[key] = r.Verdict() + ": " + r.Summary()
+	default:
+		f[key] = ""
+	}
+	return f[key]
+}
+
+// brokenByFix lists, by page, the scenarios that pass without its fix and fail with it. A "Cost" links many findings for other reasons,
+// so a link alone excuses nothing.
+var brokenByFix = map[string][]string{
+	"failover-with-dead-source": {
+		"stopped-before-it-began", "stop-of-an-empty-log", "late-write-of-a-deposed-leader", "stop-before-the-logs-are-compared",
+	},
+	"first-mirror-over-own-records":     {"stopped-before-it-began", "diverged-replica-is-elected", "one-epoch-two-histories"},
+	"cut-to-the-last-stable-offset":     {"offset-of-records-of-one-replica"},
+	"epoch-of-the-leader":               {"failback-after-two-unclean-elections", "stop-of-an-empty-log"},
+	"trimmed-beyond-the-boundary":       {"promoted-before-the-gap-is-copied"},
+	"late-write-of-a-deposed-leader":    {"promoted-before-the-gap-is-copied"},
+	"stop-before-the-logs-are-compared": {"promoted-before-the-gap-is-copied"},
+}
+
+// costLinks reports whether the page's "Cost" links the page of a finding, other than as a required option.
+func (e *entry) costLinks(s *format.Scenario) bool {
+	return strings.Contains(must(linkFindings(e.Cost.Text+e.Costs())), "]("+cmp.Or(s.Finding.Cause, s.Name)+".md")
+}
+
+func TestAWholeFixPassesAndBreaksOnlyTheFindingsThatItsCostLinks(t *testing.T) {
+	testenv.Long(t)
+	const hang = "scenarios/internal/pages/testdata/full-fix-hangs-a-consumer.scn"
+	scenarios, failure := []*format.Scenario{must(format.Parse(hang, []byte(readFile(hang))))}, failures{}
+	for _, file := range findings.All() {
+		scenarios = append(scenarios, must(file.Scenario()))
+	}
+	for _, e := range must(rank()).All() {
+		t.Run(e.Name, func(t *testing.T) {
+			flawed, fixed := e.configWith(nil), e.configWith(e.fixOptions())
+			if why := failure.of(e.Scenario, fixed); why != "" {
+				t.Errorf("%s: %s", e.FixedCommand(), why)
+			}
+			for _, s := range scenarios {
+				breaks := failure.of(s, flawed) == "" && failure.of(s, fixed) != ""
+				switch listed := slices.Contains(brokenByFix[e.Name], s.Name); {
+				case breaks && !listed:
+					t.Errorf("the fix breaks %s: %s", s.Name, failure.of(s, fixed))
+				case listed && !breaks:
+					t.Errorf("the fix does not break %s, so remove that from brokenByFix and from the cost", s.Name)
+				case breaks && !e.costLinks(s):
+					t.Errorf("the fix breaks %s, but the cost does not link its page", s.Name)
+				}
+			}
+		})
+	}
+}
+
+func TestAWholeFixIncludesTheOptionsOfItsWrongLine(t *testing.T) {
+	for _, e := range must(rank()).All() {
+		for i, set := range e.Violation.Mend {
+			if at := slices.Index(e.fixOptions(), format.Set{Key: set.Key, Token: set.Token}); at != i {
+				t.Errorf("%s: want its options to begin with%s", e.Name, setFlags(e.Violation.Mend))
+			}
+		}
+	}
+}
