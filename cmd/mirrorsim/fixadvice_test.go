@@ -52,3 +52,11 @@ func TestExplainListsNoFixOfANewFailureWithoutItsMechanism(t *testing.T) {
 	sweeps(t)
 	wantText(t, "explain T4 --set producer-ids=keep", 1, "Fixes:", "New: the run does not fail this way without producer-ids=keep")
 }
+
+func TestExplainSaysThatAFixNeedsMoreOptions(t *testing.T) {
+	const explain, more = "explain --protocol aligned ", "needs more options"
+	wantText(t, explain+"gap-after-a-restart", 0, "epoch-floor",
+		more+" .* leader-cut=forget, .* see docs/findings/cut-into-a-gap.md Fixes: --set divergence=refill-first known")
+	wantText(t, explain+"gap-after-a-restart --json", 0, more+"|leader-cut")
+	wantText(t, explain+"abort-that-failed", 0, more, "Fix: abort-failure=retry")
+}

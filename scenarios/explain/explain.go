@@ -48,6 +48,7 @@ type Failure struct {
 	// Reproduce is the options' Found command, with the fixes that uncover this failure. It is empty without one.
 	Reproduce string `json:"reproduce"`
 
+	config protocol.Config // under which it occurs
 	cure   fix
 	seen   bool // the run shows the mechanism of each finding whose fix is in the cure
 	after  fix  // the fixes without which the run does not have this failure
@@ -253,7 +254,7 @@ func (c *inquiry) explain(ctx context.Context, o shrink.ShrinkOptions, keep fix)
 func (c *inquiry) minimizedFailure(ctx context.Context, o shrink.ShrinkOptions, small *shrink.Shrunk, original runner.Problem) *Failure {
 	p := small.Problem
 	f := &Failure{Property: p.Property, Harm: p.Harm, Sentence: p.Sentence, Findings: []Finding{},
-		Original: original.Sentence, OriginalHarm: original.Harm, Reproduce: o.Found,
+		Original: original.Sentence, OriginalHarm: original.Harm, Reproduce: o.Found, config: o.Design.Config,
 		Steps: small.After.Steps, Scenario: string(small.Scenario.AppendText(nil))}
 	if !c.trial.shows(ctx, c.design.Config, original) {
 		f.after = c.needed(ctx, o.Design.Config)

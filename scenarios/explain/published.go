@@ -5,6 +5,7 @@ import (
 
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/writeup"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -25,7 +26,7 @@ func latestFix(s *format.Scenario) fix {
 	return nil
 }
 
-// publishedFix returns the fix that FINDINGS.md prints for the root cause of s. Its first option removes the mechanism, and
+// publishedFix returns the options with which the root cause of s passes. Its first option removes the mechanism, and
 // the others remove what that option would otherwise lead to.
 func publishedFix(s *format.Scenario) fix { return latestFix(rootOf(s)) }
 
@@ -51,4 +52,16 @@ func completed(c protocol.Config, cure fix, findings []Finding, keep fix) fix {
 		}
 	}
 	return cure
+}
+
+// stillNeeded returns the options that the whole fix of a root cause needs, and that c lacks. hardened's choice for a decision serves
+// too, because hardened has every fix.
+func stillNeeded(root *format.Scenario, c protocol.Config) (f fix) {
+	complete := hardened()
+	for _, option := range writeup.Options(root) {
+		if token := c.Get(option.Key); token != option.Token && token != complete.Get(option.Key) {
+			f = append(f, runner.Set{Name: option.Key, Token: option.Token})
+		}
+	}
+	return f
 }

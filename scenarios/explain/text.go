@@ -103,6 +103,9 @@ func (f *Failure) write(b *strings.Builder, scenario bool) {
 		narrate.WriteFolded(b, "  Fix:       ", fmt.Sprintf("%s, confirmed on %s of a scenario minimized to %s", strings.Join(f.Fixes, " and "),
 			checkers.Several(f.Schedules, "schedule", "schedules"), checkers.Several(f.Steps, "step", "steps")))
 	}
+	for _, sentence := range f.incompleteFixes() {
+		narrate.WriteFolded(b, "  Needs:     ", sentence)
+	}
 	for _, p := range f.worse {
 		narrate.WriteFolded(b, "  Prevents:  ", p.String())
 	}
@@ -116,4 +119,19 @@ func (f *Failure) write(b *strings.Builder, scenario bool) {
 		b.WriteString("\n    " + strings.ReplaceAll(strings.ReplaceAll(strings.TrimSpace(f.Scenario), "\n", "\n    "), "\n    \n", "\n\n") + "\n")
 	}
 	b.WriteString("\n")
+}
+
+// incompleteFixes returns a sentence for each finding of whose fix the cure of f is only a part.
+func (f *Failure) incompleteFixes() (sentences []string) {
+	for _, finding := range f.Findings {
+		if finding.Limit || len(f.cure) == 0 {
+			continue
+		}
+		root := rootOf(findingNamed(finding.Name))
+		if more := stillNeeded(root, f.cure.on(f.config)); len(more) > 0 {
+			sentences = appendNew(sentences, fmt.Sprintf("the whole fix needs more options than this failure does: %s; see docs/findings/%s.md",
+				narrate.And(more.strings()), root.Name))
+		}
+	}
+	return sentences
 }
