@@ -18,6 +18,7 @@
 //   - "Costs:" lists the costs of the fix, if there are too many for the cost line, which then sums them up. It is optional.
 //   - "Alternative:" describes a fix that needs no upgrade of the other nodes, and the cases that it leaves open. It is optional.
 //   - "Tested:" says what was changed and run on Kafka or the prototype. Without it, the page says that the fix ran in the model only.
+//     The label is "Tested in part:" if the patch had only part of the fix.
 //   - "Related:" describes another bug in the same code, which the model does not have. It is optional.
 //
 // # Metadata

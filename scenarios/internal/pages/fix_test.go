@@ -100,3 +100,28 @@ func TestAWholeFixIncludesTheOptionsOfItsWrongLine(t *testing.T) {
 		}
 	}
 }
+
+func TestAPageGivesItsStepsBeforeItsFix(t *testing.T) {
+	for name, page := range must(findingPages()) {
+		_, fix, _ := strings.Cut(page, "\n## Fix\n")
+		for _, heading := range []string{"## Steps", "## In the model", "## An alternative"} {
+			if fix == "" || strings.Contains(fix, "\n"+heading) {
+				t.Errorf("%s: want the fix after %q", name, heading)
+			}
+		}
+	}
+}
+
+func TestAPageSaysIfItsPatchHadOnlyPartOfTheFix(t *testing.T) {
+	pages := must(findingPages())
+	for name, want := range map[string]string{
+		"cut-into-a-gap":                 "in the model, and in part [on the prototype]",
+		"divergence-below-the-log-start": "in the model, and in part [on Kafka's code]",
+		"aborted-read-after-bulk-copy":   "in the model, and [on Kafka's code]",
+		"grown-and-stopped":              "in the model only",
+	} {
+		if !strings.Contains(pages[name+".md"], "**Tested:** "+want) {
+			t.Errorf("%s: want it to be tested %s", name, want)
+		}
+	}
+}
