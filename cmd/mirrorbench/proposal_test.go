@@ -55,6 +55,14 @@ func safeguardsOf(name string) (options []string) {
 	return options
 }
 
+var paragraphLabel = regexp.MustCompile(`\n[A-Z][a-z ]+:\s`)
+
+// paragraph returns the text of a finding's opening comment from a label up to the next one, or "" if it lacks that label.
+func paragraph(s *format.Scenario, label string) string {
+	_, rest, _ := strings.Cut(s.Story, "\n"+label+":")
+	return paragraphLabel.Split(rest, 2)[0]
+}
+
 // savesCopying is the one decision in which hardened prevents work, and no violation. No property can show the need for it, so
 // TestAStandbyWithAShorterRetentionCopiesEachRecordOnce in package scenarios does.
 const savesCopying = "mirror-retention"
@@ -66,7 +74,8 @@ func TestEveryOptionFixesAFindingOfItsGroup(t *testing.T) {
 		var fixes []string
 		for _, name := range scenarioName.FindAllString(list, -1) {
 			s := must(must(findings.Find(name)).Scenario())
-			fixes = append(fixes, optionsIn(s.Fix.Text+s.Cost.Text)...)
+			fixes = append(fixes, optionsIn(s.Fix.Text+s.Cost.Text+paragraph(s, "Costs"))...)
+			fixes = append(fixes, strings.Fields(paragraph(s, "Options"))...)
 			for _, w := range s.Wrong {
 				for _, set := range w.Mend {
 					fixes = append(fixes, set.Key+"="+set.Token)
