@@ -57,6 +57,7 @@ func TestScoreOfGoTests(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+	t.Setenv("GODEBUG", "fuzzseed=1") // Go's fuzzer otherwise seeds its mutations from the clock
 	for _, search := range []search{byRapid, byFuzzer} {
 		var out strings.Builder
 		s := scorer{search: search, start: 5, count: 10, timeout: 5 * time.Minute}

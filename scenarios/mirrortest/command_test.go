@@ -24,6 +24,9 @@ func newFailingModule(t *testing.T) *failingModule {
 	if _, err := exec.LookPath("bash"); err != nil {
 		t.Skip(err)
 	}
+	// In another module, rapid and the fuzzer draw fresh seeds by default.
+	t.Setenv("RAPID_SEED", flagValue("rapid.seed"))
+	t.Setenv("GODEBUG", "fuzzseed=1")
 	root, err := filepath.Abs("../..")
 	must(t, err)
 	temp, err := os.MkdirTemp("", "failing") // no command is printed for a file in a t.TempDir
