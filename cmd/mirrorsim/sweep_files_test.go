@@ -82,6 +82,24 @@ func TestSweepReportDirectory(t *testing.T) {
 	}
 }
 
+// startUntilSaved starts a sweep, and waits until it has saved runs in its resume file. The channel delivers the result of child.Wait.
+func startUntilSaved(t *testing.T, child *exec.Cmd, resume string) <-chan error {
+	t.Helper()
+	if err := child.Start(); err != nil {
+		t.Fatal(err)
+	}
+	exited := make(chan error, 1)
+	go func() { exited <- child.Wait() }()
+	for data := []byte(nil); bytes.Count(data, []byte("\n")) < 2; data, _ = os.ReadFile(resume) {
+		select {
+		case err := <-exited:
+			t.Fatalf("the sweep ended before it saved: %v", err)
+		case <-time.After(20 * time.Millisecond):
+		}
+	}
+	return exited
+}
+
 func TestKilledShardResumes(t *testing.T) {
 	const line = "sweep --faults swarm --protocol aligned --shrink-runs 5 --jobs 1 --json --count "
 	const resumed = " --shard 1/2 --resume shard.jsonl"
@@ -97,18 +115,7 @@ func TestKilledShardResumes(t *testing.T) {
 	t.Chdir(t.TempDir())
 	child := exec.CommandContext(t.Context(), self, "-test.run=^TestKilledShardResumes$")
 	child.Env = append(os.Environ(), "MIRRORSIM_SHARD_TO_KILL=1")
-	if err := child.Start(); err != nil {
-		t.Fatal(err)
-	}
-	exited := make(chan error, 1)
-	go func() { exited <- child.Wait() }()
-	for data := []byte(nil); bytes.Count(data, []byte("\n")) < 2; data, _ = os.ReadFile("shard.jsonl") {
-		select {
-		case err := <-exited:
-			t.Fatalf("the shard ended before it saved: %v", err)
-		case <-time.After(20 * time.Millisecond):
-		}
-	}
+	exited := startUntilSaved(t, child, "shard.jsonl")
 	if err := child.Process.Kill(); err != nil {
 		t.Fatal(err)
 	}
