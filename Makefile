@@ -100,11 +100,11 @@ generate: ## rewrite the generated pages, golden files and the simulation versio
 	go test $$(grep -rl --include='*_test.go' 'flag.Bool("update"' . | xargs -n1 dirname) -short=false -update \
 		-run 'Page|Stories|SameInputSameHash|ReportLayout|RewrittenCode'
 
-fuzz-hardened: ## fuzz the hardened revision for FUZZTIME=10s, guided by the coverage of model/ alone, which is faster than go test -fuzz
+fuzz-hardened: ## fuzz the hardened revision for FUZZTIME=10s (prefer a count, such as 2000x); faster, as it instruments only model/
 	go test -c -o bin/fuzz.test -gcflags='mirrorsim/model/...=-d=libfuzzer' ./scenarios/mirrortest
 	cd scenarios/mirrortest && ../../bin/fuzz.test -test.run '^$$' -test.fuzz '^FuzzHardened$$' -test.fuzztime $(FUZZTIME) -test.fuzzcachedir ../../bin/fuzz $(ARGS)
 
-fuzz: ## run every fuzz target for FUZZTIME=10s; NAME=FuzzWorld runs one
+fuzz: ## run every fuzz target for FUZZTIME=10s (prefer a count, such as 2000x); NAME=FuzzWorld runs one
 	@targets=$$(grep -rEo --include='*_test.go' --exclude-dir=testdata '^func $(or $(NAME),Fuzz[A-Za-z0-9_]*)\(' . | sed 's|/[^/]*:func | |; s|($$||'); \
 	test -n "$$targets" || { echo "no fuzz target is called $(NAME)"; exit 2; }; \
 	echo "$$targets" | while read -r dir name; do \

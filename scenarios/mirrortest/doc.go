@@ -29,6 +29,9 @@
 // printed go test command for the full report. Go saves a failing input in testdata/fuzz, where every later go test runs it, unless it
 // is one of the starting inputs. A generated base changes with the generator, so keep the minimized scenario as the regression test.
 //
+// Limit fuzzing by a count, as in -fuzztime 2000x. When a time limit runs out, Go can fail the test with "context deadline exceeded",
+// although it has found nothing.
+//
 // Most inputs reach new code, so Go caches them, and it would run them all again before it mutates one. To leave time for mutation,
 // Fuzz reuses only the newest: 30 with -fuzztime 30s, 50 with -fuzztime 1000x, and 32 without that flag. The others stay in the cache
 // until go clean -fuzzcache. Go's own minimizer is off unless -fuzzminimizetime is given.

@@ -100,7 +100,7 @@ func (r *Run) Finish() {
 		r.f.Logf("%d mutated inputs ran", ran-r.unmutated)
 	default:
 		r.f.Errorf("inconclusive: no mutated input ran. Fuzzing ended after %d of the %d starting, saved and cached inputs; "+
-			"give it a longer -fuzztime", ran, r.unmutated)
+			"give it a longer -fuzztime, as a count such as 2000x", ran, r.unmutated)
 	}
 }
 
