@@ -97,7 +97,7 @@ func dispatch(ctx context.Context, args []string, out, diag io.Writer) (code int
 	root.SetOut(out)
 	root.SetErr(diag)
 	refuseUnknown(root) // after SetOut: it creates the completion command, which keeps the writer it finds
-	err := root.ExecuteContext(ctx)
+	c, err := root.ExecuteContextC(ctx)
 	var told status
 	switch {
 	case err == nil:
@@ -106,6 +106,9 @@ func dispatch(ctx context.Context, args []string, out, diag io.Writer) (code int
 		return int(told)
 	case internal(err):
 		panic(err)
+	}
+	if line := intendedVerify(c, args); line != "" {
+		err = fmt.Errorf("%w\nTo run a scenario under random schedules, use: %s", err, line)
 	}
 	tellError(err, *asJSON, out, diag)
 	return exitBadInput
