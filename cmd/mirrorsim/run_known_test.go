@@ -20,11 +20,11 @@ func TestRunJudgesKnownFindingsAsVerifyDoes(t *testing.T) {
 		last string
 	}{
 		{"F4 --protocol start-stop", 0, "holds: 1 run, 0 with only known findings"},
-		{"known.scn --protocol aligned", 0, "holds: 1 run, 1 with only known findings"},
-		{"K3 --protocol aligned", 0, "holds: 1 run, 1 with only known findings"},
+		{"known.scn --protocol aligned", 0, "holds apart from known flaws: 1 run, 1 with only known findings"},
+		{"K3 --protocol aligned", 0, "holds apart from known flaws: 1 run, 1 with only known findings"},
 		{"unmet.scn --protocol aligned", 1, "not as expected: 1 of 1 run failed"},
 		{"F4 --protocol start-stop --set marker=none", 1, "violated: 1 of 1 run failed"},
-		{"unconfirmed.scn", 0, "holds: 1 run, 1 with only known findings (1 unconfirmed)"},
+		{"unconfirmed.scn", 0, "holds apart from known flaws: 1 run, 1 with only known findings (1 unconfirmed)"},
 		{"unconfirmed.scn --strict", exitUnknown, "unknown: 0 warnings, 0 undecided runs, 1 unconfirmed run"},
 	} {
 		for _, name := range []string{"run", "scenarios verify"} {

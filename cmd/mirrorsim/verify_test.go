@@ -58,7 +58,7 @@ func TestVerifyAllowKnown(t *testing.T) {
 	}
 	_, out, _ := command("scenarios", "verify", "known.scn", "--protocol", "aligned", "--allow-known", "--seeds", "1")
 	if strings.Count(out, "KNOWN failover-with-dead-source") != 1 ||
-		!strings.HasPrefix(lastLineOf(out), "holds: 2 runs, 2 with only known findings, 0 with new failures") {
+		!strings.HasPrefix(lastLineOf(out), "holds apart from known flaws: 2 runs, 2 with only known findings, 0 with new failures") {
 		t.Error(out)
 	}
 }
@@ -66,7 +66,8 @@ func TestVerifyAllowKnown(t *testing.T) {
 func TestAnUnconfirmedRunIsUnknownOnlyUnderStrict(t *testing.T) {
 	sweeps(t)
 	const verify = "scenarios verify ../../scenarios/explain/testdata/unconfirmed.scn --allow-known"
-	wantOutput(t, verify, 0, "UNCONFIRMED a violation has the same fix as", "holds: 1 run, 1 with only known findings (1 unconfirmed)")
+	wantOutput(t, verify, 0, "UNCONFIRMED a violation has the same fix as",
+		"holds apart from known flaws: 1 run, 1 with only known findings (1 unconfirmed)")
 	wantOutput(t, verify+" --strict", exitUnknown, "unknown: 0 warnings, 0 undecided runs, 1 unconfirmed run")
 	wantOutput(t, verify+" --strict --json", exitUnknown, `"known":1`, `"unconfirmed":1`)
 	wantOutput(t, "sweep --count 1 --strict", exitBadInput, "with --allow-known")

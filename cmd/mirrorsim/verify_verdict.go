@@ -101,7 +101,11 @@ func (rep *verified) unknownLine(warnings int) string {
 
 // passedLine is the last line of a verification that holds.
 func (rep *verified) passedLine(warnings int) string {
-	line := "holds: " + checkers.Several(rep.Runs, "run", "runs")
+	verdict := "holds"
+	if rep.Known > 0 {
+		verdict = "holds apart from known flaws"
+	}
+	line := verdict + ": " + checkers.Several(rep.Runs, "run", "runs")
 	if rep.AllowKnown {
 		line += fmt.Sprintf(", %d with only %s, 0 with new failures", rep.Known, rep.knownCauses())
 	} else {

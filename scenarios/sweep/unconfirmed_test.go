@@ -42,13 +42,14 @@ func wantLastLine(t *testing.T, r *SweepReport, status int, want string) {
 func TestAnUnconfirmedSeedIsUnknownOnlyUnderStrict(t *testing.T) {
 	const counts = "2 runs, 0 passed, 2 with only known findings"
 	lenient := knownRuns(t, SweepOptions{Count: 2}, confirmedRun, unconfirmedRun)
-	wantLastLine(t, lenient, 0, "holds: "+counts+" (1 unconfirmed), 0 with new failures")
+	wantLastLine(t, lenient, 0, "holds apart from known flaws: "+counts+" (1 unconfirmed), 0 with new failures")
 	if want := "has the same fix as guessed in 1 run (seed 1)"; !strings.Contains(lenient.Text(false), want) {
 		t.Errorf("want %q in\n%s", want, lenient.Text(false))
 	}
 	strict := SweepOptions{Count: 2, Strict: true}
 	wantLastLine(t, knownRuns(t, strict, confirmedRun, unconfirmedRun), 4, "unknown: "+counts+" (1 unconfirmed)")
-	wantLastLine(t, knownRuns(t, strict, confirmedRun, confirmedRun), 0, "holds: "+counts+", 0 with new failures")
+	wantLastLine(t, knownRuns(t, strict, confirmedRun, confirmedRun), 0,
+		"holds apart from known flaws: "+counts+", 0 with new failures")
 	if _, err := Sweep(t.Context(), strict); err == nil {
 		t.Error("Strict is accepted without AllowKnown")
 	}
@@ -74,7 +75,8 @@ func TestShardsCarryTheUnconfirmedRuns(t *testing.T) {
 		want   string
 	}{
 		{[]*SweepReport{shard(0, true), shard(1, true)}, 4, "unknown: 4 runs, 0 passed, 4 with only known findings (2 unconfirmed)"},
-		{[]*SweepReport{shard(0, false), older}, 0, "holds: 4 runs, 0 passed, 4 with only known findings (some unconfirmed)"},
+		{[]*SweepReport{shard(0, false), older}, 0,
+			"holds apart from known flaws: 4 runs, 0 passed, 4 with only known findings (some unconfirmed)"},
 	} {
 		r, err := merge(c.shards...)
 		if err != nil {
