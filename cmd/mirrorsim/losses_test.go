@@ -76,3 +76,9 @@ func TestTheStepsOfAGeneratedScenarioHaveNumbers(t *testing.T) {
 	wantText(t, "run --seed 7307 --faults light --protocol aligned", 1, "Caused by `",
 		"Caused by step 43 .`start t in A/m`.", "after step 32 .`stop t in B/m`.")
 }
+
+func TestAnExpectedLossHasACauseAndNoRemedy(t *testing.T) {
+	const run = "run F4 --strict --protocol start-stop"
+	wantText(t, run, 0, "Move this producer|drill", "had moved production away. holds: ")
+	wantText(t, run+" --json", 0, "", "had moved production away. Move this producer")
+}

@@ -292,6 +292,9 @@ func (r *Execution) judge(list []*format.Expect) {
 				r.doubtLastFailure(e)
 				continue
 			}
+			if journal := r.Result.journal; journal != nil {
+				journal.Expect(r.losses().Stated(e.Do))
+			}
 		}
 		r.review.Expectation(e, skipped)
 	}

@@ -78,6 +78,15 @@ func RecordOf(p id.Partition, x ledger.LostRecord) Record { return Record{p, x.O
 // Record returns the identity of the record of b.
 func (b Breach) Record() Record { return RecordOf(b.Partition, b.LostRecord) }
 
+// Identity identifies a breach throughout a run, although its category can change.
+type Identity struct {
+	Record Record
+	Reader string // empty unless the record was skipped
+}
+
+// Identity returns the identity of b.
+func (b Breach) Identity() Identity { return Identity{b.Record(), b.Reader} }
+
 // Skipped reports whether b is a record that a reader has skipped.
 func (b Breach) Skipped() bool { return b.Category == ledger.LossSkipped }
 

@@ -88,13 +88,16 @@ func (q *inquiry) behindHalt(v lag.Verdict, source, to id.Cluster) cause {
 			q.name(halt.Cluster), q.name(to))
 	}
 	if change.desired == record.WantPaused {
-		return blame(q.behind(change), "the records waited behind the mirror that it paused, and %s was promoted without them. "+
-			"Resume the mirror sooner, and let it catch up.", q.name(to))
+		return blame(q.behind(change),
+			"the records waited behind the mirror that it paused, and %s was promoted without them.", q.name(to)).
+			advise("Resume the mirror sooner, and let it catch up.")
 	}
 	restart := first(q.ofTopic, change.moment, desired(record.WantMirroring, halt.Cluster))
 	if restart != nil && restart.time < v.Promoted {
-		return blame(q.behind(restart), "the mirror from %s to %s had been stopped until this step, and had not caught up when %s was "+
-			"promoted. Start it sooner, and let it catch up.", q.name(source), q.name(halt.Cluster), q.name(to))
+		return blame(q.behind(restart),
+			"the mirror from %s to %s had been stopped until this step, and had not caught up when %s was promoted.",
+			q.name(source), q.name(halt.Cluster), q.name(to)).
+			advise("Start it sooner, and let it catch up.")
 	}
 	return q.notRestarted(source, halt.Cluster, change, q.momentAt(v.Promoted), q.name(to)+" was promoted")
 }
@@ -116,8 +119,9 @@ func (q *inquiry) fellBehind(v lag.Verdict) cause {
 		return ok && f.Plan.Fault.Kind != faults.Heal && !q.healed(s, &f.Plan.Fault, q.momentAt(since))
 	})
 	return blame(cmp.Or(fault, inForce),
-		"%s fell behind, and did not catch up while %s was able to take writes for more than %v. "+
-			"End the outage sooner, `recover` the mirror if it has failed, and let it catch up.", q.name(standby), q.name(origin), lag.Limit)
+		"%s fell behind, and did not catch up while %s was able to take writes for more than %v.",
+		q.name(standby), q.name(origin), lag.Limit).
+		advise("End the outage sooner, `recover` the mirror if it has failed, and let it catch up.")
 }
 
 // momentAt returns a moment of the given time that follows the steps which had begun by then, and precedes the others.

@@ -48,13 +48,15 @@ func (q *inquiry) causeOf(b breach.Breach) cause {
 		return q.expiry(w, -1, x.Cluster, "the COMMIT marker")
 	case ledger.LossExpiredEarly:
 		return blame(q.lastPromotion(x.Cluster),
-			"it promoted %s before the metadata sync had copied the topic's configs. Add `wait 2m` before it.", q.name(x.Cluster))
+			"it promoted %s before the metadata sync had copied the topic's configs.", q.name(x.Cluster)).
+			advise("Add `wait 2m` before it.")
 	case ledger.LossCutByStop:
 		stop, _ := q.promotionAfter(w.moment, x.Cluster)
 		if cut := q.removal(truncated, x.Cluster, x.Offset, w.moment); cut != nil && cut.byStop {
 			return q.cutByStop(x, cut, stop)
 		}
-		return blame(stop, "it truncated the log to an open transaction. End every transaction before it.")
+		return blame(stop, "it truncated the log to an open transaction.").
+			advise("End every transaction before it.")
 	case ledger.LossTopicDeleted:
 		return q.deletedTopic(w, on)
 	case ledger.LossNeverStored:
@@ -99,14 +101,15 @@ func (q *inquiry) expiry(w *entry, offset int64, to id.Cluster, what string) cau
 		}
 	}
 	if remover != nil && removes(remover) {
-		return blame(remover, "it removed %s from %s before every copy was made. Add `until same-log` before it.", what, source)
+		return blame(remover, "it removed %s from %s before every copy was made.", what, source).
+			advise("Add `until same-log` before it.")
 	}
 	config := "delete.retention.ms"
 	if what == "the records" {
 		config = "retention.ms"
 	}
-	return blame(remover, "%s expired on %s during this step, before the copy on %s was made. Start mirroring sooner, or raise %s.",
-		what, source, q.name(to), config)
+	return blame(remover, "%s expired on %s during this step, before the copy on %s was made.", what, source, q.name(to)).
+		advise("Start mirroring sooner, or raise %s.", config)
 }
 
 // wasNotCopiedAgain reports whether a mirror has truncated the record of b although its source had it, and still lacks it.

@@ -33,19 +33,23 @@ func (q *inquiry) causeOfConsumerSkip(x ledger.MissedRecord) cause {
 	hadOffset := a.Seeks || earlier != nil && earlier.order > consume.order // each consume step starts from scratch
 	switch {
 	case x.ByReset && a.Reset == format.Latest && !hadOffset:
-		return blame(consume, "the consumer had no offset on %s, so it started at the end. "+
-			"Pass its offset with from=, or use reset=earliest.", here)
+		return blame(consume, "the consumer had no offset on %s, so it started at the end.", here).
+			advise("Pass its offset with from=, or use reset=earliest.")
 	case x.ByReset && a.Reset == format.Latest:
-		return blame(consume, "the consumer's offset was outside the log on %s, so it went on at the end. Use reset=earliest.", here)
+		return blame(consume, "the consumer's offset was outside the log on %s, so it went on at the end.", here).
+			advise("Use reset=earliest.")
 	case x.ByReset:
 		return blame(consume, "%s had deleted the records when the consumer came to its log start offset.", here)
 	case removal != nil && removal.order > consume.order:
 		start := last(q.steps, removal.moment, q.request(format.StartTopics, x.Cluster))
-		return blame(cmp.Or(start, q.during(removal.moment)), "%s replaced its records below the consumer's position, and no new leader "+
-			"epoch made the consumer validate it. Restart the consumer afterwards, or use a group.", here)
+		return blame(cmp.Or(start, q.during(removal.moment)),
+			"%s replaced its records below the consumer's position, and no new leader epoch made the consumer validate it.", here).
+			advise("Restart the consumer afterwards, or use a group.")
 	case a.Seeks:
-		return blame(consume, "offset %d has no leader epoch, so nothing validated it. The application cannot have read these records%s. "+
-			"Start at the first of them, or discard the stored offset.", a.Offset, q.whenWritten(write))
+		return blame(consume,
+			"offset %d has no leader epoch, so nothing validated it. The application cannot have read these records%s.",
+			a.Offset, q.whenWritten(write)).
+			advise("Start at the first of them, or discard the stored offset.")
 	}
 	return blame(consume, "the consumer's position on %s was above records that it had not received.", here)
 }

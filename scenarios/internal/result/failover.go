@@ -73,7 +73,7 @@ func (q *inquiry) promotedWithout(x ledger.LostRecord, w *entry, to id.Cluster) 
 	if w.batch != nil && w.batch.Transactional {
 		remedy = "Commit the transaction, and then add `until same-log`, both before it."
 	}
-	return blame(stop, "it promoted %s before the mirror had caught up with %v. %s", q.name(to), q.producer(w), remedy)
+	return blame(stop, "it promoted %s before the mirror had caught up with %v.", q.name(to), q.producer(w)).advise("%s", remedy)
 }
 
 // isStopOf reports whether a truncation belongs to the stop that was accepted at m, and not to a later one.
@@ -86,11 +86,11 @@ func (q *inquiry) isStopOf(cut *entry, m moment) bool {
 func (q *inquiry) cutByStop(x ledger.LostRecord, cut *entry, stop *step) cause {
 	here := q.name(cut.cluster)
 	if x.Offset < cut.highWatermark {
-		return blame(stop, "it truncated the log on %s to an open transaction. End every transaction before it, "+
-			"and let the mirror copy the markers.", here)
+		return blame(stop, "it truncated the log on %s to an open transaction.", here).
+			advise("End every transaction before it, and let the mirror copy the markers.")
 	}
-	return blame(stop, "it truncated the records on %s, because a follower lacked them and the high watermark was still below them. "+
-		"Wait for the high watermark before it, with `until hw` on %[1]s.", here)
+	return blame(stop, "it truncated the records on %s, because a follower lacked them and the high watermark was still below them.", here).
+		advise("Wait for the high watermark before it, with `until hw` on %s.", here)
 }
 
 // caughtByFault explains a record that was written before the fault that ended mirroring to cluster to. It was in flight only if the
@@ -99,13 +99,13 @@ func (q *inquiry) caughtByFault(fault *step, w *entry, to id.Cluster, promoted m
 	started := last(q.ofTopic, fault.moment, on(desiredChanged, to))
 	if started == nil || started.desired == record.WantStopped {
 		if late := last(q.ofTopic, promoted, desired(record.WantMirroring, to)); late != nil && late.order > fault.order {
-			return blame(q.behind(late), "it started the mirror after %v, so nothing was copied. "+
-				"End that fault, and add `until same-log` after this step.", fault)
+			return blame(q.behind(late), "it started the mirror after %v, so nothing was copied.", fault).
+				advise("End that fault, and add `until same-log` after this step.")
 		}
 	}
 	if started != nil && started.order > w.order {
-		return blame(q.behind(started), "the mirror had not caught up since this step when %v ended the copying. "+
-			"Add `until same-log` after it.", fault)
+		return blame(q.behind(started), "the mirror had not caught up since this step when %v ended the copying.", fault).
+			advise("Add `until same-log` after it.")
 	}
 	c := blame(fault, "the mirror had not copied the records yet. Mirroring is asynchronous, so no step can avoid that.")
 	c.inFlight, c.acceptable = true, true
@@ -130,8 +130,8 @@ func (q *inquiry) deleter(gone *entry) cause {
 	config := last(q.steps, gone.moment, is(func(a *format.Config) bool {
 		return a.On == here && q.hasTopic(a.Topics) && (a.Key == "retention.ms" || a.Key == "cleanup.policy")
 	}))
-	return blame(cmp.Or(config, remover), "%s removed its copy of the records during %v, and was promoted later. "+
-		"Give it the retention.ms and the cleanup.policy of production.", here, remover)
+	return blame(cmp.Or(config, remover), "%s removed its copy of the records during %v, and was promoted later.", here, remover).
+		advise("Give it the retention.ms and the cleanup.policy of production.")
 }
 
 // removes reports whether a step removes records itself, instead of waiting while they expire.
@@ -159,17 +159,19 @@ func (q *inquiry) obstacle(w *entry, source, to id.Cluster, m moment, then strin
 	})
 	switch {
 	case state == nil && discovers && created != nil && (change == nil || change.order < created.order):
-		return blame(created, "the mirror had not found the new partitions when %s. "+
-			"It looks for them once a minute, so add `wait 2m` after this step.", then), true
+		return blame(created, "the mirror had not found the new partitions when %s.", then).
+			advise("It looks for them once a minute, so add `wait 2m` after this step."), true
 	case change == nil && state == nil:
-		return blame(nil, "the topic had never been mirrored to %s when %s. Add it to a `start`.", q.name(to), then), true
+		return blame(nil, "the topic had never been mirrored to %s when %s.", q.name(to), then).
+			advise("Add it to a `start`."), true
 	case change != nil && change.desired == record.WantPaused && change.order < healthy.order:
-		return blame(q.behind(change), "the mirror was still paused when %s. Resume it sooner, and let it catch up.", then), true
+		return blame(q.behind(change), "the mirror was still paused when %s.", then).
+			advise("Resume it sooner, and let it catch up."), true
 	case change != nil && change.desired != record.WantMirroring && change.desired != record.WantPaused:
 		return q.notRestarted(source, to, change, m, then), true
 	case state != nil && state.state == record.Failed:
-		return blame(q.faultBefore(state.moment), "the mirror failed after this step, and was still FAILED when %s. "+
-			"Add a `recover` once the fault has ended, and let the mirror catch up.", then), true
+		return blame(q.faultBefore(state.moment), "the mirror failed after this step, and was still FAILED when %s.", then).
+			advise("Add a `recover` once the fault has ended, and let the mirror catch up."), true
 	case fault != nil:
 		c = blame(fault, "the mirror could not copy from %s to %s from this step until %s.", q.name(source), q.name(to), then)
 		c.acceptable = true
@@ -193,12 +195,12 @@ func (q *inquiry) writtenElsewhere(x ledger.LostRecord, w *entry) cause {
 	produce, here := q.producer(w), q.name(w.cluster)
 	failover := last(q.ofTopic, w.moment, func(e *entry) bool { return e.kind == desiredChanged && e.desired == record.WantStopped })
 	start, source := q.truncatingStart(x, w)
-	const truncation = "it made %s a copy of %s, and so truncated what %v had written. " +
-		"To keep those records, mirror from %[1]s to %[2]s instead."
+	const truncation = "it made %s a copy of %s, and so truncated what %v had written."
+	const reverse = "To keep those records, mirror from %s to %s instead."
 	var c cause
 	switch {
 	case start != nil && (failover == nil || failover.cluster == w.cluster):
-		c = blame(start, truncation, q.name(x.Cluster), source, produce).under(truncatedByStart)
+		c = blame(start, truncation, q.name(x.Cluster), source, produce).advise(reverse, q.name(x.Cluster), source).under(truncatedByStart)
 		writer, _ := q.writer(w)
 		c.kind, c.acceptable = c.kind+writer, failover != nil
 		return c
@@ -209,14 +211,14 @@ func (q *inquiry) writtenElsewhere(x ledger.LostRecord, w *entry) cause {
 			here, q.behind(failover)).under(strayWrite)
 		c.acceptable = true
 	case start == nil:
-		c = blame(produce, "it wrote to %s after %v had moved production away. Move this producer. "+
-			"If that stop was only a drill, start its mirror again.", here, q.behind(failover))
+		c = blame(produce, "it wrote to %s after %v had moved production away.", here, q.behind(failover)).
+			advise("Move this producer. If that stop was only a drill, start its mirror again.")
 	case q.clientsMoved(failover, w.cluster, start.moment):
-		c = blame(produce, "it wrote to %s after %v had moved production away. Move this producer. "+
-			"If that stop was only a drill, %v has the wrong direction.", here, q.behind(failover), start)
+		c = blame(produce, "it wrote to %s after %v had moved production away.", here, q.behind(failover)).
+			advise("Move this producer. If that stop was only a drill, %v has the wrong direction.", start)
 	default:
-		return blame(start, truncation+" If %[4]v was a real failover, move that producer.",
-			q.name(x.Cluster), source, produce, q.behind(failover))
+		return blame(start, truncation, q.name(x.Cluster), source, produce).
+			advise(reverse+" If %v was a real failover, move that producer.", q.name(x.Cluster), source, q.behind(failover))
 	}
 	if produce != nil {
 		c.client = produce.writer() + " " + here

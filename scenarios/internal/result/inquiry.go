@@ -18,7 +18,8 @@ import (
 // cause explains a loss. The zero value says nothing.
 type cause struct {
 	statement
-	text string
+	text   string // what happened
+	remedy string // what to change; it may be empty
 
 	heading    string // replaces the label of the category, if that would suggest another cause
 	kind       string // tells apart the causes that one step can be
@@ -54,6 +55,21 @@ func (c cause) reason() string { return c.kind + "\n" + cmp.Or(c.client, fmt.Spr
 func (c cause) under(heading string) cause {
 	c.heading = heading
 	return c
+}
+
+// advise returns c with a remedy. Causes whose remedies have different formats are of different kinds.
+func (c cause) advise(remedy string, args ...any) cause {
+	c.remedy = fmt.Sprintf(remedy, args...)
+	c.kind += " " + remedy
+	return c
+}
+
+// fullText returns the explanation, followed by the remedy if there is one.
+func (c cause) fullText() string {
+	if c.remedy == "" {
+		return c.text
+	}
+	return c.text + " " + c.remedy
 }
 
 // blame returns a cause. s is nil if no step is to blame.

@@ -18,7 +18,8 @@ import (
 type Journal struct {
 	scenario *format.Scenario
 	syncs    func(c id.Cluster, m id.Mirror, group id.Node) bool
-	accepted map[breach.Breach]bool // by the scenario's allowances
+	accepted map[breach.Breach]bool   // by the scenario's allowances
+	expected map[breach.Identity]bool // by the exact counts that the run has met
 	blockers map[statement]Blockers
 
 	clock   moment // of the latest entry
@@ -105,6 +106,7 @@ func NewJournal(s *format.Scenario, syncs func(c id.Cluster, m id.Mirror, group 
 	return &Journal{
 		scenario:       s,
 		syncs:          syncs,
+		expected:       map[breach.Identity]bool{},
 		blockers:       map[statement]Blockers{},
 		topics:         map[id.Topic][]entry{},
 		parts:          map[id.Partition][]entry{},
@@ -121,6 +123,13 @@ func (j *Journal) CompareWithPrototype() { j.copies = &newCopies{} }
 func (j *Journal) Begin(s *format.Due, now id.Duration) {
 	if j != nil {
 		j.steps = append(j.steps, step{s.Step, j.tick(now), s.Number})
+	}
+}
+
+// Expect notes the losses of an exact count that the run has met.
+func (j *Journal) Expect(losses []breach.Identity) {
+	for _, x := range losses {
+		j.expected[x] = true
 	}
 }
 

@@ -33,6 +33,9 @@ type Loss struct {
 	label   string // of the category
 	reason  string // equal for losses with the same cause
 	allowed bool   // an allowance of the scenario accepts it
+
+	explanation string // Cause without the remedy
+	expected    bool   // exact counts that the run has met include all its records
 }
 
 const skipped = "skipped"
@@ -90,14 +93,16 @@ func (b *builder) count(x Loss, record breach.Breach, q *inquiry, c cause) {
 	x.Cluster, x.Topic = b.names.Cluster(record.Cluster), b.names.Topic(record.Partition.Topic)
 	x.reason, x.label = c.reason(), cmp.Or(c.heading, x.label)
 	x.allowed = b.j != nil && b.j.accepted[record]
+	x.expected = b.j != nil && b.j.expected[record.Identity()]
 	for i := len(b.Losses) - 1; i >= 0 && b.Losses[i].Topic == x.Topic; i-- {
 		if y := &b.Losses[i]; y.sameCause(&x) && y.Cluster == x.Cluster {
 			y.Records, y.Offsets, y.allowed = y.Records+1, append(y.Offsets, x.Offsets...), y.allowed && x.allowed
+			y.expected = y.expected && x.expected
 			return
 		}
 	}
-	x.Records, x.Line, x.Step, x.Cause, x.InFlight = 1, c.line, c.step, c.text, c.inFlight
-	x.blamed = c.statement
+	x.Records, x.Line, x.Step, x.Cause, x.InFlight = 1, c.line, c.step, c.fullText(), c.inFlight
+	x.blamed, x.explanation = c.statement, c.text
 	if c.acceptable && record.Category.Intended() {
 		x.Allowance = x.Category + " " + x.Cluster + "/" + q.topic
 	}
@@ -111,6 +116,10 @@ func (x *Loss) sameCause(y *Loss) bool {
 
 func allAllowed(losses []Loss) bool {
 	return !slices.ContainsFunc(losses, func(x Loss) bool { return !x.allowed })
+}
+
+func allExpected(losses []Loss) bool {
+	return !slices.ContainsFunc(losses, func(x Loss) bool { return !x.expected })
 }
 
 // sumAllowances gives each allowance its size, which covers every acceptable loss of its category and topic.

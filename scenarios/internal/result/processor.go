@@ -81,9 +81,9 @@ func (b *builder) explain(r *ledger.ProcessorReport, faults []ledger.ProcessFaul
 		topics := listOf(same, func(x explained) string { return x.topic })
 		p := Paragraph{Headline: fmt.Sprintf(headline, app, checkers.Several(len(same), unit, unit+"s"), topics)}
 		if c := same[0].cause; c.step != "" {
-			p.Cause = fmt.Sprintf("Caused by %v: %s", c.statement, c.text)
+			p.Cause = fmt.Sprintf("Caused by %v: %s", c.statement, c.fullText())
 		} else if c.text != "" {
-			p.Cause = "Cause: " + c.text
+			p.Cause = "Cause: " + c.fullText()
 		}
 		paragraphs = append(paragraphs, p)
 	}

@@ -29,8 +29,8 @@ func (q *inquiry) causeOfSkip(x ledger.MissedRecord) cause {
 	cut := last(q.ofPart, at, func(e *entry) bool { return on(truncated, x.Cluster)(e) && e.from <= x.Offset })
 	if cut != nil {
 		if start := last(q.steps, cut.moment, q.request(format.StartTopics, x.Cluster)); start != nil {
-			return blame(start, "it truncated %s below the group's offset, and other records then took those offsets. "+
-				"Have the group leave %[1]s first, and add `wait 2m` before it returns.", here)
+			return blame(start, "it truncated %s below the group's offset, and other records then took those offsets.", here).
+				advise("Have the group leave %s first, and add `wait 2m` before it returns.", here)
 		}
 	}
 	return blame(consume, "the group resumed on %s from an offset above records that it had not received.", here)
@@ -45,33 +45,35 @@ func (q *inquiry) noOffset(x ledger.MissedRecord, m moment, so string, consume *
 	filter := q.filterAgainst(x.Group, x.Cluster, m)
 	switch {
 	case filter != nil:
-		return q.filteredGroup(filter, m, so+". Sync the group, or use reset=earliest.")
+		return q.filteredGroup(filter, m, so).advise("Sync the group, or use reset=earliest.")
 	case local != nil && local.kind == offsetRemoved:
 		return q.expiredOffset(local, so)
 	case local != nil:
-		return blame(consume, "the group's offset on %s, %d, was outside the log, so it began at the end. Use reset=earliest.",
-			here, local.to)
+		return blame(consume, "the group's offset on %s, %d, was outside the log, so it began at the end.", here, local.to).
+			advise("Use reset=earliest.")
 	case latest == nil:
-		return blame(consume, "the group had never committed an offset for partition %d, so it began at the end of the log. "+
-			"Use reset=earliest.", q.report.Partition.Index)
+		return blame(consume,
+			"the group had never committed an offset for partition %d, so it began at the end of the log.", q.report.Partition.Index).
+			advise("Use reset=earliest.")
 	case latest.kind == offsetRemoved:
 		return q.expiredOffset(latest, so)
 	}
 	stop := last(q.ofTopic, m, desired(record.WantStopped, x.Cluster))
 	if stop == nil {
-		return blame(consume, "the group's offset had not been synced to %s yet, so it began at the end of the log. "+
-			"Add `wait 2m` before it.", here)
+		return blame(consume, "the group's offset had not been synced to %s yet, so it began at the end of the log.", here).
+			advise("Add `wait 2m` before it.")
 	}
 	if fault := q.outageAt(stop.moment, latest.cluster, x.Cluster); fault != nil {
-		return blame(fault, "it came before the group's offset was synced to %s, and %s. Use reset=earliest.", here, so)
+		return blame(fault, "it came before the group's offset was synced to %s, and %s.", here, so).
+			advise("Use reset=earliest.")
 	}
-	return blame(q.behind(stop), "it ended the sync before the group's offset was on %s, and %s. "+
-		"Have the group leave, and add `wait 2m` before this step.", here, so)
+	return blame(q.behind(stop), "it ended the sync before the group's offset was on %s, and %s.", here, so).
+		advise("Have the group leave, and add `wait 2m` before this step.")
 }
 
 func (q *inquiry) expiredOffset(removed *entry, so string) cause {
-	return blame(q.during(removed.moment), "the group's offset expired on %s during this step, and %s. "+
-		"Shorten the step, or raise offsets.retention.minutes.", q.name(removed.cluster), so)
+	return blame(q.during(removed.moment), "the group's offset expired on %s during this step, and %s.", q.name(removed.cluster), so).
+		advise("Shorten the step, or raise offsets.retention.minutes.")
 }
 
 // filteredGroup blames the statement that had set the group filters of a mirror by m. The clause so describes the consequence.
@@ -83,7 +85,7 @@ func (q *inquiry) filteredGroup(mirror *entry, m moment, so string) cause {
 	changed := last(q.steps, m, is(func(a *format.ConfigMirror) bool {
 		return !a.Topics && a.Mirror.Name == ref.Name && q.mirrorOn(a.Mirror, c) != nil
 	}))
-	why := blame(changed, "its filter keeps the group's offsets from being synced to %s, and %s", q.name(c), so)
+	why := blame(changed, "its filter keeps the group's offsets from being synced to %s, and %s.", q.name(c), so)
 	if declared := q.mirrorOn(ref, c); changed == nil && declared != nil {
 		words := []string{"mirror", declared.Name, "from", declared.From, "to", declared.To,
 			"groups=" + strings.Join(declared.Groups, ","), "exclude-groups=" + strings.Join(declared.NoGroups, ",")}

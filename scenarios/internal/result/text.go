@@ -132,21 +132,25 @@ func headline(same []Loss) string {
 	return text
 }
 
-// Paragraphs describes the losses, one paragraph for each cause.
+// Paragraphs describes the losses, one paragraph for each cause. A loss that the scenario expects exactly gets no remedy.
 func Paragraphs(t *Table) (list []Paragraph) {
 	for _, same := range byCause(t.Losses) {
 		x, p := same[0], Paragraph{Headline: headline(same)}
+		text, expected := x.Cause, allExpected(same)
+		if expected {
+			text = x.explanation
+		}
 		switch {
 		case x.InFlight:
-			p.Cause = "In flight at " + x.blamed.String() + ": " + x.Cause
+			p.Cause = "In flight at " + x.blamed.String() + ": " + text
 		case x.Step != "":
-			p.Cause = "Caused by " + x.blamed.String() + ": " + x.Cause
+			p.Cause = "Caused by " + x.blamed.String() + ": " + text
 		case x.Cause != "":
-			p.Cause = "Cause: " + x.Cause
+			p.Cause = "Cause: " + text
 		}
 		if allAllowed(same) {
 			p.Cause += " The scenario already allows this loss."
-		} else if x.Allowance != "" {
+		} else if x.Allowance != "" && !expected {
 			p.Cause += " To accept the loss, write " + acceptance(same) + "."
 		}
 		list = append(list, p)

@@ -43,6 +43,52 @@ func (k Counter) CountsExactly(e format.Expectation, b breach.Breach) bool {
 	return k.listsInCategory(count, b) || count.Heading == format.Lost && k.names(count.TP, b.Cluster, b.Partition)
 }
 
+// Stated returns the losses that e counts at this moment. It returns none unless e is an exact count above 0.
+func (k Counter) Stated(e format.Expectation) []breach.Identity {
+	switch e := e.(type) {
+	case format.GroupReadIs:
+		if e.PassedOver && !e.AtMost && e.N > 0 {
+			// Only a bound counts the skips of a reset policy.
+			return k.selected(e.TP, func(b breach.Breach) bool { return k.counts(e, b) && !b.ByReset })
+		}
+	case format.ReportIs:
+		if !e.AtMost && e.N > 0 {
+			return k.listed(e)
+		}
+	}
+	return nil
+}
+
+// listed returns the records under the heading of e.
+func (k Counter) listed(e format.ReportIs) (losses []breach.Identity) {
+	switch e.Heading {
+	case format.Duplicates, format.Hanging: // these count no lost records
+		return nil
+	case format.TurnedRound:
+		return k.selected(e.TP, func(b breach.Breach) bool { return k.listsInCategory(e, b) })
+	}
+	for _, report := range k.Reports(format.NoLoss{TP: e.TP}) {
+		for _, x := range Records(&report, e.Heading) {
+			if k.names(e.TP, x.Cluster, report.Partition) {
+				losses = append(losses, breach.Identity{Record: breach.RecordOf(report.Partition, x)})
+			}
+		}
+	}
+	return losses
+}
+
+// selected returns the breaches in the partitions of tp for which keep is true.
+func (k Counter) selected(tp format.TP, keep func(breach.Breach) bool) (losses []breach.Identity) {
+	for _, report := range k.Reports(format.NoLoss{TP: tp}) {
+		for _, b := range k.breaches(&report) {
+			if keep(b) {
+				losses = append(losses, b.Identity())
+			}
+		}
+	}
+	return losses
+}
+
 // listsInCategory reports whether e has the category and the partition of b. Turned transactions count on the cluster that turned them.
 func (k Counter) listsInCategory(e format.ReportIs, b breach.Breach) bool {
 	if e.Heading == format.TurnedRound {
