@@ -99,3 +99,9 @@ func TestAdviceThatPromisesAPassStatesItsLoss(t *testing.T) {
 	rightResult{exit: 1, want: `--set stop-from=any \(even then, it loses 3 records\)$`}.check(t,
 		variantOf(t, "flaw-dead-source", end, "", "fault crash east", "fault cut east>west\nproduce pe east/orders-0 3\nfault crash east"))
 }
+
+func TestAnAcceptedStopOfTheWrongMirrorNamesTheRunningOne(t *testing.T) {
+	accepted := rightResult{command: "run --set stop-from=any", exit: 1, unwanted: "REFUSED",
+		want: "mirrorsim: .*; line 18: orders is already STOPPED, .* orders is mirroring in back"}
+	accepted.check(t, uncommented(t, "stop-names-wrong-mirror"))
+}

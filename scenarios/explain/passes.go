@@ -170,7 +170,8 @@ func (c *inquiry) partialRemedy(ctx context.Context, suspects []*flaw, r *runner
 	return fmt.Sprintf("%s removes the violation of %s, but %s", setFlags(f.strings()), lead.Property, cmp.Or(ownLoss, stepToCheck(r)))
 }
 
-// stepToCheck blames the first step that was refused, or else the first statement that failed.
+// stepToCheck blames the first step that was refused, or else the first statement that failed. For a wait, it adds that the stop before
+// it has named a mirror in which the topic was not running.
 func stepToCheck(r *runner.Result) string {
 	if len(r.Refused) > 0 {
 		x := r.Refused[0]
@@ -178,8 +179,12 @@ func stepToCheck(r *runner.Result) string {
 			runner.AtLine(x.Line), x.Text)
 	}
 	first := r.Failures[0]
-	return fmt.Sprintf("%sthe first failure (%s%s), so check the scenario's steps and expectations", noKnownFlaw,
+	advice := fmt.Sprintf("%sthe first failure (%s%s), so check the scenario's steps and expectations", noKnownFlaw,
 		runner.AtLine(first.Line), first.Text)
+	if stop := blockersOf(r, first).Misdirected; stop != nil && unfinished(first) {
+		advice += "; " + runner.AtLine(stop.Line) + stop.String()
+	}
+	return advice
 }
 
 // exactlyOnceAdvice returns the advice for an unmet exactly-once expectation.

@@ -35,6 +35,7 @@ func (r *Execution) blockers(text, got string) (facts result.Blockers, clauses s
 	if facts.Failed = r.review.FailedMirror(handle{r}, text, got); facts.Failed != nil {
 		clauses = "; " + facts.Failed.String()
 	}
+	facts.Misdirected = r.Result.journal.MisdirectedStop(r.Ledger())
 	list := r.refusals()
 	for _, x := range list[max(len(list)-toldRefusals, 0):] {
 		clauses += fmt.Sprintf("; step %d, `%s`, failed with %v", x.Step, x.Text, x.Code)

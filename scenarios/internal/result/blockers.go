@@ -10,9 +10,10 @@ import (
 // Blockers are the facts that may explain a failed statement. They are recorded when it fails. Its message and the advice on it are
 // both made from them.
 type Blockers struct {
-	Stopped *StoppedTopic // the reason for a refused stop shortly before, or nil
-	Failed  *FailedMirror // nil unless the statement is a wait that depends on such a mirror
-	Turn    int           // how often the step on its line had begun, as [Journal.Fail] has counted
+	Stopped     *StoppedTopic // the reason for a refused stop shortly before, or nil
+	Misdirected *StoppedTopic // see [Journal.MisdirectedStop]
+	Failed      *FailedMirror // nil unless the statement is a wait that depends on such a mirror
+	Turn        int           // how often the step on its line had begun, as [Journal.Fail] has counted
 }
 
 // FailedMirror describes the FAILED partitions that a wait depends on, and that are not retried any more.

@@ -10,8 +10,9 @@ import (
 	"mirrorsim/scenarios/format"
 )
 
-// StoppedTopic says why a stop was refused: it named a topic that was already stopped.
+// StoppedTopic says that a stop has named a topic that was already stopped.
 type StoppedTopic struct {
+	Line   int    // of the stop
 	Since  string // a clause on the step that has left the topic stopped
 	Onward string // a clause on the mirror that has since been started from the promoted cluster, or ""
 }
@@ -33,7 +34,24 @@ func (j *Journal) WhyRefused(l *ledger.Ledger, n int) *StoppedTopic {
 	if j == nil {
 		return nil
 	}
-	s := last(j.steps, j.end(), func(s *step) bool { return s.number == n })
+	return j.stoppedTopic(l, last(j.steps, j.end(), func(s *step) bool { return s.number == n }))
+}
+
+// MisdirectedStop describes the latest mirror request, if it is a stop of a stopped topic that another mirror has. Some protocols accept
+// such a stop. The result is nil for any other request, or if j is nil.
+func (j *Journal) MisdirectedStop(l *ledger.Ledger) *StoppedTopic {
+	if j == nil {
+		return nil
+	}
+	stopped := j.stoppedTopic(l, last(j.steps, j.end(), is(func(*format.Operate) bool { return true })))
+	if stopped == nil || stopped.Onward == "" {
+		return nil
+	}
+	return stopped
+}
+
+// stoppedTopic describes the first topic that was already stopped when step s asked to stop it, or returns nil.
+func (j *Journal) stoppedTopic(l *ledger.Ledger, s *step) *StoppedTopic {
 	if s == nil || !is(func(a *format.Operate) bool { return a.Request == format.StopTopics })(s) {
 		return nil
 	}
@@ -45,7 +63,7 @@ func (j *Journal) WhyRefused(l *ledger.Ledger, n int) *StoppedTopic {
 		for c := range id.Cluster(l.Clusters) {
 			change := last(q.ofTopic, s.moment, on(desiredChanged, c))
 			if change != nil && change.desired == record.WantStopped && q.request(format.StopTopics, c)(s) {
-				return &StoppedTopic{Since: q.stillStopped(change, s), Onward: q.onwardMirror(change, s)}
+				return &StoppedTopic{Line: s.Line, Since: q.stillStopped(change, s), Onward: q.onwardMirror(change, s)}
 			}
 		}
 	}
