@@ -96,7 +96,11 @@ func TestASelectedHazardListsTheHarmThatItsFixPrevents(t *testing.T) {
 func TestExplainPrintsTheFixOfTheFindingsPage(t *testing.T) {
 	testenv.Long(t)
 	x := explained(t, anonymous("failover-with-dead-source"), design("aligned"))
-	want := "--protocol aligned --set " + strings.Join(x.Failures[0].Fixes, " --set ") + "\n"
+	const more = "append-wait=isr" // aligned has stopped-sync=skip already
+	if text := strings.Join(strings.Fields(x.Text(false)), " "); !strings.Contains(text, "than this failure does: "+more+"; see ") {
+		t.Errorf("want %s as the rest of the fix: %s", more, text)
+	}
+	want := "--protocol aligned --set " + strings.Join(x.Failures[0].Fixes, " --set ") + " --set stopped-sync=skip --set " + more + "\n"
 	page := must(os.ReadFile("../../docs/findings/failover-with-dead-source.md"))
 	if len(x.Failures[0].Fixes) != 2 || !strings.Contains(string(page), want) {
 		t.Errorf("the finding's page does not have %s", want)

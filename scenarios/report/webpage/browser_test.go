@@ -154,6 +154,7 @@ start t in m
 until state B/t-0=MIRRORING
 fault isolate A
 wait 2h
+fault heal A
 until state B/t-0=MIRRORING within 1s
 `))
 	if err != nil {
