@@ -96,7 +96,7 @@ func TestAdviceThatPromisesAPassStatesItsLoss(t *testing.T) {
 	const end = "expect no-loss"
 	rightResult{exit: 1, want: "With that, the run passes, but it loses 2 records$"}.check(t,
 		variantOf(t, "advice-early-stop-empty", end, "produce pe east/orders-0 2"))
-	rightResult{exit: 1, want: `--set stop-from=any \(even then, it loses 3 records\)$`}.check(t,
+	rightResult{exit: 1, want: "it loses 3 records even when fixed, .* --set stop-from=any$"}.check(t,
 		variantOf(t, "flaw-dead-source", end, "", "fault crash east", "fault cut east>west\nproduce pe east/orders-0 3\nfault crash east"))
 }
 

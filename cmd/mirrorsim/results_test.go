@@ -106,7 +106,7 @@ var rightResults = map[string]rightResult{
 
 	"dead-member-hides-group":      {exit: 4, want: neverGets("ship", 6)},
 	"group-dead-records-expire":    {exit: 4, want: neverGets("g", 5)},
-	"group-dies-with-its-site":     {exit: 4, want: "failover of orders, .* `leave cache-east on east` before the crash of east$"},
+	"group-dies-with-its-site":     {exit: 4, want: "written to orders .* `leave cache-east on east` before the crash of east$"},
 	"reverse-mirror-before-writes": {exit: 4, want: neverGets("ship", 5)},
 	"reverse-mirror-hides-group":   {exit: 4, want: neverGets("ship", 5)},
 

@@ -72,11 +72,11 @@ func (c *inquiry) advise(ctx context.Context, suspects []*flaw, r *runner.Result
 	return nil, Remedy(nil)
 }
 
-// fullRemedy returns the advice for a run that passes with a fix.
+// fullRemedy returns the advice for a run that passes with a fix. The flags end it, so that they can be copied.
 func (c *inquiry) fullRemedy(ctx context.Context, f fix) string {
 	advice := Remedy(f.strings())
 	if loss := lossOf(c.run(ctx, f.on(c.design.Config))); loss.records() > 0 {
-		advice += " (even then, " + loss.String() + ")"
+		return "although " + loss.String() + " even when fixed, " + advice
 	}
 	return advice
 }

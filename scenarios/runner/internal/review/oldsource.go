@@ -100,8 +100,8 @@ func (r *Review) warnLeftBehind(members []member) {
 		}
 	}
 	m, names := members[0], r.Layout().Names
-	problem := fmt.Sprintf("leaves %s on %s after the failover of %s, so it never gets the %s written in production since",
-		names.Node(m.group), names.Cluster(m.cluster), narrate.And(topics), checkers.Several(missed, "record", "records"))
+	problem := fmt.Sprintf("leaves %s on %s after the failover, so it never gets the %s written to %s in production since",
+		names.Node(m.group), names.Cluster(m.cluster), checkers.Several(missed, "record", "records"), narrate.And(topics))
 	r.harm(MemberRejoined, m.step.Line, m.step.String(), problem, r.moveOrRetire(m))
 }
 
