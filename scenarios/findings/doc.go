@@ -11,7 +11,8 @@
 //   - "Finding:" states the flaw.
 //   - "Note:" gives details and the limits of the evidence. It is optional.
 //   - "Options:" lists every option that the fix needs, as NAME=TOKEN with spaces between them. It begins with the mended options of the
-//     wrong line that the page runs. The page's command and its "Cost" come from this list. Every root cause has this paragraph.
+//     wrong line that the page runs. If it has another finding's fix, it also has the options that this other fix needs. The page's
+//     command and its "Cost" come from this list. Every root cause has this paragraph.
 //   - "Rules:" states every rule that the options of the fix apply, as a numbered list if there are several. Each rule names the function
 //     that applies it, as in `model/controller.Controller.revise`. Every root cause has this paragraph. It may link to the page of
 //     another finding for the rules of a required option.

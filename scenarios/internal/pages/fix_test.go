@@ -44,6 +44,11 @@ func (f failures) of(s *format.Scenario, config protocol.Config) string {
 	return f[key]
 }
 
+func testScenario(name string) *format.Scenario {
+	path := "scenarios/internal/pages/testdata/" + name + ".scn"
+	return must(format.Parse(path, []byte(readFile(path))))
+}
+
 // brokenByFix lists, by page, the scenarios that pass without its fix and fail with it. A "Cost" links many findings for other reasons,
 // so a link alone excuses nothing.
 var brokenByFix = map[string][]string{
@@ -65,8 +70,7 @@ func (e *entry) costLinks(s *format.Scenario) bool {
 
 func TestAWholeFixPassesAndBreaksOnlyTheFindingsThatItsCostLinks(t *testing.T) {
 	testenv.Long(t)
-	const hang = "scenarios/internal/pages/testdata/full-fix-hangs-a-consumer.scn"
-	scenarios, failure := []*format.Scenario{must(format.Parse(hang, []byte(readFile(hang))))}, failures{}
+	scenarios, failure := []*format.Scenario{testScenario("full-fix-hangs-a-consumer")}, failures{}
 	for _, file := range findings.All() {
 		scenarios = append(scenarios, must(file.Scenario()))
 	}
@@ -88,6 +92,57 @@ func TestAWholeFixPassesAndBreaksOnlyTheFindingsThatItsCostLinks(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+// No finding's scenario has an empty follower that starts above its leader, so the test above cannot see this need.
+func TestAFixThatRestartsLogsAlsoChecksEmptyFollowers(t *testing.T) {
+	check, failure := format.Set{Key: "absent-replica", Token: "realign"}, failures{}
+	for name, restart := range map[string]format.Set{
+		"empty-follower-misses-a-restart": {Key: "divergence", Token: "refill-first"},
+		"empty-isr-member-restarts":       {Key: "follower-restart", Token: "no-overlap"},
+	} {
+		s := testScenario(name)
+		pages := slices.DeleteFunc(must(rank()).All(), func(e *entry) bool { return !slices.Contains(e.fixOptions(), restart) })
+		if len(pages) == 0 {
+			t.Errorf("%s: no fix has %s=%s", name, restart.Key, restart.Token)
+		}
+		for _, e := range pages {
+			if why := failure.of(s, e.configWith(e.fixOptions())); why != "" {
+				t.Errorf("%s fails with the fix of %s: %s", name, e.Name, why)
+			}
+			unchecked := slices.DeleteFunc(e.fixOptions(), func(option format.Set) bool { return option == check })
+			if failure.of(s, e.configWith(unchecked)) == "" {
+				t.Errorf("%s passes with the fix of %s, even without the check", name, e.Name)
+			}
+		}
+	}
+}
+
+// requirementsOf returns the options that every finding with this fix lists. It returns nil if no finding has this fix.
+func (r ranking) requirementsOf(fix format.Set) (common []format.Set) {
+	for _, e := range r.All() {
+		switch options := e.fixOptions(); {
+		case options[0] != fix:
+		case common == nil:
+			common = options
+		default:
+			common = slices.DeleteFunc(common, func(option format.Set) bool { return !slices.Contains(options, option) })
+		}
+	}
+	return common
+}
+
+func TestAWholeFixIncludesTheRequirementsOfItsOptions(t *testing.T) {
+	r := must(rank())
+	for _, e := range r.All() {
+		options := e.fixOptions()
+		for _, option := range options {
+			missing := slices.DeleteFunc(r.requirementsOf(option), func(s format.Set) bool { return slices.Contains(options, s) })
+			if len(missing) > 0 {
+				t.Errorf("%s lists %s=%s, which requires%s", e.Name, option.Key, option.Token, setFlags(missing))
+			}
+		}
 	}
 }
 
