@@ -119,6 +119,25 @@ func TestAFixThatRestartsLogsAlsoChecksEmptyFollowers(t *testing.T) {
 	}
 }
 
+// The cost of stop-before-the-logs-are-compared states this.
+func TestComparingLogsFirstBlocksAFailoverFromALeaderlessSource(t *testing.T) {
+	pages := map[string]*entry{}
+	for _, e := range must(rank()).All() {
+		pages[e.Name] = e
+	}
+	compare, stopAnyTime := pages["stop-before-the-logs-are-compared"].fixOptions(), pages["failover-with-dead-source"].fixOptions()
+	s, aligned := testScenario("source-without-a-leader"), must(runner.Choose(nil, "aligned", nil))
+	for _, c := range []struct {
+		options []format.Set
+		blocked bool
+	}{{nil, false}, {compare, true}, {slices.Concat(compare, stopAnyTime), false}} {
+		why := failures{}.of(s, must(aligned.With(c.options)).Config)
+		if c.blocked && !strings.Contains(why, "failover-available") || !c.blocked && why != "" {
+			t.Errorf("aligned%s: got %q, want blocked=%t", setFlags(c.options), why, c.blocked)
+		}
+	}
+}
+
 // requirementsOf returns the options that every finding with this fix lists. It returns nil if no finding has this fix.
 func (r ranking) requirementsOf(fix format.Set) (common []format.Set) {
 	for _, e := range r.All() {
