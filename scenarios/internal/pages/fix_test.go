@@ -95,7 +95,7 @@ func TestAWholeFixPassesAndBreaksOnlyTheFindingsThatItsCostLinks(t *testing.T) {
 	}
 }
 
-// No finding's scenario has an empty follower that starts above its leader, so the test above cannot see this need.
+// These fixes pass their own scenarios without the check, so the test above cannot see that they need it.
 func TestAFixThatRestartsLogsAlsoChecksEmptyFollowers(t *testing.T) {
 	check, failure := format.Set{Key: "absent-replica", Token: "realign"}, failures{}
 	for name, restart := range map[string]format.Set{
