@@ -1,0 +1,112 @@
+package main
+
+import (
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+// acceptanceInputs is the directory of resultInputs with the runbooks about accepted harms, their causes and their remedies.
+const acceptanceInputs = "acceptance/"
+
+const underSeeds = "scenarios verify --strict --seeds 3"
+
+// acceptingRunbooks accept the harm that they have, under every schedule.
+var acceptingRunbooks = []string{
+	"both-read-only",
+	"calm-count",
+	"dead-source",
+	"failure-awaited",
+	"failure-awaited-after-recover",
+	"failure-awaited-after-unclean-election",
+	"failure-awaited-before-timed-step",
+	"full-disk",
+	"hanging",
+	"isr-below-minimum",
+	"isr-cannot-shrink",
+	"keep-calm-wildcard-reason",
+	"keep-config-before-exclude-failover",
+	"keep-count-covers-turned-round",
+	"keep-failure-awaited-in-repeat",
+	"keep-failure-survives-restart",
+	"keep-one-partition-shows-outage",
+	"keep-reverse-mirror-shows-outage",
+	"keep-skip-bound-before-the-read",
+	"keep-used-up-retries-new-leader",
+	"keep-wildcard-calm-config",
+	"keep-wildcard-count",
+	"missed-config",
+	"outage-with-two-obstacles",
+	"paused-loss",
+	"removed-config",
+	"retries-used-up",
+}
+
+const (
+	missedRetention = `warning: "retention.ms of orders on west" is \d+ after the failover`
+	noRetriesLeft   = `warning: "west/orders-0" ends FAILED with no retries left`
+	stopBeforeSync  = "Caused by line \\d+ .`stop orders in to-west`.: .* Add `wait 2m` before it"
+	westToEast      = "mirror from west to east instead"
+	eastToWest      = "mirror from east to west instead"
+)
+
+// acceptanceResults has the right results of the other runbooks in acceptanceInputs.
+var acceptanceResults = map[string]rightResult{
+	"allowed-avoidable-loss-keeps-remedy":      {exit: 4, want: "Add a `recover` .* warning: .* behind for more than 30m"},
+	"config-removed-on-another-standby":        {exit: 1, want: stopBeforeSync},
+	"config-wait-with-old-value":               {exit: 4, want: missedRetention},
+	"drill-ended-backwards":                    {exit: 1, want: eastToWest},
+	"healthy-calm-attempts-accept-nothing":     {exit: 0},
+	"keep-acks-one-blames-disk-error":          {exit: 1, want: "the loss is caused by line 19 .`fault disk-error"},
+	"keep-config-set-on-standby-is-blamed":     {exit: 1, want: "the loss is caused by line 16 .`config orders on west"},
+	"keep-synced-wait-accepts-no-later-change": {exit: 4, want: missedRetention},
+	"keep-wrong-failback-after-switch":         {exit: 1, want: westToEast},
+	"switch-to-compaction-not-synced":          {exit: 1, want: stopBeforeSync},
+	"wait-hides-forgotten-recover":             {exit: 4, want: noRetriesLeft + ".* add `recover orders in to-west`"},
+	"wrong-failback-aborted-record":            {exit: 1, want: westToEast},
+	"wrong-failback-after-disaster":            {exit: 1, want: westToEast + ".* the loss is caused by line 29 "},
+}
+
+// acceptanceRunbook returns a runbook of acceptanceInputs with edits, which are pairs of old and new text.
+func acceptanceRunbook(t *testing.T, name string, edits ...string) string {
+	t.Helper()
+	return variantOf(t, acceptanceInputs+name, edits...)
+}
+
+func TestAcceptedHarmsPassUnderSeeds(t *testing.T) {
+	sweeps(t)
+	for _, name := range acceptingRunbooks {
+		t.Run(name, func(t *testing.T) { rightResult{command: underSeeds}.check(t, acceptanceRunbook(t, name)) })
+	}
+}
+
+func TestAcceptanceRunbooksGiveTheirRightResult(t *testing.T) {
+	sweeps(t)
+	results := map[string]rightResult{}
+	for _, name := range acceptingRunbooks {
+		results[name] = rightResult{unwanted: "warning"}
+	}
+	for name, right := range acceptanceResults {
+		results[name] = right
+	}
+	files, err := filepath.Glob(resultInputs + acceptanceInputs + "*.scn")
+	if err != nil || len(files) != len(results) {
+		t.Fatalf("%d files for %d results: %v", len(files), len(results), err)
+	}
+	for _, file := range files {
+		name := strings.TrimSuffix(filepath.Base(file), ".scn")
+		t.Run(name, func(t *testing.T) {
+			right, listed := results[name]
+			if !listed {
+				t.Fatal("the file has no right result")
+			}
+			right.check(t, acceptanceRunbook(t, name))
+		})
+	}
+}
+
+func TestAHealthyCalmLineAcceptsNoFailureUnderASeed(t *testing.T) {
+	sweeps(t)
+	failed := rightResult{command: underSeeds, exit: 4, want: `"west/orders-0" ends FAILED`}
+	failed.check(t, acceptanceRunbook(t, "healthy-calm-attempts-accept-nothing"))
+}
