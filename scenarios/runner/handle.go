@@ -73,6 +73,10 @@ func (h handle) View() format.View { return view{h.r} }
 
 func (h handle) Table() *result.Table { return result.New(h.r.Ledger(), h.r.Result.journal) }
 
+func (h handle) Obstacles(c id.Cluster, p id.Partition) result.Obstacles {
+	return h.r.Result.journal.Obstacles(h.r.Ledger(), c, p)
+}
+
 func (h handle) WhyRefused(x calls.Refusal) *result.StoppedTopic {
 	if x.Code != wire.InvalidClusterMirrorState && x.Code != wire.MirrorTopicBeingStopped {
 		return nil

@@ -247,6 +247,7 @@ func (r *Execution) start(step *format.Due) {
 	r.doing = step.Step
 	r.beforeChange()
 	r.Result.journal.Begin(step, r.World.Now())
+	r.review.StepBegun(step.Step.Do)
 	if _, fault := step.Step.Do.(*format.Fault); fault && r.FaultsEnd {
 		r.At.wait = atOnce
 	} else {
@@ -262,6 +263,9 @@ func (r *Execution) start(step *format.Due) {
 // completed judges what is expected behind a step and goes on to the next; behind the last one the run comes to rest first, so
 // that the end is judged at rest.
 func (r *Execution) completed() {
+	if r.At.Phase == UnderWay {
+		r.review.StepCompleted()
+	}
 	last := r.At.Next == len(r.At.Steps)-1
 	if last && r.At.Phase == UnderWay && !r.At.wait.atRest {
 		r.At.Phase, r.At.wait, r.At.Limit = Settling, onceQuiet, r.World.Now()+settleLimit

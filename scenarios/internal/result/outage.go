@@ -184,19 +184,6 @@ func (j *Journal) measure(l *ledger.Ledger, pt *ledger.Part) {
 	all.measureNamed(pt, writableOn, l.Now)
 }
 
-// acceptance says which writes to pt cluster c accepts now. Kafka caps min.insync.replicas at the number of replicas.
-func (j *Journal) acceptance(l *ledger.Ledger, pt *ledger.Part, c id.Cluster) lag.Acceptance {
-	cp := pt.In[c]
-	if !l.PartWritable(pt, c) || l.Nodes[cp.Leader].Down || j.fullDisks.Has(cp.Leader) {
-		return lag.NoWrites
-	}
-	minISR := min(int(l.Topics[pt.Topic].MinISR[c]), l.Replicas(c, pt.ID).Len())
-	if (cp.ISR&^j.fullDisks).Len() < minISR || pt.ISRStuck(l, c) {
-		return lag.LeaderOnlyWrites
-	}
-	return lag.AllWrites
-}
-
 // outageOf returns the longest time for which production did not accept the writes of pt, and whether it ends that way.
 func (j *Journal) outageOf(pt *ledger.Part) (longest id.Duration, endsDown bool) {
 	if int(pt.Slot) >= len(j.outages) {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/breach"
 )
@@ -29,7 +30,7 @@ func (k Counter) AcceptedBy(e format.Expectation, all []format.Expect, v format.
 			x, ok := other.Do.(format.ReportIs)
 			return ok && x.AtMost && k.listsInCategory(x, b)
 		})
-		return k.listsInCategory(bound, b) || !namedByBound && k.counts(bound, b)
+		return k.listsInCategory(bound, b) || !namedByBound && k.Counts(bound, b)
 	}
 }
 
@@ -49,7 +50,7 @@ func (k Counter) Stated(e format.Expectation) []breach.Identity {
 	case format.GroupReadIs:
 		if e.PassedOver && !e.AtMost && e.N > 0 {
 			// Only a bound counts the skips of a reset policy.
-			return k.selected(e.TP, func(b breach.Breach) bool { return k.counts(e, b) && !b.ByReset })
+			return k.selected(e.TP, func(b breach.Breach) bool { return k.Counts(e, b) && !b.ByReset })
 		}
 	case format.ReportIs:
 		if !e.AtMost && e.N > 0 {
@@ -57,6 +58,23 @@ func (k Counter) Stated(e format.Expectation) []breach.Identity {
 		}
 	}
 	return nil
+}
+
+// Shown returns the losses that an exact count stands for at this moment. Those are the losses that it states and, for a count of lost
+// records, the transactions that are turned round. The number of a skipped count does not matter, because it is for another schedule.
+func (k Counter) Shown(e format.Expectation, skipped bool) []breach.Identity {
+	switch count := e.(type) {
+	case format.GroupReadIs:
+		if skipped && count.PassedOver && !count.AtMost {
+			return k.selected(count.TP, func(b breach.Breach) bool { return k.Counts(count, b) })
+		}
+	case format.ReportIs:
+		if !count.AtMost && (count.N > 0 || skipped) {
+			turned := func(b breach.Breach) bool { return b.Category == ledger.LossReversed && k.CountsExactly(count, b) }
+			return append(k.listed(count), k.selected(count.TP, turned)...)
+		}
+	}
+	return k.Stated(e)
 }
 
 // listed returns the records under the heading of e.
@@ -97,20 +115,47 @@ func (k Counter) listsInCategory(e format.ReportIs, b breach.Breach) bool {
 	return len(k.matching([]limit{limitOfCount(e)}, b)) > 0
 }
 
-// ExactCount returns the expectation that counts b and the like losses of its topic. b was not mirrored, or was turned round.
-func (k Counter) ExactCount(b breach.Breach, v format.View) format.ReportIs {
+// LineThatCounts returns an expectation that is true now, and counts b and the like losses of its topic. For a lost record it is an exact
+// count. For a skip it is a bound, because only a bound counts the skips of a reset policy. ok is false if no such line includes b.
+func (k Counter) LineThatCounts(b breach.Breach, v format.View) (_ format.Expectation, ok bool) {
+	if b.Skipped() {
+		return k.boundOnSkips(b, v), true
+	}
+	headings := format.Headings()
+	i := slices.IndexFunc(headings, func(h format.Heading) bool { return h.String() == b.Category.String() })
+	if i < 0 {
+		return nil, false
+	}
+	count, cluster := format.ReportIs{Heading: headings[i]}, b.Cluster
+	if count.Heading == format.TurnedRound {
+		cluster = b.On
+	}
+	count.TP = k.wholeTopic(cluster, b.Partition.Topic)
+	for _, part := range k.partitionsOf(count.TP, b.Partition.Topic) {
+		count.N += v.Listed(count.Heading, part)
+	}
+	return count, slices.Contains(k.Stated(count), b.Identity())
+}
+
+func (k Counter) boundOnSkips(b breach.Breach, v format.View) format.GroupReadIs {
+	bound := format.GroupReadIs{PassedOver: true, Client: b.Reader, TP: k.wholeTopic(b.Cluster, b.Partition.Topic), AtMost: true}
+	for _, part := range k.partitionsOf(bound.TP, b.Partition.Topic) {
+		c, p := k.Run.Partition(part)
+		_, skipped := v.GroupReads(b.Reader, part)
+		bound.N += skipped + k.Run.Ledger().SkippedByReset(b.Group, c, p)
+	}
+	return bound
+}
+
+func (k Counter) wholeTopic(c id.Cluster, t id.Topic) format.TP {
 	layout := k.Run.Layout()
-	count := format.ReportIs{Heading: format.Lost}
-	count.TP = format.TP{Cluster: layout.Names.Cluster(b.Cluster), Topic: layout.TopicName(b.Partition.Topic)}
-	if b.Category == ledger.LossReversed {
-		count.Heading, count.TP.Cluster = format.TurnedRound, layout.Names.Cluster(b.On)
+	return format.TP{Cluster: layout.Names.Cluster(c), Topic: layout.TopicName(t), Partition: format.AllPartitions}
+}
+
+// partitionsOf returns each partition of topic t, which whole names.
+func (k Counter) partitionsOf(whole format.TP, t id.Topic) (parts []format.TP) {
+	for p := (id.Partition{Topic: t}); k.Run.Ledger().Seek(p) != nil; p.Index++ {
+		parts = append(parts, format.TP{Cluster: whole.Cluster, Topic: whole.Topic, Partition: int(p.Index)})
 	}
-	for _, p := range k.Run.Ledger().Partitions() {
-		if p.Topic == b.Partition.Topic {
-			count.TP.Partition = int(p.Index)
-			count.N += v.Listed(count.Heading, count.TP)
-		}
-	}
-	count.TP.Partition = format.AllPartitions
-	return count
+	return parts
 }

@@ -1,35 +1,35 @@
 package loss
 
 import (
-	"slices"
-
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/breach"
 )
 
-// Unchecked describes the losses that none of the expectations counts.
-func (k Counter) Unchecked(expectations []format.Expect) (losses []string) {
+// Unchecked describes the losses that are not counted, and returns the one that the first description begins with.
+func (k Counter) Unchecked(counted func(breach.Breach) bool) (losses []string, first breach.Breach) {
 	for _, report := range k.Reports(format.NoLoss{}) {
-		rest := breach.Without(k.breaches(&report), func(b breach.Breach) bool { return k.anyCounts(expectations, b) })
+		rest := breach.Without(k.breaches(&report), counted)
+		if len(losses) == 0 && len(rest) > 0 {
+			first = rest[0]
+		}
 		losses = append(losses, k.describe(&report, rest)...)
 	}
-	return losses
+	return losses, first
 }
 
-// UncheckedSkips describes the records of a partition that a client has skipped, unless one of the expectations counts them.
-func (k Counter) UncheckedSkips(expectations []format.Expect, client string, p id.Partition) []string {
+// UncheckedSkips is like Unchecked, for the records of one partition that a client has skipped.
+func (k Counter) UncheckedSkips(counted func(breach.Breach) bool, client string, p id.Partition) (skips []string, first breach.Breach) {
 	report := k.Run.Ledger().LossReport(p)
-	rest := breach.Without(k.breaches(&report), func(b breach.Breach) bool { return b.Reader != client || k.anyCounts(expectations, b) })
-	return k.describeSkips(p, rest)
+	rest := breach.Without(k.breaches(&report), func(b breach.Breach) bool { return b.Reader != client || counted(b) })
+	if len(rest) == 0 {
+		return nil, first
+	}
+	return k.describeSkips(p, rest), rest[0]
 }
 
-func (k Counter) anyCounts(expectations []format.Expect, b breach.Breach) bool {
-	return slices.ContainsFunc(expectations, func(e format.Expect) bool { return k.counts(e.Do, b) })
-}
-
-// counts reports whether e counts b. A bound on lost records counts those of every category, but no skip.
-func (k Counter) counts(e format.Expectation, b breach.Breach) bool {
+// Counts reports whether e counts b. A bound on lost records counts those of every category, but no skip.
+func (k Counter) Counts(e format.Expectation, b breach.Breach) bool {
 	names := func(x limit) bool { return len(k.matching([]limit{x}, b)) > 0 }
 	switch e := e.(type) {
 	case format.GroupReadIs:

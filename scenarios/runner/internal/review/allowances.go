@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/breach"
 	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/runner/internal/loss"
 )
@@ -38,17 +39,55 @@ func (r *Review) checkAvoidableLosses() {
 		accepts := losses.AcceptedBy(e.Do, all, r.View())
 		accepted := slices.DeleteFunc(slices.Clone(unstated), func(x result.Avoidable) bool { return !accepts(x.Breach) })
 		if len(accepted) > 0 {
-			r.harm(AvoidableLoss, e.Line, e.String(), "accepts "+result.DescribeAvoidable(accepted),
-				"a recovery point objective is only for the lag of a running mirror, so remove that cause; "+
-					fmt.Sprintf("if you intend this loss, add `expect %s`", losses.ExactCount(accepted[0].Breach, r.View()).AppendText(nil)))
+			remedy := "a recovery point objective is only for the lag of a running mirror, so remove that cause"
+			if count, ok := losses.LineThatCounts(accepted[0].Breach, r.View()); ok {
+				remedy += "; " + r.ifIntended("loss", count)
+			}
+			r.harm(AvoidableLoss, e.Line, e.String(), "accepts "+result.DescribeAvoidable(accepted), remedy)
 		}
 	}
+}
+
+// countedLoss is a lost or skipped record that an exact count has included. What a count accepts also depends on its category, so each
+// count has an occurrence of its own.
+type countedLoss struct {
+	record breach.Identity
+	count  format.Expectation // a format.ReportIs or a format.GroupReadIs
+}
+
+func (countedLoss) isOccurrence() {}
+
+func (r *Review) lossesShownBy(line metLine) (shown []occurrence) {
+	for _, x := range r.Losses().Shown(line.Expectation, line.how == skippedInPlace) {
+		shown = append(shown, countedLoss{x, line.Expectation})
+	}
+	return shown
+}
+
+// hasShown reports whether an exact count included b when it was met.
+func (r *Review) hasShown(count format.Expectation, b breach.Breach) bool {
+	return r.acceptance.has(countedLoss{b.Identity(), count})
+}
+
+// isCounted reports whether some line counts b. A line that is checked at the end has seen every loss.
+func (r *Review) isCounted(b breach.Breach) bool {
+	return slices.ContainsFunc(r.Layout().Scenario.Expect, func(e format.Expect) bool {
+		return r.Losses().Counts(e.Do, b) && (loss.IsCheckedAtEnd(e) || r.hasShown(e.Do, b))
+	})
+}
+
+// orCountAtEnd is the clause of a remedy that names the line which counts b. It is "" if no count has the category of b.
+func (r *Review) orCountAtEnd(b breach.Breach) string {
+	if count, ok := r.Losses().LineThatCounts(b, r.View()); ok {
+		return ", " + r.orAcceptAtEnd(count)
+	}
+	return ""
 }
 
 // isCountedExactly reports whether the scenario intends the loss of x. A count is taken where its line stands, so it must follow the write.
 func (r *Review) isCountedExactly(x result.Avoidable) bool {
 	return slices.ContainsFunc(r.Layout().Scenario.Expect, func(e format.Expect) bool {
-		return e.After >= x.Step && r.Losses().CountsExactly(e.Do, x.Breach)
+		return e.After >= x.Step && r.Losses().CountsExactly(e.Do, x.Breach) && r.hasShown(e.Do, x.Breach)
 	})
 }
 
@@ -67,7 +106,7 @@ func (r *Review) checkUncheckedLosses() {
 		r.checkOwnOffsets()
 		return
 	}
-	losses := r.Losses().Unchecked(all)
+	losses, first := r.Losses().Unchecked(r.isCounted)
 	if len(losses) == 0 {
 		return
 	}
@@ -76,5 +115,5 @@ func (r *Review) checkUncheckedLosses() {
 		problem += fmt.Sprintf(", and %d more", more)
 	}
 	remedy := fmt.Sprintf("write `expect no-loss except %s` to check everything else", all[i].Do.AppendText(nil))
-	r.overlooks(&all[i], problem, remedy)
+	r.overlooks(&all[i], problem, remedy+r.orCountAtEnd(first))
 }

@@ -16,6 +16,7 @@ import (
 type mirroredTopic struct {
 	cluster id.Cluster
 	topic   id.Topic
+	mirror  id.Mirror
 	started uint64 // the index of the start
 }
 
@@ -25,7 +26,39 @@ type missedConfig struct {
 	source  id.Cluster
 	key     record.ConfigKey
 	stopped uint64 // the index of the stop
+	changed uint64 // the index of the source's change
 	want    string // the source's value at the stop
+}
+
+// missedChange is a change of a config on the source that the copy on a cluster lacks.
+type missedChange struct {
+	cluster id.Cluster
+	changed uint64 // the index of the change
+}
+
+func (missedChange) isOccurrence() {}
+
+// missedChangesShownBy returns the changes of the line's config that a copy lacks now, whether or not its mirror has been stopped yet.
+func (r *Review) missedChangesShownBy(line metLine) (shown []occurrence) {
+	e, ok := line.Expectation.(format.ConfigIs)
+	if !ok {
+		return nil
+	}
+	isNamed := func(x mirroredTopic) bool {
+		return e.On == r.Layout().Names.Cluster(x.cluster) && (e.Topic == format.AllTopics || e.Topic == r.Layout().TopicName(x.topic))
+	}
+	lacking := slices.Clone(r.missed)
+	for _, x := range r.mirrored {
+		if isNamed(x) {
+			lacking = append(lacking, missedConfigs(r.Ledger(), x, 0)...)
+		}
+	}
+	for _, x := range lacking {
+		if x.key == e.Key && isNamed(x.mirroredTopic) {
+			shown = append(shown, missedChange{x.cluster, x.changed})
+		}
+	}
+	return shown
 }
 
 // observePromotion notes the config changes that a copy has missed when e stops its mirror. promoted-configs does not cover them, because
@@ -35,22 +68,23 @@ func (r *Review) observePromotion(e *event.Event) {
 		return
 	}
 	intent := typed.AsIntentChanged(e)
-	this := mirroredTopic{r.Layout().Cluster[e.Node], intent.Topic, e.Index}
+	this := mirroredTopic{r.Layout().Cluster[e.Node], intent.Topic, intent.Mirror, e.Index}
 	i := slices.IndexFunc(r.mirrored, func(x mirroredTopic) bool { return x.cluster == this.cluster && x.topic == this.topic })
 	switch {
 	case intent.Desired == record.WantMirroring && i < 0:
 		r.mirrored = append(r.mirrored, this)
 	case intent.Desired == record.WantStopped && i >= 0:
 		if booted := r.Sim() != nil; booted { // the stop of an initial state has missed nothing
-			r.missed = append(r.missed, missedConfigs(r.Ledger(), r.mirrored[i], intent.Mirror, e.Index)...)
+			this.started = r.mirrored[i].started
+			r.missed = append(r.missed, missedConfigs(r.Ledger(), this, e.Index)...)
 		}
 		r.mirrored = slices.Delete(r.mirrored, i, i+1)
 	}
 }
 
-func missedConfigs(l *ledger.Ledger, x mirroredTopic, mirror id.Mirror, now uint64) (missed []missedConfig) {
-	source := l.SourceCluster(x.cluster, mirror)
-	i := slices.IndexFunc(l.Topology.Sync, func(s ledger.SyncLists) bool { return s.Cluster == x.cluster && s.Mirror == mirror })
+func missedConfigs(l *ledger.Ledger, x mirroredTopic, now uint64) (missed []missedConfig) {
+	source := l.SourceCluster(x.cluster, x.mirror)
+	i := slices.IndexFunc(l.Topology.Sync, func(s ledger.SyncLists) bool { return s.Cluster == x.cluster && s.Mirror == x.mirror })
 	if source == ledger.NoCluster || i < 0 {
 		return nil
 	}
@@ -59,7 +93,7 @@ func missedConfigs(l *ledger.Ledger, x mirroredTopic, mirror id.Mirror, now uint
 		want, got := t.Config(source, key), t.Config(x.cluster, key)
 		differs := want.Set != got.Set || want.Set && want.Number != got.Number
 		if differs && want.Index > max(x.started, got.Index) && !l.Topology.Sync[i].Excluded[key] {
-			missed = append(missed, missedConfig{x, source, key, now, describeConfig(key, want.Number, want.Set)})
+			missed = append(missed, missedConfig{x, source, key, now, want.Index, describeConfig(key, want.Number, want.Set)})
 		}
 	}
 	return missed
@@ -72,22 +106,23 @@ func describeConfig(key record.ConfigKey, number int64, set bool) string {
 	return record.ConfigText(key, number)
 }
 
-// checkMissedConfigs warns of each missed change that nothing has made up for, unless the scenario expects a value of that config.
+// checkMissedConfigs warns of each missed change that nothing has made up for, unless a line has accepted it.
 func (r *Review) checkMissedConfigs() {
 	l := r.Ledger()
 	for _, x := range r.missed {
 		t, cluster := l.Topics[l.TopicIndex(x.topic)], r.Layout().Names.Cluster(x.cluster)
 		topic, got := r.Layout().TopicName(x.topic), t.Config(x.cluster, x.key)
-		expected := func(e format.ConfigIs) bool {
-			return (e.Topic == topic || e.Topic == format.AllTopics) && e.On == cluster && e.Key == x.key
-		}
 		mirrorsAgain := t.Desired[x.cluster] == record.WantMirroring || t.Desired[x.cluster] == record.WantPaused
-		if got.Index > x.stopped || mirrorsAgain || expects(r, expected) {
+		if got.Index > x.stopped || mirrorsAgain || r.acceptance.has(missedChange{x.cluster, x.changed}) {
 			continue
+		}
+		kept := format.ConfigIs{Topic: topic, On: cluster, Key: x.key}
+		if got.Set {
+			kept.Value = record.ConfigText(x.key, got.Number)
 		}
 		r.harm(ConfigMissed, 0, fmt.Sprintf("%s of %s on %s", x.key, topic, cluster),
 			fmt.Sprintf("is %s after the failover, although %s had changed it to %s",
 				describeConfig(x.key, got.Number, got.Set), r.Layout().Names.Cluster(x.source), x.want),
-			"set it on the copy, or wait for a sync before the stop; no sync copies the removal of a config")
+			"set it on the copy, or wait for a sync before the stop; no sync copies the removal of a config; "+r.ifIntended("value", kept))
 	}
 }

@@ -2,10 +2,15 @@ package review
 
 import (
 	"fmt"
+	"slices"
+	"sync"
 
 	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/breach"
+	"mirrorsim/scenarios/internal/result"
+	"mirrorsim/scenarios/runner/internal/calls"
 	"mirrorsim/scenarios/runner/internal/settle"
 )
 
@@ -77,19 +82,47 @@ func remedyForStop(step format.Act, code wire.Code) string {
 }
 
 // checkOwnOffsets warns of the records that a consumer with from= has skipped, if no expectation counts them. A group that skips by
-// its offset violates a property, but nothing else would tell this run from a clean one.
+// its offset violates a property, but nothing else would tell this run from a clean one. A skip that one such step has caused is not
+// reported for the others.
 func (r *Review) checkOwnOffsets() {
+	var seeks []calls.Assignment
 	for _, x := range r.Calls().Assignments() {
 		if x.Step == nil {
 			continue
 		}
 		if a, ok := x.Step.Do.(*format.Consume); ok && a.Seeks {
-			if skips := r.Losses().UncheckedSkips(r.Layout().Scenario.Expect, a.Client, x.Partition); len(skips) > 0 {
-				r.harm(CannotFail, x.Step.Line, string(a.AppendText(nil)), "has a skip that no expectation counts: "+skips[0],
-					fmt.Sprintf("add `expect no-loss`, or accept it with `expect passed-over %s %v<=N`", a.Client, a.From))
-			}
+			seeks = append(seeks, x)
 		}
 	}
+	table := sync.OnceValue(r.Table)
+	for _, x := range seeks {
+		needsNoWarning := func(b breach.Breach) bool {
+			if r.isCounted(b) {
+				return true
+			}
+			line := r.lineBlamedFor(b, table())
+			return line != x.Step.Line && slices.ContainsFunc(seeks, func(other calls.Assignment) bool {
+				return other.Step.Line == line && other.Client == x.Client && other.Partition == x.Partition
+			})
+		}
+		a := x.Step.Do.(*format.Consume)
+		if skips, first := r.Losses().UncheckedSkips(needsNoWarning, a.Client, x.Partition); len(skips) > 0 {
+			r.harm(CannotFail, x.Step.Line, string(a.AppendText(nil)), "has a skip that no expectation counts: "+skips[0],
+				"add `expect no-loss`"+r.orCountAtEnd(first))
+		}
+	}
+}
+
+// lineBlamedFor returns the line that the result table gives as the cause of a consumer's skip, or 0.
+func (r *Review) lineBlamedFor(skip breach.Breach, table *result.Table) int {
+	names := r.Layout().Names
+	for _, x := range table.Losses {
+		samePlace := x.Cluster == names.Cluster(skip.Cluster) && x.Partition == names.Partition(skip.Partition)
+		if samePlace && x.Consumer == skip.Reader && slices.Contains(x.Offsets, skip.Offset) {
+			return x.Line
+		}
+	}
+	return 0
 }
 
 // lastConsume is when a client's latest consume step began, and how many records the client had read by then.

@@ -41,16 +41,33 @@ func (r retries) answers(l *ledger.Ledger, broker, asker id.Node) bool {
 	return true
 }
 
-// noteAcceptedExhaustion notes the partitions that e expects to have failed, if they need only a recover step now. An expectation
-// during the outage does not show that its author knows that the failure outlasts it.
-func (r *Review) noteAcceptedExhaustion(e format.Expectation) {
-	for _, x := range format.PerPartition(e, r.View()) {
-		if tp, ok := expectedToFail(x); ok {
-			if c, p := r.Partition(tp); r.needsOnlyRecover(place{c, p}) {
-				r.acceptedExhaustion[place{c, p}] = true
-			}
-		}
+// permanentFailure is a FAILED partition whose error is not retried.
+type permanentFailure struct{ standstill episode }
+
+// usedUpRetries is a FAILED partition that needs only a recover step.
+type usedUpRetries struct{ exhaustion episode }
+
+func (permanentFailure) isOccurrence() {}
+func (usedUpRetries) isOccurrence()    {}
+
+// failuresShownBy returns the failures of one partition that a line shows.
+//
+// A failure that is still retried becomes a permanent one if the mirror fetches nothing in between, so its state or reason shows both.
+// Used-up retries take an expectation after the source's return. An earlier one does not show that the failure outlasts the outage, and
+// a runbook may wait for that failure only in order to recover it.
+func (r *Review) failuresShownBy(line metLine) (shown []occurrence) {
+	tp, ok := expectedToFail(line.Expectation)
+	if !ok {
+		return nil
 	}
+	at := r.placeOf(tp)
+	if _, attempts := line.Expectation.(format.AttemptsAre); !attempts {
+		shown = append(shown, permanentFailure{r.standstills.current(at)})
+	}
+	if line.how != cameTrue && r.needsOnlyRecover(at) {
+		shown = append(shown, usedUpRetries{r.exhaustions.current(at)})
+	}
+	return shown
 }
 
 // expectedToFail returns the partition whose failure e describes.
@@ -72,10 +89,13 @@ func (r *Review) checkExhaustedRetries() {
 	l := r.Ledger()
 	for _, pt := range l.Parts {
 		for c := range id.Cluster(l.Clusters) {
-			if at := (place{c, pt.ID}); r.needsOnlyRecover(at) && !r.acceptedExhaustion[at] {
-				r.harm(PartitionFailed, 0, l.Where(pt, c), "ends FAILED with no retries left, although its source is back",
-					"add `"+string(r.retries().recoverStep(c, pt.ID).AppendText(nil))+"` after the outage, or accept it with a final `expect state`")
+			at := place{c, pt.ID}
+			if !r.needsOnlyRecover(at) || r.acceptance.has(usedUpRetries{r.exhaustions.current(at)}) {
+				continue
 			}
+			recoverStep := string(r.retries().recoverStep(c, pt.ID).AppendText(nil))
+			r.harm(PartitionFailed, 0, l.Where(pt, c), "ends FAILED with no retries left, although its source is back",
+				"add `"+recoverStep+"` after the outage, "+r.orAcceptAtEnd(stateLine(r.tpOf(at), record.Failed)))
 		}
 	}
 }

@@ -12,15 +12,17 @@ import (
 	"mirrorsim/scenarios/runner/internal/loss"
 )
 
-// Expectation warns if e, which is due now, is skipped on the file's own schedule or has nothing to check.
+// Expectation takes a line that is due now, and is either met or skipped. It records what the line accepts, and warns if the line is
+// skipped on the file's own schedule or has nothing to check.
 func (r *Review) Expectation(e *format.Expect, skipped bool) {
 	if r == nil {
 		return
 	}
-	r.noteAcceptedExhaustion(e.Do)
+	r.acceptExpectation(e.Do, skipped)
 	switch {
 	case !skipped:
 		r.checkOtherClusters(e)
+		r.noteEarlyCount(e)
 		if vacuous, why, remedy := r.vacuousForTopic(e.Do); vacuous {
 			r.cannotFail(e, "checks nothing: "+why, remedy)
 		}

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"mirrorsim/checkers"
-	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner/internal/env"
 	"mirrorsim/scenarios/runner/internal/loss"
@@ -42,10 +41,6 @@ func (r *Review) vacuousLoss(e format.ReportIs) (vacuous bool, why, remedy strin
 	}
 	if !r.written(e.TP) {
 		return true, "no record has been written to the partition", "put `produce` before it"
-	}
-	if r.truncationPending(e) {
-		return true, "the mirror has not aligned its log yet",
-			"put `until state` or `until quiet` before it, or expect the state that it is stuck in"
 	}
 	why = fmt.Sprintf("`%v` counts on %s", e.Heading, e.Heading.Cluster())
 	return !r.countsOn(e), why, "name that cluster, or move the line further down"
@@ -108,18 +103,6 @@ func (r *Review) checkOtherClusters(e *format.Expect) {
 			}
 		}
 	}
-}
-
-// truncationPending reports whether e counts records truncated by log alignment while the partition is still trying to align,
-// in a state that the scenario does not expect.
-func (r *Review) truncationPending(e format.ReportIs) bool {
-	state := r.Ledger().State(r.Partition(e.TP))
-	return slices.Contains([]format.Heading{format.Discarded, format.Trimmed, format.CopiedAgain}, e.Heading) &&
-		(state == record.Preparing || state == record.Failed) &&
-		!expectsOfPartition(r, func(now format.Now) bool {
-			is, ok := now.Condition.(format.StateIs)
-			return ok && is.TP == e.TP
-		})
 }
 
 // written reports whether the scenario has put records into the partition, on any cluster.

@@ -1,51 +1,28 @@
 package review
 
 import (
-	"slices"
-
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
-	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/runner/internal/env"
 	"mirrorsim/scenarios/runner/internal/loss"
 )
 
-// checkFailedPartitions warns of a partition that ends FAILED without further retries, unless the scenario expects a failure there.
+// checkFailedPartitions warns of a partition that ends FAILED without further retries, unless a line has accepted that failure.
 // No property is violated if the failure has a cause, but the copy no longer follows its source.
 func (r *Review) checkFailedPartitions() {
 	l := r.Ledger()
 	for _, pt := range l.Parts {
 		for i := range pt.In {
-			c := id.Cluster(i)
-			reason, attempts := l.Failure(c, pt.ID)
-			if l.State(c, pt.ID) != record.Failed || attempts != record.NotRetryable || r.expectsFailure(c, pt.ID) {
+			at := place{id.Cluster(i), pt.ID}
+			reason, attempts := l.Failure(at.cluster, pt.ID)
+			permanent := l.State(at.cluster, pt.ID) == record.Failed && attempts == record.NotRetryable
+			if !permanent || r.acceptance.has(permanentFailure{r.standstills.current(at)}) {
 				continue
 			}
-			r.harm(PartitionFailed, 0, l.Where(pt, c), "ends FAILED, and is not retried: "+reason.String(),
-				"remove the cause and `recover` it, or accept it with `expect state`")
+			r.harm(PartitionFailed, 0, l.Where(pt, at.cluster), "ends FAILED, and is not retried: "+reason.String(),
+				"remove the cause and `recover` it, "+r.orAcceptAtEnd(stateLine(r.tpOf(at), record.Failed)))
 		}
 	}
-}
-
-// expectsFailure reports whether an expectation or a wait names the partition's FAILED state or the reason for it.
-func (r *Review) expectsFailure(c id.Cluster, p id.Partition) bool {
-	here := func(tp format.TP) bool {
-		cluster, partition := r.Partition(tp)
-		return cluster == c && partition == p
-	}
-	failed := func(e format.Now) bool {
-		is, ok := e.Condition.(format.StateIs)
-		return ok && is.State == record.Failed && here(is.TP)
-	}
-	awaitsFailure := func(a *format.Until) bool {
-		return slices.ContainsFunc(format.PerPartition(format.Now{Condition: a.Cond}, r.View()), func(e format.Expectation) bool {
-			now, ok := e.(format.Now)
-			return ok && failed(now)
-		})
-	}
-	return expectsOfPartition(r, failed) || env.HasStep(r, awaitsFailure) ||
-		expectsOfPartition(r, func(e format.ReasonIs) bool { return e.Reason != record.NoReason && here(e.TP) })
 }
 
 // checkPromotedPartitions warns at a no-loss expectation if a topic has failed over, and one of its partitions takes no writes there.

@@ -23,6 +23,8 @@ type Run interface {
 	Losses() loss.Counter
 	// Table returns the result table of the finished run.
 	Table() *result.Table
+	// Obstacles returns what keeps a cluster from taking the writes of a partition now.
+	Obstacles(id.Cluster, id.Partition) result.Obstacles
 	// WhyRefused returns the cause of a refusal, or nil if none is known.
 	WhyRefused(calls.Refusal) *result.StoppedTopic
 	// Steps returns all steps, with repeats unrolled. Current returns the one that has begun last.
@@ -59,9 +61,13 @@ type Review struct {
 	unreached   map[place]int64 // the records that production has taken since the place was cut off from it
 	crashes     map[id.Topic][]*memberCrash
 
-	acceptedExhaustion map[place]bool // an expectation has accepted that the partition needs a recover step
-	inLivenessPhase    bool
-	livenessInjected   bool // the scenario's own steps ended where that phase began
+	acceptance  acceptance
+	standstills episodes // the periods between a mirror's successful fetches
+	exhaustions episodes // the periods in which a partition has no retries left
+	earlyCounts []earlyCount
+
+	inLivenessPhase  bool
+	livenessInjected bool // the scenario's own steps ended where that phase began
 
 	transactions transactions
 	streaks      []failureStreak
@@ -82,7 +88,8 @@ type Outcome struct {
 func New(run Run) *Review {
 	return &Review{Run: run, consumed: map[string]lastConsume{}, runs: map[clientOn]bool{}, compacted: map[place]bool{},
 		transactions: transactions{starts: map[topicOn]*format.Step{}}, clocks: newUnmodelledClocks(), paused: pausedClients{},
-		unreached: map[place]int64{}, crashes: map[id.Topic][]*memberCrash{}, acceptedExhaustion: map[place]bool{}}
+		unreached: map[place]int64{}, crashes: map[id.Topic][]*memberCrash{},
+		acceptance: acceptance{accepted: map[occurrence]bool{}}, standstills: episodes{}, exhaustions: episodes{}}
 }
 
 // Observe takes the next event, which the ledger has already folded.
@@ -99,6 +106,7 @@ func (r *Review) Observe(e *event.Event) {
 		r.observeFailureStreaks(e)
 		r.observeUnmodelledClocks(e)
 		r.observePauses(e)
+		r.observeEpisodes(e)
 	}
 }
 
@@ -119,6 +127,8 @@ func (r *Review) Finish(outcome *Outcome) []Warning {
 	if r == nil {
 		return nil
 	}
+	r.StepCompleted()
+	r.checkEarlyCounts()
 	r.checkNames()
 	r.checkFaults()
 	r.checkPausedClients()

@@ -32,8 +32,7 @@ func (r *Review) checkScenario(outcome *Outcome) {
 // meaning can explain.
 func (r *Review) checkNames() {
 	for _, x := range r.Layout().Scenario.Ambiguities() {
-		explained := func(w Warning) bool { return w.Class != Harm && w.Line == x.Line && w.Text == x.Statement }
-		r.warnings = slices.DeleteFunc(r.warnings, explained)
+		r.withdrawIneffective(x.Line, x.Statement)
 		r.ineffective(AmbiguousName, x.Line, x.Statement, x.Problem, x.Remedy)
 	}
 }

@@ -81,6 +81,11 @@ func (r *Review) ineffective(kind string, line int, text, problem, remedy string
 	r.add(Warning{Ineffective, kind, line, text, problem, remedy})
 }
 
+// withdrawIneffective removes the warnings that a statement tested nothing, so that a more exact one can take their place.
+func (r *Review) withdrawIneffective(line int, text string) {
+	r.warnings = slices.DeleteFunc(r.warnings, func(w Warning) bool { return w.Class != Harm && w.Line == line && w.Text == text })
+}
+
 // cannotFail warns of an expectation that tested nothing in this run.
 func (r *Review) cannotFail(e *format.Expect, problem, remedy string) {
 	class := Ineffective

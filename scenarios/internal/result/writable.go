@@ -1,0 +1,61 @@
+package result
+
+import (
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+	"mirrorsim/scenarios/internal/result/internal/lag"
+)
+
+// acceptance says which writes to pt cluster c accepts now.
+func (j *Journal) acceptance(l *ledger.Ledger, pt *ledger.Part, c id.Cluster) lag.Acceptance {
+	cp := pt.In[c]
+	if !l.PartWritable(pt, c) || l.Nodes[cp.Leader].Down || j.fullDisks.Has(cp.Leader) {
+		return lag.NoWrites
+	}
+	if j.hasTooFewWriters(l, pt, c) || pt.ISRStuck(l, c) {
+		return lag.LeaderOnlyWrites
+	}
+	return lag.AllWrites
+}
+
+// hasTooFewWriters reports whether the ISR members that can still append are fewer than the minimum.
+func (j *Journal) hasTooFewWriters(l *ledger.Ledger, pt *ledger.Part, c id.Cluster) bool {
+	return (pt.In[c].ISR &^ j.fullDisks).Len() < minISR(l, pt, c)
+}
+
+// minISR returns min.insync.replicas, which Kafka caps at the number of replicas.
+func minISR(l *ledger.Ledger, pt *ledger.Part, c id.Cluster) int {
+	return min(int(l.Topics[pt.Topic].MinISR[c]), l.Replicas(c, pt.ID).Len())
+}
+
+// Obstacles is a set of reasons why a cluster does not take all writes of a partition. It is empty exactly if the cluster takes them.
+type Obstacles uint8
+
+// The obstacles.
+const (
+	ReadOnly Obstacles = 1 << iota // the mirror state forbids writes
+	NoLeader                       // there is none, or it is down, has a full disk, or refuses writes in a writable state
+	ShortISR                       // too few members can append, or the leader waits for one that cannot be removed
+)
+
+// Obstacles returns what keeps cluster c from taking the writes of p now.
+func (j *Journal) Obstacles(l *ledger.Ledger, c id.Cluster, p id.Partition) (all Obstacles) {
+	pt := l.Seek(p)
+	if pt == nil || !pt.In[c].Registered {
+		return NoLeader
+	}
+	cp, accepts := pt.In[c], j.acceptance(l, pt, c)
+	readOnly := !l.PartWritable(pt, c) && cp.State != record.Stopped && cp.State != record.Unknown
+	if readOnly {
+		all |= ReadOnly
+	}
+	leaderWorks := cp.Leader != id.None && !l.Nodes[cp.Leader].Down && !j.fullDisks.Has(cp.Leader)
+	if !leaderWorks || accepts == lag.NoWrites && !readOnly {
+		all |= NoLeader
+	}
+	if accepts == lag.LeaderOnlyWrites || j.hasTooFewWriters(l, pt, c) {
+		all |= ShortISR
+	}
+	return all
+}

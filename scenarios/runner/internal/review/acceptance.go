@@ -1,0 +1,113 @@
+package review
+
+import (
+	"slices"
+
+	"mirrorsim/model/record"
+	"mirrorsim/scenarios/format"
+)
+
+// acceptance has the harms that the lines of a scenario have accepted. A line accepts a harm that is present when the line is met, and
+// that its value shows. The warnings ask only this record, and never whether the scenario has some line.
+type acceptance struct {
+	accepted map[occurrence]bool
+	awaited  []format.Expectation // waits and skipped lines that accept when they come true; each is comparable, and listed once
+}
+
+// occurrence identifies one occurrence of a harm. A later harm of the same kind in the same place is another occurrence.
+type occurrence interface{ isOccurrence() }
+
+func (a *acceptance) has(x occurrence) bool { return a.accepted[x] }
+
+func (a *acceptance) add(shown []occurrence) {
+	for _, x := range shown {
+		a.accepted[x] = true
+	}
+}
+
+func (a *acceptance) await(e format.Expectation) {
+	if !slices.Contains(a.awaited, e) {
+		a.awaited = append(a.awaited, e)
+	}
+}
+
+// metLine is a line at the moment when it is met.
+type metLine struct {
+	format.Expectation
+	how meeting
+}
+
+// meeting is the way in which a line is met.
+type meeting uint8
+
+const (
+	checkedInPlace meeting = iota // it is true where it stands
+	skippedInPlace                // it is for the default schedule, so this run may have another value
+	cameTrue                      // it is a wait, or a skipped line that has come true after a later step
+)
+
+// accept records the harms that are present now, and that a line shows.
+func (r *Review) accept(line metLine) {
+	r.acceptance.add(r.lossesShownBy(line))
+	for _, e := range format.PerPartition(line.Expectation, r.View()) {
+		part := metLine{e, line.how}
+		r.acceptance.add(r.failuresShownBy(part))
+		r.acceptance.add(r.unalignedLogsShownBy(part))
+		r.acceptance.add(r.outagesShownBy(part))
+		r.acceptance.add(r.missedChangesShownBy(part))
+		r.acceptance.add(r.hangingShownBy(part))
+	}
+}
+
+// acceptExpectation applies an expectation that is due, and has not failed. If a skipped one is false where it stands, its harm may only
+// be late, so it is also awaited.
+func (r *Review) acceptExpectation(e format.Expectation, skipped bool) {
+	if !skipped {
+		r.accept(metLine{e, checkedInPlace})
+		return
+	}
+	r.accept(metLine{e, skippedInPlace})
+	if r.canShowLateHarm(e) && e.Check(r.View()) != nil {
+		r.acceptance.await(e)
+	}
+}
+
+// canShowLateHarm reports whether e is a count, a config or a failure. Checking those has no effect on the run.
+func (r *Review) canShowLateHarm(e format.Expectation) bool {
+	return slices.ContainsFunc(format.PerPartition(e, r.View()), func(part format.Expectation) bool {
+		switch part.(type) {
+		case format.ConfigIs, format.ReportIs, format.GroupReadIs:
+			return true
+		}
+		_, fails := expectedToFail(part)
+		return fails
+	})
+}
+
+// StepBegun notes a wait for the failure of one partition. No other wait accepts a harm. The wait is noted at its beginning, because it
+// does not complete if an `at` step follows it.
+func (r *Review) StepBegun(a format.Act) {
+	until, waits := a.(*format.Until)
+	if r == nil || !waits {
+		return
+	}
+	if is, ok := until.Cond.(format.StateIs); ok && is.State == record.Failed {
+		r.acceptance.await(format.Now{Condition: is})
+	}
+}
+
+// StepCompleted applies the waits and the skipped lines that have come true.
+func (r *Review) StepCompleted() {
+	if r == nil {
+		return
+	}
+	var stillFalse []format.Expectation
+	for _, e := range r.acceptance.awaited {
+		if e.Check(r.View()) == nil {
+			r.accept(metLine{e, cameTrue})
+		} else {
+			stillFalse = append(stillFalse, e)
+		}
+	}
+	r.acceptance.awaited = stillFalse
+}

@@ -1,0 +1,164 @@
+package review
+
+import (
+	"slices"
+
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/result"
+	"mirrorsim/scenarios/runner/internal/loss"
+)
+
+// finalOutage is a topic that takes no writes on a cluster after the last step. One partition is enough to show it. The cluster is
+// ledger.NoCluster for a topic that is deleted in production.
+type finalOutage struct {
+	topic   string
+	cluster id.Cluster
+}
+
+func (finalOutage) isOccurrence() {}
+
+// checkUnwritableTopics warns of a mirrored topic that a no-loss expectation covers, and that is unwritable when the run ends.
+// No record need be lost then, but the runbook has not restored service. The explained topics have a more exact warning already.
+func (r *Review) checkUnwritableTopics(explained []string) {
+	for _, topic := range r.Table().Topics {
+		covers := func(e format.Expectation) bool {
+			x, noLoss := loss.AsNoLoss(e)
+			return noLoss && (x.TP == format.TP{} || r.Layout().Scenario.Covers(x.TP, topic.Name, x.TP.Partition))
+		}
+		if !topic.Mirrored || !topic.EndsUnwritable || slices.Contains(explained, topic.Name) || !expects(r, covers) {
+			continue
+		}
+		outages := r.outagesInProduction(topic)
+		if slices.ContainsFunc(outages, r.acceptance.has) {
+			continue
+		}
+		remedy := "end the fault or stop a mirror, and add `until writable`"
+		if line := r.lineThatShows(topic.Name, outages); line != nil {
+			remedy += "; " + r.orAcceptAtEnd(line)
+		}
+		r.harm(EndsUnwritable, 0, topic.Name, "accepts no writes in production when the run ends", remedy)
+	}
+}
+
+// outagesInProduction returns the outages of which a line has to show one.
+func (r *Review) outagesInProduction(topic result.Topic) (outages []occurrence) {
+	if len(topic.Production) == 0 {
+		return []occurrence{finalOutage{topic.Name, ledger.NoCluster}}
+	}
+	for _, cluster := range topic.Production {
+		outages = append(outages, finalOutage{topic.Name, r.Layout().ClusterOf(cluster)})
+	}
+	return outages
+}
+
+// outagesShownBy returns the outages that a line after the last step shows. An earlier line shows none: the runbook goes on from there.
+func (r *Review) outagesShownBy(line metLine) (shown []occurrence) {
+	if line.how == cameTrue || len(r.Begun()) < len(r.Steps()) {
+		return nil
+	}
+	return r.outagesMeantBy(line)
+}
+
+// outagesMeantBy returns the outages whose obstacle a line is about. A leader and an ISR tell only of their own cluster. A mirror state
+// can tell of its source too.
+func (r *Review) outagesMeantBy(line metLine) (shown []occurrence) {
+	tp, about := r.obstaclesMeantBy(line.Expectation)
+	if about == 0 {
+		return nil
+	}
+	_, isState := expectedState(line.Expectation)
+	for c, cluster := range r.Layout().Scenario.Clusters {
+		there := format.TP{Cluster: cluster.Name, Topic: tp.Topic, Partition: tp.Partition}
+		if (isState || cluster.Name == tp.Cluster) && r.obstaclesFor(there, line.how)&about != 0 {
+			shown = append(shown, finalOutage{tp.Topic, id.Cluster(c)})
+		}
+	}
+	if isState && about&result.NoLeader != 0 {
+		shown = append(shown, finalOutage{tp.Topic, ledger.NoCluster})
+	}
+	return shown
+}
+
+// obstaclesMeantBy returns the partition that e names, and the obstacles to writes that its value can stand for.
+func (r *Review) obstaclesMeantBy(e format.Expectation) (format.TP, result.Obstacles) {
+	if leader, ok := e.(format.LeaderIs); ok {
+		return leader.TP, result.NoLeader
+	}
+	now, _ := e.(format.Now)
+	switch is := now.Condition.(type) {
+	case format.ISRIs:
+		return is.TP, result.ShortISR
+	case format.StateIs:
+		return is.TP, r.obstaclesMeantByState(is)
+	}
+	return format.TP{}, 0
+}
+
+func (r *Review) obstaclesMeantByState(is format.StateIs) result.Obstacles {
+	switch {
+	case is.State == record.Stopped:
+		return 0
+	case is.State == record.Mirroring:
+		return result.ReadOnly
+	case r.Ledger().Desired(r.Partition(is.TP)) == record.WantStopped: // an unfinished failover, whatever has prompted it
+		return result.ReadOnly | result.NoLeader | result.ShortISR
+	case is.State == record.Failed: // a mirror fails when its source has no leader
+		return result.ReadOnly | result.NoLeader
+	}
+	return result.ReadOnly
+}
+
+// obstaclesFor returns the obstacles that a line about tp can show. For a skipped line, the schedule decides which partition a fault
+// hits, and whether it hits the leader or a follower.
+func (r *Review) obstaclesFor(tp format.TP, how meeting) (all result.Obstacles) {
+	c, p := r.Partition(tp)
+	if how != skippedInPlace {
+		return r.Obstacles(c, p)
+	}
+	for p.Index = 0; r.Ledger().Seek(p) != nil; p.Index++ {
+		all |= r.Obstacles(c, p)
+	}
+	const ofBrokers = result.NoLeader | result.ShortISR
+	if all&ofBrokers != 0 {
+		all |= ofBrokers
+	}
+	return all
+}
+
+// lineThatShows returns an expectation that is true now and shows one of the outages of a topic, or nil if there is none.
+func (r *Review) lineThatShows(topic string, outages []occurrence) format.Expectation {
+	isWanted := func(x occurrence) bool { return slices.Contains(outages, x) }
+	for _, line := range r.trueLinesAbout(topic) {
+		if slices.ContainsFunc(r.outagesMeantBy(metLine{line, checkedInPlace}), isWanted) {
+			return line
+		}
+	}
+	return nil
+}
+
+// trueLinesAbout states the leader, the ISR and the mirror state of each partition of a topic. The leaders come first, because a
+// partition without one has no ISR worth stating.
+func (r *Review) trueLinesAbout(topic string) []format.Expectation {
+	var leaders, isrs, states []format.Expectation
+	for _, pt := range r.Ledger().Parts {
+		for c, cp := range pt.In {
+			tp := r.tpOf(place{id.Cluster(c), pt.ID})
+			if tp.Topic != topic || !cp.Registered {
+				continue
+			}
+			leader, led := r.View().Leader(tp)
+			if !led {
+				leader = "none"
+			}
+			leaders = append(leaders, format.LeaderIs{TP: tp, Node: leader})
+			if members, ok := r.View().ISR(tp); ok {
+				isrs = append(isrs, format.Now{Condition: format.ISRIs{TP: tp, N: members}})
+			}
+			states = append(states, stateLine(tp, r.View().State(tp)))
+		}
+	}
+	return slices.Concat(leaders, isrs, states)
+}
