@@ -132,10 +132,17 @@ type inquiry struct {
 	ofPart   []entry
 	writes   map[record.Record]*entry // filled when first needed
 	uncopied map[breach.Record]bool   // likewise
+	faultAt  map[outageQuery]*step    // the results of outageAt, which every lost record asks for
+}
+
+// outageQuery has the arguments of outageAt.
+type outageQuery struct {
+	at   moment
+	a, b id.Cluster
 }
 
 func newInquiry(l *ledger.Ledger, j *Journal, r *ledger.LossReport) *inquiry {
-	q := &inquiry{Journal: j, names: l.Topology.Names, ledger: l, report: r}
+	q := &inquiry{Journal: j, names: l.Topology.Names, ledger: l, report: r, faultAt: map[outageQuery]*step{}}
 	q.topic, _, _ = strings.Cut(q.names.Topic(r.Partition.Topic), "#")
 	if j != nil {
 		q.ofTopic, q.ofPart = j.topics[r.Partition.Topic], j.parts[r.Partition]
@@ -277,6 +284,16 @@ const longestFetch = 30 * id.Second
 // outageAt returns the step whose fault separates two clusters at m, or nil. It counts a fault of some brokers only if it takes them all
 // down, or cuts a link to the other cluster. It does not count one through which the mirror on cluster b has gone on fetching.
 func (q *inquiry) outageAt(m moment, a, b id.Cluster) *step {
+	query := outageQuery{m, a, b}
+	fault, known := q.faultAt[query]
+	if !known {
+		fault = q.findOutage(m, a, b)
+		q.faultAt[query] = fault
+	}
+	return fault
+}
+
+func (q *inquiry) findOutage(m moment, a, b id.Cluster) *step {
 	var down []string
 	for i := range q.steps {
 		s := &q.steps[i]
