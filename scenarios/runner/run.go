@@ -175,7 +175,7 @@ func Run(s *format.Scenario, o Options) (_ *Result, err error) {
 		o.Story.end(r)
 	}
 	r.Finish()
-	journal.End(r.World.Now(), r.losses().Accepted(r.Scenario.Expect))
+	journal.End(r.World.Now(), r.losses().Accepted(r.Scenario.Expect), r.losses().Bounded(r.Scenario.Expect, view{r}))
 	r.addWarnings(offsets.Reused())
 	return r.Result, nil
 }

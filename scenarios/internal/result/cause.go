@@ -35,9 +35,9 @@ func (q *inquiry) causeOf(b breach.Breach) cause {
 		if stop, _ := q.promotionAfter(w.moment, on); stop != nil && !names(stop) && on != w.cluster {
 			return q.leftBehind(b, w, on)
 		}
-		return q.writtenElsewhere(x, w)
+		return q.writtenElsewhere(b, w)
 	case ledger.LossDiscarded, ledger.LossTrimmed:
-		return q.writtenElsewhere(x, w)
+		return q.writtenElsewhere(b, w)
 	case ledger.LossOvertaken:
 		return q.expiry(w, x.Offset, on, "the records")
 	case ledger.LossTombstoneExpired:
@@ -150,8 +150,8 @@ func (q *inquiry) unavailable(x ledger.LostRecord, on id.Cluster) cause {
 }
 
 func (q *inquiry) unexplained(x ledger.LostRecord, w *entry) cause {
-	if start, source := q.truncatingStart(x, w); start != nil && q.removal(truncated, x.Cluster, x.Offset, w.moment) != nil {
-		return blame(start, "it made %s a copy of %s, which lacks the records. No failover explains that.", q.name(x.Cluster), source)
+	if cut := q.truncationOf(x, w); cut != nil && q.removal(truncated, x.Cluster, x.Offset, w.moment) != nil {
+		return blame(cut.start, "it made %s a copy of %s, which lacks the records. No failover explains that.", cut.destination, cut.source)
 	}
 	return blame(nil, "no step explains it, so see the violation.")
 }

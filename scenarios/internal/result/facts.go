@@ -41,11 +41,15 @@ func (j *Journal) noteMember(e *event.Event, k kind, c id.Cluster) {
 	j.members = append(j.members, entry{moment: j.tick(e.At), kind: k, cluster: c, group: e.Node})
 }
 
-// noteIntent records a change of a topic's desired state, and at a stop the groups whose offsets the mirror was not syncing.
+// noteIntent records a change of a topic's desired state. At a stop it adds the groups whose offsets the mirror was not syncing, and at a
+// start the records that only one cluster has.
 func (j *Journal) noteIntent(l *ledger.Ledger, e *event.Event, x typed.IntentChanged) {
 	change, c := entry{kind: desiredChanged, desired: x.Desired, mirror: x.Mirror}, l.Cluster(e.Node)
 	if x.Desired == record.WantStopped {
 		change.unsynced = j.unsyncedGroups(l, c, x.Mirror)
+	}
+	if x.Desired == record.WantMirroring {
+		change.divergence = j.noteDivergence(l, c, x.Topic, x.Mirror)
 	}
 	j.noteTopic(l, e, x.Topic, change)
 	if x.Desired == record.WantStopped {

@@ -2,6 +2,7 @@ package result
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
 	"mirrorsim/checkers/ledger"
@@ -35,7 +36,7 @@ func (q *inquiry) successor(source, on id.Cluster) id.Cluster {
 
 // leftBehind explains why cluster to was promoted without the record of b. Unless that was lag, no cause calls it in flight or acceptable.
 func (q *inquiry) leftBehind(b breach.Breach, w *entry, to id.Cluster) cause {
-	c := q.promotedWithout(b.LostRecord, w, to)
+	c := q.promotedWithout(b, w, to)
 	switch v := q.judge(b, to); {
 	case v.Kind == lag.Halted:
 		return q.behindHalt(v, b.Cluster, to)
@@ -48,11 +49,12 @@ func (q *inquiry) leftBehind(b breach.Breach, w *entry, to id.Cluster) cause {
 	return blame(q.lastPromotion(to), "no mirror was copying from %s to %s at the promotion.", q.name(b.Cluster), q.name(to))
 }
 
-// promotedWithout names the step that kept cluster to from copying x in time.
-func (q *inquiry) promotedWithout(x ledger.LostRecord, w *entry, to id.Cluster) cause {
+// promotedWithout names the step that kept cluster to from copying the record of b in time.
+func (q *inquiry) promotedWithout(b breach.Breach, w *entry, to id.Cluster) cause {
+	x := b.LostRecord
 	stop, at := q.promotionAfter(w.moment, to)
 	if stop == nil {
-		return q.writtenElsewhere(x, w)
+		return q.writtenElsewhere(b, w)
 	}
 	if cut := q.removal(truncated, to, x.Offset, at); cut != nil && cut.byStop && q.isStopOf(cut, at) {
 		return q.cutByStop(x, cut, stop).under(truncatedByStop)
@@ -67,7 +69,7 @@ func (q *inquiry) promotedWithout(x ledger.LostRecord, w *entry, to id.Cluster) 
 		return c
 	}
 	if stop.order < w.order {
-		return q.writtenElsewhere(x, w)
+		return q.writtenElsewhere(b, w)
 	}
 	remedy := "Stop the producers and add `until same-log` before it."
 	if w.batch != nil && w.batch.Transactional {
@@ -191,16 +193,14 @@ func (q *inquiry) notRestarted(source, to id.Cluster, stopped *entry, m moment, 
 }
 
 // writtenElsewhere explains a record that was written to a cluster on which production did not stay.
-func (q *inquiry) writtenElsewhere(x ledger.LostRecord, w *entry) cause {
+func (q *inquiry) writtenElsewhere(b breach.Breach, w *entry) cause {
 	produce, here := q.producer(w), q.name(w.cluster)
-	failover := last(q.ofTopic, w.moment, func(e *entry) bool { return e.kind == desiredChanged && e.desired == record.WantStopped })
-	start, source := q.truncatingStart(x, w)
-	const truncation = "it made %s a copy of %s, and so truncated what %v had written."
-	const reverse = "To keep those records, mirror from %s to %s instead."
+	failover := last(q.ofTopic, w.moment, isStop)
+	cut := q.truncationOf(b.LostRecord, w)
 	var c cause
 	switch {
-	case start != nil && (failover == nil || failover.cluster == w.cluster):
-		c = blame(start, truncation, q.name(x.Cluster), source, produce).advise(reverse, q.name(x.Cluster), source).under(truncatedByStart)
+	case cut != nil && (failover == nil || failover.cluster == w.cluster):
+		c = cut.blameStart(produce, q.judgeReversal(cut, b)).under(truncatedByStart)
 		writer, _ := q.writer(w)
 		c.kind, c.acceptable = c.kind+writer, failover != nil
 		return c
@@ -210,15 +210,20 @@ func (q *inquiry) writtenElsewhere(x ledger.LostRecord, w *entry) cause {
 		c = blame(produce, "it wrote to %s, which %v had promoted, but production does not end there and nothing mirrored the records.",
 			here, q.behind(failover)).under(strayWrite)
 		c.acceptable = true
-	case start == nil:
-		c = blame(produce, "it wrote to %s after %v had moved production away.", here, q.behind(failover)).
-			advise("Move this producer. If that stop was only a drill, start its mirror again.")
-	case q.clientsMoved(failover, w.cluster, start.moment):
-		c = blame(produce, "it wrote to %s after %v had moved production away.", here, q.behind(failover)).
-			advise("Move this producer. If that stop was only a drill, %v has the wrong direction.", start)
+	case cut == nil:
+		c = q.blameLateWrite(produce, w, failover).advise("If that stop was only a drill, start its mirror again.")
+	case q.clientsMoved(failover, w.cluster, cut.start.moment) && q.namedBefore(cut.start.moment) != cut.destination:
+		c = q.blameLateWrite(produce, w, failover)
+		c.text += fmt.Sprintf(" Then %v made %s a copy of %s.%s", cut.start, cut.destination, cut.source, cut.eachDirection())
+		switch q.judgeReversal(cut, b) {
+		case reversalAdvised:
+			c = c.advise("If that stop was only a drill, %v has the wrong direction.", cut.start)
+		case reversalNoBetter:
+			c = c.advise("If that stop was only a drill, say so with a `production` line after it.")
+		}
 	default:
-		return blame(start, truncation, q.name(x.Cluster), source, produce).
-			advise(reverse+" If %v was a real failover, move that producer.", q.name(x.Cluster), source, q.behind(failover))
+		return cut.blameStart(produce, q.judgeReversal(cut, b)).
+			advise("If %v was a real failover, move that producer.", q.behind(failover))
 	}
 	if produce != nil {
 		c.client = produce.writer() + " " + here
@@ -226,14 +231,10 @@ func (q *inquiry) writtenElsewhere(x ledger.LostRecord, w *entry) cause {
 	return c
 }
 
-// truncatingStart returns the start whose alignment truncated x, and the source of its mirror. It returns nil if there is none.
-func (q *inquiry) truncatingStart(x ledger.LostRecord, w *entry) (start *step, source string) {
-	cut := cmp.Or(q.removal(truncated, x.Cluster, x.Offset, w.moment), &entry{moment: q.end()})
-	start = last(q.steps, cut.moment, q.request(format.StartTopics, x.Cluster))
-	if start == nil || cut.kind != truncated && start.order < w.order {
-		return nil, ""
-	}
-	return start, q.mirrorOn(start.Do.(*format.Operate).Mirror, x.Cluster).From
+// blameLateWrite blames a produce step that wrote to the old source of a failover.
+func (q *inquiry) blameLateWrite(produce *step, w, failover *entry) cause {
+	return blame(produce, "it wrote to %s after %v had moved production away.", q.name(w.cluster), q.behind(failover)).
+		advise("Move this producer.")
 }
 
 // clientsMoved guesses whether a promotion was meant as a failover from cluster old, and not as a drill. The steps cannot decide that, so

@@ -57,9 +57,9 @@ func (c cause) under(heading string) cause {
 	return c
 }
 
-// advise returns c with a remedy. Causes whose remedies have different formats are of different kinds.
+// advise returns c with a further sentence of remedy. Causes whose remedies have different formats are of different kinds.
 func (c cause) advise(remedy string, args ...any) cause {
-	c.remedy = fmt.Sprintf(remedy, args...)
+	c.remedy = strings.TrimSpace(c.remedy + " " + fmt.Sprintf(remedy, args...))
 	c.kind += " " + remedy
 	return c
 }
@@ -142,10 +142,20 @@ type outageQuery struct {
 }
 
 func newInquiry(l *ledger.Ledger, j *Journal, r *ledger.LossReport) *inquiry {
-	q := &inquiry{Journal: j, names: l.Topology.Names, ledger: l, report: r, faultAt: map[outageQuery]*step{}}
-	q.topic, _, _ = strings.Cut(q.names.Topic(r.Partition.Topic), "#")
+	q := topicInquiry(l, j, r.Partition.Topic)
+	q.report, q.faultAt = r, map[outageQuery]*step{}
 	if j != nil {
-		q.ofTopic, q.ofPart = j.topics[r.Partition.Topic], j.parts[r.Partition]
+		q.ofPart = j.parts[r.Partition]
+	}
+	return q
+}
+
+// topicInquiry returns an inquiry that answers only questions about a whole topic.
+func topicInquiry(l *ledger.Ledger, j *Journal, t id.Topic) *inquiry {
+	q := &inquiry{Journal: j, names: l.Topology.Names, ledger: l}
+	q.topic, _, _ = strings.Cut(q.names.Topic(t), "#")
+	if j != nil {
+		q.ofTopic = j.topics[t]
 	}
 	return q
 }
@@ -259,9 +269,9 @@ func (q *inquiry) promotionAfter(m moment, c id.Cluster) (*step, moment) {
 // acceptedStop returns the first step after m whose stop cluster c has accepted for a topic that counts, or nil. A refused stop promotes
 // nothing.
 func (q *inquiry) acceptedStop(m moment, c id.Cluster, counts func(id.Topic) bool) (s *step) {
-	isStop := is(func(a *format.Operate) bool { return a.Request == format.StopTopics && q.mirrorOn(a.Mirror, c) != nil })
+	stops := is(func(a *format.Operate) bool { return a.Request == format.StopTopics && q.mirrorOn(a.Mirror, c) != nil })
 	accepted := first(q.stops, m, func(e *entry) bool {
-		s = last(q.steps, e.moment, isStop)
+		s = last(q.steps, e.moment, stops)
 		return e.cluster == c && counts(e.topic) && s != nil && s.order > m.order
 	})
 	if accepted == nil {

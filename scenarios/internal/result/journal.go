@@ -19,6 +19,7 @@ type Journal struct {
 	scenario *format.Scenario
 	syncs    func(c id.Cluster, m id.Mirror, group id.Node) bool
 	accepted map[breach.Breach]bool   // by the scenario's allowances
+	bounded  map[breach.Breach]bool   // by the bounds that the run has met
 	expected map[breach.Identity]bool // by the exact counts that the run has met
 	blockers map[statement]Blockers
 
@@ -55,7 +56,8 @@ type moment struct {
 type step struct {
 	*format.Step
 	moment
-	number int // as expect error counts it
+	number     int         // as expect error counts it
+	divergence *divergence // of a start, once it has taken effect
 }
 
 // entry is an event on one cluster.
@@ -72,6 +74,8 @@ type entry struct {
 	desired  record.Desired
 	state    record.State
 	code     wire.Code // with which a group has stopped reading
+
+	divergence *divergence // at a start
 
 	byStop        bool  // a stop has truncated the log to its last stable offset
 	highWatermark int64 // before a truncation
@@ -122,7 +126,7 @@ func (j *Journal) CompareWithPrototype() { j.copies = &newCopies{} }
 // Begin notes that a step begins. It does nothing if j is nil.
 func (j *Journal) Begin(s *format.Due, now id.Duration) {
 	if j != nil {
-		j.steps = append(j.steps, step{s.Step, j.tick(now), s.Number})
+		j.steps = append(j.steps, step{Step: s.Step, moment: j.tick(now), number: s.Number})
 	}
 }
 
@@ -133,10 +137,15 @@ func (j *Journal) Expect(losses []breach.Identity) {
 	}
 }
 
-// End notes when the run has ended, which can be long after its last event, and which losses its verdict has accepted.
-func (j *Journal) End(now id.Duration, accepted map[breach.Breach]bool) {
+// End notes when the run has ended, which can be long after its last event, and which losses its allowances and its bounds have accepted.
+func (j *Journal) End(now id.Duration, accepted, bounded map[breach.Breach]bool) {
 	j.tick(now)
-	j.accepted = accepted
+	j.accepted, j.bounded = accepted, bounded
+}
+
+// isAllowed reports whether the scenario accepts b by an allowance, a bound or an exact count.
+func (j *Journal) isAllowed(b breach.Breach) bool {
+	return j.accepted[b] || j.bounded[b] || j.expected[b.Identity()]
 }
 
 func (j *Journal) tick(now id.Duration) moment {
@@ -174,7 +183,11 @@ func (j *Journal) Observe(l *ledger.Ledger, e *event.Event) {
 		x := typed.AsCompacted(e)
 		j.noteOfLeader(l, e, entry{kind: expired, from: x.BaseOffset, to: x.End})
 	case event.StateStored:
-		j.note(e, entry{kind: stateStored, cluster: l.Cluster(e.Node), state: typed.AsStateStored(e).State})
+		c, state := l.Cluster(e.Node), typed.AsStateStored(e).State
+		j.note(e, entry{kind: stateStored, cluster: c, state: state})
+		if state == record.Preparing {
+			j.noteLateWrites(l, c, e.Partition)
+		}
 	case event.OffsetStored:
 		x, k := typed.AsOffsetStored(e), offsetStored
 		if x.Tombstone {

@@ -34,6 +34,24 @@ func (k Counter) AcceptedBy(e format.Expectation, all []format.Expect, v format.
 	}
 }
 
+// Bounded returns the breaches that a bound which is met now counts.
+func (k Counter) Bounded(all []format.Expect, v format.View) map[breach.Breach]bool {
+	bounded := map[breach.Breach]bool{}
+	for _, e := range all {
+		bound, ok := e.Do.(format.ReportIs)
+		if !ok || !BoundsRecords(bound) {
+			continue
+		}
+		accepts := k.AcceptedBy(bound, all, v)
+		for _, report := range k.Reports(format.NoLoss{TP: bound.TP}) {
+			for _, b := range k.breaches(&report) {
+				bounded[b] = bounded[b] || accepts(b)
+			}
+		}
+	}
+	return bounded
+}
+
 // CountsExactly reports whether e is an exact count above 0 that stands for b. A count of lost records also stands for the transactions
 // that the same failover has turned round.
 func (k Counter) CountsExactly(e format.Expectation, b breach.Breach) bool {

@@ -1,0 +1,189 @@
+package result
+
+import (
+	"fmt"
+	"slices"
+
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/breach"
+)
+
+// unshared counts the committed records that only one end of a mirror has. A mirror truncates those of its destination.
+type unshared struct{ source, destination int }
+
+// divergence has the unshared records of all topics that one start step has begun to mirror. They are counted before the truncation.
+type divergence struct {
+	source   id.Cluster
+	topics   []id.Topic
+	total    unshared
+	unfenced map[id.Partition]int // the destination's share of the total, for each partition that may still take writes
+}
+
+// noteDivergence counts the unshared records of a topic that begins to mirror on cluster c. It returns nil for a topic that is only
+// resumed, or that no start step names.
+func (j *Journal) noteDivergence(l *ledger.Ledger, c id.Cluster, t id.Topic, m id.Mirror) *divergence {
+	before := last(j.topics[t], j.end(), on(desiredChanged, c))
+	if before != nil && (before.desired == record.WantMirroring || before.desired == record.WantPaused) {
+		return nil
+	}
+	start := last(j.steps, j.end(), topicInquiry(l, j, t).request(format.StartTopics, c))
+	source, ok := l.Source(c, m)
+	if start == nil || !ok {
+		return nil
+	}
+	if start.divergence == nil || slices.Contains(start.divergence.topics, t) {
+		start.divergence = &divergence{source: source, unfenced: map[id.Partition]int{}}
+	}
+	d := start.divergence
+	d.topics = append(d.topics, t)
+	for p := (id.Partition{Topic: t}); l.Seek(p) != nil; p.Index++ {
+		d.unfenced[p] = committedOnlyOn(l, p, c, source)
+		d.total.destination += d.unfenced[p]
+		d.total.source += committedOnlyOn(l, p, source, c)
+	}
+	return d
+}
+
+// noteLateWrites adds the records that a partition has accepted between the start and the beginning of its alignment.
+func (j *Journal) noteLateWrites(l *ledger.Ledger, c id.Cluster, p id.Partition) {
+	d := lastDivergence(j.topics[p.Topic], j.end(), c)
+	if d == nil {
+		return
+	}
+	if counted, unfenced := d.unfenced[p]; unfenced {
+		d.total.destination += max(0, committedOnlyOn(l, p, c, d.source)-counted)
+		delete(d.unfenced, p)
+	}
+}
+
+// lastDivergence returns the divergence of a topic's last start on cluster c before m, or nil.
+func lastDivergence(ofTopic []entry, m moment, c id.Cluster) *divergence {
+	started := last(ofTopic, m, func(e *entry) bool { return on(desiredChanged, c)(e) && e.divergence != nil })
+	if started == nil {
+		return nil
+	}
+	return started.divergence
+}
+
+// committedOnlyOn counts the records of p that are committed on cluster holder, and that cluster other lacks or has not committed.
+func committedOnlyOn(l *ledger.Ledger, p id.Partition, holder, other id.Cluster) (n int) {
+	pt := l.Seek(p)
+	log, otherLog := l.StandingLog(pt, holder), l.StandingLog(pt, other)
+	if log == nil {
+		return 0
+	}
+	for _, x := range log.Log {
+		if x.Now == nil || log.Hidden(x.Batch) {
+			continue
+		}
+		if otherLog == nil || !hasPassed(pt.In[other], otherLog, x.Batch) || hides(otherLog, x.Batch) {
+			n += len(x.Now.Records)
+		}
+	}
+	return n
+}
+
+// hides reports whether a log has the records of a batch in a transaction that is open or aborted there.
+func hides(log *ledger.Shadow, batch *record.Batch) bool {
+	return log.Mirrors(batch) && !log.Cleaned(batch) && log.Hidden(log.At(batch.Base).Batch)
+}
+
+// truncation is a start whose log alignment has removed a record.
+type truncation struct {
+	start               *step
+	source, destination string
+	counts              *divergence // nil if the topic was mirroring in the initial state
+}
+
+// truncationOf returns the start whose alignment truncated x. It returns nil if there is none.
+func (q *inquiry) truncationOf(x ledger.LostRecord, w *entry) *truncation {
+	cut, removed := q.end(), q.removal(truncated, x.Cluster, x.Offset, w.moment)
+	if removed != nil {
+		cut = removed.moment
+	}
+	start := last(q.steps, cut, q.request(format.StartTopics, x.Cluster))
+	if start == nil || removed == nil && start.order < w.order {
+		return nil
+	}
+	return &truncation{
+		start:       start,
+		source:      q.mirrorOn(start.Do.(*format.Operate).Mirror, x.Cluster).From,
+		destination: q.name(x.Cluster),
+		counts:      lastDivergence(q.ofTopic, cut, x.Cluster),
+	}
+}
+
+// eachDirection returns a sentence, with a leading space, on what the start truncates and what the opposite one would.
+func (t *truncation) eachDirection() string {
+	if t.counts == nil {
+		return ""
+	}
+	return fmt.Sprintf(" Of the committed records that only one cluster had, this direction truncates %d on %s, "+
+		"and the opposite one would truncate %d on %s.", t.counts.total.destination, t.destination, t.counts.total.source, t.source)
+}
+
+// reversal is what a scenario and its logs say about mirroring in the opposite direction.
+type reversal uint8
+
+const (
+	reversalRuledOut reversal = iota // the scenario means this direction
+	reversalNoBetter                 // it would truncate as many committed records, or more
+	reversalAdvised
+)
+
+// judgeReversal decides whether to advise the opposite direction of the start that has truncated b. The scenario's own statements come
+// before the counts, because a drill can write more than production does.
+func (q *inquiry) judgeReversal(t *truncation, b breach.Breach) reversal {
+	switch {
+	case q.isAllowed(b), q.namesSource(t):
+		return reversalRuledOut
+	case q.namedBefore(t.start.moment) == t.destination:
+		return reversalAdvised
+	case t.counts == nil || t.counts.total.source >= t.counts.total.destination:
+		return reversalNoBetter
+	}
+	for _, topic := range t.counts.topics { // the opposite start would truncate them all
+		if topicInquiry(q.ledger, q.Journal, topic).namesSource(t) {
+			return reversalRuledOut
+		}
+	}
+	return reversalAdvised
+}
+
+// namesSource reports whether a production line names the source of a start, before or after it, with no stop of the topic in between.
+func (q *inquiry) namesSource(t *truncation) bool {
+	at := t.start.moment
+	later, stop := first(q.steps, at, q.namesProduction()), first(q.ofTopic, at, isStop)
+	if later != nil && later.Do.(*format.Production).On == t.source && (stop == nil || later.order < stop.order) {
+		return true
+	}
+	return q.namedBefore(at) == t.source
+}
+
+// namedBefore returns the cluster that the last production line before m names, or "" if a stop has moved production since.
+func (q *inquiry) namedBefore(m moment) string {
+	named, stop := last(q.steps, m, q.namesProduction()), last(q.ofTopic, m, isStop)
+	if named == nil || stop != nil && named.order < stop.order {
+		return ""
+	}
+	return named.Do.(*format.Production).On
+}
+
+func (q *inquiry) namesProduction() func(*step) bool {
+	return is(func(a *format.Production) bool { return q.hasTopic(a.Topics) })
+}
+
+func isStop(e *entry) bool { return e.kind == desiredChanged && e.desired == record.WantStopped }
+
+// blameStart blames the start for the records of a produce step.
+func (t *truncation) blameStart(produce *step, r reversal) cause {
+	c := blame(t.start, "it made %s a copy of %s, and so truncated what %v had written.", t.destination, t.source, produce)
+	c.text += t.eachDirection()
+	if r == reversalAdvised {
+		return c.advise("To keep those records, mirror from %s to %s instead.", t.destination, t.source)
+	}
+	return c
+}
