@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/ledger"
-	"mirrorsim/faults"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
@@ -47,6 +46,9 @@ func (q *inquiry) causeOf(b breach.Breach) cause {
 	case ledger.LossMarkerExpired:
 		return q.expiry(w, -1, x.Cluster, "the COMMIT marker")
 	case ledger.LossExpiredEarly:
+		if c, kept := q.keptConfig(q.removal(expired, x.Cluster, x.Offset, w.moment)); kept {
+			return c
+		}
 		return blame(q.lastPromotion(x.Cluster),
 			"it promoted %s before the metadata sync had copied the topic's configs.", q.name(x.Cluster)).
 			advise("Add `wait 2m` before it.")
@@ -66,7 +68,7 @@ func (q *inquiry) causeOf(b breach.Breach) cause {
 	case ledger.LossUnexplained:
 		return q.unexplained(x, w)
 	}
-	return q.faulted(x, w)
+	return q.faulted(b, w)
 }
 
 // missedTombstone explains why a cluster keeps the value x.
@@ -154,17 +156,4 @@ func (q *inquiry) unexplained(x ledger.LostRecord, w *entry) cause {
 		return blame(cut.start, "it made %s a copy of %s, which lacks the records. No failover explains that.", cut.destination, cut.source)
 	}
 	return blame(nil, "no step explains it, so see the violation.")
-}
-
-// faulted explains a record that a fault removed from the cluster that had written it.
-func (q *inquiry) faulted(x ledger.LostRecord, w *entry) cause {
-	unclean := first(q.steps, w.moment, is(func(a *format.Elect) bool { return a.Unclean && q.isPartition(a.Partition, w.cluster) }))
-	takesReplicas := func(a *format.Fault) bool { return a.Plan.Fault.Kind.Downs() || a.Plan.Fault.Kind == faults.DiskError }
-	down := first(q.steps, w.moment, is(takesReplicas))
-	cut := cmp.Or(q.removal(truncated, x.Cluster, x.Offset, w.moment), &entry{moment: q.end()})
-	lacks := "the records"
-	if log := q.ledger.StandingLog(q.ledger.Seek(q.report.Partition), x.Cluster); log != nil && w.batch != nil && log.Mirrors(w.batch) {
-		lacks = "their COMMIT marker"
-	}
-	return blame(cmp.Or(unclean, down, q.faultBefore(cut.moment)), "it left %s with a leader that lacks %s.", q.name(w.cluster), lacks)
 }

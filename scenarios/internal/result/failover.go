@@ -71,6 +71,9 @@ func (q *inquiry) promotedWithout(b breach.Breach, w *entry, to id.Cluster) caus
 	if stop.order < w.order {
 		return q.writtenElsewhere(b, w)
 	}
+	if c, lost := q.lostWithLeader(x, w, to, stop, at); lost {
+		return c
+	}
 	remedy := "Stop the producers and add `until same-log` before it."
 	if w.batch != nil && w.batch.Transactional {
 		remedy = "Commit the transaction, and then add `until same-log`, both before it."
@@ -123,11 +126,14 @@ func (q *inquiry) deletedCopy(x ledger.LostRecord, w *entry, to id.Cluster) caus
 	return c.under(deletedFromCopy)
 }
 
-// deleter blames the step that removed records from a copy, or else the cluster's own config, if a step has set one.
+// deleter blames the step that removed records from a copy, or else the step that left the copy with its config, if there is one.
 func (q *inquiry) deleter(gone *entry) cause {
 	here, remover := q.name(gone.cluster), q.during(gone.moment)
 	if remover != nil && removes(remover) {
 		return blame(remover, "it removed the records from %s, which was promoted later.", here)
+	}
+	if c, kept := q.keptConfig(gone); kept {
+		return c
 	}
 	config := last(q.steps, gone.moment, is(func(a *format.Config) bool {
 		return a.On == here && q.hasTopic(a.Topics) && (a.Key == "retention.ms" || a.Key == "cleanup.policy")

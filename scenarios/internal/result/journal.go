@@ -37,6 +37,7 @@ type Journal struct {
 	frozen         id.Set
 	stopOps        map[uint32]bool
 	highWatermarks map[replica]int64
+	leaderEnds     map[clusterPart]int64 // the log end offset of the latest leader
 	lastFilter     filterResult
 }
 
@@ -75,7 +76,9 @@ type entry struct {
 	state    record.State
 	code     wire.Code // with which a group has stopped reading
 
-	divergence *divergence // at a start
+	divergence *divergence      // at a start
+	config     *configChange    // that has happened
+	expiredBy  record.ConfigKey // the config under which records expire in that way
 
 	byStop        bool  // a stop has truncated the log to its last stable offset
 	highWatermark int64 // before a truncation
@@ -87,13 +90,15 @@ const (
 	// Of a topic:
 	desiredChanged kind = iota
 	topicRemoved
+	configChanged
 
 	// Of a partition:
-	sent      // by a producer
-	written   // for a producer
-	committed // by a COMMIT marker
-	truncated // by a leader
-	expired   // by retention, DeleteRecords or the cleaner
+	sent           // by a producer
+	written        // for a producer
+	committed      // by a COMMIT marker
+	truncated      // by a leader
+	leftWithLeader // whose successor has a shorter log
+	expired        // by retention, DeleteRecords or the cleaner
 	stateStored
 	offsetStored
 	offsetRemoved
@@ -116,6 +121,7 @@ func NewJournal(s *format.Scenario, syncs func(c id.Cluster, m id.Mirror, group 
 		parts:          map[id.Partition][]entry{},
 		stopOps:        map[uint32]bool{},
 		highWatermarks: map[replica]int64{},
+		leaderEnds:     map[clusterPart]int64{},
 		lag:            lag.NewTracker(),
 	}
 }
@@ -160,6 +166,10 @@ func (j *Journal) Observe(l *ledger.Ledger, e *event.Event) {
 		j.noteIntent(l, e, typed.AsIntentChanged(e))
 	case event.TopicRemoved:
 		j.noteTopic(l, e, typed.AsTopicRemoved(e).Topic, entry{kind: topicRemoved})
+	case event.ConfigChanged:
+		j.noteConfig(l, e, typed.AsConfigChanged(e))
+	case event.BecameLeader:
+		j.followLeader(l, e)
 	case event.BatchSent:
 		if b := typed.AsBatchSent(e).Batch; b != nil {
 			j.note(e, entry{kind: sent, cluster: ledger.NoCluster, group: e.Node, batch: b})
@@ -170,18 +180,20 @@ func (j *Journal) Observe(l *ledger.Ledger, e *event.Event) {
 		} else if x.Batch != nil && x.Batch.Control == record.Commit {
 			j.noteOfLeader(l, e, entry{kind: committed, batch: x.Batch})
 		}
+		j.followLeader(l, e)
 	case event.Truncated:
 		x := typed.AsTruncated(e)
 		j.noteOfLeader(l, e, entry{kind: truncated, from: x.LogEnd, to: x.LogEndBefore,
 			byStop: x.Cause == event.CutToLastStable, highWatermark: j.highWatermarks[replica{e.Node, e.Partition}]})
+		j.followLeader(l, e)
 	case event.HighWatermark:
 		j.highWatermarks[replica{e.Node, e.Partition}] = typed.AsHighWatermark(e).HighWatermark
 	case event.StartMoved:
 		x := typed.AsStartMoved(e)
-		j.noteOfLeader(l, e, entry{kind: expired, from: x.LogStartBefore, to: x.LogStart})
+		j.noteOfLeader(l, e, entry{kind: expired, from: x.LogStartBefore, to: x.LogStart, expiredBy: record.RetentionMs})
 	case event.Compacted:
 		x := typed.AsCompacted(e)
-		j.noteOfLeader(l, e, entry{kind: expired, from: x.BaseOffset, to: x.End})
+		j.noteOfLeader(l, e, entry{kind: expired, from: x.BaseOffset, to: x.End, expiredBy: record.CleanupPolicy})
 	case event.StateStored:
 		c, state := l.Cluster(e.Node), typed.AsStateStored(e).State
 		j.note(e, entry{kind: stateStored, cluster: c, state: state})
