@@ -224,13 +224,21 @@ func (a *audit) appendFates(entries []AccountEntry, w *account.Write, all bool) 
 			if !w.Promised || !entry.Fate.Lost() || a.lostEverywhere(w, responsible) {
 				continue
 			}
-			entry = a.entry(w, c, account.Unavailable, "acknowledged, but not on "+a.name(c)+", whose failover has not finished")
+			entry = a.entry(w, c, account.Unavailable, a.whyNotServedYet(w, entry))
 		}
 		if entry.Fate.Lost() || all && w.Promised {
 			entries = append(entries, entry)
 		}
 	}
 	return entries
+}
+
+// whyNotServedYet describes w on a cluster whose failover has not finished. The entry gives the fate that w has there now.
+func (a *audit) whyNotServedYet(w *account.Write, now AccountEntry) string {
+	if found, _ := a.logs[now.On].find(w); found == held {
+		return now.Why + "; the failover to " + a.name(now.On) + " has not finished"
+	}
+	return "acknowledged, but not on " + a.name(now.On) + ", whose failover has not finished"
 }
 
 // causes returns the fates of the given losses of w, and every other removal of w if one of them is a removal. None is listed twice.

@@ -123,7 +123,7 @@ var rightResults = map[string]rightResult{
 
 	"recover-from-dead-source": {exit: 1, want: "`expect no-loss except lost east/orders<=12`", unwanted: "`recover"},
 
-	"standby-broker-down": {exit: 0, want: `down \(west2\): west/orders\. The July 2026 prototype refuses .*INVALID_REPLICATION_FACTOR`},
+	"standby-broker-down": {exit: 0, want: `fenced \(west2\): west/orders\. The July 2026 prototype refuses .*INVALID_REPLICATION_FACTOR`},
 
 	"advice-recover-link-still-cut": {exit: 1, want: "mirrorsim: line 19: .* its source is still unreachable$", unwanted: "`recover"},
 	"early-stop-advice":             {exit: 1, want: "so add `until same-log west/orders east/orders` and .* the run passes$"},
@@ -184,7 +184,7 @@ func variantOf(t *testing.T, name string, edits ...string) string {
 	return text
 }
 
-func TestOnlyANewCopyOnADeadBrokerGetsANote(t *testing.T) {
+func TestOnlyANewCopyOnAFencedBrokerGetsANote(t *testing.T) {
 	const start, crash = "start orders in dr\n", "fault crash west2\n"
 	noted, silent := rightResult{want: "INVALID_REPLICATION_FACTOR"}, rightResult{unwanted: "INVALID_REPLICATION_FACTOR"}
 	for name, c := range map[string]struct {
@@ -194,6 +194,7 @@ func TestOnlyANewCopyOnADeadBrokerGetsANote(t *testing.T) {
 		"a pattern creates it":     {[]string{"to west", "to west absent include=ord.*", start, "create dr\n"}, noted},
 		"the broker returns later": {[]string{start, start + "fault heal west2\n"}, noted},
 		"the broker dies later":    {[]string{crash, "", start, start + crash}, silent},
+		"it is not fenced yet":     {[]string{crash + "wait 2m\n", crash}, silent},
 		"three brokers are left":   {[]string{"west brokers=3", "west brokers=4"}, silent},
 		"the copy exists already":  {[]string{"client app", "topic orders on west partitions=1 replicas=3 id-of=east\nclient app"}, silent},
 		"the revision is hardened": {[]string{"aligned", "hardened"}, silent},

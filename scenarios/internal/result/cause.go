@@ -64,7 +64,7 @@ func (q *inquiry) causeOf(b breach.Breach) cause {
 	case ledger.LossNeverStored:
 		return blame(nil, "another producer with the same ID, epoch and sequence had written a batch before.")
 	case ledger.LossUnavailable:
-		return q.unavailable(x, on)
+		return q.unavailable(b)
 	case ledger.LossUnexplained:
 		return q.unexplained(x, w)
 	}
@@ -142,13 +142,9 @@ func (q *inquiry) deletedTopic(w *entry, from id.Cluster) cause {
 		"it deleted the topic, and no cluster in production has a copy of the records.")
 }
 
-func (q *inquiry) unavailable(x ledger.LostRecord, on id.Cluster) cause {
-	why := "unreadable when the run ends"
-	if i := slices.IndexFunc(q.report.Owed, func(e ledger.AccountEntry) bool { return e.Fate.Provisional() && e.On == on }); i >= 0 {
-		why = q.report.Owed[i].Why
-	}
-	s := cmp.Or(q.outageAt(q.end(), on, on), q.outageAt(q.end(), x.Cluster, on), q.faultBefore(q.end()), q.lastPromotion(on))
-	return blame(s, "the records were %s.", why)
+func (q *inquiry) unavailable(b breach.Breach) cause {
+	s := cmp.Or(q.outageAt(q.end(), b.On, b.On), q.outageAt(q.end(), b.Cluster, b.On), q.faultBefore(q.end()), q.lastPromotion(b.On))
+	return blame(s, "the records were %s.", b.Why)
 }
 
 func (q *inquiry) unexplained(x ledger.LostRecord, w *entry) cause {

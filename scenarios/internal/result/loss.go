@@ -7,6 +7,7 @@ import (
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
+	"mirrorsim/model/record"
 	"mirrorsim/scenarios/internal/breach"
 )
 
@@ -33,6 +34,7 @@ type Loss struct {
 	label   string // of the category
 	reason  string // equal for losses with the same cause
 	allowed bool   // an allowance of the scenario accepts it
+	inLog   bool   // the log on MissingFrom has the records, but cannot serve them
 
 	explanation string // Cause without the remedy
 	expected    bool   // exact counts that the run has met include all its records
@@ -65,7 +67,7 @@ func (b *builder) addLosses(q *inquiry) int {
 			}
 			loss := Loss{Category: x.Category.String(), label: x.Category.Label()}
 			if x.On != x.Cluster {
-				loss.MissingFrom = b.names.Cluster(x.On)
+				loss.MissingFrom, loss.inLog = b.names.Cluster(x.On), x.Provisional() && b.isInLog(x)
 			}
 			c := q.causeOf(x)
 			b.count(loss, x, q, c)
@@ -73,6 +75,16 @@ func (b *builder) addLosses(q *inquiry) int {
 		}
 	}
 	return len(lost)
+}
+
+// isInLog reports whether the cluster that has to serve a record has it in its log.
+func (b *builder) isInLog(x breach.Breach) bool {
+	log := b.l.StandingLog(b.l.Seek(x.Partition), x.On)
+	if log == nil {
+		return false
+	}
+	i := log.Position(x.Offset)
+	return i < len(log.Log) && log.Log[i].Now != nil && slices.Contains(log.Log[i].Now.Records, record.Record{Key: x.Key, Value: x.Value})
 }
 
 // addSkip adds a record that a group, or a consumer without one, has skipped.
@@ -111,7 +123,8 @@ func (b *builder) count(x Loss, record breach.Breach, q *inquiry, c cause) {
 
 func (x *Loss) sameCause(y *Loss) bool {
 	sameReader := x.Group == y.Group && x.Consumer == y.Consumer && x.Partition == y.Partition
-	return x.Category == y.Category && sameReader && x.MissingFrom == y.MissingFrom && x.reason == y.reason
+	sameAbsence := x.MissingFrom == y.MissingFrom && x.inLog == y.inLog
+	return x.Category == y.Category && sameReader && sameAbsence && x.reason == y.reason
 }
 
 func allAllowed(losses []Loss) bool {

@@ -10,12 +10,13 @@ import (
 	"mirrorsim/model/record"
 )
 
-// newCopies finds the copies that a start or a pattern has created with a replica on a broker that was down. The model places such a
+// newCopies finds the copies that a start or a pattern has created with a replica on a fenced broker. The model places such a
 // replica as CreateTopics does. The July 2026 prototype refuses to (ReplicationControlManager.createMirrorTopic). No verdict may depend
 // on that, because its later code is not known.
 type newCopies struct {
-	latest  creation
-	offline []replica
+	latest   creation
+	fenced   id.Set // by their controllers; a broker that has just crashed is not fenced yet
+	inactive []replica
 }
 
 // creation identifies the metadata batch that has created a topic. For a copy, that batch also sets the desired state.
@@ -27,21 +28,24 @@ type creation struct {
 
 func (n *newCopies) observe(l *ledger.Ledger, e *event.Event) {
 	switch e.Kind {
+	case event.BrokerChanged:
+		change := typed.AsBrokerChanged(e)
+		n.fenced = withMember(n.fenced, change.Broker, change.Fenced)
 	case event.TopicCreated:
 		n.latest = creation{l.Cluster(e.Node), typed.AsTopicCreated(e).Topic, e.At}
 	case event.IntentChanged:
 		intent := typed.AsIntentChanged(e)
 		if intent.Desired == record.WantMirroring && n.latest == (creation{l.Cluster(e.Node), intent.Topic, e.At}) {
-			n.noteOffline(l, n.latest)
+			n.noteInactive(l, n.latest)
 		}
 	}
 }
 
-func (n *newCopies) noteOffline(l *ledger.Ledger, created creation) {
+func (n *newCopies) noteInactive(l *ledger.Ledger, created creation) {
 	for p := (id.Partition{Topic: created.topic}); l.Seek(p) != nil; p.Index++ {
 		for broker := range min(id.Node(len(l.Nodes)), id.MaxBrokers) {
-			if l.Nodes[broker].Down && l.Replicas(created.cluster, p).Has(broker) {
-				n.offline = append(n.offline, replica{broker, p})
+			if n.fenced.Has(broker) && l.Replicas(created.cluster, p).Has(broker) {
+				n.inactive = append(n.inactive, replica{broker, p})
 			}
 		}
 	}
@@ -49,14 +53,14 @@ func (n *newCopies) noteOffline(l *ledger.Ledger, created creation) {
 
 // note returns one note for all those copies, or "".
 func (n *newCopies) note(l *ledger.Ledger) string {
-	if len(n.offline) == 0 {
+	if len(n.inactive) == 0 {
 		return ""
 	}
 	names := l.Topology.Names
-	copies := listOf(n.offline, func(r replica) string {
+	copies := listOf(n.inactive, func(r replica) string {
 		return names.Cluster(l.Cluster(r.broker)) + "/" + names.Topic(r.partition.Topic)
 	})
-	brokers := listOf(n.offline, func(r replica) string { return names.Node(r.broker) })
-	return fmt.Sprintf("Created with a replica on a broker that was down (%s): %s. "+
+	brokers := listOf(n.inactive, func(r replica) string { return names.Node(r.broker) })
+	return fmt.Sprintf("Created with a replica on a broker that was fenced (%s): %s. "+
 		"The July 2026 prototype refuses to create a copy with a replica on an inactive broker (INVALID_REPLICATION_FACTOR).", brokers, copies)
 }

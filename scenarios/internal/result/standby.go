@@ -15,9 +15,22 @@ type standby struct {
 	Cluster string `json:"cluster"`
 	State   string `json:"state"`  // running; or down, failed, paused or stopped if one of its partitions is
 	Behind  int    `json:"behind"` // the records in production's logs that it has yet to copy
+
+	BelowMinISR bool `json:"below_min_isr,omitempty"` // in one of its partitions, whose high watermark then stands still
 }
 
-const running = "running"
+const (
+	running = "running"
+	down    = "down"
+)
+
+// describe returns the text for the column "Mirror at the end". A standby that is down has no ISR worth stating.
+func (s standby) describe() string {
+	if s.BelowMinISR && s.State != down {
+		return fmt.Sprintf("%s on %s but below its minimum ISR, %d behind", s.State, s.Cluster, s.Behind)
+	}
+	return fmt.Sprintf("%s on %s, %d behind", s.State, s.Cluster, s.Behind)
+}
 
 // standbys returns the clusters that have a mirror of a topic directly from one of the given clusters.
 func (b *builder) standbys(reports []*ledger.LossReport, production []id.Cluster) (list []standby) {
@@ -36,6 +49,9 @@ func (b *builder) standbys(reports []*ledger.LossReport, production []id.Cluster
 				x.State = b.stateOfCopy(pt, c)
 			}
 			x.Behind += b.uncopied(pt, source, c)
+			if pt.In[c].Registered && pt.In[c].ISR.Len() < minISR(b.l, pt, c) {
+				x.BelowMinISR = true
+			}
 		}
 		list = append(list, x)
 	}
@@ -47,7 +63,7 @@ func (b *builder) stateOfCopy(pt *ledger.Part, c id.Cluster) string {
 	cp := pt.In[c]
 	switch desired := b.l.Topics[pt.Topic].Desired[c]; {
 	case cp.Registered && (cp.Leader == id.None || b.l.Nodes[cp.Leader].Down):
-		return "down"
+		return down
 	case desired == record.WantStopped:
 		return "stopped"
 	case desired == record.WantPaused:
@@ -90,7 +106,7 @@ func hasPassed(cp *ledger.ClusterPart, copied *ledger.Shadow, batch *record.Batc
 func (x Topic) protection() string {
 	var texts []string
 	for _, s := range x.Standbys {
-		texts = append(texts, fmt.Sprintf("%s on %s, %d behind", s.State, s.Cluster, s.Behind))
+		texts = append(texts, s.describe())
 	}
 	switch {
 	case len(texts) > 0:
@@ -103,6 +119,6 @@ func (x Topic) protection() string {
 
 // exposure ranks a topic by how little protects it, for the order of the rows.
 func (x Topic) exposure() uint8 {
-	protected := slices.ContainsFunc(x.Standbys, func(s standby) bool { return s.State == running })
+	protected := slices.ContainsFunc(x.Standbys, func(s standby) bool { return s.State == running && !s.BelowMinISR })
 	return id.Bit(!x.Mirrored) + id.Bit(!protected)
 }

@@ -126,8 +126,11 @@ func headline(same []Loss) string {
 	}
 	topics := listOf(same, placeOf)
 	text := fmt.Sprintf("%s: %s of %s", same[0].label, records(total), topics)
-	if on := same[0].MissingFrom; on != "" {
-		text += ", missing from " + on
+	switch x := same[0]; {
+	case x.inLog:
+		text += ", in the log of " + x.MissingFrom
+	case x.MissingFrom != "":
+		text += ", missing from " + x.MissingFrom
 	}
 	return text
 }
