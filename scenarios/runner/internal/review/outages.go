@@ -37,10 +37,22 @@ func (r *Review) checkUnwritableTopics(explained []string) {
 		}
 		remedy := "end the fault or stop a mirror, and add `until writable`"
 		if line := r.lineThatShows(topic.Name, outages); line != nil {
-			remedy += "; " + r.orAcceptAtEnd(line)
+			remedy += r.andAwaitISR(line) + "; " + r.orAcceptAtEnd(line)
 		}
 		r.harm(EndsUnwritable, 0, topic.Name, "accepts no writes in production when the run ends", remedy)
 	}
+}
+
+// andAwaitISR is the clause of a remedy that waits for the followers, if the line that shows the outage is about the ISR. `until writable`
+// does not wait for them.
+func (r *Review) andAwaitISR(line format.Expectation) string {
+	tp, about := r.obstaclesMeantBy(line)
+	if about != result.ShortISR {
+		return ""
+	}
+	full := format.ISRIs{TP: tp, N: r.Ledger().Replicas(r.Partition(tp)).Len()}
+	full.TP.Partition = format.AllPartitions
+	return " and `until " + string(full.AppendText(nil)) + "`"
 }
 
 // outagesInProduction returns the outages of which a line has to show one.
