@@ -1,6 +1,7 @@
 package main
 
 import (
+	"fmt"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -48,7 +49,15 @@ const (
 	stopBeforeSync  = "Caused by line \\d+ .`stop orders in to-west`.: .* Add `wait 2m` before it"
 	westToEast      = "mirror from west to east instead"
 	eastToWest      = "mirror from east to west instead"
+	anyReversal     = "mirror from|wrong direction"
+	endsUnwritable  = `warning: "orders" accepts no writes in production`
 )
+
+// truncates matches the counts of a start that makes one cluster a copy of another.
+func truncates(copied int, destination string, opposite int, source string) string {
+	const counts = "this direction truncates %d on %s, and the opposite one would truncate %d on %s"
+	return fmt.Sprintf(counts, copied, destination, opposite, source)
+}
 
 // acceptanceResults has the right results of the other runbooks in acceptanceInputs.
 var acceptanceResults = map[string]rightResult{
@@ -65,6 +74,29 @@ var acceptanceResults = map[string]rightResult{
 	"wait-hides-forgotten-recover":             {exit: 4, want: noRetriesLeft + ".* add `recover orders in to-west`"},
 	"wrong-failback-aborted-record":            {exit: 1, want: westToEast},
 	"wrong-failback-after-disaster":            {exit: 1, want: westToEast + ".* the loss is caused by line 29 "},
+
+	"accepted-failure-hides-second-outage": {exit: 4, want: noRetriesLeft},
+	"count-hides-later-topic":              {exit: 4, want: "accepts 6 records of east/pay that a paused or stopped mirror never copied"},
+	"early-config-hides-missed-change":     {exit: 4, want: missedRetention},
+	"early-count-hides-uncounted-loss":     {exit: 4, want: "does not count 3 records of east/probe-0"},
+	"early-failed-wait-hides-dead-mirror":  {exit: 4, want: "ends FAILED, and is not retried: the source has deleted the topic"},
+	"early-skip-count-hides-later-skip":    {exit: 4, want: `from=14" has a skip that no expectation counts: 4 `, unwanted: `from=[58]" has`},
+	"early-state-hides-unaligned-count":    {exit: 4, want: "the mirror has not aligned its log yet"},
+	"early-zero-hides-hanging-transaction": {exit: 4, want: `"A/t-0" ends with a hanging transaction`},
+	"healthy-leader-hides-outage":          {exit: 4, want: endsUnwritable + `.* and .until isr west/orders-\*=3`},
+	"standby-state-hides-outage":           {exit: 4, want: endsUnwritable},
+
+	"busy-drill-with-allowance":         {exit: 0, want: truncates(9, "west", 2, "east"), unwanted: anyReversal},
+	"busy-drill-with-production-line":   {exit: 1, want: truncates(9, "west", 2, "east"), unwanted: anyReversal},
+	"drill-told-to-reverse":             {exit: 1, want: truncates(1, "west", 50, "east"), unwanted: anyReversal},
+	"production-line-decides-direction": {exit: 1, want: truncates(30, "east", 40, "west") + ".* " + eastToWest},
+
+	"later-election-blamed":      {exit: 0, want: "1 record of A/t Caused by line 14 .`elect A/t-0`"},
+	"retention-override-removed": {exit: 1, want: "2 records of west/orders Caused by line 18 .* no sync copies", unwanted: "`wait 2m`"},
+	"same-log-already-there":     {exit: 1, want: "Caused by line 17 .`fault disk-error.*`until hw ", unwanted: "add `until same-log`"},
+	"slow-overlapping-faults":    {exit: 0},
+	"standby-below-min-isr":      {exit: 0, want: "running on west but below its minimum ISR, 0 behind"},
+	"standby-broker-fenced":      {exit: 0, want: `fenced \(west2\): west/orders\. .*INVALID_REPLICATION_FACTOR`},
 }
 
 // acceptanceRunbook returns a runbook of acceptanceInputs with edits, which are pairs of old and new text.

@@ -1,0 +1,140 @@
+package main
+
+import (
+	"regexp"
+	"testing"
+)
+
+var acceptingLine = regexp.MustCompile("(?:accept it with a final|accept that with|if you intend this \\w+, add) `(expect [^`]*)`")
+
+// withAcceptingLines returns a runbook that ends with the lines that its warnings name.
+func withAcceptingLines(t *testing.T, runbook string) string {
+	t.Helper()
+	code, _, diag := command("run", "--strict", runbookFile(t, runbook))
+	lines := acceptingLine.FindAllStringSubmatch(diag, -1)
+	if code != 4 || len(lines) == 0 {
+		t.Fatalf("exit %d, and want a warning that names a line:\n%s", code, diag)
+	}
+	for _, line := range lines {
+		runbook += line[1] + "\n"
+	}
+	return runbook
+}
+
+func TestEachWarningNamesALineThatAcceptsItsHarm(t *testing.T) {
+	sweeps(t)
+	runbooks := map[string]string{
+		"both clusters are read-only": acceptanceRunbook(t, "both-read-only", "expect state east/orders=MIRRORING\n", ""),
+		"the source is dead":          acceptanceRunbook(t, "dead-source", "expect state west/orders=FAILED\n", ""),
+		"the disks are full":          acceptanceRunbook(t, "full-disk", "expect leader west/orders-0=west0 on-schedule calm\n", ""),
+		"the ISR cannot shrink":       acceptanceRunbook(t, "isr-cannot-shrink", "expect isr west/orders=3\n", ""),
+		"a config was removed":        acceptanceRunbook(t, "removed-config", "expect config orders on west retention.ms=86400000\n", ""),
+		"a transaction was turned": acceptanceRunbook(t, "keep-count-covers-turned-round",
+			"expect lost east/orders=4\n", "", "produce pe east/orders-0 4\n", "", "lost east/orders<=6 ", ""),
+	}
+	for name, right := range acceptanceResults {
+		if right.exit == 4 {
+			runbooks[name] = acceptanceRunbook(t, name)
+		}
+	}
+	for name, runbook := range runbooks {
+		t.Run(name, func(t *testing.T) { rightResult{command: underSeeds}.check(t, withAcceptingLines(t, runbook)) })
+	}
+}
+
+// Each edit does what the report on that runbook says.
+func TestAdvisedStepsRemoveTheHarm(t *testing.T) {
+	sweeps(t)
+	before := func(step, added string) []string { return []string{step, added + "\n" + step} }
+	awaitWrites := func(on string) string { return "until writable " + on + "/orders\nuntil isr " + on + "/orders-*=3" }
+	const (
+		end          = "expect no-loss"
+		stop         = "stop orders"
+		recoverSteps = "recover orders in to-west\nuntil state west/orders=MIRRORING\nuntil same-log east/orders west/orders"
+		removal      = "retention.ms=\n"
+	)
+	for _, c := range []struct {
+		runbook string
+		edits   []string
+	}{
+		{"accepted-failure-hides-second-outage", before(end, recoverSteps)},
+		{"wait-hides-forgotten-recover", before(end, recoverSteps)},
+		{"allowed-avoidable-loss-keeps-remedy", before(stop, recoverSteps)},
+		{"count-hides-later-topic", before("stop pay", "resume pay in to-west\nuntil same-log east/pay west/pay")},
+		{"early-config-hides-missed-change", before(stop, "wait 2m")},
+		{"early-config-hides-missed-change", before(end, "config orders on west retention.ms=2592000000")},
+		{"config-wait-with-old-value", before(stop, "wait 2m")},
+		{"keep-synced-wait-accepts-no-later-change", before(stop, "wait 2m")},
+		{"config-removed-on-another-standby", before("stop orders in to-west", "wait 2m")},
+		{"switch-to-compaction-not-synced", append(before(stop, "wait 2m"),
+			before(end, "expect config orders on west retention.ms=3600000")...)},
+		{"keep-config-set-on-standby-is-blamed", []string{"west retention.ms=1800000", "west retention.ms=604800000"}},
+		{"early-state-hides-unaligned-count", []string{"orders=0", "orders=3",
+			"wait 1m\n", "fault heal east>west\nuntil state west/orders=MIRRORING\n"}},
+		{"healthy-leader-hides-outage", []string{"expect leader west/orders-0=west0",
+			"fault heal west1\nfault heal west2\n" + awaitWrites("west")}},
+		{"standby-state-hides-outage", before("expect state", "fault heal east0\nfault heal east1\n"+awaitWrites("east"))},
+		{"retention-override-removed", []string{removal, "retention.ms=604800000\n"}},
+		{"retention-override-removed", []string{removal, removal + "config orders on west retention.ms=604800000\n"}},
+		{"same-log-already-there", before("fault disk-error", "until hw west/orders-0>=10")},
+		{"drill-told-to-reverse", []string{end, end + " except discarded west/orders<=1"}},
+		{"busy-drill-with-production-line", []string{end, end + " except discarded west/orders<=9"}},
+	} {
+		t.Run(c.runbook, func(t *testing.T) { rightResult{}.check(t, acceptanceRunbook(t, c.runbook, c.edits...)) })
+	}
+}
+
+func TestAnAdvisedReversalTruncatesWhatItSays(t *testing.T) {
+	sweeps(t)
+	toWest := []string{"to-east\nuntil state east", "to-west\nuntil state west"}
+	toEast := []string{"to-west\nuntil state west/orders=MIRRORING", "to-east\nuntil state east/orders=MIRRORING"}
+	for name, c := range map[string]struct {
+		edits []string
+		right rightResult
+	}{
+		"keep-wrong-failback-after-switch":  {toEast, rightResult{want: "orders west 0 "}},
+		"wrong-failback-aborted-record":     {toEast, rightResult{want: "orders west 0 "}},
+		"wrong-failback-after-disaster":     {toEast, rightResult{want: "orders west 2 "}},
+		"drill-ended-backwards":             {toWest, rightResult{exit: 1, want: "orders east 1 ", unwanted: anyReversal}},
+		"production-line-decides-direction": {toWest, rightResult{exit: 1, want: "orders east 40 ", unwanted: anyReversal}},
+	} {
+		t.Run(name, func(t *testing.T) { c.right.check(t, acceptanceRunbook(t, name, c.edits...)) })
+	}
+}
+
+func TestAReversalIsAdvisedOnlyIfTheScenarioLeavesItOpen(t *testing.T) {
+	const allowance, restart = "expect no-loss except discarded west/orders<=9", "0 2\nstart orders in to-west\n"
+	advised, notAdvised := rightResult{exit: 1, want: westToEast}, rightResult{exit: 1, unwanted: anyReversal}
+	allowed := rightResult{command: "run --json", want: "this direction truncates 9", unwanted: anyReversal}
+	for name, c := range map[string]struct {
+		edits []string
+		right rightResult
+	}{
+		"nothing says that it is a drill": {[]string{allowance, "expect no-loss"}, advised},
+		"the allowance is too small":      {[]string{"<=9", "<=8"}, advised},
+		"both directions lose as much":    {[]string{allowance, "expect no-loss", "0 2\n", "0 9\n"}, notAdvised},
+		"a later line names the source":   {[]string{allowance, "expect no-loss", restart, restart + "production orders on east\n"}, notAdvised},
+		"the stop outdates the line":      {[]string{allowance, "expect no-loss", "stop ", "production orders on east\nstop "}, advised},
+		"a bound allows the loss":         {[]string{allowance, "expect discarded west/orders<=9"}, allowed},
+		"a count allows the loss":         {[]string{allowance, "expect discarded west/orders=9"}, allowed},
+	} {
+		t.Run(name, func(t *testing.T) { c.right.check(t, acceptanceRunbook(t, "busy-drill-with-allowance", c.edits...)) })
+	}
+}
+
+func TestTheShippedDrillIsNotToldToReverse(t *testing.T) {
+	wantText(t, "run --strict ../../docs/examples/runbooks/drill.scn", 0, anyReversal, truncates(3, "west", 5, "east"))
+}
+
+func TestRecordsBehindAnOpenTransactionAreNotCalledMissing(t *testing.T) {
+	wantText(t, "run failback-after-the-abort-expired --protocol aligned", 1, "missing from A|not on A",
+		"4 records of B/t, in the log of A .* a transaction stays open from offset 1 on A; the failover to A has not finished")
+}
+
+func TestALateConfigValueIsAdvisedToWaitForItsSync(t *testing.T) {
+	sweeps(t)
+	const removal = "retention.ms=\nwait 10m\n"
+	late := rightResult{exit: 1, want: "no sync copies the removal .* add `wait 2m` after it"}
+	late.check(t, acceptanceRunbook(t, "retention-override-removed", removal, "retention.ms=\n"))
+	rightResult{}.check(t, acceptanceRunbook(t, "retention-override-removed", removal, "retention.ms=604800000\nwait 2m\n"))
+}
