@@ -138,3 +138,48 @@ func TestALateConfigValueIsAdvisedToWaitForItsSync(t *testing.T) {
 	late.check(t, acceptanceRunbook(t, "retention-override-removed", removal, "retention.ms=\n"))
 	rightResult{}.check(t, acceptanceRunbook(t, "retention-override-removed", removal, "retention.ms=604800000\nwait 2m\n"))
 }
+
+func TestVariantsOfAcceptanceRunbooks(t *testing.T) {
+	sweeps(t)
+	const diskError, drillWrite = "fault disk-error west0 west/orders-0\n", "produce app east/orders-0 2\n"
+	const allowance, restart = " except discarded west/orders<=9", "start orders in to-west\nuntil same-log east/orders west/orders\n"
+	blamesDiskError := rightResult{exit: 1, want: "the loss is caused by line 17 .`fault disk-error"}
+	for name, c := range map[string]struct {
+		runbook string
+		edits   []string
+		right   rightResult
+	}{
+		"a later fault on the source": {"same-log-already-there",
+			[]string{diskError, diskError + "fault crash leader east/orders-0\n"}, blamesDiskError},
+		"a fault that is not due yet": {"same-log-already-there",
+			[]string{diskError, diskError + "fault in 10m crash west0 for 5s\n"}, blamesDiskError},
+		"a fault on a follower": {"same-log-already-there",
+			[]string{diskError, diskError + "fault disk-full west2 for 1s\n"}, blamesDiskError},
+		"a crash on the other cluster": {"keep-acks-one-blames-disk-error",
+			[]string{"acks=1\n", "acks=1\nfault crash west2 for 5s\n"}, rightResult{exit: 1, want: "caused by line 20 .`fault disk-error"}},
+		"a drill before the removal": {"retention-override-removed",
+			[]string{"=1000\nwait 10m\n", "=1000\nwait 10m\nstop orders in m\nuntil writable west/orders\nstart orders in m\n"},
+			rightResult{exit: 1, want: "no sync copies the removal", unwanted: "`wait 2m`"}},
+		"the source commits after the start": {"busy-drill-with-allowance",
+			[]string{allowance, "", "client app", "client tx transactional on east\nclient app",
+				drillWrite + restart, "produce tx east/orders-0 20\n" + restart + "commit tx\n"},
+			rightResult{exit: 1, want: truncates(9, "west", 20, "east"), unwanted: anyReversal}},
+		"the source aborts after the start": {"busy-drill-with-allowance",
+			[]string{allowance, "", "client app", "client tx transactional on east\nclient app",
+				drillWrite + restart, "produce tx east/orders-0 20\n" + restart + "abort tx\n"},
+			rightResult{exit: 1, want: truncates(9, "west", 0, "east") + ".* " + westToEast}},
+		"the source cannot be a copy": {"busy-drill-with-allowance",
+			[]string{allowance, "", "east brokers=1", "east brokers=1 unmodified"}, rightResult{exit: 1, unwanted: anyReversal}},
+		"a drill on a third cluster": {"busy-drill-with-production-line",
+			[]string{"topic orders", "cluster north brokers=1\ntopic orders",
+				"\n\nstart", "\nmirror far from east to north\nstart orders in far\nstart",
+				drillWrite, drillWrite + "stop orders in far\nuntil writable north/orders\nstart orders in far\n"},
+			rightResult{exit: 1, want: truncates(9, "west", 2, "east"), unwanted: anyReversal}},
+		"a reason that has changed": {"failure-awaited",
+			[]string{"delete-topics orders on east\nuntil state west/orders-0=FAILED\n", "fault cut east>west for 3m\nwait 2m\n" +
+				"expect reason west/orders=source-unreachable\ndelete-topics orders on east\n"},
+			rightResult{exit: 4, want: "ends FAILED, and is not retried"}},
+	} {
+		t.Run(name, func(t *testing.T) { c.right.check(t, acceptanceRunbook(t, c.runbook, c.edits...)) })
+	}
+}

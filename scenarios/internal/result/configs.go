@@ -43,8 +43,8 @@ func (q *inquiry) keptConfig(gone *entry) (c cause, kept bool) {
 		return cause{}, false
 	}
 	source, lastSync := synced.config.syncedFrom, gone.moment
-	if stop := first(q.ofTopic, synced.moment, desired(record.WantStopped, gone.cluster)); stop != nil && stop.order < gone.order {
-		lastSync = stop.moment
+	if change := last(q.ofTopic, gone.moment, on(desiredChanged, gone.cluster)); change != nil && isStop(change) {
+		lastSync = change.moment
 	}
 	removed := q.lastConfig(gone.expiredBy, source, lastSync)
 	if removed == nil || removed.config.set || q.awaitedSync(source, gone.cluster, lastSync) {

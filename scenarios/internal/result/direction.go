@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
@@ -16,10 +17,17 @@ type unshared struct{ source, destination int }
 
 // divergence has the unshared records of all topics that one start step has begun to mirror. They are counted before the truncation.
 type divergence struct {
-	source   id.Cluster
-	topics   []id.Topic
-	total    unshared
-	unfenced map[id.Partition]int // the destination's share of the total, for each partition that may still take writes
+	source    id.Cluster
+	topics    []id.Topic
+	total     unshared
+	unfenced  map[id.Partition]int    // the destination's share of the total, for each partition that may still take writes
+	undecided map[openTransaction]int // the records that only the source has, and that count if their transaction commits
+}
+
+// openTransaction is a producer's current transaction in one partition.
+type openTransaction struct {
+	partition  id.Partition
+	producerID int64
 }
 
 // noteDivergence counts the unshared records of a topic that begins to mirror on cluster c. It returns nil for a topic that is only
@@ -35,7 +43,7 @@ func (j *Journal) noteDivergence(l *ledger.Ledger, c id.Cluster, t id.Topic, m i
 		return nil
 	}
 	if start.divergence == nil || slices.Contains(start.divergence.topics, t) {
-		start.divergence = &divergence{source: source, unfenced: map[id.Partition]int{}}
+		start.divergence = &divergence{source: source, unfenced: map[id.Partition]int{}, undecided: map[openTransaction]int{}}
 	}
 	d := start.divergence
 	d.topics = append(d.topics, t)
@@ -43,8 +51,39 @@ func (j *Journal) noteDivergence(l *ledger.Ledger, c id.Cluster, t id.Topic, m i
 		d.unfenced[p] = committedOnlyOn(l, p, c, source)
 		d.total.destination += d.unfenced[p]
 		d.total.source += committedOnlyOn(l, p, source, c)
+		d.noteUndecided(l, p)
 	}
 	return d
+}
+
+// noteUndecided counts the records of the source's open transactions. The opposite direction would truncate them, or keep them from
+// being committed.
+func (d *divergence) noteUndecided(l *ledger.Ledger, p id.Partition) {
+	log := l.StandingLog(l.Seek(p), d.source)
+	if log == nil || len(log.Open) == 0 {
+		return
+	}
+	for _, x := range log.Log {
+		if x.Now != nil && x.Batch.IsData() && x.Batch.Transactional && log.InOpenTransaction(x.Batch) {
+			d.undecided[openTransaction{p, x.Batch.ProducerID}] += len(x.Now.Records)
+		}
+	}
+}
+
+// noteMarker decides the records of a transaction that was open on the source of a start, if e has appended its marker there.
+func (j *Journal) noteMarker(l *ledger.Ledger, e *event.Event, batch *record.Batch) {
+	if batch == nil || batch.Control != record.Commit && batch.Control != record.Abort {
+		return
+	}
+	ended := openTransaction{e.Partition, batch.ProducerID}
+	for _, x := range j.topics[e.Partition.Topic] {
+		if d := x.divergence; d != nil && d.source == l.Cluster(e.Node) {
+			if batch.Control == record.Commit {
+				d.total.source += d.undecided[ended]
+			}
+			delete(d.undecided, ended)
+		}
+	}
 }
 
 // noteLateWrites adds the records that a partition has accepted between the start and the beginning of its alignment.
@@ -129,7 +168,7 @@ func (t *truncation) eachDirection() string {
 type reversal uint8
 
 const (
-	reversalRuledOut reversal = iota // the scenario means this direction
+	reversalRuledOut reversal = iota // the scenario means this direction, or has no other
 	reversalNoBetter                 // it would truncate as many committed records, or more
 	reversalAdvised
 )
@@ -138,9 +177,9 @@ const (
 // before the counts, because a drill can write more than production does.
 func (q *inquiry) judgeReversal(t *truncation, b breach.Breach) reversal {
 	switch {
-	case q.isAllowed(b), q.namesSource(t):
+	case q.isAllowed(b), q.namesSource(t), q.isUnmodified(t.source):
 		return reversalRuledOut
-	case q.namedBefore(t.start.moment) == t.destination:
+	case q.namedBefore(t) == t.destination:
 		return reversalAdvised
 	case t.counts == nil || t.counts.total.source >= t.counts.total.destination:
 		return reversalNoBetter
@@ -153,23 +192,34 @@ func (q *inquiry) judgeReversal(t *truncation, b breach.Breach) reversal {
 	return reversalAdvised
 }
 
-// namesSource reports whether a production line names the source of a start, before or after it, with no stop of the topic in between.
+// isUnmodified reports whether a cluster runs Kafka without mirroring, so that it cannot become a copy.
+func (q *inquiry) isUnmodified(cluster string) bool {
+	return slices.ContainsFunc(q.scenario.Clusters, func(c format.Cluster) bool { return c.Name == cluster && c.Unmodified })
+}
+
+// namesSource reports whether a production line names the source of a start, before or after it, with no stop in between.
 func (q *inquiry) namesSource(t *truncation) bool {
-	at := t.start.moment
-	later, stop := first(q.steps, at, q.namesProduction()), first(q.ofTopic, at, isStop)
+	later, stop := first(q.steps, t.start.moment, q.namesProduction()), first(q.ofTopic, t.start.moment, q.stopsAtEitherEnd(t))
 	if later != nil && later.Do.(*format.Production).On == t.source && (stop == nil || later.order < stop.order) {
 		return true
 	}
-	return q.namedBefore(at) == t.source
+	return q.namedBefore(t) == t.source
 }
 
-// namedBefore returns the cluster that the last production line before m names, or "" if a stop has moved production since.
-func (q *inquiry) namedBefore(m moment) string {
-	named, stop := last(q.steps, m, q.namesProduction()), last(q.ofTopic, m, isStop)
+// namedBefore returns the cluster that the last production line before a start names, or "" if a stop has moved production since.
+func (q *inquiry) namedBefore(t *truncation) string {
+	named, stop := last(q.steps, t.start.moment, q.namesProduction()), last(q.ofTopic, t.start.moment, q.stopsAtEitherEnd(t))
 	if named == nil || stop != nil && named.order < stop.order {
 		return ""
 	}
 	return named.Do.(*format.Production).On
+}
+
+// stopsAtEitherEnd matches the stops that decide between the two clusters of a start. A drill on a third one does not.
+func (q *inquiry) stopsAtEitherEnd(t *truncation) func(*entry) bool {
+	return func(e *entry) bool {
+		return isStop(e) && (q.name(e.cluster) == t.source || q.name(e.cluster) == t.destination)
+	}
 }
 
 func (q *inquiry) namesProduction() func(*step) bool {

@@ -218,7 +218,7 @@ func (q *inquiry) writtenElsewhere(b breach.Breach, w *entry) cause {
 		c.acceptable = true
 	case cut == nil:
 		c = q.blameLateWrite(produce, w, failover).advise("If that stop was only a drill, start its mirror again.")
-	case q.clientsMoved(failover, w.cluster, cut.start.moment) && q.namedBefore(cut.start.moment) != cut.destination:
+	case q.clientsMoved(failover, w.cluster, cut.start.moment) && q.namedBefore(cut) != cut.destination:
 		c = q.blameLateWrite(produce, w, failover)
 		c.text += fmt.Sprintf(" Then %v made %s a copy of %s.%s", cut.start, cut.destination, cut.source, cut.eachDirection())
 		switch q.judgeReversal(cut, b) {

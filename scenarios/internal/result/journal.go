@@ -37,7 +37,7 @@ type Journal struct {
 	frozen         id.Set
 	stopOps        map[uint32]bool
 	highWatermarks map[replica]int64
-	leaderEnds     map[clusterPart]int64 // the log end offset of the latest leader
+	leaderEnds     map[clusterPart]leaderEnd
 	lastFilter     filterResult
 }
 
@@ -77,6 +77,7 @@ type entry struct {
 	code     wire.Code // with which a group has stopped reading
 
 	divergence *divergence      // at a start
+	oldLeader  id.Node          // that had the records
 	config     *configChange    // that has happened
 	expiredBy  record.ConfigKey // the config under which records expire in that way
 
@@ -121,7 +122,7 @@ func NewJournal(s *format.Scenario, syncs func(c id.Cluster, m id.Mirror, group 
 		parts:          map[id.Partition][]entry{},
 		stopOps:        map[uint32]bool{},
 		highWatermarks: map[replica]int64{},
-		leaderEnds:     map[clusterPart]int64{},
+		leaderEnds:     map[clusterPart]leaderEnd{},
 		lag:            lag.NewTracker(),
 	}
 }
@@ -181,6 +182,7 @@ func (j *Journal) Observe(l *ledger.Ledger, e *event.Event) {
 			j.noteOfLeader(l, e, entry{kind: committed, batch: x.Batch})
 		}
 		j.followLeader(l, e)
+		j.noteMarker(l, e, typed.AsAppended(e).Batch)
 	case event.Truncated:
 		x := typed.AsTruncated(e)
 		j.noteOfLeader(l, e, entry{kind: truncated, from: x.LogEnd, to: x.LogEndBefore,

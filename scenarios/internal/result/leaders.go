@@ -2,6 +2,8 @@ package result
 
 import (
 	"cmp"
+	"slices"
+	"strings"
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/faults"
@@ -18,6 +20,12 @@ type clusterPart struct {
 	partition id.Partition
 }
 
+// leaderEnd is the log end offset of a partition's latest leader.
+type leaderEnd struct {
+	broker id.Node
+	offset int64
+}
+
 // followLeader notes the offsets that a cluster loses when it gets a leader with a shorter log. e has changed a replica's log or role.
 func (j *Journal) followLeader(l *ledger.Ledger, e *event.Event) {
 	log := l.Log(e.Node, e.Partition)
@@ -25,14 +33,15 @@ func (j *Journal) followLeader(l *ledger.Ledger, e *event.Event) {
 		return
 	}
 	at := clusterPart{l.Cluster(e.Node), e.Partition}
+	latest := j.leaderEnds[at]
 	switch leader, _ := l.Leader(at.cluster, at.partition); {
 	case leader == e.Node:
-		if e.Kind == event.BecameLeader && log.End < j.leaderEnds[at] {
-			j.note(e, entry{kind: leftWithLeader, cluster: at.cluster, from: log.End, to: j.leaderEnds[at]})
+		if e.Kind == event.BecameLeader && log.End < latest.offset {
+			j.note(e, entry{kind: leftWithLeader, cluster: at.cluster, from: log.End, to: latest.offset, oldLeader: latest.broker})
 		}
-		j.leaderEnds[at] = log.End
-	case e.Kind == event.Appended && log.Role == ledger.Leading: // it has yet to learn that it was replaced
-		j.leaderEnds[at] = max(j.leaderEnds[at], log.End)
+		j.leaderEnds[at] = leaderEnd{e.Node, log.End}
+	case e.Kind == event.Appended && log.Role == ledger.Leading && log.End > latest.offset: // it has yet to learn that it was replaced
+		j.leaderEnds[at] = leaderEnd{e.Node, log.End}
 	}
 }
 
@@ -51,7 +60,10 @@ func (q *inquiry) faulted(b breach.Breach, w *entry) cause {
 		losesRecord := a.Unclean || b.Category != ledger.LossFaulted && q.during(gone).Do == format.Act(a)
 		return losesRecord && q.isPartition(a.Partition, w.cluster)
 	}))
-	down := firstInTime(is(func(a *format.Fault) bool { return a.Plan.Fault.Kind.Downs() || a.Plan.Fault.Kind == faults.DiskError }))
+	down := firstInTime(func(s *step) bool {
+		f := q.faultOn(s, w.cluster, gone)
+		return f != nil && (f.Kind.Downs() || f.Kind == faults.DiskError)
+	})
 	lacks := "the records"
 	if log := q.ledger.StandingLog(q.ledger.Seek(q.report.Partition), b.Cluster); log != nil && w.batch != nil && log.Mirrors(w.batch) {
 		lacks = "their COMMIT marker"
@@ -75,20 +87,42 @@ func (q *inquiry) lostWithLeader(x ledger.LostRecord, w *entry, to id.Cluster, s
 	}
 	here := q.name(to)
 	partition := format.TP{Cluster: here, Topic: q.topic, Partition: int(q.report.Partition.Index)}
-	return blame(cmp.Or(q.lastFaultOn(to, change.moment), stop),
+	return blame(cmp.Or(q.deposer(change), stop),
 		"%s changed its leader before the followers had the records, and was promoted without them.", here).
 		advise("Wait for the high watermark of each partition before this step, as in `until hw %v>=%d`. "+
 			"`until same-log` compares only the leaders.", partition, change.to), true
 }
 
-// lastFaultOn returns the last fault that may have hit cluster c before m, or the last election of the partition there, or nil.
-func (q *inquiry) lastFaultOn(c id.Cluster, m moment) *step {
-	fault := is(func(f *format.Fault) bool {
-		target := f.Plan.Fault.Target
-		foundLater := target.Node == "" // such as the leader of a partition
-		hits := foundLater || q.clusterOf(target.Node) == q.name(c) || q.clusterOf(target.Peer) == q.name(c)
-		return hits && f.Plan.Fault.Kind != faults.Heal
+// deposer returns the election during which a leader was replaced, or else the last fault that can have removed that leader, or nil.
+func (q *inquiry) deposer(change *entry) *step {
+	election := is(func(a *format.Elect) bool { return q.isPartition(a.Partition, change.cluster) })
+	if s := q.during(change.moment); s != nil && election(s) {
+		return s
+	}
+	return last(q.steps, change.moment, func(s *step) bool {
+		f := q.faultOn(s, change.cluster, change.moment)
+		if f == nil {
+			return false
+		}
+		hitsLeader := f.Target.Role != "" || f.Target.Node == q.names.Node(change.oldLeader) || f.Target.Node == q.name(change.cluster)
+		silences := f.Kind.Downs() || slices.Contains([]faults.Kind{faults.Shutdown, faults.DiskError, faults.Pause, faults.Cut}, f.Kind)
+		return hitsLeader && silences
 	})
-	election := is(func(a *format.Elect) bool { return q.isPartition(a.Partition, c) })
-	return last(q.steps, m, func(s *step) bool { return fault(s) || election(s) })
+}
+
+// faultOn returns the fault of step s, if it was due by m and its target can be on cluster c. Otherwise it returns nil.
+func (q *inquiry) faultOn(s *step, c id.Cluster, m moment) *faults.Fault {
+	a, ok := s.Do.(*format.Fault)
+	if !ok || s.time+a.In > m.time {
+		return nil
+	}
+	f := &a.Plan.Fault
+	isThere := f.Target.Role != "" || q.clusterOf(f.Target.Node) == q.name(c)
+	if partition, ok := f.Target.Leader(); ok {
+		isThere = strings.HasPrefix(partition, q.name(c)+"/")
+	}
+	if !isThere {
+		return nil
+	}
+	return f
 }

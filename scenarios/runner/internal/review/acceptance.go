@@ -8,7 +8,7 @@ import (
 )
 
 // acceptance has the harms that the lines of a scenario have accepted. A line accepts a harm that is present when the line is met, and
-// that its value shows. The warnings ask only this record, and never whether the scenario has some line.
+// that its value shows. The mere presence of a line in the scenario accepts nothing.
 type acceptance struct {
 	accepted map[occurrence]bool
 	awaited  []format.Expectation // waits and skipped lines that accept when they come true; each is comparable, and listed once

@@ -42,7 +42,10 @@ func (r retries) answers(l *ledger.Ledger, broker, asker id.Node) bool {
 }
 
 // permanentFailure is a FAILED partition whose error is not retried.
-type permanentFailure struct{ standstill episode }
+type permanentFailure struct {
+	standstill episode
+	reason     record.Reason // record.NoReason stands for any
+}
 
 // usedUpRetries is a FAILED partition that needs only a recover step.
 type usedUpRetries struct{ exhaustion episode }
@@ -52,7 +55,7 @@ func (usedUpRetries) isOccurrence()    {}
 
 // failuresShownBy returns the failures of one partition that a line shows.
 //
-// A failure that is still retried becomes a permanent one if the mirror fetches nothing in between, so its state or reason shows both.
+// A failure that is still retried becomes a permanent one if the mirror fetches nothing in between, so its state shows both.
 // Used-up retries take an expectation after the source's return. An earlier one does not show that the failure outlasts the outage, and
 // a runbook may wait for that failure only in order to recover it.
 func (r *Review) failuresShownBy(line metLine) (shown []occurrence) {
@@ -61,8 +64,11 @@ func (r *Review) failuresShownBy(line metLine) (shown []occurrence) {
 		return nil
 	}
 	at := r.placeOf(tp)
-	if _, attempts := line.Expectation.(format.AttemptsAre); !attempts {
-		shown = append(shown, permanentFailure{r.standstills.current(at)})
+	switch e := line.Expectation.(type) {
+	case format.Now:
+		shown = append(shown, permanentFailure{r.standstills.current(at), record.NoReason})
+	case format.ReasonIs:
+		shown = append(shown, permanentFailure{r.standstills.current(at), e.Reason})
 	}
 	if line.how != cameTrue && r.needsOnlyRecover(at) {
 		shown = append(shown, usedUpRetries{r.exhaustions.current(at)})

@@ -16,7 +16,11 @@ func (r *Review) checkFailedPartitions() {
 			at := place{id.Cluster(i), pt.ID}
 			reason, attempts := l.Failure(at.cluster, pt.ID)
 			permanent := l.State(at.cluster, pt.ID) == record.Failed && attempts == record.NotRetryable
-			if !permanent || r.acceptance.has(permanentFailure{r.standstills.current(at)}) {
+			if !permanent {
+				continue
+			}
+			standstill := r.standstills.current(at)
+			if r.acceptance.has(permanentFailure{standstill, record.NoReason}) || r.acceptance.has(permanentFailure{standstill, reason}) {
 				continue
 			}
 			r.harm(PartitionFailed, 0, l.Where(pt, at.cluster), "ends FAILED, and is not retried: "+reason.String(),
