@@ -98,7 +98,7 @@ test-long: ## run every test, including the slow suites (some need Chromium, or 
 generate: ## rewrite the generated pages, golden files and the simulation version
 	go generate ./...
 	go test $$(grep -rl --include='*_test.go' 'flag.Bool("update"' . | xargs -n1 dirname) -short=false -update \
-		-run 'Page|Stories|SameInputSameHash|ReportLayout|RewrittenCode'
+		-run 'Page|Stories|SameInputSameHash|ReportLayout|RewrittenCode|EvidenceIsPinned'
 
 fuzz-hardened: ## fuzz the hardened revision for FUZZTIME=10s (prefer a count, such as 2000x); faster, as it instruments only model/
 	go test -c -o bin/fuzz.test -gcflags='mirrorsim/model/...=-d=libfuzzer' ./scenarios/mirrortest
