@@ -5,14 +5,15 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
 	"mirrorsim/scenarios/internal/testenv"
 )
 
-// TestOutsideModule runs usage_test.go in a new module. It needs no network: dependencies come from the module cache, and
-// git rewrites the URL to a local repository and allows no other protocol.
+// TestOutsideModule runs usage_test.go and the README's code in new modules. It needs no network: dependencies come from the module
+// cache, and git rewrites the URL to a local repository and allows no other protocol.
 func TestOutsideModule(t *testing.T) {
 	testenv.Long(t)
 	root, err := filepath.Abs("../..")
@@ -24,6 +25,7 @@ func TestOutsideModule(t *testing.T) {
 	t.Setenv("GOWORK", "off")
 	t.Setenv("RAPID_SEED", flag.Lookup("rapid.seed").Value.String()) // another module draws fresh seeds by default
 
+	t.Run("README", func(t *testing.T) { testReadme(t, root) })
 	t.Run("directory", func(t *testing.T) { testReplacement(t, root) })
 	t.Run("git", func(t *testing.T) {
 		if _, err := exec.LookPath("git"); err != nil {
@@ -51,6 +53,32 @@ func TestOutsideModule(t *testing.T) {
 	})
 }
 
+// testReadme runs the README's Go listing as the only file of a module.
+func testReadme(t *testing.T, root string) {
+	readme, err := os.ReadFile(filepath.Join(root, "README.md"))
+	must(t, err)
+	listings := regexp.MustCompile("(?s)```go\n(.*?)```").FindAllSubmatch(readme, -1)
+	if len(listings) != 1 {
+		t.Fatalf("the README has %d Go listings, want 1", len(listings))
+	}
+	dir := t.TempDir()
+	must(t, os.WriteFile(filepath.Join(dir, "readme_test.go"), listings[0][1], 0o600))
+	out := testInNewModule(t, dir, root)
+	for _, want := range []string{"--- PASS: TestFailback/seed=19", "--- PASS: TestRandomScenarios", "[rapid] OK, passed 100 tests"} {
+		if !strings.Contains(out, want) {
+			t.Errorf("the output lacks %q:\n%s", want, out)
+		}
+	}
+}
+
+// testInNewModule makes dir a module that depends on mirrorsim, and returns the output of its tests.
+func testInNewModule(t *testing.T, dir, replacement string, flags ...string) string {
+	t.Helper()
+	command(t, dir, "go", "mod", "init", "outside")
+	command(t, dir, "go", "mod", "edit", "-require=mirrorsim@v0.0.0", "-replace=mirrorsim="+replacement)
+	return command(t, dir, "go", append([]string{"test", "-vet=off", "-v"}, flags...)...)
+}
+
 func testReplacement(t *testing.T, replacement string) {
 	dir := t.TempDir()
 	must(t, os.Mkdir(filepath.Join(dir, "testdata"), 0o700))
@@ -59,9 +87,7 @@ func testReplacement(t *testing.T, replacement string) {
 		must(t, err)
 		must(t, os.WriteFile(filepath.Join(dir, name), text, 0o600))
 	}
-	command(t, dir, "go", "mod", "init", "outside")
-	command(t, dir, "go", "mod", "edit", "-require=mirrorsim@v0.0.0", "-replace=mirrorsim="+replacement)
-	out := command(t, dir, "go", "test", "-vet=off", "-short", "-v")
+	out := testInNewModule(t, dir, replacement, "-short")
 	for _, name := range []string{"TestFailback/seed=19", "TestHardenedIsSafe", "FuzzHardened", "FuzzKIPTruncation",
 		"TestTruncationIsExercised", "TestReplicationIsSound", "TestOffByOneIsCaught"} {
 		if !strings.Contains(out, "--- PASS: "+name) {

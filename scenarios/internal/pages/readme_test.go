@@ -27,9 +27,8 @@ var figures = []figure{
 	{`in (\d+) of \d+ random failover scenarios`, "docs/fidelity.md", `(\d+) runs agree throughout`},
 	{`in (\d+) more with options`, "docs/fidelity.md", `and (\d+) more with the July`},
 	{`in \d+ of (\d+) random failover scenarios`, "docs/fidelity.md", `brokers --seeds (\d+)`},
-	{`(\w+) recorded runs of the prototype`, "docs/fidelity.md", `logs of (\w+) runs`},
 	{`detected (\d+) of (\d+) planted bugs`, "docs/performance.md", `detected (\d+) of (\d+) bugs`},
-	{`Batches ranged from (\d+) of (\d+) to (\d+) of (\d+)`, "docs/performance.md", `from (\d+) of (\d+) to (\d+) of (\d+)`},
+	{`([\d.]+) to ([\d.]+) CPU-minutes`, "docs/architecture.md", `took ([\d.]+) CPU-minutes on one machine, and ([\d.]+) `},
 	{`fails (\S+) of (\S+) random scenarios`, "docs/properties.md", `(\S+) of (\S+) fresh swarm seeds`},
 	{`a (\w+ \d+) build of the KIP-1279 prototype`, "docs/fidelity.md", `an older version from (\w+ \d+)`},
 }
@@ -145,8 +144,8 @@ func functionNames(path string) (names []string, err error) {
 	return names, nil
 }
 
-func TestReadmePartsNameRealFunctions(t *testing.T) {
-	text := section(readFile("README.md"), "The protocol and its code")
+func TestCodeMapNamesRealFunctions(t *testing.T) {
+	text := section(readFile("docs/architecture.md"), "Code map")
 	_, table, _ := strings.Cut(text, "|---|\n")
 	for _, part := range []string{
 		"partition leader", "Each step of the KIP",
@@ -156,7 +155,7 @@ func TestReadmePartsNameRealFunctions(t *testing.T) {
 			t.Errorf("the table has no row for %q", part)
 		}
 	}
-	row := regexp.MustCompile("^\\| [^|]+ \\| \\[(.+)\\]\\((.+)\\) \\| `(.+)` \\|\n$")
+	row := regexp.MustCompile("^\\| [^|]+ \\| \\[(.+)\\]\\(\\.\\./(.+)\\) \\| `(.+)` \\|\n$")
 	pageRow := regexp.MustCompile(`^\| [^|]+ \| \[(.+\.md)\]\(.+\) \| (.+) \|\n$`)
 	for line := range strings.Lines(table) {
 		if !strings.HasPrefix(line, "|") {
