@@ -4,7 +4,7 @@
 // A reader who wants to learn the protocol reads the packages in this order:
 //
 //   - kip1279: the rules of the protocol as plain functions, which the other packages call;
-//   - leader: a safe leader of one mirrored partition, which calls those rules in the right order;
+//   - leader: two leaders of one mirrored partition that call those rules, the KIP's as published and a hardened one;
 //   - id, record, wire: the words, the batches and the messages;
 //   - setting, assert: the constants of Kafka that a run may set, and what must be true under all of them;
 //   - protocol: every decision point of the design, and the revisions as sets of choices;

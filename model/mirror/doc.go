@@ -11,7 +11,7 @@
 // prototype, and hardened is that with our fixes. `mirrorsim protocols --explain hardened` lists its values, and
 // docs/proposal.md the differences. Identifiers say position or marker for the LME, as the options do.
 //
-// This built-in leader has every option. Package leader has a shorter one with none, and hosted.go runs such a leader in its place.
+// This built-in leader has every option. Package leader has two shorter ones, kip and reference, which hosted.go can run in its place.
 //
 // The Manager also serves LME lookups and admin requests that need the stored states (gather.go), and schedules the metadata sync.
 //

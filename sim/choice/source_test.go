@@ -152,7 +152,7 @@ func TestSeededIsCalmAsOftenAsItShould(t *testing.T) {
 	}
 }
 
-// A seed in a report means the same on every machine and after every release of Go and of this project.
+// A seed gives the same value for a key on every machine and Go release. It names the same run only within one simulation version.
 func TestSeededNeverChanges(t *testing.T) {
 	var got []uint32
 	for i := range uint32(12) {

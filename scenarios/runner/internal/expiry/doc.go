@@ -4,6 +4,8 @@
 // Nodes store no absolute time, so a [Clock] keeps it for them. At each retention check of a cluster it applies the rules, and commands
 // the brokers to delete what has expired. It also skips idle time, because it knows when something will expire next.
 //
+// The retention check reads logs, leaders and topic configs from the checkers' ledger, so it is not independent of the checkers.
+//
 // The model has no segments, so each rule takes the earliest time that Kafka allows. Retention treats every batch as a segment of its
 // own. The cleaner reaches a batch as soon as a later one has taken it out of the active segment.
 //
