@@ -68,6 +68,9 @@ func (e *entry) HasBrokerRuns() bool {
 	return e.Finding.Class != "kafka" && !slices.ContainsFunc(e.Settings, func(s format.Set) bool { return s.Key == "retention-check" })
 }
 
+// ObservedOnly reports whether the finding was seen on the July build in runs of which the project has no steps or recording.
+func (e *entry) ObservedOnly() bool { return e.Name == "copy-runs-its-own-retention" }
+
 // seedRuns names the recorded seed of each finding whose scenario has a race that mirrorsim brokers cannot set up.
 var seedRuns = map[string]string{"fetcher-of-a-deposed-leader": "seed-730133"}
 
