@@ -119,18 +119,67 @@ func TestAFixThatRestartsLogsAlsoChecksEmptyFollowers(t *testing.T) {
 	}
 }
 
-// The cost of stop-before-the-logs-are-compared states this.
-func TestComparingLogsFirstBlocksAFailoverFromALeaderlessSource(t *testing.T) {
+func pagesByName() map[string]*entry {
 	pages := map[string]*entry{}
 	for _, e := range must(rank()).All() {
 		pages[e.Name] = e
 	}
+	return pages
+}
+
+// The cost of chain-across-a-failback states this.
+func TestOwnEpochRangesExposeARepeatedStop(t *testing.T) {
+	pages := pagesByName()
+	chain, repeatedStop := pages["chain-across-a-failback"], pages["stop-that-runs-again"]
+	if !chain.costLinks(repeatedStop.Scenario) {
+		t.Errorf("the cost of %s does not link %s", chain.Name, repeatedStop.Name)
+	}
+	s, aligned := testScenario("own-era-repeats-a-stop"), must(runner.Choose(nil, "aligned", nil))
+	for _, c := range []struct {
+		options []format.Set
+		exposed bool
+	}{
+		{nil, false},
+		{[]format.Set{{Key: "stop-bump", Token: "own-era"}}, true},
+		{chain.fixOptions(), true},
+		{append(chain.fixOptions(), format.Set{Key: "epoch-source", Token: "log"}), false},
+		{slices.Concat(chain.fixOptions(), repeatedStop.fixOptions()), false},
+	} {
+		why := failures{}.of(s, must(aligned.With(c.options)).Config)
+		if c.exposed && !strings.Contains(why, "truncated A/t-0 to offset 0") || !c.exposed && why != "" {
+			t.Errorf("aligned%s: got %q, want exposed=%t", setFlags(c.options), why, c.exposed)
+		}
+	}
+}
+
+// The costs of divergence-below-the-log-start and migration-follower-starts-above-a-record state this.
+func TestRestartingFollowersOfAMirroredTopicNeedsRealignment(t *testing.T) {
+	s, pages := testScenario("empty-isr-member-restarts"), pagesByName()
+	for _, name := range []string{"divergence-below-the-log-start", "migration-follower-starts-above-a-record"} {
+		e, failure := pages[name], failures{}
+		if failure.of(s, e.configWith(e.fixOptions())) == "" {
+			t.Errorf("%s passes with the fix of %s alone", s.Name, name)
+		}
+		if why := failure.of(s, e.configWith(append(e.fixOptions(), format.Set{Key: "absent-replica", Token: "realign"}))); why != "" {
+			t.Errorf("%s fails with the fix of %s and absent-replica=realign: %s", s.Name, name, why)
+		}
+	}
+}
+
+// The costs of stop-before-the-logs-are-compared and cut-into-a-gap state this.
+func TestComparingLogsFirstBlocksAFailoverFromALeaderlessSource(t *testing.T) {
+	pages := pagesByName()
+	refill := pages["cut-into-a-gap"].fixOptions()
 	compare, stopAnyTime := pages["stop-before-the-logs-are-compared"].fixOptions(), pages["failover-with-dead-source"].fixOptions()
 	s, aligned := testScenario("source-without-a-leader"), must(runner.Choose(nil, "aligned", nil))
 	for _, c := range []struct {
 		options []format.Set
 		blocked bool
-	}{{nil, false}, {compare, true}, {slices.Concat(compare, stopAnyTime), false}} {
+	}{
+		{nil, false},
+		{compare, true}, {slices.Concat(compare, stopAnyTime), false},
+		{refill, true}, {slices.Concat(refill, stopAnyTime), false},
+	} {
 		why := failures{}.of(s, must(aligned.With(c.options)).Config)
 		if c.blocked && !strings.Contains(why, "failover-available") || !c.blocked && why != "" {
 			t.Errorf("aligned%s: got %q, want blocked=%t", setFlags(c.options), why, c.blocked)
