@@ -16,23 +16,24 @@ var (
 
 	abortedRead     = violates("transaction-isolation", "linearizable-log", "client-transactions", "cross-check")
 	withheld        = says("withheld from it as aborted")
-	skipsNewRecords = all(says("skipped"), not(withheld))
+	skipsNewRecords = all(says(" it skipped "), not(withheld))
 
 	stoppedConfig  = says("set config", "whose desired state is stopped")
 	lostKey        = all(loss, (*scene).compactsNamedBatch, not((*scene).cutsNamedBatch))
 	electableGap   = all(violates("electable-complete"), says("has no newer record of its key"))
-	compactedKey   = all(inAlignment(alignment.followsCompaction), either(says("kept a gap"), says("unsynced-records"), lostKey, electableGap))
+	missingKey     = either(says("kept a gap"), anomaly("unsynced-records"), lostKey, electableGap)
+	compactedKey   = all(inAlignment(alignment.followsCompaction), missingKey)
 	wipedLog       = all(either(loss, recopy), inAlignment(alignment.wipes))
 	lostInLoop     = either(wipedLog, all(loss, (*scene).cutsNamedBatch))
 	lateAck        = all(either(loss, violates("cross-check", "ack-offset")), inAlignment(alignment.acknowledgesTruncatedWrite))
 	olderLME       = all(inAlignment(alignment.truncates), inAlignment(alignment.restartsStoppedMirror))
 	lostAtFailover = either(violates("promotion-keeps"), says("the failover to", "lost it"))
-	refusedStop    = all(violates("failover-available"), says("cannot reach its source", "refused"))
+	refusedStop    = all(violates("failover-available"), says("cannot reach its source"))
 	wipedCache     = either(inStop(stop.wipesEpochCache), (*scene).addsOwnEpochBelowMirrored)
 	notStoppable   = either(says("cannot be stopped in that state"), says("should be stopped"))
 	neverStarted   = all(stuck, says("in UNKNOWN"))
 
-	lossOnElection     = either(loss, violates("electable-complete", "cross-check"), says("nonmonotonic-send"))
+	lossOnElection     = either(loss, violates("electable-complete", "cross-check"), anomaly("nonmonotonic-send"))
 	hangingTransaction = all(says("the last stable offset is stuck"),
 		either((*scene).hangsOnUntruncatedWrite, (*scene).hangsOnDisplacedMarker))
 )
@@ -55,8 +56,8 @@ var evidence = map[string][]fact{
 	"epoch-reused-after-a-restart":        {violates("era-boundary"), (*scene).reusesEpoch},
 
 	// Transactions at a stop.
-	"abort-that-failed-read-back":        {violates("client-transactions"), says("stuck-last-stable-offset"), happened(stopped)},
-	"abort-that-failed":                  {violates("no-open-transaction", "consumer-progress"), says("transaction"), happened(stopped)},
+	"abort-that-failed-read-back":        {violates("client-transactions"), anomaly("stuck-last-stable-offset"), happened(stopped)},
+	"abort-that-failed":                  {violates("no-open-transaction", "consumer-progress"), says(" transaction of "), happened(stopped)},
 	"cut-to-the-last-stable-offset":      {happened(removal, truncated(event.CutToLastStable))},
 	"transaction-of-the-log-before":      {violates("no-open-transaction"), (*scene).deletesOpenTransaction, happened(stopped)},
 	"failback-after-the-abort-expired":   {either(violates("no-open-transaction"), stuck), (*scene).stopBlockedByMissedMarker},
@@ -98,7 +99,7 @@ var evidence = map[string][]fact{
 	"cut-into-a-gap":              {compactedKey},
 	"cleaned-before-the-failback": {compactedKey, says("kept a gap"), (*scene).gapFarBelowCut},
 	"gap-after-a-restart":         {compactedKey, says("kept a gap"), inAlignment(alignment.truncatesNewerEpoch)},
-	"gap-on-a-follower":           {either(says("replica-differs"), electableGap), inAlignment(alignment.followerHadCompacted)},
+	"gap-on-a-follower":           {either(anomaly("replica-differs"), electableGap), inAlignment(alignment.followerHadCompacted)},
 	"promoted-with-a-gap":         {compactedKey, lostKey, inAlignment(alignment.isPromoted)},
 	"promoted-before-the-gap-is-copied": {violates("promotion-keeps"), (*scene).cutsNamedBatch, inAlignment(alignment.followsCompaction),
 		inAlignment(alignment.isPromoted)},
@@ -153,7 +154,7 @@ var evidence = map[string][]fact{
 	"group-skips-a-commit": {violates("group-offset"), withheld, inAlignment(alignment.truncates)},
 
 	// The metadata sync.
-	"acl-that-changes-sides":           {either((*scene).idleMirrorWritesACL, says("ACL", "although the desired state of"))},
+	"acl-that-changes-sides":           {either((*scene).idleMirrorWritesACL, says(" ACL ", "although the desired state of"))},
 	"acl-outside-the-rules":            {says("removed ACL", "not in its include list")},
 	"revoked-acl-returns":              {says("added ACL", "undoing a user's newer change"), (*scene).reverseMirrorWritesACL},
 	"sync-goes-back":                   {says("had already applied newer metadata"), (*scene).writesWhatItRead},

@@ -29,7 +29,7 @@ var limits = []Limit{
 		Title:      "A failback leaves a compacted value on one replica only",
 		Harm:       "loss",
 		properties: []string{"promotion-keeps", "electable-complete", "client-records"},
-		evidence: all(either(says("no newer record of its key"), says("replica-differs")),
+		evidence: all(either(says("no newer record of its key"), anomaly("replica-differs")),
 			forEachNamedRecord((*scene).survivesOnOneReplica)),
 	},
 	{
@@ -41,7 +41,7 @@ var limits = []Limit{
 			(*scene).readEndsAtMissedMarker,
 			all(says("the last stable offset is stuck"), (*scene).leaderMissedMarker),
 			all(says("is still open"), (*scene).transactionMissedMarker),
-			all(either(says("aborted-read"), violates("electable-complete")), (*scene).recordMissedMarker)),
+			all(either(anomaly("aborted-read"), violates("electable-complete")), (*scene).recordMissedMarker)),
 	},
 	{
 		Name:       "initial-state-shared-epoch",

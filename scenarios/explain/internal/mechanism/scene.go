@@ -138,11 +138,15 @@ func violates(properties ...string) fact {
 }
 
 // says requires every phrase in the violation's sentence. It is for causes that the checker has already diagnosed.
+// A phrase must contain a space, so that no name in a scenario can match it.
 func says(phrases ...string) fact {
 	return func(s *scene) bool {
 		return !slices.ContainsFunc(phrases, func(phrase string) bool { return !strings.Contains(s.Sentence, phrase) })
 	}
 }
+
+// anomaly requires that the check of the clients' history reported the violation under this name.
+func anomaly(name string) fact { return func(s *scene) bool { return s.Site.Check == name } }
 
 func all(facts ...fact) fact {
 	return func(s *scene) bool { return !slices.ContainsFunc(facts, func(f fact) bool { return !f(s) }) }
