@@ -17,8 +17,8 @@
 //
 // The violation also goes to standard output before minimizing starts, so a -timeout cannot hide it. Minimizing stops after 3,000 runs,
 // one minute, or half of the time left until the test's deadline. For a failed until or expect line, it removes only perturbations and
-// injected faults. Under rapid, rapid shrinks a failure first and logs the scenario of [Scenarios], so the minimized one is only saved,
-// unless [Inspect] asks for a view of it. The printed command replays the fail file that rapid saves in testdata/rapid.
+// injected faults. Under rapid, rapid shrinks a failure first and logs the scenario of [Scenarios]. The minimized one is printed too if
+// it is shorter, or if [Inspect] asks for a view of it. The printed command replays the fail file that rapid saves in testdata/rapid.
 //
 // A panic in a rule, invariant, leader, condition or expectation fails only its own test. The report names the scenario or seed, and
 // shows the function's input and your part of the stack.

@@ -1,6 +1,7 @@
 package mirrortest
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -40,8 +41,8 @@ type failure struct {
 	underRapid bool
 }
 
-// String minimizes the scenario, saves it and returns the report. It prints no second scenario after the one that rapid has logged,
-// unless a view refers to it.
+// String minimizes the scenario, saves it and returns the report. If rapid has logged the original scenario, the minimized one is
+// left out only if it is saved, is no shorter, and has no view that refers to it.
 func (f *failure) String() string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%v\nFound in %s.\n", f.problem, f.where())
@@ -64,12 +65,21 @@ func (f *failure) String() string {
 	default:
 		fmt.Fprintf(&b, "  mirrorsim run %s\n", runner.Quoted(path))
 	}
-	if logged := f.underRapid && f.scenario.Name == origin.Drawn; logged && err == nil && !wantsView {
-		fmt.Fprintf(&b, "%s: %s, in that file.", heading, checkers.Several(len(s.Steps), "step", "steps"))
-	} else {
+	logged := f.underRapid && f.scenario.Name == origin.Drawn
+	switch {
+	case !logged || err != nil || wantsView:
 		f.print(&b, s, heading, needsGo || wantsView)
+	case shorter(s, f.scenario):
+		f.print(&b, s, heading, false)
+	default:
+		fmt.Fprintf(&b, "%s: %s, in that file.", heading, checkers.Several(len(s.Steps), "step", "steps"))
 	}
 	return b.String()
+}
+
+// shorter reports whether a has fewer steps than b, or as many steps and fewer schedule perturbations.
+func shorter(a, b *format.Scenario) bool {
+	return cmp.Or(cmp.Compare(len(a.Steps), len(b.Steps)), cmp.Compare(len(a.Schedule), len(b.Schedule))) < 0
 }
 
 // print writes the minimized scenario, and optionally the view of its run.

@@ -1,28 +1,26 @@
 package mirrortest
 
 import (
-	"errors"
 	"regexp"
 	"strings"
 	"testing"
 
 	"pgregory.net/rapid"
 
-	"mirrorsim/checkers"
 	"mirrorsim/faults"
-	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/origin"
 )
 
-func TestRapidFailurePrintsOneViolationAndOneScenario(t *testing.T) {
+func TestRapidFailurePrintsTheMinimizedScenario(t *testing.T) {
 	setFlag(t, "rapid.nofailfile", "true")
 	setFlag(t, "rapid.shrinktime", "1ms")
-	never := Invariants(runner.Invariant{Name: "never", AtEnd: func(*checkers.Ledger) error { return errors.New("it happened") }})
 	drawn := func(option Option) func(*rapid.T) {
 		return func(t *rapid.T) { Run(t, Scenarios(faults.None).Draw(t, "scenario"), option) }
 	}
 	for name, property := range map[string]func(*rapid.T){
 		"built-in property": drawn(Protocol("aligned", "epoch-source=leader")),
-		"invariant":         drawn(never),
+		"invariant":         drawn(alwaysViolated(func() {})),
 		"written scenario":  func(t *rapid.T) { RunNamed(t, "F1", Protocol("aligned", "epoch-source=leader")) },
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -33,13 +31,31 @@ func TestRapidFailurePrintsOneViolationAndOneScenario(t *testing.T) {
 			if violated == nil {
 				t.Fatalf("no property is violated in:\n%s", out)
 			}
-			violations, scenarios := strings.Count(out, violated[1]+" ("), strings.Count(out, "\nscenario ")
-			if violations != 1 || scenarios != 1 {
-				t.Errorf("the violation is printed %d times, with %d scenarios:\n%s", violations, scenarios, out)
+			if n := strings.Count(out, violated[1]+" ("); n != 1 {
+				t.Errorf("the violation is printed %d times:\n%s", n, out)
 			}
-			if s := saved(t, report); !strings.Contains(s.Story, violated[1]) {
+			s := saved(t, report)
+			if !strings.Contains(s.Story, violated[1]) {
 				t.Errorf("the saved scenario does not name the violation:\n%s", s)
 			}
+			s.Story = ""
+			if !strings.Contains(report, "Minimized scenario:\n\n"+s.String()) {
+				t.Errorf("the saved scenario is not printed:\n%s", report)
+			}
 		})
+	}
+}
+
+func TestRapidFailureDoesNotRepeatAMinimalScenario(t *testing.T) {
+	setFlag(t, "rapid.nofailfile", "true")
+	setFlag(t, "rapid.shrinktime", "1ms")
+	minimal, err := format.Parse("minimal", []byte("scenario "+origin.Drawn+"\ncluster A brokers=1\n"))
+	must(t, err)
+	report := failureOf(t, func(r *recorder) {
+		rapid.Check(r, func(t *rapid.T) { Run(t, rapid.Just(minimal).Draw(t, "scenario"), alwaysViolated(func() {})) })
+	})
+	saved(t, report)
+	if strings.Count(report, "\nscenario ") != 1 || !strings.Contains(report, "Minimized scenario: 0 steps, in that file.") {
+		t.Errorf("want only the scenario that rapid logs:\n%s", report)
 	}
 }
