@@ -6,6 +6,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"testing"
 	"time"
 
@@ -164,4 +165,57 @@ until state B/t-0=MIRRORING within 1s
 	b.open(page)
 	b.do(chromedp.Click("#events tr.violation"))
 	b.expect("body > .problem code, #now code, #events code", "( recover t in m){3}$")
+}
+
+// axisLabels is a script that moves the cursor through the run at every zoom, and returns the time axis of each view.
+const axisLabels = `(() => {
+	const zoom = document.getElementById("zoom"), time = document.getElementById("time"), views = [];
+	for (const option of zoom.options) {
+		zoom.value = option.value;
+		for (let position = 0; position <= time.max; position += Math.ceil(time.max / 5)) {
+			time.value = position;
+			time.dispatchEvent(new Event("input"));
+			views.push([...document.querySelectorAll("#timeline > .small.muted")].map(label => label.textContent));
+		}
+	}
+	return views;
+})()`
+
+func TestTimeAxisLabelsDifferInBrowser(t *testing.T) {
+	b := newBrowser(t)
+	for wait, pattern := range map[string]string{
+		"1ms": `^0\.000 s( 0\.\d+ s){5,}$`,
+		"2h":  `( 2h0\.\d{3}s){3}`,
+		"2d":  `( 2d0\.\d{3}s){3}`,
+	} {
+		s, err := format.Parse("idle", []byte(`scenario idle
+cluster A brokers=2
+cluster B brokers=2
+topic t on A partitions=1 replicas=2
+client p producer on A
+mirror m from A to B
+produce p A/t-0 1
+wait `+wait+`
+start t in m
+until hw B/t-0=1
+stop t in m
+until writable B/t-0
+`))
+		if err != nil {
+			t.Fatal(err)
+		}
+		page, _ := render(t, s, options(t, s, "aligned"))
+		b.open(page)
+		b.expect("#timeline > .small.muted", pattern)
+		views, err := chromedp.Run(b.ctx, chromedp.Evaluate[[][]string](axisLabels))
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, labels := range views {
+			if len(labels) == 0 || len(slices.Compact(slices.Clone(labels))) < len(labels) {
+				t.Errorf("after a wait of %s, the axis is empty or repeats a label: %q", wait, labels)
+				break
+			}
+		}
+	}
 }

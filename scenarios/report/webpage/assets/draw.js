@@ -15,6 +15,18 @@ const seconds = ({ seconds: s }) => {
   if (s < 60) return s.toFixed(3) + " s";
   return s < 3600 ? Math.floor(s / 60) + "m" + (s % 60).toFixed(3) + "s" : inUnits(s);
 };
+// withDecimals formats a time of any size with that many decimals of a second, such as 2d0.412s.
+const withDecimals = (s, decimals) => {
+  const scale = 10 ** decimals, ticks = Math.round(s * scale);
+  const rest = ticks % (60 * scale), minutes = inUnits((ticks - rest) / scale);
+  return minutes + (rest / scale).toFixed(decimals) + (minutes ? "s" : " s");
+};
+// distinctTimes formats increasing times in the coarsest format in which neighbours differ.
+// The simulated clock counts microseconds, so the last format always suffices.
+const distinctTimes = times => {
+  const formats = [s => seconds({seconds: s}), s => withDecimals(s, 3), s => withDecimals(s, 6)];
+  return formats.map(format => times.map(format)).find(texts => texts.every((text, i) => text !== texts[i - 1]));
+};
 const roughly = s => {
   if (s < 1) return Math.round(s * 1000) + " ms";
   return s < 60 ? Math.round(s) + " s" : inUnits(s);

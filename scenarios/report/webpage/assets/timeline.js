@@ -54,7 +54,7 @@ function drawTimeline(trace, partition, events, cursor, zoom, seek) {
     if (event.verb !== trace.opening.failure) return;
     label(pin, x(i) + (leftwards ? -7 : 12), 11, event.verb, "violation bold" + (leftwards ? " right" : ""));
   });
-  for (let i = 0; i < count && x(i) < WIDTH - 60; i += Math.ceil(count / 10)) label(svg, x(i), y + 26, seconds(shown[i]), "small muted");
+  drawAxis(svg, shown, x, y + 26);
   box(svg, x(cursor - first) - 0.75, 14, 1.5, y - 6, "cursor");
   label(svg, x(cursor - first), y + 15, "▲", "cursor middle");
   svg.setAttribute("viewBox", `0 0 ${WIDTH} ${y + 30}`);
@@ -62,6 +62,21 @@ function drawTimeline(trace, partition, events, cursor, zoom, seek) {
     const bounds = svg.getBoundingClientRect();
     seek(first + Math.round(((click.clientX - bounds.left) * WIDTH / bounds.width - LANE_LEFT) / pitch));
   };
+}
+
+// drawAxis labels up to ten evenly spaced events with their times. It omits a label that would repeat the previous instant,
+// overlap the previous label or cross the right edge.
+function drawAxis(svg, shown, x, y) {
+  const step = Math.ceil(shown.length / 10);
+  const ticks = [...shown.keys()].filter(i => i % step === 0 && shown[i].seconds !== shown[i - step]?.seconds);
+  const texts = distinctTimes(ticks.map(i => shown[i].seconds));
+  let free = 0; // the right end of the previous label
+  ticks.forEach((i, k) => {
+    const end = x(i) + 6 * texts[k].length;
+    if (x(i) < free || end > WIDTH) return;
+    label(svg, x(i), y, texts[k], "small muted");
+    free = end;
+  });
 }
 
 // labelRequests names the operator's requests in rows above their lane. Failovers and failbacks are placed first, so that other
