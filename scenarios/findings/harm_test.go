@@ -4,19 +4,11 @@ import (
 	"slices"
 	"testing"
 
-	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
 )
-
-// shownBy maps a finding's harm to that of a violation which shows it. Wrong configs and wrong stored state claim no effect on a
-// client, so any violation shows them.
-var shownBy = map[string]property.Harm{
-	"loss": property.DataLost, "divergence": property.LogsDiverged, "failover": property.Unavailable, "unavailable": property.Unavailable,
-	"consumers": property.ConsumersAffected, "recopy": property.NeedlessRecopy,
-	"misconfiguration": property.Hazard, "bookkeeping": property.Hazard,
-}
 
 // readFromTheTrace lists the findings whose harm is in the run's trace, but is not what a checker reports.
 var readFromTheTrace = map[string]string{
@@ -34,7 +26,7 @@ func TestHarmIsShownByTheRun(t *testing.T) {
 		}
 		shown := slices.ContainsFunc(lines, func(w format.Wrong) bool {
 			shows := func(x *format.Scenario) bool {
-				return runner.Worst(run(t, x, w.Revision, options(w.Sets)...).Verdicts...).Harm >= shownBy[s.Finding.Harm]
+				return runner.Worst(run(t, x, w.Revision, options(w.Sets)...).Verdicts...).Harm >= narrate.FindingHarm(s.Finding.Harm)
 			}
 			return shows(s) || shows(prolonged(t, s))
 		})

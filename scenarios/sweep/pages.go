@@ -5,10 +5,13 @@ import (
 	"context"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 
+	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
+	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/report/webpage"
 	"mirrorsim/scenarios/runner"
 )
@@ -50,18 +53,7 @@ func (r *SweepReport) PagesContext(ctx context.Context, write func(name, content
 	if !r.hasLeader() {
 		index.Classified = classified.counts()
 	}
-	for _, f := range classified.Findings {
-		row := webpage.Finding{Name: f.Name, Title: f.Title, Harm: f.Harm, Runs: f.Runs, Command: f.Explain}
-		switch {
-		case f.SameFix:
-			row.Title, row.Harm = "Another failure, which "+f.Label(), "unknown"
-		case f.Limit:
-			row.Name += ", a limit of hardened with no fix; see " + limitsPage
-		case f.fixedUpstream():
-			row.Name += ", fixed upstream"
-		}
-		index.Findings = append(index.Findings, row)
-	}
+	index.Findings = findingRows(classified.Findings)
 	for _, f := range r.worstFirst() {
 		name := fmt.Sprintf("%.60s-seed-%d", unsafeInName.ReplaceAllString(f.Property, "_"), f.Examples[0])
 		file := name + ".html"
@@ -86,6 +78,34 @@ func (r *SweepReport) PagesContext(ctx context.Context, write func(name, content
 		return err
 	}
 	return cmp.Or(write("index.html", b.String()), interrupted)
+}
+
+// findingRows returns the index's rows for the findings. Like the failures, they are ordered by harm and then by frequency.
+func findingRows(findings []SweepFinding) (rows []webpage.Finding) {
+	worstFirst := func(a, b SweepFinding) int {
+		return cmp.Or(cmp.Compare(b.harm(), a.harm()), cmp.Compare(b.Runs, a.Runs))
+	}
+	for _, f := range slices.SortedStableFunc(slices.Values(findings), worstFirst) {
+		row := webpage.Finding{Name: f.Name, Title: f.Title, Harm: f.harm().String(), Runs: f.Runs, Command: f.Explain}
+		switch {
+		case f.SameFix:
+			row.Title = "Another failure, which " + f.Label()
+		case f.Limit:
+			row.Name += ", a limit of hardened with no fix; see " + limitsPage
+		case f.fixedUpstream():
+			row.Name += ", fixed upstream"
+		}
+		rows = append(rows, row)
+	}
+	return rows
+}
+
+// harm returns the finding's harm on the scale of violations. It is unknown for runs that only have the same fix.
+func (f SweepFinding) harm() property.Harm {
+	if f.SameFix {
+		return 0
+	}
+	return narrate.FindingHarm(f.Harm)
 }
 
 func (r *SweepReport) page(ctx context.Context, f *SweepFailure, scenarioFile string) (string, error) {
