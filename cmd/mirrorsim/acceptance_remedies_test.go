@@ -175,6 +175,9 @@ func TestVariantsOfAcceptanceRunbooks(t *testing.T) {
 				"\n\nstart", "\nmirror far from east to north\nstart orders in far\nstart",
 				drillWrite, drillWrite + "stop orders in far\nuntil writable north/orders\nstart orders in far\n"},
 			rightResult{exit: 1, want: truncates(9, "west", 2, "east"), unwanted: anyReversal}},
+		"a late write before a failback": {"production-line-decides-direction", []string{"production orders on east\n", ""},
+			rightResult{exit: 1, unwanted: anyReversal,
+				want: "Move this producer.* the direction of line \\d+ .* truncates 30 on east, .* would truncate 40 on west"}},
 		"a reason that has changed": {"failure-awaited",
 			[]string{"delete-topics orders on east\nuntil state west/orders-0=FAILED\n", "fault cut east>west for 3m\nwait 2m\n" +
 				"expect reason west/orders=source-unreachable\ndelete-topics orders on east\n"},

@@ -3,6 +3,7 @@ package result
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
@@ -155,13 +156,15 @@ func (q *inquiry) truncationOf(x ledger.LostRecord, w *entry) *truncation {
 	}
 }
 
-// eachDirection returns a sentence, with a leading space, on what the start truncates and what the opposite one would.
-func (t *truncation) eachDirection() string {
+// eachDirection returns a sentence on what the start truncates and what the opposite one would, or "" if that was not counted. The
+// subject names the start.
+func (t *truncation) eachDirection(subject string) string {
 	if t.counts == nil {
 		return ""
 	}
-	return fmt.Sprintf(" Of the committed records that only one cluster had, this direction truncates %d on %s, "+
-		"and the opposite one would truncate %d on %s.", t.counts.total.destination, t.destination, t.counts.total.source, t.source)
+	n := t.counts.total
+	return fmt.Sprintf("Of the committed records that differ, %s truncates %d on %s, "+
+		"and the opposite one would truncate %d on %s.", subject, n.destination, t.destination, n.source, t.source)
 }
 
 // reversal is what a scenario and its logs say about mirroring in the opposite direction.
@@ -231,7 +234,7 @@ func isStop(e *entry) bool { return e.kind == desiredChanged && e.desired == rec
 // blameStart blames the start for the records of a produce step.
 func (t *truncation) blameStart(produce *step, r reversal) cause {
 	c := blame(t.start, "it made %s a copy of %s, and so truncated what %v had written.", t.destination, t.source, produce)
-	c.text += t.eachDirection()
+	c.text = strings.TrimSpace(c.text + " " + t.eachDirection("this direction"))
 	if r == reversalAdvised {
 		return c.advise("To keep those records, mirror from %s to %s instead.", t.destination, t.source)
 	}

@@ -2,7 +2,6 @@ package result
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	"mirrorsim/checkers/ledger"
@@ -220,13 +219,13 @@ func (q *inquiry) writtenElsewhere(b breach.Breach, w *entry) cause {
 		c = q.blameLateWrite(produce, w, failover).advise("If that stop was only a drill, start its mirror again.")
 	case q.clientsMoved(failover, w.cluster, cut.start.moment) && q.namedBefore(cut) != cut.destination:
 		c = q.blameLateWrite(produce, w, failover)
-		c.text += fmt.Sprintf(" Then %v made %s a copy of %s.%s", cut.start, cut.destination, cut.source, cut.eachDirection())
 		switch q.judgeReversal(cut, b) {
 		case reversalAdvised:
 			c = c.advise("If that stop was only a drill, %v has the wrong direction.", cut.start)
 		case reversalNoBetter:
 			c = c.advise("If that stop was only a drill, say so with a `production` line after it.")
 		}
+		c = c.advise("%s", cut.eachDirection("the direction of "+cut.start.String()))
 	default:
 		return cut.blameStart(produce, q.judgeReversal(cut, b)).
 			advise("If %v was a real failover, move that producer.", q.behind(failover))
