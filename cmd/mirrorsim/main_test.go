@@ -63,7 +63,7 @@ func TestBadInput(t *testing.T) {
 		{"too many", []string{"run", "F1", "F2"}, []string{"2 arguments", "run [SCENARIO]"}},
 		{"design of no run", []string{"scenarios", "show", "F1", "--set", "marker=none"}, []string{"--set", "accepted: with --story"}},
 		{"too few", []string{"scenarios", "show"}, []string{"0 arguments", "show SCENARIO"}},
-		{"explain nothing", []string{"protocols", "--explain", "D99"}, []string{"D99", "marker", "first"}},
+		{"explain nothing", []string{"protocols", "--explain", "D99"}, []string{"D99", "marker", "`mirrorsim protocols`"}},
 		{"diagram of what", []string{"protocols", "--mermaid"}, []string{"--mermaid", "--states"}},
 		{"explain states", []string{"protocols", "--states", "--explain", "D1"}, []string{"--explain", "--states"}},
 		{"nowhere to record to", []string{"run", "--record", "none/such.rec"}, []string{"--record", "none"}},

@@ -18,9 +18,9 @@ type InputError struct {
 	Want    []string // what would be accepted in its place, at least one
 }
 
-// Error is one sentence: what is wrong, which of what would be accepted may be meant, and all of that.
+// Error is one sentence: what is wrong, which of what would be accepted may be meant, and all of that or the nearest few.
 func (e *InputError) Error() string {
-	return textfile.ClipMessage(e.Message) + accepted(e.Word, e.Want)
+	return textfile.ClipMessage(e.Message) + accepted(e.Message, e.Word, e.Want)
 }
 
 // Unknown is what the protocol package says of a word of the command line, behind where the word stands: "", or a flag with its value
@@ -37,17 +37,6 @@ func Unknown(where string, err error) error {
 		return &InputError{unknown.Word, fmt.Sprintf("%s%q is not an option of %s", where, unknown.Word, unknown.Of), unknown.Want}
 	}
 	return &InputError{unknown.Word, fmt.Sprintf("%sunknown %s %q", where, unknown.Kind, unknown.Word), unknown.Want}
-}
-
-// accepted is the end of an error: which of several words that would be accepted in the place of one may be meant, and the list.
-func accepted(word string, want []string) (text string) {
-	if near := Nearest(word, want); near != "" && len(want) > 1 {
-		text = " (did you mean " + near + "?)"
-	}
-	if len(want) > 0 {
-		text += "; accepted: " + textfile.ClipMessage(strings.Join(want, ", "))
-	}
-	return text
 }
 
 // Nearest is the one of the words that the word is closest to, with a third of its letters wrong at most; "" if there is none, or

@@ -28,5 +28,5 @@ func (e *SyntaxError) text() string {
 	if e.Word != "" {
 		where += fmt.Sprintf("%q: ", textfile.Clip(e.Word))
 	}
-	return where + textfile.ClipMessage(e.Message) + accepted(e.Word, e.Want)
+	return where + textfile.ClipMessage(e.Message) + accepted(e.Message, e.Word, e.Want)
 }

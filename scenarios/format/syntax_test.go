@@ -134,7 +134,8 @@ func TestMalformedClientsAndMirrors(t *testing.T) {
 
 func TestMalformedSteps(t *testing.T) {
 	table := []struct{ text, want string }{
-		{"prodce p A/t-0 1", `"prodce": unknown statement (did you mean produce?); accepted: ` + strings.Join(keywords(), ", ")},
+		{"prodce p A/t-0 1", `"prodce": unknown statement (did you mean produce?); accepted: ` +
+			"produce, process, protocol, production, evidence and 48 more (`mirrorsim help language` lists them)"},
 		{"at 5 stop t in n", `"5": not a duration; accepted: numbers with d, h, m, s, ms or us, such as 500ms, 1.5s or 2d16h`},
 		{"at 5s until quiet", `"until": unknown action; accepted: ` + strings.Join(Acts(), ", ")},
 		{"produce", `incomplete statement; accepted: the name of a client`},
@@ -260,7 +261,8 @@ func TestMalformedRequests(t *testing.T) {
 
 func TestMalformedExpectations(t *testing.T) {
 	table := []struct{ text, want string }{
-		{"expect leos A/t-0=1", `"leos": unknown expectation (did you mean leo?); accepted: ` + strings.Join(expectKeywords(), ", ")},
+		{"expect leos A/t-0=1", `"leos": unknown expectation (did you mean leo?); accepted: ` +
+			"leo, log, lso, lost, reads and 37 more (`mirrorsim help language` lists them)"},
 		{"expect leo A/t-0@a7=1", `"A/t-0@a7=1": cluster A has no broker a7; accepted: a0, a1`},
 		{"expect leo A/t-0=1 on-schedule wild", `"wild": unexpected word; accepted: calm`},
 		{"expect log A/t-0=0-2",
@@ -269,7 +271,8 @@ func TestMalformedExpectations(t *testing.T) {
 		{"expect log A/t-0=0:rest@0", `"0:rest@0": unknown control batch; accepted: reset, abort, commit`},
 		{"expect log A/t-0=0@1 1@0", `"1@0": offsets must increase and epochs must not decrease`},
 		{"expect epoch A/t-0", `"A/t-0": not a comparison; accepted: TP=N, TP!=N, TP<N, TP<=N, TP>N, TP>=N`},
-		{"expect error 1=READONLY", `"1=READONLY": unknown error code; accepted: ` + strings.Join(codeNames(), ", ")},
+		{"expect error 1=READONLY", `"1=READONLY": unknown error code; accepted: ` +
+			"READ_ONLY_TOPIC, NONE, UNKNOWN_TOPIC_OR_PARTITION, UNSUPPORTED_VERSION, NOT_CONTROLLER and 50 more (`--json` lists them)"},
 		{"expect error 2=NONE", `"2=NONE": invalid number; accepted: an integer from 1 to 1`},
 		{"expect error 1/t=NONE", `"1/t=NONE": step 1 has no result for topic t`},
 		{"expect described B/t-0",
@@ -284,8 +287,10 @@ func TestMalformedExpectations(t *testing.T) {
 				`source-diverged, reverse-active, position-missing, partition-missing, append-rejected, equal-numbers`},
 		{"expect leader B/t-0=a0", `"B/t-0=a0": cluster B has no such broker; accepted: b0, b1, b2, none`},
 		{"expect reads p=1", `"p=1": a producer client cannot read; accepted: r`},
-		{"expect excused durability,truth", `"truth": unknown property; accepted: ` + strings.Join(Properties(), ", ")},
-		{"expect holds truth", `"truth": unknown property; accepted: ` + strings.Join(Properties(), ", ")},
+		{"expect excused durability,truth", `"truth": unknown property; accepted: ` +
+			"epoch-order, leader-epoch, era-boundary, log-matching, mirror-prefix and 44 more (`--json` lists them)"},
+		{"expect holds truth", `"truth": unknown property; accepted: ` +
+			"epoch-order, leader-epoch, era-boundary, log-matching, mirror-prefix and 44 more (`--json` lists them)"},
 		{"expect lost B/__mirror_state-2=0", `"B/__mirror_state-2=0": the topic has no such partition; accepted: 0 to 1`},
 	}
 	for _, c := range table {
