@@ -35,12 +35,19 @@ func (r *Review) checkUnwritableTopics(explained []string) {
 		if slices.ContainsFunc(outages, r.acceptance.has) {
 			continue
 		}
-		remedy := "end the fault or stop a mirror, and add `until writable`"
-		if line := r.lineThatShows(topic.Name, outages); line != nil {
-			remedy += r.andAwaitISR(line) + "; " + r.orAcceptAtEnd(line)
-		}
-		r.harm(EndsUnwritable, 0, topic.Name, "accepts no writes in production when the run ends", remedy)
+		r.harm(EndsUnwritable, 0, topic.Name, "accepts no writes in production when the run ends", r.remedyForOutage(topic.Name, outages))
 	}
+}
+
+func (r *Review) remedyForOutage(topic string, outages []occurrence) string {
+	if !r.Losses().Final { // the steps that end the outage may be among those that did not run
+		return "the run was cut short, so correct the cause of that first"
+	}
+	remedy := "end the fault or stop a mirror, and add `until writable`"
+	if line := r.lineThatShows(topic, outages); line != nil {
+		remedy += r.andAwaitISR(line) + "; " + r.orAcceptAtEnd(line)
+	}
+	return remedy
 }
 
 // andAwaitISR is the clause of a remedy that waits for the followers, if the line that shows the outage is about the ISR. `until writable`

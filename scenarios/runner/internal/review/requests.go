@@ -126,6 +126,9 @@ func (r *Review) diagnose(x calls.Refusal) (problem, remedy string) {
 	if why := cmp.Or(r.whyInvalid(x), r.WhyRefused(x).String()); why != "" {
 		return fmt.Sprint("was refused with ", x.Code, ": ", why), "correct it, or accept the result with `expect error`"
 	}
+	if why := r.whyIncurable(x); why != "" {
+		return fmt.Sprint("was refused with ", x.Code, ": ", why), "apply that finding's fix, or accept the result with `expect error`"
+	}
 	remedy = cmp.Or(refusalRemedies[x.Code], "wait for the state that it needs with `until`")
 	return fmt.Sprint("was refused with ", x.Code), remedy + ", or accept the result with `expect error`"
 }

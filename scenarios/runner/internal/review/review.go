@@ -69,6 +69,7 @@ type Review struct {
 	inLivenessPhase  bool
 	livenessInjected bool // the scenario's own steps ended where that phase began
 
+	incurable    incurable
 	transactions transactions
 	streaks      []failureStreak
 	clocks       unmodelledClocks
@@ -89,7 +90,8 @@ func New(run Run) *Review {
 	return &Review{Run: run, consumed: map[string]lastConsume{}, runs: map[clientOn]bool{}, compacted: map[place]bool{},
 		transactions: transactions{starts: map[topicOn]*format.Step{}}, clocks: newUnmodelledClocks(), paused: pausedClients{},
 		unreached: map[place]int64{}, crashes: map[id.Topic][]*memberCrash{},
-		acceptance: acceptance{accepted: map[occurrence]bool{}}, standstills: episodes{}, exhaustions: episodes{}}
+		acceptance: acceptance{accepted: map[occurrence]bool{}}, standstills: episodes{}, exhaustions: episodes{},
+		incurable: incurable{sourceless: map[uint32]place{}}}
 }
 
 // Observe takes the next event, which the ledger has already folded.
@@ -107,6 +109,7 @@ func (r *Review) Observe(e *event.Event) {
 		r.observeUnmodelledClocks(e)
 		r.observePauses(e)
 		r.observeEpisodes(e)
+		r.observeIncurable(e)
 	}
 }
 
