@@ -69,7 +69,7 @@ func (c *inquiry) advise(ctx context.Context, suspects []*flaw, r *runner.Result
 	case len(r.Failures) > 0:
 		return nil, c.partialRemedy(ctx, suspects, r)
 	}
-	return nil, Remedy(nil)
+	return nil, cmp.Or(c.optionsToCheck(ctx, r), Remedy(nil))
 }
 
 // fullRemedy returns the advice for a run that passes with a fix. The flags end it, so that they can be copied.
@@ -155,14 +155,14 @@ func (c *inquiry) partialRemedy(ctx context.Context, suspects []*flaw, r *runner
 	ownLoss := c.lossAdvice(ctx, r)
 	lead := r.Ranked()[0]
 	if lead.Property == runner.Expectation {
-		return cmp.Or(ownLoss, stepToCheck(r))
+		return cmp.Or(ownLoss, c.optionsToCheck(ctx, r), stepToCheck(r))
 	}
 	f := c.smallestFix(ctx, suspects, func(fixed *runner.Result) bool {
 		_, remains := fixed.Find(lead.Property, lead.Group)
 		return !remains
 	})
 	if len(f) == 0 {
-		return stepToCheck(r)
+		return cmp.Or(c.optionsToCheck(ctx, r), stepToCheck(r))
 	}
 	if fixed := c.run(ctx, f.on(c.design.Config)); len(fixed.Failures) > 0 { // the flaw may be why a step of r was refused
 		r = fixed
@@ -170,8 +170,27 @@ func (c *inquiry) partialRemedy(ctx context.Context, suspects []*flaw, r *runner
 	return fmt.Sprintf("%s removes the violation of %s, but %s", setFlags(f.strings()), lead.Property, cmp.Or(ownLoss, stepToCheck(r)))
 }
 
-// stepToCheck blames the first step that was refused, or else the first statement that failed. For a wait, it adds that the stop before
-// it has named a mirror in which the topic was not running.
+// optionsToCheck says that r passes without the options that were set over its file. It returns "" if it has none, or fails anyway.
+func (c *inquiry) optionsToCheck(ctx context.Context, r *runner.Result) string {
+	ofFile, err := runner.Choose(c.scenario, c.revision, nil)
+	if err != nil {
+		return ""
+	}
+	notSet := func(s runner.Set) bool { return !fix(c.design.Sets).decides(s) }
+	undo := difference(ofFile.Config, c.design.Config).without(notSet)
+	if len(undo) == 0 || !passed(c.run(ctx, undo.on(c.design.Config))) {
+		return ""
+	}
+	failure := "this failure"
+	if len(r.Failures) > 0 {
+		failure = fmt.Sprintf("the first failure (%s%s)", runner.AtLine(r.Failures[0].Line), r.Failures[0].Text)
+	}
+	options := difference(c.design.Config, undo.on(c.design.Config))
+	return noKnownFlaw + failure + ", and the run passes without " + setFlags(options.strings())
+}
+
+// stepToCheck blames the first step that was refused, or else the first statement that failed. If that is about a topic for which no
+// mirror was started, it says only that. For a wait, it adds that the stop before it has named a mirror in which the topic was not running.
 func stepToCheck(r *runner.Result) string {
 	if len(r.Refused) > 0 {
 		x := r.Refused[0]
@@ -179,6 +198,9 @@ func stepToCheck(r *runner.Result) string {
 			runner.AtLine(x.Line), x.Text)
 	}
 	first := r.Failures[0]
+	if fact := blockersOf(r, first).NotStarted; fact != "" {
+		return runner.AtLine(first.Line) + fact
+	}
 	advice := fmt.Sprintf("%sthe first failure (%s%s), so check the scenario's steps and expectations", noKnownFlaw,
 		runner.AtLine(first.Line), first.Text)
 	if stop := blockersOf(r, first).Misdirected; stop != nil && unfinished(first) {

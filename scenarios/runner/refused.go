@@ -35,6 +35,9 @@ func (r *Execution) blockers(text, got string) (facts result.Blockers, clauses s
 	if facts.Failed = r.review.FailedMirror(handle{r}, text, got); facts.Failed != nil {
 		clauses = "; " + facts.Failed.String()
 	}
+	if facts.NotStarted = r.Result.journal.NotStarted(r.Ledger(), text, got); facts.NotStarted != "" {
+		clauses += "; " + facts.NotStarted
+	}
 	facts.Misdirected = r.Result.journal.MisdirectedStop(r.Ledger())
 	list := r.refusals()
 	for _, x := range list[max(len(list)-toldRefusals, 0):] {

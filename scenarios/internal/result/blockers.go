@@ -2,8 +2,12 @@ package result
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
 )
 
@@ -13,6 +17,7 @@ type Blockers struct {
 	Stopped     *StoppedTopic // the reason for a refused stop shortly before, or nil
 	Misdirected *StoppedTopic // see [Journal.MisdirectedStop]
 	Failed      *FailedMirror // nil unless the statement is a wait that depends on such a mirror
+	NotStarted  string        // see [Journal.NotStarted]
 	Turn        int           // how often the step on its line had begun, as [Journal.Fail] has counted
 }
 
@@ -47,6 +52,48 @@ func (m *FailedMirror) String() string {
 		return m.Fact()
 	}
 	return fmt.Sprintf("%s, so add %s before this step, once the cause is gone", m.State, m.RecoverSteps())
+}
+
+// NotStarted says that no mirror was started for a topic, if a failed statement or its message names a copy that only a mirror can
+// fill. It returns "" for any other failure, or if j is nil.
+func (j *Journal) NotStarted(l *ledger.Ledger, text, message string) string {
+	if j == nil {
+		return ""
+	}
+	for _, word := range strings.FieldsFunc(message+" "+text, func(c rune) bool { return strings.ContainsRune(" =<>,;:", c) }) {
+		if whole, ok := strings.CutSuffix(word, "-*"); ok {
+			word = whole + "-0"
+		}
+		if tp, ok := format.ParseTP(word); ok && j.awaitsFirstStart(l, tp) {
+			return "no mirror was started for " + tp.Topic + " on " + tp.Cluster
+		}
+	}
+	return ""
+}
+
+// awaitsFirstStart reports whether the cluster of tp has a mirror from a cluster with that topic, and has neither mirrored the topic nor
+// had one of its own.
+func (j *Journal) awaitsFirstStart(l *ledger.Ledger, tp format.TP) bool {
+	names := l.Topology.Names
+	c := slices.Index(names.Clusters, tp.Cluster)
+	canMirror := func(m format.Mirror) bool { return m.To == tp.Cluster && j.scenario.TopicOf(m.From, tp.Topic) != nil }
+	if c < 0 || !slices.ContainsFunc(j.scenario.Mirrors, canMirror) {
+		return false
+	}
+	isCopy := slices.ContainsFunc(j.scenario.Topics, func(t format.Topic) bool {
+		return t.Name == tp.Topic && t.On == tp.Cluster && t.IDOf != ""
+	})
+	for _, pt := range l.Parts {
+		q := topicInquiry(l, j, pt.ID.Topic)
+		if q.topic != tp.Topic {
+			continue
+		}
+		changed := slices.ContainsFunc(q.ofTopic, func(e entry) bool { return e.cluster == id.Cluster(c) && e.kind != configChanged })
+		if changed || l.Desired(id.Cluster(c), pt.ID) != record.WantNone || pt.In[c].Registered && !isCopy {
+			return false
+		}
+	}
+	return true
 }
 
 // Fail notes that the statement with a line and a text has failed. It does nothing if j is nil.
