@@ -28,6 +28,7 @@ type runFlags struct {
 	historyTo  string
 	reportTo   string
 	view       report.View
+	seedOnly   bool // the command line has a seed, but neither a scenario nor a fault level
 	json       *bool
 }
 
@@ -73,6 +74,7 @@ func runCommand(asJSON *bool) *cobra.Command {
 				f.what.name = args[0]
 			}
 			f.what.generated = len(args) == 0 && c.Flags().Changed("faults")
+			f.seedOnly = len(args) == 0 && !f.what.generated && f.what.seed != ""
 			if err := cmp.Or(f.fit(c, args), creatable("report", f.reportTo)); err != nil {
 				return err
 			}
@@ -152,6 +154,10 @@ func (f *runFlags) run(ctx context.Context, out, diag io.Writer) error {
 	x, err := f.what.load()
 	if err != nil {
 		return err
+	}
+	if f.seedOnly {
+		fmt.Fprintf(diag, "mirrorsim: note: this is %s, the default scenario, on the schedule of seed %d. "+
+			"To repeat a sweep's seed, add that sweep's --faults LEVEL.\n", x.name, *x.seed)
 	}
 	x.options.Stop = func() bool { return ctx.Err() != nil }
 	if f.print {

@@ -1,11 +1,14 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"mirrorsim/checkers"
+	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
@@ -32,10 +35,14 @@ func (f *runFlags) head(out io.Writer, x *source) string {
 	if !f.quiet && f.replayFrom == "" && len(f.what.design.sets) == 0 {
 		text += x.failureHint()
 	}
-	if description := f.description(x.scenario); description != "" && !f.quiet {
+	page := findingPage(x.scenario)
+	if description := f.description(x.scenario, page != ""); description != "" && !f.quiet {
 		lines := strings.Split(description, "\n")
 		if len(lines) > descriptionLines && !f.verbose {
 			lines = append(lines[:descriptionLines-1], "...")
+		}
+		if page != "" {
+			lines = append(lines, "Details: "+page)
 		}
 		text += "\n" + strings.Join(lines, "\n") + "\n"
 	}
@@ -48,12 +55,25 @@ func (f *runFlags) head(out io.Writer, x *source) string {
 	return text
 }
 
-// description returns the opening comment of s. A finding's fix, and what follows it, is for its page and for --verbose.
-func (f *runFlags) description(s *format.Scenario) string {
+// findingPage returns the path of the manual's page on a built-in finding, or "" for any other scenario. A variant is on the page of its
+// root cause.
+func findingPage(s *format.Scenario) string {
+	if s.Finding == nil || !slices.ContainsFunc(findings.All(), func(f catalogue.File) bool { return f.Name == s.Name }) {
+		return ""
+	}
+	return "docs/findings/" + cmp.Or(s.Finding.Cause, s.Name) + ".md"
+}
+
+// description returns the opening comment of s. A finding's fix, and what follows it, is for its page and for --verbose. Its note can refer
+// to other parts of the page, so it is left to the page if there is one.
+func (f *runFlags) description(s *format.Scenario, hasPage bool) string {
 	text := s.Story
 	if s.Finding != nil && !f.verbose {
 		text, _, _ = strings.Cut(text, "\nOptions:")
 		text, _, _ = strings.Cut(text, "\nRules:")
+	}
+	if hasPage && !f.verbose {
+		text, _, _ = strings.Cut(text, "\nNote:")
 	}
 	return strings.TrimSpace(text)
 }
