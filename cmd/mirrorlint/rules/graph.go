@@ -138,7 +138,7 @@ var graph = map[string][]string{
 	"scenarios/runner/internal/bound":  scenario("runner/internal/env"),
 	"scenarios/runner/internal/loss":   scenario("format", "internal/breach", "runner/internal/env"),
 	"scenarios/runner/internal/strike": scenario("format", "runner/internal/calls", "runner/internal/env", "runner/internal/measure"),
-	"scenarios/runner/internal/review": scenario("format", "internal/result", "runner/internal/..."),
+	"scenarios/runner/internal/review": scenario("format", "internal/breach", "internal/result", "runner/internal/..."),
 	"scenarios/runner/internal/live": scenario("format", "internal/readback", "runner/internal/calls",
 		"runner/internal/env", "runner/internal/filter"),
 	"scenarios/runner/internal/timing":  scenario("format", "runner/internal/env"),
