@@ -15,7 +15,7 @@ const messageInputs = "messages/"
 
 func TestASeedWithoutFaultsSaysThatItRunsF1(t *testing.T) {
 	const note = "this is F1, the default scenario"
-	wantText(t, "run --seed 7007 --protocol aligned", 0, "", note+".* sweep's --faults")
+	wantText(t, "run --seed 7007 --protocol aligned", 0, "", "holds: .*"+note+".* sweep's --faults")
 	wantText(t, "run F1 --seed 7007 --print --protocol aligned", 0, note)
 	wantText(t, "run --seed 7007 --faults none --print", 0, note)
 	wantText(t, "run --print", 0, note)

@@ -155,8 +155,8 @@ func (f *runFlags) run(ctx context.Context, out, diag io.Writer) error {
 	if err != nil {
 		return err
 	}
-	if f.seedOnly {
-		fmt.Fprintf(diag, "mirrorsim: note: this is %s, the default scenario, on the schedule of seed %d. "+
+	if f.seedOnly { // the note follows the verdict, which it qualifies
+		defer fmt.Fprintf(diag, "mirrorsim: note: this is %s, the default scenario, on the schedule of seed %d. "+
 			"To repeat a sweep's seed, add that sweep's --faults LEVEL.\n", x.name, *x.seed)
 	}
 	x.options.Stop = func() bool { return ctx.Err() != nil }
