@@ -178,6 +178,9 @@ func TestVariantsOfAcceptanceRunbooks(t *testing.T) {
 		"a late write before a failback": {"production-line-decides-direction", []string{"production orders on east\n", ""},
 			rightResult{exit: 1, unwanted: anyReversal,
 				want: "Move this producer.* the direction of line \\d+ .* truncates 30 on east, .* would truncate 40 on west"}},
+		"a live leader that cannot load its state": {"healthy-leader-hides-outage",
+			[]string{"crash west2", "crash west0", "=west0", "=west2"},
+			rightResult{exit: 4, want: endsUnwritable + ".* a final `expect isr west/orders-0=1`"}},
 		"a reason that has changed": {"failure-awaited",
 			[]string{"delete-topics orders on east\nuntil state west/orders-0=FAILED\n", "fault cut east>west for 3m\nwait 2m\n" +
 				"expect reason west/orders=source-unreachable\ndelete-topics orders on east\n"},

@@ -35,7 +35,7 @@ type Obstacles uint8
 // The obstacles.
 const (
 	ReadOnly Obstacles = 1 << iota // the mirror state forbids writes
-	NoLeader                       // there is none, or it is down, has a full disk, or refuses writes in a writable state
+	NoLeader                       // there is none, or it is down or has a full disk; or it refuses writes although no other obstacle holds
 	ShortISR                       // too few members can append, or the leader waits for one that cannot be removed
 )
 
@@ -46,16 +46,15 @@ func (j *Journal) Obstacles(l *ledger.Ledger, c id.Cluster, p id.Partition) (all
 		return NoLeader
 	}
 	cp, accepts := pt.In[c], j.acceptance(l, pt, c)
-	readOnly := !l.PartWritable(pt, c) && cp.State != record.Stopped && cp.State != record.Unknown
-	if readOnly {
+	if !l.PartWritable(pt, c) && cp.State != record.Stopped && cp.State != record.Unknown {
 		all |= ReadOnly
-	}
-	leaderWorks := cp.Leader != id.None && !l.Nodes[cp.Leader].Down && !j.fullDisks.Has(cp.Leader)
-	if !leaderWorks || accepts == lag.NoWrites && !readOnly {
-		all |= NoLeader
 	}
 	if accepts == lag.LeaderOnlyWrites || j.hasTooFewWriters(l, pt, c) {
 		all |= ShortISR
+	}
+	leaderWorks := cp.Leader != id.None && !l.Nodes[cp.Leader].Down && !j.fullDisks.Has(cp.Leader)
+	if !leaderWorks || accepts == lag.NoWrites && all == 0 {
+		all |= NoLeader
 	}
 	return all
 }
