@@ -2,8 +2,7 @@ package main
 
 import (
 	"fmt"
-	"path/filepath"
-	"strings"
+	"maps"
 	"testing"
 )
 
@@ -114,27 +113,11 @@ func TestAcceptedHarmsPassUnderSeeds(t *testing.T) {
 
 func TestAcceptanceRunbooksGiveTheirRightResult(t *testing.T) {
 	sweeps(t)
-	results := map[string]rightResult{}
+	results := maps.Clone(acceptanceResults)
 	for _, name := range acceptingRunbooks {
 		results[name] = rightResult{unwanted: "warning"}
 	}
-	for name, right := range acceptanceResults {
-		results[name] = right
-	}
-	files, err := filepath.Glob(resultInputs + acceptanceInputs + "*.scn")
-	if err != nil || len(files) != len(results) {
-		t.Fatalf("%d files for %d results: %v", len(files), len(results), err)
-	}
-	for _, file := range files {
-		name := strings.TrimSuffix(filepath.Base(file), ".scn")
-		t.Run(name, func(t *testing.T) {
-			right, listed := results[name]
-			if !listed {
-				t.Fatal("the file has no right result")
-			}
-			right.check(t, acceptanceRunbook(t, name))
-		})
-	}
+	checkEachRunbook(t, acceptanceInputs, results)
 }
 
 func TestAHealthyCalmLineAcceptsNoFailureUnderASeed(t *testing.T) {

@@ -155,18 +155,24 @@ func (x rightResult) check(t *testing.T, runbook string) {
 
 func TestRunbooksGiveTheirRightResult(t *testing.T) {
 	sweeps(t)
-	files, err := filepath.Glob(resultInputs + "*.scn")
-	if err != nil || len(files) != len(rightResults) {
-		t.Fatalf("%d files for %d results: %v", len(files), len(rightResults), err)
+	checkEachRunbook(t, "", rightResults)
+}
+
+// checkEachRunbook requires that every runbook in a directory of resultInputs has a right result, and gives it.
+func checkEachRunbook(t *testing.T, dir string, results map[string]rightResult) {
+	t.Helper()
+	files, err := filepath.Glob(resultInputs + dir + "*.scn")
+	if err != nil || len(files) != len(results) {
+		t.Fatalf("%d files for %d results: %v", len(files), len(results), err)
 	}
 	for _, file := range files {
 		name := strings.TrimSuffix(filepath.Base(file), ".scn")
 		t.Run(name, func(t *testing.T) {
-			right, listed := rightResults[name]
+			right, listed := results[name]
 			if !listed {
-				t.Fatal("the file has no entry in rightResults")
+				t.Fatal("the file has no right result")
 			}
-			right.check(t, uncommented(t, name))
+			right.check(t, uncommented(t, dir+name))
 		})
 	}
 }
