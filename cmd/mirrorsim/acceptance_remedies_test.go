@@ -110,13 +110,15 @@ func TestAReversalIsAdvisedOnlyIfTheScenarioLeavesItOpen(t *testing.T) {
 		edits []string
 		right rightResult
 	}{
-		"nothing says that it is a drill": {[]string{allowance, "expect no-loss"}, advised},
-		"the allowance is too small":      {[]string{"<=9", "<=8"}, advised},
-		"both directions lose as much":    {[]string{allowance, "expect no-loss", "0 2\n", "0 9\n"}, notAdvised},
-		"a later line names the source":   {[]string{allowance, "expect no-loss", restart, restart + "production orders on east\n"}, notAdvised},
-		"the stop outdates the line":      {[]string{allowance, "expect no-loss", "stop ", "production orders on east\nstop "}, advised},
-		"a bound allows the loss":         {[]string{allowance, "expect discarded west/orders<=9"}, allowed},
-		"a count allows the loss":         {[]string{allowance, "expect discarded west/orders=9"}, allowed},
+		"nothing says that it is a drill":  {[]string{allowance, "expect no-loss"}, advised},
+		"the allowance is too small":       {[]string{"<=9", "<=8"}, advised},
+		"both directions lose as much":     {[]string{allowance, "expect no-loss", "0 2\n", "0 9\n"}, advised},
+		"the opposite one loses more":      {[]string{allowance, "expect no-loss", "0 2\n", "0 50\n"}, advised},
+		"an earlier line names the source": {[]string{allowance, "expect no-loss", "0 2\n", "0 2\nproduction orders on east\n"}, notAdvised},
+		"a later line names the source":    {[]string{allowance, "expect no-loss", restart, restart + "production orders on east\n"}, advised},
+		"the stop outdates the line":       {[]string{allowance, "expect no-loss", "stop ", "production orders on east\nstop "}, advised},
+		"a bound allows the loss":          {[]string{allowance, "expect discarded west/orders<=9"}, allowed},
+		"a count allows the loss":          {[]string{allowance, "expect discarded west/orders=9"}, allowed},
 	} {
 		t.Run(name, func(t *testing.T) { c.right.check(t, acceptanceRunbook(t, "busy-drill-with-allowance", c.edits...)) })
 	}
@@ -163,7 +165,7 @@ func TestVariantsOfAcceptanceRunbooks(t *testing.T) {
 		"the source commits after the start": {"busy-drill-with-allowance",
 			[]string{allowance, "", "client app", "client tx transactional on east\nclient app",
 				drillWrite + restart, "produce tx east/orders-0 20\n" + restart + "commit tx\n"},
-			rightResult{exit: 1, want: truncates(9, "west", 20, "east"), unwanted: anyReversal}},
+			rightResult{exit: 1, want: truncates(9, "west", 20, "east") + ".* " + westToEast}},
 		"the source aborts after the start": {"busy-drill-with-allowance",
 			[]string{allowance, "", "client app", "client tx transactional on east\nclient app",
 				drillWrite + restart, "produce tx east/orders-0 20\n" + restart + "abort tx\n"},
@@ -176,8 +178,8 @@ func TestVariantsOfAcceptanceRunbooks(t *testing.T) {
 				drillWrite, drillWrite + "stop orders in far\nuntil writable north/orders\nstart orders in far\n"},
 			rightResult{exit: 1, want: truncates(9, "west", 2, "east"), unwanted: anyReversal}},
 		"a late write before a failback": {"production-line-decides-direction", []string{"production orders on east\n", ""},
-			rightResult{exit: 1, unwanted: anyReversal,
-				want: "Move this producer.* the direction of line \\d+ .* truncates 30 on east, .* would truncate 40 on west"}},
+			rightResult{exit: 1, want: "Move this producer.* the direction of line \\d+ .* truncates 30 on east, " +
+				".* would truncate 40 on west. If that stop was only a drill, and an affected topic's " + eastToWest}},
 		"a live leader that cannot load its state": {"healthy-leader-hides-outage",
 			[]string{"crash west2", "crash west0", "=west0", "=west2"},
 			rightResult{exit: 4, want: endsUnwritable + ".* a final `expect isr west/orders-0=1`"}},

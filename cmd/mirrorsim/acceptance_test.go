@@ -46,9 +46,9 @@ const (
 	missedRetention = `warning: "retention.ms of orders on west" is \d+ after the failover`
 	noRetriesLeft   = `warning: "west/orders-0" ends FAILED with no retries left`
 	stopBeforeSync  = "Caused by line \\d+ .`stop orders in to-west`.: .* Add `wait 2m` before it"
-	westToEast      = "mirror from west to east instead"
-	eastToWest      = "mirror from east to west instead"
-	anyReversal     = "mirror from|wrong direction"
+	anyReversal     = "mirror only that topic"
+	westToEast      = "real clients were on west when those records were written, " + anyReversal + " from west to east instead"
+	eastToWest      = "real clients were on east when those records were written, " + anyReversal + " from east to west instead"
 	endsUnwritable  = `warning: "orders" accepts no writes in production`
 )
 
@@ -63,7 +63,7 @@ var acceptanceResults = map[string]rightResult{
 	"allowed-avoidable-loss-keeps-remedy":      {exit: 4, want: "Add a `recover` .* warning: .* behind for more than 30m"},
 	"config-removed-on-another-standby":        {exit: 1, want: stopBeforeSync},
 	"config-wait-with-old-value":               {exit: 4, want: missedRetention},
-	"drill-ended-backwards":                    {exit: 1, want: eastToWest},
+	"drill-ended-backwards":                    {exit: 1, want: "move that producer. If that stop was only a drill, .*" + eastToWest},
 	"healthy-calm-attempts-accept-nothing":     {exit: 0},
 	"keep-acks-one-blames-disk-error":          {exit: 1, want: "the loss is caused by line 19 .`fault disk-error"},
 	"keep-config-set-on-standby-is-blamed":     {exit: 1, want: "the loss is caused by line 16 .`config orders on west"},

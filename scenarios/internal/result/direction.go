@@ -36,57 +36,49 @@ func (q *inquiry) truncationOf(x ledger.LostRecord, w *entry) *truncation {
 	}
 }
 
-// eachDirection returns a sentence on what the start truncates and what the opposite one would, or "" if that was not counted. The
-// subject names the start.
+// eachDirection says what the start truncates and what the opposite one would. It returns "" if that was not counted. The subject names
+// the start.
 func (t *truncation) eachDirection(subject string) string {
 	if t.counts == nil {
 		return ""
 	}
 	n := t.counts.total
-	return fmt.Sprintf("Of the committed records that differ, %s truncates %d on %s, "+
+	text := fmt.Sprintf("Of the committed records that differ, %s truncates %d on %s, "+
 		"and the opposite one would truncate %d on %s.", subject, n.destination, t.destination, n.source, t.source)
+	if topics := len(t.counts.topics); topics > 1 {
+		text += fmt.Sprintf(" Both counts are totals for %d topics.", topics)
+	}
+	return text
 }
 
-// reversal is what a scenario and its logs say about mirroring in the opposite direction.
-type reversal uint8
+// mayBeBackwards reports whether the scenario leaves open that the start which truncated b has the wrong direction. Counts cannot decide
+// that: a drill can write more than production does, and a dead source can hold more than its successor.
+func (q *inquiry) mayBeBackwards(t *truncation, b breach.Breach) bool {
+	return !q.isAllowed(b) && q.namedBefore(t) != t.source && !q.isUnmodified(t.source)
+}
+
+// A reversalLead begins the sentence that advises the opposite direction.
+type reversalLead string
 
 const (
-	reversalRuledOut reversal = iota // the scenario means this direction, or has no other
-	reversalNoBetter                 // it would truncate as many committed records, or more
-	reversalAdvised
+	forAnyWrite reversalLead = "If"
+	// After a real failover, a forgotten producer on the old source is a real client too, but reversing would truncate production.
+	forLateWrite reversalLead = "If that stop was only a drill, and"
 )
 
-// judgeReversal decides whether to advise the opposite direction of the start that has truncated b. The scenario's own statements come
-// before the counts, because a drill can write more than production does.
-func (q *inquiry) judgeReversal(t *truncation, b breach.Breach) reversal {
-	switch {
-	case q.isAllowed(b), q.namesSource(t), q.isUnmodified(t.source):
-		return reversalRuledOut
-	case q.namedBefore(t) == t.destination:
-		return reversalAdvised
-	case t.counts == nil || t.counts.total.source >= t.counts.total.destination:
-		return reversalNoBetter
+// adviseReversal adds the advice to mirror in the opposite direction, unless the scenario rules that out. Only the user knows whether its
+// condition holds. It may hold for one topic of the start and not for another, and the clients may have moved since they wrote.
+func (q *inquiry) adviseReversal(c cause, t *truncation, b breach.Breach, lead reversalLead) cause {
+	if !q.mayBeBackwards(t, b) {
+		return c
 	}
-	for _, topic := range t.counts.topics { // the opposite start would truncate them all
-		if topicInquiry(q.ledger, q.Journal, topic).namesSource(t) {
-			return reversalRuledOut
-		}
-	}
-	return reversalAdvised
+	return c.advise("%[1]s an affected topic's real clients were on %[2]s when those records were written, "+
+		"mirror only that topic from %[2]s to %[3]s instead, before its clients move to %[3]s.", lead, t.destination, t.source)
 }
 
 // isUnmodified reports whether a cluster runs Kafka without mirroring, so that it cannot become a copy.
 func (q *inquiry) isUnmodified(cluster string) bool {
 	return slices.ContainsFunc(q.scenario.Clusters, func(c format.Cluster) bool { return c.Name == cluster && c.Unmodified })
-}
-
-// namesSource reports whether a production line names the source of a start, before or after it, with no stop in between.
-func (q *inquiry) namesSource(t *truncation) bool {
-	later, stop := first(q.steps, t.start.moment, q.namesProduction()), first(q.ofTopic, t.start.moment, q.stopsAtEitherEnd(t))
-	if later != nil && later.Do.(*format.Production).On == t.source && (stop == nil || later.order < stop.order) {
-		return true
-	}
-	return q.namedBefore(t) == t.source
 }
 
 // namedBefore returns the cluster that the last production line before a start names, or "" if a stop has moved production since.
@@ -112,11 +104,8 @@ func (q *inquiry) namesProduction() func(*step) bool {
 func isStop(e *entry) bool { return e.kind == desiredChanged && e.desired == record.WantStopped }
 
 // blameStart blames the start for the records of a produce step.
-func (t *truncation) blameStart(produce *step, r reversal) cause {
+func (t *truncation) blameStart(produce *step) cause {
 	c := blame(t.start, "it made %s a copy of %s, and so truncated what %v had written.", t.destination, t.source, produce)
 	c.text = strings.TrimSpace(c.text + " " + t.eachDirection("this direction"))
-	if r == reversalAdvised {
-		return c.advise("To keep those records, mirror from %s to %s instead.", t.destination, t.source)
-	}
 	return c
 }

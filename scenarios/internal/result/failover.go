@@ -205,7 +205,7 @@ func (q *inquiry) writtenElsewhere(b breach.Breach, w *entry) cause {
 	var c cause
 	switch {
 	case cut != nil && (failover == nil || failover.cluster == w.cluster):
-		c = cut.blameStart(produce, q.judgeReversal(cut, b)).under(truncatedByStart)
+		c = q.adviseReversal(cut.blameStart(produce), cut, b, forAnyWrite).under(truncatedByStart)
 		writer, _ := q.writer(w)
 		c.kind, c.acceptable = c.kind+writer, failover != nil
 		return c
@@ -218,17 +218,11 @@ func (q *inquiry) writtenElsewhere(b breach.Breach, w *entry) cause {
 	case cut == nil:
 		c = q.blameLateWrite(produce, w, failover).advise("If that stop was only a drill, start its mirror again.")
 	case q.clientsMoved(failover, w.cluster, cut.start.moment) && q.namedBefore(cut) != cut.destination:
-		c = q.blameLateWrite(produce, w, failover)
-		switch q.judgeReversal(cut, b) {
-		case reversalAdvised:
-			c = c.advise("If that stop was only a drill, %v has the wrong direction.", cut.start)
-		case reversalNoBetter:
-			c = c.advise("If that stop was only a drill, say so with a `production` line after it.")
-		}
-		c = c.advise("%s", cut.eachDirection("the direction of "+cut.start.String()))
+		c = q.blameLateWrite(produce, w, failover).advise("%s", cut.eachDirection("the direction of "+cut.start.String()))
+		c = q.adviseReversal(c, cut, b, forLateWrite)
 	default:
-		return cut.blameStart(produce, q.judgeReversal(cut, b)).
-			advise("If %v was a real failover, move that producer.", q.behind(failover))
+		c = cut.blameStart(produce).advise("If %v was a real failover, move that producer.", q.behind(failover))
+		return q.adviseReversal(c, cut, b, forLateWrite)
 	}
 	if produce != nil {
 		c.client = produce.writer() + " " + here
