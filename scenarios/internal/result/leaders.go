@@ -45,7 +45,7 @@ func (j *Journal) followLeader(l *ledger.Ledger, e *event.Event) {
 	}
 }
 
-// faulted explains a record that a fault or an election removed from the cluster that had written it. No later step is to blame.
+// faulted explains a record that a fault or an election removed from the cluster of b. No later step is to blame.
 func (q *inquiry) faulted(b breach.Breach, w *entry) cause {
 	gone := q.end()
 	removal := cmp.Or(q.removal(leftWithLeader, b.Cluster, b.Offset, w.moment), q.removal(truncated, b.Cluster, b.Offset, w.moment))
@@ -55,11 +55,15 @@ func (q *inquiry) faulted(b breach.Breach, w *entry) cause {
 	firstInTime := func(match func(*step) bool) *step {
 		return first(q.steps, w.moment, func(s *step) bool { return s.order < gone.order && match(s) })
 	}
-	election := firstInTime(is(func(a *format.Elect) bool {
+	isHarmfulElection := is(func(a *format.Elect) bool {
 		// A clean election loses only records that no follower had to have, and only if it is the step that changes the leader.
 		losesRecord := a.Unclean || b.Category != ledger.LossFaulted && q.during(gone).Do == format.Act(a)
-		return losesRecord && q.isPartition(a.Partition, w.cluster)
-	}))
+		return losesRecord && q.isPartition(a.Partition, b.Cluster)
+	})
+	election := firstInTime(isHarmfulElection)
+	if election != nil && removal != nil {
+		election = last(q.steps, gone, isHarmfulElection) // the record has survived the earlier ones
+	}
 	down := firstInTime(func(s *step) bool {
 		f := q.faultOn(s, w.cluster, gone)
 		return f != nil && (f.Kind.Downs() || f.Kind == faults.DiskError)
@@ -68,7 +72,7 @@ func (q *inquiry) faulted(b breach.Breach, w *entry) cause {
 	if log := q.ledger.StandingLog(q.ledger.Seek(q.report.Partition), b.Cluster); log != nil && w.batch != nil && log.Mirrors(w.batch) {
 		lacks = "their COMMIT marker"
 	}
-	return blame(cmp.Or(election, down, q.faultBefore(gone)), "it left %s with a leader that lacks %s.", q.name(w.cluster), lacks)
+	return blame(cmp.Or(election, down, q.faultBefore(gone)), "it left %s with a leader that lacks %s.", q.name(b.Cluster), lacks)
 }
 
 // lostWithLeader explains a record that the leader of cluster to had copied and its successor lacks. The promotion of that cluster began
