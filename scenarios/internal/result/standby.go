@@ -17,19 +17,26 @@ type standby struct {
 	Behind  int    `json:"behind"` // the records in production's logs that it has yet to copy
 
 	BelowMinISR bool `json:"below_min_isr,omitempty"` // in one of its partitions, whose high watermark then stands still
+
+	unpromoted bool // one of its partitions is not STOPPED
 }
 
 const (
 	running = "running"
+	stopped = "stopped" // a stop was accepted
 	down    = "down"
 )
 
 // describe returns the text for the column "Mirror at the end". A standby that is down has no ISR worth stating.
 func (s standby) describe() string {
-	if s.BelowMinISR && s.State != down {
-		return fmt.Sprintf("%s on %s but below its minimum ISR, %d behind", s.State, s.Cluster, s.Behind)
+	state, shortISR := s.State, " but below its minimum ISR"
+	if s.State == stopped && s.unpromoted {
+		state, shortISR = "stop unfinished", " (below its minimum ISR)"
 	}
-	return fmt.Sprintf("%s on %s, %d behind", s.State, s.Cluster, s.Behind)
+	if !s.BelowMinISR || s.State == down {
+		shortISR = ""
+	}
+	return fmt.Sprintf("%s on %s%s, %d behind", state, s.Cluster, shortISR, s.Behind)
 }
 
 // standbys returns the clusters that have a mirror of a topic directly from one of the given clusters.
@@ -48,6 +55,7 @@ func (b *builder) standbys(reports []*ledger.LossReport, production []id.Cluster
 			if x.State == running {
 				x.State = b.stateOfCopy(pt, c)
 			}
+			x.unpromoted = x.unpromoted || pt.In[c].Registered && b.l.State(c, pt.ID) != record.Stopped
 			x.Behind += b.uncopied(pt, source, c)
 			if pt.In[c].Registered && pt.In[c].ISR.Len() < minISR(b.l, pt, c) {
 				x.BelowMinISR = true
@@ -65,7 +73,7 @@ func (b *builder) stateOfCopy(pt *ledger.Part, c id.Cluster) string {
 	case cp.Registered && (cp.Leader == id.None || b.l.Nodes[cp.Leader].Down):
 		return down
 	case desired == record.WantStopped:
-		return "stopped"
+		return stopped
 	case desired == record.WantPaused:
 		return "paused"
 	case b.l.State(c, pt.ID) == record.Failed:
