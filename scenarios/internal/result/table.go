@@ -23,6 +23,7 @@ type Table struct {
 
 	avoidable []Avoidable
 	blockers  map[statement]Blockers
+	recopy    recopy // the last note describes it
 
 	judged bool // some partition has failed over or lost records
 	timed  bool // the times are known
@@ -81,6 +82,7 @@ func New(l *ledger.Ledger, j *Journal) *Table {
 		b.Notes = appendNew(b.Notes, j.copies.note(l))
 	}
 	b.addProcessors()
+	b.Notes = appendNew(b.Notes, b.recopy.note())
 	b.sumAllowances()
 	return b.Table
 }
@@ -128,6 +130,7 @@ func (b *builder) addTopic(reports []*ledger.LossReport) {
 		for _, g := range r.Groups {
 			b.group(b.names.Node(g.Group)).ReadAgain += g.Again
 		}
+		b.recopy.add(b.names, r)
 		q := newInquiry(b.l, b.j, r)
 		row.Lost += b.addLosses(q)
 		b.addUnread(q, production)

@@ -154,7 +154,7 @@ func Paragraphs(t *Table) (list []Paragraph) {
 		if allAllowed(same) {
 			p.Cause += " The scenario already allows this loss."
 		} else if x.Allowance != "" && !expected {
-			p.Cause += " To accept the loss, write " + acceptance(same) + "."
+			p.Cause += " To accept the loss, write " + t.acceptance(same) + "."
 		}
 		list = append(list, p)
 	}
@@ -164,12 +164,22 @@ func Paragraphs(t *Table) (list []Paragraph) {
 	return list
 }
 
-func acceptance(losses []Loss) string {
+// acceptance names the line that accepts some of the table's losses. Each no-loss line is checked on its own, so it passes only with the
+// allowances for the others too.
+func (t *Table) acceptance(losses []Loss) string {
 	var allowances []string
 	for _, x := range losses {
 		allowances = appendNew(allowances, x.Allowance)
 	}
-	return "`expect no-loss except " + strings.Join(allowances, " ") + "`"
+	line := "`expect no-loss except " + strings.Join(allowances, " ") + "`"
+	needsAnother := func(x Loss) bool {
+		mayBeIntended := x.Allowance != "" || x.allowed || x.expected
+		return mayBeIntended && !slices.Contains(allowances, x.Allowance)
+	}
+	if slices.ContainsFunc(t.Losses, needsAnother) {
+		return line + " (allowances for the other losses belong on the same line)"
+	}
+	return line
 }
 
 // Advice names the next step for a run whose losses no known flaw explains. It is "" if no loss has a known cause.
@@ -193,7 +203,7 @@ func Advice(t *Table) string {
 	case slices.ContainsFunc(inFlight, func(x Loss) bool { return x.Allowance == "" }):
 		return "the records were in flight, so no step can avoid this loss"
 	}
-	return "the records were in flight, so no step can avoid this loss; accept it with " + acceptance(inFlight) +
+	return "the records were in flight, so no step can avoid this loss; accept it with " + t.acceptance(inFlight) +
 		", or with your recovery point objective as the limit"
 }
 
@@ -224,11 +234,18 @@ func (t *Table) Lines(limit int) (lines []string) {
 		}
 	}
 	lines = append(lines, more...)
-	notes, more := shorten(t.Notes, limit)
-	for _, note := range notes {
+	for _, note := range t.shortNotes(limit) {
 		lines = append(lines, narrate.Wrap(note, "    ")...)
 	}
-	return append(lines, more...)
+	return lines
+}
+
+// shortNotes returns the notes within a limit. The note on a recopy is always shown, and takes no other note's place.
+func (t *Table) shortNotes(limit int) []string {
+	recopied := t.recopy.note()
+	others := slices.DeleteFunc(slices.Clone(t.Notes), func(note string) bool { return note == recopied })
+	shown, more := shorten(others, limit)
+	return appendNew(slices.Concat(shown, more), recopied)
 }
 
 func (g Grid) lines(limit int) []string {
