@@ -28,7 +28,8 @@ func stoppedTopicAdvice(stopped *result.StoppedTopic) string {
 	if stopped.Onward != "" {
 		return stopped.String()
 	}
-	return stopped.String() + ", so start its mirror again, or leave it out of the stop"
+	return stopped.String() + ". If its real clients are on the promoted cluster, leave it out of this stop. " +
+		"If they are on the source, first start its mirror again and let it catch up, which discards what was written only to the copy"
 }
 
 // missingRecover returns the advice on a wait for a mirror that is not retried any more, or "". It says where to add a recover step

@@ -167,7 +167,8 @@ func (b *builder) causeOfNoResult(q *inquiry, app string, x ledger.ProcessFault)
 		return blame(nil, "%s never read this partition on %s, where production ends. It needs a `process` step there, at a time when it "+
 			"is up and its topics exist.", app, here)
 	case resumed.code != wire.OK:
-		return blame(started, "%s then stopped on %s with %v. Promote its outputs before it starts.", app, here, resumed.code)
+		return blame(started, "%s then stopped on %s with %v. If the production of its outputs is to move there, "+
+			"promote them before it starts, once the logs are equal.", app, here, resumed.code)
 	case gone != nil && gone.order < resumed.order:
 		gone = q.originOf(gone, x.Offset)
 		return blame(q.during(gone.moment), "%s deleted the inputs during this step, before %s had processed them.", q.name(gone.cluster), app)

@@ -151,7 +151,7 @@ func TestAHeadingMatchesItsCause(t *testing.T) {
 }
 
 func TestNoLossWarnsOfAPartitionThatWasNotPromoted(t *testing.T) {
-	const warning = "west/orders-1 is missing or read-only"
+	const warning = "west/orders-1 takes no writes"
 	late := read(t, "late-partition.scn")
 	for name, text := range map[string]string{
 		"its records are allowed for": strings.Replace(late, "expect no-loss", "expect no-loss except lost east/orders<=4", 1),

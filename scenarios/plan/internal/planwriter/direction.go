@@ -66,7 +66,7 @@ func (w *writer) linkOf(name string) (link, bool) {
 		return forward(cmp.Or(onMirror.resource, unnamed)), true
 	case onSource.resource != "":
 		w.unknown.add(name, "it has failed over to the source and is not mirrored back: a failover leaves its new records behind; "+
-			"start a mirror back, or check that they are not needed")
+			"check that they are not needed, or start a mirror back, which discards the records that only the mirror cluster has")
 		return back(onSource.resource), true
 	}
 	return forward(unnamed), !w.listsEveryTopic

@@ -29,7 +29,8 @@ func (r *Review) checkLosses() {
 				"survives on a replica, because its tombstone expired before it was copied", retainLonger)
 		}
 		warnRanges(DeletionUndone, report.Returned, "came back after DeleteRecords had succeeded",
-			"wait until every replica and mirror has the new log start offset, or repeat the request after a failover, failback or election")
+			"wait until every replica and mirror has the new log start offset, or repeat the request up to the same offset (before=) "+
+				"after a failover, failback or election, which also deletes any new record below that offset")
 		warnRanges(MarkerExpired, report.Unaborted,
 			"was aborted, but is committed or open on a replica that missed the expired ABORT marker", retainLonger)
 		warnRanges(MarkerExpired, report.Uncommitted,

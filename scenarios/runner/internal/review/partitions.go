@@ -38,8 +38,9 @@ func (r *Review) checkPromotedPartitions() {
 			continue
 		}
 		if where := r.partitionNotPromoted(r.Losses().Reports(noLoss.NoLoss)); where != "" {
-			r.overlooks(&e, "does not notice that "+where+" is missing or read-only, although production ends there",
-				"add partitions on the source, two minutes or more before a `stop`; for those added later, see the finding grown-and-stopped")
+			r.overlooks(&e, "does not notice that "+where+" takes no writes, although production ends there",
+				"if a fault is the cause, end it; if the partition is new, add it on the source, two minutes or more before a `stop`; "+
+					"for one added later, see the finding grown-and-stopped")
 		}
 	}
 }

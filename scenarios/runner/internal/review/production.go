@@ -10,6 +10,8 @@ import (
 // checkNamedProduction warns of a production step whose cluster ends in production as a read-only copy. The step sends no request, so
 // it cannot stand in for a failover. It returns the topics that it has warned of.
 func (r *Review) checkNamedProduction() (readOnly []string) {
+	const remedy = "if production is to move there, follow the last write to the source with `until same-log`, a `stop` of the topic, " +
+		"and `until writable`; a stop loses what the copy lacks"
 	names := r.Layout().Names
 	for _, pt := range r.Ledger().Parts {
 		c := pt.Loss.Authority
@@ -24,7 +26,7 @@ func (r *Review) checkNamedProduction() (readOnly []string) {
 			}
 			if named.On == names.Cluster(c) {
 				problem := fmt.Sprintf("sends no request, and %s/%s is still a read-only copy when the run ends", named.On, topic)
-				r.harm(StepUnused, due.Step.Line, due.Step.String(), problem, "add a `stop` of the topic, and `until writable`")
+				r.harm(StepUnused, due.Step.Line, due.Step.String(), problem, remedy)
 				readOnly = append(readOnly, topic)
 			}
 			break
