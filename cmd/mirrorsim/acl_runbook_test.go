@@ -51,3 +51,21 @@ expect no-loss
 		})
 	}
 }
+
+func TestTheShippedSwitchKeepsAnACL(t *testing.T) {
+	sweeps(t)
+	const (
+		acl      = "topic:orders alice read"
+		start    = "start orders in to-west\n"
+		promoted = "until writable west/orders-*\n"
+		verify   = "scenarios verify --strict --seeds 10"
+	)
+	shipped := strings.NewReplacer(
+		start, start+"acl add "+acl+" on east\n",
+		promoted, promoted+"expect acl "+acl+" on west\n",
+	).Replace(contentOf(t, shippedRunbooks+"planned-switch.scn")) + "wait 5m\nexpect acl " + acl + " on east\n"
+	rightResult{command: verify}.check(t, shipped)
+
+	idle := strings.NewReplacer(" absent\n", "\n", "create to-east\n", "").Replace(shipped)
+	rightResult{command: verify, exit: 1, want: "east has no ACL " + acl}.check(t, idle)
+}

@@ -9,7 +9,7 @@ import (
 const recopied = "Truncated although the source had them, so they had to be copied again: "
 
 func TestEachReportShowsTheRecopyOfTheShippedDrill(t *testing.T) {
-	const drill, line = " ../../docs/examples/runbooks/drill.scn", recopied + "20 records of west/orders"
+	const drill, line = " " + shippedRunbooks + "drill.scn", recopied + "20 records of west/orders"
 	page := filepath.Join(t.TempDir(), "run.html")
 	wantText(t, "run --strict --report "+page+drill, 0, "warning", line)
 	wantText(t, "scenarios verify --strict"+drill, 0, "warning", line)
@@ -39,4 +39,13 @@ func TestARecopyCountsEachTruncatedRecordOnce(t *testing.T) {
 			[]string{restart, eastDies + "stop * in dr\nuntil writable west/*\n"},
 			rightResult{command: "run --set stop-from=any --set failed-stop=at-once", exit: 1, want: "orders west 11 .* " + tenOrders}},
 	})
+}
+
+func TestTheFixOfOlderPositionAvoidsTheRecopyOfTheShippedDrill(t *testing.T) {
+	sweeps(t)
+	for _, revision := range []string{"aligned", "start-stop"} {
+		drill := "run " + shippedRunbooks + "drill.scn --protocol " + revision
+		wantText(t, drill, 0, "", recopied+"20 records of west/orders")
+		wantText(t, drill+" --set lookup-over=latest-run-or-own --set stop-bump=own-era", 0, recopied)
+	}
 }
