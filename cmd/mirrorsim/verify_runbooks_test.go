@@ -90,7 +90,7 @@ func TestFaultsOnAWrittenScenarioPointsToInject(t *testing.T) {
 func TestShippedRunbooks(t *testing.T) {
 	sweeps(t)
 	wantOutput(t, "scenarios verify --strict --seeds 10 "+shippedRunbooks+"planned-switch.scn "+shippedRunbooks+"drill.scn", 0)
-	wantOutput(t, "scenarios verify --strict --seeds 10 "+shippedRunbooks+"exactly-once.scn", 0)
+	wantOutput(t, "scenarios verify --strict --seeds 10 "+shippedRunbooks+"exactly-once.scn "+shippedRunbooks+"disaster.scn", 0)
 	dead := shippedRunbooks + "dead-source.scn"
 	wantOutput(t, "scenarios verify --strict "+dead, 1, "failover-with-dead-source")
 	wantOutput(t, "scenarios verify --strict --allow-known --seeds 5 "+dead, 0, "KNOWN failover-with-dead-source")
@@ -103,6 +103,17 @@ func TestShippedRunbooks(t *testing.T) {
 		if !strings.Contains(text, "\nprotocol aligned\n") || !strings.Contains(text, "\nexpect no-loss") {
 			t.Errorf("%s must use aligned and expect no-loss", name)
 		}
+	}
+}
+
+// The manual states this limit of hardened, and that --allow-known does not accept it.
+func TestACorruptBatchHidesAGapUnderHardened(t *testing.T) {
+	sweeps(t)
+	const file = runbookInputs + "corrupt-batch-hides-a-gap.scn"
+	wantOutput(t, "run --allow-known "+file, 1, "NEW exact-cut (data lost)", "kept a gap at offset 3")
+	for _, condition := range []string{"fault corrupt", "at 53049ms compact"} {
+		without := strings.Replace(contentOf(t, file), condition, "# "+condition, 1)
+		wantOutput(t, "run "+runbookFile(t, without), 0)
 	}
 }
 
