@@ -28,7 +28,7 @@ var figures = []figure{
 	{`in (\d+) more with options`, "docs/fidelity.md", `and (\d+) more with the July`},
 	{`in \d+ of (\d+) random failover scenarios`, "docs/fidelity.md", `brokers --seeds (\d+)`},
 	{`detected (\d+) of (\d+) planted bugs`, "docs/performance.md", `detected (\d+) of (\d+) bugs`},
-	{`([\d.]+) to ([\d.]+) CPU-minutes`, "docs/architecture.md", `took ([\d.]+) CPU-minutes on one machine, and ([\d.]+) `},
+	{`([\d.]+) CPU-minutes on ([^,]+),`, "docs/architecture.md", `took ([\d.]+) CPU-minutes on ([^,]+),`},
 	{`fails (\S+) of (\S+) random scenarios`, "docs/properties.md", `(\S+) of (\S+) fresh swarm seeds`},
 	{`a (\w+ \d+) build of the KIP-1279 prototype`, "docs/fidelity.md", `an older version from (\w+ \d+)`},
 }
