@@ -51,7 +51,7 @@ type Command struct {
 	Barrier bool `json:"barrier,omitzero"`
 	// LongPoll lets the source hold the fetch until it has batches or fetch.max.wait.ms has passed.
 	LongPoll bool `json:"longPoll,omitzero"`
-	// Lower lowers the group offsets that are above the log end.
+	// Lower lowers the group offsets that are above the first offset of the oldest open transaction, or else above the log end.
 	Lower bool `json:"lower,omitzero"`
 	// Epoch is the lowest acceptable leader epoch.
 	Epoch int32 `json:"epoch,omitzero"`

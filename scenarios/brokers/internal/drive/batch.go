@@ -75,7 +75,7 @@ func (r *Run) needOf(c format.Cluster) need {
 		"mirror.failed.retry.max.backoff.ms":            ms(s.FailureRetryMax),
 		"mirror.failed.retry.max.attempts":              fmt.Sprint(s.FailureAttempts),
 		"log.initial.task.delay.ms":                     "0",
-		"log.retention.check.interval.ms":               "86400000", // the model does not enforce retention configs either
+		"log.retention.check.interval.ms":               "86400000", // a day, so the model's retention check is not compared
 		"log.flush.start.offset.checkpoint.interval.ms": "2000",     // the audit reads the checkpoint
 	}}}
 	for _, internal := range []struct{ topic, configPrefix string }{
