@@ -23,7 +23,7 @@ func TestARecopyCountsEachTruncatedRecordOnce(t *testing.T) {
 	const (
 		restart   = "start * in dr\nwait 1m\n"
 		eastDies  = "start * in dr\nuntil leo west/orders-0=0\nfault crash east\nwait 1m\n"
-		tenOrders = recopied + "10 records of west/orders "
+		tenOrders = `Truncated although the source had them: 10 records of west/orders \(the copy still lacks 10\)`
 	)
 	checkConditionVariants(t, map[string]conditionVariant{
 		"the LME avoids it": {"failback-without-its-lme",

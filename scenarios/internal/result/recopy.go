@@ -12,6 +12,7 @@ import (
 // them until it has fetched them again. They count whether or not it has done so by the end of the run.
 type recopy struct {
 	records int
+	pending int      // those of them that the copy still lacks when the run ends
 	copies  []string // the cluster and topic of each truncated log
 }
 
@@ -28,6 +29,7 @@ func (r *recopy) add(names *id.Names, report *ledger.LossReport) {
 			byCluster[x.Cluster]++
 		}
 	}
+	r.pending += len(report.NotCopiedAgain)
 	for c, n := range byCluster {
 		if n > 0 {
 			r.records += n
@@ -36,11 +38,15 @@ func (r *recopy) add(names *id.Names, report *ledger.LossReport) {
 	}
 }
 
-// note returns the line for the result, or "" if no record counts.
+// note returns the line for the result, or "" if no record counts. It says "copied again" only once the recopy has finished.
 func (r *recopy) note() string {
 	if r.records == 0 {
 		return ""
 	}
-	return fmt.Sprintf("Truncated although the source had them, so they had to be copied again: %s of %s",
-		records(r.records), listOf(r.copies, strings.Clone))
+	const label = "Truncated although the source had them"
+	count := records(r.records) + " of " + listOf(r.copies, strings.Clone)
+	if r.pending > 0 {
+		return fmt.Sprintf("%s: %s (the copy still lacks %d)", label, count, r.pending)
+	}
+	return label + ", so they had to be copied again: " + count
 }
