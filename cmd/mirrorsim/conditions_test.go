@@ -7,12 +7,16 @@ import "testing"
 const conditionInputs = "conditions/"
 
 const (
-	leaveOutOrRestart = "If its real clients are on the promoted cluster, leave it out of this stop. " +
-		"If they are on the source, first start its mirror again and let it catch up, which discards what was written only to the copy"
 	costOfAStop  = "a stop loses what the copy lacks"
 	sameLineHint = `\(allowances for the other losses belong on the same line\)`
 	leftWest     = " .`elect west/orders-0 unclean`.: it left west with a leader that lacks the records"
 )
+
+// leaveOutOrRestart matches the advice on a stop of a topic that is already stopped.
+func leaveOutOrRestart(promoted, source string) string {
+	return "If its real clients are on " + promoted + ", leave it out of this stop. If they are on " + source +
+		", first start its mirror again and let it catch up, which discards what was written only to " + promoted
+}
 
 var conditionResults = map[string]rightResult{
 	"clients-return-first":         {exit: 1, want: westToEast + ", before its clients move to east"},
@@ -22,11 +26,11 @@ var conditionResults = map[string]rightResult{
 		want: "5 records of west/orders, missing from east .* Both counts are totals for 2 topics.* " + westToEast},
 
 	"delete-records-repeated":         {exit: 4, want: "repeat the request up to the same offset .* deletes any new record below"},
-	"mirror-forgotten-after-failback": {exit: 1, want: "mirrorsim: pay is already STOPPED.* " + leaveOutOrRestart},
+	"mirror-forgotten-after-failback": {exit: 1, want: "mirrorsim: pay is already STOPPED.* " + leaveOutOrRestart("west", "east")},
 	"processor-on-the-standby":        {exit: 4, want: "if production is to move there, promote its output topics"},
 	"production-without-a-stop":       {exit: 4, want: "`until same-log`, a `stop` of the topic.* " + costOfAStop},
 	"stop-a-paused-mirror":            {exit: 4, want: "paused on west, 20 behind .*" + costOfAStop},
-	"stop-the-rest":                   {exit: 1, want: "mirrorsim: sales is already STOPPED.* " + leaveOutOrRestart},
+	"stop-the-rest":                   {exit: 1, want: "mirrorsim: sales is already STOPPED.* " + leaveOutOrRestart("new", "old")},
 
 	"election-on-the-promoted-cluster": {exit: 1, want: "Caused by line 23" + leftWest},
 	"failback-without-its-lme":         {exit: 0, want: recopied + "20 records of east/orders No record was lost"},
@@ -128,6 +132,9 @@ func TestVariantsOfConditionRunbooks(t *testing.T) {
 		"the cause of missing results has the condition": {"processor-on-the-standby",
 			[]string{"process app", "stop orders in dr\nuntil writable west/orders\nprocess app", end, "expect exactly-once app"},
 			rightResult{exit: 1, want: "If the production of its outputs is to move there, promote them"}},
+		"the end of a drill has a cost": {"stop-the-rest",
+			[]string{"stop * in move\nuntil writable new/*", "produce old-app old/sales-0 2"},
+			rightResult{exit: 1, want: "only a drill, start its mirror again, which discards what was written only to new"}},
 		"a finished stop": {"stop-never-finishes",
 			[]string{"fault crash west1\nfault crash west2\n", "", end, "production * on east\n" + end},
 			rightResult{want: "orders east 0 .* stopped on west, 0 behind"}},

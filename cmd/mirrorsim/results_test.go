@@ -98,7 +98,7 @@ var rightResults = map[string]rightResult{
 	"second-standby":                          {exit: 0, want: unwritable(about15m)},
 	"slow-advice":                             {exit: 1, want: "check the step that was refused .*line 46: stop orders"},
 	"stop-then-outage":                        {exit: 0, want: unwritable(about2h)},
-	"stop-without-restart":                    {exit: 1, want: leaveOutOrRestart},
+	"stop-without-restart":                    {exit: 1, want: leaveOutOrRestart("west", "east")},
 	"test-group-killed-then-drill":            {exit: 0},
 	"test-group-killed-then-failback":         {exit: 0},
 

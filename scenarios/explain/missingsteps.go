@@ -28,8 +28,9 @@ func stoppedTopicAdvice(stopped *result.StoppedTopic) string {
 	if stopped.Onward != "" {
 		return stopped.String()
 	}
-	return stopped.String() + ". If its real clients are on the promoted cluster, leave it out of this stop. " +
-		"If they are on the source, first start its mirror again and let it catch up, which discards what was written only to the copy"
+	return fmt.Sprintf("%[1]v. If its real clients are on %[2]s, leave it out of this stop. "+
+		"If they are on %[3]s, first start its mirror again and let it catch up, which discards what was written only to %[2]s",
+		stopped, stopped.Promoted, stopped.Source)
 }
 
 // missingRecover returns the advice on a wait for a mirror that is not retried any more, or "". It says where to add a recover step

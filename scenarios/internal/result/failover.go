@@ -216,7 +216,8 @@ func (q *inquiry) writtenElsewhere(b breach.Breach, w *entry) cause {
 			here, q.behind(failover)).under(strayWrite)
 		c.acceptable = true
 	case cut == nil:
-		c = q.blameLateWrite(produce, w, failover).advise("If that stop was only a drill, start its mirror again.")
+		c = q.blameLateWrite(produce, w, failover).
+			advise("If that stop was only a drill, start its mirror again, which discards what was written only to %s.", q.name(failover.cluster))
 	case q.clientsMoved(failover, w.cluster, cut.start.moment) && q.namedBefore(cut) != cut.destination:
 		c = q.blameLateWrite(produce, w, failover).advise("%s", cut.eachDirection("the direction of "+cut.start.String()))
 		c = q.adviseReversal(c, cut, b, forLateWrite)

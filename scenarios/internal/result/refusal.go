@@ -15,6 +15,8 @@ type StoppedTopic struct {
 	Line   int    // of the stop
 	Since  string // a clause on the step that has left the topic stopped
 	Onward string // a clause on the mirror that has since been started from the promoted cluster, or ""
+
+	Source, Promoted string // the two clusters of the stop's mirror
 }
 
 // String returns the reason as a clause, or "" if s is nil.
@@ -63,7 +65,13 @@ func (j *Journal) stoppedTopic(l *ledger.Ledger, s *step) *StoppedTopic {
 		for c := range id.Cluster(l.Clusters) {
 			change := last(q.ofTopic, s.moment, on(desiredChanged, c))
 			if change != nil && change.desired == record.WantStopped && q.request(format.StopTopics, c)(s) {
-				return &StoppedTopic{Line: s.Line, Since: q.stillStopped(change, s), Onward: q.onwardMirror(change, s)}
+				return &StoppedTopic{
+					Line:     s.Line,
+					Since:    q.stillStopped(change, s),
+					Onward:   q.onwardMirror(change, s),
+					Source:   q.mirrorOn(s.Do.(*format.Operate).Mirror, c).From,
+					Promoted: q.name(c),
+				}
 			}
 		}
 	}

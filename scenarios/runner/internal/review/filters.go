@@ -29,7 +29,7 @@ func (r *Review) checkTopicFilters() {
 			topic := a.Mirror.Cluster + "/" + pending[i].Topic
 			remedy := "add `until writable " + topic + "`"
 			if pending[i].Paused {
-				remedy = "an exclusion does not stop a paused topic, so resume it and " + remedy
+				remedy = "an exclusion does not stop a paused topic, so resume it and " + remedy + "; " + costOfAStop
 			}
 			warn("has not stopped "+topic+" yet, so the run does not show the cost of its failover", remedy)
 			pending = slices.DeleteFunc(pending, ofStep)

@@ -39,11 +39,14 @@ func (r *Review) checkUnwritableTopics(explained []string) {
 	}
 }
 
+// costOfAStop is a clause for the remedies that promote a copy.
+const costOfAStop = "a stop loses what the copy lacks"
+
 func (r *Review) remedyForOutage(topic string, outages []occurrence) string {
 	if !r.Losses().Final { // the steps that end the outage may be among those that did not run
 		return "the run was cut short, so correct the cause of that first"
 	}
-	remedy := "end the fault or stop a mirror (a stop loses what the copy lacks), and add `until writable`"
+	remedy := "end the fault or stop a mirror (" + costOfAStop + "), and add `until writable`"
 	if line := r.lineThatShows(topic, outages); line != nil {
 		remedy += r.andAwaitISR(line) + "; " + r.orAcceptAtEnd(line)
 	}

@@ -11,7 +11,7 @@ import (
 // it cannot stand in for a failover. It returns the topics that it has warned of.
 func (r *Review) checkNamedProduction() (readOnly []string) {
 	const remedy = "if production is to move there, follow the last write to the source with `until same-log`, a `stop` of the topic, " +
-		"and `until writable`; a stop loses what the copy lacks"
+		"and `until writable`; " + costOfAStop
 	names := r.Layout().Names
 	for _, pt := range r.Ledger().Parts {
 		c := pt.Loss.Authority
