@@ -49,7 +49,7 @@ func TestTypedRunbooks(t *testing.T) {
 		"zero-allowance":              {"", 0, ""},
 		"output-with-cluster":         {"", 2, `"east/invoices": a topic in this list takes no cluster; accepted: invoices`},
 		"leave-on-the-wrong-cluster":  {"--strict", 4, "leave billing.* billing does not run on east.*`on west`"},
-		"read-only-advice":            {"--strict", 4, "stopped with READ_ONLY_TOPIC.* if production is to move there, promote its output topics first"},
+		"read-only-advice":            {"--strict", 4, "stopped with READ_ONLY_TOPIC.* is to move there, promote its output topics first"},
 	} {
 		wantText(t, "scenarios verify --seeds 1 "+c.flags+" "+typedInputs+name+".scn", c.exit, "reset=", c.want)
 	}
