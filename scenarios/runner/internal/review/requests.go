@@ -105,12 +105,6 @@ func (r *Review) tookEffect(x calls.Refusal) bool {
 	return false
 }
 
-var refusalRemedies = map[wire.Code]string{
-	wire.ReadOnlyTopic:           "put `until writable` before it",
-	wire.InvalidConfig:           "use a config that clients may set",
-	wire.UnknownTopicOrPartition: "declare or create the topic on that cluster first",
-}
-
 // diagnose says why a step got an error, and what the scenario can do about it.
 func (r *Review) diagnose(x calls.Refusal) (problem, remedy string) {
 	accept := fmt.Sprintf("add `expect error last=%v` after it", x.Code)
@@ -129,16 +123,27 @@ func (r *Review) diagnose(x calls.Refusal) (problem, remedy string) {
 	if why := r.whyIncurable(x); why != "" {
 		return fmt.Sprint("was refused with ", x.Code, ": ", why), "apply that finding's fix, or accept the result with `expect error`"
 	}
-	remedy = cmp.Or(refusalRemedies[x.Code], "wait for the state that it needs with `until`")
-	return fmt.Sprint("was refused with ", x.Code), remedy + ", or accept the result with `expect error`"
+	problem = fmt.Sprint("was refused with ", x.Code)
+	if remedy = remedyForRefusal(r.refusedAct(x), x.Code); remedy == "" {
+		return problem, "if you intend that, accept the result with `expect error`"
+	}
+	return problem, remedy + ", or accept the result with `expect error`"
+}
+
+// refusedAct returns the action of the step that got the refusal.
+func (r *Review) refusedAct(x calls.Refusal) format.Act {
+	for _, call := range r.Calls().All() {
+		if call.Step != nil && call.Number == x.Step && string(call.Step.Do.AppendText(nil)) == x.Text {
+			return call.Step.Do
+		}
+	}
+	return nil
 }
 
 // whyInvalid says what is wrong with the name or value of a config step that was refused for it. It returns "" for other refusals.
 func (r *Review) whyInvalid(x calls.Refusal) string {
-	for _, due := range r.Begun() {
-		if a, ok := due.Step.Do.(*format.Config); ok && x.Code == wire.InvalidConfig && string(a.AppendText(nil)) == x.Text {
-			return a.WhyInvalid()
-		}
+	if a, ok := r.refusedAct(x).(*format.Config); ok && x.Code == wire.InvalidConfig {
+		return a.WhyInvalid()
 	}
 	return ""
 }

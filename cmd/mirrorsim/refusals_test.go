@@ -1,0 +1,243 @@
+package main
+
+import (
+	"cmp"
+	"strings"
+	"testing"
+)
+
+// refusalInputs is the directory of resultInputs with the runbooks about the remedies for refused steps.
+const refusalInputs = "refusals/"
+
+const (
+	adviceToWait = "wait for the state"
+	costOfAStart = "a start discards what was written only to the destination"
+)
+
+// refusalCase has additions to the runbook running-mirror. Lines are separated by "; ".
+type refusalCase struct {
+	protocol  string // first if empty
+	declare   string
+	refused   string // steps of which one is refused
+	code      string
+	remedy    string // a regular expression
+	mayWait   bool   // the code has a cause that a wait cures, so the remedy advises one on that condition
+	redeclare string // replaces declare when the remedy is followed, unless it is empty
+	remedied  string // the steps that follow the remedy
+}
+
+func (c refusalCase) runbook(t *testing.T, declarations, steps string) string {
+	t.Helper()
+	const mirror, end = "mirror dr from east to west\n", "expect no-loss"
+	lines := func(list string) string { return strings.ReplaceAll(list, "; ", "\n") + "\n" }
+	return variantOf(t, refusalInputs+"running-mirror",
+		"protocol first", "protocol "+cmp.Or(c.protocol, "first"),
+		mirror, mirror+lines(declarations),
+		end, lines(steps)+end)
+}
+
+// checkRefusals requires that each refusal has its remedy, and that the runbook which follows the remedy passes under --strict.
+func checkRefusals(t *testing.T, cases map[string]refusalCase) {
+	t.Helper()
+	for name, c := range cases {
+		t.Run(name, func(t *testing.T) {
+			warned := rightResult{exit: 4, want: "was refused with " + c.code + "; [^\"]*" + c.remedy}
+			if !c.mayWait {
+				warned.unwanted = adviceToWait
+			}
+			warned.check(t, c.runbook(t, c.declare, c.refused))
+			rightResult{}.check(t, c.runbook(t, cmp.Or(c.redeclare, c.declare), c.remedied))
+		})
+	}
+}
+
+// Lines that several cases share.
+const (
+	promoteOrders = "stop orders in dr; until writable west/orders"
+	pauseOrders   = "pause orders in dr; until state west/orders=PAUSED"
+	ordersMirror  = "until state west/orders=MIRRORING"
+	restartOrders = "start orders in dr; " + ordersMirror
+	resumeOrders  = "resume orders in dr; " + ordersMirror
+	ordersOnWest  = "topic orders on west partitions=1 replicas=3 id-of=east"
+	payOnEast     = "topic pay on east partitions=1 replicas=3"
+	payOnBoth     = payOnEast + "; topic pay on west partitions=1 replicas=3 id-of=east"
+	mirrorPay     = "start pay in dr; until state west/pay=MIRRORING"
+	promotePay    = "stop pay in dr; until writable west/pay"
+	spareMirror   = "mirror spare from east to west"
+)
+
+func TestACopyMustBeStoppedBeforeItIsDeleted(t *testing.T) {
+	sweeps(t)
+	const name, deletion = "copy-deleted-while-mirroring", "delete-topics"
+	checkEachRunbook(t, refusalInputs, map[string]rightResult{
+		"running-mirror": {},
+		name: {exit: 4, unwanted: adviceToWait + "|`until",
+			want: "MIRROR_TOPIC_NOT_STOPPED; the topic must be stopped.* promoted, and " + costOfAStop + ".* loses the copy's records"},
+	})
+	rightResult{}.check(t, variantOf(t, refusalInputs+name, deletion, "stop orders in to-west\n"+deletion))
+}
+
+func TestRemediesForRefusedChangesToAMirror(t *testing.T) {
+	sweeps(t)
+	const notEmpty = "first `stop` each topic .*" + costOfAStop
+	checkRefusals(t, map[string]refusalCase{
+		"illegal name": {declare: "mirror m.paused from east to west absent", refused: "create m.paused",
+			code: "INVALID_CLUSTER_MIRROR_NAME", remedy: "without the suffix `.paused`",
+			redeclare: "mirror m from east to west absent", remedied: "create m"},
+		"created twice": {declare: spareMirror, refused: "create spare",
+			code: "CLUSTER_MIRROR_ALREADY_EXISTS", remedy: "declare the mirror `absent`",
+			redeclare: spareMirror + " absent", remedied: "create spare"},
+		"not created": {declare: payOnEast + "; " + spareMirror + " absent", refused: "start pay in spare",
+			code: "UNKNOWN_CLUSTER_MIRROR", remedy: "`create` the mirror first .*" + costOfAStart,
+			remedied: "create spare; start pay in spare"},
+		"deleted twice": {declare: spareMirror, refused: "delete spare; delete spare",
+			code: "UNKNOWN_CLUSTER_MIRROR", remedy: "remove this step",
+			remedied: "delete spare"},
+		"deleted while it runs": {refused: "delete dr",
+			code: "CLUSTER_MIRROR_NOT_EMPTY", remedy: notEmpty,
+			remedied: promoteOrders + "; delete dr"},
+		"deleted while it runs, aligned": {protocol: "aligned", refused: "delete dr",
+			code: "INVALID_CLUSTER_MIRROR_STATE", remedy: notEmpty,
+			remedied: promoteOrders + "; delete dr"},
+		"created with an invalid pattern": {declare: spareMirror + " absent include=pay(", refused: "create spare",
+			code: "INVALID_REQUEST", remedy: "correct the pattern",
+			redeclare: spareMirror + " absent include=pay.*", remedied: "create spare"},
+	})
+}
+
+func TestRemediesForRefusedStarts(t *testing.T) {
+	sweeps(t)
+	const stopByPattern = "stop in dr pattern=ord.*; until writable west/orders"
+	checkRefusals(t, map[string]refusalCase{
+		"the name is taken": {declare: payOnEast + "; topic pay on west partitions=1 replicas=3", refused: "start pay in dr",
+			code: "INCONSISTENT_TOPIC_ID", remedy: "another topic of that name.* loses its records",
+			remedied: "delete-topics pay on west; " + mirrorPay},
+		"the source lacks it": {declare: payOnEast + " absent", refused: "start pay in dr",
+			code: "UNKNOWN_TOPIC_OR_PARTITION", remedy: "create the topic on the source first",
+			remedied: "create-topics pay on east; " + mirrorPay},
+		"no copy is created": {protocol: "add-remove", declare: ordersOnWest + "; " + payOnEast, refused: "start pay in dr",
+			code: "UNKNOWN_TOPIC_OR_PARTITION", remedy: "declare its copy with `id-of=`",
+			redeclare: ordersOnWest + "; " + payOnBoth, remedied: mirrorPay},
+		"it is mirroring": {refused: "start orders in dr",
+			code: "TOPIC_ALREADY_IN_CLUSTER_MIRROR", remedy: "leave the topic out"},
+		"another mirror stopped it": {declare: spareMirror, refused: promoteOrders + "; start orders in spare",
+			code: "TOPIC_ALREADY_IN_CLUSTER_MIRROR", remedy: "start it in the mirror that stopped it ." + costOfAStart,
+			remedied: promoteOrders + "; " + restartOrders},
+		"it is paused": {refused: pauseOrders + "; start orders in dr",
+			code: "MIRROR_TOPIC_NOT_STOPPED", remedy: "use `resume`",
+			remedied: pauseOrders + "; " + resumeOrders},
+		"it is paused, aligned": {protocol: "aligned", refused: pauseOrders + "; start orders in dr",
+			code: "INVALID_CLUSTER_MIRROR_STATE", remedy: "`resume` one that is paused.*" + costOfAStart,
+			remedied: pauseOrders + "; " + resumeOrders},
+		"it is excluded": {refused: stopByPattern + "; start orders in dr",
+			code: "INVALID_REQUEST", remedy: "change its exclude= .*" + costOfAStart,
+			remedied: stopByPattern + "; config dr on west exclude=; " + restartOrders},
+	})
+}
+
+func TestRemediesForRefusedRequestsOnAStartedTopic(t *testing.T) {
+	sweeps(t)
+	checkRefusals(t, map[string]refusalCase{
+		"stop in the wrong mirror": {declare: spareMirror, refused: "stop orders in spare",
+			code: "TOPIC_NOT_IN_CLUSTER_MIRROR", remedy: "name the mirror that has the topic",
+			remedied: promoteOrders},
+		"stop without a start": {declare: payOnBoth, refused: "stop pay in dr",
+			code: "TOPIC_NOT_IN_CLUSTER_MIRROR", remedy: "`start` it in this one first ." + costOfAStart,
+			remedied: mirrorPay + "; " + promotePay},
+		"stop without a start, aligned": {protocol: "aligned", declare: payOnBoth, refused: "stop pay in dr", mayWait: true,
+			code: "INVALID_CLUSTER_MIRROR_STATE", remedy: "if this mirror is running the topic, wait .* otherwise .* `start` it",
+			remedied: mirrorPay + "; " + promotePay},
+		"stop without a copy": {declare: payOnEast, refused: "stop pay in dr",
+			code: "UNKNOWN_TOPIC_OR_PARTITION", remedy: "`start` the topic in this mirror first",
+			remedied: mirrorPay + "; " + promotePay},
+		"stop while paused": {protocol: "first\nset stop-from=mirroring", refused: pauseOrders + "; stop orders in dr",
+			code: "MIRROR_TOPIC_ALREADY_PAUSED", remedy: "`resume` the topic first.*" + costOfAStop,
+			remedied: pauseOrders + "; " + resumeOrders + "; " + promoteOrders},
+		"stop by a pattern, add-remove": {protocol: "add-remove", declare: ordersOnWest, refused: "stop in dr pattern=ord.*",
+			code: "UNSUPPORTED_VERSION", remedy: "name the topics.*" + costOfAStop,
+			remedied: promoteOrders},
+		"pause twice": {refused: pauseOrders + "; pause orders in dr",
+			code: "MIRROR_TOPIC_ALREADY_PAUSED", remedy: "leave the topic out",
+			remedied: pauseOrders},
+		"pause twice, aligned": {protocol: "aligned", refused: pauseOrders + "; pause orders in dr", mayWait: true,
+			code: "INVALID_CLUSTER_MIRROR_STATE", remedy: "if this mirror is running the topic, wait .* otherwise leave the topic out",
+			remedied: pauseOrders},
+		"pause after the stop": {refused: promoteOrders + "; pause orders in dr",
+			code: "MIRROR_TOPIC_BEING_STOPPED", remedy: "leave it out",
+			remedied: promoteOrders},
+		"resume after the stop": {refused: promoteOrders + "; resume orders in dr",
+			code: "MIRROR_TOPIC_NOT_PAUSED", remedy: "use `start` if it is stopped ." + costOfAStart,
+			remedied: promoteOrders + "; " + restartOrders},
+		"resume without a pause, aligned": {protocol: "aligned", refused: "resume orders in dr",
+			code: "INVALID_CLUSTER_MIRROR_STATE", remedy: "leave out a topic that this mirror has not paused"},
+		"recover without a failure": {refused: "recover orders in dr",
+			code: "INVALID_CLUSTER_MIRROR_STATE", remedy: "leave the topic out, or .* FAILED"},
+	})
+}
+
+func TestRemediesForRefusedChangesToATopic(t *testing.T) {
+	sweeps(t)
+	const (
+		deleteOnWest = "delete-records west/orders-0 before=5"
+		deleteOnEast = "delete-records east/orders-0 before=5"
+		compactOnly  = "config orders on east cleanup.policy=compact"
+		crashEast2   = "fault crash east2; until isr east/orders-0=2"
+	)
+	checkRefusals(t, map[string]refusalCase{
+		"records deleted from a copy": {refused: deleteOnWest,
+			code: "MIRROR_TOPIC_NOT_STOPPED", remedy: "after its `stop` .*" + costOfAStop,
+			remedied: promoteOrders + "; " + deleteOnWest},
+		"records deleted above the high watermark": {refused: "delete-records east/orders-0 before=11",
+			code: "OFFSET_OUT_OF_RANGE", remedy: "not above the high watermark .*every record below it is deleted",
+			remedied: "delete-records east/orders-0 before=10"},
+		"records deleted from a compacted topic": {refused: compactOnly + "; " + deleteOnEast,
+			code: "POLICY_VIOLATION", remedy: "cleanup.policy=compact,delete first .retention can then delete",
+			remedied: compactOnly + ",delete; " + deleteOnEast},
+		"partitions added to a copy": {refused: "create-partitions orders on west partitions=2",
+			code: "MIRROR_TOPIC_NOT_STOPPED", remedy: "add the partitions on the source",
+			remedied: "create-partitions orders on east partitions=2; until state west/orders-1=MIRRORING"},
+		"no partition added": {refused: "create-partitions orders on east partitions=1",
+			code: "INVALID_PARTITIONS", remedy: "ask for more partitions",
+			remedied: "create-partitions orders on east partitions=2"},
+		"created twice": {refused: "create-topics orders on east",
+			code: "TOPIC_ALREADY_EXISTS", remedy: "leave the topic out"},
+		"the leader is elected": {refused: "elect east/orders-0 to=east0",
+			code: "ELECTION_NOT_NEEDED", remedy: "name a broker that is not the leader",
+			remedied: "elect east/orders-0 to=east1"},
+		"a dead broker is elected": {refused: crashEast2 + "; elect east/orders-0 to=east2",
+			code: "ELIGIBLE_LEADERS_NOT_AVAILABLE", remedy: "another replica that is up",
+			remedied: crashEast2 + "; elect east/orders-0 to=east1"},
+	})
+}
+
+func TestRemediesForRefusedClientSteps(t *testing.T) {
+	sweeps(t)
+	const (
+		producer = "client tx transactional on east"
+		write    = "produce tx east/orders-0 2"
+		commit   = write + "; commit tx"
+		fence    = "fault fence-producer tx; wait 5s"
+		read     = "consume g east/orders-0; wait 10s"
+		reset    = "reset-offset g east/orders-0 to=0"
+	)
+	checkRefusals(t, map[string]refusalCase{
+		"a write to a copy": {refused: "produce app west/orders-0 1",
+			code: "READ_ONLY_TOPIC", remedy: "if the topic is being stopped, and otherwise write to the source",
+			remedied: "produce app east/orders-0 1"},
+		"a reset of an active group": {declare: "client g group on east", refused: read + "; " + reset,
+			code: "UNKNOWN_MEMBER_ID", remedy: "put a `leave` before it",
+			remedied: read + "; leave g; " + reset},
+		"a commit after a fence": {declare: producer, refused: write + "; " + fence + "; commit tx",
+			code: "PRODUCER_FENCED", remedy: "end the transaction before .* another producer",
+			remedied: commit + "; " + fence},
+		"a write after a fence": {declare: producer, refused: write + "; " + fence + "; " + write,
+			code: "INVALID_PRODUCER_EPOCH", remedy: "end the transaction before .* another producer",
+			remedied: write + "; " + commit + "; " + fence},
+		"a commit after the timeout": {declare: producer, refused: write + "; wait 20m; commit tx",
+			code: "INVALID_TXN_STATE", remedy: "before it times out",
+			remedied: commit + "; wait 20m"},
+		"a commit on another cluster": {declare: producer, refused: commit + " on west",
+			code: "INVALID_PRODUCER_ID_MAPPING", remedy: "on the cluster where it began",
+			remedied: commit},
+	})
+}
