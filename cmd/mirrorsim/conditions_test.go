@@ -25,7 +25,7 @@ var conditionResults = map[string]rightResult{
 	"topics-on-both-clusters": {exit: 1,
 		want: "5 records of west/orders, missing from east .* Both counts are totals for 2 topics.* " + westToEast},
 
-	"delete-records-repeated":         {exit: 4, want: "repeat the request up to the same offset .* deletes any new record below"},
+	"delete-records-repeated":         {exit: 4, want: "again with `delete-records west/orders-0 before=10` .* or delete new records"},
 	"mirror-forgotten-after-failback": {exit: 1, want: "mirrorsim: pay is already STOPPED.* " + leaveOutOrRestart("west", "east")},
 	"processor-on-the-standby":        {exit: 4, want: "if production is to move there, promote its output topics"},
 	"production-without-a-stop":       {exit: 4, want: "`until same-log`, a `stop` of the topic.* " + costOfAStop},
@@ -35,7 +35,7 @@ var conditionResults = map[string]rightResult{
 	"election-on-the-promoted-cluster": {exit: 1, want: "Caused by line 23" + leftWest},
 	"failback-without-its-lme":         {exit: 0, want: recopied + "20 records of east/orders No record was lost"},
 	"outage-told-to-add-partitions":    {exit: 4, want: "west/orders-1 takes no writes, .* if a fault is the cause, end it"},
-	"stop-never-finishes":              {exit: 0, want: `orders east 0 0s stop unfinished on west \(below its minimum ISR\), 0 behind`},
+	"stop-never-finishes":              {exit: 4, want: `orders east 0 0s stop unfinished on west \(below its minimum ISR\), 0 behind`},
 	"two-allowances":                   {exit: 1, want: "`expect no-loss except discarded west/orders<=1` " + sameLineHint},
 
 	"failover-after-a-drill-is-read-only": {exit: 4, want: "west/orders-1 takes no writes"},
@@ -112,7 +112,7 @@ func TestTheRemedyWhoseConditionHoldsKeepsProductionsRecords(t *testing.T) {
 			[]string{"expect isr west/orders=1", "fault heal west1\nfault heal west2\nwait 2m"},
 			rightResult{want: "orders west 0 "}},
 		// No-loss does not count deleted records, so a consumer does. The warning stays, because the old records did come back for a time.
-		"delete up to the same offset": {"delete-records-repeated",
+		"delete only what came back": {"delete-records-repeated",
 			[]string{mirror, mirror + "client c consumer on west\n",
 				end, "delete-records west/orders-0 before=10\nconsume c west/orders-0\nwait 5s\nexpect reads c=20\n" + end},
 			rightResult{command: "run", want: "orders west 0 "}},

@@ -5,6 +5,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/model/id"
+	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner/internal/loss"
 	"mirrorsim/scenarios/runner/internal/reuse"
 )
@@ -17,25 +18,34 @@ func (r *Review) checkLosses() {
 		where := func(x checkers.LostRecord) string {
 			return names.Cluster(x.Cluster) + "/" + names.Partition(report.Partition)
 		}
-		warnRanges := func(kind string, records []checkers.LostRecord, problem, remedy string) {
+		warnRanges := func(kind string, records []checkers.LostRecord, problem string, remedy func(last checkers.LostRecord) string) {
 			for len(records) > 0 {
 				n := consecutive(records)
-				r.harm(kind, 0, where(records[0])+" "+loss.OffsetRange(records[0].Offset, records[n-1].Offset), problem, remedy)
+				first, last := records[0], records[n-1]
+				r.harm(kind, 0, where(first)+" "+loss.OffsetRange(first.Offset, last.Offset), problem, remedy(last))
 				records = records[n:]
 			}
 		}
+		deleteAgain := func(last checkers.LostRecord) string { return r.deletionRemedy(report.Partition, last) }
+		retainMarkers := func(checkers.LostRecord) string { return retainLonger }
 		for _, x := range report.Undeleted {
 			r.harm(TombstoneExpired, 0, fmt.Sprintf("%s key=%d", where(x), x.Key),
 				"survives on a replica, because its tombstone expired before it was copied", retainLonger)
 		}
-		warnRanges(DeletionUndone, report.Returned, "came back after DeleteRecords had succeeded",
-			"wait until every replica and mirror has the new log start offset, or repeat the request up to the same offset (before=) "+
-				"after a failover, failback or election, which also deletes any new record below that offset")
+		warnRanges(DeletionUndone, report.Returned, "came back after DeleteRecords had succeeded", deleteAgain)
 		warnRanges(MarkerExpired, report.Unaborted,
-			"was aborted, but is committed or open on a replica that missed the expired ABORT marker", retainLonger)
+			"was aborted, but is committed or open on a replica that missed the expired ABORT marker", retainMarkers)
 		warnRanges(MarkerExpired, report.Uncommitted,
-			"was committed, but is aborted or open on a replica that missed the expired COMMIT marker", retainLonger)
+			"was committed, but is aborted or open on a replica that missed the expired COMMIT marker", retainMarkers)
 	}
+}
+
+// deletionRemedy returns the remedy for a range of deleted records that came back. The new request ends with the range's last record.
+// The original request's offset can be above this log's high watermark, or above records that were written to this log since.
+func (r *Review) deletionRemedy(p id.Partition, last checkers.LostRecord) string {
+	request := format.DeleteRecords{Partition: r.tpOf(place{last.Cluster, p}), Before: last.Offset + 1}
+	return fmt.Sprintf("wait until every replica and mirror has the new log start offset, or delete the records again with `%s` "+
+		"after the failover, failback or election (a higher offset can be refused, or delete new records)", request.AppendText(nil))
 }
 
 // ReusedOffsets warns of each range of offsets that a promoted copy uses again. Generated scenarios get these warnings too, because the
