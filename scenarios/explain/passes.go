@@ -146,7 +146,7 @@ func (c *inquiry) partialRemedy(ctx context.Context, suspects []*flaw, r *runner
 	if advice := c.missingWait(ctx, r); advice != "" {
 		return advice
 	}
-	if losing := awaitedLoss(r, first); losing != "" && unfinished(first) && len(r.ViolatedProperties())+len(r.Refused) == 0 {
+	if losing := c.awaitedLoss(r, first); losing != "" && unfinished(first) && len(r.ViolatedProperties())+len(r.Refused) == 0 {
 		return losing + " has lost records, which may be why this step cannot finish"
 	}
 	if len(r.ViolatedProperties()) == 0 && strings.HasPrefix(first.Text, "expect exactly-once") {
@@ -215,18 +215,6 @@ func exactlyOnceAdvice(r *runner.Result) string {
 		return "no failover is involved, so check the processor's steps"
 	}
 	return "KIP-1279 does not promise exactly-once across a failover; docs/runbooks.md has the order of steps that keeps it"
-}
-
-// awaitedLoss names a partition that has lost records and that step f may be waiting for, or returns "". A step that names no topic
-// can wait for any.
-func awaitedLoss(r *runner.Result, f runner.Failure) string {
-	for _, report := range r.Ledger.LossReports() {
-		awaited := !strings.Contains(f.Text, "/") || strings.Contains(f.Text, "/"+r.Names.Topic(report.Partition.Topic)+"-")
-		if awaited && !report.Lossless() {
-			return r.Names.Partition(report.Partition)
-		}
-	}
-	return ""
 }
 
 func unfinished(f runner.Failure) bool { return !strings.HasPrefix(f.Text, "expect ") }

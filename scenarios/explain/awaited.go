@@ -1,0 +1,113 @@
+package explain
+
+import (
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
+)
+
+// awaitedLoss names a partition that has lost records and that the unfinished step f may be waiting for, or returns "".
+func (c *inquiry) awaitedLoss(r *runner.Result, f runner.Failure) string {
+	s, err := c.scenario.Under(c.design.Config)
+	if err != nil {
+		return ""
+	}
+	acts := actsUpTo(s, f)
+	if len(acts) == 0 {
+		return ""
+	}
+	for _, report := range r.Ledger.LossReports() {
+		topic, _, _ := strings.Cut(r.Names.Topic(report.Partition.Topic), "#") // a re-created topic has a suffix that steps lack
+		if !report.Lossless() && awaits(s, acts, topic, int(report.Partition.Index)) {
+			return r.Names.Partition(report.Partition)
+		}
+	}
+	return ""
+}
+
+// actsUpTo returns the actions of s in the order of the run, up to and including step f. A repeated step counts at its last repetition.
+// The list is empty if f is not a step of s.
+func actsUpTo(s *format.Scenario, f runner.Failure) []format.Act {
+	var acts []format.Act
+	end := 0
+	for _, due := range s.Unroll() {
+		if due.Step == nil {
+			continue
+		}
+		acts = append(acts, due.Step.Do)
+		if due.Step.Line == f.Line && string(due.Step.Do.AppendText(nil)) == f.Text {
+			end = len(acts)
+		}
+	}
+	return acts[:end]
+}
+
+// awaits reports whether the last of acts may be waiting for the records of a partition. A step about a client depends only on the
+// partitions that the client reads, and a wait for the whole run on all of them. Any other step depends on those that it names.
+func awaits(s *format.Scenario, acts []format.Act, topic string, partition int) bool {
+	step := acts[len(acts)-1]
+	if client, ok := clientOf(step); ok {
+		covers := func(input format.TP) bool { return s.Covers(input, topic, partition) }
+		return slices.ContainsFunc(inputsOf(client, acts), covers)
+	}
+	return awaitsWholeRun(step) || namesPartition(step, topic, partition)
+}
+
+// clientOf returns the client that a step waits for, if the step names no partition.
+func clientOf(step format.Act) (client string, ok bool) {
+	switch a := step.(type) {
+	case *format.Until:
+		read, ok := a.Cond.(format.ReadIs)
+		return read.Client, ok
+	case *format.Commit:
+		return a.Client, true
+	case *format.Leave:
+		return a.Client, true
+	}
+	return "", false
+}
+
+// inputsOf returns the partitions and topics that acts tell a consumer, group or processor to read.
+func inputsOf(client string, acts []format.Act) (inputs []format.TP) {
+	for _, act := range acts {
+		switch a := act.(type) {
+		case *format.Consume:
+			if a.Client == client {
+				inputs = append(inputs, a.From)
+			}
+		case *format.Process:
+			if a.Client == client {
+				inputs = append(inputs, a.From)
+			}
+		}
+	}
+	return inputs
+}
+
+func awaitsWholeRun(step format.Act) bool {
+	switch a := step.(type) {
+	case *format.Until:
+		_, quiet := a.Cond.(format.Quiet)
+		return quiet
+	case *format.Live:
+		return true
+	}
+	return false
+}
+
+// partitionWord captures the topic and the partition number, or *, of a word such as B/orders-0@b1=5.
+var partitionWord = regexp.MustCompile(`/([\w.-]+)-(\d+|\*)(?:$|[^\w.-])`)
+
+// namesPartition reports whether a step names a partition, or its whole topic. It reads the step's canonical text, because package
+// format does not export the partitions of every condition.
+func namesPartition(step format.Act, topic string, partition int) bool {
+	words := partitionWord.FindAllStringSubmatch(string(step.AppendText(nil)), -1)
+	return slices.ContainsFunc(words, func(word []string) bool {
+		name, number := word[1], word[2]
+		return name == topic && (number == "*" || number == strconv.Itoa(partition))
+	})
+}
