@@ -125,6 +125,7 @@ func (b *builder) addTopic(reports []*ledger.LossReport) {
 			slices.ContainsFunc(pt.In, func(cp *ledger.ClusterPart) bool { return cp.Mirrored || len(cp.Mirrors) > 0 })
 		if b.j != nil {
 			longest, endsDown := b.j.outageOf(pt)
+			endsDown = endsDown || b.j.refusesAfterStop(b.l, pt, production)
 			row.UnwritableUs, row.EndsUnwritable = max(row.UnwritableUs, int64(longest)), row.EndsUnwritable || endsDown
 		}
 		for _, g := range r.Groups {

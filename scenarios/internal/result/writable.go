@@ -1,6 +1,8 @@
 package result
 
 import (
+	"slices"
+
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -17,6 +19,15 @@ func (j *Journal) acceptance(l *ledger.Ledger, pt *ledger.Part, c id.Cluster) la
 		return lag.LeaderOnlyWrites
 	}
 	return lag.AllWrites
+}
+
+// refusesAfterStop reports whether one of the clusters has been asked to stop mirroring pt, and does not accept all writes now. The
+// measured outages miss that if the cluster has accepted none since that stop.
+func (j *Journal) refusesAfterStop(l *ledger.Ledger, pt *ledger.Part, clusters []id.Cluster) bool {
+	return slices.ContainsFunc(clusters, func(c id.Cluster) bool {
+		stopped := pt.In[c].Registered && l.Desired(c, pt.ID) == record.WantStopped
+		return stopped && j.acceptance(l, pt, c) != lag.AllWrites
+	})
 }
 
 // hasTooFewWriters reports whether the ISR members that can still append are fewer than the minimum.

@@ -22,7 +22,8 @@ func (finalOutage) isOccurrence() {}
 
 // checkUnwritableTopics warns of a mirrored topic that a no-loss expectation covers, and that is unwritable when the run ends.
 // No record need be lost then, but the runbook has not restored service. The explained topics have a more exact warning already.
-func (r *Review) checkUnwritableTopics(explained []string) {
+// It returns the topics that it has warned of.
+func (r *Review) checkUnwritableTopics(explained []string) (unwritable []string) {
 	for _, topic := range r.Table().Topics {
 		covers := func(e format.Expectation) bool {
 			x, noLoss := loss.AsNoLoss(e)
@@ -36,7 +37,9 @@ func (r *Review) checkUnwritableTopics(explained []string) {
 			continue
 		}
 		r.harm(EndsUnwritable, 0, topic.Name, "accepts no writes in production when the run ends", r.remedyForOutage(topic.Name, outages))
+		unwritable = append(unwritable, topic.Name)
 	}
+	return unwritable
 }
 
 // costOfAStop is a clause for the remedies that promote a copy.

@@ -70,6 +70,7 @@ type Review struct {
 	livenessInjected bool // the scenario's own steps ended where that phase began
 
 	incurable    incurable
+	patternStops patternStops
 	transactions transactions
 	streaks      []failureStreak
 	clocks       unmodelledClocks
@@ -91,7 +92,7 @@ func New(run Run) *Review {
 		transactions: transactions{starts: map[topicOn]*format.Step{}}, clocks: newUnmodelledClocks(), paused: pausedClients{},
 		unreached: map[place]int64{}, crashes: map[id.Topic][]*memberCrash{},
 		acceptance: acceptance{accepted: map[occurrence]bool{}}, standstills: episodes{}, exhaustions: episodes{},
-		incurable: incurable{sourceless: map[uint32]place{}}}
+		incurable: incurable{sourceless: map[uint32]place{}}, patternStops: patternStops{sentAt: map[uint32]uint64{}}}
 }
 
 // Observe takes the next event, which the ledger has already folded.
@@ -110,6 +111,7 @@ func (r *Review) Observe(e *event.Event) {
 		r.observePauses(e)
 		r.observeEpisodes(e)
 		r.observeIncurable(e)
+		r.observePatternStops(e)
 	}
 }
 
@@ -145,7 +147,9 @@ func (r *Review) Finish(outcome *Outcome) []Warning {
 	r.checkMisdirectedCommits()
 	r.checkHangingTransactions()
 	readOnly := r.checkNamedProduction()
-	r.checkUnwritableTopics(readOnly)
+	unwritable := r.checkUnwritableTopics(readOnly)
+	r.checkUnfinishedStops(slices.Concat(readOnly, unwritable))
+	r.checkPatternStops()
 	r.checkHolds(outcome)
 	r.checkExcuses(outcome)
 	r.checkScenario(outcome)
