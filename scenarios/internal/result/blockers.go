@@ -88,7 +88,9 @@ func (j *Journal) awaitsFirstStart(l *ledger.Ledger, tp format.TP) bool {
 		if q.topic != tp.Topic {
 			continue
 		}
-		changed := slices.ContainsFunc(q.ofTopic, func(e entry) bool { return e.cluster == id.Cluster(c) && e.kind != configChanged })
+		changed := slices.ContainsFunc(q.ofTopic, func(e entry) bool {
+			return e.cluster == id.Cluster(c) && (e.kind == desiredChanged || e.kind == topicRemoved)
+		})
 		if changed || l.Desired(id.Cluster(c), pt.ID) != record.WantNone || pt.In[c].Registered && !isCopy {
 			return false
 		}

@@ -165,12 +165,13 @@ func (q *inquiry) obstacle(w *entry, source, to id.Cluster, m moment, then strin
 		return grows && q.hasTopic(grow.Topics) || creates && q.hasTopic(create.Topics)
 	})
 	switch {
+	case change == nil && state == nil && q.hadNamesake(to, m):
+		return q.nameTaken(to, then), true
 	case state == nil && discovers && created != nil && (change == nil || change.order < created.order):
 		return blame(created, "the mirror had not found the new partitions when %s.", then).
 			advise("It looks for them once a minute, so add `wait 2m` after this step."), true
 	case change == nil && state == nil:
-		return blame(nil, "the topic had never been mirrored to %s when %s.", q.name(to), then).
-			advise("Add it to a `start`."), true
+		return q.neverMirrored(to, m, then), true
 	case change != nil && change.desired == record.WantPaused && change.order < healthy.order:
 		return blame(q.behind(change), "the mirror was still paused when %s.", then).
 			advise("Resume it sooner, and let it catch up."), true
@@ -194,7 +195,8 @@ func (q *inquiry) notRestarted(source, to id.Cluster, stopped *entry, m moment, 
 		since = q.behind(back)
 	}
 	return blame(since, "no `start` of the mirror from %s to %s follows this step, so nothing was being copied when %s.",
-		q.name(source), q.name(to), then)
+		q.name(source), q.name(to), then).
+		advise("A `start` discards what was written only to %s, so add one only if the real clients are on %s.", q.name(to), q.name(source))
 }
 
 // writtenElsewhere explains a record that was written to a cluster on which production did not stay.

@@ -127,6 +127,7 @@ type inquiry struct {
 	names    *id.Names
 	ledger   *ledger.Ledger
 	report   *ledger.LossReport
+	topicID  id.Topic
 	topic    string // as steps name it
 	ofTopic  []entry
 	ofPart   []entry
@@ -152,7 +153,7 @@ func newInquiry(l *ledger.Ledger, j *Journal, r *ledger.LossReport) *inquiry {
 
 // topicInquiry returns an inquiry that answers only questions about a whole topic.
 func topicInquiry(l *ledger.Ledger, j *Journal, t id.Topic) *inquiry {
-	q := &inquiry{Journal: j, names: l.Topology.Names, ledger: l}
+	q := &inquiry{Journal: j, names: l.Topology.Names, ledger: l, topicID: t}
 	q.topic, _, _ = strings.Cut(q.names.Topic(t), "#")
 	if j != nil {
 		q.ofTopic = j.topics[t]

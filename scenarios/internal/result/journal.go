@@ -90,6 +90,7 @@ type kind uint8
 const (
 	// Of a topic:
 	desiredChanged kind = iota
+	topicCreated
 	topicRemoved
 	configChanged
 
@@ -165,6 +166,8 @@ func (j *Journal) Observe(l *ledger.Ledger, e *event.Event) {
 	switch e.Kind {
 	case event.IntentChanged:
 		j.noteIntent(l, e, typed.AsIntentChanged(e))
+	case event.TopicCreated:
+		j.noteTopic(l, e, typed.AsTopicCreated(e).Topic, entry{kind: topicCreated})
 	case event.TopicRemoved:
 		j.noteTopic(l, e, typed.AsTopicRemoved(e).Topic, entry{kind: topicRemoved})
 	case event.ConfigChanged:

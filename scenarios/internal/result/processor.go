@@ -135,10 +135,20 @@ func (q *inquiry) causeOfSeveral(app string, x ledger.ProcessFault) cause {
 	case q.liveMember(resumed.group, resumed.cluster, setter.moment) != nil:
 		return q.oldMember(app, q.liveMember(resumed.group, resumed.cluster, setter.moment), setter)
 	default:
-		return blame(setter, "the offset of %s on %s was behind the results that had been mirrored, so %[1]s processed those inputs "+
-			"again. In a planned switch, have it leave first, and wait for an offset sync before the stop. After a crash, reset "+
-			"its offsets to match the results, or accept this with `except several<=N`.", app, here)
+		return q.staleOffset(app, resumed, setter)
 	}
+}
+
+// staleOffset explains why a processor resumed at an offset that the last sync before a stop had left behind its results.
+func (q *inquiry) staleOffset(app string, resumed *entry, stop *step) cause {
+	const behind = "the offset of %[1]s on %[2]s was behind the results that had been mirrored, so %[1]s processed those inputs again."
+	here := q.name(resumed.cluster)
+	if paused := q.pausedBefore(last(q.ofTopic, resumed.moment, desired(record.WantStopped, resumed.cluster))); paused != nil {
+		return paused.blame(app, "the mirror was paused while "+behind, app, here)
+	}
+	return blame(stop, behind, app, here).
+		advise("In a planned switch, have it leave first, and wait for an offset sync before the stop. After a crash, reset " +
+			"its offsets to match the results, or accept this with `except several<=N`.")
 }
 
 // oldMember blames the step that started a member of app which was still alive at the stop. The sync skips a group that has a member.

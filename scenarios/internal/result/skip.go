@@ -63,6 +63,9 @@ func (q *inquiry) noOffset(x ledger.MissedRecord, m moment, so string, consume *
 		return blame(consume, "the group's offset had not been synced to %s yet, so it began at the end of the log.", here).
 			advise("Add `wait 2m` before it.")
 	}
+	if paused := q.pausedBefore(stop); paused != nil {
+		return paused.blame("the group", "the mirror was paused before the group's offset was on %s, and %s.", here, so)
+	}
 	if fault := q.outageAt(stop.moment, latest.cluster, x.Cluster); fault != nil {
 		return blame(fault, "it came before the group's offset was synced to %s, and %s.", here, so).
 			advise("Use reset=earliest.")

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"text/tabwriter"
 
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/internal/narrate"
 )
@@ -154,7 +155,7 @@ func Paragraphs(t *Table) (list []Paragraph) {
 		if allAllowed(same) {
 			p.Cause += " The scenario already allows this loss."
 		} else if x.Allowance != "" && !expected {
-			p.Cause += " To accept the loss, write " + t.acceptance(same) + "."
+			p.Cause += " " + t.offer(same)
 		}
 		list = append(list, p)
 	}
@@ -162,6 +163,15 @@ func Paragraphs(t *Table) (list []Paragraph) {
 		list = append(list, p.paragraphs...)
 	}
 	return list
+}
+
+// offer returns the sentence that says how to accept losses of one category. A discarded allowance cannot tell the records of a drill
+// from those of production, so the user has to.
+func (t *Table) offer(losses []Loss) string {
+	if losses[0].Category == ledger.LossDiscarded.String() {
+		return "Only if those were test records, accept the loss with " + t.acceptance(losses) + "."
+	}
+	return "To accept the loss, write " + t.acceptance(losses) + "."
 }
 
 // acceptance names the line that accepts some of the table's losses. Each no-loss line is checked on its own, so it passes only with the

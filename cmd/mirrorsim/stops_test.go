@@ -1,0 +1,182 @@
+package main
+
+import "testing"
+
+// stopInputs is the directory of resultInputs with the runbooks about a failover that did not happen, and about the advice on a stop.
+const stopInputs = "stops/"
+
+const (
+	stillReadOnly   = `"west/orders" was asked to stop mirroring, but is still read-only`
+	acceptsNoWrites = `"orders" accepts no writes in production`
+	noTopicStopped  = "failed over no topic"
+	hasNamesake     = "west has another topic of that name, so it refuses a start with INCONSISTENT_TOPIC_ID"
+	discardsOnWest  = "discards what was written only to west"
+	blamesThePause  = `Caused by line \d+ ..pause [^)]*.: the mirror was paused .* resume the mirror, and add .wait 2m., all before `
+	onlyTestRecords = "Only if those were test records, accept the loss with "
+)
+
+var stopResults = map[string]rightResult{
+	"stop-never-finishes":           {exit: 4, want: ", 1 warning .*" + stillReadOnly},
+	"never-writable-after-the-stop": {exit: 4, want: "orders west 0 never ends .*, 1 warning .*" + acceptsNoWrites},
+	"name-taken-on-the-standby":     {exit: 4, want: ", 1 warning .*" + noTopicStopped},
+	"stop-stuck-production-line":    {exit: 4, want: ", 1 warning "},
+
+	"paused-before-the-sync":           {exit: 1, want: "billing 4 0 0 .*" + blamesThePause + "the stop"},
+	"processor-paused-before-the-sync": {exit: 1, want: blamesThePause + "the stop"},
+	"stop-blip-pause-heal":             {exit: 1, want: blamesThePause + "the stop"},
+
+	"pattern-meets-own-topic":     {exit: 1, want: "payments west 6 .*" + hasNamesake, unwanted: "Add it to"},
+	"start-would-discard-records": {exit: 1, want: "Add it to a `start`, which " + discardsOnWest},
+	"no-start-follows":            {exit: 1, want: "no `start` of the mirror .* A `start` " + discardsOnWest},
+	"discarded-is-offered-for-production": {exit: 1,
+		want: onlyTestRecords + "`expect no-loss except discarded west/orders<=30`", unwanted: "To accept the loss"},
+
+	"stop-accepted":             {},
+	"stop-delete-mirror":        {},
+	"stop-drill-config-exclude": {},
+	"stop-last-aligned":         {},
+	"stop-pattern-failback":     {},
+	"stop-refused-stop":         {},
+	"stop-source-override":      {},
+	"stop-staged-pattern":       {},
+	"stop-stuck-accepted":       {},
+	"stop-two-way-hardened":     {},
+}
+
+// stopVariant is a runbook of stopInputs with edits, which are pairs of old and new text.
+type stopVariant struct {
+	runbook string
+	edits   []string
+	right   rightResult
+}
+
+func checkStopVariants(t *testing.T, variants map[string]stopVariant) {
+	t.Helper()
+	for name, v := range variants {
+		t.Run(name, func(t *testing.T) { v.right.check(t, variantOf(t, stopInputs+v.runbook, v.edits...)) })
+	}
+}
+
+func TestAFailoverThatDidNotHappenDoesNotPass(t *testing.T) {
+	sweeps(t)
+	checkEachRunbook(t, stopInputs, stopResults)
+}
+
+func TestTheLineThatAWarningOfAStopNamesAcceptsIt(t *testing.T) {
+	sweeps(t)
+	for _, name := range []string{"stop-never-finishes", "never-writable-after-the-stop"} {
+		t.Run(name, func(t *testing.T) {
+			rightResult{want: "orders .... 0 "}.check(t, withAcceptingLines(t, uncommented(t, stopInputs+name)))
+		})
+	}
+}
+
+// Each runbook ends with `expect no-loss`, so a pass under --strict shows that it loses only what it allows.
+func TestTheRemediesForAStopKeepProductionsRecords(t *testing.T) {
+	sweeps(t)
+	const (
+		end          = "expect no-loss"
+		heal         = "fault heal west1\nfault heal west2\n"
+		resumeOrders = "resume orders in to-west\nwait 2m\n"
+		ownPayments  = "topic payments on west partitions=1 replicas=3\n"
+		lateWrite    = "produce pe east/orders-0 2\n"
+		toWest       = "mirror dr from east to west\n"
+	)
+	checkStopVariants(t, map[string]stopVariant{
+		"end the fault that blocks the stop": {"stop-never-finishes",
+			[]string{end, heal + "until writable west/orders\n" + end},
+			rightResult{want: "orders west 0 "}},
+		"end the fault on the promoted cluster": {"never-writable-after-the-stop",
+			[]string{end, heal + "until writable west/orders\nuntil isr west/orders-*=3\n" + end},
+			rightResult{want: "orders west 0 "}},
+		"free the name": {"name-taken-on-the-standby",
+			[]string{ownPayments, ""},
+			rightResult{want: "payments west 0 "}},
+		"wait for a new topic": {"name-taken-on-the-standby",
+			[]string{ownPayments, "", "wait 10m", "wait 2m",
+				"replicas=3\n", "replicas=3 absent\n", "produce east-app", "wait 5s\ncreate-topics payments on east\nproduce east-app"},
+			rightResult{want: "payments west 0 "}},
+		"resume before a stop by pattern": {"stop-staged-pattern",
+			[]string{"protocol aligned\n", "protocol aligned\nset pattern-stop=mirroring\n",
+				"stop in dr pattern=pay", "pause payments in dr\nwait 5s\nproduce pe east/payments-0 3\n" +
+					"resume payments in dr\nuntil same-log east/payments west/payments\nstop in dr pattern=pay"},
+			rightResult{want: "orders, payments west 0 "}},
+		"resume for a group": {"paused-before-the-sync",
+			[]string{"stop orders", resumeOrders + "stop orders", end, "expect reads billing=14\n" + end},
+			rightResult{want: "orders west 0 .* billing 0 0 0"}},
+		"resume before the source dies": {"paused-before-the-sync",
+			[]string{"stop orders", resumeOrders + "fault crash east\nstop orders"},
+			rightResult{want: "orders west 0 .* billing 0 0 0"}},
+		"resume for a processor": {"processor-paused-before-the-sync",
+			[]string{"stop *", "resume * in to-west\nwait 2m\nstop *"},
+			rightResult{want: "billing 10 0 0 0"}},
+		"start a topic whose clients are on the source": {"start-would-discard-records",
+			[]string{"produce pw west/pay-0 30\n", "", "start orders in", "start orders pay in", "stop orders in", "stop orders pay in"},
+			rightResult{want: "orders, pay west 0 "}},
+		// A second failover to one cluster meets a known flaw, which the option fixes.
+		"restart after a drill": {"no-start-follows",
+			[]string{lateWrite, lateWrite + "start * in dr\nuntil same-log east/* west/*\n", end, end + " except discarded west/orders<=30",
+				"cluster east", "set stop-bump=own-era\ncluster east"},
+			rightResult{want: "orders west 30 ", unwanted: "records of east/orders"}},
+		"keep the clients on the promoted cluster": {"no-start-follows",
+			[]string{lateWrite, "produce pw west/orders-0 2\n"},
+			rightResult{want: "orders west 0 "}},
+		"accept the loss of test records": {"discarded-is-offered-for-production",
+			[]string{"production * on west\n", "", end, end + " except discarded west/orders<=30"},
+			rightResult{want: "orders east 30 ", unwanted: "records of east/orders"}},
+		"reverse for real records": {"discarded-is-offered-for-production",
+			[]string{toWest, toWest + "mirror back from west to east\n", "30\nstart * in dr", "30\nstart orders in back"},
+			rightResult{want: "orders west 0 "}},
+	})
+}
+
+func TestVariantsOfStopRunbooks(t *testing.T) {
+	sweeps(t)
+	const (
+		end        = "expect no-loss"
+		otherTopic = "topic other on east partitions=1 replicas=3\nmirror dr"
+		drill      = "stop payments in dr\nuntil writable west/payments\nstart payments in dr\nwait 1m\n"
+	)
+	// Only the topic other has an expectation, and it is neither stopped nor left behind.
+	coverOther := []string{"mirror dr", otherTopic, end, "produce pe east/other-0 1\nexpect no-loss east/other"}
+	checkStopVariants(t, map[string]stopVariant{
+		"an unfinished stop without no-loss": {"stop-never-finishes", []string{end, ""}, rightResult{}},
+		"an outage without no-loss":          {"never-writable-after-the-stop", []string{end, ""}, rightResult{}},
+		"a pattern without no-loss":          {"name-taken-on-the-standby", []string{end, ""}, rightResult{}},
+		"an unfinished stop of an uncovered topic": {"stop-never-finishes",
+			append([]string{"stop * in", "stop orders in"}, coverOther...), rightResult{}},
+		"an early state accepts nothing": {"stop-never-finishes",
+			[]string{"wait 2m\n", "expect state west/orders-0=MIRRORING\nwait 2m\n"},
+			rightResult{exit: 4, want: stillReadOnly}},
+
+		"a pattern repeats a stop by name": {"stop-staged-pattern",
+			[]string{"stop in dr pattern=pay", "stop payments in dr\nstop in dr pattern=pay"}, rightResult{}},
+		"a misspelt pattern": {"stop-staged-pattern",
+			[]string{"pattern=pay.*\nuntil writable west/payments", "pattern=pey.*"},
+			rightResult{exit: 4, want: `pey.\*" ` + noTopicStopped}},
+		"an earlier drill is no failover": {"stop-staged-pattern",
+			[]string{"protocol aligned\n", "protocol aligned\nset pattern-stop=mirroring\n",
+				"stop in dr pattern=pay.*\nuntil writable west/payments", drill + "pause payments in dr\nwait 5s\nstop in dr pattern=pay.*"},
+			rightResult{exit: 4, want: noTopicStopped + ".* payments is paused, so resume it"}},
+
+		"the source dies after the pause": {"paused-before-the-sync",
+			[]string{"stop orders", "fault crash east\nstop orders"},
+			rightResult{exit: 1, want: blamesThePause + `line \d+ ..fault crash east`}},
+		"the source dies before the pause": {"paused-before-the-sync",
+			[]string{"pause orders", "fault crash east\npause orders"},
+			rightResult{exit: 1, want: `Caused by line \d+ ..fault crash east`, unwanted: "resume"}},
+		"a resumed mirror is stopped too soon": {"paused-before-the-sync",
+			[]string{"wait 2m\n", "wait 1s\nresume orders in to-west\nuntil state west/orders=MIRRORING\n"},
+			rightResult{exit: 1, want: `Caused by line \d+ ..stop orders`}},
+
+		"a start meets the namesake": {"pattern-meets-own-topic",
+			[]string{"wait 10m", "start payments in to-west\nwait 10m"},
+			rightResult{exit: 1, want: "REFUSED step 3: INCONSISTENT_TOPIC_ID"}},
+		"the namesake is deleted after the failover": {"pattern-meets-own-topic",
+			[]string{end, "delete-topics payments on west\n" + end},
+			rightResult{exit: 1, want: hasNamesake}},
+		"a start has the stated cost": {"no-start-follows",
+			[]string{"east/orders-0 2\n", "east/orders-0 2\nstart * in dr\nuntil same-log east/* west/*\n"},
+			rightResult{exit: 1, want: "became a mirror: 30 records of west/orders"}},
+	})
+}

@@ -1,0 +1,55 @@
+package result
+
+import (
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// pausedSync is a pause that has ended the offset sync of a topic for good.
+type pausedSync struct {
+	pause *step
+	// outage is a fault that began after the pause and separated the clusters at the stop, or nil. A sync has to precede it.
+	outage *step
+}
+
+// pausedBefore returns the pause in which a stop found the topic. It returns nil if the topic was not paused, or if one fault kept the
+// sync from running from the pause until the stop.
+func (q *inquiry) pausedBefore(stop *entry) *pausedSync {
+	pause := q.pauseAt(stop.cluster, stop.moment)
+	if pause == nil {
+		return nil
+	}
+	found := &pausedSync{pause: q.behind(pause)}
+	source := q.ledger.SourceCluster(stop.cluster, stop.mirror)
+	if source == ledger.NoCluster {
+		return found
+	}
+	found.outage = q.outageSince(pause.moment, stop.moment, source, stop.cluster)
+	if found.outage != nil && found.outage.order < pause.order {
+		return nil
+	}
+	return found
+}
+
+// pauseAt returns the first pause since the topic was last mirroring on cluster c before m, or nil. A request can be repeated.
+func (q *inquiry) pauseAt(c id.Cluster, m moment) *entry {
+	var since moment
+	if mirroring := last(q.ofTopic, m, desired(record.WantMirroring, c)); mirroring != nil {
+		since = mirroring.moment
+	}
+	if pause := first(q.ofTopic, since, desired(record.WantPaused, c)); pause != nil && pause.order < m.order {
+		return pause
+	}
+	return nil
+}
+
+// blame blames the pause for the offset of a group or a processor. The sentence describes the consequence.
+func (p *pausedSync) blame(reader, sentence string, args ...any) cause {
+	deadline := "the stop"
+	if p.outage != nil {
+		deadline = p.outage.String()
+	}
+	return blame(p.pause, sentence, args...).
+		advise("A paused mirror syncs no offsets. Have %s leave, resume the mirror, and add `wait 2m`, all before %s.", reader, deadline)
+}
