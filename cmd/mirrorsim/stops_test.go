@@ -43,6 +43,11 @@ var stopResults = map[string]rightResult{
 	"stop-two-way-hardened":     {},
 }
 
+// stopOfAFailedMirror edits stop-never-finishes, so that a mirror without retries left keeps the stop from finishing.
+var stopOfAFailedMirror = []string{
+	"fault crash west2\nfault crash west1\nwait 30s\nstop * in dr", "fault cut east>west\nwait 2h\nstop in dr pattern=.*",
+}
+
 // stopVariant is a runbook of stopInputs with edits, which are pairs of old and new text.
 type stopVariant struct {
 	runbook string
@@ -86,6 +91,12 @@ func TestTheRemediesForAStopKeepProductionsRecords(t *testing.T) {
 		"end the fault that blocks the stop": {"stop-never-finishes",
 			[]string{end, heal + "until writable west/orders\n" + end},
 			rightResult{want: "orders west 0 "}},
+		"recover a mirror that has given up": {"stop-never-finishes",
+			append(stopOfAFailedMirror, end, "fault heal east>west\nrecover orders in dr\nuntil writable west/orders\n"+end),
+			rightResult{want: "orders west 0 "}},
+		"start the topic before a stop by pattern": {"stop-pattern-failback",
+			[]string{"absent include=.*", "absent", end, "produce pe east/orders-0 1\n" + end},
+			rightResult{want: "orders east 0 "}},
 		"end the fault on the promoted cluster": {"never-writable-after-the-stop",
 			[]string{end, heal + "until writable west/orders\nuntil isr west/orders-*=3\n" + end},
 			rightResult{want: "orders west 0 "}},
@@ -149,6 +160,12 @@ func TestVariantsOfStopRunbooks(t *testing.T) {
 			[]string{"wait 2m\n", "expect state west/orders-0=MIRRORING\nwait 2m\n"},
 			rightResult{exit: 4, want: stillReadOnly}},
 
+		"a failed mirror needs a recover": {"stop-never-finishes", stopOfAFailedMirror,
+			rightResult{exit: 4, want: stillReadOnly + ".*`recover` the topic .*" + costOfAStop}},
+
+		"a failback forgets its start": {"stop-pattern-failback",
+			[]string{"absent include=.*", "absent", "start orders in back\nuntil same-log west/orders east/orders\n", ""},
+			rightResult{exit: 4, want: noTopicStopped + ".* it needs a `start`"}},
 		"a pattern repeats a stop by name": {"stop-staged-pattern",
 			[]string{"stop in dr pattern=pay", "stop payments in dr\nstop in dr pattern=pay"}, rightResult{}},
 		"a misspelt pattern": {"stop-staged-pattern",

@@ -31,12 +31,20 @@ func (r *Review) checkUnfinishedStops(explained []string) {
 			if !r.isStopUnfinished(at) || slices.Contains(explained, tp.Topic) || r.acceptance.has(finalOutage{tp.Topic, c}) {
 				continue
 			}
-			topic := tp.Cluster + "/" + tp.Topic
-			accepting := stateLine(tp, r.Ledger().State(c, at.partition))
-			r.harm(EndsUnwritable, 0, topic, "was asked to stop mirroring, but is still read-only when the run ends",
-				fmt.Sprintf("end any fault that blocks the stop, and add `until writable %s` after it, %s", topic, r.orAcceptAtEnd(accepting)))
+			r.harm(EndsUnwritable, 0, tp.Cluster+"/"+tp.Topic, "was asked to stop mirroring, but is still read-only when the run ends",
+				r.remedyForUnfinishedStop(tp, r.Ledger().State(c, at.partition)))
 		}
 	}
+}
+
+// remedyForUnfinishedStop advises a recover only for a failed partition, because the request is refused for any other.
+func (r *Review) remedyForUnfinishedStop(tp format.TP, state record.State) string {
+	unblock := "end any fault that blocks the stop"
+	if state == record.Failed {
+		unblock += ", `recover` the topic if it stays FAILED"
+	}
+	return fmt.Sprintf("%s, and add `until writable %s/%s` (%s), %s",
+		unblock, tp.Cluster, tp.Topic, costOfAStop, r.orAcceptAtEnd(stateLine(tp, state)))
 }
 
 // isStopUnfinished reports whether a partition is still a copy, although the controller has accepted a stop of its topic.
@@ -151,6 +159,7 @@ func (r *Review) remedyForPatternStop(matching []topicIntent) string {
 			return r.Layout().TopicName(x.topic) + " is paused, so resume it and add `until same-log`, both before the stop"
 		}
 	}
-	return "check the pattern, and add `wait 2m` before the stop if a topic is new; " +
-		"a mirror cannot copy a topic if its own cluster has another one of that name"
+	return "check the pattern, and that the mirror has copied the topic before this step: it needs a `start`, or an include= and " +
+		"`wait 2m`, and cannot copy a topic if its own cluster has another one of that name (" + startDiscards + "); " +
+		"if the step is meant to stop nothing, remove it"
 }
