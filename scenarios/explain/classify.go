@@ -241,9 +241,7 @@ func (c *inquiry) behindLead(ctx context.Context) []Finding {
 func (c *inquiry) attribute(ctx context.Context, d *runner.Design, p runner.Problem) *Failure {
 	f := c.findCure(ctx, d, p)
 	if f.New == "" {
-		c.preferSeen(ctx, d.Config, p, f, func(cure fix) bool {
-			return !slices.ContainsFunc(cure, c.own.decides) && !c.shows(ctx, cure.on(d.Config), p)
-		})
+		c.preferSeenInRun(ctx, d, p, f)
 	}
 	if f.New == "" && c.knownDespiteUsersFixes(ctx, d, p, f) {
 		return f
@@ -254,8 +252,15 @@ func (c *inquiry) attribute(ctx context.Context, d *runner.Design, p runner.Prob
 	return f
 }
 
-// findCure returns the fix that removes failure p of the run under d, and the findings that account for it.
-func (c *inquiry) findCure(ctx context.Context, d *runner.Design, p runner.Problem) *Failure {
+// preferSeenInRun is preferSeen for a cure that has to work only in the whole run.
+func (c *inquiry) preferSeenInRun(ctx context.Context, d *runner.Design, p runner.Problem, f *Failure) {
+	c.preferSeen(ctx, d.Config, p, f, func(cure fix) bool {
+		return !slices.ContainsFunc(cure, c.own.decides) && !c.shows(ctx, cure.on(d.Config), p)
+	})
+}
+
+// likelyCure returns a fix that removes failure p of the run under d, and the findings that have that fix. It confirms nothing.
+func (c *inquiry) likelyCure(ctx context.Context, d *runner.Design, p runner.Problem) *Failure {
 	suspects := c.occurred(ctx, d.Config, p).first(c.suspects(d.Config, p.Property, c.run(ctx, d.Config), c.scenario))
 	removes := func(f fix) bool { return !c.shows(ctx, f.on(d.Config), p) }
 	f := &Failure{cure: cure(d.Config, suspects, c.own, removes)}
@@ -267,7 +272,12 @@ func (c *inquiry) findCure(ctx context.Context, d *runner.Design, p runner.Probl
 		}
 	}
 	f.causes = blame(d.Config, f.cure, suspects)
-	switch {
+	return f
+}
+
+// findCure returns the fix that removes failure p of the run under d, and the findings that account for it.
+func (c *inquiry) findCure(ctx context.Context, d *runner.Design, p runner.Problem) *Failure {
+	switch f := c.likelyCure(ctx, d, p); {
 	case len(f.cure) == 0:
 		return &Failure{New: unexplained(nil)}
 	case len(f.causes) > 0, c.familiar(p) && !c.shows(ctx, c.design.Config, p): // a partly fixed protocol has symptoms of its own
