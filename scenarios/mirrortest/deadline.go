@@ -5,8 +5,11 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"strings"
 	"sync"
 	"time"
+
+	"mirrorsim/scenarios/internal/fuzzrun"
 )
 
 // started precedes the moment from which go test counts its -timeout.
@@ -16,10 +19,21 @@ var started = time.Now()
 func deadlineOf(t TB) (deadline time.Time) {
 	if t, ok := t.(interface{ Deadline() (time.Time, bool) }); ok {
 		deadline, _ = t.Deadline()
-	} else if timeout, _ := time.ParseDuration(flagValue("test.timeout")); timeout > 0 {
-		deadline = started.Add(timeout) // a *rapid.T hides its test's deadline
+		return deadline
+	}
+	// A *rapid.T hides its test's deadline.
+	if timeout, _ := time.ParseDuration(flagValue("test.timeout")); timeout > 0 && timeoutApplies(t.Name()) {
+		deadline = started.Add(timeout)
 	}
 	return deadline
+}
+
+// timeoutApplies reports whether go test enforces -timeout in the named test. It stops that timer before it runs benchmarks or fuzzes,
+// and never starts it in a fuzzing worker.
+func timeoutApplies(name string) bool {
+	top, _, _ := strings.Cut(name, "/")
+	fuzzed := strings.HasPrefix(top, "Fuzz") && fuzzrun.Selects(top)
+	return !strings.HasPrefix(top, "Benchmark") && !fuzzed && !fuzzrun.InWorker()
 }
 
 // halfOfTimeLeft returns a context for one stage of a report. The other half is for the next stage, and for the remaining tests.

@@ -46,3 +46,35 @@ func TestDeadlineComesFromTheFlagIfTheTestHidesIt(t *testing.T) {
 	setFlag(t, "test.timeout", "1ns")
 	wantAll(t, failureOf(t, func(r *recorder) { RunFile(r, failback, alwaysViolated(func() {})) }), "there was not enough time")
 }
+
+// named is a test with another name, which hides its deadline as a *rapid.T does.
+type named struct {
+	TB
+	name string
+}
+
+func (t named) Name() string { return t.name }
+
+func TestADeadlineIsUsedOnlyWhereGoEnforcesIt(t *testing.T) {
+	for _, c := range []struct {
+		name, fuzz, worker string
+		enforced           bool
+	}{
+		{"TestKnown", "", "false", true},
+		{"TestKnown", "Known", "false", true},
+		{"FuzzKnown/seed#0", "", "false", true},
+		{"FuzzOther/seed#0", "FuzzKnown", "false", true},
+		{"FuzzKnown", "FuzzKnown", "false", false},
+		{"FuzzKnown", "FuzzKnown", "true", false},
+		{"BenchmarkKnown/small", "", "false", false},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			setFlag(t, "test.timeout", "1s")
+			setFlag(t, "test.fuzz", c.fuzz)
+			setFlag(t, "test.fuzzworker", c.worker)
+			if deadline := deadlineOf(named{t, c.name}); deadline.IsZero() == c.enforced {
+				t.Errorf("%+v: the deadline is %v", c, deadline)
+			}
+		})
+	}
+}

@@ -43,7 +43,7 @@ func Fuzz(f *testing.F, level faults.Level, options ...Option) {
 		}
 	})
 	found := f.Failed()
-	if found && fuzzrun.Selected(f) {
+	if found && fuzzrun.Selects(f.Name()) {
 		must(f, z.pinSaved(fuzzrun.SavedDir(f)))
 	}
 	run.Finish()
@@ -92,9 +92,9 @@ func newFuzzer(t TB, level faults.Level, options ...Option) *fuzzer {
 // startingNumbers returns the numbers of the starting inputs. The nth runs the nth base, whatever the flags are.
 func (z *fuzzer) startingNumbers(f *testing.F) (numbers []uint64) {
 	bases := z.bases[:z.plain]
-	if fuzzrun.Selected(f) && len(z.bases) > startingBases {
+	if fuzzrun.Selects(f.Name()) && len(z.bases) > startingBases {
 		return z.startingIndexes()
-	} else if fuzzrun.Selected(f) || strings.Contains(flagValue("test.run"), startingInput) {
+	} else if fuzzrun.Selects(f.Name()) || strings.Contains(flagValue("test.run"), startingInput) {
 		bases = z.bases
 	}
 	for _, base := range bases {

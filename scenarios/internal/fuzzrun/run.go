@@ -25,10 +25,10 @@ type Run struct {
 	unmutated int    // at most this many inputs run before the first mutated one
 }
 
-// Selected reports whether -fuzz selects f. Under -fuzz the other targets still run as plain tests.
-func Selected(f *testing.F) bool {
+// Selects reports whether -fuzz selects the named target. Under -fuzz the other targets still run as plain tests.
+func Selects(target string) bool {
 	pattern, _, _ := strings.Cut(flagValue("test.fuzz"), "/")
-	matched, _ := regexp.MatchString(pattern, f.Name()) // package testing has checked the pattern
+	matched, _ := regexp.MatchString(pattern, target) // package testing has checked the pattern
 	return pattern != "" && matched
 }
 
@@ -45,7 +45,7 @@ func Start(f *testing.F) *Run {
 	switch {
 	case InWorker():
 		r.dir = os.Getenv(dirVariable)
-	case Selected(f):
+	case Selects(f.Name()):
 		must(f, r.coordinate())
 	}
 	return r
