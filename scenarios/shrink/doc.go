@@ -1,5 +1,5 @@
 // Package shrink minimizes a failing scenario ([Shrink]) and finds the point after which its failure is
-// unavoidable ([Doom]).
+// unavoidable ([Doom]). Shrink keeps the violation, but may end at another cause of it. explain.Minimize keeps a known cause too.
 //
 // # Limits of Doom
 //

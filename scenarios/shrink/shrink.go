@@ -13,6 +13,7 @@ import (
 	"mirrorsim/checkers"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/origin"
+	"mirrorsim/scenarios/internal/shrinkrule"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/sim"
 	"mirrorsim/sim/choice"
@@ -90,7 +91,7 @@ func Shrink(ctx context.Context, s *format.Scenario, o ShrinkOptions) (*Shrunk, 
 	if err != nil {
 		return nil, err
 	}
-	k.minimize()
+	k.minimizeWithinRule()
 	k.dropSets()
 	if k.panicked != nil {
 		return nil, k.panicked
@@ -115,6 +116,7 @@ type shrinker struct {
 	seen    map[[sha256.Size]byte]bool
 
 	target target
+	guard  guard
 	kept
 
 	panicked error // the first *runner.PanicError of a candidate
@@ -201,6 +203,7 @@ func (k *shrinker) begin(s *format.Scenario) (Size, error) {
 	k.runs = 2
 	size := sizeOf(k.best)
 	k.onlyExpect(first)
+	k.guard.rule = shrinkrule.Find(k.ctx, first, problem)
 	return size, nil
 }
 
@@ -222,7 +225,9 @@ func (k *shrinker) onlyExpect(r *runner.Result) {
 }
 
 // over tells whether nothing more is tried.
-func (k *shrinker) over() bool { return k.runs >= k.most || k.interrupted() || k.panicked != nil }
+func (k *shrinker) over() bool {
+	return k.runs >= k.most || k.interrupted() || k.panicked != nil || k.guard.broken
+}
 
 func (k *shrinker) interrupted() bool { return k.ctx.Err() != nil }
 
@@ -258,8 +263,12 @@ func (k *shrinker) take(c *format.Scenario) bool {
 		return false
 	}
 	c.Schedule = r.Deviations // without those that did not apply
+	if !k.guard.admits(c, problem) {
+		return false
+	}
 	k.best, k.last, k.lead = c, problem, r.Ranked()[0]
 	k.taken++
+	k.guard.noteTaken(k.kept)
 	return true
 }
 

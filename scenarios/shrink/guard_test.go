@@ -1,0 +1,58 @@
+package shrink
+
+import (
+	"context"
+	"slices"
+	"testing"
+
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/shrinkrule"
+	"mirrorsim/scenarios/internal/testenv"
+	"mirrorsim/scenarios/runner"
+)
+
+func hasRepeat(s *format.Scenario) bool {
+	return slices.ContainsFunc(s.Steps, func(step format.Step) bool { return step.Do.Keyword() == "repeat" })
+}
+
+// keepingTheRepeat returns a context with a rule that the failure of padded does not need, so plain minimizing breaks it.
+func keepingTheRepeat(ctx context.Context) context.Context {
+	return shrinkrule.With(ctx, func(*runner.Result, runner.Problem) shrinkrule.Rule {
+		return func(s *format.Scenario, _ runner.Problem) bool { return ctx.Err() == nil && hasRepeat(s) }
+	})
+}
+
+func TestMinimizingGoesBackToAScenarioThatPassedTheRule(t *testing.T) {
+	testenv.Long(t)
+	s, d := padded(t)
+	x, err := Shrink(keepingTheRepeat(t.Context()), s, ShrinkOptions{Design: d})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if !hasRepeat(x.Scenario) || x.StoppedEarly || 2*x.After.Steps > x.Before.Steps {
+		t.Errorf("want a minimal scenario with a repeat:\n%s", x.Scenario)
+	}
+}
+
+func TestARuleHoldsWheneverMinimizingStops(t *testing.T) {
+	testenv.Long(t)
+	s, d := padded(t)
+	for _, runs := range []int{3, 12, 40} {
+		ctx, cancel := context.WithCancel(t.Context())
+		interrupt := func(p ShrinkProgress) {
+			if p.Runs >= runs {
+				cancel()
+			}
+		}
+		for _, o := range []ShrinkOptions{{Design: d, Runs: runs}, {Design: d, Progress: interrupt}} {
+			x, err := Shrink(keepingTheRepeat(ctx), s, o)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if !hasRepeat(x.Scenario) || !x.StoppedEarly {
+				t.Errorf("want an early stop after %d runs, with a repeat:\n%s", runs, x.Scenario)
+			}
+		}
+		cancel()
+	}
+}
