@@ -41,7 +41,7 @@ Exit status: 0 every failure (or the selected one) is a known finding or limit, 
 	}
 	f.add(c, "select a failure group", f.run)
 	c.Flags().StringVarP(&f.out, "out", "o", "", "write the minimized scenario of the first failure to `FILE`")
-	c.Flags().IntVar(&f.runs, "runs", sweepShrinkRuns, "maximum runs spent minimizing each failure")
+	c.Flags().IntVar(&f.runs, "runs", sweepShrinkRuns, "maximum runs of each minimization")
 	c.Flags().BoolVarP(&f.verbose, "verbose", "v", false, "print the minimized scenarios of known failures too")
 	return c
 }

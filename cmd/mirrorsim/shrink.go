@@ -12,6 +12,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/checkers/property"
+	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/shrink"
@@ -121,7 +122,8 @@ func shrinkCommand(asJSON *bool) *cobra.Command {
 		Use:   "shrink [SCENARIO]",
 		Short: "Minimize a failing run to a small scenario file",
 		Long: `Remove steps, faults, schedule perturbations and brokers from a failing run for as long as it fails in the same
-way. The result is a scenario file that fails without any flags but the same --leader.
+way. The result is a scenario file that fails without any flags but the same --leader. If a finding causes the failure,
+the file shows the same mechanism, and passes with the run's fixes. docs/search.md has the limits of that.
 Ctrl-C keeps the smallest one so far.
 
 SCENARIO is a built-in name, a scenario file or a recording. Without it, --seed and --faults generate the scenario.
@@ -136,7 +138,7 @@ Exit status: 0 minimized, 1 the run is not deterministic, 2 bad input or no fail
 	f.add(c, "select a failure group", f.run)
 	f.what.design.addLeader(c)
 	c.Flags().StringVarP(&f.out, "out", "o", "", "write the scenario to `FILE` (default: standard output)")
-	c.Flags().IntVar(&f.runs, "runs", shrink.DefaultShrinkRuns, "maximum number of runs to try")
+	c.Flags().IntVar(&f.runs, "runs", shrink.DefaultShrinkRuns, "maximum number of smaller scenarios to try")
 	c.Flags().BoolVar(&f.doom, "doom", false, "also find the point of no return, as mirrorsim doom does (needs -o or --json)")
 	addFaultsEnd(c, &f.faultsEnd, "with --doom: ")
 	return c
@@ -186,7 +188,7 @@ func (f *shrinkFlags) run(ctx context.Context, out, diag io.Writer) error {
 		return err
 	}
 	bar := newBar(diag, f.runs, "shrink")
-	shrunk, err := shrink.Shrink(ctx, x.scenario, f.minimizing(x, func(p shrink.ShrinkProgress) {
+	shrunk, err := explain.Minimize(ctx, x.scenario, f.minimizing(x, func(p shrink.ShrinkProgress) {
 		bar.Describe(fmt.Sprintf("shrink, %d steps, %d perturbations", p.Steps, p.Deviations))
 		_ = bar.Set(p.Runs)
 	}))

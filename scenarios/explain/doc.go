@@ -1,7 +1,7 @@
 // Package explain attributes a failed run to the published findings, by repeating the run with their fixes.
 //
 // [Classify] is quick enough for every failure of a sweep, and says whether a run has any new failure. [Explain] also minimizes
-// each failure and confirms its fix on several schedules.
+// each failure and confirms its fix on several schedules. [Minimize] makes a failing scenario small, and keeps a known cause.
 //
 //	x, err := explain.Explain(ctx, scenario, shrink.ShrinkOptions{Design: design})
 //

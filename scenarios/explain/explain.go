@@ -11,6 +11,7 @@ import (
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/shrinkrule"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/shrink"
 )
@@ -54,12 +55,16 @@ type Failure struct {
 	after  fix  // the fixes without which the run does not have this failure
 	causes []*format.Scenario
 	worse  []runner.Problem // the run's violations with a worse harm that the cure removes too
+
+	minimizing shrink.ShrinkOptions // with which minimized was made
+	minimized  *shrink.Shrunk
 }
 
 func (f *Failure) unconfirmed() bool { return f.New == "" && unconfirmed(f.Findings) }
 
 // Explain minimizes the failure that `mirrorsim run` prints first, finds the fixes that remove it, and names the findings. It repeats
 // that with the fixes applied until the run passes or a failure has no fix. With o.Property or o.Group it explains only that failure.
+// The scenario of a known failure follows the rule of [Minimize], with the fixes of the explanation.
 // The errors are those of [shrink.Shrink].
 func Explain(ctx context.Context, s *format.Scenario, o shrink.ShrinkOptions) (*Explanation, error) {
 	c, err := newInquiry(s, o.Design, runner.Options{Choices: o.Choices, Net: o.Net, Invariants: o.Invariants})
@@ -91,6 +96,11 @@ func Explain(ctx context.Context, s *format.Scenario, o shrink.ShrinkOptions) (*
 			break
 		}
 		o.Property, o.Group = next.Property, next.Group
+	}
+	for _, f := range x.Failures {
+		if err := c.restoreCause(ctx, f, advised); err != nil {
+			return nil, err
+		}
 	}
 	if x.Partial = single; single || !x.Known {
 		return x, c.err
@@ -252,14 +262,42 @@ func (c *inquiry) explain(ctx context.Context, o shrink.ShrinkOptions, keep fix)
 
 // minimizedFailure describes the result of minimizing the original failure with o. It has no cause yet.
 func (c *inquiry) minimizedFailure(ctx context.Context, o shrink.ShrinkOptions, small *shrink.Shrunk, original runner.Problem) *Failure {
-	p := small.Problem
-	f := &Failure{Property: p.Property, Harm: p.Harm, Sentence: p.Sentence, Findings: []Finding{},
-		Original: original.Sentence, OriginalHarm: original.Harm, Reproduce: o.Found, config: o.Design.Config,
-		Steps: small.After.Steps, Scenario: string(small.Scenario.AppendText(nil))}
+	f := &Failure{Findings: []Finding{}, Original: original.Sentence, OriginalHarm: original.Harm, Reproduce: o.Found,
+		config: o.Design.Config, minimizing: o}
+	f.setMinimized(small)
 	if !c.trial.shows(ctx, c.design.Config, original) {
 		f.after = c.needed(ctx, o.Design.Config)
 	}
 	return f
+}
+
+func (f *Failure) setMinimized(small *shrink.Shrunk) {
+	f.minimized = small
+	f.Property, f.Harm, f.Sentence = small.Problem.Property, small.Problem.Harm, small.Problem.Sentence
+	f.Steps, f.Scenario = small.After.Steps, string(small.Scenario.AppendText(nil))
+}
+
+// restoreCause minimizes a known failure again if its scenario breaks the rule of [Minimize]. The first minimization cannot follow that
+// rule, because it decides the fixes. allFixed has those of all failures.
+func (c *inquiry) restoreCause(ctx context.Context, f *Failure, allFixed protocol.Config) error {
+	if f.New != "" || c.design.Config.Rules != nil {
+		return nil
+	}
+	cause := c.newKnownCause(ctx, f.config, f.minimized.Original, f.cure, allFixed)
+	if cause == nil || cause.accept(ctx, f.minimized.Scenario, f.minimized.Problem) {
+		return c.err
+	}
+	o := f.minimizing
+	o.Keep = nil
+	find := func(*runner.Result, runner.Problem) shrinkrule.Rule { return cause.rule(ctx) }
+	small, err := shrink.Shrink(shrinkrule.With(ctx, find), c.scenario, o)
+	if err != nil {
+		return err
+	}
+	f.setMinimized(small)
+	k := newConfirmation(ctx, small.Scenario, f.config, small.Problem, o.Invariants)
+	f.Schedules, f.Undone = k.cured(ctx, f.cure.on(f.config)), k.undone(ctx, f.cure.on(f.config))
+	return cmp.Or(k.schedules[0].err, ctx.Err())
 }
 
 // worse returns the worst violation of each property that does more harm than f in the whole run, and that f's cure removes.

@@ -150,12 +150,13 @@ func (f *failure) minimize() (s *format.Scenario, heading string) {
 		Property: f.problem.Property, Group: f.problem.Group,
 		ScheduleOnly: f.problem.Property == runner.Expectation, // an expectation means nothing without its steps
 	}
+	minimize := explain.Minimize
 	if f.isNew {
-		options.Keep = explain.StillNew(ctx, f.design, f.options.Invariants)
+		minimize, options.Keep = shrink.Shrink, explain.StillNew(ctx, f.design, f.options.Invariants)
 	}
 	var small *shrink.Shrunk
 	err := recovered(func() (err error) {
-		if small, err = shrink.Shrink(ctx, f.scenario, options); errors.Is(err, context.DeadlineExceeded) {
+		if small, err = minimize(ctx, f.scenario, options); errors.Is(err, context.DeadlineExceeded) {
 			return errNoTime
 		}
 		return err

@@ -89,10 +89,11 @@ func (o *SweepOptions) minimizeOne(ctx context.Context, f *SweepFailure) (err er
 	run := runner.Options{}.WithLevel(seed, o.Level)
 	options := shrink.ShrinkOptions{Design: design, Choices: run.Choices, Net: run.Net, Runs: o.Shrink, Found: f.Reproduce,
 		Property: f.Property, Group: f.Group, Invariants: o.Invariants}
+	minimize := explain.Minimize
 	if f.New != "" {
-		options.Keep = explain.StillNew(ctx, design, o.Invariants)
+		minimize, options.Keep = shrink.Shrink, explain.StillNew(ctx, design, o.Invariants)
 	}
-	x, err := shrink.Shrink(ctx, generate.Generate(seed, o.Level), options)
+	x, err := minimize(ctx, generate.Generate(seed, o.Level), options)
 	var none *shrink.NoFailureError
 	switch {
 	case ctx.Err() != nil && x == nil:
