@@ -6,9 +6,11 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"strings"
 
 	"github.com/spf13/cobra"
 
+	"mirrorsim/cmd/mirrorsim/internal/workaround"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
@@ -73,7 +75,8 @@ func (f *explainFlags) run(ctx context.Context, out, diag io.Writer) error {
 	case err != nil:
 		return run.unusable(diag, err, "a run that fails")
 	}
-	printReport(out, *f.json, explainReport{"mirrorsim.explain/1", runner.SimulationVersion(), run.command, x}, x.Text(f.verbose))
+	printReport(out, *f.json, explainReport{"mirrorsim.explain/1", runner.SimulationVersion(), run.command, x},
+		withWorkarounds(x.Text(f.verbose), x, run.design))
 	if f.out != "" {
 		if err := replace(f.out, x.Failures[0].Scenario); err != nil {
 			return err
@@ -83,4 +86,17 @@ func (f *explainFlags) run(ctx context.Context, out, diag io.Writer) error {
 		return status(1)
 	}
 	return nil
+}
+
+// withWorkarounds adds the workarounds of an explanation's findings to its text, before the fixes and the verdict.
+func withWorkarounds(text string, x *explain.Explanation, d *runner.Design) string {
+	var lines strings.Builder
+	var printer workaround.Printer
+	for _, failure := range x.Failures {
+		printer.Print(&lines, d, workaround.Confirmed(failure.Findings)...)
+	}
+	if failures, fixes, found := strings.Cut(text, "\nFixes: "); found {
+		return failures + "\n" + lines.String() + "Fixes: " + fixes
+	}
+	return text + lines.String()
 }

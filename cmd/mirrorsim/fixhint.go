@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 
+	"mirrorsim/cmd/mirrorsim/internal/workaround"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/runner"
 )
@@ -27,7 +28,8 @@ func (x *source) hintPhase(ctx context.Context, diag io.Writer, r *runner.Result
 	}
 }
 
-// hintFix names the next step for a written scenario, if it had a false expectation or an unfinished step.
+// hintFix names the next step for a written scenario, if it had a false expectation or an unfinished step. Any workaround comes
+// first, because the advice may end with flags that are to be copied.
 func (x *source) hintFix(ctx context.Context, diag io.Writer, r *runner.Result) {
 	switch {
 	case x.made || len(r.Failures) == 0 || x.design.Config.Leader != nil:
@@ -38,7 +40,21 @@ func (x *source) hintFix(ctx context.Context, diag io.Writer, r *runner.Result) 
 			fmt.Fprintln(diag, "mirrorsim: repeating the run to look for a known flaw or a missing step; press Ctrl-C to skip that")
 		}
 		if _, advice, err := explain.Advise(ctx, x.scenario, x.design, x.options, r); err == nil { // the verdict stands without a hint
+			x.workarounds.Print(diag, x.design, workaround.NamedIn(advice)...)
 			fmt.Fprintln(diag, "mirrorsim:", advice)
 		}
+	}
+}
+
+// hintWorkarounds prints the workarounds of the findings that the warnings of a run, or its verdict under --allow-known, have blamed.
+func (x *source) hintWorkarounds(diag io.Writer, r *runner.Result) {
+	if x.known != nil && x.known.code == 0 {
+		return
+	}
+	if x.known != nil {
+		x.workarounds.Print(diag, x.design, workaround.NamedIn(x.known.advice)...)
+	}
+	if !r.Violated() { // the warnings of any other run are not printed
+		x.workarounds.Print(diag, x.design, workaround.NamedInWarnings(r.Warnings)...)
 	}
 }

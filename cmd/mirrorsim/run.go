@@ -176,6 +176,7 @@ func (f *runFlags) run(ctx context.Context, out, diag io.Writer) error {
 	}
 	x.warnUnusedChoices(diag, r.Result)
 	x.hintPhase(ctx, diag, r.Result)
+	x.hintWorkarounds(diag, r.Result)
 	code := r.Result.ExitStatus()
 	if x.known != nil {
 		code = x.known.code

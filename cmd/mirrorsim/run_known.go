@@ -22,6 +22,7 @@ type knownRun struct {
 	verdict string // as verify would give it
 	code    int
 	text    string // the findings, the new failure and the last line
+	advice  string // on a false expectation or an unfinished step
 }
 
 // judgeKnown judges a run as verify --allow-known does, and in the same words.
@@ -42,7 +43,7 @@ func (f *runFlags) judgeKnown(ctx context.Context, x *source, r *runner.Result) 
 		}
 		if known.New != nil {
 			failure = &verifyFailed{violates: known.New.Property != runner.Expectation}
-			k.New = known.Why
+			k.New, k.advice = known.Why, known.Advice
 		}
 	}
 	var caveats verifyCaveats

@@ -65,7 +65,7 @@ func findingPage(s *format.Scenario) string {
 }
 
 // description returns the opening comment of s. A finding's fix, and what follows it, is for its page and for --verbose. Its note can refer
-// to other parts of the page, so it is left to the page if there is one.
+// to other parts of the page, and its workaround holds for one revision only, so they are left to the page if there is one.
 func (f *runFlags) description(s *format.Scenario, hasPage bool) string {
 	text := s.Story
 	if s.Finding != nil && !f.verbose {
@@ -73,6 +73,7 @@ func (f *runFlags) description(s *format.Scenario, hasPage bool) string {
 		text, _, _ = strings.Cut(text, "\nRules:")
 	}
 	if hasPage && !f.verbose {
+		text, _, _ = strings.Cut(text, "\nWorkaround:")
 		text, _, _ = strings.Cut(text, "\nNote:")
 	}
 	return strings.TrimSpace(text)

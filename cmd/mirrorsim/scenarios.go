@@ -13,6 +13,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/checkers/property"
+	"mirrorsim/cmd/mirrorsim/internal/workaround"
 	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/findings"
@@ -198,6 +199,8 @@ type verified struct {
 
 	summary *catalogueSummary // nil if every scenario is printed
 	named   []explain.Finding // the findings that add does not print again
+
+	workarounds workaround.Printer
 }
 
 // verifyCaveats covers the runs of one scenario, except those under its wrong lines.

@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"mirrorsim/cmd/mirrorsim/internal/workaround"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
 	"mirrorsim/scenarios/report"
@@ -72,6 +73,8 @@ type source struct {
 	chosenAt []int  // the lines of the scenario's file that have its schedule
 	summary  report.Summary
 	known    *knownRun // nil without --allow-known
+
+	workarounds workaround.Printer
 }
 
 // load finds the scenario and makes the options of the run.

@@ -96,7 +96,7 @@ var graph = map[string][]string{
 	"scenarios/report": scenario("format", "history", "internal/result", "report/internal/inspect", "report/internal/scene",
 		"runner"),
 	"scenarios/report/webpage": scenario("explain", "format", "internal/result", "report/internal/inspect", "report/internal/scene",
-		"internal/upstream", "runner"),
+		"findings", "internal/upstream", "internal/writeup", "runner"),
 	"scenarios/report/internal/scene":   scenario("format", "internal/result", "report/internal/inspect", "runner"),
 	"scenarios/report/internal/inspect": scenario("format", "runner"),
 	"scenarios/internal/result":         scenario("format", "internal/breach", "internal/result/internal/lag"),

@@ -17,6 +17,9 @@ func (e *entry) Explanation() string { return e.paragraph("Finding") }
 // Note has the limits of the evidence and other details, which only the finding's own page prints. It may be empty.
 func (e *entry) Note() string { return e.paragraph("Note") }
 
+// Workaround says how an operator can avoid the flaw without a patch. It may be empty.
+func (e *entry) Workaround() string { return e.paragraph("Workaround") }
+
 // Rules lists every rule of the fix, each with the function of the model that applies it.
 func (e *entry) Rules() string { return e.paragraph("Rules") }
 

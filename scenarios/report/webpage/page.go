@@ -59,8 +59,8 @@ func inline[T template.CSS | template.JS](names ...string) func() (T, error) {
 type runPage struct {
 	Title, Verdict, Description, Command string
 	failures
-	Findings         []explain.Finding // behind the lead violation
-	Ending           string            // how the run ended, if that is remarkable
+	Findings         []namedFinding // behind the lead violation
+	Ending           string         // how the run ended, if that is remarkable
 	Unmet            []runner.Failure
 	Verdicts         []checkers.Verdict
 	Caveats          *runner.Caveats // nil if the run failed
@@ -76,23 +76,31 @@ type runPage struct {
 // ten hours.
 const explainedEvents = 3_000_000
 
-type explainer func(*runner.Result) ([]explain.Finding, error)
+type explainer func(*runner.Result) ([]namedFinding, error)
 
 // Run runs s and writes its page to w. The page shows command as the way to reproduce the run. Run replaces o.Story, and writes
 // nothing if o.Stop ends the run early.
 func Run(w io.Writer, s *format.Scenario, o runner.Options, command string) (*runner.Result, error) {
-	return run(w, s, o, command, func(*runner.Result) ([]explain.Finding, error) { return nil, nil })
+	return run(w, s, o, command, func(*runner.Result) ([]namedFinding, error) { return nil, nil })
 }
 
 // RunExplained is [Run] under design d. The page also names the findings behind the first violation, which takes further runs,
 // unless the run has more than 3 million events. It writes nothing if ctx ends first.
 func RunExplained(ctx context.Context, w io.Writer, s *format.Scenario, d *runner.Design, o runner.Options,
 	command string) (*runner.Result, error) {
-	return run(w, s, o, command, func(r *runner.Result) ([]explain.Finding, error) {
+	return run(w, s, o, command, func(r *runner.Result) ([]namedFinding, error) {
 		if r.Events > explainedEvents {
 			return nil, nil
 		}
-		return explain.LeadFindings(ctx, s, d, o, r)
+		list, err := explain.LeadFindings(ctx, s, d, o, r)
+		if err != nil {
+			return nil, err
+		}
+		design, err := d.Resolve(s)
+		if err != nil {
+			return nil, err
+		}
+		return withWorkarounds(list, design.Revision), nil
 	})
 }
 

@@ -1,0 +1,121 @@
+package main
+
+import (
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"mirrorsim/scenarios/findings"
+)
+
+const shippedWorkarounds = "../../docs/examples/workarounds/"
+
+var workaroundLine = regexp.MustCompile(`(?m)^workaround for (\S+) \(tested in the model only\): (.*) See \S+$`)
+
+// wantWorkarounds requires that a command prints the workarounds of exactly these findings, each once, in the words of their pages.
+func wantWorkarounds(t *testing.T, line string, exit int, names ...string) {
+	t.Helper()
+	code, out, diag := command(strings.Fields(line)...)
+	var printed []string
+	for _, match := range workaroundLine.FindAllStringSubmatch(out+diag, -1) {
+		printed = append(printed, match[1])
+		if !strings.Contains(pageOfFinding(t, match[1]), "Workaround "+match[2]+" This was tested in the model only") {
+			t.Errorf("%s: the page of %s lacks the words %q", line, match[1], match[2])
+		}
+	}
+	if code != exit || !slices.Equal(printed, names) {
+		t.Errorf("%s: exit %d with workarounds for %q, want exit %d with %q\n%s%s", line, code, printed, exit, names, out, diag)
+	}
+}
+
+// pageOfFinding returns the page that describes a finding, with single spaces between its words.
+func pageOfFinding(t *testing.T, name string) string {
+	t.Helper()
+	file, err := findings.Find(name)
+	noError(t, err)
+	s, err := file.Scenario()
+	noError(t, err)
+	return strings.Join(strings.Fields(contentOf(t, "../../"+findingPage(s))), " ")
+}
+
+// findingsWithAWorkaround returns the names of the findings and variants whose file has a workaround.
+func findingsWithAWorkaround() (names []string) {
+	for _, file := range findings.All() {
+		if strings.Contains(string(file.Source), "\n# Workaround:") {
+			names = append(names, file.Name)
+		}
+	}
+	return names
+}
+
+func TestEachWorkaroundAvoidsItsFlaw(t *testing.T) {
+	sweeps(t)
+	names := findingsWithAWorkaround()
+	if files, err := filepath.Glob(shippedWorkarounds + "*.scn"); err != nil || len(names) == 0 || len(files) != 2*len(names) {
+		t.Fatalf("%d runbooks for %d workarounds: %v", len(files), len(names), err)
+	}
+	for _, name := range names {
+		t.Run(name, func(t *testing.T) {
+			wantWorkarounds(t, "scenarios verify --strict "+shippedWorkarounds+name+".scn", 1, name)
+			wantWorkarounds(t, "scenarios verify --strict --seeds 5 "+shippedWorkarounds+name+"-avoided.scn", 0)
+		})
+	}
+}
+
+func TestEveryLikelyMirroringFlawHasAWorkaround(t *testing.T) {
+	likely, covered := 0, findingsWithAWorkaround()
+	for _, file := range findings.All() {
+		s, err := file.Scenario()
+		noError(t, err)
+		ofMirroring := slices.Contains([]string{"design", "prototype"}, s.Finding.Class)
+		if !ofMirroring || !slices.Contains([]string{"common", "occasional"}, s.Finding.Likelihood) {
+			continue
+		}
+		if likely++; !slices.Contains(covered, s.Name) {
+			t.Errorf("%s needs a Workaround paragraph, which may say that none is known", s.Name)
+		}
+	}
+	if likely == 0 {
+		t.Error("no flaw is labelled common or occasional")
+	}
+}
+
+func TestAWorkaroundIsPrintedOnlyForANamedCause(t *testing.T) {
+	sweeps(t)
+	const (
+		acls     = "acl-that-changes-sides"
+		dead     = "failover-with-dead-source"
+		tiering  = "tiering-after-failover"
+		aclFile  = shippedWorkarounds + acls + ".scn"
+		deadFile = shippedWorkarounds + dead + ".scn"
+		tierFile = shippedWorkarounds + tiering + ".scn"
+	)
+	wantWorkarounds(t, "run "+aclFile, 1, acls)
+	wantWorkarounds(t, "run --allow-known "+deadFile, 1, dead)
+	wantWorkarounds(t, "scenarios verify --seeds 2 "+aclFile, 1, acls)
+	wantWorkarounds(t, "scenarios verify --allow-known "+deadFile, 1, dead)
+	wantWorkarounds(t, "explain "+tierFile, 0, tiering)
+
+	wantWorkarounds(t, "run --allow-known "+tierFile, 0)
+	wantWorkarounds(t, "scenarios verify --allow-known "+tierFile, 0)
+	wantWorkarounds(t, "scenarios verify --allow-known "+shippedRunbooks+"dead-source.scn", 0)
+	wantWorkarounds(t, "run --protocol start-stop "+shippedWorkarounds+"older-position.scn", 1)
+	wantWorkarounds(t, "explain --protocol start-stop "+shippedWorkarounds+"older-position.scn", 0)
+	wantWorkarounds(t, "explain --protocol aligned revoked-acl-returns", 0)
+	wantWorkarounds(t, "sweep --count 4 --faults light --protocol aligned --allow-known", 0)
+}
+
+func TestTheReportShowsAWorkaroundUnderAligned(t *testing.T) {
+	sweeps(t)
+	for revision, want := range map[string]bool{"aligned": true, "start-stop": false} {
+		page := filepath.Join(t.TempDir(), "run.html")
+		wantText(t, "run --protocol "+revision+" --report "+page+" "+shippedWorkarounds+"older-position.scn", 1, "")
+		html := contentOf(t, page)
+		shown := strings.Contains(html, "Suspend mirroring with <code>pause</code>")
+		if shown != want || !strings.Contains(html, "Known finding") {
+			t.Errorf("%s: the page shows the workaround: %t", revision, shown)
+		}
+	}
+}
