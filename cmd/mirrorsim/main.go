@@ -152,6 +152,7 @@ failover and failback keep the logs correct. Every run is repeatable. Start with
 	group("Deeper analysis", compareCommand, mergeCommand, doomCommand, exploreCommand, guideCommand)
 	root.AddCommand(helpTopics()...)
 	root.SetFlagErrorFunc(flagError)
+	readIntegersAsDecimal(root)
 	return root
 }
 
