@@ -42,7 +42,7 @@ func (r *reader) root(src []byte) *yaml.Node {
 		return nil
 	}
 	var doc yaml.Node
-	for decoder := yaml.NewDecoder(bytes.NewReader(src)); ; {
+	for decoder := yaml.NewDecoder(bytes.NewReader(textfile.HideYAMLVersion(src))); ; {
 		var next yaml.Node
 		if err := decoder.Decode(&next); errors.Is(err, io.EOF) {
 			break
@@ -116,7 +116,7 @@ func (r *reader) notYAML(src []byte, err error) {
 			e.Word, e.Message, e.Want = "\t", "YAML takes no tabs for indentation", []string{"spaces"}
 		}
 	}
-	r.errs = append(r.errs, e)
+	r.errs = append(r.errs, cmp.Or(r.markdownFence(e.Line), e))
 }
 
 // Bounds that keep errors short, whatever the file holds.

@@ -9,6 +9,8 @@ import (
 	"slices"
 
 	"go.yaml.in/yaml/v4"
+
+	"mirrorsim/scenarios/internal/textfile"
 )
 
 // Evidence is the stored outcome of a scenario's real runs.
@@ -74,7 +76,7 @@ func (e *Evidence) Marshal() ([]byte, error) {
 // ParseEvidence reads what Marshal wrote.
 func ParseEvidence(src []byte) (*Evidence, error) {
 	var e Evidence
-	if err := yaml.Unmarshal(src, &e); err != nil {
+	if err := yaml.Unmarshal(textfile.HideYAMLVersion(src), &e); err != nil {
 		return nil, err
 	}
 	if e.Schema != evidenceSchema || len(e.Runs) == 0 {
