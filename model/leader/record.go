@@ -9,7 +9,8 @@ type Record struct {
 	State kip1279.State `json:"state"`
 	// Previous is the state before the last write, or in FAILED the state that failed. The coordinator sets it.
 	Previous kip1279.State `json:"previous,omitzero"`
-	// LeaderEpoch is the writer's leader epoch. The coordinator rejects a write in a lower one than it has stored.
+	// LeaderEpoch is the writer's leader epoch. Under aligned, first and hardened the coordinator rejects a write in a lower one than it
+	// has stored. Under add-remove it rejects any but the one in its own metadata, and under start-stop it rejects none.
 	LeaderEpoch int32 `json:"leaderEpoch"`
 	// StateEpoch counts the writes. A write carries the value last read or written. Under hardened the coordinator rejects any other.
 	StateEpoch int32 `json:"stateEpoch"`
