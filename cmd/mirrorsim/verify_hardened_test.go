@@ -1,0 +1,36 @@
+package main
+
+import (
+	"strings"
+	"testing"
+)
+
+// docs/properties.md describes these failures of hardened, and says which of them --allow-known reports as new.
+func TestRareSwarmFailuresOfHardened(t *testing.T) {
+	sweeps(t)
+	for _, c := range []struct {
+		name     string
+		exit     int      // with --allow-known
+		want     []string // in the output of that run
+		old, new string   // an edit that makes the scenario pass
+	}{
+		{"chain-follows-a-truncation", 0,
+			[]string{"VIOLATED exact-cut (needless recopy)", "KNOWN chain-follows-a-deposed-truncation"},
+			"at 91771ms elect B/t-0", "at 91771ms elect C/t-0"},
+		{"chain-follows-two-truncations", 1,
+			[]string{"NEW exact-cut (needless recopy)", "truncated C/t-0 to offset 1 and removed offset 3"},
+			"at 91771ms elect B/t-0", "at 91771ms elect C/t-0"},
+		{"last-replica-without-elr", 1,
+			[]string{"NEW electable-complete (only a hazard so far)", "ISR member A/t-0 on a1 lacks offset 0"},
+			"pause a0 for 7500ms", "pause a0 for 15s"},
+		{"unclean-election-after-a-deletion", 1,
+			[]string{"NEW promotion-keeps (data lost)", "B/t-1 on b0 became writable without 1 record"},
+			"retention A/t-1 before=10\n", ""},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			file := "testdata/hardened/" + c.name + ".scn"
+			wantOutput(t, "run --allow-known "+file, c.exit, c.want...)
+			wantOutput(t, "run "+runbookFile(t, strings.Replace(contentOf(t, file), c.old, c.new, 1)), 0)
+		})
+	}
+}
