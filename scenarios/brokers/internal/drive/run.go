@@ -104,6 +104,9 @@ func (r *Run) runStep(ctx context.Context, a format.Act, o Observer) error {
 	with := func(f outcome.Facts) outcome.Trace {
 		f = maps.Clone(f)
 		f.Set(outcome.Result, result)
+		if consume, ok := a.(*format.Consume); ok && result == "" { // a consumer fails in its poll, after the step has returned
+			f.Set(outcome.Result, r.consumeResult(consume))
+		}
 		return append(r.Actual, f)
 	}
 	// After a difference nothing is worth waiting for, except that the last quiet point is judged.
