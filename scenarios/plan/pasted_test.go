@@ -23,6 +23,7 @@ func TestAVersionDirectiveIsAcceptedAndKeepsTheLineNumbers(t *testing.T) {
 	}
 	wantErrorAt(t, "%YAML 1.2\n---\nplan: x\nclusters: @x\n", 4, "neither YAML nor JSON")
 	wantErrorAt(t, inUTF16(t, "%YAML 1.2\n---\nplan: x\nclusters: @x\n"), 4, "neither YAML nor JSON")
+	wantErrorAt(t, "%YAML 1.2 protocol: start-stop\n"+sound, 1, "neither YAML nor JSON")
 	wantErrorAt(t, "%YAML 2.0\n---\n"+sound, 1, "neither YAML nor JSON")
 }
 

@@ -8,8 +8,8 @@ import (
 )
 
 // yaml12Directive matches the start of a file up to its %YAML 1.2 directive, and captures the percent sign. Only blank lines, comments
-// and %TAG directives can precede it.
-var yaml12Directive = regexp.MustCompile(`\A\x{FEFF}?(?:[ \t]*(?:#.*)?\r?\n|%TAG.*\n)*(%)YAML[ \t]+1\.2(?:\s|\z)`)
+// and %TAG directives can precede it, and only a comment can follow it on its line.
+var yaml12Directive = regexp.MustCompile(`\A\x{FEFF}?(?:[ \t]*(?:#.*)?\r?\n|%TAG.*\n)*(%)YAML[ \t]+1\.2(?:[ \t]+#[^\r\n]*|[ \t]*)\r?\n`)
 
 // HideYAMLVersion returns src with its %YAML 1.2 directive turned into a comment, because the YAML library accepts only version 1.1
 // there. Every line and column keeps its number, and src is not changed. The result is in UTF-8 if it had the directive.
