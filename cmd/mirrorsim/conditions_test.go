@@ -44,20 +44,6 @@ var conditionResults = map[string]rightResult{
 	"harmless-restart":                    {exit: 1, want: `the loss is caused by line \d+ ..fault [^)]*empty`},
 }
 
-// conditionVariant is a runbook of conditionInputs with edits, which are pairs of old and new text.
-type conditionVariant struct {
-	runbook string
-	edits   []string
-	right   rightResult
-}
-
-func checkConditionVariants(t *testing.T, variants map[string]conditionVariant) {
-	t.Helper()
-	for name, v := range variants {
-		t.Run(name, func(t *testing.T) { v.right.check(t, variantOf(t, conditionInputs+v.runbook, v.edits...)) })
-	}
-}
-
 func TestRemediesStateTheirConditionOrCost(t *testing.T) {
 	sweeps(t)
 	checkEachRunbook(t, conditionInputs, conditionResults)
@@ -73,7 +59,7 @@ func TestTheRemedyWhoseConditionHoldsKeepsProductionsRecords(t *testing.T) {
 		promotion   = "until same-log east/* west/*\nstop * in dr\nuntil writable west/*\n"
 		end         = "expect no-loss"
 	)
-	checkConditionVariants(t, map[string]conditionVariant{
+	checkEachVariant(t, conditionInputs, map[string]runbookVariant{
 		"reverse before the clients return": {"clients-return-first",
 			[]string{mirror, bothMirrors, restart, "", "leave g on west\n", "leave g on west\nstart orders in back\nwait 2m\n"},
 			rightResult{want: "orders west 0 "}},
@@ -122,7 +108,7 @@ func TestTheRemedyWhoseConditionHoldsKeepsProductionsRecords(t *testing.T) {
 func TestVariantsOfConditionRunbooks(t *testing.T) {
 	sweeps(t)
 	const end = "expect no-loss"
-	checkConditionVariants(t, map[string]conditionVariant{
+	checkEachVariant(t, conditionInputs, map[string]runbookVariant{
 		"a stop has the stated cost": {"stop-a-paused-mirror",
 			[]string{end, "stop * in dr\nuntil writable west/*\n" + end},
 			rightResult{exit: 1, want: "orders west 20 "}},

@@ -25,7 +25,7 @@ func TestARecopyCountsEachTruncatedRecordOnce(t *testing.T) {
 		eastDies  = "start * in dr\nuntil leo west/orders-0=0\nfault crash east\nwait 1m\n"
 		tenOrders = `Truncated although the source had them: 10 records of west/orders \(the copy still lacks 10\)`
 	)
-	checkConditionVariants(t, map[string]conditionVariant{
+	checkEachVariant(t, conditionInputs, map[string]runbookVariant{
 		"the LME avoids it": {"failback-without-its-lme",
 			[]string{"delete to-west\n", ""},
 			rightResult{unwanted: recopied}},

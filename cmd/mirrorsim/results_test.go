@@ -177,6 +177,21 @@ func checkEachRunbook(t *testing.T, dir string, results map[string]rightResult) 
 	}
 }
 
+// runbookVariant is a runbook with edits, which are pairs of old and new text.
+type runbookVariant struct {
+	runbook string
+	edits   []string
+	right   rightResult
+}
+
+// checkEachVariant requires that each variant of a runbook in a directory of resultInputs gives its right result.
+func checkEachVariant(t *testing.T, dir string, variants map[string]runbookVariant) {
+	t.Helper()
+	for name, v := range variants {
+		t.Run(name, func(t *testing.T) { v.right.check(t, variantOf(t, dir+v.runbook, v.edits...)) })
+	}
+}
+
 // variantOf returns a runbook of resultInputs with edits, which are pairs of old and new text.
 func variantOf(t *testing.T, name string, edits ...string) string {
 	t.Helper()

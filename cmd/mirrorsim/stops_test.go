@@ -48,20 +48,6 @@ var stopOfAFailedMirror = []string{
 	"fault crash west2\nfault crash west1\nwait 30s\nstop * in dr", "fault cut east>west\nwait 2h\nstop in dr pattern=.*",
 }
 
-// stopVariant is a runbook of stopInputs with edits, which are pairs of old and new text.
-type stopVariant struct {
-	runbook string
-	edits   []string
-	right   rightResult
-}
-
-func checkStopVariants(t *testing.T, variants map[string]stopVariant) {
-	t.Helper()
-	for name, v := range variants {
-		t.Run(name, func(t *testing.T) { v.right.check(t, variantOf(t, stopInputs+v.runbook, v.edits...)) })
-	}
-}
-
 func TestAFailoverThatDidNotHappenDoesNotPass(t *testing.T) {
 	sweeps(t)
 	checkEachRunbook(t, stopInputs, stopResults)
@@ -87,7 +73,7 @@ func TestTheRemediesForAStopKeepProductionsRecords(t *testing.T) {
 		lateWrite    = "produce pe east/orders-0 2\n"
 		toWest       = "mirror dr from east to west\n"
 	)
-	checkStopVariants(t, map[string]stopVariant{
+	checkEachVariant(t, stopInputs, map[string]runbookVariant{
 		"end the fault that blocks the stop": {"stop-never-finishes",
 			[]string{end, heal + "until writable west/orders\n" + end},
 			rightResult{want: "orders west 0 "}},
@@ -150,7 +136,7 @@ func TestVariantsOfStopRunbooks(t *testing.T) {
 	)
 	// Only the topic other has an expectation, and it is neither stopped nor left behind.
 	coverOther := []string{"mirror dr", otherTopic, end, "produce pe east/other-0 1\nexpect no-loss east/other"}
-	checkStopVariants(t, map[string]stopVariant{
+	checkEachVariant(t, stopInputs, map[string]runbookVariant{
 		"an unfinished stop without no-loss": {"stop-never-finishes", []string{end, ""}, rightResult{}},
 		"an outage without no-loss":          {"never-writable-after-the-stop", []string{end, ""}, rightResult{}},
 		"a pattern without no-loss":          {"name-taken-on-the-standby", []string{end, ""}, rightResult{}},
