@@ -45,6 +45,7 @@ func TestAHarmfulOptionIsNewAlthoughAFixCuresIt(t *testing.T) {
 
 func TestFindingsSurviveAResume(t *testing.T) {
 	testenv.Long(t)
+	t.Parallel()
 	file := filepath.Join(t.TempDir(), "soak.jsonl")
 	if _, err := Soak(t.Context(), alignedSweep(7), file); err != nil {
 		t.Fatal(err)

@@ -54,6 +54,7 @@ func mustSweep(t *testing.T, o SweepOptions) *SweepReport {
 }
 
 func TestTheReferenceLeaderPassesASwarmSweep(t *testing.T) {
+	t.Parallel()
 	o := SweepOptions{Count: 20, Level: faults.Swarm, Designs: ledBy(t, "reference", leader.NewReference)}
 	if !testing.Short() {
 		o.Count = MustHitRuns

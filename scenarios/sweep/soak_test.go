@@ -60,8 +60,15 @@ func textOf(t *testing.T, file string) string {
 // A sweep that is interrupted, resumed and extended runs each seed once and equals an uninterrupted one.
 func TestSoakResumes(t *testing.T) {
 	testenv.Long(t)
+	t.Parallel()
 	o := SweepOptions{Count: 7, Jobs: 1, Shrink: 3, Level: faults.Swarm, Designs: []*runner.Design{designOf(t, "marker=none")}}
+	if testing.Short() {
+		o.Level = faults.None // under the race detector, finding the causes of swarm failures takes minutes
+	}
 	whole := sweepOf(t, o)
+	if len(whole.Failures) == 0 || whole.Failures[0].Shrunk == "" {
+		t.Fatalf("this sweep minimizes no failure: %s", reportText(t, whole))
+	}
 	file := filepath.Join(t.TempDir(), "soak.jsonl")
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
