@@ -27,6 +27,20 @@ func TestAVersionDirectiveIsAcceptedAndKeepsTheLineNumbers(t *testing.T) {
 	wantErrorAt(t, "%YAML 2.0\n---\n"+sound, 1, "neither YAML nor JSON")
 }
 
+func TestAVersionDirectiveCanEndInACarriageReturn(t *testing.T) {
+	if _, err := Parse("mine.yaml", []byte(strings.ReplaceAll("# a plan\n%YAML 1.2\n---\n"+sound, "\n", "\r"))); err != nil {
+		t.Error(err)
+	}
+}
+
+func TestASecondPlanWithAVersionDirectiveIsNamed(t *testing.T) {
+	const head = "%YAML 1.2\n---\n"
+	for _, between := range []string{"", "...\n", "...\n# the second plan\n"} {
+		beforeSecond := head + sound + between + head
+		wantErrorAt(t, beforeSecond+sound, strings.Count(beforeSecond, "\n")+1, "a second YAML document")
+	}
+}
+
 func TestAMarkdownFenceIsNamed(t *testing.T) {
 	const named = "Markdown code fence"
 	wantErrorAt(t, "```yaml\n"+sound+"```\n", 1, named)

@@ -7,20 +7,35 @@ import (
 	"golang.org/x/text/encoding/unicode"
 )
 
-// yaml12Directive matches the start of a file up to its %YAML 1.2 directive, and captures the percent sign. Only blank lines, comments
-// and %TAG directives can precede it, and only a comment can follow it on its line.
-var yaml12Directive = regexp.MustCompile(`\A\x{FEFF}?(?:[ \t]*(?:#.*)?\r?\n|%TAG.*\n)*(%)YAML[ \t]+1\.2(?:[ \t]+#[^\r\n]*|[ \t]*)\r?\n`)
+const (
+	lineEnd = `(?:\r\n?|\n)`
+	// yaml12Line captures the percent sign of a %YAML 1.2 directive. Only a comment can follow the directive on its line.
+	yaml12Line = `(%)YAML[ \t]+1\.2(?:[ \t]+#[^\r\n]*|[ \t]*)` + lineEnd
+	// prologueLines are the other lines that can precede a document: blank lines, comments and %TAG directives.
+	prologueLines = `(?:(?:[ \t]*(?:#[^\r\n]*)?|%TAG[^\r\n]*)` + lineEnd + `)*`
+)
 
-// HideYAMLVersion returns src with its %YAML 1.2 directive turned into a comment, because the YAML library accepts only version 1.1
+// yaml12Directives match the directive of a file's first document, and that of any later one. Neither can be part of a scalar.
+var yaml12Directives = []*regexp.Regexp{
+	regexp.MustCompile(`\A\x{FEFF}?` + prologueLines + yaml12Line),
+	regexp.MustCompile(`\n` + yaml12Line + prologueLines + `---\s`),
+}
+
+// HideYAMLVersion returns src with each %YAML 1.2 directive turned into a comment, because the YAML library accepts only version 1.1
 // there. Every line and column keeps its number, and src is not changed. The result is in UTF-8 if it had the directive.
 func HideYAMLVersion(src []byte) []byte {
 	text := FromUTF16(src)
-	match := yaml12Directive.FindSubmatchIndex(text)
-	if match == nil {
+	var matches [][]int
+	for _, directive := range yaml12Directives {
+		matches = append(matches, directive.FindAllSubmatchIndex(text, -1)...)
+	}
+	if len(matches) == 0 {
 		return src
 	}
 	hidden := bytes.Clone(text)
-	hidden[match[2]] = '#'
+	for _, match := range matches {
+		hidden[match[2]] = '#'
+	}
 	return hidden
 }
 
