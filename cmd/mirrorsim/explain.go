@@ -10,7 +10,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"mirrorsim/cmd/mirrorsim/internal/workaround"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
@@ -91,9 +90,9 @@ func (f *explainFlags) run(ctx context.Context, out, diag io.Writer) error {
 // withWorkarounds adds the workarounds of an explanation's findings to its text, before the fixes and the verdict.
 func withWorkarounds(text string, x *explain.Explanation, d *runner.Design) string {
 	var lines strings.Builder
-	var printer workaround.Printer
+	var printer workaroundPrinter
 	for _, failure := range x.Failures {
-		printer.Print(&lines, d, workaround.Confirmed(failure.Findings)...)
+		printer.print(&lines, explain.Workarounds(d, failure.Findings...))
 	}
 	if failures, fixes, found := strings.Cut(text, "\nFixes: "); found {
 		return failures + "\n" + lines.String() + "Fixes: " + fixes

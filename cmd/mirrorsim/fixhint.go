@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"io"
 
-	"mirrorsim/cmd/mirrorsim/internal/workaround"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/runner"
 )
@@ -39,9 +38,9 @@ func (x *source) hintFix(ctx context.Context, diag io.Writer, r *runner.Result) 
 		if r.Events > slowHintEvents {
 			fmt.Fprintln(diag, "mirrorsim: repeating the run to look for a known flaw or a missing step; press Ctrl-C to skip that")
 		}
-		if _, advice, err := explain.Advise(ctx, x.scenario, x.design, x.options, r); err == nil { // the verdict stands without a hint
-			x.workarounds.Print(diag, x.design, workaround.NamedIn(advice)...)
-			fmt.Fprintln(diag, "mirrorsim:", advice)
+		if v, err := explain.Diagnose(ctx, x.scenario, x.design, x.options, r); err == nil { // the verdict stands without a hint
+			x.workarounds.print(diag, explain.Workarounds(x.design, v))
+			fmt.Fprintln(diag, "mirrorsim:", v.Advice)
 		}
 	}
 }
@@ -52,9 +51,9 @@ func (x *source) hintWorkarounds(diag io.Writer, r *runner.Result) {
 		return
 	}
 	if x.known != nil {
-		x.workarounds.Print(diag, x.design, workaround.NamedIn(x.known.advice)...)
+		x.workarounds.print(diag, x.known.workarounds)
 	}
 	if !r.Violated() { // the warnings of any other run are not printed
-		x.workarounds.Print(diag, x.design, workaround.NamedInWarnings(r.Warnings)...)
+		x.workarounds.print(diag, explain.Workarounds(x.design, r.Warnings...))
 	}
 }

@@ -22,7 +22,8 @@ type knownRun struct {
 	verdict string // as verify would give it
 	code    int
 	text    string // the findings, the new failure and the last line
-	advice  string // on a false expectation or an unfinished step
+
+	workarounds []string // of the findings behind a false expectation or an unfinished step
 }
 
 // judgeKnown judges a run as verify --allow-known does, and in the same words.
@@ -43,7 +44,7 @@ func (f *runFlags) judgeKnown(ctx context.Context, x *source, r *runner.Result) 
 		}
 		if known.New != nil {
 			failure = &verifyFailed{violates: known.New.Property != runner.Expectation}
-			k.New, k.advice = known.Why, known.Advice
+			k.New, k.workarounds = known.Why, explain.Workarounds(x.design, known)
 		}
 	}
 	var caveats verifyCaveats

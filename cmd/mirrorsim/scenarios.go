@@ -13,7 +13,6 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/checkers/property"
-	"mirrorsim/cmd/mirrorsim/internal/workaround"
 	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/findings"
@@ -200,7 +199,7 @@ type verified struct {
 	summary *catalogueSummary // nil if every scenario is printed
 	named   []explain.Finding // the findings that add does not print again
 
-	workarounds workaround.Printer
+	workarounds workaroundPrinter
 }
 
 // verifyCaveats covers the runs of one scenario, except those under its wrong lines.
@@ -227,9 +226,10 @@ type verifyFailed struct {
 
 	Result *runner.ResultTable `json:"result,omitempty"` // of the run; absent under a wrong line
 
-	violates     bool   // the problem is a violated property, and not only an unmet line
-	remedy       string // the next step, in words; empty if no fix was looked for
-	unclassified bool   // the run violated a property under a seed, which only --allow-known traces to a finding
+	violates     bool     // the problem is a violated property, and not only an unmet line
+	remedy       string   // the next step, in words; empty if no fix was looked for
+	workarounds  []string // of the findings that the remedy blames
+	unclassified bool     // the run violated a property under a seed, which only --allow-known traces to a finding
 }
 
 type verifyFlags struct {

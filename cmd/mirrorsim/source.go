@@ -8,7 +8,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"mirrorsim/cmd/mirrorsim/internal/workaround"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
 	"mirrorsim/scenarios/report"
@@ -74,7 +73,7 @@ type source struct {
 	summary  report.Summary
 	known    *knownRun // nil without --allow-known
 
-	workarounds workaround.Printer
+	workarounds workaroundPrinter
 }
 
 // load finds the scenario and makes the options of the run.

@@ -46,7 +46,7 @@ func (rep *verified) diagnose(ctx context.Context, s *format.Scenario, d *runner
 	failure.New = known.Why
 	if known.New.Property == runner.Expectation && len(failure.Unmet) > 0 {
 		if d.Config.Leader == nil { // the fixes are options of the built-in leader
-			failure.PassesWith, failure.remedy = known.PassesWith, known.Advice
+			failure.setAdvice(d, known)
 		}
 		if runner.AnyIs(x.Result.Verdicts, checkers.Violated) { // the violations are known, so they are not the problem
 			failure.Problem, failure.violates = unmetText(failure.Unmet[0]), false
@@ -71,8 +71,17 @@ func (rep *verified) findCause(ctx context.Context, x *verifyFailed, run *source
 	if len(x.Unmet) == 0 || d.Config.Leader != nil || slices.ContainsFunc(rep.Problems, sameLine) {
 		return nil
 	}
-	x.PassesWith, x.remedy, err = explain.Advise(ctx, run.scenario, d, run.options, r)
-	return err
+	v, err := explain.Diagnose(ctx, run.scenario, d, run.options, r)
+	if err != nil {
+		return err
+	}
+	x.setAdvice(d, v)
+	return nil
+}
+
+func (x *verifyFailed) setAdvice(d *runner.Design, v *explain.Verdict) {
+	x.PassesWith, x.remedy = v.PassesWith, v.Advice
+	x.workarounds = explain.Workarounds(d, v)
 }
 
 func unmetText(f runner.ReportFailure) string { return runner.AtLine(f.Line) + f.Expect + ": " + f.Got }

@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"mirrorsim/checkers"
-	"mirrorsim/cmd/mirrorsim/internal/workaround"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
@@ -68,7 +67,7 @@ func (rep *verified) addScenario(ctx context.Context, out io.Writer, runs *scena
 	}
 	fmt.Fprint(out, findingLines.String())
 	caveats.print(out, rep.Runs-before.Runs, rep.Known-before.Known, failures, &leaders)
-	rep.workarounds.Print(out, runs.design, rep.blamedFindings(failures, caveats.Warnings)...)
+	rep.workarounds.print(out, rep.workaroundsFor(runs.design, failures, caveats.Warnings))
 	ownOptions := len(runs.scenario.Sets) > 0 && rep.Leader == ""
 	if (isFile(name) || ownOptions) && len(failures) == 0 {
 		for line := range strings.Lines(runs.design.ReliesOnFixes()) {
@@ -78,16 +77,16 @@ func (rep *verified) addScenario(ctx context.Context, out io.Writer, runs *scena
 	return nil
 }
 
-// blamedFindings names the findings that were printed as the cause of a scenario's failures or warnings. It leaves out those of a run
-// that --allow-known accepts.
-func (rep *verified) blamedFindings(failures []verifyFailed, warnings []runner.Warning) (names []string) {
-	for _, x := range failures {
-		names = slices.Concat(names, workaround.Confirmed(x.Findings), workaround.NamedIn(x.remedy))
-	}
+// workaroundsFor returns the workarounds of the findings that were printed as the cause of a scenario's failures or warnings. It leaves
+// out those of a run that --allow-known accepts.
+func (rep *verified) workaroundsFor(d *runner.Design, failures []verifyFailed, warnings []runner.Warning) (list []string) {
 	if accepted := rep.AllowKnown && len(failures) == 0; accepted {
 		return nil
 	}
-	return append(names, workaround.NamedInWarnings(warnings)...)
+	for _, x := range failures {
+		list = slices.Concat(list, explain.Workarounds(d, x.Findings...), x.workarounds)
+	}
+	return append(list, explain.Workarounds(d, warnings...)...)
 }
 
 // print prints the outcome of one scenario's runs.

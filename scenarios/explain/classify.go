@@ -31,7 +31,8 @@ type Verdict struct {
 	// Advice is the sentence of [Advise] in that case.
 	Advice string
 
-	doubt *doubt // the first failure with an unconfirmed attribution
+	blamed []string // the findings that Advice gives as the cause
+	doubt  *doubt   // the first failure with an unconfirmed attribution
 }
 
 // doubt is a failure of the run under design that a finding's fix removes, although it does not show that finding's mechanism.
@@ -78,7 +79,10 @@ func Classify(ctx context.Context, s *format.Scenario, d *runner.Design, o runne
 		return nil, err
 	}
 	unmet := runner.Unmet(r.Failures[0])
-	v.PassesWith, v.Advice, err = Advise(ctx, s, d, o, r)
+	advised, err := Diagnose(ctx, s, d, o, r)
+	if err == nil {
+		v.PassesWith, v.Advice, v.blamed = advised.PassesWith, advised.Advice, advised.blamed
+	}
 	v.New, v.Fixes, v.Result = &unmet, []string{}, r
 	v.Why = "a false expectation or an unfinished step is never accepted as known; " + v.Advice
 	return v, err

@@ -145,12 +145,12 @@ func (c *inquiry) explainToUser(ctx context.Context, o shrink.ShrinkOptions) (*F
 	}
 	r := c.run(ctx, o.Design.Config)
 	suspects := advisor.suspectsOf(ctx, r)
-	passesWith, advice := advisor.advise(ctx, suspects, r)
+	next := advisor.advise(ctx, suspects, r)
 	if c.baseline == c.design.Config { // otherwise f.New may already blame the user's own options
-		f.New += "; " + advice
+		f.New += "; " + next.sentence()
 	}
 	f.Findings = []Finding{}
-	if f.seen = len(passesWith) > 0 && len(passesWith.without(f.cure.decides)) == 0; !f.seen {
+	if f.seen = len(next.passesWith) > 0 && len(next.passesWith.without(f.cure.decides)) == 0; !f.seen {
 		f.cure, f.Fixes, f.Schedules, f.Undone, f.worse = nil, []string{}, 0, nil, nil
 	}
 	for _, s := range blame(o.Design.Config, f.cure, suspects) {

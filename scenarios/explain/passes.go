@@ -47,29 +47,58 @@ func Remedy(fixes []string) string {
 // check.
 func Advise(ctx context.Context, s *format.Scenario, d *runner.Design, o runner.Options, r *runner.Result) (
 	passesWith []string, advice string, err error) {
-	c, err := newInquiry(s, d, o)
-	if err != nil || c.design.Config.Leader != nil || !r.Violated() {
+	v, err := Diagnose(ctx, s, d, o, r)
+	if err != nil {
 		return nil, "", err
 	}
-	if slices.ContainsFunc(r.Problems(), isWrongStep) { // an option that replaces the step would only hide it
-		return nil, wrongStep, nil
-	}
-	f, advice := c.advise(ctx, c.suspectsOf(ctx, r), r)
-	if c.err != nil {
-		return nil, "", c.err
-	}
-	return f.strings(), advice, nil
+	return v.PassesWith, v.Advice, nil
 }
 
-func (c *inquiry) advise(ctx context.Context, suspects []*flaw, r *runner.Result) (passesWith fix, advice string) {
-	passesWith = c.smallestFix(ctx, suspects, passed)
-	switch {
-	case len(passesWith) > 0:
-		return passesWith, c.flawsFixedBy(passesWith, suspects) + c.fullRemedy(ctx, passesWith)
-	case len(r.Failures) > 0:
-		return nil, c.partialRemedy(ctx, suspects, r)
+// Diagnose returns the results of [Advise] as a verdict, which can be passed to [Workarounds]. It sets only PassesWith and Advice.
+// Unlike [Classify], it does not decide whether a failure is new.
+func Diagnose(ctx context.Context, s *format.Scenario, d *runner.Design, o runner.Options, r *runner.Result) (*Verdict, error) {
+	c, err := newInquiry(s, d, o)
+	if err != nil {
+		return nil, err
 	}
-	return nil, cmp.Or(c.optionsToCheck(ctx, r), Remedy(nil))
+	if c.design.Config.Leader != nil || !r.Violated() {
+		return &Verdict{}, nil
+	}
+	if slices.ContainsFunc(r.Problems(), isWrongStep) { // an option that replaces the step would only hide it
+		return &Verdict{Advice: wrongStep}, nil
+	}
+	next := c.advise(ctx, c.suspectsOf(ctx, r), r)
+	if c.err != nil {
+		return nil, c.err
+	}
+	return &Verdict{PassesWith: next.passesWith.strings(), Advice: next.sentence(), blamed: next.blamed}, nil
+}
+
+// nextStep is the advice on a failed run.
+type nextStep struct {
+	remedy     string
+	blamed     []string // the findings whose fix the remedy names
+	passesWith fix      // empty unless that fix makes the whole run pass
+}
+
+func (n nextStep) sentence() string {
+	switch len(n.blamed) {
+	case 0:
+		return n.remedy
+	case 1:
+		return "known flaw " + n.blamed[0] + ": " + n.remedy
+	}
+	return "known flaws " + narrate.And(n.blamed) + ": " + n.remedy
+}
+
+func (c *inquiry) advise(ctx context.Context, suspects []*flaw, r *runner.Result) nextStep {
+	switch f := c.smallestFix(ctx, suspects, passed); {
+	case len(f) > 0:
+		return nextStep{remedy: c.fullRemedy(ctx, f), blamed: c.flawsFixedBy(f, suspects), passesWith: f}
+	case len(r.Failures) > 0:
+		return c.partialRemedy(ctx, suspects, r)
+	}
+	return nextStep{remedy: cmp.Or(c.optionsToCheck(ctx, r), Remedy(nil))}
 }
 
 // fullRemedy returns the advice for a run that passes with a fix. The flags end it, so that they can be copied.
@@ -81,19 +110,12 @@ func (c *inquiry) fullRemedy(ctx context.Context, f fix) string {
 	return advice
 }
 
-// flawsFixedBy names the suspects that f is for, as the start of a sentence. It returns "" if it has the fix of none.
-func (c *inquiry) flawsFixedBy(f fix, suspects []*flaw) string {
-	var names []string
+// flawsFixedBy names the suspects that f is for.
+func (c *inquiry) flawsFixedBy(f fix, suspects []*flaw) (names []string) {
 	for _, finding := range blame(c.design.Config, f, suspects) {
 		names = append(names, finding.Name)
 	}
-	switch len(names) {
-	case 0:
-		return ""
-	case 1:
-		return "known flaw " + names[0] + ": "
-	}
-	return "known flaws " + narrate.And(names) + ": "
+	return names
 }
 
 func setFlags(fixes []string) string { return "--set " + strings.Join(fixes, " --set ") }
@@ -131,15 +153,22 @@ func (c *inquiry) smallestFix(ctx context.Context, suspects []*flaw, acceptable 
 }
 
 // partialRemedy returns the advice for a run that has an unmet expectation or an unfinished step, and that no fix makes pass.
-func (c *inquiry) partialRemedy(ctx context.Context, suspects []*flaw, r *runner.Result) string {
+func (c *inquiry) partialRemedy(ctx context.Context, suspects []*flaw, r *runner.Result) nextStep {
 	first := r.Failures[0]
 	if stopped := blockersOf(r, first).Stopped; stopped != nil { // a fix that accepts the stop would promote a stale copy
-		return stoppedTopicAdvice(stopped)
+		return nextStep{remedy: stoppedTopicAdvice(stopped)}
 	}
 	if f := c.fixOfFirstFailure(ctx, suspects, r); len(f) > 0 {
-		return c.flawsFixedBy(f, suspects) + fmt.Sprintf("%s fixes the first failure (%s%s). With it, %s", setFlags(f.strings()),
+		remedy := fmt.Sprintf("%s fixes the first failure (%s%s). With it, %s", setFlags(f.strings()),
 			runner.AtLine(first.Line), first.Text, nextFailure(c.run(ctx, f.on(c.design.Config))))
+		return nextStep{remedy: remedy, blamed: c.flawsFixedBy(f, suspects)}
 	}
+	return nextStep{remedy: c.remedyInScenario(ctx, suspects, r)}
+}
+
+// remedyInScenario returns the advice for a run that no fix takes past its first failed statement.
+func (c *inquiry) remedyInScenario(ctx context.Context, suspects []*flaw, r *runner.Result) string {
+	first := r.Failures[0]
 	if advice := c.missingRecover(ctx, r); advice != "" {
 		return advice
 	}

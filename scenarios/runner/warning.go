@@ -47,6 +47,7 @@ type Warning struct {
 	Problem string      `json:"problem"`
 	Remedy  string      `json:"remedy"`
 	Seed    *uint64     `json:"seed,omitempty"` // in [Caveats]: the first seed that shows it, unless the default schedule does
+	Finding string      `json:"-"`              // the name of the finding that Problem gives as the cause, or ""
 }
 
 // In formats the warning for the scenario of that name, as "file:line: warning: ...".
@@ -82,7 +83,7 @@ func (r *Execution) addWarnings(reused []reuse.Range) {
 }
 
 func (r *Result) addWarning(x review.Warning) {
-	w := Warning{Kind: WarningKind(x.Kind), Line: x.Line, Text: x.Text, Problem: x.Problem, Remedy: x.Remedy}
+	w := Warning{Kind: WarningKind(x.Kind), Line: x.Line, Text: x.Text, Problem: x.Problem, Remedy: x.Remedy, Finding: x.Finding}
 	r.Warnings = append(r.Warnings, w)
 	if x.Class == review.Ineffective {
 		r.ineffective = append(r.ineffective, w)

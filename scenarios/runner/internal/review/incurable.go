@@ -76,15 +76,15 @@ func (r *Review) noteAddedPartitions(c id.Cluster, grown typed.TopicGrown) {
 	}
 }
 
-// whyIncurable names the known flaw behind a refusal that no wait would have avoided. It returns "" for any other refusal.
-func (r *Review) whyIncurable(x calls.Refusal) string {
+// whyIncurable names the known flaw behind a refusal that no wait would have avoided. Both results are "" for any other refusal.
+func (r *Review) whyIncurable(x calls.Refusal) (why, finding string) {
 	switch {
 	case x.Code == wire.InvalidClusterMirrorState && r.stopsWithoutSource(x):
-		return "this protocol refuses a stop while the source is unreachable (see the finding failover-with-dead-source)"
+		return "this protocol refuses a stop while the source is unreachable", deadSourceFinding
 	case x.Code == wire.ReadOnlyTopic && r.writesToAddedPartition(x):
-		return "this protocol leaves a partition read-only that is added after the failover (see the finding grown-and-stopped)"
+		return "this protocol leaves a partition read-only that is added after the failover", addedPartitionFinding
 	}
-	return ""
+	return "", ""
 }
 
 // stopsWithoutSource reports whether x is a stop whose source was unreachable, and still is when the run ends.

@@ -17,8 +17,7 @@ import (
 // checkRequests warns of the requests that were refused, and of those that did not complete.
 func (r *Review) checkRequests(outcome *Outcome) {
 	for _, x := range outcome.Refused {
-		problem, remedy := r.diagnose(x)
-		r.harm(RequestFailed, x.Line, x.Text, problem, remedy)
+		r.diagnosedHarm(RequestFailed, x.Line, x.Text, r.diagnose(x))
 	}
 	for _, pt := range r.Ledger().Parts {
 		for c, cp := range pt.In {
@@ -106,28 +105,32 @@ func (r *Review) tookEffect(x calls.Refusal) bool {
 }
 
 // diagnose says why a step got an error, and what the scenario can do about it.
-func (r *Review) diagnose(x calls.Refusal) (problem, remedy string) {
+func (r *Review) diagnose(x calls.Refusal) diagnosis {
 	accept := fmt.Sprintf("add `expect error last=%v` after it", x.Code)
 	if r.Seeded() {
 		accept = "add `expect error last=NONE on-schedule calm` after it, which accepts any result under a seed"
 	}
 	switch {
 	case r.tookEffect(x):
-		return fmt.Sprint("took effect, but its response was lost and the retry failed with ", x.Code), accept
+		return diagnosis{problem: fmt.Sprint("took effect, but its response was lost and the retry failed with ", x.Code), remedy: accept}
 	case x.Code == wire.RequestTimedOut:
-		return "timed out, so its outcome is unknown", "end the fault or create the partition that it waits for, or " + accept
+		return diagnosis{
+			problem: "timed out, so its outcome is unknown",
+			remedy:  "end the fault or create the partition that it waits for, or " + accept,
+		}
 	}
+	const orAccept = ", or accept the result with `expect error`"
+	refused := fmt.Sprint("was refused with ", x.Code)
 	if why := cmp.Or(r.whyInvalid(x), r.WhyRefused(x).String()); why != "" {
-		return fmt.Sprint("was refused with ", x.Code, ": ", why), "correct it, or accept the result with `expect error`"
+		return diagnosis{problem: refused + ": " + why, remedy: "correct it" + orAccept}
 	}
-	if why := r.whyIncurable(x); why != "" {
-		return fmt.Sprint("was refused with ", x.Code, ": ", why), "apply that finding's fix, or accept the result with `expect error`"
+	if why, finding := r.whyIncurable(x); why != "" {
+		return diagnosis{problem: refused + ": " + why, remedy: "apply that finding's fix" + orAccept, finding: finding}
 	}
-	problem = fmt.Sprint("was refused with ", x.Code)
-	if remedy = remedyForRefusal(r.refusedAct(x), x.Code); remedy == "" {
-		return problem, "if you intend that, accept the result with `expect error`"
+	if remedy := remedyForRefusal(r.refusedAct(x), x.Code); remedy != "" {
+		return diagnosis{problem: refused, remedy: remedy + orAccept}
 	}
-	return problem, remedy + ", or accept the result with `expect error`"
+	return diagnosis{problem: refused, remedy: "if you intend that, accept the result with `expect error`"}
 }
 
 // refusedAct returns the action of the step that got the refusal.

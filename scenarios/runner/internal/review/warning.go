@@ -56,6 +56,19 @@ type Warning struct {
 	Text    string
 	Problem string
 	Remedy  string
+	Finding string
+}
+
+// The findings that a warning can give as its cause.
+const (
+	deadSourceFinding     = "failover-with-dead-source"
+	addedPartitionFinding = "grown-and-stopped"
+)
+
+// diagnosis is what a warning says about its statement.
+type diagnosis struct {
+	problem, remedy string
+	finding         string // that causes the problem, or ""
 }
 
 // repeats reports whether w adds nothing to an earlier warning. A statement that has a warning gets another only for a new kind of
@@ -73,12 +86,20 @@ func (r *Review) add(w Warning) {
 
 // harm warns of something that went wrong in the run.
 func (r *Review) harm(kind string, line int, text, problem, remedy string) {
-	r.add(Warning{Harm, kind, line, text, problem, remedy})
+	r.diagnosedHarm(kind, line, text, diagnosis{problem: problem, remedy: remedy})
+}
+
+// diagnosedHarm is like harm, and names the finding of d if it has one.
+func (r *Review) diagnosedHarm(kind string, line int, text string, d diagnosis) {
+	if d.finding != "" {
+		d.problem += " (see the finding " + d.finding + ")"
+	}
+	r.add(Warning{Class: Harm, Kind: kind, Line: line, Text: text, Problem: d.problem, Remedy: d.remedy, Finding: d.finding})
 }
 
 // ineffective warns of a statement that applies to every schedule, and tested nothing in this run.
 func (r *Review) ineffective(kind string, line int, text, problem, remedy string) {
-	r.add(Warning{Ineffective, kind, line, text, problem, remedy})
+	r.add(Warning{Class: Ineffective, Kind: kind, Line: line, Text: text, Problem: problem, Remedy: remedy})
 }
 
 // withdrawIneffective removes the warnings that a statement tested nothing, so that a more exact one can take their place.
@@ -92,7 +113,7 @@ func (r *Review) cannotFail(e *format.Expect, problem, remedy string) {
 	if e.Calm {
 		class = IneffectiveOnItsSchedule
 	}
-	r.add(Warning{class, CannotFail, e.Line, e.String(), problem, remedy})
+	r.add(Warning{Class: class, Kind: CannotFail, Line: e.Line, Text: e.String(), Problem: problem, Remedy: remedy})
 }
 
 // overlooks warns of an expectation that was met although the run has harm, which it does not count.
