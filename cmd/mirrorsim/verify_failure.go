@@ -90,18 +90,25 @@ func unmetText(f runner.ReportFailure) string { return runner.AtLine(f.Line) + f
 const resultEntries = 3
 
 // printFailures prints the failures of one scenario. Identical ones are printed once, with the first one's command.
-// The first has its result table, and so has each one whose losses have another cause.
+// The first has its result table, and so has each one whose losses have another cause. A table does not repeat an earlier one's notes.
 func printFailures(out io.Writer, failures []verifyFailed) {
 	explained := map[string]bool{}
+	var noted []string
 	for left := slices.Clone(failures); len(left) > 0; {
 		first, before := left[0], len(left)
 		left = slices.DeleteFunc(left, first.repeatedBy)
 		first.print(out, before-len(left))
 		if t := first.Result; t != nil && !explained[t.Causes()] {
 			explained[t.Causes()] = true
-			printResult(out, t)
+			printResult(out, withoutNotes(*t, noted))
+			noted = append(noted, t.Notes...)
 		}
 	}
+}
+
+func withoutNotes(t runner.ResultTable, notes []string) *runner.ResultTable {
+	t.Notes = slices.DeleteFunc(slices.Clone(t.Notes), func(note string) bool { return slices.Contains(notes, note) })
+	return &t
 }
 
 // printResult prints a result table, if there is one.

@@ -30,7 +30,7 @@ const (
 	DefaultReset     WarningKind = review.DefaultReset     // a group names no reset policy, and Java's default would have skipped records
 	MemberRejoined   WarningKind = review.MemberRejoined   // a group has moved, and its old member is active on the old source
 	AvoidableLoss    WarningKind = review.AvoidableLoss    // an allowance or a bound accepts more than the lag of a running mirror
-	NotModelled      WarningKind = review.NotModelled      // Kafka would refuse a step, by a timeout that the model leaves out
+	NotModelled      WarningKind = review.NotModelled      // real brokers would refuse or ignore a step that works in the model
 	EndsUnwritable   WarningKind = review.EndsUnwritable   // `expect no-loss` covers a topic that ends unwritable in production, or mid-stop
 
 	// HangingTransaction says that a run without a liveness phase ends with a transaction that no coordinator will end.

@@ -31,7 +31,8 @@ type Journal struct {
 	members []entry
 	outages []outages // by the ledger's slot
 	lag     *lag.Tracker
-	copies  *newCopies // nil unless the run follows the prototype
+
+	differences []prototypeDifference // empty unless the run follows the prototype
 
 	fullDisks      id.Set
 	frozen         id.Set
@@ -128,8 +129,10 @@ func NewJournal(s *format.Scenario, syncs func(c id.Cluster, m id.Mirror, group 
 	}
 }
 
-// CompareWithPrototype makes the table note the copies that the prototype would not have created. It must precede the first event.
-func (j *Journal) CompareWithPrototype() { j.copies = &newCopies{} }
+// CompareWithPrototype makes the table note the steps that would fail on the prototype. It must precede the first event.
+func (j *Journal) CompareWithPrototype() {
+	j.differences = []prototypeDifference{&newCopies{}, &pausedStops{}, &deletedMirrors{}}
+}
 
 // Begin notes that a step begins. It does nothing if j is nil.
 func (j *Journal) Begin(s *format.Due, now id.Duration) {
@@ -218,8 +221,8 @@ func (j *Journal) Observe(l *ledger.Ledger, e *event.Event) {
 	j.observeFacts(l, e)
 	j.watchOutages(l, e)
 	j.lag.Observe(l, e)
-	if j.copies != nil {
-		j.copies.observe(l, e)
+	for _, d := range j.differences {
+		d.observe(l, e)
 	}
 }
 

@@ -7,9 +7,10 @@ import (
 )
 
 func TestAShortenedTableKeepsTheRecopy(t *testing.T) {
-	table := Table{recopy: recopy{records: 2, copies: []string{"B/t"}}}
+	table := builder{Table: &Table{recopy: recopy{records: 2, copies: []string{"B/t"}}}}
 	line := table.recopy.note()
-	table.Notes = []string{"first", "second", "third", line}
+	table.Notes = []string{"first", "second", "third"}
+	table.pinNote(line)
 	for limit, want := range map[int][]string{
 		1: {"first", "    (2 more; `run --verbose` lists all)", line},
 		2: {"first", "second", "third", line},

@@ -23,7 +23,8 @@ type Table struct {
 
 	avoidable []Avoidable
 	blockers  map[statement]Blockers
-	recopy    recopy // the last note describes it
+	recopy    recopy   // the last note describes it
+	pinned    []string // the notes that a shortened table still shows
 
 	judged bool // some partition has failed over or lost records
 	timed  bool // the times are known
@@ -78,11 +79,13 @@ func New(l *ledger.Ledger, j *Journal) *Table {
 	}
 	b.Transactions = brokenTransactions(b.names, l.BrokenTransactions())
 	b.Notes = append(transactionNotes(b.Transactions), notes(b.names, reports)...)
-	if j != nil && j.copies != nil {
-		b.Notes = appendNew(b.Notes, j.copies.note(l))
+	if j != nil {
+		for _, d := range j.differences {
+			b.pinNote(d.note(l))
+		}
 	}
 	b.addProcessors()
-	b.Notes = appendNew(b.Notes, b.recopy.note())
+	b.pinNote(b.recopy.note())
 	b.sumAllowances()
 	return b.Table
 }
@@ -101,6 +104,12 @@ type builder struct {
 	l     *ledger.Ledger
 	j     *Journal
 	names *id.Names
+}
+
+// pinNote adds a note that no limit hides, unless it is "".
+func (b *builder) pinNote(note string) {
+	b.Notes = appendNew(b.Notes, note)
+	b.pinned = appendNew(b.pinned, note)
 }
 
 func (b *builder) group(name string) *Group {

@@ -250,12 +250,18 @@ func (t *Table) Lines(limit int) (lines []string) {
 	return lines
 }
 
-// shortNotes returns the notes within a limit. The note on a recopy is always shown, and takes no other note's place.
+// shortNotes returns the notes within a limit. A pinned note is always shown, and takes no other note's place.
 func (t *Table) shortNotes(limit int) []string {
-	recopied := t.recopy.note()
-	others := slices.DeleteFunc(slices.Clone(t.Notes), func(note string) bool { return note == recopied })
+	var pinned, others []string
+	for _, note := range t.Notes {
+		if slices.Contains(t.pinned, note) {
+			pinned = append(pinned, note)
+		} else {
+			others = append(others, note)
+		}
+	}
 	shown, more := shorten(others, limit)
-	return appendNew(slices.Concat(shown, more), recopied)
+	return slices.Concat(shown, more, pinned)
 }
 
 func (g Grid) lines(limit int) []string {

@@ -75,7 +75,8 @@ const (
 	startItFirst   = "`start` the topic in this mirror first, if its copy is not on that cluster yet"
 	nameItsMirror  = "name the mirror that has the topic, or `start` it in this one first (" + startDiscards + ")"
 	awaitIfRunning = "if this mirror is running the topic, " + awaitState + ", after a `recover` if it is FAILED for good"
-	emptyTheMirror = "first `stop` each topic that it still mirrors (" + costOfAStop + "), and add `until writable` for all its topics"
+	emptyTheMirror = "first `stop` each topic that it still mirrors (" + costOfAStop + "), and add `until writable` for all its topics " +
+		"(on the July 2026 prototype, deleting the mirror then makes those topics read-only)"
 	endBeforeFence = "end the transaction before it times out or another producer takes its transactional id"
 )
 

@@ -55,6 +55,13 @@ func (r *Review) isStopUnfinished(at place) bool {
 	return accepted && cp.Registered && cp.Mirrored && cp.State != record.Stopped
 }
 
+func (r *Review) expectsNoLoss() bool {
+	return expects(r, func(e format.Expectation) bool {
+		_, ok := loss.AsNoLoss(e)
+		return ok
+	})
+}
+
 // reportsUnderNoLoss returns the loss report of each partition that a no-loss expectation covers.
 func (r *Review) reportsUnderNoLoss() (reports []checkers.LossReport) {
 	for _, e := range r.Layout().Scenario.Expect {
@@ -98,8 +105,17 @@ func (r *Review) observePatternStops(e *event.Event) {
 		}
 	case event.IntentChanged:
 		intent := typed.AsIntentChanged(e)
-		r.patternStops.noteIntent(topicInMirror{r.Layout().Cluster[e.Node], intent.Mirror, intent.Topic}, intent.Desired, e.Index)
+		topic := topicInMirror{r.Layout().Cluster[e.Node], intent.Mirror, intent.Topic}
+		newlyStopped := intent.Desired == record.WantStopped && !r.patternStops.isStopped(topic) // a recover repeats the desired state
+		if newlyStopped && !intent.Excluded {
+			r.checkStopInFailed(topic)
+		}
+		r.patternStops.noteIntent(topic, intent.Desired, e.Index)
 	}
+}
+
+func (p *patternStops) isStopped(topic topicInMirror) bool {
+	return slices.ContainsFunc(p.intents, func(x topicIntent) bool { return x.topicInMirror == topic && x.desired == record.WantStopped })
 }
 
 func (p *patternStops) noteIntent(topic topicInMirror, desired record.Desired, index uint64) {
@@ -116,11 +132,7 @@ func (p *patternStops) noteIntent(topic topicInMirror, desired record.Desired, i
 
 // checkPatternStops warns of an accepted stop that has only patterns, if from then on its mirror has no stopped topic that matches.
 func (r *Review) checkPatternStops() {
-	isNoLoss := func(e format.Expectation) bool {
-		_, ok := loss.AsNoLoss(e)
-		return ok
-	}
-	if !expects(r, isNoLoss) {
+	if !r.expectsNoLoss() {
 		return
 	}
 	for _, call := range r.Calls().All() {
