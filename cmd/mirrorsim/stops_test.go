@@ -79,7 +79,7 @@ func TestTheRemediesForAStopKeepProductionsRecords(t *testing.T) {
 			rightResult{want: "orders west 0 "}},
 		"recover a mirror that has given up": {"stop-never-finishes",
 			append(stopOfAFailedMirror, end, "fault heal east>west\nrecover orders in dr\nuntil writable west/orders\n"+end),
-			rightResult{want: "orders west 0 "}},
+			rightResult{exit: 4, want: "orders west 0 .*, 1 warning .*" + stoppedInFailed}},
 		"start the topic before a stop by pattern": {"stop-pattern-failback",
 			[]string{"absent include=.*", "absent", end, "produce pe east/orders-0 1\n" + end},
 			rightResult{want: "orders east 0 "}},

@@ -12,17 +12,33 @@ import (
 
 const shippedWorkarounds = "../../docs/examples/workarounds/"
 
-var workaroundLine = regexp.MustCompile(`(?m)^workaround for (\S+) \(tested in the model only\): (.*) See \S+$`)
+var (
+	workaroundParagraph = regexp.MustCompile(`(?m)^workaround for .*(?:\n    .*)*`)
+	// workaroundParts captures the finding, where the workaround was tested, and its words.
+	workaroundParts = regexp.MustCompile(`^workaround for (\S+)(?: \(tested ([^)]+)\))?: (.*?)(?: See \S+)?$`)
+	overlongLine    = regexp.MustCompile(`.{111}`)
+)
 
 // wantWorkarounds requires that a command prints the workarounds of exactly these findings, each once, in the words of their pages.
 func wantWorkarounds(t *testing.T, line string, exit int, names ...string) {
 	t.Helper()
 	code, out, diag := command(strings.Fields(line)...)
 	var printed []string
-	for _, match := range workaroundLine.FindAllStringSubmatch(out+diag, -1) {
-		printed = append(printed, match[1])
-		if !strings.Contains(pageOfFinding(t, match[1]), "Workaround "+match[2]+" This was tested in the model only") {
-			t.Errorf("%s: the page of %s lacks the words %q", line, match[1], match[2])
+	for _, paragraph := range workaroundParagraph.FindAllString(out+diag, -1) {
+		parts := workaroundParts.FindStringSubmatch(strings.Join(strings.Fields(paragraph), " "))
+		if parts == nil || overlongLine.MatchString(paragraph) {
+			t.Fatalf("%s: malformed or not wrapped:\n%s", line, paragraph)
+		}
+		name, tested, words := parts[1], parts[2], parts[3]
+		printed = append(printed, name)
+		if !strings.HasPrefix(words, "No safe workaround is known") {
+			if !strings.Contains(words, ". Cost: ") {
+				t.Errorf("%s: no cost follows the action: %s", line, words)
+			}
+			words += " This was [tested](../fidelity.md#workarounds) " + tested + "."
+		}
+		if !strings.Contains(pageOfFinding(t, name), "Workaround "+words+" Under `aligned`") {
+			t.Errorf("%s: the page of %s lacks the words %q", line, name, words)
 		}
 	}
 	if code != exit || !slices.Equal(printed, names) {
@@ -40,10 +56,10 @@ func pageOfFinding(t *testing.T, name string) string {
 	return strings.Join(strings.Fields(contentOf(t, "../../"+findingPage(s))), " ")
 }
 
-// findingsWithAWorkaround returns the names of the findings and variants whose file has a workaround.
-func findingsWithAWorkaround() (names []string) {
+// findingsWithParagraph returns the names of the findings and variants whose opening comment has a paragraph with that label.
+func findingsWithParagraph(label string) (names []string) {
 	for _, file := range findings.All() {
-		if strings.Contains(string(file.Source), "\n# Workaround:") {
+		if strings.Contains(string(file.Source), "\n# "+label+":") {
 			names = append(names, file.Name)
 		}
 	}
@@ -52,20 +68,22 @@ func findingsWithAWorkaround() (names []string) {
 
 func TestEachWorkaroundAvoidsItsFlaw(t *testing.T) {
 	sweeps(t)
-	names := findingsWithAWorkaround()
-	if files, err := filepath.Glob(shippedWorkarounds + "*.scn"); err != nil || len(names) == 0 || len(files) != 2*len(names) {
+	names, tested := findingsWithParagraph("Workaround"), findingsWithParagraph("Workaround tested")
+	if files, err := filepath.Glob(shippedWorkarounds + "*.scn"); err != nil || len(tested) == 0 || len(files) != len(names)+len(tested) {
 		t.Fatalf("%d runbooks for %d workarounds: %v", len(files), len(names), err)
 	}
 	for _, name := range names {
 		t.Run(name, func(t *testing.T) {
 			wantWorkarounds(t, "scenarios verify --strict "+shippedWorkarounds+name+".scn", 1, name)
-			wantWorkarounds(t, "scenarios verify --strict --seeds 5 "+shippedWorkarounds+name+"-avoided.scn", 0)
+			if slices.Contains(tested, name) {
+				wantText(t, "scenarios verify --strict --seeds 5 "+shippedWorkarounds+name+"-avoided.scn", 0, "workaround for|"+deletedNote)
+			}
 		})
 	}
 }
 
 func TestEveryLikelyMirroringFlawHasAWorkaround(t *testing.T) {
-	likely, covered := 0, findingsWithAWorkaround()
+	likely, covered := 0, findingsWithParagraph("Workaround")
 	for _, file := range findings.All() {
 		s, err := file.Scenario()
 		noError(t, err)
@@ -113,7 +131,7 @@ func TestTheReportShowsAWorkaroundUnderAligned(t *testing.T) {
 		page := filepath.Join(t.TempDir(), "run.html")
 		wantText(t, "run --protocol "+revision+" --report "+page+" "+shippedWorkarounds+"older-position.scn", 1, "")
 		html := contentOf(t, page)
-		shown := strings.Contains(html, "Suspend mirroring with <code>pause</code>")
+		shown := strings.Contains(html, "(tested on the July 2026 prototype): Suspend mirroring with <code>pause</code>")
 		if shown != want || !strings.Contains(html, "Known finding") {
 			t.Errorf("%s: the page shows the workaround: %t", revision, shown)
 		}

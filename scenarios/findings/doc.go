@@ -10,10 +10,13 @@
 //
 //   - "Finding:" states the flaw.
 //   - "Note:" gives details and the limits of the evidence. It is optional.
-//   - "Workaround:" says how an operator can avoid the flaw without a patch, with every condition and cost, or that none is known. It is
-//     one paragraph without links, because commands print it too, and it comes last before "Options:". docs/examples/workarounds has the
-//     runbooks that test it, as NAME.scn and NAME-avoided.scn. A variant has only a workaround of its own. Every mirroring flaw that is
-//     common or occasional has this paragraph.
+//   - "Workaround:" says how an operator can avoid the flaw without a patch, or that no way is known. The action and its conditions come
+//     first, and then "Cost:". Check the action against the differences from real brokers in docs/fidelity.md. It is one paragraph without
+//     links, because commands print it too. docs/examples/workarounds/NAME.scn meets the flaw. A variant has only a workaround of its own.
+//     Every mirroring flaw that is common or occasional has this paragraph.
+//   - "Workaround tested:" completes the words "This was tested", as with "in the model only". NAME-avoided.scn is the test in the model.
+//     Both are absent if no way is known.
+//   - "Observed:" gives further results on the July build, which are not advice. It is optional, and only for a root cause.
 //   - "Options:" lists every option that the fix needs, as NAME=TOKEN with spaces between them. It begins with the mended options of the
 //     wrong line that the page runs. If it has another finding's fix, it also has the options that this other fix needs. The page's
 //     command and its "Cost" come from this list. Every root cause has this paragraph.

@@ -117,7 +117,7 @@ var graph = map[string][]string{
 	"scenarios/internal/mutate":         scenario("format", "generate", "runner"),
 	"scenarios/plan/internal/kafkatool": scenario("format", "internal/kafkalog", "plan/internal/kafkastate"),
 	"scenarios/internal/pages": scenario("catalogue", "explain", "findings", "format", "internal/declared", "internal/repro",
-		"internal/writeup", "report", "runner", "sweep"),
+		"internal/workaround", "internal/writeup", "report", "runner", "sweep"),
 	"scenarios/internal/writeup": scenario("format"),
 	"scenarios/internal/repro":   scenario("format", "runner"),
 	"scenarios/plan":             scenario("format", "runner", "plan/internal/..."),

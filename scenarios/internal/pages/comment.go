@@ -3,6 +3,7 @@ package pages
 import (
 	"cmp"
 
+	"mirrorsim/scenarios/internal/workaround"
 	"mirrorsim/scenarios/internal/writeup"
 )
 
@@ -17,8 +18,11 @@ func (e *entry) Explanation() string { return e.paragraph("Finding") }
 // Note has the limits of the evidence and other details, which only the finding's own page prints. It may be empty.
 func (e *entry) Note() string { return e.paragraph("Note") }
 
-// Workaround says how an operator can avoid the flaw without a patch. It may be empty.
-func (e *entry) Workaround() string { return e.paragraph("Workaround") }
+// Workaround says how an operator can avoid the flaw without a patch. It may be nil.
+func (e *entry) Workaround() *workaround.Workaround { return workaround.In(e.Scenario) }
+
+// Observed has further results on real brokers, which are not advice. It may be empty.
+func (e *entry) Observed() string { return e.paragraph("Observed") }
 
 // Rules lists every rule of the fix, each with the function of the model that applies it.
 func (e *entry) Rules() string { return e.paragraph("Rules") }

@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"mirrorsim/scenarios/findings"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/internal/writeup"
 )
 
@@ -15,6 +17,7 @@ const testedRevision = "aligned"
 type Workaround struct {
 	Finding string
 	Advice  string // Markdown without links
+	Tested  string // where it ran, as in "in the model only"; empty if Advice says that no workaround is known
 }
 
 // For returns the workaround of the named finding, or nil if it has none under that revision. A variant does not inherit the workaround
@@ -31,15 +34,24 @@ func For(finding, revision string) *Workaround {
 	if err != nil {
 		return nil
 	}
+	return In(s)
+}
+
+// In returns the workaround that the file of a finding describes, or nil.
+func In(s *format.Scenario) *Workaround {
 	advice := writeup.Paragraph(s, "Workaround")
 	if advice == "" {
 		return nil
 	}
-	return &Workaround{Finding: s.Name, Advice: advice}
+	return &Workaround{Finding: s.Name, Advice: advice, Tested: writeup.Paragraph(s, "Workaround tested")}
 }
 
-// String returns the workaround as the commands print it.
+// String returns the workaround as the commands print it, wrapped like the rest of a report.
 func (w *Workaround) String() string {
-	advice := strings.Join(strings.Fields(w.Advice), " ")
-	return fmt.Sprintf("workaround for %s (tested in the model only): %s See docs/examples/workarounds/%[1]s-avoided.scn.", w.Finding, advice)
+	text := fmt.Sprintf("workaround for %s: %s", w.Finding, w.Advice)
+	if w.Tested != "" {
+		text = fmt.Sprintf("workaround for %s (tested %s): %s See docs/examples/workarounds/%[1]s-avoided.scn.", w.Finding, w.Tested, w.Advice)
+	}
+	oneLine := strings.Join(strings.Fields(text), " ")
+	return strings.Join(narrate.Wrap(oneLine, "    "), "\n")
 }

@@ -1,0 +1,156 @@
+package main
+
+import (
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+// julyInputs is the directory of resultInputs with the runbooks about steps and workarounds that fail on the July 2026 prototype.
+const julyInputs = "july/"
+
+const (
+	stoppedInFailed = `was accepted while west/orders-0 was FAILED: .* stays read-only \(see the finding failover-with-dead-source\); ` +
+		".*`set stop-from=any` and `set failed-stop=at-once`"
+	pausedNote  = "Stopped while PAUSED: "
+	deletedNote = "Promoted by a mirror that was then deleted: "
+	eitherNote  = pausedNote + "|" + deletedNote
+	aboutJuly   = "July 2026"
+)
+
+func TestRunbooksThatFailOnTheJulyBuild(t *testing.T) {
+	sweeps(t)
+	checkEachRunbook(t, julyInputs, map[string]rightResult{
+		"pattern-stop-in-failed":   {exit: 4, want: stoppedInFailed},
+		"dead-source-by-pattern":   {exit: 4, want: stoppedInFailed + ".* workaround for .* twice.* test a write.* clear the exclusion"},
+		"paused-stop-by-name":      {want: pausedNote + `west/orders\. On the July .* reports success, .* read-only`},
+		"delete-mirror-then-write": {want: deletedNote + `west/orders\. On the July .* read-only`},
+
+		"tiering-exclude":             {exit: 1, want: "UNMET .* min.insync.replicas=2", unwanted: "workaround"},
+		"compaction-lag-raised-late":  {exit: 1, want: "in normal operation, before any outage .* timestamps.* `max.compaction.lag.ms`"},
+		"acl-revoked-on-both-returns": {exit: 1, want: "With a mirror in each direction, .* check both clusters after the next sync"},
+	})
+	wantText(t, "scenarios verify "+shippedWorkarounds+"tiering-after-failover.scn", 1, "exclude|avoided", "No safe workaround is known")
+}
+
+func TestOnlyAStopByPatternInFailedGetsTheWarning(t *testing.T) {
+	sweeps(t)
+	const (
+		name   = "dead-source-by-pattern"
+		stop   = "stop in to-west pattern=orders\n"
+		outage = "fault crash east\nwait 15m\n"
+	)
+	warned, silent := rightResult{exit: 4, want: stoppedInFailed}, rightResult{unwanted: aboutJuly}
+	setting := func(lines string) []string { return []string{"cluster east", lines + "\ncluster east"} }
+	checkEachVariant(t, julyInputs, map[string]runbookVariant{
+		"with stop-from=any":    {name, setting("set stop-from=any"), silent},
+		"with the whole fix":    {name, setting("set stop-from=any\nset failed-stop=at-once"), silent},
+		"with only failed-stop": {name, setting("set failed-stop=at-once"), warned},
+		"without no-loss":       {name, []string{"expect no-loss", ""}, silent},
+		"with a live source":    {name, []string{outage, ""}, silent},
+		"once it mirrors again": {name, []string{stop, "fault heal east\nwait 6m\n" + stop}, silent},
+		"under seeds": {name, nil,
+			rightResult{command: "scenarios verify --strict --seeds 2", exit: 4, want: stoppedInFailed}},
+		"by an earlier exclusion": {name,
+			[]string{stop, "config to-west on west exclude=orders\nstop in to-west pattern=other\n"},
+			warned},
+	})
+}
+
+// The broker reads MIRRORING, and the partition fails while the request is on its way to the controller.
+func TestAStopByNameThatRacesWithTheFailureGetsNoWarning(t *testing.T) {
+	sweeps(t)
+	const name, outage = "pattern-stop-in-failed", "fault crash east\nwait 5m\n"
+	const race = "fault pause west-c0 for 2500ms\nfault crash east\n"
+	checkEachVariant(t, julyInputs, map[string]runbookVariant{
+		"by pattern": {name, []string{outage, race}, rightResult{exit: 4, want: stoppedInFailed}},
+		"by name":    {name, []string{outage, race, "stop in m pattern=orders.*", "stop orders in m"}, rightResult{unwanted: aboutJuly}},
+		"by both":    {name, []string{outage, race, "stop in m", "stop orders in m"}, rightResult{unwanted: aboutJuly}},
+	})
+}
+
+func TestTheNotesOnTheJulyBuildNameOnlyAffectedTopics(t *testing.T) {
+	sweeps(t)
+	const (
+		paused  = "paused-stop-by-name"
+		deleted = "delete-mirror-then-write"
+		mirror  = "mirror m from east to west\n"
+		write   = "produce pw west/orders-0 1\n"
+		ending  = write + "delete m\nwait 5s\n" + write
+		restart = "create m\nstart orders in m\nuntil same-log east/orders west/orders\n"
+		back    = "create back\nstart orders in back\nwait 2m\nstop orders in back\nuntil writable east/orders\n"
+
+		initiallyPaused = "initial log east/orders-0 start=0 leader-epoch=0 batches=0-4@0\n" +
+			"initial log west/orders-0 start=0 leader-epoch=10 batches=0-4@0\ninitial state west/orders-0=PAUSED in m\n"
+	)
+	noted, silent := rightResult{want: deletedNote + `west/orders\. `}, rightResult{unwanted: aboutJuly}
+	checkEachVariant(t, julyInputs, map[string]runbookVariant{
+		"resumed": {paused, []string{"fault crash east", "resume orders in m"}, silent},
+		"paused from the beginning": {paused,
+			[]string{mirror, "topic orders on west partitions=1 replicas=1 id-of=east\n" + mirror + initiallyPaused,
+				"start orders in m\nproduce pe east/orders-0 5\nwait 3m\npause orders in m\n", ""},
+			rightResult{want: pausedNote}},
+
+		"the mirror promoted nothing": {deleted, []string{mirror, mirror + "mirror idle from east to west\n", "delete m", "delete idle"}, silent},
+		"the topic is deleted first":  {deleted, []string{ending, "delete-topics orders on west\ndelete m\n"}, silent},
+		"the topic is deleted next":   {deleted, []string{ending, "delete m\ndelete-topics orders on west\n"}, silent},
+		"another mirror has the topic": {deleted,
+			[]string{mirror, mirror + "mirror next from east to west\n", ending, "start orders in next\nwait 5s\ndelete m\n"},
+			silent},
+		"the topic is a copy again": {deleted, []string{ending, "delete m\n" + restart}, silent},
+		"the deletion ends the run": {deleted, []string{ending, "delete m\n"}, noted},
+		"a write precedes the restart": {deleted,
+			[]string{"expect no-loss", restart + "expect no-loss except discarded west/orders<=2"},
+			noted},
+		"a failback precedes the restart": {deleted,
+			[]string{mirror, mirror + "mirror back from west to east absent\n", ending, "delete m\n" + back + restart},
+			noted},
+	})
+}
+
+func TestOtherRevisionsSayNothingOfTheJulyBuild(t *testing.T) {
+	sweeps(t)
+	for _, revision := range []string{"add-remove --set start-topic=create", "start-stop", "first", "hardened"} {
+		for _, name := range []string{"pattern-stop-in-failed", "paused-stop-by-name", "delete-mirror-then-write"} {
+			line := "scenarios verify --set stop-from=mirroring-or-paused --protocol " + revision + " " + resultInputs + julyInputs + name + ".scn"
+			if code, out, diag := command(strings.Fields(line)...); code > 1 || strings.Contains(out+diag, "July") {
+				t.Errorf("%s: exit %d\n%s%s", line, code, out, diag)
+			}
+		}
+	}
+}
+
+func TestEachReportHasANoteOnTheJulyBuildOnce(t *testing.T) {
+	sweeps(t)
+	file := runbookFile(t, variantOf(t, julyInputs+"paused-stop-by-name", "expect no-loss", "delete m\nexpect no-loss"))
+	page := filepath.Join(t.TempDir(), "run.html")
+	_, run, _ := command("run", file, "--report", page)
+	_, verify, _ := command("scenarios", "verify", file, "--seeds", "3")
+	for report, text := range map[string]string{"run": run, "verify": verify, "HTML": contentOf(t, page)} {
+		for _, note := range []string{pausedNote, deletedNote} {
+			if n := strings.Count(text, note+"west/orders."); n != 1 {
+				t.Errorf("%s has %q %d times", report, note, n)
+			}
+		}
+	}
+}
+
+// Depending on the timer of the sync, the group skips records or not, so the failed runs have two result tables.
+func TestVerifyDoesNotRepeatANoteInASecondTable(t *testing.T) {
+	sweeps(t)
+	file := runbookFile(t, variantOf(t, julyInputs+"delete-mirror-then-write",
+		"mirror m from", "client g group on east\nmirror m from",
+		"wait 2m\n", "consume g east/orders\nuntil read g=5\nleave g on east\nproduce pe east/orders-0 2\nwait 30s\n",
+		"expect no-loss", "produce pe east/orders-0 1\nconsume g west/orders reset=latest\nwait 10s\nexpect no-loss"))
+	_, out, _ := command("scenarios", "verify", file, "--seeds", "6")
+	if strings.Count(out, "Mirror at the end") < 2 || strings.Count(out, deletedNote) != 1 {
+		t.Errorf("want several tables and one note:\n%s", out)
+	}
+}
+
+func TestTheShippedRunbooksGetNoNoteOnTheJulyBuild(t *testing.T) {
+	sweeps(t)
+	for _, name := range []string{"disaster", "planned-switch", "exactly-once", "drill", "dead-source"} {
+		wantText(t, "scenarios verify --allow-known "+shippedRunbooks+name+".scn", 0, eitherNote, "Mirror at the end")
+	}
+}
