@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -55,7 +56,12 @@ func TestShrinkKeepsTheCause(t *testing.T) {
 
 func TestShrinkKeepsTheCauseIfItStopsEarly(t *testing.T) {
 	sweeps(t)
-	electionInStopping.requireCause(t, electionInStopping.minimized(t, "shrink --runs 100", exitUnknown))
+	file := electionInStopping.minimized(t, "shrink --runs 100", exitUnknown)
+	electionInStopping.requireCause(t, file)
+	steps := regexp.MustCompile(`from (\d+) steps .* to (\d+) steps`).FindStringSubmatch(contentOf(t, file))
+	if steps == nil || steps[1] == steps[2] {
+		t.Errorf("the file is no smaller than the original: %q", steps)
+	}
 }
 
 func TestExplainWritesAFileThatPassesWithItsFixes(t *testing.T) {

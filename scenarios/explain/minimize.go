@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"mirrorsim/model/protocol"
+	"mirrorsim/scenarios/explain/internal/lastcheck"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/shrinkrule"
 	"mirrorsim/scenarios/runner"
@@ -19,11 +20,19 @@ import (
 //
 // The runs that find the cause and check a scenario do not count towards o.Runs. If ctx has a deadline, finding the cause may take half
 // of the time that is left. If that is not enough, the result is that of Shrink, and its story says so.
+//
+// The smallest scenario so far is checked for the cause before it is returned. If ctx is cancelled, that check may take one more second.
+// It never passes the deadline of ctx: minimizing stops up to a second before it. If the check fails or does not finish, the result is
+// the last scenario that passed one, or else the original.
 func Minimize(ctx context.Context, s *format.Scenario, o shrink.ShrinkOptions) (*shrink.Shrunk, error) {
 	c, err := newInquiry(s, o.Design, runner.Options{Choices: o.Choices, Net: o.Net, Invariants: o.Invariants})
 	if err != nil {
 		return nil, err
 	}
+	minimizing, stopMinimizing := context.WithCancel(ctx)
+	defer stopMinimizing()
+	last := lastcheck.New(ctx)
+	defer last.Release()
 	outOfTime := false
 	find := func(original *runner.Result, p runner.Problem) shrinkrule.Rule {
 		search, cancel := firstHalf(ctx)
@@ -31,9 +40,12 @@ func Minimize(ctx context.Context, s *format.Scenario, o shrink.ShrinkOptions) (
 		c.results[c.design.Config] = original
 		cause := c.causeOf(search, p)
 		outOfTime = errors.Is(c.err, context.DeadlineExceeded)
-		return cause.rule(ctx)
+		if cause != nil {
+			last.Reserve(stopMinimizing)
+		}
+		return cause.rule(last.Context())
 	}
-	small, err := shrink.Shrink(shrinkrule.With(ctx, find), s, o)
+	small, err := shrink.Shrink(shrinkrule.With(minimizing, find), s, o)
 	if err == nil && outOfTime {
 		small.Scenario.Story += "\nThere was not enough time to find the cause of the original failure, so this run may have another one."
 	}

@@ -25,7 +25,7 @@
 //
 // # Fuzzing
 //
-// About every third byte of an input to [Fuzz] is one edit. While fuzzing, a failure is minimized for only two seconds, so run the
+// About every third byte of an input to [Fuzz] is one edit. While fuzzing, a failure is minimized for only three seconds, so run the
 // printed go test command for the full report. Go saves a failing input in testdata/fuzz, where every later go test runs it, unless it
 // is one of the starting inputs. A generated base changes with the generator, so keep the minimized scenario as the regression test.
 //

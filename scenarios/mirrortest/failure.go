@@ -20,10 +20,10 @@ import (
 	"mirrorsim/scenarios/shrink"
 )
 
-// Time limits for minimizing. go test kills a fuzzing worker that spends 10 seconds on one input.
+// Time limits for minimizing, including its last check. go test kills a fuzzing worker that spends 10 seconds on one input.
 const (
 	shrinkTime     = time.Minute
-	fuzzShrinkTime = 2 * time.Second
+	fuzzShrinkTime = 3 * time.Second
 )
 
 // failure is the report of a failed trial. All work happens in String: rapid fails a property hundreds of times while it

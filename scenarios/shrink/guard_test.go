@@ -1,6 +1,7 @@
 package shrink
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"testing"
@@ -18,7 +19,7 @@ func hasRepeat(s *format.Scenario) bool {
 // keepingTheRepeat returns a context with a rule that the failure of padded does not need, so plain minimizing breaks it.
 func keepingTheRepeat(ctx context.Context) context.Context {
 	return shrinkrule.With(ctx, func(*runner.Result, runner.Problem) shrinkrule.Rule {
-		return func(s *format.Scenario, _ runner.Problem) bool { return ctx.Err() == nil && hasRepeat(s) }
+		return func(s *format.Scenario, _ runner.Problem) bool { return hasRepeat(s) }
 	})
 }
 
@@ -37,7 +38,8 @@ func TestMinimizingGoesBackToAScenarioThatPassedTheRule(t *testing.T) {
 func TestARuleHoldsWheneverMinimizingStops(t *testing.T) {
 	testenv.Long(t)
 	s, d := padded(t)
-	for _, runs := range []int{3, 12, 40} {
+	const enoughForProgress = 40 // the first smaller scenarios break the rule
+	for _, runs := range []int{3, 12, enoughForProgress} {
 		ctx, cancel := context.WithCancel(t.Context())
 		interrupt := func(p ShrinkProgress) {
 			if p.Runs >= runs {
@@ -52,7 +54,37 @@ func TestARuleHoldsWheneverMinimizingStops(t *testing.T) {
 			if !hasRepeat(x.Scenario) || !x.StoppedEarly {
 				t.Errorf("want an early stop after %d runs, with a repeat:\n%s", runs, x.Scenario)
 			}
+			if runs == enoughForProgress && x.After.Steps >= x.Before.Steps {
+				t.Errorf("no progress in %d runs: from %v to %v", runs, x.Before, x.After)
+			}
 		}
 		cancel()
+	}
+}
+
+// The rule passes its first check and no later one, as if it had run out of time.
+func TestAnEarlyStopGoesBackNoFurtherThanTheLastApproval(t *testing.T) {
+	testenv.Long(t)
+	s, d := padded(t)
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	var approved *format.Scenario
+	find := func(*runner.Result, runner.Problem) shrinkrule.Rule {
+		return func(s *format.Scenario, _ runner.Problem) bool {
+			approved = cmp.Or(approved, s)
+			return s == approved
+		}
+	}
+	interrupt := func(p ShrinkProgress) {
+		if approved != nil && p.Steps < sizeOf(approved).Steps {
+			cancel()
+		}
+	}
+	x, err := Shrink(shrinkrule.With(ctx, find), s, ShrinkOptions{Design: d, Progress: interrupt})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if !x.Interrupted || x.After != sizeOf(approved) || x.After.Steps >= x.Before.Steps {
+		t.Errorf("from %v, the rule approved %v, and the result has %v (interrupted: %t)", x.Before, sizeOf(approved), x.After, x.Interrupted)
 	}
 }

@@ -7,7 +7,8 @@ import (
 	"mirrorsim/scenarios/runner"
 )
 
-// Rule reports whether a smaller scenario, whose run has failure p, may be the result. It reports false once it is interrupted.
+// Rule reports whether a smaller scenario, whose run has failure p, may be the result. It reports false if it runs out of time.
+// The minimizer also calls it after an interruption, to check the smallest scenario so far.
 type Rule func(smaller *format.Scenario, p runner.Problem) bool
 
 // Finder returns the rule for failure p of the original run, or nil if that failure has none. The minimizer calls it once.

@@ -1,0 +1,63 @@
+package lastcheck
+
+import (
+	"context"
+	"time"
+)
+
+// grace is the time that the last check may take.
+const grace = time.Second
+
+// Budget is the time for the checks of one search. It ends a second after the search's context is cancelled, or at that context's
+// deadline, whichever comes first.
+type Budget struct {
+	checks   context.Context
+	cancel   context.CancelFunc
+	unlink   func() bool // from the search's context
+	reserved *time.Timer // nil unless time is reserved before a deadline
+}
+
+// New returns the budget of a search under ctx. The caller must release it.
+func New(ctx context.Context) *Budget {
+	checks, cancel := withDeadlineOnly(ctx)
+	unlink := context.AfterFunc(ctx, func() {
+		timer := time.NewTimer(grace)
+		defer timer.Stop()
+		select {
+		case <-timer.C:
+			cancel()
+		case <-checks.Done():
+		}
+	})
+	return &Budget{checks: checks, cancel: cancel, unlink: unlink}
+}
+
+// withDeadlineOnly returns a context that has the deadline of ctx, but is not cancelled with it.
+func withDeadlineOnly(ctx context.Context) (context.Context, context.CancelFunc) {
+	detached := context.WithoutCancel(ctx)
+	if deadline, ok := ctx.Deadline(); ok {
+		return context.WithDeadline(detached, deadline)
+	}
+	return context.WithCancel(detached)
+}
+
+// Context returns the context for the checks.
+func (b *Budget) Context() context.Context { return b.checks }
+
+// Reserve arranges that stopSearching is called a second before the deadline, if there is one. The search keeps at least half of the time
+// that is left. Reserve may be called once.
+func (b *Budget) Reserve(stopSearching func()) {
+	if deadline, ok := b.checks.Deadline(); ok {
+		left := time.Until(deadline)
+		b.reserved = time.AfterFunc(left-min(grace, left/2), stopSearching)
+	}
+}
+
+// Release ends the budget and stops its timers.
+func (b *Budget) Release() {
+	b.unlink()
+	b.cancel()
+	if b.reserved != nil {
+		b.reserved.Stop()
+	}
+}
