@@ -42,7 +42,8 @@ Exit status: 0 every failure (or the selected one) is a known finding or limit, 
 	}
 	f.add(c, "select a failure group", f.run)
 	c.Flags().StringVarP(&f.out, "out", "o", "", "write the minimized scenario of the first failure to `FILE`")
-	c.Flags().IntVar(&f.runs, "runs", sweepShrinkRuns, "maximum runs of each minimization")
+	c.Flags().IntVar(&f.runs, "runs", sweepShrinkRuns,
+		"maximum number of smaller scenarios to try in each minimization; finding and checking the cause takes more runs")
 	c.Flags().BoolVarP(&f.verbose, "verbose", "v", false, "print the minimized scenarios of known failures too")
 	return c
 }

@@ -24,6 +24,17 @@ func newBar(w io.Writer, most int, what string) *progressbar.ProgressBar {
 	)
 }
 
+// startSpinner names a phase whose runs are not counted, and shows its time, if w is a terminal. Finish erases it.
+func startSpinner(w io.Writer, phase string) *progressbar.ProgressBar {
+	return progressbar.NewOptions(-1,
+		progressbar.OptionSetWriter(unescaped(w)),
+		progressbar.OptionSetVisibility(isTerminal(w)),
+		progressbar.OptionSetDescription(phase),
+		progressbar.OptionSetRenderBlankState(true),
+		progressbar.OptionClearOnFinish(),
+	)
+}
+
 func isTerminal(w io.Writer) bool {
 	f, ok := unescaped(w).(*os.File)
 	return ok && term.IsTerminal(int(f.Fd()))

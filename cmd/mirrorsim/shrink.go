@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"sync"
 
 	"github.com/spf13/cobra"
 
@@ -124,7 +125,9 @@ func shrinkCommand(asJSON *bool) *cobra.Command {
 		Long: `Remove steps, faults, schedule perturbations and brokers from a failing run for as long as it fails in the same
 way. The result is a scenario file that fails without any flags but the same --leader. If a finding causes the failure,
 the file shows the same mechanism, and passes with the run's fixes. docs/search.md has the limits of that.
-Ctrl-C keeps the smallest one so far.
+
+Ctrl-C keeps the smallest scenario so far, after up to a second to check that it still has that cause. If the check fails
+or takes longer, it keeps the last scenario that passed one, or else the original.
 
 SCENARIO is a built-in name, a scenario file or a recording. Without it, --seed and --faults generate the scenario.
 A finding's name alone selects a revision that has its flaw.
@@ -138,7 +141,8 @@ Exit status: 0 minimized, 1 the run is not deterministic, 2 bad input or no fail
 	f.add(c, "select a failure group", f.run)
 	f.what.design.addLeader(c)
 	c.Flags().StringVarP(&f.out, "out", "o", "", "write the scenario to `FILE` (default: standard output)")
-	c.Flags().IntVar(&f.runs, "runs", shrink.DefaultShrinkRuns, "maximum number of smaller scenarios to try")
+	c.Flags().IntVar(&f.runs, "runs", shrink.DefaultShrinkRuns,
+		"maximum number of smaller scenarios to try; finding and checking the cause takes more runs")
 	c.Flags().BoolVar(&f.doom, "doom", false, "also find the point of no return, as mirrorsim doom does (needs -o or --json)")
 	addFaultsEnd(c, &f.faultsEnd, "with --doom: ")
 	return c
@@ -187,12 +191,16 @@ func (f *shrinkFlags) run(ctx context.Context, out, diag io.Writer) error {
 	if err != nil {
 		return err
 	}
+	spinner := startSpinner(diag, "shrink, finding the cause")
+	endSearch := sync.OnceFunc(func() { _ = spinner.Finish() })
 	bar := newBar(diag, f.runs, "shrink")
 	shrunk, err := explain.Minimize(ctx, x.scenario, f.minimizing(x, func(p shrink.ShrinkProgress) {
+		endSearch()
 		bar.Describe(fmt.Sprintf("shrink, %d steps, %d perturbations", p.Steps, p.Deviations))
 		_ = bar.Set(p.Runs)
 	}))
-	bar.Exit()
+	endSearch()
+	_ = bar.Finish()
 	switch {
 	case errors.Is(err, context.Canceled):
 		if *f.json {

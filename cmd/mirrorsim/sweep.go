@@ -33,7 +33,7 @@ type sweepFlags struct {
 	output     sweepOutput
 }
 
-// sweepShrinkRuns is how many runs a sweep takes to shrink one failure, unless said.
+// sweepShrinkRuns is the default limit on the smaller scenarios that are tried for one failure.
 const sweepShrinkRuns = 600
 
 const allowKnownUsage = "name the published findings and limits of hardened that occur, and fail only for other causes;\n" +
@@ -88,7 +88,8 @@ Exit status: 0 passed, 1 a property was violated, 2 bad input, 3 internal error,
 	f.output.add(c, asJSON)
 	c.Flags().IntVar(&f.options.Jobs, "jobs", 0, "parallel runs (default one per core)")
 	addFaults(c, &f.level, "")
-	c.Flags().IntVar(&f.options.Shrink, "shrink-runs", sweepShrinkRuns, "maximum runs spent minimizing each group")
+	c.Flags().IntVar(&f.options.Shrink, "shrink-runs", sweepShrinkRuns,
+		"maximum number of smaller scenarios to try for each group; finding and checking the cause takes more runs (--no-shrink skips both)")
 	c.Flags().StringVar(&f.resume, "resume", "", "save progress in `FILE`, and continue from it if it exists")
 	c.Flags().BoolVar(&f.options.Doom, "doom", false, "find the point of no return of each minimized failure, like mirrorsim doom")
 	addFaultsEnd(c, &f.options.FaultsEnd, "with --doom: ")
@@ -216,8 +217,11 @@ func (f *sweepFlags) run(ctx context.Context, out, diag io.Writer) error {
 		}
 		bar.Add(1)
 	}
+	spinner := startSpinner(io.Discard, "") // until the seeds are done
 	o.Shrinking = func(group, groups int) {
-		bar.Describe(fmt.Sprintf("minimizing group %d of %d", group, groups))
+		_ = bar.Finish()
+		_ = spinner.Finish()
+		spinner = startSpinner(diag, fmt.Sprintf("finding the cause of group %d of %d, and minimizing it", group, groups))
 	}
 	var rep *sweep.SweepReport
 	if f.resume != "" {
@@ -225,6 +229,7 @@ func (f *sweepFlags) run(ctx context.Context, out, diag io.Writer) error {
 	} else {
 		rep, err = sweep.Sweep(ctx, o)
 	}
+	_ = spinner.Finish()
 	bar.Exit()
 	if err != nil {
 		return err

@@ -27,8 +27,10 @@ type ShrinkOptions struct {
 	Design  *runner.Design // nil: the protocol that the scenario names
 	Choices choice.Chooser // of the failing run; nil: the file's choose lines
 	Net     sim.Network    // of the failing run
-	Runs    int            // at most, besides those that drop set lines from the result; 0: DefaultShrinkRuns
-	Found   string         // how the failure was found: the command that repeats it
+	// Runs limits the runs of the minimizer; 0 means DefaultShrinkRuns. It counts neither the runs that drop set lines from the result,
+	// nor those with which package explain finds and checks the cause.
+	Runs  int
+	Found string // how the failure was found: the command that repeats it
 	// Property and Group name the failure that is kept; empty: any, the first one of [runner.Result.Ranked].
 	Property, Group string
 	Progress        func(ShrinkProgress)

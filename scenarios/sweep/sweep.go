@@ -18,8 +18,10 @@ type SweepOptions struct {
 	Level faults.Level
 	// Designs are dealt over the seeds, one after the other. None means the default revision.
 	Designs []*runner.Design
-	Shrink  int  // most runs to shrink one failure of each group with; 0: nothing is shrunk
-	Doom    bool // say of each failure that was shrunk where it was lost
+	// Shrink limits the smaller scenarios that are tried for one failure of each group. It does not count the runs that find and check
+	// the failure's cause, which can take far longer; see [explain.Minimize]. 0 skips both, as --no-shrink does.
+	Shrink int
+	Doom   bool // say of each failure that was shrunk where it was lost
 	// FaultsEnd is DoomOptions.FaultsEnd of that.
 	FaultsEnd bool
 	// Invariants are checked in every run, in addition to the built-in properties.
