@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/report/internal/scene"
@@ -275,9 +276,28 @@ func (o *outcome) verdictLine() string {
 	}
 	verdict := o.verdict
 	if count[checkers.Violated] > 0 {
-		parts[0] = fmt.Sprintf("%v; %s", runner.Worst(o.verdicts...).Harm, parts[0])
+		parts[0] = o.harm() + "; " + parts[0]
 	} else if len(o.failures) > 0 {
 		verdict = scene.NotAsExpected
 	}
 	return fmt.Sprintf("%s: %s (%s)", verdict, strings.Join(parts, ", "), o.totals)
+}
+
+// harm sums up a run that violates a property. The harm of a violation says nothing of the scenario's own lines, or of the losses that
+// the design allows.
+func (o *outcome) harm() string {
+	worst := runner.Worst(o.verdicts...).Harm
+	text := worst.String()
+	if worst == property.Hazard && !o.isOnlyAHazard() {
+		text = "a hazard"
+	}
+	if failed := scene.CountFailures(o.failures); failed != "" {
+		text += ", and " + failed
+	}
+	return text
+}
+
+// isOnlyAHazard reports whether the worst violation is a hazard, and nothing else went wrong in the run.
+func (o *outcome) isOnlyAHazard() bool {
+	return runner.Worst(o.verdicts...).Harm == property.Hazard && len(o.failures) == 0 && o.table.Harmless()
 }

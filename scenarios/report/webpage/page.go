@@ -62,6 +62,7 @@ type runPage struct {
 	Findings         []namedFinding // behind the lead violation
 	Ending           string         // how the run ended, if that is remarkable
 	Unmet            []runner.Failure
+	UnmetCount       string // in words; empty if there are none
 	Verdicts         []checkers.Verdict
 	Caveats          *runner.Caveats // nil if the run failed
 	Unexercised      int             // properties, if the run did not fail
@@ -115,6 +116,7 @@ func run(w io.Writer, s *format.Scenario, o runner.Options, command string, find
 
 		Unmet: scene.LossFirst(result.Failures), Verdicts: result.Verdicts, Scenario: t.run.Scenario.String(),
 	}
+	page.UnmetCount = scene.CountFailures(result.Failures)
 	if page.Findings, err = findings(result); err != nil {
 		return nil, err
 	}

@@ -15,6 +15,19 @@ const NotAsExpected = "not as expected"
 // Unfinished reports whether f is a step that did not finish, and not an unmet expectation.
 func Unfinished(f runner.Failure) bool { return !strings.HasPrefix(f.Text, "expect ") }
 
+// CountFailures counts the unmet expectations and the unfinished steps in words. It returns "" if there are none.
+func CountFailures(failures []runner.Failure) string {
+	unmet := len(slices.DeleteFunc(slices.Clone(failures), Unfinished))
+	var counts []string
+	if unmet > 0 {
+		counts = append(counts, checkers.Several(unmet, "unmet expectation", "unmet expectations"))
+	}
+	if unfinished := len(failures) - unmet; unfinished > 0 {
+		counts = append(counts, checkers.Several(unfinished, "unfinished step", "unfinished steps"))
+	}
+	return strings.Join(counts, " and ")
+}
+
 // LossFirst returns a copy of the failures in the order in which reports show them.
 func LossFirst(failures []runner.Failure) []runner.Failure {
 	return result.LossFirst(failures, func(f runner.Failure) string { return f.Text })
