@@ -74,6 +74,8 @@ func TestTheLossHintNamesOnlyAnAwaitedPartition(t *testing.T) {
 		"a wait names the topic":              {"until committed g west/orders-eu=9", hinted},
 		"a wait names another partition":      {"until hw west/orders-eu-1>=9", silent},
 		"a wait names a prefix of the name":   {"until committed g west/orders=9", silent},
+		"a wait for a state names it":         {"until state west/orders-eu-0=PAUSED", silent},
+		"a wait for the ISR names it":         {"until isr west/orders-eu-0=2", silent},
 		"a wait is not about records":         {"until config orders on west retention.ms=5", silent},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -46,30 +46,29 @@ func actsUpTo(s *format.Scenario, f runner.Failure) []format.Act {
 	return acts[:end]
 }
 
-// awaits reports whether the last of acts may be waiting for the records of a partition. A step about a client depends only on the
-// partitions that the client reads, and a wait for the whole run on all of them. Any other step depends on those that it names.
+// awaits reports whether the last of acts may be waiting for the records of a partition. A wait for a client's reads depends on the
+// partitions that the client reads, a wait for the whole run on all of them, and a wait for offsets on those that it names. No other step
+// waits for records.
 func awaits(s *format.Scenario, acts []format.Act, topic string, partition int) bool {
 	step := acts[len(acts)-1]
-	if client, ok := clientOf(step); ok {
-		covers := func(input format.TP) bool { return s.Covers(input, topic, partition) }
-		return slices.ContainsFunc(inputsOf(client, acts), covers)
+	until, ok := step.(*format.Until)
+	if !ok {
+		_, live := step.(*format.Live)
+		return live
 	}
-	return awaitsWholeRun(step) || namesPartition(step, topic, partition)
+	switch cond := until.Cond.(type) {
+	case format.ReadIs:
+		covers := func(input format.TP) bool { return s.Covers(input, topic, partition) }
+		return slices.ContainsFunc(inputsOf(cond.Client, acts), covers)
+	case format.Quiet:
+		return true
+	}
+	keyword, _, _ := strings.Cut(string(until.Cond.AppendText(nil)), " ")
+	return slices.Contains(offsetConditions, keyword) && namesPartition(step, topic, partition)
 }
 
-// clientOf returns the client that a step waits for, if the step names no partition.
-func clientOf(step format.Act) (client string, ok bool) {
-	switch a := step.(type) {
-	case *format.Until:
-		read, ok := a.Cond.(format.ReadIs)
-		return read.Client, ok
-	case *format.Commit:
-		return a.Client, true
-	case *format.Leave:
-		return a.Client, true
-	}
-	return "", false
-}
+// offsetConditions are the keywords of the conditions that records have to arrive for.
+var offsetConditions = []string{"leo", "hw", "lso", "lag", "same-log", "committed"}
 
 // inputsOf returns the partitions and topics that acts tell a consumer, group or processor to read.
 func inputsOf(client string, acts []format.Act) (inputs []format.TP) {
@@ -86,17 +85,6 @@ func inputsOf(client string, acts []format.Act) (inputs []format.TP) {
 		}
 	}
 	return inputs
-}
-
-func awaitsWholeRun(step format.Act) bool {
-	switch a := step.(type) {
-	case *format.Until:
-		_, quiet := a.Cond.(format.Quiet)
-		return quiet
-	case *format.Live:
-		return true
-	}
-	return false
 }
 
 // partitionWord captures the topic and the partition number, or *, of a word such as B/orders-0@b1=5.
