@@ -46,10 +46,11 @@ func (c *inquiry) missingRecover(ctx context.Context, r *runner.Result) string {
 	if failed == nil {
 		return ""
 	}
+	cost := result.RecoverCost(failed.Stopping...)
 	if failed.Refused {
 		if guess, waited := c.bestGuess(ctx, r, failed.Recovers...); guess != nil {
 			return fmt.Sprintf(advice+". With that, %s", runner.AtLine(guess.Request.Line), strings.Join(guess.Added, " and then "),
-				"`"+guess.Request.String()+"`", nextFailure(waited))
+				"`"+guess.Request.String()+"`"+cost, nextFailure(waited))
 		}
 	}
 	if i > 0 { // a step before the wait cannot help an earlier failure
@@ -57,7 +58,7 @@ func (c *inquiry) missingRecover(ctx context.Context, r *runner.Result) string {
 	}
 	if len(failed.Recovers) > 0 {
 		if s, ok := missingwait.RecoverBefore(c.scenario, wait.Line, failed.Recovers); ok && c.tryEdit(ctx, s, r) != nil {
-			return fmt.Sprintf(advice, runner.AtLine(wait.Line), failed.RecoverSteps(), "this step, once the cause is gone")
+			return fmt.Sprintf(advice, runner.AtLine(wait.Line), failed.RecoverSteps(), "this step, once the cause is gone"+cost)
 		}
 	}
 	return runner.AtLine(wait.Line) + failed.Fact()

@@ -118,10 +118,11 @@ func (q *inquiry) fellBehind(v lag.Verdict) cause {
 		f, ok := s.Do.(*format.Fault)
 		return ok && f.Plan.Fault.Kind != faults.Heal && !q.healed(s, &f.Plan.Fault, q.momentAt(since))
 	})
-	return blame(cmp.Or(fault, inForce),
+	c := blame(cmp.Or(fault, inForce),
 		"%s fell behind, and did not catch up while %s was able to take writes for more than %v.",
 		q.name(standby), q.name(origin), lag.Limit).
 		advise("End the outage sooner, `recover` the mirror if it has failed, and let it catch up.")
+	return q.adviseRecoverBeforeStop(c, standby, q.momentAt(since))
 }
 
 // momentAt returns a moment of the given time that follows the steps which had begun by then, and precedes the others.

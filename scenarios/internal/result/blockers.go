@@ -27,6 +27,17 @@ type FailedMirror struct {
 	Recovers []*format.Operate // the requests that restart them; empty if none of them can reach its source
 	// Refused says that one of their topics has had its latest request refused. A recover after that request would come too late.
 	Refused bool
+	// Stopping names those of their topics whose stop is pending.
+	Stopping []string
+}
+
+// RecoverCost returns what has to follow any advice to recover topics whose stop is pending. It returns "" for no topics.
+func RecoverCost(stopping ...string) string {
+	if len(stopping) == 0 {
+		return ""
+	}
+	return " (the `recover` completes the pending stop of " + listOf(stopping, strings.Clone) + ", and loses what the copy lacks; " +
+		"to avoid that, recover and catch up before the stop)"
 }
 
 // RecoverSteps names the recover requests within a sentence.
@@ -43,7 +54,7 @@ func (m *FailedMirror) Fact() string {
 	if len(m.Recovers) == 0 {
 		return m.State + ", and its source is still unreachable"
 	}
-	return m.State + ", and is not tried again without " + m.RecoverSteps()
+	return m.State + ", and is not tried again without " + m.RecoverSteps() + RecoverCost(m.Stopping...)
 }
 
 // String describes m in the message of the wait.
@@ -51,7 +62,7 @@ func (m *FailedMirror) String() string {
 	if len(m.Recovers) == 0 || m.Refused {
 		return m.Fact()
 	}
-	return fmt.Sprintf("%s, so add %s before this step, once the cause is gone", m.State, m.RecoverSteps())
+	return fmt.Sprintf("%s, so add %s before this step, once the cause is gone", m.State, m.RecoverSteps()) + RecoverCost(m.Stopping...)
 }
 
 // NotStarted says that no mirror was started for a topic, if a failed statement or its message names a copy that only a mirror can

@@ -51,7 +51,7 @@ func (q *inquiry) causeOf(b breach.Breach) cause {
 		}
 		return blame(q.lastPromotion(x.Cluster),
 			"it promoted %s before the metadata sync had copied the topic's configs.", q.name(x.Cluster)).
-			advise("Add `wait 2m` before it.")
+			advise("Add %s before it.", q.syncInterval().WaitStep())
 	case ledger.LossCutByStop:
 		stop, _ := q.promotionAfter(w.moment, x.Cluster)
 		if cut := q.removal(truncated, x.Cluster, x.Offset, w.moment); cut != nil && cut.byStop {

@@ -16,9 +16,6 @@ type configChange struct {
 	syncedFrom id.Cluster // ledger.NoCluster unless a mirror has made the change
 }
 
-// enoughForSync is the wait that the report advises for a config sync.
-const enoughForSync = 2 * id.Minute
-
 func (j *Journal) noteConfig(l *ledger.Ledger, e *event.Event, x typed.ConfigChanged) {
 	change := &configChange{key: x.Config, set: x.Set, value: x.Value, syncedFrom: ledger.NoCluster}
 	if x.ByMirror != 0 {
@@ -54,8 +51,8 @@ func (q *inquiry) keptConfig(gone *entry) (c cause, kept bool) {
 	c = blame(q.during(removed.moment), "no sync copies the removal of a config, so %s kept its %v and deleted the records.",
 		here, gone.expiredBy).
 		advise("Set %v on %s too, or give it an explicit value in this step.", gone.expiredBy, here)
-	if lastSync.time-removed.time < enoughForSync {
-		c = c.advise("That value needs a sync, so add `wait 2m` after it.")
+	if lastSync.time-removed.time < q.syncInterval().advisedWait() {
+		c = c.advise("That value needs a sync, so add %s after it.", q.syncInterval().WaitStep())
 	}
 	return c, true
 }

@@ -32,6 +32,12 @@ func (j *Journal) observeFacts(l *ledger.Ledger, e *event.Event) {
 		if call := typed.AsGroupCalled(e); call.Leave {
 			j.noteMember(e, memberLeft, call.Cluster)
 		}
+	case event.GroupStored:
+		x, k := typed.AsGroupStored(e), groupEmptied
+		if x.Active {
+			k = groupOccupied
+		}
+		j.groups = append(j.groups, entry{moment: j.tick(e.At), kind: k, cluster: l.Cluster(e.Node), group: x.Group})
 	case event.Crashed:
 		j.noteMember(e, memberCrashed, ledger.NoCluster)
 	}

@@ -169,7 +169,7 @@ func (q *inquiry) obstacle(w *entry, source, to id.Cluster, m moment, then strin
 		return q.nameTaken(to, then), true
 	case state == nil && discovers && created != nil && (change == nil || change.order < created.order):
 		return blame(created, "the mirror had not found the new partitions when %s.", then).
-			advise("It looks for them once a minute, so add `wait 2m` after this step."), true
+			advise("It looks for them %s, so add %s after this step.", q.syncInterval().frequency(), q.syncInterval().WaitStep()), true
 	case change == nil && state == nil:
 		return q.neverMirrored(to, m, then), true
 	case change != nil && change.desired == record.WantPaused && change.order < healthy.order:
@@ -178,14 +178,31 @@ func (q *inquiry) obstacle(w *entry, source, to id.Cluster, m moment, then strin
 	case change != nil && change.desired != record.WantMirroring && change.desired != record.WantPaused:
 		return q.notRestarted(source, to, change, m, then), true
 	case state != nil && state.state == record.Failed:
-		return blame(q.faultBefore(state.moment), "the mirror failed after this step, and was still FAILED when %s.", then).
-			advise("Add a `recover` once the fault has ended, and let the mirror catch up."), true
+		c = blame(q.faultBefore(state.moment), "the mirror failed after this step, and was still FAILED when %s.", then).
+			advise("Add a `recover` once the fault has ended, and let the mirror catch up.")
+		return q.adviseRecoverBeforeStop(c, to, state.moment), true
 	case fault != nil:
 		c = blame(fault, "the mirror could not copy from %s to %s from this step until %s.", q.name(source), q.name(to), then)
 		c.acceptable = true
 		return c, true
 	}
 	return cause{}, false
+}
+
+// adviseRecoverBeforeStop completes the advice to recover a mirror, if the standby's next stop after m was left pending in FAILED.
+func (q *inquiry) adviseRecoverBeforeStop(c cause, standby id.Cluster, m moment) cause {
+	stop := first(q.ofTopic, m, desired(record.WantStopped, standby))
+	if stop == nil {
+		return c
+	}
+	before := last(q.ofPart, stop.moment, on(stateStored, standby))
+	after := first(q.ofPart, stop.moment, on(stateStored, standby))
+	foundFailed := before != nil && before.state == record.Failed
+	appliedAtOnce := after != nil && after.state == record.Stopping
+	if !foundFailed || appliedAtOnce {
+		return c
+	}
+	return c.advise("Do that before the stop: a later `recover` completes the pending stop, and loses what the copy lacks.")
 }
 
 // notRestarted blames the last failover before m, after which no step started the mirror to cluster to again.

@@ -29,6 +29,7 @@ type Journal struct {
 	parts   map[id.Partition][]entry
 	stops   []entry // that a controller has accepted, one for each topic
 	members []entry
+	groups  []entry   // whether a group has a member, as its coordinator has stored it
 	outages []outages // by the ledger's slot
 	lag     *lag.Tracker
 
@@ -111,6 +112,10 @@ const (
 	memberJoined
 	memberLeft
 	memberCrashed
+
+	// Of a group:
+	groupOccupied
+	groupEmptied
 )
 
 // NewJournal returns an empty journal for a run of s. syncs reports whether the filters of a mirror cover a group.

@@ -10,7 +10,8 @@ import (
 type pausedSync struct {
 	pause *step
 	// outage is a fault that began after the pause and separated the clusters at the stop, or nil. A sync has to precede it.
-	outage *step
+	outage   *step
+	interval SyncInterval
 }
 
 // pausedBefore returns the pause in which a stop found the topic. It returns nil if the topic was not paused, or if one fault kept the
@@ -20,7 +21,7 @@ func (q *inquiry) pausedBefore(stop *entry) *pausedSync {
 	if pause == nil {
 		return nil
 	}
-	found := &pausedSync{pause: q.behind(pause)}
+	found := &pausedSync{pause: q.behind(pause), interval: q.syncInterval()}
 	source := q.ledger.SourceCluster(stop.cluster, stop.mirror)
 	if source == ledger.NoCluster {
 		return found
@@ -51,5 +52,6 @@ func (p *pausedSync) blame(reader, sentence string, args ...any) cause {
 		deadline = p.outage.String()
 	}
 	return blame(p.pause, sentence, args...).
-		advise("A paused mirror syncs no offsets. Have %s leave, resume the mirror, and add `wait 2m`, all before %s.", reader, deadline)
+		advise("A paused mirror syncs no offsets. Have %s leave, resume the mirror, and add %s, all before %s.",
+			reader, p.interval.WaitStep(), deadline)
 }

@@ -30,7 +30,7 @@ func (q *inquiry) causeOfSkip(x ledger.MissedRecord) cause {
 	if cut != nil {
 		if start := last(q.steps, cut.moment, q.request(format.StartTopics, x.Cluster)); start != nil {
 			return blame(start, "it truncated %s below the group's offset, and other records then took those offsets.", here).
-				advise("Have the group leave %s first, and add `wait 2m` before it returns.", here)
+				advise("Have the group leave %s first, and add %s before it returns.", here, q.syncInterval().WaitStep())
 		}
 	}
 	return blame(consume, "the group resumed on %s from an offset above records that it had not received.", here)
@@ -58,20 +58,11 @@ func (q *inquiry) noOffset(x ledger.MissedRecord, m moment, so string, consume *
 	case latest.kind == offsetRemoved:
 		return q.expiredOffset(latest, so)
 	}
-	stop := last(q.ofTopic, m, desired(record.WantStopped, x.Cluster))
-	if stop == nil {
-		return blame(consume, "the group's offset had not been synced to %s yet, so it began at the end of the log.", here).
-			advise("Add `wait 2m` before it.")
+	offset := q.unsynced(latest, x.Cluster, m, so)
+	if stop := q.stopInForce(x.Cluster, m); stop != nil {
+		return offset.beforeStop(stop)
 	}
-	if paused := q.pausedBefore(stop); paused != nil {
-		return paused.blame("the group", "the mirror was paused before the group's offset was on %s, and %s.", here, so)
-	}
-	if fault := q.outageAt(stop.moment, latest.cluster, x.Cluster); fault != nil {
-		return blame(fault, "it came before the group's offset was synced to %s, and %s.", here, so).
-			advise("Use reset=earliest.")
-	}
-	return blame(q.behind(stop), "it ended the sync before the group's offset was on %s, and %s.", here, so).
-		advise("Have the group leave, and add `wait 2m` before this step.")
+	return offset.beforeConsume(consume, m)
 }
 
 func (q *inquiry) expiredOffset(removed *entry, so string) cause {

@@ -101,7 +101,7 @@ func (r *Review) checkExhaustedRetries() {
 			}
 			recoverStep := string(r.retries().recoverStep(c, pt.ID).AppendText(nil))
 			r.harm(PartitionFailed, 0, l.Where(pt, c), "ends FAILED with no retries left, although its source is back",
-				"add `"+recoverStep+"` after the outage, "+r.orAcceptAtEnd(stateLine(r.tpOf(at), record.Failed)))
+				"add `"+recoverStep+"` after the outage"+r.costOfRecovering(at)+", "+r.orAcceptAtEnd(stateLine(r.tpOf(at), record.Failed)))
 		}
 	}
 }

@@ -24,7 +24,7 @@ func (r *Review) checkFailedPartitions() {
 				continue
 			}
 			r.harm(PartitionFailed, 0, l.Where(pt, at.cluster), "ends FAILED, and is not retried: "+reason.String(),
-				"remove the cause and `recover` it, "+r.orAcceptAtEnd(stateLine(r.tpOf(at), record.Failed)))
+				"remove the cause and `recover` it"+r.costOfRecovering(at)+", "+r.orAcceptAtEnd(stateLine(r.tpOf(at), record.Failed)))
 		}
 	}
 }
@@ -39,8 +39,8 @@ func (r *Review) checkPromotedPartitions() {
 		}
 		if where := r.partitionNotPromoted(r.Losses().Reports(noLoss.NoLoss)); where != "" {
 			r.overlooks(&e, "does not notice that "+where+" takes no writes, although production ends there",
-				"if a fault is the cause, end it; if the partition is new, add it on the source, two minutes or more before a `stop`; "+
-					"for one added later, see the finding grown-and-stopped")
+				"if a fault is the cause, end it; if the partition is new, add it on the source, "+r.syncInterval().WaitInWords()+
+					" or more before a `stop`; for one added later, see the finding grown-and-stopped")
 		}
 	}
 }

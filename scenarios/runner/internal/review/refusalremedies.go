@@ -3,6 +3,7 @@ package review
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
@@ -171,5 +172,21 @@ func remedyForRefusal(a format.Act, code wire.Code) string {
 	if slices.Contains(transientCodes, code) {
 		return awaitState
 	}
+	if topic := internalTopicStartedBy(a); topic != "" && code == wire.InconsistentTopicId {
+		return "leave out " + topic + ", because each cluster has its own internal topics"
+	}
 	return cmp.Or(refusalRemedies[refusedStep{code, kindOfStep(a)}], refusalRemedies[refusedStep{code, anyStep}])
+}
+
+// internalTopicStartedBy returns the first internal topic that a start names, or "". Kafka's own topics all begin with two underscores,
+// including those that the model lacks. No remedy may advise deleting one.
+func internalTopicStartedBy(a format.Act) string {
+	if start, ok := a.(*format.Operate); ok && start.Request == format.StartTopics {
+		for _, topic := range start.Topics {
+			if strings.HasPrefix(topic, "__") {
+				return topic
+			}
+		}
+	}
+	return ""
 }

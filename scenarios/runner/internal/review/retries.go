@@ -64,6 +64,9 @@ func (r retries) describe(failed []place) *result.FailedMirror {
 			m.Recovers = append(m.Recovers, r.recoverStep(at.cluster, at.partition))
 			m.Refused = m.Refused || r.lastRequestRefused(topic)
 		}
+		if name := r.Layout().TopicName(at.partition.Topic); isStopUnfinished(l, at) && !slices.Contains(m.Stopping, name) {
+			m.Stopping = append(m.Stopping, name)
+		}
 	}
 	return m
 }

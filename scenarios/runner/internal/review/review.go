@@ -95,6 +95,10 @@ func New(run Run) *Review {
 		incurable: incurable{sourceless: map[uint32]place{}}, patternStops: patternStops{sentAt: map[uint32]uint64{}}}
 }
 
+func (r *Review) syncInterval() result.SyncInterval {
+	return result.SyncInterval(r.Layout().Settings.MetadataRefresh)
+}
+
 // Observe takes the next event, which the ledger has already folded.
 func (r *Review) Observe(e *event.Event) {
 	if r != nil {

@@ -12,6 +12,7 @@ import (
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/pattern"
+	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/runner/internal/loss"
 )
 
@@ -28,7 +29,7 @@ func (r *Review) checkUnfinishedStops(explained []string) {
 		for c := range id.Cluster(r.Ledger().Clusters) {
 			at := place{c, report.Partition}
 			tp := r.tpOf(at)
-			if !r.isStopUnfinished(at) || slices.Contains(explained, tp.Topic) || r.acceptance.has(finalOutage{tp.Topic, c}) {
+			if !isStopUnfinished(r.Ledger(), at) || slices.Contains(explained, tp.Topic) || r.acceptance.has(finalOutage{tp.Topic, c}) {
 				continue
 			}
 			r.harm(EndsUnwritable, 0, tp.Cluster+"/"+tp.Topic, "was asked to stop mirroring, but is still read-only when the run ends",
@@ -39,20 +40,28 @@ func (r *Review) checkUnfinishedStops(explained []string) {
 
 // remedyForUnfinishedStop advises a recover only for a failed partition, because the request is refused for any other.
 func (r *Review) remedyForUnfinishedStop(tp format.TP, state record.State) string {
-	unblock := "end any fault that blocks the stop"
+	unblock, cost := "end any fault that blocks the stop", " ("+costOfAStop+")"
 	if state == record.Failed {
 		unblock += ", `recover` the topic if it stays FAILED"
+		cost = result.RecoverCost(tp.Topic)
 	}
-	return fmt.Sprintf("%s, and add `until writable %s/%s` (%s), %s",
-		unblock, tp.Cluster, tp.Topic, costOfAStop, r.orAcceptAtEnd(stateLine(tp, state)))
+	return fmt.Sprintf("%s, and add `until writable %s/%s`%s, %s",
+		unblock, tp.Cluster, tp.Topic, cost, r.orAcceptAtEnd(stateLine(tp, state)))
 }
 
 // isStopUnfinished reports whether a partition is still a copy, although the controller has accepted a stop of its topic.
-func (r *Review) isStopUnfinished(at place) bool {
-	l := r.Ledger()
+func isStopUnfinished(l *checkers.Ledger, at place) bool {
 	cp := l.Seek(at.partition).In[at.cluster]
 	accepted := l.Desired(at.cluster, at.partition) == record.WantStopped
 	return accepted && cp.Registered && cp.Mirrored && cp.State != record.Stopped
+}
+
+// costOfRecovering returns what has to follow the advice to recover a partition. It returns "" unless its stop is pending.
+func (r *Review) costOfRecovering(at place) string {
+	if !isStopUnfinished(r.Ledger(), at) {
+		return ""
+	}
+	return result.RecoverCost(r.tpOf(at).Topic)
 }
 
 func (r *Review) expectsNoLoss() bool {
@@ -172,6 +181,6 @@ func (r *Review) remedyForPatternStop(matching []topicIntent) string {
 		}
 	}
 	return "check the pattern, and that the mirror has copied the topic before this step: it needs a `start`, or an include= and " +
-		"`wait 2m`, and cannot copy a topic if its own cluster has another one of that name (" + startDiscards + "); " +
-		"if the step is meant to stop nothing, remove it"
+		r.syncInterval().WaitStep() + ", and cannot copy a topic if its own cluster has another one of that name " +
+		"(" + startDiscards + "); if the step is meant to stop nothing, remove it"
 }
