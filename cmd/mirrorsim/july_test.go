@@ -10,7 +10,7 @@ import (
 const julyInputs = "july/"
 
 const (
-	stoppedInFailed = `was accepted while west/orders-0 was FAILED: .* stays read-only \(see the finding failover-with-dead-source\); ` +
+	stoppedInFailed = `read-only on the July .* while west/orders-0 was FAILED \(see the finding failover-with-dead-source\); ` +
 		".*`set stop-from=any` and `set failed-stop=at-once`"
 	pausedNote  = "Stopped while PAUSED: "
 	deletedNote = "Promoted by a mirror that was then deleted: "
@@ -48,7 +48,7 @@ func TestOnlyAStopByPatternInFailedGetsTheWarning(t *testing.T) {
 		"with only failed-stop": {name, setting("set failed-stop=at-once"), warned},
 		"without no-loss":       {name, []string{"expect no-loss", ""}, silent},
 		"with a live source":    {name, []string{outage, ""}, silent},
-		"once it mirrors again": {name, []string{stop, "fault heal east\nwait 6m\n" + stop}, silent},
+		"once it mirrors again": {name, []string{stop, "fault heal east\nuntil state west/orders=MIRRORING\n" + stop}, silent},
 		"under seeds": {name, nil,
 			rightResult{command: "scenarios verify --strict --seeds 2", exit: 4, want: stoppedInFailed}},
 		"by an earlier exclusion": {name,

@@ -25,14 +25,17 @@ func (r *Review) checkStopInFailed(stopped topicInMirror) {
 	if !found {
 		return
 	}
-	if step := r.patternStopOf(stopped); step != nil {
-		r.diagnosedHarm(NotModelled, step.Line, step.String(), diagnosis{
-			problem: "was accepted while " + r.tpOf(failed).String() + " was FAILED: on the July 2026 prototype, the topic stays read-only",
-			finding: deadSourceFinding,
-			remedy: "stop only while every partition is MIRRORING, or add `set stop-from=any` and `set failed-stop=at-once` " +
-				"to simulate that finding's fix, which no broker has",
-		})
+	step := r.patternStopOf(stopped)
+	if step == nil {
+		return
 	}
+	tp := r.tpOf(failed)
+	r.diagnosedHarm(NotModelled, step.Line, step.String(), diagnosis{
+		problem: "leaves the topic read-only on the July 2026 prototype, because it was accepted while " + tp.String() + " was FAILED",
+		finding: deadSourceFinding,
+		remedy: "if the mirror can resume, put `until state " + tp.Cluster + "/" + tp.Topic + "=MIRRORING` before it, " +
+			"and otherwise add `set stop-from=any` and `set failed-stop=at-once` to simulate that finding's fix, which no broker has",
+	})
 }
 
 func (r *Review) failedPartitionOf(x topicInMirror) (_ place, found bool) {
