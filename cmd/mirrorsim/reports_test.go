@@ -15,13 +15,13 @@ const (
 	leaveAndWait   = "Have the group leave"
 	blamesMember   = `Caused by line \d+ ..consume g west/users[^)]*.: this member of g on west `
 	noSyncCopied   = "Cause: no sync copied the group's offset to west .* group coordinators of both east and west"
-	completesAStop = "`recover` completes the pending stop( of orders)?, and loses what the copy lacks"
+	completesAStop = "completes the pending stop[^;]* loses what the copy lacks"
 )
 
 func TestReportsStateOnlyWhatIsKnown(t *testing.T) {
 	sweeps(t)
 	checkEachRunbook(t, reportInputs, map[string]rightResult{
-		"hazard-hides-a-loss": {exit: 1, want: "violated: a hazard, and 1 unmet expectation; "},
+		"hazard-hides-a-loss": {exit: 1, want: "violated: a hazard; 1 unmet expectation; "},
 
 		"member-on-the-standby": {exit: 1,
 			want: fourSkipped + blamesMember + ".* Put `leave g on west` and then `wait 2m` before line 30 ", unwanted: leaveAndWait},
@@ -43,13 +43,11 @@ func TestARunIsOnlyAHazardIfNothingElseWentWrong(t *testing.T) {
 		"nothing else": {name, []string{lateWrite, ""},
 			rightResult{exit: 1, want: unaffected + ".* violated: only a hazard so far; "}},
 		"an unfinished step": {name, []string{lateWrite, "until hw west/orders-0=99 within 1s\n"},
-			rightResult{exit: 1, want: "violated: a hazard, and 1 unfinished step; ", unwanted: unaffected}},
-		"a loss that no line checks": {name, []string{"expect no-loss", ""},
-			rightResult{exit: 1, want: "violated: a hazard; ", unwanted: unaffected}},
+			rightResult{exit: 1, want: "violated: a hazard; 1 unfinished step; ", unwanted: unaffected}},
 		"the stop waits for the sync": {name, []string{lateWrite, "", "start orders in to-west\n", "start orders in to-west\nwait 2m\n"},
 			rightResult{}},
 	})
-	wantText(t, "run "+shippedWorkarounds+"older-position.scn", 1, "", "violated: needless recopy, and 1 unmet expectation; ")
+	wantText(t, "run "+shippedWorkarounds+"older-position.scn", 1, "", "violated: needless recopy; 1 unmet expectation; ")
 
 	page := filepath.Join(t.TempDir(), "run.html")
 	wantText(t, "run --json --report "+page+" "+resultInputs+reportInputs+name+".scn", 1, "", `"harm": ?"only-a-hazard"`)

@@ -283,21 +283,20 @@ func (o *outcome) verdictLine() string {
 	return fmt.Sprintf("%s: %s (%s)", verdict, strings.Join(parts, ", "), o.totals)
 }
 
-// harm sums up a run that violates a property. The harm of a violation says nothing of the scenario's own lines, or of the losses that
-// the design allows.
+// harm sums up a run that violates a property. A violation's harm says nothing of the scenario's own lines, so a run in which one of them
+// has failed is more than "only a hazard".
 func (o *outcome) harm() string {
-	worst := runner.Worst(o.verdicts...).Harm
-	text := worst.String()
-	if worst == property.Hazard && !o.isOnlyAHazard() {
-		text = "a hazard"
+	worst, failed := runner.Worst(o.verdicts...).Harm, scene.CountFailures(o.failures)
+	switch {
+	case failed == "":
+		return worst.String()
+	case worst == property.Hazard:
+		return "a hazard; " + failed
 	}
-	if failed := scene.CountFailures(o.failures); failed != "" {
-		text += ", and " + failed
-	}
-	return text
+	return worst.String() + "; " + failed
 }
 
-// isOnlyAHazard reports whether the worst violation is a hazard, and nothing else went wrong in the run.
-func (o *outcome) isOnlyAHazard() bool {
+// affectsNoUser reports whether the worst violation is a hazard, and nothing else went wrong in the run.
+func (o *outcome) affectsNoUser() bool {
 	return runner.Worst(o.verdicts...).Harm == property.Hazard && len(o.failures) == 0 && o.table.Harmless()
 }

@@ -12,6 +12,12 @@ import (
 	"mirrorsim/scenarios/runner/internal/calls"
 )
 
+// The findings that a warning can give as its cause.
+const (
+	deadSourceFinding     = "failover-with-dead-source"
+	addedPartitionFinding = "grown-and-stopped"
+)
+
 // incurable has the facts that tell a refusal which no wait would have avoided from one that came too early.
 type incurable struct {
 	sourceless map[uint32]place // by request: a partition whose source was unreachable when the request was refused for its state

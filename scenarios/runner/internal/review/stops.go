@@ -40,13 +40,12 @@ func (r *Review) checkUnfinishedStops(explained []string) {
 
 // remedyForUnfinishedStop advises a recover only for a failed partition, because the request is refused for any other.
 func (r *Review) remedyForUnfinishedStop(tp format.TP, state record.State) string {
-	unblock, cost := "end any fault that blocks the stop", " ("+costOfAStop+")"
+	unblock := "end any fault that blocks the stop"
 	if state == record.Failed {
-		unblock += ", `recover` the topic if it stays FAILED"
-		cost = result.RecoverCost(tp.Topic)
+		unblock += ", `recover` the topic if it stays FAILED, which completes the pending stop"
 	}
-	return fmt.Sprintf("%s, and add `until writable %s/%s`%s, %s",
-		unblock, tp.Cluster, tp.Topic, cost, r.orAcceptAtEnd(stateLine(tp, state)))
+	return fmt.Sprintf("%s, and add `until writable %s/%s` (%s), %s",
+		unblock, tp.Cluster, tp.Topic, costOfAStop, r.orAcceptAtEnd(stateLine(tp, state)))
 }
 
 // isStopUnfinished reports whether a partition is still a copy, although the controller has accepted a stop of its topic.

@@ -59,12 +59,6 @@ type Warning struct {
 	Finding string
 }
 
-// The findings that a warning can give as its cause.
-const (
-	deadSourceFinding     = "failover-with-dead-source"
-	addedPartitionFinding = "grown-and-stopped"
-)
-
 // diagnosis is what a warning says about its statement.
 type diagnosis struct {
 	problem, remedy string
