@@ -35,7 +35,7 @@ func Minimize(ctx context.Context, s *format.Scenario, o shrink.ShrinkOptions) (
 	defer last.Release()
 	outOfTime := false
 	find := func(original *runner.Result, p runner.Problem) shrinkrule.Rule {
-		search, cancel := firstHalf(ctx)
+		search, cancel := firstHalf(minimizing)
 		defer cancel()
 		c.results[c.design.Config] = original
 		cause := c.causeOf(search, p)
