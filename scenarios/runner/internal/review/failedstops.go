@@ -33,9 +33,22 @@ func (r *Review) checkStopInFailed(stopped topicInMirror) {
 	r.diagnosedHarm(NotModelled, step.Line, step.String(), diagnosis{
 		problem: "leaves the topic read-only on the July 2026 prototype, because it was accepted while " + tp.String() + " was FAILED",
 		finding: deadSourceFinding,
-		remedy: "if the mirror can resume, put `until state " + tp.Cluster + "/" + tp.Topic + "=MIRRORING` before it, " +
-			"and otherwise add `set stop-from=any` and `set failed-stop=at-once` to simulate that finding's fix, which no broker has",
+		remedy:  r.remedyForStopInFailed(failed),
 	})
+}
+
+// remedyForStopInFailed advises a wait only if the source can be reached. Otherwise each futile retry would end that wait, because it
+// passes through MIRRORING.
+func (r *Review) remedyForStopInFailed(failed place) string {
+	const simulateFix = "add `set stop-from=any` and `set failed-stop=at-once` to simulate that finding's fix, which no broker has"
+	retries := r.retries()
+	_, reachable := retries.sourceOf(failed)
+	isRetried := retries.whyNotRetried(failed.cluster, failed.partition) == ""
+	if !reachable || !isRetried {
+		return simulateFix
+	}
+	tp := r.tpOf(failed)
+	return "first wait for each of its topics, as with `until state " + tp.Cluster + "/" + tp.Topic + "=MIRRORING`, or " + simulateFix
 }
 
 func (r *Review) failedPartitionOf(x topicInMirror) (_ place, found bool) {
