@@ -76,7 +76,7 @@ func Verify(ctx context.Context, name string, s *format.Scenario, d *Design, see
 			if note := PhaseNote(ctx, s, o, r); note != "" {
 				c.Problem += "; " + note
 			} else if calm && r.onlyExpected() {
-				c.Problem += "; it holds on the default schedule, so look for a missing `until`, or add on-schedule calm if it depends on timing"
+				c.Problem += "; " + r.scheduleHint()
 			}
 		}
 		list = append(list, c)
