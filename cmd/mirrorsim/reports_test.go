@@ -21,7 +21,7 @@ const (
 func TestReportsStateOnlyWhatIsKnown(t *testing.T) {
 	sweeps(t)
 	checkEachRunbook(t, reportInputs, map[string]rightResult{
-		"hazard-hides-a-loss": {exit: 1, want: "violated: a hazard; 1 unmet expectation; "},
+		"hazard-hides-a-loss": {exit: 1, want: "violated: a hazard; 2 lost records and 1 unmet expectation; "},
 
 		"member-on-the-standby": {exit: 1,
 			want: fourSkipped + blamesMember + ".* Put `leave g on west` and then `wait 2m` before line 30 ", unwanted: leaveAndWait},
@@ -51,7 +51,7 @@ func TestARunIsOnlyAHazardIfNothingElseWentWrong(t *testing.T) {
 
 	page := filepath.Join(t.TempDir(), "run.html")
 	wantText(t, "run --json --report "+page+" "+resultInputs+reportInputs+name+".scn", 1, "", `"harm": ?"only-a-hazard"`)
-	if !strings.Contains(contentOf(t, page), "This run also has 1 unmet expectation.") {
+	if !strings.Contains(contentOf(t, page), "This run also has 2 lost records and 1 unmet expectation.") {
 		t.Error("the HTML report does not count the unmet expectation")
 	}
 }

@@ -52,14 +52,14 @@ func wantAll(t *testing.T, text string, parts ...string) {
 func TestDrillIsOnlyAHazard(t *testing.T) {
 	_, text, asJSON := summarize(t, "testdata/harm/dr-drill.scn")
 	wantAll(t, text, "VIOLATED era-boundary (only a hazard so far): ", "Truncated when the cluster became a mirror: 4 records of ",
-		"violated: only a hazard so far; ")
+		"violated: a hazard; 5 lost records; ")
 	wantAll(t, asJSON, `"harm":"only-a-hazard"`)
 	const unaffected = "no user was affected in this run, but other steps or faults can turn the hazard into harm"
 	if strings.Contains(text, unaffected) {
 		t.Errorf("a run that lost records says that no user was affected:\n%s", text)
 	}
 	_, text, _ = summarize(t, "testdata/harm/dr-drill.scn", "produce q B/t-0 4\n", "", "produce p A/t-0 1\n", "")
-	wantAll(t, text, "VIOLATED era-boundary (only a hazard so far): ", unaffected)
+	wantAll(t, text, "VIOLATED era-boundary (only a hazard so far): ", unaffected, "violated: only a hazard so far; ")
 }
 
 func TestDroppedWriteIsDataLoss(t *testing.T) {

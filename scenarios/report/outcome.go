@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"mirrorsim/checkers"
-	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/report/internal/scene"
@@ -276,27 +275,11 @@ func (o *outcome) verdictLine() string {
 	}
 	verdict := o.verdict
 	if count[checkers.Violated] > 0 {
-		parts[0] = o.harm() + "; " + parts[0]
+		parts[0] = o.harm().String() + "; " + parts[0]
 	} else if len(o.failures) > 0 {
 		verdict = scene.NotAsExpected
 	}
 	return fmt.Sprintf("%s: %s (%s)", verdict, strings.Join(parts, ", "), o.totals)
 }
 
-// harm sums up a run that violates a property. A violation's harm says nothing of the scenario's own lines, so a run in which one of them
-// has failed is more than "only a hazard".
-func (o *outcome) harm() string {
-	worst, failed := runner.Worst(o.verdicts...).Harm, scene.CountFailures(o.failures)
-	switch {
-	case failed == "":
-		return worst.String()
-	case worst == property.Hazard:
-		return "a hazard; " + failed
-	}
-	return worst.String() + "; " + failed
-}
-
-// affectsNoUser reports whether the worst violation is a hazard, and nothing else went wrong in the run.
-func (o *outcome) affectsNoUser() bool {
-	return runner.Worst(o.verdicts...).Harm == property.Hazard && len(o.failures) == 0 && o.table.Harmless()
-}
+func (o *outcome) harm() result.RunHarm { return scene.Harm(o.verdicts, o.failures, o.table) }

@@ -42,7 +42,7 @@ func (s *Summary) Text(r *runner.Result) string {
 	if r.Strict && o.warnings > 0 {
 		o.notes = append(o.notes, "UNKNOWN the run has warnings, so strict mode does not count it as a pass")
 	}
-	if o.affectsNoUser() {
+	if o.harm().AffectsNoUser {
 		o.notes = append(o.notes, "NOTE no user was affected in this run, but other steps or faults can turn the hazard into harm")
 	}
 	if r.Nonconformance != "" {

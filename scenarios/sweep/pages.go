@@ -69,7 +69,7 @@ func (r *SweepReport) PagesContext(ctx context.Context, write func(name, content
 		if err != nil {
 			return err
 		}
-		index.Failures = append(index.Failures, webpage.Failure{Page: file, Property: f.Property, Harm: f.Harm.String(), Runs: f.Runs,
+		index.Failures = append(index.Failures, webpage.Failure{Page: file, Property: f.Property, Harm: harmOfRuns(f.Harm), Runs: f.Runs,
 			Sentence: f.Sentence, Command: f.Reproduce,
 			Note: f.minimization() + ". " + r.seedsText("Seeds: ", f.seeds(), f.Runs, false), New: f.New})
 	}

@@ -12,6 +12,7 @@ import (
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/internal/narrate"
+	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -144,7 +145,7 @@ func (r *SweepReport) title() string {
 
 func (r *SweepReport) summary() string {
 	if len(r.Failures) > 0 {
-		return fmt.Sprintf("%s: %v; %s", r.Verdict, r.worstFirst()[0].Harm, r.counts())
+		return fmt.Sprintf("%s: %v; %s", r.Verdict, harmOfRuns(r.worstFirst()[0].Harm), r.counts())
 	}
 	if r.Verdict == "holds" && r.Known > 0 {
 		return "holds apart from known flaws: " + r.counts()
@@ -183,6 +184,9 @@ func (r *SweepReport) worstFirst() []*SweepFailure {
 	})
 }
 
+// harmOfRuns names the harm of the runs with that worst violation. A sweep keeps no result tables.
+func harmOfRuns(worst property.Harm) string { return result.HarmOfRun(worst, nil).String() }
+
 // harms counts the failed runs by their worst harm.
 func (r *SweepReport) harms() string {
 	runs, list := map[property.Harm]int{}, []string{}
@@ -190,7 +194,7 @@ func (r *SweepReport) harms() string {
 		runs[f.Harm] += f.Runs
 	}
 	for _, harm := range slices.Backward(slices.Sorted(maps.Keys(runs))) {
-		list = append(list, fmt.Sprintf("%v (%d)", harm, runs[harm]))
+		list = append(list, fmt.Sprintf("%v (%d)", harmOfRuns(harm), runs[harm]))
 	}
 	return labelled("Worst harm of each run: ", list)
 }

@@ -102,7 +102,7 @@ var graph = map[string][]string{
 	"scenarios/internal/result":         scenario("format", "internal/breach", "internal/result/internal/lag"),
 	"scenarios/shrink":                  scenario("format", "internal/shrinkrule", "runner"),
 	"scenarios/internal/shrinkrule":     scenario("format", "runner"),
-	"scenarios/sweep": scenario("apart", "atomicfile", "explain", "format", "generate", "report/webpage", "runner",
+	"scenarios/sweep": scenario("apart", "atomicfile", "explain", "format", "generate", "internal/result", "report/webpage", "runner",
 		"internal/upstream", "shrink"),
 	"scenarios/explain": scenario("explain/internal/...", "findings", "format", "internal/declared", "internal/result", "runner", "shrink",
 		"internal/shrinkrule", "internal/upstream", "internal/workaround", "internal/writeup"),

@@ -62,7 +62,7 @@ type runPage struct {
 	Findings         []namedFinding // behind the lead violation
 	Ending           string         // how the run ended, if that is remarkable
 	Unmet            []runner.Failure
-	UnmetCount       string // in words; empty if there are none
+	Harm             table.RunHarm
 	Verdicts         []checkers.Verdict
 	Caveats          *runner.Caveats // nil if the run failed
 	Unexercised      int             // properties, if the run did not fail
@@ -116,7 +116,6 @@ func run(w io.Writer, s *format.Scenario, o runner.Options, command string, find
 
 		Unmet: scene.LossFirst(result.Failures), Verdicts: result.Verdicts, Scenario: t.run.Scenario.String(),
 	}
-	page.UnmetCount = scene.CountFailures(result.Failures)
 	if page.Findings, err = findings(result); err != nil {
 		return nil, err
 	}
@@ -145,6 +144,7 @@ func run(w io.Writer, s *format.Scenario, o runner.Options, command string, find
 
 func (p *runPage) setResult(r *runner.Result) {
 	t := r.Table()
+	p.Harm = scene.Harm(r.Verdicts, r.Failures, t)
 	p.Grids, p.Causes, p.Notes = table.Grids(t), table.Paragraphs(t), t.Notes
 	if t.Lossless() && !scene.LossNotRuledOut(r) {
 		p.Notes = append(p.Notes, table.AllClear)

@@ -15,8 +15,8 @@ const NotAsExpected = "not as expected"
 // Unfinished reports whether f is a step that did not finish, and not an unmet expectation.
 func Unfinished(f runner.Failure) bool { return !strings.HasPrefix(f.Text, "expect ") }
 
-// CountFailures counts the unmet expectations and the unfinished steps in words. It returns "" if there are none.
-func CountFailures(failures []runner.Failure) string {
+// Harm returns the harm of a whole run, including its unmet expectations and unfinished steps.
+func Harm(verdicts []checkers.Verdict, failures []runner.Failure, table *result.Table) result.RunHarm {
 	unmet := len(slices.DeleteFunc(slices.Clone(failures), Unfinished))
 	var counts []string
 	if unmet > 0 {
@@ -25,7 +25,7 @@ func CountFailures(failures []runner.Failure) string {
 	if unfinished := len(failures) - unmet; unfinished > 0 {
 		counts = append(counts, checkers.Several(unfinished, "unfinished step", "unfinished steps"))
 	}
-	return strings.Join(counts, " and ")
+	return result.HarmOfRun(runner.Worst(verdicts...).Harm, table, counts...)
 }
 
 // LossFirst returns a copy of the failures in the order in which reports show them.

@@ -1,0 +1,41 @@
+package main
+
+import (
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+// harmInputs is the directory of resultInputs with the runbooks whose harm a verdict or a hint could hide.
+const harmInputs = "harm/"
+
+func TestNoHintLimitsACheckOfLossToTheDefaultSchedule(t *testing.T) {
+	sweeps(t)
+	const name, noLoss, verify = "calm-hides-a-loss", "expect no-loss", "scenarios verify --strict --seeds 3"
+	const logEnd = "expect leo west/orders-0=12"
+	withheld := rightResult{command: verify, exit: 1, want: "it holds on the default schedule", unwanted: "on-schedule calm"}
+	checkEachVariant(t, harmInputs, map[string]runbookVariant{
+		"no-loss":                       {name, nil, withheld},
+		"an allowance":                  {name, []string{noLoss, noLoss + " except lost east/orders<=1"}, withheld},
+		"a count":                       {name, []string{noLoss, "expect lost east/orders=0"}, withheld},
+		"an offset, in a run with loss": {name, []string{noLoss, logEnd}, withheld},
+		"an offset, in a run without": {name,
+			[]string{"stop orders in m", "expect leo west/orders-0=10\nuntil same-log east/orders west/orders\nstop orders in m"},
+			rightResult{command: verify, exit: 1, want: "or add on-schedule calm if it depends on timing"}},
+	})
+}
+
+func TestAHazardsVerdictAgreesWithTheResultTable(t *testing.T) {
+	sweeps(t)
+	for name, harm := range map[string]string{
+		"hazard-with-a-loss":    "2 lost records",
+		"tiering-wrong-cluster": "1 topic left unwritable",
+	} {
+		page := filepath.Join(t.TempDir(), "run.html")
+		wantText(t, "run --report "+page+" "+resultInputs+harmInputs+name+".scn", 1,
+			"no user was affected|violated: only a hazard", "violated: a hazard; "+harm+"; ")
+		if !strings.Contains(contentOf(t, page), "This run also has "+harm+".") {
+			t.Errorf("%s: the HTML report does not state %q", name, harm)
+		}
+	}
+}
