@@ -9,10 +9,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/schollz/progressbar/v3"
 	"golang.org/x/sync/errgroup"
-	"golang.org/x/term"
 
+	"mirrorsim/cmd/internal/progress"
 	"mirrorsim/cmd/mirrormutants/rewrite"
 	"mirrorsim/cmd/overlay"
 )
@@ -126,10 +125,8 @@ func (l *laboratory) notebook(o options) (*notebook, error) {
 
 // judgeAll judges the mutants that are not in the notebook yet, and notes them.
 func (l *laboratory) judgeAll(ctx context.Context, list []rewrite.Mutant, notes *notebook, jobs int, diagnostics *os.File) error {
-	bar := progressbar.NewOptions(len(list), progressbar.OptionSetWriter(diagnostics), progressbar.OptionShowCount(),
-		progressbar.OptionSetVisibility(term.IsTerminal(int(diagnostics.Fd()))), progressbar.OptionSetPredictTime(true),
-		progressbar.OptionClearOnFinish(), progressbar.OptionSetDescription("mutants"))
-	defer bar.Exit()
+	bar := progress.New(diagnostics, len(list), "mutants", "mutants")
+	defer bar.End()
 	pending := slices.DeleteFunc(slices.Clone(list), func(m rewrite.Mutant) bool { return notes.done[m.Index].Index != 0 })
 	bar.Add(len(list) - len(pending))
 	var group errgroup.Group

@@ -11,9 +11,9 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/schollz/progressbar/v3"
 	"github.com/spf13/cobra"
 
+	"mirrorsim/cmd/internal/progress"
 	"mirrorsim/scenarios/audit"
 	"mirrorsim/scenarios/format"
 )
@@ -70,10 +70,10 @@ func (f *auditFlags) run(ctx context.Context, out, diag io.Writer, asJSON bool) 
 	if err != nil {
 		return err
 	}
-	bar := newBar(diag, 1, "auditing")
-	progressbar.OptionSetItsString("partitions")(bar)
-	report, err := audit.RunClusters(ctx, f.sources, f.mirrors, audit.Options{LME: lmes, Exclude: f.excludes, Progress: advance(bar)})
-	_ = bar.Finish()
+	bar := progress.New(unescaped(diag), 1, "auditing", "partitions")
+	defer bar.End()
+	report, err := audit.RunClusters(ctx, f.sources, f.mirrors, audit.Options{LME: lmes, Exclude: f.excludes, Progress: bar.Advance})
+	bar.End()
 	switch {
 	case err != nil && ctx.Err() != nil:
 		fmt.Fprintln(diag, "mirrorsim: the audit was interrupted and has no result")

@@ -7,9 +7,9 @@ import (
 	"fmt"
 	"io"
 
-	"github.com/schollz/progressbar/v3"
 	"github.com/spf13/cobra"
 
+	"mirrorsim/cmd/internal/progress"
 	"mirrorsim/scenarios/brokers"
 	"mirrorsim/scenarios/format"
 )
@@ -101,20 +101,20 @@ func (f *brokersFlags) load(names []string) (scenarios []*format.Scenario, err e
 }
 
 func (f *brokersFlags) run(ctx context.Context, scenarios []*format.Scenario, out, diag io.Writer, asJSON bool) (err error) {
-	bar := newBar(diag, 1, "running on brokers")
-	progressbar.OptionSetItsString("steps")(bar)
+	bar := progress.New(unescaped(diag), 1, "running on brokers", "steps")
+	defer bar.End()
 	say := func(line string) {
-		_ = bar.Clear()
+		bar.Clear()
 		fmt.Fprintln(diag, "mirrorsim:", line)
 	}
-	f.options.Progress, f.options.Ended, f.options.Status = advance(bar), say, say
+	f.options.Progress, f.options.Ended, f.options.Status = bar.Advance, say, say
 	var report *brokers.Report
 	if f.finding != "" {
 		report, err = brokers.VerifyFix(ctx, scenarios[0], f.options)
 	} else {
 		report, err = brokers.Run(ctx, scenarios, f.options)
 	}
-	_ = bar.Finish()
+	bar.End()
 	if report != nil {
 		printReport(out, asJSON, report, report.Text(f.verbose || report.Fix == nil && len(report.Runs) == 1))
 	}

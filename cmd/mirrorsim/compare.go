@@ -128,6 +128,7 @@ func (f *compareFlags) run(ctx context.Context, out, diag io.Writer) error {
 		return err
 	}
 	bar := newBar(diag, o.Count*len(o.Columns), "compare")
+	defer bar.End()
 	failed := 0
 	o.Each = func(violated bool) {
 		if violated {
@@ -137,7 +138,7 @@ func (f *compareFlags) run(ctx context.Context, out, diag io.Writer) error {
 		bar.Add(1)
 	}
 	rep, err := sweep.CompareDesigns(ctx, o)
-	bar.Exit()
+	bar.End()
 	if err != nil {
 		return err
 	}

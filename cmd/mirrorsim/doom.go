@@ -78,9 +78,10 @@ func (f *doomFlags) run(ctx context.Context, out, diag io.Writer) error {
 		o.Noise = new(level.Network(*cmp.Or(x.seed, new(uint64))))
 	}
 	bar := newBar(diag, f.runs, "doom")
-	o.Progress = advance(bar)
+	defer bar.End()
+	o.Progress = bar.Advance
 	r, err := shrink.Doom(ctx, x.name, x.scenario, o)
-	bar.Exit()
+	bar.End()
 	switch {
 	case errors.Is(err, context.Canceled):
 		if *f.json {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"mirrorsim/cmd/internal/progress"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
@@ -65,9 +66,10 @@ func (f *explainFlags) run(ctx context.Context, out, diag io.Writer) error {
 	if err != nil {
 		return err
 	}
-	bar := newBar(diag, -1, "explain")
-	x, err := explain.Explain(ctx, run.scenario, f.minimizing(run, func(shrink.ShrinkProgress) { _ = bar.Add(1) }))
-	_ = bar.Exit()
+	bar := newBar(diag, progress.Unknown, "explain")
+	defer bar.End()
+	x, err := explain.Explain(ctx, run.scenario, f.minimizing(run, func(shrink.ShrinkProgress) { bar.Add(1) }))
+	bar.End()
 	switch {
 	case errors.Is(err, context.Canceled):
 		fmt.Fprintln(diag, "mirrorsim: stopped before the failure was explained")

@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"mirrorsim/checkers"
+	"mirrorsim/cmd/internal/progress"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/explore"
 	"mirrorsim/scenarios/format"
@@ -85,13 +86,14 @@ func (f *exploreFlags) run(ctx context.Context, name string, out, diag io.Writer
 		return err
 	}
 	f.o.Command = f.command(name)
-	bar := newBar(diag, -1, "explore")
+	bar := newBar(diag, progress.Unknown, "explore")
+	defer bar.End()
 	f.o.Progress = func(p explore.ExploreProgress) {
 		bar.Describe(fmt.Sprintf("explore, depth %d, %d states queued", p.Depth, p.Frontier))
 		bar.Set(p.States)
 	}
 	rep, err := explore.Explore(ctx, s, f.o)
-	bar.Exit()
+	bar.End()
 	if err != nil {
 		return err
 	}

@@ -81,9 +81,10 @@ func (f *guideFlags) run(ctx context.Context, out, diag io.Writer) error {
 		return f.compared(ctx, o, out, diag)
 	}
 	bar := newBar(diag, o.Count, "guide")
+	defer bar.End()
 	r, err := guide.Guide(ctx, guide.GuideOptions{Start: o.Start, Count: o.Count, Level: o.Level, Design: o.Designs[0],
-		Each: func(*guide.GuidedRun) { _ = bar.Add(1) }})
-	bar.Exit()
+		Each: func(*guide.GuidedRun) { bar.Add(1) }})
+	bar.End()
 	if err != nil {
 		return err
 	}
@@ -136,9 +137,10 @@ func printGuide(out io.Writer, r *guide.GuideReport, d *runner.Design) {
 // compared compares guided searches with blind ones.
 func (f *guideFlags) compared(ctx context.Context, o sweep.SweepOptions, out, diag io.Writer) error {
 	bar := newBar(diag, f.compare*len(o.Designs), "compare")
+	defer bar.End()
 	c, err := guide.MeasureGuidance(ctx, guide.GuidanceOptions{Designs: o.Designs, Level: o.Level, Start: o.Start, Bases: f.compare,
 		Runs: o.Count, Each: func() { bar.Add(1) }})
-	bar.Exit()
+	bar.End()
 	if err != nil {
 		return err
 	}

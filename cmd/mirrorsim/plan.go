@@ -149,21 +149,28 @@ func (f *planFlags) run(ctx context.Context, file string, out, diag io.Writer) e
 	if f.show {
 		return f.print(p, o, out)
 	}
-	bar := newBar(diag, o.Count, "plan")
+	planBar := newBar(diag, o.Count, "plan")
+	faultsBar := newBar(diag, o.Count, "faults")
+	endBars := func() {
+		planBar.End()
+		faultsBar.End()
+	}
+	defer context.AfterFunc(ctx, endBars)() // promptly may abandon the work after an interrupt
+	bar := planBar
 	if !*f.json {
 		o.Verdict = func(r *plan.PlanReport) {
-			_ = bar.Exit()
+			bar.End()
 			fmt.Fprintf(out, "%s", r.AppendVerdict(nil))
 			for i := range r.Answers {
 				r.Answers[i].Items = nil // the rest of the text needs none, and a large plan has 100 MB of them
 			}
 			runtime.GC()
-			bar = newBar(diag, o.Count, "faults")
+			bar = faultsBar
 		}
 	}
-	o.Progress = func(fraction float64) { _ = bar.Set(int(fraction * float64(o.Count))) }
+	o.Progress = func(fraction float64) { bar.Set(int(fraction * float64(o.Count))) }
 	r, err := promptly(ctx, diag, func() (*plan.PlanReport, error) {
-		defer func() { _ = bar.Exit() }()
+		defer endBars()
 		return p.Run(ctx, o)
 	})
 	if err != nil {

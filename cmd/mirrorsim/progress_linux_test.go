@@ -1,18 +1,22 @@
 package main
 
 import (
+	"context"
 	"fmt"
 	"io"
 	"os"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
 	"golang.org/x/sys/unix"
 )
 
-// shownOnATerminal runs a command line with a pseudo-terminal as its standard error, and returns what it has written there.
-func shownOnATerminal(t *testing.T, line string) string {
+const terminalColumns = 80
+
+// writtenToATerminal returns what run writes to a pseudo-terminal. If interruptAt is not empty, run's context ends once that text appears.
+func writtenToATerminal(t *testing.T, interruptAt string, run func(ctx context.Context, terminal io.Writer)) string {
 	t.Helper()
 	screen, err := os.OpenFile("/dev/ptmx", os.O_RDWR|unix.O_NOCTTY, 0)
 	if err != nil {
@@ -24,15 +28,110 @@ func shownOnATerminal(t *testing.T, line string) string {
 	noError(t, err)
 	terminal, err := os.OpenFile(fmt.Sprint("/dev/pts/", number), os.O_WRONLY|unix.O_NOCTTY, 0)
 	noError(t, err)
+	noError(t, unix.IoctlSetWinsize(int(terminal.Fd()), unix.TIOCSWINSZ, &unix.Winsize{Row: 24, Col: terminalColumns}))
 
-	shown := make(chan []byte, 1)
+	ctx, interrupt := context.WithCancel(t.Context())
+	defer interrupt()
+	written := make(chan string, 1)
 	go func() {
-		text, _ := io.ReadAll(screen) // it ends with EIO once the terminal is closed
-		shown <- text
+		var text strings.Builder
+		for {
+			if _, err := io.CopyN(&text, screen, 1); err != nil { // EIO once the terminal is closed
+				written <- text.String()
+				return
+			}
+			if interruptAt != "" && strings.HasSuffix(text.String(), interruptAt) {
+				interrupt()
+			}
+		}
 	}()
-	execute(t.Context(), strings.Fields(line), io.Discard, terminal)
+	run(ctx, terminal)
 	noError(t, terminal.Close())
-	return string(<-shown)
+	return <-written
+}
+
+// shownOnATerminal runs a command line with a pseudo-terminal as its standard error, and returns what it has written there.
+func shownOnATerminal(t *testing.T, line string) string {
+	t.Helper()
+	return writtenToATerminal(t, "", func(ctx context.Context, terminal io.Writer) {
+		execute(ctx, strings.Fields(line), io.Discard, terminal)
+	})
+}
+
+// leftOnScreen returns the rows that a terminal shows after it has received text.
+func leftOnScreen(text string) string {
+	var screen strings.Builder
+	var row []rune
+	column := 0
+	for _, r := range text + "\n" {
+		if r == '\r' {
+			column = 0
+			continue
+		}
+		if r == '\n' || column == terminalColumns {
+			screen.WriteString(strings.TrimRight(string(row), " ") + "\n")
+			row, column = nil, 0
+		}
+		if r != '\n' {
+			row = slices.Replace(row, column, min(column+1, len(row)), r)
+			column++
+		}
+	}
+	return screen.String()
+}
+
+func TestNoProgressBarStaysOnTheScreen(t *testing.T) {
+	const failure = " abort-that-failed --protocol aligned"
+	bar := regexp.MustCompile(`% \||\(\d+/[-\d]`) // its percentage or its count
+	for name, c := range map[string]struct {
+		line        string
+		interruptAt string
+		exit        int
+	}{
+		"explain":             {"explain --runs 3" + failure, "", 0},
+		"doom":                {"doom --runs 2" + failure, "", 0},
+		"shrink":              {"shrink --runs 3" + failure, "", exitUnknown},
+		"explore":             {"explore F1 --departures 0", "", 0},
+		"sweep":               {"sweep --count 2", "", 0},
+		"interrupted sweep":   {"sweep --duration 1h", "(1/", exitUnknown},
+		"interrupted doom":    {"doom --runs 1000" + failure, "% |", exitUnknown},
+		"interrupted guide":   {"guide --count 10000 --protocol hardened", "% |", exitUnknown},
+		"interrupted compare": {"compare --count 10000 --protocols first,hardened --faults none", "% |", exitUnknown},
+	} {
+		t.Run(name, func(t *testing.T) {
+			written := writtenToATerminal(t, c.interruptAt, func(ctx context.Context, terminal io.Writer) {
+				if exit := execute(ctx, strings.Fields(c.line), terminal, terminal); exit != c.exit {
+					t.Errorf("exit %d, want %d", exit, c.exit)
+				}
+			})
+			if !bar.MatchString(written) {
+				t.Errorf("no bar was drawn: %q", written)
+			}
+			if screen := leftOnScreen(written); bar.MatchString(screen) {
+				t.Errorf("a bar stays on the screen:\n%s", screen)
+			}
+		})
+	}
+}
+
+func TestAnEndedBarLeavesOnlyTheOutput(t *testing.T) {
+	written := writtenToATerminal(t, "", func(_ context.Context, terminal io.Writer) {
+		write := func(text string) {
+			_, err := io.WriteString(terminal, text)
+			noError(t, err)
+		}
+		bar := newBar(terminal, 100, "a bar that fills its line")
+		bar.Add(1)
+		write("^C") // the terminal's echo
+		bar.End()
+		write("the ")
+		bar.Add(1)
+		bar.End()
+		write("report")
+	})
+	if screen := leftOnScreen(written); screen != "the report\n" {
+		t.Errorf("the screen shows %q, want only the report", screen)
+	}
 }
 
 func TestTheProgressNamesTheSearchForTheCause(t *testing.T) {

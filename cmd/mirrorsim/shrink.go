@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"sync"
 
 	"github.com/spf13/cobra"
 
@@ -192,15 +191,16 @@ func (f *shrinkFlags) run(ctx context.Context, out, diag io.Writer) error {
 		return err
 	}
 	spinner := startSpinner(diag, "shrink, finding the cause")
-	endSearch := sync.OnceFunc(func() { _ = spinner.Finish() })
+	defer spinner.End()
 	bar := newBar(diag, f.runs, "shrink")
+	defer bar.End()
 	shrunk, err := explain.Minimize(ctx, x.scenario, f.minimizing(x, func(p shrink.ShrinkProgress) {
-		endSearch()
+		spinner.End()
 		bar.Describe(fmt.Sprintf("shrink, %d steps, %d perturbations", p.Steps, p.Deviations))
-		_ = bar.Set(p.Runs)
+		bar.Set(p.Runs)
 	}))
-	endSearch()
-	_ = bar.Finish()
+	spinner.End()
+	bar.End()
 	switch {
 	case errors.Is(err, context.Canceled):
 		if *f.json {
@@ -228,8 +228,9 @@ func (f *shrinkFlags) run(ctx context.Context, out, diag io.Writer) error {
 // lost says where the shrunk run was lost; nil when its failure is not one that continuations are judged by, or when it was stopped.
 func (f *shrinkFlags) lost(ctx context.Context, diag io.Writer, x *shrink.Shrunk, d *runner.Design) (*shrink.DoomReport, error) {
 	bar := newBar(diag, shrink.DefaultDoomRuns, "doom")
-	defer bar.Exit()
-	r, err := x.Doom(ctx, d, f.faultsEnd, advance(bar))
+	defer bar.End()
+	r, err := x.Doom(ctx, d, f.faultsEnd, bar.Advance)
+	bar.End()
 	if errors.Is(err, context.Canceled) {
 		return nil, nil
 	}

@@ -14,6 +14,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"mirrorsim/cmd/internal/progress"
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/sweep"
@@ -196,7 +197,8 @@ func (f *sweepFlags) run(ctx context.Context, out, diag io.Writer) error {
 	if err != nil {
 		return err
 	}
-	bar := newBar(io.Discard, 1, "") // until the number of runs is known
+	bar := new(progress.Bar) // each phase replaces it
+	defer func() { bar.End() }()
 	o.Started = func(start uint64, resumed, runs int) {
 		if o.RandomStart {
 			fmt.Fprintf(diag, "Using --seed-start %d\n", start)
@@ -205,7 +207,7 @@ func (f *sweepFlags) run(ctx context.Context, out, diag io.Writer) error {
 			fmt.Fprintf(diag, "Resuming %s after run %d\n", f.resume, resumed)
 		}
 		if runs -= resumed; runs <= 0 {
-			runs = -1 // a spinner
+			runs = progress.Unknown
 		}
 		bar = newBar(diag, runs, "sweep")
 	}
@@ -217,11 +219,9 @@ func (f *sweepFlags) run(ctx context.Context, out, diag io.Writer) error {
 		}
 		bar.Add(1)
 	}
-	spinner := startSpinner(io.Discard, "") // until the seeds are done
 	o.Shrinking = func(group, groups int) {
-		_ = bar.Finish()
-		_ = spinner.Finish()
-		spinner = startSpinner(diag, fmt.Sprintf("finding the cause of group %d of %d, and minimizing it", group, groups))
+		bar.End()
+		bar = startSpinner(diag, fmt.Sprintf("finding the cause of group %d of %d, and minimizing it", group, groups))
 	}
 	var rep *sweep.SweepReport
 	if f.resume != "" {
@@ -229,8 +229,7 @@ func (f *sweepFlags) run(ctx context.Context, out, diag io.Writer) error {
 	} else {
 		rep, err = sweep.Sweep(ctx, o)
 	}
-	_ = spinner.Finish()
-	bar.Exit()
+	bar.End()
 	if err != nil {
 		return err
 	}

@@ -154,8 +154,8 @@ var graph = map[string][]string{
 	"scenarios/brokers/internal/drive": scenario("audit", "format", "brokers/internal/outcome", "internal/cluster", "internal/kafkalog",
 		"internal/readback"),
 
-	"cmd/mirrorsim/...": {"checkers", "checkers/property", "cmd/internal/pins", "cmd/mirrorsim/...", "model/id", "model/leader",
-		"model/protocol", "model/setting", "scenarios/...", "sim/choice"},
+	"cmd/mirrorsim/...": {"checkers", "checkers/property", "cmd/internal/pins", "cmd/internal/progress", "cmd/mirrorsim/...",
+		"model/id", "model/leader", "model/protocol", "model/setting", "scenarios/...", "sim/choice"},
 	"cmd/mirrorsim/internal/vectors": {"model/kip1279"},
 	"cmd/mirrorsim/internal/child":   {"model/assert", "model/kip1279", "model/leader", "model/protocol"},
 	"cmd/mirrorproof":                {"checkers", "cmd/overlay", "scenarios/..."},
@@ -163,6 +163,7 @@ var graph = map[string][]string{
 	"cmd/testdefaults":               {},
 	"cmd/internal/eventgen":          {},
 	"cmd/internal/pins":              {"scenarios/catalogue", "scenarios/explain", "scenarios/format", "scenarios/runner"},
+	"cmd/internal/progress":          {},
 	"cmd/overlay":                    {},
 	"cmd/mirrorcompat/...":           {"cmd/mirrorcompat/..."},
 	"cmd/mirrorlint/...":             {"cmd/mirrorlint/..."},
@@ -170,7 +171,7 @@ var graph = map[string][]string{
 		"model/disk", "model/event/...", "model/id", "model/node", "model/plog", "model/record", "model/wire", "scenarios/atomicfile",
 	},
 	"cmd/mirrormutants/...": {
-		"cmd/internal/pins", "cmd/mirrormutants/rewrite", "cmd/overlay", "model/event", "scenarios/...",
+		"cmd/internal/pins", "cmd/internal/progress", "cmd/mirrormutants/rewrite", "cmd/overlay", "model/event", "scenarios/...",
 	},
 }
 
