@@ -29,7 +29,8 @@ func (h handle) Charge(to id.Node, _ node.Input) bool {
 	}
 	reason := r.meter.Charge(stopEvery, r.World.Now(), r.Suite().Count(checkers.NoHotLoop))
 	if reason != bound.None {
-		r.Result.ReachedBound, r.verdictsAtBound = true, r.Suite().Verdicts()
+		r.Result.ReachedBound = true
+		r.verdictsAtBound = slices.Concat(r.Suite().Verdicts(), violatedInvariants(r.watch().invariants))
 		r.Result.CutShort = "" // this reason matters more than an outage that has replaced the steps
 		r.cutShort("it reached the bound on its work" + h.duringStep() + ": " + h.describeBound(reason, to))
 	}

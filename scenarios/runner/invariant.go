@@ -65,6 +65,16 @@ func startInvariants(list []Invariant) (runs []*invariantRun) {
 	return runs
 }
 
+// violatedInvariants returns the verdicts of the invariants that the events so far have violated.
+func violatedInvariants(runs []*invariantRun) (verdicts []checkers.Verdict) {
+	for _, x := range runs {
+		if x.verdict.Status == checkers.Violated {
+			verdicts = append(verdicts, x.verdict)
+		}
+	}
+	return verdicts
+}
+
 func (x Invariant) guardedNewCheck() EventCheck {
 	defer guard(func() (string, string) { return "NewCheck of invariant " + x.Name, "none" })
 	return x.NewCheck()
