@@ -27,12 +27,13 @@ const (
 )
 
 // failure is the report of a failed trial. All work happens in String: rapid fails a property hundreds of times while it
-// shrinks, but formats only the log of the last failure.
+// shrinks, but formats only the logs of the last failure.
 type failure struct {
 	*trial
 	result   *runner.Result
 	problem  runner.Problem
 	others   []runner.Problem // of the same run
+	test     string           // its name
 	rerun    string
 	deadline time.Time // of the test; zero if it has none
 	isNew    bool      // AllowKnown has found it to be no known finding
@@ -54,25 +55,24 @@ func (f *failure) String() string {
 	if f.command != "" && !needsGo {
 		fmt.Fprintf(&b, "  %s\n", f.command)
 	}
-	s, heading := f.minimize()
+	m := f.minimizeOnce()
 	wantsView := f.view.Trace || f.view.At != ""
-	path, err := save(s)
 	switch {
-	case err != nil:
-		fmt.Fprintf(&b, "The scenario could not be saved: %v\n", err)
+	case m.saveErr != nil:
+		fmt.Fprintf(&b, "The scenario could not be saved: %v\n", m.saveErr)
 	case needsGo:
-		fmt.Fprintf(&b, "The scenario is saved as %s. Pass it to RunFile with this test's leader, rules and invariants.\n", path)
+		fmt.Fprintf(&b, "The scenario is saved as %s. Pass it to RunFile with this test's leader, rules and invariants.\n", m.path)
 	default:
-		fmt.Fprintf(&b, "  mirrorsim run %s\n", runner.Quoted(path))
+		fmt.Fprintf(&b, "  mirrorsim run %s\n", runner.Quoted(m.path))
 	}
 	logged := f.underRapid && f.scenario.Name == origin.Drawn
 	switch {
-	case !logged || err != nil || wantsView:
-		f.print(&b, s, heading, needsGo || wantsView)
-	case shorter(s, f.scenario):
-		f.print(&b, s, heading, false)
+	case !logged || m.saveErr != nil || wantsView:
+		f.print(&b, m.scenario, m.heading, needsGo || wantsView)
+	case shorter(m.scenario, f.scenario):
+		f.print(&b, m.scenario, m.heading, false)
 	default:
-		fmt.Fprintf(&b, "%s: %s, in that file.", heading, checkers.Several(len(s.Steps), "step", "steps"))
+		fmt.Fprintf(&b, "%s: %s, in that file.", m.heading, checkers.Several(len(m.scenario.Steps), "step", "steps"))
 	}
 	return b.String()
 }

@@ -1,6 +1,8 @@
 package mirrortest
 
 import (
+	"os"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -58,4 +60,29 @@ func TestRapidFailureDoesNotRepeatAMinimalScenario(t *testing.T) {
 	if strings.Count(report, "\nscenario ") != 1 || !strings.Contains(report, "Minimized scenario: 0 steps, in that file.") {
 		t.Errorf("want only the scenario that rapid logs:\n%s", report)
 	}
+}
+
+// rapid logs a fresh failure twice: in its fail file, and in the test's log. Each minimization saves one file.
+func TestRapidFailureIsMinimizedOnce(t *testing.T) {
+	setFlag(t, "rapid.nofailfile", "false")
+	setFlag(t, "rapid.shrinktime", "1ms")
+	t.Chdir(t.TempDir())
+	report := failureOf(t, func(r *recorder) {
+		rapid.Check(r, func(t *rapid.T) { RunText(t, "scenario tiny\ncluster A brokers=1\n", alwaysViolated(func() {})) })
+	})
+	scenario := onlyFile(t, filepath.Join(os.TempDir(), "mirrortest-*.scn"))
+	failFile, err := os.ReadFile(onlyFile(t, "testdata/rapid/*/*.fail"))
+	must(t, err)
+	wantAll(t, report, scenario, "Minimized scenario:")
+	wantAll(t, string(failFile), scenario, "Minimized scenario:")
+}
+
+func onlyFile(t *testing.T, pattern string) string {
+	t.Helper()
+	paths, err := filepath.Glob(pattern)
+	must(t, err)
+	if len(paths) != 1 {
+		t.Fatalf("want one file for %s, got %q", pattern, paths)
+	}
+	return paths[0]
 }

@@ -137,7 +137,7 @@ func (c *config) fail(t TB, x *trial, result *runner.Result, problems []runner.P
 	p := problems[0]
 	announce(t, x.where()+": "+firstLine(p.String()))
 	t.Logf("%v", &failure{trial: x, result: result, problem: p, others: problems[1:], rerun: rerun(t, x.input), deadline: deadlineOf(t),
-		isNew: c.known != nil, underRapid: underRapid(t), view: c.view})
+		isNew: c.known != nil, test: t.Name(), underRapid: underRapid(t), view: c.view})
 	ctx, cancel := halfOfTimeLeft(deadlineOf(t))
 	defer cancel()
 	if note := runner.PhaseNote(ctx, x.scenario, x.options, result); note != "" {
