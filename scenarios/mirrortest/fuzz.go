@@ -20,6 +20,9 @@ import (
 // -run 'FuzzName/seed#' runs every base once, and -run 'FuzzName/seed#459$' runs one. With -fuzz, the fuzzer starts from the first
 // 8 bases and reaches the others by mutation. The target fails if fuzzing ends before a mutated input has run.
 //
+// An input that reaches the bound on work without a failure is skipped, unless it is an unedited file of StartFrom. The target fails as
+// inconclusive if it skips more than a twentieth of its inputs, and at least five.
+//
 //	func FuzzHardened(f *testing.F) {
 //		mirrortest.Fuzz(f, faults.Swarm, mirrortest.Protocol("hardened"), mirrortest.AllowKnown())
 //	}
@@ -36,12 +39,19 @@ func Fuzz(f *testing.F, level faults.Level, options ...Option) {
 		if i := slices.Index(starting, number); i >= 0 && len(data) == 0 {
 			x.input = fmt.Sprint(startingInput, i)
 		}
+		var result *runner.Result
 		if fuzzrun.InWorker() {
-			z.checkOrPostpone(t, x, run, fuzzInput{z.pinned(number), data})
+			result = z.checkOrPostpone(t, x, run, fuzzInput{z.pinned(number), data})
 		} else {
-			z.check(t, x)
+			result, _ = z.check(t, x)
+		}
+		if undecidedAtBound(result) {
+			reason := x.whyUndecided(result)
+			run.CountSkip(t, reason)
+			t.Skipf("skipped: %s", reason)
 		}
 	})
+	defer reportSkips(f, run) // a postponed input can add a skip, or end the test
 	found := f.Failed()
 	if found && fuzzrun.Selects(f.Name()) {
 		must(f, z.pinSaved(fuzzrun.SavedDir(f)))
@@ -50,7 +60,7 @@ func Fuzz(f *testing.F, level faults.Level, options ...Option) {
 	if !found {
 		z.checkPostponed(f, run)
 	}
-	if !f.Failed() {
+	if !f.Failed() && !run.Skips().TooMany() {
 		z.conclude(f, z.design.ReliesOnFixes())
 	}
 }

@@ -38,7 +38,8 @@ func (m *failingModule) files(dir string) []string {
 }
 
 func TestFuzzing(t *testing.T) {
-	module := newFailingModule(t).link("-gcflags=mirrorsim/model/plog=-d=libfuzzer") // without coverage, Go uses no cache
+	module := newFailingModule(t)
+	module.link(module.adjustableBound(), "-gcflags=mirrorsim/model/plog=-d=libfuzzer") // without coverage, Go uses no cache
 	for name, test := range map[string]func(*failingModule){
 		"no mutated input":   testFuzzingNothingFails,
 		"large cache":        testFuzzingStartsFromPartOfTheCache,
@@ -47,6 +48,14 @@ func TestFuzzing(t *testing.T) {
 		"known findings":     testFuzzingAllowsKnownFindings,
 		"slow passing input": testFuzzingPostponesASlowPass,
 		"slow failing input": testFuzzingPostponesASlowFailure,
+
+		"bound in a worker":        testBoundSkipsInAWorker,
+		"bound after postponing":   testBoundSkipsAfterPostponing,
+		"bound in a replay":        testBoundSkipsASavedInput,
+		"bound too often":          testBoundFailsALivelock,
+		"bound after a violation":  testBoundKeepsAViolation,
+		"bound after an invariant": testBoundKeepsAViolatedInvariant,
+		"bound without an edit":    testBoundFailsOtherRuns,
 	} {
 		t.Run(name, func(t *testing.T) {
 			for _, dir := range []string{"cache", "testdata/fuzz"} {
@@ -111,9 +120,7 @@ func testFuzzingAllowsKnownFindings(m *failingModule) {
 
 func testFuzzingPostponesASlowPass(m *failingModule) {
 	wantAll(m.T, m.fuzz("FuzzSlow", 2), "that took too long")
-	if saved := m.files("testdata/fuzz/FuzzSlow"); len(saved) > 0 {
-		m.Errorf("saved inputs: %q", saved)
-	}
+	m.wantNothingSaved("FuzzSlow")
 }
 
 func testFuzzingPostponesASlowFailure(m *failingModule) {

@@ -61,8 +61,9 @@ func (z *fuzzer) trialOf(t TB, number uint64, input []byte) *trial {
 	if edit := number % (1 << editBits); edit != noEdit {
 		edits = append(edits, edit)
 	}
-	file, written := z.own[base]
-	if !written {
+	file, own := z.own[base]
+	written := own
+	if !own {
 		file, written = builtInByBase()[base]
 	}
 	var x *trial
@@ -70,6 +71,7 @@ func (z *fuzzer) trialOf(t TB, number uint64, input []byte) *trial {
 		s, err := file.Scenario()
 		must(t, err)
 		x = z.trial(s, z.design)
+		x.skippable = !own || len(edits) > 0 // the user's file, as written, must run to its end
 	} else if x = z.generated(base, nil); len(edits) == 0 {
 		return x
 	}
@@ -89,6 +91,7 @@ func (z *fuzzer) trialOf(t TB, number uint64, input []byte) *trial {
 // generated returns the trial of a seed. In the seed form of an input, the nth byte is added to the generator's nth choice.
 func (z *fuzzer) generated(seed uint64, offsets []byte) *trial {
 	x := z.seeded(z.design, seed, z.level)
+	x.skippable = true
 	if len(offsets) > 0 {
 		x.scenario = generate.GenerateFrom(choice.NewSource(&shifted{choice.Seeded(seed), offsets}), z.level)
 		x.command, x.label = "", x.label+" after changes"

@@ -3,12 +3,14 @@ package mirrortest
 import (
 	"encoding/json"
 	"fmt"
+	"maps"
 	"slices"
 	"testing"
 	"time"
 
 	"mirrorsim/checkers"
 	"mirrorsim/scenarios/internal/fuzzrun"
+	"mirrorsim/scenarios/runner"
 )
 
 // workerTime is the deadline of one input while fuzzing. Go reports an input that takes 10 seconds as a deadlock.
@@ -28,7 +30,7 @@ func (t timed) Deadline() (time.Time, bool) { return t.deadline, !t.deadline.IsZ
 
 // checkOrPostpone checks x in a worker. If the run, or the search for a known cause of its failure, takes too long, the input neither
 // passes nor fails, and the coordinator checks it after fuzzing.
-func (z *fuzzer) checkOrPostpone(t *testing.T, x *trial, run *fuzzrun.Run, in fuzzInput) {
+func (z *fuzzer) checkOrPostpone(t *testing.T, x *trial, run *fuzzrun.Run, in fuzzInput) *runner.Result {
 	t.Helper()
 	x.postpone = func() {
 		record, err := json.Marshal(in)
@@ -46,12 +48,17 @@ func (z *fuzzer) checkOrPostpone(t *testing.T, x *trial, run *fuzzrun.Run, in fu
 		x.postpone()
 	}
 	z.judge(limited, x, result)
+	return result
 }
 
 // checkPostponed checks the postponed inputs without a deadline, and saves the first that fails. -timeout does not apply to fuzzing.
 func (z *fuzzer) checkPostponed(f *testing.F, run *fuzzrun.Run) {
 	f.Helper()
-	records := slices.Compact(slices.Sorted(slices.Values(run.Received(postponedRecords))))
+	runs := map[string]int{} // the fuzzer can run an input more than once
+	for _, record := range run.Received(postponedRecords) {
+		runs[record]++
+	}
+	records := slices.Sorted(maps.Keys(runs))
 	if len(records) == 0 {
 		return
 	}
@@ -69,7 +76,13 @@ func (z *fuzzer) checkPostponed(f *testing.F, run *fuzzrun.Run) {
 		var in fuzzInput
 		must(f, json.Unmarshal([]byte(record), &in))
 		failing = &in
-		z.check(timed{TB: f}, z.trialOf(f, in.Number, in.Data))
+		x := z.trialOf(f, in.Number, in.Data)
+		result, _ := z.check(timed{TB: f}, x)
 		failing = nil
+		if undecidedAtBound(result) {
+			for range runs[record] {
+				run.CountSkip(f, x.whyUndecided(result))
+			}
+		}
 	}
 }

@@ -23,6 +23,7 @@ type trial struct {
 	input    string // the name of a fuzz target's starting input; "" for any other trial
 
 	propertiesOnly bool // a step that does not finish is no failure
+	skippable      bool // reaching the bound on work is no failure; the caller must count the run as skipped
 
 	// postpone, if not nil, ends the test when there is no time to decide the trial. It does not return.
 	postpone func()
@@ -108,11 +109,11 @@ func (c *config) judge(t TB, x *trial, result *runner.Result) (found bool) {
 	if c.want == "" && len(problems) > 0 {
 		c.fail(t, x, failed, problems)
 	}
-	if result.ReachedBound && result.Unknown() {
-		t.Fatalf("inconclusive: in %s, %s", x.where(), result.CutShort)
+	if undecidedAtBound(result) && !x.skippable {
+		t.Fatalf("inconclusive: %s", x.whyUndecided(result))
 	}
 	for _, v := range result.Verdicts {
-		if v.Status == checkers.Unknown {
+		if v.Status == checkers.Unknown && !result.ReachedBound {
 			t.Logf("%s could not be decided", v.Property)
 		}
 	}
@@ -184,6 +185,10 @@ func (c *config) newProblems(t TB, x *trial, result *runner.Result) ([]runner.Pr
 	c.tally.Add(result, v, x.where())
 	if c.strict && c.want == "" && v.Unconfirmed() {
 		t.Fatalf("inconclusive: %s has an unconfirmed failure in strict mode", x.where())
+	}
+	if x.skippable && undecidedAtBound(result) && v.New == nil && len(v.Findings) == 0 {
+		t.Logf("this failure may be a known finding: the bound on work left no way to confirm a fix")
+		return problemsOf(result), result
 	}
 	if v.New == nil {
 		return nil, result

@@ -13,16 +13,18 @@ import (
 // dirVariable is the environment variable that gives the workers the directory of their coordinator.
 const dirVariable = "MIRRORSIM_FUZZ_DIR"
 
-// countRecords has an empty record for each input that a worker has run.
+// countRecords has an empty record for each input that has run.
 const countRecords = "count"
 
 // Run is one process's part in fuzzing a target. The coordinator starts the workers, and the workers run the inputs.
-// Only Add has an effect if the target is not being fuzzed.
+// If the target is not being fuzzed, one process runs the starting and saved inputs, and Finish has no effect.
 type Run struct {
 	f         *testing.F
 	dir       string // shared by the coordinator and its workers; "" without fuzzing
 	cache     string // the target's directory in Go's cache; "" except in the coordinator
 	unmutated int    // at most this many inputs run before the first mutated one
+
+	local localRecords
 }
 
 // Selects reports whether -fuzz selects the named target. Under -fuzz the other targets still run as plain tests.
