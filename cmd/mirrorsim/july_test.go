@@ -16,13 +16,16 @@ const (
 	deletedNote = "Promoted by a mirror that was then deleted: "
 	eitherNote  = pausedNote + "|" + deletedNote
 	aboutJuly   = "July 2026"
+
+	keepExclusion = "Leave `mirror.topics.exclude` alone.* `--start` and the stop's `--topics`.* four steps in " +
+		"docs/findings/failover-with-dead-source.md"
 )
 
 func TestRunbooksThatFailOnTheJulyBuild(t *testing.T) {
 	sweeps(t)
 	checkEachRunbook(t, julyInputs, map[string]rightResult{
 		"pattern-stop-in-failed":   {exit: 4, want: stoppedInFailed},
-		"dead-source-by-pattern":   {exit: 4, want: stoppedInFailed + ".* workaround for .* twice.* test a write.* clear the exclusion"},
+		"dead-source-by-pattern":   {exit: 4, want: stoppedInFailed + ".* workaround for .* twice.* test a write.* " + keepExclusion},
 		"paused-stop-by-name":      {want: pausedNote + `west/orders\. On the July .* reports success, .* read-only`},
 		"delete-mirror-then-write": {want: deletedNote + `west/orders\. On the July .* read-only`},
 

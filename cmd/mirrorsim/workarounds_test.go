@@ -82,6 +82,23 @@ func TestEachWorkaroundAvoidsItsFlaw(t *testing.T) {
 	}
 }
 
+// On the July build, clearing mirror.topics.exclude can erase the records of another topic.
+func TestWorkaroundsLeaveTheExclusionAlone(t *testing.T) {
+	keeps, clears := regexp.MustCompile(keepExclusion), regexp.MustCompile(`(?i)\bclear .{0,40}exclu`)
+	for _, name := range []string{"failover-with-dead-source", "older-position"} {
+		page := pageOfFinding(t, name)
+		if !keeps.MatchString(page) {
+			t.Errorf("the page of %s does not match %q", name, keeps)
+		}
+		if advice := clears.FindString(page + contentOf(t, shippedWorkarounds+name+"-avoided.scn")); advice != "" {
+			t.Errorf("%s advises %q", name, advice)
+		}
+	}
+	if !strings.Contains(pageOfFinding(t, "failover-with-dead-source"), "1. Leave `mirror.topics.exclude` alone. 2. ") {
+		t.Error("the page lacks the steps to which the workarounds point")
+	}
+}
+
 func TestEveryLikelyMirroringFlawHasAWorkaround(t *testing.T) {
 	likely, covered := 0, findingsWithParagraph("Workaround")
 	for _, file := range findings.All() {

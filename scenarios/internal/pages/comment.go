@@ -21,6 +21,9 @@ func (e *entry) Note() string { return e.paragraph("Note") }
 // Workaround says how an operator can avoid the flaw without a patch. It may be nil.
 func (e *entry) Workaround() *workaround.Workaround { return workaround.In(e.Scenario) }
 
+// WorkaroundDetails has the steps and links that only the page adds to the workaround. It may be empty.
+func (e *entry) WorkaroundDetails() string { return e.paragraph("Workaround details") }
+
 // Observed has further results on real brokers, which are not advice. It may be empty.
 func (e *entry) Observed() string { return e.paragraph("Observed") }
 
