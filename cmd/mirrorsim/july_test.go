@@ -29,6 +29,10 @@ func TestRunbooksThatFailOnTheJulyBuild(t *testing.T) {
 		"paused-stop-by-name":      {want: pausedNote + `west/orders\. On the July .* reports success, .* read-only`},
 		"delete-mirror-then-write": {want: deletedNote + `west/orders\. On the July .* read-only`},
 
+		// The model has neither fault, and the manual says that the report is silent about them.
+		"restart-after-failover": {unwanted: aboutJuly},
+		"clearing-the-exclusion": {unwanted: aboutJuly},
+
 		"tiering-exclude":             {exit: 1, want: "UNMET .* min.insync.replicas=2", unwanted: "workaround"},
 		"compaction-lag-raised-late":  {exit: 1, want: "in normal operation, before any outage .* timestamps.* `max.compaction.lag.ms`"},
 		"acl-revoked-on-both-returns": {exit: 1, want: "With a mirror in each direction, .* check both clusters after the next sync"},
