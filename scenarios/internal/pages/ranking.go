@@ -71,6 +71,11 @@ func (e *entry) HasBrokerRuns() bool {
 // ObservedOnly reports whether the finding was seen on the July build in runs of which the project has no steps or recording.
 func (e *entry) ObservedOnly() bool { return e.Name == "copy-runs-its-own-retention" }
 
+// ShownByControl reports whether the finding was seen on the July build only in the control for the test of its workaround.
+func (e *entry) ShownByControl() bool {
+	return slices.Contains([]string{"acl-that-changes-sides", "epoch-reused-after-a-restart", "promoted-without-configs"}, e.Name)
+}
+
 // seedRuns names the recorded seed of each finding whose scenario has a race that mirrorsim brokers cannot set up.
 var seedRuns = map[string]string{"fetcher-of-a-deposed-leader": "seed-730133"}
 
