@@ -186,7 +186,7 @@ func TestVariantsOfAcceptanceRunbooks(t *testing.T) {
 		"a reason that has changed": {"failure-awaited",
 			[]string{"delete-topics orders on east\nuntil state west/orders-0=FAILED\n", "fault cut east>west for 3m\nwait 2m\n" +
 				"expect reason west/orders=source-unreachable\ndelete-topics orders on east\n"},
-			rightResult{exit: 4, want: "ends FAILED, and is not retried"}},
+			rightResult{exit: 4, want: "ends FAILED: .* an error that is not retried"}},
 	} {
 		t.Run(name, func(t *testing.T) { c.right.check(t, acceptanceRunbook(t, c.runbook, c.edits...)) })
 	}

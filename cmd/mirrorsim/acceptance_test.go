@@ -44,7 +44,7 @@ var acceptingRunbooks = []string{
 
 const (
 	missedRetention = `warning: "retention.ms of orders on west" is \d+ after the failover`
-	noRetriesLeft   = `warning: "west/orders-0" ends FAILED with no retries left`
+	noRetriesLeft   = `warning: "west/orders-0" ends FAILED: [^;]* with no retries left`
 	stopBeforeSync  = "Caused by line \\d+ .`stop orders in to-west`.: .* Add `wait 2m` before it"
 	anyReversal     = "mirror only that topic"
 	westToEast      = "real clients were on west when those records were written, " + anyReversal + " from west to east instead"
@@ -78,7 +78,7 @@ var acceptanceResults = map[string]rightResult{
 	"count-hides-later-topic":              {exit: 4, want: "accepts 6 records of east/pay that a paused or stopped mirror never copied"},
 	"early-config-hides-missed-change":     {exit: 4, want: missedRetention},
 	"early-count-hides-uncounted-loss":     {exit: 4, want: "does not count 3 records of east/probe-0"},
-	"early-failed-wait-hides-dead-mirror":  {exit: 4, want: "ends FAILED, and is not retried: the source has deleted the topic"},
+	"early-failed-wait-hides-dead-mirror":  {exit: 4, want: "ends FAILED: .* not retried .last error: the source has deleted the topic"},
 	"early-skip-count-hides-later-skip":    {exit: 4, want: `from=14" has a skip that no expectation counts: 4 `, unwanted: `from=[58]" has`},
 	"early-state-hides-unaligned-count":    {exit: 4, want: "the mirror has not aligned its log yet"},
 	"early-zero-hides-hanging-transaction": {exit: 4, want: `"A/t-0" ends with a hanging transaction`},

@@ -12,11 +12,8 @@ const (
 	leftWest     = " .`elect west/orders-0 unclean`.: it left west with a leader that lacks the records"
 )
 
-// leaveOutOrRestart matches the advice on a stop of a topic that is already stopped.
-func leaveOutOrRestart(promoted, source string) string {
-	return "If its real clients are on " + promoted + ", leave it out of this stop. If they are on " + source +
-		", first start its mirror again and let it catch up, which discards what was written only to " + promoted
-}
+// restartAdvice matches the advice on a stop of a stopped topic whose source is still in use.
+const restartAdvice = "if the real clients are on east, add `start .*`until same-log .*" + costOfAStart
 
 var conditionResults = map[string]rightResult{
 	"clients-return-first":         {exit: 1, want: westToEast + ", before its clients move to east"},
@@ -26,11 +23,11 @@ var conditionResults = map[string]rightResult{
 		want: "5 records of west/orders, missing from east .* Both counts are totals for 2 topics.* " + westToEast},
 
 	"delete-records-repeated":         {exit: 4, want: "again with `delete-records west/orders-0 before=10` .* or delete new records"},
-	"mirror-forgotten-after-failback": {exit: 1, want: "mirrorsim: pay is already STOPPED.* " + leaveOutOrRestart("west", "east")},
+	"mirror-forgotten-after-failback": {exit: 1, want: "mirrorsim: pay is already STOPPED.* " + restartAdvice},
 	"processor-on-the-standby":        {exit: 4, want: "if production is to move there, promote its output topics"},
 	"production-without-a-stop":       {exit: 4, want: "`until same-log`, a `stop` of the topic.* " + costOfAStop},
-	"stop-a-paused-mirror":            {exit: 4, want: "paused on west, 20 behind .*" + costOfAStop},
-	"stop-the-rest":                   {exit: 1, want: "mirrorsim: sales is already STOPPED.* " + leaveOutOrRestart("new", "old")},
+	"stop-a-paused-mirror":            {exit: 4, want: "paused on west, 20 behind .* orders is PAUSED .*; end the fault", unwanted: "stop a"},
+	"stop-the-rest":                   {exit: 1, want: "mirrorsim: sales is already STOPPED.* clients are on new, leave sales out"},
 
 	"election-on-the-promoted-cluster": {exit: 1, want: "Caused by line 23" + leftWest},
 	"failback-without-its-lme":         {exit: 0, want: recopied + "20 records of east/orders No record was lost"},

@@ -20,7 +20,8 @@ func TestOnlyTheFixOfTheFindingBesideARaceIsNamed(t *testing.T) {
 
 func TestAMissingWaitIsNamedInsteadOfAFix(t *testing.T) {
 	const file, stop, wait = "testdata/advice/fix-instead-of-until.scn", "stop orders in to-east\n", "until state east/orders=MIRRORING"
-	const advice = "line 21: `stop orders in to-east` came too early, so add `" + wait + "` before it. With that, the run passes"
+	const advice = "line 21: `stop orders in to-east` came too early, so add `" + wait +
+		"` and `until same-log west/orders east/orders` before it. With that, the run passes"
 	for _, line := range []string{"run", "scenarios verify", "scenarios verify --allow-known", "explain"} {
 		wantText(t, line+" "+file, 1, "stop-from", advice)
 	}

@@ -10,7 +10,7 @@ import (
 const julyInputs = "july/"
 
 const (
-	stoppedInFailed = `read-only on the July .* while west/orders-0 was FAILED \(see the finding failover-with-dead-source\); ` +
+	stoppedInFailed = `read-only on the July .* orders is FAILED .* cannot be reached \(see the finding failover-with-dead-source\); ` +
 		".*`set stop-from=any` and `set failed-stop=at-once`"
 	pausedNote  = "Stopped while PAUSED: "
 	deletedNote = "Promoted by a mirror that was then deleted: "
@@ -59,7 +59,7 @@ func TestOnlyAStopByPatternInFailedGetsTheWarning(t *testing.T) {
 		"no wait helps with a dead source": {name, nil,
 			rightResult{exit: 4, want: stoppedInFailed, unwanted: "`until state"}},
 		"a wait helps once the source is back": {name, []string{stop, "fault heal east\nwait 20s\n" + stop},
-			rightResult{exit: 4, want: "first wait .* `until state west/orders=MIRRORING`"}},
+			rightResult{exit: 4, want: "add `until state west/orders=MIRRORING`", unwanted: deadSourceHelp}},
 		"under seeds": {name, nil,
 			rightResult{command: "scenarios verify --strict --seeds 2", exit: 4, want: stoppedInFailed}},
 		"by an earlier exclusion": {name,

@@ -100,7 +100,7 @@ func TestAForgottenStartIsStated(t *testing.T) {
 
 func TestNoWaitIsAdvisedForARefusalThatNeedsAFix(t *testing.T) {
 	sweeps(t)
-	const anyWait = "wait for the state|`until writable`"
+	const anyWait = "add `until"
 	runbook := uncommented(t, messageInputs+"refused-by-a-known-flaw")
 	rightResult{command: "scenarios verify", exit: 1, unwanted: anyWait,
 		want: "refused with INVALID_CLUSTER_MIRROR_STATE: .* finding failover-with-dead-source"}.check(t, runbook)
@@ -110,7 +110,7 @@ func TestNoWaitIsAdvisedForARefusalThatNeedsAFix(t *testing.T) {
 
 func TestAWaitIsAdvisedForARefusalThatCameTooEarly(t *testing.T) {
 	const name, sameLog = messageInputs + "forgotten-start", "until same-log east/orders west/orders\n"
-	early := rightResult{command: "scenarios verify", unwanted: "see the finding", want: "wait for the state that it needs"}
+	early := rightResult{command: "scenarios verify", unwanted: "see the finding", want: "add `until state .* `until same-log"}
 	early.check(t, variantOf(t, name, sameLog, "start orders in to-west\n",
 		"until writable west/orders\n", "fault crash east for 1s\nwait 1m\n"))
 }

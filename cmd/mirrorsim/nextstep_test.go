@@ -56,7 +56,7 @@ func TestAFindingStaysKnownUnderAnotherFindingsFix(t *testing.T) {
 func TestALongOutageNamesTheRecoverStep(t *testing.T) {
 	sweeps(t)
 	file := runbookInputs + "dead-source-2h.scn"
-	wantText(t, "run "+file, 1, "to try the fixes", "west/orders-0 is FAILED and has no retries left",
+	wantText(t, "run "+file, 1, "to try the fixes", "orders is FAILED .* with no retries left",
 		"line 29: the mirror has stopped retrying, so add `recover orders in to-west` before this step[^;]*$")
 	recovered := strings.Replace(contentOf(t, file), "fault heal east\n", "fault heal east\nrecover orders in to-west\n", 1)
 	wantText(t, "scenarios verify --allow-known "+runbookFile(t, recovered), 0, "")
@@ -85,7 +85,7 @@ func TestEveryWaitOnAPartitionWithoutRetriesNamesRecover(t *testing.T) {
 	waits := []string{"state B/t=MIRRORING", "hw B/t-0=1", "lag B/t=0", "same-log A/t B/t", "quiet", "read r=1", "writable B/t"}
 	for _, wait := range waits {
 		wantText(t, "run "+runbookFile(t, retriesExhausted+"until "+wait+" within 5s\n"), 1, "No record was lost",
-			"UNFINISHED STEP .* B/t-0 is FAILED and has no retries left .* add `recover t in m`")
+			"UNFINISHED STEP .* t is FAILED in mirror m on B.* with no retries left .* add `recover t in m`")
 	}
 	for _, wait := range []string{"hw B/u-0=1", "hw A/t-0=2"} {
 		wantText(t, "run "+runbookFile(t, retriesExhausted+"until "+wait+" within 5s\n"), 1, "`recover", "UNFINISHED STEP")

@@ -11,7 +11,7 @@ const refusalInputs = "refusals/"
 
 const (
 	adviceToWait = "wait for the state"
-	costOfAStart = "a start discards what was written only to the destination"
+	costOfAStart = "a start discards what was written only to west"
 )
 
 // refusalCase has additions to the runbook running-mirror. Lines are separated by "; ".
@@ -21,9 +21,8 @@ type refusalCase struct {
 	refused   string // steps of which one is refused
 	code      string
 	remedy    string // a regular expression
-	mayWait   bool   // the code has a cause that a wait cures, so the remedy advises one on that condition
 	redeclare string // replaces declare when the remedy is followed, unless it is empty
-	remedied  string // the steps that follow the remedy
+	remedied  string // the steps that follow the remedy, or that avoid the stated fact if there is none
 }
 
 func (c refusalCase) runbook(t *testing.T, declarations, steps string) string {
@@ -41,10 +40,7 @@ func checkRefusals(t *testing.T, cases map[string]refusalCase) {
 	t.Helper()
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
-			warned := rightResult{exit: 4, want: "was refused with " + c.code + "; [^\"]*" + c.remedy}
-			if !c.mayWait {
-				warned.unwanted = adviceToWait
-			}
+			warned := rightResult{exit: 4, want: "was refused with " + c.code + `[:;] [^"]*` + c.remedy, unwanted: adviceToWait}
 			warned.check(t, c.runbook(t, c.declare, c.refused))
 			rightResult{}.check(t, c.runbook(t, cmp.Or(c.redeclare, c.declare), c.remedied))
 		})
@@ -72,14 +68,14 @@ func TestACopyMustBeStoppedBeforeItIsDeleted(t *testing.T) {
 	checkEachRunbook(t, refusalInputs, map[string]rightResult{
 		"running-mirror": {},
 		name: {exit: 4, unwanted: adviceToWait + "|`until",
-			want: "MIRROR_TOPIC_NOT_STOPPED; the topic must be stopped.* promoted, and " + costOfAStop + ".* loses the copy's records"},
+			want: "MIRROR_TOPIC_NOT_STOPPED: orders is MIRRORING .* read-only until it is stopped" + noRemedy},
 	})
 	rightResult{}.check(t, variantOf(t, refusalInputs+name, deletion, "stop orders in to-west\n"+deletion))
 }
 
 func TestRemediesForRefusedChangesToAMirror(t *testing.T) {
 	sweeps(t)
-	const notEmpty = "first `stop` each topic .*" + costOfAStop
+	const notEmpty = "orders is MIRRORING .* not STOPPED" + noRemedy
 	checkRefusals(t, map[string]refusalCase{
 		"illegal name": {declare: "mirror m.paused from east to west absent", refused: "create m.paused",
 			code: "INVALID_CLUSTER_MIRROR_NAME", remedy: "without the suffix `.paused`",
@@ -88,7 +84,7 @@ func TestRemediesForRefusedChangesToAMirror(t *testing.T) {
 			code: "CLUSTER_MIRROR_ALREADY_EXISTS", remedy: "declare the mirror `absent`",
 			redeclare: spareMirror + " absent", remedied: "create spare"},
 		"not created": {declare: payOnEast + "; " + spareMirror + " absent", refused: "start pay in spare",
-			code: "UNKNOWN_CLUSTER_MIRROR", remedy: "`create` the mirror first .*" + costOfAStart,
+			code: "UNKNOWN_CLUSTER_MIRROR", remedy: "add `create spare` .*" + costOfAStart,
 			remedied: "create spare; start pay in spare"},
 		"deleted twice": {declare: spareMirror, refused: "delete spare; delete spare",
 			code: "UNKNOWN_CLUSTER_MIRROR", remedy: "remove this step",
@@ -110,27 +106,27 @@ func TestRemediesForRefusedStarts(t *testing.T) {
 	const stopByPattern = "stop in dr pattern=ord.*; until writable west/orders"
 	checkRefusals(t, map[string]refusalCase{
 		"the name is taken": {declare: payOnEast + "; topic pay on west partitions=1 replicas=3", refused: "start pay in dr",
-			code: "INCONSISTENT_TOPIC_ID", remedy: "another topic of that name.* loses its records",
+			code: "INCONSISTENT_TOPIC_ID", remedy: "west has its own topic of that name.*" + noRemedy,
 			remedied: "delete-topics pay on west; " + mirrorPay},
 		"the source lacks it": {declare: payOnEast + " absent", refused: "start pay in dr",
-			code: "UNKNOWN_TOPIC_OR_PARTITION", remedy: "create the topic on the source first",
+			code: "UNKNOWN_TOPIC_OR_PARTITION", remedy: "missing on the source, east" + noRemedy,
 			remedied: "create-topics pay on east; " + mirrorPay},
 		"no copy is created": {protocol: "add-remove", declare: ordersOnWest + "; " + payOnEast, refused: "start pay in dr",
-			code: "UNKNOWN_TOPIC_OR_PARTITION", remedy: "declare its copy with `id-of=`",
+			code: "UNKNOWN_TOPIC_OR_PARTITION", remedy: "declare pay on west with `id-of=east`",
 			redeclare: ordersOnWest + "; " + payOnBoth, remedied: mirrorPay},
 		"it is mirroring": {refused: "start orders in dr",
-			code: "TOPIC_ALREADY_IN_CLUSTER_MIRROR", remedy: "leave the topic out"},
+			code: "TOPIC_ALREADY_IN_CLUSTER_MIRROR", remedy: "already MIRRORING .* remove this step"},
 		"another mirror stopped it": {declare: spareMirror, refused: promoteOrders + "; start orders in spare",
-			code: "TOPIC_ALREADY_IN_CLUSTER_MIRROR", remedy: "start it in the mirror that stopped it ." + costOfAStart,
+			code: "TOPIC_ALREADY_IN_CLUSTER_MIRROR", remedy: "STOPPED in mirror dr .* name the mirror .*" + costOfAStart,
 			remedied: promoteOrders + "; " + restartOrders},
 		"it is paused": {refused: pauseOrders + "; start orders in dr",
-			code: "MIRROR_TOPIC_NOT_STOPPED", remedy: "use `resume`",
+			code: "MIRROR_TOPIC_NOT_STOPPED", remedy: "with `resume orders in dr`",
 			remedied: pauseOrders + "; " + resumeOrders},
 		"it is paused, aligned": {protocol: "aligned", refused: pauseOrders + "; start orders in dr",
-			code: "INVALID_CLUSTER_MIRROR_STATE", remedy: "`resume` one that is paused.*" + costOfAStart,
+			code: "INVALID_CLUSTER_MIRROR_STATE", remedy: "with `resume orders in dr`",
 			remedied: pauseOrders + "; " + resumeOrders},
 		"it is excluded": {refused: stopByPattern + "; start orders in dr",
-			code: "INVALID_REQUEST", remedy: "change its exclude= .*" + costOfAStart,
+			code: "INVALID_REQUEST", remedy: "excludes the pattern `ord.*" + noRemedy,
 			remedied: stopByPattern + "; config dr on west exclude=; " + restartOrders},
 	})
 }
@@ -142,36 +138,36 @@ func TestRemediesForRefusedRequestsOnAStartedTopic(t *testing.T) {
 			code: "TOPIC_NOT_IN_CLUSTER_MIRROR", remedy: "name the mirror that has the topic",
 			remedied: promoteOrders},
 		"stop without a start": {declare: payOnBoth, refused: "stop pay in dr",
-			code: "TOPIC_NOT_IN_CLUSTER_MIRROR", remedy: "`start` it in this one first ." + costOfAStart,
+			code: "TOPIC_NOT_IN_CLUSTER_MIRROR", remedy: "add `start pay in dr`.*" + costOfAStart,
 			remedied: mirrorPay + "; " + promotePay},
-		"stop without a start, aligned": {protocol: "aligned", declare: payOnBoth, refused: "stop pay in dr", mayWait: true,
-			code: "INVALID_CLUSTER_MIRROR_STATE", remedy: "if this mirror is running the topic, wait .* otherwise .* `start` it",
+		"stop without a start, aligned": {protocol: "aligned", declare: payOnBoth, refused: "stop pay in dr",
+			code: "INVALID_CLUSTER_MIRROR_STATE", remedy: "pay is in no mirror .* add `start pay in dr`.*" + costOfAStart,
 			remedied: mirrorPay + "; " + promotePay},
 		"stop without a copy": {declare: payOnEast, refused: "stop pay in dr",
-			code: "UNKNOWN_TOPIC_OR_PARTITION", remedy: "`start` the topic in this mirror first",
+			code: "UNKNOWN_TOPIC_OR_PARTITION", remedy: "pay is not on west.* add `start pay in dr`",
 			remedied: mirrorPay + "; " + promotePay},
 		"stop while paused": {protocol: "first\nset stop-from=mirroring", refused: pauseOrders + "; stop orders in dr",
-			code: "MIRROR_TOPIC_ALREADY_PAUSED", remedy: "`resume` the topic first.*" + costOfAStop,
+			code: "MIRROR_TOPIC_ALREADY_PAUSED", remedy: "add `resume orders in dr`.*" + costOfAStop,
 			remedied: pauseOrders + "; " + resumeOrders + "; " + promoteOrders},
 		"stop by a pattern, add-remove": {protocol: "add-remove", declare: ordersOnWest, refused: "stop in dr pattern=ord.*",
 			code: "UNSUPPORTED_VERSION", remedy: "name the topics.*" + costOfAStop,
 			remedied: promoteOrders},
 		"pause twice": {refused: pauseOrders + "; pause orders in dr",
-			code: "MIRROR_TOPIC_ALREADY_PAUSED", remedy: "leave the topic out",
+			code: "MIRROR_TOPIC_ALREADY_PAUSED", remedy: "already PAUSED .* remove this step",
 			remedied: pauseOrders},
-		"pause twice, aligned": {protocol: "aligned", refused: pauseOrders + "; pause orders in dr", mayWait: true,
-			code: "INVALID_CLUSTER_MIRROR_STATE", remedy: "if this mirror is running the topic, wait .* otherwise leave the topic out",
+		"pause twice, aligned": {protocol: "aligned", refused: pauseOrders + "; pause orders in dr",
+			code: "INVALID_CLUSTER_MIRROR_STATE", remedy: "already PAUSED .* remove this step",
 			remedied: pauseOrders},
 		"pause after the stop": {refused: promoteOrders + "; pause orders in dr",
-			code: "MIRROR_TOPIC_BEING_STOPPED", remedy: "leave it out",
-			remedied: promoteOrders},
+			code: "MIRROR_TOPIC_BEING_STOPPED", remedy: "add `start orders in dr`.*" + costOfAStart,
+			remedied: promoteOrders + "; " + restartOrders + "; until same-log east/orders west/orders; " + pauseOrders},
 		"resume after the stop": {refused: promoteOrders + "; resume orders in dr",
-			code: "MIRROR_TOPIC_NOT_PAUSED", remedy: "use `start` if it is stopped ." + costOfAStart,
+			code: "MIRROR_TOPIC_NOT_PAUSED", remedy: "with `start orders in dr` ." + costOfAStart,
 			remedied: promoteOrders + "; " + restartOrders},
 		"resume without a pause, aligned": {protocol: "aligned", refused: "resume orders in dr",
-			code: "INVALID_CLUSTER_MIRROR_STATE", remedy: "leave out a topic that this mirror has not paused"},
+			code: "INVALID_CLUSTER_MIRROR_STATE", remedy: "already MIRRORING .* remove this step"},
 		"recover without a failure": {refused: "recover orders in dr",
-			code: "INVALID_CLUSTER_MIRROR_STATE", remedy: "leave the topic out, or .* FAILED"},
+			code: "INVALID_CLUSTER_MIRROR_STATE", remedy: "is MIRRORING .* remove this step"},
 	})
 }
 
@@ -185,7 +181,7 @@ func TestRemediesForRefusedChangesToATopic(t *testing.T) {
 	)
 	checkRefusals(t, map[string]refusalCase{
 		"records deleted from a copy": {refused: deleteOnWest,
-			code: "MIRROR_TOPIC_NOT_STOPPED", remedy: "after its `stop` .*" + costOfAStop,
+			code: "MIRROR_TOPIC_NOT_STOPPED", remedy: "read-only until it is stopped" + noRemedy,
 			remedied: promoteOrders + "; " + deleteOnWest},
 		"records deleted above the high watermark": {refused: "delete-records east/orders-0 before=11",
 			code: "OFFSET_OUT_OF_RANGE", remedy: "not above the high watermark .*every record below it is deleted",
@@ -194,7 +190,7 @@ func TestRemediesForRefusedChangesToATopic(t *testing.T) {
 			code: "POLICY_VIOLATION", remedy: "cleanup.policy=compact,delete first .retention can then delete",
 			remedied: compactOnly + ",delete; " + deleteOnEast},
 		"partitions added to a copy": {refused: "create-partitions orders on west partitions=2",
-			code: "MIRROR_TOPIC_NOT_STOPPED", remedy: "add the partitions on the source",
+			code: "MIRROR_TOPIC_NOT_STOPPED", remedy: "add the partitions on east",
 			remedied: "create-partitions orders on east partitions=2; until state west/orders-1=MIRRORING"},
 		"no partition added": {refused: "create-partitions orders on east partitions=1",
 			code: "INVALID_PARTITIONS", remedy: "ask for more partitions",
@@ -222,7 +218,7 @@ func TestRemediesForRefusedClientSteps(t *testing.T) {
 	)
 	checkRefusals(t, map[string]refusalCase{
 		"a write to a copy": {refused: "produce app west/orders-0 1",
-			code: "READ_ONLY_TOPIC", remedy: "if the topic is being stopped, and otherwise write to the source",
+			code: "READ_ONLY_TOPIC", remedy: "if production is on east, write there instead",
 			remedied: "produce app east/orders-0 1"},
 		"a reset of an active group": {declare: "client g group on east", refused: read + "; " + reset,
 			code: "UNKNOWN_MEMBER_ID", remedy: "put a `leave` before it",

@@ -89,7 +89,7 @@ func TestRemediesMakeTheirRunbooksPass(t *testing.T) {
 
 func TestARecoverThatDoesNotHelpIsNotAdvised(t *testing.T) {
 	wantText(t, "run "+runbookFile(t, retriesExhausted+"until writable B/t within 5s\n"), 1, "mirrorsim: .* so add",
-		"mirrorsim: line 18: B/t-0 is FAILED .* is not tried again without `recover t in m`$")
+		"mirrorsim: line 18: t is FAILED .* no further attempt without `recover t in m`$")
 }
 
 func TestAdviceThatPromisesAPassStatesItsLoss(t *testing.T) {
@@ -102,6 +102,6 @@ func TestAdviceThatPromisesAPassStatesItsLoss(t *testing.T) {
 
 func TestAnAcceptedStopOfTheWrongMirrorNamesTheRunningOne(t *testing.T) {
 	accepted := rightResult{command: "run --set stop-from=any", exit: 1, unwanted: "REFUSED",
-		want: "mirrorsim: .*; line 18: orders is already STOPPED, .* orders is mirroring in back"}
+		want: "mirrorsim: .*; line 18: orders is already STOPPED .* MIRRORING in mirror back"}
 	accepted.check(t, uncommented(t, "stop-names-wrong-mirror"))
 }

@@ -3,6 +3,7 @@ package main
 import (
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -32,7 +33,7 @@ func TestReportsStateOnlyWhatIsKnown(t *testing.T) {
 		"exclude-with-dead-source": {exit: 1, want: "UNFINISHED STEP", unwanted: anyLossHint},
 
 		"recover-completes-a-stop": {exit: 1, want: "UNFINISHED .*" + completesAStop + ".* mirrorsim: .*" + completesAStop},
-		"offsets-topic-started":    {exit: 4, want: "INCONSISTENT_TOPIC_ID; leave out __consumer_offsets", unwanted: "delete"},
+		"offsets-topic-started":    {exit: 4, want: "INCONSISTENT_TOPIC_ID: __consumer_offsets is internal.* remove this", unwanted: "delete"},
 	})
 }
 
@@ -123,6 +124,7 @@ func TestAdviceToRecoverStatesTheCostOfAPendingStop(t *testing.T) {
 	for _, edits := range [][]string{nil, {ending, ""}} {
 		_, out, _ := command("scenarios", "verify", runbookFile(t, variantOf(t, reportInputs+name, edits...)))
 		advice := regexp.MustCompile(".*`recover.*").FindAllString(out, -1)
+		advice = slices.DeleteFunc(advice, regexp.MustCompile(`warning: "stop .* before this step`).MatchString) // no stop is pending there
 		if costs := regexp.MustCompile(completesAStop).FindAllString(out, -1); len(advice) < 2 || len(costs) != len(advice) {
 			t.Errorf("%d lines advise a recover, and %d state its cost:\n%s", len(advice), len(costs), out)
 		}

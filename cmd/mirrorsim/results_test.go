@@ -41,7 +41,7 @@ func knownFlaw(finding, fix string) string {
 var rightResults = map[string]rightResult{
 	"acks-one-elsewhere":            {exit: 0},
 	"acks-one-for-days":             {exit: 0},
-	"advice-early-stop-empty":       {exit: 1, want: "so add `until state west/orders=MIRRORING` before it"},
+	"advice-early-stop-empty":       {exit: 1, want: "so add `until state west/orders=MIRRORING` and `until same-log "},
 	"advice-recover-before-wait":    {exit: 1, want: "line 19: the mirror .* add `recover orders in out` before this step"},
 	"advice-recover-forgotten-loss": {exit: 1, want: "Add a `recover`"},
 	"advice-recover-race":           {exit: 1, unwanted: "run passes"},
@@ -98,7 +98,7 @@ var rightResults = map[string]rightResult{
 	"second-standby":                          {exit: 0, want: unwritable(about15m)},
 	"slow-advice":                             {exit: 1, want: "check the step that was refused .*line 46: stop orders"},
 	"stop-then-outage":                        {exit: 0, want: unwritable(about2h)},
-	"stop-without-restart":                    {exit: 1, want: leaveOutOrRestart("west", "east")},
+	"stop-without-restart":                    {exit: 1, want: restartAdvice},
 	"test-group-killed-then-drill":            {exit: 0},
 	"test-group-killed-then-failback":         {exit: 0},
 
@@ -119,16 +119,16 @@ var rightResults = map[string]rightResult{
 
 	"similar-group-name": {exit: 0},
 
-	"timer-blamed": {command: "scenarios verify --strict --seeds 5", exit: 1, want: "put `until writable`", unwanted: "timer fires"},
+	"timer-blamed": {command: "scenarios verify --strict --seeds 5", exit: 1, want: "add `until writable ", unwanted: "timer fires"},
 
 	"recover-from-dead-source": {exit: 1, want: "`expect no-loss except lost east/orders<=12`", unwanted: "`recover"},
 
 	"standby-broker-down": {exit: 0, want: `fenced \(west2\): west/orders\. The July 2026 prototype refuses .*INVALID_REPLICATION_FACTOR`},
 
-	"advice-recover-link-still-cut": {exit: 1, want: "mirrorsim: line 19: .* its source is still unreachable$", unwanted: "`recover"},
+	"advice-recover-link-still-cut": {exit: 1, want: "mirrorsim: line 19: .* east, cannot be reached$", unwanted: "`recover"},
 	"early-stop-advice":             {exit: 1, want: "so add `until same-log west/orders east/orders` and .* the run passes$"},
 	"recover-at-wrong-line":         {exit: 1, want: "line 18: .* add `recover [^`]*` and then `until .* before `stop", unwanted: "this step"},
-	"stop-names-wrong-mirror":       {exit: 1, want: "mirrorsim: .* orders is mirroring in back", unwanted: "start its mirror"},
+	"stop-names-wrong-mirror":       {exit: 1, want: "mirrorsim: .* MIRRORING in mirror back", unwanted: "add `start"},
 
 	"flaw-grown-in-repeat": {exit: 1, want: knownFlaw("grown-and-stopped", "unknown-stop=stopping")},
 	"known-flaw-not-named": {exit: 1, want: knownFlaw("grown-and-stopped", "unknown-stop=stopping")},

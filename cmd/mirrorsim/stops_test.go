@@ -146,8 +146,10 @@ func TestVariantsOfStopRunbooks(t *testing.T) {
 			[]string{"wait 2m\n", "expect state west/orders-0=MIRRORING\nwait 2m\n"},
 			rightResult{exit: 4, want: stillReadOnly}},
 
-		"a failed mirror needs a recover": {"stop-never-finishes", stopOfAFailedMirror,
-			rightResult{exit: 4, want: stillReadOnly + ".*`recover` the topic .*" + costOfAStop}},
+		"a failed mirror needs a recover": {"stop-never-finishes", append(stopOfAFailedMirror, end, "fault heal east>west\n"+end),
+			rightResult{exit: 4, want: stillReadOnly + ".*`recover orders in dr`.*" + completesAStop}},
+		"no recover is advised without a source": {"stop-never-finishes", stopOfAFailedMirror,
+			rightResult{exit: 4, want: stillReadOnly + ".* cannot be reached" + noRemedy, unwanted: "`recover"}},
 
 		"a failback forgets its start": {"stop-pattern-failback",
 			[]string{"absent include=.*", "absent", "start orders in back\nuntil same-log west/orders east/orders\n", ""},

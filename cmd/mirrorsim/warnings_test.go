@@ -17,7 +17,7 @@ func TestHarmInAnyRunStandsUnderSeeds(t *testing.T) {
 func TestForgottenStepsAreNotAPassInStrictMode(t *testing.T) {
 	for name, want := range map[string]string{
 		"group-left-on-old-source": "leaves g on east after the failover, so it never gets the 5 records",
-		"retries-used-up":          "no retries left, although its source is back; add `recover orders in m`",
+		"retries-used-up":          "no retries left .* can be reached; add `recover orders in m`",
 		"quoted-group-filter":      `excludes no group by "shipping"; to match shipping,`,
 	} {
 		file := "testdata/verdicts/" + name + ".scn"

@@ -22,17 +22,6 @@ func blockersOf(r *runner.Result, f runner.Failure) result.Blockers {
 	return result.BlockersOf(table, f.Line, f.Text)
 }
 
-// stoppedTopicAdvice returns the advice on a stop that was refused for a stopped topic. If the promoted cluster has become a source
-// since, starting its own mirror again could leave no cluster writable, so the advice is only the fact.
-func stoppedTopicAdvice(stopped *result.StoppedTopic) string {
-	if stopped.Onward != "" {
-		return stopped.String()
-	}
-	return fmt.Sprintf("%[1]v. If its real clients are on %[2]s, leave it out of this stop. "+
-		"If they are on %[3]s, first start its mirror again and let it catch up, which discards what was written only to %[2]s",
-		stopped, stopped.Promoted, stopped.Source)
-}
-
 // missingRecover returns the advice on a wait for a mirror that is not retried any more, or "". It says where to add a recover step
 // only if a run with that step gets past the first failure.
 func (c *inquiry) missingRecover(ctx context.Context, r *runner.Result) string {
@@ -74,15 +63,15 @@ func (c *inquiry) missingWait(ctx context.Context, r *runner.Result) string {
 		guess.Request.String(), strings.Join(guess.Added, " and "), nextFailure(waited))
 }
 
-// bestGuess returns the first guess that works, and its run, or nil. It also waits for the mirror to catch up if that loses less.
+// bestGuess returns the first guess that works, and its run, or nil. Before a stop, it also waits for the mirror to catch up.
 func (c *inquiry) bestGuess(ctx context.Context, r *runner.Result, recovers ...*format.Operate) (*missingwait.Guess, *runner.Result) {
 	for _, guess := range missingwait.Guesses(c.scenario, r, recovers...) {
 		waited := c.tryGuess(ctx, &guess, r)
 		if waited == nil {
 			continue
 		}
-		if lost := lossOf(waited).records(); lost > 0 && guess.CaughtUp != nil {
-			if caughtUp := c.tryGuess(ctx, guess.CaughtUp, r); caughtUp != nil && lossOf(caughtUp).records() < lost {
+		if lost := lossOf(waited).records(); guess.CaughtUp != nil {
+			if caughtUp := c.tryGuess(ctx, guess.CaughtUp, r); caughtUp != nil && lossOf(caughtUp).records() <= lost {
 				return guess.CaughtUp, caughtUp
 			}
 		}

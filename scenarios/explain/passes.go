@@ -155,8 +155,8 @@ func (c *inquiry) smallestFix(ctx context.Context, suspects []*flaw, acceptable 
 // partialRemedy returns the advice for a run that has an unmet expectation or an unfinished step, and that no fix makes pass.
 func (c *inquiry) partialRemedy(ctx context.Context, suspects []*flaw, r *runner.Result) nextStep {
 	first := r.Failures[0]
-	if stopped := blockersOf(r, first).Stopped; stopped != nil { // a fix that accepts the stop would promote a stale copy
-		return nextStep{remedy: stoppedTopicAdvice(stopped)}
+	if advice := blockersOf(r, first).RepeatedStop; advice != "" { // a fix that accepts the stop would promote a stale copy
+		return nextStep{remedy: advice}
 	}
 	if f := c.fixOfFirstFailure(ctx, suspects, r); len(f) > 0 {
 		remedy := fmt.Sprintf("%s fixes the first failure (%s%s). With it, %s", setFlags(f.strings()),
@@ -218,22 +218,29 @@ func (c *inquiry) optionsToCheck(ctx context.Context, r *runner.Result) string {
 	return noKnownFlaw + failure + ", and the run passes without " + setFlags(options.strings())
 }
 
-// stepToCheck blames the first step that was refused, or else the first statement that failed. If that is about a topic for which no
-// mirror was started, it says only that. For a wait, it adds that the stop before it has named a mirror in which the topic was not running.
+// stepToCheck blames the first step that was refused, or else the first statement that failed. It adds what was in its way.
 func stepToCheck(r *runner.Result) string {
 	if len(r.Refused) > 0 {
 		x := r.Refused[0]
-		return fmt.Sprintf("%sthe failure, so check the step that was refused with %v first (%s%s)", noKnownFlaw, x.Code,
+		advice := fmt.Sprintf("%sthe failure, so check the step that was refused with %v first (%s%s)", noKnownFlaw, x.Code,
 			runner.AtLine(x.Line), x.Text)
+		if why := result.WhyRefused(r.Table(), x.Step, x.Line, x.Text); why.Fact != "" && why.Finding == "" { // its fix was tried
+			advice += ": " + why.String()
+		}
+		return advice
 	}
 	first := r.Failures[0]
-	if fact := blockersOf(r, first).NotStarted; fact != "" {
-		return runner.AtLine(first.Line) + fact
+	blockers := blockersOf(r, first)
+	switch {
+	case blockers.NotStarted != "":
+		return runner.AtLine(first.Line) + blockers.NotStarted
+	case blockers.Copy.Remedy != "":
+		return runner.AtLine(first.Line) + blockers.Copy.String()
 	}
 	advice := fmt.Sprintf("%sthe first failure (%s%s), so check the scenario's steps and expectations", noKnownFlaw,
 		runner.AtLine(first.Line), first.Text)
-	if stop := blockersOf(r, first).Misdirected; stop != nil && unfinished(first) {
-		advice += "; " + runner.AtLine(stop.Line) + stop.String()
+	if blockers.Misdirected != "" {
+		advice += "; " + blockers.Misdirected
 	}
 	return advice
 }

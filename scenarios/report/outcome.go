@@ -87,6 +87,9 @@ func (s *screen) write() {
 	}
 	list(s, s.refused, "refused", func(x runner.Refusal) string {
 		text := fmt.Sprintf("REFUSED step %d: %v: %s%s", x.Step, x.Code, runner.AtLine(x.Line), x.Text)
+		if why := result.WhyRefused(s.table, x.Step, x.Line, x.Text); why.Fact != "" {
+			return text + "; " + why.Fact
+		}
 		if cause := s.observer.CauseOf(x.Step, x.Code); cause != "" {
 			text += "; after " + strings.Join(strings.Fields(cause), " ")
 		}

@@ -15,5 +15,6 @@
 //   - live runs the liveness phase and the read-back.
 //   - loss and filter say what a loss expectation covers, and what a mirror's filters select.
 //   - settle says whether the groups have shown where they read.
+//   - situation says which state a refused or stuck step has met.
 //   - review and reuse find the warnings.
 package runner

@@ -12,6 +12,7 @@ import (
 	"mirrorsim/scenarios/runner/internal/calls"
 	"mirrorsim/scenarios/runner/internal/env"
 	"mirrorsim/scenarios/runner/internal/loss"
+	"mirrorsim/scenarios/runner/internal/situation"
 	"mirrorsim/scenarios/runner/internal/strike"
 	"mirrorsim/sim"
 )
@@ -77,11 +78,11 @@ func (h handle) Obstacles(c id.Cluster, p id.Partition) result.Obstacles {
 	return h.r.Result.journal.Obstacles(h.r.Ledger(), c, p)
 }
 
-func (h handle) WhyRefused(x calls.Refusal) *result.StoppedTopic {
-	if x.Code != wire.InvalidClusterMirrorState && x.Code != wire.MirrorTopicBeingStopped {
-		return nil
+func (h handle) Situations() *situation.Tracker {
+	if h.r.situations == nil {
+		return situation.NewTracker(h)
 	}
-	return h.r.Result.journal.WhyRefused(h.r.Ledger(), x.Step)
+	return h.r.situations
 }
 
 func (h handle) Losses() loss.Counter { return h.r.losses() }
@@ -95,6 +96,12 @@ func (h handle) Seeded() bool { return h.r.Options.Choices != nil }
 func (h handle) Perturbed() bool { return h.r.perturbed() }
 
 func (h handle) Injected(step *format.Step) bool { return step.Line == 0 && h.r.hasBackgroundFaults() }
+
+// For package situation.
+
+func (h handle) MirrorFilters(ref format.MirrorRef) (format.Mirror, bool) {
+	return view{h.r}.MirrorFilters(ref)
+}
 
 // For package live.
 

@@ -12,6 +12,7 @@ import (
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner/internal/bound"
 	"mirrorsim/scenarios/runner/internal/review"
+	"mirrorsim/scenarios/runner/internal/situation"
 	"mirrorsim/sim"
 	"mirrorsim/sim/choice"
 )
@@ -31,6 +32,8 @@ type Execution struct {
 	created map[topicOn]int // create-topics steps so far
 	Result  *Result
 	review  *review.Review // nil: no warnings are collected
+
+	situations *situation.Tracker // nil unless Run makes the run
 
 	epochNames map[format.TP]map[int64]int64 // bound so far by expectations and waits
 
@@ -94,7 +97,7 @@ func (r *Execution) Fork(c choice.Chooser) *Execution {
 	f := new(Execution)
 	*f = *r
 	f.Options.Deliver, f.Options.Listen, f.Options.Story, f.Options.History = nil, nil, nil, nil
-	f.Options.BeforeStep, f.Options.Progress, f.review = nil, nil, nil
+	f.Options.BeforeStep, f.Options.Progress, f.review, f.situations = nil, nil, nil, nil
 	f.World = r.World.Fork(c)
 	f.World.SetHost(f)
 	f.World.SetMeter(handle{f})

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"mirrorsim/model/wire"
+	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/runner/internal/calls"
 )
@@ -32,22 +33,52 @@ const toldRefusals = 3
 
 // blockers returns what may have kept a statement from succeeding, both as facts and as clauses that continue its message, got.
 func (r *Execution) blockers(text, got string) (facts result.Blockers, clauses string) {
-	if facts.Failed = r.review.FailedMirror(handle{r}, text, got); facts.Failed != nil {
+	if facts = (handle{r}).Situations().Blockers(text, got); facts.Failed != nil {
 		clauses = "; " + facts.Failed.String()
 	}
 	if facts.NotStarted = r.Result.journal.NotStarted(r.Ledger(), text, got); facts.NotStarted != "" {
 		clauses += "; " + facts.NotStarted
 	}
-	facts.Misdirected = r.Result.journal.MisdirectedStop(r.Ledger())
+	if facts.Copy.Fact != "" {
+		clauses += "; at that point, " + facts.Copy.Fact
+	}
 	list := r.refusals()
 	for _, x := range list[max(len(list)-toldRefusals, 0):] {
 		clauses += fmt.Sprintf("; step %d, `%s`, failed with %v", x.Step, x.Text, x.Code)
-		if why := (handle{r}).WhyRefused(x); why != nil {
-			clauses += ": " + why.String()
-			facts.Stopped = cmp.Or(facts.Stopped, why)
+		why := r.whyRefused(x)
+		if why.Fact != "" {
+			clauses += ": " + why.Fact
+		}
+		if why.RepeatsAStop {
+			facts.RepeatedStop = cmp.Or(facts.RepeatedStop, AtLine(x.Line)+why.String())
 		}
 	}
 	return facts, clauses
+}
+
+// whyRefused returns what was in the way of a step. Nothing was if the request took effect, and only its retry was refused.
+func (r *Execution) whyRefused(x calls.Refusal) result.Explanation {
+	if r.review.TookEffect(x) {
+		return result.Explanation{}
+	}
+	return handle{r}.Situations().WhyRefused(x)
+}
+
+// whyUnexpected continues the message of an unmet `expect error` with what was in the way of its step. It returns "" for other lines.
+func (r *Execution) whyUnexpected(e format.Expectation) string {
+	expected, ok := e.(format.ErrorIs)
+	if !ok {
+		return ""
+	}
+	for _, call := range r.watch().calls.All() {
+		if call.Step == nil || call.Number != expected.Step {
+			continue
+		}
+		if why := r.whyRefused(call.Refusal(call.Code)); why.Fact != "" {
+			return "; at that point, " + why.Fact
+		}
+	}
+	return ""
 }
 
 // AtLine says at which line of its file something stands, to stand before it; nothing of what was generated and has no file.

@@ -20,6 +20,7 @@ import (
 	"mirrorsim/scenarios/runner/internal/measure"
 	"mirrorsim/scenarios/runner/internal/reuse"
 	"mirrorsim/scenarios/runner/internal/review"
+	"mirrorsim/scenarios/runner/internal/situation"
 	"mirrorsim/scenarios/runner/internal/timing"
 	"mirrorsim/sim"
 	"mirrorsim/sim/choice"
@@ -151,6 +152,12 @@ func Run(s *format.Scenario, o Options) (_ *Result, err error) {
 			}
 		})
 	}
+	r.situations = situation.NewTracker(handle{r})
+	r.AlsoListen(func(e *event.Event) { // before the review, which asks about the event
+		if r.World != nil {
+			r.situations.Observe(e)
+		}
+	})
 	if r.Options.Strict || !generated(r.Scenario) { // a generated scenario's random faults and requests often have no effect
 		r.review = review.New(handle{r})
 		r.AlsoListen(r.review.Observe)
@@ -176,6 +183,9 @@ func Run(s *format.Scenario, o Options) (_ *Result, err error) {
 	}
 	r.Finish()
 	journal.End(r.World.Now(), r.losses().Accepted(r.Scenario.Expect), r.losses().Bounded(r.Scenario.Expect, view{r}))
+	for _, x := range r.Result.Refused {
+		journal.Refuse(x.Step, x.Line, x.Text, r.whyRefused(calls.Refusal(x)))
+	}
 	r.addWarnings(offsets.Reused())
 	return r.Result, nil
 }
@@ -288,7 +298,7 @@ func (r *Execution) judge(list []*format.Expect) {
 		skipped := e.Calm && r.perturbed()
 		if !skipped {
 			if err := r.guardedCheck(e.Do); err != nil {
-				r.fail(e.Line, e.String(), err.Error())
+				r.fail(e.Line, e.String(), err.Error()+r.whyUnexpected(e.Do))
 				r.doubtLastFailure(e)
 				continue
 			}

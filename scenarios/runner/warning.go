@@ -2,6 +2,7 @@ package runner
 
 import (
 	"fmt"
+	"strings"
 
 	"mirrorsim/scenarios/runner/internal/calls"
 	"mirrorsim/scenarios/runner/internal/reuse"
@@ -56,7 +57,8 @@ func (w Warning) In(file string) string {
 		file += fmt.Sprint(":", w.Line)
 	}
 	if w.Seed != nil {
-		w.Problem += fmt.Sprint(" under seed ", *w.Seed)
+		symptom, _, _ := strings.Cut(w.Problem, ": ")
+		w.Problem = fmt.Sprint(symptom, " under seed ", *w.Seed, w.Problem[len(symptom):])
 	}
 	return fmt.Sprintf("%s: warning: %q %s; %s", file, w.Text, w.Problem, w.Remedy)
 }

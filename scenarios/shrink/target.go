@@ -74,17 +74,17 @@ func alike(p, q runner.Problem) bool {
 }
 
 var (
-	refusedSteps = regexp.MustCompile("; step [0-9]+, `.*")
+	explanations = regexp.MustCompile("; step [0-9]+, `.*|; at that point, .*|, (since|after) line [0-9]+ [(]`[^`]*`[)]")
 	quantities   = regexp.MustCompile(`in partition [0-9]+, |[0-9]+([-, ]+[0-9]+)*(, \.\.\.)?|s\b`)
 )
 
-// observed returns what an unmet expectation or unfinished step found, without numbers, plurals and the list of refused steps. Its group
+// observed returns what an unmet expectation or unfinished step found, without numbers, plurals and notes on earlier steps. Its group
 // covers only the line, which can fail for unrelated reasons. A violation's group already names the failed check, so it yields "".
 func observed(p runner.Problem) string {
 	if p.Property != runner.Expectation {
 		return ""
 	}
-	return quantities.ReplaceAllString(refusedSteps.ReplaceAllString(p.Sentence, ""), "")
+	return quantities.ReplaceAllString(explanations.ReplaceAllString(p.Sentence, ""), "")
 }
 
 // NoFailureError says that a run does not fail, or not in the way that is asked for.

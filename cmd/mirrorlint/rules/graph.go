@@ -141,6 +141,8 @@ var graph = map[string][]string{
 	"scenarios/runner/internal/loss":   scenario("format", "internal/breach", "runner/internal/env"),
 	"scenarios/runner/internal/strike": scenario("format", "runner/internal/calls", "runner/internal/env", "runner/internal/measure"),
 	"scenarios/runner/internal/review": scenario("format", "internal/breach", "internal/result", "runner/internal/..."),
+	"scenarios/runner/internal/situation": with(scenario("format", "internal/result", "runner/internal/calls", "runner/internal/env"),
+		"model/kip1279"),
 	"scenarios/runner/internal/live": scenario("format", "internal/readback", "runner/internal/calls",
 		"runner/internal/env", "runner/internal/filter"),
 	"scenarios/runner/internal/timing":  scenario("format", "runner/internal/env"),

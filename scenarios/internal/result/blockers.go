@@ -14,17 +14,18 @@ import (
 // Blockers are the facts that may explain a failed statement. They are recorded when it fails. Its message and the advice on it are
 // both made from them.
 type Blockers struct {
-	Stopped     *StoppedTopic // the reason for a refused stop shortly before, or nil
-	Misdirected *StoppedTopic // see [Journal.MisdirectedStop]
-	Failed      *FailedMirror // nil unless the statement is a wait that depends on such a mirror
-	NotStarted  string        // see [Journal.NotStarted]
-	Turn        int           // how often the step on its line had begun, as [Journal.Fail] has counted
+	RepeatedStop string        // the advice on a stop shortly before, if it was refused for a stopped topic
+	Misdirected  string        // describes the latest mirror request, if it has stopped a stopped topic that another mirror copies
+	Failed       *FailedMirror // nil unless the statement is a wait that depends on such a mirror
+	Copy         Explanation   // of any other copies that a wait depends on
+	NotStarted   string        // see [Journal.NotStarted]
+	Turn         int           // how often the step on its line had begun, as [Journal.Fail] has counted
 }
 
 // FailedMirror describes the FAILED partitions that a wait depends on, and that are not retried any more.
 type FailedMirror struct {
-	State    string            // a clause on the first of them
-	Recovers []*format.Operate // the requests that restart them; empty if none of them can reach its source
+	State    string            // a clause on their topics
+	Recovers []*format.Operate // the requests that restart them; empty if that helps none of them
 	// Refused says that one of their topics has had its latest request refused. A recover after that request would come too late.
 	Refused bool
 	// Stopping names those of their topics whose stop is pending.
@@ -36,8 +37,13 @@ func RecoverCost(stopping ...string) string {
 	if len(stopping) == 0 {
 		return ""
 	}
-	return " (the `recover` completes the pending stop of " + listOf(stopping, strings.Clone) + ", and loses what the copy lacks; " +
-		"to avoid that, recover and catch up before the stop)"
+	return " (" + CostOfRecovering(stopping) + ")"
+}
+
+// CostOfRecovering is [RecoverCost] as a bare clause.
+func CostOfRecovering(stopping []string) string {
+	return "the `recover` completes the pending stop of " + listOf(stopping, strings.Clone) + ", and loses what the copy lacks; " +
+		"to avoid that, recover and catch up before the stop"
 }
 
 // RecoverSteps names the recover requests within a sentence.
@@ -52,9 +58,9 @@ func (m *FailedMirror) RecoverSteps() string {
 // Fact describes m without a claim that any step would let the wait finish.
 func (m *FailedMirror) Fact() string {
 	if len(m.Recovers) == 0 {
-		return m.State + ", and its source is still unreachable"
+		return m.State
 	}
-	return m.State + ", and is not tried again without " + m.RecoverSteps() + RecoverCost(m.Stopping...)
+	return m.State + "; there is no further attempt without " + m.RecoverSteps() + RecoverCost(m.Stopping...)
 }
 
 // String describes m in the message of the wait.

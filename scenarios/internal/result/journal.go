@@ -22,6 +22,7 @@ type Journal struct {
 	bounded  map[breach.Breach]bool   // by the bounds that the run has met
 	expected map[breach.Identity]bool // by the exact counts that the run has met
 	blockers map[statement]Blockers
+	refusals map[statement]Explanation
 
 	clock   moment // of the latest entry
 	steps   []step
@@ -34,6 +35,7 @@ type Journal struct {
 	lag     *lag.Tracker
 
 	differences []prototypeDifference // empty unless the run follows the prototype
+	unstopped   unstoppedTopics
 
 	fullDisks      id.Set
 	frozen         id.Set
@@ -125,6 +127,7 @@ func NewJournal(s *format.Scenario, syncs func(c id.Cluster, m id.Mirror, group 
 		syncs:          syncs,
 		expected:       map[breach.Identity]bool{},
 		blockers:       map[statement]Blockers{},
+		refusals:       map[statement]Explanation{},
 		topics:         map[id.Topic][]entry{},
 		parts:          map[id.Partition][]entry{},
 		stopOps:        map[uint32]bool{},
@@ -226,6 +229,7 @@ func (j *Journal) Observe(l *ledger.Ledger, e *event.Event) {
 	j.observeFacts(l, e)
 	j.watchOutages(l, e)
 	j.lag.Observe(l, e)
+	j.unstopped.observe(l, e)
 	for _, d := range j.differences {
 		d.observe(l, e)
 	}

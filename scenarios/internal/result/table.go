@@ -23,6 +23,7 @@ type Table struct {
 
 	avoidable []Avoidable
 	blockers  map[statement]Blockers
+	refusals  map[statement]Explanation
 	recopy    recopy   // the last note describes it
 	pinned    []string // the notes that a shortened table still shows
 
@@ -56,7 +57,7 @@ func New(l *ledger.Ledger, j *Journal) *Table {
 	t := &Table{Topics: []Topic{}, Groups: []Group{}, Losses: []Loss{}, timed: j != nil}
 	b := builder{Table: t, l: l, j: j, names: l.Topology.Names}
 	if j != nil {
-		t.blockers = j.blockers
+		t.blockers, t.refusals = j.blockers, j.refusals
 		for _, c := range j.scenario.Clients {
 			if c.Kind.HasGroup() {
 				b.group(c.Name)
@@ -80,6 +81,7 @@ func New(l *ledger.Ledger, j *Journal) *Table {
 	b.Transactions = brokenTransactions(b.names, l.BrokenTransactions())
 	b.Notes = append(transactionNotes(b.Transactions), notes(b.names, reports)...)
 	if j != nil {
+		b.pinNote(j.unstopped.note(l))
 		for _, d := range j.differences {
 			b.pinNote(d.note(l))
 		}

@@ -34,12 +34,12 @@ func Guesses(s *format.Scenario, r *runner.Result, recovers ...*format.Operate) 
 		if !ok || !Failed(s, r, step) {
 			continue
 		}
-		x := waitBefore(s, i, a, stepsOf(recovers))
+		x := waitBefore(s, i, a, stepsOf(recovers), nil)
 		if x == nil {
 			continue
 		}
 		if a.Request == format.StopTopics {
-			x.CaughtUp = waitBefore(s, i, a, append(stepsOf(recovers), sameLogWaits(s.FindMirror(a.Mirror), a.Topics)...))
+			x.CaughtUp = waitBefore(s, i, a, stepsOf(recovers), sameLogWaits(s.FindMirror(a.Mirror), a.Topics))
 		}
 		guesses = append(guesses, *x)
 	}
@@ -91,11 +91,12 @@ func sameLogWaits(mirror *format.Mirror, topics []string) (waits []format.Step) 
 	return waits
 }
 
-// waitBefore returns the guess for the request a, which is the step at an index of s, or nil. Its waits follow the given steps.
+// waitBefore returns the guess for the request a, which is the step at an index of s, or nil. Its waits for a state stand between
+// steps and laterWaits.
 //
 // A mirror that retries a dead source passes through MIRRORING too, and a wait for that only wins a race. The guess therefore also
 // expects that no retry is under way, so its run fails in that case.
-func waitBefore(s *format.Scenario, index int, a *format.Operate, steps []format.Step) *Guess {
+func waitBefore(s *format.Scenario, index int, a *format.Operate, steps, laterWaits []format.Step) *Guess {
 	state, known := acceptedIn[a.Request]
 	mirror := s.FindMirror(a.Mirror)
 	if !known || mirror == nil || len(a.Topics) == 0 {
@@ -104,6 +105,7 @@ func waitBefore(s *format.Scenario, index int, a *format.Operate, steps []format
 	for _, topic := range a.Topics {
 		steps = append(steps, format.Step{Do: &format.Until{Cond: format.StateIs{TP: wholeTopic(mirror.To, topic), State: state}}})
 	}
+	steps = append(steps, laterWaits...)
 	waiting := withSteps(s, index, steps)
 	for _, topic := range a.Topics {
 		steady := format.Expect{After: index + len(steps), Do: format.AttemptsAre{TP: wholeTopic(mirror.To, topic)}}

@@ -100,11 +100,16 @@ type Refusal struct {
 func (t *Tracker) Refusals(l *env.Layout) (list []Refusal) {
 	for _, x := range t.All() {
 		if code := x.unexpectedError(l); code != wire.OK {
-			list = append(list, Refusal{x.Number, x.Step.Line, string(x.Step.Do.AppendText(nil)), code})
+			list = append(list, x.Refusal(code))
 		}
 	}
 	slices.SortStableFunc(list, func(a, b Refusal) int { return cmp.Or(cmp.Compare(a.Step, b.Step), cmp.Compare(a.Line, b.Line)) })
 	return slices.CompactFunc(list, Refusal.SameStep)
+}
+
+// Refusal returns the refusal of the call's step with an error. The call must have a step.
+func (c *Call) Refusal(code wire.Code) Refusal {
+	return Refusal{c.Number, c.Step.Line, string(c.Step.Do.AppendText(nil)), code}
 }
 
 // SameStep reports whether two refusals are of one statement.

@@ -37,7 +37,7 @@ func (r *Review) observeEpisodes(e *event.Event) {
 			r.standstills.end(place{r.Layout().Cluster[e.Node], e.Partition})
 		}
 	case e.Kind == event.StateStored && len(r.exhaustions) > 0:
-		if at := (place{r.Layout().Cluster[e.Node], e.Partition}); !r.retries().usedUp(at.cluster, at.partition) {
+		if at := (place{r.Layout().Cluster[e.Node], e.Partition}); !r.Situations().UsedUpRetries(at.cluster, at.partition) {
 			r.exhaustions.end(at)
 		}
 	}

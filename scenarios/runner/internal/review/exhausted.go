@@ -1,9 +1,6 @@
 package review
 
 import (
-	"slices"
-
-	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
@@ -11,34 +8,7 @@ import (
 
 // needsOnlyRecover reports whether a partition has used up its retries, although its source can be reached again.
 func (r *Review) needsOnlyRecover(at place) bool {
-	if r.Ledger().Seek(at.partition) == nil || !r.retries().usedUp(at.cluster, at.partition) {
-		return false
-	}
-	_, answers := r.retries().sourceOf(at)
-	return answers
-}
-
-// sourceOf reports whether a mirrored partition exists on its source, and whether its leader there can be reached.
-func (r retries) sourceOf(at place) (exists, answers bool) {
-	l := r.Ledger()
-	pt := l.Seek(at.partition)
-	source, ok := l.Source(at.cluster, l.Topics[pt.Topic].Mirror[at.cluster])
-	exists = ok && pt.In[source].Registered
-	return exists, exists && r.answers(l, pt.In[source].Leader, pt.In[at.cluster].Leader)
-}
-
-// answers reports whether a broker is running, and no fault drops the messages between it and the one that asks.
-func (r retries) answers(l *ledger.Ledger, broker, asker id.Node) bool {
-	if _, paused := r.paused[broker]; broker == id.None || l.Nodes[broker].Down || paused {
-		return false
-	}
-	ends := []id.Node{broker, asker}
-	for _, x := range l.Outages {
-		if x.Active && x.Drops && slices.Contains(ends, x.From) && slices.Contains(ends, x.To) {
-			return false
-		}
-	}
-	return true
+	return r.Situations().UsedUpRetries(at.cluster, at.partition) && r.Situations().SourceLeaderAnswers(at.cluster, at.partition)
 }
 
 // permanentFailure is a FAILED partition whose error is not retried.
@@ -99,9 +69,7 @@ func (r *Review) checkExhaustedRetries() {
 			if !r.needsOnlyRecover(at) || r.acceptance.has(usedUpRetries{r.exhaustions.current(at)}) {
 				continue
 			}
-			recoverStep := string(r.retries().recoverStep(c, pt.ID).AppendText(nil))
-			r.harm(PartitionFailed, 0, l.Where(pt, c), "ends FAILED with no retries left, although its source is back",
-				"add `"+recoverStep+"` after the outage"+r.costOfRecovering(at)+", "+r.orAcceptAtEnd(stateLine(r.tpOf(at), record.Failed)))
+			r.warnOfFinalFailure(at)
 		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/pattern"
+	"mirrorsim/scenarios/runner/internal/situation"
 )
 
 // The controller checks the partitions' states only for the topics that a stop names, so a pattern can stop a FAILED one. The model applies
@@ -21,43 +22,44 @@ func (r *Review) checkStopInFailed(stopped topicInMirror) {
 	if r.Sim() == nil || !followsPrototype || stopsInAnyState || !r.expectsNoLoss() {
 		return
 	}
-	failed, found := r.failedPartitionOf(stopped)
-	if !found {
+	if !r.hasFailedPartition(stopped) {
 		return
 	}
 	step := r.patternStopOf(stopped)
 	if step == nil {
 		return
 	}
-	tp := r.tpOf(failed)
-	r.diagnosedHarm(NotModelled, step.Line, step.String(), diagnosis{
-		problem: "leaves the topic read-only on the July 2026 prototype, because it was accepted while " + tp.String() + " was FAILED",
-		finding: deadSourceFinding,
-		remedy:  r.remedyForStopInFailed(failed),
-	})
-}
-
-// remedyForStopInFailed advises a wait only if the source can be reached. Otherwise each futile retry would end that wait, because it
-// passes through MIRRORING.
-func (r *Review) remedyForStopInFailed(failed place) string {
-	const simulateFix = "add `set stop-from=any` and `set failed-stop=at-once` to simulate that finding's fix, which no broker has"
-	retries := r.retries()
-	_, reachable := retries.sourceOf(failed)
-	isRetried := retries.whyNotRetried(failed.cluster, failed.partition) == ""
-	if !reachable || !isRetried {
-		return simulateFix
+	const problem = "leaves a FAILED topic read-only on the July 2026 prototype"
+	if r.failedStops[step] == nil {
+		r.harm(NotModelled, step.Line, step.String(), problem, "")
 	}
-	tp := r.tpOf(failed)
-	return "first wait for each of its topics, as with `until state " + tp.Cluster + "/" + tp.Topic + "=MIRRORING`, or " + simulateFix
+	r.failedStops[step] = append(r.failedStops[step], r.Situations().BeforeItsStop(stopped.cluster, stopped.topic))
 }
 
-func (r *Review) failedPartitionOf(x topicInMirror) (_ place, found bool) {
-	for p := (id.Partition{Topic: x.topic}); r.Ledger().Seek(p) != nil; p.Index++ {
-		if r.Ledger().State(x.cluster, p) == record.Failed {
-			return place{x.cluster, p}, true
+// explainStopsInFailed completes those warnings, now that all topics of each stop are known.
+func (r *Review) explainStopsInFailed() {
+	for _, due := range r.Begun() {
+		topics := r.failedStops[due.Step]
+		if topics == nil {
+			continue
+		}
+		for i, w := range r.warnings {
+			if w.Kind == NotModelled && w.Remedy == "" && w.Line == due.Step.Line && w.Text == due.Step.String() {
+				d := explained(w.Problem, situation.Explain(situation.Stop, topics...), "")
+				w.Problem, w.Remedy, w.Finding = d.problem, d.remedy, d.finding
+				r.warnings[i] = w
+			}
 		}
 	}
-	return place{}, false
+}
+
+func (r *Review) hasFailedPartition(x topicInMirror) bool {
+	for p := (id.Partition{Topic: x.topic}); r.Ledger().Seek(p) != nil; p.Index++ {
+		if r.Ledger().State(x.cluster, p) == record.Failed {
+			return true
+		}
+	}
+	return false
 }
 
 // patternStopOf returns the latest stop that covers a topic, if it does so by pattern. It returns nil for a stop that names the topic:

@@ -37,7 +37,11 @@ func (r *Review) quoteLine(e format.Expectation) string {
 
 // orAcceptAtEnd is the clause of a remedy that names the line which accepts the harm. That line is true when the run ends.
 func (r *Review) orAcceptAtEnd(e format.Expectation) string {
-	return "or accept it with a final " + r.quoteLine(e)
+	return "or " + r.acceptAtEnd(e)
+}
+
+func (r *Review) acceptAtEnd(e format.Expectation) string {
+	return "accept it with a final " + r.quoteLine(e)
 }
 
 // ifIntended is like orAcceptAtEnd, for a remedy that has several clauses.

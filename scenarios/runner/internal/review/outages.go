@@ -21,51 +21,25 @@ type finalOutage struct {
 func (finalOutage) isOccurrence() {}
 
 // checkUnwritableTopics warns of a mirrored topic that a no-loss expectation covers, and that is unwritable when the run ends.
-// No record need be lost then, but the runbook has not restored service. The explained topics have a more exact warning already.
+// No record need be lost then, but the runbook has not restored service. The warned topics have a more exact warning already.
 // It returns the topics that it has warned of.
-func (r *Review) checkUnwritableTopics(explained []string) (unwritable []string) {
+func (r *Review) checkUnwritableTopics(warned []string) (unwritable []string) {
 	for _, topic := range r.Table().Topics {
 		covers := func(e format.Expectation) bool {
 			x, noLoss := loss.AsNoLoss(e)
 			return noLoss && (x.TP == format.TP{} || r.Layout().Scenario.Covers(x.TP, topic.Name, x.TP.Partition))
 		}
-		if !topic.Mirrored || !topic.EndsUnwritable || slices.Contains(explained, topic.Name) || !expects(r, covers) {
+		if !topic.Mirrored || !topic.EndsUnwritable || slices.Contains(warned, topic.Name) || !expects(r, covers) {
 			continue
 		}
 		outages := r.outagesInProduction(topic)
 		if slices.ContainsFunc(outages, r.acceptance.has) {
 			continue
 		}
-		r.harm(EndsUnwritable, 0, topic.Name, "accepts no writes in production when the run ends", r.remedyForOutage(topic.Name, outages))
+		r.diagnosedHarm(EndsUnwritable, 0, topic.Name, r.diagnoseOutage(topic, outages))
 		unwritable = append(unwritable, topic.Name)
 	}
 	return unwritable
-}
-
-// costOfAStop is a clause for the remedies that promote a copy.
-const costOfAStop = "a stop loses what the copy lacks"
-
-func (r *Review) remedyForOutage(topic string, outages []occurrence) string {
-	if !r.Losses().Final { // the steps that end the outage may be among those that did not run
-		return "the run was cut short, so correct the cause of that first"
-	}
-	remedy := "end the fault or stop a mirror (" + costOfAStop + "), and add `until writable`"
-	if line := r.lineThatShows(topic, outages); line != nil {
-		remedy += r.andAwaitISR(line) + "; " + r.orAcceptAtEnd(line)
-	}
-	return remedy
-}
-
-// andAwaitISR is the clause of a remedy that waits for the followers, if the line that shows the outage is about the ISR. `until writable`
-// does not wait for them.
-func (r *Review) andAwaitISR(line format.Expectation) string {
-	tp, about := r.obstaclesMeantBy(line)
-	if about != result.ShortISR {
-		return ""
-	}
-	full := format.ISRIs{TP: tp, N: r.Ledger().Replicas(r.Partition(tp)).Len()}
-	full.TP.Partition = format.AllPartitions
-	return " and `until " + string(full.AppendText(nil)) + "`"
 }
 
 // outagesInProduction returns the outages of which a line has to show one.
@@ -153,10 +127,12 @@ func (r *Review) obstaclesFor(tp format.TP, how meeting) (all result.Obstacles) 
 	return all
 }
 
-// lineThatShows returns an expectation that is true now and shows one of the outages of a topic, or nil if there is none.
-func (r *Review) lineThatShows(topic string, outages []occurrence) format.Expectation {
+// lineThatShows returns an expectation that is true now and shows one of the outages of a topic, or nil if there is none. It is about
+// production's cluster, unless the topic is deleted there.
+func (r *Review) lineThatShows(topic result.Topic, outages []occurrence) format.Expectation {
 	isWanted := func(x occurrence) bool { return slices.Contains(outages, x) }
-	for _, line := range r.trueLinesAbout(topic) {
+	inProduction, anywhere := r.trueLinesAbout(topic.Name, topic.Production), r.trueLinesAbout(topic.Name, r.Layout().Names.Clusters)
+	for _, line := range slices.Concat(inProduction, anywhere) {
 		if slices.ContainsFunc(r.outagesMeantBy(metLine{line, checkedInPlace}), isWanted) {
 			return line
 		}
@@ -166,12 +142,12 @@ func (r *Review) lineThatShows(topic string, outages []occurrence) format.Expect
 
 // trueLinesAbout states the leader, the ISR and the mirror state of each partition of a topic. The leaders come first, because a
 // partition without one has no ISR worth stating.
-func (r *Review) trueLinesAbout(topic string) []format.Expectation {
+func (r *Review) trueLinesAbout(topic string, clusters []string) []format.Expectation {
 	var leaders, isrs, states []format.Expectation
 	for _, pt := range r.Ledger().Parts {
 		for c, cp := range pt.In {
 			tp := r.tpOf(place{id.Cluster(c), pt.ID})
-			if tp.Topic != topic || !cp.Registered {
+			if tp.Topic != topic || !cp.Registered || !slices.Contains(clusters, tp.Cluster) {
 				continue
 			}
 			leader, led := r.View().Leader(tp)

@@ -5,6 +5,7 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/runner/internal/loss"
+	"mirrorsim/scenarios/runner/internal/situation"
 )
 
 // checkFailedPartitions warns of a partition that ends FAILED without further retries, unless a line has accepted that failure.
@@ -23,10 +24,15 @@ func (r *Review) checkFailedPartitions() {
 			if r.acceptance.has(permanentFailure{standstill, record.NoReason}) || r.acceptance.has(permanentFailure{standstill, reason}) {
 				continue
 			}
-			r.harm(PartitionFailed, 0, l.Where(pt, at.cluster), "ends FAILED, and is not retried: "+reason.String(),
-				"remove the cause and `recover` it"+r.costOfRecovering(at)+", "+r.orAcceptAtEnd(stateLine(r.tpOf(at), record.Failed)))
+			r.warnOfFinalFailure(at)
 		}
 	}
+}
+
+func (r *Review) warnOfFinalFailure(at place) {
+	why := situation.Explain(situation.EndHealthy, r.Situations().OfPartition(at.cluster, at.partition))
+	where := r.Ledger().Where(r.Ledger().Seek(at.partition), at.cluster)
+	r.diagnosedHarm(PartitionFailed, 0, where, explained("ends FAILED", why, r.acceptAtEnd(stateLine(r.tpOf(at), record.Failed))))
 }
 
 // checkPromotedPartitions warns at a no-loss expectation if a topic has failed over, and one of its partitions takes no writes there.
@@ -38,9 +44,12 @@ func (r *Review) checkPromotedPartitions() {
 			continue
 		}
 		if where := r.partitionNotPromoted(r.Losses().Reports(noLoss.NoLoss)); where != "" {
-			r.overlooks(&e, "does not notice that "+where+" takes no writes, although production ends there",
-				"if a fault is the cause, end it; if the partition is new, add it on the source, "+r.syncInterval().WaitInWords()+
-					" or more before a `stop`; for one added later, see the finding grown-and-stopped")
+			remedy := "if the partition is new, add it on the source, " + r.syncInterval().WaitInWords() +
+				" or more before a `stop`; for one added later, see the finding grown-and-stopped"
+			if r.hadFault() {
+				remedy = "if a fault is the cause, end it; " + remedy
+			}
+			r.overlooks(&e, "does not notice that "+where+" takes no writes, although production ends there", remedy)
 		}
 	}
 }

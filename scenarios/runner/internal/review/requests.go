@@ -1,17 +1,17 @@
 package review
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
-	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/runner/internal/calls"
+	"mirrorsim/scenarios/runner/internal/situation"
 )
 
 // checkRequests warns of the requests that were refused, and of those that did not complete.
@@ -48,11 +48,6 @@ type effect struct {
 	topic id.Topic // 0 if the request is about a mirror
 }
 
-var desiredAfter = map[format.Request]record.Desired{
-	format.StartTopics: record.WantMirroring, format.ResumeTopics: record.WantMirroring, format.RecoverTopics: record.WantMirroring,
-	format.PauseTopics: record.WantPaused, format.StopTopics: record.WantStopped,
-}
-
 // observeEffect credits a metadata change to the oldest pending step that asks for it.
 func (r *Review) observeEffect(e *event.Event) {
 	if r.Sim() == nil || e.Kind.Group() != event.MetadataEvents {
@@ -76,7 +71,8 @@ func (r *Review) asksFor(a format.Act, e *event.Event) bool {
 		}
 		intent := typed.AsIntentChanged(e)
 		bySync := intent.Discovered || intent.Excluded
-		return intent.Mirror == r.Layout().Mirror[a.Mirror.Name] && named(a.Topics) && intent.Desired == desiredAfter[a.Request] && !bySync
+		asked := intent.Desired == situation.GoalOf(a).Desired()
+		return intent.Mirror == r.Layout().Mirror[a.Mirror.Name] && named(a.Topics) && asked && !bySync
 	case *format.CreateTopics:
 		return e.Kind == event.TopicCreated && named(a.Topics)
 	case *format.DeleteTopics:
@@ -91,8 +87,11 @@ func (r *Review) asksFor(a format.Act, e *event.Event) bool {
 	return false
 }
 
-// tookEffect reports whether the request of x succeeded for every topic for which the admin reported an error.
-func (r *Review) tookEffect(x calls.Refusal) bool {
+// TookEffect reports whether the request of x succeeded for every topic for which the admin reported an error.
+func (r *Review) TookEffect(x calls.Refusal) bool {
+	if r == nil {
+		return false
+	}
 	for _, s := range r.Calls().All() {
 		refused := func(t wire.TopicResult) bool {
 			return t.Code != wire.OK && !slices.Contains(r.effects, effect{s.Op, t.Topic})
@@ -111,7 +110,7 @@ func (r *Review) diagnose(x calls.Refusal) diagnosis {
 		accept = "add `expect error last=NONE on-schedule calm` after it, which accepts any result under a seed"
 	}
 	switch {
-	case r.tookEffect(x):
+	case r.TookEffect(x):
 		return diagnosis{problem: fmt.Sprint("took effect, but its response was lost and the retry failed with ", x.Code), remedy: accept}
 	case x.Code == wire.RequestTimedOut:
 		return diagnosis{
@@ -119,18 +118,22 @@ func (r *Review) diagnose(x calls.Refusal) diagnosis {
 			remedy:  "end the fault or create the partition that it waits for, or " + accept,
 		}
 	}
-	const orAccept = ", or accept the result with `expect error`"
-	refused := fmt.Sprint("was refused with ", x.Code)
-	if why := cmp.Or(r.whyInvalid(x), r.WhyRefused(x).String()); why != "" {
-		return diagnosis{problem: refused + ": " + why, remedy: "correct it" + orAccept}
+	line := fmt.Sprintf("`expect error last=%v`", x.Code)
+	if r.Seeded() { // other schedules may get another result
+		line = "`expect error`"
 	}
-	if why, finding := r.whyIncurable(x); why != "" {
-		return diagnosis{problem: refused + ": " + why, remedy: "apply that finding's fix" + orAccept, finding: finding}
+	return explained(fmt.Sprint("was refused with ", x.Code), r.whyRefused(x), "accept the result with "+line)
+}
+
+// whyRefused prefers the situation that the step has met to what its error code implies.
+func (r *Review) whyRefused(x calls.Refusal) result.Explanation {
+	if why := r.Situations().WhyRefused(x); why.Fact != "" {
+		return why
 	}
-	if remedy := remedyForRefusal(r.refusedAct(x), x.Code); remedy != "" {
-		return diagnosis{problem: refused, remedy: remedy + orAccept}
+	if why := r.whyInvalid(x); why != "" {
+		return result.Explanation{Fact: why, Remedy: "correct it"}
 	}
-	return diagnosis{problem: refused, remedy: "if you intend that, accept the result with `expect error`"}
+	return result.Explanation{Remedy: remedyForRefusal(r.refusedAct(x), x.Code)}
 }
 
 // refusedAct returns the action of the step that got the refusal.

@@ -12,6 +12,7 @@ import (
 	"mirrorsim/scenarios/runner/internal/calls"
 	"mirrorsim/scenarios/runner/internal/env"
 	"mirrorsim/scenarios/runner/internal/loss"
+	"mirrorsim/scenarios/runner/internal/situation"
 	"mirrorsim/sim/choice"
 )
 
@@ -25,8 +26,7 @@ type Run interface {
 	Table() *result.Table
 	// Obstacles returns what keeps a cluster from taking the writes of a partition now.
 	Obstacles(id.Cluster, id.Partition) result.Obstacles
-	// WhyRefused returns the cause of a refusal, or nil if none is known.
-	WhyRefused(calls.Refusal) *result.StoppedTopic
+	Situations() *situation.Tracker
 	// Steps returns all steps, with repeats unrolled. Current returns the one that has begun last.
 	Steps() []format.Due
 	Current() *format.Step
@@ -69,7 +69,7 @@ type Review struct {
 	inLivenessPhase  bool
 	livenessInjected bool // the scenario's own steps ended where that phase began
 
-	incurable    incurable
+	failedStops  map[*format.Step][]*situation.Topic // the FAILED topics that each stop by pattern has met
 	patternStops patternStops
 	transactions transactions
 	streaks      []failureStreak
@@ -92,7 +92,7 @@ func New(run Run) *Review {
 		transactions: transactions{starts: map[topicOn]*format.Step{}}, clocks: newUnmodelledClocks(), paused: pausedClients{},
 		unreached: map[place]int64{}, crashes: map[id.Topic][]*memberCrash{},
 		acceptance: acceptance{accepted: map[occurrence]bool{}}, standstills: episodes{}, exhaustions: episodes{},
-		incurable: incurable{sourceless: map[uint32]place{}}, patternStops: patternStops{sentAt: map[uint32]uint64{}}}
+		failedStops: map[*format.Step][]*situation.Topic{}, patternStops: patternStops{sentAt: map[uint32]uint64{}}}
 }
 
 func (r *Review) syncInterval() result.SyncInterval {
@@ -114,7 +114,6 @@ func (r *Review) Observe(e *event.Event) {
 		r.observeUnmodelledClocks(e)
 		r.observePauses(e)
 		r.observeEpisodes(e)
-		r.observeIncurable(e)
 		r.observePatternStops(e)
 	}
 }
@@ -154,6 +153,7 @@ func (r *Review) Finish(outcome *Outcome) []Warning {
 	unwritable := r.checkUnwritableTopics(readOnly)
 	r.checkUnfinishedStops(slices.Concat(readOnly, unwritable))
 	r.checkPatternStops()
+	r.explainStopsInFailed()
 	r.checkHolds(outcome)
 	r.checkExcuses(outcome)
 	r.checkScenario(outcome)

@@ -1,7 +1,6 @@
 package review
 
 import (
-	"fmt"
 	"slices"
 
 	"mirrorsim/checkers"
@@ -12,7 +11,6 @@ import (
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/pattern"
-	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/runner/internal/loss"
 )
 
@@ -20,8 +18,8 @@ import (
 // the failover. This file warns of such stops.
 
 // checkUnfinishedStops warns of a topic that a no-loss expectation covers, whose stop was accepted, and that is still a read-only copy
-// when the run ends. The explained topics have a warning about their outage already.
-func (r *Review) checkUnfinishedStops(explained []string) {
+// when the run ends. The warned topics have a warning about their outage already.
+func (r *Review) checkUnfinishedStops(warned []string) {
 	if !r.Losses().Final { // the step that would have awaited the stop has failed, or has not run
 		return
 	}
@@ -29,23 +27,14 @@ func (r *Review) checkUnfinishedStops(explained []string) {
 		for c := range id.Cluster(r.Ledger().Clusters) {
 			at := place{c, report.Partition}
 			tp := r.tpOf(at)
-			if !isStopUnfinished(r.Ledger(), at) || slices.Contains(explained, tp.Topic) || r.acceptance.has(finalOutage{tp.Topic, c}) {
+			if !isStopUnfinished(r.Ledger(), at) || slices.Contains(warned, tp.Topic) || r.acceptance.has(finalOutage{tp.Topic, c}) {
 				continue
 			}
-			r.harm(EndsUnwritable, 0, tp.Cluster+"/"+tp.Topic, "was asked to stop mirroring, but is still read-only when the run ends",
-				r.remedyForUnfinishedStop(tp, r.Ledger().State(c, at.partition)))
+			accept := r.acceptAtEnd(stateLine(tp, r.Ledger().State(c, at.partition)))
+			r.diagnosedHarm(EndsUnwritable, 0, tp.Cluster+"/"+tp.Topic,
+				explained("was asked to stop mirroring, but is still read-only when the run ends", r.whyUnwritable(at), accept))
 		}
 	}
-}
-
-// remedyForUnfinishedStop advises a recover only for a failed partition, because the request is refused for any other.
-func (r *Review) remedyForUnfinishedStop(tp format.TP, state record.State) string {
-	unblock := "end any fault that blocks the stop"
-	if state == record.Failed {
-		unblock += ", `recover` the topic if it stays FAILED, which completes the pending stop"
-	}
-	return fmt.Sprintf("%s, and add `until writable %s/%s` (%s), %s",
-		unblock, tp.Cluster, tp.Topic, costOfAStop, r.orAcceptAtEnd(stateLine(tp, state)))
 }
 
 // isStopUnfinished reports whether a partition is still a copy, although the controller has accepted a stop of its topic.
@@ -53,14 +42,6 @@ func isStopUnfinished(l *checkers.Ledger, at place) bool {
 	cp := l.Seek(at.partition).In[at.cluster]
 	accepted := l.Desired(at.cluster, at.partition) == record.WantStopped
 	return accepted && cp.Registered && cp.Mirrored && cp.State != record.Stopped
-}
-
-// costOfRecovering returns what has to follow the advice to recover a partition. It returns "" unless its stop is pending.
-func (r *Review) costOfRecovering(at place) string {
-	if !isStopUnfinished(r.Ledger(), at) {
-		return ""
-	}
-	return result.RecoverCost(r.tpOf(at).Topic)
 }
 
 func (r *Review) expectsNoLoss() bool {

@@ -1,9 +1,11 @@
 package review
 
 import (
+	"cmp"
 	"slices"
 
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/result"
 )
 
 // The kinds of warning. Package runner documents them.
@@ -65,6 +67,23 @@ type diagnosis struct {
 	finding         string // that causes the problem, or ""
 }
 
+// explained returns a diagnosis in the order of every such warning: the fact, at most one remedy, and how to accept the problem.
+func explained(problem string, why result.Explanation, accept string) diagnosis {
+	d := diagnosis{problem: problem, remedy: why.Remedy, finding: why.Finding}
+	if why.Fact != "" {
+		d.problem += ": " + why.Problem()
+	}
+	switch {
+	case accept == "":
+		d.remedy = cmp.Or(d.remedy, "no safe remedy is known")
+	case d.remedy == "":
+		d.remedy = "if you expect this outcome, " + accept
+	default:
+		d.remedy += ", or " + accept
+	}
+	return d
+}
+
 // repeats reports whether w adds nothing to an earlier warning. A statement that has a warning gets another only for a new kind of
 // harm, so no warning hides harm.
 func (w Warning) repeats(earlier Warning) bool {
@@ -83,11 +102,8 @@ func (r *Review) harm(kind string, line int, text, problem, remedy string) {
 	r.diagnosedHarm(kind, line, text, diagnosis{problem: problem, remedy: remedy})
 }
 
-// diagnosedHarm is like harm, and names the finding of d if it has one.
+// diagnosedHarm is like harm, and keeps the finding of d.
 func (r *Review) diagnosedHarm(kind string, line int, text string, d diagnosis) {
-	if d.finding != "" {
-		d.problem += " (see the finding " + d.finding + ")"
-	}
 	r.add(Warning{Class: Harm, Kind: kind, Line: line, Text: text, Problem: d.problem, Remedy: d.remedy, Finding: d.finding})
 }
 

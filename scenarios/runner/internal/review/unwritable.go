@@ -1,0 +1,85 @@
+package review
+
+import (
+	"fmt"
+	"strings"
+
+	"mirrorsim/faults"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/result"
+	"mirrorsim/scenarios/runner/internal/env"
+	"mirrorsim/scenarios/runner/internal/situation"
+)
+
+// diagnoseOutage says why a topic ends unwritable in production.
+func (r *Review) diagnoseOutage(topic result.Topic, outages []occurrence) diagnosis {
+	const problem = "accepts no writes in production when the run ends"
+	if !r.Losses().Final { // the steps that end the outage may be among those that did not run
+		return diagnosis{problem: problem, remedy: "the run was cut short, so correct the cause of that first"}
+	}
+	accept := ""
+	if line := r.lineThatShows(topic, outages); line != nil {
+		accept = r.acceptAtEnd(line)
+	}
+	return explained(problem, r.whyProductionIsUnwritable(topic), accept)
+}
+
+func (r *Review) whyProductionIsUnwritable(topic result.Topic) result.Explanation {
+	if len(topic.Production) == 0 {
+		return result.Explanation{Fact: "it was deleted there"}
+	}
+	for _, cluster := range topic.Production {
+		c := r.Layout().ClusterOf(cluster)
+		for _, pt := range r.Ledger().Parts {
+			if r.Layout().Names.Topic(pt.ID.Topic) == topic.Name && r.Obstacles(c, pt.ID) != 0 {
+				return r.whyUnwritable(place{c, pt.ID})
+			}
+		}
+	}
+	return result.Explanation{}
+}
+
+// whyUnwritable explains a partition that takes no writes now, by its mirror state and by the health of its brokers.
+func (r *Review) whyUnwritable(at place) result.Explanation {
+	l, tp := r.Ledger(), r.tpOf(at)
+	if !l.Seek(at.partition).In[at.cluster].Registered {
+		return result.Explanation{Fact: tp.String() + " does not exist"}
+	}
+	desired, state := l.Desired(at.cluster, at.partition), l.State(at.cluster, at.partition)
+	if desired == record.WantNone || desired == record.WantStopped && state == record.Stopped {
+		return r.whyBrokersRefuse(at)
+	}
+	why := situation.Explain(situation.EndWritable, r.Situations().OfPartition(at.cluster, at.partition))
+	awaitsBrokers := desired == record.WantStopped && state != record.Unknown && state != record.Failed
+	if awaitsBrokers && why.Remedy != "" && r.hadFault() {
+		why.Remedy = "end any fault that blocks the stop, and " + why.Remedy
+	}
+	return why
+}
+
+// whyBrokersRefuse explains a partition whose mirror state allows writes. It also describes the copies, of which none was promoted.
+func (r *Review) whyBrokersRefuse(at place) (why result.Explanation) {
+	l, tp := r.Ledger(), r.tpOf(at)
+	facts := []string{tp.String() + " has no leader that takes writes"}
+	waits := fmt.Sprintf("`until writable %s/%s`", tp.Cluster, tp.Topic)
+	if r.Obstacles(at.cluster, at.partition)&result.NoLeader == 0 { // `until writable` does not wait for the followers
+		facts = []string{tp.String() + " has too few working in-sync replicas"}
+		waits += fmt.Sprintf(" and `until isr %s/%s-*=%d`", tp.Cluster, tp.Topic, l.Replicas(at.cluster, at.partition).Len())
+	}
+	for c := range id.Cluster(l.Clusters) {
+		if desired := l.Desired(c, at.partition); desired == record.WantMirroring || desired == record.WantPaused {
+			facts = append(facts, situation.Facts(situation.EndWritable, r.Situations().OfTopic(c, at.partition.Topic)))
+		}
+	}
+	why.Fact, why.Remedy = strings.Join(facts, "; "), "add "+waits
+	if r.hadFault() {
+		why.Remedy = "end the fault, and " + why.Remedy
+	}
+	return why
+}
+
+func (r *Review) hadFault() bool {
+	return env.HasStep(r, func(a *format.Fault) bool { return a.Plan.Fault.Kind != faults.Heal })
+}

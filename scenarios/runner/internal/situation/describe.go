@@ -1,0 +1,156 @@
+package situation
+
+import (
+	"cmp"
+	"slices"
+
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+	"mirrorsim/scenarios/format"
+)
+
+// reading is the desired and the actual states of a topic on one cluster.
+type reading struct {
+	topicOn
+	intent
+	states []storedState // by partition; empty if the topic does not exist
+}
+
+// read returns the present states.
+func (k *Tracker) read(at topicOn) reading {
+	l := k.run.Ledger()
+	r := reading{topicOn: at, intent: k.intentOf(at)}
+	for p := (id.Partition{Topic: at.topic}); l.Seek(p) != nil && l.Seek(p).In[at.cluster].Registered; p.Index++ {
+		reason, attempts := l.Failure(at.cluster, p)
+		r.states = append(r.states, storedState{state: l.State(at.cluster, p), reason: reason, attempts: attempts})
+	}
+	return r
+}
+
+// intentOf takes the desired state from the ledger, which also knows the initial state and deletions.
+func (k *Tracker) intentOf(at topicOn) intent {
+	l := k.run.Ledger()
+	pt := l.Seek(id.Partition{Topic: at.topic})
+	if pt == nil || !pt.In[at.cluster].Registered {
+		return intent{}
+	}
+	x := intent{desired: l.Topics[pt.Topic].Desired[at.cluster], mirror: l.Topics[pt.Topic].Mirror[at.cluster]}
+	if seen := k.intents[at].latest; seen.desired == x.desired {
+		x.askedBy, x.begun = seen.askedBy, seen.begun
+	}
+	return x
+}
+
+func (r reading) place(index int) place {
+	return place{r.cluster, id.Partition{Topic: r.topic, Index: uint16(index)}}
+}
+
+// OfTopic returns the present situation of a topic on cluster c.
+func (k *Tracker) OfTopic(c id.Cluster, topic id.Topic) *Topic {
+	r := k.read(topicOn{c, topic})
+	return k.describe(r, r.mirror, format.AllPartitions)
+}
+
+// OfPartition is like OfTopic, but for one partition.
+func (k *Tracker) OfPartition(c id.Cluster, p id.Partition) *Topic {
+	r := k.read(topicOn{c, p.Topic})
+	return k.describe(r, r.mirror, int(p.Index))
+}
+
+// BeforeItsStop returns the situation that a stop has met. The controller must have accepted that stop in the latest event.
+func (k *Tracker) BeforeItsStop(c id.Cluster, topic id.Topic) *Topic {
+	r := k.read(topicOn{c, topic})
+	previous := k.intents[r.topicOn].previous
+	r.desired, r.askedBy = cmp.Or(previous.desired, record.WantMirroring), previous.askedBy
+	return k.describe(r, r.mirror, format.AllPartitions)
+}
+
+// describe returns the situation of one partition or of all, including the copies that depend on it.
+func (k *Tracker) describe(r reading, addressed id.Mirror, index int) *Topic {
+	t := k.describeAlone(r, addressed, index)
+	chain := k.chainAbove(r.topicOn)
+	t.inLoop = slices.Contains(chain, r.cluster)
+	for c := range id.Cluster(k.run.Ledger().Clusters) {
+		source, ok := k.upstream(topicOn{c, r.topic})
+		if ok && source == r.cluster && (!t.inLoop || slices.Contains(chain, c)) {
+			onward := k.read(topicOn{c, r.topic})
+			t.onward = k.describeAlone(onward, onward.mirror, format.AllPartitions)
+			break
+		}
+	}
+	return t
+}
+
+func (k *Tracker) describeAlone(r reading, addressed id.Mirror, index int) *Topic {
+	l, layout := k.run.Ledger(), k.run.Layout()
+	t := &Topic{
+		name:      layout.TopicName(r.topic),
+		cluster:   layout.Names.Cluster(r.cluster),
+		exists:    len(r.states) > 0,
+		desired:   r.desired,
+		askedBy:   r.askedBy,
+		addressed: k.mirrorOn(r.cluster, addressed),
+	}
+	if r.desired == record.WantNone {
+		t.lead.source = k.statusOnSource(r.place(0), l.SourceCluster(r.cluster, addressed))
+		return t
+	}
+	stored := l.Topics[l.Seek(r.place(0).partition).Topic]
+	t.mirror, t.askedAt = k.mirrorOn(r.cluster, r.mirror), stored.DesiredBy[r.cluster]
+	t.lead = k.leadOf(r, index)
+	t.stateName = t.lead.state.Name(layout.Names)
+	t.uniform = !slices.ContainsFunc(r.states, func(s storedState) bool { return s.state != t.lead.state })
+	t.neverStops = r.desired == record.WantStopped && t.lead.state == record.Unknown && !layout.Protocol.StopsUnknown()
+	t.grown = stored.Partitions[r.cluster].Index > t.askedAt
+	return t
+}
+
+// leadOf returns the partition with an index. If there is none, it returns the first of those furthest from the desired state.
+func (k *Tracker) leadOf(r reading, index int) partition {
+	if index >= 0 && index < len(r.states) {
+		return k.partitionOf(r, index)
+	}
+	var all []partition
+	for i := range r.states {
+		all = append(all, k.partitionOf(r, i))
+	}
+	unsettled := func(p partition) uint8 { return id.Bit(p.state != targets[r.desired]) }
+	unreachable := func(p partition) uint8 { return id.Bit(p.source == sourceUnreachable) }
+	failed := func(p partition) uint8 { return id.Bit(p.state == record.Failed) }
+	return slices.MaxFunc(all, func(a, b partition) int {
+		return cmp.Or(
+			cmp.Compare(unsettled(a), unsettled(b)),
+			cmp.Compare(unreachable(a), unreachable(b)),
+			cmp.Compare(failed(a), failed(b)),
+			cmp.Compare(a.retries, b.retries),
+		)
+	})
+}
+
+func (k *Tracker) partitionOf(r reading, index int) partition {
+	l, at, stored := k.run.Ledger(), r.place(index), r.states[index]
+	p := partition{
+		index:    index,
+		state:    stored.state,
+		source:   k.statusOnSource(at, l.SourceCluster(r.cluster, r.mirror)),
+		promoted: r.desired == record.WantStopped && !l.Seek(at.partition).In[r.cluster].Mirrored,
+	}
+	if stored.state == record.Failed {
+		p.reason, p.retries = stored.reason, k.retriesAfter(stored.attempts)
+	}
+	return p
+}
+
+// mirrorOn names a mirror of cluster c as a step has to: with its cluster, if another one has a mirror of that name.
+func (k *Tracker) mirrorOn(c id.Cluster, m id.Mirror) (x mirror) {
+	layout := k.run.Layout()
+	name, cluster := layout.Names.Mirror(m), layout.Names.Cluster(c)
+	x.ref.Name = name
+	if slices.ContainsFunc(layout.Scenario.Mirrors, func(m format.Mirror) bool { return m.Name == name && m.To != cluster }) {
+		x.ref.Cluster = cluster
+	}
+	if source, exists := k.run.Ledger().Source(c, m); exists {
+		x.source = layout.Names.Cluster(source)
+	}
+	return x
+}

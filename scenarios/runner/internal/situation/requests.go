@@ -1,0 +1,68 @@
+package situation
+
+import (
+	"slices"
+
+	"mirrorsim/model/id"
+	"mirrorsim/model/kip1279"
+	"mirrorsim/scenarios/format"
+)
+
+// accepts reports whether the states of a topic allow a request to a mirror.
+func (k *Tracker) accepts(goal Goal, r reading, addressed id.Mirror) bool {
+	topic := kip1279.Topic{Exists: len(r.states) > 0, Desired: kip1279.Desired(r.desired.String()), OtherMirror: r.mirror != addressed}
+	for _, s := range r.states {
+		topic.States = append(topic.States, kip1279.State(s.state.String()))
+	}
+	if goal == Recover {
+		return slices.Contains(topic.States, kip1279.Failed)
+	}
+	rules := k.run.Layout().Protocol.RequestRules()
+	return rules.Precheck(kipRequests[goal], topic) && rules.Validate(kipRequests[goal], topic) == kip1279.OK
+}
+
+// describeForRequest adds the facts that decide whether the addressed mirror could take the topic.
+func (k *Tracker) describeForRequest(r reading, goal Goal, addressed id.Mirror) *Topic {
+	t := k.describe(r, addressed, format.AllPartitions)
+	t.ownMirrorFit, t.wasInTransit = k.accepts(goal, r, r.mirror), k.inTransit[r.topicOn]
+	source, mirrorExists := k.run.Ledger().Source(r.cluster, addressed)
+	if !mirrorExists || !t.isIdle() {
+		return t
+	}
+	here, there := k.topicNamed(r.cluster, t.name), k.topicNamed(source, t.name)
+	t.hasNamesake = here != 0 && there != 0 && here != there
+	t.needsCopy = here == 0 && there != 0 && !k.run.Layout().Protocol.RequestRules().CreatesTopic
+	t.exclusion = k.exclusionOf(r.cluster, t.addressed.ref, t.name)
+	t.sourceInUse = max(k.written[topicOn{source, r.topic}], k.OfTopic(source, r.topic).askedAt) > t.askedAt
+	if goal != Start {
+		t.leftOutBy = k.startWithout(t, r.begun)
+	}
+	return t
+}
+
+// topicNamed returns the topic that has a name on cluster c now, or 0.
+func (k *Tracker) topicNamed(c id.Cluster, name string) id.Topic {
+	l := k.run.Ledger()
+	for _, t := range l.Topics {
+		if pt := l.Seek(id.Partition{Topic: t.ID}); pt != nil && pt.In[c].Registered && k.run.Layout().TopicName(t.ID) == name {
+			return t.ID
+		}
+	}
+	return 0
+}
+
+// startWithout returns the latest start of the addressed mirror after a number of steps, unless one of those starts names the topic.
+func (k *Tracker) startWithout(t *Topic, begun int) (start *format.Step) {
+	scenario := k.run.Layout().Scenario
+	for _, due := range k.run.Begun()[begun:] {
+		a, ok := due.Step.Do.(*format.Operate)
+		if !ok || GoalOf(a) != Start || scenario.FindMirror(a.Mirror) != scenario.FindMirror(t.addressed.ref) {
+			continue
+		}
+		if slices.Contains(a.Topics, t.name) || due.Step.Line == 0 {
+			return nil
+		}
+		start = due.Step
+	}
+	return start
+}

@@ -1,0 +1,148 @@
+package situation
+
+import (
+	"slices"
+
+	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner/internal/calls"
+	"mirrorsim/scenarios/runner/internal/env"
+)
+
+// Run is what a tracker reads of its run.
+type Run interface {
+	env.Run
+	Calls() *calls.Tracker
+	// MirrorFilters returns the filters that a mirror has now.
+	MirrorFilters(format.MirrorRef) (m format.Mirror, exists bool)
+}
+
+// Tracker keeps the facts about a run's topics that the ledger lacks. One that has observed no event can still describe the present,
+// but without lines.
+type Tracker struct {
+	run     Run
+	intents map[topicOn]recent[intent]
+	states  map[place]recent[storedState]
+	written map[topicOn]uint64 // the event of the latest acknowledged write
+	frozen  map[id.Node]bool   // by a pause fault
+
+	refusals     map[statement]conflict // the first of each step
+	inTransit    map[topicOn]bool       // see Topic.wasInTransit; as of the latest request for each topic
+	failedWrites map[id.Node]conflict   // the latest write of each client that a copy has refused
+	repeatedStop *repeatedStop          // nil unless the latest mirror request is one
+}
+
+// topicOn is a topic on one cluster.
+type topicOn struct {
+	cluster id.Cluster
+	topic   id.Topic
+}
+
+// place is a partition on one cluster.
+type place struct {
+	cluster   id.Cluster
+	partition id.Partition
+}
+
+// recent has the last two values of something that changes.
+type recent[T any] struct{ previous, latest T }
+
+// intent is a desired state in a mirror.
+type intent struct {
+	desired record.Desired
+	mirror  id.Mirror
+	askedBy *format.Step // nil if no step is known to have asked for it
+	begun   int          // how many steps had begun
+}
+
+// storedState is a mirror state as a coordinator has stored it.
+type storedState struct {
+	state    record.State
+	reason   record.Reason
+	attempts int
+	index    uint64 // of the event; 0 if it is not known
+}
+
+// NewTracker returns a tracker that has observed nothing.
+func NewTracker(run Run) *Tracker {
+	return &Tracker{
+		run:          run,
+		intents:      map[topicOn]recent[intent]{},
+		states:       map[place]recent[storedState]{},
+		written:      map[topicOn]uint64{},
+		frozen:       map[id.Node]bool{},
+		refusals:     map[statement]conflict{},
+		inTransit:    map[topicOn]bool{},
+		failedWrites: map[id.Node]conflict{},
+	}
+}
+
+// Observe takes the next event, which the ledger and the calls have already taken.
+func (k *Tracker) Observe(e *event.Event) {
+	switch e.Kind {
+	case event.IntentChanged:
+		k.noteIntent(k.run.Layout().Cluster[e.Node], typed.AsIntentChanged(e))
+	case event.StateStored:
+		at, x := place{k.run.Layout().Cluster[e.Node], e.Partition}, typed.AsStateStored(e)
+		previous := k.states[at].latest
+		previous.state = x.Before // a scenario's initial state has no event
+		k.states[at] = recent[storedState]{previous, storedState{x.State, x.Reason, int(x.Attempts), e.Index}}
+	case event.NodeSet:
+		if set := typed.AsNodeSet(e); set.Hindrance == event.Paused {
+			k.frozen[e.Node] = set.Begins
+		}
+	case event.Crashed:
+		delete(k.frozen, e.Node)
+	case event.AdminCalled:
+		k.noteTransit(typed.AsAdminCalled(e))
+		k.noteRepeatedStop(e.Node, typed.AsAdminCalled(e))
+	case event.AdminReturned:
+		k.noteResponse(e.Node, typed.AsAdminReturned(e))
+	case event.ProduceReturned:
+		k.noteWrite(e.Node, e.Index, typed.AsProduceReturned(e))
+	case event.TransactionReturned:
+		k.blameFailedWrite(e.Node, typed.AsTransactionReturned(e).Code)
+	}
+}
+
+func (k *Tracker) noteIntent(c id.Cluster, change typed.IntentChanged) {
+	at := topicOn{c, change.Topic}
+	previous := k.intents[at].latest
+	if previous.desired == change.Desired && previous.mirror == change.Mirror { // a recover or a repeated request changes nothing
+		return
+	}
+	k.intents[at] = recent[intent]{previous, intent{change.Desired, change.Mirror, k.askerOf(c, change), len(k.run.Begun())}}
+}
+
+// askerOf returns the step that has asked for a change, or nil.
+func (k *Tracker) askerOf(c id.Cluster, change typed.IntentChanged) *format.Step {
+	layout := k.run.Layout()
+	switch {
+	case change.Discovered:
+		return nil
+	case change.Excluded:
+		ref := k.mirrorOn(c, change.Mirror).ref
+		return k.excluderOf(c, ref, k.excludingPattern(ref, layout.TopicName(change.Topic)))
+	}
+	for _, call := range k.run.Calls().Of(layout.Admin[c]) {
+		if call.Step != nil && call.InFlight() && k.asksFor(call.Step.Do, change) {
+			return call.Step
+		}
+	}
+	return nil
+}
+
+func (k *Tracker) asksFor(a format.Act, change typed.IntentChanged) bool {
+	layout := k.run.Layout()
+	switch a := a.(type) {
+	case *format.Operate:
+		covers := len(a.Patterns) > 0 || slices.Contains(a.Topics, layout.TopicName(change.Topic))
+		return covers && layout.Mirror[a.Mirror.Name] == change.Mirror && GoalOf(a).Desired() == change.Desired
+	case *format.DeleteMirror:
+		return layout.Mirror[a.Mirror.Name] == change.Mirror && change.Desired == record.WantNone
+	}
+	return false
+}
