@@ -10,7 +10,7 @@ import (
 	"mirrorsim/scenarios/runner"
 )
 
-// awaitedLoss names a partition that has lost records and that the unfinished step f may be waiting for, or returns "".
+// awaitedLoss returns a clause on the lost or skipped records that the unfinished step f may be waiting for, or "".
 func (c *inquiry) awaitedLoss(r *runner.Result, f runner.Failure) string {
 	s, err := c.scenario.Under(c.design.Config)
 	if err != nil {
@@ -22,11 +22,30 @@ func (c *inquiry) awaitedLoss(r *runner.Result, f runner.Failure) string {
 	}
 	for _, report := range r.Ledger.LossReports() {
 		topic, _, _ := strings.Cut(r.Names.Topic(report.Partition.Topic), "#") // a re-created topic has a suffix that steps lack
-		if !report.Lossless() && awaits(s, acts, topic, int(report.Partition.Index)) {
-			return r.Names.Partition(report.Partition)
+		if !awaits(s, acts, topic, int(report.Partition.Index)) {
+			continue
+		}
+		partition := r.Names.Partition(report.Partition)
+		if len(report.Owed)+len(report.Undeleted)+len(report.Uncommitted) > 0 {
+			return partition + " has lost records"
+		}
+		for _, skip := range report.Missed {
+			if awaitsReadsOf(acts[len(acts)-1], r.Names.Node(skip.Group)) {
+				return skip.Reader(r.Names) + " has skipped records of " + partition
+			}
 		}
 	}
 	return ""
+}
+
+// awaitsReadsOf reports whether a step waits for the reads of a client. Skipped records hold up no other wait.
+func awaitsReadsOf(step format.Act, client string) bool {
+	until, ok := step.(*format.Until)
+	if !ok {
+		return false
+	}
+	reads, ok := until.Cond.(format.ReadIs)
+	return ok && reads.Client == client
 }
 
 // actsUpTo returns the actions of s in the order of the run, up to and including step f. A repeated step counts at its last repetition.

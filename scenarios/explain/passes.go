@@ -175,8 +175,8 @@ func (c *inquiry) remedyInScenario(ctx context.Context, suspects []*flaw, r *run
 	if advice := c.missingWait(ctx, r); advice != "" {
 		return advice
 	}
-	if losing := c.awaitedLoss(r, first); losing != "" && unfinished(first) && len(r.ViolatedProperties())+len(r.Refused) == 0 {
-		return losing + " has lost records, which may be why this step cannot finish"
+	if fact := c.awaitedLoss(r, first); fact != "" && unfinished(first) && len(r.ViolatedProperties())+len(r.Refused) == 0 {
+		return fact + ", which may be why this step cannot finish"
 	}
 	if len(r.ViolatedProperties()) == 0 && strings.HasPrefix(first.Text, "expect exactly-once") {
 		return exactlyOnceAdvice(r)

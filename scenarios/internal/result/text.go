@@ -199,6 +199,10 @@ func Advice(t *Table) string {
 		losses = slices.DeleteFunc(slices.Clone(losses), func(x Loss) bool { return x.allowed })
 	}
 	var steps []string
+	harm := "skip"
+	if slices.ContainsFunc(losses, func(x Loss) bool { return x.Category != skipped }) {
+		harm = "loss"
+	}
 	for _, same := range byCause(losses) {
 		if x := &same[0]; !x.InFlight && x.Step != "" {
 			steps = append(steps, x.blamed.String())
@@ -207,7 +211,7 @@ func Advice(t *Table) string {
 	inFlight := slices.DeleteFunc(slices.Clone(losses), func(x Loss) bool { return !x.InFlight })
 	switch {
 	case len(steps) > 0:
-		return "the loss is caused by " + listOf(steps, strings.Clone)
+		return "the " + harm + " is caused by " + listOf(steps, strings.Clone)
 	case len(inFlight) == 0:
 		return ""
 	case slices.ContainsFunc(inFlight, func(x Loss) bool { return x.Allowance == "" }):
