@@ -143,22 +143,18 @@ func (c logContents) coveredBy(other logContents) error {
 			return fmt.Errorf("%s has a %v marker at offset %d that %s lacks", c.broker, entry.control, offset, other.broker)
 		case other.newest[entry.record.Key] > offset:
 		default:
-			return fmt.Errorf("broker %s has offset %d (key %d), but broker %s has neither that record nor a newer one of the key; "+
-				"%s expired before it was mirrored, so raise delete.retention.ms or mirror sooner",
-				c.broker, offset, entry.record.Key, other.broker, entry.whatExpired())
+			return fmt.Errorf("broker %s has offset %d (key %d), but broker %s has neither that record nor a newer one of the key%s",
+				c.broker, offset, entry.record.Key, other.broker, entry.whyKept())
 		}
 	}
 	return nil
 }
 
-// whatExpired names what a log has missed if it keeps a record that another log has compacted away. A transaction that has missed its
-// ABORT marker takes the outcome of its producer's next one.
-func (e logEntry) whatExpired() string {
-	switch {
-	case e.outcome == record.Data:
-		return "its transaction's marker"
-	case e.transactional:
-		return "if its transaction was aborted or the key was deleted, the ABORT marker or the tombstone"
+// whyKept returns a clause on why a log keeps a record that another log has compacted away, or "" if the two logs do not show that.
+// Compaction spares an open transaction, so the other log must have had its marker.
+func (e logEntry) whyKept() string {
+	if e.outcome != record.Data {
+		return ""
 	}
-	return "if the key was deleted, its tombstone"
+	return "; its transaction's marker expired before it was mirrored, so raise delete.retention.ms or mirror sooner"
 }
