@@ -63,7 +63,7 @@ var acceptanceResults = map[string]rightResult{
 	"allowed-avoidable-loss-keeps-remedy":      {exit: 4, want: "Add a `recover` .* warning: .* behind for more than 30m"},
 	"config-removed-on-another-standby":        {exit: 1, want: stopBeforeSync},
 	"config-wait-with-old-value":               {exit: 4, want: missedRetention},
-	"drill-ended-backwards":                    {exit: 1, want: "move that producer. If that stop was only a drill, .*" + eastToWest},
+	"drill-ended-backwards":                    {exit: 1, want: "move that producer: .* If that stop was only a drill, .*" + eastToWest},
 	"healthy-calm-attempts-accept-nothing":     {exit: 0},
 	"keep-acks-one-blames-disk-error":          {exit: 1, want: "the loss is caused by line 19 .`fault disk-error"},
 	"keep-config-set-on-standby-is-blamed":     {exit: 1, want: "the loss is caused by line 16 .`config orders on west"},

@@ -13,7 +13,7 @@ const reportInputs = "reports/"
 
 const (
 	fourSkipped    = "Unread g 4 0 0 .*"
-	leaveAndWait   = "Have the group leave"
+	waitForASync   = "Have the group leave|Add `wait \\w+` before line"
 	blamesMember   = `Caused by line \d+ ..consume g west/users[^)]*.: this member of g on west `
 	noSyncCopied   = "Cause: no sync copied the group's offset to west .* group coordinators of both east and west"
 	completesAStop = "completes the pending stop[^;]* loses what the copy lacks"
@@ -25,9 +25,9 @@ func TestReportsStateOnlyWhatIsKnown(t *testing.T) {
 		"hazard-hides-a-loss": {exit: 1, want: "violated: a hazard; 2 lost records and 1 unmet expectation; "},
 
 		"member-on-the-standby": {exit: 1,
-			want: fourSkipped + blamesMember + ".* Put `leave g on west` and then `wait 2m` before line 30 ", unwanted: leaveAndWait},
+			want: fourSkipped + blamesMember + ".* Put `leave g on west` and then `wait 2m` before line 30 ", unwanted: waitForASync},
 		"coordinator-down-during-the-sync": {exit: 1, want: fourSkipped + noSyncCopied, unwanted: "`wait|[Cc]aused by"},
-		"ten-minute-sync":                  {exit: 1, want: fourSkipped + leaveAndWait + ", and add `wait 11m` before this step"},
+		"ten-minute-sync":                  {exit: 1, want: fourSkipped + "Add `wait 11m` before line 23"},
 
 		"copy-without-a-leader":    {exit: 1, want: "UNFINISHED STEP", unwanted: anyLossHint},
 		"exclude-with-dead-source": {exit: 1, want: "UNFINISHED STEP", unwanted: anyLossHint},
@@ -67,7 +67,7 @@ func TestTheCausesAndRemediesOfAnUnsyncedOffset(t *testing.T) {
 		write   = "produce app2 west/orders-0 1\n"
 	)
 	passes := rightResult{command: "scenarios verify --strict --seeds 3", want: "Unread g 0 0 0"}
-	skips := func(want string) rightResult { return rightResult{exit: 1, want: want, unwanted: leaveAndWait} }
+	skips := func(want string) rightResult { return rightResult{exit: 1, want: want, unwanted: waitForASync} }
 	checkEachVariant(t, reportInputs, map[string]runbookVariant{
 		"the member leaves as advised": {member, []string{stop, "leave g on west\nwait 2m\n" + stop}, passes},
 		"the wait is added as advised": {"ten-minute-sync", []string{stop, "wait 11m\n" + stop}, passes},
@@ -88,7 +88,7 @@ func TestTheCausesAndRemediesOfAnUnsyncedOffset(t *testing.T) {
 			skips("no sync copied .* hub did not have it either")},
 
 		"the stop comes too soon": {member, []string{"wait 2m\n", "leave g on west\n"},
-			rightResult{exit: 1, want: leaveAndWait + ", and add `wait 2m` before this step"}},
+			rightResult{exit: 1, want: "Add `wait 2m` before line 30"}},
 	})
 }
 
@@ -105,7 +105,7 @@ func TestAdviceFollowsTheSyncInterval(t *testing.T) {
 		return rightResult{command: "scenarios verify", exit: 1, want: want, unwanted: defaults}
 	}
 	checkEachVariant(t, reportInputs, map[string]runbookVariant{
-		"a pause":         {name, []string{stop, "pause orders in m\nwait 5s\n" + stop}, advises("resume the mirror, and add `wait 11m`")},
+		"a pause":         {name, []string{stop, "pause orders in m\nwait 5s\n" + stop}, advises("Resume the mirror, and add `wait 11m`")},
 		"a new partition": {name, []string{promote, grow + stop + "wait 5s\n"}, advises("every 10m, so add `wait 11m`.* 11m or more before")},
 		"a pattern":       {name, []string{stop, "stop in m pattern=none\n" + stop}, advises("an include= and `wait 11m`")},
 		"no stop":         {name, []string{promote, "", "app2 west", "app east"}, advises("Add `wait 11m` before it")},

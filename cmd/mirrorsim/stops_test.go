@@ -11,7 +11,7 @@ const (
 	noTopicStopped  = "failed over no topic"
 	hasNamesake     = "west has another topic of that name, so it refuses a start with INCONSISTENT_TOPIC_ID"
 	discardsOnWest  = "discards what was written only to west"
-	blamesThePause  = `Caused by line \d+ ..pause [^)]*.: the mirror was paused .* resume the mirror, and add .wait 2m., all before `
+	blamesThePause  = `Caused by line \d+ ..pause [^)]*.: the mirror was paused .* Resume the mirror, and add .wait 2m., all before `
 	onlyTestRecords = "Only if those were test records, accept the loss with "
 )
 

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/breach"
@@ -74,6 +75,34 @@ func (q *inquiry) adviseReversal(c cause, t *truncation, b breach.Breach, lead r
 	}
 	return c.advise("%[1]s an affected topic's real clients were on %[2]s when those records were written, "+
 		"mirror only that topic from %[2]s to %[3]s instead, before its clients move to %[3]s.", lead, t.destination, t.source)
+}
+
+// adviseFailback adds the advice to mirror the write w back from a promoted cluster. The failback must follow w, and precede the
+// return of production, whose writes it would truncate. There is no advice if the scenario has no such place, or accepts the loss.
+func (q *inquiry) adviseFailback(c cause, b breach.Breach, w, promotion *entry) cause {
+	promoted, home := q.name(w.cluster), q.name(b.On)
+	back := q.returnTo(b.On, promotion.moment)
+	if back == nil || back.order < w.order || q.isAllowed(b) || q.isUnmodified(home) {
+		return c
+	}
+	return c.advise("If they are real records, they need a reverse mirror before production returns. Before %[1]v, `start` the topic in "+
+		"a mirror from %[2]s to %[3]s, which discards what was written only to %[3]s. Wait for MIRRORING and `until same-log`, "+
+		"then `stop` it and add `until writable`.", back, promoted, home)
+}
+
+// returnTo returns the first step after m that names cluster c as the topic's production or writes to the topic there, or nil.
+func (q *inquiry) returnTo(c id.Cluster, m moment) *step {
+	return first(q.steps, m, func(s *step) bool {
+		switch a := s.Do.(type) {
+		case *format.Production:
+			return a.On == q.name(c) && q.hasTopic(a.Topics)
+		case *format.Produce:
+			return a.To.Cluster == q.name(c) && q.hasTopic([]string{a.To.Topic})
+		case *format.Process:
+			return a.From.Cluster == q.name(c) && q.hasTopic(a.To)
+		}
+		return false
+	})
 }
 
 // isUnmodified reports whether a cluster runs Kafka without mirroring, so that it cannot become a copy.

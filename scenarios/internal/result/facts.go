@@ -119,3 +119,13 @@ func (q *inquiry) liveMember(app id.Node, c id.Cluster, m moment) *entry {
 	}
 	return latest
 }
+
+// hasMember reports whether a group has a member on cluster c at m that has neither left nor crashed.
+func (q *inquiry) hasMember(group id.Node, c id.Cluster, m moment) bool {
+	stored := last(q.groups, m, func(e *entry) bool { return e.group == group && e.cluster == c })
+	if stored == nil || stored.kind != groupOccupied {
+		return false
+	}
+	ended := last(q.members, m, func(e *entry) bool { return e.group == group && (on(memberLeft, c)(e) || e.kind == memberCrashed) })
+	return ended == nil || ended.order < stored.order
+}

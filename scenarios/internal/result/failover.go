@@ -73,11 +73,12 @@ func (q *inquiry) promotedWithout(b breach.Breach, w *entry, to id.Cluster) caus
 	if c, lost := q.lostWithLeader(x, w, to, stop, at); lost {
 		return c
 	}
-	remedy := "Stop the producers and add `until same-log` before it."
+	remedy := "Stop the producers and add `until same-log`"
 	if w.batch != nil && w.batch.Transactional {
-		remedy = "Commit the transaction, and then add `until same-log`, both before it."
+		remedy = "Commit the transaction, and then add `until same-log`, both"
 	}
-	return blame(stop, "it promoted %s before the mirror had caught up with %v.", q.name(to), q.producer(w)).advise("%s", remedy)
+	return blame(stop, "it promoted %s before the mirror had caught up with %v.", q.name(to), q.producer(w)).
+		advise("%s before %s.", remedy, stop.ref())
 }
 
 // isStopOf reports whether a truncation belongs to the stop that was accepted at m, and not to a later one.
@@ -104,12 +105,12 @@ func (q *inquiry) caughtByFault(fault *step, w *entry, to id.Cluster, promoted m
 	if started == nil || started.desired == record.WantStopped {
 		if late := last(q.ofTopic, promoted, desired(record.WantMirroring, to)); late != nil && late.order > fault.order {
 			return blame(q.behind(late), "it started the mirror after %v, so nothing was copied.", fault).
-				advise("End that fault, and add `until same-log` after this step.")
+				advise("End that fault, and add `until same-log` after %s.", q.behind(late).ref())
 		}
 	}
 	if started != nil && started.order > w.order {
 		return blame(q.behind(started), "the mirror had not caught up since this step when %v ended the copying.", fault).
-			advise("Add `until same-log` after it.")
+			advise("Add `until same-log` after %s.", q.behind(started).ref())
 	}
 	c := blame(fault, "the mirror had not copied the records yet. Mirroring is asynchronous, so no step can avoid that.")
 	c.inFlight, c.acceptable = true, true
@@ -169,7 +170,8 @@ func (q *inquiry) obstacle(w *entry, source, to id.Cluster, m moment, then strin
 		return q.nameTaken(to, then), true
 	case state == nil && discovers && created != nil && (change == nil || change.order < created.order):
 		return blame(created, "the mirror had not found the new partitions when %s.", then).
-			advise("It looks for them %s, so add %s after this step.", q.syncInterval().frequency(), q.syncInterval().WaitStep()), true
+			advise("It looks for them %s, so add %s after %s.",
+				q.syncInterval().frequency(), q.syncInterval().WaitStep(), created.ref()), true
 	case change == nil && state == nil:
 		return q.neverMirrored(to, m, then), true
 	case change != nil && change.desired == record.WantPaused && change.order < healthy.order:
@@ -233,6 +235,7 @@ func (q *inquiry) writtenElsewhere(b breach.Breach, w *entry) cause {
 	case failover.cluster == w.cluster:
 		c = blame(produce, "it wrote to %s, which %v had promoted, but production does not end there and nothing mirrored the records.",
 			here, q.behind(failover)).under(strayWrite)
+		c = q.adviseFailback(c, b, w, failover)
 		c.acceptable = true
 	case cut == nil:
 		c = q.blameLateWrite(produce, w, failover).
@@ -241,7 +244,8 @@ func (q *inquiry) writtenElsewhere(b breach.Breach, w *entry) cause {
 		c = q.blameLateWrite(produce, w, failover).advise("%s", cut.eachDirection("the direction of "+cut.start.String()))
 		c = q.adviseReversal(c, cut, b, forLateWrite)
 	default:
-		c = cut.blameStart(produce).advise("If %v was a real failover, move that producer.", q.behind(failover))
+		c = cut.blameStart(produce).
+			advise("If %v was a real failover, move that producer: %s.", q.behind(failover), UseClientOn(q.name(failover.cluster)))
 		return q.adviseReversal(c, cut, b, forLateWrite)
 	}
 	if produce != nil {
@@ -253,7 +257,12 @@ func (q *inquiry) writtenElsewhere(b breach.Breach, w *entry) cause {
 // blameLateWrite blames a produce step that wrote to the old source of a failover.
 func (q *inquiry) blameLateWrite(produce *step, w, failover *entry) cause {
 	return blame(produce, "it wrote to %s after %v had moved production away.", q.name(w.cluster), q.behind(failover)).
-		advise("Move this producer.")
+		advise("Move this producer: %s.", UseClientOn(q.name(failover.cluster)))
+}
+
+// UseClientOn says how a runbook moves a producer. A client that only changes its address keeps a producer id that may be taken there.
+func UseClientOn(cluster string) string {
+	return "write to " + cluster + " with a client that is declared on " + cluster
 }
 
 // clientsMoved guesses whether a promotion was meant as a failover from cluster old, and not as a drill. The steps cannot decide that, so

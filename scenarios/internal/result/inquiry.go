@@ -121,6 +121,14 @@ func (s *step) String() string {
 	return s.statement().String()
 }
 
+// ref names a step that the same paragraph has quoted. Unlike "this step", it is unambiguous after a second quotation.
+func (s *step) ref() string {
+	if s == nil || s.Line == 0 {
+		return s.String()
+	}
+	return fmt.Sprintf("line %d", s.Line)
+}
+
 // inquiry looks up the steps and the entries of a journal that concern one partition.
 type inquiry struct {
 	*Journal

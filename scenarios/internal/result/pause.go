@@ -12,11 +12,12 @@ type pausedSync struct {
 	// outage is a fault that began after the pause and separated the clusters at the stop, or nil. A sync has to precede it.
 	outage   *step
 	interval SyncInterval
+	reading  bool // the group still had a member on the source when a sync was last possible
 }
 
 // pausedBefore returns the pause in which a stop found the topic. It returns nil if the topic was not paused, or if one fault kept the
 // sync from running from the pause until the stop.
-func (q *inquiry) pausedBefore(stop *entry) *pausedSync {
+func (q *inquiry) pausedBefore(stop *entry, group id.Node) *pausedSync {
 	pause := q.pauseAt(stop.cluster, stop.moment)
 	if pause == nil {
 		return nil
@@ -30,6 +31,11 @@ func (q *inquiry) pausedBefore(stop *entry) *pausedSync {
 	if found.outage != nil && found.outage.order < pause.order {
 		return nil
 	}
+	deadline := stop.moment
+	if found.outage != nil {
+		deadline = found.outage.moment
+	}
+	found.reading = q.hasMember(group, source, deadline)
 	return found
 }
 
@@ -51,7 +57,11 @@ func (p *pausedSync) blame(reader, sentence string, args ...any) cause {
 	if p.outage != nil {
 		deadline = p.outage.String()
 	}
+	resume := "Resume"
+	if p.reading {
+		resume = "Have " + reader + " leave, resume"
+	}
 	return blame(p.pause, sentence, args...).
-		advise("A paused mirror syncs no offsets. Have %s leave, resume the mirror, and add %s, all before %s.",
-			reader, p.interval.WaitStep(), deadline)
+		advise("A paused mirror syncs no offsets. %s the mirror, and add %s, all before %s.",
+			resume, p.interval.WaitStep(), deadline)
 }

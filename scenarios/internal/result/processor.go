@@ -115,20 +115,23 @@ func (q *inquiry) offsetSetter(app string, resumed *entry) (s *step, isReset boo
 }
 
 func (q *inquiry) causeOfSeveral(app string, x ledger.ProcessFault) cause {
+	if outputs := q.separateTopics(x.Output, x.ProcessedOn...); outputs != "" {
+		return blame(nil, "%s wrote results for those inputs to %s. These are separate topics that no mirror links, "+
+			"and the results in each of them count.", app, outputs)
+	}
 	resumed := q.resumption(app, func(e *entry) bool { return e.to <= x.Offset })
 	if resumed == nil {
 		return cause{}
 	}
 	here := q.name(resumed.cluster)
-	ofApp := func(e *entry) bool { return e.cluster == resumed.cluster && q.names.Node(e.group) == app }
-	stored := last(q.ofPart, resumed.moment, func(e *entry) bool { return ofApp(e) && (e.kind == offsetStored || e.kind == offsetRemoved) })
+	stored := q.lastOffset(resumed.group, resumed.cluster, resumed.moment)
 	filter := q.filterAgainst(resumed.group, resumed.cluster, resumed.moment)
 	switch setter, isReset := q.offsetSetter(app, resumed); {
 	case isReset:
 		return blame(setter, "it moved %s back on %s, to inputs that already had results.", app, here)
 	case filter != nil:
-		return q.filteredGroup(filter, resumed.moment, app+" therefore processed inputs again. Sync the group.")
-	case stored != nil && stored.kind == offsetRemoved:
+		return q.filteredGroup(filter, resumed.moment, app+" therefore processed inputs again").advise("Sync the group.")
+	case stored != nil && stored.kind == offsetRemoved && q.awaitingSync(resumed.group, resumed.cluster, resumed.moment) == nil:
 		return q.expiredOffset(stored, app+" therefore began again at the start of the log")
 	case setter == nil:
 		return blame(q.lastProcess(app, resumed.moment), "%s resumed on %s at inputs that already had results.", app, here)
@@ -143,12 +146,18 @@ func (q *inquiry) causeOfSeveral(app string, x ledger.ProcessFault) cause {
 func (q *inquiry) staleOffset(app string, resumed *entry, stop *step) cause {
 	const behind = "the offset of %[1]s on %[2]s was behind the results that had been mirrored, so %[1]s processed those inputs again."
 	here := q.name(resumed.cluster)
-	if paused := q.pausedBefore(last(q.ofTopic, resumed.moment, desired(record.WantStopped, resumed.cluster))); paused != nil {
+	stopped := last(q.ofTopic, resumed.moment, desired(record.WantStopped, resumed.cluster))
+	if paused := q.pausedBefore(stopped, resumed.group); paused != nil {
 		return paused.blame(app, "the mirror was paused while "+behind, app, here)
 	}
+	wait := "have it leave first, and wait"
+	latest := last(q.members, stopped.moment, func(e *entry) bool { return e.group == resumed.group })
+	if latest != nil && latest.kind == memberLeft && latest.cluster != resumed.cluster {
+		wait = "wait"
+	}
 	return blame(stop, behind, app, here).
-		advise("In a planned switch, have it leave first, and wait for an offset sync before the stop. After a crash, reset " +
-			"its offsets to match the results, or accept this with `except several<=N`.")
+		advise("In a planned switch, %s for an offset sync before the stop. After a crash, reset "+
+			"its offsets to match the results, or accept this with `except several<=N`.", wait)
 }
 
 // oldMember blames the step that started a member of app which was still alive at the stop. The sync skips a group that has a member.
@@ -167,6 +176,11 @@ func (q *inquiry) oldMember(app string, joined *entry, stop *step) cause {
 func (b *builder) causeOfNoResult(q *inquiry, app string, x ledger.ProcessFault) cause {
 	here := q.name(x.Cluster)
 	if len(x.ProcessedOn) > 0 {
+		if outputs := q.separateTopics(x.Output, x.ProcessedOn[0], x.Cluster); outputs != "" {
+			return blame(nil, "%s had committed their results on %s, but %s/%s lacks them, and %[1]s has not processed those inputs "+
+				"again. Its outputs %[5]s are separate topics that no mirror links.",
+				app, q.name(x.ProcessedOn[0]), here, x.Output, outputs)
+		}
 		return b.followsFromLoss(x.Output, "%s had committed their results on %s, but %s lacks them where production ends, and %[1]s has "+
 			"not processed those inputs again.", app, q.name(x.ProcessedOn[0]), x.Output)
 	}

@@ -29,28 +29,57 @@ func (q *inquiry) causeOfSkip(x ledger.MissedRecord) cause {
 	cut := last(q.ofPart, at, func(e *entry) bool { return on(truncated, x.Cluster)(e) && e.from <= x.Offset })
 	if cut != nil {
 		if start := last(q.steps, cut.moment, q.request(format.StartTopics, x.Cluster)); start != nil {
-			return blame(start, "it truncated %s below the group's offset, and other records then took those offsets.", here).
-				advise("Have the group leave %s first, and add %s before it returns.", here, q.syncInterval().WaitStep())
+			return q.truncatedBelowOffset(x, start, consume, at)
 		}
 	}
 	return blame(consume, "the group resumed on %s from an offset above records that it had not received.", here)
+}
+
+// truncatedBelowOffset blames a start that left a group with an offset for records that are gone. The group skipped x at m. A sync
+// replaces that offset only if the group has one on the source, and neither a sync nor a reset changes a group that has a member.
+func (q *inquiry) truncatedBelowOffset(x ledger.MissedRecord, start, consume *step, m moment) cause {
+	group, here := q.names.Node(x.Group), q.name(x.Cluster)
+	c := blame(start, "it truncated %s below the group's offset, and other records then took those offsets.", here)
+	returns := "you start the group on " + here + " again"
+	stayed := consume == nil || consume.order < start.order
+	if !stayed {
+		returns, m = consume.String(), consume.moment
+	}
+	syncEnds, deadline := returns, m
+	if stop := q.stopInForce(x.Cluster, m); stop != nil {
+		syncEnds, deadline = q.behind(stop).String(), stop.moment
+	}
+	if stayed || q.hasMember(x.Group, x.Cluster, deadline) {
+		c = c.advise("Put `leave %s on %s` before %s.", group, here, start.ref())
+	}
+	commit := q.awaitingSync(x.Group, x.Cluster, m)
+	if commit != nil && q.unsynced(commit, x.Cluster, m, "").needsOnlyAChance(deadline) {
+		return c.advise("Add %s before %s, so that a sync replaces the offset.", q.syncInterval().WaitStep(), syncEnds)
+	}
+	partition := format.TP{Cluster: here, Topic: q.topic, Partition: int(q.report.Partition.Index)}
+	reset := format.ResetOffset{Client: group, Partition: partition, To: x.Offset}
+	return c.advise("Before %s, reset the offset of each affected partition to its first skipped record, as in `%s`.",
+		returns, reset.AppendText(nil))
 }
 
 // noOffset explains why a group had no usable committed offset at m. The clause so describes the consequence.
 func (q *inquiry) noOffset(x ledger.MissedRecord, m moment, so string, consume *step) cause {
 	here := q.name(x.Cluster)
 	ofGroup := func(e *entry) bool { return (e.kind == offsetStored || e.kind == offsetRemoved) && e.group == x.Group }
-	local := last(q.ofPart, m, func(e *entry) bool { return ofGroup(e) && e.cluster == x.Cluster })
+	local := q.lastOffset(x.Group, x.Cluster, m)
 	latest := last(q.ofPart, m, ofGroup)
 	filter := q.filterAgainst(x.Group, x.Cluster, m)
+	awaited := q.awaitingSync(x.Group, x.Cluster, m)
 	switch {
 	case filter != nil:
 		return q.filteredGroup(filter, m, so).advise("Sync the group, or use reset=earliest.")
-	case local != nil && local.kind == offsetRemoved:
-		return q.expiredOffset(local, so)
-	case local != nil:
+	case local != nil && local.kind == offsetStored:
 		return blame(consume, "the group's offset on %s, %d, was outside the log, so it began at the end.", here, local.to).
 			advise("Use reset=earliest.")
+	case awaited != nil:
+		return q.unsynced(awaited, x.Cluster, m, so).explain(consume, m)
+	case local != nil:
+		return q.expiredOffset(local, so)
 	case latest == nil:
 		return blame(consume,
 			"the group had never committed an offset for partition %d, so it began at the end of the log.", q.report.Partition.Index).
@@ -58,16 +87,13 @@ func (q *inquiry) noOffset(x ledger.MissedRecord, m moment, so string, consume *
 	case latest.kind == offsetRemoved:
 		return q.expiredOffset(latest, so)
 	}
-	offset := q.unsynced(latest, x.Cluster, m, so)
-	if stop := q.stopInForce(x.Cluster, m); stop != nil {
-		return offset.beforeStop(stop)
-	}
-	return offset.beforeConsume(consume, m)
+	return q.unsynced(latest, x.Cluster, m, so).explain(consume, m)
 }
 
 func (q *inquiry) expiredOffset(removed *entry, so string) cause {
-	return blame(q.during(removed.moment), "the group's offset expired on %s during this step, and %s.", q.name(removed.cluster), so).
-		advise("Shorten the step, or raise offsets.retention.minutes.")
+	stay := q.during(removed.moment)
+	return blame(stay, "the group's offset expired on %s during this step, and %s.", q.name(removed.cluster), so).
+		advise("Shorten %s, or raise offsets.retention.minutes.", stay.ref())
 }
 
 // filteredGroup blames the statement that had set the group filters of a mirror by m. The clause so describes the consequence.

@@ -5,6 +5,7 @@ import (
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
+	"mirrorsim/scenarios/internal/narrate"
 )
 
 // neverMirrored explains why cluster to lacked a topic that no mirror had been given at m, when something happened that the clause then
@@ -29,6 +30,22 @@ func (q *inquiry) hadNamesake(c id.Cluster, m moment) bool {
 		other := topicInquiry(q.ledger, q.Journal, t.ID)
 		return other.topicID != q.topicID && other.topic == q.topic && other.existedOn(c, m)
 	})
+}
+
+// separateTopics lists the topics of one name with which some clusters end. It returns "" unless they have several IDs.
+func (q *inquiry) separateTopics(name string, clusters ...id.Cluster) string {
+	var topics []string
+	for _, t := range q.ledger.Topics {
+		other := topicInquiry(q.ledger, q.Journal, t.ID)
+		has := func(c id.Cluster) bool { return other.topic == name && other.existedOn(c, q.end()) }
+		if i := slices.IndexFunc(clusters, has); i >= 0 {
+			topics = appendNew(topics, q.name(clusters[i])+"/"+name)
+		}
+	}
+	if len(topics) < 2 {
+		return ""
+	}
+	return narrate.And(topics)
 }
 
 // existedOn reports whether cluster c had the topic at m. The journal lacks the initial state, so the next change decides that, or else

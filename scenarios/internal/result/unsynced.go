@@ -38,6 +38,31 @@ func (q *inquiry) unsynced(latest *entry, standby id.Cluster, m moment, conseque
 	return u
 }
 
+// awaitingSync returns the group's offset on the source, if the standby's latest mirror before m was to copy it, and the standby's own
+// offset has not changed since that mirror started. Otherwise it returns nil.
+func (q *inquiry) awaitingSync(group id.Node, standby id.Cluster, m moment) *entry {
+	start := last(q.ofTopic, m, desired(record.WantMirroring, standby))
+	if start == nil || q.filterAgainst(group, standby, m) != nil {
+		return nil
+	}
+	if local := q.lastOffset(group, standby, m); local != nil && local.order > start.order {
+		return nil
+	}
+	if stop := q.stopInForce(standby, m); stop != nil {
+		m = stop.moment
+	}
+	onSource := q.lastOffset(group, q.ledger.SourceCluster(standby, start.mirror), m)
+	if onSource == nil || onSource.kind == offsetRemoved {
+		return nil
+	}
+	return onSource
+}
+
+// lastOffset returns the last commit or removal of a group's offset on cluster c before m, or nil.
+func (q *inquiry) lastOffset(group id.Node, c id.Cluster, m moment) *entry {
+	return last(q.ofPart, m, func(e *entry) bool { return e.group == group && (on(offsetStored, c)(e) || on(offsetRemoved, c)(e)) })
+}
+
 // stopInForce returns the stop that has ended the topic's mirroring on cluster c by m. It returns nil if a start has followed.
 func (q *inquiry) stopInForce(c id.Cluster, m moment) *entry {
 	stop := last(q.ofTopic, m, desired(record.WantStopped, c))
@@ -47,10 +72,18 @@ func (q *inquiry) stopInForce(c id.Cluster, m moment) *entry {
 	return stop
 }
 
+// explain says why the offset was not synced when a consume step needed it at m.
+func (u unsyncedOffset) explain(consume *step, m moment) cause {
+	if stop := u.stopInForce(u.standby, m); stop != nil {
+		return u.beforeStop(stop)
+	}
+	return u.beforeConsume(consume, m)
+}
+
 // beforeStop explains why the offset was not synced before a stop.
 func (u unsyncedOffset) beforeStop(stop *entry) cause {
 	here, stopStep := u.name(u.standby), u.behind(stop)
-	if paused := u.pausedBefore(stop); paused != nil {
+	if paused := u.pausedBefore(stop, u.commit.group); paused != nil {
 		return paused.blame("the group", "the mirror was paused before the group's offset was on %s, and %s.", here, u.consequence)
 	}
 	fault := u.outageAt(stop.moment, u.commit.cluster, u.standby)
@@ -67,8 +100,12 @@ func (u unsyncedOffset) beforeStop(stop *entry) cause {
 	case chance.hadTime:
 		return u.notCopied(stopStep)
 	}
+	add := "Add"
+	if u.hasMember(u.commit.group, u.commit.cluster, stop.moment) {
+		add = "Have the group leave, and add"
+	}
 	return blame(stopStep, "it ended the sync before the group's offset was on %s, and %s.", here, u.consequence).
-		advise("Have the group leave, and add %s before this step.", u.syncInterval().WaitStep())
+		advise("%s %s before %s.", add, u.syncInterval().WaitStep(), stopStep.ref())
 }
 
 // beforeConsume explains why the offset was not synced before the group, at m, began to read a copy that was not promoted.
@@ -84,6 +121,12 @@ func (u unsyncedOffset) beforeConsume(consume *step, m moment) cause {
 	}
 	return blame(consume, "the group's offset had not been synced to %s yet, so it began at the end of the log.", u.name(u.standby)).
 		advise("Add %s before it.", u.syncInterval().WaitStep())
+}
+
+// needsOnlyAChance reports whether a lack of time or a member on the standby is all that prevented a sync before a deadline.
+func (u unsyncedOffset) needsOnlyAChance(deadline moment) bool {
+	running := u.pauseAt(u.standby, deadline) == nil && u.outageAt(deadline, u.source, u.standby) == nil
+	return running && !u.chanceUntil(deadline).hadTime
 }
 
 // chanceUntil returns the opportunity for a sync before a deadline.
