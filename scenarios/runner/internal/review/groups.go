@@ -55,6 +55,9 @@ func (r *Review) observeGroups(e *event.Event) {
 		r.noteOldMembers(e.Node, false, func(m member) bool { return m.cluster == c })
 	case event.ConsumerRead:
 		read := typed.AsConsumerRead(e)
+		if !r.cutOffFromProduction(place{read.Cluster, read.Partition}) {
+			r.productionReads.of(read.Partition).noteRead(e.Node, read)
+		}
 		r.noteOldMembers(e.Node, true, func(m member) bool { return m.place == place{read.Cluster, read.Partition} })
 	case event.FetchAnswered: // a member whose session has outlived its coordinator needs no JoinGroup
 		if fetch := typed.AsFetchAnswered(e); fetch.Code == wire.OK {

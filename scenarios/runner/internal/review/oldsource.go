@@ -46,6 +46,7 @@ func (r *Review) observeUnreached(e *event.Event) {
 			return
 		}
 		written = int64(len(appended.Batch.Records))
+		r.productionReads.of(e.Partition).noteWrite(appended)
 	}
 	r.countForCrashedMembers(e.Partition, written)
 	for c := range id.Cluster(r.Ledger().Clusters) {
@@ -91,18 +92,31 @@ func (r *Review) checkGroupsLeftBehind() {
 
 // warnLeftBehind warns of the members that one consume step has started.
 func (r *Review) warnLeftBehind(members []member) {
-	var missed int64
+	var missed, read int64
 	var topics []string
 	for _, m := range members {
 		missed += r.missedBy(m)
+		read += r.productionReads.of(m.partition).readOfLatest(m.group, r.missedBy(m))
 		if topic := r.Layout().TopicName(m.partition.Topic); !slices.Contains(topics, topic) {
 			topics = append(topics, topic)
 		}
 	}
 	m, names := members[0], r.Layout().Names
-	problem := fmt.Sprintf("leaves %s on %s after the failover, so it never gets the %s written to %s in production since",
-		names.Node(m.group), names.Cluster(m.cluster), checkers.Several(missed, "record", "records"), narrate.And(topics))
+	problem := fmt.Sprintf("leaves %s on %s after the failover, so it %s",
+		names.Node(m.group), names.Cluster(m.cluster), describeMissed(missed, read, narrate.And(topics)))
 	r.harm(MemberRejoined, m.step.Line, m.step.String(), problem, r.moveOrRetire(m))
+}
+
+// describeMissed says what a group does not get. Of the records that its members miss, it has read some on another cluster.
+func describeMissed(missed, read int64, topics string) string {
+	records := fmt.Sprintf("the %s written to %s in production since", checkers.Several(missed, "record", "records"), topics)
+	switch read {
+	case 0:
+		return "never gets " + records
+	case missed:
+		return "will miss any further records written to " + topics + " in production"
+	}
+	return fmt.Sprintf("never gets %d of %s", missed-read, records)
 }
 
 // moveOrRetire returns the remedy for a member that is left behind. A consume step needs a running client, and a leave step needs a

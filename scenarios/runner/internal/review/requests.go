@@ -130,6 +130,9 @@ func (r *Review) whyRefused(x calls.Refusal) result.Explanation {
 	if why := r.Situations().WhyRefused(x); why.Fact != "" {
 		return why
 	}
+	if why, ok := r.explainProducerState(x); ok {
+		return why
+	}
 	if why := r.whyInvalid(x); why != "" {
 		return result.Explanation{Fact: why, Remedy: "correct it"}
 	}

@@ -61,6 +61,9 @@ type Review struct {
 	unreached   map[place]int64 // the records that production has taken since the place was cut off from it
 	crashes     map[id.Topic][]*memberCrash
 
+	productionReads productionReads
+	producerIDs     producerIDs
+
 	acceptance  acceptance
 	standstills episodes // the periods between a mirror's successful fetches
 	exhaustions episodes // the periods in which a partition has no retries left
@@ -109,6 +112,7 @@ func (r *Review) Observe(e *event.Event) {
 		r.observeGroups(e)
 		r.observeCrashes(e)
 		r.observeUnreached(e)
+		r.observeProducerIDs(e)
 		r.observeTransactions(e)
 		r.observeFailureStreaks(e)
 		r.observeUnmodelledClocks(e)
