@@ -23,11 +23,11 @@ var conditionResults = map[string]rightResult{
 		want: "5 records of west/orders, missing from east .* Both counts are totals for 2 topics.* " + westToEast},
 
 	"delete-records-repeated":         {exit: 4, want: "again with `delete-records west/orders-0 before=10` .* or delete new records"},
-	"mirror-forgotten-after-failback": {exit: 1, want: "mirrorsim: pay is already STOPPED.* " + restartAdvice},
+	"mirror-forgotten-after-failback": {exit: 1, want: "mirrorsim: line 27: pay is already STOPPED.* " + restartAdvice},
 	"processor-on-the-standby":        {exit: 4, want: "if production is to move there, promote its output topics"},
 	"production-without-a-stop":       {exit: 4, want: "`until same-log`, a `stop` of the topic.* " + costOfAStop},
 	"stop-a-paused-mirror":            {exit: 4, want: "paused on west, 20 behind .* orders is PAUSED .*; end the fault", unwanted: "stop a"},
-	"stop-the-rest":                   {exit: 1, want: "mirrorsim: sales is already STOPPED.* clients are on new, leave sales out"},
+	"stop-the-rest":                   {exit: 1, want: "mirrorsim: line 20: sales is already STOPPED.* clients are on new, leave sales out"},
 
 	"election-on-the-promoted-cluster": {exit: 1, want: "Caused by line 23" + leftWest},
 	"failback-without-its-lme":         {exit: 0, want: recopied + "20 records of east/orders No record was lost"},

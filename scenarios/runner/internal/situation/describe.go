@@ -68,6 +68,7 @@ func (k *Tracker) BeforeItsStop(c id.Cluster, topic id.Topic) *Topic {
 // describe returns the situation of one partition or of all, including the copies that depend on it.
 func (k *Tracker) describe(r reading, addressed id.Mirror, index int) *Topic {
 	t := k.describeAlone(r, addressed, index)
+	t.emptySource = k.isEmpty(topicOn{k.run.Ledger().SourceCluster(r.cluster, addressed), r.topic})
 	chain := k.chainAbove(r.topicOn)
 	t.inLoop = slices.Contains(chain, r.cluster)
 	for c := range id.Cluster(k.run.Ledger().Clusters) {

@@ -1,6 +1,10 @@
 package situation
 
-import "mirrorsim/model/record"
+import (
+	"slices"
+
+	"mirrorsim/model/record"
+)
 
 // remedy is one change to a scenario. The zero value is none.
 type remedy struct {
@@ -154,6 +158,9 @@ func (t *Topic) remedyFor(goal Goal) remedy {
 		if !t.canTake(s) {
 			return remedy{}
 		}
+	}
+	if t.emptySource { // `until same-log` does not accept two empty logs
+		r.steps = slices.DeleteFunc(slices.Clone(r.steps), func(s step) bool { return s == awaitSameLog })
 	}
 	return r
 }

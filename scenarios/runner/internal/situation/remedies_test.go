@@ -42,6 +42,8 @@ var stateCases = map[string]stateCase{
 	"not started": {backlog, "t is not on west", "", "stop pause resume recover"},
 	"starting": {backlog + "; " + start,
 		"is (UNKNOWN|PREPARING|LOG_ALIGNMENT|already MIRRORING) in mirror m", start, "start stop pause resume recover produce"},
+	"starting, without records": {start,
+		"is (UNKNOWN|PREPARING|LOG_ALIGNMENT|already MIRRORING) in mirror m", start, "start stop pause resume recover produce"},
 	"mirroring": {caughtUp, "t is (already )?MIRRORING in mirror m", start, "start resume recover produce"},
 	"paused":    {isPaused, "t is (already )?PAUSED in mirror m", pause, "start stop pause recover produce"},
 	"pausing": {caughtUp + "; " + pause,
@@ -152,7 +154,7 @@ func TestARefusalNamesOnlyTheTopicsInTheWay(t *testing.T) {
 	for _, name := range strings.Fields("a b c d e") {
 		declarations += "; topic " + name + " on east partitions=1 replicas=1"
 	}
-	const running = "start * in m; wait 1m; "
+	const running = "start * in m; produce pe east/b-0 1; wait 1m; "
 	for steps, want := range map[string]string{
 		"pause a in m; wait 1s; pause a b in m": `STATE: a is already PAUSED [^;]*; leave a out of this step`,
 		"pause a in m; wait 1s; start a b in m": `: a is PAUSED [^;]*; b is already MIRRORING [^;]*; if you expect this outcome`,

@@ -76,6 +76,20 @@ func (k *Tracker) answers(broker, asker id.Node) bool {
 	return k.runs(broker)
 }
 
+// isEmpty reports whether every partition of a topic is known to have an empty log.
+func (k *Tracker) isEmpty(at topicOn) bool {
+	l := k.run.Ledger()
+	if at.cluster == ledger.NoCluster {
+		return false
+	}
+	for p := (id.Partition{Topic: at.topic}); l.Seek(p) != nil; p.Index++ {
+		if log := l.StandingLog(l.Seek(p), at.cluster); log == nil || len(log.Log) > 0 {
+			return false
+		}
+	}
+	return true
+}
+
 // upstream returns the cluster that a topic follows, if it is mirroring or paused.
 func (k *Tracker) upstream(at topicOn) (_ id.Cluster, ok bool) {
 	x := k.intentOf(at)

@@ -18,10 +18,11 @@ type Topic struct {
 	stateName string    // of that partition, as the revision spells it
 	uniform   bool      // all partitions have that state
 
-	neverStops bool   // the lead is UNKNOWN, and this protocol does not stop such a partition
-	grown      bool   // partitions were added after the desired state was set
-	onward     *Topic // a copy that follows this cluster; nil if there is none
-	inLoop     bool   // the sources of running mirrors lead back to this cluster
+	emptySource bool   // no partition has a batch on the source
+	neverStops  bool   // the lead is UNKNOWN, and this protocol does not stop such a partition
+	grown       bool   // partitions were added after the desired state was set
+	onward      *Topic // a copy that follows this cluster; nil if there is none
+	inLoop      bool   // the sources of running mirrors lead back to this cluster
 
 	// These fields are about the mirror that a request names. Without a request, that is the topic's own.
 	addressed    mirror
