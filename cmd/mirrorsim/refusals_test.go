@@ -218,7 +218,7 @@ func TestRemediesForRefusedClientSteps(t *testing.T) {
 	)
 	checkRefusals(t, map[string]refusalCase{
 		"a write to a copy": {refused: "produce app west/orders-0 1",
-			code: "READ_ONLY_TOPIC", remedy: "if production is on east, write there instead",
+			code: "READ_ONLY_TOPIC", remedy: "if no failover to west was intended, write to east instead",
 			remedied: "produce app east/orders-0 1"},
 		"a reset of an active group": {declare: "client g group on east", refused: read + "; " + reset,
 			code: "UNKNOWN_MEMBER_ID", remedy: "put a `leave` before it",

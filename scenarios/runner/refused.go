@@ -3,6 +3,7 @@ package runner
 import (
 	"cmp"
 	"fmt"
+	"strings"
 
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
@@ -46,7 +47,7 @@ func (r *Execution) blockers(text, got string) (facts result.Blockers, clauses s
 	for _, x := range list[max(len(list)-toldRefusals, 0):] {
 		clauses += fmt.Sprintf("; step %d, `%s`, failed with %v", x.Step, x.Text, x.Code)
 		why := r.whyRefused(x)
-		if why.Fact != "" {
+		if !strings.Contains(clauses, why.Fact) { // the wait may have met the same situation
 			clauses += ": " + why.Fact
 		}
 		if why.RepeatsAStop {

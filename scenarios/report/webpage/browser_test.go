@@ -164,7 +164,7 @@ until state B/t-0=MIRRORING within 1s
 	page, _ = render(t, s, options(t, s, "aligned"))
 	b.open(page)
 	b.do(chromedp.Click("#events tr.violation"))
-	b.expect("body > .problem code, #now code, #events code", "( recover t in m){3}$")
+	b.expect("body > .problem code, #now code, #events code", "( start t in m recover t in m){3}$")
 }
 
 // axisLabels is a script that moves the cursor through the run at every zoom, and returns the time axis of each view.

@@ -32,7 +32,11 @@ func (r *Review) checkFailedPartitions() {
 func (r *Review) warnOfFinalFailure(at place) {
 	why := situation.Explain(situation.EndHealthy, r.Situations().OfPartition(at.cluster, at.partition))
 	where := r.Ledger().Where(r.Ledger().Seek(at.partition), at.cluster)
-	r.diagnosedHarm(PartitionFailed, 0, where, explained("ends FAILED", why, r.acceptAtEnd(stateLine(r.tpOf(at), record.Failed))))
+	d := explained("ends FAILED", why, r.acceptAtEnd(stateLine(r.tpOf(at), record.Failed)))
+	if !r.Losses().Final && !r.livenessInjected {
+		d.remedy = finishTheRun
+	}
+	r.diagnosedHarm(PartitionFailed, 0, where, d)
 }
 
 // checkPromotedPartitions warns at a no-loss expectation if a topic has failed over, and one of its partitions takes no writes there.

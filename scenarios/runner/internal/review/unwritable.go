@@ -13,11 +13,14 @@ import (
 	"mirrorsim/scenarios/runner/internal/situation"
 )
 
+// finishTheRun is the remedy for a state in which a run has ended early. The steps that did not run may have changed that state.
+const finishTheRun = "the run was cut short, so correct the cause of that first"
+
 // diagnoseOutage says why a topic ends unwritable in production.
 func (r *Review) diagnoseOutage(topic result.Topic, outages []occurrence) diagnosis {
 	const problem = "accepts no writes in production when the run ends"
-	if !r.Losses().Final { // the steps that end the outage may be among those that did not run
-		return diagnosis{problem: problem, remedy: "the run was cut short, so correct the cause of that first"}
+	if !r.Losses().Final {
+		return diagnosis{problem: problem, remedy: finishTheRun}
 	}
 	accept := ""
 	if line := r.lineThatShows(topic, outages); line != nil {

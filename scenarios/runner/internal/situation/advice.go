@@ -88,7 +88,7 @@ func (c conflict) change(e edit) string {
 		return fmt.Sprintf("declare %s on %s with `id-of=%s`, because this protocol's start creates no copy",
 			names, first.cluster, first.addressed.source)
 	case writeToSource:
-		return fmt.Sprintf("if production is on %s, write there instead", first.mirror.source)
+		return fmt.Sprintf("if no failover to %s was intended, write to %s instead", first.cluster, first.mirror.source)
 	case growSource:
 		return fmt.Sprintf("add the partitions on %s, from which the mirror copies them", first.mirror.source)
 	case undoLaterStart:
@@ -156,7 +156,9 @@ func (c conflict) costs(e edit) string {
 	succeeds := func(goal Goal) bool { return c.goal == goal && e != leaveOut && e != replace }
 	truncates := slices.ContainsFunc(c.takers(startTopics), exists) || succeeds(Start) && e != declareCopy
 	recovers := c.takers(recoverTopics)
-	state(truncates, "a start discards what was written only to "+c.inTheWay[0].cluster)
+	completesAStart := slices.ContainsFunc(recovers, func(t *Topic) bool { return t.lead.aligning && !t.isIdle() })
+	state(completesAStart, "recovering completes the start")
+	state(truncates || completesAStart, "a start discards what was written only to "+c.inTheWay[0].cluster)
 	state(len(c.takers(createMirror)) > 0, "any include= of the mirror starts its topics too")
 	state(succeeds(Stop) || c.goal == EndWritable && e == addAtEnd && len(recovers) == 0, CostOfAStop)
 	state(succeeds(DeleteMirror), "on the July 2026 prototype, deleting a mirror makes the topics that it promoted read-only")

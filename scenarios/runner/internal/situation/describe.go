@@ -69,6 +69,9 @@ func (k *Tracker) BeforeItsStop(c id.Cluster, topic id.Topic) *Topic {
 func (k *Tracker) describe(r reading, addressed id.Mirror, index int) *Topic {
 	t := k.describeAlone(r, addressed, index)
 	t.emptySource = k.isEmpty(topicOn{k.run.Ledger().SourceCluster(r.cluster, addressed), r.topic})
+	if follows(r.desired) {
+		t.missedBy = k.requestWithout(Stop, t, r.begun)
+	}
 	chain := k.chainAbove(r.topicOn)
 	t.inLoop = slices.Contains(chain, r.cluster)
 	for c := range id.Cluster(k.run.Ledger().Clusters) {
@@ -134,6 +137,7 @@ func (k *Tracker) partitionOf(r reading, index int) partition {
 		index:    index,
 		state:    stored.state,
 		source:   k.statusOnSource(at, l.SourceCluster(r.cluster, r.mirror)),
+		aligning: k.aligning[at],
 		promoted: r.desired == record.WantStopped && !l.Seek(at.partition).In[r.cluster].Mirrored,
 	}
 	if stored.state == record.Failed {

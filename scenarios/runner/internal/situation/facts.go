@@ -127,9 +127,11 @@ func (t *Topic) onwardClause() string {
 	return ""
 }
 
-// requestClause says why the mirror that a request names has not started the topic, or cannot.
+// requestClause says why the addressed mirror has not started or stopped the topic, or cannot start it.
 func (t *Topic) requestClause(goal Goal) string {
 	switch {
+	case t.missedBy != nil && rules[goal] != "":
+		return result.Cite(t.missedBy) + " covers only other topics"
 	case goal.Desired() == record.WantNone:
 		return ""
 	case t.class() == noMirror:
@@ -137,7 +139,7 @@ func (t *Topic) requestClause(goal Goal) string {
 	case t.isIdle() && t.exclusion.pattern != "":
 		return t.exclusion.String()
 	case t.leftOutBy != nil:
-		return result.Cite(t.leftOutBy) + " started only other topics"
+		return result.Cite(t.leftOutBy) + " covers only other topics"
 	}
 	return ""
 }

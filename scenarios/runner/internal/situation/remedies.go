@@ -151,7 +151,8 @@ var remedies = map[Goal]map[class]remedy{
 // remedyFor returns the entry of the table, unless the topic or its source cannot take part in it.
 func (t *Topic) remedyFor(goal Goal) remedy {
 	r := remedies[goal][t.class()]
-	if (r.edit == writeToSource || r.edit == growSource) && t.lead.source != sourceWritable {
+	usesSource := r.edit == writeToSource || r.edit == growSource
+	if usesSource && (t.lead.source != sourceWritable || t.missedBy != nil) { // going back to the source would hide a partial failover
 		return remedy{}
 	}
 	for _, s := range r.steps {

@@ -142,7 +142,7 @@ func follow(t *testing.T, lines []string, remedy string) []string {
 		return slices.Concat(earlier, quoted(remedy))
 	case strings.Contains(remedy, "add `set "):
 		return slices.Concat(lines[:2], quoted(remedy), lines[2:], []string{"until writable west/t"})
-	case strings.Contains(remedy, "on east, write there instead"):
+	case strings.Contains(remedy, "write to east instead"):
 		return slices.Concat(earlier, []string{"produce pe east/t-0 1"})
 	}
 	t.Fatalf("cannot follow %q", remedy)
@@ -162,6 +162,7 @@ func TestARefusalNamesOnlyTheTopicsInTheWay(t *testing.T) {
 		"delete m":                              `: t, a, b and 3 more are MIRRORING in mirror m on west, since line \d+ [^;]*; a mirror`,
 
 		"stop a in m; wait 1s; produce pe east/a-0 1; stop a b in m": "`start a in m`.*east/a west/a` and `until same-log east/b west/b`",
+		"stop a in m; wait 1s; produce pw west/b-0 1":                "`stop a in m`. covers only other topics; [^;]*; if you expect",
 		"config m on west exclude=a; wait 2m; resume a in m":         "STOPPED .* since line \\d+ .`config m .* the pattern `a`",
 	} {
 		w, _ := refusalOfLast(t, script("aligned", declarations, running+steps))
@@ -169,6 +170,16 @@ func TestARefusalNamesOnlyTheTopicsInTheWay(t *testing.T) {
 			t.Errorf("%s: want %q in\n%s", steps, want, got)
 		}
 	}
+}
+
+func TestARecoverThatCompletesAStartStatesItsCost(t *testing.T) {
+	lines := script("aligned", topology, promoted, "fault cut west>east", start, "wait 10m; fault heal west>east", stop)
+	w, _ := refusalOfLast(t, lines)
+	remedy, _, _ := strings.Cut(w.Remedy, ", or accept")
+	if !strings.Contains(remedy, "completes the start") {
+		t.Error(remedy)
+	}
+	checkRemedy(t, lines, remedy)
 }
 
 func TestALineThatIsNotKnownIsLeftOut(t *testing.T) {

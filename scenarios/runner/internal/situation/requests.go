@@ -6,6 +6,7 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/kip1279"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/pattern"
 )
 
 // accepts reports whether the states of a topic allow a request to a mirror.
@@ -35,7 +36,7 @@ func (k *Tracker) describeForRequest(r reading, goal Goal, addressed id.Mirror) 
 	t.exclusion = k.exclusionOf(r.cluster, t.addressed.ref, t.name)
 	t.sourceInUse = max(k.written[topicOn{source, r.topic}], k.OfTopic(source, r.topic).askedAt) > t.askedAt
 	if goal != Start {
-		t.leftOutBy = k.startWithout(t, r.begun)
+		t.leftOutBy = k.requestWithout(Start, t, r.begun)
 	}
 	return t
 }
@@ -51,18 +52,19 @@ func (k *Tracker) topicNamed(c id.Cluster, name string) id.Topic {
 	return 0
 }
 
-// startWithout returns the latest start of the addressed mirror after a number of steps, unless one of those starts names the topic.
-func (k *Tracker) startWithout(t *Topic, begun int) (start *format.Step) {
+// requestWithout returns the latest start or stop in the addressed mirror after a number of steps. It returns nil if one of those
+// requests covers the topic.
+func (k *Tracker) requestWithout(goal Goal, t *Topic, begun int) (request *format.Step) {
 	scenario := k.run.Layout().Scenario
 	for _, due := range k.run.Begun()[begun:] {
 		a, ok := due.Step.Do.(*format.Operate)
-		if !ok || GoalOf(a) != Start || scenario.FindMirror(a.Mirror) != scenario.FindMirror(t.addressed.ref) {
+		if !ok || GoalOf(a) != goal || scenario.FindMirror(a.Mirror) != scenario.FindMirror(t.addressed.ref) {
 			continue
 		}
-		if slices.Contains(a.Topics, t.name) || due.Step.Line == 0 {
+		if slices.Contains(a.Topics, t.name) || pattern.MatchesAny(a.Patterns, t.name) || due.Step.Line == 0 {
 			return nil
 		}
-		start = due.Step
+		request = due.Step
 	}
-	return start
+	return request
 }

@@ -30,6 +30,7 @@ type Topic struct {
 	hasNamesake  bool         // the topics of this name here and on the source have different topic ids
 	needsCopy    bool         // the topic does not exist, and this protocol's start does not create it
 	leftOutBy    *format.Step // a start of other topics since this one was stopped, or nil
+	missedBy     *format.Step // a stop of other topics since this one was started, or nil
 	sourceInUse  bool         // since this topic was stopped, the source has taken a write or has been promoted
 	ownMirrorFit bool         // the topic's own mirror would have accepted the request
 	wasInTransit bool         // a partition had not reached the desired state when the request was sent
@@ -48,6 +49,7 @@ type partition struct {
 	reason   record.Reason // of a FAILED partition
 	retries  retries       // likewise
 	source   sourceStatus
+	aligning bool // it has yet to finish the truncation that its start has asked for
 	promoted bool // it has reached STOPPED since it was last a copy
 }
 

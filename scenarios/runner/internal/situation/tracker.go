@@ -23,11 +23,12 @@ type Run interface {
 // Tracker keeps the facts about a run's topics that the ledger lacks. One that has observed no event can still describe the present,
 // but without lines.
 type Tracker struct {
-	run     Run
-	intents map[topicOn]recent[intent]
-	states  map[place]recent[storedState]
-	written map[topicOn]uint64 // the event of the latest acknowledged write
-	frozen  map[id.Node]bool   // by a pause fault
+	run      Run
+	intents  map[topicOn]recent[intent]
+	states   map[place]recent[storedState]
+	written  map[topicOn]uint64 // the event of the latest acknowledged write
+	aligning map[place]bool     // see partition.aligning
+	frozen   map[id.Node]bool   // by a pause fault
 
 	refusals     map[statement]conflict // the first of each step
 	inTransit    map[topicOn]bool       // see Topic.wasInTransit; as of the latest request for each topic
@@ -73,6 +74,7 @@ func NewTracker(run Run) *Tracker {
 		intents:      map[topicOn]recent[intent]{},
 		states:       map[place]recent[storedState]{},
 		written:      map[topicOn]uint64{},
+		aligning:     map[place]bool{},
 		frozen:       map[id.Node]bool{},
 		refusals:     map[statement]conflict{},
 		inTransit:    map[topicOn]bool{},
@@ -90,6 +92,9 @@ func (k *Tracker) Observe(e *event.Event) {
 		previous := k.states[at].latest
 		previous.state = x.Before // a scenario's initial state has no event
 		k.states[at] = recent[storedState]{previous, storedState{x.State, x.Reason, int(x.Attempts), e.Index}}
+		if x.State != record.Failed {
+			k.aligning[at] = x.State == record.Preparing
+		}
 	case event.NodeSet:
 		if set := typed.AsNodeSet(e); set.Hindrance == event.Paused {
 			k.frozen[e.Node] = set.Begins

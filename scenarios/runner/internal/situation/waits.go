@@ -69,9 +69,12 @@ func (k *Tracker) copiesBehind(awaited []format.TP) (copies []awaitedCopy) {
 	layout := k.run.Layout()
 	for _, topic := range k.run.Ledger().Topics {
 		for c := range id.Cluster(k.run.Ledger().Clusters) {
+			if topic.Desired[c] == record.WantNone {
+				continue
+			}
 			at := topicOn{c, topic.ID}
 			feeding := slices.DeleteFunc(slices.Clone(awaited), func(tp format.TP) bool { return !k.feeds(at, tp) })
-			if topic.Desired[c] == record.WantNone || len(awaited) > 0 && len(feeding) == 0 {
+			if len(awaited) > 0 && len(feeding) == 0 {
 				continue
 			}
 			index := format.AllPartitions
@@ -100,6 +103,11 @@ func (k *Tracker) feeds(at topicOn, tp format.TP) bool {
 func (k *Tracker) awaitedPartitions(text, got string) (list []format.TP) {
 	layout := k.run.Layout()
 	words := strings.FieldsFunc(text+" "+got, func(c rune) bool { return strings.ContainsRune(" =<>,;:@", c) })
+	for _, cluster := range layout.Names.Clusters {
+		if slices.Contains(words, cluster+"/"+format.AllTopics) {
+			list = append(list, format.TP{Cluster: cluster, Topic: format.AllTopics, Partition: format.AllPartitions})
+		}
+	}
 	for _, p := range k.run.Ledger().Partitions() {
 		for _, cluster := range layout.Names.Clusters {
 			tp := format.TP{Cluster: cluster, Topic: layout.TopicName(p.Topic), Partition: int(p.Index)}
