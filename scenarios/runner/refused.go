@@ -3,7 +3,6 @@ package runner
 import (
 	"cmp"
 	"fmt"
-	"strings"
 
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
@@ -40,21 +39,23 @@ func (r *Execution) blockers(text, got string) (facts result.Blockers, clauses s
 	if facts.NotStarted = r.Result.journal.NotStarted(r.Ledger(), text, got); facts.NotStarted != "" {
 		clauses += "; " + facts.NotStarted
 	}
-	if facts.Copy.Fact != "" {
-		clauses += "; at that point, " + facts.Copy.Fact
-	}
 	list := r.refusals()
 	for _, x := range list[max(len(list)-toldRefusals, 0):] {
 		clauses += fmt.Sprintf("; step %d, `%s`, failed with %v", x.Step, x.Text, x.Code)
-		why := r.whyRefused(x)
-		if !strings.Contains(clauses, why.Fact) { // the wait may have met the same situation
-			clauses += ": " + why.Fact
-		}
-		if why.RepeatsAStop {
+		if why := r.whyRefused(x); why.RepeatsAStop {
 			facts.RepeatedStop = cmp.Or(facts.RepeatedStop, AtLine(x.Line)+why.String())
 		}
 	}
-	return facts, clauses
+	return facts, clauses + situationClause(facts.Copy)
+}
+
+// situationClause must end a failure's message. Minimizing and the pins of the test cases ignore the text from there on, because it
+// depends on the schedule and on other lines.
+func situationClause(why result.Explanation) string {
+	if why.Fact == "" {
+		return ""
+	}
+	return "; at that point, " + why.Fact
 }
 
 // whyRefused returns what was in the way of a step. Nothing was if the request took effect, and only its retry was refused.
@@ -65,21 +66,21 @@ func (r *Execution) whyRefused(x calls.Refusal) result.Explanation {
 	return handle{r}.Situations().WhyRefused(x)
 }
 
-// whyUnexpected continues the message of an unmet `expect error` with what was in the way of its step. It returns "" for other lines.
-func (r *Execution) whyUnexpected(e format.Expectation) string {
-	expected, ok := e.(format.ErrorIs)
-	if !ok {
-		return ""
+// explainLastFailure adds what was in the way of a step to the failure of its `expect error`. It ignores other expectations.
+func (r *Execution) explainLastFailure(e *format.Expect) {
+	expected, ok := e.Do.(format.ErrorIs)
+	if !ok || r.breached() || r.abandoned() { // such a run records no failure
+		return
 	}
 	for _, call := range r.watch().calls.All() {
 		if call.Step == nil || call.Number != expected.Step {
 			continue
 		}
 		if why := r.whyRefused(call.Refusal(call.Code)); why.Fact != "" {
-			return "; at that point, " + why.Fact
+			r.Result.Failures[len(r.Result.Failures)-1].Got += situationClause(why)
+			return
 		}
 	}
-	return ""
 }
 
 // AtLine says at which line of its file something stands, to stand before it; nothing of what was generated and has no file.

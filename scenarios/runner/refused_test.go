@@ -13,7 +13,7 @@ import (
 // paused is a pause that comes after a stop, and a wait for what it would have done.
 const paused = stoppedSmall + "pause t in B/m\nuntil state B/t-0=PAUSED within 5s\n"
 
-const stillStopped = "the state of B/t-0 is STOPPED; at that point, t is STOPPED in mirror m on B, since line 15 (`stop t in B/m`)"
+const stillStopped = "; at that point, t is STOPPED in mirror m on B, since line 15 (`stop t in B/m`)"
 
 // A failure says which requests before it were refused; the result and the JSON list them.
 func TestRefusalIsTold(t *testing.T) {
@@ -22,7 +22,7 @@ func TestRefusalIsTold(t *testing.T) {
 	if diff := cmp.Diff(want, r.Refused); diff != "" {
 		t.Fatal(diff)
 	}
-	const got = stillStopped + "; step 7, `pause t in B/m`, failed with MIRROR_TOPIC_BEING_STOPPED"
+	const got = "the state of B/t-0 is STOPPED; step 7, `pause t in B/m`, failed with MIRROR_TOPIC_BEING_STOPPED" + stillStopped
 	if len(r.Failures) != 1 || r.Failures[0].Got != got {
 		t.Errorf("the failures are %+v", r.Failures)
 	}
@@ -35,7 +35,7 @@ func TestRefusalIsTold(t *testing.T) {
 // A refusal that an expectation speaks of is no news, wherever the expectation stands.
 func TestExpectedRefusalIsNotTold(t *testing.T) {
 	r := play(t, paused+"expect error 7=MIRROR_TOPIC_BEING_STOPPED\n", nil)
-	if len(r.Refused) > 0 || len(r.Failures) != 1 || r.Failures[0].Got != stillStopped {
+	if len(r.Refused) > 0 || len(r.Failures) != 1 || r.Failures[0].Got != "the state of B/t-0 is STOPPED"+stillStopped {
 		t.Errorf("refused %+v, failures %+v", r.Refused, r.Failures)
 	}
 }

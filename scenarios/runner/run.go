@@ -298,7 +298,8 @@ func (r *Execution) judge(list []*format.Expect) {
 		skipped := e.Calm && r.perturbed()
 		if !skipped {
 			if err := r.guardedCheck(e.Do); err != nil {
-				r.fail(e.Line, e.String(), err.Error()+r.whyUnexpected(e.Do))
+				r.fail(e.Line, e.String(), err.Error())
+				r.explainLastFailure(e)
 				r.doubtLastFailure(e)
 				continue
 			}

@@ -3,6 +3,7 @@ package pins
 import (
 	"context"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -102,6 +103,9 @@ type failure struct {
 	text string
 }
 
+// commentary matches the parts of a message that explain the actual value. They can differ between the schedules of one failure.
+var commentary = regexp.MustCompile("; at that point, .*|, (since|after) line [0-9]+ [(]`[^`]*`[)]")
+
 // failuresOf returns each violation of r as "PROPERTY: SENTENCE", and then each unmet line as "line N: STATEMENT: ACTUAL VALUE".
 func failuresOf(r *runner.Result) (list []failure) {
 	for _, p := range r.Ranked() {
@@ -110,7 +114,7 @@ func failuresOf(r *runner.Result) (list []failure) {
 		}
 	}
 	for _, f := range r.Failures {
-		list = append(list, failure{runner.Unmet(f), runner.AtLine(f.Line) + f.Text + ": " + f.Got})
+		list = append(list, failure{runner.Unmet(f), runner.AtLine(f.Line) + f.Text + ": " + commentary.ReplaceAllString(f.Got, "")})
 	}
 	return list
 }
