@@ -59,7 +59,7 @@ func (c conflict) explain() result.Explanation {
 		return x
 	}
 	if change := c.change(edit); change != "" {
-		x.Remedy, x.Finding = c.condition()+change+c.costs(edit), findings[edit]
+		x.Remedy, x.Finding = c.condition(edit)+change+c.costs(edit), findings[edit]
 	}
 	return x
 }
@@ -132,15 +132,23 @@ func (c conflict) takers(s step) (topics []*Topic) {
 }
 
 // condition returns what only the user can know, to precede the remedy.
-func (c conflict) condition() (text string) {
+func (c conflict) condition(e edit) (text string) {
 	if slices.ContainsFunc(c.takers(recoverTopics), func(t *Topic) bool { return t.class() == needsRepair }) {
 		text += "once the cause of that error is gone, "
 	}
 	if slices.ContainsFunc(c.takers(startTopics), exists) {
 		text += "if the real clients are on " + c.inTheWay[0].addressed.source + ", "
 	}
-	if c.goal == Stop && c.inTheWay[0].class() == promoted {
-		text += "if the real clients are on " + c.inTheWay[0].cluster + ", "
+	if e != leaveOut {
+		return text
+	}
+	switch first := c.inTheWay[0]; first.desired { // a redundant step is often a mistyped one, and removing it would hide that
+	case record.WantStopped:
+		text += "if the real clients are on " + first.cluster + ", "
+	case record.WantPaused:
+		text += "if the copy is meant to stay paused, "
+	case record.WantMirroring:
+		text += "if the copy is meant to keep mirroring, "
 	}
 	return text
 }

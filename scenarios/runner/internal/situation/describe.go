@@ -34,9 +34,10 @@ func (k *Tracker) intentOf(at topicOn) intent {
 	if pt == nil || !pt.In[at.cluster].Registered {
 		return intent{}
 	}
-	x := intent{desired: l.Topics[pt.Topic].Desired[at.cluster], mirror: l.Topics[pt.Topic].Mirror[at.cluster]}
+	topic := l.Topics[pt.Topic]
+	x := intent{desired: topic.Desired[at.cluster], mirror: topic.Mirror[at.cluster], index: topic.DesiredBy[at.cluster]}
 	if seen := k.intents[at].latest; seen.desired == x.desired {
-		x.askedBy, x.begun = seen.askedBy, seen.begun
+		x.askedBy, x.begun, x.index = seen.askedBy, seen.begun, seen.index
 	}
 	return x
 }
@@ -72,6 +73,7 @@ func (k *Tracker) describe(r reading, addressed id.Mirror, index int) *Topic {
 	if follows(r.desired) {
 		t.missedBy = k.requestWithout(Stop, t, r.begun)
 	}
+	t.rival = k.rivalOf(r, addressed)
 	chain := k.chainAbove(r.topicOn)
 	t.inLoop = slices.Contains(chain, r.cluster)
 	for c := range id.Cluster(k.run.Ledger().Clusters) {
@@ -83,6 +85,22 @@ func (k *Tracker) describe(r reading, addressed id.Mirror, index int) *Topic {
 		}
 	}
 	return t
+}
+
+// rivalOf returns the topic on another standby of the same source, if that makes the source a doubtful choice for this cluster: the
+// other standby has been promoted, or only it has the topic. It returns nil otherwise.
+func (k *Tracker) rivalOf(r reading, addressed id.Mirror) *Topic {
+	l := k.run.Ledger()
+	for c := range id.Cluster(l.Clusters) {
+		other := k.intentOf(topicOn{c, r.topic})
+		if c == r.cluster || other.desired == record.WantNone || l.SourceCluster(c, other.mirror) != l.SourceCluster(r.cluster, addressed) {
+			continue
+		}
+		if other.desired == record.WantStopped || r.desired == record.WantNone {
+			return k.describeAlone(k.read(topicOn{c, r.topic}), other.mirror, format.AllPartitions)
+		}
+	}
+	return nil
 }
 
 func (k *Tracker) describeAlone(r reading, addressed id.Mirror, index int) *Topic {
@@ -100,11 +118,12 @@ func (k *Tracker) describeAlone(r reading, addressed id.Mirror, index int) *Topi
 		return t
 	}
 	stored := l.Topics[l.Seek(r.place(0).partition).Topic]
-	t.mirror, t.askedAt = k.mirrorOn(r.cluster, r.mirror), stored.DesiredBy[r.cluster]
+	t.mirror, t.askedAt = k.mirrorOn(r.cluster, r.mirror), r.index
 	t.lead = k.leadOf(r, index)
 	t.stateName = t.lead.state.Name(layout.Names)
 	t.uniform = !slices.ContainsFunc(r.states, func(s storedState) bool { return s.state != t.lead.state })
 	t.neverStops = r.desired == record.WantStopped && t.lead.state == record.Unknown && !layout.Protocol.StopsUnknown()
+	t.hasFailed = k.failedAt[r.topicOn] > t.askedAt
 	t.grown = stored.Partitions[r.cluster].Index > t.askedAt
 	return t
 }

@@ -58,7 +58,7 @@ func (t *Topic) predicate(goal Goal) string {
 	if t.desired != record.WantNone && goal.Desired() == t.desired && t.isSettled() && goal != Recover {
 		text = "already " + text
 	}
-	for _, clause := range []string{t.onwardClause(), t.sourceClause(), t.requestClause(goal)} {
+	for _, clause := range []string{t.otherCopyClause(), t.sourceClause(), t.requestClause(goal)} {
 		if clause != "" {
 			text += ", and " + clause
 		}
@@ -75,7 +75,7 @@ func (t *Topic) stateClause() string {
 		return "in no mirror on " + t.cluster + t.lineClause("since")
 	}
 	text := fmt.Sprintf("%s in mirror %s on %s", t.stateName, t.mirror.ref.Name, t.cluster)
-	if t.isSettled() {
+	if t.isSettled() && !t.hasFailed {
 		return text + t.lineClause("since")
 	}
 	text += t.lineClause("after")
@@ -117,12 +117,14 @@ func (t *Topic) sourceClause() string {
 	return ""
 }
 
-func (t *Topic) onwardClause() string {
+func (t *Topic) otherCopyClause() string {
 	switch {
 	case t.onward != nil && t.inLoop:
 		return t.onward.stateClause() + ", so the mirrors form a loop"
 	case t.onward != nil && t.isIdle():
 		return t.onward.stateClause()
+	case t.rival != nil:
+		return t.rival.stateClause()
 	}
 	return ""
 }

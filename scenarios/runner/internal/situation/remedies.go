@@ -152,7 +152,8 @@ var remedies = map[Goal]map[class]remedy{
 func (t *Topic) remedyFor(goal Goal) remedy {
 	r := remedies[goal][t.class()]
 	usesSource := r.edit == writeToSource || r.edit == growSource
-	if usesSource && (t.lead.source != sourceWritable || t.missedBy != nil) { // going back to the source would hide a partial failover
+	movesAway := t.missedBy != nil || t.rival != nil // production may have left the source, or was meant to
+	if usesSource && (t.lead.source != sourceWritable || movesAway) {
 		return remedy{}
 	}
 	for _, s := range r.steps {
@@ -171,7 +172,7 @@ func (t *Topic) canTake(s step) bool {
 	case createMirror:
 		return t.desired == record.WantNone && t.onward == nil
 	case startTopics:
-		return t.lead.source.canBeCopied() && t.onward == nil && t.exclusion.pattern == ""
+		return t.lead.source.canBeCopied() && t.onward == nil && t.rival == nil && t.exclusion.pattern == ""
 	case resumeTopics, recoverTopics, awaitMirroring, awaitSameLog:
 		return t.lead.source.canBeCopied()
 	}

@@ -156,7 +156,7 @@ func TestARefusalNamesOnlyTheTopicsInTheWay(t *testing.T) {
 	}
 	const running = "start * in m; produce pe east/b-0 1; wait 1m; "
 	for steps, want := range map[string]string{
-		"pause a in m; wait 1s; pause a b in m": `STATE: a is already PAUSED [^;]*; leave a out of this step`,
+		"pause a in m; wait 1s; pause a b in m": `STATE: a is already PAUSED [^;]*; if the copy is meant to stay paused, leave a out of this step`,
 		"pause a in m; wait 1s; start a b in m": `: a is PAUSED [^;]*; b is already MIRRORING [^;]*; if you expect this outcome`,
 		"stop a in m; wait 1s; stop a b in m":   "if the real clients are on west, leave a out of this step",
 		"delete m":                              `: t, a, b and 3 more are MIRRORING in mirror m on west, since line \d+ [^;]*; a mirror`,
@@ -180,6 +180,27 @@ func TestARecoverThatCompletesAStartStatesItsCost(t *testing.T) {
 		t.Error(remedy)
 	}
 	checkRemedy(t, lines, remedy)
+}
+
+func TestNoRemedyIgnoresAnotherStandby(t *testing.T) {
+	const north = "cluster north brokers=1; client pn producer on north; mirror n from east to north"
+	for steps, state := range map[string]string{
+		"start t in n; " + promoted + "; produce pn north/t-0 1": "STOPPED",
+		promoted + "; stop t in n":                               "STOPPED",
+		caughtUp + "; stop t in n":                               "MIRRORING",
+	} {
+		w, _ := refusalOfLast(t, script("aligned", topology, north, steps))
+		if !strings.Contains(w.Problem, state+" in mirror m on west") || !strings.HasPrefix(w.Remedy, "if you expect") {
+			t.Errorf("%s: %s", steps, w.In("runbook"))
+		}
+	}
+}
+
+func TestAStateThatWasInterruptedDoesNotDateFromItsLine(t *testing.T) {
+	w, _ := refusalOfLast(t, script("aligned", topology, cutLink, "wait 5m; fault heal west>east; recover t in m; wait 10s; delete m"))
+	if !strings.Contains(w.Problem, "t is MIRRORING in mirror m on west, after line") {
+		t.Error(w.Problem)
+	}
 }
 
 func TestALineThatIsNotKnownIsLeftOut(t *testing.T) {

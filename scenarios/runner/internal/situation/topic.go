@@ -22,6 +22,8 @@ type Topic struct {
 	neverStops  bool   // the lead is UNKNOWN, and this protocol does not stop such a partition
 	grown       bool   // partitions were added after the desired state was set
 	onward      *Topic // a copy that follows this cluster; nil if there is none
+	rival       *Topic // see Tracker.rivalOf; nil if there is none
+	hasFailed   bool   // a partition has been FAILED since the desired state was set
 	inLoop      bool   // the sources of running mirrors lead back to this cluster
 
 	// These fields are about the mirror that a request names. Without a request, that is the topic's own.

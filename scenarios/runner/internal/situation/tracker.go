@@ -28,6 +28,7 @@ type Tracker struct {
 	states   map[place]recent[storedState]
 	written  map[topicOn]uint64 // the event of the latest acknowledged write
 	aligning map[place]bool     // see partition.aligning
+	failedAt map[topicOn]uint64 // the event that last made a partition FAILED
 	frozen   map[id.Node]bool   // by a pause fault
 
 	refusals     map[statement]conflict // the first of each step
@@ -57,6 +58,7 @@ type intent struct {
 	mirror  id.Mirror
 	askedBy *format.Step // nil if no step is known to have asked for it
 	begun   int          // how many steps had begun
+	index   uint64       // of the event that set it
 }
 
 // storedState is a mirror state as a coordinator has stored it.
@@ -75,6 +77,7 @@ func NewTracker(run Run) *Tracker {
 		states:       map[place]recent[storedState]{},
 		written:      map[topicOn]uint64{},
 		aligning:     map[place]bool{},
+		failedAt:     map[topicOn]uint64{},
 		frozen:       map[id.Node]bool{},
 		refusals:     map[statement]conflict{},
 		inTransit:    map[topicOn]bool{},
@@ -86,15 +89,9 @@ func NewTracker(run Run) *Tracker {
 func (k *Tracker) Observe(e *event.Event) {
 	switch e.Kind {
 	case event.IntentChanged:
-		k.noteIntent(k.run.Layout().Cluster[e.Node], typed.AsIntentChanged(e))
+		k.noteIntent(k.run.Layout().Cluster[e.Node], e.Index, typed.AsIntentChanged(e))
 	case event.StateStored:
-		at, x := place{k.run.Layout().Cluster[e.Node], e.Partition}, typed.AsStateStored(e)
-		previous := k.states[at].latest
-		previous.state = x.Before // a scenario's initial state has no event
-		k.states[at] = recent[storedState]{previous, storedState{x.State, x.Reason, int(x.Attempts), e.Index}}
-		if x.State != record.Failed {
-			k.aligning[at] = x.State == record.Preparing
-		}
+		k.noteState(place{k.run.Layout().Cluster[e.Node], e.Partition}, e.Index, typed.AsStateStored(e))
 	case event.NodeSet:
 		if set := typed.AsNodeSet(e); set.Hindrance == event.Paused {
 			k.frozen[e.Node] = set.Begins
@@ -113,13 +110,24 @@ func (k *Tracker) Observe(e *event.Event) {
 	}
 }
 
-func (k *Tracker) noteIntent(c id.Cluster, change typed.IntentChanged) {
+func (k *Tracker) noteState(at place, index uint64, x typed.StateStored) {
+	previous := k.states[at].latest
+	previous.state = x.Before // a scenario's initial state has no event
+	k.states[at] = recent[storedState]{previous, storedState{x.State, x.Reason, int(x.Attempts), index}}
+	if x.State == record.Failed {
+		k.failedAt[topicOn{at.cluster, at.partition.Topic}] = index
+	} else {
+		k.aligning[at] = x.State == record.Preparing
+	}
+}
+
+func (k *Tracker) noteIntent(c id.Cluster, index uint64, change typed.IntentChanged) {
 	at := topicOn{c, change.Topic}
 	previous := k.intents[at].latest
 	if previous.desired == change.Desired && previous.mirror == change.Mirror { // a recover or a repeated request changes nothing
 		return
 	}
-	k.intents[at] = recent[intent]{previous, intent{change.Desired, change.Mirror, k.askerOf(c, change), len(k.run.Begun())}}
+	k.intents[at] = recent[intent]{previous, intent{change.Desired, change.Mirror, k.askerOf(c, change), len(k.run.Begun()), index}}
 }
 
 // askerOf returns the step that has asked for a change, or nil.

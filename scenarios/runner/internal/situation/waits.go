@@ -49,7 +49,8 @@ func explainWait(condition string, copies []awaitedCopy) result.Explanation {
 		goal, matters = AwaitWritable, func(c awaitedCopy) bool { return c.named && (!c.isIdle() || !c.isSettled()) }
 	case "state":
 		matters = func(c awaitedCopy) bool {
-			return c.named && !(c.uniform && strings.Contains(condition, "="+c.stateName))
+			reached := c.uniform && strings.Contains(condition, "="+c.stateName)
+			return c.named && !reached
 		}
 		if !strings.Contains(condition, "="+record.Mirroring.String()) {
 			goal = Other
