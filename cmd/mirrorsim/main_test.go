@@ -280,7 +280,7 @@ topic t on B partitions=1 replicas=1 id-of=A
 mirror m from A to B
 pause t in m
 `
-	const line = "\nREFUSED step 1: TOPIC_NOT_IN_CLUSTER_MIRROR: line 7: pause t in m\n"
+	const line = "\nREFUSED step 1: TOPIC_NOT_IN_CLUSTER_MIRROR: line 7: pause t in m; t is in no mirror on B\n"
 	for _, c := range []struct {
 		text string
 		told bool
