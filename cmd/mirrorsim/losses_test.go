@@ -31,7 +31,7 @@ func TestTheAccountOfEachRecord(t *testing.T) {
 		"blames-other-processor": {1, "process app2", []string{"invoices, missing from west Caused by line 15 .`process app east"}},
 		"blames-stop-for-filter": {1, "leave first", []string{"Caused by line 11 .`mirror to-west from east to west groups=shipping`"}},
 		"refused-stop-table": {1, "stop-from=any|promoted standby", []string{
-			"INVALID_CLUSTER_MIRROR_STATE: invoices is already STOPPED .* line 25 .`start orders in dr`. covers only other"}},
+			"INVALID_CLUSTER_MIRROR_STATE: invoices is already STOPPED .* not covered by line 25 .`start orders in dr`"}},
 
 		"drill-not-rearmed":            {0, "", []string{"invoices prod 0 0s stopped on standby, 9 behind", "running on standby, 0 behind"}},
 		"full-disk-is-writable":        {0, "", []string{"orders east 0 10m "}},

@@ -46,16 +46,16 @@ func (r *Execution) blockers(text, got string) (facts result.Blockers, clauses s
 			facts.RepeatedStop = cmp.Or(facts.RepeatedStop, AtLine(x.Line)+why.String())
 		}
 	}
-	return facts, clauses + situationClause(facts.Copy)
+	return facts, clauses + situationClause("timeout", facts.Copy)
 }
 
 // situationClause must end a failure's message. Minimizing and the pins of the test cases ignore the text from there on, because it
 // depends on the schedule and on other lines.
-func situationClause(why result.Explanation) string {
+func situationClause(moment string, why result.Explanation) string {
 	if why.Fact == "" {
 		return ""
 	}
-	return "; at that point, " + why.Fact
+	return "; at the " + moment + ", " + why.Fact
 }
 
 // whyRefused returns what was in the way of a step. Nothing was if the request took effect, and only its retry was refused.
@@ -77,7 +77,7 @@ func (r *Execution) explainLastFailure(e *format.Expect) {
 			continue
 		}
 		if why := r.whyRefused(call.Refusal(call.Code)); why.Fact != "" {
-			r.Result.Failures[len(r.Result.Failures)-1].Got += situationClause(why)
+			r.Result.Failures[len(r.Result.Failures)-1].Got += situationClause("refusal", why)
 			return
 		}
 	}

@@ -13,7 +13,7 @@ import (
 // paused is a pause that comes after a stop, and a wait for what it would have done.
 const paused = stoppedSmall + "pause t in B/m\nuntil state B/t-0=PAUSED within 5s\n"
 
-const stillStopped = "; at that point, t is STOPPED in mirror m on B, since line 15 (`stop t in B/m`)"
+const stillStopped = "; at the timeout, t is STOPPED in mirror m on B, since line 15 (`stop t in B/m`)"
 
 // A failure says which requests before it were refused; the result and the JSON list them.
 func TestRefusalIsTold(t *testing.T) {

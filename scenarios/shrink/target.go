@@ -74,7 +74,7 @@ func alike(p, q runner.Problem) bool {
 }
 
 var (
-	explanations = regexp.MustCompile("; step [0-9]+, `.*|; at that point, .*|, (since|after) line [0-9]+ [(]`[^`]*`[)]")
+	explanations = regexp.MustCompile("; step [0-9]+, `.*|; at the (timeout|refusal), .*|, (since|after) line [0-9]+ [(]`[^`]*`[)]")
 	quantities   = regexp.MustCompile(`in partition [0-9]+, |[0-9]+([-, ]+[0-9]+)*(, \.\.\.)?|s\b`)
 )
 

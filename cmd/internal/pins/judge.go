@@ -104,7 +104,7 @@ type failure struct {
 }
 
 // commentary matches the parts of a message that explain the actual value. They can differ between the schedules of one failure.
-var commentary = regexp.MustCompile("; at that point, .*|, (since|after) line [0-9]+ [(]`[^`]*`[)]")
+var commentary = regexp.MustCompile("; at the (timeout|refusal), .*|, (since|after) line [0-9]+ [(]`[^`]*`[)]")
 
 // failuresOf returns each violation of r as "PROPERTY: SENTENCE", and then each unmet line as "line N: STATEMENT: ACTUAL VALUE".
 func failuresOf(r *runner.Result) (list []failure) {

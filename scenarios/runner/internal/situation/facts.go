@@ -58,7 +58,7 @@ func (t *Topic) predicate(goal Goal) string {
 	if t.desired != record.WantNone && goal.Desired() == t.desired && t.isSettled() && goal != Recover {
 		text = "already " + text
 	}
-	for _, clause := range []string{t.otherCopyClause(), t.sourceClause(), t.requestClause(goal)} {
+	for _, clause := range []string{t.omissionClause(goal), t.otherCopyClause(), t.sourceClause(), t.requestClause(goal)} {
 		if clause != "" {
 			text += ", and " + clause
 		}
@@ -129,19 +129,26 @@ func (t *Topic) otherCopyClause() string {
 	return ""
 }
 
-// requestClause says why the addressed mirror has not started or stopped the topic, or cannot start it.
-func (t *Topic) requestClause(goal Goal) string {
+// omissionClause names a start or a stop that has left the topic out, if the goal needs such a request.
+func (t *Topic) omissionClause(goal Goal) string {
 	switch {
 	case t.missedBy != nil && rules[goal] != "":
-		return result.Cite(t.missedBy) + " covers only other topics"
+		return "not covered by " + result.Cite(t.missedBy)
+	case t.leftOutBy != nil:
+		return "not covered by " + result.Cite(t.leftOutBy)
+	}
+	return ""
+}
+
+// requestClause says why the addressed mirror cannot start the topic.
+func (t *Topic) requestClause(goal Goal) string {
+	switch {
 	case goal.Desired() == record.WantNone:
 		return ""
 	case t.class() == noMirror:
 		return fmt.Sprintf("%s has no mirror %s", t.cluster, t.addressed.ref.Name)
 	case t.isIdle() && t.exclusion.pattern != "":
 		return t.exclusion.String()
-	case t.leftOutBy != nil:
-		return result.Cite(t.leftOutBy) + " covers only other topics"
 	}
 	return ""
 }

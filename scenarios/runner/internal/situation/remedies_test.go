@@ -156,13 +156,13 @@ func TestARefusalNamesOnlyTheTopicsInTheWay(t *testing.T) {
 	}
 	const running = "start * in m; produce pe east/b-0 1; wait 1m; "
 	for steps, want := range map[string]string{
-		"pause a in m; wait 1s; pause a b in m": `STATE: a is already PAUSED [^;]*; if the copy is meant to stay paused, leave a out of this step`,
+		"pause a in m; wait 1s; pause a b in m": `STATE: a is already PAUSED [^;]*; if the copy is meant to stay paused, leave a out of`,
 		"pause a in m; wait 1s; start a b in m": `: a is PAUSED [^;]*; b is already MIRRORING [^;]*; if you expect this outcome`,
 		"stop a in m; wait 1s; stop a b in m":   "if the real clients are on west, leave a out of this step",
 		"delete m":                              `: t, a, b and 3 more are MIRRORING in mirror m on west, since line \d+ [^;]*; a mirror`,
 
 		"stop a in m; wait 1s; produce pe east/a-0 1; stop a b in m": "`start a in m`.*east/a west/a` and `until same-log east/b west/b`",
-		"stop a in m; wait 1s; produce pw west/b-0 1":                "`stop a in m`. covers only other topics; [^;]*; if you expect",
+		"stop a in m; wait 1s; produce pw west/b-0 1":                "not covered by line .*`stop a in m`.; [^;]*; if you expect",
 		"config m on west exclude=a; wait 2m; resume a in m":         "STOPPED .* since line \\d+ .`config m .* the pattern `a`",
 	} {
 		w, _ := refusalOfLast(t, script("aligned", declarations, running+steps))
