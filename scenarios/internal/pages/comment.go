@@ -2,6 +2,7 @@ package pages
 
 import (
 	"cmp"
+	"strings"
 
 	"mirrorsim/scenarios/internal/workaround"
 	"mirrorsim/scenarios/internal/writeup"
@@ -20,6 +21,12 @@ func (e *entry) Note() string { return e.paragraph("Note") }
 
 // Workaround says how an operator can avoid the flaw without a patch. It may be nil.
 func (e *entry) Workaround() *workaround.Workaround { return workaround.In(e.Scenario) }
+
+// WorkaroundAdvice is the advice of the workaround, for its own page. Where a command gives the path of that page, the page points to
+// the details that follow.
+func (e *entry) WorkaroundAdvice() string {
+	return strings.ReplaceAll(e.Workaround().Advice, "in "+findingsDir+"/"+e.Name+".md", "below")
+}
 
 // WorkaroundDetails has the steps and links that only the page adds to the workaround. It may be empty.
 func (e *entry) WorkaroundDetails() string { return e.paragraph("Workaround details") }
