@@ -12,6 +12,10 @@ const julyInputs = "july/"
 const (
 	stoppedInFailed = `read-only on the July .* orders is FAILED .* cannot be reached \(see the finding failover-with-dead-source\); ` +
 		".*`set stop-from=any` and `set failed-stop=at-once`"
+	wonTheRace = `succeeded only because no partition was FAILED at that instant: orders is MIRRORING [^;]* cannot be reached ` +
+		`\(see the finding failover-with-dead-source\)`
+	raceWarning = `warning: "stop [^"]*" ` + wonTheRace + "; add `set stop-from=any` and `set failed-stop=at-once`"
+	stopNote    = `The stop on line \d+ \([^)]*\) `
 	pausedNote  = "Stopped while PAUSED: "
 	deletedNote = "Promoted by a mirror that was then deleted: "
 	eitherNote  = pausedNote + "|" + deletedNote
@@ -28,6 +32,10 @@ func TestRunbooksThatFailOnTheJulyBuild(t *testing.T) {
 		"dead-source-by-pattern":   {exit: 4, want: stoppedInFailed + ".* workaround for .* twice.* test a write.* " + keepExclusion},
 		"paused-stop-by-name":      {want: pausedNote + `west/orders\. On the July .* reports success, .* read-only`},
 		"delete-mirror-then-write": {want: deletedNote + `west/orders\. On the July .* read-only`},
+
+		"stop-seconds-after-the-crash": {exit: 4, want: raceWarning + ".* workaround for .* by topic name", unwanted: stopNote},
+		"stop-during-a-retry":          {exit: 4, want: raceWarning, unwanted: stopNote},
+		"stop-by-the-starts-pattern":   {want: pausedNote, unwanted: "succeeded only"},
 
 		// The model has neither fault, and the manual says that the report is silent about them.
 		"restart-after-failover": {unwanted: aboutJuly},
@@ -53,7 +61,7 @@ func TestOnlyAStopByPatternInFailedGetsTheWarning(t *testing.T) {
 		"with stop-from=any":    {name, setting("set stop-from=any"), silent},
 		"with the whole fix":    {name, setting("set stop-from=any\nset failed-stop=at-once"), silent},
 		"with only failed-stop": {name, setting("set failed-stop=at-once"), warned},
-		"without no-loss":       {name, []string{"expect no-loss", ""}, silent},
+		"without no-loss":       {name, []string{"expect no-loss", ""}, rightResult{want: stopNote + "leaves a FAILED topic"}},
 		"with a live source":    {name, []string{outage, ""}, silent},
 		"once it mirrors again": {name, []string{stop, "fault heal east\nuntil state west/orders=MIRRORING\n" + stop}, silent},
 		"no wait helps with a dead source": {name, nil,
@@ -69,14 +77,59 @@ func TestOnlyAStopByPatternInFailedGetsTheWarning(t *testing.T) {
 }
 
 // The broker reads MIRRORING, and the partition fails while the request is on its way to the controller.
-func TestAStopByNameThatRacesWithTheFailureGetsNoWarning(t *testing.T) {
+func TestAStopByNameThatRacesWithTheFailureIsNotCalledIgnored(t *testing.T) {
 	sweeps(t)
 	const name, outage = "pattern-stop-in-failed", "fault crash east\nwait 5m\n"
 	const race = "fault pause west-c0 for 2500ms\nfault crash east\n"
+	raced := rightResult{exit: 4, want: raceWarning, unwanted: "leaves a FAILED topic"}
 	checkEachVariant(t, julyInputs, map[string]runbookVariant{
 		"by pattern": {name, []string{outage, race}, rightResult{exit: 4, want: stoppedInFailed}},
-		"by name":    {name, []string{outage, race, "stop in m pattern=orders.*", "stop orders in m"}, rightResult{unwanted: aboutJuly}},
-		"by both":    {name, []string{outage, race, "stop in m", "stop orders in m"}, rightResult{unwanted: aboutJuly}},
+		"by name":    {name, []string{outage, race, "stop in m pattern=orders.*", "stop orders in m"}, raced},
+		"by both":    {name, []string{outage, race, "stop in m", "stop orders in m"}, raced},
+	})
+}
+
+func TestAStopThatWinsARaceWithADeadSource(t *testing.T) {
+	const (
+		name    = "stop-seconds-after-the-crash"
+		crash   = "fault crash east\n"
+		mirror  = "mirror out from east to west\n"
+		pause   = "pause orders in out\nuntil state west/orders=PAUSED\n"
+		catchUp = "start orders in out\nproduce pe east/orders-0 2\nuntil same-log east/orders west/orders\n"
+	)
+	warned := rightResult{exit: 4, want: raceWarning, unwanted: stopNote}
+	noted := rightResult{want: stopNote + wonTheRace, unwanted: "warning:"}
+	silent := rightResult{unwanted: "succeeded only"}
+	withThreeBrokers := func(faults string) []string {
+		return []string{"east brokers=1", "east brokers=3", "replicas=1", "replicas=3", crash, faults}
+	}
+	initially := func(state string) []string {
+		const logs = "initial log east/orders-0 start=0 leader-epoch=0 batches=0-4@0\n" +
+			"initial log west/orders-0 start=0 leader-epoch=10 batches=0-4@0\n"
+		return []string{mirror, "topic orders on west partitions=1 replicas=1 id-of=east\n" + mirror,
+			catchUp, logs + "initial state west/orders-0=" + state + " in out\n"}
+	}
+	checkEachVariant(t, julyInputs, map[string]runbookVariant{
+		"by pattern":                {name, []string{"stop orders in out", "stop in out pattern=ord.*"}, warned},
+		"of all topics":             {name, []string{"stop orders", "stop *"}, warned},
+		"a crash in the background": {name, []string{crash, "fault in 500ms crash east\n"}, warned},
+		"a crash by role":           {name, []string{crash, "fault crash leader east/orders-0\n"}, warned},
+		"a shutdown":                {name, []string{crash, "fault shutdown east0 for 1m\n"}, warned},
+		"broker by broker":          {name, withThreeBrokers("fault crash east0\nfault crash east1\nfault crash east2\n"), warned},
+		"resumed after the crash":   {name, []string{crash, pause + crash + "resume orders in out\n"}, warned},
+		"initially mirroring":       {name, initially("MIRRORING"), warned},
+
+		"without no-loss": {name, []string{"expect no-loss", ""}, noted},
+		"a cut link":      {name, []string{crash, "fault cut east>west\n"}, noted},
+		"a frozen source": {name, []string{crash, "fault pause east0\n"}, noted},
+
+		"paused":               {name, []string{crash, pause + crash}, silent},
+		"initially paused":     {name, initially("PAUSED"), silent},
+		"with the fix":         {name, []string{"cluster east", "set stop-from=any\ncluster east"}, silent},
+		"another revision":     {name, []string{"protocol aligned", "protocol start-stop"}, silent},
+		"one of three brokers": {name, withThreeBrokers("fault crash leader east/orders-0\n"), silent},
+		"the source is back":   {name, []string{crash, "fault crash east for 1s\nwait 1m\n"}, silent},
+		"the crash follows":    {name, []string{crash, "", "until writable", crash + "until writable"}, silent},
 	})
 }
 

@@ -103,7 +103,7 @@ func TestTheRemediesForAStopKeepProductionsRecords(t *testing.T) {
 			rightResult{want: "orders west 0 .* billing 0 0 0"}},
 		"resume before the source dies": {"paused-before-the-sync",
 			[]string{"stop orders", resumeOrders + "fault crash east\nstop orders"},
-			rightResult{want: "orders west 0 .* billing 0 0 0"}},
+			rightResult{exit: 4, want: "orders west 0 .* billing 0 0 0 .* 1 warning .*" + raceWarning}},
 		"resume for a processor": {"processor-paused-before-the-sync",
 			[]string{"stop *", "resume * in to-west\nwait 2m\nstop *"},
 			rightResult{want: "billing 10 0 0 0"}},

@@ -74,6 +74,8 @@ func (h handle) View() format.View { return view{h.r} }
 
 func (h handle) Table() *result.Table { return result.New(h.r.Ledger(), h.r.Result.journal) }
 
+func (h handle) Note(sentence string) { h.r.Result.journal.AddNote(sentence) }
+
 func (h handle) Obstacles(c id.Cluster, p id.Partition) result.Obstacles {
 	return h.r.Result.journal.Obstacles(h.r.Ledger(), c, p)
 }

@@ -36,6 +36,7 @@ type Journal struct {
 
 	differences []prototypeDifference // empty unless the run follows the prototype
 	unstopped   unstoppedTopics
+	addedNotes  []string
 
 	fullDisks      id.Set
 	frozen         id.Set
@@ -155,6 +156,9 @@ func (j *Journal) Expect(losses []breach.Identity) {
 		j.expected[x] = true
 	}
 }
+
+// AddNote gives the table a note that no limit hides.
+func (j *Journal) AddNote(sentence string) { j.addedNotes = append(j.addedNotes, sentence) }
 
 // End notes when the run has ended, which can be long after its last event, and which losses its allowances and its bounds have accepted.
 func (j *Journal) End(now id.Duration, accepted, bounded map[breach.Breach]bool) {

@@ -85,6 +85,9 @@ func New(l *ledger.Ledger, j *Journal) *Table {
 		for _, d := range j.differences {
 			b.pinNote(d.note(l))
 		}
+		for _, note := range j.addedNotes {
+			b.pinNote(note)
+		}
 	}
 	b.addProcessors()
 	b.pinNote(b.recopy.note())

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
@@ -25,6 +26,27 @@ func (r *Review) Fault() *strike.Use {
 	u := &faultUse{step: r.Current()}
 	r.faults = append(r.faults, u)
 	return &u.Use
+}
+
+// observeRestarts ends the part that any fault has in the outage of a node that starts again.
+func (r *Review) observeRestarts(e *event.Event) {
+	if e.Kind != event.Started {
+		return
+	}
+	for _, u := range r.faults {
+		u.KeepsDown = slices.DeleteFunc(u.KeepsDown, func(n id.Node) bool { return n == e.Node })
+	}
+}
+
+// isKeptDown reports whether every broker of a cluster is down, and would be without the injected faults.
+func (r *Review) isKeptDown(c id.Cluster) bool {
+	for _, broker := range r.Layout().BrokersOf(c) {
+		byOwnFault := func(u *faultUse) bool { return slices.Contains(u.KeepsDown, broker) && !r.Injected(u.step) }
+		if !r.Ledger().Nodes[broker].Down || !slices.ContainsFunc(r.faults, byOwnFault) {
+			return false
+		}
+	}
+	return true
 }
 
 // checkFaults warns of a fault that had no effect, or whose effect outlasted the run.

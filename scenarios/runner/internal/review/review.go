@@ -24,6 +24,8 @@ type Run interface {
 	Losses() loss.Counter
 	// Table returns the result table of the finished run.
 	Table() *result.Table
+	// Note adds a sentence below that table. It changes no verdict.
+	Note(string)
 	// Obstacles returns what keeps a cluster from taking the writes of a partition now.
 	Obstacles(id.Cluster, id.Partition) result.Obstacles
 	Situations() *situation.Tracker
@@ -72,12 +74,12 @@ type Review struct {
 	inLivenessPhase  bool
 	livenessInjected bool // the scenario's own steps ended where that phase began
 
-	failedStops  map[*format.Step][]*situation.Topic // the FAILED topics that each stop by pattern has met
-	patternStops patternStops
-	transactions transactions
-	streaks      []failureStreak
-	clocks       unmodelledClocks
-	paused       pausedClients
+	unreliableStops []unreliableStop
+	patternStops    patternStops
+	transactions    transactions
+	streaks         []failureStreak
+	clocks          unmodelledClocks
+	paused          pausedClients
 }
 
 // Outcome is the part of a finished run's result that a review needs.
@@ -95,7 +97,7 @@ func New(run Run) *Review {
 		transactions: transactions{starts: map[topicOn]*format.Step{}}, clocks: newUnmodelledClocks(), paused: pausedClients{},
 		unreached: map[place]int64{}, crashes: map[id.Topic][]*memberCrash{},
 		acceptance: acceptance{accepted: map[occurrence]bool{}}, standstills: episodes{}, exhaustions: episodes{},
-		failedStops: map[*format.Step][]*situation.Topic{}, patternStops: patternStops{sentAt: map[uint32]uint64{}}}
+		patternStops: patternStops{sentAt: map[uint32]uint64{}}}
 }
 
 func (r *Review) syncInterval() result.SyncInterval {
@@ -117,6 +119,7 @@ func (r *Review) Observe(e *event.Event) {
 		r.observeFailureStreaks(e)
 		r.observeUnmodelledClocks(e)
 		r.observePauses(e)
+		r.observeRestarts(e)
 		r.observeEpisodes(e)
 		r.observePatternStops(e)
 	}
@@ -139,6 +142,7 @@ func (r *Review) Finish(outcome *Outcome) []Warning {
 	if r == nil {
 		return nil
 	}
+	r.checkUnreliableStops()
 	r.StepCompleted()
 	r.checkEarlyCounts()
 	r.checkNames()
@@ -157,7 +161,6 @@ func (r *Review) Finish(outcome *Outcome) []Warning {
 	unwritable := r.checkUnwritableTopics(readOnly)
 	r.checkUnfinishedStops(slices.Concat(readOnly, unwritable))
 	r.checkPatternStops()
-	r.explainStopsInFailed()
 	r.checkHolds(outcome)
 	r.checkExcuses(outcome)
 	r.checkScenario(outcome)

@@ -95,16 +95,22 @@ func (r *Review) observePatternStops(e *event.Event) {
 	case event.IntentChanged:
 		intent := typed.AsIntentChanged(e)
 		topic := topicInMirror{r.Layout().Cluster[e.Node], intent.Mirror, intent.Topic}
-		newlyStopped := intent.Desired == record.WantStopped && !r.patternStops.isStopped(topic) // a recover repeats the desired state
+		before := r.patternStops.desiredOf(topic)
+		newlyStopped := intent.Desired == record.WantStopped && before != record.WantStopped // a recover repeats the desired state
 		if newlyStopped && !intent.Excluded {
-			r.checkStopInFailed(topic)
+			r.judgeAcceptedStop(topic, before)
 		}
 		r.patternStops.noteIntent(topic, intent.Desired, e.Index)
 	}
 }
 
-func (p *patternStops) isStopped(topic topicInMirror) bool {
-	return slices.ContainsFunc(p.intents, func(x topicIntent) bool { return x.topicInMirror == topic && x.desired == record.WantStopped })
+func (p *patternStops) desiredOf(topic topicInMirror) record.Desired {
+	for _, x := range p.intents {
+		if x.topicInMirror == topic {
+			return x.desired
+		}
+	}
+	return record.WantNone
 }
 
 func (p *patternStops) noteIntent(topic topicInMirror, desired record.Desired, index uint64) {

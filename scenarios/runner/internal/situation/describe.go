@@ -58,11 +58,17 @@ func (k *Tracker) OfPartition(c id.Cluster, p id.Partition) *Topic {
 	return k.describe(r, r.mirror, int(p.Index))
 }
 
-// BeforeItsStop returns the situation that a stop has met. The controller must have accepted that stop in the latest event.
-func (k *Tracker) BeforeItsStop(c id.Cluster, topic id.Topic) *Topic {
+// BeforeItsStop returns the situation that a stop has met, given the desired state until then. The controller must have accepted that
+// stop in the latest event. If a broker has checked the states, any failure came after that check, and is taken back.
+func (k *Tracker) BeforeItsStop(c id.Cluster, topic id.Topic, desired record.Desired, checked bool) *Topic {
 	r := k.read(topicOn{c, topic})
 	previous := k.intents[r.topicOn].previous
-	r.desired, r.askedBy = cmp.Or(previous.desired, record.WantMirroring), previous.askedBy
+	r.desired, r.askedBy, r.index = desired, previous.askedBy, previous.index
+	for i, stored := range r.states {
+		if checked && stored.state == record.Failed {
+			r.states[i] = storedState{state: targets[desired]}
+		}
+	}
 	return k.describe(r, r.mirror, format.AllPartitions)
 }
 

@@ -25,28 +25,44 @@ func (k *Tracker) retriesAfter(attempts int) retries {
 	return retriesRemain
 }
 
-// SourceLeaderAnswers reports whether the leader of a mirrored partition on its source can be reached.
+// SourceLeaderAnswers reports whether the leader of a mirrored partition would get a response from the leader on its source.
 func (k *Tracker) SourceLeaderAnswers(c id.Cluster, p id.Partition) bool {
 	l := k.run.Ledger()
 	pt := l.Seek(p)
+	asker := pt.In[c].Leader
+	if asker != id.None && l.Nodes[asker].Down {
+		return false
+	}
 	source, ok := l.Source(c, l.Topics[pt.Topic].Mirror[c])
-	return ok && pt.In[source].Registered && k.answers(pt.In[source].Leader, pt.In[c].Leader)
+	return ok && pt.In[source].Registered && k.answers(pt.In[source].Leader, asker)
 }
 
-// statusOnSource counts a source that is about to elect another leader as reachable, because a wait is enough then.
+// statusOnSource depends on the source and on the links to it, but not on the health of the standby.
 func (k *Tracker) statusOnSource(at place, source id.Cluster) sourceStatus {
-	l := k.run.Ledger()
-	pt := l.Seek(at.partition)
+	pt := k.run.Ledger().Seek(at.partition)
 	if pt == nil || source == ledger.NoCluster || !pt.In[source].Registered {
 		return sourceLacksIt
 	}
-	asker := pt.In[at.cluster].Leader
-	if !pt.In[at.cluster].Registered || asker == id.None {
-		asker = k.run.Layout().BrokersOf(at.cluster)[0]
+	best := sourceUnreachable
+	for _, asker := range k.askers(pt, at.cluster) {
+		best = min(best, k.statusSeenBy(asker, pt, source))
 	}
+	return best
+}
+
+// askers returns the brokers of a standby that may fetch a partition next: its leader if that runs, and otherwise all.
+func (k *Tracker) askers(pt *ledger.Part, standby id.Cluster) []id.Node {
+	if cp := pt.In[standby]; cp.Registered && k.runs(cp.Leader) {
+		return []id.Node{cp.Leader}
+	}
+	return k.run.Layout().BrokersOf(standby)
+}
+
+// statusSeenBy counts a source that is about to elect another leader as reachable, because a wait is enough then.
+func (k *Tracker) statusSeenBy(asker id.Node, pt *ledger.Part, source id.Cluster) sourceStatus {
 	leader := pt.In[source].Leader
 	switch answers := k.answers(leader, asker); {
-	case answers && l.PartWritable(pt, source):
+	case answers && k.run.Ledger().PartWritable(pt, source):
 		return sourceWritable
 	case answers, !k.runs(leader) && k.hasCandidate(pt, source, asker):
 		return sourceReadable
@@ -65,11 +81,11 @@ func (k *Tracker) runs(broker id.Node) bool {
 	return broker != id.None && !k.run.Ledger().Nodes[broker].Down && !k.frozen[broker]
 }
 
-// answers reports whether a broker is running, and no fault drops the messages between it and the one that asks.
+// answers reports whether a broker is running, and no fault cuts a link between it and the one that asks.
 func (k *Tracker) answers(broker, asker id.Node) bool {
-	ends := []id.Node{broker, asker}
 	for _, x := range k.run.Ledger().Outages {
-		if x.Active && x.Drops && slices.Contains(ends, x.From) && slices.Contains(ends, x.To) {
+		connects := x.From == broker && x.To == asker || x.From == asker && x.To == broker
+		if x.Active && x.Drops && connects {
 			return false
 		}
 	}

@@ -64,7 +64,7 @@ const (
 	notRetryable
 )
 
-// sourceStatus is the condition of a partition on the source of a mirror.
+// sourceStatus is the condition of a partition on the source of a mirror, from best to worst.
 type sourceStatus uint8
 
 const (

@@ -51,8 +51,10 @@ func Step(run Run, a *format.Fault, use *Use) {
 			return
 		}
 		use.Reconnected, use.Reversed = r.reconnects(a.Plan.Fault), r.healsWrongWay(a.Plan.Fault)
+		downed := r.downedBy(a.Plan.Fault)
 		applied := r.fall(a.Plan.Fault, a.In > 0)
 		if use.Triggered = true; applied {
+			use.KeepsDown = downed
 			_, after, _ := w.Count()
 			use.noteEffect(r, a.Plan.Fault, after > before)
 		}

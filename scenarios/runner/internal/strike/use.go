@@ -22,6 +22,8 @@ type Use struct {
 	Hosted    func() bool      // for a fault of one log: whether the broker has that log, which it may get later
 	Refusal   func() wire.Code // for a fault that is an election
 
+	// KeepsDown has the nodes that it has crashed or shut down. The owner of the Use removes those that start again.
+	KeepsDown []id.Node
 	// Reconnected says that it healed a crashed node, and thereby links that were cut for the node's whole cluster.
 	Reconnected bool
 	// Reversed says that it healed links that worked, although the opposite direction did not.
@@ -72,6 +74,16 @@ func (u *Use) noteEffect(r injector, f faults.Fault, reported bool) {
 	default:
 		u.Hit = true
 	}
+}
+
+// downedBy returns the nodes that f, which is about to be applied, crashes or shuts down.
+func (r injector) downedBy(f faults.Fault) (nodes []id.Node) {
+	if f.Kind.Downs() || f.Kind == faults.Shutdown {
+		for _, x := range r.resolve(f) {
+			nodes = append(nodes, x.Node)
+		}
+	}
+	return nodes
 }
 
 // reconnects reports whether f, which is about to be applied, heals a crashed node that has a cut link, although no cut can have meant
