@@ -2,50 +2,68 @@ package mirrortest
 
 import (
 	"fmt"
-	"slices"
 	"strings"
-	"testing"
 
-	"mirrorsim/checkers"
-	"mirrorsim/scenarios/internal/fuzzrun"
 	"mirrorsim/scenarios/runner"
 )
-
-// maxSkipReasons is the number of reasons in the summary of a fuzz target.
-const maxSkipReasons = 5
 
 // undecidedAtBound reports whether the bound on work has left a property of the run undecided.
 func undecidedAtBound(result *runner.Result) bool { return result.ReachedBound && result.Unknown() }
 
-// whyUndecided names a run that has reached the bound, and says what kept it working.
-func (x *trial) whyUndecided(result *runner.Result) string {
-	return fmt.Sprintf("in %s, %s", x.where(), result.CutShort)
+// judgeBound returns "" unless the bound on work has left x undecided. It then returns the reason if x may be skipped, and otherwise stops
+// the test. result is the run of x, and deciding is the run on which AllowKnown's verdict rests, or else result.
+func (x *trial) judgeBound(t TB, result, deciding *runner.Result) (skipReason string) {
+	t.Helper()
+	if !undecidedAtBound(result) && !undecidedAtBound(deciding) {
+		return ""
+	}
+	reason := fmt.Sprintf("in %s, %s", x.where(), result.CutShort)
+	inRerun := !undecidedAtBound(result)
+	if inRerun {
+		reason = fmt.Sprintf("in %s, AllowKnown cannot confirm the cause of the violation of %s. In a rerun, %s",
+			x.where(), strings.Join(result.ViolatedProperties(), ", "), deciding.CutShort)
+	}
+	if x.skippable {
+		option := x.ownCode()
+		if option == "" || x.withoutOwnCode().reachesBound(t, inRerun) {
+			return reason
+		}
+		reason += "\nThe same input was not seen to reach the bound without the option " + option + "."
+	}
+	t.Fatalf("inconclusive: %s\n\nReproduce:\n  %s", reason, rerun(t, x.input))
+	return ""
 }
 
-// reportSkips says how many inputs reached the bound. It fails a target with too many, because a livelock violates no property.
-func reportSkips(f *testing.F, run *fuzzrun.Run) {
-	f.Helper()
-	skips := run.Skips()
-	if len(skips.Reasons) == 0 {
-		return
+// ownCode names the option by which the test replaces a part of the protocol, or returns "". A test has at most one.
+func (x *trial) ownCode() string {
+	switch {
+	case x.design.Config.Leader != nil:
+		return "Leader"
+	case x.design.Config.Rules != nil:
+		return "Rules"
 	}
-	if fuzzrun.Selects(f.Name()) { // without -v, go test discards the log of a target that passes
-		_, err := fmt.Fprintf(announcements, "mirrortest: %s\n", describeSkips(skips))
-		must(f, err)
-	} else {
-		f.Logf("%s", describeSkips(skips))
-	}
-	if skips.TooMany() {
-		f.Errorf("inconclusive: %d of %d inputs reached the bound on work, which may be a livelock", len(skips.Reasons), skips.Inputs)
-	}
+	return ""
 }
 
-func describeSkips(skips fuzzrun.Skips) string {
-	inputs := checkers.Several(skips.Inputs, "input", "inputs")
-	heading := fmt.Sprintf("skipped %d of %s for reaching the bound on work:", len(skips.Reasons), inputs)
-	reasons := slices.Compact(slices.Sorted(slices.Values(skips.Reasons)))
-	if more := len(reasons) - maxSkipReasons; more > 0 {
-		reasons = append(reasons[:maxSkipReasons], fmt.Sprintf("and %d more", more))
+// withoutOwnCode returns a copy of x with the built-in leader and rules.
+func (x *trial) withoutOwnCode() *trial {
+	control := *x
+	control.label += " without the option " + x.ownCode()
+	control.scenario = new(*x.scenario)
+	control.scenario.Leader = "" // the built-in leader refuses a scenario that names another one
+	control.design = new(*x.design)
+	control.design.Config.Leader, control.design.Config.Rules = nil, nil
+	control.options.Protocol = control.design.Config
+	return &control
+}
+
+// reachesBound reports whether the run of x reaches the bound on work. With orRerun, a rerun for AllowKnown counts too.
+func (x *trial) reachesBound(t TB, orRerun bool) bool {
+	t.Helper()
+	result := x.runOrPostpone(t)
+	if result.ReachedBound || !orRerun || !result.Violated() {
+		return result.ReachedBound
 	}
-	return heading + "\n  " + strings.Join(reasons, "\n  ")
+	v := x.classify(t, result)
+	return v != nil && v.Result.ReachedBound
 }

@@ -15,6 +15,12 @@ import (
 // smallBound is reached by endless.scn and by the seeds of these tests.
 const smallBound = 1500
 
+// mediumBound is reached only by a run that never becomes idle.
+const mediumBound = 100_000
+
+// rerunBound is reached by rerun.scn only with a fix.
+const rerunBound = 15_000
+
 const reachedBound = "it reached the bound on its work"
 
 // adjustableBound returns a build flag with which useSmallBound works. The released code has no way to change the bound.
@@ -32,7 +38,9 @@ func (m *failingModule) adjustableBound() string {
 }
 
 // useSmallBound applies to the later commands of the test.
-func (m *failingModule) useSmallBound() { m.Setenv("TEST_BOUND", strconv.Itoa(smallBound)) }
+func (m *failingModule) useSmallBound() { m.useBound(smallBound) }
+
+func (m *failingModule) useBound(inputs int) { m.Setenv("TEST_BOUND", strconv.Itoa(inputs)) }
 
 // write adds a file to the module, and returns its path.
 func (m *failingModule) write(name string, text []byte) string {
@@ -55,10 +63,10 @@ func (m *failingModule) plainFails(pattern string) string {
 	return m.fails(`go test -C "$MODULE" -run '` + pattern + `'`)
 }
 
-// saveEditOfEndless saves an input that edits endless.scn, and returns the pattern that selects it.
-func (m *failingModule) saveEditOfEndless(target string) string {
+// saveEdit saves an input that edits a file of StartFrom, and returns the pattern that selects it.
+func (m *failingModule) saveEdit(target, file string) string {
 	m.Helper()
-	in := fuzzInput{Number: numberOf(baseOf(catalogue.File{Path: "endless.scn"})) + 1}
+	in := fuzzInput{Number: numberOf(baseOf(catalogue.File{Path: file})) + 1}
 	path, err := in.save(filepath.Join(m.dir, "testdata/fuzz", target))
 	must(m, err)
 	return target + "$/" + filepath.Base(path)
@@ -71,16 +79,34 @@ func (m *failingModule) wantNothingSaved(target string) {
 	}
 }
 
+var listedSkip = regexp.MustCompile(`(?m)^ +(in .*)\n(?: +Repeat: (.*))?`)
+
+// repeatsSkips runs the command of each skip that a summary lists. It must skip one input for the same reason.
+func (m *failingModule) repeatsSkips(out string) {
+	m.Helper()
+	skips := listedSkip.FindAllStringSubmatch(out, -1)
+	if len(skips) == 0 {
+		m.Fatalf("no skip is listed:\n%s", out)
+	}
+	for _, skip := range skips {
+		reason, line := skip[1], skip[2]
+		wantAll(m.T, command(m.T, os.TempDir(), "bash", "-c", line), "skipped: "+reason, "skipped 1 of 1 input")
+	}
+}
+
 func testBoundSkipsInAWorker(m *failingModule) {
 	m.useSmallBound()
 	out := command(m.T, m.dir, "bash", "-c", fuzzCommand("FuzzOneSeed", 4)+" -test.v=false")
 	wantAll(m.T, out, "mirrortest: skipped ", " of 4 inputs", "in seed 0 with faults swarm (", reachedBound)
+	m.repeatsSkips(out)
 	m.wantNothingSaved("FuzzOneSeed")
 }
 
 func testBoundSkipsAfterPostponing(m *failingModule) {
 	m.useSmallBound()
-	wantAll(m.T, m.fuzz("FuzzSlowSeed", 3), "that took too long", " of 3 inputs", "in seed 0 with faults swarm (", reachedBound)
+	out := m.fuzz("FuzzSlowSeed", 3)
+	wantAll(m.T, out, "that took too long", " of 3 inputs", "in seed 0 with faults swarm (", reachedBound)
+	m.repeatsSkips(out)
 	m.wantNothingSaved("FuzzSlowSeed")
 }
 
@@ -90,22 +116,24 @@ func testBoundSkipsASavedInput(m *failingModule) {
 	must(m, err)
 	m.write("testdata/fuzz/FuzzSeeds/saved", input)
 	wantAll(m.T, m.plain("FuzzSeeds/saved"), "--- SKIP: FuzzSeeds/saved", "skipped 1 of 1 input", reachedBound)
-	wantAll(m.T, m.plain(m.saveEditOfEndless("FuzzEndless")), "--- SKIP: FuzzEndless/", "after 1 edit", reachedBound)
+	wantAll(m.T, m.plain(m.saveEdit("FuzzEndless", "endless.scn")), "--- SKIP: FuzzEndless/", "after 1 edit", reachedBound)
 }
 
 func testBoundFailsALivelock(m *failingModule) {
 	m.useSmallBound()
 	wantAll(m.T, m.plain("FuzzSeeds/seed#[0-3]$"), "skipped 4 of 4 inputs")
 	wantAll(m.T, m.plainFails("FuzzSeeds/seed#[0-4]$"), "inconclusive: 5 of 5 inputs reached the bound")
-	wantAll(m.T, m.fuzzFails("FuzzSeeds", 10), "inconclusive: ", " of 10 inputs reached the bound")
+	out := m.fuzzFails("FuzzSeeds", 10)
+	wantAll(m.T, out, "inconclusive: ", " of 10 inputs reached the bound")
+	m.repeatsSkips(out)
 	m.wantNothingSaved("FuzzSeeds")
 }
 
 // The run with the finding's fix reaches the bound too, so AllowKnown cannot accept the violation.
 func testBoundKeepsAViolation(m *failingModule) {
 	m.useSmallBound()
-	wantAll(m.T, m.plainFails(m.saveEditOfEndless("FuzzEndlessAligned")), "safe-discovery is violated")
-	wantAll(m.T, m.plainFails(m.saveEditOfEndless("FuzzEndlessKnown")), "safe-discovery is violated", "no way to confirm a fix")
+	wantAll(m.T, m.plainFails(m.saveEdit("FuzzEndlessAligned", "endless.scn")), "safe-discovery is violated")
+	wantAll(m.T, m.plainFails(m.saveEdit("FuzzEndlessKnown", "endless.scn")), "safe-discovery is violated", "no way to confirm a fix")
 }
 
 func testBoundKeepsAViolatedInvariant(m *failingModule) {
@@ -121,4 +149,66 @@ func testBoundFailsOtherRuns(m *failingModule) {
 	}
 	wantAll(m.T, m.fuzzFails("FuzzEndless", 2), "inconclusive: in ", reachedBound)
 	wantAll(m.T, m.plainFails("FuzzStrict"), "Strict is for written scenarios")
+}
+
+func testBoundFailsATargetThatDecidesNothing(m *failingModule) {
+	m.useSmallBound()
+	for _, pattern := range []string{"FuzzOnlySeed", "TestNone/one|FuzzOnlySeed"} {
+		out := m.plainFails(pattern)
+		wantAll(m.T, out, "inconclusive: 1 of 1 input reached the bound")
+		m.repeatsSkips(out)
+	}
+	out := m.fails(`cd "$MODULE" && ` + fuzzCommand("FuzzSeeds", 4) + " -test.run FuzzSeeds/seed#0")
+	wantAll(m.T, out, "inconclusive: 4 of 4 inputs reached the bound")
+	wantAll(m.T, m.plain("FuzzOneSeed"), "skipped 1 of 2 inputs")
+}
+
+func testBoundInARerun(m *failingModule) {
+	const reason = "AllowKnown cannot confirm the cause of the violation of failover-available. In a rerun"
+	m.useBound(rerunBound)
+	m.wantInconclusive(m.plainFails("TestRerun"), reason)
+	m.wantInconclusive(m.fuzzFails("FuzzRerun", 1), reason)
+	for _, target := range []string{"FuzzRerun", "FuzzRerunWithRules"} {
+		wantAll(m.T, m.plain(m.saveEdit(target, "rerun.scn")), "skipped 1 of 1 input", reason)
+	}
+}
+
+// wantInconclusive checks the reason in the output of a failed test, and in that of the command which it prints.
+func (m *failingModule) wantInconclusive(out, reason string) {
+	m.Helper()
+	wantAll(m.T, out, "inconclusive: in ", reason)
+	printed := commandsOfReport.FindStringSubmatch(out)
+	if printed == nil {
+		m.Fatalf("no command:\n%s", out)
+	}
+	wantAll(m.T, m.fails(printed[1]), "inconclusive: in ", reason)
+}
+
+// The starting input of FuzzRareLivelock passes, so the printed command fails only if Go has saved the input.
+func testBoundFailsALeadersLivelock(m *failingModule) {
+	m.useBound(mediumBound)
+	m.wantInconclusive(m.plainFails("FuzzLivelock"), "without the option Leader")
+	m.plain("FuzzRareLivelock")
+	m.wantInconclusive(m.fuzzFails("FuzzRareLivelock", 2000), "without the option Leader")
+}
+
+func testBoundFailsAPostponedLivelock(m *failingModule) {
+	m.useBound(mediumBound)
+	out := m.fuzzFails("FuzzSlowLivelock", 2)
+	wantAll(m.T, out, "that took too long", "Failing input written to")
+	m.wantInconclusive(out, "without the option Leader")
+}
+
+func testBoundFailsIfOnlyTheRulesReachIt(m *failingModule) {
+	m.useBound(mediumBound)
+	m.wantInconclusive(m.plainFails(m.saveEdit("FuzzLargeBump", "bump.scn")), "without the option Rules")
+}
+
+func testBoundSkipsIfOwnCodeIsNotTheCause(m *failingModule) {
+	m.useSmallBound()
+	for _, target := range []string{"FuzzRightLeader", "FuzzRightRules"} {
+		wantAll(m.T, m.plain(target), "skipped 1 of 2 inputs")
+		m.repeatsSkips(m.fuzz(target, 4))
+		m.wantNothingSaved(target)
+	}
 }

@@ -30,8 +30,8 @@ func rerun(t TB, input string) string {
 }
 
 // goTestCommand returns the command that runs exactly the named test or benchmark, from any directory.
-func goTestCommand(name string) string {
-	words := []string{"go", "test", "-C", packageDir}
+func goTestCommand(name string, flags ...string) string {
+	words := append([]string{"go", "test", "-C", packageDir}, flags...)
 	if tags := buildTags(); tags != "" {
 		words = append(words, "-tags", tags)
 	}
@@ -44,10 +44,16 @@ func goTestCommand(name string) string {
 	if args := ownArguments(os.Args[1:]); len(args) > 0 {
 		words = append(append(words, "-args"), args...)
 	}
+	return shellWords(words...)
+}
+
+// shellWords quotes the words for a shell, and joins them.
+func shellWords(words ...string) string {
+	quoted := make([]string, len(words))
 	for i, word := range words {
-		words[i] = runner.Quoted(word)
+		quoted[i] = runner.Quoted(word)
 	}
-	return strings.Join(words, " ")
+	return strings.Join(quoted, " ")
 }
 
 func buildTags() string {

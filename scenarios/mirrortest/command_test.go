@@ -54,7 +54,7 @@ func (m *failingModule) link(buildFlags ...string) *failingModule {
 	const script = `#!/usr/bin/env bash
 cd "$3" && shift 3
 for word; do
-	case $word in -run | -bench | -fuzz | -fuzzcachedir | -parallel | -timeout) word=-test.${word#-} ;; -args) continue ;; esac
+	case $word in -v | -run | -bench | -fuzz | -fuzzcachedir | -parallel | -timeout) word=-test.${word#-} ;; -args) continue ;; esac
 	words+=("$word")
 done
 exec ./failing.test "${words[@]}"

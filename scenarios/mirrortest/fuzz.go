@@ -20,8 +20,9 @@ import (
 // -run 'FuzzName/seed#' runs every base once, and -run 'FuzzName/seed#459$' runs one. With -fuzz, the fuzzer starts from the first
 // 8 bases and reaches the others by mutation. The target fails if fuzzing ends before a mutated input has run.
 //
-// An input that reaches the bound on work without a failure is skipped, unless it is an unedited file of StartFrom. The target fails as
-// inconclusive if it skips more than a twentieth of its inputs, and at least five.
+// An input that reaches the bound on work without a failure is skipped, and so is one whose rerun for [AllowKnown] does. It fails as
+// inconclusive instead if it is an unedited file of StartFrom, or if it reaches the bound only with [Leader] or [Rules]. The target is
+// inconclusive if it skips more than a twentieth of its inputs and at least five, or all of them when -run does not select single inputs.
 //
 //	func FuzzHardened(f *testing.F) {
 //		mirrortest.Fuzz(f, faults.Swarm, mirrortest.Protocol("hardened"), mirrortest.AllowKnown())
@@ -39,16 +40,16 @@ func Fuzz(f *testing.F, level faults.Level, options ...Option) {
 		if i := slices.Index(starting, number); i >= 0 && len(data) == 0 {
 			x.input = fmt.Sprint(startingInput, i)
 		}
-		var result *runner.Result
+		in := fuzzInput{z.pinned(number), data}
+		var judged outcome
 		if fuzzrun.InWorker() {
-			result = z.checkOrPostpone(t, x, run, fuzzInput{z.pinned(number), data})
+			judged = z.checkOrPostpone(t, x, run, in)
 		} else {
-			result, _ = z.check(t, x)
+			_, judged = z.check(t, x)
 		}
-		if undecidedAtBound(result) {
-			reason := x.whyUndecided(result)
-			run.CountSkip(t, reason)
-			t.Skipf("skipped: %s", reason)
+		if judged.skipReason != "" {
+			run.CountSkip(t, fuzzrun.Skip{Reason: judged.skipReason, Command: repeatSkipped(t, f, in)})
+			t.Skipf("skipped: %s", judged.skipReason)
 		}
 	})
 	defer reportSkips(f, run) // a postponed input can add a skip, or end the test

@@ -56,6 +56,12 @@ func TestFuzzing(t *testing.T) {
 		"bound after a violation":  testBoundKeepsAViolation,
 		"bound after an invariant": testBoundKeepsAViolatedInvariant,
 		"bound without an edit":    testBoundFailsOtherRuns,
+		"bound in every input":     testBoundFailsATargetThatDecidesNothing,
+		"bound in a rerun":         testBoundInARerun,
+		"bound by a leader":        testBoundFailsALeadersLivelock,
+		"bound by a slow leader":   testBoundFailsAPostponedLivelock,
+		"bound by rules":           testBoundFailsIfOnlyTheRulesReachIt,
+		"bound despite own code":   testBoundSkipsIfOwnCodeIsNotTheCause,
 	} {
 		t.Run(name, func(t *testing.T) {
 			for _, dir := range []string{"cache", "testdata/fuzz"} {

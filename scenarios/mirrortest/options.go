@@ -100,6 +100,7 @@ func Strict() Option { return func(c *config) { c.strict = true } }
 
 // AllowKnown passes a run that fails only by published findings, and logs their names, as --allow-known does. A failure that needs
 // the test's own options or rules is never known, and neither is a violated custom invariant. See [explain.Classify].
+// A failed run is repeated with the findings' fixes, and is inconclusive if such a rerun reaches the bound on work.
 // With [Leader], it passes a run that fails only by the flaws of the KIP's text. The revision must then be start-stop or add-remove,
 // and a run in which the leader does not follow the text fails the test as inconclusive.
 func AllowKnown() Option { return func(c *config) { c.known = map[string]int{} } }

@@ -30,7 +30,7 @@ func (t timed) Deadline() (time.Time, bool) { return t.deadline, !t.deadline.IsZ
 
 // checkOrPostpone checks x in a worker. If the run, or the search for a known cause of its failure, takes too long, the input neither
 // passes nor fails, and the coordinator checks it after fuzzing.
-func (z *fuzzer) checkOrPostpone(t *testing.T, x *trial, run *fuzzrun.Run, in fuzzInput) *runner.Result {
+func (z *fuzzer) checkOrPostpone(t *testing.T, x *trial, run *fuzzrun.Run, in fuzzInput) outcome {
 	t.Helper()
 	x.postpone = func() {
 		record, err := json.Marshal(in)
@@ -39,15 +39,23 @@ func (z *fuzzer) checkOrPostpone(t *testing.T, x *trial, run *fuzzrun.Run, in fu
 		t.SkipNow()
 	}
 	limited := timed{t, time.Now().Add(workerTime)}
-	ctx, cancel := halfOfTimeLeft(limited.deadline)
+	return z.judge(limited, x, x.runOrPostpone(limited))
+}
+
+// runOrPostpone returns a run of x that no deadline has stopped. A trial that cannot be postponed takes as long as it needs.
+func (x *trial) runOrPostpone(t TB) *runner.Result {
+	t.Helper()
+	if x.postpone == nil {
+		return x.run(t, x.options)
+	}
+	ctx, cancel := halfOfTimeLeft(deadlineOf(t))
 	defer cancel()
 	o := x.options
 	o.Stop = func() bool { return ctx.Err() != nil }
-	result := x.run(limited, o)
+	result := x.run(t, o)
 	if result.Stopped {
 		x.postpone()
 	}
-	z.judge(limited, x, result)
 	return result
 }
 
@@ -77,11 +85,11 @@ func (z *fuzzer) checkPostponed(f *testing.F, run *fuzzrun.Run) {
 		must(f, json.Unmarshal([]byte(record), &in))
 		failing = &in
 		x := z.trialOf(f, in.Number, in.Data)
-		result, _ := z.check(timed{TB: f}, x)
+		_, judged := z.check(timed{TB: f}, x)
 		failing = nil
-		if undecidedAtBound(result) {
+		if judged.skipReason != "" {
 			for range runs[record] {
-				run.CountSkip(f, x.whyUndecided(result))
+				run.CountSkip(f, fuzzrun.Skip{Reason: judged.skipReason, Command: repeatUnsaved(f, in)})
 			}
 		}
 	}

@@ -109,7 +109,7 @@ func (p *rulePass) try(t TB, x *trial, flawed bool) (found bool) {
 	}
 	p.calls, p.counted = append(p.calls, calls...), p.counted+1
 	p.sometimes.add(matches)
-	return p.judge(t, x, result)
+	return p.judge(t, x, result).found
 }
 
 // failsAnyway reports whether x fails through no fault of its rules.

@@ -109,8 +109,8 @@ func run(t TB, s *format.Scenario, name string, options []Option) *runner.Result
 		}
 		return x
 	}
-	result, found := c.check(t, under(t, nil))
-	if !found {
+	result, judged := c.check(t, under(t, nil))
+	if !judged.found {
 		c.eachSeed(t, cmp.Or(name, s.Name), d, result.Caveats(), func(t TB, seed uint64) *trial { return under(t, &seed) })
 	}
 	return result
@@ -131,8 +131,8 @@ func (c *config) eachSeed(t TB, name string, d *runner.Design, caveats *runner.C
 	for seed := c.first; seed < c.first+uint64(c.count); seed++ {
 		c.subtest(t, fmt.Sprint("seed=", seed), func(t TB) {
 			t.Helper()
-			var result *runner.Result
-			result, found = c.check(t, trialOf(t, seed))
+			result, judged := c.check(t, trialOf(t, seed))
+			found = judged.found
 			caveats.Add(result, &seed)
 			ran++
 		})

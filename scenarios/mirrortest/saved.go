@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"strconv"
+	"strings"
 )
 
 // savedNumber matches the number in the file of a fuzz input.
@@ -43,9 +44,14 @@ func (z *fuzzer) pinSaved(dir string) error {
 	return nil
 }
 
+// lines returns the lines of the input's file, in Go's format.
+func (in fuzzInput) lines() []string {
+	return []string{"go test fuzz v1", fmt.Sprintf("uint64(%d)", in.Number), fmt.Sprintf("[]byte(%q)", in.Data)}
+}
+
 // save writes the input as Go does for a failing one, and returns its path.
 func (in fuzzInput) save(dir string) (string, error) {
-	text := fmt.Appendf(nil, "go test fuzz v1\nuint64(%d)\n[]byte(%q)\n", in.Number, in.Data)
+	text := []byte(strings.Join(in.lines(), "\n") + "\n")
 	path := filepath.Join(dir, fmt.Sprintf("%.8x", sha256.Sum256(text)))
 	return path, errors.Join(os.MkdirAll(dir, 0o777), os.WriteFile(path, text, 0o666))
 }

@@ -23,7 +23,7 @@ type trial struct {
 	input    string // the name of a fuzz target's starting input; "" for any other trial
 
 	propertiesOnly bool // a step that does not finish is no failure
-	skippable      bool // reaching the bound on work is no failure; the caller must count the run as skipped
+	skippable      bool // reaching the bound on work need not be a failure; the caller must count the outcome's skip
 
 	// postpone, if not nil, ends the test when there is no time to decide the trial. It does not return.
 	postpone func()
@@ -79,20 +79,26 @@ func (x *trial) run(t TB, o runner.Options) (result *runner.Result) {
 	return result
 }
 
+// outcome describes a trial that has not stopped its test. The zero value is a pass.
+type outcome struct {
+	found      bool   // the trial has the violation of WantViolation
+	skipReason string // why a skippable trial is undecided
+}
+
 // check runs x and judges the result.
-func (c *config) check(t TB, x *trial) (result *runner.Result, found bool) {
+func (c *config) check(t TB, x *trial) (*runner.Result, outcome) {
 	t.Helper()
 	result, matches := c.sometimes.observe(t, x, x.options)
 	c.sometimes.add(matches)
 	return result, c.judge(t, x, result)
 }
 
-// judge stops the test if the result of x is a failure. Under WantViolation it reports whether x violated that property instead.
-func (c *config) judge(t TB, x *trial, result *runner.Result) (found bool) {
+// judge stops the test if the result of x is a failure or inconclusive. Under WantViolation, no violation is a failure.
+func (c *config) judge(t TB, x *trial, result *runner.Result) outcome {
 	t.Helper()
-	problems, failed := problemsOf(result), result
+	problems, deciding := problemsOf(result), result
 	if c.known != nil && len(problems) > 0 {
-		problems, failed = c.newProblems(t, x, result)
+		problems, deciding = c.newProblems(t, x, result)
 	} else {
 		c.tally.Add(result, nil, x.where())
 	}
@@ -104,14 +110,12 @@ func (c *config) judge(t TB, x *trial, result *runner.Result) (found bool) {
 		for _, other := range slices.Delete(problems, i, i+1) {
 			t.Logf("%s is violated too, which WantViolation ignores: %s", other.Property, other.Sentence)
 		}
-		return true
+		return outcome{found: true}
 	}
 	if c.want == "" && len(problems) > 0 {
-		c.fail(t, x, failed, problems)
+		c.fail(t, x, deciding, problems)
 	}
-	if undecidedAtBound(result) && !x.skippable {
-		t.Fatalf("inconclusive: %s", x.whyUndecided(result))
-	}
+	skipReason := x.judgeBound(t, result, deciding)
 	for _, v := range result.Verdicts {
 		if v.Status == checkers.Unknown && !result.ReachedBound {
 			t.Logf("%s could not be decided", v.Property)
@@ -120,10 +124,10 @@ func (c *config) judge(t TB, x *trial, result *runner.Result) (found bool) {
 	if c.known != nil && c.want == "" && result.Nonconformance != "" {
 		t.Fatalf("inconclusive: the leader breaks a rule in %s, and the text's flaws can hide the harm", x.where())
 	}
-	if c.strict && c.want == "" && runner.AnyIs(result.Verdicts, checkers.Unknown) {
+	if c.strict && c.want == "" && runner.AnyIs(slices.Concat(result.Verdicts, deciding.Verdicts), checkers.Unknown) {
 		t.Fatalf("inconclusive: a property is undecided in strict mode")
 	}
-	return false
+	return outcome{skipReason: skipReason}
 }
 
 // problemsOf returns the worst violation of each property and the unmet expectations, in the order in which mirrorsim run prints them.
@@ -155,9 +159,8 @@ func (c *config) fail(t TB, x *trial, result *runner.Result, problems []runner.P
 	t.Fatalf("%s is violated", p.Property)
 }
 
-// newProblems logs the known findings of a failed run. It returns the first new failure, if any, with the run that shows it, and
-// makes x that run. If there is no time to classify a failure, and x cannot be postponed, it counts as new.
-func (c *config) newProblems(t TB, x *trial, result *runner.Result) ([]runner.Problem, *runner.Result) {
+// classify looks for the known causes of a failed run. If there is no time for that, it postpones x if it can, and otherwise returns nil.
+func (x *trial) classify(t TB, result *runner.Result) *explain.Verdict {
 	t.Helper()
 	ctx, cancel := halfOfTimeLeft(deadlineOf(t))
 	defer cancel()
@@ -171,6 +174,14 @@ func (c *config) newProblems(t TB, x *trial, result *runner.Result) ([]runner.Pr
 	if v == nil && x.postpone != nil {
 		x.postpone()
 	}
+	return v
+}
+
+// newProblems logs the known findings of a failed run. It returns the first new failure with the run that shows it, and makes x that run.
+// Without a new failure, it returns the run on which that verdict rests, which may be undecided. An unclassified failure counts as new.
+func (c *config) newProblems(t TB, x *trial, result *runner.Result) ([]runner.Problem, *runner.Result) {
+	t.Helper()
+	v := x.classify(t, result)
 	if v == nil {
 		t.Logf("this failure may be a known finding: the test's deadline left no time to find out")
 		return problemsOf(result), result
@@ -191,7 +202,7 @@ func (c *config) newProblems(t TB, x *trial, result *runner.Result) ([]runner.Pr
 		return problemsOf(result), result
 	}
 	if v.New == nil {
-		return nil, result
+		return nil, v.Result
 	}
 	t.Logf("this failure is new: %s", v.Why)
 	if x.design = v.Design; x.command != "" && len(v.Fixes) > 0 {

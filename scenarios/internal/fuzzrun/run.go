@@ -5,7 +5,6 @@ import (
 	"flag"
 	"os"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 )
@@ -30,8 +29,7 @@ type Run struct {
 // Selects reports whether -fuzz selects the named target. Under -fuzz the other targets still run as plain tests.
 func Selects(target string) bool {
 	pattern, _, _ := strings.Cut(flagValue("test.fuzz"), "/")
-	matched, _ := regexp.MatchString(pattern, target) // package testing has checked the pattern
-	return pattern != "" && matched
+	return pattern != "" && matches(pattern, target)
 }
 
 // InWorker reports whether this process is a worker of go test -fuzz.

@@ -15,7 +15,24 @@ func TestTooManySkips(t *testing.T) {
 		{100, 2000, false},
 		{101, 2000, true},
 	} {
-		skips := Skips{Reasons: make([]string, c.skipped), Inputs: c.inputs}
+		skips := Skips{Skipped: make([]Skip, c.skipped), Inputs: c.inputs, Selected: true}
+		if got := skips.TooMany(); got != c.want {
+			t.Errorf("%d of %d: too many is %t", c.skipped, c.inputs, got)
+		}
+	}
+}
+
+func TestAWholeTargetMustDecideAnInput(t *testing.T) {
+	for _, c := range []struct {
+		skipped, inputs int
+		want            bool
+	}{
+		{0, 0, false},
+		{1, 1, true},
+		{4, 4, true},
+		{4, 5, false},
+	} {
+		skips := Skips{Skipped: make([]Skip, c.skipped), Inputs: c.inputs}
 		if got := skips.TooMany(); got != c.want {
 			t.Errorf("%d of %d: too many is %t", c.skipped, c.inputs, got)
 		}

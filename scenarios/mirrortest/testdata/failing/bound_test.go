@@ -7,6 +7,8 @@ import (
 	"mirrorsim/checkers"
 	"mirrorsim/faults"
 	"mirrorsim/model/event"
+	"mirrorsim/model/leader"
+	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/mirrortest"
 )
 
@@ -50,3 +52,36 @@ func TestEndlessStrict(t *testing.T) {
 }
 
 func TestOneSeed(t *testing.T) { mirrortest.Sweep(t, faults.Swarm, hardened, oneSeed) }
+
+func FuzzOnlySeed(f *testing.F) { mirrortest.Fuzz(f, faults.Swarm, hardened, oneSeed) }
+
+var defaultRules = mirrortest.Rules(protocol.Rules{TruncationOffset: func(in protocol.TruncationInput) int64 { return in.Default }})
+
+func FuzzRightRules(f *testing.F) {
+	mirrortest.Fuzz(f, faults.Swarm, hardened, fromTiny, oneSeed, defaultRules)
+}
+
+func FuzzRightLeader(f *testing.F) {
+	mirrortest.Fuzz(f, faults.Swarm, fromTiny, oneSeed, mirrortest.Leader(leader.NewReference))
+}
+
+// FuzzLargeBump has a valid rule with which the condition of bump.scn never holds.
+func FuzzLargeBump(f *testing.F) {
+	large := mirrortest.Rules(protocol.Rules{BumpEpoch: func(in protocol.StopInput) int32 { return in.Default + 100 }})
+	mirrortest.Fuzz(f, faults.None, mirrortest.StartFrom("bump.scn"), large)
+}
+
+func TestRerun(t *testing.T) { mirrortest.RunFile(t, "rerun.scn", mirrortest.AllowKnown()) }
+
+var (
+	fromRerun  = mirrortest.StartFrom("rerun.scn")
+	stopAtOnce = mirrortest.Protocol("aligned", "failed-stop=at-once")
+)
+
+func FuzzRerun(f *testing.F) {
+	mirrortest.Fuzz(f, faults.None, stopAtOnce, fromRerun, mirrortest.AllowKnown())
+}
+
+func FuzzRerunWithRules(f *testing.F) {
+	mirrortest.Fuzz(f, faults.None, stopAtOnce, fromRerun, mirrortest.AllowKnown(), defaultRules)
+}
