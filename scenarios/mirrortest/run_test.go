@@ -175,6 +175,8 @@ func TestWrongRulesAreCaught(t *testing.T) {
 func TestBadInput(t *testing.T) {
 	pass := func(*checkers.Ledger, *event.Event) error { return nil }
 	for want, test := range map[string]func(*recorder){
+		"declares no cluster":        func(r *recorder) { Run(r, &format.Scenario{}) },
+		"cluster NAME brokers=N":     func(r *recorder) { RunText(r, "scenario s\nwait 1s\n") },
 		"scenario is nil":            func(r *recorder) { Run(r, nil, nil) },
 		"missing.scn":                func(r *recorder) { RunFile(r, "missing.scn") },
 		"scenario:2":                 func(r *recorder) { RunText(r, "scenario x\nbogus") },

@@ -50,9 +50,13 @@ func (o Options) resolve(s *format.Scenario) (Options, error) {
 }
 
 // validated passes a scenario that was built or extended in Go through [format.Build]. Parsed and generated ones are valid already.
+// The format allows a scenario without a cluster, but a run needs one.
 func validated(s *format.Scenario) (*format.Scenario, error) {
 	if s == nil {
 		return nil, errNoScenario
+	}
+	if len(s.Clusters) == 0 {
+		return nil, &format.InputError{Message: "the scenario declares no cluster", Want: []string{"cluster NAME brokers=N"}}
 	}
 	handMade := slices.ContainsFunc(s.Clusters, func(c format.Cluster) bool { return c.Line == 0 }) ||
 		slices.ContainsFunc(s.Steps, func(step format.Step) bool { return step.Line == 0 }) ||
