@@ -20,7 +20,8 @@ type CrossCheck struct {
 	byName     map[uint32][]*partition // the same, by id.Partition.Word
 	entries    []*crossEntry
 	intents    []*crossIntent
-	deleted    []deletedTopic
+	created    map[topicOn]id.Duration // when its first partition was registered
+	deleted    []topicOn
 	sources    map[mirrorOf]id.Cluster
 	removed    map[mirrorOf]uint64      // the event that last deleted each mirror
 	forgotten  map[transactionalID]bool // a fault outside the fault model has removed some of its state
@@ -50,8 +51,8 @@ type mirrorOf struct {
 	mirror  id.Mirror
 }
 
-// deletedTopic is a topic that a cluster has deleted.
-type deletedTopic struct {
+// topicOn is a topic on one cluster.
+type topicOn struct {
 	cluster id.Cluster
 	topic   id.Topic
 }
@@ -64,6 +65,7 @@ func NewCrossCheck(t ledger.Topology) *CrossCheck {
 	return &CrossCheck{
 		Topology:  t,
 		byName:    map[uint32][]*partition{},
+		created:   map[topicOn]id.Duration{},
 		sources:   map[mirrorOf]id.Cluster{},
 		removed:   map[mirrorOf]uint64{},
 		forgotten: map[transactionalID]bool{},
@@ -156,6 +158,10 @@ func (c *CrossCheck) observeMetadata(cl id.Cluster, e *event.Event) {
 	switch e.Kind {
 	case event.PartitionChanged:
 		c.partition(cl, e.Partition).changed(typed.AsPartitionChanged(e), e.Index)
+		topic := topicOn{cl, e.Partition.Topic}
+		if _, known := c.created[topic]; !known {
+			c.created[topic] = e.At
+		}
 	case event.IntentChanged:
 		c.intentChanged(c.intent(cl, e.Partition.Topic), e)
 	case event.MirrorCreated:
@@ -163,7 +169,7 @@ func (c *CrossCheck) observeMetadata(cl id.Cluster, e *event.Event) {
 	case event.MirrorRemoved:
 		c.removed[mirrorOf{cl, e.Mirror}] = e.Index
 	case event.TopicRemoved:
-		c.deleted = append(c.deleted, deletedTopic{cl, e.Partition.Topic})
+		c.deleted = append(c.deleted, topicOn{cl, e.Partition.Topic})
 		for _, p := range c.partitions {
 			if p.cluster == cl && p.id.Topic == e.Partition.Topic {
 				p.deleted, p.leader = e.Index, id.None

@@ -20,13 +20,19 @@ type crossIntent struct {
 	window  window[intentState] // it begins with the value base
 	base    intentState
 
-	recoveries int32 // RecoverMirrorTopics requests that were taken
+	recoveries int32       // RecoverMirrorTopics requests that were taken
+	startedAt  id.Duration // of the latest start; a resume or a repeated start does not count
 }
 
 // intentState is a desired state as the specification sees it.
 type intentState struct {
 	desired record.Desired
 	mirror  id.Mirror
+}
+
+// started reports whether the topic is between a start and its stop.
+func (s intentState) started() bool {
+	return s.desired == record.WantMirroring || s.desired == record.WantPaused
 }
 
 func (s intentState) describe(n *id.Names) string {
@@ -122,7 +128,7 @@ func (a *commandAct) apply(s intentState) (intentState, bool) {
 	case record.WantMirroring:
 		return a.to, s.desired == record.WantNone
 	}
-	return a.to, s.mirror == a.to.mirror && s.desired != record.WantNone && s.desired != record.WantStopped
+	return a.to, s.mirror == a.to.mirror && s.started()
 }
 
 func (a *commandAct) describe(*id.Names) string { return a.how }
@@ -198,6 +204,9 @@ func (c *CrossCheck) intentChanged(o *crossIntent, e *event.Event) {
 	change := typed.AsIntentChanged(e)
 	before := o.value
 	o.value = intentState{change.Desired, change.Mirror}
+	if !before.started() && o.value.started() {
+		o.startedAt = e.At
+	}
 	recovers := change.Recoveries > o.recoveries
 	o.recoveries = change.Recoveries
 	bySync := change.Discovered || change.Excluded
@@ -248,13 +257,14 @@ func (c *CrossCheck) command(o *crossIntent, change typed.IntentChanged) string 
 	return ""
 }
 
-// leaderMayStop reports whether the partition's leader may stop the topic by itself, because the source has deleted it or never had it.
+// leaderMayStop reports whether the partition's leader may stop the topic by itself, because the source lacked it after this start or has
+// deleted it. The leader acts on an earlier response, so the source may have the topic by the time of the stop.
 func (c *CrossCheck) leaderMayStop(o *crossIntent) bool {
-	deleted := slices.ContainsFunc(c.deleted, func(d deletedTopic) bool { return d.topic == o.topic && d.cluster != o.cluster })
-	created := slices.ContainsFunc(c.partitions, func(p *partition) bool {
-		return p.id.Topic == o.topic && p.cluster == c.sources[mirrorOf{o.cluster, o.value.mirror}] && len(p.newest().elected) > 0
-	})
-	return c.Topology.StopsDeleted && (deleted || !created)
+	source := topicOn{c.sources[mirrorOf{o.cluster, o.value.mirror}], o.topic}
+	createdAt, created := c.created[source]
+	// Times are compared, not event indexes, because an initial state declares one cluster after the other, all at time 0.
+	hadThroughout := created && createdAt <= o.startedAt && !slices.Contains(c.deleted, source)
+	return c.Topology.StopsDeleted && !hadThroughout
 }
 
 // overtaken reports whether a second "stopped" record can be that of a request which was credited with the first: the leader's
