@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"mirrorsim/model/id"
+	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 )
@@ -131,5 +132,29 @@ func TestACompactStepAfterTheCleanerGetsNoWarning(t *testing.T) {
 		if len(r.Warnings) != warnings {
 			t.Errorf("%q: %v", steps, r.Warnings)
 		}
+	}
+}
+
+func TestALateCleaningKeepsWhatItsCheckNeverSaw(t *testing.T) {
+	for _, name := range []string{"stale-cleaning-after-a-refill", "commit-before-a-late-expiry"} {
+		t.Run(name, func(t *testing.T) {
+			commands := 0
+			count := func(_ id.Duration, _, _ id.Node, b wire.Body) {
+				switch b.(type) {
+				case *wire.CompactCommand, *wire.OffsetRetentionCommand:
+					commands++
+				}
+			}
+			r, err := runner.Run(timedRunbook(t, name), runner.Options{Deliver: count})
+			if err != nil {
+				t.Fatal(err)
+			}
+			if r.ExitStatus() != 0 {
+				t.Errorf("%s: %s", r.Verdict(), r.Summary())
+			}
+			if commands == 0 {
+				t.Error("Deliver got no command of the retention check")
+			}
+		})
 	}
 }

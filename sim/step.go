@@ -82,13 +82,13 @@ func (w *World) input(n id.Node, in node.Input) {
 
 // feed is one step of n. It tells whether n is to be resumed.
 func (w *World) feed(n id.Node, in node.Input) bool {
-	if w.intercept != nil && in.Body != nil && w.intercept(n, in.Body) {
+	if w.intercept != nil && in.Body != nil && w.intercept(n, observed(in.Body)) {
 		return false
 	}
 	m := w.own(n)
 	w.deliveries++
 	if w.deliver != nil && in.Body != nil {
-		w.deliver(w.now, in.From, n, in.Body)
+		w.deliver(w.now, in.From, n, observed(in.Body))
 	}
 	out := &w.work().out
 	out.Reset()

@@ -52,11 +52,19 @@ func (w *World) Catches(yield func(Catch) bool) {
 }
 
 func (w *World) shown(m *message, at id.Duration) Message {
-	x := Message{From: m.from, To: m.to, Body: m.body, Sent: m.sent, At: at, Late: at - m.sent, Copy: m.copy}
+	x := Message{From: m.from, To: m.to, Body: observed(m.body), Sent: m.sent, At: at, Late: at - m.sent, Copy: m.copy}
 	if m.from != id.None && m.from != m.to {
 		x.Late = max(0, x.Late-w.link(m.from, m.to).latency)
 	}
 	return x
+}
+
+// observed returns the body that observers get. The retention check wraps its commands, and observers know only the types of package wire.
+func observed(b wire.Body) wire.Body {
+	if wrapper, ok := b.(interface{ Planned() wire.Body }); ok {
+		return wrapper.Planned()
+	}
+	return b
 }
 
 // ended tells the tap that m was lost, or is about to be handled.

@@ -29,9 +29,6 @@ func TestRareSwarmFailuresOfHardened(t *testing.T) {
 		{"abort-lost-in-an-unclean-election", 1,
 			[]string{"NEW electable-complete (only a hazard so far)", "ISR member A/t-1 on a1 lacks offset 22"},
 			"brokers=2 unmodified", "brokers=2"},
-		{"stale-cleaning-after-a-refill", 1,
-			[]string{"NEW loss-accounted (data lost)", "A/t-0 acknowledged offset 0"},
-			"retention-check=32s", "retention-check=31900ms"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			file := "testdata/hardened/" + c.name + ".scn"

@@ -377,6 +377,8 @@ func (b *Broker) receive(from id.Node, body wire.Body, env *replica.Env) {
 		b.retain(m, env)
 	case *wire.CompactCommand:
 		b.compact(m, env)
+	case checkedCommand:
+		b.cleanChecked(m, env)
 	case *wire.ShutdownCommand:
 		b.beginShutdown(env)
 	case *wire.BrokerHeartbeatResponse:

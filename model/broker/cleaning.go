@@ -1,6 +1,7 @@
 package broker
 
 import (
+	"math"
 	"slices"
 	"strings"
 
@@ -10,6 +11,34 @@ import (
 	"mirrorsim/model/replica"
 	"mirrorsim/model/wire"
 )
+
+// checkedCommand is a command of the runner's retention check. The log can change between the check and the command's turn.
+type checkedCommand interface {
+	// Planned returns the command for the log as the check saw it.
+	Planned() wire.Body
+	// Restrict returns a command that removes from log only records that the check saw, or nil.
+	Restrict(log []*record.Batch, lastStable int64) wire.Body
+}
+
+// cleanChecked handles the part of c that is still valid.
+func (b *Broker) cleanChecked(c checkedCommand, env *replica.Env) {
+	var r *replica.Replica
+	switch planned := c.Planned().(type) {
+	case *wire.RetentionCommand:
+		r = b.find(planned.Partition)
+	case *wire.CompactCommand:
+		r = b.find(planned.Partition)
+	case *wire.OffsetRetentionCommand:
+		r = b.groupsOf(planned.Group)
+	}
+	if r == nil {
+		return
+	}
+	log := r.Log.Read(0, math.MaxInt64, math.MaxInt)
+	if restricted := c.Restrict(log, r.Log.LastStable()); restricted != nil {
+		b.receive(id.None, restricted, env)
+	}
+}
 
 // retain is a pass of retention over a partition that this broker leads; its followers hear of the new log start with their
 // next fetch. In Kafka every replica does this by itself, by its own clock, with the same outcome.

@@ -161,6 +161,20 @@ func (c *cleaner) eachSuperseded(visit func(offset int64, at id.Duration, byKey 
 	})
 }
 
+// removesByKey reports whether a cleaning by key can remove any of the offsets, because its record is superseded or aborted.
+func (c *cleaner) removesByKey(offsets []int64) bool {
+	removed := map[int64]bool{}
+	c.eachSuperseded(func(offset int64, _ id.Duration, byKey bool) { removed[offset] = byKey })
+	for _, b := range c.batches[:len(c.reached)] {
+		if c.aborted[b] {
+			for _, offset := range offsetsOf(b) {
+				removed[offset] = true
+			}
+		}
+	}
+	return slices.ContainsFunc(offsets, func(offset int64) bool { return removed[offset] })
+}
+
 // horizon returns the delete horizon that the batch with index i gets from a cleaning at since.
 func (c *cleaner) horizon(i int, since id.Duration) id.Duration {
 	return min(since+c.Limit(c.batches[i], since), Never)

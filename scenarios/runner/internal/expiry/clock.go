@@ -5,10 +5,8 @@ import (
 	"slices"
 
 	"mirrorsim/model/event"
-	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
-	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/runner/internal/env"
 )
 
@@ -95,29 +93,6 @@ func (k *Clock) Check(r Run) {
 		issued = append(issued, x)
 	}
 	k.last = lastCheck{issued: issued, activeAt: k.activity.latest()}
-}
-
-// command has x deleted. keep is what stays of a compacted log.
-func command(r Run, x expired, keep []int64) {
-	w, layout := r.Sim(), r.Layout()
-	switch x.what {
-	case expiredRecords:
-		env.ReportCleaning(r, x.cluster, x.partition, event.DeleteBefore, x.upTo)
-		w.Inject(x.node, &wire.RetentionCommand{Partition: x.partition, Before: x.upTo, ByClock: true})
-	case expiredTombstonesOrMarkers:
-		env.ReportCleaning(r, x.cluster, x.partition, event.CompactByOffset, 0)
-		w.Inject(x.node, &wire.CompactCommand{Partition: x.partition, Keep: keep, ExpireMarkers: true})
-	case supersededValues:
-		env.ReportCleaning(r, x.cluster, x.partition, event.CompactByKey, 0)
-		w.Inject(x.node, &wire.CompactCommand{Partition: x.partition})
-	case expiredOffset, expiredUnreadOffset:
-		deletion := typed.OffsetValue{Stage: event.Requested, Cluster: x.cluster, Partition: x.partition, Group: x.node, Offset: -1, Epoch: -1}
-		w.Report(layout.Admin[x.cluster], deletion.Pack())
-		group := record.Group{Client: x.node, Name: layout.Names.Node(x.node)}
-		for _, broker := range layout.BrokersOf(x.cluster) { // only the coordinator acts
-			w.Inject(broker, &wire.OffsetRetentionCommand{Group: group, Partition: x.partition, Unsubscribed: x.what == expiredUnreadOffset})
-		}
-	}
 }
 
 // keptInSync reports whether a running mirror syncs an offset from a cluster on which the group reads its topic. A group that has a

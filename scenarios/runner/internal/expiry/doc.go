@@ -4,6 +4,9 @@
 // Nodes store no absolute time, so a [Clock] keeps it for them. At each retention check of a cluster it applies the rules, and commands
 // the brokers to delete what has expired. It also skips idle time, because it knows when something will expire next.
 //
+// A slow or paused broker handles a command late. Each command therefore carries the batches that its check has read, and removes no
+// other record.
+//
 // The retention check reads logs, leaders and topic configs from the checkers' ledger, so it is not independent of the checkers.
 //
 // The model has no segments, so each rule takes the earliest time that Kafka allows. Retention treats every batch as a segment of its

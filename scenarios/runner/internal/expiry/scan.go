@@ -130,12 +130,7 @@ func (k *Clock) scanCompacted(r Run, pt *ledger.Part, c id.Cluster, found *findi
 func offsetsExcept(batches []*record.Batch, removed map[int64]bool) []int64 {
 	offsets := []int64{}
 	for _, b := range batches {
-		if !b.IsData() {
-			offsets = append(offsets, b.Base)
-		}
-		for k := range b.Records {
-			offsets = append(offsets, b.OffsetOf(k))
-		}
+		offsets = append(offsets, offsetsOf(b)...)
 	}
 	return slices.DeleteFunc(offsets, func(offset int64) bool { return removed[offset] })
 }
