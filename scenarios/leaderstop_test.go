@@ -18,7 +18,7 @@ func TestALeaderStopsATopicThatTheSourceCreatedMeanwhile(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := runner.Run(s, runner.Options{})
+	r, err := runner.Run(s, runner.Options{CrossCheck: true})
 	if err != nil {
 		t.Fatal(err)
 	}
