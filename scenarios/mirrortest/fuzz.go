@@ -70,9 +70,10 @@ func Fuzz(f *testing.F, level faults.Level, options ...Option) {
 const startingInput = "seed#"
 
 // StartFrom has [Fuzz] start from the given .scn files only, unless [Seeds] adds generated scenarios. They run under the
-// test's protocol, not their own.
+// test's protocol, not their own. A notice on standard output names the protocol and set lines that are lost, and the [Protocol] option
+// that matches the file. A StartFrom without paths, or passed to another function, has no effect and also gets a notice.
 func StartFrom(paths ...string) Option {
-	return func(c *config) { c.startFrom = append(c.startFrom, paths...) }
+	return func(c *config) { c.startFrom = append(c.startFrom, paths) }
 }
 
 // fuzzer turns the inputs of a fuzz target into trials.
@@ -88,7 +89,7 @@ type fuzzer struct {
 func newFuzzer(t TB, level faults.Level, options ...Option) *fuzzer {
 	t.Helper()
 	must(t, checkLevel(level))
-	c := configure(t, options)
+	c := applyOptions(t, options)
 	if c.want != "" {
 		t.Fatalf("mirrortest: Fuzz does not support WantViolation")
 	}

@@ -33,7 +33,7 @@ type config struct {
 	known      map[string]int      // with AllowKnown, the runs of each finding; otherwise nil
 	tally      explain.LeaderTally // logged with AllowKnown and Leader
 	inject     faults.Level
-	startFrom  []string
+	startFrom  [][]string // the paths of each StartFrom
 	view       report.View
 	err        error // an invalid option
 }
@@ -44,6 +44,7 @@ type config struct {
 //
 // A revision replaces any earlier Protocol option, and an empty one adds its overrides to it. If no option names a revision, the
 // scenario's protocol line applies, or else [runner.DefaultRevision]. With [Leader] the default is hardened.
+// [Fuzz] ignores the protocol and set lines of its scenarios, and [CheckRules] ignores their protocol lines.
 func Protocol(revision string, sets ...string) Option {
 	return func(c *config) {
 		if revision != "" {
@@ -87,7 +88,8 @@ func Invariants(list ...runner.Invariant) Option {
 }
 
 // Rules replaces the revision's rules for the last mirrored epoch, the truncation offset and the epoch bump.
-// The revision's other safeguards may hide a wrong rule; [CheckRules] turns them off.
+// The revision's other safeguards may hide a wrong rule; [CheckRules] turns them off. If a test has several Rules options, only the
+// last one applies.
 func Rules(rules protocol.Rules) Option {
 	return func(c *config) { c.rules = &rules }
 }
@@ -123,6 +125,7 @@ func Inspect(view report.View) Option {
 // a built-in one, an invariant of the test, [runner.Expectation] or, with [Leader], [runner.LeaderContract].
 // A step that does not finish violates runner.Expectation too, so read the logged violation when you write such a test.
 // No other violation fails the test, not even that of an invariant; those of the passing run are logged.
+// If a test has several WantViolation options, only the last one applies.
 func WantViolation(property string) Option {
 	return func(c *config) {
 		if c.want = property; property == "" {
@@ -131,7 +134,18 @@ func WantViolation(property string) Option {
 	}
 }
 
+// configure is applyOptions for every function but Fuzz.
 func configure(t TB, options []Option) *config {
+	t.Helper()
+	c := applyOptions(t, options)
+	if len(c.startFrom) > 0 {
+		announceIgnored(t, "StartFrom, which applies only to Fuzz. To run a file, use RunFile.")
+	}
+	return c
+}
+
+// applyOptions stops the test if an option is invalid, or if two conflict.
+func applyOptions(t TB, options []Option) *config {
 	t.Helper()
 	c := &config{}
 	for _, apply := range options {

@@ -65,3 +65,5 @@ func FuzzSlowToClassify(f *testing.F) {
 	wrong := mirrortest.Protocol("aligned", "epoch-source=leader")
 	mirrortest.Fuzz(f, faults.None, wrong, fromFailback, mirrortest.AllowKnown(), slowInWorker(2))
 }
+
+func FuzzWithoutProtocol(f *testing.F) { mirrortest.Fuzz(f, faults.None, fromFailback) }
