@@ -8,6 +8,7 @@
 // This package steps, forks and performs the steps. Each other job has a package in internal, which sees the run through a handle:
 //
 //   - calls matches the steps' requests with their results.
+//   - effect says what a request has changed although it returned an error.
 //   - strike injects faults.
 //   - expiry runs the retention checks, and skips idle time.
 //   - timing chooses when the retention checks and the metadata syncs first fire.

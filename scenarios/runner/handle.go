@@ -10,6 +10,7 @@ import (
 	"mirrorsim/scenarios/internal/origin"
 	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/runner/internal/calls"
+	"mirrorsim/scenarios/runner/internal/effect"
 	"mirrorsim/scenarios/runner/internal/env"
 	"mirrorsim/scenarios/runner/internal/loss"
 	"mirrorsim/scenarios/runner/internal/situation"
@@ -87,6 +88,8 @@ func (h handle) Situations() *situation.Tracker {
 	return h.r.situations
 }
 
+func (h handle) Effects() *effect.Tracker { return h.r.effects }
+
 func (h handle) Losses() loss.Counter { return h.r.losses() }
 
 func (h handle) Steps() []format.Due { return h.r.At.Steps[1:] }
@@ -98,6 +101,12 @@ func (h handle) Seeded() bool { return h.r.Options.Choices != nil }
 func (h handle) Perturbed() bool { return h.r.perturbed() }
 
 func (h handle) Injected(step *format.Step) bool { return step.Line == 0 && h.r.hasBackgroundFaults() }
+
+// For package result.
+
+func (h handle) FailureOf(step *format.Step, ops []uint32, topic string) wire.Code {
+	return h.r.effects.FailureOf(step, ops, topic)
+}
 
 // For package situation.
 

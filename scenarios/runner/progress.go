@@ -11,6 +11,7 @@ import (
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner/internal/bound"
+	"mirrorsim/scenarios/runner/internal/effect"
 	"mirrorsim/scenarios/runner/internal/review"
 	"mirrorsim/scenarios/runner/internal/situation"
 	"mirrorsim/sim"
@@ -34,6 +35,7 @@ type Execution struct {
 	review  *review.Review // nil: no warnings are collected
 
 	situations *situation.Tracker // nil unless Run makes the run
+	effects    *effect.Tracker    // likewise
 
 	epochNames map[format.TP]map[int64]int64 // bound so far by expectations and waits
 
@@ -97,7 +99,8 @@ func (r *Execution) Fork(c choice.Chooser) *Execution {
 	f := new(Execution)
 	*f = *r
 	f.Options.Deliver, f.Options.Listen, f.Options.Story, f.Options.History = nil, nil, nil, nil
-	f.Options.BeforeStep, f.Options.Progress, f.review, f.situations = nil, nil, nil, nil
+	f.Options.BeforeStep, f.Options.Progress = nil, nil
+	f.review, f.situations, f.effects = nil, nil, nil
 	f.World = r.World.Fork(c)
 	f.World.SetHost(f)
 	f.World.SetMeter(handle{f})

@@ -60,7 +60,7 @@ func situationClause(moment string, why result.Explanation) string {
 
 // whyRefused returns what was in the way of a step. Nothing was if the request took effect, and only its retry was refused.
 func (r *Execution) whyRefused(x calls.Refusal) result.Explanation {
-	if r.review.TookEffect(x) {
+	if r.effects.TookEffect(x) {
 		return result.Explanation{}
 	}
 	return handle{r}.Situations().WhyRefused(x)

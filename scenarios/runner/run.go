@@ -14,6 +14,7 @@ import (
 	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/runner/internal/bound"
 	"mirrorsim/scenarios/runner/internal/calls"
+	"mirrorsim/scenarios/runner/internal/effect"
 	"mirrorsim/scenarios/runner/internal/expiry"
 	"mirrorsim/scenarios/runner/internal/live"
 	"mirrorsim/scenarios/runner/internal/loss"
@@ -163,15 +164,16 @@ func Run(s *format.Scenario, o Options) (_ *Result, err error) {
 		r.AlsoListen(r.review.Observe)
 	}
 	var offsets reuse.Tracker
-	journal := result.NewJournal(r.Scenario, handle{r}.SyncsGroup)
+	journal := result.NewJournal(r.Scenario, handle{r})
 	if r.layout.Protocol.SaysLogAlignment() { // only aligned does
 		journal.CompareWithPrototype()
 	}
-	r.Result.journal = journal
+	r.Result.journal, r.effects = journal, effect.NewTracker(handle{r})
 	r.AlsoListen(func(e *event.Event) {
 		if r.World != nil {
 			offsets.Observe(r.Ledger(), e)
 			journal.Observe(r.Ledger(), e)
+			r.effects.Observe(e)
 		}
 	})
 	if err := r.Boot(); err != nil {

@@ -137,6 +137,7 @@ var graph = map[string][]string{
 	"scenarios/runner/internal/env":    scenario("format"),
 	"scenarios/runner/internal/filter": scenario("format", "runner/internal/env"),
 	"scenarios/runner/internal/calls":  scenario("format", "runner/internal/env"),
+	"scenarios/runner/internal/effect": scenario("format", "runner/internal/calls", "runner/internal/env", "runner/internal/situation"),
 	"scenarios/runner/internal/bound":  scenario("runner/internal/env"),
 	"scenarios/runner/internal/loss":   scenario("format", "internal/breach", "runner/internal/env"),
 	"scenarios/runner/internal/strike": scenario("format", "runner/internal/calls", "runner/internal/env", "runner/internal/measure"),

@@ -114,7 +114,7 @@ func (q *inquiry) fellBehind(v lag.Verdict) cause {
 	for i := range v.Route[1:] {
 		fault = cmp.Or(fault, q.outageAt(soon, v.Route[i+1], v.Route[i]))
 	}
-	inForce := last(q.steps, soon, func(s *step) bool {
+	inForce := last(q.steps(), soon, func(s *step) bool {
 		f, ok := s.Do.(*format.Fault)
 		return ok && f.Plan.Fault.Kind != faults.Heal && !q.healed(s, &f.Plan.Fault, q.momentAt(since))
 	})
@@ -127,8 +127,8 @@ func (q *inquiry) fellBehind(v lag.Verdict) cause {
 
 // momentAt returns a moment of the given time that follows the steps which had begun by then, and precedes the others.
 func (j *Journal) momentAt(t id.Duration) moment {
-	if i := slices.IndexFunc(j.steps, func(s step) bool { return s.time > t }); i >= 0 {
-		return moment{j.steps[i].order - 1, t}
+	if i := slices.IndexFunc(j.begun, func(s step) bool { return s.time > t }); i >= 0 {
+		return moment{j.begun[i].order - 1, t}
 	}
 	return moment{j.end().order, t}
 }

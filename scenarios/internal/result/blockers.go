@@ -120,7 +120,7 @@ func (j *Journal) Fail(line int, text string, b Blockers) {
 	if j == nil {
 		return
 	}
-	for _, s := range j.steps {
+	for _, s := range j.begun {
 		if s.Line == line {
 			b.Turn++
 		}

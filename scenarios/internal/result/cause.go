@@ -136,7 +136,7 @@ func (q *inquiry) notCopiedAgain(c id.Cluster) cause {
 
 func (q *inquiry) deletedTopic(w *entry, from id.Cluster) cause {
 	deletion := func(c id.Cluster) *step {
-		return first(q.steps, w.moment, is(func(a *format.DeleteTopics) bool { return a.On == q.name(c) && q.hasTopic(a.Topics) }))
+		return first(q.steps(), w.moment, is(func(a *format.DeleteTopics) bool { return a.On == q.name(c) && q.hasTopic(a.Topics) }))
 	}
 	return blame(cmp.Or(deletion(from), deletion(w.cluster)),
 		"it deleted the topic, and no cluster in production has a copy of the records.")

@@ -19,7 +19,7 @@ func (q *inquiry) causeOfConsumerSkip(x ledger.MissedRecord) cause {
 		return on(groupMoved, x.Cluster)(e) && e.group == x.Group && e.to > x.Offset
 	})
 	at := cmp.Or(moved, &entry{moment: q.end()}).moment
-	consume := last(q.steps, at, is(func(a *format.Consume) bool {
+	consume := last(q.steps(), at, is(func(a *format.Consume) bool {
 		return a.Client == q.names.Node(x.Group) && (q.isPartition(a.From, x.Cluster) || a.From.Topic == format.AllTopics)
 	}))
 	if consume == nil {
@@ -41,7 +41,7 @@ func (q *inquiry) causeOfConsumerSkip(x ledger.MissedRecord) cause {
 	case x.ByReset:
 		return blame(consume, "%s had deleted the records when the consumer came to its log start offset.", here)
 	case removal != nil && removal.order > consume.order:
-		start := last(q.steps, removal.moment, q.request(format.StartTopics, x.Cluster))
+		start := last(q.steps(), removal.moment, q.request(format.StartTopics, x.Cluster))
 		return blame(cmp.Or(start, q.during(removal.moment)),
 			"%s replaced its records below the consumer's position, and no new leader epoch made the consumer validate it.", here).
 			advise("Restart the consumer afterwards, or use a group.")

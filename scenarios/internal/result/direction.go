@@ -25,7 +25,7 @@ func (q *inquiry) truncationOf(x ledger.LostRecord, w *entry) *truncation {
 	if removed != nil {
 		cut = removed.moment
 	}
-	start := last(q.steps, cut, q.request(format.StartTopics, x.Cluster))
+	start := last(q.steps(), cut, q.request(format.StartTopics, x.Cluster))
 	if start == nil || removed == nil && start.order < w.order {
 		return nil
 	}
@@ -92,7 +92,7 @@ func (q *inquiry) adviseFailback(c cause, b breach.Breach, w, promotion *entry) 
 
 // returnTo returns the first step after m that names cluster c as the topic's production or writes to the topic there, or nil.
 func (q *inquiry) returnTo(c id.Cluster, m moment) *step {
-	return first(q.steps, m, func(s *step) bool {
+	return first(q.steps(), m, func(s *step) bool {
 		switch a := s.Do.(type) {
 		case *format.Production:
 			return a.On == q.name(c) && q.hasTopic(a.Topics)
@@ -112,7 +112,7 @@ func (q *inquiry) isUnmodified(cluster string) bool {
 
 // namedBefore returns the cluster that the last production line before a start names, or "" if a stop has moved production since.
 func (q *inquiry) namedBefore(t *truncation) string {
-	named, stop := last(q.steps, t.start.moment, q.namesProduction()), last(q.ofTopic, t.start.moment, q.stopsAtEitherEnd(t))
+	named, stop := last(q.steps(), t.start.moment, q.namesProduction()), last(q.ofTopic, t.start.moment, q.stopsAtEitherEnd(t))
 	if named == nil || stop != nil && named.order < stop.order {
 		return ""
 	}

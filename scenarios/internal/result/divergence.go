@@ -35,7 +35,7 @@ func (j *Journal) noteDivergence(l *ledger.Ledger, c id.Cluster, t id.Topic, m i
 	if before != nil && (before.desired == record.WantMirroring || before.desired == record.WantPaused) {
 		return nil
 	}
-	start := last(j.steps, j.end(), topicInquiry(l, j, t).request(format.StartTopics, c))
+	start := last(j.begun, j.end(), topicInquiry(l, j, t).request(format.StartTopics, c))
 	source, ok := l.Source(c, m)
 	if start == nil || !ok {
 		return nil

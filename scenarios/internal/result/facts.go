@@ -22,8 +22,13 @@ func (j *Journal) observeFacts(l *ledger.Ledger, e *event.Event) {
 		if action, ok := call.Request.Action(); ok && action == wire.StopMirrorTopics {
 			j.stopOps[call.Op] = true
 		}
-	case event.AdminReturned: // a stop of a stopped topic changes no metadata
-		if x := typed.AsAdminReturned(e); x.Code == wire.OK && j.stopOps[x.Op] {
+		if s := j.during(j.end()); s != nil && !slices.Contains(s.ops, call.Op) {
+			s.ops = append(s.ops, call.Op)
+		}
+	case event.AdminReturned:
+		if x := typed.AsAdminReturned(e); x.Code != wire.OK {
+			j.failedOps[x.Op] = true
+		} else if j.stopOps[x.Op] { // a stop of a stopped topic changes no metadata
 			j.stops = append(j.stops, entry{moment: j.tick(e.At), cluster: x.Cluster, topic: x.Topic})
 		}
 	case event.ProcessorAssigned:
@@ -65,16 +70,16 @@ func (j *Journal) noteIntent(l *ledger.Ledger, e *event.Event, x typed.IntentCha
 
 // unsyncedGroups returns the groups that the filters of a mirror leave out. The topics of one step share the answer.
 func (j *Journal) unsyncedGroups(l *ledger.Ledger, c id.Cluster, m id.Mirror) []id.Node {
-	if x := &j.lastFilter; x.step == len(j.steps) && x.cluster == c && x.mirror == m {
+	if x := &j.lastFilter; x.step == len(j.begun) && x.cluster == c && x.mirror == m {
 		return x.unsynced
 	}
 	var unsynced []id.Node
 	for _, client := range j.scenario.Clients {
-		if n := id.Node(slices.Index(l.Topology.Names.Nodes, client.Name)); client.Kind.HasGroup() && !j.syncs(c, m, n) {
+		if n := id.Node(slices.Index(l.Topology.Names.Nodes, client.Name)); client.Kind.HasGroup() && !j.run.SyncsGroup(c, m, n) {
 			unsynced = append(unsynced, n)
 		}
 	}
-	j.lastFilter = filterResult{len(j.steps), c, m, unsynced}
+	j.lastFilter = filterResult{len(j.begun), c, m, unsynced}
 	return unsynced
 }
 
@@ -105,7 +110,7 @@ func (q *inquiry) filterAgainst(group id.Node, c id.Cluster, m moment) (mirror *
 		return nil
 	case change.desired == record.WantStopped && slices.Contains(change.unsynced, group):
 		return change
-	case change.desired != record.WantStopped && !q.syncs(c, change.mirror, group):
+	case change.desired != record.WantStopped && !q.run.SyncsGroup(c, change.mirror, group):
 		return change
 	}
 	return nil

@@ -135,7 +135,7 @@ func (q *inquiry) deleter(gone *entry) cause {
 	if c, kept := q.keptConfig(gone); kept {
 		return c
 	}
-	config := last(q.steps, gone.moment, is(func(a *format.Config) bool {
+	config := last(q.steps(), gone.moment, is(func(a *format.Config) bool {
 		return a.On == here && q.hasTopic(a.Topics) && (a.Key == "retention.ms" || a.Key == "cleanup.policy")
 	}))
 	return blame(cmp.Or(config, remover), "%s removed its copy of the records during %v, and was promoted later.", here, remover).
@@ -160,7 +160,7 @@ func (q *inquiry) obstacle(w *entry, source, to id.Cluster, m moment, then strin
 	}
 	state := last(q.ofPart, healthy, on(stateStored, to))
 	discovers := change == nil && q.report.StayedOn != ledger.NoCluster || change != nil && change.desired == record.WantMirroring
-	created := last(q.steps, m, func(s *step) bool {
+	created := last(q.steps(), m, func(s *step) bool {
 		grow, grows := s.Do.(*format.CreatePartitions)
 		create, creates := s.Do.(*format.CreateTopics)
 		return grows && q.hasTopic(grow.Topics) || creates && q.hasTopic(create.Topics)
@@ -223,6 +223,11 @@ func (q *inquiry) writtenElsewhere(b breach.Breach, w *entry) cause {
 	produce, here := q.producer(w), q.name(w.cluster)
 	failover := last(q.ofTopic, w.moment, isStop)
 	cut := q.truncationOf(b.LostRecord, w)
+	if failover != nil && failover.cluster != w.cluster {
+		if stop := q.failedStop(w.cluster, failover.moment, w.moment); stop != nil {
+			return blame(stop, "it failed with %v, so production had not returned to %s when %v wrote there.", q.failureOf(stop), here, produce)
+		}
+	}
 	var c cause
 	switch {
 	case cut != nil && (failover == nil || failover.cluster == w.cluster):
@@ -270,7 +275,7 @@ func UseClientOn(cluster string) string {
 // topic's records, or if it took any and is failed back from.
 func (q *inquiry) clientsMoved(promotion *entry, old id.Cluster, m moment) bool {
 	promoted, produced, readOnOld := q.name(promotion.cluster), map[string]int{}, map[string]bool{}
-	for _, s := range q.steps {
+	for _, s := range q.steps() {
 		between := promotion.order < s.order && s.order < m.order
 		switch a := s.Do.(type) {
 		case *format.Produce:

@@ -132,16 +132,17 @@ func (s *step) ref() string {
 // inquiry looks up the steps and the entries of a journal that concern one partition.
 type inquiry struct {
 	*Journal
-	names    *id.Names
-	ledger   *ledger.Ledger
-	report   *ledger.LossReport
-	topicID  id.Topic
-	topic    string // as steps name it
-	ofTopic  []entry
-	ofPart   []entry
-	writes   map[record.Record]*entry // filled when first needed
-	uncopied map[breach.Record]bool   // likewise
-	faultAt  map[outageQuery]*step    // the results of outageAt, which every lost record asks for
+	names     *id.Names
+	ledger    *ledger.Ledger
+	report    *ledger.LossReport
+	topicID   id.Topic
+	topic     string // as steps name it
+	ofTopic   []entry
+	ofPart    []entry
+	writes    map[record.Record]*entry // filled when first needed
+	uncopied  map[breach.Record]bool   // likewise
+	effective []step                   // likewise; see steps
+	faultAt   map[outageQuery]*step    // the results of outageAt, which every lost record asks for
 }
 
 // outageQuery has the arguments of outageAt.
@@ -194,7 +195,7 @@ func (q *inquiry) producer(w *entry) *step {
 	processes := is(func(a *format.Process) bool {
 		return a.Client == client && a.From.Cluster == q.name(w.cluster) && slices.Contains(a.To, q.topic)
 	})
-	return last(q.steps, w.moment, func(s *step) bool { return produces(s) || processes(s) })
+	return last(q.steps(), w.moment, func(s *step) bool { return produces(s) || processes(s) })
 }
 
 func (q *inquiry) isPartition(tp format.TP, c id.Cluster) bool {
@@ -238,12 +239,12 @@ func (q *inquiry) behind(change *entry) *step {
 	case record.WantPaused:
 		request = format.PauseTopics
 	}
-	s := last(q.steps, change.moment, q.request(request, change.cluster))
+	s := last(q.steps(), change.moment, q.request(request, change.cluster))
 	earlier := last(q.ofTopic, change.moment, on(desiredChanged, change.cluster))
 	if s != nil && (earlier == nil || earlier.order < s.order) {
 		return s
 	}
-	return cmp.Or(last(q.steps, change.moment, func(s *step) bool {
+	return cmp.Or(last(q.steps(), change.moment, func(s *step) bool {
 		switch a := s.Do.(type) {
 		case *format.ConfigMirror:
 			return a.Topics && q.mirrorOn(a.Mirror, change.cluster) != nil
@@ -265,7 +266,7 @@ func (q *inquiry) promotionAfter(m moment, c id.Cluster) (*step, moment) {
 	if change := first(q.ofTopic, m, desired(record.WantStopped, c)); change != nil {
 		return q.behind(change), change.moment
 	}
-	s := cmp.Or(q.acceptedStop(m, c, func(t id.Topic) bool { return t == q.report.Partition.Topic }), first(q.steps, m, named))
+	s := cmp.Or(q.acceptedStop(m, c, func(t id.Topic) bool { return t == q.report.Partition.Topic }), first(q.steps(), m, named))
 	if s == nil && last(q.ofTopic, q.end(), on(desiredChanged, c)) == nil { // the topic moves with the others of its mirror
 		s = q.acceptedStop(m, c, func(id.Topic) bool { return true })
 	}
@@ -280,7 +281,7 @@ func (q *inquiry) promotionAfter(m moment, c id.Cluster) (*step, moment) {
 func (q *inquiry) acceptedStop(m moment, c id.Cluster, counts func(id.Topic) bool) (s *step) {
 	stops := is(func(a *format.Operate) bool { return a.Request == format.StopTopics && q.mirrorOn(a.Mirror, c) != nil })
 	accepted := first(q.stops, m, func(e *entry) bool {
-		s = last(q.steps, e.moment, stops)
+		s = last(q.begun, e.moment, stops) // its effect can be on another topic
 		return e.cluster == c && counts(e.topic) && s != nil && s.order > m.order
 	})
 	if accepted == nil {
@@ -314,8 +315,8 @@ func (q *inquiry) outageAt(m moment, a, b id.Cluster) *step {
 
 func (q *inquiry) findOutage(m moment, a, b id.Cluster) *step {
 	var down []string
-	for i := range q.steps {
-		s := &q.steps[i]
+	for i := range q.begun {
+		s := &q.begun[i]
 		f, ok := s.Do.(*format.Fault)
 		if !ok || s.order > m.order || q.healed(s, &f.Plan.Fault, m) {
 			continue
@@ -365,7 +366,7 @@ func (q *inquiry) allDown(c id.Cluster, down []string) bool {
 
 // healed reports whether the fault of step s has ended by m.
 func (q *inquiry) healed(s *step, f *faults.Fault, m moment) bool {
-	heal := first(q.steps, s.moment, is(func(a *format.Fault) bool {
+	heal := first(q.steps(), s.moment, is(func(a *format.Fault) bool {
 		t := a.Plan.Fault.Target
 		covers := func(name string) bool { return name != "" && (t.Node == name || t.Node == q.clusterOf(name)) }
 		return a.Plan.Fault.Kind == faults.Heal && (t == f.Target || t.Peer == "" && (covers(f.Target.Node) || covers(f.Target.Peer)))
@@ -383,7 +384,7 @@ func (q *inquiry) clusterOf(name string) string {
 
 // faultBefore returns the last fault or election before m, or nil.
 func (q *inquiry) faultBefore(m moment) *step {
-	return last(q.steps, m, func(s *step) bool {
+	return last(q.steps(), m, func(s *step) bool {
 		f, fault := s.Do.(*format.Fault)
 		_, election := s.Do.(*format.Elect)
 		return election || fault && f.Plan.Fault.Kind != faults.Heal

@@ -14,10 +14,18 @@ import (
 	"mirrorsim/scenarios/internal/result/internal/lag"
 )
 
+// Run is what a journal asks of its run.
+type Run interface {
+	// SyncsGroup reports whether the filters of a mirror cover a group.
+	SyncsGroup(c id.Cluster, m id.Mirror, group id.Node) bool
+	// FailureOf returns the error of a step whose admin operations are known to have changed nothing about a topic, and otherwise OK.
+	FailureOf(step *format.Step, ops []uint32, topic string) wire.Code
+}
+
 // Journal records when the steps of a run began, and the events that can explain a loss.
 type Journal struct {
 	scenario *format.Scenario
-	syncs    func(c id.Cluster, m id.Mirror, group id.Node) bool
+	run      Run
 	accepted map[breach.Breach]bool   // by the scenario's allowances
 	bounded  map[breach.Breach]bool   // by the bounds that the run has met
 	expected map[breach.Identity]bool // by the exact counts that the run has met
@@ -25,7 +33,7 @@ type Journal struct {
 	refusals map[statement]Explanation
 
 	clock   moment // of the latest entry
-	steps   []step
+	begun   []step // even those that have had no effect; see inquiry.steps
 	topics  map[id.Topic][]entry
 	parts   map[id.Partition][]entry
 	stops   []entry // that a controller has accepted, one for each topic
@@ -41,6 +49,7 @@ type Journal struct {
 	fullDisks      id.Set
 	frozen         id.Set
 	stopOps        map[uint32]bool
+	failedOps      map[uint32]bool // the admin operations that have returned an error
 	highWatermarks map[replica]int64
 	leaderEnds     map[clusterPart]leaderEnd
 	lastFilter     filterResult
@@ -63,6 +72,7 @@ type step struct {
 	*format.Step
 	moment
 	number     int         // as expect error counts it
+	ops        []uint32    // the admin operations that began during it
 	divergence *divergence // of a start, once it has taken effect
 }
 
@@ -121,16 +131,17 @@ const (
 	groupEmptied
 )
 
-// NewJournal returns an empty journal for a run of s. syncs reports whether the filters of a mirror cover a group.
-func NewJournal(s *format.Scenario, syncs func(c id.Cluster, m id.Mirror, group id.Node) bool) *Journal {
+// NewJournal returns an empty journal for a run of s.
+func NewJournal(s *format.Scenario, run Run) *Journal {
 	return &Journal{
 		scenario:       s,
-		syncs:          syncs,
+		run:            run,
 		expected:       map[breach.Identity]bool{},
 		blockers:       map[statement]Blockers{},
 		refusals:       map[statement]Explanation{},
 		topics:         map[id.Topic][]entry{},
 		parts:          map[id.Partition][]entry{},
+		failedOps:      map[uint32]bool{},
 		stopOps:        map[uint32]bool{},
 		highWatermarks: map[replica]int64{},
 		leaderEnds:     map[clusterPart]leaderEnd{},
@@ -146,7 +157,7 @@ func (j *Journal) CompareWithPrototype() {
 // Begin notes that a step begins. It does nothing if j is nil.
 func (j *Journal) Begin(s *format.Due, now id.Duration) {
 	if j != nil {
-		j.steps = append(j.steps, step{Step: s.Step, moment: j.tick(now), number: s.Number})
+		j.begun = append(j.begun, step{Step: s.Step, moment: j.tick(now), number: s.Number})
 	}
 }
 
@@ -290,7 +301,7 @@ func first[T dated](list []T, m moment, match func(*T) bool) *T {
 func (j *Journal) end() moment { return moment{j.clock.order + 1, j.clock.time} }
 
 // during returns the step that was under way at m, or nil.
-func (j *Journal) during(m moment) *step { return last(j.steps, m, func(*step) bool { return true }) }
+func (j *Journal) during(m moment) *step { return last(j.begun, m, func(*step) bool { return true }) }
 
 // is matches the steps of type A that meet a condition.
 func is[A format.Act](match func(A) bool) func(*step) bool {

@@ -53,7 +53,7 @@ func (q *inquiry) faulted(b breach.Breach, w *entry) cause {
 		gone = removal.moment
 	}
 	firstInTime := func(match func(*step) bool) *step {
-		return first(q.steps, w.moment, func(s *step) bool { return s.order < gone.order && match(s) })
+		return first(q.steps(), w.moment, func(s *step) bool { return s.order < gone.order && match(s) })
 	}
 	isHarmfulElection := is(func(a *format.Elect) bool {
 		// A clean election loses only records that no follower had to have, and only if it is the step that changes the leader.
@@ -62,7 +62,7 @@ func (q *inquiry) faulted(b breach.Breach, w *entry) cause {
 	})
 	election := firstInTime(isHarmfulElection)
 	if election != nil && removal != nil {
-		election = last(q.steps, gone, isHarmfulElection) // the record has survived the earlier ones
+		election = last(q.steps(), gone, isHarmfulElection) // the record has survived the earlier ones
 	}
 	down := firstInTime(func(s *step) bool {
 		f := q.faultOn(s, w.cluster, gone)
@@ -103,7 +103,7 @@ func (q *inquiry) deposer(change *entry) *step {
 	if s := q.during(change.moment); s != nil && election(s) {
 		return s
 	}
-	return last(q.steps, change.moment, func(s *step) bool {
+	return last(q.steps(), change.moment, func(s *step) bool {
 		f := q.faultOn(s, change.cluster, change.moment)
 		if f == nil {
 			return false

@@ -97,7 +97,7 @@ func (q *inquiry) resumption(app string, match func(*entry) bool) *entry {
 
 // lastProcess returns the last step that started a processor on the partition, on whichever cluster.
 func (q *inquiry) lastProcess(app string, before moment) *step {
-	return last(q.steps, before, is(func(a *format.Process) bool { return a.Client == app && a.From.Topic == q.topic }))
+	return last(q.steps(), before, is(func(a *format.Process) bool { return a.Client == app && a.From.Topic == q.topic }))
 }
 
 // offsetSetter returns the last step before a resumption that decided its offset: a reset, or else the stop that ended the offset sync.
@@ -108,7 +108,7 @@ func (q *inquiry) offsetSetter(app string, resumed *entry) (s *step, isReset boo
 	if stop := last(q.ofTopic, resumed.moment, desired(record.WantStopped, resumed.cluster)); stop != nil {
 		s = q.behind(stop)
 	}
-	if r := last(q.steps, resumed.moment, reset); r != nil && (s == nil || r.order > s.order) {
+	if r := last(q.steps(), resumed.moment, reset); r != nil && (s == nil || r.order > s.order) {
 		return r, true
 	}
 	return s, false
@@ -163,7 +163,7 @@ func (q *inquiry) staleOffset(app string, resumed *entry, stop *step) cause {
 // oldMember blames the step that started a member of app which was still alive at the stop. The sync skips a group that has a member.
 func (q *inquiry) oldMember(app string, joined *entry, stop *step) cause {
 	here, survived := q.name(joined.cluster), ""
-	crash := first(q.steps, joined.moment, is(func(a *format.Fault) bool {
+	crash := first(q.steps(), joined.moment, is(func(a *format.Fault) bool {
 		return a.Plan.Fault.Kind.Downs() && a.Plan.Fault.Target.Node == here
 	}))
 	if crash != nil && crash.order < stop.order {

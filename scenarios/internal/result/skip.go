@@ -21,14 +21,14 @@ func (q *inquiry) causeOfSkip(x ledger.MissedRecord) cause {
 		return on(groupMoved, x.Cluster)(e) && e.group == x.Group && e.to > x.Offset
 	})
 	at := cmp.Or(moved, &entry{moment: q.end()}).moment
-	consume := last(q.steps, at, is(func(a *format.Consume) bool { return a.Client == group && q.isPartition(a.From, x.Cluster) }))
+	consume := last(q.steps(), at, is(func(a *format.Consume) bool { return a.Client == group && q.isPartition(a.From, x.Cluster) }))
 	consume = cmp.Or(consume, q.lastProcess(group, at))
 	if x.ByReset {
 		return q.noOffset(x, at, fmt.Sprintf("%v therefore began at the end of the log", consume), consume)
 	}
 	cut := last(q.ofPart, at, func(e *entry) bool { return on(truncated, x.Cluster)(e) && e.from <= x.Offset })
 	if cut != nil {
-		if start := last(q.steps, cut.moment, q.request(format.StartTopics, x.Cluster)); start != nil {
+		if start := last(q.steps(), cut.moment, q.request(format.StartTopics, x.Cluster)); start != nil {
 			return q.truncatedBelowOffset(x, start, consume, at)
 		}
 	}
@@ -102,7 +102,7 @@ func (q *inquiry) filteredGroup(mirror *entry, m moment, so string) cause {
 	if mirror.desired == record.WantStopped {
 		m = mirror.moment
 	}
-	changed := last(q.steps, m, is(func(a *format.ConfigMirror) bool {
+	changed := last(q.steps(), m, is(func(a *format.ConfigMirror) bool {
 		return !a.Topics && a.Mirror.Name == ref.Name && q.mirrorOn(a.Mirror, c) != nil
 	}))
 	why := blame(changed, "its filter keeps the group's offsets from being synced to %s, and %s.", q.name(c), so)

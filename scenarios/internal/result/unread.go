@@ -36,7 +36,7 @@ func (q *inquiry) subscribers() (groups []id.Node) {
 			groups = append(groups, id.Node(slices.Index(q.names.Nodes, client)))
 		}
 	}
-	for _, s := range q.steps {
+	for _, s := range q.steps() {
 		switch a := s.Do.(type) {
 		case *format.Consume:
 			subscribe(a.Client, a.From)

@@ -181,7 +181,7 @@ func (u unsyncedOffset) blameMember(chance syncChance, deadline *step) cause {
 	group, here, wait := u.names.Node(u.commit.group), u.name(u.standby), u.syncInterval().WaitStep()
 	consumes := is(func(a *format.Consume) bool { return a.Client == group && a.From.Cluster == here })
 	processes := is(func(a *format.Process) bool { return a.Client == group && a.From.Cluster == here })
-	starter := last(u.steps, chance.member.moment, func(s *step) bool { return consumes(s) || processes(s) })
+	starter := last(u.steps(), chance.member.moment, func(s *step) bool { return consumes(s) || processes(s) })
 
 	const effect = "A sync skips a group that has a member there, and %s."
 	if chance.hasLeft {

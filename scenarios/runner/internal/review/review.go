@@ -10,6 +10,7 @@ import (
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/runner/internal/calls"
+	"mirrorsim/scenarios/runner/internal/effect"
 	"mirrorsim/scenarios/runner/internal/env"
 	"mirrorsim/scenarios/runner/internal/loss"
 	"mirrorsim/scenarios/runner/internal/situation"
@@ -21,6 +22,7 @@ type Run interface {
 	env.Run
 	View() format.View
 	Calls() *calls.Tracker
+	Effects() *effect.Tracker
 	Losses() loss.Counter
 	// Table returns the result table of the finished run.
 	Table() *result.Table
@@ -51,9 +53,8 @@ type Review struct {
 	consumed  map[string]lastConsume // by client
 	assigned  []assignment
 	runs      map[clientOn]bool // from a consume or process step until the leave
-	effects   []effect
-	compacted map[place]bool // since the last compact step there
-	skipped   bool           // a seed skipped an expectation for the default schedule
+	compacted map[place]bool    // since the last compact step there
+	skipped   bool              // a seed skipped an expectation for the default schedule
 	warnings  []Warning
 
 	members     []member
@@ -109,7 +110,6 @@ func (r *Review) Observe(e *event.Event) {
 	if r != nil {
 		r.observeACL(e)
 		r.observePromotion(e)
-		r.observeEffect(e)
 		r.observeCompaction(e)
 		r.observeGroups(e)
 		r.observeCrashes(e)
