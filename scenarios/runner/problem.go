@@ -175,13 +175,13 @@ func (r *Result) Find(property, group string) (Problem, bool) {
 }
 
 // Unmet is an expectation that was not met, as a problem. One that names a step by its number is the same when steps
-// before it are gone.
+// before it are gone. Its sentence leaves out the state of the topics at a timeout or a refusal, with which f.Got can end.
 func Unmet(f Failure) Problem {
 	text := f.Text
 	if strings.HasPrefix(text, "expect error ") {
 		text = number.ReplaceAllString(text, "#")
 	}
-	return Problem{Property: Expectation, Sentence: f.Text + ": " + f.Got, Group: GroupOf(Expectation, text, nil)}
+	return Problem{Property: Expectation, Sentence: f.Text + ": " + f.text().identity, Group: GroupOf(Expectation, text, nil)}
 }
 
 // trail returns the last failpoints that the site's partition passed before event at, or that any partition passed if the site

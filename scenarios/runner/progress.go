@@ -34,8 +34,8 @@ type Execution struct {
 	Result  *Result
 	review  *review.Review // nil: no warnings are collected
 
-	situations *situation.Tracker // nil unless Run makes the run
-	effects    *effect.Tracker    // likewise
+	situations *situation.Tracker // nil: no situations are recorded
+	effects    *effect.Tracker    // nil unless Run makes the run
 
 	epochNames map[format.TP]map[int64]int64 // bound so far by expectations and waits
 

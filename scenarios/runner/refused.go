@@ -31,31 +31,24 @@ func publicRefusals(list []calls.Refusal) (public []Refusal) {
 // toldRefusals is how many refusals a failure is told with, the last ones before it.
 const toldRefusals = 3
 
-// blockers returns what may have kept a statement from succeeding, both as facts and as clauses that continue its message, got.
-func (r *Execution) blockers(text, got string) (facts result.Blockers, clauses string) {
-	if facts = (handle{r}).Situations().Blockers(text, got); facts.Failed != nil {
-		clauses = "; " + facts.Failed.String()
+// blockers returns what may have kept a statement from succeeding, both as facts and as a message that begins with got.
+func (r *Execution) blockers(text, got string) (facts result.Blockers, message failureText) {
+	facts = handle{r}.Situations().Blockers(text, got)
+	message = failureText{identity: got, situation: facts.Copy.Fact, moment: atTimeout}
+	if facts.Failed != nil {
+		message.situation = facts.Failed.String()
 	}
 	if facts.NotStarted = r.Result.journal.NotStarted(r.Ledger(), text, got); facts.NotStarted != "" {
-		clauses += "; " + facts.NotStarted
+		message.identity += "; " + facts.NotStarted
 	}
 	list := r.refusals()
 	for _, x := range list[max(len(list)-toldRefusals, 0):] {
-		clauses += fmt.Sprintf("; step %d, `%s`, failed with %v", x.Step, x.Text, x.Code)
+		message.identity += fmt.Sprintf("; step %d, `%s`, failed with %v", x.Step, x.Text, x.Code)
 		if why := r.whyRefused(x); why.RepeatsAStop {
 			facts.RepeatedStop = cmp.Or(facts.RepeatedStop, AtLine(x.Line)+why.String())
 		}
 	}
-	return facts, clauses + situationClause("timeout", facts.Copy)
-}
-
-// situationClause must end a failure's message. Minimizing and the pins of the test cases ignore the text from there on, because it
-// depends on the schedule and on other lines.
-func situationClause(moment string, why result.Explanation) string {
-	if why.Fact == "" {
-		return ""
-	}
-	return "; at the " + moment + ", " + why.Fact
+	return facts, message
 }
 
 // whyRefused returns what was in the way of a step. Nothing was if the request took effect, and only its retry was refused.
@@ -77,7 +70,8 @@ func (r *Execution) explainLastFailure(e *format.Expect) {
 			continue
 		}
 		if why := r.whyRefused(call.Refusal(call.Code)); why.Fact != "" {
-			r.Result.Failures[len(r.Result.Failures)-1].Got += situationClause("refusal", why)
+			f := &r.Result.Failures[len(r.Result.Failures)-1]
+			f.Got = failureText{identity: f.Got, situation: why.Fact, moment: atRefusal}.String()
 			return
 		}
 	}

@@ -153,13 +153,16 @@ func Run(s *format.Scenario, o Options) (_ *Result, err error) {
 			}
 		})
 	}
-	r.situations = situation.NewTracker(handle{r})
-	r.AlsoListen(func(e *event.Event) { // before the review, which asks about the event
-		if r.World != nil {
-			r.situations.Observe(e)
-		}
-	})
-	if r.Options.Strict || !generated(r.Scenario) { // a generated scenario's random faults and requests often have no effect
+	reviewed := r.Options.Strict || !generated(r.Scenario) // a generated scenario's random faults and requests often have no effect
+	if reviewed || o.Story != nil {                        // the refusals of other runs, such as those of a sweep, are not printed
+		r.situations = situation.NewTracker(handle{r})
+		r.AlsoListen(func(e *event.Event) { // before the review, which asks about the event
+			if r.World != nil {
+				r.situations.Observe(e)
+			}
+		})
+	}
+	if reviewed {
 		r.review = review.New(handle{r})
 		r.AlsoListen(r.review.Observe)
 	}
@@ -317,7 +320,7 @@ func (r *Execution) fail(line int, text, got string) {
 	if r.breached() || r.abandoned() { // the run was cut short, so this says nothing
 		return
 	}
-	facts, clauses := r.blockers(text, got)
+	facts, message := r.blockers(text, got)
 	r.Result.journal.Fail(line, text, facts)
-	r.Result.Failures = append(r.Result.Failures, Failure{line, text, got + clauses})
+	r.Result.Failures = append(r.Result.Failures, Failure{line, text, message.String()})
 }

@@ -74,7 +74,7 @@ func alike(p, q runner.Problem) bool {
 }
 
 var (
-	explanations = regexp.MustCompile("; step [0-9]+, `.*|; at the (timeout|refusal), .*|, (since|after) line [0-9]+ [(]`[^`]*`[)]")
+	refusedSteps = regexp.MustCompile("; step [0-9]+, `.*")
 	quantities   = regexp.MustCompile(`in partition [0-9]+, |[0-9]+([-, ]+[0-9]+)*(, \.\.\.)?|s\b`)
 )
 
@@ -84,7 +84,7 @@ func observed(p runner.Problem) string {
 	if p.Property != runner.Expectation {
 		return ""
 	}
-	return quantities.ReplaceAllString(explanations.ReplaceAllString(p.Sentence, ""), "")
+	return quantities.ReplaceAllString(refusedSteps.ReplaceAllString(p.Sentence, ""), "")
 }
 
 // NoFailureError says that a run does not fail, or not in the way that is asked for.

@@ -3,7 +3,6 @@ package pins
 import (
 	"context"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -103,9 +102,6 @@ type failure struct {
 	text string
 }
 
-// commentary matches the parts of a message that explain the actual value. They can differ between the schedules of one failure.
-var commentary = regexp.MustCompile("; at the (timeout|refusal), .*|, (since|after) line [0-9]+ [(]`[^`]*`[)]")
-
 // failuresOf returns each violation of r as "PROPERTY: SENTENCE", and then each unmet line as "line N: STATEMENT: ACTUAL VALUE".
 func failuresOf(r *runner.Result) (list []failure) {
 	for _, p := range r.Ranked() {
@@ -114,7 +110,8 @@ func failuresOf(r *runner.Result) (list []failure) {
 		}
 	}
 	for _, f := range r.Failures {
-		list = append(list, failure{runner.Unmet(f), runner.AtLine(f.Line) + f.Text + ": " + commentary.ReplaceAllString(f.Got, "")})
+		unmet := runner.Unmet(f)
+		list = append(list, failure{unmet, runner.AtLine(f.Line) + unmet.Sentence})
 	}
 	return list
 }

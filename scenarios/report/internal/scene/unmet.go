@@ -44,8 +44,8 @@ func appendMissing[T comparable](list []T, x T) []T {
 // else about the first partition that it names or that its producer writes to.
 func (o *Observer) captureFailure(l *checkers.Ledger, f runner.Failure) *Scene {
 	statement := o.statementOf(f)
-	got, _, _ := strings.Cut(f.Got, "; step ") // the steps that were refused earlier can be about anything
-	got, _, _ = strings.Cut(got, "; at the ")  // so can the situation at a timeout or a refusal
+	got := strings.TrimPrefix(runner.Unmet(f).Sentence, f.Text+": ")
+	got, _, _ = strings.Cut(got, "; step ") // the steps that were refused earlier can be about anything
 	client, partitions := o.clientIn(statement, got), o.partitionsIn(l, statement+" "+got)
 	if len(partitions) == 0 {
 		for _, tp := range o.usage[client].targets {
