@@ -86,8 +86,8 @@ func (q *inquiry) adviseFailback(c cause, b breach.Breach, w, promotion *entry) 
 		return c
 	}
 	return c.advise("If they are real records, they need a reverse mirror before production returns. Before %[1]v, `start` the topic in "+
-		"a mirror from %[2]s to %[3]s, which discards what was written only to %[3]s. Wait for MIRRORING and `until same-log`, "+
-		"then `stop` it and add `until writable`.", back, promoted, home)
+		"a mirror from %[2]s to %[3]s, which discards what was written only to %[3]s. Wait for MIRRORING, add %[4]s and `until same-log`, "+
+		"then `stop` it and add `until writable`.", back, promoted, home, q.syncInterval().WaitStep())
 }
 
 // returnTo returns the first step after m that names cluster c as the topic's production or writes to the topic there, or nil.

@@ -134,7 +134,7 @@ func (r *Review) moveOrRetire(m member) string {
 	case m.crash != nil || r.clusterIsDown(m.cluster):
 		retire += " before the crash of " + cluster
 	}
-	return move + ", or " + retire
+	return "if the stop was no drill, " + move + ", or " + retire
 }
 
 // readsProduction reports whether the group of m has a live member of the same partition that new records do reach.

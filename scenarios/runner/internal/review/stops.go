@@ -166,7 +166,8 @@ func (r *Review) remedyForPatternStop(matching []topicIntent) string {
 			return r.Layout().TopicName(x.topic) + " is paused, so resume it and add `until same-log`, both before the stop"
 		}
 	}
-	return "check the pattern, and that the mirror has copied the topic before this step: it needs a `start`, or an include= and " +
-		r.syncInterval().WaitStep() + ", and cannot copy a topic if its own cluster has another one of that name " +
+	return "if you mean to fail over, check the pattern, and that the mirror has copied the topic before this step: " +
+		"it needs a `start` or an include=, followed by " + r.syncInterval().WaitStep() +
+		", and cannot copy a topic if its own cluster has another one of that name " +
 		"(" + startDiscards + "); if the step is meant to stop nothing, remove it"
 }

@@ -71,12 +71,19 @@ func (r *Review) whyBrokersRefuse(at place) (why result.Explanation) {
 		facts = []string{tp.String() + " has too few working in-sync replicas"}
 		waits += fmt.Sprintf(" and `until isr %s/%s-*=%d`", tp.Cluster, tp.Topic, l.Replicas(at.cluster, at.partition).Len())
 	}
+	missedAFailover := false
 	for c := range id.Cluster(l.Clusters) {
 		if desired := l.Desired(c, at.partition); desired == record.WantMirroring || desired == record.WantPaused {
-			facts = append(facts, situation.Facts(situation.EndWritable, r.Situations().OfTopic(c, at.partition.Topic)))
+			standby := r.Situations().OfTopic(c, at.partition.Topic)
+			facts = append(facts, situation.Facts(situation.FailOver, standby))
+			missedAFailover = missedAFailover || standby.MissedAFailover()
 		}
 	}
-	why.Fact, why.Remedy = strings.Join(facts, "; "), "add "+waits
+	why.Fact = strings.Join(facts, "; ")
+	if missedAFailover { // with the source back, the run would pass although the topic never fails over
+		return why
+	}
+	why.Remedy = "add " + waits
 	if r.hadFault() {
 		why.Remedy = "end the fault, and " + why.Remedy
 	}

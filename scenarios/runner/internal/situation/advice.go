@@ -134,23 +134,36 @@ func (c conflict) takers(s step) (topics []*Topic) {
 // condition returns what only the user can know, to precede the remedy.
 func (c conflict) condition(e edit) (text string) {
 	if slices.ContainsFunc(c.takers(recoverTopics), func(t *Topic) bool { return t.class() == needsRepair }) {
-		text += "once the cause of that error is gone, "
+		text = "once the cause of that error is gone, "
 	}
-	if slices.ContainsFunc(c.takers(startTopics), exists) {
-		text += "if the real clients are on " + c.inTheWay[0].addressed.source + ", "
+	var conditions []string
+	require := func(applies bool, condition string) {
+		if applies {
+			conditions = append(conditions, condition)
+		}
 	}
-	if e != leaveOut {
+	first, started := c.inTheWay[0], c.takers(startTopics)
+	require(c.goal == Stop && len(started) > 0, "you mean to fail over to "+first.cluster)
+	require(slices.ContainsFunc(started, exists), "the real clients are on "+first.addressed.source)
+	require(len(c.takers(deleteTopics)) > 0, "the real topic on "+first.cluster+" is empty too")
+	require(e == leaveOut && first.desired != record.WantNone, first.intendedAsItIs(c.goal))
+	if len(conditions) == 0 {
 		return text
 	}
-	switch first := c.inTheWay[0]; first.desired { // a redundant step is often a mistyped one, and removing it would hide that
-	case record.WantStopped:
-		text += "if the real clients are on " + first.cluster + ", "
-	case record.WantPaused:
-		text += "if the copy is meant to stay paused, "
-	case record.WantMirroring:
-		text += "if the copy is meant to keep mirroring, "
+	return text + "if " + strings.Join(conditions, " and ") + ", "
+}
+
+// intendedAsItIs is the condition for removing a step. A redundant step is often a mistyped one, and removing it would hide that.
+func (t *Topic) intendedAsItIs(goal Goal) string {
+	switch {
+	case t.desired == record.WantPaused:
+		return "the copy is meant to stay paused"
+	case t.desired == record.WantMirroring:
+		return "the copy is meant to keep mirroring"
+	case goal == Stop:
+		return "the real clients are on " + t.cluster
 	}
-	return text
+	return "the mirror is meant to stay stopped"
 }
 
 // costs returns what the remedy can lose, and where real brokers differ, to follow the remedy.
@@ -162,9 +175,11 @@ func (c conflict) costs(e edit) string {
 		}
 	}
 	succeeds := func(goal Goal) bool { return c.goal == goal && e != leaveOut && e != replace }
-	truncates := slices.ContainsFunc(c.takers(startTopics), exists) || succeeds(Start) && e != declareCopy
+	deletes := len(c.takers(deleteTopics)) > 0
+	truncates := slices.ContainsFunc(c.takers(startTopics), exists) || succeeds(Start) && e != declareCopy && !deletes
 	recovers := c.takers(recoverTopics)
 	completesAStart := slices.ContainsFunc(recovers, func(t *Topic) bool { return t.lead.aligning && !t.isIdle() })
+	state(deletes, "deleting a topic loses its records")
 	state(completesAStart, "recovering completes the start")
 	state(truncates || completesAStart, "a start discards what was written only to "+c.inTheWay[0].cluster)
 	state(len(c.takers(createMirror)) > 0, "any include= of the mirror starts its topics too")
@@ -199,6 +214,10 @@ func (s step) statements(topics []*Topic) (quoted []string) {
 	switch {
 	case s == createMirror:
 		return []string{fmt.Sprintf("`create %v`", first.addressed.ref)}
+	case s == deleteTopics:
+		return []string{fmt.Sprintf("`delete-topics %s on %s`", strings.Join(names, " "), first.cluster)}
+	case s == awaitSync:
+		return []string{first.addressed.sync.WaitStep()}
 	case requestKeywords[s] != "":
 		return []string{fmt.Sprintf("`%s %s in %v`", requestKeywords[s], strings.Join(names, " "), first.addressed.ref)}
 	case len(topics) > mostNamed:

@@ -18,12 +18,14 @@ const (
 
 	// The topic does not follow a source.
 	nameTaken
+	precreated // like nameTaken, but that topic has never been used
 	excluded
 	lacksCopy // see Topic.needsCopy
 	isSource  // another cluster mirrors it from here
 	notStarted
-	promoted // stopped, and the source has been out of use since
-	stale    // stopped, but the source has been in use since
+	unmirrored // like notStarted, but it has had records on this cluster
+	promoted   // stopped, and the source has been out of use since
+	stale      // stopped, but the source has been in use since
 
 	// A stop has been accepted, but a partition is not STOPPED.
 	stopping
@@ -76,6 +78,8 @@ func (t *Topic) classInAnotherMirror() class {
 
 func (t *Topic) classIfIdle() class {
 	switch {
+	case t.hasNamesake && !t.wasUsed:
+		return precreated
 	case t.hasNamesake:
 		return nameTaken
 	case t.exclusion.pattern != "":
@@ -84,6 +88,8 @@ func (t *Topic) classIfIdle() class {
 		return isSource
 	case t.needsCopy:
 		return lacksCopy
+	case t.desired == record.WantNone && t.wasUsed:
+		return unmirrored
 	case t.desired == record.WantNone:
 		return notStarted
 	case t.sourceInUse:

@@ -7,6 +7,7 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/result"
 )
 
 // reading is the desired and the actual states of a topic on one cluster.
@@ -77,7 +78,7 @@ func (k *Tracker) describe(r reading, addressed id.Mirror, index int) *Topic {
 	t := k.describeAlone(r, addressed, index)
 	t.emptySource = k.isEmpty(topicOn{k.run.Ledger().SourceCluster(r.cluster, addressed), r.topic})
 	if follows(r.desired) {
-		t.missedBy = k.requestWithout(Stop, t, r.begun)
+		t.missedBy, t.lacksConfig = k.stopWithout(t, r.begun), k.lacksConfig(r)
 	}
 	t.rival = k.rivalOf(r, addressed)
 	chain := k.chainAbove(r.topicOn)
@@ -175,7 +176,7 @@ func (k *Tracker) partitionOf(r reading, index int) partition {
 func (k *Tracker) mirrorOn(c id.Cluster, m id.Mirror) (x mirror) {
 	layout := k.run.Layout()
 	name, cluster := layout.Names.Mirror(m), layout.Names.Cluster(c)
-	x.ref.Name = name
+	x.ref.Name, x.sync = name, result.SyncInterval(layout.Settings.MetadataRefresh)
 	if slices.ContainsFunc(layout.Scenario.Mirrors, func(m format.Mirror) bool { return m.Name == name && m.To != cluster }) {
 		x.ref.Cluster = cluster
 	}

@@ -51,7 +51,7 @@ func (t *Topic) predicate(goal Goal) string {
 	switch t.class() {
 	case internalTopic:
 		return "internal, and each cluster has its own internal topics"
-	case nameTaken:
+	case nameTaken, precreated:
 		return fmt.Sprintf("not mirrored, because %s has its own topic of that name, with another topic id", t.cluster)
 	}
 	text := t.stateClause()
@@ -132,7 +132,7 @@ func (t *Topic) otherCopyClause() string {
 // omissionClause names a start or a stop that has left the topic out, if the goal needs such a request.
 func (t *Topic) omissionClause(goal Goal) string {
 	switch {
-	case t.missedBy != nil && rules[goal] != "":
+	case t.missedBy != nil && (rules[goal] != "" || goal == FailOver):
 		return "not covered by " + result.Cite(t.missedBy)
 	case t.leftOutBy != nil:
 		return "not covered by " + result.Cite(t.leftOutBy)

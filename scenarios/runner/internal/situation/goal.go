@@ -27,6 +27,7 @@ const (
 	AwaitCopy     // a wait for something that a running mirror brings about
 	AwaitWritable // a wait for a promotion
 	EndHealthy    // the partition is not FAILED when the run ends
+	FailOver      // the copy has taken over from a source that takes no writes when the run ends
 	EndWritable   // the topic takes writes when the run ends
 )
 

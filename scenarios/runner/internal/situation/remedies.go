@@ -35,12 +35,14 @@ type step uint8
 
 const (
 	createMirror step = iota
+	deleteTopics
 	awaitStopped
 	awaitPaused
 	startTopics
 	resumeTopics
 	recoverTopics
 	awaitMirroring
+	awaitSync    // of configs and offsets, which a stop or a pause ends
 	awaitSameLog // after awaitMirroring, because log alignment can truncate a copy that was equal
 	awaitWritable
 	stepCount
@@ -50,13 +52,20 @@ func before(steps ...step) remedy  { return remedy{addBefore, steps} }
 func atEnd(steps ...step) remedy   { return remedy{addAtEnd, steps} }
 func instead(steps ...step) remedy { return remedy{replace, steps} }
 
-// remedies has the one safe remedy for a goal in a situation. None adds a stop, which is a failover. None removes an exclusion or deletes
-// a topic. None starts a topic that another cluster copies from here, which could leave no cluster writable.
+// catchUp adds steps, followed by the waits after which a copy has all that its source has.
+func catchUp(steps ...step) remedy {
+	return before(append(steps, awaitMirroring, awaitSync, awaitSameLog)...)
+}
+
+// remedies has the one safe remedy for a goal in a situation. None adds a stop, which is a failover. None removes an exclusion, or deletes
+// a topic that has had records. None starts a topic that another cluster copies from here, which could leave no cluster writable. A pause
+// or a recover never gets a start that can truncate: the step is as likely to be left over in a rollback, where the topic is production.
 var remedies = map[Goal]map[class]remedy{
 	Start: {
 		noMirror:      before(createMirror),
 		internalTopic: {edit: leaveOut},
 		inTwinMirror:  {edit: useOwnMirror},
+		precreated:    before(deleteTopics),
 		lacksCopy:     {edit: declareCopy},
 		stopping:      before(awaitStopped),
 		starting:      {edit: leaveOut},
@@ -67,32 +76,34 @@ var remedies = map[Goal]map[class]remedy{
 	},
 	Stop: {
 		inTwinMirror: {edit: useOwnMirror},
-		notStarted:   before(startTopics, awaitMirroring, awaitSameLog),
+		notStarted:   catchUp(startTopics),
+		unmirrored:   catchUp(startTopics),
 		promoted:     {edit: leaveOut}, // a start would copy nothing new, and would truncate production
-		stale:        before(startTopics, awaitMirroring, awaitSameLog),
+		stale:        catchUp(startTopics),
 		stopping:     {edit: leaveOut},
-		starting:     before(awaitMirroring, awaitSameLog),
-		mirroring:    before(awaitSameLog),
+		starting:     catchUp(),
+		mirroring:    before(awaitSync, awaitSameLog),
 		cutOff:       {edit: fixDeadSource},
-		gaveUp:       before(recoverTopics, awaitMirroring, awaitSameLog),
-		needsRepair:  before(recoverTopics, awaitMirroring, awaitSameLog),
-		pausing:      before(awaitPaused, resumeTopics, awaitMirroring, awaitSameLog),
-		paused:       before(resumeTopics, awaitMirroring, awaitSameLog),
+		gaveUp:       catchUp(recoverTopics),
+		needsRepair:  catchUp(recoverTopics),
+		pausing:      catchUp(awaitPaused, resumeTopics),
+		paused:       catchUp(resumeTopics),
 	},
 	Pause: {
 		inTwinMirror: {edit: useOwnMirror},
-		notStarted:   before(startTopics, awaitMirroring, awaitSameLog),
-		promoted:     before(startTopics, awaitMirroring, awaitSameLog),
-		stale:        before(startTopics, awaitMirroring, awaitSameLog),
-		starting:     before(awaitMirroring, awaitSameLog),
-		gaveUp:       before(recoverTopics, awaitMirroring, awaitSameLog),
-		needsRepair:  before(recoverTopics, awaitMirroring, awaitSameLog),
+		notStarted:   catchUp(startTopics),
+		promoted:     {edit: leaveOut},
+		stale:        {edit: leaveOut},
+		starting:     catchUp(),
+		gaveUp:       catchUp(recoverTopics),
+		needsRepair:  catchUp(recoverTopics),
 		pausing:      {edit: leaveOut},
 		paused:       {edit: leaveOut},
 	},
 	Resume: {
 		inTwinMirror: {edit: useOwnMirror},
 		notStarted:   instead(startTopics),
+		unmirrored:   instead(startTopics),
 		promoted:     instead(startTopics),
 		stale:        instead(startTopics),
 		stopping:     instead(awaitStopped, startTopics),
@@ -104,8 +115,6 @@ var remedies = map[Goal]map[class]remedy{
 	Recover: {
 		inTwinMirror: {edit: useOwnMirror},
 		notStarted:   instead(startTopics),
-		promoted:     instead(startTopics),
-		stale:        instead(startTopics),
 		starting:     {edit: leaveOut},
 		mirroring:    {edit: leaveOut},
 		pausing:      instead(awaitPaused, resumeTopics),
@@ -161,16 +170,27 @@ func (t *Topic) remedyFor(goal Goal) remedy {
 			return remedy{}
 		}
 	}
-	if t.emptySource { // `until same-log` does not accept two empty logs
-		r.steps = slices.DeleteFunc(slices.Clone(r.steps), func(s step) bool { return s == awaitSameLog })
-	}
+	r.steps = slices.DeleteFunc(slices.Clone(r.steps), t.skips)
 	return r
+}
+
+// skips reports whether a wait has nothing to wait for.
+func (t *Topic) skips(s step) bool {
+	switch s {
+	case awaitSync:
+		return !t.isIdle() && !t.lacksConfig
+	case awaitSameLog: // it does not accept two empty logs
+		return t.emptySource
+	}
+	return false
 }
 
 func (t *Topic) canTake(s step) bool {
 	switch s {
 	case createMirror:
 		return t.desired == record.WantNone && t.onward == nil
+	case deleteTopics: // only if the start succeeds then
+		return !t.needsCopy && t.exclusion.pattern == "" && t.lead.source != sourceUnreachable
 	case startTopics:
 		return t.lead.source.canBeCopied() && t.onward == nil && t.rival == nil && t.exclusion.pattern == ""
 	case resumeTopics, recoverTopics, awaitMirroring, awaitSameLog:

@@ -5,8 +5,8 @@ import (
 
 	"mirrorsim/model/id"
 	"mirrorsim/model/kip1279"
+	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/pattern"
 )
 
 // accepts reports whether the states of a topic allow a request to a mirror.
@@ -32,11 +32,13 @@ func (k *Tracker) describeForRequest(r reading, goal Goal, addressed id.Mirror) 
 	}
 	here, there := k.topicNamed(r.cluster, t.name), k.topicNamed(source, t.name)
 	t.hasNamesake = here != 0 && there != 0 && here != there
-	t.needsCopy = here == 0 && there != 0 && !k.run.Layout().Protocol.RequestRules().CreatesTopic
+	t.wasUsed = here != 0 && k.wasUsed(topicOn{r.cluster, here})
+	t.needsCopy = here != there && there != 0 && !k.run.Layout().Protocol.RequestRules().CreatesTopic
 	t.exclusion = k.exclusionOf(r.cluster, t.addressed.ref, t.name)
-	t.sourceInUse = max(k.written[topicOn{source, r.topic}], k.OfTopic(source, r.topic).askedAt) > t.askedAt
+	lastUse := max(k.written[topicOn{source, r.topic}], k.OfTopic(source, r.topic).askedAt)
+	t.sourceInUse = lastUse > t.askedAt || k.namedAsProduction(t.name, r.begun) == t.addressed.source
 	if goal != Start {
-		t.leftOutBy = k.requestWithout(Start, t, r.begun)
+		t.leftOutBy = k.startWithout(t, r.begun)
 	}
 	return t
 }
@@ -52,19 +54,14 @@ func (k *Tracker) topicNamed(c id.Cluster, name string) id.Topic {
 	return 0
 }
 
-// requestWithout returns the latest start or stop in the addressed mirror after a number of steps. It returns nil if one of those
-// requests covers the topic.
-func (k *Tracker) requestWithout(goal Goal, t *Topic, begun int) (request *format.Step) {
-	scenario := k.run.Layout().Scenario
-	for _, due := range k.run.Begun()[begun:] {
-		a, ok := due.Step.Do.(*format.Operate)
-		if !ok || GoalOf(a) != goal || scenario.FindMirror(a.Mirror) != scenario.FindMirror(t.addressed.ref) {
-			continue
+// wasUsed reports whether a topic has ever had a record on its cluster, or is at either end of a mirror there.
+func (k *Tracker) wasUsed(at topicOn) bool {
+	l := k.run.Ledger()
+	r := k.read(at)
+	for i := range r.states {
+		if log := l.StandingLog(l.Seek(r.place(i).partition), at.cluster); log != nil && log.End > 0 {
+			return true
 		}
-		if slices.Contains(a.Topics, t.name) || pattern.MatchesAny(a.Patterns, t.name) || due.Step.Line == 0 {
-			return nil
-		}
-		request = due.Step
 	}
-	return request
+	return k.written[at] != 0 || r.desired != record.WantNone || k.OfTopic(at.cluster, at.topic).onward != nil
 }

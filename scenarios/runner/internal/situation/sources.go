@@ -106,6 +106,24 @@ func (k *Tracker) isEmpty(at topicOn) bool {
 	return true
 }
 
+// lacksConfig reports whether the source of a copy has a config that the mirror is to sync, and that the copy does not have yet.
+func (k *Tracker) lacksConfig(r reading) bool {
+	l := k.run.Ledger()
+	source, ok := l.Source(r.cluster, r.mirror)
+	i := slices.IndexFunc(l.Topology.Sync, func(s ledger.SyncLists) bool { return s.Cluster == r.cluster && s.Mirror == r.mirror })
+	if !ok || i < 0 {
+		return false
+	}
+	topic := l.Topics[l.Seek(r.place(0).partition).Topic]
+	for key := range topic.ConfigLimit(source) {
+		want, got := topic.Config(source, key), topic.Config(r.cluster, key)
+		if want.Set && (!got.Set || got.Number != want.Number) && !l.Topology.Sync[i].Excluded[key] {
+			return true
+		}
+	}
+	return false
+}
+
 // upstream returns the cluster that a topic follows, if it is mirroring or paused.
 func (k *Tracker) upstream(at topicOn) (_ id.Cluster, ok bool) {
 	x := k.intentOf(at)

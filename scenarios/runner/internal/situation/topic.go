@@ -3,6 +3,7 @@ package situation
 import (
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/result"
 )
 
 // Topic is the situation of a topic on one cluster. It is a snapshot, which later events do not change.
@@ -19,6 +20,7 @@ type Topic struct {
 	uniform   bool      // all partitions have that state
 
 	emptySource bool   // no partition has a batch on the source
+	lacksConfig bool   // a sync would change one of its configs
 	neverStops  bool   // the lead is UNKNOWN, and this protocol does not stop such a partition
 	grown       bool   // partitions were added after the desired state was set
 	onward      *Topic // a copy that follows this cluster; nil if there is none
@@ -30,10 +32,11 @@ type Topic struct {
 	addressed    mirror
 	exclusion    exclusion
 	hasNamesake  bool         // the topics of this name here and on the source have different topic ids
-	needsCopy    bool         // the topic does not exist, and this protocol's start does not create it
+	wasUsed      bool         // see Tracker.wasUsed; of this cluster's topic of that name
+	needsCopy    bool         // this cluster lacks the source's topic, and this protocol's start does not create it
 	leftOutBy    *format.Step // a start of other topics since this one was stopped, or nil
 	missedBy     *format.Step // a stop of other topics since this one was started, or nil
-	sourceInUse  bool         // since this topic was stopped, the source has taken a write or has been promoted
+	sourceInUse  bool         // since this topic was stopped, the source has taken a write, or has become production
 	ownMirrorFit bool         // the topic's own mirror would have accepted the request
 	wasInTransit bool         // a partition had not reached the desired state when the request was sent
 }
@@ -42,6 +45,7 @@ type Topic struct {
 type mirror struct {
 	ref    format.MirrorRef
 	source string // "" if the mirror does not exist
+	sync   result.SyncInterval
 }
 
 // partition is the situation of one partition.
@@ -96,6 +100,9 @@ func (t *Topic) isSteady() bool { return t.isSettled() && !t.wasInTransit }
 
 // isIdle reports whether only a start makes the topic follow a source.
 func (t *Topic) isIdle() bool { return !follows(t.desired) }
+
+// MissedAFailover reports whether a stop has left the topic out of a failover to its cluster.
+func (t *Topic) MissedAFailover() bool { return t.missedBy != nil }
 
 func (t *Topic) inAnotherMirror() bool {
 	return t.desired != record.WantNone && t.mirror.ref != t.addressed.ref
