@@ -37,6 +37,7 @@ const (
 	starting // or about to retry
 	mirroring
 	cutOff      // from its source
+	delayed     // its fetches time out
 	orphaned    // its source no longer has it
 	looping     // see Topic.inLoop
 	gaveUp      // it has used up its retries on an error that has ended
@@ -117,6 +118,8 @@ func (t *Topic) classIfMirroring() class {
 		return looping
 	case t.lead.source == sourceUnreachable:
 		return cutOff
+	case t.lead.source == sourceTooSlow:
+		return delayed
 	case t.lead.source == sourceLacksIt:
 		return orphaned
 	case t.awaitsOperator() && (t.lead.reason == record.SourceUnreachable || t.lead.reason == record.ReverseActive):

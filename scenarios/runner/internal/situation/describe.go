@@ -121,7 +121,7 @@ func (k *Tracker) describeAlone(r reading, addressed id.Mirror, index int) *Topi
 		addressed: k.mirrorOn(r.cluster, addressed),
 	}
 	if r.desired == record.WantNone {
-		t.lead.source = k.statusOnSource(r.place(0), l.SourceCluster(r.cluster, addressed))
+		t.lead.source, t.lead.delay = k.statusOnSource(r.place(0), l.SourceCluster(r.cluster, addressed))
 		return t
 	}
 	stored := l.Topics[l.Seek(r.place(0).partition).Topic]
@@ -145,7 +145,7 @@ func (k *Tracker) leadOf(r reading, index int) partition {
 		all = append(all, k.partitionOf(r, i))
 	}
 	unsettled := func(p partition) uint8 { return id.Bit(p.state != targets[r.desired]) }
-	unreachable := func(p partition) uint8 { return id.Bit(p.source == sourceUnreachable) }
+	unreachable := func(p partition) uint8 { return id.Bit(p.source == sourceUnreachable || p.source == sourceTooSlow) }
 	failed := func(p partition) uint8 { return id.Bit(p.state == record.Failed) }
 	return slices.MaxFunc(all, func(a, b partition) int {
 		return cmp.Or(
@@ -162,10 +162,10 @@ func (k *Tracker) partitionOf(r reading, index int) partition {
 	p := partition{
 		index:    index,
 		state:    stored.state,
-		source:   k.statusOnSource(at, l.SourceCluster(r.cluster, r.mirror)),
 		aligning: k.aligning[at],
 		promoted: r.desired == record.WantStopped && !l.Seek(at.partition).In[r.cluster].Mirrored,
 	}
+	p.source, p.delay = k.statusOnSource(at, l.SourceCluster(r.cluster, r.mirror))
 	if stored.state == record.Failed {
 		p.reason, p.retries = stored.reason, k.retriesAfter(stored.attempts)
 	}

@@ -109,6 +109,8 @@ func (t *Topic) sourceClause() string {
 		return ""
 	case t.lead.source == sourceUnreachable:
 		return "the source, " + source + ", cannot be reached"
+	case t.lead.source == sourceTooSlow:
+		return t.lead.delay
 	case t.lead.source == sourceLacksIt && !t.neverStops:
 		return "missing on the source, " + source
 	case t.lead.state == record.Failed && !t.lead.promoted:

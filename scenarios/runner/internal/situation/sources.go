@@ -37,17 +37,20 @@ func (k *Tracker) SourceLeaderAnswers(c id.Cluster, p id.Partition) bool {
 	return ok && pt.In[source].Registered && k.answers(pt.In[source].Leader, asker)
 }
 
-// statusOnSource depends on the source and on the links to it, but not on the health of the standby.
-func (k *Tracker) statusOnSource(at place, source id.Cluster) sourceStatus {
+// statusOnSource depends on the source and on the links to it, but not on the health of the standby. For delay, see partition.delay.
+func (k *Tracker) statusOnSource(at place, source id.Cluster) (best sourceStatus, delay string) {
 	pt := k.run.Ledger().Seek(at.partition)
 	if pt == nil || source == ledger.NoCluster || !pt.In[source].Registered {
-		return sourceLacksIt
+		return sourceLacksIt, ""
 	}
-	best := sourceUnreachable
+	best = sourceUnreachable
 	for _, asker := range k.askers(pt, at.cluster) {
 		best = min(best, k.statusSeenBy(asker, pt, source))
 	}
-	return best
+	if best == sourceTooSlow {
+		delay = k.describeDelay(at, source)
+	}
+	return best, delay
 }
 
 // askers returns the brokers of a standby that may fetch a partition next: its leader if that runs, and otherwise all.
@@ -62,6 +65,8 @@ func (k *Tracker) askers(pt *ledger.Part, standby id.Cluster) []id.Node {
 func (k *Tracker) statusSeenBy(asker id.Node, pt *ledger.Part, source id.Cluster) sourceStatus {
 	leader := pt.In[source].Leader
 	switch answers := k.answers(leader, asker); {
+	case answers && k.timesOut(link{asker, leader}):
+		return sourceTooSlow
 	case answers && k.run.Ledger().PartWritable(pt, source):
 		return sourceWritable
 	case answers, !k.runs(leader) && k.hasCandidate(pt, source, asker):

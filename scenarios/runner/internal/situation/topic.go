@@ -55,8 +55,9 @@ type partition struct {
 	reason   record.Reason // of a FAILED partition
 	retries  retries       // likewise
 	source   sourceStatus
-	aligning bool // it has yet to finish the truncation that its start has asked for
-	promoted bool // it has reached STOPPED since it was last a copy
+	delay    string // a clause on the faults that make the source too slow
+	aligning bool   // it has yet to finish the truncation that its start has asked for
+	promoted bool   // it has reached STOPPED since it was last a copy
 }
 
 // retries says whether a FAILED partition is tried again without the operator.
@@ -74,6 +75,7 @@ type sourceStatus uint8
 const (
 	sourceWritable sourceStatus = iota
 	sourceReadable              // it can be reached, but takes no writes now
+	sourceTooSlow               // its responses arrive after the mirror has given up
 	sourceUnreachable
 	sourceLacksIt
 )
