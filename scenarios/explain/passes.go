@@ -214,8 +214,9 @@ func (c *inquiry) optionsToCheck(ctx context.Context, r *runner.Result) string {
 	if len(r.Failures) > 0 {
 		failure = fmt.Sprintf("the first failure (%s%s)", runner.AtLine(r.Failures[0].Line), r.Failures[0].Text)
 	}
+	outcome := passOrWarning(c.run(ctx, undo.on(c.design.Config)))
 	options := difference(c.design.Config, undo.on(c.design.Config))
-	return noKnownFlaw + failure + ", and the run passes without " + setFlags(options.strings())
+	return noKnownFlaw + failure + ", and " + outcome + " without " + setFlags(options.strings())
 }
 
 // stepToCheck blames the first step that was refused, or else the first statement that failed. It adds what was in its way.
@@ -279,10 +280,23 @@ func nextFailure(r *runner.Result) string {
 	if ranked := r.Ranked(); len(ranked) > 0 {
 		return "the run violates " + ranked[0].String()
 	}
-	if loss := lossOf(r); loss.records() > 0 {
-		return "the run passes, but " + loss.String()
+	switch loss := lossOf(r); {
+	case loss.records() == 0:
+		return passOrWarning(r)
+	case len(r.Warnings) > 0:
+		return passOrWarning(r) + ", and " + loss.String()
+	default:
+		return passOrWarning(r) + ", but " + loss.String()
 	}
-	return "the run passes"
+}
+
+// passOrWarning describes a run without failures. One with a warning does not pass in strict mode.
+func passOrWarning(r *runner.Result) string {
+	if len(r.Warnings) == 0 {
+		return "the run passes"
+	}
+	w := r.Warnings[0]
+	return fmt.Sprintf("the run gets a warning instead (%s%s)", runner.AtLine(w.Line), w.Text)
 }
 
 // lossAdvice names the cause of the records that r has lost. It returns "" unless a failed statement is about lost records, and the first

@@ -58,7 +58,7 @@ func ReusedOffsets(ranges []reuse.Range, names *id.Names) (warnings []Warning) {
 			Text:  names.Cluster(x.Cluster) + "/" + names.Partition(x.Partition) + " " + loss.OffsetRange(x.First, x.Last),
 			Problem: "had been read by a consumer, but will hold new records: the copy had followed its source's log start offset back, " +
 				"and was promoted before it had caught up",
-			Remedy: "wait for a lag of 0 before the stop; a consumer that keeps its offset without a leader epoch skips the new records",
+			Remedy: "a consumer that keeps its offset without a leader epoch skips the new records",
 		})
 	}
 	return warnings
