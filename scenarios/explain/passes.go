@@ -214,7 +214,10 @@ func (c *inquiry) optionsToCheck(ctx context.Context, r *runner.Result) string {
 	if len(r.Failures) > 0 {
 		failure = fmt.Sprintf("the first failure (%s%s)", runner.AtLine(r.Failures[0].Line), r.Failures[0].Text)
 	}
-	outcome := passOrWarning(c.run(ctx, undo.on(c.design.Config)))
+	outcome := "the run passes"
+	if len(c.run(ctx, undo.on(c.design.Config)).Warnings) > 0 {
+		outcome = "only warnings remain"
+	}
 	options := difference(c.design.Config, undo.on(c.design.Config))
 	return noKnownFlaw + failure + ", and " + outcome + " without " + setFlags(options.strings())
 }
@@ -237,6 +240,8 @@ func stepToCheck(r *runner.Result) string {
 		return runner.AtLine(first.Line) + blockers.NotStarted
 	case blockers.Copy.Remedy != "":
 		return runner.AtLine(first.Line) + blockers.Copy.String()
+	case blockers.GroupSync != "":
+		return runner.AtLine(first.Line) + blockers.GroupSync
 	}
 	advice := fmt.Sprintf("%sthe first failure (%s%s), so check the scenario's steps and expectations", noKnownFlaw,
 		runner.AtLine(first.Line), first.Text)
@@ -280,23 +285,19 @@ func nextFailure(r *runner.Result) string {
 	if ranked := r.Ranked(); len(ranked) > 0 {
 		return "the run violates " + ranked[0].String()
 	}
-	switch loss := lossOf(r); {
-	case loss.records() == 0:
-		return passOrWarning(r)
-	case len(r.Warnings) > 0:
-		return passOrWarning(r) + ", and " + loss.String()
-	default:
-		return passOrWarning(r) + ", but " + loss.String()
+	outcome, caveats := "the run passes", []string{}
+	if loss := lossOf(r); loss.records() > 0 {
+		caveats = append(caveats, loss.String())
 	}
-}
-
-// passOrWarning describes a run without failures. One with a warning does not pass in strict mode.
-func passOrWarning(r *runner.Result) string {
-	if len(r.Warnings) == 0 {
-		return "the run passes"
+	if len(r.Warnings) > 0 { // it does not pass in strict mode
+		w := r.Warnings[0]
+		outcome = "the run has no failure"
+		caveats = append(caveats, "a warning remains ("+runner.AtLine(w.Line)+w.Text+")")
 	}
-	w := r.Warnings[0]
-	return fmt.Sprintf("the run gets a warning instead (%s%s)", runner.AtLine(w.Line), w.Text)
+	if len(caveats) == 0 {
+		return outcome
+	}
+	return outcome + ", but " + strings.Join(caveats, ", and ")
 }
 
 // lossAdvice names the cause of the records that r has lost. It returns "" unless a failed statement is about lost records, and the first

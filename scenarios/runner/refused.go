@@ -84,3 +84,11 @@ func AtLine(line int) string {
 	}
 	return fmt.Sprintf("line %d: ", line)
 }
+
+// awaitedBy returns the condition of a wait, if that can also be an expectation. Otherwise it returns nil.
+func awaitedBy(a format.Act) (condition format.Expectation) {
+	if until, ok := a.(*format.Until); ok {
+		condition, _ = until.Cond.(format.Expectation)
+	}
+	return condition
+}

@@ -25,6 +25,7 @@ type cause struct {
 	kind       string // tells apart the causes that one step can be
 	client     string // if set, all steps of this client are one cause
 	inFlight   bool
+	byMember   bool // a member on the standby has kept a sync from running
 	acceptable bool // a runbook may intend it
 }
 
@@ -199,7 +200,7 @@ func (q *inquiry) producer(w *entry) *step {
 }
 
 func (q *inquiry) isPartition(tp format.TP, c id.Cluster) bool {
-	return tp.Cluster == q.name(c) && tp.Topic == q.topic &&
+	return tp.Cluster == q.name(c) && q.hasTopic([]string{tp.Topic}) &&
 		(tp.Partition == format.AllPartitions || tp.Partition == int(q.report.Partition.Index))
 }
 

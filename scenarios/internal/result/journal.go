@@ -96,6 +96,7 @@ type entry struct {
 	config     *configChange    // that has happened
 	expiredBy  record.ConfigKey // the config under which records expire in that way
 
+	bySync        bool  // a mirror has stored the offset
 	byStop        bool  // a stop has truncated the log to its last stable offset
 	highWatermark int64 // before a truncation
 }
@@ -236,7 +237,7 @@ func (j *Journal) Observe(l *ledger.Ledger, e *event.Event) {
 		if x.Tombstone {
 			k = offsetRemoved
 		}
-		j.note(e, entry{kind: k, cluster: l.Cluster(e.Node), group: x.Group, to: x.Offset})
+		j.note(e, entry{kind: k, cluster: l.Cluster(e.Node), group: x.Group, to: x.Offset, bySync: x.Origin == record.CommitMirror})
 	case event.ConsumerMoved:
 		x := typed.AsConsumerMoved(e)
 		j.note(e, entry{kind: groupMoved, cluster: x.Cluster, group: e.Node, to: x.Position, code: x.Code})

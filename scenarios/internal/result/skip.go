@@ -64,6 +64,9 @@ func (q *inquiry) truncatedBelowOffset(x ledger.MissedRecord, start, consume *st
 
 // noOffset explains why a group had no usable committed offset at m. The clause so describes the consequence.
 func (q *inquiry) noOffset(x ledger.MissedRecord, m moment, so string, consume *step) cause {
+	if c, ok := q.passedOver(x.Group, x.Cluster, consume, m, so); ok {
+		return c
+	}
 	here := q.name(x.Cluster)
 	ofGroup := func(e *entry) bool { return (e.kind == offsetStored || e.kind == offsetRemoved) && e.group == x.Group }
 	local := q.lastOffset(x.Group, x.Cluster, m)

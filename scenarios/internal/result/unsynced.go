@@ -15,7 +15,8 @@ type unsyncedOffset struct {
 	commit      *entry     // the group's latest on the source, or else on any other cluster
 	source      id.Cluster // of the standby's mirror
 	standby     id.Cluster
-	consequence string // a clause
+	outdatedAt  id.Duration // when an offset that the standby had expired or fell behind, if it had one
+	consequence string      // a clause
 }
 
 // syncChance is the opportunity that the mirror had to sync an offset. The zero value means that the time was too short.
@@ -38,14 +39,19 @@ func (q *inquiry) unsynced(latest *entry, standby id.Cluster, m moment, conseque
 	return u
 }
 
-// awaitingSync returns the group's offset on the source, if the standby's latest mirror before m was to copy it, and the standby's own
-// offset has not changed since that mirror started. Otherwise it returns nil.
+// awaitingSync is like offsetToSync, but returns nil if the standby's own offset has changed since its mirror started.
 func (q *inquiry) awaitingSync(group id.Node, standby id.Cluster, m moment) *entry {
-	start := last(q.ofTopic, m, desired(record.WantMirroring, standby))
-	if start == nil || q.filterAgainst(group, standby, m) != nil {
+	start, local := last(q.ofTopic, m, desired(record.WantMirroring, standby)), q.lastOffset(group, standby, m)
+	if start != nil && local != nil && local.order > start.order {
 		return nil
 	}
-	if local := q.lastOffset(group, standby, m); local != nil && local.order > start.order {
+	return q.offsetToSync(group, standby, m)
+}
+
+// offsetToSync returns the group's offset on the source, if the standby's latest mirror before m was to copy it. Otherwise it returns nil.
+func (q *inquiry) offsetToSync(group id.Node, standby id.Cluster, m moment) *entry {
+	start := last(q.ofTopic, m, desired(record.WantMirroring, standby))
+	if start == nil || q.filterAgainst(group, standby, m) != nil {
 		return nil
 	}
 	if stop := q.stopInForce(standby, m); stop != nil {
@@ -173,11 +179,11 @@ func (u unsyncedOffset) readySince(deadline moment) id.Duration {
 	mirroring := first(u.ofPart, started.moment, func(e *entry) bool {
 		return on(stateStored, u.standby)(e) && e.state == record.Mirroring && e.order < deadline.order
 	})
-	return max(committed.time, cmp.Or(mirroring, started).time)
+	return max(committed.time, cmp.Or(mirroring, started).time, u.outdatedAt)
 }
 
 // blameMember blames the step that gave the group a member on the standby. The sync had to precede the deadline.
-func (u unsyncedOffset) blameMember(chance syncChance, deadline *step) cause {
+func (u unsyncedOffset) blameMember(chance syncChance, deadline *step) (c cause) {
 	group, here, wait := u.names.Node(u.commit.group), u.name(u.standby), u.syncInterval().WaitStep()
 	consumes := is(func(a *format.Consume) bool { return a.Client == group && a.From.Cluster == here })
 	processes := is(func(a *format.Process) bool { return a.Client == group && a.From.Cluster == here })
@@ -185,12 +191,24 @@ func (u unsyncedOffset) blameMember(chance syncChance, deadline *step) cause {
 
 	const effect = "A sync skips a group that has a member there, and %s."
 	if chance.hasLeft {
-		return blame(starter, "this member of %s on %s stayed until shortly before %v. "+effect, group, here, deadline, u.consequence).
+		c = blame(starter, "this member of %s on %s stayed until shortly before %v. "+effect, group, here, deadline, u.consequence).
 			advise("Add %s between its leaving and %v.", wait, deadline)
+	} else {
+		c = blame(starter, "this member of %s on %s was still in the group at %v. "+effect, group, here, deadline, u.consequence).
+			advise("Put %s and then %s before %v. The group reads nothing on %s until you start it there again.",
+				u.leaveSteps(deadline), wait, deadline, here)
 	}
-	return blame(starter, "this member of %s on %s was still in the group at %v. "+effect, group, here, deadline, u.consequence).
-		advise("Put `leave %s on %s` and then %s before %v. The group reads nothing on %[2]s until you start it there again.",
-			group, here, wait, deadline)
+	c.byMember = true
+	return c
+}
+
+// leaveSteps quotes the steps with which the group leaves both clusters before a deadline, which may be nil.
+func (u unsyncedOffset) leaveSteps(deadline *step) string {
+	leave := func(c id.Cluster) string { return "`leave " + u.names.Node(u.commit.group) + " on " + u.name(c) + "`" }
+	if deadline != nil && u.hasMember(u.commit.group, u.source, deadline.moment) {
+		return leave(u.source) + ", " + leave(u.standby)
+	}
+	return leave(u.standby)
 }
 
 // notCopied states what is known if neither a lack of time nor a member explains the missing offset. It blames no step.
