@@ -108,6 +108,10 @@ func (h handle) FailureOf(step *format.Step, ops []uint32, topic string) wire.Co
 	return h.r.effects.FailureOf(step, ops, topic)
 }
 
+func (h handle) StopThatMissed(source id.Cluster, topic id.Topic) *format.Step {
+	return h.Situations().StopThatMissed(source, topic)
+}
+
 // For package situation.
 
 func (h handle) MirrorFilters(ref format.MirrorRef) (format.Mirror, bool) {

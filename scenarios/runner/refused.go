@@ -85,10 +85,12 @@ func AtLine(line int) string {
 	return fmt.Sprintf("line %d: ", line)
 }
 
-// awaitedBy returns the condition of a wait, if that can also be an expectation. Otherwise it returns nil.
-func awaitedBy(a format.Act) (condition format.Expectation) {
-	if until, ok := a.(*format.Until); ok {
-		condition, _ = until.Cond.(format.Expectation)
+// awaitedBy returns the expectation that a step waits for, or nil.
+func awaitedBy(a format.Act) format.Expectation {
+	until, ok := a.(*format.Until)
+	if !ok {
+		return nil
 	}
-	return condition
+	becomes, _ := until.Cond.(format.Becomes)
+	return becomes.Expectation
 }

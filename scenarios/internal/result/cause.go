@@ -144,7 +144,20 @@ func (q *inquiry) deletedTopic(w *entry, from id.Cluster) cause {
 
 func (q *inquiry) unavailable(b breach.Breach) cause {
 	s := cmp.Or(q.outageAt(q.end(), b.On, b.On), q.outageAt(q.end(), b.Cluster, b.On), q.faultBefore(q.end()), q.lastPromotion(b.On))
+	if stop := q.stopThatMissed(b.On); stop != nil {
+		return blame(s, "the records were %s. Their topic did not fail over, because %s does not cover it.", b.Why, Cite(stop))
+	}
 	return blame(s, "the records were %s.", b.Why)
+}
+
+// stopThatMissed remembers the result of [Run.StopThatMissed], which every unavailable record asks for.
+func (q *inquiry) stopThatMissed(source id.Cluster) *format.Step {
+	stop, known := q.missedBy[source]
+	if !known {
+		stop = q.run.StopThatMissed(source, q.topicID)
+		q.missedBy[source] = stop
+	}
+	return stop
 }
 
 func (q *inquiry) unexplained(x ledger.LostRecord, w *entry) cause {

@@ -140,10 +140,11 @@ type inquiry struct {
 	topic     string // as steps name it
 	ofTopic   []entry
 	ofPart    []entry
-	writes    map[record.Record]*entry // filled when first needed
-	uncopied  map[breach.Record]bool   // likewise
-	effective []step                   // likewise; see steps
-	faultAt   map[outageQuery]*step    // the results of outageAt, which every lost record asks for
+	writes    map[record.Record]*entry    // filled when first needed
+	uncopied  map[breach.Record]bool      // likewise
+	effective []step                      // likewise; see steps
+	faultAt   map[outageQuery]*step       // the results of outageAt, which every lost record asks for
+	missedBy  map[id.Cluster]*format.Step // the results of stopThatMissed
 }
 
 // outageQuery has the arguments of outageAt.
@@ -154,7 +155,7 @@ type outageQuery struct {
 
 func newInquiry(l *ledger.Ledger, j *Journal, r *ledger.LossReport) *inquiry {
 	q := topicInquiry(l, j, r.Partition.Topic)
-	q.report, q.faultAt = r, map[outageQuery]*step{}
+	q.report, q.faultAt, q.missedBy = r, map[outageQuery]*step{}, map[id.Cluster]*format.Step{}
 	if j != nil {
 		q.ofPart = j.parts[r.Partition]
 	}

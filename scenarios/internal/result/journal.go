@@ -20,6 +20,8 @@ type Run interface {
 	SyncsGroup(c id.Cluster, m id.Mirror, group id.Node) bool
 	// FailureOf returns the error of a step whose admin operations are known to have changed nothing about a topic, and otherwise OK.
 	FailureOf(step *format.Step, ops []uint32, topic string) wire.Code
+	// StopThatMissed returns the stop of a failover from a source that has left a topic out, or nil.
+	StopThatMissed(source id.Cluster, topic id.Topic) *format.Step
 }
 
 // Journal records when the steps of a run began, and the events that can explain a loss.

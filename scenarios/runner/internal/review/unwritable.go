@@ -71,17 +71,14 @@ func (r *Review) whyBrokersRefuse(at place) (why result.Explanation) {
 		facts = []string{tp.String() + " has too few working in-sync replicas"}
 		waits += fmt.Sprintf(" and `until isr %s/%s-*=%d`", tp.Cluster, tp.Topic, l.Replicas(at.cluster, at.partition).Len())
 	}
-	missedAFailover := false
 	for c := range id.Cluster(l.Clusters) {
 		if desired := l.Desired(c, at.partition); desired == record.WantMirroring || desired == record.WantPaused {
-			standby := r.Situations().OfTopic(c, at.partition.Topic)
-			facts = append(facts, situation.Facts(situation.FailOver, standby))
-			missedAFailover = missedAFailover || standby.MissedAFailover()
+			facts = append(facts, situation.Facts(situation.FailOver, r.Situations().OfTopic(c, at.partition.Topic)))
 		}
 	}
 	why.Fact = strings.Join(facts, "; ")
-	if missedAFailover { // with the source back, the run would pass although the topic never fails over
-		return why
+	if r.Situations().StopThatMissed(at.cluster, at.partition.Topic) != nil {
+		return why // with the source back, the run would pass although the topic never fails over
 	}
 	why.Remedy = "add " + waits
 	if r.hadFault() {

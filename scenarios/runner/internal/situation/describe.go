@@ -59,6 +59,16 @@ func (k *Tracker) OfPartition(c id.Cluster, p id.Partition) *Topic {
 	return k.describe(r, r.mirror, int(p.Index))
 }
 
+// StopThatMissed returns the stop of a failover from a source that has left a topic mirroring or paused, or nil.
+func (k *Tracker) StopThatMissed(source id.Cluster, topic id.Topic) (stop *format.Step) {
+	for c := range id.Cluster(k.run.Ledger().Clusters) {
+		if followed, ok := k.upstream(topicOn{c, topic}); ok && followed == source {
+			stop = cmp.Or(stop, k.OfTopic(c, topic).missedBy)
+		}
+	}
+	return stop
+}
+
 // BeforeItsStop returns the situation that a stop has met, given the desired state until then. The controller must have accepted that
 // stop in the latest event. If a broker has checked the states, any failure came after that check, and is taken back.
 func (k *Tracker) BeforeItsStop(c id.Cluster, topic id.Topic, desired record.Desired, checked bool) *Topic {

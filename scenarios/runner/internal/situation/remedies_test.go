@@ -8,19 +8,24 @@ import (
 	"testing"
 
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/runner"
 )
 
 // In the scripts of this file, "; " separates lines.
 const (
-	topology = "setting failure-attempts=3; cluster east brokers=1; cluster west brokers=3; topic t on east partitions=2 replicas=1; " +
+	topology = "setting failure-attempts=3; cluster east brokers=1; cluster west brokers=3; " +
+		"topic t on east partitions=2 replicas=1 " + ownConfig + "; " +
 		"client pe producer on east; client pw producer on west; mirror m from east to west; mirror back from west to east"
+
+	ownConfig = "retention.ms=2592000000"
 
 	backlog  = "produce pe east/t-0 3" // the copy lacks these records, so a remedy that promotes it too early loses them
 	start    = "start t in m"
 	pause    = "pause t in m"
+	resume   = "resume t in m"
 	stop     = "stop t in m"
-	caughtUp = backlog + "; " + start + "; until state west/t=MIRRORING; until same-log east/t west/t; wait 1s"
+	caughtUp = backlog + "; " + start + "; until state west/t=MIRRORING; until same-log east/t west/t; wait 2m"
 	isPaused = caughtUp + "; " + pause + "; until state west/t=PAUSED; " + backlog
 	promoted = caughtUp + "; " + stop + "; until writable west/t; produce pw west/t-0 2"
 	cutLink  = caughtUp + "; fault cut west>east; " + backlog
@@ -28,7 +33,10 @@ const (
 	writtenOnlyToWest = 2
 )
 
-var requests = []string{start, stop, pause, "resume t in m", "recover t in m", "delete m", "produce pw west/t-0 1"}
+var requests = []string{start, stop, pause, resume, "recover t in m", "delete m", "produce pw west/t-0 1"}
+
+// ending lets every request complete, and a running mirror sync the configs.
+var ending = []string{"fault heal east", "wait 2m"}
 
 // stateCase is a state in which each request is sent.
 type stateCase struct {
@@ -48,9 +56,10 @@ var stateCases = map[string]stateCase{
 	"paused":    {isPaused, "t is (already )?PAUSED in mirror m", pause, "start stop pause recover produce"},
 	"pausing": {caughtUp + "; " + pause,
 		"is (MIRRORING|PAUSING|(already )?PAUSED) in mirror m", pause, "start stop pause resume recover produce"},
-	"stopping": {caughtUp + "; " + stop, "is (MIRRORING|STOPPING) in mirror m", stop, "start stop resume delete produce"},
-	"stopped":  {promoted, "t is (already )?STOPPED in mirror m", stop, "stop pause resume recover"},
-	"stale":    {promoted + "; production t on east; " + backlog, "t is (already )?STOPPED in mirror m", stop, "stop pause resume recover"},
+	"stopping":   {caughtUp + "; " + stop, "is (MIRRORING|STOPPING) in mirror m", stop, "start stop resume delete produce"},
+	"stopped":    {promoted, "t is (already )?STOPPED in mirror m", stop, "stop pause resume"},
+	"idle drill": {promoted + "; production t on east", "t is (already )?STOPPED in mirror m", stop, "stop pause resume"},
+	"stale":      {promoted + "; production t on east; " + backlog, "t is (already )?STOPPED in mirror m", stop, "stop pause resume"},
 	"reversed": {promoted + "; start t in back; until state east/t=MIRRORING; until same-log west/t east/t; wait 1s",
 		"STOPPED in mirror m .* MIRRORING in mirror back on east", stop, ""},
 	"excluded": {caughtUp + "; stop in m pattern=t.*; until writable west/t", "STOPPED in mirror m", "stop in m pattern=t.*", ""},
@@ -63,7 +72,7 @@ var stateCases = map[string]stateCase{
 	"dead source, out of retries": {caughtUp + "; fault crash east; wait 5m",
 		"FAILED .* with no retries left .* east, cannot be reached", start, "stop"},
 	"dead source, paused":  {isPaused + "; fault crash east", "PAUSED .* east, cannot be reached", pause, "pause"},
-	"dead source, stopped": {promoted + "; fault crash east", "STOPPED .* east, cannot be reached", stop, "stop"},
+	"dead source, stopped": {promoted + "; fault crash east", "STOPPED .* east, cannot be reached", stop, "stop pause"},
 }
 
 func TestEachRequestInEachState(t *testing.T) {
@@ -72,7 +81,7 @@ func TestEachRequestInEachState(t *testing.T) {
 			t.Run(revision+"/"+name, func(t *testing.T) {
 				refused := 0
 				for _, request := range requests {
-					lines := script(revision, topology, c.script, request)
+					lines := script(revision, topology, "wait 5s", c.script, request) // the first sync precedes the start
 					if w, ok := refusalOfLast(t, lines); ok {
 						refused++
 						t.Run(request, func(t *testing.T) { c.check(t, lines, w) })
@@ -108,19 +117,21 @@ func (c stateCase) check(t *testing.T, lines []string, w runner.Warning) {
 	}
 }
 
-// checkRemedy follows the remedy for the last line. Each copy can catch up, so the only cost that may arise is that of a start.
+// checkRemedy follows the remedy for the last line. Each copy can catch up, so the only cost that may arise is that of a start, and only
+// for a request that is meant to move production.
 func checkRemedy(t *testing.T, lines []string, remedy string) {
 	t.Helper()
 	if strings.Contains(remedy, "`stop") {
 		t.Error("a stop is advised")
 	}
-	r := run(t, append(follow(t, lines, remedy), "fault heal east", "wait 30s"))
+	r := run(t, slices.Concat(follow(t, lines, remedy), ending, []string{"expect config t on west " + ownConfig}))
 	if len(r.Refused)+len(r.Failures) > 0 {
 		t.Errorf("the remedy leaves %v and %v", r.Refused, r.Failures)
 	}
+	want, moves := productionAfter(t, lines)
 	for _, loss := range r.Table().Losses {
 		stated := strings.Contains(remedy, "discards what was written only to "+loss.Cluster) && loss.Records <= writtenOnlyToWest
-		if !stated {
+		if moves && !stated {
 			t.Errorf("the remedy loses %+v", loss)
 		}
 	}
@@ -128,7 +139,26 @@ func checkRemedy(t *testing.T, lines []string, remedy string) {
 		if topic.EndsUnwritable {
 			t.Errorf("the remedy leaves %s unwritable", topic.Name)
 		}
+		if !slices.Equal(topic.Production, want.Production) {
+			t.Errorf("production ends on %v, want %v", topic.Production, want.Production)
+		}
+		if !moves && topic.Lost != want.Lost {
+			t.Errorf("%d records are lost, and %d without the request", topic.Lost, want.Lost)
+		}
 	}
+}
+
+// productionAfter returns where the last line is meant to leave the topic. Unless that line moves production, the whole result is that of
+// the script without it.
+func productionAfter(t *testing.T, lines []string) (want result.Topic, moves bool) {
+	t.Helper()
+	switch lines[len(lines)-1] {
+	case stop:
+		return result.Topic{Production: []string{"west"}}, true
+	case start, resume:
+		return result.Topic{Production: []string{"east"}}, true
+	}
+	return run(t, slices.Concat(lines[:len(lines)-1], ending)).Table().Topics[0], false
 }
 
 // follow edits a script as the remedy for its last line says.

@@ -103,9 +103,6 @@ func (t *Topic) isSteady() bool { return t.isSettled() && !t.wasInTransit }
 // isIdle reports whether only a start makes the topic follow a source.
 func (t *Topic) isIdle() bool { return !follows(t.desired) }
 
-// MissedAFailover reports whether a stop has left the topic out of a failover to its cluster.
-func (t *Topic) MissedAFailover() bool { return t.missedBy != nil }
-
 func (t *Topic) inAnotherMirror() bool {
 	return t.desired != record.WantNone && t.mirror.ref != t.addressed.ref
 }
