@@ -84,13 +84,3 @@ func AtLine(line int) string {
 	}
 	return fmt.Sprintf("line %d: ", line)
 }
-
-// awaitedBy returns the expectation that a step waits for, or nil.
-func awaitedBy(a format.Act) format.Expectation {
-	until, ok := a.(*format.Until)
-	if !ok {
-		return nil
-	}
-	becomes, _ := until.Cond.(format.Becomes)
-	return becomes.Expectation
-}

@@ -303,7 +303,7 @@ func (r *Execution) judge(list []*format.Expect) {
 		skipped := e.Calm && r.perturbed()
 		if !skipped {
 			if err := r.guardedCheck(e.Do); err != nil {
-				r.fail(e.Line, e.String(), err.Error(), e.Do)
+				r.fail(e.Line, e.String(), err.Error())
 				r.explainLastFailure(e)
 				r.doubtLastFailure(e)
 				continue
@@ -316,13 +316,12 @@ func (r *Execution) judge(list []*format.Expect) {
 	}
 }
 
-// fail records that a statement has failed. condition is what it expected or awaited, or nil.
-func (r *Execution) fail(line int, text, got string, condition format.Expectation) {
+func (r *Execution) fail(line int, text, got string) {
 	if r.breached() || r.abandoned() { // the run was cut short, so this says nothing
 		return
 	}
 	facts, message := r.blockers(text, got)
-	facts.GroupSync = r.Result.journal.SyncOfGroup(r.Ledger(), condition)
+	facts.GroupSync = r.Result.journal.SyncOfGroup(r.Ledger(), text)
 	r.Result.journal.Fail(line, text, facts)
 	r.Result.Failures = append(r.Result.Failures, Failure{line, text, message.String()})
 }

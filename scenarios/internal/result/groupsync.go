@@ -1,7 +1,9 @@
 package result
 
 import (
+	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 
 	"mirrorsim/checkers/ledger"
@@ -9,37 +11,34 @@ import (
 	"mirrorsim/scenarios/format"
 )
 
-// SyncOfGroup says how the offset sync has left a group with a wrong offset, if a condition that has just failed depends on that offset.
-// It returns "" for any other condition, or if j is nil.
-func (j *Journal) SyncOfGroup(l *ledger.Ledger, condition format.Expectation) string {
-	if j == nil {
+// groupStatement matches the canonical text of a wait or an expectation that depends on a group's offset. It captures the keyword, the
+// group, and any cluster and partitions. Package format does not export those for whole topics. Skips have their cause in the table.
+var groupStatement = regexp.MustCompile(`^(?:until|expect) (committed|read-again|reads) ([^ =]+)(?: ([^ /]+)/([^ =<]+))?`)
+
+// SyncOfGroup says how the offset sync has left a group with a wrong offset, if a statement that has just failed depends on that offset.
+// It returns "" for any other statement, or if j is nil.
+func (j *Journal) SyncOfGroup(l *ledger.Ledger, text string) (fact string) {
+	match := groupStatement.FindStringSubmatch(text)
+	if j == nil || match == nil {
 		return ""
 	}
-	switch x := condition.(type) {
-	case format.CommittedIs:
-		return j.firstAnswer(l, &x.TP, func(q *inquiry) string { return q.syncBeforeCheck(x.Client, x.TP.Cluster) })
-	case format.GroupReadIs:
-		if !x.PassedOver { // the result table gives the cause of each skip
-			return j.firstAnswer(l, &x.TP, func(q *inquiry) string { return q.syncBeforeRereading(x.Client) })
-		}
-	case format.ReadsAre:
-		return j.firstAnswer(l, nil, func(q *inquiry) string { return q.syncBeforeRereading(x.Client) })
-	}
-	return ""
-}
-
-// firstAnswer asks about the partitions that tp covers, or about all if it is nil. It returns the first answer that is not "".
-func (j *Journal) firstAnswer(l *ledger.Ledger, tp *format.TP, ask func(*inquiry) string) string {
+	keyword, group, cluster, partitions := match[1], match[2], match[3], cmp.Or(match[4], format.AllTopics)
 	for _, p := range l.Partitions() {
-		if l.Topics[l.Seek(p).Topic].Internal || tp != nil && !j.scenario.Covers(*tp, topicInquiry(l, j, p.Topic).topic, int(p.Index)) {
+		topic := topicInquiry(l, j, p.Topic).topic
+		spellings := []string{format.AllTopics, topic + "-*", fmt.Sprint(topic, "-", p.Index)}
+		if format.Internal(topic) || !slices.Contains(spellings, partitions) {
 			continue
 		}
-		report := l.LossReport(p)
-		if answer := ask(newInquiry(l, j, &report)); answer != "" {
-			return answer
+		if q := newInquiry(l, j, new(l.LossReport(p))); keyword == "committed" {
+			fact = q.syncBeforeCheck(group, cluster)
+		} else {
+			fact = q.syncBeforeRereading(group)
+		}
+		if fact != "" {
+			break
 		}
 	}
-	return ""
+	return fact
 }
 
 // syncBeforeRereading is about the offsets from which a group has started, if it has read records of the partition again.
