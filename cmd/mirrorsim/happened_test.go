@@ -21,7 +21,7 @@ func TestAReportStatesOnlyWhatHappened(t *testing.T) {
 		"refused-start-said-to-truncate": {exit: 1, want: lateWrite, unwanted: startTruncated},
 		"refused-deletion-blamed":        {exit: 1, want: "`config out on west exclude=[^`]*`. had moved production away"},
 		"failback-without-start": {exit: 1, unwanted: "(?i)move th(is|at) producer",
-			want: "Caused by line [0-9]+ .`stop orders in to-east`.: it failed with INVALID_CLUSTER_MIRROR_STATE"},
+			want: "Caused by line [0-9]+ .`stop orders in to-east`.: it failed with INVALID_CLUSTER_MIRROR_STATE.* to-west`. was only a drill"},
 		"standby-broker-blames-source":  {exit: 4, want: "add `start pay in to-west`", unwanted: reachability},
 		"standby-down-blames-source":    {exit: 1, want: "down on west", unwanted: reachability},
 		"slow-link-not-named":           {exit: 1, want: slowLink, unwanted: reachability},

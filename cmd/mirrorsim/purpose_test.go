@@ -13,7 +13,7 @@ const (
 
 	anyStart     = "(add|with) `start"
 	endTheFault  = "end the fault"
-	deletesOwn   = "if the real topic on west is empty too, add `delete-topics orders on west` before"
+	deletesOwn   = "if west is the standby and its real topic is empty too, add `delete-topics orders on west` before"
 	omitsPay     = "did not fail over, because line [0-9]+ .`stop .* pay is FAILED [^;]* not covered by line [0-9]+ .`stop [^;]*" + noRemedy
 	startAndSync = "add `start orders in to-west`, `until state west/orders=MIRRORING`, `wait 2m`(,| and) `until same-log east/orders"
 	switchToWest = "if you mean to fail over to west and the real clients are on east, " + startAndSync

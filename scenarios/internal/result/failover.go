@@ -223,10 +223,11 @@ func (q *inquiry) writtenElsewhere(b breach.Breach, w *entry) cause {
 	produce, here := q.producer(w), q.name(w.cluster)
 	failover := last(q.ofTopic, w.moment, isStop)
 	cut := q.truncationOf(b.LostRecord, w)
-	if failover != nil && failover.cluster != w.cluster {
-		if stop := q.failedStop(w.cluster, failover.moment, w.moment); stop != nil {
-			return blame(stop, "it failed with %v, so production had not returned to %s when %v wrote there.", q.failureOf(stop), here, produce)
+	if c, ok := q.blameFailedFailback(produce, w, failover); ok {
+		if cut == nil {
+			c = q.adviseEndingDrill(c, q.behind(failover).String(), failover)
 		}
+		return c
 	}
 	var c cause
 	switch {
@@ -243,8 +244,7 @@ func (q *inquiry) writtenElsewhere(b breach.Breach, w *entry) cause {
 		c = q.adviseFailback(c, b, w, failover)
 		c.acceptable = true
 	case cut == nil:
-		c = q.blameLateWrite(produce, w, failover).
-			advise("If that stop was only a drill, start its mirror again, which discards what was written only to %s.", q.name(failover.cluster))
+		c = q.adviseEndingDrill(q.blameLateWrite(produce, w, failover), "that stop", failover)
 	case q.clientsMoved(failover, w.cluster, cut.start.moment) && q.namedBefore(cut) != cut.destination:
 		c = q.blameLateWrite(produce, w, failover).advise("%s", cut.eachDirection("the direction of "+cut.start.String()))
 		c = q.adviseReversal(c, cut, b, forLateWrite)
@@ -257,6 +257,25 @@ func (q *inquiry) writtenElsewhere(b breach.Breach, w *entry) cause {
 		c.client = produce.writer() + " " + here
 	}
 	return c
+}
+
+// blameFailedFailback blames the stop that was to bring production back before the write w, if there is one. failover may be nil.
+func (q *inquiry) blameFailedFailback(produce *step, w, failover *entry) (_ cause, ok bool) {
+	if failover == nil || failover.cluster == w.cluster {
+		return cause{}, false
+	}
+	stop := q.failedStop(w.cluster, failover.moment, w.moment)
+	if stop == nil {
+		return cause{}, false
+	}
+	return blame(stop, "it failed with %v, so production had not returned to %s when %v wrote there.",
+		q.failureOf(stop), q.name(w.cluster), produce), true
+}
+
+// adviseEndingDrill adds the other reading of a failover, whose step the subject names.
+func (q *inquiry) adviseEndingDrill(c cause, subject string, failover *entry) cause {
+	return c.advise("If %s was only a drill, start its mirror again, which discards what was written only to %s.",
+		subject, q.name(failover.cluster))
 }
 
 // blameLateWrite blames a produce step that wrote to the old source of a failover.

@@ -145,7 +145,7 @@ func (c conflict) condition(e edit) (text string) {
 	first, started := c.inTheWay[0], c.takers(startTopics)
 	require(c.goal == Stop && len(started) > 0, "you mean to fail over to "+first.cluster)
 	require(slices.ContainsFunc(started, exists), "the real clients are on "+first.addressed.source)
-	require(len(c.takers(deleteTopics)) > 0, "the real topic on "+first.cluster+" is empty too")
+	require(len(c.takers(deleteTopics)) > 0, first.cluster+" is the standby and its real topic is empty too")
 	require(e == leaveOut && first.desired != record.WantNone, first.intendedAsItIs(c.goal))
 	if len(conditions) == 0 {
 		return text
