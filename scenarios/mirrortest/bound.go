@@ -28,7 +28,7 @@ func (x *trial) judgeBound(t TB, result, deciding *runner.Result) (skipReason st
 		if option == "" || x.withoutOwnCode().reachesBound(t, inRerun) {
 			return reason
 		}
-		reason += "\nThe same input was not seen to reach the bound without the option " + option + "."
+		reason += "\nYour code may have a livelock: the input did not reach the bound without the option " + option + "."
 	}
 	t.Fatalf("inconclusive: %s\n\nReproduce:\n  %s", reason, rerun(t, x.input))
 	return ""

@@ -56,7 +56,11 @@ func validated(s *format.Scenario) (*format.Scenario, error) {
 		return nil, errNoScenario
 	}
 	if len(s.Clusters) == 0 {
-		return nil, &format.InputError{Message: "the scenario declares no cluster", Want: []string{"cluster NAME brokers=N"}}
+		subject := "the scenario"
+		if s.Name != "" {
+			subject = "scenario " + s.Name
+		}
+		return nil, &format.InputError{Message: subject + " declares no cluster", Want: []string{"cluster NAME brokers=N"}}
 	}
 	handMade := slices.ContainsFunc(s.Clusters, func(c format.Cluster) bool { return c.Line == 0 }) ||
 		slices.ContainsFunc(s.Steps, func(step format.Step) bool { return step.Line == 0 }) ||
