@@ -92,7 +92,7 @@ func (a *requestAct) apply(s intentState) (intentState, bool) {
 		}
 		return next, mine && (a.desired == record.WantStopped || s.desired != record.WantStopped)
 	case wire.TopicAlreadyInClusterMirror:
-		return s, s.desired != record.WantNone && !(mine && s.desired == record.WantStopped)
+		return s, s.desired != record.WantNone && (!mine || s.desired != record.WantStopped)
 	case wire.TopicNotInClusterMirror:
 		return s, !mine
 	}
