@@ -13,7 +13,7 @@ const (
 )
 
 // restartAdvice matches the advice on a stop of a stopped topic whose source is still in use.
-const restartAdvice = "if the real clients are on east, add `start .*`until same-log .*" + costOfAStart
+const restartAdvice = "if you mean to fail over to west and the real clients are on east, add `start .*`until same-log .*" + costOfAStart
 
 var conditionResults = map[string]rightResult{
 	"clients-return-first":         {exit: 1, want: westToEast + ", before its clients move to east"},

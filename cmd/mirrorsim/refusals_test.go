@@ -106,7 +106,7 @@ func TestRemediesForRefusedStarts(t *testing.T) {
 	const stopByPattern = "stop in dr pattern=ord.*; until writable west/orders"
 	checkRefusals(t, map[string]refusalCase{
 		"the name is taken": {declare: payOnEast + "; topic pay on west partitions=1 replicas=3", refused: "start pay in dr",
-			code: "INCONSISTENT_TOPIC_ID", remedy: "west has its own topic of that name.*" + noRemedy,
+			code: "INCONSISTENT_TOPIC_ID", remedy: "west has its own topic of that name.* add `delete-topics pay on west`",
 			remedied: "delete-topics pay on west; " + mirrorPay},
 		"the source lacks it": {declare: payOnEast + " absent", refused: "start pay in dr",
 			code: "UNKNOWN_TOPIC_OR_PARTITION", remedy: "missing on the source, east" + noRemedy,
@@ -159,8 +159,8 @@ func TestRemediesForRefusedRequestsOnAStartedTopic(t *testing.T) {
 			code: "INVALID_CLUSTER_MIRROR_STATE", remedy: "already PAUSED .* remove this step",
 			remedied: pauseOrders},
 		"pause after the stop": {refused: promoteOrders + "; pause orders in dr",
-			code: "MIRROR_TOPIC_BEING_STOPPED", remedy: "add `start orders in dr`.*" + costOfAStart,
-			remedied: promoteOrders + "; " + restartOrders + "; until same-log east/orders west/orders; " + pauseOrders},
+			code: "MIRROR_TOPIC_BEING_STOPPED", remedy: "meant to stay stopped, remove this step",
+			remedied: promoteOrders},
 		"resume after the stop": {refused: promoteOrders + "; resume orders in dr",
 			code: "MIRROR_TOPIC_NOT_PAUSED", remedy: "with `start orders in dr` ." + costOfAStart,
 			remedied: promoteOrders + "; " + restartOrders},

@@ -31,6 +31,7 @@ func wantWorkarounds(t *testing.T, line string, exit int, names ...string) {
 		}
 		name, tested, words := parts[1], parts[2], parts[3]
 		printed = append(printed, name)
+		words = onOwnPage(name, words)
 		if !strings.HasPrefix(words, "No safe workaround is known") {
 			if !strings.Contains(words, ". Cost: ") {
 				t.Errorf("%s: no cost follows the action: %s", line, words)
@@ -44,6 +45,11 @@ func wantWorkarounds(t *testing.T, line string, exit int, names ...string) {
 	if code != exit || !slices.Equal(printed, names) {
 		t.Errorf("%s: exit %d with workarounds for %q, want exit %d with %q\n%s%s", line, code, printed, exit, names, out, diag)
 	}
+}
+
+// onOwnPage returns a command's words as the page of a finding has them. That page does not cite its own path.
+func onOwnPage(finding, words string) string {
+	return strings.ReplaceAll(words, "in docs/findings/"+finding+".md", "below")
 }
 
 // pageOfFinding returns the page that describes a finding, with single spaces between its words.
@@ -84,9 +90,9 @@ func TestEachWorkaroundAvoidsItsFlaw(t *testing.T) {
 
 // On the July build, clearing mirror.topics.exclude can erase the records of another topic.
 func TestWorkaroundsLeaveTheExclusionAlone(t *testing.T) {
-	keeps, clears := regexp.MustCompile(keepExclusion), regexp.MustCompile(`(?i)\bclear .{0,40}exclu`)
+	clears := regexp.MustCompile(`(?i)\bclear .{0,40}exclu`)
 	for _, name := range []string{"failover-with-dead-source", "older-position"} {
-		page := pageOfFinding(t, name)
+		page, keeps := pageOfFinding(t, name), regexp.MustCompile("by topic name.* "+onOwnPage(name, keepExclusion))
 		if !keeps.MatchString(page) {
 			t.Errorf("the page of %s does not match %q", name, keeps)
 		}
