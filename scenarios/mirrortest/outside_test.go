@@ -20,7 +20,7 @@ func TestOutsideModule(t *testing.T) {
 	must(t, err)
 	t.Setenv("GOPROXY", "file://"+filepath.ToSlash(command(t, root, "go", "env", "GOMODCACHE"))+"/cache/download")
 	t.Setenv("GOMODCACHE", t.TempDir())
-	t.Setenv("GOFLAGS", "-mod=mod -modcacherw -trimpath")
+	t.Setenv("GOFLAGS", os.Getenv("GOFLAGS")+" -mod=mod -modcacherw -trimpath") // other compiler flags would miss the build cache
 	t.Setenv("GOSUMDB", "off")
 	t.Setenv("GOWORK", "off")
 	t.Setenv("RAPID_SEED", flag.Lookup("rapid.seed").Value.String()) // another module draws fresh seeds by default
