@@ -23,7 +23,7 @@ JAVA_LEADER   := java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData 
 GOLANGCI_LINT ?= go run github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
 
 .DEFAULT_GOAL := help
-.PHONY: help generate fuzz fuzz-hardened build install dist run sweep compare reach explore soak proposal proof score mutants quick test test-long java-leader conformance compat lint bench bench-search bench-speed pgo long race
+.PHONY: help generate fuzz fuzz-hardened build install dist run sweep compare reach explore soak proposal proof score mutants quick test test-long test-rest java-leader conformance compat lint bench bench-search bench-speed pgo long race
 
 help: ## print this list
 	@awk -F ':.*## ' '/^[a-z-]+:/ { printf "make %-13s %s\n", $$1, $$2 }' Makefile
@@ -80,7 +80,7 @@ mutants: ## test 300 mutations of model/, or all with ALL=1; resumes from mutant
 	go run ./cmd/mirrormutants $(if $(ALL),-all) $(ARGS)
 
 # The compiler and the tests spend about a fifth of their time in the garbage collector at Go's default of 100.
-quick test test-long race compat: export GOGC ?= 400
+quick test test-long test-rest race compat: export GOGC ?= 400
 
 quick: ## the inner loop: test model, sim, faults and checkers, the built-in cases and a sample of the corpus
 	go test ./model/... ./sim/... ./faults/... ./checkers/...
@@ -94,6 +94,9 @@ test: ## run the quick tests, as a plain go test ./... does
 
 test-long: ## run every test, including the slow suites (some need Chromium, or Java 17 and Maven)
 	go test -short=false -timeout 60m ./...
+
+test-rest: ## run what test-long adds to test: the long tests, and the larger size of those that have two
+	tests=$$(go run ./cmd/internal/picktests long) && go test -short=false -timeout 60m $$tests
 
 generate: ## rewrite the generated pages, golden files and the simulation version
 	go generate ./...
@@ -153,9 +156,7 @@ pgo: ## refresh the profile with which build and install optimize the command
 long: ## explore every finding at full depth, and benchmark a run of ten million events
 	go test ./scenarios/explore ./scenarios/runner -short=false -run '^TestExploreFindings$$' -bench BenchmarkLong -benchtime 1x -long
 
-# The other packages run on one goroutine. The sweeps and searches of these call them concurrently.
 # MIRRORSIM_RACE keeps a long test from skipping itself. -short stays on, so a test that has two sizes takes the smaller one.
-GOROUTINE := ^[[:space:]]+go [a-z]|\.Go\(
-race: ## run the tests of the packages that start goroutines under the race detector, except .ci/race-skip (needs a C compiler)
-	MIRRORSIM_RACE=1 go test -race -timeout 30m -skip "$$(sed -n '/^Test/{s|/|$$/^|g;s|.*|^&$$|;p;}' .ci/race-skip | paste -sd '|' -)" \
-		$$(grep -rlE --include='*.go' --exclude-dir=testdata '$(GOROUTINE)' . | xargs -n1 dirname | sort -u)
+# A worker pool defaults to GOMAXPROCS workers, so -cpu gives it several on any machine.
+race: ## run the tests that are marked //test:race under the race detector (needs a C compiler)
+	tests=$$(go run ./cmd/internal/picktests race) && MIRRORSIM_RACE=1 go test -race -cpu 4 -timeout 30m $$tests

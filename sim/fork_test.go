@@ -112,6 +112,7 @@ func TestArmedPointWorksOnTheForkThatReachesIt(t *testing.T) {
 	}
 }
 
+//test:race
 func TestForkOfAForkInParallel(t *testing.T) {
 	w := toys(5, rough, choice.Seeded(4))
 	drive(w, nil, 0, 200)

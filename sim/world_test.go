@@ -81,6 +81,7 @@ func TestReplayIsTheSameRun(t *testing.T) {
 	}
 }
 
+//test:race
 func TestProcessorsMakeNoDifference(t *testing.T) {
 	want := roughRun(3, choice.Seeded(3))
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))

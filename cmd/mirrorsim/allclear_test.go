@@ -80,6 +80,7 @@ func TestWhatAStandbyDeletesExcusesNoInput(t *testing.T) {
 	})
 }
 
+//test:race
 func TestWhatOneStandbyDeletesExcusesNoLossOnAnother(t *testing.T) {
 	kept := []string{"Tombstones that expired before they were copied: 1 record"}
 	checkVariants(t, "mirror-hides-expired-tombstone", "", []variant{

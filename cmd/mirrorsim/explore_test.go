@@ -98,6 +98,8 @@ func TestExploreLeavesWhatItDidNotWrite(t *testing.T) {
 }
 
 // Without a violation no file is written; what is cut is unknown.
+//
+//test:race
 func TestExploreWithoutViolation(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "found.scn")
 	for want, args := range map[int][]string{0: {"--departures", "0"}, 4: {"--departures", "1", "--from", "5", "--max-states", "50"}} {

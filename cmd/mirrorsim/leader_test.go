@@ -169,6 +169,7 @@ func skippedFor(rep *verified) (decisions string, timed int) {
 	return strings.Join(slices.Compact(names), " "), timed
 }
 
+//test:race
 func TestShrinkingAHangIsInconclusive(t *testing.T) {
 	var diag strings.Builder
 	hang := &shrink.NoFailureError{Name: "F1", Hang: &assert.Breach{Text: "the leader did not answer", Hang: true}}
@@ -196,6 +197,7 @@ func TestACorpusScenarioRunsByName(t *testing.T) {
 	commandSays(t, "run corpus:no-such-scenario", 2, "no scenario is called")
 }
 
+//test:race
 func TestALineAfterTheLastAnswerGetsAWarning(t *testing.T) {
 	if _, err := exec.LookPath("python3"); err != nil {
 		t.Skip("needs python3")

@@ -93,6 +93,7 @@ func TestPlanDoesNotSayNeverAfterTwoRuns(t *testing.T) {
 	}
 }
 
+//test:race
 func TestPlanJSON(t *testing.T) {
 	file := exampleFile(t)
 	code, out, _ := command("plan", file, "--count", "5", "--seed-start", "7", "--faults", "none", "--json")
@@ -185,6 +186,8 @@ func TestBadInputOfPlans(t *testing.T) {
 }
 
 // Work that does not watch its context is abandoned after the grace period. Work that ends within it gives its result.
+//
+//test:race
 func TestInterruptedPlanEnds(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, cancel := context.WithCancel(t.Context())

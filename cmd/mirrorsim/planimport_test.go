@@ -12,6 +12,8 @@ import (
 )
 
 // The test runs itself as mirrorsim, and sends the signal while the import waits for a broker.
+//
+//test:race
 func TestSignalEndsAnImport(t *testing.T) {
 	if address := os.Getenv("MIRRORSIM_TEST_IMPORT"); address != "" {
 		os.Exit(execute(t.Context(), []string{"plan", "import", "--mirror-bootstrap", address, "--state", "FAILED"}, os.Stdout, os.Stderr))

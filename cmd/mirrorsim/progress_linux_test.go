@@ -114,6 +114,7 @@ func TestNoProgressBarStaysOnTheScreen(t *testing.T) {
 	}
 }
 
+//test:race
 func TestAnEndedBarLeavesOnlyTheOutput(t *testing.T) {
 	written := writtenToATerminal(t, "", func(_ context.Context, terminal io.Writer) {
 		write := func(text string) {

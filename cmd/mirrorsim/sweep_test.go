@@ -75,6 +75,8 @@ func TestSweepFailuresRepeat(t *testing.T) {
 }
 
 // What a sweep prints for people has what its JSON has.
+//
+//test:race
 func TestSweepText(t *testing.T) {
 	rep := swept(t, "--seed-start", "8", "--count", "6", "--no-shrink")
 	_, out, diag := command("sweep", "--faults", "light", "--protocol", "start-stop", "--set", "marker=none",
@@ -174,6 +176,8 @@ func TestBadInputOfSweeps(t *testing.T) {
 }
 
 // An interrupted sweep stops and reports the runs that it has finished.
+//
+//test:race
 func TestSweepInterrupted(t *testing.T) {
 	if resume := os.Getenv("MIRRORSIM_SWEEP_FOR_EVER"); resume != "" {
 		args := []string{"sweep", "--count", "100000000", "--faults", "light", "--no-shrink", "--json", "--resume", resume}

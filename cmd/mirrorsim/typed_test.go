@@ -134,6 +134,7 @@ func TestAnInterruptionNamesTheSimulatedTime(t *testing.T) {
 	}
 }
 
+//test:race
 func TestStatusLineFollowsAVerification(t *testing.T) {
 	s, err := load(typedInputs + "spaced-bound.scn")
 	noError(t, err)

@@ -3,65 +3,31 @@ package testdefaults
 import (
 	"io/fs"
 	"os"
-	"path"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 )
 
 var (
-	function    = regexp.MustCompile(`(?ms)^func (\w+)\([^\n]*\{\n.*?^}`)
+	markedTest  = regexp.MustCompile(`(?ms)^//test:race\n.*?^func (\w+)\(.*?^}`)
 	skipsItself = regexp.MustCompile(`(?m)^\tif testing\.Short\(\)( \|\| .*)? \{.*\n\t\t\w+\.Skip`)
 )
 
-// A test of a package that starts goroutines leaves the race detector only by a line in .ci/race-skip.
-func TestOnlyListedTestsSkipTheRaceDetector(t *testing.T) {
+// `make race` leaves -short on, so a marked test must not skip itself on that flag alone.
+func TestMarkedTestsDoNotSkipTheRaceDetector(t *testing.T) {
 	root := os.DirFS("../..")
-	listed := map[string]bool{}
-	for line := range strings.Lines(read(t, root, ".ci/race-skip")) {
-		if name, _, _ := strings.Cut(strings.TrimSpace(line), "/"); name != "" && name[0] != '#' {
-			listed[name] = true
-		}
-	}
-	filesOf := map[string][]string{}
-	for _, file := range raceTestFiles(t, root) {
-		for _, match := range function.FindAllStringSubmatch(read(t, root, file), -1) {
-			source, name := match[0], match[1]
-			filesOf[name] = append(filesOf[name], file)
-			if skipsItself.MatchString(source) && !listed[name] {
-				t.Errorf("%s: %s skips `make race` too; call testenv.Long or sweeps, or list it in .ci/race-skip", file, name)
+	marked := 0
+	walkGoFiles(t, root, func(file string) {
+		for _, match := range markedTest.FindAllStringSubmatch(read(t, root, file), -1) {
+			marked++
+			if source, name := match[0], match[1]; skipsItself.MatchString(source) {
+				t.Errorf("%s: %s skips `make race` too; call testenv.Long or sweeps", file, name)
 			}
 		}
-	}
-	for name := range listed {
-		if files := filesOf[name]; len(files) == 0 {
-			t.Errorf(".ci/race-skip lists %s, which no package of `make race` has", name)
-		} else if len(files) > 1 && strings.HasPrefix(name, "Test") {
-			t.Errorf(".ci/race-skip lists %s, which skips a test in each of %v; rename one", name, files)
-		}
-	}
-}
-
-// raceTestFiles returns the test files of the packages that the Makefile selects for the race detector.
-func raceTestFiles(t *testing.T, root fs.FS) []string {
-	t.Helper()
-	_, rest, found := strings.Cut(read(t, root, "Makefile"), "GOROUTINE := ")
-	if !found {
-		t.Fatal("the Makefile does not define GOROUTINE")
-	}
-	pattern, _, _ := strings.Cut(rest, "\n")
-	goroutine := regexp.MustCompile("(?m)" + pattern)
-	concurrent := map[string]bool{}
-	var tests []string
-	walkGoFiles(t, root, func(name string) {
-		dir := path.Dir(name)
-		concurrent[dir] = concurrent[dir] || goroutine.MatchString(read(t, root, name))
-		if strings.HasSuffix(name, "_test.go") {
-			tests = append(tests, name)
-		}
 	})
-	return slices.DeleteFunc(tests, func(name string) bool { return !concurrent[path.Dir(name)] })
+	if marked == 0 {
+		t.Error("no test is marked")
+	}
 }
 
 func walkGoFiles(t *testing.T, root fs.FS, visit func(name string)) {

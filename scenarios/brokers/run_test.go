@@ -109,6 +109,8 @@ func testInterruption(t *testing.T, home string) {
 }
 
 // Of the two nodes, the broker fails and the controller would run forever.
+//
+//test:race
 func TestRefusalsAndFailedStart(t *testing.T) {
 	home, dir := t.TempDir(), t.TempDir()
 	t.Setenv("TMPDIR", dir)
@@ -132,4 +134,33 @@ func TestRefusalsAndFailedStart(t *testing.T) {
 	must(0, os.WriteFile(home+"/bin/java", []byte(java), 0o755))
 	refused(load("testdata/failback.scn"), "needs cluster mirroring")
 	refused(oneBroker("fault crash a0"), "broker-0 of A exited: BindException: jmx=.")
+}
+
+// Two runs share two clusters, and each has a consumer on both. The third runs the cleaner, so it is a batch of its own.
+//
+//test:race
+func TestRunsAndBatchesInParallel(t *testing.T) {
+	home := testenv.StockKafka(t)
+	const onTwoClusters = `
+cluster A brokers=1
+cluster B brokers=1
+topic t on A partitions=1 replicas=1
+topic u on B partitions=1 replicas=1
+client p producer on A
+client q producer on B
+client c consumer on A
+client d consumer on B
+consume c A/t-0
+consume d B/u-0
+produce p A/t-0 1
+produce q B/u-0 1
+`
+	scenarios := oneBroker("produce p A/t-0 1\ncompact A/t-0")
+	for _, name := range []string{"y", "z"} {
+		scenarios = append(scenarios, must(format.Parse(name+".scn", []byte("scenario "+name+onTwoClusters))))
+	}
+	report := must(Run(t.Context(), scenarios, Options{KafkaHome: home, Jobs: 2}))
+	if report.Exit != 0 || len(report.Runs) != len(scenarios) {
+		t.Error(report.Text(true))
+	}
 }

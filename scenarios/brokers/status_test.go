@@ -43,6 +43,7 @@ func TestFixedClaimsOnlyTheMeasuredOutage(t *testing.T) {
 	}
 }
 
+//test:race
 func TestStatusGivesAnEstimateAndAFailureIsPrintedOnce(t *testing.T) {
 	var lines []string
 	add := func(line string) { lines = append(lines, line) }
@@ -55,6 +56,7 @@ func TestStatusGivesAnEstimateAndAFailureIsPrintedOnce(t *testing.T) {
 	}
 }
 
+//test:race
 func TestStatusNamesTheOldestWait(t *testing.T) {
 	runs := must((&Options{}).plan(load("testdata/failback.scn", "testdata/stock.scn")))
 	lines, ticks := make(chan string), make(chan time.Time)

@@ -300,6 +300,7 @@ func TestAKafkaBugIsVerifiedWithoutMirrors(t *testing.T) {
 	}
 }
 
+//test:race
 func TestVerifyStopsWhenTheAnswerIsCertain(t *testing.T) {
 	testenv.Long(t)
 	var lines []string
@@ -314,6 +315,7 @@ func TestVerifyStopsWhenTheAnswerIsCertain(t *testing.T) {
 	}
 }
 
+//test:race
 func TestAnInterruptionKeepsTheResultsAndIsNoPass(t *testing.T) {
 	testenv.Long(t)
 	interrupted := func(run func(context.Context, Options) (*Report, error)) *Report {

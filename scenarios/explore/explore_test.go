@@ -178,6 +178,8 @@ func TestEqualKeysHaveEqualFutures(t *testing.T) {
 }
 
 // What comes out does not depend on the number of jobs.
+//
+//test:race
 func TestExploreJobs(t *testing.T) {
 	var reports []*ExploreReport
 	for _, jobs := range []int{1, 3} {
@@ -368,6 +370,8 @@ func TestExploredViolationsRun(t *testing.T) {
 }
 
 // A panic that is no assertion of the model names the command that repeats it.
+//
+//test:race
 func TestExplorePanics(t *testing.T) {
 	s, o := exploredUnder(t, oneStop, ExploreOptions{Command: "mirrorsim explore one-stop"})
 	x, _, err := newExploration(s, o)

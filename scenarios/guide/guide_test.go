@@ -216,6 +216,8 @@ func TestTally(t *testing.T) {
 }
 
 // A comparison notes what its searches saw, whatever the order in which they end.
+//
+//test:race
 func TestMeasureGuidance(t *testing.T) {
 	testenv.Long(t)
 	d, err := runner.Choose(&format.Scenario{}, "start-stop", nil)

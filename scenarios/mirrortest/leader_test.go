@@ -59,6 +59,7 @@ func TestLeaderInAWrittenScenario(t *testing.T) {
 	Run(t, saved(t, report), Leader(newHasty), WantViolation(property))
 }
 
+//test:race
 func TestLeaderInASweep(t *testing.T) {
 	Sweep(t, faults.Swarm, Leader(leader.NewReference), Seeds(5))
 	Sweep(t, faults.Swarm, Leader(newHasty), WantViolation("read-only"))

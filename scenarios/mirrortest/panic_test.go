@@ -95,6 +95,7 @@ func TestPanicWhileMinimizingKeepsTheViolation(t *testing.T) {
 		"in this smaller scenario", "Original scenario")
 }
 
+//test:race
 func TestPanicInASweepWorkerIsAnError(t *testing.T) {
 	design, err := runner.Choose(nil, "", nil)
 	must(t, err)

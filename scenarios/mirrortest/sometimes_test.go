@@ -59,6 +59,8 @@ func TestSometimesIsCheckedByEveryEntryPoint(t *testing.T) {
 }
 
 // The reference is a plain run of each seed, which nothing repeats.
+//
+//test:race
 func TestSometimesCountsOnlyTheSeedsOfASweep(t *testing.T) {
 	const seeds = 4
 	design, err := runner.Choose(nil, "aligned", nil)

@@ -245,6 +245,8 @@ func golden(t *testing.T, file string, got []byte) {
 }
 
 // The same file and the same flags come to the same report, however many runs are done at once.
+//
+//test:race
 func TestSameReport(t *testing.T) {
 	var texts []string
 	for _, jobs := range []int{1, 4} {

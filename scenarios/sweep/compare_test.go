@@ -107,6 +107,8 @@ func TestCompareCountsEachRun(t *testing.T) {
 }
 
 // A comparison that is stopped has run nearly the same seeds of each design, and says that it was stopped.
+//
+//test:race
 func TestCompareStops(t *testing.T) {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()

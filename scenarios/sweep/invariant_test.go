@@ -9,6 +9,7 @@ import (
 	"mirrorsim/scenarios/runner"
 )
 
+//test:race
 func TestSweepMinimizesAndResumesInvariants(t *testing.T) {
 	never := runner.Invariant{Name: "never", AtEnd: func(*checkers.Ledger) error { return errors.New("always fails") }}
 	o := SweepOptions{Count: 2, Shrink: 6, Doom: true, Invariants: []runner.Invariant{never}}

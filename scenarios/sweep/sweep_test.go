@@ -43,6 +43,8 @@ func sweepOf(t *testing.T, o SweepOptions) *SweepReport {
 }
 
 // What a sweep says does not depend on how many runs are made at a time.
+//
+//test:race
 func TestSweepDoesNotDependOnJobs(t *testing.T) {
 	testenv.Long(t)
 	var want string
@@ -76,6 +78,8 @@ func TestSweepDoesNotDependOnJobs(t *testing.T) {
 }
 
 // A sweep that is stopped reports what was done.
+//
+//test:race
 func TestSweepStops(t *testing.T) {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
@@ -171,6 +175,8 @@ func TestComparedAnyway(t *testing.T) {
 }
 
 // A panic of the program in a run says how to repeat it, and ends the sweep.
+//
+//test:race
 func TestSweepTellsAPanic(t *testing.T) {
 	planted := compared(0, true)
 	_, err := Sweep(context.Background(), SweepOptions{Start: planted, Count: 2, Level: faults.Swarm, Designs: []*runner.Design{designOf(t)},

@@ -165,6 +165,7 @@ var graph = map[string][]string{
 	"cmd/mirrorbench":                {"checkers", "checkers/property", "faults", "model/protocol", "scenarios/..."},
 	"cmd/testdefaults":               {},
 	"cmd/internal/eventgen":          {},
+	"cmd/internal/picktests":         {},
 	"cmd/internal/pins":              {"scenarios/catalogue", "scenarios/explain", "scenarios/format", "scenarios/runner"},
 	"cmd/internal/progress":          {},
 	"cmd/overlay":                    {},

@@ -24,6 +24,7 @@ func defaultCollector(t *testing.T) {
 	}
 }
 
+//test:race
 func TestBallastLastsUntilTheLastRelease(t *testing.T) {
 	defaultCollector(t)
 	release := Hold()

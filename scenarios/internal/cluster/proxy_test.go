@@ -88,6 +88,7 @@ func (l link) wantClosed(c net.Conn) {
 	}
 }
 
+//test:race
 func TestStoppedProxyClosesAndRefusesConnections(t *testing.T) {
 	l := newLink(t)
 	for range 3 {
@@ -112,6 +113,8 @@ func TestStoppedProxyClosesAndRefusesConnections(t *testing.T) {
 }
 
 // A paused broker does not read, so the proxy can be blocked in a write.
+//
+//test:race
 func TestProxyStopsWhileTheServerDoesNotRead(t *testing.T) {
 	l := newLink(t)
 	client, server := l.connect()
@@ -129,6 +132,7 @@ func TestProxyStopsWhileTheServerDoesNotRead(t *testing.T) {
 	}
 }
 
+//test:race
 func TestProxyPassesOnAClose(t *testing.T) {
 	l := newLink(t)
 	client, server := l.connect()
@@ -143,6 +147,7 @@ func TestProxyPassesOnAClose(t *testing.T) {
 	}
 }
 
+//test:race
 func TestProxyClosesAConnectionToADeadServer(t *testing.T) {
 	l := newLink(t)
 	l.must(l.server.Close())

@@ -37,6 +37,7 @@ func wantAlive(t *testing.T, gone <-chan struct{}) {
 	}
 }
 
+//test:race
 func TestCloseLeavesNoProcess(t *testing.T) {
 	fifo, gone := watchStubborn(t)
 	p := startFake(t, "stubborn", fifo, patient)

@@ -5,6 +5,7 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -60,6 +61,7 @@ func TestSplit(t *testing.T) {
 	}
 }
 
+//test:race
 func TestStartErrors(t *testing.T) {
 	for _, c := range []struct {
 		command string
@@ -81,6 +83,7 @@ func TestStartErrors(t *testing.T) {
 	}
 }
 
+//test:race
 func TestMistakes(t *testing.T) {
 	for mistake, want := range map[string][2]string{
 		"crash":         {"ended without answering", "exit status 7"},
@@ -146,6 +149,7 @@ func TestDifferentAnswerOnReplay(t *testing.T) {
 	wantAll(t, b.Error(), "different answer", `"kind":"elected"`, `"produce":true`, "first answer: ")
 }
 
+//test:race
 func TestFailedRestartIsInconclusive(t *testing.T) {
 	p := startFake(t, "once", filepath.Join(t.TempDir(), "started"), patient)
 	if b := breachOf(newMachine(p), elected, stateRead); b == nil || b.Hang {
@@ -175,6 +179,7 @@ func TestMoreMachinesThanSlots(t *testing.T) {
 	wantAll(t, machines[0].(assert.Witness).LastExchange(), `"kind":"read-state"`, `answer: {"seq":`)
 }
 
+//test:race
 func TestOneProcessPerLease(t *testing.T) {
 	p := startFake(t, "none", "", patient)
 	for range 2 {
@@ -189,6 +194,35 @@ func TestOneProcessPerLease(t *testing.T) {
 		}
 		for i := range leases {
 			leases[i].End()
+		}
+	}
+}
+
+// The workers of a sweep share one pool. Each round needs a process for every worker, and only the first round starts any.
+//
+//test:race
+func TestConcurrentRunsShareThePool(t *testing.T) {
+	const workers = 4
+	p := startFake(t, "none", "", patient)
+	for range 3 {
+		var running, stepped sync.WaitGroup
+		stepped.Add(workers)
+		for range workers {
+			running.Go(func() {
+				var lease protocol.Lease
+				defer lease.End()
+				m := newMachine(p)
+				m.(protocol.Tenant).Join(&lease)
+				if b := breachOf(m, elected); b != nil {
+					t.Errorf("a step failed: %v", b)
+				}
+				stepped.Done()
+				stepped.Wait()
+			})
+		}
+		running.Wait()
+		if len(p.processes) != workers || len(p.idle) != workers {
+			t.Fatalf("%d processes, of which %d are idle; want %d of each", len(p.processes), len(p.idle), workers)
 		}
 	}
 }

@@ -117,6 +117,7 @@ func breachOnStop(hang bool) *runner.Design {
 	}})
 }
 
+//test:race
 func TestBreachInAForkEndsTheRun(t *testing.T) {
 	for hang, want := range map[bool]int{false: 1, true: 4} {
 		o := runner.Options{Protocol: breachOnStop(hang).Config}
@@ -129,6 +130,7 @@ func TestBreachInAForkEndsTheRun(t *testing.T) {
 	}
 }
 
+//test:race
 func TestHangIsInconclusive(t *testing.T) {
 	d := breachOnStop(true)
 	_, err := shrink.Shrink(t.Context(), parse(forking), shrink.ShrinkOptions{Design: d})

@@ -9,6 +9,8 @@ import (
 )
 
 // The test runs itself, because a process cannot raise its limit again.
+//
+//test:race
 func TestGuardActsBeforeTheLimit(t *testing.T) {
 	const free, refused = 2 << 30, 42
 	if os.Getenv("MIRRORSIM_TEST_GUARD") == "" {

@@ -24,6 +24,7 @@ func advertising(t *testing.T, cluster string, id int32, address string) string 
 	})
 }
 
+//test:race
 func TestAdvertisedAddresses(t *testing.T) {
 	named := func(cluster string) string {
 		return tampered(t, func(r *kmsg.MetadataResponse) { r.ClusterID = &cluster })

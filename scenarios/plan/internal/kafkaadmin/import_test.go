@@ -81,6 +81,7 @@ func TestSourceThatAnswersIsNotDown(t *testing.T) {
 	wantPlan(t, kafkaadmin.ClosedPort(t), "source: {down: all}", "no broker answered")
 }
 
+//test:race
 func TestBootstrapList(t *testing.T) {
 	address := kafkaadmin.FakeCluster(t, nil)
 	for _, list := range []string{"PLAINTEXT://" + address, "my_listener://" + address + " ,, " + address + ","} {
@@ -196,6 +197,7 @@ func TestNamesAreEscaped(t *testing.T) {
 	}), "", `topic t\x1b has`)
 }
 
+//test:race
 func TestCancelWhileABrokerIsSilent(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
