@@ -95,7 +95,7 @@ func (r *Replica) Fetched(from id.Node, res *wire.FetchResponse, env *Env) {
 		return
 	case res.Diverging:
 		r.diverged(res, env)
-	case r.followsSource && (r.Log.Start() < r.Log.End() || r.Log.Start() > res.LogStart) && r.startsWithLeader(r.Log.End(), res, env):
+	case r.followsSource && r.Log.Start() < r.Log.End() && r.startsWithLeader(r.Log.End(), res, env):
 		// The leader has started its log anew since this one was cut.
 	default:
 		r.heardCuts = res.Cut
@@ -111,7 +111,13 @@ func (r *Replica) Fetched(from id.Node, res *wire.FetchResponse, env *Env) {
 // replica may give up only what leader epochs or the leader's log end show to be uncommitted. Anything more may be committed, whether it
 // goes to refill a compaction gap, after a comparison of batches, or with a restart of the log. The leader counts no fetch that diverges,
 // so it removes the follower from the ISR after replica.lag.time.max.ms. If that leaves it eligible, it asks the controller to remove it.
+//
+// The leader does count a fetch that succeeds, and may add the follower to the ISR for it. No follower therefore moves its log end back
+// on such a response. It fetches again, and gets a divergence from skipsMirroredRecords.
 func (r *Replica) mustWithdraw(res *wire.FetchResponse, env *Env) bool {
+	if res.Code == wire.OK && !res.Diverging {
+		return r.followsSource && res.LogStart < r.Log.End() && r.mustRestart(r.Log.End(), res, env)
+	}
 	electable := res.InISR || res.Eligible || (r.Reg.ISR | r.Reg.Eligible).Has(env.Self)
 	if !electable || !res.Diverging && res.Code != wire.OffsetOutOfRange {
 		return false
