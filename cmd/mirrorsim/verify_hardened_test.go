@@ -26,9 +26,6 @@ func TestRareSwarmFailuresOfHardened(t *testing.T) {
 		{"unclean-election-after-a-deletion", 1,
 			[]string{"NEW promotion-keeps (data lost)", "B/t-1 on b0 became writable without 1 record"},
 			"retention A/t-1 before=10\n", ""},
-		{"abort-lost-in-an-unclean-election", 1,
-			[]string{"NEW electable-complete (only a hazard so far)", "ISR member A/t-1 on a1 lacks offset 22"},
-			"brokers=2 unmodified", "brokers=2"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			file := "testdata/hardened/" + c.name + ".scn"

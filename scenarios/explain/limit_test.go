@@ -166,8 +166,9 @@ func TestAViolationWithoutTheMechanismIsNoLimit(t *testing.T) {
 		"variants/migration-write-of-a-deleted-config": {[]string{" unmodified\n", "\n"}, "sync-recheck=none"},
 		"migration-sync-overtaken":                     {[]string{" unmodified\n", "\n"}, "sync-recheck=none"},
 		"both-compacted-after-expiry":                  {[]string{" keep=1,2,3", ""}, "failover-compaction=across"},
+		"abort-lost-in-an-unclean-election":            {[]string{" unmodified\n", "\n"}, "divergence=truncate absent-replica=fetch-only"},
 	} {
-		s, d := limitScenario(name, c.edits...), design("hardened", c.option)
+		s, d := limitScenario(name, c.edits...), design("hardened", strings.Fields(c.option)...)
 		trial := newTrial(s, runner.Options{})
 		problems := trial.run(t.Context(), d.Config).Problems()
 		if len(problems) == 0 {

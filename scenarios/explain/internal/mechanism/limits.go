@@ -125,6 +125,13 @@ var limits = []Limit{
 		properties: []string{"durability", "electable-complete", "linearizable-log", "loss-accounted", "cross-check", "client-records"},
 		evidence:   all(lossOnElection, (*scene).onUnmodifiedCluster, (*scene).joinsByRefusedRequest),
 	},
+	{
+		Name:       "abort-lost-in-an-unclean-election",
+		Title:      "In an unmodified cluster, an unclean election commits a record that a replica compacts away as aborted",
+		Harm:       "loss",
+		properties: []string{"electable-complete"},
+		evidence:   all((*scene).onUnmodifiedCluster, forEachNamedRecord((*scene).compactedUnderLostAbort)),
+	},
 }
 
 // Limits returns the known limits of hardened.

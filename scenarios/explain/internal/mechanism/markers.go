@@ -47,11 +47,7 @@ func (s *scene) missedMarker(broker test, stable int64) bool {
 		if stable > open.Last && !deleted {
 			return false
 		}
-		kept := own.first(endsTransactionOf(open), func(marker *event.Event) bool {
-			offset, later := typed.AsAppended(marker).BaseOffset, own.after(marker)
-			return !later.has(truncationOf(offset)) && !later.has(is(func(log typed.Recovered) bool { return log.LogEnd <= offset }))
-		})
-		if kept != nil {
+		if kept := own.markerIn(e.Node, open); kept != nil {
 			own = own[:own.search(kept.Index)+1] // a later transaction's marker can be the append that skips
 		}
 		// Each cluster that was promoted meanwhile has written a marker of its own.

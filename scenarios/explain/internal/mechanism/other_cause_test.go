@@ -37,7 +37,32 @@ func withoutOn(cluster string, selected test) rewrite {
 	}
 }
 
+// everyMarker turns one kind of transaction marker into another.
+func everyMarker(from, to record.Control) rewrite {
+	return every(func(write *typed.Appended) {
+		if write.Batch.Control == from {
+			write.Batch = new(*write.Batch)
+			write.Batch.Control = to
+		}
+	})
+}
+
+const lostAbort = "abort-lost-in-an-unclean-election"
+
 var otherCausesOfLimits = map[string][]otherCause{
+	lostAbort: {
+		{lostAbort, "electable-complete", "the cleaner removes a committed record", everyMarker(record.Abort, record.Commit)},
+		{lostAbort, "electable-complete", "the new leader serves an aborted record", everyMarker(record.Commit, record.Abort)},
+		{lostAbort, "electable-complete", "the record goes missing without a compaction", without(kind(event.Compacted))},
+		{lostAbort, "electable-complete", "the follower keeps a marker that its leader lacks", without(removal)},
+		{lostAbort, "electable-complete", "a clean election loses the marker",
+			every(func(change *typed.PartitionChanged) { change.Cause = event.CleanElection })},
+		{lostAbort, "electable-complete", "the cleaner removes a record outside any transaction",
+			every(func(write *typed.Appended) {
+				write.Batch = new(*write.Batch)
+				write.Batch.Transactional = false
+			})},
+	},
 	"both-compacted-after-expiry": {
 		{"both-compacted-after-expiry", "promotion-keeps", "the cleaner removes the failover's value before it expires", byKey},
 		{"both-compacted-after-expiry", "promotion-keeps", "the refill skips a record of the source", withoutOn("B", kind(event.Compacted))},
