@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"mirrorsim/scenarios/internal/everypoll"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -45,7 +46,7 @@ func (x *trial) ownCode() string {
 	return ""
 }
 
-// withoutOwnCode returns a copy of x with the built-in leader and rules.
+// withoutOwnCode returns a copy of x with the built-in leader and rules. It skips idle polls only if x does.
 func (x *trial) withoutOwnCode() *trial {
 	control := *x
 	control.label += " without the option " + x.ownCode()
@@ -54,6 +55,9 @@ func (x *trial) withoutOwnCode() *trial {
 	control.design = new(*x.design)
 	control.design.Config.Leader, control.design.Config.Rules = nil, nil
 	control.options.Protocol = control.design.Config
+	if x.design.Config.Leader != nil {
+		control.options.Tap = everypoll.Tap{}
+	}
 	return &control
 }
 

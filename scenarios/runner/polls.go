@@ -3,6 +3,7 @@ package runner
 import (
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/everypoll"
 	"mirrorsim/scenarios/runner/internal/expiry"
 )
 
@@ -21,11 +22,17 @@ func isLarge(s *format.Scenario) bool {
 	return partitions >= largeScenario
 }
 
+// needsEveryPoll reports whether no idle poll may be skipped. A leader under test may count the responses.
+func (r *Execution) needsEveryPoll() bool {
+	_, requested := r.Options.Tap.(everypoll.Tap)
+	return requested || r.config.Leader != nil || r.Options.neverSkip || r.Lean
+}
+
 // elapseInWait is Elapse within the current wait. If that ends at a known time, the next step finds every fetch where it would have been.
 // Otherwise it may find one parked that would have been in flight, so only polls with a short round trip are skipped.
 func (r *Execution) elapseInWait() bool {
 	worthSkipping := r.large || r.meter.Long(r.World.Now())
-	if !worthSkipping || r.Options.neverSkip || r.Lean || r.config.Leader != nil { // a leader under test may count the responses
+	if !worthSkipping || r.needsEveryPoll() {
 		return r.Elapse(r.At.Limit)
 	}
 	maxTrip := shortTrip

@@ -110,7 +110,7 @@ var graph = map[string][]string{
 	"scenarios/guide":   scenario("format", "generate", "runner"),
 	"scenarios/audit":   scenario("format", "internal/kafkalog"),
 	"scenarios/mirrortest": scenario("explain", "catalogue", "corpus", "findings", "format", "generate", "inject",
-		"internal/fuzzrun", "internal/mutate", "report", "runner", "shrink", "sweep"),
+		"internal/everypoll", "internal/fuzzrun", "internal/mutate", "report", "runner", "shrink", "sweep"),
 	"scenarios/internal/...":            scenario(),
 	"scenarios/internal/upstream":       scenario("findings"),
 	"scenarios/internal/workaround":     scenario("findings", "format", "internal/writeup"),
@@ -131,7 +131,8 @@ var graph = map[string][]string{
 	"scenarios/plan/internal/kafkastate": scenario(),
 	"scenarios/plan/internal/forecast":   {"model/protocol", "model/record"},
 
-	"scenarios/runner": scenario("format", "history", "internal/declared", "internal/noise", "internal/result", "runner/internal/..."),
+	"scenarios/runner": scenario("format", "history", "internal/declared", "internal/everypoll", "internal/noise", "internal/result",
+		"runner/internal/..."),
 
 	"scenarios/runner/internal/expiry": scenario("format", "runner/internal/env"),
 	"scenarios/runner/internal/env":    scenario("format"),
