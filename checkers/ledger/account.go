@@ -92,7 +92,7 @@ func (l *Ledger) newAudit(pt *Part) *audit {
 	a.forgottenOn = sync.OnceValues(func() (id.Cluster, bool) { return l.ForgottenOn(pt.ID) })
 	x, after := &pt.Loss, l.After(pt)
 	a.addRemovals(account.Unexplained, x.Unexplained.All(), a.neverCopiedAgain(after), l.Orphans(pt))
-	a.addRemovals(account.Faulted, x.faulted.All())
+	a.addRemovals(account.Faulted, x.lostToFaults())
 	a.addRemovals(account.NotMirrored, x.leftByFailovers(), a.leftByDeclaration(after, x.Discarded.All(), x.trimmed.All()))
 	a.addRemovals(account.WrittenAfter, slices.DeleteFunc(slices.Clone(after), a.wasLeftByDeclaration))
 	a.addRemovals(account.CutByStop, x.CutByStop.All())
@@ -130,6 +130,12 @@ func (a *audit) addRemovals(fate Fate, lists ...[]Loss) {
 func (x *Losses) leftByFailovers() []Loss {
 	standing := x.standingFailovers()
 	return slices.DeleteFunc(slices.Clone(x.Lost.All()), func(g Loss) bool { return g.failovers != 0 && g.failovers&standing == 0 })
+}
+
+// lostToFaults returns the batches that a fault has removed, except from a cluster on which a failover had already left them behind.
+// That failover must not have turned out to be a drill.
+func (x *Losses) lostToFaults() []Loss {
+	return slices.DeleteFunc(slices.Clone(x.faulted.All()), func(g Loss) bool { return g.afterFailover && g.isIn(x.leftByFailovers()) })
 }
 
 // standingFailovers returns the bit set of the failovers that were no drills. The last bit stands for all later ones too.

@@ -305,6 +305,7 @@ func (cp *ClusterPart) appendState(dst []byte) []byte {
 	}
 	h := cp.holder
 	dst = Words(dst, cp.History.Digest(),
+		id.Bit64(h.darkAtFailover),
 		uint64(h.epoch)<<11|id.Bit64(cp.recovered > cp.moved)<<10|uint64(h.node)<<2|flagBits(h.unclean, h.dark),
 		flagBits(cp.Registered, cp.recovering.called > cp.moved))
 	dst = Words(dst, uint64(h.removedStart), uint64(cp.unmirrored), uint64(cp.highestStart),
@@ -383,7 +384,7 @@ func (x *Losses) appendState(dst []byte) []byte {
 	for _, list := range x.lists() {
 		all := list.All()
 		for _, g := range slices.Concat(all, list.Held) {
-			dst = Words(dst, uint64(g.Cluster)<<1|id.Bit64(g.trimmed), uint64(g.Batch.Base), uint64(g.Batch.CRC), g.failovers,
+			dst = Words(dst, uint64(g.Cluster)<<2|flagBits(g.trimmed, g.afterFailover), uint64(g.Batch.Base), uint64(g.Batch.CRC), g.failovers,
 				uint64(g.Batch.LeaderEpoch))
 		}
 		dst = Words(dst, uint64(len(all)), uint64(len(list.Held)))

@@ -19,6 +19,8 @@ type holder struct {
 	unclean   bool  // there was an unclean election since a leader last took over
 	dark      bool  // the whole ISR has lost power since then
 
+	darkAtFailover bool // a failover from this cluster was done while dark was set, so the fault precedes it
+
 	removedStart int64 // the log start offset of its log, if a reassignment has removed that since it took over
 }
 

@@ -14,6 +14,8 @@ type Loss struct {
 	trimmed bool // a log start has passed it, or a cleaner removed it, in a log that held it; known of what was cut to be copied again
 
 	failovers uint64 // in Losses.Lost: a bit set of the failovers that left it behind, by index; the last bit stands for the rest
+
+	afterFailover bool // in Losses.faulted: a failover had left it behind on this cluster before the fault struck
 }
 
 // LossList is what stands under one heading of the loss report, in the order in which it was listed. A report is as long as what
@@ -34,10 +36,17 @@ func (x *LossList) All() []Loss {
 }
 
 // Add lists a data batch once: a new leader may have to cut again what the old one cut.
-func (x *LossList) Add(c id.Cluster, b *record.Batch) {
-	if b.IsData() && len(b.Records) > 0 && !listed(x.Live, c, b) {
-		x.Live = append(x.Live, Loss{Cluster: c, Batch: b})
+func (x *LossList) Add(c id.Cluster, b *record.Batch) { x.add(Loss{Cluster: c, Batch: b}) }
+
+func (x *LossList) add(g Loss) {
+	if g.Batch.IsData() && len(g.Batch.Records) > 0 && !listed(x.Live, g.Cluster, g.Batch) {
+		x.Live = append(x.Live, g)
 	}
+}
+
+// isIn reports whether a list has the records of g for the same cluster. Either batch may have been compacted.
+func (g Loss) isIn(list []Loss) bool {
+	return slices.ContainsFunc(list, func(o Loss) bool { return o.Cluster == g.Cluster && SameRecords(o.Batch, g.Batch) })
 }
 
 // blame notes that the failover with the given index has left behind a batch that is on the list.

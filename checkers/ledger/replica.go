@@ -132,7 +132,7 @@ func (l *Ledger) foldBecameLeader(pt *Part, s *Shadow, e *event.Event) {
 		t.raised(s, 0)
 		t.cp.noteLogStart(s)
 		pt.noteReturned(t.c, s, 0)
-		h.unclean, h.dark = false, false
+		h.unclean, h.dark, h.darkAtFailover = false, false, false
 		s.LostEnd, t.cp.dark = 0, t.cp.dark.Without(e.Node) // what it lacks has a fate now
 	}
 	l.weighSides(pt)

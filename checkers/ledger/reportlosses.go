@@ -94,6 +94,8 @@ func (l *Ledger) recordFailover(pt *Part, cp *ClusterPart, c id.Cluster) {
 		f.SourceDeleted = !pt.In[f.Source].Registered
 		f.ByDeletion = f.SourceDeleted && l.Topology.StopsDeleted
 		source = l.StandingLog(pt, f.Source)
+		h := &pt.In[f.Source].holder
+		h.darkAtFailover = h.dark // what a broker has lost shows only once it has restarted
 	}
 	own := l.StandingLog(pt, c)
 	if source != nil && own != nil {
@@ -296,7 +298,9 @@ func (pt *Part) list(c id.Cluster, b *committed.Batch) {
 	if list == nil || b.Fate >= committed.Faulted && pt.activeHolds(c, b.Batch) {
 		return
 	}
-	if list.Add(c, b.Batch); b.Fate == committed.Recopied && x.answersFor(c) {
+	g := Loss{Cluster: c, Batch: b.Batch}
+	g.afterFailover = b.Fate == committed.Faulted && !pt.In[c].holder.darkAtFailover && g.isIn(x.leftByFailovers())
+	if list.add(g); b.Fate == committed.Recopied && x.answersFor(c) {
 		x.owed.Add(c, b.Batch)
 	}
 }
