@@ -225,6 +225,10 @@ func (r *Execution) Boot() error {
 		w.cross = checkers.NewCrossCheck(r.topology())
 	}
 	disks, past := r.initialDisks()
+	for _, x := range r.Scenario.Initial.Offsets {
+		c, partition := r.wiring.partition(x.TP)
+		w.clock.AddInitialOffset(expiry.Group{Cluster: c, Client: r.Node[x.Group]}, partition)
+	}
 	r.World = sim.New(sim.Spec{Boot: r.boots, Cluster: r.Cluster, Choices: choice.NewSource(chooser), Net: r.Options.Net,
 		Deliver: r.Options.Deliver, Tap: r.Options.Tap, Monitor: w, Disks: disks, Past: past,
 		LatencyInside: r.Settings.LatencyInside, LatencyBetween: r.Settings.LatencyBetween,

@@ -39,6 +39,9 @@ func NewClock(l *env.Layout) Clock {
 	return Clock{schedule: newSchedule(len(l.Scenario.Clusters), l.Settings.RetentionCheck)}
 }
 
+// AddInitialOffset counts an offset that the world starts with as committed at time 0. No event shows such an offset.
+func (k *Clock) AddInitialOffset(g Group, p id.Partition) { k.offsets.Renew(g, p, 0) }
+
 // SetPhase has the first check of cluster c at the given time. It must precede every check.
 func (k *Clock) SetPhase(c id.Cluster, first id.Duration) { k.schedule.setPhase(c, first) }
 

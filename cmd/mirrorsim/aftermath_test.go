@@ -1,0 +1,36 @@
+package main
+
+import "testing"
+
+// aftermathInputs is the directory of resultInputs with the runbooks in which data expires or is wiped long after it was written.
+const aftermathInputs = "aftermath/"
+
+func TestAnInitialOffsetExpires(t *testing.T) {
+	const name = "initial-offset-expires"
+	checkEachVariant(t, aftermathInputs, map[string]runbookVariant{
+		"after its retention":  {name, nil, rightResult{exit: 1, want: `UNMET .* g 3 0 .* expired`}},
+		"within its retention": {name, []string{"wait 20d", "wait 6d"}, rightResult{want: " g 0 0 "}},
+	})
+}
+
+func TestAWipeChangesNoFateThatAFailoverHasDecided(t *testing.T) {
+	const (
+		name  = "old-source-wiped"
+		crash = "fault crash east\n"
+		wipe  = "fault empty-disk east0 for 5s\nfault empty-disk east1 for 5s\n"
+	)
+	faulted := func(records string) rightResult {
+		return rightResult{exit: 1, want: "UNMET [^:]*: expect no-loss [^:]*: " + records + ` \([^)]*\) removed by an unclean election`}
+	}
+	onSource := faulted("3 records of east/orders-0")
+	checkEachVariant(t, aftermathInputs, map[string]runbookVariant{
+		"the old source":       {name, nil, rightResult{want: "Not mirrored before the failover: 3 records"}},
+		"beyond the allowance": {name, []string{"<=3", "<=2"}, rightResult{exit: 1, want: "3 records are more than"}},
+
+		"the promoted cluster": {name, []string{"east0", "west0", "east1", "west1"}, faulted("8 records of west/orders-0")},
+		"before the failover":  {name, []string{wipe, "", crash, wipe + "wait 1m\n" + crash}, onSource},
+		"before the failover, and restarted after it": {name,
+			[]string{wipe, "", crash, crash + "fault empty-disk east0\nfault empty-disk east1\n"},
+			onSource},
+	})
+}
