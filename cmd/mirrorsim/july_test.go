@@ -18,8 +18,11 @@ const (
 	stopNote    = `The stop on line \d+ \([^)]*\) `
 	pausedNote  = "Stopped while PAUSED: "
 	deletedNote = "Promoted by a mirror that was then deleted: "
-	eitherNote  = pausedNote + "|" + deletedNote
+	anyNote     = pausedNote + "|" + deletedNote + "|Shut down after|Promoted by one mirror|After a failover, the scenario"
 	aboutJuly   = "July 2026"
+
+	latePauseWarning = `warning: "pause [^"]*" ` + wonTheRace
+	exclusionWarning = `warning: "config [^"]*" promotes no topic on the July [^;]* \(see the finding failover-with-dead-source\)`
 
 	keepExclusion = "Leave `mirror.topics.exclude` alone.* `--start` and the stop's `--topics`.* four steps in " +
 		"docs/findings/failover-with-dead-source.md"
@@ -37,9 +40,11 @@ func TestRunbooksThatFailOnTheJulyBuild(t *testing.T) {
 		"stop-during-a-retry":          {exit: 4, want: raceWarning, unwanted: stopNote},
 		"stop-by-the-starts-pattern":   {want: pausedNote, unwanted: "succeeded only"},
 
-		// The model has neither fault, and the manual says that the report is silent about them.
-		"restart-after-failover": {unwanted: aboutJuly},
-		"clearing-the-exclusion": {unwanted: aboutJuly},
+		"crash-pause-stop":      {exit: 4, want: latePauseWarning},
+		"failover-by-exclusion": {exit: 4, want: exclusionWarning},
+
+		"restart-after-failover": {want: shutdownNote},
+		"clearing-the-exclusion": {want: liftedNote},
 
 		"tiering-exclude":             {exit: 1, want: "UNMET .* min.insync.replicas=2", unwanted: "workaround"},
 		"compaction-lag-raised-late":  {exit: 1, want: "in normal operation, before any outage .* timestamps.* `max.compaction.lag.ms`"},
@@ -133,6 +138,34 @@ func TestAStopThatWinsARaceWithADeadSource(t *testing.T) {
 	})
 }
 
+func TestATopicThatWasMirroringWhenItsSourceDied(t *testing.T) {
+	const (
+		paused   = "crash-pause-stop"
+		excluded = "failover-by-exclusion"
+		crash    = "fault crash east\n"
+		wait     = "wait 15m\n"
+		heal     = "fault heal east\nwait 1m\n"
+	)
+	silent := rightResult{unwanted: "failover-with-dead-source"}
+	fix := []string{"cluster east", "set stop-from=any\nset failed-stop=at-once\ncluster east"}
+	noClaim := []string{"expect no-loss", ""}
+	checkEachVariant(t, julyInputs, map[string]runbookVariant{
+		"a late pause":                 {paused, nil, rightResult{exit: 4, want: latePauseWarning, unwanted: `warning: "stop`}},
+		"an exclusion":                 {excluded, nil, rightResult{exit: 4, want: exclusionWarning}},
+		"a late pause without no-loss": {paused, noClaim, rightResult{want: `The pause on line \d+ \([^)]*\) ` + wonTheRace}},
+		"an exclusion without no-loss": {excluded, noClaim, rightResult{want: `The exclusion on line \d+ \([^)]*\) promotes no topic`}},
+		"a standby's broker restarts": {paused, []string{wait, "fault crash west2 for 5s\n" + wait},
+			rightResult{exit: 4, want: latePauseWarning}},
+
+		"paused before the crash":      {paused, []string{crash, "", wait, crash + wait}, silent},
+		"the source has returned":      {paused, []string{wait, wait + heal}, silent},
+		"paused before a second crash": {paused, []string{wait, heal + crash + wait}, silent},
+		"excluded with a live source":  {excluded, []string{crash, ""}, silent},
+		"a late pause with the fix":    {paused, fix, silent},
+		"an exclusion with the fix":    {excluded, fix, silent},
+	})
+}
+
 func TestTheNotesOnTheJulyBuildNameOnlyAffectedTopics(t *testing.T) {
 	sweeps(t)
 	const (
@@ -215,6 +248,6 @@ func TestVerifyDoesNotRepeatANoteInASecondTable(t *testing.T) {
 func TestTheShippedRunbooksGetNoNoteOnTheJulyBuild(t *testing.T) {
 	sweeps(t)
 	for _, name := range []string{"disaster", "planned-switch", "exactly-once", "drill", "dead-source"} {
-		wantText(t, "scenarios verify --allow-known "+shippedRunbooks+name+".scn", 0, eitherNote, "Mirror at the end")
+		wantText(t, "scenarios verify --allow-known "+shippedRunbooks+name+".scn", 0, anyNote, "Mirror at the end")
 	}
 }

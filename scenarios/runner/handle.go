@@ -5,6 +5,7 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
+	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/origin"
@@ -12,6 +13,7 @@ import (
 	"mirrorsim/scenarios/runner/internal/calls"
 	"mirrorsim/scenarios/runner/internal/effect"
 	"mirrorsim/scenarios/runner/internal/env"
+	"mirrorsim/scenarios/runner/internal/filter"
 	"mirrorsim/scenarios/runner/internal/loss"
 	"mirrorsim/scenarios/runner/internal/situation"
 	"mirrorsim/scenarios/runner/internal/strike"
@@ -156,3 +158,11 @@ func (h handle) SetPermanentFault(down bool) { h.r.watchToChange().cover.Permane
 func (h handle) CutShort(why string) { h.r.cutShort(why) }
 
 func (h handle) StepUnused(problem, remedy string) { h.r.review.StepUnused(problem, remedy) }
+
+func (h handle) TakesDownAlone(broker id.Node) bool { return h.r.review.TakesDownAlone(broker) }
+
+func (h handle) SyncsConfig(ref format.MirrorRef, key record.ConfigKey) bool {
+	return !filter.ExcludesConfig(h.r.Scenario.FindMirror(ref), key)
+}
+
+func (h handle) TopicName(t id.Topic) string { return h.r.layout.TopicName(t) }

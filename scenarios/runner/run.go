@@ -169,7 +169,7 @@ func Run(s *format.Scenario, o Options) (_ *Result, err error) {
 	var offsets reuse.Tracker
 	journal := result.NewJournal(r.Scenario, handle{r})
 	if r.layout.Protocol.SaysLogAlignment() { // only aligned does
-		journal.CompareWithPrototype()
+		journal.CompareWithPrototype(r.layout.Protocol.SyncsStopped())
 	}
 	r.Result.journal, r.effects = journal, effect.NewTracker(handle{r})
 	r.AlsoListen(func(e *event.Event) {

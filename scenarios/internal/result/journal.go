@@ -22,6 +22,14 @@ type Run interface {
 	FailureOf(step *format.Step, ops []uint32, topic string) wire.Code
 	// StopThatMissed returns the stop of a failover from a source that has left a topic out, or nil.
 	StopThatMissed(source id.Cluster, topic id.Topic) *format.Step
+	// TopicName returns the name by which patterns select a topic.
+	TopicName(id.Topic) string
+	// SyncsConfig reports whether the sync of a mirror covers a topic config.
+	SyncsConfig(format.MirrorRef, record.ConfigKey) bool
+	// MirrorFilters returns the filters that a mirror has now.
+	MirrorFilters(format.MirrorRef) (m format.Mirror, exists bool)
+	// TakesDownAlone reports whether one of the scenario's own faults is taking down a broker, and no other node.
+	TakesDownAlone(broker id.Node) bool
 }
 
 // Journal records when the steps of a run began, and the events that can explain a loss.
@@ -153,8 +161,18 @@ func NewJournal(s *format.Scenario, run Run) *Journal {
 }
 
 // CompareWithPrototype makes the table note the steps that would fail on the prototype. It must precede the first event.
-func (j *Journal) CompareWithPrototype() {
-	j.differences = []prototypeDifference{&newCopies{}, &pausedStops{}, &deletedMirrors{}}
+// syncsStopped says that the run itself syncs stopped topics, as the prototype does.
+func (j *Journal) CompareWithPrototype(syncsStopped bool) {
+	j.differences = []prototypeDifference{
+		&newCopies{},
+		&pausedStops{},
+		&deletedMirrors{},
+		&brokerShutdowns{run: j.run, scenario: j.scenario},
+		&liftedExclusions{run: j.run, scenario: j.scenario, changed: map[format.MirrorRef][]string{}},
+	}
+	if !syncsStopped {
+		j.differences = append(j.differences, &stoppedSyncs{run: j.run})
+	}
 }
 
 // Begin notes that a step begins. It does nothing if j is nil.

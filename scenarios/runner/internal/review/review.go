@@ -76,6 +76,7 @@ type Review struct {
 	livenessInjected bool // the scenario's own steps ended where that phase began
 
 	unreliableStops []unreliableStop
+	exitsInOutage   map[topicInMirror]exit // of the topics whose source the scenario has kept down ever since
 	patternStops    patternStops
 	transactions    transactions
 	streaks         []failureStreak
@@ -98,7 +99,7 @@ func New(run Run) *Review {
 		transactions: transactions{starts: map[topicOn]*format.Step{}}, clocks: newUnmodelledClocks(), paused: pausedClients{},
 		unreached: map[place]int64{}, crashes: map[id.Topic][]*memberCrash{},
 		acceptance: acceptance{accepted: map[occurrence]bool{}}, standstills: episodes{}, exhaustions: episodes{},
-		patternStops: patternStops{sentAt: map[uint32]uint64{}}}
+		patternStops: patternStops{sentAt: map[uint32]uint64{}}, exitsInOutage: map[topicInMirror]exit{}}
 }
 
 func (r *Review) syncInterval() result.SyncInterval {
@@ -120,6 +121,7 @@ func (r *Review) Observe(e *event.Event) {
 		r.observeUnmodelledClocks(e)
 		r.observePauses(e)
 		r.observeRestarts(e)
+		r.observeReturningSources(e)
 		r.observeEpisodes(e)
 		r.observePatternStops(e)
 	}

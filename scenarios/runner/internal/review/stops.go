@@ -95,10 +95,8 @@ func (r *Review) observePatternStops(e *event.Event) {
 	case event.IntentChanged:
 		intent := typed.AsIntentChanged(e)
 		topic := topicInMirror{r.Layout().Cluster[e.Node], intent.Mirror, intent.Topic}
-		before := r.patternStops.desiredOf(topic)
-		newlyStopped := intent.Desired == record.WantStopped && before != record.WantStopped // a recover repeats the desired state
-		if newlyStopped && !intent.Excluded {
-			r.judgeAcceptedStop(topic, before)
+		if before := r.patternStops.desiredOf(topic); before != intent.Desired { // a recover repeats the desired state
+			r.judgeIntent(topic, before, intent)
 		}
 		r.patternStops.noteIntent(topic, intent.Desired, e.Index)
 	}

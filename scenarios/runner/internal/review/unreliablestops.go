@@ -2,8 +2,11 @@ package review
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 
+	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
@@ -22,76 +25,144 @@ const (
 	// uncheckedPattern: the states are checked only for the topics that a stop names, so a pattern can stop a FAILED one. The model
 	// applies that stop at the next retry. The retries of the July 2026 prototype ignore it.
 	uncheckedPattern loophole = iota
-	// raceWithDeadSource: the scenario keeps the whole source down, but the mirror has not failed yet, or is in a retry. Real brokers
-	// fail sooner than the model, because their connection is refused.
-	raceWithDeadSource
+	// deadSource: the topic is stopped while the scenario keeps the whole source down, and it was still mirroring in that outage. Real
+	// brokers fail sooner than the model, because their connection is refused.
+	deadSource
 	// raceWithSilentSource: the source cannot be reached for another reason. Real brokers can win that race too, so it gets only a note.
 	raceWithSilentSource
 )
 
-func (l loophole) problem() string {
-	if l == uncheckedPattern {
+// exitKind is a way to end the mirroring of a topic. Its value is its name in a report.
+type exitKind string
+
+const (
+	byStop      exitKind = "stop"
+	byPause     exitKind = "pause"
+	byExclusion exitKind = "exclusion"
+)
+
+// exit is the change with which a topic has ceased to mirror.
+type exit struct {
+	kind exitKind
+	step *format.Step     // nil if it is not known
+	met  *situation.Topic // as the change met it
+}
+
+// unreliableStop has the topics that one step has taken through one loophole.
+type unreliableStop struct {
+	kind     exitKind
+	step     *format.Step // nil if it is not known
+	loophole loophole
+	topics   []*situation.Topic // as the step met them
+}
+
+func (x unreliableStop) problem() string {
+	if x.loophole == uncheckedPattern {
 		return "leaves a FAILED topic read-only on the July 2026 prototype"
+	}
+	if x.kind == byExclusion {
+		return "promotes no topic on the July 2026 prototype while the source is down"
 	}
 	return "succeeded only because no partition was FAILED at that instant"
 }
 
-// unreliableStop has the topics that one step has stopped through one loophole.
-type unreliableStop struct {
-	step     *format.Step
-	loophole loophole
-	topics   []*situation.Topic // as the stop met them
-}
-
-// judgeAcceptedStop takes a topic whose stop the controller has accepted in the latest event, and its desired state until then.
-func (r *Review) judgeAcceptedStop(stopped topicInMirror, before record.Desired) {
+// judgeIntent takes a new desired state that the controller has accepted in the latest event, and the one until then.
+func (r *Review) judgeIntent(topic topicInMirror, before record.Desired, intent typed.IntentChanged) {
 	config := r.Layout().Protocol
 	followsPrototype := config.SaysLogAlignment() // only aligned does
 	stopsInAnyState := config.StopAccepted(false, false)
 	if r.Sim() == nil || !followsPrototype || stopsInAnyState {
 		return
 	}
-	step, byName := r.stopOf(stopped)
-	if step == nil {
+	if intent.Desired != record.WantPaused && intent.Desired != record.WantStopped {
+		delete(r.exitsInOutage, topic)
 		return
 	}
-	met := r.Situations().BeforeItsStop(stopped.cluster, stopped.topic, before, byName)
+	x, checked := r.exitBy(topic, before, intent)
+	if x.kind == byStop && x.step == nil {
+		return
+	}
+	own := x.step == nil || !r.Injected(x.step)
+	if before == record.WantMirroring && own && r.isKeptDown(r.sourceOf(topic)) {
+		r.exitsInOutage[topic] = x
+	}
+	if intent.Desired != record.WantStopped {
+		return
+	}
+	late, wasMirroringInOutage := r.exitsInOutage[topic]
 	switch {
-	case !byName && r.hasFailedPartition(stopped):
-		r.addUnreliableStop(step, uncheckedPattern, met)
-	case before != record.WantMirroring: // a paused topic does not fetch, so it does not fail
-	case r.Injected(step):
-	case r.isKeptDown(r.Ledger().SourceCluster(stopped.cluster, stopped.mirror)):
-		r.addUnreliableStop(step, raceWithDeadSource, met)
-	case met.IsCutOff():
-		r.addUnreliableStop(step, raceWithSilentSource, met)
+	case x.kind == byStop && !checked && r.hasFailedPartition(topic):
+		r.addUnreliableStop(x, uncheckedPattern)
+	case !own:
+	case wasMirroringInOutage:
+		r.addUnreliableStop(late, deadSource)
+	case x.kind == byStop && x.met.IsCutOff():
+		r.addUnreliableStop(x, raceWithSilentSource)
 	}
 }
 
-func (r *Review) addUnreliableStop(step *format.Step, through loophole, topic *situation.Topic) {
-	i := slices.IndexFunc(r.unreliableStops, func(x unreliableStop) bool { return x.step == step && x.loophole == through })
+// exitBy describes a pause or a stop. checked says that a broker has checked the states of the topic for it.
+func (r *Review) exitBy(topic topicInMirror, before record.Desired, intent typed.IntentChanged) (x exit, checked bool) {
+	x.step = r.Situations().AskedBy(topic.cluster, topic.topic)
+	switch {
+	case intent.Desired == record.WantPaused:
+		x.kind, checked = byPause, true
+	case intent.Excluded:
+		x.kind = byExclusion
+	default:
+		x.kind = byStop
+		x.step, checked = r.stopOf(topic)
+	}
+	x.met = r.Situations().BeforeLatestIntent(topic.cluster, topic.topic, before, checked)
+	return x, checked
+}
+
+// observeReturningSources keeps exitsInOutage to the outages that have not ended.
+func (r *Review) observeReturningSources(e *event.Event) {
+	if e.Kind == event.Started {
+		maps.DeleteFunc(r.exitsInOutage, func(topic topicInMirror, _ exit) bool { return !r.isKeptDown(r.sourceOf(topic)) })
+	}
+}
+
+func (r *Review) sourceOf(topic topicInMirror) id.Cluster {
+	return r.Ledger().SourceCluster(topic.cluster, topic.mirror)
+}
+
+func (r *Review) addUnreliableStop(by exit, through loophole) {
+	same := func(x unreliableStop) bool { return x.kind == by.kind && x.step == by.step && x.loophole == through }
+	i := slices.IndexFunc(r.unreliableStops, same)
 	if i < 0 {
 		i = len(r.unreliableStops)
-		r.unreliableStops = append(r.unreliableStops, unreliableStop{step: step, loophole: through})
+		r.unreliableStops = append(r.unreliableStops, unreliableStop{kind: by.kind, step: by.step, loophole: through})
 	}
-	r.unreliableStops[i].topics = append(r.unreliableStops[i].topics, topic)
+	r.unreliableStops[i].topics = append(r.unreliableStops[i].topics, by.met)
 }
 
 // checkUnreliableStops warns of those stops if the scenario claims a failover without loss. Otherwise the result table gets a note.
 func (r *Review) checkUnreliableStops() {
 	slices.SortStableFunc(r.unreliableStops, func(a, b unreliableStop) int { return cmp.Compare(a.loophole, b.loophole) })
 	for _, x := range r.unreliableStops {
-		d := explained(x.loophole.problem(), situation.Explain(situation.Stop, x.topics...), "")
-		if x.loophole != raceWithSilentSource && r.expectsNoLoss() {
+		d := explained(x.problem(), situation.Explain(situation.Stop, x.topics...), "")
+		switch {
+		case x.loophole == raceWithSilentSource || !r.expectsNoLoss():
+			r.Note(x.subject() + " " + d.problem + ".")
+		case x.step == nil:
+			r.diagnosedHarm(NotModelled, 0, "the "+string(x.kind), d)
+		default:
 			r.diagnosedHarm(NotModelled, x.step.Line, x.step.String(), d)
-			continue
 		}
-		subject := "The step `" + x.step.String() + "`"
-		if line := result.Cite(x.step); line != "" {
-			subject = "The stop on " + line
-		}
-		r.Note(subject + " " + d.problem + ".")
 	}
+}
+
+// subject begins a sentence about the step.
+func (x unreliableStop) subject() string {
+	if x.step == nil {
+		return "The " + string(x.kind)
+	}
+	if line := result.Cite(x.step); line != "" {
+		return "The " + string(x.kind) + " on " + line
+	}
+	return "The step `" + x.step.String() + "`"
 }
 
 func (r *Review) hasFailedPartition(x topicInMirror) bool {

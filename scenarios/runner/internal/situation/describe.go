@@ -69,9 +69,9 @@ func (k *Tracker) StopThatMissed(source id.Cluster, topic id.Topic) (stop *forma
 	return stop
 }
 
-// BeforeItsStop returns the situation that a stop has met, given the desired state until then. The controller must have accepted that
-// stop in the latest event. If a broker has checked the states, any failure came after that check, and is taken back.
-func (k *Tracker) BeforeItsStop(c id.Cluster, topic id.Topic, desired record.Desired, checked bool) *Topic {
+// BeforeLatestIntent returns the situation that a stop or a pause has met, given the desired state until then. The controller must have
+// accepted it in the latest event. If a broker has checked the states, any failure came after that check, and is taken back.
+func (k *Tracker) BeforeLatestIntent(c id.Cluster, topic id.Topic, desired record.Desired, checked bool) *Topic {
 	r := k.read(topicOn{c, topic})
 	previous := k.intents[r.topicOn].previous
 	r.desired, r.askedBy, r.index = desired, previous.askedBy, previous.index
@@ -81,6 +81,11 @@ func (k *Tracker) BeforeItsStop(c id.Cluster, topic id.Topic, desired record.Des
 		}
 	}
 	return k.describe(r, r.mirror, format.AllPartitions)
+}
+
+// AskedBy returns the step that has asked for the present desired state of a topic on cluster c, or nil if that is not known.
+func (k *Tracker) AskedBy(c id.Cluster, topic id.Topic) *format.Step {
+	return k.intentOf(topicOn{c, topic}).askedBy
 }
 
 // describe returns the situation of one partition or of all, including the copies that depend on it.

@@ -51,12 +51,13 @@ func Step(run Run, a *format.Fault, use *Use) {
 			return
 		}
 		use.Reconnected, use.Reversed = r.reconnects(a.Plan.Fault), r.healsWrongWay(a.Plan.Fault)
-		downed := r.downedBy(a.Plan.Fault)
+		use.KeepsDown = r.downedBy(a.Plan.Fault) // before the fault's events, whose listeners read it
 		applied := r.fall(a.Plan.Fault, a.In > 0)
 		if use.Triggered = true; applied {
-			use.KeepsDown = downed
 			_, after, _ := w.Count()
 			use.noteEffect(r, a.Plan.Fault, after > before)
+		} else {
+			use.KeepsDown = nil
 		}
 	}
 	if a.In == 0 {

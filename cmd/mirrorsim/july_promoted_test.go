@@ -1,0 +1,65 @@
+package main
+
+import "testing"
+
+const (
+	shutdownNote = `Shut down after the promotion of west/orders: west2\. On the July [^.]* erased acknowledged records in some runs\.`
+	liftedNote   = `taken out of the exclusion of another that includes it: west/shop-stock\. On the July .* erased the new records`
+
+	restartRunbook = "restart-after-failover"
+	shutdownStep   = "fault shutdown west2 for 30s\n"
+)
+
+func TestTheNoteOnAShutdownAfterAFailover(t *testing.T) {
+	silent := rightResult{unwanted: aboutJuly}
+	checkEachVariant(t, julyInputs, map[string]runbookVariant{
+		"one of three":      {restartRunbook, nil, rightResult{want: shutdownNote}},
+		"in the background": {restartRunbook, []string{"fault shutdown", "fault in 1s shutdown"}, rightResult{want: shutdownNote}},
+
+		"before the failover": {restartRunbook, []string{shutdownStep, "", "stop orders", shutdownStep + "wait 2m\nstop orders"}, silent},
+		"on the old source":   {restartRunbook, []string{"east brokers=1", "east brokers=3", "west2", "east2"}, silent},
+		"the only broker":     {restartRunbook, []string{"west brokers=3", "west brokers=1", "west2", "west0"}, silent},
+		"a crash":             {restartRunbook, []string{"fault shutdown", "fault crash"}, silent},
+		"another revision":    {restartRunbook, []string{"protocol aligned", "protocol hardened"}, silent},
+	})
+}
+
+func TestTheNoteOnALiftedExclusion(t *testing.T) {
+	const name, lift = "clearing-the-exclusion", "on west exclude=\n"
+	noted, silent := rightResult{want: liftedNote}, rightResult{command: "run", unwanted: aboutJuly}
+	checkEachVariant(t, julyInputs, map[string]runbookVariant{
+		"cleared":  {name, nil, noted},
+		"replaced": {name, []string{lift, "on west exclude=shop-orders\n"}, noted},
+
+		"still excluded": {name, []string{lift, "on west exclude=shop-st.*\n"}, silent},
+		"not included":   {name, []string{"include=shop-.*", "include=shop-orders"}, silent},
+		"not promoted": {name,
+			[]string{"stop shop-stock in first-wave\nuntil writable west/shop-stock\nproduce pw west/shop-stock-0 4\n", ""},
+			silent},
+		"promoted by the same mirror": {name,
+			[]string{lift, "on west exclude=shop-.*\nuntil writable west/shop-orders\nconfig to-west on west exclude=shop-stock\n"},
+			silent},
+	})
+}
+
+func TestTheNoteOnTheSyncOfAPromotedTopic(t *testing.T) {
+	const onEast, onWest = "config orders on east retention.ms=86400000\n", "config orders on west retention.ms=172800000\n"
+	with := func(steps string, right rightResult, edits ...string) runbookVariant {
+		return runbookVariant{restartRunbook, append([]string{shutdownStep, steps}, edits...), right}
+	}
+	noted := func(what string) rightResult {
+		return rightResult{want: "After a failover, the scenario " + what + `\. On the July [^.]* .set stopped-sync=continue. simulates\.`}
+	}
+	silent := rightResult{unwanted: aboutJuly}
+	checkEachVariant(t, julyInputs, map[string]runbookVariant{
+		"deleted on the old source": with("delete-topics orders on east\n", noted("deleted east/orders")),
+		"changed on the old source": with(onEast, noted("changed a synced config of east/orders")),
+		"changed in production":     with(onWest, noted("changed a synced config of west/orders"), "start orders", onEast+"start orders"),
+
+		"changed before the failover": with("", silent, "start orders", onEast+"start orders"),
+		"not set on the old source":   with(onWest, silent),
+		"not synced":                  with("config orders on east unclean.leader.election.enable=true\n", silent),
+		"simulated": with(onEast, rightResult{exit: 1, unwanted: "After a failover, the scenario"},
+			"cluster east", "set stopped-sync=continue\ncluster east"),
+	})
+}

@@ -1,0 +1,178 @@
+package result
+
+import (
+	"slices"
+	"strings"
+
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/pattern"
+)
+
+// This file has the steps that harm a promoted topic on the July 2026 prototype, while its stopped mirror still exists.
+
+// promotedTopic is a topic that a mirror has stopped.
+type promotedTopic struct {
+	clusterTopic
+	mirror    id.Mirror
+	oldSource id.Cluster
+	stored    *ledger.Topic
+}
+
+// promotedTopics returns the topics that are meant to be stopped, and have a STOPPED partition.
+func promotedTopics(l *ledger.Ledger) (promoted []promotedTopic) {
+	for _, t := range l.Topics {
+		for c := range id.Cluster(l.Clusters) {
+			at := clusterTopic{c, t.ID}
+			if source, exists := l.Source(c, t.Mirror[c]); exists && t.Desired[c] == record.WantStopped && hasStoppedPartition(l, at) {
+				promoted = append(promoted, promotedTopic{at, t.Mirror[c], source, t})
+			}
+		}
+	}
+	return promoted
+}
+
+func hasStoppedPartition(l *ledger.Ledger, at clusterTopic) bool {
+	for p := (id.Partition{Topic: at.topic}); l.Seek(p) != nil; p.Index++ {
+		if l.Seek(p).In[at.cluster].Registered && l.State(at.cluster, p) == record.Stopped {
+			return true
+		}
+	}
+	return false
+}
+
+func mirrorRef(l *ledger.Ledger, c id.Cluster, m id.Mirror) format.MirrorRef {
+	return format.MirrorRef{Cluster: l.Topology.Names.Cluster(c), Name: l.Topology.Names.Mirror(m)}
+}
+
+// brokerShutdowns finds the brokers that the scenario shuts down cleanly, in a cluster that has other brokers and a promoted topic.
+type brokerShutdowns struct {
+	run      Run
+	scenario *format.Scenario
+	brokers  []id.Node
+	topics   []clusterTopic
+}
+
+func (b *brokerShutdowns) observe(l *ledger.Ledger, e *event.Event) {
+	if e.Kind != event.Crashed || typed.AsCrashed(e).Cause != event.CleanShutdown || !b.run.TakesDownAlone(e.Node) {
+		return
+	}
+	for _, x := range promotedTopics(l) {
+		if x.cluster == l.Cluster(e.Node) && b.scenario.Clusters[x.cluster].Brokers > 1 {
+			b.brokers = append(b.brokers, e.Node)
+			b.topics = append(b.topics, x.clusterTopic)
+		}
+	}
+}
+
+func (b *brokerShutdowns) note(l *ledger.Ledger) string {
+	if len(b.brokers) == 0 {
+		return ""
+	}
+	return "Shut down after the promotion of " + listOfTopics(l, b.topics) + ": " + listOf(b.brokers, l.Topology.Names.Node) + ". " +
+		"On the July 2026 prototype, shutting down one of three brokers left most promoted partitions read-only, " +
+		"and erased acknowledged records in some runs."
+}
+
+// liftedExclusions finds the topics that one mirror has promoted, and that another mirror includes and has ceased to exclude.
+type liftedExclusions struct {
+	run      Run
+	scenario *format.Scenario
+	changed  map[format.MirrorRef][]string // the latest exclude lists; a mirror without an entry has its declared one
+	topics   []clusterTopic
+}
+
+func (x *liftedExclusions) observe(l *ledger.Ledger, e *event.Event) {
+	switch e.Kind {
+	case event.MirrorCreated: // a stop by pattern changes the lists in this way
+		x.observeFilters(l, l.Cluster(e.Node), typed.AsMirrorCreated(e).Mirror)
+	case event.TopicFilterChanged:
+		x.observeFilters(l, l.Cluster(e.Node), typed.AsTopicFilterChanged(e).Mirror)
+	case event.MirrorRemoved:
+		delete(x.changed, mirrorRef(l, l.Cluster(e.Node), typed.AsMirrorRemoved(e).Mirror))
+	}
+}
+
+func (x *liftedExclusions) observeFilters(l *ledger.Ledger, c id.Cluster, m id.Mirror) {
+	ref := mirrorRef(l, c, m)
+	before, known := x.changed[ref]
+	if !known {
+		before = x.scenario.FindMirror(ref).Exclude
+	}
+	now, exists := x.run.MirrorFilters(ref)
+	if !exists || slices.Equal(before, now.Exclude) {
+		return
+	}
+	x.changed[ref] = now.Exclude
+	for _, t := range promotedTopics(l) {
+		name := x.run.TopicName(t.topic)
+		lifted := pattern.MatchesAny(before, name) && !pattern.MatchesAny(now.Exclude, name)
+		if t.cluster == c && t.mirror != m && lifted && pattern.MatchesAny(now.Include, name) {
+			x.topics = append(x.topics, t.clusterTopic)
+		}
+	}
+}
+
+func (x *liftedExclusions) note(l *ledger.Ledger) string {
+	if len(x.topics) == 0 {
+		return ""
+	}
+	return "Promoted by one mirror, and then taken out of the exclusion of another that includes it: " + listOfTopics(l, x.topics) + ". " +
+		"On the July 2026 prototype, deleting mirror.topics.exclude erased the new records of such a topic."
+}
+
+// stoppedSyncs finds the changes on which a metadata sync of a promoted topic would act.
+type stoppedSyncs struct {
+	run          Run
+	deleted      []clusterTopic // on the old source
+	reconfigured []clusterTopic // on either cluster, so that a sync would overwrite the promoted topic's value
+}
+
+func (s *stoppedSyncs) observe(l *ledger.Ledger, e *event.Event) {
+	switch e.Kind {
+	case event.TopicRemoved:
+		at := clusterTopic{l.Cluster(e.Node), typed.AsTopicRemoved(e).Topic}
+		if slices.ContainsFunc(promotedTopics(l), func(x promotedTopic) bool { return x.onOldSource() == at }) {
+			s.deleted = append(s.deleted, at)
+		}
+	case event.ConfigChanged:
+		change := typed.AsConfigChanged(e)
+		at := clusterTopic{l.Cluster(e.Node), change.Topic}
+		affected := func(x promotedTopic) bool {
+			return (x.clusterTopic == at || x.onOldSource() == at) && s.wouldOverwrite(l, x, change.Config)
+		}
+		if change.ByMirror == 0 && slices.ContainsFunc(promotedTopics(l), affected) {
+			s.reconfigured = append(s.reconfigured, at)
+		}
+	}
+}
+
+func (x promotedTopic) onOldSource() clusterTopic { return clusterTopic{x.oldSource, x.topic} }
+
+// wouldOverwrite reports whether a sync would change a config of x. It copies only the configs that are set on the source.
+func (s *stoppedSyncs) wouldOverwrite(l *ledger.Ledger, x promotedTopic, key record.ConfigKey) bool {
+	source, own := x.stored.Config(x.oldSource, key), x.stored.Config(x.cluster, key)
+	differs := !own.Set || own.Number != source.Number
+	return source.Set && differs && s.run.SyncsConfig(mirrorRef(l, x.cluster, x.mirror), key)
+}
+
+func (s *stoppedSyncs) note(l *ledger.Ledger) string {
+	var steps, harms []string
+	if len(s.deleted) > 0 {
+		steps = append(steps, "deleted "+listOfTopics(l, s.deleted))
+		harms = append(harms, "refuses writes once the old source has deleted it")
+	}
+	if len(s.reconfigured) > 0 {
+		steps = append(steps, "changed a synced config of "+listOfTopics(l, s.reconfigured))
+		harms = append(harms, "keeps getting the old source's configs")
+	}
+	if len(steps) == 0 {
+		return ""
+	}
+	return "After a failover, the scenario " + strings.Join(steps, ", and ") + ". " +
+		"On the July 2026 prototype, a promoted topic " + strings.Join(harms, ", and ") + ", which `set stopped-sync=continue` simulates."
+}
