@@ -34,11 +34,16 @@ type scorer struct {
 
 // score prints a row for each defect in dir and the total. It reports whether all were detected.
 func (s *scorer) score(out io.Writer, dir string) (bool, error) {
-	root, err := moduleRoot()
+	defects, err := readBatch(dir)
 	if err != nil {
 		return false, err
 	}
-	defects, err := readBatch(dir)
+	return s.scorePart(out, defects, defects)
+}
+
+// scorePart is score for some defects of a batch. It builds the whole batch, so all parts share one entry in Go's build cache.
+func (s *scorer) scorePart(out io.Writer, batch, defects []*defect) (bool, error) {
+	root, err := moduleRoot()
 	if err != nil {
 		return false, err
 	}
@@ -47,7 +52,7 @@ func (s *scorer) score(out io.Writer, dir string) (bool, error) {
 		return false, err
 	}
 	defer func() { _ = os.RemoveAll(build) }()
-	if s.prover, err = newProver(root, build, defects); err != nil {
+	if s.prover, err = newProver(root, build, batch); err != nil {
 		return false, err
 	}
 	if s.search != bySweep {

@@ -4,16 +4,15 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 )
 
-// The four defects replace the same statement, so this also covers defects that overlap.
-func TestScore(t *testing.T) {
-	if testing.Short() {
-		t.Skip("builds mirrorsim with a batch of defects")
-	}
+// writeBatch returns a directory with four defects. The tests share them, because each new batch compiles most of the tree again.
+func writeBatch(t *testing.T) string {
+	t.Helper()
 	const old = "\tl.emitHighWatermark(leaderEpoch, out)\n\treturn true\n"
 	dir := t.TempDir()
 	for name, code := range map[string]string{"harmless": old, "hangs": "for {}\n", "panics": "panic(1)\n", "silent": "return true\n"} {
@@ -22,6 +21,15 @@ func TestScore(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+	return dir
+}
+
+// The four defects replace the same statement, so this also covers defects that overlap.
+func TestScore(t *testing.T) {
+	if testing.Short() {
+		t.Skip("builds mirrorsim with a batch of defects")
+	}
+	dir := writeBatch(t)
 	var out strings.Builder
 	s := scorer{search: bySweep, start: 5, count: 3, timeout: 5 * time.Second, keep: true}
 	if all, err := s.score(&out, dir); all || err != nil {
@@ -49,19 +57,16 @@ func TestScoreOfGoTests(t *testing.T) {
 	if testing.Short() {
 		t.Skip("builds mirrorsim and a test with a batch of defects")
 	}
-	const old = "\tl.emitHighWatermark(leaderEpoch, out)\n\treturn true\n"
-	dir := t.TempDir()
-	for name, code := range map[string]string{"harmless": old, "silent": "return true\n"} {
-		text := "# A test.\nfile model/plog/watermark.go\n--- old\n" + old + "--- new\n" + code
-		if err := os.WriteFile(filepath.Join(dir, name+".defect"), []byte(text), 0o600); err != nil {
-			t.Fatal(err)
-		}
+	batch, err := readBatch(writeBatch(t))
+	if err != nil {
+		t.Fatal(err)
 	}
+	returning := slices.DeleteFunc(slices.Clone(batch), func(d *defect) bool { return d.name == "hangs" || d.name == "panics" })
 	t.Setenv("GODEBUG", "fuzzseed=1") // Go's fuzzer otherwise seeds its mutations from the clock
 	for _, search := range []search{byRapid, byFuzzer} {
 		var out strings.Builder
 		s := scorer{search: search, start: 5, count: 10, timeout: 5 * time.Minute}
-		_, err := s.score(&out, dir)
+		_, err := s.scorePart(&out, batch, returning)
 		want := regexp.MustCompile(`harmless .* NOT DETECTED\nsilent +[\d.]+  [a-z]`)
 		if err != nil || !want.MatchString(out.String()) {
 			t.Errorf("%s: error %v\n%s", search, err, &out)

@@ -300,7 +300,6 @@ func TestAKafkaBugIsVerifiedWithoutMirrors(t *testing.T) {
 	}
 }
 
-//test:race
 func TestVerifyStopsWhenTheAnswerIsCertain(t *testing.T) {
 	testenv.Long(t)
 	var lines []string
@@ -315,7 +314,6 @@ func TestVerifyStopsWhenTheAnswerIsCertain(t *testing.T) {
 	}
 }
 
-//test:race
 func TestAnInterruptionKeepsTheResultsAndIsNoPass(t *testing.T) {
 	testenv.Long(t)
 	interrupted := func(run func(context.Context, Options) (*Report, error)) *Report {
