@@ -154,15 +154,14 @@ func TestATopicThatWasMirroringWhenItsSourceDied(t *testing.T) {
 		"an exclusion":                 {excluded, nil, rightResult{exit: 4, want: exclusionWarning}},
 		"a late pause without no-loss": {paused, noClaim, rightResult{want: `The pause on line \d+ \([^)]*\) ` + wonTheRace}},
 		"an exclusion without no-loss": {excluded, noClaim, rightResult{want: `The exclusion on line \d+ \([^)]*\) promotes no topic`}},
-		"a standby's broker restarts": {paused, []string{wait, "fault crash west2 for 5s\n" + wait},
+		"the source returns and dies again": {paused, []string{wait, heal + crash + wait},
 			rightResult{exit: 4, want: latePauseWarning}},
 
-		"paused before the crash":      {paused, []string{crash, "", wait, crash + wait}, silent},
-		"the source has returned":      {paused, []string{wait, wait + heal}, silent},
-		"paused before a second crash": {paused, []string{wait, heal + crash + wait}, silent},
-		"excluded with a live source":  {excluded, []string{crash, ""}, silent},
-		"a late pause with the fix":    {paused, fix, silent},
-		"an exclusion with the fix":    {excluded, fix, silent},
+		"paused before the crash":     {paused, []string{crash, "", wait, crash + wait}, silent},
+		"the source has returned":     {paused, []string{wait, wait + heal}, silent},
+		"excluded with a live source": {excluded, []string{crash, ""}, silent},
+		"a late pause with the fix":   {paused, fix, silent},
+		"an exclusion with the fix":   {excluded, fix, silent},
 	})
 }
 

@@ -76,7 +76,7 @@ type Review struct {
 	livenessInjected bool // the scenario's own steps ended where that phase began
 
 	unreliableStops []unreliableStop
-	exitsInOutage   map[topicInMirror]exit // of the topics whose source the scenario has kept down ever since
+	exitsInOutage   map[topicInMirror]exit // of the topics that last ceased to mirror while their source was kept down
 	patternStops    patternStops
 	transactions    transactions
 	streaks         []failureStreak
@@ -121,7 +121,6 @@ func (r *Review) Observe(e *event.Event) {
 		r.observeUnmodelledClocks(e)
 		r.observePauses(e)
 		r.observeRestarts(e)
-		r.observeReturningSources(e)
 		r.observeEpisodes(e)
 		r.observePatternStops(e)
 	}

@@ -2,10 +2,8 @@ package review
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 
-	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -25,8 +23,8 @@ const (
 	// uncheckedPattern: the states are checked only for the topics that a stop names, so a pattern can stop a FAILED one. The model
 	// applies that stop at the next retry. The retries of the July 2026 prototype ignore it.
 	uncheckedPattern loophole = iota
-	// deadSource: the topic is stopped while the scenario keeps the whole source down, and it was still mirroring in that outage. Real
-	// brokers fail sooner than the model, because their connection is refused.
+	// deadSource: the topic is stopped while the scenario keeps the whole source down, and it was still mirroring when the source went
+	// down. Real brokers fail sooner than the model, because their connection is refused.
 	deadSource
 	// raceWithSilentSource: the source cannot be reached for another reason. Real brokers can win that race too, so it gets only a note.
 	raceWithSilentSource
@@ -83,7 +81,8 @@ func (r *Review) judgeIntent(topic topicInMirror, before record.Desired, intent 
 		return
 	}
 	own := x.step == nil || !r.Injected(x.step)
-	if before == record.WantMirroring && own && r.isKeptDown(r.sourceOf(topic)) {
+	sourceIsDown := r.isKeptDown(r.Ledger().SourceCluster(topic.cluster, topic.mirror))
+	if before == record.WantMirroring && own && sourceIsDown {
 		r.exitsInOutage[topic] = x
 	}
 	if intent.Desired != record.WantStopped {
@@ -94,7 +93,7 @@ func (r *Review) judgeIntent(topic topicInMirror, before record.Desired, intent 
 	case x.kind == byStop && !checked && r.hasFailedPartition(topic):
 		r.addUnreliableStop(x, uncheckedPattern)
 	case !own:
-	case wasMirroringInOutage:
+	case sourceIsDown && wasMirroringInOutage:
 		r.addUnreliableStop(late, deadSource)
 	case x.kind == byStop && x.met.IsCutOff():
 		r.addUnreliableStop(x, raceWithSilentSource)
@@ -115,17 +114,6 @@ func (r *Review) exitBy(topic topicInMirror, before record.Desired, intent typed
 	}
 	x.met = r.Situations().BeforeLatestIntent(topic.cluster, topic.topic, before, checked)
 	return x, checked
-}
-
-// observeReturningSources keeps exitsInOutage to the outages that have not ended.
-func (r *Review) observeReturningSources(e *event.Event) {
-	if e.Kind == event.Started {
-		maps.DeleteFunc(r.exitsInOutage, func(topic topicInMirror, _ exit) bool { return !r.isKeptDown(r.sourceOf(topic)) })
-	}
-}
-
-func (r *Review) sourceOf(topic topicInMirror) id.Cluster {
-	return r.Ledger().SourceCluster(topic.cluster, topic.mirror)
 }
 
 func (r *Review) addUnreliableStop(by exit, through loophole) {
