@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 	"testing/fstest"
+
+	_ "mirrorsim/cmd/testdefaults"
 )
 
 const (
