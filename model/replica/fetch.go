@@ -109,7 +109,7 @@ func (r *Replica) read(req *wire.FetchRequest, res *wire.FetchResponse, env *Env
 	res.Mirrored = r.mirrored && env.Config.RestartsWithoutOverlap()
 	res.HighWatermark, res.LastStable, res.LogStart, res.LogEnd, res.Cut = l.HighWatermark(), l.LastStable(), l.Start(), l.End(), r.cuts
 	if r.rejectsPosition(req, res, env) ||
-		!req.Refill && (r.realigns(req, res, env) || r.discardsFollower(req, res, env) || r.skipsMirroredRecords(req, res, env)) ||
+		!req.Refill && (r.realigns(req, res, env) || r.discardsFollower(req, res, env)) ||
 		r.collides(req, res) {
 		return res
 	}

@@ -95,7 +95,7 @@ func (r *Replica) Fetched(from id.Node, res *wire.FetchResponse, env *Env) {
 		return
 	case res.Diverging:
 		r.diverged(res, env)
-	case r.followsSource && r.Log.Start() < r.Log.End() && r.startsWithLeader(r.Log.End(), res, env):
+	case r.followsSource && (r.Log.Start() < r.Log.End() || r.Log.Start() > res.LogStart) && r.startsWithLeader(r.Log.End(), res, env):
 		// The leader has started its log anew since this one was cut.
 	default:
 		r.heardCuts = res.Cut
@@ -113,10 +113,12 @@ func (r *Replica) Fetched(from id.Node, res *wire.FetchResponse, env *Env) {
 // so it removes the follower from the ISR after replica.lag.time.max.ms. If that leaves it eligible, it asks the controller to remove it.
 //
 // The leader does count a fetch that succeeds, and may add the follower to the ISR for it. No follower therefore moves its log end back
-// on such a response. It fetches again, and gets a divergence from skipsMirroredRecords.
+// on such a response. Its log is empty, so its next fetch has no epoch, and realigns answers that with a divergence. Without
+// absent-replica=realign no divergence would come, and a follower that waited would stay in the ISR.
 func (r *Replica) mustWithdraw(res *wire.FetchResponse, env *Env) bool {
 	if res.Code == wire.OK && !res.Diverging {
-		return r.followsSource && res.LogStart < r.Log.End() && r.mustRestart(r.Log.End(), res, env)
+		movesBack := r.followsSource && res.LogStart < r.Log.End() && r.mustRestart(r.Log.End(), res, env)
+		return movesBack && env.Config.AbsentReplicas() == protocol.AbsentRealigns
 	}
 	electable := res.InISR || res.Eligible || (r.Reg.ISR | r.Reg.Eligible).Has(env.Self)
 	if !electable || !res.Diverging && res.Code != wire.OffsetOutOfRange {

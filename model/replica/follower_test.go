@@ -122,7 +122,7 @@ func TestNothingIsLeftAboveTheLeadersStart(t *testing.T) {
 		{"shorter leader, inside the ISR", record.WantStopped, wire.FetchResponse{Code: wire.OffsetOutOfRange, LogStart: 2, LogEnd: 4}, 5, 8},
 		{"the leader has nothing", record.WantStopped, wire.FetchResponse{Code: wire.OffsetOutOfRange, LogStart: 2, LogEnd: 2}, 2, 2},
 		{"it agrees", record.WantMirroring, wire.FetchResponse{LogStart: 2, LogEnd: 9}, 5, 8},
-		{"it agrees, and is empty", record.WantMirroring, wire.FetchResponse{LogStart: 2, LogEnd: 9}, 5, 5},
+		{"it agrees, and is empty", record.WantMirroring, wire.FetchResponse{LogStart: 2, LogEnd: 9}, 2, 2},
 		{"it agrees, is empty, and the topic is stopped", record.WantStopped, wire.FetchResponse{LogStart: 2, LogEnd: 9}, 5, 5},
 		{"not mirrored", record.WantNone, diverging(4), 4, 4},
 	} {

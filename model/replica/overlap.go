@@ -21,19 +21,6 @@ func (r *Replica) discardsFollower(req *wire.FetchRequest, res *wire.FetchRespon
 	return true
 }
 
-// skipsMirroredRecords reports whether a follower's log is empty and starts above this one, which follows a source. It then puts a
-// divergence at the log start offset into res. Under follower-restart=no-overlap that follower appends nothing until it has restarted its
-// log, for which it has to leave the ISR. If its fetches counted, it would stay there.
-func (r *Replica) skipsMirroredRecords(req *wire.FetchRequest, res *wire.FetchResponse, env *Env) bool {
-	start := r.Log.Start()
-	emptyAbove := req.LastFetchedEpoch < 0 && req.LogStart == req.FetchOffset && req.LogStart > start
-	if !emptyAbove || !r.followsSource || !env.Config.RestartsWithoutOverlap() || r.follower(req.Replica) == nil {
-		return false
-	}
-	res.Diverging, res.DivergingEpoch, res.DivergingOffset, res.Realigns = true, req.LastFetchedEpoch, start, true
-	return true
-}
-
 // reportsProducers returns the HasProducers of this follower's fetch. Producer state outlives the batches and their leader epochs.
 func (r *Replica) reportsProducers(env *Env) bool {
 	if !env.Config.RestartsInAnyTopic() {

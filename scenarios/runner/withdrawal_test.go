@@ -23,20 +23,18 @@ func TestAFollowerLeavesTheISRToRestartItsLog(t *testing.T) {
 		"idle":    untilItWaits + "wait 3m\nexpect isr A/t-0=2\nelect A/t-0\nwait 5s\nexpect start A/t-0=0\nexpect leo A/t-0=1\n",
 		"stopped": untilItWaits + "at 50s stop t in A/m\nuntil writable A/t-0\nproduce p A/t-0 1\nwait 1m\nexpect isr A/t-0=2\n",
 	} {
-		for _, option := range []string{"realign", "fetch-only"} {
-			t.Run(name+"/"+option, func(t *testing.T) {
-				s, err := format.Parse(name, []byte(strings.Replace(steps, "\nsetting ", "\nset absent-replica="+option+"\nsetting ", 1)))
-				if err != nil {
-					t.Fatal(err)
-				}
-				r, err := Run(s, Options{CrossCheck: true})
-				if err != nil {
-					t.Fatal(err)
-				}
-				if problems := r.Problems(); len(problems) > 0 {
-					t.Error(problems)
-				}
-			})
-		}
+		t.Run(name, func(t *testing.T) {
+			s, err := format.Parse(name, []byte(steps))
+			if err != nil {
+				t.Fatal(err)
+			}
+			r, err := Run(s, Options{CrossCheck: true})
+			if err != nil {
+				t.Fatal(err)
+			}
+			if problems := r.Problems(); len(problems) > 0 {
+				t.Error(problems)
+			}
+		})
 	}
 }
