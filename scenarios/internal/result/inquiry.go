@@ -376,19 +376,28 @@ func (q *inquiry) healed(s *step, f *faults.Fault, m moment) bool {
 	return heal != nil && heal.order < m.order || f.For > 0 && s.time+f.For < m.time
 }
 
-// clusterOf returns the cluster of a node. Any other name is returned as it is.
+// clusterOf returns the cluster of a broker or a controller. Any other name is returned as it is: a client is no part of a cluster.
 func (q *inquiry) clusterOf(name string) string {
-	if n := slices.Index(q.names.Nodes, name); n >= 0 {
+	if n := slices.Index(q.names.Nodes, name); n >= 0 && !q.isClient(name) {
 		return q.name(q.ledger.Cluster(id.Node(n)))
 	}
 	return name
 }
 
-// faultBefore returns the last fault or election before m, or nil.
+// isClient reports whether a name is that of a declared client, or of a cluster's admin client.
+func (q *inquiry) isClient(name string) bool {
+	return slices.ContainsFunc(q.scenario.Clients, func(c format.Client) bool { return c.Name == name }) ||
+		slices.ContainsFunc(q.scenario.Clusters, func(c format.Cluster) bool { return c.Admin() == name })
+}
+
+// faultBefore returns the last election before m, or the last fault that is not aimed at a client, or nil.
 func (q *inquiry) faultBefore(m moment) *step {
+	hitsServers := is(func(a *format.Fault) bool {
+		f := a.Plan.Fault
+		return f.Kind != faults.Heal && !q.isClient(f.Target.Node) && !q.isClient(f.Target.Peer)
+	})
 	return last(q.steps(), m, func(s *step) bool {
-		f, fault := s.Do.(*format.Fault)
 		_, election := s.Do.(*format.Elect)
-		return election || fault && f.Plan.Fault.Kind != faults.Heal
+		return election || hitsServers(s)
 	})
 }
