@@ -65,6 +65,8 @@ const (
 	forAnyWrite reversalLead = "If"
 	// After a real failover, a forgotten producer on the old source is a real client too, but reversing would truncate production.
 	forLateWrite reversalLead = "If that stop was only a drill, and"
+	// The same, in a paragraph whose latest stop is another one.
+	afterFailedStop reversalLead = "If the failover was only a drill, and"
 )
 
 // adviseReversal adds the advice to mirror in the opposite direction, unless the scenario rules that out. Only the user knows whether its

@@ -28,11 +28,22 @@ func (q *inquiry) failureOf(s *step) wire.Code {
 	return q.run.FailureOf(s.Step, s.ops, q.topic)
 }
 
-// failedStop returns the last step between two moments that asked in vain to stop the topic on cluster c, or nil.
+// failedStop returns the last step between two moments that asked in vain to stop the topic on cluster c, or nil. A stop whose error the
+// scenario expects was not meant to succeed, and does not count.
 func (q *inquiry) failedStop(c id.Cluster, after, before moment) *step {
 	stops := is(func(a *format.Operate) bool {
 		covers := q.hasTopic(a.Topics) || pattern.MatchesAny(a.Patterns, q.topic)
 		return a.Request == format.StopTopics && q.mirrorOn(a.Mirror, c) != nil && covers
 	})
-	return last(q.begun, before, func(s *step) bool { return s.order > after.order && stops(s) && q.failureOf(s) != wire.OK })
+	return last(q.begun, before, func(s *step) bool {
+		return s.order > after.order && stops(s) && q.failureOf(s) != wire.OK && !q.expectsError(s)
+	})
+}
+
+// expectsError reports whether the scenario expects a step to fail, either as a whole or for the topic.
+func (q *inquiry) expectsError(s *step) bool {
+	return slices.ContainsFunc(q.scenario.Expect, func(e format.Expect) bool {
+		x, ok := e.Do.(format.ErrorIs)
+		return ok && x.Step == s.number && x.Code != wire.OK && (x.Topic == "" || x.Topic == q.topic)
+	})
 }

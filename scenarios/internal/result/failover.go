@@ -2,6 +2,7 @@ package result
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
 	"mirrorsim/checkers/ledger"
@@ -223,14 +224,17 @@ func (q *inquiry) writtenElsewhere(b breach.Breach, w *entry) cause {
 	produce, here := q.producer(w), q.name(w.cluster)
 	failover := last(q.ofTopic, w.moment, isStop)
 	cut := q.truncationOf(b.LostRecord, w)
-	if c, ok := q.blameFailedFailback(produce, w, failover); ok {
-		if cut == nil {
-			c = q.adviseEndingDrill(c, q.behind(failover).String(), failover)
-		}
-		return c
-	}
+	failback := q.failedFailback(w, failover)
 	var c cause
 	switch {
+	case failback != nil && cut == nil:
+		c = blame(failback, "it failed with %v, so production had not returned to %s when %v wrote there.",
+			q.failureOf(failback), here, produce)
+		return q.adviseEndingDrill(c, q.behind(failover).String(), failover)
+	case failback != nil:
+		c = cut.blameStart(produce)
+		c.text += fmt.Sprintf(" Before that write, %v had failed with %v.", failback, q.failureOf(failback))
+		return q.adviseReversal(c, cut, b, afterFailedStop)
 	case cut != nil && (failover == nil || failover.cluster == w.cluster):
 		c = q.adviseReversal(cut.blameStart(produce), cut, b, forAnyWrite).under(truncatedByStart)
 		writer, _ := q.writer(w)
@@ -259,17 +263,12 @@ func (q *inquiry) writtenElsewhere(b breach.Breach, w *entry) cause {
 	return c
 }
 
-// blameFailedFailback blames the stop that was to bring production back before the write w, if there is one. failover may be nil.
-func (q *inquiry) blameFailedFailback(produce *step, w, failover *entry) (_ cause, ok bool) {
+// failedFailback returns the stop that was to bring production back before the write w, or nil. failover may be nil.
+func (q *inquiry) failedFailback(w, failover *entry) *step {
 	if failover == nil || failover.cluster == w.cluster {
-		return cause{}, false
+		return nil
 	}
-	stop := q.failedStop(w.cluster, failover.moment, w.moment)
-	if stop == nil {
-		return cause{}, false
-	}
-	return blame(stop, "it failed with %v, so production had not returned to %s when %v wrote there.",
-		q.failureOf(stop), q.name(w.cluster), produce), true
+	return q.failedStop(w.cluster, failover.moment, w.moment)
 }
 
 // adviseEndingDrill adds the other reading of a failover, whose step the subject names.
