@@ -110,11 +110,23 @@ func (h handle) FailureOf(step *format.Step, ops []uint32, topic string) wire.Co
 	return h.r.effects.FailureOf(step, ops, topic)
 }
 
-func (h handle) StopThatMissed(source id.Cluster, topic id.Topic) *format.Step {
-	return h.Situations().StopThatMissed(source, topic)
+func (h handle) StopThatMissed(source id.Cluster, p id.Partition) *format.Step {
+	return h.Situations().StopThatMissed(source, p)
 }
 
+func (h handle) TakesDownAlone(broker id.Node) bool { return h.r.review.TakesDownAlone(broker) }
+
+func (h handle) SyncsConfig(ref format.MirrorRef, key record.ConfigKey) bool {
+	return !filter.ExcludesConfig(h.r.Scenario.FindMirror(ref), key)
+}
+
+func (h handle) TopicName(t id.Topic) string { return h.r.layout.TopicName(t) }
+
 // For package situation.
+
+func (h handle) BeganInOutage(step *format.Step, c id.Cluster, p id.Partition) bool {
+	return h.r.Result.journal.BeganInOutage(step, c, h.r.Ledger().Seek(p))
+}
 
 func (h handle) MirrorFilters(ref format.MirrorRef) (format.Mirror, bool) {
 	return view{h.r}.MirrorFilters(ref)
@@ -158,11 +170,3 @@ func (h handle) SetPermanentFault(down bool) { h.r.watchToChange().cover.Permane
 func (h handle) CutShort(why string) { h.r.cutShort(why) }
 
 func (h handle) StepUnused(problem, remedy string) { h.r.review.StepUnused(problem, remedy) }
-
-func (h handle) TakesDownAlone(broker id.Node) bool { return h.r.review.TakesDownAlone(broker) }
-
-func (h handle) SyncsConfig(ref format.MirrorRef, key record.ConfigKey) bool {
-	return !filter.ExcludesConfig(h.r.Scenario.FindMirror(ref), key)
-}
-
-func (h handle) TopicName(t id.Topic) string { return h.r.layout.TopicName(t) }

@@ -154,7 +154,7 @@ func (q *inquiry) unavailable(b breach.Breach) cause {
 func (q *inquiry) stopThatMissed(source id.Cluster) *format.Step {
 	stop, known := q.missedBy[source]
 	if !known {
-		stop = q.run.StopThatMissed(source, q.topicID)
+		stop = q.run.StopThatMissed(source, q.report.Partition)
 		q.missedBy[source] = stop
 	}
 	return stop

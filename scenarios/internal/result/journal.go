@@ -20,8 +20,8 @@ type Run interface {
 	SyncsGroup(c id.Cluster, m id.Mirror, group id.Node) bool
 	// FailureOf returns the error of a step whose admin operations are known to have changed nothing about a topic, and otherwise OK.
 	FailureOf(step *format.Step, ops []uint32, topic string) wire.Code
-	// StopThatMissed returns the stop of a failover from a source that has left a topic out, or nil.
-	StopThatMissed(source id.Cluster, topic id.Topic) *format.Step
+	// StopThatMissed returns the stop that has left a partition's topic out, during the partition's present outage on a source, or nil.
+	StopThatMissed(source id.Cluster, p id.Partition) *format.Step
 	// TopicName returns the name by which patterns select a topic.
 	TopicName(id.Topic) string
 	// SyncsConfig reports whether the sync of a mirror covers a topic config.

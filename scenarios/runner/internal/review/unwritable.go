@@ -73,11 +73,11 @@ func (r *Review) whyBrokersRefuse(at place) (why result.Explanation) {
 	}
 	for c := range id.Cluster(l.Clusters) {
 		if desired := l.Desired(c, at.partition); desired == record.WantMirroring || desired == record.WantPaused {
-			facts = append(facts, situation.Facts(situation.FailOver, r.Situations().OfTopic(c, at.partition.Topic)))
+			facts = append(facts, situation.Facts(situation.FailOver, r.Situations().OfStandby(c, at.partition)))
 		}
 	}
 	why.Fact = strings.Join(facts, "; ")
-	if r.Situations().StopThatMissed(at.cluster, at.partition.Topic) != nil {
+	if r.Situations().StopThatMissed(at.cluster, at.partition) != nil {
 		return why // with the source back, the run would pass although the topic never fails over
 	}
 	why.Remedy = "add " + waits

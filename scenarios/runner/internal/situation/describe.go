@@ -59,11 +59,21 @@ func (k *Tracker) OfPartition(c id.Cluster, p id.Partition) *Topic {
 	return k.describe(r, r.mirror, int(p.Index))
 }
 
-// StopThatMissed returns the stop of a failover from a source that has left a topic mirroring or paused, or nil.
-func (k *Tracker) StopThatMissed(source id.Cluster, topic id.Topic) (stop *format.Step) {
+// OfStandby is like OfTopic, for a topic that could have failed over to cluster c because of the present outage of p. A stop from before
+// that outage, such as that of a drill or of an earlier wave, has not missed the topic.
+func (k *Tracker) OfStandby(c id.Cluster, p id.Partition) *Topic {
+	t := k.OfTopic(c, p.Topic)
+	if source, ok := k.upstream(topicOn{c, p.Topic}); !ok || !k.run.BeganInOutage(t.missedBy, source, p) {
+		t.missedBy = nil
+	}
+	return t
+}
+
+// StopThatMissed returns the stop that has left the topic of p mirroring or paused during the present outage of p on a source, or nil.
+func (k *Tracker) StopThatMissed(source id.Cluster, p id.Partition) (stop *format.Step) {
 	for c := range id.Cluster(k.run.Ledger().Clusters) {
-		if followed, ok := k.upstream(topicOn{c, topic}); ok && followed == source {
-			stop = cmp.Or(stop, k.OfTopic(c, topic).missedBy)
+		if followed, ok := k.upstream(topicOn{c, p.Topic}); ok && followed == source {
+			stop = cmp.Or(stop, k.OfStandby(c, p).missedBy)
 		}
 	}
 	return stop
