@@ -101,7 +101,7 @@ func (r *Execution) consume(step int, a *format.Consume) done {
 	partitions := a.Partitions(view{r})
 	if len(partitions) == 0 {
 		const missing = "the topic does not exist on that cluster: first create it, or wait for its mirror"
-		r.fail(r.doing.Line, string(a.AppendText(nil)), missing)
+		r.fail(r.doing.Line, string(a.AppendText(nil)), missing, nil)
 	}
 	for _, tp := range partitions {
 		c, p := r.partition(tp)

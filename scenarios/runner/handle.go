@@ -114,6 +114,10 @@ func (h handle) StopThatMissed(source id.Cluster, p id.Partition) *format.Step {
 	return h.Situations().StopThatMissed(source, p)
 }
 
+func (h handle) OffsetsRetention() (limit id.Duration, expires bool) {
+	return h.r.Settings.OffsetsRetention, h.r.Settings.RetentionCheck > 0
+}
+
 func (h handle) TakesDownAlone(broker id.Node) bool { return h.r.review.TakesDownAlone(broker) }
 
 func (h handle) SyncsConfig(ref format.MirrorRef, key record.ConfigKey) bool {

@@ -223,7 +223,7 @@ func (r *Execution) GiveUp() {
 	case r.At.Phase == awaited:
 		r.start(step)
 	case r.At.Phase == UnderWay && (!r.At.wait.orGoOn || r.failed()):
-		r.fail(step.Step.Line, string(step.Step.Do.AppendText(nil)), r.waitsFor(r.At.wait.met))
+		r.fail(step.Step.Line, string(step.Step.Do.AppendText(nil)), r.waitsFor(r.At.wait.met), awaitedBy(step.Step.Do))
 		r.At.Phase = Finished
 	default:
 		if _, until := step.Step.Do.(*format.Until); until && r.At.Phase == UnderWay && r.review != nil {

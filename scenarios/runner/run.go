@@ -307,7 +307,7 @@ func (r *Execution) judge(list []*format.Expect) {
 		skipped := e.Calm && r.perturbed()
 		if !skipped {
 			if err := r.guardedCheck(e.Do); err != nil {
-				r.fail(e.Line, e.String(), err.Error())
+				r.fail(e.Line, e.String(), err.Error(), e.Do)
 				r.explainLastFailure(e)
 				r.doubtLastFailure(e)
 				continue
@@ -320,12 +320,13 @@ func (r *Execution) judge(list []*format.Expect) {
 	}
 }
 
-func (r *Execution) fail(line int, text, got string) {
+// fail records that a statement has failed. condition is what it expected or awaited, or nil.
+func (r *Execution) fail(line int, text, got string, condition format.Expectation) {
 	if r.breached() || r.abandoned() { // the run was cut short, so this says nothing
 		return
 	}
 	facts, message := r.blockers(text, got)
-	facts.GroupSync = r.Result.journal.SyncOfGroup(r.Ledger(), text)
+	facts.GroupSync = r.explainGroupOffsets(condition)
 	r.Result.journal.Fail(line, text, facts)
 	r.Result.Failures = append(r.Result.Failures, Failure{line, text, message.String()})
 }

@@ -19,7 +19,7 @@ type Blockers struct {
 	Failed       *FailedMirror // nil unless the statement is a wait that depends on such a mirror
 	Copy         Explanation   // of any other copies that a wait depends on
 	NotStarted   string        // see [Journal.NotStarted]
-	GroupSync    string        // see [Journal.SyncOfGroup]
+	GroupSync    string        // see [Journal.WhyReadAgain] and [Journal.WhyOutdated]
 	Turn         int           // how often the step on its line had begun, as [Journal.Fail] has counted
 }
 

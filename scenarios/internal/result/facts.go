@@ -56,6 +56,7 @@ func (j *Journal) noteMember(e *event.Event, k kind, c id.Cluster) {
 // start the records that only one cluster has.
 func (j *Journal) noteIntent(l *ledger.Ledger, e *event.Event, x typed.IntentChanged) {
 	change, c := entry{kind: desiredChanged, desired: x.Desired, mirror: x.Mirror}, l.Cluster(e.Node)
+	change.source = l.SourceCluster(c, x.Mirror)
 	if x.Desired == record.WantStopped {
 		change.unsynced = j.unsyncedGroups(l, c, x.Mirror)
 	}
@@ -104,9 +105,9 @@ func (q *inquiry) writer(w *entry) (client string, ok bool) {
 
 // filterAgainst returns the mirror to cluster c whose filters left a group out, when it was stopped before m or else at the end.
 func (q *inquiry) filterAgainst(group id.Node, c id.Cluster, m moment) (mirror *entry) {
-	change := last(q.ofTopic, m, on(desiredChanged, c))
+	change := last(q.ofTopic, m, func(e *entry) bool { return on(desiredChanged, c)(e) && e.desired != record.WantNone })
 	switch {
-	case change == nil || change.desired == record.WantNone:
+	case change == nil:
 		return nil
 	case change.desired == record.WantStopped && slices.Contains(change.unsynced, group):
 		return change

@@ -3,121 +3,94 @@ package result
 import (
 	"cmp"
 	"fmt"
-	"regexp"
-	"slices"
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
+	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
 )
 
-// groupStatement matches the canonical text of a wait or an expectation that depends on a group's offset. It captures the keyword, the
-// group, and any cluster and partitions. Package format does not export those for whole topics. Skips have their cause in the table.
-var groupStatement = regexp.MustCompile(`^(?:until|expect) (committed|read-again|reads) ([^ =]+)(?: ([^ /]+)/([^ =<]+))?`)
-
-// SyncOfGroup says how the offset sync has left a group with a wrong offset, if a statement that has just failed depends on that offset.
-// It returns "" for any other statement, or if j is nil.
-func (j *Journal) SyncOfGroup(l *ledger.Ledger, text string) (fact string) {
-	match := groupStatement.FindStringSubmatch(text)
-	if j == nil || match == nil {
-		return ""
-	}
-	keyword, group, cluster, partitions := match[1], match[2], match[3], cmp.Or(match[4], format.AllTopics)
-	for _, p := range l.Partitions() {
-		topic := topicInquiry(l, j, p.Topic).topic
-		spellings := []string{format.AllTopics, topic + "-*", fmt.Sprint(topic, "-", p.Index)}
-		if format.Internal(topic) || !slices.Contains(spellings, partitions) {
-			continue
-		}
-		if q := newInquiry(l, j, new(l.LossReport(p))); keyword == "committed" {
-			fact = q.syncBeforeCheck(group, cluster)
-		} else {
-			fact = q.syncBeforeRereading(group)
-		}
-		if fact != "" {
-			break
-		}
-	}
-	return fact
+// GroupOffset names the offset that a group has for a partition on one cluster.
+type GroupOffset struct {
+	Group     id.Node
+	Cluster   id.Cluster
+	Partition id.Partition
 }
 
-// syncBeforeRereading is about the offsets from which a group has started, if it has read records of the partition again.
-func (q *inquiry) syncBeforeRereading(group string) string {
-	var again int64
-	for _, g := range q.report.Groups {
-		if q.names.Node(g.Group) == group {
-			again += g.Again
-		}
-	}
-	if again == 0 {
+// offsetInquiry is an inquiry about one such offset.
+type offsetInquiry struct {
+	*inquiry
+	group   id.Node
+	cluster id.Cluster
+}
+
+func (j *Journal) inquireInto(l *ledger.Ledger, x GroupOffset) offsetInquiry {
+	return offsetInquiry{newInquiry(l, j, &ledger.LossReport{Partition: x.Partition}), x.Group, x.Cluster}
+}
+
+// WhyOutdated says how the offset sync has left one of the offsets behind what its group has committed. It returns "" if the sync has done
+// no such thing, or if j is nil.
+func (j *Journal) WhyOutdated(l *ledger.Ledger, offsets []GroupOffset) string {
+	if j == nil || len(j.begun) == 0 {
 		return ""
 	}
-	for _, s := range slices.Backward(q.steps()) {
-		a, ok := s.Do.(*format.Consume)
-		if !ok || a.Client != group || !q.scenario.Covers(a.From, q.topic, int(q.report.Partition.Index)) {
-			continue
+	latest := j.during(j.end())
+	check := &step{Step: latest.Step, moment: j.end(), number: latest.number}
+	for _, x := range offsets {
+		q := j.inquireInto(l, x)
+		if own, synced := q.rewind(j.end()); own != nil {
+			return "the " + q.describeRewind(own, synced)
 		}
-		if text := q.describeSync(group, a.From.Cluster, &s); text != "" {
-			return text
+		if why, _, ok := q.passedOver(q.group, q.cluster, check, j.end(), q.notUpdated()); ok {
+			return q.names.Node(q.group) + " " + q.describeMember(why)
 		}
 	}
 	return ""
 }
 
-// syncBeforeCheck is about the offset that a group has on a cluster now.
-func (q *inquiry) syncBeforeCheck(group, cluster string) string {
-	latest := q.during(q.end())
-	if latest == nil {
-		return ""
-	}
-	return q.describeSync(group, cluster, &step{Step: latest.Step, moment: q.end(), number: latest.number})
+func (q offsetInquiry) partition() format.TP {
+	return format.TP{Cluster: q.name(q.cluster), Topic: q.topic, Partition: int(q.report.Partition.Index)}
 }
 
-// describeSync says that the sync had moved a group's offset back when a step needed it, or had passed the group over. It returns "" if
-// neither happened.
-func (q *inquiry) describeSync(client, cluster string, needs *step) string {
-	group, c := id.Node(slices.Index(q.names.Nodes, client)), id.Cluster(slices.Index(q.names.Clusters, cluster))
-	partition := format.TP{Cluster: cluster, Topic: q.topic, Partition: int(q.report.Partition.Index)}
-	if own, synced := q.rewind(group, c, needs.moment); own != nil {
-		return fmt.Sprintf("the offset sync moved the offset of %s for %v back from %d to %d during %v, while the group had no member on %s",
-			client, partition, own.to, synced.to, q.during(synced.moment), cluster)
-	}
-	why, ok := q.passedOver(group, c, needs, needs.moment, fmt.Sprintf("its offset for %v was not updated", partition))
-	if !ok {
-		return ""
-	}
-	return fmt.Sprintf("%s had a member on %s since %v: %s", client, cluster, why.statement, why.fullText())
+// lastCommit returns the latest offset that a member of the group has committed on any cluster before m, or nil.
+func (q offsetInquiry) lastCommit(m moment) *entry {
+	return last(q.ofPart, m, func(e *entry) bool {
+		return e.kind == offsetStored && e.group == q.group && e.origin == record.CommitMember
+	})
 }
 
-// rewind returns a group's last own offset on cluster c before m, and the sync that has lowered it. Both are nil unless the offset is
-// still lower at m.
-func (q *inquiry) rewind(group id.Node, c id.Cluster, m moment) (own, synced *entry) {
-	stored := func(e *entry) bool { return on(offsetStored, c)(e) && e.group == group }
-	own = last(q.ofPart, m, func(e *entry) bool { return stored(e) && !e.bySync })
-	if latest := q.lastOffset(group, c, m); own == nil || latest.kind == offsetRemoved || latest.to >= own.to {
+// rewind returns the group's last own offset on the cluster before m, and the sync that has lowered it. Both are nil unless the offset
+// is still lower at m, and no commit on another cluster has overtaken it.
+func (q offsetInquiry) rewind(m moment) (own, synced *entry) {
+	stored := func(e *entry) bool { return on(offsetStored, q.cluster)(e) && e.group == q.group }
+	own = last(q.ofPart, m, func(e *entry) bool { return stored(e) && e.origin != record.CommitMirror })
+	present := q.lastOffset(q.group, q.cluster, m)
+	if own == nil || present.kind == offsetRemoved || present.to >= own.to || q.isOvertaken(own, present, m) {
 		return nil, nil
 	}
 	return own, first(q.ofPart, own.moment, func(e *entry) bool { return stored(e) && e.to < own.to })
 }
 
-// passedOver blames a group's member on a standby, if that member is why the standby lacks the source's offset at m, when a step needs
-// it. The clause so describes the consequence.
-func (q *inquiry) passedOver(group id.Node, standby id.Cluster, needs *step, m moment, so string) (_ cause, ok bool) {
-	onSource := q.offsetToSync(group, standby, m)
-	if onSource == nil {
-		return cause{}, false
-	}
-	u := q.unsynced(onSource, standby, m, so)
-	u.commit = onSource
-	switch local := q.lastOffset(group, standby, m); {
-	case local == nil:
-	case local.kind == offsetRemoved:
-		u.outdatedAt = local.time
-	case local.order < onSource.order && local.to < onSource.to:
-		u.outdatedAt = onSource.time
-	default:
-		return cause{}, false
-	}
-	c := u.explain(needs, m)
-	return c, c.byMember
+// isOvertaken reports whether the group has gone on elsewhere since its own offset, which then no longer says what it has read. Either it
+// has got beyond the present offset, or a failback has truncated the records below its own.
+func (q offsetInquiry) isOvertaken(own, present *entry, m moment) bool {
+	later := cmp.Or(q.lastCommit(m), own)
+	cut := q.removal(truncated, q.cluster, own.to-1, own.moment)
+	return later.order > own.order && (later.to > present.to || cut != nil && cut.order < m.order)
+}
+
+// describeRewind returns a sentence without its first word, which is "the".
+func (q offsetInquiry) describeRewind(own, synced *entry) string {
+	return fmt.Sprintf("offset sync moved the offset of %s for %v back from %d to %d during %v, while the group had no member on %s",
+		q.names.Node(q.group), q.partition(), own.to, synced.to, q.during(synced.moment), q.name(q.cluster))
+}
+
+// notUpdated returns the consequence of a sync that has skipped the group, as a clause.
+func (q offsetInquiry) notUpdated() string {
+	return fmt.Sprintf("its offset for %v was not updated", q.partition())
+}
+
+// describeMember returns the cause that passedOver has found, as a sentence without its subject, which is the group.
+func (q offsetInquiry) describeMember(why cause) string {
+	return fmt.Sprintf("had a member on %s since %v: %s", q.name(q.cluster), why.statement, why.fullText())
 }

@@ -25,7 +25,6 @@ type cause struct {
 	kind       string // tells apart the causes that one step can be
 	client     string // if set, all steps of this client are one cause
 	inFlight   bool
-	byMember   bool // a member on the standby has kept a sync from running
 	acceptable bool // a runbook may intend it
 }
 

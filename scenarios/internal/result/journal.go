@@ -22,6 +22,8 @@ type Run interface {
 	FailureOf(step *format.Step, ops []uint32, topic string) wire.Code
 	// StopThatMissed returns the stop that has left a partition's topic out, during the partition's present outage on a source, or nil.
 	StopThatMissed(source id.Cluster, p id.Partition) *format.Step
+	// OffsetsRetention returns for how long an unused group offset is kept. expires is false if it is kept forever.
+	OffsetsRetention() (limit id.Duration, expires bool)
 	// TopicName returns the name by which patterns select a topic.
 	TopicName(id.Topic) string
 	// SyncsConfig reports whether the sync of a mirror covers a topic config.
@@ -62,6 +64,7 @@ type Journal struct {
 	failedOps      map[uint32]bool // the admin operations that have returned an error
 	highWatermarks map[replica]int64
 	leaderEnds     map[clusterPart]leaderEnd
+	readAgain      map[GroupOffset]int64 // how many records, if any
 	lastFilter     filterResult
 }
 
@@ -97,6 +100,7 @@ type entry struct {
 	group    id.Node   // or the client that sent the batch
 	unsynced []id.Node // at a stop, the groups that the mirror's filters left out
 	mirror   id.Mirror
+	source   id.Cluster // of that mirror, which may be deleted later
 	desired  record.Desired
 	state    record.State
 	code     wire.Code // with which a group has stopped reading
@@ -106,9 +110,11 @@ type entry struct {
 	config     *configChange    // that has happened
 	expiredBy  record.ConfigKey // the config under which records expire in that way
 
-	bySync        bool  // a mirror has stored the offset
+	origin record.CommitOrigin // of a stored offset
+
 	byStop        bool  // a stop has truncated the log to its last stable offset
 	highWatermark int64 // before a truncation
+	logStart      int64 // when a group moved
 }
 
 type kind uint8
@@ -131,6 +137,7 @@ const (
 	offsetStored
 	offsetRemoved
 	groupMoved // to offset to
+	readAgain  // by a group
 
 	// Of a client:
 	memberJoined
@@ -156,6 +163,7 @@ func NewJournal(s *format.Scenario, run Run) *Journal {
 		stopOps:        map[uint32]bool{},
 		highWatermarks: map[replica]int64{},
 		leaderEnds:     map[clusterPart]leaderEnd{},
+		readAgain:      map[GroupOffset]int64{},
 		lag:            lag.NewTracker(),
 	}
 }
@@ -257,10 +265,11 @@ func (j *Journal) Observe(l *ledger.Ledger, e *event.Event) {
 		if x.Tombstone {
 			k = offsetRemoved
 		}
-		j.note(e, entry{kind: k, cluster: l.Cluster(e.Node), group: x.Group, to: x.Offset, bySync: x.Origin == record.CommitMirror})
+		j.note(e, entry{kind: k, cluster: l.Cluster(e.Node), group: x.Group, to: x.Offset, origin: x.Origin})
 	case event.ConsumerMoved:
-		x := typed.AsConsumerMoved(e)
-		j.note(e, entry{kind: groupMoved, cluster: x.Cluster, group: e.Node, to: x.Position, code: x.Code})
+		j.noteMove(l, e, typed.AsConsumerMoved(e))
+	case event.ConsumerRead:
+		j.noteRead(l, e, typed.AsConsumerRead(e))
 	}
 	j.observeFacts(l, e)
 	j.watchOutages(l, e)

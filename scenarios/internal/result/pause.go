@@ -23,7 +23,7 @@ func (q *inquiry) pausedBefore(stop *entry, group id.Node) *pausedSync {
 		return nil
 	}
 	found := &pausedSync{pause: q.behind(pause), interval: q.syncInterval()}
-	source := q.ledger.SourceCluster(stop.cluster, stop.mirror)
+	source := stop.source
 	if source == ledger.NoCluster {
 		return found
 	}
@@ -61,7 +61,11 @@ func (p *pausedSync) blame(reader, sentence string, args ...any) cause {
 	if p.reading {
 		resume = "Have " + reader + " leave, resume"
 	}
-	return blame(p.pause, sentence, args...).
+	c := blame(p.pause, sentence, args...).
 		advise("A paused mirror syncs no offsets. %s the mirror, and add %s, all before %s.",
 			resume, p.interval.WaitStep(), deadline)
+	if p.outage != nil {
+		c = c.advise("That is possible only if the outage is announced.")
+	}
+	return c
 }

@@ -20,11 +20,12 @@ func (q *inquiry) causeOfSkip(x ledger.MissedRecord) cause {
 	moved := first(q.ofPart, q.writeOf(x.LostRecord).moment, func(e *entry) bool {
 		return on(groupMoved, x.Cluster)(e) && e.group == x.Group && e.to > x.Offset
 	})
-	at := cmp.Or(moved, &entry{moment: q.end()}).moment
+	moved = cmp.Or(moved, &entry{moment: q.end()})
+	at := moved.moment
 	consume := last(q.steps(), at, is(func(a *format.Consume) bool { return a.Client == group && q.isPartition(a.From, x.Cluster) }))
 	consume = cmp.Or(consume, q.lastProcess(group, at))
 	if x.ByReset {
-		return q.noOffset(x, at, fmt.Sprintf("%v therefore began at the end of the log", consume), consume)
+		return q.noOffset(x, moved, fmt.Sprintf("%v therefore began at the end of the log", consume), consume)
 	}
 	cut := last(q.ofPart, at, func(e *entry) bool { return on(truncated, x.Cluster)(e) && e.from <= x.Offset })
 	if cut != nil {
@@ -62,12 +63,10 @@ func (q *inquiry) truncatedBelowOffset(x ledger.MissedRecord, start, consume *st
 		returns, reset.AppendText(nil))
 }
 
-// noOffset explains why a group had no usable committed offset at m. The clause so describes the consequence.
-func (q *inquiry) noOffset(x ledger.MissedRecord, m moment, so string, consume *step) cause {
-	if c, ok := q.passedOver(x.Group, x.Cluster, consume, m, so); ok {
-		return c
-	}
-	here := q.name(x.Cluster)
+// noOffset explains why a group had no usable committed offset when it moved. The clause so describes the consequence.
+func (q *inquiry) noOffset(x ledger.MissedRecord, moved *entry, so string, consume *step) cause {
+	here, m := q.name(x.Cluster), moved.moment
+	member, unsynced, passedOver := q.passedOver(x.Group, x.Cluster, consume, m, so)
 	ofGroup := func(e *entry) bool { return (e.kind == offsetStored || e.kind == offsetRemoved) && e.group == x.Group }
 	local := q.lastOffset(x.Group, x.Cluster, m)
 	latest := last(q.ofPart, m, ofGroup)
@@ -76,9 +75,13 @@ func (q *inquiry) noOffset(x ledger.MissedRecord, m moment, so string, consume *
 	switch {
 	case filter != nil:
 		return q.filteredGroup(filter, m, so).advise("Sync the group, or use reset=earliest.")
+	case passedOver && unsynced.wouldHaveServed(moved):
+		return orResetToEarliest(member)
 	case local != nil && local.kind == offsetStored:
 		return blame(consume, "the group's offset on %s, %d, was outside the log, so it began at the end.", here, local.to).
 			advise("Use reset=earliest.")
+	case passedOver:
+		return orResetToEarliest(blame(consume, "the group had no offset on %s, so it began at the end of the log.", here))
 	case awaited != nil:
 		return q.unsynced(awaited, x.Cluster, m, so).explain(consume, m)
 	case local != nil:

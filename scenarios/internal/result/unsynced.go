@@ -6,7 +6,6 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
-	"mirrorsim/scenarios/format"
 )
 
 // unsyncedOffset is a group's committed offset that no sync has copied to a standby, although the mirror's filters cover the group.
@@ -26,17 +25,67 @@ type syncChance struct {
 	hasLeft bool   // that member has left since, but too late
 }
 
+// syncDeadline is the step after which no sync could copy an offset.
+type syncDeadline struct {
+	step *step // nil for the initial state
+	moment
+	isFault bool // nobody can schedule a step before it
+}
+
 // unsynced describes the offset that a standby lacks at m, given the group's latest commit on any cluster.
 func (q *inquiry) unsynced(latest *entry, standby id.Cluster, m moment, consequence string) unsyncedOffset {
 	u := unsyncedOffset{inquiry: q, commit: latest, source: latest.cluster, standby: standby, consequence: consequence}
-	if start := last(q.ofTopic, m, desired(record.WantMirroring, standby)); start != nil {
-		if source := q.ledger.SourceCluster(standby, start.mirror); source != ledger.NoCluster {
-			u.source = source
-		}
+	if start := last(q.ofTopic, m, desired(record.WantMirroring, standby)); start != nil && start.source != ledger.NoCluster {
+		u.source = start.source
 	}
 	onSource := last(q.ofPart, m, func(e *entry) bool { return on(offsetStored, u.source)(e) && e.group == latest.group })
 	u.commit = cmp.Or(onSource, latest)
 	return u
+}
+
+// lacking is like unsynced, for a commit on the standby's source. ok is false if the standby's offset at m is as high, or is the newer one.
+func (q *inquiry) lacking(commit *entry, standby id.Cluster, m moment, consequence string) (u unsyncedOffset, ok bool) {
+	u = q.unsynced(commit, standby, m, consequence)
+	u.commit = commit
+	switch local := q.lastOffset(commit.group, standby, m); {
+	case local == nil:
+	case local.kind == offsetRemoved:
+		u.outdatedAt = local.time
+	case local.order < commit.order && local.to < commit.to:
+		isAhead := func(e *entry) bool {
+			return on(offsetStored, commit.cluster)(e) && e.group == commit.group && e.to > local.to
+		}
+		u.outdatedAt = first(q.ofPart, local.moment, isAhead).time
+	default:
+		return u, false
+	}
+	return u, true
+}
+
+// deadline returns the earliest of the step that needed the offset at m, and the stop, pause or outage that had ended the sync by then.
+func (u unsyncedOffset) deadline(needs *step, m moment) syncDeadline {
+	d := syncDeadline{step: needs, moment: m}
+	if needs != nil { // the member of a consume step joins before m
+		d.moment = needs.moment
+	}
+	if stop := u.stopInForce(u.standby, m); stop != nil {
+		d = syncDeadline{step: u.behind(stop), moment: stop.moment}
+	}
+	if pause := u.pauseAt(u.standby, d.moment); pause != nil {
+		d = syncDeadline{step: u.behind(pause), moment: pause.moment}
+	}
+	if fault := u.outageAt(d.moment, u.commit.cluster, u.standby); fault != nil {
+		d = syncDeadline{step: fault, moment: fault.moment, isFault: true}
+	}
+	return d
+}
+
+// wouldHaveServed reports whether the group could have resumed from the offset when it moved, had a sync copied it in time. It is false
+// if the offset was below the log start offset by then, or would have expired.
+func (u unsyncedOffset) wouldHaveServed(moved *entry) bool {
+	limit, expires := u.run.OffsetsRetention()
+	age := moved.time - u.deadline(nil, moved.moment).time
+	return u.commit.to >= moved.logStart && (!expires || age < limit)
 }
 
 // awaitingSync is like offsetToSync, but returns nil if the standby's own offset has changed since its mirror started.
@@ -57,7 +106,7 @@ func (q *inquiry) offsetToSync(group id.Node, standby id.Cluster, m moment) *ent
 	if stop := q.stopInForce(standby, m); stop != nil {
 		m = stop.moment
 	}
-	onSource := q.lastOffset(group, q.ledger.SourceCluster(standby, start.mirror), m)
+	onSource := q.lastOffset(group, start.source, m)
 	if onSource == nil || onSource.kind == offsetRemoved {
 		return nil
 	}
@@ -78,40 +127,47 @@ func (q *inquiry) stopInForce(c id.Cluster, m moment) *entry {
 	return stop
 }
 
-// explain says why the offset was not synced when a consume step needed it at m.
+// explain says why the offset was not synced when a consume step needed it at m, so that the group has skipped records.
 func (u unsyncedOffset) explain(consume *step, m moment) cause {
+	d := u.deadline(consume, m)
+	if c, ok := u.blameMember(d); ok {
+		return orResetToEarliest(c)
+	}
 	if stop := u.stopInForce(u.standby, m); stop != nil {
-		return u.beforeStop(stop)
+		return u.beforeStop(stop, d)
 	}
 	return u.beforeConsume(consume, m)
 }
 
+// orResetToEarliest gives a skip the remedy that needs no sync, if it has no other.
+func orResetToEarliest(c cause) cause {
+	if c.remedy != "" {
+		return c
+	}
+	return c.advise("Use reset=earliest.")
+}
+
 // beforeStop explains why the offset was not synced before a stop.
-func (u unsyncedOffset) beforeStop(stop *entry) cause {
-	here, stopStep := u.name(u.standby), u.behind(stop)
-	if paused := u.pausedBefore(stop, u.commit.group); paused != nil {
+func (u unsyncedOffset) beforeStop(stop *entry, d syncDeadline) cause {
+	here := u.name(u.standby)
+	switch paused := u.pausedBefore(stop, u.commit.group); {
+	case paused != nil:
 		return paused.blame("the group", "the mirror was paused before the group's offset was on %s, and %s.", here, u.consequence)
+	case d.isFault:
+		return orResetToEarliest(blame(d.step, "it came before the group's offset was synced to %s, and %s.", here, u.consequence))
+	case u.chanceUntil(d.moment).hadTime:
+		return u.notCopied(d.step)
 	}
-	fault := u.outageAt(stop.moment, u.commit.cluster, u.standby)
-	deadline := stop.moment
-	if fault != nil {
-		deadline = fault.moment
-	}
-	switch chance := u.chanceUntil(deadline); {
-	case chance.member != nil:
-		return u.blameMember(chance, cmp.Or(fault, stopStep))
-	case fault != nil:
-		return blame(fault, "it came before the group's offset was synced to %s, and %s.", here, u.consequence).
-			advise("Use reset=earliest.")
-	case chance.hadTime:
-		return u.notCopied(stopStep)
-	}
+	return u.adviseWait(blame(d.step, "it ended the sync before the group's offset was on %s, and %s.", here, u.consequence), d)
+}
+
+// adviseWait adds the manual's steps that let a sync copy the group's final offset before a deadline, which must not be a fault.
+func (u unsyncedOffset) adviseWait(c cause, d syncDeadline) cause {
 	add := "Add"
-	if u.hasMember(u.commit.group, u.commit.cluster, stop.moment) {
+	if u.hasMember(u.commit.group, u.commit.cluster, d.moment) {
 		add = "Have the group leave, and add"
 	}
-	return blame(stopStep, "it ended the sync before the group's offset was on %s, and %s.", here, u.consequence).
-		advise("%s %s before %s.", add, u.syncInterval().WaitStep(), stopStep.ref())
+	return c.advise("%s %s before %s.", add, u.syncInterval().WaitStep(), d.step.ref())
 }
 
 // beforeConsume explains why the offset was not synced before the group, at m, began to read a copy that was not promoted.
@@ -119,10 +175,7 @@ func (u unsyncedOffset) beforeConsume(consume *step, m moment) cause {
 	if consume != nil { // its own member joins before m
 		m = consume.moment
 	}
-	switch chance := u.chanceUntil(m); {
-	case chance.member != nil:
-		return u.blameMember(chance, consume)
-	case chance.hadTime || u.pauseAt(u.standby, m) != nil:
+	if u.chanceUntil(m).hadTime || u.pauseAt(u.standby, m) != nil {
 		return u.notCopied(consume)
 	}
 	return blame(consume, "the group's offset had not been synced to %s yet, so it began at the end of the log.", u.name(u.standby)).
@@ -180,35 +233,6 @@ func (u unsyncedOffset) readySince(deadline moment) id.Duration {
 		return on(stateStored, u.standby)(e) && e.state == record.Mirroring && e.order < deadline.order
 	})
 	return max(committed.time, cmp.Or(mirroring, started).time, u.outdatedAt)
-}
-
-// blameMember blames the step that gave the group a member on the standby. The sync had to precede the deadline.
-func (u unsyncedOffset) blameMember(chance syncChance, deadline *step) (c cause) {
-	group, here, wait := u.names.Node(u.commit.group), u.name(u.standby), u.syncInterval().WaitStep()
-	consumes := is(func(a *format.Consume) bool { return a.Client == group && a.From.Cluster == here })
-	processes := is(func(a *format.Process) bool { return a.Client == group && a.From.Cluster == here })
-	starter := last(u.steps(), chance.member.moment, func(s *step) bool { return consumes(s) || processes(s) })
-
-	const effect = "A sync skips a group that has a member there, and %s."
-	if chance.hasLeft {
-		c = blame(starter, "this member of %s on %s stayed until shortly before %v. "+effect, group, here, deadline, u.consequence).
-			advise("Add %s between its leaving and %v.", wait, deadline)
-	} else {
-		c = blame(starter, "this member of %s on %s was still in the group at %v. "+effect, group, here, deadline, u.consequence).
-			advise("Put %s and then %s before %v. The group reads nothing on %s until you start it there again.",
-				u.leaveSteps(deadline), wait, deadline, here)
-	}
-	c.byMember = true
-	return c
-}
-
-// leaveSteps quotes the steps with which the group leaves both clusters before a deadline, which may be nil.
-func (u unsyncedOffset) leaveSteps(deadline *step) string {
-	leave := func(c id.Cluster) string { return "`leave " + u.names.Node(u.commit.group) + " on " + u.name(c) + "`" }
-	if deadline != nil && u.hasMember(u.commit.group, u.source, deadline.moment) {
-		return leave(u.source) + ", " + leave(u.standby)
-	}
-	return leave(u.standby)
 }
 
 // notCopied states what is known if neither a lack of time nor a member explains the missing offset. It blames no step.

@@ -1,0 +1,59 @@
+package result
+
+import (
+	"mirrorsim/model/id"
+	"mirrorsim/scenarios/format"
+)
+
+// A sync skips a group that has a member on the standby. This file decides whether that is why the standby lacks an offset.
+
+// passedOver blames a group's member on a standby, if that member is why the standby lacks the source's offset at m, when a step needs
+// it. The clause so describes the consequence. u is that offset.
+func (q *inquiry) passedOver(group id.Node, standby id.Cluster, needs *step, m moment, so string) (c cause, u unsyncedOffset, ok bool) {
+	onSource := q.offsetToSync(group, standby, m)
+	if onSource == nil {
+		return c, u, false
+	}
+	if u, ok = q.lacking(onSource, standby, m, so); ok {
+		c, ok = u.blameMember(u.deadline(needs, m))
+	}
+	return c, u, ok
+}
+
+// blameMember blames the step that gave the group a member on the standby, if that member was in the way of a sync before a deadline.
+// The cause has no remedy if the deadline is a fault.
+func (u unsyncedOffset) blameMember(d syncDeadline) (c cause, ok bool) {
+	chance := u.chanceUntil(d.moment)
+	faultCameTooSoon := d.isFault && !u.syncInterval().fitsIn(d.time-u.readySince(d.moment))
+	if chance.member == nil || faultCameTooSoon {
+		return cause{}, false
+	}
+	group, here, wait := u.names.Node(u.commit.group), u.name(u.standby), u.syncInterval().WaitStep()
+	consumes := is(func(a *format.Consume) bool { return a.Client == group && a.From.Cluster == here })
+	processes := is(func(a *format.Process) bool { return a.Client == group && a.From.Cluster == here })
+	starter := last(u.steps(), chance.member.moment, func(s *step) bool { return consumes(s) || processes(s) })
+
+	const effect = "A sync skips a group that has a member there, and %s."
+	if chance.hasLeft {
+		c = blame(starter, "this member of %s on %s stayed until shortly before %v. "+effect, group, here, d.step, u.consequence)
+	} else {
+		c = blame(starter, "this member of %s on %s was still in the group at %v. "+effect, group, here, d.step, u.consequence)
+	}
+	switch {
+	case d.isFault:
+		return c, true
+	case chance.hasLeft:
+		return c.advise("Add %s between its leaving and %v.", wait, d.step), true
+	}
+	return c.advise("Put %s and then %s before %v. The group reads nothing on %s until you start it there again.",
+		u.leaveSteps(d.step), wait, d.step, here), true
+}
+
+// leaveSteps quotes the steps with which the group leaves both clusters before a deadline, which may be nil.
+func (u unsyncedOffset) leaveSteps(deadline *step) string {
+	leave := func(c id.Cluster) string { return "`leave " + u.names.Node(u.commit.group) + " on " + u.name(c) + "`" }
+	if deadline != nil && u.hasMember(u.commit.group, u.source, deadline.moment) {
+		return leave(u.source) + ", " + leave(u.standby)
+	}
+	return leave(u.standby)
+}

@@ -1,0 +1,64 @@
+package runner
+
+import (
+	"cmp"
+
+	"mirrorsim/model/id"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/result"
+)
+
+// awaitedBy returns the expectation that a step waits for, or nil.
+func awaitedBy(a format.Act) format.Expectation {
+	until, ok := a.(*format.Until)
+	if !ok {
+		return nil
+	}
+	becomes, _ := until.Cond.(format.Becomes)
+	return becomes.Expectation
+}
+
+// explainGroupOffsets says what a group's offsets have to do with a condition that has just failed, which may be nil. Records that were
+// read again explain only a count that is too high. Skips have their cause in the result table.
+func (r *Execution) explainGroupOffsets(condition format.Expectation) string {
+	if condition == nil {
+		return ""
+	}
+	v := view{r}
+	var counted, outdated []result.GroupOffset
+	var got, want int64
+	for _, part := range format.PerPartition(condition, v) {
+		switch e := part.(type) {
+		case format.ReadsAre:
+			counted, got, want = r.offsetsOf(e.Client), v.Read(e.Client), e.N
+		case format.GroupReadIs:
+			if again, _ := v.GroupReads(e.Client, e.TP); !e.PassedOver {
+				counted, got, want = append(counted, r.offsetOf(e.Client, e.TP)), got+again, e.N
+			}
+		case format.CommittedIs:
+			if offset, _, exists := v.Committed(e.Client, e.TP); e.Offset >= 0 && (!exists || offset < e.Offset) {
+				outdated = append(outdated, r.offsetOf(e.Client, e.TP))
+			}
+		}
+	}
+	if got <= want {
+		counted = nil
+	}
+	journal := r.Result.journal
+	return cmp.Or(journal.WhyReadAgain(r.Ledger(), counted), journal.WhyOutdated(r.Ledger(), outdated))
+}
+
+func (r *Execution) offsetOf(group string, tp format.TP) result.GroupOffset {
+	c, p := r.partition(tp)
+	return result.GroupOffset{Group: r.Node[group], Cluster: c, Partition: p}
+}
+
+// offsetsOf returns a group's offsets for every partition on every cluster.
+func (r *Execution) offsetsOf(group string) (offsets []result.GroupOffset) {
+	for _, p := range r.Ledger().Partitions() {
+		for c := range id.Cluster(r.Ledger().Clusters) {
+			offsets = append(offsets, result.GroupOffset{Group: r.Node[group], Cluster: c, Partition: p})
+		}
+	}
+	return offsets
+}
