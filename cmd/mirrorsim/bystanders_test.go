@@ -1,0 +1,120 @@
+package main
+
+import "testing"
+
+// bystanderInputs is the directory of resultInputs with the runbooks in which a step looks like the cause of a failure, and is not.
+const bystanderInputs = "bystanders/"
+
+const (
+	resumedBehind = "g resumed west/orders-0 at offset 5, but had last committed offset 12 on east"
+	lateCommit    = `\. No offset sync copied that commit before line \d+ `
+	anyWait       = "`wait 2m`"
+	useEarliest   = `Use reset=earliest\.`
+	memberOnWest  = "Caused by line [0-9]+ .`consume g west/local-.`.: this member"
+	notCovered    = "not cover"
+	backwardStart = "Caused by line [0-9]+ .`start orders in back`.: it made east a copy of west"
+	expectedError = "expect error last=INVALID_CLUSTER_MIRROR_STATE\n"
+)
+
+func TestNoBystanderIsBlamed(t *testing.T) {
+	checkEachRunbook(t, bystanderInputs, map[string]rightResult{
+		"group-moves-before-the-sync": {exit: 1, want: resumedBehind + lateCommit + ".`consume g west/orders-.`.. Add `wait 2m` before line"},
+		"healthy-rewind-blamed": {exit: 1, unwanted: "moved the offset",
+			want: "at offset 10, but had last committed offset 12 on west" + lateCommit + ".`stop orders in to-east`.. Add `wait 2m`"},
+		"deleted-mirror-hides-a-cause": {exit: 1,
+			want: "at offset 10, but had last committed offset 20 on fra. It had a member on dub .* Put `leave invoicer on dub`"},
+
+		"leave-before-the-disaster":   {exit: 1, want: memberOnWest + ".* " + useEarliest, unwanted: "Put `leave"},
+		"member-blamed-for-retention": {exit: 1, want: "was outside the log.* " + useEarliest, unwanted: "this member"},
+
+		"wave-outage-loses-its-remedy": {exit: 4, want: endTheFault, unwanted: notCovered},
+		"ended-drill-blamed":           {command: withWarnings, exit: 1, want: "Caused by line [0-9]+ .`fault crash east`", unwanted: notCovered},
+
+		"refused-stop-hides-backwards-start": {exit: 1, want: backwardStart, unwanted: "failed with"},
+		"refused-stop-hides-stray-producer":  {exit: 1, want: lateWrite + ".* Move this producer", unwanted: "failed with"},
+
+		"consumer-crash-blamed": {exit: 1, want: "Caused by line [0-9]+ .`fault empty-disk east[01] "},
+	})
+}
+
+func TestFollowingTheRemedyForRereadingPasses(t *testing.T) {
+	const early, consume, stop = "group-moves-before-the-sync", "consume g west", "stop orders in to-east"
+	passes := rightResult{want: " g 0 0 0 "}
+	checkEachVariant(t, bystanderInputs, map[string]runbookVariant{
+		"before the consume step": {early, []string{consume, "wait 2m\n" + consume}, passes},
+		"before the stop":         {"healthy-rewind-blamed", []string{stop, "wait 2m\n" + stop}, passes},
+	})
+}
+
+func TestRereadingGetsOnlyItsOwnReason(t *testing.T) {
+	const (
+		name     = "group-moves-before-the-sync"
+		leave    = "leave g on east\n"
+		consume  = "consume g west/orders\n"
+		caughtUp = "until same-log east/orders west/orders\n"
+		failover = caughtUp + "stop orders in m\nuntil writable west/orders\n"
+	)
+	edited := func(right rightResult, edits ...string) runbookVariant {
+		right.exit = 1
+		return runbookVariant{name, edits, right}
+	}
+	onlyFacts := rightResult{want: "g resumed west/orders-0 at offset [0-9]+, but had last committed offset 12 on east$"}
+	checkEachVariant(t, bystanderInputs, map[string]runbookVariant{
+		"the group commits after the stop": edited(
+			rightResult{want: resumedBehind + lateCommit + ".`stop orders in m`.. Have the group leave, and add `wait 2m`"},
+			leave, failover+leave),
+		"the topic is paused first": edited(
+			rightResult{want: resumedBehind + lateCommit + ".`pause orders in m`.. Add `wait 2m`"},
+			consume, caughtUp+"pause orders in m\nwait 5m\n"+failover+consume),
+		"the mirror is deleted first": edited(
+			rightResult{want: resumedBehind + lateCommit + ".`stop orders in m`.. Add `wait 2m`"},
+			consume, failover+"delete m\n"+consume),
+		"a disaster cuts the sync off": edited(
+			rightResult{want: resumedBehind + lateCommit + ".`fault crash east`. cut the sync off", unwanted: anyWait},
+			consume, caughtUp+"fault crash east\nwait 5m\n"+consume),
+
+		"a filter leaves the group out": edited(onlyFacts, "to west", "to west exclude-groups=g"),
+		"the offset is reset":           edited(onlyFacts, consume, failover+"reset-offset g west/orders-0 to=2\n"+consume),
+		"the offset expires": edited(onlyFacts,
+			"replicas=2", "replicas=2 retention.ms=2592000000", consume, failover+"wait 8d\n"+consume),
+
+		"the count is too low":     edited(rightResult{unwanted: "resumed"}, "reads g=12", "reads g=20"),
+		"another cluster is named": edited(rightResult{unwanted: "resumed"}, "reads g=12", "read-again g east/orders=1"),
+	})
+}
+
+func TestAMemberIsBlamedOnlyIfItMattered(t *testing.T) {
+	const disaster, retention = "leave-before-the-disaster", "member-blamed-for-retention"
+	checkEachVariant(t, bystanderInputs, map[string]runbookVariant{
+		"the group commits until the crash": {disaster,
+			[]string{"wait 2d\n", "wait 2d\nproduce pe east/orders-0 1\nwait 10s\n"},
+			rightResult{exit: 1, want: memberOnWest + ".* " + useEarliest, unwanted: anyWait}},
+		"the synced offset would have expired": {retention,
+			[]string{"=86400000", "=2592000000", "wait 2d", "wait 8d"},
+			rightResult{exit: 1, unwanted: "this member"}},
+		"the synced offset would have been in the log": {retention,
+			[]string{"wait 2d\n", "delete-records west/orders-0 before=10\n"},
+			rightResult{exit: 1, want: memberOnWest + ".* Put `leave g on west`"}},
+	})
+}
+
+func TestAStopMissesATopicOnlyDuringItsOutage(t *testing.T) {
+	const wave, stop = "wave-outage-loses-its-remedy", "stop pay in to-west\nuntil writable west/pay\nproduce pw west/pay-0 1\n"
+	checkEachVariant(t, bystanderInputs, map[string]runbookVariant{
+		"during the outage": {wave,
+			[]string{stop, "", "wait 5m\n", "wait 5m\n" + stop},
+			rightResult{exit: 4, want: notCovered, unwanted: endTheFault}},
+		"during an earlier outage": {wave,
+			[]string{stop, "fault crash east1 for 5m\nfault crash east2 for 5m\nwait 2m\n" + stop},
+			rightResult{exit: 4, want: endTheFault, unwanted: notCovered}},
+	})
+}
+
+func TestAnUnexpectedRefusalHidesNoTruncation(t *testing.T) {
+	checkEachVariant(t, bystanderInputs, map[string]runbookVariant{
+		"a start truncates the write": {"refused-stop-hides-backwards-start", []string{expectedError, ""},
+			rightResult{exit: 1, want: backwardStart + ".* .`stop orders in back`. had failed with"}},
+		"the write stays": {"refused-stop-hides-stray-producer", []string{expectedError, ""},
+			rightResult{exit: 1, want: "Caused by line [0-9]+ .`stop orders in back`.: it failed with"}},
+	})
+}
