@@ -28,7 +28,9 @@ func TestAWipeChangesNoFateThatAFailoverHasDecided(t *testing.T) {
 		"beyond the allowance": {name, []string{"<=3", "<=2"}, rightResult{exit: 1, want: "3 records are more than"}},
 
 		"the promoted cluster": {name, []string{"east0", "west0", "east1", "west1"}, faulted("8 records of west/orders-0")},
-		"before the failover":  {name, []string{wipe, "", crash, wipe + "wait 1m\n" + crash}, onSource},
+		"both clusters": {name, []string{wipe, wipe + "wait 2m\nfault empty-disk west0 for 5s\nfault empty-disk west1 for 5s\n"},
+			rightResult{exit: 1, want: "8 records of west/orders Caused by line [0-9]+ .`fault empty-disk west"}},
+		"before the failover": {name, []string{wipe, "", crash, wipe + "wait 1m\n" + crash}, onSource},
 		"before the failover, and restarted after it": {name,
 			[]string{wipe, "", crash, crash + "fault empty-disk east0\nfault empty-disk east1\n"},
 			onSource},

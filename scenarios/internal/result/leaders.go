@@ -65,7 +65,7 @@ func (q *inquiry) faulted(b breach.Breach, w *entry) cause {
 		election = last(q.steps(), gone, isHarmfulElection) // the record has survived the earlier ones
 	}
 	down := firstInTime(func(s *step) bool {
-		f := q.faultOn(s, w.cluster, gone)
+		f := q.faultOn(s, b.Cluster, gone)
 		return f != nil && (f.Kind.Downs() || f.Kind == faults.DiskError)
 	})
 	lacks := "the records"
