@@ -58,7 +58,7 @@ func TestRereadingGetsOnlyItsOwnReason(t *testing.T) {
 		right.exit = 1
 		return runbookVariant{name, edits, right}
 	}
-	onlyFacts := rightResult{want: "g resumed west/orders-0 at offset [0-9]+, but had last committed offset 12 on east$"}
+	onlyFacts := rightResult{want: "g resumed west/orders-0 at offset [0-9]+, but had last committed offset 12 on east.$"}
 	checkEachVariant(t, bystanderInputs, map[string]runbookVariant{
 		"the group commits after the stop": edited(
 			rightResult{want: resumedBehind + lateCommit + ".`stop orders in m`.. Have the group leave, and add `wait 2m`"},
@@ -70,9 +70,24 @@ func TestRereadingGetsOnlyItsOwnReason(t *testing.T) {
 			rightResult{want: resumedBehind + lateCommit + ".`stop orders in m`.. Add `wait 2m`"},
 			consume, failover+"delete m\n"+consume),
 		"a disaster cuts the sync off": edited(
-			rightResult{want: resumedBehind + lateCommit + ".`fault crash east`. cut the sync off", unwanted: anyWait},
+			rightResult{want: resumedBehind + lateCommit + ".`fault crash east`", unwanted: anyWait},
 			consume, caughtUp+"fault crash east\nwait 5m\n"+consume),
+		"the source's leader dies": edited(
+			rightResult{want: resumedBehind, unwanted: anyWait},
+			"east brokers=2", "east brokers=1", "replicas=2", "replicas=1",
+			consume, caughtUp+"fault crash leader east/orders-0\n"+consume),
+		"a fault is not due yet": edited(
+			rightResult{want: resumedBehind + lateCommit + ".`consume g west/orders-.`.. Add `wait 2m`"},
+			consume, "fault in 1h crash east\n"+consume),
+		"a crash causes more rereading": edited(
+			rightResult{want: "g has read 21 records .*" + resumedBehind + lateCommit},
+			consume+"wait 1m\n",
+			failover+consume+"wait 62s\nproduce p west/orders-0 1\nwait 1s\nfault crash g for 5s\nwait 1m\n"+consume+"wait 1m\n"),
 
+		"the filter is cleared later": edited(onlyFacts,
+			"to west", "to west exclude-groups=g", "wait 1m\n", "wait 1m\nconfig m on west exclude-groups=\n"),
+		"the offset is reset before a late commit": edited(onlyFacts,
+			leave, failover+"reset-offset g west/orders-0 to=2\n"+leave),
 		"a filter leaves the group out": edited(onlyFacts, "to west", "to west exclude-groups=g"),
 		"the offset is reset":           edited(onlyFacts, consume, failover+"reset-offset g west/orders-0 to=2\n"+consume),
 		"the offset expires": edited(onlyFacts,
@@ -103,6 +118,9 @@ func TestAStopMissesATopicOnlyDuringItsOutage(t *testing.T) {
 	checkEachVariant(t, bystanderInputs, map[string]runbookVariant{
 		"during the outage": {wave,
 			[]string{stop, "", "wait 5m\n", "wait 5m\n" + stop},
+			rightResult{exit: 4, want: notCovered, unwanted: endTheFault}},
+		"while the source is cut off": {wave,
+			[]string{"stop pay", "fault isolate east\nstop pay", "wait 2d", "wait 1m"},
 			rightResult{exit: 4, want: notCovered, unwanted: endTheFault}},
 		"during an earlier outage": {wave,
 			[]string{stop, "fault crash east1 for 5m\nfault crash east2 for 5m\nwait 2m\n" + stop},

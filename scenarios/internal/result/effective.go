@@ -40,10 +40,10 @@ func (q *inquiry) failedStop(c id.Cluster, after, before moment) *step {
 	})
 }
 
-// expectsError reports whether the scenario expects a step to fail, either as a whole or for the topic.
+// expectsError reports whether the scenario expects the error with which a step has failed, as a whole or for the topic.
 func (q *inquiry) expectsError(s *step) bool {
 	return slices.ContainsFunc(q.scenario.Expect, func(e format.Expect) bool {
 		x, ok := e.Do.(format.ErrorIs)
-		return ok && x.Step == s.number && x.Code != wire.OK && (x.Topic == "" || x.Topic == q.topic)
+		return ok && x.Step == s.number && x.Code == q.failureOf(s) && (x.Topic == "" || x.Topic == q.topic)
 	})
 }

@@ -43,6 +43,9 @@ func (j *Journal) observeFacts(l *ledger.Ledger, e *event.Event) {
 			k = groupOccupied
 		}
 		j.groups = append(j.groups, entry{moment: j.tick(e.At), kind: k, cluster: l.Cluster(e.Node), group: x.Group})
+	case event.GroupFilterChanged:
+		group := typed.AsGroupFilterChanged(e).Group
+		j.groups = append(j.groups, entry{moment: j.tick(e.At), kind: groupFilterChanged, cluster: l.Cluster(e.Node), group: group})
 	case event.Crashed:
 		j.noteMember(e, memberCrashed, ledger.NoCluster)
 	}
@@ -128,7 +131,7 @@ func (q *inquiry) liveMember(app id.Node, c id.Cluster, m moment) *entry {
 
 // hasMember reports whether a group has a member on cluster c at m that has neither left nor crashed.
 func (q *inquiry) hasMember(group id.Node, c id.Cluster, m moment) bool {
-	stored := last(q.groups, m, func(e *entry) bool { return e.group == group && e.cluster == c })
+	stored := last(q.groups, m, func(e *entry) bool { return e.group == group && (on(groupOccupied, c)(e) || on(groupEmptied, c)(e)) })
 	if stored == nil || stored.kind != groupOccupied {
 		return false
 	}

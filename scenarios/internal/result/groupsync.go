@@ -71,8 +71,8 @@ func (q offsetInquiry) rewind(m moment) (own, synced *entry) {
 	return own, first(q.ofPart, own.moment, func(e *entry) bool { return stored(e) && e.to < own.to })
 }
 
-// isOvertaken reports whether the group has gone on elsewhere since its own offset, which then no longer says what it has read. Either it
-// has got beyond the present offset, or a failback has truncated the records below its own.
+// isOvertaken reports whether a later commit on another cluster has made the group's own offset obsolete. That is so if the later commit
+// is above the present offset, or if a failback has truncated the log below the own one.
 func (q offsetInquiry) isOvertaken(own, present *entry, m moment) bool {
 	later := cmp.Or(q.lastCommit(m), own)
 	cut := q.removal(truncated, q.cluster, own.to-1, own.moment)

@@ -319,7 +319,7 @@ func (q *inquiry) findOutage(m moment, a, b id.Cluster) *step {
 	for i := range q.begun {
 		s := &q.begun[i]
 		f, ok := s.Do.(*format.Fault)
-		if !ok || s.order > m.order || q.healed(s, &f.Plan.Fault, m) {
+		if !ok || s.order > m.order || s.time+f.In > m.time || q.healed(s, &f.Plan.Fault, m) {
 			continue
 		}
 		target, k := f.Plan.Fault.Target, f.Plan.Fault.Kind

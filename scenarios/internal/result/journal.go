@@ -50,7 +50,7 @@ type Journal struct {
 	parts   map[id.Partition][]entry
 	stops   []entry // that a controller has accepted, one for each topic
 	members []entry
-	groups  []entry   // whether a group has a member, as its coordinator has stored it
+	groups  []entry   // whether a group has a member, as its coordinator has stored it, and the changes of group filters
 	outages []outages // by the ledger's slot
 	lag     *lag.Tracker
 
@@ -138,6 +138,8 @@ const (
 	offsetRemoved
 	groupMoved // to offset to
 	readAgain  // by a group
+	wentDown   // the cluster has ceased to take all writes
+	cameUp
 
 	// Of a client:
 	memberJoined
@@ -147,6 +149,7 @@ const (
 	// Of a group:
 	groupOccupied
 	groupEmptied
+	groupFilterChanged // of a mirror on the cluster
 )
 
 // NewJournal returns an empty journal for a run of s.

@@ -8,7 +8,6 @@ import (
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
-	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/result/internal/lag"
 )
 
@@ -40,32 +39,7 @@ type outages struct {
 	promoted   []outage // by the ledger's failover
 	named      namedOutage
 
-	onCluster []clusterOutage // by cluster, wherever production is
-}
-
-// clusterOutage says whether one cluster fails to take all writes of a partition now.
-type clusterOutage struct {
-	ongoing bool
-	began   moment // if ongoing
-}
-
-// measureCluster notes whether cluster c takes all writes at a moment.
-func (all *outages) measureCluster(c id.Cluster, writable bool, now moment) {
-	for len(all.onCluster) <= int(c) {
-		all.onCluster = append(all.onCluster, clusterOutage{})
-	}
-	if o := &all.onCluster[c]; o.ongoing == writable {
-		o.ongoing, o.began = !writable, now
-	}
-}
-
-// BeganInOutage reports whether cluster c has not taken all writes of pt at any time since a step last began. It is false if j is nil.
-func (j *Journal) BeganInOutage(s *format.Step, c id.Cluster, pt *ledger.Part) bool {
-	if j == nil || int(c) >= len(j.outagesOf(pt).onCluster) {
-		return false
-	}
-	o := j.outagesOf(pt).onCluster[c]
-	return o.ongoing && first(j.begun, o.began, func(begun *step) bool { return begun.Step == s }) != nil
+	down []bool // by cluster, wherever production is: it does not take all writes now
 }
 
 // namedOutage measures the cluster that the latest production step has named. It has begun once there is such a step.
@@ -191,7 +165,6 @@ func (j *Journal) measure(l *ledger.Ledger, pt *ledger.Part) {
 	if topic.Internal {
 		return
 	}
-	all := j.outagesOf(pt)
 	var exists, promoted bool
 	writableOn := make([]bool, len(pt.In))
 	for c, cp := range pt.In {
@@ -203,9 +176,10 @@ func (j *Journal) measure(l *ledger.Ledger, pt *ledger.Part) {
 			accepts = lag.NoWrites
 		}
 		j.lag.SetAcceptance(l, pt.ID, id.Cluster(c), accepts)
-		all.measureCluster(id.Cluster(c), accepts == lag.AllWrites, j.clock)
+		j.noteService(pt, id.Cluster(c), accepts == lag.AllWrites, l.Now)
 	}
 	writable := slices.Contains(writableOn, true)
+	all := j.outagesOf(pt)
 	o := &all.everywhere
 	o.began = exists && (o.began || writable || promoted)
 	o.set(o.began && !writable, l.Now)

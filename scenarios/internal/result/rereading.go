@@ -1,7 +1,6 @@
 package result
 
 import (
-	"cmp"
 	"fmt"
 
 	"mirrorsim/checkers/ledger"
@@ -40,8 +39,8 @@ func (j *Journal) WhyReadAgain(l *ledger.Ledger, offsets []GroupOffset) (explana
 	var latest moment
 	for _, x := range offsets {
 		q := j.inquireInto(l, x)
-		if resumed := q.resumedToReadAgain(); resumed != nil && resumed.order > latest.order {
-			if text := q.explainRereading(resumed); text != "" {
+		for _, resumed := range q.resumptionsToReadAgain() {
+			if text := q.explainRereading(resumed); text != "" && resumed.order > latest.order {
 				explanation, latest = text, resumed.moment
 			}
 		}
@@ -49,16 +48,19 @@ func (j *Journal) WhyReadAgain(l *ledger.Ledger, offsets []GroupOffset) (explana
 	return explanation
 }
 
-// resumedToReadAgain returns the position from which the group last went on to read records again, or nil.
-func (q offsetInquiry) resumedToReadAgain() *entry {
-	ofGroup := func(k kind) func(*entry) bool {
-		return func(e *entry) bool { return on(k, q.cluster)(e) && e.group == q.group }
+// resumptionsToReadAgain returns the positions from which the group went on to read records again.
+func (q offsetInquiry) resumptionsToReadAgain() (all []*entry) {
+	var position *entry
+	for i := range q.ofPart {
+		switch e := &q.ofPart[i]; {
+		case e.group != q.group || e.cluster != q.cluster:
+		case e.kind == groupMoved:
+			position = e
+		case e.kind == readAgain && position != nil:
+			all, position = append(all, position), nil
+		}
 	}
-	read := last(q.ofPart, q.end(), ofGroup(readAgain))
-	if read == nil {
-		return nil
-	}
-	return last(q.ofPart, read.moment, ofGroup(groupMoved))
+	return all
 }
 
 // explainRereading compares the position at which the group resumed with its last commit. It adds the reason for the difference only if
@@ -66,21 +68,25 @@ func (q offsetInquiry) resumedToReadAgain() *entry {
 func (q offsetInquiry) explainRereading(resumed *entry) string {
 	m, name := resumed.moment, q.names.Node(q.group)
 	consume := last(q.steps(), m, is(func(a *format.Consume) bool { return a.Client == name && q.isPartitionOrAll(a.From) }))
+	commit := q.lastCommit(m)
 	own, synced := q.rewind(m)
-	commit := cmp.Or(own, q.lastCommit(m))
+	rewound := own != nil && own.origin == record.CommitMember
+	if rewound {
+		commit = own
+	}
 	if consume == nil || commit == nil || commit.to <= resumed.to {
 		return ""
 	}
-	facts := fmt.Sprintf("%s resumed %v at offset %d, but had last committed offset %d on %s",
+	facts := fmt.Sprintf("%s resumed %v at offset %d, but had last committed offset %d on %s.",
 		name, q.partition(), resumed.to, commit.to, q.name(commit.cluster))
-	if own != nil {
-		return facts + ". The " + q.describeRewind(own, synced)
+	if rewound {
+		return facts + " The " + q.describeRewind(own, synced) + "."
 	}
 	if why, u, ok := q.passedOver(q.group, q.cluster, consume, m, q.notUpdated()); ok && u.wouldHaveServed(resumed) {
-		return facts + ". It " + q.describeMember(why)
+		return facts + " It " + q.describeMember(why)
 	}
-	if u, ok := q.neverSynced(commit, m); ok && u.wouldHaveServed(resumed) {
-		return facts + u.describeLateCommit(u.deadline(consume, consume.moment))
+	if why, ok := q.lateCommit(commit, consume, resumed); ok {
+		return facts + " " + why.fullText()
 	}
 	return facts
 }
@@ -90,40 +96,42 @@ func (q offsetInquiry) isPartitionOrAll(tp format.TP) bool {
 	return tp.Cluster == q.name(q.cluster) && q.scenario.Covers(tp, q.topic, int(q.report.Partition.Index))
 }
 
-// neverSynced describes a commit that the cluster's mirror was to copy. ok is false if it was not to, or if the group's offset has
-// changed on either cluster between that commit and m.
-func (q offsetInquiry) neverSynced(commit *entry, m moment) (_ unsyncedOffset, ok bool) {
-	start := last(q.ofTopic, m, desired(record.WantMirroring, q.cluster))
-	if start == nil || q.lastOffset(q.group, start.source, m) != commit || q.filterAgainst(q.group, q.cluster, m) != nil {
-		return unsyncedOffset{}, false
+// lateCommit explains a commit that came too late for the sync. ok is false unless time is all that the sync lacked: the mirror was to
+// copy that commit, no sync was due before the deadline, and nothing else has decided where the group resumed.
+func (q offsetInquiry) lateCommit(commit *entry, consume *step, resumed *entry) (_ cause, ok bool) {
+	u, lacks := q.lacking(commit, q.cluster, resumed.moment, "")
+	if !lacks || !q.wasToCopy(commit, resumed.moment) {
+		return cause{}, false
 	}
-	if local := q.lastOffset(q.group, q.cluster, m); local != nil && local.order > commit.order {
-		return unsyncedOffset{}, false
+	d := u.deadline(consume, consume.moment)
+	local := q.lastOffset(q.group, q.cluster, resumed.moment)
+	changedSince := local != nil && local.order > min(commit.order, d.order)
+	if changedSince || u.chanceUntil(d.moment).hadTime || !u.wouldHaveServed(resumed) {
+		return cause{}, false
 	}
-	return q.lacking(commit, q.cluster, m, "")
-}
-
-// describeLateCommit returns further sentences, which say that the commit came too late for a sync. It returns "" if a sync was due in
-// time, because something else was then in its way.
-func (u unsyncedOffset) describeLateCommit(d syncDeadline) string {
-	if u.chanceUntil(d.moment).hadTime {
-		return ""
-	}
-	if d.isFault {
-		return fmt.Sprintf(". No offset sync copied that commit before %v cut the sync off", d.step)
-	}
-	late := blame(nil, "No offset sync copied that commit before %v.", d.step)
+	why := blame(nil, "No offset sync copied that commit before %v.", d.step)
 	if u.waitWouldSync(d) {
-		late = u.adviseWait(late, d)
+		why = u.adviseWait(why, d)
 	}
-	return ". " + late.fullText()
+	return why, true
 }
 
-// waitWouldSync reports whether a wait before the deadline lets a sync copy the commit. The mirror must not have failed, and the group
-// must have made that commit by then, or have had a member that makes its last one when it leaves.
+// wasToCopy reports whether a commit was the group's offset on the mirror's source at m, and is known to have passed the group filters.
+func (q offsetInquiry) wasToCopy(commit *entry, m moment) bool {
+	start := last(q.ofTopic, m, desired(record.WantMirroring, q.cluster))
+	if start == nil || q.lastOffset(q.group, start.source, m) != commit {
+		return false
+	}
+	changed := first(q.groups, commit.moment, func(e *entry) bool { return on(groupFilterChanged, q.cluster)(e) && e.group == q.group })
+	return changed == nil && q.filterAgainst(q.group, q.cluster, m) == nil
+}
+
+// waitWouldSync reports whether a wait before the deadline lets a sync copy the commit. The source and the mirror must be working. The
+// group must have made that commit by then, or have a member that makes its last one when it leaves.
 func (u unsyncedOffset) waitWouldSync(d syncDeadline) bool {
 	state := last(u.ofPart, d.moment, on(stateStored, u.standby))
 	hasFailed := state != nil && state.state == record.Failed
+	works := !d.isFault && !hasFailed && u.downSince(u.source, d.moment) == nil
 	canCommit := u.commit.order < d.order || u.hasMember(u.commit.group, u.source, d.moment)
-	return d.step != nil && !hasFailed && canCommit
+	return d.step != nil && works && canCommit
 }

@@ -81,11 +81,13 @@ func (u unsyncedOffset) deadline(needs *step, m moment) syncDeadline {
 }
 
 // wouldHaveServed reports whether the group could have resumed from the offset when it moved, had a sync copied it in time. It is false
-// if the offset was below the log start offset by then, or would have expired.
+// if the offset was below the log start offset by then, or may have expired. It would have lasted as long as any older one has.
 func (u unsyncedOffset) wouldHaveServed(moved *entry) bool {
 	limit, expires := u.run.OffsetsRetention()
 	age := moved.time - u.deadline(nil, moved.moment).time
-	return u.commit.to >= moved.logStart && (!expires || age < limit)
+	older := u.lastOffset(u.commit.group, u.standby, moved.moment)
+	lasts := !expires || age < limit || older != nil && older.kind == offsetStored
+	return lasts && u.commit.to >= moved.logStart
 }
 
 // awaitingSync is like offsetToSync, but returns nil if the standby's own offset has changed since its mirror started.
