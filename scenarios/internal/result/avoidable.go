@@ -116,7 +116,7 @@ func (q *inquiry) fellBehind(v lag.Verdict) cause {
 	}
 	inForce := last(q.steps(), soon, func(s *step) bool {
 		f, ok := s.Do.(*format.Fault)
-		return ok && f.Plan.Fault.Kind != faults.Heal && !q.healed(s, &f.Plan.Fault, q.momentAt(since))
+		return ok && f.Plan.Fault.Kind != faults.Heal && !q.healed(s, f, q.momentAt(since))
 	})
 	c := blame(cmp.Or(fault, inForce),
 		"%s fell behind, and did not catch up while %s was able to take writes for more than %v.",

@@ -319,7 +319,7 @@ func (q *inquiry) findOutage(m moment, a, b id.Cluster) *step {
 	for i := range q.begun {
 		s := &q.begun[i]
 		f, ok := s.Do.(*format.Fault)
-		if !ok || s.order > m.order || s.time+f.In > m.time || q.healed(s, &f.Plan.Fault, m) {
+		if !ok || s.order > m.order || s.time+f.In > m.time || q.healed(s, f, m) {
 			continue
 		}
 		target, k := f.Plan.Fault.Target, f.Plan.Fault.Kind
@@ -366,13 +366,14 @@ func (q *inquiry) allDown(c id.Cluster, down []string) bool {
 }
 
 // healed reports whether the fault of step s has ended by m.
-func (q *inquiry) healed(s *step, f *faults.Fault, m moment) bool {
+func (q *inquiry) healed(s *step, fault *format.Fault, m moment) bool {
+	f := &fault.Plan.Fault
 	heal := first(q.steps(), s.moment, is(func(a *format.Fault) bool {
 		t := a.Plan.Fault.Target
 		covers := func(name string) bool { return name != "" && (t.Node == name || t.Node == q.clusterOf(name)) }
 		return a.Plan.Fault.Kind == faults.Heal && (t == f.Target || t.Peer == "" && (covers(f.Target.Node) || covers(f.Target.Peer)))
 	}))
-	return heal != nil && heal.order < m.order || f.For > 0 && s.time+f.For < m.time
+	return heal != nil && heal.order < m.order || f.For > 0 && s.time+fault.In+f.For < m.time
 }
 
 // clusterOf returns the cluster of a broker or a controller. Any other name is returned as it is: a client is no part of a cluster.

@@ -65,8 +65,8 @@ func (q *inquiry) faulted(b breach.Breach, w *entry) cause {
 		election = last(q.steps(), gone, isHarmfulElection) // the record has survived the earlier ones
 	}
 	down := firstInTime(func(s *step) bool {
-		f := q.faultOn(s, b.Cluster, gone)
-		return f != nil && (f.Kind.Downs() || f.Kind == faults.DiskError)
+		f := q.faultOn(s, w.cluster, gone)
+		return w.cluster == b.Cluster && f != nil && (f.Kind.Downs() || f.Kind == faults.DiskError)
 	})
 	lacks := "the records"
 	if log := q.ledger.StandingLog(q.ledger.Seek(q.report.Partition), b.Cluster); log != nil && w.batch != nil && log.Mirrors(w.batch) {

@@ -15,9 +15,12 @@ type pausedSync struct {
 	reading  bool // the group still had a member on the source when a sync was last possible
 }
 
-// pausedBefore returns the pause in which a stop found the topic. It returns nil if the topic was not paused, or if one fault kept the
-// sync from running from the pause until the stop.
+// pausedBefore returns the pause in which a stop found the topic. It returns nil if there is no stop, if the topic was not paused, or if
+// one fault kept the sync from running from the pause until the stop.
 func (q *inquiry) pausedBefore(stop *entry, group id.Node) *pausedSync {
+	if stop == nil {
+		return nil
+	}
 	pause := q.pauseAt(stop.cluster, stop.moment)
 	if pause == nil {
 		return nil

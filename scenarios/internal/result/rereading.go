@@ -1,6 +1,7 @@
 package result
 
 import (
+	"cmp"
 	"fmt"
 
 	"mirrorsim/checkers/ledger"
@@ -70,8 +71,7 @@ func (q offsetInquiry) explainRereading(resumed *entry) string {
 	consume := last(q.steps(), m, is(func(a *format.Consume) bool { return a.Client == name && q.isPartitionOrAll(a.From) }))
 	commit := q.lastCommit(m)
 	own, synced := q.rewind(m)
-	rewound := own != nil && own.origin == record.CommitMember
-	if rewound {
+	if own != nil && own.origin == record.CommitMember { // and not a reset
 		commit = own
 	}
 	if consume == nil || commit == nil || commit.to <= resumed.to {
@@ -79,9 +79,10 @@ func (q offsetInquiry) explainRereading(resumed *entry) string {
 	}
 	facts := fmt.Sprintf("%s resumed %v at offset %d, but had last committed offset %d on %s.",
 		name, q.partition(), resumed.to, commit.to, q.name(commit.cluster))
-	if rewound {
+	if own != nil {
 		return facts + " The " + q.describeRewind(own, synced) + "."
 	}
+	consume = q.firstOfMove(consume, commit)
 	if why, u, ok := q.passedOver(q.group, q.cluster, consume, m, q.notUpdated()); ok && u.wouldHaveServed(resumed) {
 		return facts + " It " + q.describeMember(why)
 	}
@@ -89,6 +90,18 @@ func (q offsetInquiry) explainRereading(resumed *entry) string {
 		return facts + " " + why.fullText()
 	}
 	return facts
+}
+
+// firstOfMove returns the consume step with which the group began to move to the cluster after a commit. Such steps are one move if no
+// sync fits between them, and a wait has to precede them all.
+func (q offsetInquiry) firstOfMove(consume *step, commit *entry) *step {
+	joins := is(func(a *format.Consume) bool {
+		return a.Client == q.names.Node(q.group) && a.From.Cluster == q.name(q.cluster)
+	})
+	earlier := first(q.steps(), commit.moment, func(s *step) bool {
+		return s.order < consume.order && joins(s) && !q.syncInterval().fitsIn(consume.time-s.time)
+	})
+	return cmp.Or(earlier, consume)
 }
 
 // isPartitionOrAll reports whether tp covers the partition on the cluster.
@@ -123,7 +136,9 @@ func (q offsetInquiry) wasToCopy(commit *entry, m moment) bool {
 		return false
 	}
 	changed := first(q.groups, commit.moment, func(e *entry) bool { return on(groupFilterChanged, q.cluster)(e) && e.group == q.group })
-	return changed == nil && q.filterAgainst(q.group, q.cluster, m) == nil
+	stop := q.stopInForce(q.cluster, m)
+	unchanged := changed == nil || stop != nil && stop.order < changed.order
+	return unchanged && q.filterAgainst(q.group, q.cluster, m) == nil
 }
 
 // waitWouldSync reports whether a wait before the deadline lets a sync copy the commit. The source and the mirror must be working. The
@@ -131,7 +146,7 @@ func (q offsetInquiry) wasToCopy(commit *entry, m moment) bool {
 func (u unsyncedOffset) waitWouldSync(d syncDeadline) bool {
 	state := last(u.ofPart, d.moment, on(stateStored, u.standby))
 	hasFailed := state != nil && state.state == record.Failed
-	works := !d.isFault && !hasFailed && u.downSince(u.source, d.moment) == nil
+	works := !d.isFault && !hasFailed && !u.sourceIsDown(d.moment)
 	canCommit := u.commit.order < d.order || u.hasMember(u.commit.group, u.source, d.moment)
 	return d.step != nil && works && canCommit
 }

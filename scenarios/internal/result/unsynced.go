@@ -135,10 +135,19 @@ func (u unsyncedOffset) explain(consume *step, m moment) cause {
 	if c, ok := u.blameMember(d); ok {
 		return orResetToEarliest(c)
 	}
-	if stop := u.stopInForce(u.standby, m); stop != nil {
-		return u.beforeStop(stop, d)
+	here, stop := u.name(u.standby), u.stopInForce(u.standby, m)
+	if paused := u.pausedBefore(stop, u.commit.group); paused != nil {
+		return paused.blame("the group", "the mirror was paused before the group's offset was on %s, and %s.", here, u.consequence)
 	}
-	return u.beforeConsume(consume, m)
+	switch {
+	case d.isFault:
+		return orResetToEarliest(blame(d.step, "it came before the group's offset was synced to %s, and %s.", here, u.consequence))
+	case stop == nil:
+		return u.beforeConsume(consume, m)
+	case u.chanceUntil(d.moment).hadTime:
+		return u.notCopied(d.step)
+	}
+	return u.adviseWait(blame(d.step, "it ended the sync before the group's offset was on %s, and %s.", here, u.consequence), d)
 }
 
 // orResetToEarliest gives a skip the remedy that needs no sync, if it has no other.
@@ -149,18 +158,10 @@ func orResetToEarliest(c cause) cause {
 	return c.advise("Use reset=earliest.")
 }
 
-// beforeStop explains why the offset was not synced before a stop.
-func (u unsyncedOffset) beforeStop(stop *entry, d syncDeadline) cause {
-	here := u.name(u.standby)
-	switch paused := u.pausedBefore(stop, u.commit.group); {
-	case paused != nil:
-		return paused.blame("the group", "the mirror was paused before the group's offset was on %s, and %s.", here, u.consequence)
-	case d.isFault:
-		return orResetToEarliest(blame(d.step, "it came before the group's offset was synced to %s, and %s.", here, u.consequence))
-	case u.chanceUntil(d.moment).hadTime:
-		return u.notCopied(d.step)
-	}
-	return u.adviseWait(blame(d.step, "it ended the sync before the group's offset was on %s, and %s.", here, u.consequence), d)
+// sourceIsDown reports whether the source refuses writes at m, although it is no copy itself. A wait may then bring no sync.
+func (u unsyncedOffset) sourceIsDown(m moment) bool {
+	isCopy := last(u.ofTopic, m, desired(record.WantMirroring, u.source)) != nil && u.stopInForce(u.source, m) == nil
+	return !isCopy && u.downSince(u.source, m) != nil
 }
 
 // adviseWait adds the manual's steps that let a sync copy the group's final offset before a deadline, which must not be a fault.
