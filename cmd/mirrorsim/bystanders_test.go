@@ -76,7 +76,7 @@ func TestRereadingGetsOnlyItsOwnReason(t *testing.T) {
 			rightResult{want: resumedBehind + lateCommit + ".`consume g west/local-.`.. Add `wait 2m`"},
 			"client p ", "topic local on west partitions=1 replicas=2\nclient p ", consume, "consume g west/local\nwait 1s\n"+consume),
 		"the sync undoes a reset": edited(
-			rightResult{want: "The offset sync moved the offset of g for west/orders-0 back from 20 to 12"},
+			rightResult{want: "; the offset sync moved the offset of g for west/orders-0 back from 20 to 12"},
 			consume+"wait 1m\n", "produce p east/orders-0 8\n"+consume+"wait 1m\nleave g on west\nwait 2m\n"+
 				"reset-offset g west/orders-0 to=20\nwait 2m\n"+consume+"wait 1m\n"),
 		"the source's leader dies": edited(

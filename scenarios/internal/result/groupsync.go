@@ -39,7 +39,7 @@ func (j *Journal) WhyOutdated(l *ledger.Ledger, offsets []GroupOffset) string {
 	for _, x := range offsets {
 		q := j.inquireInto(l, x)
 		if own, synced := q.rewind(j.end()); own != nil {
-			return "the " + q.describeRewind(own, synced)
+			return q.describeRewind(own, synced)
 		}
 		if why, _, ok := q.passedOver(q.group, q.cluster, check, j.end(), q.notUpdated()); ok {
 			return q.names.Node(q.group) + " " + q.describeMember(why)
@@ -79,9 +79,9 @@ func (q offsetInquiry) isOvertaken(own, present *entry, m moment) bool {
 	return later.order > own.order && (later.to > present.to || cut != nil && cut.order < m.order)
 }
 
-// describeRewind returns a sentence without its first word, which is "the".
+// describeRewind returns the result of rewind as a clause.
 func (q offsetInquiry) describeRewind(own, synced *entry) string {
-	return fmt.Sprintf("offset sync moved the offset of %s for %v back from %d to %d during %v, while the group had no member on %s",
+	return fmt.Sprintf("the offset sync moved the offset of %s for %v back from %d to %d during %v, while the group had no member on %s",
 		q.names.Node(q.group), q.partition(), own.to, synced.to, q.during(synced.moment), q.name(q.cluster))
 }
 

@@ -77,19 +77,19 @@ func (q offsetInquiry) explainRereading(resumed *entry) string {
 	if consume == nil || commit == nil || commit.to <= resumed.to {
 		return ""
 	}
-	facts := fmt.Sprintf("%s resumed %v at offset %d, but had last committed offset %d on %s.",
+	facts := fmt.Sprintf("%s resumed %v at offset %d, but had last committed offset %d on %s",
 		name, q.partition(), resumed.to, commit.to, q.name(commit.cluster))
 	if own != nil {
-		return facts + " The " + q.describeRewind(own, synced) + "."
+		return facts + "; " + q.describeRewind(own, synced) + "."
 	}
 	consume = q.firstOfMove(consume, commit)
 	if why, u, ok := q.passedOver(q.group, q.cluster, consume, m, q.notUpdated()); ok && u.wouldHaveServed(resumed) {
-		return facts + " It " + q.describeMember(why)
+		return facts + ". It " + q.describeMember(why)
 	}
 	if why, ok := q.lateCommit(commit, consume, resumed); ok {
-		return facts + " " + why.fullText()
+		return facts + ". " + why.fullText()
 	}
-	return facts
+	return facts + "."
 }
 
 // firstOfMove returns the consume step with which the group began to move to the cluster after a commit. Such steps are one move if no
