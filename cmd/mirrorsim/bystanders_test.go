@@ -79,6 +79,9 @@ func TestRereadingGetsOnlyItsOwnReason(t *testing.T) {
 			rightResult{want: "; the offset sync moved the offset of g for west/orders-0 back from 20 to 12"},
 			consume+"wait 1m\n", "produce p east/orders-0 8\n"+consume+"wait 1m\nleave g on west\nwait 2m\n"+
 				"reset-offset g west/orders-0 to=20\nwait 2m\n"+consume+"wait 1m\n"),
+		"the source is shut down": edited(
+			rightResult{want: resumedBehind + lateCommit + ".`fault shutdown east0 for 1h`.. Add `wait 2m`"},
+			"east brokers=2", "east brokers=1", "replicas=2", "replicas=1", consume, caughtUp+"fault shutdown east0 for 1h\n"+consume),
 		"the source's leader dies": edited(
 			rightResult{want: resumedBehind, unwanted: anyWait},
 			"east brokers=2", "east brokers=1", "replicas=2", "replicas=1",
@@ -110,6 +113,9 @@ func TestAMemberIsBlamedOnlyIfItMattered(t *testing.T) {
 	checkEachVariant(t, bystanderInputs, map[string]runbookVariant{
 		"the group commits until the crash": {disaster,
 			[]string{"wait 2d\n", "wait 2d\nproduce pe east/orders-0 1\nwait 10s\n"},
+			rightResult{exit: 1, want: memberOnWest + ".* " + useEarliest, unwanted: anyWait}},
+		"the crash is scheduled early": {disaster,
+			[]string{"fault crash east\n", "wait 5m\n", "consume g west/local\n", "fault in 2d crash east\nconsume g west/local\n"},
 			rightResult{exit: 1, want: memberOnWest + ".* " + useEarliest, unwanted: anyWait}},
 		"the synced offset would have expired": {retention,
 			[]string{"=86400000", "=2592000000", "wait 2d", "wait 8d"},

@@ -110,7 +110,8 @@ type entry struct {
 	config     *configChange    // that has happened
 	expiredBy  record.ConfigKey // the config under which records expire in that way
 
-	origin record.CommitOrigin // of a stored offset
+	origin  record.CommitOrigin // of a stored offset
+	accepts lag.Acceptance      // since a change of service
 
 	byStop        bool  // a stop has truncated the log to its last stable offset
 	highWatermark int64 // before a truncation
@@ -136,10 +137,9 @@ const (
 	stateStored
 	offsetStored
 	offsetRemoved
-	groupMoved // to offset to
-	readAgain  // by a group
-	wentDown   // the cluster has ceased to take all writes
-	cameUp
+	groupMoved     // to offset to
+	readAgain      // by a group
+	serviceChanged // the cluster takes other writes than before
 
 	// Of a client:
 	memberJoined

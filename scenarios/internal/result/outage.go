@@ -39,7 +39,7 @@ type outages struct {
 	promoted   []outage // by the ledger's failover
 	named      namedOutage
 
-	down []bool // by cluster, wherever production is: it does not take all writes now
+	accepts []lag.Acceptance // now, by cluster, wherever production is
 }
 
 // namedOutage measures the cluster that the latest production step has named. It has begun once there is such a step.
@@ -176,7 +176,7 @@ func (j *Journal) measure(l *ledger.Ledger, pt *ledger.Part) {
 			accepts = lag.NoWrites
 		}
 		j.lag.SetAcceptance(l, pt.ID, id.Cluster(c), accepts)
-		j.noteService(pt, id.Cluster(c), accepts == lag.AllWrites, l.Now)
+		j.noteService(pt, id.Cluster(c), accepts, l.Now)
 	}
 	writable := slices.Contains(writableOn, true)
 	all := j.outagesOf(pt)

@@ -146,7 +146,7 @@ func (q offsetInquiry) wasToCopy(commit *entry, m moment) bool {
 func (u unsyncedOffset) waitWouldSync(d syncDeadline) bool {
 	state := last(u.ofPart, d.moment, on(stateStored, u.standby))
 	hasFailed := state != nil && state.state == record.Failed
-	works := !d.isFault && !hasFailed && !u.sourceIsDown(d.moment)
+	works := !d.isUnplanned() && !hasFailed && !u.sourceIsDown(d.moment)
 	canCommit := u.commit.order < d.order || u.hasMember(u.commit.group, u.source, d.moment)
 	return d.step != nil && works && canCommit
 }

@@ -1,37 +1,53 @@
 package result
 
 import (
+	"cmp"
+	"slices"
+
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/result/internal/lag"
 )
 
-// This file records when each cluster ceased and began to take the writes of a partition, whatever the reason was.
+// This file records which writes of a partition each cluster took over time, whatever the reason was.
 
-// noteService records a change in whether cluster c takes all writes of pt.
-func (j *Journal) noteService(pt *ledger.Part, c id.Cluster, writable bool, now id.Duration) {
+// noteService records a change in the writes of pt that cluster c takes.
+func (j *Journal) noteService(pt *ledger.Part, c id.Cluster, accepts lag.Acceptance, now id.Duration) {
 	all := j.outagesOf(pt)
-	if all.down == nil {
-		all.down = make([]bool, len(pt.In))
+	if all.accepts == nil {
+		all.accepts = slices.Repeat([]lag.Acceptance{lag.AllWrites}, len(pt.In))
 	}
-	if all.down[c] != writable {
-		return
+	if all.accepts[c] != accepts {
+		all.accepts[c] = accepts
+		j.parts[pt.ID] = append(j.parts[pt.ID], entry{moment: j.tick(now), kind: serviceChanged, cluster: c, accepts: accepts})
 	}
-	all.down[c] = !writable
-	change := entry{moment: j.tick(now), kind: wentDown, cluster: c}
-	if writable {
-		change.kind = cameUp
-	}
-	j.parts[pt.ID] = append(j.parts[pt.ID], change)
 }
 
-// downSince returns the entry since which cluster c has been refusing writes of the partition at m, or nil if it takes them all.
-func (q *inquiry) downSince(c id.Cluster, m moment) *entry {
-	change := last(q.ofPart, m, func(e *entry) bool { return on(wentDown, c)(e) || on(cameUp, c)(e) })
-	if change == nil || change.kind == cameUp {
-		return nil
+// takesNoWrites reports whether cluster c takes no write of the partition at m, not even with acks=1.
+func (q *inquiry) takesNoWrites(c id.Cluster, m moment) bool {
+	change := last(q.ofPart, m, on(serviceChanged, c))
+	return change != nil && change.accepts == lag.NoWrites
+}
+
+// outageStart returns the entry since which cluster c has been refusing some or all writes of the partition, or nil if it takes all now.
+func (q *inquiry) outageStart(c id.Cluster) *entry {
+	healthy := last(q.ofPart, q.end(), func(e *entry) bool { return on(serviceChanged, c)(e) && e.accepts == lag.AllWrites })
+	return first(q.ofPart, cmp.Or(healthy, &entry{}).moment, on(serviceChanged, c))
+}
+
+// onset returns the moment at which the fault of a step struck. With `in`, that is later than the step.
+func (q *inquiry) onset(fault *step) moment {
+	m := moment{fault.order, fault.time + fault.Do.(*format.Fault).In}
+	if earlier := last(q.begun, q.end(), func(s *step) bool { return s.time < m.time }); earlier != nil {
+		m.order = max(m.order, earlier.order)
 	}
-	return change
+	for _, entries := range [][]entry{q.ofTopic, q.ofPart, q.groups} {
+		if earlier := last(entries, q.end(), func(e *entry) bool { return e.time < m.time }); earlier != nil {
+			m.order = max(m.order, earlier.order)
+		}
+	}
+	return m
 }
 
 // BeganInOutage reports whether a step began during the present outage of p on a source. That outage includes the faults which have
@@ -41,13 +57,13 @@ func (j *Journal) BeganInOutage(l *ledger.Ledger, s *format.Step, source, standb
 		return false
 	}
 	q := newInquiry(l, j, &ledger.LossReport{Partition: p})
-	down := q.downSince(source, j.end())
+	down := q.outageStart(source)
 	if down == nil {
 		return false
 	}
 	began := down.moment
 	if fault := q.outageSince(moment{}, began, source, standby); fault != nil {
-		began = fault.moment
+		began = q.onset(fault)
 	}
 	return first(j.begun, began, func(begun *step) bool { return begun.Step == s }) != nil
 }

@@ -4,8 +4,10 @@ import (
 	"cmp"
 
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/faults"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/scenarios/format"
 )
 
 // unsyncedOffset is a group's committed offset that no sync has copied to a standby, although the mirror's filters cover the group.
@@ -29,7 +31,12 @@ type syncChance struct {
 type syncDeadline struct {
 	step *step // nil for the initial state
 	moment
-	isFault bool // nobody can schedule a step before it
+	isFault bool
+}
+
+// isUnplanned reports whether nobody can schedule a step before d. Of the faults, only a clean shutdown is an operator's own step.
+func (d syncDeadline) isUnplanned() bool {
+	return d.isFault && d.step.Do.(*format.Fault).Plan.Fault.Kind != faults.Shutdown
 }
 
 // unsynced describes the offset that a standby lacks at m, given the group's latest commit on any cluster.
@@ -75,7 +82,7 @@ func (u unsyncedOffset) deadline(needs *step, m moment) syncDeadline {
 		d = syncDeadline{step: u.behind(pause), moment: pause.moment}
 	}
 	if fault := u.outageAt(d.moment, u.commit.cluster, u.standby); fault != nil {
-		d = syncDeadline{step: fault, moment: fault.moment, isFault: true}
+		d = syncDeadline{step: fault, moment: u.onset(fault), isFault: true}
 	}
 	return d
 }
@@ -158,13 +165,13 @@ func orResetToEarliest(c cause) cause {
 	return c.advise("Use reset=earliest.")
 }
 
-// sourceIsDown reports whether the source refuses writes at m, although it is no copy itself. A wait may then bring no sync.
+// sourceIsDown reports whether the source takes no writes at m, although it is no copy itself. A wait may then bring no sync.
 func (u unsyncedOffset) sourceIsDown(m moment) bool {
 	isCopy := last(u.ofTopic, m, desired(record.WantMirroring, u.source)) != nil && u.stopInForce(u.source, m) == nil
-	return !isCopy && u.downSince(u.source, m) != nil
+	return !isCopy && u.takesNoWrites(u.source, m)
 }
 
-// adviseWait adds the manual's steps that let a sync copy the group's final offset before a deadline, which must not be a fault.
+// adviseWait adds the manual's steps that let a sync copy the group's final offset before a deadline, which must be planned.
 func (u unsyncedOffset) adviseWait(c cause, d syncDeadline) cause {
 	add := "Add"
 	if u.hasMember(u.commit.group, u.commit.cluster, d.moment) {
