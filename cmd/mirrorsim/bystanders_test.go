@@ -86,6 +86,9 @@ func TestRereadingGetsOnlyItsOwnReason(t *testing.T) {
 			rightResult{want: resumedBehind, unwanted: anyWait},
 			"east brokers=2", "east brokers=1", "replicas=2", "replicas=1",
 			consume, caughtUp+"fault crash leader east/orders-0\n"+consume),
+		"the link is only slow": edited(
+			rightResult{want: resumedBehind + lateCommit + ".`consume g west/orders-.`.. Add `wait 2m`"},
+			"start orders", "fault in 1s delay east>west by=80ms\nstart orders"),
 		"a fault is not due yet": edited(
 			rightResult{want: resumedBehind + lateCommit + ".`consume g west/orders-.`.. Add `wait 2m`"},
 			consume, "fault in 1h crash east\n"+consume),

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/ledger"
-	"mirrorsim/faults"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
@@ -115,8 +114,7 @@ func (q *inquiry) fellBehind(v lag.Verdict) cause {
 		fault = cmp.Or(fault, q.outageAt(soon, v.Route[i+1], v.Route[i]))
 	}
 	inForce := last(q.steps(), soon, func(s *step) bool {
-		f, ok := s.Do.(*format.Fault)
-		return ok && f.Plan.Fault.Kind != faults.Heal && !q.healed(s, f, q.momentAt(since))
+		return q.isServerFault(s) && !q.healed(s, s.Do.(*format.Fault), q.momentAt(since))
 	})
 	c := blame(cmp.Or(fault, inForce),
 		"%s fell behind, and did not catch up while %s was able to take writes for more than %v.",

@@ -348,12 +348,13 @@ func (q *inquiry) outageSince(earlier, m moment, a, b id.Cluster) *step {
 }
 
 // copiedThrough reports whether cluster c was still copying from source at m, despite the fault f of step s. A fetch shows that only if
-// the fault began with its step.
+// the time at which the fault struck is known.
 func (q *inquiry) copiedThrough(s *step, f *format.Fault, source, c id.Cluster, m moment) bool {
-	if f.Plan.Fault.Kind == faults.Delay && m.time-s.time < longestFetch {
+	struck := s.time + f.In
+	if f.Plan.Fault.Kind == faults.Delay && m.time-struck < longestFetch {
 		return true
 	}
-	return f.Plan.When.Point == point.None && f.In == 0 && q.lag.CopiedBetween(q.report.Partition, source, c, s.time, m.time)
+	return f.Plan.When.Point == point.None && q.lag.CopiedBetween(q.report.Partition, source, c, struck, m.time)
 }
 
 func (q *inquiry) allDown(c id.Cluster, down []string) bool {
@@ -390,14 +391,20 @@ func (q *inquiry) isClient(name string) bool {
 		slices.ContainsFunc(q.scenario.Clusters, func(c format.Cluster) bool { return c.Admin() == name })
 }
 
-// faultBefore returns the last election before m, or the last fault that is not aimed at a client, or nil.
+// isServerFault reports whether a step begins a fault that is not aimed at a client.
+func (q *inquiry) isServerFault(s *step) bool {
+	a, ok := s.Do.(*format.Fault)
+	if !ok {
+		return false
+	}
+	f := a.Plan.Fault
+	return f.Kind != faults.Heal && !q.isClient(f.Target.Node) && !q.isClient(f.Target.Peer)
+}
+
+// faultBefore returns the last such fault or election before m, or nil.
 func (q *inquiry) faultBefore(m moment) *step {
-	hitsServers := is(func(a *format.Fault) bool {
-		f := a.Plan.Fault
-		return f.Kind != faults.Heal && !q.isClient(f.Target.Node) && !q.isClient(f.Target.Peer)
-	})
 	return last(q.steps(), m, func(s *step) bool {
 		_, election := s.Do.(*format.Elect)
-		return election || hitsServers(s)
+		return election || q.isServerFault(s)
 	})
 }
