@@ -54,21 +54,20 @@ func (q *inquiry) pauseAt(c id.Cluster, m moment) *entry {
 	return nil
 }
 
-// blame blames the pause for the offset of a group or a processor. The sentence describes the consequence.
+// blame blames the pause for the offset of a group or a processor. The sentence describes the consequence. The cause has no remedy if
+// a disaster has followed the pause.
 func (p *pausedSync) blame(reader, sentence string, args ...any) cause {
+	c := blame(p.pause, sentence+" A paused mirror syncs no offsets.", args...)
 	deadline := "the stop"
 	if p.outage != nil {
+		if isDisaster(p.outage) {
+			return c
+		}
 		deadline = p.outage.String()
 	}
 	resume := "Resume"
 	if p.reading {
 		resume = "Have " + reader + " leave, resume"
 	}
-	c := blame(p.pause, sentence, args...).
-		advise("A paused mirror syncs no offsets. %s the mirror, and add %s, all before %s.",
-			resume, p.interval.WaitStep(), deadline)
-	if p.outage != nil {
-		c = c.advise("That is possible only if the outage is announced.")
-	}
-	return c
+	return c.advise("%s the mirror, and add %s, all before %s.", resume, p.interval.WaitStep(), deadline)
 }

@@ -145,10 +145,15 @@ func (q *inquiry) causeOfSeveral(app string, x ledger.ProcessFault) cause {
 // staleOffset explains why a processor resumed at an offset that the last sync before a stop had left behind its results.
 func (q *inquiry) staleOffset(app string, resumed *entry, stop *step) cause {
 	const behind = "the offset of %[1]s on %[2]s was behind the results that had been mirrored, so %[1]s processed those inputs again."
+	const afterACrash = "After a crash, reset its offsets to match the results, or accept this with `except several<=N`."
 	here := q.name(resumed.cluster)
 	stopped := last(q.ofTopic, resumed.moment, desired(record.WantStopped, resumed.cluster))
 	if paused := q.pausedBefore(stopped, resumed.group); paused != nil {
-		return paused.blame(app, "the mirror was paused while "+behind, app, here)
+		c := paused.blame(app, "the mirror was paused while "+behind, app, here)
+		if c.remedy == "" {
+			c = c.advise(afterACrash)
+		}
+		return c
 	}
 	wait := "have it leave first, and wait"
 	latest := last(q.members, stopped.moment, func(e *entry) bool { return e.group == resumed.group })
@@ -156,8 +161,7 @@ func (q *inquiry) staleOffset(app string, resumed *entry, stop *step) cause {
 		wait = "wait"
 	}
 	return blame(stop, behind, app, here).
-		advise("In a planned switch, %s for an offset sync before the stop. After a crash, reset "+
-			"its offsets to match the results, or accept this with `except several<=N`.", wait)
+		advise("In a planned switch, %s for an offset sync before the stop. "+afterACrash, wait)
 }
 
 // oldMember blames the step that started a member of app which was still alive at the stop. The sync skips a group that has a member.

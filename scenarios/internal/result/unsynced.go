@@ -34,9 +34,14 @@ type syncDeadline struct {
 	isFault bool
 }
 
-// isUnplanned reports whether nobody can schedule a step before d. Of the faults, only a clean shutdown is an operator's own step.
+// isUnplanned reports whether nobody can schedule a step before d.
 func (d syncDeadline) isUnplanned() bool {
-	return d.isFault && d.step.Do.(*format.Fault).Plan.Fault.Kind != faults.Shutdown
+	return d.isFault && isDisaster(d.step)
+}
+
+// isDisaster reports whether the fault of a step comes without notice. Only a clean shutdown is an operator's own step.
+func isDisaster(fault *step) bool {
+	return fault.Do.(*format.Fault).Plan.Fault.Kind != faults.Shutdown
 }
 
 // unsynced describes the offset that a standby lacks at m, given the group's latest commit on any cluster.
@@ -144,7 +149,8 @@ func (u unsyncedOffset) explain(consume *step, m moment) cause {
 	}
 	here, stop := u.name(u.standby), u.stopInForce(u.standby, m)
 	if paused := u.pausedBefore(stop, u.commit.group); paused != nil {
-		return paused.blame("the group", "the mirror was paused before the group's offset was on %s, and %s.", here, u.consequence)
+		const tooEarly = "the mirror was paused before the group's offset was on %s, and %s."
+		return orResetToEarliest(paused.blame("the group", tooEarly, here, u.consequence))
 	}
 	switch {
 	case d.isFault:
