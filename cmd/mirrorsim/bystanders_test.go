@@ -53,6 +53,8 @@ func TestRereadingGetsOnlyItsOwnReason(t *testing.T) {
 		consume  = "consume g west/orders\n"
 		caughtUp = "until same-log east/orders west/orders\n"
 		failover = caughtUp + "stop orders in m\nuntil writable west/orders\n"
+
+		crashAndReread = "produce p west/orders-0 1\nwait 1s\nfault crash g for 5s\nwait 1m\n" + consume + "wait 1m\n"
 	)
 	edited := func(right rightResult, edits ...string) runbookVariant {
 		right.exit = 1
@@ -94,8 +96,7 @@ func TestRereadingGetsOnlyItsOwnReason(t *testing.T) {
 			consume, "fault in 1h crash east\n"+consume),
 		"a crash causes more rereading": edited(
 			rightResult{want: "g has read 21 records .*" + resumedBehind + lateCommit},
-			consume+"wait 1m\n",
-			failover+consume+"wait 62s\nproduce p west/orders-0 1\nwait 1s\nfault crash g for 5s\nwait 1m\n"+consume+"wait 1m\n"),
+			consume+"wait 1m\n", failover+consume+"wait 62s\n"+crashAndReread),
 
 		"the filter is cleared later": edited(onlyFacts,
 			"to west", "to west exclude-groups=g", "wait 1m\n", "wait 1m\nconfig m on west exclude-groups=\n"),
@@ -105,6 +106,11 @@ func TestRereadingGetsOnlyItsOwnReason(t *testing.T) {
 		"the offset is reset":           edited(onlyFacts, consume, failover+"reset-offset g west/orders-0 to=2\n"+consume),
 		"the offset expires": edited(onlyFacts,
 			"replicas=2", "replicas=2 retention.ms=2592000000", consume, failover+"wait 8d\n"+consume),
+
+		"an earlier count expects the rereading": edited(rightResult{want: "g has read 21 records", unwanted: "resumed"},
+			consume+"wait 1m\n", failover+consume+"wait 62s\nexpect reads g=19\n"+crashAndReread, "reads g=12", "reads g=20"),
+		"an earlier count precedes the rereading": edited(rightResult{want: resumedBehind + lateCommit},
+			consume, "expect reads g=12\n"+consume),
 
 		"the count is too low":     edited(rightResult{unwanted: "resumed"}, "reads g=12", "reads g=20"),
 		"another cluster is named": edited(rightResult{unwanted: "resumed"}, "reads g=12", "read-again g east/orders=1"),
@@ -120,6 +126,9 @@ func TestAMemberIsBlamedOnlyIfItMattered(t *testing.T) {
 		"the crash is scheduled early": {disaster,
 			[]string{"fault crash east\n", "wait 5m\n", "consume g west/local\n", "fault in 2d crash east\nconsume g west/local\n"},
 			rightResult{exit: 1, want: memberOnWest + ".* " + useEarliest, unwanted: anyWait}},
+		"a pause follows a blocked sync": {disaster,
+			[]string{"wait 2d\n", "wait 2d\npause orders in to-west\n"},
+			rightResult{exit: 1, want: memberOnWest + ".* Put `leave g on east`, `leave g on west`"}},
 		"the synced offset would have expired": {retention,
 			[]string{"=86400000", "=2592000000", "wait 2d", "wait 8d"},
 			rightResult{exit: 1, unwanted: "this member"}},

@@ -48,6 +48,21 @@ func (r *Execution) explainGroupOffsets(condition format.Expectation) string {
 	return cmp.Or(journal.WhyReadAgain(r.Ledger(), counted), journal.WhyOutdated(r.Ledger(), outdated))
 }
 
+// exactlyCountedBy returns the offsets at which a condition fixes how many records a group has read again.
+func (r *Execution) exactlyCountedBy(condition format.Expectation) (offsets []result.GroupOffset) {
+	for _, part := range format.PerPartition(condition, view{r}) {
+		switch e := part.(type) {
+		case format.ReadsAre:
+			return r.offsetsOf(e.Client)
+		case format.GroupReadIs:
+			if !e.PassedOver && !e.AtMost {
+				offsets = append(offsets, r.offsetOf(e.Client, e.TP))
+			}
+		}
+	}
+	return offsets
+}
+
 func (r *Execution) offsetOf(group string, tp format.TP) result.GroupOffset {
 	c, p := r.partition(tp)
 	return result.GroupOffset{Group: r.Node[group], Cluster: c, Partition: p}

@@ -314,6 +314,7 @@ func (r *Execution) judge(list []*format.Expect) {
 			}
 			if journal := r.Result.journal; journal != nil {
 				journal.Expect(r.losses().Stated(e.Do))
+				journal.ExpectReads(r.exactlyCountedBy(e.Do))
 			}
 		}
 		r.review.Expectation(e, skipped)

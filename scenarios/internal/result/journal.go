@@ -64,7 +64,8 @@ type Journal struct {
 	failedOps      map[uint32]bool // the admin operations that have returned an error
 	highWatermarks map[replica]int64
 	leaderEnds     map[clusterPart]leaderEnd
-	readAgain      map[GroupOffset]int64 // how many records, if any
+	readAgain      map[GroupOffset]int64  // how many records, if any
+	countedAt      map[GroupOffset]moment // when an exact count of the group's reads last held
 	lastFilter     filterResult
 }
 
@@ -167,6 +168,7 @@ func NewJournal(s *format.Scenario, run Run) *Journal {
 		highWatermarks: map[replica]int64{},
 		leaderEnds:     map[clusterPart]leaderEnd{},
 		readAgain:      map[GroupOffset]int64{},
+		countedAt:      map[GroupOffset]moment{},
 		lag:            lag.NewTracker(),
 	}
 }

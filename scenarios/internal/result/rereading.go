@@ -31,6 +31,13 @@ func (j *Journal) noteRead(l *ledger.Ledger, e *event.Event, x typed.ConsumerRea
 	}
 }
 
+// ExpectReads notes that an exact count of the reads at these offsets has held. What a group has read again so far was thus expected.
+func (j *Journal) ExpectReads(offsets []GroupOffset) {
+	for _, x := range offsets {
+		j.countedAt[x] = j.clock
+	}
+}
+
 // WhyReadAgain explains the latest time that a group resumed from one of the offsets, below its last commit, and read records again.
 // It returns "" if that has not happened, or if j is nil.
 func (j *Journal) WhyReadAgain(l *ledger.Ledger, offsets []GroupOffset) (explanation string) {
@@ -40,7 +47,7 @@ func (j *Journal) WhyReadAgain(l *ledger.Ledger, offsets []GroupOffset) (explana
 	var latest moment
 	for _, x := range offsets {
 		q := j.inquireInto(l, x)
-		for _, resumed := range q.resumptionsToReadAgain() {
+		for _, resumed := range q.resumptionsToReadAgain(j.countedAt[x]) {
 			if text := q.explainRereading(resumed); text != "" && resumed.order > latest.order {
 				explanation, latest = text, resumed.moment
 			}
@@ -49,15 +56,15 @@ func (j *Journal) WhyReadAgain(l *ledger.Ledger, offsets []GroupOffset) (explana
 	return explanation
 }
 
-// resumptionsToReadAgain returns the positions from which the group went on to read records again.
-func (q offsetInquiry) resumptionsToReadAgain() (all []*entry) {
+// resumptionsToReadAgain returns the positions from which the group went on to read records again after a moment.
+func (q offsetInquiry) resumptionsToReadAgain(after moment) (all []*entry) {
 	var position *entry
 	for i := range q.ofPart {
 		switch e := &q.ofPart[i]; {
 		case e.group != q.group || e.cluster != q.cluster:
 		case e.kind == groupMoved:
 			position = e
-		case e.kind == readAgain && position != nil:
+		case e.kind == readAgain && position != nil && e.order > after.order:
 			all, position = append(all, position), nil
 		}
 	}
