@@ -13,6 +13,7 @@ const (
 	memberOnWest  = "Caused by line [0-9]+ .`consume g west/local-.`.: this member"
 	notCovered    = "not cover"
 	backwardStart = "Caused by line [0-9]+ .`start orders in back`.: it made east a copy of west"
+	fillEast      = "fault disk-full east0\nfault disk-full east1\n"
 	expectedError = "expect error last=INVALID_CLUSTER_MIRROR_STATE\n"
 )
 
@@ -42,6 +43,7 @@ func TestFollowingTheRemedyForRereadingPasses(t *testing.T) {
 	passes := rightResult{want: " g 0 0 0 "}
 	checkEachVariant(t, bystanderInputs, map[string]runbookVariant{
 		"before the consume step": {early, []string{consume, "wait 2m\n" + consume}, passes},
+		"with full disks":         {early, []string{consume, fillEast + "wait 2m\n" + consume}, passes},
 		"before the stop":         {"healthy-rewind-blamed", []string{stop, "wait 2m\n" + stop}, passes},
 	})
 }
@@ -91,6 +93,9 @@ func TestRereadingGetsOnlyItsOwnReason(t *testing.T) {
 		"the link is only slow": edited(
 			rightResult{want: resumedBehind + lateCommit + ".`consume g west/orders-.`.. Add `wait 2m`"},
 			"start orders", "fault in 1s delay east>west by=80ms\nstart orders"),
+		"the source's disks are full": edited(
+			rightResult{want: resumedBehind + lateCommit + ".`consume g west/orders-.`.. Add `wait 2m`"},
+			consume, fillEast+consume),
 		"a fault is not due yet": edited(
 			rightResult{want: resumedBehind + lateCommit + ".`consume g west/orders-.`.. Add `wait 2m`"},
 			consume, "fault in 1h crash east\n"+consume),
@@ -109,6 +114,8 @@ func TestRereadingGetsOnlyItsOwnReason(t *testing.T) {
 
 		"an earlier count expects the rereading": edited(rightResult{want: "g has read 21 records", unwanted: "resumed"},
 			consume+"wait 1m\n", failover+consume+"wait 62s\nexpect reads g=19\n"+crashAndReread, "reads g=12", "reads g=20"),
+		"an earlier count includes the rereading": edited(rightResult{want: resumedBehind + lateCommit},
+			"expect reads g=12", "expect reads g=19\nexpect read-again g west/orders=0"),
 		"an earlier count precedes the rereading": edited(rightResult{want: resumedBehind + lateCommit},
 			consume, "expect reads g=12\n"+consume),
 
@@ -119,6 +126,14 @@ func TestRereadingGetsOnlyItsOwnReason(t *testing.T) {
 
 func TestAMemberIsBlamedOnlyIfItMattered(t *testing.T) {
 	const disaster, retention = "leave-before-the-disaster", "member-blamed-for-retention"
+	// The group commits for the first time about 20 seconds into the run, and the first sync after that is due at one minute.
+	crashAfter := func(wait string) []string {
+		return []string{
+			"wait 2m\nconsume g east/orders\nuntil read g=6\nwait 2m\nconsume g west/local\n",
+			"wait 20s\nconsume g west/local\nconsume g east/orders\nuntil read g=6\nleave g on east\n",
+			"wait 2d", "wait " + wait,
+		}
+	}
 	checkEachVariant(t, bystanderInputs, map[string]runbookVariant{
 		"the group commits until the crash": {disaster,
 			[]string{"wait 2d\n", "wait 2d\nproduce pe east/orders-0 1\nwait 10s\n"},
@@ -126,6 +141,9 @@ func TestAMemberIsBlamedOnlyIfItMattered(t *testing.T) {
 		"the crash is scheduled early": {disaster,
 			[]string{"fault crash east\n", "wait 5m\n", "consume g west/local\n", "fault in 2d crash east\nconsume g west/local\n"},
 			rightResult{exit: 1, want: memberOnWest + ".* " + useEarliest, unwanted: anyWait}},
+		"the crash follows a blocked sync": {disaster, crashAfter("55s"), rightResult{exit: 1, want: memberOnWest}},
+		"the crash precedes the next sync": {disaster, crashAfter("20s"),
+			rightResult{exit: 1, want: "Caused by line [0-9]+ .`fault crash east`", unwanted: "this member"}},
 		"a pause follows a blocked sync": {disaster,
 			[]string{"wait 2d\n", "wait 2d\npause orders in to-west\n"},
 			rightResult{exit: 1, want: memberOnWest + ".* Put `leave g on east`, `leave g on west`"}},
@@ -143,6 +161,9 @@ func TestAStopMissesATopicOnlyDuringItsOutage(t *testing.T) {
 	checkEachVariant(t, bystanderInputs, map[string]runbookVariant{
 		"during the outage": {wave,
 			[]string{stop, "", "wait 5m\n", "wait 5m\n" + stop},
+			rightResult{exit: 4, want: notCovered, unwanted: endTheFault}},
+		"before the source has detected the outage": {wave,
+			[]string{stop, "", "wait 5m\n", stop + "wait 5m\n"},
 			rightResult{exit: 4, want: notCovered, unwanted: endTheFault}},
 		"while the source is cut off": {wave,
 			[]string{"stop pay", "fault isolate east\nstop pay", "wait 2d", "wait 1m"},

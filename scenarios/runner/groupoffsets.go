@@ -48,7 +48,7 @@ func (r *Execution) explainGroupOffsets(condition format.Expectation) string {
 	return cmp.Or(journal.WhyReadAgain(r.Ledger(), counted), journal.WhyOutdated(r.Ledger(), outdated))
 }
 
-// exactlyCountedBy returns the offsets at which a condition fixes how many records a group has read again.
+// exactlyCountedBy returns the offsets at which a condition counts exactly what a group has read, or has read again.
 func (r *Execution) exactlyCountedBy(condition format.Expectation) (offsets []result.GroupOffset) {
 	for _, part := range format.PerPartition(condition, view{r}) {
 		switch e := part.(type) {

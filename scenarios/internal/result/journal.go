@@ -64,9 +64,16 @@ type Journal struct {
 	failedOps      map[uint32]bool // the admin operations that have returned an error
 	highWatermarks map[replica]int64
 	leaderEnds     map[clusterPart]leaderEnd
-	readAgain      map[GroupOffset]int64  // how many records, if any
-	countedAt      map[GroupOffset]moment // when an exact count of the group's reads last held
+	readAgain      map[GroupOffset]int64           // how many records, if any
+	counted        map[GroupOffset]readCount       // the latest exact count of the group's reads that has held
+	syncs          map[clusterMirror][]id.Duration // when the mirror has completed a metadata sync
 	lastFilter     filterResult
+}
+
+// clusterMirror is a mirror on its destination.
+type clusterMirror struct {
+	cluster id.Cluster
+	mirror  id.Mirror
 }
 
 // replica is a partition on one broker.
@@ -168,7 +175,8 @@ func NewJournal(s *format.Scenario, run Run) *Journal {
 		highWatermarks: map[replica]int64{},
 		leaderEnds:     map[clusterPart]leaderEnd{},
 		readAgain:      map[GroupOffset]int64{},
-		countedAt:      map[GroupOffset]moment{},
+		counted:        map[GroupOffset]readCount{},
+		syncs:          map[clusterMirror][]id.Duration{},
 		lag:            lag.NewTracker(),
 	}
 }
@@ -271,6 +279,9 @@ func (j *Journal) Observe(l *ledger.Ledger, e *event.Event) {
 			k = offsetRemoved
 		}
 		j.note(e, entry{kind: k, cluster: l.Cluster(e.Node), group: x.Group, to: x.Offset, origin: x.Origin})
+	case event.MirrorSynced:
+		mirror := clusterMirror{l.Cluster(e.Node), typed.AsMirrorSynced(e).Mirror}
+		j.syncs[mirror] = append(j.syncs[mirror], e.At)
 	case event.ConsumerMoved:
 		j.noteMove(l, e, typed.AsConsumerMoved(e))
 	case event.ConsumerRead:

@@ -1,6 +1,8 @@
 package result
 
 import (
+	"slices"
+
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
 )
@@ -24,7 +26,7 @@ func (q *inquiry) passedOver(group id.Node, standby id.Cluster, needs *step, m m
 // The cause has no remedy if the deadline is unplanned, or if the source is down by then.
 func (u unsyncedOffset) blameMember(d syncDeadline) (c cause, ok bool) {
 	chance := u.chanceUntil(d.moment)
-	faultCameTooSoon := d.isUnplanned() && !u.syncInterval().fitsIn(d.time-u.readySince(d.moment))
+	faultCameTooSoon := d.isUnplanned() && !u.syncRanBefore(d.moment)
 	if chance.member == nil || faultCameTooSoon {
 		return cause{}, false
 	}
@@ -47,6 +49,13 @@ func (u unsyncedOffset) blameMember(d syncDeadline) (c cause, ok bool) {
 	}
 	return c.advise("Put %s and then %s before %v. The group reads nothing on %s until you start it there again.",
 		u.leaveSteps(d.step), wait, d.step, here), true
+}
+
+// syncRanBefore reports whether a whole sync ran between the time when the offset was ready to be copied and a deadline.
+func (u unsyncedOffset) syncRanBefore(deadline moment) bool {
+	ready := u.readySince(deadline)
+	isInTime := func(completed id.Duration) bool { return completed >= ready+syncDuration && completed <= deadline.time }
+	return u.syncInterval().fitsIn(deadline.time-ready) || slices.ContainsFunc(u.syncs[clusterMirror{u.standby, u.mirror}], isInTime)
 }
 
 // leaveSteps quotes the steps with which the group leaves both clusters before a deadline, which may be nil.

@@ -3,6 +3,7 @@ package result
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
@@ -31,23 +32,34 @@ func (j *Journal) noteRead(l *ledger.Ledger, e *event.Event, x typed.ConsumerRea
 	}
 }
 
-// ExpectReads notes that an exact count of the reads at these offsets has held. What a group has read again so far was thus expected.
+// readCount is the state of a group's reading of a partition when a count of its reads held.
+type readCount struct {
+	moment
+	readAgain int64
+}
+
+// ExpectReads notes that an exact count of the reads at these offsets has held.
 func (j *Journal) ExpectReads(offsets []GroupOffset) {
 	for _, x := range offsets {
-		j.countedAt[x] = j.clock
+		j.counted[x] = readCount{j.clock, j.readAgain[x]}
 	}
 }
 
 // WhyReadAgain explains the latest time that a group resumed from one of the offsets, below its last commit, and read records again.
-// It returns "" if that has not happened, or if j is nil.
+// If it has read records again since a count held, only those are explained. It returns "" if there is nothing to explain, or if j is nil.
 func (j *Journal) WhyReadAgain(l *ledger.Ledger, offsets []GroupOffset) (explanation string) {
 	if j == nil {
 		return ""
 	}
+	hasGrown := slices.ContainsFunc(offsets, func(x GroupOffset) bool { return j.readAgain[x] > j.counted[x].readAgain })
 	var latest moment
 	for _, x := range offsets {
+		var since moment
+		if hasGrown {
+			since = j.counted[x].moment
+		}
 		q := j.inquireInto(l, x)
-		for _, resumed := range q.resumptionsToReadAgain(j.countedAt[x]) {
+		for _, resumed := range q.resumptionsToReadAgain(since) {
 			if text := q.explainRereading(resumed); text != "" && resumed.order > latest.order {
 				explanation, latest = text, resumed.moment
 			}

@@ -50,8 +50,19 @@ func (q *inquiry) onset(fault *step) moment {
 	return m
 }
 
-// BeganInOutage reports whether a step began during the present outage of p on a source. That outage includes the faults which have
-// separated the source from a standby, without a break, until it went down. The result is false if j is nil.
+// latestFaultInForce returns the latest step whose fault has struck a server of cluster c and has not ended by m, or nil.
+func (q *inquiry) latestFaultInForce(c id.Cluster, m moment) *step {
+	return last(q.steps(), m, func(s *step) bool {
+		return q.isServerFault(s) && q.faultOn(s, c, m) != nil && !q.healed(s, s.Do.(*format.Fault), m)
+	})
+}
+
+// detectionTime is ample for a cluster to remove a lost broker from an ISR. Until then, writes hang and are not refused.
+const detectionTime = id.Minute
+
+// BeganInOutage reports whether a step began during the present outage of p on a source. That outage includes the time that the source
+// took to detect its fault, and the faults which have separated it from a standby, without a break, until it went down. The result is
+// false if j is nil.
 func (j *Journal) BeganInOutage(l *ledger.Ledger, s *format.Step, source, standby id.Cluster, p id.Partition) bool {
 	if j == nil {
 		return false
@@ -62,7 +73,10 @@ func (j *Journal) BeganInOutage(l *ledger.Ledger, s *format.Step, source, standb
 		return false
 	}
 	began := down.moment
-	if fault := q.outageSince(moment{}, began, source, standby); fault != nil {
+	if fault := q.latestFaultInForce(source, began); fault != nil && began.time-q.onset(fault).time <= detectionTime {
+		began = q.onset(fault)
+	}
+	if fault := q.outageSince(moment{}, down.moment, source, standby); fault != nil {
 		began = q.onset(fault)
 	}
 	return first(j.begun, began, func(begun *step) bool { return begun.Step == s }) != nil

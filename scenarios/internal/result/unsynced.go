@@ -14,7 +14,8 @@ import (
 type unsyncedOffset struct {
 	*inquiry
 	commit      *entry     // the group's latest on the source, or else on any other cluster
-	source      id.Cluster // of the standby's mirror
+	mirror      id.Mirror  // of the standby
+	source      id.Cluster // of that mirror
 	standby     id.Cluster
 	outdatedAt  id.Duration // when an offset that the standby had expired or fell behind, if it had one
 	consequence string      // a clause
@@ -48,7 +49,7 @@ func isDisaster(fault *step) bool {
 func (q *inquiry) unsynced(latest *entry, standby id.Cluster, m moment, consequence string) unsyncedOffset {
 	u := unsyncedOffset{inquiry: q, commit: latest, source: latest.cluster, standby: standby, consequence: consequence}
 	if start := last(q.ofTopic, m, desired(record.WantMirroring, standby)); start != nil && start.source != ledger.NoCluster {
-		u.source = start.source
+		u.mirror, u.source = start.mirror, start.source
 	}
 	onSource := last(q.ofPart, m, func(e *entry) bool { return on(offsetStored, u.source)(e) && e.group == latest.group })
 	u.commit = cmp.Or(onSource, latest)
@@ -171,10 +172,13 @@ func orResetToEarliest(c cause) cause {
 	return c.advise("Use reset=earliest.")
 }
 
-// sourceIsDown reports whether the source takes no writes at m, although it is no copy itself. A wait may then bring no sync.
+// sourceIsDown reports whether the source takes no writes at m, although it is no copy itself and its disks have room. A wait may then
+// bring no sync.
 func (u unsyncedOffset) sourceIsDown(m moment) bool {
 	isCopy := last(u.ofTopic, m, desired(record.WantMirroring, u.source)) != nil && u.stopInForce(u.source, m) == nil
-	return !isCopy && u.takesNoWrites(u.source, m)
+	fault := u.latestFaultInForce(u.source, m)
+	isFull := fault != nil && fault.Do.(*format.Fault).Plan.Fault.Kind == faults.DiskFull
+	return !isCopy && !isFull && u.takesNoWrites(u.source, m)
 }
 
 // adviseWait adds the manual's steps that let a sync copy the group's final offset before a deadline, which must be planned.
