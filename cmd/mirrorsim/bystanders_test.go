@@ -13,6 +13,7 @@ const (
 	memberOnWest  = "Caused by line [0-9]+ .`consume g west/local-.`.: this member"
 	notCovered    = "not cover"
 	backwardStart = "Caused by line [0-9]+ .`start orders in back`.: it made east a copy of west"
+	briefCut      = "until same-log east/orders west/orders\nfault cut east>west for 10s\n"
 	fillEast      = "fault disk-full east0\nfault disk-full east1\n"
 	expectedError = "expect error last=INVALID_CLUSTER_MIRROR_STATE\n"
 )
@@ -43,6 +44,7 @@ func TestFollowingTheRemedyForRereadingPasses(t *testing.T) {
 	passes := rightResult{want: " g 0 0 0 "}
 	checkEachVariant(t, bystanderInputs, map[string]runbookVariant{
 		"before the consume step": {early, []string{consume, "wait 2m\n" + consume}, passes},
+		"after a brief cut":       {early, []string{consume, briefCut + "wait 2m\n" + consume}, passes},
 		"with full disks":         {early, []string{consume, fillEast + "wait 2m\n" + consume}, passes},
 		"before the stop":         {"healthy-rewind-blamed", []string{stop, "wait 2m\n" + stop}, passes},
 	})
@@ -96,6 +98,15 @@ func TestRereadingGetsOnlyItsOwnReason(t *testing.T) {
 		"the source's disks are full": edited(
 			rightResult{want: resumedBehind + lateCommit + ".`consume g west/orders-.`.. Add `wait 2m`"},
 			consume, fillEast+consume),
+		"the link is cut briefly": edited(
+			rightResult{want: resumedBehind + lateCommit + ".`consume g west/orders-.`.. Add `wait 2m`"},
+			consume, briefCut+consume),
+		"a member stays until a pause that precedes the commit": edited(
+			rightResult{want: "last committed offset 12 on east" + lateCommit + ".`pause orders in m`..$"},
+			"client p ", "topic local on west partitions=1 replicas=2\nclient p ",
+			"start orders in m\n", "start orders in m\nconsume g west/local\n",
+			"wait 130s\nproduce p east/orders-0 7\n",
+			"wait 130s\n"+leave+"produce p east/orders-0 7\n"+caughtUp+"pause orders in m\nconsume g east/orders\n"),
 		"a fault is not due yet": edited(
 			rightResult{want: resumedBehind + lateCommit + ".`consume g west/orders-.`.. Add `wait 2m`"},
 			consume, "fault in 1h crash east\n"+consume),
@@ -163,8 +174,11 @@ func TestAStopMissesATopicOnlyDuringItsOutage(t *testing.T) {
 			[]string{stop, "", "wait 5m\n", "wait 5m\n" + stop},
 			rightResult{exit: 4, want: notCovered, unwanted: endTheFault}},
 		"before the source has detected the outage": {wave,
-			[]string{stop, "", "wait 5m\n", stop + "wait 5m\n"},
+			[]string{stop, "", "wait 5m\n", stop + "fault disk-slow east0 by=100ms\nwait 5m\n"},
 			rightResult{exit: 4, want: notCovered, unwanted: endTheFault}},
+		"between two crashes": {wave,
+			[]string{stop, "", "fault crash east2\n", stop + "fault crash east2\n"},
+			rightResult{exit: 4, want: endTheFault, unwanted: notCovered}},
 		"while the source is cut off": {wave,
 			[]string{"stop pay", "fault isolate east\nstop pay", "wait 2d", "wait 1m"},
 			rightResult{exit: 4, want: notCovered, unwanted: endTheFault}},

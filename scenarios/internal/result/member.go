@@ -23,7 +23,7 @@ func (q *inquiry) passedOver(group id.Node, standby id.Cluster, needs *step, m m
 }
 
 // blameMember blames the step that gave the group a member on the standby, if that member was in the way of a sync before a deadline.
-// The cause has no remedy if the deadline is unplanned, or if the source is down by then.
+// The cause has no remedy if the deadline is unplanned.
 func (u unsyncedOffset) blameMember(d syncDeadline) (c cause, ok bool) {
 	chance := u.chanceUntil(d.moment)
 	faultCameTooSoon := d.isUnplanned() && !u.syncRanBefore(d.moment)
@@ -42,7 +42,7 @@ func (u unsyncedOffset) blameMember(d syncDeadline) (c cause, ok bool) {
 		c = blame(starter, "this member of %s on %s was still in the group at %v. "+effect, group, here, d.step, u.consequence)
 	}
 	switch {
-	case d.isUnplanned() || u.sourceIsDown(d.moment):
+	case d.isUnplanned():
 		return c, true
 	case chance.hasLeft:
 		return c.advise("Add %s between its leaving and %v.", wait, d.step), true

@@ -176,7 +176,7 @@ func (j *Journal) measure(l *ledger.Ledger, pt *ledger.Part) {
 			accepts = lag.NoWrites
 		}
 		j.lag.SetAcceptance(l, pt.ID, id.Cluster(c), accepts)
-		j.noteService(pt, id.Cluster(c), accepts, l.Now)
+		j.noteService(l, pt, id.Cluster(c), accepts)
 	}
 	writable := slices.Contains(writableOn, true)
 	all := j.outagesOf(pt)

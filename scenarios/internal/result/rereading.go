@@ -102,7 +102,8 @@ func (q offsetInquiry) explainRereading(resumed *entry) string {
 		return facts + "; " + q.describeRewind(own, synced) + "."
 	}
 	consume = q.firstOfMove(consume, commit)
-	if why, u, ok := q.passedOver(q.group, q.cluster, consume, m, q.notUpdated()); ok && u.wouldHaveServed(resumed) {
+	why, u, passedOver := q.passedOver(q.group, q.cluster, consume, m, q.notUpdated())
+	if passedOver && u.wouldHaveServed(resumed) && u.canCommitBy(u.deadline(consume, m)) {
 		return facts + ". It " + q.describeMember(why)
 	}
 	if why, ok := q.lateCommit(commit, consume, resumed); ok {
@@ -160,12 +161,10 @@ func (q offsetInquiry) wasToCopy(commit *entry, m moment) bool {
 	return unchanged && q.filterAgainst(q.group, q.cluster, m) == nil
 }
 
-// waitWouldSync reports whether a wait before the deadline lets a sync copy the commit. The source and the mirror must be working. The
-// group must have made that commit by then, or have a member that makes its last one when it leaves.
+// waitWouldSync reports whether a wait before the deadline lets a sync copy the commit. The source and the mirror must be working.
 func (u unsyncedOffset) waitWouldSync(d syncDeadline) bool {
 	state := last(u.ofPart, d.moment, on(stateStored, u.standby))
 	hasFailed := state != nil && state.state == record.Failed
 	works := !d.isUnplanned() && !hasFailed && !u.sourceIsDown(d.moment)
-	canCommit := u.commit.order < d.order || u.hasMember(u.commit.group, u.source, d.moment)
-	return d.step != nil && works && canCommit
+	return d.step != nil && works && u.canCommitBy(d)
 }

@@ -12,16 +12,31 @@ import (
 
 // This file records which writes of a partition each cluster took over time, whatever the reason was.
 
-// noteService records a change in the writes of pt that cluster c takes.
-func (j *Journal) noteService(pt *ledger.Part, c id.Cluster, accepts lag.Acceptance, now id.Duration) {
+// noteService records a change in the writes of pt that cluster c takes. Writes that wait for a halted ISR member count as refused if
+// the ISR will be too small without it, so an outage begins with its fault and not when the ISR shrinks.
+func (j *Journal) noteService(l *ledger.Ledger, pt *ledger.Part, c id.Cluster, accepts lag.Acceptance) {
+	if accepts == lag.AllWrites && j.runningISR(l, pt, c).Len() < minISR(l, pt, c) {
+		accepts = lag.LeaderOnlyWrites
+	}
 	all := j.outagesOf(pt)
 	if all.accepts == nil {
 		all.accepts = slices.Repeat([]lag.Acceptance{lag.AllWrites}, len(pt.In))
 	}
 	if all.accepts[c] != accepts {
 		all.accepts[c] = accepts
-		j.parts[pt.ID] = append(j.parts[pt.ID], entry{moment: j.tick(now), kind: serviceChanged, cluster: c, accepts: accepts})
+		j.parts[pt.ID] = append(j.parts[pt.ID], entry{moment: j.tick(l.Now), kind: serviceChanged, cluster: c, accepts: accepts})
 	}
+}
+
+// runningISR returns the ISR members of pt on cluster c that are neither down nor frozen.
+func (j *Journal) runningISR(l *ledger.Ledger, pt *ledger.Part, c id.Cluster) id.Set {
+	running := pt.In[c].ISR &^ j.frozen
+	for n := range id.Node(len(l.Nodes)) {
+		if running.Has(n) && l.Nodes[n].Down {
+			running = running.Without(n)
+		}
+	}
+	return running
 }
 
 // takesNoWrites reports whether cluster c takes no write of the partition at m, not even with acks=1.
@@ -50,19 +65,8 @@ func (q *inquiry) onset(fault *step) moment {
 	return m
 }
 
-// latestFaultInForce returns the latest step whose fault has struck a server of cluster c and has not ended by m, or nil.
-func (q *inquiry) latestFaultInForce(c id.Cluster, m moment) *step {
-	return last(q.steps(), m, func(s *step) bool {
-		return q.isServerFault(s) && q.faultOn(s, c, m) != nil && !q.healed(s, s.Do.(*format.Fault), m)
-	})
-}
-
-// detectionTime is ample for a cluster to remove a lost broker from an ISR. Until then, writes hang and are not refused.
-const detectionTime = id.Minute
-
-// BeganInOutage reports whether a step began during the present outage of p on a source. That outage includes the time that the source
-// took to detect its fault, and the faults which have separated it from a standby, without a break, until it went down. The result is
-// false if j is nil.
+// BeganInOutage reports whether a step began during the present outage of p on a source. That outage includes the faults which have
+// separated the source from a standby, without a break, until it went down. The result is false if j is nil.
 func (j *Journal) BeganInOutage(l *ledger.Ledger, s *format.Step, source, standby id.Cluster, p id.Partition) bool {
 	if j == nil {
 		return false
@@ -73,10 +77,7 @@ func (j *Journal) BeganInOutage(l *ledger.Ledger, s *format.Step, source, standb
 		return false
 	}
 	began := down.moment
-	if fault := q.latestFaultInForce(source, began); fault != nil && began.time-q.onset(fault).time <= detectionTime {
-		began = q.onset(fault)
-	}
-	if fault := q.outageSince(moment{}, down.moment, source, standby); fault != nil {
+	if fault := q.outageSince(moment{}, began, source, standby); fault != nil {
 		began = q.onset(fault)
 	}
 	return first(j.begun, began, func(begun *step) bool { return begun.Step == s }) != nil

@@ -76,6 +76,7 @@ func (q *inquiry) lacking(commit *entry, standby id.Cluster, m moment, consequen
 }
 
 // deadline returns the earliest of the step that needed the offset at m, and the stop, pause or outage that had ended the sync by then.
+// A brief outage of a running mirror only delays the sync.
 func (u unsyncedOffset) deadline(needs *step, m moment) syncDeadline {
 	d := syncDeadline{step: needs, moment: m}
 	if needs != nil { // the member of a consume step joins before m
@@ -87,10 +88,16 @@ func (u unsyncedOffset) deadline(needs *step, m moment) syncDeadline {
 	if pause := u.pauseAt(u.standby, d.moment); pause != nil {
 		d = syncDeadline{step: u.behind(pause), moment: pause.moment}
 	}
-	if fault := u.outageAt(d.moment, u.commit.cluster, u.standby); fault != nil {
-		d = syncDeadline{step: fault, moment: u.onset(fault), isFault: true}
+	fault := u.outageAt(d.moment, u.commit.cluster, u.standby)
+	if fault == nil || d.step == needs && u.endsDuringWait(fault, d.moment) {
+		return d
 	}
-	return d
+	return syncDeadline{step: fault, moment: u.onset(fault), isFault: true}
+}
+
+// endsDuringWait reports whether a timed fault ends so soon after m that a whole sync still fits into the advised wait.
+func (u unsyncedOffset) endsDuringWait(fault *step, m moment) bool {
+	return u.healed(fault, fault.Do.(*format.Fault), moment{m.order, m.time + syncMargin - syncDuration})
 }
 
 // wouldHaveServed reports whether the group could have resumed from the offset when it moved, had a sync copied it in time. It is false
@@ -172,13 +179,20 @@ func orResetToEarliest(c cause) cause {
 	return c.advise("Use reset=earliest.")
 }
 
-// sourceIsDown reports whether the source takes no writes at m, although it is no copy itself and its disks have room. A wait may then
-// bring no sync.
+// sourceIsDown reports whether the source takes no writes at m, although it is no copy itself and no fault has filled a disk there. A
+// wait may then bring no sync.
 func (u unsyncedOffset) sourceIsDown(m moment) bool {
 	isCopy := last(u.ofTopic, m, desired(record.WantMirroring, u.source)) != nil && u.stopInForce(u.source, m) == nil
-	fault := u.latestFaultInForce(u.source, m)
-	isFull := fault != nil && fault.Do.(*format.Fault).Plan.Fault.Kind == faults.DiskFull
-	return !isCopy && !isFull && u.takesNoWrites(u.source, m)
+	filled := last(u.steps(), m, func(s *step) bool {
+		fault := u.faultOn(s, u.source, m)
+		return fault != nil && fault.Kind == faults.DiskFull && !u.healed(s, s.Do.(*format.Fault), m)
+	})
+	return !isCopy && filled == nil && u.takesNoWrites(u.source, m)
+}
+
+// canCommitBy reports whether the group had made its commit by a deadline, or had a member that makes its last one when it leaves.
+func (u unsyncedOffset) canCommitBy(d syncDeadline) bool {
+	return u.commit.order < d.order || u.hasMember(u.commit.group, u.source, d.moment)
 }
 
 // adviseWait adds the manual's steps that let a sync copy the group's final offset before a deadline, which must be planned.
