@@ -107,6 +107,9 @@ func TestRereadingGetsOnlyItsOwnReason(t *testing.T) {
 			"start orders in m\n", "start orders in m\nconsume g west/local\n",
 			"wait 130s\nproduce p east/orders-0 7\n",
 			"wait 130s\n"+leave+"produce p east/orders-0 7\n"+caughtUp+"pause orders in m\nconsume g east/orders\n"),
+		"a fault is due during the wait": edited(
+			rightResult{want: resumedBehind + lateCommit, unwanted: anyWait},
+			consume, "fault in 20s crash east\n"+consume),
 		"a fault is not due yet": edited(
 			rightResult{want: resumedBehind + lateCommit + ".`consume g west/orders-.`.. Add `wait 2m`"},
 			consume, "fault in 1h crash east\n"+consume),
@@ -176,6 +179,12 @@ func TestAStopMissesATopicOnlyDuringItsOutage(t *testing.T) {
 		"before the source has detected the outage": {wave,
 			[]string{stop, "", "wait 5m\n", stop + "fault disk-slow east0 by=100ms\nwait 5m\n"},
 			rightResult{exit: 4, want: notCovered, unwanted: endTheFault}},
+		"while the followers are cut off": {wave,
+			[]string{stop, "", "fault crash east1\nfault crash east2\n", "fault cut east1\nfault cut east2\n" + stop},
+			rightResult{exit: 4, want: notCovered, unwanted: endTheFault}},
+		"while a crash is scheduled, and the source is cut off": {wave,
+			[]string{"stop pay", "fault in 10m crash east\nfault cut east>west\nstop pay", "wait 2d", "wait 15m"},
+			rightResult{command: withWarnings, exit: 1, want: notCovered}},
 		"between two crashes": {wave,
 			[]string{stop, "", "fault crash east2\n", stop + "fault crash east2\n"},
 			rightResult{exit: 4, want: endTheFault, unwanted: notCovered}},

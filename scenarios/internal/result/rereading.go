@@ -161,10 +161,12 @@ func (q offsetInquiry) wasToCopy(commit *entry, m moment) bool {
 	return unchanged && q.filterAgainst(q.group, q.cluster, m) == nil
 }
 
-// waitWouldSync reports whether a wait before the deadline lets a sync copy the commit. The source and the mirror must be working.
+// waitWouldSync reports whether a wait before the deadline lets a sync copy the commit. The source and the mirror must work throughout.
 func (u unsyncedOffset) waitWouldSync(d syncDeadline) bool {
 	state := last(u.ofPart, d.moment, on(stateStored, u.standby))
 	hasFailed := state != nil && state.state == record.Failed
-	works := !d.isUnplanned() && !hasFailed && !u.sourceIsDown(d.moment)
+	afterWait := moment{d.order - 1, d.time + u.syncInterval().advisedWait()}
+	outageIsDue := u.outageAt(afterWait, u.source, u.standby) != nil
+	works := !d.isUnplanned() && !hasFailed && !u.sourceIsDown(d.moment) && !outageIsDue
 	return d.step != nil && works && u.canCommitBy(d)
 }

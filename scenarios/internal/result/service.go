@@ -12,10 +12,10 @@ import (
 
 // This file records which writes of a partition each cluster took over time, whatever the reason was.
 
-// noteService records a change in the writes of pt that cluster c takes. Writes that wait for a halted ISR member count as refused if
+// noteService records a change in the writes of pt that cluster c takes. Writes that wait for a lost ISR member count as refused if
 // the ISR will be too small without it, so an outage begins with its fault and not when the ISR shrinks.
 func (j *Journal) noteService(l *ledger.Ledger, pt *ledger.Part, c id.Cluster, accepts lag.Acceptance) {
-	if accepts == lag.AllWrites && j.runningISR(l, pt, c).Len() < minISR(l, pt, c) {
+	if accepts == lag.AllWrites && j.workingISR(l, pt, c).Len() < minISR(l, pt, c) {
 		accepts = lag.LeaderOnlyWrites
 	}
 	all := j.outagesOf(pt)
@@ -28,15 +28,25 @@ func (j *Journal) noteService(l *ledger.Ledger, pt *ledger.Part, c id.Cluster, a
 	}
 }
 
-// runningISR returns the ISR members of pt on cluster c that are neither down nor frozen.
-func (j *Journal) runningISR(l *ledger.Ledger, pt *ledger.Part, c id.Cluster) id.Set {
-	running := pt.In[c].ISR &^ j.frozen
+// workingISR returns the ISR members of pt on cluster c that are running and are not cut off from the leader.
+func (j *Journal) workingISR(l *ledger.Ledger, pt *ledger.Part, c id.Cluster) id.Set {
+	working, leader := pt.In[c].ISR&^j.frozen, pt.In[c].Leader
 	for n := range id.Node(len(l.Nodes)) {
-		if running.Has(n) && l.Nodes[n].Down {
-			running = running.Without(n)
+		if working.Has(n) && (l.Nodes[n].Down || isCut(l, leader, n) || isCut(l, n, leader)) {
+			working = working.Without(n)
 		}
 	}
-	return running
+	return working
+}
+
+// isCut reports whether a fault drops the messages from one node to another.
+func isCut(l *ledger.Ledger, from, to id.Node) bool {
+	for _, x := range l.Outages {
+		if x.Active && x.Drops && x.From == from && x.To == to {
+			return true
+		}
+	}
+	return false
 }
 
 // takesNoWrites reports whether cluster c takes no write of the partition at m, not even with acks=1.
@@ -51,7 +61,7 @@ func (q *inquiry) outageStart(c id.Cluster) *entry {
 	return first(q.ofPart, cmp.Or(healthy, &entry{}).moment, on(serviceChanged, c))
 }
 
-// onset returns the moment at which the fault of a step struck. With `in`, that is later than the step.
+// onset returns the moment at which the fault of a step was due. With `in`, that is later than the step.
 func (q *inquiry) onset(fault *step) moment {
 	m := moment{fault.order, fault.time + fault.Do.(*format.Fault).In}
 	if earlier := last(q.begun, q.end(), func(s *step) bool { return s.time < m.time }); earlier != nil {
@@ -77,8 +87,9 @@ func (j *Journal) BeganInOutage(l *ledger.Ledger, s *format.Step, source, standb
 		return false
 	}
 	began := down.moment
-	if fault := q.outageSince(moment{}, began, source, standby); fault != nil {
+	for fault := q.outageAt(began, source, standby); fault != nil; {
 		began = q.onset(fault)
+		fault = q.outageAt(moment{began.order, began.time - 1}, source, standby)
 	}
 	return first(j.begun, began, func(begun *step) bool { return begun.Step == s }) != nil
 }

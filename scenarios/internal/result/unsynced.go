@@ -76,7 +76,7 @@ func (q *inquiry) lacking(commit *entry, standby id.Cluster, m moment, consequen
 }
 
 // deadline returns the earliest of the step that needed the offset at m, and the stop, pause or outage that had ended the sync by then.
-// A brief outage of a running mirror only delays the sync.
+// If no stop or pause had, a brief outage does not count, because it only delays the sync.
 func (u unsyncedOffset) deadline(needs *step, m moment) syncDeadline {
 	d := syncDeadline{step: needs, moment: m}
 	if needs != nil { // the member of a consume step joins before m
