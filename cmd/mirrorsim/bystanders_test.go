@@ -81,6 +81,14 @@ func TestRereadingGetsOnlyItsOwnReason(t *testing.T) {
 		"the group moves in two steps": edited(
 			rightResult{want: resumedBehind + lateCommit + ".`consume g west/local-.`.. Add `wait 2m`"},
 			"client p ", "topic local on west partitions=1 replicas=2\nclient p ", consume, "consume g west/local\nwait 1s\n"+consume),
+		"the records are written after the pause": edited(
+			rightResult{want: resumedBehind + lateCommit + ".`pause orders in m`..$"},
+			"wait 130s\n", "wait 130s\npause orders in m\n", consume, consume+"resume orders in m\nwait 5m\n"),
+		"a commit after the stop overtakes no rewind": edited(
+			rightResult{want: "the offset sync moved the offset of g for west/orders-0 back from 20 to 12"},
+			consume+"wait 1m\n", "produce p east/orders-0 8\n"+consume+"wait 1m\nleave g on west\nwait 3m\n"+failover+
+				"consume g east/orders\nwait 10s\n"+leave,
+			"reads g=12", "committed g west/orders-0=20"),
 		"the sync undoes a reset": edited(
 			rightResult{want: "; the offset sync moved the offset of g for west/orders-0 back from 20 to 12"},
 			consume+"wait 1m\n", "produce p east/orders-0 8\n"+consume+"wait 1m\nleave g on west\nwait 2m\n"+
@@ -170,6 +178,25 @@ func TestAMemberIsBlamedOnlyIfItMattered(t *testing.T) {
 	})
 }
 
+func TestOnlyALastingFaultIsBlamedForASkipOnACopy(t *testing.T) {
+	skipAfter := func(fault string) []string {
+		return []string{
+			"wait 130s\nproduce p east/orders-0 7\nuntil read g=12\nleave g on east\nconsume g west/orders\n",
+			"until read g=5\nleave g on east\nproduce p east/orders-0 7\nuntil same-log east/orders west/orders\n" +
+				fault + "\nconsume g west/orders reset=latest\n",
+			"wait 1m\nexpect reads g=12", "wait 5m\nexpect skipped g west/orders=0\nexpect no-loss",
+		}
+	}
+	const name = "group-moves-before-the-sync"
+	checkEachVariant(t, bystanderInputs, map[string]runbookVariant{
+		"a crash": {name, skipAfter("fault crash east"),
+			rightResult{command: withWarnings, exit: 1, unwanted: anyWait,
+				want: "Caused by line [0-9]+ .`fault crash east`.* " + useEarliest}},
+		"a timed cut": {name, skipAfter("fault cut east>west for 58s"),
+			rightResult{exit: 1, want: "Caused by line [0-9]+ .`consume g west.* Add `wait 2m`"}},
+	})
+}
+
 func TestAStopMissesATopicOnlyDuringItsOutage(t *testing.T) {
 	const wave, stop = "wave-outage-loses-its-remedy", "stop pay in to-west\nuntil writable west/pay\nproduce pw west/pay-0 1\n"
 	checkEachVariant(t, bystanderInputs, map[string]runbookVariant{
@@ -185,6 +212,13 @@ func TestAStopMissesATopicOnlyDuringItsOutage(t *testing.T) {
 		"while a crash is scheduled, and the source is cut off": {wave,
 			[]string{"stop pay", "fault in 10m crash east\nfault cut east>west\nstop pay", "wait 2d", "wait 15m"},
 			rightResult{command: withWarnings, exit: 1, want: notCovered}},
+		"while the followers shut down": {wave,
+			[]string{stop, "", "fault crash east1\nfault crash east2\n",
+				"fault shutdown east1 for 1h\nfault shutdown east2 for 1h\n" + stop},
+			rightResult{exit: 4, want: notCovered, unwanted: endTheFault}},
+		"just before the crashes": {wave,
+			[]string{stop, "", "fault crash east1\n", "stop pay in to-west\nfault crash east1\n"},
+			rightResult{exit: 4, want: endTheFault, unwanted: notCovered}},
 		"between two crashes": {wave,
 			[]string{stop, "", "fault crash east2\n", stop + "fault crash east2\n"},
 			rightResult{exit: 4, want: endTheFault, unwanted: notCovered}},

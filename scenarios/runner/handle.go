@@ -128,8 +128,8 @@ func (h handle) TopicName(t id.Topic) string { return h.r.layout.TopicName(t) }
 
 // For package situation.
 
-func (h handle) BeganInOutage(step *format.Step, source, standby id.Cluster, p id.Partition) bool {
-	return h.r.Result.journal.BeganInOutage(h.r.Ledger(), step, source, standby, p)
+func (h handle) RanInOutage(step *format.Step, source, standby id.Cluster, p id.Partition) bool {
+	return h.r.Result.journal.RanInOutage(h.r.Ledger(), step, source, standby, p)
 }
 
 func (h handle) MirrorFilters(ref format.MirrorRef) (format.Mirror, bool) {

@@ -71,12 +71,14 @@ func (q offsetInquiry) rewind(m moment) (own, synced *entry) {
 	return own, first(q.ofPart, own.moment, func(e *entry) bool { return stored(e) && e.to < own.to })
 }
 
-// isOvertaken reports whether a later commit on another cluster has made the group's own offset obsolete. That is so if the later commit
-// is above the present offset, or if a failback has truncated the log below the own one.
+// isOvertaken reports whether a later commit on another cluster has made the group's own offset obsolete. That is so if a sync could have
+// raised the present offset to that commit, or if a failback has truncated the log below the own one.
 func (q offsetInquiry) isOvertaken(own, present *entry, m moment) bool {
 	later := cmp.Or(q.lastCommit(m), own)
 	cut := q.removal(truncated, q.cluster, own.to-1, own.moment)
-	return later.order > own.order && (later.to > present.to || cut != nil && cut.order < m.order)
+	stop := q.stopInForce(q.cluster, m)
+	couldRaise := later.to > present.to && (stop == nil || later.order < stop.order)
+	return later.order > own.order && (couldRaise || cut != nil && cut.order < m.order)
 }
 
 // describeRewind returns the result of rewind as a clause.

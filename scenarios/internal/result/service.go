@@ -75,9 +75,9 @@ func (q *inquiry) onset(fault *step) moment {
 	return m
 }
 
-// BeganInOutage reports whether a step began during the present outage of p on a source. That outage includes the faults which have
+// RanInOutage reports whether a step ran during the present outage of p on a source. That outage includes the faults which have
 // separated the source from a standby, without a break, until it went down. The result is false if j is nil.
-func (j *Journal) BeganInOutage(l *ledger.Ledger, s *format.Step, source, standby id.Cluster, p id.Partition) bool {
+func (j *Journal) RanInOutage(l *ledger.Ledger, s *format.Step, source, standby id.Cluster, p id.Partition) bool {
 	if j == nil {
 		return false
 	}
@@ -91,5 +91,6 @@ func (j *Journal) BeganInOutage(l *ledger.Ledger, s *format.Step, source, standb
 		began = q.onset(fault)
 		fault = q.outageAt(moment{began.order, began.time - 1}, source, standby)
 	}
-	return first(j.begun, began, func(begun *step) bool { return begun.Step == s }) != nil
+	underWay := q.during(moment{order: began.order + 1})
+	return underWay != nil && underWay.Step == s || first(j.begun, began, func(begun *step) bool { return begun.Step == s }) != nil
 }

@@ -161,14 +161,19 @@ func (u unsyncedOffset) explain(consume *step, m moment) cause {
 		return orResetToEarliest(paused.blame("the group", tooEarly, here, u.consequence))
 	}
 	switch {
+	case stop == nil && !u.isCutOffForGood(d):
+		return u.beforeConsume(consume, m)
 	case d.isFault:
 		return orResetToEarliest(blame(d.step, "it came before the group's offset was synced to %s, and %s.", here, u.consequence))
-	case stop == nil:
-		return u.beforeConsume(consume, m)
 	case u.chanceUntil(d.moment).hadTime:
 		return u.notCopied(d.step)
 	}
 	return u.adviseWait(blame(d.step, "it ended the sync before the group's offset was on %s, and %s.", here, u.consequence), d)
+}
+
+// isCutOffForGood reports whether a deadline is a fault that has no set end, and that has kept the sync from a commit on the source.
+func (u unsyncedOffset) isCutOffForGood(d syncDeadline) bool {
+	return d.isFault && d.step.Do.(*format.Fault).Plan.Fault.For == 0 && u.commit.cluster == u.source
 }
 
 // orResetToEarliest gives a skip the remedy that needs no sync, if it has no other.
@@ -190,9 +195,11 @@ func (u unsyncedOffset) sourceIsDown(m moment) bool {
 	return !isCopy && filled == nil && u.takesNoWrites(u.source, m)
 }
 
-// canCommitBy reports whether the group had made its commit by a deadline, or had a member that makes its last one when it leaves.
+// canCommitBy reports whether the group had made its commit by a deadline, or could have. That needs the records below the commit, and
+// a member that commits when it leaves.
 func (u unsyncedOffset) canCommitBy(d syncDeadline) bool {
-	return u.commit.order < d.order || u.hasMember(u.commit.group, u.source, d.moment)
+	lateWrite := first(u.ofPart, d.moment, func(e *entry) bool { return on(written, u.source)(e) && e.from < u.commit.to })
+	return u.commit.order < d.order || lateWrite == nil && u.hasMember(u.commit.group, u.source, d.moment)
 }
 
 // adviseWait adds the manual's steps that let a sync copy the group's final offset before a deadline, which must be planned.

@@ -63,7 +63,7 @@ func (k *Tracker) OfPartition(c id.Cluster, p id.Partition) *Topic {
 // that outage, such as that of a drill or of an earlier wave, has not missed the topic.
 func (k *Tracker) OfStandby(c id.Cluster, p id.Partition) *Topic {
 	t := k.OfTopic(c, p.Topic)
-	if source, ok := k.upstream(topicOn{c, p.Topic}); !ok || !k.run.BeganInOutage(t.missedBy, source, c, p) {
+	if source, ok := k.upstream(topicOn{c, p.Topic}); !ok || !k.run.RanInOutage(t.missedBy, source, c, p) {
 		t.missedBy = nil
 	}
 	return t

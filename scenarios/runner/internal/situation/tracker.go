@@ -18,8 +18,8 @@ type Run interface {
 	Calls() *calls.Tracker
 	// MirrorFilters returns the filters that a mirror has now.
 	MirrorFilters(format.MirrorRef) (m format.Mirror, exists bool)
-	// BeganInOutage reports whether a step began during the present outage of p on the source of a standby.
-	BeganInOutage(step *format.Step, source, standby id.Cluster, p id.Partition) bool
+	// RanInOutage reports whether a step began during the present outage of p on the source of a standby.
+	RanInOutage(step *format.Step, source, standby id.Cluster, p id.Partition) bool
 }
 
 // Tracker keeps the facts about a run's topics that the ledger lacks. One that has observed no event can still describe the present,
