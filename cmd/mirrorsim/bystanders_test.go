@@ -89,6 +89,10 @@ func TestRereadingGetsOnlyItsOwnReason(t *testing.T) {
 			consume+"wait 1m\n", "produce p east/orders-0 8\n"+consume+"wait 1m\nleave g on west\nwait 3m\n"+failover+
 				"consume g east/orders\nwait 10s\n"+leave,
 			"reads g=12", "committed g west/orders-0=20"),
+		"a rewind hides no later commit": edited(
+			rightResult{want: "at offset 12, but had last committed offset 23 on east; the offset sync moved .* from 20 to 12"},
+			consume+"wait 1m\n", "produce p east/orders-0 8\n"+consume+"wait 1m\nleave g on west\nwait 3m\n"+failover+
+				"produce p east/orders-0 3\nconsume g east/orders\nwait 10s\n"+leave+consume+"wait 1m\n"),
 		"the sync undoes a reset": edited(
 			rightResult{want: "; the offset sync moved the offset of g for west/orders-0 back from 20 to 12"},
 			consume+"wait 1m\n", "produce p east/orders-0 8\n"+consume+"wait 1m\nleave g on west\nwait 2m\n"+

@@ -88,16 +88,16 @@ func (q offsetInquiry) resumptionsToReadAgain(after moment) (all []*entry) {
 func (q offsetInquiry) explainRereading(resumed *entry) string {
 	m, name := resumed.moment, q.names.Node(q.group)
 	consume := last(q.steps(), m, is(func(a *format.Consume) bool { return a.Client == name && q.isPartitionOrAll(a.From) }))
-	commit := q.lastCommit(m)
+	commit, verb := q.lastCommit(m), "had last committed"
 	own, synced := q.rewind(m)
-	if own != nil && own.origin == record.CommitMember { // and not a reset
-		commit = own
+	if own != nil && own.origin == record.CommitMember && own.to > commit.to { // and not a reset
+		commit, verb = own, "had committed"
 	}
 	if consume == nil || commit == nil || commit.to <= resumed.to {
 		return ""
 	}
-	facts := fmt.Sprintf("%s resumed %v at offset %d, but had last committed offset %d on %s",
-		name, q.partition(), resumed.to, commit.to, q.name(commit.cluster))
+	facts := fmt.Sprintf("%s resumed %v at offset %d, but %s offset %d on %s",
+		name, q.partition(), resumed.to, verb, commit.to, q.name(commit.cluster))
 	if own != nil {
 		return facts + "; " + q.describeRewind(own, synced) + "."
 	}
