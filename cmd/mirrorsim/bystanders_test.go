@@ -89,6 +89,11 @@ func TestRereadingGetsOnlyItsOwnReason(t *testing.T) {
 			consume+"wait 1m\n", "produce p east/orders-0 8\n"+consume+"wait 1m\nleave g on west\nwait 3m\n"+failover+
 				"consume g east/orders\nwait 10s\n"+leave,
 			"reads g=12", "committed g west/orders-0=20"),
+		"a commit during a pause overtakes no rewind": edited(
+			rightResult{want: "the offset sync moved the offset of g for west/orders-0 back from 20 to 12"},
+			consume+"wait 1m\n", "produce p east/orders-0 8\n"+consume+"wait 1m\nleave g on west\nwait 3m\npause orders in m\n"+
+				"consume g east/orders\nwait 10s\n"+leave,
+			"reads g=12", "committed g west/orders-0=20"),
 		"a rewind hides no later commit": edited(
 			rightResult{want: "at offset 12, but had last committed offset 23 on east; the offset sync moved .* from 20 to 12"},
 			consume+"wait 1m\n", "produce p east/orders-0 8\n"+consume+"wait 1m\nleave g on west\nwait 3m\n"+failover+
@@ -114,7 +119,7 @@ func TestRereadingGetsOnlyItsOwnReason(t *testing.T) {
 			rightResult{want: resumedBehind + lateCommit + ".`consume g west/orders-.`.. Add `wait 2m`"},
 			consume, briefCut+consume),
 		"a member stays until a pause that precedes the commit": edited(
-			rightResult{want: "last committed offset 12 on east" + lateCommit + ".`pause orders in m`..$"},
+			rightResult{want: "offset 12 on east. It had a member on west .* Its last commit came after line [0-9]+ .`pause orders in m`..$"},
 			"client p ", "topic local on west partitions=1 replicas=2\nclient p ",
 			"start orders in m\n", "start orders in m\nconsume g west/local\n",
 			"wait 130s\nproduce p east/orders-0 7\n",

@@ -76,8 +76,8 @@ func (q offsetInquiry) rewind(m moment) (own, synced *entry) {
 func (q offsetInquiry) isOvertaken(own, present *entry, m moment) bool {
 	later := cmp.Or(q.lastCommit(m), own)
 	cut := q.removal(truncated, q.cluster, own.to-1, own.moment)
-	stop := q.stopInForce(q.cluster, m)
-	couldRaise := later.to > present.to && (stop == nil || later.order < stop.order)
+	syncEnded := q.unsynced(later, q.cluster, m, "").deadline(nil, m)
+	couldRaise := later.to > present.to && later.order < syncEnded.order && q.filterAgainst(q.group, q.cluster, m) == nil
 	return later.order > own.order && (couldRaise || cut != nil && cut.order < m.order)
 }
 

@@ -102,8 +102,10 @@ func (q offsetInquiry) explainRereading(resumed *entry) string {
 		return facts + "; " + q.describeRewind(own, synced) + "."
 	}
 	consume = q.firstOfMove(consume, commit)
-	why, u, passedOver := q.passedOver(q.group, q.cluster, consume, m, q.notUpdated())
-	if passedOver && u.wouldHaveServed(resumed) && u.canCommitBy(u.deadline(consume, m)) {
+	if why, u, ok := q.passedOver(q.group, q.cluster, consume, m, q.notUpdated()); ok && u.wouldHaveServed(resumed) {
+		if d := u.deadline(consume, m); !u.canCommitBy(d) {
+			why.text, why.remedy = fmt.Sprintf("%s Its last commit came after %v.", why.text, d.step), ""
+		}
 		return facts + ". It " + q.describeMember(why)
 	}
 	if why, ok := q.lateCommit(commit, consume, resumed); ok {

@@ -18,7 +18,7 @@ type Run interface {
 	Calls() *calls.Tracker
 	// MirrorFilters returns the filters that a mirror has now.
 	MirrorFilters(format.MirrorRef) (m format.Mirror, exists bool)
-	// RanInOutage reports whether a step began during the present outage of p on the source of a standby.
+	// RanInOutage reports whether a step ran during the present outage of p on the source of a standby.
 	RanInOutage(step *format.Step, source, standby id.Cluster, p id.Partition) bool
 }
 
