@@ -70,6 +70,8 @@ func TestAMemberIsBlamedOnlyIfItMattered(t *testing.T) {
 		"the crash follows a blocked sync": {disaster, crashAfter("55s"), rightResult{exit: 1, want: memberOnWest}},
 		"the crash precedes the next sync": {disaster, crashAfter("20s"),
 			rightResult{exit: 1, want: "Caused by line [0-9]+ .`fault crash east`", unwanted: "this member"}},
+		"a pause precedes the next sync": {disaster, append(crashAfter("20s"), "fault crash east\n", "pause orders in to-west\n"),
+			rightResult{exit: 1, want: "the mirror was paused", unwanted: "this member"}},
 		"a pause follows a blocked sync": {disaster,
 			[]string{"wait 2d\n", "wait 2d\npause orders in to-west\n"},
 			rightResult{exit: 1, want: memberOnWest + ".* Put `leave g on east`, `leave g on west`"}},

@@ -79,6 +79,15 @@ func TestRereadingAfterARewind(t *testing.T) {
 			consumeWest+"wait 1m\n", "produce p east/orders-0 8\n"+consumeWest+"wait 1m\nleave g on west\nwait 3m\n"+promoteWest+
 				"consume g east/orders\nwait 10s\n"+leaveEast,
 			"reads g=12", "committed g west/orders-0=20"),
+		"a commit that no sync has copied overtakes no rewind": earlyMove(
+			rightResult{want: "the offset sync moved the offset of g for west/orders-0 back from 20 to 12"},
+			consumeWest+"wait 1m\n", "produce p east/orders-0 8\n"+consumeWest+"wait 1m\nleave g on west\nwait 3m\n"+
+				"consume g east/orders\nwait 10s\n"+leaveEast+promoteWest,
+			"reads g=12", "committed g west/orders-0=20"),
+		"a wait would copy a later commit": earlyMove(
+			rightResult{want: "offset 20 on east" + lateCommit + ".`stop orders in m`.. Add `wait 2m`", unwanted: "moved the offset"},
+			consumeWest+"wait 1m\n", "produce p east/orders-0 8\n"+consumeWest+"wait 1m\nleave g on west\nwait 3m\n"+
+				"consume g east/orders\nwait 10s\n"+leaveEast+promoteWest+consumeWest+"wait 1m\n"),
 		"a commit during a pause overtakes no rewind": earlyMove(
 			rightResult{want: "the offset sync moved the offset of g for west/orders-0 back from 20 to 12"},
 			consumeWest+"wait 1m\n", "produce p east/orders-0 8\n"+consumeWest+"wait 1m\nleave g on west\nwait 3m\npause orders in m\n"+

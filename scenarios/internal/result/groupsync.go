@@ -1,7 +1,6 @@
 package result
 
 import (
-	"cmp"
 	"fmt"
 
 	"mirrorsim/checkers/ledger"
@@ -60,25 +59,22 @@ func (q offsetInquiry) lastCommit(m moment) *entry {
 }
 
 // rewind returns the group's last own offset on the cluster before m, and the sync that has lowered it. Both are nil unless the offset
-// is still lower at m, and no commit on another cluster has overtaken it.
+// is still lower at m, and has not been overtaken.
 func (q offsetInquiry) rewind(m moment) (own, synced *entry) {
 	stored := func(e *entry) bool { return on(offsetStored, q.cluster)(e) && e.group == q.group }
 	own = last(q.ofPart, m, func(e *entry) bool { return stored(e) && e.origin != record.CommitMirror })
 	present := q.lastOffset(q.group, q.cluster, m)
-	if own == nil || present.kind == offsetRemoved || present.to >= own.to || q.isOvertaken(own, present, m) {
+	if own == nil || present.kind == offsetRemoved || present.to >= own.to || q.isOvertaken(own, m) {
 		return nil, nil
 	}
 	return own, first(q.ofPart, own.moment, func(e *entry) bool { return stored(e) && e.to < own.to })
 }
 
-// isOvertaken reports whether a later commit on another cluster has made the group's own offset obsolete. That is so if a sync could have
-// raised the present offset to that commit, or if a failback has truncated the log below the own one.
-func (q offsetInquiry) isOvertaken(own, present *entry, m moment) bool {
-	later := cmp.Or(q.lastCommit(m), own)
-	cut := q.removal(truncated, q.cluster, own.to-1, own.moment)
-	syncEnded := q.unsynced(later, q.cluster, m, "").deadline(nil, m)
-	couldRaise := later.to > present.to && later.order < syncEnded.order && q.filterAgainst(q.group, q.cluster, m) == nil
-	return later.order > own.order && (couldRaise || cut != nil && cut.order < m.order)
+// isOvertaken reports whether a failback has truncated the log below the group's own offset, and the group has since committed on
+// another cluster. The own offset is then obsolete.
+func (q offsetInquiry) isOvertaken(own *entry, m moment) bool {
+	later, cut := q.lastCommit(m), q.removal(truncated, q.cluster, own.to-1, own.moment)
+	return later != nil && later.order > own.order && cut != nil && cut.order < m.order
 }
 
 // describeRewind returns the result of rewind as a clause.

@@ -26,8 +26,8 @@ func (q *inquiry) passedOver(group id.Node, standby id.Cluster, needs *step, m m
 // The cause has no remedy if the deadline is unplanned.
 func (u unsyncedOffset) blameMember(d syncDeadline) (c cause, ok bool) {
 	chance := u.chanceUntil(d.moment)
-	faultCameTooSoon := d.isUnplanned() && !u.syncRanBefore(d.moment)
-	if chance.member == nil || faultCameTooSoon {
+	interruptedTooSoon := (d.isUnplanned() || d.isPause) && !u.syncRanBefore(d.moment)
+	if chance.member == nil || interruptedTooSoon {
 		return cause{}, false
 	}
 	group, here, wait := u.names.Node(u.commit.group), u.name(u.standby), u.syncInterval().WaitStep()

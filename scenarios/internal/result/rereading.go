@@ -98,20 +98,30 @@ func (q offsetInquiry) explainRereading(resumed *entry) string {
 	}
 	facts := fmt.Sprintf("%s resumed %v at offset %d, but %s offset %d on %s",
 		name, q.partition(), resumed.to, verb, commit.to, q.name(commit.cluster))
-	if own != nil {
+	reason, hasRemedy := q.whyNotSynced(commit, q.firstOfMove(consume, commit), resumed)
+	remedyUndoesRewind := hasRemedy && commit != own // the sync would copy a later commit
+	switch {
+	case own != nil && !remedyUndoesRewind:
 		return facts + "; " + q.describeRewind(own, synced) + "."
+	case reason != "":
+		return facts + ". " + reason
 	}
-	consume = q.firstOfMove(consume, commit)
+	return facts + "."
+}
+
+// whyNotSynced says why no sync had copied a commit when the group resumed. It returns "" if that is not known.
+func (q offsetInquiry) whyNotSynced(commit *entry, consume *step, resumed *entry) (reason string, hasRemedy bool) {
+	m := resumed.moment
 	if why, u, ok := q.passedOver(q.group, q.cluster, consume, m, q.notUpdated()); ok && u.wouldHaveServed(resumed) {
 		if d := u.deadline(consume, m); !u.canCommitBy(d) {
 			why.text, why.remedy = fmt.Sprintf("%s Its last commit came after %v.", why.text, d.step), ""
 		}
-		return facts + ". It " + q.describeMember(why)
+		return "It " + q.describeMember(why), why.remedy != ""
 	}
 	if why, ok := q.lateCommit(commit, consume, resumed); ok {
-		return facts + ". " + why.fullText()
+		return why.fullText(), why.remedy != ""
 	}
-	return facts + "."
+	return "", false
 }
 
 // firstOfMove returns the consume step with which the group began to move to the cluster after a commit. Such steps are one move if no
@@ -163,12 +173,13 @@ func (q offsetInquiry) wasToCopy(commit *entry, m moment) bool {
 	return unchanged && q.filterAgainst(q.group, q.cluster, m) == nil
 }
 
-// waitWouldSync reports whether a wait before the deadline lets a sync copy the commit. The source and the mirror must work throughout.
+// waitWouldSync reports whether a wait before the deadline lets a sync copy the commit. The source and the mirror must work throughout,
+// and the group must have no member on the standby.
 func (u unsyncedOffset) waitWouldSync(d syncDeadline) bool {
 	state := last(u.ofPart, d.moment, on(stateStored, u.standby))
 	hasFailed := state != nil && state.state == record.Failed
 	afterWait := moment{d.order - 1, d.time + u.syncInterval().advisedWait()}
 	outageIsDue := u.outageAt(afterWait, u.source, u.standby) != nil
 	works := !d.isUnplanned() && !hasFailed && !u.sourceIsDown(d.moment) && !outageIsDue
-	return d.step != nil && works && u.canCommitBy(d)
+	return d.step != nil && works && u.canCommitBy(d) && u.chanceUntil(d.moment).member == nil
 }

@@ -33,6 +33,7 @@ type syncDeadline struct {
 	step *step // nil for the initial state
 	moment
 	isFault bool
+	isPause bool
 }
 
 // isUnplanned reports whether nobody can schedule a step before d.
@@ -86,7 +87,7 @@ func (u unsyncedOffset) deadline(needs *step, m moment) syncDeadline {
 		d = syncDeadline{step: u.behind(stop), moment: stop.moment}
 	}
 	if pause := u.pauseAt(u.standby, d.moment); pause != nil {
-		d = syncDeadline{step: u.behind(pause), moment: pause.moment}
+		d = syncDeadline{step: u.behind(pause), moment: pause.moment, isPause: true}
 	}
 	fault := u.outageAt(d.moment, u.commit.cluster, u.standby)
 	if fault == nil || d.step == needs && u.endsDuringWait(fault, d.moment) {
