@@ -39,7 +39,7 @@ var limits = []Limit{
 		properties: []string{"client-records", "client-transactions", "consumer-progress", "electable-complete", "no-open-transaction"},
 		evidence: either(
 			(*scene).readEndsAtMissedMarker,
-			all(says("the last stable offset is stuck"), (*scene).leaderMissedMarker),
+			all(says("the last stable offset is stuck"), either((*scene).leaderMissedMarker, (*scene).leaderRefilledOpenTransaction)),
 			all(says("is still open"), (*scene).transactionMissedMarker),
 			all(either(anomaly("aborted-read"), violates("electable-complete")), (*scene).recordMissedMarker)),
 	},

@@ -33,6 +33,15 @@ func (s *scene) leaderMissedMarker() bool {
 	return elected != nil && s.missedMarker(by(elected.Node), s.number(transactionOffset))
 }
 
+// leaderRefilledOpenTransaction: the last leader has refilled the first batch of the transaction that the sentence names, and a broker
+// has missed that transaction's marker. The refill brings the batch back without its marker.
+func (s *scene) leaderRefilledOpenTransaction() bool {
+	first := s.number(transactionOffset)
+	refillsFirst := is(func(batch typed.Refilled) bool { return batch.BaseOffset <= first && first < batch.End })
+	elected := s.here.last(kind(event.BecameLeader))
+	return elected != nil && s.here.has(by(elected.Node), refillsFirst) && s.transactionMissedMarker()
+}
+
 // missedMarker reports whether a selected broker has appended a transactional batch at offset stable, and then skipped the marker that
 // ended the transaction, which had expired by then.
 func (s *scene) missedMarker(broker test, stable int64) bool {

@@ -47,7 +47,10 @@ func everyMarker(from, to record.Control) rewrite {
 	})
 }
 
-const lostAbort = "abort-lost-in-an-unclean-election"
+const (
+	lostAbort             = "abort-lost-in-an-unclean-election"
+	refilledWithoutMarker = "variants/replica-spreads-an-open-transaction-by-a-refill"
+)
 
 var otherCausesOfLimits = map[string][]otherCause{
 	lostAbort: {
@@ -74,6 +77,11 @@ var otherCausesOfLimits = map[string][]otherCause{
 	"replica-misses-an-expired-marker": {
 		{"replica-misses-an-expired-marker", "client-transactions", "the follower skips a marker that exists", without(kind(event.Compacted))},
 		{"replica-misses-an-expired-marker", "client-transactions", "the cleaner takes the marker for a superseded record", byKey},
+		{refilledWithoutMarker, "consumer-progress", "the leader is stuck although it has not refilled the batch",
+			without(kind(event.Refilled))},
+		{refilledWithoutMarker, "consumer-progress", "the leader has refilled another batch",
+			every(func(batch *typed.Refilled) { batch.BaseOffset, batch.End = batch.BaseOffset+1, batch.End+1 })},
+		{refilledWithoutMarker, "consumer-progress", "the refill leaves out a marker that exists", without(kind(event.Compacted))},
 	},
 	"initial-state-shared-epoch": {
 		{"initial-state-shared-epoch", "log-matching", "both clusters use one epoch during the run",
