@@ -18,6 +18,9 @@ const (
 	expectedError = "expect error last=INVALID_CLUSTER_MIRROR_STATE\n"
 )
 
+// earlierStop is the result of an outage that follows a stop of other topics. The warning names that stop, and keeps its remedy.
+var earlierStop = rightResult{exit: 4, want: notCovered + ".*; " + endItIfItStays}
+
 func TestNoBystanderIsBlamed(t *testing.T) {
 	checkEachRunbook(t, bystanderInputs, map[string]rightResult{
 		"group-moves-before-the-sync": {exit: 1, want: resumedBehind + lateCommit + ".`consume g west/orders-.`.. Add `wait 2m` before line"},
@@ -29,8 +32,9 @@ func TestNoBystanderIsBlamed(t *testing.T) {
 		"leave-before-the-disaster":   {exit: 1, want: memberOnWest + ".* " + useEarliest, unwanted: "Put `leave"},
 		"member-blamed-for-retention": {exit: 1, want: "was outside the log.* " + useEarliest, unwanted: "this member"},
 
-		"wave-outage-loses-its-remedy": {exit: 4, want: endTheFault, unwanted: notCovered},
-		"ended-drill-blamed":           {command: withWarnings, exit: 1, want: "Caused by line [0-9]+ .`fault crash east`", unwanted: notCovered},
+		"wave-outage-loses-its-remedy": earlierStop,
+		"ended-drill-blamed": {command: withWarnings, exit: 1,
+			want: "Caused by line [0-9]+ .`fault crash east`.* " + endItIfItStays, unwanted: "did not fail over"},
 
 		"refused-stop-hides-backwards-start": {exit: 1, want: backwardStart, unwanted: "failed with"},
 		"refused-stop-hides-stray-producer":  {exit: 1, want: lateWrite + ".* Move this producer", unwanted: "failed with"},
@@ -124,16 +128,16 @@ func TestAStopMissesATopicOnlyDuringItsOutage(t *testing.T) {
 			rightResult{exit: 4, want: notCovered, unwanted: endTheFault}},
 		"just before the crashes": {wave,
 			[]string{stop, "", "fault crash east1\n", "stop pay in to-west\nfault crash east1\n"},
-			rightResult{exit: 4, want: endTheFault, unwanted: notCovered}},
+			earlierStop},
 		"between two crashes": {wave,
 			[]string{stop, "", "fault crash east2\n", stop + "fault crash east2\n"},
-			rightResult{exit: 4, want: endTheFault, unwanted: notCovered}},
+			earlierStop},
 		"while the source is cut off": {wave,
 			[]string{"stop pay", "fault isolate east\nstop pay", "wait 2d", "wait 1m"},
 			rightResult{exit: 4, want: notCovered, unwanted: endTheFault}},
 		"during an earlier outage": {wave,
 			[]string{stop, "fault crash east1 for 5m\nfault crash east2 for 5m\nwait 2m\n" + stop},
-			rightResult{exit: 4, want: endTheFault, unwanted: notCovered}},
+			earlierStop},
 	})
 }
 

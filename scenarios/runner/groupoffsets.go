@@ -2,11 +2,22 @@ package runner
 
 import (
 	"cmp"
+	"slices"
 
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/result"
 )
+
+// noteInitialOffsets gives a journal the scenario's initial offsets. They are all from time 0, so the order of their lines means nothing.
+// A group commits rising offsets, so the highest counts as the latest.
+func (r *Execution) noteInitialOffsets(journal *result.Journal) {
+	byOffset := func(a, b format.InitialOffset) int { return cmp.Compare(a.Offset, b.Offset) }
+	for _, x := range slices.SortedStableFunc(slices.Values(r.Scenario.Initial.Offsets), byOffset) {
+		c, p := r.wiring.partition(x.TP) // there is no world yet
+		journal.AddInitialOffset(result.GroupOffset{Group: r.Node[x.Group], Cluster: c, Partition: p}, x.Offset)
+	}
+}
 
 // awaitedBy returns the expectation that a step waits for, or nil.
 func awaitedBy(a format.Act) format.Expectation {

@@ -171,6 +171,7 @@ func Run(s *format.Scenario, o Options) (_ *Result, err error) {
 	if r.layout.Protocol.SaysLogAlignment() { // only aligned does
 		journal.CompareWithPrototype(r.layout.Protocol.SyncsStopped())
 	}
+	r.noteInitialOffsets(journal)
 	r.Result.journal, r.effects = journal, effect.NewTracker(handle{r})
 	r.AlsoListen(func(e *event.Event) {
 		if r.World != nil {

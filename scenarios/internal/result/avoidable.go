@@ -89,7 +89,7 @@ func (q *inquiry) behindHalt(v lag.Verdict, source, to id.Cluster) cause {
 	if change.desired == record.WantPaused {
 		return blame(q.behind(change),
 			"the records waited behind the mirror that it paused, and %s was promoted without them.", q.name(to)).
-			advise("Resume the mirror sooner, and let it catch up.")
+			advise(catchUpAroundPause)
 	}
 	restart := first(q.ofTopic, change.moment, desired(record.WantMirroring, halt.Cluster))
 	if restart != nil && restart.time < v.Promoted {

@@ -70,13 +70,16 @@ const (
 )
 
 // adviseReversal adds the advice to mirror in the opposite direction, unless the scenario rules that out. Only the user knows whether its
-// condition holds. It may hold for one topic of the start and not for another, and the clients may have moved since they wrote.
+// condition holds. It may hold for one topic of the start and not for another, and the clients may have moved since they wrote. The stop
+// has a condition of its own: after a drill the clients stay where they are, and a stop would be a failover.
 func (q *inquiry) adviseReversal(c cause, t *truncation, b breach.Breach, lead reversalLead) cause {
 	if !q.mayBeBackwards(t, b) {
 		return c
 	}
 	return c.advise("%[1]s an affected topic's real clients were on %[2]s when those records were written, "+
-		"mirror only that topic from %[2]s to %[3]s instead, before its clients move to %[3]s.", lead, t.destination, t.source)
+		"mirror only that topic from %[2]s to %[3]s instead. If those clients are to move to %[3]s, close them first, wait for MIRRORING, "+
+		"add `until same-log` and then %[4]s for the offset sync, `stop` the topic in that mirror, and add `until writable`.",
+		lead, t.destination, t.source, q.syncInterval().WaitStep())
 }
 
 // adviseFailback adds the advice to mirror the write w back from a promoted cluster. The failback must follow w, and precede the

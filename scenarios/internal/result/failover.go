@@ -177,7 +177,7 @@ func (q *inquiry) obstacle(w *entry, source, to id.Cluster, m moment, then strin
 		return q.neverMirrored(to, m, then), true
 	case change != nil && change.desired == record.WantPaused && change.order < healthy.order:
 		return blame(q.behind(change), "the mirror was still paused when %s.", then).
-			advise("Resume it sooner, and let it catch up."), true
+			advise(catchUpAroundPause), true
 	case change != nil && change.desired != record.WantMirroring && change.desired != record.WantPaused:
 		return q.notRestarted(source, to, change, m, then), true
 	case state != nil && state.state == record.Failed:

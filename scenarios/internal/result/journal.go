@@ -196,6 +196,13 @@ func (j *Journal) CompareWithPrototype(syncsStopped bool) {
 	}
 }
 
+// AddInitialOffset notes an offset that a group starts with, as a member's commit at time 0. No event shows such an offset. It must
+// precede the first event, and a later call counts as a later commit.
+func (j *Journal) AddInitialOffset(x GroupOffset, offset int64) {
+	commit := entry{moment: j.tick(0), kind: offsetStored, cluster: x.Cluster, group: x.Group, to: offset, origin: record.CommitMember}
+	j.parts[x.Partition] = append(j.parts[x.Partition], commit)
+}
+
 // Begin notes that a step begins. It does nothing if j is nil.
 func (j *Journal) Begin(s *format.Due, now id.Duration) {
 	if j != nil {

@@ -1,10 +1,17 @@
 package result
 
 import (
+	"fmt"
+
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
+
+// catchUpAroundPause is the remedy for records that a paused mirror has not copied. A pause is also the workaround for a dead source,
+// which a resume would undo, and only the user knows the purpose of this one.
+const catchUpAroundPause = "If the pause prepares for an outage, stop the producers and add `until same-log` before it. " +
+	"Otherwise, resume the mirror sooner, and let it catch up."
 
 // pausedSync is a pause that has ended the offset sync of a topic for good.
 type pausedSync struct {
@@ -58,16 +65,18 @@ func (q *inquiry) pauseAt(c id.Cluster, m moment) *entry {
 // a disaster has followed the pause.
 func (p *pausedSync) blame(reader, sentence string, args ...any) cause {
 	c := blame(p.pause, sentence+" A paused mirror syncs no offsets.", args...)
-	deadline := "the stop"
+	deadline, alternative := "the stop", ""
 	if p.outage != nil {
 		if isDisaster(p.outage) {
 			return c
 		}
 		deadline = p.outage.String()
+		alternative = fmt.Sprintf(" But if the pause prepares for that outage, have %s leave, and add %s before the pause instead.",
+			reader, p.interval.WaitStep())
 	}
 	resume := "Resume"
 	if p.reading {
 		resume = "Have " + reader + " leave, resume"
 	}
-	return c.advise("%s the mirror, and add %s, all before %s.", resume, p.interval.WaitStep(), deadline)
+	return c.advise("%s the mirror, and add %s, all before %s.%s", resume, p.interval.WaitStep(), deadline, alternative)
 }

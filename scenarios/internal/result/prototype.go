@@ -68,7 +68,8 @@ func (p *pausedStops) note(l *ledger.Ledger) string {
 		return ""
 	}
 	return "Stopped while PAUSED: " + listOfTopics(l, p.stopped) + ". On the July 2026 prototype, " +
-		"a first stop by name or by the start's pattern reports success, but leaves a paused topic read-only."
+		"a first stop by name or by the start's pattern can report success, but leave a paused topic read-only. " +
+		"The finding failover-with-dead-source has the steps for such a failover."
 }
 
 // deletedMirrors finds the promoted topics that have outlived their mirror. It forgets a topic that is deleted or becomes a copy again

@@ -2,6 +2,7 @@ package review
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"mirrorsim/faults"
@@ -71,10 +72,9 @@ func (r *Review) whyBrokersRefuse(at place) (why result.Explanation) {
 		facts = []string{tp.String() + " has too few working in-sync replicas"}
 		waits += fmt.Sprintf(" and `until isr %s/%s-*=%d`", tp.Cluster, tp.Topic, l.Replicas(at.cluster, at.partition).Len())
 	}
-	for c := range id.Cluster(l.Clusters) {
-		if desired := l.Desired(c, at.partition); desired == record.WantMirroring || desired == record.WantPaused {
-			facts = append(facts, situation.Facts(situation.FailOver, r.Situations().OfStandby(c, at.partition)))
-		}
+	copies := r.copiesOf(at.partition)
+	for _, t := range copies {
+		facts = append(facts, situation.Facts(situation.FailOver, t))
 	}
 	why.Fact = strings.Join(facts, "; ")
 	if r.Situations().StopThatMissed(at.cluster, at.partition) != nil {
@@ -84,7 +84,21 @@ func (r *Review) whyBrokersRefuse(at place) (why result.Explanation) {
 	if r.hadFault() {
 		why.Remedy = "end the fault, and " + why.Remedy
 	}
+	if slices.ContainsFunc(copies, (*situation.Topic).WasLeftOutOfAStop) { // only the user knows whether that was a wave or a mistake
+		why.Remedy = "if the topic is meant to stay on " + tp.Cluster + ", " + why.Remedy
+	}
 	return why
+}
+
+// copiesOf returns the situation of p's topic on each cluster where it is to mirror or to be paused.
+func (r *Review) copiesOf(p id.Partition) (copies []*situation.Topic) {
+	l := r.Ledger()
+	for c := range id.Cluster(l.Clusters) {
+		if desired := l.Desired(c, p); desired == record.WantMirroring || desired == record.WantPaused {
+			copies = append(copies, r.Situations().OfTopic(c, p.Topic))
+		}
+	}
+	return copies
 }
 
 func (r *Review) hadFault() bool {

@@ -82,6 +82,11 @@ func (c conflict) change(e edit) string {
 			return "leave " + names + " out of this step"
 		}
 		return "remove this step"
+	case stopTheOthers:
+		if !c.hasOthers { // a stop of that topic alone is meant to rescue its only copy
+			return ""
+		}
+		return "to fail over the other topics, leave " + names + " out of this step"
 	case useOwnMirror:
 		return "for " + names + ", name the mirror that has the topic"
 	case declareCopy:
@@ -179,6 +184,7 @@ func (c conflict) costs(e edit) string {
 	truncates := slices.ContainsFunc(c.takers(startTopics), exists) || succeeds(Start) && e != declareCopy && !deletes
 	recovers := c.takers(recoverTopics)
 	completesAStart := slices.ContainsFunc(recovers, func(t *Topic) bool { return t.lead.aligning && !t.isIdle() })
+	state(e == stopTheOthers, "the copy of "+firstFew(namesOf(c.inTheWay))+" stays read-only")
 	state(deletes, "deleting a topic loses its records")
 	state(completesAStart, "recovering completes the start")
 	state(truncates || completesAStart, "a start discards what was written only to "+c.inTheWay[0].cluster)

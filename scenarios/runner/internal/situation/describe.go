@@ -59,24 +59,18 @@ func (k *Tracker) OfPartition(c id.Cluster, p id.Partition) *Topic {
 	return k.describe(r, r.mirror, int(p.Index))
 }
 
-// OfStandby is like OfTopic, for a topic that could have failed over to cluster c because of the present outage of p. A stop from before
-// that outage, such as that of a drill or of an earlier wave, has not missed the topic.
-func (k *Tracker) OfStandby(c id.Cluster, p id.Partition) *Topic {
-	t := k.OfTopic(c, p.Topic)
-	if source, ok := k.upstream(topicOn{c, p.Topic}); !ok || !k.run.RanInOutage(t.missedBy, source, c, p) {
-		t.missedBy = nil
-	}
-	return t
-}
-
 // StopThatMissed returns the stop that has left the topic of p mirroring or paused during the present outage of p on a source, or nil.
-func (k *Tracker) StopThatMissed(source id.Cluster, p id.Partition) (stop *format.Step) {
+// A stop from before that outage, such as that of a drill or of an earlier wave, may have left the topic out on purpose.
+func (k *Tracker) StopThatMissed(source id.Cluster, p id.Partition) *format.Step {
 	for c := range id.Cluster(k.run.Ledger().Clusters) {
-		if followed, ok := k.upstream(topicOn{c, p.Topic}); ok && followed == source {
-			stop = cmp.Or(stop, k.OfStandby(c, p).missedBy)
+		if followed, ok := k.upstream(topicOn{c, p.Topic}); !ok || followed != source {
+			continue
+		}
+		if stop := k.OfTopic(c, p.Topic).missedBy; stop != nil && k.run.RanInOutage(stop, source, c, p) {
+			return stop
 		}
 	}
-	return stop
+	return nil
 }
 
 // BeforeLatestIntent returns the situation that a stop or a pause has met, given the desired state until then. The controller must have

@@ -21,6 +21,7 @@ const (
 	addAtEnd
 	replace
 	leaveOut
+	stopTheOthers // leave out a topic that cannot be promoted
 	useOwnMirror
 	declareCopy
 	writeToSource
@@ -84,6 +85,7 @@ var remedies = map[Goal]map[class]remedy{
 		starting:     catchUp(),
 		mirroring:    before(awaitSync, awaitSameLog),
 		cutOff:       {edit: fixDeadSource},
+		orphaned:     {edit: stopTheOthers},
 		gaveUp:       catchUp(recoverTopics),
 		needsRepair:  catchUp(recoverTopics),
 		pausing:      catchUp(awaitPaused, resumeTopics),

@@ -95,6 +95,9 @@ var targets = map[record.Desired]record.State{
 	record.WantStopped:   record.Stopped,
 }
 
+// WasLeftOutOfAStop reports whether other topics have been stopped between the same two clusters since this one was started.
+func (t *Topic) WasLeftOutOfAStop() bool { return t.missedBy != nil }
+
 func (t *Topic) isSettled() bool { return t.lead.state == targets[t.desired] }
 
 // isSteady is like isSettled, but also holds for a step that takes the place of the request, or precedes it.
