@@ -24,16 +24,16 @@ const (
 	latePauseWarning = `warning: "pause [^"]*" ` + wonTheRace
 	exclusionWarning = `warning: "config [^"]*" promotes no topic on the July [^;]* \(see the finding failover-with-dead-source\)`
 
-	keepExclusion = "Leave `mirror.topics.exclude` alone.* `--start` and the stop's `--topics`.* four steps in " +
-		"docs/findings/failover-with-dead-source.md"
+	numberedSteps = `numbered steps in docs/findings/failover-with-dead-source\.md`
+	keepExclusion = "twice, by topic name, test a write to every partition, and leave `mirror.topics.exclude` alone"
 )
 
 func TestRunbooksThatFailOnTheJulyBuild(t *testing.T) {
 	sweeps(t)
 	checkEachRunbook(t, julyInputs, map[string]rightResult{
 		"pattern-stop-in-failed":   {exit: 4, want: stoppedInFailed},
-		"dead-source-by-pattern":   {exit: 4, want: stoppedInFailed + ".* workaround for .* twice.* test a write.* " + keepExclusion},
-		"paused-stop-by-name":      {want: pausedNote + `west/orders\. On the July .* reports success, .* read-only`},
+		"dead-source-by-pattern":   {exit: 4, want: stoppedInFailed + ".* workaround for .* " + numberedSteps + ".* " + keepExclusion},
+		"paused-stop-by-name":      {want: pausedNote + `west/orders\. .* can report success, .* finding failover-with-dead-source has`},
 		"delete-mirror-then-write": {want: deletedNote + `west/orders\. On the July .* read-only`},
 
 		"stop-seconds-after-the-crash": {exit: 4, want: raceWarning + ".* workaround for .* by topic name", unwanted: stopNote},

@@ -92,7 +92,7 @@ func TestEachWorkaroundAvoidsItsFlaw(t *testing.T) {
 func TestWorkaroundsLeaveTheExclusionAlone(t *testing.T) {
 	clears := regexp.MustCompile(`(?i)\bclear .{0,40}exclu`)
 	for _, name := range []string{"failover-with-dead-source", "older-position"} {
-		page, keeps := pageOfFinding(t, name), regexp.MustCompile("by topic name.* "+onOwnPage(name, keepExclusion))
+		page, keeps := pageOfFinding(t, name), regexp.MustCompile("numbered steps .* "+keepExclusion)
 		if !keeps.MatchString(page) {
 			t.Errorf("the page of %s does not match %q", name, keeps)
 		}
@@ -100,8 +100,22 @@ func TestWorkaroundsLeaveTheExclusionAlone(t *testing.T) {
 			t.Errorf("%s advises %q", name, advice)
 		}
 	}
-	if !strings.Contains(pageOfFinding(t, "failover-with-dead-source"), "1. Leave `mirror.topics.exclude` alone. 2. ") {
-		t.Error("the page lacks the steps to which the workarounds point")
+}
+
+// On the July build, each of these steps prevents a harm only at its place in the list.
+func TestTheDeadSourceWorkaroundKeepsItsOrder(t *testing.T) {
+	steps := regexp.MustCompile(strings.Join([]string{
+		"Run `--pause` while the source is still up",
+		"4. To fail over, run `--stop` twice", // older-position cites this number
+		"Wait for STOPPED, and write a test record to every partition",
+		"Leave `mirror.topics.exclude` alone",
+		"wait for its leader rebalance",
+		"Start the reverse mirror",
+		"Wait for STOPPED, and write a test record to every partition",
+		"To restore the standby",
+	}, ".*"))
+	if !steps.MatchString(pageOfFinding(t, "failover-with-dead-source")) {
+		t.Errorf("the page does not match %q", steps)
 	}
 }
 
