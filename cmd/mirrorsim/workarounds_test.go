@@ -105,12 +105,12 @@ func TestWorkaroundsLeaveTheExclusionAlone(t *testing.T) {
 // On the July build, each of these steps prevents a harm only at its place in the list.
 func TestTheDeadSourceWorkaroundKeepsItsOrder(t *testing.T) {
 	steps := regexp.MustCompile(strings.Join([]string{
-		"Run `--pause` while the source is still up",
+		"While the source is still up, run `--pause`",
 		"4. To fail over, run `--stop` twice", // older-position cites this number
 		"Wait for STOPPED, and write a test record to every partition",
 		"Leave `mirror.topics.exclude` alone",
 		"wait for its leader rebalance",
-		"Start the reverse mirror",
+		"`--create` the reverse mirror",
 		"Wait for STOPPED, and write a test record to every partition",
 		"To restore the standby",
 	}, ".*"))
