@@ -59,6 +59,31 @@ func TestTheOrderOfInitialOffsetsChangesNoCause(t *testing.T) {
 	})
 }
 
+func TestAWaitIsAdvisedOnlyIfTheInitialStateLetsASyncRun(t *testing.T) {
+	const (
+		name  = "initial-offset-called-never-committed"
+		steps = "start orders in to-west\nuntil state west/orders=MIRRORING\nuntil same-log east/orders west/orders\n" +
+			"stop orders in to-west\nuntil writable west/orders\n"
+		copied = "initial log west/orders-0 start=0 leader-epoch=12 batches=0-9@2,10-19@2\n"
+	)
+	initially := func(state string, edits ...string) []string {
+		return append([]string{
+			"client g", "topic orders on west partitions=1 replicas=3 id-of=east\nclient g",
+			steps, copied + "initial state west/orders-0=" + state + "\n",
+		}, edits...)
+	}
+	const mirroring, paused, stopped = "MIRRORING in to-west", "PAUSED in to-west", "STOPPED in to-west failover=20 epoch=2"
+	noSync := rightResult{exit: 1, want: "had not been mirroring on west.* " + useEarliest, unwanted: anyWait}
+	passes := rightResult{want: " g 0 "}
+	checkEachVariant(t, intentInputs, map[string]runbookVariant{
+		"mirroring":           {name, initially(mirroring), rightResult{exit: 1, want: "Add `wait 2m` before it"}},
+		"mirroring, followed": {name, initially(mirroring, "consume g", "wait 2m\nconsume g"), passes},
+		"paused":              {name, initially(paused), noSync},
+		"paused, followed":    {name, initially(paused, "reset=latest", "reset=earliest"), passes},
+		"stopped":             {name, initially(stopped), noSync},
+	})
+}
+
 func TestAnOmittedTopicMovesOrStays(t *testing.T) {
 	const idle, stop = "migration-omits-an-idle-topic", "stop orders in to-west\n"
 	stays := []string{"wait 10m\n", "wait 10m\nfault heal east\nuntil writable east/audit\n"}
@@ -115,11 +140,11 @@ func TestADeletedTopicIsLeftOutOnlyForTheSakeOfOthers(t *testing.T) {
 	const name, stop, end = "deleted-topic-blocks-the-stop", "stop * in m\n", "expect no-loss"
 	const accept = "expect state west/retired-0=FAILED"
 	advised := rightResult{command: withWarnings, exit: 1, want: leaveOutRetired}
+	notAdvised := rightResult{command: withWarnings, exit: 1, want: "was refused", unwanted: "leave retired|remove this step"}
 	checkEachVariant(t, intentInputs, map[string]runbookVariant{
-		"by name":          {name, []string{stop, "stop orders retired in m\n"}, advised},
-		"beside a pattern": {name, []string{stop, "stop retired in m pattern=orders\n"}, advised},
-		"alone": {name, []string{stop, "stop retired in m\n"},
-			rightResult{command: withWarnings, exit: 1, want: "was refused", unwanted: "leave retired|remove this step"}},
+		"by name":                 {name, []string{stop, "stop orders retired in m\n"}, advised},
+		"alone":                   {name, []string{stop, "stop retired in m\n"}, notAdvised},
+		"alone, with its pattern": {name, []string{stop, "stop retired in m pattern=ret.*\n"}, notAdvised},
 		"followed": {name, []string{stop, "stop orders in m\n"},
 			rightResult{exit: 4, want: "orders west 0 .* ends FAILED.* `" + accept + "`", unwanted: "was refused"}},
 		"followed and accepted": {name, []string{stop, "stop orders in m\n", end, accept + "\n" + end}, rightResult{want: "orders west 0 "}},

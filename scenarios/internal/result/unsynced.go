@@ -2,6 +2,7 @@ package result
 
 import (
 	"cmp"
+	"slices"
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/faults"
@@ -150,8 +151,21 @@ func (q *inquiry) stopInForce(c id.Cluster, m moment) *entry {
 	return stop
 }
 
+// hasMirrored reports whether the topic was to mirror on cluster c at any time before m. The journal has no entry for an initial state.
+func (q *inquiry) hasMirrored(c id.Cluster, m moment) bool {
+	halted := []record.State{record.Pausing, record.Paused, record.Stopping, record.Stopped}
+	mirrorsInitially := slices.ContainsFunc(q.scenario.Initial.States, func(x format.InitialState) bool {
+		return x.TP.Cluster == q.name(c) && x.TP.Topic == q.topic && !slices.Contains(halted, x.State)
+	})
+	return mirrorsInitially || last(q.ofTopic, m, desired(record.WantMirroring, c)) != nil
+}
+
 // explain says why the offset was not synced when a consume step needed it at m, so that the group has skipped records.
 func (u unsyncedOffset) explain(consume *step, m moment) cause {
+	if !u.hasMirrored(u.standby, m) {
+		const noSync = "the topic had not been mirroring on %s, so no sync could copy the group's offset, and %s."
+		return orResetToEarliest(blame(consume, noSync, u.name(u.standby), u.consequence))
+	}
 	d := u.deadline(consume, m)
 	if c, ok := u.blameMember(d); ok {
 		return orResetToEarliest(c)

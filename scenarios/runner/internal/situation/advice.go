@@ -83,7 +83,7 @@ func (c conflict) change(e edit) string {
 		}
 		return "remove this step"
 	case stopTheOthers:
-		if !c.hasOthers { // a stop of that topic alone is meant to rescue its only copy
+		if len(c.bystanders) == 0 { // a stop of that topic alone is meant to rescue its only copy
 			return ""
 		}
 		return "to fail over the other topics, leave " + names + " out of this step"
