@@ -80,6 +80,7 @@ func leftOnScreen(text string) string {
 	return screen.String()
 }
 
+// This test must stay out of the race run: the progress bar library reads the start time of a spinner without its lock.
 func TestNoProgressBarStaysOnTheScreen(t *testing.T) {
 	const failure = " abort-that-failed --protocol aligned"
 	bar := regexp.MustCompile(`% \||\(\d+/[-\d]`) // its percentage or its count
