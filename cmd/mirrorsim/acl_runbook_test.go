@@ -57,7 +57,7 @@ func TestTheShippedSwitchKeepsAnACL(t *testing.T) {
 	const (
 		acl      = "topic:orders alice read"
 		start    = "start orders in to-west\n"
-		promoted = "until writable west/orders-*\n"
+		promoted = "until writable west/*\n"
 		verify   = "scenarios verify --strict --seeds 10"
 	)
 	shipped := strings.NewReplacer(

@@ -246,7 +246,7 @@ func TestVerifyDoesNotRepeatANoteInASecondTable(t *testing.T) {
 
 func TestTheShippedRunbooksGetNoNoteOnTheJulyBuild(t *testing.T) {
 	sweeps(t)
-	for _, name := range []string{"disaster", "planned-switch", "exactly-once", "drill", "dead-source"} {
+	for _, name := range []string{"disaster", "planned-switch", "exactly-once", "drill", "migration", "dead-source"} {
 		wantText(t, "scenarios verify --allow-known "+shippedRunbooks+name+".scn", 0, anyNote, "Mirror at the end")
 	}
 }

@@ -91,10 +91,11 @@ func TestShippedRunbooks(t *testing.T) {
 	sweeps(t)
 	wantOutput(t, "scenarios verify --strict --seeds 10 "+shippedRunbooks+"planned-switch.scn "+shippedRunbooks+"drill.scn", 0)
 	wantOutput(t, "scenarios verify --strict --seeds 10 "+shippedRunbooks+"exactly-once.scn "+shippedRunbooks+"disaster.scn", 0)
+	wantOutput(t, "scenarios verify --strict --seeds 10 "+shippedRunbooks+"migration.scn", 0)
 	dead := shippedRunbooks + "dead-source.scn"
 	wantOutput(t, "scenarios verify --strict "+dead, 1, "failover-with-dead-source")
 	wantOutput(t, "scenarios verify --strict --allow-known --seeds 5 "+dead, 0, "KNOWN failover-with-dead-source")
-	for _, name := range []string{"planned-switch", "exactly-once", "dead-source", "drill"} {
+	for _, name := range []string{"planned-switch", "exactly-once", "dead-source", "drill", "migration"} {
 		file := shippedRunbooks + name + ".scn"
 		text := contentOf(t, file)
 		if _, formatted, _ := command("scenarios", "fmt", file); formatted != text {
