@@ -256,7 +256,7 @@ func exactlyOnceAdvice(r *runner.Result) string {
 	if !slices.ContainsFunc(r.Ledger.LossReports(), func(x ledger.LossReport) bool { return x.Decided }) {
 		return "no failover is involved, so check the processor's steps"
 	}
-	return "KIP-1279 does not promise exactly-once across a failover; docs/runbooks.md has the order of steps that keeps it"
+	return "KIP-1279 does not promise exactly-once across a failover; docs/runbook-reference.md has the order of steps that keeps it"
 }
 
 func unfinished(f runner.Failure) bool { return !strings.HasPrefix(f.Text, "expect ") }

@@ -53,7 +53,8 @@ func (t *truncation) eachDirection(subject string) string {
 }
 
 // mayBeBackwards reports whether the scenario leaves open that the start which truncated b has the wrong direction. Counts cannot decide
-// that: a drill can write more than production does, and a dead source can hold more than its successor.
+// that: a drill can write more than production does, and a dead source can hold more than its successor. The scenario rules a
+// reversal out if it allows the loss, if a production line names the mirror's source, or if that source cannot become a copy.
 func (q *inquiry) mayBeBackwards(t *truncation, b breach.Breach) bool {
 	return !q.isAllowed(b) && q.namedBefore(t) != t.source && !q.isUnmodified(t.source)
 }

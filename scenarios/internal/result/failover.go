@@ -219,7 +219,8 @@ func (q *inquiry) notRestarted(source, to id.Cluster, stopped *entry, m moment, 
 		advise("A `start` discards what was written only to %s, so add one only if the real clients are on %s.", q.name(to), q.name(source))
 }
 
-// writtenElsewhere explains a record that was written to a cluster on which production did not stay.
+// writtenElsewhere explains a record that was written to a cluster on which production did not stay. If a start has truncated the
+// record, the cause names that start, even if a refused stop came before the write.
 func (q *inquiry) writtenElsewhere(b breach.Breach, w *entry) cause {
 	produce, here := q.producer(w), q.name(w.cluster)
 	failover := last(q.ofTopic, w.moment, isStop)

@@ -159,7 +159,8 @@ var remedies = map[Goal]map[class]remedy{
 	},
 }
 
-// remedyFor returns the entry of the table, unless the topic or its source cannot take part in it.
+// remedyFor returns the entry of the table, unless the topic or its source cannot take part in it. It never sends a write to a source
+// that is down, or from which another standby has been promoted.
 func (t *Topic) remedyFor(goal Goal) remedy {
 	r := remedies[goal][t.class()]
 	usesSource := r.edit == writeToSource || r.edit == growSource
