@@ -11,7 +11,7 @@ const (
 	stopOmitsAudit    = "warning: .*audit is FAILED .* not covered by line [0-9]+ .`stop orders in to-west`.*; " + endItIfItStays
 	endItIfItStays    = "if the topic is meant to stay on east, " + endTheFault
 	leaveOutRetired   = `to fail over the other topics, leave retired out of this step \(the copy of retired stays read-only`
-	catchUpOrResume   = "If the pause prepares for an outage, stop the producers and add `until same-log` before it. Otherwise, resume"
+	catchUpOrResume   = "If the pause prepares for an outage, stop the producers and add `until same-log` before the pause. Otherwise, resume"
 )
 
 func TestCausesAndAdviceRestOnFacts(t *testing.T) {

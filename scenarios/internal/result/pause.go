@@ -10,7 +10,7 @@ import (
 
 // catchUpAroundPause is the remedy for records that a paused mirror has not copied. A pause is also the workaround for a dead source,
 // which a resume would undo, and only the user knows the purpose of this one.
-const catchUpAroundPause = "If the pause prepares for an outage, stop the producers and add `until same-log` before it. " +
+const catchUpAroundPause = "If the pause prepares for an outage, stop the producers and add `until same-log` before the pause. " +
 	"Otherwise, resume the mirror sooner, and let it catch up."
 
 // pausedSync is a pause that has ended the offset sync of a topic for good.
