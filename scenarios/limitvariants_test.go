@@ -35,6 +35,7 @@ func TestVariantsOfKnownLimits(t *testing.T) {
 		"replica-misses-an-abort-on-the-isr":              {"electable-complete"},
 		"replica-misses-the-marker-of-deleted-records":    {"client-transactions"},
 		"replica-misses-the-marker-that-replaces-its-own": {"consumer-progress"},
+		"replica-spreads-an-open-transaction-by-a-refill": {"consumer-progress"},
 		"source-without-a-leader-takes-no-marker":         {"isr-heals", "consumer-progress"},
 
 		"refused-isr-change-and-reused-offsets": {

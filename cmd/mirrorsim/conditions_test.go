@@ -16,7 +16,7 @@ const (
 const restartAdvice = "if you mean to fail over to west and the real clients are on east, add `start .*`until same-log .*" + costOfAStart
 
 var conditionResults = map[string]rightResult{
-	"clients-return-first":         {exit: 1, want: westToEast + ", before its clients move to east"},
+	"clients-return-first":         {exit: 1, want: westToEast + ". If those clients are to move to east, close them first"},
 	"drill-with-two-topics":        {exit: 1, want: truncates(101, "west", 50, "east") + ".* " + westToEast},
 	"failback-backwards-after-lag": {exit: 1, want: truncates(5, "west", 12, "east") + ".* " + westToEast, unwanted: sameLineHint},
 	"topics-on-both-clusters": {exit: 1,

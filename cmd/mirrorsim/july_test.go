@@ -146,7 +146,7 @@ func TestATopicThatWasMirroringWhenItsSourceDied(t *testing.T) {
 		wait     = "wait 15m\n"
 		heal     = "fault heal east\nwait 1m\n"
 	)
-	silent := rightResult{unwanted: "failover-with-dead-source"}
+	silent := rightResult{unwanted: "(see the finding|workaround for) failover-with-dead-source"} // the note on a paused stop may remain
 	fix := []string{"cluster east", "set stop-from=any\nset failed-stop=at-once\ncluster east"}
 	noClaim := []string{"expect no-loss", ""}
 	checkEachVariant(t, julyInputs, map[string]runbookVariant{

@@ -73,7 +73,7 @@ func TestOnlyOptionsThatNoBrokerHasQualifyAPass(t *testing.T) {
 }
 
 func TestTheStepsOfAGeneratedScenarioHaveNumbers(t *testing.T) {
-	wantText(t, "run --seed 7307 --faults light --protocol aligned", 1, "Caused by `",
+	wantText(t, "run --verbose --seed 7307 --faults light --protocol aligned", 1, "Caused by `",
 		"Caused by step 43 .`start t in A/m`.", "after step 32 .`stop t in B/m`.")
 }
 
