@@ -45,7 +45,7 @@ func (b *Broker) produce(from id.Node, req *wire.ProduceRequest, env *replica.En
 			r.Produce(from, req, env)
 			b.after(r, env)
 		}
-	} else if req.Acks != 0 {
+	} else {
 		env.Out.Send(from, &wire.ProduceResponse{Partition: req.Partition, Code: code, Base: -1, Correlation: req.Correlation})
 	}
 }

@@ -19,14 +19,16 @@ func TestProduce(t *testing.T) {
 	}
 	same(t, "leader", code(tp), wire.OK)
 	same(t, "not hosted", code(id.Partition{Topic: other}), wire.NotLeaderOrFollower)
+	r.sent = nil
+	r.message(client, &wire.ProduceRequest{Partition: tp, Acks: 0, Batch: plain()})
+	same(t, "acks=0 is not answered if it succeeds", sends[*wire.ProduceResponse](r), false)
 	r.meta(want(record.WantMirroring))
 	same(t, "mirrored", code(tp), wire.ReadOnlyTopic)
 	end := r.disk.Find(tp).End
-	r.sent = nil
-	r.message(client, &wire.ProduceRequest{Partition: tp, Acks: 0, Batch: plain()})
-	r.message(client, &wire.ProduceRequest{Partition: id.Partition{Topic: other}, Acks: 0, Batch: plain()})
-	same(t, "acks=0 is never answered", sends[*wire.ProduceResponse](r), false)
-	same(t, "nor appended", r.disk.Find(tp).End, end)
+	same(t, "acks=0, mirrored", r.produce(wire.ProduceRequest{Partition: tp, Batch: plain()}).Code, wire.ReadOnlyTopic)
+	elsewhere := wire.ProduceRequest{Partition: id.Partition{Topic: other}, Batch: plain()}
+	same(t, "acks=0, not hosted", r.produce(elsewhere).Code, wire.NotLeaderOrFollower)
+	same(t, "nothing is appended", r.disk.Find(tp).End, end)
 }
 
 // TestProduceAcksAll is answered when the follower has it, with the base offset.

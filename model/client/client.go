@@ -117,12 +117,12 @@ func (b *base) armBackoff(t node.Timer, tries *uint8, out *node.Effects) {
 	out.Arm(t, pause, pause/5)
 }
 
-// needsMetadata tells whether a client asks for the leader again after this code, as after Kafka's
-// InvalidMetadataException and after a lost connection.
-func needsMetadata(c wire.Code) bool {
+// invalidatesMetadata reports whether Java's exception for a code is an InvalidMetadataException, after which its producer refreshes
+// the metadata (Sender.completeBatch). UNKNOWN_LEADER_EPOCH and a broker's REQUEST_TIMED_OUT are retriable, but are not among these.
+func invalidatesMetadata(c wire.Code) bool {
 	switch c {
 	case wire.NotLeaderOrFollower, wire.UnknownTopicOrPartition, wire.LeaderNotAvailable, wire.FencedLeaderEpoch,
-		wire.UnknownLeaderEpoch, wire.RequestTimedOut:
+		wire.KafkaStorageError, wire.InconsistentTopicId, wire.ElectionNotNeeded, wire.EligibleLeadersNotAvailable:
 		return true
 	}
 	return false

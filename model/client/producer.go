@@ -64,6 +64,10 @@ func (p *producer) take(in node.Input, out *node.Effects) {
 	case *wire.MoveCommand:
 		p.move(body, out)
 	case *wire.ProduceResponse:
+		if body.Correlation == unawaited {
+			p.connectionClosed(in.From, body.Partition, out)
+			return
+		}
 		p.produceAnswered(body, out)
 	case *wire.MetadataResponse:
 		p.metadataAnswered(body, out)
@@ -156,6 +160,9 @@ func (p *producer) produceAnswered(r *wire.ProduceResponse, out *node.Effects) {
 				a.land(b, out)
 				b.code = r.Code
 				p.settle(a, j, r.Base, out)
+				if invalidatesMetadata(r.Code) { // whether or not the batch is retried
+					a.metadata.refresh(&p.base, out)
+				}
 				p.drainPartition(r.Partition, out)
 				return
 			}
@@ -299,7 +306,18 @@ func (p *producer) disconnect(broker id.Node, out *node.Effects) {
 				a.land(b, out)
 				b.code = wire.RequestTimedOut
 				p.requeue(a, b, out)
+				a.metadata.refresh(&p.base, out)
 			}
+		}
+	}
+}
+
+// connectionClosed handles a broker's refusal of a batch with acks=0. Java's producer refreshes its metadata after any disconnection.
+func (p *producer) connectionClosed(broker id.Node, refused id.Partition, out *node.Effects) {
+	p.disconnect(broker, out)
+	for i := range p.accumulators {
+		if m := &p.accumulators[i].metadata; m.partition == refused && m.leader == broker {
+			m.refresh(&p.base, out)
 		}
 	}
 }

@@ -126,13 +126,20 @@ func (p *producer) recordsOf(b *producerBatch) []record.Record {
 	return records
 }
 
+// unawaited is the correlation id of a request with acks=0. Kafka's broker closes the connection if it refuses such a request. The
+// network has no connections, so an error response with this id stands for that.
+const unawaited uint32 = 0
+
 // send sends one attempt of a batch to the leader. With acks=0 no answer is waited for.
 func (p *producer) send(a *accumulator, b *producerBatch, out *node.Effects) {
 	if b.op == 0 {
 		p.called(a, b, out)
 	}
 	b.peer = a.metadata.leader
-	correlation := p.nextCorrelation()
+	correlation := unawaited
+	if b.acks != 0 {
+		correlation = p.nextCorrelation()
+	}
 	out.Send(b.peer, &wire.ProduceRequest{Partition: a.metadata.partition, Acks: b.acks, Batch: b.batch,
 		Correlation: correlation})
 	out.Report(typed.ProduceSent{
@@ -172,9 +179,6 @@ func (p *producer) requeue(a *accumulator, b *producerBatch, out *node.Effects) 
 	} else {
 		a.retrying = true
 		p.armBackoff(a.timer(retryTimer, 0), &b.tries, out)
-	}
-	if needsMetadata(b.code) {
-		a.metadata.refresh(&p.base, out)
 	}
 }
 

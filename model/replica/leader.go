@@ -132,7 +132,7 @@ func unknownRule(u protocol.UnknownProducer) plog.UnknownRule {
 }
 
 func (r *Replica) answerProduce(c Completion, acks int8, env *Env) {
-	if acks == 0 {
+	if acks == 0 && c.Code == wire.OK { // an error stands for the connection that Kafka closes
 		return
 	}
 	env.Out.Send(c.To, &wire.ProduceResponse{Partition: r.ID(), Code: c.Code, Base: c.Base, Correlation: c.Correlation})

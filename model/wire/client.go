@@ -16,7 +16,7 @@ type ProduceRequest struct {
 // AcksAll is the acks of a producer that waits for the whole ISR.
 const AcksAll int8 = -1
 
-// ProduceResponse answers with the base offset of the batch. With acks=0 none is sent.
+// ProduceResponse answers with the base offset of the batch. With acks=0 only an error is sent, which stands for a closed connection.
 type ProduceResponse struct {
 	Partition   id.Partition
 	Code        Code
