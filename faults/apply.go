@@ -52,6 +52,9 @@ func (f Fault) fall(w *sim.World, r Resolved) {
 	case Crash:
 		w.Crash(r.Node, nil)
 	case Shutdown:
+		if w.Node(r.Node) == nil {
+			w.Crash(r.Node, nil) // a broker that has halted must not start when its disk has space
+		}
 		w.Inject(r.Node, &wire.ShutdownCommand{})
 	case PowerLoss:
 		w.Crash(r.Node, w.Keep(r.Node, lossOdds))

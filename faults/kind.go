@@ -22,7 +22,7 @@ const (
 	Late                        // a message, and what follows on its link, comes Amount later
 	Twice                       // a message comes a second time, Amount later
 	DiskSlow                    // the answers of a node leave Amount later
-	DiskFull                    // the disk of a broker takes no batch
+	DiskFull                    // the disk of a broker takes no batch, so the broker halts
 	DiskError                   // the log of a partition, or every log of a broker, can be neither read nor written
 	Corrupt                     // a bit of a batch turns round on the disk of the partition's leader, under the batch's CRC
 	FenceProducer               // another instance of a transactional client's application initialises: the client goes on as a zombie
@@ -87,9 +87,12 @@ var kindRows = [kinds]kindRow{
 		by:    true,
 		doc:   "delays one message, and those after it on the link unless it is `overtaken`",
 	},
-	Twice:     {name: "twice", falls: onMessages, by: true, doc: "delivers one message again, `by=` later"},
-	DiskSlow:  {name: "disk-slow", by: true, doc: "delays a node's responses by `by=`"},
-	DiskFull:  {name: "disk-full", doc: "fails a broker's appends with KAFKA_STORAGE_ERROR"},
+	Twice:    {name: "twice", falls: onMessages, by: true, doc: "delivers one message again, `by=` later"},
+	DiskSlow: {name: "disk-slow", by: true, doc: "delays a node's responses by `by=`"},
+	DiskFull: {
+		name: "disk-full",
+		doc:  "fails a broker's appends, and halts it after `setting full-disk-halt`; it restarts when the fault ends, and not before",
+	},
 	DiskError: {name: "disk-error", doc: "takes one or all of a broker's logs offline; healing restarts the broker"},
 	Corrupt:   {name: "corrupt", falls: onBatch, doc: "flips a bit of the batch at `offset=` on the leader's disk"},
 	FenceProducer: {

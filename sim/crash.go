@@ -11,9 +11,11 @@ import (
 
 // Crash takes n down: its memory, its timers and the messages to it are gone. With keep nil it is a process crash, and
 // the disk keeps all that was written; otherwise a power loss, and keep says how much of each file is left
-// (disk.PowerLoss). A pause ends with the process; a machine that is slow stays so. A node that is down stays as it is.
+// (disk.PowerLoss). A pause ends with the process; a machine that is slow stays so. A node that is down stays down,
+// even when its full disk gets space again.
 func (w *World) Crash(n id.Node, keep func(f disk.File, synced, written int64) int64) {
 	if !w.nodes[n].alive {
+		w.nodes[n].awaitsSpace = false
 		return
 	}
 	cause := event.ProcessCrash
@@ -38,6 +40,7 @@ func (w *World) halt(n id.Node, cause event.CrashCause) {
 	w.dropTimers(n)
 	w.dropMessages(n)
 	m.paused, m.suspended, m.backlog = false, false, nil
+	m.awaitsSpace = cause == event.FullDiskHalt
 	w.await(n)
 	w.report(n, typed.Crashed{Cause: cause}.Pack())
 }
@@ -51,10 +54,15 @@ func (w *World) Keep(n id.Node, odds uint16) func(f disk.File, synced, written i
 	}
 }
 
-// Restart boots n from what its disk kept. A node that is up stays as it is.
+// Restart boots n from what its disk kept. A node that is up stays as it is. Kafka cannot start on a full disk, so such a node
+// starts only when its disk has space again.
 func (w *World) Restart(n id.Node) {
-	if !w.nodes[n].alive && !w.halted {
-		w.nodes[n].alive = true
+	m := &w.nodes[n]
+	if m.alive || w.halted {
+		return
+	}
+	if m.awaitsSpace = m.disk.Full; !m.awaitsSpace {
+		m.alive = true
 		w.start(n)
 	}
 }

@@ -17,6 +17,8 @@ type hindrance struct {
 	answers   id.Duration // by which every answer leaves later
 	backlog   []held      // what has come and is not handled yet, oldest first
 	wake      uint64      // seq of the queue's entry for the first of them; 0: there is none
+
+	awaitsSpace bool // the node is down, and only its full disk keeps it from starting
 }
 
 // held is a message or a timer that waits at its node. It is stale when its slot is not waiting for this seq any more.
@@ -31,7 +33,7 @@ type held struct {
 func (h *hindrance) hinders() bool { return h.paused || h.slow > 0 || len(h.backlog) > 0 }
 
 func (h *hindrance) print(l *lanes) {
-	l.word(uint64(h.slow)<<2 | id.Bit64(h.suspended)<<1 | id.Bit64(h.paused))
+	l.word(uint64(h.slow)<<3 | id.Bit64(h.awaitsSpace)<<2 | id.Bit64(h.suspended)<<1 | id.Bit64(h.paused))
 	l.word(uint64(h.answers))
 }
 
@@ -75,11 +77,15 @@ func (w *World) hindered(n id.Node, what event.Hindrance, begins bool, by id.Dur
 	w.report(n, typed.NodeSet{Hindrance: what, Begins: begins, Delay: by}.Pack())
 }
 
-// FillDisk has the disk of n take no batch from now on, or take them again.
+// FillDisk has the disk of n take no batch from now on, or take them again. A node that only the full disk has kept down then starts.
 func (w *World) FillDisk(n id.Node, full bool) {
-	if w.nodes[n].disk.Full != full {
-		w.own(n).disk.Full = full
-		w.hindered(n, event.DiskFull, full, 0)
+	if w.nodes[n].disk.Full == full {
+		return
+	}
+	w.own(n).disk.Full = full
+	w.hindered(n, event.DiskFull, full, 0)
+	if w.nodes[n].awaitsSpace {
+		w.Restart(n)
 	}
 }
 

@@ -167,7 +167,11 @@ func (w *World) apply(n id.Node) bool {
 		w.send(n, w.receiver(&out.Sends[i]), out.Sends[i].Body)
 	}
 	if out.Exit {
-		w.halt(n, event.CleanShutdown)
+		cause := event.CleanShutdown
+		if out.Halt {
+			cause = event.FullDiskHalt
+		}
+		w.halt(n, cause)
 		return false
 	}
 	return out.Yield != point.None && w.reach(n, out.Yield)

@@ -27,6 +27,7 @@ const (
 	timerMetadata                     // the answer to the metadata fetch was lost
 	timerCheckpoint                   // write the high-watermark and log-start checkpoints
 	timerProducerId                   // ask for producer ids again
+	timerHalt                         // the disk is full: halt
 )
 
 // Spec is what a broker is booted with.
@@ -51,6 +52,7 @@ type Broker struct {
 	epoch      int32   // its controller epoch
 	started    bool    // the image shows this incarnation registered; before that nothing is led or followed
 	stopping   bool    // a controlled shutdown is in progress
+	halting    bool    // timerHalt is armed
 	lent       replica.Env
 
 	replicas    []*replica.Replica // ordered by partition
@@ -100,6 +102,7 @@ func (b *Broker) env(out *node.Effects) *replica.Env {
 func (b *Broker) Step(in node.Input, out *node.Effects) {
 	env := b.env(out)
 	b.failReplicas(env)
+	b.watchDiskSpace(env)
 	switch {
 	case in.Resume:
 		b.resume(env)
@@ -173,6 +176,9 @@ func (b *Broker) fired(t node.Timer, env *replica.Env) {
 		return
 	case timerProducerId:
 		b.allocate(env)
+		return
+	case timerHalt:
+		b.haltIfFull(env)
 		return
 	case mirror.TimerRetry, mirror.TimerFetch, mirror.TimerScan, mirror.TimerGather, mirror.TimerFailure, mirror.TimerEpoch,
 		mirror.TimerBehind, mirror.TimerSync, mirror.TimerPass:
@@ -312,7 +318,7 @@ func (b *Broker) Clone(d *disk.Disk) node.Node {
 
 // AppendState appends the broker's memory. The sum of its image stands for the image.
 func (b *Broker) AppendState(dst []byte) []byte {
-	dst = append(dst, byte(b.controller), byte(b.epoch), id.Bit(b.started)|id.Bit(b.stopping)<<1)
+	dst = append(dst, byte(b.controller), byte(b.epoch), id.Bit(b.started)|id.Bit(b.stopping)<<1|id.Bit(b.halting)<<2)
 	dst = binary.LittleEndian.AppendUint64(dst, b.image.Sum)
 	for _, r := range b.replicas {
 		dst = r.AppendState(dst)

@@ -29,8 +29,11 @@ func plainInFlight(tb testing.TB, acks int8) (*driver, *wire.ProduceRequest) {
 
 // awaitingResponse has each kind of producer with a batch in flight. A processor sends through a transactional producer.
 var awaitingResponse = map[string]func(testing.TB) (*driver, *wire.ProduceRequest){
-	"acks=1":        func(tb testing.TB) (*driver, *wire.ProduceRequest) { tb.Helper(); return plainInFlight(tb, 1) },
-	"acks=all":      func(tb testing.TB) (*driver, *wire.ProduceRequest) { tb.Helper(); return plainInFlight(tb, wire.AcksAll) },
+	"acks=1": func(tb testing.TB) (*driver, *wire.ProduceRequest) { tb.Helper(); return plainInFlight(tb, 1) },
+	"acks=all": func(tb testing.TB) (*driver, *wire.ProduceRequest) {
+		tb.Helper()
+		return plainInFlight(tb, wire.AcksAll)
+	},
 	"transactional": begun,
 	"idempotent": func(tb testing.TB) (*driver, *wire.ProduceRequest) {
 		tb.Helper()

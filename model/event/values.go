@@ -85,7 +85,8 @@ const (
 	ProcessCrash CrashCause = iota
 	PowerLoss
 	CleanShutdown
-	DiskLost // the broker will restart with empty logs. It may have been down already
+	DiskLost     // the broker will restart with empty logs. It may have been down already
+	FullDiskHalt // the broker has halted because it could not write. It starts again when its disk has space
 )
 
 // LosesWrites reports whether the node may come back with less than it had written.

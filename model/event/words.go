@@ -23,6 +23,7 @@ func (c CrashCause) String() string {
 		PowerLoss:     "power-loss",
 		CleanShutdown: "clean-shutdown",
 		DiskLost:      "disk-lost",
+		FullDiskHalt:  "full-disk-halt",
 	})
 }
 

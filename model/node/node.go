@@ -46,6 +46,7 @@ type Effects struct {
 	Events []event.Event
 	Yield  point.Point
 	Exit   bool // the process ends after this step
+	Halt   bool // with Exit: it ends because its disk is full, and without a clean shutdown
 }
 
 // Send is a message to another node, or to the node itself (which arrives like any other, without delay or fault).
@@ -90,6 +91,6 @@ func (e *Effects) Emit(k event.Kind, p id.Partition) *event.Event {
 // Reset empties the effects for the next step and keeps the memory.
 func (e *Effects) Reset() {
 	clear(e.Sends)
-	e.Exit = false
+	e.Exit, e.Halt = false, false
 	e.Sends, e.Timers, e.Events, e.Yield = e.Sends[:0], e.Timers[:0], e.Events[:0], point.None
 }

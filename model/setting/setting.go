@@ -49,6 +49,8 @@ type Settings struct {
 
 	RetentionCheck   id.Duration // log.retention.check.interval.ms; 0: records, tombstones, markers and offsets never expire
 	OffsetsRetention id.Duration // offsets.retention.minutes
+
+	FullDiskHalt id.Duration // from a broker's first failed write to its halt
 }
 
 // FetchDeadline returns how long a follower or mirror fetcher waits for the response to a fetch that the leader may hold
@@ -98,6 +100,8 @@ func Default() Settings {
 
 		RetentionCheck:   5 * id.Minute,
 		OffsetsRetention: 7 * 24 * 60 * id.Minute,
+
+		FullDiskHalt: 200 * id.Millisecond,
 	}
 }
 
@@ -173,6 +177,7 @@ func (s *Settings) Table() []Setting {
 		},
 		from0("retention-check", "interval at which records, tombstones, markers and group offsets expire; 0s: never", &s.RetentionCheck),
 		d("offsets-retention", "offsets.retention.minutes", &s.OffsetsRetention),
+		d("full-disk-halt", "how long a broker with a full disk refuses appends before it halts", &s.FullDiskHalt),
 	}
 }
 

@@ -30,6 +30,7 @@ func GenerateFrom(c *choice.Source, level faults.Level) *format.Scenario {
 	g.detachTransactions()
 	if level.Budget().Portfolio {
 		g.maybeAddApplication()
+		g.maybeDelayHalts()
 		g.maybeVary()
 		g.maybeStayLong()
 	}
@@ -113,6 +114,7 @@ const (
 	staysOf
 	varyOf
 	applicationOf
+	haltOf
 )
 
 // The bounds of the number of records of a run.

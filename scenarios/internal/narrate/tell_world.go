@@ -49,6 +49,7 @@ var crashes = [...]string{
 	event.PowerLoss:     "loses power",
 	event.CleanShutdown: "shuts down cleanly",
 	event.DiskLost:      "loses its disk",
+	event.FullDiskHalt:  "halts, because its disk is full",
 }
 
 func (t *Teller) hindranceBegins(fault typed.NodeSet) string {
