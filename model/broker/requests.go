@@ -86,6 +86,9 @@ func (b *Broker) answerMetadata(from id.Node, req *wire.MetadataRequest, env *re
 	}
 	if t := b.image.Topic(req.Partition.Topic); t != nil {
 		res.Name, res.Partitions = t.Name, t.Partitions
+		if env.Config.SyncsSourceLeader() {
+			res.CreatedAt = t.CreatedAt
+		}
 	}
 	env.Out.Send(from, res)
 }

@@ -27,6 +27,8 @@ func withoutMirroring(sends []node.Send) {
 			}
 		case *wire.FetchResponse:
 			res.CreatedAt, res.CleanedEnd, res.GapEpochs, res.InISR = 0, 0, nil, false
+		case *wire.MetadataResponse:
+			res.CreatedAt = 0
 		case *wire.DescribeTopicPartitionsResponse:
 			res.Offset = 0
 		case *wire.DescribeConfigsResponse:

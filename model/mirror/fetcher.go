@@ -84,6 +84,9 @@ func (m *Manager) FoundSource(res *wire.MetadataResponse, env *replica.Env) {
 		return
 	}
 	l, ok := m.leader(res.Partition, env)
+	if ok && l.newest.Synced(l.mirror, res, env) {
+		return
+	}
 	if !ok || !l.fetcher.wait.awaits(res.Correlation) {
 		m.strayResponse(id.None, res.Partition, res.Correlation, res.Code, res, env)
 		return
@@ -96,7 +99,7 @@ func (m *Manager) FoundSource(res *wire.MetadataResponse, env *replica.Env) {
 		l.fail(record.SourceReplaced)
 	case noTopic && l.failIfTopicMissing():
 	case unknown && !noTopic && !l.Config.ReportsMissingPartition() && l.failIfPartitionMissing():
-	case res.Code != wire.OK, res.LeaderEpoch < max(l.fetcher.epoch, l.run.sourceEpoch): // no leader, or stale metadata
+	case res.Code != wire.OK, !l.admitSource(res): // no leader, or stale metadata
 		l.backOffFetcher()
 	case l.state == record.EpochFencing:
 		if f, ok := l.activity.(*fencing); ok {
@@ -123,6 +126,17 @@ func (m *Manager) FoundSource(res *wire.MetadataResponse, env *replica.Env) {
 		}.Pack())
 		l.fetch()
 	}
+}
+
+// admitSource reports whether the fetcher may follow the leader in res, which must not be older than one that the mirror remembers.
+func (l leader) admitSource(res *wire.MetadataResponse) bool {
+	switch {
+	case res.LeaderEpoch < l.run.sourceEpoch:
+		return false
+	case l.Config.SyncsSourceLeader(): // the tracker has seen every leader of the fetcher, and knows when epochs have started again
+		return l.newest.Admit(res, l.Env)
+	}
+	return res.LeaderEpoch >= l.fetcher.epoch
 }
 
 // noteSourceEpoch raises the lowest source epoch that the mirror may fetch from. The next state write stores it.
@@ -163,6 +177,7 @@ func (m *Manager) Fetched(from id.Node, res *wire.FetchResponse, env *replica.En
 	}
 	// A request has one response. A duplicate is now ignored, and the timer that is still armed is no timeout.
 	l.fetcher.wait.on = onBackOff
+	res = l.newest.Screen(from, res)
 	if l.sourceRecreated(res) {
 		if !l.sourceDeleted() {
 			l.backOffFetcher()

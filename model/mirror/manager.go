@@ -176,6 +176,7 @@ func (m *Manager) Fired(t node.Timer, env *replica.Env) {
 		env.Out.Arm(t, env.Settings.PeriodicScan, 0)
 	case TimerSync:
 		m.syncer.Run(m.syncEnv(env))
+		m.syncSourceLeaders(env)
 		env.Out.Arm(t, env.Settings.MetadataRefresh, 0)
 		m.checkEpochsAfterSync(env)
 	case TimerPass:

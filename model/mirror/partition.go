@@ -7,6 +7,7 @@ import (
 	"mirrorsim/model/internal/plain"
 	"mirrorsim/model/internal/refill"
 	"mirrorsim/model/kip1279"
+	"mirrorsim/model/mirror/internal/sourceleader"
 	"mirrorsim/model/record"
 	"mirrorsim/model/replica"
 	"mirrorsim/model/wire"
@@ -38,6 +39,7 @@ type partition struct {
 	bumps      epochBumps
 	failure    failure
 	source     sourceHealth
+	newest     sourceleader.Tracker
 	fetcher    fetcher
 	last       wire.ReadMirrorStatesResponse // the records as last read or written, only for reload.go
 }

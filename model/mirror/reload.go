@@ -32,7 +32,7 @@ func (l leader) checkIdle() {
 	}
 	volatile := []string{"partition.entered", "partition.writable", "partition.wait", "partition.divergence", "partition.offsets",
 		"partition.bumps", "partition.source", "partition.fetcher", "stateStore.fenced", "stateStore.wait", "mirrorRun.verified",
-		"partition.side"}
+		"partition.side", "partition.newest"}
 	unless := func(kept bool, field string) {
 		if !kept {
 			volatile = append(volatile, field)

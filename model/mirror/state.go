@@ -74,7 +74,7 @@ func (p *partition) appendState(dst []byte) []byte {
 		dst = append(dst, byte(r.State), byte(r.Reason), flags(r.Agreed, r.LogIntact))
 		dst = appendInts(dst, int64(r.Attempts), int64(r.Run), int64(r.Recovery), r.SourceCreatedAt, r.Aligned, int64(r.SourceEpoch))
 	}
-	dst = p.side.AppendState(dst)
+	dst = p.newest.AppendState(p.side.AppendState(dst))
 	if d := p.divergence; d != nil {
 		dst = appendInts(dst, d.offset, d.sourceStart)
 	}

@@ -55,6 +55,17 @@ func (m syncHost) SourceListed(x id.Mirror, source []wire.SourceTopic, env *repl
 	}
 }
 
+// syncSourceLeaders asks the source who leads each partition that this broker is fetching (source-leader=synced). Every broker does
+// this part of the sync, because a fetcher runs on the partition's leader.
+func (m *Manager) syncSourceLeaders(env *replica.Env) {
+	for _, p := range m.partitions {
+		if p.fetcher.running {
+			p.newest.Sync(p.mirror, p.id, m.nextCorrelation, env)
+		}
+	}
+	m.hosts.SyncSourceLeaders(m.hostEnv(env))
+}
+
 // TopicsTold passes the source's topics to the metadata sync.
 func (m *Manager) TopicsTold(res *wire.DescribeTopicPartitionsResponse, env *replica.Env) {
 	m.syncer.TopicsTold(res, m.syncEnv(env))

@@ -89,6 +89,7 @@ type Config struct {
 	AbortIndex          AbortIndex          // D80
 	OrphanedTransaction OrphanedTransaction // D81
 	ISRRefusal          ISRRefusal          // D82
+	SourceLeader        SourceLeader        // D83
 
 	Naming       Naming // no decision: what the revision calls things
 	LogAlignment bool   // no decision: PREPARING is called LOG_ALIGNMENT

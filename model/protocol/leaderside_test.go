@@ -14,7 +14,7 @@ import (
 // outsideLeader are the decisions that package mirror or Reference reads, and that take full effect with any leader.
 var outsideLeader = []string{
 	// The host follows them.
-	"lookup-over", "source-lacks", "recreated-topic", "coordinator-read", "offset-after-stop", "fetch-bound",
+	"lookup-over", "source-lacks", "recreated-topic", "coordinator-read", "offset-after-stop", "fetch-bound", "source-leader",
 	// The broker's manager follows them when it answers a request.
 	"offset-clamp", "offset-floor", "lag-sign", "state-check", "repeat-request", "start-topic",
 	// The source's answer to a fetch, the log's producer state and the coordinator follow them.

@@ -216,6 +216,8 @@ func hardened() Preset {
 				"has truncated."},
 			{"D82", "new-epoch", Changed, "With kafka, a late AlterPartition request can add a follower to the ISR that lacks " +
 				"acknowledged records."},
+			{"D83", "synced", Changed, "With cached, a mirror keeps fetching from a source leader that has lost its controller. It " +
+				"reports no lag, and a failover loses everything that the new leader has accepted."},
 			{"D15", "fenced", Changed, asAligned},
 			{"D68", "truncate", Changed, asAligned},
 			{"D38", "ignore", Changed, asAligned},
@@ -381,4 +383,5 @@ var table = []row{
 	choose("D80", "kafka*", "kafka*", "kafka†").in("ProducerStateManager.lastStableOffset, Kafka 4.4.0"),
 	choose("D81", "abort*", "abort*", "block-stop†").in("UnifiedLog.buildEndTransactionRecords, July 2026"),
 	choose("D82", "kafka*", "kafka*", "kafka†").in("ReplicationControlManager.validateAlterPartitionData, Kafka 4.4.0"),
+	choose("D83", "cached*", "cached*", "cached†").in("MirrorMetadataManager.updateSourceLeader, July 2026"),
 }

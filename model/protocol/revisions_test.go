@@ -94,6 +94,7 @@ D79 mirror-retention   source*          source*          own†
 D80 abort-index        kafka*           kafka*           kafka†
 D81 orphaned-transaction abort*         abort*           block-stop†
 D82 isr-refusal        kafka*           kafka*           kafka†
+D83 source-leader      cached*          cached*          cached†
 `
 
 // harmless are the choices for the cells of the table that choose nothing.

@@ -47,6 +47,7 @@ var readers = map[string]string{
 	"AbortIndex":          "IndexesAfterFetch",
 	"OrphanedTransaction": "TransactionsNeedEntries",
 	"ISRRefusal":          "FencesRefusedISR",
+	"SourceLeader":        "SyncsSourceLeader",
 	"MirrorRetention":     "RetainsOnMirror",
 	"ACLSync":             "ReplacesACLs",
 	"ELRUpkeep":           "KeepsELRSafe",

@@ -124,6 +124,10 @@ type MetadataResponse struct {
 	Cluster     id.Cluster
 	Brokers     id.Set // the live ones
 	Correlation uint32
+
+	// CreatedAt is the metadata offset at which the topic was created, and orders topics that have had the same id. It is 0 without
+	// source-leader=synced, and from an unmodified broker.
+	CreatedAt int64
 }
 
 // InitProducerIdRequest asks any broker for a producer id, or the coordinator of a transactional id for the id and the

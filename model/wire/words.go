@@ -61,7 +61,8 @@ func (b *MetadataRequest) Words(dst []uint64) []uint64 {
 
 // Words of the message; see Body.
 func (b *MetadataResponse) Words(dst []uint64) []uint64 {
-	return append(dst, uint64(b.Partition.Word()), uint64(b.Code), uint64(b.Leader), uint64(b.LeaderEpoch), uint64(b.Partitions), uint64(b.Cluster), uint64(b.Brokers), record.TextWord(b.Name))
+	dst = append(dst, uint64(b.Partition.Word()), uint64(b.Code), uint64(b.Leader), uint64(b.LeaderEpoch), uint64(b.Partitions))
+	return append(dst, uint64(b.Cluster), uint64(b.Brokers), record.TextWord(b.Name), uint64(b.CreatedAt))
 }
 
 // Words of the message; see Body.

@@ -85,6 +85,15 @@ func (s *Hosts) Scan(env Env) {
 	}
 }
 
+// SyncSourceLeaders asks the source who leads each partition whose machine is fetching (source-leader=synced).
+func (s *Hosts) SyncSourceLeaders(env Env) {
+	for _, h := range s.list {
+		if h.call(leader.Fetch) != nil || h.call(leader.Refill) != nil {
+			h.source.newest.Sync(h.mirror, h.id, env.NextCorrelation, env.Env)
+		}
+	}
+}
+
 // Fired handles the timeout or back-off of a request.
 func (s *Hosts) Fired(t node.Timer, env Env) {
 	if h := s.find(t.Partition); h != nil {

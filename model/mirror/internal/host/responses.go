@@ -17,6 +17,9 @@ import (
 
 // responded handles a response, if an attempt in flight waits for it.
 func (p partition) responded(from id.Node, correlation uint32, body wire.Body) {
+	if res, ok := body.(*wire.MetadataResponse); ok && p.source.newest.Synced(p.mirror, res, p.Env.Env) {
+		return
+	}
 	i := slices.IndexFunc(p.calls, func(c call) bool { return c.inFlight && c.Kind != leader.Sleep && c.correlation == correlation })
 	if i < 0 {
 		return
@@ -40,7 +43,7 @@ func (p partition) responded(from id.Node, correlation uint32, body wire.Body) {
 	case *wire.FetchResponse:
 		// This broker's earlier fetches as a follower have correlation ids of their own.
 		if (c.Kind == leader.Fetch || c.Kind == leader.Refill) && from == c.to {
-			p.fetchResponded(c, res)
+			p.fetchResponded(c, p.source.newest.Screen(from, res))
 		}
 	case *wire.BumpLeaderEpochResponse:
 		if res.Code != wire.OK { // success shows in the metadata
@@ -164,7 +167,7 @@ func (p partition) sourceFound(c *call, res *wire.MetadataResponse) {
 	switch failure := p.sourceAnswered(res.Cluster, noTopic, noPartition); {
 	case failure != "":
 		p.answer(leader.Input{Kind: c.Kind, Failure: failure})
-	case res.Code != wire.OK, res.LeaderEpoch < c.Epoch: // no leader, or stale metadata
+	case res.Code != wire.OK, res.LeaderEpoch < c.Epoch, !p.source.newest.Admit(res, p.Env.Env): // no leader, or stale metadata
 		p.backOff(c)
 	default:
 		p.source.leader, p.source.leaderEpoch = res.Leader, res.LeaderEpoch

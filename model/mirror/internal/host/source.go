@@ -3,6 +3,7 @@ package host
 import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/leader"
+	"mirrorsim/model/mirror/internal/sourceleader"
 )
 
 // sourceState is what the host knows about the source's brokers, which it asks in turn. One broker may be down or have stale metadata,
@@ -10,6 +11,7 @@ import (
 type sourceState struct {
 	leader      id.Node // found last, or id.None
 	leaderEpoch int32
+	newest      sourceleader.Tracker
 
 	turn                 uint8
 	asked                id.Node // the broker whose turn it is

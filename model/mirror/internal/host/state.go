@@ -43,6 +43,7 @@ func (s *Hosts) AppendState(dst []byte) []byte {
 			dst = c.pending.AppendState(dst)
 		}
 		dst = h.side.AppendState(binary.AppendUvarint(dst, uint64(d)))
+		dst = h.source.newest.AppendState(dst)
 	}
 	for _, x := range s.held {
 		dst = binary.AppendUvarint(dst, uint64(x.Word()))
