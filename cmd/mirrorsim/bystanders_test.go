@@ -15,6 +15,8 @@ const (
 	backwardStart = "Caused by line [0-9]+ .`start orders in back`.: it made east a copy of west"
 	briefCut      = "until same-log east/orders west/orders\nfault cut east>west for 10s\n"
 	fillEast      = "fault disk-full east0\nfault disk-full east1\n"
+	declareEast   = "cluster east"
+	lateHalt      = "setting full-disk-halt=24h\n"
 	expectedError = "expect error last=INVALID_CLUSTER_MIRROR_STATE\n"
 )
 
@@ -49,7 +51,7 @@ func TestFollowingTheRemedyForRereadingPasses(t *testing.T) {
 	checkEachVariant(t, bystanderInputs, map[string]runbookVariant{
 		"before the consume step": {early, []string{consume, "wait 2m\n" + consume}, passes},
 		"after a brief cut":       {early, []string{consume, briefCut + "wait 2m\n" + consume}, passes},
-		"with full disks":         {early, []string{consume, fillEast + "wait 2m\n" + consume}, passes},
+		"with full disks":         {early, []string{declareEast, lateHalt + declareEast, consume, fillEast + "wait 2m\n" + consume}, passes},
 		"before the stop":         {"healthy-rewind-blamed", []string{stop, "wait 2m\n" + stop}, passes},
 	})
 }

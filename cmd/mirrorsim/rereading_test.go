@@ -59,7 +59,10 @@ func TestRereadingAfterAFault(t *testing.T) {
 			"start orders", "fault in 1s delay east>west by=80ms\nstart orders"),
 		"the source's disks are full": earlyMove(
 			rightResult{want: resumedBehind + lateCommit + ".`consume g west/orders-.`.. Add `wait 2m`"},
-			consumeWest, fillEast+consumeWest),
+			declareEast, lateHalt+declareEast, consumeWest, fillEast+consumeWest),
+		"the source halts on full disks": earlyMove(
+			rightResult{want: resumedBehind + lateCommit + ".`fault disk-full east1`", unwanted: anyWait},
+			consumeWest, copyCaughtUp+fillEast+consumeWest),
 		"the link is cut briefly": earlyMove(
 			rightResult{want: resumedBehind + lateCommit + ".`consume g west/orders-.`.. Add `wait 2m`"},
 			consumeWest, briefCut+consumeWest),

@@ -326,7 +326,7 @@ func (q *inquiry) findOutage(m moment, a, b id.Cluster) *step {
 		ends := []string{q.clusterOf(target.Node), q.clusterOf(target.Peer)}
 		cuts := k == faults.Cut || k == faults.Delay
 		separates := cuts && a != b && slices.Contains(ends, q.name(a)) && slices.Contains(ends, q.name(b))
-		silences := k.Downs() || k == faults.Shutdown || k == faults.Pause || k == faults.Isolate && a != b
+		silences := q.kills(k) || k == faults.Shutdown || k == faults.Pause || k == faults.Isolate && a != b
 		if target.Peer == "" && (silences || cuts) {
 			down = append(down, target.Node)
 			separates = q.allDown(a, down) || q.allDown(b, down)

@@ -59,6 +59,7 @@ type Journal struct {
 	addedNotes  []string
 
 	fullDisks      id.Set
+	hasHalted      bool // a full disk has halted a broker. A scenario can delay that beyond its end
 	frozen         id.Set
 	stopOps        map[uint32]bool
 	failedOps      map[uint32]bool // the admin operations that have returned an error

@@ -66,7 +66,7 @@ func (q *inquiry) faulted(b breach.Breach, w *entry) cause {
 	}
 	down := firstInTime(func(s *step) bool {
 		f := q.faultOn(s, w.cluster, gone)
-		return w.cluster == b.Cluster && f != nil && (f.Kind.Downs() || f.Kind == faults.DiskError)
+		return w.cluster == b.Cluster && f != nil && (q.kills(f.Kind) || f.Kind == faults.DiskError)
 	})
 	lacks := "the records"
 	if log := q.ledger.StandingLog(q.ledger.Seek(q.report.Partition), b.Cluster); log != nil && w.batch != nil && log.Mirrors(w.batch) {
@@ -109,10 +109,13 @@ func (q *inquiry) deposer(change *entry) *step {
 			return false
 		}
 		hitsLeader := f.Target.Role != "" || f.Target.Node == q.names.Node(change.oldLeader) || f.Target.Node == q.name(change.cluster)
-		silences := f.Kind.Downs() || slices.Contains([]faults.Kind{faults.Shutdown, faults.DiskError, faults.Pause, faults.Cut}, f.Kind)
+		silences := q.kills(f.Kind) || slices.Contains([]faults.Kind{faults.Shutdown, faults.DiskError, faults.Pause, faults.Cut}, f.Kind)
 		return hitsLeader && silences
 	})
 }
+
+// kills reports whether a fault of kind k ends its target's process in this run without a controlled shutdown.
+func (q *inquiry) kills(k faults.Kind) bool { return k.Downs() || k == faults.DiskFull && q.hasHalted }
 
 // faultOn returns the fault of step s, if it was due by m and its target can be on cluster c. Otherwise it returns nil.
 func (q *inquiry) faultOn(s *step, c id.Cluster, m moment) *faults.Fault {

@@ -100,6 +100,7 @@ func (j *Journal) watchOutages(l *ledger.Ledger, e *event.Event) {
 	case event.NodeSet:
 		j.noteHindrance(l, e.Node, typed.AsNodeSet(e))
 	case event.Crashed:
+		j.hasHalted = j.hasHalted || typed.AsCrashed(e).Cause == event.FullDiskHalt
 		j.noteHindrance(l, e.Node, typed.NodeSet{Hindrance: event.Paused}) // a pause ends with the process
 	case event.LinkSet:
 		if l.Cluster(e.Node) == l.Cluster(typed.AsLinkSet(e).To) {

@@ -199,13 +199,13 @@ func orResetToEarliest(c cause) cause {
 	return c.advise("Use reset=earliest.")
 }
 
-// sourceIsDown reports whether the source takes no writes at m, although it is no copy itself and no fault has filled a disk there. A
-// wait may then bring no sync.
+// sourceIsDown reports whether the source takes no writes at m, although it is no copy itself and no broker there keeps
+// running on a full disk. A wait may then bring no sync.
 func (u unsyncedOffset) sourceIsDown(m moment) bool {
 	isCopy := last(u.ofTopic, m, desired(record.WantMirroring, u.source)) != nil && u.stopInForce(u.source, m) == nil
 	filled := last(u.steps(), m, func(s *step) bool {
 		fault := u.faultOn(s, u.source, m)
-		return fault != nil && fault.Kind == faults.DiskFull && !u.healed(s, s.Do.(*format.Fault), m)
+		return fault != nil && fault.Kind == faults.DiskFull && !u.kills(fault.Kind) && !u.healed(s, s.Do.(*format.Fault), m)
 	})
 	return !isCopy && filled == nil && u.takesNoWrites(u.source, m)
 }

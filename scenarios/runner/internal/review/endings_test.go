@@ -1,6 +1,7 @@
 package review_test
 
 import (
+	"strings"
 	"testing"
 
 	"mirrorsim/scenarios/runner"
@@ -114,12 +115,13 @@ wait 1m
 
 func TestAHealthyStateDoesNotAcceptAnOutage(t *testing.T) {
 	const outage = "stop t in m; until writable B/t; start t in back; until same-log B/t A/t; fault disk-full b0; wait 1m; expect no-loss; "
+	neverHalts := strings.Replace(threeSites, "cluster ", "setting full-disk-halt=24h\ncluster ", 1)
 	for expectation, warns := range map[string]bool{
 		"expect state B/t=STOPPED":   true,
 		"expect state A/t=MIRRORING": true,
 		"expect isr A/t=1":           true,
 		"expect isr B/t=1":           false,
 	} {
-		requireWarnings(t, "hardened", threeSites+steps(outage+expectation), kindIf(warns, runner.EndsUnwritable)...)
+		requireWarnings(t, "hardened", neverHalts+steps(outage+expectation), kindIf(warns, runner.EndsUnwritable)...)
 	}
 }

@@ -22,7 +22,7 @@ type Use struct {
 	Hosted    func() bool      // for a fault of one log: whether the broker has that log, which it may get later
 	Refusal   func() wire.Code // for a fault that is an election
 
-	// KeepsDown has the nodes that it has crashed or shut down. The owner of the Use removes those that start again.
+	// KeepsDown has the nodes that it takes down. The owner of the Use removes those that start again.
 	KeepsDown []id.Node
 	// Reconnected says that it healed a crashed node, and thereby links that were cut for the node's whole cluster.
 	Reconnected bool
@@ -76,9 +76,9 @@ func (u *Use) noteEffect(r injector, f faults.Fault, reported bool) {
 	}
 }
 
-// downedBy returns the nodes that f, which is about to be applied, crashes or shuts down.
+// downedBy returns the nodes that f, which is about to be applied, crashes, shuts down or will halt.
 func (r injector) downedBy(f faults.Fault) (nodes []id.Node) {
-	if f.Kind.Downs() || f.Kind == faults.Shutdown {
+	if f.Kind.Downs() || f.Kind == faults.Shutdown || f.Kind == faults.DiskFull {
 		for _, x := range r.resolve(f) {
 			nodes = append(nodes, x.Node)
 		}
