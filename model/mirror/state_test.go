@@ -17,7 +17,7 @@ import (
 func TestStateTellsFieldsApart(t *testing.T) {
 	found := apart.Found(t, 15)
 	state := func(m *Manager) []byte { return m.AppendState(nil) }
-	omitted := []string{".offsets.correlation", ".last"} // only the reload checks read last
+	omitted := []string{".offsets.correlation", ".newest.correlation", ".last"} // only the reload checks read last
 	for _, w := range []string{".wait", ".fetcher.wait", ".store.wait"} {
 		omitted = append(omitted, w+".timer", w+".correlation", w+".failpoint")
 	}

@@ -13,7 +13,7 @@ func (SourceLeader) decision() Decision {
 	return decide("D83", "source-leader", "When does a running fetcher move to the source's new leader?",
 		"docs/protocol.md, section 10",
 		option("cached", "Only when a fetch fails. A deposed leader that still answers keeps it."),
-		option("synced", "Also when a metadata sync finds another leader in a newer epoch. Older epochs are ignored from then on."))
+		option("synced", "When a fetch fails, or a metadata sync finds another leader in a newer epoch. It then ignores older epochs."))
 }
 
 // SyncsSourceLeader reports whether the metadata sync moves a fetcher to the source's new leader (D83).

@@ -11,6 +11,9 @@ import (
 // customRules are the decisions that a protocol.Rules can replace.
 var customRules = []string{"epoch-source", "alignment-truncation", "stop-bump"}
 
+// laterDecisions were added after histories began to list their options, so a released history may lack them.
+var laterDecisions = []string{"source-leader"}
+
 // options checks the header's protocol options, if it has any. With one missing or misspelled, kip-step would check the wrong steps.
 func (b *headerBuilder) options(options map[string]string) {
 	if len(options) == 0 {
@@ -21,6 +24,7 @@ func (b *headerBuilder) options(options map[string]string) {
 		token, ok := options[d.Name]
 		var unknown *protocol.UnknownError
 		switch {
+		case !ok && slices.Contains(laterDecisions, d.Name):
 		case !ok:
 			b.fail(d.Name, "options lacks this decision", "every decision, as `mirrorsim run --history` writes them")
 		case token == "custom" && slices.Contains(customRules, d.Name):

@@ -26,6 +26,7 @@ func TestHeaderOptions(t *testing.T) {
 		"no such custom rule": {"stop-order", "custom", "options.stop-order has an unknown value"},
 		"a wrong token":       {"marker", "epochs", "options.marker has an unknown value"},
 		"a missing decision":  {"marker", "", "options lacks this decision"},
+		"a later decision":    {"source-leader", "", ""},
 		"an unknown decision": {"markers", "epoch", "options has an unknown decision"},
 		"no leader":           {"leader", "", "options.leader is missing"},
 	} {

@@ -79,11 +79,8 @@ func (t *Tracker) Screen(from id.Node, res *wire.FetchResponse) *wire.FetchRespo
 		Correlation: res.Correlation}
 }
 
-// AppendState appends the tracker's state without its correlation id, and nothing for the zero value.
+// AppendState appends the tracker's state, without its correlation id.
 func (t *Tracker) AppendState(dst []byte) []byte {
-	if !t.known {
-		return dst
-	}
-	dst = append(dst, 'l', byte(t.leader), t.turn, id.Bit(t.correlation != 0))
+	dst = append(dst, byte(t.leader), t.turn, id.Bit(t.known)|id.Bit(t.correlation != 0)<<1)
 	return binary.AppendVarint(binary.AppendVarint(dst, t.term.createdAt), int64(t.term.epoch))
 }
