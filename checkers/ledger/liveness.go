@@ -38,7 +38,7 @@ type Task struct {
 }
 
 // Pending is everything that is not as the second phase of a run asks for, while the brokers of core are up, and the
-// others down for good. It is ordered by partition, cluster and property.
+// others are down or keep their faults for good. It is ordered by partition, cluster and property.
 //
 // A cluster without a broker in the core is lost: nothing is asked of it, and no partition is asked to catch up with it.
 func (l *Ledger) Pending(core id.Set) []Pending {
@@ -161,9 +161,10 @@ func (l *Ledger) lost(c id.Cluster, core id.Set) bool {
 func (l *Ledger) PendingOf(t Task, core id.Set) (Pending, bool) {
 	p := Pending{Property: t.Property, Cluster: t.Cluster, Partition: t.Pt.ID, RetryStart: optionalRetryStart(l, t, core)}
 	at := depend.At(t.Cluster, t.Pt.ID)
+	lasting := lastingFaults{l, core}
 	switch t.Property {
 	case property.IsrHeals:
-		p.Why, p.Facts = l.unhealed(t.Cp, core)
+		p.Why, p.Facts = l.unhealed(t.Cp, core, lasting.mayStayInISR(placed{t.Pt, t.Cluster}))
 		if s := l.LeaderLog(t.Pt, t.Cluster); s != nil && len(s.Log) > 0 && s.Log[len(s.Log)-1].Now == nil {
 			// The log ends in a compaction gap, which a follower cannot cross until a batch follows it.
 			p.Excuse = l.DamageTo(at.Log(committed.Offsets(s.End, s.End)))
@@ -179,6 +180,9 @@ func (l *Ledger) PendingOf(t Task, core id.Set) (Pending, bool) {
 			p.Why, p.Facts = l.unretried(t, core)
 		}
 		p.Accepted = l.awaitsReplica(t, core) || l.awaitsChain(t, core) || l.awaitsDeletion(t, core)
+		if p.Why == "" && lasting.missesSource(t) {
+			p.Why, p.Facts, p.Accepted = lasting.judgeMissedSource(t)
+		}
 		p.Excuse = l.DamageTo(at.MirrorStates())
 	case property.LagDrains:
 		p.Why, p.Facts = l.lagging(t)
@@ -199,6 +203,11 @@ func (l *Ledger) PendingOf(t Task, core id.Set) (Pending, bool) {
 		p.Why, p.Facts, p.Accepted = l.unread(t, core)
 		if t.read.committed { // derived, like everything about transactions
 			p.Excuse = cmp.Or(l.damageToLastStable(t), l.damageToProcessor(t))
+		}
+	}
+	if p.Why != "" {
+		if obstacle := lasting.obstacle(t); obstacle != "" {
+			p.Why, p.Accepted = p.Why+"; "+obstacle, true
 		}
 	}
 	return p, p.Why != ""
@@ -284,12 +293,12 @@ func (l *Ledger) Endless(t Task, core id.Set) bool {
 	return false
 }
 
-func (l *Ledger) unhealed(cp *ClusterPart, core id.Set) (string, [2]string) {
+func (l *Ledger) unhealed(cp *ClusterPart, core, harmless id.Set) (string, [2]string) {
 	if cp.Leader == id.None {
 		return "has no leader; its electable replicas are" + l.set(cp.Electable()),
 			[2]string{"the live brokers are" + l.set(core), "the metadata log names no leader"}
 	}
-	if dead := cp.ISR &^ core; dead != 0 {
+	if dead := cp.ISR &^ core &^ harmless; dead != 0 {
 		return "still has" + l.set(dead) + " in its ISR, which is" + l.set(cp.ISR),
 			[2]string{"the live brokers are" + l.set(core), "the ISR is" + l.set(cp.ISR)}
 	}

@@ -141,9 +141,9 @@ func (l *Ledger) foldMirrorActivity(pt *Part, c id.Cluster, e *event.Event) {
 	case event.Aligned:
 		cp.Aligned = cp.Aligned || typed.AsAligned(e).Initial // an initial state declares it; within a run only a fetch proves it
 	case event.MirrorFetchStarted:
-		cp.Heard.Known, cp.Halted = false, false
+		cp.Heard.Known, cp.Halted = cp.outranks(e.Node), false
 	case event.MirrorFetchStopped:
-		cp.Heard.Known, cp.Halted = false, true
+		cp.Heard.Known, cp.Halted = cp.outranks(e.Node), true
 	case event.MirrorFetched:
 		fetch := typed.AsMirrorFetched(e)
 		cp.foldFetched(e.Node, fetch)

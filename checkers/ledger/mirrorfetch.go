@@ -57,10 +57,16 @@ func (l *Ledger) betweenLeaders(pt *Part, c id.Cluster, fetcher id.Node, fetch t
 		destination.Leader == fetcher && destination.LeaderEpoch == fetch.LeaderEpoch
 }
 
+// outranks reports whether Heard is the current leader's, and fetcher is another broker. A deposed leader that has not heard of its
+// successor keeps fetching, which says nothing about the partition's lag.
+func (cp *ClusterPart) outranks(fetcher id.Node) bool {
+	return cp.Heard.Known && cp.Heard.Node == cp.Leader && fetcher != cp.Leader
+}
+
 // foldFetched keeps the source's high watermark from a mirror fetch, for computing the lag. After a divergence the logs differ, so
 // the lag is unknown.
 func (cp *ClusterPart) foldFetched(fetcher id.Node, fetch typed.MirrorFetched) {
-	if fetch.Code != wire.OK {
+	if fetch.Code != wire.OK || cp.outranks(fetcher) {
 		return
 	}
 	if fetch.Diverging {

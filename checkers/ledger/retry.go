@@ -14,16 +14,22 @@ type retry struct {
 	underWay bool          // the state that it failed from is stored, and FAILED is not yet
 	since    id.Duration   // when that state, or FAILED, was stored
 	longest  id.Duration   // that a retry which failed again has taken; 0 before one has
+
+	undisturbed int // the retries in a row that have failed although no fault, leader or ISR had changed since before they began
 }
 
-// fold applies a state that was stored at the time now. A new leader that stores the same state again continues the retry.
-func (r *retry) fold(stored typed.StateStored, now id.Duration) {
+// fold applies a state that was stored at the time now. A new leader that stores the same state again continues the retry. calm is
+// when a fault, a leader or an ISR last changed.
+func (r *retry) fold(stored typed.StateStored, now, calm id.Duration) {
 	from, to := stored.Before, stored.State
 	switch {
 	case to == record.Failed && stored.Reason != r.reason:
 		*r = retry{reason: stored.Reason, since: now}
 	case to == record.Failed && r.underWay:
 		r.longest = max(r.longest, now-r.since)
+		if r.undisturbed++; r.since <= calm {
+			r.undisturbed = 0
+		}
 		r.underWay, r.since = false, now
 	case from == record.Failed && (to == record.Preparing || to == record.Mirroring):
 		r.underWay, r.since = true, now

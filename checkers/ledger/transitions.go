@@ -41,7 +41,7 @@ func (l *Ledger) foldStateStored(cp *ClusterPart, c id.Cluster, e *event.Event) 
 	x, deposed := l.Entry(cp, stored.Mirror), l.DeposedCoordinator(c, e.Node)
 	if !deposed { // else its successor has stored what counts
 		cp.Failure.fold(stored, l.Now)
-		cp.retry.fold(stored, e.At)
+		cp.retry.fold(stored, e.At, l.Calm)
 	}
 	if stored.Reason == record.PositionMissing && cp.unmirrored.Has(stored.Writer) {
 		cp.Failure.guards = true // a deposed coordinator's write can be committed too, and the next leader only repeats it

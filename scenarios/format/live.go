@@ -13,6 +13,7 @@ import (
 //	live
 //	live core=a0,a1,b0 within 5m
 //	live read-back
+//	live core=a1,a2,b0 keep-faults
 //
 // The brokers of the core are well again, and so are the links between all nodes that are up, the clients, the admins,
 // and the controllers and metadata logs of the clusters that have a broker in the core. Every other broker is down for
@@ -24,6 +25,9 @@ type Live struct {
 	Within id.Duration // 0: DefaultLive
 	// ReadBack ends the phase by reading every cluster's metadata, offsets and logs, electing each replica in turn.
 	ReadBack bool
+	// KeepFaults leaves the brokers outside the core as they are, instead of shutting them down. The faults that are in force on them
+	// and on their links never end. It needs a Core.
+	KeepFaults bool
 }
 
 // DefaultLive is how long the second phase may take that names no time: a session, the replica lag, a scan and the
@@ -44,8 +48,13 @@ func parseLive(l *line) Act {
 		l.next++
 		a.Core = l.core("core="+word, strings.Split(word, ","))
 	}
+	a.KeepFaults = l.skip("keep-faults")
 	a.Within = l.positiveAfter("within", "the timeout cannot be zero")
 	a.ReadBack = l.skip("read-back")
+	if a.KeepFaults = a.KeepFaults || l.skip("keep-faults"); a.KeepFaults && a.Core == nil {
+		l.fail("keep-faults", "only brokers outside the core keep their faults, and the default core has all brokers",
+			"live core=BROKER,... keep-faults")
+	}
 	return a
 }
 
@@ -91,6 +100,7 @@ func (a *Live) Keyword() string { return "live" }
 func (a *Live) AppendText(dst []byte) []byte {
 	dst = append(dst, "live"...)
 	dst = appendList(dst, "core", a.Core)
+	dst = appendFlag(dst, " keep-faults", a.KeepFaults)
 	if a.Within != 0 {
 		dst = append(dst, " within "+a.Within.String()...)
 	}
@@ -103,7 +113,7 @@ func (a *Live) Simpler() (list []Act) {
 		list = append(list, &Live{Within: a.Within, ReadBack: a.ReadBack})
 	}
 	if a.ReadBack {
-		list = append(list, &Live{Core: a.Core, Within: a.Within})
+		list = append(list, &Live{Core: a.Core, Within: a.Within, KeepFaults: a.KeepFaults})
 	}
 	return list
 }

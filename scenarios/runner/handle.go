@@ -50,8 +50,8 @@ func (h handle) SyncsGroup(c id.Cluster, m id.Mirror, group id.Node) bool {
 
 func (handle) In(w *sim.World) strike.Run { return handle{runOf(w)} }
 
-func (h handle) After(d id.Duration, kind faults.Kind, do func(strike.Run)) {
-	h.r.after(d, kind, func(r *Execution) { do(handle{r}) })
+func (h handle) After(d id.Duration, kind faults.Kind, target id.Node, do func(strike.Run)) {
+	h.r.after(d, kind, target, func(r *Execution) { do(handle{r}) })
 }
 
 func (h handle) FaultsEnded() bool { return h.r.FaultsEnd }
@@ -150,9 +150,9 @@ func (h handle) RunUntil(at id.Duration) { h.r.until(never, at) }
 
 func (h handle) Ended() bool { return h.r.ended() }
 
-func (h handle) BeginPhase() {
+func (h handle) BeginPhase(kept id.Set) {
 	h.r.review.BeginLivenessPhase()
-	h.r.finishFaults()
+	h.r.finishFaults(kept)
 	h.r.Due = nil
 	h.r.watchToChange().cover.Over = true
 }

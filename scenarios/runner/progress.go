@@ -77,6 +77,8 @@ type timed struct {
 	Line int // of the step that began it; 0: none did
 	Kind faults.Kind
 	do   func(*Execution)
+
+	target id.Node // the first node that the fault has hit; id.None if it has not fired yet
 }
 
 // stepLimit bounds a step that waits for operations of clients: longer than delivery.timeout.ms and the admin's time-out.
@@ -319,8 +321,8 @@ func (r *Execution) failed() bool {
 }
 
 // after has a fault of that kind ended at a later time of the run, whatever the steps do meanwhile.
-func (r *Execution) after(d id.Duration, of faults.Kind, do func(*Execution)) {
-	t := timed{At: r.World.Now() + d, Kind: of, do: do}
+func (r *Execution) after(d id.Duration, of faults.Kind, target id.Node, do func(*Execution)) {
+	t := timed{At: r.World.Now() + d, Kind: of, do: do, target: target}
 	if r.doing != nil {
 		t.Line = r.doing.Line
 	}
@@ -328,10 +330,10 @@ func (r *Execution) after(d id.Duration, of faults.Kind, do func(*Execution)) {
 	r.Due = slices.Insert(r.Due, i, t)
 }
 
-// finishFaults ends the temporary faults that healing a node does not: corruptions and shutdowns.
-func (r *Execution) finishFaults() {
+// finishFaults ends the temporary faults that healing a node does not: corruptions, and shutdowns of brokers that are not in kept.
+func (r *Execution) finishFaults(kept id.Set) {
 	for _, t := range r.Due {
-		if t.Kind == faults.Corrupt || t.Kind == faults.Shutdown {
+		if t.Kind == faults.Corrupt || t.Kind == faults.Shutdown && !kept.Has(t.target) {
 			t.do(r)
 		}
 	}

@@ -286,7 +286,7 @@ func transactUnderFaults(t *testing.T, seed uint64) {
 		if down != id.None && draw.IntN(2) == 0 {
 			x.World.Restart(down)
 		} else if down != id.None {
-			x.after(30*id.Second, faults.Crash, func(*Execution) { x.World.Restart(down) })
+			x.after(30*id.Second, faults.Crash, id.None, func(*Execution) { x.World.Restart(down) })
 		}
 		commit := draw.IntN(3) > 0
 		code := x.end(0, commit)

@@ -9,5 +9,7 @@
 // A partition that may stay FAILED is still retried, so the end of the phase can fall within a retry. The phase then goes on until that
 // retry has ended. A retry that takes longer than the whole phase hangs, and is a violation.
 //
+// With keep-faults, the brokers outside the core are left as they are. The ledger decides which waits Kafka would have too.
+//
 // A phase runs to its end within one call, so no fork happens during it, and the package has no state to clone.
 package live

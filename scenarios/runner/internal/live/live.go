@@ -18,25 +18,27 @@ const liveStep = 250 * id.Millisecond
 // converge heals the core, makes every other fault permanent, and runs until ready reports true and nothing is pending. It judges what
 // is still pending after the given time, and returns the core with the brokers that it had to add. A generated run with a hot loop has
 // already failed and would spend the whole phase in that loop, so it is not judged.
-func (r phase) converge(core id.Set, within id.Duration, keepMinISR bool, ready func() bool) (_ id.Set, judged bool) {
+func (r phase) converge(core id.Set, within id.Duration, ready func() bool) (_ id.Set, judged bool) {
 	r.Sim().SetNetwork(sim.Network{})
 	r.Sim().Disarm()
-	r.Sim().ReleaseAll()
-	r.BeginPhase()
-	limit := r.Sim().Now() + within
+	r.BeginPhase(r.kept(core))
+	noticed, limit := r.Sim().Now()+r.timeToNotice(), r.Sim().Now()+within
 	seeded := r.Generated()
 	for {
 		if seeded && r.Suite().Count(checkers.NoHotLoop) > 0 {
 			return core, false
 		}
 		// A fault may have hit just before the phase, and the metadata log names an ISR without the core only now.
-		if core = r.widen(core); keepMinISR {
-			core = r.withMinISR(core)
-		}
+		core = r.withNeeded(core)
+		r.releaseMessages(r.kept(core))
 		r.settleNodes(r.upForGood(core))
 		pending := r.Ledger().Pending(core)
 		end := phaseEnd(pending, limit, within)
-		if ready() && filter.ExclusionsSettled(r) && len(pending) == 0 || r.Sim().Now() >= end || r.Ended() {
+		done := ready() && filter.ExclusionsSettled(r) && len(pending) == 0
+		if done {
+			end = min(end, noticed)
+		}
+		if r.Sim().Now() >= end || r.Ended() {
 			break
 		}
 		r.awaitEvent(end)
@@ -76,6 +78,17 @@ func (r phase) core(a *format.Live) id.Set {
 	}
 	for n := 0; n < r.Layout().Brokers && len(a.Core) == 0; n++ {
 		core = core.With(id.Node(n))
+	}
+	return core
+}
+
+// withNeeded adds the brokers to the core that a partition cannot do without.
+func (r phase) withNeeded(core id.Set) id.Set {
+	if r.keepFaults {
+		return r.withMissed(core)
+	}
+	if core = r.widen(core); r.keepMinISR {
+		return r.withMinISR(core)
 	}
 	return core
 }
@@ -133,11 +146,11 @@ func (r phase) upForGood(core id.Set) []bool {
 	return up
 }
 
-// settleNodes takes down for good what is not to be up, heals the links between the other nodes, and starts those that
-// are down.
+// settleNodes takes down for good what is not to be up, unless it keeps its faults. It heals the links between the other nodes, and
+// starts those that are down.
 func (r phase) settleNodes(up []bool) {
 	for n := range up {
-		if !up[n] {
+		if !up[n] && !r.keepFaults {
 			r.Sim().Crash(id.Node(n), nil)
 		}
 		for m := range up {

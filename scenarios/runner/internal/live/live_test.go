@@ -44,7 +44,7 @@ func (twoClusters) Layout() *env.Layout {
 }
 
 func TestAClusterWithoutACoreBrokerIsLostButItsClientsStay(t *testing.T) {
-	r := phase{twoClusters{}}
+	r := phase{Run: twoClusters{}}
 	for _, c := range []struct {
 		core []string
 		want []bool

@@ -17,6 +17,10 @@ func (r phase) readBack(core id.Set) {
 	if r.Lean() || r.pending(core) {
 		return
 	}
+	if r.keepFaults && len(r.Ledger().Pending(core)) > 0 {
+		r.StepUnused("did not read back, because a lasting fault blocks a partition", "remove `read-back`")
+		return
+	}
 	r.StopClock()
 	if in := &r.Layout().Scenario.Initial; len(in.Logs)+len(in.Offsets) > 0 {
 		r.StepUnused("is not judged in a scenario with an initial state", "remove `read-back`, or build the state with steps")
@@ -24,14 +28,14 @@ func (r phase) readBack(core id.Set) {
 	for deadline := r.Sim().Now() + format.DefaultLive; r.changing(core) && r.Sim().Now() < deadline && !r.Ended(); {
 		r.RunUntil(r.Sim().Now() + 2*id.Second)
 	}
-	layout := r.Layout()
+	layout, serving := r.Layout(), core|r.leadersAmong(r.kept(core))
 	var clusters []readback.Cluster
 	for c, admin := range layout.Admin {
 		if !r.holds(core, id.Cluster(c)) {
 			continue
 		}
 		clusters = append(clusters, readback.Cluster{ID: id.Cluster(c), Admin: admin,
-			Brokers:  slices.DeleteFunc(layout.BrokersOf(id.Cluster(c)), func(n id.Node) bool { return !core.Has(n) }),
+			Brokers:  slices.DeleteFunc(layout.BrokersOf(id.Cluster(c)), func(n id.Node) bool { return !serving.Has(n) }),
 			Internal: []id.Topic{r.DeclaredTopic(id.Cluster(c), format.StateTopic), r.DeclaredTopic(id.Cluster(c), format.GroupTopic)}})
 	}
 	reader := readback.New(r.Sim(), clusters, layout.Groups(), len(layout.Names.Mirrors), layout.SettlingTime())
@@ -51,6 +55,18 @@ func (r phase) readBack(core id.Set) {
 		}
 		r.RunUntil(r.Sim().Now() + pause)
 	}
+}
+
+// leadersAmong returns those of some brokers that lead a partition. One that keeps its fault still can, if that hinders nobody.
+func (r phase) leadersAmong(candidates id.Set) (brokers id.Set) {
+	for _, pt := range r.Ledger().Parts {
+		for _, cp := range pt.In {
+			if cp.Registered && candidates.Has(cp.Leader) {
+				brokers = brokers.With(cp.Leader)
+			}
+		}
+	}
+	return brokers
 }
 
 // place is a partition on one cluster.

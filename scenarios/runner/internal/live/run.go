@@ -24,8 +24,9 @@ type Run interface {
 	RunUntil(at id.Duration)
 	// Ended reports whether an assertion, the bound on work or the caller has ended the run.
 	Ended() bool
-	// BeginPhase ends the temporary faults that healing a node does not end, and cancels all other scheduled faults.
-	BeginPhase()
+	// BeginPhase ends the temporary faults that healing a node does not end, and cancels all other scheduled faults. A shutdown of a
+	// broker in kept never ends.
+	BeginPhase(kept id.Set)
 	// JudgePhase judges what is still pending.
 	JudgePhase(core id.Set, within id.Duration)
 	// StopClock ends the retention checks.
@@ -40,12 +41,20 @@ type Run interface {
 }
 
 // phase is the liveness phase of one run.
-type phase struct{ Run }
+type phase struct {
+	Run
+	keepFaults bool // the brokers outside the core stay as they are, and are not shut down
+	keepMinISR bool // the core gets the replicas that min.insync.replicas needs
+}
 
 // Step runs the liveness phase of a live step, and its read-back.
 func Step(run Run, a *format.Live) {
-	r := phase{run}
-	core, judged := r.converge(r.core(a), a.Limit(), a.ReadBack, func() bool { return true })
+	r := phase{Run: run, keepFaults: a.KeepFaults, keepMinISR: a.ReadBack}
+	named := r.core(a)
+	core, judged := r.converge(named, a.Limit(), func() bool { return true })
+	if judged && r.keepFaults {
+		r.warnOfUntestedBrokers(named, core)
+	}
 	switch {
 	case !judged && !r.Ended():
 		r.CutShort("it had already violated " + checkers.NoHotLoop.String() + "; liveness and the read-back were not checked")
@@ -57,6 +66,6 @@ func Step(run Run, a *format.Live) {
 // Without runs a liveness phase in which the brokers of down stay down, and which lasts at least until ready reports true. It keeps
 // a broker up if a partition needs it for a leader or for min.insync.replicas.
 func Without(run Run, down id.Set, ready func() bool) {
-	r := phase{run}
-	r.converge(r.core(&format.Live{})&^down, format.DefaultLive, true, ready)
+	r := phase{Run: run, keepMinISR: true}
+	r.converge(r.core(&format.Live{})&^down, format.DefaultLive, ready)
 }

@@ -53,7 +53,7 @@ func (r injector) fall(f faults.Fault, background bool) bool {
 		panic("scenarios: the format let a fault pass that cannot be: " + err.Error())
 	}
 	if f.For > 0 {
-		r.After(f.For, f.Kind, func(later Run) {
+		r.After(f.For, f.Kind, at[0].Node, func(later Run) {
 			r := injector{later}
 			if err := f.End(r.Sim(), r.endOutage(f, at, background)...); err != nil {
 				panic("scenarios: a fault fell that cannot end: " + err.Error())

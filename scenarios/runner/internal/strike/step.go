@@ -16,8 +16,8 @@ type Run interface {
 	// In returns the run that goes on in w, which is this run's world or a fork of it.
 	In(w *sim.World) Run
 	// After calls do when d has passed, in this run and in each fork. The liveness phase cancels the call, or makes it early if the kind
-	// is Corrupt or Shutdown.
-	After(d id.Duration, kind faults.Kind, do func(Run))
+	// is Corrupt or Shutdown. target is the first node that the fault has hit, or id.None.
+	After(d id.Duration, kind faults.Kind, target id.Node, do func(Run))
 	// FaultsEnded reports whether faults that have not fired yet never do.
 	FaultsEnded() bool
 	// Outages returns the run's outages, which the caller may change.
@@ -64,7 +64,7 @@ func Step(run Run, a *format.Fault, use *Use) {
 		injector{run}.arm(a.Plan.When, inject)
 		return
 	}
-	run.After(a.In, faults.Heal, func(later Run) { // a kind that the liveness phase cancels
+	run.After(a.In, faults.Heal, id.None, func(later Run) { // a kind that the liveness phase cancels
 		if !later.FaultsEnded() {
 			injector{later}.arm(a.Plan.When, inject)
 		}

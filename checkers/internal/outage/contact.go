@@ -1,0 +1,39 @@
+package outage
+
+import (
+	"slices"
+
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+)
+
+// Cut reports whether the link from one node to another is cut.
+func Cut(s Set, from, to id.Node) bool {
+	return slices.ContainsFunc(s, func(o Outage) bool { return o.Target == Target{Kind: Link, From: from, To: to} && o.Active && o.Drops })
+}
+
+// Loses reports whether messages from one node to another are being lost: the link is cut, or a fault has dropped one since the
+// given time. A fault of messages has no event of its own, so only its effects show that it is in force.
+func Loses(s Set, from, to id.Node, since id.Duration) bool {
+	return Cut(s, from, to) || slices.ContainsFunc(s, func(o Outage) bool {
+		return o.Target == Target{Kind: Message, From: from, To: to} && o.dropped >= since
+	})
+}
+
+// Slowness returns how much a node's faults add to a request and its response, on the slowest of its links. A fault of messages
+// counts if it has delayed one since the given time.
+func Slowness(s Set, n id.Node, since id.Duration) id.Duration {
+	var own, outbound, inbound id.Duration
+	for _, o := range s {
+		switch inForce := o.Active || o.Kind == Message && o.settled >= since; {
+		case !inForce:
+		case o.Kind == Hindered && o.From == n && (o.hindrance == event.SlowInputs || o.hindrance == event.SlowAnswers):
+			own += o.delay
+		case o.From == n:
+			outbound = max(outbound, o.delay)
+		case o.To == n:
+			inbound = max(inbound, o.delay)
+		}
+	}
+	return own + outbound + inbound
+}

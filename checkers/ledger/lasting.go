@@ -1,0 +1,244 @@
+package ledger
+
+import (
+	"slices"
+
+	"mirrorsim/checkers/internal/outage"
+	"mirrorsim/checkers/property"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// lastingFaults decides what the liveness phase may demand while brokers outside the core keep running with their faults. It demands
+// what Kafka survives. The controller replaces a broker whose heartbeats stop or whose log directory fails, and a leader removes a
+// follower that falls behind. Nothing replaces a leader that others cannot reach for as long as its heartbeats arrive.
+//
+// If all those brokers are down, it accepts nothing.
+type lastingFaults struct {
+	ledger *Ledger
+	core   id.Set
+}
+
+// messageFaultWindow is how long a lost or delayed message shows that its fault is in force. No back-off is longer by default.
+const messageFaultWindow = 5 * id.Minute
+
+// hopsPerRequest bounds how often one request meets a slow broker, as a long poll or a forwarded request does, with a margin.
+const hopsPerRequest = 4
+
+// placed is a partition on one cluster.
+type placed struct {
+	pt      *Part
+	cluster id.Cluster
+}
+
+func (p placed) state() *ClusterPart { return p.pt.In[p.cluster] }
+
+// brokers returns the core, and every other broker that has a replica.
+func (f lastingFaults) brokers() id.Set {
+	brokers := f.core
+	for _, pt := range f.ledger.Parts {
+		for _, cp := range pt.In {
+			brokers |= cp.replicas
+		}
+	}
+	return brokers
+}
+
+// anyRunning reports whether one of those outside the core is up.
+func (f lastingFaults) anyRunning() bool { return len(f.up(f.brokers()&^f.core)) > 0 }
+
+// running returns the replicas of p that are outside the core and up.
+func (f lastingFaults) running(p placed) []id.Node { return f.up(p.state().replicas &^ f.core) }
+
+func (f lastingFaults) up(set id.Set) (brokers []id.Node) {
+	for n := id.Node(0); set != 0; n++ {
+		if set.Has(n) && !f.ledger.Nodes[n].Down {
+			brokers = append(brokers, n)
+		}
+		set = set.Without(n)
+	}
+	return brokers
+}
+
+func (f lastingFaults) loses(from, to id.Node) bool {
+	return outage.Loses(f.ledger.Outages, from, to, f.ledger.Now-messageFaultWindow)
+}
+
+func (f lastingFaults) separated(a, b id.Node) bool {
+	return outage.Halts(f.ledger.Outages, a) || outage.Halts(f.ledger.Outages, b) || f.loses(a, b) || f.loses(b, a)
+}
+
+// looksHealthy reports whether the controller has no reason to take p away from a broker.
+func (f lastingFaults) looksHealthy(p placed, broker id.Node) bool {
+	l := f.ledger
+	silent := outage.Halts(l.Outages, broker) || l.Nodes[broker].fenced || outage.Cut(l.Outages, broker, l.control[p.cluster])
+	return !silent && !replicaSet{l, p.pt, p.cluster}.broken(broker)
+}
+
+// mayStayInISR returns the brokers outside the core that hinder nobody as members of the ISR of p: they look healthy, and have the
+// leader's whole log.
+func (f lastingFaults) mayStayInISR(p placed) (set id.Set) {
+	leader := f.ledger.LeaderLog(p.pt, p.cluster)
+	for _, broker := range f.running(p) {
+		if log := p.pt.Replicas[broker]; leader != nil && log != nil && log.End >= leader.End && f.looksHealthy(p, broker) {
+			set = set.With(broker)
+		}
+	}
+	return set
+}
+
+// missesSource reports whether t's partition is FAILED for an unreachable source, while a broker keeps its fault. Otherwise it may stay
+// FAILED, because such a failure can only be from before the phase.
+func (f lastingFaults) missesSource(t Task) bool {
+	l := f.ledger
+	failed := t.Cp.State == record.Failed && t.Cp.Failure.reason == record.SourceUnreachable
+	return failed && l.Topics[t.Pt.Topic].Desired[t.Cluster] == record.WantMirroring && f.anyRunning()
+}
+
+// judgeMissedSource describes that failure. A retry may ask a faulty broker first, so it is accepted until more retries have failed
+// than the source has brokers.
+func (f lastingFaults) judgeMissedSource(t Task) (why string, facts [2]string, accepted bool) {
+	l := f.ledger
+	source, all, brokers := l.upstream(t.Pt, t.Cluster), f.brokers(), 0
+	for n := range l.Nodes {
+		if l.Nodes[n].Cluster == source && all.Has(id.Node(n)) {
+			brokers++
+		}
+	}
+	failed := "FAILED because " + record.SourceUnreachable.String()
+	facts = [2]string{"the source has a broker in the core", "the partition is " + failed}
+	if retries := t.Cp.retry.undisturbed; retries > brokers {
+		return "is still " + failed + ", after " + Num(int64(retries)) + " retries with no other change", facts, false
+	}
+	return "is " + failed + ", and has had too few retries to ask every broker", facts, true
+}
+
+// obstacle names the lasting fault that would keep t from finishing on Kafka too. It returns "" if there is none.
+func (f lastingFaults) obstacle(t Task) string {
+	if !f.anyRunning() {
+		return ""
+	}
+	needed := f.needs(t)
+	var parties []id.Node // those that must reach each other
+	for _, p := range needed {
+		if leader := p.state().Leader; leader != id.None {
+			parties = append(parties, leader)
+		}
+	}
+	if t.read != nil {
+		parties = append(parties, t.client)
+	}
+	for _, p := range needed {
+		for _, broker := range f.running(p) {
+			if why := f.obstacleAt(p, broker, t, parties); why != "" {
+				return f.ledger.Name(broker) + " " + why
+			}
+		}
+	}
+	return ""
+}
+
+// obstacleAt says how a broker outside the core blocks p, which it has a replica of, or returns "".
+func (f lastingFaults) obstacleAt(p placed, broker id.Node, t Task, parties []id.Node) string {
+	l := f.ledger
+	where, leads := l.Where(p.pt, p.cluster), p.state().Leader == broker
+	slowness := outage.Slowness(l.Outages, broker, l.Now-messageFaultWindow)
+	switch log := p.pt.Replicas[broker]; {
+	case slowness > 0 && hopsPerRequest*slowness >= l.Topology.FetchTimeout && !outage.Halts(l.Outages, broker):
+		return "is too slow for fetch-timeout"
+	case leads && f.looksHealthy(p, broker):
+		if other, found := f.cutOffFrom(p, broker, parties); found {
+			return "keeps leading " + where + " because its heartbeats arrive, although it cannot exchange messages with " + l.Name(other)
+		}
+	case !leads && log != nil && log.Role == Leading && t.read != nil && !f.separated(broker, t.client):
+		return "still answers clients as the leader of " + where + ", and Java's clients stay with such a broker"
+	}
+	return ""
+}
+
+// cutOffFrom returns a node that the leader of p needs and cannot exchange messages with: a follower in the core, its controller, its
+// metadata log, or one of parties.
+func (f lastingFaults) cutOffFrom(p placed, leader id.Node, parties []id.Node) (other id.Node, found bool) {
+	l := f.ledger
+	for n := range id.Node(len(l.Nodes)) {
+		follower := (p.state().replicas & f.core).Has(n)
+		control := n == l.control[p.cluster] || l.Nodes[n].metadataLog && l.Nodes[n].Cluster == p.cluster
+		needed := follower || control || slices.Contains(parties, n)
+		if n != leader && needed && (f.loses(leader, n) || f.loses(n, leader)) {
+			return n, true
+		}
+	}
+	return id.None, false
+}
+
+// needs returns the partitions whose leaders must work for t to finish. A stop and a pause need nothing of the source.
+func (f lastingFaults) needs(t Task) []placed {
+	own := placed{t.Pt, t.Cluster}
+	switch {
+	case t.Property == property.IsrHeals:
+		return []placed{own}
+	case t.read == nil:
+		return f.neededToMirror(own)
+	}
+	needed := []placed{own}
+	if t.read.next < 0 { // it may be waiting for its committed offset
+		needed = append(needed, f.internal(t.Cluster, isOffsetsTopic)...)
+	}
+	// The marker that a read_committed consumer waits for can come from any cluster up the chain.
+	for at, hops := t.Cluster, 0; t.read.committed && at != NoCluster && hops < f.ledger.Clusters; hops++ {
+		needed = slices.Concat(needed, f.neededToMirror(placed{t.Pt, at}), f.internal(at, isTransactionsTopic))
+		at = f.ledger.upstream(t.Pt, at)
+	}
+	return needed
+}
+
+// neededToMirror returns the partitions whose leaders must work for p to reach its desired state and catch up.
+func (f lastingFaults) neededToMirror(p placed) []placed {
+	l := f.ledger
+	needed := append(f.coordinatorOf(p), p)
+	source := l.upstream(p.pt, p.cluster)
+	if source == NoCluster || l.Topics[p.pt.Topic].Desired[p.cluster] != record.WantMirroring {
+		return needed
+	}
+	needed = append(needed, placed{p.pt, source})
+	if l.Topology.LowersOffsets && !l.hears(p.pt, p.cluster) {
+		needed = append(needed, f.internal(p.cluster, isOffsetsTopic)...)
+	}
+	// The LME lookup reads the states of the source, and of the clusters above it to rule out a loop.
+	for hops := 0; !p.state().followed && source != NoCluster && hops < l.Clusters; hops++ {
+		needed = append(needed, f.coordinatorOf(placed{p.pt, source})...)
+		source = l.upstream(p.pt, source)
+	}
+	return needed
+}
+
+// coordinatorOf returns the partitions of __mirror_state that have stored a state of p. Until one has, any of them may be needed.
+func (f lastingFaults) coordinatorOf(p placed) []placed {
+	all := f.internal(p.cluster, isStatesTopic)
+	storing := slices.DeleteFunc(slices.Clone(all), func(states placed) bool {
+		for _, b := range states.state().History.Batches {
+			if slices.ContainsFunc(b.States, func(s record.MirrorState) bool { return s.Partition == p.pt.ID }) {
+				return false
+			}
+		}
+		return true
+	})
+	if len(storing) == 0 {
+		return all
+	}
+	return storing
+}
+
+// internal returns the partitions of an internal topic of cluster c.
+func (f lastingFaults) internal(c id.Cluster, is func(*Topic) bool) (list []placed) {
+	for _, x := range f.ledger.Index {
+		if pt := f.ledger.Parts[x.Slot]; pt.In[c].Registered && is(f.ledger.Topics[pt.Topic]) {
+			list = append(list, placed{pt, c})
+		}
+	}
+	return list
+}
+
+func isStatesTopic(t *Topic) bool       { return t.states }
+func isOffsetsTopic(t *Topic) bool      { return t.Offsets }
+func isTransactionsTopic(t *Topic) bool { return t.Internal && !t.states && !t.Offsets }

@@ -1,0 +1,109 @@
+package live
+
+import (
+	"cmp"
+	"slices"
+
+	"mirrorsim/model/id"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/narrate"
+	"mirrorsim/sim"
+)
+
+// kept returns the brokers that keep their faults.
+func (r phase) kept(core id.Set) id.Set {
+	if !r.keepFaults {
+		return 0
+	}
+	return r.core(&format.Live{}) &^ core
+}
+
+// timeToNotice returns how long the phase lasts even if nothing is pending. A fault that has just begun leaves nothing pending until a
+// session has expired or an ISR has shrunk.
+func (r phase) timeToNotice() id.Duration {
+	if !r.keepFaults {
+		return 0
+	}
+	s := r.Layout().Settings
+	return s.BrokerHeartbeat + s.BrokerSession + s.ReplicaLag
+}
+
+// releaseMessages ends every fault of messages, except on the links of the brokers in kept. A fault that waits for one message has not
+// fired yet, so it ends there too.
+func (r phase) releaseMessages(kept id.Set) {
+	var lasting []sim.Catch
+	changed := false
+	for c := range r.Sim().Catches {
+		all := len(c.Links)
+		c.Links = slices.DeleteFunc(slices.Clone(c.Links), func(link [2]id.Node) bool { return c.Nth > 0 || !touches(kept, link) })
+		if len(c.Links) > 0 {
+			lasting = append(lasting, c)
+		}
+		changed = changed || len(c.Links) < all || all == 0
+	}
+	if !changed {
+		return
+	}
+	r.Sim().ReleaseAll()
+	for _, c := range lasting {
+		r.Sim().Catch(c)
+	}
+}
+
+func touches(brokers id.Set, link [2]id.Node) bool {
+	return brokers.Has(link[0]) || brokers.Has(link[1])
+}
+
+// withMissed adds the brokers to the core whose faults have left a partition without a leader or below min.insync.replicas, with no
+// replica in the core that could help. A broker that still does its part keeps its fault.
+func (r phase) withMissed(core id.Set) id.Set {
+	l := r.Ledger()
+	for _, pt := range l.Parts {
+		for n, cp := range pt.In {
+			c := id.Cluster(n)
+			if !cp.Registered || !r.holds(core, c) {
+				continue
+			}
+			if electable := cmp.Or(cp.ISR, cp.Electable()); cp.Leader == id.None && electable&core == 0 {
+				core |= electable & -electable
+			}
+			replicas := l.Replicas(c, pt.ID)
+			if (replicas&core | cp.ISR).Len() < min(int(l.Topics[pt.Topic].MinISR[c]), replicas.Len()) {
+				core |= replicas
+			}
+		}
+	}
+	return core
+}
+
+// warnOfUntestedBrokers warns if the phase has judged less than its step says. named is the step's core, and core the final one.
+func (r phase) warnOfUntestedBrokers(named, core id.Set) {
+	teller := narrate.Teller{Names: r.Ledger().Topology.Names}
+	if healed := core &^ named; healed != 0 {
+		r.StepUnused("healed "+narrate.And(teller.Brokers(healed))+", without which a partition had no leader or too few in-sync replicas",
+			"give every topic enough replicas in the core")
+	}
+	if faultless := r.kept(core) &^ r.faulty(); faultless != 0 {
+		r.StepUnused("found no fault in force on "+narrate.And(teller.Brokers(faultless))+" outside the core",
+			"list every healthy broker of every cluster in core=, and let the fault last until this step")
+	}
+}
+
+// faulty returns the brokers that have a fault in force, or one on a link.
+func (r phase) faulty() (brokers id.Set) {
+	var links [][2]id.Node
+	for _, o := range r.Ledger().Outages {
+		if o.Active {
+			links = append(links, [2]id.Node{o.From, o.To})
+		}
+	}
+	for c := range r.Sim().Catches {
+		links = append(links, c.Links...)
+	}
+	for n := range id.Node(r.Layout().Brokers) {
+		if slices.ContainsFunc(links, func(link [2]id.Node) bool { return touches(id.SetOf(n), link) }) {
+			brokers = brokers.With(n)
+		}
+	}
+	return brokers
+}
