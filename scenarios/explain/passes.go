@@ -123,7 +123,7 @@ func setFlags(fixes []string) string { return "--set " + strings.Join(fixes, " -
 // passed is false for a run that was cut off, which has not checked everything.
 func passed(r *runner.Result) bool { return !r.Violated() && !r.ReachedBound }
 
-// suspectsOf returns the flaws whose mechanism precedes a violation of r, or has blocked one of its failovers or waits.
+// suspectsOf returns the flaws whose mechanism precedes a violation of r, or has obstructed one of its failovers, mirrors or waits.
 func (c *inquiry) suspectsOf(ctx context.Context, r *runner.Result) (suspects []*flaw) {
 	config := c.design.Config
 	for _, p := range r.Problems() {
@@ -131,7 +131,7 @@ func (c *inquiry) suspectsOf(ctx context.Context, r *runner.Result) (suspects []
 	}
 	if len(r.Failures) > 0 && c.err == nil {
 		var blocking mechanisms
-		blocking, c.err = mechanism.BlockingFailover(c.scenario, c.optionsFor(ctx, config))
+		blocking, c.err = mechanism.Obstructing(c.scenario, c.optionsFor(ctx, config))
 		suspects = appendNew(suspects, blocking.flawsOf(config)...)
 	}
 	if slices.ContainsFunc(r.Failures, unfinished) && len(c.fixOfFirstFailure(ctx, suspects, r)) == 0 {

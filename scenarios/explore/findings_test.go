@@ -451,6 +451,7 @@ var insides = []inside{
 		},
 		outside: "C is disconnected from B during the failback",
 	},
+	{name: "stale-source-leader", outside: "a0 does not hear its controller, for good"},
 	{name: "start-that-undoes-a-stop",
 		unjudged: []string{
 			"add-remove violates cross-check",

@@ -17,6 +17,7 @@
 //   - "Workaround tested:" completes the words "This was tested", as with "in the model only". NAME-avoided.scn is the test in the model.
 //     Both are absent if no way is known.
 //   - "Workaround details:" has further steps and links, which the page shows and commands do not print. It is optional.
+//   - "Steps:" has the steps that showed the flaw on brokers, and their result, if they need more than Kafka's tools. It is optional.
 //   - "Observed:" gives further results on the July build, which are not advice. It is optional, and only for a root cause.
 //   - "Options:" lists every option that the fix needs, as NAME=TOKEN with spaces between them. It begins with the mended options of the
 //     wrong line that the page runs. If it has another finding's fix, it also has the options that this other fix needs. The page's

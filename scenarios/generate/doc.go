@@ -54,6 +54,9 @@
 //   - A quarter of the swarm seeds are then varied. They draw settings and topic configs from the product's tables, with times scaled to
 //     the run, so that records, tombstones, markers and offsets expire. They also write some steps in their other forms.
 //
+// A broker with a full disk halts almost at once, so half of the swarm scenarios that fill one delay the halt. Its failed appends then
+// reach more of the protocol.
+//
 // To simulate less idle time, 99% of the scenarios raise fetch-max-wait to 6 or 12 s and broker-heartbeat to 4 s. A held fetch still
 // returns as soon as there is data, but a lost fetch or a new log start offset is noticed later. The other 1% keep Kafka's defaults. The
 // intervals are ordinary "setting" lines, so written scenarios and recordings are unaffected.

@@ -31,6 +31,9 @@ func (e *entry) WorkaroundAdvice() string {
 // WorkaroundDetails has the steps and links that only the page adds to the workaround. It may be empty.
 func (e *entry) WorkaroundDetails() string { return e.paragraph("Workaround details") }
 
+// DescribedSteps has the steps that showed the flaw on brokers, if package repro cannot script them. It may be empty.
+func (e *entry) DescribedSteps() string { return e.paragraph("Steps") }
+
 // Observed has further results on real brokers, which are not advice. It may be empty.
 func (e *entry) Observed() string { return e.paragraph("Observed") }
 

@@ -45,7 +45,7 @@ var rank = sync.OnceValues(func() (r ranking, err error) {
 		switch {
 		case !e.Flaw():
 			r.NotFlaws = append(r.NotFlaws, e)
-		case e.Recording != nil:
+		case e.Recording != nil || e.DescribedSteps() != "":
 			r.Recorded = append(r.Recorded, e)
 		default:
 			r.OtherFlaws = append(r.OtherFlaws, e)

@@ -146,7 +146,10 @@ func TestEveryKafkaBugIsRecordedAndCounted(t *testing.T) {
 func TestRecordedFindingsAreComplete(t *testing.T) {
 	for _, e := range must(rank()).Recorded {
 		_, version, _ := strings.Cut(e.Finding.Version, "@")
-		if version == "" || version != e.Recording.Version && !strings.HasPrefix(e.Recording.Commit, version) {
+		switch {
+		case version == "":
+			t.Errorf("%s has steps, but no version", e.Name)
+		case e.Recording != nil && version != e.Recording.Version && !strings.HasPrefix(e.Recording.Commit, version):
 			t.Errorf("%s affects %q, but its steps ran on %s %s", e.Name, e.Finding.Version, e.Recording.Version, e.Recording.Commit)
 		}
 		if e.Finding.Likelihood == "" {

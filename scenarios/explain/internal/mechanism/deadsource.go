@@ -9,36 +9,25 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
-	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 )
-
-// BlockingFailover repeats a run, and returns the names of the findings whose mechanism has blocked one of its failovers. That is so if
-// a stop was requested while the source was unreachable, and was refused or still waits for a retry when the run ends.
-//
-// Such a run need not have a violation. A mirror of a dead source keeps going from FAILED to MIRRORING and back, and failover-available
-// accepts a refusal if the partition is MIRRORING by the time of the response.
-func BlockingFailover(s *format.Scenario, o runner.Options) ([]string, error) {
-	var stops sourcelessStops
-	o.Story = &runner.Hooks{Start: stops.follow}
-	r, err := runner.Run(s, o)
-	if err != nil {
-		return nil, err
-	}
-	stillFailed := func(response typed.AdminReturned) bool {
-		return waitsForRetry(r.Ledger, response.Cluster, response.Topic)
-	}
-	if stops.refused || slices.ContainsFunc(stops.responses, stillFailed) {
-		return []string{"failover-with-dead-source"}, nil
-	}
-	return nil, nil
-}
 
 // sourcelessStops collects the responses to the stops whose source was unreachable. Those are the checks of failover-available.
 type sourcelessStops struct {
 	checks    uint64
 	responses []typed.AdminReturned
 	refused   bool
+}
+
+// blockedFailover reports whether a stop was requested while the source was unreachable, and was refused or still waits for a retry in
+// l, the ledger at the end of the run.
+//
+// Such a run need not have a violation. A mirror of a dead source keeps going from FAILED to MIRRORING and back, and failover-available
+// accepts a refusal if the partition is MIRRORING by the time of the response.
+func (x *sourcelessStops) blockedFailover(l *checkers.Ledger) bool {
+	return x.refused || slices.ContainsFunc(x.responses, func(response typed.AdminReturned) bool {
+		return waitsForRetry(l, response.Cluster, response.Topic)
+	})
 }
 
 func (x *sourcelessStops) follow(r *runner.Execution) {

@@ -114,6 +114,7 @@ var evidence = map[string][]fact{
 	"own-position-of-a-gone-log": {divergence, (*scene).recallsSharedEpoch},
 
 	// Fetchers that never recover.
+	"stale-source-leader":       {violates("lag-drains", "fault-isolation"), (*scene).staysWithReplacedSource},
 	"chain-that-hears-nothing":  {loopsOutOfRange(event.MirrorFetcher)},
 	"beside-a-failed-partition": {violates("fault-isolation"), loopsOutOfRange(event.MirrorFetcher)},
 	"failback-after-two-unclean-elections": {loopsOutOfRange(event.Follower), (*scene).hadUncleanElections, (*scene).stuckInAlignment,

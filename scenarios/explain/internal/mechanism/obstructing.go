@@ -1,0 +1,32 @@
+package mechanism
+
+import (
+	"mirrorsim/model/event"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
+)
+
+// Obstructing repeats a run, and returns the names of the findings whose mechanism can fail its statements without violating a property.
+func Obstructing(s *format.Scenario, o runner.Options) (findings []string, err error) {
+	var stops sourcelessStops
+	sources := newStaleSources()
+	o.Story = &runner.Hooks{Start: func(r *runner.Execution) {
+		stops.follow(r)
+		r.AlsoListen(func(e *event.Event) {
+			if r.World != nil { // otherwise the nodes are booting
+				sources.observe(r.Ledger(), e)
+			}
+		})
+	}}
+	r, err := runner.Run(s, o)
+	if err != nil {
+		return nil, err
+	}
+	if stops.blockedFailover(r.Ledger) {
+		findings = append(findings, "failover-with-dead-source")
+	}
+	if sources.seen {
+		findings = append(findings, "stale-source-leader")
+	}
+	return findings, nil
+}
