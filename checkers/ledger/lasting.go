@@ -146,6 +146,8 @@ func (f lastingFaults) obstacleAt(p placed, broker id.Node, t Task, parties []id
 	switch log := p.pt.Replicas[broker]; {
 	case slowness > 0 && hopsPerRequest*slowness >= l.Topology.FetchTimeout && !outage.Halts(l.Outages, broker):
 		return "is too slow for fetch-timeout"
+	case leads && f.looksHealthy(p, broker) && outage.HasFullDisk(l.Outages, broker):
+		return "keeps leading " + where + " on a full disk, because full-disk-halt has not passed"
 	case leads && f.looksHealthy(p, broker):
 		if other, found := f.cutOffFrom(p, broker, parties); found {
 			return "keeps leading " + where + " because its heartbeats arrive, although it cannot exchange messages with " + l.Name(other)

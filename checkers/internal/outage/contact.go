@@ -20,6 +20,11 @@ func Loses(s Set, from, to id.Node, since id.Duration) bool {
 	})
 }
 
+// HasFullDisk reports whether a broker's disk is full.
+func HasFullDisk(s Set, n id.Node) bool {
+	return slices.ContainsFunc(s, func(o Outage) bool { return o.Target == Target{Hindered, n, n, event.DiskFull} && o.Active })
+}
+
 // Slowness returns how much a node's faults add to a request and its response, on the slowest of its links. A fault of messages
 // counts if it has delayed one since the given time.
 func Slowness(s Set, n id.Node, since id.Duration) id.Duration {
