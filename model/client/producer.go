@@ -273,7 +273,10 @@ func (p *producer) fired(t node.Timer, out *node.Effects) {
 	case deliveryTimer:
 		a := p.accumulator(c, t.Partition)
 		for i := 0; i < len(a.queue); {
-			if a.queue[i].group == uint8(t.Peer) {
+			if b := &a.queue[i]; b.group == uint8(t.Peer) {
+				if b.inFlight() && b.code != wire.RequestTimedOut { // Java's request outlives its batch, times out and causes a refresh
+					a.metadata.refresh(&p.base, out)
+				}
 				p.giveUp(a, i, out)
 			} else {
 				i++

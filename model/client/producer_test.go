@@ -199,6 +199,7 @@ func TestDeliveryTimeOut(t *testing.T) {
 			d.lines = nil
 			d.fire(deliveryTimer)
 			d.history("returned op1 by 0 REQUEST_TIMED_OUT -1")
+			request[*wire.MetadataRequest](d, 1) // its request would have timed out
 			d.command(&wire.ProduceCommand{Partition: tp, Count: 1, Batch: 1, Acks: wire.AcksAll, ProducerID: -1})
 			d.quiet()
 			d.produced(r[1], c.code, 6)

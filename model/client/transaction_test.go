@@ -392,6 +392,7 @@ func TestOtherCluster(t *testing.T) {
 func TestDeliveryFailsTransaction(t *testing.T) {
 	d, _ := begun(t)
 	d.fire(deliveryTimer)
+	request[*wire.MetadataRequest](d, 1)
 	d.end(0, true)
 	d.ends(1, false, identity{1000, 0}, wire.OK, identity{1000, 1})
 	d.history("returned op1 by 0 REQUEST_TIMED_OUT -1", "commit op2 on 0 as 1000/0", "commit op2 returned REQUEST_TIMED_OUT on 0 as 1000/0")
