@@ -5,6 +5,7 @@ import (
 	"math"
 
 	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -166,6 +167,12 @@ func (cp *ClusterPart) Candidates() id.Set { return (cp.ISR | cp.eligible) & cp.
 // DamagePending reports whether no leader has taken over since the latest fault outside the fault model, so that History may not
 // list all of its damage yet.
 func (cp *ClusterPart) DamagePending() bool { return cp.holder.unclean || cp.holder.dark }
+
+// mirrorsPastPromotion reports whether an append is that of a deposed leader which goes on mirroring after the cluster was promoted.
+// The cluster has not copied such a batch.
+func (cp *ClusterPart) mirrorsPastPromotion(broker id.Node, origin event.Origin) bool {
+	return origin == event.FromMirror && cp.Stop.Active && !cp.Mirrored && cp.holder.node != broker
+}
 
 // darken records that some brokers may have lost writes. If no electable replica is intact, durability is no longer promised.
 func (cp *ClusterPart) darken(brokers id.Set, index uint64) {

@@ -17,7 +17,7 @@ type failure struct {
 	guards   bool // the leader that found no LME had records that mirroring could overwrite
 
 	past    int16 // of Attempts, those from before the mirror last caught up. They are not failures in a row
-	counted int16 // the failures that leaders have reported since Attempts was last stored as 0
+	counted int16 // the failures that leaders have reported since Attempts was last committed as 0
 	steady  steadiness
 
 	requested bool // the state that a leader last asked to store is FAILED
@@ -37,14 +37,19 @@ func (f *failure) fold(stored typed.StateStored, now id.Duration) {
 	if stored.Attempts < f.Attempts {
 		f.past = 0
 	}
-	if stored.Attempts == 0 || now == 0 { // an initial state stands for failures from before the history began
+	if now == 0 { // an initial state stands for failures from before the history began
 		f.counted = max(stored.Attempts, 0)
-	}
-	if now == 0 {
 		f.requested = stored.State == record.Failed
 	}
 	f.reason, f.Attempts = stored.Reason, stored.Attempts
 	f.guards = f.guards && f.reason == record.PositionMissing
+}
+
+// foldCommitted applies the attempts of a committed state. A reset that is only stored can be lost with its coordinator.
+func (f *failure) foldCommitted(attempts int16) {
+	if attempts == 0 {
+		f.counted = 0
+	}
 }
 
 // foldRequest counts a failure when a leader asks to store it. The leader has failed even if no current coordinator stores that.

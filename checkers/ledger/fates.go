@@ -100,6 +100,7 @@ func (t tracker) applyStates(x *committed.Batch) {
 	for i := range x.States {
 		if r := &x.States[i]; r.Kind == record.MirrorPartitionState && !r.Tombstone {
 			data := t.Part(r.Partition)
+			data.In[t.c].Failure.foldCommitted(r.Attempts)
 			t.takeEffect(data, t.c, stateVersion{r.Mirror, r.State, r.StateEpoch}, t.e.Index)
 			if cp := data.In[t.c]; r.State == record.Stopped && !cp.Mirrored {
 				cp.committed = false // even if only a deposed coordinator reports the commit
@@ -148,6 +149,7 @@ func (t tracker) takeOver(n id.Node, epoch int32) {
 				t.abortedByStop(t.pt, t.cp, t.c, s, x.Base) // appended while this broker was deposed
 			}
 			t.pt.Loss.TakenAgain(t.c, x.Batch)
+			t.reloadTransactions(s, x.Transactions)
 		case !has && x.Held:
 			t.vanished(x, faulted)
 			t.reloadTransactions(s, x.Transactions)

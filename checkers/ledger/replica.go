@@ -132,7 +132,9 @@ func (l *Ledger) foldBecameLeader(pt *Part, s *Shadow, e *event.Event) {
 		t.raised(s, 0)
 		t.cp.noteLogStart(s)
 		pt.noteReturned(t.c, s, 0)
-		h.unclean, h.dark, h.darkAtFailover = false, false, false
+		// A broker that leads on old metadata and cannot be elected does not show what the electable replicas have lost.
+		deposed := t.cp.Leader != e.Node && !t.cp.Electable().Has(e.Node)
+		h.unclean, h.dark, h.darkAtFailover = false, h.dark && deposed, h.darkAtFailover && deposed
 		s.LostEnd, t.cp.dark = 0, t.cp.dark.Without(e.Node) // what it lacks has a fate now
 	}
 	l.weighSides(pt)
@@ -178,7 +180,8 @@ func (l *Ledger) foldAppended(pt *Part, s *Shadow, e *event.Event) {
 		s.Push(original, b, removal, e.Index, &l.Topology)
 	}
 	l.track(pt, l.Cluster(e.Node), e).appended(s, before, appended.Origin)
-	if appended.Origin != event.FromLeader || l.Log(s.Leader, pt.ID) == nil { // a follower appends nothing new
+	replicated := appended.Origin == event.FromLeader && l.Log(s.Leader, pt.ID) != nil // a follower appends nothing new
+	if !replicated && !pt.In[l.Cluster(e.Node)].mirrorsPastPromotion(e.Node, appended.Origin) {
 		pt.book.Add(b, l.actOf(l.Cluster(e.Node)), e)
 	}
 	if b.Control == record.Commit && appended.Origin == event.FromMirror {

@@ -115,12 +115,12 @@ func (l *Ledger) foldTransactionStored(c id.Cluster, stored typed.TransactionSto
 	}
 }
 
-// reloadTransactions applies that the log s of a new transaction coordinator lacks some records. Each of their transactional ids goes
-// back to its newest record in that log, or is forgotten.
-func (t tracker) reloadTransactions(s *Shadow, lost []record.Transaction) {
-	for _, gone := range lost {
-		t.Txns = slices.DeleteFunc(t.Txns, func(x Coordinated) bool { return x.Cluster == t.c && x.Client == gone.Client })
-		if x, ok := s.newestTransaction(gone.Client); ok {
+// reloadTransactions applies that the log s of a new transaction coordinator differs from its predecessor's in some records. Each of
+// their transactional ids goes to its newest record in that log, or is forgotten.
+func (t tracker) reloadTransactions(s *Shadow, differing []record.Transaction) {
+	for _, changed := range differing {
+		t.Txns = slices.DeleteFunc(t.Txns, func(x Coordinated) bool { return x.Cluster == t.c && x.Client == changed.Client })
+		if x, ok := s.newestTransaction(changed.Client); ok {
 			t.Txns = append(t.Txns, Coordinated{t.c, x.Client, x.ProducerID, int32(x.ProducerEpoch), x.State})
 		}
 	}

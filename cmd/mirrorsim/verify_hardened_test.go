@@ -20,17 +20,21 @@ func TestRareSwarmFailuresOfHardened(t *testing.T) {
 		{"chain-follows-two-truncations", 1,
 			[]string{"NEW exact-cut (needless recopy)", "truncated C/t-0 to offset 1 and removed offset 3"},
 			"at 91771ms elect B/t-0", "at 91771ms elect C/t-0"},
-		{"last-replica-without-elr", 1,
-			[]string{"NEW electable-complete (only a hazard so far)", "ISR member A/t-0 on a1 lacks offset 0"},
-			"pause a0 for 7500ms", "pause a0 for 15s"},
-		{"unclean-election-after-a-deletion", 1,
-			[]string{"NEW promotion-keeps (data lost)", "B/t-1 on b0 became writable without 1 record"},
-			"retention A/t-1 before=10\n", ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			file := "testdata/hardened/" + c.name + ".scn"
 			wantOutput(t, "run --allow-known "+file, c.exit, c.want...)
 			wantOutput(t, "run "+runbookFile(t, strings.Replace(contentOf(t, file), c.old, c.new, 1)), 0)
 		})
+	}
+}
+
+func TestRareSwarmRunsThatMustNotBeReported(t *testing.T) {
+	wantOutput(t, "run testdata/hardened/last-replica-without-elr.scn", 0, "Excused electable-complete (outside the fault model)")
+	for _, name := range []string{
+		"unclean-election-after-a-deletion", "lme-of-a-shorter-log", "transaction-record-comes-back", "deposed-leader-mirrors-on",
+		"write-expires-in-flight",
+	} {
+		wantOutput(t, "run testdata/hardened/"+name+".scn", 0, "holds: ")
 	}
 }

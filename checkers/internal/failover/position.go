@@ -9,6 +9,7 @@ import (
 	"mirrorsim/checkers/internal/fact"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
 
@@ -18,7 +19,12 @@ import (
 //   - It does not change until the next stop, even if the coordinator does.
 //
 // A stop that interrupts alignment may keep the earlier LME, or store the end of any batch from where the logs are known to match.
-type positionDurable struct{ sealed []sealedLME }
+// They are known to match no further than the log reached when the stop first committed an LME, although a later leader may have more.
+type positionDurable struct {
+	sealed   []sealedLME
+	recorded bool  // a stop that is under way has committed an LME
+	logEnd   int64 // at that time
+}
 
 // sealedLME is the LME of an entry that was visibly STOPPED.
 type sealedLME struct {
@@ -32,6 +38,7 @@ func (x *positionDurable) observe(f fact.Fact, r *check.Reporter) {
 	case *fact.StateChanged:
 		if f.Value.State == record.Stopping && f.From != record.Stopping {
 			x.sealed = slices.DeleteFunc(x.sealed, func(s sealedLME) bool { return s.entry.Mirror == f.Mirror })
+			x.recorded, x.logEnd = false, 0
 		}
 	case *fact.StateCommitted:
 		x.seal((*fact.StateFact)(f), r)
@@ -47,6 +54,8 @@ func (x *positionDurable) observe(f fact.Fact, r *check.Reporter) {
 				class.Violated(property.PositionDurable, f.Violation(s.index, claim, contradiction))
 			}
 			s.lme = f.LME
+		} else if log := f.Log(); log != nil && !x.recorded {
+			x.recorded, x.logEnd = true, log.End
 		}
 	}
 }
@@ -66,6 +75,8 @@ func (x *positionDurable) seal(f *fact.StateFact, r *check.Reporter) {
 	}
 	stored := l.Entry(f.ClusterPart, f.Mirror).Position
 	x.sealed = append(x.sealed, sealedLME{f.Entry, stored, f.Index})
+	recorded, logEnd := x.recorded, x.logEnd
+	x.recorded, x.logEnd = false, 0
 	if log == nil || !stop.Active || stop.Mirror != f.Mirror || stop.Fixed && stop.Boundary < log.Start { // the evidence is deleted
 		return
 	}
@@ -77,7 +88,10 @@ func (x *positionDurable) seal(f *fact.StateFact, r *check.Reporter) {
 	}
 	matched, where := failover, fmt.Sprintf("the failover offset is %d", failover)
 	if !f.Aligned {
-		matched = f.KnownCommon(failover)
+		if recorded {
+			matched = min(matched, logEnd)
+		}
+		matched = f.KnownCommon(matched)
 		where = fmt.Sprintf("alignment did not finish and the logs are known to match up to offset %d", matched)
 	}
 	want, current := expectedLME(l, log, matched), stored.Known && stored.Run == stop.Run
@@ -144,5 +158,8 @@ func (x *positionDurable) appendState(dst []byte) []byte {
 	for _, s := range x.sealed {
 		dst = check.AppendInts(s.lme.Append(dst), int64(s.entry.Mirror))
 	}
-	return append(dst, byte(len(x.sealed)))
+	if x.recorded {
+		dst = check.AppendInts(dst, x.logEnd)
+	}
+	return append(dst, byte(len(x.sealed))|id.Bit(x.recorded)<<7)
 }

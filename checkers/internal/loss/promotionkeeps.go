@@ -124,6 +124,7 @@ func (c *promotionKeeps) replicaChanged(e replicaEvent, r *check.Reporter) {
 		c.truncated(e)
 	case e.Kind == event.BecameLeader:
 		c.list(e).Reuse(e.log.End)
+		c.startInherited(e)
 		c.elected(e, r)
 	case e.Kind == event.WritableChanged && e.standing():
 		c.checkPromotion(e, r)
@@ -243,6 +244,21 @@ func (c *promotionKeeps) startMoved(e replicaEvent) {
 		}
 	}
 	list.Forget(min(e.log.Start, lowestStart(e, e.cluster)))
+}
+
+// startInherited accounts for the records below the log start offset of a mirror's new leader. It may have followed a deletion on the
+// source that its predecessor never heard of.
+func (c *promotionKeeps) startInherited(e replicaEvent) {
+	source := e.ledger.AligningTo(e.part.In[e.cluster], e.cluster)
+	if source == ledger.NoCluster || !e.standing() {
+		return
+	}
+	records := c.list(e).Between(0, e.log.Start)
+	for i := range records {
+		if x := &records[i]; x.Status == owed.Owed && c.onSource(e, x, source).Status == owed.Deleted {
+			x.Status = owed.Deleted
+		}
+	}
 }
 
 // lowestStart returns the lowest log start offset in a cluster, or 0 if it has no log. Every replica has deleted the records below it.
