@@ -135,9 +135,12 @@ func (x logRecord) keptUntilExpiry(h events) bool {
 	return !valueAtFailover || !typed.AsCompacted(removal).ByKey
 }
 
-// followedTruncation: the violated cluster truncated x after cluster c had truncated that offset.
+// followedTruncation: cluster c truncated x, or offsets above it, and the violated cluster then did the same.
 func (s *scene) followedTruncation(c id.Cluster, x logRecord) bool {
-	return s.here.after(s.on(c).first(truncationOf(x.offset))).has(truncationOf(x.offset))
+	return s.on(c).has(kind(event.Truncated), func(cut *event.Event) bool {
+		removesFirst := truncationOf(max(x.offset, typed.AsTruncated(cut).LogEnd))
+		return removesFirst(cut) && s.here.after(cut).has(removesFirst)
+	})
 }
 
 // copiedSuccessor: the log that the sentence names holds a committed record of x's key that the source wrote after x.
