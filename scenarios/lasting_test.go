@@ -30,13 +30,9 @@ func (d design) String() string {
 	return name
 }
 
-// run runs a scenario in strict mode, with the linearizability check.
-func (d design) run(t *testing.T, text string) *runner.Result {
+// options returns the design in strict mode, with the linearizability check.
+func (d design) options(t *testing.T) runner.Options {
 	t.Helper()
-	s, err := format.Parse("test.scn", []byte(text))
-	if err != nil {
-		t.Fatal(err)
-	}
 	options := optionsUnder(t, d.revision, d.leader)
 	for _, set := range d.sets {
 		name, token, _ := strings.Cut(set, "=")
@@ -45,7 +41,16 @@ func (d design) run(t *testing.T, text string) *runner.Result {
 		}
 	}
 	options.Strict, options.CrossCheck = true, true
-	r, err := runner.Run(s, options)
+	return options
+}
+
+func (d design) run(t *testing.T, text string) *runner.Result {
+	t.Helper()
+	s, err := format.Parse("test.scn", []byte(text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := runner.Run(s, d.options(t))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -236,6 +241,21 @@ func TestKeepFaultsDemandsOnlyWhatKafkaSurvives(t *testing.T) {
 			}
 			if d := cmp.Diff(c.accepted, acceptedProperties(r)); d != "" {
 				t.Errorf("accepted (-want +got):\n%s%v", d, r.Accepted)
+			}
+		})
+	}
+}
+
+func TestKeepFaultsBlamesOnlyWhatHappensWhileTheFaultLasts(t *testing.T) {
+	for name, c := range map[string]struct{ setting, victim, steps string }{
+		"retries that were used up before the phase": {"failure-retry-max=10s", "b2", "fault pause b2\nfault cut A>B\nwait 10m\n"},
+		"retries that failed before the phase":       {"failure-retry-max=2m", "b2", "fault pause b2\nfault cut A>B\nwait 10m\n"},
+		"a halt at the end of the phase":             {"full-disk-halt=5m", "b0", "fault disk-full b0\nstop t in ab\n"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			text := strings.Replace(threeBrokersEach, "cluster A", "setting "+c.setting+"\ncluster A", 1)
+			if r := (design{revision: "hardened"}).run(t, text+c.steps+liveWithout(c.victim)); r.Violated() {
+				t.Error(r.Problems())
 			}
 		})
 	}

@@ -288,6 +288,7 @@ func (l *Ledger) foldProduceReturned(e *event.Event) {
 	}
 	o := &cp.Pending[i]
 	l.Was.Op = *o
+	cp.timeouts.fold(o, result.Code, e, l.Calm)
 	// A retry can leave copies of a batch at one offset on two leaders. The acknowledgement is for a committed copy, even one that
 	// an unclean election has just removed, and preferably for one that is still there.
 	rank := func(b *record.Batch) uint8 {

@@ -45,6 +45,7 @@ type ClusterPart struct {
 	looked       lookedUp       // the answer to the last position lookup
 	Failure      failure
 	retry        retry
+	timeouts     timeouts
 	unmirrored   id.Set        // the leaders that had records when their last lookup found no LME
 	recovering   recovery      // the latest request
 	recovered    uint64        // the event that called the latest successful one

@@ -47,8 +47,17 @@ func (f lastingFaults) brokers() id.Set {
 // anyRunning reports whether one of those outside the core is up.
 func (f lastingFaults) anyRunning() bool { return len(f.up(f.brokers()&^f.core)) > 0 }
 
-// running returns the replicas of p that are outside the core and up.
-func (f lastingFaults) running(p placed) []id.Node { return f.up(p.state().replicas &^ f.core) }
+// running returns the brokers outside the core that are up and have a replica of p. One that has not heard of a reassignment still has
+// its replica.
+func (f lastingFaults) running(p placed) []id.Node {
+	holders := p.state().replicas
+	for n, log := range p.pt.Replicas {
+		if log != nil && log.Role == Leading && f.ledger.Cluster(id.Node(n)) == p.cluster {
+			holders = holders.With(id.Node(n))
+		}
+	}
+	return f.up(holders &^ f.core)
+}
 
 func (f lastingFaults) up(set id.Set) (brokers []id.Node) {
 	for n := id.Node(0); set != 0; n++ {
@@ -87,6 +96,17 @@ func (f lastingFaults) mayStayInISR(p placed) (set id.Set) {
 	return set
 }
 
+// starvesProducer reports whether the writes to p keep timing out although it is not a copy, while a broker keeps its fault. The
+// producer's own cluster, which supplies its producer id, must not be lost.
+func (f lastingFaults) starvesProducer(p placed) bool {
+	l, timeouts := f.ledger, &p.state().timeouts
+	if !timeouts.persist(l.Calm) {
+		return false
+	}
+	desired := l.Topics[p.pt.Topic].Desired[p.cluster]
+	return (desired == record.WantNone || desired == record.WantStopped) && !l.lost(l.Cluster(timeouts.client), f.core) && f.anyRunning()
+}
+
 // missesSource reports whether t's partition is FAILED for an unreachable source, while a broker keeps its fault. Otherwise it may stay
 // FAILED, because such a failure can only be from before the phase.
 func (f lastingFaults) missesSource(t Task) bool {
@@ -107,7 +127,7 @@ func (f lastingFaults) judgeMissedSource(t Task) (why string, facts [2]string, a
 	}
 	failed := "FAILED because " + record.SourceUnreachable.String()
 	facts = [2]string{"the source has a broker in the core", "the partition is " + failed}
-	if retries := t.Cp.retry.undisturbed; retries > brokers {
+	if retries := t.Cp.retry.failedSince(l.Calm); retries > brokers {
 		return "is still " + failed + ", after " + Num(int64(retries)) + " retries with no other change", facts, false
 	}
 	return "is " + failed + ", and has had too few retries to ask every broker", facts, true
@@ -125,7 +145,7 @@ func (f lastingFaults) obstacle(t Task) string {
 			parties = append(parties, leader)
 		}
 	}
-	if t.read != nil {
+	if t.hasClient() {
 		parties = append(parties, t.client)
 	}
 	for _, p := range needed {
@@ -137,6 +157,8 @@ func (f lastingFaults) obstacle(t Task) string {
 	}
 	return ""
 }
+
+func (t Task) hasClient() bool { return t.read != nil || t.writes }
 
 // obstacleAt says how a broker outside the core blocks p, which it has a replica of, or returns "".
 func (f lastingFaults) obstacleAt(p placed, broker id.Node, t Task, parties []id.Node) string {
@@ -152,7 +174,7 @@ func (f lastingFaults) obstacleAt(p placed, broker id.Node, t Task, parties []id
 		if other, found := f.cutOffFrom(p, broker, parties); found {
 			return "keeps leading " + where + " because its heartbeats arrive, although it cannot exchange messages with " + l.Name(other)
 		}
-	case !leads && log != nil && log.Role == Leading && t.read != nil && !f.separated(broker, t.client):
+	case !leads && log != nil && log.Role == Leading && t.hasClient() && !f.separated(broker, t.client):
 		return "still answers clients as the leader of " + where + ", and Java's clients stay with such a broker"
 	}
 	return ""
@@ -199,13 +221,13 @@ func (f lastingFaults) neededToMirror(p placed) []placed {
 	l := f.ledger
 	needed := append(f.coordinatorOf(p), p)
 	source := l.upstream(p.pt, p.cluster)
+	if source != NoCluster && l.Topology.LowersOffsets && !l.hears(p.pt, p.cluster) { // a stop waits for the lowering too
+		needed = append(needed, f.internal(p.cluster, isOffsetsTopic)...)
+	}
 	if source == NoCluster || l.Topics[p.pt.Topic].Desired[p.cluster] != record.WantMirroring {
 		return needed
 	}
 	needed = append(needed, placed{p.pt, source})
-	if l.Topology.LowersOffsets && !l.hears(p.pt, p.cluster) {
-		needed = append(needed, f.internal(p.cluster, isOffsetsTopic)...)
-	}
 	// The LME lookup reads the states of the source, and of the clusters above it to rule out a loop.
 	for hops := 0; !p.state().followed && source != NoCluster && hops < l.Clusters; hops++ {
 		needed = append(needed, f.coordinatorOf(placed{p.pt, source})...)

@@ -35,6 +35,7 @@ type Task struct {
 	Cluster  id.Cluster
 	client   id.Node    // ConsumerProgress: the consumer
 	read     *readState // and its reading
+	writes   bool       // BecomesWritable: client is a producer, whose writes must be acknowledged
 }
 
 // Pending is everything that is not as the second phase of a run asks for, while the brokers of core are up, and the
@@ -82,6 +83,9 @@ func (l *Ledger) Tasks(core id.Set, yield func(Task)) {
 			}
 			if want == record.WantStopped || left {
 				ask(property.BecomesWritable)
+			}
+			if (lastingFaults{l, core}).starvesProducer(placed{pt, c}) {
+				yield(Task{Property: property.BecomesWritable, Pt: pt, Cp: cp, Cluster: c, client: cp.timeouts.client, writes: true})
 			}
 			if l.unfinishedEnd(pt, c, core) != nil {
 				ask(property.ConsumerProgress)
@@ -190,6 +194,11 @@ func (l *Ledger) PendingOf(t Task, core id.Set) (Pending, bool) {
 	case property.FaultIsolation:
 		p.Why, p.Facts = l.infected(t, core)
 	case property.BecomesWritable:
+		if t.writes {
+			p.Why = "has let " + Num(int64(t.Cp.timeouts.count)) + " writes of " + l.Name(t.client) + " in a row time out"
+			p.Facts = [2]string{"a writable partition must acknowledge a write", "the partition " + p.Why}
+			break
+		}
 		p.Why, p.Facts = l.readOnlyStill(t)
 	case property.ConsumerProgress:
 		if t.read == nil {

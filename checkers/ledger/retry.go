@@ -32,10 +32,19 @@ func (r *retry) fold(stored typed.StateStored, now, calm id.Duration) {
 		}
 		r.underWay, r.since = false, now
 	case from == record.Failed && (to == record.Preparing || to == record.Mirroring):
+		r.undisturbed = r.failedSince(calm)
 		r.underWay, r.since = true, now
 	case from != to:
 		*r = retry{}
 	}
+}
+
+// failedSince returns how many retries in a row have failed since calm, the time of the last change of a fault, a leader or an ISR.
+func (r *retry) failedSince(calm id.Duration) int {
+	if r.since <= calm {
+		return 0
+	}
+	return r.undisturbed
 }
 
 // unretried says why a FAILED partition should have been tried again: the operator has asked for it, or the cause has passed.

@@ -7,6 +7,7 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/narrate"
+	"mirrorsim/scenarios/runner/internal/env"
 	"mirrorsim/sim"
 )
 
@@ -16,6 +17,17 @@ func (r phase) kept(core id.Set) id.Set {
 		return 0
 	}
 	return r.core(&format.Live{}) &^ core
+}
+
+// halted returns those of them that are down.
+func (r phase) halted(core id.Set) (brokers id.Set) {
+	kept := r.kept(core)
+	for n := range id.Node(r.Layout().Brokers) {
+		if kept.Has(n) && r.Ledger().Nodes[n].Down {
+			brokers = brokers.With(n)
+		}
+	}
+	return brokers
 }
 
 // timeToNotice returns how long the phase lasts even if nothing is pending. A fault that has just begun leaves nothing pending until a
@@ -83,14 +95,14 @@ func (r phase) warnOfUntestedBrokers(named, core id.Set) {
 		r.StepUnused("healed "+narrate.And(teller.Brokers(healed))+", without which a partition had no leader or too few in-sync replicas",
 			"give every topic enough replicas in the core")
 	}
-	if faultless := r.kept(core) &^ r.faulty(); faultless != 0 {
+	if faultless := r.kept(core) &^ Faulty(r); faultless != 0 {
 		r.StepUnused("found no fault in force on "+narrate.And(teller.Brokers(faultless))+" outside the core",
 			"list every healthy broker of every cluster in core=, and let the fault last until this step")
 	}
 }
 
-// faulty returns the brokers that have a fault in force, or one on a link.
-func (r phase) faulty() (brokers id.Set) {
+// Faulty returns the brokers that have a fault in force, or one on a link.
+func Faulty(r env.Run) (brokers id.Set) {
 	var links [][2]id.Node
 	for _, o := range r.Ledger().Outages {
 		if o.Active {

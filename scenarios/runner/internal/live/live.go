@@ -23,7 +23,7 @@ func (r phase) converge(core id.Set, within id.Duration, ready func() bool) (_ i
 	r.Sim().Disarm()
 	r.BeginPhase(r.kept(core))
 	noticed, limit := r.Sim().Now()+r.timeToNotice(), r.Sim().Now()+within
-	seeded := r.Generated()
+	seeded, halted := r.Generated(), r.halted(core)
 	for {
 		if seeded && r.Suite().Count(checkers.NoHotLoop) > 0 {
 			return core, false
@@ -32,6 +32,9 @@ func (r phase) converge(core id.Set, within id.Duration, ready func() bool) (_ i
 		core = r.withNeeded(core)
 		r.releaseMessages(r.kept(core))
 		r.settleNodes(r.upForGood(core))
+		if now := r.halted(core); now&^halted != 0 { // a halt can come long after its fault, and is a fault itself
+			halted, limit = now, r.Sim().Now()+within
+		}
 		pending := r.Ledger().Pending(core)
 		end := phaseEnd(pending, limit, within)
 		done := ready() && filter.ExclusionsSettled(r) && len(pending) == 0
