@@ -100,7 +100,7 @@ func TestStoredFilesNeedTheirLeader(t *testing.T) {
 	commandSays(t, "run F1 --protocol hardened --record "+plain, 0)
 	commandSays(t, "run --leader reference --replay "+plain, 2, "built-in leader")
 
-	const failing = " --seed 0 --faults swarm --set loading-answer=from-memory --leader reference"
+	const failing = " --seed 1 --faults swarm --set loading-answer=from-memory --leader reference"
 	commandSays(t, "shrink --runs 3 -o "+small+failing, 4, "Reproduce: mirrorsim run "+small+" --leader reference\n")
 	commandSays(t, "run --leader reference "+small, 1, "--leader reference")
 	for _, c := range []string{"run", "shrink", "explain", "doom", "scenarios verify"} {

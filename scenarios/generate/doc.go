@@ -39,6 +39,14 @@
 // enters a waiting state. The fork takes a follower, the source or the coordinator down for good, stops the topic and runs the liveness
 // phase. If that violates a property, it becomes the run, and the minimized scenario has a "choose outage" line.
 //
+// Most swarm runs also fork with a fault that one running broker of each cluster keeps. docs/sweeps.md describes that fork.
+//
+// # Skewed odds
+//
+// Features that are drawn independently at low odds seldom meet. Three quarters of the swarm seeds therefore begin by drawing a skew. It
+// selects a third of the generator's questions, whatever they are about. A selected question with odds of at most 35% gets 75%, and one
+// with equally likely answers gets a favourite. The answer 0 draws no skew. The shares on this page are those without one.
+//
 // # The mix of scenarios
 //
 // The mix below detects bugs sooner than dense scenarios alone.
@@ -48,7 +56,7 @@
 //     follower, and a promotion while a compacted topic fails back.
 //   - 30% are drills.
 //   - One seed in 320 waits for 2 or 8 days between two steps, long enough for Kafka's expiry times to pass. Most of that time is
-//     skipped.
+//     skipped. To let the run become idle, the network's perturbations rest from 30 minutes after a step until the next one.
 //   - A fifth of the swarm seeds with transactions then get an exactly-once application, which processes the main topic. A quarter of
 //     those get a second one. The operator sometimes resets the offset of one that has left.
 //   - A quarter of the swarm seeds are then varied. They draw settings and topic configs from the product's tables, with times scaled to

@@ -5,6 +5,7 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/generate/internal/skew"
 	"mirrorsim/scenarios/internal/origin"
 	"mirrorsim/sim/choice"
 )
@@ -21,6 +22,9 @@ func Generate(seed uint64, level faults.Level) *format.Scenario {
 // GenerateFrom is Generate with other choices than those of a seed. The calm one is a small failover without a fault.
 func GenerateFrom(c *choice.Source, level faults.Level) *format.Scenario {
 	g := &generator{c: c, level: level, s: &format.Scenario{Name: origin.Unseeded}}
+	if level.Budget().Portfolio {
+		g.skew = skew.Skew(c.Int(choice.Workload, uint32(skewOf), skew.Count, skewedPercent<<16/100))
+	}
 	if level.Budget().Portfolio && g.chance(denseOf, densePercent) {
 		g.denseScenario()
 	} else {
@@ -115,6 +119,8 @@ const (
 	varyOf
 	applicationOf
 	haltOf
+	skewOf
+	favouriteOf
 )
 
 // The bounds of the number of records of a run.
@@ -123,10 +129,14 @@ const (
 	mostRecords   = 300
 )
 
+// skewedPercent is the share of swarm seeds whose odds are skewed. The others find some bugs sooner, and cost less.
+const skewedPercent = 75
+
 // generator is a scenario that is being made.
 type generator struct {
 	c                  *choice.Source
 	level              faults.Level
+	skew               skew.Skew
 	s                  *format.Scenario
 	now                id.Duration   // when the next window begins, at the earliest
 	timed              []timedAct    // of the present window
@@ -154,14 +164,19 @@ type timedAct struct {
 	do format.Act
 }
 
-// ask asks for one of n answers that are equally likely, the calm one being 0.
+// ask asks for one of n answers, the calm one being 0. They are equally likely, unless the skew has a favourite, which then comes up
+// every second time.
 func (g *generator) ask(of work, n int) int {
-	return int(g.c.Int(choice.Workload, uint32(of), uint32(n), uint16((n-1)<<16/n)))
+	answer := int(g.c.Int(choice.Workload, uint32(of), uint32(n), uint16((n-1)<<16/n)))
+	if favourite, ok := g.skew.Favourite(uint32(of), n); ok && g.c.Int(choice.Workload, uint32(favouriteOf), 2, 1<<15) == 1 {
+		return favourite
+	}
+	return answer
 }
 
-// chance asks for something that is so in odds of 100 runs and is not so in a calm one.
+// chance asks for something that is so in odds of 100 runs, unless the skew makes it common, and is not so in a calm one.
 func (g *generator) chance(of work, odds int) bool {
-	return g.c.Int(choice.Workload, uint32(of), 2, uint16(odds<<16/100)) == 1
+	return g.c.Int(choice.Workload, uint32(of), 2, uint16(g.skew.Odds(uint32(of), odds)<<16/100)) == 1
 }
 
 // topology is two clusters with one topic, its mirrors in both directions, and the clients.

@@ -88,7 +88,8 @@ var graph = map[string][]string{
 	"scenarios/history":                       scenario("format"),
 	"scenarios/catalogue":                     scenario("format"),
 	"scenarios/findings":                      scenario("catalogue", "format"),
-	"scenarios/generate":                      scenario("format", "generate/internal/application", "generate/internal/vary"),
+	"scenarios/generate":                      scenario("format", "generate/internal/..."),
+	"scenarios/generate/internal/skew":        scenario(),
 	"scenarios/generate/internal/application": scenario("format"),
 	"scenarios/generate/internal/vary":        scenario("format"),
 	"scenarios/inject":                        scenario("format", "internal/mutate"),
@@ -147,6 +148,8 @@ var graph = map[string][]string{
 		"model/kip1279"),
 	"scenarios/runner/internal/live": scenario("format", "internal/readback", "runner/internal/calls",
 		"runner/internal/env", "runner/internal/filter"),
+	"scenarios/internal/outages":        {},
+	"scenarios/runner/internal/lasting": scenario("format", "runner/internal/env"),
 	"scenarios/runner/internal/timing":  scenario("format", "runner/internal/env"),
 	"scenarios/runner/internal/settle":  scenario(),
 	"scenarios/runner/internal/measure": scenario(),
@@ -202,7 +205,7 @@ func family(more ...string) []string {
 func scenario(siblings ...string) []string {
 	may := []string{"checkers/...", "faults/...", "model/...", "sim/...", "scenarios/internal/narrate", "scenarios/internal/stats",
 		"scenarios/internal/textfile", "scenarios/internal/ballast", "scenarios/internal/pattern", "scenarios/internal/spelling",
-		"scenarios/internal/origin"}
+		"scenarios/internal/origin", "scenarios/internal/outages"}
 	for _, name := range siblings {
 		may = append(may, "scenarios/"+name)
 	}
