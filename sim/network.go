@@ -18,7 +18,8 @@ type Network struct {
 	Jitter    uint16 // of timers: a timer fires later than it could, within its jitter
 	// MaxDelay is the longest time by which a message can be late, in 16 equal steps. 0 is DefaultMaxDelay.
 	MaxDelay id.Duration
-	// Outage is for the runner: the odds that it tries a lasting outage when a partition enters a waiting state.
+	// Outage is for the runner: the odds that it tries a lasting outage when a partition enters a waiting state. The odds of a
+	// lasting fault are a multiple of them.
 	Outage uint16
 	// Hold and Echo are the odds that a broker's request to change state is late, or arrives again, by up to a minute.
 	Hold, Echo uint16

@@ -12,6 +12,7 @@ import (
 	"mirrorsim/scenarios/generate"
 	"mirrorsim/scenarios/internal/mutate"
 	"mirrorsim/scenarios/internal/origin"
+	"mirrorsim/scenarios/internal/outages"
 	"mirrorsim/sim/choice"
 )
 
@@ -38,6 +39,9 @@ func Scenarios(level faults.Level) *rapid.Generator[*format.Scenario] {
 		s.Clients = slices.DeleteFunc(s.Clients, func(c format.Client) bool { return !slices.Contains(words, c.Name) })
 		if level > faults.None {
 			s.Schedule = drawSchedule(t, s, level)
+		}
+		if level >= faults.Swarm {
+			s.Schedule = append(s.Schedule, drawLastingFault(t, len(s.Steps))...)
 		}
 		s, err := format.Build(s)
 		if err != nil {
@@ -66,6 +70,19 @@ func drawSteps(t *rapid.T, all []format.Step) (kept []format.Step) {
 	}
 	slices.Reverse(kept)
 	return kept
+}
+
+// drawLastingFault tries a lasting fault at one step of every second scenario. rapid prefers small numbers, which would favour the first
+// steps and faults, so one seed decides. Shrinking makes that 0, which tries none.
+func drawLastingFault(t *rapid.T, steps int) []choice.Deviation {
+	seed := drawSeed(t)
+	source := choice.NewSource(choice.Seeded(seed))
+	answer := source.Int(choice.Outage, outages.StepBegun, outages.Answers, 1<<15)
+	if seed == 0 || answer == 0 {
+		return nil
+	}
+	step := source.Int(choice.Workload, 0, uint32(steps), 1<<16-1)
+	return []choice.Deviation{{Key: choice.Key{Label: choice.Outage, Subject: outages.StepBegun, Nth: step}, Value: answer}}
 }
 
 // drawSchedule draws perturbations of the brokers' messages, timers and disks, and outages to try.

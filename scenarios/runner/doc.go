@@ -14,6 +14,7 @@
 //   - timing chooses when the retention checks and the metadata syncs first fire.
 //   - bound limits the work of a run, and says what keeps it from becoming idle.
 //   - live runs the liveness phase and the read-back.
+//   - lasting has the steps of a fork with a lasting fault.
 //   - loss and filter say what a loss expectation covers, and what a mirror's filters select.
 //   - settle says whether the groups have shown where they read.
 //   - situation says which state a refused or stuck step has met.

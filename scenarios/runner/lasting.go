@@ -2,21 +2,27 @@ package runner
 
 import (
 	"fmt"
+	"slices"
 
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
+	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/narrate"
+	"mirrorsim/scenarios/internal/origin"
+	"mirrorsim/scenarios/internal/outages"
+	"mirrorsim/scenarios/runner/internal/lasting"
 	"mirrorsim/scenarios/runner/internal/live"
+	"mirrorsim/sim"
 	"mirrorsim/sim/choice"
 )
 
-// Most faults heal, so a wait that nothing else can end goes unnoticed. When a partition enters a waiting state, the run may therefore
-// try a lasting outage in a fork: it takes down what the partition could be waiting for, asks for a failover and runs the liveness
-// phase. If the fork violates a property or reaches the bound on work, the run itself takes that course, so its history and recording
-// show the failure.
+// Most faults heal, so a wait that nothing else can end goes unnoticed. The run may therefore try a lasting outage in a fork, in one of
+// two ways. When a partition enters a waiting state, the fork takes down what it could be waiting for, asks for a failover and runs the
+// liveness phase. When a step begins or a partition is degraded, it gives one broker of each cluster a fault that lasts. If the fork
+// violates a property or reaches the bound on work, the run itself takes that course, so its history and recording show the failure.
 
 // waitWeights lists the waiting states. A run seldom enters some of them, so they get more of the forks.
 var waitWeights = [record.States]uint16{record.Preparing: 2, record.EpochFencing: 2, record.UleRecovery: 16, record.Pausing: 8,
@@ -35,41 +41,75 @@ func (w *watch) stateEntered(e *event.Event) {
 		return
 	}
 	if state := typed.AsStateEntered(e).State; waitWeights[state] > 0 {
-		w.waiting = waitingPartition{state, w.cluster[e.Node], e.Mirror, e.Partition}
+		w.cues.waiting = waitingPartition{state, w.cluster[e.Node], e.Mirror, e.Partition}
 	}
 }
 
-// blocker is the answer to choice.Outage.
-type blocker uint32
+// outageCues are the reasons to ask about an outage that have come up since the previous turn.
+type outageCues struct {
+	waiting        waitingPartition
+	stepBegun      bool
+	degraded       bool
+	degradedLeader id.Node
+}
 
+// partitionChanged notes a partition that is below min.insync.replicas, and could recover without its leader.
+func (w *watch) partitionChanged(e *event.Event) {
+	l, change := w.suite.Ledger(), typed.AsPartitionChanged(e)
+	minISR := int(l.Topics[l.Seek(e.Partition).Topic].MinISR[w.cluster[e.Node]])
+	if !w.lean && change.Leader != id.None && change.ISR.Len() < minISR && change.Replicas.Len() > minISR {
+		w.cues.degraded, w.cues.degradedLeader = true, change.Leader
+	}
+}
+
+// The odds of a lasting fault, as multiples of Network.Outage.
 const (
-	noBlocker blocker = iota
-	replicaBlocks
-	sourceBlocks
-	coordinatorBlocks
-	blockers
+	stepWeight     = 40 // shared by all steps of the scenario
+	degradedWeight = 4
 )
 
-// tryOutage asks whether to try a lasting outage for the partition that has begun to wait, and ends the run with it if it fails.
-func (r *Execution) tryOutage() {
+// tryOutages asks whether to try an outage for each cue.
+func (r *Execution) tryOutages() {
 	own := r.watchToChange()
-	x := own.waiting
-	own.waiting = waitingPartition{}
-	odds := min(uint32(r.Options.Net.Outage)*uint32(waitWeights[x.state]), 1<<16-1)
-	b := blocker(r.World.Choices().Int(choice.Outage, uint32(x.state), uint32(blockers), uint16(odds)))
-	if b == noBlocker || r.FaultsEnd || own.cover.Over || r.World.Node(r.admin[x.cluster]) == nil || len(r.ViolatedProperties()) > 0 {
-		return
+	cues := own.cues
+	own.cues = outageCues{}
+	if x := cues.waiting; x.state != record.Unknown {
+		b := outages.Blocker(r.askOutage(uint32(x.state), uint32(outages.Blockers), uint32(r.Options.Net.Outage)*uint32(waitWeights[x.state])))
+		if down := r.blockingBrokers(x, b); down != 0 && r.World.Node(r.admin[x.cluster]) != nil {
+			r.tryInFork(func(run *Execution) { run.failOverWithout(down, x) })
+		}
 	}
-	down := r.blockingBrokers(x, b)
-	if down == 0 || !r.meter.MayFork(r.World.Now()) {
-		return
+	odds := uint32(0) // a written scenario has a lasting fault only if a choose line asks for it
+	if origin.Generated(r.Scenario.Name) {
+		odds = uint32(r.Options.Net.Outage)
+	}
+	if cues.stepBegun {
+		r.tryLasting(r.askOutage(outages.StepBegun, outages.Answers, odds*stepWeight/uint32(len(r.At.Steps))), id.None)
+	}
+	if cues.degraded {
+		r.tryLasting(r.askOutage(outages.Degraded, outages.Answers, odds*degradedWeight), cues.degradedLeader)
+	}
+}
+
+func (r *Execution) askOutage(subject, answers, odds uint32) uint32 {
+	if r.At.Phase == Finished { // an earlier cue has ended the run
+		return 0
+	}
+	return r.World.Choices().Int(choice.Outage, subject, answers, uint16(min(odds, 1<<16-1)))
+}
+
+// tryInFork runs an outage in a fork, and ends the run with it if it fails. It returns the fork, or nil if the run cannot have one.
+func (r *Execution) tryInFork(outage func(*Execution)) (fork *Execution) {
+	own := r.watchToChange()
+	if r.FaultsEnd || own.cover.Over || len(r.ViolatedProperties()) > 0 || !r.meter.MayFork(r.World.Now()) {
+		return nil
 	}
 	f := r.Fork(nil)
-	f.failOverWithout(down, x)
+	outage(f)
 	r.Result.Stopped = f.Result.Stopped
 	own.holders.Store(0) // the fork has its own copy by now, and this run keeps its listeners
 	if len(f.ViolatedProperties()) > 0 || f.Result.ReachedBound {
-		r.failOverWithout(down, x)
+		outage(r)
 	} else {
 		r.meter.ChargeFork(&f.meter)
 	}
@@ -77,20 +117,96 @@ func (r *Execution) tryOutage() {
 		r.World.EndWith(b.node, b.Breach)
 		r.At.Phase = Finished
 	}
+	return f
+}
+
+// tryLasting tries the lasting fault of an answer, and counts it if it was still in force when the fork was judged.
+func (r *Execution) tryLasting(answer uint32, leader id.Node) {
+	if answer == 0 {
+		return
+	}
+	x := outages.LastingOf(answer)
+	victims := lasting.Victims(handle{r}, x.Roles, leader)
+	if victims == 0 {
+		return
+	}
+	f := r.tryInFork(func(run *Execution) { run.goOnWithFault(x.Fault, victims) })
+	if f != nil && !f.ended() && live.Faulty(handle{f})&victims != 0 {
+		own := r.watchToChange()
+		own.reach.Lasting[x.Fault]++
+		own.cover.AddFork(f.watch().cover.Coverage)
+	}
+}
+
+// goOnWithFault replaces the remaining steps with those of a lasting fault.
+func (r *Execution) goOnWithFault(fault outages.Fault, victims id.Set) {
+	brokers := narrate.And((&narrate.Teller{Names: &r.Names}).Brokers(victims))
+	r.cutShort(fmt.Sprintf("a lasting fault (%v) on %s replaced the remaining steps with writes, a failover and a failback", fault, brokers))
+	if r.At.Phase == awaited {
+		r.At.Next--
+	}
+	r.At.Steps = r.At.Steps[: r.At.Next+1 : r.At.Next+1]
+	r.Result.outage = &replacedSteps{kept: r.At.Steps[r.At.Next].Number, at: r.World.Now()}
+	r.World.SetNetwork(sim.Network{})
+	lasting.Try(handle{r}, fault, victims)
+	r.At.Phase = Finished
+}
+
+// replacedSteps says how a lasting fault has changed the scenario of a run.
+type replacedSteps struct {
+	kept  int         // how many of the scenario's steps had begun
+	at    id.Duration // when the others were replaced
+	steps []format.Step
+}
+
+// Perform implements lasting.Run.
+func (h handle) Perform(a format.Act) (code wire.Code, finished bool) {
+	r, replaced := h.r, h.r.Result.outage
+	if r.ended() {
+		return wire.OK, false
+	}
+	step := format.Step{Do: a}
+	if len(replaced.steps) == 0 {
+		step.When = format.When{Kind: format.At, Time: replaced.at}
+	}
+	replaced.steps = append(replaced.steps, step)
+	number := replaced.kept + len(replaced.steps)
+	r.At.Next, r.At.Steps = len(r.At.Steps), append(r.At.Steps, format.Due{Number: number, Step: &step})
+	for r.start(&r.At.Steps[r.At.Next]); !r.At.wait.over(r); {
+		if r.stopped() || !r.elapseInWait() {
+			return wire.OK, false
+		}
+	}
+	code, _ = r.watch().calls.Result(number)
+	return code, true
+}
+
+// WithOutageSteps returns s, the scenario of the run, with ordinary steps in place of the lasting fault that ended the run. It has no
+// expectations. The result is nil if no lasting fault did. The timing can differ slightly, so the caller must check how it runs.
+func (r *Result) WithOutageSteps(s *format.Scenario) *format.Scenario {
+	if r.outage == nil {
+		return nil
+	}
+	written := *s
+	written.Steps, written.Expect = slices.Concat(s.Steps[:r.outage.kept], r.outage.steps), nil
+	written.Schedule = slices.DeleteFunc(slices.Clone(r.Deviations), func(d choice.Deviation) bool { return d.Key.Label == choice.Outage })
+	return &written
 }
 
 // blockingBrokers returns the brokers that b stands for. Among the followers it prefers one that is already out of the ISR.
-func (r *Execution) blockingBrokers(x waitingPartition, b blocker) id.Set {
+func (r *Execution) blockingBrokers(x waitingPartition, b outages.Blocker) id.Set {
 	l := r.Ledger()
 	switch b {
-	case replicaBlocks:
+	case outages.NoBlocker:
+		return 0
+	case outages.ReplicaBlocks:
 		leader, _ := l.Leader(x.cluster, x.partition)
 		followers := l.Replicas(x.cluster, x.partition).Without(leader)
 		if absent := followers &^ l.ISR(x.cluster, x.partition); absent != 0 {
 			followers = absent
 		}
 		return followers & -followers
-	case sourceBlocks:
+	case outages.SourceBlocks:
 		source, _ := l.Source(x.cluster, x.mirror)
 		return id.SetOf(r.brokersOf(source)...)
 	default:

@@ -8,8 +8,8 @@ import (
 	"mirrorsim/checkers"
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
-	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/origin"
 	"mirrorsim/scenarios/runner/internal/bound"
 	"mirrorsim/scenarios/runner/internal/effect"
 	"mirrorsim/scenarios/runner/internal/review"
@@ -43,6 +43,8 @@ type Execution struct {
 
 	large     bool // the scenario has so many partitions that idle fetches are always skipped
 	quietHint uint // where isQuiet resumes its search; no result depends on it
+
+	noise stayNoise
 
 	meter           bound.Meter
 	inputs          int64              // that the nodes have handled
@@ -130,8 +132,8 @@ func (r *Execution) Turn() bool {
 	if !r.elapseInWait() {
 		r.GiveUp()
 	}
-	if r.watch().waiting.state != record.Unknown && r.At.Phase != Finished {
-		r.tryOutage()
+	if r.watch().cues != (outageCues{}) && r.At.Phase != Finished {
+		r.tryOutages()
 	}
 	return true
 }
@@ -189,6 +191,7 @@ func (r *Execution) Elapse(at id.Duration) bool {
 	if len(r.Due) > 0 && r.Due[0].At < at {
 		limit = r.Due[0].At
 	}
+	r.noise.restIfDue(r.World)
 	if r.watch().clock.Idle(&r.Settings, r.World.Now()) && !r.Options.neverSkip {
 		if skipped := r.watchToChange().clock.Skip(handle{r}, min(limit, r.earliestEndOfWait())); skipped > 0 {
 			r.Result.Skipped += skipped
@@ -223,7 +226,11 @@ func (r *Execution) GiveUp() {
 	case r.abandoned():
 		r.At.Phase = Finished
 	case r.At.Phase == awaited:
+		r.noise.stepBegins(r.World, r.Options.Net, origin.Generated(r.Scenario.Name))
 		r.start(step)
+		if !r.Lean {
+			r.watchToChange().cues.stepBegun = true
+		}
 	case r.At.Phase == UnderWay && (!r.At.wait.orGoOn || r.failed()):
 		r.fail(step.Step.Line, string(step.Step.Do.AppendText(nil)), r.waitsFor(r.At.wait.met), awaitedBy(step.Step.Do))
 		r.At.Phase = Finished

@@ -81,7 +81,9 @@ func TestRunsFork(t *testing.T) {
 func TestForksEndTheirOwnFaults(t *testing.T) {
 	r := begun(t, 1, 100)
 	r.Due = slices.Grow(r.Due[:0:0], 8)
-	later := func(r *Execution, minute id.Duration) { r.after(minute*id.Minute, faults.Pause, id.None, func(*Execution) {}) }
+	later := func(r *Execution, minute id.Duration) {
+		r.after(minute*id.Minute, faults.Pause, id.None, func(*Execution) {})
+	}
 	for _, minute := range []id.Duration{1, 2, 4, 5} {
 		later(r, minute)
 	}

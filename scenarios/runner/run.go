@@ -108,6 +108,8 @@ type Result struct {
 
 	detected map[string]uint64 // by violated property: the event that revealed it, or 0 for the end of the run
 
+	outage *replacedSteps // nil unless a lasting fault has ended the run
+
 	journal *result.Journal // nil unless Run made the result
 
 	ineffective []Warning // those of Warnings that report no harm, and that another run can withdraw
@@ -274,7 +276,7 @@ func (r *Execution) Finish() {
 	if r.Options.Look != nil {
 		res.Waits = r.Waits()
 	}
-	res.Coverage = r.watch().cover.Coverage
+	res.Coverage = r.watch().cover.Met()
 	res.Reach = r.watch().reach.Reach
 	res.Cost = r.watch().cost.Total(r.Ledger())
 	res.Coverage.LostAtFailover = slices.ContainsFunc(r.Ledger().LossReports(), func(x checkers.LossReport) bool { return len(x.Lost) > 0 })

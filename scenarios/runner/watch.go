@@ -31,9 +31,9 @@ type watch struct {
 	listen  func(*event.Event)
 	topics  []namedTopic // in the order in which the names were first used
 	layout  *env.Layout
-	points  []pointReached   // so far
-	last    pointReached     // where the last event was: its node and partition
-	waiting waitingPartition // since the previous turn
+	points  []pointReached // so far
+	last    pointReached   // where the last event was: its node and partition
+	cues    outageCues
 	clock   expiry.Clock
 	outages strike.Outages
 	readers settle.Readers // empty unless settles
@@ -77,6 +77,8 @@ func (w *watch) Observe(e *event.Event) {
 	case event.StateEntered:
 		w.led = true
 		w.stateEntered(e)
+	case event.PartitionChanged:
+		w.partitionChanged(e)
 	}
 	if w.listen != nil {
 		w.listen(e)
@@ -116,7 +118,7 @@ func (w *watch) Clone() sim.Monitor {
 		calls:   w.calls.Clone(),
 		points:  slices.Clip(w.points),
 		last:    w.last,
-		waiting: w.waiting,
+		cues:    w.cues,
 		topics:  slices.Clone(w.topics),
 		layout:  w.layout,
 		led:     w.led,

@@ -206,6 +206,9 @@ func (k *shrinker) begin(s *format.Scenario) (Size, error) {
 	size := sizeOf(k.best)
 	k.onlyExpect(first)
 	k.guard.rule = shrinkrule.Find(k.ctx, first, problem)
+	if written := first.WithOutageSteps(k.best); written != nil && !k.options.ScheduleOnly && k.try(written) {
+		size = sizeOf(k.best) // steps can be dropped and simplified, and a choose line cannot
+	}
 	return size, nil
 }
 

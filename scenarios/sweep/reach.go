@@ -12,12 +12,13 @@ import (
 	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/outages"
 	"mirrorsim/scenarios/runner"
 )
 
 // SweepReach is one sort of things that runs can come to, and how often the runs of a sweep did.
 type SweepReach struct {
-	ID    string       `json:"id"`    // point, crash-at, transition, fault, fault-in-state, operation or option
+	ID    string       `json:"id"`    // point, crash-at, transition, fault, fault-in-state, operation, option or lasting-fault
 	Hits  []ReachCount `json:"hits"`  // each thing that was hit, with how often
 	Never []string     `json:"never"` // that were not
 }
@@ -115,7 +116,11 @@ func (x *reached) report(designs []*runner.Design, must bool) []SweepReach {
 			acts.count(name, x.acts[name], 0)
 		}
 	}
-	return []SweepReach{points, crashes, edges, kinds, pairs, acts, x.options()}
+	lasting := newReach("lasting-fault")
+	for fault := range outages.Faults {
+		lasting.count(fault.String(), x.Lasting[fault], 0)
+	}
+	return []SweepReach{points, crashes, edges, kinds, pairs, acts, x.options(), lasting}
 }
 
 // mustMeet tells whether every kind of fault but heal must fall while a partition is in s: there it parts what belongs together, or

@@ -37,6 +37,7 @@ func (r *SweepReport) writeTables(b *strings.Builder) {
 var reachTitles = map[string]string{
 	"point": "Failpoints", "crash-at": "Crashes at failpoints", "transition": "State transitions", "fault": "Fault kinds",
 	"fault-in-state": "Fault kinds by mirror state", "operation": "Operations", "option": "Protocol options",
+	"lasting-fault": "Lasting faults judged",
 }
 
 func (r *SweepReport) writeReach(b *strings.Builder) {
@@ -51,14 +52,18 @@ func (r *SweepReport) writeReach(b *strings.Builder) {
 		}
 		hit := len(x.Rarest(len(x.Hits)))
 		fmt.Fprintf(b, "\n%s: %d of %d covered\n", cmp.Or(reachTitles[x.ID], x.ID), hit, hit+len(x.Never))
+		label, shown := "  rarest: ", rarestShown
+		if x.ID == "lasting-fault" {
+			label, shown = "  forks:  ", hit
+		}
 		var rarest []string
-		for _, h := range x.Rarest(rarestShown) {
+		for _, h := range x.Rarest(shown) {
 			rarest = append(rarest, fmt.Sprintf("%s (%d)", h.Name, h.Count))
 		}
 		never := slices.DeleteFunc(slices.Clone(x.Never), func(name string) bool { // name an unused fault once, not per state
 			kind, _, ok := strings.Cut(name, " in ")
 			return ok && slices.Contains(unusedFaults, kind)
 		})
-		b.WriteString(labelled("  rarest: ", rarest) + labelled("  never:  ", never))
+		b.WriteString(labelled(label, rarest) + labelled("  never:  ", never))
 	}
 }

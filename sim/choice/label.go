@@ -21,7 +21,7 @@ const (
 	Workload                   // what do the clients do? Subject: which part of the workload
 	Order                      // which of the enabled things happens in this turn, in calm order? Subject: 0
 	NodeFault                  // what befalls this node right before this turn? Subject: node
-	Outage                     // which lasting outage does a fork try? Subject: the mirror state that a partition has entered
+	Outage                     // which lasting outage does a fork try? Subject: the mirror state that a partition has entered, or another cue
 	NetHold                    // how long is this request of a broker held back, while later messages overtake it? Subject: link
 	NetEcho                    // how long after this request does an earlier attempt of it arrive? Subject: link
 	TimerPhase                 // when does a periodic timer of a cluster first fire? Subject: cluster and timer
@@ -44,10 +44,13 @@ var labelDocs = [Labels]struct{ asks, subject string }{
 	Workload:      {"a draw of the workload generator", "part of the workload"},
 	Order:         {"with timer-quantum: the enabled action to take in this turn", "0"},
 	NodeFault:     {"with timer-quantum: 1 starts, 2 crashes, 3 restarts before this turn", "node"},
-	Outage:        {"try a failover without 1 a follower, 2 the source, 3 the coordinator; the run ends there if it fails", "state entered"},
-	NetHold:       {"a broker's request that changes state is late, from 1 (0.25 s) to 32 (56 s); later messages overtake it", "link"},
-	NetEcho:       {"a broker's request that it would retry arrives again, from 1 (0.25 s) to 32 (56 s) later", "link"},
-	TimerPhase:    {"shift the retention check (0) or the sync (1) by N/60 of its period; 60 and up aim at a step", "cluster and timer"},
+	Outage: {
+		"try a failover without 1 a follower, 2 the source, 3 the coordinator, or with a lasting fault; the run ends there if it fails",
+		"state entered; for a lasting fault, 16 a step or 17 a degraded partition",
+	},
+	NetHold:    {"a broker's request that changes state is late, from 1 (0.25 s) to 32 (56 s); later messages overtake it", "link"},
+	NetEcho:    {"a broker's request that it would retry arrives again, from 1 (0.25 s) to 32 (56 s) later", "link"},
+	TimerPhase: {"shift the retention check (0) or the sync (1) by N/60 of its period; 60 and up aim at a step", "cluster and timer"},
 }
 
 // Doc says which question is asked, and what its subject is. A link and the two halves of a node and something of it are one

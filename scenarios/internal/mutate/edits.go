@@ -10,6 +10,7 @@ import (
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/origin"
+	"mirrorsim/scenarios/internal/outages"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/sim/choice"
 )
@@ -208,7 +209,7 @@ func (e *editor) burst() burst {
 		key.Label = oneOf(e, choice.NetDelay, choice.NetReorder, choice.NetDuplicate, choice.NetDrop, choice.Outage)
 	}
 	if key.Label == choice.Outage {
-		key.Subject, key.Nth = uint32(e.number(record.States)), 0
+		key.Subject, key.Nth = oneOf(e, uint32(e.number(record.States)), outages.StepBegun, outages.Degraded), 0
 	}
 	return burst{key, e.seed}
 }

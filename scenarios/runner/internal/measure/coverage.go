@@ -32,6 +32,7 @@ type Covering struct {
 	promoted id.Cluster   // the first cluster to finish a stop; set with FinishedStop
 	Over     bool         // the second phase has begun: its faults are for good
 	waiting  cursor
+	forks    Coverage // what the forks with a lasting fault have met
 }
 
 // NewCovering returns the Covering of a run that has not begun. cluster has the cluster of each node.
@@ -47,6 +48,22 @@ func (c *Covering) Clone() Covering {
 	d.down, d.impaired = slices.Clone(c.down), slices.Clone(c.impaired)
 	d.hindered = slices.Clone(c.hindered)
 	return d
+}
+
+// AddFork notes what a fork with a lasting fault has met. It does not change what the run itself is still looking for.
+func (c *Covering) AddFork(fork Coverage) { c.forks = c.forks.or(fork) }
+
+// Met returns the situations that the run or one of those forks has met.
+func (c *Covering) Met() Coverage { return c.or(c.forks) }
+
+func (c Coverage) or(d Coverage) Coverage {
+	return Coverage{
+		FinishedStop:                 c.FinishedStop || d.FinishedStop,
+		FinishedFailback:             c.FinishedFailback || d.FinishedFailback,
+		FaultWhileAligningOrStopping: c.FaultWhileAligningOrStopping || d.FaultWhileAligningOrStopping,
+		LostAtFailover:               c.LostAtFailover || d.LostAtFailover,
+		PermanentFault:               c.PermanentFault || d.PermanentFault,
+	}
 }
 
 // Observe takes in an event that l has folded in already.

@@ -11,6 +11,7 @@ import (
 	"mirrorsim/model/point"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
+	"mirrorsim/scenarios/internal/outages"
 )
 
 // Reach is which places of the protocol a run has come to, and what has hit it there: how often each.
@@ -20,6 +21,7 @@ type Reach struct {
 	Edges   [record.States][record.States]int // from one state to another that was stored over it; self-edges are left out
 	Kinds   []int                             // faults that took effect, by kind
 	Pairs   [][record.States]int              // by kind and state: it hit a partition that was in the state, see hit
+	Lasting [outages.Faults]int               // by lasting fault: the forks that were judged with it
 }
 
 // NewReach returns a Reach with all counts at zero.
@@ -126,6 +128,9 @@ func (x *Reach) Add(r *Reach) {
 		for k := range r.Edges[i] {
 			x.Edges[i][k] += r.Edges[i][k]
 		}
+	}
+	for fault := range r.Lasting {
+		x.Lasting[fault] += r.Lasting[fault]
 	}
 	for k := range r.Kinds {
 		x.Kinds[k] += r.Kinds[k]

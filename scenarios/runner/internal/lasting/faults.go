@@ -1,0 +1,85 @@
+package lasting
+
+import (
+	"slices"
+
+	"mirrorsim/faults"
+	"mirrorsim/model/id"
+	"mirrorsim/model/wire"
+	"mirrorsim/scenarios/internal/outages"
+	"mirrorsim/scenarios/runner/internal/env"
+)
+
+// untilTheEnd is the duration of a fault that must have one. It outlasts the steps before the liveness phase, which makes it permanent.
+const untilTheEnd = 24 * 60 * id.Minute
+
+// faultsOn returns the faults of the scenario language that together are fault f of one broker.
+func faultsOn(layout *env.Layout, f outages.Fault, broker id.Node) (list []faults.Fault) {
+	name, cluster := layout.Names.Node(broker), &layout.Scenario.Clusters[layout.Cluster[broker]]
+	on := faults.Target{Node: name}
+	cut := func(from, to string) {
+		list = append(list, faults.Fault{Kind: faults.Cut, Target: faults.Target{Node: from, Peer: to}})
+	}
+	switch f {
+	case outages.FailedDisk:
+		return []faults.Fault{{Kind: faults.DiskError, Target: on}}
+	case outages.FullDisk:
+		return []faults.Fault{{Kind: faults.DiskFull, Target: on}}
+	case outages.Pause:
+		return []faults.Fault{{Kind: faults.Pause, Target: on}}
+	case outages.Isolation:
+		return []faults.Fault{{Kind: faults.Cut, Target: on}}
+	case outages.Slowness:
+		return []faults.Fault{{Kind: faults.Slow, Target: on, Amount: max(int64(layout.Settings.FetchTimeout/10), 1)}}
+	case outages.CannotSend:
+		for i := range layout.Scenario.Clusters {
+			cut(name, layout.Scenario.Clusters[i].Name)
+			cut(name, layout.Scenario.Clusters[i].Admin())
+		}
+		for _, client := range layout.Scenario.Clients {
+			cut(name, client.Name)
+		}
+	case outages.LostController:
+		for i := range cluster.Controllers {
+			cut(name, cluster.Controller(i))
+		}
+		cut(cluster.Log(), name)
+	case outages.CannotAppend:
+		for _, peer := range slices.DeleteFunc(layout.BrokersOf(layout.Cluster[broker]), func(n id.Node) bool { return n == broker }) {
+			link := faults.Target{Node: layout.Names.Node(peer), Peer: name}
+			list = append(list, faults.Fault{Kind: faults.Drop, Target: link, API: (&wire.FetchResponse{}).API(), For: untilTheEnd})
+		}
+	case outages.Faults:
+	}
+	return list
+}
+
+// Victims returns the brokers that get a lasting fault: one in each cluster that has several. The roles refer to the first partition of
+// the topic that [Try] would switch. If chosen is not id.None, it is the victim in its cluster.
+func Victims(run env.Run, roles outages.Roles, chosen id.Node) (victims id.Set) {
+	s, mirrored := latestMirroring(run)
+	for n := range run.Layout().Scenario.Clusters {
+		c := id.Cluster(n)
+		brokers, role := run.Layout().BrokersOf(c), roles.Standby
+		if len(brokers) < 2 {
+			continue
+		}
+		if c == s.production {
+			role = roles.Production
+		}
+		leader := brokers[0]
+		if current, _ := run.Ledger().Leader(c, id.Partition{Topic: s.topic}); mirrored && slices.Contains(brokers, current) {
+			leader = current
+		}
+		others := slices.DeleteFunc(slices.Clone(brokers), func(broker id.Node) bool { return broker == leader })
+		switch {
+		case slices.Contains(brokers, chosen):
+			victims = victims.With(chosen)
+		case role == outages.Leader:
+			victims = victims.With(leader)
+		default:
+			victims = victims.With(others[int(role-outages.FirstOther)%len(others)])
+		}
+	}
+	return victims
+}
