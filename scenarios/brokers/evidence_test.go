@@ -88,8 +88,26 @@ func restsOnItsSteps(s *format.Scenario) bool {
 	return s.Finding.Class == "kafka" || refused != nil && repro.Recorded(s.Name)
 }
 
-// deposedFetcher needs a race that brokers cannot set up, but a generated run has met it.
-const deposedFetcher = "fetcher-of-a-deposed-leader"
+// hasOwnEvidence reports whether a finding needs a race or a fault that this package cannot set up. A test below checks the run that
+// has shown it.
+func hasOwnEvidence(s *format.Scenario) bool {
+	return s.Name == "fetcher-of-a-deposed-leader" || s.Name == "stale-source-leader"
+}
+
+// Each transcript has the output of the prototype's describe command, after 8 records have followed the first 6 on the source.
+func TestTranscriptsShowTheStaleSourceLeader(t *testing.T) {
+	const stuck, caughtUp = "all all-left 0 6 6 0 MIRRORING", "all all-left 0 14 14 0 MIRRORING"
+	runs := map[string]string{"run-1": stuck, "run-2": stuck, "run-3": stuck, "run-4-with-a-fix": caughtUp, "control": caughtUp}
+	for name, want := range runs {
+		text := string(must(os.ReadFile("../findings/evidence/stale-source-leader/" + name + ".txt")))
+		_, afterWrites, _ := strings.Cut(text, "source ends [14]")
+		untouched, _, _ := strings.Cut(afterWrites, "HEAL")
+		untouched, _, _ = strings.Cut(untouched, " --stop ")
+		if last := strings.LastIndex(untouched, "all all-left "); last < 0 || !strings.HasPrefix(untouched[last:], want) {
+			t.Errorf("%s: the last description before the healing or a stop is not %q", name, want)
+		}
+	}
+}
 
 func TestARecordedSeedShowsTheDeposedFetcher(t *testing.T) {
 	run := replay(t, seedsDir+"/seed-730133.yaml")[0]
@@ -108,7 +126,7 @@ func TestARecordedSeedShowsTheDeposedFetcher(t *testing.T) {
 func TestFindingStatusComesFromEvidence(t *testing.T) {
 	testenv.Long(t)
 	for _, s := range load(must(filepath.Glob("../findings/*.scn"))...) {
-		if restsOnItsSteps(s) || s.Name == deposedFetcher {
+		if restsOnItsSteps(s) || hasOwnEvidence(s) {
 			continue
 		}
 		var runs []*drive.Run

@@ -380,7 +380,7 @@ func TestInvisibleFixStartsNoBrokers(t *testing.T) {
 func TestEveryReproducedFindingCanBeVerified(t *testing.T) {
 	testenv.Long(t)
 	for _, file := range findings.All() {
-		if s := finding(file.Name); s.Finding.Upstream != "reproduced" || restsOnItsSteps(s) || s.Name == deposedFetcher {
+		if s := finding(file.Name); s.Finding.Upstream != "reproduced" || restsOnItsSteps(s) || hasOwnEvidence(s) {
 			continue
 		}
 		t.Run(file.Name, func(t *testing.T) {
