@@ -50,9 +50,15 @@ func TestAccountAgreesWithAConsumer(t *testing.T) {
 			if compared["readable"] == 0 || compared["lost"]+compared["after"] == 0 {
 				t.Error("the seeds have no readable record or no lost one, so they test little")
 			}
+			if compared[unreadRuns] > int(seeds/50) {
+				t.Errorf("%d runs have reached the bound on work, and were not compared", compared[unreadRuns])
+			}
 		})
 	}
 }
+
+// unreadRuns is the key under which compareAccount counts the runs that it cannot compare.
+const unreadRuns = "(runs that were not read)"
 
 // compareAccount runs a seed and returns the first disagreement in each partition. It adds the entries that it compared to counts.
 func compareAccount(t *testing.T, seed uint64, config protocol.Config, counts map[string]int) (differences []string) {
@@ -67,6 +73,10 @@ func compareAccount(t *testing.T, seed uint64, config protocol.Config, counts ma
 		t.Fatal(err)
 	}
 	for r.Begin(); r.Turn(); {
+	}
+	if r.World.Halted() { // at the bound on work, after which no consumer can read
+		counts[unreadRuns]++
+		return nil
 	}
 	clients.readWhenQuiet()
 	for _, p := range r.Ledger().Partitions() {

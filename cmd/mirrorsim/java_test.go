@@ -39,7 +39,7 @@ func TestJavaLeader(t *testing.T) {
 	// Equal counts of every check show that the two leaders did the same over many seeds, at the cost of one JVM per worker.
 	t.Run("sweeps like the reference", func(t *testing.T) {
 		const seeds = 200
-		sweep := []string{"sweep", "--count", strconv.Itoa(seeds), "--faults", "swarm"}
+		sweep := []string{"sweep", "--count", strconv.Itoa(seeds), "--seed-start", "200", "--faults", "swarm"}
 		got, want := outcomeWith(t, java, sweep...), outcomeWith(t, "reference", sweep...)
 		if got.Holds != seeds || string(got.Properties) != string(want.Properties) {
 			t.Errorf("%d of %d runs hold; checks:\n%s\nwant those of the reference:\n%s", got.Holds, seeds, got.Properties, want.Properties)

@@ -121,7 +121,7 @@ func TestALossThatIsNotLag(t *testing.T) {
 			stale, "fault cut"},
 		"a frozen standby": {"fault pause west0; fault pause west1; wait 2d; WRITE; CRASH; fault heal west0; fault heal west1; " +
 			"wait 5m; WEST; RPO", stale, "fault pause west"},
-		"a standby with full disks": {"fault disk-full west0; fault disk-full west1; WRITE; wait 2h; CRASH; " +
+		"a standby with full disks": {"wait 1m; fault disk-full west0; fault disk-full west1; WRITE; wait 2h; CRASH; " +
 			"fault heal west0; fault heal west1; wait 5m; WEST; RPO", stale, "fault disk-full west"},
 		"a mirror that gave up":   {"fault cut east>west for 3h; wait 1d; WRITE; wait 1m; WEST; RPO", stale, "fault cut"},
 		"a short pause":           {"pause t in m; wait 2s; WRITE; CRASH; WEST; RPO", halted, "pause"},
