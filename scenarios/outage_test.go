@@ -74,8 +74,8 @@ func TestAFailingForkMinimizesToOrdinarySteps(t *testing.T) {
 	if got := cached.run(t, minimal).ViolatedProperties(); !slices.Contains(got, r.ViolatedProperties()[0]) {
 		t.Errorf("it violates %v, and the fork %v", got, r.ViolatedProperties())
 	}
-	if fixed := (design{revision: "hardened"}).run(t, strings.ReplaceAll(minimal, "set source-leader=cached\n", "")); fixed.Violated() {
-		t.Errorf("it also fails with the fix: %v\n%s", fixed.Problems(), minimal)
+	if fixed := (design{revision: "hardened"}).run(t, strings.ReplaceAll(minimal, "set source-leader=cached\n", "")); fixed.ExitStatus() != 0 {
+		t.Errorf("with the fix, it has the failures %v and the warnings %v\n%s", fixed.Problems(), fixed.Warnings, minimal)
 	}
 }
 

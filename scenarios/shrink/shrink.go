@@ -170,6 +170,7 @@ func (k *shrinker) passes() {
 		k.deviations()
 		k.steps(func(format.Step) bool { return true })
 		k.acts()
+		k.widenCores()
 		k.topology()
 		k.values()
 		if k.taken == before { // a wait is a last resort: it would fix the timing that the other passes can still change
