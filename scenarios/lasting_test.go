@@ -246,6 +246,26 @@ func TestKeepFaultsDemandsOnlyWhatKafkaSurvives(t *testing.T) {
 	}
 }
 
+func TestAnUnrelatedFaultExcusesNoStaleSourceLeader(t *testing.T) {
+	const deposed = "fault cut a0>a-c0\nfault cut a-log>a0\nuntil leader A/t-0=a1\nproduce p A/t-0 3\n"
+	for fault, core := range map[string]string{"disk-slow b2 by=9s": "a1,a2,b0,b1", "cut b0>b2": "a1,a2,b1,b2"} {
+		text := threeBrokersEach + deposed + "fault " + fault + "\nlive core=" + core + " keep-faults\n"
+		if r := (design{revision: "aligned"}).run(t, text); !slices.Contains(r.ViolatedProperties(), "lag-drains") {
+			t.Errorf("%s: violates %v, and accepts %v", fault, r.ViolatedProperties(), r.Accepted)
+		}
+		if r := (design{revision: "hardened"}).run(t, text); r.Violated() {
+			t.Errorf("%s, with the fix: %v", fault, r.Problems())
+		}
+	}
+}
+
+func TestAShortPhaseStillLastsUntilAFaultIsNoticed(t *testing.T) {
+	const steps = "fault cut a1>a0\nfault cut a2>a0\nlive core=a1,a2,b0,b1,b2 within 10s keep-faults\n"
+	if r := (design{revision: "hardened"}).run(t, threeBrokersEach+steps); !r.Table().Topics[0].EndsUnwritable {
+		t.Errorf("the run has ended at %v, before the ISR has shrunk", r.Virtual)
+	}
+}
+
 func TestKeepFaultsBlamesOnlyWhatHappensWhileTheFaultLasts(t *testing.T) {
 	for name, c := range map[string]struct{ setting, victim, steps string }{
 		"retries that were used up before the phase": {"failure-retry-max=10s", "b2", "fault pause b2\nfault cut A>B\nwait 10m\n"},

@@ -138,7 +138,7 @@ func (f lastingFaults) obstacle(t Task) string {
 	if !f.anyRunning() {
 		return ""
 	}
-	needed := f.needs(t)
+	needed, commits := f.needs(t), !f.staysWithDeposedSource(t)
 	var parties []id.Node // those that must reach each other
 	for _, p := range needed {
 		if leader := p.state().Leader; leader != id.None {
@@ -149,13 +149,31 @@ func (f lastingFaults) obstacle(t Task) string {
 		parties = append(parties, t.client)
 	}
 	for _, p := range needed {
-		for _, broker := range f.running(p) {
-			if why := f.obstacleAt(p, broker, t, parties); why != "" {
+		involved, peers := f.running(p), parties
+		if commits {
+			peers = slices.Concat(parties, f.up(p.state().replicas&f.core))
+		} else {
+			involved = slices.DeleteFunc(involved, func(n id.Node) bool { return n != p.state().Leader })
+		}
+		for _, broker := range involved {
+			if why := f.obstacleAt(p, broker, t, peers); why != "" {
 				return f.ledger.Name(broker) + " " + why
 			}
 		}
 	}
 	return ""
+}
+
+// staysWithDeposedSource reports whether t's mirror lags because a former leader of its source keeps answering it. The mirror then waits
+// for no commit, so no follower can be in its way.
+func (f lastingFaults) staysWithDeposedSource(t Task) bool {
+	lags := t.Property == property.LagDrains || t.Property == property.FaultIsolation
+	source, heard := f.ledger.upstream(t.Pt, t.Cluster), t.Cp.Heard
+	if !lags || source == NoCluster || !heard.Known || heard.Node != t.Cp.Leader || heard.Source == t.Pt.In[source].Leader {
+		return false
+	}
+	log := t.Pt.Replicas[heard.Source]
+	return log != nil && log.Role == Leading && !f.separated(heard.Source, heard.Node)
 }
 
 func (t Task) hasClient() bool { return t.read != nil || t.writes }
@@ -180,14 +198,13 @@ func (f lastingFaults) obstacleAt(p placed, broker id.Node, t Task, parties []id
 	return ""
 }
 
-// cutOffFrom returns a node that the leader of p needs and cannot exchange messages with: a follower in the core, its controller, its
-// metadata log, or one of parties.
+// cutOffFrom returns a node that the leader of p needs and cannot exchange messages with: its controller, its metadata log, or one of
+// parties.
 func (f lastingFaults) cutOffFrom(p placed, leader id.Node, parties []id.Node) (other id.Node, found bool) {
 	l := f.ledger
 	for n := range id.Node(len(l.Nodes)) {
-		follower := (p.state().replicas & f.core).Has(n)
 		control := n == l.control[p.cluster] || l.Nodes[n].metadataLog && l.Nodes[n].Cluster == p.cluster
-		needed := follower || control || slices.Contains(parties, n)
+		needed := control || slices.Contains(parties, n)
 		if n != leader && needed && (f.loses(leader, n) || f.loses(n, leader)) {
 			return n, true
 		}

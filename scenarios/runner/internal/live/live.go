@@ -22,6 +22,7 @@ func (r phase) converge(core id.Set, within id.Duration, ready func() bool) (_ i
 	r.Sim().SetNetwork(sim.Network{})
 	r.Sim().Disarm()
 	r.BeginPhase(r.kept(core))
+	within = max(within, r.timeToNotice())
 	noticed, limit := r.Sim().Now()+r.timeToNotice(), r.Sim().Now()+within
 	seeded, halted := r.Generated(), r.halted(core)
 	for {
