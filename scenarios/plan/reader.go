@@ -112,11 +112,24 @@ func (r *reader) notYAML(src []byte, err error) {
 	if errors.As(err, &at) {
 		e.Line, e.Message = max(at.Mark.Line, 1), "neither YAML nor JSON: "+clip(at.Message)
 		e.Message += r.oddInLines(1, e.Line-1) // the parser may notice only lines later
-		if i := at.Mark.Index; strings.Contains(at.Message, "tab character") || i < len(src) && src[i] == '\t' {
+		if strings.Contains(at.Message, "tab character") || characterAt(src, at.Mark) == '\t' {
 			e.Word, e.Message, e.Want = "\t", "YAML takes no tabs for indentation", []string{"spaces"}
 		}
 	}
 	r.errs = append(r.errs, cmp.Or(r.markdownFence(e.Line), e))
+}
+
+// characterAt returns the character at a mark of the YAML scanner, or 0. The mark's index counts characters from after a byte order mark.
+// A mark without a line comes from the decoder of the encoding instead, and is at no character.
+func characterAt(src []byte, mark yaml.Mark) rune {
+	index := 0
+	for _, c := range strings.TrimPrefix(string(textfile.FromUTF16(src)), "\ufeff") {
+		if index == mark.Index && mark.Line > 0 {
+			return c
+		}
+		index++
+	}
+	return 0
 }
 
 // Bounds that keep errors short, whatever the file holds.
