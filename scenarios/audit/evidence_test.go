@@ -126,6 +126,21 @@ func TestTransactionIndex(t *testing.T) {
 	})
 }
 
+func TestTransactionIndexDuringASwap(t *testing.T) {
+	const batches, stem = "0@0:a=1:7 1@0:abort:7", "mirror/t-0/00000000000000000000"
+	const log, wrong = "log " + batches + " |2 2@0:b=1", defective + "transaction-index mirror@1"
+	segment, intact := string(encode(t, "0@0:a=1:7"))+string(encode(t, "1@0:abort:7")), txnIndex([4]int64{7, 0, 1, 2})
+	swapped := func(index string) edits {
+		return edits{stem + ".log": "rm", stem + ".log.swap": segment, stem + ".index.swap": "", stem + ".txnindex.swap": index}
+	}
+	runCases(t, edits{"source/t-0": log, "mirror/t-0": log}, []clusterCase{
+		{"an intact index of the replacement", pass, swapped(intact)},
+		{"an entry is missing from it", wrong, swapped("")},
+		{"only the indexes are yet to be renamed", pass, edits{stem + ".index": "", stem + ".txnindex.swap": intact}},
+		{"the old segment still counts", wrong, edits{stem + ".index": "", stem + ".log.swap": segment, stem + ".txnindex.swap": intact}},
+	})
+}
+
 func TestLastStableOffsetAfterABulkCopy(t *testing.T) {
 	const index = "/big-0/" + firstTxnIndex
 	runTwins(t, []twinCase{{"bulk-txnindex",

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 	"sort"
-	"strings"
 
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/internal/kafkalog"
@@ -80,9 +79,10 @@ func (s *scan) reportHidden(producer int64, o outcome) {
 		return
 	}
 	stop := s.txnIndex.stops[i]
-	file := s.files.Segments[stop.segment].Path
+	segment := s.files.Segments[stop.segment]
+	file := segment.Path
 	p := Problem{Kind: TransactionIndex, Offset: first, File: file, ProducerID: new(producer), HiddenBy: new(stop.marker)}
-	p.Remedy = rebuildTxnIndex(file) + ". Any replica that catches up in bulk can write such an entry (aborted-read-after-bulk-copy)"
+	p.Remedy = rebuildTxnIndex(segment) + ". Any replica that catches up in bulk can write such an entry (aborted-read-after-bulk-copy)"
 	fate := "still open; a failover aborts it"
 	if o.ended() {
 		p.Offset, fate = o.offset, o.String()
@@ -100,9 +100,9 @@ func (s *scan) reportHiddenOpen() {
 	}
 }
 
-func rebuildTxnIndex(segment string) string {
-	return fmt.Sprintf("stop the broker, delete %s.index and start the broker, which then rebuilds the .txnindex; a restart alone does not",
-		strings.TrimSuffix(segment, ".log"))
+func rebuildTxnIndex(segment kafkalog.Segment) string {
+	return fmt.Sprintf("stop the broker, delete %s and start the broker, which then rebuilds the .txnindex; a restart alone does not",
+		segment.OffsetIndex())
 }
 
 // skipEntries moves on to an offset in a segment's index. The entries that it skips have no marker.
@@ -129,7 +129,8 @@ func (s *scan) skipEntries(segment int, offset int64) {
 }
 
 func (s *scan) reportTxnIndex(marker, producer int64, fault string) {
-	file := s.files.Segments[s.txnIndex.loaded-1].Path
-	s.addOnce(Problem{Kind: TransactionIndex, Offset: marker, File: file, ProducerID: &producer, Remedy: rebuildTxnIndex(file)},
+	segment := s.files.Segments[s.txnIndex.loaded-1]
+	file := segment.Path
+	s.addOnce(Problem{Kind: TransactionIndex, Offset: marker, File: file, ProducerID: &producer, Remedy: rebuildTxnIndex(segment)},
 		"the .txnindex of %s %s the transaction that producer %d aborted at offset %d", file, fault, producer, marker)
 }

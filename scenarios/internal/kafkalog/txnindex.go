@@ -12,10 +12,20 @@ import (
 type AbortedTxn struct{ ProducerID, First, Last, LastStable int64 }
 
 // Indexed reports whether the segment has an offset index. Without one, a broker rebuilds the transaction index too when it starts.
-func (s Segment) Indexed() bool { return exists(s.sibling(".index")) }
+func (s Segment) Indexed() bool { return exists(s.OffsetIndex()) }
 
+// OffsetIndex returns the path of the segment's offset index.
+func (s Segment) OffsetIndex() string { return s.sibling(".index") }
+
+// sibling returns the path of one of the segment's indexes. Those of N.log.swap are N.index.swap and so on. A broker renames the log
+// first, so N.log can have such an index too, once N.log.swap is gone.
 func (s Segment) sibling(extension string) string {
-	return strings.TrimSuffix(s.Path, ".log") + extension
+	log, isSwap := strings.CutSuffix(s.Path, swapSuffix)
+	path := strings.TrimSuffix(log, ".log") + extension
+	if isSwap || exists(path+swapSuffix) && !exists(log+swapSuffix) {
+		return path + swapSuffix
+	}
+	return path
 }
 
 // ReadTxnIndex returns the entries of the segment's transaction index in the file's order, or none if there is no such file.
