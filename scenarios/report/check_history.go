@@ -126,8 +126,9 @@ func (r *CheckedHistory) collectScenes(o *scene.Observer) {
 	r.violations = o.Violations(r.Ledger, r.Verdicts)
 	for _, v := range slices.SortedFunc(slices.Values(r.violations), func(a, b scene.Violation) int { return a.Order - b.Order }) {
 		x := Scene{Property: v.Property}
-		for _, row := range v.Scene.Key(sceneRows) {
-			x.Rows = append(x.Rows, row.Text)
+		rows, widths := v.Scene.Key(sceneRows)
+		for _, row := range rows {
+			x.Rows = append(x.Rows, widths.Format(row.Cells))
 		}
 		r.Scenes = append(r.Scenes, x)
 	}

@@ -22,7 +22,12 @@ func (s *screen) writeExchanges(x *scene.Scene) {
 		return
 	}
 	s.say(fmt.Sprintf("Last inputs (<-) and commands (->) of the leaders of %v:", x.Partition))
+	var lines []narrate.Cells
 	for _, r := range x.Exchanges[max(0, len(x.Exchanges)-s.events/2):] {
-		s.lines = append(s.lines, narrate.Wrap(narrate.Columns(r.At, r.Node+" "+r.Role, r.Text), narrate.TextColumn)...)
+		lines = append(lines, narrate.Cells{At: r.At, Who: r.Node + " " + r.Role, Text: r.Text})
+	}
+	widths := narrate.WidthsOf(lines)
+	for _, line := range lines {
+		s.lines = append(s.lines, widths.Wrap(line)...)
 	}
 }

@@ -224,8 +224,9 @@ func (s *screen) writeScene(x *scene.Scene) {
 		}
 		s.say(heading)
 	}
-	for _, r := range x.Key(s.events) {
-		s.lines = append(s.lines, narrate.Wrap(r.Text, narrate.TextColumn)...)
+	rows, widths := x.Key(s.events)
+	for _, r := range rows {
+		s.lines = append(s.lines, widths.Wrap(r.Cells)...)
 		if r.Index == x.Alignment.Index && len(x.Alignment.Logs) <= s.logs {
 			s.lines = append(s.lines, scene.LogLines(x.Alignment.Logs, x.Offset)...)
 		}

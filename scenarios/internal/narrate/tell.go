@@ -83,13 +83,8 @@ func (t *Teller) Row(e *event.Event, text string) string {
 	return Columns(e.At, t.Names.Node(e.Node), text)
 }
 
-// Columns formats a line of a trace.
-func Columns(at id.Duration, who, text string) string {
-	return fmt.Sprintf("  %10s  %-14s %s", Timestamp(at), who, text)
-}
-
-// TextColumn indents a line to the text of [Columns].
-const TextColumn = "                             "
+// Columns formats a line of a trace that is printed as it goes. A node's name that is too long for its column moves the text.
+func Columns(at id.Duration, who, text string) string { return Cells{at, who, text}.String() }
 
 // AboutTopic reports whether the Partition of such an event stands for its whole topic.
 func AboutTopic(k event.Kind) bool {

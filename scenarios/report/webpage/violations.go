@@ -117,9 +117,10 @@ func (t *trace) openAt(s *scene.Scene, pin int) (rows []keyEvent) {
 			t.Opening.Brokers = append(t.Opening.Brokers, name)
 		}
 	}
-	for _, row := range s.Key(keyEvents) {
+	key, widths := s.Key(keyEvents)
+	for _, row := range key {
 		if at := t.entryOf(row.Index); at != none {
-			rows = append(rows, keyEvent{row.Index, row.Text, at})
+			rows = append(rows, keyEvent{row.Index, widths.Format(row.Cells), at})
 		}
 	}
 	return rows

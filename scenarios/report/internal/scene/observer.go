@@ -187,7 +187,9 @@ func (o *Observer) noteCause(e *event.Event) {
 	}
 	c := cause{step: o.step, code: code}
 	if x := o.timeline.cause(o.ledger, e, code); x != nil {
-		c.row = x.format(o.ledger)
+		if line := x.format(o.ledger); line.Text != "" {
+			c.row = line.String()
+		}
 	}
 	o.causes = append(o.causes, c)
 }

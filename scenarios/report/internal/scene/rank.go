@@ -169,8 +169,8 @@ func (q *query) rank(l *checkers.Ledger, entries []*entry) (rows []Row, pivotInd
 		}
 		group := where(entries, func(y *entry) bool { return y == x || x.sameFault(y) && !pinned(x) && !pinned(y) })
 		line := joined(l.Topology.Names, group)
-		text := line.format(l)
-		if text == "" {
+		cells := line.format(l)
+		if cells.Text == "" {
 			continue
 		}
 		cost := int(rank) + repeats[x.class]*repeatCost + distance
@@ -192,7 +192,7 @@ func (q *query) rank(l *checkers.Ledger, entries []*entry) (rows []Row, pivotInd
 		} else if pinned(x) {
 			cost = min(cost, origins[x])
 		}
-		rows = append(rows, Row{line.Index, text, cost})
+		rows = append(rows, Row{line.Index, cells, cost})
 	}
 	slices.SortFunc(rows, func(a, b Row) int { return cmp.Compare(a.Index, b.Index) })
 	return rows, pivotIndex

@@ -12,6 +12,7 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/report/internal/inspect"
 	"mirrorsim/scenarios/runner"
 )
@@ -32,8 +33,8 @@ type Scene struct {
 // Row is a candidate for the key events. Rows with a lower cost are chosen first.
 type Row struct {
 	Index uint64
-	Text  string
-	cost  int
+	narrate.Cells
+	cost int
 }
 
 // Alignment holds the logs of a partition at an LME lookup, before the truncation that follows it.
@@ -42,18 +43,22 @@ type Alignment struct {
 	Logs  []Log
 }
 
-// Key returns the n most important rows, oldest first.
-func (s *Scene) Key(n int) []Row {
+// Key returns the n most important rows, oldest first, and the widths that align them.
+func (s *Scene) Key(n int) ([]Row, narrate.Widths) {
 	rows := slices.SortedStableFunc(slices.Values(s.Rows), func(a, b Row) int { return cmp.Compare(a.cost, b.cost) })
 	rows = rows[:min(n, len(rows))]
 	slices.SortFunc(rows, func(a, b Row) int { return cmp.Compare(a.Index, b.Index) })
-	return rows
+	var lines []narrate.Cells
+	for _, r := range rows {
+		lines = append(lines, r.Cells)
+	}
+	return rows, narrate.WidthsOf(lines)
 }
 
 // include makes the latest event a key event, unless it has no text.
-func (s *Scene) include(index uint64, text string) {
-	if text != "" {
-		s.Rows = append(slices.DeleteFunc(s.Rows, func(r Row) bool { return r.Index == index }), Row{index, text, 0})
+func (s *Scene) include(index uint64, line narrate.Cells) {
+	if line.Text != "" {
+		s.Rows = append(slices.DeleteFunc(s.Rows, func(r Row) bool { return r.Index == index }), Row{index, line, 0})
 	}
 }
 

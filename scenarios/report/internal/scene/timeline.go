@@ -171,8 +171,8 @@ func (x *entry) merge(e *event.Event) bool {
 	return true
 }
 
-// format returns the line for x, or "" if traces omit the event. A metadata record is attributed to its cluster.
-func (x *entry) format(l *checkers.Ledger) string {
+// format returns the line for x. It has no text if traces omit the event. A metadata record is attributed to its cluster.
+func (x *entry) format(l *checkers.Ledger) narrate.Cells {
 	teller, line := narrate.Teller{Names: l.Topology.Names}, x.Line
 	if x.Kind == event.Appended {
 		merged := typed.AsAppended(&x.Event)
@@ -188,11 +188,8 @@ func (x *entry) format(l *checkers.Ledger) string {
 		line.Node = x.Node
 	}
 	who, text := teller.Tell(&line)
-	if text == "" {
-		return ""
-	}
 	if x.Kind.Group() == event.MetadataEvents {
 		who = teller.Names.Cluster(l.Topology.Cluster[x.Node]) + " controller"
 	}
-	return narrate.Columns(x.At, who, text)
+	return narrate.Cells{At: x.At, Who: who, Text: text}
 }
