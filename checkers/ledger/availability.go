@@ -99,6 +99,9 @@ func (a *audit) whyUnavailable(c id.Cluster, standing *Shadow, w *account.Write)
 	}
 	replicas, closest := replicaSet{a.Ledger, a.pt, c}, notRunning
 	for broker := range id.Node(len(a.pt.Replicas)) {
+		if !replicas.mayLead(broker) {
+			continue
+		}
 		if closest = max(closest, replicas.obstacleTo(w, broker)); closest == noObstacle {
 			return ""
 		}

@@ -46,6 +46,18 @@ func (r replicaSet) hasController(broker id.Node) bool {
 	return r.connected(controller, broker) && r.connected(controller, id.Node(log))
 }
 
+// mayLead reports whether a broker is the leader, or the leader is going to be replaced. A controller replaces no working leader that it
+// hears from, even one that cannot commit.
+func (r replicaSet) mayLead(broker id.Node) bool {
+	cp := r.pt.In[r.cluster]
+	log := r.ledger.LeaderLog(r.pt, r.cluster)
+	if log == nil || !cp.Current(cp.Leader, log) || broker == cp.Leader {
+		return true
+	}
+	works := !outage.Halts(r.ledger.Outages, cp.Leader) && !outage.HasFullDisk(r.ledger.Outages, cp.Leader) && !r.broken(cp.Leader)
+	return !works || !r.hasController(cp.Leader)
+}
+
 // electable reports whether a broker is the leader, or a controller could elect it without an unclean election.
 func (r replicaSet) electable(broker id.Node) bool {
 	cp := r.pt.In[r.cluster]

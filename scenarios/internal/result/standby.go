@@ -14,7 +14,7 @@ import (
 type standby struct {
 	Cluster string `json:"cluster"`
 	State   string `json:"state"`  // running; or down, failed, paused or stopped if one of its partitions is
-	Behind  int    `json:"behind"` // the records in production's logs that it has yet to copy
+	Behind  int    `json:"behind"` // the records in production's logs that it has yet to copy and commit
 
 	BelowMinISR bool `json:"below_min_isr,omitempty"` // in one of its partitions, whose high watermark then stands still
 
@@ -82,7 +82,7 @@ func (b *builder) stateOfCopy(pt *ledger.Part, c id.Cluster) string {
 	return running
 }
 
-// uncopied counts the records in the log of cluster source that the copy on cluster c has yet to get.
+// uncopied counts the records in the log of cluster source that the copy on cluster c has yet to commit.
 func (b *builder) uncopied(pt *ledger.Part, source, c id.Cluster) (n int) {
 	original, copied := b.l.StandingLog(pt, source), b.l.StandingLog(pt, c)
 	if original == nil {
@@ -96,11 +96,11 @@ func (b *builder) uncopied(pt *ledger.Part, source, c id.Cluster) (n int) {
 	return n
 }
 
-// hasPassed reports whether a copy has a batch of its source, or has had it. A log start offset above the batch shows that only while the
-// log is aligned with the source's. A log that has diverged had other records at those offsets.
+// hasPassed reports whether a copy has committed a batch of its source, or has had it. A log start offset above the batch shows that only
+// while the log is aligned with the source's. A log that has diverged had other records at those offsets.
 func hasPassed(cp *ledger.ClusterPart, copied *ledger.Shadow, batch *record.Batch) bool {
 	if batch.Last >= copied.Start {
-		return copied.Mirrors(batch)
+		return copied.Mirrors(batch) && batch.Last < copied.HighWatermark
 	}
 	for _, had := range cp.History.At(batch.Base) {
 		if ledger.SameRecords(had.Batch, batch) {

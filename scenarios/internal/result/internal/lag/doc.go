@@ -2,8 +2,8 @@
 // recovery point objective stands for.
 //
 // One fact decides that, and it is recorded at the promotion: for how long the source was able to take writes since the standby last
-// caught up. A standby has caught up once its log reaches a high watermark that the source has sent it. A copy of a copy is only as recent
-// as its source.
+// caught up. A standby has caught up once its own high watermark reaches one that the source has sent it. A copy of a copy is only as
+// recent as its source.
 //
 //   - Time in which the source was down does not count, so a slow decision after a crash changes nothing.
 //   - Time in which the source was below its minimum ISR counts up to the last write that it accepted in that state.

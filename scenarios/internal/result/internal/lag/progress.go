@@ -50,9 +50,9 @@ func (p *progress) aimAt(highWatermark int64) {
 	p.targets = append(p.targets[:min(len(p.targets), 1)], target{highWatermark, slices.Clone(p.answered)})
 }
 
-// reach applies that the copy's log ends at the given offset. lastFault is when a fault last began or ended.
-func (p *progress) reach(logEnd int64, now, lastFault id.Duration) {
-	for len(p.targets) > 0 && p.targets[0].offset <= logEnd {
+// reach applies that the copy has committed its log up to the given offset. lastFault is when a fault last began or ended.
+func (p *progress) reach(committed int64, now, lastFault id.Duration) {
+	for len(p.targets) > 0 && p.targets[0].offset <= committed {
 		for origin, upTo := range p.targets[0].recency {
 			if p.recency[origin] <= lastFault && lastFault < upTo {
 				p.resumed = append(p.resumed, catchUp{id.Cluster(origin), now, upTo})

@@ -74,14 +74,11 @@ func (t *Tracker) Observe(l *ledger.Ledger, e *event.Event) {
 		t.observeAnswer(l, e, typed.AsFetchAnswered(e))
 	case event.MirrorFetched:
 		if x := typed.AsMirrorFetched(e); x.Code == wire.OK && !x.Diverging {
-			s := &t.partition(l, e.Partition)[l.Cluster(e.Node)]
-			s.aimAt(x.SourceHighWatermark)
-			s.reach(x.FetchOffset, e.At, t.lastFault)
+			t.partition(l, e.Partition)[l.Cluster(e.Node)].aimAt(x.SourceHighWatermark)
+			t.observeCommitted(l, e)
 		}
-	case event.Appended:
-		if x := typed.AsAppended(e); x.Origin == event.FromMirror {
-			t.partition(l, e.Partition)[l.Cluster(e.Node)].reach(x.LogEnd, e.At, t.lastFault)
-		}
+	case event.HighWatermark:
+		t.observeCommitted(l, e)
 	case event.ProduceReturned:
 		if x := typed.AsProduceReturned(e); x.Code == wire.OK {
 			t.partition(l, x.Partition)[x.Cluster].noteWrite(e.At)
@@ -120,6 +117,14 @@ func (t *Tracker) begin(l *ledger.Ledger) {
 				t.intents[topicOn{topic.ID, id.Cluster(c)}] = []intent{{desired: desired, at: -1}}
 			}
 		}
+	}
+}
+
+// observeCommitted applies the high watermark of the event's replica, if that leads a copy.
+func (t *Tracker) observeCommitted(l *ledger.Ledger, e *event.Event) {
+	c, pt := l.Cluster(e.Node), l.Seek(e.Partition)
+	if log := l.Log(e.Node, e.Partition); log != nil && pt.In[c].Leader == e.Node && pt.In[c].Mirrored {
+		t.partition(l, e.Partition)[c].reach(log.HighWatermark, e.At, t.lastFault)
 	}
 }
 
