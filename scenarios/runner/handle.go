@@ -124,6 +124,8 @@ func (h handle) SyncsConfig(ref format.MirrorRef, key record.ConfigKey) bool {
 	return !filter.ExcludesConfig(h.r.Scenario.FindMirror(ref), key)
 }
 
+func (h handle) FetchTimeout() id.Duration { return h.r.Settings.FetchTimeout }
+
 func (h handle) TopicName(t id.Topic) string { return h.r.layout.TopicName(t) }
 
 // For package situation.

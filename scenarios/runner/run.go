@@ -190,7 +190,7 @@ func Run(s *format.Scenario, o Options) (_ *Result, err error) {
 		o.Story.end(r)
 	}
 	r.Finish()
-	journal.End(r.World.Now(), r.losses().Accepted(r.Scenario.Expect), r.losses().Bounded(r.Scenario.Expect, view{r}))
+	journal.End(r.Ledger(), r.World.Now(), r.losses().Accepted(r.Scenario.Expect), r.losses().Bounded(r.Scenario.Expect, view{r}))
 	for _, x := range r.Result.Refused {
 		journal.Refuse(x.Step, x.Line, x.Text, r.whyRefused(calls.Refusal(x)))
 	}

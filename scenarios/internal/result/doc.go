@@ -6,7 +6,7 @@
 //	j := result.NewJournal(scenario, syncs)
 //	j.Begin(step, now) // as each step begins
 //	j.Observe(l, e)    // for each event
-//	j.End(now, accepted, bounded)
+//	j.End(l, now, accepted, bounded)
 //	lines := result.New(l, j).Lines(0)
 //
 // Package [mirrorsim/scenarios/internal/result/internal/lag] decides whether a loss is the lag of a running mirror.

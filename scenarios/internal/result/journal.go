@@ -24,6 +24,8 @@ type Run interface {
 	StopThatMissed(source id.Cluster, p id.Partition) *format.Step
 	// OffsetsRetention returns for how long an unused group offset is kept. expires is false if it is kept forever.
 	OffsetsRetention() (limit id.Duration, expires bool)
+	// FetchTimeout returns for how long a fetcher waits for a response.
+	FetchTimeout() id.Duration
 	// TopicName returns the name by which patterns select a topic.
 	TopicName(id.Topic) string
 	// SyncsConfig reports whether the sync of a mirror covers a topic config.
@@ -65,6 +67,7 @@ type Journal struct {
 	failedOps      map[uint32]bool // the admin operations that have returned an error
 	highWatermarks map[replica]int64
 	leaderEnds     map[clusterPart]leaderEnd
+	waiting        map[clusterPart][]waitingWrite  // oldest first
 	readAgain      map[GroupOffset]int64           // how many records, if any
 	counted        map[GroupOffset]readCount       // the latest exact count of the group's reads that has held
 	syncs          map[clusterMirror][]id.Duration // when the mirror has completed a metadata sync
@@ -175,6 +178,7 @@ func NewJournal(s *format.Scenario, run Run) *Journal {
 		stopOps:        map[uint32]bool{},
 		highWatermarks: map[replica]int64{},
 		leaderEnds:     map[clusterPart]leaderEnd{},
+		waiting:        map[clusterPart][]waitingWrite{},
 		readAgain:      map[GroupOffset]int64{},
 		counted:        map[GroupOffset]readCount{},
 		syncs:          map[clusterMirror][]id.Duration{},
@@ -222,7 +226,8 @@ func (j *Journal) Expect(losses []breach.Identity) {
 func (j *Journal) AddNote(sentence string) { j.addedNotes = append(j.addedNotes, sentence) }
 
 // End notes when the run has ended, which can be long after its last event, and which losses its allowances and its bounds have accepted.
-func (j *Journal) End(now id.Duration, accepted, bounded map[breach.Breach]bool) {
+func (j *Journal) End(l *ledger.Ledger, now id.Duration, accepted, bounded map[breach.Breach]bool) {
+	j.measureAll(l)
 	j.tick(now)
 	j.accepted, j.bounded = accepted, bounded
 }
@@ -296,6 +301,7 @@ func (j *Journal) Observe(l *ledger.Ledger, e *event.Event) {
 		j.noteRead(l, e, typed.AsConsumerRead(e))
 	}
 	j.observeFacts(l, e)
+	j.watchWrites(l, e)
 	j.watchOutages(l, e)
 	j.lag.Observe(l, e)
 	j.unstopped.observe(l, e)

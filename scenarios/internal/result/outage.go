@@ -1,6 +1,7 @@
 package result
 
 import (
+	"cmp"
 	"slices"
 
 	"mirrorsim/checkers/ledger"
@@ -32,9 +33,17 @@ func (o *outage) set(down bool, now id.Duration) {
 	}
 }
 
+// backdate lets the present outage, if there is one, begin no later than the given time.
+func (o *outage) backdate(since id.Duration) {
+	if o.down {
+		o.since = min(o.since, since)
+	}
+}
+
 // outages are those of one partition. An old source that still accepts writes does not help the clients that have left it, so each
 // promoted cluster is measured on its own too. Only the end of the run tells whether its promotion was a drill.
 type outages struct {
+	on         []outage // by cluster, wherever production is
 	everywhere outage
 	promoted   []outage // by the ledger's failover
 	named      namedOutage
@@ -186,6 +195,30 @@ func (j *Journal) measure(l *ledger.Ledger, pt *ledger.Part) {
 	o.set(o.began && !writable, l.Now)
 	all.measurePromoted(pt, writableOn, l.Now)
 	all.measureNamed(pt, writableOn, l.Now)
+	all.on = append(all.on, make([]outage, len(pt.In)-len(all.on))...)
+	for c, writable := range writableOn {
+		all.on[c].set(!writable, l.Now)
+	}
+	for c := range id.Cluster(len(pt.In)) {
+		if since, stalled := j.stalledSince(clusterPart{c, pt.ID}, l.Now); stalled {
+			all.backdate(pt, c, since)
+		}
+	}
+}
+
+// backdate applies that cluster c has been refusing the writes of pt since an earlier time than was known.
+func (all *outages) backdate(pt *ledger.Part, c id.Cluster, since id.Duration) {
+	all.on[c].backdate(since)
+	lastToStop := slices.MaxFunc(all.on, func(a, b outage) int { return cmp.Compare(a.since, b.since) })
+	all.everywhere.backdate(max(since, lastToStop.since))
+	for i, f := range pt.Loss.Failovers {
+		if f.Destination == c {
+			all.promoted[i].backdate(since)
+		}
+	}
+	if all.named.cluster == c {
+		all.named.backdate(since)
+	}
 }
 
 // outageOf returns the longest time for which production did not accept the writes of pt, and whether it ends that way.

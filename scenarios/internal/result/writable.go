@@ -15,7 +15,7 @@ func (j *Journal) acceptance(l *ledger.Ledger, pt *ledger.Part, c id.Cluster) la
 	if !l.PartWritable(pt, c) || l.Nodes[cp.Leader].Down || j.fullDisks.Has(cp.Leader) {
 		return lag.NoWrites
 	}
-	if j.hasTooFewWriters(l, pt, c) || pt.ISRStuck(l, c) {
+	if j.hasTooFewWriters(l, pt, c) || pt.ISRStuck(l, c) || j.isStalled(l, pt, c) {
 		return lag.LeaderOnlyWrites
 	}
 	return lag.AllWrites
@@ -47,7 +47,7 @@ type Obstacles uint8
 const (
 	ReadOnly Obstacles = 1 << iota // the mirror state forbids writes
 	NoLeader                       // there is none, or it is down or has a full disk; or it refuses writes although no other obstacle holds
-	ShortISR                       // too few members can append, or the leader waits for one that cannot be removed
+	ShortISR                       // too few members can append, or the leader keeps waiting for one
 )
 
 // Obstacles returns what keeps cluster c from taking the writes of p now.

@@ -1,0 +1,60 @@
+package result
+
+import (
+	"slices"
+
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// A partition can have a leader and a full ISR, and still commit nothing: its followers may fetch without ever appending. This file
+// records the writes that wait for the high watermark.
+
+// waitingWrite is a batch that a leader has appended for a producer, and has not committed.
+type waitingWrite struct {
+	batch *record.Batch
+	since id.Duration
+}
+
+// watchWrites follows the writes that wait. A stall is measured before the event ends it, because no event marks its beginning.
+func (j *Journal) watchWrites(l *ledger.Ledger, e *event.Event) {
+	if e.Kind != event.Appended && e.Kind != event.HighWatermark && e.Kind != event.Truncated && e.Kind != event.BecameLeader {
+		return
+	}
+	at, pt := clusterPart{l.Cluster(e.Node), e.Partition}, l.Seek(e.Partition)
+	log := l.Log(e.Node, e.Partition)
+	if log == nil || pt.In[at.cluster].Leader != e.Node || l.Topics[pt.Topic].Internal {
+		return
+	}
+	_, stalled := j.stalledSince(at, l.Now)
+	if stalled {
+		j.measure(l, pt)
+	}
+	waiting := j.waiting[at]
+	if e.Kind == event.Appended && typed.AsAppended(e).Origin == event.FromClient {
+		waiting = append(waiting, waitingWrite{typed.AsAppended(e).Batch, e.At})
+	}
+	j.waiting[at] = slices.DeleteFunc(waiting, func(w waitingWrite) bool { return w.batch.Last < log.HighWatermark || !log.Mirrors(w.batch) })
+	if stalled {
+		j.measure(l, pt)
+	}
+}
+
+// stalledSince returns when the oldest waiting write of a partition was appended. It is a stall once the write has waited for longer
+// than any fetch of a follower may take. A write with acks=1 counts too, since a later one with acks=all would wait behind it.
+func (j *Journal) stalledSince(at clusterPart, now id.Duration) (since id.Duration, stalled bool) {
+	waiting := j.waiting[at]
+	if len(waiting) == 0 {
+		return 0, false
+	}
+	return waiting[0].since, now-waiting[0].since > j.run.FetchTimeout()
+}
+
+// isStalled reports whether the high watermark of pt on cluster c has stopped below a write.
+func (j *Journal) isStalled(l *ledger.Ledger, pt *ledger.Part, c id.Cluster) bool {
+	_, stalled := j.stalledSince(clusterPart{c, pt.ID}, l.Now)
+	return stalled
+}
