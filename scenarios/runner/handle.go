@@ -134,6 +134,10 @@ func (h handle) RanInOutage(step *format.Step, source, standby id.Cluster, p id.
 	return h.r.Result.journal.RanInOutage(h.r.Ledger(), step, source, standby, p)
 }
 
+func (h handle) FaultsDelaying(a, b id.Node) []*format.Step { return h.r.review.FaultsDelaying(a, b) }
+
+func (h handle) FaultsSlowing(n id.Node) []*format.Step { return h.r.review.FaultsSlowing(n) }
+
 func (h handle) MirrorFilters(ref format.MirrorRef) (format.Mirror, bool) {
 	return view{h.r}.MirrorFilters(ref)
 }

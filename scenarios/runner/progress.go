@@ -232,6 +232,9 @@ func (r *Execution) GiveUp() {
 			r.watchToChange().cues.stepBegun = true
 		}
 	case r.At.Phase == UnderWay && (!r.At.wait.orGoOn || r.failed()):
+		if !r.ended() {
+			r.review.StepTimedOut(step.Step)
+		}
 		r.fail(step.Step.Line, string(step.Step.Do.AppendText(nil)), r.waitsFor(r.At.wait.met), awaitedBy(step.Step.Do))
 		r.At.Phase = Finished
 	default:

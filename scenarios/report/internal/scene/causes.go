@@ -7,6 +7,7 @@ import (
 	"mirrorsim/checkers"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
+	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 )
 
@@ -76,7 +77,14 @@ func (t *timeline) cause(l *checkers.Ledger, e *event.Event, code wire.Code) (la
 			}
 		}
 	}
+	if code == wire.ReadOnlyTopic && latest.isStop() { // a stop makes no topic read-only
+		return nil
+	}
 	return latest
+}
+
+func (x *entry) isStop() bool {
+	return x != nil && x.Kind == event.IntentChanged && typed.AsIntentChanged(&x.Event).Desired == record.WantStopped
 }
 
 // concerns reports whether x is about the client of e, or else about the cluster that the client asked.

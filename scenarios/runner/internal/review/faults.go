@@ -38,15 +38,12 @@ func (r *Review) observeRestarts(e *event.Event) {
 	}
 }
 
-// isKeptDown reports whether every broker of a cluster is down, and would be without the injected faults.
-func (r *Review) isKeptDown(c id.Cluster) bool {
-	for _, broker := range r.Layout().BrokersOf(c) {
-		byOwnFault := func(u *faultUse) bool { return slices.Contains(u.KeepsDown, broker) && !r.Injected(u.step) }
-		if !r.Ledger().Nodes[broker].Down || !slices.ContainsFunc(r.faults, byOwnFault) {
-			return false
-		}
-	}
-	return true
+// keepsDownAny reports whether one of the brokers is down, and would be without the injected faults.
+func (r *Review) keepsDownAny(brokers id.Set) bool {
+	return slices.ContainsFunc(r.faults, func(u *faultUse) bool {
+		isDown := func(n id.Node) bool { return n < id.MaxBrokers && brokers.Has(n) && r.Ledger().Nodes[n].Down }
+		return slices.ContainsFunc(u.KeepsDown, isDown) && !r.Injected(u.step)
+	})
 }
 
 // TakesDownAlone reports whether one of the scenario's own faults is taking down a broker, and no other node. It is false for a nil Review.

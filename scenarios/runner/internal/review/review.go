@@ -82,6 +82,7 @@ type Review struct {
 	streaks         []failureStreak
 	clocks          unmodelledClocks
 	paused          pausedClients
+	setbacks        []setback // in the order of the run
 }
 
 // Outcome is the part of a finished run's result that a review needs.
@@ -121,6 +122,7 @@ func (r *Review) Observe(e *event.Event) {
 		r.observeUnmodelledClocks(e)
 		r.observePauses(e)
 		r.observeRestarts(e)
+		r.observeFaultsInForce(e)
 		r.observeEpisodes(e)
 		r.observePatternStops(e)
 	}
@@ -143,6 +145,7 @@ func (r *Review) Finish(outcome *Outcome) []Warning {
 	if r == nil {
 		return nil
 	}
+	r.noteFaultsInForce(outcome.Refused)
 	r.checkUnreliableStops()
 	r.StepCompleted()
 	r.checkEarlyCounts()

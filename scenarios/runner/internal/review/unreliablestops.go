@@ -23,10 +23,11 @@ const (
 	// uncheckedPattern: the states are checked only for the topics that a stop names, so a pattern can stop a FAILED one. The model
 	// applies that stop at the next retry. The retries of the July 2026 prototype ignore it.
 	uncheckedPattern loophole = iota
-	// deadSource: the topic is stopped while the scenario keeps the whole source down, and it was still mirroring when the source went
-	// down. Real brokers fail sooner than the model, because their connection is refused.
+	// deadSource: the topic is stopped while a partition's source is dead, and it was still mirroring when that source died. See
+	// Review.hasDeadSource.
 	deadSource
-	// raceWithSilentSource: the source cannot be reached for another reason. Real brokers can win that race too, so it gets only a note.
+	// raceWithSilentSource: the source cannot be reached, but the mirror has not noticed yet. Real brokers can win that race too, so it
+	// gets only a note.
 	raceWithSilentSource
 )
 
@@ -81,7 +82,7 @@ func (r *Review) judgeIntent(topic topicInMirror, before record.Desired, intent 
 		return
 	}
 	own := x.step == nil || !r.Injected(x.step)
-	sourceIsDown := r.isKeptDown(r.Ledger().SourceCluster(topic.cluster, topic.mirror))
+	sourceIsDown := r.hasDeadSource(topic)
 	if before == record.WantMirroring && own && sourceIsDown {
 		r.exitsInOutage[topic] = x
 	}
@@ -95,9 +96,42 @@ func (r *Review) judgeIntent(topic topicInMirror, before record.Desired, intent 
 	case !own:
 	case sourceIsDown && wasMirroringInOutage:
 		r.addUnreliableStop(late, deadSource)
-	case x.kind == byStop && x.met.IsCutOff():
+	case x.kind == byStop && before == record.WantMirroring && len(r.withSilentSource(topic)) > 0:
 		r.addUnreliableStop(x, raceWithSilentSource)
 	}
+}
+
+// hasDeadSource reports whether the scenario's own faults keep the source leader of a partition from answering, so that real brokers
+// would have that partition FAILED. That is so once the partition has failed, and is MIRRORING only for the length of a retry. It is so
+// at once if the leader is down and cannot be replaced, because its connections are refused.
+func (r *Review) hasDeadSource(topic topicInMirror) bool {
+	l, situations := r.Ledger(), r.Situations()
+	source := l.SourceCluster(topic.cluster, topic.mirror)
+	return slices.ContainsFunc(r.withSilentSource(topic), func(p id.Partition) bool {
+		leaders := l.Replicas(source, p)
+		if leader, _ := l.Leader(source, p); leader != id.None {
+			leaders = id.SetOf(leader)
+		}
+		isRetrying := situations.IsRetrying(topic.cluster, p) && r.hasOnlyOwnFaults()
+		return isRetrying || r.keepsDownAny(leaders) && situations.LacksSource(topic.cluster, p, source)
+	})
+}
+
+// withSilentSource returns the partitions of a topic whose leader on the source does not answer.
+func (r *Review) withSilentSource(topic topicInMirror) (silent []id.Partition) {
+	source := r.Ledger().SourceCluster(topic.cluster, topic.mirror)
+	for p := (id.Partition{Topic: topic.topic}); r.Ledger().Seek(p) != nil; p.Index++ {
+		if r.Situations().SourceLeaderIsSilent(topic.cluster, p, source) {
+			silent = append(silent, p)
+		}
+	}
+	return silent
+}
+
+// hasOnlyOwnFaults reports whether a fault is in force, and none of those is injected.
+func (r *Review) hasOnlyOwnFaults() bool {
+	all := r.faultsInForce(anyFault)
+	return len(all) > 0 && !slices.ContainsFunc(all, r.Injected)
 }
 
 // exitBy describes a pause or a stop. checked says that a broker has checked the states of the topic for it.

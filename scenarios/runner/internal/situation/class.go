@@ -67,9 +67,6 @@ func (t *Topic) class() class {
 	return t.classIfIdle()
 }
 
-// IsCutOff reports whether the topic is to mirror, but cannot reach its source.
-func (t *Topic) IsCutOff() bool { return t.class() == cutOff }
-
 func (t *Topic) classInAnotherMirror() class {
 	if t.ownMirrorFit && t.mirror.source == t.addressed.source && t.onward == nil {
 		return inTwinMirror

@@ -1,79 +1,63 @@
 package situation
 
 import (
-	"cmp"
 	"fmt"
-	"slices"
 
 	"mirrorsim/checkers"
-	"mirrorsim/faults"
+	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/internal/result"
 )
 
-// link is one direction of the connection between two nodes.
-type link struct{ from, to id.Node }
-
-func (l link) reversed() link { return link{l.to, l.from} }
-
-func (k *Tracker) delayOf(l link) id.Duration {
-	_, delay := k.run.Sim().LinkState(l.from, l.to)
-	return delay
+// slowPart is the part of a node that a fault makes slow: its inputs or its responses.
+type slowPart struct {
+	node      id.Node
+	hindrance event.Hindrance
 }
 
-// timesOut reports whether faults delay a request over a link between two clusters, and its response, until the sender has given up.
-func (k *Tracker) timesOut(l link) bool {
+// timesOut reports whether faults delay a fetch from a broker of another cluster, until the asker has given up. A slow asker also
+// notices its own timeout late, so that changes nothing.
+func (k *Tracker) timesOut(asker, broker id.Node) bool {
 	settings := k.run.Layout().Settings
-	delay := k.delayOf(l) + k.delayOf(l.reversed())
-	return delay > 0 && delay+2*settings.LatencyBetween > settings.FetchTimeout
+	_, there := k.run.Sim().LinkState(asker, broker)
+	_, back := k.run.Sim().LinkState(broker, asker)
+	slowInputs := k.slowness[slowPart{broker, event.SlowInputs}]
+	delay := there + back + slowInputs + k.slowness[slowPart{broker, event.SlowAnswers}]
+	longest := delay + 2*settings.LatencyBetween
+	if settings.LongPollTimeout == 0 { // fetch-timeout then covers the wait of an empty fetch, which a slow broker ends late too
+		longest += settings.FetchMaxWait + slowInputs
+	}
+	return delay > 0 && longest > settings.FetchTimeout
 }
 
 // describeDelay returns a clause on the faults that make the fetches of a partition time out. Its source must be sourceTooSlow.
 func (k *Tracker) describeDelay(at place, source id.Cluster) string {
 	layout, pt := k.run.Layout(), k.run.Ledger().Seek(at.partition)
-	var lines []string
+	leader := pt.In[source].Leader
+	steps, delayed := k.run.FaultsSlowing(leader), "the responses of"
+	if len(steps) == 0 {
+		delayed = "the link to"
+	}
 	for _, asker := range k.askers(pt, at.cluster) {
-		request := link{asker, pt.In[source].Leader}
-		for _, l := range []link{request, request.reversed()} {
-			if step := k.delayerOf(l); step != nil {
-				lines = appendNew(lines, cmp.Or(result.Cite(step), "`"+step.String()+"`"))
-			}
-		}
+		steps = append(steps, k.run.FaultsDelaying(asker, leader)...)
 	}
+	lines := citeAll(steps)
 	if len(lines) == 0 {
-		lines = []string{"a fault"}
+		lines, delayed = []string{"a fault"}, "the responses of"
 	}
-	return fmt.Sprintf("%s %s the link to the source, %s, beyond the fetch-timeout of %v",
-		narrate.And(lines), checkers.Noun(len(lines), "delays", "delay"), layout.Names.Cluster(source), layout.Settings.FetchTimeout)
+	return fmt.Sprintf("%s %s %s the source, %s, beyond the fetch-timeout of %v", narrate.And(lines),
+		checkers.Noun(len(lines), "delays", "delay"), delayed, layout.Names.Cluster(source), layout.Settings.FetchTimeout)
 }
 
-// delayerOf returns the latest step that gives a link the delay which it has now, or nil.
-func (k *Tracker) delayerOf(l link) *format.Step {
-	for _, due := range slices.Backward(k.run.Begun()) {
-		a, ok := due.Step.Do.(*format.Fault)
-		if !ok {
-			continue
+func citeAll(steps []*format.Step) (lines []string) {
+	for _, step := range steps {
+		line := result.Cite(step)
+		if line == "" {
+			line = "`" + step.String() + "`"
 		}
-		if f := a.Plan.Fault; f.Kind == faults.Delay && id.Duration(f.Amount) == k.delayOf(l) && k.mayCover(f.Target, l) {
-			return due.Step
-		}
+		lines = appendNew(lines, line)
 	}
-	return nil
-}
-
-// mayCover reports whether the target of a fault can include a link. Any node may have had a role when the fault fired.
-func (k *Tracker) mayCover(target faults.Target, l link) bool {
-	layout := k.run.Layout()
-	names := func(end string, n id.Node) bool {
-		return slices.Contains(layout.Scenario.Ends(end), layout.Names.Node(n))
-	}
-	switch {
-	case target.Role != "":
-		return true
-	case target.Peer == "":
-		return names(target.Node, l.from) || names(target.Node, l.to)
-	}
-	return names(target.Node, l.from) && names(target.Peer, l.to)
+	return lines
 }

@@ -37,6 +37,27 @@ func (k *Tracker) SourceLeaderAnswers(c id.Cluster, p id.Partition) bool {
 	return ok && pt.In[source].Registered && k.answers(pt.In[source].Leader, asker)
 }
 
+// LacksSource reports whether the leader of a mirrored partition on its source cannot answer it in time, and is not about to be replaced
+// by one that can.
+func (k *Tracker) LacksSource(c id.Cluster, p id.Partition, source id.Cluster) bool {
+	status, _ := k.statusOnSource(place{c, p}, source)
+	return status == sourceUnreachable || status == sourceTooSlow
+}
+
+// SourceLeaderIsSilent reports whether a mirrored partition would get no response from its source's leader in time, or that source has
+// no leader. Another one may be about to take over.
+func (k *Tracker) SourceLeaderIsSilent(c id.Cluster, p id.Partition, source id.Cluster) bool {
+	pt := k.run.Ledger().Seek(p)
+	if source == ledger.NoCluster || !pt.In[source].Registered {
+		return false
+	}
+	leader := pt.In[source].Leader
+	return !slices.ContainsFunc(k.askers(pt, c), func(asker id.Node) bool { return k.answers(leader, asker) && !k.timesOut(asker, leader) })
+}
+
+// IsRetrying reports whether a mirrored partition has been FAILED since its last successful fetch.
+func (k *Tracker) IsRetrying(c id.Cluster, p id.Partition) bool { return k.retrying[place{c, p}] }
+
 // statusOnSource depends on the source and on the links to it, but not on the health of the standby. For delay, see partition.delay.
 func (k *Tracker) statusOnSource(at place, source id.Cluster) (best sourceStatus, delay string) {
 	pt := k.run.Ledger().Seek(at.partition)
@@ -65,7 +86,7 @@ func (k *Tracker) askers(pt *ledger.Part, standby id.Cluster) []id.Node {
 func (k *Tracker) statusSeenBy(asker id.Node, pt *ledger.Part, source id.Cluster) sourceStatus {
 	leader := pt.In[source].Leader
 	switch answers := k.answers(leader, asker); {
-	case answers && k.timesOut(link{asker, leader}):
+	case answers && k.timesOut(asker, leader):
 		return sourceTooSlow
 	case answers && k.run.Ledger().PartWritable(pt, source):
 		return sourceWritable
@@ -75,11 +96,24 @@ func (k *Tracker) statusSeenBy(asker id.Node, pt *ledger.Part, source id.Cluster
 	return sourceUnreachable
 }
 
-// hasCandidate reports whether a member of the ISR answers, or every replica does.
+// hasCandidate reports whether a controller can elect a member of the ISR that answers, or every replica answers.
 func (k *Tracker) hasCandidate(pt *ledger.Part, source id.Cluster, asker id.Node) bool {
-	silent := func(broker id.Node) bool { return !k.answers(broker, asker) }
+	silent := func(broker id.Node) bool { return !k.answers(broker, asker) || !k.hasController(source, broker) }
 	answering := id.SetOf(slices.DeleteFunc(k.run.Layout().BrokersOf(source), silent)...)
 	return pt.In[source].ISR&answering != 0 || k.run.Ledger().Replicas(source, pt.ID)&^answering == 0
+}
+
+// hasController reports whether a broker reaches a controller of its cluster that can write to the metadata log.
+func (k *Tracker) hasController(c id.Cluster, broker id.Node) bool {
+	layout := k.run.Layout()
+	cluster := &layout.Scenario.Clusters[c]
+	for i := range cluster.Controllers {
+		controller := layout.Node[cluster.Controller(i)]
+		if k.answers(controller, broker) && k.answers(layout.Node[cluster.Log()], controller) {
+			return true
+		}
+	}
+	return false
 }
 
 func (k *Tracker) runs(broker id.Node) bool {

@@ -7,6 +7,7 @@ import (
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner/internal/calls"
 	"mirrorsim/scenarios/runner/internal/env"
@@ -20,6 +21,9 @@ type Run interface {
 	MirrorFilters(format.MirrorRef) (m format.Mirror, exists bool)
 	// RanInOutage reports whether a step ran during the present outage of p on the source of a standby.
 	RanInOutage(step *format.Step, source, standby id.Cluster, p id.Partition) bool
+	// FaultsDelaying and FaultsSlowing return the steps whose faults are delaying a link, or a node. They may be unknown.
+	FaultsDelaying(a, b id.Node) []*format.Step
+	FaultsSlowing(id.Node) []*format.Step
 }
 
 // Tracker keeps the facts about a run's topics that the ledger lacks. One that has observed no event can still describe the present,
@@ -32,6 +36,8 @@ type Tracker struct {
 	aligning map[place]bool     // see partition.aligning
 	failedAt map[topicOn]uint64 // the event that last made a partition FAILED
 	frozen   map[id.Node]bool   // by a pause fault
+	retrying map[place]bool     // it has been FAILED since its last successful fetch
+	slowness map[slowPart]id.Duration
 
 	refusals     map[statement]conflict // the first of each step
 	inTransit    map[topicOn]bool       // see Topic.wasInTransit; as of the latest request for each topic
@@ -81,6 +87,8 @@ func NewTracker(run Run) *Tracker {
 		aligning:     map[place]bool{},
 		failedAt:     map[topicOn]uint64{},
 		frozen:       map[id.Node]bool{},
+		retrying:     map[place]bool{},
+		slowness:     map[slowPart]id.Duration{},
 		refusals:     map[statement]conflict{},
 		inTransit:    map[topicOn]bool{},
 		failedWrites: map[id.Node]conflict{},
@@ -97,6 +105,12 @@ func (k *Tracker) Observe(e *event.Event) {
 	case event.NodeSet:
 		if set := typed.AsNodeSet(e); set.Hindrance == event.Paused {
 			k.frozen[e.Node] = set.Begins
+		} else {
+			k.slowness[slowPart{e.Node, set.Hindrance}] = set.Delay
+		}
+	case event.MirrorFetched:
+		if typed.AsMirrorFetched(e).Code == wire.OK {
+			delete(k.retrying, place{k.run.Layout().Cluster[e.Node], e.Partition})
 		}
 	case event.Crashed:
 		delete(k.frozen, e.Node)
@@ -117,7 +131,7 @@ func (k *Tracker) noteState(at place, index uint64, x typed.StateStored) {
 	previous.state = x.Before // a scenario's initial state has no event
 	k.states[at] = recent[storedState]{previous, storedState{x.State, x.Reason, int(x.Attempts), index}}
 	if x.State == record.Failed {
-		k.failedAt[topicOn{at.cluster, at.partition.Topic}] = index
+		k.failedAt[topicOn{at.cluster, at.partition.Topic}], k.retrying[at] = index, true
 	} else {
 		k.aligning[at] = x.State == record.Preparing
 	}

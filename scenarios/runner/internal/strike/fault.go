@@ -30,8 +30,8 @@ func (r injector) arm(when faults.When, then func(*sim.World)) {
 	}
 }
 
-// fall injects f now, and reports whether it had a target. A timed fault ends whatever the steps do.
-func (r injector) fall(f faults.Fault, background bool) bool {
+// fall injects f now, and reports whether it had a target. A timed fault ends whatever the steps do. use may be nil.
+func (r injector) fall(f faults.Fault, background bool, use *Use) bool {
 	if f.Kind.OfAdmin() {
 		return r.adminActs(f)
 	}
@@ -52,9 +52,16 @@ func (r injector) fall(f faults.Fault, background bool) bool {
 	if err := f.Apply(r.Sim(), at...); err != nil {
 		panic("scenarios: the format let a fault pass that cannot be: " + err.Error())
 	}
+	own := r.Sim()
+	if use != nil {
+		use.begin(f, at, own)
+	}
 	if f.For > 0 {
 		r.After(f.For, f.Kind, at[0].Node, func(later Run) {
 			r := injector{later}
+			if use != nil && r.Sim() == own {
+				use.end()
+			}
 			if err := f.End(r.Sim(), r.endOutage(f, at, background)...); err != nil {
 				panic("scenarios: a fault fell that cannot end: " + err.Error())
 			}

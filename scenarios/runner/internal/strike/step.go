@@ -47,12 +47,12 @@ func Step(run Run, a *format.Fault, use *Use) {
 		r := injector{run.In(w)}
 		_, before, _ := w.Count()
 		if use == nil || w != own {
-			r.fall(a.Plan.Fault, a.In > 0)
+			r.fall(a.Plan.Fault, a.In > 0, nil)
 			return
 		}
 		use.Reconnected, use.Reversed = r.reconnects(a.Plan.Fault), r.healsWrongWay(a.Plan.Fault)
 		use.KeepsDown = r.downedBy(a.Plan.Fault) // before the fault's events, whose listeners read it
-		applied := r.fall(a.Plan.Fault, a.In > 0)
+		applied := r.fall(a.Plan.Fault, a.In > 0, use)
 		if use.Triggered = true; applied {
 			_, after, _ := w.Count()
 			use.noteEffect(r, a.Plan.Fault, after > before)

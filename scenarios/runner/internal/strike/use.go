@@ -30,6 +30,9 @@ type Use struct {
 	Reversed bool
 	// Silenced is when it cut off or paused its target for good, which other nodes notice only after a timeout. It is nil otherwise.
 	Silenced *id.Duration
+
+	effects []effect   // those that still last
+	catch   *sim.Catch // of a fault that catches every message until it ends
 }
 
 // noteEffect records the effect of a fault that has just been applied. reported says that it has added to the history.

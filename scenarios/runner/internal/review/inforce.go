@@ -1,0 +1,130 @@
+package review
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"mirrorsim/checkers"
+	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
+	"mirrorsim/model/id"
+	"mirrorsim/model/wire"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/narrate"
+	"mirrorsim/scenarios/internal/origin"
+	"mirrorsim/scenarios/internal/result"
+	"mirrorsim/scenarios/runner/internal/calls"
+)
+
+// This file lists the faults that were in force when a step timed out or got an error. That is a fact, and no claim about the cause.
+
+// setback is the first time that a step has timed out, or has got an error.
+type setback struct {
+	step     *format.Step
+	timedOut bool
+	faults   []*format.Step // in force then
+}
+
+// faultsInForce returns the steps whose faults are in force now and match.
+func (r *Review) faultsInForce(match func(*faultUse) bool) (steps []*format.Step) {
+	if r == nil {
+		return nil
+	}
+	for _, u := range r.faults {
+		if u.InForce(r.Sim()) && match(u) && !slices.Contains(steps, u.step) {
+			steps = append(steps, u.step)
+		}
+	}
+	return steps
+}
+
+func anyFault(*faultUse) bool { return true }
+
+// FaultsDelaying returns the steps whose faults are delaying the link between two nodes. It is nil for a nil Review.
+func (r *Review) FaultsDelaying(a, b id.Node) []*format.Step {
+	return r.faultsInForce(func(u *faultUse) bool { return u.DelaysLink(a, b) })
+}
+
+// FaultsSlowing returns the steps whose faults are making a node or its disk slow. It is nil for a nil Review.
+func (r *Review) FaultsSlowing(n id.Node) []*format.Step {
+	return r.faultsInForce(func(u *faultUse) bool { return u.SlowsNode(n) })
+}
+
+// StepTimedOut is called when the run gives up a step.
+func (r *Review) StepTimedOut(step *format.Step) {
+	if r != nil {
+		r.setbacks = append(r.setbacks, setback{step, true, r.faultsInForce(anyFault)})
+	}
+}
+
+// observeFaultsInForce ends the faults that an event shows to be over, and notes the steps that it gives their first error.
+func (r *Review) observeFaultsInForce(e *event.Event) {
+	if e.Kind.Group() == event.WorldEvents {
+		for _, u := range r.faults {
+			u.Observe(e)
+		}
+	}
+	switch e.Kind {
+	case event.AdminReturned, event.ProduceReturned, event.TransactionReturned, event.GroupReturned:
+		if code, _ := typed.Code(e); code != wire.OK {
+			r.noteErrors(r.Calls().Of(e.Node))
+		}
+	}
+}
+
+func (r *Review) noteErrors(all []calls.Call) {
+	for _, call := range all {
+		known := func(x setback) bool { return x.step == call.Step }
+		if call.Step != nil && call.Code != wire.OK && !slices.ContainsFunc(r.setbacks, known) {
+			r.setbacks = append(r.setbacks, setback{call.Step, false, r.faultsInForce(anyFault)})
+		}
+	}
+}
+
+// noteFaultsInForce adds a note for each set of faults under which a step timed out or was refused. An error that the scenario expects
+// is no refusal. A generated scenario gets no such note, because its steps have no lines and are often refused.
+func (r *Review) noteFaultsInForce(refused []calls.Refusal) {
+	if origin.Generated(r.Layout().Scenario.Name) {
+		return
+	}
+	left := slices.DeleteFunc(slices.Clone(r.setbacks), func(x setback) bool {
+		isOfStep := func(y calls.Refusal) bool { return y.Line == x.step.Line }
+		return len(x.faults) == 0 || x.step.Line == 0 || !x.timedOut && !slices.ContainsFunc(refused, isOfStep)
+	})
+	for len(left) > 0 {
+		faults := left[0].faults
+		other := func(x setback) bool { return !slices.Equal(x.faults, faults) }
+		same := slices.DeleteFunc(slices.Clone(left), other)
+		r.Note("Faults in force when " + describeSetbacks(same) + ": " + citeFaults(faults) + ".")
+		left = slices.DeleteFunc(left, func(x setback) bool { return !other(x) })
+	}
+}
+
+func describeSetbacks(all []setback) string {
+	var refused, clauses []string
+	for _, x := range all {
+		if !x.timedOut {
+			refused = append(refused, fmt.Sprint(x.step.Line))
+		}
+	}
+	if n := len(refused); n > 0 {
+		clauses = append(clauses, checkers.Noun(n, "line ", "lines ")+narrate.And(refused)+checkers.Noun(n, " was refused", " were refused"))
+	}
+	if i := slices.IndexFunc(all, func(x setback) bool { return x.timedOut }); i >= 0 { // a run ends at its first timeout
+		clauses = append(clauses, fmt.Sprintf("line %d timed out", all[i].step.Line))
+	}
+	return strings.Join(clauses, " and ")
+}
+
+func citeFaults(steps []*format.Step) string {
+	var cited []string
+	for _, step := range steps {
+		if step.Line == 0 {
+			cited = append(cited, "the injected `"+step.String()+"`")
+		} else {
+			cited = append(cited, result.Cite(step))
+		}
+	}
+	return strings.Join(cited, ", ")
+}
