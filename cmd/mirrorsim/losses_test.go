@@ -73,8 +73,18 @@ func TestOnlyOptionsThatNoBrokerHasQualifyAPass(t *testing.T) {
 }
 
 func TestTheStepsOfAGeneratedScenarioHaveNumbers(t *testing.T) {
-	wantText(t, "run --verbose --seed 7307 --faults light --protocol aligned", 1, "Caused by `",
+	wantText(t, "run --seed 7307 --faults light --protocol aligned", 1, "Caused by `",
 		"Caused by step 43 .`start t in A/m`.", "after step 32 .`stop t in B/m`.")
+}
+
+func TestAGeneratedScenarioTellsEachLossOnceAndWithoutARemedy(t *testing.T) {
+	wantText(t, "run --seed 77 --faults light --protocol start-stop", 1, "Stop the producers|add one only|19 records.*19 records",
+		"19 records of A/t, missing from A and C Caused by step 20")
+}
+
+func TestAStopIsNoCauseOfAReadOnlyTopic(t *testing.T) {
+	wantText(t, "run ../../scenarios/runner/internal/review/testdata/partial/two-brokers-down-cites-the-stop.scn", 0,
+		"; after ", "REFUSED step 9: READ_ONLY_TOPIC", "Faults in force when line 18 was refused")
 }
 
 func TestAnExpectedLossHasACauseAndNoRemedy(t *testing.T) {

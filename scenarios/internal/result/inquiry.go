@@ -13,6 +13,7 @@ import (
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/breach"
+	"mirrorsim/scenarios/internal/origin"
 )
 
 // cause explains a loss. The zero value says nothing.
@@ -23,6 +24,7 @@ type cause struct {
 
 	heading    string // replaces the label of the category, if that would suggest another cause
 	kind       string // tells apart the causes that one step can be
+	remedyKind string // and their remedies
 	client     string // if set, all steps of this client are one cause
 	inFlight   bool
 	acceptable bool // a runbook may intend it
@@ -50,7 +52,9 @@ func (s statement) String() string {
 	return "`" + text + "`"
 }
 
-func (c cause) reason() string { return c.kind + "\n" + cmp.Or(c.client, fmt.Sprint(c.statement)) }
+func (c cause) reason() string {
+	return c.kind + c.remedyKind + "\n" + cmp.Or(c.client, fmt.Sprint(c.statement))
+}
 
 func (c cause) under(heading string) cause {
 	c.heading = heading
@@ -60,7 +64,15 @@ func (c cause) under(heading string) cause {
 // advise returns c with a further sentence of remedy. Causes whose remedies have different formats are of different kinds.
 func (c cause) advise(remedy string, args ...any) cause {
 	c.remedy = strings.TrimSpace(c.remedy + " " + fmt.Sprintf(remedy, args...))
-	c.kind += " " + remedy
+	c.remedyKind += " " + remedy
+	return c
+}
+
+// asTold returns c as a table tells it. Nobody edits the steps of a generated scenario, so its causes have no remedy and no allowance.
+func (b *builder) asTold(c cause) cause {
+	if b.j != nil && origin.Generated(b.j.scenario.Name) {
+		c.remedy, c.remedyKind, c.acceptable = "", "", false
+	}
 	return c
 }
 

@@ -36,6 +36,7 @@ type Loss struct {
 	allowed bool   // an allowance of the scenario accepts it
 	inLog   bool   // the log on MissingFrom has the records, but cannot serve them
 
+	records     []breach.Record
 	explanation string // Cause without the remedy
 	expected    bool   // exact counts that the run has met include all its records
 }
@@ -102,19 +103,20 @@ func (b *builder) addSkip(q *inquiry, x breach.Breach) {
 
 // count adds one record to the loss that has the same category, place and cause.
 func (b *builder) count(x Loss, record breach.Breach, q *inquiry, c cause) {
+	c = b.asTold(c)
 	x.Cluster, x.Topic = b.names.Cluster(record.Cluster), b.names.Topic(record.Partition.Topic)
 	x.reason, x.label = c.reason(), cmp.Or(c.heading, x.label)
 	x.allowed = b.j != nil && b.j.accepted[record]
 	x.expected = b.j != nil && b.j.expected[record.Identity()]
 	for i := len(b.Losses) - 1; i >= 0 && b.Losses[i].Topic == x.Topic; i-- {
-		if y := &b.Losses[i]; y.sameCause(&x) && y.Cluster == x.Cluster {
+		if y := &b.Losses[i]; y.sameCause(&x) && y.Cluster == x.Cluster && y.MissingFrom == x.MissingFrom {
 			y.Records, y.Offsets, y.allowed = y.Records+1, append(y.Offsets, x.Offsets...), y.allowed && x.allowed
-			y.expected = y.expected && x.expected
+			y.expected, y.records = y.expected && x.expected, append(y.records, record.Record())
 			return
 		}
 	}
 	x.Records, x.Line, x.Step, x.Cause, x.InFlight = 1, c.line, c.step, c.fullText(), c.inFlight
-	x.blamed, x.explanation = c.statement, c.text
+	x.blamed, x.explanation, x.records = c.statement, c.text, []breach.Record{record.Record()}
 	if c.acceptable && record.Category.Intended() {
 		x.Allowance = x.Category + " " + x.Cluster + "/" + q.topic
 	}
@@ -123,8 +125,7 @@ func (b *builder) count(x Loss, record breach.Breach, q *inquiry, c cause) {
 
 func (x *Loss) sameCause(y *Loss) bool {
 	sameReader := x.Group == y.Group && x.Consumer == y.Consumer && x.Partition == y.Partition
-	sameAbsence := x.MissingFrom == y.MissingFrom && x.inLog == y.inLog
-	return x.Category == y.Category && sameReader && sameAbsence && x.reason == y.reason
+	return x.Category == y.Category && sameReader && x.inLog == y.inLog && x.reason == y.reason
 }
 
 func allAllowed(losses []Loss) bool {

@@ -73,7 +73,7 @@ func (b *builder) explain(r *ledger.ProcessorReport, faults []ledger.ProcessFaul
 		q := newInquiry(b.l, b.j, &ledger.LossReport{Partition: x.Partition})
 		all = append(all, explained{topic: q.name(x.Cluster) + "/" + q.topic})
 		if b.j != nil {
-			all[len(all)-1].cause = why(q, app, x)
+			all[len(all)-1].cause = b.asTold(why(q, app, x))
 		}
 	}
 	var paragraphs []Paragraph

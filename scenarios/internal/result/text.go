@@ -10,6 +10,7 @@ import (
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
+	"mirrorsim/scenarios/internal/breach"
 	"mirrorsim/scenarios/internal/narrate"
 )
 
@@ -120,20 +121,37 @@ func placeOf(x Loss) string {
 	return placeOfOffsets(x.Cluster, x.Partition, x.Offsets)
 }
 
+// headline counts the records of losses with one cause. While production is undecided, several clusters can lack the same record.
 func headline(same []Loss) string {
-	total := 0
+	total, seen := 0, map[breach.Record]bool{}
+	byCluster := map[string]int{} // the records that it lacks
+	var lacking []string
 	for _, x := range same {
 		total += x.Records
+		for _, r := range x.records {
+			if seen[r] {
+				total--
+			}
+		}
+		for _, r := range x.records {
+			seen[r] = true
+		}
+		on := cmp.Or(x.MissingFrom, x.Cluster)
+		byCluster[on] += x.Records
+		lacking = appendNew(lacking, on)
 	}
-	topics := listOf(same, placeOf)
-	text := fmt.Sprintf("%s: %s of %s", same[0].label, records(total), topics)
-	switch x := same[0]; {
-	case x.inLog:
-		text += ", in the log of " + x.MissingFrom
-	case x.MissingFrom != "":
-		text += ", missing from " + x.MissingFrom
+	text := fmt.Sprintf("%s: %s of %s", same[0].label, records(total), listOf(same, placeOf))
+	if !slices.ContainsFunc(same, func(x Loss) bool { return x.MissingFrom != "" }) {
+		return text
 	}
-	return text
+	clusters := narrate.And(lacking)
+	if slices.ContainsFunc(lacking, func(c string) bool { return byCluster[c] < total }) {
+		clusters = strings.Join(lacking, " or ")
+	}
+	if same[0].inLog {
+		return text + ", in the log of " + clusters
+	}
+	return text + ", missing from " + clusters
 }
 
 // Paragraphs describes the losses, one paragraph for each cause. A loss that the scenario expects exactly gets no remedy.
@@ -276,7 +294,11 @@ func (g Grid) lines(limit int) []string {
 		fmt.Fprintln(w, strings.Join(row, "\t"))
 	}
 	_ = w.Flush() // a strings.Builder does not fail
-	return append(strings.Split(strings.TrimSuffix(text.String(), "\n"), "\n"), more...)
+	var lines []string
+	for line := range strings.Lines(text.String()) {
+		lines = append(lines, narrate.Wrap(strings.TrimSuffix(line, "\n"), "    ")...)
+	}
+	return append(lines, more...)
 }
 
 // shorten returns the first items, and a line that counts the others if there are any.
