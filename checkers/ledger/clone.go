@@ -358,7 +358,7 @@ func (cp *ClusterPart) appendScalars(dst []byte) []byte {
 		flagBits(cp.Leaving == cp.LeaderEpoch, cp.Halted)<<16 |
 		id.Bit64(cp.Fenced)<<8 |
 		uint64(cp.Failure.reason)
-	attempts := uint64(uint16(cp.Failure.counted))<<16 | uint64(uint16(cp.Failure.Attempts))
+	attempts := uint64(uint16(cp.Failure.resetIn))<<32 | uint64(uint16(cp.Failure.counted))<<16 | uint64(uint16(cp.Failure.Attempts))
 	return Words(dst, progress, uint64(len(cp.commits)), attempts, uint64(cp.Era-cp.born),
 		uint64(cp.retry.reason)<<2|flagBits(cp.retry.underWay, cp.retry.longest > 0))
 }

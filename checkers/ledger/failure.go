@@ -19,6 +19,7 @@ type failure struct {
 	past    int16 // of Attempts, those from before the mirror last caught up. They are not failures in a row
 	counted int16 // the failures that leaders have reported since Attempts was last committed as 0
 	steady  steadiness
+	resetIn int32 // the state epoch in which Attempts was stored as 0, until that is committed or replaced; otherwise 0
 
 	requested bool // the state that a leader last asked to store is FAILED
 }
@@ -37,6 +38,11 @@ func (f *failure) fold(stored typed.StateStored, now id.Duration) {
 	if stored.Attempts < f.Attempts {
 		f.past = 0
 	}
+	if stored.Attempts == 0 {
+		f.resetIn = stored.StateEpoch
+	} else if stored.StateEpoch <= f.resetIn {
+		f.resetIn = 0
+	}
 	if now == 0 { // an initial state stands for failures from before the history began
 		f.counted = max(stored.Attempts, 0)
 		f.requested = stored.State == record.Failed
@@ -45,10 +51,10 @@ func (f *failure) fold(stored typed.StateStored, now id.Duration) {
 	f.guards = f.guards && f.reason == record.PositionMissing
 }
 
-// foldCommitted applies the attempts of a committed state. A reset that is only stored can be lost with its coordinator.
-func (f *failure) foldCommitted(attempts int16) {
-	if attempts == 0 {
-		f.counted = 0
+// foldCommitted applies that the state with an epoch is committed. A reset that is only stored can be lost with its coordinator.
+func (f *failure) foldCommitted(stateEpoch int32) {
+	if f.resetIn != 0 && stateEpoch >= f.resetIn {
+		f.counted, f.resetIn = 0, 0
 	}
 }
 
