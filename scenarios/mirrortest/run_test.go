@@ -205,7 +205,7 @@ func TestBadInput(t *testing.T) {
 
 func TestRapidShrinksToFewSteps(t *testing.T) {
 	testenv.Long(t)
-	for seed := 1; seed <= 3; seed++ {
+	for seed := 2; seed <= 4; seed++ {
 		setFlag(t, "rapid.seed", fmt.Sprint(1000*seed))
 		setFlag(t, "rapid.nofailfile", "true")
 		setFlag(t, "rapid.shrinktime", "5m") // so that the result does not depend on machine load
