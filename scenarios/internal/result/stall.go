@@ -8,12 +8,13 @@ import (
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
 )
 
 // A partition can have a leader and a full ISR, and still commit nothing: its followers may fetch without ever appending. This file
 // records the writes that wait for the high watermark.
 
-// waitingWrite is a batch that a leader has appended for a producer, and has not committed.
+// waitingWrite is a batch that a leader has appended for a producer with acks=all, and has not committed.
 type waitingWrite struct {
 	batch *record.Batch
 	since id.Duration
@@ -34,7 +35,7 @@ func (j *Journal) watchWrites(l *ledger.Ledger, e *event.Event) {
 		j.measure(l, pt)
 	}
 	waiting := j.waiting[at]
-	if e.Kind == event.Appended && typed.AsAppended(e).Origin == event.FromClient {
+	if e.Kind == event.Appended && awaitsISR(pt.In[at.cluster], typed.AsAppended(e)) {
 		waiting = append(waiting, waitingWrite{typed.AsAppended(e).Batch, e.At})
 	}
 	j.waiting[at] = slices.DeleteFunc(waiting, func(w waitingWrite) bool { return w.batch.Last < log.HighWatermark || !log.Mirrors(w.batch) })
@@ -43,8 +44,15 @@ func (j *Journal) watchWrites(l *ledger.Ledger, e *event.Event) {
 	}
 }
 
+// awaitsISR reports whether an append is for a pending produce request with acks=all.
+func awaitsISR(cp *ledger.ClusterPart, appended typed.Appended) bool {
+	return appended.Origin == event.FromClient && slices.ContainsFunc(cp.Pending, func(o ledger.Op) bool {
+		return o.Crc == appended.Batch.CRC && int8(o.Acks) == wire.AcksAll
+	})
+}
+
 // stalledSince returns when the oldest waiting write of a partition was appended. It is a stall once the write has waited for longer
-// than any fetch of a follower may take. A write with acks=1 counts too, since a later one with acks=all would wait behind it.
+// than any fetch of a follower may take.
 func (j *Journal) stalledSince(at clusterPart, now id.Duration) (since id.Duration, stalled bool) {
 	waiting := j.waiting[at]
 	if len(waiting) == 0 {
