@@ -109,9 +109,9 @@ func TestASlowSourceNamesTheFetchTimeout(t *testing.T) {
 	}
 }
 
-func TestAStopBeforeAFrozenLeaderIsReplaced(t *testing.T) {
+func TestAStopWhileTheSourceLeaderIsFrozen(t *testing.T) {
 	const outage = "fault crash east-c0\nfault crash east0\nwait 20m\n"
-	race := runPartialOutage(t, "stop-slips-into-a-retry", outage, "fault pause east0\n")
+	race := runPartialOutage(t, "stop-slips-into-a-retry", outage, "fault pause east-c0\nfault pause east0\n")
 	if notes := race.Table().Notes; len(race.Warnings) > 0 || len(notes) != 1 || !strings.Contains(notes[0], "succeeded only because") {
 		t.Errorf("before the first failure, the warnings are %v, and the notes %q", race.Warnings, notes)
 	}

@@ -96,7 +96,7 @@ func (r *Review) judgeIntent(topic topicInMirror, before record.Desired, intent 
 	case !own:
 	case sourceIsDown && wasMirroringInOutage:
 		r.addUnreliableStop(late, deadSource)
-	case x.kind == byStop && before == record.WantMirroring && len(r.withSilentSource(topic)) > 0:
+	case x.kind == byStop && before == record.WantMirroring && r.lacksSource(topic):
 		r.addUnreliableStop(x, raceWithSilentSource)
 	}
 }
@@ -114,6 +114,14 @@ func (r *Review) hasDeadSource(topic topicInMirror) bool {
 		}
 		isRetrying := situations.IsRetrying(topic.cluster, p) && r.hasOnlyOwnFaults()
 		return isRetrying || r.keepsDownAny(leaders) && situations.LacksSource(topic.cluster, p, source)
+	})
+}
+
+// lacksSource reports whether a partition's leader on the source does not answer, and is not about to be replaced.
+func (r *Review) lacksSource(topic topicInMirror) bool {
+	source := r.Ledger().SourceCluster(topic.cluster, topic.mirror)
+	return slices.ContainsFunc(r.withSilentSource(topic), func(p id.Partition) bool {
+		return r.Situations().LacksSource(topic.cluster, p, source)
 	})
 }
 
