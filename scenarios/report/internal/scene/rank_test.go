@@ -35,8 +35,9 @@ func keyEvents(t *testing.T, path string) string {
 		t.Fatal("the run violates nothing")
 	}
 	var lines []string
-	for _, row := range violations[0].Scene.Key(14) {
-		lines = append(lines, strings.Join(strings.Fields(row.Text), " "))
+	rows, widths := violations[0].Scene.Key(14)
+	for _, row := range rows {
+		lines = append(lines, strings.Join(strings.Fields(widths.Format(row.Cells)), " "))
 	}
 	return strings.Join(lines, "\n")
 }
