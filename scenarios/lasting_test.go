@@ -282,6 +282,14 @@ func TestKeepFaultsBlamesOnlyWhatHappensWhileTheFaultLasts(t *testing.T) {
 }
 
 // acceptedProperties returns the sorted properties that begin the accepted limits of a run.
+func TestARetryJustBeforeTheEndOfThePhaseGetsTimeToCatchUp(t *testing.T) {
+	for _, name := range []string{"late-retry-before-a-fetch", "late-retry-before-a-read"} {
+		if r := (design{revision: "hardened"}).run(t, lastingScenario(t, name)); r.Violated() {
+			t.Errorf("%s: %v", name, r.Problems())
+		}
+	}
+}
+
 func acceptedProperties(r *runner.Result) (properties []string) {
 	for _, limit := range r.Accepted {
 		property, _, _ := strings.Cut(limit, ":")

@@ -10,6 +10,7 @@
 // retry has ended. A retry that takes longer than the whole phase hangs, and is a violation.
 //
 // With keep-faults, the brokers outside the core are left as they are. The ledger decides which waits Kafka would have too.
+// Such a wait can end just before the phase does. The work behind it then gets the length of the phase, once.
 //
 // A phase runs to its end within one call, so no fork happens during it, and the package has no state to clone.
 package live

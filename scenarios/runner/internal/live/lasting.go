@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"mirrorsim/checkers"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/narrate"
@@ -38,6 +39,31 @@ func (r phase) timeToNotice() id.Duration {
 	}
 	s := r.Layout().Settings
 	return s.BrokerHeartbeat + s.BrokerSession + s.ReplicaLag
+}
+
+// acceptedWaits follows the waits that the phase accepts, such as that of a FAILED partition for its next retry. One can end just before
+// the limit, and the work behind it begins only then.
+type acceptedWaits struct {
+	current []checkers.Pending
+	ended   id.Duration // when one last did
+}
+
+// phaseEnd takes what is pending now. If some of that is not accepted, it has the phase's length to finish in, from the end of the last
+// accepted wait or from the limit, whichever is earlier.
+func (w *acceptedWaits) phaseEnd(pending []checkers.Pending, now, limit, within id.Duration) id.Duration {
+	accepted := slices.DeleteFunc(slices.Clone(pending), func(p checkers.Pending) bool { return !p.Accepted })
+	for _, p := range w.current {
+		same := func(q checkers.Pending) bool {
+			return q.Property == p.Property && q.Cluster == p.Cluster && q.Partition == p.Partition
+		}
+		if !slices.ContainsFunc(accepted, same) {
+			w.ended = now
+		}
+	}
+	if w.current = accepted; len(accepted) == len(pending) {
+		return limit
+	}
+	return max(limit, min(w.ended, limit)+within)
 }
 
 // releaseMessages ends every fault of messages, except on the links of the brokers in kept. A fault that waits for one message has not

@@ -25,6 +25,7 @@ func (r phase) converge(core id.Set, within id.Duration, ready func() bool) (_ i
 	within = max(within, r.timeToNotice())
 	noticed, limit := r.Sim().Now()+r.timeToNotice(), r.Sim().Now()+within
 	seeded, halted := r.Generated(), r.halted(core)
+	var accepted acceptedWaits
 	for {
 		if seeded && r.Suite().Count(checkers.NoHotLoop) > 0 {
 			return core, false
@@ -38,6 +39,9 @@ func (r phase) converge(core id.Set, within id.Duration, ready func() bool) (_ i
 		}
 		pending := r.Ledger().Pending(core)
 		end := phaseEnd(pending, limit, within)
+		if r.keepFaults {
+			end = max(end, accepted.phaseEnd(pending, r.Sim().Now(), limit, within))
+		}
 		done := ready() && filter.ExclusionsSettled(r) && len(pending) == 0
 		if done {
 			end = min(end, noticed)

@@ -31,6 +31,26 @@ func TestPhaseEndWaitsOnlyForAnOptionalRetry(t *testing.T) {
 	}
 }
 
+func TestWorkBehindAnAcceptedWaitGetsOnePhase(t *testing.T) {
+	const within, limit = 60 * id.Second, 160 * id.Second
+	failed, lag := checkers.Pending{Property: checkers.ReachesDesired, Accepted: true}, checkers.Pending{Property: checkers.LagDrains}
+	var waits acceptedWaits
+	for _, c := range []struct {
+		name      string
+		pending   []checkers.Pending
+		now, want id.Duration
+	}{
+		{"beside the wait", []checkers.Pending{failed, lag}, limit - 2*id.Second, limit},
+		{"after it", []checkers.Pending{lag}, limit - id.Second, limit - id.Second + within},
+		{"only the wait", []checkers.Pending{failed}, limit, limit},
+		{"after the limit", []checkers.Pending{lag}, limit + id.Second, limit + within},
+	} {
+		if got := waits.phaseEnd(c.pending, c.now, limit, within); got != c.want {
+			t.Errorf("%s: the phase ends at %v, want %v", c.name, got, c.want)
+		}
+	}
+}
+
 // twoClusters is a run with only a layout: brokers a0, a1 and b0, each cluster's metadata log, and a client.
 type twoClusters struct{ Run }
 
