@@ -39,9 +39,10 @@ var limits = []Limit{
 		properties: []string{"client-records", "client-transactions", "consumer-progress", "electable-complete", "no-open-transaction"},
 		evidence: either(
 			(*scene).readEndsAtMissedMarker,
-			all(says("the last stable offset is stuck"), either((*scene).leaderMissedMarker, (*scene).leaderRefilledOpenTransaction)),
+			all(says("the last stable offset is stuck"), (*scene).leaderLacksMarker),
 			all(says("is still open"), (*scene).transactionMissedMarker),
-			all(either(anomaly("aborted-read"), violates("electable-complete")), (*scene).recordMissedMarker)),
+			all(either(anomaly("aborted-read"), anomaly("hanging-transaction"), violates("electable-complete")), (*scene).recordMissedMarker),
+			all(violates("electable-complete"), (*scene).leaderMissedMarkerOfRecord)),
 	},
 	{
 		Name:       "initial-state-shared-epoch",
@@ -79,6 +80,14 @@ var limits = []Limit{
 		evidence:   all(skipsNewRecords, (*scene).asksDeposedCoordinator),
 	},
 	{
+		Name:       "expired-offset-loses-its-version",
+		Title:      "Once a synced group offset has expired, a deposed source coordinator can restore an older one",
+		Harm:       "bookkeeping",
+		properties: []string{"metadata-sync"},
+		evidence: all(says("had already applied newer metadata"), (*scene).replacesExpiredOffset, (*scene).writesWhatItRead,
+			(*scene).sourceReportedReplacedValue),
+	},
+	{
 		Name:       "migration-sync-overtaken",
 		Title:      "A delayed or stale response from an unmodified source restores older metadata",
 		Harm:       "bookkeeping",
@@ -92,7 +101,7 @@ var limits = []Limit{
 		Name:       "migration-source-without-a-leader",
 		Title:      "An unmodified source keeps Kafka's bug that leaves a partition without a leader",
 		Harm:       "unavailable",
-		properties: []string{"isr-heals", "reaches-desired", "lag-drains", "consumer-progress"},
+		properties: []string{"isr-heals", "reaches-desired", "lag-drains", "consumer-progress", "becomes-writable"},
 		evidence: either(
 			(*scene).lostLeaderOnUnmodifiedCluster,
 			all(says("still has the transaction of"), (*scene).transactionLostALeader)),

@@ -11,14 +11,19 @@ import (
 // readEnd matches the last stable offset in a sentence of stuck-last-stable-offset or nonmonotonic-end.
 var readEnd = regexp.MustCompile(`ends at (?:offset )?(\d+) (?:with read_committed|\(read_committed=true\))`)
 
-// readEndsAtMissedMarker: a read from a named broker ends at a transaction whose marker that broker has missed.
+// readEndsAtMissedMarker: a read from a named broker ends at a transaction that this broker has without its marker.
 func (s *scene) readEndsAtMissedMarker() bool {
-	return s.missedMarker(s.byNamedNode, s.number(readEnd))
+	return s.lacksMarker(s.byNamedNode, s.number(readEnd))
 }
 
 // recordMissedMarker: a named broker has missed the marker of the transaction that wrote the named record.
 func (s *scene) recordMissedMarker() bool {
 	return s.missedMarker(s.byNamedNode, s.number(recordOffset))
+}
+
+// leaderMissedMarkerOfRecord: the leader has missed that marker, so its log is the only one in which the named record is committed.
+func (s *scene) leaderMissedMarkerOfRecord() bool {
+	return s.missedMarker(by(s.here.registeredLeader()), s.number(recordOffset))
 }
 
 // transactionMissedMarker: a broker has missed the marker of the transaction that the sentence names. Others may have refilled its
@@ -33,13 +38,17 @@ func (s *scene) leaderMissedMarker() bool {
 	return elected != nil && s.missedMarker(by(elected.Node), s.number(transactionOffset))
 }
 
-// leaderRefilledOpenTransaction: the last leader has refilled the first batch of the transaction that the sentence names, and a broker
-// has missed that transaction's marker. The refill brings the batch back without its marker.
-func (s *scene) leaderRefilledOpenTransaction() bool {
-	first := s.number(transactionOffset)
-	refillsFirst := is(func(batch typed.Refilled) bool { return batch.BaseOffset <= first && first < batch.End })
+// leaderLacksMarker: the last leader has the transaction that the sentence names without its marker.
+func (s *scene) leaderLacksMarker() bool {
 	elected := s.here.last(kind(event.BecameLeader))
-	return elected != nil && s.here.has(by(elected.Node), refillsFirst) && s.transactionMissedMarker()
+	return elected != nil && s.lacksMarker(by(elected.Node), s.number(transactionOffset))
+}
+
+// lacksMarker reports whether a selected broker has missed the marker of the transaction at an offset, or has refilled that offset when
+// another broker had missed the marker. A refill brings the batch back without its marker.
+func (s *scene) lacksMarker(broker test, first int64) bool {
+	refillsFirst := is(func(batch typed.Refilled) bool { return batch.BaseOffset <= first && first < batch.End })
+	return s.missedMarker(broker, first) || s.here.has(broker, refillsFirst) && s.missedMarker(kind(event.Appended), first)
 }
 
 // missedMarker reports whether a selected broker has appended a transactional batch at offset stable, and then skipped the marker that

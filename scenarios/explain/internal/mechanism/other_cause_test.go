@@ -77,6 +77,8 @@ var otherCausesOfLimits = map[string][]otherCause{
 	"replica-misses-an-expired-marker": {
 		{"replica-misses-an-expired-marker", "client-transactions", "the follower skips a marker that exists", without(kind(event.Compacted))},
 		{"replica-misses-an-expired-marker", "client-transactions", "the cleaner takes the marker for a superseded record", byKey},
+		{"variants/replica-leads-without-a-marker", "client-transactions", "the marker is lost in another way", without(kind(event.Compacted))},
+		{"variants/replica-commits-what-its-leader-compacted", "electable-complete", "the cleaner removes a committed record", byKey},
 		{refilledWithoutMarker, "consumer-progress", "the leader is stuck although it has not refilled the batch",
 			without(kind(event.Refilled))},
 		{refilledWithoutMarker, "consumer-progress", "the leader has refilled another batch",
@@ -109,6 +111,11 @@ var otherCausesOfLimits = map[string][]otherCause{
 				d.from = s.here.last(is(func(commit typed.OffsetStored) bool { return commit.Origin == record.CommitLower })).Node
 			})},
 	},
+	"expired-offset-loses-its-version": {
+		{"expired-offset-loses-its-version", "metadata-sync", "the coordinator ignores the version of an offset that it has",
+			without(is(func(commit typed.OffsetStored) bool { return commit.Tombstone }))},
+		{"expired-offset-loses-its-version", "metadata-sync", "the sync commits an older offset than it has read", sourceReportsNewOffset},
+	},
 	"migration-sync-overtaken": {
 		{"migration-sync-overtaken", "metadata-sync", "the sync commits an older offset than it has read", sourceReportsNewOffset},
 		{"variants/migration-config-write-held-up", "metadata-sync", "the sync writes a config that it has not read", sourceReportsNoConfigs},
@@ -118,6 +125,8 @@ var otherCausesOfLimits = map[string][]otherCause{
 			without(config("min.insync.replicas"))},
 		{"migration-source-without-a-leader", "reaches-desired", "a failover waits for the source",
 			every(func(intent *typed.IntentChanged) { intent.Desired = record.WantStopped })},
+		{"variants/source-without-a-leader-takes-no-write", "becomes-writable", "the writes time out for another reason",
+			without(config("min.insync.replicas"))},
 		{"variants/source-without-a-leader-takes-no-marker", "consumer-progress", "a transaction on other partitions is stuck",
 			every(func(write *typed.Appended) {
 				if len(write.Batch.Transactions) > 0 {
