@@ -37,6 +37,9 @@ func TestVariantsOfKnownLimits(t *testing.T) {
 		"replica-misses-the-marker-that-replaces-its-own": {"consumer-progress"},
 		"replica-spreads-an-open-transaction-by-a-refill": {"consumer-progress"},
 		"source-without-a-leader-takes-no-marker":         {"isr-heals", "consumer-progress"},
+		"source-without-a-leader-takes-no-write":          {"becomes-writable", "isr-heals"},
+		"replica-leads-without-a-marker":                  {"client-transactions"},
+		"replica-commits-what-its-leader-compacted":       {"electable-complete", "client-transactions"},
 
 		"refused-isr-change-and-reused-offsets": {
 			"loss-accounted", "durability", "electable-complete", "linearizable-log", "cross-check", "client-records"},
