@@ -1,8 +1,9 @@
 package checkers
 
 import (
+	"mirrorsim/checkers/internal/about"
 	"mirrorsim/checkers/internal/check"
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 )
 
@@ -19,8 +20,9 @@ func (c assertionChecker) Clone() Checker { return c }
 func (assertionChecker) Observe(l *Ledger, e *event.Event, r *Reporter) {
 	r.Exercised(Assertion)
 	if e.Kind == event.Asserted {
+		subject := about.Cluster(symptom.FailedAssertion, l.Cluster(e.Node)).On(e.Node)
 		name := l.Name(e.Node)
-		r.Violated(Assertion, ledger.Complaint("a model assertion failed on "+name,
+		r.Violated(Assertion, subject.Complaint("a model assertion failed on "+name,
 			"the model's assertions must hold under every protocol", "an assertion failed on "+name, 0, e))
 	}
 }

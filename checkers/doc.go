@@ -18,6 +18,7 @@
 // Checking is incremental, and memory is bounded by the records that retention has not yet deleted. The subpackages are:
 //
 //	property   the list of properties and the verdict types
+//	symptom    the facts of a violation
 //	ledger     the state of the clusters, and the loss report
 //	linearize  an independent linearizability check
 //

@@ -5,6 +5,7 @@ import (
 	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -23,15 +24,13 @@ func (s *Suite) judgeExclusion(t ledger.Task, bound id.Duration) {
 	if !excluded || topic.Desired[t.Cluster] != record.WantMirroring || refresh == 0 || bound < exclusionSyncs*refresh+ledger.SyncSettles {
 		return
 	}
-	where, site := l.Where(t.Pt, t.Cluster), t.Site()
-	site.Check = "excluded"
-	asked := "a config change has excluded " + where + " from mirror " + l.Topology.Names.Mirror(mirror)
+	subject := check.Partition(l, symptom.WrongState, t.Pt, t.Cluster).InState(t.Cp.State)
+	asked := "a config change has excluded " + subject.Where() + " from mirror " + l.Topology.Names.Mirror(mirror)
 	found := "its failover has not begun, and it is " + t.Cp.State.Name(l.Topology.Names)
+	v := subject.Violation(asked+", but "+bound.String()+" after the last fault "+found, [2]string{asked, found}, [2]uint64{})
+	v.Site = t.Site()
+	v.Site.Check = "excluded"
 	class := check.Stored(&s.tally.Reporter, l, depend.At(t.Cluster, t.Pt.ID).MirrorStates())
 	class.Exercised(property.BecomesWritable)
-	class.Violated(property.BecomesWritable, Violation{
-		Facts:    [2]string{asked, found},
-		Sentence: asked + ", but " + bound.String() + " after the last fault " + found,
-		Site:     site,
-	})
+	class.Violated(property.BecomesWritable, v)
 }

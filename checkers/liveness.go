@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"mirrorsim/checkers/internal/about"
 	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
@@ -29,7 +30,9 @@ func (s *Suite) JudgeLive(core id.Set, bound id.Duration, waits []string) {
 			s.accepted = append(s.accepted, t.Property.String()+": "+sentence)
 			return
 		}
-		check.Limit(&s.tally.Reporter, p.Excuse).Violated(t.Property, Violation{Facts: p.Facts, Sentence: sentence, Site: t.Site()})
+		v := about.Of(p).Violation(sentence, p.Facts, [2]uint64{})
+		v.Site = t.Site()
+		check.Limit(&s.tally.Reporter, p.Excuse).Violated(t.Property, v)
 	})
 }
 

@@ -5,9 +5,11 @@ import (
 	"math"
 	"slices"
 
+	"mirrorsim/checkers/internal/about"
 	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -25,7 +27,11 @@ type Pending struct {
 	// RetryStart is when the partition left a FAILED state in which it was allowed to stay, or 0. It may return to that state, so the
 	// outcome is open until the retry ends.
 	RetryStart id.Duration
+
+	carrier // of the facts behind Why
 }
+
+type carrier = about.Carrier
 
 // Task is one partition on one cluster of which one liveness property is asked.
 type Task struct {
@@ -166,60 +172,79 @@ func (l *Ledger) PendingOf(t Task, core id.Set) (Pending, bool) {
 	p := Pending{Property: t.Property, Cluster: t.Cluster, Partition: t.Pt.ID, RetryStart: optionalRetryStart(l, t, core)}
 	at := depend.At(t.Cluster, t.Pt.ID)
 	lasting := lastingFaults{l, core}
+	subject := about.Partition(l.Topology.Names, symptom.WrongState, t.Cluster, t.Pt.ID).On(t.Cp.Leader).
+		InState(t.Cp.State).Desiring(l.Topics[t.Pt.Topic].Desired[t.Cluster])
 	switch t.Property {
 	case property.IsrHeals:
-		p.Why, p.Facts = l.unhealed(t.Cp, core, lasting.mayStayInISR(placed{t.Pt, t.Cluster}))
+		subject, p.Why, p.Facts = l.unhealed(subject, t.Cp, core, lasting.mayStayInISR(placed{t.Pt, t.Cluster}))
 		if s := l.LeaderLog(t.Pt, t.Cluster); s != nil && len(s.Log) > 0 && s.Log[len(s.Log)-1].Now == nil {
 			// The log ends in a compaction gap, which a follower cannot cross until a batch follows it.
 			p.Excuse = l.DamageTo(at.Log(committed.Offsets(s.End, s.End)))
 		}
 	case property.ReachesDesired:
-		if p.Why, p.Facts = l.unreached(t, l.Topics[t.Pt.Topic].Desired[t.Cluster]); p.Why == "" {
-			p.Why, p.Facts = l.groundless(t)
-		}
-		if p.Why == "" {
-			p.Why, p.Facts = l.stuck(t)
-		}
-		if p.Why == "" {
-			p.Why, p.Facts = l.unretried(t, core)
-		}
+		subject, p.Why, p.Facts = wrongState(l, subject, t, core)
 		p.Accepted = l.awaitsReplica(t, core) || l.awaitsChain(t, core) || l.awaitsDeletion(t, core)
 		if p.Why == "" && lasting.missesSource(t) {
 			p.Why, p.Facts, p.Accepted = lasting.judgeMissedSource(t)
 		}
 		p.Excuse = l.DamageTo(at.MirrorStates())
 	case property.LagDrains:
+		subject = subject.Shows(symptom.Lag)
 		p.Why, p.Facts = l.lagging(t)
 		p.Accepted = l.awaitsReplica(t, core) || l.awaitsChain(t, core)
 	case property.FaultIsolation:
+		if !l.failed(t.Pt, t.Cluster) {
+			subject = subject.Shows(symptom.Lag)
+		}
 		p.Why, p.Facts = l.infected(t, core)
 	case property.BecomesWritable:
 		if t.writes {
+			subject = subject.Shows(symptom.WritesTimeOut).Client(t.client)
 			p.Why = "has let " + Num(int64(t.Cp.timeouts.count)) + " writes of " + l.Name(t.client) + " in a row time out"
 			p.Facts = [2]string{"a writable partition must acknowledge a write", "the partition " + p.Why}
 			break
+		}
+		if subject = subject.Shows(symptom.NotWritable); t.Cp.Leader == id.None {
+			subject = subject.Shows(symptom.NoLeader)
 		}
 		p.Why, p.Facts = l.readOnlyStill(t)
 	case property.ConsumerProgress:
 		if t.read == nil {
 			if prepared := l.unfinishedEnd(t.Pt, t.Cluster, core); prepared != nil {
+				subject = subject.Shows(symptom.UnfinishedTransaction).Client(prepared.Client)
 				p.Why = "still has the transaction of " + l.Name(prepared.Client) + " in state " + prepared.State.String()
 				p.Excuse = l.damageToMarkers(t.Cluster, prepared)
 			}
 			p.Facts = [2]string{"a prepared transaction must complete", "the partition " + p.Why}
 			break
 		}
-		p.Why, p.Facts, p.Accepted = l.unread(t, core)
+		subject, p.Why, p.Facts, p.Accepted = l.unread(subject, t, core)
 		if t.read.committed { // derived, like everything about transactions
 			p.Excuse = cmp.Or(l.damageToLastStable(t), l.damageToProcessor(t))
 		}
 	}
 	if p.Why != "" {
+		p.carrier = about.Carry(subject)
 		if obstacle := lasting.obstacle(t); obstacle != "" {
 			p.Why, p.Accepted = p.Why+"; "+obstacle, true
 		}
 	}
 	return p, p.Why != ""
+}
+
+// wrongState says why t's partition may not stay in its mirror state. why is "" if it may.
+func wrongState(l *Ledger, subject about.Subject, t Task, core id.Set) (_ about.Subject, why string, facts [2]string) {
+	if why, facts = l.unreached(t, l.Topics[t.Pt.Topic].Desired[t.Cluster]); why != "" {
+		return subject, why, facts
+	}
+	if why, facts = l.groundless(t); why != "" {
+		return subject, why, facts
+	}
+	if why, facts = l.stuck(t); why != "" {
+		return subject.Shows(symptom.UnstoppableFailure), why, facts
+	}
+	why, facts = l.unretried(t, core)
+	return subject, why, facts
 }
 
 // awaitsReplica tells whether the partition waits for a replica that is down for good, as alignment and ULE_RECOVERY do
@@ -260,11 +285,12 @@ func (l *Ledger) awaitsChain(t Task, core id.Set) bool {
 
 // unread says what a consumer has not read yet: it is to be at the leader's high watermark, at the end of all that is
 // there. A transaction that stays open for ever is no end for read_committed, but where only a stop could end it.
-func (l *Ledger) unread(t Task, core id.Set) (string, [2]string, bool) {
+func (l *Ledger) unread(subject about.Subject, t Task, core id.Set) (about.Subject, string, [2]string, bool) {
 	r, s := t.read, l.LeaderLog(t.Pt, t.Cluster)
 	if s == nil || r.next <= s.HighWatermark && s.nextFrom(r.next) >= s.HighWatermark {
-		return "", [2]string{}, false
+		return subject, "", [2]string{}, false
 	}
+	subject = subject.Shows(symptom.StuckConsumer).Client(t.client).At(r.next)
 	facts := [2]string{"the high watermark is " + Num(s.HighWatermark), l.Name(t.client) + " is at offset " + Num(r.next)}
 	why := "has consumer " + l.Name(t.client) + " stuck at offset " + Num(r.next) + ", with the high watermark at " + Num(s.HighWatermark)
 	if r.next < 0 {
@@ -276,10 +302,14 @@ func (l *Ledger) unread(t Task, core id.Set) (string, [2]string, bool) {
 		stable = min(stable, max(s.Open[0].First, s.Start))
 	}
 	if r.committed && r.next >= 0 && s.nextFrom(max(r.next, s.Start)) >= stable {
+		subject = subject.Shows(symptom.StuckLastStableOffset)
+		if open := pinning(s, stable); open != nil {
+			subject = subject.Transaction(open.First)
+		}
 		why += "; the last stable offset is stuck because " + Pinned(s, stable)
 		accepted = l.Endless(t, core)
 	}
-	return why, facts, accepted
+	return subject, why, facts, accepted
 }
 
 // Endless tells whether only an operator could end a transaction that is open in a mirror: the partition is paused, or FAILED, with the
@@ -302,20 +332,21 @@ func (l *Ledger) Endless(t Task, core id.Set) bool {
 	return false
 }
 
-func (l *Ledger) unhealed(cp *ClusterPart, core, harmless id.Set) (string, [2]string) {
+func (l *Ledger) unhealed(subject about.Subject, cp *ClusterPart, core, harmless id.Set) (about.Subject, string, [2]string) {
 	if cp.Leader == id.None {
-		return "has no leader; its electable replicas are" + l.set(cp.Electable()),
+		return subject.Shows(symptom.NoLeader).OnAll(cp.Electable()), "has no leader; its electable replicas are" + l.set(cp.Electable()),
 			[2]string{"the live brokers are" + l.set(core), "the metadata log names no leader"}
 	}
+	subject = subject.Shows(symptom.WrongISR).OnAll(cp.ISR)
 	if dead := cp.ISR &^ core &^ harmless; dead != 0 {
-		return "still has" + l.set(dead) + " in its ISR, which is" + l.set(cp.ISR),
+		return subject, "still has" + l.set(dead) + " in its ISR, which is" + l.set(cp.ISR),
 			[2]string{"the live brokers are" + l.set(core), "the ISR is" + l.set(cp.ISR)}
 	}
 	if out := cp.replicas & core &^ cp.ISR; out != 0 {
-		return "is missing" + l.set(out) + " from its ISR, which is" + l.set(cp.ISR),
+		return subject.OnAll(out), "is missing" + l.set(out) + " from its ISR, which is" + l.set(cp.ISR),
 			[2]string{"the live replicas are" + l.set(cp.replicas&core), "the ISR is" + l.set(cp.ISR)}
 	}
-	return "", [2]string{}
+	return subject, "", [2]string{}
 }
 
 // set spells brokers out, each with a space before it.

@@ -272,17 +272,25 @@ func SpellTxn(x *txn) string {
 
 // Pinned says which transaction keeps the last stable offset of s where it is.
 func Pinned(s *Shadow, stable int64) string {
+	if t := pinning(s, stable); t != nil {
+		return SpellTxn(t) + " was open"
+	}
+	return "later offsets were not committed"
+}
+
+// pinning returns that transaction, or nil if there is none.
+func pinning(s *Shadow, stable int64) *txn {
 	for _, list := range [][]txn{s.Open, s.Ended} {
 		for i := range list {
 			if list[i].First == stable {
-				return SpellTxn(&list[i]) + " was open"
+				return &list[i]
 			}
 		}
 	}
 	for i := range s.Open {
 		if s.Open[i].First < stable { // its first batches have been deleted or compacted
-			return SpellTxn(&s.Open[i]) + " was open"
+			return &s.Open[i]
 		}
 	}
-	return "later offsets were not committed"
+	return nil
 }

@@ -141,7 +141,7 @@ func (c *CrossCheck) produceReturned(e *event.Event) {
 	if c.producerStateDamaged(p, e.Node) && twin && !p.hasResetAfter(result.Broker, base) {
 		return // the fault removed a reset marker or a producer's epoch bump, so the leader took the batch for a duplicate of another
 	}
-	a := &appendAct{defect: "it was acknowledged but not committed there", node: e.Node, base: base}
+	a := &appendAct{defect: uncommittedAck, node: e.Node, base: base}
 	c.tellLog(p.newest().log, e.Node, a, x.called, e.Index)
 }
 

@@ -1,6 +1,7 @@
 package linearize
 
 import (
+	"mirrorsim/checkers/internal/about"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
@@ -37,6 +38,7 @@ type Anomaly struct {
 	Sentence string
 	Events   [2]uint64 // the indexes of the events at which the window begins and ends
 	log      bool      // the object is a log, which consumers read
+	subject  about.Subject
 }
 
 // CrossCounts say how much was cross-checked.
@@ -125,8 +127,10 @@ func (c *CrossCheck) Verdict(end uint64) (property.Verdict, CrossCounts) {
 		if a.log {
 			harm = property.ConsumersAffected
 		}
-		v.Violations = append(v.Violations, property.Violation{Sentence: a.Sentence, Events: a.Events, Harm: harm,
-			Facts: [2]string{"the operations on " + a.Object + " completed", "no sequential order explains their results"}})
+		facts := [2]string{"the operations on " + a.Object + " completed", "no sequential order explains their results"}
+		x := a.subject.Violation(a.Sentence, facts, a.Events)
+		x.Harm = harm
+		v.Violations = append(v.Violations, x)
 	}
 	switch {
 	case len(anomalies) > 0:

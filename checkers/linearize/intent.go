@@ -3,7 +3,9 @@ package linearize
 import (
 	"slices"
 
+	"mirrorsim/checkers/internal/about"
 	"mirrorsim/checkers/internal/codes"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -297,6 +299,7 @@ func (c *CrossCheck) closeIntent(o *crossIntent, at uint64) {
 	if len(o.window.ops) > 0 {
 		o.window.claim(id.None, &intentAct{o.value}, at)
 	}
-	o.window.close(c, "topic "+c.Topology.Names.Topic(o.topic)+" on "+c.Topology.Names.Cluster(o.cluster), o.base, at)
+	subject := about.Topic(symptom.NonlinearizableIntent, o.cluster, o.topic)
+	o.window.close(c, subject, "topic "+c.Topology.Names.Topic(o.topic)+" on "+c.Topology.Names.Cluster(o.cluster), o.base, at)
 	o.base = o.value
 }

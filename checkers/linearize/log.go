@@ -3,7 +3,9 @@ package linearize
 import (
 	"slices"
 
+	"mirrorsim/checkers/internal/about"
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -39,6 +41,16 @@ func (a *appendAct) apply(s logState) (logState, bool) {
 	return logState(a.end), a.defect == "" && int64(s) == a.after
 }
 
+// uncommittedAck is the defect of a client's append.
+const uncommittedAck defect = "it was acknowledged but not committed there"
+
+func (a *appendAct) addTo(x about.Subject) about.Subject {
+	if a.defect == uncommittedAck {
+		return x.Shows(symptom.UncommittedAcknowledgement).Client(a.node).At(a.base)
+	}
+	return x.On(a.node).At(a.base)
+}
+
 func (a *appendAct) describe(n *id.Names) string {
 	return "the append by " + n.Node(a.node) + " at offset " + ledger.Num(a.base)
 }
@@ -52,6 +64,8 @@ type fetchAct struct {
 
 func (a *fetchAct) apply(s logState) (logState, bool) { return s, a.defect == "" && int64(s) >= a.to }
 
+func (a *fetchAct) addTo(x about.Subject) about.Subject { return x.Client(a.node).At(a.from) }
+
 func (a *fetchAct) describe(n *id.Names) string {
 	return "the read by " + n.Node(a.node) + " from offset " + ledger.Num(a.from) + " to " + ledger.Num(a.to)
 }
@@ -63,6 +77,8 @@ type leaderAct struct {
 }
 
 func (a *leaderAct) apply(s logState) (logState, bool) { return s, int64(s) <= a.below }
+
+func (a *leaderAct) addTo(x about.Subject) about.Subject { return x.On(a.node).At(a.below) }
 
 func (a *leaderAct) describe(n *id.Names) string {
 	return "the log of " + n.Node(a.node) + ", which matches the committed log only below offset " + ledger.Num(a.below)
@@ -168,6 +184,7 @@ func (c *CrossCheck) closeLog(o *branch, at uint64) {
 	if r := o.in.leader; len(o.window.ops) > 0 && r != nil && r.leads == o {
 		o.observeLeader(r, min(o.base, r.end), at)
 	}
-	o.window.close(c, c.where(o.partition.cluster, o.partition.id), logState(o.base), at)
+	subject := about.Partition(c.Topology.Names, symptom.NonlinearizableLog, o.partition.cluster, o.partition.id)
+	o.window.close(c, subject, subject.Where(), logState(o.base), at)
 	o.base = o.end
 }

@@ -19,6 +19,7 @@ import (
 type Picture struct {
 	Object   string // as that of its Anomaly
 	sentence string
+	cited    []porcupine.Operation // by the sentence
 	model    porcupine.Model
 	info     porcupine.LinearizationInfo
 }
@@ -90,6 +91,6 @@ func picture[S specified](c *CrossCheck, object string, init S, ops []porcupine.
 			BackgroundColor: "#ffffff"})
 	}
 	p.info.AddAnnotations(rows)
-	p.sentence = complain(c.Topology.Names, object, drawn, p.info)
+	p.sentence, p.cited = complain(c.Topology.Names, object, drawn, p.info)
 	return p
 }

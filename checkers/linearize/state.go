@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"slices"
 
+	"mirrorsim/checkers/internal/about"
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -96,6 +98,8 @@ func (a *writeAct) apply(s entryState) (entryState, bool) {
 	return s, legal && s.writes == a.order && a.defect == ""
 }
 
+func (a *writeAct) addTo(x about.Subject) about.Subject { return x.On(a.node) }
+
 func (a *writeAct) describe(n *id.Names) string {
 	what := versionOf(a.record).describe(n)
 	switch {
@@ -114,6 +118,8 @@ type readAct struct {
 }
 
 func (a *readAct) apply(s entryState) (entryState, bool) { return s, s.version == a.got }
+
+func (a *readAct) addTo(x about.Subject) about.Subject { return x.On(a.node) }
 
 func (a *readAct) describe(n *id.Names) string {
 	return "the read of " + a.got.describe(n) + " by " + n.Node(a.node)
@@ -300,7 +306,8 @@ func (c *CrossCheck) closeEntry(o *crossEntry, at uint64) {
 			o.window.tell(w.node, w, w.called, cmp.Or(w.returned, at))
 		}
 	}
-	o.window.close(c, "mirror "+c.Topology.Names.Mirror(o.mirror)+" of "+c.where(o.partition.cluster, o.partition.id), o.base, at)
+	subject := about.Partition(c.Topology.Names, symptom.NonlinearizableState, o.partition.cluster, o.partition.id)
+	o.window.close(c, subject, "mirror "+c.Topology.Names.Mirror(o.mirror)+" of "+subject.Where(), o.base, at)
 	o.base, o.writes = o.value, nil
 }
 

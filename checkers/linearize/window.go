@@ -6,6 +6,7 @@ import (
 
 	"github.com/anishathalye/porcupine"
 
+	"mirrorsim/checkers/internal/about"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
@@ -74,7 +75,7 @@ func (w *window[S]) width() int {
 }
 
 // close judges a window that begins in state init and ends at the event end, and empties it.
-func (w *window[S]) close(c *CrossCheck, object string, init S, end uint64) {
+func (w *window[S]) close(c *CrossCheck, subject about.Subject, object string, init S, end uint64) {
 	ops, from, large := w.ops, w.from, w.large
 	*w = window[S]{from: end}
 	switch {
@@ -92,7 +93,14 @@ func (w *window[S]) close(c *CrossCheck, object string, init S, end uint64) {
 	}
 	p := picture(c, object, init, ops)
 	_, log := any(init).(logState)
-	c.anomaly = append(c.anomaly, Anomaly{Object: object, Sentence: p.sentence, Events: [2]uint64{from, end}, log: log})
+	for _, o := range p.cited {
+		if a, ok := o.Input.(interface {
+			addTo(about.Subject) about.Subject
+		}); ok {
+			subject = a.addTo(subject)
+		}
+	}
+	c.anomaly = append(c.anomaly, Anomaly{Object: object, Sentence: p.sentence, Events: [2]uint64{from, end}, log: log, subject: subject})
 	if len(c.pictures) < property.KeptViolations {
 		c.pictures = append(c.pictures, p)
 	}
@@ -124,8 +132,11 @@ func specification[S specified](init S) porcupine.Model {
 	}
 }
 
-// complain says how far the search came: the operation that could be placed last, and the first one that could not.
-func complain(names *id.Names, object string, ops []porcupine.Operation, info porcupine.LinearizationInfo) string {
+// complain says how far the search came: the operation that could be placed last, and the first one that could not. It also returns
+// those operations.
+func complain(
+	names *id.Names, object string, ops []porcupine.Operation, info porcupine.LinearizationInfo,
+) (sentence string, cited []porcupine.Operation) {
 	var longest []int
 	for _, list := range info.PartialLinearizations()[0] {
 		if len(list) > len(longest) || len(list) == len(longest) && slices.Compare(list, longest) < 0 {
@@ -140,11 +151,12 @@ func complain(names *id.Names, object string, ops []porcupine.Operation, info po
 	}
 	text := "the history of " + object + " (" + ledger.Several(len(ops), "operation", "operations") + ") is not linearizable: "
 	if n := len(longest); n > 0 {
+		cited = append(cited, ops[longest[n-1]])
 		text += "after " + spoken(names, ops[longest[n-1]])
 	} else {
 		text += "from the initial state"
 	}
-	return text + ", no valid order can include " + spoken(names, ops[stuck])
+	return text + ", no valid order can include " + spoken(names, ops[stuck]), append(cited, ops[stuck])
 }
 
 func spoken(names *id.Names, o porcupine.Operation) string {

@@ -1,6 +1,9 @@
 package property
 
-import "mirrorsim/model/id"
+import (
+	"mirrorsim/checkers/symptom"
+	"mirrorsim/model/id"
+)
 
 // Status is what is known of a property at the end of a run.
 type Status uint8
@@ -26,6 +29,7 @@ type Violation struct {
 	Events   [2]uint64 // the indexes of their events; 0 and 0 when a fact is that something is missing
 	Site     Site      // zero if unknown
 	Harm     Harm
+	Detail   symptom.Detail // for programs, which must not parse Sentence or Facts
 }
 
 // Site says where a violation was detected, independently of its wording. Failures are grouped by property and Check.

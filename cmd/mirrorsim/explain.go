@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -77,8 +76,7 @@ func (f *explainFlags) run(ctx context.Context, out, diag io.Writer) error {
 	case err != nil:
 		return run.unusable(diag, err, "a run that fails")
 	}
-	printReport(out, *f.json, explainReport{"mirrorsim.explain/1", runner.SimulationVersion(), run.command, x},
-		withWorkarounds(x.Text(f.verbose), x, run.design))
+	printReport(out, *f.json, explainReport{"mirrorsim.explain/1", runner.SimulationVersion(), run.command, x}, x.Text(f.verbose))
 	if f.out != "" {
 		if err := replace(f.out, x.Failures[0].Scenario); err != nil {
 			return err
@@ -88,17 +86,4 @@ func (f *explainFlags) run(ctx context.Context, out, diag io.Writer) error {
 		return status(1)
 	}
 	return nil
-}
-
-// withWorkarounds adds the workarounds of an explanation's findings to its text, before the fixes and the verdict.
-func withWorkarounds(text string, x *explain.Explanation, d *runner.Design) string {
-	var lines strings.Builder
-	var printer workaroundPrinter
-	for _, failure := range x.Failures {
-		printer.print(&lines, explain.Workarounds(d, failure.Findings...))
-	}
-	if failures, fixes, found := strings.Cut(text, "\nFixes: "); found {
-		return failures + "\n" + lines.String() + "Fixes: " + fixes
-	}
-	return text + lines.String()
 }

@@ -1,12 +1,11 @@
 package explain
 
 import (
-	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -106,15 +105,9 @@ func inputsOf(client string, acts []format.Act) (inputs []format.TP) {
 	return inputs
 }
 
-// partitionWord captures the topic and the partition number, or *, of a word such as B/orders-0@b1=5.
-var partitionWord = regexp.MustCompile(`/([\w.-]+)-(\d+|\*)(?:$|[^\w.-])`)
-
-// namesPartition reports whether a step names a partition, or its whole topic. It reads the step's canonical text, because package
-// format does not export the partitions of every condition.
+// namesPartition reports whether a step names a partition, or its whole topic.
 func namesPartition(step format.Act, topic string, partition int) bool {
-	words := partitionWord.FindAllStringSubmatch(string(step.AppendText(nil)), -1)
-	return slices.ContainsFunc(words, func(word []string) bool {
-		name, number := word[1], word[2]
-		return name == topic && (number == "*" || number == strconv.Itoa(partition))
+	return slices.ContainsFunc(failure.PartitionsIn(string(step.AppendText(nil))), func(tp format.TP) bool {
+		return tp.Topic == topic && (tp.Partition == format.AllPartitions || tp.Partition == partition)
 	})
 }

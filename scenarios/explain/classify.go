@@ -3,12 +3,12 @@ package explain
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"slices"
 	"strings"
 
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/shrink"
 )
@@ -116,8 +116,12 @@ func classifyCauses(ctx context.Context, s *format.Scenario, d *runner.Design, o
 
 // needed returns the fixes in config without which the run would not have exactly the same failures.
 func (c *inquiry) needed(ctx context.Context, config protocol.Config) fix {
-	want := fmt.Sprint(c.run(ctx, config).Problems())
-	sameFailures := func(f fix) bool { return fmt.Sprint(c.run(ctx, f.on(c.design.Config)).Problems()) == want }
+	want := c.run(ctx, config).Problems()
+	same := func(p, q runner.Problem) bool { // a command with these fixes must also print the same numbers
+		x, y := failure.IdentityOf(p), failure.IdentityOf(q)
+		return x.Detail == y.Detail && x.Found == y.Found && p.String() == q.String()
+	}
+	sameFailures := func(f fix) bool { return slices.EqualFunc(c.run(ctx, f.on(c.design.Config)).Problems(), want, same) }
 	return reduce(difference(config, c.design.Config), sameFailures)
 }
 
@@ -305,7 +309,7 @@ func (c *inquiry) familiar(p runner.Problem) bool {
 // problems returns the failures of the run under d, without known limits. An expectation that the user's protocol meets does not count,
 // since it may describe what a fix changes. All count if a step ended the user's run early.
 func (c *inquiry) problems(ctx context.Context, d *runner.Design) []runner.Problem {
-	cutShort := slices.ContainsFunc(c.run(ctx, c.design.Config).Failures, unfinished)
+	cutShort := firstUnfinished(c.run(ctx, c.design.Config)) >= 0
 	return slices.DeleteFunc(c.beyondLimits(ctx, d.Config), func(p runner.Problem) bool {
 		return p.Property == runner.Expectation && !cutShort && !c.shows(ctx, c.design.Config, p)
 	})

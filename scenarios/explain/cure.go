@@ -8,6 +8,7 @@ import (
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/explain/internal/mechanism"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -24,8 +25,9 @@ type trial struct {
 
 // failureUnder identifies a failure of a trial.
 type failureUnder struct {
-	config             protocol.Config
-	property, sentence string
+	config   protocol.Config
+	property string
+	identity failure.Identity
 }
 
 // newTrial takes the schedule and the invariants from o, and none of its listeners.

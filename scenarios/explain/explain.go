@@ -27,6 +27,8 @@ type Explanation struct {
 
 	// Unconfirmed counts the failures that are not new, but need the fix of a finding whose mechanism was not seen. They count as known.
 	Unconfirmed int `json:"unconfirmed"`
+
+	design *runner.Design // of the run, which decides whether a workaround applies
 }
 
 // Failure is one cause of a failed run.
@@ -74,7 +76,7 @@ func Explain(ctx context.Context, s *format.Scenario, o shrink.ShrinkOptions) (*
 	if c.design.Config.Leader != nil {
 		return nil, errors.New("cannot explain a run with another leader: findings are recognized by options that only the built-in leader has")
 	}
-	x := &Explanation{Known: true, Findings: []string{}}
+	x := &Explanation{Known: true, Findings: []string{}, design: c.design}
 	single := o.Property != "" || o.Group != ""
 	advised := c.design.Config
 	for o.Design = c.design; ; {

@@ -10,6 +10,7 @@ import (
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/explain/internal/mechanism"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/internal/upstream"
 	"mirrorsim/scenarios/runner"
 )
@@ -77,7 +78,7 @@ type mechanisms []string
 
 // occurred returns the mechanisms behind failure p of the run under c.
 func (t *trial) occurred(ctx context.Context, c protocol.Config, p runner.Problem) mechanisms {
-	key := failureUnder{c, p.Property, p.Sentence}
+	key := failureUnder{c, p.Property, failure.IdentityOf(p)}
 	if _, known := t.mechanisms[key]; !known && t.err == nil {
 		t.mechanisms[key], t.err = mechanism.Occurred(t.scenario, t.optionsFor(ctx, c), p)
 		t.err = cmp.Or(t.err, ctx.Err()) // an interrupted run shows no mechanism

@@ -65,8 +65,9 @@ func (c *inquiry) knownDespiteUsersFixes(ctx context.Context, d *runner.Design, 
 			return true
 		}
 	}
-	return slices.ContainsFunc(c.run(ctx, c.published).Failures, func(x runner.Failure) bool {
-		return unfinished(x) && !failsAt(c.run(ctx, c.design.Config), x)
+	published := c.run(ctx, c.published)
+	return slices.ContainsFunc(published.Failures, func(x runner.Failure) bool {
+		return unfinished(published, x) && !failsAt(c.run(ctx, c.design.Config), x)
 	})
 }
 

@@ -11,6 +11,7 @@ import (
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/declared"
+	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -58,7 +59,7 @@ func (l leaderInquiry) whyNew(ctx context.Context, p runner.Problem) string {
 		return "no flaw of the KIP's text violates " + p.Property
 	case l.followsText():
 		return ""
-	case violatesAt(l.run(ctx, l.kip), p.Property, siteOf(l.result, p)):
+	case violatesAt(l.run(ctx, l.kip), p.Property, failure.IdentityOf(p).Site):
 		return ""
 	case nonconformance != "":
 		return "the kip leader does not fail this way, and " + nonconformance
@@ -79,7 +80,7 @@ func (l leaderInquiry) whyUnmet(ctx context.Context, p runner.Problem) string {
 	_, same := l.run(ctx, l.kip).Find(p.Property, p.Group)
 	line, builtIn := builtInLine(l.scenario, l.result, p)
 	// Such a line describes one of several right outcomes, and the monitor has accepted the leader's.
-	leavesChoice := strings.HasSuffix(line.Text, " on-schedule calm") || l.result.UsedFreedom
+	leavesChoice := !line.Unfinished() && line.Expect.Calm || l.result.UsedFreedom
 	switch {
 	case builtIn && (same || leavesChoice && l.followsText()):
 		return ""
@@ -93,18 +94,6 @@ func (l leaderInquiry) whyUnmet(ctx context.Context, p runner.Problem) string {
 	return "the kip leader does not fail here"
 }
 
-// siteOf returns where the run r has violation p.
-func siteOf(r *runner.Result, p runner.Problem) property.Site {
-	for _, v := range r.Verdicts {
-		for _, x := range v.Violations {
-			if v.Property == p.Property && x.Sentence == p.Sentence {
-				return x.Site
-			}
-		}
-	}
-	return property.Site{}
-}
-
 // violatesAt reports whether the run r fails the same check of a property on the same partition and cluster.
 func violatesAt(r *runner.Result, id string, site property.Site) bool {
 	return slices.ContainsFunc(r.Verdicts, func(v checkers.Verdict) bool {
@@ -114,17 +103,17 @@ func violatesAt(r *runner.Result, id string, site property.Site) bool {
 }
 
 // builtInLine returns the unmet line p of run r, if s is a built-in scenario that has that line. s may have injected faults.
-func builtInLine(s *format.Scenario, r *runner.Result, p runner.Problem) (line runner.Failure, ok bool) {
+func builtInLine(s *format.Scenario, r *runner.Result, p runner.Problem) (line failure.Failure, ok bool) {
 	file, err := findings.Find(s.Name)
 	if err != nil {
 		return line, false
 	}
 	original := must(file.Scenario())
 	i := slices.IndexFunc(r.Failures, func(f runner.Failure) bool {
-		return runner.Unmet(f).Sentence == p.Sentence && strings.Contains(original.String(), f.Text)
+		return f.Line == failure.IdentityOf(p).Line && runner.Unmet(f).Group == p.Group && strings.Contains(original.String(), f.Text)
 	})
 	if i < 0 || original.Story != s.Story {
 		return line, false
 	}
-	return r.Failures[i], true
+	return failure.Of(r, r.Failures[i]), true
 }

@@ -9,6 +9,7 @@ import (
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/explain/internal/mechanism"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/shrink"
 )
@@ -20,7 +21,7 @@ func (c *inquiry) limitBehind(ctx context.Context, config protocol.Config, p run
 	if !mechanism.LimitViolates(p.Property) || !c.trial.shows(ctx, plainHardened, p) || dropsViolations(c.run(ctx, config), p.Property) {
 		return nil
 	}
-	key := failureUnder{config, p.Property, p.Sentence}
+	key := failureUnder{config, p.Property, failure.IdentityOf(p)}
 	if _, known := c.limits[key]; !known && c.err == nil {
 		c.limits[key], c.err = mechanism.LimitBehind(c.scenario, c.optionsFor(ctx, config), p)
 	}

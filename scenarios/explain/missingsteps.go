@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"slices"
 	"strings"
 
 	"mirrorsim/scenarios/explain/internal/missingwait"
@@ -26,7 +25,7 @@ func blockersOf(r *runner.Result, f runner.Failure) result.Blockers {
 // only if a run with that step gets past the first failure.
 func (c *inquiry) missingRecover(ctx context.Context, r *runner.Result) string {
 	const advice = "%sthe mirror has stopped retrying, so add %s before %s"
-	i := slices.IndexFunc(r.Failures, unfinished)
+	i := firstUnfinished(r)
 	if i < 0 {
 		return ""
 	}

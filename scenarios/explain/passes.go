@@ -4,13 +4,13 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/scenarios/explain/internal/mechanism"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/runner"
@@ -134,7 +134,7 @@ func (c *inquiry) suspectsOf(ctx context.Context, r *runner.Result) (suspects []
 		blocking, c.err = mechanism.Obstructing(c.scenario, c.optionsFor(ctx, config))
 		suspects = appendNew(suspects, blocking.flawsOf(config)...)
 	}
-	if slices.ContainsFunc(r.Failures, unfinished) && len(c.fixOfFirstFailure(ctx, suspects, r)) == 0 {
+	if firstUnfinished(r) >= 0 && len(c.fixOfFirstFailure(ctx, suspects, r)) == 0 {
 		suspects = appendNew(suspects, c.suspectsBehindWait(ctx, r)...)
 	}
 	return suspects
@@ -175,10 +175,10 @@ func (c *inquiry) remedyInScenario(ctx context.Context, suspects []*flaw, r *run
 	if advice := c.missingWait(ctx, r); advice != "" {
 		return advice
 	}
-	if fact := c.awaitedLoss(r, first); fact != "" && unfinished(first) && len(r.ViolatedProperties())+len(r.Refused) == 0 {
+	if fact := c.awaitedLoss(r, first); fact != "" && unfinished(r, first) && len(r.ViolatedProperties())+len(r.Refused) == 0 {
 		return fact + ", which may be why this step cannot finish"
 	}
-	if len(r.ViolatedProperties()) == 0 && strings.HasPrefix(first.Text, "expect exactly-once") {
+	if _, ok := failure.Expected[format.ExactlyOnce](failure.Of(r, first).Facts); ok && len(r.ViolatedProperties()) == 0 {
 		return exactlyOnceAdvice(r)
 	}
 	ownLoss := c.lossAdvice(ctx, r)
@@ -259,7 +259,12 @@ func exactlyOnceAdvice(r *runner.Result) string {
 	return "KIP-1279 does not promise exactly-once across a failover; docs/runbook-reference.md has the order of steps that keeps it"
 }
 
-func unfinished(f runner.Failure) bool { return !strings.HasPrefix(f.Text, "expect ") }
+func unfinished(r *runner.Result, f runner.Failure) bool { return failure.Of(r, f).Unfinished() }
+
+// firstUnfinished returns the index of the first step among the failures of r, or -1.
+func firstUnfinished(r *runner.Result) int {
+	return slices.IndexFunc(failure.List(r, r.Failures), failure.Failure.Unfinished)
+}
 
 // failsAt reports whether r fails at the statement of f.
 func failsAt(r *runner.Result, f runner.Failure) bool {
@@ -271,7 +276,7 @@ func failsAt(r *runner.Result, f runner.Failure) bool {
 func getsPast(fixed, original *runner.Result) bool {
 	first := original.Failures[0]
 	hides := func(f runner.Failure) bool {
-		return !failsAt(original, f) && (f.Line < first.Line || unfinished(f) && !unfinished(first))
+		return !failsAt(original, f) && (f.Line < first.Line || unfinished(fixed, f) && !unfinished(original, first))
 	}
 	return !failsAt(fixed, first) && fixed.Assertion == "" && !slices.ContainsFunc(fixed.Failures, hides)
 }
@@ -303,18 +308,16 @@ func nextFailure(r *runner.Result) string {
 // lossAdvice names the cause of the records that r has lost. It returns "" unless a failed statement is about lost records, and the first
 // such statement also fails without the user's own options.
 func (c *inquiry) lossAdvice(ctx context.Context, r *runner.Result) string {
-	i := slices.IndexFunc(r.Failures, reportsLoss)
+	i := slices.IndexFunc(failure.List(r, r.Failures), reportsLoss)
 	if i < 0 || c.baseline != c.design.Config && !failsAt(c.run(ctx, c.baseline), r.Failures[i]) {
 		return ""
 	}
 	return result.Advice(r.Table())
 }
 
-var zeroCount = regexp.MustCompile(`^[^;]* 0 (records|transactions) `)
-
 // reportsLoss reports whether f is a no-loss expectation, or a count of lost or skipped records that found some.
-func reportsLoss(f runner.Failure) bool {
-	keyword, _, _ := strings.Cut(strings.TrimPrefix(f.Text, "expect "), " ")
-	counts := slices.ContainsFunc(ledger.Categories(), func(c ledger.Category) bool { return c.Allowable() && c.String() == keyword })
-	return !unfinished(f) && (keyword == "no-loss" || counts && !zeroCount.MatchString(f.Got))
+func reportsLoss(f failure.Failure) bool {
+	count, counts := failure.Expected[format.ReportIs](f.Facts)
+	isLoss := func(c ledger.Category) bool { return c.Allowable() && c.String() == count.Heading.String() }
+	return f.IsNoLoss() || counts && f.Count > 0 && slices.ContainsFunc(ledger.Categories(), isLoss)
 }

@@ -3,7 +3,6 @@ package explain
 import (
 	"cmp"
 	"context"
-	"slices"
 
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
@@ -12,7 +11,7 @@ import (
 // suspectsBehindWait returns the flaws that a liveness phase shows in place of the unfinished until step of r. Without that phase, a
 // partition that is merely stuck violates no property, and so shows no mechanism.
 func (c *inquiry) suspectsBehindWait(ctx context.Context, r *runner.Result) (suspects []*flaw) {
-	i := slices.IndexFunc(r.Failures, unfinished)
+	i := firstUnfinished(r)
 	if i < 0 || r.Failures[i].Line == 0 || c.err != nil {
 		return nil
 	}

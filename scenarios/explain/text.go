@@ -20,6 +20,9 @@ func (x *Explanation) Text(verbose bool) string {
 			}
 		}
 	}
+	for _, text := range x.workarounds() {
+		fmt.Fprintln(&b, text)
+	}
 	if len(x.Fixes) > 0 {
 		fmt.Fprintf(&b, "Fixes: --set %s\n", strings.Join(x.Fixes, " --set "))
 	}
@@ -45,6 +48,16 @@ func (x *Explanation) writeVerdict(b *strings.Builder) {
 	default:
 		narrate.WriteFolded(b, "known: ", findings)
 	}
+}
+
+// workarounds returns those of the findings, each once. An explanation that was read from JSON has none.
+func (x *Explanation) workarounds() (list []string) {
+	for _, f := range x.Failures {
+		if x.design != nil {
+			list = appendNew(list, Workarounds(x.design, f.Findings...)...)
+		}
+	}
+	return list
 }
 
 func (x *Explanation) labels() (list []string) {

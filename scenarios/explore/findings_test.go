@@ -1,8 +1,5 @@
 package explore
 
-// slowStories are those whose second phases take long: without -long one design of each is explored as it stands, with -long all.
-var slowStories = []string{"beside-a-failed-partition", "consumer-that-waits", "grown-and-stopped"}
-
 // tooLate is why lines are not found of which all departures that there may be put off messages to one node.
 const tooLate = "what is late has to be later"
 

@@ -429,3 +429,6 @@ func (w *way) takesOut(t *testing.T, acts []string) {
 		}
 	}
 }
+
+// slowStories are those whose second phases take long: without -long one design of each is explored as it stands, with -long all.
+var slowStories = []string{"beside-a-failed-partition", "consumer-that-waits", "grown-and-stopped"}

@@ -2,8 +2,8 @@ package explore
 
 import (
 	"slices"
-	"strings"
 
+	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -13,11 +13,14 @@ type stall struct {
 	position int // among the unrolled steps
 }
 
-func isExpectation(f runner.Failure) bool { return strings.HasPrefix(f.Text, "expect ") }
+// hasUnmetExpectation reports whether the run has failed by anything but a step.
+func (s *state) hasUnmetExpectation() bool {
+	return slices.ContainsFunc(failure.List(s.Result, s.Result.Failures), func(f failure.Failure) bool { return !f.Unfinished() })
+}
 
 // stalled returns the step that ended the run early, or nil.
 func (s *state) stalled() *stall {
-	i := slices.IndexFunc(s.Result.Failures, func(f runner.Failure) bool { return !isExpectation(f) })
+	i := slices.IndexFunc(failure.List(s.Result, s.Result.Failures), failure.Failure.Unfinished)
 	if i < 0 {
 		return nil
 	}

@@ -95,7 +95,7 @@ func (s *state) violates() (list []string) {
 	if s.Suite().Violated() || s.over {
 		list = s.ViolatedProperties()
 	}
-	if s.over && slices.ContainsFunc(s.Result.Failures, isExpectation) {
+	if s.over && s.hasUnmetExpectation() {
 		list = append(list, runner.Expectation)
 	}
 	return list

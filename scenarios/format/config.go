@@ -122,5 +122,5 @@ func (e ConfigIs) checkTopic(v View) error {
 	case set:
 		return fmt.Errorf("%v of %s on %s is %s", e.Key, e.Topic, e.On, value)
 	}
-	return fmt.Errorf("%v of %s on %s is not set", e.Key, e.Topic, e.On)
+	return absent.Errorf("%v of %s on %s is not set", e.Key, e.Topic, e.On)
 }

@@ -125,7 +125,7 @@ func (e mirrorFilterIs) Check(v View) error {
 	ref := e.Want.Mirror
 	m, exists := view.MirrorFilters(ref)
 	if !exists {
-		return fmt.Errorf("mirror %s does not exist on %s", ref.Name, ref.Cluster)
+		return absent.Errorf("mirror %s does not exist on %s", ref.Name, ref.Cluster)
 	}
 	got, want := m.Groups, e.Want.Patterns
 	switch {

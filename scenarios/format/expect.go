@@ -1,8 +1,9 @@
 package format
 
 import (
-	"errors"
 	"slices"
+
+	"mirrorsim/scenarios/internal/mismatch"
 )
 
 // expectations are their first words with their parsers, in the order of the manual.
@@ -82,10 +83,25 @@ type Now struct{ Condition }
 
 // Check says what is so instead.
 func (e Now) Check(v View) error {
-	if what, ok := e.Met(v); !ok {
-		return errors.New(what)
+	if becomes, ok := e.Condition.(Becomes); ok {
+		return forWait(becomes.Expectation).Check(v)
 	}
-	return nil
+	what, met := e.Met(v)
+	if met {
+		return nil
+	}
+	var found mismatch.Found
+	switch c := e.Condition.(type) {
+	case StateIs:
+		found.Name = v.State(c.TP).String()
+	case writable:
+		found.Name = v.State(c.TP).String()
+	case LagIs:
+		if _, known := v.Lag(c.TP); !known {
+			found = absent
+		}
+	}
+	return found.Errorf("%s", what)
 }
 
 // String is the expectation as it stands in the file, without its comment.

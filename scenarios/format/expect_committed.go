@@ -58,7 +58,7 @@ func (e CommittedIs) Check(v View) error {
 	case !ok && e.Offset < 0, ok && offset == e.Offset && (!e.Exact || m.equal(int64(e.Epoch), int64(epoch))):
 		return m.bind()
 	case !ok:
-		return fmt.Errorf("%s has no committed offset for %v", e.Client, e.TP)
+		return absent.Errorf("%s has no committed offset for %v", e.Client, e.TP)
 	}
 	return fmt.Errorf("%s has committed %d@%d for %v%s", e.Client, offset, epoch, e.TP, m.note)
 }

@@ -1,10 +1,10 @@
 package format
 
 import (
-	"fmt"
 	"strconv"
 
 	"mirrorsim/model/record"
+	"mirrorsim/scenarios/internal/mismatch"
 )
 
 // Description is what the answer to a describe said of a partition.
@@ -133,7 +133,7 @@ func (e DescribedIs) options(d *Description) []describedOption {
 func (e DescribedIs) Check(v View) error {
 	d, ok := v.Described(e.Mirror, e.TP)
 	if !ok {
-		return fmt.Errorf("no describe request for %v has completed", e.TP)
+		return absent.Errorf("no describe request for %v has completed", e.TP)
 	}
 	m := matchEpochs(v, e.TP)
 	if name, ok := parseEpochName(e.Position); ok && m.equal(name, int64(d.Epoch)) {
@@ -141,7 +141,7 @@ func (e DescribedIs) Check(v View) error {
 	}
 	for _, x := range e.options(&d) {
 		if x.want != "" && x.want != x.got {
-			return fmt.Errorf("%v was described with %s=%s%s", e.TP, x.key, x.got, m.note)
+			return mismatch.Found{Name: x.key}.Errorf("%v was described with %s=%s%s", e.TP, x.key, x.got, m.note)
 		}
 	}
 	return m.bind()

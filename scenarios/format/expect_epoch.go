@@ -44,12 +44,12 @@ func (e EpochIs) AppendText(dst []byte) []byte {
 func (e EpochIs) Check(v View) error {
 	n, ok := v.LeaderEpoch(e.TP)
 	if !ok {
-		return fmt.Errorf("%v does not exist", e.TP)
+		return absent.Errorf("%v does not exist", e.TP)
 	}
 	m, got, want := matchEpochs(v, e.TP), int64(n), int64(e.N)
 	if isEpochName(want) && e.Op != "=" {
 		if want, ok = m.bound[want]; !ok {
-			return fmt.Errorf("no earlier line has bound %s for %v", epochText(int64(e.N)), e.TP)
+			return absent.Errorf("no earlier line has bound %s for %v", epochText(int64(e.N)), e.TP)
 		}
 	}
 	var holds bool

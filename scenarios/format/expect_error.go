@@ -1,12 +1,12 @@
 package format
 
 import (
-	"fmt"
 	"slices"
 	"strconv"
 	"strings"
 
 	"mirrorsim/model/wire"
+	"mirrorsim/scenarios/internal/mismatch"
 )
 
 // ErrorIs is that a step had that result: the first error code that one of its operations returned, NONE if all
@@ -112,10 +112,10 @@ func (e ErrorIs) Check(v View) error {
 		c, ok = v.Code(e.Step)
 	}
 	if !ok {
-		return fmt.Errorf("step %d has no result%s yet", e.Step, of)
+		return absent.Errorf("step %d has no result%s yet", e.Step, of)
 	}
 	if c != e.Code {
-		return fmt.Errorf("the result of step %d%s is %v", e.Step, of, c)
+		return mismatch.Found{Name: c.String()}.Errorf("the result of step %d%s is %v", e.Step, of, c)
 	}
 	return nil
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"mirrorsim/model/record"
+	"mirrorsim/scenarios/internal/mismatch"
 )
 
 // AttemptsAre is that the state of a partition which was stored last says so many failures in a row, or that the failure is
@@ -54,7 +55,7 @@ func (e ReasonIs) AppendText(dst []byte) []byte {
 // Check compares the reason.
 func (e ReasonIs) Check(v View) error {
 	if r, _ := v.Failure(e.TP); r != e.Reason {
-		return fmt.Errorf("the failure reason of %v is %s", e.TP, r.Token())
+		return mismatch.Found{Name: r.Token()}.Errorf("the failure reason of %v is %s", e.TP, r.Token())
 	}
 	return nil
 }

@@ -1,6 +1,10 @@
 package format
 
-import "fmt"
+import (
+	"fmt"
+
+	"mirrorsim/scenarios/internal/mismatch"
+)
 
 // LeaderIs is that the metadata log of the cluster names that broker as the partition's leader, or none:
 //
@@ -33,7 +37,11 @@ func (e LeaderIs) Check(v View) error {
 		n = noLeader
 	}
 	if n != e.Node {
-		return fmt.Errorf("the leader of %v is %s", e.TP, n)
+		found := mismatch.Found{}
+		if !ok {
+			found = absent
+		}
+		return found.Errorf("the leader of %v is %s", e.TP, n)
 	}
 	return nil
 }

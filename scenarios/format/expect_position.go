@@ -39,7 +39,7 @@ func (e PositionIs) Check(v View) error {
 		return m.bind()
 	}
 	if !ok {
-		return fmt.Errorf("no last mirrored epoch or offset of %v is stored", e.TP)
+		return absent.Errorf("no last mirrored epoch or offset of %v is stored", e.TP)
 	}
 	return fmt.Errorf("%v has last mirrored epoch %d and offset %d%s", e.TP, epoch, offset, m.note)
 }

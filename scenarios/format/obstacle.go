@@ -25,6 +25,9 @@ func (e *partitionError) Error() string {
 	return fmt.Sprintf("in %v, %v", e.tp, e.err)
 }
 
+// Partition returns the partition at fault.
+func (e *partitionError) Partition() TP { return e.tp }
+
 func (e *partitionError) Unwrap() error { return e.err }
 
 // Obstacle finds a partition that keeps a condition about whole topics from being met. It returns a test that looks at that partition

@@ -57,7 +57,7 @@ func (e AskedIs) AppendText(dst []byte) []byte { return fmt.Appendf(dst, "asked 
 func (e AskedIs) Check(v View) error {
 	switch done, asked := v.Passes(e.Mirror); {
 	case done == 0:
-		return fmt.Errorf("mirror %v has not completed a metadata sync", e.Mirror)
+		return absent.Errorf("mirror %v has not completed a metadata sync", e.Mirror)
 	case int64(asked) != e.N:
 		requests := checkers.Several(asked, "request", "requests")
 		return fmt.Errorf("the last metadata sync of mirror %v sent %s to the controller", e.Mirror, requests)

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"mirrorsim/model/record"
+	"mirrorsim/scenarios/internal/mismatch"
 )
 
 // Run is a stretch of a log in one leader epoch, as people write it:
@@ -177,14 +178,22 @@ func (e LogIs) Check(v View) error {
 	}
 	m := matchEpochs(v, e.TP)
 	if !m.matches(e.Runs, log.Batches) {
-		return fmt.Errorf("the log of %v on %s is %s%s", e.TP, log.Node, Strip(log.Batches), m.note)
+		return mismatch.Found{Name: shapeOf(log.Batches)}.Errorf("the log of %v on %s is %s%s", e.TP, log.Node, Strip(log.Batches), m.note)
 	}
 	return m.bind()
 }
 
 func unknownLog(tp TP) error {
 	if tp.Node == "" {
-		return fmt.Errorf("%v has no leader", tp)
+		return absent.Errorf("%v has no leader", tp)
 	}
-	return fmt.Errorf("there is no replica %v", tp)
+	return absent.Errorf("there is no replica %v", tp)
+}
+
+// absent is what an expectation finds if the thing that it asks about does not exist.
+var absent = mismatch.Found{Kind: mismatch.Absent}
+
+// shapeOf lists the kinds of a log's runs, without their offsets and epochs.
+func shapeOf(batches []*record.Batch) string {
+	return strings.Join(mapped(RunsOf(batches), func(r Run) string { return r.Control.String() }), " ")
 }

@@ -116,7 +116,7 @@ func (e everyPartition) Check(v View) error {
 	return verdict
 }
 
-var errNoTopic = errors.New("the topic does not exist on that cluster")
+var errNoTopic = absent.Errorf("the topic does not exist on that cluster")
 
 // PerPartition returns e for each partition of the whole topics that it names, or e alone if it names none. A [NoLossExcept] is
 // returned alone too: its allowances are totals, and each names a topic of its own.

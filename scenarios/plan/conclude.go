@@ -35,10 +35,10 @@ func (a *answerer) conclude(q Question) Answer {
 	case !a.applies && nobody == "":
 		x.Answer, x.Sentence = NotApplicable, inapplicable[q]
 	default:
-		x.Answer, x.Bound = Never, new(min(1, 3/float64(max(a.seeds, 1))))
+		x.Answer, x.Bound = Never, new(boundOf(a.seeds))
 		bound := fmt.Sprintf(" (95%% upper bound per partition: %.3g%%).", 100**x.Bound)
 		if a.seeds < minSeeds {
-			bound = fmt.Sprintf(tooFewRuns+"; use --count %d or more.", minSeeds)
+			bound = fmt.Sprintf(", too few to rule it out; use --count %d or more.", minSeeds)
 		}
 		x.Sentence = cmp.Or(nobody, nothingFound[q]+" in "+several(a.seeds, "run")+bound)
 		if all := everybody[q]; len(x.Items) == 0 {
@@ -54,16 +54,18 @@ func (a *answerer) conclude(q Question) Answer {
 	return *x
 }
 
-// tooFewRuns marks the sentence of an answer that rests on fewer than minSeeds runs.
-const tooFewRuns = ", too few to rule it out"
+// boundOf returns the largest share of schedules, with 95% confidence, in which something happens that none of the runs has shown.
+func boundOf(runs int) float64 { return min(1, 3/float64(max(runs, 1))) }
 
 var everybody = [questions]struct{ who, what string }{Groups: {"groups", "skipped"}, Writing: {"producers", "written"}}
 
 // nobody returns the answer to a question about groups or producers if the file says that there are none.
 func (a *answerer) nobody(q Question) string {
 	none := q == Groups && a.GroupsSaid && len(a.Groups) == 0 || q == Writing && a.ProducersSaid && len(a.Producers) == 0
-	return when(none, "The plan has no "+everybody[q].who+".")
+	return when(none, nobodyAnswer(q))
 }
+
+func nobodyAnswer(q Question) string { return "The plan has no " + everybody[q].who + "." }
 
 // openWhole notes what leaves the whole question open.
 func (a *answerer) openWhole(q Question) {

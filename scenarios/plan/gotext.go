@@ -48,10 +48,8 @@ func (r *PlanReport) printGo(out *bytes.Buffer) {
 // brief returns an answer that found nothing, without its statistics.
 func (a *Answer) brief() string {
 	sentence := a.Sentence
-	for _, nothing := range nothingFound {
-		if strings.HasPrefix(sentence, nothing) {
-			sentence = nothing + "."
-		}
+	if q, ok := a.foundNothing(); ok {
+		sentence = nothingFound[q] + "."
 	}
 	return when(!a.restsOnTooFewRuns(), a.word()+". ") + sentence
 }

@@ -81,8 +81,19 @@ func (a *Answer) word() string {
 	return answerWords[a.Answer]
 }
 
+// foundNothing returns the question of an answer that rests on runs without a finding.
+func (a *Answer) foundNothing() (q Question, ok bool) {
+	for q := range Question(questions) {
+		if a.Question == q.String() {
+			return q, a.Answer == Never && a.Bound != nil && a.Sentence != nobodyAnswer(q)
+		}
+	}
+	return 0, false
+}
+
 func (a *Answer) restsOnTooFewRuns() bool {
-	return a.Answer == Never && strings.Contains(a.Sentence, tooFewRuns)
+	_, ok := a.foundNothing()
+	return ok && *a.Bound > boundOf(minSeeds)
 }
 
 // printProtocol prints the one assumption that belongs above the answers, if it applies.

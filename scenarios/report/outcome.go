@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"mirrorsim/checkers"
+	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/report/internal/scene"
@@ -22,7 +23,7 @@ type outcome struct {
 	table           *result.Table
 	violations      []scene.Violation // the lead violation first
 	fallback        *scene.Scene      // shown if no property is violated
-	failures        []runner.Failure
+	failures        []failure.Failure
 	refused         []runner.Refusal
 	observer        *scene.Observer // knows what caused them
 	ending          string          // how the run ended, if that is remarkable
@@ -152,9 +153,9 @@ func list[T any](s *screen, items []T, what string, text func(T) string) {
 	}
 }
 
-func failureText(f runner.Failure) string {
+func failureText(f failure.Failure) string {
 	label := "UNMET EXPECTATION"
-	if scene.Unfinished(f) {
+	if f.Unfinished() {
 		label = "UNFINISHED STEP"
 	}
 	return fmt.Sprintf("%s %s%s: %s", label, runner.AtLine(f.Line), f.Text, f.Got)
@@ -162,10 +163,10 @@ func failureText(f runner.Failure) string {
 
 // writeFailures lists the unmet expectations. It prints an unfinished step in full, because the end of its message names the next step.
 func (s *screen) writeFailures() {
-	unmet := slices.DeleteFunc(scene.LossFirst(s.failures), scene.Unfinished)
+	unmet := slices.DeleteFunc(failure.LossFirst(s.failures), failure.Failure.Unfinished)
 	list(s, unmet, "unmet", failureText)
 	for _, f := range s.failures {
-		if scene.Unfinished(f) {
+		if f.Unfinished() {
 			s.lines = append(s.lines, narrate.Wrap(failureText(f), "    ")...)
 		}
 	}

@@ -7,6 +7,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/model/id"
+	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/report/internal/scene"
@@ -33,7 +34,9 @@ func (s *Summary) Narrator() runner.Narrator {
 
 // Text returns the summary of the finished run.
 func (s *Summary) Text(r *runner.Result) string {
-	o := outcome{verdict: r.Verdict(), verdicts: r.Verdicts, ledger: r.Ledger, table: r.Table(), failures: r.Failures, refused: r.Refused,
+	o := outcome{verdict: r.Verdict(), verdicts: r.Verdicts, ledger: r.Ledger, table: r.Table(), refused: r.Refused,
+		failures: failure.List(r, r.Failures),
+
 		ending: scene.Ending(r), accepted: r.Accepted, pictures: s.Pictures, mayHaveLost: scene.LossNotRuledOut(r),
 		totals: totals(r.Events, r.Virtual) + skippedTime(r.Skipped) + fmt.Sprintf(", hash %016x", r.Hash)}
 	if !r.Violated() {
@@ -52,7 +55,7 @@ func (s *Summary) Text(r *runner.Result) string {
 		o.notes = append(o.notes, "NOTE the faults of this run are outside the fault model, so it cannot count as a pass")
 	}
 	o.observer = cmp.Or(s.observer, scene.NewObserver())
-	o.violations, o.fallback = o.observer.Violations(r.Ledger, r.Verdicts), o.observer.Unmet(r.Ledger, r.Failures)
+	o.violations, o.fallback = o.observer.Violations(r.Ledger, r.Verdicts), o.observer.Unmet(r.Ledger, r)
 	if o.brief = s.Brief || s.observer == nil; !r.Violated() && !s.Quiet {
 		o.fallback = o.observer.End(r.Ledger)
 	}

@@ -8,6 +8,7 @@ import (
 	"mirrorsim/checkers"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/runner"
 )
@@ -31,7 +32,7 @@ func Tell(name string, s *format.Scenario, d *runner.Design) (string, error) {
 			fmt.Fprintf(&b, "VIOLATED %v\n", runner.Worst(v))
 		}
 	}
-	for _, x := range r.Failures {
+	for _, x := range failure.List(r, r.Failures) {
 		fmt.Fprintln(&b, failureText(x))
 	}
 	writeLosses(&b, r)

@@ -11,6 +11,7 @@ import (
 	"mirrorsim/model/metadata"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/mismatch"
 	"mirrorsim/scenarios/runner/internal/calls"
 	"mirrorsim/scenarios/runner/internal/env"
 	"mirrorsim/scenarios/runner/internal/live"
@@ -100,8 +101,10 @@ var resets = [...]wire.Reset{format.Earliest: wire.ResetEarliest, format.Latest:
 func (r *Execution) consume(step int, a *format.Consume) done {
 	partitions := a.Partitions(view{r})
 	if len(partitions) == 0 {
-		const missing = "the topic does not exist on that cluster: first create it, or wait for its mirror"
-		r.fail(r.doing.Line, string(a.AppendText(nil)), missing, nil)
+		err := mismatch.Found{Kind: mismatch.Absent}.Errorf("the topic does not exist on that cluster: first create it, or wait for its mirror")
+		facts := factsOfError(err)
+		facts.Step = r.doing
+		r.fail(r.doing.Line, string(a.AppendText(nil)), err.Error(), facts)
 	}
 	for _, tp := range partitions {
 		c, p := r.partition(tp)

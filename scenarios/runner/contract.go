@@ -6,6 +6,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/assert"
 	"mirrorsim/model/id"
 	"mirrorsim/model/kip1279"
@@ -76,7 +77,12 @@ func (r *Execution) judgeContract(res *Result) {
 		v.Status, v.Why, res.Failures = checkers.Unknown, message, nil
 	} else {
 		v.Status, v.Count = checkers.Violated, 1
-		v.Violations = []checkers.Violation{{Sentence: message, Site: property.Site{Check: b.Text}, Harm: checkers.Assertion.Harm()}}
+		c := r.Cluster[b.node]
+		detail := symptom.Detail{Symptom: symptom.FailedAssertion, Cluster: c, Peer: c, Brokers: id.SetOf(b.node), Client: id.None,
+			Offset: -1, Epoch: -1, Key: -1, Transaction: -1}
+		v.Violations = []checkers.Violation{
+			{Sentence: message, Site: property.Site{Check: b.Text}, Harm: checkers.Assertion.Harm(), Detail: detail},
+		}
 	}
 	res.Verdicts, res.Breach = append(res.Verdicts, v), &b.Breach
 }

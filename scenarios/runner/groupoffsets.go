@@ -6,6 +6,7 @@ import (
 
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/internal/result"
 )
 
@@ -19,13 +20,12 @@ func (r *Execution) noteInitialOffsets(journal *result.Journal) {
 	}
 }
 
-// awaitedBy returns the expectation that a step waits for, or nil.
-func awaitedBy(a format.Act) format.Expectation {
-	until, ok := a.(*format.Until)
-	if !ok {
-		return nil
+// checkedBy returns what a failed statement has expected or awaited, or nil.
+func checkedBy(facts failure.Facts) format.Expectation {
+	if facts.Expect != nil {
+		return facts.Expect.Do
 	}
-	becomes, _ := until.Cond.(format.Becomes)
+	becomes, _ := facts.Awaited().(format.Becomes)
 	return becomes.Expectation
 }
 

@@ -49,7 +49,7 @@ func (o *Outline) listen(r *Execution) {
 // step begins an act, or adds a wait to it.
 func (o *Outline) step(r *Execution, number int, text string) {
 	again := number == o.act // of a repeat
-	if !again && !strings.HasPrefix(text, "until ") {
+	if _, waits := r.At.Steps[r.At.Next].Step.Do.(*format.Until); !again && !waits {
 		o.end(r)
 		o.act = number
 	}

@@ -15,6 +15,7 @@ import (
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/point"
+	"mirrorsim/scenarios/internal/failure"
 )
 
 // Problem is one thing that a run failed by, with the group that it belongs to: failures of one group are likely to have
@@ -27,6 +28,7 @@ type Problem struct {
 	Trail    []string      // the last points of the protocol before it, with nodes named by role
 
 	at uint64 // the index of the later event that shows it
+	identityTag
 }
 
 // String returns the property, the harm and the sentence.
@@ -94,12 +96,12 @@ func (r *Result) Problems() []Problem {
 	var list []Problem
 	for i := range r.Verdicts {
 		if v := &r.Verdicts[i]; v.Status == checkers.Violated {
-			list = append(list, r.problem(v, &v.Violations[0]))
+			list = append(list, r.problem(v, 0))
 		}
 	}
 	slices.SortStableFunc(list, func(a, b Problem) int { return cmp.Compare(a.at, b.at) })
 	for _, f := range r.Failures {
-		list = append(list, Unmet(f))
+		list = append(list, r.unmet(f))
 	}
 	return list
 }
@@ -117,13 +119,13 @@ func (r *Result) Ranked() []Problem {
 	var list []Problem
 	for _, v := range violated {
 		first := len(list)
-		for _, x := range v.Violations {
-			list = append(list, r.problem(&v, &x))
+		for i := range v.Violations {
+			list = append(list, r.problem(&v, i))
 		}
 		slices.SortStableFunc(list[first:], func(a, b Problem) int { return cmp.Compare(b.Harm, a.Harm) })
 	}
 	for _, f := range r.lossFirst() {
-		list = append(list, Unmet(f))
+		list = append(list, r.unmet(f))
 	}
 	return list
 }
@@ -137,9 +139,11 @@ func detections(suite *checkers.Suite, r *Result) map[string]uint64 {
 	return at
 }
 
-// problem assigns a violation to its group, which depends on neither names nor the wording of the violation.
-func (r *Result) problem(v *checkers.Verdict, x *checkers.Violation) Problem {
+// problem assigns the i-th violation of v to its group, which depends on neither names nor the wording of the violation.
+func (r *Result) problem(v *checkers.Verdict, i int) Problem {
+	x := &v.Violations[i]
 	p := Problem{Property: v.Property, Sentence: x.Sentence, Harm: x.Harm, at: max(x.Events[0], x.Events[1])}
+	p.identityTag = failure.TagOf(failure.OfViolation(v, i))
 	if p.at == 0 {
 		p.at = r.Events // something is missing: that is known at the end
 	}
@@ -161,13 +165,13 @@ func (r *Result) Find(property, group string) (Problem, bool) {
 			continue
 		}
 		for k := range v.Violations {
-			if p := r.problem(v, &v.Violations[k]); p.Group == group {
+			if p := r.problem(v, k); p.Group == group {
 				return p, true
 			}
 		}
 	}
 	for _, f := range r.Failures {
-		if p := Unmet(f); p.Property == property && p.Group == group {
+		if p := r.unmet(f); p.Property == property && p.Group == group {
 			return p, true
 		}
 	}
@@ -182,6 +186,13 @@ func Unmet(f Failure) Problem {
 		text = number.ReplaceAllString(text, "#")
 	}
 	return Problem{Property: Expectation, Sentence: f.Text + ": " + f.text().identity, Group: GroupOf(Expectation, text, nil)}
+}
+
+// unmet is Unmet for a failure of r, with its identity.
+func (r *Result) unmet(f Failure) Problem {
+	p := Unmet(f)
+	p.identityTag = failure.TagOf(failure.Identity{Line: f.Line, Found: failure.Of(r, f).Found})
+	return p
 }
 
 // trail returns the last failpoints that the site's partition passed before event at, or that any partition passed if the site

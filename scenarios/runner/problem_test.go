@@ -37,7 +37,7 @@ func siteAt(cluster id.Cluster, index uint16, check string) property.Site {
 func problemOf(r *Result, name string, site property.Site, events ...uint64) Problem {
 	x := checkers.Violation{Site: site}
 	copy(x.Events[:], events)
-	return r.problem(&checkers.Verdict{Property: name}, &x)
+	return r.problem(&checkers.Verdict{Property: name, Violations: []checkers.Violation{x}}, 0)
 }
 
 func TestTrail(t *testing.T) {
@@ -115,9 +115,9 @@ func TestGroupsIgnoreClusterNamesAndWording(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, v := range r.Verdicts {
-			for _, x := range v.Violations {
-				x.Sentence = sentence
-				list = append(list, r.problem(&v, &x).Group)
+			for i := range v.Violations {
+				v.Violations[i].Sentence = sentence
+				list = append(list, r.problem(&v, i).Group)
 			}
 		}
 		return list

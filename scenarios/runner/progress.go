@@ -235,7 +235,7 @@ func (r *Execution) GiveUp() {
 		if !r.ended() {
 			r.review.StepTimedOut(step.Step)
 		}
-		r.fail(step.Step.Line, string(step.Step.Do.AppendText(nil)), r.waitsFor(r.At.wait.met), awaitedBy(step.Step.Do))
+		r.fail(step.Step.Line, string(step.Step.Do.AppendText(nil)), r.waitsFor(r.At.wait.met), r.factsOfUnfinished(step.Step))
 		r.At.Phase = Finished
 	default:
 		if _, until := step.Step.Do.(*format.Until); until && r.At.Phase == UnderWay && r.review != nil {

@@ -6,6 +6,7 @@ import (
 
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/runner/internal/calls"
 )
@@ -31,18 +32,20 @@ func publicRefusals(list []calls.Refusal) (public []Refusal) {
 // toldRefusals is how many refusals a failure is told with, the last ones before it.
 const toldRefusals = 3
 
-// blockers returns what may have kept a statement from succeeding, both as facts and as a message that begins with got.
-func (r *Execution) blockers(text, got string) (facts result.Blockers, message failureText) {
-	facts = handle{r}.Situations().Blockers(text, got)
+// blockers returns what may have kept a statement from succeeding, both as facts and as a message that begins with got. It adds
+// the recent refusals to failed.
+func (r *Execution) blockers(failed *failure.Facts, got string) (facts result.Blockers, message failureText) {
+	facts = handle{r}.Situations().Blockers(failed.Awaited(), failed.Partitions)
 	message = failureText{identity: got, situation: facts.Copy.Fact, moment: atTimeout}
 	if facts.Failed != nil {
 		message.situation = facts.Failed.String()
 	}
-	if facts.NotStarted = r.Result.journal.NotStarted(r.Ledger(), text, got); facts.NotStarted != "" {
+	if facts.NotStarted = r.Result.journal.NotStarted(r.Ledger(), failed.Partitions); facts.NotStarted != "" {
 		message.identity += "; " + facts.NotStarted
 	}
 	list := r.refusals()
 	for _, x := range list[max(len(list)-toldRefusals, 0):] {
+		failed.Codes = append(failed.Codes, x.Code)
 		message.identity += fmt.Sprintf("; step %d, `%s`, failed with %v", x.Step, x.Text, x.Code)
 		if why := r.whyRefused(x); why.RepeatsAStop {
 			facts.RepeatedStop = cmp.Or(facts.RepeatedStop, AtLine(x.Line)+why.String())
@@ -59,22 +62,21 @@ func (r *Execution) whyRefused(x calls.Refusal) result.Explanation {
 	return handle{r}.Situations().WhyRefused(x)
 }
 
-// explainLastFailure adds what was in the way of a step to the failure of its `expect error`. It ignores other expectations.
-func (r *Execution) explainLastFailure(e *format.Expect) {
-	expected, ok := e.Do.(format.ErrorIs)
-	if !ok || r.breached() || r.abandoned() { // such a run records no failure
-		return
+// withRefusal adds what was in the way of a step to the message of its `expect error`. It leaves any other message as it is.
+func (r *Execution) withRefusal(message failureText, facts failure.Facts) failureText {
+	expected, ok := failure.Expected[format.ErrorIs](facts)
+	if !ok {
+		return message
 	}
 	for _, call := range r.watch().calls.All() {
 		if call.Step == nil || call.Number != expected.Step {
 			continue
 		}
 		if why := r.whyRefused(call.Refusal(call.Code)); why.Fact != "" {
-			f := &r.Result.Failures[len(r.Result.Failures)-1]
-			f.Got = failureText{identity: f.Got, situation: why.Fact, moment: atRefusal}.String()
-			return
+			return failureText{identity: message.String(), situation: why.Fact, moment: atRefusal}
 		}
 	}
+	return message
 }
 
 // AtLine says at which line of its file something stands, to stand before it; nothing of what was generated and has no file.

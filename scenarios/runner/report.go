@@ -169,8 +169,8 @@ func (r *Result) Report(name string, d *Design, seed *uint64) *Report {
 	}
 	for _, v := range r.Verdicts {
 		rep.Properties = append(rep.Properties, ReportProperty{v.Property, narrate.Status(v.Status), v.Occasions, v.Count})
-		for _, x := range v.Violations {
-			rep.Violations = append(rep.Violations, ReportViolation{v.Property, x.Sentence, x.Events, r.problem(&v, &x).Group, x.Harm})
+		for i, x := range v.Violations {
+			rep.Violations = append(rep.Violations, ReportViolation{v.Property, x.Sentence, x.Events, r.problem(&v, i).Group, x.Harm})
 		}
 	}
 	c := r.Caveats()

@@ -11,6 +11,7 @@ import (
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/history"
+	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/runner/internal/bound"
 	"mirrorsim/scenarios/runner/internal/calls"
@@ -115,6 +116,8 @@ type Result struct {
 	ineffective []Warning // those of Warnings that report no harm, and that another run can withdraw
 
 	outOfScope []int // the lines of the checks that do not apply to this protocol
+
+	failureLog // the facts of Failures
 }
 
 // Failure is an expectation that was not met, or a step that did not complete.
@@ -310,8 +313,7 @@ func (r *Execution) judge(list []*format.Expect) {
 		skipped := e.Calm && r.perturbed()
 		if !skipped {
 			if err := r.guardedCheck(e.Do); err != nil {
-				r.fail(e.Line, e.String(), err.Error(), e.Do)
-				r.explainLastFailure(e)
+				r.fail(e.Line, e.String(), err.Error(), r.factsOfUnmet(e, err))
 				r.doubtLastFailure(e)
 				continue
 			}
@@ -324,13 +326,16 @@ func (r *Execution) judge(list []*format.Expect) {
 	}
 }
 
-// fail records that a statement has failed. condition is what it expected or awaited, or nil.
-func (r *Execution) fail(line int, text, got string, condition format.Expectation) {
+// fail records that a statement has failed.
+func (r *Execution) fail(line int, text, got string, facts failure.Facts) {
 	if r.breached() || r.abandoned() { // the run was cut short, so this says nothing
 		return
 	}
-	facts, message := r.blockers(text, got)
-	facts.GroupSync = r.explainGroupOffsets(condition)
-	r.Result.journal.Fail(line, text, facts)
-	r.Result.Failures = append(r.Result.Failures, Failure{line, text, message.String()})
+	facts.Partitions = append(facts.Partitions, failure.PartitionsIn(text)...)
+	blockers, message := r.blockers(&facts, got)
+	blockers.GroupSync = r.explainGroupOffsets(checkedBy(facts))
+	r.Result.journal.Fail(line, text, blockers)
+	f := Failure{line, text, r.withRefusal(message, facts).String()}
+	r.Result.failureLog = failure.With(r.Result.failureLog, f, facts)
+	r.Result.Failures = append(r.Result.Failures, f)
 }

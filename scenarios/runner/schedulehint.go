@@ -2,9 +2,9 @@ package runner
 
 import (
 	"slices"
-	"strings"
 
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/internal/result"
 )
 
@@ -13,7 +13,7 @@ import (
 func (r *Result) scheduleHint() string {
 	const fact = "it holds on the default schedule"
 	const hint = fact + ", so look for a missing `until`"
-	table, aboutRecords := r.Table(), slices.ContainsFunc(r.Failures, checksRecords)
+	table, aboutRecords := r.Table(), slices.ContainsFunc(r.failures(), checksRecords)
 	switch {
 	case aboutRecords && slices.ContainsFunc(table.Losses, func(x result.Loss) bool { return x.InFlight }): // no step can avoid that
 		return fact
@@ -24,13 +24,17 @@ func (r *Result) scheduleHint() string {
 }
 
 // checksRecords reports whether f is an expectation about lost or skipped records, or about exactly-once processing.
-func checksRecords(f Failure) bool {
-	keyword, _, _ := strings.Cut(strings.TrimPrefix(f.Text, "expect "), " ")
-	switch keyword {
-	case "no-loss", "passed-over", "exactly-once":
-		return true
-	case format.CopiedAgain.String(): // the only heading of the loss report that harms no client
+func checksRecords(f failure.Failure) bool {
+	if f.Unfinished() {
 		return false
 	}
-	return slices.ContainsFunc(format.Headings(), func(h format.Heading) bool { return h.String() == keyword })
+	switch e := f.Expect.Do.(type) {
+	case format.NoLoss, format.NoLossExcept, format.ExactlyOnce:
+		return true
+	case format.GroupReadIs:
+		return e.PassedOver
+	case format.ReportIs:
+		return e.Heading != format.CopiedAgain // the only heading of the loss report that harms no client
+	}
+	return false
 }

@@ -1,6 +1,9 @@
 package runner
 
-import "mirrorsim/scenarios/internal/result"
+import (
+	"mirrorsim/scenarios/internal/failure"
+	"mirrorsim/scenarios/internal/result"
+)
 
 // ResultTable gives a run's result for each topic and group, and the cause of each loss. docs/file-formats.md describes its keys.
 type ResultTable = result.Table
@@ -14,6 +17,9 @@ func (r *Result) Table() *ResultTable {
 }
 
 // lossFirst returns the failures in the order in which reports print them.
-func (r *Result) lossFirst() []Failure {
-	return result.LossFirst(r.Failures, func(f Failure) string { return f.Text })
+func (r *Result) lossFirst() (list []Failure) {
+	for _, f := range failure.LossFirst(r.failures()) {
+		list = append(list, Failure(f.Statement))
+	}
+	return list
 }

@@ -237,7 +237,7 @@ func violatedToo(r *Result, named []string) string {
 
 // onlyExpected tells whether a run failed by an expectation, and not by a property or a step that did not complete.
 func (r *Result) onlyExpected() bool {
-	return !AnyIs(r.Verdicts, checkers.Violated) && len(r.Failures) > 0 && strings.HasPrefix(r.Failures[0].Text, "expect ")
+	return !AnyIs(r.Verdicts, checkers.Violated) && len(r.Failures) > 0 && !r.failures()[0].Unfinished()
 }
 
 // Summary is one sentence: a wrong step of the KIP, the worst violation, or else the first loss or other unmet expectation.

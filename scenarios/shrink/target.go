@@ -2,12 +2,13 @@ package shrink
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 
 	"mirrorsim/checkers"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/assert"
+	"mirrorsim/scenarios/internal/failure"
+	"mirrorsim/scenarios/internal/mismatch"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -70,22 +71,12 @@ func (t target) in(r *runner.Result) (runner.Problem, bool) {
 }
 
 func alike(p, q runner.Problem) bool {
-	return p.Property == q.Property && p.Group == q.Group && p.Harm == q.Harm && observed(p) == observed(q)
+	return p.Property == q.Property && p.Group == q.Group && p.Harm == q.Harm && found(p) == found(q)
 }
 
-var (
-	refusedSteps = regexp.MustCompile("; step [0-9]+, `.*")
-	quantities   = regexp.MustCompile(`in partition [0-9]+, |[0-9]+([-, ]+[0-9]+)*(, \.\.\.)?|s\b`)
-)
-
-// observed returns what an unmet expectation or unfinished step found, without numbers, plurals and notes on earlier steps. Its group
-// covers only the line, which can fail for unrelated reasons. A violation's group already names the failed check, so it yields "".
-func observed(p runner.Problem) string {
-	if p.Property != runner.Expectation {
-		return ""
-	}
-	return quantities.ReplaceAllString(refusedSteps.ReplaceAllString(p.Sentence, ""), "")
-}
+// found returns what an unmet expectation or unfinished step found. Its group covers only the line, which can fail for unrelated
+// reasons. A violation's group already names the failed check, so it yields the zero value.
+func found(p runner.Problem) mismatch.Found { return failure.IdentityOf(p).Found }
 
 // NoFailureError says that a run does not fail, or not in the way that is asked for.
 type NoFailureError struct {

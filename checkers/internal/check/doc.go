@@ -20,8 +20,9 @@
 //		class := check.Structural(r)
 //		class.Exercised(property.LeaderInISR)
 //		if !l.ISR(c, e.Partition).Has(leader) {
-//			leads := l.Name(leader) + " leads " + l.Where(l.Seek(e.Partition), c)
-//			class.Violated(property.LeaderInISR, ledger.Complaint(leads+", but is not in its ISR", leads, "it is not in the ISR", 0, e))
+//			subject := check.Replica(l, symptom.UnsafeISR, l.Seek(e.Partition), leader)
+//			leads := subject.Replica() + " is the leader"
+//			class.Violated(property.LeaderInISR, subject.Complaint(leads+", but is not in the ISR", leads, "it is not in the ISR", 0, e))
 //		}
 //	}
 //
@@ -32,6 +33,9 @@
 // If the check depends on a group's offset or on a transaction, name that key with package depend. If it judges an earlier
 // observation, name that event with [depend.Place.AsOf], so that later damage excuses nothing. A violation has its property's harm,
 // unless [WithHarm] states another.
+//
+// Make each violation from an [about.Subject], which starts with the symptom. Add the brokers, the client and the batch that it concerns:
+// explain names a finding by those facts, and a report chooses its key events by them. Nothing reads the sentence.
 //
 // Prefer the ledger to state of your own. A checker with fields must copy them in Clone and append them in AppendState, because the
 // searches fork runs and merge equal ones. [PerCluster] holds a value for each partition on each cluster.

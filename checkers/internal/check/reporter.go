@@ -47,7 +47,7 @@ func (r *Reporter) Violated(p property.ID, v property.Violation) {
 	if !r.selected[p] || len(x.kept) == property.KeptViolations {
 		return
 	}
-	if slices.ContainsFunc(x.kept, func(k property.Violation) bool { return k.Sentence == v.Sentence }) {
+	if slices.ContainsFunc(x.kept, func(k property.Violation) bool { return k.Sentence == v.Sentence && k.Detail == v.Detail }) {
 		return
 	}
 	v.Harm = cmp.Or(v.Harm, p.Harm())

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 )
@@ -20,6 +21,13 @@ func Judge(t *testing.T, events []event.Event) *checkers.Suite {
 		s.Observe(&events[i])
 	}
 	s.Finish()
+	for _, v := range s.Verdicts() {
+		for _, x := range v.Violations {
+			if x.Detail.Symptom == symptom.None {
+				t.Errorf("a violation of %s has no symptom: %s", v.Property, x.Sentence)
+			}
+		}
+	}
 	return s
 }
 

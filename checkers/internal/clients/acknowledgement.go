@@ -3,12 +3,14 @@ package clients
 import (
 	"slices"
 
+	"mirrorsim/checkers/internal/about"
 	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -103,18 +105,20 @@ func checkFenced(l *ledger.Ledger, pt *ledger.Part, b *record.Batch, e *event.Ev
 			continue
 		}
 		if x.ProducerEpoch > b.ProducerEpoch || !x.IsData() && !b.IsData() && x.CoordinatorEpoch > b.CoordinatorEpoch {
-			did := l.Replica(pt, e.Node) + " appended " + ledger.Spell(b) + " for producer " + ledger.Num(b.ProducerID)
+			subject := check.Replica(l, symptom.UnfencedWrite, pt, e.Node).Batch(b)
+			did := subject.Replica() + " appended " + ledger.Spell(b) + " for producer " + ledger.Num(b.ProducerID)
 			fenced := "a higher producer or coordinator epoch at " + ledger.Spell(x) + " had fenced it"
-			r.Violated(property.LinearizableLog, ledger.Complaint("fenced write: "+did+", but "+fenced, fenced, did, s.Log[i].Index, e))
+			r.Violated(property.LinearizableLog, subject.Complaint("fenced write: "+did+", but "+fenced, fenced, did, s.Log[i].Index, e))
 		}
 		return
 	}
 }
 
 func reportDuplicate(l *ledger.Ledger, pt *ledger.Part, x *ledger.Entry, b *record.Batch, e *event.Event, r *check.Reporter) {
-	text := l.Replica(pt, e.Node) + " stored the same batch twice: producer " + ledger.Num(b.ProducerID) + ", sequence " +
+	subject := check.Replica(l, symptom.DuplicateRecord, pt, e.Node).At(x.Batch.Base)
+	text := subject.Replica() + " stored the same batch twice: producer " + ledger.Num(b.ProducerID) + ", sequence " +
 		ledger.Num(int64(b.BaseSequence)) + ", at offset " + ledger.Num(x.Batch.Base) + " and again at " + ledger.Num(b.Base)
-	v := ledger.Complaint(text, "the first copy is at "+ledger.Spell(x.Batch), "the second copy is at "+ledger.Spell(b), x.Index, e)
+	v := subject.Complaint(text, "the first copy is at "+ledger.Spell(x.Batch), "the second copy is at "+ledger.Spell(b), x.Index, e)
 	v.Harm = property.ConsumersAffected
 	r.Violated(property.AckOffset, v)
 	if pt.Replicas[e.Node].Reset >= 0 {
@@ -131,16 +135,22 @@ func produceCheck(r *check.Reporter, l *ledger.Ledger, result typed.ProduceRetur
 	return check.Derived(r, l, at, at.TransactionalID(producer))
 }
 
+// acknowledged starts the subject of a violation by the response to a producer.
+func acknowledged(l *ledger.Ledger, pt *ledger.Part, result typed.ProduceReturned, producer id.Node) about.Subject {
+	return check.Partition(l, symptom.WrongOffset, pt, result.Cluster).Client(producer).At(result.BaseOffset)
+}
+
 func checkAckOffset(l *ledger.Ledger, pt *ledger.Part, o *ledger.Op, result typed.ProduceReturned, e *event.Event, r *check.Reporter) {
 	class := produceCheck(r, l, result, e.Node)
 	class.Exercised(property.AckOffset)
 	if o.Floor > result.BaseOffset {
+		subject := acknowledged(l, pt, result, e.Node).On(result.Broker)
 		offset := ledger.Num(result.BaseOffset)
 		floor := ledger.Num(o.Floor) + " when the batch was first sent"
 		sentence := check.Acknowledged(l, pt, result, e.Node) + " at offset " + offset + ", but the log end offset was already " + floor
 		received := l.Name(e.Node) + " received base offset " + offset
 		class.Violated(property.AckOffset,
-			check.WithHarm(property.Hazard, ledger.Complaint(sentence, "the log end offset was "+floor, received, o.Called, e)))
+			check.WithHarm(property.Hazard, subject.Complaint(sentence, "the log end offset was "+floor, received, o.Called, e)))
 	}
 	if b, _ := o.StoredAt(result.BaseOffset, nil); b == nil {
 		reportNowhere(l, pt, o, result, e, class)
@@ -149,16 +159,19 @@ func checkAckOffset(l *ledger.Ledger, pt *ledger.Part, o *ledger.Op, result type
 
 // reportNowhere reports an acknowledged offset at which no broker of the cluster has appended the batch.
 func reportNowhere(l *ledger.Ledger, pt *ledger.Part, o *ledger.Op, result typed.ProduceReturned, e *event.Event, class check.Class) {
+	subject := acknowledged(l, pt, result, e.Node).On(result.Broker)
 	stands, harm := "no broker in the cluster appended it", property.DataLost
 	if b := o.Stored[0]; b != nil {
+		subject = subject.Batch(b)
 		stands, harm = "it was appended at "+ledger.Spell(b), property.ConsumersAffected
 	} else if s := l.LeaderLog(pt, result.Cluster); s != nil && s.At(result.BaseOffset) != nil {
+		subject = subject.Batch(s.At(result.BaseOffset).Batch)
 		stands += "; the log has a different batch at " + ledger.Contents(s.At(result.BaseOffset).Batch)
 	}
 	offset := ledger.Num(result.BaseOffset)
 	batch := "producer " + ledger.Num(o.Producer) + ", sequence " + ledger.Num(int64(o.Sequence))
 	sentence := check.Acknowledged(l, pt, result, e.Node) + " (" + batch + ") at offset " + offset + ", but " + stands
-	v := ledger.Complaint(sentence, stands, l.Name(e.Node)+" received base offset "+offset, o.Called, e)
+	v := subject.Complaint(sentence, stands, l.Name(e.Node)+" received base offset "+offset, o.Called, e)
 	class.Violated(property.AckOffset, check.WithHarm(harm, v))
 	v.Sentence = "inconsistent offset: " + v.Sentence
 	class.Violated(property.LinearizableLog, check.WithHarm(harm, v))
@@ -175,7 +188,8 @@ func checkAckOrder(l *ledger.Ledger, pt *ledger.Part, o *ledger.Op, result typed
 	if result.BaseOffset >= o.Order {
 		return
 	}
-	class.Violated(property.LinearizableLog, ledger.Complaint("inconsistent offset: "+l.Where(pt, result.Cluster)+" acknowledged offset "+
+	subject := acknowledged(l, pt, result, e.Node)
+	class.Violated(property.LinearizableLog, subject.Complaint("inconsistent offset: "+subject.Where()+" acknowledged offset "+
 		ledger.Num(result.BaseOffset)+" to "+l.Name(e.Node)+", but an append ending at offset "+ledger.Num(o.Order)+
 		" was acknowledged before this one was sent",
 		"an append ending at offset "+ledger.Num(o.Order)+" was acknowledged", "a later append received offset "+ledger.Num(result.BaseOffset),
@@ -188,6 +202,7 @@ func checkFresh(l *ledger.Ledger, pt *ledger.Part, o *ledger.Op, result typed.Pr
 	if o.Fresh < 0 || s == nil || s.Reset != o.Fresh || o.Era != cp.Era || cp.Mirrored {
 		return
 	}
+	subject := acknowledged(l, pt, result, e.Node)
 	what, harm := "", property.DataLost
 	switch result.Code {
 	case wire.OK:
@@ -206,14 +221,15 @@ func checkFresh(l *ledger.Ledger, pt *ledger.Part, o *ledger.Op, result typed.Pr
 		if hasProducer(s, o.Producer, o.Fresh) || result.Code == wire.InvalidProducerEpoch && fencedProducer(l, cp, cl, o) {
 			return
 		}
+		subject = subject.Shows(symptom.RefusedWrite).On(result.Broker)
 		what, harm = l.Name(result.Broker)+" rejected its batch with "+codes.Name(result.Code), property.Unavailable
 	default:
 		return
 	}
 	start := "producer " + ledger.Num(o.Producer) + " started at sequence 0 after the reset marker at offset " + ledger.Num(o.Fresh) + " of " +
-		l.Where(pt, cl)
+		subject.Where()
 	produceCheck(r, l, result, e.Node).Violated(property.FreshProducer,
-		check.WithHarm(harm, ledger.Complaint(start+", but "+what, start, what, o.Called, e)))
+		check.WithHarm(harm, subject.Complaint(start+", but "+what, start, what, o.Called, e)))
 }
 
 // fencedProducer reports whether a transaction coordinator of cluster c, not the log, can have refused the batch's epoch. Either

@@ -4,6 +4,7 @@ import (
 	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -39,8 +40,9 @@ func (clientEpochChecker) Observe(l *ledger.Ledger, e *event.Event, r *check.Rep
 	if e.Kind == event.OffsetStored {
 		did = "group " + l.Name(held.client) + " has committed leader epoch " + ledger.Num(int64(held.epoch))
 	}
+	subject := check.Partition(l, symptom.EpochAhead, pt, held.cluster).Client(held.client).At(held.offset)
 	known := ledger.Num(int64(cp.LeaderEpoch))
-	r.Violated(property.ClientEpoch, ledger.Complaint(did+" for offset "+ledger.Num(held.offset)+" of "+l.Where(pt, held.cluster)+
+	r.Violated(property.ClientEpoch, subject.Complaint(did+" for offset "+ledger.Num(held.offset)+" of "+subject.Where()+
 		", but the partition's leader epoch is only "+known,
 		"the metadata log has leader epoch "+known, did, 0, e))
 }

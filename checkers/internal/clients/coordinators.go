@@ -4,11 +4,13 @@ import (
 	"fmt"
 	"slices"
 
+	"mirrorsim/checkers/internal/about"
 	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -34,20 +36,23 @@ func (coordinatorsChecker) Observe(l *ledger.Ledger, e *event.Event, r *check.Re
 	if appended.Origin != event.FromInternal || s.Role != ledger.Leading {
 		return
 	}
-	complaint := func(did, why string) property.Violation {
+	illegal := about.Cluster(symptom.IllegalTransition, l.Cluster(e.Node))
+	complaint := func(subject about.Subject, did, why string) property.Violation {
 		did = "coordinator " + l.Name(e.Node) + " stored " + did
-		return ledger.Complaint(did+", but "+why, why, did, 0, e)
+		return subject.Complaint(did+", but "+why, why, did, 0, e)
 	}
 	for _, t := range appended.Batch.Transactions {
 		before, found := previous(s, func(b *record.Batch) []record.Transaction { return b.Transactions },
 			func(x record.Transaction) bool { return x.Client == t.Client })
 		if found && !committed.Opaque(t) && !mayFollow(before, t) {
 			why := "the previous record is " + describeTransaction(before)
-			r.Violated(property.TransactionIsolation, check.WithHarm(property.Hazard, complaint(describeTransaction(t), why)))
+			v := complaint(illegal.Client(t.Client), describeTransaction(t), why)
+			r.Violated(property.TransactionIsolation, check.WithHarm(property.Hazard, v))
 		} else if completes := t.State == record.CompleteCommit || t.State == record.CompleteAbort; completes {
 			if data, why := unmarked(l, l.Cluster(e.Node), before); data != nil {
 				at := depend.At(l.Cluster(e.Node), data.ID)
-				check.Derived(r, l, at, at.TransactionalID(t.Client)).Violated(property.TransactionIsolation, complaint(describeTransaction(t), why))
+				v := complaint(check.Partition(l, symptom.UnfinishedTransaction, data, at.Cluster).Client(t.Client), describeTransaction(t), why)
+				check.Derived(r, l, at, at.TransactionalID(t.Client)).Violated(property.TransactionIsolation, v)
 			}
 		}
 	}
@@ -55,7 +60,8 @@ func (coordinatorsChecker) Observe(l *ledger.Ledger, e *event.Event, r *check.Re
 		members, found := previous(s, func(b *record.Batch) []record.GroupRecord { return b.Groups },
 			func(x record.GroupRecord) bool { return x.Kind == record.GroupMetadata && x.Group == g.Group })
 		if found && !admits(members, g) {
-			r.Violated(property.GroupOffset, complaint(fmt.Sprintf("a record of generation %d for group %s", g.Generation, l.Name(g.Group.Client)),
+			stored := fmt.Sprintf("a record of generation %d for group %s", g.Generation, l.Name(g.Group.Client))
+			r.Violated(property.GroupOffset, complaint(illegal.Client(g.Group.Client), stored,
 				fmt.Sprintf("the group is in generation %d with member id %d", members.Generation, members.Member)))
 		}
 	}

@@ -3,11 +3,13 @@ package clients
 import (
 	"fmt"
 
+	"mirrorsim/checkers/internal/about"
 	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 )
 
@@ -46,17 +48,18 @@ func judgeStay(l *ledger.Ledger, stay *ledger.ProcessorStay, e *event.Event, r *
 	at := depend.At(stay.Cluster, stay.Partitions[0])
 	class := check.Stored(r, l, append(dependencies, at.Membership(stay.Client), at.TransactionalID(stay.Client))...)
 	class.Exercised(property.ExactlyOnce)
-	report := func(faults []ledger.ProcessFault, wrong string) {
+	report := func(s symptom.Symptom, faults []ledger.ProcessFault, wrong string) {
 		if len(faults) == 0 {
 			return
 		}
 		x := faults[0]
+		subject := about.Partition(l.Topology.Names, s, x.Cluster, x.Partition).Client(stay.Client).At(x.Offset)
 		claim := fmt.Sprintf("%s has processed offset %d of %s on that cluster alone", l.Name(stay.Client), x.Offset,
-			l.Where(l.Seek(x.Partition), x.Cluster))
+			subject.Where())
 		contradiction := fmt.Sprintf(wrong, x.Output)
-		class.Violated(property.ExactlyOnce, ledger.Complaint(claim+", but "+contradiction, claim, contradiction, 0, e))
+		class.Violated(property.ExactlyOnce, subject.Complaint(claim+", but "+contradiction, claim, contradiction, 0, e))
 	}
-	report(stay.NoResult, "%s has no result for it")
-	report(stay.Several, "%s has several results for it")
-	report(stay.NoInput, "read_committed does not return that input, and %s has a result for it")
+	report(symptom.MissingRecord, stay.NoResult, "%s has no result for it")
+	report(symptom.DuplicateRecord, stay.Several, "%s has several results for it")
+	report(symptom.UncommittedRead, stay.NoInput, "read_committed does not return that input, and %s has a result for it")
 }

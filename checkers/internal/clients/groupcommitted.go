@@ -6,6 +6,7 @@ import (
 	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 )
@@ -40,10 +41,11 @@ func (committedOffsetsChecker) Observe(l *ledger.Ledger, e *event.Event, r *chec
 		}
 	}
 	if uncommitted != nil {
+		subject := check.Partition(l, symptom.PrematureCommit, l.Part(e.Partition), l.Cluster(e.Node)).Client(commit.Group).At(commit.Offset)
 		treats := fmt.Sprintf("%s treats offset %d of group %s in %s as committed",
-			l.Name(e.Node), commit.Offset, l.Name(commit.Group), l.Where(l.Part(e.Partition), l.Cluster(e.Node)))
+			l.Name(e.Node), commit.Offset, l.Name(commit.Group), subject.Where())
 		ends := fmt.Sprintf("the commit record ends at offset %d in %s, above the high watermark %d",
 			commit.StoredEnd, l.Replica(uncommitted, e.Node), uncommitted.Replicas[e.Node].HighWatermark)
-		r.Violated(property.GroupOffset, ledger.Complaint(treats+", but "+ends, ends, treats, 0, e))
+		r.Violated(property.GroupOffset, subject.Complaint(treats+", but "+ends, ends, treats, 0, e))
 	}
 }

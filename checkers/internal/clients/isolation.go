@@ -1,9 +1,11 @@
 package clients
 
 import (
+	"mirrorsim/checkers/internal/about"
 	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/record"
@@ -29,12 +31,15 @@ func (transactionIsolationChecker) Observe(l *ledger.Ledger, e *event.Event, r *
 	}
 	pt := l.Part(e.Partition)
 	s := pt.Replicas[read.Broker]
+	report := func(subject about.Subject, fact1, fact2 string, since uint64) {
+		sentence := describeRead(l, pt, read, e.Node) + " with read_committed: " + fact1 + "; " + fact2
+		r.Violated(property.TransactionIsolation, subject.Complaint(sentence, fact1, fact2, since, e))
+	}
 	if next := l.Was.Next; next >= s.Start && next < read.From {
 		for i := s.Position(next); i < len(s.Log) && s.Log[i].Batch.Base < read.From; i++ {
 			if b := s.Log[i].Now; b != nil && b.Transactional && !s.Hidden(b) {
-				reportIsolation(l, pt, read, e, r, "the consumer was at offset "+ledger.Num(next)+" and the log has "+ledger.Contents(b)+
-					" from a committed transaction",
-					"the response started at offset "+ledger.Num(read.From), s.Log[i].Index)
+				had := "the consumer was at offset " + ledger.Num(next) + " and the log has " + ledger.Contents(b) + " from a committed transaction"
+				report(readSubject(l, symptom.WithheldRecords, read, e.Node).Batch(b), had, "the response started at offset "+ledger.Num(read.From), s.Log[i].Index)
 				break
 			}
 		}
@@ -45,16 +50,17 @@ func (transactionIsolationChecker) Observe(l *ledger.Ledger, e *event.Event, r *
 	r.Exercised(property.TransactionIsolation)
 	switch {
 	case read.To > l.Was.Stable:
-		reportIsolation(l, pt, read, e, r, "the last stable offset was "+ledger.Num(l.Was.Stable)+" when "+l.Name(read.Broker)+
-			" responded, because "+ledger.Pinned(s, l.Was.Stable), "the consumer read up to offset "+ledger.Num(read.To), 0)
+		stable := "the last stable offset was " + ledger.Num(l.Was.Stable) + " when " + l.Name(read.Broker) +
+			" responded, because " + ledger.Pinned(s, l.Was.Stable)
+		report(readSubject(l, symptom.UncommittedRead, read, e.Node), stable, "the consumer read up to offset "+ledger.Num(read.To), 0)
 	case read.Digest != l.Was.Digest:
-		fact, index := differs(s, read)
-		reportIsolation(l, pt, read, e, r, fact, "the records received differ from the committed records", index)
+		subject, fact, index := differs(s, read, readSubject(l, symptom.WrongRead, read, e.Node))
+		report(subject, fact, "the records received differ from the committed records", index)
 	}
 }
 
 // differs says what a read with a wrong digest was given or not given, as far as one batch or one transaction explains it.
-func differs(s *ledger.Shadow, read typed.ConsumerRead) (string, uint64) {
+func differs(s *ledger.Shadow, read typed.ConsumerRead, subject about.Subject) (_ about.Subject, fact string, since uint64) {
 	last := s.Position(read.To)
 	digest := func(flipped func(*record.Batch) bool) uint64 {
 		var h uint64
@@ -76,18 +82,12 @@ func differs(s *ledger.Shadow, read typed.ConsumerRead) (string, uint64) {
 		if read.Digest != alone && read.Digest != whole || t == nil {
 			continue
 		}
-		given := " was withheld and belongs to "
+		shows, given := symptom.WithheldRecords, " was withheld and belongs to "
 		if s.Hidden(x.Batch) {
-			given = " was delivered and belongs to "
+			shows, given = symptom.UncommittedRead, " was delivered and belongs to "
 		}
-		return "the batch at " + ledger.Contents(x.Batch) + given + ledger.SpellTxn(t) + ", which is " + t.How.String(), x.Index
+		fact = "the batch at " + ledger.Contents(x.Batch) + given + ledger.SpellTxn(t) + ", which is " + t.How.String()
+		return subject.Shows(shows).Batch(x.Batch), fact, x.Index
 	}
-	return "between offsets " + ledger.Num(read.From) + " and " + ledger.Num(read.To) + " the log holds transactional records", 0
-}
-
-func reportIsolation(
-	l *ledger.Ledger, pt *ledger.Part, read typed.ConsumerRead, e *event.Event, r *check.Reporter, fact1, fact2 string, index uint64,
-) {
-	sentence := describeRead(l, pt, read, e.Node) + " with read_committed: " + fact1 + "; " + fact2
-	r.Violated(property.TransactionIsolation, ledger.Complaint(sentence, fact1, fact2, index, e))
+	return subject, "between offsets " + ledger.Num(read.From) + " and " + ledger.Num(read.To) + " the log holds transactional records", 0
 }

@@ -6,6 +6,7 @@ import (
 	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/record"
@@ -29,8 +30,9 @@ func (producerResetChecker) Observe(l *ledger.Ledger, e *event.Event, r *check.R
 	if e.Kind == event.ProducersReset {
 		r.Exercised(property.ProducerReset)
 		if reset := typed.AsProducersReset(e); reset.Entries != 0 {
+			subject := check.Replica(l, symptom.WrongProducerState, pt, e.Node).At(reset.Offset)
 			entries := ledger.Several(int64(reset.Entries), "producer state entry", "producer state entries")
-			r.Violated(property.ProducerReset, ledger.Complaint(l.Replica(pt, e.Node)+" still has "+entries+
+			r.Violated(property.ProducerReset, subject.Complaint(subject.Replica()+" still has "+entries+
 				" after the reset marker at offset "+ledger.Num(reset.Offset),
 				"the reset marker at offset "+ledger.Num(reset.Offset)+" clears all producer state", entries+" remained", 0, e))
 		}
@@ -52,8 +54,9 @@ func (producerResetChecker) Observe(l *ledger.Ledger, e *event.Event, r *check.R
 func checkPhantoms(l *ledger.Ledger, pt *ledger.Part, s *ledger.Shadow, e *event.Event, r *check.Reporter) {
 	for _, p := range l.Report.Producers {
 		if p.Transaction >= s.Start && !s.InOpenTransaction(&record.Batch{ProducerID: p.Producer, Base: p.Transaction}) {
+			subject := check.Replica(l, symptom.WrongProducerState, pt, e.Node).At(p.Transaction)
 			has := "an open transaction of producer " + ledger.Num(p.Producer) + " starting at offset " + ledger.Num(p.Transaction)
-			r.Violated(property.ProducerReset, ledger.Complaint(l.Replica(pt, e.Node)+" has "+has+" in its producer state, but not in its log",
+			r.Violated(property.ProducerReset, subject.Complaint(subject.Replica()+" has "+has+" in its producer state, but not in its log",
 				"the log has no such open transaction", "the producer state has "+has, 0, e))
 		}
 	}
@@ -71,7 +74,8 @@ func checkBelowReset(l *ledger.Ledger, pt *ledger.Part, s *ledger.Shadow, e *eve
 		default:
 			continue
 		}
-		r.Violated(property.ProducerReset, ledger.Complaint(l.Replica(pt, e.Node)+" has log end offset "+ledger.Num(s.End)+
+		subject := check.Replica(l, symptom.WrongProducerState, pt, e.Node).At(s.Reset)
+		r.Violated(property.ProducerReset, subject.Complaint(subject.Replica()+" has log end offset "+ledger.Num(s.End)+
 			", past the reset marker at offset "+
 			ledger.Num(s.Reset)+", but still has "+what, "the reset marker is at offset "+ledger.Num(s.Reset), "the replica has "+what, 0, e))
 	}
@@ -101,7 +105,8 @@ func checkProducerState(l *ledger.Ledger, pt *ledger.Part, s *ledger.Shadow, e *
 			}
 			has = "epoch " + ledger.Num(int64(p.Epoch)) + ", last sequence " + ledger.Num(int64(p.Sequence))
 		}
-		r.Violated(property.ProducerReset, ledger.Complaint(l.Replica(pt, e.Node)+", with log end offset "+ledger.Num(s.End)+", has "+
+		subject := check.Replica(l, symptom.WrongProducerState, pt, e.Node).Batch(b)
+		r.Violated(property.ProducerReset, subject.Complaint(subject.Replica()+", with log end offset "+ledger.Num(s.End)+", has "+
 			ledger.Spell(b)+" from producer "+
 			ledger.Num(b.ProducerID)+", epoch "+ledger.Num(int64(b.ProducerEpoch))+", last sequence "+ledger.Num(int64(b.LastSequence()))+
 			", but its producer state has "+has, "the log has "+ledger.Spell(b), "the producer state has "+has, s.Log[i].Index, e))

@@ -1,9 +1,11 @@
 package clients
 
 import (
+	"mirrorsim/checkers/internal/about"
 	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -24,16 +26,17 @@ func (c readsChecker) Clone() check.Checker { return c }
 
 func (readsChecker) Observe(l *ledger.Ledger, e *event.Event, r *check.Reporter) {
 	pt, read := l.Part(e.Partition), typed.AsConsumerRead(e)
-	report := func(anomaly, fact1, fact2 string) {
+	subject := func(s symptom.Symptom) about.Subject { return readSubject(l, s, read, e.Node) }
+	report := func(x about.Subject, anomaly, fact1, fact2 string) {
 		sentence := anomaly + ": " + describeRead(l, pt, read, e.Node) + ": " + fact1 + ", but " + fact2
-		r.Violated(property.LinearizableLog, ledger.Complaint(sentence, fact1, fact2, 0, e))
+		r.Violated(property.LinearizableLog, x.Complaint(sentence, fact1, fact2, 0, e))
 	}
 	next := l.Was.Next
 	if next >= 0 {
 		r.Exercised(property.LinearizableLog)
 	}
 	if next > read.From {
-		report("non-monotonic poll", "the consumer was at offset "+ledger.Num(next),
+		report(subject(symptom.DuplicateRecord), "non-monotonic poll", "the consumer was at offset "+ledger.Num(next),
 			"the response started at offset "+ledger.Num(read.From))
 	}
 	if !l.Was.Judgeable {
@@ -46,19 +49,26 @@ func (readsChecker) Observe(l *ledger.Ledger, e *event.Event, r *check.Reporter)
 		i++
 	}
 	if next >= 0 && next < read.From && i < len(s.Log) && s.Log[i].Batch.Base < read.From {
-		report("poll skip", "the consumer was at offset "+ledger.Num(next)+" and the log has "+ledger.Spell(s.Log[i].Batch),
+		report(subject(symptom.SkippedRecords).Batch(s.Log[i].Batch), "poll skip",
+			"the consumer was at offset "+ledger.Num(next)+" and the log has "+ledger.Spell(s.Log[i].Batch),
 			"the response started at offset "+ledger.Num(read.From))
 	}
 	switch {
 	case read.To > l.Was.High:
-		report("unstable read", "the high watermark is "+ledger.Num(l.Was.High), "the consumer read up to offset "+ledger.Num(read.To))
+		report(subject(symptom.UncommittedRead), "unstable read",
+			"the high watermark is "+ledger.Num(l.Was.High), "the consumer read up to offset "+ledger.Num(read.To))
 	case read.ReadCommitted && read.To > l.Was.Stable:
-		report("aborted read", "the last stable offset is "+ledger.Num(l.Was.Stable),
+		report(subject(symptom.UncommittedRead), "aborted read", "the last stable offset is "+ledger.Num(l.Was.Stable),
 			"the read_committed consumer read up to offset "+ledger.Num(read.To))
 	case read.Digest != l.Was.Digest:
-		report("unseen", "the log has one set of batches at offsets "+ledger.Num(read.From)+" to "+ledger.Num(read.To),
+		report(subject(symptom.WrongRead), "unseen", "the log has one set of batches at offsets "+ledger.Num(read.From)+" to "+ledger.Num(read.To),
 			"the consumer received another")
 	}
+}
+
+// readSubject starts the subject of a violation by a consumer's read.
+func readSubject(l *ledger.Ledger, s symptom.Symptom, read typed.ConsumerRead, consumer id.Node) about.Subject {
+	return about.Partition(l.Topology.Names, s, read.Cluster, read.Partition).On(read.Broker).Client(consumer).At(read.From)
 }
 
 // describeRead says which offsets a consumer has read, and from which broker.

@@ -7,6 +7,7 @@ import (
 	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -148,10 +149,11 @@ func (c *retryRecognition) judgeRefusal(l *ledger.Ledger, x retry, e *event.Even
 	if later, known := laterBatches(log, entry.Batch); !known || later >= window {
 		return
 	}
-	refused := l.Replica(l.Part(e.Partition), x.broker) + " refused a retry of " + l.Name(e.Node) + " with OUT_OF_ORDER_SEQUENCE_NUMBER"
+	subject := check.Replica(l, symptom.RefusedWrite, l.Part(e.Partition), x.broker).Client(e.Node).Batch(entry.Batch)
+	refused := subject.Replica() + " refused a retry of " + l.Name(e.Node) + " with OUT_OF_ORDER_SEQUENCE_NUMBER"
 	holds := "its log has that batch at " + ledger.Spell(entry.Batch) + ", among the last five of producer " +
 		ledger.Num(entry.Batch.ProducerID)
-	v := ledger.Complaint("unrecognized retry: "+refused+", although "+holds, holds, refused, entry.Index, e)
+	v := subject.Complaint("unrecognized retry: "+refused+", although "+holds, holds, refused, entry.Index, e)
 	check.Structural(r).Violated(property.AckOffset, check.WithHarm(property.ConsumersAffected, v))
 }
 

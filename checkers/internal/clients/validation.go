@@ -7,6 +7,7 @@ import (
 	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -135,8 +136,9 @@ func (c *positionValidation) setEpoch(who reader, epoch int32) {
 }
 
 func reportReadPast(l *ledger.Ledger, p position, read typed.ConsumerRead, e *event.Event, r *check.Reporter) {
+	subject := readSubject(l, symptom.MissedTruncation, read, e.Node)
 	held := "its position followed a record of leader epoch " + ledger.Num(int64(p.epoch))
 	replaced := "the log has a record of leader epoch " + ledger.Num(int64(p.replacedIn)) + " at offset " + ledger.Num(read.From-1)
 	sentence := "missed truncation: " + describeRead(l, l.Part(e.Partition), read, e.Node) + ", although " + held + " and " + replaced
-	check.Structural(r).Violated(property.ClientEpoch, ledger.Complaint(sentence, held, replaced, 0, e))
+	check.Structural(r).Violated(property.ClientEpoch, subject.Complaint(sentence, held, replaced, 0, e))
 }

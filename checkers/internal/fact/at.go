@@ -1,10 +1,12 @@
 package fact
 
 import (
+	"mirrorsim/checkers/internal/about"
 	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -28,6 +30,11 @@ func (a At) String() string { return a.Ledger.Where(a.Part, a.Cluster) }
 
 // Replica returns a name such as "B/t-0 on b1".
 func (a At) Replica(n id.Node) string { return a.Ledger.Replica(a.Part, n) }
+
+// Subject starts the subject of a violation on the partition.
+func (a At) Subject(s symptom.Symptom) about.Subject {
+	return about.Partition(a.Ledger.Topology.Names, s, a.Cluster, a.Part.ID)
+}
 
 // Log returns the log of the cluster's newest leader, even if that broker is down, or nil.
 func (a At) Log() *ledger.Shadow { return a.Ledger.StandingLog(a.Part, a.Cluster) }
@@ -82,10 +89,6 @@ type Head struct {
 func (h *Head) About() *Head { return h }
 
 // Violation returns the violation "claim, but contradiction", which this fact and the earlier event since show.
-func (h *Head) Violation(since uint64, claim, contradiction string) property.Violation {
-	return property.Violation{
-		Sentence: claim + ", but " + contradiction,
-		Facts:    [2]string{claim, contradiction},
-		Events:   [2]uint64{since, h.Index},
-	}
+func (h *Head) Violation(subject about.Subject, since uint64, claim, contradiction string) property.Violation {
+	return subject.Violation(claim+", but "+contradiction, [2]string{claim, contradiction}, [2]uint64{since, h.Index})
 }

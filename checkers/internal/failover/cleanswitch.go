@@ -10,6 +10,7 @@ import (
 	"mirrorsim/checkers/internal/fact"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -69,9 +70,11 @@ func (x *cleanSwitch) checkComplete(f *fact.Head, r *check.Reporter) {
 	}
 	class := check.Derived(r, l, f.Place())
 	class.Exercised(property.CleanSwitch)
-	report := func(b *record.Batch, lacks string) {
-		class.Violated(property.CleanSwitch, f.Violation(x.index, fmt.Sprintf("the failover to %s began with no lag at offset %d and %s has %s",
-			f, x.end, check.StandingReplica(l, f.Part, x.source), ledger.Contents(b)), check.StandingReplica(l, f.Part, f.Cluster)+" "+lacks))
+	report := func(s symptom.Symptom, b *record.Batch, lacks string) {
+		subject := f.Subject(s).ComparedWith(x.source).On(check.StandingBroker(l, f.Part, f.Cluster), check.StandingBroker(l, f.Part, x.source))
+		claim := fmt.Sprintf("the failover to %s began with no lag at offset %d and %s has %s",
+			f, x.end, check.StandingReplica(l, f.Part, x.source), ledger.Contents(b))
+		class.Violated(property.CleanSwitch, f.Violation(subject.Batch(b), x.index, claim, check.StandingReplica(l, f.Part, f.Cluster)+" "+lacks))
 	}
 	for _, b := range source.History.Below(x.end) {
 		switch {
@@ -79,13 +82,14 @@ func (x *cleanSwitch) checkComplete(f *fact.Head, r *check.Reporter) {
 		case b.Expired && f.History.Has(b.Batch, func(y committed.Batch) bool { return y.Fate == committed.Deleted }):
 			// The destination followed a deletion that the source's next leader never heard of.
 		case b.Last >= own.Start:
-			report(b.Batch, "does not")
+			report(symptom.MissingRecord, b.Batch, "does not")
 		case b.IsData() && !l.WasTrimmed(f.Part, b.Batch):
-			report(b.Batch, fmt.Sprintf("starts at offset %d and never copied that batch", own.Start))
+			report(symptom.HighLogStart, b.Batch, fmt.Sprintf("starts at offset %d and never copied that batch", own.Start))
 		}
 	}
 	if b, offset, found := leftOut(l, own, log, x.end); found {
-		report(b, fmt.Sprintf("has a gap at offset %d, where compaction removed it in favour of a record that the source no longer has", offset))
+		const gap = "has a gap at offset %d, where compaction removed it in favour of a record that the source no longer has"
+		report(symptom.CompactedKey, b, fmt.Sprintf(gap, offset))
 	}
 }
 
@@ -115,10 +119,11 @@ func (x *cleanSwitch) failback(f fact.Fact, promoted fact.At, r *check.Reporter)
 	}
 	shared := sharedRemovals(t, math.MaxUint64)
 	if i := slices.IndexFunc(shared, func(b *record.Batch) bool { return b.Last < x.end && !promoted.Log().Cleaned(b) }); i >= 0 {
+		subject := promoted.Subject(symptom.NeedlessTruncation).ComparedWith(h.Cluster).On(h.Node).Batch(shared[i])
 		claim := fmt.Sprintf("the failover to %s began with no lag at offset %d", promoted, x.end)
 		contradiction := fmt.Sprintf("during failback broker %s truncated %s to offset %d and removed %s",
 			h.Ledger.Name(h.Node), h, t.To, ledger.Contents(shared[i]))
-		v := h.Violation(x.index, claim, contradiction)
+		v := h.Violation(subject, x.index, claim, contradiction)
 		v.Harm, x.clean, x.stopped = property.NeedlessRecopy, false, false
 		class.Violated(property.CleanSwitch, v)
 	}

@@ -9,6 +9,7 @@ import (
 	"mirrorsim/checkers/internal/fact"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -78,7 +79,9 @@ func (x *exactCut) checkLookup(f *fact.LookedUp, r *check.Reporter) {
 	case !f.Stored.Known && !x.localLME && !f.Local:
 		x.mayWipe = id.SetOf(f.Node)
 	case !f.Stored.Nothing():
-		v := f.Violation(0, fmt.Sprintf("%s was told by %s that there is no last mirrored epoch (-1)", f.Replica(f.Node), l.Name(f.Broker)),
+		subject := f.Subject(symptom.LMENotFound).On(f.Node, f.Broker).ComparedWith(l.Cluster(f.Broker))
+		claim := fmt.Sprintf("%s was told by %s that there is no last mirrored epoch (-1)", subject.Replica(), l.Name(f.Broker))
+		v := f.Violation(subject, 0, claim,
 			fmt.Sprintf("%s stores %s for mirror %s", f.On(l.Cluster(f.Broker)), describeLME(l, f.Stored), l.Topology.Names.Mirror(f.Stored.Mirror)))
 		v.Harm = property.NeedlessRecopy
 		class.Violated(property.ExactCut, v)
@@ -141,15 +144,17 @@ func (x *exactCut) reportRemoved(f *fact.Head, harm property.Harm, r *check.Repo
 		if !g.isMissing(f) {
 			continue
 		}
+		subject := f.Subject(symptom.NeedlessTruncation).ComparedWith(source.Cluster).On(g.by.Node).Batch(g.batch)
 		what, found := "removed "+ledger.Contents(g.batch), harm
 		if g.gap >= 0 { // no fetch goes back for it
-			found = property.DataLost
+			subject, found = subject.Shows(symptom.KeptGap), property.DataLost
 			what = fmt.Sprintf("kept a gap at offset %d, where compaction had removed %s in favour of a record that is now truncated",
 				g.gap, ledger.Contents(g.batch))
 		}
-		v := f.Violation(g.by.Index, fmt.Sprintf("broker %s truncated %s to offset %d and %s", l.Name(g.by.Node), f, g.by.To, what),
-			fmt.Sprintf("the source %s still has that batch", source))
+		claim := fmt.Sprintf("broker %s truncated %s to offset %d and %s", l.Name(g.by.Node), f, g.by.To, what)
+		v := f.Violation(subject, g.by.Index, claim, fmt.Sprintf("the source %s still has that batch", source))
 		if v.Harm = found; harm == property.DataLost {
+			v.Detail.State = record.Stopped
 			v.Sentence += fmt.Sprintf("; the failover to %s lost it", f)
 		}
 		at := f.Place()
@@ -187,15 +192,13 @@ func checkMatch(f *fact.Accepted, r *check.Reporter) {
 		return
 	}
 	if from := max(own.Start, source.Start); from < f.Offset && !source.Equal(own, from, f.Offset, true) {
-		words, facts, events := l.Difference(f.Part, f.Broker, f.Node, from, f.Offset)
-		sentence := fmt.Sprintf("after alignment, %s still has records that its source %s does not have: %s",
-			f.Replica(f.Node), f.Replica(f.Broker), words)
-		r.Violated(property.ExactCut, property.Violation{Sentence: sentence, Facts: facts, Events: events})
+		claim := fmt.Sprintf("after alignment, %s still has records that its source %s does not have", f.Replica(f.Node), f.Replica(f.Broker))
+		r.Violated(property.ExactCut, check.Difference(l, f.Part, f.Node, f.Broker, from, f.Offset, claim))
 	} else if skipped := l.RecordsPassedOver(f.Part, own, source); len(skipped) > 0 {
 		words, facts := l.BeginsAbove(f.Part, f.Node, f.Broker, skipped)
-		check.Derived(r, l, f.Place()).Violated(property.ExactCut,
-			property.Violation{Sentence: "the log start offset is too high after alignment: " + words,
-				Facts: facts, Events: [2]uint64{0, f.Index}, Harm: property.DataLost})
+		subject := f.Subject(symptom.HighLogStart).On(f.Node, f.Broker).ComparedWith(l.Cluster(f.Broker)).Batch(skipped[0])
+		v := subject.Violation("the log start offset is too high after alignment: "+words, facts, [2]uint64{0, f.Index})
+		check.Derived(r, l, f.Place()).Violated(property.ExactCut, check.WithHarm(property.DataLost, v))
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"mirrorsim/checkers/internal/fact"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -178,13 +179,14 @@ func (x *failureHasCause) check(f *fact.StateStored, r *check.Reporter) {
 	if write.causes&reasonsOf(f.Reason) != 0 {
 		return
 	}
+	subject := f.Subject(symptom.GroundlessFailure).On(write.writer).InState(record.Failed)
 	claim := fmt.Sprintf("%s: %s stored FAILED", f, f.Ledger.Name(write.writer))
 	missing := "it gave no reason"
 	if f.Reason != record.NoReason && int(f.Reason) < record.NumReasons {
 		claim += " with reason " + f.Reason.Token()
 		missing = "that takes " + causeOf[f.Reason] + ", and it has met none since it last failed or made progress"
 	}
-	r.Violated(property.LegalState, f.Violation(write.index, claim, missing))
+	r.Violated(property.LegalState, f.Violation(subject, write.index, claim, missing))
 }
 
 func (x *failureHasCause) clone() failureHasCause {

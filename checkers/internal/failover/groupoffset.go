@@ -5,11 +5,13 @@ import (
 	"math"
 	"slices"
 
+	"mirrorsim/checkers/internal/about"
 	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/internal/fact"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -81,9 +83,10 @@ func (x *groupOffset) stored(f *fact.OffsetStored, r *check.Reporter) {
 	runBegan := max(f.Began, f.Stop.Index)
 	for _, c := range x.commits {
 		if restarted := f.By == record.CommitLower && runBegan > c.index; c.group == f.Group && c.lowerTo < 0 && !restarted {
+			subject := commitSubject(f, symptom.OverwrittenCommit)
 			claim := fmt.Sprintf("offset %d was committed after STOPPED", c.offset)
 			class := check.Stored(r, l, f.Place().MirrorStates(), f.Place().Offset(f.Group))
-			class.Violated(property.GroupOffset, f.Violation(c.index, claim, describeCommit(f)+", overwriting it"))
+			class.Violated(property.GroupOffset, f.Violation(subject, c.index, claim, describeCommit(f)+", overwriting it"))
 		}
 	}
 	switch log := l.LeaderLog(f.Part, f.Cluster); {
@@ -93,8 +96,8 @@ func (x *groupOffset) stored(f *fact.OffsetStored, r *check.Reporter) {
 	default:
 		class := offsetCheck(r, f.At, f.Group)
 		class.Exercised(property.GroupOffset)
-		if problem := x.misplaced(f, log); problem != "" {
-			class.Violated(property.GroupOffset, f.Violation(0, describeCommit(f), problem))
+		if s, problem := x.misplaced(f, log); s != symptom.None {
+			class.Violated(property.GroupOffset, f.Violation(commitSubject(f, s), 0, describeCommit(f), problem))
 		}
 	}
 }
@@ -104,12 +107,16 @@ func offsetCheck(r *check.Reporter, a fact.At, group id.Node) check.Class {
 	return check.Derived(r, a.Ledger, a.Place(), a.Place().Offset(group))
 }
 
+func commitSubject(f *fact.OffsetStored, s symptom.Symptom) about.Subject {
+	return f.Subject(s).Client(f.Group).At(f.Offset).InEpoch(f.Epoch)
+}
+
 func describeCommit(f *fact.OffsetStored) string {
 	return fmt.Sprintf("the mirror committed offset %d (leader epoch %d) for group %s in %s", f.Offset, f.Epoch, f.Ledger.Name(f.Group), f)
 }
 
-// misplaced says what is wrong with the place of a mirror's commit in the leader's log, or returns "".
-func (x *groupOffset) misplaced(f *fact.OffsetStored, log *ledger.Shadow) string {
+// misplaced says what is wrong with the place of a mirror's commit in the leader's log, or returns symptom.None.
+func (x *groupOffset) misplaced(f *fact.OffsetStored, log *ledger.Shadow) (s symptom.Symptom, problem string) {
 	high := log.HighWatermark // a new leader's may lag behind its predecessor's
 	for _, b := range f.History.Below(f.Offset) {
 		if b.Held && b.Committed > 0 && b.Fate == committed.None {
@@ -122,24 +129,24 @@ func (x *groupOffset) misplaced(f *fact.OffsetStored, log *ledger.Shadow) string
 	}
 	switch {
 	case f.Offset > high:
-		return fmt.Sprintf("that is above the high watermark %d", high)
+		return symptom.CommitAboveHighWatermark, fmt.Sprintf("that is above the high watermark %d", high)
 	case x.wasInLog(f, log, raised):
-		return "" // the log start offset has moved since
+		return symptom.None, "" // the log start offset has moved since
 	case f.Offset < log.Start:
-		return fmt.Sprintf("that is below the log start offset %d", log.Start)
+		return symptom.CommitBelowLogStart, fmt.Sprintf("that is below the log start offset %d", log.Start)
 	case hadNoEpoch, f.Offset == log.Start && (f.Epoch >= 0 || raised):
-		return ""
+		return symptom.None, ""
 	case f.Offset == log.Start:
-		return "that is the log start offset, and the group committed no lower offset at the source"
+		return symptom.WrongCommit, "that is the log start offset, and the group committed no lower offset at the source"
 	}
 	for _, e := range slices.Backward(log.Log) {
 		if b := e.Batch; b.Base < f.Offset && b.LeaderEpoch == f.Epoch {
 			break
 		} else if b.Base < f.Offset && e.Now != nil { // a copied gap has the epoch before it
-			return "the preceding batch is at " + ledger.Contents(b)
+			return symptom.CommitInOtherEpoch, "the preceding batch is at " + ledger.Contents(b)
 		}
 	}
-	return ""
+	return symptom.None, ""
 }
 
 // lastClamp returns the latest clamp, or one that contains no offset.
@@ -181,9 +188,10 @@ func (x *groupOffset) reportOvertaken(f *fact.Head, last int64, r *check.Reporte
 		if c.lowerTo < 0 || last < c.lowerTo {
 			return false
 		}
+		subject := f.Subject(symptom.WrongCommit).Client(c.group).At(c.offset)
 		claim := fmt.Sprintf("the mirror committed offset %d for group %s in %s after the log was truncated to offset %d",
 			c.offset, f.Ledger.Name(c.group), f, c.lowerTo)
-		offsetCheck(r, f.At, c.group).Violated(property.GroupOffset, f.Violation(c.index, claim, "it did not lower it"))
+		offsetCheck(r, f.At, c.group).Violated(property.GroupOffset, f.Violation(subject, c.index, claim, "it did not lower it"))
 		return true
 	})
 }
@@ -200,13 +208,15 @@ func checkResumed(f *fact.Resumed, r *check.Reporter) {
 	if resumed.ByCommit {
 		action = "committed"
 	}
+	subject := f.Subject(symptom.SkippedRecords).Client(f.Group).Batch(resumed.First).Counting(int(resumed.Skipped))
 	claim := fmt.Sprintf("group %s %s offset %d in %s", f.Ledger.Name(f.Group), action, resumed.At, f)
 	contradiction := fmt.Sprintf("it skipped %s that it never read, starting with %s",
 		ledger.Several(resumed.Skipped, "record", "records"), ledger.Contents(resumed.First))
 	if resumed.Withheld {
+		subject = subject.Shows(symptom.WithheldRecords)
 		contradiction += ", which was withheld from it as aborted and is now committed"
 	}
-	class.Violated(property.GroupOffset, f.Violation(0, claim, contradiction))
+	class.Violated(property.GroupOffset, f.Violation(subject, 0, claim, contradiction))
 }
 
 func (x *groupOffset) appendState(dst []byte) []byte {

@@ -8,6 +8,7 @@ import (
 	"mirrorsim/checkers/internal/fact"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -85,8 +86,9 @@ func (x *legalState) history(entry fact.Entry) *entryHistory {
 func checkTransition(f *fact.StateStored, r *check.Reporter) {
 	from, to, names := f.From, f.Value.State, f.Ledger.Topology.Names
 	if r.Exercised(property.LegalState); from != to && (int(to) >= record.States || ledger.LegalFrom[to]&(1<<from) == 0) {
+		subject := f.Subject(symptom.IllegalTransition).InState(to)
 		r.Violated(property.LegalState,
-			f.Violation(0, fmt.Sprintf("%s: coordinator %s stored %s → %s for leader epoch %d", f, f.Ledger.Name(f.Node),
+			f.Violation(subject, 0, fmt.Sprintf("%s: coordinator %s stored %s → %s for leader epoch %d", f, f.Ledger.Name(f.Node),
 				from.Name(names), to.Name(names), f.Value.LeaderEpoch), "that is an illegal transition"))
 	}
 }
@@ -95,7 +97,8 @@ func checkMarkersCommitted(f *fact.StateRequested, r *check.Reporter) {
 	log := f.Part.Replicas[f.Node]
 	if b := log.Newest(); f.From == record.Stopping && f.Value.State == record.Stopped && b != nil && !b.IsData() && f.SinceStop(b) {
 		if r.Exercised(property.LegalState); log.HighWatermark <= b.Last && b.Origin.Node == f.Node && b.LeaderEpoch == f.Value.LeaderEpoch {
-			r.Violated(property.LegalState, f.Violation(b.Origin.Event, f.Replica(f.Node)+" asked to store STOPPED",
+			subject := f.Subject(symptom.PrematureCommit).On(f.Node).Batch(b)
+			r.Violated(property.LegalState, f.Violation(subject, b.Origin.Event, subject.Replica()+" asked to store STOPPED",
 				fmt.Sprintf("its %s is not committed: the high watermark is %d", ledger.Spell(b), log.HighWatermark)))
 		}
 	}
@@ -127,7 +130,8 @@ func (h *entryHistory) checkFenced(f *fact.Head, epoch int32, what string, r *ch
 		h.highest, h.highestAt = epoch, f.Index
 		return
 	}
-	class.Violated(property.LegalState, f.Violation(h.highestAt, fmt.Sprintf("%s: a write from leader epoch %d was committed", f, h.highest),
+	claim := fmt.Sprintf("%s: a write from leader epoch %d was committed", f, h.highest)
+	class.Violated(property.LegalState, f.Violation(f.Subject(symptom.StaleState), h.highestAt, claim,
 		fmt.Sprintf("a stale write of %s from leader epoch %d took effect after it at coordinator %s", what, epoch, f.Ledger.Name(f.Node))))
 }
 
@@ -167,8 +171,9 @@ func (h *entryHistory) checkAnswer(f *fact.StateFact, since uint64, got, could s
 			could += fmt.Sprintf(" %s#%d", v.State.State.Name(names), v.StateEpoch)
 		}
 	}
+	subject := f.Subject(symptom.StaleState).On(f.Node).InState(f.Value.State)
 	claim := fmt.Sprintf("%s: %s %s %s#%d", f, f.Ledger.Name(f.Node), got, f.Value.State.Name(names), f.Value.StateEpoch)
-	class.Violated(property.LegalState, f.Violation(since, claim, could))
+	class.Violated(property.LegalState, f.Violation(subject, since, claim, could))
 }
 
 func (x *legalState) appendState(dst []byte) []byte {

@@ -9,6 +9,7 @@ import (
 	"mirrorsim/checkers/internal/fact"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/record"
 )
@@ -67,9 +68,10 @@ func (x *loweredOffsets) check(f *fact.Appended, h *committed.History, r *check.
 			}
 			seen = append(seen, g.Group)
 			if (b.Committed < x.index || g.Origin == record.CommitLower) && limit < g.Offset && g.Offset <= x.end {
-				claim := f.Replica(f.Node) + " mirrored " + ledger.Spell(f.Batch) + " after a truncation"
+				subject := f.Subject(symptom.WrongCommit).On(f.Node).Client(g.Group.Client).Batch(f.Batch)
+				claim := subject.Replica() + " mirrored " + ledger.Spell(f.Batch) + " after a truncation"
 				contradiction := fmt.Sprintf("group %s still has offset %d from before it", f.Ledger.Name(g.Group.Client), g.Offset)
-				offsetCheck(r, f.At, g.Group.Client).Violated(property.GroupOffset, f.Violation(x.index, claim, contradiction))
+				offsetCheck(r, f.At, g.Group.Client).Violated(property.GroupOffset, f.Violation(subject, x.index, claim, contradiction))
 			}
 		}
 	}

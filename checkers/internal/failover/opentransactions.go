@@ -7,6 +7,7 @@ import (
 	"mirrorsim/checkers/internal/fact"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -69,7 +70,8 @@ func (x *noOpenTransaction) checkOpen(f *fact.Head, r *check.Reporter) {
 				if x.cancelled { // any other stop aborts the transaction, whatever its coordinator knows
 					class = check.Derived(r, f.Ledger, at, at.Producer(t.Producer()))
 				}
-				class.Violated(property.NoOpenTransaction, f.Violation(t.Index, fmt.Sprintf("%s is STOPPED at offset %d", f, x.limit),
+				subject := f.Subject(symptom.OpenTransaction).On(id.Node(n)).At(x.limit).Transaction(t.First)
+				class.Violated(property.NoOpenTransaction, f.Violation(subject, t.Index, fmt.Sprintf("%s is STOPPED at offset %d", f, x.limit),
 					fmt.Sprintf("on ISR member %s %s is still open", f.Ledger.Name(id.Node(n)), ledger.SpellTxn(t))))
 			}
 		}
@@ -77,10 +79,12 @@ func (x *noOpenTransaction) checkOpen(f *fact.Head, r *check.Reporter) {
 }
 
 func reportBlockedStop(f *fact.StopBlocked, r *check.Reporter) {
+	subject := f.Subject(symptom.BlockedStop).On(f.Node)
 	transaction, why, since := "a transaction of producer "+ledger.Num(f.Producer), "", f.Index
 	log := f.Part.Replicas[f.Node]
 	for i := range log.Open {
 		if t := &log.Open[i]; t.Producer() == f.Producer {
+			subject = subject.Transaction(t.First)
 			transaction, why, since = ledger.SpellTxn(t), whyUnmarked(log, f.Producer, t.First), t.Index
 			break
 		}
@@ -88,7 +92,7 @@ func reportBlockedStop(f *fact.StopBlocked, r *check.Reporter) {
 	class := check.Derived(r, f.Ledger, f.Place())
 	class.Exercised(property.NoOpenTransaction)
 	class.Violated(property.NoOpenTransaction,
-		f.Violation(since, "the stop of "+f.Replica(f.Node)+" has to abort "+transaction, "it has given up and stays in STOPPING"+why))
+		f.Violation(subject, since, "the stop of "+subject.Replica()+" has to abort "+transaction, "it has given up and stays in STOPPING"+why))
 }
 
 // whyUnmarked says why a log has no marker for the producer's transaction that begins at offset first, as a suffix of a sentence.
@@ -109,10 +113,11 @@ func (x *noOpenTransaction) checkStable(f *fact.Head, r *check.Reporter) {
 	overdue := x.stopped && f.Current(f.Leader, log) && l.Now-max(x.at, check.UndisturbedSince(l, f.Cluster)) > stableBound
 	due := overdue && f.ISR.Len() >= int(l.Topics[f.Part.Topic].MinISR[f.Cluster])
 	if due && log.LastStable() < x.limit && (!x.cancelled || len(log.Open) == 0 || log.Open[0].First >= x.limit) {
+		subject := f.Subject(symptom.StuckLastStableOffset).On(f.Leader).At(log.LastStable())
 		claim := fmt.Sprintf("the last stable offset of %s is still %d, %v after STOPPED was stored",
-			f.Replica(f.Leader), log.LastStable(), l.Now-x.at)
+			subject.Replica(), log.LastStable(), l.Now-x.at)
 		contradiction := fmt.Sprintf("it should have reached offset %d", x.limit)
-		check.Derived(r, l, f.Place()).Violated(property.NoOpenTransaction, f.Violation(x.index, claim, contradiction))
+		check.Derived(r, l, f.Place()).Violated(property.NoOpenTransaction, f.Violation(subject, x.index, claim, contradiction))
 	}
 }
 

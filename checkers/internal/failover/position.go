@@ -9,6 +9,7 @@ import (
 	"mirrorsim/checkers/internal/fact"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -49,9 +50,10 @@ func (x *positionDurable) observe(f fact.Fact, r *check.Reporter) {
 			class := check.Stored(r, f.Ledger, f.Place().MirrorEntry(f.Mirror))
 			class.Exercised(property.PositionDurable)
 			if !sameLME(f.Ledger, f.LME, s.lme) {
+				subject := f.Subject(symptom.WrongLME)
 				claim := fmt.Sprintf("the __mirror_state entry of %s had %s at STOPPED", f, describeLME(f.Ledger, s.lme))
 				contradiction := fmt.Sprintf("now it has %s at coordinator %s", describeLME(f.Ledger, f.LME), f.Ledger.Name(f.Node))
-				class.Violated(property.PositionDurable, f.Violation(s.index, claim, contradiction))
+				class.Violated(property.PositionDurable, f.Violation(subject, s.index, claim, contradiction))
 			}
 			s.lme = f.LME
 		} else if log := f.Log(); log != nil && !x.recorded {
@@ -86,12 +88,12 @@ func (x *positionDurable) seal(f *fact.StateFact, r *check.Reporter) {
 	if i := slices.IndexFunc(log.Log, func(e ledger.Entry) bool { return f.SinceStop(e.Batch) }); i >= 0 {
 		failover = log.Log[i].Batch.Base
 	}
-	matched, where := failover, fmt.Sprintf("the failover offset is %d", failover)
+	s, matched, where := symptom.WrongLME, failover, fmt.Sprintf("the failover offset is %d", failover)
 	if !f.Aligned {
 		if recorded {
 			matched = min(matched, logEnd)
 		}
-		matched = f.KnownCommon(matched)
+		s, matched = symptom.UnalignedLME, f.KnownCommon(matched)
 		where = fmt.Sprintf("alignment did not finish and the logs are known to match up to offset %d", matched)
 	}
 	want, current := expectedLME(l, log, matched), stored.Known && stored.Run == stop.Run
@@ -103,9 +105,10 @@ func (x *positionDurable) seal(f *fact.StateFact, r *check.Reporter) {
 	if stored.Known && !current {
 		stores += fmt.Sprintf(" from the earlier mirroring run %d", stored.Run)
 	}
+	subject := f.Subject(s).At(matched)
 	claim := fmt.Sprintf("%s is STOPPED and stores %s", f, stores)
 	contradiction := where + ", so it should store " + describeLME(l, want)
-	class.Violated(property.PositionDurable, f.Violation(0, claim, contradiction))
+	class.Violated(property.PositionDurable, f.Violation(subject, 0, claim, contradiction))
 }
 
 // expectedLME returns the LME of a log that was mirrored up to offset end.

@@ -9,6 +9,7 @@ import (
 	"mirrorsim/checkers/internal/fact"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -65,18 +66,20 @@ func (x *mirrorPrefix) check(f *fact.Head, source fact.At, i int, r *check.Repor
 	r.Exercised(property.MirrorPrefix)
 	b := entry.Batch
 	original, contiguous := l.Stood(f.Part, source.Cluster, b, after)
+	subject := f.Subject(symptom.DifferentRecords).On(f.Node).ComparedWith(source.Cluster).Batch(b)
 	has, problem := "", ""
 	switch {
 	case entry.Now == nil, original == nil && (b.Last < x.floor || l.Trimmed(f.Part, source.Cluster, b.Base)):
 	case original == nil:
 		problem = fmt.Sprintf("that batch was never committed at offset %d of the source %s", b.Base, source)
 	case !contiguous && after < b.Base:
+		subject = f.Subject(symptom.MissingRecord).On(f.Node).ComparedWith(source.Cluster).At(after)
 		has, problem = fmt.Sprintf("has a gap at offsets %d to %d", after, b.Base-1), fmt.Sprintf("the source %s had records there", source)
 	case compared(f.Cluster, f.Part.ID, b.Base) && !sameBytes(original, entry.Now):
 		problem = fmt.Sprintf("the batch at that offset of the source %s has different bytes", source)
 	}
 	if problem != "" {
-		r.Violated(property.MirrorPrefix, f.Violation(entry.Index, f.Replica(f.Node)+" "+cmp.Or(has, "has "+ledger.Contents(b)), problem))
+		r.Violated(property.MirrorPrefix, f.Violation(subject, entry.Index, subject.Replica()+" "+cmp.Or(has, "has "+ledger.Contents(b)), problem))
 	}
 	return problem == ""
 }

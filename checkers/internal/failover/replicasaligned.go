@@ -9,6 +9,7 @@ import (
 	"mirrorsim/checkers/internal/fact"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -137,7 +138,8 @@ func (x *replicasAligned) checkWaited(f *fact.Head, r *check.Reporter) {
 	r.Exercised(property.ReplicasAligned)
 	for _, g := range x.removed {
 		if n := holder(f.At, g.batch, f.ISR); n != id.None && !f.History.Holds(g.batch) && !f.SourceHas(g.batch) {
-			v := f.Violation(g.index, f.Replica(f.Node)+" asked to store MIRRORING",
+			subject := f.Subject(symptom.UntruncatedReplica).On(f.Node, n).Batch(g.batch)
+			v := f.Violation(subject, g.index, subject.Replica()+" asked to store MIRRORING",
 				fmt.Sprintf("ISR member %s has not yet truncated %s", f.Ledger.Name(n), ledger.Contents(g.batch)))
 			v.Harm = property.Hazard
 			check.Derived(r, f.Ledger, f.Place()).Violated(property.ReplicasAligned, v)
@@ -170,8 +172,10 @@ func (x *replicasAligned) check(f *fact.Head, from int64, r *check.Reporter) {
 			if g.everywhere || !leader.Holds(b) { // only a batch that is back on the leader can be damage
 				class = check.Structural(r)
 			}
-			class.Violated(property.ReplicasAligned, f.Violation(g.index, fmt.Sprintf("%s %s still has %s below the high watermark %d of leader %s",
-				who, f.Replica(n), ledger.Contents(b), leader.HighWatermark, l.Name(f.Leader)), "the leader truncated that batch to match the source"))
+			subject := f.Subject(symptom.UntruncatedReplica).On(n, f.Leader).Batch(b)
+			claim := fmt.Sprintf("%s %s still has %s below the high watermark %d of leader %s",
+				who, subject.Replica(), ledger.Contents(b), leader.HighWatermark, l.Name(f.Leader))
+			class.Violated(property.ReplicasAligned, f.Violation(subject, g.index, claim, "the leader truncated that batch to match the source"))
 		}
 	}
 }

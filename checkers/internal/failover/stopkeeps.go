@@ -9,6 +9,7 @@ import (
 	"mirrorsim/checkers/internal/fact"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/record"
 )
 
@@ -45,7 +46,8 @@ func (x *stopKeepsMirrored) check(f *fact.Truncated, r *check.Reporter) {
 				m.Batch.Transactional && !m.Batch.IsData() && m.Batch.ProducerID == b.ProducerID
 		}
 		if open := b.Transactional && b.IsData() && !slices.ContainsFunc(below[i+1:], ends); !open {
-			check.PerRecord(r, l, f.Place(), committed.Is(b)).Violated(property.StopKeepsMirrored, f.Violation(x.index,
+			subject := f.Subject(symptom.MissingRecord).On(f.Node).Batch(b)
+			check.PerRecord(r, l, f.Place(), committed.Is(b)).Violated(property.StopKeepsMirrored, f.Violation(subject, x.index,
 				fmt.Sprintf("broker %s truncated %s to offset %d during failover and lost %s", l.Name(f.Node), f, f.To, ledger.Contents(b)),
 				fmt.Sprintf("the batch was below the high watermark %d and not part of an open transaction", x.highWatermark)))
 			return

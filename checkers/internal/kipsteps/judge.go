@@ -4,10 +4,13 @@ import (
 	"fmt"
 	"slices"
 
+	"mirrorsim/checkers/internal/about"
 	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -34,7 +37,8 @@ func (j *judge) require(s step, holds bool, message string, values ...any) {
 	}
 	d := steps[s]
 	rule, mismatch := fmt.Sprintf("KIP step %s (%s)", d.number, d.name), fmt.Sprintf(message, values...)
-	v := ledger.Complaint(rule+" went wrong for "+j.place()+": "+mismatch, rule, mismatch, 0, j.e)
+	subject, place := j.place()
+	v := subject.Complaint(rule+" went wrong for "+place+": "+mismatch, rule, mismatch, 0, j.e)
 	v.Site = property.Site{Check: d.number + ": " + d.name, Cluster: j.cluster, Partition: j.e.Partition}
 	switch {
 	case !j.l.Topology.MayLackEvents || j.occurred.covers(d.needs):
@@ -69,19 +73,21 @@ func (j *judge) noteKind() {
 	j.doubtful = left
 }
 
-// place names the replica that the event is about, or else its topic.
-func (j *judge) place() string {
+// place returns the replica that the event is about, or else its topic, and its name.
+func (j *judge) place() (subject about.Subject, name string) {
 	names := j.l.Topology.Names
+	subject = about.Topic(symptom.WrongStep, j.cluster, j.e.Partition.Topic)
 	topic := names.Cluster(j.cluster) + "/" + names.Topic(j.e.Partition.Topic)
 	switch group := j.e.Kind.Group(); {
 	case j.e.Kind == event.IntentSeen:
-		return topic + " on broker " + j.l.Name(j.e.Node)
+		return subject.On(j.e.Node), topic + " on broker " + j.l.Name(j.e.Node)
 	case j.e.Kind == event.AclChanged:
-		return "cluster " + names.Cluster(j.cluster)
+		return subject.ACL(typed.AsAclChanged(j.e).ACL), "cluster " + names.Cluster(j.cluster)
 	case group == event.ReplicaEvents, group == event.MirrorEvents:
-		return j.l.Replica(j.l.Part(j.e.Partition), j.e.Node)
+		subject = check.Replica(j.l, symptom.WrongStep, j.l.Part(j.e.Partition), j.e.Node)
+		return subject, subject.Replica()
 	}
-	return topic
+	return subject, topic
 }
 
 // name returns a state's name in this revision.

@@ -7,6 +7,7 @@ import (
 	"mirrorsim/checkers/internal/outage"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -79,9 +80,10 @@ func (c *failoverAvailable) check(l *ledger.Ledger, stop pendingStop, result typ
 		if result.Code != wire.InvalidClusterMirrorState || repeated || state == record.Mirroring || state == record.Paused {
 			continue
 		}
-		cause := l.Where(pt, dst) + " is " + state.Name(l.Topology.Names) + " and cannot reach its source " + l.Topology.Names.Cluster(src)
+		subject := check.Partition(l, symptom.RefusedStop, pt, dst).InState(state)
+		cause := subject.Where() + " is " + state.Name(l.Topology.Names) + " and cannot reach its source " + l.Topology.Names.Cluster(src)
 		const effect = "the failover was refused with INVALID_CLUSTER_MIRROR_STATE"
-		r.Violated(property.FailoverAvailable, ledger.Complaint(cause+", and "+effect, cause, effect, stop.index, e))
+		r.Violated(property.FailoverAvailable, subject.Complaint(cause+", and "+effect, cause, effect, stop.index, e))
 	}
 }
 

@@ -4,9 +4,11 @@ import (
 	"cmp"
 	"slices"
 
+	"mirrorsim/checkers/internal/about"
 	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -112,8 +114,9 @@ func (c *noHotLoop) Observe(l *ledger.Ledger, e *event.Event, r *check.Reporter)
 	}
 	if bound := hotLoopBound + c.requests.allowance(cl, e.Partition, e.At); x.count > bound {
 		x.reported = true
+		subject, name := looping(l, cl, e)
 		more := "more than " + ledger.Num(int64(bound)) + " events during second " + ledger.Num(int64(x.second)-1)
-		r.Violated(property.NoHotLoop, ledger.Complaint(looping(l, cl, e)+" is in a busy loop: "+more+" of the run; the last was '"+
+		r.Violated(property.NoHotLoop, subject.On(e.Node).Complaint(name+" is in a busy loop: "+more+" of the run; the last was '"+
 			e.Kind.String()+"' on "+l.Name(e.Node),
 			"the first event of that second", more, x.first, e))
 	}
@@ -169,16 +172,18 @@ func (c *noHotLoop) of(l *ledger.Ledger, cl id.Cluster, e *event.Event) *busySec
 	return &c.beside[i].busySecond
 }
 
-// looping names what e counts for.
-func looping(l *ledger.Ledger, cl id.Cluster, e *event.Event) string {
-	on := " on " + l.Topology.Names.Cluster(cl)
+// looping returns what e counts for, and its name.
+func looping(l *ledger.Ledger, cl id.Cluster, e *event.Event) (subject about.Subject, name string) {
+	subject, on := about.Cluster(symptom.BusyLoop, cl), " on "+l.Topology.Names.Cluster(cl)
 	switch e.Kind {
 	case event.MirrorSynced:
-		return "the metadata sync of mirror " + l.Topology.Names.Mirror(e.Mirror) + on
+		return subject, "the metadata sync of mirror " + l.Topology.Names.Mirror(e.Mirror) + on
 	case event.GroupStored:
-		return "group " + l.Name(typed.AsGroupStored(e).Group) + on
+		group := typed.AsGroupStored(e).Group
+		return subject.Client(group), "group " + l.Name(group) + on
 	case event.GroupJoined:
-		return "group " + l.Name(e.Node) + on
+		return subject.Client(e.Node), "group " + l.Name(e.Node) + on
 	}
-	return l.Where(l.Part(e.Partition), cl)
+	subject = check.Partition(l, symptom.BusyLoop, l.Part(e.Partition), cl)
+	return subject, subject.Where()
 }

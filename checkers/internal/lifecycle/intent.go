@@ -6,6 +6,7 @@ import (
 	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -184,7 +185,8 @@ func (c *intentObeyed) appended(l *ledger.Ledger, mirrored typed.Appended, e *ev
 	cl := l.Cluster(e.Node)
 	h := c.halt(l, pt, cl)
 	if h.isStored && h.ran && h.node == e.Node {
-		r.Violated(property.IntentObeyed, ledger.Complaint(l.Replica(pt, e.Node)+" appended "+ledger.Spell(mirrored.Batch)+
+		subject := check.Replica(l, symptom.LateMirroring, pt, e.Node).Batch(mirrored.Batch).InState(h.stored)
+		r.Violated(property.IntentObeyed, subject.Complaint(subject.Replica()+" appended "+ledger.Spell(mirrored.Batch)+
 			" from the source in leader epoch "+ledger.Num(int64(mirrored.LeaderEpoch))+
 			", after "+h.stored.Name(l.Topology.Names)+" was stored and the fetcher was removed",
 			h.stored.Name(l.Topology.Names)+" is stored, and "+l.Name(e.Node)+" has removed its fetcher",
@@ -196,7 +198,8 @@ func (c *intentObeyed) appended(l *ledger.Ledger, mirrored typed.Appended, e *ev
 			continue
 		}
 		if since := max(x.at, check.UndisturbedSince(l, cl), h.trouble); e.At-since > intentBound {
-			r.Violated(property.IntentObeyed, ledger.Complaint(l.Replica(pt, e.Node)+" appended "+ledger.Spell(mirrored.Batch)+" from the source "+
+			subject := check.Replica(l, symptom.LateMirroring, pt, e.Node).Batch(mirrored.Batch)
+			r.Violated(property.IntentObeyed, subject.Complaint(subject.Replica()+" appended "+ledger.Spell(mirrored.Batch)+" from the source "+
 				(e.At-x.at).String()+" after it saw the desired state '"+l.Topics[pt.Topic].Seen[e.Node].String()+
 				"', and no fault explains the delay",
 				l.Name(e.Node)+" saw the desired state change to "+l.Topics[pt.Topic].Seen[e.Node].String(),

@@ -5,6 +5,7 @@ import (
 	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/record"
@@ -51,10 +52,11 @@ func (noLoopChecker) Observe(l *ledger.Ledger, e *event.Event, r *check.Reporter
 	if from != c {
 		return
 	}
+	subject := check.Replica(l, symptom.MirrorLoop, pt, e.Node).Batch(appended.Batch)
 	b := ledger.Contents(appended.Batch)
-	r.Violated(property.NoLoop, ledger.Complaint(l.Replica(pt, e.Node)+" appended "+b+" from its source "+l.Topology.Names.Cluster(first)+
+	r.Violated(property.NoLoop, subject.Complaint(subject.Replica()+" appended "+b+" from its source "+l.Topology.Names.Cluster(first)+
 		", but the batch has come back through a mirror loop: "+path, l.Where(pt, first)+" mirrored "+b+" and is still mirroring",
-		l.Replica(pt, e.Node)+" appended "+b+" from its source", pt.In[first].Began, e))
+		subject.Replica()+" appended "+b+" from its source", pt.In[first].Began, e))
 }
 
 // hasMirrored reports whether a cluster holds the records of b, and has copied them from its source in its present run.

@@ -5,6 +5,7 @@ import (
 	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/record"
@@ -57,9 +58,10 @@ func (readOnlyChecker) Observe(l *ledger.Ledger, e *event.Event, r *check.Report
 		return // the mirror was deleted while a late PREPARING was being stored, and no leader has acted on that
 	}
 	if o := &l.Was.Op; o.TookReadOnly(result.BaseOffset) {
-		where, aligning := l.Where(pt, result.Cluster), record.Preparing.Name(l.Topology.Names)
+		subject := check.Partition(l, symptom.WriteToMirror, pt, result.Cluster).Client(e.Node).At(result.BaseOffset)
+		where, aligning := subject.Where(), record.Preparing.Name(l.Topology.Names)
 		class.Violated(property.ReadOnly,
-			ledger.Complaint(where+" acknowledged offset "+ledger.Num(result.BaseOffset)+" to "+l.Name(e.Node)+
+			subject.Complaint(where+" acknowledged offset "+ledger.Num(result.BaseOffset)+" to "+l.Name(e.Node)+
 				" with acks=all, although the batch was appended while the partition was read-only, between "+aligning+" and STOPPED",
 				aligning+" was stored before the append", l.Name(result.Broker)+" acknowledged the batch", o.Called, e))
 	}
@@ -79,7 +81,8 @@ func judgeAppend(l *ledger.Ledger, pt *ledger.Part, b *record.Batch, e *event.Ev
 	if s.Knows {
 		knows = "last read the state " + s.Known.Name(l.Topology.Names)
 	}
-	r.Violated(property.ReadOnly, ledger.Complaint(l.Replica(pt, e.Node)+" accepted a client write at "+ledger.Spell(b)+
+	subject := check.Replica(l, symptom.WriteToMirror, pt, e.Node).Batch(b).Desiring(seen)
+	r.Violated(property.ReadOnly, subject.Complaint(subject.Replica()+" accepted a client write at "+ledger.Spell(b)+
 		", although the broker knows that the topic is mirrored (desired state: "+seen.String()+") and "+knows,
 		"the broker sees the desired state "+seen.String()+" and "+knows, "the broker appended "+ledger.Spell(b), 0, e))
 }
@@ -93,8 +96,9 @@ func judgeLocalMarker(l *ledger.Ledger, pt *ledger.Part, b *record.Batch, e *eve
 	}
 	class := check.Derived(r, l, depend.At(l.Cluster(e.Node), pt.ID))
 	if class.Exercised(property.ReadOnly); cp.Copy {
+		subject := check.Replica(l, symptom.WriteToMirror, pt, e.Node).Batch(b).InState(cp.State)
 		copied := "the log is a copy of its source, in state " + cp.State.Name(l.Topology.Names)
-		took := l.Replica(pt, e.Node) + " accepted a marker from its own cluster's transaction coordinator at " + ledger.Spell(b)
-		class.Violated(property.ReadOnly, ledger.Complaint(took+", although "+copied, copied, took, cp.Began, e))
+		took := subject.Replica() + " accepted a marker from its own cluster's transaction coordinator at " + ledger.Spell(b)
+		class.Violated(property.ReadOnly, subject.Complaint(took+", although "+copied, copied, took, cp.Began, e))
 	}
 }

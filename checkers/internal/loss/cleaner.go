@@ -6,6 +6,7 @@ import (
 	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -25,8 +26,9 @@ func checkCleaner(l *ledger.Ledger, pt *ledger.Part, e *event.Event, r *check.Re
 		stable = min(stable, max(l.Cut[0].Batch.Base, s.Start)) // LastStable no longer sees the batch that e removed
 	}
 	if cleaned.End > stable {
+		subject := check.Replica(l, symptom.WrongDeletion, pt, e.Node).At(cleaned.End)
 		r.Violated(property.Durability,
-			check.WithHarm(property.Hazard, ledger.Complaint(where+" was compacted up to offset "+ledger.Num(cleaned.End)+
+			check.WithHarm(property.Hazard, subject.Complaint(where+" was compacted up to offset "+ledger.Num(cleaned.End)+
 				", beyond its last stable offset "+ledger.Num(stable), "the last stable offset is "+ledger.Num(stable),
 				"compaction removed records up to offset "+ledger.Num(cleaned.End), 0, e)))
 		return
@@ -42,8 +44,9 @@ func checkCleaner(l *ledger.Ledger, pt *ledger.Part, e *event.Event, r *check.Re
 		why = wronglyRevived(s, expiredTombstones(l, pt, e, cleaned))
 	}
 	if why != "" {
+		subject := check.Replica(l, symptom.WrongDeletion, pt, e.Node).Batch(l.Cut[0].Now)
 		did := "the cleaner of " + where + " compacted " + ledger.Contents(l.Cut[0].Now)
-		r.Violated(property.Durability, ledger.Complaint(did+", but "+why, why, did, l.Cut[0].Index, e))
+		r.Violated(property.Durability, subject.Complaint(did+", but "+why, why, did, l.Cut[0].Index, e))
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -66,19 +67,24 @@ func (c *durability) Observe(l *ledger.Ledger, e *event.Event, r *check.Reporter
 		}
 	}
 	for _, m := range l.Missing {
-		reportLost(l, depend.At(cl, pt.ID), check.StandingReplica(l, pt, cl), m.Ack, e.Index, r)
+		reportLost(l, pt, cl, check.StandingBroker(l, pt, cl), m.Ack, e.Index, r)
 	}
 }
 
-func reportLost(l *ledger.Ledger, at depend.Place, replica string, a ledger.Ack, index uint64, r *check.Reporter) {
-	class := check.PerRecord(r, l, at, committed.Is(a.Batch))
+// reportLost reports that the leader of a cluster, which may be id.None, lacks a committed batch.
+func reportLost(l *ledger.Ledger, pt *ledger.Part, c id.Cluster, broker id.Node, a ledger.Ack, index uint64, r *check.Reporter) {
+	class := check.PerRecord(r, l, depend.At(c, pt.ID), committed.Is(a.Batch))
+	subject := check.Partition(l, symptom.MissingRecord, pt, c).On(broker).Client(a.Client).Batch(a.Batch)
 	text := ledger.Spell(a.Batch) + ", which was committed"
 	if a.Client != id.None {
 		text = ledger.Spell(a.Batch) + ", which was acknowledged to " + l.Name(a.Client) + " with acks=all"
 	}
-	leader := "leader " + replica
-	v := property.Violation{Sentence: leader + " is missing the batch at " + text, Events: [2]uint64{a.Index, index}, Harm: property.DataLost,
-		Facts: [2]string{"the log had " + text, leader + " does not have the batch"}}
+	leader := "leader " + subject.Where()
+	if broker != id.None {
+		leader = "leader " + l.Replica(pt, broker)
+	}
+	facts := [2]string{"the log had " + text, leader + " does not have the batch"}
+	v := check.WithHarm(property.DataLost, subject.Violation(leader+" is missing the batch at "+text, facts, [2]uint64{a.Index, index}))
 	class.Violated(property.Durability, v)
 	if v.Sentence = "lost write: " + v.Sentence; a.Client != id.None {
 		class.Violated(property.LinearizableLog, v)
@@ -102,9 +108,10 @@ func (c *durability) startMoved(l *ledger.Ledger, pt *ledger.Part, cl id.Cluster
 		}
 	}
 	if logStart > allowed {
-		moved := l.Replica(pt, e.Node) + " moved its log start offset to " + ledger.Num(logStart)
+		subject := check.Replica(l, symptom.WrongDeletion, pt, e.Node).At(logStart)
+		moved := subject.Replica() + " moved its log start offset to " + ledger.Num(logStart)
 		asked := "no writable leader has deleted records at or above offset " + ledger.Num(allowed)
-		r.Violated(property.Durability, ledger.Complaint(moved+", but "+asked, asked, moved, 0, e))
+		r.Violated(property.Durability, subject.Complaint(moved+", but "+asked, asked, moved, 0, e))
 	}
 	highest := c.At(l, pt, cl)
 	*highest = max(*highest, logStart)
@@ -116,9 +123,10 @@ func (*durability) Finish(l *ledger.Ledger, r *check.Reporter) {
 		for c, cp := range pt.In {
 			for _, a := range cp.Acked {
 				if x := cp.History.Find(a.Batch); cp.Excuse != "" && x != nil && x.Held && !x.Expired && !l.Survives(pt, id.Cluster(c), a.Batch) {
-					gone := ledger.Spell(a.Batch) + " of " + l.Where(pt, id.Cluster(c))
-					check.Limit(r, cp.Excuse+" removed "+gone).Violated(property.Durability,
-						property.Violation{Sentence: "no replica has " + gone, Harm: property.DataLost})
+					subject := check.Partition(l, symptom.MissingRecord, pt, id.Cluster(c)).Batch(a.Batch)
+					gone := ledger.Spell(a.Batch) + " of " + subject.Where()
+					v := subject.Violation("no replica has "+gone, [2]string{}, [2]uint64{})
+					check.Limit(r, cp.Excuse+" removed "+gone).Violated(property.Durability, check.WithHarm(property.DataLost, v))
 				}
 			}
 			s := l.LeaderLog(pt, id.Cluster(c))
@@ -129,7 +137,7 @@ func (*durability) Finish(l *ledger.Ledger, r *check.Reporter) {
 				r.Exercised(property.LinearizableLog)
 				if x := cp.History.Find(a.Batch); cp.Lacks(&a, s) && x != nil && x.Held && x.Fate == committed.None && !x.Emptied &&
 					!x.Expired && !s.Mirrors(a.Batch) {
-					reportLost(l, depend.At(id.Cluster(c), pt.ID), l.Replica(pt, cp.Leader), a, 0, r)
+					reportLost(l, pt, id.Cluster(c), cp.Leader, a, 0, r)
 				}
 			}
 		}

@@ -9,6 +9,7 @@ import (
 	"mirrorsim/checkers/internal/owed"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -81,12 +82,14 @@ func lackedByCandidate(e replicaEvent, broker id.Node, x *owed.Record) property.
 	if e.part.In[e.cluster].ISR.Has(broker) {
 		role = "ISR member "
 	}
-	lacks := role + e.ledger.Replica(e.part, broker) + " lacks " + describeRecord(x)
+	subject := owedSubject(e, broker, x)
+	lacks := role + subject.Replica() + " lacks " + describeRecord(x)
 	if wasCompacted(e, x) {
+		subject = subject.Shows(symptom.CompactedKey)
 		lacks += " after compaction and has no newer record of its key"
 	}
 	const rule = "that record is committed, so a clean election could lose it"
-	return ledger.Complaint(lacks+", but "+rule, rule, lacks, x.Committed, e.Event)
+	return subject.Complaint(lacks+", but "+rule, rule, lacks, x.Committed, e.Event)
 }
 
 // firstCommitted returns an offset at or below the first record that the leader has committed by raising its high watermark from the

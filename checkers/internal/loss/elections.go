@@ -6,6 +6,7 @@ import (
 	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -113,9 +114,10 @@ func (c *elections) elected(l *ledger.Ledger, pt *ledger.Part, cl id.Cluster, e 
 	outside := cause == event.UncleanElection || cause == event.CleanElection && !electable.Has(change.Leader)
 	allowed := cause == event.UncleanElection && (x.unclean || l.Topics[pt.Topic].AllowsUnclean(cl))
 	if c.recorded && outside && !allowed {
-		did := l.Replica(pt, change.Leader) + " was elected although it was neither in the ISR nor eligible"
+		subject := check.Replica(l, symptom.UnsafeISR, pt, change.Leader)
+		did := subject.Replica() + " was elected although it was neither in the ISR nor eligible"
 		const rule = "neither the topic's config nor a request allowed an unclean election"
-		r.Violated(property.Durability, check.WithHarm(property.Hazard, ledger.Complaint(did+", but "+rule, rule, did, 0, e)))
+		r.Violated(property.Durability, check.WithHarm(property.Hazard, subject.Complaint(did+", but "+rule, rule, did, 0, e)))
 	}
 }
 
@@ -135,8 +137,9 @@ func (c *elections) joined(l *ledger.Ledger, pt *ledger.Part, members id.Set, by
 		default:
 			continue
 		}
-		did := l.Replica(pt, id.Node(i)) + " joined the ISR"
-		r.Violated(property.Durability, check.WithHarm(property.Hazard, ledger.Complaint(did+", but "+why, why, did, 0, e)))
+		subject := check.Replica(l, symptom.UnsafeISR, pt, id.Node(i))
+		did := subject.Replica() + " joined the ISR"
+		r.Violated(property.Durability, check.WithHarm(property.Hazard, subject.Complaint(did+", but "+why, why, did, 0, e)))
 	}
 }
 
@@ -151,9 +154,10 @@ func (c *elections) learned(l *ledger.Ledger, pt *ledger.Part, cl id.Cluster, e 
 	leader := l.Log(s.Leader, pt.ID)
 	deleting := leader != nil && highWatermark <= leader.Start // logs are not compared below the leader's start
 	if x := cp.History.Find(s.Log[i].Batch); x != nil && x.Committed == 0 && !x.Emptied && !deleting {
-		did := l.Replica(pt, e.Node) + " raised its high watermark to " + ledger.Num(highWatermark)
+		subject := check.Replica(l, symptom.PrematureCommit, pt, e.Node).Batch(x.Batch)
+		did := subject.Replica() + " raised its high watermark to " + ledger.Num(highWatermark)
 		why := "no leader has committed " + ledger.Spell(x.Batch)
-		r.Violated(property.Durability, check.WithHarm(property.Hazard, ledger.Complaint(did+", but "+why, why, did, s.Log[i].Index, e)))
+		r.Violated(property.Durability, check.WithHarm(property.Hazard, subject.Complaint(did+", but "+why, why, did, s.Log[i].Index, e)))
 	}
 }
 
@@ -162,10 +166,11 @@ func (c *elections) acknowledged(l *ledger.Ledger, pt *ledger.Part, result typed
 	need := int(c.At(l, pt, result.Cluster).minISR)
 	for _, b := range pt.In[result.Cluster].History.At(result.BaseOffset) {
 		if c.recorded && b.Acked == e.Index && b.Replicas.Len() < need && !b.Expired {
+			subject := check.Partition(l, symptom.PrematureCommit, pt, result.Cluster).On(result.Broker).Client(e.Node).At(result.BaseOffset)
 			did := check.Acknowledged(l, pt, result, e.Node) + " at offset " + ledger.Num(result.BaseOffset) + " with acks=all"
 			has := "only " + ledger.Several(b.Replicas.Len(), "replica",
 				"replicas") + " had it and min.insync.replicas is " + ledger.Num(int64(need))
-			r.Violated(property.Durability, check.WithHarm(property.Hazard, ledger.Complaint(did+", but "+has, has, did, 0, e)))
+			r.Violated(property.Durability, check.WithHarm(property.Hazard, subject.Complaint(did+", but "+has, has, did, 0, e)))
 		}
 	}
 }
@@ -191,8 +196,9 @@ func (c *elections) brokerChanged(l *ledger.Ledger, e *event.Event, r *check.Rep
 	for _, pt := range l.Parts {
 		electable, s := pt.In[l.Cluster(broker)].Electable(), pt.Replicas[broker]
 		if restarted && s != nil && s.LostEnd > 0 && electable.Has(broker) && electable.Len() > 1 {
-			lost, kept := l.Replica(pt, broker)+" restarted with a shorter log", "the controller kept it in the ISR or eligible"
-			r.Violated(property.Durability, check.WithHarm(property.Hazard, ledger.Complaint(lost+", but "+kept, lost, kept, 0, e)))
+			subject := check.Replica(l, symptom.UnsafeISR, pt, broker)
+			lost, kept := subject.Replica()+" restarted with a shorter log", "the controller kept it in the ISR or eligible"
+			r.Violated(property.Durability, check.WithHarm(property.Hazard, subject.Complaint(lost+", but "+kept, lost, kept, 0, e)))
 		}
 	}
 }

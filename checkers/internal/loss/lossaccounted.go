@@ -4,11 +4,13 @@ import (
 	"fmt"
 	"slices"
 
+	"mirrorsim/checkers/internal/about"
 	"mirrorsim/checkers/internal/account"
 	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -114,10 +116,17 @@ func acknowledgement(pt *ledger.Part, x ledger.LostRecord) (ack *ledger.Ack, by 
 	return ack, by
 }
 
+// lostSubject starts the subject of a violation by the loss of x, which the final log of another cluster may show.
+func lostSubject(l *ledger.Ledger, s symptom.Symptom, pt *ledger.Part, x ledger.AccountEntry) about.Subject {
+	return check.Partition(l, s, pt, x.Cluster).ComparedWith(x.On).On(check.StandingBroker(l, pt, x.On))
+}
+
 func missingRecord(l *ledger.Ledger, pt *ledger.Part, x ledger.AccountEntry) property.Violation {
 	lost := record.Record{Key: x.Key, Value: x.Value}
-	what := ledger.Contents(&record.Batch{Base: x.Offset, Last: x.Offset, LeaderEpoch: x.Epoch, Records: []record.Record{lost}})
-	v := property.Violation{Site: property.Site{Check: "truncated", Cluster: x.Cluster, Partition: pt.ID}}
+	b := &record.Batch{Base: x.Offset, Last: x.Offset, LeaderEpoch: x.Epoch, Records: []record.Record{lost}}
+	what := ledger.Contents(b)
+	v := lostSubject(l, symptom.MissingRecord, pt, x).Batch(b).Violation("", [2]string{}, [2]uint64{})
+	v.Site = property.Site{Check: "truncated", Cluster: x.Cluster, Partition: pt.ID}
 	v.Facts[0] = l.Where(pt, x.Cluster) + " committed " + what
 	removed := ""
 	if ack, by := acknowledgement(pt, x.LostRecord); ack != nil {
@@ -128,6 +137,7 @@ func missingRecord(l *ledger.Ledger, pt *ledger.Part, x ledger.AccountEntry) pro
 	}
 	why := "no failover explains the loss"
 	if s := l.StandingLog(pt, x.On); s != nil && x.Offset < s.Start {
+		v.Detail.Symptom = symptom.HighLogStart
 		v.Site.Check, why = "below-log-start", "no failover or retention explains why that log starts at offset "+ledger.Num(s.Start)
 	}
 	v.Facts[1] = "the batch " + removed + "is missing from the final log of " + check.StandingReplica(l, pt, x.On)
@@ -137,7 +147,8 @@ func missingRecord(l *ledger.Ledger, pt *ledger.Part, x ledger.AccountEntry) pro
 
 // uncommittedBatch says that a client committed the transaction of b, and that the final log does not.
 func uncommittedBatch(l *ledger.Ledger, pt *ledger.Part, x ledger.AccountEntry, b *record.Batch) property.Violation {
-	v := property.Violation{Site: property.Site{Check: "uncommitted"}}
+	v := lostSubject(l, symptom.LostCommit, pt, x).Batch(b).Violation("", [2]string{}, [2]uint64{})
+	v.Site.Check = "uncommitted"
 	client := "its producer"
 	if ack, _ := acknowledgement(pt, x.LostRecord); ack != nil {
 		client, v.Events[0] = l.Name(ack.Client), ack.Index

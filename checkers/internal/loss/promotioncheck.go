@@ -5,11 +5,13 @@ import (
 	"fmt"
 	"slices"
 
+	"mirrorsim/checkers/internal/about"
 	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/internal/owed"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -82,7 +84,8 @@ func (c *promotionKeeps) checkReadable(e replicaEvent, r *check.Reporter) {
 	}
 	if len(blocked) > 0 {
 		batch := "the batch at offset " + ledger.Num(first)
-		v := missingAtPromotion(e, blocked, "cannot be read, because "+batch+" is corrupt", blocked[0].Committed)
+		subject := owedSubject(e, e.Node, &blocked[0]).Shows(symptom.UnreadableRecord)
+		v := missingAtPromotion(e, subject, blocked, "cannot be read, because "+batch+" is corrupt", blocked[0].Committed)
 		check.Limit(r, "a disk fault corrupted "+batch+" of "+e.ledger.Replica(e.part, e.Node)).Violated(property.PromotionKeeps, v)
 	}
 }
@@ -223,23 +226,31 @@ func compactedOn(e replicaEvent, x *owed.Record, source id.Cluster) bool {
 
 func lostAtPromotion(e replicaEvent, lost []owed.Record) property.Violation {
 	l, first := e.ledger, &lost[0]
+	subject := owedSubject(e, e.Node, first)
 	how, since := "is missing from its log", first.Committed
 	switch {
 	case wasCompacted(e, first) && first.Dropped != nil && compactedOn(e, first, first.Dropped.Source):
 		how = "was compacted on both clusters, each in favour of its own newer record, and the source's was not copied in time"
 	case wasCompacted(e, first):
-		how = "was compacted, and no newer record of its key is left"
+		subject, how = subject.Shows(symptom.CompactedKey), "was compacted, and no newer record of its key is left"
 	case e.log.Mirrors(first.Batch) && first.Offset >= e.log.Start:
-		how = "has lost its COMMIT marker"
+		subject, how = subject.Shows(symptom.LostCommit), "has lost its COMMIT marker"
 	case first.Dropped != nil && first.InGap:
+		subject = subject.On(first.Dropped.Leader)
 		how = "was dropped by broker " + l.Name(first.Dropped.Leader) + " to follow a source that had compacted it and then truncated the gap"
 	case first.Dropped != nil:
+		subject = subject.On(first.Dropped.Leader)
 		how = "was dropped by broker " + l.Name(first.Dropped.Leader) + " and not copied again"
 	}
 	if first.Dropped != nil {
 		since = first.Dropped.Index
 	}
-	return missingAtPromotion(e, lost, how, since)
+	return missingAtPromotion(e, subject, lost, how, since)
+}
+
+// owedSubject is an owed record that a broker lacks.
+func owedSubject(e replicaEvent, broker id.Node, x *owed.Record) about.Subject {
+	return check.Replica(e.ledger, symptom.MissingRecord, e.part, broker).Record(x.Offset, x.Record).InEpoch(x.Batch.LeaderEpoch)
 }
 
 func describeRecord(x *owed.Record) string {
@@ -247,9 +258,10 @@ func describeRecord(x *owed.Record) string {
 }
 
 // missingAtPromotion says that the leader does not serve the records. how says what happened to the first, after the event since.
-func missingAtPromotion(e replicaEvent, lost []owed.Record, how string, since uint64) property.Violation {
-	l, what := e.ledger, describeRecord(&lost[0])
-	promoted := fmt.Sprintf("%s became writable without %s that the cluster had committed", l.Replica(e.part, e.Node),
+func missingAtPromotion(e replicaEvent, subject about.Subject, lost []owed.Record, how string, since uint64) property.Violation {
+	what := describeRecord(&lost[0])
+	subject = subject.Counting(len(lost))
+	promoted := fmt.Sprintf("%s became writable without %s that the cluster had committed", subject.Replica(),
 		ledger.Several(len(lost), "record", "records"))
-	return ledger.Complaint(promoted+": "+what+" "+how, what+" "+how, promoted, since, e.Event)
+	return subject.Complaint(promoted+": "+what+" "+how, what+" "+how, promoted, since, e.Event)
 }

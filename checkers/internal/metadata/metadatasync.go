@@ -3,9 +3,11 @@ package metadata
 import (
 	"slices"
 
+	"mirrorsim/checkers/internal/about"
 	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -165,13 +167,12 @@ func (c *metadataSync) dueConfig(
 		here = "is " + record.ConfigText(k, y.Number)
 	}
 	topic := l.Topology.Names.Topic(t.ID)
-	r.Violated(property.MetadataSync,
-		property.Violation{Sentence: "config " + k.String() + " of topic " + topic + " has been " + record.ConfigText(k,
-			x.Number) + " on " +
-			l.Topology.Names.Cluster(src) + " since " + x.Since.String() + ", but on the destination " +
-			l.Topology.Names.Cluster(lists.Cluster) + " it " + here,
-			Facts: [2]string{k.String() + "=" + record.ConfigText(k, x.Number) + " was set at the source",
-				"the config " + here + " at the destination"}, Events: [2]uint64{x.Index, y.Index}})
+	value, names := record.ConfigText(k, x.Number), l.Topology.Names
+	sentence := "config " + k.String() + " of topic " + topic + " has been " + value + " on " + names.Cluster(src) +
+		" since " + x.Since.String() + ", but on the destination " + names.Cluster(lists.Cluster) + " it " + here
+	facts := [2]string{k.String() + "=" + value + " was set at the source", "the config " + here + " at the destination"}
+	subject := about.Topic(symptom.UnsyncedMetadata, lists.Cluster, t.ID).ComparedWith(src)
+	r.Violated(property.MetadataSync, subject.Violation(sentence, facts, [2]uint64{x.Index, y.Index}))
 }
 
 func (c *metadataSync) dueGrowth(l *ledger.Ledger, lists *ledger.SyncLists, src id.Cluster, t *ledger.Topic, r *check.Reporter) {
@@ -181,14 +182,12 @@ func (c *metadataSync) dueGrowth(l *ledger.Ledger, lists *ledger.SyncLists, src 
 	}
 	r.Exercised(property.MetadataSync)
 	if y.N < x.N {
-		topic := l.Topology.Names.Topic(t.ID)
-		r.Violated(property.MetadataSync,
-			property.Violation{Sentence: "topic " + topic + " has had " + ledger.Several(int64(x.N), "partition", "partitions") +
-				" on " + l.Topology.Names.Cluster(src) + " since " +
-				x.Since.String() + ", but has " + ledger.Num(int64(y.N)) + " on the destination " + l.Topology.Names.Cluster(lists.Cluster),
-				Facts: [2]string{"the source has " + ledger.Several(int64(x.N), "partition", "partitions"),
-					"the destination has " + ledger.Num(int64(y.N))},
-				Events: [2]uint64{x.Index, y.Index}})
+		names, there, here := l.Topology.Names, ledger.Several(int64(x.N), "partition", "partitions"), ledger.Num(int64(y.N))
+		sentence := "topic " + names.Topic(t.ID) + " has had " + there + " on " + names.Cluster(src) + " since " + x.Since.String() +
+			", but has " + here + " on the destination " + names.Cluster(lists.Cluster)
+		facts := [2]string{"the source has " + there, "the destination has " + here}
+		subject := about.Topic(symptom.UnsyncedMetadata, lists.Cluster, t.ID).ComparedWith(src)
+		r.Violated(property.MetadataSync, subject.Violation(sentence, facts, [2]uint64{x.Index, y.Index}))
 	}
 }
 
@@ -214,11 +213,12 @@ func (c *metadataSync) dueAcls(l *ledger.Ledger, lists *ledger.SyncLists, src id
 		r.Exercised(property.MetadataSync)
 		if x.There != y.There {
 			has := [...]string{"lacks the ACL", "has the ACL"}
-			r.Violated(property.MetadataSync, property.Violation{Sentence: "ACL " + l.Topology.Names.Acl(a.Word) + " is not synced by mirror " +
-				l.Topology.Names.Mirror(lists.Mirror) +
-				": " + l.Topology.Names.Cluster(src) + " " + has[id.Bit(x.There)] + ", but " + l.Topology.Names.Cluster(lists.Cluster) + " " +
-				has[id.Bit(y.There)], Harm: property.ConsumersAffected,
-				Facts: [2]string{"the source " + has[id.Bit(x.There)], "the destination " + has[id.Bit(y.There)]}, Events: [2]uint64{x.Index, y.Index}})
+			names, there, here := l.Topology.Names, has[id.Bit(x.There)], has[id.Bit(y.There)]
+			sentence := "ACL " + names.Acl(a.Word) + " is not synced by mirror " + names.Mirror(lists.Mirror) +
+				": " + names.Cluster(src) + " " + there + ", but " + names.Cluster(lists.Cluster) + " " + here
+			subject := about.Cluster(symptom.UnsyncedMetadata, lists.Cluster).ComparedWith(src).ACL(a.Word)
+			v := subject.Violation(sentence, [2]string{"the source " + there, "the destination " + here}, [2]uint64{x.Index, y.Index})
+			r.Violated(property.MetadataSync, check.WithHarm(property.ConsumersAffected, v))
 		}
 	}
 }

@@ -3,9 +3,11 @@ package metadata
 import (
 	"slices"
 
+	"mirrorsim/checkers/internal/about"
 	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -26,15 +28,18 @@ func (c *metadataSync) configWritten(l *ledger.Ledger, e *event.Event, r *check.
 		return
 	}
 	x := l.Topics[l.TopicIndex(e.Partition.Topic)].Config(src, k)
+	report := func(s symptom.Symptom, what string, index uint64) {
+		reportWrite(l, e, written(l, s, e), what, index, r)
+	}
 	switch {
 	case lists.Excluded[k]:
-		reportWrite(l, e, what+", which is excluded", x.Index, r)
+		report(symptom.SyncOfExcluded, what+", which is excluded", x.Index)
 	case !change.Set:
-		reportWrite(l, e, "deleted config "+k.String()+", although deletions must not be synced", x.Index, r)
+		report(symptom.NeedlessSync, "deleted config "+k.String()+", although deletions must not be synced", x.Index)
 	case l.Was.Config.Set && l.Was.Config.Number == change.Value:
-		reportWrite(l, e, what+" to "+record.ConfigText(k, change.Value)+", the value it already had", l.Was.Config.Index, r)
+		report(symptom.NeedlessSync, what+" to "+record.ConfigText(k, change.Value)+", the value it already had", l.Was.Config.Index)
 	case (!x.Set || x.Number != change.Value) && longSince(l, cl, src, x.Since):
-		reportWrite(l, e, what+" to "+record.ConfigText(k, change.Value)+", which is not the source's value", x.Index, r)
+		report(symptom.ForeignValue, what+" to "+record.ConfigText(k, change.Value)+", which is not the source's value", x.Index)
 		c.stale.add(l, e)
 	}
 }
@@ -86,17 +91,20 @@ func (c *metadataSync) aclWritten(l *ledger.Ledger, e *event.Event, r *check.Rep
 			}
 		}
 	}
+	report := func(s symptom.Symptom, what string, index uint64) {
+		reportWrite(l, e, written(l, s, e), what, index, r)
+	}
 	switch {
 	case !included:
-		reportWrite(l, e, what+", which is not in its include list", 0, r)
+		report(symptom.SyncOfExcluded, what+", which is not in its include list", 0)
 	case l.Was.ACL.There == change.Added:
-		reportWrite(l, e, what+", which changed nothing", l.Was.ACL.Index, r)
+		report(symptom.NeedlessSync, what+", which changed nothing", l.Was.ACL.Index)
 	case x.There != change.Added && longSince(l, cl, src, x.Since):
-		reportWrite(l, e, what+", which contradicts the source", x.Index, r)
+		report(symptom.ForeignValue, what+", which contradicts the source", x.Index)
 		c.stale.add(l, e)
 	case !mirrorsSome(l, cl, e.Mirror) && c.aclOrigins.undoesNewer(l, e):
 		// Only a mirror that copies a topic makes its source the authority over a newer change.
-		reportWrite(l, e, what+", undoing a user's newer change, although it mirrors no topic", l.Was.ACL.Index, r)
+		report(symptom.UndoneChange, what+", undoing a user's newer change, although it mirrors no topic", l.Was.ACL.Index)
 	default:
 		c.undone(l, change, e, what, x, r)
 	}
@@ -121,7 +129,7 @@ func (c *metadataSync) undone(
 		return
 	}
 	names := l.Topology.Names
-	reportWrite(l, e, what+", undoing a change that mirror "+names.Mirror(other)+" made", was.Index, r)
+	reportWrite(l, e, written(l, symptom.NeedlessSync, e), what+", undoing a change that mirror "+names.Mirror(other)+" made", was.Index, r)
 	r.Excused(property.MetadataSync, "mirrors "+names.Mirror(min(other, e.Mirror))+" and "+names.Mirror(max(other, e.Mirror))+" of "+
 		names.Cluster(cl)+" both include ACL "+names.Acl(change.ACL)+", and their sources disagree on it")
 }
@@ -160,14 +168,16 @@ func (c *metadataSync) halted(l *ledger.Ledger, e *event.Event, t id.Topic, what
 	if x.Desired[cl] == record.WantMirroring && x.Mirror[cl] == e.Mirror {
 		return
 	}
-	reportWrite(l, e, what+" for topic "+l.Topology.Names.Topic(t)+", whose desired state is "+x.Desired[cl].String(), x.DesiredBy[cl], r)
+	what += " for topic " + l.Topology.Names.Topic(t) + ", whose desired state is " + x.Desired[cl].String()
+	reportWrite(l, e, written(l, symptom.SyncOfIdleTopic, e).Desiring(x.Desired[cl]), what, x.DesiredBy[cl], r)
 }
 
 // haltedAcl judges that a topic of whose ACLs mirror-wide work has written one is not paused or stopped.
 func (c *metadataSync) haltedAcl(l *ledger.Ledger, e *event.Event, x *ledger.Topic, what string, r *check.Reporter) {
 	cl := l.Cluster(e.Node)
 	if d := x.Desired[cl]; d == record.WantPaused || d == record.WantStopped {
-		reportWrite(l, e, what+", although the desired state of "+l.Topology.Names.Topic(x.ID)+" is "+d.String(), x.DesiredBy[cl], r)
+		what += ", although the desired state of " + l.Topology.Names.Topic(x.ID) + " is " + d.String()
+		reportWrite(l, e, written(l, symptom.SyncOfIdleTopic, e).Desiring(d), what, x.DesiredBy[cl], r)
 	}
 }
 
@@ -179,7 +189,8 @@ func (c *metadataSync) stateStored(l *ledger.Ledger, e *event.Event, r *check.Re
 	}
 	r.Exercised(property.MetadataSync)
 	pt, cl := l.Part(e.Partition), l.Cluster(e.Node)
-	reportWrite(l, e, "made the promoted "+l.Where(pt, cl)+" FAILED and read-only, because the old source deleted the topic",
+	subject := check.Partition(l, symptom.GroundlessFailure, pt, cl).InState(record.Failed)
+	reportWrite(l, e, subject, "made the promoted "+subject.Where()+" FAILED and read-only, because the old source deleted the topic",
 		l.Topics[pt.Topic].DesiredBy[cl], r)
 }
 
@@ -187,12 +198,12 @@ func (c *metadataSync) stateStored(l *ledger.Ledger, e *event.Event, r *check.Re
 func (c *metadataSync) discovered(l *ledger.Ledger, e *event.Event, r *check.Reporter) {
 	r.Exercised(property.MetadataSync)
 	if l.Was.Desired != record.WantNone {
-		reportWrite(l, e, "started mirroring "+l.Topology.Names.Topic(e.Partition.Topic)+", whose desired state was already "+
-			l.Was.Desired.String(), l.Was.DesiredBy, r)
+		what := "started mirroring " + l.Topology.Names.Topic(e.Partition.Topic) + ", whose desired state was already " + l.Was.Desired.String()
+		reportWrite(l, e, written(l, symptom.NeedlessSync, e), what, l.Was.DesiredBy, r)
 	}
 	if byInclude, byExclude := l.TopicRejected(l.Cluster(e.Node), e.Mirror, e.Partition.Topic); byInclude || byExclude {
 		topic := l.Topology.Names.Topic(e.Partition.Topic)
-		reportWrite(l, e, "started mirroring "+topic+", which its topic lists reject", l.Was.DesiredBy, r)
+		reportWrite(l, e, written(l, symptom.SyncOfExcluded, e), "started mirroring "+topic+", which its topic lists reject", l.Was.DesiredBy, r)
 	}
 }
 
@@ -200,19 +211,29 @@ func (c *metadataSync) discovered(l *ledger.Ledger, e *event.Event, r *check.Rep
 func (c *metadataSync) excluded(l *ledger.Ledger, e *event.Event, r *check.Reporter) {
 	r.Exercised(property.MetadataSync)
 	stopped := "stopped " + l.Topology.Names.Topic(e.Partition.Topic)
+	subject := written(l, symptom.NeedlessSync, e)
 	switch _, byExclude := l.TopicRejected(l.Cluster(e.Node), e.Mirror, e.Partition.Topic); {
 	case !byExclude:
-		reportWrite(l, e, stopped+", which mirror.topics.exclude does not match", l.Was.DesiredBy, r)
+		reportWrite(l, e, subject, stopped+", which mirror.topics.exclude does not match", l.Was.DesiredBy, r)
 	case l.Was.Desired != record.WantMirroring:
-		reportWrite(l, e, stopped+", whose desired state was "+l.Was.Desired.String(), l.Was.DesiredBy, r)
+		reportWrite(l, e, subject, stopped+", whose desired state was "+l.Was.Desired.String(), l.Was.DesiredBy, r)
 	}
 }
 
+// written starts the subject of a violation by e, a write of the sync.
+func written(l *ledger.Ledger, s symptom.Symptom, e *event.Event) about.Subject {
+	subject := about.Topic(s, l.Cluster(e.Node), e.Partition.Topic)
+	if e.Kind == event.AclChanged {
+		return subject.ACL(typed.AsAclChanged(e).ACL)
+	}
+	return subject
+}
+
 // reportWrite reports what mirror-wide work should not have written; index is the event that shows why.
-func reportWrite(l *ledger.Ledger, e *event.Event, what string, index uint64, r *check.Reporter) {
+func reportWrite(l *ledger.Ledger, e *event.Event, subject about.Subject, what string, index uint64, r *check.Reporter) {
 	cluster, mirror := l.Topology.Names.Cluster(l.Cluster(e.Node)), l.Topology.Names.Mirror(e.Mirror)
 	r.Violated(property.MetadataSync,
-		check.WithHarm(syncHarm(l, e), ledger.Complaint("on cluster "+cluster+", the metadata sync of mirror "+mirror+" "+what,
+		check.WithHarm(syncHarm(l, e), subject.Complaint("on cluster "+cluster+", the metadata sync of mirror "+mirror+" "+what,
 			"the previous change", "mirror "+mirror+" "+what, index, e)))
 }
 

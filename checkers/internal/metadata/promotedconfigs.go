@@ -4,10 +4,12 @@ import (
 	"fmt"
 	"slices"
 
+	"mirrorsim/checkers/internal/about"
 	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/internal/retention"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -115,7 +117,7 @@ func (run *mirrorRun) intentChanged(l *ledger.Ledger, e *event.Event, src, dst i
 func (run *mirrorRun) check(l *ledger.Ledger, e *event.Event, src, dst id.Cluster, r *check.Reporter) {
 	for k := range l.Topics[l.TopicIndex(e.Partition.Topic)].ConfigLimit(src) {
 		c := configCheck{l, e, e.Mirror, src, dst, k}
-		run.require(c, " was promoted on "+l.Topology.Names.Cluster(dst), 0, r)
+		run.require(c, symptom.PromotedWithoutConfig, " was promoted on "+l.Topology.Names.Cluster(dst), 0, r)
 	}
 }
 
@@ -128,7 +130,7 @@ func (run *mirrorRun) checkRetention(l *ledger.Ledger, e *event.Event, m id.Mirr
 	}
 	effect := fmt.Sprintf(" deleted the records below offset %d by its own retention on %s,", moved.LogStart, l.Topology.Names.Cluster(dst))
 	for _, k := range retention.Keys {
-		run.require(configCheck{l, e, m, src, dst, k}, effect, property.DataLost, r)
+		run.require(configCheck{l, e, m, src, dst, k}, symptom.DeletedWithoutConfig, effect, property.DataLost, r)
 	}
 }
 
@@ -140,7 +142,7 @@ func (run *mirrorRun) checkPromotedRetention(l *ledger.Ledger, e *event.Event, d
 	effect := fmt.Sprintf(" was promoted on %s and deleted the records below offset %d,", l.Topology.Names.Cluster(dst),
 		typed.AsStartMoved(e).LogStart)
 	for _, k := range retention.Keys {
-		run.require(configCheck{l, e, run.mirror, run.source, dst, k}, effect, property.DataLost, r)
+		run.require(configCheck{l, e, run.mirror, run.source, dst, k}, symptom.PromotedWithoutConfig, effect, property.DataLost, r)
 	}
 }
 
@@ -154,7 +156,7 @@ type configCheck struct {
 }
 
 // require reports a config that the source had when the run began, and the copy lacks. did says what the topic did without it.
-func (run *mirrorRun) require(c configCheck, did string, harm property.Harm, r *check.Reporter) {
+func (run *mirrorRun) require(c configCheck, s symptom.Symptom, did string, harm property.Harm, r *check.Reporter) {
 	l := c.ledger
 	t, names := l.Topics[l.TopicIndex(c.event.Partition.Topic)], l.Topology.Names
 	want, got, lists := t.Config(c.src, c.key), t.Config(c.dst, c.key), syncLists(l, c.dst, c.mirror)
@@ -173,7 +175,8 @@ func (run *mirrorRun) require(c configCheck, did string, harm property.Harm, r *
 	if run.stale || recent {
 		class = check.Limit(r, "the brokers of "+names.Cluster(c.src)+" may not have known of "+config+" when mirroring started")
 	}
-	v := ledger.Complaint(effect+", which "+names.Cluster(c.src)+" had before mirroring started",
+	subject := about.Topic(s, c.dst, t.ID).ComparedWith(c.src)
+	v := subject.Complaint(effect+", which "+names.Cluster(c.src)+" had before mirroring started",
 		names.Cluster(c.src)+" has "+config, effect, want.Index, c.event)
 	class.Violated(property.PromotedConfigs, check.WithHarm(harm, v))
 }

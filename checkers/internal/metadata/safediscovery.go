@@ -1,9 +1,11 @@
 package metadata
 
 import (
+	"mirrorsim/checkers/internal/about"
 	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -39,8 +41,9 @@ func (safeDiscoveryChecker) Observe(l *ledger.Ledger, e *event.Event, r *check.R
 		}
 		cycle = names.Cluster(source) + "→" + cycle
 		if source == here {
+			subject := about.Topic(symptom.MirrorLoop, here, t.ID)
 			cause := "mirror " + names.Mirror(e.Mirror) + " on " + names.Cluster(here) + " discovered a copy of its own topic " + names.Topic(t.ID)
-			r.Violated(property.SafeDiscovery, ledger.Complaint(cause+", so no cluster in the cycle "+cycle+" accepts writes",
+			r.Violated(property.SafeDiscovery, subject.Complaint(cause+", so no cluster in the cycle "+cycle+" accepts writes",
 				names.Cluster(at)+" mirrors "+names.Cluster(here), cause, t.DesiredBy[at], e))
 			return
 		}

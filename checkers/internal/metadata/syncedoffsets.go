@@ -9,6 +9,7 @@ import (
 	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -123,8 +124,9 @@ func (x *syncedOffset) synced(l *ledger.Ledger, offset int64, e *event.Event, r 
 	case oldest != math.MaxInt64:
 		x.applied = oldest
 	case replacedBy != 0:
-		what := fmt.Sprintf("committed offset %d for group %s in %s", offset, l.Name(x.group), l.Where(pt, x.cluster))
-		reportOutdated(l, e, what, x.source, replacedBy, class)
+		subject := check.Partition(l, symptom.OutdatedSync, pt, x.cluster).Client(x.group).At(offset)
+		what := fmt.Sprintf("committed offset %d for group %s in %s", offset, l.Name(x.group), subject.Where())
+		reportOutdated(l, e, subject, what, x.source, replacedBy, class)
 	}
 }
 

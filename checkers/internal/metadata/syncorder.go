@@ -4,9 +4,11 @@ import (
 	"math"
 	"slices"
 
+	"mirrorsim/checkers/internal/about"
 	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -113,7 +115,7 @@ func (c *syncOrder) synced(l *ledger.Ledger, e *event.Event, copied metadataChan
 	}
 	outdated := value != copied.value && replacedBy != 0 // metadataSync reports a value that the source never had
 	if outdated {
-		reportOutdated(l, e, describeChange(l, e), source, replacedBy, check.Structural(r))
+		reportOutdated(l, e, written(l, symptom.OutdatedSync, e), describeChange(l, e), source, replacedBy, check.Structural(r))
 	}
 	return outdated
 }
@@ -128,11 +130,11 @@ func describeChange(l *ledger.Ledger, e *event.Event) string {
 }
 
 // reportOutdated reports the write e of a sync. index is the event in which the source replaced the value.
-func reportOutdated(l *ledger.Ledger, e *event.Event, what string, source id.Cluster, index uint64, c check.Class) {
+func reportOutdated(l *ledger.Ledger, e *event.Event, subject about.Subject, what string, source id.Cluster, index uint64, c check.Class) {
 	names := l.Topology.Names
 	wrote := "mirror " + names.Mirror(e.Mirror) + " " + what
 	sentence := "on cluster " + names.Cluster(l.Cluster(e.Node)) + ", the metadata sync of " + wrote +
 		", although it had already applied newer metadata of " + names.Cluster(source)
 	c.Violated(property.MetadataSync,
-		check.WithHarm(syncHarm(l, e), ledger.Complaint(sentence, "the source replaced that value", wrote, index, e)))
+		check.WithHarm(syncHarm(l, e), subject.Complaint(sentence, "the source replaced that value", wrote, index, e)))
 }

@@ -3,9 +3,11 @@ package metadata
 import (
 	"slices"
 
+	"mirrorsim/checkers/internal/about"
 	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 )
@@ -49,10 +51,11 @@ func (c *syncVersions) Observe(l *ledger.Ledger, e *event.Event, r *check.Report
 		*newest = acknowledgement{sync.Version, e.Index}
 	case sync.Version < newest.version && sync.Changed:
 		names := l.Topology.Names
+		subject := about.Cluster(symptom.LateSync, here).ComparedWith(sync.Source)
 		wrote := "mirror " + names.Mirror(sync.Mirror) + " changed a topic, a config or an ACL"
 		sentence := "on cluster " + names.Cluster(here) + ", the metadata sync of " + wrote + " by a late request, although a sync of " +
 			"newer metadata of " + names.Cluster(sync.Source) + " had been acknowledged"
 		check.Structural(r).Violated(property.MetadataSync,
-			check.WithHarm(property.Hazard, ledger.Complaint(sentence, "the newer sync was acknowledged", wrote, newest.index, e)))
+			check.WithHarm(property.Hazard, subject.Complaint(sentence, "the newer sync was acknowledged", wrote, newest.index, e)))
 	}
 }

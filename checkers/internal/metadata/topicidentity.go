@@ -7,6 +7,7 @@ import (
 	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -81,11 +82,12 @@ func checkOtherTopics(l *ledger.Ledger, pt *ledger.Part, from id.Cluster, append
 		if client && !called(x.In[from], appended.Batch) || !client && !x.In[from].History.Has(appended.Batch, nonEmpty) {
 			continue
 		}
+		subject := check.Replica(l, symptom.WrongTopic, pt, e.Node).Batch(appended.Batch)
 		where := l.Where(x, from)
 		fact := "the batch at " + ledger.Contents(appended.Batch) + " belongs to " + where
-		r.Violated(property.TopicIdentity, ledger.Complaint(l.Replica(pt, e.Node)+" appended "+ledger.Contents(appended.Batch)+" from "+where+
+		r.Violated(property.TopicIdentity, subject.Complaint(subject.Replica()+" appended "+ledger.Contents(appended.Batch)+" from "+where+
 			", which has a different topic id ("+ledger.Num(int64(x.ID.Topic))+", not "+ledger.Num(int64(pt.ID.Topic))+")", fact,
-			l.Replica(pt, e.Node)+" appended that batch", 0, e))
+			subject.Replica()+" appended that batch", 0, e))
 		return
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"mirrorsim/checkers/internal/about"
 	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
@@ -69,13 +70,6 @@ const (
 	Derived
 )
 
-// harms lists the anomalies whose harm is not that of their property.
-var harms = map[string]property.Harm{"lost-write": property.DataLost, "unseen": property.DataLost, "overdeleted": property.DataLost,
-	"log-gap": property.DataLost, "lost-commit": property.DataLost, "inconsistent-offsets": property.LogsDiverged,
-	"replica-differs": property.LogsDiverged, "foreign-write": property.LogsDiverged, "unsynced-records": property.LogsDiverged,
-	"unexplained-offset": property.ConsumersAffected, "unsynced-offset": property.ConsumersAffected,
-	"unexplained-acl": property.ConsumersAffected, "unsynced-acl": property.ConsumersAffected, "groundless-refusal": property.Unavailable}
-
 // Result is the verdict on a history.
 type Result struct {
 	Checks    [property.Count]uint64
@@ -128,9 +122,10 @@ type evidence struct {
 	class          Class
 }
 
-func (h *history) report(p property.ID, anomaly string, x evidence, format string, args ...any) *Anomaly {
-	v := property.Violation{Sentence: anomaly + ": " + fmt.Sprintf(format, args...), Harm: harms[anomaly],
-		Site: property.Site{Check: anomaly, Cluster: x.cluster, Partition: x.partition}}
+func (h *history) report(p property.ID, kind anomaly, x evidence, format string, args ...any) *Anomaly {
+	subject := about.Partition(h.Names, kind.symptom, x.cluster, x.partition)
+	v := subject.Violation(kind.name+": "+fmt.Sprintf(format, args...), [2]string{}, [2]uint64{})
+	v.Harm, v.Site = kind.harm, property.Site{Check: kind.name, Cluster: x.cluster, Partition: x.partition}
 	for i, at := range []int{min(x.earlier, x.later), max(x.earlier, x.later)} {
 		e := &h.events[at]
 		v.Facts[i], v.Events[i] = fmt.Sprintf("%v by %s at %v", e.Kind, h.Names.Node(e.Node), e.At), e.Index

@@ -33,9 +33,9 @@ func (h *history) checkConsumers() {
 		}
 		who := reader{h.placeOf(e), e.Node}
 		was := positions[who]
-		if anomaly := h.jump(was, offset, e); anomaly != "" {
-			h.report(property.ClientRecords, anomaly, evidence{who.place, was.at, at, Structural},
-				"%s was at offset %d of %s, and went on with offset %d", h.clientName(at), was.offset, h.placeName(who.place), offset)
+		if kind := h.jump(was, offset, e); kind != (anomaly{}) {
+			h.report(property.ClientRecords, kind, evidence{who.place, was.at, at, Structural},
+				"%s was at offset %d of %s, and went on with offset %d", h.clientName(at), was.offset, h.placeName(who.place), offset).at(was.offset)
 		}
 		next := position{offset: max(offset, 0), at: at}
 		switch e.Kind {
@@ -73,27 +73,27 @@ func consumerOffset(e *event.Event) (offset int64, ok bool) {
 	return 0, false
 }
 
-// jump names the anomaly of a consumer that was at one position and goes on with offset in e. It returns "" if there is none.
-func (h *history) jump(was position, offset int64, e *event.Event) string {
+// jump names the anomaly of a consumer that was at one position and goes on with offset in e. It returns the zero value if there is none.
+func (h *history) jump(was position, offset int64, e *event.Event) anomaly {
 	ahead := offset > was.offset
 	switch {
 	case e.Kind == event.OffsetFetched, offset == was.offset:
 	case e.Kind == event.ConsumerMoved && typed.AsConsumerMoved(e).Seek:
 	case e.Kind == event.OffsetValue:
 		if ahead {
-			return "commit-ahead"
+			return commitAhead
 		}
 	case e.Kind == event.ConsumerMoved && !was.resumed:
 		everywhere := place{anyCluster, e.Partition}
 		if ahead && !typed.AsConsumerMoved(e).ResetsToLatest && !h.trimmed(everywhere, offset-1, 0) {
-			return "poll-skip"
+			return pollSkip
 		}
 	case ahead:
-		return "poll-skip"
+		return pollSkip
 	default:
-		return "nonmonotonic-poll"
+		return nonmonotonicPoll
 	}
-	return ""
+	return anomaly{}
 }
 
 // checkCommits requires the offset that a member takes for committed to be the one that it sent.
@@ -119,7 +119,7 @@ func (h *history) checkCommits() {
 		if commit.Stage == event.Requested {
 			sent[who] = request{commit.Offset, at}
 		} else if asked, ok := sent[who]; ok && asked.offset != commit.Offset {
-			h.report(property.ClientMetadata, "unsent-commit", evidence{who.place, asked.at, at, Structural},
+			h.report(property.ClientMetadata, unsentCommit, evidence{who.place, asked.at, at, Structural},
 				"%s takes offset %d of %s for committed, but it sent %d", h.clientName(at), commit.Offset, h.placeName(who.place), asked.offset)
 		}
 	}
@@ -145,7 +145,7 @@ func (h *history) checkGroupEmpty(reset *call) {
 		if commit.stage == event.Requested {
 			sentLater[commit.key] = at > reset.returned
 		} else if commit.stage == event.Acknowledged && sentLater[commit.key] {
-			h.report(property.ClientMetadata, "reset-of-active-group", evidence{reset.place, reset.returned, at, Derived},
+			h.report(property.ClientMetadata, resetOfActiveGroup, evidence{reset.place, reset.returned, at, Derived},
 				"the offset of group %s for %s was reset while the group had a member", h.Names.Node(group), h.placeName(reset.place)).
 				dependsOn(reset.stored().Membership(group))
 			return

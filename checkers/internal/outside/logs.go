@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/record"
@@ -18,8 +19,8 @@ func (h *history) checkLog(r *read) {
 	}
 	x, next := evidence{r.place, r.at, r.at, Structural}, r.from
 	if r.from > 0 && !h.trimmed(cleaner, r.from-1, 0) {
-		h.report(property.ClientRecords, "overdeleted", x,
-			"%s starts at offset %d, beyond what retention or DeleteRecords asked for", h.readName(r), r.from)
+		h.report(property.ClientRecords, overdeleted, x,
+			"%s starts at offset %d, beyond what retention or DeleteRecords asked for", h.readName(r), r.from).readIn(r).at(r.from)
 	}
 	for _, b := range r.batches {
 		if b.Base <= next {
@@ -27,13 +28,14 @@ func (h *history) checkLog(r *read) {
 		}
 	}
 	if next < r.to && !h.compacted(cleaner, r, entry{}, 0, false) {
-		h.report(property.ClientRecords, "log-gap", x, "%s lacks offset %d, although the log was never compacted", h.readName(r), next)
+		h.report(property.ClientRecords, logGap, x,
+			"%s lacks offset %d, although the log was never compacted", h.readName(r), next).readIn(r).at(next)
 	}
 	for _, c := range h.cleanings {
 		if c.place == r.place && c.before > r.from && r == h.leaders[r.place] &&
 			h.replicated(c.request) && h.owned(r.place, h.stale(c.called), r.at) {
-			h.report(property.ClientMetadata, "undeleted-records", evidence{r.place, c.request.returned, r.at, Structural},
-				"DeleteRecords before offset %d succeeded, but %s starts at %d", c.before, h.readName(r), r.from)
+			h.report(property.ClientMetadata, undeletedRecords, evidence{r.place, c.request.returned, r.at, Structural},
+				"DeleteRecords before offset %d succeeded, but %s starts at %d", c.before, h.readName(r), r.from).readIn(r).at(c.before)
 		}
 	}
 }
@@ -63,8 +65,8 @@ func (h *history) checkReplica(r, leader *read) {
 	if r == leader || slices.ContainsFunc(h.Mirrors, unsteady) {
 		return
 	}
-	h.checkContains(property.ClientRecords, "replica-differs", r, leader, r.to, true)
-	h.checkContains(property.ClientRecords, "replica-differs", leader, r, leader.to, true)
+	h.checkContains(property.ClientRecords, replicaDiffers, r, leader, r.to, true)
+	h.checkContains(property.ClientRecords, replicaDiffers, leader, r, leader.to, true)
 	if leader.from == leader.to && h.mirrored(r.place, h.lastRound, r.at) {
 		return // the log was restarted at the source's log start offset, which followers learn later
 	}
@@ -74,13 +76,14 @@ func (h *history) checkReplica(r, leader *read) {
 			continue
 		}
 		if now.to < before.to && (!now.committed || now.to >= max(leader.firstKnown(), r.firstKnown())) {
-			x := evidence{r.place, before.at, now.at, Structural}
+			kind, x := nonmonotonicEnd, evidence{r.place, before.at, now.at, Structural}
 			if now.committed {
-				x.class = Derived
+				kind.symptom, x.class = symptom.StuckLastStableOffset, Derived
 			}
-			h.report(property.ClientRecords, "nonmonotonic-end", x,
+			h.report(property.ClientRecords, kind, x,
 				"%s ends at offset %d, but after a clean election %s ends at %d (read_committed=%t)",
-				h.readName(before), before.to, h.readName(now), now.to, now.committed).dependsOn(r.transactionAt(now.to))
+				h.readName(before), before.to, h.readName(now), now.to, now.committed).
+				readIn(before, now).at(now.to).dependsOn(r.transactionAt(now.to))
 			return
 		}
 	}

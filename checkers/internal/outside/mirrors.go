@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -120,9 +121,10 @@ func (h *history) hasMember(k key) bool {
 func (h *history) checkSynced(m *Mirror, copied, original answer) {
 	h.result.Checks[property.MirrorComplete]++
 	if k := copied.key; copied.value != original.value {
-		a := h.report(property.MirrorComplete, "unsynced-"+valueNames[k.kind], evidence{k.place, original.at, copied.at, Structural},
+		a := h.report(property.MirrorComplete, valueAnomaly("unsynced", symptom.UnsyncedMetadata, k),
+			evidence{k.place, original.at, copied.at, Structural},
 			"%s is %s, but %s on its source %s",
-			h.keyName(k), valueName(k, copied.value), valueName(k, original.value), h.Names.Cluster(original.key.cluster))
+			h.keyName(k), valueName(k, copied.value), valueName(k, original.value), h.Names.Cluster(original.key.cluster)).ofValue(k)
 		if k.kind != event.OffsetValue && h.loops(m, k, len(h.Mirrors)) {
 			a.Limit = "the operator left clusters mirroring each other, so they can swap a value forever"
 		}
@@ -143,15 +145,15 @@ func (h *history) checkCopy(description answer, copied, original *read) {
 		return
 	}
 	h.result.Checks[property.MirrorComplete]++
-	h.checkContains(property.MirrorComplete, "unsynced-records", copied, original, copied.to, true)
-	h.checkContains(property.MirrorComplete, "unsynced-records", original, copied, original.to, false)
+	h.checkContains(property.MirrorComplete, unsyncedRecords, copied, original, copied.to, true)
+	h.checkContains(property.MirrorComplete, unsyncedRecords, original, copied, original.to, false)
 	x := evidence{copied.place, original.at, copied.at, Structural}
 	described := typed.AsMirrorDescribed(&h.events[description.at])
 	if copied.to != original.to || copied.from < original.from {
-		h.report(property.MirrorComplete, "unsynced-range", x, "%s has offsets %d up to %d, but its source %s has %d up to %d",
-			h.placeName(copied.place), copied.from, copied.to, h.placeName(original.place), original.from, original.to)
+		h.report(property.MirrorComplete, unsyncedRange, x, "%s has offsets %d up to %d, but its source %s has %d up to %d",
+			h.placeName(copied.place), copied.from, copied.to, h.placeName(original.place), original.from, original.to).at(copied.from)
 	} else if !described.LagKnown || described.Lag != 0 {
-		h.report(property.ClientMetadata, "wrong-lag", evidence{copied.place, description.at, copied.at, Structural},
+		h.report(property.ClientMetadata, wrongLag, evidence{copied.place, description.at, copied.at, Structural},
 			"%s has all of its source's records, but DescribeMirrors shows lag %d (known: %t)",
 			h.placeName(copied.place), described.Lag, described.LagKnown)
 	}
@@ -168,10 +170,10 @@ func (h *history) checkDescription(a answer) {
 	x := evidence{a.key.place, first.at, a.at, Structural}
 	switch {
 	case a == first && resting && now.State != stateFor[now.Desired]:
-		h.report(property.ClientMetadata, "wrong-state", x,
+		h.report(property.ClientMetadata, wrongState, x,
 			"%s is described as %v, but its desired state is %v", h.placeName(x.place), now.State, now.Desired)
 	case before.State == record.Stopped && now.Desired == record.WantStopped && changed:
-		h.report(property.ClientMetadata, "forgotten-state", x,
+		h.report(property.ClientMetadata, forgottenState, x,
 			"%s was STOPPED with last mirrored epoch %d and offset %d, but a new coordinator says %v with %d and %d",
 			h.placeName(x.place), before.Epoch, before.Offset, now.State, now.Epoch, now.Offset)
 	}

@@ -52,7 +52,7 @@ func (h *history) checkRecords() {
 			// Two logs that share a batch, with its leader epoch, share everything before it.
 			last := r.batches[len(r.batches)-1]
 			if b := leader.batchAt(last.Base); b != nil && b.Same(last) && last.IsData() {
-				h.checkContains(property.ClientRecords, "poll-skip", r, leader, last.Last, false)
+				h.checkContains(property.ClientRecords, pollSkip, r, leader, last.Last, false)
 			}
 		}
 	}
@@ -81,9 +81,9 @@ func (h *history) checkSends() map[place][]ack {
 		}
 		sequenced := p.sameSession(s) && !h.trimmed(s.place, base, p.called) // which may delete the producer's state
 		if last := max(p.returned, s.returned); (sequenced || p.returned < s.called) && h.owned(s.place, h.stale(p.called), last) {
-			h.report(property.ClientRecords, "nonmonotonic-send", evidence{s.place, p.returned, s.returned, Derived},
+			h.report(property.ClientRecords, nonmonotonicSend, evidence{s.place, p.returned, s.returned, Derived},
 				"%s acknowledged a batch of %s at offset %d, and a later one at offset %d",
-				h.placeName(s.place), h.clientName(s.called), p.baseOffset, base).dependsOn(h.stateOf(s))
+				h.placeName(s.place), h.clientName(s.called), p.baseOffset, base).at(base).dependsOn(h.stateOf(s))
 		}
 	}
 	for _, list := range acks {
@@ -101,16 +101,16 @@ func (h *history) checkOrigins(r *read) {
 		promoted = r.at
 	}
 	for i, x := range r.entries {
-		flag := func(anomaly string, earlier int, class Class, why string) *Anomaly {
-			return h.report(property.ClientRecords, anomaly, evidence{r.place, earlier, r.at, class}, "%s has %s at offset %d, %s",
-				h.readName(r), recordName(x.record), x.offset, why)
+		flag := func(kind anomaly, earlier int, class Class, why string) *Anomaly {
+			return h.report(property.ClientRecords, kind, evidence{r.place, earlier, r.at, class}, "%s has %s at offset %d, %s",
+				h.readName(r), recordName(x.record), x.offset, why).readIn(r).ofRecord(x.offset, x.record)
 		}
 		if i > 0 && x.offset <= r.entries[i-1].offset {
-			flag("nonmonotonic-poll", r.at, Structural, "which does not follow the previous record's offset")
+			flag(nonmonotonicPoll, r.at, Structural, "which does not follow the previous record's offset")
 		}
 		sends := h.sendsOf[x.record]
 		if !slices.ContainsFunc(sends, func(s *send) bool { return s.partition == r.partition && s.called < r.at }) {
-			flag("phantom-record", r.at, Structural, "which no producer had sent to that partition")
+			flag(phantomRecord, r.at, Structural, "which no producer had sent to that partition")
 			continue
 		}
 		s := sends[len(sends)-1]
@@ -118,7 +118,7 @@ func (h *history) checkOrigins(r *read) {
 			continue // Kafka cannot recognize it as a retry
 		}
 		if s.cluster != r.cluster && sends[0].called > promoted {
-			flag("foreign-write", s.called, Structural, "which was sent to "+h.Names.Cluster(s.cluster)+" when this partition was not mirrored")
+			flag(foreignWrite, s.called, Structural, "which was sent to "+h.Names.Cluster(s.cluster)+" when this partition was not mirrored")
 		}
 		base := s.baseOffset
 		if !h.acknowledged(s) || !s.batch.HasProducer() || x.batch.Base == base {
@@ -127,7 +127,7 @@ func (h *history) checkOrigins(r *read) {
 		// Deleting a producer's last batch may also delete the state that detects its retries.
 		last := h.after(s.returned, h.transit)
 		if h.owned(s.place, h.stale(s.called), last) && !h.trimmed(s.place, min(base, x.offset), s.called) {
-			flag("duplicate", s.returned, Derived, "but its idempotent producer was acknowledged another offset").
+			flag(duplicate, s.returned, Derived, "but its idempotent producer was acknowledged another offset").
 				dependsOn(h.stateOf(s)).comparedWith(s.place)
 		}
 	}
@@ -144,17 +144,17 @@ func (h *history) checkAcks(r *read, acks []ack) {
 		if len(found) > 0 && found[0].record == a.record || r.whole && s.returned > h.lastRound || r.committed && !s.committed() {
 			continue
 		}
-		anomaly, from, last := "lost-write", s.called, max(s.returned, r.at)
+		kind, from, last := lostWrite, s.called, max(s.returned, r.at)
 		if !r.whole {
-			anomaly, from = "poll-skip", h.stale(min(s.called, r.at))
+			kind, from = pollSkip, h.stale(min(s.called, r.at))
 		}
 		switch {
 		case !h.owned(r.place, from, last):
 			continue
 		case len(found) > 0:
-			anomaly = "inconsistent-offsets"
+			kind = inconsistentOffsets
 		case a.offset >= r.to:
-			anomaly = "unseen"
+			kind = unseen
 		case a.offset < r.from && h.trimmed(r.place, a.offset, s.called), h.compacted(r.place, r, a.entry, s.called, r.whole):
 			continue
 		}
@@ -167,9 +167,9 @@ func (h *history) checkAcks(r *read, acks []ack) {
 		if r.committed && s.transaction != nil { // this reader is owed the record only by the commit
 			promised = max(promised, s.transaction.commit.returned)
 		}
-		missing := h.report(property.ClientRecords, anomaly, evidence{r.place, promised, r.at, class},
+		missing := h.report(property.ClientRecords, kind, evidence{r.place, promised, r.at, class},
 			"%s was acknowledged at offset %d, but is not there in %s (offsets %d up to %d)",
-			recordName(a.record), a.offset, h.readName(r), r.from, r.to)
+			recordName(a.record), a.offset, h.readName(r), r.from, r.to).readIn(r).ofRecord(a.offset, a.record)
 		missing.Offset = a.offset
 		if class == Derived {
 			missing.dependsOn(r.outcomesOf(a.entry)...)
@@ -178,7 +178,7 @@ func (h *history) checkAcks(r *read, acks []ack) {
 }
 
 // checkContains requires r to have the records that other has in r's range, below offset limit, unless they were compacted.
-func (h *history) checkContains(p property.ID, anomaly string, r, other *read, limit int64, strict bool) {
+func (h *history) checkContains(p property.ID, kind anomaly, r, other *read, limit int64, strict bool) {
 	everywhere := place{anyCluster, r.partition}
 	for _, x := range other.between(r.from, limit) {
 		found := r.between(x.offset, x.offset+1)
@@ -194,8 +194,9 @@ func (h *history) checkContains(p property.ID, anomaly string, r, other *read, l
 			if p == property.MirrorComplete && (len(found) > 0 || !h.compacted(r.place, r, x, sent, false)) {
 				class = PerRecord // a mirror can fetch the record, whatever became of others
 			}
-			missing := h.report(p, anomaly, evidence{r.place, min(r.at, other.at), max(r.at, other.at), class},
-				"%s has %s at offset %d, but %s does not", h.readName(other), recordName(x.record), x.offset, h.readName(r))
+			missing := h.report(p, kind, evidence{r.place, min(r.at, other.at), max(r.at, other.at), class},
+				"%s has %s at offset %d, but %s does not", h.readName(other), recordName(x.record), x.offset, h.readName(r)).
+				readIn(r, other).ofRecord(x.offset, x.record)
 			missing.Offset = x.offset
 			missing.comparedWith(other.place)
 			if class == Derived {

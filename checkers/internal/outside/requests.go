@@ -84,10 +84,10 @@ func (h *history) checkResult(c *call, api wire.API, name string) {
 	}
 	switch x := (evidence{c.place, c.called, c.returned, Structural}); {
 	case c.code == wire.OK && h.mustRefuse(c, api, from):
-		h.report(property.ClientMetadata, "wrongly-accepted", x, "%s accepted %s's %s although the topic was being mirrored",
+		h.report(property.ClientMetadata, wronglyAccepted, x, "%s accepted %s's %s although the topic was being mirrored",
 			h.Names.Cluster(c.cluster), h.clientName(c.called), name)
 	case c.code != wire.OK && !h.mayRefuse(c, api, from):
-		h.report(property.ClientMetadata, "groundless-refusal", x, "%s refused %s's %s with %v, which no earlier request explains",
+		h.report(property.ClientMetadata, groundlessRefusal, x, "%s refused %s's %s with %v, which no earlier request explains",
 			h.Names.Cluster(c.cluster), h.clientName(c.called), name, c.code)
 	}
 }

@@ -76,7 +76,7 @@ func (h *history) checkProducerIDs() {
 			if sameClient {
 				x.class = Derived
 			}
-			h.report(property.ClientTransactions, "duplicate-producer-id", x,
+			h.report(property.ClientTransactions, duplicateProducerID, x,
 				"%s gave producer id %d to %s with epoch %d, and then to %s with epoch %d",
 				h.Names.Cluster(got.Cluster), got.ProducerID, h.clientName(before), oldEpoch, h.clientName(at), got.ProducerEpoch).
 				dependsOn(x.stored().TransactionalID(e.Node))
@@ -88,7 +88,7 @@ func (h *history) checkProducerIDs() {
 func (h *history) checkCommit(s *send, commit *call) {
 	h.result.Checks[property.ClientTransactions]++
 	if s.code != wire.OK && !slices.ContainsFunc(s.batch.Records, func(r record.Record) bool { return len(h.sendsOf[r]) > 1 }) {
-		h.report(property.ClientTransactions, "partial-commit", evidence{s.place, s.returned, commit.returned, Structural},
+		h.report(property.ClientTransactions, partialCommit, evidence{s.place, s.returned, commit.returned, Structural},
 			"%s committed a transaction although its batch for %s failed with %v", h.clientName(s.called), h.placeName(s.place), s.code)
 	}
 	producer := h.events[s.called].Node
@@ -99,7 +99,7 @@ func (h *history) checkCommit(s *send, commit *call) {
 		}
 		initialized := func(e event.Event) bool { return e.Kind == event.ProducerIdReceived && e.Node == producer }
 		if !slices.ContainsFunc(h.events[c.called:commit.returned], initialized) {
-			h.report(property.ClientTransactions, "zombie-commit",
+			h.report(property.ClientTransactions, zombieCommit,
 				evidence{s.place, c.returned, commit.returned, Derived},
 				"%s committed a transaction on %s after it was fenced", h.clientName(s.called), h.placeName(s.place)).dependsOn(h.stateOf(s))
 		}
@@ -111,26 +111,27 @@ func (h *history) checkCommit(s *send, commit *call) {
 func (h *history) checkOutcome(r *read, x entry, s *send) {
 	h.result.Checks[property.ClientTransactions]++
 	t := s.transaction
-	flag := func(anomaly string, earlier int, why string) *Anomaly {
-		return h.report(property.ClientTransactions, anomaly, evidence{r.place, earlier, r.at, Derived}, "%s at offset %d in %s %s",
-			recordName(x.record), x.offset, h.readName(r), why).dependsOn(depend.SeenFrom(h.stateOf(s), r.stored()))
+	flag := func(kind anomaly, earlier int, why string) *Anomaly {
+		return h.report(property.ClientTransactions, kind, evidence{r.place, earlier, r.at, Derived}, "%s at offset %d in %s %s",
+			recordName(x.record), x.offset, h.readName(r), why).
+			readIn(r).ofRecord(x.offset, x.record).dependsOn(depend.SeenFrom(h.stateOf(s), r.stored()))
 	}
 	if r.committed && (t.commit == nil || t.commit.called > r.at) {
-		flag("aborted-read", s.called, "is visible to read_committed, but its producer had not asked to commit (G1a)")
+		flag(abortedRead, s.called, "is visible to read_committed, but its producer had not asked to commit (G1a)")
 	}
 	if r != h.leaders[s.place] || !h.owned(s.place, s.called, r.at) {
 		return
 	}
 	switch outcome := r.outcome(x); {
 	case s.committed() && t.commit.returned < h.lastRound && outcome != record.Commit:
-		flag("lost-commit", t.commit.returned, "is not committed, but its producer was told so")
+		flag(lostCommit, t.commit.returned, "is not committed, but its producer was told so")
 	case outcome == undecided:
-		flag("hanging-transaction", s.called, "belongs to a transaction that is still open after the transaction timeout")
+		flag(hangingTransaction, s.called, "belongs to a transaction that is still open after the transaction timeout")
 	case s.cluster != t.sends[0].cluster:
 	case t.outcome == undecided:
 		t.outcome, t.seen = outcome, r
 	case t.outcome != outcome:
-		flag("fractured-read", t.seen.at, "belongs to a transaction that is partly committed and partly aborted").comparedWith(t.seen.place)
+		flag(fracturedRead, t.seen.at, "belongs to a transaction that is partly committed and partly aborted").comparedWith(t.seen.place)
 	}
 }
 
@@ -142,12 +143,12 @@ func (h *history) checkIsolation(r *read) {
 	for _, e := range r.between(isolated.from, isolated.to) {
 		switch committed, visible := r.outcome(e) == record.Commit, len(isolated.between(e.offset, e.offset+1)) > 0; {
 		case visible && !committed:
-			h.report(property.ClientTransactions, "aborted-read", x,
+			h.report(property.ClientTransactions, abortedRead, x,
 				"%s at offset %d has no COMMIT marker, but %s returns it with read_committed (G1a)",
-				recordName(e.record), e.offset, h.readName(r))
+				recordName(e.record), e.offset, h.readName(r)).readIn(r).ofRecord(e.offset, e.record)
 		case committed && !visible:
-			h.report(property.ClientTransactions, "hidden-commit", x, "%s at offset %d is committed, but %s skips it with read_committed",
-				recordName(e.record), e.offset, h.readName(r))
+			h.report(property.ClientTransactions, hiddenCommit, x, "%s at offset %d is committed, but %s skips it with read_committed",
+				recordName(e.record), e.offset, h.readName(r)).readIn(r).ofRecord(e.offset, e.record)
 		}
 	}
 }
@@ -162,8 +163,9 @@ func (h *history) checkLastStable(r *read) {
 		return
 	}
 	flag := func(class Class, why string) {
-		h.report(property.ClientTransactions, "stuck-last-stable-offset", evidence{r.place, r.isolated.at, r.at, class},
-			"%s ends at offset %d with read_committed, %s", h.readName(r), stable, why).dependsOn(r.transactionAt(stable))
+		h.report(property.ClientTransactions, stuckLastStableOffset, evidence{r.place, r.isolated.at, r.at, class},
+			"%s ends at offset %d with read_committed, %s", h.readName(r), stable, why).
+			readIn(r).at(stable).dependsOn(r.transactionAt(stable))
 	}
 	b, original := r.batchAt(stable), h.caughtUpWith(r)
 	switch {

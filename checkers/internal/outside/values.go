@@ -6,6 +6,7 @@ import (
 
 	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -84,9 +85,9 @@ func (h *history) checkValues() {
 		if k.kind == event.OffsetValue {
 			x.class, stored = Derived, append(stored, k.stored().Offset(id.Node(k.name)))
 		}
-		h.report(property.ClientMetadata, "unexplained-"+valueNames[k.kind], x,
+		h.report(property.ClientMetadata, valueAnomaly("unexplained", symptom.ForeignValue, k), x,
 			"%s is %s, but the accepted requests leave it %s and no mirror was to change it",
-			h.keyName(k), valueName(k, a.value), valueName(k, last.value)).dependsOn(stored...)
+			h.keyName(k), valueName(k, a.value), valueName(k, last.value)).ofValue(k).dependsOn(stored...)
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -67,10 +68,9 @@ func checkConverged(l *ledger.Ledger, pt *ledger.Part, cl id.Cluster, r *check.R
 	if d.End == s.End && s.Equal(d, from, s.End, true) {
 		return
 	}
-	words, facts, events := l.Difference(pt, h.Source, h.Node, from, max(s.End, d.End))
-	r.Violated(property.Convergence,
-		property.Violation{Sentence: l.Replica(pt, h.Node) + " is MIRRORING with lag 0 at offset " + ledger.Num(h.End) +
-			", but differs from its source " + l.Replica(pt, h.Source) + ": " + words, Facts: facts, Events: events})
+	claim := l.Replica(pt, h.Node) + " is MIRRORING with lag 0 at offset " + ledger.Num(h.End) +
+		", but differs from its source " + l.Replica(pt, h.Source)
+	r.Violated(property.Convergence, check.Difference(l, pt, h.Node, h.Source, from, max(s.End, d.End), claim))
 }
 
 // mostIgnored is how many divergences a leader may hear while it waits to ask again for a state that was refused.
@@ -101,7 +101,8 @@ func checkStuck(l *ledger.Ledger, pt *ledger.Part, fetch typed.FetchAnswered, e 
 	if s.HighWatermark > d.HighWatermark {
 		return // its lag shows that it is behind
 	}
-	r.Violated(property.Convergence, ledger.Complaint(l.Replica(pt, fetcher)+" is MIRRORING with high watermark "+ledger.Num(d.HighWatermark)+
+	subject := check.Replica(l, symptom.EndlessDivergence, pt, fetcher).On(e.Node).ComparedWith(l.Cluster(e.Node)).At(fetch.FetchOffset)
+	r.Violated(property.Convergence, subject.Complaint(subject.Replica()+" is MIRRORING with high watermark "+ledger.Num(d.HighWatermark)+
 		" and shows no lag behind its source "+l.Replica(pt, e.Node)+" (high watermark "+ledger.Num(s.HighWatermark)+
 		"), but its fetch at offset "+ledger.Num(fetch.FetchOffset)+" keeps diverging",
 		"the mirror was already told that its fetch at offset "+ledger.Num(fetch.FetchOffset)+" diverges",

@@ -8,6 +8,7 @@ import (
 	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -97,8 +98,9 @@ func (x *describeCall) sample(l *ledger.Ledger, heard map[replicaID]int64) {
 func (x *describeCall) check(l *ledger.Ledger, described typed.MirrorDescribed, e *event.Event, r *check.Reporter) {
 	r.Exercised(property.ClientMetadata)
 	if !slices.ContainsFunc(x.lags, func(lag int64) bool { return described.Lag == lag || described.Lag == max(lag, 0) }) {
-		shown := "DescribeMirrors shows lag " + ledger.Num(described.Lag) + " for " + l.Where(l.Part(x.partition), x.cluster)
+		subject := check.Partition(l, symptom.WrongReport, l.Part(x.partition), x.cluster)
+		shown := "DescribeMirrors shows lag " + ledger.Num(described.Lag) + " for " + subject.Where()
 		was := fmt.Sprint("the leader's lags during the call were ", x.lags)
-		r.Violated(property.ClientMetadata, ledger.Complaint("wrong-lag: "+shown+", but "+was, was, shown, 0, e))
+		r.Violated(property.ClientMetadata, subject.Complaint("wrong-lag: "+shown+", but "+was, was, shown, 0, e))
 	}
 }

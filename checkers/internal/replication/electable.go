@@ -8,6 +8,7 @@ import (
 	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -97,7 +98,8 @@ func (c *electableComplete) check(l *ledger.Ledger, pt *ledger.Part, e *event.Ev
 		if cp.ISR.Has(n) {
 			role = "ISR member "
 		}
-		lacks := role + l.Replica(pt, n) + " lacks " + ledger.Contents(newest.Batch)
+		subject := check.Replica(l, symptom.MissingRecord, pt, n).Batch(newest.Batch)
+		lacks := role + subject.Replica() + " lacks " + ledger.Contents(newest.Batch)
 		const rule = "that batch is committed, so a clean election could lose it"
 		evidence := committed.Is(newest.Batch)
 		if newest.Last < s.Start { // it has deleted other records at these offsets, which only damage can have reused
@@ -107,7 +109,7 @@ func (c *electableComplete) check(l *ledger.Ledger, pt *ledger.Part, e *event.Ev
 		if damagePending(cp, newest) {
 			class = check.Limit(r, cp.Excuse)
 		}
-		class.Violated(property.ElectableComplete, ledger.Complaint(lacks+", but "+rule, rule, lacks, newest.Committed, e))
+		class.Violated(property.ElectableComplete, subject.Complaint(lacks+", but "+rule, rule, lacks, newest.Committed, e))
 	}
 }
 

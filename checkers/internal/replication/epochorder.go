@@ -4,6 +4,7 @@ import (
 	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/record"
@@ -42,7 +43,8 @@ func checkBatchEpoch(l *ledger.Ledger, pt *ledger.Part, s *ledger.Shadow, e *eve
 	b := typed.AsAppended(e).Batch
 	if b.Base < l.Was.End {
 		r.Exercised(property.EpochOrder)
-		r.Violated(property.EpochOrder, ledger.Complaint(l.Replica(pt, e.Node)+" appended "+ledger.Spell(b)+" below its log end offset "+
+		subject := check.Replica(l, symptom.EpochOutOfOrder, pt, e.Node).Batch(b)
+		r.Violated(property.EpochOrder, subject.Complaint(subject.Replica()+" appended "+ledger.Spell(b)+" below its log end offset "+
 			ledger.Num(l.Was.End),
 			"the log end offset is "+ledger.Num(l.Was.End), "the batch starts at offset "+ledger.Num(b.Base), 0, e))
 	}
@@ -52,8 +54,9 @@ func checkBatchEpoch(l *ledger.Ledger, pt *ledger.Part, s *ledger.Shadow, e *eve
 	}
 	r.Exercised(property.EpochOrder)
 	if before := s.Log[n-2].Batch; before.LeaderEpoch > b.LeaderEpoch {
-		r.Violated(property.EpochOrder, ledger.Complaint(
-			l.Replica(pt, e.Node)+" has offset "+ledger.Num(b.Base)+" in leader epoch "+ledger.Num(int64(b.LeaderEpoch))+
+		subject := check.Replica(l, symptom.EpochOutOfOrder, pt, e.Node).At(b.Base)
+		r.Violated(property.EpochOrder, subject.Complaint(
+			subject.Replica()+" has offset "+ledger.Num(b.Base)+" in leader epoch "+ledger.Num(int64(b.LeaderEpoch))+
 				", after the higher epoch "+
 				ledger.Num(int64(before.LeaderEpoch))+" at offset "+ledger.Num(before.Base),
 			"the log has "+ledger.Spell(before), "the broker appended "+ledger.Spell(b), s.Log[n-2].Index, e))
@@ -72,9 +75,10 @@ func checkAddedEpoch(l *ledger.Ledger, pt *ledger.Part, e *event.Event, r *check
 	if added.Epoch > before.Epoch && added.Start >= before.Start {
 		return
 	}
+	subject := check.Replica(l, symptom.WrongEpochCache, pt, e.Node).At(added.Start)
 	entry := entryText(ledger.Epoch{Epoch: added.Epoch, Start: added.Start})
-	r.Violated(property.EpochOrder, ledger.Complaint(
-		l.Replica(pt, e.Node)+" added the leader epoch cache entry "+entry+" after "+entryText(before)+
+	r.Violated(property.EpochOrder, subject.Complaint(
+		subject.Replica()+" added the leader epoch cache entry "+entry+" after "+entryText(before)+
 			"; epoch and start offset must both increase",
 		"the latest entry was "+entryText(before), "the entry "+entry+" was added", 0, e))
 }
@@ -83,8 +87,9 @@ func checkEpochCache(l *ledger.Ledger, pt *ledger.Part, s *ledger.Shadow, e *eve
 	cache := l.Report.Epochs
 	for i := 1; i < len(cache); i++ {
 		if cache[i].Epoch <= cache[i-1].Epoch || cache[i].Start <= cache[i-1].Start {
-			r.Violated(property.EpochOrder, ledger.Complaint(
-				l.Replica(pt, e.Node)+" has the leader epoch cache entry "+entryText(cache[i])+" after "+entryText(cache[i-1])+
+			subject := check.Replica(l, symptom.WrongEpochCache, pt, e.Node).At(cache[i].Start)
+			r.Violated(property.EpochOrder, subject.Complaint(
+				subject.Replica()+" has the leader epoch cache entry "+entryText(cache[i])+" after "+entryText(cache[i-1])+
 					"; epoch and start offset must both increase",
 				"the cache has "+entryText(cache[i-1]), "the next entry is "+entryText(cache[i]), e.Index, e))
 			return
@@ -113,8 +118,9 @@ func reportMismatch(
 	if k := len(cache); k > 0 {
 		says = "the entry " + entryText(cache[k-1])
 	}
-	r.Violated(property.EpochOrder, ledger.Complaint(
-		l.Replica(pt, e.Node)+" has offset "+ledger.Num(b.Base)+" in leader epoch "+ledger.Num(int64(b.LeaderEpoch))+
+	subject := check.Replica(l, symptom.WrongEpochCache, pt, e.Node).At(b.Base)
+	r.Violated(property.EpochOrder, subject.Complaint(
+		subject.Replica()+" has offset "+ledger.Num(b.Base)+" in leader epoch "+ledger.Num(int64(b.LeaderEpoch))+
 			", but its leader epoch cache has "+says,
 		"the log has "+ledger.Spell(b), "the cache has "+says, index, e))
 }

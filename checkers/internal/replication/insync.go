@@ -4,6 +4,7 @@ import (
 	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 )
 
@@ -29,10 +30,11 @@ func keepsCommitted(l *ledger.Ledger, pt *ledger.Part, e *event.Event, r *check.
 		if l.Cut[i].Now == nil || b.Last >= leader.HighWatermark || !leader.Holds(b) || leader.At(b.Base).Now == nil {
 			continue
 		}
-		lost := "ISR member " + l.Replica(pt, e.Node) + " discarded " + ledger.Contents(b)
+		subject := check.Replica(l, symptom.NeedlessTruncation, pt, e.Node).On(cp.Leader).Batch(b)
+		lost := "ISR member " + subject.Replica() + " discarded " + ledger.Contents(b)
 		held := "leader " + l.Name(cp.Leader) + " has that batch below its high watermark " + ledger.Num(leader.HighWatermark)
 		r.Violated(property.LogMatching,
-			check.WithHarm(property.NeedlessRecopy, ledger.Complaint(lost+", but "+held, held, lost, leader.At(b.Base).Index, e)))
+			check.WithHarm(property.NeedlessRecopy, subject.Complaint(lost+", but "+held, held, lost, leader.At(b.Base).Index, e)))
 		return
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -66,8 +67,9 @@ func (c *leaderEpoch) Observe(l *ledger.Ledger, e *event.Event, r *check.Reporte
 		}
 		r.Exercised(property.LeaderEpoch)
 		if epoch := typed.AsPartitionChanged(e).LeaderEpoch; epoch < l.Was.LeaderEpoch {
-			where := l.Where(pt, l.Cluster(e.Node))
-			r.Violated(property.LeaderEpoch, ledger.Complaint(where+" went from leader epoch "+ledger.Num(int64(l.Was.LeaderEpoch))+" back to "+
+			subject := check.Partition(l, symptom.EpochOutOfOrder, pt, l.Cluster(e.Node))
+			where := subject.Where()
+			r.Violated(property.LeaderEpoch, subject.Complaint(where+" went from leader epoch "+ledger.Num(int64(l.Was.LeaderEpoch))+" back to "+
 				ledger.Num(int64(epoch))+" in the metadata log",
 				"the leader epoch was "+ledger.Num(int64(l.Was.LeaderEpoch)), "the leader epoch is now "+ledger.Num(int64(epoch)), 0, e))
 		}
@@ -96,7 +98,8 @@ func (c *leaderEpoch) appended(l *ledger.Ledger, pt *ledger.Part, appended typed
 		}
 		r.Exercised(property.LeaderEpoch)
 		if a.node != e.Node {
-			r.Violated(property.LeaderEpoch, ledger.Complaint(l.Where(pt, l.Cluster(e.Node))+": "+l.Name(a.node)+" and "+l.Name(e.Node)+
+			subject := check.Replica(l, symptom.EpochOutOfOrder, pt, e.Node).On(a.node).At(appended.BaseOffset)
+			r.Violated(property.LeaderEpoch, subject.Complaint(subject.Where()+": "+l.Name(a.node)+" and "+l.Name(e.Node)+
 				" both appended as leader in leader epoch "+ledger.Num(int64(appended.LeaderEpoch))+
 				", the latter at offset "+ledger.Num(appended.BaseOffset),
 				l.Name(a.node)+" appended in leader epoch "+ledger.Num(int64(a.epoch)),
@@ -135,13 +138,15 @@ func (eraBoundaryChecker) Observe(l *ledger.Ledger, e *event.Event, r *check.Rep
 		}
 	}
 	if highest != nil && highest.Batch.LeaderEpoch >= b.LeaderEpoch {
-		r.Violated(property.EraBoundary, ledger.Complaint(l.Replica(pt, e.Node)+" wrote offset "+ledger.Num(b.Base)+
+		subject := check.Replica(l, symptom.EpochOutOfOrder, pt, e.Node).At(b.Base)
+		r.Violated(property.EraBoundary, subject.Complaint(subject.Replica()+" wrote offset "+ledger.Num(b.Base)+
 			", its first local batch after the failover, in leader epoch "+ledger.Num(int64(b.LeaderEpoch))+", which is not above epoch "+
 			ledger.Num(int64(highest.Batch.LeaderEpoch))+" at offset "+ledger.Num(highest.Batch.Base),
 			"the log already has "+ledger.Spell(highest.Batch), "the broker appended "+ledger.Spell(b), highest.Index, e))
 	}
 	if cp.Ended >= 0 && b.LeaderEpoch <= cp.Ended {
-		r.Violated(property.EraBoundary, ledger.Complaint(l.Replica(pt, e.Node)+" wrote offset "+ledger.Num(b.Base)+
+		subject := check.Replica(l, symptom.EpochOutOfOrder, pt, e.Node).At(b.Base)
+		r.Violated(property.EraBoundary, subject.Complaint(subject.Replica()+" wrote offset "+ledger.Num(b.Base)+
 			", its first batch since becoming writable, in leader epoch "+
 			ledger.Num(int64(b.LeaderEpoch))+", but cluster "+l.Topology.Names.Cluster(l.Cluster(e.Node))+
 			" was writable before and already used epochs up to "+ledger.Num(int64(cp.Ended)),

@@ -4,6 +4,7 @@ import (
 	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -91,11 +92,9 @@ func checkFetcher(l *ledger.Ledger, pt *ledger.Part, fetch typed.FetchAnswered, 
 	if s.Equal(o, from, fetch.FetchOffset, mirrored) {
 		return
 	}
-	words, facts, events := l.Difference(pt, e.Node, fetcher, from, fetch.FetchOffset)
-	r.Violated(property.LogMatching,
-		property.Violation{Sentence: l.Replica(pt, e.Node) + " reported no divergence to " + l.Replica(pt, fetcher) +
-			" at fetch offset " +
-			ledger.Num(fetch.FetchOffset) + ", but their logs differ: " + words, Facts: facts, Events: events})
+	claim := l.Replica(pt, e.Node) + " reported no divergence to " + l.Replica(pt, fetcher) +
+		" at fetch offset " + ledger.Num(fetch.FetchOffset) + ", but their logs differ"
+	r.Violated(property.LogMatching, check.Difference(l, pt, fetcher, e.Node, from, fetch.FetchOffset, claim))
 }
 
 // endsIn tells whether epoch is what a fetcher with this log names as its last: the newest entry of its cache, or the
@@ -125,14 +124,14 @@ func checkInSync(l *ledger.Ledger, pt *ledger.Part, cl id.Cluster, e *event.Even
 			r.Exercised(property.LogMatching)
 		}
 		if from < to && !s.Equal(o, from, to, false) {
-			words, facts, events := l.Difference(pt, n, id.Node(m), from, to)
-			r.Violated(property.LogMatching,
-				property.Violation{Sentence: "ISR member " + l.Replica(pt, id.Node(m)) + " differs from leader " + l.Name(n) +
-					" below the high watermark " + ledger.Num(s.HighWatermark) + ": " + words, Facts: facts, Events: events})
+			claim := "ISR member " + l.Replica(pt, id.Node(m)) + " differs from leader " + l.Name(n) +
+				" below the high watermark " + ledger.Num(s.HighWatermark)
+			r.Violated(property.LogMatching, check.Difference(l, pt, id.Node(m), n, from, to, claim))
 		}
 		if raised && o.End < s.HighWatermark && o.LostEnd < s.HighWatermark {
+			subject := check.Replica(l, symptom.PrematureCommit, pt, n).On(id.Node(m)).At(o.End)
 			r.Violated(property.LogMatching,
-				check.WithHarm(property.Hazard, ledger.Complaint("leader "+l.Replica(pt, n)+" raised its high watermark to "+
+				check.WithHarm(property.Hazard, subject.Complaint("leader "+subject.Replica()+" raised its high watermark to "+
 					ledger.Num(s.HighWatermark)+", but the log of ISR member "+l.Name(id.Node(m))+" ends at offset "+ledger.Num(o.End),
 					l.Name(id.Node(m))+"'s log ends at offset "+ledger.Num(o.End), "the high watermark is "+ledger.Num(s.HighWatermark), 0, e)))
 		}
@@ -163,7 +162,8 @@ func checkOwnReport(l *ledger.Ledger, pt *ledger.Part, own reportedLog, e *event
 	if sameOffsets {
 		says += " with different batches"
 	}
+	subject := check.Replica(l, symptom.WrongReport, pt, e.Node)
 	r.Violated(property.LogMatching,
-		check.WithHarm(property.Hazard, ledger.Complaint(l.Replica(pt, e.Node)+" reports "+says+", but its events add up to "+told,
+		check.WithHarm(property.Hazard, subject.Complaint(subject.Replica()+" reports "+says+", but its events add up to "+told,
 			"the replica's events add up to "+told, "the replica reports "+says, 0, e)))
 }

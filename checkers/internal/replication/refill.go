@@ -5,6 +5,7 @@ import (
 	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 )
@@ -24,8 +25,9 @@ func checkRefill(l *ledger.Ledger, pt *ledger.Part, e *event.Event, r *check.Rep
 		default:
 			continue
 		}
-		did := l.Replica(pt, e.Node) + " refilled a compaction gap with " + ledger.Contents(refilled)
-		r.Violated(property.LogMatching, ledger.Complaint(did+", but "+problem, problem, did, was.Index, e))
+		subject := check.Replica(l, symptom.WrongRefill, pt, e.Node).Batch(refilled)
+		did := subject.Replica() + " refilled a compaction gap with " + ledger.Contents(refilled)
+		r.Violated(property.LogMatching, subject.Complaint(did+", but "+problem, problem, did, was.Index, e))
 		return
 	}
 }

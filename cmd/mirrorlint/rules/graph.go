@@ -48,8 +48,10 @@ var graph = map[string][]string{
 
 	"checkers": with(family(families...), "checkers/internal/fact", "checkers/internal/outside", "checkers/linearize"),
 
+	"checkers/symptom":            {"model/id", "model/record"},
+	"checkers/internal/about":     with(observed, "checkers/property", "checkers/symptom"),
 	"checkers/internal/codes":     {"model/wire"},
-	"checkers/internal/fact":      with(judging, "checkers/ledger", "checkers/property"),
+	"checkers/internal/fact":      with(judging, "checkers/ledger", "checkers/property", "checkers/internal/about", "checkers/symptom"),
 	"checkers/internal/committed": observed,
 	"checkers/internal/depend":    with(observed, "checkers/internal/committed"),
 	"checkers/internal/owed":      with(observed, "checkers/internal/account"),
@@ -63,15 +65,16 @@ var graph = map[string][]string{
 	"checkers/internal/processing": with(observed, "checkers/internal/account"),
 	"checkers/internal/production": {"model/id"},
 	"checkers/internal/outside": {"checkers/internal/committed", "checkers/internal/depend", "checkers/internal/outage", "checkers/property",
-		"model/event/...", "model/id", "model/record", "model/wire"},
-	"checkers/internal/check":     with(judging, "checkers/internal/outage", "checkers/ledger", "checkers/property"),
-	"checkers/internal/checktest": with(observed, "checkers", "checkers/ledger", "checkers/property"),
-	"checkers/property":           observed,
+		"checkers/internal/about", "checkers/symptom", "model/event/...", "model/id", "model/record", "model/wire"},
+	"checkers/internal/check": with(judging, "checkers/internal/outage", "checkers/ledger", "checkers/property",
+		"checkers/internal/about", "checkers/symptom"),
+	"checkers/internal/checktest": with(observed, "checkers", "checkers/ledger", "checkers/property", "checkers/symptom"),
+	"checkers/property":           with(observed, "checkers/symptom"),
 	"checkers/ledger": with(judging, "checkers/internal/account", "checkers/internal/delivery", "checkers/internal/outage",
 		"checkers/internal/atomicity", "checkers/internal/processing", "checkers/internal/production", "checkers/internal/retention",
-		"checkers/internal/handover", "checkers/property"),
+		"checkers/internal/handover", "checkers/property", "checkers/internal/about", "checkers/symptom"),
 	"checkers/linearize": with(observed, "checkers/internal/codes", "checkers/internal/committed", "checkers/property",
-		"checkers/ledger"),
+		"checkers/ledger", "checkers/internal/about", "checkers/symptom"),
 
 	"checkers/internal/clients":     family(),
 	"checkers/internal/failover":    family("checkers/internal/fact"),
@@ -94,25 +97,26 @@ var graph = map[string][]string{
 	"scenarios/generate/internal/vary":        scenario("format"),
 	"scenarios/inject":                        scenario("format", "internal/mutate"),
 	"scenarios/corpus":                        scenario("catalogue"),
-	"scenarios/report": scenario("format", "history", "internal/result", "report/internal/inspect", "report/internal/scene",
+	"scenarios/report": scenario("internal/failure", "format", "history", "internal/result", "report/internal/inspect", "report/internal/scene",
 		"runner"),
-	"scenarios/report/webpage": scenario("explain", "format", "internal/result", "report/internal/inspect", "report/internal/scene",
+	"scenarios/report/webpage": scenario("internal/failure", "explain", "format", "internal/result", "report/internal/inspect", "report/internal/scene",
 		"internal/upstream", "internal/workaround", "runner"),
-	"scenarios/report/internal/scene":   scenario("format", "internal/result", "report/internal/inspect", "runner"),
+	"scenarios/report/internal/scene":   scenario("internal/failure", "format", "internal/result", "report/internal/inspect", "runner"),
 	"scenarios/report/internal/inspect": scenario("format", "runner"),
 	"scenarios/internal/result":         scenario("format", "internal/breach", "internal/result/internal/lag"),
-	"scenarios/shrink":                  scenario("format", "internal/shrinkrule", "runner"),
+	"scenarios/shrink":                  scenario("internal/failure", "format", "internal/shrinkrule", "runner"),
 	"scenarios/internal/shrinkrule":     scenario("format", "runner"),
 	"scenarios/sweep": scenario("apart", "atomicfile", "explain", "format", "generate", "internal/result", "report/webpage", "runner",
 		"internal/upstream", "shrink"),
-	"scenarios/explain": scenario("explain/internal/...", "findings", "format", "internal/declared", "internal/result", "runner", "shrink",
+	"scenarios/explain": scenario("internal/failure", "explain/internal/...", "findings", "format", "internal/declared", "internal/result", "runner", "shrink",
 		"internal/shrinkrule", "internal/upstream", "internal/workaround", "internal/writeup"),
-	"scenarios/explore": scenario("format", "runner"),
+	"scenarios/explore": scenario("internal/failure", "format", "runner"),
 	"scenarios/guide":   scenario("format", "generate", "runner"),
 	"scenarios/audit":   scenario("format", "internal/kafkalog"),
 	"scenarios/mirrortest": scenario("explain", "catalogue", "corpus", "findings", "format", "generate", "inject",
 		"internal/everypoll", "internal/fuzzrun", "internal/mutate", "report", "runner", "shrink", "sweep"),
 	"scenarios/internal/...":            scenario(),
+	"scenarios/internal/failure":        scenario("format"),
 	"scenarios/internal/upstream":       scenario("findings"),
 	"scenarios/internal/workaround":     scenario("findings", "format", "internal/writeup"),
 	"scenarios/internal/mutate":         scenario("format", "generate", "runner"),
@@ -128,12 +132,12 @@ var graph = map[string][]string{
 	"scenarios/internal/testenv":         {"cmd/testdefaults"},
 	"scenarios/plan/internal/kafkaadmin": scenario("format", "plan/internal/kafkastate"),
 	"scenarios/plan/internal/planwriter": scenario("format", "plan/internal/kafkastate"),
-	"scenarios/explain/internal/...":     scenario("catalogue", "format", "runner"),
+	"scenarios/explain/internal/...":     scenario("internal/failure", "catalogue", "format", "runner"),
 	"scenarios/plan/internal/kafkastate": scenario(),
 	"scenarios/plan/internal/forecast":   {"model/protocol", "model/record"},
 
-	"scenarios/runner": scenario("format", "history", "internal/declared", "internal/everypoll", "internal/noise", "internal/result",
-		"runner/internal/..."),
+	"scenarios/runner": scenario("format", "history", "internal/declared", "internal/everypoll", "internal/failure", "internal/noise",
+		"internal/result", "runner/internal/..."),
 
 	"scenarios/runner/internal/expiry": scenario("format", "runner/internal/env"),
 	"scenarios/runner/internal/env":    scenario("format"),
@@ -144,8 +148,8 @@ var graph = map[string][]string{
 	"scenarios/runner/internal/loss":   scenario("format", "internal/breach", "runner/internal/env"),
 	"scenarios/runner/internal/strike": scenario("format", "runner/internal/calls", "runner/internal/env", "runner/internal/measure"),
 	"scenarios/runner/internal/review": scenario("format", "internal/breach", "internal/result", "runner/internal/..."),
-	"scenarios/runner/internal/situation": with(scenario("format", "internal/result", "runner/internal/calls", "runner/internal/env"),
-		"model/kip1279"),
+	"scenarios/runner/internal/situation": with(scenario("format", "internal/failure", "internal/result", "runner/internal/calls",
+		"runner/internal/env"), "model/kip1279"),
 	"scenarios/runner/internal/live": scenario("format", "internal/readback", "runner/internal/calls",
 		"runner/internal/env", "runner/internal/filter"),
 	"scenarios/internal/outages":        {},
@@ -197,7 +201,7 @@ var judging = with(observed, "checkers/internal/committed", "checkers/internal/d
 // family returns the row of a family of checkers. No family may import another.
 func family(more ...string) []string {
 	shared := with(observed, "checkers/internal/check", "checkers/internal/codes", "checkers/internal/committed",
-		"checkers/internal/depend", "checkers/ledger", "checkers/property")
+		"checkers/internal/depend", "checkers/ledger", "checkers/property", "checkers/internal/about", "checkers/symptom")
 	return with(shared, more...)
 }
 
@@ -205,7 +209,7 @@ func family(more ...string) []string {
 func scenario(siblings ...string) []string {
 	may := []string{"checkers/...", "faults/...", "model/...", "sim/...", "scenarios/internal/narrate", "scenarios/internal/stats",
 		"scenarios/internal/textfile", "scenarios/internal/ballast", "scenarios/internal/pattern", "scenarios/internal/spelling",
-		"scenarios/internal/origin", "scenarios/internal/outages"}
+		"scenarios/internal/origin", "scenarios/internal/outages", "scenarios/internal/mismatch"}
 	for _, name := range siblings {
 		may = append(may, "scenarios/"+name)
 	}

@@ -72,17 +72,14 @@ func (m *FailedMirror) String() string {
 	return fmt.Sprintf("%s, so add %s before this step, once the cause is gone", m.State, m.RecoverSteps()) + RecoverCost(m.Stopping...)
 }
 
-// NotStarted says that no mirror was started for a topic, if a failed statement or its message names a copy that only a mirror can
-// fill. It returns "" for any other failure, or if j is nil.
-func (j *Journal) NotStarted(l *ledger.Ledger, text, message string) string {
+// NotStarted says that no mirror was started for a topic, if one of the partitions of a failure is a copy that only a mirror can fill.
+// It returns "" otherwise, or if j is nil.
+func (j *Journal) NotStarted(l *ledger.Ledger, partitions []format.TP) string {
 	if j == nil {
 		return ""
 	}
-	for _, word := range strings.FieldsFunc(message+" "+text, func(c rune) bool { return strings.ContainsRune(" =<>,;:", c) }) {
-		if whole, ok := strings.CutSuffix(word, "-*"); ok {
-			word = whole + "-0"
-		}
-		if tp, ok := format.ParseTP(word); ok && j.awaitsFirstStart(l, tp) {
+	for _, tp := range partitions {
+		if j.awaitsFirstStart(l, tp) {
 			return "no mirror was started for " + tp.Topic + " on " + tp.Cluster
 		}
 	}

@@ -308,9 +308,3 @@ func shorten[T any](items []T, limit int) (shown []T, more []string) {
 	}
 	return items[:limit], []string{fmt.Sprintf("    (%d more; `run --verbose` lists all)", len(items)-limit)}
 }
-
-// LossFirst returns the failures of a run with those of `expect no-loss` first. statement returns the text of a failure's line.
-func LossFirst[T any](failures []T, statement func(T) string) []T {
-	rank := func(f T) uint8 { return id.Bit(!strings.HasPrefix(statement(f), "expect no-loss")) }
-	return slices.SortedStableFunc(slices.Values(failures), func(a, b T) int { return cmp.Compare(rank(a), rank(b)) })
-}

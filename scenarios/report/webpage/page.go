@@ -15,6 +15,7 @@ import (
 	"mirrorsim/checkers"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/failure"
 	table "mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/internal/upstream"
 	"mirrorsim/scenarios/report/internal/scene"
@@ -26,7 +27,7 @@ var assets embed.FS
 
 var pages = template.Must(template.New("").Funcs(template.FuncMap{
 	"simulation": runner.SimulationVersion,
-	"unfinished": scene.Unfinished,
+	"unfinished": failure.Failure.Unfinished,
 	"fixed":      upstream.Fixed,
 	"prose":      prose,
 	"className":  func(words string) string { return strings.ReplaceAll(words, " ", "-") },
@@ -61,7 +62,7 @@ type runPage struct {
 	failures
 	Findings         []namedFinding // behind the lead violation
 	Ending           string         // how the run ended, if that is remarkable
-	Unmet            []runner.Failure
+	Unmet            []failure.Failure
 	Harm             table.RunHarm
 	Verdicts         []checkers.Verdict
 	Caveats          *runner.Caveats // nil if the run failed
@@ -114,7 +115,8 @@ func run(w io.Writer, s *format.Scenario, o runner.Options, command string, find
 		Title: s.Name, Verdict: result.Verdict(), Description: s.Story, Command: command,
 		failures: t.pinFailures(result), Ending: scene.Ending(result),
 
-		Unmet: scene.LossFirst(result.Failures), Verdicts: result.Verdicts, Scenario: t.run.Scenario.String(),
+		Unmet:    failure.LossFirst(failure.List(result, result.Failures)),
+		Verdicts: result.Verdicts, Scenario: t.run.Scenario.String(),
 	}
 	if page.Findings, err = findings(result); err != nil {
 		return nil, err
@@ -144,7 +146,7 @@ func run(w io.Writer, s *format.Scenario, o runner.Options, command string, find
 
 func (p *runPage) setResult(r *runner.Result) {
 	t := r.Table()
-	p.Harm = scene.Harm(r.Verdicts, r.Failures, t)
+	p.Harm = scene.Harm(r.Verdicts, failure.List(r, r.Failures), t)
 	p.Grids, p.Causes, p.Notes = table.Grids(t), table.Paragraphs(t), t.Notes
 	if t.Lossless() && !scene.LossNotRuledOut(r) {
 		p.Notes = append(p.Notes, table.AllClear)

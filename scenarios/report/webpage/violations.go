@@ -2,12 +2,12 @@ package webpage
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"sort"
 
 	"mirrorsim/checkers"
 	"mirrorsim/checkers/property"
+	"mirrorsim/model/id"
 	"mirrorsim/scenarios/report/internal/inspect"
 	"mirrorsim/scenarios/report/internal/scene"
 	"mirrorsim/scenarios/runner"
@@ -55,7 +55,7 @@ func (t *trace) pinFailures(r *runner.Result) (f failures) {
 		}
 		t.pin(row, v.Property, v.Property+" is violated ("+v.Worst.Harm.String()+"): "+v.Worst.Sentence, v.Scene)
 	}
-	unmet := t.observer.Unmet(r.Ledger, r.Failures)
+	unmet := t.observer.Unmet(r.Ledger, r)
 	if len(r.Failures) > 0 {
 		row := cmp.Or(t.noticed[runner.Expectation], &inspect.Row{Event: t.probe.LastEvent(), At: r.Virtual}) // some are judged last
 		t.pin(row, runner.Expectation, "not as expected: "+r.Failures[0].Text+": "+r.Failures[0].Got, unmet)
@@ -101,8 +101,6 @@ func (t *trace) entryOf(index uint64) int {
 	return slices.IndexFunc(t.Events, func(e entry) bool { return e.Index == index && e.ofHistory })
 }
 
-var word = regexp.MustCompile(`[\w-]+`)
-
 // openAt has the page open at the pivot of s, or else at the failure's pin, and returns the key events of s.
 func (t *trace) openAt(s *scene.Scene, pin int) (rows []keyEvent) {
 	t.Opening = opening{Event: pin, Partition: max(0, t.Events[pin].Partition), Failure: t.Events[pin].Verb, Brokers: []string{}}
@@ -112,9 +110,9 @@ func (t *trace) openAt(s *scene.Scene, pin int) (rows []keyEvent) {
 		}
 		t.Opening.Event = t.reaction(at, t.Opening.Partition)
 	}
-	for _, name := range word.FindAllString(t.Events[pin].Text, -1) {
-		if n, ok := t.run.Node[name]; ok && int(n) < t.run.Brokers {
-			t.Opening.Brokers = append(t.Opening.Brokers, name)
+	for n := range id.Node(t.run.Brokers) {
+		if s.Brokers.Has(n) {
+			t.Opening.Brokers = append(t.Opening.Brokers, t.run.Names.Node(n))
 		}
 	}
 	key, widths := s.Key(keyEvents)

@@ -35,7 +35,7 @@ func (s *scene) sourceOf(lookup *event.Event) id.Cluster {
 // then the last one.
 func (s *scene) findAlignment() alignment {
 	cuts := s.here.where(removal, s.aligns)
-	cited := func(e *event.Event) bool { return slices.Contains(s.Events[:], e.Index) }
+	cited := func(e *event.Event) bool { return slices.Contains(s.cites[:], e.Index) }
 	cut := cmp.Or(cuts.last(cited), cuts.last(truncationOf(s.offset())), cuts.last())
 	lookup := cmp.Or(s.here.before(cut).last(answeredLookup), s.here.last(answeredLookup))
 	if revealing := s.here.last(answeredLookup, cited); revealing != nil && revealing.Index > lookup.Index {
@@ -134,12 +134,12 @@ func (a alignment) waitedForSourcePartition() bool {
 	return failure != nil && a.source.after(failure).has(kind(event.TopicGrown), byUser)
 }
 
-// compactsNamedBatch: before the alignment, compaction had removed records of the batch that the sentence names.
+// compactsNamedBatch: before the alignment, compaction had removed records of the batch that the violation names.
 func (s *scene) compactsNamedBatch() bool {
 	return s.alignment().earlier.has(compactionOf(s.offset()))
 }
 
-// cutsNamedBatch: the alignment truncated the batch that the sentence names.
+// cutsNamedBatch: the alignment truncated the batch that the violation names.
 func (s *scene) cutsNamedBatch() bool {
 	cut := s.alignment().cut
 	return cut != nil && truncationOf(s.offset())(cut)

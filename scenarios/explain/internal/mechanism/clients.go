@@ -82,9 +82,11 @@ func (s *scene) recreatesTopic() bool {
 	return s.here.after(s.here.first(kind(event.TopicRemoved))).has(kind(event.TopicCreated))
 }
 
-// deletesOpenTransaction: the log start offset has passed the first offset of the transaction that the sentence names.
+func (s *scene) namesTransaction() bool { return s.facts.Transaction >= 0 }
+
+// deletesOpenTransaction: the log start offset has passed the first offset of the transaction that the violation names.
 func (s *scene) deletesOpenTransaction() bool {
-	first := s.number(transactionOffset)
+	first := s.facts.Transaction
 	return first >= 0 && s.here.has(is(func(move typed.StartMoved) bool { return move.LogStart > first }))
 }
 

@@ -1,7 +1,6 @@
 package mechanism
 
 import (
-	"regexp"
 	"slices"
 
 	"mirrorsim/model/event"
@@ -16,21 +15,15 @@ type logRecord struct {
 	offset int64
 }
 
-var (
-	recordOffset = regexp.MustCompile(`offsets? (\d+)`)
-	recordKey    = regexp.MustCompile(`key=(\d+)`)
-	recordCount  = regexp.MustCompile(`without (\d+) records`)
-)
-
-// forEachNamedRecord requires a statement about the record that the sentence names. If the sentence counts further records, the
+// forEachNamedRecord requires a statement about the record that the violation names. If the violation counts further records, the
 // statement must hold for that many.
 func forEachNamedRecord(holds func(*scene, logRecord) bool) fact {
 	return func(s *scene) bool {
 		matching := slices.DeleteFunc(s.records(), func(x logRecord) bool { return !holds(s, x) })
 		named := func(x logRecord) bool {
-			return x.offset == s.number(recordOffset) && int64(x.Key) == s.number(recordKey)
+			return x.offset == s.facts.Offset && int64(x.Key) == s.facts.Key
 		}
-		return slices.ContainsFunc(matching, named) && int64(len(matching)) >= s.number(recordCount)
+		return slices.ContainsFunc(matching, named) && len(matching) >= s.facts.Records
 	}
 }
 
@@ -143,7 +136,7 @@ func (s *scene) followedTruncation(c id.Cluster, x logRecord) bool {
 	})
 }
 
-// copiedSuccessor: the log that the sentence names holds a committed record of x's key that the source wrote after x.
+// copiedSuccessor: the log that the violation names holds a committed record of x's key that the source wrote after x.
 func (s *scene) copiedSuccessor(x logRecord, source events) bool {
 	sourcesOwn := func(y logRecord) bool { return x.isOlderThan(y) && source.has(ownWrite, stores(y.equals)) }
 	return s.here.has(s.byNamedNode, stores(sourcesOwn), kind(event.Appended), func(e *event.Event) bool {
@@ -172,12 +165,10 @@ func (s *scene) survivesOnOneReplica(x logRecord) bool {
 	})
 }
 
-var batchEpoch = regexp.MustCompile(`\(leader epoch (\d+)`)
-
-// initialLogsShareNamedEpoch: the initial logs have different batches at the offset that the sentence names, both in the named epoch.
+// initialLogsShareNamedEpoch: the initial logs have different batches at the offset that the violation names, both in the named epoch.
 func (s *scene) initialLogsShareNamedEpoch() bool {
 	offset := s.offset()
-	initial := s.history.where(appendedInEpoch(int32(s.number(batchEpoch))), func(e *event.Event) bool {
+	initial := s.history.where(appendedInEpoch(s.facts.Epoch), func(e *event.Event) bool {
 		write := typed.AsAppended(e)
 		return e.At == 0 && write.Partition == s.partition && write.BaseOffset <= offset && offset < write.LogEnd
 	})

@@ -29,7 +29,7 @@ func (h events) believesItLeads(n id.Node) bool {
 // the named batch, has since taken over there.
 func (s *scene) followsUndoneTruncation() bool {
 	removesBatch := truncationOf(s.offset())
-	cut := s.cited(s.Events[0])
+	cut := s.cited(s.cites[0])
 	if cut == nil || !removesBatch(cut) {
 		return false
 	}

@@ -1,6 +1,7 @@
 package mechanism
 
 import (
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/record"
 )
@@ -9,32 +10,39 @@ import (
 var (
 	divergence = violates("log-matching", "replicas-aligned", "convergence", "mirror-prefix", "electable-complete", "exact-cut")
 	loss       = violates("loss-accounted", "promotion-keeps", "durability", "linearizable-log")
-	recopy     = either(violates("clean-switch"), all(violates("exact-cut"), says("still has that batch")))
+	recopy     = either(violates("clean-switch"), all(violates("exact-cut"), truncatesShared))
 	badLME     = either(violates("position-durable"), all(either(recopy, loss), inAlignment(alignment.truncates)))
 	stuck      = violates("reaches-desired", "becomes-writable")
-	skipsStart = either(says("starts at offset"), says("log start offset is too high"))
+	skipsStart = shows(symptom.HighLogStart)
+
+	truncatesShared = shows(symptom.NeedlessTruncation, symptom.KeptGap)
+	keptGap         = shows(symptom.KeptGap)
 
 	abortedRead     = violates("transaction-isolation", "linearizable-log", "client-transactions", "cross-check")
-	withheld        = says("withheld from it as aborted")
-	skipsNewRecords = all(says(" it skipped "), not(withheld))
+	skipsNewRecords = shows(symptom.SkippedRecords)
 
-	stoppedConfig  = says("set config", "whose desired state is stopped")
-	lostKey        = all(loss, (*scene).compactsNamedBatch, not((*scene).cutsNamedBatch))
-	electableGap   = all(violates("electable-complete"), says("has no newer record of its key"))
-	missingKey     = either(says("kept a gap"), anomaly("unsynced-records"), lostKey, electableGap)
-	compactedKey   = all(inAlignment(alignment.followsCompaction), missingKey)
-	wipedLog       = all(either(loss, recopy), inAlignment(alignment.wipes))
-	lostInLoop     = either(wipedLog, all(loss, (*scene).cutsNamedBatch))
-	lateAck        = all(either(loss, violates("cross-check", "ack-offset")), inAlignment(alignment.acknowledgesTruncatedWrite))
-	olderLME       = all(inAlignment(alignment.truncates), inAlignment(alignment.restartsStoppedMirror))
-	lostAtFailover = either(violates("promotion-keeps"), says("the failover to", "lost it"))
-	refusedStop    = all(violates("failover-available"), says("cannot reach its source"))
-	wipedCache     = either(inStop(stop.wipesEpochCache), (*scene).addsOwnEpochBelowMirrored)
-	notStoppable   = either(says("cannot be stopped in that state"), says("should be stopped"))
-	neverStarted   = all(stuck, says("in UNKNOWN"))
+	syncsStoppedTopic = all(shows(symptom.SyncOfIdleTopic), desiring(record.WantStopped))
+	stoppedConfig     = all(syncsStoppedTopic, revealedBy(kind(event.ConfigChanged)))
+	lostKey           = all(loss, (*scene).compactsNamedBatch, not((*scene).cutsNamedBatch))
+	electableGap      = all(violates("electable-complete"), shows(symptom.CompactedKey))
+	missingKey        = either(keptGap, anomaly("unsynced-records"), lostKey, electableGap)
+	compactedKey      = all(inAlignment(alignment.followsCompaction), missingKey)
+	wipedLog          = all(either(loss, recopy), inAlignment(alignment.wipes))
+	lostInLoop        = either(wipedLog, all(loss, (*scene).cutsNamedBatch))
+	lateAck           = all(either(loss, violates("cross-check", "ack-offset")), inAlignment(alignment.acknowledgesTruncatedWrite))
+	olderLME          = all(inAlignment(alignment.truncates), inAlignment(alignment.restartsStoppedMirror))
+	lostAtFailover    = either(violates("promotion-keeps"), all(truncatesShared, inState(record.Stopped)))
+	refusedStop       = shows(symptom.RefusedStop)
+	wipedCache        = either(inStop(stop.wipesEpochCache), (*scene).addsOwnEpochBelowMirrored)
+	notStoppable      = either(shows(symptom.UnstoppableFailure),
+		all(violates("becomes-writable"), leaderRefusesWrites, desiring(record.WantStopped)))
+	neverStarted = all(stuck, (*scene).leaderIsInUnknown)
+
+	leaderRefusesWrites = shows(symptom.NotWritable, symptom.NoLeader)
+	transactionIsOpen   = either((*scene).namesTransaction, shows(symptom.BlockedStop, symptom.UnfinishedTransaction))
 
 	lossOnElection     = either(loss, violates("electable-complete", "cross-check"), anomaly("nonmonotonic-send"))
-	hangingTransaction = all(says("the last stable offset is stuck"),
+	hangingTransaction = all(shows(symptom.StuckLastStableOffset),
 		either((*scene).hangsOnUntruncatedWrite, (*scene).hangsOnDisplacedMarker))
 )
 
@@ -52,12 +60,12 @@ var evidence = map[string][]fact{
 	"position-not-waited-for":             {badLME, inStop(stop.losesUnawaitedLME)},
 	"position-of-a-deposed-leader":        {inStop(stop.acceptsStaleLME)},
 	"position-of-an-earlier-run":          {inStop(stop.acceptsLMEOfEarlierStop)},
-	"stop-before-the-logs-are-compared":   {says("alignment did not finish"), not(inStop(stop.ofEmptyLog)), inStop(stop.storesAnLME)},
+	"stop-before-the-logs-are-compared":   {shows(symptom.UnalignedLME), not(inStop(stop.ofEmptyLog)), inStop(stop.storesAnLME)},
 	"epoch-reused-after-a-restart":        {violates("era-boundary"), (*scene).reusesEpoch},
 
 	// Transactions at a stop.
 	"abort-that-failed-read-back":        {violates("client-transactions"), anomaly("stuck-last-stable-offset"), happened(stopped)},
-	"abort-that-failed":                  {violates("no-open-transaction", "consumer-progress"), says(" transaction of "), happened(stopped)},
+	"abort-that-failed":                  {violates("no-open-transaction", "consumer-progress"), transactionIsOpen, happened(stopped)},
 	"cut-to-the-last-stable-offset":      {happened(removal, truncated(event.CutToLastStable))},
 	"transaction-of-the-log-before":      {violates("no-open-transaction"), (*scene).deletesOpenTransaction, happened(stopped)},
 	"failback-after-the-abort-expired":   {either(violates("no-open-transaction"), stuck), (*scene).stopBlockedByMissedMarker},
@@ -66,8 +74,8 @@ var evidence = map[string][]fact{
 
 	// Mirror states.
 	"failover-with-dead-source":      {refusedStop},
-	"stop-during-log-alignment":      {refusedStop, either(says("is LOG_ALIGNMENT"), says("is PREPARING"))},
-	"stop-during-a-recovery":         {refusedStop, says("is ULE_RECOVERY")},
+	"stop-during-log-alignment":      {refusedStop, inState(record.Preparing)},
+	"stop-during-a-recovery":         {refusedStop, inState(record.UleRecovery)},
 	"failed-and-never-stopped":       {stuck, (*scene).failedForGood, notStoppable},
 	"failed-over-own-records":        {stuck, failed(record.PositionMissing)},
 	"grown-and-stopped":              {neverStarted, (*scene).addedAfterStop},
@@ -76,7 +84,7 @@ var evidence = map[string][]fact{
 	"fetcher-of-a-deposed-leader":    {(*scene).followerFailsPromoted},
 	"source-deleted-after-failover":  {happened(failsPromoted, failedFor(record.SourceDeleted))},
 	"tiering-after-failover":         {happened(failsPromoted, failedFor(record.RemoteStorage))},
-	"start-that-undoes-a-stop":       {says("the history of topic"), (*scene).restartedWithoutRequest},
+	"start-that-undoes-a-stop":       {shows(symptom.NonlinearizableIntent), (*scene).restartedWithoutRequest},
 
 	// Truncation without the right LME.
 	"first-mirror-over-own-records": {wipedLog, not(inAlignment(alignment.sourceLacksPartition)),
@@ -87,7 +95,7 @@ var evidence = map[string][]fact{
 	"ring-of-three":                     {lostInLoop, (*scene).closesRing},
 	"mirrored-in-a-circle":              {violates("no-loop"), (*scene).mirrorsOwnMirror},
 	"record-around-a-ring":              {violates("no-loop"), (*scene).closesRing},
-	"two-way-patterns":                  {violates("safe-discovery"), says("a copy of its own topic")},
+	"two-way-patterns":                  {violates("safe-discovery")},
 	"older-position":                    {either(recopy, loss), olderLME},
 	"promoted-before-the-recopy":        {lostAtFailover, olderLME, inAlignment(alignment.isPromoted)},
 	"position-under-another-name":       {violates("exact-cut", "clean-switch"), inAlignment(alignment.missesLMEOfAnotherMirror)},
@@ -97,8 +105,8 @@ var evidence = map[string][]fact{
 
 	// Compaction and retention.
 	"cut-into-a-gap":              {compactedKey},
-	"cleaned-before-the-failback": {compactedKey, says("kept a gap"), (*scene).gapFarBelowCut},
-	"gap-after-a-restart":         {compactedKey, says("kept a gap"), inAlignment(alignment.truncatesNewerEpoch)},
+	"cleaned-before-the-failback": {compactedKey, keptGap, (*scene).gapFarBelowCut},
+	"gap-after-a-restart":         {compactedKey, keptGap, inAlignment(alignment.truncatesNewerEpoch)},
 	"gap-on-a-follower":           {either(anomaly("replica-differs"), electableGap), inAlignment(alignment.followerHadCompacted)},
 	"promoted-with-a-gap":         {compactedKey, lostKey, inAlignment(alignment.isPromoted)},
 	"promoted-before-the-gap-is-copied": {violates("promotion-keeps"), (*scene).cutsNamedBatch, inAlignment(alignment.followsCompaction),
@@ -129,11 +137,11 @@ var evidence = map[string][]fact{
 	"recovery-that-is-not-stored":       {divergence, (*scene).forgetsRecovery},
 	"replica-that-was-away":             {divergence, (*scene).downAtLeaderCut, not((*scene).forgetsRecovery)},
 	"removed-replica-is-elected":        {either(loss, violates("electable-complete")), (*scene).reassignedAway},
-	"min-isr-changed-without-a-leader":  {says("no leader"), (*scene).minISRChangedWithoutLeader},
+	"min-isr-changed-without-a-leader":  {shows(symptom.NoLeader), (*scene).minISRChangedWithoutLeader},
 	"refused-isr-change-arrives-late":   {lossOnElection, (*scene).joinsByRefusedRequest},
 
 	// Followers that have no offset in common with their leader.
-	"divergence-below-the-log-start":           {either(hangingTransaction, all(says("is still open"), (*scene).keepsDeletedTransaction))},
+	"divergence-below-the-log-start":           {either(hangingTransaction, all(shows(symptom.OpenTransaction), (*scene).keepsDeletedTransaction))},
 	"retry-acknowledged-at-another-record":     {violates("cross-check", "loss-accounted"), (*scene).acknowledgesUntruncatedWrite},
 	"migration-follower-starts-above-a-record": {lossOnElection, (*scene).resumesAboveNamedOffset},
 	"empty-follower-inside-the-leaders-log":    {lossOnElection, (*scene).fetchesAboveNamedOffset},
@@ -145,24 +153,24 @@ var evidence = map[string][]fact{
 	"consumer-ahead-of-the-epoch":      {violates("client-epoch", "consumer-progress"), (*scene).mirrorsHigherEpoch},
 	"consumer-that-waits":              {violates("consumer-progress"), (*scene).mirrorsHigherEpoch, (*scene).resumesGroup},
 	"topic-id-that-comes-back":         {violates("client-epoch", "consumer-progress"), (*scene).recreatesTopic},
-	"commit-behind-the-stop":           {violates("group-offset"), says("was committed after STOPPED")},
-	"group-offset-below-the-log-start": {violates("group-offset"), says("the mirror committed", "below the log start offset")},
-	"group-offset-without-records":     {violates("group-offset"), says("the mirror committed", "above the high watermark")},
+	"commit-behind-the-stop":           {shows(symptom.OverwrittenCommit)},
+	"group-offset-below-the-log-start": {shows(symptom.CommitBelowLogStart)},
+	"group-offset-without-records":     {shows(symptom.CommitAboveHighWatermark)},
 	"offset-epoch-above-the-leaders":   {violates("client-epoch", "group-offset"), (*scene).syncsHigherEpoch},
 	"group-that-reads-on-at-the-source": {violates("group-offset"), either(
 		all(skipsNewRecords, inAlignment(alignment.keepsOffsetAboveCut)),
-		all(says("the mirror committed", "the preceding batch"), (*scene).syncsTruncatedOffset))},
-	"group-skips-a-commit": {violates("group-offset"), withheld, inAlignment(alignment.truncates)},
+		all(shows(symptom.CommitInOtherEpoch), (*scene).syncsTruncatedOffset))},
+	"group-skips-a-commit": {violates("group-offset"), shows(symptom.WithheldRecords), inAlignment(alignment.truncates)},
 
 	// The metadata sync.
-	"acl-that-changes-sides":           {either((*scene).idleMirrorWritesACL, says(" ACL ", "although the desired state of"))},
-	"acl-outside-the-rules":            {says("removed ACL", "not in its include list")},
-	"revoked-acl-returns":              {says("added ACL", "undoing a user's newer change"), (*scene).reverseMirrorWritesACL},
-	"sync-goes-back":                   {says("had already applied newer metadata"), (*scene).writesWhatItRead},
+	"acl-that-changes-sides":           {either((*scene).idleMirrorWritesACL, all(shows(symptom.SyncOfIdleTopic), revealedBy(kind(event.AclChanged))))},
+	"acl-outside-the-rules":            {shows(symptom.SyncOfExcluded), revealedBy(aclChange(false))},
+	"revoked-acl-returns":              {shows(symptom.UndoneChange), revealedBy(aclChange(true)), (*scene).reverseMirrorWritesACL},
+	"sync-goes-back":                   {shows(symptom.OutdatedSync), (*scene).writesWhatItRead},
 	"late-config-sync":                 {stoppedConfig},
 	"config-sync-after-failover":       {stoppedConfig, (*scene).revertsUsersConfig},
 	"retention-after-failover":         {stoppedConfig, (*scene).copiesShorterRetention},
-	"partitions-synced-after-failover": {says("added partitions", "whose desired state is stopped")},
-	"promoted-without-configs":         {violates("promoted-configs"), says("was promoted")},
-	"copy-runs-its-own-retention":      {violates("promoted-configs"), says("by its own retention")},
+	"partitions-synced-after-failover": {syncsStoppedTopic, revealedBy(kind(event.TopicGrown))},
+	"promoted-without-configs":         {shows(symptom.PromotedWithoutConfig)},
+	"copy-runs-its-own-retention":      {shows(symptom.DeletedWithoutConfig)},
 }

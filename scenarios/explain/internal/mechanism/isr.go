@@ -11,7 +11,7 @@ import (
 	"mirrorsim/model/wire"
 )
 
-// blames reports whether the violation can be due to the log of broker n: the sentence names it, it is the last to have been elected, or it
+// blames reports whether the violation can be due to the log of broker n: the violation names it, it is the last to have been elected, or it
 // was elected after the named batch was written. Its followers have then taken on its log.
 func (s *scene) blames(n id.Node) bool {
 	blamed, known := s.blamed[n]
@@ -42,7 +42,7 @@ func (s *scene) byBlamedBroker(e *event.Event) bool { return s.blames(e.Node) }
 func (s *scene) onUnmodifiedCluster() bool { return s.clusters[s.cluster].Unmodified }
 
 // joinsByRefusedRequest: a late copy of a refused request added a blamed broker to the ISR. Its log was behind the leader's, and ended
-// at or below the batch that the sentence names, if it names one.
+// at or below the batch that the violation names, if it names one.
 func (s *scene) joinsByRefusedRequest() bool {
 	return s.here.has(changedBy(event.IsrChange), func(e *event.Event) bool {
 		change, earlier := typed.AsPartitionChanged(e), s.here.before(e)

@@ -16,7 +16,7 @@ func TestBlamesAFormerLeaderOnlyAfterTheWrite(t *testing.T) {
 	leads := is(func(change typed.PartitionChanged) bool { return change.Leader == follower })
 	election := s.here.after(write).first(leads)
 	if s.names(follower) || s.here.registeredLeader() == follower {
-		t.Fatalf("the follower is named or still leads: %s", s.Sentence)
+		t.Fatalf("the follower is named or still leads: %+v", s.facts)
 	}
 	if got := s.after(func(*scene) {}).limit(); got == nil || got.Name != limit {
 		t.Fatalf("the unchanged history is taken for %v", got)
@@ -38,7 +38,7 @@ func TestBlamesAFormerLeaderOnlyAfterTheWrite(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			if got := s.after(c.change).limit(); got != nil {
-				t.Errorf("a loss with another cause is taken for %s: %s", got.Name, s.Sentence)
+				t.Errorf("a loss with another cause is taken for %s: %+v", got.Name, s.facts)
 			}
 		})
 	}
@@ -53,6 +53,6 @@ func TestDoesNotBlameTheWriterForAnISRChange(t *testing.T) {
 		t.Fatal("the ISR does not change under the writer")
 	}
 	if s.blames(write.Node) {
-		t.Errorf("the writer is blamed: %s", s.Sentence)
+		t.Errorf("the writer is blamed: %+v", s.facts)
 	}
 }

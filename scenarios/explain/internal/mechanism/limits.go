@@ -3,6 +3,7 @@ package mechanism
 import (
 	"slices"
 
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 )
@@ -29,7 +30,7 @@ var limits = []Limit{
 		Title:      "A failback leaves a compacted value on one replica only",
 		Harm:       "loss",
 		properties: []string{"promotion-keeps", "electable-complete", "client-records"},
-		evidence: all(either(says("no newer record of its key"), anomaly("replica-differs")),
+		evidence: all(either(shows(symptom.CompactedKey), anomaly("replica-differs")),
 			forEachNamedRecord((*scene).survivesOnOneReplica)),
 	},
 	{
@@ -38,9 +39,9 @@ var limits = []Limit{
 		Harm:       "consumers",
 		properties: []string{"client-records", "client-transactions", "consumer-progress", "electable-complete", "no-open-transaction"},
 		evidence: either(
-			(*scene).readEndsAtMissedMarker,
-			all(says("the last stable offset is stuck"), (*scene).leaderLacksMarker),
-			all(says("is still open"), (*scene).transactionMissedMarker),
+			all(shows(symptom.StuckLastStableOffset), violates("client-records", "client-transactions"), (*scene).readEndsAtMissedMarker),
+			all(shows(symptom.StuckLastStableOffset), (*scene).leaderLacksMarker),
+			all(shows(symptom.OpenTransaction), (*scene).transactionMissedMarker),
 			all(either(anomaly("aborted-read"), anomaly("hanging-transaction"), violates("electable-complete")), (*scene).recordMissedMarker),
 			all(violates("electable-complete"), (*scene).leaderMissedMarkerOfRecord)),
 	},
@@ -49,21 +50,21 @@ var limits = []Limit{
 		Title:      "A refill mixes two clusters' batches of one leader epoch",
 		Harm:       "divergence",
 		properties: []string{"log-matching"},
-		evidence:   all(says("refilled a compaction gap"), (*scene).initialLogsShareNamedEpoch),
+		evidence:   all(shows(symptom.WrongRefill), (*scene).initialLogsShareNamedEpoch),
 	},
 	{
 		Name:       "chain-follows-a-deposed-truncation",
 		Title:      "A mirror follows the truncation of a source leader that is deposed",
 		Harm:       "recopy",
 		properties: []string{"exact-cut"},
-		evidence:   all(says("still has that batch"), not(says("kept a gap")), (*scene).followsUndoneTruncation),
+		evidence:   all(shows(symptom.NeedlessTruncation), (*scene).followsUndoneTruncation),
 	},
 	{
 		Name:       "gap-of-an-earlier-source",
 		Title:      "A compaction gap that one source could not refill is not refilled from the next",
 		Harm:       "divergence",
 		properties: []string{"exact-cut"},
-		evidence:   all(says("kept a gap"), (*scene).earlierSourceHadTheGap),
+		evidence:   all(keptGap, (*scene).earlierSourceHadTheGap),
 	},
 	{
 		Name:       "consumer-reads-a-deposed-leader",
@@ -84,7 +85,7 @@ var limits = []Limit{
 		Title:      "Once a synced group offset has expired, a deposed source coordinator can restore an older one",
 		Harm:       "bookkeeping",
 		properties: []string{"metadata-sync"},
-		evidence: all(says("had already applied newer metadata"), (*scene).replacesExpiredOffset, (*scene).writesWhatItRead,
+		evidence: all(shows(symptom.OutdatedSync), (*scene).replacesExpiredOffset, (*scene).writesWhatItRead,
 			(*scene).sourceReportedReplacedValue),
 	},
 	{
@@ -93,9 +94,9 @@ var limits = []Limit{
 		Harm:       "bookkeeping",
 		properties: []string{"metadata-sync"},
 		evidence: all((*scene).hasUnmodifiedSource, either(
-			all(says("had already applied newer metadata"), (*scene).writesWhatItRead,
+			all(shows(symptom.OutdatedSync), (*scene).writesWhatItRead,
 				either((*scene).syncWasHeldUp, (*scene).sourceReportedReplacedValue)),
-			all(either(says("had already applied newer metadata"), says("is not the source's value")), (*scene).configWriteWasOvertaken))),
+			all(shows(symptom.OutdatedSync, symptom.ForeignValue), (*scene).configWriteWasOvertaken))),
 	},
 	{
 		Name:       "migration-source-without-a-leader",
@@ -104,14 +105,14 @@ var limits = []Limit{
 		properties: []string{"isr-heals", "reaches-desired", "lag-drains", "consumer-progress", "becomes-writable"},
 		evidence: either(
 			(*scene).lostLeaderOnUnmodifiedCluster,
-			all(says("still has the transaction of"), (*scene).transactionLostALeader)),
+			all(shows(symptom.UnfinishedTransaction), (*scene).transactionLostALeader)),
 	},
 	{
 		Name:       "migration-lme-in-own-epoch",
 		Title:      "After an unclean election, the copy of an unmodified source cannot be aligned again",
 		Harm:       "unavailable",
 		properties: []string{"reaches-desired", "lag-drains"},
-		evidence:   all(says("no fetch has confirmed"), (*scene).asksUnmodifiedSourceForOwnEpoch),
+		evidence:   all((*scene).awaitsConfirmingFetch, (*scene).asksUnmodifiedSourceForOwnEpoch),
 	},
 	{
 		Name:       "divergence-below-the-log-start",

@@ -1,47 +1,42 @@
 package mechanism
 
 import (
-	"regexp"
-
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/record"
 )
 
-// readEnd matches the last stable offset in a sentence of stuck-last-stable-offset or nonmonotonic-end.
-var readEnd = regexp.MustCompile(`ends at (?:offset )?(\d+) (?:with read_committed|\(read_committed=true\))`)
-
 // readEndsAtMissedMarker: a read from a named broker ends at a transaction that this broker has without its marker.
 func (s *scene) readEndsAtMissedMarker() bool {
-	return s.lacksMarker(s.byNamedNode, s.number(readEnd))
+	return s.lacksMarker(s.byNamedNode, s.facts.Offset)
 }
 
 // recordMissedMarker: a named broker has missed the marker of the transaction that wrote the named record.
 func (s *scene) recordMissedMarker() bool {
-	return s.missedMarker(s.byNamedNode, s.number(recordOffset))
+	return s.missedMarker(s.byNamedNode, s.facts.Offset)
 }
 
 // leaderMissedMarkerOfRecord: the leader has missed that marker, so its log is the only one in which the named record is committed.
 func (s *scene) leaderMissedMarkerOfRecord() bool {
-	return s.missedMarker(by(s.here.registeredLeader()), s.number(recordOffset))
+	return s.missedMarker(by(s.here.registeredLeader()), s.facts.Offset)
 }
 
-// transactionMissedMarker: a broker has missed the marker of the transaction that the sentence names. Others may have refilled its
+// transactionMissedMarker: a broker has missed the marker of the transaction that the violation names. Others may have refilled its
 // batches from that broker.
 func (s *scene) transactionMissedMarker() bool {
-	return s.missedMarker(kind(event.Appended), s.number(transactionOffset))
+	return s.missedMarker(kind(event.Appended), s.facts.Transaction)
 }
 
-// leaderMissedMarker: the last leader has missed the marker of the transaction that the sentence names.
+// leaderMissedMarker: the last leader has missed the marker of the transaction that the violation names.
 func (s *scene) leaderMissedMarker() bool {
 	elected := s.here.last(kind(event.BecameLeader))
-	return elected != nil && s.missedMarker(by(elected.Node), s.number(transactionOffset))
+	return elected != nil && s.missedMarker(by(elected.Node), s.facts.Transaction)
 }
 
-// leaderLacksMarker: the last leader has the transaction that the sentence names without its marker.
+// leaderLacksMarker: the last leader has the transaction that the violation names without its marker.
 func (s *scene) leaderLacksMarker() bool {
 	elected := s.here.last(kind(event.BecameLeader))
-	return elected != nil && s.lacksMarker(by(elected.Node), s.number(transactionOffset))
+	return elected != nil && s.lacksMarker(by(elected.Node), s.facts.Transaction)
 }
 
 // lacksMarker reports whether a selected broker has missed the marker of the transaction at an offset, or has refilled that offset when
@@ -96,7 +91,7 @@ func (s *scene) stopBlockedByMissedMarker() bool {
 	return blocked != nil && s.missedMarker(by(blocked.Node), typed.AsStopBlocked(blocked).FirstOffset)
 }
 
-// stopSkipsMissedMarker: the last stop has ended, and its leader has missed the marker of the transaction that the sentence names.
+// stopSkipsMissedMarker: the last stop has ended, and its leader has missed the marker of the transaction that the violation names.
 func (s *scene) stopSkipsMissedMarker() bool {
 	return s.here.after(s.here.last(entered(record.Stopping))).has(stopped) && s.leaderMissedMarker()
 }

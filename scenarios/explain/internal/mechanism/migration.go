@@ -11,7 +11,7 @@ import (
 )
 
 // revealing returns the event at which the checker found the violation, or nil.
-func (s *scene) revealing() *event.Event { return s.cited(s.Events[1]) }
+func (s *scene) revealing() *event.Event { return s.cited(s.cites[1]) }
 
 // hasUnmodifiedSource: the revealing event belongs to a mirror whose source runs unmodified Kafka.
 func (s *scene) hasUnmodifiedSource() bool {
@@ -103,7 +103,7 @@ func (d delivery) reads(write *event.Event) (correlation uint32, ok bool) {
 // sourceReportedReplacedValue: the sync wrote a value that a source broker reported after its cluster had replaced that value. The broker
 // had stale metadata, or its response was overtaken.
 func (s *scene) sourceReportedReplacedValue() bool {
-	replaced, write := s.cited(s.Events[0]), s.revealing()
+	replaced, write := s.cited(s.cites[0]), s.revealing()
 	return replaced != nil && slices.ContainsFunc(s.deliveries, func(d delivery) bool {
 		return d.at > replaced.At && s.clusterOf(d.from) == s.clusterOf(replaced.Node) && s.clusterOf(d.to) == s.clusterOf(write.Node) &&
 			d.reports(write)
@@ -192,6 +192,12 @@ func (s *scene) transactionLostALeader() bool {
 	return s.clusters[s.cluster].Unmodified && slices.ContainsFunc(partitions, func(p id.Partition) bool {
 		return s.at(s.cluster, p).minISRChangedWithoutLeader()
 	})
+}
+
+// awaitsConfirmingFetch: the leader has fetched since its last lookup, and its alignment has not finished.
+func (s *scene) awaitsConfirmingFetch() bool {
+	since := s.here.after(s.here.last(answeredLookup))
+	return s.stuckInAlignment() && since.has(kind(event.MirrorFetchStarted)) && !since.has(kind(event.Aligned))
 }
 
 // asksUnmodifiedSourceForOwnEpoch: an unclean election brought back a batch that the cluster had written itself, a later stop took that

@@ -8,6 +8,7 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -44,7 +45,7 @@ func sceneOf(s *format.Scenario, o runner.Options, p runner.Problem) (*scene, er
 	if err != nil {
 		return nil, err
 	}
-	v, found := violation(r.Verdicts, p)
+	v, found := failure.IdentityOf(p).In(r.Verdicts, p.Property)
 	if !found {
 		return nil, nil
 	}
@@ -85,18 +86,7 @@ func (rec *recorder) start(r *runner.Execution) {
 		}
 		if n := r.Suite().Count(checkers.ID(property)); n != count {
 			count = n
-			_, rec.complete = violation(r.Suite().Verdicts(), rec.problem)
+			_, rec.complete = failure.IdentityOf(rec.problem).In(r.Suite().Verdicts(), rec.problem.Property)
 		}
 	})
-}
-
-func violation(verdicts []checkers.Verdict, p runner.Problem) (checkers.Violation, bool) {
-	for _, v := range verdicts {
-		for _, x := range v.Violations {
-			if v.Property == p.Property && x.Sentence == p.Sentence {
-				return x, true
-			}
-		}
-	}
-	return checkers.Violation{}, false
 }

@@ -190,7 +190,7 @@ func TestEachLimitRefusesAnotherCause(t *testing.T) {
 					t.Fatalf("the unchanged history is taken for %v", got)
 				}
 				if got := s.after(c.change).limit(); got != nil {
-					t.Errorf("the bug is taken for %s: %s", got.Name, s.Sentence)
+					t.Errorf("the bug is taken for %s: %+v", got.Name, s.facts)
 				}
 			})
 		}
@@ -259,7 +259,7 @@ func TestFindingsRefuseAnotherCause(t *testing.T) {
 				t.Fatalf("the unchanged history shows only %v", got)
 			}
 			if slices.Contains(s.after(c.change).findings(), c.finding) {
-				t.Errorf("the bug is taken for the finding: %s", s.Sentence)
+				t.Errorf("the bug is taken for the finding: %+v", s.facts)
 			}
 		})
 	}

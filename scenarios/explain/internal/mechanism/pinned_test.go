@@ -16,8 +16,8 @@ import (
 
 var update = flag.Bool("update", false, "rewrite testdata/evidence.txt")
 
-// The evidence matches phrases of the checkers' sentences, so a rewording can change which findings explain a violation.
-// The pinned file lists those findings for every wrong line of every finding. A rewording must leave it unchanged.
+// The pinned file lists the findings whose evidence precedes the violation of every wrong line of every finding. A check that gives
+// another symptom, or forgets a fact, changes it.
 func TestEvidenceIsPinned(t *testing.T) {
 	testenv.Long(t)
 	const path = "testdata/evidence.txt"
@@ -42,7 +42,7 @@ func TestEvidenceIsPinned(t *testing.T) {
 	}
 	if diff := cmp.Diff(strings.Split(string(want), "\n"), strings.Split(got.String(), "\n")); diff != "" {
 		t.Errorf("the evidence differs from %s (-want +got):\n%s\n"+
-			"If you reworded a checker's sentence, update the phrase that this package matches.\n"+
+			"If you changed a check, compare the facts that it gives with those that this package reads.\n"+
 			"If you changed a finding or its evidence, run make generate.", path, diff)
 	}
 }

@@ -1,8 +1,7 @@
 package mechanism
 
 import (
-	"regexp"
-
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -72,7 +71,7 @@ func (s *scene) stuckInAlignment() bool {
 
 func (s *scene) hadUncleanElections() bool { return len(s.here.where(uncleanElection)) >= 2 }
 
-// absentReplica returns a replica that the sentence names, and that had not truncated when the alignment ended, or id.None.
+// absentReplica returns a replica that the violation names, and that had not truncated when the alignment ended, or id.None.
 func (s *scene) absentReplica() id.Node {
 	a := s.alignment()
 	// The fetcher can truncate after the state has become MIRRORING. The alignment then ends with the first mirrored batch.
@@ -96,7 +95,7 @@ func (s *scene) electsAbsentReplica() bool {
 	return s.alignment().later.has(kind(event.BecameLeader), by(s.absentReplica()))
 }
 
-// joinsISRWithoutRecords: a replica that the sentence names joined the ISR with a log that ended below the high watermark.
+// joinsISRWithoutRecords: a replica that the violation names joined the ISR with a log that ended below the high watermark.
 func (s *scene) joinsISRWithoutRecords() bool {
 	var isr id.Set
 	var committed int64
@@ -135,7 +134,7 @@ func (s *scene) leaderCut() *event.Event {
 }
 
 // commitsOverCut: a leader truncated, and its high watermark passed that offset on the strength of the old log end of a follower that
-// the sentence names. The leader had accepted no fetch from that follower in between.
+// the violation names. The leader had accepted no fetch from that follower in between.
 func (s *scene) commitsOverCut() bool {
 	cut := s.here.last(removal, func(e *event.Event) bool { return s.here.before(e).believesItLeads(e.Node) })
 	if cut == nil {
@@ -156,7 +155,7 @@ func acceptedFetchOf(n id.Node) test {
 	})
 }
 
-// downAtLeaderCut: a broker that the sentence names was down when the leader followed an unclean election.
+// downAtLeaderCut: a broker that the violation names was down when the leader followed an unclean election.
 func (s *scene) downAtLeaderCut() bool {
 	earlier := s.history.before(s.leaderCut()).where(kind(event.Crashed, event.Started))
 	return earlier.has(kind(event.Crashed), func(e *event.Event) bool { return s.names(e.Node) && !earlier.after(e).has(by(e.Node)) })
@@ -171,7 +170,7 @@ func (s *scene) forgetsRecovery() bool {
 	return asked && moved && !committed
 }
 
-// reassignedAway: a reassignment removed the log of a broker that the sentence names.
+// reassignedAway: a reassignment removed the log of a broker that the violation names.
 func (s *scene) reassignedAway() bool {
 	return s.here.has(is(func(removed typed.ReplicaRemoved) bool { return removed.Reassigned }), s.byNamedNode)
 }
@@ -184,11 +183,12 @@ func (h events) minISRChangedWithoutLeader() bool {
 	return h.after(h.after(led).first(kind(event.PartitionChanged))).has(config("min.insync.replicas"))
 }
 
-var uncommittedAppend = regexp.MustCompile(`at offset (\d+): it was acknowledged but not committed there`)
-
 // acknowledgesUntruncatedWrite: a broker acknowledged the named batch, which it should have truncated.
 func (s *scene) acknowledgesUntruncatedWrite() bool {
-	offset := max(s.number(uncommittedAppend), s.offset())
+	offset := s.offset()
+	if s.facts.Symptom == symptom.UncommittedAcknowledgement {
+		offset = s.facts.Offset
+	}
 	return s.history.has(is(func(ack typed.ProduceReturned) bool {
 		return ack.Partition == s.partition && ack.Code == wire.OK && ack.BaseOffset == offset && s.clusterOf(ack.Broker) == s.cluster &&
 			s.missesDeletedDivergence(ack.Broker, offset)
@@ -197,7 +197,7 @@ func (s *scene) acknowledgesUntruncatedWrite() bool {
 
 // hangsOnUntruncatedWrite: a blamed broker has a batch of the named transaction that it should have truncated.
 func (s *scene) hangsOnUntruncatedWrite() bool {
-	first := s.number(transactionOffset)
+	first := s.facts.Transaction
 	return first >= 0 && s.here.has(s.byBlamedBroker, kind(event.Appended), func(e *event.Event) bool {
 		b := typed.AsAppended(e).Batch
 		return b != nil && b.IsData() && b.Transactional && b.Base >= first && s.missesDeletedDivergence(e.Node, b.Base)
@@ -207,7 +207,7 @@ func (s *scene) hangsOnUntruncatedWrite() bool {
 // hangsOnDisplacedMarker: a leader has written the named transaction's marker at an offset where a blamed broker has a batch that it should
 // have truncated. That broker therefore never copied the marker.
 func (s *scene) hangsOnDisplacedMarker() bool {
-	begun := s.here.last(ownWrite, writesOffset(s.number(transactionOffset)))
+	begun := s.here.last(ownWrite, writesOffset(s.facts.Transaction))
 	if begun == nil {
 		return false
 	}
@@ -237,7 +237,7 @@ func (s *scene) missesDeletedDivergence(broker id.Node, offset int64) bool {
 // keepsDeletedTransaction: the named broker had deleted the first batch of the open transaction when another broker truncated that
 // offset. It has neither truncated that offset nor copied a marker since.
 func (s *scene) keepsDeletedTransaction() bool {
-	offset := s.number(transactionOffset)
+	offset := s.facts.Transaction
 	writesOffset := is(func(write typed.Appended) bool { return write.BaseOffset == offset })
 	deletesOffset := is(func(move typed.StartMoved) bool { return move.LogStart > offset })
 	written := s.here.last(s.byNamedNode, writesOffset)

@@ -1,24 +1,25 @@
 package mechanism
 
 import (
-	"cmp"
-	"regexp"
 	"slices"
-	"strconv"
-	"strings"
 	"sync"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
+	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
 )
 
 // scene is one violation with the events that led up to it.
 type scene struct {
-	checkers.Violation
+	facts     symptom.Detail
+	site      property.Site
+	cites     [2]uint64 // the indexes of the events that contradict each other
 	property  string
-	ledger    *checkers.Ledger // at the end of the run; only for names and the topology
+	ledger    *checkers.Ledger // at the end of the run; only for the topology
 	clusters  []format.Cluster // as declared, by id
 	history   events           // of the whole run, up to the violation
 	cluster   id.Cluster       // of the violation
@@ -34,8 +35,12 @@ type scene struct {
 }
 
 // newScene builds the scene of v. online says that the last event of the history revealed v, and not the end of the run.
-func newScene(history events, l *checkers.Ledger, property string, v checkers.Violation, online bool) *scene {
-	s := &scene{Violation: v, property: property, ledger: l, history: history, cluster: v.Site.Cluster, partition: v.Site.Partition}
+func newScene(history events, l *checkers.Ledger, violated string, v checkers.Violation, online bool) *scene {
+	s := &scene{facts: v.Detail, site: v.Site, cites: v.Events, property: violated, ledger: l, history: history}
+	if s.facts.Symptom == symptom.None {
+		s.facts = symptom.Detail{Client: id.None, Offset: -1, Epoch: -1, Key: -1, Transaction: -1}
+	}
+	s.cluster, s.partition = v.Site.Cluster, v.Site.Partition
 	s.locate(online)
 	return s.at(s.cluster, s.partition)
 }
@@ -52,52 +57,34 @@ func (s *scene) at(c id.Cluster, p id.Partition) *scene {
 
 // sites returns the scene. A record that one cluster accepted may be missing from the final log of another, whose scene then follows.
 func (s *scene) sites() []*scene {
-	for c := range id.Cluster(s.ledger.Clusters) {
-		if c != s.cluster && strings.Contains(s.Sentence, "the final log of "+s.ledger.Topology.Names.Cluster(c)+"/") {
-			return []*scene{s, s.at(c, s.partition)}
-		}
+	if s.property == checkers.LossAccounted.String() && s.facts.Peer != s.cluster {
+		return []*scene{s, s.at(s.facts.Peer, s.partition)}
 	}
 	return []*scene{s}
 }
 
-var (
-	partitionName     = regexp.MustCompile(`[\w.-]+/[^\s/]+-\d+`)
-	transactionOffset = regexp.MustCompile(`first offset (\d+)`)
-	batchOffset       = regexp.MustCompile(`offsets? (\d+)(?:-\d+)? \(leader epoch`)
-)
-
-// locate finds the violated partition in the sentence. The site is only the event that revealed the violation, which may be on the
-// source cluster or on an internal topic. Of the clusters that an online check names, the mirror is the one that aligned last.
+// locate finds the violated partition. The site is only the event that revealed the violation, which may be on the source cluster or on
+// an internal topic. Of two clusters that an online check has compared, the mirror is the one that aligned last.
 func (s *scene) locate(online bool) {
-	names := s.ledger.Topology.Names
-	name := func(c id.Cluster, p id.Partition) string { return names.Cluster(c) + "/" + names.Partition(p) }
-	named := partitionName.FindAllString(s.Sentence, -1)
-	if len(named) == 0 || !online && slices.Contains(named, name(s.cluster, s.partition)) {
+	compared := []id.Cluster{s.facts.Cluster, s.facts.Peer}
+	if s.facts.Partition.Topic == 0 || !online && s.partition == s.facts.Partition && slices.Contains(compared, s.cluster) {
 		return
 	}
-	first := s.history.last(kind(event.PartitionChanged), func(e *event.Event) bool {
-		return name(s.clusterOf(e.Node), e.Partition) == named[0]
-	})
-	if first == nil {
-		return
-	}
+	s.cluster, s.partition = s.facts.Cluster, s.facts.Partition
 	aligned := s.history.last(answeredLookup, func(e *event.Event) bool {
-		return e.Partition == first.Partition && slices.Contains(named, name(s.clusterOf(e.Node), e.Partition))
+		return e.Partition == s.partition && slices.Contains(compared, s.clusterOf(e.Node))
 	})
-	s.cluster, s.partition = s.clusterOf(cmp.Or(aligned, first).Node), first.Partition
+	if aligned != nil {
+		s.cluster = s.clusterOf(aligned.Node)
+	}
 }
 
-// offset returns the offset of the first batch that the sentence names, or -1.
-func (s *scene) offset() int64 { return s.number(batchOffset) }
-
-// number returns the number that the pattern's group matches in the sentence, or -1.
-func (s *scene) number(pattern *regexp.Regexp) int64 {
-	m := pattern.FindStringSubmatch(s.Sentence)
-	if m == nil {
+// offset returns the offset of the batch that the violation names, or -1.
+func (s *scene) offset() int64 {
+	if s.facts.Epoch < 0 {
 		return -1
 	}
-	n, _ := strconv.ParseInt(m[1], 10, 64) // the group has matched digits
-	return n
+	return s.facts.Offset
 }
 
 // cited returns the event with one of the violation's indexes, or nil.
@@ -120,13 +107,12 @@ func (s *scene) on(c id.Cluster) events {
 	return s.byCluster[c]
 }
 
-// names reports whether the sentence names node n.
+// names reports whether the violation names node n.
 func (s *scene) names(n id.Node) bool {
-	words := strings.FieldsFunc(s.Sentence, func(r rune) bool { return strings.ContainsRune(" ,;:()", r) })
-	return slices.Contains(words, s.ledger.Topology.Names.Node(n))
+	return s.facts.Brokers.Has(n) || n == s.facts.Client && n != id.None
 }
 
-// byNamedNode selects the events of the nodes that the sentence names.
+// byNamedNode selects the events of the nodes that the violation names.
 func (s *scene) byNamedNode(e *event.Event) bool { return s.names(e.Node) }
 
 // fact is one piece of evidence.
@@ -137,16 +123,26 @@ func violates(properties ...string) fact {
 	return func(s *scene) bool { return slices.Contains(properties, s.property) }
 }
 
-// says requires every phrase in the violation's sentence. It is for causes that the checker has already diagnosed.
-// A phrase must contain a space, so that no name in a scenario can match it.
-func says(phrases ...string) fact {
-	return func(s *scene) bool {
-		return !slices.ContainsFunc(phrases, func(phrase string) bool { return !strings.Contains(s.Sentence, phrase) })
-	}
+// shows requires one of the symptoms.
+func shows(symptoms ...symptom.Symptom) fact {
+	return func(s *scene) bool { return slices.Contains(symptoms, s.facts.Symptom) }
+}
+
+// inState requires that the violation has happened in a mirror state.
+func inState(state record.State) fact { return func(s *scene) bool { return s.facts.State == state } }
+
+// desiring requires that the violation names one of the desired states.
+func desiring(desired ...record.Desired) fact {
+	return func(s *scene) bool { return slices.Contains(desired, s.facts.Desired) }
+}
+
+// revealedBy requires that the event at which the checker found the violation passes a test.
+func revealedBy(passes test) fact {
+	return func(s *scene) bool { return s.revealing() != nil && passes(s.revealing()) }
 }
 
 // anomaly requires that the check of the clients' history reported the violation under this name.
-func anomaly(name string) fact { return func(s *scene) bool { return s.Site.Check == name } }
+func anomaly(name string) fact { return func(s *scene) bool { return s.site.Check == name } }
 
 func all(facts ...fact) fact {
 	return func(s *scene) bool { return !slices.ContainsFunc(facts, func(f fact) bool { return !f(s) }) }

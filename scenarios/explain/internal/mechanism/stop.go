@@ -4,8 +4,10 @@ import (
 	"cmp"
 	"slices"
 
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
+	"mirrorsim/model/id"
 	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
 )
@@ -36,7 +38,7 @@ func lastStop(h events) stop {
 // other depends on the stop at the source, whose LME decided the truncation.
 func (s *scene) stop() stop {
 	if slices.Contains([]string{"position-durable", "legal-state", "epoch-order", "follower-keeps-shared"}, s.property) ||
-		says("the history of mirror")(s) {
+		s.facts.Symptom == symptom.NonlinearizableState {
 		return lastStop(s.here)
 	}
 	return lastStop(s.alignment().source)
@@ -223,6 +225,13 @@ func (s *scene) addsOwnEpochBelowMirrored() bool {
 	own, mirrored := typed.AsEpochAdded(added).Epoch, typed.AsEpochAdded(previous).Epoch
 	isLeaderEpoch := own == typed.AsPartitionChanged(registration).LeaderEpoch
 	return isLeaderEpoch && own < mirrored && earlier.has(appended(event.FromMirror), appendedInEpoch(mirrored))
+}
+
+// leaderIsInUnknown: the leader has entered no mirror state since it took over. The committed state can be another.
+func (s *scene) leaderIsInUnknown() bool {
+	leader := s.here.registeredLeader()
+	entered := s.here.last(by(leader), kind(event.StateEntered, event.BecameFollower, event.Recovered))
+	return leader != id.None && (entered == nil || !is(func(x typed.StateEntered) bool { return x.State != record.Unknown })(entered))
 }
 
 // addedAfterStop: the partition was created when its topic was already to be stopped.

@@ -2,7 +2,6 @@ package mechanism
 
 import (
 	"slices"
-	"strings"
 
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -11,6 +10,10 @@ import (
 
 func config(name string) test {
 	return is(func(change typed.ConfigChanged) bool { return change.Config.String() == name })
+}
+
+func aclChange(added bool) test {
+	return is(func(change typed.AclChanged) bool { return change.Added == added })
 }
 
 // syncedConfig returns the last config that a mirror wrote, and the events on this cluster between the stop request and that write.
@@ -48,10 +51,7 @@ func (s *scene) copiesShorterRetention() bool {
 
 // syncsOfACL returns the mirrors' writes of the ACL that the sentence names.
 func (s *scene) syncsOfACL() events {
-	return s.history.where(kind(event.AclChanged), func(e *event.Event) bool {
-		_, rest, named := strings.Cut(s.Sentence, s.ledger.Topology.Names.Acl(typed.AsAclChanged(e).ACL))
-		return !byUser(e) && named && !strings.HasPrefix(rest, " deny")
-	})
+	return s.history.where(is(func(change typed.AclChanged) bool { return change.ByMirror != 0 && change.ACL == s.facts.ACL }))
 }
 
 // idleMirrorWritesACL: the mirror that wrote the ACL last, on any cluster or on the violated one, had no topic to mirror.

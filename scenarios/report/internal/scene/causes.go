@@ -39,6 +39,7 @@ var evidence = []struct {
 	{words(`no-loss|lost|discarded|trimmed|lme|position`), []event.Kind{event.PositionStored, event.Truncated}},
 	{words(`exact-cut|clean-switch|log-matching|mirror-prefix|convergence`),
 		[]event.Kind{event.PositionStored, event.LookupReturned, event.Truncated}},
+	{words(`writable`), []event.Kind{event.PartitionChanged}},
 	{words(`position-durable`), []event.Kind{event.PositionStored}},
 	{words(`durability|loss-accounted|linearizable-log|client-records|replicas-aligned|consumer-progress|\w+-keeps\S*`),
 		[]event.Kind{event.Truncated}},
@@ -49,13 +50,13 @@ var evidence = []struct {
 }
 
 func words(pattern string) *regexp.Regexp {
-	return regexp.MustCompile(`(^|[ =;])(` + pattern + `)($|[ =;])`)
+	return regexp.MustCompile(`^(` + pattern + `)$`)
 }
 
-// evidenceFor returns the kinds of event that explain the failures which text names.
-func evidenceFor(text string) (kinds []event.Kind) {
+// evidenceFor returns the kinds of event that explain the failures with these names.
+func evidenceFor(names ...string) (kinds []event.Kind) {
 	for _, row := range evidence {
-		if row.failure.MatchString(text) {
+		if slices.ContainsFunc(names, row.failure.MatchString) {
 			kinds = append(kinds, row.kinds...)
 		}
 	}

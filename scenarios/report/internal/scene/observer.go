@@ -10,6 +10,7 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/report/internal/inspect"
 	"mirrorsim/scenarios/runner"
@@ -85,7 +86,7 @@ func (o *Observer) Narrator(next runner.Narrator) runner.Narrator {
 	return &runner.Hooks{Start: start, Step: step, End: o.noticeUnmet, Next: next}
 }
 
-func (o *Observer) noticeUnmet(r *runner.Execution) { o.Unmet(r.Ledger(), r.Result.Failures) }
+func (o *Observer) noticeUnmet(r *runner.Execution) { o.Unmet(r.Ledger(), r.Result) }
 
 // Observe takes an event that the suite has already seen.
 func (o *Observer) Observe(suite *checkers.Suite, e *event.Event) {
@@ -131,7 +132,7 @@ func (o *Observer) Notice(l *checkers.Ledger, verdicts []checkers.Verdict) {
 	for _, v := range verdicts {
 		if v.Status == checkers.Violated && o.orderOf(v.Property) < 0 {
 			first := v.Violations[0]
-			o.detected = append(o.detected, Violation{Verdict: v, Worst: first, Scene: o.capture(l, v.Property, &first)})
+			o.detected = append(o.detected, Violation{Verdict: v, Worst: first, Scene: o.captureViolation(l, v.Property, &first)})
 		}
 	}
 }
@@ -152,7 +153,7 @@ func (o *Observer) Violations(l *checkers.Ledger, verdicts []checkers.Verdict) [
 		x := Violation{Verdict: v, Order: o.orderOf(v.Property)}
 		x.Worst = slices.MaxFunc(v.Violations, func(a, b checkers.Violation) int { return cmp.Compare(a.Harm, b.Harm) })
 		if x.Scene = o.detected[x.Order].Scene; x.Worst != v.Violations[0] {
-			x.Scene = o.capture(l, v.Property, &x.Worst)
+			x.Scene = o.captureViolation(l, v.Property, &x.Worst)
 		}
 		all = append(all, x)
 	}
@@ -164,18 +165,19 @@ func (o *Observer) Violations(l *checkers.Ledger, verdicts []checkers.Verdict) [
 }
 
 // Unmet returns the scene of the first unmet expectation, or nil. It is captured at the first call that has one.
-func (o *Observer) Unmet(l *checkers.Ledger, failures []runner.Failure) *Scene {
-	if len(failures) > o.failures {
-		if lead := LossFirst(failures)[0]; !slices.Contains(failures[:o.failures], lead) {
+func (o *Observer) Unmet(l *checkers.Ledger, r *runner.Result) *Scene {
+	if len(r.Failures) > o.failures {
+		lead := failure.LossFirst(failure.List(r, r.Failures))[0]
+		if !slices.Contains(r.Failures[:o.failures], runner.Failure(lead.Statement)) {
 			o.unmet = o.captureFailure(l, lead)
 		}
-		o.failures = len(failures)
+		o.failures = len(r.Failures)
 	}
 	return o.unmet
 }
 
 // End returns the scene of the most eventful partition at the end of the run.
-func (o *Observer) End(l *checkers.Ledger) *Scene { return o.capture(l, "", &checkers.Violation{}) }
+func (o *Observer) End(l *checkers.Ledger) *Scene { return o.capture(l, o.queryOf(l, nil)) }
 
 // noteCause keeps the cause of the first error of each code in each step.
 func (o *Observer) noteCause(e *event.Event) {

@@ -3,13 +3,11 @@ package scene
 import (
 	"cmp"
 	"math"
-	"regexp"
 	"slices"
-	"strconv"
-	"strings"
 
 	"mirrorsim/checkers"
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/narrate"
@@ -26,6 +24,7 @@ type Scene struct {
 	Pivot     uint64 // the event that did the damage, as far as the history shows it; 0 if it shows none
 	Rows      []Row  // oldest first
 	Logs      []Log
+	Brokers   id.Set // that the failure names
 	Alignment Alignment
 	Exchanges []*inspect.Row
 }
@@ -62,25 +61,62 @@ func (s *Scene) include(index uint64, line narrate.Cells) {
 	}
 }
 
-var (
-	namePattern   = regexp.MustCompile(`[\w.-]*\w`)
-	offsetPattern = regexp.MustCompile(`offsets? (\d+)| (\d+)(?:-\d+)?@\d`)
-)
+// captureViolation returns the scene of a violation of a property.
+func (o *Observer) captureViolation(l *checkers.Ledger, property string, v *checkers.Violation) *Scene {
+	names, facts := l.Topology.Names, v.Detail
+	var candidates []place
+	if facts.Partition.Topic != 0 {
+		candidates = append(candidates, place{facts.Cluster, partitionSubject(names, facts.Partition)})
+	}
+	if v.Site.Partition.Topic != 0 {
+		candidates = append(candidates, place{v.Site.Cluster, partitionSubject(names, v.Site.Partition)})
+	}
+	if facts.Topic != 0 {
+		candidates = append(candidates, place{ledger.NoCluster, subject{names.Topic(facts.Topic), wholeTopic}})
+	}
+	q := o.queryOf(l, candidates)
+	q.kinds, q.cited = evidenceFor(property), v.Events
+	if facts.Symptom != symptom.None && facts.Offset >= 0 {
+		q.offset = facts.Offset
+	}
+	s := o.capture(l, q)
+	s.Brokers = facts.Brokers
+	return s
+}
 
-// capture returns the scene of v. failure is its property, or the text of an unmet expectation.
-func (o *Observer) capture(l *checkers.Ledger, failure string, v *checkers.Violation) *Scene {
+// place is a partition or a topic on a cluster, which may be ledger.NoCluster.
+type place struct {
+	cluster id.Cluster
+	subject
+}
+
+// queryOf starts a query about the first candidate that is a partition of the scenario's topics. A whole topic stands for its most
+// eventful partition. Without a candidate, the query is about the most eventful partition of all.
+func (o *Observer) queryOf(l *checkers.Ledger, candidates []place) query {
+	o.flush()
+	q, all := query{cluster: ledger.NoCluster, offset: math.MaxInt64}, o.partitions(l)
+	if len(all) > 0 {
+		q.about = all[0]
+	}
+	for _, x := range candidates {
+		if i := slices.IndexFunc(all, x.covers); i >= 0 {
+			q.about, q.cluster = all[i], x.cluster
+			break
+		}
+	}
+	return q
+}
+
+func (s subject) covers(p subject) bool { return s == p || s == subject{p.topic, wholeTopic} }
+
+func (o *Observer) flush() {
 	if o.feed != nil {
 		o.feed.Flush()
 	}
-	message := v.Sentence
-	if v.Site.Partition.Topic != 0 { // the fallback for a sentence that names no partition
-		message += " " + l.Topology.Names.Cluster(v.Site.Cluster) + "/" + l.Topology.Names.Partition(v.Site.Partition)
-	}
-	q := query{about: o.subjectIn(l, message), kinds: evidenceFor(failure), cited: v.Events, offset: math.MaxInt64}
-	q.cluster = clusterIn(l, message, q.about)
-	if m := offsetPattern.FindStringSubmatch(message); m != nil {
-		q.offset, _ = strconv.ParseInt(m[1]+m[2], 10, 64) // an overflow gives the default
-	}
+}
+
+// capture returns the scene that answers q.
+func (o *Observer) capture(l *checkers.Ledger, q query) *Scene {
 	s := &Scene{At: l.Now, Offset: q.offset, Logs: logsOf(l, q.about), Alignment: o.alignments[q.about],
 		Exchanges: o.exchanges[q.about.String()]}
 	if q.about != (subject{}) {
@@ -99,34 +135,6 @@ func (o *Observer) partitions(l *checkers.Ledger) (all []subject) {
 	}
 	slices.SortStableFunc(all, func(a, b subject) int { return len(o.timeline.entries[b]) - len(o.timeline.entries[a]) })
 	return all
-}
-
-// subjectIn returns the first partition that a message names. Failing that it returns the most eventful partition of a topic
-// that the message names, or of any topic.
-func (o *Observer) subjectIn(l *checkers.Ledger, message string) subject {
-	all := o.partitions(l)
-	if len(all) == 0 {
-		return subject{}
-	}
-	words := namePattern.FindAllString(message, -1)
-	for _, word := range words {
-		if i := slices.IndexFunc(all, func(s subject) bool { return s.String() == word }); i >= 0 {
-			return all[i]
-		}
-	}
-	return all[max(0, slices.IndexFunc(all, func(s subject) bool { return slices.Contains(words, s.topic) }))]
-}
-
-// clusterIn returns the first cluster on which a message names the partition, or ledger.NoCluster.
-func clusterIn(l *checkers.Ledger, message string, about subject) id.Cluster {
-	before, _, found := strings.Cut(message, "/"+about.String())
-	words := namePattern.FindAllString(before, -1)
-	if found && len(words) > 0 {
-		if c := slices.Index(l.Topology.Names.Clusters, words[len(words)-1]); c >= 0 {
-			return id.Cluster(c)
-		}
-	}
-	return ledger.NoCluster
 }
 
 // Ending says that a run was cut short or left requests open, or returns "".

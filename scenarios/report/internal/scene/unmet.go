@@ -2,17 +2,16 @@ package scene
 
 import (
 	"cmp"
-	"math"
-	"regexp"
 	"slices"
-	"strings"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/internal/failure"
+	"mirrorsim/scenarios/internal/mismatch"
 )
 
 // usage is what the steps so far have asked of a client.
@@ -42,52 +41,64 @@ func appendMissing[T comparable](list []T, x T) []T {
 
 // captureFailure returns the scene of an unmet expectation or an unfinished step. It is about the consumer that the failure names, or
 // else about the first partition that it names or that its producer writes to.
-func (o *Observer) captureFailure(l *checkers.Ledger, f runner.Failure) *Scene {
-	statement := o.statementOf(f)
-	got := strings.TrimPrefix(runner.Unmet(f).Sentence, f.Text+": ")
-	got, _, _ = strings.Cut(got, "; step ") // the steps that were refused earlier can be about anything
-	client, partitions := o.clientIn(statement, got), o.partitionsIn(l, statement+" "+got)
+func (o *Observer) captureFailure(l *checkers.Ledger, f failure.Failure) *Scene {
+	o.flush()
+	statement, named := f.Text, f.Partitions
+	if x, ok := failure.Expected[format.ErrorIs](f.Facts); ok {
+		statement, named = o.stepOf(x)
+	}
+	client := cmp.Or(f.Reader, o.clientIn(statement))
+	if len(named) == 0 {
+		named = o.topicsIn(l, statement)
+	}
+	partitions := o.partitionsOf(l, f, named)
 	if len(partitions) == 0 {
 		for _, tp := range o.usage[client].targets {
-			tp.Node = ""
-			for _, p := range o.partitionsIn(l, tp.String()) {
+			for _, p := range o.partitionsOf(l, f, []format.TP{tp}) {
 				partitions = appendMissing(partitions, p)
 			}
 		}
 	}
-	text := f.Text + " " + f.Got
-	switch {
-	case len(partitions) == 0:
-		return o.capture(l, text, &checkers.Violation{Sentence: text})
-	case o.usage[client].consumer:
-		return o.captureConsumer(l, text, client, partitions)
+	var candidates []place
+	if len(partitions) > 0 {
+		candidates = []place{{clusterOf(l, f.Partitions, partitions[0]), partitions[0]}}
 	}
-	return o.capture(l, text, &checkers.Violation{Sentence: partitions[0].String() + " " + text})
+	q := o.queryOf(l, candidates)
+	q.kinds = evidenceFor(namesOf(f)...)
+	if len(partitions) > 0 && o.usage[client].consumer {
+		return o.captureConsumer(l, q, client, partitions)
+	}
+	if f.Offset >= 0 {
+		q.offset = f.Offset
+	}
+	return o.capture(l, q)
 }
 
-// statementOf returns the text of f, or for an expected error the text of the step that it is about.
-func (o *Observer) statementOf(f runner.Failure) string {
-	if o.scenario == nil {
-		return f.Text
+// namesOf returns the words of a failure's statement, and its error codes. If a log was absent, so was its leader.
+func namesOf(f failure.Failure) []string {
+	names := failure.Words(f.Text)
+	for _, code := range f.Codes {
+		names = append(names, code.String())
 	}
-	for _, e := range o.scenario.Expect {
-		if x, ok := e.Do.(format.ErrorIs); ok && e.Line == f.Line && e.String() == f.Text && x.Step > 0 && x.Step <= len(o.scenario.Steps) {
-			return cmp.Or(x.Topic, string(o.scenario.Steps[x.Step-1].Do.AppendText(nil)))
-		}
+	if f.Found.Kind == mismatch.Absent {
+		names = append(names, "leader")
 	}
-	return f.Text
+	return names
 }
 
-var skippingGroup = regexp.MustCompile(`^[^;]* skipped by group ([^\s;]+)`)
-
-// clientIn returns the client that a statement names, or the group whose skipped records are the first loss in got, or "".
-func (o *Observer) clientIn(statement, got string) string {
-	if m := skippingGroup.FindStringSubmatch(got); m != nil {
-		return m[1]
+// stepOf returns the statement that an expected error is about, or only its topic, and the partitions of that statement.
+func (o *Observer) stepOf(x format.ErrorIs) (statement string, partitions []format.TP) {
+	if x.Topic != "" || o.scenario == nil || x.Step < 1 || x.Step > len(o.scenario.Steps) {
+		return x.Topic, nil
 	}
-	operands := strings.FieldsFunc(strings.TrimPrefix(strings.TrimPrefix(statement, "expect "), "until "),
-		func(c rune) bool { return strings.ContainsRune(" =<>", c) })
-	for _, word := range operands[min(1, len(operands)):] {
+	statement = string(o.scenario.Steps[x.Step-1].Do.AppendText(nil))
+	return statement, failure.PartitionsIn(statement)
+}
+
+// clientIn returns the first client among the operands of a statement, or "".
+func (o *Observer) clientIn(statement string) string {
+	words := slices.DeleteFunc(failure.Words(statement), func(word string) bool { return word == "expect" || word == "until" })
+	for _, word := range words[min(1, len(words)):] {
 		if _, ok := o.usage[word]; ok {
 			return word
 		}
@@ -95,36 +106,56 @@ func (o *Observer) clientIn(statement, got string) string {
 	return ""
 }
 
-// partitionsIn returns the first partition that a message names, or else all partitions of the first topic that it names. Those with
-// the most records in a loss category of the message come first, and then the most eventful.
-func (o *Observer) partitionsIn(l *checkers.Ledger, message string) []subject {
-	words := namePattern.FindAllString(message, -1)
-	all, lost := o.partitions(l), map[subject]int{}
-	for _, word := range words {
-		if i := slices.IndexFunc(all, func(s subject) bool { return s.String() == word }); i >= 0 {
-			return all[i : i+1]
+// topicsIn returns the topics among the operands of a statement.
+func (o *Observer) topicsIn(l *checkers.Ledger, statement string) (topics []format.TP) {
+	all := o.partitions(l)
+	for _, word := range failure.Words(statement) {
+		if slices.ContainsFunc(all, subject{word, wholeTopic}.covers) {
+			topics = append(topics, format.TP{Topic: word, Partition: format.AllPartitions})
 		}
 	}
-	i := slices.IndexFunc(words, func(word string) bool {
-		return slices.ContainsFunc(all, func(s subject) bool { return s.topic == word })
-	})
+	return topics
+}
+
+// partitionsOf returns the first single partition in named, or else all partitions of the first topic. Those with the most records in the
+// loss category that f is about come first, and then the most eventful.
+func (o *Observer) partitionsOf(l *checkers.Ledger, f failure.Failure, named []format.TP) []subject {
+	all := o.partitions(l)
+	for _, tp := range named {
+		if p := (subject{tp.Topic, tp.Partition}); slices.Contains(all, p) {
+			return []subject{p}
+		}
+	}
+	i := slices.IndexFunc(named, func(tp format.TP) bool { return slices.ContainsFunc(all, subject{tp.Topic, wholeTopic}.covers) })
 	if i < 0 {
 		return nil
 	}
+	count, counts := failure.Expected[format.ReportIs](f.Facts)
+	lost := map[subject]int{}
 	for _, report := range l.LossReports() {
 		about := partitionSubject(l.Topology.Names, report.Partition)
-		if slices.Contains(words, "no-loss") {
+		if f.IsNoLoss() {
 			lost[about] += len(report.Owed)
 		}
 		for _, category := range report.Categories() {
-			if slices.Contains(words, category.Name) {
+			if counts && category.Name == count.Heading.String() {
 				lost[about] += len(category.Records)
 			}
 		}
 	}
-	all = slices.DeleteFunc(all, func(s subject) bool { return s.topic != words[i] })
+	all = slices.DeleteFunc(all, func(s subject) bool { return s.topic != named[i].Topic })
 	slices.SortStableFunc(all, func(a, b subject) int { return lost[b] - lost[a] })
 	return all
+}
+
+// clusterOf returns the first cluster on which a failure names partition p, or ledger.NoCluster.
+func clusterOf(l *checkers.Ledger, named []format.TP, p subject) id.Cluster {
+	for _, tp := range named {
+		if c := slices.Index(l.Topology.Names.Clusters, tp.Cluster); c >= 0 && p == (subject{tp.Topic, tp.Partition}) {
+			return id.Cluster(c)
+		}
+	}
+	return ledger.NoCluster
 }
 
 // readCost is the cost of each later read of a consumer, for an earlier one.
@@ -132,13 +163,9 @@ const readCost = 3
 
 // captureConsumer returns the scene of a consumer and the partitions that it reads. If its group has read records twice, both reads
 // are key events, and their partition comes first.
-func (o *Observer) captureConsumer(l *checkers.Ledger, failure, name string, partitions []subject) *Scene {
-	if o.feed != nil {
-		o.feed.Flush()
-	}
+func (o *Observer) captureConsumer(l *checkers.Ledger, q query, name string, partitions []subject) *Scene {
 	client := id.Node(slices.Index(l.Topology.Names.Nodes, name))
-	q := query{about: partitions[0], offset: math.MaxInt64,
-		kinds: append(evidenceFor(failure), event.OffsetStored, event.OffsetFetched, event.GroupStored)}
+	q.kinds = append(q.kinds, event.OffsetStored, event.OffsetFetched, event.GroupStored)
 	var entries []*entry
 	var reads []*read
 	for _, p := range partitions {
@@ -151,7 +178,9 @@ func (o *Observer) captureConsumer(l *checkers.Ledger, failure, name string, par
 		}
 	}
 	slices.SortFunc(entries, func(a, b *entry) int { return cmp.Compare(b.Index, a.Index) })
-	q.cluster = clusterIn(l, failure, q.about)
+	if q.about != partitions[0] {
+		q.cluster = ledger.NoCluster
+	}
 
 	s := &Scene{At: l.Now, Partition: q.about.String(), Offset: q.offset, Logs: logsOf(l, q.about)}
 	s.Title = name + " and " + q.about.String()

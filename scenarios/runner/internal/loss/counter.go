@@ -64,6 +64,16 @@ func (k Counter) Losses(e format.NoLossExcept, verdicts func() []checkers.Verdic
 	return losses
 }
 
+// Unallowed returns the breaches of the partitions of e that none of its allowances covers.
+func (k Counter) Unallowed(e format.NoLossExcept) (breaches []breach.Breach) {
+	reports := k.Reports(e.NoLoss)
+	allowed := k.allowancesOver(reports, e.Allowances)
+	for _, report := range reports {
+		breaches = append(breaches, breach.Without(k.breaches(&report), allowed.accepts)...)
+	}
+	return breaches
+}
+
 // breaches returns those of one partition. A record that may still become readable counts only when the run ends.
 func (k Counter) breaches(report *checkers.LossReport) []breach.Breach {
 	return slices.DeleteFunc(breach.List(k.Run.Ledger(), report), func(b breach.Breach) bool { return b.Provisional() && !k.Final })

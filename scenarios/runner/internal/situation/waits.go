@@ -3,24 +3,23 @@ package situation
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/internal/result"
 )
 
-// Blockers describes the copies that a wait has just failed on. text is the statement, and got its message. The result is empty for a
-// statement that is no wait.
-func (k *Tracker) Blockers(text, got string) (b result.Blockers) {
-	condition, waits := strings.CutPrefix(text, "until ")
-	if !waits {
+// Blockers describes the copies that a wait has just failed on. named are the partitions of its statement and of its failure. The result
+// is empty if condition is nil.
+func (k *Tracker) Blockers(condition format.Condition, named []format.TP) (b result.Blockers) {
+	if condition == nil {
 		return b
 	}
-	awaited := k.awaitedPartitions(text, got)
+	awaited := k.awaitedPartitions(condition, named)
 	copies := k.copiesBehind(awaited)
 	if b.Failed = k.failedMirror(copies); b.Failed == nil && len(awaited) > 0 {
 		b.Copy = explainWait(condition, copies)
@@ -39,20 +38,21 @@ type awaitedCopy struct {
 }
 
 // explainWait describes the copies whose situation matters to a condition.
-func explainWait(condition string, copies []awaitedCopy) result.Explanation {
+func explainWait(condition format.Condition, copies []awaitedCopy) result.Explanation {
 	goal := AwaitCopy
 	matters := func(c awaitedCopy) bool { return c.class() != mirroring && c.class() != isSource }
-	switch keyword, _, _ := strings.Cut(condition, " "); keyword {
+	words := failure.Words(string(condition.AppendText(nil)))
+	switch words[0] {
 	case "isr", "leader": // these are about the brokers of one cluster
 		return result.Explanation{}
 	case "writable":
 		goal, matters = AwaitWritable, func(c awaitedCopy) bool { return c.named && (!c.isIdle() || !c.isSettled()) }
 	case "state":
 		matters = func(c awaitedCopy) bool {
-			reached := c.uniform && strings.Contains(condition, "="+c.stateName)
+			reached := c.uniform && words[len(words)-1] == c.stateName
 			return c.named && !reached
 		}
-		if !strings.Contains(condition, "="+record.Mirroring.String()) {
+		if words[len(words)-1] != record.Mirroring.String() {
 			goal = Other
 		}
 	}
@@ -101,28 +101,28 @@ func (k *Tracker) feeds(at topicOn, tp format.TP) bool {
 
 // awaitedPartitions returns the partitions that a failed wait names, or else those that its consumer reads. A wait with neither, such
 // as one for a config, can depend on any partition.
-func (k *Tracker) awaitedPartitions(text, got string) (list []format.TP) {
+func (k *Tracker) awaitedPartitions(condition format.Condition, named []format.TP) (list []format.TP) {
 	layout := k.run.Layout()
-	words := strings.FieldsFunc(text+" "+got, func(c rune) bool { return strings.ContainsRune(" =<>,;:@", c) })
 	for _, cluster := range layout.Names.Clusters {
-		if slices.Contains(words, cluster+"/"+format.AllTopics) {
-			list = append(list, format.TP{Cluster: cluster, Topic: format.AllTopics, Partition: format.AllPartitions})
+		if all := (format.TP{Cluster: cluster, Topic: format.AllTopics, Partition: format.AllPartitions}); slices.Contains(named, all) {
+			list = append(list, all)
 		}
 	}
 	for _, p := range k.run.Ledger().Partitions() {
 		for _, cluster := range layout.Names.Clusters {
 			tp := format.TP{Cluster: cluster, Topic: layout.TopicName(p.Topic), Partition: int(p.Index)}
 			all := format.TP{Cluster: cluster, Topic: tp.Topic, Partition: format.AllPartitions}
-			if slices.Contains(words, tp.String()) || slices.Contains(words, all.String()) {
+			if slices.Contains(named, tp) || slices.Contains(named, all) {
 				list = append(list, tp)
 			}
 		}
 	}
-	if len(list) > 0 {
+	reads, isRead := condition.(format.ReadIs)
+	if len(list) > 0 || !isRead {
 		return list
 	}
 	for _, due := range k.run.Begun() {
-		if consume, ok := due.Step.Do.(*format.Consume); ok && slices.Contains(words, consume.Client) {
+		if consume, ok := due.Step.Do.(*format.Consume); ok && consume.Client == reads.Client {
 			list = append(list, consume.From)
 		}
 	}

@@ -1,0 +1,47 @@
+package failure
+
+import (
+	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
+	"mirrorsim/scenarios/internal/mismatch"
+)
+
+// Identity tells a problem from the others of its property, also in a repetition of its run.
+type Identity struct {
+	// Of a violation.
+	Index  int // in Verdict.Violations
+	Site   property.Site
+	Detail symptom.Detail
+
+	// Of a failed statement.
+	Line  int
+	Found mismatch.Found
+}
+
+// OfViolation returns the identity of the i-th violation of a verdict.
+func OfViolation(v *checkers.Verdict, i int) Identity {
+	return Identity{Index: i, Site: v.Violations[i].Site, Detail: v.Violations[i].Detail}
+}
+
+// In returns the violation of a property that has the identity, if one of the verdicts counts it.
+func (x Identity) In(verdicts []checkers.Verdict, violated string) (checkers.Violation, bool) {
+	for i := range verdicts {
+		v := &verdicts[i]
+		if v.Property == violated && v.Status == checkers.Violated && x.Index < len(v.Violations) && OfViolation(v, x.Index) == x {
+			return v.Violations[x.Index], true
+		}
+	}
+	return checkers.Violation{}, false
+}
+
+// Tag carries an identity.
+type Tag struct{ identity Identity }
+
+// TagOf returns the tag of x.
+func TagOf(x Identity) Tag { return Tag{x} }
+
+func (t Tag) tagged() Identity { return t.identity }
+
+// IdentityOf returns the identity of a struct that embeds a Tag.
+func IdentityOf(p interface{ tagged() Identity }) Identity { return p.tagged() }

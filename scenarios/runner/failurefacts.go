@@ -1,0 +1,131 @@
+package runner
+
+import (
+	"errors"
+	"slices"
+
+	"mirrorsim/checkers"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/failure"
+	"mirrorsim/scenarios/internal/mismatch"
+)
+
+// Embedded under these names, the types of package failure add no exported field.
+type (
+	failureLog  = failure.Log
+	identityTag = failure.Tag
+)
+
+// failures returns the failures of r with their facts.
+func (r *Result) failures() []failure.Failure { return failure.List(r, r.Failures) }
+
+// factsOfError returns what the error of an expectation or a condition carries.
+func factsOfError(err error) failure.Facts {
+	facts := failure.Facts{Found: mismatch.Of(err), Quantities: mismatch.QuantitiesOf(err)}
+	var one interface{ Partition() format.TP }
+	if errors.As(err, &one) {
+		facts.Partitions = []format.TP{one.Partition()}
+	}
+	return facts
+}
+
+// factsOfUnmet returns the facts of an expectation that has just returned err.
+func (r *Execution) factsOfUnmet(e *format.Expect, err error) failure.Facts {
+	facts := factsOfError(err)
+	facts.Expect = e
+	switch x := e.Do.(type) {
+	case format.ErrorIs:
+		code, _ := view{r}.Code(x.Step)
+		if x.Topic != "" {
+			code, _ = view{r}.TopicCode(x.Step, x.Topic)
+		}
+		facts.Codes = []wire.Code{code}
+	case format.Holds:
+		facts.Found.Name = firstSymptom(r.Suite().Verdicts(), x.Property)
+	case format.NoLoss:
+		r.addFirstLoss(&facts, format.NoLossExcept{NoLoss: x})
+	case format.NoLossExcept:
+		r.addFirstLoss(&facts, x)
+	}
+	return facts
+}
+
+func firstSymptom(verdicts []checkers.Verdict, property string) string {
+	i := slices.IndexFunc(verdicts, func(v checkers.Verdict) bool { return v.Property == property && len(v.Violations) > 0 })
+	if i < 0 {
+		return ""
+	}
+	return string(verdicts[i].Violations[0].Detail.Symptom)
+}
+
+// addFirstLoss adds the partition of the first loss that e does not allow, and the categories of all.
+func (r *Execution) addFirstLoss(facts *failure.Facts, e format.NoLossExcept) {
+	var categories []string
+	for i, b := range r.losses().Unallowed(e) {
+		if i == 0 {
+			facts.Partitions, facts.Offset, facts.Reader = []format.TP{r.nameOf(b.Cluster, b.Partition)}, b.Offset, b.Reader
+		}
+		if name := b.Category.String(); !slices.Contains(categories, name) {
+			categories = append(categories, name)
+			facts.Found.Name += name + " "
+		}
+	}
+}
+
+// factsOfUnfinished returns the facts of a step that has just timed out.
+func (r *Execution) factsOfUnfinished(step *format.Step) failure.Facts {
+	facts := factsOfError(nil)
+	facts.Step = step
+	switch condition := facts.Awaited(); condition.(type) {
+	case nil:
+	case format.Quiet:
+		facts.Partitions = r.firstUnsettled()
+	default:
+		facts = factsOfError(r.guardedCheck(format.Now{Condition: condition}))
+		facts.Step = step
+	}
+	return facts
+}
+
+// firstUnsettled returns the partition that keeps the run from being quiet, on the first cluster where its mirror is not at rest. If
+// there is no such cluster, it is the first one that has the partition.
+func (r *Execution) firstUnsettled() []format.TP {
+	const noPartition = ^uint(0)
+	l := r.Ledger()
+	quiet, position := l.QuietFrom(0)
+	if _, same := l.QuietFrom(noPartition); quiet || same == noPartition { // a request is in flight
+		return nil
+	}
+	pt := l.Parts[l.Index[position].Slot]
+	var settled []format.TP
+	for c := range id.Cluster(l.Clusters) {
+		if !pt.In[c].Registered {
+			continue
+		}
+		if !mirrorIsAtRest(l, c, pt.ID) {
+			return []format.TP{r.nameOf(c, pt.ID)}
+		}
+		settled = append(settled, r.nameOf(c, pt.ID))
+	}
+	return settled[:1]
+}
+
+func mirrorIsAtRest(l *checkers.Ledger, c id.Cluster, p id.Partition) bool {
+	switch l.Desired(c, p) {
+	case record.WantMirroring:
+		lag, known := l.Lag(c, p)
+		return l.State(c, p) == record.Mirroring && known && lag == 0
+	case record.WantPaused:
+		return l.State(c, p) == record.Paused
+	case record.WantStopped:
+		return l.State(c, p) == record.Stopped
+	}
+	return true
+}
+
+func (r *Execution) nameOf(c id.Cluster, p id.Partition) format.TP {
+	return format.TP{Cluster: r.Names.Cluster(c), Topic: r.layout.TopicName(p.Topic), Partition: int(p.Index)}
+}
