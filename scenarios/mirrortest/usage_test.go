@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/faults"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -40,6 +41,18 @@ func TestGoValues(t *testing.T) {
 
 func TestBuiltInFailback(t *testing.T) {
 	mirrortest.RunNamed(t, "F1", mirrortest.Strict(), mirrortest.Seeds(20))
+}
+
+func TestTheFailbackCopiesAgain(t *testing.T) {
+	r := mirrortest.RunNamed(t, "epoch-of-the-leader", mirrortest.Protocol("start-stop", "epoch-source=leader"),
+		mirrortest.WantViolation("exact-cut"))
+	for _, verdict := range r.Verdicts {
+		for _, v := range verdict.Violations {
+			if v.Detail.Symptom == symptom.MissingRecord {
+				t.Errorf("%s has lost offset %d", r.Names.Partition(v.Detail.Partition), v.Detail.Offset)
+			}
+		}
+	}
 }
 
 func TestHardenedIsSafe(t *testing.T) {
