@@ -48,11 +48,15 @@ func (f *failure) fold(stored typed.StateStored, now id.Duration) {
 		f.requested = stored.State == record.Failed
 	}
 	f.reason, f.Attempts = stored.Reason, stored.Attempts
-	f.guards = f.guards && f.reason == record.PositionMissing
 }
 
-// foldCommitted applies that the state with an epoch is committed. A reset that is only stored can be lost with its coordinator.
-func (f *failure) foldCommitted(stateEpoch int32) {
+// foldCommitted applies that a state with an epoch is committed. A state that is only stored can be lost with its coordinator, so it
+// neither resets the count nor ends the failure.
+func (f *failure) foldCommitted(state record.State, stateEpoch int32) {
+	if state != record.Failed && f.reason != record.PositionMissing {
+		f.guards = false
+	}
+
 	if f.resetIn != 0 && stateEpoch >= f.resetIn {
 		f.counted, f.resetIn = 0, 0
 	}
