@@ -220,8 +220,9 @@ func (l *Ledger) PendingOf(t Task, core id.Set) (Pending, bool) {
 		}
 		subject, p.Why, p.Facts, p.Accepted = l.unread(subject, t, core)
 		if t.read.committed { // derived, like everything about transactions
-			p.Excuse = cmp.Or(l.damageToLastStable(t), l.damageToProcessor(t))
+			p.Excuse = l.damageToLastStable(t)
 		}
+		p.Excuse = cmp.Or(p.Excuse, l.damageToProcessor(t)) // a processor writes transactions, whatever it reads
 	}
 	if p.Why != "" {
 		p.carrier = about.Carry(subject)
