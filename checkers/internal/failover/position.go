@@ -79,7 +79,8 @@ func (x *positionDurable) seal(f *fact.StateFact, r *check.Reporter) {
 	x.sealed = append(x.sealed, sealedLME{f.Entry, stored, f.Index})
 	recorded, logEnd := x.recorded, x.logEnd
 	x.recorded, x.logEnd = false, 0
-	if log == nil || !stop.Active || stop.Mirror != f.Mirror || stop.Fixed && stop.Boundary < log.Start { // the evidence is deleted
+	if !stop.Active || stop.Mirror != f.Mirror || !showsFailoverOffset(log, f.ClusterPart) {
+
 		return
 	}
 	class := check.Derived(r, l, f.Place())
@@ -109,6 +110,12 @@ func (x *positionDurable) seal(f *fact.StateFact, r *check.Reporter) {
 	claim := fmt.Sprintf("%s is STOPPED and stores %s", f, stores)
 	contradiction := where + ", so it should store " + describeLME(l, want)
 	class.Violated(property.PositionDurable, f.Violation(subject, 0, claim, contradiction))
+}
+
+// showsFailoverOffset reports whether log still has the part around the failover offset of the latest stop. A deletion can remove that
+// part. So can a fault outside the fault model, and only the next leader shows what that has removed.
+func showsFailoverOffset(log *ledger.Shadow, cp *ledger.ClusterPart) bool {
+	return log != nil && !cp.DamagePending() && (!cp.Stop.Fixed || cp.Stop.Boundary >= log.Start)
 }
 
 // expectedLME returns the LME of a log that was mirrored up to offset end.
