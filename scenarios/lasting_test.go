@@ -248,7 +248,8 @@ func TestKeepFaultsDemandsOnlyWhatKafkaSurvives(t *testing.T) {
 
 func TestAnUnrelatedFaultExcusesNoStaleSourceLeader(t *testing.T) {
 	const deposed = "fault cut a0>a-c0\nfault cut a-log>a0\nuntil leader A/t-0=a1\nproduce p A/t-0 3\n"
-	for fault, core := range map[string]string{"disk-slow b2 by=9s": "a1,a2,b0,b1", "cut b0>b2": "a1,a2,b1,b2"} {
+	for fault, core := range map[string]string{"disk-slow b2 by=9s": "a1,a2,b0,b1", "cut b0>b2": "a1,a2,b1,b2",
+		"delay a1>p by=20s": "a2,b0,b1,b2"} {
 		text := threeBrokersEach + deposed + "fault " + fault + "\nlive core=" + core + " keep-faults\n"
 		if r := (design{revision: "aligned"}).run(t, text); !slices.Contains(r.ViolatedProperties(), "lag-drains") {
 			t.Errorf("%s: violates %v, and accepts %v", fault, r.ViolatedProperties(), r.Accepted)
@@ -309,13 +310,26 @@ func TestAnObstacleExcusesOnlyWhatDependsOnIt(t *testing.T) {
 	}
 }
 
+func TestAMirrorThatStaysWithADeposedLeaderIsNotQuiet(t *testing.T) {
+	const steps = "fault cut a0>a-c0\nfault cut a-log>a0\nuntil leader A/t-0=a1\nproduce p A/t-0 3\nuntil quiet\n"
+	if r := (design{revision: "aligned"}).run(t, threeBrokersEach+steps); len(r.Failures) != 1 {
+		t.Errorf("%d steps have failed, want only the wait", len(r.Failures))
+	}
+	if r := (design{revision: "hardened"}).run(t, threeBrokersEach+steps); r.Violated() {
+		t.Errorf("with the fix: %v", r.Problems())
+	}
+}
+
 func TestKeepFaultsWarnsIfItTestsLessThanItSays(t *testing.T) {
+	const slowB = "fault slow b0 by=1ms\nfault slow b1 by=1ms\nfault slow b2 by=1ms\n"
+
 	oneReplica := strings.Replace(threeBrokersEach, "replicas=3 assign=a0,a1,a2", "replicas=1 assign=a0", 1)
 	twoNeeded := strings.Replace(threeBrokersEach, "replicas=3 assign=a0,a1,a2", "replicas=2 min-isr=2 assign=a1,a0", 1)
 	for name, c := range map[string]struct{ text, warning string }{
 		"no fault":                 {threeBrokersEach + liveWithout("a0"), "found no fault in force on a0"},
 		"a fault that has ended":   {threeBrokersEach + "fault pause a0 for 1s\nwait 2s\n" + liveWithout("a0"), "found no fault in force on a0"},
 		"a forgotten cluster":      {threeBrokersEach + "fault pause a0\nlive core=a1,a2 keep-faults", "on b0, b1 and b2"},
+		"a wholly faulty cluster":  {threeBrokersEach + slowB + "live core=a0,a1,a2 keep-faults", "no progress of cluster B"},
 		"the only replica":         {oneReplica + "fault pause a0\n" + liveWithout("a0"), "healed a0"},
 		"one of the minimum ISR":   {twoNeeded + "fault pause a0\n" + liveWithout("a0"), "healed a0"},
 		"a read-back that is held": {threeBrokersEach + faultLines(cutFromPeers, "a0") + liveWithout("a0") + " read-back", "did not read back"},

@@ -182,7 +182,8 @@ func (t Task) hasClient() bool { return t.read != nil || t.writes }
 func (f lastingFaults) obstacleAt(p placed, broker id.Node, t Task, parties []id.Node) string {
 	l := f.ledger
 	where, leads := l.Where(p.pt, p.cluster), p.state().Leader == broker
-	slowness := outage.Slowness(l.Outages, broker, l.Now-messageFaultWindow)
+	isPeer := func(n id.Node) bool { return t.hasClient() || f.isServer(n) }
+	slowness := outage.Slowness(l.Outages, broker, isPeer, l.Now-messageFaultWindow)
 	switch log := p.pt.Replicas[broker]; {
 	case slowness > 0 && hopsPerRequest*slowness >= l.Topology.FetchTimeout && !outage.Halts(l.Outages, broker):
 		return "is too slow for fetch-timeout"
@@ -196,6 +197,11 @@ func (f lastingFaults) obstacleAt(p placed, broker id.Node, t Task, parties []id
 		return "still answers clients as the leader of " + where + ", and Java's clients stay with such a broker"
 	}
 	return ""
+}
+
+// isServer reports whether a node is a broker, an active controller or a metadata log. Mirroring and replication need no other node.
+func (f lastingFaults) isServer(n id.Node) bool {
+	return f.brokers().Has(n) || f.ledger.Nodes[n].metadataLog || slices.Contains(f.ledger.control, n)
 }
 
 // cutOffFrom returns a node that the leader of p needs and cannot exchange messages with: its controller, its metadata log, or one of

@@ -113,7 +113,7 @@ func (l *Ledger) unfinished(pt *Part, cp *ClusterPart, c id.Cluster) string {
 		if !known {
 			return "has had no fetch response from its source yet"
 		}
-		if lag != 0 {
+		if lag += unseenLag(l, pt, c); lag != 0 {
 			return "has lag " + Num(lag)
 		}
 	}
@@ -121,4 +121,16 @@ func (l *Ledger) unfinished(pt *Part, cp *ClusterPart, c id.Cluster) string {
 		return "is STOPPED, but its leader does not accept writes yet"
 	}
 	return ""
+}
+
+// unseenLag returns how far the source's leader has committed beyond what a deposed leader has told the mirror on cluster c.
+func unseenLag(l *Ledger, pt *Part, c id.Cluster) int64 {
+	source, heard := l.upstream(pt, c), pt.In[c].Heard
+	if source == NoCluster || heard.Source == pt.In[source].Leader {
+		return 0
+	}
+	if log := l.LeaderLog(pt, source); log != nil {
+		return max(log.HighWatermark-heard.End, 0)
+	}
+	return 0
 }

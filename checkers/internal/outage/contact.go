@@ -25,18 +25,20 @@ func HasFullDisk(s Set, n id.Node) bool {
 	return slices.ContainsFunc(s, func(o Outage) bool { return o.Target == Target{Hindered, n, n, event.DiskFull} && o.Active })
 }
 
-// Slowness returns how much a node's faults add to a request and its response, on the slowest of its links. A fault of messages
-// counts if it has delayed one since the given time.
-func Slowness(s Set, n id.Node, since id.Duration) id.Duration {
+// Slowness returns how much a node's faults add to a request and its response, on the slowest of its links to a peer. A fault of
+// messages counts if it has delayed one since the given time.
+func Slowness(s Set, n id.Node, isPeer func(id.Node) bool, since id.Duration) id.Duration {
 	var own, outbound, inbound id.Duration
 	for _, o := range s {
 		switch inForce := o.Active || o.Kind == Message && o.settled >= since; {
 		case !inForce:
 		case o.Kind == Hindered && o.From == n && (o.hindrance == event.SlowInputs || o.hindrance == event.SlowAnswers):
 			own += o.delay
-		case o.From == n:
+		case o.From == n && isPeer(o.To):
+
 			outbound = max(outbound, o.delay)
-		case o.To == n:
+		case o.To == n && isPeer(o.From):
+
 			inbound = max(inbound, o.delay)
 		}
 	}

@@ -125,6 +125,13 @@ func (r phase) warnOfUntestedBrokers(named, core id.Set) {
 		r.StepUnused("found no fault in force on "+narrate.And(teller.Brokers(faultless))+" outside the core",
 			"list every healthy broker of every cluster in core=, and let the fault last until this step")
 	}
+	for c, cluster := range r.Layout().Scenario.Clusters {
+		if !r.holds(core, id.Cluster(c)) && r.holds(r.kept(core)&^r.halted(core), id.Cluster(c)) {
+			r.StepUnused("demanded no progress of cluster "+cluster.Name+" or of a mirror from it, because it has no broker in the core",
+				"list one of its brokers in core=, or leave out keep-faults if the cluster is lost")
+		}
+	}
+
 }
 
 // Faulty returns the brokers that have a fault in force, or one on a link.
