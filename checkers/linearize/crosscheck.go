@@ -151,10 +151,6 @@ func (c *CrossCheck) cluster(n id.Node) id.Cluster {
 	return ledger.NoCluster
 }
 
-func (c *CrossCheck) where(cl id.Cluster, p id.Partition) string {
-	return c.Topology.Names.Cluster(cl) + "/" + c.Topology.Names.Partition(p)
-}
-
 func (c *CrossCheck) observeMetadata(cl id.Cluster, e *event.Event) {
 	if at, again := c.replay[e.Node]; again && at == e.At {
 		return // a metadata log that starts again writes all that it holds into the history once more

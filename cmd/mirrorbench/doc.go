@@ -15,12 +15,12 @@
 //
 // The exit status is 0 after a measurement and 2 after an error.
 //
-// # Results of search
+// # Reading the results of search
 //
-//	make bench-search ARGS="-seed-start 1250000000"
+//	make bench-search
 //
-// With that command, 2,000 seeds detect 81 of 97 options. The other 16, such as isr-join=last-epoch, need rarer races, and the output
-// names a written scenario that covers each. The generator is designed to find these options, so they say little about unknown bugs.
+// Some options need races that are too rare for 2,000 seeds. The output names a written scenario that covers each of those.
+// The generator is designed to find these options, so they say little about unknown bugs.
 // Each row of the output is a single measurement, and can vary tenfold. ARGS="-all -only marker=" counts every detecting seed, which
 // gives a rate.
 //

@@ -61,7 +61,8 @@ func compareLogs(a, b Log) error {
 	}
 	switch {
 	case a.Start != b.Start:
-		return mismatch.Found{Kind: mismatch.OtherStart}.Errorf("the log starts at offset %d on %s and at %d on %s", a.Start, a.Node, b.Start, b.Node)
+		return mismatch.Found{Kind: mismatch.OtherStart}.Errorf("the log starts at offset %d on %s and at %d on %s",
+			a.Start, a.Node, b.Start, b.Node)
 	case n < len(a.Batches) || n < len(b.Batches):
 		found := mismatch.Found{Kind: mismatch.OtherRecord, Name: shapeOf(a.batchAt(n)) + "/" + shapeOf(b.batchAt(n))}
 		err := found.Errorf("the logs first differ where %s has %s and %s has %s", a.Node, a.batchText(n), b.Node, b.batchText(n))

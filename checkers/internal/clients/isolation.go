@@ -39,7 +39,8 @@ func (transactionIsolationChecker) Observe(l *ledger.Ledger, e *event.Event, r *
 		for i := s.Position(next); i < len(s.Log) && s.Log[i].Batch.Base < read.From; i++ {
 			if b := s.Log[i].Now; b != nil && b.Transactional && !s.Hidden(b) {
 				had := "the consumer was at offset " + ledger.Num(next) + " and the log has " + ledger.Contents(b) + " from a committed transaction"
-				report(readSubject(l, symptom.WithheldRecords, read, e.Node).Batch(b), had, "the response started at offset "+ledger.Num(read.From), s.Log[i].Index)
+				report(readSubject(l, symptom.WithheldRecords, read, e.Node).Batch(b), had,
+					"the response started at offset "+ledger.Num(read.From), s.Log[i].Index)
 				break
 			}
 		}

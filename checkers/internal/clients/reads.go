@@ -61,7 +61,8 @@ func (readsChecker) Observe(l *ledger.Ledger, e *event.Event, r *check.Reporter)
 		report(subject(symptom.UncommittedRead), "aborted read", "the last stable offset is "+ledger.Num(l.Was.Stable),
 			"the read_committed consumer read up to offset "+ledger.Num(read.To))
 	case read.Digest != l.Was.Digest:
-		report(subject(symptom.WrongRead), "unseen", "the log has one set of batches at offsets "+ledger.Num(read.From)+" to "+ledger.Num(read.To),
+		report(subject(symptom.WrongRead), "unseen",
+			"the log has one set of batches at offsets "+ledger.Num(read.From)+" to "+ledger.Num(read.To),
 			"the consumer received another")
 	}
 }

@@ -79,7 +79,8 @@ func (x *mirrorPrefix) check(f *fact.Head, source fact.At, i int, r *check.Repor
 		problem = fmt.Sprintf("the batch at that offset of the source %s has different bytes", source)
 	}
 	if problem != "" {
-		r.Violated(property.MirrorPrefix, f.Violation(subject, entry.Index, subject.Replica()+" "+cmp.Or(has, "has "+ledger.Contents(b)), problem))
+		r.Violated(property.MirrorPrefix,
+			f.Violation(subject, entry.Index, subject.Replica()+" "+cmp.Or(has, "has "+ledger.Contents(b)), problem))
 	}
 	return problem == ""
 }

@@ -141,7 +141,8 @@ var evidence = map[string][]fact{
 	"refused-isr-change-arrives-late":   {lossOnElection, (*scene).joinsByRefusedRequest},
 
 	// Followers that have no offset in common with their leader.
-	"divergence-below-the-log-start":           {either(hangingTransaction, all(shows(symptom.OpenTransaction), (*scene).keepsDeletedTransaction))},
+	"divergence-below-the-log-start": {either(hangingTransaction,
+		all(shows(symptom.OpenTransaction), (*scene).keepsDeletedTransaction))},
 	"retry-acknowledged-at-another-record":     {violates("cross-check", "loss-accounted"), (*scene).acknowledgesUntruncatedWrite},
 	"migration-follower-starts-above-a-record": {lossOnElection, (*scene).resumesAboveNamedOffset},
 	"empty-follower-inside-the-leaders-log":    {lossOnElection, (*scene).fetchesAboveNamedOffset},
@@ -163,7 +164,8 @@ var evidence = map[string][]fact{
 	"group-skips-a-commit": {violates("group-offset"), shows(symptom.WithheldRecords), inAlignment(alignment.truncates)},
 
 	// The metadata sync.
-	"acl-that-changes-sides":           {either((*scene).idleMirrorWritesACL, all(shows(symptom.SyncOfIdleTopic), revealedBy(kind(event.AclChanged))))},
+	"acl-that-changes-sides": {either((*scene).idleMirrorWritesACL,
+		all(shows(symptom.SyncOfIdleTopic), revealedBy(kind(event.AclChanged))))},
 	"acl-outside-the-rules":            {shows(symptom.SyncOfExcluded), revealedBy(aclChange(false))},
 	"revoked-acl-returns":              {shows(symptom.UndoneChange), revealedBy(aclChange(true)), (*scene).reverseMirrorWritesACL},
 	"sync-goes-back":                   {shows(symptom.OutdatedSync), (*scene).writesWhatItRead},

@@ -11,8 +11,8 @@ import (
 	"mirrorsim/model/wire"
 )
 
-// blames reports whether the violation can be due to the log of broker n: the violation names it, it is the last to have been elected, or it
-// was elected after the named batch was written. Its followers have then taken on its log.
+// blames reports whether the violation can be due to the log of broker n: the violation names it, it is the last to have been elected, or
+// it was elected after the named batch was written. Its followers have then taken on its log.
 func (s *scene) blames(n id.Node) bool {
 	blamed, known := s.blamed[n]
 	if !known {

@@ -100,7 +100,8 @@ func TestASlowSourceNamesTheFetchTimeout(t *testing.T) {
 	const slowDisk = "disk-slow east0 by=4s"
 	for _, fault := range []string{"disk-slow east0 by=3s", "slow east0 by=900ms", "delay east>west by=1600ms"} {
 		r := runPartialOutage(t, "slow-broker-called-dead", slowDisk, fault)
-		if len(r.Failures) != 1 || !strings.Contains(r.Failures[0].Got, fault+"`) delays") || !strings.Contains(r.Failures[0].Got, "fetch-timeout of 2s") {
+		if len(r.Failures) != 1 || !strings.Contains(r.Failures[0].Got, fault+"`) delays") ||
+			!strings.Contains(r.Failures[0].Got, "fetch-timeout of 2s") {
 			t.Errorf("%s: %v", fault, r.Failures)
 		}
 	}
