@@ -273,7 +273,7 @@ func (k bookkeeper) activated(c id.Cluster, began uint64) {
 }
 
 // forget drops the records below every log start offset that no report can list any more. The report on a processor needs all records
-// of its topics.
+// of its topics. A batch that spans that offset stays whole, because a replica can copy all of its records again.
 func (k bookkeeper) forget(low int64) {
 	if len(k.pt.book.Below(low)) == 0 || k.isProcessed() {
 		return
@@ -282,7 +282,7 @@ func (k bookkeeper) forget(low int64) {
 	k.pt.book.Forget(low, func(w *account.Write) bool {
 		deleted := slices.ContainsFunc(w.Deletions, func(d account.Deletion) bool { return timeline.Final(d.Act) }) && !w.Contested()
 		unpromised := !w.Promised && (!w.Acknowledged || w.RemovedBy != 0)
-		return (deleted || unpromised) && !k.pt.Loss.mentions(w) && !k.skipped(w)
+		return w.Batch.Last < low && (deleted || unpromised) && !k.pt.Loss.mentions(w) && !k.skipped(w)
 	})
 	k.atomicity.Forget(k.knows)
 }
