@@ -45,7 +45,7 @@ var fieldRules = []rule{
 		ACLBinding.Since ACLBinding.Asked passes.Recent retry.since retry.undisturbed sides.since sides.total txn.at
 		ClusterPart.timeouts Write.Timestamp Event.At proposal.at Origin.At
 		Outage.delay Outage.settled Outage.dropped noOpenTransaction.at attempt.silentSince busySecond.second halt.trouble sight.at
-		rejection.since mirrorRun.at staleWrite.at`},
+		rejection.since mirrorRun.at staleWrite.at departureFromFailed.at`},
 	{omitted, "an event index: worlds that differ only in indexes are merged by design", `
 		Topic.DesiredBy partitionCount.Index topicConfig.Index ACLBinding.Index PastCommit.Index Op.Called Ack.Index client.ended txn.Index
 		ClusterPart.ExcusedAt ClusterPart.Began ClusterPart.eraIndex ClusterPart.EndedBy stop.stepped Removal.earlier.Index

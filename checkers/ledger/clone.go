@@ -359,6 +359,7 @@ func (cp *ClusterPart) appendScalars(dst []byte) []byte {
 		id.Bit64(cp.Fenced)<<8 |
 		uint64(cp.Failure.reason)
 	attempts := uint64(uint16(cp.Failure.resetIn))<<32 | uint64(uint16(cp.Failure.counted))<<16 | uint64(uint16(cp.Failure.Attempts))
+	attempts |= uint64(uint16(cp.Failure.left.after)) << 48
 	return Words(dst, progress, uint64(len(cp.commits)), attempts, uint64(cp.Era-cp.born),
 		uint64(cp.retry.reason)<<2|flagBits(cp.retry.underWay, cp.retry.longest > 0))
 }

@@ -22,6 +22,14 @@ type failure struct {
 	resetIn int32 // the state epoch in which Attempts was stored as 0, until that is committed or replaced; otherwise 0
 
 	requested bool // the state that a leader last asked to store is FAILED
+
+	left departureFromFailed // the latest one. It outlasts the retry, which ends before the mirror has caught up
+}
+
+// departureFromFailed is the storing of another state over FAILED.
+type departureFromFailed struct {
+	at    id.Duration
+	after int16 // this many failures in a row
 }
 
 // steadiness says how well a leader has mirrored since it last read or wrote its state.
@@ -35,6 +43,9 @@ const (
 
 // fold takes the reason and the attempts from a state that was stored at the time now.
 func (f *failure) fold(stored typed.StateStored, now id.Duration) {
+	if stored.Before == record.Failed && stored.State != record.Failed {
+		f.left = departureFromFailed{at: now, after: f.inARow()}
+	}
 	if stored.Attempts < f.Attempts {
 		f.past = 0
 	}

@@ -80,14 +80,19 @@ func owedRetry(l *Ledger, t Task, reason record.Reason, core id.Set) string {
 	return ""
 }
 
-// optionalRetryStart returns when t's partition began the retry that it is in. It returns 0 if there is none, or if the partition
-// was not allowed to stay FAILED.
+// optionalRetryStart returns when t's partition began its latest retry, if it was allowed to stay FAILED until then. That is so if the
+// cause remains, or if it had failed too often to be retried promptly. Otherwise it returns 0.
 func optionalRetryStart(l *Ledger, t Task, core id.Set) id.Duration {
-	r := &t.Cp.retry
-	if !r.underWay || l.Topics[t.Pt.Topic].Desired[t.Cluster] == record.WantStopped || owedRetry(l, t, r.reason, core) != "" {
+	r, left := &t.Cp.retry, t.Cp.Failure.left
+	switch {
+	case l.Topics[t.Pt.Topic].Desired[t.Cluster] == record.WantStopped:
 		return 0
+	case r.underWay && owedRetry(l, t, r.reason, core) == "":
+		return r.since
+	case t.Cp.State != record.Failed && left.after > l.Topology.PromptRetries:
+		return left.at
 	}
-	return r.since
+	return 0
 }
 
 // foldRecoveryCalled notes a RecoverMirrorTopics request on each partition of its topic. index is that of the event.
