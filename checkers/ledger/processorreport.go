@@ -83,7 +83,8 @@ type ProcessorStay struct {
 }
 
 // ProcessorStays judges the stays that the last IntentChanged, TopicRemoved, OffsetStored or ConsumerMoved has ended. With inProgress,
-// it judges the other ones. A stay is left out if one of its topics has been deleted.
+// it judges the other ones. A stay is left out if one of its topics has been deleted, or if one of its partitions has no final log,
+// because no leader has taken over since a fault outside the fault model.
 func (l *Ledger) ProcessorStays(inProgress bool) (stays []ProcessorStay) {
 	for i := range l.apps {
 		app := &l.apps[i]
@@ -92,7 +93,7 @@ func (l *Ledger) ProcessorStays(inProgress bool) (stays []ProcessorStay) {
 				continue
 			}
 			parts, ok := l.partsOf(app, s.Cluster, s.Partition)
-			if !ok {
+			if !ok || slices.ContainsFunc(parts, func(pt *Part) bool { return pt.In[s.Cluster].DamagePending() }) {
 				continue
 			}
 			logs := clusterLogs{l, s.Cluster, map[id.Partition]*audit{}}

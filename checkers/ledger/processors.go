@@ -148,7 +148,7 @@ func (l *Ledger) damageToProcessor(t Task) string {
 	parts, _ := l.partsOf(app, t.Cluster, t.Pt.ID)
 	for _, pt := range parts {
 		at := depend.At(t.Cluster, pt.ID)
-		dependencies = append(dependencies, at.Log(committed.Any), at.MirrorStates())
+		dependencies = append(dependencies, at.Log(committed.Any), at.MirrorStates(), at.Offset(t.client))
 	}
 	return l.DamageTo(dependencies...)
 }
