@@ -25,6 +25,7 @@ func TestVariantsOfKnownLimits(t *testing.T) {
 		"divergence-hides-a-marker":                {"consumer-progress"},
 		"migration-config-write-held-up":           {"metadata-sync"},
 		"migration-sync-from-a-stale-broker":       {"metadata-sync"},
+		"migration-configs-of-several-topics":      {"metadata-sync"},
 
 		"both-compacted-except-on-a-follower":             {"electable-complete"},
 		"consumer-reads-a-response-in-flight":             {"group-offset"},
@@ -39,6 +40,7 @@ func TestVariantsOfKnownLimits(t *testing.T) {
 		"source-without-a-leader-takes-no-marker":         {"isr-heals", "consumer-progress"},
 		"source-without-a-leader-takes-no-write":          {"becomes-writable", "isr-heals"},
 		"replica-leads-without-a-marker":                  {"client-transactions"},
+		"replica-commits-what-a-group-has-skipped":        {"group-offset"},
 		"replica-commits-what-its-leader-compacted":       {"electable-complete", "client-transactions"},
 
 		"refused-isr-change-and-reused-offsets": {

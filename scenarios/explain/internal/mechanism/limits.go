@@ -34,16 +34,17 @@ var limits = []Limit{
 			forEachNamedRecord((*scene).survivesOnOneReplica)),
 	},
 	{
-		Name:       "replica-misses-an-expired-marker",
-		Title:      "A replica that misses an expired transaction marker blocks or misleads read_committed consumers",
-		Harm:       "consumers",
-		properties: []string{"client-records", "client-transactions", "consumer-progress", "electable-complete", "no-open-transaction"},
+		Name:  "replica-misses-an-expired-marker",
+		Title: "A replica that misses an expired transaction marker blocks or misleads read_committed consumers",
+		Harm:  "consumers",
+		properties: []string{
+			"client-records", "client-transactions", "consumer-progress", "electable-complete", "group-offset", "no-open-transaction"},
 		evidence: either(
 			all(shows(symptom.StuckLastStableOffset), violates("client-records", "client-transactions"), (*scene).readEndsAtMissedMarker),
 			all(shows(symptom.StuckLastStableOffset), (*scene).leaderLacksMarker),
 			all(shows(symptom.OpenTransaction), (*scene).transactionMissedMarker),
 			all(either(anomaly("aborted-read"), anomaly("hanging-transaction"), violates("electable-complete")), (*scene).recordMissedMarker),
-			all(violates("electable-complete"), (*scene).leaderMissedMarkerOfRecord)),
+			all(either(violates("electable-complete"), shows(symptom.WithheldRecords)), (*scene).leaderMissedMarkerOfRecord)),
 	},
 	{
 		Name:       "initial-state-shared-epoch",

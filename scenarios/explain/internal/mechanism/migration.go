@@ -88,11 +88,12 @@ func (d delivery) requests(write *event.Event) (correlation uint32, ok bool) {
 	return 0, false
 }
 
-// reads returns the correlation id of d, if it is a response with the configs or the group's offsets that the write concerns.
+// reads returns the correlation id of d, if it is a response with the topic's configs or the group's offsets that the write concerns.
 func (d delivery) reads(write *event.Event) (correlation uint32, ok bool) {
 	switch res := d.body.(type) {
 	case *wire.DescribeConfigsResponse:
-		return res.Correlation, write.Kind == event.ConfigChanged && len(res.Configs) > 0
+		change, ok := typed.Unpack(write).(typed.ConfigChanged)
+		return res.Correlation, ok && slices.ContainsFunc(res.Configs, func(c wire.TopicConfig) bool { return c.Topic == change.Topic })
 	case *wire.OffsetFetchResponse:
 		commit, ok := typed.Unpack(write).(typed.OffsetCommitted)
 		return res.Correlation, ok && res.Offsets != nil && res.Group.Client == commit.Group
