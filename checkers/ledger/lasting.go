@@ -77,11 +77,13 @@ func (f lastingFaults) separated(a, b id.Node) bool {
 	return outage.Halts(f.ledger.Outages, a) || outage.Halts(f.ledger.Outages, b) || f.loses(a, b) || f.loses(b, a)
 }
 
-// looksHealthy reports whether the controller has no reason to take p away from a broker.
+// looksHealthy reports whether the controller has no reason to take p away from a broker. A broker cannot report the failure of a
+// replica that it has not heard of.
 func (f lastingFaults) looksHealthy(p placed, broker id.Node) bool {
 	l := f.ledger
 	silent := outage.Halts(l.Outages, broker) || l.Nodes[broker].fenced || outage.Cut(l.Outages, broker, l.control[p.cluster])
-	return !silent && !replicaSet{l, p.pt, p.cluster}.broken(broker)
+	failed := l.Log(broker, p.pt.ID) != nil && replicaSet{l, p.pt, p.cluster}.broken(broker)
+	return !silent && !failed
 }
 
 // mayStayInISR returns the brokers outside the core that hinder nobody as members of the ISR of p: they look healthy, and have the
