@@ -258,6 +258,9 @@ func (l *Ledger) foldTruncated(pt *Part, s *Shadow, e *event.Event) {
 	if s.Role == Leading {
 		cp.lowerFloors(s.End)
 	}
+	if s.Role == Leading && s.End != l.Was.End {
+		cp.retry.undisturbed = 0
+	}
 	cp.Copy = cp.Copy || truncation.Cause == event.AlignedToLME && cp.Current(e.Node, s)
 	if truncation.Cause == event.AlignedToLME && cp.looked.known {
 		pt.Loss.align(cp.looked.alignment)

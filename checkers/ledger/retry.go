@@ -15,7 +15,9 @@ type retry struct {
 	since    id.Duration   // when that state, or FAILED, was stored
 	longest  id.Duration   // that a retry which failed again has taken; 0 before one has
 
-	undisturbed int // the retries in a row that have failed although no fault, leader or ISR had changed since before they began
+	// undisturbed counts the retries in a row that have failed although no fault, leader or ISR had changed since before they began. The
+	// count starts again with a retry that truncates the log, because the next one has less to do.
+	undisturbed int
 }
 
 // fold applies a state that was stored at the time now. A new leader that stores the same state again continues the retry. calm is
