@@ -167,6 +167,16 @@ func (l *Ledger) lost(c id.Cluster, core id.Set) bool {
 	return true
 }
 
+// damageToReplication describes the damage that has left the log of t's leader ending in a compaction gap, or returns "". A follower
+// cannot cross that gap until a batch follows it, so it stays out of the ISR, and every task may wait for a commit in vain.
+func (l *Ledger) damageToReplication(t Task) string {
+	s := l.LeaderLog(t.Pt, t.Cluster)
+	if s == nil || len(s.Log) == 0 || s.Log[len(s.Log)-1].Now != nil {
+		return ""
+	}
+	return l.DamageTo(depend.At(t.Cluster, t.Pt.ID).Log(committed.Offsets(s.End, s.End)))
+}
+
 // PendingOf tells whether t is not done, and says why.
 func (l *Ledger) PendingOf(t Task, core id.Set) (Pending, bool) {
 	p := Pending{Property: t.Property, Cluster: t.Cluster, Partition: t.Pt.ID, RetryStart: optionalRetryStart(l, t, core)}
@@ -177,10 +187,6 @@ func (l *Ledger) PendingOf(t Task, core id.Set) (Pending, bool) {
 	switch t.Property {
 	case property.IsrHeals:
 		subject, p.Why, p.Facts = l.unhealed(subject, t.Cp, core, lasting.mayStayInISR(placed{t.Pt, t.Cluster}))
-		if s := l.LeaderLog(t.Pt, t.Cluster); s != nil && len(s.Log) > 0 && s.Log[len(s.Log)-1].Now == nil {
-			// The log ends in a compaction gap, which a follower cannot cross until a batch follows it.
-			p.Excuse = l.DamageTo(at.Log(committed.Offsets(s.End, s.End)))
-		}
 	case property.ReachesDesired:
 		subject, p.Why, p.Facts = wrongState(l, subject, t, core)
 		p.Accepted = l.awaitsReplica(t, core) || l.awaitsChain(t, core) || l.awaitsDeletion(t, core)
@@ -225,7 +231,7 @@ func (l *Ledger) PendingOf(t Task, core id.Set) (Pending, bool) {
 		p.Excuse = cmp.Or(p.Excuse, l.damageToProcessor(t)) // a processor writes transactions, whatever it reads
 	}
 	if p.Why != "" {
-		p.carrier = about.Carry(subject)
+		p.carrier, p.Excuse = about.Carry(subject), cmp.Or(p.Excuse, l.damageToReplication(t))
 		if obstacle := lasting.obstacle(t); obstacle != "" {
 			p.Why, p.Accepted = p.Why+"; "+obstacle, true
 		}
