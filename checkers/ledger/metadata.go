@@ -133,8 +133,9 @@ func (l *Ledger) foldPartitionChanged(e *event.Event, c id.Cluster) {
 		cp.ElectedIn = change.LeaderEpoch
 	}
 	joined := change.ISR &^ cp.ISR
+	expansion := change.Cause == event.IsrChange || change.Cause == event.Reassigned // an expansion can complete a reassignment
 	for n, s := range pt.Replicas {
-		if change.Cause == event.IsrChange && joined.Has(id.Node(n)) && s != nil && s.Role == Following {
+		if expansion && joined.Has(id.Node(n)) && s != nil && s.Role == Following {
 			s.LostEnd = 0 // it has caught up with the leader, whose log may be shorter than the one that it lost
 		}
 	}
