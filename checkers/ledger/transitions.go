@@ -70,7 +70,7 @@ func (l *Ledger) foldStateLearned(pt *Part, c id.Cluster, learned stateVersion, 
 	}
 }
 
-// takeEffect applies a stored state at the event index, and adds it to Transitions. The states stored before it are dropped. It does
+// takeEffect applies a stored state at the event index, and adds it to Transitions. The states that it overtakes are dropped. It does
 // nothing if that state has already taken effect.
 func (l *Ledger) takeEffect(pt *Part, c id.Cluster, version stateVersion, index uint64) {
 	cp := pt.In[c]
@@ -81,7 +81,7 @@ func (l *Ledger) takeEffect(pt *Part, c id.Cluster, version stateVersion, index 
 		return
 	}
 	taken := &cp.proposed[i]
-	cp.proposed = cp.proposed[i+1:]
+	cp.proposed = l.stillProposed(c, cp.proposed, i)
 	stored := taken.stored
 	entry := l.Entry(cp, stored.Mirror)
 	fault := l.InternalFault(c, cp.Began, committed.MirrorEntry(pt.ID))
@@ -123,6 +123,20 @@ func (l *Ledger) takeEffect(pt *Part, c id.Cluster, version stateVersion, index 
 	transition.Index, transition.At = index, taken.at
 	transition.Node, transition.Life = taken.coordinator, taken.life
 	l.Transitions = append(l.Transitions, transition)
+}
+
+// stillProposed returns the proposals that can take effect after the i-th. Those are the later ones. A deposed coordinator can repeat a
+// state that its successor has already replaced, so they include the current coordinator's with a higher state epoch.
+func (l *Ledger) stillProposed(c id.Cluster, proposed []proposal, i int) []proposal {
+	taken := proposed[i]
+	var ahead []proposal
+	for _, p := range proposed[:i] {
+		successor := p.coordinator != taken.coordinator && !l.DeposedCoordinator(c, p.coordinator)
+		if successor && p.stored.Mirror == taken.stored.Mirror && p.stored.StateEpoch > taken.stored.StateEpoch {
+			ahead = append(ahead, p)
+		}
+	}
+	return append(ahead, proposed[i+1:]...)
 }
 
 // beginRun makes cluster c a mirror at the event index. The source of a partition's first mirror is its first active cluster.
