@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/internal/outage"
+	"mirrorsim/checkers/internal/processing"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -110,11 +111,12 @@ func (f lastingFaults) starvesProducer(p placed) bool {
 }
 
 // missesSource reports whether t's partition is FAILED for an unreachable source, while a broker keeps its fault. Otherwise it may stay
-// FAILED, because such a failure can only be from before the phase.
+// FAILED, because such a failure can only be from before the phase. So may a partition whose sources form a loop: no lookup succeeds.
 func (f lastingFaults) missesSource(t Task) bool {
 	l := f.ledger
 	failed := t.Cp.State == record.Failed && t.Cp.Failure.reason == record.SourceUnreachable
-	return failed && l.Topics[t.Pt.Topic].Desired[t.Cluster] == record.WantMirroring && f.anyRunning()
+	canMirror := l.Topics[t.Pt.Topic].Desired[t.Cluster] == record.WantMirroring && !l.leadsBack(t.Pt, t.Cluster)
+	return failed && canMirror && f.anyRunning()
 }
 
 // judgeMissedSource describes that failure. A retry may ask a faulty broker first, so it is accepted until more retries have failed
@@ -233,10 +235,23 @@ func (f lastingFaults) needs(t Task) []placed {
 	if t.read.next < 0 { // it may be waiting for its committed offset
 		needed = append(needed, f.internal(t.Cluster, isOffsetsTopic)...)
 	}
+	if app := f.ledger.app(t.client); app != nil {
+		needed = append(needed, f.neededToProcess(app, own)...)
+	}
 	// The marker that a read_committed consumer waits for can come from any cluster up the chain.
 	for at, hops := t.Cluster, 0; t.read.committed && at != NoCluster && hops < f.ledger.Clusters; hops++ {
 		needed = slices.Concat(needed, f.neededToMirror(placed{t.Pt, at}), f.internal(at, isTransactionsTopic))
 		at = f.ledger.upstream(t.Pt, at)
+	}
+	return needed
+}
+
+// neededToProcess returns the partitions that the transactions of a processor write to.
+func (f lastingFaults) neededToProcess(app *processing.App, input placed) []placed {
+	needed := slices.Concat(f.internal(input.cluster, isOffsetsTopic), f.internal(input.cluster, isTransactionsTopic))
+	parts, _ := f.ledger.partsOf(app, input.cluster, input.pt.ID)
+	for _, pt := range parts {
+		needed = append(needed, placed{pt, input.cluster})
 	}
 	return needed
 }
