@@ -72,6 +72,8 @@ func dependsOnTransaction(d depend.Selector, t record.Transaction, stored *commi
 	switch d.Kind {
 	case depend.OnTransactionalID:
 		return committed.Opaque(t) || t.Client == d.Client
+	case depend.OnOffset:
+		return t.Client == d.Client // a processor commits its offsets in its transactions
 	case depend.OnProducer:
 		selects = func(producerID int64) bool { return d.ProducerID == record.NoProducer || producerID == d.ProducerID }
 	case depend.OnWriters:

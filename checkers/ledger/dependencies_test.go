@@ -120,7 +120,7 @@ func TestDamageCountsOnlyForItsKey(t *testing.T) {
 		{"the mirror state", stateOf(1, mirroredPartition), []string{"states", "entry"}},
 		{"the state under another mirror", stateOf(2, mirroredPartition), []string{"states"}},
 		{"another partition's state", stateOf(1, otherPartition), nil},
-		{"the transactional id", transactionOf(ownClient), []string{"id", "producer", "producers", "writers"}},
+		{"the transactional id", transactionOf(ownClient), []string{"id", "producer", "producers", "writers", "offset"}},
 		{"another transactional id of the partition", transactionOf(otherClient), []string{"producers"}},
 		{"a transactional id that never wrote to the partition", transactionOf(otherClient + 1), nil},
 		{"a transaction record without a key", transactionOf(0), []string{"id", "producer", "producers", "writers"}},

@@ -32,8 +32,8 @@
 //
 //   - A partition in __mirror_state excuses only checks of that partition.
 //   - A transactional id in __transaction_state excuses only checks of that producer's responses and transactions, and of records that
-//     its own may have replaced in compaction. If an open transaction's batches are deleted, it may be any producer's on that
-//     partition.
+//     its own may have replaced in compaction, and of a processor's offsets. If an open transaction's batches are deleted, it may be
+//     any producer's on that partition.
 //   - A group and partition in __consumer_offsets excuses only checks of that group's offset for that partition. An offset fence counts
 //     for every group.
 //   - A group's membership in __consumer_offsets excuses only the check that a reset of an active group's offsets is refused.
