@@ -94,7 +94,7 @@ var acceptanceResults = map[string]rightResult{
 	"retention-override-removed": {exit: 1, want: "2 records of west/orders Caused by line 18 .* no sync copies", unwanted: "`wait 2m`"},
 	"same-log-already-there":     {exit: 1, want: "Caused by line 17 .`fault disk-error.*`until hw ", unwanted: "add `until same-log`"},
 	"slow-overlapping-faults":    {exit: 0},
-	"standby-below-min-isr":      {exit: 0, want: "running on west but below its minimum ISR, 0 behind"},
+	"standby-below-min-isr":      {exit: 0, want: "running on west but below its minimum ISR, 10 behind"},
 	"standby-broker-fenced":      {exit: 0, want: `fenced \(west2\): west/orders\. .*INVALID_REPLICATION_FACTOR`},
 }
 

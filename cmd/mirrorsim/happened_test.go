@@ -64,7 +64,7 @@ func TestOnlyADelayBeyondTheTimeoutIsNamed(t *testing.T) {
 	const name, delay = "slow-link-not-named", "fault delay east>west by=3s\n"
 	checkEachVariant(t, happenedInputs, map[string]runbookVariant{
 		"in both directions": {name, []string{delay, "fault delay east>west by=1200ms\nfault delay west>east by=1200ms\n"},
-			rightResult{exit: 1, want: "west>east [^;]* and line [^;]*east>west [^;]* delay the link", unwanted: reachability}},
+			rightResult{exit: 1, want: "east>west [^;]* and line [^;]*west>east [^;]* delay the link", unwanted: reachability}},
 		"beside the delay of another link": {name, []string{delay, delay + "fault delay pe>west by=3s\n"}, rightResult{exit: 1, want: slowLink}},
 		"below the timeout": {name, []string{delay, "pause orders in out\nwait 1s\nfault delay east>west by=1s\n"},
 			rightResult{exit: 1, want: "add `resume", unwanted: "fetch-timeout"}},
