@@ -138,7 +138,10 @@ func (m *Manager) Traced(res *wire.LastMirroredPositionResponse, env *replica.En
 		case res.Code == wire.InvalidClusterMirrorState:
 			g.chain.loops = true
 			m.finish(g, wire.OK, env)
+		case res.Code == wire.RequestTimedOut: // further up the chain, so another broker of that cluster would do no better
+			m.finish(g, wire.RequestTimedOut, env)
 		default:
+			m.upstream = g.chain.broker + 1 // that broker may never be able to answer
 			m.finish(g, wire.RequestTimedOut, env)
 		}
 		return true
