@@ -43,6 +43,27 @@ func TestAForkWithALastingFaultIsJudgedAndLeavesTheRunAlone(t *testing.T) {
 	}
 }
 
+func TestNoForkDemandsProgressThatTheSettingsRuleOut(t *testing.T) {
+	steps := fmt.Sprintf(`cluster A brokers=2
+cluster B brokers=2
+topic t on A partitions=1 replicas=2
+mirror m from A to B
+start t in m
+wait 10s
+wait 1s
+choose outage %d #2=1
+`, outages.StepBegun)
+	for settings, want := range map[string]int{
+		"setting fetch-max-wait=12s\n":                                0,
+		"setting fetch-max-wait=12s\nsetting long-poll-timeout=14s\n": 1,
+	} {
+		r := design{revision: "hardened"}.run(t, "scenario idle\n"+settings+steps)
+		if got := int(r.Reach.Lasting[outages.LastingOf(1).Fault]); got != want || r.Violated() {
+			t.Errorf("%s%d forks were judged, want %d; %s", settings, got, want, r.Summary())
+		}
+	}
+}
+
 func TestAForkWithALastingFaultFailsOverAndBack(t *testing.T) {
 	for fault := range outages.Faults {
 		text := strings.Replace(withLastingFault(onTheSourceLeader(fault)), " absent", "", 1)
