@@ -16,9 +16,9 @@
 // state. These are the counts of mirrorsim sweep --faults swarm --protocol hardened --count 100, with a counter added:
 //
 //	object          windows   given to porcupine
-//	log               1,841                    0
-//	mirror state        410                  388
-//	desired state       294                  254
+//	log               2,614                    0
+//	mirror state        629                  607
+//	desired state       417                  380
 //
 // # Limits
 //
