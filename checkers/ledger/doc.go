@@ -171,9 +171,9 @@
 //
 //   - Events: Appended, ProduceReturned, TransactionReturned, StartMoved, Compacted, TopicRemoved, Corrupted, NodeSet, and failovers.
 //   - Files: the bookkeeper of writes.go keeps the book. production.go decides which clusters have to serve a record, from the timeline of
-//     [mirrorsim/checkers/internal/production]. The audit of account.go decides the fates, with searchable.go to find a record in a log
-//     and availability.go and replicaset.go to tell whether a consumer can reach it. retention.go says whether a record has outlived
-//     retention.ms. processorlogs.go shows the account to [mirrorsim/checkers/internal/processing].
+//     [mirrorsim/checkers/internal/production]. The audit of account.go and absent.go decides the fates, with searchable.go to find a
+//     record in a log and availability.go and replicaset.go to tell whether a consumer can reach it. retention.go says whether a record
+//     has outlived retention.ms. processorlogs.go shows the account to [mirrorsim/checkers/internal/processing].
 //   - Accessors: [Ledger.Account], LossReport.Missing for the records that are gone, and [LossReport.Lossless] for the verdict.
 //   - Readers: loss, runner, and the reports in scenarios.
 //
