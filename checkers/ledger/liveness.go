@@ -169,7 +169,7 @@ func (l *Ledger) lost(c id.Cluster, core id.Set) bool {
 
 // damageToReplication describes the damage that has left the log of t's leader ending in a compaction gap, or returns "". A follower
 // cannot cross that gap until a batch follows it, so it stays out of the ISR, and every task may wait for a commit in vain.
-func (l *Ledger) damageToReplication(t Task) string {
+func damageToReplication(l *Ledger, t Task) string {
 	s := l.LeaderLog(t.Pt, t.Cluster)
 	if s == nil || len(s.Log) == 0 || s.Log[len(s.Log)-1].Now != nil {
 		return ""
@@ -231,7 +231,7 @@ func (l *Ledger) PendingOf(t Task, core id.Set) (Pending, bool) {
 		p.Excuse = cmp.Or(p.Excuse, l.damageToProcessor(t)) // a processor writes transactions, whatever it reads
 	}
 	if p.Why != "" {
-		p.carrier, p.Excuse = about.Carry(subject), cmp.Or(p.Excuse, l.damageToReplication(t))
+		p.carrier, p.Excuse = about.Carry(subject), cmp.Or(p.Excuse, damageToReplication(l, t))
 		if obstacle := lasting.obstacle(t); obstacle != "" {
 			p.Why, p.Accepted = p.Why+"; "+obstacle, true
 		}

@@ -81,7 +81,7 @@ func (l *Ledger) takeEffect(pt *Part, c id.Cluster, version stateVersion, index 
 		return
 	}
 	taken := &cp.proposed[i]
-	cp.proposed = l.stillProposed(c, cp.proposed, i)
+	cp.proposed = stillProposed(l, c, cp.proposed, i)
 	stored := taken.stored
 	entry := l.Entry(cp, stored.Mirror)
 	fault := l.InternalFault(c, cp.Began, committed.MirrorEntry(pt.ID))
@@ -127,7 +127,7 @@ func (l *Ledger) takeEffect(pt *Part, c id.Cluster, version stateVersion, index 
 
 // stillProposed returns the proposals that can take effect after the i-th. Those are the later ones. A deposed coordinator can repeat a
 // state that its successor has already replaced, so they include the current coordinator's with a higher state epoch.
-func (l *Ledger) stillProposed(c id.Cluster, proposed []proposal, i int) []proposal {
+func stillProposed(l *Ledger, c id.Cluster, proposed []proposal, i int) []proposal {
 	taken := proposed[i]
 	var ahead []proposal
 	for _, p := range proposed[:i] {
