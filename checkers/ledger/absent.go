@@ -17,7 +17,7 @@ import (
 func (a *audit) fateInBook(w *account.Write, c id.Cluster) AccountEntry {
 	stale := a.logs[c].servesOlderValue(w) && !a.holds(w, c) // the deletion did not reach this log, and nor did the record
 	deletion, deleted := a.deletion(w, c)
-	damaged := a.damaged(w, c)
+	damaged := a.DamageTo(depend.At(c, a.pt.ID).Log(committed.Offsets(w.Offset, w.Offset))) != ""
 	failover := a.atFailovers(w, c)
 	switch {
 	case deleted && deletion.Unintended:
@@ -51,17 +51,6 @@ func (a *audit) fateInBook(w *account.Write, c id.Cluster) AccountEntry {
 		return a.removed(w, c, removal{account.Faulted, c, w.Batch.LeaderEpoch})
 	}
 	return a.removed(w, c, removal{account.Unexplained, c, w.Batch.LeaderEpoch})
-}
-
-// damaged reports whether a fault outside the fault model has changed the log of cluster c at w, or at a newer record for which the
-// cleaner has removed w.
-func (a *audit) damaged(w *account.Write, c id.Cluster) bool {
-	at := depend.At(c, a.pt.ID)
-	dependencies := []depend.Dependency{at.Log(committed.Offsets(w.Offset, w.Offset))}
-	if found, _ := a.logs[c].find(w); found == cleaned {
-		dependencies = append(dependencies, at.Log(committed.Supersedes(w.Key, w.Offset)))
-	}
-	return a.DamageTo(dependencies...) != ""
 }
 
 // deletedWithTopic reports whether cluster c lacks w because it has deleted the topic. A stray write to an old source was lost before that.

@@ -23,6 +23,8 @@ func TestRareSwarmFailuresOfHardened(t *testing.T) {
 		{"sync-write-held-by-the-network", 1,
 			[]string{"NEW metadata-sync", "set config retention.ms to 1000"},
 			"choose net-hold 520 #21=31", ""},
+		{"follower-rejoins-with-a-gap", 1, []string{"NEW loss-accounted"}, " unmodified", ""},
+		{"newer-value-lost-after-a-failover", 1, []string{"NEW loss-accounted"}, "at 92321ms elect B/t-0 unclean", ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			file := "testdata/hardened/" + c.name + ".scn"

@@ -39,12 +39,11 @@ func (lossAccountedChecker) Finish(l *ledger.Ledger, r *check.Reporter) {
 			r.Exercised(property.LossAccounted)
 		}
 		for _, x := range report.Missing {
-			log := l.StandingLog(pt, x.On)
 			switch {
 			case x.Fate == account.Unexplained:
-				reportMissing(l, pt, x, withSuccessors(committed.Record(x.Key, x.Value), log, x.LostRecord), r)
+				reportMissing(l, pt, x, recordAndSuccessors(l.StandingLog(pt, x.On), x.LostRecord), r)
 			case x.Fate == account.Faulted && x.Acknowledged:
-				reportMissing(l, pt, x, withSuccessors(committed.Offsets(x.Offset, x.Offset), log, x.LostRecord), r)
+				reportMissing(l, pt, x, committed.Offsets(x.Offset, x.Offset), r)
 			}
 		}
 	}
@@ -60,9 +59,10 @@ func reportMissing(l *ledger.Ledger, pt *ledger.Part, x ledger.AccountEntry, evi
 	lossCheck(r, l, pt, x, evidence).Violated(property.LossAccounted, missingRecord(l, pt, x))
 }
 
-// withSuccessors extends own, which selects x. If the cleaner of the log has removed x, it also selects the newer records of its key and
-// the markers of their transactions, because those decide whether x is superseded. The log may be nil.
-func withSuccessors(own committed.Evidence, log *ledger.Shadow, x ledger.LostRecord) committed.Evidence {
+// recordAndSuccessors selects x. If the cleaner of the log has removed x, it also selects the markers of the transactions that have a
+// newer record of its key, because those decide whether x is superseded. The log may be nil.
+func recordAndSuccessors(log *ledger.Shadow, x ledger.LostRecord) committed.Evidence {
+	own := committed.Record(x.Key, x.Value)
 	if log == nil || log.Outlived() || x.Offset < log.Start {
 		return own
 	}
@@ -78,9 +78,8 @@ func withSuccessors(own committed.Evidence, log *ledger.Shadow, x ledger.LostRec
 			}
 		}
 	}
-	newer := committed.Supersedes(x.Key, x.Offset)
 	return func(b *record.Batch) bool {
-		return own(b) || newer(b) || !b.IsData() && b.Base > x.Offset && slices.Contains(producers, b.ProducerID)
+		return own(b) || !b.IsData() && b.Base > x.Offset && slices.Contains(producers, b.ProducerID)
 	}
 }
 
