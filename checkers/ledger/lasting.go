@@ -111,12 +111,10 @@ func (f lastingFaults) starvesProducer(p placed) bool {
 }
 
 // missesSource reports whether t's partition is FAILED for an unreachable source, while a broker keeps its fault. Otherwise it may stay
-// FAILED, because such a failure can only be from before the phase. So may a partition whose sources form a loop: no lookup succeeds.
+// FAILED, because such a failure can only be from before the phase.
 func (f lastingFaults) missesSource(t Task) bool {
-	l := f.ledger
 	failed := t.Cp.State == record.Failed && t.Cp.Failure.reason == record.SourceUnreachable
-	canMirror := l.Topics[t.Pt.Topic].Desired[t.Cluster] == record.WantMirroring && !l.leadsBack(t.Pt, t.Cluster)
-	return failed && canMirror && f.anyRunning()
+	return failed && f.ledger.Topics[t.Pt.Topic].Desired[t.Cluster] == record.WantMirroring && f.anyRunning()
 }
 
 // judgeMissedSource describes that failure. A retry may ask a faulty broker first, so it is accepted until more retries have failed

@@ -112,13 +112,13 @@ func (m *Manager) asksUpstream(g *gather, env *replica.Env) bool {
 	if req.Trace > 0 {
 		trace = int(req.Trace) - 1
 	}
-	if r == nil || r.Source == req.Asker || trace == 0 || len(r.Bootstrap) == 0 {
+	if r == nil || closesLoop(req, r.Source) || trace == 0 || len(r.Bootstrap) == 0 {
 		return false
 	}
 	m.sequence++
 	g.chain.asked, g.chain.broker = m.sequence, m.upstream
 	env.Out.Send(r.Bootstrap[int(m.upstream)%len(r.Bootstrap)], &wire.LastMirroredPositionRequest{Asker: req.Asker,
-		Mirror: r.Mirror, Partition: req.Partition, Trace: uint8(trace), Correlation: m.sequence})
+		Mirror: r.Mirror, Partition: req.Partition, Trace: uint8(trace), Passed: req.Passed | 1<<env.Cluster, Correlation: m.sequence})
 	// Who asked waits a little longer than who is asked, along the whole chain, so that the answer is not given up first.
 	env.Out.Arm(gatherTimer(g), env.Settings.FetchTimeout*id.Duration(trace)/(wire.MaxTrace+1), 0)
 	return true
@@ -149,8 +149,14 @@ func (m *Manager) Traced(res *wire.LastMirroredPositionResponse, env *replica.En
 	return false
 }
 
-// refusesReverse tells whether the topic comes here from the asker, directly, or by a chain that leads back to it. A chain
-// of which the end is not reached in MaxTrace clusters goes round without the asker, or is too long to be told from a loop.
+// closesLoop reports whether a question has already been at source. It therefore visits no cluster twice, and a loop takes no longer
+// to answer than a chain of the same clusters.
+func closesLoop(req *wire.LastMirroredPositionRequest, source id.Cluster) bool {
+	return source == req.Asker || req.Passed&(1<<source) != 0
+}
+
+// refusesReverse reports whether the chain of mirrors that brings the topic here leads back to the asker or to another of its clusters.
+// A chain that has not ended after MaxTrace clusters is refused too.
 func (g *gather) refusesReverse(req *wire.LastMirroredPositionRequest, env *replica.Env) bool {
 	if !req.Own && g.stored(env) {
 		return true
@@ -159,7 +165,7 @@ func (g *gather) refusesReverse(req *wire.LastMirroredPositionRequest, env *repl
 		return false
 	}
 	r := env.Image.Mirror(g.chain.mirror)
-	return r != nil && (r.Source == req.Asker || req.Trace == 1) || g.chain.loops
+	return r != nil && (closesLoop(req, r.Source) || req.Trace == 1) || g.chain.loops
 }
 
 // position builds the response to a lookup. If several mirrors have an LME, lookup-over takes the highest or the most recent.

@@ -212,7 +212,8 @@ func TestChain(t *testing.T) {
 			r := chained(t, record.WantMirroring, record.Mirroring, 0)
 			none[*wire.LastMirroredPositionResponse](r, "the chain has not been asked")
 			q, _ := take[*wire.LastMirroredPositionRequest](r)
-			same(t, "question", *q, wire.LastMirroredPositionRequest{Asker: clusterA, Mirror: mirrorO, Partition: tp, Trace: wire.MaxTrace, Correlation: q.Correlation})
+			same(t, "question", *q, wire.LastMirroredPositionRequest{Asker: clusterA, Mirror: mirrorO, Partition: tp, Trace: wire.MaxTrace,
+				Passed: 1 << clusterB, Correlation: q.Correlation})
 			r.message(c0, &wire.LastMirroredPositionResponse{Cluster: 2, Partition: tp, Code: row.answer, Epoch: -1, Offset: -1, Correlation: q.Correlation})
 			res, to := take[*wire.LastMirroredPositionResponse](r)
 			same(t, "answer", []any{to, res.Code, res.Found, res.Correlation}, []any{a1, row.want, row.found, uint32(77)})
@@ -306,6 +307,26 @@ func TestChainLeadsBack(t *testing.T) {
 		res, _ := take[*wire.LastMirroredPositionResponse](r)
 		same(t, "answer", res.Code, row.want)
 	}
+}
+
+func TestAQuestionAboutAChainVisitsNoClusterTwice(t *testing.T) {
+	const source, other = 1 << 2, 1 << 3 // the bits of the cluster that this one mirrors, and of a fourth one
+	ask := func(passed uint16) *rig {
+		r := chained(t, record.WantMirroring, record.Mirroring, 0)
+		r.sent = nil
+		r.message(a1, &wire.LastMirroredPositionRequest{Asker: clusterA, Mirror: mirrorM, Partition: tp, Trace: 7, Passed: passed})
+		read, _ := take[*wire.ReadMirrorStatesRequest](r)
+		r.message(b2, &wire.ReadMirrorStatesResponse{Mirror: mirrorO, Partition: tp, Correlation: read.Correlation})
+		return r
+	}
+
+	next, _ := take[*wire.LastMirroredPositionRequest](ask(other))
+	same(t, "clusters passed", next.Passed, uint16(other|1<<clusterB))
+
+	loop := ask(other | source)
+	none[*wire.LastMirroredPositionRequest](loop, "the source has had the question")
+	res, _ := take[*wire.LastMirroredPositionResponse](loop)
+	same(t, "answer", res.Code, wire.InvalidClusterMirrorState)
 }
 
 // TestReverseIsStored: this broker has not heard that the topic is in a mirror from the asker, but the coordinator has a state of it.

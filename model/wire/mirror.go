@@ -16,7 +16,8 @@ type LastMirroredPositionRequest struct {
 	Mirror      id.Mirror
 	Partition   id.Partition
 	Trace       uint8
-	Own         bool // a broker asks itself what its own cluster has recorded as mirrored from the asker (D22)
+	Passed      uint16 // the clusters that have passed the question on, one bit for each
+	Own         bool   // a broker asks itself what its own cluster has recorded as mirrored from the asker (D22)
 	Correlation uint32
 }
 

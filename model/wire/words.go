@@ -72,7 +72,7 @@ func (b *InitProducerIdResponse) Words(dst []uint64) []uint64 {
 
 // Words of the message; see Body.
 func (b *LastMirroredPositionRequest) Words(dst []uint64) []uint64 {
-	return append(dst, uint64(b.Asker), uint64(b.Mirror), uint64(b.Partition.Word()), uint64(b.Trace), id.Bit64(b.Own))
+	return append(dst, uint64(b.Asker), uint64(b.Mirror), uint64(b.Partition.Word()), uint64(b.Trace)|uint64(b.Passed)<<8, id.Bit64(b.Own))
 }
 
 // Words of the message; see Body.
