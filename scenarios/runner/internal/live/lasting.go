@@ -48,9 +48,8 @@ type acceptedWaits struct {
 	ended   id.Duration // when one last did
 }
 
-// phaseEnd takes what is pending now. If some of that is not accepted, it has the phase's length to finish in, from the end of the last
-// accepted wait or from the limit, whichever is earlier.
-func (w *acceptedWaits) phaseEnd(pending []checkers.Pending, now, limit, within id.Duration) id.Duration {
+// observe takes the work that is pending now.
+func (w *acceptedWaits) observe(pending []checkers.Pending, now id.Duration) {
 	accepted := slices.DeleteFunc(slices.Clone(pending), func(p checkers.Pending) bool { return !p.Accepted })
 	for _, p := range w.current {
 		same := func(q checkers.Pending) bool {
@@ -60,10 +59,7 @@ func (w *acceptedWaits) phaseEnd(pending []checkers.Pending, now, limit, within 
 			w.ended = now
 		}
 	}
-	if w.current = accepted; len(accepted) == len(pending) {
-		return limit
-	}
-	return max(limit, min(w.ended, limit)+within)
+	w.current = accepted
 }
 
 // releaseMessages ends every fault of messages, except on the links of the brokers in kept. A fault that waits for one message has not
@@ -131,7 +127,6 @@ func (r phase) warnOfUntestedBrokers(named, core id.Set) {
 				"list one of its brokers in core=, or leave out keep-faults if the cluster is lost")
 		}
 	}
-
 }
 
 // Faulty returns the brokers that have a fault in force, or one on a link.

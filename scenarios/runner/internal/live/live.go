@@ -38,10 +38,10 @@ func (r phase) converge(core id.Set, within id.Duration, ready func() bool) (_ i
 			halted, limit = now, r.Sim().Now()+within
 		}
 		pending := r.Ledger().Pending(core)
-		end := phaseEnd(pending, limit, within)
 		if r.keepFaults {
-			end = max(end, accepted.phaseEnd(pending, r.Sim().Now(), limit, within))
+			accepted.observe(pending, r.Sim().Now())
 		}
+		end := phaseEnd(pending, accepted.ended, limit, within)
 		done := ready() && filter.ExclusionsSettled(r) && len(pending) == 0
 		if done {
 			end = min(end, noticed)
@@ -58,13 +58,15 @@ func (r phase) converge(core id.Set, within id.Duration, ready func() bool) (_ i
 	return core, true
 }
 
-// phaseEnd returns when to judge the pending work. That is the limit, unless it falls within the retry of a partition that may stay
-// FAILED. Such a retry has the phase's length to end in, from its own start or from the limit, whichever is earlier.
-func phaseEnd(pending []checkers.Pending, limit, within id.Duration) id.Duration {
+// phaseEnd returns when to judge the pending work. That is the limit, unless some work could begin only later than the phase: the retry
+// of a partition that may stay FAILED, or any work behind an accepted wait that ended at unblocked. Such work has the phase's length to
+// end in, from its own start or from the limit, whichever is earlier.
+func phaseEnd(pending []checkers.Pending, unblocked, limit, within id.Duration) id.Duration {
 	end := limit
 	for _, p := range pending {
 		if !p.Accepted {
-			end = max(end, min(p.RetryStart, limit)+within)
+			began := max(p.RetryStart, unblocked)
+			end = max(end, min(began, limit)+within)
 		}
 	}
 	return end

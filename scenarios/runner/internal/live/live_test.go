@@ -25,7 +25,7 @@ func TestPhaseEndWaitsOnlyForAnOptionalRetry(t *testing.T) {
 		{"an accepted wait", checkers.Pending{RetryStart: limit - id.Second, Accepted: true}, limit},
 	}
 	for _, c := range cases {
-		if got := phaseEnd([]checkers.Pending{c.pending}, limit, within); got != c.want {
+		if got := phaseEnd([]checkers.Pending{c.pending}, 0, limit, within); got != c.want {
 			t.Errorf("%s: the phase ends at %v, want %v", c.name, got, c.want)
 		}
 	}
@@ -45,7 +45,8 @@ func TestWorkBehindAnAcceptedWaitGetsOnePhase(t *testing.T) {
 		{"only the wait", []checkers.Pending{failed}, limit, limit},
 		{"after the limit", []checkers.Pending{lag}, limit + id.Second, limit + within},
 	} {
-		if got := waits.phaseEnd(c.pending, c.now, limit, within); got != c.want {
+		waits.observe(c.pending, c.now)
+		if got := phaseEnd(c.pending, waits.ended, limit, within); got != c.want {
 			t.Errorf("%s: the phase ends at %v, want %v", c.name, got, c.want)
 		}
 	}
