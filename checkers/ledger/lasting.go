@@ -87,16 +87,23 @@ func (f lastingFaults) looksHealthy(p placed, broker id.Node) bool {
 	return !silent && !failed
 }
 
-// mayStayInISR returns the brokers outside the core that hinder nobody as members of the ISR of p: they look healthy, and have the
-// leader's whole log.
+// mayStayInISR returns the brokers outside the core that hinder nobody as members of the ISR of p: they look healthy, and lack only
+// batches that a fetch can still be carrying.
 func (f lastingFaults) mayStayInISR(p placed) (set id.Set) {
 	leader := f.ledger.LeaderLog(p.pt, p.cluster)
+	overdue := f.ledger.Now - f.ledger.Topology.FetchTimeout
 	for _, broker := range f.running(p) {
-		if log := p.pt.Replicas[broker]; leader != nil && log != nil && log.End >= leader.End && f.looksHealthy(p, broker) {
+		if log := p.pt.Replicas[broker]; leader != nil && log != nil && hasAllUntil(overdue, log, leader) && f.looksHealthy(p, broker) {
 			set = set.With(broker)
 		}
 	}
 	return set
+}
+
+// hasAllUntil reports whether a follower's log reaches as far as its leader's did at time t.
+func hasAllUntil(t id.Duration, follower, leader *Shadow) bool {
+	lacked := leader.Log[leader.Position(follower.End):]
+	return follower.End >= leader.End || len(lacked) > 0 && lacked[0].appendedAt > t
 }
 
 // starvesProducer reports whether the writes to p keep timing out although it is not a copy, while a broker keeps its fault. The

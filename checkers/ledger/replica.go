@@ -179,6 +179,7 @@ func (l *Ledger) foldAppended(pt *Part, s *Shadow, e *event.Event) {
 		s.Log = s.Log[:len(s.Log)-1]
 		s.Push(original, b, removal, e.Index, &l.Topology)
 	}
+	s.Log[len(s.Log)-1].appendedAt = e.At
 	l.track(pt, l.Cluster(e.Node), e).appended(s, before, appended.Origin)
 	replicated := appended.Origin == event.FromLeader && l.Log(s.Leader, pt.ID) != nil // a follower appends nothing new
 	if !replicated && !pt.In[l.Cluster(e.Node)].mirrorsPastPromotion(e.Node, appended.Origin) {

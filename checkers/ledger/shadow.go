@@ -86,6 +86,8 @@ type Entry struct {
 	Produced     bool   // this replica appended it for a client
 	Index        uint64 // of the event that appended it
 	sum, content uint64 // content leaves out what a mirror may change (Topology)
+
+	appendedAt id.Duration // 0 if the entry was not appended by itself, or a refill has rebuilt it
 }
 
 // Removal is what is known of the cleaner that removed something of an entry, this log's or that of one that it came from.
@@ -145,7 +147,7 @@ func (s *Shadow) Push(b, now *record.Batch, r Removal, index uint64, t *Topology
 	if t.RewritesEpochs || t.RewritesProducers {
 		g = mixContent(b, t)
 	}
-	s.Log = append(s.Log, Entry{b, now, r, false, index, sum + h, content + g})
+	s.Log = append(s.Log, Entry{b, now, r, false, index, sum + h, content + g, 0})
 }
 
 // mixContent is the hash of a batch without what the protocol lets a mirror change.
