@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"mirrorsim/checkers/internal/account"
 	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
@@ -155,6 +156,29 @@ func (t tracker) takeOver(n id.Node, epoch int32) {
 			t.reloadTransactions(s, x.Transactions)
 		case !has && x.Expired && x.Fate == committed.Deleted && x.Last >= s.Start && faulted && changed:
 			t.damage(x.Batch, " removed ") // a deleted marker still shapes the producer state
+		}
+	}
+	if h.unclean || h.dark {
+		t.lostSuccessors(s)
+	}
+}
+
+// lostSuccessors extends the damage of this event to each record that the holder's log s has compacted away, if the event has removed a
+// newer record of its key and s has no other. A record that only a follower lacks is not damaged, because the follower can copy it.
+func (t tracker) lostSuccessors(s *Shadow) {
+	for i := range s.Log {
+		entry := &s.Log[i]
+		for x := range account.KeysOf(entry.Batch) {
+			if entry.HoldsAt(x.Offset) {
+				continue
+			}
+			successor := committed.Supersedes(x.Key, x.Offset)
+			why := t.cp.History.Fault(t.e.Index-1, successor)
+			if why != "" && !slices.ContainsFunc(s.Log[i:], func(y Entry) bool { return y.Now != nil && successor(y.Now) }) {
+				alone := &record.Batch{Base: x.Offset, Last: x.Offset, LeaderEpoch: entry.Batch.LeaderEpoch, ProducerID: record.NoProducer,
+					Records: []record.Record{x.Record}}
+				t.cp.History.Damage(alone, t.e.Index, why)
+			}
 		}
 	}
 }

@@ -24,7 +24,6 @@ func TestRareSwarmFailuresOfHardened(t *testing.T) {
 			[]string{"NEW metadata-sync", "set config retention.ms to 1000"},
 			"choose net-hold 520 #21=31", ""},
 		{"follower-rejoins-with-a-gap", 1, []string{"NEW loss-accounted"}, " unmodified", ""},
-		{"newer-value-lost-after-a-failover", 1, []string{"NEW loss-accounted"}, "at 92321ms elect B/t-0 unclean", ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			file := "testdata/hardened/" + c.name + ".scn"
@@ -38,7 +37,7 @@ func TestRareSwarmRunsThatMustNotBeReported(t *testing.T) {
 	wantOutput(t, "run testdata/hardened/last-replica-without-elr.scn", 0, "Excused electable-complete (outside the fault model)")
 	for _, name := range []string{
 		"unclean-election-after-a-deletion", "lme-of-a-shorter-log", "transaction-record-comes-back", "deposed-leader-mirrors-on",
-		"write-expires-in-flight",
+		"write-expires-in-flight", "newer-value-lost-after-a-failover",
 	} {
 		wantOutput(t, "run testdata/hardened/"+name+".scn", 0, "holds: ")
 	}
