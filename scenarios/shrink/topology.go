@@ -5,6 +5,7 @@ import (
 	"reflect"
 	"slices"
 
+	"mirrorsim/model/setting"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/sim/choice"
 )
@@ -13,7 +14,7 @@ import (
 // then brokers, controllers, partitions and replicas by number, and options. A candidate in which something is still named does not
 // parse, and one that needs what was dropped does not fail: both are left as they were.
 func (k *shrinker) topology() {
-	k.dropEach(len(k.best.Settings), func(s *format.Scenario, i int) { s.Settings = without(s.Settings, i) })
+	k.dropSettings()
 	k.dropUnused()
 	k.dropEach(len(k.best.Mirrors), func(s *format.Scenario, i int) { s.Mirrors = without(s.Mirrors, i) })
 	k.dropTopics()
@@ -28,6 +29,29 @@ func (k *shrinker) topology() {
 	for i := range k.best.Mirrors {
 		k.plainMirror(i)
 	}
+}
+
+// dropSettings tries to drop each setting, the last first. It never makes idle fetches time out, because that is another failure, even
+// if the property is the same.
+func (k *shrinker) dropSettings() {
+	for i := len(k.best.Settings) - 1; i >= 0; i-- {
+		c := *k.best
+		c.Settings = without(c.Settings, i)
+		if !idleFetchesTimeOut(&c) || idleFetchesTimeOut(k.best) {
+			k.tryRenamed(&c)
+		}
+	}
+}
+
+// idleFetchesTimeOut reports whether a leader of s holds an empty fetch until its sender has given up.
+func idleFetchesTimeOut(s *format.Scenario) bool {
+	settings := setting.Default()
+	for _, set := range s.Settings {
+		if settings.Set(set.Key, set.Token) != nil {
+			return false // such a scenario does not run
+		}
+	}
+	return settings.FetchMaxWait >= settings.FetchDeadline(settings.FetchMaxWait)
 }
 
 // dropTopics tries to drop the topics that no step requests anything for: a mirror whose source lacks the topic is another
