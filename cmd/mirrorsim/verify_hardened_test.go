@@ -20,10 +20,6 @@ func TestRareSwarmFailuresOfHardened(t *testing.T) {
 		{"chain-follows-two-truncations", 1,
 			[]string{"NEW exact-cut (needless recopy)", "truncated C/t-0 to offset 1 and removed offset 3"},
 			"at 91771ms elect B/t-0", "at 91771ms elect C/t-0"},
-		{"sync-write-held-by-the-network", 1,
-			[]string{"NEW metadata-sync", "set config retention.ms to 1000"},
-			"choose net-hold 520 #21=31", ""},
-		{"follower-rejoins-with-a-gap", 1, []string{"NEW loss-accounted"}, " unmodified", ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			file := "testdata/hardened/" + c.name + ".scn"

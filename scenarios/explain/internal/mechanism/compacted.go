@@ -165,6 +165,25 @@ func (s *scene) survivesOnOneReplica(x logRecord) bool {
 	})
 }
 
+// compactedForLostSuccessor: the named broker compacted x away while it had a newer record of its key. An unclean election then chose
+// another broker, which had x, and the named one truncated every such newer record.
+func (s *scene) compactedForLostSuccessor(x logRecord) bool {
+	compaction := x.compactionIn(s.here.where(s.byNamedNode))
+	electsHolder := func(e *event.Event) bool {
+		leaders := s.here.before(e).where(by(typed.AsPartitionChanged(e).Leader))
+		return leaders.has(stores(x.equals)) && x.compactionIn(leaders) == nil
+	}
+	election := s.here.after(compaction).first(uncleanElection, electsHolder)
+	if compaction == nil || election == nil {
+		return false
+	}
+	own := s.here.where(by(compaction.Node))
+	return !slices.ContainsFunc(s.records(), func(y logRecord) bool {
+		write := own.before(compaction).last(stores(y.equals))
+		return x.isOlderThan(y) && write != nil && !own.after(write).has(truncationOf(y.offset))
+	})
+}
+
 // initialLogsShareNamedEpoch: the initial logs have different batches at the offset that the violation names, both in the named epoch.
 func (s *scene) initialLogsShareNamedEpoch() bool {
 	offset := s.offset()

@@ -90,6 +90,14 @@ var limits = []Limit{
 			(*scene).sourceReportedReplacedValue),
 	},
 	{
+		Name:       "sync-write-held-by-the-network",
+		Title:      "A config write that the network holds takes effect after the source has changed the value",
+		Harm:       "bookkeeping",
+		properties: []string{"metadata-sync"},
+		// The controller must refuse a write that a later sync has overtaken.
+		evidence: all(shows(symptom.ForeignValue), (*scene).writesWhatItRead, (*scene).writeWasHeld, not((*scene).configWriteWasOvertaken)),
+	},
+	{
 		Name:       "migration-sync-overtaken",
 		Title:      "A delayed or stale response from an unmodified source restores older metadata",
 		Harm:       "bookkeeping",
@@ -142,6 +150,13 @@ var limits = []Limit{
 		Harm:       "loss",
 		properties: []string{"electable-complete"},
 		evidence:   all((*scene).onUnmodifiedCluster, forEachNamedRecord((*scene).compactedUnderLostAbort)),
+	},
+	{
+		Name:       "follower-rejoins-with-a-gap",
+		Title:      "In an unmodified cluster, a follower rejoins the ISR without a record that it compacted away before an unclean election",
+		Harm:       "loss",
+		properties: []string{"loss-accounted"},
+		evidence:   all((*scene).onUnmodifiedCluster, forEachNamedRecord((*scene).compactedForLostSuccessor)),
 	},
 }
 

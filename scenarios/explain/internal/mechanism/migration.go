@@ -3,6 +3,7 @@ package mechanism
 import (
 	"slices"
 
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -40,7 +41,7 @@ func (s *scene) syncWasHeldUp() bool {
 
 // delivery is a message that a recognizer needs, because no event says who sent it or what it carried.
 type delivery struct {
-	at       id.Duration
+	sent, at id.Duration
 	from, to id.Node
 	body     wire.Body
 }
@@ -57,22 +58,44 @@ func (s *scene) writesWhatItRead() bool {
 			return s.clusterOf(d.to) == s.clusterOf(write.Node) && d.reports(write)
 		})
 	}
-	for i, sent := range slices.Backward(s.deliveries) {
-		sentAs, ok := sent.requests(write)
-		if !ok || s.clusterOf(sent.to) != s.clusterOf(write.Node) {
-			continue
-		}
-		var newest uint32
-		var faithful bool
-		for _, d := range s.deliveries[:i] {
-			readAs, ok := d.reads(write)
-			if ok && d.to == sent.from && s.clusterOf(d.from) != s.clusterOf(d.to) && readAs < sentAs && (readAs > newest || d.reports(write)) {
-				newest, faithful = readAs, d.reports(write)
-			}
-		}
-		return faithful
+	request, found := s.requestFor(write)
+	if !found {
+		return false
 	}
-	return false
+	var newest uint32
+	var faithful bool
+	for _, d := range request.earlier {
+		readAs, ok := d.reads(write)
+		fromSource := d.to == request.from && s.clusterOf(d.from) != s.clusterOf(d.to)
+		if ok && fromSource && readAs < request.correlation && (readAs > newest || d.reports(write)) {
+			newest, faithful = readAs, d.reports(write)
+		}
+	}
+	return faithful
+}
+
+// syncRequest is the request with which a sync has written a config or a group's offset.
+type syncRequest struct {
+	delivery
+	correlation uint32
+	earlier     []delivery // all that arrived before it
+}
+
+// requestFor returns the last request that asked for a write.
+func (s *scene) requestFor(write *event.Event) (request syncRequest, found bool) {
+	for i, d := range slices.Backward(s.deliveries) {
+		if correlation, ok := d.requests(write); ok && s.clusterOf(d.to) == s.clusterOf(write.Node) {
+			return syncRequest{d, correlation, s.deliveries[:i]}, true
+		}
+	}
+	return syncRequest{}, false
+}
+
+// writeWasHeld: the request for the revealing config write was in the network for longer than the checker lets a sync take.
+func (s *scene) writeWasHeld() bool {
+	write := s.revealing()
+	request, found := s.requestFor(write)
+	return found && write.Kind == event.ConfigChanged && request.at-request.sent > ledger.SyncSettles
 }
 
 // requests returns the correlation id of d, if it is a sync's request for the write of a config or of a group's offset.
@@ -118,24 +141,21 @@ func (s *scene) configWriteWasOvertaken() bool {
 	if write.Kind != event.ConfigChanged {
 		return false
 	}
-	for i, sent := range slices.Backward(s.deliveries) {
-		sentAs, ok := sent.requests(write)
-		if !ok || s.clusterOf(sent.to) != s.clusterOf(write.Node) {
-			continue
-		}
-		var readBefore, readAgain bool
-		for _, d := range s.deliveries[:i] {
-			switch res, ok := d.body.(*wire.DescribeConfigsResponse); {
-			case !ok || s.clusterOf(d.to) != s.clusterOf(sent.from):
-			case d.to != sent.from || res.Correlation > sentAs:
-				readAgain = true
-			case d.reports(write):
-				readBefore, readAgain = true, false
-			}
-		}
-		return readBefore && readAgain
+	request, found := s.requestFor(write)
+	if !found {
+		return false
 	}
-	return false
+	var readBefore, readAgain bool
+	for _, d := range request.earlier {
+		switch res, ok := d.body.(*wire.DescribeConfigsResponse); {
+		case !ok || s.clusterOf(d.to) != s.clusterOf(request.from):
+		case d.to != request.from || res.Correlation > request.correlation:
+			readAgain = true
+		case d.reports(write):
+			readBefore, readAgain = true, false
+		}
+	}
+	return readBefore && readAgain
 }
 
 // reports tells whether d is a response that has the config, ACL or group offset as the event has set it.

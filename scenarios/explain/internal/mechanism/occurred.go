@@ -10,6 +10,7 @@ import (
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/runner"
+	"mirrorsim/sim"
 )
 
 // Occurred repeats a run that has failure p, and returns the sorted names of the findings whose evidence precedes p.
@@ -40,7 +41,7 @@ func sceneOf(s *format.Scenario, o runner.Options, p runner.Problem) (*scene, er
 	}
 	rec := &recorder{problem: p}
 	o.Story = &runner.Hooks{Start: rec.start}
-	o.Deliver = rec.delivered
+	o.Tap = rec
 	r, err := runner.Run(s, o)
 	if err != nil {
 		return nil, err
@@ -63,12 +64,16 @@ type recorder struct {
 	deliveries []delivery
 }
 
-func (rec *recorder) delivered(at id.Duration, from, to id.Node, body wire.Body) {
-	switch body.(type) {
+// Before implements [sim.Tap].
+func (*recorder) Before(id.Duration) {}
+
+// Ended implements [sim.Tap].
+func (rec *recorder) Ended(m sim.Message) {
+	switch m.Body.(type) {
 	case *wire.DescribeConfigsResponse, *wire.DescribeAclsResponse, *wire.IncrementalAlterConfigsRequest,
 		*wire.OffsetFetchResponse, *wire.OffsetCommitRequest, *wire.AlterPartitionRequest, *wire.AlterPartitionResponse:
-		if !rec.complete {
-			rec.deliveries = append(rec.deliveries, delivery{at, from, to, body})
+		if !rec.complete && m.Lost == "" {
+			rec.deliveries = append(rec.deliveries, delivery{sent: m.Sent, at: m.At, from: m.From, to: m.To, body: m.Body})
 		}
 	}
 }

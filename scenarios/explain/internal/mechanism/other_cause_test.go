@@ -49,6 +49,8 @@ func everyMarker(from, to record.Control) rewrite {
 
 const (
 	lostAbort             = "abort-lost-in-an-unclean-election"
+	rejoinsWithGap        = "follower-rejoins-with-a-gap"
+	heldWrite             = "sync-write-held-by-the-network"
 	refilledWithoutMarker = "variants/replica-spreads-an-open-transaction-by-a-refill"
 )
 
@@ -65,6 +67,19 @@ var otherCausesOfLimits = map[string][]otherCause{
 				write.Batch = new(*write.Batch)
 				write.Batch.Transactional = false
 			})},
+	},
+	rejoinsWithGap: {
+		{rejoinsWithGap, "loss-accounted", "the record goes missing without a compaction", without(kind(event.Compacted))},
+		{rejoinsWithGap, "loss-accounted", "the follower keeps the newer record, and loses the older one otherwise", without(removal)},
+		{rejoinsWithGap, "loss-accounted", "a clean election loses the newer record",
+			every(func(change *typed.PartitionChanged) { change.Cause = event.CleanElection })},
+		{rejoinsWithGap, "loss-accounted", "the cleaner removes a record that has no successor",
+			without(is(func(write typed.Appended) bool { return write.BaseOffset > 2 }))},
+	},
+	heldWrite: {
+		{heldWrite, "metadata-sync", "the broker sends an old value late",
+			everyMessage(func(_ *scene, d *delivery, _ *wire.IncrementalAlterConfigsRequest) { d.sent = d.at })},
+		{heldWrite, "metadata-sync", "the sync writes a config that it has not read", sourceReportsNoConfigs},
 	},
 	"both-compacted-after-expiry": {
 		{"both-compacted-after-expiry", "promotion-keeps", "the cleaner removes the failover's value before it expires", byKey},
