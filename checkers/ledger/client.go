@@ -234,7 +234,6 @@ func (l *Ledger) foldProduceCalled(e *event.Event) {
 	// A client that has restarted many times reuses its operation numbers. The earlier operation died with its process.
 	cp.Pending = slices.DeleteFunc(cp.Pending, func(earlier Op) bool { return earlier.id == o.id })
 	cp.Pending = append(cp.Pending, o)
-
 }
 
 // foldProduceSent notes the log end at the moment of the first send. A broker that was deposed and does not know it may

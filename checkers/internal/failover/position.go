@@ -80,7 +80,6 @@ func (x *positionDurable) seal(f *fact.StateFact, r *check.Reporter) {
 	recorded, logEnd := x.recorded, x.logEnd
 	x.recorded, x.logEnd = false, 0
 	if !stop.Active || stop.Mirror != f.Mirror || !showsFailoverOffset(log, f.ClusterPart) {
-
 		return
 	}
 	class := check.Derived(r, l, f.Place())
