@@ -42,6 +42,7 @@ func TestVariantsOfKnownLimits(t *testing.T) {
 		"replica-leads-without-a-marker":                  {"client-transactions"},
 		"replica-commits-what-a-group-has-skipped":        {"group-offset"},
 		"replica-commits-what-its-leader-compacted":       {"electable-complete", "client-transactions"},
+		"replica-leads-after-one-that-missed-an-abort":    {"electable-complete", "client-transactions", "promotion-keeps"},
 
 		"refused-isr-change-and-reused-offsets": {
 			"loss-accounted", "durability", "electable-complete", "linearizable-log", "cross-check", "client-records"},

@@ -38,13 +38,15 @@ var limits = []Limit{
 		Title: "A replica that misses an expired transaction marker blocks or misleads read_committed consumers",
 		Harm:  "consumers",
 		properties: []string{
-			"client-records", "client-transactions", "consumer-progress", "electable-complete", "group-offset", "no-open-transaction"},
+			"client-records", "client-transactions", "consumer-progress", "electable-complete", "group-offset", "no-open-transaction",
+			"promotion-keeps"},
 		evidence: either(
 			all(shows(symptom.StuckLastStableOffset), violates("client-records", "client-transactions"), (*scene).readEndsAtMissedMarker),
 			all(shows(symptom.StuckLastStableOffset), (*scene).leaderLacksMarker),
 			all(shows(symptom.OpenTransaction), (*scene).transactionMissedMarker),
 			all(either(anomaly("aborted-read"), anomaly("hanging-transaction"), violates("electable-complete")), (*scene).recordMissedMarker),
-			all(either(violates("electable-complete"), shows(symptom.WithheldRecords)), (*scene).leaderMissedMarkerOfRecord)),
+			all(either(violates("electable-complete"), shows(symptom.WithheldRecords)), (*scene).leaderMissedMarkerOfRecord),
+			all(violates("promotion-keeps"), forEachNamedRecord((*scene).committedByMissedAbort))),
 	},
 	{
 		Name:       "initial-state-shared-epoch",

@@ -21,6 +21,16 @@ func (s *scene) leaderMissedMarkerOfRecord() bool {
 	return s.missedMarker(by(s.here.registeredLeader()), s.facts.Offset)
 }
 
+// committedByMissedAbort: the named broker's log aborts x's transaction, and a former leader has missed that marker.
+func (s *scene) committedByMissedAbort(x logRecord) bool {
+	write := s.here.last(s.byNamedNode, kind(event.Appended), stores(x.equals))
+	if write == nil || !isMarker(s.here.markerIn(write.Node, typed.AsAppended(write).Batch), record.Abort) {
+		return false
+	}
+	hasLed := func(e *event.Event) bool { return s.here.after(write).has(by(e.Node), kind(event.BecameLeader)) }
+	return s.missedMarker(hasLed, x.offset)
+}
+
 // transactionMissedMarker: a broker has missed the marker of the transaction that the violation names. Others may have refilled its
 // batches from that broker.
 func (s *scene) transactionMissedMarker() bool {

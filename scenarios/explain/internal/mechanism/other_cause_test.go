@@ -48,10 +48,11 @@ func everyMarker(from, to record.Control) rewrite {
 }
 
 const (
-	lostAbort             = "abort-lost-in-an-unclean-election"
-	rejoinsWithGap        = "follower-rejoins-with-a-gap"
-	heldWrite             = "sync-write-held-by-the-network"
-	refilledWithoutMarker = "variants/replica-spreads-an-open-transaction-by-a-refill"
+	lostAbort                = "abort-lost-in-an-unclean-election"
+	rejoinsWithGap           = "follower-rejoins-with-a-gap"
+	heldWrite                = "sync-write-held-by-the-network"
+	promotedAfterMissedAbort = "variants/replica-leads-after-one-that-missed-an-abort"
+	refilledWithoutMarker    = "variants/replica-spreads-an-open-transaction-by-a-refill"
 )
 
 var otherCausesOfLimits = map[string][]otherCause{
@@ -94,6 +95,8 @@ var otherCausesOfLimits = map[string][]otherCause{
 		{"replica-misses-an-expired-marker", "client-transactions", "the cleaner takes the marker for a superseded record", byKey},
 		{"variants/replica-leads-without-a-marker", "client-transactions", "the marker is lost in another way", without(kind(event.Compacted))},
 		{"variants/replica-commits-what-its-leader-compacted", "electable-complete", "the cleaner removes a committed record", byKey},
+		{promotedAfterMissedAbort, "promotion-keeps", "the cleaner removes a committed record", everyMarker(record.Abort, record.Commit)},
+		{promotedAfterMissedAbort, "promotion-keeps", "the former leader skips a marker that exists", byKey},
 		{refilledWithoutMarker, "consumer-progress", "the leader is stuck although it has not refilled the batch",
 			without(kind(event.Refilled))},
 		{refilledWithoutMarker, "consumer-progress", "the leader has refilled another batch",
