@@ -3,10 +3,8 @@ package broker
 import (
 	"math"
 	"slices"
-	"strings"
 
 	"mirrorsim/model/id"
-	"mirrorsim/model/metadata"
 	"mirrorsim/model/record"
 	"mirrorsim/model/replica"
 	"mirrorsim/model/wire"
@@ -68,7 +66,7 @@ func (b *Broker) retain(c *wire.RetentionCommand, env *replica.Env) {
 func (b *Broker) compact(c *wire.CompactCommand, env *replica.Env) {
 	if r := b.find(c.Partition); r != nil && !r.Failed {
 		keep := c.Keep
-		if keep != nil && (!b.started || b.compacts(c.Partition.Topic)) { // without metadata, the topic may be a compacted one
+		if keep != nil {
 			keep = append(slices.Clip(keep), r.Log.NeededTombstones(keep)...)
 		}
 		r.Log.Compact(keep, env.Out)
@@ -76,12 +74,4 @@ func (b *Broker) compact(c *wire.CompactCommand, env *replica.Env) {
 			r.Log.ExpireMarkers(c.Keep, env.Out)
 		}
 	}
-}
-
-// compacts reports whether the topic's cleanup.policy includes compact.
-func (b *Broker) compacts(topic id.Topic) bool {
-	t := b.image.Topic(topic)
-	return t != nil && slices.ContainsFunc(t.Configs, func(c metadata.Config) bool {
-		return c.Key == record.CleanupPolicy && strings.Contains(c.Value, "compact")
-	})
 }
