@@ -20,6 +20,7 @@ func TestVariantsOfKnownLimits(t *testing.T) {
 	otherProperties := map[string][]string{
 		"chain-follows-a-paused-leader":            {"exact-cut"},
 		"replica-misses-a-marker-without-a-mirror": {"consumer-progress"},
+		"follower-rejoins-without-a-reused-offset": {"loss-accounted"},
 		"migration-write-of-a-deleted-config":      {"metadata-sync"},
 		"migration-ends-before-the-next-sync":      {"metadata-sync"},
 		"divergence-hides-a-marker":                {"consumer-progress"},

@@ -66,6 +66,7 @@ func TestClassifyAcceptsTheVariantsOfLimits(t *testing.T) {
 		"chain":      "chain-follows-a-deposed-truncation",
 		"consumer":   "consumer-reads-a-deposed-leader",
 		"divergence": "divergence-below-the-log-start",
+		"follower":   "follower-rejoins-with-a-gap",
 		"migration":  "migration-sync-overtaken",
 		"refused":    "refused-isr-change-arrives-late",
 		"replica":    "replica-misses-an-expired-marker",

@@ -59,6 +59,13 @@ func Record(key, value uint64) Evidence {
 	return func(x *record.Batch) bool { return slices.Contains(x.Records, record.Record{Key: key, Value: value}) }
 }
 
+// RecordAt selects the batches that hold r, and the stand-in for deleted offsets that a fault has put to use again, if it covers r's
+// offset. Another record at that offset is of a diverged log, so its loss does not explain that of r.
+func RecordAt(offset int64, r record.Record) Evidence {
+	holds, covers := Record(r.Key, r.Value), Offsets(offset, offset)
+	return func(x *record.Batch) bool { return holds(x) || x.IsData() && len(x.Records) == 0 && covers(x) }
+}
+
 // Producer selects the batches and markers of a producer.
 func Producer(producerID int64) Evidence {
 	return func(x *record.Batch) bool { return x.ProducerID == producerID }
