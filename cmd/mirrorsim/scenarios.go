@@ -208,6 +208,8 @@ type verifyCaveats struct {
 	runner.Caveats
 
 	Result *runner.ResultTable `json:"result,omitempty"` // of a file's run on the default schedule, if that has passed
+
+	acceptedWaits []string // of the first passing run of a file whose liveness phase has accepted some
 }
 
 // verifyFailed is one run of a verification that did not come out as its file says.

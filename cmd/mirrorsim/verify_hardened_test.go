@@ -29,6 +29,11 @@ func TestRareSwarmFailuresOfHardened(t *testing.T) {
 	}
 }
 
+func TestVerifyPrintsTheWaitsThatALivenessPhaseAccepts(t *testing.T) {
+	wantOutput(t, "scenarios verify --seeds 1 ../../scenarios/corpus/processor-stays-with-a-deposed-coordinator.scn", 0,
+		"KNOWN LIMITATION consumer-progress", "b0 still answers clients")
+}
+
 func TestRareSwarmRunsThatMustNotBeReported(t *testing.T) {
 	wantOutput(t, "run testdata/hardened/last-replica-without-elr.scn", 0, "Excused electable-complete (outside the fault model)")
 	for _, name := range []string{

@@ -49,6 +49,9 @@ func (rep *verified) addScenario(ctx context.Context, out io.Writer, runs *scena
 			if isFile(name) && failure == nil && x.Wrong == "" && x.Seed == nil {
 				caveats.Result = x.Result.Table()
 			}
+			if isFile(name) && failure == nil && x.Wrong == "" && len(caveats.acceptedWaits) == 0 {
+				caveats.acceptedWaits = x.Result.Accepted
+			}
 			if rep.LeaderTally != nil && known != nil {
 				leaders.Add(x.Result, known, "")
 			}
@@ -95,6 +98,9 @@ func (c *verifyCaveats) print(out io.Writer, runs, known int, failures []verifyF
 		printFailures(out, failures)
 	} else {
 		printResult(out, c.Result)
+	}
+	for _, wait := range c.acceptedWaits {
+		fmt.Fprintln(out, "  KNOWN LIMITATION", wait)
 	}
 	for _, w := range c.Warnings {
 		fmt.Fprintln(out, w.In(c.Scenario))
