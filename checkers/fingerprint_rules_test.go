@@ -43,7 +43,7 @@ var fieldRules = []rule{
 	{omitted, "a virtual time: worlds that differ only in times are merged by design", `
 		Ledger.Now Ledger.Calm Topic.DesiredAt partitionCount.Since partitionCount.Asked topicConfig.Since topicConfig.Asked
 		ACLBinding.Since ACLBinding.Asked passes.Recent retry.since retry.undisturbed sides.since sides.total txn.at
-		ClusterPart.timeouts Entry.appendedAt Write.Timestamp Event.At proposal.at Origin.At
+		ClusterPart.timeouts Entry.appendedAt Shadow.truncatedAt Write.Timestamp Event.At proposal.at Origin.At
 		Outage.delay Outage.settled Outage.dropped noOpenTransaction.at attempt.silentSince busySecond.second halt.trouble sight.at
 		rejection.since mirrorRun.at staleWrite.at departureFromFailed.at`},
 	{omitted, "an event index: worlds that differ only in indexes are merged by design", `

@@ -266,7 +266,7 @@ func (f lastingFaults) neededToMirror(p placed) []placed {
 	l := f.ledger
 	needed := append(f.coordinatorOf(p), p)
 	source := l.upstream(p.pt, p.cluster)
-	if source != NoCluster && l.Topology.LowersOffsets && !l.hears(p.pt, p.cluster) { // a stop waits for the lowering too
+	if source != NoCluster && f.mayAwaitLowering(p) { // a stop waits for the lowering too
 		needed = append(needed, f.internal(p.cluster, isOffsetsTopic)...)
 	}
 	if source == NoCluster || l.Topics[p.pt.Topic].Desired[p.cluster] != record.WantMirroring {
@@ -279,6 +279,14 @@ func (f lastingFaults) neededToMirror(p placed) []placed {
 		source = l.upstream(p.pt, source)
 	}
 	return needed
+}
+
+// mayAwaitLowering reports whether the leader of p can be waiting for the group coordinators to lower their offsets. It waits before its
+// first fetch, and again after each truncation.
+func (f lastingFaults) mayAwaitLowering(p placed) bool {
+	l := f.ledger
+	log := l.LeaderLog(p.pt, p.cluster)
+	return l.Topology.LowersOffsets && (!l.hears(p.pt, p.cluster) || log != nil && log.truncatedAt > 0)
 }
 
 // coordinatorOf returns the partitions of __mirror_state that have stored a state of p. Until one has, any of them may be needed.

@@ -179,7 +179,7 @@ func (l *Ledger) foldAppended(pt *Part, s *Shadow, e *event.Event) {
 		s.Log = s.Log[:len(s.Log)-1]
 		s.Push(original, b, removal, e.Index, &l.Topology)
 	}
-	s.Log[len(s.Log)-1].appendedAt = e.At
+	s.Log[len(s.Log)-1].appendedAt, s.truncatedAt = e.At, 0
 	l.track(pt, l.Cluster(e.Node), e).appended(s, before, appended.Origin)
 	replicated := appended.Origin == event.FromLeader && l.Log(s.Leader, pt.ID) != nil // a follower appends nothing new
 	if !replicated && !pt.In[l.Cluster(e.Node)].mirrorsPastPromotion(e.Node, appended.Origin) {
@@ -260,7 +260,7 @@ func (l *Ledger) foldTruncated(pt *Part, s *Shadow, e *event.Event) {
 		cp.lowerFloors(s.End)
 	}
 	if s.Role == Leading && s.End != l.Was.End {
-		cp.retry.undisturbed = 0
+		cp.retry.undisturbed, s.truncatedAt = 0, e.At
 	}
 	cp.Copy = cp.Copy || truncation.Cause == event.AlignedToLME && cp.Current(e.Node, s)
 	if truncation.Cause == event.AlignedToLME && cp.looked.known {

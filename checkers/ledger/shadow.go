@@ -59,6 +59,8 @@ type Shadow struct {
 	Corrupt     bool   // a batch is corrupt on this replica's disk
 	Thinned     bool   // compaction has removed something of the partition, here or in another log
 
+	truncatedAt id.Duration // when it last truncated as a leader; 0 once it has appended again
+
 	corruptions []corruption // never changed in place
 	unrefilled  formerLog    // a response that is still in flight may have its gaps
 
