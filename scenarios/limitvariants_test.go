@@ -40,6 +40,7 @@ func TestVariantsOfKnownLimits(t *testing.T) {
 		"replica-spreads-an-open-transaction-by-a-refill": {"consumer-progress"},
 		"source-without-a-leader-takes-no-marker":         {"isr-heals", "consumer-progress"},
 		"source-without-a-leader-takes-no-write":          {"becomes-writable", "isr-heals"},
+		"source-without-a-leader-beside-a-failure":        {"reaches-desired", "lag-drains", "isr-heals", "fault-isolation"},
 		"replica-leads-without-a-marker":                  {"client-transactions"},
 		"replica-commits-what-a-group-has-skipped":        {"group-offset"},
 		"replica-commits-what-its-leader-compacted":       {"electable-complete", "client-transactions"},

@@ -113,7 +113,7 @@ var limits = []Limit{
 		Name:       "migration-source-without-a-leader",
 		Title:      "An unmodified source keeps Kafka's bug that leaves a partition without a leader",
 		Harm:       "unavailable",
-		properties: []string{"isr-heals", "reaches-desired", "lag-drains", "consumer-progress", "becomes-writable"},
+		properties: []string{"isr-heals", "reaches-desired", "lag-drains", "consumer-progress", "becomes-writable", "fault-isolation"},
 		evidence: either(
 			(*scene).lostLeaderOnUnmodifiedCluster,
 			all(shows(symptom.UnfinishedTransaction), (*scene).transactionLostALeader)),
