@@ -90,7 +90,7 @@ func (l *Ledger) newAudit(pt *Part) *audit {
 	a.failovers, a.declared = l.leadingPart(pt).Loss.Failovers, a.timeline.DeclaredMoves()
 	a.forgottenOn = sync.OnceValues(func() (id.Cluster, bool) { return l.ForgottenOn(pt.ID) })
 	x, after := &pt.Loss, l.After(pt)
-	a.addRemovals(account.Unexplained, x.Unexplained.All(), a.neverCopiedAgain(after), l.Orphans(pt))
+	a.addRemovals(account.Unexplained, x.Unexplained.All(), a.neverCopiedAgain(after), a.orphansOfProduction())
 	a.addRemovals(account.Faulted, x.lostToFaults())
 	a.addRemovals(account.NotMirrored, x.leftByFailovers(), a.leftByDeclaration(after, x.Discarded.All(), x.trimmed.All()))
 	a.addRemovals(account.WrittenAfter, slices.DeleteFunc(slices.Clone(after), a.wasLeftByDeclaration))

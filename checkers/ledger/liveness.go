@@ -191,7 +191,9 @@ func (l *Ledger) PendingOf(t Task, core id.Set) (Pending, bool) {
 		subject, p.Why, p.Facts = wrongState(l, subject, t, core)
 		p.Accepted = l.awaitsReplica(t, core) || l.awaitsChain(t, core) || l.awaitsDeletion(t, core)
 		if p.Why == "" && lasting.missesSource(t) {
-			p.Why, p.Facts, p.Accepted = lasting.judgeMissedSource(t)
+			var fewRetries bool
+			p.Why, p.Facts, fewRetries = lasting.judgeMissedSource(t)
+			p.Accepted = p.Accepted || fewRetries
 		}
 		p.Excuse = l.DamageTo(at.MirrorStates())
 	case property.LagDrains:

@@ -60,6 +60,15 @@ func (l *Ledger) Orphans(pt *Part) []Loss {
 	return lost.Live
 }
 
+// orphansOfProduction returns the orphans, unless the cluster in charge was promoted only for a drill. Its log then says nothing about
+// what production has lost.
+func (a *audit) orphansOfProduction() []Loss {
+	if inCharge := a.pt.Loss.Authority; inCharge == NoCluster || a.serving != 0 && !a.serving.Has(inCharge) {
+		return nil
+	}
+	return a.Orphans(a.pt)
+}
+
 // lacksKey reports whether the k-th record of b is missing from s, although nothing in s deletes, aborts or supersedes it.
 func (s *Shadow) lacksKey(b *record.Batch, k int) bool {
 	offset := b.OffsetOf(k)

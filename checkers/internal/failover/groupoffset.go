@@ -119,7 +119,8 @@ func describeCommit(f *fact.OffsetStored) string {
 func (x *groupOffset) misplaced(f *fact.OffsetStored, log *ledger.Shadow) (s symptom.Symptom, problem string) {
 	high := log.HighWatermark // a new leader's may lag behind its predecessor's
 	for _, b := range f.History.Below(f.Offset) {
-		if b.Held && b.Committed > 0 && b.Fate == committed.None {
+		undisputed := b.Fate == committed.None || b.Fate == committed.Deleted // the predecessor may also have deleted more
+		if b.Held && b.Committed > 0 && undisputed {
 			high = max(high, b.Last+1)
 		}
 	}
