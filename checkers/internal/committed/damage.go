@@ -59,11 +59,11 @@ func Record(key, value uint64) Evidence {
 	return func(x *record.Batch) bool { return slices.Contains(x.Records, record.Record{Key: key, Value: value}) }
 }
 
-// RecordAt selects the batches that hold r, and the stand-in for deleted offsets that a fault has put to use again, if it covers r's
-// offset. Another record at that offset is of a diverged log, so its loss does not explain that of r.
+// RecordAt selects the batches that hold r at an offset, and the stand-in for that offset if it was deleted and a fault has put it to use
+// again. Neither another record at that offset, nor a retry of r at another one, explains the loss of r.
 func RecordAt(offset int64, r record.Record) Evidence {
 	holds, covers := Record(r.Key, r.Value), Offsets(offset, offset)
-	return func(x *record.Batch) bool { return holds(x) || x.IsData() && len(x.Records) == 0 && covers(x) }
+	return func(x *record.Batch) bool { return covers(x) && (holds(x) || x.IsData() && len(x.Records) == 0) }
 }
 
 // Producer selects the batches and markers of a producer.
