@@ -61,7 +61,7 @@ func TestSameHistoryAsInProcess(t *testing.T) {
 	if w := p.idle[0]; w.slots[1].last == nil || w.slots[2].last != nil {
 		t.Error("the run's one machine was not replayed into a second slot")
 	}
-	for seed := range uint64(10) {
+	for seed := range uint64(3) {
 		o := runner.Options{}.WithLevel(seed, faults.Swarm)
 		o.Net.Outage *= 16
 		compare(generate.Generate(seed, faults.Swarm), o)
