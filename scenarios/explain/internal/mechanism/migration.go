@@ -67,7 +67,8 @@ func (s *scene) writesWhatItRead() bool {
 	for _, d := range request.earlier {
 		readAs, ok := d.reads(write)
 		fromSource := d.to == request.from && s.clusterOf(d.from) != s.clusterOf(d.to)
-		if ok && fromSource && readAs < request.correlation && (readAs > newest || d.reports(write)) {
+		precedes := readAs < request.correlation && d.at <= request.sent
+		if ok && fromSource && precedes && (readAs > newest || d.reports(write)) {
 			newest, faithful = readAs, d.reports(write)
 		}
 	}
