@@ -102,7 +102,7 @@ var fieldRules = []rule{
 		Topic.ID Topic.Internal Topic.states Topic.Offsets GroupReads.Seen electionRules.before
 		Successor.Record.Key ClusterPart.Reset.CRC Timeline.terms Timeline.candidates Timeline.mirrors`},
 	{omitted, "it only explains the gaps of a response in flight, which the world's own fingerprint has", `
-		Shadow.unrefilled`},
+		Shadow.former`},
 	{omitted, "it is kept once, in the history of the partition", `
 		Origin.Node`},
 	{exact, "that history", `

@@ -94,16 +94,19 @@ func (l *Ledger) adopt(pt *Part, n id.Node, s *Shadow, b *record.Batch, index ui
 		from = append(from, id.Node(m))
 	}
 	from = slices.DeleteFunc(from, func(m id.Node) bool { return m == n || int(m) >= len(pt.Replicas) || pt.Replicas[m] == nil })
-	for _, trimmed := range [2]bool{false, true} {
-		for _, m := range from {
-			if was, r = l.adoptFrom(pt.Replicas[m], s, b, trimmed, index); was != nil {
-				return was, r
-			}
+	for _, m := range from {
+		if was, r = l.adoptFrom(pt.Replicas[m], s, b, false, index); was != nil {
+			return was, r
 		}
 	}
-	for _, m := range from { // the sender may have refilled the gap since it responded
-		former := pt.Replicas[m].unrefilled
+	for _, m := range from { // the sender may have refilled or deleted the gap since it responded
+		former := pt.Replicas[m].former
 		if was, r = l.adoptFrom(&Shadow{Log: former.entries, Start: former.start}, s, b, false, index); was != nil {
+			return was, r
+		}
+	}
+	for _, m := range from {
+		if was, r = l.adoptFrom(pt.Replicas[m], s, b, true, index); was != nil {
 			return was, r
 		}
 	}

@@ -13,8 +13,8 @@ import (
 func (l *Ledger) foldRefilled(pt *Part, s *Shadow, e *event.Event) {
 	b := typed.AsRefilled(e).Batch
 	s.noteCorruption(typed.Corrupted{BaseOffset: b.Base}) // the refill replaces the copy on disk
-	if s.unrefilled.until != e.At {                       // the batches of one refill are restored at once
-		s.unrefilled = formerLog{s.Log, s.Start, e.At}
+	if s.former.until != e.At {                           // the batches of one refill are restored at once
+		s.former = formerLog{s.Log, s.Start, e.At}
 	}
 	from := s.Position(b.Base)
 	to := from

@@ -44,6 +44,9 @@ func (l *Ledger) foldReplica(e *event.Event) {
 	case event.StartMoved:
 		start := typed.AsStartMoved(e).LogStart
 		l.bookkeeper(pt).startMoving(e.Node, s, start)
+		if s.Thinned && s.Role == Leading {
+			s.former, s.shared = formerLog{entries: s.Log, start: s.Start}, true
+		}
 		deleted := s.moveStart(start)
 		l.track(pt, c, e).expired(s, deleted)
 		pt.In[c].noteLogStart(s)

@@ -34,7 +34,7 @@ type Shadow struct {
 	Start, End, HighWatermark int64
 
 	Log    []Entry // appended to or cut, changed in place by compact alone; who cuts it caps it
-	shared bool    // a clone has the same log
+	shared bool    // a clone, or former, has the same log
 	below  Entry   // the sums of all that was dropped from the front
 	epochs []Epoch // likewise
 
@@ -62,12 +62,13 @@ type Shadow struct {
 	truncatedAt id.Duration // when it last truncated as a leader; 0 once it has appended again
 
 	corruptions []corruption // never changed in place
-	unrefilled  formerLog    // a response that is still in flight may have its gaps
+	former      formerLog    // a response that is still in flight may have its gaps
 
 	check retention.Check // the latest one that began while it led, until it has moved its log start offset
 }
 
-// formerLog is a log as it was until its gaps were last refilled. Its entries are never changed in place.
+// formerLog is a log as it was until its gaps were last refilled, or it last deleted records as a leader. Its entries are never
+// changed in place.
 type formerLog struct {
 	entries []Entry
 	start   int64
