@@ -25,7 +25,7 @@ type Pending struct {
 	Excuse    string    // why nothing is promised of it: the run went beyond the budget of faults; "" if it did not
 
 	// RetryStart is when the partition left a FAILED state in which it was allowed to stay, or 0. It may return to that state, so the
-	// outcome is open until the retry ends.
+	// outcome is open until the retry ends. For a lag, it can also be when the leader last truncated.
 	RetryStart id.Duration
 
 	carrier // of the facts behind Why
@@ -199,6 +199,9 @@ func (l *Ledger) PendingOf(t Task, core id.Set) (Pending, bool) {
 	case property.LagDrains:
 		subject = subject.Shows(symptom.Lag)
 		p.Why, p.Facts = l.lagging(t)
+		if log := l.LeaderLog(t.Pt, t.Cluster); log != nil { // copying begins again after a truncation
+			p.RetryStart = max(p.RetryStart, log.truncatedAt)
+		}
 		p.Accepted = l.awaitsReplica(t, core) || l.awaitsChain(t, core)
 	case property.FaultIsolation:
 		if !l.failed(t.Pt, t.Cluster) {
