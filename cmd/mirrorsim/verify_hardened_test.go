@@ -20,6 +20,9 @@ func TestRareSwarmFailuresOfHardened(t *testing.T) {
 		{"chain-follows-two-truncations", 1,
 			[]string{"NEW exact-cut (needless recopy)", "truncated C/t-0 to offset 1 and removed offset 3"},
 			"at 91771ms elect B/t-0", "at 91771ms elect C/t-0"},
+		{"late-bump-during-a-stop", 1,
+			[]string{"NEW epoch-order", "its leader epoch cache has no entry for that offset"},
+			"choose net-hold 1032 #18=20", ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			file := "testdata/hardened/" + c.name + ".scn"
