@@ -89,8 +89,9 @@ quick: ## the inner loop: test model, sim, faults and checkers, the built-in cas
 
 # In this repository go test defaults to -short and a fixed rapid seed (cmd/testdefaults). RAPID_SEED=0 draws a fresh seed.
 # The timeout is only for a test that hangs. A busy machine can reach Go's default of 10 minutes.
+# `make lint` runs all of go vet, so the tests need not repeat a part of it.
 test: ## run the quick tests, as a plain go test ./... does
-	go test -timeout 60m ./...
+	go test -vet=off -timeout 60m ./...
 
 test-long: ## run every test, including the slow suites (some need Chromium, or Java 17 and Maven)
 	go test -short=false -timeout 60m ./...
