@@ -20,6 +20,8 @@ func TestRareSwarmFailuresOfHardened(t *testing.T) {
 		{"chain-follows-two-truncations", 1,
 			[]string{"NEW exact-cut (needless recopy)", "truncated C/t-0 to offset 1 and removed offset 3"},
 			"at 91771ms elect B/t-0", "at 91771ms elect C/t-0"},
+		{"gap-refilled-behind-a-read", 1, []string{"NEW group-offset"}, "\ncompact B/t-0\n", "\n"},
+		{"key-written-after-its-removal", 1, []string{"NEW exact-cut"}, "at 163395ms produce p A/t-0 1", "wait 31s"},
 		{"late-bump-during-a-stop", 1,
 			[]string{"NEW epoch-order", "its leader epoch cache has no entry for that offset"},
 			"choose net-hold 1032 #18=20", ""},
