@@ -172,17 +172,7 @@ func (l *Ledger) foldAppended(pt *Part, s *Shadow, e *event.Event) {
 	cp := pt.In[l.Cluster(e.Node)]
 	l.Was.End, l.Was.FirstOwn = s.End, false
 	lost := s.LostEnd > 0
-	if b.Base < s.End {
-		s.truncate(b.Base) // no log is written like that; the checkers say so
-	}
-	before := len(s.Log)
-	original, removal := l.adopt(pt, e.Node, s, b, e.Index)
-	s.Append(b, e.Index, e.At, &l.Topology)
-	if original != b {
-		s.Log = s.Log[:len(s.Log)-1]
-		s.Push(original, b, removal, e.Index, &l.Topology)
-	}
-	s.Log[len(s.Log)-1].appendedAt, s.truncatedAt = e.At, 0
+	before := appendToShadow(l, pt, s, b, e)
 	l.track(pt, l.Cluster(e.Node), e).appended(s, before, appended.Origin)
 	replicated := appended.Origin == event.FromLeader && l.Log(s.Leader, pt.ID) != nil // a follower appends nothing new
 	if !replicated && !pt.In[l.Cluster(e.Node)].mirrorsPastPromotion(e.Node, appended.Origin) {
@@ -273,6 +263,22 @@ func (l *Ledger) foldTruncated(pt *Part, s *Shadow, e *event.Event) {
 	if cp.holder.node == e.Node {
 		l.recordDeparture(pt, c, s.End)
 	}
+}
+
+// appendToShadow adds b to s, after the entries of a compaction gap that precedes it. It returns the index of the first new entry.
+func appendToShadow(l *Ledger, pt *Part, s *Shadow, b *record.Batch, e *event.Event) (first int) {
+	if b.Base < s.End {
+		s.truncate(b.Base) // no log is written like that; the checkers say so
+	}
+	first = len(s.Log)
+	original, removal := l.adopt(pt, e.Node, s, b, e.Index)
+	s.Append(b, e.Index, e.At, &l.Topology)
+	if original != b {
+		s.Log = s.Log[:len(s.Log)-1]
+		s.Push(original, b, removal, e.Index, &l.Topology)
+	}
+	s.Log[len(s.Log)-1].appendedAt, s.truncatedAt = e.At, 0
+	return first
 }
 
 // lowerFloors takes note that a leader's log ends at end: a batch that is under way may be appended there.
