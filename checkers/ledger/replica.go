@@ -45,7 +45,7 @@ func (l *Ledger) foldReplica(e *event.Event) {
 		start := typed.AsStartMoved(e).LogStart
 		l.bookkeeper(pt).startMoving(e.Node, s, start)
 		if s.Thinned && s.Role == Leading {
-			s.former, s.shared = formerLog{entries: s.Log, start: s.Start}, true
+			s.former = formerLog{entries: slices.Clone(s.Log), start: s.Start}
 		}
 		deleted := s.moveStart(start)
 		l.track(pt, c, e).expired(s, deleted)

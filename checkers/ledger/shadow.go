@@ -34,7 +34,7 @@ type Shadow struct {
 	Start, End, HighWatermark int64
 
 	Log    []Entry // appended to or cut, changed in place by compact alone; who cuts it caps it
-	shared bool    // a clone, or former, has the same log
+	shared bool    // a clone has the same log
 	below  Entry   // the sums of all that was dropped from the front
 	epochs []Epoch // likewise
 
