@@ -16,7 +16,7 @@ ALL       ?=
 PROFILE       ?= cmd/mirrorsim/sweep.pgo
 DIST          ?= bin/dist
 PLATFORMS     ?= linux/amd64 linux/arm64 darwin/amd64 darwin/arm64 windows/amd64
-RELEASES      := ffa82ac bfedb13 8dd45c1 fbba4b36 bc75bc2a 46e93478 c65579ed f22bea02 7ac6717d 9e318e49 a234b3e6 235f58fb b2616fba 1e987f6a e2cb642e 89c7066b e4c2345b c569015e 9d31b9e1
+RELEASES      := ffa82ac bfedb13 8dd45c1 fbba4b36 bc75bc2a 46e93478 c65579ed f22bea02 7ac6717d 9e318e49 a234b3e6 235f58fb b2616fba 1e987f6a e2cb642e 89c7066b e4c2345b c569015e 9d31b9e1 1377ef9e
 RELEASE       := $(firstword $(RELEASES))
 LATEST        := $(lastword $(RELEASES))
 JAVA_LEADER   := java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Xmn8m -cp bin/java Main
