@@ -3,26 +3,11 @@ package main
 import "testing"
 
 const (
-	shutdownNote = `Shut down after the promotion of west/orders: west2\. On the July [^.]* erased acknowledged records in some runs\.`
-	liftedNote   = `taken out of the exclusion of another that includes it: west/shop-stock\. On the July .* erased the new records`
+	liftedNote = `taken out of the exclusion of another that includes it: west/shop-stock\. On the July .* erased the new records`
 
 	restartRunbook = "restart-after-failover"
 	shutdownStep   = "fault shutdown west2 for 30s\n"
 )
-
-func TestTheNoteOnAShutdownAfterAFailover(t *testing.T) {
-	silent := rightResult{unwanted: aboutJuly}
-	checkEachVariant(t, julyInputs, map[string]runbookVariant{
-		"one of three":      {restartRunbook, nil, rightResult{want: shutdownNote}},
-		"in the background": {restartRunbook, []string{"fault shutdown", "fault in 1s shutdown"}, rightResult{want: shutdownNote}},
-
-		"before the failover": {restartRunbook, []string{shutdownStep, "", "stop orders", shutdownStep + "wait 2m\nstop orders"}, silent},
-		"on the old source":   {restartRunbook, []string{"east brokers=1", "east brokers=3", "west2", "east2"}, silent},
-		"the only broker":     {restartRunbook, []string{"west brokers=3", "west brokers=1", "west2", "west0"}, silent},
-		"a crash":             {restartRunbook, []string{"fault shutdown", "fault crash"}, silent},
-		"another revision":    {restartRunbook, []string{"protocol aligned", "protocol hardened"}, silent},
-	})
-}
 
 func TestTheNoteOnALiftedExclusion(t *testing.T) {
 	const name, lift = "clearing-the-exclusion", "on west exclude=\n"

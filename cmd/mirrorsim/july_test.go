@@ -18,7 +18,7 @@ const (
 	stopNote    = `The stop on line \d+ \([^)]*\) `
 	pausedNote  = "Stopped while PAUSED: "
 	deletedNote = "Promoted by a mirror that was then deleted: "
-	anyNote     = pausedNote + "|" + deletedNote + "|Shut down after|Promoted by one mirror|After a failover, the scenario"
+	anyNote     = pausedNote + "|" + deletedNote + "|" + anyISRNote + "|Promoted by one mirror|After a failover, the scenario"
 	aboutJuly   = "July 2026"
 
 	latePauseWarning = `warning: "pause [^"]*" ` + wonTheRace
@@ -43,7 +43,7 @@ func TestRunbooksThatFailOnTheJulyBuild(t *testing.T) {
 		"crash-pause-stop":      {exit: 4, want: latePauseWarning},
 		"failover-by-exclusion": {exit: 4, want: exclusionWarning},
 
-		"restart-after-failover": {want: shutdownNote},
+		"restart-after-failover": {want: isrNote("west2")},
 		"clearing-the-exclusion": {want: liftedNote},
 
 		"tiering-exclude":             {exit: 1, want: "UNMET .* min.insync.replicas=2", unwanted: "workaround"},

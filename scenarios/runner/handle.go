@@ -118,8 +118,6 @@ func (h handle) OffsetsRetention() (limit id.Duration, expires bool) {
 	return h.r.Settings.OffsetsRetention, h.r.Settings.RetentionCheck > 0
 }
 
-func (h handle) TakesDownAlone(broker id.Node) bool { return h.r.review.TakesDownAlone(broker) }
-
 func (h handle) SyncsConfig(ref format.MirrorRef, key record.ConfigKey) bool {
 	return !filter.ExcludesConfig(h.r.Scenario.FindMirror(ref), key)
 }

@@ -32,8 +32,6 @@ type Run interface {
 	SyncsConfig(format.MirrorRef, record.ConfigKey) bool
 	// MirrorFilters returns the filters that a mirror has now.
 	MirrorFilters(format.MirrorRef) (m format.Mirror, exists bool)
-	// TakesDownAlone reports whether one of the scenario's own faults is taking down a broker, and no other node.
-	TakesDownAlone(broker id.Node) bool
 }
 
 // Journal records when the steps of a run began, and the events that can explain a loss.
@@ -193,7 +191,7 @@ func (j *Journal) CompareWithPrototype(syncsStopped bool) {
 		&newCopies{},
 		&pausedStops{},
 		&deletedMirrors{},
-		&brokerShutdowns{run: j.run, scenario: j.scenario},
+		&stateISRChanges{},
 		&liftedExclusions{run: j.run, scenario: j.scenario, changed: map[format.MirrorRef][]string{}},
 	}
 	if !syncsStopped {

@@ -49,35 +49,6 @@ func mirrorRef(l *ledger.Ledger, c id.Cluster, m id.Mirror) format.MirrorRef {
 	return format.MirrorRef{Cluster: l.Topology.Names.Cluster(c), Name: l.Topology.Names.Mirror(m)}
 }
 
-// brokerShutdowns finds the brokers that the scenario shuts down cleanly, in a cluster that has other brokers and a promoted topic.
-type brokerShutdowns struct {
-	run      Run
-	scenario *format.Scenario
-	brokers  []id.Node
-	topics   []clusterTopic
-}
-
-func (b *brokerShutdowns) observe(l *ledger.Ledger, e *event.Event) {
-	if e.Kind != event.Crashed || typed.AsCrashed(e).Cause != event.CleanShutdown || !b.run.TakesDownAlone(e.Node) {
-		return
-	}
-	for _, x := range promotedTopics(l) {
-		if x.cluster == l.Cluster(e.Node) && b.scenario.Clusters[x.cluster].Brokers > 1 {
-			b.brokers = append(b.brokers, e.Node)
-			b.topics = append(b.topics, x.clusterTopic)
-		}
-	}
-}
-
-func (b *brokerShutdowns) note(l *ledger.Ledger) string {
-	if len(b.brokers) == 0 {
-		return ""
-	}
-	return "Shut down after the promotion of " + listOfTopics(l, b.topics) + ": " + listOf(b.brokers, l.Topology.Names.Node) + ". " +
-		"On the July 2026 prototype, shutting down one of three brokers left most promoted partitions read-only, " +
-		"and erased acknowledged records in some runs."
-}
-
 // liftedExclusions finds the topics that one mirror has promoted, and that another mirror includes and has ceased to exclude.
 type liftedExclusions struct {
 	run      Run

@@ -46,13 +46,6 @@ func (r *Review) keepsDownAny(brokers id.Set) bool {
 	})
 }
 
-// TakesDownAlone reports whether one of the scenario's own faults is taking down a broker, and no other node. It is false for a nil Review.
-func (r *Review) TakesDownAlone(broker id.Node) bool {
-	return r != nil && slices.ContainsFunc(r.faults, func(u *faultUse) bool {
-		return slices.Equal(u.KeepsDown, []id.Node{broker}) && !r.Injected(u.step)
-	})
-}
-
 // checkFaults warns of a fault that had no effect, or whose effect outlasted the run.
 func (r *Review) checkFaults() {
 	const recovery = 30 * id.Second
