@@ -136,9 +136,31 @@ func TestTransactionIndexDuringASwap(t *testing.T) {
 	runCases(t, edits{"source/t-0": log, "mirror/t-0": log}, []clusterCase{
 		{"an intact index of the replacement", pass, swapped(intact)},
 		{"an entry is missing from it", wrong, swapped("")},
+		{"the replacement has no offset index", wrong, edits{stem + ".log": "rm", stem + ".log.swap": segment, stem + ".txnindex.swap": ""}},
 		{"only the indexes are yet to be renamed", pass, edits{stem + ".index": "", stem + ".txnindex.swap": intact}},
 		{"the old segment still counts", wrong, edits{stem + ".index": "", stem + ".log.swap": segment, stem + ".txnindex.swap": intact}},
 	})
+}
+
+func TestRemedyDuringASwap(t *testing.T) {
+	const log, stem = "0@0:a=1:7 1@0:abort:7 |2 2@0:b=1", "00000000000000000000"
+	const restart, deleteIndex = "restart the broker, which finishes", "stop the broker, delete "
+	replacement := string(encode(t, "0@0:a=1:7")) + string(encode(t, "1@0:abort:7"))
+	for _, c := range []struct {
+		name, want string
+		edits      edits
+	}{
+		{"the old segment is gone", restart, edits{stem + ".log": "rm", stem + ".log.swap": replacement, stem + ".index.swap": ""}},
+		{"the old segment is still there", restart, edits{stem + ".index": "", stem + ".log.swap": replacement}},
+		{"only the indexes are yet to be renamed", deleteIndex, edits{stem + ".index.swap": "", stem + ".txnindex.swap": ""}},
+	} {
+		mirror := writeLog(t, log)
+		c.edits.apply(t, mirror)
+		problems := run(t, writeLog(t, log), mirror).Partitions[0].Problems
+		if len(problems) != 1 || !strings.HasPrefix(problems[0].Remedy, c.want) {
+			t.Errorf("%s: got %+v, want one problem whose remedy begins with %q", c.name, problems, c.want)
+		}
+	}
 }
 
 func TestLastStableOffsetAfterABulkCopy(t *testing.T) {

@@ -2,8 +2,10 @@ package audit
 
 import (
 	"fmt"
+	"os"
 	"slices"
 	"sort"
+	"strings"
 
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/internal/kafkalog"
@@ -100,7 +102,14 @@ func (s *scan) reportHiddenOpen() {
 	}
 }
 
+// rebuildTxnIndex returns the remedy for a segment's transaction index. Deleting an offset index does nothing while the segment has a
+// .log.swap file: Kafka's LogLoader opens that file, which creates the index again, before it looks for missing indexes.
 func rebuildTxnIndex(segment kafkalog.Segment) string {
+	swap := strings.TrimSuffix(segment.Path, ".swap") + ".swap"
+	if _, err := os.Stat(swap); err == nil {
+		return fmt.Sprintf("restart the broker, which finishes the cleaner's swap of %s, and audit again; "+
+			"deleting an index before that does not rebuild the .txnindex", swap)
+	}
 	return fmt.Sprintf("stop the broker, delete %s and start the broker, which then rebuilds the .txnindex; a restart alone does not",
 		segment.OffsetIndex())
 }

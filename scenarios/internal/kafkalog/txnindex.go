@@ -12,7 +12,10 @@ import (
 type AbortedTxn struct{ ProducerID, First, Last, LastStable int64 }
 
 // Indexed reports whether the segment has an offset index. Without one, a broker rebuilds the transaction index too when it starts.
-func (s Segment) Indexed() bool { return exists(s.OffsetIndex()) }
+// A .swap segment always counts as indexed, because the broker creates its offset index before it looks for missing ones.
+func (s Segment) Indexed() bool {
+	return strings.HasSuffix(s.Path, swapSuffix) || exists(s.OffsetIndex())
+}
 
 // OffsetIndex returns the path of the segment's offset index.
 func (s Segment) OffsetIndex() string { return s.sibling(".index") }
