@@ -13,12 +13,7 @@
 // pass. A test checks that the shortcut accepts no window that porcupine rejects.
 //
 // In practice the recorded order of a log already fits, and porcupine orders most windows of the mirror state and the desired
-// state. These are the counts of mirrorsim sweep --faults swarm --protocol hardened --count 100, with a counter added:
-//
-//	object          windows   given to porcupine
-//	log               2,614                    0
-//	mirror state        629                  607
-//	desired state       417                  380
+// state.
 //
 // # Limits
 //
