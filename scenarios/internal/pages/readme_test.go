@@ -31,7 +31,7 @@ var figures = []figure{
 	{`([\d.]+) CPU-minutes on ([^,]+),`, "docs/architecture.md", `took ([\d.]+) CPU-minutes on ([^,]+),`},
 	{`fails (\S+) of (\S+) random scenarios`, "docs/properties.md", `(\S+) of (\S+) fresh swarm seeds`},
 	{`a (\w+ \d+) build of the KIP-1279 prototype`, "docs/fidelity.md", `an older version from (\w+ \d+)`},
-	{`shutting down (\w+) of (\w+) brokers`, "docs/fidelity.md", `(\w+) of the promoted cluster's (\w+) brokers was shut down`},
+	{`(\d+) of (\d+) failovers promoted an empty log`, "docs/fidelity.md", `(\d+) of (\d+) failovers promoted an empty log`},
 }
 
 var (
