@@ -17,21 +17,21 @@ import (
 
 // batch is a record.Batch in a line, by the names that kafka-dump-log prints. A pointer is nil where the field is left out.
 type batch struct {
-	Base             *int64      `json:"base_offset"`
-	Last             *int64      `json:"last_offset"`
-	LeaderEpoch      *int32      `json:"leader_epoch"`
-	CRC              *uint32     `json:"crc"`
-	ProducerID       *int64      `json:"producer_id,omitzero"`
-	ProducerEpoch    *int16      `json:"producer_epoch,omitzero"`
-	BaseSequence     *int32      `json:"base_sequence,omitzero"`
-	Transactional    bool        `json:"transactional,omitzero"`
-	Control          string      `json:"control,omitzero"`
-	CoordinatorEpoch int32       `json:"coordinator_epoch,omitzero"`
-	Deltas           []int32     `json:"deltas,omitzero"`
-	Records          [][2]uint64 `json:"records,omitempty"`
-	States           []state     `json:"states,omitempty"`
-	Transactions     int         `json:"transactions,omitzero"`
-	Groups           int         `json:"groups,omitzero"`
+	Base             *wide           `json:"base_offset"`
+	Last             *wide           `json:"last_offset"`
+	LeaderEpoch      *int32          `json:"leader_epoch"`
+	CRC              *uint32         `json:"crc"`
+	ProducerID       *wide           `json:"producer_id,omitzero"`
+	ProducerEpoch    *int16          `json:"producer_epoch,omitzero"`
+	BaseSequence     *int32          `json:"base_sequence,omitzero"`
+	Transactional    bool            `json:"transactional,omitzero"`
+	Control          string          `json:"control,omitzero"`
+	CoordinatorEpoch int32           `json:"coordinator_epoch,omitzero"`
+	Deltas           []int32         `json:"deltas,omitzero"`
+	Records          [][2]recordWord `json:"records,omitempty"`
+	States           []state         `json:"states,omitempty"`
+	Transactions     int             `json:"transactions,omitzero"`
+	Groups           int             `json:"groups,omitzero"`
 
 	TransactionRecords []transaction `json:"transaction_records,omitempty"`
 	GroupRecords       []group       `json:"group_records,omitempty"`
@@ -60,16 +60,17 @@ func CountsOnly(b *record.Batch) bool {
 
 // putBatch appends a batch; false: it has bytes that no field tells of.
 func putBatch(dst []byte, n *names, b *record.Batch) ([]byte, bool) {
-	x := batch{Base: &b.Base, Last: &b.Last, LeaderEpoch: &b.LeaderEpoch, CRC: &b.CRC, Transactional: b.Transactional,
-		CoordinatorEpoch: b.CoordinatorEpoch, Deltas: b.Deltas, Transactions: len(b.Transactions), Groups: len(b.Groups)}
+	x := batch{Base: new(wide(b.Base)), Last: new(wide(b.Last)), LeaderEpoch: &b.LeaderEpoch, CRC: &b.CRC,
+		Transactional: b.Transactional, CoordinatorEpoch: b.CoordinatorEpoch, Deltas: b.Deltas,
+		Transactions: len(b.Transactions), Groups: len(b.Groups)}
 	if b.ProducerID != record.NoProducer || b.ProducerEpoch != -1 || b.BaseSequence != record.NoSequence {
-		x.ProducerID, x.ProducerEpoch, x.BaseSequence = &b.ProducerID, &b.ProducerEpoch, &b.BaseSequence
+		x.ProducerID, x.ProducerEpoch, x.BaseSequence = new(wide(b.ProducerID)), &b.ProducerEpoch, &b.BaseSequence
 	}
 	if !b.IsData() {
 		x.Control = b.Control.String()
 	}
 	for _, r := range b.Records {
-		x.Records = append(x.Records, [2]uint64{r.Key, r.Value})
+		x.Records = append(x.Records, [2]recordWord{recordWord(r.Key), recordWord(r.Value)})
 	}
 	c := recordCodec{names: n}
 	x.States = convertAll(b.States, c.putState)
@@ -92,14 +93,14 @@ func takeBatch(raw jsontext.Value, n *names) (*record.Batch, *refusal) {
 	if x.Base == nil || x.Last == nil || x.LeaderEpoch == nil || x.CRC == nil {
 		return nil, refuse("a field of the batch is missing", "base_offset, last_offset, leader_epoch and crc")
 	}
-	b := &record.Batch{Base: *x.Base, Last: *x.Last, LeaderEpoch: *x.LeaderEpoch, CRC: *x.CRC, ProducerID: record.NoProducer,
+	b := &record.Batch{Base: int64(*x.Base), Last: int64(*x.Last), LeaderEpoch: *x.LeaderEpoch, CRC: *x.CRC, ProducerID: record.NoProducer,
 		ProducerEpoch: -1, BaseSequence: record.NoSequence, Transactional: x.Transactional, CoordinatorEpoch: x.CoordinatorEpoch,
 		Deltas: x.Deltas}
 	if x.ProducerID != nil {
 		if x.ProducerEpoch == nil || x.BaseSequence == nil {
 			return nil, refuse("a field of the batch is missing", "producer_epoch and base_sequence with producer_id")
 		}
-		b.ProducerID, b.ProducerEpoch, b.BaseSequence = *x.ProducerID, *x.ProducerEpoch, *x.BaseSequence
+		b.ProducerID, b.ProducerEpoch, b.BaseSequence = int64(*x.ProducerID), *x.ProducerEpoch, *x.BaseSequence
 	}
 	if bad := placed(b); bad != nil {
 		return nil, bad
@@ -127,6 +128,9 @@ func batchError(err error) *refusal {
 	if errors.Is(err, json.ErrUnknownName) {
 		return refuse(where+" is not known", batchFields...)
 	}
+	if errors.Is(err, errNotWide) {
+		return refuse(where+" has an invalid value", "a whole number of 64 bits, "+wideHint)
+	}
 	return refuse(where + " has an invalid value")
 }
 
@@ -138,11 +142,11 @@ var batchFields = []string{"base_offset", "last_offset", "leader_epoch", "crc", 
 // placed refuses a batch that can stand at no offset. Only the sparse batches of initial logs are wider than Kafka's.
 func placed(b *record.Batch) *refusal {
 	switch {
-	case b.Base < 0 || b.Last < b.Base || b.Last > maxOffset || b.Last-b.Base > math.MaxInt32-1 && b.Deltas == nil:
+	case b.Base < 0 || b.Last < b.Base || b.Last == math.MaxInt64 || b.Last-b.Base > math.MaxInt32-1 && b.Deltas == nil:
 		return refuse(fmt.Sprintf("invalid batch offsets %d to %d", b.Base, b.Last), "0 <= base_offset <= last_offset")
 	case b.LeaderEpoch < 0:
 		return refuse("the batch has no leader epoch", "leader_epoch from 0")
-	case b.ProducerID < -maxOffset || b.ProducerID > maxOffset || b.ProducerEpoch < -1 || b.BaseSequence < -1:
+	case b.ProducerEpoch < -1 || b.BaseSequence < -1:
 		// Below -1 is the id of a mirrored batch under producer-ids=map-negative.
 		return refuse("the batch has invalid producer fields", "producer_id a number, producer_epoch and base_sequence from -1")
 	}
@@ -152,7 +156,7 @@ func placed(b *record.Batch) *refusal {
 // contents takes the records.
 func (x *batch) contents(b *record.Batch, n *names) *refusal {
 	for _, r := range x.Records {
-		b.Records = append(b.Records, record.Record{Key: r[0], Value: r[1]})
+		b.Records = append(b.Records, record.Record{Key: uint64(r[0]), Value: uint64(r[1])})
 	}
 	c := recordCodec{names: n}
 	b.States, b.Groups = convertAll(x.States, c.takeState), convertAll(x.GroupRecords, c.takeGroup)

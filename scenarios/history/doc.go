@@ -29,7 +29,7 @@
 //
 // # Batches
 //
-// A question mark denotes an optional field.
+// A question mark denotes an optional field. An offset, producer id or life beyond 2^53 is a decimal string.
 //
 //   - base_offset, last_offset, leader_epoch, crc: as kafka-dump-log prints them; the CRC identifies a batch across copies.
 //   - producer_id?, producer_epoch?, base_sequence?: all three or none.

@@ -18,11 +18,8 @@ import (
 	"mirrorsim/model/record"
 )
 
-// Numbers in a history are at most 2^53, so that a program whose numbers are floating-point keeps them.
-const (
-	maxTime   = 1 << 53
-	maxOffset = 1 << 53
-)
+// maxTime bounds times and durations, so that the checkers can add them.
+const maxTime = 1 << 60
 
 // form is how the value of a field is written.
 type form struct {
@@ -62,17 +59,18 @@ func quoted(dst []byte, s string) []byte {
 
 // number is a whole number from least to most.
 func number(least, most int64) form {
-	accepts := fmt.Sprintf("a whole number from %d", least)
-	if most != maxOffset {
-		accepts = fmt.Sprintf("a whole number from %d to %d", least, most)
+	accepts := fmt.Sprintf("a whole number from %d to %d", least, most)
+	isWide := !isExact(least) || !isExact(most)
+	if isWide {
+		accepts += ", " + wideHint
 	}
 	return form{accepts,
 		func(dst []byte, _ *names, v int64) ([]byte, bool) {
-			return strconv.AppendInt(dst, v, 10), v >= least && v <= most
+			return appendWide(dst, v), v >= least && v <= most
 		},
 		func(raw jsontext.Value, _ *names) (int64, *refusal) {
-			v, err := strconv.ParseInt(string(raw), 10, 64)
-			if err != nil || v < least || v > most {
+			v, ok := parseWide(raw)
+			if !ok || v < least || v > most || raw.Kind() == '"' && !isWide {
 				return 0, refuse("invalid number", accepts)
 			}
 			return v, nil
@@ -81,17 +79,15 @@ func number(least, most int64) form {
 
 // The numbers of histories. Below 0 there is only -1, for none.
 var (
-	offset     = number(0, maxOffset)
-	someOffset = number(-1, maxOffset)
-	duration   = number(0, maxTime)
-	epoch      = number(0, math.MaxInt32)
-	someEpoch  = number(-1, math.MaxInt32)
-	count      = number(0, math.MaxInt32)
-	attempts   = number(record.NotRetryable, math.MaxInt16)
-	operation  = number(0, math.MaxUint32)
-	entries    = number(0, math.MaxUint16)
-	producerID = number(-1, maxOffset)
-	crc        = number(0, math.MaxUint32)
+	offset    = number(0, math.MaxInt64)
+	duration  = number(0, maxTime)
+	epoch     = number(0, math.MaxInt32)
+	someEpoch = number(-1, math.MaxInt32)
+	count     = number(0, math.MaxInt32)
+	attempts  = number(record.NotRetryable, math.MaxInt16)
+	operation = number(0, math.MaxUint32)
+	entries   = number(0, math.MaxUint16)
+	crc       = number(0, math.MaxUint32)
 )
 
 // literals is one of a few JSON literals. values has the number that each of them stands for.

@@ -206,7 +206,7 @@ func (h *Header) topology() (*checkers.Topology, *names, *format.SyntaxError) {
 			`"design":{"position_epoch":true,"position_offset":true} or similar`)
 		return nil, nil, b.err
 	}
-	if d.MetadataRefreshUs < 0 || d.MetadataRefreshUs > maxTime {
+	if d.MetadataRefreshUs < 0 || d.MetadataRefreshUs > maxExact {
 		b.fail(fmt.Sprint(d.MetadataRefreshUs), "design.metadata_refresh_us is not a duration", "microseconds from 0 to 2^53")
 	}
 	b.options(h.Options)

@@ -275,7 +275,7 @@ func (r *Reader) fill(k event.Kind) *format.SyntaxError {
 			f.slot.set(e, f.none)
 		}
 	}
-	if raw := r.line.take("life"); raw != nil && (json.Unmarshal(raw, &e.Life) != nil || e.Life < -1) {
+	if raw := r.line.take("life"); raw != nil && (json.Unmarshal(raw, (*lenientWide)(&e.Life)) != nil || e.Life < -1) {
 		return fieldError(kind, "life", raw, refuse("not an incarnation", "a metadata offset, or -1"))
 	}
 	if name, ok := r.line.left(); ok {

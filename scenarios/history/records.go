@@ -12,20 +12,20 @@ type state struct {
 	Entry       jsontext.Value `json:"entry"`
 	Mirror      jsontext.Value `json:"mirror"`
 	Partition   jsontext.Value `json:"partition"`
-	Life        int64          `json:"life"`
+	Life        lenientWide    `json:"life"`
 	Tombstone   bool           `json:"tombstone,omitzero"`
 	Run         int32          `json:"run,omitzero"`
 	LeaderEpoch int32          `json:"leader_epoch,omitzero"`
 	State       jsontext.Value `json:"state,omitempty"`
 	StateEpoch  int32          `json:"state_epoch,omitzero"`
 	Epoch       int32          `json:"epoch,omitzero"`
-	Offset      int64          `json:"offset,omitzero"`
+	Offset      lenientWide    `json:"offset,omitzero"`
 }
 
 // transaction is a record of __transaction_state, with the fields that checkers read.
 type transaction struct {
 	Client        jsontext.Value   `json:"client"`
-	ProducerID    int64            `json:"producer_id"`
+	ProducerID    lenientWide      `json:"producer_id"`
 	ProducerEpoch int16            `json:"producer_epoch"`
 	State         jsontext.Value   `json:"state"`
 	Partitions    []jsontext.Value `json:"partitions,omitempty"`
@@ -41,9 +41,9 @@ type group struct {
 	Origin     jsontext.Value `json:"origin,omitempty"`
 	Mirror     jsontext.Value `json:"mirror,omitempty"`
 	Tombstone  bool           `json:"tombstone,omitzero"`
-	Offset     int64          `json:"offset,omitzero"`
+	Offset     offsetOrToken  `json:"offset,omitzero"`
 	Epoch      int32          `json:"epoch,omitzero"`
-	Life       int64          `json:"life,omitzero"`
+	Life       lenientWide    `json:"life,omitzero"`
 	Synced     *sourceVersion `json:"synced,omitempty"`
 }
 
@@ -51,7 +51,7 @@ type group struct {
 type sourceVersion struct {
 	Cluster jsontext.Value `json:"cluster"`
 	Epoch   int32          `json:"epoch"`
-	Offset  int64          `json:"offset"`
+	Offset  lenientWide    `json:"offset"`
 }
 
 // recordCodec converts the named values in the records of internal topics. It keeps the first error.
@@ -81,7 +81,7 @@ func (c *recordCodec) takePartition(f form, raw jsontext.Value) id.Partition {
 }
 
 func (c *recordCodec) putTransaction(t *record.Transaction) transaction {
-	x := transaction{Client: c.put(client, int64(t.Client)), ProducerID: t.ProducerID, ProducerEpoch: t.ProducerEpoch,
+	x := transaction{Client: c.put(client, int64(t.Client)), ProducerID: lenientWide(t.ProducerID), ProducerEpoch: t.ProducerEpoch,
 		State: c.put(transactionWords, int64(t.State))}
 	for _, p := range t.Partitions {
 		x.Partitions = append(x.Partitions, c.put(clientPartition, int64(p.Word())))
@@ -90,8 +90,9 @@ func (c *recordCodec) putTransaction(t *record.Transaction) transaction {
 }
 
 func (c *recordCodec) takeTransaction(x *transaction) record.Transaction {
-	t := record.Transaction{Client: id.Node(c.take("client", client, x.Client)), ProducerID: x.ProducerID, ProducerEpoch: x.ProducerEpoch,
-		State: record.TransactionState(c.take("state", transactionWords, x.State)), Next: record.NoProducer, Previous: record.NoProducer}
+	t := record.Transaction{Client: id.Node(c.take("client", client, x.Client)), ProducerID: int64(x.ProducerID),
+		ProducerEpoch: x.ProducerEpoch, State: record.TransactionState(c.take("state", transactionWords, x.State)),
+		Next: record.NoProducer, Previous: record.NoProducer}
 	for _, p := range x.Partitions {
 		t.Partitions = append(t.Partitions, c.takePartition(clientPartition, p))
 	}
@@ -100,10 +101,11 @@ func (c *recordCodec) takeTransaction(x *transaction) record.Transaction {
 
 func (c *recordCodec) putGroup(g *record.GroupRecord) group {
 	if g.Kind == record.OffsetFence {
-		return group{Fence: c.put(clientPartition, int64(g.Partition.Word())), Offset: g.Offset, Life: g.CreatedAt}
+		token := offsetOrToken{lenientWide: lenientWide(g.Offset), isToken: true}
+		return group{Fence: c.put(clientPartition, int64(g.Partition.Word())), Offset: token, Life: lenientWide(g.CreatedAt)}
 	}
 	x := group{Group: c.put(client, int64(g.Group.Client)), Generation: g.Generation, Member: g.Member, Tombstone: g.Tombstone,
-		Offset: g.Offset, Epoch: g.Epoch, Life: g.CreatedAt}
+		Offset: offsetOrToken{lenientWide: lenientWide(g.Offset)}, Epoch: g.Epoch, Life: lenientWide(g.CreatedAt)}
 	if g.Kind == record.OffsetCommit {
 		x.Partition, x.Origin = c.put(clientPartition, int64(g.Partition.Word())), c.put(commitWords, int64(g.Origin))
 	}
@@ -111,7 +113,7 @@ func (c *recordCodec) putGroup(g *record.GroupRecord) group {
 		x.Mirror = c.put(mirror, int64(g.Mirror))
 	}
 	if v := g.Synced; v != (record.SourceVersion{}) {
-		x.Synced = &sourceVersion{Cluster: c.put(cluster, int64(v.Cluster)), Epoch: v.Epoch, Offset: v.Offset}
+		x.Synced = &sourceVersion{Cluster: c.put(cluster, int64(v.Cluster)), Epoch: v.Epoch, Offset: lenientWide(v.Offset)}
 	}
 	return x
 }
@@ -119,11 +121,12 @@ func (c *recordCodec) putGroup(g *record.GroupRecord) group {
 func (c *recordCodec) takeGroup(x *group) record.GroupRecord {
 	if x.Fence != nil {
 		fenced := c.takePartition(clientPartition, x.Fence)
-		return record.GroupRecord{Kind: record.OffsetFence, Partition: fenced, Offset: x.Offset, CreatedAt: x.Life}
+		return record.GroupRecord{Kind: record.OffsetFence, Partition: fenced, Offset: int64(x.Offset.lenientWide), CreatedAt: int64(x.Life)}
 	}
 	member := id.Node(c.take("group", client, x.Group))
 	g := record.GroupRecord{Kind: record.GroupMetadata, Group: record.Group{Client: member, Name: c.names.of.Node(member)},
-		Generation: x.Generation, Member: x.Member, Tombstone: x.Tombstone, Offset: x.Offset, Epoch: x.Epoch, CreatedAt: x.Life}
+		Generation: x.Generation, Member: x.Member, Tombstone: x.Tombstone, Offset: int64(x.Offset.lenientWide), Epoch: x.Epoch,
+		CreatedAt: int64(x.Life)}
 	if x.Partition != nil || x.Origin != nil {
 		g.Kind, g.Partition = record.OffsetCommit, c.takePartition(clientPartition, x.Partition)
 		g.Origin = record.CommitOrigin(c.take("origin", commitWords, x.Origin))
@@ -132,7 +135,7 @@ func (c *recordCodec) takeGroup(x *group) record.GroupRecord {
 		g.Mirror = id.Mirror(c.take("mirror", mirror, x.Mirror))
 	}
 	if v := x.Synced; v != nil {
-		g.Synced = record.SourceVersion{Cluster: id.Cluster(c.take("cluster", cluster, v.Cluster)), Epoch: v.Epoch, Offset: v.Offset}
+		g.Synced = record.SourceVersion{Cluster: id.Cluster(c.take("cluster", cluster, v.Cluster)), Epoch: v.Epoch, Offset: int64(v.Offset)}
 	}
 	return g
 }
@@ -142,13 +145,13 @@ func (c *recordCodec) putState(s *record.MirrorState) state {
 		Entry:       c.put(entryWords, int64(s.Kind)),
 		Mirror:      c.put(mirror, int64(s.Mirror)),
 		Partition:   c.put(partition, int64(s.Partition.Word())),
-		Life:        s.Life,
+		Life:        lenientWide(s.Life),
 		Tombstone:   s.Tombstone,
 		Run:         s.Run,
 		LeaderEpoch: s.LeaderEpoch,
 		StateEpoch:  s.StateEpoch,
 		Epoch:       s.Epoch,
-		Offset:      s.Offset,
+		Offset:      lenientWide(s.Offset),
 	}
 	if s.Kind == record.MirrorPartitionState && !s.Tombstone {
 		x.State = c.put(stateWords, int64(s.State))
@@ -159,7 +162,8 @@ func (c *recordCodec) putState(s *record.MirrorState) state {
 func (c *recordCodec) takeState(x *state) record.MirrorState {
 	s := record.MirrorState{Kind: record.MirrorStateKind(c.take("entry", entryWords, x.Entry)),
 		Mirror: id.Mirror(c.take("mirror", mirror, x.Mirror)), Partition: c.takePartition(partition, x.Partition),
-		Life: x.Life, Tombstone: x.Tombstone, Run: x.Run, LeaderEpoch: x.LeaderEpoch, StateEpoch: x.StateEpoch, Epoch: x.Epoch, Offset: x.Offset}
+		Life: int64(x.Life), Tombstone: x.Tombstone, Run: x.Run, LeaderEpoch: x.LeaderEpoch, StateEpoch: x.StateEpoch,
+		Epoch: x.Epoch, Offset: int64(x.Offset)}
 	if s.Kind == record.MirrorPartitionState && !s.Tombstone {
 		s.State = record.State(c.take("state", stateWords, x.State))
 	}

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"strconv"
 
 	"github.com/go-json-experiment/json"
 	"github.com/go-json-experiment/json/jsontext"
@@ -56,7 +55,7 @@ func (w *Writer) Event(e *event.Event) {
 		return
 	}
 	w.events++
-	w.buf = strconv.AppendInt(append(w.buf[:0], `{"us":`...), int64(e.At), 10)
+	w.buf = appendWide(append(w.buf[:0], `{"us":`...), w.time(e.At))
 	w.buf = append(append(w.buf, `,"kind":"`...), e.Kind.String()...)
 	w.buf = quoted(append(w.buf, `","node":`...), w.names.of.Node(e.Node))
 	for i := range rows[e.Kind].fields {
@@ -69,10 +68,18 @@ func (w *Writer) Event(e *event.Event) {
 		}
 	}
 	if e.Life != 0 {
-		w.buf = strconv.AppendInt(append(w.buf, `,"life":`...), e.Life, 10)
+		w.buf = appendWide(append(w.buf, `,"life":`...), e.Life)
 	}
 	w.buf = append(w.buf, '}')
 	w.flushLine()
+}
+
+// time returns d in microseconds. It fails the history if a reader would refuse d.
+func (w *Writer) time(d id.Duration) int64 {
+	if d > maxTime {
+		w.fail(fmt.Errorf("the time %dus is above a history's limit of 2^60us", int64(d)))
+	}
+	return int64(d)
 }
 
 // put appends the value of a field.
@@ -112,22 +119,22 @@ func (w *Writer) Live(at id.Duration, core id.Set, bound id.Duration, waits []st
 		w.fail(errors.New("cannot encode the core of the liveness phase"))
 	}
 	w.marshal(struct {
-		At    int64          `json:"us"`
+		At    wide           `json:"us"`
 		Kind  string         `json:"kind"`
 		Core  jsontext.Value `json:"core"`
-		Bound int64          `json:"bound_us"`
+		Bound wide           `json:"bound_us"`
 		Waits []string       `json:"waits"`
-	}{int64(at), liveKind, set, int64(bound), waits})
+	}{wide(w.time(at)), liveKind, set, wide(w.time(bound)), waits})
 }
 
 // End writes that the run is over. assertion is what the assertion says that ended it; "" if none did.
 func (w *Writer) End(at id.Duration, assertion string) {
 	w.marshal(struct {
-		At        int64  `json:"us"`
+		At        wide   `json:"us"`
 		Kind      string `json:"kind"`
 		Events    uint64 `json:"events"`
 		Assertion string `json:"assertion,omitzero"`
-	}{int64(at), endKind, w.events, assertion})
+	}{wide(w.time(at)), endKind, w.events, assertion})
 }
 
 // marshal writes a line that is no event.

@@ -66,7 +66,8 @@ func historyBases(t testing.TB) (bases [][]historyLine) {
 const editSize = 6
 
 // extremes are numbers that a wrong converter may write.
-var extremes = []json.Number{"0", "-1", "1", "2", "65535", "4096", "2147483647", "4294967295", "9007199254740992", "9007199254740991"}
+var extremes = []any{0, -1, 1, 2, 65535, 4096, 2147483647, int64(4294967295), int64(1 << 53), int64(1<<53 - 1),
+	"9223372036854775806", "9223372036854775807"}
 
 // edited is a history after some edits: lines that are dropped, repeated or out of order, and values that belong elsewhere. Times
 // and the number of events are put right, so that the edits come to the checkers.

@@ -155,37 +155,10 @@ func TestHistoryOfASwarm(t *testing.T) {
 			t.Fatal(err)
 		}
 		o := runner.Options{Protocol: d.Config, CrossCheck: seed%4 == 0}.WithLevel(seed, faults.Swarm)
-		if slices.ContainsFunc(s.Steps, commitsAnOffsetBeyondTheFormat) {
-			wantNoHistory(t, s, o)
-		} else {
-			checkRoundTrip(t, s, o)
-		}
+		checkRoundTrip(t, s, o)
 		if t.Failed() {
 			t.Fatalf("seed %d", seed)
 		}
-	}
-}
-
-func commitsAnOffsetBeyondTheFormat(step format.Step) bool {
-	const largest = 1 << 53
-	switch a := step.Do.(type) {
-	case *format.ResetOffset:
-		return a.To > largest
-	case *format.ResetOffsetWithEpoch:
-		return a.To > largest
-	}
-	return false
-}
-
-// wantNoHistory requires that the writer refuses a run, instead of storing a number that a reader would refuse.
-func wantNoHistory(t *testing.T, s *format.Scenario, o runner.Options) {
-	t.Helper()
-	o.History = history.NewWriter(&bytes.Buffer{}, "a test")
-	if _, err := runner.Run(s, o); err != nil {
-		t.Fatal(err)
-	}
-	if err := o.History.Close(); err == nil {
-		t.Error("the history has been written")
 	}
 }
 

@@ -107,10 +107,10 @@ func (f field) form() string {
 	return fmt.Sprintf("number(%d, %d)", least, most)
 }
 
-// slotLimit returns the greatest number that the field's slot holds and that JSON represents exactly.
+// slotLimit returns the greatest number that the field's slot holds.
 func (f field) slotLimit() int64 {
 	limits := map[string]int64{"uint8": math.MaxUint8, "uint16": math.MaxUint16, "int32": math.MaxInt32, "uint32": math.MaxUint32}
-	return cmp.Or(limits[slotTypes[f.Slot]], 1<<53)
+	return cmp.Or(limits[slotTypes[f.Slot]], math.MaxInt64)
 }
 
 // bounds returns the range of an integer field. An open end is the limit of its slot.

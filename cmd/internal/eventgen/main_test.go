@@ -62,7 +62,7 @@ func TestOneDeclarationAddsAKind(t *testing.T) {
 		"model/event/typed/codec.go": {"Enforced: e.Sequence != 0", "Sequence: int32(id.Bit(x.Enforced))"},
 		"scenarios/history/kinds.go": {
 			`{name: "client", slot: slotPeer, form: client, optional: true, none: int64(id.None), means: "the limited client"}`,
-			`{name: "bytes_per_sec", slot: slotOffset, form: number(-1, 9007199254740992)}`,
+			`{name: "bytes_per_sec", slot: slotOffset, form: number(-1, 9223372036854775807)}`,
 		},
 	} {
 		text := strings.Join(strings.Fields(string(files[path])), " ")
