@@ -36,6 +36,7 @@
 //   - transactional?, control?, coordinator_epoch?: control is abort, commit or reset, with one offset and no records.
 //   - records?: per record, two unsigned 64-bit numbers that identify it in every copy, such as hashes of its key and a unique value.
 //   - origin?: {"event": N, "node": "a0"}, the event that first appended the batch, on any cluster. Inferred if absent.
+//     The time of that event is the batch's timestamp.
 //   - deltas?: after compaction, the remaining offsets minus base_offset; there is one record per offset or delta.
 //   - transactions?, groups?: the number of records, in __transaction_state and __consumer_offsets.
 //   - transaction_records?: as many as transactions: client, producer_id, producer_epoch, state, partitions?.

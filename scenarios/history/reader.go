@@ -24,7 +24,7 @@ import (
 // maxLine bounds a line, in bytes.
 const maxLine = 4 << 20
 
-// Reader reads a history line by line. It keeps nothing of an event but the batch that the event holds.
+// Reader reads a history line by line. Of past events, it keeps only the times at which batches were first appended.
 type Reader struct {
 	file     string
 	lines    *bufio.Scanner
@@ -39,6 +39,7 @@ type Reader struct {
 	lived    bool
 	ended    bool
 	unknown  []Unknown
+	stamps   timestamps
 }
 
 // Unknown is a kind of events that this version does not know.
@@ -284,6 +285,7 @@ func (r *Reader) fill(k event.Kind) *format.SyntaxError {
 	if bad := contradiction(e); bad != nil {
 		return bad
 	}
+	r.stamps.restore(e)
 	if k == event.TopicCreated || k == event.TopicGrown {
 		t := e.Partition.Topic
 		r.names.partitions[t] = max(r.names.partitions[t], int64(e.Sequence))

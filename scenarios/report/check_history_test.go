@@ -87,6 +87,9 @@ func sameEvents(t *testing.T, text []byte, events []event.Event) {
 		}
 		got, _ := typed.Batch(line.Event)
 		want, _ := typed.Batch(&events[n])
+		if got != nil && got.Origin != want.Origin {
+			t.Fatalf("the batch of event %d has origin %+v, and had %+v", n, got.Origin, want.Origin)
+		}
 		if got != nil && len(want.Transactions)+len(want.Groups) > 0 {
 			unread := cmpopts.IgnoreFields(record.Transaction{}, "Next", "Previous")
 			if d := cmp.Diff(want.Transactions, got.Transactions, unread, cmpopts.EquateEmpty()) + cmp.Diff(want.Groups, got.Groups); d != "" {

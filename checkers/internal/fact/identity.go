@@ -26,7 +26,7 @@ func Stamp(l *ledger.Ledger, e *event.Event) *event.Event {
 	}
 	b := *appended.Batch
 	if appended.Origin.Creates() {
-		b.Origin = record.Origin{Event: e.Index, Node: e.Node}
+		b.Origin = record.Origin{Event: e.Index, Node: e.Node, At: e.At}
 	} else {
 		b.Origin = originOfCopy(l, l.Cluster(e.Node), appended)
 	}
