@@ -20,12 +20,13 @@ type consumer struct {
 	Skips   changes[offsetRange]    `json:"skips,omitempty"`
 }
 
+// consumerStatus has its offsets as strings, because a group can commit one that a JavaScript number would round.
 type consumerStatus struct {
-	Position       int64 `json:"position"`       // or none
-	Committed      int64 `json:"committed"`      // or none
-	CommittedEpoch int32 `json:"committedEpoch"` // or none
-	ReadAgain      int64 `json:"readAgain"`      // records
-	Skipped        int64 `json:"skipped"`        // records
+	Position       int64 `json:"position,string"`  // or none
+	Committed      int64 `json:"committed,string"` // or none
+	CommittedEpoch int32 `json:"committedEpoch"`   // or none
+	ReadAgain      int64 `json:"readAgain"`        // records
+	Skipped        int64 `json:"skipped"`          // records
 }
 
 // offsetRange is the offsets from From up to, but not including, To.
