@@ -200,8 +200,10 @@
 // live ISR members have caught up, and mirrors are in their desired states with no lag. The runner waits for it.
 //
 // In the liveness phase, [Ledger.Tasks] lists what each partition must achieve, and [Ledger.PendingOf] says why a task is not done yet.
-// [Ledger.Pending] combines them (liveness.go). faultisolation.go adds that a blocked partition must not block others, and counts corrupt
-// batches (Corrupted events). The readers are checkers/liveness.go and runner.
+// [Ledger.Pending] combines them. All three ask one type, liveness (liveness.go). It has one function for each property (demands.go),
+// whose result is done, pending, or waiting for a named cause (progress.go). waits.go has the waits that follow from the protocol's design,
+// and lasting.go those that a faulty broker causes. faultisolation.go finds the partitions that cannot go on, and counts corrupt batches
+// (Corrupted events). The readers are checkers/liveness.go and runner.
 //
 // # Vocabulary
 //

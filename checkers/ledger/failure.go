@@ -10,7 +10,7 @@ import (
 )
 
 // failure is why the state that was stored last cannot go on, and how often that was so in a row. A FAILED that has no reason
-// is no end (liveness.go).
+// is no end (demands.go).
 type failure struct {
 	reason   record.Reason
 	Attempts int16

@@ -28,77 +28,60 @@ func (l *Ledger) foldCorrupted(e *event.Event) {
 	}
 }
 
-// Afflicted says what keeps the partition's mirror on cluster c from going on, "" if nothing does.
-func (l *Ledger) Afflicted(pt *Part, c id.Cluster, core id.Set) string {
-	cp := pt.In[c]
-	source := l.SourceCluster(c, l.Topics[pt.Topic].Mirror[c])
-	if l.Topics[pt.Topic].Desired[c] != record.WantMirroring || source == NoCluster {
+// affliction says what keeps the mirror of p from going on. It returns "" if nothing does.
+func (v liveness) affliction(p placed) string {
+	l := v.ledger
+	source := l.SourceCluster(p.cluster, l.Topics[p.pt.Topic].Mirror[p.cluster])
+	if v.desired(p) != record.WantMirroring || source == NoCluster {
 		return ""
 	}
-	from := pt.In[source]
-	switch why := l.refused(pt, c); {
+	from := p.pt.In[source]
+	switch why := l.refused(p.pt, p.cluster); {
 	case from.corrupt > 0:
 		return "has a corrupt batch at its source"
 	case !from.Registered:
 		return "mirrors a topic that the source has deleted"
-	case l.failed(pt, c) && (why != record.CorruptBatch || from.wasCorrupt) && why != record.SourceDeleted:
+	case l.failed(p.pt, p.cluster) && (why != record.CorruptBatch || from.wasCorrupt) && why != record.SourceDeleted:
 		return "is FAILED: " + why.String()
-	case l.awaitsReplica(Task{Pt: pt, Cp: cp, Cluster: c}, core):
+	case v.awaitsReplica(p):
 		return "is waiting for a replica that is permanently down"
-	case l.awaitsChain(Task{Pt: pt, Cp: cp, Cluster: c}, core):
+	case v.awaitsChain(p):
 		return "is waiting for a lost upstream cluster to rule out a mirror loop"
-	case cp.State == record.Mirroring && !l.hears(pt, c):
-		return l.withoutCoordinator(c, core)
+	case p.state().State == record.Mirroring && !v.hasFetched(p):
+		return v.missingGroupCoordinator(p.cluster)
 	}
 	return ""
 }
 
-// hears tells whether the leader on cluster c has heard its source in its present epoch.
-func (l *Ledger) hears(pt *Part, c id.Cluster) bool {
-	_, heard := l.Lag(c, pt.ID)
+// hasFetched reports whether the leader of p has had a response from its source in its present epoch.
+func (v liveness) hasFetched(p placed) bool {
+	_, heard := v.ledger.Lag(p.cluster, p.pt.ID)
 	return heard
 }
 
-// withoutCoordinator says which partition of __consumer_offsets on cluster c has no leader in the core: a leader that has cut its
-// log, or that took over, does not fetch before all of them have lowered the offsets above its end (D31).
-func (l *Ledger) withoutCoordinator(c id.Cluster, core id.Set) string {
-	for _, x := range l.Index {
-		pt := l.Parts[x.Slot]
-		if cp := pt.In[c]; l.Topics[pt.Topic].Offsets && cp.Registered && !core.Has(cp.Leader) {
-			return "is waiting for a leader of " + l.Where(pt, c) + " to lower group offsets that are above its log end offset"
+// missingGroupCoordinator names a partition of __consumer_offsets on cluster c that has no leader in the core, or returns "". A new
+// leader, or one that has truncated, does not fetch until every coordinator has lowered the offsets above its log end (D31).
+func (v liveness) missingGroupCoordinator(c id.Cluster) string {
+	for _, p := range v.internal(c, isOffsetsTopic) {
+		if !v.core.Has(p.state().Leader) {
+			return "is waiting for a leader of " + v.ledger.Where(p.pt, c) + " to lower group offsets that are above its log end offset"
 		}
 	}
 	return ""
 }
 
-// beside is another partition on cluster c that cannot go on, and why; nil if there is none.
-func (l *Ledger) beside(pt *Part, c id.Cluster, core id.Set) (*Part, string) {
-	for _, x := range l.Index {
-		other := l.Parts[x.Slot]
-		if other == pt || !other.In[c].Registered {
+// afflictedBeside returns another partition on the cluster of p that cannot go on, and its affliction. It returns nil if there is none.
+func (v liveness) afflictedBeside(p placed) (*Part, string) {
+	for _, x := range v.ledger.Index {
+		other := v.ledger.Parts[x.Slot]
+		if other == p.pt || !other.In[p.cluster].Registered {
 			continue
 		}
-		if why := l.Afflicted(other, c, core); why != "" {
+		if why := v.affliction(placed{other, p.cluster}); why != "" {
 			return other, why
 		}
 	}
 	return nil, ""
-}
-
-// infected says what is wrong with a partition with which nothing should be, beside one that cannot go on.
-func (l *Ledger) infected(t Task, core id.Set) (string, [2]string) {
-	other, why := l.beside(t.Pt, t.Cluster, core)
-	fact := l.Where(other, t.Cluster) + " " + why
-	if l.failed(t.Pt, t.Cluster) {
-		reason := l.refused(t.Pt, t.Cluster).String()
-		return "is FAILED: " + reason + ", which is not true of its own source partition, while " + fact, [2]string{fact,
-			"the partition is FAILED: " + reason}
-	}
-	lags, facts := l.lagging(t)
-	if lags == "" {
-		return "", facts
-	}
-	return lags + ", while " + fact, [2]string{fact, facts[1]}
 }
 
 // WasCorrupt reports whether a batch of the partition has been corrupt on a disk of this cluster.

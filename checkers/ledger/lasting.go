@@ -6,19 +6,16 @@ import (
 	"mirrorsim/checkers/internal/outage"
 	"mirrorsim/checkers/internal/processing"
 	"mirrorsim/checkers/property"
+	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
 
-// lastingFaults decides what the liveness phase may demand while brokers outside the core keep running with their faults. It demands
+// This file decides what the liveness phase may demand while brokers outside the core keep running with their faults. It demands
 // what Kafka survives. The controller replaces a broker whose heartbeats stop or whose log directory fails, and a leader removes a
 // follower that falls behind. Nothing replaces a leader that others cannot reach for as long as its heartbeats arrive.
 //
 // If all those brokers are down, it accepts nothing.
-type lastingFaults struct {
-	ledger *Ledger
-	core   id.Set
-}
 
 // messageFaultWindow is how long a lost or delayed message shows that its fault is in force. No back-off is longer by default.
 const messageFaultWindow = 5 * id.Minute
@@ -26,18 +23,10 @@ const messageFaultWindow = 5 * id.Minute
 // hopsPerRequest bounds how often one request meets a slow broker, as a long poll or a forwarded request does, with a margin.
 const hopsPerRequest = 4
 
-// placed is a partition on one cluster.
-type placed struct {
-	pt      *Part
-	cluster id.Cluster
-}
-
-func (p placed) state() *ClusterPart { return p.pt.In[p.cluster] }
-
 // brokers returns the core, and every other broker that has a replica.
-func (f lastingFaults) brokers() id.Set {
-	brokers := f.core
-	for _, pt := range f.ledger.Parts {
+func (v liveness) brokers() id.Set {
+	brokers := v.core
+	for _, pt := range v.ledger.Parts {
 		for _, cp := range pt.In {
 			brokers |= cp.replicas
 		}
@@ -46,23 +35,23 @@ func (f lastingFaults) brokers() id.Set {
 }
 
 // anyRunning reports whether one of those outside the core is up.
-func (f lastingFaults) anyRunning() bool { return len(f.up(f.brokers()&^f.core)) > 0 }
+func (v liveness) anyRunning() bool { return len(v.up(v.brokers()&^v.core)) > 0 }
 
 // running returns the brokers outside the core that are up and have a replica of p. One that has not heard of a reassignment still has
 // its replica.
-func (f lastingFaults) running(p placed) []id.Node {
+func (v liveness) running(p placed) []id.Node {
 	holders := p.state().replicas
 	for n, log := range p.pt.Replicas {
-		if log != nil && log.Role == Leading && f.ledger.Cluster(id.Node(n)) == p.cluster {
+		if log != nil && log.Role == Leading && v.ledger.Cluster(id.Node(n)) == p.cluster {
 			holders = holders.With(id.Node(n))
 		}
 	}
-	return f.up(holders &^ f.core)
+	return v.up(holders &^ v.core)
 }
 
-func (f lastingFaults) up(set id.Set) (brokers []id.Node) {
+func (v liveness) up(set id.Set) (brokers []id.Node) {
 	for n := id.Node(0); set != 0; n++ {
-		if set.Has(n) && !f.ledger.Nodes[n].Down {
+		if set.Has(n) && !v.ledger.Nodes[n].Down {
 			brokers = append(brokers, n)
 		}
 		set = set.Without(n)
@@ -70,18 +59,18 @@ func (f lastingFaults) up(set id.Set) (brokers []id.Node) {
 	return brokers
 }
 
-func (f lastingFaults) loses(from, to id.Node) bool {
-	return outage.Loses(f.ledger.Outages, from, to, f.ledger.Now-messageFaultWindow)
+func (v liveness) loses(from, to id.Node) bool {
+	return outage.Loses(v.ledger.Outages, from, to, v.ledger.Now-messageFaultWindow)
 }
 
-func (f lastingFaults) separated(a, b id.Node) bool {
-	return outage.Halts(f.ledger.Outages, a) || outage.Halts(f.ledger.Outages, b) || f.loses(a, b) || f.loses(b, a)
+func (v liveness) separated(a, b id.Node) bool {
+	return outage.Halts(v.ledger.Outages, a) || outage.Halts(v.ledger.Outages, b) || v.loses(a, b) || v.loses(b, a)
 }
 
 // looksHealthy reports whether the controller has no reason to take p away from a broker. A broker cannot report the failure of a
 // replica that it has not heard of.
-func (f lastingFaults) looksHealthy(p placed, broker id.Node) bool {
-	l := f.ledger
+func (v liveness) looksHealthy(p placed, broker id.Node) bool {
+	l := v.ledger
 	silent := outage.Halts(l.Outages, broker) || l.Nodes[broker].fenced || outage.Cut(l.Outages, broker, l.control[p.cluster])
 	failed := l.Log(broker, p.pt.ID) != nil && replicaSet{l, p.pt, p.cluster}.broken(broker)
 	return !silent && !failed
@@ -89,11 +78,11 @@ func (f lastingFaults) looksHealthy(p placed, broker id.Node) bool {
 
 // mayStayInISR returns the brokers outside the core that hinder nobody as members of the ISR of p: they look healthy, and lack only
 // batches that a fetch can still be carrying.
-func (f lastingFaults) mayStayInISR(p placed) (set id.Set) {
-	leader := f.ledger.LeaderLog(p.pt, p.cluster)
-	overdue := f.ledger.Now - f.ledger.Topology.FetchTimeout
-	for _, broker := range f.running(p) {
-		if log := p.pt.Replicas[broker]; leader != nil && log != nil && hasAllUntil(overdue, log, leader) && f.looksHealthy(p, broker) {
+func (v liveness) mayStayInISR(p placed) (set id.Set) {
+	leader := v.ledger.LeaderLog(p.pt, p.cluster)
+	overdue := v.ledger.Now - v.ledger.Topology.FetchTimeout
+	for _, broker := range v.running(p) {
+		if log := p.pt.Replicas[broker]; leader != nil && log != nil && hasAllUntil(overdue, log, leader) && v.looksHealthy(p, broker) {
 			set = set.With(broker)
 		}
 	}
@@ -108,46 +97,46 @@ func hasAllUntil(t id.Duration, follower, leader *Shadow) bool {
 
 // starvesProducer reports whether the writes to p keep timing out although it is not a copy, while a broker keeps its fault. The
 // producer's own cluster, which supplies its producer id, must not be lost.
-func (f lastingFaults) starvesProducer(p placed) bool {
-	l, timeouts := f.ledger, &p.state().timeouts
+func (v liveness) starvesProducer(p placed) bool {
+	l, timeouts := v.ledger, &p.state().timeouts
 	if !timeouts.persist(l.Calm) {
 		return false
 	}
 	desired := l.Topics[p.pt.Topic].Desired[p.cluster]
-	return (desired == record.WantNone || desired == record.WantStopped) && !l.lost(l.Cluster(timeouts.client), f.core) && f.anyRunning()
+	return (desired == record.WantNone || desired == record.WantStopped) && !v.lost(l.Cluster(timeouts.client)) && v.anyRunning()
 }
 
 // missesSource reports whether t's partition is FAILED for an unreachable source, while a broker keeps its fault. Otherwise it may stay
 // FAILED, because such a failure can only be from before the phase.
-func (f lastingFaults) missesSource(t Task) bool {
+func (v liveness) missesSource(t Task) bool {
 	failed := t.Cp.State == record.Failed && t.Cp.Failure.reason == record.SourceUnreachable
-	return failed && f.ledger.Topics[t.Pt.Topic].Desired[t.Cluster] == record.WantMirroring && f.anyRunning()
+	return failed && v.ledger.Topics[t.Pt.Topic].Desired[t.Cluster] == record.WantMirroring && v.anyRunning()
 }
 
-// judgeMissedSource describes that failure. A retry may ask a faulty broker first, so it is accepted until more retries have failed
+// missedSource describes that failure. A retry may ask a faulty broker first, so it is accepted until more retries have failed
 // than the source has brokers.
-func (f lastingFaults) judgeMissedSource(t Task) (why string, facts [2]string, accepted bool) {
-	l := f.ledger
-	source, all, brokers := l.upstream(t.Pt, t.Cluster), f.brokers(), 0
+func (v liveness) missedSource(t Task) progress {
+	l := v.ledger
+	source, all, brokers := l.upstream(t.Pt, t.Cluster), v.brokers(), 0
 	for n := range l.Nodes {
 		if l.Nodes[n].Cluster == source && all.Has(id.Node(n)) {
 			brokers++
 		}
 	}
 	failed := "FAILED because " + record.SourceUnreachable.String()
-	facts = [2]string{"the source has a broker in the core", "the partition is " + failed}
+	subject, asked, found := v.subject(t, symptom.WrongState), "the source has a broker in the core", "the partition is "+failed
 	if retries := t.Cp.retry.failedSince(l.Calm); retries > brokers {
-		return "is still " + failed + ", after " + Num(int64(retries)) + " retries with no other change", facts, false
+		return unfinished(subject, "is still "+failed+", after "+Num(int64(retries))+" retries with no other change", asked, found)
 	}
-	return "is " + failed + ", and has had too few retries to ask every broker", facts, true
+	return unfinished(subject, "is "+failed+", and has had too few retries to ask every broker", asked, found).waitingFor(fewRetries)
 }
 
 // obstacle names the lasting fault that would keep t from finishing on Kafka too. It returns "" if there is none.
-func (f lastingFaults) obstacle(t Task) string {
-	if !f.anyRunning() {
+func (v liveness) obstacle(t Task) string {
+	if !v.anyRunning() {
 		return ""
 	}
-	needed, commits := f.needs(t), !f.staysWithDeposedSource(t)
+	needed, commits := v.needs(t), !v.staysWithDeposedSource(t)
 	var parties []id.Node // those that must reach each other
 	for _, p := range needed {
 		if leader := p.state().Leader; leader != id.None {
@@ -158,15 +147,15 @@ func (f lastingFaults) obstacle(t Task) string {
 		parties = append(parties, t.client)
 	}
 	for _, p := range needed {
-		involved, peers := f.running(p), parties
+		involved, peers := v.running(p), parties
 		if commits {
-			peers = slices.Concat(parties, f.up(p.state().replicas&f.core))
+			peers = slices.Concat(parties, v.up(p.state().replicas&v.core))
 		} else {
 			involved = slices.DeleteFunc(involved, func(n id.Node) bool { return n != p.state().Leader })
 		}
 		for _, broker := range involved {
-			if why := f.obstacleAt(p, broker, t, peers); why != "" {
-				return f.ledger.Name(broker) + " " + why
+			if why := v.obstacleAt(p, broker, t, peers); why != "" {
+				return v.ledger.Name(broker) + " " + why
 			}
 		}
 	}
@@ -175,52 +164,50 @@ func (f lastingFaults) obstacle(t Task) string {
 
 // staysWithDeposedSource reports whether t's mirror lags because a former leader of its source keeps answering it. The mirror then waits
 // for no commit, so no follower can be in its way.
-func (f lastingFaults) staysWithDeposedSource(t Task) bool {
+func (v liveness) staysWithDeposedSource(t Task) bool {
 	lags := t.Property == property.LagDrains || t.Property == property.FaultIsolation
-	source, heard := f.ledger.upstream(t.Pt, t.Cluster), t.Cp.Heard
+	source, heard := v.ledger.upstream(t.Pt, t.Cluster), t.Cp.Heard
 	if !lags || source == NoCluster || !heard.Known || heard.Node != t.Cp.Leader || heard.Source == t.Pt.In[source].Leader {
 		return false
 	}
 	log := t.Pt.Replicas[heard.Source]
-	return log != nil && log.Role == Leading && !f.separated(heard.Source, heard.Node)
+	return log != nil && log.Role == Leading && !v.separated(heard.Source, heard.Node)
 }
 
-func (t Task) hasClient() bool { return t.read != nil || t.writes }
-
 // obstacleAt says how a broker outside the core blocks p, which it has a replica of, or returns "".
-func (f lastingFaults) obstacleAt(p placed, broker id.Node, t Task, parties []id.Node) string {
-	l := f.ledger
+func (v liveness) obstacleAt(p placed, broker id.Node, t Task, parties []id.Node) string {
+	l := v.ledger
 	where, leads := l.Where(p.pt, p.cluster), p.state().Leader == broker
-	isPeer := func(n id.Node) bool { return t.hasClient() || f.isServer(n) }
+	isPeer := func(n id.Node) bool { return t.hasClient() || v.isServer(n) }
 	slowness := outage.Slowness(l.Outages, broker, isPeer, l.Now-messageFaultWindow)
 	switch log := p.pt.Replicas[broker]; {
 	case slowness > 0 && hopsPerRequest*slowness >= l.Topology.FetchTimeout && !outage.Halts(l.Outages, broker):
 		return "is too slow for fetch-timeout"
-	case leads && f.looksHealthy(p, broker) && outage.HasFullDisk(l.Outages, broker):
+	case leads && v.looksHealthy(p, broker) && outage.HasFullDisk(l.Outages, broker):
 		return "keeps leading " + where + " on a full disk, because full-disk-halt has not passed"
-	case leads && f.looksHealthy(p, broker):
-		if other, found := f.cutOffFrom(p, broker, parties); found {
+	case leads && v.looksHealthy(p, broker):
+		if other, found := v.cutOffFrom(p, broker, parties); found {
 			return "keeps leading " + where + " because its heartbeats arrive, although it cannot exchange messages with " + l.Name(other)
 		}
-	case !leads && log != nil && log.Role == Leading && t.hasClient() && !f.separated(broker, t.client):
+	case !leads && log != nil && log.Role == Leading && t.hasClient() && !v.separated(broker, t.client):
 		return "still answers clients as the leader of " + where + ", and Java's clients stay with such a broker"
 	}
 	return ""
 }
 
 // isServer reports whether a node is a broker, an active controller or a metadata log. Mirroring and replication need no other node.
-func (f lastingFaults) isServer(n id.Node) bool {
-	return f.brokers().Has(n) || f.ledger.Nodes[n].metadataLog || slices.Contains(f.ledger.control, n)
+func (v liveness) isServer(n id.Node) bool {
+	return v.brokers().Has(n) || v.ledger.Nodes[n].metadataLog || slices.Contains(v.ledger.control, n)
 }
 
 // cutOffFrom returns a node that the leader of p needs and cannot exchange messages with: its controller, its metadata log, or one of
 // parties.
-func (f lastingFaults) cutOffFrom(p placed, leader id.Node, parties []id.Node) (other id.Node, found bool) {
-	l := f.ledger
+func (v liveness) cutOffFrom(p placed, leader id.Node, parties []id.Node) (other id.Node, found bool) {
+	l := v.ledger
 	for n := range id.Node(len(l.Nodes)) {
 		control := n == l.control[p.cluster] || l.Nodes[n].metadataLog && l.Nodes[n].Cluster == p.cluster
 		needed := control || slices.Contains(parties, n)
-		if n != leader && needed && (f.loses(leader, n) || f.loses(n, leader)) {
+		if n != leader && needed && (v.loses(leader, n) || v.loses(n, leader)) {
 			return n, true
 		}
 	}
@@ -228,33 +215,33 @@ func (f lastingFaults) cutOffFrom(p placed, leader id.Node, parties []id.Node) (
 }
 
 // needs returns the partitions whose leaders must work for t to finish. A stop and a pause need nothing of the source.
-func (f lastingFaults) needs(t Task) []placed {
-	own := placed{t.Pt, t.Cluster}
+func (v liveness) needs(t Task) []placed {
+	own := t.place()
 	switch {
 	case t.Property == property.IsrHeals:
 		return []placed{own}
 	case t.read == nil:
-		return f.neededToMirror(own)
+		return v.neededToMirror(own)
 	}
 	needed := []placed{own}
 	if t.read.next < 0 { // it may be waiting for its committed offset
-		needed = append(needed, f.internal(t.Cluster, isOffsetsTopic)...)
+		needed = append(needed, v.internal(t.Cluster, isOffsetsTopic)...)
 	}
-	if app := f.ledger.app(t.client); app != nil {
-		needed = append(needed, f.neededToProcess(app, own)...)
+	if app := v.ledger.app(t.client); app != nil {
+		needed = append(needed, v.neededToProcess(app, own)...)
 	}
 	// The marker that a read_committed consumer waits for can come from any cluster up the chain.
-	for at, hops := t.Cluster, 0; t.read.committed && at != NoCluster && hops < f.ledger.Clusters; hops++ {
-		needed = slices.Concat(needed, f.neededToMirror(placed{t.Pt, at}), f.internal(at, isTransactionsTopic))
-		at = f.ledger.upstream(t.Pt, at)
+	for at, hops := t.Cluster, 0; t.read.committed && at != NoCluster && hops < v.ledger.Clusters; hops++ {
+		needed = slices.Concat(needed, v.neededToMirror(placed{t.Pt, at}), v.internal(at, isTransactionsTopic))
+		at = v.ledger.upstream(t.Pt, at)
 	}
 	return needed
 }
 
 // neededToProcess returns the partitions that the transactions of a processor write to.
-func (f lastingFaults) neededToProcess(app *processing.App, input placed) []placed {
-	needed := slices.Concat(f.internal(input.cluster, isOffsetsTopic), f.internal(input.cluster, isTransactionsTopic))
-	parts, _ := f.ledger.partsOf(app, input.cluster, input.pt.ID)
+func (v liveness) neededToProcess(app *processing.App, input placed) []placed {
+	needed := slices.Concat(v.internal(input.cluster, isOffsetsTopic), v.internal(input.cluster, isTransactionsTopic))
+	parts, _ := v.ledger.partsOf(app, input.cluster, input.pt.ID)
 	for _, pt := range parts {
 		needed = append(needed, placed{pt, input.cluster})
 	}
@@ -262,12 +249,12 @@ func (f lastingFaults) neededToProcess(app *processing.App, input placed) []plac
 }
 
 // neededToMirror returns the partitions whose leaders must work for p to reach its desired state and catch up.
-func (f lastingFaults) neededToMirror(p placed) []placed {
-	l := f.ledger
-	needed := append(f.coordinatorOf(p), p)
+func (v liveness) neededToMirror(p placed) []placed {
+	l := v.ledger
+	needed := append(v.coordinatorOf(p), p)
 	source := l.upstream(p.pt, p.cluster)
-	if source != NoCluster && f.mayAwaitLowering(p) { // a stop waits for the lowering too
-		needed = append(needed, f.internal(p.cluster, isOffsetsTopic)...)
+	if source != NoCluster && v.mayAwaitLowering(p) { // a stop waits for the lowering too
+		needed = append(needed, v.internal(p.cluster, isOffsetsTopic)...)
 	}
 	if source == NoCluster || l.Topics[p.pt.Topic].Desired[p.cluster] != record.WantMirroring {
 		return needed
@@ -275,7 +262,7 @@ func (f lastingFaults) neededToMirror(p placed) []placed {
 	needed = append(needed, placed{p.pt, source})
 	// The LME lookup reads the states of the source, and of the clusters above it to rule out a loop.
 	for hops := 0; !p.state().followed && source != NoCluster && hops < l.Clusters; hops++ {
-		needed = append(needed, f.coordinatorOf(placed{p.pt, source})...)
+		needed = append(needed, v.coordinatorOf(placed{p.pt, source})...)
 		source = l.upstream(p.pt, source)
 	}
 	return needed
@@ -283,15 +270,15 @@ func (f lastingFaults) neededToMirror(p placed) []placed {
 
 // mayAwaitLowering reports whether the leader of p can be waiting for the group coordinators to lower their offsets. It waits before its
 // first fetch, and again after each truncation.
-func (f lastingFaults) mayAwaitLowering(p placed) bool {
-	l := f.ledger
+func (v liveness) mayAwaitLowering(p placed) bool {
+	l := v.ledger
 	log := l.LeaderLog(p.pt, p.cluster)
-	return l.Topology.LowersOffsets && (!l.hears(p.pt, p.cluster) || log != nil && log.truncatedAt > 0)
+	return l.Topology.LowersOffsets && (!v.hasFetched(p) || log != nil && log.truncatedAt > 0)
 }
 
 // coordinatorOf returns the partitions of __mirror_state that have stored a state of p. Until one has, any of them may be needed.
-func (f lastingFaults) coordinatorOf(p placed) []placed {
-	all := f.internal(p.cluster, isStatesTopic)
+func (v liveness) coordinatorOf(p placed) []placed {
+	all := v.internal(p.cluster, isStatesTopic)
 	storing := slices.DeleteFunc(slices.Clone(all), func(states placed) bool {
 		for _, b := range states.state().History.Batches {
 			if slices.ContainsFunc(b.States, func(s record.MirrorState) bool { return s.Partition == p.pt.ID }) {
@@ -307,9 +294,9 @@ func (f lastingFaults) coordinatorOf(p placed) []placed {
 }
 
 // internal returns the partitions of an internal topic of cluster c.
-func (f lastingFaults) internal(c id.Cluster, is func(*Topic) bool) (list []placed) {
-	for _, x := range f.ledger.Index {
-		if pt := f.ledger.Parts[x.Slot]; pt.In[c].Registered && is(f.ledger.Topics[pt.Topic]) {
+func (v liveness) internal(c id.Cluster, is func(*Topic) bool) (list []placed) {
+	for _, x := range v.ledger.Index {
+		if pt := v.ledger.Parts[x.Slot]; pt.In[c].Registered && is(v.ledger.Topics[pt.Topic]) {
 			list = append(list, placed{pt, c})
 		}
 	}

@@ -49,25 +49,12 @@ func (r *retry) failedSince(calm id.Duration) int {
 	return r.undisturbed
 }
 
-// unretried says why a FAILED partition should have been tried again: the operator has asked for it, or the cause has passed.
-func (l *Ledger) unretried(t Task, core id.Set) (string, [2]string) {
-	if t.Cp.State != record.Failed {
-		return "", [2]string{}
-	}
-	reason := t.Cp.Failure.reason
-	why := owedRetry(l, t, reason, core)
-	if why == "" {
-		return "", [2]string{}
-	}
-	failed := "FAILED because " + reason.String()
-	return "is still " + failed + ", although " + why, [2]string{"the partition is " + failed, why}
-}
-
 // owedRetry says why the liveness phase requires t's partition to get over a failure with this reason. It returns "" if the partition
 // may stay FAILED.
-func owedRetry(l *Ledger, t Task, reason record.Reason, core id.Set) string {
+func (v liveness) owedRetry(t Task, reason record.Reason) string {
+	l := v.ledger
 	cp, source := t.Cp, l.upstream(t.Pt, t.Cluster)
-	if source == NoCluster || l.lost(source, core) {
+	if source == NoCluster || v.lost(source) {
 		return ""
 	}
 	from := t.Pt.In[source]
@@ -84,12 +71,13 @@ func owedRetry(l *Ledger, t Task, reason record.Reason, core id.Set) string {
 
 // optionalRetryStart returns when t's partition began its latest retry, if it was allowed to stay FAILED until then. That is so if the
 // cause remains, or if it had failed too often to be retried promptly. Otherwise it returns 0.
-func optionalRetryStart(l *Ledger, t Task, core id.Set) id.Duration {
+func (v liveness) optionalRetryStart(t Task) id.Duration {
+	l := v.ledger
 	r, left := &t.Cp.retry, t.Cp.Failure.left
 	switch {
 	case l.Topics[t.Pt.Topic].Desired[t.Cluster] == record.WantStopped:
 		return 0
-	case r.underWay && owedRetry(l, t, r.reason, core) == "":
+	case r.underWay && v.owedRetry(t, r.reason) == "":
 		return r.since
 	case t.Cp.State != record.Failed && left.after > l.Topology.PromptRetries:
 		return left.at

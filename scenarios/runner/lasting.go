@@ -122,7 +122,7 @@ func (r *Execution) tryInFork(outage func(*Execution)) (fork *Execution) {
 
 // tryLasting tries the lasting fault of an answer, and counts it if it was still in force when the fork was judged.
 func (r *Execution) tryLasting(answer uint32, leader id.Node) {
-	if answer == 0 || !lasting.Applies(&r.Settings) {
+	if answer == 0 || outages.IdleFetchesTimeOut(&r.Settings) {
 		return
 	}
 	x := outages.LastingOf(answer)

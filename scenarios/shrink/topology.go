@@ -7,6 +7,7 @@ import (
 
 	"mirrorsim/model/setting"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/outages"
 	"mirrorsim/sim/choice"
 )
 
@@ -37,21 +38,19 @@ func (k *shrinker) dropSettings() {
 	for i := len(k.best.Settings) - 1; i >= 0; i-- {
 		c := *k.best
 		c.Settings = without(c.Settings, i)
-		if !idleFetchesTimeOut(&c) || idleFetchesTimeOut(k.best) {
+		if !outages.IdleFetchesTimeOut(settingsOf(&c)) || outages.IdleFetchesTimeOut(settingsOf(k.best)) {
 			k.tryRenamed(&c)
 		}
 	}
 }
 
-// idleFetchesTimeOut reports whether a leader of s holds an empty fetch until its sender has given up.
-func idleFetchesTimeOut(s *format.Scenario) bool {
+// settingsOf returns the settings with which s runs.
+func settingsOf(s *format.Scenario) *setting.Settings {
 	settings := setting.Default()
 	for _, set := range s.Settings {
-		if settings.Set(set.Key, set.Token) != nil {
-			return false // such a scenario does not run
-		}
+		_ = settings.Set(set.Key, set.Token) // a scenario with a bad setting does not run, so it is never kept
 	}
-	return settings.FetchMaxWait >= settings.FetchDeadline(settings.FetchMaxWait)
+	return &settings
 }
 
 // dropTopics tries to drop the topics that no step requests anything for: a mirror whose source lacks the topic is another

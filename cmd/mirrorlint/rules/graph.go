@@ -152,7 +152,7 @@ var graph = map[string][]string{
 		"runner/internal/env"), "model/kip1279"),
 	"scenarios/runner/internal/live": scenario("format", "internal/readback", "runner/internal/calls",
 		"runner/internal/env", "runner/internal/filter"),
-	"scenarios/internal/outages":        {},
+	"scenarios/internal/outages":        {"model/id", "model/setting"},
 	"scenarios/runner/internal/lasting": scenario("format", "runner/internal/env"),
 	"scenarios/runner/internal/timing":  scenario("format", "runner/internal/env"),
 	"scenarios/runner/internal/settle":  scenario(),

@@ -6,7 +6,6 @@ import (
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
-	"mirrorsim/model/setting"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/outages"
@@ -29,15 +28,6 @@ const (
 	// mostPartitions bounds the work in a scenario with a large topic.
 	mostPartitions = 3
 )
-
-// pollMargin is the time that an empty fetch needs beyond fetch-max-wait, if it meets a slow broker on its way and back.
-const pollMargin = id.Second
-
-// Applies reports whether the settings let an idle mirror keep fetching. Otherwise its fetches time out without any fault, and the
-// progress that [Try] demands would depend on the scenario's settings and not on the protocol.
-func Applies(s *setting.Settings) bool {
-	return s.FetchDeadline(s.FetchMaxWait) >= s.FetchMaxWait+pollMargin
-}
 
 // Try gives fault f to the victims, switches one mirrored topic over and back, and ends with the liveness phase.
 func Try(run Run, f outages.Fault, victims id.Set) {

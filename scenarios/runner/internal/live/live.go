@@ -65,7 +65,7 @@ func phaseEnd(pending []checkers.Pending, unblocked, limit, within id.Duration) 
 	end := limit
 	for _, p := range pending {
 		if !p.Accepted {
-			began := max(p.RetryStart, unblocked)
+			began := max(p.RetryStart, p.TruncatedAt, unblocked)
 			end = max(end, min(began, limit)+within)
 		}
 	}

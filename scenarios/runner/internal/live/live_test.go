@@ -22,6 +22,7 @@ func TestPhaseEndWaitsOnlyForAnOptionalRetry(t *testing.T) {
 		{"a retry that has taken the whole phase", checkers.Pending{RetryStart: start - id.Second}, limit},
 		{"a retry near the limit", checkers.Pending{RetryStart: limit - id.Second}, limit - id.Second + within},
 		{"a retry after the limit", checkers.Pending{RetryStart: limit + id.Second}, limit + within},
+		{"a truncation near the limit", checkers.Pending{TruncatedAt: limit - id.Second}, limit - id.Second + within},
 		{"an accepted wait", checkers.Pending{RetryStart: limit - id.Second, Accepted: true}, limit},
 	}
 	for _, c := range cases {

@@ -1,0 +1,86 @@
+package ledger
+
+import (
+	"slices"
+
+	"mirrorsim/model/record"
+)
+
+// This file has the waits that follow from the protocol's design (section 13 of docs/protocol.md).
+
+// protocolWait returns what keeps p from its desired state by design, or noCause.
+func (v liveness) protocolWait(p placed) waitCause {
+	if cause := v.alignmentWait(p); cause != noCause {
+		return cause
+	}
+	if v.awaitsDeletion(p) {
+		return unconfirmedDeletion
+	}
+	return noCause
+}
+
+// alignmentWait returns what keeps p from aligning its log with its source by design, or noCause.
+func (v liveness) alignmentWait(p placed) waitCause {
+	switch {
+	case v.awaitsReplica(p):
+		return deadReplica
+	case v.awaitsChain(p):
+		return lostUpstream
+	}
+	return noCause
+}
+
+// awaitsReplica reports whether p waits for a replica outside the core. With support for unclean elections, PREPARING and ULE_RECOVERY
+// wait for every replica, without a time limit.
+func (v liveness) awaitsReplica(p placed) bool {
+	cp := p.state()
+	waits := cp.State == record.Preparing || cp.State == record.UleRecovery
+	return waits && v.ledger.UncleanSupport(p.pt, p.cluster) && cp.replicas&^v.core != 0
+}
+
+// awaitsDeletion reports whether the source lacks the partition and one of its brokers is down for good. A mirror believes that
+// only when every source broker has said so, because one may have stale metadata. There is nothing to mirror; the way out is a stop.
+func (v liveness) awaitsDeletion(p placed) bool {
+	source := v.ledger.upstream(p.pt, p.cluster)
+	if source == NoCluster || p.pt.In[source].Registered || v.desired(p) == record.WantStopped {
+		return false
+	}
+	return slices.ContainsFunc(v.ledger.Parts, func(pt *Part) bool { return pt.In[source].replicas&^v.core != 0 })
+}
+
+// awaitsChain reports whether the LME lookup of p waits for a lost cluster. To rule out a loop (D20), each cluster of the chain asks its
+// own source. A cluster that does not respond may return and close the loop. The way out is to stop the mirror from the lost cluster.
+func (v liveness) awaitsChain(p placed) bool {
+	l := v.ledger
+	if !l.Topology.ChecksReverse || p.state().State != record.Preparing {
+		return false
+	}
+	at := l.upstream(p.pt, p.cluster)
+	for range l.Clusters {
+		if at == NoCluster || v.lost(at) {
+			return false
+		}
+		if at = l.upstream(p.pt, at); at != NoCluster && v.lost(at) {
+			return true
+		}
+	}
+	return false
+}
+
+// onlyAStopEndsTransactions reports whether no marker can reach the copy p, because a mirror between p and production does not fetch.
+// That mirror is paused or FAILED, has lost its source, is part of a loop, or waits by design.
+func (v liveness) onlyAStopEndsTransactions(p placed) bool {
+	l, link := v.ledger, p
+	for range l.Clusters {
+		source := l.AligningTo(link.state(), link.cluster)
+		if source == NoCluster {
+			return false
+		}
+		halted := l.failed(p.pt, link.cluster) || link.state().State == record.Paused
+		if halted || v.lost(source) || source == p.cluster || v.protocolWait(link) != noCause {
+			return true
+		}
+		link.cluster = source
+	}
+	return false
+}
