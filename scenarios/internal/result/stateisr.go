@@ -76,6 +76,7 @@ func (s *stateISRChanges) note(l *ledger.Ledger) string {
 	return "Left the ISR of " + format.StateTopic + " on a destination: " + listOf(s.brokers, l.Topology.Names.Node) + ". " +
 		"On the July 2026 prototype, one frozen, cut-off or stopped broker of three was enough to truncate copies to 0, " +
 		"make promoted topics read-only, and erase acknowledged records. " +
-		"After a freeze or a cut, 45 of 102 failovers promoted an empty log that showed MIRRORING with lag 0. " +
+		"In seven runs with a freeze or a lost controller, 45 of 102 failovers promoted an empty log that showed MIRRORING with lag 0; " +
+		"in two more, with every coordinator on one healthy broker, 0 of 30 did. " +
 		"The model does not simulate this (docs/runbook-reference.md#steps-that-fail-on-the-july-build)."
 }
