@@ -79,15 +79,8 @@ func number(least, most int64) form {
 
 // The numbers of histories. Below 0 there is only -1, for none.
 var (
-	offset    = number(0, math.MaxInt64)
-	duration  = number(0, maxTime)
-	epoch     = number(0, math.MaxInt32)
-	someEpoch = number(-1, math.MaxInt32)
-	count     = number(0, math.MaxInt32)
-	attempts  = number(record.NotRetryable, math.MaxInt16)
-	operation = number(0, math.MaxUint32)
-	entries   = number(0, math.MaxUint16)
-	crc       = number(0, math.MaxUint32)
+	offset   = number(0, math.MaxInt64)
+	duration = number(0, maxTime)
 )
 
 // literals is one of a few JSON literals. values has the number that each of them stands for.
