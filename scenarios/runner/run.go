@@ -2,6 +2,7 @@ package runner
 
 import (
 	"slices"
+	"sync"
 
 	"mirrorsim/checkers"
 	"mirrorsim/model/assert"
@@ -12,6 +13,7 @@ import (
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/history"
 	"mirrorsim/scenarios/internal/failure"
+	"mirrorsim/scenarios/internal/journaling"
 	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/runner/internal/bound"
 	"mirrorsim/scenarios/runner/internal/calls"
@@ -27,6 +29,8 @@ import (
 	"mirrorsim/sim"
 	"mirrorsim/sim/choice"
 )
+
+type journalMode = journaling.Mode
 
 // Options say how a scenario is run.
 type Options struct {
@@ -58,6 +62,8 @@ type Options struct {
 	Strict bool
 	// Tap, if not nil, sees every message and is called between steps.
 	Tap sim.Tap
+
+	journalMode
 
 	neverSkip bool // simulate idle time too; for the test that skipping changes nothing
 	asIfLarge bool // skip idle polls however few partitions there are; for the same test
@@ -111,7 +117,9 @@ type Result struct {
 
 	outage *replacedSteps // nil unless a lasting fault has ended the run
 
-	journal *result.Journal // nil unless Run made the result
+	journal *result.Journal // nil unless Run made the result, and has not deferred it
+
+	withJournal func() (*Result, error) // repeats a run whose journal was deferred; otherwise nil
 
 	ineffective []Warning // those of Warnings that report no harm, and that another run can withdraw
 
@@ -139,7 +147,23 @@ func Runnable(s *format.Scenario, config protocol.Config) error {
 }
 
 // Run runs a scenario to its end. The error says that it cannot be run, or is a *[PanicError].
-func Run(s *format.Scenario, o Options) (_ *Result, err error) {
+func Run(s *format.Scenario, o Options) (*Result, error) {
+	if !journaling.Take(&o) {
+		return run(s, o, true)
+	}
+	r, err := run(s, o, false)
+	if err != nil {
+		return nil, err
+	}
+	if len(r.Failures) > 0 { // their wording needs the journal
+		return run(s, o, true)
+	}
+	o.Stop = nil
+	r.withJournal = sync.OnceValues(func() (*Result, error) { return run(s, o, true) })
+	return r, nil
+}
+
+func run(s *format.Scenario, o Options, journaled bool) (_ *Result, err error) {
 	defer catchGuarded(&err)
 	r, err := Prepare(s, o)
 	if err != nil {
@@ -172,18 +196,18 @@ func Run(s *format.Scenario, o Options) (_ *Result, err error) {
 		r.AlsoListen(r.review.Observe)
 	}
 	var offsets reuse.Tracker
-	journal := result.NewJournal(r.Scenario, handle{r})
-	if r.layout.Protocol.SaysLogAlignment() { // only aligned does
-		journal.CompareWithPrototype(r.layout.Protocol.SyncsStopped())
+	if r.effects = effect.NewTracker(handle{r}); journaled {
+		r.beginJournal()
 	}
-	r.noteInitialOffsets(journal)
-	r.Result.journal, r.effects = journal, effect.NewTracker(handle{r})
 	r.AlsoListen(func(e *event.Event) {
-		if r.World != nil {
-			offsets.Observe(r.Ledger(), e)
-			journal.Observe(r.Ledger(), e)
-			r.effects.Observe(e)
+		if r.World == nil {
+			return
 		}
+		offsets.Observe(r.Ledger(), e)
+		if journaled {
+			r.Result.journal.Observe(r.Ledger(), e)
+		}
+		r.effects.Observe(e)
 	})
 	if err := r.Boot(); err != nil {
 		return nil, err
@@ -193,9 +217,8 @@ func Run(s *format.Scenario, o Options) (_ *Result, err error) {
 		o.Story.end(r)
 	}
 	r.Finish()
-	journal.End(r.Ledger(), r.World.Now(), r.losses().Accepted(r.Scenario.Expect), r.losses().Bounded(r.Scenario.Expect, view{r}))
-	for _, x := range r.Result.Refused {
-		journal.Refuse(x.Step, x.Line, x.Text, r.whyRefused(calls.Refusal(x)))
+	if journaled {
+		r.endJournal()
 	}
 	r.addWarnings(offsets.Reused())
 	return r.Result, nil

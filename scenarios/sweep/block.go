@@ -14,6 +14,7 @@ import (
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
+	"mirrorsim/scenarios/internal/journaling"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/sim/choice"
 )
@@ -134,6 +135,9 @@ func (o *SweepOptions) run(
 		t.Choices = func(second bool, c choice.Chooser) choice.Chooser { return o.choices(seed, second, c) }
 	}
 	if !comparedAnyway(seed) {
+		if len(run.Invariants) == 0 && run.Protocol.Leader == nil { // the caller's code would notice a repetition
+			journaling.Defer(&run)
+		}
 		run.Stop = func() bool { return ctx.Err() != nil }
 		r, err := runner.Run(s, run)
 		return r, nil, err

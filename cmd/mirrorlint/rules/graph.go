@@ -209,7 +209,7 @@ func family(more ...string) []string {
 func scenario(siblings ...string) []string {
 	may := []string{"checkers/...", "faults/...", "model/...", "sim/...", "scenarios/internal/narrate", "scenarios/internal/stats",
 		"scenarios/internal/textfile", "scenarios/internal/ballast", "scenarios/internal/pattern", "scenarios/internal/spelling",
-		"scenarios/internal/origin", "scenarios/internal/outages", "scenarios/internal/mismatch"}
+		"scenarios/internal/origin", "scenarios/internal/outages", "scenarios/internal/mismatch", "scenarios/internal/journaling"}
 	for _, name := range siblings {
 		may = append(may, "scenarios/"+name)
 	}

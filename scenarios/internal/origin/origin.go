@@ -2,6 +2,7 @@ package origin
 
 import (
 	"fmt"
+	"strconv"
 	"strings"
 
 	"mirrorsim/faults"
@@ -25,11 +26,13 @@ func OfSeed(seed uint64, level faults.Level) string { return fmt.Sprintf("seed-%
 
 // Seed is the inverse of [OfSeed]. ok is false for any other name, including that of a scenario derived from a seed's.
 func Seed(name string) (seed uint64, level faults.Level, ok bool) {
-	var word string
-	if _, err := fmt.Sscanf(name, "seed-%d-%s", &seed, &word); err != nil {
+	rest, seeded := strings.CutPrefix(name, "seed-")
+	number, word, _ := strings.Cut(rest, "-")
+	seed, err := strconv.ParseUint(number, 10, 64)
+	if !seeded || err != nil {
 		return 0, 0, false
 	}
-	level, err := faults.ParseLevel(word)
+	level, err = faults.ParseLevel(word)
 	return seed, level, err == nil
 }
 
