@@ -30,7 +30,7 @@ func (s *Suite) judgeExclusion(t ledger.Task, bound id.Duration) {
 	v := subject.Violation(asked+", but "+bound.String()+" after the last fault "+found, [2]string{asked, found}, [2]uint64{})
 	v.Site = t.Site()
 	v.Site.Check = "excluded"
-	class := check.Stored(&s.tally.Reporter, l, depend.At(t.Cluster, t.Pt.ID).MirrorStates())
+	class := check.Stored(&s.tally.Reporter, l, depend.Since(depend.At(t.Cluster, t.Pt.ID).MirrorStates(), topic.DesiredBy[t.Cluster]))
 	class.Exercised(property.BecomesWritable)
 	class.Violated(property.BecomesWritable, v)
 }

@@ -41,13 +41,13 @@ var fieldRules = []rule{
 		pendingRead.node`},
 
 	{omitted, "a virtual time: worlds that differ only in times are merged by design", `
-		Ledger.Now Ledger.Calm Topic.DesiredAt partitionCount.Since partitionCount.Asked topicConfig.Since topicConfig.Asked
+		Ledger.Now Ledger.Calm Servers.changed spread.known spread.clearFrom Topic.DesiredAt partitionCount.Since partitionCount.Asked topicConfig.Since topicConfig.Asked
 		ACLBinding.Since ACLBinding.Asked passes.Recent retry.since retry.undisturbed sides.since sides.total txn.at
 		ClusterPart.timeouts Entry.appendedAt Shadow.truncatedAt Write.Timestamp Event.At proposal.at Origin.At
 		Outage.delay Outage.settled Outage.dropped noOpenTransaction.at attempt.silentSince busySecond.second halt.trouble sight.at
-		rejection.since mirrorRun.at staleWrite.at departureFromFailed.at`},
+		rejection.since mirrorRun.at mirrorRun.known staleWrite.at departureFromFailed.at`},
 	{omitted, "an event index: worlds that differ only in indexes are merged by design", `
-		Topic.DesiredBy partitionCount.Index topicConfig.Index ACLBinding.Index PastCommit.Index Op.Called Ack.Index client.ended txn.Index
+		Ledger.index GroupReads.began noOpenTransaction.began Topic.DesiredBy partitionCount.Index topicConfig.Index ACLBinding.Index PastCommit.Index Op.Called Ack.Index client.ended txn.Index
 		ClusterPart.ExcusedAt ClusterPart.Began ClusterPart.eraIndex ClusterPart.EndedBy stop.stepped Removal.earlier.Index
 		Failover.began Write.Appended Record.Committed Drop.Index row.detected Event.Index Origin.Event
 		cleanSwitch.index failedWrite.index clamp.index groupCommit.index entryHistory.forgotten entryHistory.highestAt removal.by
@@ -75,7 +75,7 @@ var fieldRules = []rule{
 	{omitted, "it is only printed", `
 		ClusterPart.Excuse damage.why Drop.Leader Losses.alignments lookedUp.alignment
 		Failover.PositionEpoch Failover.PositionOffset Failover.SourceDeleted Failover.ByDeletion
-		row.excused row.blind row.kept row.excuses`},
+		row.excused row.blind row.suspended row.notJudged row.kept row.excuses`},
 	{exact, "kept, although the rest of the alignment is not", `
 		lookedUp.alignment.Found lookedUp.alignment.Epoch`},
 	{omitted, "no checker reads it", `
@@ -99,7 +99,7 @@ var fieldRules = []rule{
 	{omitted, "Op.Crc covers it", `
 		Op.Producer Op.Sequence Op.built Op.Stored.CRC`},
 	{omitted, "another field implies it", `
-		Topic.ID Topic.Internal Topic.states Topic.Offsets GroupReads.Seen electionRules.before
+		Servers.brokers Servers.control Topic.ID Topic.Internal Topic.states Topic.Offsets GroupReads.Seen electionRules.before
 		Successor.Record.Key ClusterPart.Reset.CRC Timeline.terms Timeline.candidates Timeline.mirrors`},
 	{omitted, "it only explains the gaps of a response in flight, which the world's own fingerprint has", `
 		Shadow.former`},

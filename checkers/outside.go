@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/internal/check"
-	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/checkers/internal/outside"
 	"mirrorsim/model/event"
@@ -49,9 +48,9 @@ func classOf(l *Ledger, a outside.Anomaly, r *Reporter) check.Class {
 	case outside.Structural:
 		return check.Limit(r, a.Limit)
 	case outside.PerRecord:
-		return check.PerRecord(r, l, at, committed.Offsets(a.Offset, a.Offset), a.DependsOn...)
+		return check.PerRecord(r, l, at, a.Batches, a.DependsOn...)
 	default:
-		return check.Derived(r, l, at, a.DependsOn...)
+		return check.Derived(r, l, at, a.Began, append(a.DependsOn, at.Log(a.Batches))...)
 	}
 }
 

@@ -120,8 +120,8 @@ func TestDeletedByTheClusterInCharge(t *testing.T) {
 	}
 }
 
-// What a cluster has lost beyond the budget, and hides by its log start, the next clean switch has not lost. The check is derived, so
-// a record that the cluster never had is found too, but excused.
+// What a cluster has lost beyond the budget, and hides by its log start, the next clean switch has not lost. That damage does not
+// excuse the loss of another record, which the cluster never had.
 func TestCleanSwitchOverAHiddenLoss(t *testing.T) {
 	v := VerdictOf(t, Judge(t, UncleanlyLost(func(*Builder) {}).Events), CleanSwitch.String())
 	if v.Status != NotPromised || !strings.Contains(v.Why, "unclean election of a1 removed offset 3") {
@@ -131,7 +131,7 @@ func TestCleanSwitchOverAHiddenLoss(t *testing.T) {
 		b.Produce(P2, ClusterB, b.Data(P2, 1, 8, 0))
 		b.Produce(P1, ClusterA, b.Data(P1, 1, 9, 2))
 	})
-	if v := VerdictOf(t, Judge(t, own.Events), CleanSwitch.String()); v.Status != NotPromised ||
+	if v := VerdictOf(t, Judge(t, own.Events), CleanSwitch.String()); v.Status != Violated ||
 		!slices.ContainsFunc(v.Violations, func(x Violation) bool { return strings.Contains(x.Sentence, "B/t-0 on b0 has offset 5") }) {
 		t.Errorf("%v: %v", v.Status, v.Violations)
 	}

@@ -68,9 +68,9 @@ func (x *GroupCommit) remember(commit typed.OffsetCommitted, index uint64) {
 	}
 }
 
-// foldOffsetCommitted records a group's committed offset on cluster c, or its tombstone. index is that of the event.
-func (l *Ledger) foldOffsetCommitted(c id.Cluster, commit typed.OffsetCommitted, index uint64) {
-	slot := l.Part(commit.Partition).Slot
+// foldOffsetCommitted records a group's committed offset that a coordinator reports, or its tombstone. index is that of the event.
+func (l *Ledger) foldOffsetCommitted(coordinator id.Node, commit typed.OffsetCommitted, index uint64) {
+	c, slot := l.Cluster(coordinator), l.Part(commit.Partition).Slot
 	x := l.Committed(commit.Group, c, slot)
 	if x == nil {
 		l.commits = append(l.commits, GroupCommit{cluster: c, group: commit.Group, slot: slot, Lowest: math.MaxInt64})
@@ -78,11 +78,12 @@ func (l *Ledger) foldOffsetCommitted(c id.Cluster, commit typed.OffsetCommitted,
 	}
 	x.offset, x.epoch = commit.Offset, commit.Epoch
 	x.origin = commit.Origin
-	newest := x.Last == nil || x.Last.Version < commit.StoredEnd // a deposed coordinator may report a commit late
+	reloaded := x.Last != nil && x.Last.Version == commit.StoredEnd && x.Last.Offset == commit.Offset
+	late := x.Last != nil && x.Last.Version >= commit.StoredEnd && isDeposedGroupCoordinator(l, coordinator)
 	deleted := l.ReadsOfGroup(commit.Group, slot).delivery.VersionCommitted(c, commit.StoredEnd)
 	x.remember(commit, index)
 	l.Was.Resumed = resumed{}
-	if newest && !deleted && commit.Origin == record.CommitMember && !commit.Tombstone {
+	if !reloaded && !late && !deleted && commit.Origin == record.CommitMember && !commit.Tombstone {
 		l.foldMemberCommitted(c, commit)
 	}
 	if commit.Offset >= 0 {
@@ -91,6 +92,15 @@ func (l *Ledger) foldOffsetCommitted(c id.Cluster, commit typed.OffsetCommitted,
 	if commit.Epoch < 0 && !slices.Contains(x.Bare, commit.Offset) {
 		x.Bare = append(x.Bare[:len(x.Bare):len(x.Bare)], commit.Offset)
 	}
+}
+
+// isDeposedGroupCoordinator reports whether a broker acts as the leader of a partition of __consumer_offsets that has had another leader
+// since. Only such a broker can report a commit after its successor has reported a newer one.
+func isDeposedGroupCoordinator(l *Ledger, broker id.Node) bool {
+	return slices.ContainsFunc(l.Parts, func(pt *Part) bool {
+		log, cp := pt.Replicas[broker], pt.In[l.Cluster(broker)]
+		return l.Topics[pt.Topic].Offsets && log != nil && log.Role == Leading && (cp.Leader != broker || log.LeaderEpoch < cp.ElectedIn)
+	})
 }
 
 // Committed looks up a group's committed offset.

@@ -71,7 +71,8 @@ func (v liveness) reachesDesired(t Task) progress {
 	if p.status == done {
 		return p
 	}
-	p.excuse = v.ledger.DamageTo(depend.At(t.Cluster, t.Pt.ID).MirrorStates())
+	requested := v.ledger.Topics[t.Pt.Topic].DesiredBy[t.Cluster]
+	p.excuse = v.ledger.DamageTo(depend.Since(depend.At(t.Cluster, t.Pt.ID).MirrorStates(), requested))
 	return p.waitingFor(v.protocolWait(t.place()))
 }
 
@@ -250,7 +251,7 @@ func (v liveness) unreadRecords(t Task) progress {
 	}
 	p.why += "; the last stable offset is stuck because " + Pinned(log, stable)
 	if v.onlyAStopEndsTransactions(t.place()) {
-		return p.waitingFor(endlessTransaction)
+		return p.waitingFor(wait{cause: endlessTransaction})
 	}
 	return p
 }
@@ -291,7 +292,7 @@ func (v liveness) damageToMarkers(c id.Cluster, prepared *record.Transaction) st
 	dependencies := []depend.Dependency{depend.Place{Cluster: c}.TransactionalID(prepared.Client)}
 	for _, p := range prepared.Partitions {
 		at := depend.At(c, p)
-		dependencies = append(dependencies, at.Log(committed.Any), at.MirrorStates())
+		dependencies = append(dependencies, at.Log(committed.ProducerState(prepared.ProducerID)), depend.Since(at.MirrorStates(), v.ledger.index))
 	}
 	return v.ledger.DamageTo(dependencies...)
 }
@@ -299,11 +300,13 @@ func (v liveness) damageToMarkers(c id.Cluster, prepared *record.Transaction) st
 // damageToLastStable describes the damage that can hold back the last stable offset of t's partition.
 func (v liveness) damageToLastStable(t Task) string {
 	at := depend.At(t.Cluster, t.Pt.ID)
-	dependencies := []depend.Dependency{at.Log(committed.Any), at.MirrorStates()}
-	if log := v.ledger.LeaderLog(t.Pt, t.Cluster); log != nil && len(log.Open) > 0 {
-		dependencies = append(dependencies, at.Producer(log.Open[0].producer))
+	log := v.ledger.LeaderLog(t.Pt, t.Cluster)
+	if log == nil || len(log.Open) == 0 {
+		return ""
 	}
-	return v.ledger.DamageTo(dependencies...)
+	open := &log.Open[0]
+	return v.ledger.DamageTo(at.Log(committed.ProducerState(open.producer)), depend.Since(at.MirrorStates(), open.Index),
+		at.Producer(open.producer))
 }
 
 // damageToReplication describes the damage that has left the log of t's leader ending in a compaction gap, or returns "". A follower

@@ -21,6 +21,9 @@ func (l *Ledger) DamageTo(dependencies ...depend.Dependency) string {
 		if d.Kind != depend.OnLog && l.internalDamage == "" {
 			continue
 		}
+		if d.SinceReader {
+			d.Began = firstEventOf(l, d.Reader)
+		}
 		pt := l.Seek(d.Partition)
 		for i, until := range l.reach(pt, d.Cluster, cmp.Or(d.Observed, ongoing)) {
 			if c := id.Cluster(i); until > 0 && d.HasCluster(c) {
@@ -39,7 +42,7 @@ func (l *Ledger) damageOn(c id.Cluster, until uint64, pt *Part, d depend.Selecto
 		if pt == nil {
 			return ""
 		}
-		return committed.FaultBetween(&pt.In[c].History, 0, until, d.Batches)
+		return committed.FaultBetween(&pt.In[c].History, d.Began, until, d.Batches)
 	}
 	var why string
 	for _, internal := range l.Parts {
@@ -48,14 +51,50 @@ func (l *Ledger) damageOn(c id.Cluster, until uint64, pt *Part, d depend.Selecto
 		}
 		stored := &internal.In[c].History
 		hasTransaction := func(t record.Transaction) bool { return dependsOnTransaction(d, t, stored, pt, c) }
-		why = cmp.Or(why, committed.FaultBetween(stored, 0, until, func(b *record.Batch) bool {
+		selects := func(b *record.Batch) bool {
 			return slices.ContainsFunc(b.States, d.HasState) ||
 				slices.ContainsFunc(b.Groups, d.HasGroupRecord) ||
 				decidesGroupRecord(d, b, stored) ||
 				slices.ContainsFunc(b.Transactions, hasTransaction)
-		}))
+		}
+		restored := func(b *record.Batch, damaged uint64) bool { return storedAgain(d, b, stored, damaged) }
+		why = cmp.Or(why, committed.LastingFault(stored, d.Began, until, selects, restored))
 	}
 	return why
+}
+
+// firstEventOf returns the event at which a consumer or its group first had anything to do with a partition, or 0.
+func firstEventOf(l *Ledger, consumer id.Node) uint64 {
+	if i := slices.IndexFunc(l.Groups, func(g GroupReads) bool { return g.group == consumer }); i >= 0 {
+		return l.Groups[i].began
+	}
+	return 0
+}
+
+// storedAgain reports whether every key of d in the lost batch was committed again between the event damaged and d.Began.
+func storedAgain(d depend.Selector, lost *record.Batch, stored *committed.History, damaged uint64) bool {
+	replaced := func(hasKey func(*record.Batch) bool) bool {
+		return slices.ContainsFunc(stored.Batches, func(b committed.Batch) bool {
+			return damaged < b.Committed && b.Committed <= d.Began && hasKey(b.Batch)
+		})
+	}
+	for _, s := range lost.States {
+		sameKey := func(x record.MirrorState) bool {
+			return x.Kind == s.Kind && x.Mirror == s.Mirror && x.Partition == s.Partition
+		}
+		if d.HasState(s) && !replaced(func(b *record.Batch) bool { return slices.ContainsFunc(b.States, sameKey) }) {
+			return false
+		}
+	}
+	for _, g := range lost.Groups {
+		sameKey := func(x record.GroupRecord) bool {
+			return x.Kind == g.Kind && x.Group == g.Group && x.Partition == g.Partition
+		}
+		if d.HasGroupRecord(g) && !replaced(func(b *record.Batch) bool { return slices.ContainsFunc(b.Groups, sameKey) }) {
+			return false
+		}
+	}
+	return len(lost.States)+len(lost.Groups) > 0
 }
 
 // decidesGroupRecord reports whether b is a marker of a producer that has written a group record of d in a transaction.

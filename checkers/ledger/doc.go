@@ -73,7 +73,7 @@
 // Leaders, ISRs, eligible leader replicas, partition counts, configs, ACLs, mirrors and desired states are those of each cluster's metadata
 // log. A broker may not have seen them yet. Its own view is in Shadow.Role and Topic.Seen, which a crash resets, and Shadow.LeaderEpoch.
 // [ClusterPart.Current] reports whether a broker is the leader and knows it. Ledger.Nodes says which nodes are down.
-// Ledger.Outages says when each injected fault was in force. Bounds read it through check.UndisturbedSince.
+// Ledger.Outages says when each injected fault was in force. Time bounds read it through check.Work.
 //
 // Deleting a topic starts a new [ClusterPart.Incarnation]. The committed history, mirror entries and pending produce requests carry over.
 //

@@ -14,6 +14,7 @@ import (
 type GroupReads struct {
 	group      id.Node
 	slot       int32
+	began      uint64             // the event at which the group first had anything to do with the partition
 	standalone bool               // it is a consumer without a group
 	Seen       []delivery.Receipt // the batches of which it has received records, by offset
 	On         []GroupOn
@@ -56,7 +57,7 @@ func (l *Ledger) ReadsOfGroup(group id.Node, slot int32) *GroupReads {
 			return g
 		}
 	}
-	l.Groups = append(l.Groups, GroupReads{group: group, slot: slot})
+	l.Groups = append(l.Groups, GroupReads{group: group, slot: slot, began: l.index})
 	return &l.Groups[len(l.Groups)-1]
 }
 

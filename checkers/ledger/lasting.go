@@ -1,6 +1,7 @@
 package ledger
 
 import (
+	"cmp"
 	"slices"
 
 	"mirrorsim/checkers/internal/outage"
@@ -19,9 +20,6 @@ import (
 
 // messageFaultWindow is how long a lost or delayed message shows that its fault is in force. No back-off is longer by default.
 const messageFaultWindow = 5 * id.Minute
-
-// hopsPerRequest bounds how often one request meets a slow broker, as a long poll or a forwarded request does, with a margin.
-const hopsPerRequest = 4
 
 // brokers returns the core, and every other broker that has a replica.
 func (v liveness) brokers() id.Set {
@@ -128,15 +126,16 @@ func (v liveness) missedSource(t Task) progress {
 	if retries := t.Cp.retry.failedSince(l.Calm); retries > brokers {
 		return unfinished(subject, "is still "+failed+", after "+Num(int64(retries))+" retries with no other change", asked, found)
 	}
-	return unfinished(subject, "is "+failed+", and has had too few retries to ask every broker", asked, found).waitingFor(fewRetries)
+	return unfinished(subject, "is "+failed+", and has had too few retries to ask every broker", asked, found).waitingFor(wait{cause: fewRetries})
 }
 
-// obstacle names the lasting fault that would keep t from finishing on Kafka too. It returns "" if there is none.
-func (v liveness) obstacle(t Task) string {
+// obstacles returns the brokers whose lasting faults would keep t from finishing on Kafka too, if t needs them at present, and describes
+// the first. Whether it does is not guessed here: the liveness phase heals them in a fork, where t must then finish.
+func (v liveness) obstacles(t Task) (blamed id.Set, first string) {
 	if !v.anyRunning() {
-		return ""
+		return 0, ""
 	}
-	needed, commits := v.needs(t), !v.staysWithDeposedSource(t)
+	needed := v.mayNeed(t)
 	var parties []id.Node // those that must reach each other
 	for _, p := range needed {
 		if leader := p.state().Leader; leader != id.None {
@@ -147,31 +146,14 @@ func (v liveness) obstacle(t Task) string {
 		parties = append(parties, t.client)
 	}
 	for _, p := range needed {
-		involved, peers := v.running(p), parties
-		if commits {
-			peers = slices.Concat(parties, v.up(p.state().replicas&v.core))
-		} else {
-			involved = slices.DeleteFunc(involved, func(n id.Node) bool { return n != p.state().Leader })
-		}
-		for _, broker := range involved {
+		peers := slices.Concat(parties, v.up(p.state().replicas&v.core))
+		for _, broker := range v.running(p) {
 			if why := v.obstacleAt(p, broker, t, peers); why != "" {
-				return v.ledger.Name(broker) + " " + why
+				blamed, first = blamed.With(broker), cmp.Or(first, v.ledger.Name(broker)+" "+why)
 			}
 		}
 	}
-	return ""
-}
-
-// staysWithDeposedSource reports whether t's mirror lags because a former leader of its source keeps answering it. The mirror then waits
-// for no commit, so no follower can be in its way.
-func (v liveness) staysWithDeposedSource(t Task) bool {
-	lags := t.Property == property.LagDrains || t.Property == property.FaultIsolation
-	source, heard := v.ledger.upstream(t.Pt, t.Cluster), t.Cp.Heard
-	if !lags || source == NoCluster || !heard.Known || heard.Node != t.Cp.Leader || heard.Source == t.Pt.In[source].Leader {
-		return false
-	}
-	log := t.Pt.Replicas[heard.Source]
-	return log != nil && log.Role == Leading && !v.separated(heard.Source, heard.Node)
+	return blamed, first
 }
 
 // obstacleAt says how a broker outside the core blocks p, which it has a replica of, or returns "".
@@ -181,7 +163,7 @@ func (v liveness) obstacleAt(p placed, broker id.Node, t Task, parties []id.Node
 	isPeer := func(n id.Node) bool { return t.hasClient() || v.isServer(n) }
 	slowness := outage.Slowness(l.Outages, broker, isPeer, l.Now-messageFaultWindow)
 	switch log := p.pt.Replicas[broker]; {
-	case slowness > 0 && hopsPerRequest*slowness >= l.Topology.FetchTimeout && !outage.Halts(l.Outages, broker):
+	case slowness > 0 && outage.TooSlow(slowness, l.Topology.FetchTimeout) && !outage.Halts(l.Outages, broker):
 		return "is too slow for fetch-timeout"
 	case leads && v.looksHealthy(p, broker) && outage.HasFullDisk(l.Outages, broker):
 		return "keeps leading " + where + " on a full disk, because full-disk-halt has not passed"
@@ -214,8 +196,8 @@ func (v liveness) cutOffFrom(p placed, leader id.Node, parties []id.Node) (other
 	return id.None, false
 }
 
-// needs returns the partitions whose leaders must work for t to finish. A stop and a pause need nothing of the source.
-func (v liveness) needs(t Task) []placed {
+// mayNeed returns the partitions whose leaders t can depend on by design. A stop and a pause need nothing of the source.
+func (v liveness) mayNeed(t Task) []placed {
 	own := t.place()
 	switch {
 	case t.Property == property.IsrHeals:
@@ -223,10 +205,7 @@ func (v liveness) needs(t Task) []placed {
 	case t.read == nil:
 		return v.neededToMirror(own)
 	}
-	needed := []placed{own}
-	if t.read.next < 0 { // it may be waiting for its committed offset
-		needed = append(needed, v.internal(t.Cluster, isOffsetsTopic)...)
-	}
+	needed := append(v.internal(t.Cluster, isOffsetsTopic), own)
 	if app := v.ledger.app(t.client); app != nil {
 		needed = append(needed, v.neededToProcess(app, own)...)
 	}
@@ -240,7 +219,7 @@ func (v liveness) needs(t Task) []placed {
 
 // neededToProcess returns the partitions that the transactions of a processor write to.
 func (v liveness) neededToProcess(app *processing.App, input placed) []placed {
-	needed := slices.Concat(v.internal(input.cluster, isOffsetsTopic), v.internal(input.cluster, isTransactionsTopic))
+	needed := v.internal(input.cluster, isTransactionsTopic)
 	parts, _ := v.ledger.partsOf(app, input.cluster, input.pt.ID)
 	for _, pt := range parts {
 		needed = append(needed, placed{pt, input.cluster})
@@ -248,49 +227,24 @@ func (v liveness) neededToProcess(app *processing.App, input placed) []placed {
 	return needed
 }
 
-// neededToMirror returns the partitions whose leaders must work for p to reach its desired state and catch up.
+// neededToMirror returns the partitions that p can depend on to reach its desired state and catch up.
 func (v liveness) neededToMirror(p placed) []placed {
 	l := v.ledger
-	needed := append(v.coordinatorOf(p), p)
+	needed := append(v.internal(p.cluster, isStatesTopic), p)
 	source := l.upstream(p.pt, p.cluster)
-	if source != NoCluster && v.mayAwaitLowering(p) { // a stop waits for the lowering too
+	if source != NoCluster && l.Topology.LowersOffsets { // a stop waits for the lowering too
 		needed = append(needed, v.internal(p.cluster, isOffsetsTopic)...)
 	}
-	if source == NoCluster || l.Topics[p.pt.Topic].Desired[p.cluster] != record.WantMirroring {
+	if source == NoCluster || v.desired(p) != record.WantMirroring {
 		return needed
 	}
 	needed = append(needed, placed{p.pt, source})
 	// The LME lookup reads the states of the source, and of the clusters above it to rule out a loop.
-	for hops := 0; !p.state().followed && source != NoCluster && hops < l.Clusters; hops++ {
-		needed = append(needed, v.coordinatorOf(placed{p.pt, source})...)
+	for hops := 0; source != NoCluster && hops < l.Clusters; hops++ {
+		needed = append(needed, v.internal(source, isStatesTopic)...)
 		source = l.upstream(p.pt, source)
 	}
 	return needed
-}
-
-// mayAwaitLowering reports whether the leader of p can be waiting for the group coordinators to lower their offsets. It waits before its
-// first fetch, and again after each truncation.
-func (v liveness) mayAwaitLowering(p placed) bool {
-	l := v.ledger
-	log := l.LeaderLog(p.pt, p.cluster)
-	return l.Topology.LowersOffsets && (!v.hasFetched(p) || log != nil && log.truncatedAt > 0)
-}
-
-// coordinatorOf returns the partitions of __mirror_state that have stored a state of p. Until one has, any of them may be needed.
-func (v liveness) coordinatorOf(p placed) []placed {
-	all := v.internal(p.cluster, isStatesTopic)
-	storing := slices.DeleteFunc(slices.Clone(all), func(states placed) bool {
-		for _, b := range states.state().History.Batches {
-			if slices.ContainsFunc(b.States, func(s record.MirrorState) bool { return s.Partition == p.pt.ID }) {
-				return false
-			}
-		}
-		return true
-	})
-	if len(storing) == 0 {
-		return all
-	}
-	return storing
 }
 
 // internal returns the partitions of an internal topic of cluster c.

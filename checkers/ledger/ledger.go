@@ -80,6 +80,8 @@ type Ledger struct {
 	Now          id.Duration       // of the last event
 	Calm         id.Duration       // since when no node, link, registration or controller has changed
 	Outages      outage.Set        // when each injected fault was in force
+	index        uint64            // of the last event
+	servers
 
 	// What the event that was folded in last has changed, for the checkers that are asked about it.
 	Was struct {
@@ -122,6 +124,8 @@ type Ledger struct {
 
 	Transitions []event.Event // the StateStored events whose states took effect with this event
 }
+
+type servers = outage.Servers
 
 // replicaReport is what a replica says of itself: its events stand together in the history.
 type replicaReport struct {
@@ -231,7 +235,7 @@ func NewLedger(t Topology) *Ledger {
 
 // Fold takes in the next event of the history. It keeps no reference to e, only to its batch.
 func (l *Ledger) Fold(e *event.Event) {
-	l.Now = e.At
+	l.Now, l.index = e.At, e.Index
 	l.Missing, l.Transitions = l.Missing[:0], l.Transitions[:0]
 	switch e.Kind.Group() {
 	case event.WorldEvents:
@@ -318,7 +322,7 @@ func (l *Ledger) foldCoordinator(e *event.Event) {
 	case event.OffsetStored:
 		l.foldOffsetStored(c, typed.AsOffsetStored(e))
 	case event.OffsetCommitted:
-		l.foldOffsetCommitted(c, typed.AsOffsetCommitted(e), e.Index)
+		l.foldOffsetCommitted(e.Node, typed.AsOffsetCommitted(e), e.Index)
 	}
 }
 

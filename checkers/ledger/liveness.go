@@ -19,6 +19,9 @@ type Pending struct {
 	Accepted  bool      // the wait is one that the design accepts (section 13): a limit, and no violation
 	Excuse    string    // why nothing is promised of it: the run went beyond the budget of faults; "" if it did not
 
+	// Blamed has the brokers outside the core whose faults are taken for the cause of an accepted wait. The liveness phase tests that.
+	Blamed id.Set
+
 	// RetryStart is when the partition left a FAILED state in which it was allowed to stay, or 0. It may return to that state, so the
 	// outcome is open until the retry ends.
 	RetryStart id.Duration
@@ -79,7 +82,7 @@ func (l *Ledger) PendingOf(t Task, core id.Set) (Pending, bool) {
 		return result, false
 	}
 	result.Why, result.Facts, result.carrier = p.why, [2]string{p.asked, p.found}, about.Carry(p.subject)
-	result.Accepted, result.Excuse = p.status == waiting, p.excuse
+	result.Accepted, result.Blamed, result.Excuse = p.status == waiting, p.wait.blamed, p.excuse
 	result.RetryStart, result.TruncatedAt = v.optionalRetryStart(t), p.truncatedAt
 	return result, true
 }
@@ -124,9 +127,9 @@ func (v liveness) judge(t Task) progress {
 		return p
 	}
 	p.excuse = cmp.Or(p.excuse, v.damageToReplication(t))
-	if obstacle := v.obstacle(t); obstacle != "" {
+	if blamed, obstacle := v.obstacles(t); blamed != 0 {
 		p.why += "; " + obstacle
-		return p.waitingFor(lastingFault)
+		return p.waitingFor(wait{lastingFault, blamed | p.wait.blamed})
 	}
 	return p
 }

@@ -5,6 +5,7 @@ import (
 	"math/bits"
 	"slices"
 
+	"mirrorsim/checkers/internal/outage"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -17,6 +18,7 @@ func (l *Ledger) FoldMetadata(e *event.Event) {
 	if c == NoCluster {
 		return
 	}
+	outage.NoteServers(&l.servers, e, c)
 	switch e.Kind {
 	case event.TopicCreated:
 		l.foldTopicCreated(e, c)

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"mirrorsim/checkers/internal/account"
-	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/checkers/internal/processing"
 	"mirrorsim/model/event"
@@ -147,8 +146,7 @@ func (l *Ledger) damageToProcessor(t Task) string {
 	dependencies := []depend.Dependency{here.TransactionalID(t.client)}
 	parts, _ := l.partsOf(app, t.Cluster, t.Pt.ID)
 	for _, pt := range parts {
-		at := depend.At(t.Cluster, pt.ID)
-		dependencies = append(dependencies, at.Log(committed.Any), at.MirrorStates(), at.Offset(t.client))
+		dependencies = append(dependencies, depend.At(t.Cluster, pt.ID).Processing(t.client)...)
 	}
 	return l.DamageTo(dependencies...)
 }

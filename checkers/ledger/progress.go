@@ -27,10 +27,16 @@ const (
 	lastingFault                  // a faulty broker would block the work on Kafka too
 )
 
+// wait is a cause, and the brokers outside the core without whose faults it would not exist. The zero value is no wait.
+type wait struct {
+	cause  waitCause
+	blamed id.Set
+}
+
 // progress is the result of judging a task. The zero value says that it is done.
 type progress struct {
 	status status
-	cause  waitCause // set if and only if it is waiting
+	wait   wait // set if and only if it is waiting
 
 	subject about.Subject
 	why     string // continues a sentence that begins with the partition
@@ -46,10 +52,10 @@ func unfinished(subject about.Subject, why, asked, found string) progress {
 	return progress{status: pending, subject: subject, why: why, asked: asked, found: found}
 }
 
-// waitingFor returns p as a wait for cause. It returns p itself if p is done or there is no cause.
-func (p progress) waitingFor(cause waitCause) progress {
-	if p.status != done && cause != noCause {
-		p.status, p.cause = waiting, cause
+// waitingFor returns p as waiting for w. It returns p itself if p is done or w has no cause.
+func (p progress) waitingFor(w wait) progress {
+	if p.status != done && w.cause != noCause {
+		p.status, p.wait = waiting, w
 	}
 	return p
 }

@@ -1,33 +1,30 @@
 package ledger
 
 import (
-	"slices"
+	"mirrorsim/model/id"
 
 	"mirrorsim/model/record"
 )
 
 // This file has the waits that follow from the protocol's design (section 13 of docs/protocol.md).
 
-// protocolWait returns what keeps p from its desired state by design, or noCause.
-func (v liveness) protocolWait(p placed) waitCause {
-	if cause := v.alignmentWait(p); cause != noCause {
-		return cause
+// protocolWait returns what keeps p from its desired state by design, if anything does.
+func (v liveness) protocolWait(p placed) wait {
+	if w := v.alignmentWait(p); w.cause != noCause {
+		return w
 	}
-	if v.awaitsDeletion(p) {
-		return unconfirmedDeletion
-	}
-	return noCause
+	return v.deletionWait(p)
 }
 
-// alignmentWait returns what keeps p from aligning its log with its source by design, or noCause.
-func (v liveness) alignmentWait(p placed) waitCause {
+// alignmentWait returns what keeps p from aligning its log with its source by design, if anything does.
+func (v liveness) alignmentWait(p placed) wait {
 	switch {
 	case v.awaitsReplica(p):
-		return deadReplica
+		return wait{deadReplica, p.state().replicas &^ v.core}
 	case v.awaitsChain(p):
-		return lostUpstream
+		return wait{cause: lostUpstream}
 	}
-	return noCause
+	return wait{}
 }
 
 // awaitsReplica reports whether p waits for a replica outside the core. With support for unclean elections, PREPARING and ULE_RECOVERY
@@ -38,14 +35,21 @@ func (v liveness) awaitsReplica(p placed) bool {
 	return waits && v.ledger.UncleanSupport(p.pt, p.cluster) && cp.replicas&^v.core != 0
 }
 
-// awaitsDeletion reports whether the source lacks the partition and one of its brokers is down for good. A mirror believes that
-// only when every source broker has said so, because one may have stale metadata. There is nothing to mirror; the way out is a stop.
-func (v liveness) awaitsDeletion(p placed) bool {
+// deletionWait returns a wait if the source lacks the partition and one of its brokers is outside the core. A mirror believes that only
+// when every source broker has said so, because one may have stale metadata. There is nothing to mirror; the way out is a stop.
+func (v liveness) deletionWait(p placed) wait {
 	source := v.ledger.upstream(p.pt, p.cluster)
 	if source == NoCluster || p.pt.In[source].Registered || v.desired(p) == record.WantStopped {
-		return false
+		return wait{}
 	}
-	return slices.ContainsFunc(v.ledger.Parts, func(pt *Part) bool { return pt.In[source].replicas&^v.core != 0 })
+	var silent id.Set
+	for _, pt := range v.ledger.Parts {
+		silent |= pt.In[source].replicas &^ v.core
+	}
+	if silent == 0 {
+		return wait{}
+	}
+	return wait{unconfirmedDeletion, silent}
 }
 
 // awaitsChain reports whether the LME lookup of p waits for a lost cluster. To rule out a loop (D20), each cluster of the chain asks its
@@ -77,7 +81,7 @@ func (v liveness) onlyAStopEndsTransactions(p placed) bool {
 			return false
 		}
 		halted := l.failed(p.pt, link.cluster) || link.state().State == record.Paused
-		if halted || v.lost(source) || source == p.cluster || v.protocolWait(link) != noCause {
+		if halted || v.lost(source) || source == p.cluster || v.protocolWait(link).cause != noCause {
 			return true
 		}
 		link.cluster = source

@@ -48,6 +48,11 @@ type Verdict struct {
 	Count      uint64      // of violations
 	Violations []Violation // the first 16 that say something different
 	Why        string      // NotPromised: how the run went beyond the budget
+
+	// Suspended counts the checks that were not made, such as those whose time bound a fault has deferred. Occasions leaves them out.
+	Suspended uint64
+	// NotJudged is the reason for the first blind or suspended check. It is empty if there was none.
+	NotJudged string
 }
 
 // KeptViolations bounds the violations that are kept of one property; all are counted.

@@ -29,6 +29,9 @@ type HistoryReport struct {
 	Strict   bool     `json:"strict"`   // warnings make the verdict unknown
 	Warnings []string `json:"warnings"` // skipped events or checks, no records, or an excused property
 
+	// NotJudged lists the properties with a check that damage made blind, or that a fault suspended.
+	NotJudged []runner.ReportExcuse `json:"not_judged,omitempty"`
+
 	LossReport []runner.ReportRecord `json:"loss_report,omitempty"` // its records, without transactions and duplicates
 }
 
@@ -72,6 +75,9 @@ func (r *CheckedHistory) Report(file string) *HistoryReport {
 		}
 		if v.Status == checkers.NotPromised {
 			rep.NotPromised = append(rep.NotPromised, runner.ReportExcuse{Property: v.Property, Why: v.Why})
+		}
+		if v.NotJudged != "" {
+			rep.NotJudged = append(rep.NotJudged, runner.ReportExcuse{Property: v.Property, Why: v.NotJudged})
 		}
 	}
 	for _, u := range r.Unknown {

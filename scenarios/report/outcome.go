@@ -102,14 +102,15 @@ func (s *screen) write() {
 		s.writeTables()
 	}
 	s.writeResult()
-	if len(violated)+len(s.failures) == 0 {
-		caveats := s.caveats()
-		if !s.verbose {
-			caveats.NotExercised = nil // the verdict line counts them
-		}
-		for _, line := range caveats.PropertyLines() {
-			s.lines = append(s.lines, narrate.Wrap(line, "    ")...)
-		}
+	caveats := s.caveats()
+	if !s.verbose {
+		caveats.NotExercised, caveats.NotJudged = nil, nil // the verdict line counts the former
+	}
+	if len(violated)+len(s.failures) > 0 {
+		caveats = &runner.Caveats{NotJudged: caveats.NotJudged}
+	}
+	for _, line := range caveats.PropertyLines() {
+		s.lines = append(s.lines, narrate.Wrap(line, "    ")...)
 	}
 	s.say(s.verdictLine())
 }

@@ -17,6 +17,9 @@ type Caveats struct {
 	NotExercised []string       `json:"not_exercised"`          // the properties that no run exercised
 	OutOfScope   []int          `json:"out_of_scope,omitempty"` // the lines of the checks that do not apply to the protocol
 
+	// NotJudged has the properties with a check that damage made blind or that a fault suspended in any run, with the first reason.
+	NotJudged []ReportExcuse `json:"not_judged,omitempty"`
+
 	// ReachedBound describes the first run that reached the bound on its work.
 	ReachedBound string `json:"reached_bound,omitempty"`
 
@@ -63,10 +66,35 @@ func (c *Caveats) Add(r *Result, seed *uint64) {
 		if v.Status != checkers.NotExercised {
 			c.NotExercised = slices.DeleteFunc(c.NotExercised, func(id string) bool { return id == v.Property })
 		}
-		if v.Status == checkers.NotPromised && !slices.ContainsFunc(c.Excused, func(x ReportExcuse) bool { return x.Property == v.Property }) {
-			c.Excused = append(c.Excused, ReportExcuse{v.Property, v.Why})
+		if v.Status == checkers.NotPromised {
+			c.Excused = withReason(c.Excused, v.Property, v.Why)
+		}
+		if v.NotJudged != "" {
+			c.NotJudged = withReason(c.NotJudged, v.Property, v.NotJudged)
 		}
 	}
+}
+
+// withReason adds a property to a list, unless it has a reason there already.
+func withReason(list []ReportExcuse, property, why string) []ReportExcuse {
+	if slices.ContainsFunc(list, func(x ReportExcuse) bool { return x.Property == property }) {
+		return list
+	}
+	return append(list, ReportExcuse{property, why})
+}
+
+// linesByReason returns one line for each reason in a list. layout gets the properties and the reason.
+func linesByReason(list []ReportExcuse, layout string) (lines []string) {
+	properties := map[string][]string{}
+	for _, x := range list {
+		properties[x.Why] = append(properties[x.Why], x.Property)
+	}
+	for _, x := range list {
+		if ids := properties[x.Why]; ids[0] == x.Property {
+			lines = append(lines, fmt.Sprintf(layout, strings.Join(ids, ", "), x.Why))
+		}
+	}
+	return lines
 }
 
 // withdrawWarnings removes the warnings about statements that have been ineffective so far, and were effective in r.
@@ -86,8 +114,9 @@ func (c *Caveats) addStanding(w Warning) {
 	}
 }
 
-// PropertyLines returns a line for each reason to excuse properties, then one each for the checks that were out of scope and the
-// properties that were not exercised. If a leader under test has hung, or a run has reached the bound, it describes that instead.
+// PropertyLines returns a line for each reason to excuse properties or to skip checks, then one each for the checks that were out of
+// scope and the properties that were not exercised. If a leader under test has hung, or a run has reached the bound, it describes that
+// instead.
 func (c *Caveats) PropertyLines() (lines []string) {
 	if c.hang != "" {
 		return strings.Split("Inconclusive: "+strings.ReplaceAll(c.hang, "\n", "\n    "), "\n")
@@ -95,15 +124,8 @@ func (c *Caveats) PropertyLines() (lines []string) {
 	if c.ReachedBound != "" {
 		return []string{"Not checked to the end: " + c.ReachedBound}
 	}
-	excused := map[string][]string{}
-	for _, x := range c.Excused {
-		excused[x.Why] = append(excused[x.Why], x.Property)
-	}
-	for _, x := range c.Excused {
-		if ids := excused[x.Why]; ids[0] == x.Property {
-			lines = append(lines, "Excused "+strings.Join(ids, ", ")+" (outside the fault model): "+x.Why)
-		}
-	}
+	lines = slices.Concat(linesByReason(c.Excused, "Excused %s (outside the fault model): %s"),
+		linesByReason(c.NotJudged, "Some checks of %s were not judged: %s"))
 	if len(c.OutOfScope) > 0 {
 		numbers := strings.ReplaceAll(strings.Trim(fmt.Sprint(c.OutOfScope), "[]"), " ", ", ")
 		lines = append(lines, "Scenario lines that apply only to other revisions or options: "+numbers)

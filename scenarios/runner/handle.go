@@ -14,6 +14,7 @@ import (
 	"mirrorsim/scenarios/runner/internal/effect"
 	"mirrorsim/scenarios/runner/internal/env"
 	"mirrorsim/scenarios/runner/internal/filter"
+	"mirrorsim/scenarios/runner/internal/live"
 	"mirrorsim/scenarios/runner/internal/loss"
 	"mirrorsim/scenarios/runner/internal/situation"
 	"mirrorsim/scenarios/runner/internal/strike"
@@ -161,14 +162,20 @@ func (h handle) BeginPhase(kept id.Set) {
 	h.r.watchToChange().cover.Over = true
 }
 
-func (h handle) JudgePhase(core id.Set, within id.Duration) {
+func (h handle) JudgePhase(core id.Set, within id.Duration, remarks []string) {
 	r := h.r
-	waits := r.Waits()
+	waits := append(r.Waits(), remarks...)
 	r.watchToChange().suite.JudgeLive(core, within, waits)
 	if r.Options.History != nil {
 		r.Options.History.Live(r.World.Now(), core, within, waits)
 	}
 	r.Result.Accepted = r.Suite().Accepted()
+}
+
+func (h handle) Rehearse(try func(live.Run)) {
+	f := h.r.inFork(func(f *Execution) { try(handle{f}) })
+	h.r.meter.ChargeFork(&f.meter)
+	h.r.endWithBreachOf(f)
 }
 
 func (h handle) StopClock() { h.r.watchToChange().clock.Stop() }

@@ -100,24 +100,35 @@ func (r *Execution) askOutage(subject, answers, odds uint32) uint32 {
 
 // tryInFork runs an outage in a fork, and ends the run with it if it fails. It returns the fork, or nil if the run cannot have one.
 func (r *Execution) tryInFork(outage func(*Execution)) (fork *Execution) {
-	own := r.watchToChange()
-	if r.FaultsEnd || own.cover.Over || len(r.ViolatedProperties()) > 0 || !r.meter.MayFork(r.World.Now()) {
+	if r.FaultsEnd || r.watch().cover.Over || len(r.ViolatedProperties()) > 0 || !r.meter.MayFork(r.World.Now()) {
 		return nil
 	}
-	f := r.Fork(nil)
-	outage(f)
-	r.Result.Stopped = f.Result.Stopped
-	own.holders.Store(0) // the fork has its own copy by now, and this run keeps its listeners
+	f := r.inFork(outage)
 	if len(f.ViolatedProperties()) > 0 || f.Result.ReachedBound {
 		outage(r)
 	} else {
 		r.meter.ChargeFork(&f.meter)
 	}
-	if b := f.watch().breach; b != nil && !r.failed() { // a hang is not tried again, and a crash need not recur
+	r.endWithBreachOf(f)
+	return f
+}
+
+// inFork calls try with a fork of the run, and returns that fork. try must change the fork's watch.
+func (r *Execution) inFork(try func(*Execution)) *Execution {
+	own := r.watchToChange()
+	f := r.Fork(nil)
+	try(f)
+	r.Result.Stopped = f.Result.Stopped
+	own.holders.Store(0) // the fork has its own copy by now, and this run keeps its listeners
+	return f
+}
+
+// endWithBreachOf ends the run if a leader under test has ended its fork. A hang is not tried again, and a crash need not recur.
+func (r *Execution) endWithBreachOf(fork *Execution) {
+	if b := fork.watch().breach; b != nil && !r.failed() {
 		r.World.EndWith(b.node, b.Breach)
 		r.At.Phase = Finished
 	}
-	return f
 }
 
 // tryLasting tries the lasting fault of an answer, and counts it if it was still in force when the fork was judged.

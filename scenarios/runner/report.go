@@ -49,6 +49,9 @@ type Report struct {
 	NotExercised []string  `json:"not_exercised"`          // includes the liveness properties of a run without a liveness phase
 	OutOfScope   []int     `json:"out_of_scope,omitempty"` // the lines of the checks that do not apply to the protocol
 
+	// NotJudged lists the properties with a check that damage made blind, or that a fault suspended.
+	NotJudged []ReportExcuse `json:"not_judged,omitempty"`
+
 	CutShort   string `json:"cut_short,omitempty"`  // why the run ended before its scenario did
 	Unanswered []int  `json:"unanswered,omitempty"` // the steps that had no response yet when the run ended
 
@@ -176,7 +179,7 @@ func (r *Result) Report(name string, d *Design, seed *uint64) *Report {
 	c := r.Caveats()
 	rep.LeaderHang = c.hang
 	rep.Warnings, rep.NotPromised, rep.NotExercised, rep.OutOfScope = c.Warnings, c.Excused, c.NotExercised, c.OutOfScope
-	rep.Accepted = append(rep.Accepted, r.Accepted...)
+	rep.Accepted, rep.NotJudged = append(rep.Accepted, r.Accepted...), c.NotJudged
 	if r.Ledger != nil {
 		rep.LossReport, rep.Result = ReportRecords(r.Ledger), r.Table()
 	}

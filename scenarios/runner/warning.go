@@ -32,7 +32,7 @@ const (
 	MemberRejoined   WarningKind = review.MemberRejoined   // a group has moved, and its old member is active on the old source
 	AvoidableLoss    WarningKind = review.AvoidableLoss    // an allowance or a bound accepts more than the lag of a running mirror
 	NotModelled      WarningKind = review.NotModelled      // real brokers would refuse or ignore a step that works in the model
-	EndsUnwritable   WarningKind = review.EndsUnwritable   // `expect no-loss` covers a topic that ends unwritable in production, or mid-stop
+	EndsUnwritable   WarningKind = review.EndsUnwritable   // a topic ends unwritable or mid-stop under `expect no-loss`, or in a mirror loop
 
 	// HangingTransaction says that a run without a liveness phase ends with a transaction that no coordinator will end.
 	HangingTransaction WarningKind = review.HangingTransaction

@@ -55,6 +55,9 @@ type SweepReport struct {
 	Findings     []SweepFinding `json:"findings,omitempty"`      // with it: those findings, by harm and then by frequency
 	BlindPercent *float64       `json:"blind_percent,omitempty"` // the properties' blind checks, of all checks; absent in older reports
 	Hang         string         `json:"hang,omitempty"`          // how a leader under test first failed to answer, and in which run
+	// PartlyJudged counts the runs with a check that was excused, blind or suspended, or with an accepted wait. It is absent if an older
+	// version has done some of the runs.
+	PartlyJudged *int `json:"partly_judged,omitempty"`
 	// Unconfirmed counts those of the Known runs that need the fix of a finding without showing its mechanism. It is absent without
 	// AllowKnown, and if an older version has done some of the runs.
 	Unconfirmed *int `json:"unconfirmed,omitempty"`
@@ -157,7 +160,8 @@ func newSweepReport(o *SweepOptions) *SweepReport {
 	r := &SweepReport{Schema: reportSchema, Version: runner.Version, Faults: o.Level.String(), SeedStart: o.Start,
 		Count: o.Count, Short: []string{}, Arms: []*SweepArm{}, Failures: []*SweepFailure{}, designs: o.Designs, level: o.Level,
 		reached: newReached(), invariants: o.Invariants, Shard: o.Shard, DurationSeconds: o.Duration.Seconds(),
-		ShrinkRuns: max(o.Shrink, 0), Doom: o.Doom, FaultsEnd: o.FaultsEnd, AllowKnown: o.AllowKnown, BlindPercent: new(0.0)}
+		ShrinkRuns: max(o.Shrink, 0), Doom: o.Doom, FaultsEnd: o.FaultsEnd, AllowKnown: o.AllowKnown, BlindPercent: new(0.0),
+		PartlyJudged: new(0)}
 	for _, d := range o.Designs {
 		r.Protocols = append(r.Protocols, d.Report())
 	}
@@ -208,6 +212,9 @@ func (r *SweepReport) add(x *swept) {
 	default:
 		r.Holds++
 	}
+	if r.PartlyJudged != nil && isPartlyJudged(x.result) {
+		*r.PartlyJudged++
+	}
 	if x.result.Hung() && r.Hang == "" {
 		r.Hang = r.describeHang(x)
 	}
@@ -246,6 +253,11 @@ func (r *SweepReport) add(x *swept) {
 	if r.LeaderTally != nil {
 		r.LeaderTally.Add(x.result, x.known, cmp.Or(r.reproduce(x.design, x.seed, ""), fmt.Sprint("in Go, with seed ", x.seed)))
 	}
+}
+
+// isPartlyJudged reports whether a fault has waived or suspended a check of the run.
+func isPartlyJudged(r *runner.Result) bool {
+	return len(r.Accepted) > 0 || slices.ContainsFunc(r.Verdicts, func(v checkers.Verdict) bool { return v.NotJudged != "" || v.Why != "" })
 }
 
 // ofRun returns the verdict of one run as a summand.

@@ -20,11 +20,7 @@ func (r *SweepReport) absorb(o *SweepReport) {
 	r.Hang = cmp.Or(r.Hang, o.Hang)
 	r.NotPromised += o.NotPromised
 	r.Known += o.Known
-	if r.Unconfirmed != nil && o.Unconfirmed != nil {
-		r.Unconfirmed = new(*r.Unconfirmed + *o.Unconfirmed)
-	} else {
-		r.Unconfirmed = nil
-	}
+	r.Unconfirmed, r.PartlyJudged = sumRecorded(r.Unconfirmed, o.Unconfirmed), sumRecorded(r.PartlyJudged, o.PartlyJudged)
 	r.addFindings(o.Findings...)
 	if r.LeaderTally != nil && o.LeaderTally != nil {
 		r.LeaderTally.Merge(*o.LeaderTally)
@@ -41,6 +37,14 @@ func (r *SweepReport) absorb(o *SweepReport) {
 	r.Reach = sumBy(r.Reach, o.Reach, func(s SweepReach) string { return s.ID }, sumReach)
 	r.Failures = sumBy(r.Failures, o.Failures, r.causeOf, sumFailures)
 	slices.SortFunc(r.Failures, func(a, b *SweepFailure) int { return cmp.Compare(a.Examples[0], b.Examples[0]) })
+}
+
+// sumRecorded adds two counts. The sum is nil if an older version has not recorded one of them.
+func sumRecorded(a, b *int) *int {
+	if a == nil || b == nil {
+		return nil
+	}
+	return new(*a + *b)
 }
 
 // noteUnknown keeps the lowest seed of an inconclusive run. seed is nil if there is none.

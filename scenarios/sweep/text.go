@@ -422,13 +422,19 @@ func (r *SweepReport) undecidedProperties() []string {
 	return ids
 }
 
-// blindShare is the short form of blindChecks. It is empty if the share rounds to zero or was not recorded.
+// blindShare gives the share of the runs that were judged only in part, and that of the checks which damage made blind. It is empty if
+// there were none, or if that was not recorded.
 func (r *SweepReport) blindShare() string {
-	if r.BlindPercent == nil || *r.BlindPercent < 0.005 {
-		return ""
+	var text string
+	if r.PartlyJudged != nil && *r.PartlyJudged > 0 {
+		text = fmt.Sprintf("In %d of %d runs (%.1f%%), a fault excused or suspended a check, or caused an accepted wait.\n",
+			*r.PartlyJudged, r.Runs, float64(*r.PartlyJudged)*100/float64(r.Runs))
 	}
-	return fmt.Sprintf("%.2f%% of the checks could not be judged, because a fault such as an unclean election had changed the log.\n",
-		*r.BlindPercent)
+	if r.BlindPercent != nil && *r.BlindPercent >= 0.005 {
+		text += fmt.Sprintf("%.2f%% of the checks could not be judged, because a fault such as an unclean election had changed the log.\n",
+			*r.BlindPercent)
+	}
+	return text
 }
 
 // propertyCounts leads with the violations, so that properties which the runs never reached do not read as failures.

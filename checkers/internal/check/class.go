@@ -14,16 +14,18 @@ import (
 // excuses a violation only if the check depends on the damaged batch, and the damage could reach it before the observation.
 //
 //   - A structural check compares logs as they are, and depends on nothing. It may call the Reporter directly.
-//   - A per-record check depends on its batches, on the transactional ids that wrote them, and on their partition's mirror state.
-//   - A derived check infers from the past what must be so now. It depends on its partition's log and mirror state, and on the keys of
-//     other internal topics that it names.
-//   - A check of stored state depends only on the keys that it names.
+//   - A per-record check depends on its batches, on the transactional ids that wrote them, and on the mirror state that their partition
+//     has had since they were committed.
+//   - A derived check infers from an earlier event what must be so now. It depends on its partition's log and mirror state since that
+//     event, and on the batches and keys that it names. Earlier damage is part of its input.
+//   - A check of stored state depends only on the batches and keys that it names.
 
 // Class reports the outcome of a check.
 type Class struct {
 	reporter *Reporter
 	derived  bool
 	excuse   string
+	deferred string // the reason why its time bound has not passed yet; see Bounded
 }
 
 // Structural starts a check that nothing excuses.
@@ -34,30 +36,50 @@ func Limit(r *Reporter, why string) Class { return Class{reporter: r, excuse: wh
 
 // PerRecord starts a check that concerns only the batches that evidence selects.
 func PerRecord(r *Reporter, l *ledger.Ledger, at depend.Place, evidence committed.Evidence, more ...depend.Dependency) Class {
-	own := l.DamageTo(at.Log(evidence), at.MirrorStates(), at.Writers(evidence))
+	var since uint64
+	if pt := l.Seek(at.Partition); pt != nil {
+		since = committed.FirstCommit(&pt.In[at.Cluster].History, evidence)
+	}
+	own := l.DamageTo(at.Log(evidence), depend.Since(at.MirrorStates(), since), at.Writers(evidence))
 	return Class{reporter: r, excuse: cmp.Or(own, l.DamageTo(more...))}
 }
 
-// Derived starts a check that relies on the whole history of a partition.
-func Derived(r *Reporter, l *ledger.Ledger, at depend.Place, more ...depend.Dependency) Class {
-	own := l.DamageTo(at.Log(committed.Any), at.MirrorStates())
+// Derived starts a check of an operation that began at an event, and relies on all that has happened to a partition since.
+func Derived(r *Reporter, l *ledger.Ledger, at depend.Place, began uint64, more ...depend.Dependency) Class {
+	own := l.DamageTo(depend.Since(at.Log(committed.Any), began), depend.Since(at.MirrorStates(), began))
 	return Class{reporter: r, derived: true, excuse: cmp.Or(own, l.DamageTo(more...))}
 }
 
-// Stored starts a check that relies on what coordinators have stored, and on no partition's log.
+// Stored starts a check that relies only on its dependencies.
 func Stored(r *Reporter, l *ledger.Ledger, dependencies ...depend.Dependency) Class {
 	return Class{reporter: r, derived: true, excuse: l.DamageTo(dependencies...)}
 }
 
 // Exercised counts the check, and whether damage has made it blind.
 func (c Class) Exercised(p property.ID) {
+	if c.deferred != "" {
+		return
+	}
 	c.reporter.Exercised(p)
 	if c.derived && c.excuse != "" {
-		c.reporter.rows[p].blind++
+		x := &c.reporter.rows[p]
+		x.blind++
+		x.notJudged = cmp.Or(x.notJudged, c.excuse)
 	}
 }
 
 // Violated reports a failure of the check.
 func (c Class) Violated(p property.ID, v property.Violation) {
+	if c.deferred != "" {
+		Suspend(c.reporter, p, c.deferred)
+		return
+	}
 	c.reporter.violatedUnless(c.excuse, p, v)
+}
+
+// Suspend records that a check of p was not made, and why.
+func Suspend(r *Reporter, p property.ID, why string) {
+	x := &r.rows[p]
+	x.suspended++
+	x.notJudged = cmp.Or(x.notJudged, why)
 }

@@ -29,9 +29,10 @@
 // Call Exercised whenever the check could have failed: a property without such a call is reported as not exercised. Each check states
 // its class, which decides whether damage outside the fault model excuses a violation: [Structural], [PerRecord], [Derived], [Stored] or
 // [Limit]. Choose Structural if the check must hold whatever was lost, PerRecord if it is about one record, and Stored if it is about a
-// coordinator's state. Choose Derived only if it infers from the past what must hold now, because any damage to its partition excuses it.
-// If the check depends on a group's offset or on a transaction, name that key with package depend. If it judges an earlier
-// observation, name that event with [depend.Place.AsOf], so that later damage excuses nothing. A violation has its property's harm,
+// coordinator's state. Choose Derived if it infers from an earlier event what must hold now. Any damage to its partition since that event
+// excuses it, so name the latest one that is right. If the check depends on a group's offset or on a transaction, name that key with
+// package depend. If it judges an earlier observation, name that event with [depend.Place.AsOf], so that later damage excuses nothing.
+// [Class.Bounded] adds a time bound, which only the faults of its [Work] suspend. A violation has its property's harm,
 // unless [WithHarm] states another.
 //
 // Make each violation from an [about.Subject], which starts with the symptom. Add the brokers, the client and the batch that it concerns:

@@ -18,6 +18,8 @@ type Reporter struct {
 type row struct {
 	occasions, violated, excused uint64 // violated: without an excuse
 	blind                        uint64 // occasions on which damage would have excused a derived check
+	suspended                    uint64 // checks that were not made
+	notJudged                    string // the reason for the first blind or suspended check
 	detected                     uint64 // the event after which a violation first counted; 0 if none did
 	kept                         []property.Violation
 	excuses                      []property.Violation // kept ones that were excused

@@ -57,7 +57,7 @@ func (r *Tally) Clone() Tally {
 func (r *Tally) Verdict(p property.ID, finished bool) property.Verdict {
 	x := &r.rows[p]
 	v := property.Verdict{Property: p.String(), Occasions: max(x.occasions, x.violated+x.excused), Count: x.violated, Violations: x.kept,
-		Why: x.why, Blind: x.blind}
+		Why: x.why, Blind: x.blind, Suspended: x.suspended, NotJudged: x.notJudged}
 	switch {
 	case x.violated > 0 && !x.all:
 		v.Status = property.Violated

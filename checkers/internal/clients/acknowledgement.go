@@ -130,9 +130,9 @@ func reportDuplicate(l *ledger.Ledger, pt *ledger.Part, x *ledger.Entry, b *reco
 
 // produceCheck starts a check of the response to a producer. A coordinator that has lost the producer's state can give out an epoch
 // twice, and a leader then takes a new batch for the retry of an old one.
-func produceCheck(r *check.Reporter, l *ledger.Ledger, result typed.ProduceReturned, producer id.Node) check.Class {
+func produceCheck(r *check.Reporter, l *ledger.Ledger, o *ledger.Op, result typed.ProduceReturned) check.Class {
 	at := depend.At(result.Cluster, result.Partition)
-	return check.Derived(r, l, at, at.TransactionalID(producer))
+	return check.Derived(r, l, at, o.Called, at.TransactionalID(o.Client), at.Log(committed.ProducerState(o.Producer)))
 }
 
 // acknowledged starts the subject of a violation by the response to a producer.
@@ -141,7 +141,7 @@ func acknowledged(l *ledger.Ledger, pt *ledger.Part, result typed.ProduceReturne
 }
 
 func checkAckOffset(l *ledger.Ledger, pt *ledger.Part, o *ledger.Op, result typed.ProduceReturned, e *event.Event, r *check.Reporter) {
-	class := produceCheck(r, l, result, e.Node)
+	class := produceCheck(r, l, o, result)
 	class.Exercised(property.AckOffset)
 	if o.Floor > result.BaseOffset {
 		subject := acknowledged(l, pt, result, e.Node).On(result.Broker)
@@ -183,7 +183,7 @@ func checkAckOrder(l *ledger.Ledger, pt *ledger.Part, o *ledger.Op, result typed
 	if !check.AwaitsISR(o) || o.Era != cp.Era || cp.Mirrored {
 		return
 	}
-	class := produceCheck(r, l, result, e.Node)
+	class := produceCheck(r, l, o, result)
 	class.Exercised(property.LinearizableLog)
 	if result.BaseOffset >= o.Order {
 		return
@@ -209,7 +209,7 @@ func checkFresh(l *ledger.Ledger, pt *ledger.Part, o *ledger.Op, result typed.Pr
 		if !awaitsResponse(o) {
 			return
 		}
-		produceCheck(r, l, result, e.Node).Exercised(property.FreshProducer)
+		produceCheck(r, l, o, result).Exercised(property.FreshProducer)
 		if b, _ := o.StoredAt(result.BaseOffset, nil); b != nil && result.BaseOffset > o.Fresh {
 			return
 		}
@@ -228,7 +228,7 @@ func checkFresh(l *ledger.Ledger, pt *ledger.Part, o *ledger.Op, result typed.Pr
 	}
 	start := "producer " + ledger.Num(o.Producer) + " started at sequence 0 after the reset marker at offset " + ledger.Num(o.Fresh) + " of " +
 		subject.Where()
-	produceCheck(r, l, result, e.Node).Violated(property.FreshProducer,
+	produceCheck(r, l, o, result).Violated(property.FreshProducer,
 		check.WithHarm(harm, subject.Complaint(start+", but "+what, start, what, o.Called, e)))
 }
 

@@ -52,7 +52,8 @@ func (coordinatorsChecker) Observe(l *ledger.Ledger, e *event.Event, r *check.Re
 			if data, why := unmarked(l, l.Cluster(e.Node), before); data != nil {
 				at := depend.At(l.Cluster(e.Node), data.ID)
 				v := complaint(check.Partition(l, symptom.UnfinishedTransaction, data, at.Cluster).Client(t.Client), describeTransaction(t), why)
-				check.Derived(r, l, at, at.TransactionalID(t.Client)).Violated(property.TransactionIsolation, v)
+				class := check.PerRecord(r, l, at, committed.ProducerState(before.ProducerID), at.TransactionalID(t.Client))
+				class.Violated(property.TransactionIsolation, v)
 			}
 		}
 	}

@@ -5,7 +5,6 @@ import (
 
 	"mirrorsim/checkers/internal/about"
 	"mirrorsim/checkers/internal/check"
-	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
@@ -43,7 +42,7 @@ func judgeStay(l *ledger.Ledger, stay *ledger.ProcessorStay, e *event.Event, r *
 	var dependencies []depend.Dependency
 	for _, p := range stay.Partitions {
 		at := depend.At(stay.Cluster, p)
-		dependencies = append(dependencies, at.Log(committed.Any), at.MirrorStates(), at.Offset(stay.Client))
+		dependencies = append(dependencies, at.Processing(stay.Client)...)
 	}
 	at := depend.At(stay.Cluster, stay.Partitions[0])
 	class := check.Stored(r, l, append(dependencies, at.Membership(stay.Client), at.TransactionalID(stay.Client))...)

@@ -38,6 +38,27 @@ func FaultBetween(h *History, since, until uint64, evidence Evidence) string {
 	return ""
 }
 
+// LastingFault is like FaultBetween, but also counts earlier damage to a batch for which restored reports false. restored gets the batch
+// and the event of its damage.
+func LastingFault(h *History, since, until uint64, evidence Evidence, restored func(*record.Batch, uint64) bool) string {
+	for _, d := range slices.Backward(h.damage[:DamagedBy(h, until)]) {
+		if evidence(d.batch) && (d.index > since || !restored(d.batch, d.index)) {
+			return d.why
+		}
+	}
+	return ""
+}
+
+// FirstCommit returns the earliest event that committed a selected batch, or 0 if the history has none.
+func FirstCommit(h *History, evidence Evidence) (index uint64) {
+	for _, b := range h.Batches {
+		if b.Committed > 0 && (index == 0 || b.Committed < index) && evidence(b.Batch) {
+			index = b.Committed
+		}
+	}
+	return index
+}
+
 // DamagedBy returns the number of damaged batches up to and including the event until.
 func DamagedBy(h *History, until uint64) int {
 	return sort.Search(len(h.damage), func(i int) bool { return h.damage[i].index > until })
@@ -63,7 +84,30 @@ func Record(key, value uint64) Evidence {
 // again. Neither another record at that offset, nor a retry of r at another one, explains the loss of r.
 func RecordAt(offset int64, r record.Record) Evidence {
 	holds, covers := Record(r.Key, r.Value), Offsets(offset, offset)
-	return func(x *record.Batch) bool { return covers(x) && (holds(x) || x.IsData() && len(x.Records) == 0) }
+	return func(x *record.Batch) bool { return covers(x) && (holds(x) || ReusedOffsets(x)) }
+}
+
+// ReusedOffsets selects the stand-ins for deleted batches whose offsets a fault has put to use again.
+func ReusedOffsets(b *record.Batch) bool { return b.IsData() && len(b.Records) == 0 }
+
+// Either selects the batches that one of the alternatives selects.
+func Either(alternatives ...Evidence) Evidence {
+	return func(x *record.Batch) bool {
+		return slices.ContainsFunc(alternatives, func(selects Evidence) bool { return selects(x) })
+	}
+}
+
+// ProducerState selects what a log's state of one producer is built from: its batches and markers, the reset markers, and the deleted
+// batches whose offsets are in use again. A producer without an id has no batches among them.
+func ProducerState(producerID int64) Evidence {
+	return func(x *record.Batch) bool {
+		return x.HasProducer() && x.ProducerID == producerID || x.Control == record.MirrorPidReset || ReusedOffsets(x)
+	}
+}
+
+// Transactions is like ProducerState for every transactional producer.
+func Transactions(x *record.Batch) bool {
+	return x.Transactional || x.Control == record.MirrorPidReset || ReusedOffsets(x)
 }
 
 // Producer selects the batches and markers of a producer.

@@ -48,6 +48,20 @@ func AsOf(d Dependency, index uint64) Dependency {
 	return d
 }
 
+// Since returns d as the input of an operation that began at an event. Earlier damage to a log is part of that input, and does not count.
+// Earlier damage to a mirror state or a group's offset counts unless that key had been stored again by then, because a node notices such
+// a loss only when it next reads the key. A lost transaction state always counts, because its transaction may stay open.
+func Since(d Dependency, began uint64) Dependency {
+	d.selector.Began = began
+	return d
+}
+
+// SinceFirstRead is like Since, from the first event at which a consumer or its group had anything to do with any partition.
+func SinceFirstRead(d Dependency, consumer id.Node) Dependency {
+	d.selector.Reader, d.selector.SinceReader = consumer, true
+	return d
+}
+
 // SeenFrom returns d as it is seen through the copy of a partition at p. Damage to d counts only if it can have reached p.
 func SeenFrom(d Dependency, p Place) Dependency {
 	d.selector.Only, d.selector.Upstream = 1<<d.selector.Cluster, true
@@ -61,6 +75,10 @@ type Selector struct {
 	Kind     Kind
 	Upstream bool   // the data on the upstream clusters counts too
 	Only     uint64 // if not 0, the bit set of the clusters whose data counts
+
+	Began       uint64  // see Since
+	SinceReader bool    // Began is the first event of Reader
+	Reader      id.Node // see SinceFirstRead
 
 	Batches    committed.Evidence // of OnLog and OnWriters
 	Mirror     id.Mirror          // of OnMirrorState; 0 for every mirror
@@ -110,6 +128,11 @@ func (p Place) Offset(group id.Node) Dependency {
 // Membership is the generation and the member of a group on this cluster.
 func (p Place) Membership(group id.Node) Dependency {
 	return Dependency{Selector{Place: p, Kind: OnMembership, Client: group}}
+}
+
+// Processing is what a processor needs of one of its inputs or outputs: the log and the mirror state since it first ran, and its offset.
+func (p Place) Processing(processor id.Node) []Dependency {
+	return []Dependency{SinceFirstRead(p.Log(committed.Any), processor), SinceFirstRead(p.MirrorStates(), processor), p.Offset(processor)}
 }
 
 // HasCluster reports whether d includes data on cluster c, provided that the data can reach the cluster of d.

@@ -9,6 +9,9 @@
 // Damage counts only if it came before the observation. That is the present event, unless a check that is evaluated later names an earlier
 // one with [Place.AsOf] and [AsOf].
 //
+// A check of an operation names the event at which it began, with [Since] or [SinceFirstRead]. Earlier damage to a log is then part of its
+// input. So is the loss of a mirror state or a group's offset that had been stored again by then.
+//
 // Most dependencies include the upstream clusters. Damage there counts only if this cluster mirrored the partition from there between the
 // damage and the observation. In a chain, each mirror must have run at or after the time at which the damage could reach its source. A
 // partition is mirrored from the request to start until it is STOPPED or deleted, even while it is paused or has failed. Damage on an old
@@ -22,10 +25,10 @@
 // Each check has a class, which decides the damage that excuses it:
 //
 //   - A structural check, such as log-matching or mirror-prefix, compares logs as they are. Nothing excuses it.
-//   - A per-record check, such as durability or client-records, is excused by damage to that record, to its partition's mirror state,
-//     or to the state of the transactional id that wrote it.
-//   - A derived check, such as position-durable or group-offset, infers from the past what must hold now. It is excused by damage to
-//     the partition's log or mirror state, or to a key in the next list.
+//   - A per-record check, such as durability or client-records, is excused by damage to that record, to its partition's mirror state
+//     since it was committed, or to the state of the transactional id that wrote it.
+//   - A derived check, such as position-durable or ack-offset, infers from an earlier event what must hold now. It is excused by damage
+//     to the partition's log or mirror state since that event, to the batches of its own producer, or to a key in the next list.
 //   - A check of stored state, such as legal-state or reaches-desired, is excused by damage to the keys that it compares.
 //
 // A comparison of two clusters depends on both. In an internal topic, the damaged key must match too:

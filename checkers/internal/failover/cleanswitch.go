@@ -7,6 +7,7 @@ import (
 
 	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/checkers/internal/fact"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
@@ -68,10 +69,10 @@ func (x *cleanSwitch) checkComplete(f *fact.Head, r *check.Reporter) {
 	if own == nil || log == nil {
 		return
 	}
-	class := check.Derived(r, l, f.Place())
-	class.Exercised(property.CleanSwitch)
-	report := func(s symptom.Symptom, b *record.Batch, lacks string) {
+	check.Derived(r, l, f.Place(), x.index).Exercised(property.CleanSwitch)
+	report := func(s symptom.Symptom, b *record.Batch, lacks string, others ...committed.Evidence) {
 		subject := f.Subject(s).ComparedWith(x.source).On(check.StandingBroker(l, f.Part, f.Cluster), check.StandingBroker(l, f.Part, x.source))
+		class := check.Derived(r, l, f.Place(), x.index, f.Place().Log(committed.Either(append(others, committed.Is(b))...)))
 		claim := fmt.Sprintf("the failover to %s began with no lag at offset %d and %s has %s",
 			f, x.end, check.StandingReplica(l, f.Part, x.source), ledger.Contents(b))
 		class.Violated(property.CleanSwitch, f.Violation(subject.Batch(b), x.index, claim, check.StandingReplica(l, f.Part, f.Cluster)+" "+lacks))
@@ -87,9 +88,9 @@ func (x *cleanSwitch) checkComplete(f *fact.Head, r *check.Reporter) {
 			report(symptom.HighLogStart, b.Batch, fmt.Sprintf("starts at offset %d and never copied that batch", own.Start))
 		}
 	}
-	if b, offset, found := leftOut(l, own, log, x.end); found {
+	if b, offset, key, found := leftOut(l, own, log, x.end); found {
 		const gap = "has a gap at offset %d, where compaction removed it in favour of a record that the source no longer has"
-		report(symptom.CompactedKey, b, fmt.Sprintf(gap, offset))
+		report(symptom.CompactedKey, b, fmt.Sprintf(gap, offset), committed.Supersedes(key, offset))
 	}
 }
 
@@ -110,7 +111,7 @@ func (x *cleanSwitch) failback(f fact.Fact, promoted fact.At, r *check.Reporter)
 	if !x.stopped || x.source != h.Cluster || promoted.ForgottenEnd >= max(x.end, 1) { // the operator has deleted the mirror, and so its LME
 		return
 	}
-	class := check.Derived(r, h.Ledger, h.Place())
+	class := check.Derived(r, h.Ledger, h.Place(), x.index, depend.Since(promoted.Place().MirrorStates(), x.index))
 	t, truncated := f.(*fact.Truncated)
 	if !truncated {
 		class.Exercised(property.CleanSwitch)

@@ -6,6 +6,8 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/internal/check"
+	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/checkers/internal/fact"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
@@ -73,7 +75,7 @@ func (x *exactCut) checkLookup(f *fact.LookedUp, r *check.Reporter) {
 	if f.Failed || !l.Topology.PositionEpoch && !l.Topology.PositionOffset {
 		return
 	}
-	class := check.Stored(r, l, f.Place().MirrorStates())
+	class := check.Stored(r, l, depend.Since(f.Place().MirrorStates(), f.Index))
 	switch class.Exercised(property.ExactCut); {
 	case f.Found:
 	case !f.Stored.Known && !x.localLME && !f.Local:
@@ -161,7 +163,7 @@ func (x *exactCut) reportRemoved(f *fact.Head, harm property.Harm, r *check.Repo
 		if g.gap < 0 { // the truncation was wrong when it happened, whereas a gap is a fact about the present log
 			at = at.AsOf(g.by.Index)
 		}
-		class := check.Derived(r, l, at)
+		class := check.PerRecord(r, l, at, committed.Is(g.batch))
 		if g.forLME && g.batch.Base < max(f.ForgottenEnd, source.ForgottenEnd) {
 			class = check.Limit(r, "the operator deleted the mirror whose last mirrored epoch covered the batch")
 		}
@@ -185,7 +187,7 @@ func hasRecord(l *ledger.Ledger, log *ledger.Shadow, g removal) bool {
 // checkMatch compares the logs, unless one of them has changed since the source answered.
 func checkMatch(f *fact.Accepted, r *check.Reporter) {
 	l, own, source := f.Ledger, f.Part.Replicas[f.Node], f.Part.Replicas[f.Broker]
-	check.Derived(r, l, f.Place()).Exercised(property.ExactCut)
+	r.Exercised(property.ExactCut)
 	probe := f.Probe
 	sameProbe := probe.Source == f.Broker && probe.Offset == f.Offset
 	if own == nil || source == nil || !sameProbe || probe.Cuts != source.Cuts || own.End != f.Offset {
@@ -198,7 +200,8 @@ func checkMatch(f *fact.Accepted, r *check.Reporter) {
 		words, facts := l.BeginsAbove(f.Part, f.Node, f.Broker, skipped)
 		subject := f.Subject(symptom.HighLogStart).On(f.Node, f.Broker).ComparedWith(l.Cluster(f.Broker)).Batch(skipped[0])
 		v := subject.Violation("the log start offset is too high after alignment: "+words, facts, [2]uint64{0, f.Index})
-		check.Derived(r, l, f.Place()).Violated(property.ExactCut, check.WithHarm(property.DataLost, v))
+		class := check.PerRecord(r, l, f.Place(), committed.Is(skipped[0]), f.Place().Log(committed.ReusedOffsets))
+		class.Violated(property.ExactCut, check.WithHarm(property.DataLost, v))
 	}
 }
 

@@ -174,7 +174,7 @@ var exactCutCases = []StateCase{
 		}},
 	{"an election that is not unclean", Violated, "", func(b *Builder) { broughtBack(b, event.CleanElection, true, 2) }},
 	{"an unclean election before the stop", Violated, "", func(b *Builder) { broughtBack(b, event.UncleanElection, false, 2) }},
-	{"an unclean election, and a cut to below the position", NotPromised, "unclean election of b1", func(b *Builder) {
+	{"an unclean election, and a cut to below the position and the damage", Violated, "", func(b *Builder) {
 		broughtBack(b, event.UncleanElection, true, 1)
 	}},
 	{"an unclean election, and a cut where the source's answer diverges", NotPromised, "unclean election of b1", func(b *Builder) {

@@ -8,6 +8,7 @@ import (
 	"mirrorsim/checkers/internal/about"
 	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/checkers/internal/fact"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
@@ -85,7 +86,7 @@ func (x *groupOffset) stored(f *fact.OffsetStored, r *check.Reporter) {
 		if restarted := f.By == record.CommitLower && runBegan > c.index; c.group == f.Group && c.lowerTo < 0 && !restarted {
 			subject := commitSubject(f, symptom.OverwrittenCommit)
 			claim := fmt.Sprintf("offset %d was committed after STOPPED", c.offset)
-			class := check.Stored(r, l, f.Place().MirrorStates(), f.Place().Offset(f.Group))
+			class := check.Stored(r, l, depend.Since(f.Place().MirrorStates(), c.index), depend.Since(f.Place().Offset(f.Group), c.index))
 			class.Violated(property.GroupOffset, f.Violation(subject, c.index, claim, describeCommit(f)+", overwriting it"))
 		}
 	}
@@ -102,9 +103,21 @@ func (x *groupOffset) stored(f *fact.OffsetStored, r *check.Reporter) {
 	}
 }
 
-// offsetCheck starts a check that compares a group's committed offset with the log.
+// offsetCheck starts a check that compares a group's committed offset with the log. A batch that was lost before the group existed
+// has moved none of its offsets.
 func offsetCheck(r *check.Reporter, a fact.At, group id.Node) check.Class {
-	return check.Derived(r, a.Ledger, a.Place(), a.Place().Offset(group))
+	at := a.Place()
+	return check.Stored(r, a.Ledger, depend.SinceFirstRead(at.Log(committed.Any), group), depend.SinceFirstRead(at.MirrorStates(), group),
+		at.Offset(group))
+}
+
+// skipCheck starts a check that a group has not moved past a batch. Damage below that batch cannot have moved it so far, and neither can
+// the loss of an offset that has been committed again.
+func skipCheck(r *check.Reporter, f *fact.Resumed, first *record.Batch) check.Class {
+	at := f.Place()
+	passed := committed.Either(committed.Offsets(first.Base, math.MaxInt64), committed.ProducerState(first.ProducerID))
+	return check.Stored(r, f.Ledger, depend.SinceFirstRead(at.Log(passed), f.Group), depend.SinceFirstRead(at.MirrorStates(), f.Group),
+		depend.Since(at.Offset(f.Group), f.Index))
 }
 
 func commitSubject(f *fact.OffsetStored, s symptom.Symptom) about.Subject {
@@ -198,10 +211,11 @@ func (x *groupOffset) reportOvertaken(f *fact.Head, last int64, r *check.Reporte
 }
 
 func checkResumed(f *fact.Resumed, r *check.Reporter) {
-	resumed, class := f.Ledger.Was.Resumed, offsetCheck(r, f.At, f.Group)
-	if class.Exercised(property.GroupOffset); resumed.Skipped == 0 {
+	resumed := f.Ledger.Was.Resumed
+	if offsetCheck(r, f.At, f.Group).Exercised(property.GroupOffset); resumed.Skipped == 0 {
 		return
 	}
+	class := skipCheck(r, f, resumed.First)
 	if resumed.Stale {
 		class = check.Limit(r, "a deposed leader answered the group's offset reset, and a reset position has no leader epoch to validate")
 	}

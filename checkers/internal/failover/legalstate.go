@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/internal/check"
+	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/checkers/internal/fact"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
@@ -122,7 +123,7 @@ func (h *entryHistory) commit(f *fact.StateCommitted, r *check.Reporter) {
 }
 
 func (h *entryHistory) checkFenced(f *fact.Head, epoch int32, what string, r *check.Reporter) {
-	class := check.Stored(r, f.Ledger, f.Place().MirrorEntry(h.entry.Mirror))
+	class := check.Stored(r, f.Ledger, depend.Since(f.Place().MirrorEntry(h.entry.Mirror), h.highestAt))
 	if h.highest >= 0 {
 		class.Exercised(property.LegalState)
 	}
@@ -158,7 +159,7 @@ func (h *entryHistory) checkWrite(f *fact.WriteReturned, r *check.Reporter) {
 
 // checkAnswer requires the state and state epoch of f to be those of a possible value.
 func (h *entryHistory) checkAnswer(f *fact.StateFact, since uint64, got, could string, possible func(storedState) bool, r *check.Reporter) {
-	class, names := check.Stored(r, f.Ledger, f.Place().MirrorEntry(h.entry.Mirror)), f.Ledger.Topology.Names
+	class, names := check.Stored(r, f.Ledger, depend.Since(f.Place().MirrorEntry(h.entry.Mirror), since)), f.Ledger.Topology.Names
 	class.Exercised(property.LegalState)
 	if slices.ContainsFunc(h.values, func(v storedState) bool {
 		sameRun := since == 0 || v.Run == f.Value.Run // only a read returns the run

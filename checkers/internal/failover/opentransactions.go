@@ -4,6 +4,8 @@ import (
 	"fmt"
 
 	"mirrorsim/checkers/internal/check"
+	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/checkers/internal/fact"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
@@ -24,6 +26,7 @@ type noOpenTransaction struct {
 	limit              int64 // the offset of the reset marker, or else the log end offset at STOPPED
 	at                 id.Duration
 	index              uint64
+	began              uint64 // the event at which the stop did
 }
 
 // stableBound is four request timeouts without a fault in the promoted cluster.
@@ -36,7 +39,7 @@ func (x *noOpenTransaction) observe(f fact.Fact, r *check.Reporter) {
 			x.checkStable(&f.Head, r)
 			x.stopped = false
 		} else if f.Value.State == record.Stopped && f.From != record.Stopped && !x.stopped && log != nil {
-			*x = noOpenTransaction{true, f.Cancelled(), len(log.Open)+len(log.Ended) > 0, log.End, f.Ledger.Now, f.Index}
+			*x = noOpenTransaction{true, f.Cancelled(), len(log.Open)+len(log.Ended) > 0, log.End, f.Ledger.Now, f.Index, f.Stop.Index}
 			if log.Reset >= max(f.Stop.Boundary, 0) {
 				x.limit = log.Reset
 			}
@@ -60,22 +63,30 @@ func (x *noOpenTransaction) checkOpen(f *fact.Head, r *check.Reporter) {
 	}
 	at := f.Place()
 	if x.exercised {
-		check.Derived(r, f.Ledger, at).Exercised(property.NoOpenTransaction)
+		check.Derived(r, f.Ledger, at, x.began).Exercised(property.NoOpenTransaction)
 	}
 	for n, log := range f.Part.Replicas {
 		// A replica that has lost its tail in a power loss copies it again.
 		for i := 0; log != nil && f.ISR.Has(id.Node(n)) && log.LostEnd == 0 && i < len(log.Open); i++ {
 			if t := &log.Open[i]; t.First < x.limit && (!x.cancelled || !f.Ledger.AwaitsCoordinator(f.Part, f.Cluster, t)) {
-				class := check.Derived(r, f.Ledger, at)
-				if x.cancelled { // any other stop aborts the transaction, whatever its coordinator knows
-					class = check.Derived(r, f.Ledger, at, at.Producer(t.Producer()))
-				}
+				class := check.Derived(r, f.Ledger, at, x.began, x.dependenciesOf(f, t.Producer())...)
 				subject := f.Subject(symptom.OpenTransaction).On(id.Node(n)).At(x.limit).Transaction(t.First)
 				class.Violated(property.NoOpenTransaction, f.Violation(subject, t.Index, fmt.Sprintf("%s is STOPPED at offset %d", f, x.limit),
 					fmt.Sprintf("on ISR member %s %s is still open", f.Ledger.Name(id.Node(n)), ledger.SpellTxn(t))))
 			}
 		}
 	}
+}
+
+// dependenciesOf returns what decides whether the stop ends a producer's transaction. The mirror state since its first batch tells the stop
+// that the log is a copy. The stop of a copy aborts the transaction, whatever its coordinator knows.
+func (x *noOpenTransaction) dependenciesOf(f *fact.Head, producerID int64) []depend.Dependency {
+	at := f.Place()
+	states := depend.Since(at.MirrorStates(), committed.FirstCommit(&f.History, committed.Producer(producerID)))
+	if !x.cancelled {
+		return []depend.Dependency{states}
+	}
+	return []depend.Dependency{states, at.Producer(producerID), at.Log(committed.ProducerState(producerID))}
 }
 
 func reportBlockedStop(f *fact.StopBlocked, r *check.Reporter) {
@@ -89,7 +100,7 @@ func reportBlockedStop(f *fact.StopBlocked, r *check.Reporter) {
 			break
 		}
 	}
-	class := check.Derived(r, f.Ledger, f.Place())
+	class := check.Derived(r, f.Ledger, f.Place(), f.Stop.Index)
 	class.Exercised(property.NoOpenTransaction)
 	class.Violated(property.NoOpenTransaction,
 		f.Violation(subject, since, "the stop of "+subject.Replica()+" has to abort "+transaction, "it has given up and stays in STOPPING"+why))
@@ -110,14 +121,17 @@ func whyUnmarked(log *ledger.Shadow, producer, first int64) string {
 
 func (x *noOpenTransaction) checkStable(f *fact.Head, r *check.Reporter) {
 	l, log := f.Ledger, f.Ledger.LeaderLog(f.Part, f.Cluster)
-	overdue := x.stopped && f.Current(f.Leader, log) && l.Now-max(x.at, check.UndisturbedSince(l, f.Cluster)) > stableBound
-	due := overdue && f.ISR.Len() >= int(l.Topics[f.Part.Topic].MinISR[f.Cluster])
-	if due && log.LastStable() < x.limit && (!x.cancelled || len(log.Open) == 0 || log.Open[0].First >= x.limit) {
+	commits := x.stopped && f.Current(f.Leader, log) && f.ISR.Len() >= int(l.Topics[f.Part.Topic].MinISR[f.Cluster])
+	if !commits || log.LastStable() >= x.limit || x.cancelled && len(log.Open) > 0 && log.Open[0].First < x.limit {
+		return
+	}
+	class, due := check.Derived(r, l, f.Place(), x.began).Bounded(l, check.Commit(f.Part, f.Cluster), x.at, check.After(l, stableBound))
+	if due {
 		subject := f.Subject(symptom.StuckLastStableOffset).On(f.Leader).At(log.LastStable())
 		claim := fmt.Sprintf("the last stable offset of %s is still %d, %v after STOPPED was stored",
 			subject.Replica(), log.LastStable(), l.Now-x.at)
 		contradiction := fmt.Sprintf("it should have reached offset %d", x.limit)
-		check.Derived(r, l, f.Place()).Violated(property.NoOpenTransaction, f.Violation(subject, x.index, claim, contradiction))
+		class.Violated(property.NoOpenTransaction, f.Violation(subject, x.index, claim, contradiction))
 	}
 }
 

@@ -51,9 +51,9 @@ func unfounded(s *ledger.Shadow, visit func(x *ledger.Entry, at int64, key uint6
 
 // leftOut is the first record below end that s lacks, a mirror's log, and its source's log o has: a cleaner had removed it in the
 // log that s was copied from, on account of what stood there and s has never had.
-func leftOut(l *ledger.Ledger, s, o *ledger.Shadow, end int64) (b *record.Batch, offset int64, found bool) {
+func leftOut(l *ledger.Ledger, s, o *ledger.Shadow, end int64) (b *record.Batch, offset int64, itsKey uint64, found bool) {
 	if !s.Thinned {
-		return nil, 0, false
+		return nil, 0, 0, false
 	}
 	unfounded(s, func(x *ledger.Entry, at int64, key uint64) {
 		y := o.At(x.Batch.Base)
@@ -61,8 +61,8 @@ func leftOut(l *ledger.Ledger, s, o *ledger.Shadow, end int64) (b *record.Batch,
 			return
 		}
 		if !x.OutdatedBy(s.Log[s.Position(x.Batch.Last+1):], key) { // its own cleaner may have removed that since
-			b, offset, found = x.Batch, at, true
+			b, offset, itsKey, found = x.Batch, at, key, true
 		}
 	})
-	return b, offset, found
+	return b, offset, itsKey, found
 }

@@ -6,6 +6,7 @@ import (
 
 	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/checkers/internal/fact"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
@@ -47,7 +48,7 @@ func (x *positionDurable) observe(f fact.Fact, r *check.Reporter) {
 		x.seal((*fact.StateFact)(f), r)
 	case *fact.LMECommitted:
 		if s := x.find(f.Entry); s != nil {
-			class := check.Stored(r, f.Ledger, f.Place().MirrorEntry(f.Mirror))
+			class := check.Stored(r, f.Ledger, depend.Since(f.Place().MirrorEntry(f.Mirror), s.index))
 			class.Exercised(property.PositionDurable)
 			if !sameLME(f.Ledger, f.LME, s.lme) {
 				subject := f.Subject(symptom.WrongLME)
@@ -82,7 +83,11 @@ func (x *positionDurable) seal(f *fact.StateFact, r *check.Reporter) {
 	if !stop.Active || stop.Mirror != f.Mirror || !showsFailoverOffset(log, f.ClusterPart) {
 		return
 	}
-	class := check.Derived(r, l, f.Place())
+	began := f.Began // an unfinished alignment decides the LME too
+	if f.Aligned {
+		began = stop.Index
+	}
+	class := check.Derived(r, l, f.Place(), began)
 	class.Exercised(property.PositionDurable)
 	failover := log.End
 	if i := slices.IndexFunc(log.Log, func(e ledger.Entry) bool { return f.SinceStop(e.Batch) }); i >= 0 {

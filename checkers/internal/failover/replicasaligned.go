@@ -142,7 +142,7 @@ func (x *replicasAligned) checkWaited(f *fact.Head, r *check.Reporter) {
 			v := f.Violation(subject, g.index, subject.Replica()+" asked to store MIRRORING",
 				fmt.Sprintf("ISR member %s has not yet truncated %s", f.Ledger.Name(n), ledger.Contents(g.batch)))
 			v.Harm = property.Hazard
-			check.Derived(r, f.Ledger, f.Place()).Violated(property.ReplicasAligned, v)
+			check.Derived(r, f.Ledger, f.Place(), g.index).Violated(property.ReplicasAligned, v)
 			return
 		}
 	}

@@ -3,8 +3,10 @@ package kipsteps
 import (
 	"slices"
 
+	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -209,7 +211,11 @@ func (j *judge) storeIsKnown(c id.Cluster) bool {
 }
 
 func (j *judge) storeIsDamaged(c id.Cluster, p id.Partition) bool {
-	return j.l.DamageTo(depend.At(c, p).MirrorStates()) != ""
+	damage := j.l.DamageTo(depend.At(c, p).MirrorStates())
+	if damage != "" {
+		check.Suspend(j.r, property.KIPStep, damage)
+	}
+	return damage != ""
 }
 
 // forgetInFlight forgets the requests and lookups in flight to the event's cluster, which another node may now answer from older state.

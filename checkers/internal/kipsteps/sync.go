@@ -5,6 +5,7 @@ import (
 
 	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -21,7 +22,7 @@ func (j *judge) pausedFor(t *ledger.Topic) id.Duration {
 	if !ok || t.Desired[j.cluster] != record.WantPaused {
 		return 0
 	}
-	if j.l.Now-max(t.DesiredAt[j.cluster], check.UndisturbedSince(j.l, j.cluster, source)) <= syncDrains {
+	if !check.Elapsed(j.r, property.KIPStep, j.l, check.SyncInFlight(j.cluster, source), t.DesiredAt[j.cluster], syncDrains) {
 		return 0
 	}
 	return j.l.Now - t.DesiredAt[j.cluster]

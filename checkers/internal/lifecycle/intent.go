@@ -21,7 +21,7 @@ import (
 //
 // Between a leader's sight of the intent and that moment appends are legal, for at most intentBound while its coordinator
 // can be reached. No event says that, so the time is counted from the last thing that may have delayed it: the end of a fault
-// in its cluster, a registration or a controller that changed, and a request to the coordinator that was refused or repeated.
+// of a server that it needs, a registration or a controller that changed, and a request to the coordinator that was refused or repeated.
 type intentObeyed struct {
 	check.Defaults
 	halts  []halt // by slot of the partition and cluster
@@ -197,9 +197,10 @@ func (c *intentObeyed) appended(l *ledger.Ledger, mirrored typed.Appended, e *ev
 		if x.node != e.Node || x.topic != pt.ID.Topic {
 			continue
 		}
-		if since := max(x.at, check.UndisturbedSince(l, cl), h.trouble); e.At-since > intentBound {
+		work := check.Transition(pt, cl, e.Node)
+		if class, due := check.Structural(r).Bounded(l, work, max(x.at, h.trouble), check.After(l, intentBound)); due {
 			subject := check.Replica(l, symptom.LateMirroring, pt, e.Node).Batch(mirrored.Batch)
-			r.Violated(property.IntentObeyed, subject.Complaint(subject.Replica()+" appended "+ledger.Spell(mirrored.Batch)+" from the source "+
+			class.Violated(property.IntentObeyed, subject.Complaint(subject.Replica()+" appended "+ledger.Spell(mirrored.Batch)+" from the source "+
 				(e.At-x.at).String()+" after it saw the desired state '"+l.Topics[pt.Topic].Seen[e.Node].String()+
 				"', and no fault explains the delay",
 				l.Name(e.Node)+" saw the desired state change to "+l.Topics[pt.Topic].Seen[e.Node].String(),

@@ -49,7 +49,7 @@ func (readOnlyChecker) Observe(l *ledger.Ledger, e *event.Event, r *check.Report
 	if cp.Ended < 0 && !cp.Mirrored {
 		return
 	}
-	class := check.Derived(r, l, depend.At(result.Cluster, pt.ID))
+	class := check.Derived(r, l, depend.At(result.Cluster, pt.ID), l.Was.Op.Called)
 	class.Exercised(property.ReadOnly)
 	if cp.State == record.Stopped && cp.Cancelled() {
 		return // a cancelled start kept the producer state, so a retry after STOPPED can match a deposed leader's append
@@ -94,7 +94,7 @@ func judgeLocalMarker(l *ledger.Ledger, pt *ledger.Part, b *record.Batch, e *eve
 	if !cp.Mirrored || !cp.Current(e.Node, pt.Replicas[e.Node]) {
 		return
 	}
-	class := check.Derived(r, l, depend.At(l.Cluster(e.Node), pt.ID))
+	class := check.Derived(r, l, depend.At(l.Cluster(e.Node), pt.ID), cp.Began)
 	if class.Exercised(property.ReadOnly); cp.Copy {
 		subject := check.Replica(l, symptom.WriteToMirror, pt, e.Node).Batch(b).InState(cp.State)
 		copied := "the log is a copy of its source, in state " + cp.State.Name(l.Topology.Names)

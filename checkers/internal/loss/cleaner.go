@@ -15,8 +15,8 @@ import (
 
 // checkCleaner verifies, for durability, what a cleaner has removed from one batch. The batch must be below the last stable offset,
 // and each removed record must be aborted or superseded. A scenario that lists the offsets to keep is held only to the first rule.
-// It may also expire a transaction marker, once no batch of the transaction is left. An expired tombstone must take the older
-// values of its key with it.
+// It may also expire a transaction marker, once no batch of the transaction is left. A tombstone must take the older values
+// of its key with it, whenever it is removed.
 func checkCleaner(l *ledger.Ledger, pt *ledger.Part, e *event.Event, r *check.Reporter) {
 	r.Exercised(property.Durability)
 	cleaned := typed.AsCompacted(e)
@@ -41,7 +41,7 @@ func checkCleaner(l *ledger.Ledger, pt *ledger.Part, e *event.Event, r *check.Re
 	case !l.Cut[0].Now.IsData():
 		why = wronglyExpired(s, l.Cut[0].Now)
 	default:
-		why = wronglyRevived(s, expiredTombstones(l, pt, e, cleaned))
+		why = wronglyRevived(s, removedTombstones(l, pt, e, cleaned))
 	}
 	if why != "" {
 		subject := check.Replica(l, symptom.WrongDeletion, pt, e.Node).Batch(l.Cut[0].Now)

@@ -214,14 +214,17 @@ func (c *promotionKeeps) truncated(e replicaEvent) {
 		return
 	}
 	drop := dropBy(e)
-	if cut.Cause == event.AlignedToLME || cut.Cause == event.CutToLastStable { // only these depend on what __mirror_state says
-		drop.Excuse = e.ledger.DamageTo(e.place().MirrorStates())
-	}
+	byStoredState := cut.Cause == event.AlignedToLME || cut.Cause == event.CutToLastStable // only these depend on __mirror_state
 	records := c.list(e).All()
 	for i := range records {
-		if x := &records[i]; x.Status == owed.Owed && !serves(e.log, x) {
-			c.dropped(e, x, drop)
+		x := &records[i]
+		if x.Status != owed.Owed || serves(e.log, x) {
+			continue
 		}
+		if byStoredState {
+			drop.Excuse = e.ledger.DamageTo(depend.Since(e.place().MirrorStates(), x.Committed))
+		}
+		c.dropped(e, x, drop)
 	}
 }
 

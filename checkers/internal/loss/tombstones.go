@@ -9,27 +9,35 @@ import (
 	"mirrorsim/model/record"
 )
 
-// expiredTombstones returns the committed tombstones that the cleaning e has removed from a compacted topic after delete.retention.ms.
-func expiredTombstones(l *ledger.Ledger, pt *ledger.Part, e *event.Event, cleaned typed.Compacted) (expired []account.Key) {
-	if len(l.Cut) == 0 || l.Cut[0].Now == nil {
+// removedTombstones returns the committed tombstones that the cleaning e has removed.
+func removedTombstones(l *ledger.Ledger, pt *ledger.Part, e *event.Event, cleaned typed.Compacted) (removed []account.Key) {
+	if len(l.Cut) == 0 || l.Cut[0].Now == nil || pt.Replicas[e.Node].Hidden(l.Cut[0].Now) {
+		return nil
+	}
+	left := ledger.Entry{Now: cleaned.Batch}
+	for k := range account.KeysOf(l.Cut[0].Now) {
+		if k.Tombstone() && !left.HoldsAt(k.Offset) {
+			removed = append(removed, k)
+		}
+	}
+	return removed
+}
+
+// expiredTombstones returns those of them that a compacted topic has kept for delete.retention.ms.
+func expiredTombstones(l *ledger.Ledger, pt *ledger.Part, e *event.Event, cleaned typed.Compacted) []account.Key {
+	removed := removedTombstones(l, pt, e, cleaned)
+	if len(removed) == 0 {
 		return nil
 	}
 	config := func(k record.ConfigKey) retention.Config {
 		number, set := l.Config(l.Cluster(e.Node), pt.ID.Topic, k)
 		return retention.Config{Set: set, Number: number}
 	}
-	before, left := l.Cut[0].Now, ledger.Entry{Now: cleaned.Batch}
 	compacts := retention.Policy{CleanupPolicy: config(record.CleanupPolicy)}.Compacts()
-	due := retention.TombstoneExpired(config(record.DeleteRetentionMs), e.At-before.Origin.At)
-	if !compacts || !due || pt.Replicas[e.Node].Hidden(before) {
+	if !compacts || !retention.TombstoneExpired(config(record.DeleteRetentionMs), e.At-l.Cut[0].Now.Origin.At) {
 		return nil
 	}
-	for k := range account.KeysOf(before) {
-		if k.Tombstone() && !left.HoldsAt(k.Offset) {
-			expired = append(expired, k)
-		}
-	}
-	return expired
+	return removed
 }
 
 // wronglyRevived says which deleted key the log s serves again, now that the given tombstones are gone. It returns "" if there is none.

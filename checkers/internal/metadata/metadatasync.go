@@ -21,7 +21,7 @@ import (
 //
 // The time for it is two intervals. A message that is lost costs one more, and no event says so: judged is what is different
 // after syncPasses passes have begun and ended, or after syncIntervals intervals and syncSettles where they do not end. No time
-// counts in which a fault of either cluster is in force (check.UndisturbedSince), or before the source's side changed last, or this
+// counts in which a fault can delay the sync (check.NextSync), or before the source's side changed last, or this
 // one by a user: what mirror-wide work itself did here does not give it more time, unless that was itself reported (staleWrites).
 //
 // An ACL binding that the lists of two mirrors into one cluster include is made equal to both sources in turn. The design says
@@ -140,14 +140,19 @@ func (c *metadataSync) due(l *ledger.Ledger, lists *ledger.SyncLists, r *check.R
 	}
 }
 
-// overdue tells whether what both sides have had since then should be equal by now. What mirror-wide work has done here itself
-// is no reason to wait longer.
-func overdue(l *ledger.Ledger, lists *ledger.SyncLists, since ...id.Duration) bool {
-	from := max(slices.Max(since), check.UndisturbedSince(l, lists.Cluster, l.SourceCluster(lists.Cluster, lists.Mirror)))
-	if i, found := l.FindPasses(lists.Cluster, lists.Mirror); found && l.SyncPasses[i].Recent[0] > from+ledger.PassLasts {
-		return true
+// overdue starts the check that what both sides have had since then is equal. due is false if it is too early for that. What the sync has
+// written itself is no reason to wait longer.
+func overdue(r *check.Reporter, l *ledger.Ledger, lists *ledger.SyncLists, since ...id.Duration) (class check.Class, due bool) {
+	source, interval := l.SourceCluster(lists.Cluster, lists.Mirror), l.Topology.MetadataRefresh
+	missed := id.Duration(check.DeadBrokers(l, source).Len()) * interval // a sync that asks one of them asks another broker next time
+	hasPassed := func(from id.Duration) bool {
+		from += missed
+		if i, found := l.FindPasses(lists.Cluster, lists.Mirror); found && l.SyncPasses[i].Recent[0] > from+ledger.PassLasts {
+			return true
+		}
+		return interval > 0 && l.Now-from > ledger.SyncIntervals*interval+ledger.SyncSettles
 	}
-	return l.Topology.MetadataRefresh > 0 && l.Now-from > ledger.SyncIntervals*l.Topology.MetadataRefresh+ledger.SyncSettles
+	return check.Structural(r).Bounded(l, check.NextSync(lists.Cluster, source), slices.Max(since), hasPassed)
 }
 
 func (c *metadataSync) dueConfig(
@@ -155,10 +160,11 @@ func (c *metadataSync) dueConfig(
 ) {
 	x, y := t.Config(src, k), t.Config(lists.Cluster, k)
 	staleAt := c.stale.last(lists.Cluster, metadataKey{t.ID, uint64(k)})
-	if !overdue(l, lists, x.Since, y.Asked, staleAt, t.DesiredAt[lists.Cluster]) {
+	class, due := overdue(r, l, lists, x.Since, y.Asked, staleAt, t.DesiredAt[lists.Cluster])
+	if !due {
 		return
 	}
-	r.Exercised(property.MetadataSync)
+	class.Exercised(property.MetadataSync)
 	if y.Set && y.Number == x.Number {
 		return
 	}
@@ -172,22 +178,26 @@ func (c *metadataSync) dueConfig(
 		" since " + x.Since.String() + ", but on the destination " + names.Cluster(lists.Cluster) + " it " + here
 	facts := [2]string{k.String() + "=" + value + " was set at the source", "the config " + here + " at the destination"}
 	subject := about.Topic(symptom.UnsyncedMetadata, lists.Cluster, t.ID).ComparedWith(src)
-	r.Violated(property.MetadataSync, subject.Violation(sentence, facts, [2]uint64{x.Index, y.Index}))
+	class.Violated(property.MetadataSync, subject.Violation(sentence, facts, [2]uint64{x.Index, y.Index}))
 }
 
 func (c *metadataSync) dueGrowth(l *ledger.Ledger, lists *ledger.SyncLists, src id.Cluster, t *ledger.Topic, r *check.Reporter) {
 	x, y := t.Partitions[src], t.Partitions[lists.Cluster]
-	if x.Since == 0 && y.N >= x.N || !overdue(l, lists, x.Since, y.Asked, t.DesiredAt[lists.Cluster]) {
+	if x.Since == 0 && y.N >= x.N {
 		return
 	}
-	r.Exercised(property.MetadataSync)
+	class, due := overdue(r, l, lists, x.Since, y.Asked, t.DesiredAt[lists.Cluster])
+	if !due {
+		return
+	}
+	class.Exercised(property.MetadataSync)
 	if y.N < x.N {
 		names, there, here := l.Topology.Names, ledger.Several(int64(x.N), "partition", "partitions"), ledger.Num(int64(y.N))
 		sentence := "topic " + names.Topic(t.ID) + " has had " + there + " on " + names.Cluster(src) + " since " + x.Since.String() +
 			", but has " + here + " on the destination " + names.Cluster(lists.Cluster)
 		facts := [2]string{"the source has " + there, "the destination has " + here}
 		subject := about.Topic(symptom.UnsyncedMetadata, lists.Cluster, t.ID).ComparedWith(src)
-		r.Violated(property.MetadataSync, subject.Violation(sentence, facts, [2]uint64{x.Index, y.Index}))
+		class.Violated(property.MetadataSync, subject.Violation(sentence, facts, [2]uint64{x.Index, y.Index}))
 	}
 }
 
@@ -207,10 +217,14 @@ func (c *metadataSync) dueAcls(l *ledger.Ledger, lists *ledger.SyncLists, src id
 			continue
 		}
 		_, with, z := contended(l, lists.Cluster, lists.Mirror, a.Word)
-		if with && z.There != x.There || x.Index == 0 && y.Index == 0 || !overdue(l, lists, x.Since, z.Since, y.Asked, since) {
+		if with && z.There != x.There || x.Index == 0 && y.Index == 0 {
 			continue
 		}
-		r.Exercised(property.MetadataSync)
+		class, due := overdue(r, l, lists, x.Since, z.Since, y.Asked, since)
+		if !due {
+			continue
+		}
+		class.Exercised(property.MetadataSync)
 		if x.There != y.There {
 			has := [...]string{"lacks the ACL", "has the ACL"}
 			names, there, here := l.Topology.Names, has[id.Bit(x.There)], has[id.Bit(y.There)]
@@ -218,7 +232,7 @@ func (c *metadataSync) dueAcls(l *ledger.Ledger, lists *ledger.SyncLists, src id
 				": " + names.Cluster(src) + " " + there + ", but " + names.Cluster(lists.Cluster) + " " + here
 			subject := about.Cluster(symptom.UnsyncedMetadata, lists.Cluster).ComparedWith(src).ACL(a.Word)
 			v := subject.Violation(sentence, [2]string{"the source " + there, "the destination " + here}, [2]uint64{x.Index, y.Index})
-			r.Violated(property.MetadataSync, check.WithHarm(property.ConsumersAffected, v))
+			class.Violated(property.MetadataSync, check.WithHarm(property.ConsumersAffected, v))
 		}
 	}
 }

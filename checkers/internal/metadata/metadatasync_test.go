@@ -115,11 +115,28 @@ var syncCases = []struct {
 		b.desires(record.WantMirroring, false)
 		b.wait(3)
 	}, ""},
-	{"a broker is down", func(b *syncing) {
+	{"a source broker is down, which costs one sync", func(b *syncing) {
+		b.sets(ALog, record.RetentionMs, 5, 0)
+		b.emits(A1, typed.Crashed{})
+		b.wait(4)
+	}, ""},
+	{"a source broker is down for long", func(b *syncing) {
 		b.sets(ALog, record.RetentionMs, 5, 0)
 		b.emits(A1, typed.Crashed{})
 		b.wait(9)
+	}, "it is not set"},
+	{"every source broker is down", func(b *syncing) {
+		b.sets(ALog, record.RetentionMs, 5, 0)
+		for _, broker := range Brokers(ClusterA) {
+			b.emits(broker, typed.Crashed{})
+		}
+		b.wait(9)
 	}, ""},
+	{"a link between two source brokers is cut", func(b *syncing) {
+		b.sets(ALog, record.RetentionMs, 5, 0)
+		b.link(A0, A1, false, 0)
+		b.wait(9)
+	}, "it is not set"},
 	{"a link is late", func(b *syncing) {
 		b.sets(ALog, record.RetentionMs, 5, 0)
 		b.link(B0, A1, true, 5)

@@ -38,7 +38,7 @@ func (c *metadataSync) configWritten(l *ledger.Ledger, e *event.Event, r *check.
 		report(symptom.NeedlessSync, "deleted config "+k.String()+", although deletions must not be synced", x.Index)
 	case l.Was.Config.Set && l.Was.Config.Number == change.Value:
 		report(symptom.NeedlessSync, what+" to "+record.ConfigText(k, change.Value)+", the value it already had", l.Was.Config.Index)
-	case (!x.Set || x.Number != change.Value) && longSince(l, cl, src, x.Since):
+	case (!x.Set || x.Number != change.Value) && longSince(r, l, cl, src, x.Since):
 		report(symptom.ForeignValue, what+" to "+record.ConfigText(k, change.Value)+", which is not the source's value", x.Index)
 		c.stale.add(l, e)
 	}
@@ -99,7 +99,7 @@ func (c *metadataSync) aclWritten(l *ledger.Ledger, e *event.Event, r *check.Rep
 		report(symptom.SyncOfExcluded, what+", which is not in its include list", 0)
 	case l.Was.ACL.There == change.Added:
 		report(symptom.NeedlessSync, what+", which changed nothing", l.Was.ACL.Index)
-	case x.There != change.Added && longSince(l, cl, src, x.Since):
+	case x.There != change.Added && longSince(r, l, cl, src, x.Since):
 		report(symptom.ForeignValue, what+", which contradicts the source", x.Index)
 		c.stale.add(l, e)
 	case !mirrorsSome(l, cl, e.Mirror) && c.aclOrigins.undoesNewer(l, e):
@@ -158,8 +158,8 @@ func mirrorsSome(l *ledger.Ledger, c id.Cluster, m id.Mirror) bool {
 }
 
 // longSince tells whether mirror-wide work must have heard of what the source has had since then.
-func longSince(l *ledger.Ledger, a, b id.Cluster, since id.Duration) bool {
-	return l.Now-max(since, check.UndisturbedSince(l, a, b)) > ledger.SyncSettles
+func longSince(r *check.Reporter, l *ledger.Ledger, destination, source id.Cluster, since id.Duration) bool {
+	return check.Elapsed(r, property.MetadataSync, l, check.SyncInFlight(destination, source), since, ledger.SyncSettles)
 }
 
 // halted judges that a topic of which mirror-wide work has written something is one that its mirror is to mirror.

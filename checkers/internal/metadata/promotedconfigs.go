@@ -23,12 +23,8 @@ import (
 // A missing config is a hazard at the promotion, and a loss once retention deletes records that the config would have kept.
 type promotedConfigs struct {
 	check.Defaults
-	runs []mirrorRun // by topic and cluster
-}
-
-// configPropagation is the time that a healthy cluster gets to tell its brokers of a config. It covers one lost metadata fetch.
-func configPropagation(t *ledger.Topology) id.Duration {
-	return max(t.MetadataRetry, 2*id.Second) + id.Second
+	runs    []mirrorRun // by topic and cluster
+	spreads []spread    // by cluster
 }
 
 // mirrorRun is the period from one start of a mirror topic to the next.
@@ -36,9 +32,12 @@ type mirrorRun struct {
 	at       id.Duration
 	index    uint64 // of the start; 0 if the topic is not started
 	mirrored bool   // a partition has been aligned and has reached MIRRORING
-	stale    bool   // the source's metadata may have been stale during that alignment
+	aligned  bool   // it has at least asked to store that
 
-	// Set by the stop. The mirror may be deleted afterwards.
+	// Every broker of the source that could answer during that alignment knew the configs that were set until this time.
+	known id.Duration
+
+	// The stop sets these, and the start already sets source. The mirror may be deleted afterwards.
 	promoted bool
 	mirror   id.Mirror
 	source   id.Cluster
@@ -47,16 +46,17 @@ type mirrorRun struct {
 func (*promotedConfigs) Properties() []property.ID { return []property.ID{property.PromotedConfigs} }
 
 func (*promotedConfigs) Kinds() []event.Kind {
-	return []event.Kind{event.IntentChanged, event.StateStored, event.StateCommitted, event.StartMoved}
+	return []event.Kind{event.IntentChanged, event.StateStored, event.StateCommitted, event.StartMoved,
+		event.Started, event.Crashed, event.NodeSet, event.LinkSet, event.Caught}
 }
 
 func (c *promotedConfigs) Clone() check.Checker {
-	return &promotedConfigs{runs: slices.Clone(c.runs)}
+	return &promotedConfigs{runs: slices.Clone(c.runs), spreads: slices.Clone(c.spreads)}
 }
 
 func (c *promotedConfigs) AppendState(dst []byte) []byte {
 	for _, x := range c.runs {
-		dst = append(dst, id.Bit(x.index > 0)|id.Bit(x.mirrored)<<1|id.Bit(x.stale)<<2|id.Bit(x.promoted)<<3, byte(x.mirror), byte(x.source))
+		dst = append(dst, id.Bit(x.index > 0)|id.Bit(x.mirrored)<<1|id.Bit(x.aligned)<<2|id.Bit(x.promoted)<<3, byte(x.mirror), byte(x.source))
 	}
 	return dst
 }
@@ -64,6 +64,13 @@ func (c *promotedConfigs) AppendState(dst []byte) []byte {
 func (c *promotedConfigs) Observe(l *ledger.Ledger, e *event.Event, r *check.Reporter) {
 	dst := l.Cluster(e.Node)
 	if dst == ledger.NoCluster || e.Kind == event.StartMoved && !l.Expired {
+		return
+	}
+	for len(c.spreads) < l.Clusters {
+		c.spreads = append(c.spreads, newSpread())
+	}
+	if e.Kind.Group() == event.WorldEvents {
+		c.observeFault(l, e, dst)
 		return
 	}
 	k := int(l.TopicIndex(e.Partition.Topic))*l.Clusters + int(dst)
@@ -83,15 +90,27 @@ func (c *promotedConfigs) Observe(l *ledger.Ledger, e *event.Event, r *check.Rep
 		run.checkRetention(l, e, mirror, src, dst, r)
 	case e.Kind == event.StateStored:
 		if run.firstMirroring(l, typed.AsStateStored(e).State, e.Partition, dst) {
-			// Alignment is over, so a later fault at the source excuses nothing.
-			run.stale = check.FaultsEnd(l, src)+ledger.SyncSettles > run.at
+			run.aligned = true
 		}
 	case e.Kind == event.StateCommitted:
 		if run.firstMirroring(l, typed.AsStateCommitted(e).State, e.Partition, dst) {
 			run.mirrored = true
 		}
 	default:
-		run.intentChanged(l, e, src, dst, r)
+		run.intentChanged(l, e, src, dst, c.spreads[src].knownUntil(l), r)
+	}
+}
+
+// observeFault applies a fault of a node of one cluster, or its end. A broker that restarts before an alignment is over may answer it from
+// the beginning of the metadata log.
+func (c *promotedConfigs) observeFault(l *ledger.Ledger, e *event.Event, cluster id.Cluster) {
+	if forgot := c.spreads[cluster].observe(l, e, cluster); !forgot {
+		return
+	}
+	for i := range c.runs {
+		if run := &c.runs[i]; run.index != 0 && !run.aligned && run.source == cluster {
+			run.known = nothingKnown
+		}
 	}
 }
 
@@ -101,7 +120,7 @@ func (run *mirrorRun) firstMirroring(l *ledger.Ledger, state record.State, p id.
 }
 
 // intentChanged checks the promotion at a stop, and begins a run at a start.
-func (run *mirrorRun) intentChanged(l *ledger.Ledger, e *event.Event, src, dst id.Cluster, r *check.Reporter) {
+func (run *mirrorRun) intentChanged(l *ledger.Ledger, e *event.Event, src, dst id.Cluster, known id.Duration, r *check.Reporter) {
 	switch desired := typed.AsIntentChanged(e).Desired; {
 	case desired == record.WantStopped && !run.mirrored:
 		*run = mirrorRun{}
@@ -109,7 +128,7 @@ func (run *mirrorRun) intentChanged(l *ledger.Ledger, e *event.Event, src, dst i
 		run.check(l, e, src, dst, r)
 		run.promoted, run.mirror, run.source = true, e.Mirror, src
 	case desired == record.WantMirroring && (run.index == 0 || run.promoted):
-		*run = mirrorRun{at: e.At, index: e.Index}
+		*run = mirrorRun{at: e.At, index: e.Index, known: known, source: src}
 	}
 }
 
@@ -171,8 +190,7 @@ func (run *mirrorRun) require(c configCheck, s symptom.Symptom, did string, harm
 	config := c.key.String() + "=" + record.ConfigText(c.key, want.Number)
 	effect := names.Topic(t.ID) + did + " without " + config
 	class := check.Structural(r)
-	recent := want.Since > 0 && run.at-want.Since < configPropagation(&l.Topology) // a config of time 0 is older than the history
-	if run.stale || recent {
+	if want.Since > run.known {
 		class = check.Limit(r, "the brokers of "+names.Cluster(c.src)+" may not have known of "+config+" when mirroring started")
 	}
 	subject := about.Topic(s, c.dst, t.ID).ComparedWith(c.src)

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/internal/check"
+	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
@@ -108,7 +109,8 @@ func (x *syncedOffset) synced(l *ledger.Ledger, offset int64, e *event.Event, r 
 		return
 	}
 	at := depend.At(x.cluster, pt.ID)
-	class := check.Derived(r, l, at, at.Offset(x.group))
+	class := check.Stored(r, l, at.Offset(x.group), depend.SinceFirstRead(at.Log(committed.Any), x.group),
+		depend.SinceFirstRead(at.MirrorStates(), x.group))
 	class.Exercised(property.MetadataSync)
 	oldest, replacedBy := int64(math.MaxInt64), uint64(0)
 	var next *ledger.PastCommit

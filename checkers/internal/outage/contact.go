@@ -25,6 +25,27 @@ func HasFullDisk(s Set, n id.Node) bool {
 	return slices.ContainsFunc(s, func(o Outage) bool { return o.Target == Target{Hindered, n, n, event.DiskFull} && o.Active })
 }
 
+// hopsPerRequest bounds how often one request meets a slow node, as a long poll or a forwarded request does, with a margin.
+const hopsPerRequest = 4
+
+// TooSlow reports whether a delay on every hop can make a request exceed its timeout.
+func TooSlow(delay, timeout id.Duration) bool { return hopsPerRequest*delay >= timeout }
+
+// Delay returns what the fault adds to a message or an input while it is in force. only is false if the fault does more than delay, or
+// has ended. A fault of one message has ended as soon as it is seen.
+func Delay(o *Outage) (delay id.Duration, only bool) {
+	slows := o.Kind == Link && !o.Drops || o.Kind == Hindered && (o.hindrance == event.SlowInputs || o.hindrance == event.SlowAnswers)
+	return o.delay, o.Active && slows
+}
+
+// Residue returns the time until which the ended faults of a target have an effect. A lost message has one until it is repeated.
+func Residue(o *Outage, retry id.Duration) id.Duration { return max(o.settled, o.dropped+retry) }
+
+// OnDisk reports whether a fault affects only a broker's logs.
+func OnDisk(on Target) bool {
+	return on.Kind == Hindered && (on.hindrance == event.DiskFull || on.hindrance == event.DiskBroken)
+}
+
 // Slowness returns how much a node's faults add to a request and its response, on the slowest of its links to a peer. A fault of
 // messages counts if it has delayed one since the given time.
 func Slowness(s Set, n id.Node, isPeer func(id.Node) bool, since id.Duration) id.Duration {

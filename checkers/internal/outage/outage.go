@@ -47,7 +47,7 @@ func (o *Outage) End(retry id.Duration) id.Duration {
 	if o.Active {
 		return Forever
 	}
-	return max(o.settled, o.dropped+retry)
+	return Residue(o, retry)
 }
 
 // Set has an Outage for each target that has had a fault. The zero value is empty, and slices.Clone copies a Set.

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/internal/about"
+	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
@@ -54,8 +55,10 @@ type Anomaly struct {
 	Property  property.ID
 	Violation property.Violation
 	Class     Class
-	Offset    int64  // of the record, for PerRecord
 	Limit     string // the documented limit of the protocol that covers it, if any
+
+	Batches committed.Evidence // those whose damage excuses it, whenever that came
+	Began   uint64             // for Derived, the event since which any damage to the partition does
 
 	DependsOn []depend.Dependency // besides what every check of its class depends on
 }
@@ -130,7 +133,8 @@ func (h *history) report(p property.ID, kind anomaly, x evidence, format string,
 		e := &h.events[at]
 		v.Facts[i], v.Events[i] = fmt.Sprintf("%v by %s at %v", e.Kind, h.Names.Node(e.Node), e.At), e.Index
 	}
-	h.result.Anomalies = append(h.result.Anomalies, Anomaly{Property: p, Violation: v, Class: x.class})
+	h.result.Anomalies = append(h.result.Anomalies, Anomaly{Property: p, Violation: v, Class: x.class, Batches: committed.Either(),
+		Began: v.Events[0]})
 	return &h.result.Anomalies[len(h.result.Anomalies)-1]
 }
 

@@ -3,6 +3,7 @@ package outside
 import (
 	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/internal/depend"
+	"mirrorsim/model/event"
 )
 
 // Observed returns the index of the later of the two events that contradict each other. No damage after it can have caused the anomaly.
@@ -41,11 +42,42 @@ func (r *read) transactionAt(offset int64) depend.Dependency {
 	return r.stored().Producers()
 }
 
-// comparedWith adds the log that the anomaly's own was compared with. It may be on a cluster that has only copied from that one.
-func (a *Anomaly) comparedWith(other place) *Anomaly {
-	batches := committed.Evidence(committed.Any)
-	if a.Class == PerRecord {
-		batches = committed.Offsets(a.Offset, a.Offset)
+// producerStateAt selects the batches that make up the transaction of transactionAt.
+func (r *read) producerStateAt(offset int64) committed.Evidence {
+	if b := r.batchAt(offset); b != nil && offset >= r.firstKnown() {
+		return committed.ProducerState(b.ProducerID)
 	}
-	return a.dependsOn(other.stored().Log(batches), other.stored().MirrorStates())
+	return committed.Transactions
+}
+
+// concerns names the batches on which the anomaly depends, however early they were damaged.
+func (a *Anomaly) concerns(batches ...committed.Evidence) *Anomaly {
+	a.Batches = committed.Either(batches...)
+	return a
+}
+
+// concernsOffset names what decides whether r has x: that record, the one that r has in its place, and any batch that has been at its
+// offset since the anomaly began. Call it after since.
+func (a *Anomaly) concernsOffset(r *read, x entry) *Anomaly {
+	a.concerns(committed.RecordAt(x.offset, x.record))
+	for _, other := range r.between(x.offset, x.offset+1) {
+		a.concerns(a.Batches, committed.RecordAt(x.offset, other.record))
+	}
+	return a.dependsOn(depend.Since(r.stored().Log(committed.Offsets(x.offset, x.offset)), a.Began))
+}
+
+// since says that the anomaly's operation began with an event before the two that contradict each other.
+func (a *Anomaly) since(began *event.Event) *Anomaly {
+	a.Began = min(a.Began, began.Index)
+	return a
+}
+
+// comparedWith adds the log that the anomaly's own was compared with. It may be on a cluster that has only copied from that one. Call it
+// after concerns and since.
+func (a *Anomaly) comparedWith(other place) *Anomaly {
+	at := other.stored()
+	if a.Class == Derived {
+		a.dependsOn(depend.Since(at.Log(committed.Any), a.Began))
+	}
+	return a.dependsOn(at.Log(a.Batches), depend.Since(at.MirrorStates(), a.Began))
 }

@@ -83,7 +83,7 @@ func (h *history) checkReplica(r, leader *read) {
 			h.report(property.ClientRecords, kind, x,
 				"%s ends at offset %d, but after a clean election %s ends at %d (read_committed=%t)",
 				h.readName(before), before.to, h.readName(now), now.to, now.committed).
-				readIn(before, now).at(now.to).dependsOn(r.transactionAt(now.to))
+				readIn(before, now).at(now.to).concerns(r.producerStateAt(now.to)).dependsOn(r.transactionAt(now.to))
 			return
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sort"
 
+	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -83,7 +84,8 @@ func (h *history) checkSends() map[place][]ack {
 		if last := max(p.returned, s.returned); (sequenced || p.returned < s.called) && h.owned(s.place, h.stale(p.called), last) {
 			h.report(property.ClientRecords, nonmonotonicSend, evidence{s.place, p.returned, s.returned, Derived},
 				"%s acknowledged a batch of %s at offset %d, and a later one at offset %d",
-				h.placeName(s.place), h.clientName(s.called), p.baseOffset, base).at(base).dependsOn(h.stateOf(s))
+				h.placeName(s.place), h.clientName(s.called), p.baseOffset, base).
+				at(base).concerns(committed.ProducerState(s.batch.ProducerID)).since(&h.events[p.called]).dependsOn(h.stateOf(s))
 		}
 	}
 	for _, list := range acks {
@@ -128,6 +130,7 @@ func (h *history) checkOrigins(r *read) {
 		last := h.after(s.returned, h.transit)
 		if h.owned(s.place, h.stale(s.called), last) && !h.trimmed(s.place, min(base, x.offset), s.called) {
 			flag(duplicate, s.returned, Derived, "but its idempotent producer was acknowledged another offset").
+				concerns(committed.ProducerState(s.batch.ProducerID)).since(&h.events[sends[0].called]).
 				dependsOn(h.stateOf(s)).comparedWith(s.place)
 		}
 	}
@@ -170,8 +173,9 @@ func (h *history) checkAcks(r *read, acks []ack) {
 		missing := h.report(property.ClientRecords, kind, evidence{r.place, promised, r.at, class},
 			"%s was acknowledged at offset %d, but is not there in %s (offsets %d up to %d)",
 			recordName(a.record), a.offset, h.readName(r), r.from, r.to).readIn(r).ofRecord(a.offset, a.record)
-		missing.Offset = a.offset
+		missing.since(&h.events[from]).concernsOffset(r, a.entry)
 		if class == Derived {
+			missing.concerns(missing.Batches, committed.ProducerState(s.batch.ProducerID))
 			missing.dependsOn(r.outcomesOf(a.entry)...)
 		}
 	}
@@ -197,11 +201,11 @@ func (h *history) checkContains(p property.ID, kind anomaly, r, other *read, lim
 			missing := h.report(p, kind, evidence{r.place, min(r.at, other.at), max(r.at, other.at), class},
 				"%s has %s at offset %d, but %s does not", h.readName(other), recordName(x.record), x.offset, h.readName(r)).
 				readIn(r, other).ofRecord(x.offset, x.record)
-			missing.Offset = x.offset
-			missing.comparedWith(other.place)
+			missing.since(&h.events[sent]).concernsOffset(r, x)
 			if class == Derived {
-				missing.dependsOn(r.outcomesOf(x)...)
+				missing.concerns(missing.Batches, committed.ProducerState(x.batch.ProducerID)).dependsOn(r.outcomesOf(x)...)
 			}
+			missing.comparedWith(other.place)
 			return
 		}
 	}

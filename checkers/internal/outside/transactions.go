@@ -3,6 +3,7 @@ package outside
 import (
 	"slices"
 
+	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
@@ -114,7 +115,8 @@ func (h *history) checkOutcome(r *read, x entry, s *send) {
 	flag := func(kind anomaly, earlier int, why string) *Anomaly {
 		return h.report(property.ClientTransactions, kind, evidence{r.place, earlier, r.at, Derived}, "%s at offset %d in %s %s",
 			recordName(x.record), x.offset, h.readName(r), why).
-			readIn(r).ofRecord(x.offset, x.record).dependsOn(depend.SeenFrom(h.stateOf(s), r.stored()))
+			readIn(r).ofRecord(x.offset, x.record).concerns(committed.ProducerState(x.batch.ProducerID)).since(&h.events[t.sends[0].called]).
+			dependsOn(depend.SeenFrom(h.stateOf(s), r.stored()))
 	}
 	if r.committed && (t.commit == nil || t.commit.called > r.at) {
 		flag(abortedRead, s.called, "is visible to read_committed, but its producer had not asked to commit (G1a)")
@@ -165,7 +167,7 @@ func (h *history) checkLastStable(r *read) {
 	flag := func(class Class, why string) {
 		h.report(property.ClientTransactions, stuckLastStableOffset, evidence{r.place, r.isolated.at, r.at, class},
 			"%s ends at offset %d with read_committed, %s", h.readName(r), stable, why).
-			readIn(r).at(stable).dependsOn(r.transactionAt(stable))
+			readIn(r).at(stable).concerns(r.producerStateAt(stable)).dependsOn(r.transactionAt(stable))
 	}
 	b, original := r.batchAt(stable), h.caughtUpWith(r)
 	switch {

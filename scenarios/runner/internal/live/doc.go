@@ -13,5 +13,8 @@
 // With keep-faults, the brokers outside the core are left as they are. The ledger decides which waits Kafka would have too.
 // Such a wait can end just before the phase does. The work behind it then gets the length of the phase, once.
 //
-// A phase runs to its end within one call, so no fork happens during it, and the package has no state to clone.
+// A wait that is blamed on a broker outside the core is tested before it is accepted. A fork heals the broker, and gets another phase for
+// that work. If the work does not finish there, the run itself does the same, and ends with the violation.
+//
+// A phase runs to its end within one call, and forks only itself, so the package has no state to clone.
 package live

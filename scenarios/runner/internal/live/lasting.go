@@ -7,7 +7,6 @@ import (
 	"mirrorsim/checkers"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/runner/internal/env"
 	"mirrorsim/sim"
 )
@@ -52,10 +51,7 @@ type acceptedWaits struct {
 func (w *acceptedWaits) observe(pending []checkers.Pending, now id.Duration) {
 	accepted := slices.DeleteFunc(slices.Clone(pending), func(p checkers.Pending) bool { return !p.Accepted })
 	for _, p := range w.current {
-		same := func(q checkers.Pending) bool {
-			return q.Property == p.Property && q.Cluster == p.Cluster && q.Partition == p.Partition
-		}
-		if !slices.ContainsFunc(accepted, same) {
+		if !slices.ContainsFunc(accepted, func(q checkers.Pending) bool { return sameTask(p, q) }) {
 			w.ended = now
 		}
 	}
@@ -108,25 +104,6 @@ func (r phase) withMissed(core id.Set) id.Set {
 		}
 	}
 	return core
-}
-
-// warnOfUntestedBrokers warns if the phase has judged less than its step says. named is the step's core, and core the final one.
-func (r phase) warnOfUntestedBrokers(named, core id.Set) {
-	teller := narrate.Teller{Names: r.Ledger().Topology.Names}
-	if healed := core &^ named; healed != 0 {
-		r.StepUnused("healed "+narrate.And(teller.Brokers(healed))+", without which a partition had no leader or too few in-sync replicas",
-			"give every topic enough replicas in the core")
-	}
-	if faultless := r.kept(core) &^ Faulty(r); faultless != 0 {
-		r.StepUnused("found no fault in force on "+narrate.And(teller.Brokers(faultless))+" outside the core",
-			"list every healthy broker of every cluster in core=, and let the fault last until this step")
-	}
-	for c, cluster := range r.Layout().Scenario.Clusters {
-		if !r.holds(core, id.Cluster(c)) && r.holds(r.kept(core)&^r.halted(core), id.Cluster(c)) {
-			r.StepUnused("demanded no progress of cluster "+cluster.Name+" or of a mirror from it, because it has no broker in the core",
-				"list one of its brokers in core=, or leave out keep-faults if the cluster is lost")
-		}
-	}
 }
 
 // Faulty returns the brokers that have a fault in force, or one on a link.

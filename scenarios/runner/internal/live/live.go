@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
@@ -15,14 +16,43 @@ import (
 // liveStep is how often the second phase looks whether all is done.
 const liveStep = 250 * id.Millisecond
 
-// converge heals the core, makes every other fault permanent, and runs until ready reports true and nothing is pending. It judges what
-// is still pending after the given time, and returns the core with the brokers that it had to add. A generated run with a hot loop has
-// already failed and would spend the whole phase in that loop, so it is not judged.
-func (r phase) converge(core id.Set, within id.Duration, ready func() bool) (_ id.Set, judged bool) {
+// outcome is how a phase has ended.
+type outcome struct {
+	core     id.Set // with the brokers that it had to add
+	judged   bool
+	repaired bool // it has healed a broker that was wrongly blamed for a wait
+}
+
+// converge runs the phase, and judges what is still pending. It accepts a wait that is blamed on a broker only if healing that broker in a
+// fork ends the wait. Otherwise the run itself heals the broker and goes on, so that its history shows the violation.
+func (r phase) converge(core id.Set, within id.Duration, ready func() bool) outcome {
+	within = max(within, r.timeToNotice())
+	var acquittals []string
+	for {
+		var settled bool
+		if core, settled = r.settle(core, within, ready); !settled {
+			return outcome{core: core}
+		}
+		waits := blamedAmong(r.Ledger().Pending(core))
+		outlasting := r.outlastingRepair(waits, core, within)
+		if r.Ended() {
+			return outcome{core: core}
+		}
+		if len(outlasting) == 0 {
+			r.JudgePhase(core, within, acquittals)
+			return outcome{core: core, judged: true, repaired: len(acquittals) > 0}
+		}
+		core, acquittals = core|waits.brokers(), append(acquittals, r.acquittals(outlasting)...)
+	}
+}
+
+// settle heals the core, makes every other fault permanent, and runs until ready reports true and nothing is pending, or until the time
+// is up. It returns the core with the brokers that it had to add. settled is false if the run has ended. A generated run with a hot loop
+// has already failed and would spend the whole phase in that loop, so it is not settled either.
+func (r phase) settle(core id.Set, within id.Duration, ready func() bool) (_ id.Set, settled bool) {
 	r.Sim().SetNetwork(sim.Network{})
 	r.Sim().Disarm()
 	r.BeginPhase(r.kept(core))
-	within = max(within, r.timeToNotice())
 	noticed, limit := r.Sim().Now()+r.timeToNotice(), r.Sim().Now()+within
 	seeded, halted := r.Generated(), r.halted(core)
 	var accepted acceptedWaits
@@ -37,25 +67,37 @@ func (r phase) converge(core id.Set, within id.Duration, ready func() bool) (_ i
 		if now := r.halted(core); now&^halted != 0 { // a halt can come long after its fault, and is a fault itself
 			halted, limit = now, r.Sim().Now()+within
 		}
-		pending := r.Ledger().Pending(core)
-		if r.keepFaults {
-			accepted.observe(pending, r.Sim().Now())
-		}
-		end := phaseEnd(pending, accepted.ended, limit, within)
-		done := ready() && filter.ExclusionsSettled(r) && len(pending) == 0
-		if done {
-			end = min(end, noticed)
+		end := limit
+		if now := r.Sim().Now(); r.keepFaults || now+liveStep >= limit || !r.awaitsAny(core) { // otherwise only the limit can end the wait
+			pending := r.Ledger().Pending(core)
+			if r.keepFaults {
+				accepted.observe(pending, now)
+			}
+			end = phaseEnd(pending, accepted.ended, limit, within)
+			if ready() && filter.ExclusionsSettled(r) && !slices.ContainsFunc(pending, r.awaits) {
+				end = min(end, noticed)
+			}
 		}
 		if r.Sim().Now() >= end || r.Ended() {
-			break
+			return core, !r.Ended()
 		}
 		r.awaitEvent(end)
 	}
-	if r.Ended() {
-		return core, false
-	}
-	r.JudgePhase(core, within)
-	return core, true
+}
+
+// awaits reports whether the phase goes on while p is pending.
+func (r phase) awaits(p checkers.Pending) bool { return r.only == nil || r.only.has(p) }
+
+// awaitsAny reports whether any such task is pending. It stops at the first one, so it costs less than listing them.
+func (r phase) awaitsAny(core id.Set) (found bool) {
+	l := r.Ledger()
+	l.Tasks(core, func(t ledger.Task) {
+		if !found {
+			p, pending := l.PendingOf(t, core)
+			found = pending && r.awaits(p)
+		}
+	})
+	return found
 }
 
 // phaseEnd returns when to judge the pending work. That is the limit, unless some work could begin only later than the phase: the retry

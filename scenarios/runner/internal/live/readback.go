@@ -3,7 +3,6 @@ package live
 import (
 	"slices"
 
-	"mirrorsim/checkers"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
@@ -89,7 +88,7 @@ func (r phase) noteMirroring(seen map[place]bool) (added bool) {
 
 // pending reports whether a liveness property is violated now.
 func (r phase) pending(core id.Set) bool {
-	return slices.ContainsFunc(r.Ledger().Pending(core), func(p checkers.Pending) bool { return !p.Accepted && p.Excuse == "" })
+	return slices.ContainsFunc(r.Ledger().Pending(core), isViolation)
 }
 
 // changing reports whether a surviving cluster is still handling an operator's request.

@@ -27,8 +27,10 @@ type Run interface {
 	// BeginPhase ends the temporary faults that healing a node does not end, and cancels all other scheduled faults. A shutdown of a
 	// broker in kept never ends.
 	BeginPhase(kept id.Set)
-	// JudgePhase judges what is still pending.
-	JudgePhase(core id.Set, within id.Duration)
+	// JudgePhase judges what is still pending. A violation quotes the remarks that name its partition.
+	JudgePhase(core id.Set, within id.Duration, remarks []string)
+	// Rehearse calls try with a fork of the run, which nobody listens to, and then drops the fork.
+	Rehearse(try func(fork Run))
 	// StopClock ends the retention checks.
 	StopClock()
 
@@ -45,21 +47,27 @@ type phase struct {
 	Run
 	keepFaults bool // the brokers outside the core stay as they are, and are not shut down
 	keepMinISR bool // the core gets the replicas that min.insync.replicas needs
+
+	only blamedWaits // in a control, the work that it waits for; otherwise nil
 }
 
 // Step runs the liveness phase of a live step, and its read-back.
 func Step(run Run, a *format.Live) {
 	r := phase{Run: run, keepFaults: a.KeepFaults, keepMinISR: a.ReadBack}
-	named := r.core(a)
-	core, judged := r.converge(named, a.Limit(), func() bool { return true })
-	if judged && r.keepFaults {
-		r.warnOfUntestedBrokers(named, core)
+	named, down := r.core(a), r.downBrokers()
+	end := r.converge(named, a.Limit(), func() bool { return true })
+	switch {
+	case !end.judged || end.repaired:
+	case r.keepFaults:
+		r.warnOfKeptFaults(named, end.core)
+	case !r.Generated():
+		r.warnOfChangedBrokers(named, end.core, down)
 	}
 	switch {
-	case !judged && !r.Ended():
+	case !end.judged && !r.Ended():
 		r.CutShort("it had already violated " + checkers.NoHotLoop.String() + "; liveness and the read-back were not checked")
-	case judged && a.ReadBack:
-		r.readBack(core)
+	case end.judged && a.ReadBack:
+		r.readBack(end.core)
 	}
 }
 

@@ -20,16 +20,19 @@ type finalOutage struct {
 
 func (finalOutage) isOccurrence() {}
 
-// checkUnwritableTopics warns of a mirrored topic that a no-loss expectation covers, and that is unwritable when the run ends.
-// No record need be lost then, but the runbook has not restored service. The warned topics have a more exact warning already.
-// It returns the topics that it has warned of.
+// checkUnwritableTopics warns of a mirrored topic that is unwritable when the run ends, if a no-loss expectation covers it or its clusters
+// mirror each other. No record need be lost then, but the runbook has not restored service. The warned topics have a more exact warning
+// already. It returns the topics that it has warned of.
 func (r *Review) checkUnwritableTopics(warned []string) (unwritable []string) {
 	for _, topic := range r.Table().Topics {
 		covers := func(e format.Expectation) bool {
 			x, noLoss := loss.AsNoLoss(e)
 			return noLoss && (x.TP == format.TP{} || r.Layout().Scenario.Covers(x.TP, topic.Name, x.TP.Partition))
 		}
-		if !topic.Mirrored || !topic.EndsUnwritable || slices.Contains(warned, topic.Name) || !expects(r, covers) {
+		if !topic.Mirrored || !topic.EndsUnwritable || slices.Contains(warned, topic.Name) {
+			continue
+		}
+		if !expects(r, covers) && !r.isCopyOfItself(topic.Name) {
 			continue
 		}
 		outages := r.outagesInProduction(topic)
@@ -40,6 +43,24 @@ func (r *Review) checkUnwritableTopics(warned []string) (unwritable []string) {
 		unwritable = append(unwritable, topic.Name)
 	}
 	return unwritable
+}
+
+// isCopyOfItself reports whether the mirrors of a topic form a loop, so that it is read-only on each of their clusters until a stop.
+func (r *Review) isCopyOfItself(name string) bool {
+	l := r.Ledger()
+	return slices.ContainsFunc(l.Topics, func(t *ledger.Topic) bool {
+		for start := range id.Cluster(l.Clusters) {
+			at, copies := start, r.Layout().TopicName(t.ID) == name
+			for hops := 0; copies && hops < l.Clusters; hops++ {
+				source, exists := l.Source(at, t.Mirror[at])
+				copies = exists && (t.Desired[at] == record.WantMirroring || t.Desired[at] == record.WantPaused)
+				if at = source; copies && at == start {
+					return true
+				}
+			}
+		}
+		return false
+	})
 }
 
 // outagesInProduction returns the outages of which a line has to show one.

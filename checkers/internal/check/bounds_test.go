@@ -69,12 +69,16 @@ var stalls = map[checkers.ID]stall{
 	},
 }
 
-func violated(t *testing.T, b *Builder, p checkers.ID) bool {
-	t.Helper()
+func syncingTopology() checkers.Topology {
 	topology := TwoClusters
 	topology.MetadataRefresh = 10 * id.Second
 	topology.Sync = []checkers.SyncLists{{Cluster: ClusterB, Mirror: MirrorM}}
-	return b.Verdict(t, topology, p).Status == checkers.Violated
+	return topology
+}
+
+func violated(t *testing.T, b *Builder, p checkers.ID) bool {
+	t.Helper()
+	return b.Verdict(t, syncingTopology(), p).Status == checkers.Violated
 }
 
 func TestBoundsCountOnlyTimeWithoutFaults(t *testing.T) {
@@ -105,6 +109,38 @@ func TestLostSourceDoesNotSuspendTheBoundsOfAFailover(t *testing.T) {
 		b.Later(130*id.Second, func() { stalls[p].show(b) })
 		if !violated(t, b, p) {
 			t.Errorf("%v is not violated", p)
+		}
+	}
+}
+
+// A fault suspends a bound only if it can delay that work. The verdict says when it has.
+func TestOnlyAFaultThatCanDelayTheWorkSuspendsItsBound(t *testing.T) {
+	slow := func(by id.Duration) typed.Event {
+		return typed.NodeSet{Hindrance: event.SlowAnswers, Begins: true, Delay: by}
+	}
+	for name, c := range map[string]struct {
+		node     id.Node
+		fault    typed.Event
+		suspends bool
+	}{
+		"a disk that is slow by a microsecond":    {B1, slow(id.Microsecond), false},
+		"a disk that can make a request time out": {B1, slow(id.Second), true},
+		"a link between two brokers":              {B1, typed.LinkSet{To: B0}, true},
+		"a link to the other metadata log":        {B1, typed.LinkSet{To: ALog}, false},
+		"a link to a client":                      {B1, typed.LinkSet{To: P1}, false},
+	} {
+		for p, s := range stalls {
+			t.Run(p.String()+"/"+name, func(t *testing.T) {
+				b := s.begin()
+				b.Emit(c.node, c.fault)
+				b.Later(faultLasts, func() { s.show(b) })
+				topology := syncingTopology()
+				topology.FetchTimeout = 2 * id.Second
+				v := b.Verdict(t, topology, p)
+				if (v.Status == checkers.Violated) == c.suspends || (v.Suspended > 0) != c.suspends || (v.NotJudged != "") != c.suspends {
+					t.Errorf("%v with %d suspended checks (%s), want suspended: %t", v.Status, v.Suspended, v.NotJudged, c.suspends)
+				}
+			})
 		}
 	}
 }

@@ -1,0 +1,163 @@
+package check
+
+import (
+	"cmp"
+
+	"mirrorsim/checkers/internal/outage"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/id"
+)
+
+// Work names what a time bound is about, and so the servers whose faults can delay it. The controllers and metadata logs of its clusters
+// always count. A client's fault delays no server, and neither does a corrupt batch.
+type Work struct {
+	kind            workKind
+	cluster, source id.Cluster // the same, unless it is a sync
+	part            *ledger.Part
+	leader          id.Node
+}
+
+type workKind uint8
+
+const (
+	commit workKind = iota
+	transition
+	nextSync
+	syncInFlight
+	propagation
+)
+
+// Commit is the replication of a batch that the leader of pt on cluster c has appended.
+func Commit(pt *ledger.Part, c id.Cluster) Work {
+	return Work{kind: commit, cluster: c, source: c, part: pt}
+}
+
+// Transition is a change of the mirror state of pt by a leader on cluster c, which may be deposed.
+func Transition(pt *ledger.Part, c id.Cluster, leader id.Node) Work {
+	return Work{kind: transition, cluster: c, source: c, part: pt, leader: leader}
+}
+
+// NextSync is a metadata sync that a current coordinator has yet to begin. The caller allows for the source's [DeadBrokers].
+func NextSync(destination, source id.Cluster) Work {
+	return Work{kind: nextSync, cluster: destination, source: source}
+}
+
+// SyncInFlight is a metadata sync that any broker has begun, from any broker's metadata.
+func SyncInFlight(destination, source id.Cluster) Work {
+	return Work{kind: syncInFlight, cluster: destination, source: source}
+}
+
+// Propagation is the delivery of a metadata record to the running brokers of cluster c.
+func Propagation(c id.Cluster) Work { return Work{kind: propagation, cluster: c, source: c} }
+
+// DeadBrokers returns the brokers of cluster c that are down, provided that another one is up.
+func DeadBrokers(l *ledger.Ledger, c id.Cluster) id.Set {
+	if all := brokersOf(l, c); all&l.Up() != 0 {
+		return all &^ l.Up()
+	}
+	return 0
+}
+
+func brokersOf(l *ledger.Ledger, c id.Cluster) (brokers id.Set) {
+	all := outage.Brokers(outage.ServersOf(l))
+	for n := range id.Node(min(len(l.Nodes), id.MaxBrokers)) {
+		if all.Has(n) && l.Cluster(n) == c {
+			brokers = brokers.With(n)
+		}
+	}
+	return brokers
+}
+
+// committers returns the brokers that a commit of pt on cluster c waits for: its ISR, or every replica if that ISR cannot commit.
+func committers(l *ledger.Ledger, pt *ledger.Part, c id.Cluster) id.Set {
+	cp := pt.In[c]
+	if cp.Leader == id.None || cp.ISR.Len() < int(l.Topics[pt.Topic].MinISR[c]) {
+		return l.Replicas(c, pt.ID)
+	}
+	return cp.ISR
+}
+
+// coordinators returns the brokers that the internal topics of cluster c wait for. In a history that shows no such topic, any broker
+// may be one.
+func coordinators(l *ledger.Ledger, c id.Cluster) (brokers id.Set) {
+	for _, pt := range l.Parts {
+		if l.Topics[pt.Topic].Internal && pt.In[c].Registered {
+			brokers |= committers(l, pt, c)
+		}
+	}
+	return cmp.Or(brokers, brokersOf(l, c))
+}
+
+// brokers returns those that take part in w. The replicating ones also need their disks and each other. The others
+// delay it only by answering late or from old metadata, which a broker that is down cannot do.
+func (w Work) brokers(l *ledger.Ledger) (replicating, answering id.Set) {
+	switch w.kind {
+	case commit:
+		return committers(l, w.part, w.cluster), 0
+	case transition:
+		return (committers(l, w.part, w.cluster) | coordinators(l, w.cluster)).With(w.leader), 0
+	case nextSync:
+		return coordinators(l, w.cluster), brokersOf(l, w.source)
+	case syncInFlight:
+		return coordinators(l, w.cluster), brokersOf(l, w.cluster) | brokersOf(l, w.source)
+	}
+	return 0, brokersOf(l, w.cluster)
+}
+
+// delayedBy returns a function that reports whether a fault of a target can delay w.
+func (w Work) delayedBy(l *ledger.Ledger) func(outage.Target) bool {
+	replicating, answering := w.brokers(l)
+	isBroker := (replicating | answering).Has
+	absent := answering &^ replicating &^ l.Up()
+	if w.kind == nextSync { // it needs one of them
+		absent = DeadBrokers(l, w.source)
+	}
+	isControl := func(n id.Node) bool {
+		return outage.IsControl(outage.ServersOf(l), n) && (l.Cluster(n) == w.cluster || l.Cluster(n) == w.source)
+	}
+	return func(on outage.Target) bool {
+		sameCluster := l.Cluster(on.From) == l.Cluster(on.To)
+		switch {
+		case on.Kind == outage.Corrupt, on.Kind == outage.Down && absent.Has(on.From):
+			return false
+		case outage.OnDisk(on):
+			return replicating.Has(on.From)
+		case isBroker(on.From) && isBroker(on.To):
+			return on.From == on.To || !sameCluster || replicating.Has(on.From) && replicating.Has(on.To)
+		}
+		return sameCluster && (isBroker(on.From) || isControl(on.From)) && (isBroker(on.To) || isControl(on.To))
+	}
+}
+
+// FaultsEnd returns the time at which the faults stop delaying w, and the target of the last one. It is outage.Forever while one is in
+// force, and -outage.Forever if there has been none. A fault that loses messages lasts until a broker has repeated its metadata fetch.
+// Faults that only slow w down count if together they can make a request time out.
+func (w Work) FaultsEnd(l *ledger.Ledger) (end id.Duration, last outage.Target) {
+	end = -outage.Forever
+	if len(l.Outages) == 0 {
+		return end, last
+	}
+	delays, slowness := w.delayedBy(l), id.Duration(0)
+	for i := range l.Outages {
+		o := &l.Outages[i]
+		if !delays(o.Target) {
+			continue
+		}
+		until := o.End(l.Topology.MetadataRetry)
+		if delay, only := outage.Delay(o); only {
+			if slowness += delay; !outage.TooSlow(slowness, l.Topology.FetchTimeout) {
+				until = outage.Residue(o, l.Topology.MetadataRetry)
+			}
+		}
+		if until > end {
+			end, last = until, o.Target
+		}
+	}
+	return end, last
+}
+
+// lastChange returns when a leader, an ISR, a registration or the controller last changed on a cluster of w.
+func (w Work) lastChange(l *ledger.Ledger) id.Duration {
+	servers := outage.ServersOf(l)
+	return max(outage.LastChange(servers, w.cluster), outage.LastChange(servers, w.source))
+}

@@ -1,0 +1,45 @@
+package metadata
+
+import (
+	"mirrorsim/checkers/internal/check"
+	"mirrorsim/checkers/internal/outage"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/event"
+	"mirrorsim/model/id"
+)
+
+// nothingKnown is earlier than any config, including those that are older than the history.
+const nothingKnown id.Duration = -1
+
+// spread follows how far the metadata of one cluster has certainly reached its running brokers. A fault that begins after a change has
+// reached them takes nothing back.
+type spread struct {
+	known     id.Duration // the changes until this time had reached them when the latest fault began or ended
+	clearFrom id.Duration // when the faults so far stop delaying metadata
+}
+
+func newSpread() spread { return spread{clearFrom: -outage.Forever} }
+
+// propagation is the time that a healthy cluster gets to tell its brokers of a change. It covers one lost metadata fetch.
+func propagation(t *ledger.Topology) id.Duration {
+	return max(t.MetadataRetry, 2*id.Second) + id.Second
+}
+
+// knownUntil returns the time until which every running broker knows the changes of the metadata.
+func (s spread) knownUntil(l *ledger.Ledger) id.Duration {
+	if l.Now-s.clearFrom < ledger.SyncSettles {
+		return s.known
+	}
+	return max(l.Now-propagation(&l.Topology), 0)
+}
+
+// observe applies a fault of a node of cluster c, or its end. It reports whether a broker has restarted, and so forgotten its metadata.
+func (s *spread) observe(l *ledger.Ledger, e *event.Event, c id.Cluster) (forgot bool) {
+	s.known = s.knownUntil(l)
+	s.clearFrom, _ = check.Propagation(c).FaultsEnd(l)
+	forgot = e.Kind == event.Started && e.At > 0 && outage.Brokers(outage.ServersOf(l)).Has(e.Node)
+	if forgot {
+		s.known = nothingKnown
+	}
+	return forgot
+}
