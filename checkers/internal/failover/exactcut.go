@@ -163,13 +163,21 @@ func (x *exactCut) reportRemoved(f *fact.Head, harm property.Harm, r *check.Repo
 		if g.gap < 0 { // the truncation was wrong when it happened, whereas a gap is a fact about the present log
 			at = at.AsOf(g.by.Index)
 		}
-		class := check.PerRecord(r, l, at, committed.Is(g.batch))
+		class := check.PerRecord(r, l, at, g.evidence())
 		if g.forLME && g.batch.Base < max(f.ForgottenEnd, source.ForgottenEnd) {
 			class = check.Limit(r, "the operator deleted the mirror whose last mirrored epoch covered the batch")
 		}
 		class.Violated(property.ExactCut, v)
 		return
 	}
+}
+
+// evidence selects the removed batch. The gap of a transactional batch also depends on the marker that had aborted it.
+func (g removal) evidence() committed.Evidence {
+	if g.gap >= 0 && g.batch.Transactional {
+		return committed.Producer(g.batch.ProducerID)
+	}
+	return committed.Is(g.batch)
 }
 
 // isMissing reports whether the mirror still lacks what was removed, while the source has it.

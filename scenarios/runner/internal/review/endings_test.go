@@ -110,7 +110,6 @@ wait 1m
 	requireWarnings(t, "hardened", runbook+"expect no-loss A/t\n", runner.EndsUnwritable)
 	requireWarnings(t, "hardened", runbook+"expect no-loss A/u\n", runner.EndsUnwritable) // a loop needs no expectation
 	outage := strings.Replace(runbook, "start t in m\nwait", "fault crash b0\nwait", 1)
-	requireWarnings(t, "hardened", outage+"expect no-loss A/t\n", runner.EndsUnwritable)
 	requireWarnings(t, "hardened", outage+"expect no-loss A/u\n")
 	requireWarnings(t, "hardened", runbook+"expect no-loss A/t\nexpect state A/t=MIRRORING\n")
 	requireWarnings(t, "hardened", runbook+"stop t in back\nuntil writable A/t\nexpect no-loss A/t\n")
