@@ -3,6 +3,7 @@ package broker
 import (
 	"encoding/binary"
 
+	"mirrorsim/model/broker/internal/process"
 	"mirrorsim/model/coordinator"
 	"mirrorsim/model/disk"
 	"mirrorsim/model/event"
@@ -27,7 +28,6 @@ const (
 	timerMetadata                     // the answer to the metadata fetch was lost
 	timerCheckpoint                   // write the high-watermark and log-start checkpoints
 	timerProducerId                   // ask for producer ids again
-	timerHalt                         // the disk is full: halt
 )
 
 // Spec is what a broker is booted with.
@@ -50,9 +50,7 @@ type Broker struct {
 	image      metadata.Image
 	controller id.Node // the active controller as the metadata log told last
 	epoch      int32   // its controller epoch
-	started    bool    // the image shows this incarnation registered; before that nothing is led or followed
-	stopping   bool    // a controlled shutdown is in progress
-	halting    bool    // timerHalt is armed
+	lifecycle  process.Lifecycle
 	lent       replica.Env
 
 	replicas    []*replica.Replica // ordered by partition
@@ -102,7 +100,7 @@ func (b *Broker) env(out *node.Effects) *replica.Env {
 func (b *Broker) Step(in node.Input, out *node.Effects) {
 	env := b.env(out)
 	b.failReplicas(env)
-	b.watchDiskSpace(env)
+	b.lifecycle.WatchDiskSpace(b.disk.Full, env.Settings.FullDiskHalt, out)
 	switch {
 	case in.Resume:
 		b.resume(env)
@@ -177,8 +175,8 @@ func (b *Broker) fired(t node.Timer, env *replica.Env) {
 	case timerProducerId:
 		b.allocate(env)
 		return
-	case timerHalt:
-		b.haltIfFull(env)
+	case process.TimerHalt:
+		env.Out.Exit, env.Out.Halt = b.disk.Full, b.disk.Full
 		return
 	case mirror.TimerRetry, mirror.TimerFetch, mirror.TimerScan, mirror.TimerGather, mirror.TimerFailure, mirror.TimerEpoch,
 		mirror.TimerBehind, mirror.TimerSync, mirror.TimerPass:
@@ -318,7 +316,7 @@ func (b *Broker) Clone(d *disk.Disk) node.Node {
 
 // AppendState appends the broker's memory. The sum of its image stands for the image.
 func (b *Broker) AppendState(dst []byte) []byte {
-	dst = append(dst, byte(b.controller), byte(b.epoch), id.Bit(b.started)|id.Bit(b.stopping)<<1|id.Bit(b.halting)<<2)
+	dst = b.lifecycle.AppendState(append(dst, byte(b.controller), byte(b.epoch)))
 	dst = binary.LittleEndian.AppendUint64(dst, b.image.Sum)
 	for _, r := range b.replicas {
 		dst = r.AppendState(dst)

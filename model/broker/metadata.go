@@ -44,7 +44,7 @@ func (b *Broker) replay(res *wire.MetadataFetchResponse, env *replica.Env) {
 		b.image.Apply(records[i])
 	}
 	b.dropUnassigned(res, env)
-	if b.started {
+	if b.lifecycle.Registered() {
 		b.act(records, moved, env)
 	} else {
 		b.start(env)
@@ -59,7 +59,7 @@ func (b *Broker) start(env *replica.Env) {
 	if me == nil || me.Incarnation != b.disk.Incarnation {
 		return
 	}
-	b.started = true
+	b.lifecycle.Register()
 	if me.Fenced {
 		b.heartbeat(env) // caught up with the registration: the controller may unfence it
 	}

@@ -17,7 +17,7 @@ func (b *Broker) heartbeat(env *replica.Env) {
 	}
 	b.sequence++
 	env.Out.Send(b.controller, &wire.BrokerHeartbeatRequest{Incarnation: b.disk.Incarnation,
-		MetadataOffset: b.image.Offset, Offline: b.offline(), WantShutDown: b.stopping, Correlation: b.sequence,
+		MetadataOffset: b.image.Offset, Offline: b.offline(), WantShutDown: b.lifecycle.ShuttingDown(), Correlation: b.sequence,
 		CleanShutdown: b.disk.CleanShutdown != 0 && b.disk.CleanShutdown == b.disk.Incarnation-1})
 }
 

@@ -18,7 +18,8 @@ var observed = []string{"model/event/...", "model/id", "model/protocol", "model/
 var nodes = []string{
 	"model/internal/sorted", "model/internal/reload", "model/internal/plain", "model/plog", "model/internal/refill", "model/metadata",
 	"model/controller", "model/replica", "model/internal/lifecycle", "model/coordinator", "model/txn", "model/group",
-	"model/mirror/internal/metasync", "model/mirror/internal/sourceleader", "model/mirror/internal/host", "model/mirror", "model/broker",
+	"model/mirror/internal/metasync", "model/mirror/internal/sourceleader", "model/mirror/internal/host", "model/mirror",
+	"model/broker/internal/process", "model/broker",
 }
 
 // graph says which of the project's packages each directory may import (types, "Imports, one way"). A name with "/..."
