@@ -93,7 +93,7 @@ var kindRows = [kinds]kindRow{
 		name: "disk-full",
 		doc:  "fails a broker's appends, and halts it after `setting full-disk-halt`; it restarts when the fault ends, and not before",
 	},
-	DiskError: {name: "disk-error", doc: "takes one or all of a broker's logs offline; healing restarts the broker"},
+	DiskError: {name: "disk-error", doc: "takes one log offline, or all, which halts the broker; healing restarts it"},
 	Corrupt:   {name: "corrupt", falls: onBatch, doc: "flips a bit of the batch at `offset=` on the leader's disk"},
 	FenceProducer: {
 		name:  "fence-producer",
@@ -112,7 +112,7 @@ var kindRows = [kinds]kindRow{
 		lasts: mustLast,
 		doc:   "shuts a broker down cleanly and restarts it after `for`; if it is running then, it is killed first",
 	},
-	EmptyDisk: {name: "empty-disk", doc: "kills a broker, if it is running, and erases its logs"},
+	EmptyDisk: {name: "empty-disk", doc: "kills a broker, if it is running, and gives it a new, empty disk"},
 }
 
 // Doc says what happens, for "mirrorsim help language".

@@ -12,10 +12,10 @@ import (
 // Crash takes n down: its memory, its timers and the messages to it are gone. With keep nil it is a process crash, and
 // the disk keeps all that was written; otherwise a power loss, and keep says how much of each file is left
 // (disk.PowerLoss). A pause ends with the process; a machine that is slow stays so. A node that is down stays down,
-// even when its full disk gets space again.
+// even when its disk is repaired.
 func (w *World) Crash(n id.Node, keep func(f disk.File, synced, written int64) int64) {
 	if !w.nodes[n].alive {
-		w.nodes[n].awaitsSpace = false
+		w.nodes[n].awaitsDisk = false
 		return
 	}
 	cause := event.ProcessCrash
@@ -26,10 +26,23 @@ func (w *World) Crash(n id.Node, keep func(f disk.File, synced, written int64) i
 	w.halt(n, cause)
 }
 
-// LoseDisk takes broker n down, if it is up, and erases its logs.
+// LoseDisk takes broker n down, if it is up, and replaces its disk with an empty one, which has none of the old one's faults.
 func (w *World) LoseDisk(n id.Node) {
 	w.own(n).disk.Erase()
 	w.halt(n, event.DiskLost)
+	w.SlowAnswers(n, 0)
+	w.MendDisk(n)
+}
+
+// exitCause returns why a process with disk d ends after a step with these effects.
+func exitCause(out *node.Effects, d *disk.Disk) event.CrashCause {
+	switch {
+	case !out.Halt:
+		return event.CleanShutdown
+	case d.Full:
+		return event.FullDiskHalt
+	}
+	return event.DiskErrorHalt
 }
 
 // halt ends the process of a running node.
@@ -40,7 +53,7 @@ func (w *World) halt(n id.Node, cause event.CrashCause) {
 	w.dropTimers(n)
 	w.dropMessages(n)
 	m.paused, m.suspended, m.backlog = false, false, nil
-	m.awaitsSpace = cause == event.FullDiskHalt
+	m.awaitsDisk = cause == event.FullDiskHalt || cause == event.DiskErrorHalt
 	w.await(n)
 	w.report(n, typed.Crashed{Cause: cause}.Pack())
 }
@@ -54,14 +67,14 @@ func (w *World) Keep(n id.Node, odds uint16) func(f disk.File, synced, written i
 	}
 }
 
-// Restart boots n from what its disk kept. A node that is up stays as it is. Kafka cannot start on a full disk, so such a node
-// starts only when its disk has space again.
+// Restart boots n from what its disk kept. A node that is up stays as it is. Kafka cannot start without a usable log directory,
+// so such a node starts only when its disk is repaired.
 func (w *World) Restart(n id.Node) {
 	m := &w.nodes[n]
 	if m.alive || w.halted {
 		return
 	}
-	if m.awaitsSpace = m.disk.Full; !m.awaitsSpace {
+	if m.awaitsDisk = m.disk.Full || m.disk.Breaks(id.Partition{}); !m.awaitsDisk {
 		m.alive = true
 		w.start(n)
 	}

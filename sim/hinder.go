@@ -18,7 +18,7 @@ type hindrance struct {
 	backlog   []held      // what has come and is not handled yet, oldest first
 	wake      uint64      // seq of the queue's entry for the first of them; 0: there is none
 
-	awaitsSpace bool // the node is down, and only its full disk keeps it from starting
+	awaitsDisk bool // the node is down, and only its disk keeps it from starting
 }
 
 // held is a message or a timer that waits at its node. It is stale when its slot is not waiting for this seq any more.
@@ -33,7 +33,7 @@ type held struct {
 func (h *hindrance) hinders() bool { return h.paused || h.slow > 0 || len(h.backlog) > 0 }
 
 func (h *hindrance) print(l *lanes) {
-	l.word(uint64(h.slow)<<3 | id.Bit64(h.awaitsSpace)<<2 | id.Bit64(h.suspended)<<1 | id.Bit64(h.paused))
+	l.word(uint64(h.slow)<<3 | id.Bit64(h.awaitsDisk)<<2 | id.Bit64(h.suspended)<<1 | id.Bit64(h.paused))
 	l.word(uint64(h.answers))
 }
 
@@ -84,7 +84,7 @@ func (w *World) FillDisk(n id.Node, full bool) {
 	}
 	w.own(n).disk.Full = full
 	w.hindered(n, event.DiskFull, full, 0)
-	if w.nodes[n].awaitsSpace {
+	if w.nodes[n].awaitsDisk {
 		w.Restart(n)
 	}
 }
@@ -110,6 +110,8 @@ func (w *World) MendDisk(n id.Node) {
 	w.hindered(n, event.DiskBroken, false, 0)
 	if w.nodes[n].alive {
 		w.Crash(n, nil)
+		w.Restart(n)
+	} else if w.nodes[n].awaitsDisk {
 		w.Restart(n)
 	}
 }

@@ -139,12 +139,21 @@ func (w *World) receiver(s *node.Send) id.Node {
 		return s.To
 	}
 	for i := range id.Node(id.MaxBrokers) {
-		if n := (s.To + i) % id.MaxBrokers; (n == s.To || s.Others.Has(n)) && w.nodes[n].alive {
+		if n := (s.To + i) % id.MaxBrokers; (n == s.To || s.Others.Has(n)) && w.listens(n) {
 			return n
 		}
 	}
 	return s.To
 }
+
+// listens reports whether n accepts connections. A node that is up does, unless it says otherwise.
+func (w *World) listens(n id.Node) bool {
+	server, ok := w.nodes[n].node.(interface{ Listens() bool })
+	return w.nodes[n].alive && (!ok || server.Listens())
+}
+
+// separated reports whether a link between two nodes is cut, in either direction.
+func (w *World) separated(a, b id.Node) bool { return w.link(a, b).down || w.link(b, a).down }
 
 // send has the network carry a message.
 func (w *World) send(from, to id.Node, b wire.Body) {

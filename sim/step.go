@@ -6,7 +6,6 @@ import (
 	"strconv"
 
 	"mirrorsim/model/assert"
-	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
@@ -164,14 +163,14 @@ func (w *World) apply(n id.Node) bool {
 		w.setTimer(n, &out.Timers[i])
 	}
 	for i := range out.Sends {
-		w.send(n, w.receiver(&out.Sends[i]), out.Sends[i].Body)
+		if s := &out.Sends[i]; s.Via != 0 && w.separated(s.Via, s.To) {
+			w.unsent(n, s.To, s.Body, lostOnLink)
+		} else {
+			w.send(n, w.receiver(s), s.Body)
+		}
 	}
 	if out.Exit {
-		cause := event.CleanShutdown
-		if out.Halt {
-			cause = event.FullDiskHalt
-		}
-		w.halt(n, cause)
+		w.halt(n, exitCause(out, w.nodes[n].disk))
 		return false
 	}
 	return out.Yield != point.None && w.reach(n, out.Yield)

@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"math"
 	"math/bits"
 	"slices"
 
@@ -84,7 +85,11 @@ func (w *World) setTimer(n id.Node, op *node.TimerOp) {
 	}
 	after := max(op.After, op.NotBefore-w.now)
 	if op.Jitter > 0 {
-		v := w.choices.Int(choice.TimerJitter, choice.Pair(uint8(n), op.Timer.Kind), steps+1, w.net.Jitter)
+		odds := w.net.Jitter
+		if op.Unordered && odds > 0 {
+			odds = math.MaxUint16
+		}
+		v := w.choices.Int(choice.TimerJitter, choice.Pair(uint8(n), op.Timer.Kind), steps+1, odds)
 		after += op.Jitter * id.Duration(v) / steps
 	}
 	t := &w.timers.slots[s]

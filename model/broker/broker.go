@@ -28,6 +28,8 @@ const (
 	timerMetadata                     // the answer to the metadata fetch was lost
 	timerCheckpoint                   // write the high-watermark and log-start checkpoints
 	timerProducerId                   // ask for producer ids again
+
+	timerHighWatermarks = process.TimerShutdown + 1 // write the high-watermark checkpoint
 )
 
 // Spec is what a broker is booted with.
@@ -66,6 +68,8 @@ type Broker struct {
 	retired  uint32 // the highest correlation of a replica that was moved away
 	ids      producerIds
 	held     []heldRequest // oldest first
+
+	highWatermarksDue bool // timerHighWatermarks is armed
 }
 
 // Boot boots a broker from what its disk kept. It leads and follows nothing until its image shows the registration of
@@ -73,7 +77,7 @@ type Broker struct {
 func Boot(spec *Spec) node.Boot {
 	return func(self id.Node, d *disk.Disk, out *node.Effects) node.Node {
 		first := d.Incarnation << 20
-		b := &Broker{self: self, spec: spec, disk: d, controller: id.None, sequence: first}
+		b := &Broker{self: self, spec: spec, disk: d, controller: id.None, sequence: first, lifecycle: process.Start(d)}
 		env := b.env(out)
 		for _, files := range d.Partitions {
 			r := replica.Open(files, env)
@@ -99,9 +103,12 @@ func (b *Broker) env(out *node.Effects) *replica.Env {
 // Step handles one input.
 func (b *Broker) Step(in node.Input, out *node.Effects) {
 	env := b.env(out)
+	if b.lifecycle.WatchDisk(b.disk, env.Settings, out); b.lifecycle.Exited() {
+		return
+	}
 	b.failReplicas(env)
-	b.lifecycle.WatchDiskSpace(b.disk.Full, env.Settings.FullDiskHalt, out)
 	switch {
+	case b.refuses(in):
 	case in.Resume:
 		b.resume(env)
 	case in.Body != nil:
@@ -113,6 +120,7 @@ func (b *Broker) Step(in node.Input, out *node.Effects) {
 		withoutMirroring(out.Sends)
 	}
 	b.stampLives(out.Events)
+	b.scheduleHighWatermarks(out)
 	out.Yield = b.point()
 }
 
@@ -175,8 +183,11 @@ func (b *Broker) fired(t node.Timer, env *replica.Env) {
 	case timerProducerId:
 		b.allocate(env)
 		return
-	case process.TimerHalt:
-		env.Out.Exit, env.Out.Halt = b.disk.Full, b.disk.Full
+	case timerHighWatermarks:
+		b.storeHighWatermarks()
+		return
+	case process.TimerFullDisk, process.TimerUnreported, process.TimerShutdown:
+		b.perform(b.lifecycle.Fired(t, env.Out), env)
 		return
 	case mirror.TimerRetry, mirror.TimerFetch, mirror.TimerScan, mirror.TimerGather, mirror.TimerFailure, mirror.TimerEpoch,
 		mirror.TimerBehind, mirror.TimerSync, mirror.TimerPass:
@@ -316,7 +327,7 @@ func (b *Broker) Clone(d *disk.Disk) node.Node {
 
 // AppendState appends the broker's memory. The sum of its image stands for the image.
 func (b *Broker) AppendState(dst []byte) []byte {
-	dst = b.lifecycle.AppendState(append(dst, byte(b.controller), byte(b.epoch)))
+	dst = b.lifecycle.AppendState(append(dst, byte(b.controller), byte(b.epoch), id.Bit(b.highWatermarksDue)))
 	dst = binary.LittleEndian.AppendUint64(dst, b.image.Sum)
 	for _, r := range b.replicas {
 		dst = r.AppendState(dst)
@@ -384,9 +395,11 @@ func (b *Broker) receive(from id.Node, body wire.Body, env *replica.Env) {
 	case checkedCommand:
 		b.cleanChecked(m, env)
 	case *wire.ShutdownCommand:
-		b.beginShutdown(env)
+		b.perform(b.lifecycle.Signal(env.Out), env)
 	case *wire.BrokerHeartbeatResponse:
-		b.finishShutdown(m, env)
+		if m.Code == wire.OK {
+			b.perform(b.lifecycle.Acknowledged(m.Correlation, m.ShouldShutDown, env.Out), env)
+		}
 	case *wire.ReportCommand:
 		b.report(env)
 	default:

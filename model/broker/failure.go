@@ -21,6 +21,7 @@ func (b *Broker) failReplicas(env *replica.Env) {
 		}
 	}
 	if failed {
+		b.lifecycle.DirectoryFailed(b.sequence+1, env.Out)
 		b.heartbeat(env)
 	}
 }

@@ -44,25 +44,29 @@ func (b *Broker) replay(res *wire.MetadataFetchResponse, env *replica.Env) {
 		b.image.Apply(records[i])
 	}
 	b.dropUnassigned(res, env)
-	if b.lifecycle.Registered() {
-		b.act(records, moved, env)
-	} else {
-		b.start(env)
+	if me := b.registration(); me != nil {
+		started := b.lifecycle.Registered()
+		b.perform(b.lifecycle.SeeRegistration(me.Fenced, env.Out), env)
+		if started {
+			b.act(records, moved, env)
+		} else {
+			b.start(env)
+		}
 	}
 	b.answerHeld(env)
 	b.fetchMetadata(env.Out)
 }
 
+// registration returns what the image says of this incarnation, or nil if it does not show it yet.
+func (b *Broker) registration() *metadata.Broker {
+	if me := b.image.Broker(b.self); me != nil && me.Incarnation == b.disk.Incarnation {
+		return me
+	}
+	return nil
+}
+
 // start begins to lead and follow once the image shows this incarnation registered.
 func (b *Broker) start(env *replica.Env) {
-	me := b.image.Broker(b.self)
-	if me == nil || me.Incarnation != b.disk.Incarnation {
-		return
-	}
-	b.lifecycle.Register()
-	if me.Fenced {
-		b.heartbeat(env) // caught up with the registration: the controller may unfence it
-	}
 	b.dropStrays(env)
 	for i := range b.image.Topics {
 		if t := &b.image.Topics[i]; t.Desired != record.WantNone {

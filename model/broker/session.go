@@ -18,7 +18,7 @@ func (b *Broker) heartbeat(env *replica.Env) {
 	b.sequence++
 	env.Out.Send(b.controller, &wire.BrokerHeartbeatRequest{Incarnation: b.disk.Incarnation,
 		MetadataOffset: b.image.Offset, Offline: b.offline(), WantShutDown: b.lifecycle.ShuttingDown(), Correlation: b.sequence,
-		CleanShutdown: b.disk.CleanShutdown != 0 && b.disk.CleanShutdown == b.disk.Incarnation-1})
+		CleanShutdown: b.startedClean()})
 }
 
 // producerIds is the block of producer ids that the controller gave to this broker, and who waits for one.

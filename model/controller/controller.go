@@ -42,6 +42,8 @@ type Controller struct {
 	given int32 // the newest controller epoch that it gave up
 	goal  int64 // it answers once it has replayed to here
 
+	sessions id.Set // the brokers whose session timer is armed
+
 	sequence uint32 // of its own requests
 	fetches  uint32 // correlation of the metadata fetch under way
 	under    *change
@@ -110,6 +112,7 @@ func (c *Controller) fired(t node.Timer, out *node.Effects) {
 			c.resign(out) // cut from its quorum for a session time-out: it stops acting (KAFKA-15489)
 			return
 		}
+		c.sessions = c.sessions.Without(t.Peer)
 		c.enqueue(request{t.Peer, nil}, out)
 	}
 }
@@ -146,7 +149,7 @@ func (c *Controller) lead(out *node.Effects) {
 	out.Cancel(node.Timer{Kind: timerFetch})
 	for i := range c.image.Brokers {
 		if b := &c.image.Brokers[i]; !b.Fenced {
-			out.Arm(brokerSession(b.Node), c.spec.Settings.BrokerSession, 0)
+			c.renewSession(b.Node, expiryJitter, out)
 		}
 	}
 	c.next(out)
@@ -157,7 +160,7 @@ func (c *Controller) resign(out *node.Effects) {
 	if c.epoch == 0 {
 		return
 	}
-	c.given, c.epoch, c.goal = c.epoch, 0, 0
+	c.given, c.epoch, c.goal, c.sessions = c.epoch, 0, 0, 0
 	out.Cancel(node.Timer{Kind: timerAppend})
 	for i := range c.image.Brokers {
 		out.Cancel(brokerSession(c.image.Brokers[i].Node))
@@ -171,6 +174,16 @@ func (c *Controller) resign(out *node.Effects) {
 	}
 	c.queue = nil
 	c.fetch(out)
+}
+
+// expiryJitter lets the schedule decide in which order the sessions expire that a new controller begins together. Kafka's order is that
+// of a hash of the broker's id and epoch (BrokerHeartbeatTracker).
+const expiryJitter = 16 * id.Millisecond
+
+// renewSession begins or prolongs the session of broker n.
+func (c *Controller) renewSession(n id.Node, jitter id.Duration, out *node.Effects) {
+	c.sessions = c.sessions.With(n)
+	out.Timers = append(out.Timers, node.TimerOp{Timer: brokerSession(n), After: c.spec.Settings.BrokerSession, Jitter: jitter, Unordered: true})
 }
 
 func brokerSession(n id.Node) node.Timer { return node.Timer{Kind: timerSession, Peer: n} }
@@ -355,6 +368,7 @@ func (c *Controller) AppendState(dst []byte) []byte {
 	dst = binary.LittleEndian.AppendUint64(dst, uint64(c.goal))
 	dst = binary.LittleEndian.AppendUint32(dst, uint32(c.epoch))
 	dst = binary.LittleEndian.AppendUint32(dst, uint32(c.given))
+	dst = binary.LittleEndian.AppendUint64(dst, uint64(c.sessions))
 	var words []uint64
 	for _, x := range [...]*change{c.under, c.done} {
 		if x != nil {

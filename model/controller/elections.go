@@ -55,13 +55,15 @@ func (c *Controller) reviseAll(records []record.Metadata, from candidates, chang
 }
 
 // brokerHeartbeat registers an incarnation, unfences a broker that has caught up with its registration, and keeps its
-// session. A new incarnation takes the old one out first, whatever its session says. A broker that wants to shut down is
-// fenced at once; Kafka first waits until the other brokers have seen the new leaders.
+// session. A new incarnation is refused while the old one's session lasts, even after a clean shutdown. A broker that wants to shut
+// down is fenced at once; Kafka first waits until the other brokers have seen the new leaders.
 func (c *Controller) brokerHeartbeat(q request, req *wire.BrokerHeartbeatRequest, out *node.Effects) {
 	res := &wire.BrokerHeartbeatResponse{Correlation: req.Correlation}
 	b := c.image.Broker(q.from)
 	var records []record.Metadata
 	switch {
+	case b != nil && req.Incarnation > b.Incarnation && c.sessions.Has(q.from):
+		res.Code = wire.DuplicateBrokerRegistration
 	case b == nil || req.Incarnation > b.Incarnation:
 		res.Fenced = true
 		records = append(records, &record.BrokerRecord{Broker: q.from, Incarnation: req.Incarnation, Fenced: true})
@@ -77,8 +79,8 @@ func (c *Controller) brokerHeartbeat(q request, req *wire.BrokerHeartbeatRequest
 		res.Fenced = b.Fenced
 		records = c.failed(q.from, req.Offline)
 	}
-	if res.Code == wire.OK && !res.Fenced {
-		out.Arm(brokerSession(q.from), c.spec.Settings.BrokerSession, 0)
+	if b != nil && req.Incarnation == b.Incarnation {
+		c.renewSession(q.from, 0, out)
 	}
 	c.commit(q, records, res, out)
 }

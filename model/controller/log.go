@@ -20,12 +20,15 @@ import (
 const timerSession uint8 = 1
 
 // Log is the metadata log of a cluster: the one durable log that stands for the quorum's. It takes records of the highest
-// controller epoch only, and gives the active role to the first controller that asks when the role is free.
+// controller epoch only, and gives the active role to the first controller that asks when the role is free. Without a
+// majority of the controllers it does neither.
 type Log struct {
 	self     id.Node
 	settings *setting.Settings
 	disk     *disk.Disk
+	quorum   quorum
 	active   id.Node
+	serving  id.Node // the controller that was active last, from which the brokers fetch; 0 before the first
 	parked   []parkedFetch
 	untold   *untold // at a point: a bump of which nobody has heard
 }
@@ -45,6 +48,12 @@ type parkedFetch struct {
 // BootLog boots a metadata log. An empty disk is formatted with the first records, which are never changed and are written
 // into the history; what the log took later is there already.
 func BootLog(first []record.Metadata, settings *setting.Settings) node.Boot {
+	return BootQuorum(first, settings, nil)
+}
+
+// BootQuorum is like BootLog for a cluster with the given controllers, in ascending order. A run begins with all of them in contact. A log
+// that restarts has to hear from them again.
+func BootQuorum(first []record.Metadata, settings *setting.Settings, controllers []id.Node) node.Boot {
 	return func(self id.Node, d *disk.Disk, out *node.Effects) node.Node {
 		if len(d.Metadata) == 0 {
 			d.Metadata = first[:len(first):len(first)]
@@ -52,7 +61,14 @@ func BootLog(first []record.Metadata, settings *setting.Settings) node.Boot {
 				emit(r, int64(i), out)
 			}
 		}
-		return &Log{self: self, settings: settings, disk: d, active: id.None}
+		l := &Log{self: self, settings: settings, disk: d, active: id.None, quorum: quorum{voters: controllers}}
+		if d.Incarnation > 1 {
+			l.quorum.silent = controllers
+		}
+		for _, n := range controllers {
+			l.renewSession(n, out)
+		}
+		return l
 	}
 }
 
@@ -70,17 +86,29 @@ func (l *Log) Step(in node.Input, out *node.Effects) {
 	case nil:
 		if in.Resume {
 			l.tell(out)
-		} else if in.Timer.Kind == timerSession && in.Timer.Peer == l.active {
-			l.active = id.None
+		} else if in.Timer.Kind == timerSession {
+			l.sessionExpired(in.Timer.Peer)
 		}
+	}
+}
+
+func (l *Log) renewSession(controller id.Node, out *node.Effects) {
+	out.Arm(node.Timer{Kind: timerSession, Peer: controller}, l.quorum.session(l.settings), 0)
+}
+
+// sessionExpired frees the active role if its holder, or the majority, has gone silent.
+func (l *Log) sessionExpired(controller id.Node) {
+	if l.quorum.lost(controller); controller == l.active || !l.quorum.hasMajority() {
+		l.active = id.None
 	}
 }
 
 // heartbeat keeps the controller's session, and makes it active when no other is. One that does not know its role (it
 // restarted) gets a new epoch.
 func (l *Log) heartbeat(from id.Node, req *wire.ControllerHeartbeatRequest, out *node.Effects) {
-	out.Arm(node.Timer{Kind: timerSession, Peer: from}, l.settings.BrokerSession, 0)
-	if l.active == id.None || l.active == from && req.Epoch != l.disk.ControllerEpoch {
+	l.renewSession(from, out)
+	l.quorum.heard(from)
+	if l.active == id.None && l.quorum.hasMajority() || l.active == from && req.Epoch != l.disk.ControllerEpoch {
 		l.elect(from, out)
 	}
 	out.Send(from, &wire.ControllerHeartbeatResponse{Active: l.active, Epoch: l.disk.ControllerEpoch,
@@ -89,7 +117,7 @@ func (l *Log) heartbeat(from id.Node, req *wire.ControllerHeartbeatRequest, out 
 
 // elect gives the active role to a controller, in the next controller epoch.
 func (l *Log) elect(n id.Node, out *node.Effects) {
-	l.active = n
+	l.active, l.serving = n, n
 	l.disk.ControllerEpoch++
 	out.Report(typed.ControllerElected{Controller: n, ControllerEpoch: l.disk.ControllerEpoch}.Pack())
 	l.wake(out)
@@ -99,11 +127,11 @@ func (l *Log) elect(n id.Node, out *node.Effects) {
 // replayed to the end. One that does not answer loses the role with its session.
 func (l *Log) move(to id.Node, out *node.Effects) {
 	from := l.active
-	if to == from {
+	if to == from || !l.quorum.hasMajority() {
 		return
 	}
 	l.elect(to, out)
-	out.Arm(node.Timer{Kind: timerSession, Peer: to}, l.settings.BrokerSession, 0)
+	l.renewSession(to, out)
 	for _, n := range []id.Node{from, to} {
 		if n != id.None {
 			out.Send(n, &wire.ControllerHeartbeatResponse{Active: to, Epoch: l.disk.ControllerEpoch, End: l.end()})
@@ -116,7 +144,7 @@ func (l *Log) move(to id.Node, out *node.Effects) {
 func (l *Log) append(from id.Node, req *wire.AppendMetadataRequest, out *node.Effects) {
 	res := &wire.AppendMetadataResponse{Correlation: req.Correlation}
 	switch {
-	case req.Epoch != l.disk.ControllerEpoch || req.Base > l.end():
+	case req.Epoch != l.disk.ControllerEpoch || req.Base > l.end() || !l.quorum.hasMajority():
 		res.Code = wire.NotController
 	case req.Base == l.end():
 		l.disk.Metadata = append(l.disk.Metadata, req.Records...)
@@ -170,10 +198,12 @@ func (l *Log) wake(out *node.Effects) {
 	l.parked = l.parked[:0]
 }
 
+// answer sends the records from the fetch's offset on. Kafka's brokers fetch them from the active controller, so a cut from it loses them.
 func (l *Log) answer(f parkedFetch, out *node.Effects) {
 	n := l.end()
-	out.Send(f.from, &wire.MetadataFetchResponse{Base: f.offset, Records: l.disk.Metadata[f.offset:n:n],
-		Controller: l.active, ControllerEpoch: l.disk.ControllerEpoch, Correlation: f.correlation})
+	res := &wire.MetadataFetchResponse{Base: f.offset, Records: l.disk.Metadata[f.offset:n:n],
+		Controller: l.active, ControllerEpoch: l.disk.ControllerEpoch, Correlation: f.correlation}
+	out.Sends = append(out.Sends, node.Send{To: f.from, Body: res, Via: l.serving})
 }
 
 func (l *Log) end() int64 { return int64(len(l.disk.Metadata)) }
@@ -188,7 +218,7 @@ func (l *Log) Clone(d *disk.Disk) node.Node {
 
 // AppendState appends the memory of the log.
 func (l *Log) AppendState(dst []byte) []byte {
-	dst = append(dst, byte(l.active))
+	dst = l.quorum.appendState(append(dst, byte(l.active), byte(l.serving)))
 	if l.untold != nil {
 		dst = append(dst, byte(l.untold.to))
 	}

@@ -85,8 +85,9 @@ const (
 	ProcessCrash CrashCause = iota
 	PowerLoss
 	CleanShutdown
-	DiskLost     // the broker will restart with empty logs. It may have been down already
-	FullDiskHalt // the broker has halted because it could not write. It starts again when its disk has space
+	DiskLost      // the broker will restart with empty logs. It may have been down already
+	FullDiskHalt  // the broker has halted because it could not write. It starts again when its disk has space
+	DiskErrorHalt // the broker has ended because of a failed log directory. It starts again when its disk is repaired
 )
 
 // LosesWrites reports whether the node may come back with less than it had written.

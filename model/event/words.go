@@ -24,6 +24,7 @@ func (c CrashCause) String() string {
 		CleanShutdown: "clean-shutdown",
 		DiskLost:      "disk-lost",
 		FullDiskHalt:  "full-disk-halt",
+		DiskErrorHalt: "disk-error-halt",
 	})
 }
 

@@ -46,7 +46,7 @@ type Effects struct {
 	Events []event.Event
 	Yield  point.Point
 	Exit   bool // the process ends after this step
-	Halt   bool // with Exit: it ends because its disk is full, and without a clean shutdown
+	Halt   bool // with Exit: it ends because of its disk, and without a clean shutdown
 }
 
 // Send is a message to another node, or to the node itself (which arrives like any other, without delay or fault).
@@ -55,6 +55,9 @@ type Send struct {
 	Body wire.Body
 	// Others are the brokers that can take the request too. If To is down, the first of them after To that is running gets it.
 	Others id.Set
+	// Via is the controller that serves the message in Kafka. The message is lost if a link between Via and To is cut. Node 0 is a
+	// broker, so zero means none.
+	Via id.Node
 }
 
 // TimerOp arms a timer: it fires After to After+Jitter from now. After < 0 cancels it.
@@ -63,6 +66,8 @@ type TimerOp struct {
 	After, Jitter id.Duration
 	// NotBefore postpones the timer until that time. A node reads no clock, so it derives the time from a batch's timestamp.
 	NotBefore id.Duration
+	// Unordered says that Kafka has no usual order for the timers that are armed together. A world that jitters timers always draws it.
+	Unordered bool
 }
 
 // Boot makes a node at the start of the run and after every crash, from what its disk kept.

@@ -60,3 +60,6 @@ func (l *Log) emitHighWatermark(leaderEpoch int32, out *node.Effects) {
 
 // Checkpoint writes high watermark and log start to their files. Kafka does so every 60 s and at a clean stop.
 func (l *Log) Checkpoint() { l.files.HighWatermark, l.files.StartCheckpoint = l.hw, l.files.Start }
+
+// CheckpointHighWatermark stores the high watermark alone, which Kafka does more often than the log start offset.
+func (l *Log) CheckpointHighWatermark() { l.files.HighWatermark = l.hw }

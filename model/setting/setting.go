@@ -34,7 +34,7 @@ type Settings struct {
 	GroupSession    id.Duration // session.timeout.ms of a group's member; it sends a heartbeat every fifteenth of it (Kafka: 45 s and 3 s)
 	GroupCommit     id.Duration // auto.commit.interval.ms
 	GroupPartitions int64       // partitions of __consumer_offsets
-	Checkpoint      id.Duration // replica.high.watermark.checkpoint.interval.ms
+	Checkpoint      id.Duration // log.flush.start.offset.checkpoint.interval.ms; the high watermark is stored then too
 	LatencyInside   id.Duration // one way, inside a cluster
 	LatencyBetween  id.Duration // one way, between clusters
 	MaxInFlight     int64       // max.in.flight.requests.per.connection of producers
@@ -51,6 +51,8 @@ type Settings struct {
 	OffsetsRetention id.Duration // offsets.retention.minutes
 
 	FullDiskHalt id.Duration // from a broker's first failed write to its halt
+
+	HighWatermarkCheckpoint id.Duration // replica.high.watermark.checkpoint.interval.ms
 }
 
 // FetchDeadline returns how long a follower or mirror fetcher waits for the response to a fetch that the leader may hold
@@ -102,6 +104,8 @@ func Default() Settings {
 		OffsetsRetention: 7 * 24 * 60 * id.Minute,
 
 		FullDiskHalt: 200 * id.Millisecond,
+
+		HighWatermarkCheckpoint: 5 * id.Second,
 	}
 }
 
@@ -157,7 +161,7 @@ func (s *Settings) Table() []Setting {
 		d("group-session", "session.timeout.ms", &s.GroupSession),
 		d("group-commit", "auto.commit.interval.ms", &s.GroupCommit),
 		n("group-partitions", "partitions of __consumer_offsets", &s.GroupPartitions, maxPartitions),
-		d("checkpoint", "interval of the high-watermark and log-start checkpoints", &s.Checkpoint),
+		d("checkpoint", "interval of the log-start checkpoint, which stores the high watermark too", &s.Checkpoint),
 		from0("latency-inside", "one-way latency inside a cluster", &s.LatencyInside),
 		from0("latency-between", "one-way latency between clusters", &s.LatencyBetween),
 		n("max-in-flight", "produce requests in flight per partition", &s.MaxInFlight, maxNumber),
@@ -178,6 +182,7 @@ func (s *Settings) Table() []Setting {
 		from0("retention-check", "interval at which records, tombstones, markers and group offsets expire; 0s: never", &s.RetentionCheck),
 		d("offsets-retention", "offsets.retention.minutes", &s.OffsetsRetention),
 		d("full-disk-halt", "how long a broker with a full disk refuses appends before it halts", &s.FullDiskHalt),
+		d("high-watermark-checkpoint", "replica.high.watermark.checkpoint.interval.ms", &s.HighWatermarkCheckpoint),
 	}
 }
 

@@ -54,7 +54,7 @@ type BrokerHeartbeatRequest struct {
 
 // BrokerHeartbeatResponse tells the broker whether it is fenced.
 type BrokerHeartbeatResponse struct {
-	Code           Code // NotController, StaleBrokerEpoch
+	Code           Code // NotController, StaleBrokerEpoch, DuplicateBrokerRegistration
 	Fenced         bool
 	Correlation    uint32
 	ShouldShutDown bool // the broker leads nothing any more and may exit

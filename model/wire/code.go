@@ -56,12 +56,13 @@ const (
 	UnknownMemberId              // the group has another member, or none; or it is active and the commit is foreign
 	IllegalGeneration            // the group has had a join since
 	InvalidConfig
-	KafkaStorageError    // the disk of this broker cannot take or read the log
-	OffsetNotAvailable   // a new leader's high watermark is below the start of its epoch (KIP-207)
-	PolicyViolation      // DeleteRecords on a compact-only topic
-	InvalidPartitions    // CreatePartitions does not increase the count
-	UnknownServerError   // a reassignment would elect a broker that it adds
-	UnstableOffsetCommit // an open transaction has an offset of that partition (KIP-447)
+	KafkaStorageError           // the disk of this broker cannot take or read the log
+	OffsetNotAvailable          // a new leader's high watermark is below the start of its epoch (KIP-207)
+	PolicyViolation             // DeleteRecords on a compact-only topic
+	InvalidPartitions           // CreatePartitions does not increase the count
+	UnknownServerError          // a reassignment would elect a broker that it adds
+	UnstableOffsetCommit        // an open transaction has an offset of that partition (KIP-447)
+	DuplicateBrokerRegistration // the session of the broker's previous process has not expired
 	codes
 )
 
@@ -78,7 +79,8 @@ var codeNames = [...]string{"NONE", "UNKNOWN_TOPIC_OR_PARTITION", "UNSUPPORTED_V
 	"INELIGIBLE_REPLICA", "LOG_TRUNCATION", "COORDINATOR_NOT_AVAILABLE", "CONCURRENT_TRANSACTIONS", "PRODUCER_FENCED",
 	"INVALID_PRODUCER_ID_MAPPING", "TRANSACTION_COORDINATOR_FENCED", "UNKNOWN_MEMBER_ID", "ILLEGAL_GENERATION", "INVALID_CONFIG",
 	"KAFKA_STORAGE_ERROR", "OFFSET_NOT_AVAILABLE", "POLICY_VIOLATION", "INVALID_PARTITIONS", "UNKNOWN_SERVER_ERROR",
-	"UNSTABLE_OFFSET_COMMIT"}
+	"UNSTABLE_OFFSET_COMMIT",
+	"DUPLICATE_BROKER_REGISTRATION"}
 
 var _ = [codes]string(codeNames) // compiles only if every code has a name
 

@@ -39,6 +39,7 @@ var codeDocs = [codes]string{
 	ElectionNotNeeded:            "elect: whoever is to lead leads already",
 	EligibleLeadersNotAvailable:  "elect: no other replica may lead, or the broker named may not",
 	InvalidUpdateVersion:         "between brokers: the partition, or the committed offset, has changed since it was read",
+	DuplicateBrokerRegistration:  "between brokers: a restarted broker registers before its old session has expired",
 	StaleBrokerEpoch:             "between brokers: a heartbeat of an earlier incarnation of the broker",
 	LeaderNotAvailable:           "the partition has no leader, or no broker is up on which a new one could be placed",
 	IneligibleReplica:            "between brokers: an ISR change names a fenced broker, or one that is not a replica",

@@ -35,6 +35,7 @@ func GenerateFrom(c *choice.Source, level faults.Level) *format.Scenario {
 	if level.Budget().Portfolio {
 		g.maybeAddApplication()
 		g.maybeDelayHalts()
+		g.maybeStressRestarts()
 		g.maybeVary()
 		g.maybeStayLong()
 	}
@@ -121,6 +122,7 @@ const (
 	haltOf
 	skewOf
 	favouriteOf
+	lifecycleOf
 )
 
 // The bounds of the number of records of a run.

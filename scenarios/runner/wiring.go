@@ -209,7 +209,11 @@ func (w *wiring) bootNodes() {
 			Config: w.configOf(c), Settings: &w.Settings, Names: &w.Names, Number: uint8(c.Number), Unmodified: c.Unmodified}))
 	}
 	for c := range w.Scenario.Clusters {
-		w.boots = append(w.boots, controller.BootLog(w.firstRecords(id.Cluster(c)), &w.Settings))
+		var controllers []id.Node
+		for i := range w.Scenario.Clusters[c].Controllers {
+			controllers = append(controllers, w.Node[w.Scenario.Clusters[c].Controller(i)])
+		}
+		w.boots = append(w.boots, controller.BootQuorum(w.firstRecords(id.Cluster(c)), &w.Settings, controllers))
 		config := w.configOf(&w.Scenario.Clusters[c])
 		spec := &controller.Spec{Log: log(id.Cluster(c)), Config: config, Settings: &w.Settings,
 			FirstProducerID: config.FirstProducerID(cmp.Or(w.Scenario.Clusters[c].Number, c+1))}

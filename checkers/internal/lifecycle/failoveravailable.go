@@ -90,9 +90,10 @@ func (c *failoverAvailable) check(l *ledger.Ledger, stop pendingStop, result typ
 // unreachable reports whether the source's leader is down or cut off. A delay or a pause counts only once it has caused a timeout.
 func (c *failoverAvailable) unreachable(l *ledger.Ledger, pt *ledger.Part, src, dst id.Cluster) bool {
 	a, b := pt.In[src].Leader, pt.In[dst].Leader
+	restarted := a != id.None && pt.Replicas[a] != nil && pt.Replicas[a].Role == ledger.NoRole // it answers nobody until it has registered
 	reason, attempts := l.Failure(dst, pt.ID)
 	timedOut := reason == record.SourceUnreachable || pt.In[dst].State == record.Preparing && attempts > 0 // a retry stores no reason
-	return pt.In[src].Registered && (a == id.None || l.Nodes[a].Down || slices.ContainsFunc(l.Outages, func(x outage.Outage) bool {
+	return pt.In[src].Registered && (a == id.None || l.Nodes[a].Down || restarted || slices.ContainsFunc(l.Outages, func(x outage.Outage) bool {
 		return x.Active && x.Kind != outage.Corrupt &&
 			(x.Drops || timedOut) && (x.From == a && (x.To == b || x.To == a) || x.From == b && x.To == a)
 	}))

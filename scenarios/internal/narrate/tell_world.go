@@ -50,6 +50,7 @@ var crashes = [...]string{
 	event.CleanShutdown: "shuts down cleanly",
 	event.DiskLost:      "loses its disk",
 	event.FullDiskHalt:  "halts, because its disk is full",
+	event.DiskErrorHalt: "exits, because a log directory has failed",
 }
 
 func (t *Teller) hindranceBegins(fault typed.NodeSet) string {

@@ -61,6 +61,7 @@ type Journal struct {
 	fullDisks      id.Set
 	hasHalted      bool // a full disk has halted a broker. A scenario can delay that beyond its end
 	frozen         id.Set
+	lastResorts    lastResorts
 	stopOps        map[uint32]bool
 	failedOps      map[uint32]bool // the admin operations that have returned an error
 	highWatermarks map[replica]int64
@@ -115,10 +116,11 @@ type entry struct {
 	state    record.State
 	code     wire.Code // with which a group has stopped reading
 
-	divergence *divergence      // at a start
-	oldLeader  id.Node          // that had the records
-	config     *configChange    // that has happened
-	expiredBy  record.ConfigKey // the config under which records expire in that way
+	divergence  *divergence      // at a start
+	emptyLeader id.Set           // the successor, if it had a new disk and was elected as the last known leader
+	oldLeader   id.Node          // that had the records
+	config      *configChange    // that has happened
+	expiredBy   record.ConfigKey // the config under which records expire in that way
 
 	origin  record.CommitOrigin // of a stored offset
 	accepts lag.Acceptance      // since a change of service
@@ -181,6 +183,7 @@ func NewJournal(s *format.Scenario, run Run) *Journal {
 		counted:        map[GroupOffset]readCount{},
 		syncs:          map[clusterMirror][]id.Duration{},
 		lag:            lag.NewTracker(),
+		lastResorts:    lastResorts{},
 	}
 }
 
@@ -242,6 +245,7 @@ func (j *Journal) tick(now id.Duration) moment {
 
 // Observe takes the next event, which l has already folded.
 func (j *Journal) Observe(l *ledger.Ledger, e *event.Event) {
+	j.lastResorts.observe(l, e)
 	switch e.Kind {
 	case event.IntentChanged:
 		j.noteIntent(l, e, typed.AsIntentChanged(e))

@@ -37,7 +37,8 @@ func (j *Journal) followLeader(l *ledger.Ledger, e *event.Event) {
 	switch leader, _ := l.Leader(at.cluster, at.partition); {
 	case leader == e.Node:
 		if e.Kind == event.BecameLeader && log.End < latest.offset {
-			j.note(e, entry{kind: leftWithLeader, cluster: at.cluster, from: log.End, to: latest.offset, oldLeader: latest.broker})
+			j.note(e, entry{kind: leftWithLeader, cluster: at.cluster, from: log.End, to: latest.offset, oldLeader: latest.broker,
+				emptyLeader: j.lastResorts.electedEmpty(at, e.Node, log)})
 		}
 		j.leaderEnds[at] = leaderEnd{e.Node, log.End}
 	case e.Kind == event.Appended && log.Role == ledger.Leading && log.End > latest.offset: // it has yet to learn that it was replaced
@@ -68,6 +69,10 @@ func (q *inquiry) faulted(b breach.Breach, w *entry) cause {
 		f := q.faultOn(s, w.cluster, gone)
 		return w.cluster == b.Cluster && f != nil && (q.kills(f.Kind) || f.Kind == faults.DiskError)
 	})
+	if s := q.diskOfLastKnownLeader(removal); s != nil {
+		return blame(s, "%s came back empty and was elected as the last known leader, so the other replicas lose the records too. "+
+			"That is a hazard of Kafka's last known leader, which is elected once no replica is eligible.", s.Do.(*format.Fault).Plan.Fault.Target.Node)
+	}
 	lacks := "the records"
 	if log := q.ledger.StandingLog(q.ledger.Seek(q.report.Partition), b.Cluster); log != nil && w.batch != nil && log.Mirrors(w.batch) {
 		lacks = "their COMMIT marker"

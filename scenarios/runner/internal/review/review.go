@@ -81,6 +81,7 @@ type Review struct {
 	transactions    transactions
 	streaks         []failureStreak
 	clocks          unmodelledClocks
+	restarts        restarts
 	paused          pausedClients
 	setbacks        []setback // in the order of the run
 }
@@ -125,6 +126,8 @@ func (r *Review) Observe(e *event.Event) {
 		r.observeFaultsInForce(e)
 		r.observeEpisodes(e)
 		r.observePatternStops(e)
+		r.observeQuorum(e)
+		r.restarts.observe(e, r.Layout().Brokers)
 	}
 }
 
@@ -146,6 +149,7 @@ func (r *Review) Finish(outcome *Outcome) []Warning {
 		return nil
 	}
 	r.noteFaultsInForce(outcome.Refused)
+	r.noteSupervisor()
 	r.checkUnreliableStops()
 	r.StepCompleted()
 	r.checkEarlyCounts()

@@ -85,15 +85,21 @@ func (k *Tracker) askers(pt *ledger.Part, standby id.Cluster) []id.Node {
 // statusSeenBy counts a source that is about to elect another leader as reachable, because a wait is enough then.
 func (k *Tracker) statusSeenBy(asker id.Node, pt *ledger.Part, source id.Cluster) sourceStatus {
 	leader := pt.In[source].Leader
-	switch answers := k.answers(leader, asker); {
+	serves := k.runs(leader) && !hasRestarted(pt, leader)
+	switch answers := serves && k.answers(leader, asker); {
 	case answers && k.timesOut(asker, leader):
 		return sourceTooSlow
 	case answers && k.run.Ledger().PartWritable(pt, source):
 		return sourceWritable
-	case answers, !k.runs(leader) && k.hasCandidate(pt, source, asker):
+	case answers, !serves && k.hasCandidate(pt, source, asker):
 		return sourceReadable
 	}
 	return sourceUnreachable
+}
+
+// hasRestarted reports whether the leader of pt has forgotten its role. It answers nobody until a controller has registered it again.
+func hasRestarted(pt *ledger.Part, leader id.Node) bool {
+	return pt.Replicas[leader] != nil && pt.Replicas[leader].Role == ledger.NoRole
 }
 
 // hasCandidate reports whether a controller can elect a member of the ISR that answers, or every replica answers.
@@ -103,17 +109,18 @@ func (k *Tracker) hasCandidate(pt *ledger.Part, source id.Cluster, asker id.Node
 	return pt.In[source].ISR&answering != 0 || k.run.Ledger().Replicas(source, pt.ID)&^answering == 0
 }
 
-// hasController reports whether a broker reaches a controller of its cluster that can write to the metadata log.
+// hasController reports whether a broker reaches a controller of its cluster that can write to the metadata log. That takes a majority.
 func (k *Tracker) hasController(c id.Cluster, broker id.Node) bool {
 	layout := k.run.Layout()
 	cluster := &layout.Scenario.Clusters[c]
+	voters, reached := 0, false
 	for i := range cluster.Controllers {
 		controller := layout.Node[cluster.Controller(i)]
-		if k.answers(controller, broker) && k.answers(layout.Node[cluster.Log()], controller) {
-			return true
+		if k.answers(layout.Node[cluster.Log()], controller) {
+			voters, reached = voters+1, reached || k.answers(controller, broker)
 		}
 	}
-	return false
+	return reached && (cluster.Controllers <= 2 || 2*voters > cluster.Controllers)
 }
 
 func (k *Tracker) runs(broker id.Node) bool {

@@ -25,13 +25,13 @@ func (o *Outages) AppendState(dst []byte) []byte {
 	return append(dst, byte(id.None))
 }
 
-// outage says why the scenario's own steps keep a node down. Background faults do not count.
+// outage says why the scenario's own steps keep a node down. Both reasons can hold at once. Background faults do not count.
 type outage uint8
 
 const (
-	noOutage      outage = iota
-	nodeOutage           // a fault named the node, or its role
-	clusterOutage        // a fault named its cluster
+	noOutage      outage = 0
+	nodeOutage    outage = 1 // a fault named the node, or its role
+	clusterOutage outage = 2 // a fault named its cluster
 )
 
 // wholeCluster reports whether f crashes or heals a cluster.
@@ -41,44 +41,68 @@ func (r injector) wholeCluster(f faults.Fault) bool {
 }
 
 // resolveCluster returns the targets of a fault for which wholeCluster is true. Healing restores the cluster's links and restarts
-// only the nodes that went down with the cluster.
+// only the nodes that went down with the cluster, and have no fault of their own.
 func (r injector) resolveCluster(f faults.Fault) (list []faults.Resolved) {
 	if f.Kind == faults.Heal {
 		list = r.border(r.Layout().ClusterOf(f.Target.Node))
 	}
 	for _, name := range r.Layout().Scenario.Ends(f.Target.Node) {
-		if n := r.Layout().Node[name]; f.Kind != faults.Heal || r.Outages().byNode[n] == clusterOutage {
+		if n := r.Layout().Node[name]; f.Kind != faults.Heal || r.Outages().byNode[n] == clusterOutage && !r.hasUnusableDisk(n) {
 			list = append(list, faults.Resolved{Node: n, Peer: id.None})
 		}
 	}
 	return list
 }
 
+// hasUnusableDisk reports whether a fault of its disk keeps n from starting.
+func (r injector) hasUnusableDisk(n id.Node) bool {
+	d := r.Sim().Disk(n)
+	return d.Full || d.Breaks(id.Partition{})
+}
+
+// leaveToOwnFaults ends the outage of a cluster for the nodes that healing it does not restart. Each starts when its own fault ends.
+func (r injector) leaveToOwnFaults(cluster string) {
+	for _, name := range r.Layout().Scenario.Ends(cluster) {
+		n := r.Layout().Node[name]
+		if r.Outages().byNode[n] == clusterOutage && r.hasUnusableDisk(n) {
+			r.Sim().Restart(n) // it waits for its disk
+		}
+		r.Outages().byNode[n] &^= clusterOutage
+	}
+}
+
 // beginOutage records the effect of a fault that is not a background fault.
 func (r injector) beginOutage(f faults.Fault, at []faults.Resolved) {
+	if f.Kind == faults.Heal && r.wholeCluster(f) {
+		r.leaveToOwnFaults(f.Target.Node)
+	}
 	for _, x := range at {
 		switch {
 		case x.Peer != id.None:
 		case f.Kind == faults.Heal:
 			r.Outages().byNode[x.Node] = noOutage
 		case r.wholeCluster(f):
-			r.Outages().byNode[x.Node] = clusterOutage
+			r.Outages().byNode[x.Node] |= clusterOutage
 		case f.Kind.Downs() || f.Kind == faults.Shutdown:
-			r.Outages().byNode[x.Node] = max(r.Outages().byNode[x.Node], nodeOutage)
+			r.Outages().byNode[x.Node] |= nodeOutage
 		}
 	}
 }
 
-// endOutage returns the targets on which a timed fault ends. A background fault leaves other outages alone.
+// endOutage returns the targets on which a timed fault ends. A background fault leaves other outages alone, and a fault of a
+// cluster leaves those of single nodes.
 func (r injector) endOutage(f faults.Fault, at []faults.Resolved, background bool) []faults.Resolved {
 	if !f.Kind.Downs() && f.Kind != faults.Shutdown {
 		return at
 	}
+	ended := nodeOutage | clusterOutage
 	if background {
-		return slices.DeleteFunc(slices.Clone(at), func(x faults.Resolved) bool { return r.Outages().byNode[x.Node] != noOutage })
+		ended = noOutage
+	} else if r.wholeCluster(f) {
+		ended = clusterOutage
 	}
 	for _, x := range at {
-		r.Outages().byNode[x.Node] = noOutage
+		r.Outages().byNode[x.Node] &^= ended
 	}
-	return at
+	return slices.DeleteFunc(slices.Clone(at), func(x faults.Resolved) bool { return r.Outages().byNode[x.Node] != noOutage })
 }

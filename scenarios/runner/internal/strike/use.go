@@ -16,7 +16,7 @@ type Use struct {
 	Triggered bool             // it is not waiting for a failpoint
 	Catching  bool             // it began to wait for messages
 	Hit       bool             // it took effect
-	LeftDown  bool             // it healed a cluster that was not isolated, and a node that crashed on its own stayed down
+	LeftDown  bool             // it healed a cluster that was neither isolated nor down, and a node that crashed on its own stayed down
 	Ends      id.Duration      // when its effect is over; 0 if it is not timed
 	Arrives   id.Duration      // when the last message that it delayed or copied is due, which `live` does not wait for
 	Hosted    func() bool      // for a fault of one log: whether the broker has that log, which it may get later
@@ -64,8 +64,9 @@ func (u *Use) noteEffect(r injector, f faults.Fault, reported bool) {
 	case f.Kind == faults.Heal && r.wholeCluster(f):
 		keptDown := func(name string) bool { return r.Outages().byNode[layout.Node[name]] != noOutage }
 		isolates := func(a *format.Fault) bool { return a.Plan.Fault.Kind == faults.Isolate }
+		downs := func(a *format.Fault) bool { return a.Plan.Fault.Kind.Downs() && a.Plan.Fault.Target == f.Target }
 		u.Hit = true
-		u.LeftDown = slices.ContainsFunc(layout.Scenario.Ends(f.Target.Node), keptDown) && !env.HasStep(r, isolates)
+		u.LeftDown = slices.ContainsFunc(layout.Scenario.Ends(f.Target.Node), keptDown) && !env.HasStep(r, isolates) && !env.HasStep(r, downs)
 	case f.Kind == faults.DiskError && f.TP != "":
 		tp, _ := format.ParseTP(f.TP)
 		_, p := r.Partition(tp)
@@ -81,7 +82,7 @@ func (u *Use) noteEffect(r injector, f faults.Fault, reported bool) {
 
 // downedBy returns the nodes that f, which is about to be applied, crashes, shuts down or will halt.
 func (r injector) downedBy(f faults.Fault) (nodes []id.Node) {
-	if f.Kind.Downs() || f.Kind == faults.Shutdown || f.Kind == faults.DiskFull {
+	if f.Kind.Downs() || f.Kind == faults.Shutdown || f.Kind == faults.DiskFull || f.Kind == faults.DiskError {
 		for _, x := range r.resolve(f) {
 			nodes = append(nodes, x.Node)
 		}
