@@ -109,6 +109,7 @@ func (b *Broker) Step(in node.Input, out *node.Effects) {
 	b.failReplicas(env)
 	switch {
 	case b.refuses(in):
+		refuseConnection(in, out)
 	case in.Resume:
 		b.resume(env)
 	case in.Body != nil:

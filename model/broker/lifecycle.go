@@ -5,6 +5,7 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
 	"mirrorsim/model/replica"
+	"mirrorsim/model/wire"
 )
 
 // Listens reports whether the broker accepts connections. It does once it has been unfenced for the first time.
@@ -13,6 +14,14 @@ func (b *Broker) Listens() bool { return b.lifecycle.Listens() }
 // refuses reports whether in is a request to a closed port. Responses and the runner's commands need no port.
 func (b *Broker) refuses(in node.Input) bool {
 	return !b.lifecycle.Listens() && in.Body != nil && in.From != id.None && !in.Body.API().Answer()
+}
+
+// refuseConnection handles a request to a closed port. The network has no connections, so the request times out, as at a dead broker.
+// An admin would spend half of its deadline on that, where Java's reconnects at once. A retriable error stands for its failed connection.
+func refuseConnection(in node.Input, out *node.Effects) {
+	if res := wire.Refuse(in.Body, wire.NotController); res != nil && wire.ClientOf(in.Body) == id.None {
+		out.Send(in.From, res)
+	}
 }
 
 // perform does what a transition of the lifecycle asks for.

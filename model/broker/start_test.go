@@ -37,13 +37,20 @@ func (r *rig) produce(req wire.ProduceRequest) *wire.ProduceResponse {
 	return res
 }
 
+// answersProduce reports whether b0 sends anything in response to a write.
+func (r *rig) answersProduce() bool {
+	before := len(r.sent)
+	r.message(client, &wire.ProduceRequest{Partition: tp, Acks: 1, Batch: plain()})
+	return len(r.sent) > before
+}
+
 // TestStartsWhenRegistered: the second incarnation of b0 replays metadata in which the first one leads. It leads nothing
 // for that, but registers; once its own registration shows, and its leadership has been taken back, it asks to be
 // unfenced, and begins with what the image says then (KIP-631).
 func TestStartsWhenRegistered(t *testing.T) {
 	r := boot(t, 2)
 	r.meta(basics()...)
-	same(t, "leads by the first incarnation's metadata", r.leads(), false)
+	same(t, "answers by the first incarnation's metadata", r.answersProduce(), false)
 	m, to := take[*wire.BrokerHeartbeatRequest](r)
 	same(t, "registers", []any{to, m.Incarnation, m.MetadataOffset}, []any{c0, uint32(2), int64(0)})
 	r.sent = nil
@@ -52,6 +59,7 @@ func TestStartsWhenRegistered(t *testing.T) {
 		&record.PartitionRecord{Partition: tp1, Replicas: []id.Node{b0}, ISR: id.SetOf(b0), Leader: id.None, LeaderEpoch: 1, PartitionEpoch: 1})
 	m, _ = take[*wire.BrokerHeartbeatRequest](r)
 	same(t, "asks to be unfenced", []any{m.Incarnation, m.MetadataOffset}, []any{uint32(2), r.length})
+	same(t, "answers while fenced", r.answersProduce(), false)
 	same(t, "never led", r.count(event.BecameLeader), 0)
 	f, to := take[*wire.FetchRequest](r)
 	same(t, "follows", []any{f.Partition, to, f.CurrentLeaderEpoch}, []any{tp, b1, int32(1)})
@@ -78,7 +86,7 @@ func TestRestartKeepsTheLog(t *testing.T) {
 	same(t, "leads", r.leads(), true)
 	again := rebooted(r)
 	same(t, "recovered", again.count(event.Recovered), 3) // t-0, t-1 and __mirror_state-0
-	same(t, "leads nothing", again.leads(), false)
+	same(t, "answers", again.answersProduce(), false)
 	records := append(basics(), &record.BrokerRecord{Broker: b0, Incarnation: 2},
 		&record.PartitionRecord{Partition: tp, Replicas: []id.Node{b0, b1}, ISR: id.SetOf(b0), Leader: b0, LeaderEpoch: 2, PartitionEpoch: 2})
 	again.meta(records...)

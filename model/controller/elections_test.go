@@ -67,7 +67,7 @@ func TestElections(t *testing.T) {
 	}
 }
 
-// A broker registers each start of it. The start before is taken out, whatever its session says, and the new one is
+// A broker registers each start of it. It is refused until the session of the start before has expired, and is
 // unfenced once it has replayed its own registration.
 func TestBrokerHeartbeat(t *testing.T) {
 	r := active(t, plain(false, a, b))
@@ -76,7 +76,9 @@ func TestBrokerHeartbeat(t *testing.T) {
 	delete(r.timers[x], sessionOf(a))
 	equal(t, "a heartbeat", *r.heartbeat(a, 1, end), wire.BrokerHeartbeatResponse{Correlation: 1})
 	equal(t, "session after it", r.timers[x][sessionOf(a)], r.settings.BrokerSession)
-	equal(t, "a new start", *r.heartbeat(a, 2, 0), wire.BrokerHeartbeatResponse{Fenced: true, Correlation: 2})
+	equal(t, "a new start during the session", r.heartbeat(a, 2, 0).Code, wire.DuplicateBrokerRegistration)
+	r.fence(t, a)
+	equal(t, "a new start", *r.heartbeat(a, 2, 0), wire.BrokerHeartbeatResponse{Fenced: true, Correlation: 3})
 	equal(t, "registration", r.registration(), "b@1 [b] 1 clean")
 	equal(t, "a late heartbeat of the start before", r.heartbeat(a, 1, end).Code, wire.StaleBrokerEpoch)
 	equal(t, "not caught up: fenced", r.heartbeat(a, 2, end).Fenced, true)
@@ -114,14 +116,23 @@ func TestOfflineReplicas(t *testing.T) {
 	equal(t, "the leader", r.registration(), "c@1 [c] 2 clean")
 	offline(r, c, 1, tp, id.Partition{Topic: 77})
 	equal(t, "the last ISR member stays", r.registration(), "-@2 [c] 3 none")
+	r.fence(t, c)
 	offline(r, c, 2, tp)
 	offline(r, c, 2)
 	equal(t, "it starts with the same disk", r.registration(), "-@2 [c] 3 none")
+	r.fence(t, c)
 	offline(r, c, 3)
 	equal(t, "another disk, fenced", r.registration(), "-@2 [c] 4 isr")
 	offline(r, c, 3)
 	equal(t, "unfenced", r.registration(), "c@3 [c] 5 clean")
 	equal(t, "offline", r.partition().Offline, id.SetOf(a, b))
+}
+
+// endSession lets the session of broker n expire, if it has one.
+func (r *rig) endSession(t *testing.T, n id.Node) {
+	if _, armed := r.timers[x][sessionOf(n)]; armed {
+		r.fence(t, n)
+	}
 }
 
 func sessionOf(n id.Node) node.Timer { return node.Timer{Kind: sessionTimer, Peer: n} }

@@ -160,6 +160,7 @@ func (m *controllerMachine) actions() map[string]func(*rapid.T) {
 		},
 		"restart": func(t *rapid.T) {
 			n := broker(t)
+			m.rig.endSession(m.t, n)
 			m.model.incarnation[n]++
 			m.model.gone(n)
 			if res := m.rig.heartbeat(n, m.model.incarnation[n], 0); res == nil || !res.Fenced {

@@ -50,6 +50,7 @@ func (r *electionRig) do(step string) {
 	case "fence":
 		r.fence(r.t, n)
 	case "clean", "unclean":
+		r.endSession(r.t, n)
 		r.incarnation[n]++
 		r.sequence++
 		call[*wire.BrokerHeartbeatResponse](r.rig, n, x, &wire.BrokerHeartbeatRequest{Incarnation: r.incarnation[n],
@@ -112,7 +113,7 @@ func TestEligibleReplicasAndReassignments(t *testing.T) {
 		{name: "another replica is not elected", steps: alone + "fence a; unfence c", want: "-@1 of abc isr= elr=ab last=a"},
 		{name: "a clean restart stays eligible", steps: alone + "fence a; clean b", want: "b@2 of abc isr=b elr=a last="},
 		{name: "an unclean one does not", steps: alone + "fence a; unclean a", want: "-@1 of abc isr= elr=b last=a"},
-		{name: "even before it is fenced", steps: alone + "unclean a", want: "-@1 of abc isr= elr=b last=a"},
+		{name: "even if it restarts during its session", steps: alone + "unclean a", want: "-@1 of abc isr= elr=b last=a"},
 		{name: "the last known leader comes last", steps: alone + "unclean a; unclean b", want: "a@2 of abc isr=a elr= last="},
 		{name: "and is waited for", steps: alone + "fence a; unclean b; unclean c", want: "-@1 of abc isr= elr=a last=a"},
 		{name: "an unclean election forgets them", steps: alone + "fence a; unfence c", unclean: true, want: "c@2 of abc isr=c elr= last="},
