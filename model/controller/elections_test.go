@@ -81,6 +81,7 @@ func TestBrokerHeartbeat(t *testing.T) {
 	equal(t, "a new start", *r.heartbeat(a, 2, 0), wire.BrokerHeartbeatResponse{Fenced: true, Correlation: 3})
 	equal(t, "registration", r.registration(), "b@1 [b] 1 clean")
 	equal(t, "a late heartbeat of the start before", r.heartbeat(a, 1, end).Code, wire.StaleBrokerEpoch)
+	end = int64(len(r.records())) - 1
 	equal(t, "not caught up: fenced", r.heartbeat(a, 2, end).Fenced, true)
 	equal(t, "caught up", r.heartbeat(a, 2, end+1).Fenced, false)
 	records := len(r.records())
