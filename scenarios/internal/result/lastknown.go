@@ -8,7 +8,7 @@ import (
 	"mirrorsim/model/id"
 )
 
-// lastResorts has the partitions whose last known leader is, or was at its election, the only electable replica.
+// lastResorts has the last known leader of each partition that lacks a leader or has just elected that one, unless it was eligible.
 type lastResorts map[clusterPart]id.Set
 
 func (x lastResorts) observe(l *ledger.Ledger, e *event.Event) {
@@ -17,8 +17,8 @@ func (x lastResorts) observe(l *ledger.Ledger, e *event.Event) {
 	}
 	at, change := clusterPart{l.Cluster(e.Node), e.Partition}, typed.AsPartitionChanged(e)
 	switch {
-	case change.ISR|change.Eligible == 0:
-		x[at] = change.LastKnownLeader
+	case change.ISR == 0:
+		x[at] = change.LastKnownLeader &^ change.Eligible
 	case change.Cause != event.CleanElection || change.ISR != x[at]:
 		delete(x, at)
 	}
