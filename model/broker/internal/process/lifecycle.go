@@ -1,4 +1,3 @@
-// Package process has the lifecycle of a broker process. It follows Kafka's BrokerLifecycleManager.
 package process
 
 import (
