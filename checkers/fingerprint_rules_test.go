@@ -41,7 +41,7 @@ var fieldRules = []rule{
 		pendingRead.node`},
 
 	{omitted, "a virtual time: worlds that differ only in times are merged by design", `
-		Ledger.Now Ledger.Calm Servers.changed spread.known spread.clearFrom Topic.DesiredAt partitionCount.Since partitionCount.Asked topicConfig.Since topicConfig.Asked
+		Ledger.Now Ledger.Calm Servers.changed spread.known spread.clearFrom spread.slowness Topic.DesiredAt partitionCount.Since partitionCount.Asked topicConfig.Since topicConfig.Asked
 		ACLBinding.Since ACLBinding.Asked passes.Recent retry.since retry.undisturbed sides.since sides.total txn.at
 		ClusterPart.timeouts Entry.appendedAt Shadow.truncatedAt Write.Timestamp Event.At proposal.at Origin.At
 		Outage.delay Outage.settled Outage.dropped noOpenTransaction.at attempt.silentSince busySecond.second halt.trouble sight.at

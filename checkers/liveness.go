@@ -28,6 +28,7 @@ func (s *Suite) JudgeLive(core id.Set, bound id.Duration, waits []string) {
 		sentence := bound.String() + " after the last fault, " + where + " " + p.Why + "; " + quote(where, waits)
 		if p.Accepted {
 			s.accepted = append(s.accepted, t.Property.String()+": "+sentence)
+			check.Suspend(&s.tally.Reporter, t.Property, "the wait of "+where+" is an accepted limit")
 			return
 		}
 		v := about.Of(p).Violation(sentence, p.Facts, [2]uint64{})

@@ -65,13 +65,17 @@ func (v liveness) separated(a, b id.Node) bool {
 	return outage.Halts(v.ledger.Outages, a) || outage.Halts(v.ledger.Outages, b) || v.loses(a, b) || v.loses(b, a)
 }
 
-// looksHealthy reports whether the controller has no reason to take p away from a broker. A broker cannot report the failure of a
-// replica that it has not heard of.
+// looksHealthy reports whether the controller has no reason to take p away from a broker.
 func (v liveness) looksHealthy(p placed, broker id.Node) bool {
+	return !v.ledger.Nodes[broker].fenced && !v.isDisqualified(p, broker)
+}
+
+// isDisqualified reports whether a fault costs a broker its part in p for good, whatever other faults it has. A broker cannot report the
+// failure of a replica that it has not heard of.
+func (v liveness) isDisqualified(p placed, broker id.Node) bool {
 	l := v.ledger
-	silent := outage.Halts(l.Outages, broker) || l.Nodes[broker].fenced || outage.Cut(l.Outages, broker, l.control[p.cluster])
-	failed := l.Log(broker, p.pt.ID) != nil && replicaSet{l, p.pt, p.cluster}.broken(broker)
-	return !silent && !failed
+	silent := outage.Halts(l.Outages, broker) || outage.Cut(l.Outages, broker, l.control[p.cluster])
+	return silent || l.Log(broker, p.pt.ID) != nil && replicaSet{l, p.pt, p.cluster}.broken(broker)
 }
 
 // mayStayInISR returns the brokers outside the core that hinder nobody as members of the ISR of p: they look healthy, and lack only
@@ -163,7 +167,7 @@ func (v liveness) obstacleAt(p placed, broker id.Node, t Task, parties []id.Node
 	isPeer := func(n id.Node) bool { return t.hasClient() || v.isServer(n) }
 	slowness := outage.Slowness(l.Outages, broker, isPeer, l.Now-messageFaultWindow)
 	switch log := p.pt.Replicas[broker]; {
-	case slowness > 0 && outage.TooSlow(slowness, l.Topology.FetchTimeout) && !outage.Halts(l.Outages, broker):
+	case slowness > 0 && outage.TooSlow(slowness, l.Topology.FetchTimeout) && !v.isDisqualified(p, broker):
 		return "is too slow for fetch-timeout"
 	case leads && v.looksHealthy(p, broker) && outage.HasFullDisk(l.Outages, broker):
 		return "keeps leading " + where + " on a full disk, because full-disk-halt has not passed"

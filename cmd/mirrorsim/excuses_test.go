@@ -27,6 +27,9 @@ func TestAnUnrelatedFaultExcusesNothing(t *testing.T) {
 		"slow-follower-hides-a-stuck-failover": acquits("b2"),
 
 		"dead-broker-hides-missed-configs":      violates("promoted-configs"),
+		"slow-disk-hides-a-deposed-leader":      violates("lag-drains"),
+		"slow-disk-hides-missed-configs":        violates("promoted-configs"),
+		"later-loss-hides-a-skipped-record":     violates("group-offset"),
 		"gap-after-an-unclean-election":         violates("exact-cut"),
 		"old-damage-hides-a-lost-lme":           violates("clean-switch"),
 		"old-damage-hides-an-open-transaction":  violates("no-open-transaction"),

@@ -257,7 +257,7 @@ func (r *SweepReport) add(x *swept) {
 
 // isPartlyJudged reports whether a fault has waived or suspended a check of the run.
 func isPartlyJudged(r *runner.Result) bool {
-	return len(r.Accepted) > 0 || slices.ContainsFunc(r.Verdicts, func(v checkers.Verdict) bool { return v.NotJudged != "" || v.Why != "" })
+	return slices.ContainsFunc(r.Verdicts, func(v checkers.Verdict) bool { return v.NotJudged != "" || v.Why != "" })
 }
 
 // ofRun returns the verdict of one run as a summand.

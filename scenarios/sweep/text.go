@@ -398,10 +398,10 @@ func (r *SweepReport) otherProperties(verbose bool) string {
 	}
 	if !verbose {
 		return text + labelled("Checked in the fewest runs: ", rarest) + labelled("Inconclusive: ", undecided) +
-			labelled("Skipped where a generated fault or request voids the guarantee: ", excused) + r.blindShare()
+			labelled("Skipped where a generated fault or request voids the guarantee: ", excused) + r.partlyJudgedShare() + r.blindShare()
 	}
 	return text + labelled("Excused (outside the fault model): ", excused) + labelled("Not exercised: ", unexercised) +
-		labelled("Least exercised: ", rarest) + labelled("Inconclusive: ", undecided) + r.blindChecks()
+		labelled("Least exercised: ", rarest) + labelled("Inconclusive: ", undecided) + r.partlyJudgedShare() + r.blindChecks()
 }
 
 // firstUnknown names the first inconclusive run, if there is one.
@@ -422,19 +422,22 @@ func (r *SweepReport) undecidedProperties() []string {
 	return ids
 }
 
-// blindShare gives the share of the runs that were judged only in part, and that of the checks which damage made blind. It is empty if
-// there were none, or if that was not recorded.
+// partlyJudgedShare gives the share of the runs that were judged only in part. It is empty if there were none, or if that was not recorded.
+func (r *SweepReport) partlyJudgedShare() string {
+	if r.PartlyJudged == nil || *r.PartlyJudged == 0 {
+		return ""
+	}
+	return fmt.Sprintf("In %d of %d runs (%.1f%%), a fault excused or suspended a check, or caused an accepted wait.\n",
+		*r.PartlyJudged, r.Runs, float64(*r.PartlyJudged)*100/float64(r.Runs))
+}
+
+// blindShare is the short form of blindChecks. It is empty if the share rounds to zero or was not recorded.
 func (r *SweepReport) blindShare() string {
-	var text string
-	if r.PartlyJudged != nil && *r.PartlyJudged > 0 {
-		text = fmt.Sprintf("In %d of %d runs (%.1f%%), a fault excused or suspended a check, or caused an accepted wait.\n",
-			*r.PartlyJudged, r.Runs, float64(*r.PartlyJudged)*100/float64(r.Runs))
+	if r.BlindPercent == nil || *r.BlindPercent < 0.005 {
+		return ""
 	}
-	if r.BlindPercent != nil && *r.BlindPercent >= 0.005 {
-		text += fmt.Sprintf("%.2f%% of the checks could not be judged, because a fault such as an unclean election had changed the log.\n",
-			*r.BlindPercent)
-	}
-	return text
+	return fmt.Sprintf("%.2f%% of the checks could not be judged, because a fault such as an unclean election had changed the log.\n",
+		*r.BlindPercent)
 }
 
 // propertyCounts leads with the violations, so that properties which the runs never reached do not read as failures.

@@ -131,7 +131,8 @@ func (w Work) delayedBy(l *ledger.Ledger) func(outage.Target) bool {
 
 // FaultsEnd returns the time at which the faults stop delaying w, and the target of the last one. It is outage.Forever while one is in
 // force, and -outage.Forever if there has been none. A fault that loses messages lasts until a broker has repeated its metadata fetch.
-// Faults that only slow w down count if together they can make a request time out.
+// Faults that only slow w down count if together they can make a request time out. A late metadata record still arrives, so they never
+// count for a [Propagation].
 func (w Work) FaultsEnd(l *ledger.Ledger) (end id.Duration, last outage.Target) {
 	end = -outage.Forever
 	if len(l.Outages) == 0 {
@@ -145,7 +146,7 @@ func (w Work) FaultsEnd(l *ledger.Ledger) (end id.Duration, last outage.Target) 
 		}
 		until := o.End(l.Topology.MetadataRetry)
 		if delay, only := outage.Delay(o); only {
-			if slowness += delay; !outage.TooSlow(slowness, l.Topology.FetchTimeout) {
+			if slowness += delay; w.kind == propagation || !outage.TooSlow(slowness, l.Topology.FetchTimeout) {
 				until = outage.Residue(o, l.Topology.MetadataRetry)
 			}
 		}
@@ -154,6 +155,17 @@ func (w Work) FaultsEnd(l *ledger.Ledger) (end id.Duration, last outage.Target) 
 		}
 	}
 	return end, last
+}
+
+// Slowness returns the sum of the delays that the faults in force add to each hop of w.
+func (w Work) Slowness(l *ledger.Ledger) (sum id.Duration) {
+	delays := w.delayedBy(l)
+	for i := range l.Outages {
+		if delay, only := outage.Delay(&l.Outages[i]); only && delays(l.Outages[i].Target) {
+			sum += delay
+		}
+	}
+	return sum
 }
 
 // lastChange returns when a leader, an ISR, a registration or the controller last changed on a cluster of w.

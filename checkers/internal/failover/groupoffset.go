@@ -111,11 +111,14 @@ func offsetCheck(r *check.Reporter, a fact.At, group id.Node) check.Class {
 		at.Offset(group))
 }
 
-// skipCheck starts a check that a group has not moved past a batch. Damage below that batch cannot have moved it so far, and neither can
-// the loss of an offset that has been committed again.
-func skipCheck(r *check.Reporter, f *fact.Resumed, first *record.Batch) check.Class {
+// skipCheck starts a check that a group has not moved past a batch. Only damage between that batch and its position can have moved it
+// so far. The loss of an offset that has been committed again cannot.
+func skipCheck(r *check.Reporter, f *fact.Resumed, first *record.Batch, position int64) check.Class {
 	at := f.Place()
-	passed := committed.Either(committed.Offsets(first.Base, math.MaxInt64), committed.ProducerState(first.ProducerID))
+	passed := committed.Offsets(first.Base, position-1)
+	if first.Transactional { // its marker decides whether the group gets it
+		passed = committed.Either(passed, committed.ProducerState(first.ProducerID))
+	}
 	return check.Stored(r, f.Ledger, depend.SinceFirstRead(at.Log(passed), f.Group), depend.SinceFirstRead(at.MirrorStates(), f.Group),
 		depend.Since(at.Offset(f.Group), f.Index))
 }
@@ -215,7 +218,7 @@ func checkResumed(f *fact.Resumed, r *check.Reporter) {
 	if offsetCheck(r, f.At, f.Group).Exercised(property.GroupOffset); resumed.Skipped == 0 {
 		return
 	}
-	class := skipCheck(r, f, resumed.First)
+	class := skipCheck(r, f, resumed.First, resumed.At)
 	if resumed.Stale {
 		class = check.Limit(r, "a deposed leader answered the group's offset reset, and a reset position has no leader epoch to validate")
 	}

@@ -11,11 +11,15 @@ import (
 // nothingKnown is earlier than any config, including those that are older than the history.
 const nothingKnown id.Duration = -1
 
+// metadataHops is the way of a change to a broker that has just missed it: that response, the next fetch, and its response.
+const metadataHops = 3
+
 // spread follows how far the metadata of one cluster has certainly reached its running brokers. A fault that begins after a change has
 // reached them takes nothing back.
 type spread struct {
 	known     id.Duration // the changes until this time had reached them when the latest fault began or ended
-	clearFrom id.Duration // when the faults so far stop delaying metadata
+	clearFrom id.Duration // when the faults so far stop holding metadata back
+	slowness  id.Duration // that those in force add to each hop
 }
 
 func newSpread() spread { return spread{clearFrom: -outage.Forever} }
@@ -30,13 +34,14 @@ func (s spread) knownUntil(l *ledger.Ledger) id.Duration {
 	if l.Now-s.clearFrom < ledger.SyncSettles {
 		return s.known
 	}
-	return max(l.Now-propagation(&l.Topology), 0)
+	return max(l.Now-propagation(&l.Topology)-metadataHops*s.slowness, s.known, 0)
 }
 
 // observe applies a fault of a node of cluster c, or its end. It reports whether a broker has restarted, and so forgotten its metadata.
 func (s *spread) observe(l *ledger.Ledger, e *event.Event, c id.Cluster) (forgot bool) {
 	s.known = s.knownUntil(l)
 	s.clearFrom, _ = check.Propagation(c).FaultsEnd(l)
+	s.slowness = check.Propagation(c).Slowness(l)
 	forgot = e.Kind == event.Started && e.At > 0 && outage.Brokers(outage.ServersOf(l)).Has(e.Node)
 	if forgot {
 		s.known = nothingKnown
