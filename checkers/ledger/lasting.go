@@ -130,7 +130,8 @@ func (v liveness) missedSource(t Task) progress {
 	if retries := t.Cp.retry.failedSince(l.Calm); retries > brokers {
 		return unfinished(subject, "is still "+failed+", after "+Num(int64(retries))+" retries with no other change", asked, found)
 	}
-	return unfinished(subject, "is "+failed+", and has had too few retries to ask every broker", asked, found).waitingFor(wait{cause: fewRetries})
+	why := "is " + failed + ", and has had too few retries to ask every broker"
+	return unfinished(subject, why, asked, found).waitingFor(wait{cause: fewRetries})
 }
 
 // obstacles returns the brokers whose lasting faults would keep t from finishing on Kafka too, if t needs them at present, and describes

@@ -58,12 +58,14 @@ func TestALiveStepWarnsOnlyOfWhatTheFileHasNotSaid(t *testing.T) {
 	const omits, live, grow = "core-omits-a-cluster", "live core=a1,a2", "create-partitions t on B partitions=2\n"
 	silent := rightResult{unwanted: "warning:"}
 	checkEachVariant(t, excuseInputs, map[string]runbookVariant{
-		"the source is left out":        {omits, []string{grow, "", live, "live core=b0,b1,b2"}, silent},
-		"the file has crashed it":       {omits, []string{live, "fault crash B\n" + live}, silent},
-		"the source of a failback":      {omits, []string{"mirror m", "mirror back from B to A\nmirror m", grow, "start t in back\nwait 5s\n"}, silent},
-		"a dead broker can stay dead":   {"dead-broker-is-revived", []string{"replicas=1 id-of=A assign=b0", "replicas=3 id-of=A"}, silent},
-		"a failback after its failover": {"mutual-mirrors", []string{"start t in back", "stop t in m\nuntil writable B/t\nstart t in back"}, silent},
-		"a loop without a live step":    {"mutual-mirrors", []string{"live read-back", "wait 1m"}, rightResult{exit: 4, want: loopWarning}},
+		"the source is left out":  {omits, []string{grow, "", live, "live core=b0,b1,b2"}, silent},
+		"the file has crashed it": {omits, []string{live, "fault crash B\n" + live}, silent},
+		"the source of a failback": {omits,
+			[]string{"mirror m", "mirror back from B to A\nmirror m", grow, "start t in back\nwait 5s\n"}, silent},
+		"a dead broker can stay dead": {"dead-broker-is-revived", []string{"replicas=1 id-of=A assign=b0", "replicas=3 id-of=A"}, silent},
+		"a failback after its failover": {"mutual-mirrors",
+			[]string{"start t in back", "stop t in m\nuntil writable B/t\nstart t in back"}, silent},
+		"a loop without a live step": {"mutual-mirrors", []string{"live read-back", "wait 1m"}, rightResult{exit: 4, want: loopWarning}},
 	})
 }
 

@@ -148,7 +148,7 @@ func Runnable(s *format.Scenario, config protocol.Config) error {
 
 // Run runs a scenario to its end. The error says that it cannot be run, or is a *[PanicError].
 func Run(s *format.Scenario, o Options) (*Result, error) {
-	if !journaling.Take(&o) {
+	if !journaling.Take(&o.journalMode) {
 		return run(s, o, true)
 	}
 	r, err := run(s, o, false)

@@ -82,7 +82,7 @@ var graph = map[string][]string{
 	"checkers/internal/kipsteps":    family(),
 	"checkers/internal/lifecycle":   family("checkers/internal/outage"),
 	"checkers/internal/loss":        family("checkers/internal/account", "checkers/internal/owed", "checkers/internal/retention"),
-	"checkers/internal/metadata":    family("checkers/internal/retention"),
+	"checkers/internal/metadata":    family("checkers/internal/outage", "checkers/internal/retention"),
 	"checkers/internal/replication": family(),
 
 	"scenarios":                               scenario("..."),
