@@ -1,6 +1,8 @@
 package sim
 
 import (
+	"slices"
+
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
@@ -150,6 +152,17 @@ func (w *World) receiver(s *node.Send) id.Node {
 func (w *World) listens(n id.Node) bool {
 	server, ok := w.nodes[n].node.(interface{ Listens() bool })
 	return w.nodes[n].alive && (!ok || server.Listens())
+}
+
+// lacksController reports whether a message of node from is lost because a controller that it depends on is out of reach.
+func (w *World) lacksController(from id.Node, s *node.Send) bool {
+	if s.Via != 0 {
+		return w.separated(s.Via, s.To)
+	}
+	acknowledges := func(voter id.Node) bool {
+		return w.nodes[voter].alive && !w.nodes[voter].paused && !w.separated(from, voter)
+	}
+	return s.Voters != [2]id.Node{} && !slices.ContainsFunc(s.Voters[:], acknowledges)
 }
 
 // separated reports whether a link between two nodes is cut, in either direction.

@@ -163,7 +163,7 @@ func (w *World) apply(n id.Node) bool {
 		w.setTimer(n, &out.Timers[i])
 	}
 	for i := range out.Sends {
-		if s := &out.Sends[i]; s.Via != 0 && w.separated(s.Via, s.To) {
+		if s := &out.Sends[i]; w.lacksController(n, s) {
 			w.unsent(n, s.To, s.Body, lostOnLink)
 		} else {
 			w.send(n, w.receiver(s), s.Body)

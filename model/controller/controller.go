@@ -30,6 +30,8 @@ type Spec struct {
 	Settings *setting.Settings
 
 	FirstProducerID int64 // the lowest producer id that the cluster allocates
+
+	Controllers []id.Node // of its cluster, including itself
 }
 
 // Controller is one controller of a cluster. Only while it is active and has replayed to the end does it answer; until
@@ -243,7 +245,7 @@ func (c *Controller) commit(q request, records []record.Metadata, answer wire.Bo
 }
 
 func (c *Controller) send(out *node.Effects) {
-	out.Send(c.spec.Log, c.under.append)
+	out.Sends = append(out.Sends, node.Send{To: c.spec.Log, Body: c.under.append, Voters: otherVoters(c.spec.Controllers, c.self)})
 	out.Arm(node.Timer{Kind: timerAppend}, c.spec.Settings.RetryBackoffMax, 0)
 }
 

@@ -16,6 +16,14 @@ type quorum struct {
 // hasMajority reports whether enough voters are left to elect a controller and to commit. Unlike in Kafka, one of two is enough.
 func (q quorum) hasMajority() bool { return len(q.voters) <= 2 || 2*len(q.silent) < len(q.voters) }
 
+// otherVoters returns the controllers of which one has to store a record beside self. With fewer than three there are none.
+func otherVoters(voters []id.Node, self id.Node) (others [2]id.Node) {
+	if i := slices.Index(voters, self); len(voters) == 3 {
+		others = [2]id.Node{voters[(i+1)%3], voters[(i+2)%3]}
+	}
+	return others
+}
+
 // session returns for how long a controller counts as alive after a heartbeat. With Kafka's defaults another one takes over within about
 // four seconds. A single controller has nobody to lose an election to.
 func (q quorum) session(s *setting.Settings) id.Duration {

@@ -58,6 +58,9 @@ type Send struct {
 	// Via is the controller that serves the message in Kafka. The message is lost if a link between Via and To is cut. Node 0 is a
 	// broker, so zero means none.
 	Via id.Node
+	// Voters are the other controllers of a quorum of three. The message is lost unless one of them can acknowledge it to the sender. Zero
+	// means that it needs none.
+	Voters [2]id.Node
 }
 
 // TimerOp arms a timer: it fires After to After+Jitter from now. After < 0 cancels it.

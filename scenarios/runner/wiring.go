@@ -215,7 +215,7 @@ func (w *wiring) bootNodes() {
 		}
 		w.boots = append(w.boots, controller.BootQuorum(w.firstRecords(id.Cluster(c)), &w.Settings, controllers))
 		config := w.configOf(&w.Scenario.Clusters[c])
-		spec := &controller.Spec{Log: log(id.Cluster(c)), Config: config, Settings: &w.Settings,
+		spec := &controller.Spec{Log: log(id.Cluster(c)), Config: config, Settings: &w.Settings, Controllers: controllers,
 			FirstProducerID: config.FirstProducerID(cmp.Or(w.Scenario.Clusters[c].Number, c+1))}
 		for range w.Scenario.Clusters[c].Controllers {
 			w.boots = append(w.boots, controller.Boot(spec))
