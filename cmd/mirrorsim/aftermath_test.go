@@ -32,7 +32,7 @@ func TestAWipeChangesNoFateThatAFailoverHasDecided(t *testing.T) {
 			rightResult{exit: 1, want: "8 records of west/orders Caused by line [0-9]+ .`fault empty-disk west"}},
 		"before the failover": {name, []string{wipe, "", crash, wipe + "wait 1m\n" + crash}, onSource},
 		"before the failover, and restarted after it": {name,
-			[]string{wipe, "", crash, crash + "fault empty-disk east0\nfault empty-disk east1\n"},
+			[]string{wipe, "fault heal east0\nfault heal east1\n", crash, crash + "fault empty-disk east0\nfault empty-disk east1\n"},
 			onSource},
 	})
 }

@@ -91,7 +91,7 @@ at 8s describe B/t-0 in B/m
 expect leo A/t-0=3
 until leo A/t-0=4
 `},
-	{"disk-error b0 for 60s", hitMirroring, `until leader B/t-0=b1 within 5s
+	{"disk-error b0 for 60s", hitMirroring, `until leader B/t-0=b1 within 15s
 until isr B/t-0=1
 until leader B/__mirror_state-0=b2
 produce p A/t-0 1

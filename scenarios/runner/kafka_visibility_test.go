@@ -104,6 +104,7 @@ func kafka10778(t *testing.T) {
 		s := newStage(t, staging{})
 		s.play("produce i A/t-0 6\nuntil quiet")
 		s.losePower("a1", 3, 1)
+		s.pass(id.Second) // the leader answers the last fetch of the old process
 		s.from()
 		s.play("fault heal a1")
 		s.equal("log end after recovery", typed.AsRecovered(&s.events(event.Recovered, "a1")[0]).LogEnd, int64(3))
