@@ -17,7 +17,7 @@ func (b *builder) heal(c *cluster) {
 		return
 	}
 	b.do("fault heal %s", c.name)
-	b.do("wait 1s")
+	b.do("wait 12s") // restarted brokers register once their old sessions have expired
 	c.outage, b.disturbed = noOutage, true
 }
 

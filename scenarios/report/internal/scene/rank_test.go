@@ -48,8 +48,8 @@ func TestKeyEventsShowTheCause(t *testing.T) {
 		want     []string // patterns, in order
 		unwanted string
 	}{
-		{file: "lme-written-twice", want: []string{"asked to stop", `\(LME\): epoch 1 offset 7`, "b0 crashes", "elects leader b0 in epoch 12",
-			`\(LME\): epoch 12 offset 7`, "looks up the LME", "truncates from offset 35 to 0"}},
+		{file: "lme-written-twice", want: []string{"asked to stop", `\(LME\): epoch 1 offset 9`, "b0 crashes", "elects leader b0 in epoch 12",
+			`\(LME\): epoch 12 offset 9`, "looks up the LME", "truncates from offset 26 to 0"}},
 		{file: "lme-of-new-leader", want: []string{"elects leader b1 in epoch 11", "asked to stop", `\(LME\): epoch 11`}},
 		{file: "source-outage", unwanted: "b1 crashes\n.* b2 crashes",
 			want: []string{"b0 crashes, together with b1, b2, b-log", `INVALID_CLUSTER_MIRROR_STATE \(StopMirrorTopics\)`}},

@@ -7,9 +7,12 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"mirrorsim/faults"
+	"mirrorsim/model/disk"
 	"mirrorsim/model/id"
+	"mirrorsim/model/node"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner/internal/env"
+	"mirrorsim/sim"
 )
 
 // The nodes of oneCluster.
@@ -19,7 +22,7 @@ const (
 	metadataLog
 )
 
-// oneCluster is a run with a layout and outages, but no world.
+// oneCluster is a run with a layout, outages, and a world whose nodes do nothing.
 type oneCluster struct {
 	Run
 	outages Outages
@@ -31,6 +34,11 @@ func (*oneCluster) Layout() *env.Layout {
 		Node:     map[string]id.Node{"a0": a0, "a1": a1, "a-log": metadataLog},
 		Cluster:  []id.Cluster{0, 0, 0},
 	}
+}
+
+func (*oneCluster) Sim() *sim.World {
+	boot := func(id.Node, *disk.Disk, *node.Effects) node.Node { return nil }
+	return sim.New(sim.Spec{Boot: []node.Boot{boot, boot, boot}, Cluster: []id.Cluster{0, 0, 0}})
 }
 
 func (r *oneCluster) Outages() *Outages { return &r.outages }
