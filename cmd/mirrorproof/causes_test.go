@@ -59,9 +59,11 @@ func replaceDisksFirst(s format.Scenario) *format.Scenario {
 	}
 	var steps []format.Step
 	brokers := brokersOf(&s, slices.IndexFunc(s.Clusters, func(c format.Cluster) bool { return c.Name == topic.On }))
-	for _, broker := range slices.Backward(brokers) { // so that the first one leads again
-		steps = append(steps, faultStep(faults.Fault{Kind: faults.EmptyDisk, Target: faults.Target{Node: broker}, For: id.Second}))
+	for _, broker := range slices.Backward(brokers) {
+		steps = append(steps, faultStep(faults.Fault{Kind: faults.EmptyDisk, Target: faults.Target{Node: broker}, For: 6 * id.Second}))
 	}
+	// The first broker sends one more heartbeat than the others. Its session then expires last, so that it leads again.
+	steps[len(steps)-1].When = format.When{Kind: format.At, Time: 7 * id.Second}
 	steps[0].When = format.When{Kind: format.At, Time: 3 * id.Second}
 	resume := faultStep(faults.Fault{Kind: faults.Heal, Target: faults.Target{Node: topic.On}}) // it has nothing left to heal
 	resume.When = format.When{Kind: format.At, Time: prelude}
