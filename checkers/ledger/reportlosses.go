@@ -80,7 +80,7 @@ func (l *Ledger) recordFailover(pt *Part, cp *ClusterPart, c id.Cluster) {
 	f := Failover{Source: l.SourceCluster(c, st.Mirror), Destination: c, Mirror: st.Mirror, Run: st.Run, Boundary: st.Boundary,
 		Common: st.Boundary, SourceEnd: st.sourceEnd, PositionEpoch: cp.position.Epoch, PositionOffset: cp.position.Offset,
 		sourceEpoch: st.SourceEpoch, epoch: cp.LeaderEpoch, entry: l.Entry(cp, st.Mirror).Number, began: max(st.Index, st.stepped)}
-	again := x.sameStop(&f)
+	again := x.sameStop(&f, cp.Began)
 	if again >= 0 && again < len(x.Failovers)-1 {
 		return // the operator has stopped another cluster since
 	}
@@ -114,11 +114,12 @@ func (l *Ledger) recordFailover(pt *Part, cp *ClusterPart, c id.Cluster) {
 }
 
 // sameStop is the index of the failover that is of the same stop as f, -1 if there is none. Runs of an entry only go up, so it is
-// the last one of that entry, if any.
-func (x *Losses) sameStop(f *Failover) int {
+// the last one of that entry, if any. A coordinator that has lost the entry numbers its runs from the start again, so a failover from
+// before the event runBegan is of another stop.
+func (x *Losses) sameStop(f *Failover, runBegan uint64) int {
 	for i := len(x.Failovers) - 1; i >= 0; i-- {
 		if o := &x.Failovers[i]; o.Destination == f.Destination && o.entry == f.entry {
-			if o.Run == f.Run {
+			if o.Run == f.Run && o.began >= runBegan {
 				return i
 			}
 			break
