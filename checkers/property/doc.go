@@ -14,7 +14,7 @@
 //   - metadata-sync expects a change to arrive in two refresh intervals. It reports one that is still missing after four syncs, or after
 //     five intervals plus 30 s if syncs do not complete. It needs the destination's coordinators and the source's brokers, and allows one
 //     more interval for each source broker that is down. An alignment that runs while its topic is paused may still copy configs.
-//   - promoted-configs gives the source's brokers 30 s after a restart, or after a fault that delays their metadata, to learn of a config.
+//   - promoted-configs gives the source's brokers 30 s after a fault that holds back their metadata to learn of a config.
 //   - no-hot-loop allows 200 retries, truncations, state reads or elections per partition, cluster and second. A busy failover stays
 //     below 100. An election restarts the count, except for the elections themselves. Each admin request, and each commit or leave of a
 //     group, allows 40 more on the partitions that it concerns, until 250 ms after its response. Mirror fetches that advance are not

@@ -32,12 +32,11 @@ type mirrorRun struct {
 	at       id.Duration
 	index    uint64 // of the start; 0 if the topic is not started
 	mirrored bool   // a partition has been aligned and has reached MIRRORING
-	aligned  bool   // it has at least asked to store that
 
-	// Every broker of the source that could answer during that alignment knew the configs that were set until this time.
+	// Every broker of the source that could answer at the start knew the configs that were set until this time.
 	known id.Duration
 
-	// The stop sets these, and the start already sets source. The mirror may be deleted afterwards.
+	// Set by the stop. The mirror may be deleted afterwards.
 	promoted bool
 	mirror   id.Mirror
 	source   id.Cluster
@@ -46,7 +45,7 @@ type mirrorRun struct {
 func (*promotedConfigs) Properties() []property.ID { return []property.ID{property.PromotedConfigs} }
 
 func (*promotedConfigs) Kinds() []event.Kind {
-	return []event.Kind{event.IntentChanged, event.StateStored, event.StateCommitted, event.StartMoved,
+	return []event.Kind{event.IntentChanged, event.StateCommitted, event.StartMoved,
 		event.Started, event.Crashed, event.NodeSet, event.LinkSet, event.Caught}
 }
 
@@ -56,7 +55,7 @@ func (c *promotedConfigs) Clone() check.Checker {
 
 func (c *promotedConfigs) AppendState(dst []byte) []byte {
 	for _, x := range c.runs {
-		dst = append(dst, id.Bit(x.index > 0)|id.Bit(x.mirrored)<<1|id.Bit(x.aligned)<<2|id.Bit(x.promoted)<<3, byte(x.mirror), byte(x.source))
+		dst = append(dst, id.Bit(x.index > 0)|id.Bit(x.mirrored)<<1|id.Bit(x.promoted)<<3, byte(x.mirror), byte(x.source))
 	}
 	return dst
 }
@@ -70,7 +69,7 @@ func (c *promotedConfigs) Observe(l *ledger.Ledger, e *event.Event, r *check.Rep
 		c.spreads = append(c.spreads, newSpread())
 	}
 	if e.Kind.Group() == event.WorldEvents {
-		c.observeFault(l, e, dst)
+		c.spreads[dst].observe(l, dst)
 		return
 	}
 	k := int(l.TopicIndex(e.Partition.Topic))*l.Clusters + int(dst)
@@ -88,29 +87,12 @@ func (c *promotedConfigs) Observe(l *ledger.Ledger, e *event.Event, r *check.Rep
 	case src == ledger.NoCluster:
 	case e.Kind == event.StartMoved:
 		run.checkRetention(l, e, mirror, src, dst, r)
-	case e.Kind == event.StateStored:
-		if run.firstMirroring(l, typed.AsStateStored(e).State, e.Partition, dst) {
-			run.aligned = true
-		}
 	case e.Kind == event.StateCommitted:
 		if run.firstMirroring(l, typed.AsStateCommitted(e).State, e.Partition, dst) {
 			run.mirrored = true
 		}
 	default:
 		run.intentChanged(l, e, src, dst, c.spreads[src].knownUntil(l), r)
-	}
-}
-
-// observeFault applies a fault of a node of one cluster, or its end. A broker that restarts before an alignment is over may answer it from
-// the beginning of the metadata log.
-func (c *promotedConfigs) observeFault(l *ledger.Ledger, e *event.Event, cluster id.Cluster) {
-	if forgot := c.spreads[cluster].observe(l, e, cluster); !forgot {
-		return
-	}
-	for i := range c.runs {
-		if run := &c.runs[i]; run.index != 0 && !run.aligned && run.source == cluster {
-			run.known = nothingKnown
-		}
 	}
 }
 
@@ -128,7 +110,7 @@ func (run *mirrorRun) intentChanged(l *ledger.Ledger, e *event.Event, src, dst i
 		run.check(l, e, src, dst, r)
 		run.promoted, run.mirror, run.source = true, e.Mirror, src
 	case desired == record.WantMirroring && (run.index == 0 || run.promoted):
-		*run = mirrorRun{at: e.At, index: e.Index, known: known, source: src}
+		*run = mirrorRun{at: e.At, index: e.Index, known: known}
 	}
 }
 

@@ -4,12 +4,8 @@ import (
 	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/internal/outage"
 	"mirrorsim/checkers/ledger"
-	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 )
-
-// nothingKnown is earlier than any config, including those that are older than the history.
-const nothingKnown id.Duration = -1
 
 // metadataHops is the way of a change to a broker that has just missed it: that response, the next fetch, and its response.
 const metadataHops = 3
@@ -37,14 +33,10 @@ func (s spread) knownUntil(l *ledger.Ledger) id.Duration {
 	return max(l.Now-propagation(&l.Topology)-metadataHops*s.slowness, s.known, 0)
 }
 
-// observe applies a fault of a node of cluster c, or its end. It reports whether a broker has restarted, and so forgotten its metadata.
-func (s *spread) observe(l *ledger.Ledger, e *event.Event, c id.Cluster) (forgot bool) {
+// observe applies a fault of a node of cluster c, or its end. A restart takes nothing back either, because a broker answers nobody until
+// it has read the metadata up to its new registration.
+func (s *spread) observe(l *ledger.Ledger, c id.Cluster) {
 	s.known = s.knownUntil(l)
 	s.clearFrom, _ = check.Propagation(c).FaultsEnd(l)
 	s.slowness = check.Propagation(c).Slowness(l)
-	forgot = e.Kind == event.Started && e.At > 0 && outage.Brokers(outage.ServersOf(l)).Has(e.Node)
-	if forgot {
-		s.known = nothingKnown
-	}
-	return forgot
 }
