@@ -27,6 +27,9 @@ var causes = []cause{
 // prelude is how much later the steps of a scenario begin after its disks were replaced.
 const prelude = id.Minute
 
+// stagger is the time between two disk replacements. It is at least a heartbeat interval, so that the sessions expire in the same order.
+const stagger = 4 * id.Second
+
 func faultStep(f faults.Fault) format.Step {
 	return format.Step{Do: &format.Fault{Plan: faults.Planned{Fault: f}}}
 }
@@ -59,12 +62,12 @@ func replaceDisksFirst(s format.Scenario) *format.Scenario {
 	}
 	var steps []format.Step
 	brokers := brokersOf(&s, slices.IndexFunc(s.Clusters, func(c format.Cluster) bool { return c.Name == topic.On }))
-	for _, broker := range slices.Backward(brokers) {
-		steps = append(steps, faultStep(faults.Fault{Kind: faults.EmptyDisk, Target: faults.Target{Node: broker}, For: 6 * id.Second}))
+	// The last broker whose session expires leads again, so the brokers go down in reverse order. They all return together.
+	for i, broker := range slices.Backward(brokers) {
+		step := faultStep(faults.Fault{Kind: faults.EmptyDisk, Target: faults.Target{Node: broker}, For: id.Duration(i)*stagger + id.Second})
+		step.When = format.When{Kind: format.At, Time: 3*id.Second + id.Duration(len(steps))*stagger}
+		steps = append(steps, step)
 	}
-	// The first broker sends one more heartbeat than the others. Its session then expires last, so that it leads again.
-	steps[len(steps)-1].When = format.When{Kind: format.At, Time: 7 * id.Second}
-	steps[0].When = format.When{Kind: format.At, Time: 3 * id.Second}
 	resume := faultStep(faults.Fault{Kind: faults.Heal, Target: faults.Target{Node: topic.On}}) // it has nothing left to heal
 	resume.When = format.When{Kind: format.At, Time: prelude}
 	steps = append(steps, resume)
