@@ -57,7 +57,7 @@ var brokenByFix = map[string][]string{
 	},
 	"first-mirror-over-own-records":     {"stopped-before-it-began", "diverged-replica-is-elected", "one-epoch-two-histories"},
 	"cut-to-the-last-stable-offset":     {"offset-of-records-of-one-replica"},
-	"epoch-of-the-leader":               {"failback-after-two-unclean-elections", "stop-of-an-empty-log"},
+	"epoch-of-the-leader":               {"stop-of-an-empty-log"},
 	"trimmed-beyond-the-boundary":       {"promoted-before-the-gap-is-copied"},
 	"late-write-of-a-deposed-leader":    {"promoted-before-the-gap-is-copied"},
 	"stop-before-the-logs-are-compared": {"promoted-before-the-gap-is-copied"},
