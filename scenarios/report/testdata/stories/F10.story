@@ -90,7 +90,7 @@ accept writes.
 
 14. stop t01 … t50 in n
 15. until quiet
-     30.0s  b-log   t02-0 … t50-0 (49) leader epoch bumped to 1
+     24.0s  b-log   t02-0 … t50-0 (49) leader epoch bumped to 1
             b0      t02-0 … t49-0 (47) appends reset marker 0@1 while stopping
             b0      t03-0 … t49-0 (25) state STOPPING -> STOPPED
             b0      t03-0 … t49-0 (25) is writable
@@ -98,7 +98,7 @@ accept writes.
             b0      t02-0 … t23-0 (14) is writable
             b0      t25-0, t50-0 appends reset marker 1@1 while stopping
             b1      t25-0 … t50-0 (10) state STOPPING -> STOPPED
-     30.1s  b0      t25-0 … t50-0 (10) is writable
+     24.1s  b0      t25-0 … t50-0 (10) is writable
      50.0s  b-c0    restarts (incarnation 2)
   | A/t02-0 … t49-0 (47)  empty  leader a0 in epoch 0
   | B/t02-0 … t49-0 (47)  0:reset@1  leader b0 in epoch 1
@@ -116,16 +116,16 @@ t01-0: B is the active cluster
 t02-0 … t49-0 (47): B is the active cluster
   failover A -> B by mirror n: mirrored up to offset 0, source log end 0, LME -1
   alignment B <- A by mirror n: no LME, so the log is copied from scratch
-  both clusters were writable for 22.1s
+  both clusters were writable for 28.1s
   no records lost
 t25-0: B is the active cluster
   failover A -> B by mirror n: mirrored up to offset 1, source log end 1, LME 0
   alignment B <- A by mirror n: no LME, so the log is copied from scratch
-  both clusters were writable for 22.1s
+  both clusters were writable for 28.1s
   no records lost
 t50-0: B is the active cluster
   failover A -> B by mirror n: mirrored up to offset 1, source log end 1, LME 0
   alignment B <- A by mirror n: no LME, so the log is copied from scratch
-  both clusters were writable for 22.1s
+  both clusters were writable for 28.1s
   after: 1 written to the old source after the failover and stored only there
     A 1@0 key=11 value=5, acknowledged

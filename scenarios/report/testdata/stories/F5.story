@@ -114,14 +114,14 @@ second the record of epoch 1. A waits for a0 because the topic supports unclean 
 
 25. fault cut a0>a1
             network partition from a0 to a1
-            a-log   a1 is fenced
-            a-log   __mirror_state-0 has no leader in epoch 1; last known leader: [a1]
-            a0      t-0 reports divergence to a1: epoch 0 ends at offset 1
+     39.0s  a-log   a1 is fenced (2 times)
+            a-log   __mirror_state-0 has no leader in epoch 1; eligible: [a1]
+     40.7s  a0      t-0 reports divergence to a1: epoch 0 ends at offset 1 (4 times)
             a-log   a1 is unfenced
             a-log   __mirror_state-0 elects leader a1 in epoch 2
 
-26. after 1s elect A/t-0 to=a1 unclean
-     39.7s  a-log   t-0 elects leader a1 in epoch 3 (unclean election)
+26. after 10s elect A/t-0 to=a1 unclean
+     48.7s  a-log   t-0 elects leader a1 in epoch 3 (unclean election)
   | A/t-0  0@0 1@1  leader a1 in epoch 3
   |      a0: 0@0 1-2@2
   | B/t-0  0@0 1-2@2 3:reset@3 4-5@3  leader b0 in epoch 3
@@ -140,14 +140,14 @@ second the record of epoch 1. A waits for a0 because the topic supports unclean 
 30. until state A/t-0=PREPARING
             a-log   t is asked to start mirroring (mirror m)
             a1      t-0 state UNKNOWN -> PREPARING
-     39.8s  a1      t-0 looks up the LME at b1: epoch 2
+     48.8s  a1      t-0 looks up the LME at b1: epoch 2
             a1      t-0 truncates from offset 8 to 2 (alignment to the LME)
   | A/t-0  0@0 1@1  leader a1 in epoch 3
   |      a0: 0@0 1-2@2
   | B/t-0  0@0 1-2@2 3:reset@3 4-5@3  leader b0 in epoch 3
 
 31. after 5s describe A/t-0 in A/m
-     44.7s  a-admin t-0 described: desired mirroring, PREPARING, lag unknown, last mirrored epoch -1
+     53.7s  a-admin t-0 described: desired mirroring, PREPARING, lag unknown, last mirrored epoch -1
 
 32. fault heal a0
             network is restored from a0 to a1
@@ -157,14 +157,14 @@ second the record of epoch 1. A waits for a0 because the topic supports unclean 
 34. until state A/t-0=MIRRORING
 35. until lag A/t-0=0
 36. until quiet
-            a-log   a0 is fenced
-            a1      t-0 reports divergence to a0: epoch 1 ends at offset 2
+     57.0s  a-log   a0 is fenced (2 times)
+     57.7s  a1      t-0 reports divergence to a0: epoch 1 ends at offset 2
             a-log   a0 is unfenced
             a0      t-0 truncates from offset 3 to 1 (diverging epoch)
             a1      t-0 finishes alignment at offset 2
             a1      t-0 state PREPARING -> MIRRORING
             a-log   t-0 ISR is [a0 a1]
-     44.8s  a1      t-0 fetches from b0 at offset 2 (source leader epoch 3)
+     57.8s  a1      t-0 fetches from b0 at offset 2 (source leader epoch 3)
             b0      t-0 reports divergence to a1: epoch 0 ends at offset 1
             a1      t-0 state MIRRORING -> ULE_RECOVERY
             a1      t-0 stops fetching at offset 2
@@ -173,7 +173,7 @@ second the record of epoch 1. A waits for a0 because the topic supports unclean 
             a0      t-0 truncates from offset 2 to 1 (diverging epoch)
             a1      t-0 state ULE_RECOVERY -> MIRRORING
             a1      t-0 fetches from b0 at offset 1 (source leader epoch 3)
-     44.9s  a1      t-0 appends 1-2@2 from the source
+     57.9s  a1      t-0 appends 1-2@2 from the source
             a1      t-0 appends reset marker 3@3 from the source
             a1      t-0 appends 4-5@3 from the source
   | A/t-0  0@0 1-2@2 3:reset@3 4-5@3  leader a1 in epoch 3
@@ -183,7 +183,7 @@ t-0: B is the active cluster
   failover A -> B by mirror m: mirrored up to offset 3, source log end 3, LME 2
   alignment B <- A by mirror m: no LME, so the log is copied from scratch
   alignment A <- B by mirror m: LME 2
-  both clusters were writable for 2.1s
+  both clusters were writable for 11.1s
   discarded: 6 truncated during alignment and missing from the new source
     A 2@3 key=11 value=1, acknowledged
     A 3@3 key=11 value=2, acknowledged

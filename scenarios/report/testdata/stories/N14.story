@@ -38,20 +38,19 @@ KIP's text stores it a second time, now with the marker's epoch.
             b0      t-0 appends reset marker 3@1 while stopping
             b0      crashes
       5.4s  b0      restarts (incarnation 2)
-            b-log   b0 is fenced
+      9.0s  b-log   b0 is fenced
             b-log   t-0 elects leader b1 in epoch 2
             b-log   __mirror_state-0 elects leader b1 in epoch 1
             b1      t-0 reads its mirror state: STOPPING
             b1      t-0 state STOPPING is stored again
-            b-log   b0 is unfenced
             b1      t-0 stores the last mirrored epoch (LME): epoch 0
-            b-log   t-0 ISR is [b0 b1 b2]
             b-log   t-0 leader epoch bumped to 3
             b1      t-0 appends reset marker 4@3 while stopping
             b1      t-0 state STOPPING -> STOPPED
             b1      t-0 is writable
   | A/t-0  0-2@0  leader a0 in epoch 0
   | B/t-0  0-2@0 3:reset@1 4:reset@3  leader b1 in epoch 3
+  |      b0: 0-2@0 3:reset@1
 
 t-0: B is the active cluster
   failover A -> B by mirror m: mirrored up to offset 3, source log end 3, LME 0

@@ -48,12 +48,12 @@ Expected: The stop waits until the LME is durable. The failback then truncates e
 10. until state B/t-0=STOPPED
 11. until quiet
       5.5s  b2      restarts (incarnation 2)
-            b-log   b2 is fenced
-            b-log   __mirror_state-0 has no leader in epoch 1; last known leader: [b2]
-            b-log   b2 is unfenced
+      9.0s  b-log   b2 is fenced (2 times)
+            b-log   __mirror_state-0 has no leader in epoch 1; eligible: [b2]
+      9.5s  b-log   b2 is unfenced
             b-log   __mirror_state-0 elects leader b2 in epoch 2
             b0      t-0 cannot read its mirror state: COORDINATOR_LOAD_IN_PROGRESS
-      5.6s  b0      t-0 reads its mirror state: STOPPING
+      9.6s  b0      t-0 reads its mirror state: STOPPING
             b2      t-0 state STOPPING is stored again
             b2      t-0 stores the last mirrored epoch (LME): epoch 0
             b-log   t-0 leader epoch bumped to 1
@@ -75,7 +75,7 @@ Expected: The stop waits until the LME is durable. The failback then truncates e
 16. until quiet
             a-log   t is asked to start mirroring (mirror m)
             a1      t-0 state UNKNOWN -> PREPARING
-      5.7s  a1      t-0 looks up the LME at b1: epoch 0
+      9.7s  a1      t-0 looks up the LME at b1: epoch 0
             a1      t-0 truncates from offset 5 to 3 (alignment to the LME)
             a1      t-0 reports divergence to a0: epoch 0 ends at offset 3
             a0      t-0 truncates from offset 5 to 3 (diverging epoch)
@@ -83,7 +83,7 @@ Expected: The stop waits until the LME is durable. The failback then truncates e
             a1      t-0 stops fetching at offset 3
             a1      t-0 finishes alignment at offset 3
             a1      t-0 state PREPARING -> MIRRORING
-      5.8s  a1      t-0 fetches from b0 at offset 3 (source leader epoch 1)
+      9.8s  a1      t-0 fetches from b0 at offset 3 (source leader epoch 1)
             a1      t-0 appends reset marker 3@1 from the source
             a1      t-0 appends 4@1 from the source
   | A/t-0  0-2@0 3:reset@1 4@1  leader a1 in epoch 1
