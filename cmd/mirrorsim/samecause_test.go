@@ -49,9 +49,12 @@ func (x failingSeed) requireCause(t *testing.T, file string) {
 
 func TestShrinkKeepsTheCause(t *testing.T) {
 	sweeps(t)
-	for _, x := range []failingSeed{electionInStopping, stopThatRunsAgain, startedBothWays, consumerAheadAndRerun} {
+	for _, x := range []failingSeed{electionInStopping, stopThatRunsAgain, consumerAheadAndRerun} {
 		t.Run(x.String(), func(t *testing.T) { x.requireCause(t, x.minimized(t, "shrink", 0)) })
 	}
+	t.Run(startedBothWays.String(), func(t *testing.T) { // its first violation has another cause
+		startedBothWays.requireCause(t, startedBothWays.minimized(t, "shrink --property loss-accounted", 0))
+	})
 }
 
 func TestShrinkKeepsTheCauseIfItStopsEarly(t *testing.T) {
