@@ -185,7 +185,8 @@ const expiryJitter = 16 * id.Millisecond
 // renewSession begins or prolongs the session of broker n.
 func (c *Controller) renewSession(n id.Node, jitter id.Duration, out *node.Effects) {
 	c.sessions = c.sessions.With(n)
-	out.Timers = append(out.Timers, node.TimerOp{Timer: brokerSession(n), After: c.spec.Settings.BrokerSession, Jitter: jitter, Unordered: true})
+	expiry := node.TimerOp{Timer: brokerSession(n), After: c.spec.Settings.BrokerSession, Jitter: jitter, Unordered: true}
+	out.Timers = append(out.Timers, expiry)
 }
 
 func brokerSession(n id.Node) node.Timer { return node.Timer{Kind: timerSession, Peer: n} }

@@ -93,7 +93,8 @@ func (c *failoverAvailable) unreachable(l *ledger.Ledger, pt *ledger.Part, src, 
 	restarted := a != id.None && pt.Replicas[a] != nil && pt.Replicas[a].Role == ledger.NoRole // it answers nobody until it has registered
 	reason, attempts := l.Failure(dst, pt.ID)
 	timedOut := reason == record.SourceUnreachable || pt.In[dst].State == record.Preparing && attempts > 0 // a retry stores no reason
-	return pt.In[src].Registered && (a == id.None || l.Nodes[a].Down || restarted || slices.ContainsFunc(l.Outages, func(x outage.Outage) bool {
+	absent := a == id.None || l.Nodes[a].Down || restarted
+	return pt.In[src].Registered && (absent || slices.ContainsFunc(l.Outages, func(x outage.Outage) bool {
 		return x.Active && x.Kind != outage.Corrupt &&
 			(x.Drops || timedOut) && (x.From == a && (x.To == b || x.To == a) || x.From == b && x.To == a)
 	}))

@@ -70,8 +70,9 @@ func (q *inquiry) faulted(b breach.Breach, w *entry) cause {
 		return w.cluster == b.Cluster && f != nil && (q.kills(f.Kind) || f.Kind == faults.DiskError)
 	})
 	if s := q.diskOfLastKnownLeader(removal); s != nil {
+		emptied := s.Do.(*format.Fault).Plan.Fault.Target.Node
 		return blame(s, "%s came back empty and was elected as the last known leader, so the other replicas lose the records too. "+
-			"That is a hazard of Kafka's last known leader, which is elected once no replica is eligible.", s.Do.(*format.Fault).Plan.Fault.Target.Node)
+			"That is a hazard of Kafka's last known leader, which is elected once no replica is eligible.", emptied)
 	}
 	lacks := "the records"
 	if log := q.ledger.StandingLog(q.ledger.Seek(q.report.Partition), b.Cluster); log != nil && w.batch != nil && log.Mirrors(w.batch) {
