@@ -161,7 +161,7 @@ var keyEffects = map[string]keyEffect{
 	"step/recover":        {edit("PAUSED", "FAILED"), edit("wait: 2s", "recover: {mirror: out, topics: t}}, {wait: 1s")},
 	"step/wait-for-lag":   {nil, edit("wait: 2s", "wait-for-lag: {mirror: out}")},
 	"step/wait-for-state": {nil, edit("wait: 2s", "wait-for-state: {mirror: out, state: FAILED}")},
-	"step/restore":        {edit("<cluster>", "down: all"), edit("wait: 2s", "restore: east, takes: 2s")},
+	"step/restore":        {edit("<cluster>", "down: all", "wait: 2s", "wait: 15s"), edit("wait: 15s", "restore: east, takes: 15s")},
 
 	"request/mirror": {
 		slices.Concat(withFailback, lastStep("pause: {mirror: back}")),
