@@ -31,7 +31,7 @@ type Spec struct {
 
 	FirstProducerID int64 // the lowest producer id that the cluster allocates
 
-	Controllers []id.Node // of its cluster, including itself
+	Voters [3]id.Node // the controllers of its cluster, including itself; zero if there are fewer than three
 }
 
 // Controller is one controller of a cluster. Only while it is active and has replayed to the end does it answer; until
@@ -246,7 +246,7 @@ func (c *Controller) commit(q request, records []record.Metadata, answer wire.Bo
 }
 
 func (c *Controller) send(out *node.Effects) {
-	out.Sends = append(out.Sends, node.Send{To: c.spec.Log, Body: c.under.append, Voters: otherVoters(c.spec.Controllers, c.self)})
+	out.Sends = append(out.Sends, node.Send{To: c.spec.Log, Body: c.under.append, Voters: otherVoters(c.spec.Voters, c.self)})
 	out.Arm(node.Timer{Kind: timerAppend}, c.spec.Settings.RetryBackoffMax, 0)
 }
 

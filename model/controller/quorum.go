@@ -17,8 +17,8 @@ type quorum struct {
 func (q quorum) hasMajority() bool { return len(q.voters) <= 2 || 2*len(q.silent) < len(q.voters) }
 
 // otherVoters returns the controllers of which one has to store a record beside self. With fewer than three there are none.
-func otherVoters(voters []id.Node, self id.Node) (others [2]id.Node) {
-	if i := slices.Index(voters, self); len(voters) == 3 {
+func otherVoters(voters [3]id.Node, self id.Node) (others [2]id.Node) {
+	if i := slices.Index(voters[:], self); i >= 0 {
 		others = [2]id.Node{voters[(i+1)%3], voters[(i+2)%3]}
 	}
 	return others

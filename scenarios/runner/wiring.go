@@ -215,8 +215,11 @@ func (w *wiring) bootNodes() {
 		}
 		w.boots = append(w.boots, controller.BootQuorum(w.firstRecords(id.Cluster(c)), &w.Settings, controllers))
 		config := w.configOf(&w.Scenario.Clusters[c])
-		spec := &controller.Spec{Log: log(id.Cluster(c)), Config: config, Settings: &w.Settings, Controllers: controllers,
+		spec := &controller.Spec{Log: log(id.Cluster(c)), Config: config, Settings: &w.Settings,
 			FirstProducerID: config.FirstProducerID(cmp.Or(w.Scenario.Clusters[c].Number, c+1))}
+		if len(controllers) == len(spec.Voters) {
+			copy(spec.Voters[:], controllers)
+		}
 		for range w.Scenario.Clusters[c].Controllers {
 			w.boots = append(w.boots, controller.Boot(spec))
 		}
