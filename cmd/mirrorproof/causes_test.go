@@ -64,7 +64,8 @@ func replaceDisksFirst(s format.Scenario) *format.Scenario {
 	brokers := brokersOf(&s, slices.IndexFunc(s.Clusters, func(c format.Cluster) bool { return c.Name == topic.On }))
 	// The last broker whose session expires leads again, so the brokers go down in reverse order. They all return together.
 	for i, broker := range slices.Backward(brokers) {
-		step := faultStep(faults.Fault{Kind: faults.EmptyDisk, Target: faults.Target{Node: broker}, For: id.Duration(i)*stagger + id.Second})
+		downtime := id.Duration(i)*stagger + id.Second
+		step := faultStep(faults.Fault{Kind: faults.EmptyDisk, Target: faults.Target{Node: broker}, For: downtime})
 		step.When = format.When{Kind: format.At, Time: 3*id.Second + id.Duration(len(steps))*stagger}
 		steps = append(steps, step)
 	}
