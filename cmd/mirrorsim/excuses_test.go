@@ -37,6 +37,8 @@ func TestAnUnrelatedFaultExcusesNothing(t *testing.T) {
 		"old-damage-hides-skipped-records":      violates("group-offset"),
 		"old-offset-loss-hides-skipped-records": violates("group-offset"),
 		"old-state-loss-hides-a-truncation":     violates("stop-keeps-mirrored"),
+
+		"old-state-loss-hides-an-open-transaction": violates("client-transactions"),
 	})
 }
 

@@ -1,6 +1,8 @@
 package outside
 
 import (
+	"slices"
+
 	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/model/event"
@@ -40,6 +42,21 @@ func (r *read) transactionAt(offset int64) depend.Dependency {
 		return r.stored().Writers(committed.Is(b))
 	}
 	return r.stored().Producers()
+}
+
+// stopsSince is the mirror state of r's partition since the transaction of transactionAt began. A stop has to abort that transaction, and
+// may skip it if its state is lost. If the log no longer shows the first batch, the transaction can have begun at any time.
+func (h *history) stopsSince(r *read, offset int64) depend.Dependency {
+	began := uint64(0)
+	if b := r.batchAt(offset); b != nil && offset >= r.firstKnown() {
+		sentIt := func(s *send) bool {
+			return s.partition == r.partition && s.batch.ProducerID == b.ProducerID && s.batch.ProducerEpoch == b.ProducerEpoch
+		}
+		if first := slices.IndexFunc(h.sends, sentIt); first >= 0 {
+			began = h.events[h.sends[first].called].Index
+		}
+	}
+	return depend.Since(r.stored().MirrorStates(), began)
 }
 
 // producerStateAt selects the batches that make up the transaction of transactionAt.

@@ -167,7 +167,7 @@ func (h *history) checkLastStable(r *read) {
 	flag := func(class Class, why string) {
 		h.report(property.ClientTransactions, stuckLastStableOffset, evidence{r.place, r.isolated.at, r.at, class},
 			"%s ends at offset %d with read_committed, %s", h.readName(r), stable, why).
-			readIn(r).at(stable).concerns(r.producerStateAt(stable)).dependsOn(r.transactionAt(stable))
+			readIn(r).at(stable).concerns(r.producerStateAt(stable)).dependsOn(r.transactionAt(stable), h.stopsSince(r, stable))
 	}
 	b, original := r.batchAt(stable), h.caughtUpWith(r)
 	switch {
