@@ -38,13 +38,35 @@ func TestBrokersAndControllersFailAsKafkasDo(t *testing.T) {
 
 func TestAQuorumOfControllers(t *testing.T) {
 	const name, outage = "two-of-three-controllers", "fault crash west-c0\nfault crash west-c1\nwait 2m\n"
+	noQuorum := rightResult{exit: 4, want: "Kafka would have no quorum"}
 	checkEachVariant(t, lifecycleInputs, map[string]runbookVariant{
 		"the active one is left, and the stop follows at once": {name, []string{outage, "fault crash west-c1\nfault crash west-c2\n"},
 			rightResult{exit: 1, want: "failed with REQUEST_TIMED_OUT"}},
 		"two of three are left": {name, []string{"fault crash west-c1\n", ""}, rightResult{}},
-		"one of two is left": {name, []string{"controllers=3", "controllers=2", "fault crash west-c1\n", ""},
-			rightResult{exit: 4, want: "Kafka would have no quorum"}},
+		"one of two is left":    {name, []string{"controllers=3", "controllers=2", "fault crash west-c1\n", ""}, noQuorum},
+		"one of two is paused":  {name, []string{"controllers=3", "controllers=2", outage, "fault pause west-c0\nwait 2m\n"}, noQuorum},
+		"two are cut in half":   {name, []string{"controllers=3", "controllers=2", outage, "fault cut west-c0>west-c1\n"}, noQuorum},
 	})
+}
+
+func TestColdStarts(t *testing.T) {
+	const (
+		brokers = "fault heal a0; fault heal a1; fault heal a2; "
+		serves  = "until isr A/t-0=3; produce p A/t-0 1; expect error last=NONE; until hw B/t-0=3"
+		hazard  = "replaces a disk while the whole cluster is down"
+	)
+	for name, c := range map[string]struct {
+		steps string
+		right rightResult
+	}{
+		"node by node": {"fault crash A; wait 20s; fault heal a-c0; fault heal a-c1; " + brokers + serves, rightResult{}},
+		"the controllers start last": {"fault crash A; fault crash a-c0; fault crash a-c1; fault heal A; wait 20s; fault heal a-c0; " + serves,
+			rightResult{}},
+		"with a new disk":                 {"fault crash A; fault empty-disk a1 for 1s; fault heal A; wait 5s", rightResult{command: "run", want: hazard}},
+		"a new disk in a running cluster": {"fault empty-disk a1 for 1s; wait 20s; " + serves, rightResult{unwanted: hazard}},
+	} {
+		t.Run(name, func(t *testing.T) { c.right.check(t, lifecycleRunbook("hardened", c.steps)) })
+	}
 }
 
 // lifecycleTopology has a0 lead both topics of A. B is mirroring t.

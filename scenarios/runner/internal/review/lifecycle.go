@@ -7,6 +7,7 @@ import (
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
+	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/internal/origin"
 )
@@ -59,7 +60,7 @@ func (r *Review) noteSupervisor() {
 	}
 }
 
-// observeQuorum warns of a fault that keeps one of two controllers down while the other changes the metadata.
+// observeQuorum warns of the latest fault that removes one of two controllers while the other changes the metadata.
 func (r *Review) observeQuorum(e *event.Event) {
 	if e.Kind != event.PartitionChanged && e.Kind != event.BrokerChanged && e.Kind != event.IntentChanged {
 		return
@@ -69,14 +70,28 @@ func (r *Review) observeQuorum(e *event.Event) {
 	if cluster.Controllers != 2 {
 		return
 	}
-	isVoter := func(n id.Node) bool {
-		return n == layout.Node[cluster.Controller(0)] || n == layout.Node[cluster.Controller(1)]
-	}
-	for _, u := range r.faults {
-		if slices.ContainsFunc(u.KeepsDown, isVoter) && !r.Injected(u.step) {
+	for _, u := range slices.Backward(r.faults) {
+		if r.removesVoter(u, cluster) && !r.Injected(u.step) {
 			r.harm(NotModelled, u.step.Line, u.step.String(),
 				"leaves one of the two controllers of "+cluster.Name+", which goes on here, whereas Kafka would have no quorum",
 				"give the cluster `controllers=3`")
+			return
+		}
+	}
+}
+
+// removesVoter reports whether u keeps one of the cluster's two controllers down, paused or cut off from the other.
+func (r *Review) removesVoter(u *faultUse, cluster *format.Cluster) bool {
+	first, second := r.Layout().Node[cluster.Controller(0)], r.Layout().Node[cluster.Controller(1)]
+	return slices.Contains(u.KeepsDown, first) || slices.Contains(u.KeepsDown, second) || u.Separates(first, second)
+}
+
+// noteColdStarts names each disk that was replaced while its cluster was down, because a run can pass by the luck of its seed.
+func (r *Review) noteColdStarts() {
+	for _, u := range r.faults {
+		if u.ColdStart && !r.Injected(u.step) && !origin.Generated(r.Layout().Scenario.Name) {
+			r.Note(fmt.Sprintf("`%s` replaces a disk while the whole cluster is down. On some seeds the empty broker is then elected "+
+				"as the last known leader, and the other replicas truncate their logs. Run at least `--seeds 20`.", u.step))
 		}
 	}
 }

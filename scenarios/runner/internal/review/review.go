@@ -150,6 +150,7 @@ func (r *Review) Finish(outcome *Outcome) []Warning {
 	}
 	r.noteFaultsInForce(outcome.Refused)
 	r.noteSupervisor()
+	r.noteColdStarts()
 	r.checkUnreliableStops()
 	r.StepCompleted()
 	r.checkEarlyCounts()

@@ -133,7 +133,7 @@ func (r injector) resolve(f faults.Fault) []faults.Resolved {
 	case f.Kind.OfCluster():
 		return r.border(r.Layout().ClusterOf(t.Node))
 	case t.Peer == "":
-		return []faults.Resolved{{Node: r.Layout().Node[t.Node], Peer: id.None}}
+		return append(r.logHealedBy(f), faults.Resolved{Node: r.Layout().Node[t.Node], Peer: id.None})
 	}
 	var list []faults.Resolved
 	for _, from := range r.Layout().Scenario.Ends(t.Node) {

@@ -123,6 +123,14 @@ func (u *Use) DelaysLink(a, b id.Node) bool {
 	})
 }
 
+// Separates reports whether the fault has paused one of two nodes, or cut a link between them.
+func (u *Use) Separates(a, b id.Node) bool {
+	return slices.ContainsFunc(u.effects, func(x effect) bool {
+		paused := x.damage == hindered && x.hindrance == event.Paused && (x.from == a || x.from == b)
+		return paused || x.damage == linkCut && (x.from == a && x.to == b || x.from == b && x.to == a)
+	})
+}
+
 // SlowsNode reports whether the fault makes a node or its disk slow.
 func (u *Use) SlowsNode(n id.Node) bool {
 	return slices.ContainsFunc(u.effects, func(x effect) bool { return x.damage == hindered && x.from == n && x.delay > 0 })

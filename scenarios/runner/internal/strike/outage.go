@@ -54,6 +54,42 @@ func (r injector) resolveCluster(f faults.Fault) (list []faults.Resolved) {
 	return list
 }
 
+// logHealedBy returns the metadata log if f heals a controller and the log went down with their cluster. Kafka keeps that log in the
+// controllers, so it has no process of its own to start.
+func (r injector) logHealedBy(f faults.Fault) []faults.Resolved {
+	layout := r.Layout()
+	cluster := &layout.Scenario.Clusters[layout.Cluster[layout.Node[f.Target.Node]]]
+	log := layout.Node[cluster.Log()]
+	if f.Kind != faults.Heal || r.Outages().byNode[log] != clusterOutage {
+		return nil
+	}
+	for i := range cluster.Controllers {
+		if cluster.Controller(i) == f.Target.Node {
+			return []faults.Resolved{{Node: log, Peer: id.None}}
+		}
+	}
+	return nil
+}
+
+// outlastsItsCluster reports whether f has given a node of a crashed cluster an outage of its own, which healing the cluster does not end.
+func (r injector) outlastsItsCluster(f faults.Fault) bool {
+	n, isNode := r.Layout().Node[f.Target.Node]
+	return isNode && f.Kind.Downs() && r.Outages().byNode[n] == nodeOutage|clusterOutage
+}
+
+// emptiesColdCluster reports whether f, which has just been applied, replaces a disk while all the brokers and controllers of its cluster
+// are down. A cluster with one broker has no other replica to lose.
+func (r injector) emptiesColdCluster(f faults.Fault) bool {
+	layout := r.Layout()
+	n, isNode := layout.Node[f.Target.Node]
+	if !isNode || f.Kind != faults.EmptyDisk {
+		return false
+	}
+	cluster := &layout.Scenario.Clusters[layout.Cluster[n]]
+	isUp := func(name string) bool { return name != cluster.Log() && r.Sim().Node(layout.Node[name]) != nil }
+	return cluster.Brokers > 1 && !slices.ContainsFunc(layout.Scenario.Ends(cluster.Name), isUp)
+}
+
 // hasUnusableDisk reports whether a fault of its disk keeps n from starting.
 func (r injector) hasUnusableDisk(n id.Node) bool {
 	d := r.Sim().Disk(n)
