@@ -62,7 +62,8 @@ func TestColdStarts(t *testing.T) {
 		"node by node": {"fault crash A; wait 20s; fault heal a-c0; fault heal a-c1; " + brokers + serves, rightResult{}},
 		"the controllers start last": {"fault crash A; fault crash a-c0; fault crash a-c1; fault heal A; wait 20s; fault heal a-c0; " + serves,
 			rightResult{}},
-		"with a new disk":                 {"fault crash A; fault empty-disk a1 for 1s; fault heal A; wait 5s", rightResult{command: "run", want: hazard}},
+		"with a new disk": {"fault crash A; fault empty-disk a1 for 1s; fault heal A; wait 5s",
+			rightResult{command: "run", want: hazard}},
 		"a new disk in a running cluster": {"fault empty-disk a1 for 1s; wait 20s; " + serves, rightResult{unwanted: hazard}},
 	} {
 		t.Run(name, func(t *testing.T) { c.right.check(t, lifecycleRunbook("hardened", c.steps)) })
