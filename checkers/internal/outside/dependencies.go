@@ -44,8 +44,9 @@ func (r *read) transactionAt(offset int64) depend.Dependency {
 	return r.stored().Producers()
 }
 
-// stopsSince is the mirror state of r's partition since the transaction of transactionAt began. A stop has to abort that transaction, and
-// may skip it if its state is lost. If the log no longer shows the first batch, the transaction can have begun at any time.
+// stopsSince is the mirror state of r's partition since the producer of the batch at offset first wrote to it in that producer epoch. Its
+// open transaction began no earlier. A stop has to abort that transaction, and may skip it if its state is lost. If the log no longer
+// shows the batch, the transaction can have begun at any time.
 func (h *history) stopsSince(r *read, offset int64) depend.Dependency {
 	began := uint64(0)
 	if b := r.batchAt(offset); b != nil && offset >= r.firstKnown() {
