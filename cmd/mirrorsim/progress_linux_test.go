@@ -10,10 +10,16 @@ import (
 	"strings"
 	"testing"
 
+	"golang.org/x/sync/errgroup"
 	"golang.org/x/sys/unix"
 )
 
-const terminalColumns = 80
+const (
+	terminalColumns = 80
+	// endOfOutput follows all that a test writes. Closing the terminal cannot mark the end: a read that races with the close can fail
+	// while output is still buffered.
+	endOfOutput = "\x00"
+)
 
 // writtenToATerminal returns what run writes to a pseudo-terminal. If interruptAt is not empty, run's context ends once that text appears.
 func writtenToATerminal(t *testing.T, interruptAt string, run func(ctx context.Context, terminal io.Writer)) string {
@@ -28,26 +34,29 @@ func writtenToATerminal(t *testing.T, interruptAt string, run func(ctx context.C
 	noError(t, err)
 	terminal, err := os.OpenFile(fmt.Sprint("/dev/pts/", number), os.O_WRONLY|unix.O_NOCTTY, 0)
 	noError(t, err)
+	defer func() { noError(t, terminal.Close()) }()
 	noError(t, unix.IoctlSetWinsize(int(terminal.Fd()), unix.TIOCSWINSZ, &unix.Winsize{Row: 24, Col: terminalColumns}))
 
 	ctx, interrupt := context.WithCancel(t.Context())
 	defer interrupt()
-	written := make(chan string, 1)
-	go func() {
-		var text strings.Builder
-		for {
-			if _, err := io.CopyN(&text, screen, 1); err != nil { // EIO once the terminal is closed
-				written <- text.String()
-				return
+	var text strings.Builder
+	var reading errgroup.Group
+	reading.Go(func() error {
+		for !strings.HasSuffix(text.String(), endOfOutput) {
+			if _, err := io.CopyN(&text, screen, 1); err != nil {
+				return fmt.Errorf("reading the terminal: %w", err)
 			}
 			if interruptAt != "" && strings.HasSuffix(text.String(), interruptAt) {
 				interrupt()
 			}
 		}
-	}()
+		return nil
+	})
 	run(ctx, terminal)
-	noError(t, terminal.Close())
-	return <-written
+	_, err = io.WriteString(terminal, endOfOutput)
+	noError(t, err)
+	noError(t, reading.Wait())
+	return strings.TrimSuffix(text.String(), endOfOutput)
 }
 
 // shownOnATerminal runs a command line with a pseudo-terminal as its standard error, and returns what it has written there.
