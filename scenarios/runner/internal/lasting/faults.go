@@ -6,6 +6,7 @@ import (
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
+	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/outages"
 	"mirrorsim/scenarios/runner/internal/env"
 )
@@ -14,7 +15,8 @@ import (
 const untilTheEnd = 24 * 60 * id.Minute
 
 // faultsOn returns the faults of the scenario language that together are fault f of one broker.
-func faultsOn(layout *env.Layout, f outages.Fault, broker id.Node) (list []faults.Fault) {
+func faultsOn(run env.Run, f outages.Fault, broker id.Node) (list []faults.Fault) {
+	layout := run.Layout()
 	name, cluster := layout.Names.Node(broker), &layout.Scenario.Clusters[layout.Cluster[broker]]
 	on := faults.Target{Node: name}
 	cut := func(from, to string) {
@@ -22,7 +24,13 @@ func faultsOn(layout *env.Layout, f outages.Fault, broker id.Node) (list []fault
 	}
 	switch f {
 	case outages.FailedDisk:
-		return []faults.Fault{{Kind: faults.DiskError, Target: on}}
+		// A broker that loses every log halts, as with a full disk. Only the loss of some logs leaves offline replicas on a live broker.
+		for _, tp := range switchedReplicas(run, broker) {
+			list = append(list, faults.Fault{Kind: faults.DiskError, Target: on, TP: tp.String()})
+		}
+		if len(list) == 0 {
+			return []faults.Fault{{Kind: faults.DiskError, Target: on}}
+		}
 	case outages.FullDisk:
 		return []faults.Fault{{Kind: faults.DiskFull, Target: on}}
 	case outages.Pause:
@@ -52,6 +60,19 @@ func faultsOn(layout *env.Layout, f outages.Fault, broker id.Node) (list []fault
 	case outages.Faults:
 	}
 	return list
+}
+
+// switchedReplicas returns the partitions that [Try] would switch, and of which the broker has a replica.
+func switchedReplicas(run env.Run, broker id.Node) []format.TP {
+	d, found := latestMirroring(run)
+	if !found {
+		return nil
+	}
+	cluster := run.Layout().Cluster[broker]
+	return slices.DeleteFunc(firstPartitions(run, d.topic, cluster), func(tp format.TP) bool {
+		_, p := run.Partition(tp)
+		return !run.Ledger().Replicas(cluster, p).Has(broker)
+	})
 }
 
 // Victims returns the brokers that get a lasting fault: one in each cluster that has several. The roles refer to the first partition of

@@ -37,7 +37,7 @@ func Try(run Run, f outages.Fault, victims id.Set) {
 			live.Core = append(live.Core, run.Layout().Names.Node(broker))
 			continue
 		}
-		for _, fault := range faultsOn(run.Layout(), f, broker) {
+		for _, fault := range faultsOn(run, f, broker) {
 			run.Perform(&format.Fault{Plan: faults.Planned{Fault: fault}})
 		}
 	}
@@ -110,16 +110,18 @@ func (s switchover) follows(c id.Cluster) bool {
 	return s.desired(c) == record.WantMirroring || s.desired(c) == record.WantPaused
 }
 
-// partitions returns the first partitions of the topic on cluster c, if its name there still stands for it.
-func (s switchover) partitions(c id.Cluster) (list []format.TP) {
-	layout := s.Layout()
+func (s switchover) partitions(c id.Cluster) []format.TP { return firstPartitions(s, s.topic, c) }
+
+// firstPartitions returns the first partitions of a topic on cluster c, if its name there still stands for it.
+func firstPartitions(run env.Run, topic id.Topic, c id.Cluster) (list []format.TP) {
+	layout := run.Layout()
 	for index := range mostPartitions {
-		p := id.Partition{Topic: s.topic, Index: uint16(index)}
-		if pt := s.Ledger().Seek(p); pt == nil || !pt.In[c].Registered {
+		p := id.Partition{Topic: topic, Index: uint16(index)}
+		if pt := run.Ledger().Seek(p); pt == nil || !pt.In[c].Registered {
 			break
 		}
-		tp := format.TP{Cluster: layout.Names.Cluster(c), Topic: layout.TopicName(s.topic), Partition: index}
-		if _, named := s.Partition(tp); named == p {
+		tp := format.TP{Cluster: layout.Names.Cluster(c), Topic: layout.TopicName(topic), Partition: index}
+		if _, named := run.Partition(tp); named == p {
 			list = append(list, tp)
 		}
 	}
