@@ -437,6 +437,8 @@ func (b *Broker) receiveMirror(from id.Node, body wire.Body, env *replica.Env) {
 		}
 	case *wire.ListGroupsResponse:
 		b.mirror.Listed(from, m, env)
+	case *wire.FindCoordinatorResponse:
+		b.mirror.FoundCoordinator(m, env)
 	case *wire.OffsetFetchResponse:
 		b.mirror.OffsetFetched(m, env)
 	case *wire.BoundOffsetRequest:

@@ -80,7 +80,7 @@ func (l leader) fetchTimerFired() {
 
 // FoundSource handles a source broker's metadata response.
 func (m *Manager) FoundSource(res *wire.MetadataResponse, env *replica.Env) {
-	if m.respondHosted(id.None, res.Partition, res.Correlation, res, env) {
+	if m.syncer.BrokersTold(res, m.syncEnv(env)) || m.respondHosted(id.None, res.Partition, res.Correlation, res, env) {
 		return
 	}
 	l, ok := m.leader(res.Partition, env)

@@ -84,8 +84,13 @@ func (m *Manager) AclsTold(res *wire.DescribeAclsResponse, env *replica.Env) {
 }
 
 // Listed passes a source broker's groups to the metadata sync.
-func (m *Manager) Listed(from id.Node, res *wire.ListGroupsResponse, env *replica.Env) {
-	m.syncer.Listed(from, res, m.syncEnv(env))
+func (m *Manager) Listed(_ id.Node, res *wire.ListGroupsResponse, env *replica.Env) {
+	m.syncer.Listed(res, m.syncEnv(env))
+}
+
+// FoundCoordinator passes the coordinator of a group on the source to the metadata sync.
+func (m *Manager) FoundCoordinator(res *wire.FindCoordinatorResponse, env *replica.Env) {
+	m.syncer.FoundCoordinator(res, m.syncEnv(env))
 }
 
 // OffsetFetched passes a group's committed offset to the metadata sync.

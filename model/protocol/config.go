@@ -90,6 +90,7 @@ type Config struct {
 	OrphanedTransaction OrphanedTransaction // D81
 	ISRRefusal          ISRRefusal          // D82
 	SourceLeader        SourceLeader        // D83
+	GroupListing        GroupListing        // D84
 
 	Naming       Naming // no decision: what the revision calls things
 	LogAlignment bool   // no decision: PREPARING is called LOG_ALIGNMENT

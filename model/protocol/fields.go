@@ -56,6 +56,6 @@ func (c *Config) fields() []field {
 		of(&c.ConfigSync), of(&c.AppendWait), of(&c.UnusedEpoch), of(&c.StoppedSync), of(&c.DeletionAck),
 		of(&c.CancelledStart), of(&c.SourceEpoch), of(&c.ACLSync), of(&c.ELRUpkeep), of(&c.DeposedFetcher),
 		of(&c.AlignmentTruncation), of(&c.FailoverCompaction), of(&c.TieredCheck), of(&c.MirrorRetention), of(&c.AbortIndex),
-		of(&c.OrphanedTransaction), of(&c.ISRRefusal), of(&c.SourceLeader),
+		of(&c.OrphanedTransaction), of(&c.ISRRefusal), of(&c.SourceLeader), of(&c.GroupListing),
 	}
 }

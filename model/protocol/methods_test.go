@@ -60,6 +60,7 @@ var simpleAnswers = []answer{
 	yes("D55", (*protocol.Config).RestartsInAnyTopic, false, false, true),
 	yes("D82", (*protocol.Config).FencesRefusedISR, false, true),
 	yes("D83", (*protocol.Config).SyncsSourceLeader, false, true),
+	yes("D84", (*protocol.Config).ListingNeedsAllBrokers, false, true),
 	yes("D56", (*protocol.Config).FencesRecreatedTopic, false, true),
 	yes("D65", (*protocol.Config).DiscoverySkipsCopies, false, true),
 	yes("D66", (*protocol.Config).SyncsConfigsFirst, false, true, true),

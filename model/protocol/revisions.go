@@ -384,4 +384,5 @@ var table = []row{
 	choose("D81", "abort*", "abort*", "block-stop†").in("UnifiedLog.buildEndTransactionRecords, July 2026"),
 	choose("D82", "kafka*", "kafka*", "kafka†").in("ReplicationControlManager.validateAlterPartitionData, Kafka 4.4.0"),
 	choose("D83", "cached*", "cached*", "cached†").in("MirrorMetadataManager.updateSourceLeader, July 2026"),
+	choose("D84", "per-broker*", "per-broker*", "all-brokers†").in("MirrorSourceSyncer.listSourceGroupIds"),
 }

@@ -95,6 +95,7 @@ D80 abort-index        kafka*           kafka*           kafka†
 D81 orphaned-transaction abort*         abort*           block-stop†
 D82 isr-refusal        kafka*           kafka*           kafka†
 D83 source-leader      cached*          cached*          cached†
+D84 group-listing      per-broker*      per-broker*      all-brokers†
 `
 
 // harmless are the choices for the cells of the table that choose nothing.

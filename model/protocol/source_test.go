@@ -48,6 +48,7 @@ var readers = map[string]string{
 	"OrphanedTransaction": "TransactionsNeedEntries",
 	"ISRRefusal":          "FencesRefusedISR",
 	"SourceLeader":        "SyncsSourceLeader",
+	"GroupListing":        "ListingNeedsAllBrokers",
 	"MirrorRetention":     "RetainsOnMirror",
 	"ACLSync":             "ReplacesACLs",
 	"ELRUpkeep":           "KeepsELRSafe",

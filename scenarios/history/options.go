@@ -12,7 +12,7 @@ import (
 var customRules = []string{"epoch-source", "alignment-truncation", "stop-bump"}
 
 // laterDecisions were added after histories began to list their options, so a released history may lack them.
-var laterDecisions = []string{"source-leader"}
+var laterDecisions = []string{"source-leader", "group-listing"}
 
 // options checks the header's protocol options, if it has any. With one missing or misspelled, kip-step would check the wrong steps.
 func (b *headerBuilder) options(options map[string]string) {

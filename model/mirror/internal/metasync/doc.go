@@ -14,7 +14,7 @@
 //   - The sync stops topics only for exclude entries that a config change has set, not for those that a stop request has added. If a
 //     stop by pattern skips a paused topic, that topic therefore mirrors again once it is resumed.
 //
-// A sync reads the group filters from its broker's metadata at the moment when the source returns its list of groups. A sync in progress
+// A sync reads the group filters from its broker's metadata at the moment when it has the source's list of groups. A sync in progress
 // can therefore still commit the offset of a group that has just been excluded. An excluded group keeps the offsets that it has on the
 // destination.
 //

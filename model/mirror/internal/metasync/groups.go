@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"mirrorsim/model/id"
-	"mirrorsim/model/metadata"
 	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
@@ -18,7 +17,7 @@ import (
 type groupSync struct {
 	mirror  id.Mirror
 	source  id.Cluster
-	listing []listed
+	listing groupListing
 	fetches []groupFetch
 	offsets []groupOffset // only appended to, so that their indexes stay
 	asked   []askedOffset // ordered by correlation
@@ -42,12 +41,6 @@ type syncedTopic struct {
 type askedOffset struct {
 	correlation uint32
 	index       int
-}
-
-// listed is a broker of the source that has been asked for its groups.
-type listed struct {
-	broker      id.Node
-	correlation uint32 // 0: it has answered
 }
 
 // groupOffset is a group's offset of one partition on its way here.
@@ -76,18 +69,16 @@ const (
 
 // syncGroups begins a pass for x, in the place of the last one.
 func (m *Syncer) syncGroups(x id.Mirror, env Env) {
+	var previous groupListing
+	if i := slices.IndexFunc(m.syncs, func(s *groupSync) bool { return s.mirror == x }); i >= 0 {
+		previous = m.syncs[i].listing
+	}
 	m.syncs = slices.DeleteFunc(m.syncs, func(s *groupSync) bool { return s.mirror == x })
 	r := env.Image.Mirror(x)
 	if env.Image.GroupTopic == nil || len(syncedTopics(x, env)) == 0 {
 		return
 	}
-	s := &groupSync{mirror: x, source: r.Source}
-	for _, b := range r.Bootstrap {
-		correlation := env.NextCorrelation()
-		s.listing = append(s.listing, listed{b, correlation})
-		env.Out.Send(b, &wire.ListGroupsRequest{Correlation: correlation})
-	}
-	m.syncs = append(m.syncs, s)
+	m.syncs = append(m.syncs, &groupSync{mirror: x, source: r.Source, listing: previous.successor(r.Bootstrap, env)})
 }
 
 // syncedTopics returns the topics of mirror x whose desired state has their offsets synchronised.
@@ -100,30 +91,10 @@ func syncedTopics(x id.Mirror, env Env) (list []syncedTopic) {
 	return list
 }
 
-// Listed takes the groups that a source broker coordinates, and asks it for the offsets of those that are included. A group
-// that two brokers name is the first one's: the other's knowledge may be old, or this one's is, until the next pass.
-func (m *Syncer) Listed(from id.Node, res *wire.ListGroupsResponse, env Env) {
-	for _, s := range m.syncs {
-		i := slices.IndexFunc(s.listing, func(l listed) bool { return l.broker == from && l.correlation == res.Correlation })
-		if i < 0 || res.Correlation == 0 {
-			continue
-		}
-		s.listing[i].correlation = 0
-		r, topics := env.Image.Mirror(s.mirror), syncedTopics(s.mirror, env)
-		for _, g := range res.Groups {
-			if r == nil || len(topics) == 0 || !metadata.IncludesGroup(r, g.Name) || s.has(g) {
-				continue
-			}
-			correlation := env.NextCorrelation()
-			s.fetches = append(s.fetches, groupFetch{group: g, correlation: correlation, topics: topics})
-			env.Out.Send(from, &wire.OffsetFetchRequest{Group: g, All: true, Correlation: correlation})
-		}
-	}
-}
-
 // has reports whether the pass is working on group g.
 func (s *groupSync) has(g record.Group) bool {
-	return slices.ContainsFunc(s.fetches, func(f groupFetch) bool { return f.group.Client == g.Client }) ||
+	return slices.ContainsFunc(s.listing.lookups, func(x groupLookup) bool { return x.group.Client == g.Client }) ||
+		slices.ContainsFunc(s.fetches, func(f groupFetch) bool { return f.group.Client == g.Client }) ||
 		slices.ContainsFunc(s.offsets, func(o groupOffset) bool { return o.group.Client == g.Client && o.stage != finished })
 }
 
@@ -255,7 +226,7 @@ func (m *Syncer) OffsetCommitted(res *wire.OffsetCommitResponse) {
 
 func (s *groupSync) clone() *groupSync {
 	c := *s
-	c.listing, c.offsets = slices.Clone(s.listing), slices.Clone(s.offsets)
+	c.listing, c.offsets = s.listing.clone(), slices.Clone(s.offsets)
 	c.fetches, c.asked = slices.Clone(s.fetches), slices.Clone(s.asked)
 	return &c
 }
@@ -263,9 +234,7 @@ func (s *groupSync) clone() *groupSync {
 // appendState appends what the pass waits for, without correlations.
 func (s *groupSync) appendState(dst []byte) []byte {
 	dst = append(dst, byte(s.mirror), byte(s.source), byte(len(s.fetches)))
-	for _, l := range s.listing {
-		dst = append(dst, byte(l.broker), id.Bit(l.correlation != 0))
-	}
+	dst = s.listing.appendState(dst)
 	for _, f := range s.fetches {
 		dst = binary.AppendUvarint(append(dst, byte(f.group.Client)), uint64(len(f.topics)))
 		for _, t := range f.topics {

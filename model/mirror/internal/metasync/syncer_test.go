@@ -3,18 +3,24 @@ package metasync
 import (
 	"testing"
 
+	"mirrorsim/model/record"
 	"mirrorsim/scenarios/apart"
 )
 
 // The sync's behaviour is tested through a broker, in package mirror.
 func TestStateTellsFieldsApart(t *testing.T) {
+	listing := func() groupListing {
+		return groupListing{metadata: make(questions, 1), brokers: make(questions, 1), listed: make([]record.Group, 1),
+			lookups: make([]groupLookup, 1)}
+	}
 	newSyncer := func() *Syncer {
 		return &Syncer{passes: []*pass{{}}, newest: make([]int64, 1),
-			syncs: []*groupSync{{listing: make([]listed, 1), fetches: []groupFetch{{topics: make([]syncedTopic, 1)}},
+			syncs: []*groupSync{{listing: listing(), fetches: []groupFetch{{topics: make([]syncedTopic, 1)}},
 				offsets: make([]groupOffset, 1)}}}
 	}
 	appendState := func(m *Syncer) []byte { return m.AppendState(nil) }
 	apart.Found(t, 15)(apart.Collisions(newSyncer, appendState,
-		".passes.correlation", ".syncs.listing.correlation", ".syncs.offsets.correlation", ".syncs.fetches.correlation",
+		".passes.correlation", ".syncs.offsets.correlation", ".syncs.fetches.correlation",
+		".syncs.listing.metadata.correlation", ".syncs.listing.brokers.correlation", ".syncs.listing.lookups.correlation",
 		".syncs.asked"))
 }
