@@ -180,6 +180,8 @@ func TestPlansAndScenariosAgreeOnExpiry(t *testing.T) {
 		"empty since the failover":      {fmt.Sprintf(failback, "144h", "48h"), "east"},
 		"created again by a later sync": {fmt.Sprintf(failback, "192h", "48h"), "east"},
 	}
+	// A sync renews an idle group's offset in the model and on the prototype. The KIP does not promise that, so a plan does not rely on it.
+	renewedWhileIdle := []string{"waits add up", "idle while the mirror runs", "stopped by a step"}
 	cases := expiryCases()
 	for name, x := range steps {
 		t.Run(name, func(t *testing.T) {
@@ -196,7 +198,10 @@ func TestPlansAndScenariosAgreeOnExpiry(t *testing.T) {
 				t.Fatal(err)
 			}
 			kept := len(r.Failures) == 1 && strings.HasPrefix(r.Failures[0].Text, "expect committed")
-			if planned, known := cases[name]; !known || kept != (planned.expires == "") || !kept && len(r.Failures) > 0 {
+			planned, known := cases[name]
+			planIsCautious := slices.Contains(renewedWhileIdle, name)
+			if !known || planIsCautious && planned.expires == "" || kept != (planned.expires == "" || planIsCautious) ||
+				!kept && len(r.Failures) > 0 {
 				t.Errorf("the plan has the offset expire on %q, and the scenario ends with %v", planned.expires, r.Failures)
 			}
 		})

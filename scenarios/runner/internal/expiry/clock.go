@@ -98,32 +98,25 @@ func (k *Clock) Check(r Run) {
 	k.last = lastCheck{issued: issued, activeAt: k.activity.latest()}
 }
 
-// keptInSync reports whether a running mirror syncs an offset from a cluster on which the group reads its topic. A group that has a
-// member refuses the commits of a sync.
+// keptInSync reports whether every sync commits an offset again. That takes a running mirror whose syncs still get offsets of the
+// partition, and a source that still has the group's. A group that has a member refuses the commits of a sync.
 func (k *Clock) keptInSync(r Run, commit Commit) bool {
 	l, c := r.Ledger(), commit.Cluster
-	if k.offsets.Active(commit.Group) {
+	mirror := l.Topics[l.Seek(commit.Partition).Topic].Mirror[c]
+	source, known := l.Source(c, mirror)
+	if !known || l.State(c, commit.Partition) != record.Mirroring || !r.SyncsGroup(c, mirror, commit.Client) {
 		return false
 	}
-	for range l.Clusters { // the member may be further up a chain
-		mirror := l.Topics[l.Seek(commit.Partition).Topic].Mirror[c]
-		source, known := l.Source(c, mirror)
-		if !known || l.State(c, commit.Partition) != record.Mirroring || !r.SyncsGroup(c, mirror, commit.Client) {
-			return false
-		}
-		if k.offsets.Reads(Group{Cluster: source, Client: commit.Client}, commit.Partition.Topic) {
-			return true
-		}
-		c = source
-	}
-	return false
+	return !k.offsets.Active(commit.Group) &&
+		k.offsets.has(Group{Cluster: source, Client: commit.Client}, commit.Partition) &&
+		r.Sim().Now()-commit.offered < 2*r.Layout().Settings.MetadataRefresh
 }
 
 // renewSyncedOffsets notes the syncs that count as commits. They store nothing, so no event shows them.
 func (k *Clock) renewSyncedOffsets(r Run) {
 	for _, commit := range k.offsets.Commits() {
 		if k.keptInSync(r, commit) {
-			k.offsets.Renew(commit.Group, commit.Partition, r.Sim().Now())
+			k.offsets.Renew(commit.Group, commit.Partition, max(commit.renewed, commit.offered))
 		}
 	}
 }

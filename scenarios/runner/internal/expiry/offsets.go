@@ -8,13 +8,12 @@ import (
 	"mirrorsim/model/id"
 )
 
-// Offsets knows since when each committed offset has gone unused. It applies the same rule as a failover plan:
+// Offsets knows since when each committed offset has gone unused:
 //
 //   - Offsets do not expire while the group has a member that reads their topic. For any other topic, the time then counts from the
 //     last commit.
 //   - Once a classic group has had a member, the time counts from when it became empty, whatever is committed later.
-//   - Otherwise it counts from the last commit. The KIP does not require a sync to commit an unchanged offset, so a sync counts only
-//     for as long as the group reads the topic on the source.
+//   - Otherwise it counts from the last commit. A sync commits an unchanged offset too, as the prototype's does.
 type Offsets struct {
 	groups        []membership
 	commits       []Commit
@@ -46,6 +45,7 @@ type Commit struct {
 	Group
 	Partition id.Partition
 	renewed   id.Duration
+	offered   id.Duration // when a sync last brought an offset of the partition; skipped time does not count
 }
 
 // Clone returns an independent copy.
@@ -66,6 +66,14 @@ func (o *Offsets) Observe(c id.Cluster, e *event.Event) {
 		} else {
 			o.Renew(g, stored.Partition, e.At)
 		}
+	case event.ReplicaReported:
+		if typed.AsReplicaReported(e).Cause == event.ReportOffsetSync {
+			o.offer(c, e.Partition, e.At)
+		}
+	case event.TimeSkipped:
+		for i := range o.commits {
+			o.commits[i].offered += typed.AsTimeSkipped(e).Duration
+		}
 	case event.ConsumerAssigned:
 		assigned := typed.AsConsumerAssigned(e)
 		o.Subscribe(Group{assigned.Cluster, e.Node}, assigned.Partition.Topic)
@@ -74,6 +82,20 @@ func (o *Offsets) Observe(c id.Cluster, e *event.Event) {
 			o.leaving(Group{call.Cluster, e.Node})
 		}
 	}
+}
+
+// offer records that a sync has brought an offset of a partition to cluster c.
+func (o *Offsets) offer(c id.Cluster, p id.Partition, now id.Duration) {
+	for i := range o.commits {
+		if x := &o.commits[i]; x.Cluster == c && x.Partition == p {
+			x.offered = now
+		}
+	}
+}
+
+// has reports whether the group has a committed offset of p.
+func (o *Offsets) has(g Group, p id.Partition) bool {
+	return slices.ContainsFunc(o.commits, func(c Commit) bool { return c.Group == g && c.Partition == p })
 }
 
 // Commits returns the committed offsets. The caller must not change them.
@@ -125,7 +147,7 @@ func (o *Offsets) SetActive(g Group, active bool, now id.Duration) {
 func (o *Offsets) Renew(g Group, p id.Partition, now id.Duration) {
 	i := slices.IndexFunc(o.commits, func(c Commit) bool { return c.Group == g && c.Partition == p })
 	if i < 0 {
-		i, o.commits = len(o.commits), append(o.commits, Commit{Group: g, Partition: p})
+		i, o.commits = len(o.commits), append(o.commits, Commit{Group: g, Partition: p, offered: now})
 	}
 	o.commits[i].renewed = now
 }
