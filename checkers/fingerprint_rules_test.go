@@ -46,7 +46,7 @@ var fieldRules = []rule{
 		ACLBinding.Since ACLBinding.Asked passes.Recent retry.since retry.undisturbed sides.since sides.total txn.at
 		ClusterPart.timeouts Entry.appendedAt Shadow.truncatedAt Write.Timestamp Event.At proposal.at Origin.At
 		Outage.delay Outage.settled Outage.dropped noOpenTransaction.at attempt.silentSince busySecond.second halt.trouble sight.at
-		rejection.since mirrorRun.at mirrorRun.known staleWrite.at departureFromFailed.at`},
+		rejection.since awaitedOffset.since mirrorRun.at mirrorRun.known staleWrite.at departureFromFailed.at`},
 	{omitted, "an event index: worlds that differ only in indexes are merged by design", `
 		Ledger.index GroupReads.began noOpenTransaction.began
 		Topic.DesiredBy partitionCount.Index topicConfig.Index ACLBinding.Index PastCommit.Index Op.Called Ack.Index client.ended txn.Index
@@ -54,7 +54,7 @@ var fieldRules = []rule{
 		Failover.began Write.Appended Record.Committed Drop.Index row.detected Event.Index Origin.Event
 		cleanSwitch.index failedWrite.index clamp.index groupCommit.index entryHistory.forgotten entryHistory.highestAt removal.by
 		noOpenTransaction.index sealedLME.index truncatedBatch.index pendingStop.index busySecond.first halt.storedAt sight.index
-		rejection.index acknowledgement.index metadataChange.index appender.index followerKeepsShared.asked.value`},
+		rejection.index awaitedOffset.standing acknowledgement.index metadataChange.index appender.index followerKeepsShared.asked.value`},
 	{omitted, "an incarnation, named by its offset in the metadata log: it is left out as event indexes are", `
 		Event.Life proposal.life Entry.Life Reader.lives`},
 	{omitted, "the same in every world of a search", `

@@ -111,7 +111,7 @@ var Table = [Count]Property{
 	TopicIdentity: {ID: "topic-identity", Harm: LogsDiverged,
 		Doc: "a log never mixes records of different topic ids"},
 	MetadataSync: {ID: "metadata-sync", Harm: Hazard,
-		Doc: "partition counts, configs and ACLs sync in bounded time, once, and not while paused or stopped; " +
+		Doc: "partition counts, configs, ACLs and group offsets sync in bounded time, once, and not while paused or stopped; " +
 			"no sync restores an older config, ACL or group offset of its source, or copies an offset that a changed filter rejects, " +
 			"and a mirror that copies no topic undoes no user's newer ACL change"},
 	ClientEpoch: {ID: "client-epoch", Harm: ConsumersAffected,

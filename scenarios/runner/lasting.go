@@ -20,9 +20,10 @@ import (
 )
 
 // Most faults heal, so a wait that nothing else can end goes unnoticed. The run may therefore try a lasting outage in a fork, in one of
-// two ways. When a partition enters a waiting state, the fork takes down what it could be waiting for, asks for a failover and runs the
-// liveness phase. When a step begins or a partition is degraded, it gives one broker of each cluster a fault that lasts. If the fork
-// violates a property or reaches the bound on work, the run itself takes that course, so its history and recording show the failure.
+// three ways. When a partition enters a waiting state, the fork takes down what it could be waiting for, asks for a failover and runs the
+// liveness phase. When a step begins or a partition is degraded, it gives one broker of each cluster a fault that lasts. When a
+// group commits on a source, it cuts the standby off from one source broker, and waits for the sync. If the fork violates a property or
+// reaches the bound on work, the run itself takes that course, so its history and recording show the failure.
 
 // waitWeights lists the waiting states. A run seldom enters some of them, so they get more of the forks.
 var waitWeights = [record.States]uint16{record.Preparing: 2, record.EpochFencing: 2, record.UleRecovery: 16, record.Pausing: 8,
@@ -51,6 +52,8 @@ type outageCues struct {
 	stepBegun      bool
 	degraded       bool
 	degradedLeader id.Node
+	committed      bool
+	commit         lasting.Commit
 }
 
 // partitionChanged notes a partition that is below min.insync.replicas, and could recover without its leader.
@@ -62,10 +65,18 @@ func (w *watch) partitionChanged(e *event.Event) {
 	}
 }
 
+// offsetCommitted notes a member's commit, which a mirror may have to sync.
+func (w *watch) offsetCommitted(e *event.Event) {
+	if commit := typed.AsOffsetCommitted(e); !w.lean && commit.Origin == record.CommitMember && !commit.Tombstone {
+		w.cues.committed, w.cues.commit = true, lasting.Commit{Group: commit.Group, Coordinator: e.Node, Partition: e.Partition}
+	}
+}
+
 // The odds of a lasting fault, as multiples of Network.Outage.
 const (
 	stepWeight     = 40 // shared by all steps of the scenario
 	degradedWeight = 4
+	commitWeight   = 2
 )
 
 // tryOutages asks whether to try an outage for each cue.
@@ -88,6 +99,9 @@ func (r *Execution) tryOutages() {
 	}
 	if cues.degraded {
 		r.tryLasting(r.askOutage(outages.Degraded, outages.Answers, odds*degradedWeight), cues.degradedLeader)
+	}
+	if cues.committed {
+		r.tryUnreachable(cues.commit, odds*commitWeight)
 	}
 }
 
@@ -149,17 +163,38 @@ func (r *Execution) tryLasting(answer uint32, leader id.Node) {
 	}
 }
 
+// tryUnreachable asks whether to cut a standby off from a source broker that its sync of a commit does not need.
+func (r *Execution) tryUnreachable(commit lasting.Commit, odds uint32) {
+	if _, possible := lasting.FindUnreachable(handle{r}, commit, 0); !possible {
+		return
+	}
+	answer := r.askOutage(outages.Committed, outages.Bystanders, odds)
+	if answer == 0 {
+		return
+	}
+	x, _ := lasting.FindUnreachable(handle{r}, commit, int(answer-1))
+	why := fmt.Sprintf("a lasting cut from %s to %s replaced the remaining steps with a wait for the offset sync",
+		r.Names.Cluster(x.Standby), r.Names.Node(x.Broker))
+	r.tryInFork(func(run *Execution) { run.replaceRemainingSteps(why, x.Try) })
+}
+
 // goOnWithFault replaces the remaining steps with those of a lasting fault.
 func (r *Execution) goOnWithFault(fault outages.Fault, victims id.Set) {
 	brokers := narrate.And((&narrate.Teller{Names: &r.Names}).Brokers(victims))
-	r.cutShort(fmt.Sprintf("a lasting fault (%v) on %s replaced the remaining steps with writes, a failover and a failback", fault, brokers))
+	why := fmt.Sprintf("a lasting fault (%v) on %s replaced the remaining steps with writes, a failover and a failback", fault, brokers)
+	r.replaceRemainingSteps(why, func(run lasting.Run) { lasting.Try(run, fault, victims) })
+}
+
+// replaceRemainingSteps ends the run with the steps that perform takes, on a network without random faults.
+func (r *Execution) replaceRemainingSteps(why string, perform func(lasting.Run)) {
+	r.cutShort(why)
 	if r.At.Phase == awaited {
 		r.At.Next--
 	}
 	r.At.Steps = r.At.Steps[: r.At.Next+1 : r.At.Next+1]
 	r.Result.outage = &replacedSteps{kept: r.At.Steps[r.At.Next].Number, at: r.World.Now()}
 	r.World.SetNetwork(sim.Network{})
-	lasting.Try(handle{r}, fault, victims)
+	perform(handle{r})
 	r.At.Phase = Finished
 }
 

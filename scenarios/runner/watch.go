@@ -79,6 +79,8 @@ func (w *watch) Observe(e *event.Event) {
 		w.stateEntered(e)
 	case event.PartitionChanged:
 		w.partitionChanged(e)
+	case event.OffsetCommitted:
+		w.offsetCommitted(e)
 	}
 	if w.listen != nil {
 		w.listen(e)

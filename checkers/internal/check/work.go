@@ -15,6 +15,7 @@ type Work struct {
 	cluster, source id.Cluster // the same, unless it is a sync
 	part            *ledger.Part
 	leader          id.Node
+	shard           *ledger.Part // of __consumer_offsets on the source, for an offset sync
 }
 
 type workKind uint8
@@ -24,6 +25,7 @@ const (
 	transition
 	nextSync
 	syncInFlight
+	offsetSync
 	propagation
 )
 
@@ -40,6 +42,11 @@ func Transition(pt *ledger.Part, c id.Cluster, leader id.Node) Work {
 // NextSync is a metadata sync that a current coordinator has yet to begin. The caller allows for the source's [DeadBrokers].
 func NextSync(destination, source id.Cluster) Work {
 	return Work{kind: nextSync, cluster: destination, source: source}
+}
+
+// OffsetSync is the next sync of a group's offset of pt. The source stores the group in shard, a partition of __consumer_offsets.
+func OffsetSync(pt *ledger.Part, destination, source id.Cluster, shard *ledger.Part) Work {
+	return Work{kind: offsetSync, cluster: destination, source: source, part: pt, shard: shard, leader: shard.In[source].Leader}
 }
 
 // SyncInFlight is a metadata sync that any broker has begun, from any broker's metadata.
@@ -98,6 +105,8 @@ func (w Work) brokers(l *ledger.Ledger) (replicating, answering id.Set) {
 		return (committers(l, w.part, w.cluster) | coordinators(l, w.cluster)).With(w.leader), 0
 	case nextSync:
 		return coordinators(l, w.cluster), brokersOf(l, w.source)
+	case offsetSync:
+		return coordinators(l, w.cluster) | committers(l, w.part, w.cluster) | committers(l, w.shard, w.source), brokersOf(l, w.source)
 	case syncInFlight:
 		return coordinators(l, w.cluster), brokersOf(l, w.cluster) | brokersOf(l, w.source)
 	}
@@ -122,11 +131,19 @@ func (w Work) delayedBy(l *ledger.Ledger) func(outage.Target) bool {
 			return false
 		case outage.OnDisk(on):
 			return replicating.Has(on.From)
+		case isBroker(on.From) && isBroker(on.To) && !sameCluster:
+			return w.crosses(on)
 		case isBroker(on.From) && isBroker(on.To):
-			return on.From == on.To || !sameCluster || replicating.Has(on.From) && replicating.Has(on.To)
+			return on.From == on.To || replicating.Has(on.From) && replicating.Has(on.To)
 		}
 		return sameCluster && (isBroker(on.From) || isControl(on.From)) && (isBroker(on.To) || isControl(on.To))
 	}
+}
+
+// crosses reports whether a fault between brokers of the two clusters can delay w. An offset sync needs a link only to the group's
+// coordinator, because any broker can name it. A lost message may be the answer of the one broker that was asked.
+func (w Work) crosses(on outage.Target) bool {
+	return w.kind != offsetSync || on.Kind != outage.Link || on.From == w.leader || on.To == w.leader
 }
 
 // FaultsEnd returns the time at which the faults stop delaying w, and the target of the last one. It is outage.Forever while one is in

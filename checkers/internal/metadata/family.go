@@ -12,5 +12,6 @@ func Checkers() []check.Checker {
 		safeDiscoveryChecker{},
 		&promotedConfigs{},
 		&groupFilters{},
+		&lateOffsets{},
 	}
 }

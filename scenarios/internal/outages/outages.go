@@ -4,7 +4,11 @@ package outages
 const (
 	StepBegun uint32 = 16 // a step of the scenario has begun
 	Degraded  uint32 = 17 // the ISR of a partition has fallen below min.insync.replicas
+	Committed uint32 = 18 // a group's member has committed an offset of a partition that another cluster is mirroring
 )
+
+// Bystanders is the number of answers to a question with the subject [Committed].
+const Bystanders = 3
 
 // Blocker is the answer to a question about a mirror state.
 type Blocker uint32
