@@ -4,9 +4,12 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/google/go-cmp/cmp"
 
 	"mirrorsim/scenarios/brokers/internal/drive"
 	"mirrorsim/scenarios/brokers/internal/outcome"
@@ -91,7 +94,21 @@ func restsOnItsSteps(s *format.Scenario) bool {
 // hasOwnEvidence reports whether a finding needs a race or a fault that this package cannot set up. A test below checks the run that
 // has shown it.
 func hasOwnEvidence(s *format.Scenario) bool {
-	return s.Name == "fetcher-of-a-deposed-leader" || s.Name == "stale-source-leader"
+	return slices.Contains([]string{"fetcher-of-a-deposed-leader", "stale-source-leader", "one-unreachable-broker-stops-offset-sync"}, s.Name)
+}
+
+func TestTranscriptsShowTheStoppedOffsetSync(t *testing.T) {
+	result := regexp.MustCompile(`RESULT (cut|healed|east2 dead)(?:, \w+| after \w+| and fenced [^:]*): (\d of 9) groups`)
+	got := map[string]int{}
+	for _, name := range []string{"run-1", "run-2", "run-3"} {
+		text := must(os.ReadFile("../findings/evidence/one-unreachable-broker-stops-offset-sync/" + name + ".txt"))
+		for _, match := range result.FindAllStringSubmatch(string(text), -1) {
+			got[match[1]+": "+match[2]]++
+		}
+	}
+	if diff := cmp.Diff(map[string]int{"cut: 0 of 9": 5, "healed: 9 of 9": 5, "east2 dead: 9 of 9": 3}, got); diff != "" {
+		t.Errorf("the results, and how often each occurred (-want +got):\n%s", diff)
+	}
 }
 
 // Each transcript has the output of the prototype's describe command, after 8 records have followed the first 6 on the source.

@@ -175,4 +175,6 @@ var evidence = map[string][]fact{
 	"partitions-synced-after-failover": {syncsStoppedTopic, revealedBy(kind(event.TopicGrown))},
 	"promoted-without-configs":         {shows(symptom.PromotedWithoutConfig)},
 	"copy-runs-its-own-retention":      {shows(symptom.DeletedWithoutConfig)},
+
+	"one-unreachable-broker-stops-offset-sync": {shows(symptom.UnsyncedMetadata), (*scene).cannotListGroups},
 }

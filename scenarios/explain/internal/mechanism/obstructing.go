@@ -9,12 +9,15 @@ import (
 // Obstructing repeats a run, and returns the names of the findings whose mechanism can fail its statements without violating a property.
 func Obstructing(s *format.Scenario, o runner.Options) (findings []string, err error) {
 	var stops sourcelessStops
-	sources := newStaleSources()
+	var syncBlocked bool
+	sources, unreachable := newStaleSources(), newUnreachableBrokers()
 	o.Story = &runner.Hooks{Start: func(r *runner.Execution) {
 		stops.follow(r)
 		r.AlsoListen(func(e *event.Event) {
+			unreachable.observe(e)
 			if r.World != nil { // otherwise the nodes are booting
 				sources.observe(r.Ledger(), e)
+				syncBlocked = syncBlocked || unreachable.blockSync(r.Ledger(), e)
 			}
 		})
 	}}
@@ -27,6 +30,9 @@ func Obstructing(s *format.Scenario, o runner.Options) (findings []string, err e
 	}
 	if sources.seen {
 		findings = append(findings, "stale-source-leader")
+	}
+	if syncBlocked {
+		findings = append(findings, "one-unreachable-broker-stops-offset-sync")
 	}
 	return findings, nil
 }
