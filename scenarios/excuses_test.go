@@ -25,7 +25,7 @@ topic u on A partitions=1 replicas=1 assign=a0
 topic t on B partitions=1 replicas=1 id-of=A assign=b0
 topic other on C partitions=1 replicas=1 assign=c0
 topic __consumer_offsets on A partitions=1 replicas=1 assign=a1
-topic __transaction_state on A partitions=1 replicas=2 assign=a2,a3
+topic __transaction_state on A partitions=1 replicas=2 min-isr=1 assign=a2,a3
 topic __transaction_state on C partitions=1 replicas=1 assign=c2
 topic __mirror_state on B partitions=1 replicas=2 assign=b3,b2
 topic __mirror_state on C partitions=1 replicas=1 assign=c3

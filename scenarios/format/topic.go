@@ -26,7 +26,7 @@ type Topic struct {
 	On         string   // the cluster
 	Partitions int      // 1 to 1000
 	Replicas   int      // 1 to the cluster's brokers
-	MinISR     int      // 0: 2 from three replicas on, else 1
+	MinISR     int      // 0: the default of MinInSync
 	IDOf       string   // the cluster whose topic of this name has the same topic id; empty: an id of its own
 	Assign     []string // the brokers of every partition, the preferred leader first; empty: see Brokers
 
@@ -44,12 +44,13 @@ const maxPartitions = 1000
 // maxTotalReplicas bounds the memory that a run needs to start.
 const maxTotalReplicas = 5_000_000
 
-// MinInSync is min.insync.replicas: as written, or 2 at three replicas and more, else 1.
+// MinInSync is min.insync.replicas: as written, or 2 at three replicas and more, else 1. For __transaction_state it is
+// transaction.state.log.min.isr, which is 2 at two replicas as well.
 func (t *Topic) MinInSync() int {
 	switch {
 	case t.MinISR > 0:
 		return t.MinISR
-	case t.Replicas >= 3:
+	case t.Replicas >= 3, t.Replicas == 2 && t.Name == TransactionTopic:
 		return 2
 	}
 	return 1

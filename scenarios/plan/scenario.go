@@ -103,7 +103,10 @@ func (s *script) writeTopology(b *strings.Builder) {
 		hosts := s.coordinators(c)
 		for _, name := range []string{format.StateTopic, format.TransactionTopic} {
 			if internal[name] {
-				fmt.Fprintf(b, "topic %s on %s partitions=1 replicas=%d assign=%s\n", name, letters[c], len(hosts), strings.Join(hosts, ","))
+				// Two hosts stand for a cluster of any size, in which the loss of one broker does not stop transactions.
+				minISR := when(name == format.TransactionTopic && len(hosts) == 2, " min-isr=1")
+				fmt.Fprintf(b, "topic %s on %s partitions=1 replicas=%d%s assign=%s\n", name, letters[c], len(hosts), minISR,
+					strings.Join(hosts, ","))
 			}
 		}
 	}

@@ -21,7 +21,7 @@ const longHead = `scenario long
 cluster A brokers=2
 cluster B brokers=2
 topic t on A partitions=2 replicas=2
-topic __transaction_state on A partitions=1 replicas=2
+topic __transaction_state on A partitions=1 replicas=2 min-isr=1
 topic __consumer_offsets on A partitions=1 replicas=2
 topic __mirror_state on A partitions=1 replicas=2
 topic t on B partitions=2 replicas=2 id-of=A

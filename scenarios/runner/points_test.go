@@ -19,7 +19,7 @@ cluster B brokers=3
 topic t on A partitions=1 replicas=2
 topic t on B partitions=1 replicas=2 id-of=A assign=b0,b1
 topic __mirror_state on B partitions=1 replicas=2 assign=b2,b1
-topic __transaction_state on A partitions=1 replicas=2 assign=a1,a0
+topic __transaction_state on A partitions=1 replicas=2 min-isr=1 assign=a1,a0
 client p producer on A
 client x transactional on A
 mirror m from A to B

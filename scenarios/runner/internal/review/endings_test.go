@@ -31,6 +31,7 @@ func TestAHangingTransactionIsAWarning(t *testing.T) {
 setting transaction-timeout=20s
 cluster A brokers=2
 topic t on A partitions=1 replicas=2
+topic __transaction_state on A partitions=2 replicas=2 min-isr=1
 client tx transactional on A
 client p producer on A
 produce tx A/t-0 3
