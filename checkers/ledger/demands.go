@@ -253,7 +253,7 @@ func (v liveness) unreadRecords(t Task) progress {
 	if v.onlyAStopEndsTransactions(t.place()) {
 		return p.waitingFor(wait{cause: endlessTransaction})
 	}
-	return p
+	return p.waitingFor(v.coordinatorWait(t.place()))
 }
 
 func (v liveness) unfinishedTransaction(t Task) progress {

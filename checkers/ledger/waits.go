@@ -1,6 +1,8 @@
 package ledger
 
 import (
+	"slices"
+
 	"mirrorsim/model/id"
 
 	"mirrorsim/model/record"
@@ -69,6 +71,31 @@ func (v liveness) awaitsChain(p placed) bool {
 		}
 	}
 	return false
+}
+
+// coordinatorWait returns a wait if the oldest open transaction of p cannot end, because its partition of __transaction_state is below
+// its minimum ISR without the brokers outside the core. The transaction of a copy ends where it was written.
+func (v liveness) coordinatorWait(p placed) wait {
+	l, origin := v.ledger, p.cluster
+	for hops := 0; hops < l.Clusters && l.upstream(p.pt, origin) != NoCluster; hops++ {
+		origin = l.upstream(p.pt, origin)
+	}
+	log := l.LeaderLog(p.pt, origin)
+	if log == nil || len(log.Open) == 0 || l.hanging(origin, &log.Open[0]) {
+		return wait{}
+	}
+	owner := slices.IndexFunc(l.Txns, func(x Coordinated) bool { return x.Cluster == origin && x.Producer == log.Open[0].producer })
+	for _, states := range v.internal(origin, isTransactionsTopic) {
+		cp, stored := states.state(), l.StandingLog(states.pt, origin)
+		minISR := min(int(l.Topics[states.pt.Topic].MinISR[origin]), cp.replicas.Len())
+		if stored == nil || (cp.replicas&v.core|cp.ISR).Len() >= minISR {
+			continue
+		}
+		if _, coordinates := stored.newestTransaction(l.Txns[owner].Client); coordinates {
+			return wait{blockedCoordinator, cp.replicas &^ v.core}
+		}
+	}
+	return wait{}
 }
 
 // onlyAStopEndsTransactions reports whether no marker can reach the copy p, because a mirror between p and production does not fetch.
