@@ -21,6 +21,14 @@ const (
 	atRefusal failureMoment = "; at the refusal, "
 )
 
+// addSituation puts a fact, which may be "", before the others.
+func (t *failureText) addSituation(fact string) {
+	if fact != "" && t.situation != "" {
+		fact += "; "
+	}
+	t.situation = fact + t.situation
+}
+
 func (t failureText) String() string {
 	if t.situation == "" {
 		return t.identity

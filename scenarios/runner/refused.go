@@ -40,6 +40,10 @@ func (r *Execution) blockers(failed *failure.Facts, got string) (facts result.Bl
 	if facts.Failed != nil {
 		message.situation = facts.Failed.String()
 	}
+	if failed.Step != nil {
+		facts.BelowMinISR = handle{r}.Situations().BelowMinISR(failed.Step.Do, failed.Partitions)
+		message.addSituation(facts.BelowMinISR)
+	}
 	if facts.NotStarted = r.Result.journal.NotStarted(r.Ledger(), failed.Partitions); facts.NotStarted != "" {
 		message.identity += "; " + facts.NotStarted
 	}

@@ -18,6 +18,7 @@ type Blockers struct {
 	Misdirected  string        // describes the latest mirror request, if it has stopped a stopped topic that another mirror copies
 	Failed       *FailedMirror // nil unless the statement is a wait that depends on such a mirror
 	Copy         Explanation   // of any other copies that a wait depends on
+	BelowMinISR  string        // names the internal topics that a step needs, and that are below their minimum ISR
 	NotStarted   string        // see [Journal.NotStarted]
 	GroupSync    string        // see [Journal.WhyReadAgain] and [Journal.WhyOutdated]
 	Turn         int           // how often the step on its line had begun, as [Journal.Fail] has counted

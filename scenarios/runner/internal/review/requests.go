@@ -48,10 +48,11 @@ func (r *Review) diagnose(x calls.Refusal) diagnosis {
 	case r.Effects().TookEffect(x):
 		return diagnosis{problem: fmt.Sprint("took effect, but its response was lost and the retry failed with ", x.Code), remedy: accept}
 	case x.Code == wire.RequestTimedOut:
-		return diagnosis{
-			problem: "timed out, so its outcome is unknown",
-			remedy:  "end the fault or create the partition that it waits for, or " + accept,
+		problem := "timed out, so its outcome is unknown"
+		if fact := r.Situations().WhyRefused(x).Fact; fact != "" {
+			problem += ": " + fact
 		}
+		return diagnosis{problem: problem, remedy: "end the fault or create the partition that it waits for, or " + accept}
 	}
 	line := fmt.Sprintf("`expect error last=%v`", x.Code)
 	if r.Seeded() { // other schedules may get another result

@@ -39,6 +39,9 @@ var stateCodes = []wire.Code{
 
 // WhyRefused returns what was in the way of a step when it was first refused. The result is empty if no topic was.
 func (k *Tracker) WhyRefused(x calls.Refusal) result.Explanation {
+	if x.Code == wire.RequestTimedOut {
+		return result.Explanation{Fact: k.timeouts[statementOf(x)]}
+	}
 	if !slices.Contains(stateCodes, x.Code) {
 		return result.Explanation{}
 	}

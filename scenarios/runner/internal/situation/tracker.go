@@ -40,6 +40,7 @@ type Tracker struct {
 	slowness map[slowPart]id.Duration
 
 	refusals     map[statement]conflict // the first of each step
+	timeouts     map[statement]string   // see BelowMinISR; as of the first timeout of each step
 	inTransit    map[topicOn]bool       // see Topic.wasInTransit; as of the latest request for each topic
 	failedWrites map[id.Node]conflict   // the latest write of each client that a copy has refused
 	repeatedStop *repeatedStop          // nil unless the latest mirror request is one
@@ -90,6 +91,7 @@ func NewTracker(run Run) *Tracker {
 		retrying:     map[place]bool{},
 		slowness:     map[slowPart]id.Duration{},
 		refusals:     map[statement]conflict{},
+		timeouts:     map[statement]string{},
 		inTransit:    map[topicOn]bool{},
 		failedWrites: map[id.Node]conflict{},
 	}
@@ -124,6 +126,7 @@ func (k *Tracker) Observe(e *event.Event) {
 	case event.TransactionReturned:
 		k.blameFailedWrite(e.Node, typed.AsTransactionReturned(e).Code)
 	}
+	k.noteTimeouts(e)
 }
 
 func (k *Tracker) noteState(at place, index uint64, x typed.StateStored) {
