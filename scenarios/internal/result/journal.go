@@ -195,6 +195,7 @@ func (j *Journal) CompareWithPrototype(syncsStopped bool) {
 		&pausedStops{},
 		&deletedMirrors{},
 		&stateISRChanges{},
+		&partlySyncedGroups{scenario: j.scenario, synced: map[GroupOffset]bool{}},
 		&liftedExclusions{run: j.run, scenario: j.scenario, changed: map[format.MirrorRef][]string{}},
 	}
 	if !syncsStopped {

@@ -82,6 +82,7 @@ type Review struct {
 	streaks         []failureStreak
 	clocks          unmodelledClocks
 	restarts        restarts
+	outages         brokerOutages
 	paused          pausedClients
 	setbacks        []setback // in the order of the run
 }
@@ -128,6 +129,7 @@ func (r *Review) Observe(e *event.Event) {
 		r.observePatternStops(e)
 		r.observeQuorum(e)
 		r.restarts.observe(e, r.Layout().Brokers)
+		r.observeBrokerOutages(e)
 	}
 }
 
@@ -151,6 +153,7 @@ func (r *Review) Finish(outcome *Outcome) []Warning {
 	r.noteFaultsInForce(outcome.Refused)
 	r.noteSupervisor()
 	r.noteColdStarts()
+	r.noteFixedCoordinators()
 	r.checkUnreliableStops()
 	r.StepCompleted()
 	r.checkEarlyCounts()
