@@ -13,6 +13,7 @@ const (
 	anyBelowMinISR       = `__\w+ on \w+ is below its minimum ISR`
 	fixedCoordinatorNote = "were fenced at the same time"
 	partialSyncNote      = "Resumed from synced offsets"
+	unreachableBroker    = "one-unreachable-broker-stops-offset-sync"
 )
 
 func belowMinISR(topic, cluster string) string {
@@ -34,8 +35,42 @@ func TestOffsetSyncsAndInternalTopics(t *testing.T) {
 			unwanted: "__mirror_state on west is"},
 		"transactions-on-a-two-broker-standby": {exit: 1, want: "REQUEST_TIMED_OUT.* " + belowMinISR("__transaction_state", "west")},
 
+		"deposed-group-coordinator":     {},
+		"idle-group-is-still-renewed":   {},
+		"one-source-broker-unreachable": {exit: 1, want: "10 inputs have several results.* " + unreachableBroker},
+
 		"dead-source-slows-another-sync":        {unwanted: partialSyncNote},
 		"transaction-timeout-above-the-maximum": {},
+	})
+}
+
+func TestAnUnreachableSourceBrokerStopsTheOffsetSync(t *testing.T) {
+	const (
+		name, cut, stop = "one-source-broker-unreachable", "fault cut west>east2\n", "stop * in dr\n"
+		aligned, fixed  = "protocol aligned\n", "protocol aligned\nset group-listing=per-broker\n"
+		check           = "until committed billing west/orders-0=15\n"
+		late            = "no sync has copied its offset"
+	)
+	checkEachVariant(t, offsetInputs, map[string]runbookVariant{
+		"with the fix":           {name, []string{aligned, fixed}, rightResult{}},
+		"the guide's check":      {name, []string{stop, check + stop}, rightResult{exit: 1, want: "until committed.* " + unreachableBroker}},
+		"the link is restored":   {name, []string{stop, "fault heal west\n" + check + stop}, rightResult{}},
+		"the broker is fenced":   {name, []string{stop, "fault crash east2\n" + check + stop}, rightResult{}},
+		"the fault lasts":        {name, []string{stop, "wait 10m\n" + stop}, rightResult{command: "run", exit: 1, want: late}},
+		"it lasts, with the fix": {name, []string{aligned, fixed, stop, "wait 10m\n" + stop}, rightResult{}},
+		"the coordinator is cut off, which no fix helps": {name,
+			[]string{aligned, fixed, cut, "fault cut west>east1\n", stop, "wait 10m\n" + stop},
+			rightResult{command: "run", exit: 1, want: "10 inputs have several results", unwanted: late + "|" + unreachableBroker}},
+	})
+}
+
+func TestOnlyASyncThatWorksRenewsAnOffset(t *testing.T) {
+	const name, stay = "idle-group-is-still-renewed", "wait 5d\n"
+	expired := rightResult{exit: 1, want: "expired on west"}
+	checkEachVariant(t, offsetInputs, map[string]runbookVariant{
+		"the source's offset expires on day 7, and the standby's on day 14": {name, []string{stay, "wait 12d\n"}, expired},
+		"the stop and the move come before day 14":                          {name, []string{stay, "wait 10d\n"}, rightResult{}},
+		"a source broker is unreachable":                                    {name, []string{stay, "wait 2m\nfault cut west>east2\n" + stay}, expired},
 	})
 }
 

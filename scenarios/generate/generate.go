@@ -38,6 +38,7 @@ func GenerateFrom(c *choice.Source, level faults.Level) *format.Scenario {
 		g.maybeStressRestarts()
 		g.maybeVary()
 		g.maybeStayLong()
+		g.maybeLowerTransactionMinISR()
 	}
 	return g.s
 }
