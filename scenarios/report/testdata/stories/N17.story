@@ -78,11 +78,11 @@ Expected: Those filters are unchanged, so B copies only what they select. The de
 18. until acl group:old-app alice read on B within 1m
 19. until acl topic:t alice read on B within 1m
             a-log   ACL topic:t alice read is added
-     10.1s  b0      t-0 offset of group old-app is set to 1@-1 by the mirror
-            b-log   t config retention.ms=86400000 is set by mirror m
+     10.1s  b-log   t config retention.ms=86400000 is set by mirror m
             b0      mirror m syncs metadata from a0 (controller requests: 2)
             b-log   ACL topic:t alice read is added by mirror m
             b-log   ACL group:old-app alice read is added by mirror m
+     10.2s  b0      t-0 offset of group old-app is set to 1@-1 by the mirror
 
 20. wait 20s
 

@@ -122,9 +122,9 @@ Expected: Only the running topic follows A. The paused one stays read-only, and 
 23. wait 30s
             b0      live-0 appends 2@0 from the source
      2m50s  b-log   live config retention.ms=86400000 is set by mirror m
-            b1      live-0 offset of group g is set to 1@-1 by the mirror
             b1      mirror m syncs metadata from a0 (controller requests: 2)
             b-log   ACL topic:live alice read is added by mirror m
+            b1      live-0 offset of group g is set to 1@-1 by the mirror
   | A/live-0  0-2@0  leader a0 in epoch 0
   | B/live-0  0-2@0  leader b0 in epoch 0
 
@@ -145,11 +145,11 @@ Expected: Only the running topic follows A. The paused one stays read-only, and 
             b1      held-0 fetches from a0 at offset 1 (source leader epoch 0)
             b1      held-1 appends 2@0 from the source
             b1      held-0 appends 1@0 from the source
-     3m20s  b1      held-1 offset of group g is set to 1@-1 by the mirror
-            b-log   held config retention.ms=86400000 is set by mirror m
+     3m20s  b-log   held config retention.ms=86400000 is set by mirror m
             b1      mirror m syncs metadata from a0 (controller requests: 3)
             b-log   ACL topic:held alice read is added by mirror m
             b-log   ACL topic:held bob write is removed by mirror m
+            b1      held-1 offset of group g is set to 1@-1 by the mirror
   | A/held-0  0-1@0  leader a0 in epoch 0
   | B/held-0  0-1@0  leader b1 in epoch 1
   | A/held-1  0-2@0  leader a0 in epoch 0

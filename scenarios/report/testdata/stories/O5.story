@@ -38,12 +38,12 @@ Expected: The group rereads records and skips none. The report counts the 5 reco
             g       t-0 consumes 5-9
             p       t-0 acknowledged at 5-9 by a0
             b0      t-0 appends 5-9@0 from the source
-            a1      t-0 offset of group g is set to 10@0 by its consumer
   | A/t-0  0-9@0  leader a0 in epoch 0
   | B/t-0  0-9@0  high watermark 6  leader b0 in epoch 0
   |      b1: 0-5@0
 
 9. leave g
+            a1      t-0 offset of group g is set to 10@0 by its consumer
   | A/t-0  0-9@0  leader a0 in epoch 0
   | B/t-0  0-9@0  leader b0 in epoch 0
 
