@@ -58,6 +58,8 @@ func TestAnUnreachableSourceBrokerStopsTheOffsetSync(t *testing.T) {
 		"the broker is fenced":   {name, []string{stop, "fault crash east2\n" + check + stop}, rightResult{}},
 		"the fault lasts":        {name, []string{stop, "wait 10m\n" + stop}, rightResult{command: "run", exit: 1, want: late}},
 		"it lasts, with the fix": {name, []string{aligned, fixed, stop, "wait 10m\n" + stop}, rightResult{}},
+		"short cuts that meet every sync": {name, []string{cut, "wait 58s\nrepeat 10\nfault cut west>east2 for 5s\nwait 1m\nend\n"},
+			rightResult{unwanted: late}},
 		"the coordinator is cut off, which no fix helps": {name,
 			[]string{aligned, fixed, cut, "fault cut west>east1\n", stop, "wait 10m\n" + stop},
 			rightResult{command: "run", exit: 1, want: "10 inputs have several results", unwanted: late + "|" + unreachableBroker}},

@@ -131,19 +131,19 @@ func (w Work) delayedBy(l *ledger.Ledger) func(outage.Target) bool {
 			return false
 		case outage.OnDisk(on):
 			return replicating.Has(on.From)
-		case isBroker(on.From) && isBroker(on.To) && !sameCluster:
-			return w.crosses(on)
 		case isBroker(on.From) && isBroker(on.To):
-			return on.From == on.To || replicating.Has(on.From) && replicating.Has(on.To)
+			return on.From == on.To || !sameCluster || replicating.Has(on.From) && replicating.Has(on.To)
 		}
 		return sameCluster && (isBroker(on.From) || isControl(on.From)) && (isBroker(on.To) || isControl(on.To))
 	}
 }
 
-// crosses reports whether a fault between brokers of the two clusters can delay w. An offset sync needs a link only to the group's
-// coordinator, because any broker can name it. A lost message may be the answer of the one broker that was asked.
-func (w Work) crosses(on outage.Target) bool {
-	return w.kind != offsetSync || on.Kind != outage.Link || on.From == w.leader || on.To == w.leader
+// mustSurvive reports whether w has to finish while a fault of the target lasts. An offset sync needs a link to no other source broker
+// than the group's coordinator. A cut that has ended still counts: Kafka's client repeats a request that a short cut has cost, and the
+// model waits for the next sync.
+func (w Work) mustSurvive(l *ledger.Ledger, on outage.Target) bool {
+	betweenClusters := on.Kind == outage.Link && l.Cluster(on.From) != l.Cluster(on.To)
+	return w.kind == offsetSync && betweenClusters && on.From != w.leader && on.To != w.leader
 }
 
 // FaultsEnd returns the time at which the faults stop delaying w, and the target of the last one. It is outage.Forever while one is in
@@ -166,6 +166,9 @@ func (w Work) FaultsEnd(l *ledger.Ledger) (end id.Duration, last outage.Target) 
 			if slowness += delay; w.kind == propagation || !outage.TooSlow(slowness, l.Topology.FetchTimeout) {
 				until = outage.Residue(o, l.Topology.MetadataRetry)
 			}
+		}
+		if w.mustSurvive(l, o.Target) {
+			until = outage.Residue(o, l.Topology.MetadataRetry)
 		}
 		if until > end {
 			end, last = until, o.Target

@@ -18,8 +18,8 @@ import (
 // offsetSyncIntervals is how many syncs may miss an offset: one that was under way, and two that find the source's brokers again.
 const offsetSyncIntervals = 3
 
-// lateOffsets checks, for metadata-sync, that a group's commit on the source reaches the destination in bounded time. A cut link to a
-// source broker that does not coordinate the group gives the sync no more time.
+// lateOffsets checks, for metadata-sync, that a group's commit on the source reaches the destination in bounded time. A lasting cut of a
+// link to a source broker that does not coordinate the group gives the sync no more time.
 //
 // It looks whenever a mirror has synced its topics, and demands only an offset that the sync must copy unchanged.
 type lateOffsets struct {
@@ -220,7 +220,8 @@ func (x dueOffset) judge(l *ledger.Ledger, awaited awaitedOffset, r *check.Repor
 		found = "offset " + ledger.Num(x.standing.Offset)
 	}
 	committed := fmt.Sprintf("group %s has committed offset %d in %s", l.Name(group), x.original.Offset, l.Where(x.part, x.source))
-	sentence := fmt.Sprintf("%s, but still has %s in %s: no sync has copied its offset since %v", committed, found, subject.Where(), awaited.since)
+	sentence := fmt.Sprintf("%s, but still has %s in %s: no sync has copied its offset for %s", committed, found, subject.Where(),
+		ledger.SpellAge(l.Now-awaited.since))
 	v := subject.Violation(sentence, [2]string{committed, "it has " + found + " on the destination"}, [2]uint64{x.original.Index, x.standing.Index})
 	class.Violated(property.MetadataSync, check.WithHarm(property.ConsumersAffected, v))
 }
