@@ -383,6 +383,7 @@ var insides = []inside{
 				latencies: true},
 		},
 	},
+	{name: "one-unreachable-broker-stops-offset-sync", unexplored: "it takes the periodic sync"},
 	{name: "promoted-with-a-gap"},
 	{name: "promoted-without-configs"},
 	{name: "record-around-a-ring", unexplored: "it pauses a broker"},
