@@ -38,7 +38,7 @@ install: ## install mirrorsim into GOBIN (by default ~/go/bin)
 dist: ## write archives for Linux, macOS and Windows, with checksums, to bin/dist
 	sh cmd/mirrorsim/dist.sh "$(DIST)" $(PLATFORMS)
 
-run: ## run a failback, random scenarios under our reading of the KIP and with our fixes, and the test cases
+run: ## run a failback, random scenarios under our reading of the KIP and with our fixes, and a runbook
 	@echo "Compiling mirrorsim, a simulator of Kafka cluster mirroring (KIP-1279). The first time, this takes a minute or two."
 	@echo "=== 1/4: One failover and failback under our reading of the KIP. It must discard 2 stale writes, as designed."
 	go run ./cmd/mirrorsim run F4 --strict --protocol start-stop
@@ -47,9 +47,9 @@ run: ## run a failback, random scenarios under our reading of the KIP and with o
 	@echo "=== 3/4: 200 such scenarios with our fixes, but with the KIP's LME truncation and producer reset. All must pass."
 	go run ./cmd/mirrorsim sweep --count 200 --faults light --protocol hardened \
 		--set alignment-truncation=lme --set marker=epoch --set producer-ids=keep-and-reset --set absent-replica=fetch-only
-	@echo "=== 4/4: The built-in test cases under our reading of the KIP. Each must pass, or fail exactly as it is known to."
-	go run ./cmd/mirrorsim scenarios verify --protocol start-stop --allow-known
-	@echo "=== All 4 parts passed: no failure but the known flaws in parts 2 and 4. Everything was simulated; no Kafka broker ran."
+	@echo "=== 4/4: A runbook for a planned switch and back, under aligned, the revision closest to real brokers. It must lose no record."
+	go run ./cmd/mirrorsim scenarios verify docs/examples/runbooks/planned-switch.scn --strict --protocol aligned
+	@echo "=== All 4 parts passed: no failure but the known flaws in part 2. Everything was simulated; no Kafka broker ran."
 
 sweep: ## run random scenarios: COUNT=2000 SEED=0 FAULTS=light ARGS=--protocol=aligned
 	go run ./cmd/mirrorsim sweep --count $(COUNT) --seed-start $(SEED) --faults $(FAULTS) $(ARGS)

@@ -27,7 +27,7 @@ func (s *Suite) judgeExclusion(t ledger.Task, bound id.Duration) {
 	subject := check.Partition(l, symptom.WrongState, t.Pt, t.Cluster).InState(t.Cp.State)
 	asked := "a config change has excluded " + subject.Where() + " from mirror " + l.Topology.Names.Mirror(mirror)
 	found := "its failover has not begun, and it is " + t.Cp.State.Name(l.Topology.Names)
-	v := subject.Violation(asked+", but "+bound.String()+" after the last fault "+found, [2]string{asked, found}, [2]uint64{})
+	v := subject.Violation(asked+", but after a liveness phase of "+bound.String()+" "+found, [2]string{asked, found}, [2]uint64{})
 	v.Site = t.Site()
 	v.Site.Check = "excluded"
 	class := check.Stored(&s.tally.Reporter, l, depend.Since(depend.At(t.Cluster, t.Pt.ID).MirrorStates(), topic.DesiredBy[t.Cluster]))

@@ -25,7 +25,7 @@ func (s *Suite) JudgeLive(core id.Set, bound id.Duration, waits []string) {
 			return
 		}
 		where := s.ledger.Where(t.Pt, t.Cluster)
-		sentence := bound.String() + " after the last fault, " + where + " " + p.Why + "; " + quote(where, waits)
+		sentence := "after a liveness phase of " + bound.String() + ", " + where + " " + p.Why + "; " + quote(where, waits)
 		if p.Accepted {
 			s.accepted = append(s.accepted, t.Property.String()+": "+sentence)
 			check.Suspend(&s.tally.Reporter, t.Property, "the wait of "+where+" is an accepted limit")

@@ -73,7 +73,7 @@ var pendings = []struct {
 		b.Produce(P1, ClusterA, b.Data(P1, 1, 7, 3))
 		b.On(B0, typed.MirrorFetched{Source: A0, FetchOffset: 3, SourceHighWatermark: 4})
 		return b
-	}, wholeCore, []string{"lag-drains: B/t-0 has lag 1"}},
+	}, wholeCore, []string{"lag-drains: B/t-0 has lag 1 and last fetched from a0"}},
 	{"a new leader that has had no fetch response from its source", func() *Builder {
 		b := Mirrored()
 		b.Elect(ClusterB, B1, event.CleanElection)
@@ -111,8 +111,8 @@ var pendings = []struct {
 		b := besides()
 		b.Emit(A0, typed.Corrupted{Partition: id.Partition{Topic: TopicT, Index: 1}, Corrupt: true})
 		return b
-	}, wholeCore, []string{"lag-drains: B/t-0 has lag 1",
-		"fault-isolation: B/t-0 has lag 1, while B/t-1 has a corrupt batch at its source",
+	}, wholeCore, []string{"lag-drains: B/t-0 has lag 1 and last fetched from a0",
+		"fault-isolation: B/t-0 has lag 1 and last fetched from a0, while B/t-1 has a corrupt batch at its source",
 		"reaches-desired: B/t-1 is UNKNOWN instead of MIRRORING",
 		"lag-drains: B/t-1 has had no fetch response from its source in leader epoch 0"}},
 	{"beside one that is whole again", func() *Builder {
@@ -121,16 +121,17 @@ var pendings = []struct {
 			b.Emit(A0, typed.Corrupted{Partition: id.Partition{Topic: TopicT, Index: 1}, Corrupt: corrupt})
 		}
 		return b
-	}, wholeCore, []string{"lag-drains: B/t-0 has lag 1", "reaches-desired: B/t-1 is UNKNOWN instead of MIRRORING",
+	}, wholeCore, []string{"lag-drains: B/t-0 has lag 1 and last fetched from a0", "reaches-desired: B/t-1 is UNKNOWN instead of MIRRORING",
 		"lag-drains: B/t-1 has had no fetch response from its source in leader epoch 0"}},
 	{"beside one that waits for a group coordinator", func() *Builder { return awaitsCoordinator(id.None) }, wholeCore,
-		[]string{"lag-drains: B/t-0 has lag 1",
-			"fault-isolation: B/t-0 has lag 1, while B/t-1 is waiting for a leader of B/__consumer_offsets-0 " +
+		[]string{"lag-drains: B/t-0 has lag 1 and last fetched from a0",
+			"fault-isolation: B/t-0 has lag 1 and last fetched from a0, while B/t-1 is waiting for a leader of B/__consumer_offsets-0 " +
 				"to lower group offsets that are above its log end offset",
 			"lag-drains: B/t-1 has had no fetch response from its source in leader epoch 0",
 			"isr-heals: B/__consumer_offsets-0 has no leader; its electable replicas are b1"}},
 	{"beside one that waits for a live one", func() *Builder { return awaitsCoordinator(B1) }, wholeCore,
-		[]string{"lag-drains: B/t-0 has lag 1", "lag-drains: B/t-1 has had no fetch response from its source in leader epoch 0"}},
+		[]string{"lag-drains: B/t-0 has lag 1 and last fetched from a0",
+			"lag-drains: B/t-1 has had no fetch response from its source in leader epoch 0"}},
 	{"a lost cluster is asked nothing", func() *Builder {
 		b := Mirrored()
 		b.Want(ClusterB, record.WantStopped)
@@ -176,9 +177,9 @@ func TestJudgeLive(t *testing.T) {
 	s.JudgeLive(wholeCore, 90*id.Second, []string{"b0 says: B/t-0 in MIRRORING: the controller's answer", "b1 says: B/t-00: nothing"})
 	s.Finish()
 	want := map[string]string{
-		"reaches-desired": "90s after the last fault, B/t-0 is MIRRORING instead of STOPPED; " +
+		"reaches-desired": "after a liveness phase of 90s, B/t-0 is MIRRORING instead of STOPPED; " +
 			"b0 says: B/t-0 in MIRRORING: the controller's answer",
-		"becomes-writable": "90s after the last fault, B/t-0 should be stopped but is not writable: " +
+		"becomes-writable": "after a liveness phase of 90s, B/t-0 should be stopped but is not writable: " +
 			"b0 is the leader in epoch 0 and rejects writes; b0 says: B/t-0 in MIRRORING: the controller's answer",
 	}
 	occasions := map[string]uint64{}

@@ -170,7 +170,7 @@ func TestAcceptedWaitsAreNoViolation(t *testing.T) {
 	if v := VerdictOf(t, s, ReachesDesired.String()); v.Status != Holds || v.Occasions != 1 {
 		t.Errorf("%v, %d occasions: %v", v.Status, v.Occasions, v.Violations)
 	}
-	want := "reaches-desired: 1m after the last fault, B/t-0 is ULE_RECOVERY instead of MIRRORING; no node reports"
+	want := "reaches-desired: after a liveness phase of 1m, B/t-0 is ULE_RECOVERY instead of MIRRORING; no node reports"
 	if got := s.Clone().Accepted(); len(got) != 1 || !strings.HasPrefix(got[0], want) {
 		t.Errorf("accepted: %q", got)
 	}

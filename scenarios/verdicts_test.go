@@ -47,7 +47,7 @@ var verdicts = map[string]verdict{
 		extra:    "expect passed-over g A/t-0=4",
 		violated: []string{"group-offset"},
 		unmet:    []string{"expect holds group-offset"},
-		line:     "Skipped by group g: 4 records",
+		line:     "Group Skipped Read again Unread g 4 0 0",
 	},
 	"repointed-alarm":     {line: allClear, strict: true},
 	"reset-latest":        {line: "Skipped by group g: 5 records", strict: true},
@@ -95,7 +95,7 @@ func TestRunbooksGetTheRightVerdict(t *testing.T) {
 				t.Errorf("violated %v, want %v", violated, want.violated)
 			}
 			lines := summaryLines(r)
-			hasLine := slices.ContainsFunc(lines, func(line string) bool { return strings.HasPrefix(line, want.line) })
+			hasLine := strings.Contains(strings.Join(strings.Fields(strings.Join(lines, " ")), " "), want.line)
 			if !hasLine || slices.Contains(lines, allClear) != (want.line == allClear) {
 				t.Errorf("the summary is %q, want %q", lines, want.line)
 			}

@@ -124,7 +124,7 @@ func (pt *Part) clone(c *Part) {
 
 func (x *Losses) lists() []*LossList {
 	return []*LossList{&x.Lost, &x.CutByStop, &x.Discarded, &x.trimmed, &x.Recopied, &x.Followed, &x.Unexplained, &x.faulted, &x.owed,
-		&x.orphans, &x.returned}
+		&x.orphans, &x.returned, &x.deletedAgain, &x.returnedRead}
 }
 
 // AppendState appends what later answers and verdicts depend on, in the order of ids and without indexes and times, and so what

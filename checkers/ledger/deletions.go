@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"mirrorsim/checkers/internal/account"
 	"mirrorsim/checkers/internal/committed"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -13,7 +14,8 @@ import (
 )
 
 // A log start offset is not replicated like a record. A failover or failback to a copy that missed a DeleteRecords, or the election of a
-// replica that missed it, serves the deleted records again. The loss report lists them if the request had succeeded.
+// replica that missed it, serves the deleted records again. The loss report lists them if the request had succeeded,
+// unless another request has deleted them again before any consumer read them.
 
 // deletion is a DeleteRecords request without a response.
 type deletion struct {
@@ -61,9 +63,50 @@ func (l *Ledger) foldDeletionReturned(result typed.AdminReturned) {
 			x.DeletedBelow = max(x.DeletedBelow, d.before)
 		}
 	}
+	l.noteDeletedAgain(pt, c, d.before)
 	if s := l.StandingLog(pt, c); s != nil && s.Role == Leading { // a deposed leader may have responded
 		pt.noteReturned(c, s, 0)
 	}
+}
+
+// noteDeletedAgain applies a successful DeleteRecords on cluster c to the records that had returned there, or on a mirror of c.
+func (l *Ledger) noteDeletedAgain(pt *Part, c id.Cluster, before int64) {
+	for _, x := range pt.Loss.returned.All() {
+		if b := x.Batch; x.Cluster == c || l.upstream(pt, x.Cluster) == c {
+			pt.Loss.deletedAgain.Add(x.Cluster, b.Compact(func(k int) bool { return b.OffsetOf(k) < before }))
+		}
+	}
+}
+
+// noteReturnedRead lists the records of b, from an offset on, that a consumer on cluster c has received after they had returned.
+func (pt *Part) noteReturnedRead(c id.Cluster, b *record.Batch, from int64) {
+	overlaps := func(x Loss) bool { return x.Batch.Base <= b.Last && b.Base <= x.Batch.Last }
+	if slices.ContainsFunc(pt.Loss.returned.Live, overlaps) || slices.ContainsFunc(pt.Loss.returned.Settled, overlaps) {
+		pt.Loss.returnedRead.Add(c, b.Compact(func(k int) bool { return b.OffsetOf(k) >= from }))
+	}
+}
+
+// returned returns the records that came back after a deletion. It leaves out those that were deleted again, are gone from the cluster's
+// log, and were read on no cluster in between.
+func (a *audit) returned() []LostRecord {
+	x := &a.pt.Loss
+	harmless := map[account.Key]account.Clusters{}
+	for _, again := range x.deletedAgain.All() {
+		log := a.StandingLog(a.pt, again.Cluster)
+		for k := range account.KeysOf(again.Batch) {
+			if log == nil || k.Offset < log.Start || !log.Mirrors(again.Batch) {
+				harmless[k] |= account.Only(again.Cluster)
+			}
+		}
+	}
+	for _, read := range x.returnedRead.All() {
+		for k := range account.KeysOf(read.Batch) {
+			delete(harmless, k)
+		}
+	}
+	return slices.DeleteFunc(distinct(a.records(x.returned.All())), func(r LostRecord) bool {
+		return harmless[account.Key{Offset: r.Offset, Record: record.Record{Key: r.Key, Value: r.Value}}].Has(r.Cluster)
+	})
 }
 
 // noteLogStart is called when the log start offset of s has moved.
@@ -102,6 +145,7 @@ func (l *Ledger) notePromoted(pt *Part, c id.Cluster) {
 }
 
 // listReturned lists the records of s in the offsets [from, to) that a successful DeleteRecords has deleted on one of the clusters.
+// A record that returns once more no longer counts as deleted again.
 func (pt *Part) listReturned(c id.Cluster, s *Shadow, from, to int64, clusters []*ClusterPart) {
 	if from >= to {
 		return
@@ -116,6 +160,9 @@ func (pt *Part) listReturned(c id.Cluster, s *Shadow, from, to int64, clusters [
 				continue
 			}
 			pt.Loss.returned.Add(c, b.Compact(func(k int) bool { return from <= b.OffsetOf(k) && b.OffsetOf(k) < end }))
+			pt.Loss.deletedAgain.Live = slices.DeleteFunc(slices.Clone(pt.Loss.deletedAgain.Live), func(again Loss) bool {
+				return again.Cluster == c && again.Batch.Base == b.Base && again.Batch.OffsetOf(len(again.Batch.Records)-1) >= from
+			})
 		}
 	}
 }

@@ -155,7 +155,8 @@ func (v liveness) lag(t Task) progress {
 		why := "has had no fetch response from its source in leader epoch " + Num(int64(t.Cp.LeaderEpoch))
 		return unfinished(v.subject(t, symptom.Lag), why, asked, "its lag is unknown")
 	}
-	if source := l.SourceCluster(t.Cluster, l.Topics[t.Pt.Topic].Mirror[t.Cluster]); source != NoCluster {
+	source := l.SourceCluster(t.Cluster, l.Topics[t.Pt.Topic].Mirror[t.Cluster])
+	if source != NoCluster {
 		if log := l.LeaderLog(t.Pt, source); log != nil {
 			lag += log.HighWatermark - t.Cp.Heard.End
 		}
@@ -163,7 +164,11 @@ func (v liveness) lag(t Task) progress {
 	if lag == 0 {
 		return progress{}
 	}
-	return unfinished(v.subject(t, symptom.Lag), "has lag "+Num(lag), asked, "its lag is "+Num(lag))
+	why := "has lag " + Num(lag) + " and last fetched from " + l.Name(t.Cp.Heard.Source)
+	if source != NoCluster && t.Pt.In[source].Leader != t.Cp.Heard.Source {
+		why += ", an old leader of " + l.Where(t.Pt, source)
+	}
+	return unfinished(v.subject(t, symptom.Lag), why, asked, "its lag is "+Num(lag))
 }
 
 // faultIsolation demands that a healthy mirrored partition neither fails nor lags beside one that cannot go on.

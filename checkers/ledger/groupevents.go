@@ -182,6 +182,7 @@ func (l *Ledger) foldReaderRead(pt *Part, s *Shadow, member id.Node, read typed.
 	g, log := l.readsOf(member, pt), l.groupLog(pt, read.Cluster, s)
 	batches, recorded := l.client(member).received(s, read)
 	for _, b := range batches {
+		pt.noteReturnedRead(read.Cluster, b, read.From)
 		if again := g.receive(b, read.From); !g.standalone { // a standalone consumer has no committed offset to resume from
 			g.at(read.Cluster).Again += again
 		}

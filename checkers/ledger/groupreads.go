@@ -166,11 +166,13 @@ func (l *Ledger) GroupReads(group id.Node, c id.Cluster, p id.Partition) (again,
 	return 0, 0
 }
 
-// SkippedByReset returns how many unread records of p a group has skipped on cluster c because it had no usable committed offset there.
-// The records below the positions at which the group first started on the topic do not count.
+// SkippedByReset returns how many unread records of p a group has skipped on cluster c because it had no usable committed offset there,
+// or because an operator had set its offset beyond the end of the log. The records below the positions at which the group first started
+// on the topic do not count.
 func (l *Ledger) SkippedByReset(group id.Node, c id.Cluster, p id.Partition) (n int64) {
 	for _, skip := range l.seekGroup(group, p).delivery.Skips() {
-		if skip.Cluster == c && skip.Cause == delivery.ByResetPolicy && skip.Standing == delivery.Committed {
+		byReset := skip.Cause == delivery.ByResetPolicy || skip.Cause == delivery.ByOperator
+		if skip.Cluster == c && byReset && skip.Standing == delivery.Committed {
 			n++
 		}
 	}

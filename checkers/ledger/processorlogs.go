@@ -41,7 +41,7 @@ func (v clusterLogs) Cluster(id.Partition) id.Cluster { return v.cluster }
 
 func (v clusterLogs) With(id.Partition) processing.Logs { return v }
 
-func (v clusterLogs) Name(t id.Topic) string { return v.ledger.userName(t) }
+func (v clusterLogs) Name(t id.Topic) string { return v.ledger.Topology.Names.BaseName(t) }
 
 func (v clusterLogs) Partitions(t id.Topic) (list []id.Partition) {
 	for _, pt := range v.ledger.Parts {

@@ -2,7 +2,6 @@ package ledger
 
 import (
 	"slices"
-	"strings"
 
 	"mirrorsim/checkers/internal/account"
 	"mirrorsim/checkers/internal/depend"
@@ -49,17 +48,11 @@ func (l *Ledger) app(client id.Node) *processing.App {
 	return nil
 }
 
-// userName returns the name under which clients use a topic. Topics with different ids can share it.
-func (l *Ledger) userName(t id.Topic) string {
-	name, _, _ := strings.Cut(l.Topology.Names.Topic(t), "#")
-	return name
-}
-
 // foldProcessor applies an event of the application's own client.
 func (l *Ledger) foldProcessor(app *processing.App, e *event.Event) {
 	switch x := typed.Unpack(e).(type) {
 	case typed.ProcessorAssigned:
-		app.Assign(x.Cluster, x.Partition, l.userName(x.Output), x.WholeTopic)
+		app.Assign(x.Cluster, x.Partition, l.Topology.Names.BaseName(x.Output), x.WholeTopic)
 		if earlier := l.seekGroup(app.Client, x.Partition).delivery.Earlier(); len(earlier) > 0 {
 			app.Begin(x.Partition, func() processing.Past { return processing.Past{Inputs: earlier, Processed: true} })
 		}
@@ -127,7 +120,7 @@ func (l *Ledger) overwrites(e *event.Event, app *processing.App, s processing.St
 func (l *Ledger) partsOf(app *processing.App, c id.Cluster, p id.Partition) (parts []*Part, ok bool) {
 	missing := slices.Clone(app.Outputs(p))
 	for _, pt := range l.Parts {
-		name := l.userName(pt.ID.Topic)
+		name := l.Topology.Names.BaseName(pt.ID.Topic)
 		if pt.In[c].Registered && (pt.ID == p || slices.Contains(app.Outputs(p), name)) {
 			parts = append(parts, pt)
 			missing = slices.DeleteFunc(missing, func(output string) bool { return output == name })

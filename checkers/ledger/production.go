@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"math"
 	"slices"
-	"strings"
 
 	"mirrorsim/checkers/internal/account"
 	"mirrorsim/checkers/internal/production"
@@ -170,12 +169,13 @@ func (l *Ledger) coveringPart(pt *Part) *Part {
 // namesakePart returns a partition of the topic that pt has replaced on an old source, or nil. Clients know a topic by its name, so
 // production stays where that topic has moved.
 func (l *Ledger) namesakePart(pt *Part) *Part {
-	name, _, recreated := strings.Cut(l.Topology.Names.Topics[pt.ID.Topic], "#")
+	name := l.Topology.Names.BaseName(pt.ID.Topic)
+	recreated := name != l.Topology.Names.Topic(pt.ID.Topic)
 	if !recreated {
 		return nil
 	}
 	for _, t := range slices.Backward(l.Topics) {
-		if other, _, _ := strings.Cut(l.Topology.Names.Topics[t.ID], "#"); other != name || t.failedOver == nil {
+		if l.Topology.Names.BaseName(t.ID) != name || t.failedOver == nil {
 			continue
 		}
 		namesake := l.Seek(*t.failedOver)

@@ -90,7 +90,7 @@ type LossReport struct {
 	// Unexplained is the committed records that are gone without a justified fate, including orphans. They violate loss-accounted.
 	Unexplained []LostRecord
 	Undeleted   []LostRecord // kept by a replica, because the tombstone that deleted the key expired before it was copied
-	Returned    []LostRecord // served again at some time after a successful DeleteRecords
+	Returned    []LostRecord // served again after a successful DeleteRecords, and not deleted again before anyone read them
 	// Unaborted and Uncommitted are the records whose ABORT or COMMIT marker expired before a replica copied it. On that replica their
 	// transaction is open, or has the opposite outcome.
 	Unaborted, Uncommitted []LostRecord
@@ -117,7 +117,7 @@ type LossReport struct {
 
 // Lossless reports whether the partition keeps the promise of no loss. Every record whose commit a producer was told of is readable
 // where production ends, or was superseded or deleted on purpose by the cluster then in production; and no group or consumer that had
-// begun to consume has moved past such a record without receiving it, unless an operator set its offset.
+// begun to consume has moved past such a record without receiving it, unless an operator set its offset past an existing record.
 //
 // A deletion is a loss if a mirror still had to copy the record, its tombstone or its COMMIT marker.
 func (r *LossReport) Lossless() bool {
@@ -173,7 +173,7 @@ func (a *audit) report() LossReport {
 	r.NotCopiedAgain = a.records(a.notCopiedAgain())
 	r.Turned, r.Hanging, r.Duplicates = a.turnedTransactions(), a.hangingTransactions(), a.duplicates()
 	r.Groups, r.Undeleted = a.groupReports(), a.undeleted()
-	r.Returned = distinct(a.records(x.returned.All()))
+	r.Returned = a.returned()
 	r.Unaborted, r.Uncommitted = a.unmarked(record.Abort), a.unmarked(record.Commit)
 	r.BothWritable = a.pt.sides.duration(a.Now)
 	return r

@@ -38,6 +38,9 @@ type Losses struct {
 	orphans     LossList // see Orphans
 	returned    LossList // deleted by a successful DeleteRecords, and served again
 	turned      []turned // by stops, in order; copied before it is changed
+
+	deletedAgain LossList // of returned: a successful DeleteRecords has covered them since they last returned
+	returnedRead LossList // what consumers have received at the offsets of returned
 }
 
 // Judged reports whether there is a loss to account for: a stop was completed, the active cluster became a mirror, or records

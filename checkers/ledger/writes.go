@@ -290,7 +290,7 @@ func (k bookkeeper) forget(low int64) {
 // isProcessed reports whether a processor reads or writes the topic.
 func (k bookkeeper) isProcessed() bool {
 	topic := k.pt.ID.Topic
-	return slices.ContainsFunc(k.apps, func(app processing.App) bool { return app.Uses(topic, k.userName(topic)) })
+	return slices.ContainsFunc(k.apps, func(app processing.App) bool { return app.Uses(topic, k.Topology.Names.BaseName(topic)) })
 }
 
 // skipped reports whether a group has skipped w.

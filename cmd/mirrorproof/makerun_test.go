@@ -51,7 +51,7 @@ func TestMakeRunFailsWithoutEachCoreRule(t *testing.T) {
 	if lines := bytes.Count(passed, []byte("\n")); lines > makeRunLines {
 		t.Errorf("make run prints %d lines, want at most %d:\n%s", lines, makeRunLines, passed)
 	}
-	violated := regexp.MustCompile(`(?m)^(NEW: )?VIOLATED (?s:.*)^exit status 1$`)
+	violated := regexp.MustCompile(`(?m)^(NEW: |\S+:\d+: )?VIOLATED (?s:.*)^exit status 1$`)
 	t.Run("passing sweep", func(t *testing.T) {
 		sweep := string(passingSweep.Find(passed))
 		if out, err := shell(sweep+" --no-shrink", "no-lme-truncation"); err == nil || !violated.Match(out) {

@@ -2,6 +2,7 @@ package main
 
 import (
 	"regexp"
+	"strings"
 	"testing"
 )
 
@@ -11,7 +12,7 @@ var acceptingLine = regexp.MustCompile("(?:accept it with a final|accept that wi
 func withAcceptingLines(t *testing.T, runbook string) string {
 	t.Helper()
 	code, _, diag := command("run", "--strict", runbookFile(t, runbook))
-	lines := acceptingLine.FindAllStringSubmatch(diag, -1)
+	lines := acceptingLine.FindAllStringSubmatch(strings.Join(strings.Fields(diag), " "), -1)
 	if code != 4 || len(lines) == 0 {
 		t.Fatalf("exit %d, and want a warning that names a line:\n%s", code, diag)
 	}
@@ -145,7 +146,7 @@ func TestVariantsOfAcceptanceRunbooks(t *testing.T) {
 	sweeps(t)
 	const diskError, drillWrite = "fault disk-error west0 west/orders-0\n", "produce app east/orders-0 2\n"
 	const allowance, restart = " except discarded west/orders<=9", "start orders in to-west\nuntil same-log east/orders west/orders\n"
-	blamesDiskError := rightResult{exit: 1, want: "the loss is caused by line 17 .`fault disk-error"}
+	blamesDiskError := rightResult{exit: 1, want: "Caused by line 17 .`fault disk-error"}
 	for name, c := range map[string]struct {
 		runbook string
 		edits   []string
@@ -158,27 +159,27 @@ func TestVariantsOfAcceptanceRunbooks(t *testing.T) {
 		"a fault on a follower": {"same-log-already-there",
 			[]string{diskError, diskError + "fault disk-full west2 for 1s\n"}, blamesDiskError},
 		"a crash on the other cluster": {"keep-acks-one-blames-disk-error",
-			[]string{"acks=1\n", "acks=1\nfault crash west2 for 5s\n"}, rightResult{exit: 1, want: "caused by line 20 .`fault disk-error"}},
+			[]string{"acks=1\n", "acks=1\nfault crash west2 for 5s\n"}, rightResult{exit: 1, want: "Caused by line 20 .`fault disk-error"}},
 		"a drill before the removal": {"retention-override-removed",
 			[]string{"=1000\nwait 10m\n", "=1000\nwait 10m\nstop orders in m\nuntil writable west/orders\nstart orders in m\n"},
 			rightResult{exit: 1, want: "no sync copies the removal", unwanted: "`wait 2m`"}},
 		"the source commits after the start": {"busy-drill-with-allowance",
 			[]string{allowance, "", "client app", "client tx transactional on east\nclient app",
 				drillWrite + restart, "produce tx east/orders-0 20\n" + restart + "commit tx\n"},
-			rightResult{exit: 1, want: truncates(9, "west", 20, "east") + ".* " + westToEast}},
+			rightResult{command: withAllAdvice, exit: 1, want: truncates(9, "west", 20, "east") + ".* " + westToEast}},
 		"the source aborts after the start": {"busy-drill-with-allowance",
 			[]string{allowance, "", "client app", "client tx transactional on east\nclient app",
 				drillWrite + restart, "produce tx east/orders-0 20\n" + restart + "abort tx\n"},
-			rightResult{exit: 1, want: truncates(9, "west", 0, "east") + ".* " + westToEast}},
+			rightResult{command: withAllAdvice, exit: 1, want: truncates(9, "west", 0, "east") + ".* " + westToEast}},
 		"the source cannot be a copy": {"busy-drill-with-allowance",
 			[]string{allowance, "", "east brokers=1", "east brokers=1 unmodified"}, rightResult{exit: 1, unwanted: anyReversal}},
 		"a drill on a third cluster": {"busy-drill-with-production-line",
 			[]string{"topic orders", "cluster north brokers=1\ntopic orders",
 				"\n\nstart", "\nmirror far from east to north\nstart orders in far\nstart",
 				drillWrite, drillWrite + "stop orders in far\nuntil writable north/orders\nstart orders in far\n"},
-			rightResult{exit: 1, want: truncates(9, "west", 2, "east"), unwanted: anyReversal}},
+			rightResult{command: withAllAdvice, exit: 1, want: truncates(9, "west", 2, "east"), unwanted: anyReversal}},
 		"a late write before a failback": {"production-line-decides-direction", []string{"production orders on east\n", ""},
-			rightResult{exit: 1, want: "Move this producer.* the direction of line \\d+ .* truncates 30 on east, " +
+			rightResult{command: withAllAdvice, exit: 1, want: "move this producer.* the direction of line \\d+ .* truncates 30 on east, " +
 				".* would truncate 40 on west. If that stop was only a drill, and an affected topic's " + eastToWest}},
 		"a live leader that cannot load its state": {"healthy-leader-hides-outage",
 			[]string{"crash west2", "crash west0", "=west0", "=west2"},

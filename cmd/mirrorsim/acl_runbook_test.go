@@ -47,7 +47,7 @@ expect no-loss
 		{"the stopped mirror is deleted", absent + "delete out\n" + grant + failback + "expect copied-again east/orders=3\n", 0, "holds: "},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			wantText(t, "scenarios verify --strict --seeds 5 "+runbookFile(t, c.runbook), c.exit, "", c.want)
+			wantText(t, "scenarios verify --strict --verbose --seeds 5 "+runbookFile(t, c.runbook), c.exit, "", c.want)
 		})
 	}
 }
@@ -58,7 +58,7 @@ func TestTheShippedSwitchKeepsAnACL(t *testing.T) {
 		acl      = "topic:orders alice read"
 		start    = "start orders in to-west\n"
 		promoted = "until writable west/*\n"
-		verify   = "scenarios verify --strict --seeds 10"
+		verify   = "scenarios verify --strict --verbose --seeds 10"
 	)
 	shipped := strings.NewReplacer(
 		start, start+"acl add "+acl+" on east\n",

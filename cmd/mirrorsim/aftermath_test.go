@@ -8,7 +8,7 @@ const aftermathInputs = "aftermath/"
 func TestAnInitialOffsetExpires(t *testing.T) {
 	const name = "initial-offset-expires"
 	checkEachVariant(t, aftermathInputs, map[string]runbookVariant{
-		"after its retention":  {name, nil, rightResult{exit: 1, want: `UNMET .* g 3 0 .* expired`}},
+		"after its retention":  {name, nil, rightResult{exit: 1, want: `Skipped by group g: 3 records .* expired .* was not met`}},
 		"within its retention": {name, []string{"wait 20d", "wait 6d"}, rightResult{want: " g 0 0 "}},
 	})
 }
@@ -20,12 +20,14 @@ func TestAWipeChangesNoFateThatAFailoverHasDecided(t *testing.T) {
 		wipe  = "fault empty-disk east0 for 5s\nfault empty-disk east1 for 5s\n"
 	)
 	faulted := func(records string) rightResult {
-		return rightResult{exit: 1, want: "UNMET [^:]*: expect no-loss [^:]*: " + records + ` \([^)]*\) removed by an unclean election`}
+		return rightResult{exit: 1, want: "`expect no-loss[^`]*` is not met: " + records + ` \([^)]*\) removed by an unclean election`,
+			command: "run --strict --verbose"}
 	}
 	onSource := faulted("3 records of east/orders-0")
 	checkEachVariant(t, aftermathInputs, map[string]runbookVariant{
-		"the old source":       {name, nil, rightResult{want: "Not mirrored before the failover: 3 records"}},
-		"beyond the allowance": {name, []string{"<=3", "<=2"}, rightResult{exit: 1, want: "3 records are more than"}},
+		"the old source": {name, nil, rightResult{want: "Not mirrored before the failover: 3 records"}},
+		"beyond the allowance": {name, []string{"<=3", "<=2"},
+			rightResult{command: withAllAdvice, exit: 1, want: "3 records are more than"}},
 
 		"the promoted cluster": {name, []string{"east0", "west0", "east1", "west1"}, faulted("8 records of west/orders-0")},
 		"both clusters": {name, []string{wipe, wipe + "wait 2m\nfault empty-disk west0 for 5s\nfault empty-disk west1 for 5s\n"},

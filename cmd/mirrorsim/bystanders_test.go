@@ -35,11 +35,11 @@ func TestNoBystanderIsBlamed(t *testing.T) {
 		"member-blamed-for-retention": {exit: 1, want: "was outside the log.* " + useEarliest, unwanted: "this member"},
 
 		"wave-outage-loses-its-remedy": earlierStop,
-		"ended-drill-blamed": {command: withWarnings, exit: 1,
+		"ended-drill-blamed": {command: withAllAdvice, exit: 1,
 			want: "Caused by line [0-9]+ .`fault crash east`.* " + endItIfItStays, unwanted: "did not fail over"},
 
 		"refused-stop-hides-backwards-start": {exit: 1, want: backwardStart, unwanted: "failed with"},
-		"refused-stop-hides-stray-producer":  {exit: 1, want: lateWrite + ".* Move this producer", unwanted: "failed with"},
+		"refused-stop-hides-stray-producer":  {exit: 1, want: lateWrite + ".* move this producer", unwanted: "failed with"},
 
 		"consumer-crash-blamed": {exit: 1, want: "Caused by line [0-9]+ .`fault empty-disk east[01] "},
 	})
@@ -146,7 +146,9 @@ func TestAStopMissesATopicOnlyDuringItsOutage(t *testing.T) {
 func TestAnUnexpectedRefusalHidesNoTruncation(t *testing.T) {
 	checkEachVariant(t, bystanderInputs, map[string]runbookVariant{
 		"a start truncates the write": {"refused-stop-hides-backwards-start", []string{expectedError, ""},
-			rightResult{exit: 1, want: backwardStart + ".* .`stop orders in back`. had failed with"}},
+			rightResult{command: withAllAdvice, exit: 1, want: backwardStart + ".* .`stop orders in back`. had failed with"}},
+		"the default report names the truncation": {"refused-stop-hides-backwards-start", []string{expectedError, ""},
+			rightResult{exit: 1, want: "was refused .*: Discarded at failback: 20 records"}},
 		"the write stays": {"refused-stop-hides-stray-producer", []string{expectedError, ""},
 			rightResult{exit: 1, want: "Caused by line [0-9]+ .`stop orders in back`.: it failed with"}},
 	})

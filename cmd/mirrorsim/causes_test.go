@@ -1,6 +1,10 @@
 package main
 
-import "testing"
+import (
+	"cmp"
+	"strings"
+	"testing"
+)
 
 // causeInputs is the directory of resultInputs with the runbooks whose cause is easily mistaken for another.
 const causeInputs = "causes/"
@@ -15,8 +19,9 @@ func TestCausesAgreeWithTheRun(t *testing.T) {
 	sweeps(t)
 	results := map[string]rightResult{
 		"skipped-called-lost": {exit: 1, want: "group g has skipped records of orders-0, which may be why", unwanted: "lost records"},
-		"not-expired":         {exit: 1, want: "neither that record nor a newer one of the key", unwanted: "tombstone|delete.retention"},
-		"which-step":          {exit: 1, want: "Add `wait 2m` before line 18", unwanted: "before this step|leave"},
+		"not-expired": {command: withAllAdvice, exit: 1,
+			want: "neither that record nor a newer one of the key", unwanted: "tombstone|delete.retention"},
+		"which-step": {exit: 1, want: "Add `wait 2m` before line 18", unwanted: "before this step|leave"},
 
 		"group-returns-to-the-old-source": {exit: 4, want: "leaves g on east .* will miss any further records", unwanted: "never gets"},
 
@@ -30,7 +35,7 @@ func TestCausesAgreeWithTheRun(t *testing.T) {
 	}
 	checkEachRunbook(t, causeInputs, results)
 	for name, right := range results {
-		right.command = "scenarios verify --strict --seeds 3"
+		right.command = "scenarios verify --seeds 3 " + strings.TrimPrefix(cmp.Or(right.command, "run --strict"), "run ")
 		results[name] = right
 	}
 	t.Run("with seeds", func(t *testing.T) { checkEachRunbook(t, causeInputs, results) })
@@ -87,7 +92,7 @@ func TestCausesFollowTheFacts(t *testing.T) {
 		"a synced offset expires": {"which-step", []string{"stop t", "wait 2m\nstop t", "produce q", "wait 8d\nproduce q"},
 			rightResult{exit: 1, want: "Shorten line 21, or raise offsets.retention.minutes"}},
 		"the producer stays": {"producer-moved-as-advised", []string{"pe west", "pe east"},
-			rightResult{exit: 1, want: "Move this producer: write to west with a client that is declared on west"}},
+			rightResult{exit: 1, want: "move this producer: write to west with a client that is declared on west"}},
 		"the group is synced": {"shadow-application", []string{" exclude-groups=app", ""},
 			rightResult{exit: 1, want: "No result .* east/sums and west/sums are separate topics", unwanted: "promote inputs"}},
 

@@ -51,14 +51,14 @@ func TestATransactionTimesOutFromItsStart(t *testing.T) {
 
 func TestAStoppedProcessorLeavesItsGroupAfterItsSession(t *testing.T) {
 	const name = "stopped-processor-stays-a-member"
-	wantText(t, clientRunbook(t, name), 4, "VIOLATED|UNMET", "stopped with READ_ONLY_TOPIC", "0 failed")
+	wantText(t, clientRunbook(t, name), 4, "VIOLATED|is not met|w(as|ere) not met", "stopped with READ_ONLY_TOPIC", "0 failed")
 
 	const rest = "wait 1h\nleave billing\n"
 	reset := func(wait, code string) string {
 		return "wait " + wait + "\nreset-offset billing west/orders-0 to=10\nexpect error last=" + code + "\n" + rest
 	}
-	wantText(t, clientRunbook(t, name, rest, reset("30s", "UNKNOWN_MEMBER_ID")), 4, "VIOLATED|UNMET", "0 failed")
-	wantText(t, clientRunbook(t, name, rest, reset("50s", "NONE")), 4, "VIOLATED|UNMET", "0 failed")
+	wantText(t, clientRunbook(t, name, rest, reset("30s", "UNKNOWN_MEMBER_ID")), 4, "VIOLATED|is not met|w(as|ere) not met", "0 failed")
+	wantText(t, clientRunbook(t, name, rest, reset("50s", "NONE")), 4, "VIOLATED|is not met|w(as|ere) not met", "0 failed")
 }
 
 func TestAResetAfterStreamsHasClosedIsAWarning(t *testing.T) {

@@ -16,18 +16,21 @@ const (
 const restartAdvice = "if you mean to fail over to west and the real clients are on east, add `start .*`until same-log .*" + costOfAStart
 
 var conditionResults = map[string]rightResult{
-	"clients-return-first":         {exit: 1, want: westToEast + ". If those clients are to move to east, close them first"},
-	"drill-with-two-topics":        {exit: 1, want: truncates(101, "west", 50, "east") + ".* " + westToEast},
-	"failback-backwards-after-lag": {exit: 1, want: truncates(5, "west", 12, "east") + ".* " + westToEast, unwanted: sameLineHint},
-	"topics-on-both-clusters": {exit: 1,
+	"clients-return-first": {command: withAllAdvice, exit: 1,
+		want: westToEast + ". If those clients are to move to east, close them first"},
+	"drill-with-two-topics": {command: withAllAdvice, exit: 1,
+		want: truncates(101, "west", 50, "east") + ".* " + westToEast},
+	"failback-backwards-after-lag": {command: withAllAdvice, exit: 1,
+		want: truncates(5, "west", 12, "east") + ".* " + westToEast, unwanted: sameLineHint},
+	"topics-on-both-clusters": {command: withAllAdvice, exit: 1,
 		want: "5 records of west/orders, missing from east .* Both counts are totals for 2 topics.* " + westToEast},
 
 	"delete-records-repeated":         {exit: 4, want: "again with `delete-records west/orders-0 before=10` .* or delete new records"},
-	"mirror-forgotten-after-failback": {exit: 1, want: "mirrorsim: line 27: pay is already STOPPED.* " + restartAdvice},
+	"mirror-forgotten-after-failback": {exit: 1, want: "scn:27: .*pay is already STOPPED.* " + restartAdvice},
 	"processor-on-the-standby":        {exit: 4, want: "if production is to move there, promote its output topics"},
 	"production-without-a-stop":       {exit: 4, want: "`until same-log`, a `stop` of the topic.* " + costOfAStop},
 	"stop-a-paused-mirror":            {exit: 4, want: "paused on west, 20 behind .* orders is PAUSED .*; end the fault", unwanted: "stop a"},
-	"stop-the-rest":                   {exit: 1, want: "mirrorsim: line 20: sales is already STOPPED.* clients are on new, leave sales out"},
+	"stop-the-rest":                   {exit: 1, want: "scn:20: .*sales is already STOPPED.* clients are on new, leave sales out"},
 
 	"election-on-the-promoted-cluster": {exit: 1, want: "Caused by line 23" + leftWest},
 	"failback-without-its-lme":         {exit: 0, want: recopied + "20 records of east/orders No record was lost"},
@@ -37,8 +40,8 @@ var conditionResults = map[string]rightResult{
 
 	"failover-after-a-drill-is-read-only": {exit: 4, want: "west/orders-1 takes no writes"},
 	"leader-dies-during-the-stop":         {exit: 4, want: "west/orders-1 takes no writes"},
-	"harmless-reassignment":               {exit: 1, want: `the loss is caused by line \d+ ..fault shutdown`},
-	"harmless-restart":                    {exit: 1, want: `the loss is caused by line \d+ ..fault [^)]*empty`},
+	"harmless-reassignment":               {exit: 1, want: `Caused by line \d+ ..fault shutdown`},
+	"harmless-restart":                    {exit: 1, want: `Caused by line \d+ ..fault [^)]*empty`},
 }
 
 func TestRemediesStateTheirConditionOrCost(t *testing.T) {
@@ -117,7 +120,8 @@ func TestVariantsOfConditionRunbooks(t *testing.T) {
 			rightResult{exit: 1, want: "If the production of its outputs is to move there, promote them"}},
 		"the end of a drill has a cost": {"stop-the-rest",
 			[]string{"stop * in move\nuntil writable new/*", "produce old-app old/sales-0 2"},
-			rightResult{exit: 1, want: "only a drill, start its mirror again, which discards what was written only to new"}},
+			rightResult{command: withAllAdvice, exit: 1,
+				want: "only a drill, start its mirror again, which discards what was written only to new"}},
 		"a finished stop": {"stop-never-finishes",
 			[]string{"fault crash west1\nfault crash west2\n", "", end, "production * on east\n" + end},
 			rightResult{want: "orders east 0 .* stopped on west, 0 behind"}},

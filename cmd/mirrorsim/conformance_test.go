@@ -8,16 +8,21 @@ import (
 	"mirrorsim/scenarios/catalogue"
 )
 
+// The quick tests run the built-in cases under start-stop, and the long tests under every revision.
 func TestEveryRevisionPassesWithAllowKnown(t *testing.T) {
-	sweeps(t)
 	for _, revision := range protocol.Revisions() {
-		code, out, diag := command("scenarios", "verify", "--allow-known", "--protocol", revision.Name)
-		if code != 0 || !strings.Contains(lastLineOf(out), "0 with new failures") {
-			t.Errorf("under %s: exit status %d\n%s%s", revision.Name, code, out, diag)
-		}
-		if strings.Count(out, "\n") > 7 || strings.Contains(out, "warning") {
-			t.Errorf("under %s, want only the summary:\n%s", revision.Name, out)
-		}
+		t.Run(revision.Name, func(t *testing.T) {
+			if revision.Name != "start-stop" {
+				sweeps(t)
+			}
+			code, out, diag := command("scenarios", "verify", "--allow-known", "--protocol", revision.Name)
+			if code != 0 || !strings.Contains(lastLineOf(out), "0 with new failures") {
+				t.Errorf("exit status %d\n%s%s", code, out, diag)
+			}
+			if strings.Count(out, "\n") > 7 || strings.Contains(out, "warning") {
+				t.Errorf("want only the summary:\n%s", out)
+			}
+		})
 	}
 }
 
@@ -52,7 +57,7 @@ func TestVerifyUnderARevision(t *testing.T) {
 	sweeps(t)
 	wantOutput(t, "scenarios verify F1 K3 --protocol hardened --strict", 0)
 	wantOutput(t, "scenarios verify F1 K3 --protocol aligned", 1,
-		"finding: cut-into-a-gap: Failback of a compacted topic loses keys", "violated: 1 of 3 runs failed; 1 of them show a known flaw")
+		"known flaw cut-into-a-gap: ", "violated: 1 of 3 runs failed; 1 of them show a known flaw")
 	wantOutput(t, "scenarios verify K3 --protocol aligned --json", 1, `"findings":[{"name":"cut-into-a-gap"`)
 	wantOutput(t, "scenarios verify T4 --set producer-ids=keep", 1, "violated: ")
 }

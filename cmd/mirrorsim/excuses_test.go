@@ -14,7 +14,9 @@ const excuseInputs = "excuses/"
 const loopWarning = `warning: "t" accepts no writes .* the mirrors form a loop`
 
 func TestAnUnrelatedFaultExcusesNothing(t *testing.T) {
-	violates := func(property string) rightResult { return rightResult{exit: 1, want: "VIOLATED " + property} }
+	violates := func(property string) rightResult {
+		return rightResult{command: withAllAdvice, exit: 1, want: "VIOLATED " + property}
+	}
 	acquits := func(broker string) rightResult {
 		return rightResult{exit: 1, want: "the fault of " + broker + " was not the cause", unwanted: "KNOWN LIMITATION|without which"}
 	}

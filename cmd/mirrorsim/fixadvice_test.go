@@ -9,18 +9,18 @@ func TestAnOptionThatOnlyShiftsTheTimingIsNotNamed(t *testing.T) {
 	const file, luck = "testdata/advice/race-blamed-on-the-protocol.scn", "alignment-wait=source-then-isr-or-all"
 	wantText(t, "run --seed 2 --set "+luck+" "+file, 0, "")
 	for _, line := range []string{"run --seed 2", "run --seed 2 --allow-known", "scenarios verify --seeds 3", "explain --seed 2"} {
-		wantText(t, line+" "+file, 1, "--set|alignment-wait|same fix", "the loss is caused by line 16 .`stop orders in m`.")
+		wantText(t, line+" "+file, 1, "--set|alignment-wait|same fix", "(Caused|the loss is caused) by line 16 .`stop orders in m`.")
 	}
 }
 
 func TestOnlyTheFixOfTheFindingBesideARaceIsNamed(t *testing.T) {
-	wantText(t, "run --seed 13 testdata/advice/race-beside-a-finding.scn", 1, "passes only|--set .* --set",
-		`--set stop-from=any removes the violation of failover-available, but no known flaw .* \(line 20: expect reads billing=2\)`)
+	wantText(t, "run --seed 13 testdata/advice/race-beside-a-finding.scn", 1, "passes only|--set \\S+ --set",
+		`line 20 was not met.* --set stop-from=any removes the violation of failover-available`)
 }
 
 func TestAMissingWaitIsNamedInsteadOfAFix(t *testing.T) {
 	const file, stop, wait = "testdata/advice/fix-instead-of-until.scn", "stop orders in to-east\n", "until state east/orders=MIRRORING"
-	const advice = "line 21: `stop orders in to-east` came too early, so add `" + wait +
+	const advice = "(line |scn:)21: .*`stop orders in to-east` came too early, so add `" + wait +
 		"` and `until same-log west/orders east/orders` before it. With that, the run passes"
 	for _, line := range []string{"run", "scenarios verify", "scenarios verify --allow-known", "explain"} {
 		wantText(t, line+" "+file, 1, "stop-from", advice)
@@ -33,19 +33,19 @@ func TestAMissingWaitIsNamedInsteadOfAFix(t *testing.T) {
 // The stop is refused between two retries, so no property is violated. A wait for MIRRORING would only win a race with the next failure.
 func TestAFailoverFromADeadSourceKeepsItsAdvice(t *testing.T) {
 	const file = "../../scenarios/explain/testdata/refused-stop.scn"
-	wantText(t, "run --protocol aligned "+file, 1, "VIOLATED|too early", "passes only with a fix: --set stop-from=any$")
+	wantText(t, "run --protocol aligned "+file, 1, "VIOLATED|too early", "passes only with a fix: --set stop-from=any Workaround")
 
 	const retrying = "until state B/t=MIRRORING\nfault crash A\nuntil attempts B/t-0=4\npause t in m\nuntil state B/t=PAUSED within 5s\n"
 	head, _, _ := strings.Cut(smallRunbook, "stop t in m")
 	wantText(t, "run --set stop-from=any "+runbookFile(t, head+"fault crash A\nwait 2h\nstop t in m\nuntil writable B/t\n"), 1, "",
-		"passes only with a fix: --set failed-stop=at-once$")
-	wantText(t, "run "+runbookFile(t, head+retrying), 1, "too early", "check the step that was refused")
+		"passes only with a fix: --set failed-stop=at-once Workaround")
+	wantText(t, "run "+runbookFile(t, head+retrying), 1, "too early", "^\\S+scn:14: `pause t in m` was refused")
 }
 
 // The topic is stopped, so no wait would let the pause succeed.
 func TestAWaitThatDoesNotHelpIsNotNamed(t *testing.T) {
 	file := runbookFile(t, smallRunbook+"pause t in m\nuntil state B/t=PAUSED within 5s\n")
-	wantText(t, "run "+file, 1, "too early|--set", `check the step that was refused with \w+ first \(line 13: pause t in m\)`)
+	wantText(t, "run "+file, 1, "too early|--set", "^\\S+scn:13: `pause t in m` was refused")
 }
 
 // The run needs the option, but does not show the mechanism of a finding that it fixes.

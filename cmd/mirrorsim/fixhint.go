@@ -27,33 +27,34 @@ func (x *source) hintPhase(ctx context.Context, diag io.Writer, r *runner.Result
 	}
 }
 
-// hintFix names the next step for a written scenario, if it had a false expectation or an unfinished step. Any workaround comes
-// first, because the advice may end with flags that are to be copied.
-func (x *source) hintFix(ctx context.Context, diag io.Writer, r *runner.Result) {
+// diagnose returns what further runs show about a failed run of a written scenario, or nil. The verdict stands without that.
+func (x *source) diagnose(ctx context.Context, diag io.Writer, r *runner.Result) *explain.Verdict {
 	switch {
-	case x.made || len(r.Failures) == 0 || x.design.Config.Leader != nil:
+	case x.known != nil:
+		return x.known.judged
+	case x.design.Config.Leader != nil:
+		return nil
 	case r.Events > maxHintEvents:
 		fmt.Fprintf(diag, "mirrorsim: this run has too many events (%d) to try the fixes; mirrorsim scenarios verify does that\n", r.Events)
-	default:
-		if r.Events > slowHintEvents {
-			fmt.Fprintln(diag, "mirrorsim: repeating the run to look for a known flaw or a missing step; press Ctrl-C to skip that")
-		}
-		if v, err := explain.Diagnose(ctx, x.scenario, x.design, x.options, r); err == nil { // the verdict stands without a hint
-			x.workarounds.print(diag, explain.Workarounds(x.design, v))
-			fmt.Fprintln(diag, "mirrorsim:", v.Advice)
-		}
+		return nil
 	}
+	if isTerminal(diag) && r.Events > slowHintEvents {
+		fmt.Fprintln(diag, "mirrorsim: repeating the run to look for a known flaw or a missing step; press Ctrl-C to skip that")
+	}
+	v, err := explain.Diagnose(ctx, x.scenario, x.design, x.options, r)
+	if err != nil {
+		return nil
+	}
+	return v
 }
 
-// hintWorkarounds prints the workarounds of the findings that the warnings of a run, or its verdict under --allow-known, have blamed.
-func (x *source) hintWorkarounds(diag io.Writer, r *runner.Result) {
-	if x.known != nil && x.known.code == 0 {
-		return
-	}
-	if x.known != nil {
-		x.workarounds.print(diag, x.known.workarounds)
-	}
-	if !r.Violated() { // the warnings of any other run are not printed
-		x.workarounds.print(diag, explain.Workarounds(x.design, r.Warnings...))
-	}
+// isRunbook reports whether the scenario is a file that tests its own steps, and not a finding or a leader.
+func (x *source) isRunbook() bool {
+	return !x.made && isFile(x.name) && x.scenario.Finding == nil && x.design.Config.Leader == nil
+}
+
+// hasProblems reports whether the report of r begins with its problems. Any other failed run is a violation, whose events matter most.
+func (x *source) hasProblems(r *runner.Result) bool {
+	accepted := x.known != nil && x.known.code != 1
+	return !x.made && !accepted && (len(r.Failures) > 0 || r.Violated() && x.isRunbook())
 }

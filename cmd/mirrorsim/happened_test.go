@@ -29,7 +29,7 @@ func TestAReportStatesOnlyWhatHappened(t *testing.T) {
 		"group-rewound-before-the-stop": {exit: 1, want: rewound},
 		"passes-with-a-warning":         {exit: 1, want: "a warning remains .line [0-9]+: consume g east/orders", unwanted: "run passes"},
 		"missing-until-contradiction": {command: "scenarios verify --strict --seeds 5", exit: 1,
-			want: "no step can avoid this loss", unwanted: "missing `until`"},
+			want: "no step can avoid that", unwanted: "missing `until`"},
 
 		"shrink-cites-wrong-line":  {command: "shrink --runs 300", want: "This minimized run: .* pause orders", unwanted: "line [0-9]"},
 		"shrink-keeps-a-bystander": {command: "shrink --runs 300", want: "cluster west", unwanted: "north"},
@@ -50,7 +50,7 @@ func TestOnlyAStepWithAnEffectIsBlamed(t *testing.T) {
 		"the start times out":     {name, []string{start, create + "fault crash east\n" + start}, blamesWrite},
 		"only its retry is refused": {name,
 			[]string{start, create + "fault drop east-admin api=MirrorTopicsResponse\n" + start + aligned},
-			rightResult{command: withWarnings, exit: 1, want: startTruncated + ".* took effect, but its response was lost"}},
+			rightResult{command: withAllAdvice, exit: 1, want: startTruncated + ".* took effect, but its response was lost"}},
 		"only its second turn is refused": {name, []string{start, create + "repeat 2\n" + start + aligned + "end\n"},
 			rightResult{command: withWarnings, exit: 1, want: startTruncated + ".* was refused"}},
 		"the failback's stop follows the write": {"failback-without-start",

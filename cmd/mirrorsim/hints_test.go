@@ -10,7 +10,7 @@ const hintInputs = "hints/"
 
 const (
 	anyLossHint = "has lost records, which may be why"
-	lossHint    = "mirrorsim: orders-eu-0 " + anyLossHint
+	lossHint    = "orders-eu-0 " + anyLossHint
 	deleteAgain = "delete-records west/orders-0 before=6"
 )
 
@@ -18,7 +18,7 @@ func TestHintsNameTheRightPartitionAndOffset(t *testing.T) {
 	sweeps(t)
 	checkEachRunbook(t, hintInputs, map[string]rightResult{
 		"deletion-above-the-failover-offset": {exit: 4, want: "offsets 0-5\" came back .* again with `" + deleteAgain + "`"},
-		"hint-names-another-topic":           {exit: 1, want: "UNFINISHED STEP .* until read shipping=25", unwanted: anyLossHint},
+		"hint-names-another-topic":           {exit: 1, want: "`until read shipping=25` timed out", unwanted: anyLossHint},
 		"loss-in-one-partition":              {exit: 1, want: lossHint},
 	})
 }
@@ -36,17 +36,22 @@ func TestTheAdvisedDeletionKeepsNewRecords(t *testing.T) {
 	for name, c := range map[string]struct {
 		steps string
 		reads int
+		warns bool // the old records are still there
 	}{
-		"before the new records":               {advised + write, 5},
-		"after the new records":                {write + advised, 5},
-		"the original offset is refused":       {original + "expect error last=OFFSET_OUT_OF_RANGE\n" + write, 11},
-		"the original offset deletes new ones": {write + original, 2},
+		"before the new records":               {advised + write, 5, false},
+		"after the new records":                {write + advised, 5, false},
+		"the original offset is refused":       {original + "expect error last=OFFSET_OUT_OF_RANGE\n" + write, 11, true},
+		"the original offset deletes new ones": {write + original, 2, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			count := fmt.Sprintf("consume c west/orders-0\nwait 5s\nexpect reads c=%d\n", c.reads)
 			runbook := variantOf(t, hintInputs+"deletion-above-the-failover-offset",
 				mirror, mirror+"client c consumer on west\n", promoted, promoted+c.steps+count)
-			rightResult{command: "run", want: "again with `" + deleteAgain + "`"}.check(t, runbook)
+			right := rightResult{command: "run", unwanted: "again with `" + deleteAgain + "`"}
+			if c.warns {
+				right.want, right.unwanted = right.unwanted, ""
+			}
+			right.check(t, runbook)
 		})
 	}
 }
@@ -55,7 +60,7 @@ func TestTheLossHintNamesOnlyAnAwaitedPartition(t *testing.T) {
 	sweeps(t)
 	const steps = "consume g west/orders-eu\nuntil read g=5 within 1m"
 	hinted := rightResult{exit: 1, want: lossHint}
-	silent := rightResult{exit: 1, want: "UNFINISHED STEP", unwanted: anyLossHint}
+	silent := rightResult{exit: 1, want: "timed out", unwanted: anyLossHint}
 	for name, c := range map[string]struct {
 		steps string
 		right rightResult

@@ -27,10 +27,10 @@ func TestCausesAndAdviceRestOnFacts(t *testing.T) {
 		"migration-omits-an-idle-topic": {command: withWarnings + " --strict", exit: 4, want: stopOmitsAudit},
 
 		"resume-advice-blocks-failover": {exit: 1, want: catchUpOrResume},
-		"rollback-advice-ends-early": {exit: 1,
+		"rollback-advice-ends-early": {command: withAllAdvice, exit: 1,
 			want: "from ams to fra instead. If those clients are to move to fra, .* `until same-log` .* offset sync, `stop` the topic"},
 
-		"deleted-topic-blocks-the-stop": {command: withWarnings, exit: 1, want: "ends FAILED.* was refused .*" + leaveOutRetired},
+		"deleted-topic-blocks-the-stop": {command: withAllAdvice, exit: 1, want: "was refused .*" + leaveOutRetired + ".* ends FAILED"},
 	})
 }
 

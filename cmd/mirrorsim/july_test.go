@@ -31,14 +31,16 @@ const (
 func TestRunbooksThatFailOnTheJulyBuild(t *testing.T) {
 	sweeps(t)
 	checkEachRunbook(t, julyInputs, map[string]rightResult{
-		"pattern-stop-in-failed":   {exit: 4, want: stoppedInFailed},
-		"dead-source-by-pattern":   {exit: 4, want: stoppedInFailed + ".* workaround for .* " + numberedSteps + ".* " + keepExclusion},
+		"pattern-stop-in-failed": {exit: 4, want: stoppedInFailed},
+		"dead-source-by-pattern": {command: withAllAdvice, exit: 4,
+			want: stoppedInFailed + ".* workaround for .* " + numberedSteps + ".* " + keepExclusion},
 		"paused-stop-by-name":      {want: pausedNote + `west/orders\. .* can report success, .* finding failover-with-dead-source has`},
 		"delete-mirror-then-write": {want: deletedNote + `west/orders\. On the July .* read-only`},
 
-		"stop-seconds-after-the-crash": {exit: 4, want: raceWarning + ".* workaround for .* by topic name", unwanted: stopNote},
-		"stop-during-a-retry":          {exit: 4, want: raceWarning, unwanted: stopNote},
-		"stop-by-the-starts-pattern":   {want: pausedNote, unwanted: "succeeded only"},
+		"stop-seconds-after-the-crash": {command: withAllAdvice, exit: 4,
+			want: raceWarning + ".* workaround for .* by topic name", unwanted: stopNote},
+		"stop-during-a-retry":        {exit: 4, want: raceWarning, unwanted: stopNote},
+		"stop-by-the-starts-pattern": {want: pausedNote, unwanted: "succeeded only"},
 
 		"crash-pause-stop":      {exit: 4, want: latePauseWarning},
 		"failover-by-exclusion": {exit: 4, want: exclusionWarning},
@@ -46,11 +48,13 @@ func TestRunbooksThatFailOnTheJulyBuild(t *testing.T) {
 		"restart-after-failover": {want: isrNote("west2")},
 		"clearing-the-exclusion": {want: liftedNote},
 
-		"tiering-exclude":             {exit: 1, want: "UNMET .* min.insync.replicas=2", unwanted: "workaround"},
-		"compaction-lag-raised-late":  {exit: 1, want: "in normal operation, before any outage .* timestamps.* `max.compaction.lag.ms`"},
-		"acl-revoked-on-both-returns": {exit: 1, want: "With a mirror in each direction, .* check both clusters after the next sync"},
+		"tiering-exclude": {exit: 1, want: "min.insync.replicas=2` is not met", unwanted: "(?i)workaround"},
+		"compaction-lag-raised-late": {command: withAllAdvice, exit: 1,
+			want: "in normal operation, before any outage .* timestamps.* `max.compaction.lag.ms`"},
+		"acl-revoked-on-both-returns": {command: withAllAdvice, exit: 1,
+			want: "With a mirror in each direction, .* check both clusters after the next sync"},
 	})
-	wantText(t, "scenarios verify "+shippedWorkarounds+"tiering-after-failover.scn", 1, "exclude|avoided", "No safe workaround is known")
+	wantText(t, "scenarios verify "+shippedWorkarounds+"tiering-after-failover.scn", 1, "exclude|avoided", "Workaround: None is safe")
 }
 
 func TestOnlyAStopByPatternInFailedGetsTheWarning(t *testing.T) {
@@ -146,7 +150,7 @@ func TestATopicThatWasMirroringWhenItsSourceDied(t *testing.T) {
 		wait     = "wait 15m\n"
 		heal     = "fault heal east\nwait 1m\n"
 	)
-	silent := rightResult{unwanted: "(see the finding|workaround for) failover-with-dead-source"} // the note on a paused stop may remain
+	silent := rightResult{unwanted: "see the finding failover-with-dead-source|Workaround:"} // the note on a paused stop may remain
 	fix := []string{"cluster east", "set stop-from=any\nset failed-stop=at-once\ncluster east"}
 	noClaim := []string{"expect no-loss", ""}
 	checkEachVariant(t, julyInputs, map[string]runbookVariant{

@@ -19,12 +19,12 @@ func TestTheCauseOfALoss(t *testing.T) {
 		"verdicts/fresh-record-on-a-stale-standby":   {4, offered, "accepts 4 records .* because of line 17 .`fault crash west for 3d`"},
 		"verdicts/isolation-called-avoidable":        {0, "recover", "In flight at line 20 .`fault isolate east`"},
 		"verdicts/rpo-accepts-link-down-for-days":    {4, offered, "accepts 4 records .* because of line 18 .`fault cut east>west`"},
-		"verdicts/rpo-accepts-mirror-never-restored": {4, offered, "no `start` of the mirror .* accepts 9 records"},
+		"verdicts/rpo-accepts-mirror-never-restored": {4, offered, "accepts 9 records .* no `start` of the mirror"},
 		"verdicts/short-cut-called-avoidable":        {0, "recover", "Caused by line 17 .`fault cut east>west`"},
 		"verdicts/standby-outage-called-in-flight":   {1, offered, "Caused by line 19 .`fault crash west for 3d`"},
 		"verdicts/behind-ignores-diverged-copy":      {0, "", "stopped on west, 5 behind"},
 		"advice/consumer-without-an-offset":          {1, "outside the log", "5 records .* had no offset on west, so it started at the end"},
-		"advice/production-line-mislabels-loss":      {4, "old source", "Not mirrored before the failover: 4 records .* stopped mirror never"},
+		"advice/production-line-mislabels-loss":      {4, "old source", "stopped mirror never .* Not mirrored before the failover: 4 records"},
 		"advice/stop-truncates-mirrored-records":     {1, "Not mirrored|same-log", "truncated by the stop: 2 records .* for the high watermark"},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -14,13 +14,13 @@ import (
 	"mirrorsim/scenarios/runner"
 )
 
-var violatedLine = regexp.MustCompile(`(?m)^VIOLATED (\S+ \([a-z ]+\)):`)
+var violatedLine = regexp.MustCompile(`(?m)^(?:\S+:\s+|line \d+: )?VIOLATED\s+(\S+\s+\([a-z\s]+\)):`)
 
 // printedViolations returns the property and harm of each violation that a command prints in full.
 func printedViolations(args ...string) (list []string) {
 	_, out, _ := command(args...)
 	for _, m := range violatedLine.FindAllStringSubmatch(out, -1) {
-		list = append(list, m[1])
+		list = append(list, strings.Join(strings.Fields(m[1]), " "))
 	}
 	return list
 }

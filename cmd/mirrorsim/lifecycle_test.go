@@ -11,7 +11,7 @@ const lifecycleInputs = "lifecycle/"
 
 func TestBrokersAndControllersFailAsKafkasDo(t *testing.T) {
 	const aboutASession = `(7|8|9|10)\.\d+s`
-	refusedStop := rightResult{exit: 1, want: "VIOLATED failover-available"}
+	refusedStop := rightResult{exit: 1, want: "was refused with .* failover-available .unavailable. was violated"}
 	erased := rightResult{command: "scenarios verify --strict --seeds 20", exit: 1, want: "hazard of Kafka's last known leader"}
 	checkEachRunbook(t, lifecycleInputs, map[string]rightResult{
 		"cold-start-with-a-new-disk": erased,
@@ -27,12 +27,12 @@ func TestBrokersAndControllersFailAsKafkasDo(t *testing.T) {
 		"quick-restart":                   {want: unwritable(aboutASession)},
 
 		"controller-comes-up-late":     {want: "east0, east1 and east2 could not register within 1m .* assumes a supervisor"},
-		"cut-from-the-controller":      {exit: 1, want: "6 records of east/orders-0 .* lost at failover .* stale-source-leader"},
+		"cut-from-the-controller":      {exit: 1, want: "before the failover: 6 records of east/orders.* stale-source-leader"},
 		"new-disk-clears-the-elr":      {want: "orders east 0 "},
 		"new-disk-is-still-broken":     {want: "running on west, 0 behind"},
 		"old-high-watermark":           {command: "run", want: "orders east 0 "},
 		"shutdown-of-a-deposed-leader": {want: "orders west 0 "},
-		"two-of-three-controllers":     {exit: 1, want: "`stop orders in dr`, failed with REQUEST_TIMED_OUT"},
+		"two-of-three-controllers":     {exit: 1, want: "`stop orders in dr` timed out"},
 	})
 }
 
@@ -41,7 +41,7 @@ func TestAQuorumOfControllers(t *testing.T) {
 	noQuorum := rightResult{exit: 4, want: "Kafka would have no quorum"}
 	checkEachVariant(t, lifecycleInputs, map[string]runbookVariant{
 		"the active one is left, and the stop follows at once": {name, []string{outage, "fault crash west-c1\nfault crash west-c2\n"},
-			rightResult{exit: 1, want: "failed with REQUEST_TIMED_OUT"}},
+			rightResult{exit: 1, want: "`stop orders in dr` timed out"}},
 		"two of three are left": {name, []string{"fault crash west-c1\n", ""}, rightResult{}},
 		"one of two is left":    {name, []string{"controllers=3", "controllers=2", "fault crash west-c1\n", ""}, noQuorum},
 		"one of two is paused":  {name, []string{"controllers=3", "controllers=2", outage, "fault pause west-c0\nwait 2m\n"}, noQuorum},

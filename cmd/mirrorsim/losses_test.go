@@ -23,7 +23,7 @@ func TestTheAccountOfEachRecord(t *testing.T) {
 		"replay-of-earlier-run":   {1, "", []string{"app 43 0 40 0"}},
 		"drill-then-switch":       {0, "rejoined", []string{"billing 15 0 0 0"}},
 
-		"coordinator-forgot-the-transaction": {1, "", []string{"4 records of A/logs-0 .* a transaction stays open", "Hanging transactions: 1"}},
+		"coordinator-forgot-the-transaction": {1, "", []string{"4 records of A/logs .* a transaction stays open", "Hanging transactions: 1"}},
 		"commit-marker-lost": {0, "production does not end", []string{
 			"outside the fault model: 2 records of A/pay Caused by line 19 .`elect A/pay-0 unclean`.: .* their COMMIT marker"}},
 
@@ -31,7 +31,7 @@ func TestTheAccountOfEachRecord(t *testing.T) {
 		"blames-other-processor": {1, "process app2", []string{"invoices, missing from west Caused by line 15 .`process app east"}},
 		"blames-stop-for-filter": {1, "leave first", []string{"Caused by line 11 .`mirror to-west from east to west groups=shipping`"}},
 		"refused-stop-table": {1, "stop-from=any|promoted standby", []string{
-			"INVALID_CLUSTER_MIRROR_STATE: invoices is already STOPPED .* not covered by line 25 .`start orders in dr`"}},
+			"INVALID_CLUSTER_MIRROR_STATE invoices is already STOPPED .* not covered by line 25 .`start orders in dr`"}},
 
 		"drill-not-rearmed":            {0, "", []string{"invoices prod 0 0s stopped on standby, 9 behind", "running on standby, 0 behind"}},
 		"full-disk-is-writable":        {0, "", []string{"orders east 0 10m "}},
@@ -89,6 +89,6 @@ func TestAStopIsNoCauseOfAReadOnlyTopic(t *testing.T) {
 
 func TestAnExpectedLossHasACauseAndNoRemedy(t *testing.T) {
 	const run = "run F4 --strict --protocol start-stop"
-	wantText(t, run, 0, "Move this producer|drill", "had moved production away. holds: ")
-	wantText(t, run+" --json", 0, "", "had moved production away. Move this producer")
+	wantText(t, run, 0, "move this producer|drill", "had moved production away. holds: ")
+	wantText(t, run+" --json", 0, "", "had moved production away. If that stop .*move this producer")
 }

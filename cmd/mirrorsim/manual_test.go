@@ -67,25 +67,29 @@ func TestManualNamesRealFlags(t *testing.T) {
 	}
 }
 
-// The README quotes lines from the first command of make run, in their order. A line that ends in " ..." is the start of one.
+// The README's first two text blocks quote lines from the first and the last command of make run, in their order. A line that ends in
+// " ..." is the start of one.
 func TestReadmeQuotesMakeRun(t *testing.T) {
-	firstCommand := regexp.MustCompile(`(?m)^run:.*\n(?:\t@echo .*\n)+\tgo run ./cmd/mirrorsim (.*)`)
-	recipe := firstCommand.FindStringSubmatch(contentOf(t, "../../Makefile"))
-	quoted := regexp.MustCompile("(?s)\n```text\n(.+?)```").FindStringSubmatch(contentOf(t, "../../README.md"))
-	if recipe == nil || quoted == nil {
+	t.Chdir("../..")
+	recipe := regexp.MustCompile(`(?m)^run:.*\n(?:\t.*\n)+`).FindString(contentOf(t, "Makefile"))
+	commands := regexp.MustCompile(`\tgo run ./cmd/mirrorsim (.*)`).FindAllStringSubmatch(recipe, -1)
+	quoted := regexp.MustCompile("(?s)\n```text\n(.+?)```").FindAllStringSubmatch(contentOf(t, "README.md"), 2)
+	if len(commands) < 2 || len(quoted) < 2 {
 		t.Fatalf("the recipe of make run is %q, and the README quotes %q", recipe, quoted)
 	}
-	code, out, diag := command(strings.Fields(recipe[1])...)
-	if code != 0 {
-		t.Fatalf("exit %d\n%s%s", code, out, diag)
-	}
-	rest := out
-	for line := range strings.Lines(quoted[1]) {
-		start := strings.Index(rest, "\n"+strings.TrimSuffix(line, "...\n"))
-		if start < 0 {
-			t.Fatalf("the output lacks %q, or has it in another order:\n%s", line, out)
+	for i, args := range []string{commands[0][1], commands[len(commands)-1][1]} {
+		code, out, diag := command(strings.Fields(args)...)
+		if code != 0 {
+			t.Fatalf("%s: exit %d\n%s%s", args, code, out, diag)
 		}
-		rest = rest[start+1:]
+		rest := "\n" + out
+		for line := range strings.Lines(quoted[i][1]) {
+			start := strings.Index(rest, "\n"+strings.TrimSuffix(line, "...\n"))
+			if start < 0 {
+				t.Fatalf("%s: the output lacks %q, or has it in another order:\n%s", args, line, out)
+			}
+			rest = rest[start+1:]
+		}
 	}
 }
 

@@ -23,7 +23,7 @@ func TestASeedWithoutFaultsSaysThatItRunsF1(t *testing.T) {
 
 func TestAFailureThatNeedsTheUsersOptionsNamesThem(t *testing.T) {
 	const checkSteps = "check the scenario's steps"
-	wantText(t, "run F4 --protocol start-stop --set marker=none", 1, checkSteps, "the run passes without --set marker=none$")
+	wantText(t, "run F4 --protocol start-stop --set marker=none", 1, checkSteps, "the run passes without --set marker=none")
 	failsAnyway := runbookFile(t, variantOf(t, messageInputs+"forgotten-start", "until same-log", "expect leo east/orders-0=1\n#",
 		"stop orders in to-west\nuntil writable west/orders\n", ""))
 	wantText(t, "run --set marker=none "+failsAnyway, 1, "passes without", checkSteps)
@@ -80,7 +80,7 @@ func TestAnUnknownNameGetsTheNearestFewAndAListing(t *testing.T) {
 func TestAForgottenStartIsStated(t *testing.T) {
 	const name, fact = messageInputs + "forgotten-start", "no mirror was started for orders on west"
 	const wait, shortWait = "until same-log east/orders west/orders\n", "until same-log east/orders west/orders within 5s\n"
-	stated := rightResult{exit: 1, want: "UNFINISHED STEP .*" + fact + " .* mirrorsim: line \\d+: " + fact + "$"}
+	stated := rightResult{exit: 1, want: "timed out: .* " + fact + `\. `, unwanted: fact + ".*" + fact}
 	other := rightResult{exit: 1, unwanted: "no mirror was started"}
 	for why, c := range map[string]struct {
 		edits []string
@@ -103,7 +103,7 @@ func TestNoWaitIsAdvisedForARefusalThatNeedsAFix(t *testing.T) {
 	const anyWait = "add `until"
 	runbook := uncommented(t, messageInputs+"refused-by-a-known-flaw")
 	rightResult{command: "scenarios verify", exit: 1, unwanted: anyWait,
-		want: "refused with INVALID_CLUSTER_MIRROR_STATE: .* finding failover-with-dead-source"}.check(t, runbook)
+		want: "refused with INVALID_CLUSTER_MIRROR_STATE .* known flaw failover-with-dead-source"}.check(t, runbook)
 	rightResult{command: "scenarios verify --set stop-from=any", unwanted: anyWait,
 		want: `"produce gw-ams [^;]* finding grown-and-stopped.* "commit gw-ams" [^;]* finding grown-and-stopped`}.check(t, runbook)
 }

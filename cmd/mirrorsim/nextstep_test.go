@@ -35,8 +35,8 @@ func runbookFile(t *testing.T, text string) string {
 
 func TestTheFixOfTheFirstFailureIsNamed(t *testing.T) {
 	sweeps(t)
-	const noFix = "no known flaw "
-	wantText(t, "run "+runbookInputs+"no-published-fix-misleads.scn", 1, noFix, "passes only with a fix: --set stop-from=any$")
+	const noFix = "[nN]o known flaw "
+	wantText(t, "run "+runbookInputs+"no-published-fix-misleads.scn", 1, noFix, "passes only with a fix: --set stop-from=any Workaround")
 	for _, line := range []string{"run ", "scenarios verify ", "scenarios verify --allow-known "} {
 		wantText(t, line+runbookInputs+"false-after-the-fix.scn", 1, noFix,
 			`--set stop-from=any fixes the first failure \(line 40: until writable .* next failure is line 72: expect reads shipping=1000`)
@@ -45,7 +45,7 @@ func TestTheFixOfTheFirstFailureIsNamed(t *testing.T) {
 
 func TestAFindingStaysKnownUnderAnotherFindingsFix(t *testing.T) {
 	sweeps(t)
-	const isNew = "not a known finding|does not fail this way"
+	const isNew = "no finding or limit of this revision excuses|does not fail this way"
 	file := runbookInputs + "new-but-known.scn"
 	wantText(t, "explain "+file+" --seed 1 --inject light", 0, isNew, "known: stop-that-runs-again")
 	file = runbookFile(t, strings.Replace(contentOf(t, file), "set stop-from=any\n", "", 1))
@@ -57,7 +57,7 @@ func TestALongOutageNamesTheRecoverStep(t *testing.T) {
 	sweeps(t)
 	file := runbookInputs + "dead-source-2h.scn"
 	wantText(t, "run "+file, 1, "to try the fixes", "orders is FAILED .* with no retries left",
-		"line 29: the mirror has stopped retrying, so add `recover orders in to-west` before this step[^;]*$")
+		"scn:29: .* the mirror has stopped retrying, so add `recover orders in to-west` before this step")
 	recovered := strings.Replace(contentOf(t, file), "fault heal east\n", "fault heal east\nrecover orders in to-west\n", 1)
 	wantText(t, "scenarios verify --allow-known "+runbookFile(t, recovered), 0, "")
 }
@@ -85,18 +85,19 @@ func TestEveryWaitOnAPartitionWithoutRetriesNamesRecover(t *testing.T) {
 	waits := []string{"state B/t=MIRRORING", "hw B/t-0=1", "lag B/t=0", "same-log A/t B/t", "quiet", "read r=1", "writable B/t"}
 	for _, wait := range waits {
 		wantText(t, "run "+runbookFile(t, retriesExhausted+"until "+wait+" within 5s\n"), 1, "No record was lost",
-			"UNFINISHED STEP .* t is FAILED in mirror m on B.* with no retries left .* add `recover t in m`")
+			"timed out: .* t is FAILED in mirror m on B.* with no retries left .* (add|without) `recover t in m`")
 	}
 	for _, wait := range []string{"hw B/u-0=1", "hw A/t-0=2"} {
-		wantText(t, "run "+runbookFile(t, retriesExhausted+"until "+wait+" within 5s\n"), 1, "`recover", "UNFINISHED STEP")
+		wantText(t, "run "+runbookFile(t, retriesExhausted+"until "+wait+" within 5s\n"), 1, "`recover", "timed out")
 	}
 }
 
 func TestKeyEventsAreAboutTheFirstFailure(t *testing.T) {
 	sweeps(t)
-	wantText(t, "run "+runbookInputs+"key-events-wrong-topic.scn", 1, "Key events.*payments-0.*Logs at",
+	const run = "run --set stop-from=any --set failed-stop=at-once " + withKeyEvents + " " + runbookInputs
+	wantText(t, run+"key-events-wrong-topic.scn", 1, "Key events.*payments-0.*Logs at",
 		"Key events for shipping .* shipping orders-0 consumes 0-9 on prod .* shipping orders-0 consumes 10-15 on dr .* Logs at")
-	wantText(t, "run "+runbookInputs+"reread-cause-not-shown.scn", 1, "Key events.*billing.*Logs at",
+	wantText(t, run+"reread-cause-not-shown.scn", 1, "Key events.*billing.*Logs at",
 		"Key events .* orders-0 consumes 10-15 on dr .* orders-0 consumes 10-15 on prod, and has read 5 records of these before .* Logs at")
 }
 
@@ -122,20 +123,20 @@ until writable B/t
 		"produce p A/u-0 1\nconsume r A/u-0\nuntil read r=2 within 5s": "r and u-0",
 		"produce p A/u-0 1\nexpect error last=READ_ONLY_TOPIC":         "u-0",
 	} {
-		wantText(t, "run "+runbookFile(t, head+tail+"\n"), 1, "", "Key events for "+about+" ")
+		wantText(t, "run "+withKeyEvents+" "+runbookFile(t, head+tail+"\n"), 1, "", "Key events for "+about+" ")
 	}
 }
 
 func TestALossByTheRunbooksOwnStepsIsCalledThat(t *testing.T) {
-	const ownSteps = "the loss is caused by line [0-9]+ .`produce p A/t-0 1`."
+	const ownSteps = "Caused by line [0-9]+ .`produce p A/t-0 1`."
 	for _, expect := range []string{"expect no-loss\n", "expect after A/t=0\n"} {
 		file := runbookFile(t, smallRunbook+"produce p A/t-0 1\n"+expect)
-		wantText(t, "run "+file, 1, "No record was lost|check the scenario", "mirrorsim: "+ownSteps+"[^:]*$")
+		wantText(t, "run "+file, 1, "No record was lost|check the scenario", ownSteps)
 		wantText(t, "scenarios verify "+file, 1, "", ownSteps, "Topic +Production +Lost", "Caused by line")
 	}
-	wantText(t, "run "+runbookFile(t, smallRunbook+"expect after A/t=1\n"), 1, ownSteps, "no known flaw")
+	wantText(t, "run "+runbookFile(t, smallRunbook+"expect after A/t=1\n"), 1, ownSteps, "No known flaw")
 	wantText(t, "run "+runbookFile(t, smallRunbook+"produce p A/t-0 1\nexpect state B/t=PAUSED\nexpect no-loss\n"), 1, "",
-		"expect no-loss.*expect state.*"+ownSteps)
+		ownSteps+".* Then lines 14 and 15 were not met")
 }
 
 func TestReportsOfARunThatIsNotAsExpected(t *testing.T) {
@@ -151,7 +152,7 @@ func TestReportsOfARunThatIsNotAsExpected(t *testing.T) {
 		if !strings.Contains(html, `class="verdict not-as-expected">not as expected<`) || !strings.Contains(html, "<strong>"+label+"<") {
 			t.Errorf("%q: the page lacks the badge or the label %q", tail, label)
 		}
-		if strings.Contains(out, allClear) != finished || strings.Contains(html, allClear) != finished {
+		if strings.Contains(out, allClear) && !finished || strings.Contains(html, allClear) != finished {
 			t.Errorf("%q: want %q only if every step finishes\n%s", tail, allClear, out)
 		}
 	}

@@ -33,11 +33,12 @@ func TestOffsetSyncsAndInternalTopics(t *testing.T) {
 		"july-syncs-only-local-partitions": {want: partialSyncNote + "[^.]*: billing on west/orders. The July 2026 prototype"},
 		"offsets-topic-with-the-default-minimum": {exit: 1, want: belowMinISR("__consumer_offsets", "west"),
 			unwanted: "__mirror_state on west is"},
-		"transactions-on-a-two-broker-standby": {exit: 1, want: "REQUEST_TIMED_OUT.* " + belowMinISR("__transaction_state", "west")},
+		"transactions-on-a-two-broker-standby": {exit: 1, want: "timed out.* " + belowMinISR("__transaction_state", "west")},
 
-		"deposed-group-coordinator":     {},
-		"idle-group-is-still-renewed":   {},
-		"one-source-broker-unreachable": {exit: 1, want: "10 inputs have several results.* " + unreachableBroker},
+		"deposed-group-coordinator":   {},
+		"idle-group-is-still-renewed": {},
+		"one-source-broker-unreachable": {exit: 1, unwanted: "wait for an offset sync",
+			want: "Several results from billing: 10 inputs .* " + unreachableBroker},
 
 		"dead-source-slows-another-sync":        {unwanted: partialSyncNote},
 		"transaction-timeout-above-the-maximum": {},
@@ -53,7 +54,7 @@ func TestAnUnreachableSourceBrokerStopsTheOffsetSync(t *testing.T) {
 	)
 	checkEachVariant(t, offsetInputs, map[string]runbookVariant{
 		"with the fix":           {name, []string{aligned, fixed}, rightResult{}},
-		"the guide's check":      {name, []string{stop, check + stop}, rightResult{exit: 1, want: "until committed.* " + unreachableBroker}},
+		"the guide's check":      {name, []string{stop, check + stop}, rightResult{exit: 1, want: unreachableBroker + ".* timed out"}},
 		"the link is restored":   {name, []string{stop, "fault heal west\n" + check + stop}, rightResult{}},
 		"the broker is fenced":   {name, []string{stop, "fault crash east2\n" + check + stop}, rightResult{}},
 		"the fault lasts":        {name, []string{stop, "wait 10m\n" + stop}, rightResult{command: "run", exit: 1, want: late}},
@@ -62,7 +63,7 @@ func TestAnUnreachableSourceBrokerStopsTheOffsetSync(t *testing.T) {
 			rightResult{unwanted: late}},
 		"the coordinator is cut off, which no fix helps": {name,
 			[]string{aligned, fixed, cut, "fault cut west>east1\n", stop, "wait 10m\n" + stop},
-			rightResult{command: "run", exit: 1, want: "10 inputs have several results", unwanted: late + "|" + unreachableBroker}},
+			rightResult{command: "run", exit: 1, want: "Several results from billing: 10 inputs", unwanted: late + "|" + unreachableBroker}},
 	})
 }
 
@@ -72,7 +73,8 @@ func TestOnlyASyncThatWorksRenewsAnOffset(t *testing.T) {
 	checkEachVariant(t, offsetInputs, map[string]runbookVariant{
 		"the source's offset expires on day 7, and the standby's on day 14": {name, []string{stay, "wait 12d\n"}, expired},
 		"the stop and the move come before day 14":                          {name, []string{stay, "wait 10d\n"}, rightResult{}},
-		"a source broker is unreachable":                                    {name, []string{stay, "wait 2m\nfault cut west>east2\n" + stay}, expired},
+
+		"a source broker is unreachable": {name, []string{stay, "wait 2m\nfault cut west>east2\n" + stay}, expired},
 	})
 }
 

@@ -114,5 +114,5 @@ func TestNoExamplePassesWithAStepLeftOut(t *testing.T) {
 func TestTheMigrationFailsIfItsRollbackMovesEveryTopic(t *testing.T) {
 	tooWide := strings.NewReplacer("start orders in to-east", "start * in to-east", "stop orders in to-east", "stop * in to-east")
 	runbook := tooWide.Replace(contentOf(t, shippedRunbooks+"migration.scn"))
-	rightResult{exit: 1, want: "expect no-loss: 1 record of west/audit"}.check(t, runbook)
+	rightResult{exit: 1, want: "Written to the old source after the failover: 1 record of west/audit"}.check(t, runbook)
 }

@@ -26,7 +26,7 @@ func prototypeRunbook(t *testing.T, name string, oldNew ...string) string {
 func TestAFailbackAfterTheAbortExpired(t *testing.T) {
 	const (
 		name     = "failback-after-the-abort-expired"
-		named    = "finding: " + name
+		named    = "(finding:|known flaw) " + name
 		expired  = "stays in STOPPING: its abort marker at offset 2 expired"
 		hardened = " --protocol hardened"
 	)
@@ -62,7 +62,7 @@ func TestABlockedTransactionalIDIsAWarning(t *testing.T) {
 		name    = "transactional-id-blocked"
 		start   = "start input output in ba\n"
 		rest    = "wait 20m\nstop input output in ba\nuntil writable A/output\nfault fence-producer app-tx on A\nwait 1m\n"
-		warning = `:31: warning: "start input output in ba" leaves a transaction .* app-tx \(begun at line 24, on A/output-0\)`
+		warning = `:31: warning: "start input output in ba" leaves a transaction .* app-tx \(begun during line 24, on A/output-0\)`
 		outage  = "fault crash A\nwait 10m\nfault heal A\n"
 		blocks  = "blocks its transactional id"
 	)
@@ -88,12 +88,13 @@ func TestListedDifferencesHoldInTheModel(t *testing.T) {
 func TestADeposedFetcherLosesAcknowledgedRecords(t *testing.T) {
 	const name = "deposed-fetcher-truncates-a-follower"
 	const july = " --set deposed-fetcher=started --set coordinator-fence=none --set stopped-sync=continue"
-	wantText(t, prototypeRunbook(t, name)+july, 1, "", "durability", "Lost without explanation: 3 records")
+	wantText(t, prototypeRunbook(t, name)+july, 1, "", "VIOLATED loss-accounted", "Lost without explanation: 3 records")
+	wantText(t, prototypeRunbook(t, name)+july+" --verbose", 1, "", "VIOLATED durability")
 	wantText(t, prototypeRunbook(t, name), 0, "VIOLATED")
 
 	// The follower cannot append the next record, and leaves the ISR before the election.
 	writesAgain := []string{"wait 45s\nelect B/t-0 to=b0\n", "wait 5s\nproduce q B/t-0 1 acks=1\nwait 45s\nexpect isr B/t-0=1\n"}
-	wantText(t, prototypeRunbook(t, name, writesAgain...)+july, 1, "UNMET|durability")
+	wantText(t, prototypeRunbook(t, name, writesAgain...)+july, 1, "not met|durability")
 }
 
 func TestFrequentSyncsDoNotPostponeTheEpochCheck(t *testing.T) {

@@ -9,7 +9,9 @@ import (
 const purposeInputs = "purpose/"
 
 const (
-	withWarnings = "scenarios verify" // a failing `run` prints none
+	withWarnings  = "scenarios verify" // without --strict, so that a warning leaves the exit status as it is
+	withAllAdvice = "run --strict --verbose"
+	withKeyEvents = "--leader=reference" // the report of a runbook has none, but that of a leader's test does
 
 	anyStart     = "(add|with) `start"
 	endTheFault  = "end the fault"
@@ -74,7 +76,7 @@ func TestARemedyIsGivenOnlyWhereItIsSafe(t *testing.T) {
 			omitted},
 		"the only stop was a drill": {disaster,
 			[]string{failover + "produce pw west/orders-0 3\n", "", crash, failover + "start orders in to-west\nwait 1m\n" + crash},
-			rightResult{command: withWarnings, exit: 1, want: `"pay" accepts no writes [^"]*` + endTheFault, unwanted: "not cover"}},
+			rightResult{command: withAllAdvice, exit: 1, want: `"pay" accepts no writes [^"]*` + endTheFault, unwanted: "not cover"}},
 		"production has moved after all": {"idle-drill-told-to-drop-the-switch", []string{"wait 5m\n", "production orders on west\n"},
 			rightResult{exit: 4, want: "remove this step", unwanted: anyStart}},
 		"a longer sync interval": {"advised-start-lacks-sync", []string{"cluster east", "setting metadata-refresh=5m\ncluster east"},

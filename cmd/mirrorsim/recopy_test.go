@@ -37,7 +37,8 @@ func TestARecopyCountsEachTruncatedRecordOnce(t *testing.T) {
 			rightResult{exit: 1, want: "not copied again: 10 records of west/orders " + tenOrders}},
 		"the copy is promoted before it has finished": {"two-allowances",
 			[]string{restart, eastDies + "stop * in dr\nuntil writable west/*\n"},
-			rightResult{command: "run --set stop-from=any --set failed-stop=at-once", exit: 1, want: "orders west 11 .* " + tenOrders}},
+			rightResult{command: "run --verbose --set stop-from=any --set failed-stop=at-once", exit: 1,
+				want: "orders west 11 .* " + tenOrders}},
 	})
 }
 

@@ -8,17 +8,17 @@ import (
 )
 
 var (
-	adviceToAdd = regexp.MustCompile("mirrorsim: line ([0-9]+): .* so add (`.*`) before ")
+	adviceToAdd = regexp.MustCompile("(?i)line ([0-9]+): [^:]* so add (`[^:]*`) before ")
 	quotedStep  = regexp.MustCompile("`([^`]*)`")
 )
 
 // followAdvice returns a runbook with the steps that `run` advises, on the line that it names.
 func followAdvice(t *testing.T, runbook string) string {
 	t.Helper()
-	_, _, diag := command("run", "--strict", runbookFile(t, runbook))
-	advice := adviceToAdd.FindStringSubmatch(diag)
+	_, out, _ := command("scenarios", "verify", "--strict", "--verbose", runbookFile(t, runbook))
+	advice := adviceToAdd.FindStringSubmatch(strings.Join(strings.Fields(out), " "))
 	if advice == nil {
-		t.Fatalf("no step is advised:\n%s", diag)
+		t.Fatalf("no step is advised:\n%s", out)
 	}
 	line, err := strconv.Atoi(advice[1])
 	if err != nil {
@@ -88,20 +88,20 @@ func TestRemediesMakeTheirRunbooksPass(t *testing.T) {
 }
 
 func TestARecoverThatDoesNotHelpIsNotAdvised(t *testing.T) {
-	wantText(t, "run "+runbookFile(t, retriesExhausted+"until writable B/t within 5s\n"), 1, "mirrorsim: .* so add",
-		"mirrorsim: line 18: t is FAILED .* no further attempt without `recover t in m`$")
+	wantText(t, "run "+runbookFile(t, retriesExhausted+"until writable B/t within 5s\n"), 1, "so add",
+		"scn:18: .*t is FAILED .* no further attempt without `recover t in m`")
 }
 
 func TestAdviceThatPromisesAPassStatesItsLoss(t *testing.T) {
 	const end = "expect no-loss"
-	rightResult{exit: 1, want: "With that, the run passes, but it loses 2 records$"}.check(t,
+	rightResult{exit: 1, want: "With that, the run passes, but it loses 2 records\\. "}.check(t,
 		variantOf(t, "advice-early-stop-empty", end, "produce pe east/orders-0 2"))
-	rightResult{exit: 1, want: "it loses 3 records even when fixed, .* --set stop-from=any$"}.check(t,
+	rightResult{exit: 1, want: "it loses 3 records even when fixed, .* --set stop-from=any Workaround"}.check(t,
 		variantOf(t, "flaw-dead-source", end, "", "fault crash east", "fault cut east>west\nproduce pe east/orders-0 3\nfault crash east"))
 }
 
 func TestAnAcceptedStopOfTheWrongMirrorNamesTheRunningOne(t *testing.T) {
-	accepted := rightResult{command: "run --set stop-from=any", exit: 1, unwanted: "REFUSED",
-		want: "mirrorsim: .*; line 18: orders is already STOPPED .* MIRRORING in mirror back"}
+	accepted := rightResult{command: "run --set stop-from=any", exit: 1, unwanted: "was refused",
+		want: "; line 18: orders is already STOPPED .* MIRRORING in mirror back"}
 	accepted.check(t, uncommented(t, "stop-names-wrong-mirror"))
 }

@@ -12,7 +12,7 @@ import (
 const reportInputs = "reports/"
 
 const (
-	fourSkipped    = "Unread g 4 0 0 .*"
+	fourSkipped    = "Skipped by group g: 4 records .*"
 	waitForASync   = "Have the group leave|Add `wait \\w+` before line"
 	blamesMember   = `Caused by line \d+ ..consume g west/users[^)]*.: this member of g on west `
 	noSyncCopied   = "Cause: no sync copied the group's offset to west .* group coordinators of both east and west"
@@ -29,10 +29,10 @@ func TestReportsStateOnlyWhatIsKnown(t *testing.T) {
 		"coordinator-down-during-the-sync": {exit: 1, want: fourSkipped + noSyncCopied, unwanted: "`wait|[Cc]aused by"},
 		"ten-minute-sync":                  {exit: 1, want: fourSkipped + "Add `wait 11m` before line 23"},
 
-		"copy-without-a-leader":    {exit: 1, want: "UNFINISHED STEP", unwanted: anyLossHint},
-		"exclude-with-dead-source": {exit: 1, want: "UNFINISHED STEP", unwanted: anyLossHint},
+		"copy-without-a-leader":    {exit: 1, want: "timed out", unwanted: anyLossHint},
+		"exclude-with-dead-source": {exit: 1, want: "timed out", unwanted: anyLossHint},
 
-		"recover-completes-a-stop": {exit: 1, want: "UNFINISHED .*" + completesAStop + ".* mirrorsim: .*" + completesAStop},
+		"recover-completes-a-stop": {exit: 1, want: "timed out: .* Remedy: .*" + completesAStop},
 		"offsets-topic-started":    {exit: 4, want: "INCONSISTENT_TOPIC_ID: __consumer_offsets is internal.* remove this", unwanted: "delete"},
 	})
 }
@@ -102,7 +102,7 @@ func TestAdviceFollowsTheSyncInterval(t *testing.T) {
 		defaults = "`wait 2m`|once a minute|two minutes"
 	)
 	advises := func(want string) rightResult {
-		return rightResult{command: "scenarios verify", exit: 1, want: want, unwanted: defaults}
+		return rightResult{command: "scenarios verify --verbose", exit: 1, want: want, unwanted: defaults}
 	}
 	checkEachVariant(t, reportInputs, map[string]runbookVariant{
 		"a pause":         {name, []string{stop, "pause orders in m\nwait 5s\n" + stop}, advises("Resume the mirror, and add `wait 11m`")},
@@ -122,15 +122,16 @@ func TestAdviceToRecoverStatesTheCostOfAPendingStop(t *testing.T) {
 		catchUp = "until same-log east/orders west/orders\n"
 	)
 	for _, edits := range [][]string{nil, {ending, ""}} {
-		_, out, _ := command("scenarios", "verify", runbookFile(t, variantOf(t, reportInputs+name, edits...)))
-		advice := regexp.MustCompile(".*`recover.*").FindAllString(out, -1)
+		_, out, _ := command("scenarios", "verify", "--verbose", runbookFile(t, variantOf(t, reportInputs+name, edits...)))
+		out = regexp.MustCompile(`\n {4}`).ReplaceAllString(out, " ") // one paragraph on each line
+		advice := regexp.MustCompile(".*(add|without) `recover.*").FindAllString(out, -1)
 		advice = slices.DeleteFunc(advice, regexp.MustCompile(`warning: "stop .* before this step`).MatchString) // no stop is pending there
 		if costs := regexp.MustCompile(completesAStop).FindAllString(out, -1); len(advice) < 2 || len(costs) != len(advice) {
 			t.Errorf("%d lines advise a recover, and %d state its cost:\n%s", len(advice), len(costs), out)
 		}
 	}
 	checkEachVariant(t, reportInputs, map[string]runbookVariant{
-		"after the stop":  {name, []string{stop, stop + request}, rightResult{exit: 1, want: "orders west 4 .*" + completesAStop}},
+		"after the stop":  {name, []string{stop, stop + request}, rightResult{exit: 1, want: completesAStop + ".* orders west 4 "}},
 		"before the stop": {name, []string{stop, request + catchUp + stop}, rightResult{want: "orders west 0 "}},
 		"no stop is pending": {name, []string{stop, catchUp + stop},
 			rightResult{exit: 1, want: "add `recover orders", unwanted: completesAStop}},

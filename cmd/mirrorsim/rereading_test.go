@@ -31,10 +31,10 @@ func TestRereadingAfterALateCommit(t *testing.T) {
 			rightResult{want: resumedBehind + lateCommit + ".`consume g west/local-.`.. Add `wait 2m`"},
 			"client p ", "topic local on west partitions=1 replicas=2\nclient p ", consumeWest, "consume g west/local\nwait 1s\n"+consumeWest),
 		"the records are written after the pause": earlyMove(
-			rightResult{want: resumedBehind + lateCommit + ".`pause orders in m`..$"},
+			rightResult{want: resumedBehind + lateCommit + ".`pause orders in m`.. Topic"},
 			"wait 130s\n", "wait 130s\npause orders in m\n", consumeWest, consumeWest+"resume orders in m\nwait 5m\n"),
 		"a member stays until a pause that precedes the commit": earlyMove(
-			rightResult{want: "offset 12 on east. It had a member on west .* Its last commit came after line [0-9]+ .`pause orders in m`..$"},
+			rightResult{want: "offset 12 on east. It had a member on west .* Its last commit came after line [0-9]+ .`pause orders in m`.. Topic"},
 			"client p ", "topic local on west partitions=1 replicas=2\nclient p ",
 			"start orders in m\n", "start orders in m\nconsume g west/local\n",
 			"wait 130s\nproduce p east/orders-0 7\n",
@@ -108,7 +108,7 @@ func TestRereadingAfterARewind(t *testing.T) {
 }
 
 func TestRereadingForAnotherReasonGetsOnlyTheFacts(t *testing.T) {
-	onlyFacts := rightResult{want: "g resumed west/orders-0 at offset [0-9]+, but had last committed offset 12 on east.$"}
+	onlyFacts := rightResult{want: "g resumed west/orders-0 at offset [0-9]+, but had last committed offset 12 on east. Topic"}
 	checkEachVariant(t, bystanderInputs, map[string]runbookVariant{
 		"the filter is cleared later": earlyMove(onlyFacts,
 			"to west", "to west exclude-groups=g", "wait 1m\n", "wait 1m\nconfig m on west exclude-groups=\n"),

@@ -35,17 +35,17 @@ func neverGets(group string, records int) string {
 
 // knownFlaw matches the advice that names a finding and its fix.
 func knownFlaw(finding, fix string) string {
-	return "mirrorsim: known flaw " + finding + ": [^.]*--set " + fix
+	return "known flaw " + finding + ": [^.]*--set " + fix
 }
 
 var rightResults = map[string]rightResult{
 	"acks-one-elsewhere":            {exit: 0},
 	"acks-one-for-days":             {exit: 0},
 	"advice-early-stop-empty":       {exit: 1, want: "so add `until state west/orders=MIRRORING` before it"},
-	"advice-recover-before-wait":    {exit: 1, want: "line 19: the mirror .* add `recover orders in out` before this step"},
+	"advice-recover-before-wait":    {exit: 1, want: "scn:19: .* Remedy: the mirror .* add `recover orders in out` before this step"},
 	"advice-recover-forgotten-loss": {exit: 1, want: "Add a `recover`"},
 	"advice-recover-race":           {exit: 1, unwanted: "run passes"},
-	"advice-start-wrong-mirror":     {exit: 1, want: "the loss is caused by line 19 "},
+	"advice-start-wrong-mirror":     {exit: 1, want: "Caused by line 19 "},
 	"advice-truncates-and-passes":   {exit: 1, unwanted: "`start logs in to-west`"},
 	"advice-truncates-production":   {exit: 1, unwanted: "`start logs in to-west`"},
 	"drill-reader-after-failback":   {exit: 0},
@@ -96,7 +96,7 @@ var rightResults = map[string]rightResult{
 	"recover-remedy-dropped":                  {exit: 1, want: "Add a `recover`"},
 	"restarted-on-one-topic":                  {exit: 0},
 	"second-standby":                          {exit: 0, want: unwritable(about15m)},
-	"slow-advice":                             {exit: 1, want: "check the step that was refused .*line 46: stop orders"},
+	"slow-advice":                             {exit: 1, want: "scn:46: `stop orders[^`]*` timed out"},
 	"stop-then-outage":                        {exit: 0, want: unwritable(about2h)},
 	"stop-without-restart":                    {exit: 1, want: restartAdvice},
 	"test-group-killed-then-drill":            {exit: 0},
@@ -125,10 +125,10 @@ var rightResults = map[string]rightResult{
 
 	"standby-broker-down": {exit: 0, want: `fenced \(west2\): west/orders\. The July 2026 prototype refuses .*INVALID_REPLICATION_FACTOR`},
 
-	"advice-recover-link-still-cut": {exit: 1, want: "mirrorsim: line 19: .* east, cannot be reached$", unwanted: "`recover"},
-	"early-stop-advice":             {exit: 1, want: "so add .* and `until same-log west/orders east/orders` .* the run passes$"},
-	"recover-at-wrong-line":         {exit: 1, want: "line 18: .* add `recover [^`]*` and then `until .* before `stop", unwanted: "this step"},
-	"stop-names-wrong-mirror":       {exit: 1, want: "mirrorsim: .* MIRRORING in mirror back", unwanted: "add `start"},
+	"advice-recover-link-still-cut": {exit: 1, want: "scn:19: .*.* east, cannot be reached\\. ", unwanted: "`recover"},
+	"early-stop-advice":             {exit: 1, want: "so add .* and `until same-log west/orders east/orders` .* the run passes\\. "},
+	"recover-at-wrong-line":         {exit: 1, want: "scn:18: .* add `recover [^`]*` and then `until .* before `stop", unwanted: "this step"},
+	"stop-names-wrong-mirror":       {exit: 1, want: "MIRRORING in mirror back", unwanted: "add `start"},
 
 	"flaw-grown-in-repeat": {exit: 1, want: knownFlaw("grown-and-stopped", "unknown-stop=stopping")},
 	"known-flaw-not-named": {exit: 1, want: knownFlaw("grown-and-stopped", "unknown-stop=stopping")},
@@ -136,7 +136,7 @@ var rightResults = map[string]rightResult{
 
 	"group-reads-both-then-dies":   {exit: 0},
 	"group-reads-both-then-misses": {exit: 4, want: neverGets("ship", 2)},
-	"fault-ends-before-write":      {exit: 1, want: "the loss is caused by line [0-9]+ .`fault isolate east`", unwanted: "`recover"},
+	"fault-ends-before-write":      {exit: 1, want: "Caused by line [0-9]+ .`fault isolate east`", unwanted: "`recover"},
 	"production-named-first":       {exit: 0, want: unwritable("0s")},
 }
 

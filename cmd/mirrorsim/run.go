@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/report"
 	"mirrorsim/scenarios/runner"
@@ -176,12 +177,9 @@ func (f *runFlags) run(ctx context.Context, out, diag io.Writer) error {
 	}
 	x.warnUnusedChoices(diag, r.Result)
 	x.hintPhase(ctx, diag, r.Result)
-	x.hintWorkarounds(diag, r.Result)
 	code := r.Result.ExitStatus()
 	if x.known != nil {
 		code = x.known.code
-	} else {
-		x.hintFix(ctx, diag, r.Result)
 	}
 	if code != 0 {
 		return status(code)
@@ -212,8 +210,9 @@ func (f *runFlags) execute(
 		if inspection, err = f.view.Attach(&x.options); err != nil {
 			return nil, err
 		}
-	} else {
+	} else if f.verbose || !x.isRunbook() { // a runbook's problems take the place of its heading
 		fmt.Fprint(out, head) // before the events that --verbose prints as they happen
+		head = ""
 	}
 	progress := newStatusLine(diag, x.name)
 	if f.verbose && isTerminal(out) { // the events show the progress
@@ -230,9 +229,7 @@ func (f *runFlags) execute(
 		progress.tellInterruption()
 		return nil, f.stopped(x, played.Result, out, diag)
 	case inspection != nil:
-		if err = inspection.Finish(played.Result); err == nil {
-			fmt.Fprint(out, head)
-		}
+		err = inspection.Finish(played.Result)
 	}
 	if err == nil {
 		err = putHistory()
@@ -245,13 +242,36 @@ func (f *runFlags) execute(
 			return nil, f.stoppedJudging(x, played.Result, out, diag)
 		}
 	}
-	if err == nil {
-		err = f.printRun(out, x, played, inspection)
+	if err != nil {
+		return played, err
 	}
-	if err == nil {
-		x.warn(diag, played.Result)
+	if r := played.Result; x.hasProblems(r) && !*f.json {
+		x.summary.Problems = explain.Problems(x.name, x.design, r, x.diagnose(ctx, diag, r), f.verbose)
+	}
+	if f.leadsWithWarnings(x, played.Result) {
+		x.warn(diag, played.Result, f.verbose)
+		x.summary.Brief = true
+		return played, f.printRun(out, x, played, inspection)
+	}
+	if !f.isCompact(x) {
+		fmt.Fprint(out, head)
+	}
+	if err = f.printRun(out, x, played, inspection); err == nil {
+		x.warn(diag, played.Result, f.verbose)
 	}
 	return played, err
+}
+
+// isCompact reports whether a finished run is reported as a failing runbook: its problems first, and little else.
+// Injected faults are not in the file, so such a run keeps the events that show them.
+func (f *runFlags) isCompact(x *source) bool {
+	return x.isRunbook() && !x.injected && x.summary.Problems != "" && !f.verbose && !f.inspects()
+}
+
+// leadsWithWarnings reports whether warnings alone keep a runbook from passing. They then take the place of its heading and key events.
+func (f *runFlags) leadsWithWarnings(x *source, r *runner.Result) bool {
+	failsByWarnings := r.Strict && len(r.Warnings) > 0 && !r.Violated()
+	return failsByWarnings && x.isRunbook() && !x.injected && !f.verbose && !f.inspects()
 }
 
 func (f *runFlags) inspects() bool { return f.view.Trace || f.view.At != "" }

@@ -23,7 +23,7 @@ type knownRun struct {
 	code    int
 	text    string // the findings, the new failure and the last line
 
-	workarounds []string // of the findings behind a false expectation or an unfinished step
+	judged *explain.Verdict // nil if the run has passed
 }
 
 // judgeKnown judges a run as verify --allow-known does, and in the same words.
@@ -42,15 +42,19 @@ func (f *runFlags) judgeKnown(ctx context.Context, x *source, r *runner.Result) 
 		if known, err = pins.Judge(ctx, x.scenario, x.design, x.options, check); err != nil {
 			return nil, err
 		}
-		if known.New != nil {
+		if k.judged = known; known.New != nil {
 			failure = &verifyFailed{violates: known.New.Property != runner.Expectation}
-			k.New, k.workarounds = known.Why, explain.Workarounds(x.design, known)
+			k.New = known.Why
 		}
 	}
 	var caveats verifyCaveats
 	rep.add(text, &caveats, check, failure, known)
-	if failure != nil {
+	switch {
+	case failure == nil:
+	case failure.violates || !x.isRunbook():
 		fmt.Fprintf(text, "NEW %v\n  %s\n", known.New, known.Why)
+	default: // the report has told the rest
+		fmt.Fprintln(text, "NEW: a false expectation or an unfinished step is never accepted as known")
 	}
 	if r.Unpromised {
 		rep.Undecided = 1

@@ -9,6 +9,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/scenarios/catalogue"
+	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
@@ -140,8 +141,12 @@ func (f *runFlags) printRun(out io.Writer, x *source, played *runner.Replay, ins
 
 // printResult prints the preface, the summary of the run, and the commands to try next.
 func (f *runFlags) printResult(out io.Writer, x *source, r *runner.Result, preface string, pictures []string) {
-	if !f.quiet {
+	compact := f.isCompact(x)
+	if !f.quiet && !compact && !f.leadsWithWarnings(x, r) {
 		preface += "\n"
+	}
+	if compact && len(r.Failures) > 0 { // the events explain a violation, but not a mistake in the steps
+		x.summary.Brief = true
 	}
 	var next string
 	if r.Violated() {
@@ -157,6 +162,8 @@ func (f *runFlags) printResult(out io.Writer, x *source, r *runner.Result, prefa
 	}
 	switch {
 	case f.quiet || f.verbose || f.reportTo != "" || f.inspects():
+	case compact && len(r.Failures) > 0:
+		next += "Add --verbose for all advice, or --report run.html for a timeline.\n"
 	case r.Violated():
 		next += "Add --at violation for the state of every node, --trace for the messages, or --report run.html for both.\n"
 	default:
@@ -218,11 +225,10 @@ func (x *source) findingHint() string {
 }
 
 // warn prints the warnings of a run that did not fail. It leaves choose lines to warnUnusedChoices, which knows their line numbers.
-func (x *source) warn(diag io.Writer, r *runner.Result) {
-	for _, w := range r.Warnings {
-		if w.Kind != runner.ChoiceUnused && !r.Violated() {
-			fmt.Fprintln(diag, w.In(x.name))
-		}
+func (x *source) warn(diag io.Writer, r *runner.Result, verbose bool) {
+	if !r.Violated() {
+		warnings := slices.DeleteFunc(slices.Clone(r.Warnings), func(w runner.Warning) bool { return w.Kind == runner.ChoiceUnused })
+		fmt.Fprint(diag, explain.Warnings(x.name, x.design, warnings, verbose))
 	}
 }
 

@@ -110,10 +110,10 @@ func TestLogsAreThoseOfTheViolation(t *testing.T) {
 }
 
 func TestUnmetExpectationIsNotAViolation(t *testing.T) {
-	for step, label := range map[string]string{"expect leo A/t-1=3": "UNMET EXPECTATION", "until leo A/t-1=3 within 1s": "UNFINISHED STEP"} {
+	for step, label := range map[string]string{"expect leo A/t-1=3": "is not met", "until leo A/t-1=3 within 1s": "timed out"} {
 		writeScenario(t, "-x.scn", "produce p A/t-1 2\n"+step+"\nproduce p A/t-1 4\n")
-		code, out, _ := command("run", "--", "-x.scn")
-		wantInOrder(t, out, label+" line 6: ", "A/t-1 a0  0-1@0 ", "\nnot as expected: ", "Reproduce: mirrorsim run ./-x.scn ")
+		code, out, _ := command("run", withKeyEvents, "--", "-x.scn")
+		wantInOrder(t, out, "-x.scn:6: ", label+": ", "A/t-1 a0  0-1@0 ", "\nnot as expected: ", "Reproduce: mirrorsim run ./-x.scn ")
 		if code != 1 || strings.Contains(strings.ToLower(out), "violated") {
 			t.Errorf("exit status %d:\n%s", code, out)
 		}

@@ -198,8 +198,6 @@ type verified struct {
 
 	summary *catalogueSummary // nil if every scenario is printed
 	named   []explain.Finding // the findings that add does not print again
-
-	workarounds workaroundPrinter
 }
 
 // verifyCaveats covers the runs of one scenario, except those under its wrong lines.
@@ -228,10 +226,11 @@ type verifyFailed struct {
 
 	Result *runner.ResultTable `json:"result,omitempty"` // of the run; absent under a wrong line
 
-	violates     bool     // the problem is a violated property, and not only an unmet line
-	remedy       string   // the next step, in words; empty if no fix was looked for
-	workarounds  []string // of the findings that the remedy blames
-	unclassified bool     // the run violated a property under a seed, which only --allow-known traces to a finding
+	violates     bool             // the problem is a violated property, and not only an unmet line
+	run          *runner.Result   // nil unless the problem is that this run has failed; its report then tells the problem
+	judged       *explain.Verdict // what further runs have shown about it; nil if none was made
+	hint         string           // on how the failure depends on the schedule, or ""
+	unclassified bool             // the run violated a property under a seed, which only --allow-known traces to a finding
 }
 
 type verifyFlags struct {
@@ -346,7 +345,7 @@ func (rep *verified) conclude(out io.Writer, total int, verbose, asJSON bool) er
 		rep.NotExercised = slices.DeleteFunc(rep.NotExercised, func(id string) bool { return !slices.Contains(c.NotExercised, id) })
 	}
 	switch {
-	case asJSON || len(rep.NotExercised) == 0:
+	case asJSON || len(rep.NotExercised) == 0 || len(rep.Problems) > 0 && !verbose:
 	case verbose:
 		fmt.Fprintln(out, "Not exercised:", strings.Join(rep.NotExercised, ", "))
 	default:

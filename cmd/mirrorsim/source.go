@@ -72,8 +72,6 @@ type source struct {
 	chosenAt []int  // the lines of the scenario's file that have its schedule
 	summary  report.Summary
 	known    *knownRun // nil without --allow-known
-
-	workarounds workaroundPrinter
 }
 
 // load finds the scenario and makes the options of the run.

@@ -21,11 +21,11 @@ var stopResults = map[string]rightResult{
 	"name-taken-on-the-standby":     {exit: 4, want: ", 1 warning .*" + noTopicStopped},
 	"stop-stuck-production-line":    {exit: 4, want: ", 1 warning "},
 
-	"paused-before-the-sync":           {exit: 1, want: "billing 4 0 0 .*" + blamesThePause + "the stop"},
+	"paused-before-the-sync":           {exit: 1, want: blamesThePause + "the stop.* billing 4 0 0 "},
 	"processor-paused-before-the-sync": {exit: 1, want: blamesThePause + "the stop"},
 	"stop-blip-pause-heal":             {exit: 1, want: blamesThePause + "the stop"},
 
-	"pattern-meets-own-topic":     {exit: 1, want: "payments west 6 .*" + hasNamesake, unwanted: "Add it to"},
+	"pattern-meets-own-topic":     {exit: 1, want: hasNamesake + ".* payments west 6 ", unwanted: "Add it to"},
 	"start-would-discard-records": {exit: 1, want: "Add it to a `start`, which " + discardsOnWest},
 	"no-start-follows":            {exit: 1, want: "no `start` of the mirror .* A `start` " + discardsOnWest},
 	"discarded-is-offered-for-production": {exit: 1,
@@ -166,10 +166,10 @@ func TestVariantsOfStopRunbooks(t *testing.T) {
 
 		"the source dies after the pause": {"paused-before-the-sync",
 			[]string{"stop orders", "fault crash east\nstop orders"},
-			rightResult{exit: 1, want: "the mirror was paused .* syncs no offsets. " + useEarliest, unwanted: "Resume"}},
+			rightResult{exit: 1, want: "the mirror was paused .* syncs no offsets. Remedy: " + useEarliest, unwanted: "Resume"}},
 		"the source of a processor dies after the pause": {"processor-paused-before-the-sync",
 			[]string{"stop *", "fault crash east\nstop *"},
-			rightResult{exit: 1, want: "the mirror was paused .* syncs no offsets. After a crash, reset", unwanted: "Resume"}},
+			rightResult{exit: 1, want: "the mirror was paused .* syncs no offsets. Remedy: After a crash, reset", unwanted: "Resume"}},
 		"the source is shut down after the pause": {"paused-before-the-sync",
 			[]string{"stop orders", "fault shutdown east0 for 1h\nfault shutdown east1 for 1h\nfault shutdown east2 for 1h\nstop orders"},
 			rightResult{exit: 1, want: blamesThePause + `line \d+ ..fault shutdown east`}},
@@ -182,7 +182,7 @@ func TestVariantsOfStopRunbooks(t *testing.T) {
 
 		"a start meets the namesake": {"pattern-meets-own-topic",
 			[]string{"wait 10m", "start payments in to-west\nwait 10m"},
-			rightResult{exit: 1, want: "REFUSED step 3: INCONSISTENT_TOPIC_ID"}},
+			rightResult{exit: 1, want: "`start payments in to-west` was refused with INCONSISTENT_TOPIC_ID"}},
 		"the namesake is deleted after the failover": {"pattern-meets-own-topic",
 			[]string{end, "delete-topics payments on west\n" + end},
 			rightResult{exit: 1, want: hasNamesake}},

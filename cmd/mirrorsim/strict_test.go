@@ -18,7 +18,9 @@ import (
 func wantOutput(t *testing.T, line string, exit int, texts ...string) {
 	t.Helper()
 	code, out, diag := command(strings.Fields(line)...)
-	if code != exit || slices.ContainsFunc(texts, func(text string) bool { return !strings.Contains(out+diag, text) }) {
+	unwrapped := strings.Join(strings.Fields(out+diag), " ")
+	lacks := func(text string) bool { return !strings.Contains(out+diag, text) && !strings.Contains(unwrapped, text) }
+	if code != exit || slices.ContainsFunc(texts, lacks) {
 		t.Errorf("%s: exit %d, want %d and %q\n%s%s", line, code, exit, texts, out, diag)
 	}
 }
@@ -51,7 +53,7 @@ func TestRemedyExposesTheFlaw(t *testing.T) {
 	for _, step := range []string{remedy[1], remedy[3]} {
 		longer := t.TempDir() + "/longer.scn"
 		saveAs(t, longer, contentOf(t, file)+step+"\n")
-		wantOutput(t, "run --strict "+longer, 1, "VIOLATED replicas-aligned")
+		wantOutput(t, "run --strict --verbose "+longer, 1, "VIOLATED replicas-aligned")
 	}
 }
 

@@ -88,7 +88,7 @@ wait 5s
 func TestAFailbackThatForgetsAChangelog(t *testing.T) {
 	sweeps(t)
 	wantText(t, "scenarios verify --allow-known "+runbookInputs+"forgotten-changelog.scn", 1, "", "1 of 1 run failed",
-		`records of \w+/fraud-store-changelog-0`)
+		`records of \w+/fraud-store-changelog, missing from fra`)
 }
 
 func TestAnIdleProducerIsNamed(t *testing.T) {
@@ -112,12 +112,15 @@ func TestEachMeaningOfAnAmbiguousNameCanBeWritten(t *testing.T) {
 
 func TestAllTopicsMissesNone(t *testing.T) {
 	forgotten := editedInput(t, "all-topics", "start * in dr", "start orders in dr")
-	wantText(t, "run "+forgotten, 1, "", `until same-log east/\* west/\*: west/users-0 has no leader`)
+	wantText(t, "run "+forgotten, 1, "", `until same-log east/\* west/\*. timed out: west/users-0 has no leader`,
+		"no mirror was started for users on west")
 	late := editedInput(t, "all-topics", "production * on west", "produce app east/orders-0 2\nproduce app east/users-0 2")
-	wantText(t, "run "+late, 1, "", `lost east/\*<=3: 4 records`, `no-loss east/\*: 2 records of east/orders-0.*2 records of east/users-0`)
+	wantText(t, "run --verbose "+late, 1, "", `lost east/\*<=3. is not met: 4 records`,
+		`no-loss east/\*. is not met: 2 records of east/orders-0.*2 records of east/users-0`)
 	early := editedInput(t, "all-topics", "after 5s start",
 		"expect state west/*=UNKNOWN\nexpect config * on west segment.ms=\nafter 5s start")
-	wantText(t, "run "+early, 1, "", "UNKNOWN: the topic does not exist", "segment.ms=: the topic does not exist")
+	wantText(t, "run --verbose "+early, 1, "",
+		"UNKNOWN. is not met: the topic does not exist", "segment.ms=. is not met: the topic does not exist")
 }
 
 func TestAnAllowanceForAllTopicsIsOneTotal(t *testing.T) {
@@ -128,7 +131,7 @@ func TestAnAllowanceForAllTopicsIsOneTotal(t *testing.T) {
 }
 
 func TestAnInterruptionNamesTheSimulatedTime(t *testing.T) {
-	code, _, diag := underway(1, "run", typedInputs+"run-progress.scn")
+	code, _, diag := underway(1, "run", "--verbose", typedInputs+"run-progress.scn")
 	if code != exitUnknown || !strings.Contains(diag, "of simulated time, run-progress.scn:") || strings.Contains(diag, eraseLine) {
 		t.Errorf("exit %d: %q", code, diag)
 	}

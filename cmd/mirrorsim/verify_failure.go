@@ -30,14 +30,13 @@ func (rep *verified) diagnose(ctx context.Context, s *format.Scenario, d *runner
 		return failure, nil, nil
 	}
 	failure.Result = x.Result.Table()
-	for _, f := range x.Result.Failures {
-		failure.Unmet = append(failure.Unmet, runner.ReportFailure{Line: f.Line, Expect: f.Text, Got: f.Got})
-	}
+	failure.Unmet = x.Result.Report(x.Scenario, d, x.Seed).Failures
 	run, err := verifiedRun(s, x.Scenario, d, x.Seed, injected)
 	if err != nil {
 		return nil, nil, err
 	}
 	if !rep.AllowKnown {
+		failure.run, failure.hint = x.Result, x.Hint
 		return failure, nil, rep.findCause(ctx, failure, run, d, x.Result)
 	}
 	if known, err = pins.Judge(ctx, run.scenario, d, run.options, x); err != nil || known.New == nil {
@@ -46,7 +45,10 @@ func (rep *verified) diagnose(ctx context.Context, s *format.Scenario, d *runner
 	failure.New = known.Why
 	if known.New.Property == runner.Expectation && len(failure.Unmet) > 0 {
 		if d.Config.Leader == nil { // the fixes are options of the built-in leader
-			failure.setAdvice(d, known)
+			failure.PassesWith = known.PassesWith
+		}
+		if isFile(x.Scenario) { // a built-in case can be new for failing in another way than its pin says
+			failure.run, failure.hint, failure.judged = x.Result, x.Hint, known
 		}
 		if runner.AnyIs(x.Result.Verdicts, checkers.Violated) { // the violations are known, so they are not the problem
 			failure.Problem, failure.violates = unmetText(failure.Unmet[0]), false
@@ -64,6 +66,7 @@ func (rep *verified) findCause(ctx context.Context, x *verifyFailed, run *source
 		if x.Findings, err = explain.Exposed(ctx, run.scenario, d); err != nil {
 			return err
 		}
+		x.judged = &explain.Verdict{Findings: x.Findings}
 	}
 	sameLine := func(p verifyFailed) bool {
 		return p.Scenario == x.Scenario && len(p.Unmet) > 0 && p.Unmet[0].Line == x.Unmet[0].Line
@@ -75,75 +78,50 @@ func (rep *verified) findCause(ctx context.Context, x *verifyFailed, run *source
 	if err != nil {
 		return err
 	}
-	x.setAdvice(d, v)
+	v.Findings = x.Findings
+	x.PassesWith, x.judged = v.PassesWith, v
 	return nil
-}
-
-func (x *verifyFailed) setAdvice(d *runner.Design, v *explain.Verdict) {
-	x.PassesWith, x.remedy = v.PassesWith, v.Advice
-	x.workarounds = explain.Workarounds(d, v)
 }
 
 func unmetText(f runner.ReportFailure) string { return runner.AtLine(f.Line) + f.Expect + ": " + f.Got }
 
-// resultEntries limits the lists of a result table.
-const resultEntries = 3
-
-// printFailures prints the failures of one scenario. Identical ones are printed once, with the first one's command.
-// The first has its result table, and so has each one whose losses have another cause. A table does not repeat an earlier one's notes.
-func printFailures(out io.Writer, failures []verifyFailed) {
-	explained := map[string]bool{}
-	var noted []string
+// printFailures prints the failures of one scenario. Those with the same problems are printed once, with the first one's command.
+func (r *scenarioRuns) printFailures(out io.Writer, failures []verifyFailed, verbose bool) {
+	var reported []*runner.Result
 	for left := slices.Clone(failures); len(left) > 0; {
 		first, before := left[0], len(left)
 		left = slices.DeleteFunc(left, first.repeatedBy)
-		first.print(out, before-len(left))
-		if t := first.Result; t != nil && !explained[t.Causes()] {
-			explained[t.Causes()] = true
-			printResult(out, withoutNotes(*t, noted))
-			noted = append(noted, t.Notes...)
+		if first.run != nil {
+			fmt.Fprint(out, explain.Problems(r.name, r.design, first.run, first.judged, verbose, reported...))
+			reported = append(reported, first.run)
+		} else {
+			fmt.Fprintf(out, "%s: %s\n", strings.TrimSpace(first.Scenario+" "+first.Wrong), first.Problem)
 		}
+		if first.hint != "" {
+			fmt.Fprintf(out, "  %s\n", first.hint)
+		}
+		if first.run == nil && first.New != "" {
+			fmt.Fprintf(out, "  new: %s\n", first.New)
+		}
+		if runs := before - len(left); runs > 1 {
+			fmt.Fprintf(out, "  the same in %d runs\n", runs)
+		}
+		fmt.Fprintf(out, "  reproduce: %s\n", first.Reproduce)
 	}
 }
 
-func withoutNotes(t runner.ResultTable, notes []string) *runner.ResultTable {
-	t.Notes = slices.DeleteFunc(slices.Clone(t.Notes), func(note string) bool { return slices.Contains(notes, note) })
-	return &t
-}
-
-// printResult prints a result table, if there is one.
-func printResult(out io.Writer, t *runner.ResultTable) {
-	if t == nil {
-		return
-	}
-	for _, line := range t.Lines(resultEntries) {
-		fmt.Fprintln(out, "  "+line)
-	}
-}
-
-// repeatedBy reports whether y says nothing that x does not. Only the first run of a failure may have a remedy.
+// repeatedBy reports whether y has the problems of x.
 func (x *verifyFailed) repeatedBy(y verifyFailed) bool {
 	return x.Wrong == y.Wrong && x.Problem == y.Problem && x.New == y.New && slices.Equal(x.Unmet, y.Unmet) &&
-		(y.remedy == "" || y.remedy == x.remedy)
+		x.lossCauses() == y.lossCauses()
 }
 
-func (x *verifyFailed) print(out io.Writer, runs int) {
-	fmt.Fprintf(out, "%s: %s\n", strings.TrimSpace(x.Scenario+" "+x.Wrong), x.Problem)
-	for _, f := range x.Unmet {
-		if text := unmetText(f); !strings.HasPrefix(x.Problem, text) {
-			fmt.Fprintf(out, "  also: %s\n", text)
-		}
+func (x *verifyFailed) lossCauses() string {
+	if x.Result == nil {
+		return ""
 	}
-	if runs > 1 {
-		fmt.Fprintf(out, "  the same in %d runs\n", runs)
-	}
-	fmt.Fprintf(out, "  reproduce: %s\n", x.Reproduce)
-	for _, f := range x.Findings {
-		fmt.Fprintf(out, "  finding: %v\n", f)
-	}
-	if x.remedy != "" {
-		fmt.Fprintf(out, "  %s\n", x.remedy)
-	} else if x.New != "" {
-		fmt.Fprintf(out, "  new: %s\n", x.New)
-	}
+	return x.Result.Causes()
 }
+
+// tells reports whether the report of x has a warning.
+func (x *verifyFailed) tells(w runner.Warning) bool { return x.run != nil && warnsOf(x.run, w) }

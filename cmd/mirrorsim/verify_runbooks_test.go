@@ -21,7 +21,7 @@ func TestARunbookThatIsFalseOrUnfinishedNeverPasses(t *testing.T) {
 		file := runbookInputs + name + ".scn"
 		for _, line := range []string{"run", "scenarios run --strict", "scenarios verify", "scenarios verify --allow-known",
 			"scenarios verify --allow-known --strict --seeds 1"} {
-			wantOutput(t, line+" "+file, 1, "passes only with a fix: --set "+fix+"\n")
+			wantText(t, line+" "+file, 1, "", "passes only with a fix: --set "+fix+" [^-]")
 		}
 		wantOutput(t, "run "+file+" --set "+fix, 0)
 
@@ -66,7 +66,7 @@ func TestNoLossSeesAReversedCommit(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "reversed.scn")
 	text := contentOf(t, runbookInputs+"reversed-commit.scn")
 	saveAs(t, file, text+"expect no-loss\nexpect reversed B/t=0\n")
-	wantOutput(t, "scenarios verify --strict --allow-known "+file, 1,
+	wantOutput(t, "scenarios verify --strict --allow-known --verbose "+file, 1,
 		"a transaction of A/t-0 (from offset 0) committed, but aborted by the failover to B", "has 1 transaction of B/t-* as")
 }
 
@@ -139,10 +139,10 @@ until writable B/t
 	saveAs(t, "lossy.scn", head+"produce p A/t-0 2\n")
 	for _, line := range []string{"run %s --leader reference", "run %s --seed 1 --inject light", "explore %s --departures 0"} {
 		wantOutput(t, strings.Replace(line, "%s", "safe.scn", 1), 0)
-		wantOutput(t, strings.Replace(line, "%s", "lossy.scn", 1), 1, "no-loss")
+		wantOutput(t, strings.Replace(line, "%s", "lossy.scn", 1), 1, "2 records of A/t")
 	}
 	wantOutput(t, "shrink lossy.scn -o small.scn", 0)
-	wantOutput(t, "run small.scn", 1, "expect no-loss")
+	wantOutput(t, "run small.scn --verbose", 1, "`expect no-loss` is not met")
 }
 
 const smallRunbook = `scenario small
@@ -173,7 +173,7 @@ func TestVerifyPrintsIdenticalFailuresOnce(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "late.scn")
 	saveAs(t, file, smallRunbook+"produce p A/t-0 1\nexpect no-loss\n")
 	code, out, diag := command("scenarios", "verify", file, "--seeds", "3")
-	once := strings.Count(out, "expect no-loss") == 1 && strings.Count(out, "reproduce:") == 1
+	once := strings.Count(out, "line 14 was not met") == 1 && strings.Count(out, "reproduce:") == 1
 	if code != 1 || !once || !strings.Contains(out, "the same in 4 runs") ||
 		lastLineOf(out) != "not as expected: 4 of 4 runs failed; 4 with a false expectation or an unfinished step" {
 		t.Errorf("exit %d: %s%s", code, out, diag)

@@ -69,8 +69,8 @@ func (rep *verified) addScenario(ctx context.Context, out io.Writer, runs *scena
 		rep.summary.listed++
 	}
 	fmt.Fprint(out, findingLines.String())
-	caveats.print(out, rep.Runs-before.Runs, rep.Known-before.Known, failures, &leaders)
-	rep.workarounds.print(out, rep.workaroundsFor(runs.design, failures, caveats.Warnings))
+	runs.printOutcome(out, &caveats, failures, verbose)
+	caveats.print(out, rep.Runs-before.Runs, rep.Known-before.Known, len(failures), &leaders)
 	ownOptions := len(runs.scenario.Sets) > 0 && rep.Leader == ""
 	if (isFile(name) || ownOptions) && len(failures) == 0 {
 		for line := range strings.Lines(runs.design.ReliesOnFixes()) {
@@ -80,36 +80,33 @@ func (rep *verified) addScenario(ctx context.Context, out io.Writer, runs *scena
 	return nil
 }
 
-// workaroundsFor returns the workarounds of the findings that were printed as the cause of a scenario's failures or warnings. It leaves
-// out those of a run that --allow-known accepts.
-func (rep *verified) workaroundsFor(d *runner.Design, failures []verifyFailed, warnings []runner.Warning) (list []string) {
-	if accepted := rep.AllowKnown && len(failures) == 0; accepted {
-		return nil
-	}
-	for _, x := range failures {
-		list = slices.Concat(list, explain.Workarounds(d, x.Findings...), x.workarounds)
-	}
-	return append(list, explain.Workarounds(d, warnings...)...)
-}
+// resultEntries limits the lists of a passing run's result table.
+const resultEntries = 3
 
-// print prints the outcome of one scenario's runs.
-func (c *verifyCaveats) print(out io.Writer, runs, known int, failures []verifyFailed, leaders *explain.LeaderTally) {
-	if len(failures) > 0 {
-		printFailures(out, failures)
-	} else {
-		printResult(out, c.Result)
+// printOutcome prints the failures of the runs and their other warnings, or else the warnings and the result table.
+func (r *scenarioRuns) printOutcome(out io.Writer, c *verifyCaveats, failures []verifyFailed, verbose bool) {
+	r.printFailures(out, failures, verbose)
+	untold := slices.DeleteFunc(slices.Clone(c.Warnings), func(w runner.Warning) bool {
+		return slices.ContainsFunc(failures, func(x verifyFailed) bool { return x.tells(w) })
+	})
+	fmt.Fprint(out, explain.Warnings(r.name, r.design, untold, verbose))
+	if c.Result != nil && len(failures) == 0 {
+		for _, line := range c.Result.Lines(resultEntries) {
+			fmt.Fprintln(out, "  "+line)
+		}
 	}
 	for _, wait := range c.acceptedWaits {
 		fmt.Fprintln(out, "  KNOWN LIMITATION", wait)
 	}
-	for _, w := range c.Warnings {
-		fmt.Fprintln(out, w.In(c.Scenario))
-	}
+}
+
+// print prints the counts of one scenario's runs, and what they did not judge.
+func (c *verifyCaveats) print(out io.Writer, runs, known, failed int, leaders *explain.LeaderTally) {
 	counts := checkers.Several(runs, "run", "runs")
 	if known > 0 {
 		counts += fmt.Sprintf(", %d with a known flaw", known)
 	}
-	fmt.Fprintf(out, "%-18s %s, %d failed\n", c.Scenario, counts, len(failures))
+	fmt.Fprintf(out, "%-18s %s, %d failed\n", c.Scenario, counts, failed)
 	if leaders.Runs > 0 {
 		fmt.Fprintln(out, "  Not counted against the leader:", strings.Join(slices.Sorted(maps.Keys(leaders.Properties)), ", "))
 	}

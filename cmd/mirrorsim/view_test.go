@@ -122,7 +122,7 @@ func TestSummaryShowsCauses(t *testing.T) {
 		},
 		"produce p A/t-0 2\nconsume g A/t-0\nstart t in B/m\nwait 70s\n" + noise + "stop t in B/m\nuntil writable B/t-0\nleave g on A\n" +
 			"consume g B/t-0\nwait 10s\nexpect read-again g B/t-0=0\n": {
-			"UNMET EXPECTATION",
+			"was not met",
 			"b0 coordinator t-0 offset of group g is set to 2@0 by the mirror",
 		},
 	} {
@@ -130,7 +130,7 @@ func TestSummaryShowsCauses(t *testing.T) {
 		if err := os.WriteFile(file, []byte(head+steps), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		_, out, diag := command("run", file)
+		_, out, diag := command("run", file, withKeyEvents)
 		if text := strings.Join(strings.Fields(out), " "); slices.ContainsFunc(want, func(s string) bool { return !strings.Contains(text, s) }) {
 			t.Errorf("want %q:\n%s%s", want, out, diag)
 		}

@@ -24,7 +24,8 @@ var sentenceSites = []struct{ file, function, scrambling string }{
 	{"checkers/linearize/crosscheck.go", "Finish",
 		"defer func() { for i := range c.anomaly { c.anomaly[i].Sentence = scramble(c.anomaly[i].Sentence) } }()"},
 	{"scenarios/runner/run.go", "fail", "got = scramble(got)"},
-	{"scenarios/runner/failure.go", "String", "t.identity, t.situation = scramble(t.identity), scramble(t.situation)"},
+	{"scenarios/internal/result/blockers.go", "Situation",
+		"b.Copy.Fact, b.Refusal.Fact, b.BelowMinISR = scramble(b.Copy.Fact), scramble(b.Refusal.Fact), scramble(b.BelowMinISR)"},
 }
 
 // scrambleSource keeps different sentences different, and nothing else of them.

@@ -80,7 +80,7 @@ func TestEachWorkaroundAvoidsItsFlaw(t *testing.T) {
 	}
 	for _, name := range names {
 		t.Run(name, func(t *testing.T) {
-			wantWorkarounds(t, "scenarios verify --strict "+shippedWorkarounds+name+".scn", 1, name)
+			wantWorkarounds(t, "scenarios verify --verbose --strict "+shippedWorkarounds+name+".scn", 1, name)
 			if slices.Contains(tested, name) {
 				wantText(t, "scenarios verify --strict --seeds 5 "+shippedWorkarounds+name+"-avoided.scn", 0, "workaround for|"+deletedNote)
 			}
@@ -147,16 +147,16 @@ func TestAWorkaroundIsPrintedOnlyForANamedCause(t *testing.T) {
 		deadFile = shippedWorkarounds + dead + ".scn"
 		tierFile = shippedWorkarounds + tiering + ".scn"
 	)
-	wantWorkarounds(t, "run "+aclFile, 1, acls)
-	wantWorkarounds(t, "run --allow-known "+deadFile, 1, dead)
-	wantWorkarounds(t, "scenarios verify --seeds 2 "+aclFile, 1, acls)
-	wantWorkarounds(t, "scenarios verify --allow-known "+deadFile, 1, dead)
+	wantWorkarounds(t, "run --verbose "+aclFile, 1, acls)
+	wantWorkarounds(t, "run --verbose --allow-known "+deadFile, 1, dead)
+	wantWorkarounds(t, "scenarios verify --verbose --seeds 2 "+aclFile, 1, acls)
+	wantWorkarounds(t, "scenarios verify --verbose --allow-known "+deadFile, 1, dead)
 	wantWorkarounds(t, "explain "+tierFile, 0, tiering)
 
-	wantWorkarounds(t, "run --allow-known "+tierFile, 0)
-	wantWorkarounds(t, "scenarios verify --allow-known "+tierFile, 0)
-	wantWorkarounds(t, "scenarios verify --allow-known "+shippedRunbooks+"dead-source.scn", 0)
-	wantWorkarounds(t, "run --protocol start-stop "+shippedWorkarounds+"older-position.scn", 1)
+	wantWorkarounds(t, "run --verbose --allow-known "+tierFile, 0)
+	wantWorkarounds(t, "scenarios verify --verbose --allow-known "+tierFile, 0)
+	wantWorkarounds(t, "scenarios verify --verbose --allow-known "+shippedRunbooks+"dead-source.scn", 0)
+	wantWorkarounds(t, "run --verbose --protocol start-stop "+shippedWorkarounds+"older-position.scn", 1)
 	wantWorkarounds(t, "explain --protocol start-stop "+shippedWorkarounds+"older-position.scn", 0)
 	wantWorkarounds(t, "explain --protocol aligned revoked-acl-returns", 0)
 	wantWorkarounds(t, "sweep --count 4 --faults light --protocol aligned --allow-known", 0)

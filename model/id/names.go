@@ -13,6 +13,10 @@ type Names struct {
 	Mirrors  []string          // by Mirror; index 0 is unused
 	Acls     map[uint64]string // the ACL bindings that a run may have, by their numbers; looked up, never ranged over
 
+	// BaseNames has the Kafka name of each topic that was created again. Topics has its display name, such as orders#2. If it is nil,
+	// as for the names of a stored history or a hand-built topology, that suffix is all that marks such a topic.
+	BaseNames map[Topic]string
+
 	LogAlignment bool // the PREPARING state is printed as LOG_ALIGNMENT
 	AddRemove    bool // a start and a stop are printed as AddTopicsToMirror and RemoveTopicsFromMirror
 }
@@ -55,6 +59,18 @@ func (n *Names) Topic(t Topic) string {
 		return s
 	}
 	return "topic" + strconv.Itoa(int(t))
+}
+
+// BaseName is the name by which clients and steps know t. A topic that was created again shares it with the earlier ones.
+func (n *Names) BaseName(t Topic) string {
+	if name, ok := n.BaseNames[t]; ok {
+		return name
+	}
+	if n.BaseNames != nil {
+		return n.Topic(t)
+	}
+	name, _, _ := strings.Cut(n.Topic(t), "#")
+	return name
 }
 
 // Mirror is the name of m; "-" for 0.

@@ -1,8 +1,8 @@
 package explain
 
 import (
+	"reflect"
 	"slices"
-	"strings"
 
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/failure"
@@ -15,13 +15,12 @@ func (c *inquiry) awaitedLoss(r *runner.Result, f runner.Failure) string {
 	if err != nil {
 		return ""
 	}
-	acts := actsUpTo(s, f)
+	acts := actsUpTo(s, failure.Of(r, f).Step)
 	if len(acts) == 0 {
 		return ""
 	}
 	for _, report := range r.Ledger.LossReports() {
-		topic, _, _ := strings.Cut(r.Names.Topic(report.Partition.Topic), "#") // a re-created topic has a suffix that steps lack
-		if !awaits(s, acts, topic, int(report.Partition.Index)) {
+		if !awaits(s, acts, r.Names.BaseName(report.Partition.Topic), int(report.Partition.Index)) {
 			continue
 		}
 		partition := r.Names.Partition(report.Partition)
@@ -47,9 +46,9 @@ func awaitsReadsOf(step format.Act, client string) bool {
 	return ok && reads.Client == client
 }
 
-// actsUpTo returns the actions of s in the order of the run, up to and including step f. A repeated step counts at its last repetition.
-// The list is empty if f is not a step of s.
-func actsUpTo(s *format.Scenario, f runner.Failure) []format.Act {
+// actsUpTo returns the actions of s in the order of the run, up to and including last. A repeated step counts at its last repetition.
+// The list is empty if last is nil, or not a step of s.
+func actsUpTo(s *format.Scenario, last *format.Step) []format.Act {
 	var acts []format.Act
 	end := 0
 	for _, due := range s.Unroll() {
@@ -57,7 +56,7 @@ func actsUpTo(s *format.Scenario, f runner.Failure) []format.Act {
 			continue
 		}
 		acts = append(acts, due.Step.Do)
-		if due.Step.Line == f.Line && string(due.Step.Do.AppendText(nil)) == f.Text {
+		if last != nil && due.Step.Line == last.Line && reflect.DeepEqual(due.Step.Do, last.Do) {
 			end = len(acts)
 		}
 	}
@@ -81,12 +80,19 @@ func awaits(s *format.Scenario, acts []format.Act, topic string, partition int) 
 	case format.Quiet:
 		return true
 	}
-	keyword, _, _ := strings.Cut(string(until.Cond.AppendText(nil)), " ")
-	return slices.Contains(offsetConditions, keyword) && namesPartition(step, topic, partition)
+	return slices.ContainsFunc(failure.Parts(until.Cond), needsRecords) && namesPartition(step, topic, partition)
 }
 
-// offsetConditions are the keywords of the conditions that records have to arrive for.
-var offsetConditions = []string{"leo", "hw", "lso", "lag", "same-log", "committed"}
+// needsRecords reports whether records have to arrive for a condition to be met.
+func needsRecords(condition any) bool {
+	switch c := condition.(type) {
+	case format.OffsetIs:
+		return c.Which != format.LogStart
+	case format.LagIs, format.SameLog, format.CommittedIs:
+		return true
+	}
+	return false
+}
 
 // inputsOf returns the partitions and topics that acts tell a consumer, group or processor to read.
 func inputsOf(client string, acts []format.Act) (inputs []format.TP) {
@@ -107,7 +113,7 @@ func inputsOf(client string, acts []format.Act) (inputs []format.TP) {
 
 // namesPartition reports whether a step names a partition, or its whole topic.
 func namesPartition(step format.Act, topic string, partition int) bool {
-	return slices.ContainsFunc(failure.PartitionsIn(string(step.AppendText(nil))), func(tp format.TP) bool {
+	return slices.ContainsFunc(failure.OperandsOf(step).Partitions, func(tp format.TP) bool {
 		return tp.Topic == topic && (tp.Partition == format.AllPartitions || tp.Partition == partition)
 	})
 }

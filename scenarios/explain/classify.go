@@ -9,6 +9,7 @@ import (
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/failure"
+	"mirrorsim/scenarios/internal/problems"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/shrink"
 )
@@ -31,8 +32,8 @@ type Verdict struct {
 	// Advice is the sentence of [Advise] in that case.
 	Advice string
 
-	blamed []string // the findings that Advice gives as the cause
-	doubt  *doubt   // the first failure with an unconfirmed attribution
+	advice problems.Advice // the facts behind Advice
+	doubt  *doubt          // the first failure with an unconfirmed attribution
 }
 
 // doubt is a failure of the run under design that a finding's fix removes, although it does not show that finding's mechanism.
@@ -81,7 +82,7 @@ func Classify(ctx context.Context, s *format.Scenario, d *runner.Design, o runne
 	unmet := runner.Unmet(r.Failures[0])
 	advised, err := Diagnose(ctx, s, d, o, r)
 	if err == nil {
-		v.PassesWith, v.Advice, v.blamed = advised.PassesWith, advised.Advice, advised.blamed
+		v.PassesWith, v.Advice, v.advice = advised.PassesWith, advised.Advice, advised.advice
 	}
 	v.New, v.Fixes, v.Result = &unmet, []string{}, r
 	v.Why = "a false expectation or an unfinished step is never accepted as known; " + v.Advice

@@ -240,7 +240,7 @@ func (c *inquiry) explain(ctx context.Context, o shrink.ShrinkOptions, keep fix)
 	}
 	if p.Property == runner.Expectation && len(f.cure) > 0 {
 		f.causes = blame(config, f.cure, c.suspects(config, anyProperty, r, small.Scenario))
-		f.New = cmp.Or(f.New, "an unmet expectation never counts as known")
+		f.New = cmp.Or(f.New, "a finding never excuses an unmet expectation")
 	}
 	c.preferSeen(ctx, config, original, f, func(cure fix) bool {
 		return !slices.ContainsFunc(cure, keep.decides) && k.removedBy(ctx, cure.on(config)) && !c.shows(ctx, cure.on(config), p)

@@ -21,45 +21,45 @@ func blockersOf(r *runner.Result, f runner.Failure) result.Blockers {
 	return result.BlockersOf(table, f.Line, f.Text)
 }
 
-// missingRecover returns the advice on a wait for a mirror that is not retried any more, or "". It says where to add a recover step
-// only if a run with that step gets past the first failure.
-func (c *inquiry) missingRecover(ctx context.Context, r *runner.Result) string {
-	const advice = "%sthe mirror has stopped retrying, so add %s before %s"
+// missingRecover returns the advice on a wait for a mirror that is not retried any more. It says where to add a recover step only if a
+// run with that step gets past the first failure.
+func (c *inquiry) missingRecover(ctx context.Context, r *runner.Result) (_ nextStep, found bool) {
+	const advice = "the mirror has stopped retrying, so add %s before %s"
 	i := firstUnfinished(r)
 	if i < 0 {
-		return ""
+		return nextStep{}, false
 	}
 	wait := r.Failures[i]
 	failed := blockersOf(r, wait).Failed
 	if failed == nil {
-		return ""
+		return nextStep{}, false
 	}
 	cost := result.RecoverCost(failed.Stopping...)
 	if failed.Refused {
 		if guess, waited := c.bestGuess(ctx, r, failed.Recovers...); guess != nil {
-			return fmt.Sprintf(advice+". With that, %s", runner.AtLine(guess.Request.Line), strings.Join(guess.Added, " and then "),
-				"`"+guess.Request.String()+"`"+cost, nextFailure(waited))
+			return byEdit(guess.Request.Line, fmt.Sprintf(advice+". With that, %s", strings.Join(guess.Added, " and then "),
+				"`"+guess.Request.String()+"`"+cost, nextFailure(waited))), true
 		}
 	}
 	if i > 0 { // a step before the wait cannot help an earlier failure
-		return ""
+		return nextStep{}, false
 	}
 	if len(failed.Recovers) > 0 {
 		if s, ok := missingwait.RecoverBefore(c.scenario, wait.Line, failed.Recovers); ok && c.tryEdit(ctx, s, r) != nil {
-			return fmt.Sprintf(advice, runner.AtLine(wait.Line), failed.RecoverSteps(), "this step, once the cause is gone"+cost)
+			return byEdit(wait.Line, fmt.Sprintf(advice, failed.RecoverSteps(), "this step, once the cause is gone"+cost)), true
 		}
 	}
-	return runner.AtLine(wait.Line) + failed.Fact()
+	return nextStep{restated: runner.AtLine(wait.Line) + failed.Fact()}, true
 }
 
-// missingWait names the until steps without which a request came too early, or returns "".
-func (c *inquiry) missingWait(ctx context.Context, r *runner.Result) string {
+// missingWait names the until steps without which a request came too early.
+func (c *inquiry) missingWait(ctx context.Context, r *runner.Result) (_ nextStep, found bool) {
 	guess, waited := c.bestGuess(ctx, r)
 	if guess == nil {
-		return ""
+		return nextStep{}, false
 	}
-	return fmt.Sprintf("%s`%v` came too early, so add %s before it. With that, %s", runner.AtLine(guess.Request.Line),
-		guess.Request.String(), strings.Join(guess.Added, " and "), nextFailure(waited))
+	return byEdit(guess.Request.Line, fmt.Sprintf("`%v` came too early, so add %s before it. With that, %s",
+		guess.Request.String(), strings.Join(guess.Added, " and "), nextFailure(waited))), true
 }
 
 // bestGuess returns the first guess that works, and its run, or nil. Before a stop, it also waits for the mirror to catch up.

@@ -11,7 +11,7 @@ import (
 	"mirrorsim/scenarios/explain/internal/mechanism"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/failure"
-	"mirrorsim/scenarios/internal/narrate"
+	"mirrorsim/scenarios/internal/problems"
 	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/runner"
 )
@@ -65,40 +65,60 @@ func Diagnose(ctx context.Context, s *format.Scenario, d *runner.Design, o runne
 		return &Verdict{}, nil
 	}
 	if slices.ContainsFunc(r.Problems(), isWrongStep) { // an option that replaces the step would only hide it
-		return &Verdict{Advice: wrongStep}, nil
+		return &Verdict{Advice: wrongStep, advice: problems.Advice{Fix: wrongStep}}, nil
 	}
 	next := c.advise(ctx, c.suspectsOf(ctx, r), r)
 	if c.err != nil {
 		return nil, c.err
 	}
-	return &Verdict{PassesWith: next.passesWith.strings(), Advice: next.sentence(), blamed: next.blamed}, nil
+	return &Verdict{PassesWith: next.passesWith.strings(), Advice: next.sentence(), advice: next.Advice}, nil
 }
 
 // nextStep is the advice on a failed run.
 type nextStep struct {
-	remedy     string
-	blamed     []string // the findings whose fix the remedy names
-	passesWith fix      // empty unless that fix makes the whole run pass
+	problems.Advice
+	restated   string // what the run's own problems say; a sentence has it if further runs have shown nothing, and a report never
+	passesWith fix    // empty unless that fix makes the whole run pass
 }
 
 func (n nextStep) sentence() string {
-	switch len(n.blamed) {
-	case 0:
-		return n.remedy
-	case 1:
-		return "known flaw " + n.blamed[0] + ": " + n.remedy
+	switch {
+	case n.Edit != "":
+		return runner.AtLine(n.Line) + n.Edit
+	case n.Fix != "" && n.restated != "":
+		return n.String() + ", but " + n.restated
 	}
-	return "known flaws " + narrate.And(n.blamed) + ": " + n.remedy
+	return cmp.Or(n.String(), n.restated)
+}
+
+// byFix is the advice on what the fix of some findings changes.
+func byFix(effect string, findings ...string) nextStep {
+	return nextStep{Advice: problems.Advice{Fix: effect, Findings: findings}}
+}
+
+// byEdit is the advice to add steps at a line.
+func byEdit(line int, edit string) nextStep {
+	return nextStep{Advice: problems.Advice{Edit: edit, Line: line}}
+}
+
+// noFlawFound is the advice on a run of which further runs have shown at most that it passes without the user's options.
+func (c *inquiry) noFlawFound(ctx context.Context, r *runner.Result, restated string) nextStep {
+	if effect := c.optionsToCheck(ctx, r); effect != "" {
+		return byFix(effect)
+	}
+	return nextStep{Advice: problems.Advice{NoFlaw: true}, restated: restated}
 }
 
 func (c *inquiry) advise(ctx context.Context, suspects []*flaw, r *runner.Result) nextStep {
 	switch f := c.smallestFix(ctx, suspects, passed); {
 	case len(f) > 0:
-		return nextStep{remedy: c.fullRemedy(ctx, f), blamed: c.flawsFixedBy(f, suspects), passesWith: f}
+		next := byFix(c.fullRemedy(ctx, f), c.flawsFixedBy(f, suspects)...)
+		next.passesWith = f
+		return next
 	case len(r.Failures) > 0:
 		return c.partialRemedy(ctx, suspects, r)
 	}
-	return nextStep{remedy: cmp.Or(c.optionsToCheck(ctx, r), Remedy(nil))}
+	return c.noFlawFound(ctx, r, Remedy(nil))
 }
 
 // fullRemedy returns the advice for a run that passes with a fix. The flags end it, so that they can be copied.
@@ -156,47 +176,52 @@ func (c *inquiry) smallestFix(ctx context.Context, suspects []*flaw, acceptable 
 func (c *inquiry) partialRemedy(ctx context.Context, suspects []*flaw, r *runner.Result) nextStep {
 	first := r.Failures[0]
 	if advice := blockersOf(r, first).RepeatedStop; advice != "" { // a fix that accepts the stop would promote a stale copy
-		return nextStep{remedy: advice}
+		return nextStep{restated: advice}
 	}
 	if f := c.fixOfFirstFailure(ctx, suspects, r); len(f) > 0 {
-		remedy := fmt.Sprintf("%s fixes the first failure (%s%s). With it, %s", setFlags(f.strings()),
+		effect := fmt.Sprintf("%s fixes the first failure (%s%s). With it, %s", setFlags(f.strings()),
 			runner.AtLine(first.Line), first.Text, nextFailure(c.run(ctx, f.on(c.design.Config))))
-		return nextStep{remedy: remedy, blamed: c.flawsFixedBy(f, suspects)}
+		return byFix(effect, c.flawsFixedBy(f, suspects)...)
 	}
-	return nextStep{remedy: c.remedyInScenario(ctx, suspects, r)}
+	return c.remedyInScenario(ctx, suspects, r)
 }
 
 // remedyInScenario returns the advice for a run that no fix takes past its first failed statement.
-func (c *inquiry) remedyInScenario(ctx context.Context, suspects []*flaw, r *runner.Result) string {
+func (c *inquiry) remedyInScenario(ctx context.Context, suspects []*flaw, r *runner.Result) nextStep {
 	first := r.Failures[0]
-	if advice := c.missingRecover(ctx, r); advice != "" {
-		return advice
+	if next, found := c.missingRecover(ctx, r); found {
+		return next
 	}
-	if advice := c.missingWait(ctx, r); advice != "" {
-		return advice
+	if next, found := c.missingWait(ctx, r); found {
+		return next
 	}
 	if fact := c.awaitedLoss(r, first); fact != "" && unfinished(r, first) && len(r.ViolatedProperties())+len(r.Refused) == 0 {
-		return fact + ", which may be why this step cannot finish"
+		return byFix(fact + ", which may be why this step cannot finish")
 	}
 	if _, ok := failure.Expected[format.ExactlyOnce](failure.Of(r, first).Facts); ok && len(r.ViolatedProperties()) == 0 {
-		return exactlyOnceAdvice(r)
+		return nextStep{restated: exactlyOnceAdvice(r)}
 	}
 	ownLoss := c.lossAdvice(ctx, r)
 	lead := r.Ranked()[0]
+	if lead.Property == runner.Expectation && ownLoss != "" {
+		return nextStep{restated: ownLoss}
+	}
 	if lead.Property == runner.Expectation {
-		return cmp.Or(ownLoss, c.optionsToCheck(ctx, r), stepToCheck(r))
+		return c.noFlawFound(ctx, r, stepToCheck(r))
 	}
 	f := c.smallestFix(ctx, suspects, func(fixed *runner.Result) bool {
 		_, remains := fixed.Find(lead.Property, lead.Group)
 		return !remains
 	})
 	if len(f) == 0 {
-		return cmp.Or(c.optionsToCheck(ctx, r), stepToCheck(r))
+		return c.noFlawFound(ctx, r, stepToCheck(r))
 	}
 	if fixed := c.run(ctx, f.on(c.design.Config)); len(fixed.Failures) > 0 { // the flaw may be why a step of r was refused
 		r = fixed
 	}
-	return fmt.Sprintf("%s removes the violation of %s, but %s", setFlags(f.strings()), lead.Property, cmp.Or(ownLoss, stepToCheck(r)))
+	next := byFix(setFlags(f.strings()) + " removes the violation of " + lead.Property)
+	next.OnlyFor, next.restated = lead.Property, cmp.Or(ownLoss, stepToCheck(r))
+	return next
 }
 
 // optionsToCheck says that r passes without the options that were set over its file. It returns "" if it has none, or fails anyway.
@@ -285,7 +310,7 @@ func getsPast(fixed, original *runner.Result) bool {
 func nextFailure(r *runner.Result) string {
 	if len(r.Failures) > 0 {
 		f := r.Failures[0]
-		return "the next failure is " + runner.AtLine(f.Line) + f.Text + ": " + f.Got
+		return "the next failure is " + runner.AtLine(f.Line) + f.Text + ": " + failure.Of(r, f).Actual
 	}
 	if ranked := r.Ranked(); len(ranked) > 0 {
 		return "the run violates " + ranked[0].String()

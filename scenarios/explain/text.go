@@ -7,6 +7,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/scenarios/internal/narrate"
+	"mirrorsim/scenarios/runner"
 )
 
 // Text returns the explanation for a terminal: the run's lead, the new failures, and then the rest. Verbose adds the minimized
@@ -37,11 +38,12 @@ func (x *Explanation) Text(verbose bool) string {
 func (x *Explanation) writeVerdict(b *strings.Builder) {
 	findings := strings.Join(x.labels(), ", ") + " (see " + strings.Join(x.pages(), " and ") + ")"
 	count := fmt.Sprintf("%d of %s", x.Unconfirmed, checkers.Several(len(x.Failures), "failure", "failures"))
+	const isNew = "new: the run has a failure that no finding or limit of this revision excuses"
 	switch {
 	case !x.Known && x.Unconfirmed > 0:
-		fmt.Fprintf(b, "new: the run has a failure that is not a known finding or limit of this revision; %s unconfirmed\n", count)
+		fmt.Fprintf(b, "%s; %s unconfirmed\n", isNew, count)
 	case !x.Known:
-		b.WriteString("new: the run has a failure that is not a known finding or limit of this revision\n")
+		fmt.Fprintln(b, isNew)
 	case x.Unconfirmed > 0:
 		narrate.WriteFolded(b, "Findings: ", findings)
 		fmt.Fprintf(b, "unconfirmed: %s; a finding's fix works, but its mechanism was not seen, so the cause may be new\n", count)
@@ -109,7 +111,7 @@ func (f *Failure) write(b *strings.Builder, scenario bool) {
 	if f.Unlisted && named {
 		narrate.WriteFolded(b, "  Note:      ", "this is a further symptom of the finding, whose own scenario does not violate "+f.Property)
 	}
-	if len(f.Findings) == 0 {
+	if len(f.Findings) == 0 && f.Property != runner.Expectation { // f.New has what is known about an unmet expectation
 		b.WriteString("  The cause is unknown.\n")
 	}
 	if len(f.Fixes) > 0 {

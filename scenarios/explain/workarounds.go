@@ -32,7 +32,7 @@ func blamedBy[Report Finding | *Verdict | runner.Warning](report Report) (findin
 		}
 	case *Verdict:
 		if x != nil {
-			return x.blamed
+			return x.advice.Findings
 		}
 	case runner.Warning:
 		if x.Finding != "" {

@@ -6,6 +6,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"mirrorsim/scenarios/internal/problems"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -24,7 +25,8 @@ func TestOnlyABlamedFindingsOwnWorkaroundIsReturned(t *testing.T) {
 		t.Fatalf("want one paragraph, on %s: %q", blamed, want)
 	}
 
-	verdict := &Verdict{Advice: "known flaw two-way-patterns: ", Findings: []Finding{{Name: "cut-into-a-gap"}}, blamed: []string{blamed}}
+	verdict := &Verdict{Advice: "known flaw two-way-patterns: ", Findings: []Finding{{Name: "cut-into-a-gap"}},
+		advice: problems.Advice{Findings: []string{blamed}}}
 	if diff := cmp.Diff(want, Workarounds(aligned, nil, verdict)); diff != "" {
 		t.Errorf("of a verdict (-want +got):\n%s", diff)
 	}

@@ -70,8 +70,19 @@ func (l *line) parseTP(word, text string) TP {
 // checkAnyTopic refuses * on a cluster that can never have a topic.
 func (l *line) checkAnyTopic(word, cluster string) {
 	if !slices.ContainsFunc(l.p.s.Topics, func(t Topic) bool { return l.p.s.Covers(TP{Cluster: cluster, Topic: AllTopics}, t.Name, 0) }) {
-		l.fail(word, "cluster "+cluster+" has no topic")
+		l.fail(word, "cluster "+cluster+" has no topic"+l.p.s.onlyMirrorsFrom(cluster))
 	}
+}
+
+// onlyMirrorsFrom names a mirror from a cluster without topics to which no mirror leads. It returns "" for any other cluster.
+func (s *Scenario) onlyMirrorsFrom(cluster string) string {
+	from := slices.IndexFunc(s.Mirrors, func(m Mirror) bool { return m.From == cluster })
+	leadsThere := slices.ContainsFunc(s.Mirrors, func(m Mirror) bool { return m.To == cluster })
+	if from < 0 || leadsThere || len(s.topicsAt(cluster)) > 0 {
+		return ""
+	}
+	m := s.Mirrors[from]
+	return ", and no mirror leads to it (line " + itoa(m.Line) + " declares " + m.Name + " from " + m.From + " to " + m.To + ")"
 }
 
 // checkPartition looks up the topic and the partition of t.
@@ -83,7 +94,7 @@ func (l *line) checkPartition(word string, t TP) {
 	}
 	switch {
 	case topic == nil:
-		l.fail(word, "cluster "+t.Cluster+" has no topic "+t.Topic, l.p.s.topicsAt(t.Cluster)...)
+		l.fail(word, "cluster "+t.Cluster+" has no topic "+t.Topic+l.p.s.onlyMirrorsFrom(t.Cluster), l.p.s.topicsAt(t.Cluster)...)
 	case t.Partition >= topic.Partitions && t.Partition >= l.p.partitionsOf(t.Cluster, topic):
 		l.fail(word, "the topic has no such partition", "0 to "+itoa(l.p.partitionsOf(t.Cluster, topic)-1))
 	}

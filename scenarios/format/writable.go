@@ -14,6 +14,9 @@ type WritableView interface {
 	Writable(tp TP) bool
 }
 
+// AwaitsWritable lets other packages recognize the condition, although its type is not exported.
+func (writable) AwaitsWritable() {}
+
 // AppendText appends the condition.
 func (c writable) AppendText(dst []byte) []byte { return fmt.Appendf(dst, "writable %v", c.TP) }
 

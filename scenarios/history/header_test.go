@@ -36,3 +36,17 @@ func TestHeaderHasTheWholeTopology(t *testing.T) {
 		}
 	}
 }
+
+// A header has only display names, from which the checkers must learn that two topics had one name in Kafka.
+func TestHeaderTellsTheBaseNameOfARecreatedTopic(t *testing.T) {
+	first, second := id.NewTopic(0, 1), id.NewTopic(0, 2)
+	written := checkers.Topology{Cluster: []id.Cluster{0}, Names: &id.Names{Nodes: []string{"b0"}, Clusters: []string{"B"},
+		Topics: map[id.Topic]string{first: "orders", second: "orders#2"}}}
+	got, _, err := HeaderOf(&written, []Role{Broker}, "").topology()
+	if err != nil {
+		t.Fatal(err)
+	}
+	if name := got.Names.BaseName(second); name != "orders" {
+		t.Errorf("the base name is %s, want orders", name)
+	}
+}

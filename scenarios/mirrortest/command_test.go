@@ -84,16 +84,21 @@ type printedFailure struct {
 }
 
 var (
-	headlineOfReport = regexp.MustCompile(`(?m)^ +\w+\.go:\d+: (?:(.*)\n +Found in |(Panic in .*))`)
+	logEntry         = regexp.MustCompile(`(?m)^ +\w+\.go:\d+: `)
+	headlineOfReport = regexp.MustCompile(`^(?:(?:.*?:\d+: |line \d+: )?(?:VIOLATED )?((?s:.*?))\n +Found in |(Panic in .*))`)
 	commandsOfReport = regexp.MustCompile(`Reproduce:\n((?: +(?:go test|mirrorsim) .*\n)+)`)
 )
 
 func printedFailures(out string) (list []printedFailure) {
-	for _, at := range headlineOfReport.FindAllStringSubmatchIndex(out, -1) {
-		f := printedFailure{headline: string(headlineOfReport.ExpandString(nil, "$1$2", out, at))}
-		before := strings.TrimSuffix(out[:at[0]], "\n")
-		f.isNew = strings.Contains(before[strings.LastIndex(before, "\n")+1:], "this failure is new")
-		if match := commandsOfReport.FindStringSubmatch(out[at[0]:]); match != nil {
+	entries := logEntry.Split(out, -1)
+	for i, entry := range entries {
+		match := headlineOfReport.FindStringSubmatch(entry)
+		if match == nil || i == 0 {
+			continue
+		}
+		f := printedFailure{headline: strings.Join(strings.Fields(match[1]+match[2]), " ")}
+		f.isNew = strings.HasPrefix(entries[i-1], "this failure is new")
+		if match := commandsOfReport.FindStringSubmatch(entry); match != nil {
 			for line := range strings.Lines(match[1]) {
 				f.commands = append(f.commands, strings.TrimSpace(line))
 			}
@@ -124,7 +129,10 @@ func (m *failingModule) reproduces(args string, failures int) (out string) {
 	return out
 }
 
-var firstFailureOfRun = regexp.MustCompile(`(?m)^(?:VIOLATED|UNMET|UNFINISHED) .*`)
+var (
+	firstViolationOfRun = regexp.MustCompile(`VIOLATED \S+ `)
+	unmetExpectation    = regexp.MustCompile("^`expect [^`]*` is not met")
+)
 
 // recursIn reports whether the output of a command has f as its only or first failure. A minimized scenario has other offsets, so for
 // mirrorsim the property is compared.
@@ -133,14 +141,15 @@ func (f printedFailure) recursIn(line, out string) bool {
 		again := printedFailures(out)
 		return len(again) == 1 && again[0].headline == f.headline
 	}
-	property, sentence, _ := strings.Cut(f.headline, " ")
-	if property == "expectation:" {
-		return strings.HasSuffix(firstFailureOfRun.FindString(out), sentence)
+	out = strings.Join(strings.Fields(out), " ")
+	if unmet := unmetExpectation.FindString(f.headline); unmet != "" {
+		return strings.Contains(out, unmet) && !strings.Contains(out, "VIOLATED")
 	}
-	if !f.isNew {
-		out = firstFailureOfRun.FindString(out)
+	property, _, _ := strings.Cut(f.headline, " ")
+	if f.isNew { // the report of the command may only name it, after a known violation
+		return strings.Contains(out, "VIOLATED ") && strings.Contains(out, " "+property+" (")
 	}
-	return strings.Contains(out, "VIOLATED "+property+" ")
+	return firstViolationOfRun.FindString(out) == "VIOLATED "+property+" "
 }
 
 // reproducesInMirrorsim is reproduces for failures that need no Go code. Each saves a file, and some can also name their original run.

@@ -46,10 +46,7 @@ type failure struct {
 // left out only if it is saved, is no shorter, and has no view that refers to it.
 func (f *failure) String() string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "%v\nFound in %s.\n", f.problem, f.where())
-	for _, p := range f.others {
-		fmt.Fprintf(&b, "Also in this run: %s\n", firstLine(p.String()))
-	}
+	fmt.Fprintf(&b, "%sFound in %s.\n", f.problems(), f.where())
 	fmt.Fprintf(&b, "\nReproduce:\n  %s\n", f.rerun)
 	needsGo := f.needsGo()
 	if f.command != "" && !needsGo {
@@ -75,6 +72,28 @@ func (f *failure) String() string {
 		fmt.Fprintf(&b, "%s: %s, in that file.", m.heading, checkers.Several(len(m.scenario.Steps), "step", "steps"))
 	}
 	return b.String()
+}
+
+// problems returns the report of the run's problems, with the advice that there is time for. A generated scenario has no line at fault,
+// and the other violations beside a new one are known, so such a failure is told by the problem that is minimized.
+func (f *failure) problems() string {
+	if origin.Generated(f.scenario.Name) || f.isNew && f.problem.Property != runner.Expectation {
+		text := f.problem.String() + "\n"
+		for _, p := range f.others {
+			text += "Also in this run: " + firstLine(p.String()) + "\n"
+		}
+		return text
+	}
+	var judged *explain.Verdict
+	if len(f.result.Failures) > 0 {
+		ctx, cancel := halfOfTimeLeft(f.deadline)
+		defer cancel()
+		judged, _ = explain.Diagnose(ctx, f.scenario, f.design, f.options, f.result) // the report stands without advice
+	}
+	if judged != nil && f.isNew {
+		judged.New = &f.problem
+	}
+	return explain.Problems(f.file, f.design, f.result, judged, false)
 }
 
 // shorter reports whether a has fewer steps than b, or as many steps and fewer schedule perturbations.

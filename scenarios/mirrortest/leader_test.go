@@ -55,7 +55,7 @@ func TestLeaderInAWrittenScenario(t *testing.T) {
 	if !regexp.MustCompile(`b\d leader +t-0 <- write-state STOPPING \(state epoch \d+\) -> [^<]*access:\s+produce`).MatchString(report) {
 		t.Errorf("want the step that admits producers:\n%s", report)
 	}
-	property, _, _ := strings.Cut(report, " (")
+	property := regexp.MustCompile(`VIOLATED\s+(\S+)`).FindStringSubmatch(report)[1]
 	Run(t, saved(t, report), Leader(newHasty), WantViolation(property))
 }
 

@@ -29,7 +29,8 @@ func TestCheckRulesFindsAMaskedMistake(t *testing.T) {
 	if strings.Contains(report, "mirrorsim run") || !strings.Contains(report, "go test") {
 		t.Errorf("want only the go test command:\n%s", report)
 	}
-	property, _, _ := strings.Cut(report, " (")
+	_, violation, _ := strings.Cut(report, "VIOLATED ")
+	property, _, _ := strings.Cut(violation, " (")
 	Run(t, saved(t, report), Rules(neverTruncate), WantViolation(property))
 }
 

@@ -11,6 +11,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/faults"
+	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
@@ -92,6 +93,7 @@ func run(t TB, s *format.Scenario, name string, options []Option) *runner.Result
 	under := func(t TB, seed *uint64) *trial {
 		t.Helper()
 		x := c.trial(s, d)
+		x.file = name
 		command := runner.Reproduce(name, d, seed)
 		if seed != nil && c.inject != faults.None {
 			faulty, err := inject.Faults(s, *seed, c.inject)
@@ -143,7 +145,7 @@ func (c *config) eachSeed(t TB, name string, d *runner.Design, caveats *runner.C
 	if ran < c.count {
 		t.Logf("-run or -skip selected %d of %d seeds, so lines that tested nothing get no warning", ran, c.count)
 		caveats.Add(&runner.Result{}, nil) // stands for the other seeds, in which every line may be effective
-		c.checkWarnings(t, name, caveats)
+		c.checkWarnings(t, name, d, caveats)
 		return
 	}
 	for _, name := range slices.Sorted(maps.Keys(c.known)) {
@@ -152,15 +154,15 @@ func (c *config) eachSeed(t TB, name string, d *runner.Design, caveats *runner.C
 	for _, line := range caveats.PropertyLines() {
 		t.Logf("%s", line)
 	}
-	c.checkWarnings(t, name, caveats)
+	c.checkWarnings(t, name, d, caveats)
 	c.conclude(t, d.ReliesOnFixes())
 }
 
 // checkWarnings logs the warnings. In strict mode, any of them stops the test.
-func (c *config) checkWarnings(t TB, name string, caveats *runner.Caveats) {
+func (c *config) checkWarnings(t TB, name string, d *runner.Design, caveats *runner.Caveats) {
 	t.Helper()
-	for _, w := range caveats.Warnings {
-		t.Logf("%s", w.In(name))
+	if len(caveats.Warnings) > 0 {
+		t.Logf("%s", strings.TrimSpace(explain.Warnings(name, d, caveats.Warnings, false)))
 	}
 	if n := len(caveats.Warnings); c.strict && c.want == "" && n > 0 {
 		t.Fatalf("inconclusive: %s in strict mode", checkers.Several(n, "warning", "warnings"))

@@ -85,7 +85,7 @@ func TestFailureReproduces(t *testing.T) {
 			t.Errorf("missing %q in:\n%s", want, report)
 		}
 	}
-	property := regexp.MustCompile(`(?m)^(\S+) \(logs diverged\): `).FindStringSubmatch(report)
+	property := regexp.MustCompile(`VIOLATED (\S+) \(logs diverged\): `).FindStringSubmatch(report)
 	if property == nil {
 		t.Fatalf("no line names the property in:\n%s", report)
 	}

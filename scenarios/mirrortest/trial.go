@@ -20,6 +20,7 @@ type trial struct {
 	options  runner.Options
 	label    string // the scenario and the seed, for people
 	command  string // the mirrorsim command for the same run; "" if the scenario has no name or file
+	file     string // the scenario's name or path in that command, or ""
 	input    string // the name of a fuzz target's starting input; "" for any other trial
 
 	propertiesOnly bool // a step that does not finish is no failure
@@ -147,11 +148,6 @@ func (c *config) fail(t TB, x *trial, result *runner.Result, problems []runner.P
 	defer cancel()
 	if note := runner.PhaseNote(ctx, x.scenario, x.options, result); note != "" {
 		t.Logf("%s", note)
-	}
-	if c.known == nil && len(result.Failures) > 0 && x.design.Config.Leader == nil { // AllowKnown has named the fix already
-		if _, advice, err := explain.Advise(ctx, x.scenario, x.design, x.options, result); err == nil {
-			t.Logf("%s", advice)
-		}
 	}
 	if p.Property == runner.Expectation {
 		t.Fatalf("an expectation was not met or a step did not finish")

@@ -97,9 +97,6 @@ func (s *simulation) notes(report *PlanReport) []string {
 			r.add(subject, text)
 		}
 	}
-	for _, a := range report.Assumptions {
-		r.add("", a.Statement)
-	}
 	counted := slices.ContainsFunc(report.Answers, func(a Answer) bool { return len(a.Totals) > 0 })
 	note(counted && len(s.parts) > 1, "", "Totals add up the best and the worst case of each partition.")
 	note(slices.ContainsFunc(s.Steps, func(x Step) bool { return max(x.For, x.Within, x.Takes) > longestWait }), "",
@@ -116,7 +113,11 @@ func (s *simulation) notes(report *PlanReport) []string {
 		note(counted && p.load.sparse(), p.load.topic.Name, "counts of existing records are estimates, since compaction or transaction markers "+
 			"leave offsets without a record.")
 	}
-	return append([]string{}, r.lines()...)
+	notes := []string{}
+	for _, a := range report.Assumptions {
+		notes = append(notes, a.Statement)
+	}
+	return append(notes, r.lines()...)
 }
 
 // leftOutOfStop reports whether the steps promote other topics on p's destination, but not p. A topic that is mirrored the other way is

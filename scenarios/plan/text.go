@@ -113,12 +113,8 @@ func (r *PlanReport) printAssumptions(b *bytes.Buffer) {
 	}
 }
 
-// adjustments returns the notes that are not assumptions.
-func (r *PlanReport) adjustments() []string {
-	return slices.DeleteFunc(slices.Clone(r.Notes), func(note string) bool {
-		return slices.ContainsFunc(r.Assumptions, func(a Assumption) bool { return a.Statement == note })
-	})
-}
+// adjustments returns the notes that are not assumptions. Notes begins with one note for each assumption.
+func (r *PlanReport) adjustments() []string { return r.Notes[min(len(r.Assumptions), len(r.Notes)):] }
 
 // headline gives the verdict and the questions that decide it.
 func (r *PlanReport) headline() string {

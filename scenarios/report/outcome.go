@@ -24,6 +24,7 @@ type outcome struct {
 	violations      []scene.Violation // the lead violation first
 	fallback        *scene.Scene      // shown if no property is violated
 	failures        []failure.Failure
+	problems        string // if set, it takes the place of the violations, the refusals, the ending and the result table
 	refused         []runner.Refusal
 	observer        *scene.Observer // knows what caused them
 	ending          string          // how the run ended, if that is remarkable
@@ -77,10 +78,51 @@ func (o *outcome) text(verbose bool, maxLines int) string {
 }
 
 func (s *screen) write() {
-	violated := s.violations
+	if s.problems != "" {
+		s.writeProblems()
+	} else {
+		s.writeEvents()
+	}
+	list(s, s.accepted, "known limitations", func(wait string) string { return "KNOWN LIMITATION " + wait })
+	list(s, s.notes, "notes", func(note string) string { return note })
+	if s.verbose {
+		s.writeTables()
+	}
+	if s.problems == "" {
+		s.writeResult()
+	}
+	caveats := s.caveats()
+	if !s.verbose {
+		caveats.NotExercised, caveats.NotJudged = nil, nil // the verdict line counts the former
+	}
+	if len(s.violations)+len(s.failures) > 0 {
+		caveats = &runner.Caveats{NotJudged: caveats.NotJudged}
+	}
+	for _, line := range caveats.PropertyLines() {
+		s.lines = append(s.lines, narrate.Wrap(line, "    ")...)
+	}
+	s.say(s.verdictLine())
+}
+
+// writeProblems adds the report of the problems, and the scene of the lead violation or of the first failed statement.
+func (s *screen) writeProblems() {
+	s.lines = append(s.lines, strings.Split(strings.TrimSuffix(s.problems, "\n"), "\n")...)
+	for _, v := range s.violations {
+		if v.Property == checkers.Crossed.String() && len(s.pictures) > 0 {
+			s.writeViolation(v.Verdict, false)
+		}
+	}
+	if len(s.violations) > 0 {
+		s.writeScene(s.violations[0].Scene)
+	} else if s.fallback != nil {
+		s.writeScene(s.fallback)
+	}
+}
+
+// writeEvents adds the violations or the key events of a run that has no failed statement, or of a history.
+func (s *screen) writeEvents() {
 	s.writeViolations()
-	s.writeFailures()
-	if len(violated) == 0 && s.fallback != nil {
+	if len(s.violations) == 0 && s.fallback != nil {
 		s.writeScene(s.fallback)
 	}
 	if s.ending != "" {
@@ -96,23 +138,6 @@ func (s *screen) write() {
 		}
 		return text
 	})
-	list(s, s.accepted, "known limitations", func(wait string) string { return "KNOWN LIMITATION " + wait })
-	list(s, s.notes, "notes", func(note string) string { return note })
-	if s.verbose {
-		s.writeTables()
-	}
-	s.writeResult()
-	caveats := s.caveats()
-	if !s.verbose {
-		caveats.NotExercised, caveats.NotJudged = nil, nil // the verdict line counts the former
-	}
-	if len(violated)+len(s.failures) > 0 {
-		caveats = &runner.Caveats{NotJudged: caveats.NotJudged}
-	}
-	for _, line := range caveats.PropertyLines() {
-		s.lines = append(s.lines, narrate.Wrap(line, "    ")...)
-	}
-	s.say(s.verdictLine())
 }
 
 // writeResult adds the result table. It gives the all-clear only if no property is violated either.
@@ -151,25 +176,6 @@ func list[T any](s *screen, items []T, what string, text func(T) string) {
 	}
 	if len(items) > s.items {
 		s.say(fmt.Sprintf("    (%s: %d more)", what, len(items)-s.items))
-	}
-}
-
-func failureText(f failure.Failure) string {
-	label := "UNMET EXPECTATION"
-	if f.Unfinished() {
-		label = "UNFINISHED STEP"
-	}
-	return fmt.Sprintf("%s %s%s: %s", label, runner.AtLine(f.Line), f.Text, f.Got)
-}
-
-// writeFailures lists the unmet expectations. It prints an unfinished step in full, because the end of its message names the next step.
-func (s *screen) writeFailures() {
-	unmet := slices.DeleteFunc(failure.LossFirst(s.failures), failure.Failure.Unfinished)
-	list(s, unmet, "unmet", failureText)
-	for _, f := range s.failures {
-		if f.Unfinished() {
-			s.lines = append(s.lines, narrate.Wrap(failureText(f), "    ")...)
-		}
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/internal/narrate"
+	"mirrorsim/scenarios/internal/problems"
 	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/report/internal/scene"
 	"mirrorsim/scenarios/runner"
@@ -22,6 +23,10 @@ type Summary struct {
 	Verbose  bool     // list every violation, property and lost record
 	MaxLines int      // shorten the text towards this length, unless Verbose; 0 for no limit
 	Pictures []string // the files of Result.Pictures, to mention with the linearizability violations
+
+	// Problems is the text of explain.Problems for a failed run. It then begins the summary. If it is "", a run with a failed statement
+	// gets that text without any advice.
+	Problems string
 
 	observer *scene.Observer
 }
@@ -37,8 +42,11 @@ func (s *Summary) Text(r *runner.Result) string {
 	o := outcome{verdict: r.Verdict(), verdicts: r.Verdicts, ledger: r.Ledger, table: r.Table(), refused: r.Refused,
 		failures: failure.List(r, r.Failures),
 
-		ending: scene.Ending(r), accepted: r.Accepted, pictures: s.Pictures, mayHaveLost: scene.LossNotRuledOut(r),
+		ending: result.Ending(r.CutShort, len(r.Unanswered)), accepted: r.Accepted, pictures: s.Pictures, mayHaveLost: scene.LossNotRuledOut(r),
 		totals: totals(r.Events, r.Virtual) + skippedTime(r.Skipped) + fmt.Sprintf(", hash %016x", r.Hash)}
+	if o.problems = s.Problems; o.problems == "" && len(r.Failures) > 0 {
+		o.problems = problems.Report{Verbose: s.Verbose, TestsTheProtocol: true}.Run(r)
+	}
 	if !r.Violated() {
 		o.warnings = len(r.Warnings)
 	}

@@ -33,7 +33,11 @@ func Tell(name string, s *format.Scenario, d *runner.Design) (string, error) {
 		}
 	}
 	for _, x := range failure.List(r, r.Failures) {
-		fmt.Fprintln(&b, failureText(x))
+		label := "UNMET EXPECTATION"
+		if x.Unfinished() {
+			label = "UNFINISHED STEP"
+		}
+		fmt.Fprintf(&b, "%s %s%s: %s\n", label, runner.AtLine(x.Line), x.Text, x.Message())
 	}
 	writeLosses(&b, r)
 	return b.String(), nil

@@ -39,8 +39,8 @@ live core=a0,a1,b0 within 30s
 		t.Errorf("violated: %v", violated)
 	}
 	for _, want := range []string{
-		"reaches-desired: 30s after the last fault, B/t-0 is ULE_RECOVERY instead of MIRRORING; b0 says: B/t-0 in ULE_RECOVERY: ",
-		"lag-drains: 30s after the last fault, B/t-0 ",
+		"reaches-desired: after a liveness phase of 30s, B/t-0 is ULE_RECOVERY instead of MIRRORING; b0 says: B/t-0 in ULE_RECOVERY: ",
+		"lag-drains: after a liveness phase of 30s, B/t-0 ",
 	} {
 		if !slices.ContainsFunc(r.Accepted, func(x string) bool { return strings.HasPrefix(x, want) }) {
 			t.Errorf("no accepted limit begins with %q:\n%s", want, strings.Join(r.Accepted, "\n"))

@@ -80,6 +80,8 @@ func (h handle) Table() *result.Table { return result.New(h.r.Ledger(), h.r.Resu
 
 func (h handle) Note(sentence string) { h.r.Result.journal.AddNote(sentence) }
 
+func (h handle) NoteFaultsInForce(x result.FaultsInForce) { h.r.Result.journal.NoteFaultsInForce(x) }
+
 func (h handle) Obstacles(c id.Cluster, p id.Partition) result.Obstacles {
 	return h.r.Result.journal.Obstacles(h.r.Ledger(), c, p)
 }
@@ -133,9 +135,9 @@ func (h handle) RanInOutage(step *format.Step, source, standby id.Cluster, p id.
 	return h.r.Result.journal.RanInOutage(h.r.Ledger(), step, source, standby, p)
 }
 
-func (h handle) FaultsDelaying(a, b id.Node) []*format.Step { return h.r.review.FaultsDelaying(a, b) }
-
-func (h handle) FaultsSlowing(n id.Node) []*format.Step { return h.r.review.FaultsSlowing(n) }
+func (h handle) FaultsInForce(match func(*strike.Use) bool) []*format.Step {
+	return h.r.review.FaultsInForce(match)
+}
 
 func (h handle) MirrorFilters(ref format.MirrorRef) (format.Mirror, bool) {
 	return view{h.r}.MirrorFilters(ref)

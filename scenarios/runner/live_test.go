@@ -109,20 +109,20 @@ after 12s fault heal b1
 live core=a0,a1,b1,b2
 `, nil},
 		{"no time to drain", mirroring + "fault cut A>B\nproduce p A/t-0 4\nafter 1s fault heal A>B\nlive within 1ms\n",
-			map[string]string{"lag-drains": "1ms after the last fault, B/t-0 has lag 4; "}},
+			map[string]string{"lag-drains": "after a liveness phase of 1ms, B/t-0 has lag 4 and last fetched from a0; "}},
 		{"no time to stop", mirroring + "stop t in B/m\nlive within 1ms\n", map[string]string{
-			"reaches-desired": "1ms after the last fault, B/t-0 is STOPPING instead of STOPPED; b0 says: B/t-0 in STOPPING: ",
-			"becomes-writable": "1ms after the last fault, " +
+			"reaches-desired": "after a liveness phase of 1ms, B/t-0 is STOPPING instead of STOPPED; b0 says: B/t-0 in STOPPING: ",
+			"becomes-writable": "after a liveness phase of 1ms, " +
 				"B/t-0 should be stopped but is not writable: b0 is the leader in epoch 0 and rejects writes; b0 says: B/t-0 in STOPPING: "}},
 		{"no time to heal", mirroring + "fault crash b1\nafter 40s live within 1ms\n",
-			map[string]string{"isr-heals": "1ms after the last fault, B/t-0 is missing b1 from its ISR, which is b0; "}},
+			map[string]string{"isr-heals": "after a liveness phase of 1ms, B/t-0 is missing b1 from its ISR, which is b0; "}},
 		{"a stop before the state was known", unknownStop + `fault crash b2 for 20s
 start t in B/m
 stop t in B/m
 live within 2m
 `, map[string]string{
-			"reaches-desired": "2m after the last fault, B/t-0 is UNKNOWN instead of STOPPED; ",
-			"becomes-writable": "2m after the last fault, " +
+			"reaches-desired": "after a liveness phase of 2m, B/t-0 is UNKNOWN instead of STOPPED; ",
+			"becomes-writable": "after a liveness phase of 2m, " +
 				"B/t-0 should be stopped but is not writable: b0 is the leader in epoch 0 and rejects writes; "}},
 	}
 	for _, c := range table {

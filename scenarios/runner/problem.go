@@ -179,13 +179,13 @@ func (r *Result) Find(property, group string) (Problem, bool) {
 }
 
 // Unmet is an expectation that was not met, as a problem. One that names a step by its number is the same when steps
-// before it are gone. Its sentence leaves out the state of the topics at a timeout or a refusal, with which f.Got can end.
+// before it are gone.
 func Unmet(f Failure) Problem {
 	text := f.Text
 	if strings.HasPrefix(text, "expect error ") {
 		text = number.ReplaceAllString(text, "#")
 	}
-	return Problem{Property: Expectation, Sentence: f.Text + ": " + f.text().identity, Group: GroupOf(Expectation, text, nil)}
+	return Problem{Property: Expectation, Sentence: f.Text + ": " + f.Got, Group: GroupOf(Expectation, text, nil)}
 }
 
 // unmet is Unmet for a failure of r, with its identity.

@@ -32,30 +32,31 @@ func publicRefusals(list []calls.Refusal) (public []Refusal) {
 // toldRefusals is how many refusals a failure is told with, the last ones before it.
 const toldRefusals = 3
 
-// blockers returns what may have kept a statement from succeeding, both as facts and as a message that begins with got. It adds
-// the recent refusals to failed.
-func (r *Execution) blockers(failed *failure.Facts, got string) (facts result.Blockers, message failureText) {
-	facts = handle{r}.Situations().Blockers(failed.Awaited(), failed.Partitions)
-	message = failureText{identity: got, situation: facts.Copy.Fact, moment: atTimeout}
-	if facts.Failed != nil {
-		message.situation = facts.Failed.String()
-	}
+// blockers returns what may have kept a statement from succeeding. It adds the situation and the recent refusals to failed, and returns
+// the value of [Failure.Got].
+func (r *Execution) blockers(failed *failure.Facts) (b result.Blockers, got string) {
+	situations := handle{r}.Situations()
+	b = situations.Blockers(failed.Awaited(), failed.Partitions)
 	if failed.Step != nil {
-		facts.BelowMinISR = handle{r}.Situations().BelowMinISR(failed.Step.Do, failed.Partitions)
-		message.addSituation(facts.BelowMinISR)
+		b.BelowMinISR = situations.BelowMinISR(failed.Step.Do, failed.Partitions)
 	}
-	if facts.NotStarted = r.Result.journal.NotStarted(r.Ledger(), failed.Partitions); facts.NotStarted != "" {
-		message.identity += "; " + facts.NotStarted
+	b.Refusal = r.refusalExpectedBy(*failed)
+	b.GroupSync = r.explainGroupOffsets(checkedBy(*failed))
+	failed.Situation, got = b.Situation(), failed.Actual
+	if b.NotStarted = r.Result.journal.NotStarted(r.Ledger(), failed.Partitions); b.NotStarted != "" {
+		got += "; " + b.NotStarted
+	} else {
+		b.Omitted = situations.MissingRequest(*failed)
 	}
 	list := r.refusals()
 	for _, x := range list[max(len(list)-toldRefusals, 0):] {
 		failed.Codes = append(failed.Codes, x.Code)
-		message.identity += fmt.Sprintf("; step %d, `%s`, failed with %v", x.Step, x.Text, x.Code)
+		got += fmt.Sprintf("; step %d, `%s`, failed with %v", x.Step, x.Text, x.Code)
 		if why := r.whyRefused(x); why.RepeatsAStop {
-			facts.RepeatedStop = cmp.Or(facts.RepeatedStop, AtLine(x.Line)+why.String())
+			b.RepeatedStop = cmp.Or(b.RepeatedStop, AtLine(x.Line)+why.String())
 		}
 	}
-	return facts, message
+	return b, got
 }
 
 // whyRefused returns what was in the way of a step. Nothing was if the request took effect, and only its retry was refused.
@@ -66,21 +67,21 @@ func (r *Execution) whyRefused(x calls.Refusal) result.Explanation {
 	return handle{r}.Situations().WhyRefused(x)
 }
 
-// withRefusal adds what was in the way of a step to the message of its `expect error`. It leaves any other message as it is.
-func (r *Execution) withRefusal(message failureText, facts failure.Facts) failureText {
+// refusalExpectedBy returns what was in the way of the step that an `expect error` is about. It says nothing for any other statement.
+func (r *Execution) refusalExpectedBy(facts failure.Facts) result.Explanation {
 	expected, ok := failure.Expected[format.ErrorIs](facts)
 	if !ok {
-		return message
+		return result.Explanation{}
 	}
 	for _, call := range r.watch().calls.All() {
 		if call.Step == nil || call.Number != expected.Step {
 			continue
 		}
 		if why := r.whyRefused(call.Refusal(call.Code)); why.Fact != "" {
-			return failureText{identity: message.String(), situation: why.Fact, moment: atRefusal}
+			return why
 		}
 	}
-	return message
+	return result.Explanation{}
 }
 
 // AtLine says at which line of its file something stands, to stand before it; nothing of what was generated and has no file.

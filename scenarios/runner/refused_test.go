@@ -23,7 +23,7 @@ func TestRefusalIsTold(t *testing.T) {
 		t.Fatal(diff)
 	}
 	const got = "the state of B/t-0 is STOPPED; step 7, `pause t in B/m`, failed with MIRROR_TOPIC_BEING_STOPPED" + stillStopped
-	if len(r.Failures) != 1 || r.Failures[0].Got != got {
+	if len(r.Failures) != 1 || r.failures()[0].Message() != got {
 		t.Errorf("the failures are %+v", r.Failures)
 	}
 	text, err := json.Marshal(r.Report("test", &Design{Revision: DefaultRevision}, nil))
@@ -35,7 +35,7 @@ func TestRefusalIsTold(t *testing.T) {
 // A refusal that an expectation speaks of is no news, wherever the expectation stands.
 func TestExpectedRefusalIsNotTold(t *testing.T) {
 	r := play(t, paused+"expect error 7=MIRROR_TOPIC_BEING_STOPPED\n", nil)
-	if len(r.Refused) > 0 || len(r.Failures) != 1 || r.Failures[0].Got != "the state of B/t-0 is STOPPED"+stillStopped {
+	if len(r.Refused) > 0 || len(r.Failures) != 1 || r.failures()[0].Message() != "the state of B/t-0 is STOPPED"+stillStopped {
 		t.Errorf("refused %+v, failures %+v", r.Refused, r.Failures)
 	}
 }

@@ -149,8 +149,9 @@ expect state A/t-0=PREPARING
 	if s := r.Summary(); s != "" {
 		t.Error(s)
 	}
-	if text := strings.Join(r.Accepted, "\n"); !strings.Contains(text, "reaches-desired: 5m after the last fault, A/t-0 is PREPARING") ||
-		!strings.Contains(text, "lag-drains: 5m after the last fault, A/t-0") {
+	text := strings.Join(r.Accepted, "\n")
+	if !strings.Contains(text, "reaches-desired: after a liveness phase of 5m, A/t-0 is PREPARING") ||
+		!strings.Contains(text, "lag-drains: after a liveness phase of 5m, A/t-0") {
 		t.Errorf("accepted are %q", text)
 	}
 	met(t, chain+`stop t in n

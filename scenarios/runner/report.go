@@ -7,6 +7,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/checkers/property"
+	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/internal/narrate"
 )
 
@@ -184,7 +185,7 @@ func (r *Result) Report(name string, d *Design, seed *uint64) *Report {
 		rep.LossReport, rep.Result = ReportRecords(r.Ledger), r.Table()
 	}
 	for _, f := range r.Failures {
-		rep.Failures = append(rep.Failures, ReportFailure{f.Line, f.Text, f.Got})
+		rep.Failures = append(rep.Failures, ReportFailure{f.Line, f.Text, failure.Of(r, f).Message()})
 	}
 	for _, x := range r.Refused {
 		rep.Refused = append(rep.Refused, ReportRefusal{x.Step, x.Line, x.Text, x.Code.String()})

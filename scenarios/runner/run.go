@@ -354,11 +354,11 @@ func (r *Execution) fail(line int, text, got string, facts failure.Facts) {
 	if r.breached() || r.abandoned() { // the run was cut short, so this says nothing
 		return
 	}
-	facts.Partitions = append(facts.Partitions, failure.PartitionsIn(text)...)
-	blockers, message := r.blockers(&facts, got)
-	blockers.GroupSync = r.explainGroupOffsets(checkedBy(facts))
+	facts.Partitions = append(facts.Partitions, failure.OperandsOf(facts.Do()).Partitions...)
+	facts.Actual = got
+	blockers, got := r.blockers(&facts)
 	r.Result.journal.Fail(line, text, blockers)
-	f := Failure{line, text, r.withRefusal(message, facts).String()}
+	f := Failure{line, text, got}
 	r.Result.failureLog = failure.With(r.Result.failureLog, f, facts)
 	r.Result.Failures = append(r.Result.Failures, f)
 }

@@ -25,16 +25,6 @@ func (r *Result) scheduleHint() string {
 
 // checksRecords reports whether f is an expectation about lost or skipped records, or about exactly-once processing.
 func checksRecords(f failure.Failure) bool {
-	if f.Unfinished() {
-		return false
-	}
-	switch e := f.Expect.Do.(type) {
-	case format.NoLoss, format.NoLossExcept, format.ExactlyOnce:
-		return true
-	case format.GroupReadIs:
-		return e.PassedOver
-	case format.ReportIs:
-		return e.Heading != format.CopiedAgain // the only heading of the loss report that harms no client
-	}
-	return false
+	_, exactlyOnce := failure.Expected[format.ExactlyOnce](f.Facts)
+	return exactlyOnce || f.CountsLosses()
 }

@@ -11,6 +11,7 @@ import (
 	"mirrorsim/faults"
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/internal/noise"
 	"mirrorsim/sim"
 	"mirrorsim/sim/choice"
@@ -34,6 +35,7 @@ type Check struct {
 	Seed     *uint64 // nil: calm
 	Wrong    string  // the wrong line under which it ran, "" for none
 	Problem  string  // "" if it came out as the file says
+	Hint     string  // the end of Problem, if that says how the failure depends on the schedule
 	Command  string  // that repeats it
 	Result   *Result
 	Mended   *Result // under a wrong line that says what mends it; nil under others
@@ -74,9 +76,12 @@ func Verify(ctx context.Context, name string, s *format.Scenario, d *Design, see
 			}
 			calm = calm && i >= 0
 			if note := PhaseNote(ctx, s, o, r); note != "" {
-				c.Problem += "; " + note
+				c.Hint = note
 			} else if calm && r.onlyExpected() {
-				c.Problem += "; " + r.scheduleHint()
+				c.Hint = r.scheduleHint()
+			}
+			if c.Hint != "" {
+				c.Problem += "; " + c.Hint
 			}
 		}
 		list = append(list, c)
@@ -251,7 +256,7 @@ func (r *Result) Summary() string {
 		return worst.String()
 	}
 	for _, f := range r.lossFirst() {
-		return AtLine(f.Line) + f.Text + ": " + f.Got
+		return AtLine(f.Line) + f.Text + ": " + failure.Of(r, f).Message()
 	}
 	return ""
 }

@@ -51,16 +51,20 @@ type Warning struct {
 	Finding string      `json:"-"`              // the name of the finding that Problem gives as the cause, or ""
 }
 
-// In formats the warning for the scenario of that name, as "file:line: warning: ...".
+// In formats the warning for the scenario of that name, as "file:line: warning: ...". Without a name, it has no place.
 func (w Warning) In(file string) string {
-	if w.Line > 0 {
-		file += fmt.Sprint(":", w.Line)
+	switch {
+	case file == "":
+	case w.Line > 0:
+		file += fmt.Sprint(":", w.Line, ": ")
+	default:
+		file += ": "
 	}
 	if w.Seed != nil {
 		symptom, _, _ := strings.Cut(w.Problem, ": ")
 		w.Problem = fmt.Sprint(symptom, " under seed ", *w.Seed, w.Problem[len(symptom):])
 	}
-	return fmt.Sprintf("%s: warning: %q %s; %s", file, w.Text, w.Problem, w.Remedy)
+	return fmt.Sprintf("%swarning: %q %s; %s", file, w.Text, w.Problem, w.Remedy)
 }
 
 func (w Warning) sameStatement(o Warning) bool { return w.Line == o.Line && w.Text == o.Text }

@@ -62,7 +62,7 @@ func wireUp(s *format.Scenario, config protocol.Config) (*wiring, error) {
 	}
 	w.Names.LogAlignment = config.SaysLogAlignment()
 	w.Names.AddRemove = config.Names() == protocol.OlderNames
-	w.Names.Topics = map[id.Topic]string{}
+	w.Names.Topics, w.Names.BaseNames = map[id.Topic]string{}, map[id.Topic]string{}
 	for _, set := range s.Settings {
 		if err := w.Settings.Set(set.Key, set.Token); err != nil {
 			return nil, err
@@ -182,7 +182,8 @@ func (w *wiring) nameNewTopics(another func(c id.Cluster, name string) id.Topic)
 		c := w.clusterOf(a.On)
 		for _, name := range a.Topics {
 			at := topicOn{c, name}
-			w.again[at] = append(w.again[at], another(c, name+"#"+strconv.Itoa(len(w.again[at])+2)))
+			t := another(c, name+"#"+strconv.Itoa(len(w.again[at])+2))
+			w.again[at], w.Names.BaseNames[t] = append(w.again[at], t), name
 		}
 	}
 }

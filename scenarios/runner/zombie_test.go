@@ -232,7 +232,7 @@ until leo A/t-0=2
 		t.Error(s)
 	}
 	if text := strings.Join(r.Accepted, "\n"); !strings.Contains(text,
-		"consumer-progress: 5m after the last fault, A/t-0 has consumer g0 stuck at offset 1") {
+		"consumer-progress: after a liveness phase of 5m, A/t-0 has consumer g0 stuck at offset 1") {
 		t.Errorf("accepted are %q", text)
 	}
 	// One that has read nothing yet, as it begins where the transaction does, is known to read committed records only.
@@ -240,7 +240,7 @@ until leo A/t-0=2
 		"consume g0 B/t-0 read-committed reset=latest\nuntil committed g0 B/t-0=1\nproduce tB").Replace(lines)
 	r = play(t, late+"fault repeat-request B nth=2\nuntil reason B/t-0=reverse-active within 1m\nlive\n", nil)
 	if text := strings.Join(r.Accepted, "\n"); r.Summary() != "" || !strings.Contains(text,
-		"consumer-progress: 5m after the last fault, B/t-0 has consumer g0 stuck at offset 1") {
+		"consumer-progress: after a liveness phase of 5m, B/t-0 has consumer g0 stuck at offset 1") {
 		t.Errorf("%s, accepted are %q", r.Summary(), text)
 	}
 	kept := strings.Replace(lines, "abort-transactions", "keep-transactions", 1)

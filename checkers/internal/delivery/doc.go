@@ -4,8 +4,8 @@
 // position, or its member commits it, each record below that position in the leader's log must be one of these:
 //
 //   - Received, on any cluster, or consumed before the history began.
-//   - Waived: it lay below the offset at which the group began or that an operator set, or compaction or retention had removed it when
-//     the group came to it.
+//   - Waived: it lay below the offset at which the group began, it existed when an operator set an offset above it, or compaction or
+//     retention had removed it when the group came to it.
 //   - Aborted in that log. It is judged again if a truncation ever undoes that.
 //
 // Any other record is a [Skip], even if its transaction is still open. How the group came to its position does not decide that.

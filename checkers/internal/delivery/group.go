@@ -50,6 +50,7 @@ const (
 	ByOffset        Cause = iota // it resumed from a committed offset, or stayed at its position while the log changed
 	ByResetPolicy                // it had no usable committed offset
 	ByTopicDeletion              // its member stayed at its position while the topic was deleted and created again
+	ByOperator                   // an operator set its offset beyond the end of the log, and the record was written after that
 )
 
 // Receipts returns the batches of which the group has received records, by offset. The caller must not change them.

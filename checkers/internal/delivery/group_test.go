@@ -99,11 +99,12 @@ func (c *consumer) poll(log textLog, position int64) {
 	c.ReadThrough(log, position, max(position, int64(len(log.text))))
 }
 
-// skipped describes the skips as OFFSET VALUE, with r for the reset policy, t for a deleted topic, and + if received since.
+// skipped describes the skips as OFFSET VALUE, with r for the reset policy, t for a deleted topic, o for an operator, and + if
+// received since.
 func (c *consumer) skipped() string {
 	var words []string
 	for _, s := range c.Skips() {
-		word := fmt.Sprintf("%d%c", s.Offset, rune(s.Value)) + [...]string{"", "r", "t"}[s.Cause]
+		word := fmt.Sprintf("%d%c", s.Offset, rune(s.Value)) + [...]string{"", "r", "t", "o"}[s.Cause]
 		if s.Received {
 			word += "+"
 		}

@@ -141,6 +141,7 @@ func (g *Group) OffsetStored(log Log, offset int64, epoch int32, origin record.C
 	case origin == record.CommitAdmin:
 		g.startAt(log, offset)
 		if offset > log.Bounds().HighWatermark {
+			g.Waive(log, 0, offset) // the operator can mean the records of a source that is ahead, but none that are written later
 			g.setTo = max(g.setTo, offset)
 		}
 	case origin != record.CommitMember && epoch < 0:
@@ -253,13 +254,17 @@ func (g *Group) judge(log Log, m *member, position int64) (finding Finding) {
 	return finding
 }
 
-// pass applies that the group's position is above w. It reports whether that skips a record which the log has as committed.
+// pass applies that the group's position is above w. It reports whether that skips a record which the log has as committed, other
+// than through an operator's offset.
 func (g *Group) pass(log Log, w *account.Write, cause Cause) bool {
 	k := w.ID()
 	at, skipped := g.findSkip(k)
 	undecided := skipped && g.skips[at].Standing == Open && g.skips[at].Cause == ByOffset
 	lapsed := cause == ByResetPolicy && w.Offset >= g.latest
-	if g.hasReceived(k) || g.waived.has(k) || skipped && !undecided || w.Offset < g.setTo && !lapsed {
+	if w.Offset < g.setTo && !lapsed {
+		cause, undecided = ByOperator, false
+	}
+	if g.hasReceived(k) || g.waived.has(k) || skipped && !undecided {
 		return false
 	}
 	standing := log.Standing(w)
@@ -277,5 +282,5 @@ func (g *Group) pass(log Log, w *account.Write, cause Cause) bool {
 	default:
 		g.skips = slices.Insert(g.skips, at, skip)
 	}
-	return standing == Committed
+	return standing == Committed && cause != ByOperator
 }

@@ -222,6 +222,7 @@ func (x dueOffset) judge(l *ledger.Ledger, awaited awaitedOffset, r *check.Repor
 	committed := fmt.Sprintf("group %s has committed offset %d in %s", l.Name(group), x.original.Offset, l.Where(x.part, x.source))
 	sentence := fmt.Sprintf("%s, but still has %s in %s: no sync has copied its offset for %s", committed, found, subject.Where(),
 		ledger.SpellAge(l.Now-awaited.since))
-	v := subject.Violation(sentence, [2]string{committed, "it has " + found + " on the destination"}, [2]uint64{x.original.Index, x.standing.Index})
+	facts := [2]string{committed, "it has " + found + " on the destination"}
+	v := subject.Violation(sentence, facts, [2]uint64{x.original.Index, x.standing.Index})
 	class.Violated(property.MetadataSync, check.WithHarm(property.ConsumersAffected, v))
 }

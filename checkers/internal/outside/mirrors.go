@@ -2,7 +2,6 @@ package outside
 
 import (
 	"slices"
-	"strings"
 
 	"mirrorsim/checkers/property"
 	"mirrorsim/checkers/symptom"
@@ -92,13 +91,7 @@ func (h *history) mustDiscover(m *Mirror, topic answer) bool {
 	_, selected := h.selectsTopic(m, t, h.lastRound, h.end())
 	return topic.value == unset && selected &&
 		typed.AsRecordingStarted(&h.events[0]).StartCreatesTopics && len(h.writes[desiredKey(m, t)]) == 1 &&
-		!slices.ContainsFunc(h.topics, func(other id.Topic) bool { return other != t && h.baseName(other) == h.baseName(t) })
-}
-
-// baseName is a topic's name without the suffix that tells recreated topics apart.
-func (h *history) baseName(t id.Topic) string {
-	name, _, _ := strings.Cut(h.Names.Topic(t), "#")
-	return name
+		!slices.ContainsFunc(h.topics, func(other id.Topic) bool { return other != t && h.Names.BaseName(other) == h.Names.BaseName(t) })
 }
 
 // hasMember reports whether the group of k has subscribed on k's cluster and not left before the last round.

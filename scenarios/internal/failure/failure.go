@@ -34,6 +34,10 @@ type Facts struct {
 	Expect *format.Expect
 	Step   *format.Step
 
+	// Actual is what the statement has found. Situation describes the topics that were in its way, or is "". That depends on the schedule
+	// and on other clusters, so it is no part of Statement.Got, by which failures are compared.
+	Actual, Situation string
+
 	Found mismatch.Found
 	mismatch.Quantities
 
@@ -44,6 +48,17 @@ type Facts struct {
 
 // Unfinished reports whether f is a step, and not an expectation.
 func (f Failure) Unfinished() bool { return f.Expect == nil }
+
+// Message returns Got, followed by the situation.
+func (f Failure) Message() string {
+	switch {
+	case f.Situation == "":
+		return f.Got
+	case f.Unfinished():
+		return f.Got + "; at the timeout, " + f.Situation
+	}
+	return f.Got + "; at the refusal, " + f.Situation
+}
 
 // Awaited returns the condition of an until step, or nil.
 func (f Facts) Awaited() format.Condition {
@@ -68,6 +83,17 @@ func (f Failure) IsNoLoss() bool {
 	_, plain := Expected[format.NoLoss](f.Facts)
 	_, except := Expected[format.NoLossExcept](f.Facts)
 	return plain || except
+}
+
+// CountsLosses reports whether f is an expectation about lost or skipped records.
+func (f Failure) CountsLosses() bool {
+	if reads, ok := Expected[format.GroupReadIs](f.Facts); ok {
+		return reads.PassedOver
+	}
+	if count, ok := Expected[format.ReportIs](f.Facts); ok {
+		return count.Heading != format.CopiedAgain // the only heading of the loss report that harms no client
+	}
+	return f.IsNoLoss()
 }
 
 // LossFirst returns a copy of the failures in the order in which reports show them.
@@ -96,7 +122,7 @@ func Of[S statement](r Run, s S) Failure {
 			return f
 		}
 	}
-	return Failure{Statement: Statement(s)}
+	return Failure{Statement(s), Facts{Actual: Statement(s).Got}}
 }
 
 // List is Of for several failures.

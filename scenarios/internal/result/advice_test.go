@@ -67,7 +67,7 @@ func TestOnlyAnExactlyExpectedLossHasNoRemedy(t *testing.T) {
 		cutOff    = caughtUp + "fault cut A>B\n" + write + failover
 		turned    = "produce tx A/t-0 3\n" + caughtUp + failover + "commit tx\nwait 5s\n"
 		skips     = "consume c A/t-0\nuntil read c=1\n" + caughtUp + failover + "produce q B/t-0 2\nconsume c B/t-0 from=4\nwait 5s\n"
-		move      = "Move this producer"
+		move      = "move this producer"
 	)
 	for _, c := range []struct {
 		name, steps, remedy string

@@ -8,7 +8,6 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
-	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/breach"
 	"mirrorsim/scenarios/internal/result/internal/lag"
 )
@@ -71,9 +70,8 @@ func (q *inquiry) whyAvoidable(b breach.Breach) string {
 func (q *inquiry) judge(b breach.Breach, to id.Cluster) lag.Verdict {
 	w := q.writeOf(b.LostRecord)
 	x := lag.Loss{Standby: to, Source: b.Cluster, Writer: w.cluster, Written: w.time}
-	if b.Category == ledger.LossReversed && w.batch != nil {
-		ends := func(e *entry) bool { return on(committed, w.cluster)(e) && e.batch.ProducerID == w.batch.ProducerID }
-		x.Committed = cmp.Or(first(q.ofPart, w.moment, ends), &entry{}).time
+	if b.Category == ledger.LossReversed {
+		x.Committed = cmp.Or(q.markerOf(w), &entry{}).time
 	}
 	return q.lag.Judge(q.report, x)
 }
@@ -101,7 +99,7 @@ func (q *inquiry) behindHalt(v lag.Verdict, source, to id.Cluster) cause {
 	return q.notRestarted(source, halt.Cluster, change, q.momentAt(v.Promoted), q.name(to)+" was promoted")
 }
 
-// fellBehind blames the fault after which a stale standby did not catch up again. It blames no step if no fault was in force then.
+// fellBehind blames the fault after which a stale standby did not catch up again. It blames no step if none was on its route then.
 func (q *inquiry) fellBehind(v lag.Verdict) cause {
 	standby, origin := v.Route[0], v.Route[len(v.Route)-1]
 	since := v.CaughtUp
@@ -113,10 +111,10 @@ func (q *inquiry) fellBehind(v lag.Verdict) cause {
 	for i := range v.Route[1:] {
 		fault = cmp.Or(fault, q.outageAt(soon, v.Route[i+1], v.Route[i]))
 	}
-	inForce := last(q.steps(), soon, func(s *step) bool {
-		return q.isServerFault(s) && !q.healed(s, s.Do.(*format.Fault), q.momentAt(since))
+	inForce := q.faultsBetween(q.momentAt(since), soon, func(s *step) bool {
+		return slices.ContainsFunc(v.Route, func(c id.Cluster) bool { return q.touches(s, c, soon) })
 	})
-	c := blame(cmp.Or(fault, inForce),
+	c := blame(cmp.Or(fault, latest(inForce)),
 		"%s fell behind, and did not catch up while %s was able to take writes for more than %v.",
 		q.name(standby), q.name(origin), lag.Limit).
 		advise("End the outage sooner, `recover` the mirror if it has failed, and let it catch up.")

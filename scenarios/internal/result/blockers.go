@@ -16,12 +16,26 @@ import (
 type Blockers struct {
 	RepeatedStop string        // the advice on a stop shortly before, if it was refused for a stopped topic
 	Misdirected  string        // describes the latest mirror request, if it has stopped a stopped topic that another mirror copies
+	Omitted      string        // names the topics that lack the start or stop which the statement needs
+	Reader       string        // names the step that decides what the client of a wait can read
 	Failed       *FailedMirror // nil unless the statement is a wait that depends on such a mirror
 	Copy         Explanation   // of any other copies that a wait depends on
 	BelowMinISR  string        // names the internal topics that a step needs, and that are below their minimum ISR
 	NotStarted   string        // see [Journal.NotStarted]
 	GroupSync    string        // see [Journal.WhyReadAgain] and [Journal.WhyOutdated]
+	Refusal      Explanation   // of the step whose result an `expect error` is about
+	When         Position      // as [Journal.Fail] has noted
 	Turn         int           // how often the step on its line had begun, as [Journal.Fail] has counted
+}
+
+// Situation describes the topics that were in the way. It may be "".
+func (b Blockers) Situation() string {
+	facts := appendNew(nil, b.BelowMinISR)
+	facts = appendNew(appendNew(facts, b.Copy.Fact), b.Refusal.Fact)
+	if b.Failed != nil {
+		facts = append(facts, b.Failed.Fact())
+	}
+	return strings.Join(facts, "; ")
 }
 
 // FailedMirror describes the FAILED partitions that a wait depends on, and that are not retried any more.
@@ -62,15 +76,15 @@ func (m *FailedMirror) Fact() string {
 	if len(m.Recovers) == 0 {
 		return m.State
 	}
-	return m.State + "; there is no further attempt without " + m.RecoverSteps() + RecoverCost(m.Stopping...)
+	return m.State + "; " + m.Remedy()
 }
 
-// String describes m in the message of the wait.
-func (m *FailedMirror) String() string {
-	if len(m.Recovers) == 0 || m.Refused {
-		return m.Fact()
+// Remedy says what a further attempt takes. It is "" if no recover request helps.
+func (m *FailedMirror) Remedy() string {
+	if len(m.Recovers) == 0 {
+		return ""
 	}
-	return fmt.Sprintf("%s, so add %s before this step, once the cause is gone", m.State, m.RecoverSteps()) + RecoverCost(m.Stopping...)
+	return "there is no further attempt without " + m.RecoverSteps() + RecoverCost(m.Stopping...)
 }
 
 // NotStarted says that no mirror was started for a topic, if one of the partitions of a failure is a copy that only a mirror can fill.
@@ -80,6 +94,9 @@ func (j *Journal) NotStarted(l *ledger.Ledger, partitions []format.TP) string {
 		return ""
 	}
 	for _, tp := range partitions {
+		if tp.Topic == format.AllTopics { // the first partition is the one for which the statement has failed
+			tp.Topic = partitions[0].Topic
+		}
 		if j.awaitsFirstStart(l, tp) {
 			return "no mirror was started for " + tp.Topic + " on " + tp.Cluster
 		}
@@ -124,10 +141,14 @@ func (j *Journal) Fail(line int, text string, b Blockers) {
 			b.Turn++
 		}
 	}
+	b.When = j.now()
 	j.blockers[statement{line: line, step: text}] = b
 }
 
 // BlockersOf returns what [Journal.Fail] has noted for a statement in the run of t.
 func BlockersOf(t *Table, line int, text string) Blockers {
-	return t.blockers[statement{line: line, step: text}]
+	if t.journal == nil {
+		return Blockers{}
+	}
+	return t.journal.blockers[statement{line: line, step: text}]
 }

@@ -28,7 +28,7 @@ func (q *inquiry) causeOf(b breach.Breach) cause {
 		}
 		return q.leftBehind(b, w, q.successor(x.Cluster, on))
 	case ledger.LossReversed:
-		return q.leftBehind(b, w, q.successor(x.Cluster, on))
+		return q.reversed(b, w, q.successor(x.Cluster, on))
 	case ledger.LossWrittenAfter:
 		names := is(func(*format.Production) bool { return true }) // what such a step leaves behind is in LossNotMirrored
 		if stop, _ := q.promotionAfter(w.moment, on); stop != nil && !names(stop) && on != w.cluster {
@@ -103,15 +103,19 @@ func (q *inquiry) expiry(w *entry, offset int64, to id.Cluster, what string) cau
 		}
 	}
 	if remover != nil && removes(remover) {
-		return blame(remover, "it removed %s from %s before every copy was made.", what, source).
-			advise("Add `until same-log` before it.")
+		c := blame(remover, "it removed %s from %s before every copy was made.", what, source)
+		if q.awaitsSameLog(to, w.moment, remover.moment) {
+			return c
+		}
+		return c.advise("Add `until same-log` before it.")
 	}
-	config := "delete.retention.ms"
+	config := record.DeleteRetentionMs
 	if what == "the records" {
-		config = "retention.ms"
+		config = record.RetentionMs
 	}
-	return blame(remover, "%s expired on %s during this step, before the copy on %s was made.", what, source, q.name(to)).
-		advise("Start mirroring sooner, or raise %s.", config)
+	const expired = "%s expired on %s during this step, before the copy on %s was made.%s"
+	return blame(remover, expired, what, source, q.name(to), q.configAt(config, gone)).
+		advise("Start mirroring sooner, or raise %v.", config)
 }
 
 // wasNotCopiedAgain reports whether a mirror has truncated the record of b although its source had it, and still lacks it.
@@ -143,11 +147,39 @@ func (q *inquiry) deletedTopic(w *entry, from id.Cluster) cause {
 }
 
 func (q *inquiry) unavailable(b breach.Breach) cause {
-	s := cmp.Or(q.outageAt(q.end(), b.On, b.On), q.outageAt(q.end(), b.Cluster, b.On), q.faultBefore(q.end()), q.lastPromotion(b.On))
+	s := cmp.Or(q.shutdownByLive(b), q.outageAt(q.end(), b.On, b.On), q.outageAt(q.end(), b.Cluster, b.On), q.lastInOutage(b.On))
 	if stop := q.stopThatMissed(b.On); stop != nil {
 		return blame(s, "the records were %s. Their topic did not fail over, because %s does not cover it.", b.Why, Cite(stop))
 	}
 	return blame(s, "the records were %s.", b.Why)
+}
+
+// shutdownByLive returns the live step if it has shut down a broker that has the record of b, and otherwise nil.
+func (q *inquiry) shutdownByLive(b breach.Breach) *step {
+	live := q.during(q.end())
+	if live == nil || !is(func(a *format.Live) bool { return len(a.Core) > 0 && !a.KeepFaults })(live) {
+		return nil
+	}
+	shutdown := first(q.members, live.moment, func(e *entry) bool {
+		if e.kind != memberCrashed || q.ledger.Cluster(e.group) != b.On || !q.ledger.Nodes[e.group].Down {
+			return false
+		}
+		log := q.ledger.Log(e.group, b.Partition)
+		return log != nil && log.End > b.Offset
+	})
+	if shutdown == nil {
+		return nil
+	}
+	return live
+}
+
+// lastInOutage returns the last fault that has put a node of cluster c out of service during the outage with which it ends, or nil.
+func (q *inquiry) lastInOutage(c id.Cluster) *step {
+	began := q.outageStart(c)
+	if began == nil {
+		return nil
+	}
+	return latest(q.faultsBetween(began.moment, q.end(), func(s *step) bool { return q.takesDown(s, c, q.end()) }))
 }
 
 // stopThatMissed remembers the result of [Run.StopThatMissed], which every unavailable record asks for.

@@ -1,6 +1,7 @@
 package result
 
 import (
+	"fmt"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -27,6 +28,16 @@ func (j *Journal) noteConfig(l *ledger.Ledger, e *event.Event, x typed.ConfigCha
 // lastConfig returns the last change of a config of the topic on cluster c before m, or nil.
 func (q *inquiry) lastConfig(key record.ConfigKey, c id.Cluster, m moment) *entry {
 	return last(q.ofTopic, m, func(e *entry) bool { return on(configChanged, c)(e) && e.config.key == key })
+}
+
+// configAt returns a sentence, after a space, on the value of a config when and where e happened. It returns "" if the config was not set,
+// or has changed since.
+func (q *inquiry) configAt(key record.ConfigKey, e *entry) string {
+	value, set := q.ledger.Config(e.cluster, q.topicID, key)
+	if change := q.lastConfig(key, e.cluster, q.end()); !set || change != nil && change.order > e.order {
+		return ""
+	}
+	return fmt.Sprintf(" The topic had %v=%d.", key, value)
 }
 
 // keptConfig blames the removal of a config on the source, if a copy has deleted records by the value that it had synced before.

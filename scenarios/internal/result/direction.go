@@ -3,7 +3,6 @@ package result
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
@@ -11,6 +10,9 @@ import (
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/breach"
 )
+
+// directionSection is the section of the runbook reference with the remedies for records that were written to the wrong side.
+const directionSection = "records-on-the-wrong-cluster"
 
 // truncation is a start whose log alignment has removed a record.
 type truncation struct {
@@ -77,10 +79,16 @@ func (q *inquiry) adviseReversal(c cause, t *truncation, b breach.Breach, lead r
 	if !q.mayBeBackwards(t, b) {
 		return c
 	}
-	return c.advise("%[1]s an affected topic's real clients were on %[2]s when those records were written, "+
-		"mirror only that topic from %[2]s to %[3]s instead. If those clients are to move to %[3]s, close them first, wait for MIRRORING, "+
-		"add `until same-log` and then %[4]s for the offset sync, `stop` the topic in that mirror, and add `until writable`.",
-		lead, t.destination, t.source, q.syncInterval().WaitStep())
+	const reversal = "%[1]s an affected topic's real clients were on %[2]s when those records were written, " +
+		"mirror only that topic from %[2]s to %[3]s instead."
+	if c.likeliest == "" {
+		c = c.advise(reversal, lead, t.destination, t.source)
+	} else {
+		c = c.orElse(directionSection, reversal, lead, t.destination, t.source)
+	}
+	return c.orElse(directionSection, "If those clients are to move to %s, close them first, wait for MIRRORING, "+
+		"add `until same-log` and then %s for the offset sync, `stop` the topic in that mirror, and add `until writable`.",
+		t.source, q.syncInterval().WaitStep())
 }
 
 // adviseFailback adds the advice to mirror the write w back from a promoted cluster. The failback must follow w, and precede the
@@ -141,6 +149,6 @@ func isStop(e *entry) bool { return e.kind == desiredChanged && e.desired == rec
 // blameStart blames the start for the records of a produce step.
 func (t *truncation) blameStart(produce *step) cause {
 	c := blame(t.start, "it made %s a copy of %s, and so truncated what %v had written.", t.destination, t.source, produce)
-	c.text = strings.TrimSpace(c.text + " " + t.eachDirection("this direction"))
+	c.counts = t.eachDirection("this direction")
 	return c
 }

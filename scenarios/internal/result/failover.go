@@ -34,10 +34,51 @@ func (q *inquiry) successor(source, on id.Cluster) id.Cluster {
 	return next
 }
 
+// reversed explains a record whose COMMIT marker a promoted cluster lacked. Cluster to was the first that took over.
+func (q *inquiry) reversed(b breach.Breach, w *entry, to id.Cluster) cause {
+	marker := q.markerOf(w)
+	stop, promoted := q.promotionAfter(w.moment, to)
+	if marker == nil || stop == nil {
+		return q.leftBehind(b, w, to)
+	}
+	latestOn := func(c id.Cluster) *entry {
+		return last(q.ofPart, promoted, func(e *entry) bool { return on(committed, c)(e) && e.batch.ProducerID == marker.batch.ProducerID })
+	}
+	isLost := func(x *entry, until moment) bool {
+		gone := cmp.Or(q.removal(leftWithLeader, x.cluster, x.from, x.moment), q.removal(truncated, x.cluster, x.from, x.moment))
+		return gone != nil && gone.order < until.order
+	}
+	later, at := q.promotionAfter(promoted, b.On)
+	switch copied, source := latestOn(to), latestOn(w.cluster); {
+	case later != nil && copied != nil && copied.from >= marker.from && !isLost(copied, at):
+		c := blame(later, "it promoted %s before the mirror had copied their COMMIT marker from %s.", q.name(b.On), q.name(to))
+		if start := last(q.ofTopic, at, desired(record.WantMirroring, b.On)); start != nil && q.outageAt(at, to, b.On) == nil {
+			return q.adviseCatchUp(c, b.On, start.moment, later)
+		}
+		return c
+	case source == marker && isLost(marker, promoted):
+		return q.faulted(b, w)
+	}
+	return q.leftBehind(b, w, to)
+}
+
+// adviseCatchUp adds the waits that let cluster to catch up between m and a stop, unless the scenario has them there.
+func (q *inquiry) adviseCatchUp(c cause, to id.Cluster, m moment, stop *step) cause {
+	if q.awaitsSameLog(to, m, stop.moment) {
+		return c
+	}
+	return c.advise("Stop the producers and add `until same-log` before %s.", stop.ref())
+}
+
 // leftBehind explains why cluster to was promoted without the record of b. Unless that was lag, no cause calls it in flight or acceptable.
 func (q *inquiry) leftBehind(b breach.Breach, w *entry, to id.Cluster) cause {
-	c := q.promotedWithout(b, w, to)
-	switch v := q.judge(b, to); {
+	v, since := q.judge(b, to), w.moment
+	restart := last(q.ofTopic, q.end(), func(e *entry) bool { return desired(record.WantMirroring, to)(e) && e.time < v.Promoted })
+	if restart != nil && restart.order > since.order {
+		since = restart.moment // any promotion before that was a drill
+	}
+	c := q.promotedWithout(b, w, to, since)
+	switch {
 	case v.Kind == lag.Halted:
 		return q.behindHalt(v, b.Cluster, to)
 	case v.Kind == lag.Unmirrored && v.OtherSource: // no step on the standby's own mirror would have helped
@@ -49,10 +90,10 @@ func (q *inquiry) leftBehind(b breach.Breach, w *entry, to id.Cluster) cause {
 	return blame(q.lastPromotion(to), "no mirror was copying from %s to %s at the promotion.", q.name(b.Cluster), q.name(to))
 }
 
-// promotedWithout names the step that kept cluster to from copying the record of b in time.
-func (q *inquiry) promotedWithout(b breach.Breach, w *entry, to id.Cluster) cause {
+// promotedWithout names the step that kept cluster to from copying the record of b before its first promotion since a moment.
+func (q *inquiry) promotedWithout(b breach.Breach, w *entry, to id.Cluster, since moment) cause {
 	x := b.LostRecord
-	stop, at := q.promotionAfter(w.moment, to)
+	stop, at := q.promotionAfter(since, to)
 	if stop == nil {
 		return q.writtenElsewhere(b, w)
 	}
@@ -74,12 +115,18 @@ func (q *inquiry) promotedWithout(b breach.Breach, w *entry, to id.Cluster) caus
 	if c, lost := q.lostWithLeader(x, w, to, stop, at); lost {
 		return c
 	}
-	remedy := "Stop the producers and add `until same-log`"
-	if w.batch != nil && w.batch.Transactional {
-		remedy = "Commit the transaction, and then add `until same-log`, both"
+	c := blame(stop, "it promoted %s before the mirror had caught up with %v.", q.name(to), q.producer(w))
+	if writer, _ := q.writer(w); w.batch != nil && w.batch.Transactional {
+		commit := first(q.steps(), w.moment, is(func(a *format.Commit) bool { return a.Client == writer }))
+		switch {
+		case q.isProcessor(writer): // it commits by itself
+		case commit == nil || commit.order > stop.order:
+			return c.advise("Commit the transaction, and then add `until same-log`, both before %s.", stop.ref())
+		case commit.order > since.order:
+			since = commit.moment
+		}
 	}
-	return blame(stop, "it promoted %s before the mirror had caught up with %v.", q.name(to), q.producer(w)).
-		advise("%s before %s.", remedy, stop.ref())
+	return q.adviseCatchUp(c, to, since, stop)
 }
 
 // isStopOf reports whether a truncation belongs to the stop that was accepted at m, and not to a later one.
@@ -110,8 +157,11 @@ func (q *inquiry) caughtByFault(fault *step, w *entry, to id.Cluster, promoted m
 		}
 	}
 	if started != nil && started.order > w.order {
-		return blame(q.behind(started), "the mirror had not caught up since this step when %v ended the copying.", fault).
-			advise("Add `until same-log` after %s.", q.behind(started).ref())
+		c := blame(q.behind(started), "the mirror had not caught up since this step when %v ended the copying.", fault)
+		if q.awaitsSameLog(to, started.moment, fault.moment) {
+			return c
+		}
+		return c.advise("Add `until same-log` after %s.", q.behind(started).ref())
 	}
 	c := blame(fault, "the mirror had not copied the records yet. Mirroring is asynchronous, so no step can avoid that.")
 	c.inFlight, c.acceptable = true, true
@@ -181,31 +231,13 @@ func (q *inquiry) obstacle(w *entry, source, to id.Cluster, m moment, then strin
 	case change != nil && change.desired != record.WantMirroring && change.desired != record.WantPaused:
 		return q.notRestarted(source, to, change, m, then), true
 	case state != nil && state.state == record.Failed:
-		c = blame(q.faultBefore(state.moment), "the mirror failed after this step, and was still FAILED when %s.", then).
-			advise("Add a `recover` once the fault has ended, and let the mirror catch up.")
-		return q.adviseRecoverBeforeStop(c, to, state.moment), true
+		return q.stayedFailed(state, source, healthy, then), true
 	case fault != nil:
 		c = blame(fault, "the mirror could not copy from %s to %s from this step until %s.", q.name(source), q.name(to), then)
 		c.acceptable = true
 		return c, true
 	}
 	return cause{}, false
-}
-
-// adviseRecoverBeforeStop completes the advice to recover a mirror, if the standby's next stop after m was left pending in FAILED.
-func (q *inquiry) adviseRecoverBeforeStop(c cause, standby id.Cluster, m moment) cause {
-	stop := first(q.ofTopic, m, desired(record.WantStopped, standby))
-	if stop == nil {
-		return c
-	}
-	before := last(q.ofPart, stop.moment, on(stateStored, standby))
-	after := first(q.ofPart, stop.moment, on(stateStored, standby))
-	foundFailed := before != nil && before.state == record.Failed
-	appliedAtOnce := after != nil && after.state == record.Stopping
-	if !foundFailed || appliedAtOnce {
-		return c
-	}
-	return c.advise("Do that before the stop: a later `recover` completes the pending stop, and loses what the copy lacks.")
 }
 
 // notRestarted blames the last failover before m, after which no step started the mirror to cluster to again.
@@ -248,10 +280,18 @@ func (q *inquiry) writtenElsewhere(b breach.Breach, w *entry) cause {
 			here, q.behind(failover)).under(strayWrite)
 		c = q.adviseFailback(c, b, w, failover)
 		c.acceptable = true
+	case cut == nil && q.clientsMoved(failover, w.cluster, q.end()):
+		c = q.adviseEndingDrill(q.adviseMovingProducer(q.blameLateWrite(produce, w, failover), failover), "that stop", failover)
 	case cut == nil:
-		c = q.adviseEndingDrill(q.blameLateWrite(produce, w, failover), "that stop", failover)
+		c = q.blameLateWrite(produce, w, failover)
+		if first(q.ofTopic, failover.moment, desired(record.WantMirroring, failover.cluster)) == nil {
+			c.text += " Nothing started that mirror again."
+			c.awaitsStart = true
+		}
+		c = q.adviseMovingProducer(q.adviseEndingDrill(c, "that stop", failover), failover)
 	case q.clientsMoved(failover, w.cluster, cut.start.moment) && q.namedBefore(cut) != cut.destination:
-		c = q.blameLateWrite(produce, w, failover).advise("%s", cut.eachDirection("the direction of "+cut.start.String()))
+		c = q.adviseMovingProducer(q.blameLateWrite(produce, w, failover), failover).
+			orElse(directionSection, "%s", cut.eachDirection("the direction of "+cut.start.String()))
 		c = q.adviseReversal(c, cut, b, forLateWrite)
 	default:
 		c = cut.blameStart(produce).
@@ -274,14 +314,30 @@ func (q *inquiry) failedFailback(w, failover *entry) *step {
 
 // adviseEndingDrill adds the other reading of a failover, whose step the subject names.
 func (q *inquiry) adviseEndingDrill(c cause, subject string, failover *entry) cause {
-	return c.advise("If %s was only a drill, start its mirror again, which discards what was written only to %s.",
-		subject, q.name(failover.cluster))
+	const remedy = "If %s was only a drill, start its mirror again, which discards what was written only to %s."
+	if c.likeliest == "" {
+		return c.advise(remedy, subject, q.name(failover.cluster))
+	}
+	return c.orElse(directionSection, remedy, subject, q.name(failover.cluster))
 }
 
 // blameLateWrite blames a produce step that wrote to the old source of a failover.
 func (q *inquiry) blameLateWrite(produce *step, w, failover *entry) cause {
-	return blame(produce, "it wrote to %s after %v had moved production away.", q.name(w.cluster), q.behind(failover)).
-		advise("Move this producer: %s.", UseClientOn(q.name(failover.cluster)))
+	stop := q.behind(failover)
+	c := blame(produce, "it wrote to %s after %v had moved production away.", q.name(w.cluster), stop)
+	if stop != nil {
+		c.afterStop = stop.Line
+	}
+	return c
+}
+
+// adviseMovingProducer adds the reading that the promotion which a late write has followed was meant as a failover.
+func (q *inquiry) adviseMovingProducer(c cause, failover *entry) cause {
+	const remedy = "If that stop was a real failover, move this producer: %s."
+	if c.likeliest == "" {
+		return c.advise(remedy, UseClientOn(q.name(failover.cluster)))
+	}
+	return c.orElse(directionSection, remedy, UseClientOn(q.name(failover.cluster)))
 }
 
 // UseClientOn says how a runbook moves a producer. A client that only changes its address keeps a producer id that may be taken there.

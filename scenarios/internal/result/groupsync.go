@@ -37,6 +37,11 @@ func (j *Journal) WhyOutdated(l *ledger.Ledger, offsets []GroupOffset) string {
 	check := &step{Step: latest.Step, moment: j.end(), number: latest.number}
 	for _, x := range offsets {
 		q := j.inquireInto(l, x)
+		if mirror := q.filterAgainst(q.group, q.cluster, j.end()); mirror != nil {
+			if filter := q.filteredGroup(mirror, j.end(), ""); filter.line > 0 {
+				return fmt.Sprintf("the filter of %v keeps the offsets of %s from being synced", filter.statement, q.names.Node(q.group))
+			}
+		}
 		if own, synced := q.rewind(j.end()); own != nil {
 			return q.describeRewind(own, synced)
 		}

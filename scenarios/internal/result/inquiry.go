@@ -20,14 +20,20 @@ import (
 type cause struct {
 	statement
 	text   string // what happened
-	remedy string // what to change; it may be empty
+	remedy string // what to change, with every alternative; it may be empty
 
-	heading    string // replaces the label of the category, if that would suggest another cause
-	kind       string // tells apart the causes that one step can be
-	remedyKind string // and their remedies
-	client     string // if set, all steps of this client are one cause
-	inFlight   bool
-	acceptable bool // a runbook may intend it
+	counts    string // figures behind text, which a short report leaves out
+	likeliest string // remedy without the alternatives
+	section   string // of the runbook reference that has them
+
+	heading     string // replaces the label of the category, if that would suggest another cause
+	kind        string // tells apart the causes that one step can be
+	remedyKind  string // and their remedies
+	client      string // if set, all steps of this client are one cause
+	afterStop   int    // the line of the stop that had moved production away before a blamed write
+	inFlight    bool
+	awaitsStart bool // a later start of the mirror would have copied the records
+	acceptable  bool // a runbook may intend it
 }
 
 // statement is a line of a scenario. One of a generated scenario has only its number as a step. The zero value is none.
@@ -64,24 +70,36 @@ func (c cause) under(heading string) cause {
 // advise returns c with a further sentence of remedy. Causes whose remedies have different formats are of different kinds.
 func (c cause) advise(remedy string, args ...any) cause {
 	c.remedy = strings.TrimSpace(c.remedy + " " + fmt.Sprintf(remedy, args...))
+	c.likeliest = strings.TrimSpace(c.likeliest + " " + fmt.Sprintf(remedy, args...))
 	c.remedyKind += " " + remedy
+	return c
+}
+
+// orElse is like advise, for an alternative or further steps. A short report links to a section of the runbook reference instead.
+func (c cause) orElse(section, remedy string, args ...any) cause {
+	likeliest := c.likeliest
+	c = c.advise(remedy, args...)
+	c.likeliest, c.section = likeliest, section
+	return c
+}
+
+func (c cause) withoutRemedy() cause {
+	c.remedy, c.remedyKind, c.likeliest, c.section = "", "", "", ""
 	return c
 }
 
 // asTold returns c as a table tells it. Nobody edits the steps of a generated scenario, so its causes have no remedy and no allowance.
 func (b *builder) asTold(c cause) cause {
 	if b.j != nil && origin.Generated(b.j.scenario.Name) {
-		c.remedy, c.remedyKind, c.acceptable = "", "", false
+		c = c.withoutRemedy()
+		c.acceptable = false
 	}
 	return c
 }
 
-// fullText returns the explanation, followed by the remedy if there is one.
+// fullText returns the explanation, followed by its figures and its remedies.
 func (c cause) fullText() string {
-	if c.remedy == "" {
-		return c.text
-	}
-	return c.text + " " + c.remedy
+	return strings.Join(slices.DeleteFunc([]string{c.text, c.counts, c.remedy}, func(part string) bool { return part == "" }), " ")
 }
 
 // blame returns a cause. s is nil if no step is to blame.
@@ -176,7 +194,7 @@ func newInquiry(l *ledger.Ledger, j *Journal, r *ledger.LossReport) *inquiry {
 // topicInquiry returns an inquiry that answers only questions about a whole topic.
 func topicInquiry(l *ledger.Ledger, j *Journal, t id.Topic) *inquiry {
 	q := &inquiry{Journal: j, names: l.Topology.Names, ledger: l, topicID: t}
-	q.topic, _, _ = strings.Cut(q.names.Topic(t), "#")
+	q.topic = q.names.BaseName(t)
 	if j != nil {
 		q.ofTopic = j.topics[t]
 	}
@@ -403,6 +421,10 @@ func (q *inquiry) isClient(name string) bool {
 		slices.ContainsFunc(q.scenario.Clusters, func(c format.Cluster) bool { return c.Admin() == name })
 }
 
+func (q *inquiry) isProcessor(name string) bool {
+	return slices.ContainsFunc(q.scenario.Clients, func(c format.Client) bool { return c.Name == name && c.Kind == format.Processor })
+}
+
 // isServerFault reports whether a step begins a fault that is not aimed at a client.
 func (q *inquiry) isServerFault(s *step) bool {
 	a, ok := s.Do.(*format.Fault)
@@ -413,10 +435,61 @@ func (q *inquiry) isServerFault(s *step) bool {
 	return f.Kind != faults.Heal && !q.isClient(f.Target.Node) && !q.isClient(f.Target.Peer)
 }
 
-// faultBefore returns the last such fault or election before m, or nil.
-func (q *inquiry) faultBefore(m moment) *step {
-	return last(q.steps(), m, func(s *step) bool {
-		_, election := s.Do.(*format.Elect)
-		return election || q.isServerFault(s)
-	})
+// faultsBetween returns the matching steps with such a fault that was in force at some time between two moments, in the order of the run.
+func (q *inquiry) faultsBetween(from, to moment, match func(*step) bool) (found []*step) {
+	for i := range q.begun {
+		s := &q.begun[i]
+		if !q.isServerFault(s) || s.order > to.order {
+			continue
+		}
+		if f := s.Do.(*format.Fault); s.time+f.In <= to.time && !q.healed(s, f, from) && match(s) {
+			found = append(found, s)
+		}
+	}
+	return found
+}
+
+// touches reports whether the fault of step s, if it was due by m, is aimed at cluster c or at a link to it.
+func (q *inquiry) touches(s *step, c id.Cluster, m moment) bool {
+	return q.faultOn(s, c, m) != nil || q.clusterOf(s.Do.(*format.Fault).Plan.Fault.Target.Peer) == q.name(c)
+}
+
+// sole returns the only candidate for a cause. It returns nil if the facts leave several, or none.
+func sole(candidates []*step) *step {
+	if len(candidates) == 0 || slices.ContainsFunc(candidates, func(s *step) bool { return s.Step != candidates[0].Step }) {
+		return nil
+	}
+	return candidates[0]
+}
+
+// latest returns the last of some faults that have acted together, or nil.
+func latest(together []*step) *step {
+	if len(together) == 0 {
+		return nil
+	}
+	return together[len(together)-1]
+}
+
+// awaitsSameLog reports whether a step between two moments waits until the partition on cluster c equals another log.
+func (q *inquiry) awaitsSameLog(c id.Cluster, from, to moment) bool {
+	here := q.name(c) + "/"
+	spellings := []string{here + format.AllTopics, here + q.topic, here + q.topic + "-*", q.partitionOn(c).String()}
+	wait := first(q.begun, from, is(func(a *format.Until) bool {
+		words := strings.Fields(string(a.Cond.AppendText(nil))) // package format hides the type of a wait for a whole topic
+		return words[0] == "same-log" && slices.ContainsFunc(words[1:], func(log string) bool { return slices.Contains(spellings, log) })
+	}))
+	return wait != nil && wait.order < to.order
+}
+
+// markerOf returns the COMMIT marker that followed the write w on its cluster, or nil.
+func (q *inquiry) markerOf(w *entry) *entry {
+	if w.batch == nil {
+		return nil
+	}
+	return first(q.ofPart, w.moment, func(e *entry) bool { return on(committed, w.cluster)(e) && e.batch.ProducerID == w.batch.ProducerID })
+}
+
+// partitionOn returns the partition as a step names it on cluster c.
+func (q *inquiry) partitionOn(c id.Cluster) format.TP {
+	return format.TP{Cluster: q.name(c), Topic: q.topic, Partition: int(q.report.Partition.Index)}
 }

@@ -42,17 +42,19 @@ type Journal struct {
 	bounded  map[breach.Breach]bool   // by the bounds that the run has met
 	expected map[breach.Identity]bool // by the exact counts that the run has met
 	blockers map[statement]Blockers
+	inForce  []FaultsInForce
 	refusals map[statement]Explanation
 
-	clock   moment // of the latest entry
-	begun   []step // even those that have had no effect; see inquiry.steps
-	topics  map[id.Topic][]entry
-	parts   map[id.Partition][]entry
-	stops   []entry // that a controller has accepted, one for each topic
-	members []entry
-	groups  []entry   // whether a group has a member, as its coordinator has stored it, and the changes of group filters
-	outages []outages // by the ledger's slot
-	lag     *lag.Tracker
+	clock     moment // of the latest entry
+	lastEvent uint64 // its index
+	begun     []step // even those that have had no effect; see inquiry.steps
+	topics    map[id.Topic][]entry
+	parts     map[id.Partition][]entry
+	stops     []entry // that a controller has accepted, one for each topic
+	members   []entry
+	groups    []entry   // whether a group has a member, as its coordinator has stored it, and the changes of group filters
+	outages   []outages // by the ledger's slot
+	lag       *lag.Tracker
 
 	differences []prototypeDifference // empty unless the run follows the prototype
 	unstopped   unstoppedTopics
@@ -96,6 +98,7 @@ type step struct {
 	*format.Step
 	moment
 	number     int         // as expect error counts it
+	afterEvent uint64      // the index of the last event before it
 	ops        []uint32    // the admin operations that began during it
 	divergence *divergence // of a start, once it has taken effect
 }
@@ -114,11 +117,13 @@ type entry struct {
 	source   id.Cluster // of that mirror, which may be deleted later
 	desired  record.Desired
 	state    record.State
-	code     wire.Code // with which a group has stopped reading
+	reason   record.Reason // of a FAILED state
+	code     wire.Code     // with which a group has stopped reading
 
 	divergence  *divergence      // at a start
 	emptyLeader id.Set           // the successor, if it had a new disk and was elected as the last known leader
 	oldLeader   id.Node          // that had the records
+	intact      id.Set           // the other members of the ISR, when a batch of the leader was corrupted
 	config      *configChange    // that has happened
 	expiredBy   record.ConfigKey // the config under which records expire in that way
 
@@ -145,6 +150,8 @@ const (
 	committed      // by a COMMIT marker
 	truncated      // by a leader
 	leftWithLeader // whose successor has a shorter log
+	leaderMoved    // to another broker
+	corrupted      // on the leader's disk
 	expired        // by retention, DeleteRecords or the cleaner
 	stateStored
 	offsetStored
@@ -213,7 +220,7 @@ func (j *Journal) AddInitialOffset(x GroupOffset, offset int64) {
 // Begin notes that a step begins. It does nothing if j is nil.
 func (j *Journal) Begin(s *format.Due, now id.Duration) {
 	if j != nil {
-		j.begun = append(j.begun, step{Step: s.Step, moment: j.tick(now), number: s.Number})
+		j.begun = append(j.begun, step{Step: s.Step, moment: j.tick(now), number: s.Number, afterEvent: j.lastEvent})
 	}
 }
 
@@ -246,6 +253,7 @@ func (j *Journal) tick(now id.Duration) moment {
 
 // Observe takes the next event, which l has already folded.
 func (j *Journal) Observe(l *ledger.Ledger, e *event.Event) {
+	j.lastEvent = e.Index
 	j.lastResorts.observe(l, e)
 	switch e.Kind {
 	case event.IntentChanged:
@@ -258,18 +266,16 @@ func (j *Journal) Observe(l *ledger.Ledger, e *event.Event) {
 		j.noteConfig(l, e, typed.AsConfigChanged(e))
 	case event.BecameLeader:
 		j.followLeader(l, e)
+	case event.Corrupted:
+		if c := l.Cluster(e.Node); typed.AsCorrupted(e).Corrupt {
+			j.noteOfLeader(l, e, entry{kind: corrupted, intact: l.Seek(e.Partition).In[c].ISR.Without(e.Node)})
+		}
 	case event.BatchSent:
 		if b := typed.AsBatchSent(e).Batch; b != nil {
 			j.note(e, entry{kind: sent, cluster: ledger.NoCluster, group: e.Node, batch: b})
 		}
 	case event.Appended:
-		if x := typed.AsAppended(e); x.Origin == event.FromClient {
-			j.note(e, entry{kind: written, cluster: l.Cluster(e.Node), from: x.BaseOffset, to: x.LogEnd, batch: x.Batch})
-		} else if x.Batch != nil && x.Batch.Control == record.Commit {
-			j.noteOfLeader(l, e, entry{kind: committed, batch: x.Batch})
-		}
-		j.followLeader(l, e)
-		j.noteMarker(l, e, typed.AsAppended(e).Batch)
+		j.noteAppend(l, e)
 	case event.Truncated:
 		x := typed.AsTruncated(e)
 		j.noteOfLeader(l, e, entry{kind: truncated, from: x.LogEnd, to: x.LogEndBefore,
@@ -284,9 +290,9 @@ func (j *Journal) Observe(l *ledger.Ledger, e *event.Event) {
 		x := typed.AsCompacted(e)
 		j.noteOfLeader(l, e, entry{kind: expired, from: x.BaseOffset, to: x.End, expiredBy: record.CleanupPolicy})
 	case event.StateStored:
-		c, state := l.Cluster(e.Node), typed.AsStateStored(e).State
-		j.note(e, entry{kind: stateStored, cluster: c, state: state})
-		if state == record.Preparing {
+		c, x := l.Cluster(e.Node), typed.AsStateStored(e)
+		j.note(e, entry{kind: stateStored, cluster: c, state: x.State, reason: x.Reason})
+		if x.State == record.Preparing {
 			j.noteLateWrites(l, c, e.Partition)
 		}
 	case event.OffsetStored:
@@ -311,6 +317,17 @@ func (j *Journal) Observe(l *ledger.Ledger, e *event.Event) {
 	for _, d := range j.differences {
 		d.observe(l, e)
 	}
+}
+
+func (j *Journal) noteAppend(l *ledger.Ledger, e *event.Event) {
+	x := typed.AsAppended(e)
+	if x.Origin == event.FromClient {
+		j.note(e, entry{kind: written, cluster: l.Cluster(e.Node), from: x.BaseOffset, to: x.LogEnd, batch: x.Batch})
+	} else if x.Batch != nil && x.Batch.Control == record.Commit {
+		j.noteOfLeader(l, e, entry{kind: committed, from: x.BaseOffset, to: x.LogEnd, batch: x.Batch})
+	}
+	j.followLeader(l, e)
+	j.noteMarker(l, e, x.Batch)
 }
 
 func (j *Journal) noteTopic(l *ledger.Ledger, e *event.Event, t id.Topic, x entry) {

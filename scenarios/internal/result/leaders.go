@@ -36,6 +36,9 @@ func (j *Journal) followLeader(l *ledger.Ledger, e *event.Event) {
 	latest := j.leaderEnds[at]
 	switch leader, _ := l.Leader(at.cluster, at.partition); {
 	case leader == e.Node:
+		if latest.broker != e.Node {
+			j.note(e, entry{kind: leaderMoved, cluster: at.cluster})
+		}
 		if e.Kind == event.BecameLeader && log.End < latest.offset {
 			j.note(e, entry{kind: leftWithLeader, cluster: at.cluster, from: log.End, to: latest.offset, oldLeader: latest.broker,
 				emptyLeader: j.lastResorts.electedEmpty(at, e.Node, log)})
@@ -48,37 +51,82 @@ func (j *Journal) followLeader(l *ledger.Ledger, e *event.Event) {
 
 // faulted explains a record that a fault or an election removed from the cluster of b. No later step is to blame.
 func (q *inquiry) faulted(b breach.Breach, w *entry) cause {
-	gone := q.end()
-	removal := cmp.Or(q.removal(leftWithLeader, b.Cluster, b.Offset, w.moment), q.removal(truncated, b.Cluster, b.Offset, w.moment))
-	if removal != nil {
-		gone = removal.moment
+	offset, lacks := b.Offset, "the records"
+	if log := q.ledger.StandingLog(q.ledger.Seek(q.report.Partition), b.Cluster); log != nil && w.batch != nil && log.Mirrors(w.batch) {
+		lacks = "their COMMIT marker"
+		if marker := q.markerOf(w); marker != nil {
+			offset = marker.from
+		}
 	}
-	firstInTime := func(match func(*step) bool) *step {
-		return first(q.steps(), w.moment, func(s *step) bool { return s.order < gone.order && match(s) })
-	}
-	isHarmfulElection := is(func(a *format.Elect) bool {
-		// A clean election loses only records that no follower had to have, and only if it is the step that changes the leader.
-		losesRecord := a.Unclean || b.Category != ledger.LossFaulted && q.during(gone).Do == format.Act(a)
-		return losesRecord && q.isPartition(a.Partition, b.Cluster)
-	})
-	election := firstInTime(isHarmfulElection)
-	if election != nil && removal != nil {
-		election = last(q.steps(), gone, isHarmfulElection) // the record has survived the earlier ones
-	}
-	down := firstInTime(func(s *step) bool {
-		f := q.faultOn(s, w.cluster, gone)
-		return w.cluster == b.Cluster && f != nil && (q.kills(f.Kind) || f.Kind == faults.DiskError)
-	})
+	removal := cmp.Or(q.removal(leftWithLeader, b.Cluster, offset, w.moment), q.removal(truncated, b.Cluster, offset, w.moment))
 	if s := q.diskOfLastKnownLeader(removal); s != nil {
 		emptied := s.Do.(*format.Fault).Plan.Fault.Target.Node
 		return blame(s, "%s came back empty and was elected as the last known leader, so the other replicas lose the records too. "+
 			"That is a hazard of Kafka's last known leader, which is elected once no replica is eligible.", emptied)
 	}
-	lacks := "the records"
-	if log := q.ledger.StandingLog(q.ledger.Seek(q.report.Partition), b.Cluster); log != nil && w.batch != nil && log.Mirrors(w.batch) {
-		lacks = "their COMMIT marker"
+	remover := q.remover(b, w, removal)
+	cut := q.followedBy(removal)
+	if cut == nil {
+		return blame(remover, "it left %s with a leader that lacks %s.", q.name(b.Cluster), lacks)
 	}
-	return blame(cmp.Or(election, down, q.faultBefore(gone)), "it left %s with a leader that lacks %s.", q.name(b.Cluster), lacks)
+	c := blame(remover, "it left %s with a leader that lacks %s, and the mirror then truncated the copy on %s from offset %d to %d.",
+		q.name(b.Cluster), lacks, q.name(cut.cluster), cut.to, cut.from)
+	deadline := remover
+	if down := q.leaderFault(removal); down != nil && down.order > w.order {
+		deadline = down // a pause is refused once the source has no leader
+	}
+	if deadline == nil || cut.to < removal.to || q.pauseAt(cut.cluster, moment{order: deadline.order}) != nil {
+		return c
+	}
+	return c.advise("To keep that copy, `pause` the topic before %s, and fail over to %s instead.", deadline.ref(), q.name(cut.cluster))
+}
+
+// remover returns the election or the fault that removed the record of b from its cluster, or nil. removal is nil if none was recorded.
+func (q *inquiry) remover(b breach.Breach, w, removal *entry) *step {
+	gone := q.end()
+	if removal != nil {
+		gone = removal.moment
+	}
+	election := last(q.steps(), gone, is(func(a *format.Elect) bool {
+		// A clean election loses only records that no follower had to have, and only if it is the step that changes the leader.
+		losesRecord := a.Unclean || b.Category != ledger.LossFaulted && q.during(gone).Do == format.Act(a)
+		return losesRecord && q.isPartition(a.Partition, b.Cluster)
+	}))
+	if election != nil {
+		moved := first(q.ofPart, election.moment, on(leaderMoved, b.Cluster))
+		// A deposed leader can take the write after the election.
+		deposedWriter := moved != nil && moved == last(q.ofPart, gone, on(leaderMoved, b.Cluster)) &&
+			(moved.order > w.order || removal == nil || removal.kind == truncated)
+		if election.order > w.order || deposedWriter {
+			return election
+		}
+	}
+	if removal != nil && removal.kind == leftWithLeader {
+		return q.deposer(removal)
+	}
+	return sole(q.faultsBetween(w.moment, gone, func(s *step) bool { return q.takesDown(s, b.Cluster, gone) }))
+}
+
+// followedBy returns the truncation with which a mirror has followed its source's removal of records, or nil. removal may be nil.
+func (q *inquiry) followedBy(removal *entry) *entry {
+	if removal == nil {
+		return nil
+	}
+	return first(q.ofPart, removal.moment, func(cut *entry) bool {
+		if cut.kind != truncated || cut.byStop || cut.to <= removal.from || cut.from >= removal.to {
+			return false
+		}
+		mirror := last(q.ofTopic, cut.moment, on(desiredChanged, cut.cluster))
+		return mirror != nil && mirror.source == removal.cluster && q.isCopy(cut.cluster, removal.moment) && q.isCopy(cut.cluster, cut.moment)
+	})
+}
+
+// isCopy reports whether the log on cluster c at m is a copy: it has been MIRRORING, and has not been promoted since.
+func (q *inquiry) isCopy(c id.Cluster, m moment) bool {
+	state := last(q.ofPart, m, func(e *entry) bool {
+		return on(stateStored, c)(e) && (e.state == record.Mirroring || e.state == record.Stopped)
+	})
+	return state != nil && state.state == record.Mirroring
 }
 
 // lostWithLeader explains a record that the leader of cluster to had copied and its successor lacks. The promotion of that cluster began
@@ -95,29 +143,37 @@ func (q *inquiry) lostWithLeader(x ledger.LostRecord, w *entry, to id.Cluster, s
 	if change == nil || promoted != nil && promoted.order < change.order {
 		return cause{}, false
 	}
-	here := q.name(to)
-	partition := format.TP{Cluster: here, Topic: q.topic, Partition: int(q.report.Partition.Index)}
 	return blame(cmp.Or(q.deposer(change), stop),
-		"%s changed its leader before the followers had the records, and was promoted without them.", here).
+		"%s changed its leader before the followers had the records, and was promoted without them.", q.name(to)).
 		advise("Wait for the high watermark of each partition before this step, as in `until hw %v>=%d`. "+
-			"`until same-log` compares only the leaders.", partition, change.to), true
+			"`until same-log` compares only the leaders.", q.partitionOn(to), change.to), true
 }
 
-// deposer returns the election during which a leader was replaced, or else the last fault that can have removed that leader, or nil.
+// deposer returns the election during which a leader was replaced, or else the fault that removed it, or nil.
 func (q *inquiry) deposer(change *entry) *step {
 	election := is(func(a *format.Elect) bool { return q.isPartition(a.Partition, change.cluster) })
 	if s := q.during(change.moment); s != nil && election(s) {
 		return s
 	}
+	return q.leaderFault(change)
+}
+
+// leaderFault returns the last fault that can have removed the leader which a change has replaced, or nil.
+func (q *inquiry) leaderFault(change *entry) *step {
 	return last(q.steps(), change.moment, func(s *step) bool {
 		f := q.faultOn(s, change.cluster, change.moment)
 		if f == nil {
 			return false
 		}
 		hitsLeader := f.Target.Role != "" || f.Target.Node == q.names.Node(change.oldLeader) || f.Target.Node == q.name(change.cluster)
-		silences := q.kills(f.Kind) || slices.Contains([]faults.Kind{faults.Shutdown, faults.DiskError, faults.Pause, faults.Cut}, f.Kind)
-		return hitsLeader && silences
+		return hitsLeader && q.takesDown(s, change.cluster, change.moment)
 	})
+}
+
+// takesDown reports whether step s has a fault that was due by m, and that can put a node of cluster c out of service.
+func (q *inquiry) takesDown(s *step, c id.Cluster, m moment) bool {
+	f := q.faultOn(s, c, m)
+	return f != nil && (q.kills(f.Kind) || slices.Contains([]faults.Kind{faults.Shutdown, faults.DiskError, faults.Pause, faults.Cut}, f.Kind))
 }
 
 // kills reports whether a fault of kind k ends its target's process in this run without a controlled shutdown.

@@ -30,15 +30,14 @@ type Loss struct {
 	InFlight  bool   `json:"in_flight,omitempty"` // the fault of that line caught the records before they were mirrored
 	Allowance string `json:"allowance,omitempty"` // accepts the loss, after "expect no-loss except"; only if the loss may be intended
 
-	blamed  statement
+	why     cause
 	label   string // of the category
 	reason  string // equal for losses with the same cause
 	allowed bool   // an allowance of the scenario accepts it
 	inLog   bool   // the log on MissingFrom has the records, but cannot serve them
 
-	records     []breach.Record
-	explanation string // Cause without the remedy
-	expected    bool   // exact counts that the run has met include all its records
+	records  []breach.Record
+	expected bool // exact counts that the run has met include all its records
 }
 
 const skipped = "skipped"
@@ -116,7 +115,7 @@ func (b *builder) count(x Loss, record breach.Breach, q *inquiry, c cause) {
 		}
 	}
 	x.Records, x.Line, x.Step, x.Cause, x.InFlight = 1, c.line, c.step, c.fullText(), c.inFlight
-	x.blamed, x.explanation, x.records = c.statement, c.text, []breach.Record{record.Record()}
+	x.why, x.records = c, []breach.Record{record.Record()}
 	if c.acceptable && record.Category.Intended() {
 		x.Allowance = x.Category + " " + x.Cluster + "/" + q.topic
 	}

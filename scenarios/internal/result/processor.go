@@ -42,9 +42,13 @@ func (b *builder) addProcessors() {
 			Undecided:  r.Undecided,
 			Unreadable: r.Unreadable,
 		}
+		several := b.explain(&r, r.Several, "Several results from %s: %s of %s", "input", (*inquiry).causeOfSeveral)
+		for i := range several {
+			several[i].RuledOut = b.rulesOutSeveral(row)
+		}
 		row.paragraphs = slices.Concat(
 			b.explain(&r, r.NoResult, "No result from %s: %s of %s", "input", b.causeOfNoResult),
-			b.explain(&r, r.Several, "Several results from %s: %s of %s", "input", (*inquiry).causeOfSeveral),
+			several,
 			b.explain(&r, r.NoInput, "No input: %s wrote %s for records that %s lacks", "result", b.causeOfNoInput),
 		)
 		if r.Undecided > 0 {
@@ -56,6 +60,14 @@ func (b *builder) addProcessors() {
 		}
 		b.Processors = append(b.Processors, row)
 	}
+}
+
+// rulesOutSeveral reports whether the scenario ends with an expectation that allows a processor fewer inputs with several results.
+func (b *builder) rulesOutSeveral(p Processor) bool {
+	return b.j != nil && slices.ContainsFunc(b.j.scenario.Expect, func(e format.Expect) bool {
+		x, ok := e.Do.(format.ExactlyOnce)
+		return ok && x.Client == p.Name && x.Several < p.Several
+	})
 }
 
 // faultExplainer finds the cause of one fault of a processor.
@@ -79,12 +91,8 @@ func (b *builder) explain(r *ledger.ProcessorReport, faults []ledger.ProcessFaul
 	var paragraphs []Paragraph
 	for _, same := range fold(all, func(x, y explained) bool { return x.cause == y.cause }) {
 		topics := listOf(same, func(x explained) string { return x.topic })
-		p := Paragraph{Headline: fmt.Sprintf(headline, app, checkers.Several(len(same), unit, unit+"s"), topics)}
-		if c := same[0].cause; c.step != "" {
-			p.Cause = fmt.Sprintf("Caused by %v: %s", c.statement, c.fullText())
-		} else if c.text != "" {
-			p.Cause = "Cause: " + c.fullText()
-		}
+		p := b.paragraphOf(fmt.Sprintf(headline, app, checkers.Several(len(same), unit, unit+"s"), topics), same[0].cause)
+		p.OfProcessor = true
 		paragraphs = append(paragraphs, p)
 	}
 	return paragraphs
@@ -154,6 +162,12 @@ func (q *inquiry) staleOffset(app string, resumed *entry, stop *step) cause {
 			c = c.advise(afterACrash)
 		}
 		return c
+	}
+	if commit := q.offsetToSync(resumed.group, resumed.cluster, resumed.moment); commit != nil {
+		u, lacks := q.lacking(commit, resumed.cluster, resumed.moment, app+" therefore processed inputs again")
+		if lacks && u.chanceUntil(u.deadline(stop, resumed.moment).moment).hadTime {
+			return u.notCopied(stop)
+		}
 	}
 	wait := "have it leave first, and wait"
 	latest := last(q.members, stopped.moment, func(e *entry) bool { return e.group == resumed.group })
@@ -230,8 +244,8 @@ func (b *builder) causeOfNoInput(q *inquiry, app string, x ledger.ProcessFault) 
 func (b *builder) followsFromLoss(topic, text string, args ...any) cause {
 	c := blame(nil, text+" In a planned switch, promote inputs and outputs together, once the logs are equal.", args...)
 	losses := slices.DeleteFunc(slices.Clone(b.Losses), func(x Loss) bool { return x.Topic != topic || x.Category == skipped })
-	if len(losses) > 0 && !slices.ContainsFunc(losses, func(x Loss) bool { return x.blamed != losses[0].blamed }) {
-		c.statement = losses[0].blamed
+	if len(losses) > 0 && !slices.ContainsFunc(losses, func(x Loss) bool { return x.why.statement != losses[0].why.statement }) {
+		c.statement = losses[0].why.statement
 	}
 	return c
 }

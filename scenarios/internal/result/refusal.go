@@ -42,5 +42,8 @@ func (j *Journal) Refuse(number, line int, text string, why Explanation) {
 
 // WhyRefused returns what [Journal.Refuse] has noted for a step in the run of t.
 func WhyRefused(t *Table, number, line int, text string) Explanation {
-	return t.refusals[statement{line: line, number: number, step: text}]
+	if t.journal == nil {
+		return Explanation{}
+	}
+	return t.journal.refusals[statement{line: line, number: number, step: text}]
 }

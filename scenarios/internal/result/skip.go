@@ -27,6 +27,11 @@ func (q *inquiry) causeOfSkip(x ledger.MissedRecord) cause {
 	if x.ByReset {
 		return q.noOffset(x, moved, fmt.Sprintf("%v therefore began at the end of the log", consume), consume)
 	}
+	if reset, to := q.resetBeyond(x, at); reset != nil {
+		return blame(reset,
+			"offset %d was beyond the end of the log, so the group skipped the records that were later written below it.", to).
+			advise("Reset the group to an offset that exists on %s.", here)
+	}
 	cut := last(q.ofPart, at, func(e *entry) bool { return on(truncated, x.Cluster)(e) && e.from <= x.Offset })
 	if cut != nil {
 		if start := last(q.steps(), cut.moment, q.request(format.StartTopics, x.Cluster)); start != nil {
@@ -34,6 +39,27 @@ func (q *inquiry) causeOfSkip(x ledger.MissedRecord) cause {
 		}
 	}
 	return blame(consume, "the group resumed on %s from an offset above records that it had not received.", here)
+}
+
+// resetBeyond returns the step that set the offset from which the group skipped x at m, and that offset. It returns nil unless x was
+// written after the step, into a log that had not been truncated in between.
+func (q *inquiry) resetBeyond(x ledger.MissedRecord, m moment) (*step, int64) {
+	stored := q.lastOffset(x.Group, x.Cluster, m)
+	if stored == nil || stored.kind != offsetStored || stored.to <= x.Offset {
+		return nil, 0
+	}
+	sets := func(a *format.ResetOffset) bool {
+		return a.Client == q.names.Node(x.Group) && q.isPartition(a.Partition, x.Cluster) && a.To == stored.to
+	}
+	setsWithEpoch := func(a *format.ResetOffsetWithEpoch) bool { return sets(&a.ResetOffset) }
+	reset := last(q.steps(), stored.moment, func(s *step) bool { return is(sets)(s) || is(setsWithEpoch)(s) })
+	if reset == nil || q.writeOf(x.LostRecord).order < reset.order {
+		return nil, 0
+	}
+	if cut := last(q.ofPart, m, on(truncated, x.Cluster)); cut != nil && cut.order > reset.order {
+		return nil, 0
+	}
+	return reset, stored.to
 }
 
 // truncatedBelowOffset blames a start that left a group with an offset for records that are gone. The group skipped x at m. A sync

@@ -14,7 +14,7 @@ import (
 type standby struct {
 	Cluster string `json:"cluster"`
 	State   string `json:"state"`  // running; or down, failed, paused or stopped if one of its partitions is
-	Behind  int    `json:"behind"` // the records in production's logs that it has yet to copy and commit
+	Behind  int    `json:"behind"` // the records in production's logs that it has yet to copy and commit, with their markers
 
 	BelowMinISR bool `json:"below_min_isr,omitempty"` // in one of its partitions, whose high watermark then stands still
 
@@ -82,15 +82,22 @@ func (b *builder) stateOfCopy(pt *ledger.Part, c id.Cluster) string {
 	return running
 }
 
-// uncopied counts the records in the log of cluster source that the copy on cluster c has yet to commit.
+// uncopied counts the records in the log of cluster source that the copy on cluster c has yet to commit. A record of an ended
+// transaction counts until the copy has committed the marker too, because a failover before that aborts it.
 func (b *builder) uncopied(pt *ledger.Part, source, c id.Cluster) (n int) {
 	original, copied := b.l.StandingLog(pt, source), b.l.StandingLog(pt, c)
 	if original == nil {
 		return 0
 	}
-	for _, entry := range original.Log {
-		if x := entry.Now; x != nil && x.IsData() && (copied == nil || !hasPassed(pt.In[c], copied, entry.Batch)) {
-			n += len(x.Records)
+	lacksMarker := map[int64]bool{} // by producer ID: of the transaction that the loop is in
+	for _, entry := range slices.Backward(original.Log) {
+		batch := entry.Batch
+		lacks := entry.Now != nil && (copied == nil || !hasPassed(pt.In[c], copied, batch))
+		switch {
+		case !batch.IsData():
+			lacksMarker[batch.ProducerID] = lacks
+		case entry.Now != nil && (lacks || batch.Transactional && lacksMarker[batch.ProducerID]):
+			n += len(entry.Now.Records)
 		}
 	}
 	return n

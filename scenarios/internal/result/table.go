@@ -22,13 +22,11 @@ type Table struct {
 	Transactions []Transaction `json:"transactions,omitempty"` // those that a failover has broken; the first notes describe them
 
 	avoidable []Avoidable
-	blockers  map[statement]Blockers
-	refusals  map[statement]Explanation
+	journal   *Journal // nil for a history
 	recopy    recopy   // the last note describes it
 	pinned    []string // the notes that a shortened table still shows
 
 	judged bool // some partition has failed over or lost records
-	timed  bool // the times are known
 }
 
 // Topic is the result for one topic.
@@ -54,10 +52,9 @@ type Group struct {
 
 // New returns the table of a finished run. j may be nil.
 func New(l *ledger.Ledger, j *Journal) *Table {
-	t := &Table{Topics: []Topic{}, Groups: []Group{}, Losses: []Loss{}, timed: j != nil}
+	t := &Table{Topics: []Topic{}, Groups: []Group{}, Losses: []Loss{}, journal: j}
 	b := builder{Table: t, l: l, j: j, names: l.Topology.Names}
 	if j != nil {
-		t.blockers, t.refusals = j.blockers, j.refusals
 		for _, c := range j.scenario.Clients {
 			if c.Kind.HasGroup() {
 				b.group(c.Name)

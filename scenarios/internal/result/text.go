@@ -23,12 +23,6 @@ type Grid struct {
 	Rows [][]string
 }
 
-// Paragraph describes the losses that have one cause.
-type Paragraph struct {
-	Headline string
-	Cause    string // empty if the run has no steps
-}
-
 // Grids returns the topics, groups and processors that there are. Rows with something to report come first, and the others are folded.
 func Grids(t *Table) []Grid {
 	topics := Grid{Head: []string{"Topic", "Production", "Lost", "Longest unwritable", "Mirror at the end"}}
@@ -71,7 +65,7 @@ func foldable(a, b Topic) bool {
 
 func (t *Table) unwritable(x Topic) string {
 	switch {
-	case !t.timed:
+	case t.journal == nil:
 		return "unknown"
 	case x.EndsUnwritable:
 		return "never ends"
@@ -154,35 +148,6 @@ func headline(same []Loss) string {
 	return text + ", missing from " + clusters
 }
 
-// Paragraphs describes the losses, one paragraph for each cause. A loss that the scenario expects exactly gets no remedy.
-func Paragraphs(t *Table) (list []Paragraph) {
-	for _, same := range byCause(t.Losses) {
-		x, p := same[0], Paragraph{Headline: headline(same)}
-		text, expected := x.Cause, allExpected(same)
-		if expected {
-			text = x.explanation
-		}
-		switch {
-		case x.InFlight:
-			p.Cause = "In flight at " + x.blamed.String() + ": " + text
-		case x.Step != "":
-			p.Cause = "Caused by " + x.blamed.String() + ": " + text
-		case x.Cause != "":
-			p.Cause = "Cause: " + text
-		}
-		if allAllowed(same) {
-			p.Cause += " The scenario already allows this loss."
-		} else if x.Allowance != "" && !expected {
-			p.Cause += " " + t.offer(same)
-		}
-		list = append(list, p)
-	}
-	for _, p := range t.Processors {
-		list = append(list, p.paragraphs...)
-	}
-	return list
-}
-
 // offer returns the sentence that says how to accept losses of one category. A discarded allowance cannot tell the records of a drill
 // from those of production, so the user has to.
 func (t *Table) offer(losses []Loss) string {
@@ -223,7 +188,7 @@ func Advice(t *Table) string {
 	}
 	for _, same := range byCause(losses) {
 		if x := &same[0]; !x.InFlight && x.Step != "" {
-			steps = append(steps, x.blamed.String())
+			steps = append(steps, x.why.String())
 		}
 	}
 	inFlight := slices.DeleteFunc(slices.Clone(losses), func(x Loss) bool { return !x.InFlight })
@@ -255,9 +220,7 @@ func (t *Table) Causes() string {
 
 // Lines returns the table as text. If limit is above 0, it shortens each list to about that many entries.
 func (t *Table) Lines(limit int) (lines []string) {
-	for _, g := range Grids(t) {
-		lines = append(lines, g.lines(2*limit)...)
-	}
+	lines = GridLines(t, 2*limit)
 	paragraphs, more := shorten(Paragraphs(t), limit)
 	for _, p := range paragraphs {
 		lines = append(lines, narrate.Wrap(p.Headline, "    ")...)
@@ -268,6 +231,14 @@ func (t *Table) Lines(limit int) (lines []string) {
 	lines = append(lines, more...)
 	for _, note := range t.shortNotes(limit) {
 		lines = append(lines, narrate.Wrap(note, "    ")...)
+	}
+	return lines
+}
+
+// GridLines returns the grids of a table as text. If rows is above 0, it shortens each to about that many.
+func GridLines(t *Table, rows int) (lines []string) {
+	for _, g := range Grids(t) {
+		lines = append(lines, g.lines(rows)...)
 	}
 	return lines
 }

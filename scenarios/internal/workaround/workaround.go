@@ -1,6 +1,7 @@
 package workaround
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -17,7 +18,10 @@ const testedRevision = "aligned"
 type Workaround struct {
 	Finding string
 	Advice  string // Markdown without links
+	Brief   string // one sentence of it, with its condition
 	Tested  string // where it ran, as in "in the model only"; empty if Advice says that no workaround is known
+
+	link string // a variant is on the page of its root cause
 }
 
 // For returns the workaround of the named finding, or nil if it has none under that revision. A variant does not inherit the workaround
@@ -43,10 +47,25 @@ func In(s *format.Scenario) *Workaround {
 	if advice == "" {
 		return nil
 	}
-	return &Workaround{Finding: s.Name, Advice: advice, Tested: writeup.Paragraph(s, "Workaround tested")}
+	return &Workaround{Finding: s.Name, Advice: advice, Brief: writeup.Paragraph(s, "Workaround in short"),
+		Tested: writeup.Paragraph(s, "Workaround tested"),
+		link:   "docs/findings/" + cmp.Or(s.Finding.Cause, s.Name) + ".md#workaround"}
 }
 
-// String returns the workaround as the commands print it, wrapped like the rest of a report.
+// Short returns the workaround as a default report prints it: one sentence, and the page that has the rest.
+func (w *Workaround) Short() string {
+	return fmt.Sprintf("Workaround: %s See %s", w.Brief, w.link)
+}
+
+// Link returns a line that only points to the workaround of a finding, or "" if it has none under that revision.
+func Link(finding, revision string) string {
+	if w := For(finding, revision); w != nil {
+		return "Its workaround is in " + w.link
+	}
+	return ""
+}
+
+// String returns the workaround as a verbose report prints it, wrapped like the rest of a report.
 func (w *Workaround) String() string {
 	text := fmt.Sprintf("workaround for %s: %s", w.Finding, w.Advice)
 	if w.Tested != "" {

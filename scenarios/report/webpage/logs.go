@@ -3,6 +3,7 @@ package webpage
 import (
 	"slices"
 
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -58,6 +59,7 @@ type logStatus struct {
 	HighWatermark int64 `json:"highWatermark"`
 	InSync        bool  `json:"inSync"`
 	Down          bool  `json:"down"`
+	OldLeader     bool  `json:"oldLeader,omitempty"` // deposed, and still acting as the leader
 }
 
 type truncation struct {
@@ -220,7 +222,9 @@ func (t *trace) updateReplica(p *partition, n id.Node, e *event.Event) {
 		p.replaceBatches(r, s.Cluster, log.Batches(), e)
 	}
 	p.End = max(p.End, log.End)
-	r.Changes.set(e.Index, logStatus{log.Start, log.End, log.HighWatermark, t.run.Ledger().ISR(c, p.id).Has(n), t.down[n]})
+	leader, _ := t.run.Ledger().Leader(c, p.id)
+	inSync, deposed := t.run.Ledger().ISR(c, p.id).Has(n), n != leader && log.Role == ledger.Leading
+	r.Changes.set(e.Index, logStatus{log.Start, log.End, log.HighWatermark, inSync, t.down[n], deposed})
 }
 
 // replaceBatches makes a replica hold exactly the given batches from event e on.

@@ -113,7 +113,7 @@ func run(w io.Writer, s *format.Scenario, o runner.Options, command string, find
 	}
 	page := runPage{
 		Title: s.Name, Verdict: result.Verdict(), Description: s.Story, Command: command,
-		failures: t.pinFailures(result), Ending: scene.Ending(result),
+		failures: t.pinFailures(result), Ending: table.Ending(result.CutShort, len(result.Unanswered)),
 
 		Unmet:    failure.LossFirst(failure.List(result, result.Failures)),
 		Verdicts: result.Verdicts, Scenario: t.run.Scenario.String(),

@@ -8,6 +8,7 @@ import (
 	"mirrorsim/checkers"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
+	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/report/internal/inspect"
 	"mirrorsim/scenarios/report/internal/scene"
 	"mirrorsim/scenarios/runner"
@@ -58,7 +59,7 @@ func (t *trace) pinFailures(r *runner.Result) (f failures) {
 	unmet := t.observer.Unmet(r.Ledger, r)
 	if len(r.Failures) > 0 {
 		row := cmp.Or(t.noticed[runner.Expectation], &inspect.Row{Event: t.probe.LastEvent(), At: r.Virtual}) // some are judged last
-		t.pin(row, runner.Expectation, "not as expected: "+r.Failures[0].Text+": "+r.Failures[0].Got, unmet)
+		t.pin(row, runner.Expectation, "not as expected: "+r.Failures[0].Text+": "+failure.Of(r, r.Failures[0]).Message(), unmet)
 	}
 	for _, v := range violated {
 		f.Violations = append(f.Violations, violation{Property: v.Property, Sentence: v.Worst.Sentence, Promise: promiseOf(v.Property),

@@ -3,12 +3,12 @@ package inspect
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/internal/narrate"
+	"mirrorsim/sim"
 )
 
 // Outage is a fault from its beginning to its end.
@@ -21,6 +21,7 @@ type Outage struct {
 
 	key   outageKey
 	links [][2]id.Node // that it still affects
+	catch sim.Catch    // of a message fault
 }
 
 // outageKey matches the event that ends a fault with the one that began it.
@@ -77,29 +78,36 @@ func (p *Probe) trackFault(x *narrate.Line, text string) {
 
 // trackCatches begins and ends the outages of message faults, which have no events of their own until they catch a message.
 func (p *Probe) trackCatches() {
-	var waiting []string
-	for c := range p.run.World.Catches {
-		effect := [...]string{event.Lost: "drop", event.Late: "delay", event.Twice: "duplicate"}[c.Effect]
-		form := "%ss every %v %s"
-		if c.Nth > 0 {
-			form = "will %s one %v %s"
-		}
-		waiting = append(waiting, fmt.Sprintf(form, effect, p.run.Names.Request(c.API.String()), p.teller.Links(c.Links)))
-	}
+	waiting := slices.Collect(p.run.World.Catches)
 	p.end(func(o *Outage) bool {
 		if o.key.kind != event.Caught {
 			return false
 		}
-		i := slices.IndexFunc(waiting, func(text string) bool { return "network "+text == o.Text })
+		i := slices.IndexFunc(waiting, o.isOf)
 		if i >= 0 {
 			waiting = slices.Delete(waiting, i, i+1)
-		} else if text := strings.TrimPrefix(o.Text, "network "); !strings.HasPrefix(text, "will") { // or else the message's row says so
-			p.emit(&Row{Kind: Recovery, Node: "network", Text: "no longer " + text})
+		} else if o.catch.Nth == 0 { // otherwise the row of the caught message shows the end
+			p.emit(&Row{Kind: Recovery, Node: "network", Text: "no longer " + p.describeCatch(o.catch)})
 		}
 		return i < 0
 	})
-	for _, text := range waiting {
-		p.begin(Outage{Text: "network " + text, key: outageKey{kind: event.Caught}})
+	for _, c := range waiting {
+		text := p.describeCatch(c)
+		p.begin(Outage{Text: "network " + text, key: outageKey{kind: event.Caught}, catch: c})
 		p.emit(&Row{Kind: Fault, Node: "network", Text: text})
 	}
+}
+
+// isOf reports whether o is the outage of a message fault. Nth counts down while the fault waits, so its value is not compared.
+func (o *Outage) isOf(c sim.Catch) bool {
+	return c.Effect == o.catch.Effect && c.API == o.catch.API && (c.Nth == 0) == (o.catch.Nth == 0) && slices.Equal(c.Links, o.catch.Links)
+}
+
+func (p *Probe) describeCatch(c sim.Catch) string {
+	effect := [...]string{event.Lost: "drop", event.Late: "delay", event.Twice: "duplicate"}[c.Effect]
+	form := "%ss every %v %s"
+	if c.Nth > 0 {
+		form = "will %s one %v %s"
+	}
+	return fmt.Sprintf(form, effect, p.run.Names.Request(c.API.String()), p.teller.Links(c.Links))
 }

@@ -37,7 +37,7 @@ func (w *leaderWatch) inRun() bool { return w.run != nil && w.run.World != nil &
 // partitionOf returns the partition whose leader is being elected. A leader knows a topic that was created again as t, and the run as t#2.
 func (w *leaderWatch) partitionOf(c *leader.Config) (led id.Partition) {
 	for _, r := range w.run.World.Node(id.Node(c.Node)).(*broker.Broker).Replicas() {
-		if name, _, _ := strings.Cut(w.run.Names.Topic(r.ID().Topic), "#"); name == c.Topic && int32(r.ID().Index) == c.Partition {
+		if w.run.Names.BaseName(r.ID().Topic) == c.Topic && int32(r.ID().Index) == c.Partition {
 			led = r.ID()
 		}
 	}

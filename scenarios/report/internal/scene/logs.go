@@ -8,6 +8,7 @@ import (
 	"text/tabwriter"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
@@ -24,6 +25,7 @@ type Log struct {
 }
 
 // logsOf copies the logs of a partition on every cluster. Identical replicas share an entry, and the leader's comes first.
+// A deposed leader that still acts as one has an entry of its own.
 func logsOf(l *checkers.Ledger, about subject) []Log {
 	var logs []Log
 	for _, p := range l.Partitions() {
@@ -49,27 +51,38 @@ func clusterLogs(l *checkers.Ledger, c id.Cluster, p id.Partition) (logs []Log) 
 			brokers = append(brokers, n)
 		}
 	}
-	var contents [][]*record.Batch
+	type replica struct {
+		batches []*record.Batch
+		deposed bool
+	}
+	var shown []replica // by entry
 	for _, n := range brokers {
-		broker, batches := names.Node(n), l.Log(n, p).Batches()
+		broker, log := names.Node(n), l.Log(n, p)
 		if l.Nodes[n].Down {
 			broker += "(down)"
 		}
-		if i := slices.IndexFunc(contents, func(other []*record.Batch) bool { return slices.EqualFunc(batches, other, sameBatch) }); i >= 0 {
+		this := replica{log.Batches(), n != leader && log.Role == ledger.Leading}
+		sharesEntry := func(other replica) bool {
+			return !this.deposed && !other.deposed && slices.EqualFunc(this.batches, other.batches, sameBatch)
+		}
+		if i := slices.IndexFunc(shown, sharesEntry); i >= 0 {
 			logs[i].Brokers = append(logs[i].Brokers, broker)
 			continue
 		}
 		status := "follower"
-		if n == leader {
-			status = fmt.Sprintf("leader %s, epoch %d, HW %d", names.Node(n), epoch, l.Log(n, p).HighWatermark)
-		} else if leader == id.None {
+		switch {
+		case n == leader:
+			status = fmt.Sprintf("leader %s, epoch %d, HW %d", names.Node(n), epoch, log.HighWatermark)
+		case this.deposed:
+			status = fmt.Sprintf("old leader, epoch %d, HW %d", log.LeaderEpoch, log.HighWatermark)
+		case leader == id.None:
 			status = "no leader"
 		}
 		if state := narrate.MirrorState(l, c, p); state != "" && len(logs) == 0 {
 			status += ", " + state
 		}
-		contents = append(contents, batches)
-		logs = append(logs, Log{names.Cluster(c) + "/" + names.Partition(p), []string{broker}, inspect.Runs(batches), status})
+		shown = append(shown, this)
+		logs = append(logs, Log{names.Cluster(c) + "/" + names.Partition(p), []string{broker}, inspect.Runs(this.batches), status})
 	}
 	return logs
 }

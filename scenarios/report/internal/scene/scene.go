@@ -12,7 +12,6 @@ import (
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/report/internal/inspect"
-	"mirrorsim/scenarios/runner"
 )
 
 // Scene is one partition at one moment: its logs and the events that led there.
@@ -135,16 +134,4 @@ func (o *Observer) partitions(l *checkers.Ledger) (all []subject) {
 	}
 	slices.SortStableFunc(all, func(a, b subject) int { return len(o.timeline.entries[b]) - len(o.timeline.entries[a]) })
 	return all
-}
-
-// Ending says that a run was cut short or left requests open, or returns "".
-func Ending(r *runner.Result) string {
-	open := checkers.Several(len(r.Unanswered), "step", "steps") + " had no response yet"
-	switch {
-	case len(r.Unanswered) == 0:
-		return r.CutShort
-	case r.CutShort == "":
-		return open + " when the run ended"
-	}
-	return r.CutShort + "; " + open
 }

@@ -43,13 +43,16 @@ func appendMissing[T comparable](list []T, x T) []T {
 // else about the first partition that it names or that its producer writes to.
 func (o *Observer) captureFailure(l *checkers.Ledger, f failure.Failure) *Scene {
 	o.flush()
-	statement, named := f.Text, f.Partitions
+	operands, named := failure.OperandsOf(f.Do()), f.Partitions
 	if x, ok := failure.Expected[format.ErrorIs](f.Facts); ok {
-		statement, named = o.stepOf(x)
+		operands = o.operandsOfStep(x)
+		named = operands.Partitions
 	}
-	client := cmp.Or(f.Reader, o.clientIn(statement))
+	client := cmp.Or(f.Reader, o.firstUsed(operands.Clients))
 	if len(named) == 0 {
-		named = o.topicsIn(l, statement)
+		for _, topic := range operands.Topics {
+			named = append(named, format.TP{Topic: topic, Partition: format.AllPartitions})
+		}
 	}
 	partitions := o.partitionsOf(l, f, named)
 	if len(partitions) == 0 {
@@ -74,9 +77,11 @@ func (o *Observer) captureFailure(l *checkers.Ledger, f failure.Failure) *Scene 
 	return o.capture(l, q)
 }
 
-// namesOf returns the words of a failure's statement, and its error codes. If a log was absent, so was its leader.
-func namesOf(f failure.Failure) []string {
-	names := failure.Words(f.Text)
+// namesOf returns the names of a failure in the evidence table, including its error codes. If a log was absent, so was its leader.
+func namesOf(f failure.Failure) (names []string) {
+	for _, part := range failure.Parts(f.Do()) {
+		names = append(names, evidenceNames(part)...)
+	}
 	for _, code := range f.Codes {
 		names = append(names, code.String())
 	}
@@ -86,35 +91,64 @@ func namesOf(f failure.Failure) []string {
 	return names
 }
 
-// stepOf returns the statement that an expected error is about, or only its topic, and the partitions of that statement.
-func (o *Observer) stepOf(x format.ErrorIs) (statement string, partitions []format.TP) {
-	if x.Topic != "" || o.scenario == nil || x.Step < 1 || x.Step > len(o.scenario.Steps) {
-		return x.Topic, nil
+// evidenceNames returns the names under which the evidence table lists one part of a statement.
+func evidenceNames(part any) []string {
+	switch x := part.(type) {
+	case format.LeaderIs, format.ISRIs:
+		return []string{"leader"}
+	case format.StateIs:
+		return []string{"state"}
+	case failure.Writable:
+		return []string{"writable"}
+	case format.Config, format.ConfigIs, format.ConfigMirror, format.AlterAcl:
+		return []string{"config"}
+	case format.AclIs:
+		return namesIf(!x.Absent, "acl")
+	case format.CommittedIs:
+		return []string{"committed"}
+	case format.GroupReadIs:
+		return namesIf(!x.PassedOver, "read-again")
+	case format.OffsetIs:
+		return namesIf(x.Which == format.LastStable, "lso")
+	case format.NoLoss, format.PositionIs:
+		return []string{"position"}
+	case format.DescribedIs:
+		return append(namesIf(x.State != "", "state"), namesIf(x.Position != "", "position")...)
+	case format.ReportIs:
+		return []string{x.Heading.String()}
+	case format.ErrorIs:
+		return []string{x.Code.String()}
+	case format.Holds:
+		return []string{x.Property}
+	case format.Excused:
+		return x.Properties
 	}
-	statement = string(o.scenario.Steps[x.Step-1].Do.AppendText(nil))
-	return statement, failure.PartitionsIn(statement)
+	return nil
 }
 
-// clientIn returns the first client among the operands of a statement, or "".
-func (o *Observer) clientIn(statement string) string {
-	words := slices.DeleteFunc(failure.Words(statement), func(word string) bool { return word == "expect" || word == "until" })
-	for _, word := range words[min(1, len(words)):] {
-		if _, ok := o.usage[word]; ok {
-			return word
+func namesIf(applies bool, names ...string) []string {
+	if !applies {
+		return nil
+	}
+	return names
+}
+
+// operandsOfStep returns the operands of the step that an expected error is about, or only the topic that the expectation names.
+func (o *Observer) operandsOfStep(x format.ErrorIs) failure.Operands {
+	if x.Topic != "" || o.scenario == nil || x.Step < 1 || x.Step > len(o.scenario.Steps) {
+		return failure.OperandsOf(x)
+	}
+	return failure.OperandsOf(o.scenario.Steps[x.Step-1].Do)
+}
+
+// firstUsed returns the first of the clients that a step has had read or write, or "".
+func (o *Observer) firstUsed(clients []string) string {
+	for _, client := range clients {
+		if _, ok := o.usage[client]; ok {
+			return client
 		}
 	}
 	return ""
-}
-
-// topicsIn returns the topics among the operands of a statement.
-func (o *Observer) topicsIn(l *checkers.Ledger, statement string) (topics []format.TP) {
-	all := o.partitions(l)
-	for _, word := range failure.Words(statement) {
-		if slices.ContainsFunc(all, subject{word, wholeTopic}.covers) {
-			topics = append(topics, format.TP{Topic: word, Partition: format.AllPartitions})
-		}
-	}
-	return topics
 }
 
 // partitionsOf returns the first single partition in named, or else all partitions of the first topic. Those with the most records in the

@@ -27,7 +27,8 @@ function drawLogs(partition, index, first, count) {
       if (!log) continue;
       const batches = replica.batches.filter(batch => batch.added <= index && !(batch.removed <= index)).sort((a, b) => a.base - b.base);
       const row = shape(svg, "g", {transform: `translate(0 ${y + 12})`, "data-broker": replica.broker});
-      const role = log.down ? "down" : status.leader === replica.broker ? "leader" : log.inSync ? "follower" : "out of the ISR";
+      const lesserRole = log.oldLeader ? "old leader" : log.inSync ? "follower" : "out of the ISR";
+      const role = log.down ? "down" : status.leader === replica.broker ? "leader" : lesserRole;
       label(row, 10, 12, `${replica.broker} · ${role}`);
       label(row, 10, 26, `start ${log.start}, HW ${log.highWatermark}, end ${log.end}`, "small muted");
       drawCells(row, cellsOf(batches, log, scale, contents), log, scale);

@@ -1,8 +1,6 @@
 package env
 
 import (
-	"strings"
-
 	"mirrorsim/model/id"
 	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
@@ -63,10 +61,7 @@ func (l *Layout) ClientOn(name, on string) (id.Node, id.Cluster) {
 }
 
 // TopicName returns the name by which steps call a topic. For a recreated one, which reports call orders#2, that is orders.
-func (l *Layout) TopicName(t id.Topic) string {
-	name, _, _ := strings.Cut(l.Names.Topic(t), "#")
-	return name
-}
+func (l *Layout) TopicName(t id.Topic) string { return l.Names.BaseName(t) }
 
 // SettlingTime bounds how late a request or a metadata change can take effect without a fault. It allows for a few lost fetches.
 func (l *Layout) SettlingTime() id.Duration {

@@ -16,7 +16,7 @@ func TestLayoutResolvesNames(t *testing.T) {
 			Clusters: []format.Cluster{{Name: "A"}, {Name: "B"}},
 			Clients:  []format.Client{{Name: "p", Kind: format.Producer}, {Name: "g", Kind: format.Group}},
 		},
-		Names:   &id.Names{Topics: map[id.Topic]string{1: "orders", 2: "orders#2"}},
+		Names:   &id.Names{Topics: map[id.Topic]string{1: "orders", 2: "orders#2"}, BaseNames: map[id.Topic]string{2: "orders"}},
 		Node:    map[string]id.Node{"p": 3, "g": 4},
 		Cluster: []id.Cluster{0, 1, 1, 1, 0},
 		Brokers: 3,

@@ -137,10 +137,8 @@ func offsetsExcept(batches []*record.Batch, removed map[int64]bool) []int64 {
 
 // scanOffsets applies offsets.retention.minutes.
 func (k *Clock) scanOffsets(r Run, found *findings) {
-	s := r.Layout().Settings
 	for _, commit := range k.offsets.Commits() {
-		renewedInTime := s.MetadataRefresh < s.OffsetsRetention && k.keptInSync(r, commit)
-		expires := k.offsets.Expires(commit, s.OffsetsRetention, renewedInTime)
+		expires := k.offsets.Expires(commit, r.Layout().Settings.OffsetsRetention, k.keptInSync(r, commit))
 		if expires > r.Sim().Now() {
 			found.next = min(found.next, expires)
 			continue

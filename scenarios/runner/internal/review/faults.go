@@ -24,6 +24,7 @@ func (r *Review) Fault() *strike.Use {
 		return nil
 	}
 	u := &faultUse{step: r.Current()}
+	u.Applied = func() { r.endWithCluster(u.step) }
 	r.faults = append(r.faults, u)
 	return &u.Use
 }

@@ -6,15 +6,16 @@ import (
 	"strings"
 
 	"mirrorsim/checkers"
+	"mirrorsim/faults"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
-	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/internal/origin"
 	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/runner/internal/calls"
+	"mirrorsim/scenarios/runner/internal/strike"
 )
 
 // This file lists the faults that were in force when a step timed out or got an error. That is a fact, and no claim about the cause.
@@ -26,35 +27,39 @@ type setback struct {
 	faults   []*format.Step // in force then
 }
 
-// faultsInForce returns the steps whose faults are in force now and match.
-func (r *Review) faultsInForce(match func(*faultUse) bool) (steps []*format.Step) {
+// FaultsInForce returns the steps whose faults are in force now and match. It is nil for a nil Review.
+func (r *Review) FaultsInForce(match func(*strike.Use) bool) (steps []*format.Step) {
 	if r == nil {
 		return nil
 	}
 	for _, u := range r.faults {
-		if u.InForce(r.Sim()) && match(u) && !slices.Contains(steps, u.step) {
+		if u.InForce(r.Sim()) && match(&u.Use) && !slices.Contains(steps, u.step) {
 			steps = append(steps, u.step)
 		}
 	}
 	return steps
 }
 
-func anyFault(*faultUse) bool { return true }
+func anyFault(*strike.Use) bool { return true }
 
-// FaultsDelaying returns the steps whose faults are delaying the link between two nodes. It is nil for a nil Review.
-func (r *Review) FaultsDelaying(a, b id.Node) []*format.Step {
-	return r.faultsInForce(func(u *faultUse) bool { return u.DelaysLink(a, b) })
-}
-
-// FaultsSlowing returns the steps whose faults are making a node or its disk slow. It is nil for a nil Review.
-func (r *Review) FaultsSlowing(n id.Node) []*format.Step {
-	return r.faultsInForce(func(u *faultUse) bool { return u.SlowsNode(n) })
+// endWithCluster ends the crashes and isolations of the cluster that a step has just healed, although a node with a fault of its own
+// stays down.
+func (r *Review) endWithCluster(step *format.Step) {
+	heal := step.Do.(*format.Fault).Plan.Fault
+	if heal.Kind != faults.Heal || !slices.Contains(r.Layout().Names.Clusters, heal.Target.Node) {
+		return
+	}
+	for _, u := range r.faults {
+		if f := u.step.Do.(*format.Fault).Plan.Fault; f.Target == heal.Target && (f.Kind.Downs() || f.Kind == faults.Isolate) {
+			u.End()
+		}
+	}
 }
 
 // StepTimedOut is called when the run gives up a step.
 func (r *Review) StepTimedOut(step *format.Step) {
 	if r != nil {
-		r.setbacks = append(r.setbacks, setback{step, true, r.faultsInForce(anyFault)})
+		r.setbacks = append(r.setbacks, setback{step, true, r.FaultsInForce(anyFault)})
 	}
 }
 
@@ -77,7 +82,7 @@ func (r *Review) noteErrors(all []calls.Call) {
 	for _, call := range all {
 		known := func(x setback) bool { return x.step == call.Step }
 		if call.Step != nil && call.Code != wire.OK && !slices.ContainsFunc(r.setbacks, known) {
-			r.setbacks = append(r.setbacks, setback{call.Step, false, r.faultsInForce(anyFault)})
+			r.setbacks = append(r.setbacks, setback{call.Step, false, r.FaultsInForce(anyFault)})
 		}
 	}
 }
@@ -96,9 +101,19 @@ func (r *Review) noteFaultsInForce(refused []calls.Refusal) {
 		faults := left[0].faults
 		other := func(x setback) bool { return !slices.Equal(x.faults, faults) }
 		same := slices.DeleteFunc(slices.Clone(left), other)
-		r.Note("Faults in force when " + describeSetbacks(same) + ": " + citeFaults(faults) + ".")
+		inForce := result.FaultsInForce{Faults: citeFaults(faults)}
+		inForce.Note = "Faults in force when " + describeSetbacks(same) + ": " + inForce.Faults + "."
+		for _, x := range same {
+			inForce.Lines = append(inForce.Lines, x.step.Line)
+		}
+		r.NoteFaultsInForce(inForce)
 		left = slices.DeleteFunc(left, func(x setback) bool { return !other(x) })
 	}
+}
+
+// wasUnderAFault reports whether a fault was in force when the step on a line got its first error.
+func (r *Review) wasUnderAFault(line int) bool {
+	return slices.ContainsFunc(r.setbacks, func(x setback) bool { return x.step.Line == line && len(x.faults) > 0 })
 }
 
 func describeSetbacks(all []setback) string {

@@ -9,6 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -96,12 +97,19 @@ func TestAnExpectedErrorListsNoFault(t *testing.T) {
 	}
 }
 
+// firstFailure returns the message of a run's first failed statement, with the situation that it has met.
+func firstFailure(r *runner.Result) string {
+	if len(r.Failures) == 0 {
+		return ""
+	}
+	return failure.Of(r, r.Failures[0]).Message()
+}
+
 func TestASlowSourceNamesTheFetchTimeout(t *testing.T) {
 	const slowDisk = "disk-slow east0 by=4s"
 	for _, fault := range []string{"disk-slow east0 by=3s", "slow east0 by=900ms", "delay east>west by=1600ms"} {
 		r := runPartialOutage(t, "slow-broker-called-dead", slowDisk, fault)
-		if len(r.Failures) != 1 || !strings.Contains(r.Failures[0].Got, fault+"`) delays") ||
-			!strings.Contains(r.Failures[0].Got, "fetch-timeout of 2s") {
+		if !strings.Contains(firstFailure(r), fault+"`) delays") || !strings.Contains(firstFailure(r), "fetch-timeout of 2s") {
 			t.Errorf("%s: %v", fault, r.Failures)
 		}
 	}

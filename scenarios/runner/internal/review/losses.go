@@ -43,9 +43,13 @@ func (r *Review) checkLosses() {
 // deletionRemedy returns the remedy for a range of deleted records that came back. The new request ends with the range's last record.
 // The original request's offset can be above this log's high watermark, or above records that were written to this log since.
 func (r *Review) deletionRemedy(p id.Partition, last checkers.LostRecord) string {
+	const wait = "wait until every replica and mirror has the new log start offset"
+	if log := r.Ledger().StandingLog(r.Ledger().Seek(p), last.Cluster); log != nil && log.Start > last.Offset { // they are gone again
+		return wait + ", or delete the records again before a consumer can read them"
+	}
 	request := format.DeleteRecords{Partition: r.tpOf(place{last.Cluster, p}), Before: last.Offset + 1}
-	return fmt.Sprintf("wait until every replica and mirror has the new log start offset, or delete the records again with `%s` "+
-		"after the failover, failback or election (a higher offset can be refused, or delete new records)", request.AppendText(nil))
+	return fmt.Sprintf("%s, or delete the records again with `%s` after the failover, failback or election, "+
+		"before a consumer reads them (a higher offset can be refused, or delete new records)", wait, request.AppendText(nil))
 }
 
 // ReusedOffsets warns of each range of offsets that a promoted copy uses again. Generated scenarios get these warnings too, because the

@@ -52,7 +52,11 @@ func (r *Review) diagnose(x calls.Refusal) diagnosis {
 		if fact := r.Situations().WhyRefused(x).Fact; fact != "" {
 			problem += ": " + fact
 		}
-		return diagnosis{problem: problem, remedy: "end the fault or create the partition that it waits for, or " + accept}
+		remedy := "end the fault or create the partition that it waits for, or "
+		if r.wasUnderAFault(x.Line) {
+			remedy = "if it waits for a fault, end that fault before this step; if the timeout is intended, "
+		}
+		return diagnosis{problem: problem, remedy: remedy + accept}
 	}
 	line := fmt.Sprintf("`expect error last=%v`", x.Code)
 	if r.Seeded() { // other schedules may get another result

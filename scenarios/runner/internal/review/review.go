@@ -28,6 +28,7 @@ type Run interface {
 	Table() *result.Table
 	// Note adds a sentence below that table. It changes no verdict.
 	Note(string)
+	NoteFaultsInForce(result.FaultsInForce)
 	// Obstacles returns what keeps a cluster from taking the writes of a partition now.
 	Obstacles(id.Cluster, id.Partition) result.Obstacles
 	Situations() *situation.Tracker

@@ -131,7 +131,7 @@ func (r *Review) checkTransactionalIDs() {
 		var ids []string
 		for _, b := range x.blocked {
 			if b.start == first.start {
-				ids = append(ids, fmt.Sprintf("%s (begun at line %d, on %s/%s)",
+				ids = append(ids, fmt.Sprintf("%s (begun during line %d, on %s/%s)",
 					names.Node(b.client), b.line, names.Cluster(b.cluster), names.Partition(b.partition)))
 			}
 		}

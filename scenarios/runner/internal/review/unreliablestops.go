@@ -138,7 +138,7 @@ func (r *Review) withSilentSource(topic topicInMirror) (silent []id.Partition) {
 
 // hasOnlyOwnFaults reports whether a fault is in force, and none of those is injected.
 func (r *Review) hasOnlyOwnFaults() bool {
-	all := r.faultsInForce(anyFault)
+	all := r.FaultsInForce(anyFault)
 	return len(all) > 0 && !slices.ContainsFunc(all, r.Injected)
 }
 

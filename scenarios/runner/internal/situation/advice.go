@@ -98,6 +98,8 @@ func (c conflict) change(e edit) string {
 		return fmt.Sprintf("add the partitions on %s, from which the mirror copies them", first.mirror.source)
 	case undoLaterStart:
 		return first.undoLaterStart()
+	case raiseFetchTimeout:
+		return fmt.Sprintf("use `setting fetch-timeout=%v`, which is Kafka's request.timeout.ms", patientFetchTimeout)
 	case fixDeadSource:
 		return "add `set stop-from=any` and `set failed-stop=at-once` to simulate that finding's fix, which no broker has"
 	case fixAddedPartition:
@@ -222,6 +224,11 @@ func (s step) statements(topics []*Topic) (quoted []string) {
 		return []string{fmt.Sprintf("`create %v`", first.addressed.ref)}
 	case s == deleteTopics:
 		return []string{fmt.Sprintf("`delete-topics %s on %s`", strings.Join(names, " "), first.cluster)}
+	case s == electLeaders:
+		for _, t := range topics {
+			quoted = append(quoted, t.elections...)
+		}
+		return quoted
 	case s == awaitSync:
 		return []string{first.addressed.sync.WaitStep()}
 	case requestKeywords[s] != "":

@@ -37,6 +37,7 @@ const (
 	starting // or about to retry
 	mirroring
 	cutOff      // from its source
+	blocked     // by a cut link or a corrupt batch, while its source is up
 	delayed     // its fetches time out
 	orphaned    // its source no longer has it
 	looping     // see Topic.inLoop
@@ -113,10 +114,12 @@ func (t *Topic) classIfMirroring() class {
 	switch {
 	case t.inLoop:
 		return looping
-	case t.lead.source == sourceUnreachable:
-		return cutOff
 	case t.lead.source == sourceTooSlow:
 		return delayed
+	case t.lead.obstacle.clause != "":
+		return blocked
+	case t.lead.source == sourceUnreachable:
+		return cutOff
 	case t.lead.source == sourceLacksIt:
 		return orphaned
 	case t.awaitsOperator() && (t.lead.reason == record.SourceUnreachable || t.lead.reason == record.ReverseActive):

@@ -140,12 +140,15 @@ func (k *Tracker) describeAlone(r reading, addressed id.Mirror, index int) *Topi
 		addressed: k.mirrorOn(r.cluster, addressed),
 	}
 	if r.desired == record.WantNone {
-		t.lead.source, t.lead.delay = k.statusOnSource(r.place(0), l.SourceCluster(r.cluster, addressed))
+		t.lead.source, t.lead.obstacle = k.accessTo(r.place(0), l.SourceCluster(r.cluster, addressed))
 		return t
 	}
 	stored := l.Topics[l.Seek(r.place(0).partition).Topic]
 	t.mirror, t.askedAt = k.mirrorOn(r.cluster, r.mirror), r.index
 	t.lead = k.leadOf(r, index)
+	if t.lead.obstacle.election != nil {
+		t.elections = k.electionsFor(r)
+	}
 	t.stateName = t.lead.state.Name(layout.Names)
 	t.uniform = !slices.ContainsFunc(r.states, func(s storedState) bool { return s.state != t.lead.state })
 	t.neverStops = r.desired == record.WantStopped && t.lead.state == record.Unknown && !layout.Protocol.StopsUnknown()
@@ -165,11 +168,13 @@ func (k *Tracker) leadOf(r reading, index int) partition {
 	}
 	unsettled := func(p partition) uint8 { return id.Bit(p.state != targets[r.desired]) }
 	unreachable := func(p partition) uint8 { return id.Bit(p.source == sourceUnreachable || p.source == sourceTooSlow) }
+	dead := func(p partition) uint8 { return id.Bit(p.source == sourceUnreachable && p.obstacle.clause == "") }
 	failed := func(p partition) uint8 { return id.Bit(p.state == record.Failed) }
 	return slices.MaxFunc(all, func(a, b partition) int {
 		return cmp.Or(
 			cmp.Compare(unsettled(a), unsettled(b)),
 			cmp.Compare(unreachable(a), unreachable(b)),
+			cmp.Compare(dead(a), dead(b)),
 			cmp.Compare(failed(a), failed(b)),
 			cmp.Compare(a.retries, b.retries),
 		)
@@ -184,7 +189,7 @@ func (k *Tracker) partitionOf(r reading, index int) partition {
 		aligning: k.aligning[at],
 		promoted: r.desired == record.WantStopped && !l.Seek(at.partition).In[r.cluster].Mirrored,
 	}
-	p.source, p.delay = k.statusOnSource(at, l.SourceCluster(r.cluster, r.mirror))
+	p.source, p.obstacle = k.accessTo(at, l.SourceCluster(r.cluster, r.mirror))
 	if stored.state == record.Failed {
 		p.reason, p.retries = stored.reason, k.retriesAfter(stored.attempts)
 	}

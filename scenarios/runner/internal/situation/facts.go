@@ -80,9 +80,20 @@ func (t *Topic) stateClause() string {
 	}
 	text += t.lineClause("after")
 	if t.lead.state == record.Failed {
-		text += fmt.Sprintf(", with %s (last error: %v)", retryWords[t.lead.retries], t.lead.reason)
+		text += ", with " + retryWords[t.lead.retries] + t.lead.errorClause()
 	}
 	return text
+}
+
+// errorClause gives the error of a FAILED partition, unless its obstacle says more. A mirror cannot tell a dead source from a cut link.
+func (p partition) errorClause() string {
+	switch {
+	case p.reason != record.SourceUnreachable:
+		return fmt.Sprintf(" (last error: %v)", p.reason)
+	case p.obstacle.clause != "":
+		return ""
+	}
+	return " (last error: no response from the source)"
 }
 
 var retryWords = map[retries]string{
@@ -107,10 +118,10 @@ func (t *Topic) sourceClause() string {
 	switch {
 	case source == "":
 		return ""
+	case t.lead.obstacle.clause != "":
+		return t.lead.obstacle.clause
 	case t.lead.source == sourceUnreachable:
 		return "the source, " + source + ", cannot be reached"
-	case t.lead.source == sourceTooSlow:
-		return t.lead.delay
 	case t.lead.source == sourceLacksIt && !t.neverStops:
 		return "missing on the source, " + source
 	case t.lead.state == record.Failed && !t.lead.promoted:

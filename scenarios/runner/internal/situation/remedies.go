@@ -27,6 +27,7 @@ const (
 	writeToSource
 	growSource
 	undoLaterStart
+	raiseFetchTimeout
 	fixDeadSource
 	fixAddedPartition
 )
@@ -39,6 +40,7 @@ const (
 	deleteTopics
 	awaitStopped
 	awaitPaused
+	electLeaders
 	startTopics
 	resumeTopics
 	recoverTopics
@@ -85,6 +87,8 @@ var remedies = map[Goal]map[class]remedy{
 		starting:     catchUp(),
 		mirroring:    before(awaitSync, awaitSameLog),
 		cutOff:       {edit: fixDeadSource},
+		blocked:      catchUp(electLeaders, recoverTopics),
+		delayed:      {edit: raiseFetchTimeout},
 		orphaned:     {edit: stopTheOthers},
 		gaveUp:       catchUp(recoverTopics),
 		needsRepair:  catchUp(recoverTopics),
@@ -97,6 +101,8 @@ var remedies = map[Goal]map[class]remedy{
 		promoted:     {edit: leaveOut},
 		stale:        {edit: leaveOut},
 		starting:     catchUp(),
+		blocked:      catchUp(electLeaders, recoverTopics),
+		delayed:      {edit: raiseFetchTimeout},
 		gaveUp:       catchUp(recoverTopics),
 		needsRepair:  catchUp(recoverTopics),
 		pausing:      {edit: leaveOut},
@@ -168,6 +174,9 @@ func (t *Topic) remedyFor(goal Goal) remedy {
 	if usesSource && (t.lead.source != sourceWritable || movesAway) {
 		return remedy{}
 	}
+	if r.edit == raiseFetchTimeout && t.lead.obstacle.delay >= patientFetchTimeout {
+		return remedy{}
+	}
 	for _, s := range r.steps {
 		if !t.canTake(s) {
 			return remedy{}
@@ -177,9 +186,11 @@ func (t *Topic) remedyFor(goal Goal) remedy {
 	return r
 }
 
-// skips reports whether a wait has nothing to wait for.
+// skips reports whether a step has nothing to do.
 func (t *Topic) skips(s step) bool {
 	switch s {
+	case recoverTopics:
+		return !t.awaitsOperator()
 	case awaitSync:
 		return !t.isIdle() && !t.lacksConfig
 	case awaitSameLog: // it does not accept two empty logs
@@ -196,7 +207,12 @@ func (t *Topic) canTake(s step) bool {
 		return !t.needsCopy && t.exclusion.pattern == "" && t.lead.source != sourceUnreachable
 	case startTopics:
 		return t.lead.source.canBeCopied() && t.onward == nil && t.rival == nil && t.exclusion.pattern == ""
+	case electLeaders:
+		return len(t.elections) > 0
 	case resumeTopics, recoverTopics, awaitMirroring, awaitSameLog:
+		if t.lead.obstacle.clause != "" {
+			return t.class() == blocked // only that remedy removes the obstacle first
+		}
 		return t.lead.source.canBeCopied()
 	}
 	return true

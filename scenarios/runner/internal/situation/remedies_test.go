@@ -64,7 +64,7 @@ var stateCases = map[string]stateCase{
 		"STOPPED in mirror m .* MIRRORING in mirror back on east", stop, ""},
 	"excluded": {caughtUp + "; stop in m pattern=t.*; until writable west/t", "STOPPED in mirror m", "stop in m pattern=t.*", ""},
 	"retrying": {cutLink + "; until state west/t-0=FAILED; fault heal west>east",
-		"FAILED .* with retries left .*no broker of the source answers.* east, can be reached", start, "start stop pause resume produce"},
+		"FAILED .* with retries left .*no response from the source.* east, can be reached", start, "start stop pause resume produce"},
 	"out of retries": {cutLink + "; wait 5m; fault heal west>east",
 		"FAILED .* with no retries left .* east, can be reached", start, "start stop pause resume produce"},
 	"dead source": {caughtUp + "; fault crash east; until state west/t-0=FAILED",

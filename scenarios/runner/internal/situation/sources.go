@@ -40,7 +40,7 @@ func (k *Tracker) SourceLeaderAnswers(c id.Cluster, p id.Partition) bool {
 // LacksSource reports whether the leader of a mirrored partition on its source cannot answer it in time, and is not about to be replaced
 // by one that can.
 func (k *Tracker) LacksSource(c id.Cluster, p id.Partition, source id.Cluster) bool {
-	status, _ := k.statusOnSource(place{c, p}, source)
+	status := k.statusOnSource(place{c, p}, source)
 	return status == sourceUnreachable || status == sourceTooSlow
 }
 
@@ -58,20 +58,17 @@ func (k *Tracker) SourceLeaderIsSilent(c id.Cluster, p id.Partition, source id.C
 // IsRetrying reports whether a mirrored partition has been FAILED since its last successful fetch.
 func (k *Tracker) IsRetrying(c id.Cluster, p id.Partition) bool { return k.retrying[place{c, p}] }
 
-// statusOnSource depends on the source and on the links to it, but not on the health of the standby. For delay, see partition.delay.
-func (k *Tracker) statusOnSource(at place, source id.Cluster) (best sourceStatus, delay string) {
+// statusOnSource depends on the source and on the links to it, but not on the health of the standby.
+func (k *Tracker) statusOnSource(at place, source id.Cluster) sourceStatus {
 	pt := k.run.Ledger().Seek(at.partition)
 	if pt == nil || source == ledger.NoCluster || !pt.In[source].Registered {
-		return sourceLacksIt, ""
+		return sourceLacksIt
 	}
-	best = sourceUnreachable
+	best := sourceUnreachable
 	for _, asker := range k.askers(pt, at.cluster) {
 		best = min(best, k.statusSeenBy(asker, pt, source))
 	}
-	if best == sourceTooSlow {
-		delay = k.describeDelay(at, source)
-	}
-	return best, delay
+	return best
 }
 
 // askers returns the brokers of a standby that may fetch a partition next: its leader if that runs, and otherwise all.

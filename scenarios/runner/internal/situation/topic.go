@@ -19,6 +19,8 @@ type Topic struct {
 	stateName string    // of that partition, as the revision spells it
 	uniform   bool      // all partitions have that state
 
+	elections []string // the statements that get its partitions past their obstacles; nil unless each obstacle has one
+
 	emptySource bool   // no partition has a batch on the source
 	lacksConfig bool   // a sync would change one of its configs
 	neverStops  bool   // the lead is UNKNOWN, and this protocol does not stop such a partition
@@ -55,9 +57,9 @@ type partition struct {
 	reason   record.Reason // of a FAILED partition
 	retries  retries       // likewise
 	source   sourceStatus
-	delay    string // a clause on the faults that make the source too slow
-	aligning bool   // it has yet to finish the truncation that its start has asked for
-	promoted bool   // it has reached STOPPED since it was last a copy
+	obstacle obstacle
+	aligning bool // it has yet to finish the truncation that its start has asked for
+	promoted bool // it has reached STOPPED since it was last a copy
 }
 
 // retries says whether a FAILED partition is tried again without the operator.

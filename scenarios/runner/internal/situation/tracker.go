@@ -11,6 +11,7 @@ import (
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner/internal/calls"
 	"mirrorsim/scenarios/runner/internal/env"
+	"mirrorsim/scenarios/runner/internal/strike"
 )
 
 // Run is what a tracker reads of its run.
@@ -21,9 +22,8 @@ type Run interface {
 	MirrorFilters(format.MirrorRef) (m format.Mirror, exists bool)
 	// RanInOutage reports whether a step ran during the present outage of p on the source of a standby.
 	RanInOutage(step *format.Step, source, standby id.Cluster, p id.Partition) bool
-	// FaultsDelaying and FaultsSlowing return the steps whose faults are delaying a link, or a node. They may be unknown.
-	FaultsDelaying(a, b id.Node) []*format.Step
-	FaultsSlowing(id.Node) []*format.Step
+	// FaultsInForce returns the steps whose faults are in force now and match. They may be unknown.
+	FaultsInForce(match func(*strike.Use) bool) []*format.Step
 }
 
 // Tracker keeps the facts about a run's topics that the ledger lacks. One that has observed no event can still describe the present,
@@ -38,6 +38,7 @@ type Tracker struct {
 	frozen   map[id.Node]bool   // by a pause fault
 	retrying map[place]bool     // it has been FAILED since its last successful fetch
 	slowness map[slowPart]id.Duration
+	corrupt  map[replica]int // how many of its batches are
 
 	refusals     map[statement]conflict // the first of each step
 	timeouts     map[statement]string   // see BelowMinISR; as of the first timeout of each step
@@ -55,6 +56,12 @@ type topicOn struct {
 // place is a partition on one cluster.
 type place struct {
 	cluster   id.Cluster
+	partition id.Partition
+}
+
+// replica is a partition on one broker.
+type replica struct {
+	broker    id.Node
 	partition id.Partition
 }
 
@@ -90,6 +97,7 @@ func NewTracker(run Run) *Tracker {
 		frozen:       map[id.Node]bool{},
 		retrying:     map[place]bool{},
 		slowness:     map[slowPart]id.Duration{},
+		corrupt:      map[replica]int{},
 		refusals:     map[statement]conflict{},
 		timeouts:     map[statement]string{},
 		inTransit:    map[topicOn]bool{},
@@ -113,6 +121,12 @@ func (k *Tracker) Observe(e *event.Event) {
 	case event.MirrorFetched:
 		if typed.AsMirrorFetched(e).Code == wire.OK {
 			delete(k.retrying, place{k.run.Layout().Cluster[e.Node], e.Partition})
+		}
+	case event.Corrupted:
+		if at := (replica{e.Node, e.Partition}); typed.AsCorrupted(e).Corrupt {
+			k.corrupt[at]++
+		} else {
+			k.corrupt[at]--
 		}
 	case event.Crashed:
 		delete(k.frozen, e.Node)

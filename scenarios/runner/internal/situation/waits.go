@@ -27,6 +27,7 @@ func (k *Tracker) Blockers(condition format.Condition, named []format.TP) (b res
 	if x := k.repeatedStop; x != nil && x.step.Line > 0 {
 		b.Misdirected = fmt.Sprintf("line %d: %s", x.step.Line, Facts(Stop, x.topic))
 	}
+	b.Reader = k.describeReader(condition)
 	return b
 }
 
@@ -41,19 +42,20 @@ type awaitedCopy struct {
 func explainWait(condition format.Condition, copies []awaitedCopy) result.Explanation {
 	goal := AwaitCopy
 	matters := func(c awaitedCopy) bool { return c.class() != mirroring && c.class() != isSource }
-	words := failure.Words(string(condition.AppendText(nil)))
-	switch words[0] {
-	case "isr", "leader": // these are about the brokers of one cluster
-		return result.Explanation{}
-	case "writable":
-		goal, matters = AwaitWritable, func(c awaitedCopy) bool { return c.named && (!c.isIdle() || !c.isSettled()) }
-	case "state":
-		matters = func(c awaitedCopy) bool {
-			reached := c.uniform && words[len(words)-1] == c.stateName
-			return c.named && !reached
-		}
-		if words[len(words)-1] != record.Mirroring.String() {
-			goal = Other
+	for _, part := range failure.Parts(condition) {
+		switch x := part.(type) {
+		case format.ISRIs, format.LeaderIs: // these are about the brokers of one cluster
+			return result.Explanation{}
+		case failure.Writable:
+			goal, matters = AwaitWritable, func(c awaitedCopy) bool { return c.named && (!c.isIdle() || !c.isSettled()) }
+		case format.StateIs:
+			matters = func(c awaitedCopy) bool {
+				reached := c.uniform && x.State.String() == c.stateName
+				return c.named && !reached
+			}
+			if x.State != record.Mirroring {
+				goal = Other
+			}
 		}
 	}
 	var inTheWay []*Topic

@@ -60,7 +60,7 @@ func (r injector) fall(f faults.Fault, background bool, use *Use) bool {
 		r.After(f.For, f.Kind, at[0].Node, func(later Run) {
 			r := injector{later}
 			if use != nil && r.Sim() == own {
-				use.end()
+				use.End()
 			}
 			if err := f.End(r.Sim(), r.endOutage(f, at, background)...); err != nil {
 				panic("scenarios: a fault fell that cannot end: " + err.Error())

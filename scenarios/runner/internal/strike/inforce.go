@@ -146,5 +146,5 @@ func (u *Use) begin(f faults.Fault, targets []faults.Resolved, w *sim.World) {
 	}
 }
 
-// end records that the time of the fault is over, although another one may keep up the same damage.
-func (u *Use) end() { u.effects, u.catch = nil, nil }
+// End records that the fault is over, although another one may keep up the same damage.
+func (u *Use) End() { u.effects, u.catch = nil, nil }

@@ -56,6 +56,7 @@ func Step(run Run, a *format.Fault, use *Use) {
 		if use.Triggered = true; applied {
 			_, after, _ := w.Count()
 			use.noteEffect(r, a.Plan.Fault, after > before)
+			use.Applied()
 		} else {
 			use.KeepsDown = nil
 		}

@@ -1,0 +1,105 @@
+package main
+
+import (
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+)
+
+// maxReportWords limits the default report of a failing runbook.
+const maxReportWords = 250
+
+var (
+	// sentenceEnd is a full stop, or a line break that is not a wrap.
+	sentenceEnd = regexp.MustCompile(`\.\s+|\n {0,3}\b`)
+	// keyEvents are shown after a violation that no line of the runbook has led to. They are a table, and not prose.
+	keyEvents = regexp.MustCompile(`(?s)\n\n(Key events|Logs at).*?\n\n`)
+	// runHash changes with any change of the model.
+	runHash = regexp.MustCompile(`\(\d+\s+events\s[^)]*\)`)
+)
+
+// wantShortReport requires that a default report begins with the file, is short, and repeats no sentence.
+func wantShortReport(t *testing.T, file, report string) {
+	t.Helper()
+	if !strings.HasPrefix(report, file+":") {
+		t.Errorf("the report does not begin with the file:\n%s", report)
+	}
+	prose := keyEvents.ReplaceAllString(report, "\n")
+	if n := len(strings.Fields(prose)); n > maxReportWords {
+		t.Errorf("the report has %d words, want at most %d:\n%s", n, maxReportWords, report)
+	}
+	seen := map[string]bool{}
+	for _, sentence := range sentenceEnd.Split(prose, -1) {
+		words := strings.Fields(sentence)
+		if sentence = strings.Join(words, " "); seen[sentence] && len(words) > 3 {
+			t.Errorf("the report repeats %q:\n%s", sentence, report)
+		}
+		seen[sentence] = true
+	}
+}
+
+func TestReportLayoutOfFailingRunbooks(t *testing.T) {
+	files, err := filepath.Glob("testdata/problems/*.scn")
+	if err != nil || len(files) == 0 {
+		t.Fatal(files, err)
+	}
+	for _, file := range files {
+		t.Run(filepath.Base(file), func(t *testing.T) {
+			code, out, diag := command("run", file)
+			if code != 1 || diag != "" {
+				t.Errorf("exit %d, and on stderr: %s", code, diag)
+			}
+			wantShortReport(t, file, out)
+			golden, got := strings.TrimSuffix(file, ".scn")+".golden", runHash.ReplaceAllString(out, "(...)")
+			if *update {
+				noError(t, os.WriteFile(golden, []byte(got), 0o600))
+			}
+			if diff := cmp.Diff(contentOf(t, golden), got); diff != "" {
+				t.Errorf("the report has changed; if that is intended, run make generate (-want +got):\n%s", diff)
+			}
+		})
+	}
+}
+
+func TestVerboseListsEveryProblemWithAllItsAdvice(t *testing.T) {
+	wantText(t, "scenarios verify --verbose testdata/problems/wrong-direction.scn", 1, "Then line|--verbose has",
+		"scn:75: [^:]*: 7 records .* the opposite one would truncate 0 on fra.* are to move to fra.*scn:75: [^:]*: 3 records",
+		"scn:76: `produce shop-dub dub/orders-1 3` was refused .* accept the result with",
+		"scn:80: `until state fra/.=MIRRORING` timed out")
+}
+
+func TestAReportBeginsWithALossThatTheFileChecks(t *testing.T) {
+	runbook := strings.NewReplacer("client p", "topic u on A partitions=1 replicas=1\nclient p", " t in m", " t u in m").Replace(smallRunbook)
+	runbook = strings.Replace(runbook, "client p", "client q producer on A\nclient p", 1)
+	file := runbookFile(t, runbook+"produce q A/u-0 1\nproduce p A/t-0 3\nexpect no-loss A/t\n")
+	wantText(t, "run "+file, 1, "", `^\S+ Written to the old source after the failover: 3 records of A/t, missing`)
+}
+
+func TestEveryFailingRunbookHasAShortReport(t *testing.T) {
+	sweeps(t)
+	top, _ := filepath.Glob("testdata/*/*.scn") // the patterns are valid
+	nested, _ := filepath.Glob("testdata/*/*/*.scn")
+	failing := 0
+	for _, file := range append(top, nested...) {
+		if s, err := load(file); err != nil || len(s.Wrong) > 0 || s.Finding != nil || filepath.Base(filepath.Dir(file)) == "long" {
+			continue
+		}
+		if code, _, _ := command("run", "--json", file); code != 1 {
+			continue
+		}
+		failing++
+		t.Run(file, func(t *testing.T) {
+			for _, line := range [][]string{{"run"}, {"scenarios", "verify", "--strict"}} {
+				_, out, _ := command(append(line, file)...)
+				wantShortReport(t, file, out)
+			}
+		})
+	}
+	if failing < 100 {
+		t.Errorf("only %d runbooks fail", failing)
+	}
+}

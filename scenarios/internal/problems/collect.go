@@ -1,0 +1,271 @@
+package problems
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"mirrorsim/checkers"
+	"mirrorsim/model/wire"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/failure"
+	"mirrorsim/scenarios/internal/result"
+	"mirrorsim/scenarios/runner"
+)
+
+// reference is the page that has the remedies which a report leaves out.
+const reference = "docs/runbook-reference.md"
+
+// collector makes the problems of one run.
+type collector struct {
+	run      *runner.Result
+	table    *result.Table
+	failures []failure.Failure
+	unmerged bool
+
+	acceptsViolations bool
+}
+
+// all returns the problems in the order of the run.
+func (c *collector) all() List {
+	return slices.Concat(c.losses(), c.refusals(), c.violations(), c.failedStatements(), c.warnings()).sorted()
+}
+
+// allViolationsFirst is like all, but begins with the violations, in the order of [runner.Result.Ranked].
+func (c *collector) allViolationsFirst() List {
+	return append(c.violations(), slices.Concat(c.losses(), c.refusals(), c.failedStatements(), c.warnings()).sorted()...)
+}
+
+// ignoresEnd reports whether to leave out what only describes the end of the run, which the scenario's remaining steps would have changed.
+func (c *collector) ignoresEnd() bool { return !c.unmerged && c.endedEarly() }
+
+func (c *collector) endedEarly() bool {
+	return c.run.CutShort != "" || slices.ContainsFunc(c.failures, failure.Failure.Unfinished)
+}
+
+// notes returns those of the result table, and what a reader must know to understand it.
+func (c *collector) notes() []string {
+	notes := slices.Clone(c.table.Notes)
+	isProvisional := func(p result.Paragraph) bool { return p.Provisional }
+	if c.ignoresEnd() && slices.ContainsFunc(result.Paragraphs(c.table), isProvisional) {
+		notes = slices.Insert(notes, 0, "Lost includes records that were only unreadable when the run ended early.")
+	}
+	if ending := result.Ending(c.run.CutShort, len(c.run.Unanswered)); ending != "" && (c.unmerged || len(c.run.Failures) == 0) {
+		notes = append(notes, "NOTE "+ending)
+	}
+	return notes
+}
+
+func (c *collector) losses() (list List) {
+	paragraphs := result.MergedParagraphs(c.table)
+	if c.unmerged {
+		paragraphs = result.Paragraphs(c.table)
+	}
+	for _, p := range paragraphs {
+		if p.Provisional && c.ignoresEnd() {
+			continue
+		}
+		loss := Problem{Kind: Loss, When: p.When, Line: p.Line, Topics: p.Topics, AfterStop: p.AfterStop,
+			Harm: p.Headline, Cause: p.Explanation, Remedy: p.Remedy, Accept: p.Offer, Detail: p.Cause,
+			HasOwnCause: p.Line > 0 && !p.Provisional, Accepted: p.Allowed || !c.failsBy(p), Provisional: p.Provisional || p.AwaitsStart}
+		if p.Section != "" {
+			loss.Link = reference + "#" + p.Section
+		}
+		list = append(list, loss)
+	}
+	return list
+}
+
+// failsBy reports whether the run fails by the harm of p, or would have if it had gone on to its expectations.
+func (c *collector) failsBy(p result.Paragraph) bool {
+	counts := func(f failure.Failure) bool {
+		if f.Unfinished() {
+			return false
+		}
+		if _, exactlyOnce := f.Expect.Do.(format.ExactlyOnce); exactlyOnce {
+			return p.OfProcessor
+		}
+		return !p.OfProcessor && f.CountsLosses() && (!f.IsNoLoss() || p.IsCoveredBy(*f.Expect))
+	}
+	return slices.ContainsFunc(c.failures, counts) || c.endedEarly() && p.RuledOut
+}
+
+func (c *collector) refusals() (list List) {
+	for _, x := range c.run.Refused {
+		p := Problem{Kind: Refusal, When: result.PositionOfStep(c.table, x.Step, x.Line), Line: x.Line}
+		if x.Code == wire.RequestTimedOut {
+			p.Kind = Timeout
+		}
+		p.Faults = result.FaultsInForceAt(c.table, x.Line)
+		p.Topics = topicsOf(result.StepAt(c.table, p.When))
+		why := result.WhyRefused(c.table, x.Step, x.Line, x.Text)
+		p.Harm, p.Cause, p.Remedy, p.Finding = fmt.Sprintf("`%s` %s", x.Text, outcomeOf(x.Code)), why.Fact, why.Remedy, why.Finding
+		if i := slices.IndexFunc(c.run.Warnings, warnsOf(x)); i >= 0 { // the review knows more causes, and how to accept the result
+			w := c.run.Warnings[i]
+			p.Detail = sentence(w.Remedy)
+			if why.Fact == "" {
+				p.Harm, p.Remedy = fmt.Sprintf("`%s` %s", x.Text, w.Problem), w.Remedy
+			} else {
+				p.Detail = sentence(why.Problem()) + " " + p.Detail
+			}
+		}
+		list = append(list, p)
+	}
+	return list
+}
+
+func outcomeOf(code wire.Code) string {
+	if code == wire.RequestTimedOut {
+		return "timed out, so its outcome is unknown"
+	}
+	return fmt.Sprint("was refused with ", code)
+}
+
+func warnsOf(x runner.Refusal) func(runner.Warning) bool {
+	return func(w runner.Warning) bool {
+		return w.Kind == runner.RequestFailed && w.Line == x.Line && w.Text == x.Text
+	}
+}
+
+// topicsOf returns the topics of a request or a write. It is empty for any other step, and for nil.
+func topicsOf(step *format.Step) []string {
+	if step == nil {
+		return nil
+	}
+	switch a := step.Do.(type) {
+	case *format.Operate:
+		return a.Topics
+	case *format.Produce:
+		return []string{a.To.Topic}
+	}
+	return nil
+}
+
+// violations returns the worst violation of each property, or all of them if the list is unmerged.
+func (c *collector) violations() (list List) {
+	seen := map[string]bool{}
+	for _, v := range c.run.Ranked() {
+		x, found := failure.IdentityOf(v).In(c.run.Verdicts, v.Property)
+		if !found || seen[v.Property] && !c.unmerged {
+			continue
+		}
+		p := Problem{Kind: Violation, When: result.PositionOfEvent(c.table, max(x.Events[0], x.Events[1]))}
+		p.Property, p.Accepted = v.Property, c.acceptsViolations
+		p.Name = fmt.Sprintf("%s (%v)", v.Property, v.Harm)
+		p.Harm = "VIOLATED " + v.String()
+		if step := result.StepAt(c.table, p.When); step != nil {
+			p.Line = step.Line
+		}
+		if topic := x.Detail.Partition.Topic; topic != 0 {
+			p.Topics = []string{c.run.Names.Topic(topic)}
+		}
+		if !seen[v.Property] {
+			p.Detail = definitionOf(v.Property)
+		}
+		seen[v.Property], list = true, append(list, p)
+	}
+	return list
+}
+
+func definitionOf(name string) string {
+	for _, p := range checkers.Properties() {
+		if p.ID == name {
+			return "Property: " + p.Doc
+		}
+	}
+	return ""
+}
+
+func (c *collector) failedStatements() (list List) {
+	for _, f := range failure.LossFirst(c.failures) {
+		blockers := result.BlockersOf(c.table, f.Line, f.Text)
+		p := Problem{Kind: Unmet, When: blockers.When, Line: f.Line, Harm: fmt.Sprintf("`%s` is not met: %s", f.Text, f.Actual)}
+		if f.Unfinished() {
+			p.Kind, p.Harm = Timeout, fmt.Sprintf("`%s` timed out: %s", f.Text, f.Actual)
+			p.Faults = result.FaultsInForceAt(c.table, f.Line)
+		}
+		for _, tp := range f.Partitions {
+			p.Topics = append(p.Topics, tp.Topic)
+		}
+		p.Cause, p.Remedy, p.Finding = explainFailure(f, blockers)
+		p.HasOwnCause = blockers.BelowMinISR != ""
+		list = append(list, p)
+	}
+	return list
+}
+
+// explainFailure returns what was in the way of a statement, and at most one remedy.
+func explainFailure(f failure.Failure, b result.Blockers) (cause, remedy, finding string) {
+	facts := []string{b.NotStarted, b.Omitted, b.Reader, b.BelowMinISR, b.Refusal.Fact, b.Copy.Fact}
+	remedy, finding = cmp.Or(b.Refusal.Remedy, b.Copy.Remedy), cmp.Or(b.Refusal.Finding, b.Copy.Finding)
+	if b.Failed != nil {
+		if remedy = b.Failed.Remedy(); remedy != "" { // the state can fill several lines, so the reader learns this first
+			facts = append(facts, "no `recover` has restarted the mirror")
+		}
+		facts = append(facts, b.Failed.State)
+	}
+	if f.Unfinished() {
+		facts = append(facts, b.Misdirected)
+	}
+	facts = slices.DeleteFunc(append(facts, b.GroupSync), func(fact string) bool { return fact == "" })
+	return strings.Join(facts, "; "), remedy, finding
+}
+
+// warnings returns those that are not about a refusal.
+func (c *collector) warnings() List {
+	others := slices.DeleteFunc(slices.Clone(c.run.Warnings), func(w runner.Warning) bool {
+		aboutTheEnd := w.Line == 0 || w.Kind == runner.FaultUnfinished || w.Kind == runner.CannotFail
+		return aboutTheEnd && c.ignoresEnd() || slices.ContainsFunc(c.run.Refused, func(x runner.Refusal) bool { return warnsOf(x)(w) })
+	})
+	list := ofWarnings(others, c.unmerged)
+	for i := range list {
+		list[i].When = result.PositionOfStep(c.table, 0, list[i].Line)
+	}
+	return list
+}
+
+// ofWarnings returns warnings as problems. Unless unmerged is set, the first of each kind on a line stands for the others,
+// and a failed request is only mentioned beside another warning of its line.
+func ofWarnings(warnings []runner.Warning, unmerged bool) (list List) {
+	for left := symptomsLast(warnings); len(left) > 0; {
+		first := left[0]
+		var others []string
+		stepFailed := false
+		left = slices.DeleteFunc(left[1:], func(w runner.Warning) bool {
+			switch {
+			case unmerged || w.Line != first.Line:
+				return false
+			case w.Kind == first.Kind:
+				others = append(others, fmt.Sprintf("%q", w.Text))
+			case w.Kind == runner.RequestFailed && w.Line > 0:
+				stepFailed = true
+			default:
+				return false
+			}
+			return true
+		})
+		p := Problem{Kind: Warning, Line: first.Line, Accepted: true, Finding: first.Finding, Name: first.Text, Harm: first.In("")}
+		if len(others) > 0 {
+			p.Cause = "There is a warning of this kind for " + listed(others) + " too. "
+		}
+		if stepFailed {
+			p.Cause += "The step also got an error, which --verbose shows."
+		}
+		p.Cause = strings.TrimSpace(p.Cause)
+		list = append(list, p)
+	}
+	return list
+}
+
+// symptomsLast returns a copy of warnings in which a failed request follows the other warnings of its line, which may be its cause.
+func symptomsLast(warnings []runner.Warning) []runner.Warning {
+	sorted := slices.Clone(warnings)
+	for i := 1; i < len(sorted); i++ {
+		before, after := sorted[i-1], sorted[i]
+		if before.Kind == runner.RequestFailed && after.Kind != runner.RequestFailed && before.Line == after.Line {
+			sorted[i-1], sorted[i] = after, before
+		}
+	}
+	return sorted
+}

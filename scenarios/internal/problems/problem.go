@@ -1,0 +1,100 @@
+package problems
+
+import (
+	"cmp"
+	"slices"
+
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/result"
+)
+
+// Kind is the way in which a run went wrong. Within one step, a lower kind is the likelier cause of a higher one.
+type Kind uint8
+
+// The kinds of problem.
+const (
+	Loss Kind = iota
+	Refusal
+	Violation
+	Timeout
+	Unmet
+	Warning
+)
+
+// Problem is one thing that went wrong.
+type Problem struct {
+	Kind   Kind
+	When   result.Position
+	Line   int      // at fault: that of the cause if it is known, or else that of the statement; 0 if there is none
+	Topics []string // the subject; empty if it is not known
+
+	AfterStop int // for a write to an old source, the line of the stop that had moved production away
+
+	Property string // that is violated, or ""
+
+	Name   string // of the violated property and its harm, or the statement of a warning
+	Harm   string // what happened
+	Cause  string // what the recorded facts say about why, or ""
+	Faults result.FaultsInForce
+	Remedy string // the likeliest, with its condition, or ""
+	Accept string // how the file can accept the harm, or ""
+	Link   string // to the other remedies, or ""
+	Detail string // for the verbose report: it replaces Cause, Remedy, Accept and Link, unless it is ""
+
+	Finding     string // that the facts give as the cause, or ""
+	HasOwnCause bool   // it follows from no problem but one with the same Line or AfterStop
+	Accepted    bool   // the file does not fail by it
+	Provisional bool   // a loss that only the end of the run has decided
+}
+
+// List is the problems of a run, earliest first.
+type List []Problem
+
+func (l List) sorted() List {
+	return slices.SortedStableFunc(slices.Values(l), func(a, b Problem) int {
+		return cmp.Or(cmp.Compare(a.When.Step, b.When.Step), cmp.Compare(a.rank(), b.rank()))
+	})
+}
+
+// rank orders the problems of one step. A provisional loss comes just before the expectations that count it.
+func (p Problem) rank() Kind {
+	if p.Provisional {
+		return Timeout
+	}
+	return p.Kind
+}
+
+// follows reports whether p can be told as a mere consequence of an earlier problem.
+func (p Problem) follows(earlier Problem) bool {
+	if p.HasOwnCause {
+		return earlier.HasOwnCause && p.Line == earlier.Line || p.AfterStop > 0 && p.AfterStop == earlier.AfterStop
+	}
+	if p.Kind == earlier.Kind && p.Cause == "" && slices.Contains(earlier.Faults.Lines, p.Line) {
+		return true
+	}
+	return p.Kind != Warning && overlap(p.Topics, earlier.Topics)
+}
+
+// overlap reports whether two subjects may have a topic in common.
+func overlap(a, b []string) bool {
+	isOpen := func(topics []string) bool { return len(topics) == 0 || slices.Contains(topics, format.AllTopics) }
+	return isOpen(a) || isOpen(b) || slices.ContainsFunc(a, func(topic string) bool { return slices.Contains(b, topic) })
+}
+
+// Advice is what further runs of a failed scenario have shown. The zero value says nothing.
+type Advice struct {
+	Findings []string // the known flaws that the failure is put down to
+	Fix      string   // a clause on what the options of a fix, or of the user, change
+	OnlyFor  string   // a property, if Fix removes its violation and leaves the run's failed statements as they are
+	Edit     string   // a clause on the steps that took the run past its first failure
+	Line     int      // where Edit applies
+	NoFlaw   bool     // the known flaws were looked for, and none was found
+
+	Shown []Shown // the other findings and limits behind the run's violations
+}
+
+// Shown is a finding or a limit that a run shows.
+type Shown struct {
+	Text   string
+	Blamed []string // its name, if its mechanism was seen
+}

@@ -1,0 +1,117 @@
+package result
+
+import (
+	"slices"
+	"strings"
+
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/scenarios/format"
+)
+
+// Paragraph describes the harm that has one cause.
+type Paragraph struct {
+	Headline string
+	Cause    string // with every remedy; empty if the run has no steps
+
+	// The parts of Cause that a short report prints.
+	Explanation string
+	Remedy      string // the likeliest, or ""
+	Offer       string // says that the scenario accepts the loss, or how it can; it may be ""
+	Section     string // of the runbook reference that has the other remedies, or ""
+
+	Line   int      // of the blamed step, or 0
+	When   Position // of that step; the last step if there is none, or if only the end of the run has decided the harm
+	Topics []string
+	// AfterStop is the line of the stop that had moved production away before the blamed write, or 0.
+	AfterStop int
+
+	Allowed     bool // the scenario accepts all of it
+	RuledOut    bool // by an expectation, even if the run has ended before it
+	Provisional bool // the records may yet become readable
+	AwaitsStart bool // the records are lost only because the run ends without a start of their mirror
+	OfProcessor bool // it is about results, and not about records
+}
+
+// IsCoveredBy reports whether e is an `expect no-loss` about one of the paragraph's topics.
+func (p Paragraph) IsCoveredBy(e format.Expect) bool {
+	var scope format.TP
+	switch x := e.Do.(type) {
+	case format.NoLoss:
+		scope = x.TP
+	case format.NoLossExcept:
+		scope = x.TP
+	default:
+		return false
+	}
+	return scope.Topic == "" || scope.Topic == format.AllTopics || slices.Contains(p.Topics, scope.Topic)
+}
+
+// Paragraphs describes the losses, one paragraph for each cause and remedy. A loss that the scenario expects exactly gets no remedy.
+func Paragraphs(t *Table) []Paragraph { return t.paragraphs(byCause(t.Losses)) }
+
+// MergedParagraphs is like Paragraphs, but does not tell apart the clients whose records one step has lost in one way.
+func MergedParagraphs(t *Table) []Paragraph {
+	return t.paragraphs(fold(t.Losses, func(a, b Loss) bool {
+		sameStep := a.why.statement == b.why.statement && a.why.text != "" && a.Line > 0
+		return a.sameCause(&b) || sameStep && a.label == b.label && a.inLog == b.inLog && a.why.remedyKind == b.why.remedyKind
+	}))
+}
+
+func (t *Table) paragraphs(groups [][]Loss) (list []Paragraph) {
+	for _, same := range groups {
+		list = append(list, t.describe(same))
+	}
+	for i, p := range list { // one start would end the drill for all topics of its stop
+		awaited := slices.IndexFunc(list, func(x Paragraph) bool { return x.AwaitsStart && x.AfterStop > 0 && x.AfterStop == p.AfterStop })
+		if awaited >= 0 {
+			list[i].When, list[i].AwaitsStart = list[awaited].When, true
+		}
+	}
+	for _, p := range t.Processors {
+		list = append(list, p.paragraphs...)
+	}
+	return list
+}
+
+func (t *Table) describe(same []Loss) Paragraph {
+	x, expected := same[0], allExpected(same)
+	if expected {
+		x.why = x.why.withoutRemedy()
+	}
+	p := t.paragraphOf(headline(same), x.why)
+	for _, loss := range same {
+		p.Topics = appendNew(p.Topics, loss.Topic)
+	}
+	p.Allowed = !slices.ContainsFunc(same, func(x Loss) bool { return !x.allowed && !x.expected })
+	p.RuledOut = !p.Allowed && t.journal != nil && slices.ContainsFunc(t.journal.scenario.Expect, p.IsCoveredBy)
+	if p.Provisional = x.Category == ledger.LossUnavailable.String(); p.Provisional {
+		p.When = t.journal.now()
+	}
+	if allAllowed(same) {
+		p.Offer = "The scenario already allows this loss."
+	} else if x.Allowance != "" && !expected {
+		p.Offer = t.offer(same)
+	}
+	p.Cause = strings.TrimSpace(p.Cause + " " + p.Offer)
+	return p
+}
+
+// paragraphOf returns the paragraph of a harm with a cause.
+func (t *Table) paragraphOf(headline string, c cause) Paragraph {
+	p := Paragraph{Headline: headline, Line: c.line, When: PositionOfStep(t, c.number, c.line), Remedy: c.likeliest, Section: c.section}
+	p.AfterStop, p.AwaitsStart = c.afterStop, c.awaitsStart
+	if c.step == "" || c.awaitsStart {
+		p.When = t.journal.now()
+	}
+	var lead string
+	switch {
+	case c.inFlight:
+		lead = "In flight at " + c.String() + ": "
+	case c.step != "":
+		lead = "Caused by " + c.String() + ": "
+	case c.text != "":
+		lead = "Cause: "
+	}
+	p.Explanation, p.Cause = lead+c.text, lead+c.fullText()
+	return p
+}
