@@ -22,6 +22,7 @@ import (
 type inside struct {
 	name     string
 	unjudged []string // lines that an exploration has no judge of; the others are found as the story stands
+	overdue  bool     // those lines are about a late offset sync, whose check needs the declarations that an exploration leaves out
 	needs    []way    // as the story stands, but with more than that run
 	crashes  []way    // with all crashes of the story taken out but those that are kept
 	late     []way    // with all that makes its messages late, or loses them, taken out but what is kept
@@ -275,7 +276,7 @@ func (x *inside) notJudged(t *testing.T, s *format.Scenario) {
 		w := (&way{lines: line}).chosen(t, s)
 		unchecked := []string{checkers.Crossed.String(), checkers.NoHotLoop.String(), "client-transactions"}
 		readsBack := strings.HasSuffix(s.Steps[len(s.Steps)-1].String(), "read-back") // which is not explored
-		if len(w) != 1 || !slices.Contains(unchecked, w[0].Property) && !readsBack {
+		if len(w) != 1 || !slices.Contains(unchecked, w[0].Property) && !readsBack && !x.overdue {
 			t.Fatalf("an exploration has a judge of %s", line)
 		}
 		world, err := explorable(s, 0)
