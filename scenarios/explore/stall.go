@@ -9,7 +9,7 @@ import (
 
 // stall is a step that did not finish, and so ended its run.
 type stall struct {
-	runner.Failure
+	failure.Failure
 	position int // among the unrolled steps
 }
 
@@ -20,11 +20,12 @@ func (s *state) hasUnmetExpectation() bool {
 
 // stalled returns the step that ended the run early, or nil.
 func (s *state) stalled() *stall {
-	i := slices.IndexFunc(failure.List(s.Result, s.Result.Failures), failure.Failure.Unfinished)
+	failures := failure.List(s.Result, s.Result.Failures)
+	i := slices.IndexFunc(failures, failure.Failure.Unfinished)
 	if i < 0 {
 		return nil
 	}
-	return &stall{s.Result.Failures[i], s.At.Next}
+	return &stall{failures[i], s.At.Next}
 }
 
 // ended records how far a run got. at is nil if it did not stall.
@@ -42,5 +43,5 @@ func (x *exploration) neverFinished() *runner.ReportFailure {
 	if x.finished || x.furthest == nil {
 		return nil
 	}
-	return &runner.ReportFailure{Line: x.furthest.Line, Expect: x.furthest.Text, Got: x.furthest.Got}
+	return &runner.ReportFailure{Line: x.furthest.Line, Expect: x.furthest.Text, Got: x.furthest.Message()}
 }

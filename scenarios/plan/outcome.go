@@ -9,6 +9,7 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	statement "mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/plan/internal/forecast"
 	"mirrorsim/scenarios/runner"
 )
@@ -73,10 +74,10 @@ func (o *observer) finish(r *runner.Result) *outcome {
 			x.problems = append(x.problems, stepProblem{l.step, "the request got no response", true})
 		}
 	}
-	for _, f := range r.Failures {
+	for _, f := range statement.List(r, r.Failures) {
 		x.problems = append(x.problems, stepProblem{
 			step: o.lines[f.Line].step,
-			why:  "the step did not complete, and no later step ran: " + f.Got,
+			why:  "the step did not complete, and no later step ran: " + f.Message(),
 		})
 	}
 	for _, v := range r.Verdicts {

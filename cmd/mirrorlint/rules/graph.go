@@ -127,7 +127,7 @@ var graph = map[string][]string{
 		"internal/workaround", "internal/writeup", "report", "runner", "sweep"),
 	"scenarios/internal/writeup": scenario("format"),
 	"scenarios/internal/repro":   scenario("format", "runner"),
-	"scenarios/plan":             scenario("format", "runner", "plan/internal/..."),
+	"scenarios/plan":             scenario("format", "internal/failure", "runner", "plan/internal/..."),
 
 	"scenarios/runner/internal/kiptext":  {"model/kip1279", "model/leader", "model/protocol", "scenarios/internal/declared"},
 	"scenarios/internal/declared":        {"model/protocol"},

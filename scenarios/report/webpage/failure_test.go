@@ -221,7 +221,7 @@ func TestOpensAtTheCauseInBrowser(t *testing.T) {
 	b, s := newBrowser(t), stored(t, "cut-short.scn")
 	page, _ := render(t, s, options(t, s, ""))
 	b.open(page)
-	b.expect("#now", `^#3646 .* a2 \(leader\) · t-0 truncates from offset 48 to 0`)
+	b.expect("#now", `^#3657 .* a2 \(leader\) · t-0 truncates from offset 48 to 0`)
 	b.expect("#sequence .lane", "a2 .*b1")
 	b.expect("#timeline text.violation.bold", "^exact-cut$")
 	b.expect("#timeline text.small.request", "^stop stop start start ")
@@ -229,16 +229,16 @@ func TestOpensAtTheCauseInBrowser(t *testing.T) {
 	// The URL keeps the moment.
 	b.do(chromedp.Focus("#key-events summary"), chromedp.KeyEvent(kb.Enter), chromedp.Focus("#key-events p:first-of-type button"),
 		chromedp.KeyEvent(kb.Enter))
-	b.expect("#now", "^#1442 ")
+	b.expect("#now", "^#1445 ")
 	var url string
-	for !strings.Contains(url, "#event=1442&") && !t.Failed() {
+	for !strings.Contains(url, "#event=1445&") && !t.Failed() {
 		var err error
 		if url, err = chromedp.Run(b.ctx, chromedp.Evaluate[string]("location.href")); err != nil {
 			t.Fatal(url, err)
 		}
 	}
 	b.do(chromedp.Navigate("about:blank"), chromedp.Navigate(url), chromedp.WaitReady("#events tr[aria-current]"))
-	b.expect("#now", `^#1442 .*t is asked to stop mirroring`)
+	b.expect("#now", `^#1445 .*t is asked to stop mirroring`)
 
 	s = stored(t, "stuck-partition.scn")
 	page, _ = render(t, s, options(t, s, ""))
