@@ -33,7 +33,7 @@ func (v liveness) brokers() id.Set {
 }
 
 // anyRunning reports whether one of those outside the core is up.
-func (v liveness) anyRunning() bool { return len(v.up(v.brokers()&^v.core)) > 0 }
+func (v liveness) anyRunning() bool { return (v.brokers()&^v.core)&v.ledger.Up() != 0 }
 
 // running returns the brokers outside the core that are up and have a replica of p. One that has not heard of a reassignment still has
 // its replica.
@@ -151,9 +151,11 @@ func (v liveness) obstacles(t Task) (blamed id.Set, first string) {
 		parties = append(parties, t.client)
 	}
 	for _, p := range needed {
-		peers := slices.Concat(parties, v.up(p.state().replicas&v.core))
 		for _, broker := range v.running(p) {
-			if why := v.obstacleAt(p, broker, t, peers); why != "" {
+			if blamed.Has(broker) {
+				continue
+			}
+			if why := v.obstacleAt(p, broker, t, parties); why != "" {
 				blamed, first = blamed.With(broker), cmp.Or(first, v.ledger.Name(broker)+" "+why)
 			}
 		}
@@ -164,36 +166,38 @@ func (v liveness) obstacles(t Task) (blamed id.Set, first string) {
 // obstacleAt says how a broker outside the core blocks p, which it has a replica of, or returns "".
 func (v liveness) obstacleAt(p placed, broker id.Node, t Task, parties []id.Node) string {
 	l := v.ledger
-	where, leads := l.Where(p.pt, p.cluster), p.state().Leader == broker
-	isPeer := func(n id.Node) bool { return t.hasClient() || v.isServer(n) }
+	leads, brokers := p.state().Leader == broker, v.brokers()
+	where := func() string { return l.Where(p.pt, p.cluster) }
+	isPeer := func(n id.Node) bool { return t.hasClient() || brokers.Has(n) || v.isControl(n) }
 	slowness := outage.Slowness(l.Outages, broker, isPeer, l.Now-messageFaultWindow)
 	switch log := p.pt.Replicas[broker]; {
 	case slowness > 0 && outage.TooSlow(slowness, l.Topology.FetchTimeout) && !v.isDisqualified(p, broker):
 		return "is too slow for fetch-timeout"
 	case leads && v.looksHealthy(p, broker) && outage.HasFullDisk(l.Outages, broker):
-		return "keeps leading " + where + " on a full disk, because full-disk-halt has not passed"
+		return "keeps leading " + where() + " on a full disk, because full-disk-halt has not passed"
 	case leads && v.looksHealthy(p, broker):
 		if other, found := v.cutOffFrom(p, broker, parties); found {
-			return "keeps leading " + where + " because its heartbeats arrive, although it cannot exchange messages with " + l.Name(other)
+			return "keeps leading " + where() + " because its heartbeats arrive, although it cannot exchange messages with " + l.Name(other)
 		}
 	case !leads && log != nil && log.Role == Leading && t.hasClient() && !v.separated(broker, t.client):
-		return "still answers clients as the leader of " + where + ", and Java's clients stay with such a broker"
+		return "still answers clients as the leader of " + where() + ", and Java's clients stay with such a broker"
 	}
 	return ""
 }
 
-// isServer reports whether a node is a broker, an active controller or a metadata log. Mirroring and replication need no other node.
-func (v liveness) isServer(n id.Node) bool {
-	return v.brokers().Has(n) || v.ledger.Nodes[n].metadataLog || slices.Contains(v.ledger.control, n)
+// isControl reports whether a node is an active controller or a metadata log. Mirroring and replication need only these and brokers.
+func (v liveness) isControl(n id.Node) bool {
+	return v.ledger.Nodes[n].metadataLog || slices.Contains(v.ledger.control, n)
 }
 
-// cutOffFrom returns a node that the leader of p needs and cannot exchange messages with: its controller, its metadata log, or one of
-// parties.
+// cutOffFrom returns a node that the leader of p needs and cannot exchange messages with: its controller, its metadata log, a running
+// replica in the core, or one of parties.
 func (v liveness) cutOffFrom(p placed, leader id.Node, parties []id.Node) (other id.Node, found bool) {
 	l := v.ledger
+	replicas := p.state().replicas & v.core & l.Up()
 	for n := range id.Node(len(l.Nodes)) {
 		control := n == l.control[p.cluster] || l.Nodes[n].metadataLog && l.Nodes[n].Cluster == p.cluster
-		needed := control || slices.Contains(parties, n)
+		needed := control || replicas.Has(n) || slices.Contains(parties, n)
 		if n != leader && needed && (v.loses(leader, n) || v.loses(n, leader)) {
 			return n, true
 		}

@@ -127,7 +127,8 @@ func (c *Config) Get(key string) string {
 // field returns the field of the decision with that id or name, and its index in decisions.
 func (c *Config) field(key string) (field, int, error) {
 	if i, ok := indexOf[key]; ok {
-		return c.fields()[i], i, nil
+		var onStack [128]field // every run reads every decision
+		return c.appendFields(onStack[:0])[i], i, nil
 	}
 	var names []string
 	for _, d := range decisions {

@@ -19,7 +19,7 @@ type Option struct {
 // Decisions are all decision points, in the order of their numbers. The caller owns the answer.
 func Decisions() []Decision {
 	var c Config
-	fields := c.fields()
+	fields := c.appendFields(nil)
 	all := make([]Decision, len(fields))
 	for i, f := range fields {
 		all[i] = f.decision()

@@ -37,9 +37,9 @@ func (p pick[E]) set(options []Option, token string) bool {
 	return false
 }
 
-// fields is every field of c by pointer, in the order of the decisions' numbers.
-func (c *Config) fields() []field {
-	return []field{
+// appendFields appends every field of c by pointer, in the order of the decisions' numbers.
+func (c *Config) appendFields(dst []field) []field {
+	return append(dst,
 		of(&c.Marker), of(&c.EpochSource), sequence{&c.StopOrder}, of(&c.StopTransactions), of(&c.MarkerRerun),
 		of(&c.MarkerWrite), of(&c.StopBump), of(&c.BatchEpoch), of(&c.ProducerIDs), of(&c.FetchBound),
 		of(&c.Divergence), of(&c.AlignmentWait), of(&c.LookupFailure), of(&c.LookupAbove), of(&c.EpochFloor),
@@ -57,5 +57,5 @@ func (c *Config) fields() []field {
 		of(&c.CancelledStart), of(&c.SourceEpoch), of(&c.ACLSync), of(&c.ELRUpkeep), of(&c.DeposedFetcher),
 		of(&c.AlignmentTruncation), of(&c.FailoverCompaction), of(&c.TieredCheck), of(&c.MirrorRetention), of(&c.AbortIndex),
 		of(&c.OrphanedTransaction), of(&c.ISRRefusal), of(&c.SourceLeader), of(&c.GroupListing),
-	}
+	)
 }

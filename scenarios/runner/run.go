@@ -304,8 +304,9 @@ func (r *Execution) Finish() {
 	}
 	res.Coverage = r.watch().cover.Met()
 	res.Reach = r.watch().reach.Reach
-	res.Cost = r.watch().cost.Total(r.Ledger())
-	res.Coverage.LostAtFailover = slices.ContainsFunc(r.Ledger().LossReports(), func(x checkers.LossReport) bool { return len(x.Lost) > 0 })
+	losses := r.Ledger().LossReports()
+	res.Cost = r.watch().cost.Total(r.Ledger(), losses)
+	res.Coverage.LostAtFailover = slices.ContainsFunc(losses, func(x checkers.LossReport) bool { return len(x.Lost) > 0 })
 	res.Verdicts, res.Ledger, res.Hash = r.watch().suite.Verdicts(), r.Ledger(), r.World.Hash()
 	if !r.breached() {
 		res.Assertion, _ = r.World.Failure()

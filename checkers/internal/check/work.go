@@ -113,29 +113,49 @@ func (w Work) brokers(l *ledger.Ledger) (replicating, answering id.Set) {
 	return 0, brokersOf(l, w.cluster)
 }
 
-// delayedBy returns a function that reports whether a fault of a target can delay w.
-func (w Work) delayedBy(l *ledger.Ledger) func(outage.Target) bool {
+// exposure has the servers whose faults can delay a Work.
+type exposure struct {
+	ledger          *ledger.Ledger
+	cluster, source id.Cluster
+	brokers         id.Set // all that take part
+	replicating     id.Set // those that also need their disks and each other
+	absent          id.Set // those that delay nothing by being down
+}
+
+func (w Work) exposure(l *ledger.Ledger) exposure {
 	replicating, answering := w.brokers(l)
-	isBroker := (replicating | answering).Has
 	absent := answering &^ replicating &^ l.Up()
 	if w.kind == nextSync { // it needs one of them
 		absent = DeadBrokers(l, w.source)
 	}
-	isControl := func(n id.Node) bool {
-		return outage.IsControl(outage.ServersOf(l), n) && (l.Cluster(n) == w.cluster || l.Cluster(n) == w.source)
+	return exposure{
+		ledger: l, cluster: w.cluster, source: w.source,
+		brokers: replicating | answering, replicating: replicating, absent: absent,
 	}
-	return func(on outage.Target) bool {
-		sameCluster := l.Cluster(on.From) == l.Cluster(on.To)
-		switch {
-		case on.Kind == outage.Corrupt, on.Kind == outage.Down && absent.Has(on.From):
-			return false
-		case outage.OnDisk(on):
-			return replicating.Has(on.From)
-		case isBroker(on.From) && isBroker(on.To):
-			return on.From == on.To || !sameCluster || replicating.Has(on.From) && replicating.Has(on.To)
-		}
-		return sameCluster && (isBroker(on.From) || isControl(on.From)) && (isBroker(on.To) || isControl(on.To))
+}
+
+// delayedBy reports whether a fault of a target can delay the work.
+func (x *exposure) delayedBy(on outage.Target) bool {
+	switch {
+	case on.Kind == outage.Corrupt, on.Kind == outage.Down && x.absent.Has(on.From):
+		return false
+	case outage.OnDisk(on):
+		return x.replicating.Has(on.From)
 	}
+	sameCluster := x.ledger.Cluster(on.From) == x.ledger.Cluster(on.To)
+	if x.brokers.Has(on.From) && x.brokers.Has(on.To) {
+		return on.From == on.To || !sameCluster || x.replicating.Has(on.From) && x.replicating.Has(on.To)
+	}
+	return sameCluster && x.has(on.From) && x.has(on.To)
+}
+
+// has reports whether n is a broker of the work, or a controller or metadata log of one of its clusters.
+func (x *exposure) has(n id.Node) bool {
+	if x.brokers.Has(n) {
+		return true
+	}
+	c := x.ledger.Cluster(n)
+	return (c == x.cluster || c == x.source) && outage.IsControl(outage.ServersOf(x.ledger), n)
 }
 
 // mustSurvive reports whether w has to finish while a fault of the target lasts. An offset sync needs a link to no other source broker
@@ -155,10 +175,10 @@ func (w Work) FaultsEnd(l *ledger.Ledger) (end id.Duration, last outage.Target) 
 	if len(l.Outages) == 0 {
 		return end, last
 	}
-	delays, slowness := w.delayedBy(l), id.Duration(0)
+	exposed, slowness := w.exposure(l), id.Duration(0)
 	for i := range l.Outages {
 		o := &l.Outages[i]
-		if !delays(o.Target) {
+		if !exposed.delayedBy(o.Target) {
 			continue
 		}
 		until := o.End(l.Topology.MetadataRetry)
@@ -179,9 +199,9 @@ func (w Work) FaultsEnd(l *ledger.Ledger) (end id.Duration, last outage.Target) 
 
 // Slowness returns the sum of the delays that the faults in force add to each hop of w.
 func (w Work) Slowness(l *ledger.Ledger) (sum id.Duration) {
-	delays := w.delayedBy(l)
+	exposed := w.exposure(l)
 	for i := range l.Outages {
-		if delay, only := outage.Delay(&l.Outages[i]); only && delays(l.Outages[i].Target) {
+		if delay, only := outage.Delay(&l.Outages[i]); only && exposed.delayedBy(l.Outages[i].Target) {
 			sum += delay
 		}
 	}

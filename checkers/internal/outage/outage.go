@@ -103,18 +103,24 @@ func (s *Set) replace(next Outage, now id.Duration) bool {
 
 // end ends the active fault of a target, if there is one. It returns nil if the target has never had a fault.
 func (s Set) end(on Target, now id.Duration) *Outage {
-	i := slices.IndexFunc(s, func(o Outage) bool { return o.Target == on })
-	if i < 0 {
-		return nil
-	}
-	o := &s[i]
-	if o.Active {
+	o := s.find(on)
+	if o != nil && o.Active {
 		o.Active, o.settled = false, max(o.settled, now+o.delay)
 		if o.Drops {
 			o.dropped = now
 		}
 	}
 	return o
+}
+
+// find returns the outage of a target, or nil. It copies no element, because every change of a link searches the whole set.
+func (s Set) find(on Target) *Outage {
+	for i := range s {
+		if s[i].Target == on {
+			return &s[i]
+		}
+	}
+	return nil
 }
 
 // End returns the latest [Outage.End] of the targets that count, or -Forever if none of them has had a fault.

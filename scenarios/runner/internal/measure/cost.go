@@ -121,8 +121,8 @@ func (c *Costing) finished(x *asked, at id.Duration) {
 	}
 }
 
-// Total is the cost of a run that has ended.
-func (c *Costing) Total(l *checkers.Ledger) Cost {
+// Total is the cost of a run that has ended. losses are the loss reports of l.
+func (c *Costing) Total(l *checkers.Ledger, losses []checkers.LossReport) Cost {
 	t := c.Cost
 	t.LeaderEpoch = -1
 	for _, x := range c.topics {
@@ -132,7 +132,7 @@ func (c *Costing) Total(l *checkers.Ledger) Cost {
 			}
 		}
 	}
-	for _, r := range l.LossReports() {
+	for _, r := range losses {
 		t.CopiedAgain += len(r.Recopied)
 	}
 	return t
