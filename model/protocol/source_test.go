@@ -85,7 +85,7 @@ func fieldsOf(file *ast.File) []string {
 func readsOf(file *ast.File, fields []string, found map[string]string) {
 	for _, decl := range file.Decls {
 		f, ok := decl.(*ast.FuncDecl)
-		if !ok || f.Name.Name == "fields" {
+		if !ok || f.Name.Name == "appendFields" {
 			continue
 		}
 		seen := map[string]bool{}
