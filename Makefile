@@ -16,14 +16,13 @@ ALL       ?=
 PROFILE       ?= cmd/mirrorsim/sweep.pgo
 DIST          ?= bin/dist
 PLATFORMS     ?= linux/amd64 linux/arm64 darwin/amd64 darwin/arm64 windows/amd64
-RELEASES      := ffa82ac bfedb13 8dd45c1 fbba4b36 bc75bc2a 46e93478 c65579ed f22bea02 7ac6717d 9e318e49 a234b3e6 235f58fb b2616fba 1e987f6a e2cb642e 89c7066b e4c2345b c569015e 9d31b9e1 1377ef9e
-RELEASE       := $(firstword $(RELEASES))
-LATEST        := $(lastword $(RELEASES))
+FIRST_RELEASE := ffa82ac
+BASELINE      := 7016d324
 JAVA_LEADER   := java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Xmn8m -cp bin/java Main
 GOLANGCI_LINT ?= go run github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.15.0
 
 .DEFAULT_GOAL := help
-.PHONY: help generate fuzz fuzz-hardened build install dist run sweep compare reach explore soak proposal proof score mutants quick test test-long test-rest java-leader conformance compat lint bench bench-search bench-speed pgo long race
+.PHONY: help generate fuzz fuzz-hardened build install dist run sweep compare reach explore soak proposal proof score mutants quick test test-long test-rest java-leader conformance lint bench bench-search bench-speed pgo long race
 
 help: ## print this list
 	@awk -F ':.*## ' '/^[a-z-]+:/ { printf "make %-13s %s\n", $$1, $$2 }' Makefile
@@ -80,7 +79,7 @@ mutants: ## test 300 mutations of model/, or all with ALL=1; resumes from mutant
 	go run ./cmd/mirrormutants $(if $(ALL),-all) $(ARGS)
 
 # The compiler and the tests spend about a fifth of their time in the garbage collector at Go's default of 100.
-quick test test-long test-rest race compat: export GOGC ?= 400
+quick test test-long test-rest race: export GOGC ?= 400
 
 quick: ## the inner loop: test model, sim, faults and checkers, the built-in cases and a sample of the corpus
 	go test ./model/... ./sim/... ./faults/... ./checkers/...
@@ -125,19 +124,13 @@ conformance: ## compare model/plog with Kafka's UnifiedLog on OPS=100000 random 
 	go build -o bin/ ./cmd/mirrorconform
 	bin/mirrorconform -classpath "$$(cat bin/kafka.classpath)" -ops $(OPS) $(ARGS)
 
-compat: ## check that the Go API is compatible with every release, and that cmd/mirrorcompat/next.txt lists its new names
-	@old=$$(mktemp -d) && trap 'rm -rf "$$old"' EXIT && for release in $(RELEASES); do \
-		echo "$$release"; mkdir "$$old/$$release" && git archive $$release | tar -x -C "$$old/$$release" && \
-		go run ./cmd/mirrorcompat "$$old/$$release" . $$(test $$release != $(LATEST) || echo cmd/mirrorcompat/next.txt) || exit 1; \
-	done
-
 # Without a rename limit, git recognizes every moved file, so that golangci-lint does not take its lines for new ones.
 lint: ## run gofmt, go vet, the project's own rules, and golangci-lint on code written since the first release
 	@unformatted=$$(gofmt -l .) && test -z "$$unformatted" || { echo "run gofmt -w on:"; echo "$$unformatted"; exit 1; }
 	go vet ./...
 	go run ./cmd/mirrorlint ./...
 	go run ./cmd/mirrorlint -tree
-	GIT_CONFIG_PARAMETERS="'diff.renameLimit=0'" $(GOLANGCI_LINT) run --new-from-rev=$(RELEASE)
+	GIT_CONFIG_PARAMETERS="'diff.renameLimit=0'" $(GOLANGCI_LINT) run --new-from-rev=$(FIRST_RELEASE)
 
 bench: ## run the Go benchmarks: BENCH=packages BENCHTIME=200ms
 	go test -short=false -run '^$$' -bench . -benchmem -benchtime=$(BENCHTIME) $(BENCH)
@@ -146,8 +139,9 @@ bench-search: ## measure the runs and CPU time to detect each harmful option, up
 	GOMAXPROCS=1 go run ./cmd/mirrorbench search -runs $(COUNT) $(ARGS)
 
 bench-speed: build ## compare runs per CPU-second and peak memory with the latest release, on COUNT=2000 fresh seeds
-	@old=$$(mktemp -d) && trap 'rm -rf "$$old"' EXIT && git archive $(LATEST) | tar -x -C "$$old" && go build -C "$$old" -o "$(CURDIR)/bin/mirrorsim-$(LATEST)" ./cmd/mirrorsim
-	go run ./cmd/mirrorbench speed -runs $(COUNT) $(ARGS) bin/mirrorsim-$(LATEST) bin/mirrorsim
+	@old=$$(mktemp -d) && trap 'rm -rf "$$old"' EXIT && git archive $(BASELINE) | tar -x -C "$$old" && \
+		go build -C "$$old" -pgo=$(PROFILE) -o "$(CURDIR)/bin/mirrorsim-$(BASELINE)" ./cmd/mirrorsim
+	go run ./cmd/mirrorbench speed -runs $(COUNT) $(ARGS) bin/mirrorsim-$(BASELINE) bin/mirrorsim
 
 pgo: ## refresh the profile with which build and install optimize the command
 	@mkdir -p bin

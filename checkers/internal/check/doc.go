@@ -53,5 +53,5 @@
 //     histories are judged against the new property too.
 //  4. Show that it can fail in a real run, with a scenario in checkers/options or a patch in checkers/defects. "make proof" runs both
 //     kinds.
-//  5. Run "make generate" to update the pages that list the properties, and "make compat" for the new exported names.
+//  5. Run "make generate" to update the pages that list the properties.
 package check

@@ -26,7 +26,7 @@
 // # Adding an event
 //
 //  1. Declare a struct in model/event/typed. Its //event:kind line takes the value of event.Kinds as its number, and one of the groups
-//     in model/event/schema.go. "go generate ./model/event/typed" runs this command. "make compat" prints the new exported names.
+//     in model/event/schema.go. "go generate ./model/event/typed" runs this command.
 //  2. Report it where it happens. This changes the hash of every run that has the event, so old recordings of such runs will differ.
 //  3. Give it a sentence in a tell_*.go file of scenarios/internal/narrate, or list it in silentKinds there. If a checker needs it,
 //     read it in the ledger's fold for its group.

@@ -179,7 +179,6 @@ var graph = map[string][]string{
 	"cmd/internal/pins":              {"scenarios/catalogue", "scenarios/explain", "scenarios/format", "scenarios/runner"},
 	"cmd/internal/progress":          {},
 	"cmd/overlay":                    {},
-	"cmd/mirrorcompat/...":           {"cmd/mirrorcompat/..."},
 	"cmd/mirrorlint/...":             {"cmd/mirrorlint/..."},
 	"cmd/mirrorconform": {
 		"model/disk", "model/event/...", "model/id", "model/node", "model/plog", "model/record", "model/wire", "scenarios/atomicfile",

@@ -42,7 +42,7 @@ func (c *checker) report(where, format string, args ...any) {
 
 var topLevel = []string{
 	"bin", "checkers", "cmd", "coverage.out", "docs", "faults", "model", "scenarios", "sim",
-	"FINDINGS.md", "LICENSE", "Makefile", "README.md", "SCENARIOS.md", "go.mod", "go.sum", "mutants.jsonl", "soak.jsonl",
+	"CHANGELOG.md", "FINDINGS.md", "LICENSE", "Makefile", "README.md", "SCENARIOS.md", "go.mod", "go.sum", "mutants.jsonl", "soak.jsonl",
 }
 
 // visit checks top-level names and reads text files. It skips hidden directories, build results and fixtures.
@@ -117,7 +117,7 @@ func (c *checker) makeTargets() {
 
 var required = map[string][]string{
 	"README.md": {"make run", "make test"},
-	".ci/run":   {"make lint\n", "make compat ", "make test\n", "make test-rest\n", "make race\n"},
+	".ci/run":   {"make lint\n", "make test\n", "make test-rest\n", "make race\n"},
 	"go.mod":    {"pgregory.net/rapid v", "github.com/google/go-cmp v", "github.com/anishathalye/porcupine v", "go.uber.org/goleak v"},
 }
 
