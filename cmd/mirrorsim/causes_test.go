@@ -27,8 +27,8 @@ func TestCausesAgreeWithTheRun(t *testing.T) {
 
 		"group-has-left-already":   {exit: 1, want: "Before line 28 .* `" + resetToFirstSkip + "`", unwanted: "leave|`wait"},
 		"failback-blames-the-stay": {exit: 1, want: "Add `wait 2m` before line 38", unwanted: "Shorten|wait 8d|the loss is"},
-		"producer-moved-as-advised": {exit: 4, unwanted: "transaction",
-			want: "SEQUENCE_NUMBER" + sharedProducerID + ".*PRODUCER_EPOCH" + sharedProducerID},
+		"producer-moved-as-advised": {exit: 4, unwanted: "transaction|refused with OUT_OF_ORDER",
+			want: "PRODUCER_EPOCH" + sharedProducerID},
 
 		"rollback-by-routing": {exit: 1, want: "Before line 17 .* from west to east, which discards .* To accept the loss"},
 		"shadow-application":  {exit: 1, want: "to east/sums and west/sums. These are separate topics", unwanted: `[Ss]ync|\.\.`},

@@ -88,7 +88,8 @@ func (t *Tracker) TopicResult(number int, is func(id.Topic) bool) (code wire.Cod
 	return wire.OK, false
 }
 
-// Refusal is a step that got an error which no expectation covers. It has the fields of runner.Refusal.
+// Refusal is a step that failed with an error which no expectation covers. A write has not failed if the producer has resent every
+// batch that got an error, and all of them were acknowledged. Refusal has the fields of runner.Refusal.
 type Refusal struct {
 	Step int
 	Line int
@@ -117,7 +118,15 @@ func (x Refusal) SameStep(y Refusal) bool {
 	return x.Step == y.Step && x.Line == y.Line && x.Text == y.Text
 }
 
-// unexpectedError returns the first error of c that no expectation covers, or OK.
+// hasFailed reports whether c has an error that no resend has made up for.
+func (c *Call) hasFailed() bool {
+	if ofAdmin := c.Op != 0; ofAdmin {
+		return c.Code != wire.OK
+	}
+	return c.failed > 0
+}
+
+// unexpectedError returns the first error of a failed call that no expectation covers, or OK.
 func (c *Call) unexpectedError(l *env.Layout) wire.Code {
 	const allTopics = ""
 	expected := func(topic string) bool {
@@ -126,7 +135,7 @@ func (c *Call) unexpectedError(l *env.Layout) wire.Code {
 			return ok && x.Step == c.Number && x.Topic == topic
 		})
 	}
-	if c.Step == nil || c.Code == wire.OK || expected(allTopics) {
+	if c.Step == nil || !c.hasFailed() || expected(allTopics) {
 		return wire.OK
 	}
 	if len(format.TopicsIn(c.Step.Do)) == 0 {

@@ -25,6 +25,7 @@ type client struct {
 	moving          bool // a move step is about to ask for the batches that it has the producer resend
 	processor       bool // no step asks for its writes and transactions
 	calls           []Call
+	resends         resends
 	repeatable      []request // of an admin, newest last, at most faults.MostRepeated; never changed in place
 }
 
@@ -39,11 +40,12 @@ type Call struct {
 	Step   *format.Step       // nil if a fault made the call
 	Number int                // of the step, as expect error counts them
 	Op     uint32             // of an admin's request; 0 until it is sent
-	Code   wire.Code          // the first error
+	Code   wire.Code          // the first error, even if a resend has made up for it
 	Topics []wire.TopicResult // of an admin's request
 
 	through int // the client's operations up to this one belong to this call or an earlier one
 	missing int // the results that an admin's request lacks
+	failed  int // a client's operations that got an error, less those whose batch was resent and acknowledged
 }
 
 // Ticket names a call in a tracker and in its clones.
@@ -118,7 +120,15 @@ func (t *Tracker) Observe(e *event.Event) {
 		if c := &t.clients[e.Node]; !c.processor || e.Kind == event.GroupCalled {
 			c.operationCalled()
 		}
-	case event.ProduceReturned, event.TransactionReturned, event.GroupReturned:
+	case event.BatchSent:
+		if c := &t.clients[e.Node]; !c.processor {
+			c.resends.sent(typed.AsBatchSent(e))
+		}
+	case event.ProduceReturned:
+		if c := &t.clients[e.Node]; !c.processor {
+			c.produceReturned(typed.AsProduceReturned(e))
+		}
+	case event.TransactionReturned, event.GroupReturned:
 		if c := &t.clients[e.Node]; !c.processor || e.Kind == event.GroupReturned {
 			code, _ := typed.Code(e)
 			c.operationReturned(code)
@@ -176,14 +186,31 @@ func (c *client) operationCalled() {
 	}
 }
 
-// operationReturned credits the result of an operation to the oldest call that waits for one.
-func (c *client) operationReturned(code wire.Code) {
+// operationReturned credits the result of an operation to the oldest call that waits for one, and returns its index.
+func (c *client) operationReturned(code wire.Code) (call int, ok bool) {
 	c.returned++
 	for i := range c.calls {
 		if x := &c.calls[i]; x.through >= c.returned {
-			x.Code = cmp.Or(x.Code, code)
-			return
+			if code != wire.OK {
+				x.Code = cmp.Or(x.Code, code)
+				x.failed++
+			}
+			return i, true
 		}
+	}
+	return 0, false
+}
+
+// produceReturned takes the result of a batch. An acknowledgement makes up for the earlier errors of that batch, and of no other.
+func (c *client) produceReturned(result typed.ProduceReturned) {
+	call, credited := c.operationReturned(result.Code)
+	switch {
+	case result.Code == wire.OK:
+		for _, i := range c.resends.acknowledge(result.Op) {
+			c.calls[i].failed--
+		}
+	case credited:
+		c.resends.fail(result.Op, call)
 	}
 }
 
@@ -196,6 +223,7 @@ func (t *Tracker) Clone() Tracker {
 			list[k].Topics = slices.Clip(list[k].Topics)
 		}
 		c.clients[i].calls = list
+		c.clients[i].resends = t.clients[i].resends.clone()
 	}
 	return c
 }

@@ -41,12 +41,15 @@ func (r *Review) observeUnreached(e *event.Event) {
 	}
 	var written int64
 	if e.Kind == event.Appended {
-		appended := typed.AsAppended(e)
-		if appended.Origin != event.FromClient || r.cutOffFromProduction(place{r.Layout().Cluster[e.Node], e.Partition}) {
+		appended, cluster := typed.AsAppended(e), r.Layout().Cluster[e.Node]
+		if control := appended.Batch.Control; appended.Origin.Creates() && (control == record.Commit || control == record.Abort) {
+			r.productionReads.of(e.Partition).noteMarker(cluster, appended.Batch)
+		}
+		if appended.Origin != event.FromClient || r.cutOffFromProduction(place{cluster, e.Partition}) {
 			return
 		}
 		written = int64(len(appended.Batch.Records))
-		r.productionReads.of(e.Partition).noteWrite(appended)
+		r.productionReads.of(e.Partition).noteWrite(cluster, appended.Batch)
 	}
 	r.countForCrashedMembers(e.Partition, written)
 	for c := range id.Cluster(r.Ledger().Clusters) {
@@ -58,8 +61,15 @@ func (r *Review) observeUnreached(e *event.Event) {
 	}
 }
 
-// missedBy counts the records of production that a failover has put beyond the reach of m.
-func (r *Review) missedBy(m member) int64 {
+// missedBy counts the records beyond the reach of m that its isolation level would deliver, and those of them that its group has read
+// on another cluster.
+func (r *Review) missedBy(m member) (missed, read int64) {
+	consume, ok := m.step.Do.(*format.Consume)
+	return r.productionReads.of(m.partition).countLatest(r.beyondReach(m), m.group, ok && consume.ReadCommitted)
+}
+
+// beyondReach counts the latest records of production that a failover has put beyond the reach of m.
+func (r *Review) beyondReach(m member) int64 {
 	l := r.Ledger()
 	ofDrill := m.startedInDrill != nil && m.startedInDrill(l)
 	switch {
@@ -77,7 +87,7 @@ func (r *Review) checkGroupsLeftBehind() {
 	var steps []*format.Step
 	behind := map[*format.Step][]member{}
 	for _, m := range r.members {
-		if m.replaced || r.missedBy(m) == 0 || r.isProcessor(m.group) || r.readsProduction(m) {
+		if missed, _ := r.missedBy(m); m.replaced || missed == 0 || r.isProcessor(m.group) || r.readsProduction(m) {
 			continue
 		}
 		if behind[m.step] == nil {
@@ -95,8 +105,9 @@ func (r *Review) warnLeftBehind(members []member) {
 	var missed, read int64
 	var topics []string
 	for _, m := range members {
-		missed += r.missedBy(m)
-		read += r.productionReads.of(m.partition).readOfLatest(m.group, r.missedBy(m))
+		missedHere, readHere := r.missedBy(m)
+		missed += missedHere
+		read += readHere
 		if topic := r.Layout().TopicName(m.partition.Topic); !slices.Contains(topics, topic) {
 			topics = append(topics, topic)
 		}
