@@ -90,7 +90,7 @@ func TestCatalogueFilesAreCanonical(t *testing.T) {
 			if d := cmp.Diff(string(f.Source), string(s.AppendText(nil))); d != "" {
 				t.Errorf("the file is not what the printer gives (-file +printed):\n%s", d)
 			}
-			if _, err := s.Config(format.DefaultRevision); err != nil {
+			if _, err := s.Config(runner.DefaultRevision); err != nil {
 				t.Error(err)
 			}
 		})

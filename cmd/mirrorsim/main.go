@@ -29,8 +29,7 @@ const (
 
 const exitStatusHelp = "Exit status: 0 passed, 1 failed, 2 bad input, 3 internal error, 4 inconclusive or interrupted."
 
-const protocolHelp = `Which --protocol: aligned for runbooks (closest to real brokers), hardened to test a leader or a rule (our fixes).
-first, which is ours too, is the default of run and sweep.`
+const protocolHelp = `The default --protocol is aligned, which is the closest to real brokers. hardened has all our fixes.`
 
 // status is an error that has been told already and only sets the exit status.
 type status int
@@ -234,8 +233,7 @@ func printJSON(out io.Writer, v any) {
 
 // The default revision and its alternatives, for a command that generates its scenarios and for one that is given one.
 const (
-	ofSeeds = runner.DefaultRevision + ",\nours, so that an ordinary failover and failback pass;\n" +
-		"use aligned to come closest to real brokers, and hardened, which has all our fixes, to test a leader or a rule"
+	ofSeeds = runner.DefaultRevision + ",\nwhich is the closest to real brokers"
 	ofScenario = "the scenario's, else " + ofSeeds
 )
 

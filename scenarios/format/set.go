@@ -10,9 +10,6 @@ import (
 	"mirrorsim/model/setting"
 )
 
-// DefaultRevision is the revision of a file without a protocol statement.
-const DefaultRevision = "first"
-
 // parseProtocol reads:
 //
 //	protocol start-stop

@@ -13,13 +13,16 @@ import (
 	"mirrorsim/scenarios/runner"
 )
 
-const defaultRuleSeeds = 50
+const (
+	defaultRuleSeeds    = 50
+	defaultRuleRevision = "first"
+)
 
 // CheckRules tests custom rules where the rest of the protocol cannot repair their mistakes.
 //
 // It runs the built-in scenarios, without their expect lines, and the generated scenarios of 50 seeds with light faults. It does so
 // first with the revision's safeguards and then without them, and logs the inputs that each rule got. A failure counts only if the run
-// passes with the revision's own rules. The default revision is [runner.DefaultRevision], under which two clusters can write in the same
+// passes with the revision's own rules. The default revision is first, under which two clusters can write in the same
 // leader epoch. The options [Protocol], [Seeds], [SeedRange], [Invariants], [Sometimes] and [WantViolation] apply.
 func CheckRules(t TB, rules protocol.Rules, options ...Option) {
 	t.Helper()
@@ -30,7 +33,7 @@ func CheckRules(t TB, rules protocol.Rules, options ...Option) {
 	if len(rulesIn(rules)) == 0 {
 		t.Fatalf("mirrortest: CheckRules needs at least one rule")
 	}
-	c.revision, c.rules, c.count = cmp.Or(c.revision, runner.DefaultRevision), &rules, cmp.Or(c.count, defaultRuleSeeds)
+	c.revision, c.rules, c.count = cmp.Or(c.revision, defaultRuleRevision), &rules, cmp.Or(c.count, defaultRuleSeeds)
 	safeguarded := &rulePass{config: c, title: "With the safeguards of " + c.revision, flawed: runner.ReliesOnFixes(c.revision) == ""}
 	if safeguarded.run(t) {
 		return

@@ -9,8 +9,11 @@ import (
 	"mirrorsim/scenarios/format"
 )
 
-// DefaultRevision is the revision of a run whose scenario and command name none.
-const DefaultRevision = "first"
+// DefaultRevision is the revision of a run whose scenario and command name none. It is the closest to real brokers.
+const DefaultRevision = "aligned"
+
+// firstRevision has some of our fixes. The built-in test cases are written for it, and only the built-in leader has it.
+const firstRevision = "first"
 
 // Design is a protocol configuration and how it was chosen: a revision, then single decisions.
 type Design struct {

@@ -11,7 +11,7 @@ import (
 	"mirrorsim/scenarios/internal/declared"
 )
 
-// leaderRevision is the default revision of a run with a leader. DefaultRevision has no literal in package kip1279.
+// leaderRevision is the default revision of a run with a leader.
 const leaderRevision = "hardened"
 
 // LeaderSideError says that a design has options which its leader would ignore.
@@ -77,7 +77,7 @@ func spelled(options []declared.Option) (list []string) {
 
 func leaderRevisions() (names []string) {
 	for _, p := range protocol.Revisions() {
-		if p.Name != DefaultRevision {
+		if p.Name != firstRevision {
 			names = append(names, p.Name)
 		}
 	}

@@ -16,7 +16,7 @@ func ReliesOnFixes(revision string) string {
 	return "No broker runs " + revision + ": this pass may rely on our fixes. The prototype is --protocol aligned.\n"
 }
 
-func isOurs(revision string) bool { return revision == DefaultRevision || revision == "hardened" }
+func isOurs(revision string) bool { return revision == firstRevision || revision == "hardened" }
 
 // ReliesOnFixes returns the lines that qualify a pass under d: for one of our own revisions, for the core rules of the KIP that it
 // replaces, and for the options that d sets and the prototype lacks. It is "" if there are none.

@@ -37,7 +37,7 @@ func (r *SweepReport) PagesContext(ctx context.Context, write func(name, content
 		return fmt.Errorf("cannot repeat the runs of%s: a stored report never starts a leader; use sweep --report", r.Protocol.LeaderFlag())
 	}
 	index := webpage.Index{Title: r.title(), Verdict: r.Verdict,
-		Summary: r.counts() + ". " + r.harms() + r.violatedProperties(r.Failures) + r.tallyText() + r.otherProperties(true) + r.aboutFirst()}
+		Summary: r.counts() + ". " + r.harms() + r.violatedProperties(r.Failures) + r.tallyText() + r.otherProperties(true)}
 	index.Summary += r.passNotice()
 	if len(r.Short) > 0 {
 		index.Summary += "Incomplete: " + strings.Join(firstOf(r.Short, shownReasons), "; ") + "."

@@ -93,7 +93,6 @@ func (r *SweepReport) body(verbose bool) string {
 	if !r.AllowKnown && len(r.Failures) > 0 && r.hasLeader() && protocol.KIPLeader().Implements(r.Protocol.Revision) {
 		b.WriteString("Our reading of the KIP's text has flaws of its own. Add --allow-known to report only the leader's failures.\n")
 	}
-	b.WriteString(r.aboutFirst())
 	b.WriteString(r.passNotice())
 	return b.String() + "\n" + r.summary() + "\n"
 }
@@ -116,15 +115,6 @@ func (r *SweepReport) passNotice() string {
 		}
 	}
 	return strings.Join(lines, "")
-}
-
-// aboutFirst qualifies failures under the default revision, whose name suggests the first text of the KIP.
-func (r *SweepReport) aboutFirst() string {
-	if !slices.ContainsFunc(r.Failures, func(f *SweepFailure) bool { return r.protocolOf(f.Examples[0]).Revision == runner.DefaultRevision }) {
-		return ""
-	}
-	return "The default revision, first, is ours and no broker runs it. It is not meant to pass every seed of --faults " + r.Faults + ".\n" +
-		"Only --protocol hardened is meant to pass within the fault model. The prototype is --protocol aligned.\n"
 }
 
 func (r *SweepReport) title() string {
