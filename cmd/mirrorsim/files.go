@@ -69,7 +69,7 @@ func creatable(flag, file string) error {
 	}
 	b, err := openOutput(file)
 	if err != nil {
-		return wrongValue(flag, file, reason(err).Error(), "a file in a directory that exists and may be written to")
+		return wrongValue(flag, file, reason(err).Error(), "a writable file in a directory that exists and may be written to")
 	}
 	b.Discard()
 	return nil

@@ -74,7 +74,7 @@ func (f *sweepOutput) write(ctx context.Context, out, diag io.Writer, r *sweep.S
 }
 
 func (f *sweepOutput) writePage(name, content string) error {
-	if err := os.MkdirAll(f.dir, 0o755); err != nil {
+	if err := os.MkdirAll(f.dir, 0o777); err != nil {
 		return err
 	}
 	return replaceEntry(filepath.Join(f.dir, name), content)

@@ -2,6 +2,9 @@ package atomicfile
 
 import (
 	"cmp"
+	"crypto/rand"
+	"errors"
+	"io/fs"
 	"os"
 	"path/filepath"
 )
@@ -12,25 +15,57 @@ type File struct {
 	destination string
 }
 
+var errReadOnly = errors.New("the file is read-only")
+
 // Create starts the new content of the file at path. The caller must call Discard, even after Commit.
+// An existing file must be writable, and keeps its mode. A new one gets 0666 less the umask.
 func Create(path string) (*File, error) {
-	temp, err := os.CreateTemp(filepath.Dir(path), ".mirrorsim-*")
+	old, err := os.Lstat(path)
+	if err != nil || !old.Mode().IsRegular() {
+		return create(path, 0o666)
+	}
+	if err := checkWritable(path, old.Mode()); err != nil {
+		return nil, err
+	}
+	f, err := create(path, old.Mode().Perm())
+	if err != nil {
+		return nil, err
+	}
+	if err := f.temp.Chmod(old.Mode()); err != nil { // restores what the umask took
+		f.Discard()
+		return nil, err
+	}
+	return f, nil
+}
+
+// create opens the temporary file. [os.CreateTemp] would give it 0600, whatever the umask allows.
+func create(path string, perm fs.FileMode) (*File, error) {
+	name := filepath.Join(filepath.Dir(path), ".mirrorsim-"+rand.Text())
+	temp, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, perm)
 	if err != nil {
 		return nil, err
 	}
 	return &File{temp, path}, nil
 }
 
+// checkWritable applies the file's own permissions, which a rename ignores. The mode binds root too, who can open any file.
+func checkWritable(path string, mode fs.FileMode) error {
+	if mode&0o200 == 0 {
+		return &fs.PathError{Op: "replace", Path: path, Err: errReadOnly}
+	}
+	f, err := os.OpenFile(path, os.O_WRONLY, 0)
+	if err != nil {
+		return err
+	}
+	return f.Close()
+}
+
 // Write implements io.Writer.
 func (f *File) Write(p []byte) (int, error) { return f.temp.Write(p) }
 
-// Commit moves the content to its destination. An existing file's permissions are kept, and a new one gets 0644.
+// Commit moves the content to its destination.
 func (f *File) Commit() error {
-	mode := os.FileMode(0o644)
-	if info, err := os.Stat(f.destination); err == nil {
-		mode = info.Mode()
-	}
-	if err := cmp.Or(f.temp.Chmod(mode), f.temp.Sync(), f.temp.Close()); err != nil {
+	if err := cmp.Or(f.temp.Sync(), f.temp.Close()); err != nil {
 		return err
 	}
 	return os.Rename(f.temp.Name(), f.destination)

@@ -83,7 +83,7 @@ func (o *Options) directory() (string, error) {
 	if o.Keep == "" {
 		return os.MkdirTemp("", "mirrorsim-brokers-")
 	}
-	return o.Keep, os.MkdirAll(o.Keep, 0o755)
+	return o.Keep, os.MkdirAll(o.Keep, 0o777)
 }
 
 func (x *execution) run(ctx context.Context, complete driver, runs []*drive.Run) error {
@@ -159,5 +159,5 @@ func (x *execution) save(r *drive.Run) error {
 	if err != nil {
 		return err
 	}
-	return errors.Join(os.WriteFile(path+".yaml", text, 0o644), os.WriteFile(path+".scn", r.Scenario.AppendText(nil), 0o644))
+	return errors.Join(os.WriteFile(path+".yaml", text, 0o666), os.WriteFile(path+".scn", r.Scenario.AppendText(nil), 0o666))
 }
