@@ -196,7 +196,8 @@ func TestCheckStandardInput(t *testing.T) {
 func TestHistoryIsWholeOrNot(t *testing.T) {
 	dir := t.TempDir()
 	file := filepath.Join(dir, "h.jsonl")
-	if err := os.WriteFile(file, []byte("as it was"), 0o600); err != nil {
+	earlier := storedText(t, "testdata/outputs/history.jsonl.gz")
+	if err := os.WriteFile(file, []byte(earlier), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	bad := filepath.Join(dir, "bad.scn")
@@ -215,7 +216,7 @@ func TestHistoryIsWholeOrNot(t *testing.T) {
 	if code, _, diag := command("run", "F1", "--quiet", "--history", dir); code != exitBadInput || !strings.Contains(diag, "--history ") {
 		t.Errorf("exit status %d: %s", code, diag)
 	}
-	if text, err := os.ReadFile(file); err != nil || string(text) != "as it was" {
+	if text, err := os.ReadFile(file); err != nil || string(text) != earlier {
 		t.Errorf("%v: %s", err, text)
 	}
 	for _, at := range []string{dir, filepath.Dir(dir)} {

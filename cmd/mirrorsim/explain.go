@@ -1,7 +1,6 @@
 package main
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -58,7 +57,7 @@ type explainReport struct {
 
 func (f *explainFlags) run(ctx context.Context, out, diag io.Writer) error {
 	defer collectRarely()()
-	if err := cmp.Or(f.check(append([]string{runner.Expectation}, format.Properties()...)), creatable("out", f.out)); err != nil {
+	if err := f.check(append([]string{runner.Expectation}, format.Properties()...)); err != nil {
 		return err
 	}
 	run, err := f.what.load()
@@ -75,6 +74,9 @@ func (f *explainFlags) run(ctx context.Context, out, diag io.Writer) error {
 		return status(exitUnknown)
 	case err != nil:
 		return run.unusable(diag, err, "a run that fails")
+	}
+	if f.out != "" {
+		x.Failures[0].Scenario = withChecksum(x.Failures[0].Scenario)
 	}
 	printReport(out, *f.json, explainReport{"mirrorsim.explain/1", runner.SimulationVersion(), run.command, x}, x.Text(f.verbose))
 	if f.out != "" {

@@ -118,8 +118,7 @@ func explorable(name string) (*format.Scenario, error) {
 
 // parse reads the flags that can be judged without the scenario.
 func (f *exploreFlags) parse() error {
-	if err := cmp.Or(fromLeast("max-states", f.o.MaxStates, 0), fromLeast("jobs", f.o.Jobs, 0), fromLeast("from", f.o.From, 1),
-		creatable("out", f.out)); err != nil {
+	if err := cmp.Or(fromLeast("max-states", f.o.MaxStates, 0), fromLeast("jobs", f.o.Jobs, 0), fromLeast("from", f.o.From, 1)); err != nil {
 		return err
 	}
 	if f.quantum != "" {
@@ -160,6 +159,7 @@ func (f *exploreFlags) tell(out, diag io.Writer, r *explore.ExploreReport) error
 	// not judge; without one the shortest of all.
 	kept := max(0, slices.IndexFunc(r.Violations, func(v explore.ExploreViolation) bool { return v.Property != runner.Expectation }))
 	if f.out != "" && len(r.Violations) > 0 {
+		r.Violations[kept].Scenario = withChecksum(r.Violations[kept].Scenario)
 		if err := replace(f.out, r.Violations[kept].Scenario); err != nil {
 			return err
 		}

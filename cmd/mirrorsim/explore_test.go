@@ -76,6 +76,7 @@ func TestExploreWritesAProperty(t *testing.T) {
 func TestExploreLeavesWhatItDidNotWrite(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "found.scn")
 	const unwritten, older = "nothing was written to ", "the existing file is unchanged"
+	earlier := contentOf(t, "testdata/outputs/explored.scn")
 	for _, asJSON := range []bool{false, true} {
 		args := []string{"explore", explored, "-o", file, "--departures", "0"}
 		if asJSON {
@@ -85,13 +86,13 @@ func TestExploreLeavesWhatItDidNotWrite(t *testing.T) {
 		if code, _, diag := command(args...); code != 0 || !strings.Contains(diag, unwritten+file) || strings.Contains(diag, older) {
 			t.Errorf("exit status %d, %s", code, diag)
 		}
-		if err := os.WriteFile(file, []byte("older"), 0o644); err != nil {
+		if err := os.WriteFile(file, []byte(earlier), 0o644); err != nil {
 			t.Fatal(err)
 		}
 		if code, _, diag := command(args...); code != 0 || !strings.Contains(diag, unwritten+file) || !strings.Contains(diag, older) {
 			t.Errorf("exit status %d, %s", code, diag)
 		}
-		if text, err := os.ReadFile(file); string(text) != "older" {
+		if text, err := os.ReadFile(file); string(text) != earlier {
 			t.Errorf("%v, %s", err, text)
 		}
 	}

@@ -67,11 +67,9 @@ func creatable(flag, file string) error {
 	} else if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return wrongValue(flag, file, reason(err).Error(), "a valid path")
 	}
-	b, err := openOutput(file)
-	if err != nil {
+	if err := tryOutput(file); err != nil {
 		return wrongValue(flag, file, reason(err).Error(), "a writable file in a directory that exists and may be written to")
 	}
-	b.Discard()
 	return nil
 }
 

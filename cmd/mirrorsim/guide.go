@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"path/filepath"
+	"regexp"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -68,8 +69,17 @@ func (f *guideFlags) parse() (o sweep.SweepOptions, err error) {
 		return o, wrongValue("protocol", f.design.revision, "guide searches one revision at a time", "one revision", "several with --compare N")
 	case f.compare > 0 && f.dir != "":
 		return o, together("out", "a comparison writes no files", "--out DIR", "--compare N")
+	case f.dir == "":
+		return o, nil
 	}
-	return o, directory("out", f.dir)
+	return o, cmp.Or(directory("out", f.dir), checkDirectory("out", f.dir, guideEntryKind))
+}
+
+var guideEntry = regexp.MustCompile(`^(.+)-[0-9a-f]{4}\.scn$`)
+
+// guideEntryKind is the [entryKinds] of --out.
+func guideEntryKind(name string) (outputKind, bool) {
+	return scenarioKind, namesFailure(guideEntry, name)
 }
 
 func (f *guideFlags) run(ctx context.Context, out, diag io.Writer) error {
@@ -91,7 +101,8 @@ func (f *guideFlags) run(ctx context.Context, out, diag io.Writer) error {
 	for _, x := range r.Failures {
 		if f.dir != "" {
 			x.File = filepath.Join(f.dir, x.Property+"-"+x.Group+".scn")
-			if err := replaceEntry(x.File, x.Scenario); err != nil {
+			x.Scenario = withChecksum(x.Scenario)
+			if err := scenarioKind.replaceEntry(x.File, x.Scenario); err != nil {
 				return err
 			}
 		}

@@ -13,9 +13,6 @@ func (f *runFlags) takeDown(x *source) (put func() error, drop func(), err error
 	if f.historyTo == "" {
 		return func() error { return nil }, func() {}, nil
 	}
-	if err := creatable("history", f.historyTo); err != nil {
-		return nil, nil, err
-	}
 	to, err := openOutput(f.historyTo)
 	if err != nil {
 		return nil, nil, fmt.Errorf("--history: %w", err)

@@ -20,9 +20,12 @@ func replace(file, text string) error {
 	return cannotWrite(file, err)
 }
 
-// replaceEntry is replace for a name that mirrorsim chose in an output directory. A link of that name is replaced and not
-// followed, since it could lead to any file.
-func replaceEntry(file, text string) error {
+// replaceEntry is replace for a name that mirrorsim chose in an output directory. It checks the entry first, because the
+// directory may have changed during the run.
+func (k outputKind) replaceEntry(file, text string) error {
+	if err := k.checkEntry(file); err != nil {
+		return err
+	}
 	return cannotWrite(file, atomicfile.Write(file, []byte(text)))
 }
 
@@ -45,6 +48,15 @@ type stream struct{ *os.File }
 
 func (s stream) Commit() error { return s.Close() }
 func (s stream) Discard()      { _ = s.Close() }
+
+// tryOutput returns the error that openOutput would, and changes nothing.
+func tryOutput(file string) error {
+	out, err := openOutput(file)
+	if err == nil {
+		out.Discard()
+	}
+	return err
+}
 
 // openOutput starts the output to a file that the user named.
 func openOutput(file string) (pendingOutput, error) {

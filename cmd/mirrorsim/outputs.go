@@ -18,7 +18,8 @@ var (
 	outputFlags = []string{"resume", "record", "history", "report", "out", "pictures", "keep"}
 )
 
-// distinctOutputs refuses a command line on which an output is the same file as an input or another output.
+// distinctOutputs refuses a command line on which an output is the same file as an input or another output, or a file that it must
+// not replace.
 func distinctOutputs(c *cobra.Command, args []string) error {
 	type use struct{ path, role string }
 	var used []use
@@ -38,6 +39,18 @@ func distinctOutputs(c *cobra.Command, args []string) error {
 			}
 		}
 		used = append(used, use{path, "the --" + name + " file " + path})
+	}
+	return checkFileOutputs(c)
+}
+
+// checkFileOutputs checks each file that the command is to replace.
+func checkFileOutputs(c *cobra.Command) error {
+	for _, name := range outputFlags {
+		if kind, ok := fileOutputs[commandFlag{c.Name(), name}]; ok && c.Flags().Changed(name) {
+			if err := kind.checkFile(name, c.Flags().Lookup(name).Value.String()); err != nil {
+				return err
+			}
+		}
 	}
 	return nil
 }

@@ -127,6 +127,10 @@ func TestEveryPathFlagIsChecked(t *testing.T) {
 			if slices.Contains([]string{"FILE", "DIR", "PATH"}, kind) && !slices.Contains(slices.Concat(inputFlags, outputFlags), f.Name) {
 				t.Errorf("%s --%s is in neither inputFlags nor outputFlags", commands[0].Name(), f.Name)
 			}
+			_, hasKind := fileOutputs[commandFlag{commands[0].Name(), f.Name}]
+			if kind == "FILE" && slices.Contains(outputFlags, f.Name) && f.Name != "resume" && !hasKind {
+				t.Errorf("%s --%s is not in fileOutputs", commands[0].Name(), f.Name)
+			}
 		})
 	}
 }
@@ -134,10 +138,10 @@ func TestEveryPathFlagIsChecked(t *testing.T) {
 func TestOnlyLinksThatTheUserNamedAreFollowed(t *testing.T) {
 	inInputs(t)
 	noError(t, os.Symlink("target", "link"))
-	noError(t, replace("link", "first"))
-	noError(t, replaceEntry("link", "second"))
-	if target, link := contentOf(t, "target"), contentOf(t, "link"); target != "first" || link != "second" {
-		t.Errorf("target has %q, link has %q", target, link)
+	noError(t, replace("link", "mirrorsim.recording/1 "))
+	err := recordingKind.replaceEntry("link", "second")
+	if target, link := contentOf(t, "target"), contentOf(t, "link"); err == nil || target != "mirrorsim.recording/1 " || link != target {
+		t.Errorf("target has %q, link has %q, and the error is %v", target, link, err)
 	}
 	noError(t, os.Symlink("loop", "loop"))
 	wantExit(t, 2, "run F1 --record loop", "symbolic links")

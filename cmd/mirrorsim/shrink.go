@@ -131,6 +131,8 @@ or takes longer, it keeps the last scenario that passed one, or else the origina
 SCENARIO is a built-in name, a scenario file or a recording. Without it, --seed and --faults generate the scenario.
 A finding's name alone selects a revision that has its flaw.
 
+-o replaces only a scenario that mirrorsim wrote. The file ends in a checksum, so it is not replaced once you edit it.
+
 Exit status: 0 minimized, 1 the run is not deterministic, 2 bad input or no failure, 3 internal error,
 4 stopped early (the result still fails).`,
 		Example: "  mirrorsim shrink --seed 3 --faults light --protocol aligned -o small.scn\n" +
@@ -149,7 +151,7 @@ Exit status: 0 minimized, 1 the run is not deterministic, 2 bad input or no fail
 
 // parse checks the flags that can be judged without a run.
 func (f *shrinkFlags) parse() error {
-	if err := cmp.Or(f.check(append([]string{runner.Expectation}, format.Properties()...)), creatable("out", f.out)); err != nil {
+	if err := f.check(append([]string{runner.Expectation}, format.Properties()...)); err != nil {
 		return err
 	}
 	if f.doom && f.out == "" && !*f.json {
@@ -243,7 +245,7 @@ func (f *shrinkFlags) lost(ctx context.Context, diag io.Writer, x *shrink.Shrunk
 
 // tell writes the shrunk scenario to its file, or prints it, and says what it came to.
 func (f *shrinkFlags) tell(out, diag io.Writer, x *shrink.Shrunk, doom *shrink.DoomReport) error {
-	text := string(x.Scenario.AppendText(nil))
+	text := withChecksum(string(x.Scenario.AppendText(nil)))
 	if f.out != "" {
 		if err := replace(f.out, text); err != nil {
 			return err

@@ -8,6 +8,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"regexp"
 
 	"github.com/spf13/cobra"
 
@@ -43,13 +44,34 @@ func (f *sweepOutput) check(others ...string) error {
 			return wrongValue("report", f.dir, "the report could overwrite "+file, "another directory")
 		}
 	}
-	if _, err := os.Stat(dir); err != nil {
-		dir = filepath.Dir(dir)
+	firstNew := dir
+	if info, err := os.Stat(dir); err == nil {
+		firstNew = filepath.Join(dir, indexPage)
+		if info.IsDir() {
+			if err := checkDirectory("report", dir, reportEntryKind); err != nil {
+				return err
+			}
+		}
 	}
-	if creatable("report", filepath.Join(dir, "index.html")) != nil {
+	if creatable("report", firstNew) != nil {
 		return wrongValue("report", f.dir, "cannot write there", "a directory that exists, or a new one in it")
 	}
 	return nil
+}
+
+const indexPage = "index.html"
+
+var failureEntry = regexp.MustCompile(`^(.+)-seed-[0-9]+\.(html|scn)$`)
+
+// reportEntryKind is the [entryKinds] of --report.
+func reportEntryKind(name string) (outputKind, bool) {
+	switch {
+	case name == indexPage:
+		return indexKind, true
+	case filepath.Ext(name) == ".scn":
+		return scenarioKind, namesFailure(failureEntry, name)
+	}
+	return runPageKind, namesFailure(failureEntry, name)
 }
 
 // write prints the report, writes its pages, and returns its exit status. Printing comes first, so that a full disk does not lose
@@ -60,7 +82,7 @@ func (f *sweepOutput) write(ctx context.Context, out, diag io.Writer, r *sweep.S
 	if f.dir == "" {
 		return exitWith(r.ExitStatus())
 	}
-	index := filepath.Join(f.dir, "index.html")
+	index := filepath.Join(f.dir, indexPage)
 	switch err := r.PagesContext(ctx, f.writePage); {
 	case errors.Is(err, context.Canceled):
 		fmt.Fprintf(diag, "mirrorsim: interrupted; %s lists every failure, but lacks the pages that need further runs\n", index)
@@ -77,5 +99,9 @@ func (f *sweepOutput) writePage(name, content string) error {
 	if err := os.MkdirAll(f.dir, 0o777); err != nil {
 		return err
 	}
-	return replaceEntry(filepath.Join(f.dir, name), content)
+	if filepath.Ext(name) == ".scn" {
+		content = withChecksum(content)
+	}
+	kind, _ := reportEntryKind(name) // a stored shard may name a property that this build lacks
+	return kind.replaceEntry(filepath.Join(f.dir, name), content)
 }
