@@ -63,7 +63,8 @@ Exit status: 0 every design passed, 1 some design violated a property, 2 bad inp
 		RunE: func(c *cobra.Command, _ []string) error { return interruptible(c, f.run) },
 	}
 	f.design.add(c, comparedBase+",\nours with every fix, so that a violation points to the option being compared")
-	c.Flags().StringVar(&f.protocols, "protocols", "", "comma-separated `REVISIONS` to compare (default "+comparedRevisions+")")
+	c.Flags().StringVar(&f.protocols, "protocols", "", "`REVISIONS` to compare (default "+comparedRevisions+")")
+	accumulate(c, "protocols")
 	c.Flags().StringVar(&f.decision, "decision", "", "compare the options of this decision, by `NAME` or id, in --protocol")
 	c.Flags().BoolVar(&f.stopOrders, "stop-orders", false, "compare the orders of the stop sequence in --protocol")
 	c.Flags().StringVar(&f.start, "seed-start", "0", "the first `SEED`")

@@ -49,6 +49,7 @@ With --compare: 0 compared, 4 interrupted.`,
 		},
 	}
 	f.design.add(c, ofSeeds)
+	accumulate(c, "protocol")
 	c.Flags().StringVar(&f.start, "seed-start", "0", "the first `SEED`")
 	c.Flags().IntVar(&f.count, "count", 500, "number of runs (with --compare, of each unguided search)")
 	c.Flags().StringVar(&f.dir, "out", "", "write one PROPERTY-GROUP.scn per failure group to the existing `DIR`")

@@ -57,9 +57,9 @@ func planImportCommand(asJSON *bool) *cobra.Command {
 	c.Flags().StringArrayVar(&o.Mirror, "mirror", nil, "`PATH` of a directory or file from the destination cluster; may be repeated")
 	c.Flags().StringVar(&o.State, "state", "",
 		"`STATE` of partitions without a saved one: MIRRORING, PAUSED, FAILED, or STOPPED to plan a failback")
-	c.Flags().StringVar(&o.SourceBootstrap, "source-bootstrap", "", "`HOST:PORT` of brokers of the source cluster, with commas between them")
-	c.Flags().StringVar(&o.MirrorBootstrap, "mirror-bootstrap", "",
-		"`HOST:PORT` of brokers of the destination cluster, with commas between them")
+	c.Flags().StringVar(&o.SourceBootstrap, "source-bootstrap", "", "`HOST:PORT` of a broker of the source cluster")
+	c.Flags().StringVar(&o.MirrorBootstrap, "mirror-bootstrap", "", "`HOST:PORT` of a broker of the destination cluster")
+	accumulate(c, "source-bootstrap", "mirror-bootstrap")
 	c.Flags().StringVar(&o.SourceConfig, "source-config", "", "client properties `FILE` with the source's TLS and SASL settings")
 	c.Flags().StringVar(&o.MirrorConfig, "mirror-config", "", "client properties `FILE` with the destination's TLS and SASL settings")
 	c.Flags().StringVar(&sample, "sample", "15s", "`TIME` between two readings of a running cluster; 0s reads once and gives no rates")

@@ -81,6 +81,7 @@ Exit status: 0 passed, 1 a property was violated, 2 bad input, 3 internal error,
 		},
 	}
 	f.design.add(c, ofSeeds)
+	accumulate(c, "protocol")
 	f.design.addLeader(c)
 	c.Flags().StringVar(&f.start, "seed-start", "0", "the first `SEED`, or random")
 	c.Flags().IntVar(&f.count, "count", 500, "number of seeds, over all shards; with --duration there is no limit unless given")
