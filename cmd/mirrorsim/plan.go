@@ -48,6 +48,7 @@ func planCommand(asJSON *bool) *cobra.Command {
 			"  Q5  Does every step and partition finish?\n\n" +
 			"The report opens with GO, NO-GO or UNKNOWN for the steps as written. What the file does not say is treated as a range.\n" +
 			"A GO lists its assumptions. If the file's own readings contradict one, the verdict is UNKNOWN.\n" +
+			"So it is if the clusters differ in a config that decides what is deleted, or if a failback may truncate a compacted topic.\n" +
 			"Risks that need an injected fault follow, and change the exit status only if --faults is given.\n" +
 			"Start from plan import or plan --example. docs/plans.md describes the file.\n\n" +
 			"Exit status: 0 GO; 1 NO-GO; 2 bad input; 3 internal error; 4 UNKNOWN.",

@@ -30,6 +30,7 @@ func (s *simulation) report(d *runner.Design, o Options) *PlanReport {
 		s.answer(&answers, idle, r)
 	}
 	s.assume(r, &answers, s.retentionAssumption(idle))
+	answers[s.askedOrFirst(Lost)].openUnequalDeletion()
 	for _, q := range s.Ask {
 		r.Answers = append(r.Answers, answers[q].conclude(q))
 	}
@@ -58,6 +59,7 @@ func (s *simulation) answer(answers *[questions]answerer, idle idleGroups, r *Pl
 		f.Predict(&in, &prediction)
 		answers[Lost].lost(p, &prediction)
 		answers[Discarded].discarded(p, &prediction)
+		answers[s.askedOrFirst(Discarded)].openCompactedFailback(p, &prediction)
 		expired.add(s.study, p, &prediction)
 		groups.partition(p, &prediction)
 		idle.add(p, &prediction)

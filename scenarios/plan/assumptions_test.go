@@ -219,8 +219,7 @@ func TestGoStatesTheAssumptionsThatApply(t *testing.T) {
 
 func TestGoWithoutAProtocolHoldsUnderAligned(t *testing.T) {
 	alive := []string{"{down: all}", "{}"}
-	compactedFailback := append(alive, "    partitions:", "    configs: {east: {cleanup.policy: compact}}\n    partitions:",
-		"to: west}", "to: west}\n  back: {name: dr, from: west, to: east}", "STOPPED}", "STOPPED}\n  - start: {mirror: back}")
+	stopsTwice := append(alive, "steps:\n", "ask: Q4\nsteps:\n  - stop: {mirror: dr}\n")
 	for name, c := range map[string]struct {
 		changes    []string
 		flag       string
@@ -229,7 +228,7 @@ func TestGoWithoutAProtocolHoldsUnderAligned(t *testing.T) {
 		"dead source":      {nil, "", "no-go aligned map[aligned:no-go hardened:go]", "The plan names no protocol"},
 		"its replay":       {nil, "", "no-go aligned map[aligned:no-go hardened:go]", ".yaml --protocol aligned --show"},
 		"live source":      {alive, "", "go hardened map[aligned:go hardened:go]", "It holds under both hardened and aligned."},
-		"aligned warns":    {compactedFailback, "", "go hardened map[aligned:go hardened:go]", "WARNING with aligned, orders: under"},
+		"aligned warns":    {stopsTwice, "", "go hardened map[aligned:go hardened:go]", "WARNING with aligned, orders-0: step"},
 		"named by a flag":  {nil, "hardened", "go hardened map[]", "no broker runs"},
 		"named in a file":  {[]string{"clusters:", "protocol: hardened\nclusters:"}, "", "go hardened map[]", "no broker runs"},
 		"no GO to confirm": {[]string{"1000000}\n        state", "999000}\n        state"}, "", "no-go hardened map[]", "no broker runs"},

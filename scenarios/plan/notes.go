@@ -5,25 +5,11 @@ import (
 	"slices"
 
 	"mirrorsim/model/record"
-	"mirrorsim/scenarios/plan/internal/kafkastate"
 )
 
 // warnings lists what needs attention whichever questions are asked.
 func (s *simulation) warnings() []string {
 	var r remarks
-	for i := range s.Topics {
-		for _, d := range kafkastate.DeletionDifferences(s.Topics[i].given) {
-			r.add(s.Topics[i].Name, fmt.Sprintf("%s differs: %s on %s, %s on %s. One cluster may delete records that the other keeps; %s",
-				d.Name, d.Values[0], s.Clusters[0].Name, d.Values[1], s.Clusters[1].Name, kafkastate.DeletionRemedy))
-		}
-	}
-	for _, p := range s.parts {
-		failback := s.requests(p, actStart, 0) || s.requests(p, actStart, 1)
-		if failback && p.load.topic.compacted && !s.config.RecopiesHiddenRecords() {
-			r.add(p.load.topic.Name, "under this revision, failback of a compacted topic can lose keys: it truncates late writes and "+
-				"does not refetch the values that they replaced. Q2 does not count these. Check the logs with mirrorsim audit (docs/audit.md)")
-		}
-	}
 	for _, p := range s.parts {
 		for _, b := range p.class.results.problems.bins {
 			r.add(p.title(), fmt.Sprintf("step %d (%s)%s: %s", b.value.step+1, s.Steps[b.value.step].Act,

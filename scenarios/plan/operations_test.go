@@ -246,13 +246,13 @@ func TestUnusableFactsAreRefused(t *testing.T) {
 			"abandoned-group",
 			config,
 			"east: {min.insync.replica: 2",
-			"east: {retention.ms: 259200000",
+			"east: {retention.ms: 604800000",
 		},
 		"\"compcat\": not a cleanup policy": {
 			"abandoned-group",
-			config,
-			"east: {cleanup.policy: compcat",
-			"east: {cleanup.policy: compact,delete",
+			"min.insync.replicas: 2",
+			"cleanup.policy: compcat",
+			"cleanup.policy: compact,delete",
 		},
 		"another value under its other name": {
 			"abandoned-group",

@@ -60,9 +60,9 @@ func TestSummary(t *testing.T) {
 	}{
 		{"use --protocol aligned", true, nil},
 		{"no broker runs", false, [][]string{aligned}},
-		{"can lose keys", true, [][]string{failback, compacted, aligned}},
-		{"can lose keys", false, [][]string{failback, compacted}},
-		{"can lose keys", false, [][]string{compacted, aligned}},
+		{"there may be more", true, [][]string{failback, compacted, aligned}},
+		{"there may be more", false, [][]string{failback, compacted}},
+		{"there may be more", false, [][]string{compacted, aligned}},
 		{"30 records discarded, plus 900 mirrored earlier", true, [][]string{failback, expired}},
 		{"900 records discarded, all mirrored earlier", true, [][]string{failback, expired, {"1030", "1000"}}},
 		{"30 records lost: t-0. None was acknowledged", true, [][]string{dead, watermark("1000")}},

@@ -3,6 +3,7 @@ package kafkastate
 import (
 	"cmp"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -42,9 +43,7 @@ func DeletionDifferences(configs [2]map[string]string) (list []Difference) {
 			if !given {
 				value = config.standard
 			}
-			words := strings.FieldsFunc(value, func(r rune) bool { return strings.ContainsRune(", []", r) })
-			slices.Sort(words)
-			effective[c] = cmp.Or(strings.Join(slices.Compact(words), ","), "empty")
+			effective[c] = canonical(value)
 			if d.Values[c] = effective[c]; !given {
 				d.Values[c] += " (the default)"
 			}
@@ -54,4 +53,19 @@ func DeletionDifferences(configs [2]map[string]string) (list []Difference) {
 		}
 	}
 	return list
+}
+
+// Number parses the value of a config that is a time or a size. As in YAML, it may have underscores.
+func Number(value string) (int64, error) {
+	return strconv.ParseInt(strings.ReplaceAll(strings.TrimSpace(value), "_", ""), 10, 64)
+}
+
+// canonical returns one spelling for all the ways to write a number or a list.
+func canonical(value string) string {
+	if n, err := Number(value); err == nil {
+		return strconv.FormatInt(n, 10)
+	}
+	words := strings.FieldsFunc(value, func(r rune) bool { return strings.ContainsRune(", []", r) })
+	slices.Sort(words)
+	return cmp.Or(strings.Join(slices.Compact(words), ","), "empty")
 }

@@ -24,7 +24,7 @@ func unknowns(t *testing.T, o plan.ImportOptions) string {
 func TestConfigsThatDelete(t *testing.T) {
 	o := saved(t, "retention-differs", "")
 	contains(t, unknowns(t, o), "orders: retention.ms differs (-1 on the source, 86400000 on the mirror)")
-	contains(t, strings.Join(settled(t, imported(t, o)).Warnings, "\n"), "orders: retention.ms differs: -1 on source, 86400000 on mirror")
+	contains(t, string(settled(t, imported(t, o)).AppendText(nil)), "orders: retention.ms differs: -1 on source, 86400000 on mirror")
 	for _, c := range []struct{ east, west, differs string }{
 		{"retention.bytes=-1", "retention.bytes=1024", "retention.bytes"},
 		{"retention.ms=9", "segment.ms=5", "retention.ms"},
@@ -39,13 +39,13 @@ func TestConfigsThatDelete(t *testing.T) {
 		text := imported(t, saved(t, "retention-differs", "",
 			edit{"east/topics.txt", "retention.ms=-1", c.east}, edit{"west/topics.txt", "retention.ms=86400000", c.west}))
 		r := settled(t, text)
-		want := "orders: " + c.differs + " differs"
+		want, exit := "orders: "+c.differs+" differs", 4
 		if c.differs == "" {
-			want = "! differs"
+			want, exit = "! differs", 0
 		}
 		contains(t, unknownList.FindString(text), want)
-		contains(t, strings.Join(r.Warnings, "\n"), want)
-		if r.Exit != 0 {
+		contains(t, string(r.AppendText(nil)), want)
+		if r.Exit != exit {
 			t.Errorf("%v:\n%s", c, r.AppendText(nil))
 		}
 	}
@@ -179,6 +179,7 @@ func literalText(file *ast.File, x ast.Expr) (text string) {
 
 func TestPartitionWithoutACommit(t *testing.T) {
 	text := imported(t, saved(t, "retention-differs", "",
+		edit{"west/topics.txt", "retention.ms=86400000", "retention.ms=-1"},
 		edit{"*/topics.txt", "PartitionCount: 1", "PartitionCount: 2"},
 		edit{"east/topics.txt", "", "Topic: orders Partition: 1 Leader: 1 Replicas: 1,2,3 Isr: 1,2,3\n"},
 		edit{"west/topics.txt", "", "Topic: orders Partition: 1 Leader: 11 Replicas: 11,12,13 Isr: 11,12,13\n"},
