@@ -38,11 +38,12 @@ offset was compared, or is absent because of lag, retention, compaction or a pro
 the mirror's __mirror_state shows that it is not mirrored; otherwise leave it out with --exclude.
 
 If the last mirrored epoch (LME) is known from --lme, __mirror_state or a reset marker, it also shows what a
-failback would discard. See docs/audit.md.
+failback would discard. With --lme, the answer is NO if the mirror lacks any of those records. See docs/audit.md.
 
-Exit status: 0 YES, 1 NO (a partition is FAILED, diverged or defective, such as with a corrupt batch or a lost segment),
-2 bad input, 3 internal error, 4 UNKNOWN (an offset is not accounted for, a mirror partition is emptied or absent, nothing
-was compared, both sides are one cluster, something could not be read, or interrupted).`,
+Exit status: 0 YES, 1 NO (a partition is FAILED, diverged or defective, such as with a corrupt batch or a lost segment,
+or the failback of --lme would lose records), 2 bad input, 3 internal error, 4 UNKNOWN (an offset is not accounted for, a
+mirror partition is emptied or absent, nothing was compared, both sides are one cluster, something could not be read, or
+interrupted).`,
 		Example: "  mirrorsim audit --source scenarios/testdata/kafka/a --mirror scenarios/testdata/kafka/b\n" +
 			"  mirrorsim audit --source scenarios/testdata/kafka/a --mirror scenarios/testdata/kafka/b --lme new-epoch-0=2 --json",
 		Args: arguments(0, 0),

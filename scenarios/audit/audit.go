@@ -16,7 +16,8 @@ import (
 // Options are the optional inputs of Run and RunClusters.
 type Options struct {
 	// LME gives last mirrored epochs by partition name, such as "orders-0". The key "" applies to all other partitions.
-	// An entry overrides the logs and predicts a failback that truncates the source.
+	// An entry overrides the logs and predicts a failback that truncates the source. The audit fails if that failback would remove
+	// a record that the mirror lacks.
 	LME map[string]LME
 	// Exclude has regular expressions. A topic whose whole name matches one is not read, and is listed in Report.Excluded.
 	// A topic that only __mirror_state has is matched by its id.

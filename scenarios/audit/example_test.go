@@ -31,5 +31,6 @@ func Example() {
 	//   mirror: log start 0, end 7, 5 records (../testdata/kafka-mirrored/failover/B-t-0)
 	//   transaction-outcome: the transaction of producer 1 from offset 3 is open on the source and aborted at 4 on the mirror
 	//   failback: with LME 0 (reset marker), the source truncates to offset 4 and discards 2 records
+	//   failback: the other side lacks 2 of them
 	//   failback: no divergent record would survive
 }

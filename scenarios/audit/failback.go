@@ -13,6 +13,9 @@ import (
 	"mirrorsim/scenarios/internal/kafkalog"
 )
 
+// lmeFromFlag is the Failback.LMEFrom of an LME in Options.LME.
+const lmeFromFlag = "flag"
+
 // predictFailback runs the truncation rules of the aligned revision on the two logs, if an LME is known. The truncated log then
 // follows the promoted side's log start offset, as every mirror does.
 func (c *comparison) predictFailback(given *LME) error {
@@ -46,8 +49,33 @@ func (c *comparison) predictFailback(given *LME) error {
 			f.DeletesBelow = start
 		}
 	}
+	f.Lost = f.Discarded + f.Deleted - c.sharedRecordsFrom(old, max(kept, c.logStartOf(promoted.Side)))
 	c.failback = f
 	return nil
+}
+
+// sharedRecordsFrom counts the records of s from an offset on that the other log has too.
+func (c *comparison) sharedRecordsFrom(s *scan, from int64) int64 {
+	if from >= c.common.to {
+		return 0
+	}
+	shared := s.recordsFrom(from) - s.recordsFrom(c.common.to)
+	gaps := span{max(c.gaps.from, c.common.from, from), min(c.gaps.to, c.common.to)}
+	if gaps.from >= gaps.to {
+		return shared
+	}
+	own, other := newCursor(s, gaps.from), newCursor(c.other(s), gaps.from)
+	defer own.reader.Close()
+	defer other.reader.Close()
+	for ; own.Offset < gaps.to; own.advance() {
+		for other.Offset < own.Offset {
+			other.advance()
+		}
+		if other.Offset != own.Offset {
+			shared--
+		}
+	}
+	return shared
 }
 
 // logStartOf returns the highest log start offset among a side's replicas, since any of them may lead.
@@ -80,7 +108,7 @@ func fetchUntilAgreed(log, leader *plog.Log, end int64) (_ int64, stalls bool) {
 // later batches: that failback has already happened.
 func (c *comparison) findLME(given *LME) (promoted *scan, _ *Failback) {
 	if given != nil {
-		return c.mirror, &Failback{LME: *given, LMEFrom: "flag"}
+		return c.mirror, &Failback{LME: *given, LMEFrom: lmeFromFlag}
 	}
 	candidates := []*scan{c.mirror, c.source}
 	for _, s := range candidates {

@@ -65,14 +65,14 @@ func TestPrototypeRuns(t *testing.T) {
 		failback             *Failback
 	}{
 		{"failover/B-t-0", "failover/A-t-0", "diverged 4 1/2, transaction-outcome @3",
-			&Failback{LMEFrom: "reset marker", Truncates: Mirror, AlignedTo: 6, TruncateTo: 4, Discarded: 2}},
+			&Failback{LMEFrom: "reset marker", Truncates: Mirror, AlignedTo: 6, TruncateTo: 4, Discarded: 2, Lost: 2}},
 		{"failover/B-t-0", "failback/A-t-0", "consistent",
 			&Failback{LME: LME{Epoch: 11}, LMEFrom: "reset marker", Truncates: Source, AlignedTo: 7, TruncateTo: 7}},
 		{"no-abort/B-x-0", "no-abort/B-x-0", "defective, open-across-reset source@0, open-across-reset mirror@0, warning", nil},
 		{"gap/B-c-0", "gap/A-c-0", "defective, missing-key mirror@3, missing-key mirror@4", nil},
 		{"absent-replica/a0-w-0", "absent-replica/b0-w-0", "consistent", nil},
 		{"absent-replica/a0-w-0", "absent-replica/b1-w-0", "diverged 1 1/2",
-			&Failback{LMEFrom: "reset marker", Truncates: Mirror, AlignedTo: 1, TruncateTo: 1, Discarded: 2}},
+			&Failback{LMEFrom: "reset marker", Truncates: Mirror, AlignedTo: 1, TruncateTo: 1, Discarded: 2, Lost: 2}},
 	} {
 		p := run(t, mirrored+c.source, mirrored+c.mirror).Partitions[0]
 		if d := cmp.Diff(c.failback, p.Failback); summary(p) != c.want || d != "" {
@@ -102,7 +102,7 @@ func logDir(t *testing.T, partitions map[string]string) string {
 func TestStoredLME(t *testing.T) {
 	a := logDir(t, map[string]string{"t-0": "failover/A-t-0"})
 	b := logDir(t, map[string]string{"t-0": "failover/B-t-0", "__mirror_state-7": "failover/B-__mirror_state-0"})
-	want := &Failback{LMEFrom: "__mirror_state", Truncates: Source, AlignedTo: 6, TruncateTo: 4, Discarded: 2}
+	want := &Failback{LMEFrom: "__mirror_state", Truncates: Source, AlignedTo: 6, TruncateTo: 4, Discarded: 2, Lost: 2}
 	for _, mirror := range []string{b, filepath.Join(b, "t-0")} {
 		if d := cmp.Diff(want, run(t, a, mirror).Partitions[0].Failback); d != "" {
 			t.Errorf("%s (-want +got):\n%s", mirror, d)

@@ -8,7 +8,7 @@ import (
 // Report is the result of an audit, schema mirrorsim.audit/1.
 type Report struct {
 	Schema       string      `json:"schema"`     // mirrorsim.audit/1
-	Consistent   bool        `json:"consistent"` // no partition is diverged or defective, and Inconclusive is empty
+	Consistent   bool        `json:"consistent"` // ExitStatus is 0
 	Compared     Compared    `json:"compared"`
 	Inconclusive []string    `json:"inconclusive,omitempty"` // why the audit cannot pass even if it found nothing
 	Partitions   []Partition `json:"partitions"`             // ordered by topic and index
@@ -26,10 +26,13 @@ type Compared struct {
 	OtherReplicas int   `json:"other_replicas"` // checked against the newest replica of their own side
 }
 
-// ExitStatus returns 1 if a partition is diverged or defective, 4 if the audit is inconclusive, and otherwise 0.
+// ExitStatus returns 1 if a partition is diverged or defective, or if a failback with an LME from Options.LME would lose records.
+// Otherwise it returns 4 if the audit is inconclusive, or else 0.
 func (r *Report) ExitStatus() int {
 	switch {
 	case slices.ContainsFunc(r.Partitions, func(p Partition) bool { return p.Status == Diverged || p.Status == Defective }):
+		return 1
+	case r.sum((*Partition).lostByAskedFailback) > 0:
 		return 1
 	case len(r.Inconclusive) > 0:
 		return 4
@@ -155,6 +158,8 @@ type Failback struct {
 	// offset. DeletesBelow is that offset, or 0 if no record is deleted.
 	Deleted      int64 `json:"deleted_records"`
 	DeletesBelow int64 `json:"deletes_below,omitempty"`
+	// Lost counts the records of Discarded and Deleted that the promoted side lacks, so that neither side has them afterwards.
+	Lost int64 `json:"lost_records"`
 }
 
 // LME is a last mirrored epoch, with the last mirrored offset if that is known.

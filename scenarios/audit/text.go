@@ -163,6 +163,11 @@ func (f *Failback) write(b *strings.Builder, diverged bool) {
 	} else {
 		fmt.Fprintf(b, "truncates to offset %d and discards %s\n", f.TruncateTo, plural(f.Discarded, "record"))
 	}
+	if f.Lost > 0 {
+		fmt.Fprintf(b, "  failback: the other side lacks %d of them\n", f.Lost)
+	} else if f.Discarded > 0 {
+		b.WriteString("  failback: the other side has all of them\n")
+	}
 	if f.Survives {
 		fmt.Fprintf(b, "  failback: THE LOGS WOULD STILL DIFFER; %s would survive\n", plural(f.Surviving, "divergent record"))
 	} else if diverged {

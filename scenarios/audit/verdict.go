@@ -51,19 +51,28 @@ func (r *Report) caveats() (caveats []string) {
 	add("promoted", func(p *Partition) bool { return p.Promoted })
 	add("far from committed on the mirror", func(p *Partition) bool { return p.Uncommitted > 0 })
 	for _, side := range []Side{Source, Mirror} {
-		if n := r.sum(func(p *Partition) int64 { return p.removedByFailback(side) }); n > 0 {
+		if n := r.sum(func(p *Partition) int64 { return p.lostByFailback(side) }); n > 0 {
 			caveats = append(caveats, fmt.Sprintf("a failback would remove %s from the %s", plural(n, "record"), side))
 		}
 	}
 	return caveats
 }
 
-// removedByFailback counts the records that the predicted failback takes from a side, at either end of its log.
-func (p *Partition) removedByFailback(side Side) int64 {
+// lostByFailback counts the records that the predicted failback takes from a side, and that the other side lacks.
+func (p *Partition) lostByFailback(side Side) int64 {
 	if p.Failback == nil || p.Failback.Truncates != side {
 		return 0
 	}
-	return p.Failback.Discarded + p.Failback.Deleted
+	return p.Failback.Lost
+}
+
+// lostByAskedFailback counts the records that a failback would lose, if the caller has asked about one by giving an LME. An LME that the
+// logs supply does not show that a failback is intended.
+func (p *Partition) lostByAskedFailback() int64 {
+	if p.Failback == nil || p.Failback.LMEFrom != lmeFromFlag {
+		return 0
+	}
+	return p.Failback.Lost
 }
 
 // hasEmptyCopy reports whether a replica of the mirror has none of the source's records.
@@ -106,6 +115,9 @@ func (r *Report) faults() string {
 	add("mirroring has FAILED for", func(p *Partition) bool { return p.ProblemCounts[MirrorFailed] > 0 })
 	add("the logs have diverged in", func(p *Partition) bool { return p.Status == Diverged })
 	add("there are defects ("+r.defectKinds()+") in", func(p *Partition) bool { return p.Status == Defective && p.damaged() })
+	lost := plural(r.sum((*Partition).lostByAskedFailback), "record")
+	add("a failback would remove "+lost+" from the source that the mirror lacks, in",
+		func(p *Partition) bool { return p.lostByAskedFailback() > 0 })
 	return strings.Join(parts, "; ")
 }
 
