@@ -25,7 +25,8 @@ func checkCommand(asJSON *bool) *cobra.Command {
 another system. HISTORY is a file, or - for standard input. docs/file-formats.md describes the format.
 
 A property that the history never tests is reported as not exercised. The result is inconclusive if the history
-exercises no property, or lacks the "end" line that the end-of-run checks need.
+has no events, has events of an unknown kind, exercises no property, or lacks the "end" line that the end-of-run checks
+need. Records that a failover or failback loses are printed, and do not change the exit status.
 
 ` + exitStatusHelp,
 		Example: "  mirrorsim run F4 --history f4.jsonl\n  mirrorsim check f4.jsonl\n  my-converter broker-logs | mirrorsim check - --json",
@@ -37,7 +38,7 @@ exercises no property, or lacks the "end" line that the end-of-run checks need.
 		},
 	}
 	c.Flags().BoolVarP(&verbose, "verbose", "v", false, "print every violation, property and lost record")
-	c.Flags().BoolVar(&strict, "strict", false, "exit 4 on a warning: skipped events or checks, no records, or an excused property")
+	c.Flags().BoolVar(&strict, "strict", false, "exit 4 on any warning, such as skipped checks, no records, or an excused property")
 	return c
 }
 

@@ -139,7 +139,7 @@ func TestCheckOfLess(t *testing.T) {
 			head, rest, _ := strings.Cut(s, "\n")
 			rest = strings.ReplaceAll(rest, `"kind":"point-reached"`, `"kind":"pass"`)
 			return head + "\n" + rest
-		}, 0, "holds", []string{"SKIPPED ", "of unknown kind pass"}},
+		}, 4, "unknown", []string{"SKIPPED ", "of unknown kind pass"}},
 		{"a header and an end", func(s string) string {
 			head, _, _ := strings.Cut(s, "\n")
 			return head + "\n" + `{"us":0,"kind":"end","events":0}` + "\n"
@@ -158,6 +158,13 @@ func TestCheckOfLess(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+func TestCheckPrintsALossAndPasses(t *testing.T) {
+	file, _ := takeHistory(t, "testdata/loses-records.scn")
+	for _, flags := range []string{"", "--strict "} {
+		wantOutput(t, "check "+flags+file, 0, "7 records of east/orders, missing from west")
 	}
 }
 

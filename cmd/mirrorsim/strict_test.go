@@ -138,7 +138,8 @@ func TestCheckStrict(t *testing.T) {
 	clean, misspelled := history("F1"), t.TempDir()+"/h.jsonl"
 	wantOutput(t, "check --strict --json "+clean, 0, `"warnings":[]`)
 	saveAs(t, misspelled, strings.Replace(contentOf(t, clean), `"kind":"controller-elected"`, `"kind":"controller-chosen"`, 1))
-	for file, warning := range map[string]string{misspelled: "did not see 1 event", history("E3"): "excused a property",
+	wantOutput(t, "check --json "+misspelled, 4, "did not see 1 event", `"verdict":"unknown"`)
+	for file, warning := range map[string]string{history("E3"): "excused a property",
 		history("config-sync-after-failover"): "no record is written",
 		storedV1 + "holds.jsonl":              "no recording-started"} {
 		wantOutput(t, "check "+file, 0, warning)

@@ -202,14 +202,15 @@ func (r *CheckedHistory) warnings() []string {
 	return list
 }
 
-// Verdict returns holds, violated or unknown. A history that is incomplete, exercises no property, or has warnings under Strict
-// cannot hold.
+// Verdict returns holds, violated or unknown. A history cannot hold if it is incomplete, has no events or some that were skipped, exercises
+// no property, or has warnings under Strict. Records that a failover loses are no violation.
 func (r *CheckedHistory) Verdict() string {
 	exercised := slices.ContainsFunc(r.Verdicts, func(v checkers.Verdict) bool { return v.Occasions > 0 })
+	seenWhole := r.Complete && r.Events > 0 && len(r.Unknown) == 0
 	switch {
 	case runner.AnyIs(r.Verdicts, checkers.Violated):
 		return checkers.Violated.String()
-	case runner.AnyIs(r.Verdicts, checkers.Unknown) || !r.Complete || !exercised || r.Strict && len(r.warnings()) > 0:
+	case runner.AnyIs(r.Verdicts, checkers.Unknown) || !seenWhole || !exercised || r.Strict && len(r.warnings()) > 0:
 		return checkers.Unknown.String()
 	}
 	return checkers.Holds.String()
