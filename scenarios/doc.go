@@ -12,6 +12,7 @@
 //	generate   makes the scenario of a seed
 //	inject     adds the faults of a seed to a written scenario
 //	runner     runs, records and replays a scenario
+//	verdict    decides whether a scenario passes, as the command does
 //	report     formats a result as text
 //	history    reads and writes history files
 //	shrink     minimizes a failure and finds its point of no return

@@ -188,3 +188,13 @@ func (w *World) forget() {
 	})
 	w.stale = 0
 }
+
+// Due returns when a timer of node n fires. ok is false unless the node is running and has armed it.
+func (w *World) Due(n id.Node, name node.Timer) (at id.Duration, ok bool) {
+	slot := w.timers.index[w.timers.place(n, name)]
+	if slot == 0 || !w.nodes[n].alive {
+		return 0, false
+	}
+	t := &w.timers.slots[slot-1]
+	return t.at, t.armed
+}

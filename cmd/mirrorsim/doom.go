@@ -61,38 +61,38 @@ func endWithoutDoom() error {
 }
 
 func (f *doomFlags) run(ctx context.Context, out, diag io.Writer) error {
-	x, err := f.what.load()
-	if err != nil {
-		return err
-	}
 	if err := f.check(shrink.Judged()); err != nil {
 		return err
 	}
-	o := shrink.DoomOptions{Design: x.design, Choices: x.options.Choices, Net: x.options.Net, Runs: f.runs, Group: f.group,
+	x, err := f.load(ctx, diag)
+	if err != nil {
+		return err
+	}
+	o := shrink.DoomOptions{Design: x.design, Choices: x.Options.Choices, Net: x.Options.Net, Runs: f.runs, Group: f.group,
 		Property: f.property, FaultsEnd: f.faultsEnd}
 	if f.noise != "" {
 		level, err := parseLevel("noise", f.noise)
 		if err != nil {
 			return err
 		}
-		o.Noise = new(level.Network(*cmp.Or(x.seed, new(uint64))))
+		o.Noise = new(level.Network(*cmp.Or(x.Seed, new(uint64))))
 	}
 	bar := newBar(diag, f.runs, "doom")
 	defer bar.End()
 	o.Progress = bar.Advance
-	r, err := shrink.Doom(ctx, x.name, x.scenario, o)
+	r, err := shrink.Doom(ctx, x.name, x.Steps, o)
 	bar.End()
 	switch {
 	case errors.Is(err, context.Canceled):
 		if *f.json {
-			printJSON(out, shrink.UnmeasuredDoom(x.name, o, x.command))
+			printJSON(out, shrink.UnmeasuredDoom(x.name, o, x.Command))
 		}
 		fmt.Fprintln(diag, "mirrorsim: stopped before anything was measured")
 		return status(exitUnknown)
 	case err != nil:
 		return x.unusable(diag, err, "a run with a failure other than "+checkers.Crossed.String()+" or an on-schedule calm expectation")
 	}
-	r.Reproduce = x.command
+	r.Reproduce = x.Command
 	if *f.json {
 		printJSON(out, r)
 	} else {

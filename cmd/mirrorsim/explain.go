@@ -60,13 +60,13 @@ func (f *explainFlags) run(ctx context.Context, out, diag io.Writer) error {
 	if err := f.check(append([]string{runner.Expectation}, format.Properties()...)); err != nil {
 		return err
 	}
-	run, err := f.what.load()
+	run, err := f.load(ctx, diag)
 	if err != nil {
 		return err
 	}
 	bar := newBar(diag, progress.Unknown, "explain")
 	defer bar.End()
-	x, err := explain.Explain(ctx, run.scenario, f.minimizing(run, func(shrink.ShrinkProgress) { bar.Add(1) }))
+	x, err := explain.Explain(ctx, run.Steps, f.minimizing(run, func(shrink.ShrinkProgress) { bar.Add(1) }))
 	bar.End()
 	switch {
 	case errors.Is(err, context.Canceled):
@@ -78,7 +78,7 @@ func (f *explainFlags) run(ctx context.Context, out, diag io.Writer) error {
 	if f.out != "" {
 		x.Failures[0].Scenario = withChecksum(x.Failures[0].Scenario)
 	}
-	printReport(out, *f.json, explainReport{"mirrorsim.explain/1", runner.SimulationVersion(), run.command, x}, x.Text(f.verbose))
+	printReport(out, *f.json, explainReport{"mirrorsim.explain/1", runner.SimulationVersion(), run.Command, x}, x.Text(f.verbose))
 	if f.out != "" {
 		if err := replace(f.out, x.Failures[0].Scenario); err != nil {
 			return err

@@ -43,7 +43,7 @@ func TestAFindingsNameSelectsItsFlaw(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if r, err := runner.Run(x.scenario, x.options); err != nil || !r.Violated() {
+		if r, err := runner.Run(x.Steps, x.Options); err != nil || !r.Violated() {
 			t.Errorf("%s does not fail (error: %v)", x.command, err)
 		}
 	}

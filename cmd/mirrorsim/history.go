@@ -7,9 +7,9 @@ import (
 	"mirrorsim/scenarios/runner"
 )
 
-// takeDown has the history of x written where --history says. put puts it in its place after the run, and drop removes what is
+// takeDown has the history of a run written where --history says. put puts it in its place after the run, and drop removes what is
 // not in its place.
-func (f *runFlags) takeDown(x *source) (put func() error, drop func(), err error) {
+func (f *runFlags) takeDown(command string, o *runner.Options) (put func() error, drop func(), err error) {
 	if f.historyTo == "" {
 		return func() error { return nil }, func() {}, nil
 	}
@@ -17,9 +17,9 @@ func (f *runFlags) takeDown(x *source) (put func() error, drop func(), err error
 	if err != nil {
 		return nil, nil, fmt.Errorf("--history: %w", err)
 	}
-	x.options.History = history.NewWriter(to, "mirrorsim "+runner.Version+": "+x.command)
+	o.History = history.NewWriter(to, "mirrorsim "+runner.Version+": "+command)
 	return func() error {
-		err := x.options.History.Close()
+		err := o.History.Close()
 		if err == nil {
 			err = to.Commit()
 		}

@@ -96,7 +96,7 @@ func dispatch(ctx context.Context, args []string, out, diag io.Writer) (code int
 	root.SetOut(out)
 	root.SetErr(diag)
 	refuseUnknown(root) // after SetOut: it creates the completion command, which keeps the writer it finds
-	c, err := root.ExecuteContextC(ctx)
+	err := root.ExecuteContext(ctx)
 	var told status
 	switch {
 	case err == nil:
@@ -105,9 +105,6 @@ func dispatch(ctx context.Context, args []string, out, diag io.Writer) (code int
 		return int(told)
 	case internal(err):
 		panic(err)
-	}
-	if line := intendedVerify(c, args); line != "" {
-		err = fmt.Errorf("%w\nTo run a scenario under random schedules, use: %s", err, line)
 	}
 	tellError(err, *asJSON, out, diag)
 	return exitBadInput
@@ -233,7 +230,7 @@ func printJSON(out io.Writer, v any) {
 
 // The default revision and its alternatives, for a command that generates its scenarios and for one that is given one.
 const (
-	ofSeeds = runner.DefaultRevision + ",\nwhich is the closest to real brokers"
+	ofSeeds    = runner.DefaultRevision + ",\nwhich is the closest to real brokers"
 	ofScenario = "the scenario's, else " + ofSeeds
 )
 

@@ -26,7 +26,7 @@ func (f *runFlags) pictures(x *source, r *runner.Result) ([]string, error) {
 	var files []string
 	taken := []string{x.name, f.recordTo, f.historyTo, f.reportTo}
 	for _, p := range r.Pictures {
-		name := fileName(x.scenario.Name + " " + p.Object)
+		name := fileName(x.Steps.Name + " " + p.Object)
 		file := filepath.Join(dir, name+".html")
 		for n := 2; !isFreeForDiagram(file, taken); n++ {
 			file = filepath.Join(dir, fmt.Sprint(name, "-", n, ".html"))

@@ -6,12 +6,14 @@ import (
 	"io"
 
 	"mirrorsim/checkers"
+	"mirrorsim/scenarios/generate"
 	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/verdict"
 )
 
 // record runs x and writes its recording, unless it was stopped.
-func (f *runFlags) record(x *source) (*runner.Result, error) {
-	r, rec, err := runner.Record(x.scenario, x.design, x.options)
+func (f *runFlags) record(x *source, o runner.Options) (*runner.Result, error) {
+	r, rec, err := runner.Record(x.Steps, x.design, o)
 	if err != nil {
 		return nil, err
 	}
@@ -38,34 +40,20 @@ func (f *runFlags) replay(ctx context.Context, out, diag io.Writer) error {
 	if err := runner.Runnable(rec.Scenario, d.Config); err != nil {
 		return err
 	}
-	x := &source{
-		scenario: rec.Scenario,
-		name:     f.replayFrom,
-		design:   d,
-		options:  runner.Options{Protocol: d.Config, CrossCheck: true, Strict: f.strict},
-		chosenAt: file.ChooseLines,
-		command:  "mirrorsim run --replay " + runnable(f.replayFrom),
-	}
-	if f.what.design.revision != "" || len(f.what.design.sets) > 0 {
-		x.command += " " + d.Flags()
-	} else {
-		x.command += d.Report().LeaderFlag()
-	}
-	played, err := f.execute(ctx, x, out, diag, func() (*runner.Replay, error) { return rec.Replay(x.options) })
-	if err != nil {
+	x := &source{name: f.replayFrom, written: rec.Scenario, design: d, chosenAt: file.ChooseLines}
+	x.plan = newPlan(x.name, rec.Scenario, d, generate.NoFaults, f.what.policy)
+	rec.Scenario = verdict.OfRecording(rec.Scenario)
+	x.plan.Scenario = rec.Scenario
+	if x.Run, err = x.plan.Prepare(nil); err != nil {
 		return err
 	}
-	if played.Differs == nil || f.verbose { // after a difference, most of the schedule is unused
-		x.warnUnusedChoices(diag, played.Result)
+	x.Command = "mirrorsim run --replay " + runnable(f.replayFrom)
+	if f.what.design.revision != "" || len(f.what.design.sets) > 0 {
+		x.Command += " " + d.Flags()
+	} else {
+		x.Command += d.Report().LeaderFlag()
 	}
-	code := played.Result.ExitStatus()
-	if code == 0 && played.Differs != nil {
-		code = 4
-	}
-	if code != 0 {
-		return status(code)
-	}
-	return nil
+	return f.describe(ctx, &judgedSource{source: x}, out, diag, rec.Replay)
 }
 
 // replayText says how a replay compares with its recording.

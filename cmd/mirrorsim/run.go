@@ -3,16 +3,15 @@ package main
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"io"
 
 	"github.com/spf13/cobra"
 
-	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/report"
 	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/verdict"
 )
 
 // runFlags are the flags of run.
@@ -20,8 +19,6 @@ type runFlags struct {
 	what       runSource
 	quiet      bool
 	verbose    bool
-	strict     bool
-	allowKnown bool
 	print      bool
 	recordTo   string
 	replayFrom string
@@ -33,19 +30,23 @@ type runFlags struct {
 	json       *bool
 }
 
-const runHelp = `Run one scenario and summarize it. A failure shows the violated property, the logs at that moment, the events
-that led to it and the command that reproduces it.
+const runHelp = `Run scenarios and give a verdict, which is the last line of the output.
 
 SCENARIO is a file or a name from "mirrorsim scenarios list". The default is F1, a failover and failback.
-Messages arrive in order and on time unless --seed picks a random, repeatable schedule. With --seed and --faults
-but no SCENARIO, the scenario is generated from the seed, exactly as in a sweep. --inject adds the seed's crashes,
-network partitions and other faults to a SCENARIO.
+
+A file that you have written is a runbook. It passes only if its steps ran as written, with no harm that it does not accept.
+It runs on the default schedule, in which messages arrive in order and on time, and under 20 seeds, which are random but
+repeatable schedules. The report and the output files describe the first run that does not pass, or else the default schedule.
+A built-in, generated or minimized scenario runs once, and fails only by a violated property or by its own lines.
+
+With --seed and --faults but no SCENARIO, the scenario is generated from the seed, exactly as in a sweep. --inject adds
+each seed's crashes, network partitions and other faults to a SCENARIO.
 
 To see inside a run, --trace lists its messages and events, and --at shows every replica, mirror, fault and message in
 flight at one moment. Together they show the trace up to that moment. Neither changes the run.
 PREPARING and LOG_ALIGNMENT are one state: aligned prints the second name, and a scenario may use either.
 
-With --allow-known, the run is judged as by "scenarios verify": it passes if published findings cause all its violations.
+--allow-known accepts the violations that published findings cause. It never accepts harm or a false line.
 
 --leader runs another partition leader in place of the built-in one. --set then declares an option that this leader follows.
 A file that was stored from such a run needs the same --leader again; a file never starts a program.
@@ -55,20 +56,21 @@ A file that was stored from such a run needs the same --leader again; a file nev
 func runCommand(asJSON *bool) *cobra.Command {
 	f := &runFlags{json: asJSON}
 	c := &cobra.Command{
-		Use:   "run [SCENARIO]",
-		Short: "Run one scenario and check every property",
+		Use:   "run [SCENARIO...]",
+		Short: "Run scenarios, and check every property and all harm",
 		Long:  runHelp,
 		Example: `  mirrorsim run
+  mirrorsim run mine.scn
+  mirrorsim run mine.scn --seed 7 --verbose
   mirrorsim run abort-that-failed --protocol aligned --report run.html
   mirrorsim run F4 --protocol start-stop --set marker=none
-  mirrorsim run mine.scn --strict --seed 7 --verbose
-  mirrorsim run --seed 7 --faults light
-  mirrorsim run --seed 3 --faults light --protocol aligned --at violation --trace --from 20s --partition t-0
+  mirrorsim run --seed 7 --faults light --protocol hardened
+  mirrorsim run --seed 3 --faults light --at violation --trace --from 20s --partition t-0
   mirrorsim run F4 --seed 7 --inject light
   mirrorsim run F4 --leader reference
   mirrorsim run F4 --seed 7 --record f4.rec
   mirrorsim run --replay f4.rec`,
-		Args: arguments(0, 1),
+		Args: arguments(0, -1),
 		RunE: func(c *cobra.Command, args []string) error {
 			f.what.name = "F1"
 			if len(args) == 1 {
@@ -76,19 +78,20 @@ func runCommand(asJSON *bool) *cobra.Command {
 			}
 			f.what.generated = len(args) == 0 && c.Flags().Changed("faults")
 			f.seedOnly = len(args) == 0 && !f.what.generated && f.what.seed != ""
-			if err := cmp.Or(f.fit(c, args), creatable("report", f.reportTo)); err != nil {
+			switch err := f.fit(c, args); {
+			case err != nil:
 				return err
-			}
-			if f.replayFrom != "" {
+			case f.replayFrom != "":
 				return interruptible(c, f.replay)
+			case len(args) > 1:
+				return interruptible(c, func(ctx context.Context, out, diag io.Writer) error { return f.runSeveral(ctx, args, out, diag) })
 			}
 			return interruptible(c, f.run)
 		},
 	}
-	f.what.add(c, faultsGenerated)
+	f.what.add(c)
 	f.what.design.addLeader(c)
-	addStrict(c, &f.strict)
-	addAllowKnown(c, &f.allowKnown)
+	f.what.policy.add(c)
 	c.Flags().BoolVar(&f.quiet, "quiet", false, "print only failures, losses and the verdict")
 	c.Flags().BoolVarP(&f.verbose, "verbose", "v", false,
 		"print every event and lost record, and name every property, exercised or not (with --quiet, no events);\n"+
@@ -110,17 +113,6 @@ func runCommand(asJSON *bool) *cobra.Command {
 	return c
 }
 
-func addStrict(c *cobra.Command, strict *bool) {
-	c.Flags().BoolVar(strict, "strict", false, "exit 4 on a warning, such as a fault that never fired or a refused request")
-}
-
-// addAllowKnown adds --allow-known to a command that has --strict.
-func addAllowKnown(c *cobra.Command, allow *bool) {
-	c.Flags().BoolVar(allow, "allow-known", false, allowKnownUsage)
-	c.Flags().Lookup("strict").Usage += ";\nwith --allow-known, also if a run is unconfirmed: " +
-		"it needs a finding's fix without showing its mechanism"
-}
-
 // fit refuses what does nothing in a run that is only printed, or in one that repeats a recording.
 func (f *runFlags) fit(c *cobra.Command, args []string) error {
 	for _, name := range []string{"from", "to", "partition", "node"} {
@@ -129,10 +121,19 @@ func (f *runFlags) fit(c *cobra.Command, args []string) error {
 		}
 	}
 	shapesRun := f.what.generated || f.what.inject != "" || f.what.design.revision != "" || f.what.design.leader != nil
+	for _, name := range []string{"print", "record", "history", "report", "trace", "at"} {
+		if c.Flags().Changed(name) && len(args) > 1 {
+			return together(name, "describes one scenario", "with one SCENARIO")
+		}
+	}
 	switch {
+	case f.what.seed != "" && f.what.policy.seeds != nil:
+		return together("seeds", "--seed selects one run", "either --seed N or --seeds N")
+	case f.what.generated && f.what.policy.seeds != nil:
+		return together("seeds", "a generated scenario has one seed", "--seed N", "mirrorsim sweep --count N")
 	case f.print && f.what.seed != "" && shapesRun:
 		return only(c, "print", "only the scenario is printed", "seed", "faults", "inject", "simulation", "protocol", "set", "leader", "json")
-	case f.strict && f.what.generated:
+	case f.what.policy.strict && f.what.generated:
 		return together("strict", "generated faults and requests often have no effect", "with a SCENARIO")
 	case f.print:
 		return only(c, "print", "the scenario is not run", "json")
@@ -156,131 +157,83 @@ func (f *runFlags) run(ctx context.Context, out, diag io.Writer) error {
 	if err != nil {
 		return err
 	}
-	if f.seedOnly { // the note follows the verdict, which it qualifies
-		defer fmt.Fprintf(diag, "mirrorsim: note: this is %s, the default scenario, on the schedule of seed %d. "+
-			"To repeat a sweep's seed, add that sweep's --faults LEVEL.\n", x.name, *x.seed)
-	}
-	x.options.Stop = func() bool { return ctx.Err() != nil }
 	if f.print {
-		return f.printScenario(out, diag, x)
+		return f.printScenario(ctx, out, diag, x)
 	}
-	if err := creatable("record", f.recordTo); err != nil {
-		return err
+	j := &judgedSource{source: x}
+	if !x.hasOneRun() {
+		if j.runs, err = runPlan(ctx, diag, x.plan, x.plan.Scenario.Class != format.Exempt); ctx.Err() != nil {
+			return f.stopped(x, &runner.Result{Stopped: true}, out, diag)
+		} else if err != nil {
+			return err
+		}
+		j.decide()
 	}
-	x.options.Strict = f.strict && !f.allowKnown // judgeKnown applies --strict as verify does
-	r, err := f.execute(ctx, x, out, diag, func() (*runner.Replay, error) {
-		r, err := f.make(x)
+	return f.describe(ctx, j, out, diag, func(o runner.Options) (*runner.Replay, error) {
+		r, err := f.make(x, o)
 		return &runner.Replay{Result: r}, err
 	})
-	if err != nil {
-		return err
-	}
-	x.warnUnusedChoices(diag, r.Result)
-	x.hintPhase(ctx, diag, r.Result)
-	code := r.Result.ExitStatus()
-	if x.known != nil {
-		code = x.known.code
-	}
-	if code != 0 {
-		return status(code)
-	}
-	if f.what.foreign() {
-		fmt.Fprintln(diag, "mirrorsim: inconclusive: this pass says nothing about the run that was reported")
-		return status(exitUnknown)
-	}
-	return nil
 }
 
-// execute calls run with the narrators that the flags ask for, then writes the files and prints the result.
-func (f *runFlags) execute(
-	ctx context.Context,
-	x *source,
-	out, diag io.Writer,
-	run func() (*runner.Replay, error),
-) (*runner.Replay, error) {
-	putHistory, dropHistory, err := f.takeDown(x)
-	if err != nil {
-		return nil, err
+// hasOneRun reports whether the run that is prepared is the only one.
+func (x *source) hasOneRun() bool {
+	switch seeds := x.plan.Seeds; {
+	case x.Seed != nil:
+		return true
+	case x.plan.Scenario.Class == format.Exempt:
+		return seeds == nil || *seeds == 0
+	default:
+		return seeds != nil && *seeds == 0 && len(x.written.Wrong) == 0
 	}
-	defer dropHistory()
-	x.options.Stop = func() bool { return ctx.Err() != nil }
-	var inspection *report.Inspection
-	head := f.head(out, x)
-	if f.view.Idle = f.verbose; f.inspects() {
-		if inspection, err = f.view.Attach(&x.options); err != nil {
-			return nil, err
-		}
-	} else if f.verbose || !x.isRunbook() { // a runbook's problems take the place of its heading
-		fmt.Fprint(out, head) // before the events that --verbose prints as they happen
-		head = ""
-	}
-	progress := newStatusLine(diag, x.name)
-	if f.verbose && isTerminal(out) { // the events show the progress
-		progress.columns = 0
-	}
-	x.options.Progress = progress.update
-	played, err := run()
-	x.options.Progress = nil
-	progress.erase()
-	switch {
-	case err != nil:
-		return nil, err
-	case played.Result.Stopped:
-		progress.tellInterruption()
-		return nil, f.stopped(x, played.Result, out, diag)
-	case inspection != nil:
-		err = inspection.Finish(played.Result)
-	}
-	if err == nil {
-		err = putHistory()
-	}
-	if err == nil {
-		err = f.writeReport(ctx, x, played.Result, diag)
-	}
-	if err == nil && f.allowKnown {
-		if x.known, err = f.judgeKnown(ctx, x, played.Result); errors.Is(err, context.Canceled) {
-			return nil, f.stoppedJudging(x, played.Result, out, diag)
+}
+
+// runSeveral runs scenarios one after the other. Bad input in any of them ends the command before the first run.
+func (f *runFlags) runSeveral(ctx context.Context, names []string, out, diag io.Writer) error {
+	for _, f.what.name = range names {
+		if _, err := f.what.load(); err != nil {
+			return err
 		}
 	}
-	if err != nil {
-		return played, err
+	f.quiet = true
+	counts := map[error]int{}
+	for i, name := range names {
+		if ctx.Err() != nil {
+			counts[status(exitUnknown)] += len(names) - i
+			break
+		}
+		f.what.name = name
+		err := f.run(ctx, out, diag)
+		if _, told := err.(status); err != nil && !told {
+			return err
+		}
+		if counts[err]++; !*f.json {
+			fmt.Fprintln(out)
+		}
 	}
-	if r := played.Result; x.hasProblems(r) && !*f.json {
-		x.summary.Problems = explain.Problems(x.name, x.design, r, x.diagnose(ctx, diag, r), f.verbose)
+	failed, inconclusive := counts[status(1)], counts[status(exitUnknown)]
+	word, worst := "holds", verdict.Passed
+	if failed > 0 {
+		word, worst = "failed", verdict.Failed
+	} else if inconclusive > 0 {
+		word, worst = "unknown", verdict.Inconclusive
 	}
-	if f.leadsWithWarnings(x, played.Result) {
-		x.warn(diag, played.Result, f.verbose)
-		x.summary.Brief = true
-		return played, f.printRun(out, x, played, inspection)
+	if !*f.json {
+		fmt.Fprintf(out, "%s: %d of %d scenarios passed, %d failed, %d inconclusive\n", word, counts[nil], len(names), failed, inconclusive)
 	}
-	if !f.isCompact(x) {
-		fmt.Fprint(out, head)
-	}
-	if err = f.printRun(out, x, played, inspection); err == nil {
-		x.warn(diag, played.Result, f.verbose)
-	}
-	return played, err
-}
-
-// isCompact reports whether a finished run is reported as a failing runbook: its problems first, and little else.
-// Injected faults are not in the file, so such a run keeps the events that show them.
-func (f *runFlags) isCompact(x *source) bool {
-	return x.isRunbook() && !x.injected && x.summary.Problems != "" && !f.verbose && !f.inspects()
-}
-
-// leadsWithWarnings reports whether warnings alone keep a runbook from passing. They then take the place of its heading and key events.
-func (f *runFlags) leadsWithWarnings(x *source, r *runner.Result) bool {
-	failsByWarnings := r.Strict && len(r.Warnings) > 0 && !r.Violated()
-	return failsByWarnings && x.isRunbook() && !x.injected && !f.verbose && !f.inspects()
+	return exitWith(worst.ExitCode())
 }
 
 func (f *runFlags) inspects() bool { return f.view.Trace || f.view.At != "" }
 
 // printScenario implements --print. A seed's schedule depends on the protocol, so it is printed only if one is given.
-func (f *runFlags) printScenario(out, diag io.Writer, x *source) error {
-	s := x.scenario
+func (f *runFlags) printScenario(ctx context.Context, out, diag io.Writer, x *source) error {
+	s := new(*x.written)
+	if x.isInjected() {
+		s = new(*x.Steps)
+	}
 	if f.what.design.revision != "" || len(f.what.design.sets) > 0 || f.what.design.leader != nil {
-		r, err := runner.Run(s, x.options)
+		x.Options.Stop = func() bool { return ctx.Err() != nil }
+		r, err := runner.Run(x.Steps, x.Options)
 		if err != nil {
 			return err
 		}
@@ -288,10 +241,11 @@ func (f *runFlags) printScenario(out, diag io.Writer, x *source) error {
 			fmt.Fprintln(diag, "mirrorsim: interrupted before the schedule was known; nothing is printed")
 			return status(exitUnknown)
 		}
-		s = runner.Baked(s, x.design, r)
-	} else if x.seed != nil && !*f.json {
+		s = runner.Baked(x.Steps, x.design, r)
+	} else if x.Seed != nil && !*f.json {
 		fmt.Fprintln(diag, "mirrorsim: this file lacks the seed's delays and losses; add --protocol for one that repeats the run")
 	}
+	s.Revision = x.design.Revision
 	text := string(s.AppendText(nil))
 	if *f.json {
 		printJSON(out, listing{Schema: "mirrorsim.scenarios/1", Scenarios: []listed{{Name: s.Name, Story: s.Story, Text: text}}})
@@ -315,10 +269,10 @@ func (f *runFlags) stopped(x *source, r *runner.Result, out, diag io.Writer) err
 	return status(exitUnknown)
 }
 
-// make runs x, and records it when that is asked for.
-func (f *runFlags) make(x *source) (*runner.Result, error) {
+// make makes the described run of x with the options o, and records it when that is asked for.
+func (f *runFlags) make(x *source, o runner.Options) (*runner.Result, error) {
 	if f.recordTo != "" {
-		return f.record(x)
+		return f.record(x, o)
 	}
-	return runner.Run(x.scenario, x.options)
+	return runner.Run(x.Steps, o)
 }

@@ -9,7 +9,6 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/scenarios/catalogue"
-	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
@@ -24,20 +23,20 @@ const (
 	toSeeItFail      = "To see it fail: "
 )
 
-// head returns a description of what is about to run, and attaches the events or the summary to it.
-func (f *runFlags) head(out io.Writer, x *source) string {
+// head returns a description of what is about to run, and attaches the events or the summary to its options.
+func (f *runFlags) head(out io.Writer, x *judgedSource, o *runner.Options) string {
 	if *f.json {
 		return ""
 	}
 	text := x.heading()
-	if x.design.Override != "" {
+	if x.design.Override != "" && !isTestCase(x.name) {
 		text += "The command line overrides the file: " + x.design.Override + "\n"
 	}
 	if !f.quiet && f.replayFrom == "" && len(f.what.design.sets) == 0 {
 		text += x.failureHint()
 	}
-	page := findingPage(x.scenario)
-	if description := f.description(x.scenario, page != ""); description != "" && !f.quiet {
+	page := findingPage(x.Steps)
+	if description := f.description(x.Steps, page != ""); description != "" && !f.quiet {
 		lines := strings.Split(description, "\n")
 		if len(lines) > descriptionLines && !f.verbose {
 			lines = append(lines[:descriptionLines-1], "...")
@@ -49,9 +48,9 @@ func (f *runFlags) head(out io.Writer, x *source) string {
 	}
 	x.summary = report.Summary{Quiet: f.quiet, Brief: f.view.Trace, Verbose: f.verbose, MaxLines: screenLines - strings.Count(text, "\n")}
 	if f.verbose && !f.quiet && !f.inspects() {
-		x.options.Story = runner.NewStory(out)
+		o.Story = runner.NewStory(out)
 	} else {
-		x.summary.Attach(&x.options)
+		x.summary.Attach(o)
 	}
 	return text
 }
@@ -83,7 +82,7 @@ func (f *runFlags) description(s *format.Scenario, hasPage bool) string {
 // heading is a line that names the scenario, the protocol and the schedule.
 func (x *source) heading() string {
 	text := fmt.Sprintf("%s: %s, %s\n", x.name, x.design.Flags(), x.schedule())
-	if title := x.scenario.Title.Text; title != "" {
+	if title := x.Steps.Title.Text; title != "" {
 		text += title + "\n"
 	}
 	return text
@@ -91,91 +90,26 @@ func (x *source) heading() string {
 
 // schedule describes the schedule of the run and what the fault level does to it.
 func (x *source) schedule() string {
-	switch n := len(x.scenario.Schedule); {
+	switch n := len(x.Steps.Schedule); {
 	case x.made:
-		return fmt.Sprintf("seed %d, faults %v", *x.seed, x.level)
-	case x.injected:
-		return fmt.Sprintf("seed %d, injected faults %v", *x.seed, x.level)
+		return fmt.Sprintf("seed %d, faults %v", *x.Seed, x.level)
+	case x.isInjected():
+		return fmt.Sprintf("seed %d, injected faults %v", *x.Seed, x.plan.Inject)
 	case x.level != generate.NoFaults:
-		return fmt.Sprintf("seed %d, delays and losses as under faults %v", *x.seed, x.level)
-	case x.seed != nil:
-		return fmt.Sprintf("seed %d", *x.seed)
+		return fmt.Sprintf("seed %d, delays and losses as under faults %v", *x.Seed, x.level)
+	case x.Seed != nil:
+		return fmt.Sprintf("seed %d", *x.Seed)
 	case n > 0:
 		return checkers.Several(n, "schedule perturbation", "schedule perturbations")
 	}
 	return "default schedule"
 }
 
-// printRun prints a finished run as JSON or text. inspection may be nil.
-func (f *runFlags) printRun(out io.Writer, x *source, played *runner.Replay, inspection *report.Inspection) error {
-	pictures, err := f.pictures(x, played.Result)
-	if err != nil {
-		return err
-	}
-	var preface string
-	rep := x.report(played.Result)
-	if rep.Pictures = pictures; f.replayFrom != "" {
-		preface = replayText(played)
-		rep.Replay = &runner.ReportReplay{Same: played.Differs == nil, Removed: played.Removed, Unused: played.Unused}
-		if played.Differs != nil {
-			rep.Replay.Differs = played.Differs.String()
-		}
-	}
-	if x.known != nil {
-		rep.Verdict = x.known.verdict
-	}
-	if *f.json {
-		printJSON(out, struct {
-			*runner.Report
-			*knownRun
-			Inspection *report.Inspection `json:"inspection,omitempty"`
-		}{rep, x.known, inspection})
-		return nil
-	}
-	if inspection != nil {
-		fmt.Fprint(out, inspection.Text())
-	}
-	f.printResult(out, x, played.Result, preface, pictures)
-	return nil
-}
-
-// printResult prints the preface, the summary of the run, and the commands to try next.
-func (f *runFlags) printResult(out io.Writer, x *source, r *runner.Result, preface string, pictures []string) {
-	compact := f.isCompact(x)
-	if !f.quiet && !compact && !f.leadsWithWarnings(x, r) {
-		preface += "\n"
-	}
-	if compact && len(r.Failures) > 0 { // the events explain a violation, but not a mistake in the steps
-		x.summary.Brief = true
-	}
-	var next string
-	if r.Violated() {
-		next = "Reproduce: " + x.command + "\n"
-	} else if !f.quiet && r.ExitStatus() == 0 {
-		next = x.design.ReliesOnFixes()
-		if f.replayFrom == "" {
-			next += x.findingHint()
-		}
-		if x.made && f.what.reported == "" {
-			next += "This is simulation version " + runner.SimulationVersion() + ". In another one, the seed is a different run.\n"
-		}
-	}
-	switch {
-	case f.quiet || f.verbose || f.reportTo != "" || f.inspects():
-	case compact && len(r.Failures) > 0:
-		next += "Add --verbose for all advice, or --report run.html for a timeline.\n"
-	case r.Violated():
-		next += "Add --at violation for the state of every node, --trace for the messages, or --report run.html for both.\n"
-	default:
-		next += "Add --report run.html for an interactive timeline, or --verbose for every event and property.\n"
-	}
-	x.summary.Pictures = pictures
-	x.summary.MaxLines -= strings.Count(preface+next, "\n")
-	if x.known == nil {
-		fmt.Fprint(out, preface, x.summary.Text(r), next)
-		return
-	}
-	fmt.Fprint(out, preface, x.summary.Text(r), next, "\nWith --allow-known:\n", x.known.text)
+// isTestCase reports whether name is that of a built-in test case. Those are a conformance suite, so any revision may take the place of
+// the one that they are written for.
+func isTestCase(name string) bool {
+	_, err := catalogue.Find(name)
+	return err == nil && !isFile(name)
 }
 
 // statedFlaw returns a wrong line that names a revision, or nil. It prefers the last unmodified revision.
@@ -191,14 +125,14 @@ func statedFlaw(s *format.Scenario) (flaw *format.Wrong) {
 // failureHint returns a line for the top of a run, or "". For a finding it says that the fix is on, since the description is that of
 // the flaw. For another scenario it has the command under which the scenario says that it fails.
 func (x *source) failureHint() string {
-	flaw := statedFlaw(x.scenario)
+	flaw := statedFlaw(x.Steps)
 	if flaw == nil || x.design.Override != "" || x.design.Config.Leader != nil { // a wrong line describes the built-in leader
 		return ""
 	}
 	flawed, err := x.design.Under(flaw)
 	switch {
 	case err != nil || flawed.Revision == x.design.Revision && len(flaw.Sets) == 0:
-	case x.scenario.Finding == nil:
+	case x.Steps.Finding == nil:
 		return toSeeItFail + runner.Reproduce(x.name, flawed, nil) + "\n"
 	case x.design.Revision == findings.Hardened && len(x.design.Sets) == 0:
 		return "The fix is on in this run.\n"
@@ -209,8 +143,8 @@ func (x *source) failureHint() string {
 // findingHint returns the line that follows the pass of a finding's scenario, with the command under which its file says that it fails.
 // It returns "" for any other scenario.
 func (x *source) findingHint() string {
-	flaw := statedFlaw(x.scenario)
-	if x.scenario.Finding == nil || flaw == nil {
+	flaw := statedFlaw(x.Steps)
+	if x.Steps.Finding == nil || flaw == nil {
 		return ""
 	}
 	flawed, err := new(runner.Design).Under(flaw) // with the built-in leader, whichever this run had
@@ -218,25 +152,17 @@ func (x *source) findingHint() string {
 		return ""
 	}
 	command := runner.Reproduce(x.name, flawed, nil)
-	if command == x.command { // it has just passed, so the file's claim is out of date
+	if command == x.Command { // it has just passed, so the file's claim is out of date
 		return ""
 	}
 	return toSeeItFail + command + "\n"
-}
-
-// warn prints the warnings of a run that did not fail. It leaves choose lines to warnUnusedChoices, which knows their line numbers.
-func (x *source) warn(diag io.Writer, r *runner.Result, verbose bool) {
-	if !r.Violated() {
-		warnings := slices.DeleteFunc(slices.Clone(r.Warnings), func(w runner.Warning) bool { return w.Kind == runner.ChoiceUnused })
-		fmt.Fprint(diag, explain.Warnings(x.name, x.design, warnings, verbose))
-	}
 }
 
 // warnUnusedChoices warns about the choose lines that had no effect on the run.
 func (x *source) warnUnusedChoices(diag io.Writer, r *runner.Result) {
 	applied := map[choice.Deviation]bool{}
 	why := "--seed replaces the file's schedule"
-	if x.seed == nil {
+	if x.Seed == nil {
 		why = "the run did not offer that choice"
 		for _, d := range r.Deviations {
 			applied[d] = true
@@ -245,7 +171,7 @@ func (x *source) warnUnusedChoices(diag io.Writer, r *runner.Result) {
 	const shown = 10
 	unused := 0
 	for i, line := range x.chosenAt {
-		if d := x.scenario.Schedule[i]; !applied[d] {
+		if d := x.Steps.Schedule[i]; !applied[d] {
 			if unused++; unused <= shown {
 				fmt.Fprintf(diag, "%s:%d: warning: \"choose %v\" never applied: %s\n", x.name, line, d, why)
 			}

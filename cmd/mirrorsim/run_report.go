@@ -11,20 +11,24 @@ import (
 	"mirrorsim/sim/choice"
 )
 
-// writeReport writes the page of --report, if one is asked for, by repeating the finished run r.
-func (f *runFlags) writeReport(ctx context.Context, x *source, r *runner.Result, diag io.Writer) error {
+// writeReport writes the page of --report, if one is asked for, by repeating the described run.
+func (f *runFlags) writeReport(ctx context.Context, x *judgedSource, diag io.Writer) error {
 	if f.reportTo == "" {
 		return nil
 	}
+	r := x.played.Result
 	var page strings.Builder
-	o := runner.Options{Protocol: x.design.Config, CrossCheck: true, Unpromised: r.Unpromised, Strict: r.Strict, Stop: x.options.Stop}
-	s := runner.Baked(x.scenario, x.design, r)
-	if x.seed != nil || f.replayFrom != "" { // the warnings depend on whether the schedule is the file's own
+	o := runner.Options{Protocol: x.design.Config, CrossCheck: true, Unpromised: r.Unpromised, Strict: r.Strict}
+	if o.Stop = func() bool { return ctx.Err() != nil }; x.decision != nil {
+		o.Withdrawn = x.decision.Withdrawn(x.Run)
+	}
+	s := runner.Baked(x.Steps, x.design, r)
+	if x.Seed != nil || f.replayFrom != "" { // the warnings depend on whether the schedule is the file's own
 		o.Choices = choice.Replay(s.Schedule, new(int))
 	} else {
-		s.Schedule = x.scenario.Schedule
+		s.Schedule = x.Steps.Schedule
 	}
-	again, err := webpage.RunExplained(ctx, &page, s, x.design, o, x.command)
+	again, err := webpage.RunExplained(ctx, &page, s, x.design, o, x.Command)
 	switch {
 	case ctx.Err() != nil:
 		fmt.Fprintf(diag, "mirrorsim: interrupted; %s is not written\n", f.reportTo)

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 
 	"github.com/spf13/cobra"
 
@@ -16,6 +17,7 @@ import (
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/shrink"
+	"mirrorsim/scenarios/verdict"
 )
 
 // failingRun holds the flags that explain, shrink and doom share: a run, one of its failures, and a number of runs to spend.
@@ -39,7 +41,7 @@ func (f *failingRun) add(c *cobra.Command, groupUsage string, run func(ctx conte
 		f.what.chooseFlaw(c.ErrOrStderr())
 		return interruptible(c, run)
 	}
-	f.what.add(c, faultsGenerated)
+	f.what.add(c)
 	c.Flags().StringVar(&f.property, "property", "", "select the violation of `PROPERTY` (default: the failure that run prints first)")
 	c.Flags().StringVar(&f.group, "group", "", groupUsage+": the `HEX` ID that sweep and run --json print")
 }
@@ -73,8 +75,41 @@ func (f *failingRun) check(properties []string) error {
 	return cmp.Or(fromLeast("runs", f.runs, 1), known("property", f.property, properties), isGroup(f.group))
 }
 
+// load returns the run to work on. For a runbook, that is the first one that fails, with a line that its harm makes false.
+func (f *failingRun) load(ctx context.Context, diag io.Writer) (*source, error) {
+	x, err := f.what.load()
+	if err != nil || x.plan.Scenario.Class == format.Exempt {
+		return x, err
+	}
+	o := x.Options
+	o.Stop = func() bool { return ctx.Err() != nil }
+	r, err := runner.Run(x.Steps, o)
+	if err = cmp.Or(err, ctx.Err()); err != nil {
+		return nil, err
+	}
+	if x.Result = r; x.Seed == nil && !f.selects(x.Run) {
+		runs, err := runPlan(ctx, diag, x.plan, false)
+		if err != nil {
+			return nil, err
+		}
+		if i := slices.IndexFunc(runs, f.selects); i >= 0 {
+			x.Run = runs[i]
+		}
+	}
+	x.Steps = x.Exposed()
+	return x, nil
+}
+
+// selects reports whether a run has a failure that --property and --group allow.
+func (f *failingRun) selects(x *verdict.Run) bool {
+	matches := func(p runner.Problem) bool {
+		return p.Property == cmp.Or(f.property, p.Property) && p.Group == cmp.Or(f.group, p.Group)
+	}
+	return slices.ContainsFunc(x.Result.Ranked(), matches) || x.Result.Harmed() && matches(runner.Problem{Property: runner.Expectation})
+}
+
 func (f *failingRun) minimizing(x *source, progress func(shrink.ShrinkProgress)) shrink.ShrinkOptions {
-	return shrink.ShrinkOptions{Design: x.design, Choices: x.options.Choices, Net: x.options.Net, Runs: f.runs, Found: x.command,
+	return shrink.ShrinkOptions{Design: x.design, Choices: x.Options.Choices, Net: x.Options.Net, Runs: f.runs, Found: x.Command,
 		Property: f.property, Group: f.group, Progress: progress}
 }
 
@@ -96,7 +131,7 @@ func (x *source) unusable(diag io.Writer, err error, want string) error {
 		err = fmt.Errorf("%w with --faults %v %s", err, x.level, x.design.Flags())
 		want += " (for a seed from a sweep, pass the same --faults, --protocol and --set)"
 	}
-	if !x.made && x.scenario.Finding != nil && len(none.Fails) == 0 {
+	if !x.made && x.Steps.Finding != nil && len(none.Fails) == 0 {
 		err = fmt.Errorf("%w with %s", err, x.design.Flags())
 	}
 	bad := &format.InputError{Word: cmp.Or(none.Group, none.Property, none.Name), Message: err.Error(), Want: []string{want}}
@@ -188,7 +223,7 @@ func (f *shrinkFlags) run(ctx context.Context, out, diag io.Writer) error {
 	if err := f.parse(); err != nil {
 		return err
 	}
-	x, err := f.what.load()
+	x, err := f.load(ctx, diag)
 	if err != nil {
 		return err
 	}
@@ -196,7 +231,7 @@ func (f *shrinkFlags) run(ctx context.Context, out, diag io.Writer) error {
 	defer spinner.End()
 	bar := newBar(diag, f.runs, "shrink")
 	defer bar.End()
-	shrunk, err := explain.Minimize(ctx, x.scenario, f.minimizing(x, func(p shrink.ShrinkProgress) {
+	shrunk, err := explain.Minimize(ctx, x.Steps, f.minimizing(x, func(p shrink.ShrinkProgress) {
 		spinner.End()
 		bar.Describe(fmt.Sprintf("shrink, %d steps, %d perturbations", p.Steps, p.Deviations))
 		bar.Set(p.Runs)

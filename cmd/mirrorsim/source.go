@@ -10,9 +10,9 @@ import (
 
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
-	"mirrorsim/scenarios/report"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/sweep"
+	"mirrorsim/scenarios/verdict"
 )
 
 // runSource is what the command line says of a run: of which scenario, under which design, on which schedule.
@@ -24,20 +24,18 @@ type runSource struct {
 	level     string
 	inject    string // the level of the faults to add to the scenario; empty: none
 	reported  string // the simulation version that the seed comes from; empty: not given
+	policy    policyFlags
 }
 
-// What a fault level means to a command that runs a scenario of its own, and to one that runs generated scenarios too.
-const (
-	faultsNamed     = "\n(adds no faults to a scenario; it only sets the rate of message delay and loss)"
-	faultsGenerated = "\n(with a SCENARIO, it only sets the rate of message delay and loss; see --inject)"
-)
+// faultsGenerated says what a fault level means to a command that runs both written and generated scenarios.
+const faultsGenerated = "\n(with a SCENARIO, it only sets the rate of message delay and loss; see --inject)"
 
-// add adds the flags; faults is what the fault level means to the command.
-func (f *runSource) add(c *cobra.Command, faults string) {
+// add adds the flags.
+func (f *runSource) add(c *cobra.Command) {
 	f.design.add(c, ofScenario)
-	c.Flags().StringVar(&f.seed, "seed", "", "random `SEED`, 0 to 2^53-1 (default: messages arrive in order and on time)")
-	addFaults(c, &f.level, faults)
-	addInject(c, &f.inject, "--seed")
+	c.Flags().StringVar(&f.seed, "seed", "", "make only the run with the random schedule of `SEED`, 0 to 2^53-1")
+	addFaults(c, &f.level, faultsGenerated)
+	addInject(c, &f.inject)
 	c.Flags().StringVar(&f.reported, "simulation", "", "the simulation `VERSION` that the seed comes from; a different one is reported")
 	c.PreRun = func(c *cobra.Command, args []string) {
 		if level, _ := generate.ParseLevel(f.level); level != generate.NoFaults && len(args) > 0 && f.seed != "" && f.inject == "" {
@@ -58,23 +56,21 @@ func (f *runSource) foreign() bool {
 	return simulationVersion.MatchString(f.reported) && f.reported != runner.SimulationVersion()
 }
 
-// source is a run that can be made.
+// source is a scenario that can be run, and one of its runs.
 type source struct {
-	scenario *format.Scenario
+	plan    verdict.Plan
+	written *format.Scenario // as it was read or generated
+
 	name     string
 	design   *runner.Design
-	options  runner.Options
-	seed     *uint64 // nil: the calm schedule
 	level    generate.Level
-	made     bool   // the scenario is generated, with the faults of the level
-	injected bool   // faults of the level were added to a written scenario
-	command  string // that repeats it
-	chosenAt []int  // the lines of the scenario's file that have its schedule
-	summary  report.Summary
-	known    *knownRun // nil without --allow-known
+	made     bool  // the scenario is generated, with the faults of the level
+	chosenAt []int // the lines of the scenario's file that have its schedule
+
+	*verdict.Run // the one that the command describes
 }
 
-// load finds the scenario and makes the options of the run.
+// load finds the scenario, and prepares the run that the flags select.
 func (f *runSource) load() (*source, error) {
 	x := &source{name: f.name, made: f.generated}
 	var err error
@@ -85,65 +81,75 @@ func (f *runSource) load() (*source, error) {
 	if err != nil {
 		return nil, err
 	}
+	var seed *uint64
 	if f.seed != "" {
 		n, err := parseSeed("seed", f.seed)
 		if err != nil {
 			return nil, err
 		}
-		x.seed = &n
+		seed = &n
 	}
 	switch {
 	case f.inject != "" && (f.generated || x.level != generate.NoFaults):
 		return nil, together("inject", "adds faults to a written scenario, at its own level", "with a SCENARIO and without --faults")
 	case f.reported != "" && !simulationVersion.MatchString(f.reported):
 		return nil, wrongValue("simulation", f.reported, "not a simulation version", "a version as mirrorsim --version prints it")
-	case f.reported != "" && x.seed == nil:
+	case f.reported != "" && seed == nil:
 		return nil, together("simulation", "says where a seed comes from", "with --seed N")
-	case f.inject != "" && x.seed == nil:
-		return nil, together("inject", "random faults need a seed", "with --seed N")
-	case f.generated && x.seed == nil:
+	case f.generated && seed == nil:
 		return nil, wrongValue("faults", f.level, "generating a scenario needs a seed", "with --seed N", "with a SCENARIO")
 	case f.generated:
-		x.scenario = generate.Generate(*x.seed, x.level)
-		x.name = x.scenario.Name
-	case x.level != generate.NoFaults && x.seed == nil:
+		x.written = generate.Generate(*seed, x.level)
+		x.name = x.written.Name
+	case x.level != generate.NoFaults && seed == nil:
 		return nil, wrongValue("faults", f.level, "adds no faults to a written scenario, and its random delays need a seed",
 			"--inject "+f.level+" --seed N, for faults", "with --seed N, for delays and lost messages", "none")
 	default:
-		if x.scenario, x.chosenAt, err = loadWithLines(f.name); err != nil {
+		if x.written, x.chosenAt, err = loadWithLines(f.name); err != nil {
 			return nil, err
 		}
 		if !isFile(f.name) && !strings.HasPrefix(f.name, corpusPrefix) {
-			x.name = x.scenario.Name // as the catalogue writes it
+			x.name = x.written.Name // as the catalogue writes it
 		}
 	}
-	if x.design, err = f.design.choose(x.scenario); err != nil {
+	if x.design, err = f.design.choose(x.written); err != nil {
 		return nil, err
 	}
-	if err := runner.Runnable(x.scenario, x.design.Config); err != nil {
+	if err := runner.Runnable(x.written, x.design.Config); err != nil {
 		return nil, err
 	}
-	x.options = runner.Options{Protocol: x.design.Config, CrossCheck: true}
-	x.command = runner.Reproduce(x.name, x.design, x.seed)
+	x.plan = newPlan(x.name, x.written, x.design, injected, f.policy)
+	if seed == nil && !hasSeedsToInject(&x.plan) {
+		return nil, together("inject", "random faults need a seed", "with --seed N")
+	}
+	if x.Run, err = x.plan.Prepare(seed); err != nil {
+		return nil, err
+	}
 	switch {
 	case f.generated:
-		x.options = x.options.WithLevel(*x.seed, x.level)
-		x.command = sweep.ReproduceSeed(x.design, *x.seed, x.level)
-	case f.inject != "":
-		return x, x.inject(injected)
+		x.Options, x.Command = x.Options.WithLevel(*seed, x.level), sweep.ReproduceSeed(x.design, *seed, x.level)
 	case x.level != generate.NoFaults:
-		x.options = x.options.WithLevel(*x.seed, x.level)
-		x.command += " --faults " + x.level.String()
-	case x.seed != nil:
-		x.options = x.options.WithSeed(*x.seed)
+		x.Options = x.Options.WithLevel(*seed, x.level)
+		x.Command += " --faults " + x.level.String()
 	}
 	return x, nil
 }
 
+// isInjected reports whether faults were added to the scenario of the described run.
+func (x *source) isInjected() bool { return x.Seed != nil && x.plan.Inject != generate.NoFaults }
+
+// faultLevel is the level of the described run.
+func (x *source) faultLevel() generate.Level {
+	if x.isInjected() {
+		return x.plan.Inject
+	}
+	return x.level
+}
+
 // report is a run of x as JSON.
 func (x *source) report(r *runner.Result) *runner.Report {
-	rep := r.Report(x.name, x.design, x.seed)
-	rep.Faults, rep.Reproduce = x.level.String(), x.command
+	rep := r.Report(x.name, x.design, x.Seed)
+	rep.Faults, rep.Reproduce = x.faultLevel().String(), x.Command
 	return rep
 }
 

@@ -75,6 +75,9 @@ Exit status: 0 passed, 1 a property was violated, 2 bad input, 3 internal error,
 			if off, _ := c.Flags().GetBool("no-shrink"); off {
 				f.options.Shrink = 0
 			}
+			if err := f.takeResumedSettings(c); err != nil {
+				return err
+			}
 			f.countGiven = c.Flags().Changed("count")
 			defer collectRarely()()
 			return interruptible(c, f.run)
@@ -92,7 +95,7 @@ Exit status: 0 passed, 1 a property was violated, 2 bad input, 3 internal error,
 	addFaults(c, &f.level, "")
 	c.Flags().IntVar(&f.options.Shrink, "shrink-runs", sweepShrinkRuns,
 		"maximum number of smaller scenarios to try for each group; finding and checking the cause takes more runs (--no-shrink skips both)")
-	c.Flags().StringVar(&f.resume, "resume", "", "save progress in `FILE`, and continue from it if it exists")
+	c.Flags().StringVar(&f.resume, "resume", "", "save progress in `FILE`, and continue from it, with its settings, if it exists")
 	c.Flags().BoolVar(&f.options.Doom, "doom", false, "find the point of no return of each minimized failure, like mirrorsim doom")
 	addFaultsEnd(c, &f.options.FaultsEnd, "with --doom: ")
 	c.Flags().BoolVar(&f.options.AllowKnown, "allow-known", false, allowKnownUsage)
@@ -112,14 +115,54 @@ func collectRarely() (restore func()) {
 	return func() { debug.SetGCPercent(before) }
 }
 
+// takeResumedSettings gives the flags that the command line leaves out their values from the resume file. A flag that contradicts the file
+// is refused when the sweep begins.
+func (f *sweepFlags) takeResumedSettings(c *cobra.Command) error {
+	if f.resume == "" || isStream(f.resume) {
+		return nil
+	}
+	if err := creatable("resume", f.resume); err != nil {
+		return err
+	}
+	stored, err := sweep.Resumed(f.resume)
+	if stored == nil || len(stored.Designs) == 0 {
+		return err
+	}
+	omitted := func(flag string) bool { return !c.Flags().Changed(flag) }
+	if omitted("protocol") {
+		var revisions []string
+		for _, d := range stored.Designs {
+			revisions = append(revisions, d.Revision)
+		}
+		f.design.revision = strings.Join(revisions, ",")
+	}
+	if omitted("set") {
+		for _, set := range stored.Designs[0].Sets {
+			f.design.sets = append(f.design.sets, set.Name+"="+set.Token)
+		}
+	}
+	if omitted("faults") {
+		f.level = stored.Level.String()
+	}
+	if omitted("seed-start") {
+		f.start = strconv.FormatUint(stored.Start, 10)
+	}
+	if omitted("shard") && stored.Shard.Count > 1 {
+		f.shard = stored.Shard.String()
+	}
+	if omitted("allow-known") {
+		f.options.AllowKnown = stored.AllowKnown
+	}
+	return nil
+}
+
 // parse reads the flags.
 func (f *sweepFlags) parse() (o sweep.SweepOptions, err error) {
 	o = f.options
 	if err = f.parseRange(&o); err != nil {
 		return o, err
 	}
-	if err = cmp.Or(fromLeast("jobs", o.Jobs, 0), fromLeast("shrink-runs", o.Shrink, 0), creatable("resume", f.resume),
-		f.output.check(f.resume)); err != nil {
+	if err = cmp.Or(fromLeast("jobs", o.Jobs, 0), fromLeast("shrink-runs", o.Shrink, 0), f.output.check(f.resume)); err != nil {
 		return o, err
 	}
 	if o.Doom && o.Shrink == 0 {

@@ -5,123 +5,108 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 
 	"mirrorsim/checkers"
-	"mirrorsim/cmd/internal/pins"
 	"mirrorsim/scenarios/explain"
-	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/generate"
 	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/verdict"
 )
 
-// diagnose returns the failure of a run, or nil. With --allow-known that is only a new failure, and known has the findings.
-func (rep *verified) diagnose(ctx context.Context, s *format.Scenario, d *runner.Design, x runner.Check, injected generate.Level) (
-	failure *verifyFailed, known *explain.Verdict, err error) {
-	if x.Problem == "" {
-		return nil, nil, nil
+// failureOf returns the failure of a run, or nil. With --allow-known that is only a new failure.
+func failureOf(p *verdict.Plan, x *verdict.Run) *verifyFailed {
+	if p.StatusOf(x) != verdict.Failed {
+		return nil
 	}
-	failure = &verifyFailed{Scenario: x.Scenario, Wrong: x.Wrong, Problem: x.Problem, Reproduce: x.Command,
+	failure := &verifyFailed{Scenario: x.Scenario, Wrong: x.Wrong, Problem: x.Problem, Reproduce: x.Command, violates: x.Violates(),
 		Harm: runner.Worst(cmp.Or(x.Mended, x.Result).Verdicts...).Harm}
-	failure.violates = x.Wrong == "" && runner.AnyIs(x.Result.Verdicts, checkers.Violated)
-	failure.unclassified = x.Seed != nil && runner.AnyIs(x.Result.Verdicts, checkers.Violated)
 	if x.Wrong != "" {
-		return failure, nil, nil
+		return failure
 	}
-	failure.Result = x.Result.Table()
-	failure.Unmet = x.Result.Report(x.Scenario, d, x.Seed).Failures
-	run, err := verifiedRun(s, x.Scenario, d, x.Seed, injected)
-	if err != nil {
-		return nil, nil, err
-	}
-	if !rep.AllowKnown {
-		failure.run, failure.hint = x.Result, x.Hint
-		return failure, nil, rep.findCause(ctx, failure, run, d, x.Result)
-	}
-	if known, err = pins.Judge(ctx, run.scenario, d, run.options, x); err != nil || known.New == nil {
-		return nil, known, err
+	failure.Unmet = x.Result.Report(x.Scenario, p.Design, x.Seed).Failures
+	failure.Result, failure.run, failure.judged = x.Result.Table(), x.Result, x.Known
+	known := x.Known
+	if known == nil || known.New == nil {
+		return failure
 	}
 	failure.New = known.Why
 	if known.New.Property == runner.Expectation && len(failure.Unmet) > 0 {
-		if d.Config.Leader == nil { // the fixes are options of the built-in leader
+		if p.Design.Config.Leader == nil { // the fixes are options of the built-in leader
 			failure.PassesWith = known.PassesWith
 		}
-		if isFile(x.Scenario) { // a built-in case can be new for failing in another way than its pin says
-			failure.run, failure.hint, failure.judged = x.Result, x.Hint, known
+		if !isFile(x.Scenario) { // a built-in case can be new for failing in another way than its pin says
+			failure.run = nil
 		}
 		if runner.AnyIs(x.Result.Verdicts, checkers.Violated) { // the violations are known, so they are not the problem
-			failure.Problem, failure.violates = unmetText(failure.Unmet[0]), false
+			failure.Problem = unmetText(failure.Unmet[0])
 		}
-		return failure, known, nil
+		return failure
 	}
-	failure.Problem, failure.Harm = known.New.String(), known.New.Harm
+	failure.Problem, failure.Harm, failure.run = known.New.String(), known.New.Harm, nil
 	failure.Reproduce = strings.Join(append([]string{x.Command}, known.Fixes...), " --set ")
-	return failure, known, nil
+	return failure
 }
 
-// findCause adds the findings of the default schedule to a failure, and its fix if it is the scenario's first to fail at that line.
-func (rep *verified) findCause(ctx context.Context, x *verifyFailed, run *source, d *runner.Design, r *runner.Result) (err error) {
-	if run.seed == nil {
-		if x.Findings, err = explain.Exposed(ctx, run.scenario, d); err != nil {
+// diagnose returns the failure of each run that has one. Without --allow-known, it looks for the cause of the first run of each kind.
+func (r *scenarioRuns) diagnose(ctx context.Context) (failures map[*verdict.Run]*verifyFailed, err error) {
+	failures = map[*verdict.Run]*verifyFailed{}
+	for _, same := range r.decision.Failures {
+		for _, x := range same {
+			failures[x] = failureOf(&r.Plan, x)
+		}
+		if first := same[0]; err == nil && r.Classify == nil && first.Wrong == "" && first.Result.Violated() {
+			err = r.findCause(ctx, failures[first], first)
+		}
+		for _, x := range same {
+			failures[x].unclassified = x.Seed != nil && x.Violates()
+		}
+	}
+	return failures, err
+}
+
+// findCause adds the findings of the default schedule to a failure, and the fix of a failed line.
+func (r *scenarioRuns) findCause(ctx context.Context, failure *verifyFailed, x *verdict.Run) (err error) {
+	if x.Seed == nil {
+		if failure.Findings, err = explain.Exposed(ctx, x.Steps, r.Design); err != nil {
 			return err
 		}
-		x.judged = &explain.Verdict{Findings: x.Findings}
+		failure.judged = &explain.Verdict{Findings: failure.Findings}
 	}
-	sameLine := func(p verifyFailed) bool {
-		return p.Scenario == x.Scenario && len(p.Unmet) > 0 && p.Unmet[0].Line == x.Unmet[0].Line
-	}
-	if len(x.Unmet) == 0 || d.Config.Leader != nil || slices.ContainsFunc(rep.Problems, sameLine) {
+	if len(failure.Unmet) == 0 || r.Design.Config.Leader != nil {
 		return nil
 	}
-	v, err := explain.Diagnose(ctx, run.scenario, d, run.options, r)
+	v, err := explain.Diagnose(ctx, x.Steps, r.Design, x.Options, x.Result)
 	if err != nil {
 		return err
 	}
-	v.Findings = x.Findings
-	x.PassesWith, x.judged = v.PassesWith, v
+	v.Findings = failure.Findings
+	failure.PassesWith, failure.judged = v.PassesWith, v
 	return nil
 }
 
 func unmetText(f runner.ReportFailure) string { return runner.AtLine(f.Line) + f.Expect + ": " + f.Got }
 
-// printFailures prints the failures of one scenario. Those with the same problems are printed once, with the first one's command.
-func (r *scenarioRuns) printFailures(out io.Writer, failures []verifyFailed, verbose bool) {
-	var reported []*runner.Result
-	for left := slices.Clone(failures); len(left) > 0; {
-		first, before := left[0], len(left)
-		left = slices.DeleteFunc(left, first.repeatedBy)
+// printFailures prints each way in which the runs have failed, with the command of its first run. It returns the runs whose whole
+// report it has printed.
+func (r *scenarioRuns) printFailures(out io.Writer, failures map[*verdict.Run]*verifyFailed, verbose bool) (reported []*runner.Result) {
+	for _, same := range r.decision.Failures {
+		first := failures[same[0]]
 		if first.run != nil {
-			fmt.Fprint(out, explain.Problems(r.name, r.design, first.run, first.judged, verbose, reported...))
+			fmt.Fprint(out, explain.Problems(r.Name, r.Design, first.run, first.judged, verbose, reported...))
 			reported = append(reported, first.run)
 		} else {
 			fmt.Fprintf(out, "%s: %s\n", strings.TrimSpace(first.Scenario+" "+first.Wrong), first.Problem)
 		}
-		if first.hint != "" {
-			fmt.Fprintf(out, "  %s\n", first.hint)
+		if first.run != nil && same[0].Hint != "" {
+			fmt.Fprintf(out, "  %s\n", same[0].Hint)
 		}
 		if first.run == nil && first.New != "" {
 			fmt.Fprintf(out, "  new: %s\n", first.New)
 		}
-		if runs := before - len(left); runs > 1 {
-			fmt.Fprintf(out, "  the same in %d runs\n", runs)
+		if len(same) > 1 {
+			fmt.Fprintf(out, "  the same in %d runs\n", len(same))
 		}
 		fmt.Fprintf(out, "  reproduce: %s\n", first.Reproduce)
 	}
+	return reported
 }
-
-// repeatedBy reports whether y has the problems of x.
-func (x *verifyFailed) repeatedBy(y verifyFailed) bool {
-	return x.Wrong == y.Wrong && x.Problem == y.Problem && x.New == y.New && slices.Equal(x.Unmet, y.Unmet) &&
-		x.lossCauses() == y.lossCauses()
-}
-
-func (x *verifyFailed) lossCauses() string {
-	if x.Result == nil {
-		return ""
-	}
-	return x.Result.Causes()
-}
-
-// tells reports whether the report of x has a warning.
-func (x *verifyFailed) tells(w runner.Warning) bool { return x.run != nil && warnsOf(x.run, w) }

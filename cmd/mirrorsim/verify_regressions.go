@@ -51,6 +51,7 @@ func (rep *verified) verifyRegression(ctx context.Context, out io.Writer, name s
 	s.Wrong = nil
 	own := *f
 	own.design.revision = "" // it was hardened or absent, and a scenario that names another revision has to be skipped
+	own.policy.strict = false
 	f = &own
 	var text bytes.Buffer
 	before := *rep

@@ -11,85 +11,92 @@ import (
 	"mirrorsim/checkers"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/generate"
 	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/verdict"
 )
 
-// scenarioRuns are the runs of one scenario, with what it takes to repeat them.
+// scenarioRuns are the runs of one scenario, and their verdict.
 type scenarioRuns struct {
-	name     string
-	scenario *format.Scenario
-	design   *runner.Design
-	injected generate.Level
-	checks   []runner.Check
+	verdict.Plan
+	runs     []*verdict.Run
+	decision *verdict.Decision
 }
 
-// addScenario judges and counts the runs, and prints their outcome unless the summary covers it.
-func (rep *verified) addScenario(ctx context.Context, out io.Writer, runs *scenarioRuns, verbose bool) error {
-	name := runs.name
+// addScenario counts the runs, and prints their outcome unless the summary covers it.
+func (rep *verified) addScenario(ctx context.Context, out io.Writer, runs *scenarioRuns, f *verifyFlags) error {
+	name := runs.Name
 	skippedLines := out
-	if rep.LeaderTally != nil && !verbose { // every wrong line is skipped, and the summary counts them
+	if rep.LeaderTally != nil && !f.verbose { // every wrong line is skipped, and the summary counts them
 		skippedLines = io.Discard
 	}
-	before, caveats := *rep, verifyCaveats{Scenario: name}
+	before := *rep
+	caveats := verifyCaveats{Scenario: name, Caveats: runs.decision.Caveats, Runbook: runs.Scenario.Class == format.Runbook}
+	runs.decision.AddHints(ctx)
+	failures, err := runs.diagnose(ctx)
+	if err != nil && ctx.Err() == nil { // an interruption loses only the names of a failure's findings
+		return err
+	}
 	var leaders explain.LeaderTally // of this scenario
 	var findingLines strings.Builder
-	var accepted []acceptedRun
-	for _, x := range runs.checks {
+	for _, x := range runs.runs {
 		if x.Skipped != "" {
 			rep.skip(skippedLines, verifySkipped{name, x.Wrong, strings.Split(x.Skipped, ", ")})
 			continue
 		}
-		failure, known, err := rep.diagnose(ctx, runs.scenario, runs.design, x, runs.injected)
-		if err == nil || ctx.Err() != nil && failure != nil { // an interruption loses only the names of a failure's findings
-			rep.add(&findingLines, &caveats, x, failure, known)
-			if failure == nil && x.Wrong == "" {
-				accepted = append(accepted, acceptedRun{x, known})
-			}
-			if isFile(name) && failure == nil && x.Wrong == "" && x.Seed == nil {
-				caveats.Result = x.Result.Table()
-			}
-			if isFile(name) && failure == nil && x.Wrong == "" && len(caveats.acceptedWaits) == 0 {
-				caveats.acceptedWaits = x.Result.Accepted
-			}
-			if rep.LeaderTally != nil && known != nil {
-				leaders.Add(x.Result, known, "")
-			}
-		} else if ctx.Err() == nil {
-			return err
+		rep.add(&findingLines, &runs.Plan, x, failures[x])
+		if isFile(name) && failures[x] == nil && x.Wrong == "" {
+			caveats.keepResultOf(x)
+		}
+		if rep.LeaderTally != nil && x.Known != nil {
+			leaders.Add(x.Result, x.Known, "")
 		}
 	}
+	if rep.status = max(rep.status, runs.decision.Status); runs.decision.Status != verdict.Passed {
+		caveats.Accept = acceptance(ctx, f.diag, runs.Plan, runs.runs)
+	}
 	rep.Caveats = append(rep.Caveats, caveats)
-	failures := rep.Problems[len(before.Problems):]
 	if rep.summary != nil {
-		if ctx.Err() == nil && !rep.needsAttention(&before, &caveats) && runs.flawsCause(ctx, caveats.Warnings, accepted) {
-			rep.summary.omit(runs.scenario, &caveats, rep.Known > before.Known)
+		if ctx.Err() == nil && !rep.needsAttention(&before, &caveats) && runs.flawsCause(ctx, caveats.Warnings) {
+			rep.summary.omit(runs.Scenario, &caveats, rep.Known > before.Known)
 			return nil
 		}
 		rep.summary.listed++
 	}
 	fmt.Fprint(out, findingLines.String())
-	runs.printOutcome(out, &caveats, failures, verbose)
+	runs.printOutcome(out, &caveats, failures, f.verbose)
 	caveats.print(out, rep.Runs-before.Runs, rep.Known-before.Known, len(failures), &leaders)
-	ownOptions := len(runs.scenario.Sets) > 0 && rep.Leader == ""
+	if clause := exemption(&runs.Plan); clause != "" {
+		fmt.Fprintln(out, "  It is "+clause+".")
+	}
+	ownOptions := len(runs.Scenario.Sets) > 0 && rep.Leader == ""
 	if (isFile(name) || ownOptions) && len(failures) == 0 {
-		for line := range strings.Lines(runs.design.ReliesOnFixes()) {
+		for line := range strings.Lines(runs.Design.ReliesOnFixes()) {
 			fmt.Fprint(out, "  ", line)
 		}
 	}
 	return nil
 }
 
+// keepResultOf takes what the output shows of a run that has not failed.
+func (c *verifyCaveats) keepResultOf(x *verdict.Run) {
+	if x.Seed == nil {
+		c.Result = x.Result.Table()
+	}
+	if len(c.acceptedWaits) == 0 {
+		c.acceptedWaits = x.Result.Accepted
+	}
+}
+
 // resultEntries limits the lists of a passing run's result table.
 const resultEntries = 3
 
 // printOutcome prints the failures of the runs and their other warnings, or else the warnings and the result table.
-func (r *scenarioRuns) printOutcome(out io.Writer, c *verifyCaveats, failures []verifyFailed, verbose bool) {
-	r.printFailures(out, failures, verbose)
+func (r *scenarioRuns) printOutcome(out io.Writer, c *verifyCaveats, failures map[*verdict.Run]*verifyFailed, verbose bool) {
+	told := r.printFailures(out, failures, verbose)
 	untold := slices.DeleteFunc(slices.Clone(c.Warnings), func(w runner.Warning) bool {
-		return slices.ContainsFunc(failures, func(x verifyFailed) bool { return x.tells(w) })
+		return w.Fails || slices.ContainsFunc(told, func(run *runner.Result) bool { return warnsOf(run, w) })
 	})
-	fmt.Fprint(out, explain.Warnings(r.name, r.design, untold, verbose))
+	fmt.Fprint(out, explain.Warnings(r.Name, r.Design, untold, verbose))
 	if c.Result != nil && len(failures) == 0 {
 		for _, line := range c.Result.Lines(resultEntries) {
 			fmt.Fprintln(out, "  "+line)
@@ -98,6 +105,7 @@ func (r *scenarioRuns) printOutcome(out io.Writer, c *verifyCaveats, failures []
 	for _, wait := range c.acceptedWaits {
 		fmt.Fprintln(out, "  KNOWN LIMITATION", wait)
 	}
+	fmt.Fprint(out, c.Accept)
 }
 
 // print prints the counts of one scenario's runs, and what they did not judge.
@@ -115,17 +123,13 @@ func (c *verifyCaveats) print(out io.Writer, runs, known, failed int, leaders *e
 	}
 }
 
-// add counts a run, and keeps what diagnose has returned for it. It prints each known finding once.
-func (rep *verified) add(out io.Writer, caveats *verifyCaveats, run runner.Check, x *verifyFailed, known *explain.Verdict) {
-	if rep.Runs++; run.Wrong == "" {
-		caveats.Add(run.Result, run.Seed)
-		if rep.LeaderTally != nil {
-			rep.LeaderTally.Add(run.Result, known, run.Command)
-		}
-		if run.Result.Unknown() || known != nil && known.Result.Unknown() {
-			rep.Undecided++
-		}
-	} else if rep.Leader != "" && run.Result.Unknown() {
+// add counts a run of a plan. x is its failure, or nil. It prints each known finding once.
+func (rep *verified) add(out io.Writer, p *verdict.Plan, run *verdict.Run, x *verifyFailed) {
+	known := run.Known
+	if rep.Runs++; run.Wrong == "" && rep.LeaderTally != nil {
+		rep.LeaderTally.Add(run.Result, known, run.Command)
+	}
+	if p.IsUndecided(run) {
 		rep.Undecided++
 	}
 	if x != nil {

@@ -19,8 +19,11 @@ type verifySkipped struct {
 	Needs    []string `json:"needs"`           // leader-side options as NAME=TOKEN, "protocol REVISION", or "its timing"
 }
 
+// testCaseRevision is the revision for which the built-in test cases are written. They describe no flaw of it, so any leader can run them.
+const testCaseRevision = "first"
+
 // designOf returns the design under which s is verified, or else what s needs of the built-in leader.
-func (f *verifyFlags) designOf(s *format.Scenario) (d *runner.Design, needs []string, err error) {
+func (f *verifyFlags) designOf(name string, s *format.Scenario) (d *runner.Design, needs []string, err error) {
 	if f.design.leader != nil {
 		if _, err := f.design.choose(nil); err != nil { // an option of the command line is refused, not skipped
 			return nil, nil, err
@@ -31,7 +34,7 @@ func (f *verifyFlags) designOf(s *format.Scenario) (d *runner.Design, needs []st
 	switch {
 	case errors.As(err, &side):
 		return nil, side.Options, nil
-	case err == nil && f.describesBuiltIn(s):
+	case err == nil && f.describesBuiltIn(s) && !(isTestCase(name) && s.Revision == testCaseRevision):
 		return nil, []string{"protocol " + s.Revision}, nil
 	}
 	return d, nil, err

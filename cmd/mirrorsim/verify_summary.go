@@ -12,6 +12,7 @@ import (
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/verdict"
 )
 
 // catalogueSummary counts the test cases of a verification that prints only those that need attention. It never affects the verdict.
@@ -84,28 +85,21 @@ func (rep *verified) needsAttention(before *verified, c *verifyCaveats) bool {
 	return failed || inconclusive || unconfirmed || rep.Strict && len(c.Warnings) > 0
 }
 
-// acceptedRun is a run of a test case that has no new failure, and is not that of a wrong line.
-type acceptedRun struct {
-	runner.Check
-	known *explain.Verdict // nil if the run has passed
-}
-
 // flawsCause reports whether known flaws cause the warnings in every run that has them. It is false if an error leaves that open.
-func (r *scenarioRuns) flawsCause(ctx context.Context, warnings []runner.Warning, accepted []acceptedRun) bool {
-	for _, x := range accepted {
+func (r *scenarioRuns) flawsCause(ctx context.Context, warnings []runner.Warning) bool {
+	for _, x := range r.runs {
+		if x.Steps == nil {
+			continue
+		}
 		own := slices.DeleteFunc(slices.Clone(warnings), func(w runner.Warning) bool { return !warnsOf(x.Result, w) })
 		if len(own) == 0 {
 			continue
 		}
-		if x.known == nil {
+		if x.Known == nil {
 			return false
 		}
-		fixed, err := r.design.With(fixesOf(x.known.Findings))
-		if err != nil {
-			return false
-		}
-		run, err := verifiedRun(r.scenario, r.name, fixed, x.Seed, r.injected)
-		if err != nil || !passesWithout(ctx, run, own) {
+		fixed, err := r.Design.With(fixesOf(x.Known.Findings))
+		if err != nil || !passesWithout(ctx, x, fixed, own) {
 			return false
 		}
 	}
@@ -128,11 +122,11 @@ func fixesOf(list []explain.Finding) (fixes []format.Set) {
 	return fixes
 }
 
-// passesWithout reports whether the run passes and has none of the warnings.
-func passesWithout(ctx context.Context, run *source, warnings []runner.Warning) bool {
-	options := run.options
-	options.Stop = func() bool { return ctx.Err() != nil }
-	fixed, err := runner.Run(run.scenario, options)
+// passesWithout reports whether the run passes under d, and has none of the warnings.
+func passesWithout(ctx context.Context, run *verdict.Run, d *runner.Design, warnings []runner.Warning) bool {
+	options := run.Options
+	options.Protocol, options.Stop = d.Config, func() bool { return ctx.Err() != nil }
+	fixed, err := runner.Run(run.Steps, options)
 	if err != nil {
 		return false
 	}

@@ -6,21 +6,24 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/scenarios/explain"
+	"mirrorsim/scenarios/verdict"
 )
 
 // decide sets the verdict of a finished verification, and returns its exit status.
-func (rep *verified) decide(warnings int) int {
-	refused := rep.Strict && warnings+rep.Unconfirmed > 0
-	switch {
-	case len(rep.Problems) > 0:
-		rep.Verdict = "violated"
-		return 1
-	case rep.StoppedEarly || rep.allSkipped() || rep.Undecided > 0 || rep.leaderBreaksRule() || refused:
-		rep.Verdict = "unknown"
-		return exitUnknown
+func (rep *verified) decide() int {
+	if rep.StoppedEarly || rep.allSkipped() {
+		rep.status = max(rep.status, verdict.Inconclusive)
 	}
-	rep.Verdict = "holds"
-	return 0
+	rep.Verdict = [...]string{verdict.Passed: "holds", verdict.Inconclusive: "unknown", verdict.Failed: "violated"}[rep.status]
+	return rep.status.ExitCode()
+}
+
+// word is the verdict as the text has it. A failure that violates no property is only not as expected.
+func (rep *verified) word() string {
+	if rep.status == verdict.Failed && !slices.ContainsFunc(rep.Problems, func(p verifyFailed) bool { return p.violates }) {
+		return "not as expected"
+	}
+	return rep.Verdict
 }
 
 func (rep *verified) leaderBreaksRule() bool {
@@ -56,11 +59,7 @@ func (rep *verified) failedLine() string {
 			causes = append(causes, p.Findings...)
 		}
 	}
-	verdict := "not as expected"
-	if slices.ContainsFunc(rep.Problems, func(p verifyFailed) bool { return p.violates }) {
-		verdict = "violated"
-	}
-	line := fmt.Sprintf("%s: %d of %s failed", verdict, len(rep.Problems), checkers.Several(rep.Runs, "run", "runs"))
+	line := fmt.Sprintf("%s: %d of %s failed", rep.word(), len(rep.Problems), checkers.Several(rep.Runs, "run", "runs"))
 	if !rep.AllowKnown && rep.Leader == "" {
 		if flawed > 0 {
 			line += fmt.Sprintf("; %d of them show a known flaw of the protocol (%s)", flawed, pagesOf(causes))
@@ -91,8 +90,10 @@ func (rep *verified) knownCauses() string {
 
 // unknownLine is the last line of a verification that its warnings, undecided runs or unconfirmed runs keep from passing.
 func (rep *verified) unknownLine(warnings int) string {
-	line := "unknown: " + checkers.Several(warnings, "warning", "warnings")
-	line += ", " + checkers.Several(rep.Undecided, "undecided run", "undecided runs")
+	line := "unknown: " + checkers.Several(rep.Runs, "run", "runs") + ", " + checkers.Several(warnings, "warning", "warnings")
+	if rep.Undecided > 0 {
+		line += ", " + checkers.Several(rep.Undecided, "undecided run", "undecided runs")
+	}
 	if rep.Unconfirmed > 0 {
 		line += ", " + checkers.Several(rep.Unconfirmed, "unconfirmed run", "unconfirmed runs")
 	}
@@ -101,11 +102,11 @@ func (rep *verified) unknownLine(warnings int) string {
 
 // passedLine is the last line of a verification that holds.
 func (rep *verified) passedLine(warnings int) string {
-	verdict := "holds"
+	word := "holds"
 	if rep.Known > 0 {
-		verdict = "holds apart from known flaws"
+		word = "holds apart from known flaws"
 	}
-	line := verdict + ": " + checkers.Several(rep.Runs, "run", "runs")
+	line := word + ": " + checkers.Several(rep.Runs, "run", "runs")
 	if rep.AllowKnown {
 		line += fmt.Sprintf(", %d with only %s, 0 with new failures", rep.Known, rep.knownCauses())
 	} else {
@@ -115,7 +116,7 @@ func (rep *verified) passedLine(warnings int) string {
 		warnings -= rep.summary.omittedWarnings
 	}
 	if warnings > 0 {
-		line += ", " + checkers.Several(warnings, "warning", "warnings") + " (--strict does not accept warnings)"
+		line += ", " + checkers.Several(warnings, "warning", "warnings")
 	}
 	return line
 }

@@ -32,6 +32,11 @@ const (
 	timerHighWatermarks = process.TimerShutdown + 1 // write the high-watermark checkpoint
 )
 
+// ExitTimers returns the timers that end a broker's process, or begin its shutdown, unless something cancels them.
+func ExitTimers() []node.Timer {
+	return []node.Timer{{Kind: process.TimerFullDisk}, {Kind: process.TimerUnreported}, {Kind: process.TimerShutdown}}
+}
+
 // Spec is what a broker is booted with.
 type Spec struct {
 	Cluster  id.Cluster

@@ -53,6 +53,10 @@ type Settings struct {
 	FullDiskHalt id.Duration // from a broker's first failed write to its halt
 
 	HighWatermarkCheckpoint id.Duration // replica.high.watermark.checkpoint.interval.ms
+
+	// These say how a scenario is run, and no node reads them. A runbook has both by default.
+	Settle          int64 // 1: after the last step, the run goes on until the next sync, retention check and pending exit are over
+	SkipIdleFetches int64 // 1: a fetch that only repeats an empty one is not simulated
 }
 
 // FetchDeadline returns how long a follower or mirror fetcher waits for the response to a fetch that the leader may hold
@@ -183,6 +187,13 @@ func (s *Settings) Table() []Setting {
 		d("offsets-retention", "offsets.retention.minutes", &s.OffsetsRetention),
 		d("full-disk-halt", "how long a broker with a full disk refuses appends before it halts", &s.FullDiskHalt),
 		d("high-watermark-checkpoint", "replica.high.watermark.checkpoint.interval.ms", &s.HighWatermarkCheckpoint),
+		{Key: "settle", Doc: "1: the run settles after its last step, as a runbook does by default", Number: &s.Settle, Max: 1},
+		{
+			Key:    "skip-idle-fetches",
+			Doc:    "1: idle fetches are not simulated, as in a runbook without choose lines",
+			Number: &s.SkipIdleFetches,
+			Max:    1,
+		},
 	}
 }
 

@@ -123,8 +123,11 @@ func (c *inquiry) advise(ctx context.Context, suspects []*flaw, r *runner.Result
 
 // fullRemedy returns the advice for a run that passes with a fix. The flags end it, so that they can be copied.
 func (c *inquiry) fullRemedy(ctx context.Context, f fix) string {
-	advice := Remedy(f.strings())
-	if loss := lossOf(c.run(ctx, f.on(c.design.Config))); loss.records() > 0 {
+	advice, fixed := Remedy(f.strings()), c.run(ctx, f.on(c.design.Config))
+	switch loss := lossOf(fixed); {
+	case fixed.Harmed():
+		return "this failure needs a fix, which leaves other harm that the file does not accept: " + setFlags(f.strings())
+	case loss.records() > 0:
 		return "although " + loss.String() + " even when fixed, " + advice
 	}
 	return advice
@@ -321,7 +324,9 @@ func nextFailure(r *runner.Result) string {
 	}
 	if len(r.Warnings) > 0 { // it does not pass in strict mode
 		w := r.Warnings[0]
-		outcome = "the run has no failure"
+		if outcome = "the run has no failure"; r.Harmed() {
+			outcome = "no line fails"
+		}
 		caveats = append(caveats, "a warning remains ("+runner.AtLine(w.Line)+w.Text+")")
 	}
 	if len(caveats) == 0 {

@@ -88,6 +88,10 @@ func Explore(ctx context.Context, s *format.Scenario, o ExploreOptions) (*Explor
 	if err := runner.Runnable(s, o.Design.Config); err != nil {
 		return nil, err
 	}
+	if s.RulesOutHarm() {
+		return nil, &format.InputError{Word: "no-harm", Message: "scenario " + s.Name + ": an exploration cannot judge `expect no-harm`",
+			Want: []string{"the scenario without that line"}}
+	}
 	x, first, err := newExploration(s, o)
 	if err != nil {
 		return nil, err

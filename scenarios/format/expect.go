@@ -50,6 +50,7 @@ var expectations = []keyed[Expectation]{
 	{"error", parseErrorIs},
 	{"holds", parseHolds},
 	{"excused", parseExcused},
+	{"no-harm", parseNoHarm},
 }
 
 func expectKeywords() []string { return keywordsOf(expectations) }

@@ -45,20 +45,16 @@ func baseOf(file catalogue.File) uint64 {
 // loadBases lists the files of StartFrom, then the seeds, and then the built-in scenarios if there are no such files.
 func (z *fuzzer) loadBases(t TB) {
 	t.Helper()
-	if slices.ContainsFunc(z.startFrom, func(paths []string) bool { return len(paths) == 0 }) {
-		announceIgnored(t, "a StartFrom that has no paths.")
-	}
-	for _, path := range slices.Concat(z.startFrom...) {
+	for _, path := range z.startFrom {
 		text, err := textfile.ReadFile(path, textfile.MaxFile)
 		must(t, err)
 		s, err := format.Parse(path, text)
 		must(t, err)
-		must(t, runner.Runnable(s, z.design.Config))
-		z.announceLostLines(t, path, s)
-		file := catalogue.File{Path: path, Source: text}
-		z.own[baseOf(file)], z.bases = file, append(z.bases, baseOf(file))
+		file := ownFile{catalogue.File{Path: path, Source: text}, z.config.design(t, s)}
+		must(t, runner.Runnable(s, file.design.Config))
+		z.own[baseOf(file.File)], z.bases = file, append(z.bases, baseOf(file.File))
 	}
-	seeds := z.count
+	seeds := z.seedsOr(t, 0)
 	z.plain = len(z.bases) + seeds
 	var files []catalogue.File
 	if len(z.own) == 0 {

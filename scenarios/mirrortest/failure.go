@@ -33,6 +33,7 @@ type failure struct {
 	result   *runner.Result
 	problem  runner.Problem
 	others   []runner.Problem // of the same run
+	harmed   *runner.Result   // the run of the scenario as it is written, if that has failed only by harm
 	test     string           // its name
 	rerun    string
 	deadline time.Time // of the test; zero if it has none
@@ -46,7 +47,7 @@ type failure struct {
 // left out only if it is saved, is no shorter, and has no view that refers to it.
 func (f *failure) String() string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "%sFound in %s.\n", f.problems(), f.where())
+	fmt.Fprintf(&b, "%s%sFound in %s.\n", f.problems(), f.acceptance(), f.where())
 	fmt.Fprintf(&b, "\nReproduce:\n  %s\n", f.rerun)
 	needsGo := f.needsGo()
 	if f.command != "" && !needsGo {
@@ -77,6 +78,9 @@ func (f *failure) String() string {
 // problems returns the report of the run's problems, with the advice that there is time for. A generated scenario has no line at fault,
 // and the other violations beside a new one are known, so such a failure is told by the problem that is minimized.
 func (f *failure) problems() string {
+	if f.harmed != nil {
+		return explain.Problems(f.file, f.design, f.harmed, nil, false)
+	}
 	if origin.Generated(f.scenario.Name) || f.isNew && f.problem.Property != runner.Expectation {
 		text := f.problem.String() + "\n"
 		for _, p := range f.others {
@@ -94,6 +98,20 @@ func (f *failure) problems() string {
 		judged.New = &f.problem
 	}
 	return explain.Problems(f.file, f.design, f.result, judged, false)
+}
+
+// acceptance returns the lines with which a runbook would accept the harm of all its runs, or "".
+func (f *failure) acceptance() string {
+	if f.plan == nil || !f.planned.Result.Harmed() {
+		return ""
+	}
+	ctx, cancel := halfOfTimeLeft(f.deadline)
+	defer cancel()
+	runs, err := f.plan.Run(ctx)
+	if err != nil { // the report stands without them
+		return ""
+	}
+	return f.plan.Accept(ctx, runs).String()
 }
 
 // shorter reports whether a has fewer steps than b, or as many steps and fewer schedule perturbations.

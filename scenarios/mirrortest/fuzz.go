@@ -1,6 +1,7 @@
 package mirrortest
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -62,26 +63,35 @@ func Fuzz(f *testing.F, level faults.Level, options ...Option) {
 		z.checkPostponed(f, run)
 	}
 	if !f.Failed() && !run.Skips().TooMany() {
-		z.conclude(f, z.design.ReliesOnFixes())
+		z.conclude(f, z.reliesOnFixes())
 	}
 }
 
 // startingInput precedes the index of a starting input in the name that go test gives it.
 const startingInput = "seed#"
 
-// StartFrom has [Fuzz] start from the given .scn files only, unless [Seeds] adds generated scenarios. They run under the
-// test's protocol, not their own. A notice on standard output names the protocol and set lines that are lost, and the [Protocol] option
-// that matches the file. A StartFrom without paths, or passed to another function, has no effect and also gets a notice.
+// StartFrom has [Fuzz] start from the given .scn files only, unless [Seeds] adds generated scenarios. Each file runs under its own
+// protocol and set lines, except those that a [Protocol] option overrides.
 func StartFrom(paths ...string) Option {
-	return func(c *config) { c.startFrom = append(c.startFrom, paths) }
+	return func(c *config) {
+		if c.startFrom = append(c.startFrom, paths...); len(paths) == 0 {
+			c.err = errors.New("StartFrom needs the path of a file")
+		}
+	}
+}
+
+// ownFile is a file of StartFrom.
+type ownFile struct {
+	catalogue.File
+	design *runner.Design
 }
 
 // fuzzer turns the inputs of a fuzz target into trials.
 type fuzzer struct {
 	*config
 	level  faults.Level
-	design *runner.Design
-	own    map[uint64]catalogue.File // of StartFrom, by base
+	design *runner.Design     // of the generated and built-in bases
+	own    map[uint64]ownFile // by base
 	bases  []uint64
 	plain  int // a plain go test runs this many of the bases
 }
@@ -96,7 +106,7 @@ func newFuzzer(t TB, level faults.Level, options ...Option) *fuzzer {
 	if c.hasSometimes() {
 		t.Fatalf("mirrortest: Fuzz does not support Sometimes, because it judges each input alone; use Sweep")
 	}
-	z := &fuzzer{config: c, level: level, design: c.design(t, nil), own: map[uint64]catalogue.File{}}
+	z := &fuzzer{config: c, level: level, design: c.design(t, nil), own: map[uint64]ownFile{}}
 	z.loadBases(t)
 	return z
 }
@@ -113,4 +123,17 @@ func (z *fuzzer) startingNumbers(f *testing.F) (numbers []uint64) {
 		numbers = append(numbers, numberOf(base))
 	}
 	return numbers
+}
+
+// reliesOnFixes returns the lines that qualify a pass under the protocols of the bases.
+func (z *fuzzer) reliesOnFixes() string {
+	var notices []string
+	if len(z.bases) > len(z.own) {
+		notices = append(notices, z.design.ReliesOnFixes())
+	}
+	for _, file := range z.own {
+		notices = append(notices, file.design.ReliesOnFixes())
+	}
+	slices.Sort(notices)
+	return strings.Join(slices.Compact(notices), "")
 }

@@ -64,13 +64,14 @@ func (z *fuzzer) trialOf(t TB, number uint64, input []byte) *trial {
 	file, own := z.own[base]
 	written := own
 	if !own {
-		file, written = builtInByBase()[base]
+		file.design = z.design
+		file.File, written = builtInByBase()[base]
 	}
 	var x *trial
 	if written {
 		s, err := file.Scenario()
 		must(t, err)
-		x = z.trial(s, z.design)
+		x = z.trial(s, file.design)
 		x.skippable = !own || len(edits) > 0 // the user's file, as written, must run to its end
 	} else if x = z.generated(base, nil); len(edits) == 0 {
 		return x

@@ -22,6 +22,7 @@ import (
 //	mirrortest.Sweep(t, faults.Swarm, mirrortest.Leader(leader.NewKIP), mirrortest.Protocol("start-stop"), mirrortest.AllowKnown())
 func Leader(newMachine func(kip1279.Revision) leader.Machine) Option {
 	return func(c *config) {
+		c.once("Leader")
 		if c.leader = (&protocol.Leader{New: newMachine}); newMachine == nil {
 			c.err = errors.New("the option Leader needs a function that returns a machine")
 		}

@@ -23,7 +23,7 @@ type config struct {
 	revision   string
 	sets       []string
 	first      uint64
-	count      int
+	seeds      *int // nil: the default of the test's function
 	invariants []runner.Invariant
 	sometimes  sightings
 	rules      *protocol.Rules
@@ -33,36 +33,58 @@ type config struct {
 	known      map[string]int      // with AllowKnown, the runs of each finding; otherwise nil
 	tally      explain.LeaderTally // logged with AllowKnown and Leader
 	inject     faults.Level
-	startFrom  [][]string // the paths of each StartFrom
+	startFrom  []string
 	view       report.View
-	err        error // an invalid option
+	given      []string // the options that a test may have only once
+	err        error    // an invalid option
+}
+
+// once refuses an option that would take the place of an earlier one.
+func (c *config) once(option string) {
+	if slices.Contains(c.given, option) {
+		c.err = fmt.Errorf("%s is given twice, so the first would be ignored", option)
+	}
+	c.given = append(c.given, option)
+}
+
+// seedsOr returns the number of seeds for a function that cannot do without any.
+func (c *config) seedsOr(t TB, fallback int) int {
+	t.Helper()
+	if c.seeds == nil {
+		return fallback
+	}
+	if *c.seeds == 0 {
+		t.Fatalf("mirrortest: 0 seeds: want at least one, because this test has no run without a seed")
+	}
+	return *c.seeds
 }
 
 // Protocol selects a revision and overrides single options, as --protocol and --set do:
 //
 //	mirrortest.Protocol("aligned", "abort-failure=retry")
 //
-// A revision replaces any earlier Protocol option, and an empty one adds its overrides to it. If no option names a revision, the
-// scenario's protocol line applies, or else [runner.DefaultRevision]. With [Leader] the default is hardened.
-// [Fuzz] ignores the protocol and set lines of its scenarios, and [CheckRules] ignores their protocol lines.
+// Only one Protocol option may name a revision, and one with an empty revision adds its overrides. If none does, the scenario's protocol
+// line applies, or else [runner.DefaultRevision]. With [Leader] the default is hardened. [CheckRules] ignores protocol lines.
 func Protocol(revision string, sets ...string) Option {
 	return func(c *config) {
 		if revision != "" {
-			c.revision, c.sets = revision, nil
+			c.once("a Protocol with a revision")
+			c.revision = revision
 		}
 		c.sets = slices.Concat(c.sets, sets)
 	}
 }
 
-// Seeds runs seeds 0 to count-1.
+// Seeds runs seeds 0 to count-1. With 0, a scenario runs on its default schedule only.
 func Seeds(count int) Option { return SeedRange(0, count) }
 
 // SeedRange runs count seeds, starting at first.
 func SeedRange(first uint64, count int) Option {
 	return func(c *config) {
-		c.first, c.count = first, count
-		if count < 1 || first > maxSeed || uint64(count-1) > maxSeed-first {
-			c.err = fmt.Errorf("%d seeds from %d: want at least one seed, and none above 2^53-1", count, first)
+		c.once("Seeds or SeedRange")
+		c.first, c.seeds = first, &count
+		if count < 0 || first > maxSeed || count > 0 && uint64(count-1) > maxSeed-first {
+			c.err = fmt.Errorf("%d seeds from %d: want no negative count, and no seed above 2^53-1", count, first)
 		}
 	}
 }
@@ -71,6 +93,7 @@ func SeedRange(first uint64, count int) Option {
 // The default is 100 seeds. Package inject has the details.
 func Inject(level faults.Level) Option {
 	return func(c *config) {
+		c.once("Inject")
 		if c.inject = level; level == faults.None || checkLevel(level) != nil {
 			c.err = fmt.Errorf("cannot inject faults of level %v; use faults.Light, Swarm or Beyond", level)
 		}
@@ -88,20 +111,22 @@ func Invariants(list ...runner.Invariant) Option {
 }
 
 // Rules replaces the revision's rules for the last mirrored epoch, the truncation offset and the epoch bump.
-// The revision's other safeguards may hide a wrong rule; [CheckRules] turns them off. If a test has several Rules options, only the
-// last one applies.
+// The revision's other safeguards may hide a wrong rule; [CheckRules] turns them off.
 func Rules(rules protocol.Rules) Option {
-	return func(c *config) { c.rules = &rules }
+	return func(c *config) {
+		c.once("Rules")
+		c.rules = &rules
+	}
 }
 
-// Strict fails a test whose scenario has a [runner.Warning], such as a fault that never fires, or leaves a property undecided.
-// With [Seeds], a fault or expectation must be effective in at least one run, and no run may have a warning that reports harm.
-// With [AllowKnown], it also fails an unconfirmed run, which needs the fix of a finding without showing its mechanism.
-// It is for written scenarios: [Sweep] and [Fuzz] reject it.
+// Strict fails a test on any [runner.Warning], and if a property is undecided. A runbook fails by those anyway, so Strict matters for
+// built-in and minimized scenarios, and for the runs with [Inject]. With [AllowKnown], it also fails an unconfirmed run, which needs the
+// fix of a finding without showing its mechanism. [Sweep] and [Fuzz] reject it.
 func Strict() Option { return func(c *config) { c.strict = true } }
 
-// AllowKnown passes a run that fails only by published findings, and logs their names, as --allow-known does. A failure that needs
-// the test's own options or rules is never known, and neither is a violated custom invariant. See [explain.Classify].
+// AllowKnown accepts the violations that published findings cause, and logs their names, as --allow-known does. It accepts no harm.
+// A failure that needs the test's own options or rules is never known, and neither is a violated custom invariant.
+// See [explain.Classify].
 // A failed run is repeated with the findings' fixes, and is inconclusive if such a rerun reaches the bound on work.
 // With [Leader], it passes a run that fails only by the flaws of the KIP's text. The revision must then be start-stop or add-remove,
 // and a run in which the leader does not follow the text fails the test as inconclusive.
@@ -114,6 +139,7 @@ func AllowKnown() Option { return func(c *config) { c.known = map[string]int{} }
 // A failure under custom rules lists each of their calls even without it.
 func Inspect(view report.View) Option {
 	return func(c *config) {
+		c.once("Inspect")
 		if _, err := view.Attach(&runner.Options{}); err != nil {
 			c.err = err
 		}
@@ -124,10 +150,10 @@ func Inspect(view report.View) Option {
 // WantViolation inverts a test: it passes at the first run that violates the property, and fails if none does. The property is
 // a built-in one, an invariant of the test, [runner.Expectation] or, with [Leader], [runner.LeaderContract].
 // A step that does not finish violates runner.Expectation too, so read the logged violation when you write such a test.
-// No other violation fails the test, not even that of an invariant; those of the passing run are logged.
-// If a test has several WantViolation options, only the last one applies.
+// No harm or other violation fails the test, not even that of an invariant; those of the passing run are logged.
 func WantViolation(property string) Option {
 	return func(c *config) {
+		c.once("WantViolation")
 		if c.want = property; property == "" {
 			c.err = errors.New("WantViolation needs the name of a property")
 		}
@@ -139,7 +165,7 @@ func configure(t TB, options []Option) *config {
 	t.Helper()
 	c := applyOptions(t, options)
 	if len(c.startFrom) > 0 {
-		announceIgnored(t, "StartFrom, which applies only to Fuzz. To run a file, use RunFile.")
+		t.Fatalf("mirrortest: StartFrom applies only to Fuzz; to run a file, use RunFile")
 	}
 	return c
 }
@@ -160,8 +186,11 @@ func applyOptions(t TB, options []Option) *config {
 	return c
 }
 
-// checkWant refuses a wanted violation that no run of the test could have.
+// checkWant refuses a wanted violation that no run of the test could have, and the options that it would make void.
 func (c *config) checkWant() error {
+	if c.want != "" && (c.strict || slices.Contains(c.given, "Inspect")) {
+		return errors.New("WantViolation would ignore Strict and Inspect, because no run fails such a test")
+	}
 	names := []string{runner.Expectation}
 	if c.leader != nil {
 		names = append(names, runner.LeaderContract)

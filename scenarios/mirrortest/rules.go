@@ -33,7 +33,7 @@ func CheckRules(t TB, rules protocol.Rules, options ...Option) {
 	if len(rulesIn(rules)) == 0 {
 		t.Fatalf("mirrortest: CheckRules needs at least one rule")
 	}
-	c.revision, c.rules, c.count = cmp.Or(c.revision, defaultRuleRevision), &rules, cmp.Or(c.count, defaultRuleSeeds)
+	c.revision, c.rules, c.seeds = cmp.Or(c.revision, defaultRuleRevision), &rules, new(c.seedsOr(t, defaultRuleSeeds))
 	safeguarded := &rulePass{config: c, title: "With the safeguards of " + c.revision, flawed: runner.ReliesOnFixes(c.revision) == ""}
 	if safeguarded.run(t) {
 		return
@@ -86,7 +86,7 @@ func (p *rulePass) run(t TB) (found bool) {
 		}
 	}
 	written, d := p.counted, p.design(t, nil)
-	for i := range uint64(p.count) {
+	for i := range uint64(*p.seeds) {
 		if p.try(t, p.seeded(d, p.first+i, faults.Light), p.flawed) {
 			return true
 		}

@@ -11,6 +11,7 @@ import (
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/ballast"
 	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/verdict"
 )
 
 // trial is one run of a test.
@@ -23,6 +24,9 @@ type trial struct {
 	file     string // the scenario's name or path in that command, or ""
 	input    string // the name of a fuzz target's starting input; "" for any other trial
 
+	plan    *verdict.Plan // nil unless the trial is a run of one scenario, as that of Run is
+	planned *verdict.Run  // with a plan; it gets the result
+
 	propertiesOnly bool // a step that does not finish is no failure
 	skippable      bool // reaching the bound on work need not be a failure; the caller must count the outcome's skip
 
@@ -31,7 +35,7 @@ type trial struct {
 }
 
 func (c *config) trial(s *format.Scenario, d *runner.Design) *trial {
-	o := runner.Options{Protocol: d.Config, Invariants: c.invariants, CrossCheck: true, Strict: c.strict}
+	o := runner.Options{Protocol: d.Config, Invariants: c.invariants, CrossCheck: true}
 	return &trial{scenario: s, design: d, options: o, label: "scenario " + s.Name}
 }
 
@@ -98,6 +102,9 @@ func (c *config) check(t TB, x *trial) (*runner.Result, outcome) {
 func (c *config) judge(t TB, x *trial, result *runner.Result) outcome {
 	t.Helper()
 	problems, deciding := problemsOf(result), result
+	if x.plan != nil {
+		x.planned.Result = result
+	}
 	if c.known != nil && len(problems) > 0 {
 		problems, deciding = c.newProblems(t, x, result)
 	} else {
@@ -116,6 +123,9 @@ func (c *config) judge(t TB, x *trial, result *runner.Result) outcome {
 	if c.want == "" && len(problems) > 0 {
 		c.fail(t, x, deciding, problems)
 	}
+	if c.want == "" && x.plan != nil && x.plan.StatusOf(x.planned) == verdict.Failed {
+		c.failByHarm(t, x)
+	}
 	skipReason := x.judgeBound(t, result, deciding)
 	for _, v := range result.Verdicts {
 		if v.Status == checkers.Unknown && !result.ReachedBound {
@@ -124,9 +134,6 @@ func (c *config) judge(t TB, x *trial, result *runner.Result) outcome {
 	}
 	if c.known != nil && c.want == "" && result.Nonconformance != "" {
 		t.Fatalf("inconclusive: the leader breaks a rule in %s, and the text's flaws can hide the harm", x.where())
-	}
-	if c.strict && c.want == "" && runner.AnyIs(slices.Concat(result.Verdicts, deciding.Verdicts), checkers.Unknown) {
-		t.Fatalf("inconclusive: a property is undecided in strict mode")
 	}
 	return outcome{skipReason: skipReason}
 }
@@ -142,8 +149,7 @@ func (c *config) fail(t TB, x *trial, result *runner.Result, problems []runner.P
 	t.Helper()
 	p := problems[0]
 	announce(t, x.where()+": "+firstLine(p.String()))
-	t.Logf("%v", &failure{trial: x, result: result, problem: p, others: problems[1:], rerun: rerun(t, x.input), deadline: deadlineOf(t),
-		isNew: c.known != nil, test: t.Name(), underRapid: underRapid(t), view: c.view})
+	t.Logf("%v", c.failureOf(t, x, result, problems))
 	ctx, cancel := halfOfTimeLeft(deadlineOf(t))
 	defer cancel()
 	if note := runner.PhaseNote(ctx, x.scenario, x.options, result); note != "" {
@@ -153,6 +159,26 @@ func (c *config) fail(t TB, x *trial, result *runner.Result, problems []runner.P
 		t.Fatalf("an expectation was not met or a step did not finish")
 	}
 	t.Fatalf("%s is violated", p.Property)
+}
+
+// failByHarm stops the test with the report of a run that fails only by harm. The scenario that it minimizes has a line against that harm.
+func (c *config) failByHarm(t TB, x *trial) {
+	t.Helper()
+	harmed := x.planned.Result
+	announce(t, x.where()+": "+harmed.Harm())
+	exposed := *x
+	exposed.scenario = x.planned.Exposed()
+	result := exposed.run(t, x.options)
+	problems := problemsOf(result)
+	report := c.failureOf(t, &exposed, result, problems[len(problems)-1:]) // an unmet line follows the violations that are known
+	report.harmed, report.isNew = harmed, false
+	t.Logf("%v", report)
+	t.Fatalf("the run has harm that the scenario does not accept")
+}
+
+func (c *config) failureOf(t TB, x *trial, result *runner.Result, problems []runner.Problem) *failure {
+	return &failure{trial: x, result: result, problem: problems[0], others: problems[1:], rerun: rerun(t, x.input), deadline: deadlineOf(t),
+		isNew: c.known != nil, test: t.Name(), underRapid: underRapid(t), view: c.view}
 }
 
 // classify looks for the known causes of a failed run. If there is no time for that, it postpones x if it can, and otherwise returns nil.
@@ -181,6 +207,9 @@ func (c *config) newProblems(t TB, x *trial, result *runner.Result) ([]runner.Pr
 	if v == nil {
 		t.Logf("this failure may be a known finding: the test's deadline left no time to find out")
 		return problemsOf(result), result
+	}
+	if x.plan != nil {
+		x.planned.Known = v
 	}
 	for _, f := range v.Findings {
 		if c.known[f.Label()]++; f.SameFix {

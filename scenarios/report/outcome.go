@@ -63,14 +63,20 @@ type screen struct {
 	lines   []string
 }
 
+// text returns the body and the line with the verdict.
 func (o *outcome) text(verbose bool, maxLines int) string {
+	return o.body(verbose, maxLines) + o.verdictWord() + ": " + o.counts() + "\n"
+}
+
+// body returns the lines before the verdict, and leaves room for that.
+func (o *outcome) body(verbose bool, maxLines int) string {
 	var s screen
 	for _, l := range layouts {
 		if verbose {
 			l = verboseLayout
 		}
 		s = screen{outcome: o, layout: l, verbose: verbose}
-		if s.write(); verbose || maxLines == 0 || len(s.lines) <= maxLines {
+		if s.write(); verbose || maxLines == 0 || len(s.lines) < maxLines {
 			break
 		}
 	}
@@ -101,7 +107,6 @@ func (s *screen) write() {
 	for _, line := range caveats.PropertyLines() {
 		s.lines = append(s.lines, narrate.Wrap(line, "    ")...)
 	}
-	s.say(s.verdictLine())
 }
 
 // writeProblems adds the report of the problems, and the scene of the lead violation or of the first failed statement.
@@ -269,7 +274,15 @@ func (s *screen) writeTables() {
 
 func (o *outcome) caveats() *runner.Caveats { return (&runner.Result{Verdicts: o.verdicts}).Caveats() }
 
-func (o *outcome) verdictLine() string {
+func (o *outcome) verdictWord() string {
+	if o.verdict == checkers.Violated.String() && !runner.AnyIs(o.verdicts, checkers.Violated) {
+		return scene.NotAsExpected
+	}
+	return o.verdict
+}
+
+// counts returns the harm, the number of properties with each status, and the size of the run.
+func (o *outcome) counts() string {
 	count := map[checkers.Status]int{}
 	for _, v := range o.verdicts {
 		count[v.Status]++
@@ -285,13 +298,10 @@ func (o *outcome) verdictLine() string {
 	if o.warnings > 0 {
 		parts = append(parts, checkers.Several(o.warnings, "warning", "warnings"))
 	}
-	verdict := o.verdict
 	if count[checkers.Violated] > 0 {
 		parts[0] = o.harm().String() + "; " + parts[0]
-	} else if len(o.failures) > 0 {
-		verdict = scene.NotAsExpected
 	}
-	return fmt.Sprintf("%s: %s (%s)", verdict, strings.Join(parts, ", "), o.totals)
+	return fmt.Sprintf("%s (%s)", strings.Join(parts, ", "), o.totals)
 }
 
 func (o *outcome) harm() result.RunHarm { return scene.Harm(o.verdicts, o.failures, o.table) }

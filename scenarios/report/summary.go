@@ -7,6 +7,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/model/id"
+	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/internal/problems"
@@ -37,20 +38,28 @@ func (s *Summary) Narrator() runner.Narrator {
 	return s.observer.Narrator(nil)
 }
 
-// Text returns the summary of the finished run.
-func (s *Summary) Text(r *runner.Result) string {
-	o := outcome{verdict: r.Verdict(), verdicts: r.Verdicts, ledger: r.Ledger, table: r.Table(), refused: r.Refused,
+// Text returns the summary of the finished run. Its last line is the verdict.
+func (s *Summary) Text(r *runner.Result) string { return s.outcomeOf(r).text(s.Verbose, s.MaxLines) }
+
+// Parts is like Text for a caller that has its own verdict. counts is what the last line has after that word.
+func (s *Summary) Parts(r *runner.Result) (body, counts string) {
+	o := s.outcomeOf(r)
+	return o.body(s.Verbose, s.MaxLines), o.counts()
+}
+
+func (s *Summary) outcomeOf(r *runner.Result) *outcome {
+	o := &outcome{verdict: r.Verdict(), verdicts: r.Verdicts, ledger: r.Ledger, table: r.Table(), refused: r.Refused,
 		failures: failure.List(r, r.Failures),
 
 		ending: result.Ending(r.CutShort, len(r.Unanswered)), accepted: r.Accepted, pictures: s.Pictures, mayHaveLost: scene.LossNotRuledOut(r),
 		totals: totals(r.Events, r.Virtual) + skippedTime(r.Skipped) + fmt.Sprintf(", hash %016x", r.Hash)}
-	if o.problems = s.Problems; o.problems == "" && len(r.Failures) > 0 {
+	if o.problems = s.Problems; o.problems == "" && (len(r.Failures) > 0 || r.Harmed()) {
 		o.problems = problems.Report{Verbose: s.Verbose, TestsTheProtocol: true}.Run(r)
 	}
-	if !r.Violated() {
+	if !r.Violated() && !r.Harmed() {
 		o.warnings = len(r.Warnings)
 	}
-	if r.Strict && o.warnings > 0 {
+	if r.Strict && r.Class != format.Runbook && o.warnings > 0 {
 		o.notes = append(o.notes, "UNKNOWN the run has warnings, so strict mode does not count it as a pass")
 	}
 	if o.harm().AffectsNoUser {
@@ -67,7 +76,7 @@ func (s *Summary) Text(r *runner.Result) string {
 	if o.brief = s.Brief || s.observer == nil; !r.Violated() && !s.Quiet {
 		o.fallback = o.observer.End(r.Ledger)
 	}
-	return o.text(s.Verbose, s.MaxLines)
+	return o
 }
 
 // HistoryText returns the summary of a checked history. It needs no narrator.

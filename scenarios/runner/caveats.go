@@ -23,9 +23,8 @@ type Caveats struct {
 	// ReachedBound describes the first run that reached the bound on its work.
 	ReachedBound string `json:"reached_bound,omitempty"`
 
-	ineffective []Warning // those of Warnings that a later run can withdraw
-	hang        string    // the first run that a leader under test left undecided
-	seeded      bool      // a run with a seed was added
+	hang   string // the first run that a leader under test left undecided
+	seeded bool   // a run with a seed was added
 }
 
 // Caveats returns the caveats of this run alone.
@@ -46,11 +45,10 @@ func (c *Caveats) Add(r *Result, seed *uint64) {
 	}
 	c.withdrawWarnings(r)
 	for _, w := range r.Warnings {
-		stands := !slices.Contains(r.ineffective, w)
-		if w.Seed = seed; stands {
+		if w.Seed = seed; !w.Ineffective {
 			c.addStanding(w)
 		} else if first || w.Text == review.InjectedFaults && !c.seeded { // no earlier run has had this statement
-			c.Warnings, c.ineffective = append(c.Warnings, w), append(c.ineffective, w)
+			c.Warnings = append(c.Warnings, w)
 		}
 	}
 	c.seeded = c.seeded || seed != nil
@@ -99,15 +97,15 @@ func linesByReason(list []ReportExcuse, layout string) (lines []string) {
 
 // withdrawWarnings removes the warnings about statements that have been ineffective so far, and were effective in r.
 func (c *Caveats) withdrawWarnings(r *Result) {
-	effective := func(w Warning) bool { return !slices.ContainsFunc(r.ineffective, w.sameStatement) }
-	c.Warnings = slices.DeleteFunc(c.Warnings, func(w Warning) bool { return slices.Contains(c.ineffective, w) && effective(w) })
-	c.ineffective = slices.DeleteFunc(c.ineffective, effective)
+	c.Warnings = slices.DeleteFunc(c.Warnings, func(w Warning) bool {
+		return w.Ineffective && !slices.ContainsFunc(r.Warnings, func(x Warning) bool { return x.Ineffective && x.sameStatement(w) })
+	})
 }
 
 // addStanding adds a warning that no run can withdraw, unless an earlier run has one of its kind for the same statement.
 func (c *Caveats) addStanding(w Warning) {
 	same := func(x Warning) bool {
-		return x.Kind == w.Kind && x.sameStatement(w) && !slices.Contains(c.ineffective, x)
+		return x.Kind == w.Kind && x.sameStatement(w) && x.Excuse == w.Excuse && !x.Ineffective
 	}
 	if !slices.ContainsFunc(c.Warnings, same) {
 		c.Warnings = append(c.Warnings, w)

@@ -78,6 +78,8 @@ func (h handle) View() format.View { return view{h.r} }
 
 func (h handle) Table() *result.Table { return result.New(h.r.Ledger(), h.r.Result.journal) }
 
+func (h handle) Journal() *result.Journal { return h.r.Result.journal }
+
 func (h handle) Note(sentence string) { h.r.Result.journal.AddNote(sentence) }
 
 func (h handle) NoteFaultsInForce(x result.FaultsInForce) { h.r.Result.journal.NoteFaultsInForce(x) }

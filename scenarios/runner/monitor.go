@@ -1,8 +1,6 @@
 package runner
 
 import (
-	"context"
-
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
 )
@@ -11,27 +9,8 @@ import (
 type Progress struct {
 	Virtual id.Duration  // the simulated time
 	Step    *format.Step // the step that is under way, or not due yet
-	Seed    *uint64      // of the run of a [Verify]; nil for the default schedule
+	Seed    *uint64      // set by a caller that runs several schedules; nil for the default one
 	Slow    string       // what keeps the run from becoming idle, once the step has taken much work; otherwise ""
-}
-
-type progressKey struct{}
-
-// WithProgress returns a context under which [Verify] calls report during the run of each schedule, as [Options.Progress] is called.
-func WithProgress(ctx context.Context, report func(Progress)) context.Context {
-	return context.WithValue(ctx, progressKey{}, report)
-}
-
-// progressOf returns the Options.Progress that ctx asks for in the run of a seed, or nil.
-func progressOf(ctx context.Context, seed *uint64) func(Progress) {
-	report, ok := ctx.Value(progressKey{}).(func(Progress))
-	if !ok {
-		return nil
-	}
-	return func(p Progress) {
-		p.Seed = seed
-		report(p)
-	}
 }
 
 func (r *Execution) reportProgress() {

@@ -42,6 +42,11 @@ func (v view) SkippedByReset(group string, tp format.TP) int64 {
 	return v.Ledger().SkippedByReset(v.Node[group], c, p)
 }
 
+// countsSkips reports whether the outcome of the run depends on the records that its readers skip.
+func (r *Execution) countsSkips() bool {
+	return r.Settings.Settle == 1 || slices.ContainsFunc(r.Scenario.Expect, loss.IsCheckedAtEnd) || hasSeek(r.Scenario)
+}
+
 // hasSeek reports whether a consume step has from=.
 func hasSeek(s *format.Scenario) bool {
 	return slices.ContainsFunc(s.Steps, func(step format.Step) bool {
@@ -97,8 +102,7 @@ func (r *Execution) judgeLossesAtEnd() {
 	r.withdrawRefutedFailures()
 	for i := range r.Scenario.Expect {
 		e := &r.Scenario.Expect[i]
-		failed := func(f Failure) bool { return f.Line == e.Line && f.Text == e.String() }
-		if (loss.IsCheckedAtEnd(*e) || isExactlyOnce(*e)) && !slices.ContainsFunc(r.Result.Failures, failed) {
+		if (loss.IsCheckedAtEnd(*e) || isExactlyOnce(*e)) && !r.hasFailed(e) {
 			r.judge([]*format.Expect{e})
 		}
 	}

@@ -74,7 +74,9 @@ func (v view) NotExactlyOnce(e format.ExactlyOnce) string {
 // settleProcessors goes on after the last step until the processors have nothing left to do, for at most settle.Limit. That is so once
 // none of them waits for anything, or has read anything for a second.
 func (r *Execution) settleProcessors() {
-	if !slices.ContainsFunc(r.Scenario.Expect, isExactlyOnce) {
+	isProcessor := func(c format.Client) bool { return c.Kind == format.Processor }
+	settles := r.Settings.Settle == 1 && slices.ContainsFunc(r.Scenario.Clients, isProcessor)
+	if !settles && !slices.ContainsFunc(r.Scenario.Expect, isExactlyOnce) {
 		return
 	}
 	before := int64(-1)

@@ -12,6 +12,7 @@ import (
 	"mirrorsim/scenarios/internal/origin"
 	"mirrorsim/scenarios/runner/internal/bound"
 	"mirrorsim/scenarios/runner/internal/effect"
+	"mirrorsim/scenarios/runner/internal/reuse"
 	"mirrorsim/scenarios/runner/internal/review"
 	"mirrorsim/scenarios/runner/internal/situation"
 	"mirrorsim/sim"
@@ -35,7 +36,8 @@ type Execution struct {
 	review  *review.Review // nil: no warnings are collected
 
 	situations *situation.Tracker // nil: no situations are recorded
-	effects    *effect.Tracker    // nil unless Run makes the run
+	effects    *effect.Tracker    // nil unless the run is analysed
+	offsets    *reuse.Tracker     // likewise
 
 	epochNames map[format.TP]map[int64]int64 // bound so far by expectations and waits
 
@@ -91,7 +93,7 @@ const settleLimit = 2 * id.Minute
 
 func newRun(w *wiring, o Options) *Execution {
 	return &Execution{wiring: w, Options: o, created: map[topicOn]int{}, epochNames: map[format.TP]map[int64]int64{},
-		Result: &Result{Names: &w.Names, Unpromised: o.Unpromised, Strict: o.Strict}}
+		Result: &Result{Names: &w.Names, Unpromised: o.Unpromised, Strict: o.Strict, Class: w.Scenario.Class}}
 }
 
 // runOf is the run that goes on in w.
@@ -104,7 +106,7 @@ func (r *Execution) Fork(c choice.Chooser) *Execution {
 	*f = *r
 	f.Options.Deliver, f.Options.Listen, f.Options.Story, f.Options.History = nil, nil, nil, nil
 	f.Options.BeforeStep, f.Options.Progress = nil, nil
-	f.review, f.situations, f.effects = nil, nil, nil
+	f.review, f.situations, f.effects, f.offsets = nil, nil, nil, nil
 	f.World = r.World.Fork(c)
 	f.World.SetHost(f)
 	f.World.SetMeter(handle{f})
@@ -148,6 +150,7 @@ func (r *Execution) Begin() {
 // await waits until the nth step is due; behind the last one the run is over.
 func (r *Execution) await(n int) {
 	if n == len(r.At.Steps) {
+		r.settle()
 		r.settleReaders()
 		r.settleProcessors()
 		r.At.Phase, r.At.complete = Finished, !r.abandoned()

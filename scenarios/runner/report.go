@@ -7,6 +7,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/checkers/property"
+	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/internal/narrate"
 )
@@ -135,14 +136,19 @@ type ReportRefusal struct {
 // Verdict is what a run comes to. Violated beats unknown, and unknown beats holds. A run beyond the fault budget never holds.
 func (r *Result) Verdict() string {
 	switch {
-	case r.Violated() && !r.Stopped:
+	case (r.Violated() || r.Harmed()) && !r.Stopped:
 		return checkers.Violated.String()
-	case r.Stopped || r.Unknown():
+	case r.Stopped || r.Unknown() || r.Class == format.Runbook && len(r.Warnings) > 0:
 		return checkers.Unknown.String()
 	case r.Unpromised:
 		return checkers.NotPromised.String()
 	}
 	return checkers.Holds.String()
+}
+
+// Harmed reports whether the run fails by harm that its scenario does not accept.
+func (r *Result) Harmed() bool {
+	return slices.ContainsFunc(r.Warnings, func(w Warning) bool { return w.Fails })
 }
 
 // Unknown reports whether any property was left undecided, or a strict run has warnings.

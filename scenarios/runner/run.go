@@ -20,7 +20,6 @@ import (
 	"mirrorsim/scenarios/runner/internal/effect"
 	"mirrorsim/scenarios/runner/internal/expiry"
 	"mirrorsim/scenarios/runner/internal/live"
-	"mirrorsim/scenarios/runner/internal/loss"
 	"mirrorsim/scenarios/runner/internal/measure"
 	"mirrorsim/scenarios/runner/internal/reuse"
 	"mirrorsim/scenarios/runner/internal/review"
@@ -58,8 +57,10 @@ type Options struct {
 	Progress func(Progress)
 	// Invariants are checked in addition to the built-in properties. Forking a run drops them.
 	Invariants []Invariant
-	// Strict makes a run with warnings inconclusive, unless it fails. Without it, a generated scenario gets no warnings.
+	// Strict makes any run with warnings inconclusive, as a runbook is anyway. Without it, a generated scenario gets no warnings.
 	Strict bool
+	// Withdrawn has the warnings about statements that were effective in another run of the scenario. This run leaves them out.
+	Withdrawn []Warning
 	// Tap, if not nil, sees every message and is called between steps.
 	Tap sim.Tap
 
@@ -80,11 +81,12 @@ type Result struct {
 	Breach     *assert.Breach // what a leader under test did to end the run; nil if nothing
 	Hash       uint64
 	Deviations []choice.Deviation
-	Unused     int       // choose lines that did not apply
-	Stopped    bool      // by Options.Stop: no verdict of the run counts
-	Unpromised bool      // Options.Unpromised
-	Strict     bool      // Options.Strict
-	Warnings   []Warning // ordered by line; set by [Run] only
+	Unused     int          // choose lines that did not apply
+	Stopped    bool         // by Options.Stop: no verdict of the run counts
+	Unpromised bool         // Options.Unpromised
+	Strict     bool         // Options.Strict
+	Class      format.Class // of the scenario
+	Warnings   []Warning    // ordered by line; set by [Run] only
 
 	// ReachedBound says that the run ended because it had done too much work. It has a violation or is inconclusive, and CutShort says
 	// what kept it working.
@@ -120,8 +122,6 @@ type Result struct {
 	journal *result.Journal // nil unless Run made the result, and has not deferred it
 
 	withJournal func() (*Result, error) // repeats a run whose journal was deferred; otherwise nil
-
-	ineffective []Warning // those of Warnings that report no harm, and that another run can withdraw
 
 	outOfScope []int // the lines of the checks that do not apply to this protocol
 
@@ -182,8 +182,22 @@ func run(s *format.Scenario, o Options, journaled bool) (_ *Result, err error) {
 			}
 		})
 	}
+	r.analyse(journaled)
+	if err := r.Boot(); err != nil {
+		return nil, err
+	}
+	r.steps()
+	if o.Story != nil {
+		o.Story.end(r)
+	}
+	r.Finish()
+	return r.Result, nil
+}
+
+// analyse attaches the listeners that explain the run and find its warnings. It must precede Boot.
+func (r *Execution) analyse(journaled bool) {
 	reviewed := r.Options.Strict || !generated(r.Scenario) // a generated scenario's random faults and requests often have no effect
-	if reviewed || o.Story != nil {                        // the refusals of other runs, such as those of a sweep, are not printed
+	if reviewed || r.Options.Story != nil {                // the refusals of other runs, such as those of a sweep, are not printed
 		r.situations = situation.NewTracker(handle{r})
 		r.AlsoListen(func(e *event.Event) { // before the review, which asks about the event
 			if r.World != nil {
@@ -195,7 +209,7 @@ func run(s *format.Scenario, o Options, journaled bool) (_ *Result, err error) {
 		r.review = review.New(handle{r})
 		r.AlsoListen(r.review.Observe)
 	}
-	var offsets reuse.Tracker
+	r.offsets = new(reuse.Tracker)
 	if r.effects = effect.NewTracker(handle{r}); journaled {
 		r.beginJournal()
 	}
@@ -203,29 +217,29 @@ func run(s *format.Scenario, o Options, journaled bool) (_ *Result, err error) {
 		if r.World == nil {
 			return
 		}
-		offsets.Observe(r.Ledger(), e)
+		r.offsets.Observe(r.Ledger(), e)
 		if journaled {
 			r.Result.journal.Observe(r.Ledger(), e)
 		}
 		r.effects.Observe(e)
 	})
-	if err := r.Boot(); err != nil {
-		return nil, err
-	}
-	r.steps()
-	if o.Story != nil {
-		o.Story.end(r)
-	}
-	r.Finish()
-	if journaled {
+}
+
+// endAnalysis completes the journal and the warnings of a run that has been analysed.
+func (r *Execution) endAnalysis() {
+	if r.Result.journal != nil {
 		r.endJournal()
 	}
-	r.addWarnings(offsets.Reused())
-	return r.Result, nil
+	if r.offsets != nil {
+		r.addWarnings(r.offsets.Reused())
+	}
 }
 
 // Boot makes the world.
 func (r *Execution) Boot() error {
+	if r.offsets == nil && r.Scenario.RulesOutHarm() {
+		r.analyse(true)
+	}
 	chooser := r.Options.Choices
 	if chooser == nil {
 		chooser = choice.Replay(r.Scenario.Schedule, &r.Result.Unused)
@@ -241,7 +255,7 @@ func (r *Execution) Boot() error {
 		reach:   measure.NewReaching(r.Brokers),
 		cost:    measure.NewCosting(r.Cluster),
 		cluster: r.Cluster,
-		settles: !r.Lean && (slices.ContainsFunc(r.Scenario.Expect, loss.IsCheckedAtEnd) || hasSeek(r.Scenario)),
+		settles: !r.Lean && r.countsSkips(),
 		clock:   expiry.NewClock(r.layout),
 		calls:   calls.New(len(r.boots)),
 		listen:  r.Options.Listen,
@@ -329,6 +343,7 @@ func (r *Execution) Finish() {
 	r.judgeLossesAtEnd() // some checkers report only now
 	r.judgeContract(res)
 	r.judgeBound(res)
+	r.endAnalysis()
 }
 
 // judge judges expectations at the present moment.
@@ -339,6 +354,7 @@ func (r *Execution) judge(list []*format.Expect) {
 			if err := r.guardedCheck(e.Do); err != nil {
 				r.fail(e.Line, e.String(), err.Error(), r.factsOfUnmet(e, err))
 				r.doubtLastFailure(e)
+				r.review.Unmet(e)
 				continue
 			}
 			if journal := r.Result.journal; journal != nil {

@@ -55,45 +55,69 @@ func Verify(ctx context.Context, name string, s *format.Scenario, d *Design, see
 		return nil, err
 	}
 	var list []Check
-	options, calm := Options{Protocol: d.Config, CrossCheck: true, Stop: func() bool { return ctx.Err() != nil }}, true
+	options := Options{Protocol: d.Config, CrossCheck: true, Stop: func() bool { return ctx.Err() != nil }}
 	for i := -1; i < seeds; i++ {
 		o, seed := options, (*uint64)(nil)
 		if i >= 0 {
-			n := uint64(i)
-			o, seed = options.WithSeed(n), &n
+			seed = new(uint64(i))
+			o = options.WithSeed(*seed)
 		}
-		o.Progress = progressOf(ctx, seed)
 		r, err := Run(s, o)
 		if err != nil || r.Stopped || ctx.Err() != nil {
 			return list, err
 		}
-		o.Progress = nil
-		c := Check{Scenario: name, Seed: seed, Command: Reproduce(name, d, seed), Result: r}
-		if r.Violated() {
-			c.Problem = r.Summary()
-			if r.CutShort != "" && len(r.Failures) == 0 { // the steps that were left out may have prevented it
-				c.Problem += "; " + r.CutShort
-			}
-			calm = calm && i >= 0
-			if note := PhaseNote(ctx, s, o, r); note != "" {
-				c.Hint = note
-			} else if calm && r.onlyExpected() {
-				c.Hint = r.scheduleHint()
-			}
-			if c.Hint != "" {
-				c.Problem += "; " + c.Hint
-			}
-		}
+		c := Check{Scenario: name, Seed: seed, Problem: r.Problem(), Command: Reproduce(name, d, seed), Result: r}
+		c.AddHint(ctx, s, o, i >= 0 && list[0].Problem == "")
 		list = append(list, c)
 	}
+	wrong, err := VerifyWrongLines(ctx, name, s, d)
+	return append(list, wrong...), err
+}
+
+// Problem returns one sentence on why the run has failed, or "" if it has not.
+func (r *Result) Problem() string {
+	switch {
+	case !r.Violated():
+		return r.Harm()
+	case r.CutShort != "" && len(r.Failures) == 0: // the steps that were left out may have prevented it
+		return r.Summary() + "; " + r.CutShort
+	}
+	return r.Summary()
+}
+
+// Harm returns one sentence on the first harm that fails the run, or "".
+func (r *Result) Harm() string {
+	for _, w := range r.Warnings {
+		if w.Fails {
+			return fmt.Sprintf("%s%q %s", AtLine(w.Line), w.Text, w.Problem)
+		}
+	}
+	return ""
+}
+
+// AddHint says how the failure of c depends on its schedule, if it does. c is the run of s with o. It repeats that run a few times.
+func (c *Check) AddHint(ctx context.Context, s *format.Scenario, o Options, defaultSchedulePasses bool) {
+	if !c.Result.Violated() {
+		return
+	}
+	if c.Hint = PhaseNote(ctx, s, o, c.Result); c.Hint == "" && defaultSchedulePasses && c.Result.onlyExpected() {
+		c.Hint = c.Result.scheduleHint()
+	}
+	if c.Hint != "" {
+		c.Problem += "; " + c.Hint
+	}
+}
+
+// VerifyWrongLines runs s under each of its wrong lines that applies to d, until the context is done.
+func VerifyWrongLines(ctx context.Context, name string, s *format.Scenario, d *Design) (list []Check, err error) {
 	own, err := s.Under(d.Config)
 	if err != nil {
-		return list, err
+		return nil, err
 	}
 	claims := *s // its steps stay scoped, since a wrong line changes the protocol
 	claims.Wrong = own.Wrong
 	for i := range claims.Wrong {
-		c, err := checkWrong(name, &claims, d, &claims.Wrong[i], options.Stop)
+		c, err := checkWrong(name, &claims, d, &claims.Wrong[i], func() bool { return ctx.Err() != nil })
 		if err != nil || ctx.Err() != nil {
 			return list, err
 		}

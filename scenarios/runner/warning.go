@@ -2,8 +2,11 @@ package runner
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/runner/internal/calls"
 	"mirrorsim/scenarios/runner/internal/reuse"
 	"mirrorsim/scenarios/runner/internal/review"
@@ -38,17 +41,31 @@ const (
 	HangingTransaction WarningKind = review.HangingTransaction
 	// TransactionalIDBlocked says that under aligned a transaction has to end on a read-only partition.
 	TransactionalIDBlocked WarningKind = review.TransactionalIDBlocked
+
+	// Only a runbook gets these.
+
+	RecordsLost     WarningKind = review.RecordsLost     // records were lost or skipped, and no line accepts them
+	ReadAgain       WarningKind = review.ReadAgain       // a group has read records twice, and no line counts them
+	Duplicates      WarningKind = review.Duplicates      // a log has records twice, and no line counts them
+	WrongResults    WarningKind = review.WrongResults    // a processor does not have one result for each input, and no line allows that
+	PartitionPaused WarningKind = review.PartitionPaused // a standby of production ends PAUSED, and no final expectation says so
 )
 
-// Warning is a statement of a scenario that did not test what it seems to, or harm that does not fail the run. See [Options.Strict].
+// Warning is harm that no line of the scenario accepts, or something that the run did not test. [Result.Verdict] says what follows from it.
 type Warning struct {
 	Kind    WarningKind `json:"kind"`
 	Line    int         `json:"line"` // 0 if unknown
 	Text    string      `json:"text"` // the statement, or the excused properties
 	Problem string      `json:"problem"`
 	Remedy  string      `json:"remedy"`
-	Seed    *uint64     `json:"seed,omitempty"` // in [Caveats]: the first seed that shows it, unless the default schedule does
-	Finding string      `json:"-"`              // the name of the finding that Problem gives as the cause, or ""
+	Seed    *uint64     `json:"seed,omitempty"`   // in [Caveats]: the first seed that shows it, unless the default schedule does
+	Fails   bool        `json:"fails,omitempty"`  // it is harm that fails the run
+	Excuse  string      `json:"excuse,omitempty"` // the name with which `expect excused` accepts it
+	Finding string      `json:"-"`                // the name of the finding that Problem gives as the cause, or ""
+
+	Ineffective bool               `json:"-"` // its statement tested nothing, so a run in which it does withdraws the warning
+	AcceptedBy  format.Expectation `json:"-"` // a final line that accepts it in this run, and is more exact than Excuse; or nil
+	RuledOutBy  format.Expectation `json:"-"` // if it fails the run, a final line that it makes false
 }
 
 // In formats the warning for the scenario of that name, as "file:line: warning: ...". Without a name, it has no place.
@@ -64,7 +81,10 @@ func (w Warning) In(file string) string {
 		symptom, _, _ := strings.Cut(w.Problem, ": ")
 		w.Problem = fmt.Sprint(symptom, " under seed ", *w.Seed, w.Problem[len(symptom):])
 	}
-	return fmt.Sprintf("%swarning: %q %s; %s", file, w.Text, w.Problem, w.Remedy)
+	if !w.Fails {
+		file += "warning: "
+	}
+	return fmt.Sprintf("%s%q %s; %s", file, w.Text, w.Problem, w.Remedy)
 }
 
 func (w Warning) sameStatement(o Warning) bool { return w.Line == o.Line && w.Text == o.Text }
@@ -83,15 +103,29 @@ func (r *Execution) addWarnings(reused []reuse.Range) {
 	for _, x := range res.Unanswered {
 		outcome.Unanswered = append(outcome.Unanswered, calls.Refusal(x))
 	}
-	for _, w := range append(review.ReusedOffsets(reused, &r.Names), r.review.Finish(&outcome)...) {
-		res.addWarning(w)
+	for _, w := range r.review.Finish(&outcome, review.ReusedOffsets(reused, &r.Names)) {
+		r.judgeNoHarm(w)
+		r.addWarning(w)
 	}
 }
 
-func (r *Result) addWarning(x review.Warning) {
-	w := Warning{Kind: WarningKind(x.Kind), Line: x.Line, Text: x.Text, Problem: x.Problem, Remedy: x.Remedy, Finding: x.Finding}
-	r.Warnings = append(r.Warnings, w)
-	if x.Class == review.Ineffective {
-		r.ineffective = append(r.ineffective, w)
+func (r *Execution) addWarning(x review.Warning) {
+	class := r.Scenario.Class
+	w := Warning{Kind: WarningKind(x.Kind), Line: x.Line, Text: x.Text, Problem: x.Problem, Remedy: x.Remedy, Finding: x.Finding,
+		Excuse: x.Excuse, Ineffective: x.Class == review.Ineffective, AcceptedBy: x.AcceptedBy, RuledOutBy: x.RuledOutBy}
+	w.Fails = x.Class == review.Harm && (class == format.Runbook || class == format.Injected && w.Kind == RecordsLost)
+	if !w.Ineffective || !slices.ContainsFunc(r.Options.Withdrawn, w.sameStatement) {
+		r.Result.Warnings = append(r.Result.Warnings, w)
+	}
+}
+
+// judgeNoHarm fails the no-harm lines about the kind of w.
+func (r *Execution) judgeNoHarm(w review.Warning) {
+	for i := range r.Scenario.Expect {
+		e := &r.Scenario.Expect[i]
+		line, ok := e.Do.(format.NoHarm)
+		if ok && line.Kind == w.Kind && r.At.complete && !r.hasFailed(e) && (!e.Calm || !r.perturbed()) {
+			r.fail(e.Line, e.String(), fmt.Sprintf("%q %s", w.Text, w.Problem), failure.Facts{Expect: e})
+		}
 	}
 }

@@ -180,11 +180,11 @@ func TestGeneratedScenariosAreReviewedOnlyOnRequest(t *testing.T) {
 }
 
 func resultWith(warnings ...review.Warning) *Result {
-	r := &Result{}
+	r := &Execution{wiring: &wiring{Scenario: &format.Scenario{}}, Result: &Result{}}
 	for _, w := range warnings {
 		r.addWarning(w)
 	}
-	return r
+	return r.Result
 }
 
 func TestCaveatsOfSeveralRuns(t *testing.T) {
@@ -204,7 +204,7 @@ func TestCaveatsOfSeveralRuns(t *testing.T) {
 	), new(uint64(7)))
 	c.Add(resultWith(review.Warning{Class: review.Ineffective, Line: 2}), new(uint64(8)))
 	want := []Warning{
-		{Line: 2, Problem: "never effective"},
+		{Line: 2, Problem: "never effective", Ineffective: true},
 		{Line: 3, Problem: "skipped under a seed"},
 		{Line: 4, Problem: "harm without a seed"},
 		{Line: 5, Problem: "harm", Seed: new(uint64(7))},

@@ -73,15 +73,16 @@ func (x *Shrunk) Doom(ctx context.Context, d *runner.Design, faultsEnd bool, pro
 // dooming is a search under way. Moments are known by their place in list, from the start of the run on; the last entry, which
 // cannot be measured, is the failure itself.
 type dooming struct {
-	ctx     context.Context
-	giveUp  func() // ends the search as if ctx were done
-	name    string
-	options DoomOptions
-	run     runner.Options // of the run and its continuations
-	chooser choice.Chooser // of the failing run
-	noise   sim.Network
-	problem runner.Problem
-	number  checkers.ID // of the problem's property; not of an expectation
+	ctx      context.Context
+	giveUp   func() // ends the search as if ctx were done
+	name     string
+	scenario *format.Scenario
+	options  DoomOptions
+	run      runner.Options // of the run and its continuations
+	chooser  choice.Chooser // of the failing run
+	noise    sim.Network
+	problem  runner.Problem
+	number   checkers.ID // of the problem's property; not of an expectation
 
 	list     []moment
 	kept     []*runner.Execution // forks of the failing run, by turns
@@ -115,7 +116,7 @@ func Judged() []string {
 
 // newDooming runs the failing run twice: for its failure, then for its moments.
 func newDooming(ctx context.Context, name string, s *format.Scenario, o DoomOptions) (*dooming, error) {
-	d := &dooming{ctx: ctx, name: name, options: o, chooser: o.Choices, noise: o.noise(), measured: map[int]*sample{}}
+	d := &dooming{ctx: ctx, name: name, scenario: s, options: o, chooser: o.Choices, noise: o.noise(), measured: map[int]*sample{}}
 	d.count = d.goOn
 	d.ctx, d.giveUp = context.WithCancel(ctx)
 	if d.chooser == nil {
@@ -184,6 +185,9 @@ func (d *dooming) at(turn int) *runner.Execution {
 // continued is a fork of the failing run that goes on from the moment, answered by c. Where that is in the midst of a turn, the
 // turn is done again up to there by the failing run's own choices.
 func (d *dooming) continued(m *moment, c choice.Chooser) *runner.Execution {
+	if d.scenario.RulesOutHarm() {
+		return d.repeated(m, c)
+	}
 	if m.nth == 0 {
 		f := d.at(m.turn).Fork(c)
 		d.anew(f)
@@ -191,17 +195,40 @@ func (d *dooming) continued(m *moment, c choice.Chooser) *runner.Execution {
 	}
 	turn := &turning{now: d.chooser}
 	f := d.at(m.turn - 1).Fork(turn)
-	left := m.nth
-	f.SetListener(func(e *event.Event) {
+	f.SetListener(d.turnAtPoint(m.nth, f, turn, c))
+	return f
+}
+
+// repeated is like continued, but repeats the run from its start, because a fork cannot judge a no-harm line.
+func (d *dooming) repeated(m *moment, c choice.Chooser) *runner.Execution {
+	turn, listen := &turning{now: d.chooser}, func(*event.Event) {}
+	o := d.run
+	o.Choices, o.Listen = turn, func(e *event.Event) { listen(e) }
+	r, err := startRun(d.scenario, o)
+	if err != nil {
+		panic(err) // the failing run has started in the same way
+	}
+	for range m.turn - min(m.nth, 1) {
+		r.Turn()
+	}
+	if listen = d.turnAtPoint(m.nth, r, turn, c); m.nth == 0 {
+		turn.now = c
+		d.anew(r)
+	}
+	return r
+}
+
+// turnAtPoint returns a listener that lets c answer from the nth failpoint on. It does nothing if nth is 0.
+func (d *dooming) turnAtPoint(nth int, r *runner.Execution, turn *turning, c choice.Chooser) func(*event.Event) {
+	return func(e *event.Event) {
 		if e.Kind != event.PointReached {
 			return
 		}
-		if left--; left == 0 {
+		if nth--; nth == 0 {
 			turn.now = c
-			d.anew(f)
+			d.anew(r)
 		}
-	})
-	return f
+	}
 }
 
 // anew has a fork go on as continuations do.

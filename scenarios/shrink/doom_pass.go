@@ -85,6 +85,10 @@ func (d *dooming) pass(s *format.Scenario) error {
 func (d *dooming) start(s *format.Scenario, story runner.Narrator) (*runner.Execution, error) {
 	o := d.run
 	o.Story = story
+	return startRun(s, o)
+}
+
+func startRun(s *format.Scenario, o runner.Options) (*runner.Execution, error) {
 	r, err := runner.Prepare(s, o)
 	if err != nil {
 		return nil, err

@@ -1,9 +1,13 @@
 package sweep
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+
+	"mirrorsim/scenarios/generate"
+	"mirrorsim/scenarios/runner"
 )
 
 // Soak is [Sweep] with a resume file. It saves its progress at least every 30 seconds and when ctx is done, and continues after
@@ -16,6 +20,11 @@ func Soak(ctx context.Context, o SweepOptions, file string) (*SweepReport, error
 	f, err := readResumeFile(file)
 	if err != nil {
 		return nil, err
+	}
+	if len(o.Designs) == 0 && len(f.sections) > 0 {
+		if o.Designs, err = f.sections[0].head.designs(); err != nil {
+			return nil, f.errorAt(f.sections[0].line, err.Error())
+		}
 	}
 	if o.RandomStart && len(f.sections) > 0 {
 		o.Start, o.RandomStart = f.sections[0].head.SeedStart, false
@@ -48,4 +57,31 @@ func Soak(ctx context.Context, o SweepOptions, file string) (*SweepReport, error
 	}
 	total.Earlier = earlier
 	return total, nil
+}
+
+// Resumed returns the Designs, Level, Start, Shard and AllowKnown of the sweep in a resume file, or nil if the file has none yet.
+// The designs have the built-in leader.
+func Resumed(file string) (*SweepOptions, error) {
+	f, err := readResumeFile(file)
+	if err != nil || len(f.sections) == 0 {
+		return nil, err
+	}
+	head := &f.sections[0].head
+	designs, badDesign := head.designs()
+	level, badLevel := generate.ParseLevel(head.Faults)
+	if err := cmp.Or(badDesign, badLevel); err != nil {
+		return nil, f.errorAt(f.sections[0].line, err.Error())
+	}
+	return &SweepOptions{Designs: designs, Level: level, Start: head.SeedStart, Shard: head.Shard, AllowKnown: head.AllowKnown}, nil
+}
+
+func (h *soakHead) designs() (list []*runner.Design, err error) {
+	for _, p := range h.Protocols {
+		d, err := runner.Choose(nil, p.Revision, setsOf(p))
+		if err != nil {
+			return nil, err
+		}
+		list = append(list, d)
+	}
+	return list, nil
 }

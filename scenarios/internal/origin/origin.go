@@ -18,6 +18,7 @@ const (
 const (
 	Shrunk   = "-shrunk"
 	Explored = "-explored"
+	Injected = "-injected" // a runbook with random faults
 	fuzzed   = "-fuzzed"
 )
 
@@ -54,6 +55,11 @@ func Generated(name string) bool {
 	}
 	_, _, seeded := Seed(name)
 	return seeded || name == Unseeded || name == Drawn || strings.HasSuffix(name, fuzzed)
+}
+
+// Written reports whether the scenario with this name is as a person wrote it: not generated, minimized or the path of an exploration.
+func Written(name string) bool {
+	return !Generated(name) && !strings.HasSuffix(name, Shrunk) && !strings.HasSuffix(name, Explored)
 }
 
 // FromExploration reports whether the scenario with this name is a path of an exploration, minimized or not.

@@ -68,13 +68,19 @@ func (c *collector) losses() (list List) {
 		}
 		loss := Problem{Kind: Loss, When: p.When, Line: p.Line, Topics: p.Topics, AfterStop: p.AfterStop,
 			Harm: p.Headline, Cause: p.Explanation, Remedy: p.Remedy, Accept: p.Offer, Detail: p.Cause,
-			HasOwnCause: p.Line > 0 && !p.Provisional, Accepted: p.Allowed || !c.failsBy(p), Provisional: p.Provisional || p.AwaitsStart}
+			HasOwnCause: p.Line > 0 && !p.Provisional, Accepted: !c.isHarmedBy(p) && (p.Allowed || !c.failsBy(p)), Provisional: p.Provisional || p.AwaitsStart}
 		if p.Section != "" {
 			loss.Link = reference + "#" + p.Section
 		}
 		list = append(list, loss)
 	}
 	return list
+}
+
+// isHarmedBy reports whether the run fails by the harm of p, because no line accepts it.
+func (c *collector) isHarmedBy(p result.Paragraph) bool {
+	wrongResults := func(w runner.Warning) bool { return w.Kind == runner.WrongResults }
+	return p.Rejected || p.OfProcessor && slices.ContainsFunc(c.run.Warnings, wrongResults)
 }
 
 // failsBy reports whether the run fails by the harm of p, or would have if it had gone on to its expectations.
@@ -212,11 +218,13 @@ func explainFailure(f failure.Failure, b result.Blockers) (cause, remedy, findin
 	return strings.Join(facts, "; "), remedy, finding
 }
 
-// warnings returns those that are not about a refusal.
+// warnings returns those that are not about a refusal, or about harm that the result table describes.
 func (c *collector) warnings() List {
 	others := slices.DeleteFunc(slices.Clone(c.run.Warnings), func(w runner.Warning) bool {
 		aboutTheEnd := w.Line == 0 || w.Kind == runner.FaultUnfinished || w.Kind == runner.CannotFail
-		return aboutTheEnd && c.ignoresEnd() || slices.ContainsFunc(c.run.Refused, func(x runner.Refusal) bool { return warnsOf(x)(w) })
+		isRefusal := slices.ContainsFunc(c.run.Refused, func(x runner.Refusal) bool { return warnsOf(x)(w) })
+		isInTable := w.Kind == runner.RecordsLost || w.Kind == runner.WrongResults
+		return aboutTheEnd && c.ignoresEnd() || isRefusal || isInTable
 	})
 	list := ofWarnings(others, c.unmerged)
 	for i := range list {
@@ -245,7 +253,7 @@ func ofWarnings(warnings []runner.Warning, unmerged bool) (list List) {
 			}
 			return true
 		})
-		p := Problem{Kind: Warning, Line: first.Line, Accepted: true, Finding: first.Finding, Name: first.Text, Harm: first.In("")}
+		p := Problem{Kind: Warning, Line: first.Line, Accepted: !first.Fails, Finding: first.Finding, Name: first.Text, Harm: first.In("")}
 		if len(others) > 0 {
 			p.Cause = "There is a warning of this kind for " + listed(others) + " too. "
 		}

@@ -197,6 +197,8 @@ func urgency(p, first Problem) int {
 func (r Report) advise(p Problem) (_ Problem, aboutFlaw string) {
 	a := r.Advice
 	switch hasOwnRemedy := p.Remedy != "" && p.Finding == ""; {
+	case p.Kind == Warning: // its sentence has its remedy, and the advice is about a later problem
+		return p, indented(a.String())
 	case a.Edit != "" && p.Kind != Loss:
 		p.Remedy = editAt(a, p.Line)
 		return p, ""

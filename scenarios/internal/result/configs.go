@@ -2,6 +2,7 @@ package result
 
 import (
 	"fmt"
+
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"

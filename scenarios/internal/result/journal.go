@@ -41,6 +41,7 @@ type Journal struct {
 	accepted map[breach.Breach]bool   // by the scenario's allowances
 	bounded  map[breach.Breach]bool   // by the bounds that the run has met
 	expected map[breach.Identity]bool // by the exact counts that the run has met
+	rejected map[breach.Identity]bool // no line of a runbook accepts them
 	blockers map[statement]Blockers
 	inForce  []FaultsInForce
 	refusals map[statement]Explanation
@@ -56,7 +57,7 @@ type Journal struct {
 	outages   []outages // by the ledger's slot
 	lag       *lag.Tracker
 
-	differences []prototypeDifference // empty unless the run follows the prototype
+	differences []*watchedDifference // empty unless the run follows the prototype
 	unstopped   unstoppedTopics
 	addedNotes  []string
 
@@ -194,22 +195,6 @@ func NewJournal(s *format.Scenario, run Run) *Journal {
 	}
 }
 
-// CompareWithPrototype makes the table note the steps that would fail on the prototype. It must precede the first event.
-// syncsStopped says that the run itself syncs stopped topics, as the prototype does.
-func (j *Journal) CompareWithPrototype(syncsStopped bool) {
-	j.differences = []prototypeDifference{
-		&newCopies{},
-		&pausedStops{},
-		&deletedMirrors{},
-		&stateISRChanges{},
-		&partlySyncedGroups{scenario: j.scenario, synced: map[GroupOffset]bool{}},
-		&liftedExclusions{run: j.run, scenario: j.scenario, changed: map[format.MirrorRef][]string{}},
-	}
-	if !syncsStopped {
-		j.differences = append(j.differences, &stoppedSyncs{run: j.run})
-	}
-}
-
 // AddInitialOffset notes an offset that a group starts with, as a member's commit at time 0. No event shows such an offset. It must
 // precede the first event, and a later call counts as a later commit.
 func (j *Journal) AddInitialOffset(x GroupOffset, offset int64) {
@@ -228,6 +213,14 @@ func (j *Journal) Begin(s *format.Due, now id.Duration) {
 func (j *Journal) Expect(losses []breach.Identity) {
 	for _, x := range losses {
 		j.expected[x] = true
+	}
+}
+
+// Reject notes the losses that fail a runbook because none of its lines accepts them.
+func (j *Journal) Reject(losses []breach.Breach) {
+	j.rejected = map[breach.Identity]bool{}
+	for _, x := range losses {
+		j.rejected[x.Identity()] = true
 	}
 }
 
@@ -314,9 +307,7 @@ func (j *Journal) Observe(l *ledger.Ledger, e *event.Event) {
 	j.watchOutages(l, e)
 	j.lag.Observe(l, e)
 	j.unstopped.observe(l, e)
-	for _, d := range j.differences {
-		d.observe(l, e)
-	}
+	j.observeDifferences(l, e)
 }
 
 func (j *Journal) noteAppend(l *ledger.Ledger, e *event.Event) {

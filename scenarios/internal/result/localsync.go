@@ -31,10 +31,9 @@ func (p *partlySyncedGroups) observe(l *ledger.Ledger, e *event.Event) {
 	}
 }
 
+func (p *partlySyncedGroups) found() bool { return len(p.resumed) > 0 }
+
 func (p *partlySyncedGroups) note(l *ledger.Ledger) string {
-	if len(p.resumed) == 0 {
-		return ""
-	}
 	names := l.Topology.Names
 	groups := listOf(p.resumed, func(x GroupOffset) string {
 		return names.Node(x.Group) + " on " + names.Cluster(x.Cluster) + "/" + names.Topic(x.Partition.Topic)

@@ -37,6 +37,7 @@ type Loss struct {
 	inLog   bool   // the log on MissingFrom has the records, but cannot serve them
 
 	records  []breach.Record
+	rejected bool // a runbook fails by some of its records
 	expected bool // exact counts that the run has met include all its records
 }
 
@@ -107,9 +108,11 @@ func (b *builder) count(x Loss, record breach.Breach, q *inquiry, c cause) {
 	x.reason, x.label = c.reason(), cmp.Or(c.heading, x.label)
 	x.allowed = b.j != nil && b.j.accepted[record]
 	x.expected = b.j != nil && b.j.expected[record.Identity()]
+	x.rejected = b.j != nil && b.j.rejected[record.Identity()]
 	for i := len(b.Losses) - 1; i >= 0 && b.Losses[i].Topic == x.Topic; i-- {
 		if y := &b.Losses[i]; y.sameCause(&x) && y.Cluster == x.Cluster && y.MissingFrom == x.MissingFrom {
 			y.Records, y.Offsets, y.allowed = y.Records+1, append(y.Offsets, x.Offsets...), y.allowed && x.allowed
+			y.rejected = y.rejected || x.rejected
 			y.expected, y.records = y.expected && x.expected, append(y.records, record.Record())
 			return
 		}

@@ -11,8 +11,7 @@ import (
 )
 
 // newCopies finds the copies that a start or a pattern has created with a replica on a fenced broker. The model places such a
-// replica as CreateTopics does. The July 2026 prototype refuses to (ReplicationControlManager.createMirrorTopic). No verdict may depend
-// on that, because its later code is not known.
+// replica as CreateTopics does. The July 2026 prototype refuses to (ReplicationControlManager.createMirrorTopic).
 type newCopies struct {
 	latest   creation
 	fenced   id.Set // by their controllers; a broker that has just crashed is not fenced yet
@@ -51,11 +50,9 @@ func (n *newCopies) noteInactive(l *ledger.Ledger, created creation) {
 	}
 }
 
-// note returns one note for all those copies, or "".
+func (n *newCopies) found() bool { return len(n.inactive) > 0 }
+
 func (n *newCopies) note(l *ledger.Ledger) string {
-	if len(n.inactive) == 0 {
-		return ""
-	}
 	names := l.Topology.Names
 	copies := listOf(n.inactive, func(r replica) string {
 		return names.Cluster(l.Cluster(r.broker)) + "/" + names.Topic(r.partition.Topic)

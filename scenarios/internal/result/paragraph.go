@@ -26,6 +26,7 @@ type Paragraph struct {
 	AfterStop int
 
 	Allowed     bool // the scenario accepts all of it
+	Rejected    bool // a runbook fails by it, because no line accepts it
 	RuledOut    bool // by an expectation, even if the run has ended before it
 	Provisional bool // the records may yet become readable
 	AwaitsStart bool // the records are lost only because the run ends without a start of their mirror
@@ -83,13 +84,14 @@ func (t *Table) describe(same []Loss) Paragraph {
 		p.Topics = appendNew(p.Topics, loss.Topic)
 	}
 	p.Allowed = !slices.ContainsFunc(same, func(x Loss) bool { return !x.allowed && !x.expected })
+	p.Rejected = slices.ContainsFunc(same, func(x Loss) bool { return x.rejected })
 	p.RuledOut = !p.Allowed && t.journal != nil && slices.ContainsFunc(t.journal.scenario.Expect, p.IsCoveredBy)
 	if p.Provisional = x.Category == ledger.LossUnavailable.String(); p.Provisional {
 		p.When = t.journal.now()
 	}
 	if allAllowed(same) {
 		p.Offer = "The scenario already allows this loss."
-	} else if x.Allowance != "" && !expected {
+	} else if x.Allowance != "" && !expected && !t.isOfRunbook() {
 		p.Offer = t.offer(same)
 	}
 	p.Cause = strings.TrimSpace(p.Cause + " " + p.Offer)
@@ -114,4 +116,9 @@ func (t *Table) paragraphOf(headline string, c cause) Paragraph {
 	}
 	p.Explanation, p.Cause = lead+c.text, lead+c.fullText()
 	return p
+}
+
+// isOfRunbook reports whether the table is that of a runbook, whose report has the lines that accept all its runs together.
+func (t *Table) isOfRunbook() bool {
+	return t.journal != nil && t.journal.scenario.Class == format.Runbook
 }

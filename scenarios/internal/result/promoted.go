@@ -88,10 +88,9 @@ func (x *liftedExclusions) observeFilters(l *ledger.Ledger, c id.Cluster, m id.M
 	}
 }
 
+func (x *liftedExclusions) found() bool { return len(x.topics) > 0 }
+
 func (x *liftedExclusions) note(l *ledger.Ledger) string {
-	if len(x.topics) == 0 {
-		return ""
-	}
 	return "Promoted by one mirror, and then taken out of the exclusion of another that includes it: " + listOfTopics(l, x.topics) + ". " +
 		"On the July 2026 prototype, deleting mirror.topics.exclude erased the new records of such a topic."
 }
@@ -131,6 +130,8 @@ func (s *stoppedSyncs) wouldOverwrite(l *ledger.Ledger, x promotedTopic, key rec
 	return source.Set && differs && s.run.SyncsConfig(mirrorRef(l, x.cluster, x.mirror), key)
 }
 
+func (s *stoppedSyncs) found() bool { return len(s.deleted)+len(s.reconfigured) > 0 }
+
 func (s *stoppedSyncs) note(l *ledger.Ledger) string {
 	var steps, harms []string
 	if len(s.deleted) > 0 {
@@ -140,9 +141,6 @@ func (s *stoppedSyncs) note(l *ledger.Ledger) string {
 	if len(s.reconfigured) > 0 {
 		steps = append(steps, "changed a synced config of "+listOfTopics(l, s.reconfigured))
 		harms = append(harms, "keeps getting the old source's configs")
-	}
-	if len(steps) == 0 {
-		return ""
 	}
 	return "After a failover, the scenario " + strings.Join(steps, ", and ") + ". " +
 		"On the July 2026 prototype, a promoted topic " + strings.Join(harms, ", and ") + ", which `set stopped-sync=continue` simulates."

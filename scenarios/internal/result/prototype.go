@@ -8,15 +8,90 @@ import (
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/scenarios/format"
 )
 
-// prototypeDifference finds one kind of step that works in the model, and fails on the July 2026 prototype. No verdict may depend on it,
-// because aligned follows later code.
+// prototypeDifference finds one kind of step that works in the model, and fails on the July 2026 prototype. The model does not simulate
+// that failure, because aligned follows later code.
 type prototypeDifference interface {
 	// observe takes the next event, which the ledger has already folded.
 	observe(*ledger.Ledger, *event.Event)
-	// note returns one note for all such steps of the run, or "".
+	// found reports whether the run has had such a step so far.
+	found() bool
+	// note returns one note for all such steps of the run, which must have had one.
 	note(*ledger.Ledger) string
+}
+
+// watchedDifference is a prototypeDifference in one run.
+type watchedDifference struct {
+	prototypeDifference
+	name    string                // as `expect excused` spells it
+	causes  func(format.Act) bool // whether an action can cause it
+	step    *format.Step          // the latest such step when it was first found, or nil
+	dropped bool                  // a warning takes the place of its note
+}
+
+// JulyStep is a kind of step of a run that works in the model, and fails on the July 2026 prototype.
+type JulyStep struct {
+	Name string       // as `expect excused` spells it
+	Step *format.Step // the first one; nil if the schedule has caused it, and not a step
+	Note string       // what happened here, and on the prototype
+}
+
+// CompareWithPrototype makes the table note the steps that would fail on the prototype. It must precede the first event.
+// syncsStopped says that the run itself syncs stopped topics, as the prototype does.
+func (j *Journal) CompareWithPrototype(syncsStopped bool) {
+	watch := func(name string, d prototypeDifference, causes func(format.Act) bool) {
+		j.differences = append(j.differences, &watchedDifference{prototypeDifference: d, name: name, causes: causes})
+	}
+	watch(format.FencedReplica, &newCopies{}, anyAction)
+	watch(format.PausedStop, &pausedStops{}, isOneOf[*format.Operate, *format.ConfigMirror])
+	watch(format.MirrorDeleted, &deletedMirrors{}, isA[*format.DeleteMirror])
+	watch(format.StateISRChanged, &stateISRChanges{}, isOneOf[*format.Fault, *format.Reassign])
+	watch(format.PartialSync, &partlySyncedGroups{scenario: j.scenario, synced: map[GroupOffset]bool{}},
+		isOneOf[*format.Consume, *format.Process])
+	watch(format.ExclusionCleared, &liftedExclusions{run: j.run, scenario: j.scenario, changed: map[format.MirrorRef][]string{}}, anyAction)
+	if !syncsStopped {
+		watch(format.OldSourceChanged, &stoppedSyncs{run: j.run}, anyAction)
+	}
+}
+
+func anyAction(format.Act) bool { return true }
+
+func isA[A format.Act](a format.Act) bool {
+	_, ok := a.(A)
+	return ok
+}
+
+func isOneOf[A, B format.Act](a format.Act) bool { return isA[A](a) || isA[B](a) }
+
+func (j *Journal) observeDifferences(l *ledger.Ledger, e *event.Event) {
+	for _, d := range j.differences {
+		before := d.found()
+		if d.observe(l, e); before || !d.found() {
+			continue
+		}
+		if s := last(j.begun, j.end(), func(s *step) bool { return d.causes(s.Do) }); s != nil {
+			d.step = s.Step
+		}
+	}
+}
+
+// JulySteps returns the kinds of step that the run has had.
+func (j *Journal) JulySteps(l *ledger.Ledger) (steps []JulyStep) {
+	for _, d := range j.differences {
+		if d.found() && !d.dropped {
+			steps = append(steps, JulyStep{d.name, d.step, d.note(l)})
+		}
+	}
+	return steps
+}
+
+// DropNote leaves a kind of step out of the table's notes.
+func (j *Journal) DropNote(name string) {
+	for _, d := range j.differences {
+		d.dropped = d.dropped || d.name == name
+	}
 }
 
 // clusterTopic is a topic on one cluster.
@@ -63,10 +138,9 @@ func pausedTopics(l *ledger.Ledger) map[clusterTopic]bool {
 	return paused
 }
 
+func (p *pausedStops) found() bool { return len(p.stopped) > 0 }
+
 func (p *pausedStops) note(l *ledger.Ledger) string {
-	if len(p.stopped) == 0 {
-		return ""
-	}
 	return "Stopped while PAUSED: " + listOfTopics(l, p.stopped) + ". On the July 2026 prototype, " +
 		"a first stop by name or by the start's pattern can report success, but leave a paused topic read-only. " +
 		"The finding failover-with-dead-source has the steps for such a failover."
@@ -113,11 +187,10 @@ func (d *deletedMirrors) dropUnused(topic clusterTopic) {
 	d.unused = slices.DeleteFunc(d.unused, func(x clusterTopic) bool { return x == topic })
 }
 
+func (d *deletedMirrors) found() bool { return len(d.used)+len(d.unused) > 0 }
+
 func (d *deletedMirrors) note(l *ledger.Ledger) string {
 	topics := slices.Concat(d.used, d.unused)
-	if len(topics) == 0 {
-		return ""
-	}
 	return "Promoted by a mirror that was then deleted: " + listOfTopics(l, topics) + ". " +
 		"On the July 2026 prototype, deleting a mirror makes the topics that it promoted read-only."
 }

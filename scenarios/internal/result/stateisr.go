@@ -69,14 +69,12 @@ func isStateTopic(l *ledger.Ledger, t id.Topic) bool {
 	return l.Topology.Names.Topic(t) == format.StateTopic
 }
 
+func (s *stateISRChanges) found() bool { return len(s.brokers) > 0 }
+
 func (s *stateISRChanges) note(l *ledger.Ledger) string {
-	if len(s.brokers) == 0 {
-		return ""
-	}
 	return "Left the ISR of " + format.StateTopic + " on a destination: " + listOf(s.brokers, l.Topology.Names.Node) + ". " +
 		"On the July 2026 prototype, one frozen, cut-off or stopped broker of three was enough to truncate copies to 0, " +
 		"make promoted topics read-only, and erase acknowledged records. " +
 		"In seven runs with a freeze or a lost controller, 45 of 102 failovers promoted an empty log that showed MIRRORING with lag 0; " +
-		"in two more, with every coordinator on one healthy broker, 0 of 30 did. " +
-		"The model does not simulate this (docs/runbook-reference.md#steps-that-fail-on-the-july-build)."
+		"in two more, with every coordinator on one healthy broker, 0 of 30 did."
 }

@@ -79,8 +79,8 @@ func New(l *ledger.Ledger, j *Journal) *Table {
 	b.Notes = append(transactionNotes(b.Transactions), notes(b.names, reports)...)
 	if j != nil {
 		b.pinNote(j.unstopped.note(l))
-		for _, d := range j.differences {
-			b.pinNote(d.note(l))
+		for _, x := range j.JulySteps(l) {
+			b.pinNote(x.Note)
 		}
 		for _, note := range j.addedNotes {
 			b.pinNote(note)
@@ -136,7 +136,7 @@ func (b *builder) addTopic(reports []*ledger.LossReport) {
 			slices.ContainsFunc(pt.In, func(cp *ledger.ClusterPart) bool { return cp.Mirrored || len(cp.Mirrors) > 0 })
 		if b.j != nil {
 			longest, endsDown := b.j.outageOf(pt)
-			endsDown = endsDown || b.j.refusesAfterStop(b.l, pt, production)
+			endsDown = endsDown || b.j.refusesWrites(b.l, pt, production)
 			row.UnwritableUs, row.EndsUnwritable = max(row.UnwritableUs, int64(longest)), row.EndsUnwritable || endsDown
 		}
 		for _, g := range r.Groups {

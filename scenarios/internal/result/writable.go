@@ -21,13 +21,10 @@ func (j *Journal) acceptance(l *ledger.Ledger, pt *ledger.Part, c id.Cluster) la
 	return lag.AllWrites
 }
 
-// refusesAfterStop reports whether one of the clusters has been asked to stop mirroring pt, and does not accept all writes now. The
-// measured outages miss that if the cluster has accepted none since that stop.
-func (j *Journal) refusesAfterStop(l *ledger.Ledger, pt *ledger.Part, clusters []id.Cluster) bool {
-	return slices.ContainsFunc(clusters, func(c id.Cluster) bool {
-		stopped := pt.In[c].Registered && l.Desired(c, pt.ID) == record.WantStopped
-		return stopped && j.acceptance(l, pt, c) != lag.AllWrites
-	})
+// refusesWrites reports whether one of the clusters has pt, and does not accept all its writes now. The measured outages miss that if the
+// cluster has accepted none since it came into production.
+func (j *Journal) refusesWrites(l *ledger.Ledger, pt *ledger.Part, clusters []id.Cluster) bool {
+	return slices.ContainsFunc(clusters, func(c id.Cluster) bool { return pt.In[c].Registered && j.acceptance(l, pt, c) != lag.AllWrites })
 }
 
 // hasTooFewWriters reports whether the ISR members that can still append are fewer than the minimum.

@@ -121,7 +121,7 @@ func run(w io.Writer, s *format.Scenario, o runner.Options, command string, find
 	if page.Findings, err = findings(result); err != nil {
 		return nil, err
 	}
-	if len(page.Violations) == 0 && len(page.Unmet) > 0 {
+	if len(page.Violations) == 0 && (len(page.Unmet) > 0 || result.Harmed()) {
 		page.Verdict = scene.NotAsExpected
 	}
 	if !result.Violated() {

@@ -14,6 +14,9 @@ var FixedSettings = map[string]string{
 	"timer-quantum": "It bounds the search of explore, and is no setting of Kafka",
 	"timer-lead":    "It bounds the search of explore, and is no setting of Kafka",
 
+	"settle":            "It says how a runbook is run, and is no setting of Kafka",
+	"skip-idle-fetches": "It says how a runbook is run, and is no setting of Kafka",
+
 	"transaction-verification": "Without it, a late write leaves a transaction open forever in Kafka itself (KIP-890)",
 }
 

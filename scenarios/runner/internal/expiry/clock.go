@@ -62,6 +62,15 @@ func (k *Clock) Stop() { k.schedule = newSchedule(0, 0) }
 // NextCheck returns the time of the next retention check on any cluster, or Never.
 func (k *Clock) NextCheck() id.Duration { return k.schedule.next }
 
+// PendingCheck returns when every cluster has had its next retention check. ok is false if none of those checks would remove anything.
+func (k *Clock) PendingCheck(r Run) (at id.Duration, ok bool) {
+	if k.NextCheck() == Never {
+		return 0, false
+	}
+	at = slices.Max(k.schedule.due)
+	return at, k.nextExpiry(r) <= at
+}
+
 // nextExpiry returns the first check at which something can expire, if nothing else happens until then.
 func (k *Clock) nextExpiry(r Run) id.Duration {
 	if k.NextCheck() == Never {

@@ -93,3 +93,31 @@ func (k Counter) Accepted(expectations []format.Expect) map[breach.Breach]bool {
 	}
 	return accepted
 }
+
+// HasAllowance reports whether an allowance of e counts b, whatever its number is.
+func (k Counter) HasAllowance(e format.NoLossExcept, b breach.Breach) bool {
+	return len(k.matching(k.allowancesOver(nil, e.Allowances).limits, b)) > 0
+}
+
+// LineThatAllowsAll returns the no-loss expectation with the least allowances that accept every breach. It has one for each category,
+// reader, cluster and topic. ok is false if some category has no allowance.
+func (k Counter) LineThatAllowsAll() (line format.NoLossExcept, ok bool) {
+	reports := k.Reports(format.NoLoss{})
+	for i := range reports {
+		all := k.breaches(&reports[i])
+		for _, b := range all {
+			a := format.Allowance{Category: b.Category.String(), Group: b.Reader, TP: k.wholeTopic(b.Cluster, b.Partition.Topic)}
+			switch {
+			case b.GoesWithTombstone(all) || slices.Contains(line.Allowances, a):
+			case !b.Category.Allowable():
+				return line, false
+			default:
+				line.Allowances = append(line.Allowances, a)
+			}
+		}
+	}
+	for i, records := range k.allowancesOver(reports, line.Allowances).records {
+		line.Allowances[i].N = int64(len(records))
+	}
+	return line, len(line.Allowances) > 0
+}

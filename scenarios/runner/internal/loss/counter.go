@@ -1,6 +1,7 @@
 package loss
 
 import (
+	"cmp"
 	"slices"
 
 	"mirrorsim/checkers"
@@ -79,19 +80,25 @@ func (k Counter) breaches(report *checkers.LossReport) []breach.Breach {
 	return slices.DeleteFunc(breach.List(k.Run.Ledger(), report), func(b breach.Breach) bool { return b.Provisional() && !k.Final })
 }
 
-// LeftBehind names the topics of e that were never mirrored, on a cluster that other topics have failed over from. It leaves out an
+// TopicOn is a topic on a cluster.
+type TopicOn struct{ Cluster, Topic string }
+
+// String returns CLUSTER/TOPIC.
+func (x TopicOn) String() string { return x.Cluster + "/" + x.Topic }
+
+// LeftBehind returns the topics of e that were never mirrored, on a cluster that other topics have failed over from. It leaves out an
 // empty topic that a mirror has, and a topic with a loss, because e counts that.
-func (k Counter) LeftBehind(e format.NoLoss) (topics []string) {
-	names, counted := k.Run.Layout().Names, map[string]bool{}
+func (k Counter) LeftBehind(e format.NoLoss) (topics []TopicOn) {
+	names, counted := k.Run.Layout().Names, map[TopicOn]bool{}
 	for _, report := range k.Reports(e) {
 		c, inMirror := k.Run.Ledger().ForgottenOn(report.Partition)
 		if c == ledger.NoCluster || inMirror && report.Promised == 0 {
 			continue
 		}
-		topic := names.Cluster(c) + "/" + names.Topic(report.Partition.Topic)
+		topic := TopicOn{names.Cluster(c), names.Topic(report.Partition.Topic)}
 		topics = append(topics, topic)
 		counted[topic] = counted[topic] || len(report.Owed) > 0
 	}
-	slices.Sort(topics)
-	return slices.DeleteFunc(slices.Compact(topics), func(topic string) bool { return counted[topic] })
+	slices.SortFunc(topics, func(a, b TopicOn) int { return cmp.Compare(a.String(), b.String()) })
+	return slices.DeleteFunc(slices.Compact(topics), func(topic TopicOn) bool { return counted[topic] })
 }

@@ -1,6 +1,8 @@
 package loss
 
 import (
+	"slices"
+
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/breach"
@@ -16,6 +18,28 @@ func (k Counter) Unchecked(counted func(breach.Breach) bool) (losses []string, f
 		losses = append(losses, k.describe(&report, rest)...)
 	}
 	return losses, first
+}
+
+// Rejected returns the breaches of all partitions that accept rejects.
+func (k Counter) Rejected(accept func(breach.Breach) bool) (rejected []breach.Breach) {
+	for _, report := range k.Reports(format.NoLoss{}) {
+		rejected = append(rejected, breach.Without(k.breaches(&report), accept)...)
+	}
+	return rejected
+}
+
+// Describe puts breaches into words. Those of one partition must be adjacent.
+func (k Counter) Describe(breaches []breach.Breach) (losses []string) {
+	for len(breaches) > 0 {
+		p := breaches[0].Partition
+		n := slices.IndexFunc(breaches, func(b breach.Breach) bool { return b.Partition != p })
+		if n < 0 {
+			n = len(breaches)
+		}
+		report := k.Run.Ledger().LossReport(p)
+		losses, breaches = append(losses, k.describe(&report, breaches[:n])...), breaches[n:]
+	}
+	return losses
 }
 
 // UncheckedSkips is like Unchecked, for the records of one partition that a client has skipped.

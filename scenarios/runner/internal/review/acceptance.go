@@ -11,6 +11,7 @@ import (
 // that its value shows. The mere presence of a line in the scenario accepts nothing.
 type acceptance struct {
 	accepted map[occurrence]bool
+	repeats  map[repetition]int64 // how many records a line has shown
 	awaited  []format.Expectation // waits and skipped lines that accept when they come true; each is comparable, and listed once
 }
 
@@ -56,6 +57,8 @@ func (r *Review) accept(line metLine) {
 		r.acceptance.add(r.outagesShownBy(part))
 		r.acceptance.add(r.missedChangesShownBy(part))
 		r.acceptance.add(r.hangingShownBy(part))
+		r.acceptance.add(r.standstillsShownBy(part))
+		r.acceptRepeats(part)
 	}
 }
 
@@ -70,6 +73,34 @@ func (r *Review) acceptExpectation(e format.Expectation, skipped bool) {
 	if r.canShowLateHarm(e) && e.Check(r.View()) != nil {
 		r.acceptance.await(e)
 	}
+}
+
+// Unmet takes a line that is false. The run fails by it, so the repeated records that it counts need no warning of their own.
+func (r *Review) Unmet(e *format.Expect) {
+	if r == nil {
+		return
+	}
+	for _, part := range format.PerPartition(e.Do, r.View()) {
+		r.acceptRepeats(metLine{part, checkedInPlace})
+	}
+}
+
+// isSkipped reports whether e is for the default schedule only, and this run has another.
+func (r *Review) isSkipped(e *format.Expect) bool { return e.Calm && r.Perturbed() }
+
+// acceptsSome reports whether e has an allowance, or a number above 0.
+func acceptsSome(e format.Expectation) bool {
+	switch e := e.(type) {
+	case format.NoLossExcept:
+		return true
+	case format.ReportIs:
+		return e.N > 0
+	case format.GroupReadIs:
+		return e.N > 0
+	case format.ExactlyOnce:
+		return e.NoResult+e.Several+e.NoInput > 0
+	}
+	return false
 }
 
 // canShowLateHarm reports whether e is a count, a config or a failure. Checking those has no effect on the run.

@@ -18,7 +18,7 @@ func (r *Review) checkAllowances() {
 			if a.Category != format.Lost.String() || a.N == 0 {
 				continue
 			}
-			if vacuous, why, remedy := r.vacuousLossBound(format.ReportIs{TP: a.TP, N: a.N}); vacuous {
+			if vacuous, why, remedy := r.vacuousLossBound(format.ReportIs{TP: a.TP, N: a.N, AtMost: true}); vacuous {
 				r.cannotFail(&e, fmt.Sprintf("cannot exceed `%v`: %s", a, why), remedy)
 			}
 		}
@@ -39,11 +39,12 @@ func (r *Review) checkAvoidableLosses() {
 		accepts := losses.AcceptedBy(e.Do, all, r.View())
 		accepted := slices.DeleteFunc(slices.Clone(unstated), func(x result.Avoidable) bool { return !accepts(x.Breach) })
 		if len(accepted) > 0 {
-			remedy := "a recovery point objective is only for the lag of a running mirror, so remove that cause"
+			d := diagnosis{problem: "accepts " + result.DescribeAvoidable(accepted), ruledOutBy: format.NoLoss{}}
+			d.remedy = "a recovery point objective is only for the lag of a running mirror, so remove that cause"
 			if count, ok := losses.LineThatCounts(accepted[0].Breach, r.View()); ok {
-				remedy += "; " + r.ifIntended("loss", count)
+				d = r.acceptedAtEnd(d, count)
 			}
-			r.harm(AvoidableLoss, e.Line, e.String(), "accepts "+result.DescribeAvoidable(accepted), remedy)
+			r.diagnosedHarm(AvoidableLoss, e.Line, e.String(), d)
 		}
 	}
 }
@@ -79,7 +80,7 @@ func (r *Review) isCounted(b breach.Breach) bool {
 // orCountAtEnd is the clause of a remedy that names the line which counts b. It is "" if no count has the category of b.
 func (r *Review) orCountAtEnd(b breach.Breach) string {
 	if count, ok := r.Losses().LineThatCounts(b, r.View()); ok {
-		return ", " + r.orAcceptAtEnd(count)
+		return ", or " + r.acceptAtEnd(count)
 	}
 	return ""
 }

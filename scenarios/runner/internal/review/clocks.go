@@ -57,7 +57,8 @@ func (r *Review) observeUnmodelledClocks(e *event.Event) {
 func (r *Review) checkResetAfterClose(group clientOn, now id.Duration) {
 	session := r.Layout().Settings.GroupSession
 	if left, ok := r.clocks.left[group]; ok && now-left < session {
-		r.notModelled(fmt.Sprintf("would be refused by Kafka, because Streams stays in its group for %v after close()", session),
+		r.notModelled(format.ResetAfterClose,
+			fmt.Sprintf("would be refused by Kafka, because Streams stays in its group for %v after close()", session),
 			fmt.Sprintf("put `wait %v` after the `leave`", session))
 	}
 }
@@ -66,15 +67,15 @@ func (r *Review) checkResetAfterClose(group clientOn, now id.Duration) {
 // initialized has renewed its id, and Kafka Streams does that by itself after the error.
 func (r *Review) checkIDExpiry(producer clientOn, now id.Duration) {
 	if last, ok := r.clocks.stored[producer]; ok && now-last > transactionalIDExpiry && !r.isProcessor(producer.client) {
-		r.notModelled("would fail on Kafka with INVALID_PRODUCER_ID_MAPPING, because the transactional id of "+
+		r.notModelled(format.ExpiredID, "would fail on Kafka with INVALID_PRODUCER_ID_MAPPING, because the transactional id of "+
 			r.Layout().Names.Node(producer.client)+" has expired after 7 idle days",
 			"write with a new client, as an application would after a restart")
 	}
 }
 
-func (r *Review) notModelled(problem, remedy string) {
+func (r *Review) notModelled(name, problem, remedy string) {
 	if step := r.Current(); step != nil {
-		r.harm(NotModelled, step.Line, step.String(), problem, remedy)
+		r.unmodelled(name, step.Line, step.String(), diagnosis{problem: problem, remedy: remedy})
 	}
 }
 

@@ -120,9 +120,11 @@ func (r *Review) checkMissedConfigs() {
 		if got.Set {
 			kept.Value = record.ConfigText(x.key, got.Number)
 		}
-		r.harm(ConfigMissed, 0, fmt.Sprintf("%s of %s on %s", x.key, topic, cluster),
-			fmt.Sprintf("is %s after the failover, although %s had changed it to %s",
+		d := diagnosis{
+			problem: fmt.Sprintf("is %s after the failover, although %s had changed it to %s",
 				describeConfig(x.key, got.Number, got.Set), r.Layout().Names.Cluster(x.source), x.want),
-			"set it on the copy, or wait for a sync before the stop; no sync copies the removal of a config; "+r.ifIntended("value", kept))
+			remedy: "set it on the copy, or wait for a sync before the stop (no sync copies the removal of a config)",
+		}
+		r.diagnosedHarm(ConfigMissed, 0, fmt.Sprintf("%s of %s on %s", x.key, topic, cluster), r.acceptedAtEnd(d, kept))
 	}
 }

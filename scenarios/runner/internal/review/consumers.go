@@ -63,9 +63,11 @@ func (r *Review) checkConsumers() {
 		if x.Code == wire.OK || x.Step == nil || expects(r, expected) {
 			continue
 		}
-		r.harm(RequestFailed, x.Step.Line, string(x.Step.Do.AppendText(nil)),
-			fmt.Sprintf("stopped with %v on %s, and reads no more there", x.Code, r.Layout().Names.Partition(x.Partition)),
-			fmt.Sprintf("%s, or end the scenario with `expect error %d=%v`", remedyForStop(x.Step.Do, x.Code), x.Number, x.Code))
+		r.diagnosedHarm(RequestFailed, x.Step.Line, string(x.Step.Do.AppendText(nil)), diagnosis{
+			problem:    fmt.Sprintf("stopped with %v on %s, and reads no more there", x.Code, r.Layout().Names.Partition(x.Partition)),
+			remedy:     r.orAccept(remedyForStop(x.Step.Do, x.Code), fmt.Sprintf("end the scenario with `expect error %d=%v`", x.Number, x.Code)),
+			acceptedBy: format.ErrorIs{Step: x.Number, Code: x.Code},
+		})
 	}
 }
 
@@ -108,7 +110,7 @@ func (r *Review) checkOwnOffsets() {
 		}
 		a := x.Step.Do.(*format.Consume)
 		if skips, first := r.Losses().UncheckedSkips(needsNoWarning, a.Client, x.Partition); len(skips) > 0 {
-			r.harm(CannotFail, x.Step.Line, string(a.AppendText(nil)), "has a skip that no expectation counts: "+skips[0],
+			r.untested(CannotFail, x.Step.Line, string(a.AppendText(nil)), "has a skip that no expectation counts: "+skips[0],
 				"add `expect no-loss`"+r.orCountAtEnd(first))
 		}
 	}
@@ -151,6 +153,6 @@ func (r *Review) Unsettled(x settle.Reader) {
 	if r.Layout().Scenario.IsGroup(names.Node(x.Group)) {
 		who, remedy = "group ", remedy+", or `leave` the group"
 	}
-	r.harm(CannotFail, 0, who+names.Node(x.Group)+" on "+where,
+	r.untested(CannotFail, 0, who+names.Node(x.Group)+" on "+where,
 		fmt.Sprintf("had no accepted position %v after the last step, so the records that it skips are not counted", settle.Limit), remedy)
 }

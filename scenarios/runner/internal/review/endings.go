@@ -13,7 +13,7 @@ import (
 func (r *Review) checkMisdirectedCommits() {
 	for _, x := range r.Table().Transactions {
 		if x.Error == wire.OK.String() {
-			r.harm(StepUnused, 0, "commit "+x.Client,
+			r.harm(RequestFailed, 0, "commit "+x.Client,
 				fmt.Sprintf("succeeded on %s, but its transaction is on %s, and is not committed", x.RefusedOn, x.Cluster),
 				fmt.Sprintf("write `commit %s on %s`", x.Client, x.Cluster))
 		}
@@ -34,9 +34,13 @@ func (r *Review) checkHangingTransactions() {
 			}
 			count := format.ReportIs{Heading: format.Hanging, TP: r.tpOf(at)}
 			count.N = r.View().Listed(count.Heading, count.TP)
-			r.harm(HangingTransaction, 0, names.Cluster(x.Cluster)+"/"+names.Partition(report.Partition),
-				fmt.Sprintf("ends with a hanging transaction, which blocks read_committed consumers at offset %d", x.First),
-				"end with `live` to check that, "+r.orAcceptAtEnd(count))
+			d := diagnosis{
+				problem:    fmt.Sprintf("ends with a hanging transaction, which blocks read_committed consumers at offset %d", x.First),
+				remedy:     r.orAccept("end with `live` to check that", r.acceptAtEnd(count)),
+				acceptedBy: format.ReportIs{Heading: format.Hanging, TP: count.TP, N: count.N, AtMost: true},
+				ruledOutBy: format.ReportIs{Heading: format.Hanging, TP: count.TP, AtMost: true},
+			}
+			r.diagnosedHarm(HangingTransaction, 0, names.Cluster(x.Cluster)+"/"+names.Partition(report.Partition), d)
 		}
 	}
 }

@@ -34,6 +34,27 @@ func (r *Review) Expectation(e *format.Expect, skipped bool) {
 	}
 }
 
+// StillStands takes a line after the last step, once the run has settled. If it is skipped or still true, it accepts the harm that it shows
+// now.
+func (r *Review) StillStands(e *format.Expect, skipped bool) {
+	switch {
+	case r == nil || loss.IsCheckedAtEnd(*e):
+	case skipped:
+		r.accept(metLine{e.Do, skippedInPlace})
+	case showsState(e.Do) && e.Do.Check(r.View()) == nil:
+		r.accept(metLine{e.Do, checkedInPlace})
+	}
+}
+
+// showsState reports whether e is about the leader, the ISR or the mirror state of partitions. Checking those has no effect on the run.
+func showsState(e format.Expectation) bool {
+	switch e.(type) {
+	case format.LeaderIs, format.Now, format.ReasonIs:
+		return true
+	}
+	return false
+}
+
 // vacuousForTopic is like vacuous for an expectation that may name a whole topic. It checks nothing if that is so for each partition.
 // A total of zero losses also hides any partition with records that its category does not count.
 func (r *Review) vacuousForTopic(e format.Expectation) (vacuous bool, why, remedy string) {
@@ -42,6 +63,9 @@ func (r *Review) vacuousForTopic(e format.Expectation) (vacuous bool, why, remed
 	}
 	if bound, ok := e.(format.ReportIs); ok && loss.BoundsRecords(bound) {
 		return r.vacuousLossBound(bound)
+	}
+	if r.isRunbook() && loss.IsBound(e) && acceptsSome(e) {
+		return false, "", "" // an accepting line need not be needed
 	}
 	each := format.PerPartition(e, r.View())
 	if len(each) == 0 {

@@ -72,9 +72,10 @@ func (r *Review) observeQuorum(e *event.Event) {
 	}
 	for _, u := range slices.Backward(r.faults) {
 		if r.removesVoter(u, cluster) && !r.Injected(u.step) {
-			r.harm(NotModelled, u.step.Line, u.step.String(),
-				"leaves one of the two controllers of "+cluster.Name+", which goes on here, whereas Kafka would have no quorum",
-				"give the cluster `controllers=3`")
+			r.unmodelled(format.TwoControllers, u.step.Line, u.step.String(), diagnosis{
+				problem: "leaves one of the two controllers of " + cluster.Name + ", which goes on here, whereas Kafka would have no quorum",
+				remedy:  "give the cluster `controllers=3`",
+			})
 			return
 		}
 	}
@@ -84,14 +85,4 @@ func (r *Review) observeQuorum(e *event.Event) {
 func (r *Review) removesVoter(u *faultUse, cluster *format.Cluster) bool {
 	first, second := r.Layout().Node[cluster.Controller(0)], r.Layout().Node[cluster.Controller(1)]
 	return slices.Contains(u.KeepsDown, first) || slices.Contains(u.KeepsDown, second) || u.Separates(first, second)
-}
-
-// noteColdStarts names each disk that was replaced while its cluster was down, because a run can pass by the luck of its seed.
-func (r *Review) noteColdStarts() {
-	for _, u := range r.faults {
-		if u.ColdStart && !r.Injected(u.step) && !origin.Generated(r.Layout().Scenario.Name) {
-			r.Note(fmt.Sprintf("`%s` replaces a disk while the whole cluster is down. On some seeds the empty broker is then elected "+
-				"as the last known leader, and the other replicas truncate their logs. Run at least `--seeds 20`.", u.step))
-		}
-	}
 }

@@ -35,18 +35,9 @@ func (r *Review) quoteLine(e format.Expectation) string {
 	return "`expect " + text + "`"
 }
 
-// orAcceptAtEnd is the clause of a remedy that names the line which accepts the harm. That line is true when the run ends.
-func (r *Review) orAcceptAtEnd(e format.Expectation) string {
-	return "or " + r.acceptAtEnd(e)
-}
-
+// acceptAtEnd is the clause of a remedy that names the line which accepts the harm.
 func (r *Review) acceptAtEnd(e format.Expectation) string {
 	return "accept it with a final " + r.quoteLine(e)
-}
-
-// ifIntended is like orAcceptAtEnd, for a remedy that has several clauses.
-func (r *Review) ifIntended(harm string, e format.Expectation) string {
-	return "if you intend this " + harm + ", add " + r.quoteLine(e) + " at the end"
 }
 
 func stateLine(tp format.TP, s record.State) format.Expectation {

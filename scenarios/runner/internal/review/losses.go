@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner/internal/loss"
@@ -28,14 +29,14 @@ func (r *Review) checkLosses() {
 		}
 		deleteAgain := func(last checkers.LostRecord) string { return r.deletionRemedy(report.Partition, last) }
 		retainMarkers := func(checkers.LostRecord) string { return retainLonger }
-		for _, x := range report.Undeleted {
+		for _, x := range r.unacceptedOf(&report, ledger.LossUndeleted) {
 			r.harm(TombstoneExpired, 0, fmt.Sprintf("%s key=%d", where(x), x.Key),
 				"survives on a replica, because its tombstone expired before it was copied", retainLonger)
 		}
 		warnRanges(DeletionUndone, report.Returned, "came back after DeleteRecords had succeeded", deleteAgain)
 		warnRanges(MarkerExpired, report.Unaborted,
 			"was aborted, but is committed or open on a replica that missed the expired ABORT marker", retainMarkers)
-		warnRanges(MarkerExpired, report.Uncommitted,
+		warnRanges(MarkerExpired, r.unacceptedOf(&report, ledger.LossMarkerExpired),
 			"was committed, but is aborted or open on a replica that missed the expired COMMIT marker", retainMarkers)
 	}
 }
@@ -57,9 +58,11 @@ func (r *Review) deletionRemedy(p id.Partition, last checkers.LostRecord) string
 func ReusedOffsets(ranges []reuse.Range, names *id.Names) (warnings []Warning) {
 	for _, x := range ranges {
 		warnings = append(warnings, Warning{
-			Class: Harm,
-			Kind:  OffsetsReused,
-			Text:  names.Cluster(x.Cluster) + "/" + names.Partition(x.Partition) + " " + loss.OffsetRange(x.First, x.Last),
+			Class:      Harm,
+			Kind:       OffsetsReused,
+			Excuse:     OffsetsReused,
+			RuledOutBy: format.NoHarm{Kind: OffsetsReused},
+			Text:       names.Cluster(x.Cluster) + "/" + names.Partition(x.Partition) + " " + loss.OffsetRange(x.First, x.Last),
 			Problem: "had been read by a consumer, but will hold new records: the copy had followed its source's log start offset back, " +
 				"and was promoted before it had caught up",
 			Remedy: "a consumer that keeps its offset without a leader epoch skips the new records",

@@ -25,7 +25,11 @@ func (r *Review) checkNoLoss() {
 		if noLoss && !slices.ContainsFunc(r.Losses().Reports(x), func(report checkers.LossReport) bool { return report.Promised > 0 }) {
 			r.cannotFail(&e, "checks nothing: no record was acknowledged", "add `produce`, and commit a transaction")
 		}
-		if topics := r.Losses().LeftBehind(x); len(topics) > 0 {
+		var topics []string
+		for _, topic := range r.leftBehind(x) {
+			topics = append(topics, topic.String())
+		}
+		if len(topics) > 0 {
 			r.overlooks(&e,
 				"does not count the records of "+strings.Join(topics, ", ")+", which were never mirrored although another topic failed over",
 				"mirror every topic, or name the topics that must survive in the expectation")
@@ -116,6 +120,9 @@ func (r *Review) written(tp format.TP) bool {
 // vacuousLossBound reports whether a bound on lost records allows for every record that the scenario has written.
 func (r *Review) vacuousLossBound(e format.ReportIs) (vacuous bool, why, remedy string) {
 	written := r.recordsWritten(e.TP)
+	if lost := r.recordsLost(e.TP); r.isRunbook() && e.N > 0 && (lost == 0 || lost >= e.N) {
+		return false, "", "" // it was not needed, or all of it was
+	}
 	if written == 0 {
 		return true, "no record has been written to " + e.TP.String(), "put `produce` before it"
 	}
@@ -147,4 +154,31 @@ func (r *Review) recordsPromised(tp format.TP) (n int64) {
 		n += int64(report.Promised)
 	}
 	return n
+}
+
+// recordsLost counts the records of a topic or partition that production lacks.
+func (r *Review) recordsLost(tp format.TP) (n int64) {
+	for _, report := range r.Losses().Reports(format.NoLoss{TP: tp}) {
+		n += int64(len(report.Owed))
+	}
+	return n
+}
+
+// checkTopicsLeftBehind warns of the topics that a runbook's failover has left behind unmirrored. If it has a no-loss expectation, that
+// says which topics matter. A production step says that a topic is meant to stay.
+func (r *Review) checkTopicsLeftBehind() {
+	if r.expectsNoLoss() {
+		return
+	}
+	for _, topic := range r.leftBehind(format.NoLoss{}) {
+		r.untested(CannotFail, 0, topic.String(), "was never mirrored, although another topic failed over",
+			fmt.Sprintf("mirror it or, if it is meant to stay, end with `production %s on %s`", topic.Topic, topic.Cluster))
+	}
+}
+
+// leftBehind returns the topics of e that were never mirrored, except those that a production step keeps where they are.
+func (r *Review) leftBehind(e format.NoLoss) []loss.TopicOn {
+	return slices.DeleteFunc(r.Losses().LeftBehind(e), func(x loss.TopicOn) bool {
+		return r.isRunbook() && env.HasStep(r, func(a *format.Production) bool { return a.On == x.Cluster && slices.Contains(a.Topics, x.Topic) })
+	})
 }

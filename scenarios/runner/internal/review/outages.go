@@ -20,19 +20,11 @@ type finalOutage struct {
 
 func (finalOutage) isOccurrence() {}
 
-// checkUnwritableTopics warns of a mirrored topic that is unwritable when the run ends, if a no-loss expectation covers it or its clusters
-// mirror each other. No record need be lost then, but the runbook has not restored service. The warned topics have a more exact warning
-// already. It returns the topics that it has warned of.
+// checkUnwritableTopics warns of a topic that is unwritable when the run ends. No record need be lost then, but the runbook has not
+// restored service. The warned topics have a more exact warning already. It returns the topics that it has warned of.
 func (r *Review) checkUnwritableTopics(warned []string) (unwritable []string) {
 	for _, topic := range r.Table().Topics {
-		covers := func(e format.Expectation) bool {
-			x, noLoss := loss.AsNoLoss(e)
-			return noLoss && (x.TP == format.TP{} || r.Layout().Scenario.Covers(x.TP, topic.Name, x.TP.Partition))
-		}
-		if !topic.Mirrored || !topic.EndsUnwritable || slices.Contains(warned, topic.Name) {
-			continue
-		}
-		if !expects(r, covers) && !r.isCopyOfItself(topic.Name) {
+		if !topic.EndsUnwritable || slices.Contains(warned, topic.Name) || !r.mustBeWritable(topic) {
 			continue
 		}
 		outages := r.outagesInProduction(topic)
@@ -43,6 +35,19 @@ func (r *Review) checkUnwritableTopics(warned []string) (unwritable []string) {
 		unwritable = append(unwritable, topic.Name)
 	}
 	return unwritable
+}
+
+// mustBeWritable reports whether a topic has to take writes when the run ends. In a runbook, each one has to, unless it is deleted and was
+// never mirrored. Otherwise, a mirrored topic has to if a no-loss expectation covers it, or if its clusters mirror each other.
+func (r *Review) mustBeWritable(topic result.Topic) bool {
+	if r.seeksAllHarm() {
+		return topic.Mirrored || len(topic.Production) > 0
+	}
+	covers := func(e format.Expectation) bool {
+		x, noLoss := loss.AsNoLoss(e)
+		return noLoss && (x.TP == format.TP{} || r.Layout().Scenario.Covers(x.TP, topic.Name, x.TP.Partition))
+	}
+	return topic.Mirrored && (expects(r, covers) || r.isCopyOfItself(topic.Name))
 }
 
 // isCopyOfItself reports whether the mirrors of a topic form a loop, so that it is read-only on each of their clusters until a stop.

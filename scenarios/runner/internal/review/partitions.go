@@ -1,10 +1,11 @@
 package review
 
 import (
+	"slices"
+
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
-	"mirrorsim/scenarios/runner/internal/loss"
 	"mirrorsim/scenarios/runner/internal/situation"
 )
 
@@ -15,11 +16,10 @@ func (r *Review) checkFailedPartitions() {
 	for _, pt := range l.Parts {
 		for i := range pt.In {
 			at := place{id.Cluster(i), pt.ID}
-			reason, attempts := l.Failure(at.cluster, pt.ID)
-			permanent := l.State(at.cluster, pt.ID) == record.Failed && attempts == record.NotRetryable
-			if !permanent {
+			if !r.hasFailedForGood(at) {
 				continue
 			}
+			reason, _ := l.Failure(at.cluster, pt.ID)
 			standstill := r.standstills.current(at)
 			if r.acceptance.has(permanentFailure{standstill, record.NoReason}) || r.acceptance.has(permanentFailure{standstill, reason}) {
 				continue
@@ -29,49 +29,51 @@ func (r *Review) checkFailedPartitions() {
 	}
 }
 
+// hasFailedForGood reports whether a partition is FAILED with an error that is not retried.
+func (r *Review) hasFailedForGood(at place) bool {
+	_, attempts := r.Ledger().Failure(at.cluster, at.partition)
+	return r.Ledger().State(at.cluster, at.partition) == record.Failed && attempts == record.NotRetryable
+}
+
 func (r *Review) warnOfFinalFailure(at place) {
 	why := situation.Explain(situation.EndHealthy, r.Situations().OfPartition(at.cluster, at.partition))
 	where := r.Ledger().Where(r.Ledger().Seek(at.partition), at.cluster)
-	d := explained("ends FAILED", why, r.acceptAtEnd(stateLine(r.tpOf(at), record.Failed)))
+	d := r.acceptedAtEnd(explained("ends FAILED", why), stateLine(r.tpOf(at), record.Failed))
 	if !r.Losses().Final && !r.livenessInjected {
 		d.remedy = finishTheRun
 	}
 	r.diagnosedHarm(PartitionFailed, 0, where, d)
 }
 
-// checkPromotedPartitions warns at a no-loss expectation if a topic has failed over, and one of its partitions takes no writes there.
-// That loses no record, but the producers of that partition are blocked.
-func (r *Review) checkPromotedPartitions() {
-	for _, e := range r.Layout().Scenario.Expect {
-		noLoss, ok := loss.AsNoLoss(e.Do)
-		if !ok {
+// checkPromotedPartitions warns if a topic has failed over, and one of its partitions takes no writes there. That loses no record, but the
+// producers of that partition are blocked. The warned topics have a warning about their outage already.
+func (r *Review) checkPromotedPartitions(warned []string) {
+	for _, report := range r.watchedReports() {
+		at, found := r.partitionNotPromoted(&report)
+		tp := r.tpOf(at)
+		if !found || slices.Contains(warned, tp.Topic) || r.acceptance.has(finalOutage{tp.Topic, at.cluster}) {
 			continue
 		}
-		if where := r.partitionNotPromoted(r.Losses().Reports(noLoss.NoLoss)); where != "" {
-			remedy := "if the partition is new, add it on the source, " + r.syncInterval().WaitInWords() +
-				" or more before a `stop`; for one added later, see the finding grown-and-stopped"
-			if r.hadFault() {
-				remedy = "if a fault is the cause, end it; " + remedy
-			}
-			r.overlooks(&e, "does not notice that "+where+" takes no writes, although production ends there", remedy)
+		remedy := "if the partition is new, add it on the source, " + r.syncInterval().WaitInWords() +
+			" or more before a `stop`; for one added later, see the finding grown-and-stopped"
+		if r.hadFault() {
+			remedy = "if a fault is the cause, end it; " + remedy
 		}
+		r.harm(EndsUnwritable, 0, tp.String(), "takes no writes, although production ends there", remedy)
 	}
 }
 
-// partitionNotPromoted names the first partition that takes no writes on the cluster that another one of its topic has failed over to.
-// It returns "" if there is none.
-func (r *Review) partitionNotPromoted(reports []ledger.LossReport) string {
-	l := r.Ledger()
-	for _, report := range reports {
-		c, promoted := report.Authority, l.Seek(report.Partition)
-		if len(report.Failovers) == 0 || c == ledger.NoCluster || !l.PartWritable(promoted, c) {
-			continue
-		}
-		for p := (id.Partition{Topic: report.Partition.Topic}); l.Seek(p) != nil; p.Index++ {
-			if pt := l.Seek(p); !l.PartWritable(pt, c) {
-				return l.Where(pt, c)
-			}
+// partitionNotPromoted returns the first partition of the report's topic that takes no writes on the cluster which the report's own
+// partition has failed over to.
+func (r *Review) partitionNotPromoted(report *ledger.LossReport) (_ place, found bool) {
+	l, c := r.Ledger(), report.Authority
+	if len(report.Failovers) == 0 || c == ledger.NoCluster || !l.PartWritable(l.Seek(report.Partition), c) {
+		return place{partition: report.Partition}, false
+	}
+	for p := (id.Partition{Topic: report.Partition.Topic}); l.Seek(p) != nil; p.Index++ {
+		if !l.PartWritable(l.Seek(p), c) {
+			return place{c, p}, true
 		}
 	}
-	return ""
+	return place{partition: report.Partition}, false
 }

@@ -10,8 +10,8 @@ import (
 	"mirrorsim/scenarios/runner/internal/loss"
 )
 
-// checkProcessors warns of an exactly-once expectation that is met without having checked every input. If a scenario checks for losses,
-// it also warns of a processor's faults that no line checks.
+// checkProcessors warns of an exactly-once expectation that is met without having checked every input. It also warns of a
+// processor's faults that no line checks, in a runbook or a scenario that checks for losses.
 func (r *Review) checkProcessors() {
 	if !r.Losses().Final {
 		return
@@ -25,6 +25,8 @@ func (r *Review) checkProcessors() {
 			return ok && x.Client == app
 		})
 		switch other := slices.IndexFunc(all, loss.IsCheckedAtEnd); {
+		case r.isRunbook() && (own < 0 || r.isSkipped(&all[own]) && !acceptsSome(all[own].Do)):
+			r.checkResults(app, &report)
 		case own >= 0:
 			r.checkExactlyOnce(&all[own], &report)
 			r.checkSharedWork(&all[own], app, reports)
@@ -32,6 +34,21 @@ func (r *Review) checkProcessors() {
 			r.overlooks(&all[other], "does not check the results of "+app+": "+report.Summary(),
 				"add `expect exactly-once "+app+"`, with allowances if you accept that")
 		}
+	}
+}
+
+// checkResults warns if a processor does not have exactly one result for each input, or if that is not known.
+func (r *Review) checkResults(app string, report *ledger.ProcessorReport) {
+	switch {
+	case report.Faults() > 0:
+		r.diagnosedHarm(WrongResults, 0, app, diagnosis{
+			problem:    "has wrong results: " + report.Summary(),
+			remedy:     "docs/runbook-reference.md has the order of steps that keeps exactly-once",
+			acceptedBy: format.ExactlyOnce{Client: app, NoResult: len(report.NoResult), Several: len(report.Several), NoInput: len(report.NoInput)},
+			ruledOutBy: format.ExactlyOnce{Client: app},
+		})
+	case report.Undecided > 0 || report.Unreadable != "":
+		r.untested(CannotFail, 0, app, "cannot be judged: "+report.Summary(), "let the processor finish, and keep its topics readable")
 	}
 }
 
@@ -43,6 +60,7 @@ func (r *Review) checkExactlyOnce(e *format.Expect, report *ledger.ProcessorRepo
 		r.cannotFail(e, problem, "let the processor finish, and keep its results until it has")
 	case report.Inputs == 0 && report.Faults() == 0:
 		r.cannotFail(e, "checks nothing: the processor has no input", "produce to its input topic")
+	case r.isRunbook() && (len(report.NoResult) == 0 || len(report.NoResult) >= allowed.NoResult): // not needed, or needed in full
 	case allowed.NoResult > 0 && allowed.NoResult >= report.Inputs:
 		r.cannotFail(e, "allows every input to have no result", "lower the allowance, or produce more records")
 	}

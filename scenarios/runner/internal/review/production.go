@@ -24,9 +24,9 @@ func (r *Review) checkNamedProduction() (readOnly []string) {
 			if !ok || !slices.Contains(named.Topics, topic) {
 				continue
 			}
-			if named.On == names.Cluster(c) {
+			if named.On == names.Cluster(c) && !r.acceptance.has(finalOutage{topic, c}) {
 				problem := fmt.Sprintf("sends no request, and %s/%s is still a read-only copy when the run ends", named.On, topic)
-				r.harm(StepUnused, due.Step.Line, due.Step.String(), problem, remedy)
+				r.harm(EndsUnwritable, due.Step.Line, due.Step.String(), problem, remedy)
 				readOnly = append(readOnly, topic)
 			}
 			break

@@ -13,7 +13,9 @@ import (
 // checkRequests warns of the requests that were refused, and of those that did not complete.
 func (r *Review) checkRequests(outcome *Outcome) {
 	for _, x := range outcome.Refused {
-		r.diagnosedHarm(RequestFailed, x.Line, x.Text, r.diagnose(x))
+		d := r.diagnose(x)
+		d.acceptedBy, d.ruledOutBy = format.ErrorIs{Step: x.Step, Code: x.Code}, format.ErrorIs{Step: x.Step, Code: wire.OK}
+		r.diagnosedHarm(RequestFailed, x.Line, x.Text, d)
 	}
 	for _, pt := range r.Ledger().Parts {
 		for c, cp := range pt.In {
@@ -46,23 +48,26 @@ func (r *Review) diagnose(x calls.Refusal) diagnosis {
 	}
 	switch {
 	case r.Effects().TookEffect(x):
-		return diagnosis{problem: fmt.Sprint("took effect, but its response was lost and the retry failed with ", x.Code), remedy: accept}
+		return diagnosis{problem: fmt.Sprint("took effect, but its response was lost and the retry failed with ", x.Code),
+			remedy: r.orAccept("", accept)}
 	case x.Code == wire.RequestTimedOut:
 		problem := "timed out, so its outcome is unknown"
 		if fact := r.Situations().WhyRefused(x).Fact; fact != "" {
 			problem += ": " + fact
 		}
-		remedy := "end the fault or create the partition that it waits for, or "
+		remedy := "end the fault or create the partition that it waits for"
 		if r.wasUnderAFault(x.Line) {
-			remedy = "if it waits for a fault, end that fault before this step; if the timeout is intended, "
+			remedy = "if it waits for a fault, end that fault before this step"
 		}
-		return diagnosis{problem: problem, remedy: remedy + accept}
+		return diagnosis{problem: problem, remedy: r.orAccept(remedy, accept)}
 	}
 	line := fmt.Sprintf("`expect error last=%v`", x.Code)
 	if r.Seeded() { // other schedules may get another result
 		line = "`expect error`"
 	}
-	return explained(fmt.Sprint("was refused with ", x.Code), r.whyRefused(x), "accept the result with "+line)
+	d := explained(fmt.Sprint("was refused with ", x.Code), r.whyRefused(x))
+	d.remedy = r.orAccept(d.remedy, "accept the result with "+line)
+	return d
 }
 
 // whyRefused prefers the situation that the step has met to what its error code implies.

@@ -8,6 +8,7 @@ import (
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/breach"
 	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/runner/internal/calls"
 	"mirrorsim/scenarios/runner/internal/effect"
@@ -28,6 +29,8 @@ type Run interface {
 	Table() *result.Table
 	// Note adds a sentence below that table. It changes no verdict.
 	Note(string)
+	// Journal returns the record from which that table is made.
+	Journal() *result.Journal
 	NoteFaultsInForce(result.FaultsInForce)
 	// Obstacles returns what keeps a cluster from taking the writes of a partition now.
 	Obstacles(id.Cluster, id.Partition) result.Obstacles
@@ -69,8 +72,9 @@ type Review struct {
 	producerIDs     producerIDs
 
 	acceptance  acceptance
-	standstills episodes // the periods between a mirror's successful fetches
-	exhaustions episodes // the periods in which a partition has no retries left
+	allowed     map[string]func(breach.Breach) bool // by the text of a no-loss line
+	standstills episodes                            // the periods between a mirror's successful fetches
+	exhaustions episodes                            // the periods in which a partition has no retries left
 	earlyCounts []earlyCount
 
 	inLivenessPhase  bool
@@ -102,9 +106,15 @@ func New(run Run) *Review {
 	return &Review{Run: run, consumed: map[string]lastConsume{}, runs: map[clientOn]bool{}, compacted: map[place]bool{},
 		transactions: transactions{starts: map[topicOn]*format.Step{}}, clocks: newUnmodelledClocks(), paused: pausedClients{},
 		unreached: map[place]int64{}, crashes: map[id.Topic][]*memberCrash{},
-		acceptance: acceptance{accepted: map[occurrence]bool{}}, standstills: episodes{}, exhaustions: episodes{},
+		acceptance: acceptance{accepted: map[occurrence]bool{}, repeats: map[repetition]int64{}},
+		allowed:    map[string]func(breach.Breach) bool{}, standstills: episodes{}, exhaustions: episodes{},
 		patternStops: patternStops{sentAt: map[uint32]uint64{}}, exitsInOutage: map[topicInMirror]exit{}}
 }
+
+func (r *Review) isRunbook() bool { return r.Layout().Scenario.Class == format.Runbook }
+
+// seeksAllHarm reports whether the review looks for harm that no line of the scenario is about.
+func (r *Review) seeksAllHarm() bool { return r.isRunbook() || r.Layout().Scenario.RulesOutHarm() }
 
 func (r *Review) syncInterval() result.SyncInterval {
 	return result.SyncInterval(r.Layout().Settings.MetadataRefresh)
@@ -146,14 +156,14 @@ func (r *Review) BeginLivenessPhase() {
 	}
 }
 
-// Finish returns the warnings of the finished run, ordered by line.
-func (r *Review) Finish(outcome *Outcome) []Warning {
+// Finish returns the warnings of the finished run, ordered by line. They include those that were found without a review.
+func (r *Review) Finish(outcome *Outcome, found []Warning) []Warning {
 	if r == nil {
-		return nil
+		return found
 	}
+	r.warnings = append(found, r.warnings...)
 	r.noteFaultsInForce(outcome.Refused)
 	r.noteSupervisor()
-	r.noteColdStarts()
 	r.noteFixedCoordinators()
 	r.checkUnreliableStops()
 	r.StepCompleted()
@@ -170,9 +180,9 @@ func (r *Review) Finish(outcome *Outcome) []Warning {
 	r.checkTransactionalIDs()
 	r.checkMisdirectedCommits()
 	r.checkHangingTransactions()
-	readOnly := r.checkNamedProduction()
-	unwritable := r.checkUnwritableTopics(readOnly)
-	r.checkUnfinishedStops(slices.Concat(readOnly, unwritable))
+	unwritable := r.checkNamedProduction()
+	unwritable = append(unwritable, r.checkUnwritableTopics(unwritable)...)
+	unwritable = append(unwritable, r.checkUnfinishedStops(unwritable)...)
 	r.checkPatternStops()
 	r.checkHolds(outcome)
 	r.checkExcuses(outcome)
@@ -182,8 +192,12 @@ func (r *Review) Finish(outcome *Outcome) []Warning {
 	r.checkNoLoss()
 	r.checkAllowances()
 	r.checkAvoidableLosses()
-	r.checkPromotedPartitions()
-	r.checkUncheckedLosses()
+	r.checkPromotedPartitions(unwritable)
+	if r.Layout().Scenario.Class == format.Exempt {
+		r.checkUncheckedLosses()
+	} else {
+		r.checkLostRecords()
+	}
 	r.checkProcessors()
 	r.checkFailedPartitions()
 	if !r.livenessInjected {
@@ -193,6 +207,15 @@ func (r *Review) Finish(outcome *Outcome) []Warning {
 	r.checkRevocations()
 	r.checkFilterSpelling()
 	r.checkTopicFilters()
+	if r.seeksAllHarm() && r.Losses().Final {
+		r.checkStandbys()
+		r.checkRepeats()
+		r.checkTopicsLeftBehind()
+	}
+	if r.isRunbook() {
+		r.checkJulySteps()
+	}
+	r.warnings = slices.DeleteFunc(r.warnings, func(w Warning) bool { return r.isExcused(w.Excuse) })
 	slices.SortStableFunc(r.warnings, func(a, b Warning) int { return cmp.Compare(a.Line, b.Line) })
 	return r.warnings
 }

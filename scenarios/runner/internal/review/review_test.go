@@ -19,7 +19,7 @@ func TestANilReviewOnlyRunsTheCleanings(t *testing.T) {
 	r.StepUnused("timed out", "wait longer")
 	r.Retention(&format.Retention{}, func() { cleanings++ })
 	r.Compaction(&format.Compact{}, func() { cleanings++ })
-	if use, warnings := r.Fault(), r.Finish(&Outcome{}); cleanings != 2 || use != nil || warnings != nil {
+	if use, warnings := r.Fault(), r.Finish(&Outcome{}, nil); cleanings != 2 || use != nil || warnings != nil {
 		t.Errorf("%d cleanings, fault %v, warnings %v", cleanings, use, warnings)
 	}
 }

@@ -23,7 +23,7 @@ func (r *Review) checkScenario(outcome *Outcome) {
 		r.ineffective(CannotFail, 0, "scenario "+s.Name, "has no steps", "add some, such as `produce` and `start`")
 	case outcome.SkipsChecks && !slices.ContainsFunc(s.Expect, checksSomething):
 		r.ineffective(CannotFail, 0, "scenario "+s.Name, "has no expectation for this protocol", "state its outcome with `under`")
-	case r.skipped && !checks:
+	case r.skipped && !checks && !r.isRunbook(): // which is checked for harm on every schedule
 		r.ineffective(CannotFail, 0, "scenario "+s.Name, "has no expectation for a random schedule", "add one without `on-schedule calm`")
 	}
 }
@@ -74,15 +74,13 @@ func (r *Review) checkHolds(outcome *Outcome) {
 func (r *Review) checkExcuses(outcome *Outcome) {
 	excused := slices.DeleteFunc(slices.Clone(outcome.Verdicts), func(v checkers.Verdict) bool { return v.Status != checkers.NotPromised })
 	var expected, unexpected []string
-	for _, e := range r.Layout().Scenario.Expect {
-		want, ok := e.Do.(format.Excused)
-		if !ok || e.Calm && r.Perturbed() {
-			continue
-		}
-		expected = append(expected, want.Properties...)
-		if len(excused) == 0 && !r.faultRemovedData() {
+	for _, e := range r.excusingLines() {
+		names := e.Do.(format.Excused).Properties
+		expected = append(expected, names...)
+		onlyProperties := !slices.ContainsFunc(names, func(name string) bool { return !slices.Contains(format.Properties(), name) })
+		if onlyProperties && !r.isRunbook() && len(excused) == 0 && !r.faultRemovedData() {
 			const why = "is unused: no fault removed committed data"
-			r.cannotFail(&e, why, "check the timing of the fault, or remove the line")
+			r.cannotFail(e, why, "check the timing of the fault, or remove the line")
 		}
 	}
 	if slices.Contains(expected, checkers.Durability.String()) { // the same damage excuses these, and older scenarios cannot name them
@@ -94,9 +92,28 @@ func (r *Review) checkExcuses(outcome *Outcome) {
 		}
 	}
 	if list := strings.Join(unexpected, ","); list != "" {
-		r.harm(PropertyExcused, 0, list, "passed only because it was excused",
-			"remove the cause on the `Excused` line or, if it is intended, add `expect excused "+list+"`")
+		d := diagnosis{problem: "passed only because it was excused", acceptedBy: format.Excused{Properties: unexpected}}
+		d.remedy = r.orAccept("remove the cause on the `Excused` line", "add `expect excused "+list+"` if it is intended")
+		r.add(d.warning(Untested, PropertyExcused, 0, list))
 	}
+}
+
+// excusingLines returns the `expect excused` lines that apply to this run.
+func (r *Review) excusingLines() (lines []*format.Expect) {
+	all := r.Layout().Scenario.Expect
+	for i := range all {
+		if _, ok := all[i].Do.(format.Excused); ok && !r.isSkipped(&all[i]) {
+			lines = append(lines, &all[i])
+		}
+	}
+	return lines
+}
+
+// isExcused reports whether a line accepts a kind of step or harm.
+func (r *Review) isExcused(name string) bool {
+	return slices.ContainsFunc(r.excusingLines(), func(e *format.Expect) bool {
+		return slices.Contains(e.Do.(format.Excused).Properties, name)
+	})
 }
 
 func (r *Review) faultRemovedData() bool {

@@ -17,24 +17,25 @@ import (
 // A stop that promotes nothing leaves production on the source, where no record is missing. A no-loss expectation then says nothing about
 // the failover. This file warns of such stops.
 
-// checkUnfinishedStops warns of a topic that a no-loss expectation covers, whose stop was accepted, and that is still a read-only copy
-// when the run ends. The warned topics have a warning about their outage already.
-func (r *Review) checkUnfinishedStops(warned []string) {
+// checkUnfinishedStops warns of a topic whose stop was accepted, and that is still a read-only copy when the run ends. The warned topics
+// have a warning about their outage already. It returns the topics that it has warned of.
+func (r *Review) checkUnfinishedStops(warned []string) (unfinished []string) {
 	if !r.Losses().Final { // the step that would have awaited the stop has failed, or has not run
-		return
+		return nil
 	}
-	for _, report := range r.reportsUnderNoLoss() {
+	for _, report := range r.watchedReports() {
 		for c := range id.Cluster(r.Ledger().Clusters) {
 			at := place{c, report.Partition}
 			tp := r.tpOf(at)
 			if !isStopUnfinished(r.Ledger(), at) || slices.Contains(warned, tp.Topic) || r.acceptance.has(finalOutage{tp.Topic, c}) {
 				continue
 			}
-			accept := r.acceptAtEnd(stateLine(tp, r.Ledger().State(c, at.partition)))
-			r.diagnosedHarm(EndsUnwritable, 0, tp.Cluster+"/"+tp.Topic,
-				explained("was asked to stop mirroring, but is still read-only when the run ends", r.whyUnwritable(at), accept))
+			d := explained("was asked to stop mirroring, but is still read-only when the run ends", r.whyUnwritable(at))
+			r.diagnosedHarm(EndsUnwritable, 0, tp.Cluster+"/"+tp.Topic, r.acceptedAtEnd(d, stateLine(tp, r.Ledger().State(c, at.partition))))
+			unfinished = append(unfinished, tp.Topic)
 		}
 	}
+	return unfinished
 }
 
 // isStopUnfinished reports whether a partition is still a copy, although the controller has accepted a stop of its topic.
@@ -51,8 +52,11 @@ func (r *Review) expectsNoLoss() bool {
 	})
 }
 
-// reportsUnderNoLoss returns the loss report of each partition that a no-loss expectation covers.
-func (r *Review) reportsUnderNoLoss() (reports []checkers.LossReport) {
+// watchedReports returns the loss report of each partition of a runbook, and otherwise of those that a no-loss expectation covers.
+func (r *Review) watchedReports() (reports []checkers.LossReport) {
+	if r.seeksAllHarm() {
+		return r.Losses().Reports(format.NoLoss{})
+	}
 	for _, e := range r.Layout().Scenario.Expect {
 		if x, ok := loss.AsNoLoss(e.Do); ok {
 			reports = append(reports, r.Losses().Reports(x.NoLoss)...)
@@ -125,7 +129,7 @@ func (p *patternStops) noteIntent(topic topicInMirror, desired record.Desired, i
 
 // checkPatternStops warns of an accepted stop that has only patterns, if from then on its mirror has no stopped topic that matches.
 func (r *Review) checkPatternStops() {
-	if !r.expectsNoLoss() {
+	if !r.seeksAllHarm() && !r.expectsNoLoss() {
 		return
 	}
 	for _, call := range r.Calls().All() {
@@ -139,7 +143,7 @@ func (r *Review) checkPatternStops() {
 		}
 		matching := r.topicsMatching(stop)
 		if !slices.ContainsFunc(matching, func(x topicIntent) bool { return x.wasStoppedSince(sentAt) }) {
-			r.harm(StepUnused, call.Step.Line, call.Step.String(), "failed over no topic: its mirror stopped none that matches",
+			r.untested(StepUnused, call.Step.Line, call.Step.String(), "failed over no topic: its mirror stopped none that matches",
 				r.remedyForPatternStop(matching))
 		}
 	}

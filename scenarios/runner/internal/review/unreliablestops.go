@@ -26,8 +26,7 @@ const (
 	// deadSource: the topic is stopped while a partition's source is dead, and it was still mirroring when that source died. See
 	// Review.hasDeadSource.
 	deadSource
-	// raceWithSilentSource: the source cannot be reached, but the mirror has not noticed yet. Real brokers can win that race too, so it
-	// gets only a note.
+	// raceWithSilentSource: the source cannot be reached, but the mirror has not noticed yet. Real brokers can win or lose that race.
 	raceWithSilentSource
 )
 
@@ -168,18 +167,23 @@ func (r *Review) addUnreliableStop(by exit, through loophole) {
 	r.unreliableStops[i].topics = append(r.unreliableStops[i].topics, by.met)
 }
 
-// checkUnreliableStops warns of those stops if the scenario claims a failover without loss. Otherwise the result table gets a note.
+// checkUnreliableStops warns of those stops in a runbook. Another scenario gets a warning only if it claims a failover without loss, and
+// the source is dead. If there is no warning, the result table gets a note.
 func (r *Review) checkUnreliableStops() {
 	slices.SortStableFunc(r.unreliableStops, func(a, b unreliableStop) int { return cmp.Compare(a.loophole, b.loophole) })
 	for _, x := range r.unreliableStops {
-		d := explained(x.problem(), situation.Explain(situation.Stop, x.topics...), "")
+		d, name := explained(x.problem(), situation.Explain(situation.Stop, x.topics...)), format.DeadSourceStop
+		if x.loophole == raceWithSilentSource {
+			name = format.SilentSourceStop
+		}
+		warns := r.isRunbook() || name == format.DeadSourceStop && r.expectsNoLoss()
 		switch {
-		case x.loophole == raceWithSilentSource || !r.expectsNoLoss():
+		case !warns || r.isExcused(name):
 			r.Note(x.subject() + " " + d.problem + ".")
 		case x.step == nil:
-			r.diagnosedHarm(NotModelled, 0, "the "+string(x.kind), d)
+			r.unmodelled(name, 0, "the "+string(x.kind), d)
 		default:
-			r.diagnosedHarm(NotModelled, x.step.Line, x.step.String(), d)
+			r.unmodelled(name, x.step.Line, x.step.String(), d)
 		}
 	}
 }

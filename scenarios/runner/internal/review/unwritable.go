@@ -23,11 +23,11 @@ func (r *Review) diagnoseOutage(topic result.Topic, outages []occurrence) diagno
 	if !r.Losses().Final {
 		return diagnosis{problem: problem, remedy: finishTheRun}
 	}
-	accept := ""
+	d := explained(problem, r.whyProductionIsUnwritable(topic))
 	if line := r.lineThatShows(topic, outages); line != nil {
-		accept = r.acceptAtEnd(line)
+		return r.acceptedAtEnd(d, line)
 	}
-	return explained(problem, r.whyProductionIsUnwritable(topic), accept)
+	return d
 }
 
 func (r *Review) whyProductionIsUnwritable(topic result.Topic) result.Explanation {

@@ -77,19 +77,6 @@ func (r injector) outlastsItsCluster(f faults.Fault) bool {
 	return isNode && f.Kind.Downs() && r.Outages().byNode[n] == nodeOutage|clusterOutage
 }
 
-// emptiesColdCluster reports whether f, which has just been applied, replaces a disk while all the brokers and controllers of its cluster
-// are down. A cluster with one broker has no other replica to lose.
-func (r injector) emptiesColdCluster(f faults.Fault) bool {
-	layout := r.Layout()
-	n, isNode := layout.Node[f.Target.Node]
-	if !isNode || f.Kind != faults.EmptyDisk {
-		return false
-	}
-	cluster := &layout.Scenario.Clusters[layout.Cluster[n]]
-	isUp := func(name string) bool { return name != cluster.Log() && r.Sim().Node(layout.Node[name]) != nil }
-	return cluster.Brokers > 1 && !slices.ContainsFunc(layout.Scenario.Ends(cluster.Name), isUp)
-}
-
 // hasUnusableDisk reports whether a fault of its disk keeps n from starting.
 func (r injector) hasUnusableDisk(n id.Node) bool {
 	d := r.Sim().Disk(n)

@@ -27,8 +27,6 @@ type Use struct {
 	KeepsDown []id.Node
 	// Reconnected says that it healed a crashed node, and thereby links that were cut for the node's whole cluster.
 	Reconnected bool
-	// ColdStart says that it replaced a broker's disk while every broker and controller of the cluster was down.
-	ColdStart bool
 	// Reversed says that it healed links that worked, although the opposite direction did not.
 	Reversed bool
 	// Silenced is when it cut off or paused its target for good, which other nodes notice only after a timeout. It is nil otherwise.
@@ -64,7 +62,6 @@ func (u *Use) noteEffect(r injector, f faults.Fault, reported bool) {
 		u.Hit, u.Refusal = true, func() wire.Code { return r.Calls().Of(admin)[request].Code }
 	case f.Kind.Downs() || f.Kind == faults.Corrupt:
 		u.Hit = reported || r.outlastsItsCluster(f) // the node may be down, or the offset missing
-		u.ColdStart = r.emptiesColdCluster(f)
 	case f.Kind == faults.Heal && r.wholeCluster(f):
 		keptDown := func(name string) bool { return r.Outages().byNode[layout.Node[name]] != noOutage }
 		isolates := func(a *format.Fault) bool { return a.Plan.Fault.Kind == faults.Isolate }

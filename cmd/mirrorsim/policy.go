@@ -1,0 +1,101 @@
+package main
+
+import (
+	"context"
+	"io"
+	"runtime"
+	"sync"
+
+	"github.com/spf13/cobra"
+
+	"mirrorsim/cmd/internal/pins"
+	"mirrorsim/scenarios/explain"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/generate"
+	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/verdict"
+)
+
+// policyFlags say under how many seeds run and scenarios verify try a scenario, and what they accept.
+type policyFlags struct {
+	seeds              *int // nil unless the flag is given
+	strict, allowKnown bool
+}
+
+// add adds the flags to a command whose RunE is set.
+func (f *policyFlags) add(c *cobra.Command) {
+	seeds := c.Flags().Int("seeds", 0, "number of random schedules to run besides the default one\n"+
+		"(default: 20 for a runbook, but as few as 3 for a large one, and none for any other scenario)")
+	c.Flags().BoolVar(&f.strict, "strict", false, "exit 4 on a warning of any run, as of a runbook's;\n"+
+		"with --allow-known, also if a run is unconfirmed: it needs a finding's fix without showing its mechanism")
+	c.Flags().BoolVar(&f.allowKnown, "allow-known", false, allowKnownUsage)
+	run := c.RunE
+	c.RunE = func(c *cobra.Command, args []string) error {
+		if c.Flags().Changed("seeds") {
+			f.seeds = seeds
+		}
+		if err := retainedCount("seeds", *seeds); err != nil {
+			return err
+		}
+		return run(c, args)
+	}
+}
+
+// newPlan returns the plan of the scenario that a command line calls name. Only a file can be a runbook.
+func newPlan(name string, s *format.Scenario, d *runner.Design, injected generate.Level, f policyFlags) verdict.Plan {
+	if isFile(name) {
+		s = verdict.OfUser(s)
+	}
+	p := verdict.Plan{Name: name, Scenario: s, Design: d, Inject: injected, Seeds: f.seeds, Strict: f.strict, Jobs: runtime.GOMAXPROCS(0)}
+	if f.allowKnown {
+		p.Classify = func(ctx context.Context, x *verdict.Run) (*explain.Verdict, error) {
+			return pins.Judge(ctx, x.Steps, d, x.Options, x.Check)
+		}
+	}
+	return p
+}
+
+// withProgress calls work with a copy of the plan whose runs show their progress on diag.
+func withProgress(ctx context.Context, diag io.Writer, p verdict.Plan, work func(*verdict.Plan)) {
+	status := newStatusLine(diag, p.Name)
+	var lock sync.Mutex
+	p.Progress = func(at runner.Progress) {
+		lock.Lock()
+		defer lock.Unlock()
+		status.update(at)
+	}
+	defer collectRarely()()
+	work(&p)
+	if status.erase(); ctx.Err() != nil {
+		status.tellInterruption()
+	}
+}
+
+// runPlan makes the runs of a plan and, if wrongLines is set, those of its wrong lines. After an interruption it returns the runs that
+// have finished, and the context's error.
+func runPlan(ctx context.Context, diag io.Writer, plan verdict.Plan, wrongLines bool) (runs []*verdict.Run, err error) {
+	withProgress(ctx, diag, plan, func(p *verdict.Plan) {
+		if runs, err = p.Run(ctx); err == nil && wrongLines {
+			var wrong []*verdict.Run
+			wrong, err = p.RunWrongLines(ctx)
+			runs = append(runs, wrong...)
+		}
+	})
+	return runs, err
+}
+
+// acceptance returns the lines with which a runbook that has not passed would accept its runs, or nil.
+func acceptance(ctx context.Context, diag io.Writer, plan verdict.Plan, runs []*verdict.Run) (lines *verdict.Acceptance) {
+	if ctx.Err() == nil {
+		withProgress(ctx, diag, plan, func(p *verdict.Plan) { lines = p.Accept(ctx, runs) })
+	}
+	return lines
+}
+
+// exemption returns the clause that ends the verdict of a file which is not judged as a runbook, or "".
+func exemption(p *verdict.Plan) string {
+	if !isFile(p.Name) {
+		return ""
+	}
+	return verdict.Exemption(p.Scenario)
+}

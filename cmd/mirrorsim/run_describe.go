@@ -1,0 +1,162 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+
+	"mirrorsim/checkers"
+	"mirrorsim/scenarios/explain"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/report"
+	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/verdict"
+)
+
+// judgedSource is a source with its runs, and what the command has to say about them.
+type judgedSource struct {
+	*source
+	runs     []*verdict.Run    // empty until they are made
+	decision *verdict.Decision // nil until then
+	status   verdict.Status    // that of the decision, unless the command has a reason of its own to doubt a pass
+
+	played     *runner.Replay // the described run, with the listeners that the flags ask for
+	head       string         // what is left to print of its heading
+	summary    report.Summary
+	inspection *report.Inspection // nil without --trace and --at
+	accepting  *verdict.Acceptance
+}
+
+// decide judges the runs, and selects the one to describe. A wrong line runs under another protocol, so its run is never that one.
+func (j *judgedSource) decide() {
+	j.decision = j.plan.Judge(j.runs)
+	if j.Run, j.status = j.decision.Lead, j.decision.Status; j.Wrong != "" {
+		j.Run = j.runs[0]
+	}
+}
+
+// playFunc makes the described run with the given options.
+type playFunc func(runner.Options) (*runner.Replay, error)
+
+// describe makes the described run unless it has all that the flags need, writes its files, and prints the result.
+func (f *runFlags) describe(ctx context.Context, j *judgedSource, out, diag io.Writer, play playFunc) error {
+	if err := f.play(ctx, j, out, diag, play); err != nil {
+		return err
+	}
+	r := j.played.Result
+	if err := f.writeReport(ctx, j, diag); err != nil {
+		return err
+	}
+	if j.decision == nil {
+		if err := j.plan.Finish(ctx, j.Run, r); errors.Is(err, context.Canceled) {
+			return f.stoppedJudging(j.source, r, out, diag)
+		} else if err != nil {
+			return err
+		}
+		j.runs = []*verdict.Run{j.Run}
+		j.decide()
+	}
+	f.doubt(j, diag)
+	if j.status != verdict.Passed {
+		if j.hasProblems() && !*f.json {
+			j.summary.Problems = explain.Problems(j.name, j.design, r, j.diagnose(ctx, diag), f.verbose)
+		}
+		if r.Events <= maxHintEvents {
+			j.decision.AddHints(ctx)
+		}
+		j.accepting = acceptance(ctx, diag, j.plan, j.runs)
+	}
+	if err := f.printRun(out, diag, j); err != nil {
+		return err
+	}
+	return exitWith(j.status.ExitCode())
+}
+
+// play sets j.played.
+func (f *runFlags) play(ctx context.Context, j *judgedSource, out, diag io.Writer, play playFunc) error {
+	o := j.Options
+	if j.head = f.head(out, j, &o); j.decision != nil {
+		o.Withdrawn = j.decision.Withdrawn(j.Run)
+	}
+	if j.decision != nil && !f.needsListeners(j) {
+		j.played, j.summary.Brief = &runner.Replay{Result: withoutWithdrawn(j.Result, o.Withdrawn)}, true
+		return nil
+	}
+	putHistory, dropHistory, err := f.takeDown(j.Command, &o)
+	if err != nil {
+		return err
+	}
+	defer dropHistory()
+	if f.view.Idle = f.verbose; f.inspects() {
+		if j.inspection, err = f.view.Attach(&o); err != nil {
+			return err
+		}
+	} else if f.verbose || !j.testsItsSteps() { // otherwise its problems may take the place of its heading
+		fmt.Fprint(out, j.head) // before the events that --verbose prints as they happen
+		j.head = ""
+	}
+	progress := newStatusLine(diag, j.name)
+	if f.verbose && isTerminal(out) { // the events show the progress
+		progress.columns = 0
+	}
+	o.Stop, o.Progress = func() bool { return ctx.Err() != nil }, progress.update
+	j.played, err = play(o)
+	progress.erase()
+	switch {
+	case err != nil:
+		return err
+	case j.played.Result.Stopped:
+		progress.tellInterruption()
+		return f.stopped(j.source, j.played.Result, out, diag)
+	case j.inspection != nil:
+		if err := j.inspection.Finish(j.played.Result); err != nil {
+			return err
+		}
+	}
+	return putHistory()
+}
+
+// needsListeners reports whether the output needs more of the described run than its result. Key events explain a violation, and show
+// the faults that were injected.
+func (f *runFlags) needsListeners(j *judgedSource) bool {
+	showsEvents := !*f.json && (!j.testsItsSteps() || j.isInjected() || runner.AnyIs(j.Result.Verdicts, checkers.Violated))
+	return showsEvents || f.verbose || f.inspects() || f.historyTo != "" || f.recordTo != ""
+}
+
+func withoutWithdrawn(r *runner.Result, withdrawn []runner.Warning) *runner.Result {
+	c := *r
+	c.Warnings = slices.DeleteFunc(slices.Clone(r.Warnings), func(w runner.Warning) bool {
+		return w.Ineffective && slices.ContainsFunc(withdrawn, func(x runner.Warning) bool { return x.Line == w.Line && x.Text == w.Text })
+	})
+	return &c
+}
+
+// doubt makes a pass inconclusive if its run is not the one that the user has asked about, or is outside the fault model.
+func (f *runFlags) doubt(j *judgedSource, diag io.Writer) {
+	if j.status != verdict.Passed {
+		return
+	}
+	if f.what.foreign() {
+		fmt.Fprintln(diag, "mirrorsim: inconclusive: this pass says nothing about the run that was reported")
+	}
+	unpromised := slices.ContainsFunc(j.runs, func(x *verdict.Run) bool { return x.Result != nil && x.Result.Unpromised })
+	if f.what.foreign() || unpromised || j.played.Differs != nil {
+		j.status = verdict.Inconclusive
+	}
+}
+
+// isRunbook reports whether the scenario is judged as a runbook.
+func (x *source) isRunbook() bool { return x.plan.Scenario.Class == format.Runbook }
+
+// stoppedJudging tells of a failed run whose findings were still being looked for at the interruption. It may yet have passed.
+func (f *runFlags) stoppedJudging(x *source, r *runner.Result, out, diag io.Writer) error {
+	if *f.json {
+		stopped := *r
+		stopped.Stopped = true
+		printJSON(out, x.report(&stopped))
+	}
+	fmt.Fprintln(diag, "mirrorsim: interrupted while looking for the known findings of a failed run; there is no verdict")
+	return status(exitUnknown)
+}

@@ -1,0 +1,243 @@
+package main
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"mirrorsim/checkers"
+	"mirrorsim/scenarios/explain"
+	"mirrorsim/scenarios/report"
+	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/verdict"
+)
+
+// runJSON is the JSON of run. Its verdict covers all runs, and the rest of runner.Report is about the described one.
+type runJSON struct {
+	*runner.Report
+	*knownRun
+
+	Runbook    bool                `json:"runbook"`            // it was judged as one
+	Runs       int                 `json:"runs"`               // that were made, including those under wrong lines
+	FailedRuns int                 `json:"failed_runs"`        // those that failed
+	Problems   []runFailure        `json:"problems,omitempty"` // one for each way in which they failed
+	Accept     *verdict.Acceptance `json:"accept,omitempty"`   // the lines with which a runbook would accept its runs
+
+	Inspection *report.Inspection `json:"inspection,omitempty"`
+}
+
+// runFailure is one way in which runs have failed.
+type runFailure struct {
+	Problem   string `json:"problem"` // of the first such run
+	Wrong     string `json:"wrong,omitempty"`
+	Runs      int    `json:"runs"`
+	Reproduce string `json:"reproduce"`
+}
+
+// knownRun is what --allow-known adds to the JSON of a run. The keys mean the same as those of verify.
+type knownRun struct {
+	AllowKnown  bool              `json:"allow_known"`
+	Known       int               `json:"known"`              // the runs that failed only by published findings
+	Unconfirmed int               `json:"unconfirmed"`        // those that need the fix of one without showing its mechanism
+	Findings    []explain.Finding `json:"findings,omitempty"` // of all runs
+	New         string            `json:"new,omitempty"`      // why the failure of the described run is not known
+}
+
+// tally counts the runs as verify does. It also returns the lines that name their known findings.
+func (j *judgedSource) tally() (_ *verified, findings string) {
+	rep := &verified{AllowKnown: j.plan.Classify != nil, Strict: j.plan.Strict, Leader: j.design.Report().Leader, status: j.status}
+	if rep.Leader != "" && rep.AllowKnown {
+		rep.LeaderTally = &explain.LeaderTally{}
+	}
+	var text strings.Builder
+	for _, x := range j.runs {
+		if x.Skipped == "" {
+			rep.add(&text, &j.plan, x, failureOf(&j.plan, x))
+		}
+	}
+	rep.decide()
+	return rep, text.String()
+}
+
+// reproduce returns the command that repeats the described run with its exit status.
+func (j *judgedSource) reproduce() string {
+	command := j.Command
+	if j.status == verdict.Inconclusive && j.plan.Strict {
+		command += " --strict"
+	}
+	if j.status == verdict.Inconclusive && j.plan.Classify != nil {
+		command += " --allow-known"
+	}
+	return command
+}
+
+// printRun prints the result as JSON or text.
+func (f *runFlags) printRun(out, diag io.Writer, j *judgedSource) error {
+	r := j.played.Result
+	pictures, err := f.pictures(j.source, r)
+	if err != nil {
+		return err
+	}
+	if j.summary.Pictures = pictures; *f.json {
+		f.warn(diag, diag, j)
+		printJSON(out, f.jsonOf(j))
+		return nil
+	}
+	f.printText(out, diag, j)
+	return nil
+}
+
+func (f *runFlags) jsonOf(j *judgedSource) runJSON {
+	tally, _ := j.tally()
+	rep := runJSON{Report: j.report(j.played.Result), Runbook: j.isRunbook(), Runs: tally.Runs, FailedRuns: len(tally.Problems),
+		Accept: j.accepting, Inspection: j.inspection}
+	if rep.Pictures, rep.Reproduce = j.summary.Pictures, j.reproduce(); len(j.runs) > 1 || tally.AllowKnown {
+		rep.Verdict = tally.Verdict
+	}
+	for _, same := range j.decision.Failures {
+		rep.Problems = append(rep.Problems, runFailure{same[0].Problem, same[0].Wrong, len(same), same[0].Command})
+	}
+	if f.replayFrom != "" {
+		rep.Replay = &runner.ReportReplay{Same: j.played.Differs == nil, Removed: j.played.Removed, Unused: j.played.Unused}
+		if j.played.Differs != nil {
+			rep.Replay.Differs = j.played.Differs.String()
+		}
+	}
+	if tally.AllowKnown {
+		rep.knownRun = &knownRun{AllowKnown: true, Known: tally.Known, Unconfirmed: tally.Unconfirmed, Findings: tally.Findings}
+		if j.Known != nil && j.Known.New != nil {
+			rep.New = j.Known.Why
+		}
+	}
+	return rep
+}
+
+// printText prints the described run, what the other runs add, the commands to try next, and the verdict.
+func (f *runFlags) printText(out, diag io.Writer, j *judgedSource) {
+	r := j.played.Result
+	terse := j.testsItsSteps() && !j.isInjected() && !f.verbose && !f.inspects()
+	leadsWithProblems := terse && j.summary.Problems != ""
+	leadsWithWarnings := terse && !r.Violated() && !r.Harmed() && len(j.decision.Warnings) > 0
+	if leadsWithWarnings || terse && (len(r.Failures) > 0 || j.isRunbook() && !r.Violated()) { // events explain a violation, not a mistake
+		j.summary.Brief = true
+	}
+	var preface string
+	if !leadsWithProblems && !leadsWithWarnings {
+		fmt.Fprint(out, j.head)
+		if !f.quiet {
+			preface = "\n"
+		}
+	}
+	if f.replayFrom != "" {
+		preface = replayText(j.played) + preface
+	}
+	if j.inspection != nil {
+		fmt.Fprint(out, j.inspection.Text())
+	}
+	next := f.nextSteps(j, leadsWithProblems && j.summary.Brief)
+	j.summary.MaxLines -= strings.Count(preface+next, "\n")
+	body, counts := j.summary.Parts(r)
+	fmt.Fprint(out, preface)
+	f.warn(out, diag, j)
+	fmt.Fprint(out, body, j.otherRuns(), j.accepting, next)
+	if f.seedOnly {
+		fmt.Fprintf(diag, "mirrorsim: note: this is %s, the default scenario, on the schedule of seed %d. "+
+			"To repeat a sweep's seed, add that sweep's --faults LEVEL.\n", j.name, *j.Seed)
+	}
+	fmt.Fprintln(out, f.ending(j, counts))
+}
+
+// warn prints the warnings, unless the described run has failed. Those of a runbook decide its verdict, so they are part of its report.
+func (f *runFlags) warn(report, diag io.Writer, j *judgedSource) {
+	r := j.played.Result
+	if j.played.Differs == nil || f.verbose { // after a difference, most of the schedule is unused
+		j.warnUnusedChoices(diag, r)
+	}
+	if j.plan.StatusOf(j.Run) == verdict.Failed || r.Violated() && !j.isRunbook() {
+		return
+	}
+	if !j.isRunbook() {
+		report = diag
+	}
+	isTold := func(w runner.Warning) bool { return w.Kind == runner.ChoiceUnused && !j.isRunbook() }
+	fmt.Fprint(report, explain.Warnings(j.name, j.design, slices.DeleteFunc(slices.Clone(j.decision.Caveats.Warnings), isTold), f.verbose))
+}
+
+// otherRuns says how many runs fail as the described one does, and how the others fail.
+func (j *judgedSource) otherRuns() (text string) {
+	for _, same := range j.decision.Failures {
+		x := same[0]
+		switch {
+		case x.Wrong != "":
+			text += fmt.Sprintf("%s: `%s` is false: %s\n", j.name, x.Wrong, x.Problem)
+		case x != j.Run:
+			text += fmt.Sprintf("Another failure, in %s: %s\n  Reproduce: %s\n", checkers.Several(len(same), "run", "runs"), x.Problem, x.Command)
+		case len(j.runs) > 1 && x.Seed == nil:
+			text += fmt.Sprintf("This failure is in %d of %d runs, including the default schedule.\n", len(same), len(j.runs))
+		case len(j.runs) > 1:
+			text += fmt.Sprintf("This failure is in %d of %d runs, first under seed %d.\n", len(same), len(j.runs), *x.Seed)
+		}
+		if x == j.Run && x.Hint != "" {
+			text += strings.ToUpper(x.Hint[:1]) + x.Hint[1:] + ".\n"
+		}
+	}
+	return text
+}
+
+// nextSteps returns what qualifies a pass, and the commands to try next. isMistake says that the report is about the scenario's steps.
+func (f *runFlags) nextSteps(j *judgedSource, isMistake bool) (text string) {
+	r := j.played.Result
+	switch {
+	case j.status == verdict.Failed || r.Violated() || j.status == verdict.Inconclusive && j.isRunbook():
+		text = "Reproduce: " + j.reproduce() + "\n"
+	case !f.quiet && j.status == verdict.Passed:
+		text = j.design.ReliesOnFixes()
+		if f.replayFrom == "" {
+			text += j.findingHint()
+		}
+		if j.made && f.what.reported == "" {
+			text += "This is simulation version " + runner.SimulationVersion() + ". In another one, the seed is a different run.\n"
+		}
+	}
+	switch {
+	case f.quiet || f.verbose || f.reportTo != "" || f.inspects():
+		return text
+	case isMistake:
+		return text + "Add --verbose for all advice, or --report run.html for a timeline.\n"
+	case r.Violated():
+		return text + "Add --at violation for the state of every node, --trace for the messages, or --report run.html for both.\n"
+	}
+	return text + "Add --report run.html for an interactive timeline, or --verbose for every event and property.\n"
+}
+
+// ending returns the counts of the described run, and the verdict on the last line.
+func (f *runFlags) ending(j *judgedSource, counts string) string {
+	tally, findings := j.tally()
+	text := tally.word() + ": " + counts
+	if r := j.played.Result; len(j.runs) == 1 && r.Verdict() == checkers.NotPromised.String() {
+		text = r.Verdict() + ": " + counts
+	}
+	if len(j.runs) > 1 || tally.AllowKnown {
+		schedule := j.schedule()
+		text = strings.ToUpper(schedule[:1]) + schedule[1:] + ": " + counts + "\n" + findings + j.newFailure() +
+			tally.lastLine(1, len(j.decision.Caveats.Warnings))
+	}
+	if clause := exemption(&j.plan); clause != "" && f.replayFrom == "" {
+		text += "; " + clause
+	}
+	return text
+}
+
+// newFailure says why --allow-known does not accept the described run. It is "" if it does, or without that flag.
+func (j *judgedSource) newFailure() string {
+	switch {
+	case j.plan.Classify == nil || j.plan.StatusOf(j.Run) != verdict.Failed:
+		return ""
+	case j.Known == nil || j.Known.New == nil:
+		return "NEW: harm that the file does not accept is never accepted as known\n"
+	case j.Violates() || !j.testsItsSteps():
+		return fmt.Sprintf("NEW %v\n  %s\n", j.Known.New, j.Known.Why)
+	}
+	return "NEW: a false expectation or an unfinished step is never accepted as known\n" // the report has told the rest
+}

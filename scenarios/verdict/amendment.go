@@ -1,0 +1,249 @@
+package verdict
+
+import (
+	"slices"
+
+	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
+)
+
+// amendment collects the edits that accept the warnings of a runbook's runs.
+type amendment struct {
+	original *format.Scenario
+	removed  []int // the no-loss lines that have failed; the new one has their allowances
+	resets   []int // the consume lines that have to name their reset policy
+	lines    []offer
+	tried    []subject // the warnings that have been given an exact line
+}
+
+// offer is a final line, and the warning that it accepts.
+type offer struct {
+	format.Expect
+	warning runner.Warning
+}
+
+// subject identifies a warning in all runs.
+type subject struct {
+	kind runner.WarningKind
+	line int
+	text string
+}
+
+func subjectOf(w runner.Warning) subject { return subject{w.Kind, w.Line, w.Text} }
+
+func (a *amendment) isEmpty() bool { return len(a.resets)+len(a.lines) == 0 }
+
+// scenario returns the runbook with the edits so far.
+func (a *amendment) scenario() *format.Scenario {
+	var lines []format.Expect
+	for _, x := range a.lines {
+		lines = append(lines, x.Expect)
+	}
+	s := withFinalLines(a.original, lines...)
+	s.Expect = slices.DeleteFunc(s.Expect, func(e format.Expect) bool { return slices.Contains(a.removed, e.Line) })
+	s.Steps = slices.Clone(s.Steps)
+	for i, step := range s.Steps {
+		if slices.Contains(a.resets, step.Line) {
+			s.Steps[i] = namingItsReset(step)
+		}
+	}
+	return s
+}
+
+func namingItsReset(step format.Step) format.Step {
+	consume := *step.Do.(*format.Consume)
+	consume.NamesEarliest = true
+	step.Do = &consume
+	return step
+}
+
+func (a *amendment) edits() (edits []Edit) {
+	for _, line := range a.removed {
+		edits = append(edits, Edit{Line: line})
+	}
+	for _, step := range a.original.Steps {
+		if slices.Contains(a.resets, step.Line) {
+			named := namingItsReset(step)
+			edits = append(edits, Edit{step.Line, named.String(), conditions[runner.DefaultReset]})
+		}
+	}
+	for _, x := range a.lines {
+		edits = append(edits, Edit{Text: x.String(), Condition: conditionOf(x)})
+	}
+	return edits
+}
+
+// extend adds what the runs of the amended scenario still need. ok is false if they have a problem that no edit accepts.
+func (a *amendment) extend(d *Decision, runs []*Run) (changed, ok bool) {
+	before := a.edits()
+	if !a.replaceFailedLines(runs) {
+		return false, false
+	}
+	tried := slices.Clone(a.tried)
+	for _, x := range runs {
+		for _, w := range x.Result.Warnings {
+			counts := slices.ContainsFunc(d.Warnings, func(y runner.Warning) bool { return subjectOf(y) == subjectOf(w) })
+			if counts && (w.Fails || x.Result.Class == format.Runbook) && !a.accept(w, runs, tried) && w.Fails {
+				return false, false
+			}
+		}
+	}
+	changed = !slices.Equal(before, a.edits())
+	remains := func(x *Run) bool { return x.Result.Harmed() || len(x.Result.Failures) > 0 }
+	return changed, changed || !slices.ContainsFunc(runs, remains)
+}
+
+// replaceFailedLines removes the file's failed no-loss lines, and replaces each failed offer by an excuse. It returns false if any other
+// line has failed.
+func (a *amendment) replaceFailedLines(runs []*Run) bool {
+	var failed []int
+	for _, x := range runs {
+		for _, f := range x.Result.Failures {
+			failed = append(failed, f.Line)
+		}
+	}
+	slices.Sort(failed)
+	var refuted []offer
+	for _, line := range slices.Backward(slices.Compact(failed)) {
+		if i := line - lastLine(a.original) - 1; i >= 0 {
+			refuted, a.lines = append(refuted, a.lines[i]), slices.Delete(a.lines, i, i+1)
+		} else if !a.removeNoLoss(line) {
+			return false
+		}
+	}
+	return !slices.ContainsFunc(refuted, func(x offer) bool { return !a.excuse(x.warning) })
+}
+
+func (a *amendment) removeNoLoss(line int) bool {
+	i := slices.IndexFunc(a.original.Expect, func(e format.Expect) bool { return e.Line == line })
+	if i < 0 {
+		return false
+	}
+	switch e := a.original.Expect[i].Do.(type) {
+	case format.NoLoss:
+	case format.NoLossExcept:
+		a.raise(format.NoLossExcept{Allowances: e.Allowances}, runner.Warning{Kind: runner.RecordsLost})
+	default:
+		return false
+	}
+	a.removed = slices.Insert(a.removed, 0, line)
+	return true
+}
+
+// accept adds the edit for w, and reports whether there is one. The tried warnings have had an exact line, which was not enough.
+func (a *amendment) accept(w runner.Warning, runs []*Run, tried []subject) bool {
+	isOwnStep := func(step format.Step) bool { return step.Line == w.Line }
+	switch {
+	case w.Kind == runner.DefaultReset && slices.ContainsFunc(a.original.Steps, isOwnStep): // and not one inside a repeat
+		a.resets = append(a.resets, w.Line)
+		return true
+	case w.AcceptedBy == nil || slices.Contains(tried, subjectOf(w)):
+		return a.excuse(w)
+	case a.raise(w.AcceptedBy, w) || slices.Contains(a.tried, subjectOf(w)):
+		return true
+	}
+	a.tried = append(a.tried, subjectOf(w))
+	line, ok := exactLine(w, runs)
+	if !ok {
+		return a.excuse(w)
+	}
+	a.add(offer{line, w})
+	return true
+}
+
+func (a *amendment) excuse(w runner.Warning) bool {
+	if w.Excuse != "" {
+		a.add(offer{format.Expect{Do: format.Excused{Properties: []string{w.Excuse}}}, w})
+	}
+	return w.Excuse != ""
+}
+
+func (a *amendment) add(x offer) {
+	if !slices.ContainsFunc(a.lines, func(y offer) bool { return y.String() == x.String() }) {
+		a.lines = append(a.lines, x)
+	}
+}
+
+// raise merges an upper limit or a list of properties into the line of its subject. It returns false for any other line.
+func (a *amendment) raise(limit format.Expectation, w runner.Warning) bool {
+	if _, isLimit := merged(limit, limit); !isLimit {
+		return false
+	}
+	for i, x := range a.lines {
+		if both, same := merged(x.Do, limit); same && x.warning.Kind == w.Kind {
+			a.lines[i].Do = both
+			return true
+		}
+	}
+	a.lines = append(a.lines, offer{format.Expect{Do: limit}, w})
+	return true
+}
+
+// merged returns the line that accepts what either line accepts. ok is false unless they are limits on the same thing.
+func merged(first, second format.Expectation) (_ format.Expectation, ok bool) {
+	switch x := first.(type) {
+	case format.NoLossExcept:
+		y, ok := second.(format.NoLossExcept)
+		return format.NoLossExcept{Allowances: mergedAllowances(x.Allowances, y.Allowances)}, ok
+	case format.GroupReadIs:
+		y, ok := second.(format.GroupReadIs)
+		x.N, y.N = max(x.N, y.N), max(x.N, y.N)
+		return x, ok && x.AtMost && x == y
+	case format.ReportIs:
+		y, ok := second.(format.ReportIs)
+		x.N, y.N = max(x.N, y.N), max(x.N, y.N)
+		return x, ok && x.AtMost && x == y
+	case format.ExactlyOnce:
+		y, ok := second.(format.ExactlyOnce)
+		x.NoResult, x.Several, x.NoInput = max(x.NoResult, y.NoResult), max(x.Several, y.Several), max(x.NoInput, y.NoInput)
+		return x, ok && x.Client == y.Client
+	case format.Excused:
+		y, ok := second.(format.Excused)
+		return format.Excused{Properties: slices.Compact(slices.Sorted(slices.Values(slices.Concat(x.Properties, y.Properties))))}, ok
+	}
+	return nil, false
+}
+
+func mergedAllowances(first, second []format.Allowance) []format.Allowance {
+	all := slices.Clone(first)
+	for _, y := range second {
+		i := slices.IndexFunc(all, func(x format.Allowance) bool { return x.Category == y.Category && x.Group == y.Group && x.TP == y.TP })
+		if i < 0 {
+			all = append(all, y)
+		} else {
+			all[i].N = max(all[i].N, y.N)
+		}
+	}
+	return all
+}
+
+// exactLine returns the line that states the value behind w. Unless every run has that value and no timer decides it, the line is for the
+// default schedule only, and accepts any value under a seed. ok is false if the default schedule has no value to state.
+func exactLine(w runner.Warning, runs []*Run) (line format.Expect, ok bool) {
+	valueIn := func(x *Run) format.Expectation {
+		i := slices.IndexFunc(x.Result.Warnings, func(y runner.Warning) bool { return subjectOf(y) == subjectOf(w) })
+		if i < 0 {
+			return nil
+		}
+		return x.Result.Warnings[i].AcceptedBy
+	}
+	if line.Do = valueIn(runs[0]); line.Do == nil {
+		refusal, isRefusal := w.AcceptedBy.(format.ErrorIs)
+		refusal.Code = wire.OK
+		return format.Expect{Do: refusal, Calm: true}, isRefusal
+	}
+	line.Calm = dependsOnTiming(line.Do) || slices.ContainsFunc(runs, func(x *Run) bool { return valueIn(x) != line.Do })
+	return line, true
+}
+
+// dependsOnTiming reports whether a seed that was not tried may well have another value: an election decides a leader and an ISR, and a
+// mirror that retries passes through other states.
+func dependsOnTiming(e format.Expectation) bool {
+	now, _ := e.(format.Now)
+	state, isState := now.Condition.(format.StateIs)
+	_, isISR := now.Condition.(format.ISRIs)
+	_, isLeader := e.(format.LeaderIs)
+	return isLeader || isISR || isState && state.State == record.Failed
+}
