@@ -44,7 +44,7 @@ func TestAFindingsNameSelectsItsFlaw(t *testing.T) {
 			t.Fatal(err)
 		}
 		if r, err := runner.Run(x.Steps, x.Options); err != nil || !r.Violated() {
-			t.Errorf("%s does not fail (error: %v)", x.command, err)
+			t.Errorf("%s does not fail (error: %v)", x.Command, err)
 		}
 	}
 }
