@@ -11,6 +11,7 @@ import (
 	"mirrorsim/cmd/mirrorsim/internal/child"
 	"mirrorsim/model/leader"
 	"mirrorsim/model/protocol"
+	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 )
@@ -85,4 +86,18 @@ func (d *designFlags) withChild(diag io.Writer, run func() error) error {
 // choose returns the design of s, which is nil for generated scenarios.
 func (d *designFlags) choose(s *format.Scenario) (*runner.Design, error) {
 	return runner.ChooseWithLeader(s, d.revision, d.sets, d.leader)
+}
+
+// testCaseRevision is the revision for which the built-in test cases are written. They describe no flaw of it.
+const testCaseRevision = "first"
+
+// asSuiteCase returns the scenario from which to choose a design. The built-in test cases are a conformance suite, so their revision is
+// only a default: --protocol and --leader replace it without overriding the file.
+func (d *designFlags) asSuiteCase(name string, s *format.Scenario) *format.Scenario {
+	if _, err := catalogue.Find(name); err != nil || isFile(name) || s.Revision != testCaseRevision || d.revision == "" && d.leader == nil {
+		return s
+	}
+	open := *s
+	open.Revision = ""
+	return &open
 }

@@ -182,6 +182,9 @@ func TestReproduce(t *testing.T) {
 func TestOverrideIsSaid(t *testing.T) {
 	_, out, _ := command("run", "T5", "--set", "unknown-producer=reject", "--quiet")
 	wantInOrder(t, out, "overrides", "the file says accept")
+	wantText(t, "run F1 --protocol hardened", 0, "overrides")
+	wantText(t, "run F1 --leader reference", 0, "overrides")
+	wantText(t, "run ../../scenarios/catalogue/F1.scn --protocol start-stop --seeds 0", 0, "", "overrides the file: protocol start-stop")
 }
 
 func TestShowAndFmtRoundTrip(t *testing.T) {

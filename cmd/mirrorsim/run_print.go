@@ -29,7 +29,7 @@ func (f *runFlags) head(out io.Writer, x *judgedSource, o *runner.Options) strin
 		return ""
 	}
 	text := x.heading()
-	if x.design.Override != "" && !isTestCase(x.name) {
+	if x.design.Override != "" {
 		text += "The command line overrides the file: " + x.design.Override + "\n"
 	}
 	if !f.quiet && f.replayFrom == "" && len(f.what.design.sets) == 0 {
@@ -103,13 +103,6 @@ func (x *source) schedule() string {
 		return checkers.Several(n, "schedule perturbation", "schedule perturbations")
 	}
 	return "default schedule"
-}
-
-// isTestCase reports whether name is that of a built-in test case. Those are a conformance suite, so any revision may take the place of
-// the one that they are written for.
-func isTestCase(name string) bool {
-	_, err := catalogue.Find(name)
-	return err == nil && !isFile(name)
 }
 
 // statedFlaw returns a wrong line that names a revision, or nil. It prefers the last unmodified revision.

@@ -112,7 +112,7 @@ func (f *runSource) load() (*source, error) {
 			x.name = x.written.Name // as the catalogue writes it
 		}
 	}
-	if x.design, err = f.design.choose(x.written); err != nil {
+	if x.design, err = f.design.choose(f.design.asSuiteCase(x.name, x.written)); err != nil {
 		return nil, err
 	}
 	if err := runner.Runnable(x.written, x.design.Config); err != nil {

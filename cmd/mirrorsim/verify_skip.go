@@ -19,9 +19,6 @@ type verifySkipped struct {
 	Needs    []string `json:"needs"`           // leader-side options as NAME=TOKEN, "protocol REVISION", or "its timing"
 }
 
-// testCaseRevision is the revision for which the built-in test cases are written. They describe no flaw of it, so any leader can run them.
-const testCaseRevision = "first"
-
 // designOf returns the design under which s is verified, or else what s needs of the built-in leader.
 func (f *verifyFlags) designOf(name string, s *format.Scenario) (d *runner.Design, needs []string, err error) {
 	if f.design.leader != nil {
@@ -29,12 +26,13 @@ func (f *verifyFlags) designOf(name string, s *format.Scenario) (d *runner.Desig
 			return nil, nil, err
 		}
 	}
+	s = f.design.asSuiteCase(name, s)
 	d, err = f.design.choose(s)
 	var side *runner.LeaderSideError
 	switch {
 	case errors.As(err, &side):
 		return nil, side.Options, nil
-	case err == nil && f.describesBuiltIn(s) && !(isTestCase(name) && s.Revision == testCaseRevision):
+	case err == nil && f.describesBuiltIn(s):
 		return nil, []string{"protocol " + s.Revision}, nil
 	}
 	return d, nil, err
