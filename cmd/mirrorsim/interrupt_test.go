@@ -95,8 +95,9 @@ func TestInterruptedUnderway(t *testing.T) {
 		!strings.Contains(out, "unknown: stopped early") {
 		t.Errorf("exit status %d: %s", code, out)
 	}
-	code, out, diag := underway(1, "scenarios", "run", "F1", "F2")
-	if code != exitUnknown || !strings.Contains(out, "F1: ") || strings.Contains(out, "F2: ") || !strings.Contains(diag, "1 of 2 scenarios") {
+	code, out, diag := interruptedAt(t, "holds: ", "run", "F1", "F2")
+	if code != exitUnknown || !strings.Contains(out, "F1: ") || strings.Contains(out, "F2: ") || !strings.Contains(diag, "1 of 2 scenarios") ||
+		!strings.HasPrefix(lastLineOf(out), "unknown: 1 of 2 scenarios passed") {
 		t.Errorf("exit status %d: %s%s", code, out, diag)
 	}
 	dir := t.TempDir()

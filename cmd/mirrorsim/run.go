@@ -11,7 +11,6 @@ import (
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/report"
 	"mirrorsim/scenarios/runner"
-	"mirrorsim/scenarios/verdict"
 )
 
 // runFlags are the flags of run.
@@ -72,8 +71,7 @@ func runCommand(asJSON *bool) *cobra.Command {
   mirrorsim run --replay f4.rec`,
 		Args: arguments(0, -1),
 		RunE: func(c *cobra.Command, args []string) error {
-			f.what.name = "F1"
-			if len(args) == 1 {
+			if f.what.name = "F1"; len(args) > 0 {
 				f.what.name = args[0]
 			}
 			f.what.generated = len(args) == 0 && c.Flags().Changed("faults")
@@ -160,6 +158,11 @@ func (f *runFlags) run(ctx context.Context, out, diag io.Writer) error {
 	if f.print {
 		return f.printScenario(ctx, out, diag, x)
 	}
+	return f.judge(ctx, x, out, diag)
+}
+
+// judge makes the runs of x, and describes the first one that does not pass.
+func (f *runFlags) judge(ctx context.Context, x *source, out, diag io.Writer) (err error) {
 	j := &judgedSource{source: x}
 	if !x.hasOneRun() {
 		if j.runs, err = runPlan(ctx, diag, x.plan, x.plan.Scenario.Class != format.Exempt); ctx.Err() != nil {
@@ -185,42 +188,6 @@ func (x *source) hasOneRun() bool {
 	default:
 		return seeds != nil && *seeds == 0 && len(x.written.Wrong) == 0
 	}
-}
-
-// runSeveral runs scenarios one after the other. Bad input in any of them ends the command before the first run.
-func (f *runFlags) runSeveral(ctx context.Context, names []string, out, diag io.Writer) error {
-	for _, f.what.name = range names {
-		if _, err := f.what.load(); err != nil {
-			return err
-		}
-	}
-	f.quiet = true
-	counts := map[error]int{}
-	for i, name := range names {
-		if ctx.Err() != nil {
-			counts[status(exitUnknown)] += len(names) - i
-			break
-		}
-		f.what.name = name
-		err := f.run(ctx, out, diag)
-		if _, told := err.(status); err != nil && !told {
-			return err
-		}
-		if counts[err]++; !*f.json {
-			fmt.Fprintln(out)
-		}
-	}
-	failed, inconclusive := counts[status(1)], counts[status(exitUnknown)]
-	word, worst := "holds", verdict.Passed
-	if failed > 0 {
-		word, worst = "failed", verdict.Failed
-	} else if inconclusive > 0 {
-		word, worst = "unknown", verdict.Inconclusive
-	}
-	if !*f.json {
-		fmt.Fprintf(out, "%s: %d of %d scenarios passed, %d failed, %d inconclusive\n", word, counts[nil], len(names), failed, inconclusive)
-	}
-	return exitWith(worst.ExitCode())
 }
 
 func (f *runFlags) inspects() bool { return f.view.Trace || f.view.At != "" }
