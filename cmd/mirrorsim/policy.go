@@ -2,9 +2,7 @@ package main
 
 import (
 	"context"
-	"io"
 	"runtime"
-	"sync"
 
 	"github.com/spf13/cobra"
 
@@ -53,43 +51,6 @@ func newPlan(name string, s *format.Scenario, d *runner.Design, injected generat
 		}
 	}
 	return p
-}
-
-// withProgress calls work with a copy of the plan whose runs show their progress on diag.
-func withProgress(ctx context.Context, diag io.Writer, p verdict.Plan, work func(*verdict.Plan)) {
-	status := newStatusLine(diag, p.Name)
-	var lock sync.Mutex
-	p.Progress = func(at runner.Progress) {
-		lock.Lock()
-		defer lock.Unlock()
-		status.update(at)
-	}
-	defer collectRarely()()
-	work(&p)
-	if status.erase(); ctx.Err() != nil {
-		status.tellInterruption()
-	}
-}
-
-// runPlan makes the runs of a plan and, if wrongLines is set, those of its wrong lines. After an interruption it returns the runs that
-// have finished, and the context's error.
-func runPlan(ctx context.Context, diag io.Writer, plan verdict.Plan, wrongLines bool) (runs []*verdict.Run, err error) {
-	withProgress(ctx, diag, plan, func(p *verdict.Plan) {
-		if runs, err = p.Run(ctx); err == nil && wrongLines {
-			var wrong []*verdict.Run
-			wrong, err = p.RunWrongLines(ctx)
-			runs = append(runs, wrong...)
-		}
-	})
-	return runs, err
-}
-
-// acceptance returns the lines with which a runbook that has not passed would accept its runs, or nil.
-func acceptance(ctx context.Context, diag io.Writer, plan verdict.Plan, runs []*verdict.Run) (lines *verdict.Acceptance) {
-	if ctx.Err() == nil {
-		withProgress(ctx, diag, plan, func(p *verdict.Plan) { lines = p.Accept(ctx, runs) })
-	}
-	return lines
 }
 
 // exemption returns the clause that ends the verdict of a file which is not judged as a runbook, or "".

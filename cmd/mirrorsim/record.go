@@ -53,7 +53,7 @@ func (f *runFlags) replay(ctx context.Context, out, diag io.Writer) error {
 	} else {
 		x.Command += d.Report().LeaderFlag()
 	}
-	return f.describe(ctx, &judgedSource{source: x}, out, diag, rec.Replay)
+	return f.describe(ctx, newJudgedSource(x, diag), out, diag, rec.Replay)
 }
 
 // replayText says how a replay compares with its recording.

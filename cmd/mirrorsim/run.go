@@ -163,9 +163,9 @@ func (f *runFlags) run(ctx context.Context, out, diag io.Writer) error {
 
 // judge makes the runs of x, and describes the first one that does not pass.
 func (f *runFlags) judge(ctx context.Context, x *source, out, diag io.Writer) (err error) {
-	j := &judgedSource{source: x}
+	j := newJudgedSource(x, diag)
 	if !x.hasOneRun() {
-		if j.runs, err = runPlan(ctx, diag, x.plan, x.plan.Scenario.Class != format.Exempt); ctx.Err() != nil {
+		if j.runs, err = runPlan(ctx, j.progress, x.plan, x.plan.Scenario.Class != format.Exempt); ctx.Err() != nil {
 			return f.stopped(x, &runner.Result{Stopped: true}, out, diag)
 		} else if err != nil {
 			return err

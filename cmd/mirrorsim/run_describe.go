@@ -18,6 +18,7 @@ import (
 // judgedSource is a source with its runs, and what the command has to say about them.
 type judgedSource struct {
 	*source
+	progress *statusLine
 	runs     []*verdict.Run    // empty until they are made
 	decision *verdict.Decision // nil until then
 	status   verdict.Status    // that of the decision, unless the command has a reason of its own to doubt a pass
@@ -27,6 +28,10 @@ type judgedSource struct {
 	summary    report.Summary
 	inspection *report.Inspection // nil without --trace and --at
 	accepting  *verdict.Acceptance
+}
+
+func newJudgedSource(x *source, diag io.Writer) *judgedSource {
+	return &judgedSource{source: x, progress: newStatusLine(diag, x.name)}
 }
 
 // decide judges the runs, and selects the one to describe. A wrong line runs under another protocol, so its run is never that one.
@@ -66,7 +71,7 @@ func (f *runFlags) describe(ctx context.Context, j *judgedSource, out, diag io.W
 		if r.Events <= maxHintEvents {
 			j.decision.AddHints(ctx)
 		}
-		j.accepting = acceptance(ctx, diag, j.plan, j.runs)
+		j.accepting = acceptance(ctx, j.progress, j.plan, j.runs)
 	}
 	if err := f.printRun(out, diag, j); err != nil {
 		return err
@@ -97,18 +102,17 @@ func (f *runFlags) play(ctx context.Context, j *judgedSource, out, diag io.Write
 		fmt.Fprint(out, j.head) // before the events that --verbose prints as they happen
 		j.head = ""
 	}
-	progress := newStatusLine(diag, j.name)
 	if f.verbose && isTerminal(out) { // the events show the progress
-		progress.columns = 0
+		j.progress.columns = 0
 	}
-	o.Stop, o.Progress = func() bool { return ctx.Err() != nil }, progress.update
+	o.Stop, o.Progress = func() bool { return ctx.Err() != nil }, j.progress.update
 	j.played, err = play(o)
-	progress.erase()
+	j.progress.erase()
 	switch {
 	case err != nil:
 		return err
 	case j.played.Result.Stopped:
-		progress.tellInterruption()
+		j.progress.tellInterruption()
 		return f.stopped(j.source, j.played.Result, out, diag)
 	case j.inspection != nil:
 		if err := j.inspection.Finish(j.played.Result); err != nil {

@@ -88,7 +88,7 @@ func (f *failingRun) load(ctx context.Context, diag io.Writer) (*source, error) 
 		return nil, err
 	}
 	if x.Result = r; x.Seed == nil && !f.selects(x.Run) {
-		runs, err := runPlan(ctx, diag, x.plan, false)
+		runs, err := runPlan(ctx, newStatusLine(diag, x.name), x.plan, false)
 		if err != nil {
 			return nil, err
 		}

@@ -11,8 +11,10 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/scenarios/explain"
+	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/sweep"
+	"mirrorsim/scenarios/verdict"
 )
 
 func wantOutput(t *testing.T, line string, exit int, texts ...string) {
@@ -179,14 +181,17 @@ func TestCheckJudgesCoordinatorRecords(t *testing.T) {
 
 // No built-in checker leaves a finished run undecided, so the test supplies the result.
 func TestVerifyIsInconclusiveOnAnUndecidedRun(t *testing.T) {
-	for verdict, want := range map[checkers.Status]error{checkers.Holds: nil, checkers.Unknown: status(4)} {
-		result := &runner.Result{Verdicts: []checkers.Verdict{{Status: verdict}}}
-		plain, fixed := verified{Caveats: make([]verifyCaveats, 1)}, verified{Caveats: make([]verifyCaveats, 1), AllowKnown: true}
-		plain.add(io.Discard, &plain.Caveats[0], runner.Check{Result: result}, nil, nil)
-		fixed.add(io.Discard, &fixed.Caveats[0], runner.Check{Result: &runner.Result{}}, nil, &explain.Verdict{Result: result})
-		for _, rep := range []verified{plain, fixed} {
+	plan := verdict.Plan{Scenario: &format.Scenario{}, Design: &runner.Design{}}
+	for check, want := range map[checkers.Status]error{checkers.Holds: nil, checkers.Unknown: status(4)} {
+		result := &runner.Result{Verdicts: []checkers.Verdict{{Status: check}}}
+		plain := &verdict.Run{Check: runner.Check{Result: result}}
+		fixed := &verdict.Run{Check: runner.Check{Result: &runner.Result{}}, Known: &explain.Verdict{Result: result}}
+		for _, x := range []*verdict.Run{plain, fixed} {
+			rep, runs := verified{AllowKnown: x.Known != nil}, []*verdict.Run{x}
+			judged := &scenarioRuns{plan, runs, plan.Judge(runs), newStatusLine(io.Discard, "")}
+			noError(t, rep.addScenario(t.Context(), io.Discard, judged, &verifyFlags{}))
 			if err := rep.conclude(io.Discard, 1, false, false); !errors.Is(err, want) {
-				t.Errorf("%v, --allow-known=%t: got %v, want %v", verdict, rep.AllowKnown, err, want)
+				t.Errorf("%v, --allow-known=%t: got %v, want %v", check, rep.AllowKnown, err, want)
 			}
 		}
 	}

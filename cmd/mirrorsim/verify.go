@@ -255,12 +255,13 @@ func (rep *verified) verifyScenario(
 	if !hasSeedsToInject(&plan) {
 		return together("inject", "random faults need seeds", "with --seeds N")
 	}
-	runs, err := runPlan(ctx, f.diag, plan, true)
+	progress := newStatusLine(f.diag, name)
+	runs, err := runPlan(ctx, progress, plan, true)
 	if err != nil && ctx.Err() == nil {
 		return err
 	}
 	if len(runs) == 0 {
 		return nil
 	}
-	return rep.addScenario(ctx, out, &scenarioRuns{plan, runs, plan.Judge(runs)}, f)
+	return rep.addScenario(ctx, out, &scenarioRuns{plan, runs, plan.Judge(runs), progress}, f)
 }

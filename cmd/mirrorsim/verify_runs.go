@@ -20,6 +20,7 @@ type scenarioRuns struct {
 	verdict.Plan
 	runs     []*verdict.Run
 	decision *verdict.Decision
+	progress *statusLine
 }
 
 // addScenario counts the runs, and prints their outcome unless the summary covers it.
@@ -52,7 +53,7 @@ func (rep *verified) addScenario(ctx context.Context, out io.Writer, runs *scena
 		}
 	}
 	if rep.status = max(rep.status, runs.decision.Status); runs.decision.Status != verdict.Passed {
-		caveats.Accept = acceptance(ctx, f.diag, runs.Plan, runs.runs)
+		caveats.Accept = acceptance(ctx, runs.progress, runs.Plan, runs.runs)
 	}
 	rep.Caveats = append(rep.Caveats, caveats)
 	if rep.summary != nil {

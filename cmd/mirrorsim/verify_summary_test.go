@@ -10,7 +10,7 @@ import (
 // summarized verifies the scenarios with --allow-known as if they were the whole catalogue.
 func summarized(t *testing.T, revision string, strict, asJSON bool, names ...string) (code int, output string) {
 	t.Helper()
-	f := verifyFlags{brief: true, allowKnown: true, strict: strict, diag: io.Discard}
+	f := verifyFlags{brief: true, policy: policyFlags{allowKnown: true, strict: strict}, diag: io.Discard}
 	f.design.revision = revision
 	var out strings.Builder
 	var exit status

@@ -1,0 +1,45 @@
+package main
+
+import (
+	"context"
+	"sync"
+
+	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/verdict"
+)
+
+// follow calls work with a copy of the plan whose runs show their progress.
+func (s *statusLine) follow(ctx context.Context, p verdict.Plan, work func(*verdict.Plan)) {
+	var lock sync.Mutex
+	p.Progress = func(at runner.Progress) {
+		lock.Lock()
+		defer lock.Unlock()
+		s.update(at)
+	}
+	defer collectRarely()()
+	work(&p)
+	if s.erase(); ctx.Err() != nil {
+		s.tellInterruption()
+	}
+}
+
+// runPlan makes the runs of a plan and, if wrongLines is set, those of its wrong lines. After an interruption it returns the runs that
+// have finished, and the context's error.
+func runPlan(ctx context.Context, progress *statusLine, plan verdict.Plan, wrongLines bool) (runs []*verdict.Run, err error) {
+	progress.follow(ctx, plan, func(p *verdict.Plan) {
+		if runs, err = p.Run(ctx); err == nil && wrongLines {
+			var wrong []*verdict.Run
+			wrong, err = p.RunWrongLines(ctx)
+			runs = append(runs, wrong...)
+		}
+	})
+	return runs, err
+}
+
+// acceptance returns the lines with which a runbook that has not passed would accept its runs, or nil.
+func acceptance(ctx context.Context, progress *statusLine, plan verdict.Plan, runs []*verdict.Run) (lines *verdict.Acceptance) {
+	if ctx.Err() == nil {
+		progress.follow(ctx, plan, func(p *verdict.Plan) { lines = p.Accept(ctx, runs) })
+	}
+	return lines
+}
