@@ -16,6 +16,7 @@ func TestTheSearchCommandsTakeTheRunThatFails(t *testing.T) {
 		"a loss":             {lossyRunbook, "expect no-loss", "written to the old source after the failover"},
 		"only under seeds":   {unluckyRunbook, "expect read-again billing west/*=0", "records of west/* again"},
 		"harm with no count": {pausedRunbook, "expect no-harm partition-paused", "ends PAUSED"},
+		"wrong results":      {reprocessedInputs, "expect exactly-once app", "several results"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -26,9 +26,9 @@ func (e *ExactlyOnce) allowances() []*int { return []*int{&e.NoResult, &e.Severa
 
 // processorView is the optional part of a View that ExactlyOnce needs.
 type processorView interface {
-	// NotExactlyOnce describes what is wrong with a processor's results. It returns "" if the expectation allows that, or if the run has
+	// CheckResults returns what is wrong with a processor's results. It returns nil if the expectation allows that, or if the run has
 	// not ended.
-	NotExactlyOnce(ExactlyOnce) string
+	CheckResults(ExactlyOnce) error
 }
 
 func parseExactlyOnce(l *line) Expectation {
@@ -72,8 +72,5 @@ func (e ExactlyOnce) Check(v View) error {
 	if !ok {
 		return errors.New("this view does not show processors")
 	}
-	if wrong := view.NotExactlyOnce(e); wrong != "" {
-		return errors.New(wrong)
-	}
-	return nil
+	return view.CheckResults(e)
 }

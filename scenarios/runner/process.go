@@ -1,6 +1,7 @@
 package runner
 
 import (
+	"fmt"
 	"slices"
 
 	"mirrorsim/checkers/ledger"
@@ -8,6 +9,7 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/mismatch"
 	"mirrorsim/scenarios/runner/internal/calls"
 	"mirrorsim/scenarios/runner/internal/settle"
 )
@@ -54,21 +56,22 @@ func (r *Execution) wakeProcessors() {
 	}
 }
 
-// NotExactlyOnce describes what is wrong with a processor's results where production ends, unless e allows all of it.
-func (v view) NotExactlyOnce(e format.ExactlyOnce) string {
+// CheckResults returns what is wrong with a processor's results where production ends, unless e allows all of it.
+func (v view) CheckResults(e format.ExactlyOnce) error {
 	if !v.At.complete {
-		return ""
+		return nil
 	}
 	for _, x := range v.Ledger().ProcessorReports() {
-		switch {
-		case x.Client != v.Node[e.Client]:
-		case len(x.NoResult) <= e.NoResult && len(x.Several) <= e.Several && len(x.NoInput) <= e.NoInput && x.Unreadable == "":
-			return ""
-		default:
-			return x.Summary()
+		if x.Client != v.Node[e.Client] {
+			continue
 		}
+		exceeded := []bool{len(x.NoResult) > e.NoResult, len(x.Several) > e.Several, len(x.NoInput) > e.NoInput, x.Unreadable != ""}
+		if !slices.Contains(exceeded, true) {
+			return nil
+		}
+		return mismatch.Found{Name: fmt.Sprint(exceeded)}.Errorf("%s", x.Summary())
 	}
-	return e.Client + " has processed nothing, because no `process` step has started it"
+	return mismatch.Found{Kind: mismatch.Absent}.Errorf("%s has processed nothing, because no `process` step has started it", e.Client)
 }
 
 // settleProcessors goes on after the last step until the processors have nothing left to do, for at most settle.Limit. That is so once
