@@ -123,6 +123,7 @@ func TestPlanShowRuns(t *testing.T) {
 	if r.Verdict != "holds" || r.Protocol.Revision != "hardened" || r.Events < 500 || len(r.Failures) > 0 {
 		t.Errorf("%+v", r)
 	}
+	wantText(t, "run "+scn, 0, "", "exempt from the runbook checks")
 	history := filepath.Join(t.TempDir(), "3.jsonl")
 	for _, args := range [][]string{{"run", scn, "--quiet", "--history", history}, {"check", history}} {
 		if code, out, diag := command(args...); code != 0 {

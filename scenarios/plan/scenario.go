@@ -15,7 +15,8 @@ type script struct {
 	*study
 	part    *part
 	topic   string // in the scenario, where it has this partition only
-	head    string // topology and initial state
+	legend  string // the comment that relates the scenario to the plan
+	head    string // protocol, topology and initial state
 	opening []line // before the first step
 	steps   []scriptStep
 	clients []*client
@@ -31,7 +32,9 @@ func (s *study) newScript(p *part) *script {
 	name := p.load.topic.Name
 	x := &script{study: s, part: p, topic: name[:min(len(name), maxTopicPrefix)] + "." + strconv.Itoa(p.Index)}
 	x.writeSteps()
-	var b strings.Builder
+	var legend, b strings.Builder
+	x.writeLegend(&legend)
+	x.legend = legend.String()
 	x.writeHeader(&b)
 	x.writeTopology(&b)
 	x.head = b.String() + string(x.initial().AppendText(nil)) + "\n"
@@ -51,7 +54,7 @@ func (s *script) brokersWith(c int, roles ...brokerRole) []string {
 	return named(s.part.sides[c].with(roles...), func(i *int) string { return brokerName(c, *i) })
 }
 
-func (s *script) writeHeader(b *strings.Builder) {
+func (s *script) writeLegend(b *strings.Builder) {
 	if len(s.parts) > 1 {
 		fmt.Fprintf(b, "# The plan has %d partitions, each with its own scenario. --partition chooses one.\n", len(s.parts))
 	}
@@ -63,7 +66,10 @@ func (s *script) writeHeader(b *strings.Builder) {
 		fmt.Fprintf(b, "# Cluster %s is %s: %s.\n", letters[c], s.Clusters[c].Name, strings.Join(names, ", "))
 	}
 	b.WriteString("# This scenario shows what the protocol does. The plan's report adds rates, throughput and groups to it.\n")
-	fmt.Fprintf(b, "scenario %s\nprotocol %s\n", s.Name, s.revision())
+}
+
+func (s *script) writeHeader(b *strings.Builder) {
+	fmt.Fprintf(b, "protocol %s\n", s.revision())
 	for _, x := range s.Sets {
 		fmt.Fprintf(b, "set %s=%s\n", x.Key, x.Value)
 	}

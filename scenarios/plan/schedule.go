@@ -8,6 +8,7 @@ import (
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/origin"
 	"mirrorsim/sim/choice"
 )
 
@@ -20,11 +21,11 @@ type Schedule struct {
 // text returns the scenario of a schedule, and its steps by line number.
 func (s *script) text(v Schedule) (string, map[int]line) {
 	var b strings.Builder
-	schedule := "default schedule"
+	name, schedule := s.Name, "default schedule"
 	if v.Seed != nil {
-		schedule = fmt.Sprintf("seed %d, faults %v", *v.Seed, v.Level)
+		name, schedule = origin.OfPlan(*v.Seed, v.Level), fmt.Sprintf("seed %d, faults %v", *v.Seed, v.Level)
 	}
-	fmt.Fprintf(&b, "# Partition %s of plan %s, %s.\n%s", s.part.title(), s.Name, schedule, s.head)
+	fmt.Fprintf(&b, "# Partition %s of plan %s, %s.\n%sscenario %s\n%s", s.part.title(), s.Name, schedule, s.legend, name, s.head)
 	number, lines := strings.Count(b.String(), "\n"), map[int]line{}
 	add := func(step int, lists ...[]line) {
 		for _, l := range slices.Concat(lists...) {

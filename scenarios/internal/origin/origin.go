@@ -37,6 +37,11 @@ func Seed(name string) (seed uint64, level faults.Level, ok bool) {
 	return seed, level, err == nil
 }
 
+const planPrefix = "plan-"
+
+// OfPlan returns the name of the scenario that a plan has for a seed. A person chose its steps, and a program its faults.
+func OfPlan(seed uint64, level faults.Level) string { return planPrefix + OfSeed(seed, level) }
+
 // Fuzzed returns the name of a scenario after the fuzzer has edited it. It is a generated one, whoever wrote the original.
 func Fuzzed(name string) string {
 	if Generated(name) {
@@ -57,9 +62,11 @@ func Generated(name string) bool {
 	return seeded || name == Unseeded || name == Drawn || strings.HasSuffix(name, fuzzed)
 }
 
-// Written reports whether the scenario with this name is as a person wrote it: not generated, minimized or the path of an exploration.
+// Written reports whether the scenario with this name is as a person wrote it: not generated, minimized, a seed of a plan or the path of
+// an exploration.
 func Written(name string) bool {
-	return !Generated(name) && !strings.HasSuffix(name, Shrunk) && !strings.HasSuffix(name, Explored)
+	_, _, seeded := Seed(strings.TrimPrefix(name, planPrefix))
+	return !seeded && !Generated(name) && !strings.HasSuffix(name, Shrunk) && !strings.HasSuffix(name, Explored)
 }
 
 // FromExploration reports whether the scenario with this name is a path of an exploration, minimized or not.
