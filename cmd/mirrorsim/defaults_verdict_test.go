@@ -153,3 +153,14 @@ func TestALeaderSkipsNoMoreTestCasesThanInTheLastRelease(t *testing.T) {
 	}
 	wantExit(t, exitUnknown, "scenarios verify --leader reference ../../scenarios/catalogue/F1.scn", "needs the built-in leader for protocol first")
 }
+
+func TestAPrintedRunWithInjectedFaultsKeepsItsVerdict(t *testing.T) {
+	for file, exit := range map[string]int{safeRunbook: 0, lossyRunbook: 1} {
+		line := "run --seed 1 --inject light --protocol aligned " + file
+		printed := runbookFile(t, wantExit(t, 0, line+" --print", ""))
+		if got, want := outcomeOf(t, "run "+printed, exit), outcomeOf(t, line, exit); got.Hash != want.Hash || got.Runs != 1 {
+			t.Errorf("%s: got %+v, want %+v", file, got, want)
+		}
+		wantText(t, "run "+printed, exit, "generated or minimized", "as a file with injected faults")
+	}
+}

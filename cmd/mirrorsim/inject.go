@@ -35,5 +35,5 @@ func hasSeedsToInject(p *verdict.Plan) bool {
 	case p.Seeds != nil:
 		return *p.Seeds > 0
 	}
-	return p.Scenario.Class != format.Exempt
+	return p.Scenario.Class == format.Runbook
 }

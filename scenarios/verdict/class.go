@@ -63,8 +63,13 @@ func withDefault(settings []format.Set, key string) []format.Set {
 
 // Exemption returns a clause for the verdict of a file that is not judged as a runbook, or "" if it is.
 func Exemption(s *format.Scenario) string {
-	if s.Class == format.Runbook {
+	const remedy = " (to make it a runbook, change the name on its `scenario` line)"
+	switch s.Class {
+	case format.Runbook:
 		return ""
+	case format.Injected:
+		return "exempt from the runbook checks but those for lost records, as a file with injected faults" + remedy
+	default:
+		return "exempt from the runbook checks as a generated or minimized file" + remedy
 	}
-	return "exempt from the runbook checks as a generated or minimized file (to make it a runbook, change the name on its `scenario` line)"
 }

@@ -90,7 +90,7 @@ func (p *Plan) SeedCount(first *runner.Result) int {
 	switch {
 	case p.Seeds != nil:
 		return *p.Seeds
-	case p.Scenario.Class == format.Exempt:
+	case p.Scenario.Class != format.Runbook: // injected faults belong to one schedule
 		return 0
 	}
 	return min(max(int(seedWork/max(first.Deliveries, 1)), fewestSeeds), mostSeeds)
