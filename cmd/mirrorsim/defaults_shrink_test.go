@@ -42,6 +42,17 @@ func TestTheSearchCommandsTakeTheRunThatFails(t *testing.T) {
 func TestTheSearchCommandsRefuseARunbookThatDoesNotFail(t *testing.T) {
 	for _, name := range []string{"explain ", "shrink ", "doom "} {
 		wantExit(t, exitBadInput, name+unluckyRunbook+" --seed 0", "does not fail")
+		wantExit(t, exitBadInput, name+unluckyRunbook+" --seeds 0", "does not fail")
 		wantExit(t, exitBadInput, name+runbookFile(t, smallRunbook), "does not fail")
+	}
+}
+
+func TestTheSearchCommandsTakeTheFlagsOfAReproduceLine(t *testing.T) {
+	for _, file := range []string{lossyRunbook, unluckyRunbook} {
+		failing := outcomeOf(t, "run "+file, 1).Reproduce
+		args := strings.Fields(strings.Replace(failing, "mirrorsim run", "doom --runs 2", 1))
+		if got := commandJSON[shrink.DoomReport](t, args...).Reproduce; got != failing {
+			t.Errorf("doom takes %s, want %s", got, failing)
+		}
 	}
 }

@@ -34,8 +34,7 @@ with 40 random schedules, and counts how many violate the same property. It bise
 The forks keep the scenario's remaining steps and faults. With --faults-end they skip the remaining faults,
 which shows the fault that made the failure inevitable. See docs/search.md.
 
-SCENARIO is a built-in name, a scenario file or a recording. Without it, --seed and --faults generate the scenario.
-A finding's name alone selects a revision that has its flaw.
+` + failingRunHelp + `
 
 Exit status: 0 measured, 2 bad input or no such failure, 3 internal error, 4 interrupted.`,
 		Example: "  mirrorsim doom --seed 3 --faults light --protocol aligned\n" +

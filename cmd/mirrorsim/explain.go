@@ -32,8 +32,7 @@ remains with those fixes. A finding is named only if its mechanism occurred in t
 same fix as" a finding, and the last line counts it as unconfirmed, or its cause is unknown. The known limits of hardened
 have no fix, and are named likewise. See docs/search.md.
 
-SCENARIO is a built-in name, a scenario file or a recording. Without it, --seed and --faults generate the scenario.
-A finding's name alone selects a revision that has its flaw.
+` + failingRunHelp + `
 
 Exit status: 0 every failure (or the selected one) is a known finding or limit, or unconfirmed, 1 a failure is new,
 2 bad input or no failure, 3 internal error, 4 interrupted.`,

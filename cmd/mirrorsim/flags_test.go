@@ -29,6 +29,7 @@ var wrongValues = []struct{ command, flag, value, want string }{
 	{"", "seed-start", "x", "a whole number from 0 to 9007199254740991"},
 	{"", "count", "0", "a whole number from 1 to 9007199254740992"},
 	{"", "count", "many", "a whole number"},
+	{"", "seeds", "-1", "a whole number from 0"},
 	{"", "jobs", "-1", "a whole number from 0"},
 	{"", "property", "durabilty", "did you mean durability?"},
 	{"", "group", "nope", "4 hex digits"},
@@ -45,7 +46,6 @@ var wrongValues = []struct{ command, flag, value, want string }{
 	{"run", "replay", "no/such/x.rec", "a recording"},
 	{"run", "history", "no/such/x.jsonl", "a directory that exists"},
 	{"run", "pictures", "no-such", "a directory that exists"},
-	{"scenarios verify", "seeds", "-1", "a whole number from 0"},
 	{"sweep", "resume", "no/such/x.jsonl", "a directory that exists"},
 	{"sweep", "shard", "4/4", "I from 0 to N-1"},
 	{"sweep", "duration", "10", "such as 90s"},
@@ -115,7 +115,7 @@ func besides(t *testing.T, command, flag string) []string {
 	case command == "scenarios show":
 		return []string{"F1", "--story"}
 	}
-	return map[string][]string{"run": {"F1"}, "scenarios run": {"F1"}, "scenarios verify": {"F1"}, "explore": {"F1"}, "doom": {"F1"},
+	return map[string][]string{"run": {"F1"}, "scenarios verify": {"F1"}, "explore": {"F1"}, "doom": {"F1"},
 		"shrink": {"F1"}, "explain": {"F1"}, "check": {"-"}, "merge": {"x.json"}, "scenarios fmt": {"x.scn"}}[command]
 }
 

@@ -5,9 +5,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
-	"mirrorsim/scenarios/verdict"
 )
 
 // injectLevels are the fault levels without "none".
@@ -25,15 +23,4 @@ func parseInject(word string) (generate.Level, error) {
 		return level, wrongValue("inject", word, "not a level with faults", injectLevels...)
 	}
 	return level, nil
-}
-
-// hasSeedsToInject is false for a plan that would add its faults to no run.
-func hasSeedsToInject(p *verdict.Plan) bool {
-	switch {
-	case p.Inject == generate.NoFaults:
-		return true
-	case p.Seeds != nil:
-		return *p.Seeds > 0
-	}
-	return p.Scenario.Class == format.Runbook
 }

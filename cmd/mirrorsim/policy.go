@@ -22,11 +22,16 @@ type policyFlags struct {
 
 // add adds the flags to a command whose RunE is set.
 func (f *policyFlags) add(c *cobra.Command) {
-	seeds := c.Flags().Int("seeds", 0, "number of random schedules to run besides the default one\n"+
-		"(default: 20 for a runbook, but as few as 3 for a large one, and none for any other scenario)")
-	c.Flags().BoolVar(&f.strict, "strict", false, "exit 4 on a warning of any run, as of a runbook's;\n"+
+	f.addSeeds(c)
+	c.Flags().BoolVar(&f.strict, "strict", false, "exit 4 on a warning of a built-in or minimized scenario, or of a run with --inject;\n"+
 		"with --allow-known, also if a run is unconfirmed: it needs a finding's fix without showing its mechanism")
 	c.Flags().BoolVar(&f.allowKnown, "allow-known", false, allowKnownUsage)
+}
+
+// addSeeds adds only --seeds.
+func (f *policyFlags) addSeeds(c *cobra.Command) {
+	seeds := c.Flags().Int("seeds", 0, "number of random schedules to run besides the default one\n"+
+		"(default: 20 for a runbook, but as few as 3 for a large one, and none for any other scenario)")
 	run := c.RunE
 	c.RunE = func(c *cobra.Command, args []string) error {
 		if c.Flags().Changed("seeds") {
@@ -51,6 +56,14 @@ func newPlan(name string, s *format.Scenario, d *runner.Design, injected generat
 		}
 	}
 	return p
+}
+
+// hasSeeds reports whether a plan has more runs than that of the default schedule, apart from its wrong lines.
+func hasSeeds(p *verdict.Plan) bool {
+	if p.Seeds != nil {
+		return *p.Seeds > 0
+	}
+	return p.Scenario.Class == format.Runbook
 }
 
 // exemption returns the clause that ends the verdict of a file which is not judged as a runbook, or "".

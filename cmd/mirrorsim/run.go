@@ -125,10 +125,6 @@ func (f *runFlags) fit(c *cobra.Command, args []string) error {
 		}
 	}
 	switch {
-	case f.what.seed != "" && f.what.policy.seeds != nil:
-		return together("seeds", "--seed selects one run", "either --seed N or --seeds N")
-	case f.what.generated && f.what.policy.seeds != nil:
-		return together("seeds", "a generated scenario has one seed", "--seed N", "mirrorsim sweep --count N")
 	case f.print && f.what.seed != "" && shapesRun:
 		return only(c, "print", "only the scenario is printed", "seed", "faults", "inject", "simulation", "protocol", "set", "leader", "json")
 	case f.what.policy.strict && f.what.generated:
@@ -164,8 +160,9 @@ func (f *runFlags) run(ctx context.Context, out, diag io.Writer) error {
 // judge makes the runs of x, and describes the first one that does not pass.
 func (f *runFlags) judge(ctx context.Context, x *source, out, diag io.Writer) (err error) {
 	j := newJudgedSource(x, diag)
-	if !x.hasOneRun() {
-		if j.runs, err = runPlan(ctx, j.progress, x.plan, x.plan.Scenario.Class != format.Exempt); ctx.Err() != nil {
+	wrongLines := x.isRunbook() && x.Seed == nil && len(x.written.Wrong) > 0
+	if x.hasSeeds() || wrongLines { // otherwise describe makes the only run
+		if j.runs, err = runPlan(ctx, j.progress, x.plan, wrongLines); ctx.Err() != nil {
 			return f.stopped(x, &runner.Result{Stopped: true}, out, diag)
 		} else if err != nil {
 			return err
@@ -176,18 +173,6 @@ func (f *runFlags) judge(ctx context.Context, x *source, out, diag io.Writer) (e
 		r, err := f.make(x, o)
 		return &runner.Replay{Result: r}, err
 	})
-}
-
-// hasOneRun reports whether the run that is prepared is the only one.
-func (x *source) hasOneRun() bool {
-	switch seeds := x.plan.Seeds; {
-	case x.Seed != nil:
-		return true
-	case x.plan.Scenario.Class == format.Exempt:
-		return seeds == nil || *seeds == 0
-	default:
-		return seeds != nil && *seeds == 0 && len(x.written.Wrong) == 0
-	}
 }
 
 func (f *runFlags) inspects() bool { return f.view.Trace || f.view.At != "" }

@@ -9,7 +9,6 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/scenarios/explain"
-	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/report"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/verdict"
@@ -150,9 +149,6 @@ func (f *runFlags) doubt(j *judgedSource, diag io.Writer) {
 		j.status = verdict.Inconclusive
 	}
 }
-
-// isRunbook reports whether the scenario is judged as a runbook.
-func (x *source) isRunbook() bool { return x.plan.Scenario.Class == format.Runbook }
 
 // stoppedJudging tells of a failed run whose findings were still being looked for at the interruption. It may yet have passed.
 func (f *runFlags) stoppedJudging(x *source, r *runner.Result, out, diag io.Writer) error {

@@ -20,6 +20,10 @@ import (
 	"mirrorsim/scenarios/verdict"
 )
 
+const failingRunHelp = `SCENARIO is a built-in name, a scenario file or a recording. Without it, --seed and --faults generate the scenario.
+The command takes the first run that fails in mirrorsim run. If that run fails only by harm, it adds an expect line that
+rules the harm out. A finding's name alone selects a revision that has its flaw.`
+
 // failingRun holds the flags that explain, shrink and doom share: a run, one of its failures, and a number of runs to spend.
 type failingRun struct {
 	what            runSource
@@ -42,6 +46,7 @@ func (f *failingRun) add(c *cobra.Command, groupUsage string, run func(ctx conte
 		return interruptible(c, run)
 	}
 	f.what.add(c)
+	f.what.policy.addSeeds(c)
 	c.Flags().StringVar(&f.property, "property", "", "select the violation of `PROPERTY` (default: the failure that run prints first)")
 	c.Flags().StringVar(&f.group, "group", "", groupUsage+": the `HEX` ID that sweep and run --json print")
 }
@@ -75,25 +80,25 @@ func (f *failingRun) check(properties []string) error {
 	return cmp.Or(fromLeast("runs", f.runs, 1), known("property", f.property, properties), isGroup(f.group))
 }
 
-// load returns the run to work on. For a runbook, that is the first one that fails, with a line that its harm makes false.
+// load returns the run to work on: the first one that fails. If it fails only by harm, its scenario gets a line that the harm makes false.
 func (f *failingRun) load(ctx context.Context, diag io.Writer) (*source, error) {
 	x, err := f.what.load()
-	if err != nil || x.plan.Scenario.Class == format.Exempt {
-		return x, err
-	}
-	o := x.Options
-	o.Stop = func() bool { return ctx.Err() != nil }
-	r, err := runner.Run(x.Steps, o)
-	if err = cmp.Or(err, ctx.Err()); err != nil {
+	switch {
+	case err != nil:
 		return nil, err
-	}
-	if x.Result = r; x.Seed == nil && !f.selects(x.Run) {
+	case x.hasSeeds():
 		runs, err := runPlan(ctx, newStatusLine(diag, x.name), x.plan, false)
 		if err != nil {
 			return nil, err
 		}
-		if i := slices.IndexFunc(runs, f.selects); i >= 0 {
-			x.Run = runs[i]
+		x.Run = runs[max(slices.IndexFunc(runs, f.selects), 0)]
+	case x.plan.Scenario.Class == format.Exempt: // no harm fails it
+		return x, nil
+	default:
+		o := x.Options
+		o.Stop = func() bool { return ctx.Err() != nil }
+		if x.Result, err = runner.Run(x.Steps, o); err != nil || ctx.Err() != nil {
+			return nil, cmp.Or(err, ctx.Err())
 		}
 	}
 	x.Steps = x.Exposed()
@@ -163,8 +168,7 @@ the file shows the same mechanism, and passes with the run's fixes. docs/search.
 Ctrl-C keeps the smallest scenario so far, after up to a second to check that it still has that cause. If the check fails
 or takes longer, it keeps the last scenario that passed one, or else the original.
 
-SCENARIO is a built-in name, a scenario file or a recording. Without it, --seed and --faults generate the scenario.
-A finding's name alone selects a revision that has its flaw.
+` + failingRunHelp + `
 
 -o replaces only a scenario that mirrorsim wrote. The file ends in a checksum, so it is not replaced once you edit it.
 

@@ -90,6 +90,10 @@ func (f *runSource) load() (*source, error) {
 		seed = &n
 	}
 	switch {
+	case f.generated && f.policy.seeds != nil:
+		return nil, together("seeds", "a generated scenario has one seed", "--seed N", "mirrorsim sweep --count N")
+	case seed != nil && f.policy.seeds != nil:
+		return nil, together("seeds", "--seed selects one run", "either --seed N or --seeds N")
 	case f.inject != "" && (f.generated || x.level != generate.NoFaults):
 		return nil, together("inject", "adds faults to a written scenario, at its own level", "with a SCENARIO and without --faults")
 	case f.reported != "" && !simulationVersion.MatchString(f.reported):
@@ -119,7 +123,7 @@ func (f *runSource) load() (*source, error) {
 		return nil, err
 	}
 	x.plan = newPlan(x.name, x.written, x.design, injected, f.policy)
-	if seed == nil && !hasSeedsToInject(&x.plan) {
+	if seed == nil && injected != generate.NoFaults && !hasSeeds(&x.plan) {
 		return nil, together("inject", "random faults need a seed", "with --seed N")
 	}
 	if x.Run, err = x.plan.Prepare(seed); err != nil {
@@ -134,6 +138,12 @@ func (f *runSource) load() (*source, error) {
 	}
 	return x, nil
 }
+
+// hasSeeds reports whether the command makes runs under seeds besides the one that is prepared.
+func (x *source) hasSeeds() bool { return x.Seed == nil && hasSeeds(&x.plan) }
+
+// isRunbook reports whether the scenario is judged as a runbook.
+func (x *source) isRunbook() bool { return x.plan.Scenario.Class == format.Runbook }
 
 // isInjected reports whether faults were added to the scenario of the described run.
 func (x *source) isInjected() bool { return x.Seed != nil && x.plan.Inject != generate.NoFaults }

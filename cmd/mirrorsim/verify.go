@@ -15,6 +15,7 @@ import (
 	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/generate"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/verdict"
 )
@@ -252,7 +253,7 @@ func (rep *verified) verifyScenario(
 		return nil
 	}
 	plan := newPlan(name, s, d, level, f.policy)
-	if !hasSeedsToInject(&plan) {
+	if level != generate.NoFaults && !hasSeeds(&plan) {
 		return together("inject", "random faults need seeds", "with --seeds N")
 	}
 	progress := newStatusLine(f.diag, name)
