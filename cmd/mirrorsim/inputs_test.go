@@ -148,10 +148,16 @@ func TestUnusedChoicesOfACompressedFile(t *testing.T) {
 		text += fmt.Sprintf("choose net-delay 9999 #%d=1\n", i)
 	}
 	saveAs(t, "x.gz", gzipped(t, text))
-	out := wantExit(t, 0, "run x.gz", "x.gz:4: warning")
+	out := wantExit(t, exitUnknown, "run x.gz", "x.gz:4: warning")
 	if strings.Count(out, "warning:") != 11 || !strings.Contains(out, "50 choose lines") {
 		t.Errorf("want ten warnings and the total:\n%s", out)
 	}
+}
+
+func TestChooseLinesGetNoWarningAboutASeedThatWasNotGiven(t *testing.T) {
+	file := runbookFile(t, contentOf(t, unluckyRunbook)+"choose net-delay 9999 #0=1\n")
+	wantText(t, "run "+file, 1, "--seed replaces", "first under seed")
+	wantText(t, "run --seed 1 "+file, 1, "", "--seed replaces the file's schedule")
 }
 
 func TestLongWordsGiveShortErrors(t *testing.T) {

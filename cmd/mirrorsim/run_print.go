@@ -152,7 +152,7 @@ func (x *source) findingHint() string {
 }
 
 // warnUnusedChoices warns about the choose lines that had no effect on the run.
-func (x *source) warnUnusedChoices(diag io.Writer, r *runner.Result) {
+func (x *source) warnUnusedChoices(out io.Writer, r *runner.Result) {
 	applied := map[choice.Deviation]bool{}
 	why := "--seed replaces the file's schedule"
 	if x.Seed == nil {
@@ -166,11 +166,11 @@ func (x *source) warnUnusedChoices(diag io.Writer, r *runner.Result) {
 	for i, line := range x.chosenAt {
 		if d := x.Steps.Schedule[i]; !applied[d] {
 			if unused++; unused <= shown {
-				fmt.Fprintf(diag, "%s:%d: warning: \"choose %v\" never applied: %s\n", x.name, line, d, why)
+				fmt.Fprintf(out, "%s:%d: warning: \"choose %v\" never applied: %s\n", x.name, line, d, why)
 			}
 		}
 	}
 	if unused > shown {
-		fmt.Fprintf(diag, "%s: warning: %d choose lines in all never applied\n", x.name, unused)
+		fmt.Fprintf(out, "%s: warning: %d choose lines in all never applied\n", x.name, unused)
 	}
 }

@@ -149,19 +149,20 @@ func (f *runFlags) printText(out, diag io.Writer, j *judgedSource) {
 }
 
 // warn prints the warnings, unless the described run has failed. Those of a runbook decide its verdict, so they are part of its report.
-func (f *runFlags) warn(report, diag io.Writer, j *judgedSource) {
+func (f *runFlags) warn(out, diag io.Writer, j *judgedSource) {
 	r := j.played.Result
-	if j.played.Differs == nil || f.verbose { // after a difference, most of the schedule is unused
-		j.warnUnusedChoices(diag, r)
+	failed := j.plan.StatusOf(j.Run) == verdict.Failed || r.Violated() && !j.isRunbook()
+	if failed || !j.isRunbook() {
+		out = diag
 	}
-	if j.plan.StatusOf(j.Run) == verdict.Failed || r.Violated() && !j.isRunbook() {
-		return
+	isOneOfItsSeeds := j.Seed != nil && f.what.seed == ""
+	if !isOneOfItsSeeds && (j.played.Differs == nil || f.verbose) { // after a difference, most of the schedule is unused
+		j.warnUnusedChoices(out, r)
 	}
-	if !j.isRunbook() {
-		report = diag
+	if !failed {
+		isTold := func(w runner.Warning) bool { return w.Kind == runner.ChoiceUnused }
+		fmt.Fprint(out, explain.Warnings(j.name, j.design, slices.DeleteFunc(slices.Clone(j.decision.Caveats.Warnings), isTold), f.verbose))
 	}
-	isTold := func(w runner.Warning) bool { return w.Kind == runner.ChoiceUnused && !j.isRunbook() }
-	fmt.Fprint(report, explain.Warnings(j.name, j.design, slices.DeleteFunc(slices.Clone(j.decision.Caveats.Warnings), isTold), f.verbose))
 }
 
 // otherRuns says how many runs fail as the described one does, and how the others fail.
