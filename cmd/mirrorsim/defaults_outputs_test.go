@@ -35,13 +35,14 @@ func outcomeOf(t *testing.T, line string, exit int) (got runOutcome) {
 
 func TestTheReproduceLineRepeatsTheRunAndItsExitStatus(t *testing.T) {
 	for args, exit := range map[string]int{
-		lossyRunbook:                                      1,
-		unluckyRunbook:                                    1,
-		untestedRunbook:                                   exitUnknown,
-		untestedRunbook + " --seed 2":                     exitUnknown,
-		lossyRunbook + " --seed 2 --faults light":         1,
-		lossyRunbook + " --seed 2 --inject light":         1,
-		"O1 --protocol start-stop --allow-known --strict": exitUnknown,
+		lossyRunbook:                                         1,
+		unluckyRunbook:                                       1,
+		untestedRunbook:                                      exitUnknown,
+		untestedRunbook + " --seed 2":                        exitUnknown,
+		lossyRunbook + " --seed 2 --faults light":            1,
+		lossyRunbook + " --seed 2 --inject light":            1,
+		"abort-that-failed --protocol aligned --allow-known": 0,
+		"O1 --protocol start-stop --allow-known --strict":    exitUnknown,
 	} {
 		first := outcomeOf(t, "run "+args, exit)
 		wantExit(t, exit, "run "+args, "\nReproduce: "+first.Reproduce+"\n")

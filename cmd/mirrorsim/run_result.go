@@ -66,7 +66,7 @@ func (j *judgedSource) reproduce() string {
 	if j.status == verdict.Inconclusive && j.plan.Strict {
 		command += " --strict"
 	}
-	if j.status == verdict.Inconclusive && j.plan.Classify != nil {
+	if j.status != verdict.Failed && j.plan.Classify != nil {
 		command += " --allow-known"
 	}
 	return command
