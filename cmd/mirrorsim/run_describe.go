@@ -36,7 +36,7 @@ func newJudgedSource(x *source, diag io.Writer) *judgedSource {
 // decide judges the runs, and selects the one to describe. A wrong line runs under another protocol, so its run is never that one.
 func (j *judgedSource) decide() {
 	j.decision = j.plan.Judge(j.runs)
-	if j.Run, j.status = j.decision.Lead, j.decision.Status; j.Wrong != "" {
+	if j.Run, j.status = j.decision.Lead, j.decision.Status; j.Steps == nil {
 		j.Run = j.runs[0]
 	}
 }

@@ -54,7 +54,7 @@ func (r *scenarioRuns) diagnose(ctx context.Context) (failures map[*verdict.Run]
 		for _, x := range same {
 			failures[x] = failureOf(&r.Plan, x)
 		}
-		if first := same[0]; err == nil && r.Classify == nil && first.Wrong == "" && first.Result.Violated() {
+		if first := same[0]; err == nil && r.Classify == nil && first.Steps != nil && first.Result.Violated() {
 			err = r.findCause(ctx, failures[first], first)
 		}
 		for _, x := range same {

@@ -193,7 +193,7 @@ func lastLine(s *format.Scenario) (line int) {
 func (d *Decision) AddHints(ctx context.Context) {
 	defaultFails := len(d.Failures) > 0 && d.Failures[0][0].Seed == nil && d.Failures[0][0].Wrong == ""
 	for _, same := range d.Failures {
-		if x := same[0]; x.Wrong == "" {
+		if x := same[0]; x.Steps != nil {
 			x.addHint(ctx, !defaultFails && x.Seed != nil)
 		}
 	}
