@@ -8,6 +8,9 @@ import (
 	"testing"
 
 	"mirrorsim/scenarios/catalogue"
+	"mirrorsim/scenarios/generate"
+	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/verdict"
 )
 
 // defaultInputs has runbooks whose opening comment states the exit status that they get with no flag.
@@ -76,6 +79,18 @@ func TestSeedsSetsTheNumberOfRuns(t *testing.T) {
 		wantLastLine(t, name+unluckyRunbook+" --seeds 1", 0, "holds: 2 runs, 0 failed")
 		wantLastLine(t, name+unluckyRunbook+" --seeds 2", 1, "not as expected: 1 of 3 runs failed")
 		wantLastLine(t, name+"F1 --seeds 2", 0, "holds: 3 runs, 0 failed")
+	}
+}
+
+func TestALargeRunbookSaysHowManySeedsItGets(t *testing.T) {
+	s, err := load(safeRunbook)
+	noError(t, err)
+	plan := newPlan(safeRunbook, s, nil, generate.NoFaults, policyFlags{})
+	for work, want := range map[uint64]string{1000: "", 500_000: "gets 10 seeds instead of 20", 1 << 40: "gets 3 seeds instead of 20"} {
+		got := seedNotice(&plan, &verdict.Run{Check: runner.Check{Result: &runner.Result{Deliveries: work}}})
+		if !strings.Contains(got, want) || (got == "") != (want == "") {
+			t.Errorf("%d deliveries: got %q, want %q", work, got, want)
+		}
 	}
 }
 

@@ -60,7 +60,7 @@ topic t on east partitions=100 replicas=3
 client p producer on east
 mirror m from east to west
 ` + clients.String() + "start t in m\nproduce p east/t-0 3\n" + reads.String() + "wait 30d\nexpect no-loss\n"
-	wantText(t, "run --quiet "+runbookFile(t, text), 0, "cut short", "holds: ")
+	wantText(t, "run --quiet "+runbookFile(t, text), 0, "cut short", `gets 3 seeds instead of 20\. holds: 4 runs, `)
 }
 
 func TestASwappedACLIsKnownAndGetsOneNotice(t *testing.T) {

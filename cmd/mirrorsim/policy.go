@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"fmt"
 	"runtime"
 
 	"github.com/spf13/cobra"
@@ -64,6 +65,15 @@ func hasSeeds(p *verdict.Plan) bool {
 		return *p.Seeds > 0
 	}
 	return p.Scenario.Class == format.Runbook
+}
+
+// seedNotice returns a line that says how many seeds a runbook got, if that is fewer than a small one gets. first is its first run.
+func seedNotice(p *verdict.Plan, first *verdict.Run) string {
+	got, usual := p.SeedCount(first.Result), p.SeedCount(&runner.Result{})
+	if got == usual || first.Seed != nil {
+		return ""
+	}
+	return fmt.Sprintf("This runbook is large, so it gets %d seeds instead of %d.\n", got, usual)
 }
 
 // exemption returns the clause that ends the verdict of a file which is not judged as a runbook, or "".

@@ -221,7 +221,7 @@ func (f *runFlags) ending(j *judgedSource, counts string) string {
 	}
 	if len(j.runs) > 1 || tally.AllowKnown {
 		schedule := j.schedule()
-		text = strings.ToUpper(schedule[:1]) + schedule[1:] + ": " + counts + "\n" + findings + j.newFailure() +
+		text = strings.ToUpper(schedule[:1]) + schedule[1:] + ": " + counts + "\n" + seedNotice(&j.plan, j.runs[0]) + findings + j.newFailure() +
 			tally.lastLine(1, len(j.decision.Caveats.Warnings))
 	}
 	if clause := exemption(&j.plan); clause != "" && f.replayFrom == "" {

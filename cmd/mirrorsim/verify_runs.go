@@ -66,6 +66,9 @@ func (rep *verified) addScenario(ctx context.Context, out io.Writer, runs *scena
 	fmt.Fprint(out, findingLines.String())
 	runs.printOutcome(out, &caveats, failures, f.verbose)
 	caveats.print(out, rep.Runs-before.Runs, rep.Known-before.Known, len(failures), &leaders)
+	if notice := seedNotice(&runs.Plan, runs.runs[0]); notice != "" {
+		fmt.Fprint(out, "  ", notice)
+	}
 	if clause := exemption(&runs.Plan); clause != "" {
 		fmt.Fprintln(out, "  It is "+clause+".")
 	}
