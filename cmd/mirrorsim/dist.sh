@@ -15,7 +15,7 @@ for platform; do
 	name=mirrorsim_${version}_${os}_$arch
 	CGO_ENABLED=0 GOOS=$os GOARCH=$arch go build -trimpath -ldflags='-s -w' -o "$stage/$name/" ./cmd/mirrorsim
 	# The manual links to source files, and the help examples read scenarios and logs among them.
-	cp -R README.md FINDINGS.md SCENARIOS.md Makefile go.mod go.sum checkers cmd docs faults model scenarios sim "$stage/$name"
+	cp -R README.md CHANGELOG.md FINDINGS.md SCENARIOS.md Makefile go.mod go.sum checkers cmd docs faults model scenarios sim "$stage/$name"
 	if [ "$os" = windows ]; then
 		(cd "$stage" && zip -qr "archives/$name.zip" "$name")
 	else
