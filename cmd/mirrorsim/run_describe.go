@@ -121,11 +121,11 @@ func (f *runFlags) play(ctx context.Context, j *judgedSource, out, diag io.Write
 	return putHistory()
 }
 
-// needsListeners reports whether the output needs more of the described run than its result. Key events explain a violation, and show
-// the faults that were injected.
+// needsListeners reports whether the output needs more of the described run than its result. Key events explain a violation or a refusal,
+// and show the faults that were injected.
 func (f *runFlags) needsListeners(j *judgedSource) bool {
-	showsEvents := !*f.json && (!j.testsItsSteps() || j.isInjected() || runner.AnyIs(j.Result.Verdicts, checkers.Violated))
-	return showsEvents || f.verbose || f.inspects() || f.historyTo != "" || f.recordTo != ""
+	needsEvents := !j.testsItsSteps() || j.isInjected() || runner.AnyIs(j.Result.Verdicts, checkers.Violated) || len(j.Result.Refused) > 0
+	return needsEvents && !*f.json || f.verbose || f.inspects() || f.historyTo != "" || f.recordTo != ""
 }
 
 func withoutWithdrawn(r *runner.Result, withdrawn []runner.Warning) *runner.Result {

@@ -137,6 +137,11 @@ func TestSummaryShowsCauses(t *testing.T) {
 	}
 }
 
+func TestARunbookNamesTheEventBehindARefusal(t *testing.T) {
+	file := scenarioWith(t, "client x transactional on B\nproduce x B/orders-0 1\nwait 2m\nproduce x B/orders-0 1\n")
+	wantText(t, "run --seeds 1 "+file, 1, "Key events", "was refused with INVALID_PRODUCER_EPOCH", "x is PrepareAbort.* timed out")
+}
+
 func TestViewsShowWhatIsNoEvent(t *testing.T) {
 	for args, want := range map[string]string{
 		"abort-that-failed --protocol aligned":                   `completes stop step "transactions", but the transaction from offset`,

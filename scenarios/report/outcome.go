@@ -122,6 +122,9 @@ func (s *screen) writeProblems() {
 	} else if s.fallback != nil {
 		s.writeScene(s.fallback)
 	}
+	if len(s.violations)+len(s.failures) == 0 { // the problems name each refusal, but do not see the event that has caused it
+		list(s, slices.DeleteFunc(slices.Clone(s.refused), s.needsNoEvent), "refused", s.refusalLine)
+	}
 }
 
 // writeEvents adds the violations or the key events of a run that has no failed statement, or of a history.
@@ -133,16 +136,24 @@ func (s *screen) writeEvents() {
 	if s.ending != "" {
 		s.say("NOTE " + s.ending)
 	}
-	list(s, s.refused, "refused", func(x runner.Refusal) string {
-		text := fmt.Sprintf("REFUSED step %d: %v: %s%s", x.Step, x.Code, runner.AtLine(x.Line), x.Text)
-		if why := result.WhyRefused(s.table, x.Step, x.Line, x.Text); why.Fact != "" {
-			return text + "; " + why.Fact
-		}
-		if cause := s.observer.CauseOf(x.Step, x.Code); cause != "" {
-			text += "; after " + strings.Join(strings.Fields(cause), " ")
-		}
-		return text
-	})
+	list(s, s.refused, "refused", s.refusalLine)
+}
+
+// refusalLine names a refused step, with the fact or the event that explains its error.
+func (s *screen) refusalLine(x runner.Refusal) string {
+	text := fmt.Sprintf("REFUSED step %d: %v: %s%s", x.Step, x.Code, runner.AtLine(x.Line), x.Text)
+	if why := result.WhyRefused(s.table, x.Step, x.Line, x.Text); why.Fact != "" {
+		return text + "; " + why.Fact
+	}
+	if cause := s.observer.CauseOf(x.Step, x.Code); cause != "" {
+		text += "; after " + strings.Join(strings.Fields(cause), " ")
+	}
+	return text
+}
+
+// needsNoEvent reports whether a fact explains a refusal, or no event does.
+func (s *screen) needsNoEvent(x runner.Refusal) bool {
+	return result.WhyRefused(s.table, x.Step, x.Line, x.Text).Fact != "" || s.observer.CauseOf(x.Step, x.Code) == ""
 }
 
 // writeResult adds the result table. It gives the all-clear only if no property is violated either.
