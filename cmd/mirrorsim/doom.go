@@ -37,7 +37,7 @@ which shows the fault that made the failure inevitable. See docs/search.md.
 ` + failingRunHelp + `
 
 Exit status: 0 measured, 2 bad input or no such failure, 3 internal error, 4 interrupted.`,
-		Example: "  mirrorsim doom --seed 3 --faults light --protocol aligned\n" +
+		Example: "  mirrorsim doom --seed 3 --faults light\n" +
 			"  mirrorsim doom F4 --protocol start-stop --set marker=none --property log-matching\n" +
 			"  mirrorsim doom small.scn --noise swarm --json",
 	}

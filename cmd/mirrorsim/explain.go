@@ -36,7 +36,7 @@ have no fix, and are named likewise. See docs/search.md.
 
 Exit status: 0 every failure (or the selected one) is a known finding or limit, or unconfirmed, 1 a failure is new,
 2 bad input or no failure, 3 internal error, 4 interrupted.`,
-		Example: "  mirrorsim explain --seed 3 --faults light --protocol aligned\n  mirrorsim explain cut-into-a-gap --protocol aligned --json",
+		Example: "  mirrorsim explain --seed 3 --faults light\n  mirrorsim explain cut-into-a-gap --protocol aligned --json",
 	}
 	f.add(c, "select a failure group", f.run)
 	c.Flags().StringVarP(&f.out, "out", "o", "", "write the minimized scenario of the first failure to `FILE`")

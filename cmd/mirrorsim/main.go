@@ -119,6 +119,7 @@ func rootCommand(asJSON *bool) *cobra.Command {
 failover and failback keep the logs correct. Every run is repeatable. Start with:
 
   mirrorsim run                                        watch a failover and a failback
+  mirrorsim run mine.scn                               check that a runbook is safe
   mirrorsim run abort-that-failed --protocol aligned   reproduce a known flaw
   mirrorsim scenarios list                             list the built-in scenarios
   mirrorsim sweep --faults light --protocol hardened   check 500 random scenarios

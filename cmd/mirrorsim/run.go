@@ -35,8 +35,9 @@ SCENARIO is a file or a name from "mirrorsim scenarios list". The default is F1,
 
 A file that you have written is a runbook. It passes only if its steps ran as written, with no harm that it does not accept.
 It runs on the default schedule, in which messages arrive in order and on time, and under 20 seeds, which are random but
-repeatable schedules. The report and the output files describe the first run that does not pass, or else the default schedule.
+repeatable schedules. The report and the output files describe the first run with the worst result.
 A built-in, generated or minimized scenario runs once, and fails only by a violated property or by its own lines.
+Several scenarios are reported as with --quiet, and the last line has the worst verdict.
 
 With --seed and --faults but no SCENARIO, the scenario is generated from the seed, exactly as in a sweep. --inject adds
 each seed's crashes, network partitions and other faults to a SCENARIO.

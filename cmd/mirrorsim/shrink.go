@@ -174,7 +174,7 @@ or takes longer, it keeps the last scenario that passed one, or else the origina
 
 Exit status: 0 minimized, 1 the run is not deterministic, 2 bad input or no failure, 3 internal error,
 4 stopped early (the result still fails).`,
-		Example: "  mirrorsim shrink --seed 3 --faults light --protocol aligned -o small.scn\n" +
+		Example: "  mirrorsim shrink --seed 3 --faults light -o small.scn\n" +
 			"  mirrorsim shrink F4 --protocol start-stop --set marker=none\n" +
 			"  mirrorsim shrink run.rec",
 	}

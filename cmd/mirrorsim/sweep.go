@@ -55,6 +55,7 @@ Fault levels:
   beyond   swarm, plus power losses that can destroy acknowledged records; never counts as a pass
 
 A sweep with faults also checks its own coverage and, from 500 seeds, that it catches a planted bug (the canary).
+The default revision has known flaws, so add --allow-known to fail only for new ones.
 Several revisions (--protocol add-remove,aligned) take the seeds in turn. See docs/sweeps.md.
 With --leader, the seeds test that leader, and options that belong to the leader are refused. Under start-stop and add-remove,
 add --allow-known to fail only for what the leader does wrong, and not for the flaws of our reading of the KIP's text.
@@ -63,8 +64,8 @@ Exit status: 0 passed, 1 a property was violated, 2 bad input, 3 internal error,
 4 inconclusive (interrupted, too little coverage, canary missed, outside the fault model, or unconfirmed with --strict).`,
 		Example: `  mirrorsim sweep --faults light --protocol hardened
   mirrorsim sweep --faults swarm --protocol start-stop --leader kip --allow-known
-  mirrorsim sweep --faults swarm --protocol aligned --report failures
-  mirrorsim sweep --faults light --protocol aligned --allow-known
+  mirrorsim sweep --faults swarm --report failures
+  mirrorsim sweep --faults light --allow-known
   mirrorsim sweep --faults swarm --protocol hardened --seed-start random --duration 10m --resume soak.jsonl
   mirrorsim sweep --faults swarm --count 20000 --shard 0/2 --json > shard-0.json`,
 		Args: arguments(0, 0),

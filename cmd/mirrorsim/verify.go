@@ -98,34 +98,44 @@ type verifyFlags struct {
 	brief   bool      // print only the scenarios that need attention, and a summary
 }
 
+const verifyHelp = `Verify scenarios, by default all built-in test cases. A runbook gets the same verdict as from mirrorsim run.
+Properties and expectations must hold on the default schedule and on --seeds random ones. Expectations marked
+"on-schedule calm" apply to the default schedule only. Each "wrong" line must violate the property that it names, and no
+safety property that the file does not list. A false "wrong" line always fails.
+
+Without a SCENARIO, --leader or --verbose, the output is a summary. It lists only the cases that fail, are inconclusive or
+unconfirmed, or have a warning. Without --strict, it omits the warnings that an accepted flaw causes.
+
+With --protocol, the built-in cases are a conformance suite. A failure names the finding whose fix removes it.
+
+With --allow-known, a built-in case may fail as it is known to under that revision: by the same findings, with the same
+violations, and on the same lines with the same actual values. On the default schedule and without --set, nothing else is
+accepted. Any other run passes if published findings cause all its violations. A runbook's harm, false expectations and
+unfinished steps always fail, and the output names the fix with which the run would pass. A file is never a built-in case,
+even if it is a copy.
+
+With --leader, --set declares an option of the leader. A scenario or "wrong" line that needs an undeclared option is skipped
+and named. So is a file that describes the built-in leader under a revision other than hardened; --protocol runs such a file
+all the same. A "wrong" line that fails differently with the leader depends on the built-in leader's timing, and is skipped too.
+Under hardened, the default also includes the findings and the regression corpus (corpus:NAME). Those run without their
+"wrong" lines, and are listed only if they fail or are skipped.
+
+With --leader and --allow-known under start-stop or add-remove, a run passes if our reading of the KIP is at fault, not the
+leader. That includes an unmet line of a built-in case, if --leader kip does not meet it either, or if the leader has
+broken no rule and differs only in timing or in a choice that the rules leave open.
+
+` + exitStatusHelp
+
 func verifyCommand(asJSON *bool) *cobra.Command {
 	var f verifyFlags
 	c := &cobra.Command{
 		Use:   "verify [SCENARIO...]",
 		Short: "Run the built-in test cases as a conformance suite",
-		Long: "Verify scenarios, by default all built-in test cases. A file gets the same verdict as from mirrorsim run.\n" +
-			"Properties and expectations must hold on the default schedule and on --seeds random ones.\n" +
-			"Expectations marked \"on-schedule calm\" apply to the default schedule only.\n" +
-			"Each \"wrong\" line must violate the property that it names, and no safety property that the file does not list.\n" +
-			"With --protocol, the built-in cases are a conformance suite. A failure names the finding whose fix removes it.\n" +
-			"With --allow-known, a built-in case may fail as it is known to under that revision: by the same findings, with the same\n" +
-			"violations, and on the same lines with the same actual values. On the default schedule and without --set, nothing else is\n" +
-			"accepted. Any other run passes if published findings cause all its violations. Its false expectations and unfinished steps\n" +
-			"always fail, and the output names the fix with which it would pass. A file is never a built-in case, even if it is a copy.\n" +
-			"A false \"wrong\" line always fails.\n" +
-			"Without a SCENARIO, --leader or --verbose, the output is a summary. It lists only the cases that fail, are inconclusive or\n" +
-			"unconfirmed, or have a warning. Without --strict, it omits the warnings that an accepted flaw causes.\n" +
-			"With --leader and --allow-known under start-stop or add-remove, a run passes if our reading of the KIP is at fault, not the\n" +
-			"leader. That includes an unmet line of a built-in case, if --leader kip does not meet it either, or if the leader has\n" +
-			"broken no rule and differs only in timing or in a choice that the rules leave open. --set declares an option of the leader.\n" +
-			"With --leader under hardened, the default also includes the findings and the regression corpus (corpus:NAME).\n" +
-			"Those run without their \"wrong\" lines, and are listed only if they fail or are skipped.\n" +
-			"With --leader, a scenario or \"wrong\" line that needs an undeclared option is skipped and named. So is one that\n" +
-			"describes the built-in leader under a revision other than hardened; --protocol runs such a scenario all the same.\n" +
-			"A \"wrong\" line that fails differently with the leader depends on the built-in leader's timing, and is skipped too.\n\n" +
-			"Exit status: 0 verified, 1 a claim is false, 2 bad input, 3 internal error, 4 inconclusive or interrupted.",
-		Example: "  mirrorsim scenarios verify F1 --strict --seeds 20\n  mirrorsim scenarios verify F4 --seeds 20 --inject light\n" +
-			"  mirrorsim scenarios verify --protocol hardened\n  mirrorsim scenarios verify --protocol start-stop --allow-known",
+		Long:  verifyHelp,
+		Example: `  mirrorsim scenarios verify
+  mirrorsim scenarios verify F4 --seeds 20 --inject light
+  mirrorsim scenarios verify --protocol hardened
+  mirrorsim scenarios verify --protocol start-stop --allow-known`,
 		RunE: func(c *cobra.Command, args []string) error {
 			if len(args) == 0 {
 				for _, f := range catalogue.All() {
