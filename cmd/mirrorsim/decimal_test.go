@@ -45,6 +45,6 @@ func TestEveryIntegerFlagReadsLeadingZerosAsDecimal(t *testing.T) {
 }
 
 func TestASweepRunsADecimalCount(t *testing.T) {
-	wantText(t, "sweep --count 010 --json", 0, "", `"runs":10,`)
+	wantText(t, "sweep --count 010 --protocol hardened --json", 0, "", `"runs":10,`)
 	wantText(t, "sweep --count 0x", exitBadInput, "", "--count 0x: invalid value")
 }

@@ -90,7 +90,8 @@ func TestEncodingsGiveTheSameResult(t *testing.T) {
 	inInputs(t)
 	wantExit(t, 0, "run overwritten.scn --record run.rec --history run.jsonl", "")
 	for _, c := range []struct{ file, line string }{
-		{"overwritten.scn", "run ./copy"}, {"run.rec", "run --replay ./copy"}, {"run.rec", "run ./copy"}, {"run.jsonl", "check copy"},
+		{"overwritten.scn", "run ./copy --seeds 0"}, {"run.rec", "run --replay ./copy"}, {"run.rec", "run ./copy --seeds 0"},
+		{"run.jsonl", "check copy"},
 	} {
 		text := contentOf(t, c.file)
 		windows := "\ufeff" + strings.ReplaceAll(text, "\n", "\r\n")

@@ -33,7 +33,7 @@ func TestClusterNamesWithDigitsAndDashes(t *testing.T) {
 	inInputs(t)
 	saveAs(t, "x.scn", regions)
 	wantExit(t, 0, "scenarios fmt x.scn", regions)
-	wantExit(t, 0, "run x.scn --record x.rec --history x.jsonl --report x.html", "")
+	wantExit(t, 0, "run x.scn --seeds 0 --record x.rec --history x.jsonl --report x.html", "")
 	wantExit(t, 0, "run --replay x.rec", "")
 	wantExit(t, 0, "check x.jsonl", "")
 

@@ -69,7 +69,7 @@ func TestLeaderSideOptionOfAFile(t *testing.T) {
 		t.Fatal(err)
 	}
 	commandSays(t, "run --leader reference "+file, 2, "declare that with --set marker=none")
-	commandSays(t, "run --leader reference --set marker=none "+file, 0, "--set marker=none --leader reference")
+	commandSays(t, "run --leader reference --set marker=none "+file, 4, "--set marker=none --leader reference", "has no steps")
 	commandSays(t, "scenarios verify --leader reference "+file, 4, "SKIPPED", "marker=none", "every scenario was skipped")
 	commandSays(t, "scenarios verify --leader reference --json F1 "+file, 0,
 		`"scenarios":1,`, `"needs":["marker=none"]`, `"leader":"reference"`)
@@ -139,6 +139,11 @@ func TestTheReferenceLeaderPassesTheStoredScenarios(t *testing.T) {
 			files, err := filepath.Glob("../../scenarios/" + c.dir + "/*.scn")
 			if err != nil || len(files) == 0 {
 				t.Fatalf("no scenarios: %v", err)
+			}
+			if c.dir != "corpus" { // as files, these would be runbooks
+				for i, file := range files {
+					files[i] = strings.TrimSuffix(filepath.Base(file), ".scn")
+				}
 			}
 			var rep verified
 			out := commandSays(t, "scenarios verify --leader reference --json "+strings.Join(files, " "), 0)

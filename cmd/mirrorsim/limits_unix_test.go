@@ -52,7 +52,7 @@ func TestInputsBeyondALimit(t *testing.T) {
 
 func TestScenarioWithAHugeComment(t *testing.T) {
 	t.Chdir(t.TempDir())
-	saveAs(t, "x.scn", "scenario x\ncluster A brokers=1\n# ")
+	saveAs(t, "x.scn", "scenario x\ncluster A brokers=1\nwait 1s\n# ")
 	noError(t, os.Truncate("x.scn", 65<<20))
 	wantExit(t, 0, "run x.scn", "x.scn")
 }

@@ -31,7 +31,7 @@ func TestLongWaitsAreSkipped(t *testing.T) {
 		"sync-every-ten-minutes":         "1d23h",
 		"two-brokers-down-overnight":     "15h",
 	} {
-		wantText(t, "run --quiet "+longInputs+name+".scn", 0, "slow", "holds: .* of which "+skipped+`\w* was idle`)
+		wantText(t, "run --quiet --seeds 0 "+longInputs+name+".scn", 0, "slow", "holds: .* of which "+skipped+`\w* was idle`)
 	}
 }
 

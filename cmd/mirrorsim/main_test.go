@@ -7,6 +7,7 @@ import (
 	"flag"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 )
@@ -57,10 +58,10 @@ func TestBadInput(t *testing.T) {
 		{"seed negative", []string{"run", "F1", "--seed=-1"}, []string{"-1", "0 to"}},
 		{"seed not a number", []string{"run", "F1", "--seed", "x"}, []string{"x", "0 to"}},
 		{"unknown command", []string{"rnu"}, []string{`unknown command "rnu" for mirrorsim; accepted: `, "run, scenarios, shrink, sweep"}},
-		{"unknown subcommand", []string{"scenarios", "lits"}, []string{`unknown command "lits" for mirrorsim scenarios; accepted: fmt, list, run, show, verify`}},
+		{"unknown subcommand", []string{"scenarios", "lits"}, []string{`unknown command "lits" for mirrorsim scenarios; accepted: fmt, list, show, verify`}},
 		{"unknown flag", []string{"run", "--sede", "3"}, []string{"--sede", "--seed"}},
 		{"not a number", []string{"sweep", "--count", "x"}, []string{"--count x", "whole number"}},
-		{"too many", []string{"run", "F1", "F2"}, []string{"2 arguments", "run [SCENARIO]"}},
+		{"too many", []string{"shrink", "F1", "F2"}, []string{"2 arguments", "shrink [SCENARIO]"}},
 		{"design of no run", []string{"scenarios", "show", "F1", "--set", "marker=none"}, []string{"--set", "accepted: with --story"}},
 		{"too few", []string{"scenarios", "show"}, []string{"0 arguments", "show SCENARIO"}},
 		{"explain nothing", []string{"protocols", "--explain", "D99"}, []string{"D99", "marker", "`mirrorsim protocols`"}},
@@ -145,8 +146,8 @@ func TestExitStatus(t *testing.T) {
 		{[]string{"run", "--quiet"}, 0},
 		{[]string{"run", "F4", "--protocol", "start-stop", "--set", "marker=none", "--quiet"}, 1},
 		{[]string{"run", "F4", "--protocol", "start-stop", "--set", "marker=none", "--json"}, 1},
-		{[]string{"scenarios", "run", "F1", "S2"}, 0},
-		{[]string{"scenarios", "run", "F1", "F4", "S2", "--protocol", "start-stop", "--set", "marker=none"}, 1},
+		{[]string{"run", "F1", "S2"}, 0},
+		{[]string{"run", "F1", "F4", "S2", "--protocol", "start-stop", "--set", "marker=none"}, 1},
 		{[]string{"scenarios", "verify", "F1", "T4"}, 0},
 		{[]string{"scenarios", "verify", "F4", "--protocol", "start-stop", "--set", "marker=none"}, 1},
 		{[]string{"scenarios", "list"}, 0},
@@ -272,10 +273,10 @@ func TestProtocolsStates(t *testing.T) {
 	}
 }
 
-// A step that was answered with an error is told at the end, whatever the verdict is, unless the scenario expects it.
+// A step that was answered with an error is told, unless the scenario expects it. It fails only a runbook.
 func TestRefusedStepIsTold(t *testing.T) {
-	file := filepath.Join(t.TempDir(), "x.scn")
 	const text = `scenario X
+protocol first
 cluster A brokers=1
 cluster B brokers=1
 topic t on A partitions=1 replicas=1
@@ -283,18 +284,18 @@ topic t on B partitions=1 replicas=1 id-of=A
 mirror m from A to B
 pause t in m
 `
-	const line = "\nREFUSED step 1: TOPIC_NOT_IN_CLUSTER_MIRROR: line 7: pause t in m; t is in no mirror on B\n"
-	for _, c := range []struct {
-		text string
-		told bool
-	}{{text, true}, {text + "expect error 1=TOPIC_NOT_IN_CLUSTER_MIRROR\n", false}} {
-		if err := os.WriteFile(file, []byte(c.text), 0o644); err != nil {
-			t.Fatal(err)
-		}
-		if code, out, diag := command("run", file); code != 0 || strings.Contains(out, line) != c.told {
-			t.Errorf("exit status %d, want the refusal told: %v\n%s%s", code, c.told, out, diag)
-		}
+	const expected = text + "expect error 1=TOPIC_NOT_IN_CLUSTER_MIRROR\n"
+	wantText(t, "run "+runbookFile(t, asMinimized(text)), 0, "",
+		"REFUSED step 1: TOPIC_NOT_IN_CLUSTER_MIRROR: line 8: pause t in m; t is in no mirror on B ")
+	wantText(t, "run "+runbookFile(t, text), 1, "", ":8: `pause t in m` was refused with TOPIC_NOT_IN_CLUSTER_MIRROR t is in no mirror on B")
+	for _, accepted := range []string{expected, asMinimized(expected)} {
+		wantText(t, "run "+runbookFile(t, accepted), 0, "REFUSED|was refused")
 	}
+}
+
+// asMinimized renames a scenario, so that it is exempt from the runbook checks.
+func asMinimized(text string) string {
+	return regexp.MustCompile(`(?m)^scenario \S+`).ReplaceAllString(text, "$0-shrunk")
 }
 
 // The head of a run says what its fault level does: to a generated scenario, and to one that has a name.
@@ -314,9 +315,5 @@ func TestFaultLevelIsSaid(t *testing.T) {
 			t.Errorf("%v: the head is %q%s", c.args, first, diag)
 		}
 	}
-	for name, want := range map[string]string{"run": "it only sets the rate", "scenarios run": "adds no faults to a scenario"} {
-		if _, out, _ := command(append(strings.Fields(name), "--help")...); !strings.Contains(out, want) {
-			t.Errorf("%s --help lacks %q:\n%s", name, want, out)
-		}
-	}
+	wantExit(t, 0, "run --help", "it only sets the rate")
 }

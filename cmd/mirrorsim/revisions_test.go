@@ -20,10 +20,12 @@ func TestProtocolsHasAColumnForEveryRevision(t *testing.T) {
 }
 
 func TestHelpGivesTheDefaultRevisionAndItsReason(t *testing.T) {
-	for name, revision := range map[string]string{"run": "first", "sweep": "first", "explain": "first", "shrink": "first", "doom": "first",
-		"explore": "first", "guide": "first", "scenarios verify": "first", "plan": "hardened", "compare": "hardened", "brokers": "aligned"} {
+	for name, revision := range map[string]string{
+		"run": "aligned", "sweep": "aligned", "explain": "aligned", "shrink": "aligned", "doom": "aligned", "explore": "aligned",
+		"guide": "aligned", "scenarios verify": "aligned", "plan": "hardened", "compare": "hardened", "brokers": "aligned",
+	} {
 		_, out, _ := command(append(strings.Fields(name), "--help")...)
-		if !regexp.MustCompile(`--protocol REVISION .*\(default: .*` + revision + `,\n.*(so that|because) `).MatchString(out) {
+		if !regexp.MustCompile(`--protocol REVISION .*\(default: .*` + revision + `,\n.*(so that|because|closest to real brokers)`).MatchString(out) {
 			t.Errorf("%s does not give a reason for %s:\n%s", name, revision, out)
 		}
 	}

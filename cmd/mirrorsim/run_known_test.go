@@ -11,9 +11,10 @@ func TestRunJudgesKnownFindingsAsVerifyDoes(t *testing.T) {
 	sweeps(t)
 	unconfirmed := contentOf(t, "../../scenarios/explain/testdata/unconfirmed.scn")
 	t.Chdir(t.TempDir())
-	saveAs(t, "known.scn", deadSource)
-	saveAs(t, "unmet.scn", deadSource+"expect state B/t-0=PAUSED\n")
-	saveAs(t, "unconfirmed.scn", unconfirmed)
+	saveAs(t, "known.scn", asMinimized(deadSource))
+	saveAs(t, "harmful.scn", deadSource)
+	saveAs(t, "unmet.scn", asMinimized(deadSource)+"expect state B/t-0=PAUSED\n")
+	saveAs(t, "unconfirmed.scn", asMinimized(unconfirmed))
 	for _, c := range []struct {
 		args string
 		code int
@@ -22,10 +23,11 @@ func TestRunJudgesKnownFindingsAsVerifyDoes(t *testing.T) {
 		{"F4 --protocol start-stop", 0, "holds: 1 run, 0 with only known findings"},
 		{"known.scn --protocol aligned", 0, "holds apart from known flaws: 1 run, 1 with only known findings"},
 		{"K3 --protocol aligned", 0, "holds apart from known flaws: 1 run, 1 with only known findings"},
+		{"harmful.scn --seeds 1", 1, "not as expected: 2 of 2 runs failed"},
 		{"unmet.scn --protocol aligned", 1, "not as expected: 1 of 1 run failed"},
 		{"F4 --protocol start-stop --set marker=none", 1, "violated: 1 of 1 run failed"},
 		{"unconfirmed.scn", 0, "holds apart from known flaws: 1 run, 1 with only known findings (1 unconfirmed)"},
-		{"unconfirmed.scn --strict", exitUnknown, "unknown: 0 warnings, 0 undecided runs, 1 unconfirmed run"},
+		{"unconfirmed.scn --strict", exitUnknown, "unknown: 1 run, 0 warnings, 1 unconfirmed run"},
 	} {
 		for _, name := range []string{"run", "scenarios verify"} {
 			code, out, diag := command(strings.Fields(name + " --allow-known " + c.args)...)
@@ -41,7 +43,7 @@ func TestRunJudgesKnownFindingsAsVerifyDoes(t *testing.T) {
 func TestRunAllowKnownJSON(t *testing.T) {
 	sweeps(t)
 	t.Chdir(t.TempDir())
-	saveAs(t, "known.scn", deadSource)
+	saveAs(t, "known.scn", asMinimized(deadSource))
 	code, out, diag := command("run", "known.scn", "--protocol", "aligned", "--allow-known", "--json")
 	var got struct {
 		knownRun

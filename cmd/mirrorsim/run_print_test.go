@@ -43,9 +43,9 @@ func TestFirstRun(t *testing.T) {
 		"A/t-0 a0,a1  0-2@0 3:reset@1 4@1",
 		"\nTopic  Production  Lost",
 		"Discarded at failback: 2 records of A/t, missing from B\n  Caused by line ",
-		"\nholds: ",
 		"our fixes",
 		"--report",
+		"\nholds: ",
 	)
 	if n := strings.Count(out, "\n"); n > 38 {
 		t.Errorf("%d lines:\n%s", n, out)
@@ -86,13 +86,14 @@ func TestFailuresFitOneScreen(t *testing.T) {
 			t.Errorf("run %s prints %d lines:\n%s%s", args, n, out, diag)
 		}
 		for line := range strings.Lines(out) {
-			if utf8.RuneCountInString(line) > 120 && !strings.HasPrefix(line, "  Diagram: ") && !strings.Contains(line, "--protocol") {
+			if utf8.RuneCountInString(line) > 120 && !strings.HasPrefix(line, "  Diagram: ") && !strings.Contains(line, "--protocol") &&
+				line != lastLineOf(out)+"\n" { // a script finds the whole verdict on the last line
 				t.Errorf("run %s prints a long line: %s", args, line)
 			}
 		}
 		if strings.Contains(out, "VIOLATED") {
 			violated++
-			wantInOrder(t, out, "VIOLATED ", "Property: ", "Key events", "\nviolated: ", "Reproduce: mirrorsim run ")
+			wantInOrder(t, out, "VIOLATED ", "Property: ", "Key events", "Reproduce: mirrorsim run ", "\nviolated: ")
 		}
 	}
 	if violated == 0 {
@@ -113,7 +114,7 @@ func TestUnmetExpectationIsNotAViolation(t *testing.T) {
 	for step, label := range map[string]string{"expect leo A/t-1=3": "is not met", "until leo A/t-1=3 within 1s": "timed out"} {
 		writeScenario(t, "-x.scn", "produce p A/t-1 2\n"+step+"\nproduce p A/t-1 4\n")
 		code, out, _ := command("run", withKeyEvents, "--", "-x.scn")
-		wantInOrder(t, out, "-x.scn:6: ", label+": ", "A/t-1 a0  0-1@0 ", "\nnot as expected: ", "Reproduce: mirrorsim run ./-x.scn ")
+		wantInOrder(t, out, "-x.scn:6: ", label+": ", "A/t-1 a0  0-1@0 ", "Reproduce: mirrorsim run ./-x.scn ", "\nnot as expected: ")
 		if code != 1 || strings.Contains(strings.ToLower(out), "violated") {
 			t.Errorf("exit status %d:\n%s", code, out)
 		}
@@ -136,7 +137,7 @@ func TestUnusedChooseLines(t *testing.T) {
 	}
 }
 
-// Whichever flags make a finding's scenario pass, the verdict is followed by a command that fails.
+// Whichever flags make a finding's scenario pass, a command that fails comes before the verdict.
 func TestPassingFindingPrintsAFailingCommand(t *testing.T) {
 	const fixIsOn, hint = "The fix is on in this run.\n", "\nTo see it fail: mirrorsim "
 	runs := []string{
@@ -155,7 +156,7 @@ func TestPassingFindingPrintsAFailingCommand(t *testing.T) {
 			t.Errorf("%s: exit %d, want 0 and one failing command:\n%s", run, code, out)
 			continue
 		}
-		wantInOrder(t, out, "\nholds: ", hint)
+		wantInOrder(t, out, hint, "\nholds: ")
 		if !strings.Contains(run, "--") {
 			wantInOrder(t, out, fixIsOn, "Finding: ")
 		}
@@ -170,7 +171,7 @@ func TestPassingFindingPrintsAFailingCommand(t *testing.T) {
 func TestFindingThatNoLongerFailsDoesNotSuggestTheSameCommand(t *testing.T) {
 	_, text, _ := command("run", "cut-into-a-gap", "--print")
 	t.Chdir(t.TempDir())
-	if err := os.WriteFile("harmless.scn", []byte(strings.Replace(text, "compact A/t-0\n", "", 1)), 0o600); err != nil {
+	if err := os.WriteFile("harmless.scn", []byte(asMinimized(strings.Replace(text, "compact A/t-0\n", "", 1))), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	if code, out, diag := command("run", "harmless.scn", "--protocol", "aligned"); code != 0 || strings.Contains(out, "To see it fail") {

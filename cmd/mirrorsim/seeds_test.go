@@ -68,7 +68,7 @@ func TestASeedThatPassesNamesTheFlagsInEffect(t *testing.T) {
 	for _, name := range []string{"explain", "shrink", "doom"} {
 		code, _, diag := command(name, "--seed", "3")
 		if code != exitBadInput ||
-			!strings.Contains(diag, "does not fail with --faults none --protocol first") ||
+			!strings.Contains(diag, "does not fail with --faults none --protocol aligned") ||
 			!strings.Contains(diag, "pass the same --faults") {
 			t.Errorf("%s: exit status %d: %s", name, code, diag)
 		}

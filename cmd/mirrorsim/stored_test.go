@@ -76,20 +76,21 @@ func commandJSON[T any](t *testing.T, args ...string) (report T) {
 	return report
 }
 
+// A file without a protocol line ran under first in its release.
 func TestStoredScenarios(t *testing.T) {
-	minimized := stored("minimized.scn")[1:] // the first release has none
-	for _, name := range append(stored("failback.scn", "generated.scn"), minimized...) {
+	for _, name := range stored("failback.scn", "generated.scn") {
+		_, printed, _ := command("run", name, "--print")
+		if diff := cmp.Diff(contentOf(t, name), strings.Replace(printed, "\nprotocol aligned\n", "\n", 1)); diff != "" {
+			t.Errorf("%s is not read whole (-file +printed):\n%s", name, diff)
+		}
+		wantExit(t, 0, "run --protocol first "+name, "")
+	}
+	for _, name := range stored("minimized.scn")[1:] { // the first release has none
 		_, printed, _ := command("run", name, "--print")
 		if diff := cmp.Diff(contentOf(t, name), printed); diff != "" {
 			t.Errorf("%s is not read whole (-file +printed):\n%s", name, diff)
 		}
-		want := 0
-		if slices.Contains(minimized, name) {
-			want = 1
-		}
-		if code, out, diag := command("run", name); code != want {
-			t.Errorf("%s: exit %d\n%s%s", name, code, out, diag)
-		}
+		wantExit(t, 1, "run "+name, "")
 	}
 }
 

@@ -27,30 +27,40 @@ func wantOutput(t *testing.T, line string, exit int, texts ...string) {
 	}
 }
 
+// strictInput returns a file of testdata/strict in a form that is exempt from the runbook checks.
+func strictInput(t *testing.T, name string) string {
+	t.Helper()
+	return runbookFile(t, asMinimized(contentOf(t, "testdata/strict/"+name+".scn")))
+}
+
+// The warnings of an exempt file count only with --strict. A runbook never passes with them.
 func TestStrict(t *testing.T) {
-	warningLines := map[string][]int{
-		"ends-before-restart": {22},
-		"never-fires":         {17, 18},
-		"refused-failover":    {14, 16},
-		"wrong-side":          {22, 23, 24},
-	}
-	for name, lines := range warningLines {
-		file := "testdata/strict/" + name + ".scn"
+	for name, c := range map[string]struct {
+		warningLines []int
+		asRunbook    int
+	}{
+		"ends-before-restart": {[]int{22}, 1},
+		"never-fires":         {[]int{17, 18}, exitUnknown},
+		"refused-failover":    {[]int{14, 16}, 1},
+		"wrong-side":          {[]int{22, 23, 24}, 1},
+	} {
+		file := strictInput(t, name)
 		var text, json []string
-		for _, line := range lines {
+		for _, line := range c.warningLines {
 			text, json = append(text, fmt.Sprintf("%s:%d: warning: ", file, line)), append(json, fmt.Sprintf(`","line":%d,`, line))
 		}
-		for _, c := range []string{"run ", "scenarios run ", "scenarios verify "} {
-			wantOutput(t, c+file, 0, text...)
-			wantOutput(t, c+file+" --strict", 4, text...)
-			wantOutput(t, c+file+" --strict --json", 4, append(json, `"verdict":"unknown"`)...)
+		for _, command := range []string{"run ", "scenarios verify "} {
+			wantOutput(t, command+file, 0, text...)
+			wantOutput(t, command+file+" --strict", 4, text...)
+			wantOutput(t, command+file+" --strict --json", 4, append(json, `"verdict":"unknown"`)...)
+			wantOutput(t, command+"--seeds 0 testdata/strict/"+name+".scn", c.asRunbook)
 		}
 	}
 	wantOutput(t, "run --seed 1 --faults light --strict", 2, "SCENARIO")
 }
 
 func TestRemedyExposesTheFlaw(t *testing.T) {
-	const file = "testdata/strict/ends-before-restart.scn"
+	file := strictInput(t, "ends-before-restart")
 	remedy := strings.Split(commandJSON[runner.Report](t, "run", file).Warnings[0].Remedy, "`")
 	for _, step := range []string{remedy[1], remedy[3]} {
 		longer := t.TempDir() + "/longer.scn"
@@ -62,7 +72,7 @@ func TestRemedyExposesTheFlaw(t *testing.T) {
 func TestWarningsInPagesAndReplays(t *testing.T) {
 	page, recording := t.TempDir()+"/run.html", t.TempDir()+"/run.rec"
 	outputs := " --strict --report " + page + " --record " + recording
-	wantOutput(t, "run testdata/strict/refused-failover.scn"+outputs, 4)
+	wantOutput(t, "run "+strictInput(t, "refused-failover")+outputs, 4)
 	if html := contentOf(t, page); !strings.Contains(html, "Warning: line 14") || !strings.Contains(html, "verdict unknown") {
 		t.Error("the page has no warning, or another verdict")
 	}
@@ -122,13 +132,21 @@ func scenarioWith(t *testing.T, steps string) string {
 
 func TestStrictRejectsARunThatChecksNothing(t *testing.T) {
 	const calm = "produce p B/orders-0 9\nwait 1m\nexpect hw B/orders-0=9 on-schedule calm\n"
-	for steps, warning := range map[string]string{"": "has no steps", calm: "has no expectation for a random schedule",
-		"initial log B/orders-0 start=0 leader-epoch=0 batches=0-9@0\nlive read-back\n": "is not judged"} {
-		wantOutput(t, "run --seed 1 "+scenarioWith(t, steps), 0, warning)
-		wantOutput(t, "run --seed 1 --strict "+scenarioWith(t, steps), 4, warning)
+	exempt := func(steps string) string { return runbookFile(t, asMinimized(contentOf(t, scenarioWith(t, steps)))) }
+	for steps, c := range map[string]struct {
+		warning   string
+		asRunbook int
+	}{
+		"":   {"has no steps", exitUnknown},
+		calm: {"has no expectation for a random schedule", 0}, // a runbook is checked for harm on every schedule
+		"initial log B/orders-0 start=0 leader-epoch=0 batches=0-9@0\nlive read-back\n": {"is not judged", exitUnknown},
+	} {
+		wantOutput(t, "run --seed 1 "+exempt(steps), 0, c.warning)
+		wantOutput(t, "run --seed 1 --strict "+exempt(steps), 4, c.warning)
+		wantOutput(t, "run --seed 1 "+scenarioWith(t, steps), c.asRunbook)
 	}
-	wantOutput(t, "scenarios verify --seeds 2 --strict "+scenarioWith(t, calm), 0)
-	wantOutput(t, "run --seed 1 --strict "+scenarioWith(t, calm+"expect leo B/orders-0=9\n"), 0)
+	wantOutput(t, "scenarios verify --seeds 2 --strict "+exempt(calm), 0)
+	wantOutput(t, "run --seed 1 --strict "+exempt(calm+"expect leo B/orders-0=9\n"), 0)
 }
 
 func TestCheckStrict(t *testing.T) {

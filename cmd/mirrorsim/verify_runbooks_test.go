@@ -17,13 +17,19 @@ func lastLineOf(out string) string {
 
 func TestARunbookThatIsFalseOrUnfinishedNeverPasses(t *testing.T) {
 	sweeps(t)
-	for name, fix := range map[string]string{"false-expectation": "lookup-missing=fail-over-records", "unfinished": "stop-from=any"} {
-		file := runbookInputs + name + ".scn"
-		for _, line := range []string{"run", "scenarios run --strict", "scenarios verify", "scenarios verify --allow-known",
+	for name, c := range map[string]struct {
+		fix, advice string
+		fixedExit   int
+	}{
+		"false-expectation": {"lookup-missing=fail-over-records", "this failure needs a fix", 1}, // it also writes to the old source
+		"unfinished":        {"stop-from=any", "passes only with a fix", 0},
+	} {
+		file, fix := runbookInputs+name+".scn", c.fix
+		for _, line := range []string{"run --seeds 0", "scenarios verify --seeds 0", "scenarios verify --allow-known --seeds 0",
 			"scenarios verify --allow-known --strict --seeds 1"} {
-			wantText(t, line+" "+file, 1, "", "passes only with a fix: --set "+fix+" [^-]")
+			wantText(t, line+" "+file, 1, "", c.advice+"[^:]*: --set "+fix+" [^-]")
 		}
-		wantOutput(t, "run "+file+" --set "+fix, 0)
+		wantText(t, "run "+file+" --set "+fix, c.fixedExit, "not met|timed out|VIOLATED")
 
 		code, out, diag := command("scenarios", "verify", file, "--allow-known", "--seeds", "1", "--inject", "light", "--json")
 		var rep verified
@@ -45,8 +51,9 @@ func TestVerifyEndsWithItsVerdict(t *testing.T) {
 	for line, want := range map[string]string{
 		"F1":                                "holds: 1 run, 0 failed",
 		"F1 --leader reference":             "holds: ",
-		runbookInputs + "unfinished.scn":    "violated: 1 of 1 run failed; ",
-		"testdata/strict/never-fires.scn":   "holds: 1 run, 0 failed, 2 warnings",
+		runbookInputs + "unfinished.scn":    "violated: 21 of 21 runs failed; ",
+		"testdata/strict/never-fires.scn":   "unknown: 21 runs, 2 warnings",
+		strictInput(t, "never-fires"):       "holds: 1 run, 0 failed, 2 warnings",
 		"F1 --allow-known --protocol first": "holds: ",
 	} {
 		_, out, diag := command(strings.Fields("scenarios verify " + line)...)
@@ -71,15 +78,16 @@ func TestNoLossSeesAReversedCommit(t *testing.T) {
 }
 
 func TestALostResponseIsNamedAndItsAdviceWorks(t *testing.T) {
+	const file, lost = runbookInputs + "lost-response.scn", "took effect, but its response was lost"
 	const step, advice = "start orders in back\n", "expect error last=NONE on-schedule calm"
-	file := filepath.Join(t.TempDir(), "advised.scn")
-	wantOutput(t, "run --seed 3 --strict "+runbookInputs+"lost-response.scn", 4, "took effect, but its response was lost", advice)
-	saveAs(t, file, strings.Replace(contentOf(t, runbookInputs+"lost-response.scn"), step, step+advice+"\n", 1))
-	wantOutput(t, "run --seed 3 --strict "+file, 0)
+	exempt := asMinimized(contentOf(t, file))
+	wantOutput(t, "run --seed 3 --strict "+runbookFile(t, exempt), 4, lost, advice)
+	wantOutput(t, "run --seed 3 --strict "+runbookFile(t, strings.Replace(exempt, step, step+advice+"\n", 1)), 0)
+	wantOutput(t, "run --seed 3 "+file, 1, lost, "To accept this")
 }
 
 func TestFaultsOnAWrittenScenarioPointsToInject(t *testing.T) {
-	for line, exit := range map[string]int{"run F1 --seed 1": 0, "scenarios run F1 --seed 1": 0, "run F1": 2} {
+	for line, exit := range map[string]int{"run F1 --seed 1": 0, "run F1 F2 --seed 1": 0, "run F1": 2} {
 		wantOutput(t, line+" --faults light", exit, "adds no faults to a written scenario", "--inject light")
 	}
 	if _, _, diag := command("run", "--seed", "1", "--faults", "light", "--protocol", "hardened"); strings.Contains(diag, "--inject") {

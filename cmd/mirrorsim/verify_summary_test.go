@@ -38,19 +38,20 @@ func TestOnlyTheSummaryOmitsTheWarningsOfAKnownFlaw(t *testing.T) {
 func TestTheSummaryListsEveryCaseThatNeedsAttention(t *testing.T) {
 	sweeps(t)
 	const unusedFault = "fault drop b0>a0 api=WriteMirrorStatesRequest nth=9\n"
-	known := runbookFile(t, deadSource)
+	flawed := asMinimized(deadSource)
+	known := runbookFile(t, flawed)
 	for name, c := range map[string]struct {
 		revision string
 		files    []string
 		code     int
 		want     string
 	}{
-		"failure":                 {"aligned", []string{runbookFile(t, deadSource+"expect state B/t-0=PAUSED\n")}, 1, "reproduce: "},
+		"failure":                 {"aligned", []string{runbookFile(t, flawed+"expect state B/t-0=PAUSED\n")}, 1, "reproduce: "},
 		"inconclusive":            {"", []string{runbookFile(t, neverIdle)}, exitUnknown, "Not checked to the end"},
 		"unconfirmed":             {"", []string{"../../scenarios/explain/testdata/unconfirmed.scn"}, 0, "UNCONFIRMED"},
-		"warning without a flaw":  {"", []string{"testdata/strict/never-fires.scn"}, 0, `warning: "fault drop`},
-		"warning beside a flaw":   {"aligned", []string{runbookFile(t, deadSource+unusedFault)}, 0, `warning: "fault drop`},
-		"flaw of an omitted case": {"aligned", []string{known, runbookFile(t, deadSource+unusedFault)}, 0, "KNOWN failover-with-dead"},
+		"warning without a flaw":  {"", []string{strictInput(t, "never-fires")}, 0, `warning: "fault drop`},
+		"warning beside a flaw":   {"aligned", []string{runbookFile(t, flawed+unusedFault)}, 0, `warning: "fault drop`},
+		"flaw of an omitted case": {"aligned", []string{known, runbookFile(t, flawed+unusedFault)}, 0, "KNOWN failover-with-dead"},
 	} {
 		code, out := summarized(t, c.revision, false, false, c.files...)
 		if code != c.code || !strings.Contains(out, c.want) || !strings.Contains(out, ", 1 listed above") {

@@ -25,9 +25,9 @@ wait 10s
 func TestVerifyAllowKnown(t *testing.T) {
 	sweeps(t)
 	t.Chdir(t.TempDir())
-	saveAs(t, "known.scn", deadSource)
-	saveAs(t, "unmet.scn", deadSource+"expect state B/t-0=PAUSED\n")
-	saveAs(t, "claim.scn", deadSource+"wrong set marker=none violates durability\n")
+	saveAs(t, "known.scn", asMinimized(deadSource))
+	saveAs(t, "unmet.scn", asMinimized(deadSource)+"expect state B/t-0=PAUSED\n")
+	saveAs(t, "claim.scn", asMinimized(deadSource)+"wrong set marker=none violates durability\n")
 	for _, c := range []struct {
 		args        string
 		code, known int
@@ -65,10 +65,10 @@ func TestVerifyAllowKnown(t *testing.T) {
 
 func TestAnUnconfirmedRunIsUnknownOnlyUnderStrict(t *testing.T) {
 	sweeps(t)
-	const verify = "scenarios verify ../../scenarios/explain/testdata/unconfirmed.scn --allow-known"
+	const verify = "scenarios verify ../../scenarios/explain/testdata/unconfirmed.scn --allow-known --seeds 0"
 	wantOutput(t, verify, 0, "UNCONFIRMED a violation has the same fix as",
 		"holds apart from known flaws: 1 run, 1 with only known findings (1 unconfirmed)")
-	wantOutput(t, verify+" --strict", exitUnknown, "unknown: 0 warnings, 0 undecided runs, 1 unconfirmed run")
+	wantOutput(t, verify+" --strict", exitUnknown, "unknown: 1 run, 0 warnings, 1 unconfirmed run")
 	wantOutput(t, verify+" --strict --json", exitUnknown, `"known":1`, `"unconfirmed":1`)
 	wantOutput(t, "sweep --count 1 --strict", exitBadInput, "with --allow-known")
 }
