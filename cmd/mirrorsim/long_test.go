@@ -76,6 +76,14 @@ func TestASwappedACLIsKnownAndGetsOneNotice(t *testing.T) {
 	}
 }
 
+// The run is repeated under a seed, and again for the events of its report.
+func TestRunGivesTheNoticeOfASlowWaitOnce(t *testing.T) {
+	sweeps(t)
+	if _, _, diag := command("run", "--seeds", "1", longInputs+"acl-long-stay.scn"); strings.Count(diag, "this wait is slow") != 1 {
+		t.Errorf("want one notice in\n%s", diag)
+	}
+}
+
 // Both mirrors copy a topic here, so they would swap the ACL under acl-sync=included too.
 func TestTheNoticeNamesNoFixThatWouldNotHelp(t *testing.T) {
 	sweeps(t)

@@ -164,6 +164,7 @@ func (f *runFlags) judge(ctx context.Context, x *source, out, diag io.Writer) (e
 	wrongLines := x.isRunbook() && x.Seed == nil && len(x.written.Wrong) > 0
 	if x.hasSeeds() || wrongLines { // otherwise describe makes the only run
 		if j.runs, err = runPlan(ctx, j.progress, x.plan, wrongLines); ctx.Err() != nil {
+			j.tellFailureSoFar(diag)
 			return f.stopped(x, &runner.Result{Stopped: true}, out, diag)
 		} else if err != nil {
 			return err

@@ -83,24 +83,24 @@ func (f *failingRun) check(properties []string) error {
 // load returns the run to work on: the first one that fails. If it fails only by harm, its scenario gets a line that the harm makes false.
 func (f *failingRun) load(ctx context.Context, diag io.Writer) (*source, error) {
 	x, err := f.what.load()
-	switch {
-	case err != nil:
-		return nil, err
-	case x.hasSeeds():
-		runs, err := runPlan(ctx, newStatusLine(diag, x.name), x.plan, false)
-		if err != nil {
-			return nil, err
-		}
-		x.Run = runs[max(slices.IndexFunc(runs, f.selects), 0)]
-	case x.plan.Scenario.Class == format.Exempt: // no harm fails it
-		return x, nil
-	default:
+	if err != nil || !x.hasSeeds() && x.plan.Scenario.Class == format.Exempt { // no harm fails an exempt scenario
+		return x, err
+	}
+	runs := []*verdict.Run{x.Run}
+	if x.hasSeeds() {
+		runs, err = runPlan(ctx, newStatusLine(diag, x.name), x.plan, false)
+	} else {
 		o := x.Options
 		o.Stop = func() bool { return ctx.Err() != nil }
-		if x.Result, err = runner.Run(x.Steps, o); err != nil || ctx.Err() != nil {
-			return nil, cmp.Or(err, ctx.Err())
-		}
+		x.Result, err = runner.Run(x.Steps, o)
 	}
+	switch {
+	case ctx.Err() != nil: // each command reports that in its own form, as soon as it starts on the run
+		return x, nil
+	case err != nil:
+		return nil, err
+	}
+	x.Run = runs[max(slices.IndexFunc(runs, f.selects), 0)]
 	x.Steps = x.Exposed()
 	return x, nil
 }
