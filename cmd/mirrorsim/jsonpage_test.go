@@ -16,7 +16,6 @@ import (
 	"mirrorsim/scenarios/guide"
 	"mirrorsim/scenarios/plan"
 	"mirrorsim/scenarios/report"
-	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/shrink"
 	"mirrorsim/scenarios/sweep"
 )
@@ -25,7 +24,7 @@ import (
 var schemas = map[string]any{
 	"audit": audit.Report{}, "check": report.HistoryReport{}, "compare": sweep.DesignComparison{}, "doom": shrink.DoomReport{},
 	"error": errorReport{}, "explore": explore.ExploreReport{}, "guidance": guide.Guidance{}, "guide": guide.GuideReport{},
-	"import": plan.ImportReport{}, "plan": plan.PlanReport{}, "protocols": protocolsReport{}, "run": runner.Report{},
+	"import": plan.ImportReport{}, "plan": plan.PlanReport{}, "protocols": protocolsReport{}, "run": runJSON{},
 	"scenarios": listing{}, "shrink": shrunkReport{}, "states": report.StateMachine{}, "sweep": sweep.SweepReport{},
 	"verify": verified{}, "explain": explainReport{}, "brokers": brokers.Report{},
 }
