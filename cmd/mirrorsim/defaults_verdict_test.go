@@ -104,6 +104,12 @@ func TestSeedSelectsOneRun(t *testing.T) {
 	wantExit(t, exitBadInput, "run "+unluckyRunbook+" --seed 1 --seeds 2", "either --seed N or --seeds N")
 }
 
+func TestOnlyARunOfTheDefaultScheduleShowsThatItHolds(t *testing.T) {
+	const claim = "It holds on the default schedule"
+	wantText(t, "run --seed 1 "+runbookFile(t, contentOf(t, lossyRunbook)+"expect no-loss\n"), 1, claim)
+	wantText(t, "run --seeds 1 "+defaultInputs+"lucky-schedule.scn", 1, "", claim)
+}
+
 func TestOneFailureIsPrintedOnce(t *testing.T) {
 	for name, count := range map[string]string{"run ": `in 1\d of 21 runs, first under seed 1\.`, "scenarios verify ": `the same in 1\d runs`} {
 		out := strings.ToLower(wantLastLine(t, name+unluckyRunbook, 1, "not as expected: "))

@@ -34,11 +34,13 @@ type Decision struct {
 	Caveats runner.Caveats
 	// Warnings has those of the caveats that keep the scenario from passing.
 	Warnings []runner.Warning
+
+	defaultPasses bool // the default schedule is among the runs, and has not failed
 }
 
 // Judge returns the verdict on some runs of the plan. There must be at least one, and it must not be under a wrong line.
 func (p *Plan) Judge(runs []*Run) *Decision {
-	d := &Decision{Lead: runs[0]}
+	d := &Decision{Lead: runs[0], defaultPasses: runs[0].Seed == nil && p.StatusOf(runs[0]) != Failed}
 	for _, x := range runs {
 		if x.Skipped != "" {
 			continue
@@ -191,10 +193,9 @@ func lastLine(s *format.Scenario) (line int) {
 
 // AddHints says, for the first run of each failure, how that depends on the schedule. It repeats those runs a few times.
 func (d *Decision) AddHints(ctx context.Context) {
-	defaultFails := len(d.Failures) > 0 && d.Failures[0][0].Seed == nil && d.Failures[0][0].Wrong == ""
 	for _, same := range d.Failures {
 		if x := same[0]; x.Steps != nil {
-			x.addHint(ctx, !defaultFails && x.Seed != nil)
+			x.addHint(ctx, d.defaultPasses && x.Seed != nil)
 		}
 	}
 }
