@@ -112,7 +112,7 @@ func TestOnlyARunOfTheDefaultScheduleShowsThatItHolds(t *testing.T) {
 
 func TestOneFailureIsPrintedOnce(t *testing.T) {
 	for name, count := range map[string]string{"run ": `in 1\d of 21 runs, first under seed 1\.`, "scenarios verify ": `the same in 1\d runs`} {
-		out := strings.ToLower(wantLastLine(t, name+unluckyRunbook, 1, "not as expected: "))
+		out := oneLine(strings.ToLower(wantLastLine(t, name+unluckyRunbook, 1, "not as expected: ")))
 		for _, once := range []string{"is not met", "when a timer fires", "reproduce: ", count} {
 			if n := len(regexp.MustCompile(once).FindAllString(out, -1)); n != 1 {
 				t.Errorf("%s prints %q %d times:\n%s", name, once, n, out)

@@ -60,12 +60,13 @@ topic t on east partitions=100 replicas=3
 client p producer on east
 mirror m from east to west
 ` + clients.String() + "start t in m\nproduce p east/t-0 3\n" + reads.String() + "wait 30d\nexpect no-loss\n"
-	wantText(t, "run --quiet "+runbookFile(t, text), 0, "cut short", `gets 3 seeds instead of 20\. holds: 4 runs, `)
+	wantText(t, "run --quiet "+runbookFile(t, text), 0, "cut short", "holds: ")
 }
 
 func TestASwappedACLIsKnownAndGetsOneNotice(t *testing.T) {
 	sweeps(t)
 	code, out, diag := command("scenarios", "verify", "--allow-known", longInputs+"acl-long-stay.scn")
+	wantInOrder(t, out, "gets 3 seeds instead of 20")
 	if code != 0 || !strings.Contains(out, "KNOWN acl-that-changes-sides") || strings.Contains(out, "slow") {
 		t.Errorf("exit %d\n%s", code, out)
 	}
@@ -76,10 +77,12 @@ func TestASwappedACLIsKnownAndGetsOneNotice(t *testing.T) {
 	}
 }
 
-// The run is repeated under a seed, and again for the events of its report.
-func TestRunGivesTheNoticeOfASlowWaitOnce(t *testing.T) {
+// The run is repeated under seeds, and again for the events of its report.
+func TestALargeRunbookGetsThreeSeedsAndOneNotice(t *testing.T) {
 	sweeps(t)
-	if _, _, diag := command("run", "--seeds", "1", longInputs+"acl-long-stay.scn"); strings.Count(diag, "this wait is slow") != 1 {
+	_, out, diag := command("run", longInputs+"acl-long-stay.scn")
+	wantInOrder(t, out, "gets 3 seeds instead of 20", "of 4 runs failed")
+	if strings.Count(diag, "this wait is slow") != 1 {
 		t.Errorf("want one notice in\n%s", diag)
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"mirrorsim/checkers"
+	"mirrorsim/scenarios"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/report"
 	"mirrorsim/scenarios/runner"
@@ -135,12 +136,12 @@ func (f *runFlags) printText(out, diag io.Writer, j *judgedSource) {
 	if j.inspection != nil {
 		fmt.Fprint(out, j.inspection.Text())
 	}
-	next := f.nextSteps(j, leadsWithProblems && j.summary.Brief)
+	next := j.otherRuns() + j.accepting.String() + f.nextSteps(j, leadsWithProblems && j.summary.Brief)
 	j.summary.MaxLines -= strings.Count(preface+next, "\n")
 	body, counts := j.summary.Parts(r)
 	fmt.Fprint(out, preface)
 	f.warn(out, diag, j)
-	fmt.Fprint(out, body, j.otherRuns(), j.accepting, next)
+	fmt.Fprint(out, body, next)
 	if f.seedOnly {
 		fmt.Fprintf(diag, "mirrorsim: note: this is %s, the default scenario, on the schedule of seed %d. "+
 			"To repeat a sweep's seed, add that sweep's --faults LEVEL.\n", j.name, *j.Seed)
@@ -173,18 +174,21 @@ func (j *judgedSource) otherRuns() (text string) {
 		case x.Wrong != "":
 			text += fmt.Sprintf("%s: `%s` is false: %s\n", j.name, x.Wrong, x.Problem)
 		case x != j.Run:
-			text += fmt.Sprintf("Another failure, in %s: %s\n  Reproduce: %s\n", checkers.Several(len(same), "run", "runs"), x.Problem, x.Command)
+			text += scenarios.Folded("", "Another failure, in "+checkers.Several(len(same), "run", "runs")+": "+x.Problem)
+			text += "  Reproduce: " + x.Command + "\n"
 		case len(j.runs) > 1 && x.Seed == nil:
 			text += fmt.Sprintf("This failure is in %d of %d runs, including the default schedule.\n", len(same), len(j.runs))
 		case len(j.runs) > 1:
 			text += fmt.Sprintf("This failure is in %d of %d runs, first under seed %d.\n", len(same), len(j.runs), *x.Seed)
 		}
 		if x == j.Run && x.Hint != "" {
-			text += strings.ToUpper(x.Hint[:1]) + x.Hint[1:] + ".\n"
+			text += scenarios.Folded("", capitalized(x.Hint)+".")
 		}
 	}
 	return text
 }
+
+func capitalized(text string) string { return strings.ToUpper(text[:1]) + text[1:] }
 
 // nextSteps returns what qualifies a pass, and the commands to try next. isMistake says that the report is about the scenario's steps.
 func (f *runFlags) nextSteps(j *judgedSource, isMistake bool) (text string) {
@@ -220,8 +224,7 @@ func (f *runFlags) ending(j *judgedSource, counts string) string {
 		text = r.Verdict() + ": " + counts
 	}
 	if len(j.runs) > 1 || tally.AllowKnown {
-		schedule := j.schedule()
-		text = strings.ToUpper(schedule[:1]) + schedule[1:] + ": " + counts + "\n" + seedNotice(&j.plan, j.runs[0]) + findings + j.newFailure() +
+		text = capitalized(j.schedule()) + ": " + counts + "\n" + seedNotice(&j.plan, j.runs[0]) + findings + j.newFailure() +
 			tally.lastLine(1, len(j.decision.Caveats.Warnings))
 	}
 	if clause := exemption(&j.plan); clause != "" && f.replayFrom == "" {
