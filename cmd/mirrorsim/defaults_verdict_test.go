@@ -111,7 +111,10 @@ func TestOnlyARunOfTheDefaultScheduleShowsThatItHolds(t *testing.T) {
 }
 
 func TestOneFailureIsPrintedOnce(t *testing.T) {
-	for name, count := range map[string]string{"run ": `in 1\d of 21 runs, first under seed 1\.`, "scenarios verify ": `the same in 1\d runs`} {
+	for name, count := range map[string]string{
+		"run ":              `in 1\d of 21 runs, first under seed 1\.`,
+		"scenarios verify ": `the same in 1\d runs`,
+	} {
 		out := oneLine(strings.ToLower(wantLastLine(t, name+unluckyRunbook, 1, "not as expected: ")))
 		for _, once := range []string{"is not met", "when a timer fires", "reproduce: ", count} {
 			if n := len(regexp.MustCompile(once).FindAllString(out, -1)); n != 1 {
@@ -172,7 +175,8 @@ func TestALeaderSkipsNoMoreTestCasesThanInTheLastRelease(t *testing.T) {
 			t.Errorf("%s: %s, with %d cases skipped, want at most %d", flags, rep.Verdict, rep.skippedScenarios(), most)
 		}
 	}
-	wantExit(t, exitUnknown, "scenarios verify --leader reference ../../scenarios/catalogue/F1.scn", "needs the built-in leader for protocol first")
+	wantExit(t, exitUnknown, "scenarios verify --leader reference ../../scenarios/catalogue/F1.scn",
+		"needs the built-in leader for protocol first")
 }
 
 func TestAPrintedRunWithInjectedFaultsKeepsItsVerdict(t *testing.T) {

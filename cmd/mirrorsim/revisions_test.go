@@ -25,7 +25,8 @@ func TestHelpGivesTheDefaultRevisionAndItsReason(t *testing.T) {
 		"guide": "aligned", "scenarios verify": "aligned", "plan": "hardened", "compare": "hardened", "brokers": "aligned",
 	} {
 		_, out, _ := command(append(strings.Fields(name), "--help")...)
-		if !regexp.MustCompile(`--protocol REVISION .*\(default: .*` + revision + `,\n.*(so that|because|closest to real brokers)`).MatchString(out) {
+		reason := regexp.MustCompile(`--protocol REVISION .*\(default: .*` + revision + `,\n.*(so that|because|closest to real brokers)`)
+		if !reason.MatchString(out) {
 			t.Errorf("%s does not give a reason for %s:\n%s", name, revision, out)
 		}
 	}
