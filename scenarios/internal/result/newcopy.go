@@ -8,6 +8,7 @@ import (
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/scenarios/format"
 )
 
 // newCopies finds the copies that a start or a pattern has created with a replica on a fenced broker. The model places such a
@@ -48,6 +49,17 @@ func (n *newCopies) noteInactive(l *ledger.Ledger, created creation) {
 			}
 		}
 	}
+}
+
+// canCreateCopy reports whether an action starts a topic, or gives a pattern a topic to find.
+func canCreateCopy(a format.Act) bool {
+	switch a := a.(type) {
+	case *format.Operate:
+		return a.Request == format.StartTopics
+	case *format.CreateMirror, *format.ConfigMirror, *format.CreateTopics:
+		return true
+	}
+	return false
 }
 
 func (n *newCopies) found() bool { return len(n.inactive) > 0 }

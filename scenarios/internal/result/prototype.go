@@ -25,10 +25,10 @@ type prototypeDifference interface {
 // watchedDifference is a prototypeDifference in one run.
 type watchedDifference struct {
 	prototypeDifference
-	name    string                // as `expect excused` spells it
-	causes  func(format.Act) bool // whether an action can cause it
-	step    *format.Step          // the latest such step when it was first found, or nil
-	dropped bool                  // a warning takes the place of its note
+	name    string                  // as `expect excused` spells it
+	causes  []func(format.Act) bool // the tests for an action that can cause it, the most exact one first
+	step    *format.Step            // the latest such step when it was first found, or nil
+	dropped bool                    // a warning takes the place of its note
 }
 
 // JulyStep is a kind of step of a run that works in the model, and fails on the July 2026 prototype.
@@ -41,13 +41,14 @@ type JulyStep struct {
 // CompareWithPrototype makes the table note the steps that would fail on the prototype. It must precede the first event.
 // syncsStopped says that the run itself syncs stopped topics, as the prototype does.
 func (j *Journal) CompareWithPrototype(syncsStopped bool) {
-	watch := func(name string, d prototypeDifference, causes func(format.Act) bool) {
+	watch := func(name string, d prototypeDifference, causes ...func(format.Act) bool) {
 		j.differences = append(j.differences, &watchedDifference{prototypeDifference: d, name: name, causes: causes})
 	}
-	watch(format.FencedReplica, &newCopies{}, anyAction)
+	watch(format.FencedReplica, &newCopies{}, canCreateCopy, anyAction)
 	watch(format.PausedStop, &pausedStops{}, isOneOf[*format.Operate, *format.ConfigMirror])
 	watch(format.MirrorDeleted, &deletedMirrors{}, isA[*format.DeleteMirror])
-	watch(format.StateISRChanged, &stateISRChanges{}, isOneOf[*format.Fault, *format.Reassign])
+	stateISR := &stateISRChanges{}
+	watch(format.StateISRChanged, stateISR, stateISR.hitsFirstBroker, canShrinkISR)
 	watch(format.PartialSync, &partlySyncedGroups{scenario: j.scenario, synced: map[GroupOffset]bool{}},
 		isOneOf[*format.Consume, *format.Process])
 	watch(format.ExclusionCleared, &liftedExclusions{run: j.run, scenario: j.scenario, changed: map[format.MirrorRef][]string{}}, anyAction)
@@ -71,8 +72,11 @@ func (j *Journal) observeDifferences(l *ledger.Ledger, e *event.Event) {
 		if d.observe(l, e); before || !d.found() {
 			continue
 		}
-		if s := last(j.begun, j.end(), func(s *step) bool { return d.causes(s.Do) }); s != nil {
-			d.step = s.Step
+		for _, causes := range d.causes {
+			if s := last(j.begun, j.end(), func(s *step) bool { return causes(s.Do) }); s != nil {
+				d.step = s.Step
+				break
+			}
 		}
 	}
 }

@@ -2,6 +2,7 @@ package result
 
 import (
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/faults"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -17,6 +18,8 @@ type stateISRChanges struct {
 	destinations map[id.Cluster]bool    // the clusters that mirror a topic, or have done so
 	left         id.Set                 // the brokers that have left such an ISR on any cluster
 	brokers      []id.Node              // those whose absence has changed the ISR of a destination
+	firstBroker  string                 // the name of the first of those
+	firstCluster string                 // and that of its cluster
 }
 
 func (s *stateISRChanges) observe(l *ledger.Ledger, e *event.Event) {
@@ -32,6 +35,10 @@ func (s *stateISRChanges) observe(l *ledger.Ledger, e *event.Event) {
 		if isStateTopic(l, e.Partition.Topic) {
 			s.observeChange(l.Cluster(e.Node), typed.AsPartitionChanged(e))
 		}
+	}
+	if s.found() && s.firstBroker == "" {
+		names := l.Topology.Names
+		s.firstBroker, s.firstCluster = names.Node(s.brokers[0]), names.Cluster(l.Cluster(s.brokers[0]))
 	}
 }
 
@@ -63,6 +70,24 @@ func (s *stateISRChanges) observeChange(c id.Cluster, change typed.PartitionChan
 			s.brokers = append(s.brokers, broker)
 		}
 	}
+}
+
+// canShrinkISR reports whether an action can take a broker out of an ISR.
+func canShrinkISR(a format.Act) bool {
+	if f, isFault := a.(*format.Fault); isFault {
+		return f.Plan.Fault.Kind != faults.Heal
+	}
+	return isA[*format.Reassign](a)
+}
+
+// hitsFirstBroker reports whether an action is a fault of the first broker that has left, of one of its links, or of its whole cluster.
+func (s *stateISRChanges) hitsFirstBroker(a format.Act) bool {
+	f, isFault := a.(*format.Fault)
+	if !isFault || !canShrinkISR(a) {
+		return false
+	}
+	target := f.Plan.Fault.Target
+	return target.Node == s.firstBroker || target.Peer == s.firstBroker || target.Node == s.firstCluster && target.Peer == ""
 }
 
 func isStateTopic(l *ledger.Ledger, t id.Topic) bool {
