@@ -54,12 +54,11 @@ func (k Counter) UncheckedSkips(counted func(breach.Breach) bool, client string,
 
 // Counts reports whether e counts b. A bound on lost records counts those of every category, but no skip.
 func (k Counter) Counts(e format.Expectation, b breach.Breach) bool {
-	names := func(x limit) bool { return len(k.matching([]limit{x}, b)) > 0 }
 	switch e := e.(type) {
 	case format.GroupReadIs:
-		return e.PassedOver && names(limitOfSkips(e))
+		return e.PassedOver && len(k.matching([]limit{limitOfSkips(e)}, b)) > 0
 	case format.ReportIs:
-		return names(limitOfCount(e)) || !b.Skipped() && BoundsRecords(e) && k.covers(format.NoLoss{TP: e.TP}, b.Partition)
+		return k.listsInCategory(e, b) || !b.Skipped() && BoundsRecords(e) && k.covers(format.NoLoss{TP: e.TP}, b.Partition)
 	}
 	noLoss, ok := AsNoLoss(e)
 	return ok && k.covers(noLoss.NoLoss, b.Partition)
