@@ -154,6 +154,7 @@ var remedies = map[Goal]map[class]remedy{
 	EndHealthy: {
 		stopNeedsRecover: atEnd(recoverTopics),
 		looping:          {edit: undoLaterStart},
+		starting:         atEnd(awaitMirroring),
 		gaveUp:           atEnd(recoverTopics, awaitMirroring),
 		needsRepair:      atEnd(recoverTopics, awaitMirroring),
 	},
