@@ -10,13 +10,15 @@ import (
 )
 
 // checkFailedPartitions warns of a partition that ends FAILED without further retries, unless a line has accepted that failure.
-// No property is violated if the failure has a cause, but the copy no longer follows its source.
-func (r *Review) checkFailedPartitions() {
+// No property is violated if the failure has a cause, but the copy no longer follows its source. A runbook is not told of it again if it is
+// the outage of a warned topic.
+func (r *Review) checkFailedPartitions(warned []string) {
 	l := r.Ledger()
 	for _, pt := range l.Parts {
 		for i := range pt.In {
 			at := place{id.Cluster(i), pt.ID}
-			if !r.hasFailedForGood(at) {
+			isTold := r.isRunbook() && at.cluster == pt.Loss.Authority && slices.Contains(warned, r.tpOf(at).Topic)
+			if !r.hasFailedForGood(at) || isTold {
 				continue
 			}
 			reason, _ := l.Failure(at.cluster, pt.ID)

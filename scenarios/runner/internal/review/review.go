@@ -199,7 +199,7 @@ func (r *Review) Finish(outcome *Outcome, found []Warning) []Warning {
 		r.checkLostRecords()
 	}
 	r.checkProcessors()
-	r.checkFailedPartitions()
+	r.checkFailedPartitions(unwritable)
 	if !r.livenessInjected {
 		r.checkExhaustedRetries()
 	}
