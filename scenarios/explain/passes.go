@@ -125,6 +125,8 @@ func (c *inquiry) advise(ctx context.Context, suspects []*flaw, r *runner.Result
 func (c *inquiry) fullRemedy(ctx context.Context, f fix) string {
 	advice, fixed := Remedy(f.strings()), c.run(ctx, f.on(c.design.Config))
 	switch loss := lossOf(fixed); {
+	case fixed.Harmed() && loss.records() > 0:
+		return "although " + loss.String() + " even when fixed, this failure needs a fix: " + setFlags(f.strings())
 	case fixed.Harmed():
 		return "this failure needs a fix, which leaves other harm that the file does not accept: " + setFlags(f.strings())
 	case loss.records() > 0:
@@ -322,17 +324,31 @@ func nextFailure(r *runner.Result) string {
 	if loss := lossOf(r); loss.records() > 0 {
 		caveats = append(caveats, loss.String())
 	}
-	if len(r.Warnings) > 0 { // it does not pass in strict mode
-		w := r.Warnings[0]
-		if outcome = "the run has no failure"; r.Harmed() {
-			outcome = "no line fails"
-		}
-		caveats = append(caveats, "a warning remains ("+runner.AtLine(w.Line)+w.Text+")")
+	if r.Harmed() {
+		outcome = "no line fails"
+	} else if len(r.Warnings) > 0 {
+		outcome = "the run has no failure"
+	}
+	if rest := whatRemains(r.Warnings, len(caveats) > 0); rest != "" {
+		caveats = append(caveats, rest)
 	}
 	if len(caveats) == 0 {
 		return outcome
 	}
 	return outcome + ", but " + strings.Join(caveats, ", and ")
+}
+
+// whatRemains names the first harm among some warnings, or else the first warning. It leaves out lost records if they have been told.
+func whatRemains(warnings []runner.Warning, lossIsTold bool) string {
+	warnings = slices.DeleteFunc(slices.Clone(warnings), func(w runner.Warning) bool { return lossIsTold && w.Kind == runner.RecordsLost })
+	if len(warnings) == 0 {
+		return ""
+	}
+	what, w := "a warning", warnings[0]
+	if i := slices.IndexFunc(warnings, func(w runner.Warning) bool { return w.Fails }); i >= 0 {
+		what, w = "harm", warnings[i]
+	}
+	return what + " remains (" + runner.AtLine(w.Line) + w.Text + ")"
 }
 
 // lossAdvice names the cause of the records that r has lost. It returns "" unless a failed statement is about lost records, and the first
