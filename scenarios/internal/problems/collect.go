@@ -68,7 +68,8 @@ func (c *collector) losses() (list List) {
 		}
 		loss := Problem{Kind: Loss, When: p.When, Line: p.Line, Topics: p.Topics, AfterStop: p.AfterStop,
 			Harm: p.Headline, Cause: p.Explanation, Remedy: p.Remedy, Accept: p.Offer, Detail: p.Cause,
-			HasOwnCause: p.Line > 0 && !p.Provisional, Accepted: !c.isHarmedBy(p) && (p.Allowed || !c.failsBy(p)), Provisional: p.Provisional || p.AwaitsStart}
+			HasOwnCause: p.Line > 0 && !p.Provisional, Provisional: p.Provisional || p.AwaitsStart,
+			Accepted: !c.isHarmedBy(p) && (p.Allowed || !c.failsBy(p))}
 		if p.Section != "" {
 			loss.Link = reference + "#" + p.Section
 		}
@@ -254,6 +255,7 @@ func ofWarnings(warnings []runner.Warning, unmerged bool) (list List) {
 			return true
 		})
 		p := Problem{Kind: Warning, Line: first.Line, Accepted: !first.Fails, Finding: first.Finding, Name: first.Text, Harm: first.In("")}
+		p.NotModelled = first.Kind == runner.NotModelled
 		if len(others) > 0 {
 			p.Cause = "There is a warning of this kind for " + listed(others) + " too. "
 		}

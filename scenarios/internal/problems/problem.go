@@ -45,6 +45,7 @@ type Problem struct {
 	HasOwnCause bool   // it follows from no problem but one with the same Line or AfterStop
 	Accepted    bool   // the file does not fail by it
 	Provisional bool   // a loss that only the end of the run has decided
+	NotModelled bool   // a warning about real brokers, so it explains nothing in the run
 }
 
 // List is the problems of a run, earliest first.

@@ -160,7 +160,7 @@ func (r Report) lead(list List) (told string, others List) {
 // mayExplain reports whether p is a warning about an earlier line than a failed statement, for which nothing else suggests a cause.
 func (r Report) mayExplain(p, failed Problem) bool {
 	hasNoCause := r.Advice.NoFlaw && r.Advice.Edit == "" && failed.Cause == "" && failed.Remedy == ""
-	return hasNoCause && failed.Kind >= Timeout && p.Kind == Warning && p.Line > 0 && p.When.Step < failed.When.Step
+	return hasNoCause && failed.Kind >= Timeout && p.Kind == Warning && !p.NotModelled && p.Line > 0 && p.When.Step < failed.When.Step
 }
 
 // isBesideTheMistake reports whether p is a violation that further runs have shown not to be the reason why a runbook's statements fail.
