@@ -47,7 +47,7 @@ func (q *inquiry) causeOfConsumerSkip(x ledger.MissedRecord) cause {
 			advise("Restart the consumer afterwards, or use a group.")
 	case a.Seeks:
 		return blame(consume,
-			"offset %d has no leader epoch, so nothing validated it. The application cannot have read these records%s.",
+			"offset %d has no leader epoch, so nothing validated it, and the application cannot have read these records%s.",
 			a.Offset, q.whenWritten(write)).
 			advise("Start at the first of them, or discard the stored offset.")
 	}

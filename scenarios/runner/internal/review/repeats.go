@@ -3,7 +3,6 @@ package review
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"mirrorsim/checkers"
 	"mirrorsim/model/id"
@@ -117,7 +116,7 @@ func (r *Review) warnOfRereading(x *repeatsInTopic) {
 	records := checkers.Several(x.total, "record", "records")
 	d := diagnosis{
 		problem:    fmt.Sprintf("makes %s read %s of %s/%s again", group, records, x.topic.Cluster, x.topic.Topic),
-		remedy:     strings.TrimSuffix(r.Journal().WhyReadAgain(r.Ledger(), offsets), "."),
+		remedy:     r.Journal().WhyReadAgain(r.Ledger(), offsets),
 		acceptedBy: format.GroupReadIs{Client: group, TP: x.topic, N: x.total, AtMost: true},
 		ruledOutBy: format.GroupReadIs{Client: group, TP: x.topic, AtMost: true},
 	}
