@@ -120,17 +120,18 @@ func (d *Decision) addFailure(x *Run) {
 // symptom is one thing that a run fails by, without the numbers that vary with the schedule.
 type symptom struct {
 	line int    // 0 if it has none
-	name string // of a property or a kind of harm, or a statement
+	name string // of a property, a kind of harm or a category of loss, or a statement
 }
 
+// symptoms returns what identifies the failure of x. A violation does so alone: what else goes wrong after it varies with the schedule.
 func (x *Run) symptoms() (all []symptom) {
-	if x.Wrong != "" {
+	switch {
+	case x.Wrong != "":
 		return []symptom{{name: x.Wrong}}
-	}
-	if x.Known != nil && x.Violates() {
-		all = append(all, symptom{name: x.Known.New.Property})
-	} else if x.Violates() {
-		all = append(all, symptom{name: x.Result.Ranked()[0].Property})
+	case x.Violates() && x.Known != nil:
+		return []symptom{{name: x.Known.New.Property}}
+	case x.Violates():
+		return []symptom{{name: x.Result.Ranked()[0].Property}}
 	}
 	for _, f := range x.Result.Failures {
 		all = append(all, symptom{f.Line, f.Text})
@@ -138,6 +139,11 @@ func (x *Run) symptoms() (all []symptom) {
 	for _, w := range x.Result.Warnings {
 		if harm := (symptom{w.Line, string(w.Kind)}); w.Fails && !slices.Contains(all, harm) {
 			all = append(all, harm)
+		}
+	}
+	if x.Result.Class != format.Exempt { // one line or one warning stands for all losses
+		for _, category := range x.Result.Table().UnacceptedCategories() {
+			all = append(all, symptom{name: category})
 		}
 	}
 	return all

@@ -204,18 +204,15 @@ func Advice(t *Table) string {
 		", or with your recovery point objective as the limit"
 }
 
-// Causes returns a key that is equal for tables whose losses have the same causes.
-func (t *Table) Causes() string {
-	var reasons []string
+// UnacceptedCategories returns, in order, the categories of the lost and skipped records that the scenario does not accept.
+func (t *Table) UnacceptedCategories() (categories []string) {
 	for _, x := range t.Losses {
-		reasons = appendNew(reasons, x.reason)
-	}
-	for _, p := range t.Processors {
-		for _, x := range p.paragraphs {
-			reasons = appendNew(reasons, x.Cause)
+		if !x.allowed && !x.expected {
+			categories = appendNew(categories, x.Category)
 		}
 	}
-	return strings.Join(slices.Sorted(slices.Values(reasons)), "\n")
+	slices.Sort(categories)
+	return categories
 }
 
 // Lines returns the table as text. If limit is above 0, it shortens each list to about that many entries.
