@@ -12,16 +12,16 @@ import (
 // amendment collects the edits that accept the warnings of a runbook's runs.
 type amendment struct {
 	original *format.Scenario
-	removed  []int // the no-loss lines that have failed; the new one has their allowances
+	removed  []int // the no-loss and exactly-once lines that have failed; new ones take their place
 	resets   []int // the consume lines that have to name their reset policy
 	lines    []offer
 	tried    []subject // the warnings that have been given an exact line
 }
 
-// offer is a final line, and the warning that it accepts.
+// offer is a final line, and the warnings that it accepts.
 type offer struct {
 	format.Expect
-	warning runner.Warning
+	warnings []runner.Warning // at least one
 }
 
 // subject identifies a warning in all runs.
@@ -70,7 +70,7 @@ func (a *amendment) edits() (edits []Edit) {
 		}
 	}
 	for _, x := range a.lines {
-		edits = append(edits, Edit{Text: x.String(), Condition: conditionOf(x)})
+		edits = append(edits, Edit{Text: x.String(), Condition: x.condition()})
 	}
 	return edits
 }
@@ -95,8 +95,8 @@ func (a *amendment) extend(d *Decision, runs []*Run) (changed, ok bool) {
 	return changed, changed || !slices.ContainsFunc(runs, remains)
 }
 
-// replaceFailedLines removes the file's failed no-loss lines, and replaces each failed offer by an excuse. It returns false if any other
-// line has failed.
+// replaceFailedLines removes the file's failed no-loss and exactly-once lines, and replaces each failed offer by an excuse. It returns
+// false if any other line has failed.
 func (a *amendment) replaceFailedLines(runs []*Run) bool {
 	var failed []int
 	for _, x := range runs {
@@ -105,24 +105,24 @@ func (a *amendment) replaceFailedLines(runs []*Run) bool {
 		}
 	}
 	slices.Sort(failed)
-	var refuted []offer
+	var refuted []runner.Warning
 	for _, line := range slices.Backward(slices.Compact(failed)) {
 		if i := line - lastLine(a.original) - 1; i >= 0 {
-			refuted, a.lines = append(refuted, a.lines[i]), slices.Delete(a.lines, i, i+1)
-		} else if !a.removeNoLoss(line) {
+			refuted, a.lines = append(refuted, a.lines[i].warnings...), slices.Delete(a.lines, i, i+1)
+		} else if !a.remove(line) {
 			return false
 		}
 	}
-	return !slices.ContainsFunc(refuted, func(x offer) bool { return !a.excuse(x.warning) })
+	return !slices.ContainsFunc(refuted, func(w runner.Warning) bool { return !a.excuse(w) })
 }
 
-func (a *amendment) removeNoLoss(line int) bool {
+func (a *amendment) remove(line int) bool {
 	i := slices.IndexFunc(a.original.Expect, func(e format.Expect) bool { return e.Line == line })
 	if i < 0 {
 		return false
 	}
 	switch e := a.original.Expect[i].Do.(type) {
-	case format.NoLoss:
+	case format.NoLoss, format.ExactlyOnce:
 	case format.NoLossExcept:
 		a.raise(format.NoLossExcept{Allowances: e.Allowances}, runner.Warning{Kind: runner.RecordsLost})
 	default:
@@ -149,21 +149,24 @@ func (a *amendment) accept(w runner.Warning, runs []*Run, tried []subject) bool 
 	if !ok {
 		return a.excuse(w)
 	}
-	a.add(offer{line, w})
+	a.add(line, w)
 	return true
 }
 
 func (a *amendment) excuse(w runner.Warning) bool {
 	if w.Excuse != "" {
-		a.add(offer{format.Expect{Do: format.Excused{Properties: []string{w.Excuse}}}, w})
+		a.add(format.Expect{Do: format.Excused{Properties: []string{w.Excuse}}}, w)
 	}
 	return w.Excuse != ""
 }
 
-func (a *amendment) add(x offer) {
-	if !slices.ContainsFunc(a.lines, func(y offer) bool { return y.String() == x.String() }) {
-		a.lines = append(a.lines, x)
+// add offers a line for w. Warnings that need the same line share it.
+func (a *amendment) add(line format.Expect, w runner.Warning) {
+	i := slices.IndexFunc(a.lines, func(x offer) bool { return x.String() == line.String() })
+	if i < 0 {
+		i, a.lines = len(a.lines), append(a.lines, offer{Expect: line})
 	}
+	a.lines[i].warnings = append(a.lines[i].warnings, w)
 }
 
 // raise merges an upper limit or a list of properties into the line of its subject. It returns false for any other line.
@@ -172,12 +175,12 @@ func (a *amendment) raise(limit format.Expectation, w runner.Warning) bool {
 		return false
 	}
 	for i, x := range a.lines {
-		if both, same := merged(x.Do, limit); same && x.warning.Kind == w.Kind {
+		if both, same := merged(x.Do, limit); same && x.warnings[0].Kind == w.Kind {
 			a.lines[i].Do = both
 			return true
 		}
 	}
-	a.lines = append(a.lines, offer{format.Expect{Do: limit}, w})
+	a.add(format.Expect{Do: limit}, w)
 	return true
 }
 
@@ -238,12 +241,16 @@ func exactLine(w runner.Warning, runs []*Run) (line format.Expect, ok bool) {
 	return line, true
 }
 
-// dependsOnTiming reports whether a seed that was not tried may well have another value: an election decides a leader and an ISR, and a
-// mirror that retries passes through other states.
+// dependsOnTiming reports whether a seed that was not tried may well have another value: an election decides a leader and an ISR, a race
+// decides the result of a request and a count of records, and a mirror that retries passes through other states.
 func dependsOnTiming(e format.Expectation) bool {
-	now, _ := e.(format.Now)
-	state, isState := now.Condition.(format.StateIs)
-	_, isISR := now.Condition.(format.ISRIs)
-	_, isLeader := e.(format.LeaderIs)
-	return isLeader || isISR || isState && state.State == record.Failed
+	switch e := e.(type) {
+	case format.LeaderIs, format.ErrorIs, format.ReportIs:
+		return true
+	case format.Now:
+		state, isState := e.Condition.(format.StateIs)
+		_, isISR := e.Condition.(format.ISRIs)
+		return isISR || isState && state.State == record.Failed
+	}
+	return false
 }

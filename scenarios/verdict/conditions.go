@@ -3,6 +3,7 @@ package verdict
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/scenarios/format"
@@ -33,8 +34,18 @@ var conditions = map[runner.WarningKind]string{
 	runner.NotModelled:            "only if you have tested that step on your own brokers, or take the risk",
 }
 
-func conditionOf(x offer) string {
-	w := x.warning
+// condition returns the conditions of all the warnings that x accepts.
+func (x offer) condition() string {
+	var all []string
+	for _, w := range x.warnings {
+		if c := x.conditionFor(w); !slices.Contains(all, c) {
+			all = append(all, c)
+		}
+	}
+	return strings.Join(all, ", and ")
+}
+
+func (x offer) conditionFor(w runner.Warning) string {
 	discards := func(a format.Allowance) bool { return a.Category == ledger.LossDiscarded.String() }
 	noLoss, _ := x.Do.(format.NoLossExcept)
 	_, isExcuse := x.Do.(format.Excused)
