@@ -1,46 +1,64 @@
 package main
 
 import (
-	"regexp"
 	"strings"
 	"testing"
+
+	"mirrorsim/scenarios/verdict"
 )
 
-var acceptingLine = regexp.MustCompile("(?:accept it with a final|accept that with|if you intend this \\w+, add) `(expect [^`]*)`")
-
-// withAcceptingLines returns a runbook that ends with the lines that its warnings name.
+// withAcceptingLines returns a runbook with the edits that accept its runs under three seeds.
 func withAcceptingLines(t *testing.T, runbook string) string {
 	t.Helper()
-	code, _, diag := command("run", "--strict", runbookFile(t, runbook))
-	lines := acceptingLine.FindAllStringSubmatch(strings.Join(strings.Fields(diag), " "), -1)
-	if code != 4 || len(lines) == 0 {
-		t.Fatalf("exit %d, and want a warning that names a line:\n%s", code, diag)
+	type report struct{ Accept verdict.Acceptance }
+	edits := commandJSON[report](t, "run", "--seeds", "3", runbookFile(t, runbook)).Accept.Edits
+	if len(edits) == 0 {
+		t.Fatalf("no line is offered for:\n%s", runbook)
 	}
-	for _, line := range lines {
-		runbook += line[1] + "\n"
+	lines := strings.SplitAfter(runbook, "\n")
+	for _, e := range edits {
+		if e.Line == 0 {
+			lines = append(lines, e.Text+"\n")
+		} else {
+			lines[e.Line-1] = e.Text + "\n"
+		}
 	}
-	return runbook
+	return strings.Join(lines, "")
 }
 
-func TestEachWarningNamesALineThatAcceptsItsHarm(t *testing.T) {
+func TestEachReportNamesTheLinesThatAcceptItsHarm(t *testing.T) {
 	sweeps(t)
 	runbooks := map[string]string{
-		"both clusters are read-only": acceptanceRunbook(t, "both-read-only", "expect state east/orders=MIRRORING\n", ""),
-		"the source is dead":          acceptanceRunbook(t, "dead-source", "expect state west/orders=FAILED\n", ""),
-		"the disks are full":          acceptanceRunbook(t, "full-disk", "expect leader west/orders-0=west0 on-schedule calm\n", ""),
-		"the ISR cannot shrink":       acceptanceRunbook(t, "isr-cannot-shrink", "expect isr west/orders=3\n", ""),
-		"a config was removed":        acceptanceRunbook(t, "removed-config", "expect config orders on west retention.ms=86400000\n", ""),
+		"both clusters are read-only": acceptanceRunbook(t, "both-read-only", "expect state east/orders=MIRRORING\n", "",
+			"expect state west/orders-0=FAILED on-schedule calm\n", ""),
+		"the source is dead":    acceptanceRunbook(t, "dead-source", "expect state west/orders=FAILED\n", ""),
+		"the disks are full":    acceptanceRunbook(t, "full-disk", "expect leader west/orders-0=west0 on-schedule calm\n", ""),
+		"the ISR cannot shrink": acceptanceRunbook(t, "isr-cannot-shrink", "expect isr west/orders=3\n", ""),
+		"a config was removed":  acceptanceRunbook(t, "removed-config", "expect config orders on west retention.ms=86400000\n", ""),
 		"a transaction was turned": acceptanceRunbook(t, "keep-count-covers-turned-round",
 			"expect lost east/orders=4\n", "", "produce pe east/orders-0 4\n", "", "lost east/orders<=6 ", ""),
+		"an exactly-once line is false": uncommented(t, stopInputs+"processor-paused-before-the-sync"),
 	}
 	for name, right := range acceptanceResults {
-		if right.exit == 4 {
+		if right.exit != 0 && name != "same-log-already-there" { // which has a violation under a seed
 			runbooks[name] = acceptanceRunbook(t, name)
 		}
 	}
 	for name, runbook := range runbooks {
 		t.Run(name, func(t *testing.T) { rightResult{command: underSeeds}.check(t, withAcceptingLines(t, runbook)) })
 	}
+}
+
+// The stop is refused in the 21 runs that the report has tried, but not under seed 25.
+func TestTheLineForARefusalHoldsUnderSeedsThatWereNotTried(t *testing.T) {
+	runbook := withAcceptingLines(t, contentOf(t, "testdata/strict/refused-failover.scn"))
+	rightResult{command: "run --seed 25", unwanted: "was refused"}.check(t, runbook)
+}
+
+func TestOneViolationIsOneFailure(t *testing.T) {
+	sweeps(t)
+	wantText(t, "run "+lossInputs+"pass-hides-set.scn", 1, "Another failure.*Another failure",
+		"Another failure, in 3 runs: no-open-transaction")
 }
 
 // Each edit does what the report on that runbook says.
@@ -106,7 +124,7 @@ func TestAnAdvisedReversalTruncatesWhatItSays(t *testing.T) {
 func TestAReversalIsAdvisedOnlyIfTheScenarioLeavesItOpen(t *testing.T) {
 	const allowance, restart = "expect no-loss except discarded west/orders<=9", "0 2\nstart orders in to-west\n"
 	advised, notAdvised := rightResult{exit: 1, want: westToEast}, rightResult{exit: 1, unwanted: anyReversal}
-	allowed := rightResult{command: "run --json", want: "this direction truncates 9", unwanted: anyReversal}
+	allowed := rightResult{command: "run --seeds 0 --json", want: "this direction truncates 9", unwanted: anyReversal}
 	for name, c := range map[string]struct {
 		edits []string
 		right rightResult
@@ -126,7 +144,7 @@ func TestAReversalIsAdvisedOnlyIfTheScenarioLeavesItOpen(t *testing.T) {
 }
 
 func TestTheShippedDrillIsNotToldToReverse(t *testing.T) {
-	wantText(t, "run --strict ../../docs/examples/runbooks/drill.scn", 0, anyReversal, truncates(3, "west", 5, "east"))
+	wantText(t, "run --seeds 0 ../../docs/examples/runbooks/drill.scn", 0, anyReversal, truncates(3, "west", 5, "east"))
 }
 
 func TestRecordsBehindAnOpenTransactionAreNotCalledMissing(t *testing.T) {
@@ -183,11 +201,11 @@ func TestVariantsOfAcceptanceRunbooks(t *testing.T) {
 				".* would truncate 40 on west. If that stop was only a drill, and an affected topic's " + eastToWest}},
 		"a live leader that cannot load its state": {"healthy-leader-hides-outage",
 			[]string{"crash west2", "crash west0", "=west0", "=west2"},
-			rightResult{exit: 4, want: endsUnwritable + ".* a final `expect isr west/orders-0=1`"}},
+			rightResult{exit: 1, want: endsUnwritable + ".* expect isr west/orders-0=1 on-schedule calm #"}},
 		"a reason that has changed": {"failure-awaited",
 			[]string{"delete-topics orders on east\nuntil state west/orders-0=FAILED\n", "fault cut east>west for 3m\nwait 2m\n" +
 				"expect reason west/orders=source-unreachable\ndelete-topics orders on east\n"},
-			rightResult{exit: 4, want: "ends FAILED: .* an error that is not retried"}},
+			rightResult{exit: 1, want: "ends FAILED: .* an error that is not retried"}},
 	} {
 		t.Run(name, func(t *testing.T) { c.right.check(t, acceptanceRunbook(t, c.runbook, c.edits...)) })
 	}

@@ -9,7 +9,7 @@ import (
 // acceptanceInputs is the directory of resultInputs with the runbooks about accepted harms, their causes and their remedies.
 const acceptanceInputs = "acceptance/"
 
-const underSeeds = "scenarios verify --strict --seeds 3"
+const underSeeds = "scenarios verify --seeds 3"
 
 // acceptingRunbooks accept the harm that they have, under every schedule.
 var acceptingRunbooks = []string{
@@ -43,13 +43,13 @@ var acceptingRunbooks = []string{
 }
 
 const (
-	missedRetention = `warning: "retention.ms of orders on west" is \d+ after the failover`
-	noRetriesLeft   = `warning: "west/orders-0" ends FAILED: [^;]* with no retries left`
+	missedRetention = `"retention.ms of orders on west" is \d+ after the failover`
+	noRetriesLeft   = `"west/orders-0" ends FAILED: [^;]* with no retries left`
 	stopBeforeSync  = "Caused by line \\d+ .`stop orders in to-west`.: .* Add `wait 2m` before it"
 	anyReversal     = "mirror only that topic"
 	westToEast      = "real clients were on west when those records were written, " + anyReversal + " from west to east instead"
 	eastToWest      = "real clients were on east when those records were written, " + anyReversal + " from east to west instead"
-	endsUnwritable  = `warning: "orders" accepts no writes in production`
+	endsUnwritable  = `"orders" accepts no writes in production`
 )
 
 // truncates matches the counts of a start that makes one cluster a copy of another.
@@ -60,32 +60,33 @@ func truncates(copied int, destination string, opposite int, source string) stri
 
 // acceptanceResults has the right results of the other runbooks in acceptanceInputs.
 var acceptanceResults = map[string]rightResult{
-	"allowed-avoidable-loss-keeps-remedy": {exit: 4, want: "Add a `recover` .* warning: .* behind for more than 30m"},
+	"allowed-avoidable-loss-keeps-remedy": {exit: 1, want: "behind for more than 30m.* Add a `recover` "},
 	"config-removed-on-another-standby":   {exit: 1, want: stopBeforeSync},
-	"config-wait-with-old-value":          {exit: 4, want: missedRetention},
+	"config-wait-with-old-value":          {exit: 1, want: missedRetention},
 	"drill-ended-backwards": {command: withAllAdvice, exit: 1,
 		want: "move that producer: .* If that stop was only a drill, .*" + eastToWest},
 	"healthy-calm-attempts-accept-nothing":     {exit: 0},
 	"keep-acks-one-blames-disk-error":          {exit: 1, want: "Caused by line 19 .`fault disk-error"},
 	"keep-config-set-on-standby-is-blamed":     {exit: 1, want: "Caused by line 16 .`config orders on west"},
-	"keep-synced-wait-accepts-no-later-change": {exit: 4, want: missedRetention},
+	"keep-synced-wait-accepts-no-later-change": {exit: 1, want: missedRetention},
 	"keep-wrong-failback-after-switch":         {exit: 1, want: westToEast},
 	"switch-to-compaction-not-synced":          {exit: 1, want: stopBeforeSync},
-	"wait-hides-forgotten-recover":             {exit: 4, want: noRetriesLeft + ".* add `recover orders in to-west`"},
+	"wait-hides-forgotten-recover":             {exit: 1, want: noRetriesLeft + ".* add `recover orders in to-west`"},
 	"wrong-failback-aborted-record":            {exit: 1, want: westToEast},
 	"wrong-failback-after-disaster": {command: withAllAdvice, exit: 1,
 		want: "Caused by line 29 .*" + westToEast},
 
-	"accepted-failure-hides-second-outage": {exit: 4, want: noRetriesLeft},
-	"count-hides-later-topic":              {exit: 4, want: "accepts 6 records of east/pay that a paused or stopped mirror never copied"},
-	"early-config-hides-missed-change":     {exit: 4, want: missedRetention},
-	"early-count-hides-uncounted-loss":     {exit: 4, want: "does not count 3 records of east/probe-0"},
-	"early-failed-wait-hides-dead-mirror":  {exit: 4, want: "ends FAILED: .* not retried .last error: the source has deleted the topic"},
-	"early-skip-count-hides-later-skip":    {exit: 4, want: `from=14" has a skip that no expectation counts: 4 `, unwanted: `from=[58]" has`},
-	"early-state-hides-unaligned-count":    {exit: 4, want: "the mirror has not aligned its log yet"},
-	"early-zero-hides-hanging-transaction": {exit: 4, want: `"A/t-0" ends with a hanging transaction`},
-	"healthy-leader-hides-outage":          {exit: 4, want: endsUnwritable + `.* and .until isr west/orders-\*=3`},
-	"standby-state-hides-outage":           {exit: 4, want: endsUnwritable},
+	"accepted-failure-hides-second-outage": {exit: 1, want: noRetriesLeft},
+	"count-hides-later-topic":              {exit: 1, want: "accepts 6 records of east/pay that a paused or stopped mirror never copied"},
+	"early-config-hides-missed-change":     {exit: 1, want: missedRetention},
+	"early-count-hides-uncounted-loss":     {exit: 1, want: "after the failover: 3 records of east/probe"},
+	"early-failed-wait-hides-dead-mirror":  {exit: 1, want: "ends FAILED: .* not retried .last error: the source has deleted the topic"},
+	"early-skip-count-hides-later-skip": {exit: 1, want: `^\S+ Skipped by consumer r: 4 records [^:]*from=14`,
+		unwanted: `from=8.* Remedy`},
+	"early-state-hides-unaligned-count":    {exit: 1, want: "the mirror has not aligned its log yet"},
+	"early-zero-hides-hanging-transaction": {exit: 1, want: `"A/t-0" ends with a hanging transaction`},
+	"healthy-leader-hides-outage":          {exit: 1, want: endsUnwritable + `.* and .until isr west/orders-\*=3`},
+	"standby-state-hides-outage":           {exit: 1, want: endsUnwritable},
 
 	"busy-drill-with-allowance": {exit: 0, want: truncates(9, "west", 2, "east"), unwanted: anyReversal},
 	"busy-drill-with-production-line": {command: withAllAdvice, exit: 1,
@@ -95,12 +96,12 @@ var acceptanceResults = map[string]rightResult{
 	"production-line-decides-direction": {command: withAllAdvice, exit: 1,
 		want: truncates(30, "east", 40, "west") + ".* " + eastToWest},
 
-	"later-election-blamed":      {exit: 0, want: "1 record of A/t Caused by line 14 .`elect A/t-0`"},
+	"later-election-blamed":      {exit: 1, want: "1 record of A/t Caused by line 14 .`elect A/t-0`"},
 	"retention-override-removed": {exit: 1, want: "2 records of west/orders Caused by line 18 .* no sync copies", unwanted: "`wait 2m`"},
 	"same-log-already-there":     {exit: 1, want: "Caused by line 17 .`fault disk-error.*`until hw ", unwanted: "add `until same-log`"},
 	"slow-overlapping-faults":    {exit: 0},
 	"standby-below-min-isr":      {exit: 0, want: "running on west but below its minimum ISR, 10 behind"},
-	"standby-broker-fenced":      {exit: 0, want: `fenced \(west2\): west/orders\. .*INVALID_REPLICATION_FACTOR`},
+	"standby-broker-fenced":      {exit: 4, want: `fenced \(west2\): west/orders\. .*INVALID_REPLICATION_FACTOR`},
 }
 
 // acceptanceRunbook returns a runbook of acceptanceInputs with edits, which are pairs of old and new text.
@@ -127,6 +128,6 @@ func TestAcceptanceRunbooksGiveTheirRightResult(t *testing.T) {
 
 func TestAHealthyCalmLineAcceptsNoFailureUnderASeed(t *testing.T) {
 	sweeps(t)
-	failed := rightResult{command: underSeeds, exit: 4, want: `"west/orders-0" ends FAILED`}
+	failed := rightResult{command: underSeeds, exit: 1, want: `"west/orders-0" ends FAILED`}
 	failed.check(t, acceptanceRunbook(t, "healthy-calm-attempts-accept-nothing"))
 }

@@ -21,7 +21,7 @@ func TestAWipeChangesNoFateThatAFailoverHasDecided(t *testing.T) {
 	)
 	faulted := func(records string) rightResult {
 		return rightResult{exit: 1, want: "`expect no-loss[^`]*` is not met: " + records + ` \([^)]*\) removed by an unclean election`,
-			command: "run --strict --verbose"}
+			command: "run --seeds 0 --verbose"}
 	}
 	onSource := faulted("3 records of east/orders-0")
 	checkEachVariant(t, aftermathInputs, map[string]runbookVariant{

@@ -13,7 +13,7 @@ type variant struct {
 	want   []string // patterns, as for wantText
 }
 
-// checkVariants runs each variant of a file under --strict.
+// checkVariants runs each variant of a file on the default schedule.
 func checkVariants(t *testing.T, file, flags string, variants []variant) {
 	t.Helper()
 	original := contentOf(t, "testdata/verdicts/"+file+".scn")
@@ -27,7 +27,7 @@ func checkVariants(t *testing.T, file, flags string, variants []variant) {
 				}
 				text = strings.ReplaceAll(text, v.oldNew[i], v.oldNew[i+1])
 			}
-			wantText(t, "run --strict "+flags+" "+runbookFile(t, text), v.exit, "", v.want...)
+			wantText(t, "run --seeds 0 "+flags+" "+runbookFile(t, text), v.exit, "", v.want...)
 		})
 	}
 }
@@ -47,7 +47,7 @@ func TestAStoppedMirrorMustNotUndoAUsersACLChange(t *testing.T) {
 		{"hardened", []string{"protocol aligned", "protocol hardened"}, 0, nil},
 		{"a config instead", []string{
 			add + "west", "config orders on west retention.ms=900000000\nconfig orders on east retention.ms=800000000",
-			"expect no-loss", "expect config orders on west retention.ms=900000000",
+			"expect no-loss", "expect config orders on west retention.ms=900000000\n" + acceptSourceChange,
 		}, 0, nil},
 	})
 }
@@ -126,7 +126,7 @@ func TestProductionMustBeReadableAtTheEnd(t *testing.T) {
 			[]string{"on no reachable leader"}},
 		{"the ISR cannot shrink", ending(controller, follower, acksOne), 1, stuck},
 		{"the ISR is too small", ending(follower, "fault crash west2", acksOne), 1, stuck},
-		{"readable but not writable", ending(controller, follower), 4, []string{"orders west 0 never ends", "no writes in production"}},
+		{"readable but not writable", ending(controller, follower), 1, []string{"orders west 0 never ends", "no writes in production"}},
 
 		{"leader", ending(leader), 0, []string{`orders west 0 \d\.\d+s`}},
 		{"follower", ending(follower, acksOne), 0, noOutage},

@@ -25,7 +25,7 @@ type blameWarning struct{ Kind, Problem, Remedy string }
 
 func blameReportOf(t *testing.T, runbook string, edits ...string) (r blameReport) {
 	t.Helper()
-	_, out, diag := command("run", "--json", runbookFile(t, variantOf(t, blameInputs+runbook, edits...)))
+	_, out, diag := command("run", "--seeds", "0", "--json", runbookFile(t, variantOf(t, blameInputs+runbook, edits...)))
 	if err := json.Unmarshal([]byte(out), &r); err != nil {
 		t.Fatalf("%v: %s", err, diag)
 	}
@@ -116,7 +116,7 @@ func TestARefusalCallsOnlyADeadSourceDead(t *testing.T) {
 	const (
 		noRoute, slow = "one-broker-without-a-route", "slow-broker-called-dead"
 		cut, stop     = "fault cut west2>east", "stop orders in dr"
-		noRemedy      = "^if you expect"
+		noRemedy      = "^no safe remedy is known$"
 	)
 	for name, c := range map[string]struct {
 		runbook                  string
@@ -151,8 +151,7 @@ func TestARefusalCallsOnlyADeadSourceDead(t *testing.T) {
 			if strings.Contains(w.Problem, "no broker") {
 				t.Errorf("%q claims more than the mirror knows", w.Problem)
 			}
-			remedy, _, _ := strings.Cut(w.Remedy, ", or accept")
-			statements := strings.ReplaceAll(strings.Join(regexp.MustCompile("`[^`]+`").FindAllString(remedy, -1), "\n"), "`", "")
+			statements := strings.ReplaceAll(strings.Join(regexp.MustCompile("`[^`]+`").FindAllString(w.Remedy, -1), "\n"), "`", "")
 			switch {
 			case c.finding != "" || c.remedy == noRemedy:
 			case c.runbook == slow:

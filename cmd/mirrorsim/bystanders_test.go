@@ -16,12 +16,12 @@ const (
 	briefCut      = "until same-log east/orders west/orders\nfault cut east>west for 10s\n"
 	fillEast      = "fault disk-full east0\nfault disk-full east1\n"
 	declareEast   = "cluster east"
-	lateHalt      = "setting full-disk-halt=24h\n"
+	lateHalt      = "setting full-disk-halt=24h\nsetting settle=0\n" // the run ends long before the brokers halt
 	expectedError = "expect error last=INVALID_CLUSTER_MIRROR_STATE\n"
 )
 
-// earlierStop is the result of an outage that follows a stop of other topics. The warning names that stop, and keeps its remedy.
-var earlierStop = rightResult{exit: 4, want: notCovered + ".*; " + endItIfItStays}
+// earlierStop is the result of an outage that follows a stop of other topics. The report names that stop, and keeps its remedy.
+var earlierStop = rightResult{exit: 1, want: notCovered + ".*; " + endItIfItStays}
 
 func TestNoBystanderIsBlamed(t *testing.T) {
 	checkEachRunbook(t, bystanderInputs, map[string]rightResult{
@@ -51,8 +51,9 @@ func TestFollowingTheRemedyForRereadingPasses(t *testing.T) {
 	checkEachVariant(t, bystanderInputs, map[string]runbookVariant{
 		"before the consume step": {early, []string{consume, "wait 2m\n" + consume}, passes},
 		"after a brief cut":       {early, []string{consume, briefCut + "wait 2m\n" + consume}, passes},
-		"with full disks":         {early, []string{declareEast, lateHalt + declareEast, consume, fillEast + "wait 2m\n" + consume}, passes},
-		"before the stop":         {"healthy-rewind-blamed", []string{stop, "wait 2m\n" + stop}, passes},
+		"with full disks": {early, []string{declareEast, lateHalt + declareEast, consume, fillEast + "wait 2m\n" + consume},
+			passes.accepting("expect excused ends-unwritable\n")},
+		"before the stop": {"healthy-rewind-blamed", []string{stop, "wait 2m\n" + stop}, passes},
 	})
 }
 
@@ -114,20 +115,20 @@ func TestAStopMissesATopicOnlyDuringItsOutage(t *testing.T) {
 	checkEachVariant(t, bystanderInputs, map[string]runbookVariant{
 		"during the outage": {wave,
 			[]string{stop, "", "wait 5m\n", "wait 5m\n" + stop},
-			rightResult{exit: 4, want: notCovered, unwanted: endTheFault}},
+			rightResult{exit: 1, want: notCovered, unwanted: endTheFault}},
 		"before the source has detected the outage": {wave,
 			[]string{stop, "", "wait 5m\n", stop + "fault disk-slow east0 by=100ms\nwait 5m\n"},
-			rightResult{exit: 4, want: notCovered, unwanted: endTheFault}},
+			rightResult{exit: 1, want: notCovered, unwanted: endTheFault}},
 		"while the followers are cut off": {wave,
 			[]string{stop, "", "fault crash east1\nfault crash east2\n", "fault cut east1\nfault cut east2\n" + stop},
-			rightResult{exit: 4, want: notCovered, unwanted: endTheFault}},
+			rightResult{exit: 1, want: notCovered, unwanted: endTheFault}},
 		"while a crash is scheduled, and the source is cut off": {wave,
 			[]string{"stop pay", "fault in 10m crash east\nfault cut east>west\nstop pay", "wait 2d", "wait 15m"},
 			rightResult{command: withWarnings, exit: 1, want: notCovered}},
 		"while the followers shut down": {wave,
 			[]string{stop, "", "fault crash east1\nfault crash east2\n",
 				"fault shutdown east1 for 1h\nfault shutdown east2 for 1h\n" + stop},
-			rightResult{exit: 4, want: notCovered, unwanted: endTheFault}},
+			rightResult{exit: 1, want: notCovered, unwanted: endTheFault}},
 		"just before the crashes": {wave,
 			[]string{stop, "", "fault crash east1\n", "stop pay in to-west\nfault crash east1\n"},
 			earlierStop},
@@ -136,7 +137,7 @@ func TestAStopMissesATopicOnlyDuringItsOutage(t *testing.T) {
 			earlierStop},
 		"while the source is cut off": {wave,
 			[]string{"stop pay", "fault isolate east\nstop pay", "wait 2d", "wait 1m"},
-			rightResult{exit: 4, want: notCovered, unwanted: endTheFault}},
+			rightResult{exit: 1, want: notCovered, unwanted: endTheFault}},
 		"during an earlier outage": {wave,
 			[]string{stop, "fault crash east1 for 5m\nfault crash east2 for 5m\nwait 2m\n" + stop},
 			earlierStop},

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"cmp"
 	"strings"
 	"testing"
 )
@@ -11,8 +10,8 @@ const causeInputs = "causes/"
 
 const (
 	resetToFirstSkip = "reset-offset g west/orders-0 to=5"
-	sharedProducerID = `: pe has kept producer id \d+ from east, and pw has the same id on west .see the finding moved-producer-id.; ` +
-		"restart pe when it moves .write to west with a client that is declared on west"
+	sharedProducerID = `: pe has kept producer id \d+ from east, and pw has the same id on west .see the finding moved-producer-id. ` +
+		"Remedy: restart pe when it moves .write to west with a client that is declared on west"
 )
 
 func TestCausesAgreeWithTheRun(t *testing.T) {
@@ -23,19 +22,19 @@ func TestCausesAgreeWithTheRun(t *testing.T) {
 			want: "neither that record nor a newer one of the key", unwanted: "tombstone|delete.retention"},
 		"which-step": {exit: 1, want: "Add `wait 2m` before line 18", unwanted: "before this step|leave"},
 
-		"group-returns-to-the-old-source": {exit: 4, want: "leaves g on east .* will miss any further records", unwanted: "never gets"},
+		"group-returns-to-the-old-source": {exit: 1, want: "leaves g on east .* will miss any further records", unwanted: "never gets"},
 
-		"group-has-left-already":   {exit: 1, want: "Before line 28 .* `" + resetToFirstSkip + "`", unwanted: "leave|`wait"},
+		"group-has-left-already":   {exit: 1, want: "Before line 28 .* `" + resetToFirstSkip + "`", unwanted: "leave\\b|`wait"},
 		"failback-blames-the-stay": {exit: 1, want: "Add `wait 2m` before line 38", unwanted: "Shorten|wait 8d|the loss is"},
-		"producer-moved-as-advised": {exit: 4, unwanted: "transaction|refused with OUT_OF_ORDER",
+		"producer-moved-as-advised": {exit: 1, unwanted: "transaction|refused with OUT_OF_ORDER",
 			want: "PRODUCER_EPOCH" + sharedProducerID},
 
-		"rollback-by-routing": {exit: 1, want: "Before line 17 .* from west to east, which discards .* To accept the loss"},
+		"rollback-by-routing": {exit: 1, want: "Before line 17 .* from west to east, which discards .* To accept this"},
 		"shadow-application":  {exit: 1, want: "to east/sums and west/sums. These are separate topics", unwanted: `[Ss]ync|\.\.`},
 	}
 	checkEachRunbook(t, causeInputs, results)
 	for name, right := range results {
-		right.command = "scenarios verify --seeds 3 " + strings.TrimPrefix(cmp.Or(right.command, "run --strict"), "run ")
+		right.command = underSeeds + strings.TrimPrefix(right.command, oneRun)
 		results[name] = right
 	}
 	t.Run("with seeds", func(t *testing.T) { checkEachRunbook(t, causeInputs, results) })
@@ -55,13 +54,13 @@ func TestTheRemedyOfEachCauseWorks(t *testing.T) {
 			"stop orders in back\nuntil writable east/orders\n"
 	)
 	before := func(line, added string) []string { return []string{line, added + line} }
-	passes := rightResult{command: "scenarios verify --strict --seeds 3"}
+	passes := rightResult{command: "scenarios verify --seeds 3"}
 	readsAll := rightResult{command: passes.command, want: `Unread \w+ 0 \d+ 0 `}
 	checkEachVariant(t, causeInputs, map[string]runbookVariant{
 		"a wait at the failover": {"skipped-called-lost", before("stop orders", "wait 2m\n"), readsAll},
 		"a wait at the failback": {"failback-blames-the-stay", before("stop * in", "wait 2m\n"), readsAll},
 		"a reset":                {"group-has-left-already", before("consume g west/orders\nwait", resetToFirstSkip+"\n"), readsAll},
-		"a sync after a drill":   {"group-has-left-already", readsOnTheSource, readsAll},
+		"a sync after a drill":   {"group-has-left-already", readsOnTheSource, readsAll.accepting("expect read-again g west/orders<=5\n")},
 		"a reverse mirror":       {"rollback-by-routing", append(before("mirror out", reverse), before("production", failback)...), passes},
 		"a restarted producer": {"producer-moved-as-advised",
 			append(before("mirror out", "client restarted producer on west\n"), "pe west", "restarted west"), passes},
@@ -83,9 +82,9 @@ func TestCausesFollowTheFacts(t *testing.T) {
 		"the group has not left": {"which-step", []string{"leave g on fra", "wait 6s"},
 			rightResult{exit: 1, want: "Have the group leave, and add `wait 2m` before line 18"}},
 		"the group has read some": {"group-returns-to-the-old-source", []string{"wait 10s", "produce pw west/orders-0 3\nwait 10s"},
-			rightResult{exit: 4, want: "never gets 3 of the 7 records"}},
+			rightResult{exit: 1, want: "never gets 3 of the 7 records"}},
 		"no sync after a drill": {"group-has-left-already", append([]string{"wait 2m\n", ""}, readsOnTheSource...),
-			rightResult{exit: 1, want: "Add `wait 2m` before line 28 .`stop", unwanted: "leave|reset-offset"}},
+			rightResult{exit: 1, want: "Add `wait 2m` before line 28 .`stop", unwanted: `leave\b|reset-offset`}},
 		"the group stays after a drill": {"group-has-left-already",
 			[]string{"leave g on west", "wait 6s\nfault pause g for 150s", "consume g west/orders\nwait", "wait"},
 			rightResult{exit: 1, want: "Put `leave g on west` before line 22. Before you start .* `" + resetToFirstSkip}},

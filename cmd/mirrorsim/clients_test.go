@@ -10,7 +10,8 @@ func clientRunbook(t *testing.T, name string, oldNew ...string) string {
 
 func TestClientsReachALiveBroker(t *testing.T) {
 	const name, last = "reassign-with-brokers-down", "expect leo A/t-0=0\n"
-	excused := []string{last, last + "expect excused durability,linearizable-log\n"}
+	const removed = "expect no-loss except outside-the-fault-model A/t<=10\n"
+	excused := []string{last, last + "expect excused durability,linearizable-log\n" + removed}
 	wantText(t, clientRunbook(t, name, excused...), 0, "warning")
 
 	// A producer that starts now needs metadata and a producer id, and a group needs its coordinator.
@@ -35,7 +36,7 @@ func TestAConsumerWithoutAGroupObeysItsResetPolicy(t *testing.T) {
 	wantText(t, clientRunbook(t, name), 0, "warning")
 	wantText(t, clientRunbook(t, name, "latest\nwait", "earliest\nwait", "reads r=2", "reads r=10"), 0, "warning")
 	wantText(t, clientRunbook(t, name, "latest\nwait", "latest from=3\nwait", "reads r=2", "reads r=7"), 0, "warning")
-	wantText(t, clientRunbook(t, name, "latest\nwait", "none\nwait", "reads r=2", "reads r=0"), 4, "", "stopped with OFFSET_OUT_OF_RANGE")
+	wantText(t, clientRunbook(t, name, "latest\nwait", "none\nwait", "reads r=2", "reads r=0"), 1, "", "stopped with OFFSET_OUT_OF_RANGE")
 }
 
 func TestATransactionTimesOutFromItsStart(t *testing.T) {
@@ -50,15 +51,15 @@ func TestATransactionTimesOutFromItsStart(t *testing.T) {
 }
 
 func TestAStoppedProcessorLeavesItsGroupAfterItsSession(t *testing.T) {
-	const name = "stopped-processor-stays-a-member"
-	wantText(t, clientRunbook(t, name), 4, "VIOLATED|is not met|w(as|ere) not met", "stopped with READ_ONLY_TOPIC", "0 failed")
+	const name, failedCheck = "stopped-processor-stays-a-member", "VIOLATED|not met|timed out:"
+	wantText(t, clientRunbook(t, name)+" --verbose", 1, failedCheck, "stopped with READ_ONLY_TOPIC")
 
 	const rest = "wait 1h\nleave billing\n"
 	reset := func(wait, code string) string {
 		return "wait " + wait + "\nreset-offset billing west/orders-0 to=10\nexpect error last=" + code + "\n" + rest
 	}
-	wantText(t, clientRunbook(t, name, rest, reset("30s", "UNKNOWN_MEMBER_ID")), 4, "VIOLATED|is not met|w(as|ere) not met", "0 failed")
-	wantText(t, clientRunbook(t, name, rest, reset("50s", "NONE")), 4, "VIOLATED|is not met|w(as|ere) not met", "0 failed")
+	wantText(t, clientRunbook(t, name, rest, reset("30s", "UNKNOWN_MEMBER_ID")), 1, failedCheck)
+	wantText(t, clientRunbook(t, name, rest, reset("50s", "NONE")), 1, failedCheck)
 }
 
 func TestAResetAfterStreamsHasClosedIsAWarning(t *testing.T) {

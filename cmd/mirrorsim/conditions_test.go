@@ -7,9 +7,9 @@ import "testing"
 const conditionInputs = "conditions/"
 
 const (
-	costOfAStop  = "a stop loses what the copy lacks"
-	sameLineHint = `\(allowances for the other losses belong on the same line\)`
-	leftWest     = " .`elect west/orders-0 unclean`.: it left west with a leader that lacks the records"
+	costOfAStop    = "a stop loses what the copy lacks"
+	bothAllowances = `expect no-loss except( discarded west/(orders-\*<=1|probe-\*<=3)){2} # .* test records`
+	leftWest       = " .`elect west/orders-0 unclean`.: it left west with a leader that lacks the records"
 )
 
 // restartAdvice matches the advice on a stop of a stopped topic whose source is still in use.
@@ -21,25 +21,26 @@ var conditionResults = map[string]rightResult{
 	"drill-with-two-topics": {command: withAllAdvice, exit: 1,
 		want: truncates(101, "west", 50, "east") + ".* " + westToEast},
 	"failback-backwards-after-lag": {command: withAllAdvice, exit: 1,
-		want: truncates(5, "west", 12, "east") + ".* " + westToEast, unwanted: sameLineHint},
+		want: truncates(5, "west", 12, "east") + ".* " + westToEast},
 	"topics-on-both-clusters": {command: withAllAdvice, exit: 1,
 		want: "5 records of west/orders, missing from east .* Both counts are totals for 2 topics.* " + westToEast},
 
-	"delete-records-repeated":         {exit: 4, want: "again with `delete-records west/orders-0 before=10` .* or delete new records"},
+	"delete-records-repeated":         {exit: 1, want: "again with `delete-records west/orders-0 before=10` .* or delete new records"},
 	"mirror-forgotten-after-failback": {exit: 1, want: "scn:27: .*pay is already STOPPED.* " + restartAdvice},
-	"processor-on-the-standby":        {exit: 4, want: "if production is to move there, promote its output topics"},
-	"production-without-a-stop":       {exit: 4, want: "`until same-log`, a `stop` of the topic.* " + costOfAStop},
-	"stop-a-paused-mirror":            {exit: 4, want: "paused on west, 20 behind .* orders is PAUSED .*; end the fault", unwanted: "stop a"},
-	"stop-the-rest":                   {exit: 1, want: "scn:20: .*sales is already STOPPED.* clients are on new, leave sales out"},
+	"processor-on-the-standby":        {exit: 1, want: "if production is to move there, promote its output topics"},
+	"production-without-a-stop":       {exit: 1, want: "`until same-log`, a `stop` of the topic.* " + costOfAStop},
+	"stop-a-paused-mirror": {exit: 1, want: "orders is PAUSED .*; end the fault.* paused on west, 20 behind",
+		unwanted: "stop a"},
+	"stop-the-rest": {exit: 1, want: "scn:20: .*sales is already STOPPED.* clients are on new, leave sales out"},
 
 	"election-on-the-promoted-cluster": {exit: 1, want: "Caused by line 23" + leftWest},
 	"failback-without-its-lme":         {exit: 0, want: recopied + "20 records of east/orders No record was lost"},
-	"outage-told-to-add-partitions":    {exit: 4, want: "west/orders-1 takes no writes, .* if a fault is the cause, end it"},
-	"stop-never-finishes":              {exit: 4, want: `orders east 0 0s stop unfinished on west \(below its minimum ISR\), 0 behind`},
-	"two-allowances":                   {exit: 1, want: "`expect no-loss except discarded west/orders<=1` " + sameLineHint},
+	"outage-told-to-add-partitions":    {want: unwritable("never ends")},
+	"stop-never-finishes":              {exit: 1, want: `orders east 0 0s stop unfinished on west \(below its minimum ISR\), 0 behind`},
+	"two-allowances":                   {exit: 1, want: "Remove line [0-9]+. " + bothAllowances},
 
-	"failover-after-a-drill-is-read-only": {exit: 4, want: "west/orders-1 takes no writes"},
-	"leader-dies-during-the-stop":         {exit: 4, want: "west/orders-1 takes no writes"},
+	"failover-after-a-drill-is-read-only": {exit: 1, want: endsUnwritable + ".* orders west 0 never ends"},
+	"leader-dies-during-the-stop":         {exit: 1, want: "west/orders-1 has no leader that takes writes"},
 	"harmless-reassignment":               {exit: 1, want: `Caused by line \d+ ..fault shutdown`},
 	"harmless-restart":                    {exit: 1, want: `Caused by line \d+ ..fault [^)]*empty`},
 }
@@ -49,7 +50,7 @@ func TestRemediesStateTheirConditionOrCost(t *testing.T) {
 	checkEachRunbook(t, conditionInputs, conditionResults)
 }
 
-// Each runbook ends with `expect no-loss`, so a pass under --strict shows that it loses only what it allows.
+// Each runbook ends with `expect no-loss`, so a pass shows that it loses only what it allows.
 func TestTheRemedyWhoseConditionHoldsKeepsProductionsRecords(t *testing.T) {
 	sweeps(t)
 	const (
@@ -74,7 +75,7 @@ func TestTheRemedyWhoseConditionHoldsKeepsProductionsRecords(t *testing.T) {
 			rightResult{want: "orders east 1 ", unwanted: anyReversal}},
 		"put both allowances on one line": {"two-allowances",
 			[]string{"<=3", "<=3 discarded west/orders<=1"},
-			rightResult{unwanted: sameLineHint}},
+			rightResult{}},
 		"restart the forgotten mirror": {"mirror-forgotten-after-failback",
 			[]string{"pay-0 20\n", "pay-0 20\nstart pay in dr\nuntil same-log east/pay west/pay\n"},
 			rightResult{want: "pay west 0 "}},
@@ -93,15 +94,15 @@ func TestTheRemedyWhoseConditionHoldsKeepsProductionsRecords(t *testing.T) {
 			rightResult{want: "orders west 0 "}},
 		"end the fault instead of stopping": {"stop-a-paused-mirror",
 			[]string{"disk-full east0", "disk-full east0 for 5s", end, "until writable east/orders\n" + end},
-			rightResult{want: "orders east 0 "}},
+			rightResult{accepts: "expect state west/orders=PAUSED\n", want: "orders east 0 "}},
 		"end the broker outage": {"outage-told-to-add-partitions",
 			[]string{"expect isr west/orders=1", "fault heal west1\nfault heal west2\nwait 2m"},
-			rightResult{want: "orders west 0 "}},
-		// No-loss does not count deleted records, so a consumer does. The warning stays, because the old records did come back for a time.
+			rightResult{accepts: acceptISRChange, want: "orders west 0 "}},
+		// No-loss does not count deleted records, so a consumer does. The harm stays, because the old records did come back for a time.
 		"delete only what came back": {"delete-records-repeated",
 			[]string{mirror, mirror + "client c consumer on west\n",
 				end, "delete-records west/orders-0 before=10\nconsume c west/orders-0\nwait 5s\nexpect reads c=20\n" + end},
-			rightResult{command: "run", want: "orders west 0 "}},
+			rightResult{want: "orders west 0 "}},
 	})
 }
 
@@ -122,16 +123,19 @@ func TestVariantsOfConditionRunbooks(t *testing.T) {
 			[]string{"stop * in move\nuntil writable new/*", "produce old-app old/sales-0 2"},
 			rightResult{command: withAllAdvice, exit: 1,
 				want: "only a drill, start its mirror again, which discards what was written only to new"}},
+		"an outage is not put down to a new partition": {"outage-told-to-add-partitions", []string{"expect isr west/orders=1", ""},
+			rightResult{exit: 1, want: "too few working in-sync replicas; " + endTheFault,
+				unwanted: "partition is new|(is|still) read-only"}},
 		"a finished stop": {"stop-never-finishes",
 			[]string{"fault crash west1\nfault crash west2\n", "", end, "production * on east\n" + end},
 			rightResult{want: "orders east 0 .* stopped on west, 0 behind"}},
 		"an unfinished stop in JSON": {"stop-never-finishes", nil,
-			rightResult{command: "run --json", want: `"cluster": ?"west", ?"state": ?"stopped"`}},
+			rightResult{command: "run --seeds 0 --json", exit: 1, want: `"cluster": ?"west", ?"state": ?"stopped"`}},
 		"an earlier election changes nothing": {"election-on-the-promoted-cluster",
 			[]string{"stop * in", "elect west/orders-0 unclean\nstop * in"},
 			rightResult{exit: 1, want: "Caused by line 24" + leftWest}},
 		"one suggestion has both allowances": {"two-allowances",
 			[]string{" except discarded west/probe<=3", ""},
-			rightResult{exit: 1, want: "except discarded west/orders<=1 discarded west/probe<=3`", unwanted: sameLineHint}},
+			rightResult{exit: 1, want: bothAllowances}},
 	})
 }

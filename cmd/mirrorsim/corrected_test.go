@@ -31,13 +31,13 @@ func correctedInput(t *testing.T, name string, oldNew ...string) string {
 	return runbookFile(t, text)
 }
 
-// runStrictly runs a file with --strict, and requires an exit code.
-func runStrictly(t *testing.T, file string, exit int) correctedRun {
+// runOnce runs a file on the default schedule, and requires an exit code.
+func runOnce(t *testing.T, file string, exit int) correctedRun {
 	t.Helper()
-	if code, out, diag := command("run", "--strict", file); code != exit {
+	if code, out, diag := command("run", "--seeds", "0", file); code != exit {
 		t.Errorf("exit %d, want %d:\n%s%s", code, exit, out, diag)
 	}
-	return commandJSON[correctedRun](t, "run", file)
+	return commandJSON[correctedRun](t, "run", "--seeds", "0", file)
 }
 
 func TestRecordsAreBehindUntilTheirMarkerIsCopied(t *testing.T) {
@@ -48,13 +48,13 @@ func TestRecordsAreBehindUntilTheirMarkerIsCopied(t *testing.T) {
 	}{
 		"the COMMIT marker is missing": {nil, 3},
 		"the ABORT marker is missing":  {[]string{commit, "abort tx\n"}, 3},
-		"the transaction is open":      {[]string{commit + "wait 10m\n", ""}, 0},
+		"the transaction is open":      {[]string{commit + "wait 10m\n", "", "cluster A", "setting settle=0\ncluster A"}, 0},
 		"the mirror is resumed":        {[]string{commit, commit + "resume payments in m\n"}, 0},
 		"records are missing too":      {[]string{commit, "produce tx A/payments-0 2\n" + commit}, 5},
 		"an earlier marker was copied": {[]string{pause, commit + "produce tx A/payments-0 2\nuntil hw B/payments-0=6\n" + pause}, 2},
 	} {
 		t.Run(name, func(t *testing.T) {
-			run := commandJSON[correctedRun](t, "run", correctedInput(t, "zero-behind", c.edits...))
+			run := commandJSON[correctedRun](t, "run", "--seeds", "0", correctedInput(t, "zero-behind", c.edits...))
 			if got := run.Result.Topics[0].Standbys[0].Behind; got != c.behind {
 				t.Errorf("%d behind, want %d", got, c.behind)
 			}
@@ -92,7 +92,7 @@ func TestAResetBeyondTheEndSkipsLaterRecords(t *testing.T) {
 		}, 0, 0},
 	} {
 		t.Run(name, func(t *testing.T) {
-			run := runStrictly(t, correctedInput(t, "reset-beyond-the-end", c.edits...), c.exit)
+			run := runOnce(t, correctedInput(t, "reset-beyond-the-end", c.edits...), c.exit)
 			if g := run.Result.Groups[0]; g.Skipped != c.skipped || g.Unread != 0 || len(run.Violations) > 0 {
 				t.Errorf("got %+v and violations %v, want %d skipped and nothing else", g, run.Violations, c.skipped)
 			}
@@ -130,10 +130,10 @@ func TestDeletingAgainEndsTheWarning(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			file := correctedInput(t, "deleting-again-keeps-the-warning", c.edits...)
 			if c.warning == "" {
-				runStrictly(t, file, 0)
+				runOnce(t, file, 0)
 				return
 			}
-			w := runStrictly(t, file, 4).Warnings
+			w := runOnce(t, file, 1).Warnings
 			if len(w) != 1 || w[0].Kind != "deletion-undone" || w[0].Text != c.warning {
 				t.Fatalf("got %+v, want a warning about %s", w, c.warning)
 			}
@@ -146,7 +146,7 @@ func TestDeletingAgainEndsTheWarning(t *testing.T) {
 
 func TestADeposedLeaderIsShownAsOne(t *testing.T) {
 	file := correctedInput(t, "old-leader-shown-as-follower")
-	violations := runStrictly(t, file, 1).Violations
+	violations := runOnce(t, file, 1).Violations
 	if len(violations) != 1 || !strings.Contains(violations[0].Sentence, "last fetched from a0, an old leader of A/t-0") {
 		t.Errorf("the violation does not name the old leader: %+v", violations)
 	}

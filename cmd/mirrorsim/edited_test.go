@@ -88,7 +88,7 @@ func editedRunbook(text string, seed uint64) string {
 func checkCommandsAnswer(t *testing.T, file string, toTheEnd bool) {
 	t.Helper()
 	const bound = "bound on its work"
-	code, out, diag := command("run", "--json", file)
+	code, out, diag := command("run", "--seeds", "1", "--json", file)
 	var run struct {
 		ReachedBound bool `json:"reached_bound"`
 	}
@@ -98,7 +98,7 @@ func checkCommandsAnswer(t *testing.T, file string, toTheEnd bool) {
 	if run.ReachedBound && (code == 0 || !strings.Contains(out, bound)) {
 		t.Errorf("run: exit %d, although it reached the bound\n%s", code, out)
 	}
-	for _, line := range []string{"scenarios verify --allow-known", "explain --runs 30", "shrink --runs 30"} {
+	for _, line := range []string{"scenarios verify --seeds 1 --allow-known", "explain --runs 30", "shrink --runs 30"} {
 		ctx, interrupt := context.WithCancel(t.Context())
 		if !toTheEnd {
 			time.AfterFunc(patience, interrupt)

@@ -11,7 +11,7 @@ import (
 // excuseInputs is the directory of resultInputs in which a bug or a mistake stands beside a fault that did not cause it.
 const excuseInputs = "excuses/"
 
-const loopWarning = `warning: "t" accepts no writes .* the mirrors form a loop`
+const mirrorLoop = `"t" accepts no writes .* the mirrors form a loop`
 
 func TestAnUnrelatedFaultExcusesNothing(t *testing.T) {
 	violates := func(property string) rightResult {
@@ -21,9 +21,9 @@ func TestAnUnrelatedFaultExcusesNothing(t *testing.T) {
 		return rightResult{exit: 1, want: "the fault of " + broker + " was not the cause", unwanted: "KNOWN LIMITATION|without which"}
 	}
 	checkEachRunbook(t, excuseInputs, map[string]rightResult{
-		"core-omits-a-cluster":   {exit: 4, want: "shut down the destination B"},
+		"core-omits-a-cluster":   {exit: 1, want: "shut down the destination B"},
 		"dead-broker-is-revived": {exit: 4, want: "restarted b0 outside the core"},
-		"mutual-mirrors":         {exit: 4, want: loopWarning},
+		"mutual-mirrors":         {exit: 1, want: mirrorLoop},
 
 		"cut-link-hides-a-stuck-failover":      acquits("b0"),
 		"slow-follower-hides-a-stuck-failover": acquits("b2"),
@@ -48,28 +48,30 @@ func TestAFaultStillExcusesWhatItCaused(t *testing.T) {
 	const configs, config = "dead-broker-hides-missed-configs", "config t on A cleanup.policy=compact\n"
 	checkEachVariant(t, excuseInputs, map[string]runbookVariant{
 		"a broker that never heard of the config": {configs, []string{config, "fault cut a-log>a3\n" + config, "fault crash a3\n", ""},
-			rightResult{command: "run", want: "Excused promoted-configs"}},
+			rightResult{exit: 4, want: "Excused promoted-configs"}},
 		"a broker that is cut off after it has": {configs, []string{"fault crash a3", "fault cut a-log>a3"},
 			rightResult{exit: 1, want: "VIOLATED promoted-configs"}},
 		"a cut that alone blocks the failover": {"cut-link-hides-a-stuck-failover",
 			[]string{"fault cut b2>b0\ndelete-topics t on A\n", "fault cut b1>b0\n"},
-			rightResult{command: "run", want: "KNOWN LIMITATION .* b0 keeps leading"}},
-		"the refill of a gap": {"gap-after-an-unclean-election", []string{"set divergence=truncate\n", ""}, rightResult{command: "run"}},
+			rightResult{exit: 1, want: "KNOWN LIMITATION .* b0 keeps leading", unwanted: "VIOLATED"}},
+		"the refill of a gap": {"gap-after-an-unclean-election", []string{"set divergence=truncate\n", ""},
+			rightResult{exit: 1, want: "Excused durability", unwanted: "VIOLATED"}},
 	})
 }
 
 func TestALiveStepWarnsOnlyOfWhatTheFileHasNotSaid(t *testing.T) {
 	const omits, live, grow = "core-omits-a-cluster", "live core=a1,a2", "create-partitions t on B partitions=2\n"
 	silent := rightResult{unwanted: "warning:"}
+	crashed := silent.accepting("expect excused ends-unwritable\n") // production is on B
 	checkEachVariant(t, excuseInputs, map[string]runbookVariant{
 		"the source is left out":  {omits, []string{grow, "", live, "live core=b0,b1,b2"}, silent},
-		"the file has crashed it": {omits, []string{live, "fault crash B\n" + live}, silent},
+		"the file has crashed it": {omits, []string{live, "fault crash B\n" + live}, crashed},
 		"the source of a failback": {omits,
-			[]string{"mirror m", "mirror back from B to A\nmirror m", grow, "start t in back\nwait 5s\n"}, silent},
+			[]string{"mirror m", "mirror back from B to A\nmirror m", grow, "start t in back\nwait 5s\n"}, crashed},
 		"a dead broker can stay dead": {"dead-broker-is-revived", []string{"replicas=1 id-of=A assign=b0", "replicas=3 id-of=A"}, silent},
 		"a failback after its failover": {"mutual-mirrors",
 			[]string{"start t in back", "stop t in m\nuntil writable B/t\nstart t in back"}, silent},
-		"a loop without a live step": {"mutual-mirrors", []string{"live read-back", "wait 1m"}, rightResult{exit: 4, want: loopWarning}},
+		"a loop without a live step": {"mutual-mirrors", []string{"live read-back", "wait 1m"}, rightResult{exit: 1, want: mirrorLoop}},
 	})
 }
 

@@ -11,7 +11,7 @@ const harmInputs = "harm/"
 
 func TestNoHintLimitsACheckOfLossToTheDefaultSchedule(t *testing.T) {
 	sweeps(t)
-	const name, noLoss, verify = "calm-hides-a-loss", "expect no-loss", "scenarios verify --strict --seeds 3"
+	const name, noLoss, verify = "calm-hides-a-loss", "expect no-loss", "scenarios verify --seeds 3"
 	const logEnd = "expect leo west/orders-0=12"
 	withheld := rightResult{command: verify, exit: 1, want: "it holds on the default schedule", unwanted: "on-schedule calm"}
 	checkEachVariant(t, harmInputs, map[string]runbookVariant{
@@ -32,7 +32,7 @@ func TestAHazardsVerdictAgreesWithTheResultTable(t *testing.T) {
 		"tiering-wrong-cluster": "1 topic left unwritable",
 	} {
 		page := filepath.Join(t.TempDir(), "run.html")
-		wantText(t, "run --report "+page+" "+resultInputs+harmInputs+name+".scn", 1,
+		wantText(t, "run --seeds 0 --report "+page+" "+resultInputs+harmInputs+name+".scn", 1,
 			"no user was affected|violated: only a hazard", "violated: a hazard; "+harm+"; ")
 		if !strings.Contains(contentOf(t, page), "This run also has "+harm+".") {
 			t.Errorf("%s: the HTML report does not state %q", name, harm)

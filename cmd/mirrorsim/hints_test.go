@@ -17,9 +17,10 @@ const (
 func TestHintsNameTheRightPartitionAndOffset(t *testing.T) {
 	sweeps(t)
 	checkEachRunbook(t, hintInputs, map[string]rightResult{
-		"deletion-above-the-failover-offset": {exit: 4, want: "offsets 0-5\" came back .* again with `" + deleteAgain + "`"},
-		"hint-names-another-topic":           {exit: 1, want: "`until read shipping=25` timed out", unwanted: anyLossHint},
-		"loss-in-one-partition":              {exit: 1, want: lossHint},
+		"deletion-above-the-failover-offset": {exit: 1, want: "offsets 0-5\" came back .* again with `" + deleteAgain + "`"},
+		"hint-names-another-topic": {command: withAllAdvice, exit: 1, want: "`until read shipping=25` timed out",
+			unwanted: anyLossHint},
+		"loss-in-one-partition": {exit: 1, want: lossHint},
 	})
 }
 
@@ -36,7 +37,7 @@ func TestTheAdvisedDeletionKeepsNewRecords(t *testing.T) {
 	for name, c := range map[string]struct {
 		steps string
 		reads int
-		warns bool // the old records are still there
+		harms bool // the old records are still there
 	}{
 		"before the new records":               {advised + write, 5, false},
 		"after the new records":                {write + advised, 5, false},
@@ -47,9 +48,9 @@ func TestTheAdvisedDeletionKeepsNewRecords(t *testing.T) {
 			count := fmt.Sprintf("consume c west/orders-0\nwait 5s\nexpect reads c=%d\n", c.reads)
 			runbook := variantOf(t, hintInputs+"deletion-above-the-failover-offset",
 				mirror, mirror+"client c consumer on west\n", promoted, promoted+c.steps+count)
-			right := rightResult{command: "run", unwanted: "again with `" + deleteAgain + "`"}
-			if c.warns {
-				right.want, right.unwanted = right.unwanted, ""
+			right := rightResult{unwanted: "again with `" + deleteAgain + "`"}
+			if c.harms {
+				right = rightResult{exit: 1, want: right.unwanted}
 			}
 			right.check(t, runbook)
 		})

@@ -8,7 +8,7 @@ const intentInputs = "intent/"
 const (
 	waitBeforeTheStop = "Add `wait 2m` before line [0-9]+"
 	stopEndedTheSync  = "Caused by line [0-9]+ .`stop orders in to-west`.: it ended the sync .* " + waitBeforeTheStop
-	stopOmitsAudit    = "warning: .*audit is FAILED .* not covered by line [0-9]+ .`stop orders in to-west`.*; " + endItIfItStays
+	stopOmitsAudit    = "audit is FAILED .* not covered by line [0-9]+ .`stop orders in to-west`.*; " + endItIfItStays
 	endItIfItStays    = "if the topic is meant to stay on east, " + endTheFault
 	leaveOutRetired   = `to fail over the other topics, leave retired out of this step \(the copy of retired stays read-only`
 	catchUpOrResume   = "If the pause prepares for an outage, stop the producers and add `until same-log` before the pause. Otherwise, resume"
@@ -24,7 +24,7 @@ func TestCausesAndAdviceRestOnFacts(t *testing.T) {
 
 		"migration-omits-a-topic": {command: withWarnings, exit: 1,
 			want: "Caused by line [0-9]+ .`fault crash east`.* " + stopOmitsAudit, unwanted: "did not fail over"},
-		"migration-omits-an-idle-topic": {command: withWarnings + " --strict", exit: 4, want: stopOmitsAudit},
+		"migration-omits-an-idle-topic": {command: withWarnings, exit: 1, want: stopOmitsAudit},
 
 		"resume-advice-blocks-failover": {exit: 1, want: catchUpOrResume},
 		"rollback-advice-ends-early": {command: withAllAdvice, exit: 1,
@@ -73,29 +73,33 @@ func TestAWaitIsAdvisedOnlyIfTheInitialStateLetsASyncRun(t *testing.T) {
 		}, edits...)
 	}
 	const mirroring, paused, stopped = "MIRRORING in to-west", "PAUSED in to-west", "STOPPED in to-west failover=20 epoch=2"
+	const pausedAndReadAgain = "expect state west/orders=PAUSED\nexpect read-again g west/orders=10\n"
 	noSync := rightResult{exit: 1, want: "had not been mirroring on west.* " + useEarliest, unwanted: anyWait}
 	passes := rightResult{want: " g 0 "}
 	checkEachVariant(t, intentInputs, map[string]runbookVariant{
 		"mirroring":           {name, initially(mirroring), rightResult{exit: 1, want: "Add `wait 2m` before it"}},
 		"mirroring, followed": {name, initially(mirroring, "consume g", "wait 2m\nconsume g"), passes},
 		"paused":              {name, initially(paused), noSync},
-		"paused, followed":    {name, initially(paused, "reset=latest", "reset=earliest"), passes},
+		"paused, followed":    {name, initially(paused, "reset=latest", "reset=earliest"), passes.accepting(pausedAndReadAgain)},
 		"stopped":             {name, initially(stopped), noSync},
 	})
 }
 
 func TestAnOmittedTopicMovesOrStays(t *testing.T) {
 	const idle, stop = "migration-omits-an-idle-topic", "stop orders in to-west\n"
-	stays := []string{"wait 10m\n", "wait 10m\nfault heal east\nuntil writable east/audit\n"}
+	const awaitRetry = "until state west/audit=MIRRORING\n"
+	stays := []string{"wait 10m\n", "wait 10m\nfault heal east\nuntil writable east/audit\n" + awaitRetry}
 	moves := []string{stop, "stop orders audit in to-west\n"}
 	checkEachVariant(t, intentInputs, map[string]runbookVariant{
-		"it stays":             {"migration-omits-a-topic", stays, rightResult{want: "audit east 0 "}},
-		"it moves":             {"migration-omits-a-topic", moves, rightResult{want: "audit west 0 "}},
+		"it stays": {"migration-omits-a-topic", stays, rightResult{want: "audit east 0 "}},
+		"it moves": {"migration-omits-a-topic", moves, rightResult{want: "audit west 0 "}},
+		"its mirror has yet to retry": {idle, append(stays, awaitRetry, ""),
+			rightResult{exit: 1, want: "ends failed.* can be reached; add `until state west/audit=MIRRORING` after the last step"}},
 		"it is idle and stays": {idle, stays, rightResult{want: "audit east 0 "}},
 		"it is idle and moves": {idle, moves, rightResult{want: "audit west 0 "}},
 		"no stop omits it": {idle,
 			[]string{stop + "until writable west/orders\nproduce pw west/orders-0 2\n", ""},
-			rightResult{exit: 4, want: "cannot be reached; " + endTheFault, unwanted: "meant to stay|" + notCovered}},
+			rightResult{exit: 1, want: "cannot be reached; " + endTheFault, unwanted: "topic is meant to stay|" + notCovered}},
 	})
 }
 
@@ -110,7 +114,8 @@ func TestEachRemedyForAPausePassesUnderItsCondition(t *testing.T) {
 	)
 	passes := rightResult{want: "orders west 0 "}
 	checkEachVariant(t, intentInputs, map[string]runbookVariant{
-		"before an outage":            {name, []string{lateWrite, "", pause, lateWrite + catchUp + pause}, passes},
+		"before an outage": {name, []string{lateWrite, "", pause, lateWrite + catchUp + pause},
+			passes.accepting(acceptPausedStop)},
 		"without an outage":           {name, []string{outage, ""}, rightResult{exit: 1, want: catchUpOrResume}},
 		"without an outage, followed": {name, []string{outage, resume + catchUp}, passes},
 	})
@@ -123,8 +128,9 @@ func TestAnOffsetIsSyncedBeforeAPauseThatPreparesForAnOutage(t *testing.T) {
 	)
 	outage := []string{"stop orders", shutdown + "stop orders", "wait 30s", "wait 2m"}
 	checkEachVariant(t, "stops/", map[string]runbookVariant{
-		"advised":  {name, outage, rightResult{exit: 1, want: "if the pause prepares for that outage, .* `wait 2m` before the pause"}},
-		"followed": {name, append(outage, "pause orders", "wait 2m\npause orders"), rightResult{want: " billing 0 0 0 "}},
+		"advised": {name, outage, rightResult{exit: 1, want: "if the pause prepares for that outage, .* `wait 2m` before the pause"}},
+		"followed": {name, append(outage, "pause orders", "wait 2m\npause orders"),
+			rightResult{want: " billing 0 0 0 ", accepts: acceptPausedStop}},
 	})
 }
 
@@ -139,6 +145,7 @@ func TestTheAdvisedReversalFinishesARollback(t *testing.T) {
 func TestADeletedTopicIsLeftOutOnlyForTheSakeOfOthers(t *testing.T) {
 	const name, stop, end = "deleted-topic-blocks-the-stop", "stop * in m\n", "expect no-loss"
 	const accept = "expect state west/retired-0=FAILED"
+	const bothConditions = " on-schedule calm # only if production is meant to end without taking writes, and only if the standby is meant"
 	advised := rightResult{command: withWarnings, exit: 1, want: leaveOutRetired}
 	notAdvised := rightResult{command: withWarnings, exit: 1, want: "was refused", unwanted: "leave retired|remove this step"}
 	checkEachVariant(t, intentInputs, map[string]runbookVariant{
@@ -146,7 +153,7 @@ func TestADeletedTopicIsLeftOutOnlyForTheSakeOfOthers(t *testing.T) {
 		"alone":                   {name, []string{stop, "stop retired in m\n"}, notAdvised},
 		"alone, with its pattern": {name, []string{stop, "stop retired in m pattern=ret.*\n"}, notAdvised},
 		"followed": {name, []string{stop, "stop orders in m\n"},
-			rightResult{exit: 4, want: "orders west 0 .* ends FAILED.* `" + accept + "`", unwanted: "was refused"}},
+			rightResult{exit: 1, want: "ends FAILED.* orders west 0 .* " + accept + bothConditions, unwanted: "was refused"}},
 		"followed and accepted": {name, []string{stop, "stop orders in m\n", end, accept + "\n" + end}, rightResult{want: "orders west 0 "}},
 	})
 }

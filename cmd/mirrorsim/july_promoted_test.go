@@ -11,7 +11,7 @@ const (
 
 func TestTheNoteOnALiftedExclusion(t *testing.T) {
 	const name, lift = "clearing-the-exclusion", "on west exclude=\n"
-	noted, silent := rightResult{want: liftedNote}, rightResult{command: "run", unwanted: aboutJuly}
+	noted, silent := rightResult{exit: 4, want: liftedNote}, rightResult{unwanted: aboutJuly}
 	checkEachVariant(t, julyInputs, map[string]runbookVariant{
 		"cleared":  {name, nil, noted},
 		"replaced": {name, []string{lift, "on west exclude=shop-orders\n"}, noted},
@@ -33,7 +33,8 @@ func TestTheNoteOnTheSyncOfAPromotedTopic(t *testing.T) {
 		return runbookVariant{restartRunbook, append([]string{shutdownStep, steps}, edits...), right}
 	}
 	noted := func(what string) rightResult {
-		return rightResult{want: "After a failover, the scenario " + what + `\. On the July [^.]* .set stopped-sync=continue. simulates\.`}
+		return rightResult{exit: 4,
+			want: "After a failover, the scenario " + what + `\. On the July [^.]* .set stopped-sync=continue. simulates;`}
 	}
 	silent := rightResult{unwanted: aboutJuly}
 	checkEachVariant(t, julyInputs, map[string]runbookVariant{

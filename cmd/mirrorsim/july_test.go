@@ -34,19 +34,20 @@ func TestRunbooksThatFailOnTheJulyBuild(t *testing.T) {
 		"pattern-stop-in-failed": {exit: 4, want: stoppedInFailed},
 		"dead-source-by-pattern": {command: withAllAdvice, exit: 4,
 			want: stoppedInFailed + ".* workaround for .* " + numberedSteps + ".* " + keepExclusion},
-		"paused-stop-by-name":      {want: pausedNote + `west/orders\. .* can report success, .* finding failover-with-dead-source has`},
-		"delete-mirror-then-write": {want: deletedNote + `west/orders\. On the July .* read-only`},
+		"paused-stop-by-name": {exit: 4,
+			want: pausedNote + `west/orders\. .* can report success, .* finding failover-with-dead-source has`},
+		"delete-mirror-then-write": {exit: 4, want: deletedNote + `west/orders\. On the July .* read-only`},
 
 		"stop-seconds-after-the-crash": {command: withAllAdvice, exit: 4,
 			want: raceWarning + ".* workaround for .* by topic name", unwanted: stopNote},
 		"stop-during-a-retry":        {exit: 4, want: raceWarning, unwanted: stopNote},
-		"stop-by-the-starts-pattern": {want: pausedNote, unwanted: "succeeded only"},
+		"stop-by-the-starts-pattern": {exit: 4, want: pausedNote, unwanted: "succeeded only"},
 
 		"crash-pause-stop":      {exit: 4, want: latePauseWarning},
 		"failover-by-exclusion": {exit: 4, want: exclusionWarning},
 
-		"restart-after-failover": {want: isrNote("west2")},
-		"clearing-the-exclusion": {want: liftedNote},
+		"restart-after-failover": {exit: 4, want: isrNote("west2")},
+		"clearing-the-exclusion": {exit: 4, want: liftedNote},
 
 		"tiering-exclude": {exit: 1, want: "min.insync.replicas=2` is not met", unwanted: "(?i)workaround"},
 		"compaction-lag-raised-late": {command: withAllAdvice, exit: 1,
@@ -54,7 +55,8 @@ func TestRunbooksThatFailOnTheJulyBuild(t *testing.T) {
 		"acl-revoked-on-both-returns": {command: withAllAdvice, exit: 1,
 			want: "With a mirror in each direction, .* check both clusters after the next sync"},
 	})
-	wantText(t, "scenarios verify "+shippedWorkarounds+"tiering-after-failover.scn", 1, "exclude|avoided", "Workaround: None is safe")
+	wantText(t, "scenarios verify --seeds 0 "+shippedWorkarounds+"tiering-after-failover.scn", 1, "exclude|avoided",
+		"Workaround: None is safe")
 }
 
 func TestOnlyAStopByPatternInFailedGetsTheWarning(t *testing.T) {
@@ -70,7 +72,7 @@ func TestOnlyAStopByPatternInFailedGetsTheWarning(t *testing.T) {
 		"with stop-from=any":    {name, setting("set stop-from=any"), silent},
 		"with the whole fix":    {name, setting("set stop-from=any\nset failed-stop=at-once"), silent},
 		"with only failed-stop": {name, setting("set failed-stop=at-once"), warned},
-		"without no-loss":       {name, []string{"expect no-loss", ""}, rightResult{want: stopNote + "leaves a FAILED topic"}},
+		"without no-loss":       {name, []string{"expect no-loss", ""}, warned},
 		"with a live source":    {name, []string{outage, ""}, silent},
 		"once it mirrors again": {name, []string{stop, "fault heal east\nuntil state west/orders=MIRRORING\n" + stop}, silent},
 		"no wait helps with a dead source": {name, nil,
@@ -78,7 +80,7 @@ func TestOnlyAStopByPatternInFailedGetsTheWarning(t *testing.T) {
 		"a wait helps once the source is back": {name, []string{stop, "fault heal east\nwait 20s\n" + stop},
 			rightResult{exit: 4, want: "add `until state west/orders=MIRRORING`", unwanted: deadSourceHelp}},
 		"under seeds": {name, nil,
-			rightResult{command: "scenarios verify --strict --seeds 2", exit: 4, want: stoppedInFailed}},
+			rightResult{command: "scenarios verify --seeds 2", exit: 4, want: stoppedInFailed}},
 		"by an earlier exclusion": {name,
 			[]string{stop, "config to-west on west exclude=orders\nstop in to-west pattern=other\n"},
 			warned},
@@ -107,8 +109,8 @@ func TestAStopThatWinsARaceWithADeadSource(t *testing.T) {
 		catchUp = "start orders in out\nproduce pe east/orders-0 2\nuntil same-log east/orders west/orders\n"
 	)
 	warned := rightResult{exit: 4, want: raceWarning, unwanted: stopNote}
-	noted := rightResult{want: stopNote + wonTheRace, unwanted: "warning:"}
-	silent := rightResult{unwanted: "succeeded only"}
+	silenced := rightResult{exit: 4, want: `warning: "stop [^"]*" ` + wonTheRace + ".* expect excused silent-source-stop #"}
+	silent := rightResult{unwanted: "succeeded only", accepts: acceptPausedStop}
 	withThreeBrokers := func(faults string) []string {
 		return []string{"east brokers=1", "east brokers=3", "replicas=1", "replicas=3", crash, faults}
 	}
@@ -128,9 +130,9 @@ func TestAStopThatWinsARaceWithADeadSource(t *testing.T) {
 		"resumed after the crash":   {name, []string{crash, pause + crash + "resume orders in out\n"}, warned},
 		"initially mirroring":       {name, initially("MIRRORING"), warned},
 
-		"without no-loss": {name, []string{"expect no-loss", ""}, noted},
-		"a cut link":      {name, []string{crash, "fault cut east>west\n"}, noted},
-		"a frozen source": {name, []string{crash, "fault pause east0\n"}, noted},
+		"without no-loss": {name, []string{"expect no-loss", ""}, warned},
+		"a cut link":      {name, []string{crash, "fault cut east>west\n"}, silenced},
+		"a frozen source": {name, []string{crash, "fault pause east0\n"}, silenced},
 
 		"paused":               {name, []string{crash, pause + crash}, silent},
 		"initially paused":     {name, initially("PAUSED"), silent},
@@ -150,14 +152,15 @@ func TestATopicThatWasMirroringWhenItsSourceDied(t *testing.T) {
 		wait     = "wait 15m\n"
 		heal     = "fault heal east\nwait 1m\n"
 	)
-	silent := rightResult{unwanted: "see the finding failover-with-dead-source|Workaround:"} // the note on a paused stop may remain
+	silent := rightResult{unwanted: "see the finding failover-with-dead-source|Workaround:", accepts: acceptPausedStop}
 	fix := []string{"cluster east", "set stop-from=any\nset failed-stop=at-once\ncluster east"}
 	noClaim := []string{"expect no-loss", ""}
 	checkEachVariant(t, julyInputs, map[string]runbookVariant{
-		"a late pause":                 {paused, nil, rightResult{exit: 4, want: latePauseWarning, unwanted: `warning: "stop`}},
+		"a late pause": {paused, nil,
+			rightResult{exit: 4, want: latePauseWarning, unwanted: `warning: "stop`, accepts: acceptPausedStop}},
 		"an exclusion":                 {excluded, nil, rightResult{exit: 4, want: exclusionWarning}},
-		"a late pause without no-loss": {paused, noClaim, rightResult{want: `The pause on line \d+ \([^)]*\) ` + wonTheRace}},
-		"an exclusion without no-loss": {excluded, noClaim, rightResult{want: `The exclusion on line \d+ \([^)]*\) promotes no topic`}},
+		"a late pause without no-loss": {paused, noClaim, rightResult{exit: 4, want: latePauseWarning}},
+		"an exclusion without no-loss": {excluded, noClaim, rightResult{exit: 4, want: exclusionWarning}},
 		"the source returns and dies again": {paused, []string{wait, heal + crash + wait},
 			rightResult{exit: 4, want: latePauseWarning}},
 
@@ -183,13 +186,13 @@ func TestTheNotesOnTheJulyBuildNameOnlyAffectedTopics(t *testing.T) {
 		initiallyPaused = "initial log east/orders-0 start=0 leader-epoch=0 batches=0-4@0\n" +
 			"initial log west/orders-0 start=0 leader-epoch=10 batches=0-4@0\ninitial state west/orders-0=PAUSED in m\n"
 	)
-	noted, silent := rightResult{want: deletedNote + `west/orders\. `}, rightResult{unwanted: aboutJuly}
+	noted, silent := rightResult{exit: 4, want: deletedNote + `west/orders\. `}, rightResult{unwanted: aboutJuly}
 	checkEachVariant(t, julyInputs, map[string]runbookVariant{
 		"resumed": {paused, []string{"fault crash east", "resume orders in m"}, silent},
 		"paused from the beginning": {paused,
 			[]string{mirror, "topic orders on west partitions=1 replicas=1 id-of=east\n" + mirror + initiallyPaused,
 				"start orders in m\nproduce pe east/orders-0 5\nwait 3m\npause orders in m\n", ""},
-			rightResult{want: pausedNote}},
+			rightResult{exit: 4, want: pausedNote}},
 
 		"the mirror promoted nothing": {deleted, []string{mirror, mirror + "mirror idle from east to west\n", "delete m", "delete idle"}, silent},
 		"the topic is deleted first":  {deleted, []string{ending, "delete-topics orders on west\ndelete m\n"}, silent},
@@ -212,7 +215,8 @@ func TestOtherRevisionsSayNothingOfTheJulyBuild(t *testing.T) {
 	sweeps(t)
 	for _, revision := range []string{"add-remove --set start-topic=create", "start-stop", "first", "hardened"} {
 		for _, name := range []string{"pattern-stop-in-failed", "paused-stop-by-name", "delete-mirror-then-write"} {
-			line := "scenarios verify --set stop-from=mirroring-or-paused --protocol " + revision + " " + resultInputs + julyInputs + name + ".scn"
+			file := resultInputs + julyInputs + name + ".scn"
+			line := "scenarios verify --seeds 0 --set stop-from=mirroring-or-paused --protocol " + revision + " " + file
 			if code, out, diag := command(strings.Fields(line)...); code > 1 || strings.Contains(out+diag, "July") {
 				t.Errorf("%s: exit %d\n%s%s", line, code, out, diag)
 			}
@@ -241,7 +245,7 @@ func TestVerifyDoesNotRepeatANoteInASecondTable(t *testing.T) {
 	file := runbookFile(t, variantOf(t, julyInputs+"delete-mirror-then-write",
 		"mirror m from", "client g group on east\nmirror m from",
 		"wait 2m\n", "consume g east/orders\nuntil read g=5\nleave g on east\nproduce pe east/orders-0 2\nwait 30s\n",
-		"expect no-loss", "produce pe east/orders-0 1\nconsume g west/orders reset=latest\nwait 10s\nexpect no-loss"))
+		"expect no-loss", "produce pe east/orders-0 1\nconsume g west/orders reset=latest\nwait 10s\nexpect no-loss\n"+acceptDeletedMirror))
 	_, out, _ := command("scenarios", "verify", file, "--seeds", "6")
 	if strings.Count(out, "Mirror at the end") < 2 || strings.Count(out, deletedNote) != 1 {
 		t.Errorf("want several tables and one note:\n%s", out)
@@ -251,6 +255,6 @@ func TestVerifyDoesNotRepeatANoteInASecondTable(t *testing.T) {
 func TestTheShippedRunbooksGetNoNoteOnTheJulyBuild(t *testing.T) {
 	sweeps(t)
 	for _, name := range []string{"disaster", "planned-switch", "exactly-once", "drill", "migration", "dead-source"} {
-		wantText(t, "scenarios verify --allow-known "+shippedRunbooks+name+".scn", 0, anyNote, "Mirror at the end")
+		wantText(t, "scenarios verify --seeds 0 --allow-known "+shippedRunbooks+name+".scn", 0, anyNote, "Mirror at the end")
 	}
 }

@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-const lagCommand = "scenarios verify --strict --allow-known "
+const lagCommand = "scenarios verify --seeds 0 --strict --allow-known "
 
 // offered matches a report that calls a loss in flight, or offers an allowance for it.
 const offered = "(?i)in flight|To accept the loss"
@@ -16,20 +16,22 @@ func TestTheCauseOfALoss(t *testing.T) {
 		exit           int
 		unwanted, want string
 	}{
-		"verdicts/fresh-record-on-a-stale-standby":   {4, offered, "accepts 4 records .* because of line 17 .`fault crash west for 3d`"},
+		"verdicts/fresh-record-on-a-stale-standby":   {1, offered, "accepts 4 records .* because of line 17 .`fault crash west for 3d`"},
 		"verdicts/isolation-called-avoidable":        {0, "recover", "In flight at line 20 .`fault isolate east`"},
-		"verdicts/rpo-accepts-link-down-for-days":    {4, offered, "accepts 4 records .* because of line 18 .`fault cut east>west`"},
-		"verdicts/rpo-accepts-mirror-never-restored": {4, offered, "accepts 9 records .* no `start` of the mirror"},
+		"verdicts/rpo-accepts-link-down-for-days":    {1, offered, "accepts 4 records .* because of line 18 .`fault cut east>west`"},
+		"verdicts/rpo-accepts-mirror-never-restored": {1, offered, "accepts 9 records .* no `start` of the mirror"},
 		"verdicts/short-cut-called-avoidable":        {0, "recover", "Caused by line 17 .`fault cut east>west`"},
 		"verdicts/standby-outage-called-in-flight":   {1, offered, "Caused by line 19 .`fault crash west for 3d`"},
-		"verdicts/behind-ignores-diverged-copy":      {0, "", "stopped on west, 5 behind"},
+		"verdicts/behind-ignores-diverged-copy":      {1, "", "stopped on west, 5 behind"},
 		"advice/consumer-without-an-offset":          {1, "outside the log", "5 records .* had no offset on west, so it started at the end"},
-		"advice/production-line-mislabels-loss":      {4, "old source", "stopped mirror never .* Not mirrored before the failover: 4 records"},
-		"advice/stop-truncates-mirrored-records":     {1, "Not mirrored|same-log", "truncated by the stop: 2 records .* for the high watermark"},
+		"advice/production-line-mislabels-loss": {1, "old source",
+			"stopped mirror never .* Not mirrored before the failover: 4 records"},
+		"advice/stop-truncates-mirrored-records": {1, "Not mirrored|same-log",
+			"truncated by the stop: 2 records .* for the high watermark"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			wantText(t, "scenarios verify --strict testdata/"+name+".scn", c.exit, c.unwanted, c.want)
+			wantText(t, "scenarios verify --seeds 0 testdata/"+name+".scn", c.exit, c.unwanted, c.want)
 		})
 	}
 }
@@ -69,7 +71,7 @@ func lagRunbook(t *testing.T, steps string) string {
 		"NORTH", "stop t in chain\nuntil writable north/t",
 		"RPO", "expect no-loss except lost east/t<=20",
 		"; ", "\n",
-	).Replace(steps)+"\n")
+	).Replace(steps)+"\n"+acceptISRChange+acceptPausedStop)
 }
 
 func TestALossThatIsLag(t *testing.T) {
@@ -156,7 +158,7 @@ func TestALossThatIsNotLag(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			wantText(t, lagCommand+lagRunbook(t, c.steps), 4, "", c.why+", because of line \\d+ .`"+c.blamed)
+			wantText(t, lagCommand+lagRunbook(t, c.steps), 1, "", c.why+", because of line \\d+ .`"+c.blamed)
 		})
 	}
 }
@@ -173,8 +175,8 @@ func TestAnExactCountStatesThatALossIsIntended(t *testing.T) {
 		"expect no-loss except turned-round east/t<=4; "
 	wantText(t, lagCommand+lagRunbook(t, stale+"expect no-loss"), 1, offered)
 	wantText(t, lagCommand+lagRunbook(t, stale+"expect lost east/t<=3"), 1, "accepts")
-	wantText(t, lagCommand+lagRunbook(t, stale+"RPO"), 4, "", "add `expect lost east/t-\\*=4`")
-	wantText(t, lagCommand+lagRunbook(t, turned+"wait 1s"), 4, "", "add `expect turned-round west/t-\\*=1`")
+	wantText(t, lagCommand+lagRunbook(t, stale+"RPO"), 1, "", `expect lost east/t-\*=4 on-schedule calm #`)
+	wantText(t, lagCommand+lagRunbook(t, turned+"wait 1s"), 1, "", `expect turned-round west/t-\*=1 on-schedule calm #`)
 	for _, steps := range []string{
 		stale + "expect lost east/t=4",
 		stale + "RPO; expect lost east/t-*=4",
@@ -184,6 +186,15 @@ func TestAnExactCountStatesThatALossIsIntended(t *testing.T) {
 	} {
 		wantText(t, lagCommand+lagRunbook(t, steps), 0, "warning")
 	}
+}
+
+// Such a line names the cluster that has turned the transaction, and not the one on which it was written.
+func TestACountOfTurnedTransactionsAcceptsTheirRecords(t *testing.T) {
+	const turned = "produce tx east/t-0 2; until same-log east/t west/t; fault cut east>west; commit tx; wait 1s; CRASH; WEST; "
+	const loss = "aborted or left open by a failover: 2 records of east/t"
+	wantText(t, lagCommand+lagRunbook(t, turned+"expect turned-round west/t=1"), 0, "", loss)
+	wantText(t, lagCommand+lagRunbook(t, turned+"expect turned-round west/t<=1"), 0, "", loss)
+	wantText(t, lagCommand+lagRunbook(t, turned+"expect turned-round east/t<=1"), 1, "", loss)
 }
 
 func TestALossWithoutARunningMirrorFromTheStart(t *testing.T) {
@@ -198,8 +209,8 @@ initial log A/t-0 start=0 leader-epoch=5 batches=0-29@5
 initial log B/t-0 start=0 leader-epoch=5 batches=0-29@5
 `
 	const disaster = "produce p A/t-0 4\nfault crash A\nproduction t on B\nexpect no-loss except lost A/t<=20\n"
-	wantText(t, lagCommand+runbookFile(t, sites+disaster), 4, offered, "4 records of A/t that no mirror was copying")
-	wantText(t, lagCommand+runbookFile(t, sites+"initial state B/t-0=PAUSED in m\n"+disaster), 4, offered, "paused or stopped mirror")
+	wantText(t, lagCommand+runbookFile(t, sites+disaster), 1, offered, "4 records of A/t that no mirror was copying")
+	wantText(t, lagCommand+runbookFile(t, sites+"initial state B/t-0=PAUSED in m\n"+disaster), 1, offered, "paused or stopped mirror")
 }
 
 func TestATopicThatAPatternHasYetToFind(t *testing.T) {
@@ -221,9 +232,10 @@ fault crash A
 stop t in m
 until writable B/t
 expect no-loss except lost A/*<=20
+expect excused ends-unwritable # B has no u
 `
-	wantText(t, "run "+runbookFile(t, fmt.Sprintf(late, "29m")), 0, "recovery point", "3 records of A/u")
-	wantText(t, "run "+runbookFile(t, fmt.Sprintf(late, "31m")), 0, "", "accepts 3 records of A/u that the standby lacked")
+	wantText(t, "run --seeds 0 "+runbookFile(t, fmt.Sprintf(late, "29m")), 0, "recovery point", "3 records of A/u")
+	wantText(t, "run --seeds 0 "+runbookFile(t, fmt.Sprintf(late, "31m")), 1, "", "accepts 3 records of A/u that the standby lacked")
 }
 
 func TestTheLossesOfAProductionLine(t *testing.T) {
@@ -251,10 +263,11 @@ func TestAConsumerWhoseOffsetIsOutsideTheLog(t *testing.T) {
 
 func TestAStopThatTruncatesToAnOpenTransaction(t *testing.T) {
 	file := lagRunbook(t, "produce tx east/t-0 2; WRITE; until same-log east/t west/t; wait 2s; WEST; expect no-loss")
-	wantText(t, "run --set open-transactions=truncate-to-lso "+file, 1, "until hw", "truncated by the stop: 4 records .* open transaction")
+	wantText(t, "run --seeds 0 --set open-transactions=truncate-to-lso "+file, 1, "until hw",
+		"truncated by the stop: 4 records .* open transaction")
 }
 
 func TestACopyIsNotBehindByWhatItHasDeleted(t *testing.T) {
 	file := lagRunbook(t, "WEST; production t on east; delete-records west/t-0; WRITE; wait 1m")
-	wantText(t, "run "+file, 0, "", "stopped on west, 4 behind")
+	wantText(t, "run --seeds 0 "+file, 0, "", "stopped on west, 4 behind")
 }

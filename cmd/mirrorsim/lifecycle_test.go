@@ -12,7 +12,7 @@ const lifecycleInputs = "lifecycle/"
 func TestBrokersAndControllersFailAsKafkasDo(t *testing.T) {
 	const aboutASession = `(7|8|9|10)\.\d+s`
 	refusedStop := rightResult{exit: 1, want: "was refused with .* failover-available .unavailable. was violated"}
-	erased := rightResult{command: "scenarios verify --strict --seeds 20", exit: 1, want: "hazard of Kafka's last known leader"}
+	erased := rightResult{command: "scenarios verify --seeds 20", exit: 1, want: "hazard of Kafka's last known leader"}
 	checkEachRunbook(t, lifecycleInputs, map[string]rightResult{
 		"cold-start-with-a-new-disk": erased,
 		"intact-broker-starts-last":  erased,
@@ -30,7 +30,7 @@ func TestBrokersAndControllersFailAsKafkasDo(t *testing.T) {
 		"cut-from-the-controller":      {exit: 1, want: "before the failover: 6 records of east/orders.* stale-source-leader"},
 		"new-disk-clears-the-elr":      {want: "orders east 0 "},
 		"new-disk-is-still-broken":     {want: "running on west, 0 behind"},
-		"old-high-watermark":           {command: "run", want: "orders east 0 "},
+		"old-high-watermark":           {exit: 1, want: "too few working in-sync replicas.* orders east 0 ", unwanted: "VIOLATED|not met"},
 		"shutdown-of-a-deposed-leader": {want: "orders west 0 "},
 		"two-of-three-controllers":     {exit: 1, want: "`stop orders in dr` timed out"},
 	})
@@ -53,7 +53,6 @@ func TestColdStarts(t *testing.T) {
 	const (
 		brokers = "fault heal a0; fault heal a1; fault heal a2; "
 		serves  = "until isr A/t-0=3; produce p A/t-0 1; expect error last=NONE; until hw B/t-0=3"
-		hazard  = "replaces a disk while the whole cluster is down"
 	)
 	for name, c := range map[string]struct {
 		steps string
@@ -63,8 +62,8 @@ func TestColdStarts(t *testing.T) {
 		"the controllers start last": {"fault crash A; fault crash a-c0; fault crash a-c1; fault heal A; wait 20s; fault heal a-c0; " + serves,
 			rightResult{}},
 		"with a new disk": {"fault crash A; fault empty-disk a1 for 1s; fault heal A; wait 5s",
-			rightResult{command: "run", want: hazard}},
-		"a new disk in a running cluster": {"fault empty-disk a1 for 1s; wait 20s; " + serves, rightResult{unwanted: hazard}},
+			rightResult{command: "run", exit: 1, want: "hazard of Kafka's last known leader"}},
+		"a new disk in a running cluster": {"fault empty-disk a1 for 1s; wait 20s; " + serves, rightResult{}},
 	} {
 		t.Run(name, func(t *testing.T) { c.right.check(t, lifecycleRunbook("hardened", c.steps)) })
 	}
@@ -95,6 +94,8 @@ func TestEachStateOfABroker(t *testing.T) {
 		noController = "fault crash a-c0; fault crash a-c1; fault crash a-c2; "
 		serves       = "produce p A/t-0 1; expect error last=NONE; "
 		servesNobody = "produce p A/t-0 1; expect error last=REQUEST_TIMED_OUT; "
+
+		outage = "expect excused ends-unwritable,partition-failed\nexpect no-loss except unavailable A/t<=3\n" // some rows end in one
 	)
 	for state, steps := range map[string]string{
 		"unregistered": noController + "fault crash a0 for 1s; wait 1m; " + servesNobody + "expect state B/t-0=FAILED",
@@ -105,13 +106,13 @@ func TestEachStateOfABroker(t *testing.T) {
 			"expect error last=REQUEST_TIMED_OUT; expect isr A/t-0=3",
 		"controlled shutdown": "fault shutdown a0 for 1m; until leader A/t-0=a1 within 1s; until isr A/t-0=2 within 1s",
 		"controlled shutdown without a controller": noController + "fault shutdown a0 for 1h; wait 290s; " + serves + "wait 20s; " +
-			servesNobody + "expect leader A/t-0=a0",
+			servesNobody + "expect leader A/t-0=a0; wait 1h",
 		"one directory has failed": "fault disk-error a0 A/u-0; until leader A/u-0=a1 within 3s; wait 10m; expect leader A/t-0=a0; " + serves +
 			"expect isr A/t-0=3",
 		"one directory has failed, without a controller": noController + "fault disk-error a0 A/u-0; wait 320s; " + serves + "wait 20s; " +
 			servesNobody + "expect leader A/t-0=a0",
 		"every directory has failed": "fault disk-error a0; wait 6s; expect leader A/t-0=a0; until leader A/t-0=a1 within 5s; " +
-			"fault crash a0 for 1s; wait 1m; expect isr A/t-0=2; fault heal a0; until isr A/t-0=3",
+			"wait 1m; expect isr A/t-0=2; fault heal a0; until isr A/t-0=3",
 		"killed": "fault crash a0; wait 6s; expect leader A/t-0=a0; until leader A/t-0=a1 within 5s",
 		"restarted with an empty disk": "fault disk-full a2; fault empty-disk a2 for 1s; until isr A/t-0=2; until isr A/t-0=3; " +
 			"expect same-log A/t-0@a0 A/t-0@a2",
@@ -123,7 +124,7 @@ func TestEachStateOfABroker(t *testing.T) {
 		"the controllers have restarted": noController + "fault crash a0; wait 1m; fault heal a-c0; fault heal a-c1; wait 6s; " +
 			"expect leader A/t-0=a0; until leader A/t-0=a1 within 8s",
 	} {
-		t.Run(state, func(t *testing.T) { rightResult{command: "run"}.check(t, lifecycleRunbook("aligned", steps)) })
+		t.Run(state, func(t *testing.T) { rightResult{accepts: outage}.check(t, lifecycleRunbook("aligned", steps)) })
 	}
 }
 
@@ -148,7 +149,7 @@ func TestRestartsWithIntactDisksLoseNothing(t *testing.T) {
 		"a cold start of the destination":      "fault crash B for 1m; wait 3m; ",
 	} {
 		t.Run(name, func(t *testing.T) {
-			rightResult{command: fmt.Sprint("scenarios verify --strict --seeds ", seeds)}.check(t, lifecycleRunbook("hardened", steps+failover))
+			rightResult{command: fmt.Sprint("scenarios verify --seeds ", seeds)}.check(t, lifecycleRunbook("hardened", steps+failover))
 		})
 	}
 }

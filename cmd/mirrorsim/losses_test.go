@@ -27,7 +27,8 @@ func TestTheAccountOfEachRecord(t *testing.T) {
 		"commit-marker-lost": {0, "production does not end", []string{
 			"outside the fault model: 2 records of A/pay Caused by line 19 .`elect A/pay-0 unclean`.: .* their COMMIT marker"}},
 
-		"blames-link-delay":      {1, "fault delay|To accept", []string{"Caused by line 19 .`stop . in to-west`.: it promoted west before"}},
+		"blames-link-delay": {1, "fault delay|In flight",
+			[]string{"Caused by line 19 .`stop . in to-west`.: it promoted west before"}},
 		"blames-other-processor": {1, "process app2", []string{"invoices, missing from west Caused by line 15 .`process app east"}},
 		"blames-stop-for-filter": {1, "leave first", []string{"Caused by line 11 .`mirror to-west from east to west groups=shipping`"}},
 		"refused-stop-table": {1, "stop-from=any|promoted standby", []string{
@@ -36,12 +37,12 @@ func TestTheAccountOfEachRecord(t *testing.T) {
 		"drill-not-rearmed":            {0, "", []string{"invoices prod 0 0s stopped on standby, 9 behind", "running on standby, 0 behind"}},
 		"full-disk-is-writable":        {0, "", []string{"orders east 0 10m "}},
 		"pass-hides-set":               {0, "", []string{"used stop-from=any, failed-stop=at-once. No broker has those fixes"}},
-		"rpo-accepts-idle-mirror":      {4, "", []string{"accepts 15 records of east/orders that a paused or stopped mirror never copied"}},
-		"rpo-accepts-standby-deletion": {4, "", []string{"accepts 14 records of east/orders that the standby had copied and then deleted"}},
+		"rpo-accepts-idle-mirror":      {1, "", []string{"accepts 15 records of east/orders that a paused or stopped mirror never copied"}},
+		"rpo-accepts-standby-deletion": {1, "", []string{"accepts 14 records of east/orders that the standby had copied and then deleted"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			wantText(t, "scenarios verify --strict --allow-known "+lossInputs+name+".scn", c.exit, c.unwanted, c.want...)
+			wantText(t, "scenarios verify --seeds 0 --strict --allow-known "+lossInputs+name+".scn", c.exit, c.unwanted, c.want...)
 		})
 	}
 }
@@ -52,20 +53,20 @@ func editedLossInput(t *testing.T, name string, oldNew ...string) string {
 }
 
 func TestAShorterStayGivesTheSameFaults(t *testing.T) {
-	wantText(t, "run "+editedLossInput(t, "stay-hides-no-result", "wait 8d", "wait 6d"), 1, "", "app 39 3 0 0")
-	wantText(t, "run "+editedLossInput(t, "unread-inputs-expire", "wait 8d", "wait 6d"), 1, "", "app 15 5 0 0")
+	wantText(t, "run --seeds 0 "+editedLossInput(t, "stay-hides-no-result", "wait 8d", "wait 6d"), 1, "", "app 39 3 0 0")
+	wantText(t, "run --seeds 0 "+editedLossInput(t, "unread-inputs-expire", "wait 8d", "wait 6d"), 1, "", "app 15 5 0 0")
 }
 
 func TestARecoveryPointObjectiveIsOnlyForTheLagOfARunningMirror(t *testing.T) {
 	const input, pause = "rpo-accepts-idle-mirror", "pause * in to-west\nwait 2s"
-	wantText(t, "run --strict "+editedLossInput(t, input, pause, "fault cut east>west", "wait 3d", "wait 1s"), 0, "warning")
-	wantText(t, "run --strict "+editedLossInput(t, input, pause, "fault cut east>west\nwait 2h"), 4, "", "behind for more than 30m")
+	wantText(t, "run --seeds 0 "+editedLossInput(t, input, pause, "fault cut east>west", "wait 3d", "wait 1s"), 0, "warning")
+	wantText(t, "run --seeds 0 "+editedLossInput(t, input, pause, "fault cut east>west\nwait 2h"), 1, "", "behind for more than 30m")
 	resumed := editedLossInput(t, input, "fault crash east", "fault cut east>west\nresume * in to-west\nfault crash east")
-	wantText(t, "run --strict "+resumed, 4, "In flight", "never copied, because of line 19 .`pause")
+	wantText(t, "run --seeds 0 "+resumed, 1, "In flight", "never copied, because of line 19 .`pause")
 }
 
 func TestOnlyOptionsThatNoBrokerHasQualifyAPass(t *testing.T) {
-	const run = "run " + lossInputs + "drill-not-rearmed.scn"
+	const run = "run --seeds 0 " + lossInputs + "drill-not-rearmed.scn"
 	wantText(t, run, 0, "No broker")
 	wantText(t, run+" --set stop-from=any", 0, "", "This pass used stop-from=any. No broker has those fixes")
 	wantText(t, run+" --set stop-from=any --set stopped-sync=continue", 0, "", "The prototype that aligned models lacks those options")
@@ -83,12 +84,12 @@ func TestAGeneratedScenarioTellsEachLossOnceAndWithoutARemedy(t *testing.T) {
 }
 
 func TestAStopIsNoCauseOfAReadOnlyTopic(t *testing.T) {
-	wantText(t, "run ../../scenarios/runner/internal/review/testdata/partial/two-brokers-down-cites-the-stop.scn", 0,
-		"; after ", "REFUSED step 9: READ_ONLY_TOPIC", "Faults in force when line 18 was refused")
+	wantText(t, oneRun+" ../../scenarios/runner/internal/review/testdata/partial/two-brokers-down-cites-the-stop.scn", 1,
+		"; after ", "scn:18: .* was refused with READ_ONLY_TOPIC In force then: ")
 }
 
 func TestAnExpectedLossHasACauseAndNoRemedy(t *testing.T) {
 	const run = "run F4 --strict --protocol start-stop"
-	wantText(t, run, 0, "move this producer|drill", "had moved production away. holds: ")
+	wantText(t, run, 0, "move this producer|drill", "had moved production away. Add --report")
 	wantText(t, run+" --json", 0, "", "had moved production away. If that stop .*move this producer")
 }

@@ -102,15 +102,16 @@ func TestNoWaitIsAdvisedForARefusalThatNeedsAFix(t *testing.T) {
 	sweeps(t)
 	const anyWait = "add `until"
 	runbook := uncommented(t, messageInputs+"refused-by-a-known-flaw")
-	rightResult{command: "scenarios verify", exit: 1, unwanted: anyWait,
+	rightResult{command: "scenarios verify --seeds 0", exit: 1, unwanted: anyWait,
 		want: "refused with INVALID_CLUSTER_MIRROR_STATE .* known flaw failover-with-dead-source"}.check(t, runbook)
-	rightResult{command: "scenarios verify --set stop-from=any", unwanted: anyWait,
-		want: `"produce gw-ams [^;]* finding grown-and-stopped.* "commit gw-ams" [^;]* finding grown-and-stopped`}.check(t, runbook)
+	rightResult{command: "scenarios verify --seeds 0 --verbose --set stop-from=any", exit: 1, unwanted: anyWait,
+		want: "`produce gw-ams [^;]* finding grown-and-stopped.* `commit gw-ams` [^;]* finding grown-and-stopped"}.check(t, runbook)
 }
 
 func TestAWaitIsAdvisedForARefusalThatCameTooEarly(t *testing.T) {
 	const name, sameLog = messageInputs + "forgotten-start", "until same-log east/orders west/orders\n"
-	early := rightResult{command: "scenarios verify", unwanted: "see the finding", want: "add `until state .* `until same-log"}
+	early := rightResult{command: "scenarios verify --seeds 0", exit: 1, unwanted: "see the finding",
+		want: "add `until state .* `until same-log"}
 	early.check(t, variantOf(t, name, sameLog, "start orders in to-west\n",
 		"until writable west/orders\n", "fault crash east for 1s\nwait 1m\n"))
 }

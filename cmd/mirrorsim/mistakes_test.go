@@ -43,7 +43,7 @@ func TestTheFirstLinesOfAReportNameTheMistake(t *testing.T) {
 		"no consume": {example: "drill", from: 28, to: 28, exit: 1,
 			first: "^28: .* no `consume` or `process` step has told reader", rest: "not as expected"},
 		"a group does not leave": {example: "migration", from: 40, to: 40, exit: 1,
-			first: "^21: warning: .* add `leave shipping", rest: "`expect reads shipping=19` is not met"},
+			first: "^21: .* add `leave shipping", rest: `Then lines \d+ and \d+ were not met`},
 		"no commit": {example: "disaster", from: 60, to: 60, exit: 1,
 			first: "^61: .* no `commit` has followed line 59", rest: "not as expected"},
 		"an application restarts on the old cluster": {example: "exactly-once", from: 34, to: 34, exit: 1,
@@ -61,13 +61,13 @@ func TestTheFirstLinesOfAReportNameTheMistake(t *testing.T) {
 		"a group is not synced": {example: "migration", from: 14, to: 14, exit: 1,
 			with:  "mirror to-west from east to west exclude-groups=shipping\n",
 			first: "^44: .* the filter of line 14", rest: "not as expected"},
-		"an application does not leave": {example: "exactly-once", from: 25, to: 25, exit: 4,
-			first: "^20: warning: .* add `leave billing on east`", rest: "unknown: "},
+		"an application does not leave": {example: "exactly-once", from: 25, to: 25, exit: 1,
+			first: "^20: .* add `leave billing on east`", rest: "expect excused member-rejoined #"},
 		"no wait for the offset sync": {example: "exactly-once", from: 28, to: 30, exit: 1,
 			first: "^28: Several results from billing", rest: "wait for an offset sync.* VIOLATED promoted-configs"},
 		"a group restarts on the old cluster": {example: "migration", from: 49, to: 49, exit: 1,
 			with:  "consume shipping east/orders-* reset=none\n",
-			first: "^51: .* last told where to read by line 49", rest: "leaves shipping on east"},
+			first: "^49: .* leaves shipping on east", rest: "Then line 51 timed out"},
 		"no recover beside a known flaw": {example: "dead-source", from: 28, to: 28, with: "wait 3h\nfault heal east\n", exit: 1,
 			first: "^30: .* no `recover` has restarted", rest: "add `recover orders in to-west`.* VIOLATED failover-available"},
 	} {
@@ -75,7 +75,7 @@ func TestTheFirstLinesOfAReportNameTheMistake(t *testing.T) {
 			const file = "mine.scn"
 			m.save(t, file)
 			var both bytes.Buffer
-			if code := execute(t.Context(), []string{"run", "--strict", file}, &both, &both); code != m.exit {
+			if code := execute(t.Context(), []string{"run", "--seeds", "0", file}, &both, &both); code != m.exit {
 				t.Errorf("exit %d, want %d", code, m.exit)
 			}
 			if m.exit != 2 { // bad input has an error for each line instead of a report

@@ -30,7 +30,7 @@ func TestOffsetSyncsAndInternalTopics(t *testing.T) {
 	checkEachRunbook(t, offsetInputs, map[string]rightResult{
 		"coordinators-avoid-the-last-brokers": {want: "west3 and west4 " + fixedCoordinatorNote +
 			".* `topic __transaction_state on west partitions=1 replicas=3 assign=west3,west4,west0`"},
-		"july-syncs-only-local-partitions": {want: partialSyncNote + "[^.]*: billing on west/orders. The July 2026 prototype"},
+		"july-syncs-only-local-partitions": {exit: 4, want: partialSyncNote + "[^.]*: billing on west/orders. The July 2026 prototype"},
 		"offsets-topic-with-the-default-minimum": {exit: 1, want: belowMinISR("__consumer_offsets", "west"),
 			unwanted: "__mirror_state on west is"},
 		"transactions-on-a-two-broker-standby": {exit: 1, want: "timed out.* " + belowMinISR("__transaction_state", "west")},
@@ -57,13 +57,13 @@ func TestAnUnreachableSourceBrokerStopsTheOffsetSync(t *testing.T) {
 		"the guide's check":      {name, []string{stop, check + stop}, rightResult{exit: 1, want: unreachableBroker + ".* timed out"}},
 		"the link is restored":   {name, []string{stop, "fault heal west\n" + check + stop}, rightResult{}},
 		"the broker is fenced":   {name, []string{stop, "fault crash east2\n" + check + stop}, rightResult{}},
-		"the fault lasts":        {name, []string{stop, "wait 10m\n" + stop}, rightResult{command: "run", exit: 1, want: late}},
+		"the fault lasts":        {name, []string{stop, "wait 10m\n" + stop}, rightResult{exit: 1, want: late}},
 		"it lasts, with the fix": {name, []string{aligned, fixed, stop, "wait 10m\n" + stop}, rightResult{}},
 		"short cuts that meet every sync": {name, []string{cut, "wait 58s\nrepeat 10\nfault cut west>east2 for 5s\nwait 1m\nend\n"},
 			rightResult{unwanted: late}},
 		"the coordinator is cut off, which no fix helps": {name,
 			[]string{aligned, fixed, cut, "fault cut west>east1\n", stop, "wait 10m\n" + stop},
-			rightResult{command: "run", exit: 1, want: "Several results from billing: 10 inputs", unwanted: late + "|" + unreachableBroker}},
+			rightResult{exit: 1, want: "Several results from billing: 10 inputs", unwanted: late + "|" + unreachableBroker}},
 	})
 }
 
@@ -154,9 +154,9 @@ live core=%[2]s
 		reader, core string
 		right        rightResult
 	}{
-		"on the source":     {"A", "a0,b0", rightResult{command: "run --verbose", want: stuck}},
-		"on a copy":         {"B", "a0,b0", rightResult{command: "run --verbose", want: stuck}},
-		"with every broker": {"B", "a0,a1,b0", rightResult{command: "run --verbose", unwanted: stuck}},
+		"on the source":     {"A", "a0,b0", rightResult{command: "run --seeds 0 --verbose", want: stuck}},
+		"on a copy":         {"B", "a0,b0", rightResult{command: "run --seeds 0 --verbose", want: stuck}},
+		"with every broker": {"B", "a0,a1,b0", rightResult{command: "run --seeds 0 --verbose", unwanted: stuck}},
 	} {
 		t.Run(name, func(t *testing.T) { c.right.check(t, fmt.Sprintf(runbook, c.reader, c.core)) })
 	}
@@ -187,12 +187,12 @@ func TestOnlyAPartialOutageOfALargeClusterGetsTheNoteOnCoordinators(t *testing.T
 
 func TestOnlyAGroupThatNeedsTheSyncGetsTheNoteOnLocalPartitions(t *testing.T) {
 	const name, moved = "july-syncs-only-local-partitions", "consume billing west/orders reset=latest\n"
-	silent := rightResult{command: "run", unwanted: partialSyncNote}
+	silent := rightResult{unwanted: partialSyncNote}
 	checkEachVariant(t, offsetInputs, map[string]runbookVariant{
 		"every broker has a replica": {name, []string{"brokers=6", "brokers=3"}, silent},
 		"the group does not move":    {name, []string{moved, ""}, silent},
 		"the group is not synced": {name, []string{"to west", "to west exclude-groups=billing", moved, "consume billing west/orders\n"},
-			silent},
+			rightResult{exit: 1, want: "had no usable committed offset", unwanted: partialSyncNote}},
 		"another revision": {name, []string{"protocol aligned", "protocol hardened"}, silent},
 	})
 }

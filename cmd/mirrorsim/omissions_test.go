@@ -13,6 +13,7 @@ import (
 
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/verdict"
 )
 
 // forgettableSteps are the keywords of the steps that an example's own checks must miss if they are left out.
@@ -68,8 +69,8 @@ func TestOmissionsLeaveOutOneStepOrTopic(t *testing.T) {
 	}
 }
 
-// strictExitStatus returns the exit status of `run --strict`. It skips that command's search for advice, which repeats a failed run.
-func strictExitStatus(t *testing.T, runbook string) int {
+// exitStatusOf returns the exit status of `run --seeds 0`. It skips that command's search for advice, which repeats a failed run.
+func exitStatusOf(t *testing.T, runbook string) int {
 	t.Helper()
 	s, err := format.Parse("runbook", []byte(runbook))
 	if err != nil { // a stop of * has no topics without its start
@@ -77,9 +78,10 @@ func strictExitStatus(t *testing.T, runbook string) int {
 	}
 	design, err := runner.Choose(s, "", nil)
 	noError(t, err)
-	r, err := runner.Run(s, runner.Options{Protocol: design.Config, Strict: true})
+	plan := verdict.Plan{Name: "runbook", Scenario: verdict.OfUser(s), Design: design, Seeds: new(0)}
+	runs, err := plan.Run(t.Context())
 	noError(t, err)
-	return r.ExitStatus()
+	return plan.Judge(runs).Status.ExitCode()
 }
 
 // The guide teaches the checks of these examples, so they must catch a forgotten step.
@@ -95,13 +97,13 @@ func TestNoExamplePassesWithAStepLeftOut(t *testing.T) {
 		}
 		t.Run(filepath.Base(file), func(t *testing.T) {
 			runbook := contentOf(t, file)
-			if code := strictExitStatus(t, runbook); code != 0 {
+			if code := exitStatusOf(t, runbook); code != 0 {
 				t.Fatalf("the whole example has exit status %d", code)
 			}
 			for name, variant := range omissions(runbook) {
 				t.Run(name, func(t *testing.T) {
 					t.Parallel()
-					if strictExitStatus(t, variant) == 0 {
+					if exitStatusOf(t, variant) == 0 {
 						t.Error("the variant passes")
 					}
 				})

@@ -18,6 +18,8 @@ var (
 	sentenceEnd = regexp.MustCompile(`\.\s+|\n {0,3}\b`)
 	// keyEvents are shown after a violation that no line of the runbook has led to. They are a table, and not prose.
 	keyEvents = regexp.MustCompile(`(?s)\n\n(Key events|Logs at).*?\n\n`)
+	// aboutAllRuns is what the verdict adds to the report of one run. It must be whole, so the limit does not count it.
+	aboutAllRuns = regexp.MustCompile(`(?m)^To accept this, .*\n(  .*\n)+|^This failure is in .*\n|; exempt from the runbook checks .*`)
 	// runHash changes with any change of the model.
 	runHash = regexp.MustCompile(`\(\d+\s+events\s[^)]*\)`)
 )
@@ -28,7 +30,7 @@ func wantShortReport(t *testing.T, file, report string) {
 	if !strings.HasPrefix(report, file+":") {
 		t.Errorf("the report does not begin with the file:\n%s", report)
 	}
-	prose := keyEvents.ReplaceAllString(report, "\n")
+	prose := aboutAllRuns.ReplaceAllString(keyEvents.ReplaceAllString(report, "\n"), "")
 	if n := len(strings.Fields(prose)); n > maxReportWords {
 		t.Errorf("the report has %d words, want at most %d:\n%s", n, maxReportWords, report)
 	}
@@ -49,7 +51,7 @@ func TestReportLayoutOfFailingRunbooks(t *testing.T) {
 	}
 	for _, file := range files {
 		t.Run(filepath.Base(file), func(t *testing.T) {
-			code, out, diag := command("run", file)
+			code, out, diag := command("run", "--seeds", "2", file)
 			if code != 1 || diag != "" {
 				t.Errorf("exit %d, and on stderr: %s", code, diag)
 			}
@@ -66,9 +68,9 @@ func TestReportLayoutOfFailingRunbooks(t *testing.T) {
 }
 
 func TestVerboseListsEveryProblemWithAllItsAdvice(t *testing.T) {
-	wantText(t, "scenarios verify --verbose testdata/problems/wrong-direction.scn", 1, "Then line|--verbose has",
+	wantText(t, "scenarios verify --seeds 0 --verbose testdata/problems/wrong-direction.scn", 1, "Then line|--verbose has",
 		"scn:75: [^:]*: 7 records .* the opposite one would truncate 0 on fra.* are to move to fra.*scn:75: [^:]*: 3 records",
-		"scn:76: `produce shop-dub dub/orders-1 3` was refused .* accept the result with",
+		"scn:76: `produce shop-dub dub/orders-1 3` was refused ",
 		"scn:80: `until state fra/.=MIRRORING` timed out")
 }
 
@@ -76,7 +78,7 @@ func TestAReportBeginsWithALossThatTheFileChecks(t *testing.T) {
 	runbook := strings.NewReplacer("client p", "topic u on A partitions=1 replicas=1\nclient p", " t in m", " t u in m").Replace(smallRunbook)
 	runbook = strings.Replace(runbook, "client p", "client q producer on A\nclient p", 1)
 	file := runbookFile(t, runbook+"produce q A/u-0 1\nproduce p A/t-0 3\nexpect no-loss A/t\n")
-	wantText(t, "run "+file, 1, "", `^\S+ Written to the old source after the failover: 3 records of A/t, missing`)
+	wantText(t, "run --seeds 0 "+file, 1, "", `^\S+ Written to the old source after the failover: 3 records of A/t, missing`)
 }
 
 func TestEveryFailingRunbookHasAShortReport(t *testing.T) {
@@ -88,13 +90,16 @@ func TestEveryFailingRunbookHasAShortReport(t *testing.T) {
 		if s, err := load(file); err != nil || len(s.Wrong) > 0 || s.Finding != nil || filepath.Base(filepath.Dir(file)) == "long" {
 			continue
 		}
-		if code, _, _ := command("run", "--json", file); code != 1 {
+		if filepath.Base(file) == "generated.scn" { // a stored output of a sweep, and no runbook
+			continue
+		}
+		if code, _, _ := command("run", "--seeds", "0", "--json", file); code != 1 {
 			continue
 		}
 		failing++
 		t.Run(file, func(t *testing.T) {
-			for _, line := range [][]string{{"run"}, {"scenarios", "verify", "--strict"}} {
-				_, out, _ := command(append(line, file)...)
+			for _, line := range [][]string{{"run"}, {"scenarios", "verify"}} {
+				_, out, _ := command(append(line, "--seeds", "0", file)...)
 				wantShortReport(t, file, out)
 			}
 		})

@@ -20,7 +20,7 @@ func prototypeRunbook(t *testing.T, name string, oldNew ...string) string {
 		}
 		text = strings.Replace(text, oldNew[i], oldNew[i+1], 1)
 	}
-	return "scenarios verify " + runbookFile(t, text) + " --strict"
+	return "scenarios verify " + runbookFile(t, text) + " --seeds 0"
 }
 
 func TestAFailbackAfterTheAbortExpired(t *testing.T) {
@@ -57,19 +57,19 @@ func TestAFailbackAfterTheAbortExpired(t *testing.T) {
 	}
 }
 
-func TestABlockedTransactionalIDIsAWarning(t *testing.T) {
+func TestABlockedTransactionalIDIsHarm(t *testing.T) {
 	const (
-		name    = "transactional-id-blocked"
-		start   = "start input output in ba\n"
-		rest    = "wait 20m\nstop input output in ba\nuntil writable A/output\nfault fence-producer app-tx on A\nwait 1m\n"
-		warning = `:31: warning: "start input output in ba" leaves a transaction .* app-tx \(begun during line 24, on A/output-0\)`
-		outage  = "fault crash A\nwait 10m\nfault heal A\n"
-		blocks  = "blocks its transactional id"
+		name   = "transactional-id-blocked"
+		start  = "start input output in ba\n"
+		rest   = "wait 20m\nstop input output in ba\nuntil writable A/output\nfault fence-producer app-tx on A\nwait 1m\n"
+		harm   = `:31: "start input output in ba" leaves a transaction .* app-tx \(begun during line 24, on A/output-0\)`
+		outage = "fault crash A\nwait 10m\nfault heal A\n"
+		blocks = "blocks its transactional id"
 	)
-	wantText(t, prototypeRunbook(t, name), 4, "", warning)
-	wantText(t, prototypeRunbook(t, name, rest, "until same-log B/output A/output\n"), 4, "", warning)
-	wantText(t, prototypeRunbook(t, name, start, start+"wait 5s\nabort app-tx\n"), 4, "", warning)
-	wantText(t, prototypeRunbook(t, name, start, outage+"wait 3s\n"+start), 4, "", blocks)
+	wantText(t, prototypeRunbook(t, name), 1, "", harm)
+	wantText(t, prototypeRunbook(t, name, rest, "until same-log B/output A/output\n"), 1, "", harm)
+	wantText(t, prototypeRunbook(t, name, start, start+"wait 5s\nabort app-tx\n"), 1, "", harm)
+	wantText(t, prototypeRunbook(t, name, start, outage+"wait 3s\n"+start), 1, "", blocks)
 
 	wantText(t, prototypeRunbook(t, name, start, outage+"wait 30s\n"+start), 0, blocks)
 	wantText(t, prototypeRunbook(t, name, start, "wait 2m\n"+start), 0, blocks)
@@ -90,7 +90,7 @@ func TestADeposedFetcherLosesAcknowledgedRecords(t *testing.T) {
 	const july = " --set deposed-fetcher=started --set coordinator-fence=none --set stopped-sync=continue"
 	wantText(t, prototypeRunbook(t, name)+july, 1, "", "VIOLATED loss-accounted", "Lost without explanation: 3 records")
 	wantText(t, prototypeRunbook(t, name)+july+" --verbose", 1, "", "VIOLATED durability")
-	wantText(t, prototypeRunbook(t, name), 0, "VIOLATED")
+	wantText(t, prototypeRunbook(t, name), 1, "VIOLATED|without explanation", "old source after the failover: 1 record")
 
 	// The follower cannot append the next record, and leaves the ISR before the election.
 	writesAgain := []string{"wait 45s\nelect B/t-0 to=b0\n", "wait 5s\nproduce q B/t-0 1 acks=1\nwait 45s\nexpect isr B/t-0=1\n"}

@@ -9,8 +9,8 @@ import (
 const purposeInputs = "purpose/"
 
 const (
-	withWarnings  = "scenarios verify" // without --strict, so that a warning leaves the exit status as it is
-	withAllAdvice = "run --strict --verbose"
+	withWarnings  = "scenarios verify --seeds 0"
+	withAllAdvice = "run --seeds 0 --verbose"
 	withKeyEvents = "--leader=reference" // the report of a runbook has none, but that of a leader's test does
 
 	anyStart     = "(add|with) `start"
@@ -24,10 +24,11 @@ const (
 func TestARemedyKeepsThePurposeOfItsRunbook(t *testing.T) {
 	sweeps(t)
 	checkEachRunbook(t, purposeInputs, map[string]rightResult{
-		"pause-in-a-rollback":                {exit: 4, want: "if the mirror is meant to stay stopped, remove this step", unwanted: anyStart},
+		"pause-in-a-rollback": {exit: 1, want: "if the mirror is meant to stay stopped, remove this step",
+			unwanted: anyStart},
 		"disaster-omits-a-topic":             {command: withWarnings, exit: 1, want: omitsPay, unwanted: endTheFault},
-		"stop-typed-for-start":               {exit: 4, want: switchToWest},
-		"advised-start-lacks-sync":           {exit: 4, want: "if you mean to fail over to west, " + startAndSync},
+		"stop-typed-for-start":               {exit: 1, want: switchToWest},
+		"advised-start-lacks-sync":           {exit: 1, want: "if you mean to fail over to west, " + startAndSync},
 		"drill-moves-real-group":             {command: withWarnings, exit: 1, want: "; if the stop was no drill, move the group"},
 		"idle-drill-told-to-drop-the-switch": {exit: 1, want: switchToWest, unwanted: "remove this step"},
 		"precreated-topic-no-remedy":         {exit: 1, want: deletesOwn},
@@ -38,7 +39,7 @@ func TestFollowingARemedyEndsWhereTheRunbookMeantTo(t *testing.T) {
 	sweeps(t)
 	const restart = "start orders in to-west\nuntil state west/orders=MIRRORING\nwait 2m\nuntil same-log east/orders west/orders\n"
 	endsOn := func(row string) rightResult {
-		return rightResult{command: "scenarios verify --strict --seeds 2", want: "Mirror at the end " + row + " 0 "}
+		return rightResult{command: "scenarios verify --seeds 2", want: "Mirror at the end " + row + " 0 "}
 	}
 	checkEachVariant(t, purposeInputs, map[string]runbookVariant{
 		"the pause is removed": {"pause-in-a-rollback", []string{"pause orders in out\n", ""}, endsOn("orders east")},
@@ -47,7 +48,7 @@ func TestFollowingARemedyEndsWhereTheRunbookMeantTo(t *testing.T) {
 			[]string{"stop orders", restart + "stop orders", "expect", "expect config orders on west retention.ms=2592000000\nexpect"},
 			endsOn("pay, orders west")},
 		"the drill is ended": {"idle-drill-told-to-drop-the-switch", []string{"wait 5m\n", "wait 5m\n" + restart},
-			rightResult{command: "scenarios verify --strict --allow-known", want: "orders west 0 "}},
+			rightResult{command: "scenarios verify --seeds 0 --strict --allow-known", want: "orders west 0 "}},
 		"the topic is deleted": {"precreated-topic-no-remedy", []string{"start orders", "delete-topics orders on west\nstart orders"},
 			endsOn(".*orders west")},
 	})
@@ -63,7 +64,7 @@ func TestARemedyIsGivenOnlyWhereItIsSafe(t *testing.T) {
 		failover   = "stop orders in to-west\nuntil writable west/orders\n"
 		ownRecord  = "produce pw west/orders-1 1\n"
 	)
-	noStart := rightResult{exit: 4, want: noRemedy, unwanted: anyStart}
+	noStart := rightResult{command: withAllAdvice, exit: 1, want: noRemedy, unwanted: anyStart}
 	omitted := rightResult{command: withWarnings, exit: 1, want: omitsPay, unwanted: endTheFault}
 	keepsOwn := rightResult{exit: 1, want: "has its own topic of that name", unwanted: "delete-topics"}
 	checkEachVariant(t, purposeInputs, map[string]runbookVariant{
@@ -78,9 +79,9 @@ func TestARemedyIsGivenOnlyWhereItIsSafe(t *testing.T) {
 			[]string{failover + "produce pw west/orders-0 3\n", "", crash, failover + "start orders in to-west\nwait 1m\n" + crash},
 			rightResult{command: withAllAdvice, exit: 1, want: `"pay" accepts no writes [^"]*` + endTheFault, unwanted: "not cover"}},
 		"production has moved after all": {"idle-drill-told-to-drop-the-switch", []string{"wait 5m\n", "production orders on west\n"},
-			rightResult{exit: 4, want: "remove this step", unwanted: anyStart}},
+			rightResult{exit: 1, want: "remove this step", unwanted: anyStart}},
 		"a longer sync interval": {"advised-start-lacks-sync", []string{"cluster east", "setting metadata-refresh=5m\ncluster east"},
-			rightResult{exit: 4, want: strings.Replace(startAndSync, "2m", "6m", 1)}},
+			rightResult{exit: 1, want: strings.Replace(startAndSync, "2m", "6m", 1)}},
 		"the standby's topic has a record": {precreated, []string{"start orders", ownRecord + "start orders"}, keepsOwn},
 		"that record has expired":          {precreated, []string{"start orders", ownRecord + "wait 8d\nstart orders"}, keepsOwn},
 	})

@@ -11,8 +11,8 @@ const recopied = "Truncated although the source had them, so they had to be copi
 func TestEachReportShowsTheRecopyOfTheShippedDrill(t *testing.T) {
 	const drill, line = " " + shippedRunbooks + "drill.scn", recopied + "20 records of west/orders"
 	page := filepath.Join(t.TempDir(), "run.html")
-	wantText(t, "run --strict --report "+page+drill, 0, "warning", line)
-	wantText(t, "scenarios verify --strict"+drill, 0, "warning", line)
+	wantText(t, "run --seeds 0 --report "+page+drill, 0, "warning", line)
+	wantText(t, "scenarios verify --seeds 0"+drill, 0, "warning", line)
 	if !strings.Contains(contentOf(t, page), "<p>"+line) {
 		t.Errorf("the HTML report lacks %q", line)
 	}
@@ -34,10 +34,10 @@ func TestARecopyCountsEachTruncatedRecordOnce(t *testing.T) {
 			rightResult{exit: 1, want: recopied + "14 records of west/orders, west/probe "}},
 		"it has not finished": {"two-allowances",
 			[]string{restart, eastDies},
-			rightResult{exit: 1, want: "not copied again: 10 records of west/orders " + tenOrders}},
+			rightResult{command: withAllAdvice, exit: 1, want: "not copied again: 10 records of west/orders " + tenOrders}},
 		"the copy is promoted before it has finished": {"two-allowances",
 			[]string{restart, eastDies + "stop * in dr\nuntil writable west/*\n"},
-			rightResult{command: "run --verbose --set stop-from=any --set failed-stop=at-once", exit: 1,
+			rightResult{command: "run --seeds 0 --verbose --set stop-from=any --set failed-stop=at-once", exit: 1,
 				want: "orders west 11 .* " + tenOrders}},
 	})
 }
@@ -45,7 +45,7 @@ func TestARecopyCountsEachTruncatedRecordOnce(t *testing.T) {
 func TestTheFixOfOlderPositionAvoidsTheRecopyOfTheShippedDrill(t *testing.T) {
 	sweeps(t)
 	for _, revision := range []string{"aligned", "start-stop"} {
-		drill := "run " + shippedRunbooks + "drill.scn --protocol " + revision
+		drill := "run --seeds 0 " + shippedRunbooks + "drill.scn --protocol " + revision
 		wantText(t, drill, 0, "", recopied+"20 records of west/orders")
 		wantText(t, drill+" --set lookup-over=latest-run-or-own --set stop-bump=own-era", 0, recopied)
 	}

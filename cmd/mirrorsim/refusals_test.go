@@ -35,13 +35,16 @@ func (c refusalCase) runbook(t *testing.T, declarations, steps string) string {
 		end, lines(steps)+end)
 }
 
-// checkRefusals requires that each refusal has its remedy, and that the runbook which follows the remedy passes under --strict.
+// checkRefusals requires that each refusal has its remedy, and that the runbook which follows the remedy passes.
 func checkRefusals(t *testing.T, cases map[string]refusalCase) {
 	t.Helper()
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
-			warned := rightResult{exit: 4, want: "was refused with " + c.code + `[:;] [^"]*` + c.remedy, unwanted: adviceToWait}
-			warned.check(t, c.runbook(t, c.declare, c.refused))
+			refused := rightResult{exit: 1, want: "was refused with " + c.code + `\b[^"]*` + c.remedy, unwanted: adviceToWait}
+			if strings.HasSuffix(c.remedy, noRemedy) {
+				refused.command = withAllAdvice
+			}
+			refused.check(t, c.runbook(t, c.declare, c.refused))
 			rightResult{}.check(t, c.runbook(t, cmp.Or(c.redeclare, c.declare), c.remedied))
 		})
 	}
@@ -67,8 +70,8 @@ func TestACopyMustBeStoppedBeforeItIsDeleted(t *testing.T) {
 	const name, deletion = "copy-deleted-while-mirroring", "delete-topics"
 	checkEachRunbook(t, refusalInputs, map[string]rightResult{
 		"running-mirror": {},
-		name: {exit: 4, unwanted: adviceToWait + "|`until",
-			want: "MIRROR_TOPIC_NOT_STOPPED: orders is MIRRORING .* read-only until it is stopped" + noRemedy},
+		name: {command: withAllAdvice, exit: 1, unwanted: adviceToWait + "|`until",
+			want: "MIRROR_TOPIC_NOT_STOPPED orders is MIRRORING .* read-only until it is stopped" + noRemedy},
 	})
 	rightResult{}.check(t, variantOf(t, refusalInputs+name, deletion, "stop orders in to-west\n"+deletion))
 }
@@ -94,7 +97,7 @@ func TestRemediesForRefusedChangesToAMirror(t *testing.T) {
 			remedied: promoteOrders + "; delete dr"},
 		"deleted while it runs, aligned": {protocol: "aligned", refused: "delete dr",
 			code: "INVALID_CLUSTER_MIRROR_STATE", remedy: notEmpty,
-			remedied: promoteOrders + "; delete dr"},
+			remedied: promoteOrders + "; delete dr; " + acceptDeletedMirror},
 		"created with an invalid pattern": {declare: spareMirror + " absent include=pay(", refused: "create spare",
 			code: "INVALID_REQUEST", remedy: "correct the pattern",
 			redeclare: spareMirror + " absent include=pay.*", remedied: "create spare"},
@@ -154,10 +157,10 @@ func TestRemediesForRefusedRequestsOnAStartedTopic(t *testing.T) {
 			remedied: promoteOrders},
 		"pause twice": {refused: pauseOrders + "; pause orders in dr",
 			code: "MIRROR_TOPIC_ALREADY_PAUSED", remedy: "already PAUSED .* remove this step",
-			remedied: pauseOrders},
+			remedied: pauseOrders + "; expect state west/orders=PAUSED"},
 		"pause twice, aligned": {protocol: "aligned", refused: pauseOrders + "; pause orders in dr",
 			code: "INVALID_CLUSTER_MIRROR_STATE", remedy: "already PAUSED .* remove this step",
-			remedied: pauseOrders},
+			remedied: pauseOrders + "; expect state west/orders=PAUSED"},
 		"pause after the stop": {refused: promoteOrders + "; pause orders in dr",
 			code: "MIRROR_TOPIC_BEING_STOPPED", remedy: "meant to stay stopped, remove this step",
 			remedied: promoteOrders},

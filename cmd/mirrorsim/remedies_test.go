@@ -88,20 +88,20 @@ func TestRemediesMakeTheirRunbooksPass(t *testing.T) {
 }
 
 func TestARecoverThatDoesNotHelpIsNotAdvised(t *testing.T) {
-	wantText(t, "run "+runbookFile(t, retriesExhausted+"until writable B/t within 5s\n"), 1, "so add",
+	wantText(t, "run --seeds 0 "+runbookFile(t, retriesExhausted+"until writable B/t within 5s\n"), 1, "so add",
 		"scn:18: .*t is FAILED .* no further attempt without `recover t in m`")
 }
 
-func TestAdviceThatPromisesAPassStatesItsLoss(t *testing.T) {
+func TestAdviceThatLeavesALossStatesItsLoss(t *testing.T) {
 	const end = "expect no-loss"
-	rightResult{exit: 1, want: "With that, the run passes, but it loses 2 records\\. "}.check(t,
+	rightResult{exit: 1, want: "With that, no line fails, but it loses 2 records\\. "}.check(t,
 		variantOf(t, "advice-early-stop-empty", end, "produce pe east/orders-0 2"))
 	rightResult{exit: 1, want: "it loses 3 records even when fixed, .* --set stop-from=any Workaround"}.check(t,
 		variantOf(t, "flaw-dead-source", end, "", "fault crash east", "fault cut east>west\nproduce pe east/orders-0 3\nfault crash east"))
 }
 
 func TestAnAcceptedStopOfTheWrongMirrorNamesTheRunningOne(t *testing.T) {
-	accepted := rightResult{command: "run --set stop-from=any", exit: 1, unwanted: "was refused",
+	accepted := rightResult{command: "run --seeds 0 --set stop-from=any", exit: 1, unwanted: "was refused",
 		want: "; line 18: orders is already STOPPED .* MIRRORING in mirror back"}
 	accepted.check(t, uncommented(t, "stop-names-wrong-mirror"))
 }

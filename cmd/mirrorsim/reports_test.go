@@ -33,7 +33,8 @@ func TestReportsStateOnlyWhatIsKnown(t *testing.T) {
 		"exclude-with-dead-source": {exit: 1, want: "timed out", unwanted: anyLossHint},
 
 		"recover-completes-a-stop": {exit: 1, want: "timed out: .* Remedy: .*" + completesAStop},
-		"offsets-topic-started":    {exit: 4, want: "INCONSISTENT_TOPIC_ID: __consumer_offsets is internal.* remove this", unwanted: "delete"},
+		"offsets-topic-started": {exit: 1, want: "INCONSISTENT_TOPIC_ID __consumer_offsets is internal.* remove this",
+			unwanted: "delete"},
 	})
 }
 
@@ -48,10 +49,10 @@ func TestARunIsOnlyAHazardIfNothingElseWentWrong(t *testing.T) {
 		"the stop waits for the sync": {name, []string{lateWrite, "", "start orders in to-west\n", "start orders in to-west\nwait 2m\n"},
 			rightResult{}},
 	})
-	wantText(t, "run "+shippedWorkarounds+"older-position.scn", 1, "", "violated: needless recopy; 1 unmet expectation; ")
+	wantText(t, "run --seeds 0 "+shippedWorkarounds+"older-position.scn", 1, "", "violated: needless recopy; 1 unmet expectation; ")
 
 	page := filepath.Join(t.TempDir(), "run.html")
-	wantText(t, "run --json --report "+page+" "+resultInputs+reportInputs+name+".scn", 1, "", `"harm": ?"only-a-hazard"`)
+	wantText(t, "run --seeds 0 --json --report "+page+" "+resultInputs+reportInputs+name+".scn", 1, "", `"harm": ?"only-a-hazard"`)
 	if !strings.Contains(contentOf(t, page), "This run also has 2 lost records and 1 unmet expectation.") {
 		t.Error("the HTML report does not count the unmet expectation")
 	}
@@ -66,7 +67,7 @@ func TestTheCausesAndRemediesOfAnUnsyncedOffset(t *testing.T) {
 		promote = stop + "until writable west/orders\n"
 		write   = "produce app2 west/orders-0 1\n"
 	)
-	passes := rightResult{command: "scenarios verify --strict --seeds 3", want: "Unread g 0 0 0"}
+	passes := rightResult{command: "scenarios verify --seeds 3", want: "Unread g 0 0 0"}
 	skips := func(want string) rightResult { return rightResult{exit: 1, want: want, unwanted: waitForASync} }
 	checkEachVariant(t, reportInputs, map[string]runbookVariant{
 		"the member leaves as advised": {member, []string{stop, "leave g on west\nwait 2m\n" + stop}, passes},
@@ -102,7 +103,7 @@ func TestAdviceFollowsTheSyncInterval(t *testing.T) {
 		defaults = "`wait 2m`|once a minute|two minutes"
 	)
 	advises := func(want string) rightResult {
-		return rightResult{command: "scenarios verify --verbose", exit: 1, want: want, unwanted: defaults}
+		return rightResult{command: "scenarios verify --seeds 0 --verbose", exit: 1, want: want, unwanted: defaults}
 	}
 	checkEachVariant(t, reportInputs, map[string]runbookVariant{
 		"a pause":         {name, []string{stop, "pause orders in m\nwait 5s\n" + stop}, advises("Resume the mirror, and add `wait 11m`")},
@@ -122,7 +123,7 @@ func TestAdviceToRecoverStatesTheCostOfAPendingStop(t *testing.T) {
 		catchUp = "until same-log east/orders west/orders\n"
 	)
 	for _, edits := range [][]string{nil, {ending, ""}} {
-		_, out, _ := command("scenarios", "verify", "--verbose", runbookFile(t, variantOf(t, reportInputs+name, edits...)))
+		_, out, _ := command("scenarios", "verify", "--seeds", "0", "--verbose", runbookFile(t, variantOf(t, reportInputs+name, edits...)))
 		out = regexp.MustCompile(`\n {4}`).ReplaceAllString(out, " ") // one paragraph on each line
 		advice := regexp.MustCompile(".*(add|without) `recover.*").FindAllString(out, -1)
 		advice = slices.DeleteFunc(advice, regexp.MustCompile(`warning: "stop .* before this step`).MatchString) // no stop is pending there

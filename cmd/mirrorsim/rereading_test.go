@@ -10,10 +10,15 @@ const (
 	promoteWest  = copyCaughtUp + "stop orders in m\nuntil writable west/orders\n"
 )
 
-// earlyMove returns a variant of group-moves-before-the-sync that still fails.
-func earlyMove(right rightResult, edits ...string) runbookVariant {
+// harmfulMove returns a variant of group-moves-before-the-sync that still fails.
+func harmfulMove(right rightResult, edits ...string) runbookVariant {
 	right.exit = 1
 	return runbookVariant{"group-moves-before-the-sync", edits, right}
+}
+
+// earlyMove is like harmfulMove, but accepts what g reads again. The report is then about the line that is not met.
+func earlyMove(right rightResult, edits ...string) runbookVariant {
+	return harmfulMove(right.accepting("expect read-again g west/orders<=12\nexpect read-again g east/orders<=12\n"), edits...)
 }
 
 func TestRereadingAfterALateCommit(t *testing.T) {
@@ -34,7 +39,8 @@ func TestRereadingAfterALateCommit(t *testing.T) {
 			rightResult{want: resumedBehind + lateCommit + ".`pause orders in m`.. Topic"},
 			"wait 130s\n", "wait 130s\npause orders in m\n", consumeWest, consumeWest+"resume orders in m\nwait 5m\n"),
 		"a member stays until a pause that precedes the commit": earlyMove(
-			rightResult{want: "offset 12 on east. It had a member on west .* Its last commit came after line [0-9]+ .`pause orders in m`.. Topic"},
+			rightResult{accepts: "expect state west/orders=PAUSED\n",
+				want: "offset 12 on east. It had a member on west .* Its last commit came after line [0-9]+ .`pause orders in m`.. Topic"},
 			"client p ", "topic local on west partitions=1 replicas=2\nclient p ",
 			"start orders in m\n", "start orders in m\nconsume g west/local\n",
 			"wait 130s\nproduce p east/orders-0 7\n",
@@ -44,32 +50,32 @@ func TestRereadingAfterALateCommit(t *testing.T) {
 
 func TestRereadingAfterAFault(t *testing.T) {
 	checkEachVariant(t, bystanderInputs, map[string]runbookVariant{
-		"a disaster cuts the sync off": earlyMove(
+		"a disaster cuts the sync off": harmfulMove(
 			rightResult{want: resumedBehind + lateCommit + ".`fault crash east`", unwanted: anyWait},
 			consumeWest, copyCaughtUp+"fault crash east\nwait 5m\n"+consumeWest),
-		"the source is shut down": earlyMove(
+		"the source is shut down": harmfulMove(
 			rightResult{want: resumedBehind + lateCommit + ".`fault shutdown east0 for 1h`.. Add `wait 2m`"},
 			"east brokers=2", "east brokers=1", "replicas=2", "replicas=1", consumeWest, copyCaughtUp+"fault shutdown east0 for 1h\n"+consumeWest),
-		"the source's leader dies": earlyMove(
+		"the source's leader dies": harmfulMove(
 			rightResult{want: resumedBehind, unwanted: anyWait},
 			"east brokers=2", "east brokers=1", "replicas=2", "replicas=1",
 			consumeWest, copyCaughtUp+"fault crash leader east/orders-0\n"+consumeWest),
-		"the link is only slow": earlyMove(
+		"the link is only slow": harmfulMove(
 			rightResult{want: resumedBehind + lateCommit + ".`consume g west/orders-.`.. Add `wait 2m`"},
 			"start orders", "fault in 1s delay east>west by=80ms\nstart orders"),
-		"the source's disks are full": earlyMove(
+		"the source's disks are full": harmfulMove(
 			rightResult{want: resumedBehind + lateCommit + ".`consume g west/orders-.`.. Add `wait 2m`"},
 			declareEast, lateHalt+declareEast, consumeWest, fillEast+consumeWest),
-		"the source halts on full disks": earlyMove(
+		"the source halts on full disks": harmfulMove(
 			rightResult{want: resumedBehind + lateCommit + ".`fault disk-full east1`", unwanted: anyWait},
 			consumeWest, copyCaughtUp+fillEast+consumeWest),
-		"the link is cut briefly": earlyMove(
+		"the link is cut briefly": harmfulMove(
 			rightResult{want: resumedBehind + lateCommit + ".`consume g west/orders-.`.. Add `wait 2m`"},
 			consumeWest, briefCut+consumeWest),
-		"a fault is due during the wait": earlyMove(
+		"a fault is due during the wait": harmfulMove(
 			rightResult{want: resumedBehind + lateCommit, unwanted: anyWait},
 			consumeWest, "fault in 20s crash east\n"+consumeWest),
-		"a fault is not due yet": earlyMove(
+		"a fault is not due yet": harmfulMove(
 			rightResult{want: resumedBehind + lateCommit + ".`consume g west/orders-.`.. Add `wait 2m`"},
 			consumeWest, "fault in 1h crash east\n"+consumeWest),
 	})
@@ -97,7 +103,8 @@ func TestRereadingAfterARewind(t *testing.T) {
 				"consume g east/orders\nwait 10s\n"+leaveEast,
 			"reads g=12", "committed g west/orders-0=20"),
 		"a rewind hides no later commit": earlyMove(
-			rightResult{want: "at offset 12, but had last committed offset 23 on east; the offset sync moved .* from 20 to 12"},
+			rightResult{want: "at offset 12, but had last committed offset 23 on east; the offset sync moved .* from 20 to 12",
+				accepts: "expect no-loss except after east/orders<=3\n"},
 			consumeWest+"wait 1m\n", "produce p east/orders-0 8\n"+consumeWest+"wait 1m\nleave g on west\nwait 3m\n"+promoteWest+
 				"produce p east/orders-0 3\nconsume g east/orders\nwait 10s\n"+leaveEast+consumeWest+"wait 1m\n"),
 		"the sync undoes a reset": earlyMove(

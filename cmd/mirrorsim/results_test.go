@@ -13,11 +13,29 @@ import (
 // resultInputs has runbooks whose opening comment states their right result.
 const resultInputs = "testdata/results/"
 
+// oneRun runs a runbook on the default schedule alone.
+const oneRun = "run --seeds 0"
+
 // rightResult is what a command must report for a runbook. want and unwanted are regular expressions, or "".
 type rightResult struct {
-	command        string // `run --strict` if empty
+	command        string // oneRun if empty
 	exit           int
 	want, unwanted string
+	accepts        string // lines that are added at the end of the runbook
+}
+
+// Lines that accept a kind of step which fails on the July 2026 prototype.
+const (
+	acceptISRChange     = "expect excused mirror-state-isr\n"
+	acceptPausedStop    = "expect excused paused-stop\n"
+	acceptDeletedMirror = "expect excused mirror-deleted\n"
+	acceptSourceChange  = "expect excused old-source-changed\n"
+)
+
+// accepting returns x for a runbook that ends with more lines.
+func (x rightResult) accepting(lines string) rightResult {
+	x.accepts += lines
+	return x
 }
 
 const (
@@ -28,9 +46,9 @@ const (
 // unwritable matches the first row of the table of topics, if it has that time under "Longest unwritable".
 func unwritable(time string) string { return `Mirror at the end \S+ \S+ \d+ ` + time + " " }
 
-// neverGets matches the warning about a group that is left behind.
+// neverGets matches the report on a group that is left behind.
 func neverGets(group string, records int) string {
-	return fmt.Sprintf("warning: [^;]* leaves %s on [^;]* never gets the %d records ", group, records)
+	return fmt.Sprintf(" leaves %s on [^;]* never gets the %d records ", group, records)
 }
 
 // knownFlaw matches the advice that names a finding and its fix.
@@ -64,11 +82,11 @@ var rightResults = map[string]rightResult{
 	"group-dead-then-live":                    {exit: 0},
 	"group-drill-reader-killed":               {exit: 0},
 	"group-drill-reader-stays":                {exit: 0},
-	"group-left-production-down":              {exit: 4, want: neverGets("g", 5)},
-	"group-left-records-expire":               {exit: 4, want: neverGets("g", 5)},
+	"group-left-production-down":              {exit: 1, want: neverGets("g", 5)},
+	"group-left-records-expire":               {exit: 1, want: neverGets("g", 5)},
 	"group-moved-then-retired":                {exit: 0},
-	"group-old-source-deleted-records-expire": {exit: 4, want: neverGets("g", 5)},
-	"group-old-source-deleted-some-expire":    {exit: 4, want: neverGets("g", 10)},
+	"group-old-source-deleted-records-expire": {exit: 1, want: neverGets("g", 5)},
+	"group-old-source-deleted-some-expire":    {exit: 1, want: neverGets("g", 10)},
 	"group-pause-for-reverse-copy":            {exit: 0},
 	"group-restarted-after-failback":          {exit: 0},
 	"group-retired-after-return":              {exit: 0},
@@ -79,23 +97,23 @@ var rightResults = map[string]rightResult{
 	"lag-acks-one-then-silence":               {exit: 0},
 	"lag-followers-full":                      {exit: 0},
 	"lag-slow-death":                          {exit: 0},
-	"left-behind-acks-zero":                   {exit: 4, want: neverGets("ship", 5)},
-	"left-behind-topic-deleted":               {exit: 4, want: neverGets("ship", 5)},
+	"left-behind-acks-zero":                   {exit: 1, want: neverGets("ship", 5)},
+	"left-behind-topic-deleted":               {exit: 1, want: neverGets("ship", 5)},
 	"misspelt-group":                          {exit: 4, want: "excludes no group by shp"},
-	"new-leader-read-only":                    {exit: 4, want: unwritable("never ends")},
-	"nodrill-full":                            {exit: 4, want: unwritable("never ends")},
+	"new-leader-read-only":                    {exit: 1, want: unwritable("never ends")},
+	"nodrill-full":                            {exit: 1, want: unwritable("never ends")},
 	"outage-before-failback":                  {exit: 0, want: unwritable("1h")},
 	"outage-failover-abandoned":               {exit: 0, want: unwritable(about15m)},
 	"outage-leader-restarts-after-failover":   {exit: 0, want: unwritable(`[1-9][\d.]*s`)},
 	"outage-of-drill-copy":                    {exit: 0, want: unwritable("0s")},
 	"outage-of-old-source":                    {exit: 0, want: unwritable("0s")},
 	"outage-of-once-named-source":             {exit: 0, want: unwritable("0s")},
-	"outage-old-source-grows":                 {exit: 4, want: unwritable("0s")},
+	"outage-old-source-grows":                 {exit: 1, want: `"west/orders-1" takes no writes.* ` + unwritable("0s")},
 	"outage-topic-retired":                    {exit: 0, want: unwritable("0s")},
 	"purged-backlog":                          {exit: 0},
 	"recover-remedy-dropped":                  {exit: 1, want: "Add a `recover`"},
 	"restarted-on-one-topic":                  {exit: 0},
-	"second-standby":                          {exit: 0, want: unwritable(about15m)},
+	"second-standby":                          {exit: 1, want: "2 records of west/logs, missing from north .* " + unwritable(about15m)},
 	"slow-advice":                             {exit: 1, want: "scn:46: `stop orders[^`]*` timed out"},
 	"stop-then-outage":                        {exit: 0, want: unwritable(about2h)},
 	"stop-without-restart":                    {exit: 1, want: restartAdvice},
@@ -104,26 +122,26 @@ var rightResults = map[string]rightResult{
 
 	"unread-after-leave": {exit: 0, want: "Read again Unread g 0 0 5 "},
 
-	"dead-member-hides-group":      {exit: 4, want: neverGets("ship", 6)},
-	"group-dead-records-expire":    {exit: 4, want: neverGets("g", 5)},
-	"group-dies-with-its-site":     {exit: 4, want: "written to orders .* `leave cache-east on east` before the crash of east$"},
-	"reverse-mirror-before-writes": {exit: 4, want: neverGets("ship", 5)},
-	"reverse-mirror-hides-group":   {exit: 4, want: neverGets("ship", 5)},
+	"dead-member-hides-group":      {exit: 1, want: neverGets("ship", 6)},
+	"group-dead-records-expire":    {exit: 1, want: neverGets("g", 5)},
+	"group-dies-with-its-site":     {exit: 1, want: "written to orders .* `leave cache-east on east` before the crash of east Topic"},
+	"reverse-mirror-before-writes": {exit: 1, want: neverGets("ship", 5)},
+	"reverse-mirror-hides-group":   {exit: 1, want: neverGets("ship", 5)},
 
-	"acks-one-link-down":       {exit: 4, want: "warning: .* more than 30m"},
-	"min-isr-above-replicas":   {exit: 4, want: unwritable(`0[\d.]*s`) + ".* warning: .* more than 30m"},
+	"acks-one-link-down":       {exit: 1, want: "accepts .* more than 30m"},
+	"min-isr-above-replicas":   {exit: 1, want: "accepts .* more than 30m.* " + unwritable(`0[\d.]*s`)},
 	"declared-then-outage":     {exit: 0, want: unwritable(about2h)},
 	"drill-then-outage":        {exit: 0, want: unwritable(about2h)},
-	"drill-then-full":          {exit: 4, want: unwritable("never ends")},
+	"drill-then-full":          {exit: 1, want: unwritable("never ends")},
 	"outage-named-before-stop": {exit: 0, want: unwritable(`10m([\d.]+s)?`)},
 
 	"similar-group-name": {exit: 0},
 
-	"timer-blamed": {command: "scenarios verify --strict --seeds 5", exit: 1, want: "add `until writable ", unwanted: "timer fires"},
+	"timer-blamed": {command: "scenarios verify --seeds 5", exit: 1, want: "add `until writable ", unwanted: "timer fires"},
 
-	"recover-from-dead-source": {exit: 1, want: "`expect no-loss except lost east/orders<=12`", unwanted: "`recover"},
+	"recover-from-dead-source": {exit: 1, want: `expect no-loss except lost east/orders-\*<=12 #`, unwanted: "`recover"},
 
-	"standby-broker-down": {exit: 0, want: `fenced \(west2\): west/orders\. The July 2026 prototype refuses .*INVALID_REPLICATION_FACTOR`},
+	"standby-broker-down": {exit: 4, want: `fenced \(west2\): west/orders\. The July 2026 prototype refuses .*INVALID_REPLICATION_FACTOR`},
 
 	"advice-recover-link-still-cut": {exit: 1, want: "scn:19: .*.* east, cannot be reached\\. ", unwanted: "`recover"},
 	"early-stop-advice":             {exit: 1, want: "so add .* and `until same-log west/orders east/orders` .* the run passes\\. "},
@@ -134,8 +152,8 @@ var rightResults = map[string]rightResult{
 	"known-flaw-not-named": {exit: 1, want: knownFlaw("grown-and-stopped", "unknown-stop=stopping")},
 	"flaw-min-isr":         {exit: 1, want: knownFlaw("min-isr-changed-without-a-leader", "elr-upkeep=safe")},
 
-	"group-reads-both-then-dies":   {exit: 0},
-	"group-reads-both-then-misses": {exit: 4, want: neverGets("ship", 2)},
+	"group-reads-both-then-dies":   {exit: 1, want: "makes ship read 10 records of east/orders again", unwanted: "leaves ship"},
+	"group-reads-both-then-misses": {exit: 1, want: neverGets("ship", 2)},
 	"fault-ends-before-write":      {exit: 1, want: "Caused by line [0-9]+ .`fault isolate east`", unwanted: "`recover"},
 	"production-named-first":       {exit: 0, want: unwritable("0s")},
 }
@@ -150,7 +168,7 @@ func uncommented(t *testing.T, name string) string {
 
 func (x rightResult) check(t *testing.T, runbook string) {
 	t.Helper()
-	wantText(t, cmp.Or(x.command, "run --strict")+" "+runbookFile(t, runbook), x.exit, x.unwanted, x.want)
+	wantText(t, cmp.Or(x.command, oneRun)+" "+runbookFile(t, runbook+x.accepts), x.exit, x.unwanted, x.want)
 }
 
 func TestRunbooksGiveTheirRightResult(t *testing.T) {
@@ -207,12 +225,14 @@ func variantOf(t *testing.T, name string, edits ...string) string {
 
 func TestOnlyANewCopyOnAFencedBrokerGetsANote(t *testing.T) {
 	const start, crash = "start orders in dr\n", "fault crash west2\n"
-	noted, silent := rightResult{want: "INVALID_REPLICATION_FACTOR"}, rightResult{unwanted: "INVALID_REPLICATION_FACTOR"}
+	noted := rightResult{exit: 4, want: "INVALID_REPLICATION_FACTOR"}
+	blamesCreate := rightResult{exit: 4, want: `"create dr" works only in the model.* .INVALID_REPLICATION_FACTOR`}
+	silent := rightResult{unwanted: "INVALID_REPLICATION_FACTOR", accepts: acceptISRChange}
 	for name, c := range map[string]struct {
 		edits []string
 		right rightResult
 	}{
-		"a pattern creates it":     {[]string{"to west", "to west absent include=ord.*", start, "create dr\n"}, noted},
+		"a pattern creates it":     {[]string{"to west", "to west absent include=ord.*", start, "create dr\n"}, blamesCreate},
 		"the broker returns later": {[]string{start, start + "fault heal west2\n"}, noted},
 		"the broker dies later":    {[]string{crash, "", start, start + crash}, silent},
 		"it is not fenced yet":     {[]string{crash + "wait 2m\n", crash}, silent},

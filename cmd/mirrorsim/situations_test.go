@@ -6,7 +6,7 @@ import "testing"
 const situationInputs = "situations/"
 
 const (
-	noRemedy       = "; if you expect this outcome, accept "
+	noRemedy       = "[;.] no safe remedy is known" // of a refusal, only the verbose report says so
 	deadSourceHelp = "workaround|failover-with-dead-source|`set "
 	unstoppedNote  = "after a stop by pattern, and not stopped later: "
 )
@@ -17,19 +17,21 @@ func cites(step string) string { return `, (since|after) line \d+ \(.` + step + 
 func TestARefusedOrStuckStepNamesItsStateAndCause(t *testing.T) {
 	sweeps(t)
 	checkEachRunbook(t, situationInputs, map[string]rightResult{
-		"early-delete": {exit: 4, unwanted: "`stop",
-			want: "warning: .*: t is MIRRORING in mirror out on ams" + cites("start t in out") + ".*" + noRemedy},
-		"clients-move-without-a-promotion": {exit: 4, unwanted: "write to|`stop",
+		"early-delete": {command: withAllAdvice, exit: 1, unwanted: "`stop",
+			want: "was refused .* t is MIRRORING in mirror out on ams" + cites("start t in out") + ".*" + noRemedy},
+		"clients-move-without-a-promotion": {command: withAllAdvice, exit: 1, unwanted: "write to|`stop",
 			want: "east, cannot be reached; a copy is read-only until it is stopped" + noRemedy},
-		"stop-right-after-the-start": {exit: 4,
-			want: "LOG_ALIGNMENT in mirror back on east" + cites("start orders in back") + "; add .* `until same-log west/orders east/orders`"},
-		"resume-after-drill": {exit: 4, unwanted: "remove|leave",
-			want: "STOPPED in mirror out on ams" + cites("stop t in out") + "; .* with `start t in out` .a start discards .* only to ams"},
-		"start-after-a-stop-by-pattern": {exit: 4, unwanted: "`config",
+		"stop-right-after-the-start": {exit: 1,
+			want: "LOG_ALIGNMENT in mirror back on east" + cites("start orders in back") +
+				". Remedy: add .* `until same-log west/orders east/orders`"},
+		"resume-after-drill": {exit: 1, unwanted: "remove|leave",
+			want: "STOPPED in mirror out on ams" + cites("stop t in out") +
+				". Remedy: .* with `start t in out` .a start discards .* only to ams"},
+		"start-after-a-stop-by-pattern": {exit: 1, unwanted: "`config",
 			want: "excludes the pattern `shop-.*`" + cites("stop in to-west pattern=shop-..") + "; removing an exclusion can start other"},
 		"forgot-resume": {exit: 1,
 			want: "t is PAUSED in mirror out on ams" + cites("pause t in out") + ". Remedy: add `resume t in out` before"},
-		"forgot-topic": {exit: 4, unwanted: `outage|\bfault|recover|is back`,
+		"forgot-topic": {exit: 1, unwanted: `outage|\bfault|recover|is back`,
 			want: "accounts is FAILED in mirror home on fra" + cites("start trades accounts in home") + ".* MIRRORING in mirror out .* loop"},
 		"warning-omits-recover": {exit: 4, unwanted: deadSourceHelp,
 			want: "no retries left .* can be reached; add `recover orders in m`, .* before this step"},
@@ -37,8 +39,9 @@ func TestARefusedOrStuckStepNamesItsStateAndCause(t *testing.T) {
 			want: "with retries left .* can be reached; add `until state west/orders=MIRRORING`"},
 		"pattern-misses-a-topic": {want: unstoppedNote + `west/payments\. `, unwanted: "warning"},
 	})
-	rightResult{command: "scenarios verify", exit: 1, unwanted: `expect state east|\bfault`,
-		want: acceptsNoWrites + `[^"]*tiered storage[^"]*expect state west/orders-0=FAILED`,
+	rightResult{command: "scenarios verify --seeds 0 --allow-known --verbose", exit: 1,
+		unwanted: `expect state east|ends FAILED|(end|heal) (the|any) fault`,
+		want:     acceptsNoWrites + `[^"]*tiered storage.* expect state west/orders-0=FAILED`,
 	}.check(t, uncommented(t, harmInputs+"tiering-wrong-cluster"))
 }
 

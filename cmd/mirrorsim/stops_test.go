@@ -12,14 +12,15 @@ const (
 	hasNamesake     = "west has another topic of that name, so it refuses a start with INCONSISTENT_TOPIC_ID"
 	discardsOnWest  = "discards what was written only to west"
 	blamesThePause  = `Caused by line \d+ ..pause [^)]*.: the mirror was paused .* Resume the mirror, and add .wait 2m., all before `
-	onlyTestRecords = "Only if those were test records, accept the loss with "
+	onlyTestRecords = " # only if you can afford to lose those records, and the discarded ones are test records"
+	twoProblems     = `runbook.scn(:\d+)?: .*runbook.scn(:\d+)?: |--verbose has`
 )
 
 var stopResults = map[string]rightResult{
-	"stop-never-finishes":           {exit: 4, want: ", 1 warning .*" + stillReadOnly},
-	"never-writable-after-the-stop": {exit: 4, want: "orders west 0 never ends .*, 1 warning .*" + acceptsNoWrites},
-	"name-taken-on-the-standby":     {exit: 4, want: ", 1 warning .*" + noTopicStopped},
-	"stop-stuck-production-line":    {exit: 4, want: ", 1 warning "},
+	"stop-never-finishes":           {exit: 1, want: stillReadOnly, unwanted: twoProblems},
+	"never-writable-after-the-stop": {exit: 1, want: acceptsNoWrites + ".* orders west 0 never ends ", unwanted: twoProblems},
+	"name-taken-on-the-standby":     {exit: 4, want: noTopicStopped, unwanted: twoProblems},
+	"stop-stuck-production-line":    {exit: 1, want: "is still a read-only copy", unwanted: twoProblems},
 
 	"paused-before-the-sync":           {exit: 1, want: blamesThePause + "the stop.* billing 4 0 0 "},
 	"processor-paused-before-the-sync": {exit: 1, want: blamesThePause + "the stop"},
@@ -29,7 +30,7 @@ var stopResults = map[string]rightResult{
 	"start-would-discard-records": {exit: 1, want: "Add it to a `start`, which " + discardsOnWest},
 	"no-start-follows":            {exit: 1, want: "no `start` of the mirror .* A `start` " + discardsOnWest},
 	"discarded-is-offered-for-production": {exit: 1,
-		want: onlyTestRecords + "`expect no-loss except discarded west/orders<=30`", unwanted: "To accept the loss"},
+		want: `expect no-loss except discarded west/orders-\*<=30` + onlyTestRecords, unwanted: "To accept the loss"},
 
 	"stop-accepted":             {},
 	"stop-delete-mirror":        {},
@@ -53,7 +54,7 @@ func TestAFailoverThatDidNotHappenDoesNotPass(t *testing.T) {
 	checkEachRunbook(t, stopInputs, stopResults)
 }
 
-func TestTheLineThatAWarningOfAStopNamesAcceptsIt(t *testing.T) {
+func TestTheLineThatTheReportOfAStopNamesAcceptsIt(t *testing.T) {
 	sweeps(t)
 	for _, name := range []string{"stop-never-finishes", "never-writable-after-the-stop"} {
 		t.Run(name, func(t *testing.T) {
@@ -62,7 +63,7 @@ func TestTheLineThatAWarningOfAStopNamesAcceptsIt(t *testing.T) {
 	}
 }
 
-// Each runbook ends with `expect no-loss`, so a pass under --strict shows that it loses only what it allows.
+// Each runbook ends with `expect no-loss`, so a pass shows that it loses only what it allows.
 func TestTheRemediesForAStopKeepProductionsRecords(t *testing.T) {
 	sweeps(t)
 	const (
@@ -79,7 +80,7 @@ func TestTheRemediesForAStopKeepProductionsRecords(t *testing.T) {
 			rightResult{want: "orders west 0 "}},
 		"recover a mirror that has given up": {"stop-never-finishes",
 			append(stopOfAFailedMirror, end, "fault heal east>west\nrecover orders in dr\nuntil writable west/orders\n"+end),
-			rightResult{exit: 4, want: "orders west 0 .*, 1 warning .*" + stoppedInFailed}},
+			rightResult{exit: 4, want: stoppedInFailed + ".* orders west 0 ", unwanted: twoProblems}},
 		"start the topic before a stop by pattern": {"stop-pattern-failback",
 			[]string{"absent include=.*", "absent", end, "produce pe east/orders-0 1\n" + end},
 			rightResult{want: "orders east 0 "}},
@@ -103,7 +104,7 @@ func TestTheRemediesForAStopKeepProductionsRecords(t *testing.T) {
 			rightResult{want: "orders west 0 .* billing 0 0 0"}},
 		"resume before the source dies": {"paused-before-the-sync",
 			[]string{"stop orders", resumeOrders + "fault crash east\nstop orders"},
-			rightResult{exit: 4, want: "orders west 0 .* billing 0 0 0 .* 1 warning .*" + raceWarning}},
+			rightResult{exit: 4, want: raceWarning + ".* orders west 0 .* billing 0 0 0 ", unwanted: twoProblems}},
 		"resume for a processor": {"processor-paused-before-the-sync",
 			[]string{"stop *", "resume * in to-west\nwait 2m\nstop *"},
 			rightResult{want: "billing 10 0 0 0"}},
@@ -134,22 +135,24 @@ func TestVariantsOfStopRunbooks(t *testing.T) {
 		otherTopic = "topic other on east partitions=1 replicas=3\nmirror dr"
 		drill      = "stop payments in dr\nuntil writable west/payments\nstart payments in dr\nwait 1m\n"
 	)
+	unfinished := rightResult{exit: 1, want: stillReadOnly}
 	// Only the topic other has an expectation, and it is neither stopped nor left behind.
 	coverOther := []string{"mirror dr", otherTopic, end, "produce pe east/other-0 1\nexpect no-loss east/other"}
 	checkEachVariant(t, stopInputs, map[string]runbookVariant{
-		"an unfinished stop without no-loss": {"stop-never-finishes", []string{end, ""}, rightResult{}},
-		"an outage without no-loss":          {"never-writable-after-the-stop", []string{end, ""}, rightResult{}},
-		"a pattern without no-loss":          {"name-taken-on-the-standby", []string{end, ""}, rightResult{}},
+		"an unfinished stop without no-loss": {"stop-never-finishes", []string{end, ""}, unfinished},
+		"an outage without no-loss": {"never-writable-after-the-stop", []string{end, ""},
+			rightResult{exit: 1, want: acceptsNoWrites}},
+		"a pattern without no-loss": {"name-taken-on-the-standby", []string{end, ""}, rightResult{exit: 4, want: noTopicStopped}},
 		"an unfinished stop of an uncovered topic": {"stop-never-finishes",
-			append([]string{"stop * in", "stop orders in"}, coverOther...), rightResult{}},
+			append([]string{"stop * in", "stop orders in"}, coverOther...), unfinished},
 		"an early state accepts nothing": {"stop-never-finishes",
 			[]string{"wait 2m\n", "expect state west/orders-0=MIRRORING\nwait 2m\n"},
-			rightResult{exit: 4, want: stillReadOnly}},
+			unfinished},
 
 		"a failed mirror needs a recover": {"stop-never-finishes", append(stopOfAFailedMirror, end, "fault heal east>west\n"+end),
-			rightResult{exit: 4, want: stillReadOnly + ".*`recover orders in dr`.*" + completesAStop}},
+			rightResult{exit: 1, want: stillReadOnly + ".*`recover orders in dr`.*" + completesAStop}},
 		"no recover is advised without a source": {"stop-never-finishes", stopOfAFailedMirror,
-			rightResult{exit: 4, want: stillReadOnly + ".* cannot be reached" + noRemedy, unwanted: "`recover"}},
+			rightResult{exit: 1, want: stillReadOnly + ".* cannot be reached" + noRemedy, unwanted: "`recover"}},
 
 		"a failback forgets its start": {"stop-pattern-failback",
 			[]string{"absent include=.*", "absent", "start orders in back\nuntil same-log west/orders east/orders\n", ""},
@@ -162,7 +165,7 @@ func TestVariantsOfStopRunbooks(t *testing.T) {
 		"an earlier drill is no failover": {"stop-staged-pattern",
 			[]string{"protocol aligned\n", "protocol aligned\nset pattern-stop=mirroring\n",
 				"stop in dr pattern=pay.*\nuntil writable west/payments", drill + "pause payments in dr\nwait 5s\nstop in dr pattern=pay.*"},
-			rightResult{exit: 4, want: noTopicStopped + ".* payments is paused, so resume it"}},
+			rightResult{exit: 1, want: noTopicStopped + ".* payments is paused, so resume it"}},
 
 		"the source dies after the pause": {"paused-before-the-sync",
 			[]string{"stop orders", "fault crash east\nstop orders"},

@@ -29,7 +29,7 @@ func TestUnreadCountsWhatProductionStillHas(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			file := runbookFile(t, strings.Replace(forgotten, "expect no-loss", c.steps, 1))
-			groups := commandJSON[report](t, "run", file, "--set", "unknown-stop=stopping").Result.Groups
+			groups := commandJSON[report](t, "run", "--seeds", "0", file, "--set", "unknown-stop=stopping").Result.Groups
 			if len(groups) != 1 || groups[0].Unread != c.unread {
 				t.Errorf("got %+v, want %d unread", groups, c.unread)
 			}

@@ -86,6 +86,9 @@ var scenarioComment = regexp.MustCompile(`(?m)^#.*\n`)
 func withoutSentences(value any) any {
 	switch x := value.(type) {
 	case map[string]any:
+		if _, isFailure := x["reproduce"]; isFailure { // its problem quotes such a sentence, but that of a warning does not
+			delete(x, "problem")
+		}
 		for key := range x {
 			if x[key] = withoutSentences(x[key]); slices.Contains(quotingKeys, key) {
 				delete(x, key)
@@ -154,7 +157,7 @@ func TestNoVerdictDependsOnTheWording(t *testing.T) {
 	for _, file := range steps {
 		t.Run(filepath.Base(file), func(t *testing.T) {
 			t.Parallel()
-			requireSameResult(t, scrambled, "run", file, "--allow-known")
+			requireSameResult(t, scrambled, "run", file, "--allow-known", "--seeds", "0")
 			requireSameResult(t, scrambled, "shrink", file, "--runs=100")
 		})
 	}

@@ -82,7 +82,7 @@ func TestEachWorkaroundAvoidsItsFlaw(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			wantWorkarounds(t, "scenarios verify --verbose --strict "+shippedWorkarounds+name+".scn", 1, name)
 			if slices.Contains(tested, name) {
-				wantText(t, "scenarios verify --strict --seeds 5 "+shippedWorkarounds+name+"-avoided.scn", 0, "workaround for|"+deletedNote)
+				wantText(t, "scenarios verify --seeds 5 "+shippedWorkarounds+name+"-avoided.scn", 0, "workaround for|"+deletedNote)
 			}
 		})
 	}
@@ -147,16 +147,17 @@ func TestAWorkaroundIsPrintedOnlyForANamedCause(t *testing.T) {
 		deadFile = shippedWorkarounds + dead + ".scn"
 		tierFile = shippedWorkarounds + tiering + ".scn"
 	)
-	wantWorkarounds(t, "run --verbose "+aclFile, 1, acls)
-	wantWorkarounds(t, "run --verbose --allow-known "+deadFile, 1, dead)
+	wantWorkarounds(t, "run --seeds 0 --verbose "+aclFile, 1, acls)
+	wantWorkarounds(t, "run --seeds 0 --verbose --allow-known "+deadFile, 1, dead)
 	wantWorkarounds(t, "scenarios verify --verbose --seeds 2 "+aclFile, 1, acls)
-	wantWorkarounds(t, "scenarios verify --verbose --allow-known "+deadFile, 1, dead)
+	wantWorkarounds(t, "scenarios verify --seeds 0 --verbose --allow-known "+deadFile, 1, dead)
 	wantWorkarounds(t, "explain "+tierFile, 0, tiering)
 
-	wantWorkarounds(t, "run --verbose --allow-known "+tierFile, 0)
-	wantWorkarounds(t, "scenarios verify --verbose --allow-known "+tierFile, 0)
-	wantWorkarounds(t, "scenarios verify --verbose --allow-known "+shippedRunbooks+"dead-source.scn", 0)
-	wantWorkarounds(t, "run --verbose --protocol start-stop "+shippedWorkarounds+"older-position.scn", 1)
+	harmAccepted := runbookFile(t, contentOf(t, tierFile)+"expect excused ends-unwritable,partition-failed,request-failed\n")
+	wantWorkarounds(t, "run --seeds 0 --verbose --allow-known "+harmAccepted, 0)
+	wantWorkarounds(t, "scenarios verify --seeds 0 --verbose --allow-known "+harmAccepted, 0)
+	wantWorkarounds(t, "scenarios verify --seeds 0 --verbose --allow-known "+shippedRunbooks+"dead-source.scn", 0)
+	wantWorkarounds(t, "run --seeds 0 --verbose --protocol start-stop "+shippedWorkarounds+"older-position.scn", 1)
 	wantWorkarounds(t, "explain --protocol start-stop "+shippedWorkarounds+"older-position.scn", 0)
 	wantWorkarounds(t, "explain --protocol aligned revoked-acl-returns", 0)
 	wantWorkarounds(t, "sweep --count 4 --faults light --protocol aligned --allow-known", 0)
@@ -166,7 +167,7 @@ func TestTheReportShowsAWorkaroundUnderAligned(t *testing.T) {
 	sweeps(t)
 	for revision, want := range map[string]bool{"aligned": true, "start-stop": false} {
 		page := filepath.Join(t.TempDir(), "run.html")
-		wantText(t, "run --protocol "+revision+" --report "+page+" "+shippedWorkarounds+"older-position.scn", 1, "")
+		wantText(t, "run --seeds 0 --protocol "+revision+" --report "+page+" "+shippedWorkarounds+"older-position.scn", 1, "")
 		html := contentOf(t, page)
 		shown := strings.Contains(html, "(tested on the July 2026 prototype): Suspend mirroring with <code>pause</code>")
 		if shown != want || !strings.Contains(html, "Known finding") {
