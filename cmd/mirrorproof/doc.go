@@ -9,7 +9,7 @@
 // that an option of a decision spoils, and so have cases of the catalogue: their wrong lines. All defects are laid over the
 // source by go build -overlay, each behind an environment variable, and so are the model's assertions, which are off; so one
 // build serves all, and nothing in the tree changes. Every scenario is run without what is wrong, and must hold, and with it,
-// and must violate the property by its id.
+// and must violate the property by its id. The name on a file's scenario line ends in -shrunk, which exempts it from the runbook checks.
 //
 // It prints a table, and its exit status is 1 when something is not caught. The same runs are the tests of this package, which
 // also check the table in docs/properties.md. Read proof.go first, then defect.go and overlay.go, prove.go.
