@@ -12,6 +12,7 @@ import (
 // richScenario is a failover and a failback with something of everything: producers of both kinds, consumers, elections on
 // both sides and of a coordinator, a crash in the midst of a stop, a machine that loses power, and links that are cut.
 const richScenario = `scenario rich
+protocol first
 
 cluster A brokers=2
 cluster B brokers=3

@@ -60,7 +60,7 @@ func exploring(t *testing.T, text string, o ExploreOptions, design ...string) *E
 	return r
 }
 
-// exploredUnder is what Explore is to be given; design is a revision and sets.
+// exploredUnder is what Explore is to be given; design is a revision and sets. The default revision is first.
 func exploredUnder(t *testing.T, text string, o ExploreOptions, design ...string) (*format.Scenario, ExploreOptions) {
 	t.Helper()
 	s, err := format.Parse("explored.scn", []byte(text))
@@ -68,6 +68,9 @@ func exploredUnder(t *testing.T, text string, o ExploreOptions, design ...string
 		t.Fatal(err)
 	}
 	revision := ""
+	if s.Revision == "" {
+		revision = "first"
+	}
 	if len(design) > 0 {
 		revision, design = design[0], design[1:]
 	}

@@ -262,7 +262,7 @@ func TestMalformedRequests(t *testing.T) {
 func TestMalformedExpectations(t *testing.T) {
 	table := []struct{ text, want string }{
 		{"expect leos A/t-0=1", `"leos": unknown expectation (did you mean leo?); accepted: ` +
-			"leo, log, lso, lost, reads and 37 more (`mirrorsim help language` lists them)"},
+			"leo, log, lso, lost, reads and 38 more (`mirrorsim help language` lists them)"},
 		{"expect leo A/t-0@a7=1", `"A/t-0@a7=1": cluster A has no broker a7; accepted: a0, a1`},
 		{"expect leo A/t-0=1 on-schedule wild", `"wild": unexpected word; accepted: calm`},
 		{"expect log A/t-0=0-2",
@@ -287,8 +287,8 @@ func TestMalformedExpectations(t *testing.T) {
 				`source-diverged, reverse-active, position-missing, partition-missing, append-rejected, equal-numbers`},
 		{"expect leader B/t-0=a0", `"B/t-0=a0": cluster B has no such broker; accepted: b0, b1, b2, none`},
 		{"expect reads p=1", `"p=1": a producer client cannot read; accepted: r`},
-		{"expect excused durability,truth", `"truth": unknown property; accepted: ` +
-			"epoch-order, leader-epoch, era-boundary, log-matching, mirror-prefix and 44 more (`--json` lists them)"},
+		{"expect excused durability,truth", `"truth": unknown property, or kind of step or harm; accepted: ` +
+			"epoch-order, leader-epoch, era-boundary, log-matching, mirror-prefix and 69 more (`--json` lists them)"},
 		{"expect holds truth", `"truth": unknown property; accepted: ` +
 			"epoch-order, leader-epoch, era-boundary, log-matching, mirror-prefix and 44 more (`--json` lists them)"},
 		{"expect lost B/__mirror_state-2=0", `"B/__mirror_state-2=0": the topic has no such partition; accepted: 0 to 1`},

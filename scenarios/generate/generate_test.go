@@ -28,7 +28,7 @@ func made(t *testing.T, seed uint64, level faults.Level) *runner.Result {
 func runUnder(t *testing.T, s *format.Scenario, o runner.Options) *runner.Result {
 	t.Helper()
 	var err error
-	if o.Protocol, err = protocol.Revision(runner.DefaultRevision); err != nil {
+	if o.Protocol, err = protocol.Revision("first"); err != nil {
 		t.Fatal(err)
 	}
 	r, err := runner.Run(s, o)

@@ -75,7 +75,7 @@ func newStage(t *testing.T, set staging) *stage {
 	if err != nil {
 		t.Fatal(err)
 	}
-	config, err := parsed.Config(DefaultRevision)
+	config, err := parsed.Config(firstRevision)
 	if err != nil {
 		t.Fatal(err)
 	}

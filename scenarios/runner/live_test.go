@@ -47,7 +47,7 @@ func play(t *testing.T, text string, listen func(*event.Event)) *Result {
 	if err != nil {
 		t.Fatal(err)
 	}
-	config, err := s.Config(DefaultRevision)
+	config, err := s.Config(firstRevision)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -142,7 +142,7 @@ func TestSkippedStepLeavesTheRunUnchanged(t *testing.T) {
 }
 
 func TestNeededTopicOutOfScopeIsRefused(t *testing.T) {
-	s, err := format.Parse("x", []byte(strings.Replace(promoted, "topic t on A", "under aligned: topic t on A", 1)))
+	s, err := format.Parse("x", []byte(strings.Replace(promoted, "topic t on A", "under first: topic t on A", 1)))
 	if err != nil {
 		t.Fatal(err)
 	}

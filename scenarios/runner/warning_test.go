@@ -13,6 +13,7 @@ import (
 )
 
 const warningSetup = `scenario s
+protocol first
 cluster A brokers=2
 cluster B brokers=2
 topic t on A partitions=1 replicas=2

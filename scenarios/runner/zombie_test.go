@@ -185,7 +185,7 @@ func TestRepeatIsAnOperation(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	config, err := s.Config(DefaultRevision)
+	config, err := s.Config(firstRevision)
 	if err != nil {
 		t.Fatal(err)
 	}

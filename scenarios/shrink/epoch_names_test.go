@@ -9,6 +9,7 @@ import (
 
 func TestShrinkKeepsTheLineThatBindsAnEpochName(t *testing.T) {
 	s, err := format.Parse("x", []byte(`scenario x
+protocol first
 cluster A brokers=2
 topic t on A partitions=1 replicas=2
 elect A/t-0

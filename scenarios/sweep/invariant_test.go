@@ -12,7 +12,7 @@ import (
 //test:race
 func TestSweepMinimizesAndResumesInvariants(t *testing.T) {
 	never := runner.Invariant{Name: "never", AtEnd: func(*checkers.Ledger) error { return errors.New("always fails") }}
-	o := SweepOptions{Count: 2, Shrink: 6, Doom: true, Invariants: []runner.Invariant{never}}
+	o := SweepOptions{Count: 2, Shrink: 6, Doom: true, Invariants: []runner.Invariant{never}, Designs: []*runner.Design{designOf(t)}}
 	file := filepath.Join(t.TempDir(), "resume.jsonl")
 	for range 2 { // the second call reads the file
 		r, err := Soak(t.Context(), o, file)

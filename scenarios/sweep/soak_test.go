@@ -117,7 +117,7 @@ func TestSoakFiles(t *testing.T) {
 		o    SweepOptions
 		want string
 	}{
-		{whole, SweepOptions{Count: 2, Designs: []*runner.Design{hardenedOf(t)}}, "--protocol first, not --protocol hardened"},
+		{whole, SweepOptions{Count: 2, Designs: []*runner.Design{hardenedOf(t)}}, "--protocol aligned, not --protocol hardened"},
 		{whole[:len(whole)-20], SweepOptions{Count: 2, Level: faults.Light}, "--faults none, not --faults light"},
 		{whole, SweepOptions{Start: 1, Count: 2}, "--seed-start 0, not --seed-start 1"},
 		{whole, SweepOptions{Count: 8, Shard: Shard{1, 2}}, "not --shard 1/2"},

@@ -18,10 +18,10 @@ import (
 	"mirrorsim/sim/choice"
 )
 
-// designOf is the default revision, or the newer seed with changes, as a sweep takes it.
+// designOf returns the revision first, or start-stop if there are overrides.
 func designOf(t *testing.T, sets ...string) *runner.Design {
 	t.Helper()
-	revision := ""
+	revision := "first"
 	if len(sets) > 0 {
 		revision = "start-stop"
 	}

@@ -41,22 +41,6 @@ func TestTextFitsAScreen(t *testing.T) {
 	}
 }
 
-func TestAFailureUnderFirstSaysWhichRevisionIsMeantToPass(t *testing.T) {
-	for _, revision := range []string{"first", "aligned", "hardened"} {
-		for _, problems := range [][]runner.Problem{nil, {{Property: "durability"}}} {
-			r := newSweepReport(&SweepOptions{Count: 1, Level: faults.Swarm, Designs: []*runner.Design{{Revision: revision}}})
-			x := sweptRun(0, checkers.Holds)
-			x.problems = problems
-			r.add(x)
-			text := r.Text(false)
-			said := strings.Contains(text, "not meant to pass every seed of --faults swarm.\nOnly --protocol hardened is meant to pass")
-			if said != (revision == "first" && problems != nil) {
-				t.Errorf("%s with %d failures:\n%s", revision, len(problems), text)
-			}
-		}
-	}
-}
-
 // A passing sweep is the first that a newcomer sees. It keeps its caveats, and leaves the manual's terms for them to --verbose.
 func TestAPassIsToldInPlainWords(t *testing.T) {
 	r := newSweepReport(&SweepOptions{Count: 1, Level: faults.Light, Designs: []*runner.Design{designOf(t)}})

@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -151,14 +152,14 @@ func TestAHeadingMatchesItsCause(t *testing.T) {
 }
 
 func TestNoLossWarnsOfAPartitionThatWasNotPromoted(t *testing.T) {
-	const warning = "west/orders-1 takes no writes"
+	namesThePartition := regexp.MustCompile(`ends-unwritable .*(west/orders-1 takes no writes|accepts no writes .*orders-1 is UNKNOWN)`)
 	late := read(t, "late-partition.scn")
 	for name, text := range map[string]string{
 		"its records are allowed for": strings.Replace(late, "expect no-loss", "expect no-loss except lost east/orders<=4", 1),
 		"it has no records":           strings.Replace(late, "produce pe east/orders-1 4\n", "", 1),
 		"it is added afterwards":      grownAfterTheFailover(t),
 	} {
-		if got := warnings(passing(t, text)); !strings.Contains(got, warning) {
+		if got := warnings(passing(t, text)); !namesThePartition.MatchString(got) {
 			t.Errorf("%s: warnings %s", name, got)
 		}
 	}

@@ -23,7 +23,7 @@ func TestCostOfAFailback(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	d, err := runner.Choose(nil, runner.DefaultRevision, nil)
+	d, err := runner.Choose(s, "first", nil)
 	if err != nil {
 		t.Fatal(err)
 	}

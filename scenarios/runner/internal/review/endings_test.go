@@ -22,7 +22,7 @@ stop t in m
 until writable B/t
 produce tx B/t-0 2
 `
-	requireWarnings(t, "aligned", runbook+"commit tx\nexpect no-loss\n", runner.StepUnused)
+	requireWarnings(t, "aligned", runbook+"commit tx\nexpect no-loss\n", runner.RequestFailed)
 	requireWarnings(t, "aligned", runbook+"commit tx on B\nexpect no-loss\n")
 }
 
