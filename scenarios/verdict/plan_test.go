@@ -1,0 +1,97 @@
+package verdict_test
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"testing"
+
+	"go.uber.org/goleak"
+
+	"mirrorsim/checkers"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/verdict"
+)
+
+func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
+
+// lossy writes two records to the old source after the failover.
+const lossy = `scenario lossy
+cluster A brokers=1
+cluster B brokers=1
+topic t on A partitions=1 replicas=1
+client p producer on A
+client q producer on B
+mirror m from A to B
+start t in m
+produce p A/t-0 3
+until same-log A/t B/t
+stop t in m
+until writable B/t
+produce p A/t-0 2
+produce q B/t-0 1
+`
+
+const seeds = 4
+
+func planOf(t *testing.T, text string, jobs int) *verdict.Plan {
+	t.Helper()
+	s, err := format.Parse("lossy.scn", []byte(text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	design, err := runner.Choose(s, "", nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return &verdict.Plan{Name: "lossy.scn", Scenario: verdict.OfUser(s), Design: design, Seeds: new(seeds), Jobs: jobs}
+}
+
+func runsOf(t *testing.T, p *verdict.Plan) []*verdict.Run {
+	t.Helper()
+	runs, err := p.Run(t.Context())
+	if err != nil || len(runs) != 1+seeds {
+		t.Fatalf("%d runs, error %v", len(runs), err)
+	}
+	return runs
+}
+
+//test:race
+func TestTwoWorkersMakeTheRunsOfOne(t *testing.T) {
+	p := planOf(t, lossy, 2)
+	runs := runsOf(t, p)
+	sameRun := func(a, b *verdict.Run) bool { return a.Command == b.Command && a.Result.Hash == b.Result.Hash }
+	if !slices.EqualFunc(runs, runsOf(t, planOf(t, lossy, 1)), sameRun) {
+		t.Error("the runs or their order depend on the number of workers")
+	}
+	if d := p.Judge(runs); d.Status != verdict.Failed || d.Lead != runs[0] || len(d.Failures) != 1 || len(d.Failures[0]) != len(runs) {
+		t.Errorf("want one failure in all runs, led by the default schedule; got %+v", d)
+	}
+
+	_, lines, found := strings.Cut(p.Accept(t.Context(), runs).String(), "\n")
+	accepting := planOf(t, lossy+lines, 2)
+	if d := accepting.Judge(runsOf(t, accepting)); !found || d.Status != verdict.Passed {
+		t.Errorf("the lines %q leave the exit code %d", lines, d.Status.ExitCode())
+	}
+}
+
+//test:race
+func TestACancelledPlanReturnsItsFinishedRuns(t *testing.T) {
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	var ended atomic.Int32
+	p := planOf(t, lossy, 2)
+	p.Invariants = []runner.Invariant{{Name: "cancel", AtEnd: func(*checkers.Ledger) error {
+		if ended.Add(1) == 2 {
+			cancel()
+		}
+		return nil
+	}}}
+	runs, err := p.Run(ctx)
+	if !errors.Is(err, context.Canceled) || len(runs) != 1 || runs[0].Seed != nil {
+		t.Errorf("got %d runs and the error %v, want only the default schedule", len(runs), err)
+	}
+}
