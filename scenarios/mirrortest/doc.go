@@ -1,11 +1,12 @@
 // Package mirrortest runs mirroring scenarios from go test.
 //
 //	func TestFailback(t *testing.T) {
-//		mirrortest.RunFile(t, "testdata/failback.scn", mirrortest.Strict(), mirrortest.Seeds(100))
+//		mirrortest.RunFile(t, "testdata/failback.scn")
 //	}
 //
-// A failure prints the violation, a minimized scenario and the commands that reproduce it. A seed selects the same run
-// here as in the mirrorsim command. See docs/go-testing.md for rapid, fuzzing, custom invariants, rules and leaders.
+// That test passes only if "mirrorsim run" exits 0: the steps ran as written, with no harm that the file does not accept, on the default
+// schedule and under 20 seeds. A failure prints the violation or harm, a minimized scenario and the commands that reproduce it. A seed
+// selects the same run here as in the command. See docs/go-testing.md for rapid, fuzzing, custom invariants, rules and leaders.
 //
 // # Failures
 //
@@ -14,6 +15,9 @@
 // leader, rule or invariant, the report adds the key events of the minimized run, and each call of a rule with its input, its result
 // and the default. With [Leader] it shows the last inputs and commands of the partition's leaders, and a trace from [Inspect] shows all
 // but the idle polls.
+//
+// The report of a runbook's harm has the lines that would accept it, which are tried on all seeds of the test. The minimized scenario is
+// exempt from the runbook checks, so it gets an expect line that rules out the harm.
 //
 // The violation also goes to standard output before minimizing starts, so a -timeout cannot hide it. Minimizing stops after 3,000 runs,
 // one minute, or half of the time left until the test's deadline. For a failed until or expect line, it removes only perturbations and

@@ -18,6 +18,7 @@ import (
 	"mirrorsim/scenarios/report"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/shrink"
+	"mirrorsim/scenarios/verdict"
 )
 
 // Time limits for minimizing, including its last check. go test kills a fuzzing worker that spends 10 seconds on one input.
@@ -54,7 +55,7 @@ func (f *failure) String() string {
 		fmt.Fprintf(&b, "  %s\n", f.command)
 	}
 	m := f.minimizeOnce()
-	wantsView := f.view.Trace || f.view.At != ""
+	wantsView := isShown(f.view)
 	switch {
 	case m.saveErr != nil:
 		fmt.Fprintf(&b, "The scenario could not be saved: %v\n", m.saveErr)
@@ -100,18 +101,27 @@ func (f *failure) problems() string {
 	return explain.Problems(f.file, f.design, f.result, judged, false)
 }
 
-// acceptance returns the lines with which a runbook would accept the harm of all its runs, or "".
+// acceptance returns the lines that accept the harm of a runbook, or "". No line accepts a violation.
 func (f *failure) acceptance() string {
-	if f.plan == nil || !f.planned.Result.Harmed() {
+	if f.plan == nil || !f.planned.Result.Harmed() || f.planned.Violates() {
 		return ""
 	}
-	ctx, cancel := halfOfTimeLeft(f.deadline)
+	return acceptingLines(f.plan, f.deadline)
+}
+
+// acceptingLines makes all runs of a plan, even those that the test has not reached, and returns the lines that accept them. It returns ""
+// if there are none, or if a run panics or there is no time: a report stands without them.
+func acceptingLines(p *verdict.Plan, deadline time.Time) (lines string) {
+	ctx, cancel := halfOfTimeLeft(deadline)
 	defer cancel()
-	runs, err := f.plan.Run(ctx)
-	if err != nil { // the report stands without them
-		return ""
-	}
-	return f.plan.Accept(ctx, runs).String()
+	_ = recovered(func() error {
+		runs, err := p.Run(ctx)
+		if err == nil {
+			lines = p.Accept(ctx, runs).String()
+		}
+		return err
+	})
+	return lines
 }
 
 // shorter reports whether a has fewer steps than b, or as many steps and fewer schedule perturbations.

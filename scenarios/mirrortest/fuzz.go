@@ -17,7 +17,9 @@ import (
 // adds a fault of the level, or perturbs some messages, anywhere in the run. Only properties are checked, not expectations.
 //
 // The bases are the generated scenarios of 200 seeds, the catalogue, the findings and the corpus. [Seeds] sets the number of seeds, and
-// [StartFrom] selects other scenarios. A plain go test runs the saved inputs and 8 seeds, or the seeds and files that the options name.
+// [StartFrom] selects other scenarios. Only those keep their own protocol and set lines: all other bases run under the test's [Protocol].
+//
+// A plain go test runs the saved inputs and 8 seeds, or the seeds and files that the options name.
 // -run 'FuzzName/seed#' runs every base once, and -run 'FuzzName/seed#459$' runs one. With -fuzz, the fuzzer starts from the first
 // 8 bases and reaches the others by mutation. The target fails if fuzzing ends before a mutated input has run.
 //
@@ -71,7 +73,7 @@ func Fuzz(f *testing.F, level faults.Level, options ...Option) {
 const startingInput = "seed#"
 
 // StartFrom has [Fuzz] start from the given .scn files only, unless [Seeds] adds generated scenarios. Each file runs under its own
-// protocol and set lines, except those that a [Protocol] option overrides.
+// protocol and set lines, except those that a [Protocol] option overrides. Every other function rejects this option.
 func StartFrom(paths ...string) Option {
 	return func(c *config) {
 		if c.startFrom = append(c.startFrom, paths...); len(paths) == 0 {

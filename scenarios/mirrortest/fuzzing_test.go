@@ -48,7 +48,7 @@ func TestFuzzing(t *testing.T) {
 		"known findings":     testFuzzingAllowsKnownFindings,
 		"slow passing input": testFuzzingPostponesASlowPass,
 		"slow failing input": testFuzzingPostponesASlowFailure,
-		"ignored lines":      testFuzzingAnnouncesIgnoredLinesOnce,
+		"protocol of a file": testFuzzingKeepsTheProtocolOfAFile,
 
 		"bound in a worker":        testBoundSkipsInAWorker,
 		"bound after postponing":   testBoundSkipsAfterPostponing,
@@ -139,14 +139,6 @@ func testFuzzingPostponesASlowFailure(m *failingModule) {
 	wantAll(m.T, m.fails(`go test -C "$MODULE" -run FuzzSlowToClassify/`+filepath.Base(saved[0])), "this failure is new")
 }
 
-func testFuzzingAnnouncesIgnoredLinesOnce(m *failingModule) {
-	for _, line := range []string{
-		"./failing.test -test.run FuzzWithoutProtocol",
-		fuzzCommand("FuzzWithoutProtocol", 3) + " -test.v=false -test.parallel 2",
-	} {
-		out := command(m.T, m.dir, "bash", "-c", line)
-		if strings.Count(out, "FuzzWithoutProtocol ignores `protocol start-stop`") != 1 {
-			m.Errorf("%s: want one notice in:\n%s", line, out)
-		}
-	}
+func testFuzzingKeepsTheProtocolOfAFile(m *failingModule) {
+	wantAll(m.T, m.fails(`go test -C "$MODULE" -run FuzzWithoutProtocol`), "(--protocol start-stop)", " is violated")
 }

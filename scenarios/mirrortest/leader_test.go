@@ -10,7 +10,6 @@ import (
 	"mirrorsim/faults"
 	"mirrorsim/model/kip1279"
 	"mirrorsim/model/leader"
-	"mirrorsim/scenarios/runner"
 )
 
 // hasty is the reference with one mistake: it admits producers once STOPPING is stored, before the steps of the stop.
@@ -123,7 +122,7 @@ func TestLeaderRefusesWhatItWouldIgnore(t *testing.T) {
 	reference := Leader(leader.NewReference)
 	const withSet = "scenario s\nset producer-ids=keep\ncluster A brokers=1\n"
 	for want, test := range map[string]func(*recorder){
-		"protocol first":                  func(r *recorder) { Sweep(r, faults.None, reference, Protocol(runner.DefaultRevision)) },
+		"protocol first":                  func(r *recorder) { Sweep(r, faults.None, reference, Protocol("first")) },
 		"divergence=ignore":               func(r *recorder) { RunFile(r, failback, Protocol("", "divergence=ignore"), reference) },
 		"producer-ids=keep":               func(r *recorder) { RunText(r, withSet, reference) },
 		"custom Rules":                    func(r *recorder) { RunFile(r, failback, Rules(neverTruncate), reference) },

@@ -1,9 +1,11 @@
 package mirrortest
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"mirrorsim/faults"
 	"mirrorsim/model/protocol"
@@ -16,7 +18,7 @@ import (
 // maxSeed is the largest seed that the mirrorsim command accepts.
 const maxSeed = 1<<53 - 1
 
-// Option configures a test.
+// Option configures a test. One that would have no effect fails the test, and so does one that would replace an earlier option.
 type Option func(*config)
 
 type config struct {
@@ -63,19 +65,34 @@ func (c *config) seedsOr(t TB, fallback int) int {
 //
 //	mirrortest.Protocol("aligned", "abort-failure=retry")
 //
-// Only one Protocol option may name a revision, and one with an empty revision adds its overrides. If none does, the scenario's protocol
-// line applies, or else [runner.DefaultRevision]. With [Leader] the default is hardened. [CheckRules] ignores protocol lines.
+// The overrides of several Protocol options add up, and an empty revision leaves the choice to the others. If none names a revision, the
+// scenario's protocol line applies, or else [runner.DefaultRevision]. With [Leader] the default is hardened, and under [CheckRules] first.
 func Protocol(revision string, sets ...string) Option {
 	return func(c *config) {
-		if revision != "" {
-			c.once("a Protocol with a revision")
-			c.revision = revision
+		if revision != "" && c.revision != "" && revision != c.revision {
+			c.err = fmt.Errorf("the option Protocol names both %s and %s, so the first would be ignored", c.revision, revision)
 		}
+		c.revision = cmp.Or(revision, c.revision)
 		c.sets = slices.Concat(c.sets, sets)
 	}
 }
 
-// Seeds runs seeds 0 to count-1. With 0, a scenario runs on its default schedule only.
+// checkSets refuses an override that a later one would replace.
+func (c *config) checkSets() error {
+	tokens := map[string]string{}
+	for _, set := range c.sets {
+		key, token, _ := strings.Cut(set, "=")
+		name := runner.DecisionName(key)
+		if earlier, given := tokens[name]; given && earlier != token {
+			return fmt.Errorf("the option Protocol sets %s to both %s and %s, so the first would be ignored", name, earlier, token)
+		}
+		tokens[name] = token
+	}
+	return nil
+}
+
+// Seeds runs seeds 0 to count-1. With 0, a scenario runs on its default schedule only; [Sweep], [Fuzz], [CheckRules] and [Inject] need
+// at least one.
 func Seeds(count int) Option { return SeedRange(0, count) }
 
 // SeedRange runs count seeds, starting at first.
@@ -83,14 +100,17 @@ func SeedRange(first uint64, count int) Option {
 	return func(c *config) {
 		c.once("Seeds or SeedRange")
 		c.first, c.seeds = first, &count
-		if count < 0 || first > maxSeed || count > 0 && uint64(count-1) > maxSeed-first {
+		if count == 0 && first > 0 {
+			c.err = fmt.Errorf("0 seeds from %d: the first seed would be ignored; use Seeds(0) for the default schedule alone", first)
+		} else if count < 0 || first > maxSeed || count > 0 && uint64(count-1) > maxSeed-first {
 			c.err = fmt.Errorf("%d seeds from %d: want no negative count, and no seed above 2^53-1", count, first)
 		}
 	}
 }
 
 // Inject adds the crashes, network partitions and other faults of each seed to a written scenario, as --inject does.
-// The default is 100 seeds. Package inject has the details.
+// The default is 100 seeds. Package inject has the details. The only harm that fails such a run without [Strict] is lost or skipped records.
+// A runbook cannot pass with faults.Beyond, whose faults are outside the fault model: it is inconclusive at best.
 func Inject(level faults.Level) Option {
 	return func(c *config) {
 		c.once("Inject")
@@ -115,7 +135,9 @@ func Invariants(list ...runner.Invariant) Option {
 func Rules(rules protocol.Rules) Option {
 	return func(c *config) {
 		c.once("Rules")
-		c.rules = &rules
+		if c.rules = &rules; len(rulesIn(rules)) == 0 {
+			c.err = errors.New("the option Rules needs at least one rule")
+		}
 	}
 }
 
@@ -142,15 +164,21 @@ func Inspect(view report.View) Option {
 		c.once("Inspect")
 		if _, err := view.Attach(&runner.Options{}); err != nil {
 			c.err = err
+		} else if !isShown(view) || !view.Trace && view.From+view.To != "" {
+			c.err = errors.New("the view of Inspect would be ignored: it needs Trace or At, and From and To need Trace")
 		}
 		c.view = view
 	}
 }
 
+// isShown reports whether a view has anything to show.
+func isShown(view report.View) bool { return view.Trace || view.At != "" }
+
 // WantViolation inverts a test: it passes at the first run that violates the property, and fails if none does. The property is
 // a built-in one, an invariant of the test, [runner.Expectation] or, with [Leader], [runner.LeaderContract].
 // A step that does not finish violates runner.Expectation too, so read the logged violation when you write such a test.
 // No harm or other violation fails the test, not even that of an invariant; those of the passing run are logged.
+// It cannot be combined with [Strict] or [Inspect].
 func WantViolation(property string) Option {
 	return func(c *config) {
 		c.once("WantViolation")
@@ -180,6 +208,7 @@ func applyOptions(t TB, options []Option) *config {
 		}
 	}
 	must(t, c.err)
+	must(t, c.checkSets())
 	must(t, c.checkLeader())
 	must(t, c.checkWant())
 	must(t, c.checkSometimes(t))
@@ -188,7 +217,7 @@ func applyOptions(t TB, options []Option) *config {
 
 // checkWant refuses a wanted violation that no run of the test could have, and the options that it would make void.
 func (c *config) checkWant() error {
-	if c.want != "" && (c.strict || slices.Contains(c.given, "Inspect")) {
+	if c.want != "" && (c.strict || isShown(c.view)) {
 		return errors.New("WantViolation would ignore Strict and Inspect, because no run fails such a test")
 	}
 	names := []string{runner.Expectation}

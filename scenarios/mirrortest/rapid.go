@@ -25,7 +25,7 @@ func underRapid(t TB) bool {
 }
 
 // Scenarios returns a rapid generator of the scenarios that sweeps run at a level, with perturbations of their schedule. They stay
-// within the fault model, so Beyond equals Swarm.
+// within the fault model, so Beyond equals Swarm. [Run] treats them as generated scenarios.
 //
 // rapid shrinks a failure by removing steps and perturbations. It removes the operator's mirror requests only from the end, because a
 // wrong sequence of them loses records under any protocol.

@@ -23,12 +23,12 @@ const (
 // It runs the built-in scenarios, without their expect lines, and the generated scenarios of 50 seeds with light faults. It does so
 // first with the revision's safeguards and then without them, and logs the inputs that each rule got. A failure counts only if the run
 // passes with the revision's own rules. The default revision is first, under which two clusters can write in the same
-// leader epoch. The options [Protocol], [Seeds], [SeedRange], [Invariants], [Sometimes] and [WantViolation] apply.
+// leader epoch. The options [Protocol], [Seeds], [SeedRange], [Invariants], [Sometimes], [Inspect] and [WantViolation] apply.
 func CheckRules(t TB, rules protocol.Rules, options ...Option) {
 	t.Helper()
 	c := configure(t, options)
-	if c.strict || c.inject != faults.None || c.rules != nil || c.leader != nil {
-		t.Fatalf("mirrortest: CheckRules does not support Strict, Inject, Rules or Leader")
+	if c.strict || c.inject != faults.None || c.rules != nil || c.leader != nil || c.known != nil {
+		t.Fatalf("mirrortest: CheckRules does not support Strict, Inject, Rules, Leader or AllowKnown")
 	}
 	if len(rulesIn(rules)) == 0 {
 		t.Fatalf("mirrortest: CheckRules needs at least one rule")

@@ -15,7 +15,7 @@ var neverTruncate = protocol.Rules{TruncationOffset: func(in protocol.Truncation
 
 // The options are those of TestFailback and TestFailbackUnderFaults.
 func TestGuidesFirstTestsNeedLMETruncation(t *testing.T) {
-	for name, option := range map[string]Option{"strict": Strict(), "faults": Inject(faults.Light)} {
+	for name, option := range map[string]Option{"no faults": nil, "faults": Inject(faults.Light)} {
 		t.Run(name, func(t *testing.T) {
 			RunFile(t, failback, option, Seeds(20), Rules(neverTruncate), WantViolation("log-matching"))
 		})

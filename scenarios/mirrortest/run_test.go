@@ -258,12 +258,12 @@ func TestPassSaysIfNoBrokerRunsTheRevision(t *testing.T) {
 }
 
 func TestStrict(t *testing.T) {
-	const text = "scenario s\ncluster A brokers=2\nfault pause a1 for 1h\n"
+	const text = "scenario s-shrunk\ncluster A brokers=2\nfault pause a1 for 1h\n" // a runbook would not pass without Strict either
 	lenient := &recorder{TB: t}
 	RunText(lenient, text, Seeds(2))
 	strict := failureOf(t, func(r *recorder) { RunText(r, text, Seeds(2), Strict()) })
 	for _, log := range []string{lenient.log.String(), strict} {
-		if strings.Count(log, "s:3: warning") != 1 || !strings.Contains(log, "Not exercised: ") {
+		if strings.Count(log, "s-shrunk:3: warning") != 1 || !strings.Contains(log, "Not exercised: ") {
 			t.Errorf("want one warning and the unexercised properties:\n%s", log)
 		}
 	}
@@ -277,7 +277,8 @@ func TestStrict(t *testing.T) {
 func TestHarmStandsIfOnlySomeSeedsAreSelected(t *testing.T) {
 	const stepsVariable = "MIRRORTEST_STEPS"
 	if steps := os.Getenv(stepsVariable); steps != "" {
-		RunText(t, "scenario s\ncluster A brokers=2\nclient p producer on A\ntopic t on A partitions=1 replicas=2\n"+steps, Seeds(2), Strict())
+		const setup = "scenario s-shrunk\ncluster A brokers=2\nclient p producer on A\ntopic t on A partitions=1 replicas=2\n"
+		RunText(t, setup+steps, Seeds(2), Strict())
 		return
 	}
 	self, err := os.Executable()
@@ -300,7 +301,7 @@ func TestProtocolOptionsCombine(t *testing.T) {
 		sets     []string
 	}{
 		{Protocol("", second), "aligned", []string{first, second}},
-		{Protocol("first", second), "first", []string{second}},
+		{Protocol("aligned", second), "aligned", []string{first, second}},
 	} {
 		if got := configure(t, []Option{Protocol("aligned", first), c.later}); got.revision != c.revision || !slices.Equal(got.sets, c.sets) {
 			t.Errorf("got %s %q, want %s %q", got.revision, got.sets, c.revision, c.sets)

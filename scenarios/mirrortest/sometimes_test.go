@@ -40,11 +40,11 @@ func TestSometimesIsCheckedByEveryEntryPoint(t *testing.T) {
 		with []Option
 		runs string
 	}{
-		"Run":      {func(t TB, o ...Option) { Run(t, s, o...) }, nil, "1 run"},
+		"Run":      {func(t TB, o ...Option) { Run(t, s, o...) }, nil, "21 runs"},
 		"RunText":  {func(t TB, o ...Option) { RunText(t, string(text), o...) }, []Option{Seeds(2), Strict()}, "3 runs"},
 		"RunFile":  {func(t TB, o ...Option) { RunFile(t, failback, o...) }, []Option{Seeds(2), Inject(faults.Light)}, "3 runs"},
 		"RunNamed": {func(t TB, o ...Option) { RunNamed(t, "F4", o...) }, []Option{Protocol("start-stop")}, "1 run"},
-		"Leader":   {func(t TB, o ...Option) { RunFile(t, failback, o...) }, []Option{Leader(leader.NewKIP)}, "1 run"},
+		"Leader":   {func(t TB, o ...Option) { RunFile(t, failback, o...) }, []Option{Leader(leader.NewKIP), Seeds(0)}, "1 run"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			options := append(c.with, Sometimes("truncation", truncatesToLME))
@@ -134,12 +134,12 @@ func TestSometimesHasNoSubtests(t *testing.T) {
 
 func TestSometimesLeavesNoTraceInTheResultOrTheOption(t *testing.T) {
 	option := Sometimes("truncation", truncatesToLME)
-	plain, observed := RunFile(t, failback), RunFile(t, failback, option)
+	plain, observed := RunFile(t, failback, Seeds(0)), RunFile(t, failback, Seeds(0), option)
 	sameProperty := func(a, b checkers.Verdict) bool { return a.Property == b.Property }
 	if observed.Hash != plain.Hash || !slices.EqualFunc(observed.Verdicts, plain.Verdicts, sameProperty) {
 		t.Errorf("got the hash %x and %v, want %x and %v", observed.Hash, observed.Verdicts, plain.Hash, plain.Verdicts)
 	}
-	report := failureOf(t, func(r *recorder) { RunText(r, "scenario s\ncluster A brokers=1\n", option) })
+	report := failureOf(t, func(r *recorder) { RunText(r, "scenario s\ncluster A brokers=1\nwait 1s\n", Seeds(0), option) })
 	wantAll(t, report, "no event in 1 run")
 }
 

@@ -24,7 +24,7 @@ type trial struct {
 	file     string // the scenario's name or path in that command, or ""
 	input    string // the name of a fuzz target's starting input; "" for any other trial
 
-	plan    *verdict.Plan // nil unless the trial is a run of one scenario, as that of Run is
+	plan    *verdict.Plan // nil unless the trial belongs to a scenarioTest
 	planned *verdict.Run  // with a plan; it gets the result
 
 	propertiesOnly bool // a step that does not finish is no failure
@@ -149,12 +149,7 @@ func (c *config) fail(t TB, x *trial, result *runner.Result, problems []runner.P
 	t.Helper()
 	p := problems[0]
 	announce(t, x.where()+": "+firstLine(p.String()))
-	t.Logf("%v", c.failureOf(t, x, result, problems))
-	ctx, cancel := halfOfTimeLeft(deadlineOf(t))
-	defer cancel()
-	if note := runner.PhaseNote(ctx, x.scenario, x.options, result); note != "" {
-		t.Logf("%s", note)
-	}
+	c.logFailure(t, &failure{trial: x, result: result, problem: p, others: problems[1:], isNew: c.known != nil})
 	if p.Property == runner.Expectation {
 		t.Fatalf("an expectation was not met or a step did not finish")
 	}
@@ -168,17 +163,22 @@ func (c *config) failByHarm(t TB, x *trial) {
 	announce(t, x.where()+": "+harmed.Harm())
 	exposed := *x
 	exposed.scenario = x.planned.Exposed()
-	result := exposed.run(t, x.options)
-	problems := problemsOf(result)
-	report := c.failureOf(t, &exposed, result, problems[len(problems)-1:]) // an unmet line follows the violations that are known
-	report.harmed, report.isNew = harmed, false
-	t.Logf("%v", report)
+	f := &failure{trial: &exposed, result: exposed.run(t, x.options), harmed: harmed}
+	if problems := problemsOf(f.result); len(problems) > 0 { // otherwise the report says that minimizing has failed
+		f.problem = problems[len(problems)-1] // an unmet line follows the violations, which are known ones here
+	}
+	c.logFailure(t, f)
 	t.Fatalf("the run has harm that the scenario does not accept")
 }
 
-func (c *config) failureOf(t TB, x *trial, result *runner.Result, problems []runner.Problem) *failure {
-	return &failure{trial: x, result: result, problem: problems[0], others: problems[1:], rerun: rerun(t, x.input), deadline: deadlineOf(t),
-		isNew: c.known != nil, test: t.Name(), underRapid: underRapid(t), view: c.view}
+// logFailure completes f with what it needs of the test, and logs it.
+func (c *config) logFailure(t TB, f *failure) {
+	t.Helper()
+	f.test, f.rerun, f.deadline, f.underRapid, f.view = t.Name(), rerun(t, f.input), deadlineOf(t), underRapid(t), c.view
+	t.Logf("%v", f)
+	ctx, cancel := halfOfTimeLeft(f.deadline)
+	defer cancel()
+	logText(t, runner.PhaseNote(ctx, f.scenario, f.options, f.result))
 }
 
 // classify looks for the known causes of a failed run. If there is no time for that, it postpones x if it can, and otherwise returns nil.

@@ -66,4 +66,8 @@ func FuzzSlowToClassify(f *testing.F) {
 	mirrortest.Fuzz(f, faults.None, wrong, fromFailback, mirrortest.AllowKnown(), slowInWorker(2))
 }
 
-func FuzzWithoutProtocol(f *testing.F) { mirrortest.Fuzz(f, faults.None, fromFailback) }
+// FuzzWithoutProtocol fails at its starting input, so that the report names the protocol.
+func FuzzWithoutProtocol(f *testing.F) {
+	never := runner.Invariant{Name: "never", AtEnd: func(*checkers.Ledger) error { return os.ErrInvalid }}
+	mirrortest.Fuzz(f, faults.None, fromFailback, mirrortest.Invariants(never))
+}

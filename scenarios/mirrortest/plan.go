@@ -1,0 +1,148 @@
+package mirrortest
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+
+	"mirrorsim/checkers"
+	"mirrorsim/faults"
+	"mirrorsim/scenarios/explain"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/verdict"
+)
+
+// scenarioTest is the test of one scenario. It makes the runs of the plan itself, so that each seed is a subtest.
+type scenarioTest struct {
+	*config
+	plan *verdict.Plan
+	runs []*verdict.Run // so far; none has failed
+}
+
+// run implements Run. name is the argument that selects s on the command line, or "" if there is none.
+func run(t TB, s *format.Scenario, name string, options []Option) *runner.Result {
+	t.Helper()
+	c := configure(t, options)
+	test := &scenarioTest{config: c, plan: c.planOf(t, s, name)}
+	if found := test.try(t, nil); !found {
+		test.finish(t)
+	}
+	return test.runs[0].Result
+}
+
+func (c *config) planOf(t TB, s *format.Scenario, name string) *verdict.Plan {
+	t.Helper()
+	p := &verdict.Plan{
+		Name: name, Scenario: s, Design: c.design(t, s), Invariants: c.invariants,
+		Seeds: c.seeds, FirstSeed: c.first, Inject: c.inject, Strict: c.strict,
+	}
+	switch {
+	case c.inject != faults.None:
+		p.Seeds = new(c.seedsOr(t, defaultSweepSeeds))
+	case c.seeds == nil && underRapid(t):
+		p.Seeds = new(0)
+	}
+	if c.known != nil {
+		p.Classify = func(ctx context.Context, x *verdict.Run) (*explain.Verdict, error) {
+			return explain.Classify(ctx, x.Steps, p.Design, x.Options, x.Result)
+		}
+	}
+	return p
+}
+
+// try checks the run of a seed, or of the default schedule for nil. It reports whether that has the wanted violation.
+func (s *scenarioTest) try(t TB, seed *uint64) (found bool) {
+	t.Helper()
+	p := s.plan
+	planned, err := p.Prepare(seed)
+	must(t, err)
+	x := &trial{
+		scenario: planned.Steps, design: p.Design, options: planned.Options,
+		label: "scenario " + p.Scenario.Name, file: p.Name, plan: p, planned: planned,
+	}
+	if p.Name != "" && outlivesTest(p.Name) {
+		x.command = planned.Command
+	}
+	if seed != nil {
+		x.label += fmt.Sprint(" with seed ", *seed)
+	}
+	_, judged := s.check(t, x)
+	s.runs = append(s.runs, planned)
+	return judged.found
+}
+
+// finish makes the runs after that of the default schedule, and stops the test unless all pass together.
+func (s *scenarioTest) finish(t TB) {
+	t.Helper()
+	seeds := s.plan.SeedCount(s.runs[0].Result)
+	ran, found := s.eachSeed(t, seeds, func(t TB, seed uint64) bool { t.Helper(); return s.try(t, &seed) })
+	if found {
+		return
+	}
+	complete := ran == seeds
+	if !complete { // a run without warnings stands for the other seeds, in which every line may be effective
+		s.runs = append(s.runs, &verdict.Run{Check: runner.Check{Result: &runner.Result{}}})
+	}
+	s.tryWrongLines(t)
+	decision := s.plan.Judge(s.runs)
+	if complete {
+		s.logCaveats(t, &decision.Caveats)
+	}
+	logText(t, explain.Warnings(s.name(), s.plan.Design, decision.Caveats.Warnings, false))
+	if s.want == "" && decision.Status != verdict.Passed {
+		s.refuseInconclusive(t, decision)
+	}
+	if complete {
+		s.conclude(t, s.plan.Design.ReliesOnFixes())
+	}
+}
+
+func (s *scenarioTest) name() string { return cmp.Or(s.plan.Name, s.plan.Scenario.Name) }
+
+func (s *scenarioTest) isExempt() bool { return s.plan.Scenario.Class == format.Exempt }
+
+// tryWrongLines stops the test if a wrong line of a runbook is false.
+func (s *scenarioTest) tryWrongLines(t TB) {
+	t.Helper()
+	if len(s.plan.Scenario.Wrong) == 0 {
+		return
+	}
+	if s.isExempt() {
+		t.Logf("the scenario's wrong lines are not run; use WantViolation, or mirrorsim scenarios verify")
+		return
+	}
+	var runs []*verdict.Run
+	whole := &trial{design: s.plan.Design, label: "the wrong lines of scenario " + s.plan.Scenario.Name}
+	whole.do(t, func() (err error) {
+		runs, err = s.plan.RunWrongLines(context.Background())
+		return err
+	})
+	for _, x := range runs {
+		if x.Skipped != "" {
+			t.Logf("%s: `%s` is not run, because only the built-in leader has %s", s.name(), x.Wrong, x.Skipped)
+		} else if x.Problem != "" {
+			t.Fatalf("%s: `%s` is false: %s", s.name(), x.Wrong, x.Problem)
+		}
+	}
+	s.runs = append(s.runs, runs...)
+}
+
+// refuseInconclusive stops a test whose runs have neither failed nor passed. Without Strict, an exempt scenario passes all the same: it can
+// only have an undecided property, which is logged.
+func (s *scenarioTest) refuseInconclusive(t TB, d *verdict.Decision) {
+	t.Helper()
+	warnings := checkers.Several(len(d.Warnings), "warning", "warnings")
+	switch {
+	case len(d.Warnings) > 0 && s.isExempt():
+		t.Fatalf("inconclusive: %s in strict mode", warnings)
+	case len(d.Warnings) > 0:
+		logText(t, acceptingLines(s.plan, deadlineOf(t)))
+		t.Fatalf("inconclusive: %s", warnings)
+	case s.isExempt() && !s.strict:
+	case d.Lead.Result.Unpromised:
+		t.Fatalf("inconclusive: the injected faults are outside the fault model")
+	default:
+		t.Fatalf("inconclusive: a property is undecided")
+	}
+}
