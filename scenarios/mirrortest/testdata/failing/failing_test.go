@@ -24,6 +24,7 @@ var broken = flag.Bool("broken", false, "make TestOwnFlag fail")
 
 var (
 	aligned = mirrortest.Protocol("aligned")
+	first   = mirrortest.Protocol("first")
 	wipe    = mirrortest.Rules(protocol.Rules{TruncationOffset: func(protocol.TruncationInput) int64 { return 0 }})
 	noCrash = mirrortest.Invariant("no-crash", func(_ *checkers.Ledger, e *event.Event) error {
 		if e.Kind == event.Crashed {
@@ -84,7 +85,7 @@ func TestCustomAfterOtherSeeds(t *testing.T) {
 func TestCustomRule(t *testing.T) { mirrortest.RunNamed(t, "F1", wipe) }
 
 func TestCustomRapid(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) { mirrortest.Run(t, mirrortest.Scenarios(faults.Light).Draw(t, "scenario"), noCrash) })
+	rapid.Check(t, func(t *rapid.T) { mirrortest.Run(t, mirrortest.Scenarios(faults.Light).Draw(t, "scenario"), first, noCrash) })
 }
 
 // eager admits producers in every state.

@@ -26,7 +26,7 @@ func FuzzPasses(f *testing.F) {
 }
 
 // FuzzEarly fails at a starting input.
-func FuzzEarly(f *testing.F) { mirrortest.Fuzz(f, faults.Light, noCrash) }
+func FuzzEarly(f *testing.F) { mirrortest.Fuzz(f, faults.Light, first, noCrash) }
 
 // FuzzLate passes its starting inputs, and fails once a mutation has selected a built-in scenario with a crash.
 func FuzzLate(f *testing.F) { mirrortest.Fuzz(f, faults.None, hardened, noCrash) }
