@@ -50,8 +50,9 @@ run: ## run a failback, random scenarios under our reading of the KIP and with o
 	go run ./cmd/mirrorsim run docs/examples/runbooks/planned-switch.scn --quiet
 	@echo "=== All 4 parts passed: no failure but the known flaws in part 2. Everything was simulated; no Kafka broker ran."
 
-sweep: ## run random scenarios: COUNT=2000 SEED=0 FAULTS=light ARGS=--protocol=aligned
-	go run ./cmd/mirrorsim sweep --count $(COUNT) --seed-start $(SEED) --faults $(FAULTS) $(ARGS)
+sweep: ## run random scenarios under first, or another revision: COUNT=2000 SEED=0 FAULTS=light ARGS=--protocol=aligned
+	go run ./cmd/mirrorsim sweep --count $(COUNT) --seed-start $(SEED) --faults $(FAULTS) \
+		$(if $(findstring --protocol,$(ARGS)),,--protocol first) $(ARGS)
 
 compare: ## tabulate the violations of each revision on the same seeds (fails: the published ones have flaws)
 	go run ./cmd/mirrorsim compare --count $(COUNT) --seed-start $(SEED) --faults $(FAULTS) $(ARGS)
