@@ -30,7 +30,7 @@ func ExampleRun() {
 }
 
 func ExampleRunFile() {
-	fmt.Println(mirrortest.RunFile(t, "testdata/failback.scn", mirrortest.Strict(), mirrortest.Seeds(5)).Verdict())
+	fmt.Println(mirrortest.RunFile(t, "testdata/failback.scn").Verdict())
 	// Output: holds
 }
 

@@ -109,8 +109,8 @@ func SeedRange(first uint64, count int) Option {
 }
 
 // Inject adds the crashes, network partitions and other faults of each seed to a written scenario, as --inject does.
-// The default is 100 seeds. Package inject has the details. The only harm that fails such a run without [Strict] is lost or skipped records.
-// A runbook cannot pass with faults.Beyond, whose faults are outside the fault model: it is inconclusive at best.
+// The default is 100 seeds. Package inject has the details. Without [Strict], the only harm that fails such a run is lost or skipped
+// records. A runbook cannot pass with faults.Beyond, whose faults are outside the fault model: it is inconclusive at best.
 func Inject(level faults.Level) Option {
 	return func(c *config) {
 		c.once("Inject")

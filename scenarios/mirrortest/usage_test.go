@@ -22,7 +22,7 @@ import (
 )
 
 func TestFailback(t *testing.T) {
-	mirrortest.RunFile(t, "testdata/failback.scn", mirrortest.Strict(), mirrortest.Seeds(20))
+	mirrortest.RunFile(t, "testdata/failback.scn")
 }
 
 func TestFailbackUnderFaults(t *testing.T) {

@@ -153,7 +153,7 @@ func TestHistoryOfASwarm(t *testing.T) {
 	testenv.Long(t)
 	for seed := range uint64(swarmSeeds) {
 		s := generate.Generate(seed, faults.Swarm)
-		d, err := runner.Choose(s, "", nil)
+		d, err := runner.Choose(s, "first", nil)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -81,9 +81,9 @@ func TestProductionFollowsTheOrderOfSteps(t *testing.T) {
 			"stop metrics in dr\nproduction metrics on west\n", "production metrics on west\nstop metrics in dr\n",
 		}},
 		{file: "named-copy-is-truncated", edits: []string{"start t in A/m\n", "commit tA1\nstart t in A/m\nwait 1m\nexpect no-loss\n"},
-			loss: "1 record of", warning: StepUnused},
+			loss: "1 record of", warning: EndsUnwritable},
 		{file: "named-copy-drops-its-log", edits: []string{"start t in A/m\n", "start t in A/m\nwait 3m\nexpect no-loss\n"},
-			loss: "1 record of", warning: StepUnused},
+			loss: "1 record of", warning: EndsUnwritable},
 	})
 }
 

@@ -33,7 +33,7 @@ func world(b testing.TB) *Execution {
 	if err != nil {
 		b.Fatal(err)
 	}
-	d, err := Choose(s, "", nil)
+	d, err := Choose(s, firstRevision, nil)
 	if err != nil {
 		b.Fatal(err)
 	}

@@ -29,7 +29,7 @@ until state B/t-0=MIRRORING
 	if err != nil {
 		b.Fatal(err)
 	}
-	d, err := Choose(s, "", nil)
+	d, err := Choose(s, firstRevision, nil)
 	if err != nil {
 		b.Fatal(err)
 	}

@@ -104,7 +104,7 @@ func TestLargeRun(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	d, err := Choose(s, "", nil)
+	d, err := Choose(s, firstRevision, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

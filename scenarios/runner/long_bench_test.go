@@ -108,7 +108,7 @@ func newLong(b *testing.B, first string, judge func(checkers.Topology) func(*eve
 	if err != nil {
 		b.Fatal(err)
 	}
-	d, err := Choose(s, "", nil)
+	d, err := Choose(s, firstRevision, nil)
 	if err != nil {
 		b.Fatal(err)
 	}

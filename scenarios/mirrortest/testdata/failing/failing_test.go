@@ -85,7 +85,9 @@ func TestCustomAfterOtherSeeds(t *testing.T) {
 func TestCustomRule(t *testing.T) { mirrortest.RunNamed(t, "F1", wipe) }
 
 func TestCustomRapid(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) { mirrortest.Run(t, mirrortest.Scenarios(faults.Light).Draw(t, "scenario"), first, noCrash) })
+	rapid.Check(t, func(t *rapid.T) {
+		mirrortest.Run(t, mirrortest.Scenarios(faults.Light).Draw(t, "scenario"), first, noCrash)
+	})
 }
 
 // eager admits producers in every state.
