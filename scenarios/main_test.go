@@ -4,7 +4,6 @@ import (
 	"flag"
 	"testing"
 
-	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 )
@@ -14,7 +13,7 @@ var update = flag.Bool("update", false, "rewrite the golden files")
 func runUnder(t *testing.T, s *format.Scenario, o runner.Options) *runner.Result {
 	t.Helper()
 	var err error
-	if o.Protocol, err = protocol.Revision(runner.DefaultRevision); err != nil {
+	if o.Protocol, err = s.Config(runner.DefaultRevision); err != nil {
 		t.Fatal(err)
 	}
 	r, err := runner.Run(s, o)
