@@ -49,10 +49,10 @@ func TestEachReportNamesTheLinesThatAcceptItsHarm(t *testing.T) {
 	}
 }
 
-// The stop is refused in the 21 runs that the report has tried, but not under seed 25.
+// The stop is refused in the 21 runs that the report has tried, but not under seed 109.
 func TestTheLineForARefusalHoldsUnderSeedsThatWereNotTried(t *testing.T) {
 	runbook := withAcceptingLines(t, contentOf(t, "testdata/strict/refused-failover.scn"))
-	rightResult{command: "run --seed 25", unwanted: "was refused"}.check(t, runbook)
+	rightResult{command: "run --seed 109", unwanted: "was refused"}.check(t, runbook)
 }
 
 func TestOneViolationIsOneFailure(t *testing.T) {

@@ -7,8 +7,8 @@ import (
 
 func TestAnOptionThatOnlyShiftsTheTimingIsNotNamed(t *testing.T) {
 	const file, luck = "testdata/advice/race-blamed-on-the-protocol.scn", "alignment-wait=source-then-isr-or-all"
-	wantText(t, "run --seed 2 --set "+luck+" "+file, 0, "")
-	for _, line := range []string{"run --seed 2", "run --seed 2 --allow-known", "scenarios verify --seeds 3", "explain --seed 2"} {
+	wantText(t, "run --seed 18 --set "+luck+" "+file, 0, "")
+	for _, line := range []string{"run --seed 18", "run --seed 18 --allow-known", "scenarios verify --seeds 3", "explain --seed 18"} {
 		wantText(t, line+" "+file, 1, "--set|alignment-wait|same fix", "(Caused|the loss is caused) by line 16 .`stop orders in m`.")
 	}
 }

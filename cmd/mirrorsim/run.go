@@ -161,7 +161,7 @@ func (f *runFlags) run(ctx context.Context, out, diag io.Writer) error {
 // judge makes the runs of x, and describes the first one that does not pass.
 func (f *runFlags) judge(ctx context.Context, x *source, out, diag io.Writer) (err error) {
 	j := newJudgedSource(x, diag)
-	wrongLines := x.isRunbook() && x.Seed == nil && len(x.written.Wrong) > 0
+	wrongLines := isFile(x.name) && x.Seed == nil && len(x.written.Wrong) > 0
 	if x.hasSeeds() || wrongLines { // otherwise describe makes the only run
 		if j.runs, err = runPlan(ctx, j.progress, x.plan, wrongLines); ctx.Err() != nil {
 			j.tellFailureSoFar(diag)

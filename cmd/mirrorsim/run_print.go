@@ -144,11 +144,7 @@ func (x *source) findingHint() string {
 	if err != nil {
 		return ""
 	}
-	command := runner.Reproduce(x.name, flawed, nil)
-	if command == x.Command { // it has just passed, so the file's claim is out of date
-		return ""
-	}
-	return toSeeItFail + command + "\n"
+	return toSeeItFail + runner.Reproduce(x.name, flawed, nil) + "\n"
 }
 
 // warnUnusedChoices warns about the choose lines that had no effect on the run.

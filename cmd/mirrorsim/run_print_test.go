@@ -174,8 +174,8 @@ func TestFindingThatNoLongerFailsDoesNotSuggestTheSameCommand(t *testing.T) {
 	if err := os.WriteFile("harmless.scn", []byte(asMinimized(strings.Replace(text, "compact A/t-0\n", "", 1))), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if code, out, diag := command("run", "harmless.scn", "--protocol", "aligned"); code != 0 || strings.Contains(out, "To see it fail") {
-		t.Errorf("exit %d, want 0 and no hint:\n%s%s", code, out, diag)
+	if code, out, diag := command("run", "harmless.scn", "--protocol", "aligned"); code != 1 || strings.Contains(out, "To see it fail") {
+		t.Errorf("exit %d, want 1 for its wrong lines, and no hint:\n%s%s", code, out, diag)
 	}
 }
 

@@ -98,7 +98,7 @@ type verifyFlags struct {
 	brief   bool      // print only the scenarios that need attention, and a summary
 }
 
-const verifyHelp = `Verify scenarios, by default all built-in test cases. A runbook gets the same verdict as from mirrorsim run.
+const verifyHelp = `Verify scenarios, by default all built-in test cases. A file gets the same verdict as from mirrorsim run.
 Properties and expectations must hold on the default schedule and on --seeds random ones. Expectations marked
 "on-schedule calm" apply to the default schedule only. Each "wrong" line must violate the property that it names, and no
 safety property that the file does not list. A false "wrong" line always fails.

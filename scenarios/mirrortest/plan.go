@@ -8,6 +8,7 @@ import (
 	"mirrorsim/checkers"
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/explain"
+	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/verdict"
@@ -102,13 +103,13 @@ func (s *scenarioTest) name() string { return cmp.Or(s.plan.Name, s.plan.Scenari
 
 func (s *scenarioTest) isExempt() bool { return s.plan.Scenario.Class == format.Exempt }
 
-// tryWrongLines stops the test if a wrong line of a runbook is false.
+// tryWrongLines stops the test if a wrong line is false. Those of a built-in scenario are left to mirrorsim scenarios verify.
 func (s *scenarioTest) tryWrongLines(t TB) {
 	t.Helper()
 	if len(s.plan.Scenario.Wrong) == 0 {
 		return
 	}
-	if s.isExempt() {
+	if _, err := findings.Find(s.plan.Name); err == nil {
 		t.Logf("the scenario's wrong lines are not run; use WantViolation, or mirrorsim scenarios verify")
 		return
 	}

@@ -8,11 +8,33 @@ import (
 // noiseOutlastsStep is how long the network of a generated run stays noisy after a step has begun.
 const noiseOutlastsStep = 30 * id.Minute
 
+// bootTrips is the number of one-way trips within a cluster after which its brokers have read their metadata and their mirror states.
+const bootTrips = 20
+
 // stayNoise silences the network's random perturbations during a long stay, until the next step. A lost message can cost a session or an
 // ISR member, so a noisy run might never become idle, and its days could not be skipped.
+//
+// It also silences them while the brokers of a runbook boot. Real clusters are up when an operator begins, so no first step may overtake
+// their start.
 type stayNoise struct {
 	restsAt id.Duration // 0 if it is not going to rest
 	resting bool
+	wakesAt id.Duration // 0 unless the brokers are booting
+}
+
+// bootNetwork returns the network with which the world starts.
+func (r *Execution) bootNetwork() sim.Network {
+	if r.Settings.Settle == 0 {
+		return r.Options.Net
+	}
+	r.noise.wakesAt = max(bootTrips*r.Settings.LatencyInside, 1)
+	return sim.Network{}
+}
+
+// SetNetwork gives the rest of the run another network than that of its options.
+func (r *Execution) SetNetwork(net sim.Network) {
+	r.noise.wakesAt = 0
+	r.World.SetNetwork(net)
 }
 
 // stepBegins makes a silenced network noisy again. Only the network of a generated run is ever silenced.
@@ -25,8 +47,12 @@ func (n *stayNoise) stepBegins(w *sim.World, net sim.Network, generated bool) {
 	}
 }
 
-// restIfDue silences the network if the latest step began long ago.
-func (n *stayNoise) restIfDue(w *sim.World) {
+// update makes the network noisy once the brokers have booted, and silences it if the latest step began long ago.
+func (n *stayNoise) update(w *sim.World, net *sim.Network) {
+	if n.wakesAt != 0 && w.Now() >= n.wakesAt {
+		w.SetNetwork(*net)
+		n.wakesAt = 0
+	}
 	if n.restsAt != 0 && w.Now() >= n.restsAt {
 		w.SetNetwork(sim.Network{})
 		*n = stayNoise{resting: true}

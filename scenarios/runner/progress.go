@@ -194,7 +194,7 @@ func (r *Execution) Elapse(at id.Duration) bool {
 	if len(r.Due) > 0 && r.Due[0].At < at {
 		limit = r.Due[0].At
 	}
-	r.noise.restIfDue(r.World)
+	r.noise.update(r.World, &r.Options.Net)
 	if r.watch().clock.Idle(&r.Settings, r.World.Now()) && !r.Options.neverSkip {
 		if skipped := r.watchToChange().clock.Skip(handle{r}, min(limit, r.earliestEndOfWait())); skipped > 0 {
 			r.Result.Skipped += skipped

@@ -272,7 +272,7 @@ func (r *Execution) Boot() error {
 		c, partition := r.wiring.partition(x.TP)
 		w.clock.AddInitialOffset(expiry.Group{Cluster: c, Client: r.Node[x.Group]}, partition)
 	}
-	r.World = sim.New(sim.Spec{Boot: r.boots, Cluster: r.Cluster, Choices: choice.NewSource(chooser), Net: r.Options.Net,
+	r.World = sim.New(sim.Spec{Boot: r.boots, Cluster: r.Cluster, Choices: choice.NewSource(chooser), Net: r.bootNetwork(),
 		Deliver: r.Options.Deliver, Tap: r.Options.Tap, Monitor: w, Disks: disks, Past: past,
 		LatencyInside: r.Settings.LatencyInside, LatencyBetween: r.Settings.LatencyBetween,
 		Quantum: r.Settings.TimerQuantum, Lead: r.Settings.TimerLead})

@@ -233,7 +233,7 @@ func (d *dooming) turnAtPoint(nth int, r *runner.Execution, turn *turning, c cho
 
 // anew has a fork go on as continuations do.
 func (d *dooming) anew(f *runner.Execution) {
-	f.World.SetNetwork(d.noise)
+	f.SetNetwork(d.noise)
 	if d.options.FaultsEnd {
 		f.FaultsEnd = true
 		f.World.Disarm()

@@ -93,7 +93,7 @@ func (r *Review) checkExcuses(outcome *Outcome) {
 	}
 	if list := strings.Join(unexpected, ","); list != "" {
 		d := diagnosis{problem: "passed only because it was excused", acceptedBy: format.Excused{Properties: unexpected}}
-		d.remedy = r.orAccept("remove the cause on the `Excused` line", "add `expect excused "+list+"` if it is intended")
+		d.remedy = r.orAccept("remove the fault that is outside the fault model", "add `expect excused "+list+"` if it is intended")
 		r.add(d.warning(Untested, PropertyExcused, 0, list))
 	}
 }
