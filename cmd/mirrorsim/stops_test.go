@@ -12,8 +12,9 @@ const (
 	hasNamesake     = "west has another topic of that name, so it refuses a start with INCONSISTENT_TOPIC_ID"
 	discardsOnWest  = "discards what was written only to west"
 	blamesThePause  = `Caused by line \d+ ..pause [^)]*.: the mirror was paused .* Resume the mirror, and add .wait 2m., all before `
-	onlyTestRecords = " # only if you can afford to lose those records, and the discarded ones are test records"
-	twoProblems     = `runbook.scn(:\d+)?: .*runbook.scn(:\d+)?: |--verbose has`
+	onlyTestRecords = " # only if you can afford to lose those records, " +
+		"and the discarded ones are test records or late writes to an old source"
+	twoProblems = `runbook.scn(:\d+)?: .*runbook.scn(:\d+)?: |--verbose has`
 )
 
 var stopResults = map[string]rightResult{

@@ -51,7 +51,7 @@ func (x offer) conditionFor(w runner.Warning) string {
 	_, isExcuse := x.Do.(format.Excused)
 	switch {
 	case slices.ContainsFunc(noLoss.Allowances, discards):
-		return conditions[w.Kind] + ", and the discarded ones are test records"
+		return conditions[w.Kind] + ", and the discarded ones are test records or late writes to an old source"
 	case w.Kind == runner.RequestFailed && w.Line > 0 && !isExcuse:
 		return fmt.Sprintf("only if line %d is meant to fail", w.Line)
 	}

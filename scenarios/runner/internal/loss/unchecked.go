@@ -63,3 +63,10 @@ func (k Counter) Counts(e format.Expectation, b breach.Breach) bool {
 	noLoss, ok := AsNoLoss(e)
 	return ok && k.covers(noLoss.NoLoss, b.Partition)
 }
+
+// NamesCluster is false if e counts lost records on another cluster than that of b. A bound also counts the losses of the other clusters,
+// but does not say that those are intended.
+func (k Counter) NamesCluster(e format.Expectation, b breach.Breach) bool {
+	count, ok := e.(format.ReportIs)
+	return !ok || k.names(count.TP, b.Cluster, b.Partition) || k.listsInCategory(count, b)
+}

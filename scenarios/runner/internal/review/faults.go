@@ -6,6 +6,7 @@ import (
 
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
+	"mirrorsim/model/point"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner/internal/env"
@@ -62,6 +63,8 @@ func (r *Review) checkFaults() {
 		}
 		switch {
 		case r.Injected(u.step):
+		case !u.Triggered && u.step.Do.(*format.Fault).Plan.When.Point == point.None:
+			warn(FaultUnused, "never fired", "end with a `wait` that lasts until it is due")
 		case !u.Triggered:
 			warn(FaultUnused, "never fired", "arm it before the step that reaches the failpoint, and check nth= and on=")
 		case u.LeftDown:

@@ -13,13 +13,12 @@ import (
 
 // checkLostRecords warns once of all the lost and skipped records that no line of a runbook counts. The result table has their causes.
 func (r *Review) checkLostRecords() {
-	unaccepted := r.Losses().Rejected(func(b breach.Breach) bool {
-		return b.Category == ledger.LossUndeleted || r.isAccepted(b) // such a value has a warning of its own
-	})
-	if len(unaccepted) == 0 {
+	isKeptValue := func(b breach.Breach) bool { return b.Category == ledger.LossUndeleted }
+	unaccepted := r.Losses().Rejected(func(b breach.Breach) bool { return isKeptValue(b) && r.isExcused(TombstoneExpired) || r.isAccepted(b) })
+	r.Journal().Reject(unaccepted)
+	if unaccepted = slices.DeleteFunc(unaccepted, isKeptValue); len(unaccepted) == 0 { // such a value has a warning of its own
 		return
 	}
-	r.Journal().Reject(unaccepted)
 	losses := r.Losses().Describe(unaccepted)
 	d := diagnosis{problem: "has lost or skipped records that no line accepts: " + losses[0], remedy: "remove the cause of the loss"}
 	if more := len(losses) - 1; more > 0 {
@@ -43,8 +42,8 @@ func (r *Review) isAccepted(b breach.Breach) bool {
 			return r.Losses().HasAllowance(noLoss, b)
 		case isNoLoss:
 			return r.allowedBy(&e)(b)
-		case loss.IsBound(e.Do):
-			return acceptsSome(e.Do) || !r.isSkipped(&e) // the run fails by a bound that is exceeded
+		case loss.IsBound(e.Do): // the run fails by a bound that is exceeded
+			return r.Losses().NamesCluster(e.Do, b) && (acceptsSome(e.Do) || !r.isSkipped(&e))
 		}
 		return r.hasShown(e.Do, b)
 	})
