@@ -11,7 +11,7 @@ const harmInputs = "harm/"
 
 func TestNoHintLimitsACheckOfLossToTheDefaultSchedule(t *testing.T) {
 	sweeps(t)
-	const name, noLoss, verify = "calm-hides-a-loss", "expect no-loss", "scenarios verify --seeds 3"
+	const name, noLoss, verify = "calm-hides-a-loss", "expect no-loss", "scenarios verify --seeds 60" // about one seed in ten loses
 	const logEnd = "expect leo west/orders-0=12"
 	withheld := rightResult{command: verify, exit: 1, want: "it holds on the default schedule", unwanted: "on-schedule calm"}
 	checkEachVariant(t, harmInputs, map[string]runbookVariant{
