@@ -141,15 +141,19 @@ func (p *processor) stopReading(m *member, code wire.Code, out *node.Effects) {
 			r.stop(out)
 			r.fail(code, out)
 		}
-		p.reader(m.cluster, partition).metadata.stop(out)
+		p.reader(m.cluster, partition).metadata.close(out)
 	}
 	p.giveUp(m, out)
 	m.id = 0
 }
 
-// closeProducer gives up what the producer of an instance that has left still has in progress. A later start gets a new producer epoch.
+// closeProducer gives up what the producer of an instance that has left still has in progress. A later start gets a new producer epoch,
+// and new metadata.
 func (p *processor) closeProducer(x *instance, out *node.Effects) {
 	p.use(x, func(w *producer) { w.report(out) })
+	for i := range x.producer.accumulators {
+		x.producer.accumulators[i].metadata.forget()
+	}
 	x.producer.as, x.producer.transaction.initializes = noIdentity, false
 	x.offsets = nil
 }

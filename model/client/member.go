@@ -137,7 +137,7 @@ func (g *groupConsumer) ended(m *member, out *node.Effects) {
 	for _, p := range m.partitions {
 		r := g.reader(m.cluster, p)
 		r.stop(out)
-		r.metadata.stop(out)
+		r.metadata.close(out)
 	}
 	m.partitions, m.todo, m.joined, m.id = m.partitions[:0], m.todo[:0], false, 0
 	out.Cancel(m.timer(heartbeatTimer))

@@ -70,10 +70,23 @@ func (m *metadata) answered(b *base, r *wire.MetadataResponse, out *node.Effects
 		out.Arm(m.timer(metadataAgeTimer), b.settings.MetadataMaxAge, 0)
 		return
 	}
-	if r.Leader == id.None && r.LeaderEpoch > m.epoch {
+	switch {
+	case r.Code == wire.UnknownTopicOrPartition && r.Partitions == 0: // the topic is unknown, and not just the partition
+		m.forget()
+	case r.Leader == id.None && r.LeaderEpoch > m.epoch:
 		m.leader, m.epoch = id.None, r.LeaderEpoch
 	}
 	m.backOff(b, out)
+}
+
+// forget drops the leader and its epoch. Java's client keeps the epoch but loses the topic id, and then accepts any epoch
+// (Metadata.updateLatestMetadata).
+func (m *metadata) forget() { m.leader, m.epoch = id.None, -1 }
+
+// close ends the client's use of the partition. A client that is started later knows nothing of it.
+func (m *metadata) close(out *node.Effects) {
+	m.stop(out)
+	m.forget()
 }
 
 // fired takes a timer of this partition; it is false when the timer is not of metadata. inUse tells whether the client
