@@ -50,6 +50,7 @@ func (w *World) halt(n id.Node, cause event.CrashCause) {
 	m := &w.nodes[n]
 	m.node, m.alive, m.asked, m.foretold, m.print.known = nil, false, nil, nil, false
 	m.life++
+	m.downAt = w.now
 	w.dropTimers(n)
 	w.dropMessages(n)
 	m.paused, m.suspended, m.backlog = false, false, nil

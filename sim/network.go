@@ -39,6 +39,7 @@ func (w *World) SetNetwork(n Network) { w.net = n }
 type link struct {
 	latency id.Duration // without a fault
 	delay   id.Duration // on top of it
+	downAt  id.Duration // when it last went down
 	cuts    uint16      // how many cuts last
 	down    bool
 }
@@ -79,6 +80,8 @@ func (w *World) Link(from, to id.Node, up bool, delay id.Duration) {
 	l := w.link(from, to)
 	if l.down {
 		w.linksDown--
+	} else if !up {
+		l.downAt = w.now
 	}
 	if l.down, l.delay = !up, delay; up {
 		l.cuts = 0
@@ -152,6 +155,28 @@ func (w *World) receiver(s *node.Send) id.Node {
 func (w *World) listens(n id.Node) bool {
 	server, ok := w.nodes[n].node.(interface{ Listens() bool })
 	return w.nodes[n].alive && (!ok || server.Listens())
+}
+
+// Unreachable reports whether a client can connect to none of some servers, and for how long that has been so. A paused server still
+// accepts connections.
+func (w *World) Unreachable(client id.Node, servers []id.Node) (lasted id.Duration, unreachable bool) {
+	lasted = w.now
+	for _, n := range servers {
+		if w.listens(n) && !w.separated(client, n) {
+			return 0, false
+		}
+		since := w.now
+		if !w.listens(n) {
+			since = w.nodes[n].downAt
+		}
+		for _, l := range []*link{w.link(client, n), w.link(n, client)} {
+			if l.down {
+				since = min(since, l.downAt)
+			}
+		}
+		lasted = min(lasted, w.now-since)
+	}
+	return lasted, true
 }
 
 // lacksController reports whether a message of node from is lost because a controller that it depends on is out of reach.

@@ -267,3 +267,24 @@ func TestMessageSlotsAreUsedAgain(t *testing.T) {
 		t.Errorf("%d slots after 500 deliveries, %d after 20,500", slots, len(w.messages))
 	}
 }
+
+func TestServersAreUnreachableSinceTheLastOneWasLost(t *testing.T) {
+	w := wired(calm(), Network{}, nodes(note, note, note)...)
+	want := func(lasted id.Duration, unreachable bool) {
+		t.Helper()
+		if gotLasted, got := w.Unreachable(0, []id.Node{1, 2}); gotLasted != lasted || got != unreachable {
+			t.Errorf("at %v: unreachable is %v, for %v; want %v, for %v", w.Now(), got, gotLasted, unreachable, lasted)
+		}
+	}
+	w.Crash(1, nil)
+	w.Pause(2, true)
+	until(w, 10*ms)
+	want(0, false)
+	w.Cut(2, 0, true)
+	want(0, true)
+	until(w, 15*ms)
+	w.Crash(2, nil)
+	want(5*ms, true)
+	w.Restart(1)
+	want(0, false)
+}

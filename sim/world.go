@@ -106,7 +106,8 @@ type World struct {
 type member struct {
 	node   node.Node // nil while it is down
 	disk   *disk.Disk
-	life   uint32 // how often it has crashed
+	life   uint32      // how often it has crashed
+	downAt id.Duration // when it last did
 	alive  bool
 	shared bool // with a fork: cloned before it changes
 	print  part

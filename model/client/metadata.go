@@ -55,10 +55,20 @@ func (m *metadata) refresh(b *base, out *node.Effects) {
 	if m.asking != 0 || m.waiting {
 		return
 	}
-	m.asking = b.nextCorrelation()
-	b.sendToAny(m.cluster, &m.turn, &wire.MetadataRequest{Partition: m.partition, Correlation: m.asking}, out)
-	out.Arm(m.timer(metadataTimer), b.settings.RequestTimeout, 0)
+	m.ask(b, b.settings.RequestTimeout, out)
 }
+
+// ask sends a request to the next bootstrap broker. It repeats the one under way, if there is one, so a slow response still counts.
+func (m *metadata) ask(b *base, timeout id.Duration, out *node.Effects) {
+	if m.asking == 0 {
+		m.asking = b.nextCorrelation()
+	}
+	b.sendToAny(m.cluster, &m.turn, &wire.MetadataRequest{Partition: m.partition, Correlation: m.asking}, out)
+	out.Arm(m.timer(metadataTimer), timeout, 0)
+}
+
+// listed reports whether a response has had the partition, with or without a leader, since the client last forgot it.
+func (m *metadata) listed() bool { return m.epoch >= 0 }
 
 // answered takes the answer to the request under way.
 func (m *metadata) answered(b *base, r *wire.MetadataResponse, out *node.Effects) {

@@ -34,7 +34,7 @@ func (p *producer) move(c *wire.MoveCommand, out *node.Effects) {
 			p.returned(from, b, wire.RequestTimedOut, -1, out)
 		}
 		out.Cancel(from.timer(deliveryTimer, b.group))
-		b.op, b.attempts, b.tries, b.group, b.peer = 0, 0, 0, group, id.None
+		b.op, b.attempts, b.tries, b.delivery, b.peer = 0, 0, 0, delivery{group: group}, id.None
 		b.sequenced = b.sequenced && !behind
 		to.queue = append(to.queue, *b)
 	}

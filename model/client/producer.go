@@ -87,7 +87,7 @@ func (p *producer) take(in node.Input, out *node.Effects) {
 	}
 }
 
-// produce queues the batches of a command. The delivery time-out counts from here, as Kafka's counts from send().
+// produce queues the batches of a command. The delivery time-out counts from here, unless send() blocks.
 func (p *producer) produce(c *wire.ProduceCommand, out *node.Effects) {
 	if p.transaction != nil {
 		if p.transaction.defers(c) {
@@ -98,10 +98,13 @@ func (p *producer) produce(c *wire.ProduceCommand, out *node.Effects) {
 		p.idRequest.stop(out)
 		p.as = identity{c.ProducerID, 0}
 	}
-	a, group := p.beginDelivery(c.Cluster, c.Partition, c.Count, out)
+	if c.Disconnected {
+		p.rebootstrap(c.Cluster)
+	}
+	a, d := p.beginDelivery(c.Cluster, c.Partition, c.Count, out)
 	for left := c.Count; left > 0; {
 		n := min(left, max(c.Batch, 1))
-		b := producerBatch{first: p.values + 1, count: n, acks: c.Acks, peer: id.None, group: group, tombstone: c.Tombstone,
+		b := producerBatch{first: p.values + 1, count: n, acks: c.Acks, peer: id.None, delivery: d, tombstone: c.Tombstone,
 			idempotent: c.ProducerID >= 0 || p.idempotent && c.Acks == wire.AcksAll}
 		if c.Key != 0 {
 			b.key = c.Key + uint32(c.Count-left)
@@ -120,22 +123,32 @@ func (p *producer) produce(c *wire.ProduceCommand, out *node.Effects) {
 func (p *producer) produceRecords(c id.Cluster, q id.Partition, records []record.Record, out *node.Effects) {
 	p.begin(c, out)
 	count := int32(len(records))
-	a, group := p.beginDelivery(c, q, count, out)
+	a, d := p.beginDelivery(c, q, count, out)
 	b := producerBatch{records: records, first: records[0].Value, count: count, acks: wire.AcksAll, idempotent: true}
-	b.peer, b.group = id.None, group
+	b.peer, b.delivery = id.None, d
 	a.queue = append(a.queue, b)
 	p.drain(a, out)
 }
 
 // beginDelivery returns the accumulator of a partition, and starts a delivery timer for count records that are about to be queued there.
-func (p *producer) beginDelivery(c id.Cluster, q id.Partition, count int32, out *node.Effects) (a *accumulator, group uint8) {
+func (p *producer) beginDelivery(c id.Cluster, q id.Partition, count int32, out *node.Effects) (*accumulator, delivery) {
 	p.addSequences(q)
-	a = p.accumulator(c, q)
+	a := p.accumulator(c, q)
 	group, free := a.freeGroup()
-	if free && count > 0 {
-		out.Arm(a.timer(deliveryTimer, group), p.settings.DeliveryTimeout, 0)
+	d := delivery{group: group, blocked: !p.knowsTopic(a)}
+	if !free || count == 0 {
+		return a, d
 	}
-	return a, group
+	limit := p.settings.DeliveryTimeout
+	if d.blocked {
+		limit = p.settings.MaxBlock
+	}
+	out.Arm(a.timer(deliveryTimer, group), limit, 0)
+	if d.blocked && !a.blocked() {
+		a.metadata.stop(out)
+		a.metadata.ask(&p.base, reconnectBackoff, out)
+	}
+	return a, d
 }
 
 // accumulator finds or makes the accumulator of a partition of a cluster.
@@ -222,6 +235,9 @@ func (p *producer) metadataAnswered(r *wire.MetadataResponse, out *node.Effects)
 	for i := range p.accumulators {
 		if a := &p.accumulators[i]; a.metadata.asking != 0 && a.metadata.asking == r.Correlation {
 			a.metadata.answered(&p.base, r, out)
+			if a.metadata.listed() {
+				p.unblock(a, out)
+			}
 			p.drain(a, out)
 			return
 		}
@@ -284,8 +300,11 @@ func (p *producer) fired(t node.Timer, out *node.Effects) {
 		}
 		p.drainPartition(t.Partition, out)
 	default:
-		a := p.accumulator(c, t.Partition)
-		a.metadata.fired(&p.base, k, len(a.queue) > 0, out)
+		if a := p.accumulator(c, t.Partition); k == metadataTimer && a.blocked() {
+			a.metadata.ask(&p.base, reconnectBackoff, out)
+		} else {
+			a.metadata.fired(&p.base, k, len(a.queue) > 0, out)
+		}
 	}
 }
 
@@ -412,7 +431,7 @@ func (b *producerBatch) appendState(dst []byte) []byte {
 	dst = word(dst, uint64(b.key)<<32|b.first)
 	dst = word(dst, uint64(uint32(b.count))<<32|uint64(b.tries)<<24|uint64(b.code)<<16|uint64(b.peer)<<8|uint64(b.slot))
 	dst = word(dst, uint64(b.behind)<<40|uint64(b.group)<<32|uint64(uint8(b.acks))<<8|
-		flags(b.idempotent, b.sequenced, b.oldest, b.op != 0, b.inFlight(), b.batch != nil, b.tombstone))
+		flags(b.idempotent, b.sequenced, b.oldest, b.op != 0, b.inFlight(), b.batch != nil, b.tombstone, b.blocked))
 	if b.sequenced {
 		dst = word(dst, uint64(b.batch.ProducerID))
 		dst = word(dst, uint64(uint16(b.batch.ProducerEpoch))<<32|uint64(uint32(b.batch.BaseSequence)))

@@ -274,11 +274,12 @@ func TestStateLeavesCountersOut(t *testing.T) {
 	ra := pinned(a, 1)[0]
 	a.produced(ra, wire.OK, 0)
 	b.command(&wire.ProduceCommand{Partition: tp, Count: 1, Batch: 1, Acks: wire.AcksAll, ProducerID: 7})
-	for range 2 {
-		b.fire(metadataTimer)
+	for broker := range id.Node(2) {
+		asked := request[*wire.MetadataRequest](b, broker)
+		b.answer(broker, &wire.MetadataResponse{Partition: tp, Code: wire.LeaderNotAvailable, Leader: id.None, LeaderEpoch: -1,
+			Correlation: asked.Correlation})
 		b.fire(metadataRetryTimer)
 	}
-	b.sent = b.sent[2:]
 	b.leader(0, 0, 3)
 	b.produced(request[*wire.ProduceRequest](b, 0), wire.OK, 0)
 	if !bytes.Equal(a.state(), b.state()) {

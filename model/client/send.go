@@ -29,9 +29,15 @@ type producerBatch struct {
 	code        wire.Code // of the last attempt
 	peer        id.Node   // to whom the last attempt went
 	slot        uint8     // number of the request timer while in flight
-	group       uint8     // number of the delivery timer: one for all batches of a command
 	op          uint32    // 0 before it is called
 	correlation uint32    // of the attempt in flight, 0 if none is
+	delivery
+}
+
+// delivery is the deadline that the batches of a command share.
+type delivery struct {
+	group   uint8 // the number of its timer
+	blocked bool  // send() waits for metadata, so the timer runs for max.block.ms
 }
 
 func (b *producerBatch) inFlight() bool { return b.correlation != 0 }

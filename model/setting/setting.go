@@ -18,6 +18,7 @@ type Settings struct {
 	FetchTimeout    id.Duration // a follower or mirror fetcher without an answer for so long asks again
 	RequestTimeout  id.Duration // request.timeout.ms of clients
 	DeliveryTimeout id.Duration // delivery.timeout.ms of producers
+	MaxBlock        id.Duration // max.block.ms of producers
 	RetryBackoff    id.Duration // retry.backoff.ms, doubling to RetryBackoffMax
 	RetryBackoffMax id.Duration // retry.backoff.max.ms
 	MetadataMaxAge  id.Duration // metadata.max.age.ms
@@ -78,6 +79,7 @@ func Default() Settings {
 		FetchTimeout:    2 * id.Second,
 		RequestTimeout:  30 * id.Second,
 		DeliveryTimeout: 120 * id.Second,
+		MaxBlock:        60 * id.Second,
 		RetryBackoff:    100 * id.Millisecond,
 		RetryBackoffMax: id.Second,
 		MetadataMaxAge:  300 * id.Second,
@@ -149,6 +151,7 @@ func (s *Settings) Table() []Setting {
 		d("fetch-timeout", "timeout of follower and mirror fetches", &s.FetchTimeout),
 		d("request-timeout", "request.timeout.ms", &s.RequestTimeout),
 		d("delivery-timeout", "delivery.timeout.ms", &s.DeliveryTimeout),
+		d("max-block", "max.block.ms", &s.MaxBlock),
 		d("retry-backoff", "retry.backoff.ms", &s.RetryBackoff),
 		d("retry-backoff-max", "retry.backoff.max.ms", &s.RetryBackoffMax),
 		d("metadata-max-age", "metadata.max.age.ms", &s.MetadataMaxAge),

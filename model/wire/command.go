@@ -15,6 +15,10 @@ type ProduceCommand struct {
 	ProducerID int64  // -1: ask the cluster for one; otherwise use this one, epoch 0 (the id of another life)
 	Key        uint32 // of the first record, counting up; 0: every record has the producer's own key
 	Tombstone  bool
+
+	// Disconnected says that the producer has been trying in vain to connect to any broker of the cluster. The network has no connections,
+	// so the runner tells it.
+	Disconnected bool
 }
 
 // ConsumeCommand has a consumer read a partition until the run ends. It starts at the log start offset, unless Seek is set.

@@ -186,8 +186,8 @@ func (b *MetadataFetchResponse) Words(dst []uint64) []uint64 {
 
 // Words of the message; see Body.
 func (b *ProduceCommand) Words(dst []uint64) []uint64 {
-	return append(dst, uint64(b.Cluster)|id.Bit64(b.Tombstone)<<8|uint64(b.Key)<<32, uint64(b.Partition.Word()),
-		uint64(b.Count), uint64(b.Batch), uint64(b.Acks), uint64(b.ProducerID))
+	return append(dst, uint64(b.Cluster)|id.Bit64(b.Tombstone)<<8|id.Bit64(b.Disconnected)<<9|uint64(b.Key)<<32,
+		uint64(b.Partition.Word()), uint64(b.Count), uint64(b.Batch), uint64(b.Acks), uint64(b.ProducerID))
 }
 
 // Words of the message; see Body.

@@ -124,8 +124,10 @@ func (r *Execution) produce(step int, a *format.Produce) done {
 			"remove pid=, or use a `producer` client")
 	}
 	c, p := r.partition(a.To)
+	outage, unreachable := r.World.Unreachable(r.Node[a.Client], r.brokersOf(c))
+	disconnected := unreachable && outage > r.Settings.RetryBackoff // Java's producer notices at its next metadata request
 	r.World.Inject(r.Node[a.Client], &wire.ProduceCommand{Cluster: c, Partition: p, Count: int32(a.Count),
-		Batch: int32(a.Batch), Acks: a.Acks, ProducerID: a.PID, Key: uint32(a.Key), Tombstone: a.Tombstone})
+		Batch: int32(a.Batch), Acks: a.Acks, ProducerID: a.PID, Key: uint32(a.Key), Tombstone: a.Tombstone, Disconnected: disconnected})
 	return r.asked(step, r.Node[a.Client], (a.Count+a.Batch-1)/a.Batch)
 }
 
