@@ -25,6 +25,7 @@ func (b *Broker) takeAway(r record.Metadata, env *replica.Env) bool {
 		}
 	case *record.RemoveTopicRecord:
 		b.eachReplica(r.Topic, func(x *replica.Replica) { b.drop(x, env) })
+		b.group.TopicRemoved(r.Topic)
 		return true
 	case *record.RemoveMirrorRecord:
 		return true

@@ -131,6 +131,23 @@ func TestDeletedTopicLosesItsOffsets(t *testing.T) {
 	equal(t, "tombstone", r.replica.Log.LastBatch().Groups[0].Tombstone, true)
 }
 
+func TestAMemberThatStartsBeforeItsTopicCommitsOnlyToTheFirstOne(t *testing.T) {
+	r := newRig(t, self)
+	remove := func() {
+		r.env.Image.Apply(&record.RemoveTopicRecord{Topic: orders.Topic})
+		r.TopicRemoved(orders.Topic)
+	}
+	remove()
+	m := r.join(0)
+	r.Fetch(client, &wire.OffsetFetchRequest{Group: billing, Member: m.Member, Partition: orders}, r.env)
+	equal(t, "offset of the missing topic", response[*wire.OffsetFetchResponse](r).Offset, -1)
+	r.createOrders()
+	equal(t, "commit to the first topic", r.commit(byMember(m, 5)).Code, wire.OK)
+	remove()
+	r.createOrders()
+	equal(t, "commit to the second topic", r.commit(byMember(m, 5)).Code, wire.IllegalGeneration)
+}
+
 func TestCloneIsIndependent(t *testing.T) {
 	r := newRig(t, self)
 	m := r.join(0)

@@ -22,7 +22,10 @@ type readOf struct {
 	createdAt int64
 }
 
-const notCreated int64 = -1
+const (
+	notCreated int64 = -1 // the member reads the next topic that gets the id
+	removed    int64 = -2 // and that topic has been deleted
+)
 
 // reading notes that a member fetches the committed offset of a partition; member is 0 for who is not in the group.
 func (g *group) reading(member uint32, p id.Partition, env *replica.Env) {
@@ -52,7 +55,25 @@ func (r *reads) may(p id.Partition) bool {
 // another tells whether the member's position of the partition is of another topic than the one that was created there.
 func (r *reads) another(p id.Partition, createdAt int64) bool {
 	i := r.index(p)
-	return i >= 0 && r.partitions[i].createdAt != createdAt
+	return i >= 0 && r.partitions[i].createdAt != createdAt && r.partitions[i].createdAt != notCreated
+}
+
+// TopicRemoved invalidates the positions of the members that began to read a topic before it existed. The others are told apart by the
+// topic's creation.
+func (c *Coordinator) TopicRemoved(t id.Topic) {
+	for _, s := range c.shards {
+		for i := range s.groups {
+			s.groups[i].reads.topicRemoved(t)
+		}
+	}
+}
+
+func (r *reads) topicRemoved(t id.Topic) {
+	for i, x := range r.partitions {
+		if x.partition.Topic == t && x.createdAt == notCreated {
+			r.partitions[i].createdAt = removed
+		}
+	}
 }
 
 func (r *reads) appendState(dst []byte) []byte {
