@@ -2,75 +2,127 @@ package main
 
 import "testing"
 
-// clientRunbook is prototypeRunbook for a file of testdata/clients.
-func clientRunbook(t *testing.T, name string, oldNew ...string) string {
-	t.Helper()
-	return prototypeRunbook(t, "../clients/"+name, oldNew...)
+// clientInputs is relative to resultInputs.
+const clientInputs = "../replication/"
+
+const anyMissingTopic = "ask for the missing"
+
+// asksFor is the result of a step after which clients ask for a topic that Kafka's brokers would create.
+func asksFor(step, clients, topic string) rightResult {
+	return rightResult{exit: 4, want: `"` + step + `[^"]*" lets ` + clients + " " + anyMissingTopic + " topic " + topic + `\.`}
 }
 
-func TestClientsReachALiveBroker(t *testing.T) {
-	const name, last = "reassign-with-brokers-down", "expect leo A/t-0=0\n"
-	const removed = "expect no-loss except outside-the-fault-model A/t<=10\n"
-	excused := []string{last, last + "expect excused durability,linearizable-log\n" + removed}
-	wantText(t, clientRunbook(t, name, excused...), 0, "warning")
+func TestAClientThatStartsBeforeItsTopic(t *testing.T) {
+	const name, consume, start = "consumer-before-the-start", "consume reports west/orders-0\n", "start orders in to-west\n"
+	early, silent := asksFor("consume reports", "reports", "west/orders"), rightResult{command: "run --seeds 3", unwanted: anyMissingTopic}
+	without := func(fault, end string) []string { return []string{consume, fault + consume, start, end + start} }
+	checkEachVariant(t, clientInputs, map[string]runbookVariant{
+		"a group":                {name, nil, early},
+		"a consumer":             {name, []string{"reports group", "reports consumer"}, early},
+		"just before the start":  {name, []string{"wait 1m\n", ""}, early},
+		"under another revision": {name, []string{"protocol aligned", "protocol hardened"}, early},
+		"off on the source only": {name, []string{"east brokers=3", "east brokers=3 auto-create=false"}, early},
+		"on by name":             {name, []string{"west brokers=3", "west brokers=3 auto-create=true"}, early},
+		"cut off at first":       {name, without("fault cut reports\n", "fault heal reports\nwait 1m\n"), early},
+		"the offered line":       {name, nil, rightResult{exit: 4, want: "Change line .* to `cluster west brokers=3 auto-create=false`"}},
+		"a producer": {name,
+			[]string{consume, "produce shop west/orders-0 1\nexpect error last=REQUEST_TIMED_OUT\n", "until read reports=5\n", ""},
+			asksFor("produce shop", "shop", "west/orders")},
 
-	// A producer that starts now needs metadata and a producer id, and a group needs its coordinator.
-	writes := append(excused, "client p producer on A\n", "client p producer on A\nclient q producer on A\n",
-		last, "produce q A/t-0 1\nexpect error last=NONE\n")
-	wantText(t, clientRunbook(t, name, writes...), 0, "warning")
-
-	allDead := []string{"wait 10m\n", "fault crash a3\nfault crash a4\nwait 10m\n"}
-	wantText(t, clientRunbook(t, name, allDead...), 1, "", "REQUEST_TIMED_OUT")
+		"turned off":              {name, []string{"west brokers=3", "west brokers=3 auto-create=false"}, silent},
+		"just after the start":    {name, []string{consume, "", start, start + consume}, silent},
+		"cut off until the start": {name, []string{consume, "fault cut reports for 2m\n" + consume}, silent},
+		"paused until the start":  {name, []string{consume, "fault pause reports for 2m\n" + consume}, silent},
+	})
 }
 
-func TestABrokerWithoutMetadataAnswersNoLookup(t *testing.T) {
-	wantText(t, clientRunbook(t, "booting-broker-answers"), 0, "warning")
-}
-
-func TestAnUnknownTransactionalIDIsRefusedAsInKafka(t *testing.T) {
-	wantText(t, clientRunbook(t, "crossing-error"), 0, "warning")
-}
-
-func TestAConsumerWithoutAGroupObeysItsResetPolicy(t *testing.T) {
-	const name = "tail-reader"
-	wantText(t, clientRunbook(t, name), 0, "warning")
-	wantText(t, clientRunbook(t, name, "latest\nwait", "earliest\nwait", "reads r=2", "reads r=10"), 0, "warning")
-	wantText(t, clientRunbook(t, name, "latest\nwait", "latest from=3\nwait", "reads r=2", "reads r=7"), 0, "warning")
-	wantText(t, clientRunbook(t, name, "latest\nwait", "none\nwait", "reads r=2", "reads r=0"), 1, "", "stopped with OFFSET_OUT_OF_RANGE")
-}
-
-func TestATransactionTimesOutFromItsStart(t *testing.T) {
-	const name, commit = "timeout-starts-again", "commit pay\nexpect no-loss\n"
-	wantText(t, clientRunbook(t, name, commit, "commit pay\nexpect error last=INVALID_TXN_STATE\n"), 0, "warning")
-
-	// After a short outage, the transaction has the rest of its 60 s.
-	const outage = "wait 2s\nfault crash east\nwait 15m\nstop * in out\nuntil writable west/*\nwait 2d\nfault heal east\nwait 30s\n" + commit
-	restart := "wait 20s\nfault crash east\nwait 1s\nfault heal east\n"
-	wantText(t, clientRunbook(t, name, outage, restart+"at 55s commit pay\nexpect error last=NONE\n"), 0, "warning")
-	wantText(t, clientRunbook(t, name, outage, restart+"at 65s commit pay\nexpect error last=INVALID_TXN_STATE\n"), 0, "warning")
-}
-
-func TestAStoppedProcessorLeavesItsGroupAfterItsSession(t *testing.T) {
-	const name, failedCheck = "stopped-processor-stays-a-member", "VIOLATED|not met|timed out:"
-	wantText(t, clientRunbook(t, name)+" --verbose", 1, failedCheck, "stopped with READ_ONLY_TOPIC")
-
-	const rest = "wait 1h\nleave billing\n"
-	reset := func(wait, code string) string {
-		return "wait " + wait + "\nreset-offset billing west/orders-0 to=10\nexpect error last=" + code + "\n" + rest
+func TestAClientThatOutlivesItsTopic(t *testing.T) {
+	const name, deletion, consume = "deleted-under-a-consumer", "delete-topics orders on east\n", "consume audit east/orders\n"
+	const leave = "leave audit on east\n"
+	outlives := asksFor("delete-topics orders", "audit", "east/orders").accepting(acceptSourceChange)
+	silent := rightResult{unwanted: anyMissingTopic, accepts: acceptSourceChange}
+	group := func(edits ...string) []string { return append(edits, "audit consumer", "audit group") }
+	processor := func(from, to string, edits ...string) []string {
+		return append(edits, consume, "process audit east/"+from+" to "+to+"\n", "client audit consumer",
+			"topic log on east partitions=1 replicas=3\nclient audit processor", "expect no-loss", "production log on east",
+			"east/* west/*", "east/orders west/orders", "state east/*", "state east/orders")
 	}
-	wantText(t, clientRunbook(t, name, rest, reset("30s", "UNKNOWN_MEMBER_ID")), 1, failedCheck)
-	wantText(t, clientRunbook(t, name, rest, reset("50s", "NONE")), 1, failedCheck)
+	checkEachVariant(t, clientInputs, map[string]runbookVariant{
+		"a consumer":                {name, nil, outlives},
+		"beside a step of July":     {name, nil, asksFor("delete-topics orders", "audit", "east/orders")},
+		"started again at once":     {name, []string{"wait 1m\n", ""}, outlives},
+		"a group that leaves late":  {name, group(deletion, deletion+leave), outlives},
+		"the output of a processor": {name, processor("log", "orders", "create to-east\n", leave+"create to-east\n"), outlives},
+
+		"turned off":                 {name, []string{"east brokers=3", "east brokers=3 auto-create=false"}, silent},
+		"only an idle producer":      {name, []string{consume, ""}, silent},
+		"a consumer of the copy":     {name, []string{consume, "consume audit west/orders-0\n"}, silent},
+		"a consumer that has exited": {name, []string{deletion, "fault crash audit\n" + deletion}, silent},
+		"one that has restarted":     {name, []string{deletion, "fault crash audit for 1s\nwait 5s\n" + deletion}, silent},
+		"a group that has left":      {name, group("wait 2m\n", leave+"wait 2m\n"), silent},
+		"a processor that has left":  {name, processor("log", "orders", "wait 2m\n", leave+"wait 2m\n"), silent},
+	})
 }
 
-func TestAResetAfterStreamsHasClosedIsAWarning(t *testing.T) {
-	const name = "streams-close"
-	wantText(t, clientRunbook(t, name), 4, "", `warning: "reset-offset billing .* Streams stays in its group for 45s`)
-	wantText(t, clientRunbook(t, name, "leave billing\n", "leave billing\nwait 45s\n"), 0, "warning")
-	wantText(t, clientRunbook(t, name, "leave billing\nreset-offset billing", "leave g\nreset-offset g"), 0, "warning")
+func TestAWriteWhileNoBrokerIsReachable(t *testing.T) {
+	const name, crash, wait = "write-during-a-restart", "fault crash east for 80s", "wait 10s\n"
+	refused := rightResult{exit: 1, want: "`produce shop east/orders-0 1` timed out"}
+	checkEachVariant(t, clientInputs, map[string]runbookVariant{
+		"after 10 s": {name, nil, refused},
+		"cut off":    {name, []string{crash, "fault cut shop for 80s"}, refused},
+
+		"at once":               {name, []string{wait, ""}, rightResult{}},
+		"a shorter outage":      {name, []string{"for 80s", "for 55s"}, rightResult{}},
+		"a longer max.block.ms": {name, []string{"protocol aligned\n", "protocol aligned\nsetting max-block=2m\n"}, rightResult{}},
+	})
 }
 
-func TestAnExpiredTransactionalIDIsAWarning(t *testing.T) {
-	const name = "transactional-id-expiry"
-	wantText(t, clientRunbook(t, name), 4, "", `:24: warning: "produce pay-east .* has expired after 7 idle days`)
-	wantText(t, clientRunbook(t, name, "wait 8d", "wait 6d"), 0, "warning")
+func TestAGroupThatStartsAgainKnowsNoLeaderEpoch(t *testing.T) {
+	const name, consume = "restarted-group-remembers", "consume shipping west/orders\nproduce"
+	checkEachVariant(t, clientInputs, map[string]runbookVariant{
+		"it reads again": {name, nil, rightResult{exit: 1, want: "read 5 records of west/orders again", unwanted: "topic-id-that-comes-back"}},
+		"and nothing else fails": {name, []string{consume, "consume shipping west/orders reset=earliest\nproduce"},
+			rightResult{command: "run --seeds 3", accepts: "expect read-again shipping west/orders<=5\n"}},
+	})
+}
+
+func TestATransactionalProducerThatChangesItsCluster(t *testing.T) {
+	const name, write = "switched-transactional-producer", "produce pay west/payments-0 3\n"
+	const fatal = "INVALID_PRODUCER_ID_MAPPING, because pay was not restarted"
+	switched, silent := rightResult{exit: 4, want: `"produce pay west/payments-0 3" would fail .* ` + fatal}, rightResult{unwanted: fatal}
+	checkEachVariant(t, clientInputs, map[string]runbookVariant{
+		"without a restart": {name, nil, switched},
+		"after an abort":    {name, []string{"commit pay\n", "abort pay\n"}, switched},
+
+		"accepted":        {name, nil, silent.accepting("expect excused switched-producer\n")},
+		"after a restart": {name, []string{write, "fault crash pay for 1s\nwait 2s\n" + write}, silent},
+		"first used there": {name, []string{"produce pay east/payments-0 4\ncommit pay\n", "produce shop east/payments-0 4\n",
+			"client pay", "client shop producer on east\nclient pay"}, silent},
+		"replaced after a fatal error": {name,
+			[]string{write, "produce pay east/payments-0 1\ncommit pay on west\nexpect error last=INVALID_PRODUCER_ID_MAPPING\n" + write,
+				"expect no-loss", "wait 2m"}, silent},
+	})
+}
+
+func TestASourceThatStartsAboveTheHighWatermarkOfItsCopy(t *testing.T) {
+	const name, passed = "source-start-above-the-copy", "log start offset passed the high watermark of a copy: west/orders"
+	noted := rightResult{exit: 4, want: `"delete-records east/orders-0" works only in the model.* ` + passed, accepts: acceptISRChange}
+	silent := rightResult{command: "run --seeds 3", unwanted: passed, accepts: acceptISRChange}
+	checkEachVariant(t, clientInputs, map[string]runbookVariant{
+		"above":    {name, nil, noted},
+		"accepted": {name, nil, rightResult{want: passed, accepts: acceptISRChange + "expect excused source-start-above-copy\n"}},
+
+		"at the high watermark": {name, []string{"delete-records east/orders-0", "delete-records east/orders-0 before=5",
+			"start west/orders-0=10", "start west/orders-0=5", "expect hw west/orders-0=5\n", ""}, silent},
+		"a healthy copy": {name, []string{"fault crash west1\n", "", "until leo", "until hw", "expect hw west/orders-0=5\n", ""}, silent},
+	})
+}
+
+func TestTheDifferencesThatAreOnlyListed(t *testing.T) {
+	checkEachVariant(t, clientInputs, map[string]runbookVariant{
+		"an unclean election deposes a leader": {"unclean-election-with-a-leader", nil,
+			rightResult{exit: 1, want: "orders east 5 "}},
+		"a tombstone expires in the active segment": {"tombstone-in-the-active-segment", nil,
+			rightResult{exit: 1, want: "tombstone .* expired"}},
+	})
 }

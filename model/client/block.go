@@ -25,8 +25,7 @@ func (p *producer) rebootstrap(c id.Cluster) {
 // knowsTopic reports whether the producer has metadata of any partition of a's topic, on a's cluster.
 func (p *producer) knowsTopic(a *accumulator) bool {
 	for i := range p.accumulators {
-		m := &p.accumulators[i].metadata
-		if m.cluster == a.metadata.cluster && m.partition.Topic == a.metadata.partition.Topic && m.listed() {
+		if m := &p.accumulators[i].metadata; m.isOf(a.metadata.cluster, a.metadata.partition.Topic) && m.listed() {
 			return true
 		}
 	}

@@ -32,6 +32,10 @@ func (m *metadata) compare(c id.Cluster, p id.Partition) int {
 	return cmp.Or(int(m.cluster)-int(c), cmp.Compare(m.partition.Word(), p.Word()))
 }
 
+func (m *metadata) isOf(c id.Cluster, t id.Topic) bool {
+	return m.cluster == c && m.partition.Topic == t
+}
+
 // known tells whether there is a leader to send to. When there is none, or what is known is too old, it asks; what is old
 // is used meanwhile, as Kafka's clients do.
 func (m *metadata) known(b *base, out *node.Effects) bool {

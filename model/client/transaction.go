@@ -236,6 +236,7 @@ func (p *producer) ended(as identity, code wire.Code, out *node.Effects) {
 		ProducerEpoch: int32(as.epoch),
 		Code:          code,
 		Commit:        t.commit,
+		Fatal:         t.fatal,
 	}.Pack())
 	if t.fatal {
 		p.as = noIdentity

@@ -399,7 +399,7 @@ var schemas = [Kinds]Schema{
 	ConsumerRead:          {"consumer-read", []string{"Partition", "From:cluster", "Peer:broker", "Offset:from", "End:to", "LeaderEpoch", "To:read committed", "Digest"}},
 	ConsumerMoved:         {"consumer-moved", []string{"Partition", "From:cluster", "Offset:position", "LeaderEpoch:epoch", "To:code", "Cause:read committed", "Sequence:resets to latest", "BatchEpoch:seek"}},
 	TransactionCalled:     {"transaction-called", []string{"Op", "From:cluster", "ProducerID", "BatchEpoch:producer epoch", "To:commit"}},
-	TransactionReturned:   {"transaction-returned", []string{"Op", "From:cluster", "ProducerID", "BatchEpoch:producer epoch", "To:code", "Cause:commit"}},
+	TransactionReturned:   {"transaction-returned", []string{"Op", "From:cluster", "ProducerID", "BatchEpoch:producer epoch", "To:code", "Cause:commit", "Sequence:fatal"}},
 	ConsumerAssigned:      {"consumer-assigned", []string{"Partition", "From:cluster"}},
 	GroupJoined:           {"group-joined", []string{"From:cluster", "Sequence:generation"}},
 	GroupCalled:           {"group-called", []string{"Op", "From:cluster", "To:leave"}},
@@ -995,6 +995,7 @@ func (e *Event) values() []value {
 			{"producer epoch", e.BatchEpoch},
 			{"code", wire.Code(e.To)},
 			{"commit", e.Cause != 0},
+			{"fatal", e.Sequence != 0},
 		}
 	case ConsumerAssigned:
 		return []value{

@@ -13,7 +13,7 @@ import (
 //
 //	cluster A brokers=2
 //	cluster B brokers=3 controllers=3 number=7
-//	cluster C brokers=3 unmodified
+//	cluster C brokers=3 unmodified auto-create=false
 //
 // Its brokers are called a0, a1, … after it, its controllers a-c0, …, its metadata log a-log and its admin a-admin.
 // If the name has a digit or a dash, the brokers are dc1-b0, dc1-b1, …, so that no two clusters share a node name.
@@ -24,6 +24,9 @@ type Cluster struct {
 	Controllers int    // 1 to 3
 	Number      int    // selects the leader epochs of stop-bump=own-era, 1 to 16; 0: the cluster's position in the file
 	Unmodified  bool   // it runs Kafka without mirroring, so it can only be a source
+
+	// NoAutoCreate says that the real brokers have auto.create.topics.enable=false. The model's never create a topic for a client.
+	NoAutoCreate bool
 }
 
 // Bounds of a topology. A topic id has 4 bits for the cluster, and a node index has 8.
@@ -65,7 +68,13 @@ func parseCluster(l *line) {
 		numberOption(l, "brokers", &c.Brokers, 1, maxBrokers),
 		numberOption(l, "controllers", &c.Controllers, 1, maxControllers),
 		numberOption(l, "number", &c.Number, 1, maxClusters),
-		flagOption("unmodified", &c.Unmodified))
+		flagOption("unmodified", &c.Unmodified),
+		option{"auto-create=true|false", func(word, value string) {
+			if value != "true" && value != "false" {
+				l.fail(word, "invalid value", "true", "false")
+			}
+			c.NoAutoCreate = value == "false"
+		}})
 	if l.err == nil && c.Brokers == 0 {
 		l.fail("", "the number of brokers is missing", "brokers=N")
 	}
@@ -95,12 +104,16 @@ func (l *line) checkNodes(word string) {
 
 var clusterName = regexp.MustCompile(`^[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?$`)
 
+// String returns the cluster's statement.
+func (c *Cluster) String() string { return string(c.appendText(nil)) }
+
 func (c *Cluster) appendText(dst []byte) []byte {
 	dst = append(dst, "cluster "+c.Name...)
 	dst = appendOption(dst, "brokers", c.Brokers)
 	dst = appendUnless(dst, "controllers", c.Controllers, 1)
 	dst = appendUnless(dst, "number", c.Number, 0)
-	return appendFlag(dst, " unmodified", c.Unmodified)
+	dst = appendFlag(dst, " unmodified", c.Unmodified)
+	return appendFlag(dst, " auto-create=false", c.NoAutoCreate)
 }
 
 // Nodes are the names of all nodes in the order of id.Node: first the brokers of all clusters, then each cluster's

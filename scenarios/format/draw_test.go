@@ -116,7 +116,8 @@ func drawProtocol(t *rapid.T, s *Scenario) {
 func drawTopology(t *rapid.T, s *Scenario) {
 	for _, name := range []string{"A", "B"} {
 		s.Clusters = append(s.Clusters, Cluster{drawPos(t), name, rapid.IntRange(2, 4).Draw(t, "brokers"),
-			rapid.IntRange(1, 3).Draw(t, "controllers"), rapid.IntRange(0, 16).Draw(t, "number"), false})
+			rapid.IntRange(1, 3).Draw(t, "controllers"), rapid.IntRange(0, 16).Draw(t, "number"), false,
+			rapid.Bool().Draw(t, "no auto-create")})
 	}
 	for i, name := range []string{"t", "my-topic", "x.y"} {
 		a := Topic{Pos: drawPos(t), Name: name, On: "A", Partitions: i + 1, Replicas: 2}

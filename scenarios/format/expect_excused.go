@@ -26,11 +26,13 @@ const (
 	TwoControllers   = "two-controllers"
 	ExpiredID        = "expired-transactional-id"
 	ResetAfterClose  = "reset-after-close"
+	SourceStartAbove = "source-start-above-copy"
+	SwitchedProducer = "switched-producer"
 )
 
 var unmodelledSteps = []string{
 	StateISRChanged, MirrorDeleted, OldSourceChanged, PausedStop, ExclusionCleared, PartialSync, FencedReplica, SilentSourceStop,
-	DeadSourceStop, TwoControllers, ExpiredID, ResetAfterClose,
+	DeadSourceStop, TwoControllers, ExpiredID, ResetAfterClose, SourceStartAbove, SwitchedProducer,
 }
 
 // NamedHarms returns the kinds of harm that [Excused] and [NoHarm] take. Any other kind has a count, or a line of its own.

@@ -44,8 +44,10 @@ func TestMalformedFiles(t *testing.T) {
 		{"cluster twice", "scenario a\ncluster A brokers=2\ncluster a brokers=2", `x.scn:3: "a": duplicate cluster name (case is ignored)`},
 		{"cluster without brokers", "scenario a\ncluster A", `x.scn:2: the number of brokers is missing; accepted: brokers=N`},
 		{"option of cluster", "scenario a\ncluster A brokrs=2",
-			`x.scn:2: "brokrs=2": unknown option for cluster (did you mean brokers=N?); accepted: brokers=N, controllers=N, number=N, unmodified`},
+			`x.scn:2: "brokrs=2": unknown option for cluster (did you mean brokers=N?); accepted: brokers=N, controllers=N, number=N, unmodified, auto-create=true|false`},
 		{"option twice", "scenario a\ncluster A brokers=2 brokers=2", `x.scn:2: "brokers=2": this option is given twice`},
+		{"value of auto-create", "scenario a\ncluster A brokers=1 auto-create=no",
+			`x.scn:2: "auto-create=no": invalid value; accepted: true, false`},
 		{"option without value", "scenario a\ncluster A brokers", `x.scn:2: "brokers": malformed option; accepted: brokers=N`},
 		{"number of brokers", "scenario a\ncluster A brokers=17", `x.scn:2: "brokers=17": invalid number; accepted: an integer from 1 to 16`},
 		{"topic on", "scenario a\ncluster A brokers=2\ntopic t at A", `x.scn:3: "at": unexpected word; accepted: on`},
@@ -288,7 +290,7 @@ func TestMalformedExpectations(t *testing.T) {
 		{"expect leader B/t-0=a0", `"B/t-0=a0": cluster B has no such broker; accepted: b0, b1, b2, none`},
 		{"expect reads p=1", `"p=1": a producer client cannot read; accepted: r`},
 		{"expect excused durability,truth", `"truth": unknown property, or kind of step or harm; accepted: ` +
-			"epoch-order, leader-epoch, era-boundary, log-matching, mirror-prefix and 69 more (`--json` lists them)"},
+			"epoch-order, leader-epoch, era-boundary, log-matching, mirror-prefix and 71 more (`--json` lists them)"},
 		{"expect holds truth", `"truth": unknown property; accepted: ` +
 			"epoch-order, leader-epoch, era-boundary, log-matching, mirror-prefix and 44 more (`--json` lists them)"},
 		{"expect lost B/__mirror_state-2=0", `"B/__mirror_state-2=0": the topic has no such partition; accepted: 0 to 1`},

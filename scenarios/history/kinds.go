@@ -770,6 +770,7 @@ var rows = [event.Kinds]row{
 			{name: "producer_epoch", slot: slotBatchEpoch, form: number(-1, 2147483647), means: "the epoch of that producer id"},
 			{name: "code", slot: slotTo, form: codeWords, means: "the error code"},
 			{name: "commit", slot: slotCause, form: flag, means: "false for an abort"},
+			{name: "fatal", slot: slotSequence, form: flag, optional: true, means: "the application closes the producer, and goes on with a new one"},
 		},
 	},
 	event.ConsumerAssigned: {

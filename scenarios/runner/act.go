@@ -123,6 +123,7 @@ func (r *Execution) produce(step int, a *format.Produce) done {
 		r.review.StepUnused("ignores pid=, because a transactional client gets its producer id from its coordinator",
 			"remove pid=, or use a `producer` client")
 	}
+	r.review.ClientNeeds(a.Client, a.To)
 	c, p := r.partition(a.To)
 	outage, unreachable := r.World.Unreachable(r.Node[a.Client], r.brokersOf(c))
 	disconnected := unreachable && outage > r.Settings.RetryBackoff // Java's producer notices at its next metadata request
@@ -134,6 +135,7 @@ func (r *Execution) produce(step int, a *format.Produce) done {
 // move waits for what the client had under way for the partition: that returns at once, as its outcome is not known any
 // more, and is called for anew.
 func (r *Execution) move(step int, a *format.Move) done {
+	r.review.ClientNeeds(a.Client, a.To)
 	from, p := r.partition(a.From)
 	client := r.Node[a.Client]
 	before := r.watch().calls.Returned(client)

@@ -20,6 +20,7 @@ func (r *Execution) process(step int, a *format.Process) done {
 	partitionsOf := func(tp format.TP) []format.TP {
 		partitions := (&format.Consume{From: tp}).Partitions(view{r})
 		if len(partitions) == 0 {
+			r.review.ClientNeeds(a.Client, tp)
 			handle{r}.StepUnused("starts nothing, because "+tp.Topic+" does not exist there", "first create it, or wait for its mirror")
 		}
 		return partitions

@@ -66,6 +66,8 @@ type Warning struct {
 	Ineffective bool               `json:"-"` // its statement tested nothing, so a run in which it does withdraws the warning
 	AcceptedBy  format.Expectation `json:"-"` // a final line that accepts it in this run, and is more exact than Excuse; or nil
 	RuledOutBy  format.Expectation `json:"-"` // if it fails the run, a final line that it makes false
+
+	AutoCreatesOn string `json:"-"` // the cluster whose auto-create=false accepts it, or ""
 }
 
 // In formats the warning for the scenario of that name, as "file:line: warning: ...". Without a name, it has no place.
@@ -112,7 +114,8 @@ func (r *Execution) addWarnings(reused []reuse.Range) {
 func (r *Execution) addWarning(x review.Warning) {
 	class := r.Scenario.Class
 	w := Warning{Kind: WarningKind(x.Kind), Line: x.Line, Text: x.Text, Problem: x.Problem, Remedy: x.Remedy, Finding: x.Finding,
-		Excuse: x.Excuse, Ineffective: x.Class == review.Ineffective, AcceptedBy: x.AcceptedBy, RuledOutBy: x.RuledOutBy}
+		Excuse: x.Excuse, Ineffective: x.Class == review.Ineffective, AcceptedBy: x.AcceptedBy, RuledOutBy: x.RuledOutBy,
+		AutoCreatesOn: x.AutoCreatesOn}
 	w.Fails = x.Class == review.Harm && (class == format.Runbook || class == format.Injected && w.Kind == RecordsLost)
 	if !w.Ineffective || !slices.ContainsFunc(r.Options.Withdrawn, w.sameStatement) {
 		r.Result.Warnings = append(r.Result.Warnings, w)

@@ -12,8 +12,9 @@ import (
 // amendment collects the edits that accept the warnings of a runbook's runs.
 type amendment struct {
 	original *format.Scenario
-	removed  []int // the no-loss and exactly-once lines that have failed; new ones take their place
-	resets   []int // the consume lines that have to name their reset policy
+	removed  []int    // the no-loss and exactly-once lines that have failed; new ones take their place
+	resets   []int    // the consume lines that have to name their reset policy
+	clusters []string // those that need auto-create=false
 	lines    []offer
 	tried    []subject // the warnings that have been given an exact line
 }
@@ -33,7 +34,7 @@ type subject struct {
 
 func subjectOf(w runner.Warning) subject { return subject{w.Kind, w.Line, w.Text} }
 
-func (a *amendment) isEmpty() bool { return len(a.resets)+len(a.lines) == 0 }
+func (a *amendment) isEmpty() bool { return len(a.resets)+len(a.clusters)+len(a.lines) == 0 }
 
 // scenario returns the runbook with the edits so far.
 func (a *amendment) scenario() *format.Scenario {
@@ -43,6 +44,10 @@ func (a *amendment) scenario() *format.Scenario {
 	}
 	s := withFinalLines(a.original, lines...)
 	s.Expect = slices.DeleteFunc(s.Expect, func(e format.Expect) bool { return slices.Contains(a.removed, e.Line) })
+	s.Clusters = slices.Clone(s.Clusters)
+	for i, c := range s.Clusters {
+		s.Clusters[i].NoAutoCreate = c.NoAutoCreate || slices.Contains(a.clusters, c.Name)
+	}
 	s.Steps = slices.Clone(s.Steps)
 	for i, step := range s.Steps {
 		if slices.Contains(a.resets, step.Line) {
@@ -62,6 +67,12 @@ func namingItsReset(step format.Step) format.Step {
 func (a *amendment) edits() (edits []Edit) {
 	for _, line := range a.removed {
 		edits = append(edits, Edit{Line: line})
+	}
+	for _, c := range a.original.Clusters {
+		if slices.Contains(a.clusters, c.Name) {
+			c.NoAutoCreate = true
+			edits = append(edits, Edit{c.Line, c.String(), "only if its brokers have auto.create.topics.enable=false"})
+		}
 	}
 	for _, step := range a.original.Steps {
 		if slices.Contains(a.resets, step.Line) {
@@ -138,6 +149,9 @@ func (a *amendment) accept(w runner.Warning, runs []*Run, tried []subject) bool 
 	switch {
 	case w.Kind == runner.DefaultReset && slices.ContainsFunc(a.original.Steps, isOwnStep): // and not one inside a repeat
 		a.resets = append(a.resets, w.Line)
+		return true
+	case w.AutoCreatesOn != "":
+		a.clusters = append(a.clusters, w.AutoCreatesOn)
 		return true
 	case w.AcceptedBy == nil || slices.Contains(tried, subjectOf(w)):
 		return a.excuse(w)

@@ -97,11 +97,12 @@ type TransactionCalled struct {
 //event:kind number=70 group=Client from=client
 type TransactionReturned struct {
 	Op            uint32     // shared by the events of one request
-	Cluster       id.Cluster `slot:"From"`                    // the cluster addressed
-	ProducerID    int64      `range:"-1.."`                   // -1 if the producer is not idempotent
-	ProducerEpoch int32      `slot:"BatchEpoch" range:"-1.."` // the epoch of that producer id
-	Code          wire.Code  `slot:"To"`                      // the error code
-	Commit        bool       `slot:"Cause"`                   // false for an abort
+	Cluster       id.Cluster `slot:"From"`                      // the cluster addressed
+	ProducerID    int64      `range:"-1.."`                     // -1 if the producer is not idempotent
+	ProducerEpoch int32      `slot:"BatchEpoch" range:"-1.."`   // the epoch of that producer id
+	Code          wire.Code  `slot:"To"`                        // the error code
+	Commit        bool       `slot:"Cause"`                     // false for an abort
+	Fatal         bool       `slot:"Sequence" file:",optional"` // the application closes the producer, and goes on with a new one
 }
 
 // ConsumerAssigned says that a group's member is to read a partition, and has no position in it yet.

@@ -2488,6 +2488,7 @@ func AsTransactionReturned(e *event.Event) TransactionReturned {
 		ProducerEpoch: e.BatchEpoch,
 		Code:          wire.Code(e.To),
 		Commit:        e.Cause != 0,
+		Fatal:         e.Sequence != 0,
 	}
 }
 
@@ -2501,6 +2502,7 @@ func (x TransactionReturned) Pack() event.Event {
 		BatchEpoch: x.ProducerEpoch,
 		To:         uint8(x.Code),
 		Cause:      id.Bit(x.Commit),
+		Sequence:   int32(id.Bit(x.Fatal)),
 		Peer:       id.None,
 	}
 }

@@ -245,7 +245,7 @@ func ofWarnings(warnings []runner.Warning, unmerged bool) (list List) {
 			switch {
 			case unmerged || w.Line != first.Line:
 				return false
-			case w.Kind == first.Kind:
+			case w.Kind == first.Kind && w.Excuse == first.Excuse:
 				others = append(others, fmt.Sprintf("%q", w.Text))
 			case w.Kind == runner.RequestFailed && w.Line > 0:
 				stepFailed = true

@@ -52,6 +52,8 @@ func (j *Journal) CompareWithPrototype(syncsStopped bool) {
 	watch(format.PartialSync, &partlySyncedGroups{scenario: j.scenario, synced: map[GroupOffset]bool{}},
 		isOneOf[*format.Consume, *format.Process])
 	watch(format.ExclusionCleared, &liftedExclusions{run: j.run, scenario: j.scenario, changed: map[format.MirrorRef][]string{}}, anyAction)
+	watch(format.SourceStartAbove, &overtakenCopies{answered: map[replica]sourceAnswer{}},
+		isOneOf[*format.DeleteRecords, *format.Retention], anyAction)
 	if !syncsStopped {
 		watch(format.OldSourceChanged, &stoppedSyncs{run: j.run}, anyAction)
 	}

@@ -60,6 +60,10 @@ var declarations = []event.Kind{event.RecordingStarted, event.TopicValue, event.
 func (x *Script) Predict(config protocol.Config) (*Prediction, error) {
 	p, paced := &Prediction{Trace: make(Trace, len(x.Steps)), Assigned: map[*format.Consume][]format.TP{}}, *x.Scenario
 	paced.Steps, paced.Expect, paced.Settings = nil, nil, x.settings
+	paced.Clusters = slices.Clone(paced.Clusters)
+	for i := range paced.Clusters {
+		paced.Clusters[i].NoAutoCreate = true // as on the brokers that it is compared with
+	}
 	add := func(a format.Act) { paced.Steps = append(paced.Steps, format.Step{Do: a}) }
 	var ledger *checkers.Ledger
 	add(&format.Wait{For: 10300 * id.Millisecond}) // between two syncs

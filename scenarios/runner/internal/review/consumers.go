@@ -25,6 +25,7 @@ func (r *Review) Assigned(client string, partitions ...format.TP) {
 	if r != nil && len(partitions) > 0 {
 		for _, tp := range partitions {
 			r.assigned = append(r.assigned, assignment{client, tp})
+			r.ClientNeeds(client, tp)
 		}
 		r.commanded(r.Layout().Node[client])
 		r.consumed[client] = lastConsume{r.Sim().Now(), r.View().Read(client)}

@@ -70,6 +70,8 @@ type Review struct {
 
 	productionReads productionReads
 	producerIDs     producerIDs
+	initialized     initializedProducers
+	autoCreations   autoCreations
 
 	acceptance  acceptance
 	allowed     map[string]func(breach.Breach) bool // by the text of a no-loss line
@@ -105,7 +107,7 @@ type Outcome struct {
 func New(run Run) *Review {
 	return &Review{Run: run, consumed: map[string]lastConsume{}, runs: map[clientOn]bool{}, compacted: map[place]bool{},
 		transactions: transactions{starts: map[topicOn]*format.Step{}}, clocks: newUnmodelledClocks(), paused: pausedClients{},
-		unreached: map[place]int64{}, crashes: map[id.Topic][]*memberCrash{},
+		unreached: map[place]int64{}, crashes: map[id.Topic][]*memberCrash{}, initialized: initializedProducers{},
 		acceptance: acceptance{accepted: map[occurrence]bool{}, repeats: map[repetition]int64{}},
 		allowed:    map[string]func(breach.Breach) bool{}, standstills: episodes{}, exhaustions: episodes{},
 		patternStops: patternStops{sentAt: map[uint32]uint64{}}, exitsInOutage: map[topicInMirror]exit{}}
@@ -134,6 +136,8 @@ func (r *Review) Observe(e *event.Event) {
 		r.observeFailureStreaks(e)
 		r.observeUnmodelledClocks(e)
 		r.observePauses(e)
+		r.observeSwitchedProducers(e)
+		r.observeAutoCreations(e)
 		r.observeRestarts(e)
 		r.observeFaultsInForce(e)
 		r.observeEpisodes(e)
@@ -214,6 +218,7 @@ func (r *Review) Finish(outcome *Outcome, found []Warning) []Warning {
 	}
 	if r.isRunbook() {
 		r.checkJulySteps()
+		r.checkAutoCreations()
 	}
 	r.warnings = slices.DeleteFunc(r.warnings, func(w Warning) bool { return r.isExcused(w.Excuse) })
 	slices.SortStableFunc(r.warnings, func(a, b Warning) int { return cmp.Compare(a.Line, b.Line) })

@@ -71,6 +71,8 @@ type Warning struct {
 	Excuse     string             // the name with which `expect excused` accepts it, or ""
 	AcceptedBy format.Expectation // a more exact line that accepts it in this run, or nil
 	RuledOutBy format.Expectation // for harm, a line that it makes false when the run ends
+
+	AutoCreatesOn string // the cluster whose auto-create=false accepts it, or ""
 }
 
 // diagnosis is what a warning says about its statement.

@@ -188,6 +188,7 @@ func (c conflict) costs(e edit) string {
 	completesAStart := slices.ContainsFunc(recovers, func(t *Topic) bool { return t.lead.aligning && !t.isIdle() })
 	state(e == stopTheOthers, "the copy of "+firstFew(namesOf(c.inTheWay))+" stays read-only")
 	state(deletes, "deleting a topic loses its records")
+	state(deletes, "a client that still uses it makes Kafka create it again with a new id, unless auto.create.topics.enable is false")
 	state(completesAStart, "recovering completes the start")
 	state(truncates || completesAStart, "a start discards what was written only to "+c.inTheWay[0].cluster)
 	state(len(c.takers(createMirror)) > 0, "any include= of the mirror starts its topics too")
