@@ -54,8 +54,9 @@ wait 1s
 choose outage %d #2=1
 `, outages.StepBegun)
 	for settings, want := range map[string]int{
-		"setting fetch-max-wait=12s\n":                                0,
-		"setting fetch-max-wait=12s\nsetting long-poll-timeout=14s\n": 1,
+		"setting fetch-max-wait=40s\n":                                0,
+		"setting fetch-max-wait=40s\nsetting long-poll-timeout=42s\n": 1,
+		"setting fetch-max-wait=12s\n":                                1,
 	} {
 		r := design{revision: "hardened"}.run(t, "scenario idle\n"+settings+steps)
 		if got := int(r.Reach.Lasting[outages.LastingOf(1).Fault]); got != want || r.Violated() {

@@ -18,7 +18,8 @@ type hindrance struct {
 	backlog   []held      // what has come and is not handled yet, oldest first
 	wake      uint64      // seq of the queue's entry for the first of them; 0: there is none
 
-	awaitsDisk bool // the node is down, and only its disk keeps it from starting
+	awaitsDisk bool        // the node is down, and only its disk keeps it from starting
+	pausedAt   id.Duration // when its pause began
 }
 
 // held is a message or a timer that waits at its node. It is stale when its slot is not waiting for this seq any more.
@@ -45,7 +46,7 @@ func (w *World) Pause(n id.Node, on bool) {
 	if m.paused == on || !m.alive {
 		return
 	}
-	m.paused = on
+	m.paused, m.pausedAt = on, w.now
 	w.hindered(n, event.Paused, on, 0)
 	if m.suspended && !on {
 		m.suspended = false

@@ -1,8 +1,6 @@
 package sim
 
 import (
-	"slices"
-
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
@@ -48,6 +46,8 @@ type link struct {
 type flow struct {
 	last id.Duration // when the last one arrives: a later one does not overtake it
 	sent uint32
+
+	connectedSince id.Duration // the sender's requests from before this time have lost their connection
 }
 
 // message is one on its way, or a free slot.
@@ -58,6 +58,7 @@ type message struct {
 	from, to id.Node
 	held     bool   // it has arrived, and its receiver has not handled it yet
 	copy     bool   // the network has duplicated it
+	stray    bool   // later messages may overtake it
 	next     int32  // the next free slot
 	poll     uint32 // polls.current when it was sent
 	print    part
@@ -137,6 +138,8 @@ func (w *World) LinkState(from, to id.Node) (up bool, delay id.Duration) {
 
 func (w *World) link(from, to id.Node) *link { return &w.links[int(from)*len(w.nodes)+int(to)] }
 
+func (w *World) flow(from, to id.Node) *flow { return &w.flows[int(from)*len(w.nodes)+int(to)] }
+
 // receiver returns the node to which s goes. The network has no connections, so this stands for a client that is refused by a dead
 // broker and connects to the next one.
 func (w *World) receiver(s *node.Send) id.Node {
@@ -184,10 +187,17 @@ func (w *World) lacksController(from id.Node, s *node.Send) bool {
 	if s.Via != 0 {
 		return w.separated(s.Via, s.To)
 	}
-	acknowledges := func(voter id.Node) bool {
-		return w.nodes[voter].alive && !w.nodes[voter].paused && !w.separated(from, voter)
-	}
-	return s.Voters != [2]id.Node{} && !slices.ContainsFunc(s.Voters[:], acknowledges)
+	return s.Voters != [2]id.Node{} && !w.Supports(s.Voters[0], from) && !w.Supports(s.Voters[1], from)
+}
+
+// quorumFetchTimeout is the default of Kafka's controller.quorum.fetch.timeout.ms. A voter whose fetch takes that long seeks an election.
+const quorumFetchTimeout = 2 * id.Second
+
+// Supports reports whether a voter runs, and no fault keeps it from fetching from another controller in time.
+func (w *World) Supports(voter, controller id.Node) bool {
+	v, c := &w.nodes[voter], &w.nodes[controller]
+	delay := w.link(voter, controller).delay + c.slow + w.link(controller, voter).delay + v.slow
+	return v.alive && !v.paused && !w.separated(voter, controller) && delay < quorumFetchTimeout
 }
 
 // separated reports whether a link between two nodes is cut, in either direction.
@@ -224,10 +234,12 @@ func (w *World) send(from, to id.Node, b wire.Body) {
 	held, echo := w.straggle(k, b)
 	if late := overtaken + held + w.late(k, choice.NetReorder, w.net.Reorder); late > 0 {
 		at += late
+		w.failConnection(from, to, b)
+		w.put(from, to, b, at).stray = true
 	} else {
 		f.last = at
+		w.put(from, to, b, at)
 	}
-	w.put(from, to, b, at)
 	if late := w.late(k, choice.NetDuplicate, w.net.Duplicate); late > 0 {
 		w.put(from, to, b, at+late).copy = true
 	}
@@ -264,7 +276,7 @@ func (w *World) put(from, to id.Node, b wire.Body, at id.Duration) *message {
 	w.seq++
 	m := &w.messages[slot]
 	m.body, m.at, m.seq, m.from, m.to, m.held, m.print.known = b, at, w.messageSeq(from, to), from, to, false, false
-	m.sent, m.copy, m.poll = w.now, false, w.polls.current
+	m.sent, m.copy, m.stray, m.poll = w.now, false, false, w.polls.current
 	if m.asked = (wire.Asked{}); w.quantum > 0 {
 		m.asked, _ = wire.AskedOf(b)
 	}
@@ -296,6 +308,9 @@ func (w *World) takeMessage(e entry) bool {
 	}
 	m := &w.messages[e.slot]
 	to, in, cut, poll := m.to, m.arrive(), w.cut(m), m.poll
+	if cut || m.copy || m.stray { // an old request can displace the one that its receiver has parked
+		w.failConnection(m.from, to, m.body)
+	}
 	if !cut && w.nodes[to].hinders() {
 		m.held = true
 		w.hold(to, held{Deliver, e.slot, e.seq, e.at})
@@ -333,6 +348,7 @@ func (w *World) dropMessages(n id.Node) {
 		}
 	}
 	for from := range w.nodes {
-		w.flows[from*len(w.nodes)+int(n)].last = 0
+		w.flow(id.Node(from), n).last = 0
+		w.disconnect(id.Node(from), n)
 	}
 }

@@ -84,6 +84,7 @@ func (w *World) feed(n id.Node, in node.Input) bool {
 	if w.intercept != nil && in.Body != nil && w.intercept(n, observed(in.Body)) {
 		return false
 	}
+	w.failIfRefused(n, in)
 	m := w.own(n)
 	w.deliveries++
 	if w.deliver != nil && in.Body != nil {

@@ -76,8 +76,9 @@ func (w *World) ended(m *message, at id.Duration, why Loss) {
 	}
 }
 
-// unsent tells the tap of a message that never left its sender.
+// unsent fails the connection of a message that never left its sender, and tells the tap.
 func (w *World) unsent(from, to id.Node, b wire.Body, why Loss) {
+	w.failConnection(from, to, b)
 	if w.tap != nil {
 		w.tap.Ended(Message{From: from, To: to, Body: b, Sent: w.now, At: w.now, Lost: why})
 	}

@@ -25,6 +25,7 @@ type timer struct {
 	// meantime: then the entry is put back when its time comes. So a timer that each message postpones costs one entry.
 	queuedAt  id.Duration
 	queuedSeq uint64
+	patience  patience
 }
 
 // timers finds the slots by node and name.
@@ -94,7 +95,7 @@ func (w *World) setTimer(n id.Node, op *node.TimerOp) {
 	}
 	t := &w.timers.slots[s]
 	w.seq++
-	t.wait = after
+	t.wait, t.patience = after, w.patienceOf(op)
 	t.armed, t.at, t.seq = true, w.tick(w.now+after), w.timerSeq(t)
 	w.queueInTime(s)
 }
@@ -139,6 +140,9 @@ func (w *World) takeTimer(e entry) bool {
 	}
 	if t.seq != e.seq || t.at != e.at {
 		w.queueTimer(e.slot)
+		return false
+	}
+	if w.prolong(e.slot) {
 		return false
 	}
 	if t.wait > shortWait {

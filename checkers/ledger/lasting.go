@@ -78,11 +78,15 @@ func (v liveness) isDisqualified(p placed, broker id.Node) bool {
 	return silent || l.Log(broker, p.pt.ID) != nil && replicaSet{l, p.pt, p.cluster}.broken(broker)
 }
 
+func (v liveness) requestTimeout() id.Duration {
+	return cmp.Or(v.ledger.Topology.RequestTimeout, v.ledger.Topology.FetchTimeout)
+}
+
 // mayStayInISR returns the brokers outside the core that hinder nobody as members of the ISR of p: they look healthy, and lack only
 // batches that a fetch can still be carrying.
 func (v liveness) mayStayInISR(p placed) (set id.Set) {
 	leader := v.ledger.LeaderLog(p.pt, p.cluster)
-	overdue := v.ledger.Now - v.ledger.Topology.FetchTimeout
+	overdue := v.ledger.Now - v.requestTimeout()
 	for _, broker := range v.running(p) {
 		if log := p.pt.Replicas[broker]; leader != nil && log != nil && hasAllUntil(overdue, log, leader) && v.looksHealthy(p, broker) {
 			set = set.With(broker)
@@ -171,8 +175,8 @@ func (v liveness) obstacleAt(p placed, broker id.Node, t Task, parties []id.Node
 	isPeer := func(n id.Node) bool { return t.hasClient() || brokers.Has(n) || v.isControl(n) }
 	slowness := outage.Slowness(l.Outages, broker, isPeer, l.Now-messageFaultWindow)
 	switch log := p.pt.Replicas[broker]; {
-	case slowness > 0 && outage.TooSlow(slowness, l.Topology.FetchTimeout) && !v.isDisqualified(p, broker):
-		return "is too slow for fetch-timeout"
+	case slowness > 0 && outage.TooSlow(slowness, v.requestTimeout()) && !v.isDisqualified(p, broker):
+		return "is too slow for the request timeout"
 	case leads && v.looksHealthy(p, broker) && outage.HasFullDisk(l.Outages, broker):
 		return "keeps leading " + where() + " on a full disk, because full-disk-halt has not passed"
 	case leads && v.looksHealthy(p, broker):

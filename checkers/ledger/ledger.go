@@ -38,6 +38,8 @@ type Topology struct {
 
 	ReportsCauses bool        // leaders report FailureCauseSeen
 	FetchTimeout  id.Duration // the shortest timeout of a leader's request to the source; 0 if unknown
+	// RequestTimeout is the least time for which brokers and clients wait for a broker that is only slow. 0 means FetchTimeout.
+	RequestTimeout id.Duration
 
 	MetadataRefresh id.Duration // mirror.metadata.refresh.interval.ms
 	MetadataRetry   id.Duration // after which a broker repeats an unanswered metadata fetch; 0 if unknown

@@ -132,8 +132,8 @@ func TestARefusalCallsOnlyADeadSourceDead(t *testing.T) {
 		"a corrupt batch": {noRoute, []string{"wait 20m", "fault corrupt east/orders-0 offset=6\nfault heal west2>east\nwait 3h"},
 			"is corrupt., and the source's leader, east0, still has that batch", "^add `elect east/orders-0 to=east1`, `recover", ""},
 		"every link":    {noRoute, []string{cut, "fault cut west>east"}, "cannot be reached", "^add `set ", "failover-with-dead-source"},
-		"a slow broker": {slow, nil, "disk-slow east0 by=4s`. delays .* fetch-timeout of 2s$", "^use `setting fetch-timeout=30s`", ""},
-		"too slow for Kafka's timeout": {slow, []string{"fault disk-slow east0 by=4s", "fault delay east>west by=40s"},
+		"a slow broker": {slow, nil, "disk-slow east0 by=31s`. delays .* request timeout of 30s$", noRemedy, ""},
+		"a slow link": {slow, []string{"fault disk-slow east0 by=31s", "fault delay east>west by=40s"},
 			"delays the link", noRemedy, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -171,7 +171,7 @@ func TestAHealedClusterFaultIsNotInForce(t *testing.T) {
 		ownFault + "fault heal east\nfault crash east\n":     "east2`\\), line 20 .`fault crash east`\\)\\.$",
 		"fault in 1m crash east\nfault heal east\nwait 2m\n": "crash east`",
 	} {
-		r := blameReportOf(t, "slow-broker-called-dead", "fault disk-slow east0 by=4s\nwait 20m\nstop orders in dr\n", faults)
+		r := blameReportOf(t, "slow-broker-called-dead", "fault disk-slow east0 by=31s\nwait 20m\nstop orders in dr\n", faults)
 		checkMatch(t, "note", strings.Join(r.Result.Notes, "\n"), "(?m)^Faults in force .*"+want)
 	}
 }

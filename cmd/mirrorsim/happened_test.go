@@ -7,7 +7,7 @@ const happenedInputs = "happened/"
 
 const (
 	reachability   = "can(not)? be reached"
-	slowLink       = "line [0-9]+ .`fault delay east>west by=3s`. delays the link to the source, east, beyond the fetch-timeout of 2s"
+	slowLink       = "line [0-9]+ .`fault delay east>west by=31s`. delays the link to the source, east, beyond the request timeout of 30s"
 	waveMember     = "`consume etl new/logs-.`.: this member of etl on new .* A sync skips a group that has a member there.* "
 	waveStep       = "Put `leave etl on new` and then `wait 2m` before line [0-9]+ .`stop orders in mig`"
 	rewound        = "the offset sync moved the offset of g for west/orders-0 back from 5 to 2"
@@ -61,13 +61,13 @@ func TestOnlyAStepWithAnEffectIsBlamed(t *testing.T) {
 
 func TestOnlyADelayBeyondTheTimeoutIsNamed(t *testing.T) {
 	sweeps(t)
-	const name, delay = "slow-link-not-named", "fault delay east>west by=3s\n"
+	const name, delay = "slow-link-not-named", "fault delay east>west by=31s\n"
 	checkEachVariant(t, happenedInputs, map[string]runbookVariant{
-		"in both directions": {name, []string{delay, "fault delay east>west by=1200ms\nfault delay west>east by=1200ms\n"},
+		"in both directions": {name, []string{delay, "fault delay east>west by=16s\nfault delay west>east by=16s\n"},
 			rightResult{exit: 1, want: "east>west [^;]* and line [^;]*west>east [^;]* delay the link", unwanted: reachability}},
 		"beside the delay of another link": {name, []string{delay, delay + "fault delay pe>west by=3s\n"}, rightResult{exit: 1, want: slowLink}},
-		"below the timeout": {name, []string{delay, "pause orders in out\nwait 1s\nfault delay east>west by=1s\n"},
-			rightResult{exit: 1, want: "add `resume", unwanted: "fetch-timeout"}},
+		"below the timeout": {name, []string{delay, "pause orders in out\nwait 1s\nfault delay east>west by=20s\n"},
+			rightResult{exit: 1, want: "add `resume", unwanted: "request timeout"}},
 	})
 }
 

@@ -196,7 +196,7 @@ func (b *Broker) fired(t node.Timer, env *replica.Env) {
 		b.perform(b.lifecycle.Fired(t, env.Out), env)
 		return
 	case mirror.TimerRetry, mirror.TimerFetch, mirror.TimerScan, mirror.TimerGather, mirror.TimerFailure, mirror.TimerEpoch,
-		mirror.TimerBehind, mirror.TimerSync, mirror.TimerPass:
+		mirror.TimerBehind, mirror.TimerSync, mirror.TimerPass, mirror.TimerOffsets:
 		b.mirror.Fired(t, env)
 		if t.Kind == mirror.TimerScan {
 			for _, r := range b.replicas {

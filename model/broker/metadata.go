@@ -20,7 +20,7 @@ func (b *Broker) fetchMetadata(out *node.Effects) {
 		req.ControllerEpoch = -1 // the log answers at once if it has a newer epoch, instead of waiting for a record
 	}
 	out.Send(b.spec.Log, req)
-	out.Arm(node.Timer{Kind: timerMetadata}, b.spec.Settings.BrokerHeartbeat, 0)
+	out.Await(node.Timer{Kind: timerMetadata}, b.spec.Log, b.spec.Settings.BrokerHeartbeat)
 }
 
 // replay applies what the metadata log answered. What the records change here is done once the whole answer is in the

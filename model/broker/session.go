@@ -72,15 +72,19 @@ func (b *Broker) serveIds(env *replica.Env) {
 func (b *Broker) allocate(env *replica.Env) {
 	b.sequence++
 	b.ids.asking = b.sequence
-	env.Out.Arm(node.Timer{Kind: timerProducerId}, env.Settings.RetryBackoffMax, 0)
+	env.Out.Await(node.Timer{Kind: timerProducerId}, b.controller, env.Settings.RetryBackoffMax)
 	if b.controller != id.None {
 		env.Out.Send(b.controller, &wire.AllocateProducerIdsRequest{Correlation: b.sequence})
 	}
 }
 
 func (b *Broker) allocated(res *wire.AllocateProducerIdsResponse, env *replica.Env) {
-	if b.ids.asking != res.Correlation || res.Code != wire.OK {
-		return // the timer asks again
+	if b.ids.asking != res.Correlation {
+		return
+	}
+	if res.Code != wire.OK {
+		env.Out.Arm(node.Timer{Kind: timerProducerId}, env.Settings.RetryBackoffMax, 0)
+		return
 	}
 	b.ids.asking, b.ids.next, b.ids.end = 0, res.Start, res.Start+int64(res.Count)
 	env.Out.Cancel(node.Timer{Kind: timerProducerId})

@@ -121,8 +121,14 @@ func (c *Controller) fired(t node.Timer, out *node.Effects) {
 
 func (c *Controller) heartbeat(out *node.Effects) {
 	c.sequence++
-	out.Send(c.spec.Log, &wire.ControllerHeartbeatRequest{Epoch: c.epoch, Correlation: c.sequence})
+	c.sendToQuorum(&wire.ControllerHeartbeatRequest{Epoch: c.epoch, Correlation: c.sequence}, out)
 	out.Arm(node.Timer{Kind: timerHeartbeat}, c.spec.Settings.BrokerHeartbeat, 0)
+}
+
+// sendToQuorum sends a request that reaches the log only with the support of a majority. A controller that has lost its peers therefore
+// commits nothing, and loses its session with the log, and with that the active role.
+func (c *Controller) sendToQuorum(request wire.Body, out *node.Effects) {
+	out.Sends = append(out.Sends, node.Send{To: c.spec.Log, Body: request, Voters: otherVoters(c.spec.Voters, c.self)})
 }
 
 // heardLog takes the active role or gives it up, as the log says. An epoch that it gave up it never takes again: an
@@ -201,7 +207,7 @@ func (c *Controller) fetch(out *node.Effects) {
 	c.sequence++
 	c.fetches = c.sequence
 	out.Send(c.spec.Log, &wire.MetadataFetchRequest{Offset: c.image.Offset, ControllerEpoch: math.MaxInt32, Correlation: c.sequence})
-	out.Arm(node.Timer{Kind: timerFetch}, c.spec.Settings.BrokerHeartbeat, 0)
+	out.Await(node.Timer{Kind: timerFetch}, c.spec.Log, c.spec.Settings.BrokerHeartbeat)
 }
 
 func (c *Controller) replay(res *wire.MetadataFetchResponse, out *node.Effects) {
@@ -246,7 +252,7 @@ func (c *Controller) commit(q request, records []record.Metadata, answer wire.Bo
 }
 
 func (c *Controller) send(out *node.Effects) {
-	out.Sends = append(out.Sends, node.Send{To: c.spec.Log, Body: c.under.append, Voters: otherVoters(c.spec.Voters, c.self)})
+	c.sendToQuorum(c.under.append, out)
 	out.Arm(node.Timer{Kind: timerAppend}, c.spec.Settings.RetryBackoffMax, 0)
 }
 

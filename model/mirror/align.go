@@ -58,14 +58,14 @@ func (l leader) startAlignment() {
 func (a *alignment) run(l leader) {
 	switch a.step {
 	case lookUpLocalLME:
-		n := l.request()
+		n := l.request(l.Self)
 		if r := l.Image.Mirror(l.mirror); r != nil {
 			l.send(l.Self, &wire.LastMirroredPositionRequest{Asker: r.Source, Mirror: l.mirror, Partition: l.id, Own: true, Correlation: n})
 		}
 	case lookUpSourceLME:
 		a.pending = metasync.PendingLookup{}
-		l.send(l.nextSourceBroker(),
-			&wire.LastMirroredPositionRequest{Asker: l.Cluster, Mirror: l.mirror, Partition: l.id, Correlation: l.request()})
+		to := l.nextSourceBroker()
+		l.send(to, &wire.LastMirroredPositionRequest{Asker: l.Cluster, Mirror: l.mirror, Partition: l.id, Correlation: l.request(to)})
 	case announceTruncation:
 		a.step = truncateToLME
 		l.startTransition(&transition{to: record.Preparing, resume: a})
@@ -106,7 +106,7 @@ func (m *Manager) LookedUp(from id.Node, res *wire.LastMirroredPositionResponse,
 	case a.step == lookUpLocalLME:
 		a.localResponded(l, res)
 	case metasync.NeedsDescribeConfigs(res, env):
-		a.pending = metasync.DescribeConfigs(from, res, l.request(), env)
+		a.pending = metasync.DescribeConfigs(from, res, l.request(from), env)
 	default:
 		a.sourceResponded(l, from, res)
 	}

@@ -11,15 +11,16 @@ import (
 // ask is a topic of a start that the source is asked for: its name and number of partitions (section 2 of the design).
 type ask struct {
 	topic       id.Topic
-	tried       uint8  // brokers of the source
-	correlation uint32 // of the question under way
+	tried       uint8   // brokers of the source
+	correlation uint32  // of the question under way
+	server      id.Node // its receiver
 	done        bool
 	told        bool
 	answer      wire.SourceTopic // where a broker of the source has told
 }
 
 func (a *ask) words(dst []uint64) []uint64 {
-	return append(dst, uint64(a.topic)|uint64(a.tried)<<16|uint64(flags(a.done, a.told, a.answer.Mirrored))<<24,
+	return append(dst, uint64(a.topic)|uint64(a.tried)<<16|uint64(flags(a.done, a.told, a.answer.Mirrored))<<24|uint64(a.server)<<32,
 		record.TextWord(a.answer.Name), uint64(a.answer.Partitions))
 }
 
@@ -103,8 +104,8 @@ func (m *Manager) sendAsk(g *gather, a *ask, env *replica.Env) {
 		return
 	}
 	m.sequence++
-	a.correlation = m.sequence
-	env.Out.Send(x.Bootstrap[a.tried], &wire.MetadataRequest{Partition: id.Partition{Topic: a.topic}, Correlation: m.sequence,
+	a.correlation, a.server = m.sequence, x.Bootstrap[a.tried]
+	env.Out.Send(a.server, &wire.MetadataRequest{Partition: id.Partition{Topic: a.topic}, Correlation: m.sequence,
 		Confirm: env.Config.ConfirmsMissing()})
 	a.tried++
 }
@@ -125,6 +126,7 @@ func (m *Manager) SourceTold(res *wire.MetadataResponse, env *replica.Env) bool 
 			}
 			if !a.done {
 				m.sendAsk(g, a, env)
+				g.await(env)
 			}
 			m.proceedGather(g, env)
 			return true

@@ -58,7 +58,7 @@ func (l leader) requestBump(b bumper) {
 		b.bumped(l)
 		return
 	}
-	l.send(l.Controller, &wire.BumpLeaderEpochRequest{Partition: l.id, Minimum: l.bumps.awaited, Correlation: l.request()})
+	l.send(l.Controller, &wire.BumpLeaderEpochRequest{Partition: l.id, Minimum: l.bumps.awaited, Correlation: l.request(l.Controller)})
 }
 
 func (l leader) bumpVisible() bool { return l.Config.BumpSeen(l.epoch(), l.bumps.awaited) }

@@ -59,8 +59,9 @@ func (l leader) stopFetcher() {
 
 func (l leader) findSource() {
 	l.fetcher.source = id.None
-	l.send(l.nextSourceBroker(), &wire.MetadataRequest{Partition: l.id, Confirm: l.Config.ConfirmsMissing(),
-		Correlation: l.fetcher.wait.request(l, l.Settings.FetchTimeout)})
+	to := l.nextSourceBroker()
+	l.send(to, &wire.MetadataRequest{Partition: l.id, Confirm: l.Config.ConfirmsMissing(),
+		Correlation: l.fetcher.wait.request(l, to, l.Settings.FetchTimeout)})
 }
 
 func (l leader) backOffFetcher() {
@@ -161,7 +162,7 @@ func (l leader) fetch() {
 		req.MaxWait = l.Settings.FetchMaxWait
 	}
 	l.side.Redirect(req)
-	req.Correlation = l.fetcher.wait.request(l, l.Settings.FetchDeadline(req.MaxWait))
+	req.Correlation = l.fetcher.wait.request(l, l.fetcher.source, l.Settings.FetchDeadline(req.MaxWait))
 	l.send(l.fetcher.source, req)
 }
 
@@ -171,12 +172,16 @@ func (m *Manager) Fetched(from id.Node, res *wire.FetchResponse, env *replica.En
 		return
 	}
 	l, ok := m.leader(res.Partition, env)
-	if !ok || !l.fetcher.wait.awaits(res.Correlation) || l.fetcher.source != from || res.FetchOffset != l.side.FetchOffset(l.replica.Log) {
+	if !ok || !l.fetcher.wait.awaits(res.Correlation) || l.fetcher.source != from {
 		m.strayResponse(from, res.Partition, res.Correlation, res.Code, res, env)
 		return
 	}
-	// A request has one response. A duplicate is now ignored, and the timer that is still armed is no timeout.
-	l.fetcher.wait.on = onBackOff
+	// No other response is due, so the timer must not wait for one. It restarts a fetcher that does not go on below.
+	l.Out.Arm(l.timer(TimerFetch), l.Settings.FetchDeadline(l.Settings.FetchMaxWait), 0)
+	if res.FetchOffset != l.side.FetchOffset(l.replica.Log) { // the log has changed since the request
+		return
+	}
+	l.fetcher.wait.on = onBackOff // a duplicate is ignored, and the timer is no timeout
 	res = l.newest.Screen(from, res)
 	if l.sourceRecreated(res) {
 		if !l.sourceDeleted() {

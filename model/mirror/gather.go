@@ -27,7 +27,8 @@ type gather struct {
 type read struct {
 	mirror      id.Mirror
 	partition   id.Partition
-	counts      bool // of a lookup: the position is one of those that it asks for
+	counts      bool    // of a lookup: the position is one of those that it asks for
+	server      id.Node // that has yet to answer; id.None if there is none
 	correlation uint32
 	answer      *wire.ReadMirrorStatesResponse // nil while it is waited for
 }
@@ -46,7 +47,30 @@ func (m *Manager) begin(g *gather, env *replica.Env) {
 	}
 	m.sendReads(g, env)
 	m.sendAsks(g, env)
-	env.Out.Arm(gatherTimer(g), env.Settings.FetchTimeout, 0)
+	g.await(env)
+}
+
+// await starts the timeout of the unanswered requests.
+func (g *gather) await(env *replica.Env) {
+	servers := node.Servers{First: env.Self}
+	add := func(server id.Node) {
+		if server == id.None {
+			servers.First = id.None
+		} else {
+			servers.Others = servers.Others.With(server)
+		}
+	}
+	for _, r := range g.reads {
+		if r.answer == nil {
+			add(r.server)
+		}
+	}
+	for _, a := range g.asks {
+		if !a.done {
+			add(a.server)
+		}
+	}
+	env.Out.AwaitAll(gatherTimer(g), servers, env.Settings.FetchTimeout)
 }
 
 // sendReads asks every coordinator that has not answered yet.
@@ -61,9 +85,9 @@ func (m *Manager) sendReads(g *gather, env *replica.Env) {
 			continue
 		}
 		m.sequence++
-		r.correlation = m.sequence
-		if to := coordinatorOf(r.mirror, r.partition, env); to != id.None {
-			env.Out.Send(to, &wire.ReadMirrorStatesRequest{Mirror: r.mirror, Partition: r.partition,
+		r.correlation, r.server = m.sequence, coordinatorOf(r.mirror, r.partition, env)
+		if r.server != id.None {
+			env.Out.Send(r.server, &wire.ReadMirrorStatesRequest{Mirror: r.mirror, Partition: r.partition,
 				Life: env.Image.Life(r.mirror, r.partition.Topic), Barrier: barrier, Correlation: m.sequence})
 		}
 	}
@@ -88,6 +112,7 @@ func (m *Manager) gathered(res *wire.ReadMirrorStatesResponse, env *replica.Env)
 			case g.once():
 				m.finish(g, res.Code, env)
 			default:
+				g.reads[i].server = id.None
 				env.Out.Arm(gatherTimer(g), env.Settings.RetryBackoff, env.Settings.RetryBackoff/5)
 			}
 			return true
@@ -147,7 +172,7 @@ func (m *Manager) gatherAgain(slot uint16, env *replica.Env) {
 			m.finish(g, wire.OK, env)
 			return
 		}
-		env.Out.Arm(gatherTimer(g), env.Settings.FetchTimeout, 0)
+		g.await(env)
 		return
 	}
 }
@@ -186,7 +211,7 @@ func (m *Manager) appendGathers(dst []byte) []byte {
 		words = g.request.Words(words)
 		for i := range g.reads {
 			r := &g.reads[i]
-			words = append(words, uint64(r.mirror)|uint64(r.partition.Word())<<8|uint64(flags(r.counts))<<40)
+			words = append(words, uint64(r.mirror)|uint64(r.partition.Word())<<8|uint64(flags(r.counts))<<40|uint64(r.server)<<48)
 			if r.answer != nil {
 				words = r.answer.Words(words)
 			}

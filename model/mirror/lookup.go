@@ -117,10 +117,11 @@ func (m *Manager) asksUpstream(g *gather, env *replica.Env) bool {
 	}
 	m.sequence++
 	g.chain.asked, g.chain.broker = m.sequence, m.upstream
-	env.Out.Send(r.Bootstrap[int(m.upstream)%len(r.Bootstrap)], &wire.LastMirroredPositionRequest{Asker: req.Asker,
+	to := r.Bootstrap[int(m.upstream)%len(r.Bootstrap)]
+	env.Out.Send(to, &wire.LastMirroredPositionRequest{Asker: req.Asker,
 		Mirror: r.Mirror, Partition: req.Partition, Trace: uint8(trace), Passed: req.Passed | 1<<env.Cluster, Correlation: m.sequence})
 	// Who asked waits a little longer than who is asked, along the whole chain, so that the answer is not given up first.
-	env.Out.Arm(gatherTimer(g), env.Settings.FetchTimeout*id.Duration(trace)/(wire.MaxTrace+1), 0)
+	env.Out.Await(gatherTimer(g), to, env.Settings.FetchTimeout*id.Duration(trace)/(wire.MaxTrace+1))
 	return true
 }
 

@@ -24,6 +24,7 @@ const (
 	TimerBehind                    // timeout or back-off of a state write under persist-order=act-first
 	TimerSync                      // start of a metadata sync
 	TimerPass                      // timeout of a metadata sync
+	TimerOffsets                   // timeout of an offset sync's requests to one broker
 )
 
 // Manager drives the mirrored partitions that its broker leads.
@@ -181,6 +182,8 @@ func (m *Manager) Fired(t node.Timer, env *replica.Env) {
 		m.checkEpochsAfterSync(env)
 	case TimerPass:
 		m.syncer.EndPass(id.Mirror(t.Partition.Index), m.syncEnv(env))
+	case TimerOffsets:
+		m.syncer.OffsetSyncTimedOut(t)
 	case TimerGather:
 		m.gatherAgain(t.Partition.Index, env)
 	default:

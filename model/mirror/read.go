@@ -22,7 +22,7 @@ func (r *stateRead) run(l leader) {
 	}
 	l.entered = false
 	l.dropQueued()
-	n := l.request()
+	n := l.request(l.coordinator())
 	l.Out.Report(typed.StateReadCalled{Partition: l.id, Mirror: l.mirror, Op: l.op(n), LeaderEpoch: l.epoch()}.Pack())
 	// A barrier waits for the uncommitted write that caused the rejection. Until then the next write would be rejected too.
 	l.send(l.coordinator(), &wire.ReadMirrorStatesRequest{Mirror: l.mirror, Partition: l.id, Life: l.Image.Life(l.mirror, l.id.Topic),

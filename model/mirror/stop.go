@@ -184,7 +184,7 @@ func (s *stop) recordLME(l leader) {
 
 func (s *stop) writeLME(l leader) {
 	s.pending = awaitLMEWrite
-	r, n := l.newRecord(), l.request()
+	r, n := l.newRecord(), l.request(l.coordinator())
 	r.Kind, r.Epoch, r.Offset = record.LastMirroredEpochs, s.lme.Epoch, s.lme.Offset
 	l.Out.Report(typed.PositionWriteCalled{
 		Partition:   l.id,

@@ -63,7 +63,7 @@ func (t *transition) run(l leader) {
 	if t.stored {
 		t.apply(l)
 	} else {
-		l.writeState(t.record(l), l.request())
+		l.writeState(t.record(l), l.request(l.coordinator()))
 	}
 }
 
@@ -195,7 +195,7 @@ func rejected(code wire.Code) bool { return !code.Retriable() || code == wire.Fe
 
 func (l leader) writeQueued() {
 	if len(l.store.queue) > 0 {
-		l.writeState(l.store.queue[0], l.store.wait.request(l, l.Settings.FetchTimeout))
+		l.writeState(l.store.queue[0], l.store.wait.request(l, l.coordinator(), l.Settings.FetchTimeout))
 	}
 }
 

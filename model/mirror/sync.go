@@ -15,7 +15,7 @@ import (
 type syncHost struct{ *Manager }
 
 func (m *Manager) syncEnv(env *replica.Env) metasync.Env {
-	return metasync.Env{Env: env, Manager: syncHost{m}, Timer: TimerPass}
+	return metasync.Env{Env: env, Manager: syncHost{m}, Timer: TimerPass, OffsetTimer: TimerOffsets}
 }
 
 func (m syncHost) NextCorrelation() uint32 { return m.nextCorrelation() }

@@ -30,10 +30,11 @@ const (
 	onRefill               // the fetcher, to fill the side log
 )
 
-// request starts the timeout of a new request and returns its correlation id. Responses to earlier requests are then ignored.
-func (w *wait) request(l leader, timeout id.Duration) uint32 {
-	w.expect(l, timeout)
-	w.correlation = l.manager.nextCorrelation()
+// request starts the timeout of a new request to server, and returns its correlation id. Responses to earlier requests are then
+// ignored. A failed connection is noticed within interval.
+func (w *wait) request(l leader, server id.Node, interval id.Duration) uint32 {
+	w.on, w.correlation = onResponse, l.manager.nextCorrelation()
+	l.Out.Await(l.timer(w.timer), server, interval)
 	return w.correlation
 }
 
@@ -67,8 +68,10 @@ func (w *wait) done(l leader) {
 
 func (p *partition) timer(kind uint8) node.Timer { return node.Timer{Kind: kind, Partition: p.id} }
 
-// request returns the correlation id for the activity's next request.
-func (l leader) request() uint32 { return l.wait.request(l, l.Settings.FetchTimeout) }
+// request returns the correlation id for the activity's next request, which goes to server.
+func (l leader) request(server id.Node) uint32 {
+	return l.wait.request(l, server, l.Settings.FetchTimeout)
+}
 
 // timerFired repeats the activity's current step, unless the activity has its own way to handle a timeout.
 func (l leader) timerFired() {

@@ -71,7 +71,20 @@ type TimerOp struct {
 	NotBefore id.Duration
 	// Unordered says that Kafka has no usual order for the timers that are armed together. A world that jitters timers always draws it.
 	Unordered bool
+	// AwaitsResponse makes the timer the timeout of requests to Servers. See [Effects.Await].
+	AwaitsResponse bool
+	Servers        Servers
 }
+
+// Servers are the receivers of the requests that share a timeout.
+type Servers struct {
+	First  id.Node // id.None if a request has no receiver
+	Others id.Set
+}
+
+// ResponseTimeout is how long a server waits for another one that is slow: the default of Kafka's request.timeout.ms and
+// replica.socket.timeout.ms.
+const ResponseTimeout = 30 * id.Second
 
 // Boot makes a node at the start of the run and after every crash, from what its disk kept.
 type Boot func(self id.Node, d *disk.Disk, out *Effects) Node
@@ -82,6 +95,17 @@ func (e *Effects) Send(to id.Node, b wire.Body) { e.Sends = append(e.Sends, Send
 // Arm arms a timer, replacing the one of that name.
 func (e *Effects) Arm(t Timer, after, jitter id.Duration) {
 	e.Timers = append(e.Timers, TimerOp{Timer: t, After: after, Jitter: jitter})
+}
+
+// Await arms t as the timeout of a request to server. The world looks at the connection once per interval, and fires t if that has
+// failed or [ResponseTimeout] has passed. The response does not affect t, so the node cancels it or arms it again.
+func (e *Effects) Await(t Timer, server id.Node, interval id.Duration) {
+	e.AwaitAll(t, Servers{First: server}, interval)
+}
+
+// AwaitAll is like Await for requests to several servers. One failed connection fires t.
+func (e *Effects) AwaitAll(t Timer, servers Servers, interval id.Duration) {
+	e.Timers = append(e.Timers, TimerOp{Timer: t, After: interval, AwaitsResponse: true, Servers: servers})
 }
 
 // Cancel drops a timer.

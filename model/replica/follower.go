@@ -42,7 +42,7 @@ func (r *Replica) fetch(env *Env) {
 		req.FetchOffset, req.LastFetchedEpoch = r.stranded.Offset, r.stranded.LastFetchedEpoch
 	}
 	env.Out.Send(r.Reg.Leader, req)
-	env.Out.Arm(t, env.Settings.FetchDeadline(env.Settings.FetchMaxWait), 0)
+	env.Out.Await(t, r.Reg.Leader, env.Settings.FetchDeadline(env.Settings.FetchMaxWait))
 }
 
 // lastEpoch returns the epoch cache's last entry, which outlives deleted records, as Kafka's fetcher does. The empty log of a mirror has
@@ -67,7 +67,8 @@ func (r *Replica) Fetched(from id.Node, res *wire.FetchResponse, env *Env) {
 		r.fetchedWhileStranded(res, env)
 		return
 	}
-	if res.FetchOffset != r.side.FetchOffset(r.Log) {
+	if res.FetchOffset != r.side.FetchOffset(r.Log) { // the log has changed since the request, which has to be repeated
+		env.Out.Arm(node.Timer{Kind: TimerFetch, Partition: r.ID()}, env.Settings.RetryBackoff, 0)
 		return
 	}
 	r.mirrored = r.mirrored || res.Mirrored

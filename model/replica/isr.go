@@ -72,7 +72,7 @@ func (r *Replica) Lagging(n id.Node, env *Env) {
 func (r *Replica) alter(isr id.Set, env *Env) {
 	r.pending = isr
 	r.alters++
-	env.Out.Arm(node.Timer{Kind: TimerAlter, Partition: r.ID()}, env.Settings.RetryBackoffMax, 0)
+	env.Out.Await(node.Timer{Kind: TimerAlter, Partition: r.ID()}, env.Controller, env.Settings.RetryBackoffMax)
 	if env.Controller == id.None {
 		return
 	}
@@ -92,6 +92,9 @@ func (r *Replica) AlterAgain(env *Env) {
 // with it what it counted as in. After any other refusal it may have been made by a request whose answer was lost, so
 // it counts as in until the metadata show what is so, and the timer asks again meanwhile (KAFKA-12686).
 func (r *Replica) Altered(res *wire.AlterPartitionResponse, env *Env) {
+	if r.pending != 0 && res.Correlation == r.alters { // the timeout becomes a back-off
+		env.Out.Arm(node.Timer{Kind: TimerAlter, Partition: r.ID()}, env.Settings.RetryBackoffMax, 0)
+	}
 	if r.Role != Leader || r.pending == 0 || res.Correlation != r.alters || res.Code != wire.IneligibleReplica {
 		return // accepted: the change itself arrives with the metadata
 	}

@@ -15,7 +15,7 @@ type Settings struct {
 	BrokerSession   id.Duration // broker.session.timeout.ms
 	ReplicaLag      id.Duration // replica.lag.time.max.ms
 	FetchMaxWait    id.Duration // replica.fetch.wait.max.ms, fetch.max.wait.ms
-	FetchTimeout    id.Duration // a follower or mirror fetcher without an answer for so long asks again
+	FetchTimeout    id.Duration // how soon a follower or a mirror notices that its connection has failed
 	RequestTimeout  id.Duration // request.timeout.ms of clients
 	DeliveryTimeout id.Duration // delivery.timeout.ms of producers
 	MaxBlock        id.Duration // max.block.ms of producers
@@ -60,7 +60,7 @@ type Settings struct {
 	SkipIdleFetches int64 // 1: a fetch that only repeats an empty one is not simulated
 }
 
-// FetchDeadline returns how long a follower or mirror fetcher waits for the response to a fetch that the leader may hold
+// FetchDeadline returns how long a follower or mirror fetcher waits at least for the response to a fetch that the leader may hold
 // for maxWait.
 func (s *Settings) FetchDeadline(maxWait id.Duration) id.Duration {
 	if maxWait > 0 && s.LongPollTimeout > 0 {
@@ -148,7 +148,7 @@ func (s *Settings) Table() []Setting {
 		d("broker-session", "broker.session.timeout.ms", &s.BrokerSession),
 		d("replica-lag", "replica.lag.time.max.ms", &s.ReplicaLag),
 		d("fetch-max-wait", "how long a leader holds an empty fetch", &s.FetchMaxWait),
-		d("fetch-timeout", "timeout of follower and mirror fetches", &s.FetchTimeout),
+		d("fetch-timeout", "how soon followers and mirrors notice a dead peer or a lost message; they wait 30s for a slow one", &s.FetchTimeout),
 		d("request-timeout", "request.timeout.ms", &s.RequestTimeout),
 		d("delivery-timeout", "delivery.timeout.ms", &s.DeliveryTimeout),
 		d("max-block", "max.block.ms", &s.MaxBlock),
@@ -178,7 +178,7 @@ func (s *Settings) Table() []Setting {
 		from0("timer-quantum", "rounds timers to multiples of this, for explore; 0: off", &s.TimerQuantum),
 		from0("timer-lead", "with timer-quantum, how early a timer may fire; 0: no limit", &s.TimerLead),
 		from0("long-poll-timeout",
-			"replaces fetch-timeout for a fetch that the leader may hold; set it above fetch-max-wait; 0us: fetch-timeout",
+			"replaces fetch-timeout for a fetch that the leader may hold; 0us: fetch-timeout",
 			&s.LongPollTimeout),
 		{
 			Key:    "eligible-replicas",

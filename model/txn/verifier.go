@@ -67,7 +67,7 @@ func (v *Verifier) hold(from id.Node, req wire.Body, producerID int64, epoch int
 	}
 	env.Out.Send(coordinator, &wire.AddPartitionsToTxnRequest{Client: from, ProducerID: producerID,
 		ProducerEpoch: epoch, Partition: r.ID(), VerifyOnly: true, Metadata: metadataOffset(env), Correlation: v.sequence})
-	env.Out.Arm(timer(r.ID(), from), env.Settings.RetryBackoffMax, 0)
+	env.Out.Await(timer(r.ID(), from), coordinator, env.Settings.RetryBackoffMax)
 	return true
 }
 

@@ -36,6 +36,7 @@ func GenerateFrom(c *choice.Source, level faults.Level) *format.Scenario {
 		g.maybeAddApplication()
 		g.maybeDelayHalts()
 		g.maybeStressRestarts()
+		g.maybeIsolateController()
 		g.maybeVary()
 		g.maybeStayLong()
 		g.maybeLowerTransactionMinISR()

@@ -25,6 +25,7 @@
 //   - prompt_retries: it retries FAILED within about a minute, up to this many times in a row.
 //   - reports_causes: it has a failure-cause-seen event for every cause of a failure.
 //   - fetch_timeout_us: it waits at least this long for a response from the source.
+//   - request_timeout_us: its brokers and clients wait at least this long for a broker that is only slow.
 //   - metadata_refresh_us: it syncs metadata at this interval.
 //
 // # Batches

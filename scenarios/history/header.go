@@ -81,6 +81,7 @@ type Design struct {
 	MetadataRetryUs         int64 `json:"metadata_retry_us,omitzero"`
 	ReportsCauses           bool  `json:"reports_causes,omitzero"`
 	FetchTimeoutUs          int64 `json:"fetch_timeout_us,omitzero"`
+	RequestTimeoutUs        int64 `json:"request_timeout_us,omitzero"`
 }
 
 // HeaderOf is the header of a run whose nodes have these roles. Its topics are in the order of their ids.
@@ -105,7 +106,8 @@ func HeaderOf(t *checkers.Topology, roles []Role, about string) *Header {
 		HandsOverStopped: t.HandsOverStopped, ResetAbortsTransactions: t.ResetAbortsTransactions,
 		DropsEarlyPauses: t.DropsEarlyPauses, StopsDeleted: t.StopsDeleted, RefusesFailed: t.RefusesFailed, ChecksReverse: t.ChecksReverse,
 		MetadataRefreshUs: int64(t.MetadataRefresh), LowersOffsets: t.LowersOffsets, PromptRetries: t.PromptRetries,
-		MetadataRetryUs: int64(t.MetadataRetry), ReportsCauses: t.ReportsCauses, FetchTimeoutUs: int64(t.FetchTimeout)}
+		MetadataRetryUs: int64(t.MetadataRetry), ReportsCauses: t.ReportsCauses, FetchTimeoutUs: int64(t.FetchTimeout),
+		RequestTimeoutUs: int64(t.RequestTimeout)}
 	return h
 }
 
@@ -224,5 +226,6 @@ func (h *Header) topology() (*checkers.Topology, *names, *format.SyntaxError) {
 	t.MetadataRetry = id.Duration(d.MetadataRetryUs)
 	t.Options, t.MayLackEvents = h.Options, true
 	t.ReportsCauses, t.FetchTimeout = d.ReportsCauses, id.Duration(d.FetchTimeoutUs)
+	t.RequestTimeout = id.Duration(d.RequestTimeoutUs)
 	return t, b.names, nil
 }

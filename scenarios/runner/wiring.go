@@ -363,6 +363,7 @@ func (w *wiring) topology() checkers.Topology {
 		PromptRetries:           w.promptRetries(),
 		ReportsCauses:           w.config.Leader != nil,
 		FetchTimeout:            w.shortestTimeout(),
+		RequestTimeout:          w.requestTimeout(),
 		MetadataRetry:           w.Settings.BrokerHeartbeat,
 		HandsOverStopped:        w.config.OnRepeat() == protocol.RepeatInvalidState,
 		Options:                 chosenOptions(&w.config),
@@ -376,6 +377,15 @@ func (w *wiring) shortestTimeout() id.Duration {
 		return 0
 	}
 	return min(w.Settings.FetchTimeout, w.Settings.FetchDeadline(w.Settings.FetchMaxWait))
+}
+
+// requestTimeout returns the least virtual time after which a node gives up on a slow broker: a client, another broker, or a leader on
+// its follower.
+func (w *wiring) requestTimeout() id.Duration {
+	if w.Settings.TimerQuantum > 0 {
+		return 0
+	}
+	return min(w.Settings.RequestTimeout, node.ResponseTimeout, w.Settings.ReplicaLag)
 }
 
 // promptRetries returns the number of consecutive failures after which FAILED is still retried within about a minute.

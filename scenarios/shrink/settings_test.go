@@ -14,8 +14,8 @@ import (
 // Without long-poll-timeout the mirror would fail too, but because its idle fetches time out and not because its source is cut off.
 func TestMinimizingMakesNoIdleFetchTimeOut(t *testing.T) {
 	s, err := format.Parse("cut", []byte(`scenario cut
-setting fetch-max-wait=12s
-setting long-poll-timeout=14s
+setting fetch-max-wait=40s
+setting long-poll-timeout=42s
 cluster A brokers=1
 cluster B brokers=1
 topic t on A partitions=1 replicas=1

@@ -168,8 +168,8 @@ func (w Work) mustSurvive(l *ledger.Ledger, on outage.Target) bool {
 
 // FaultsEnd returns the time at which the faults stop delaying w, and the target of the last one. It is outage.Forever while one is in
 // force, and -outage.Forever if there has been none. A fault that loses messages lasts until a broker has repeated its metadata fetch.
-// Faults that only slow w down count if together they can make a request time out. A late metadata record still arrives, so they never
-// count for a [Propagation].
+// Faults that only slow w down count if together they exceed the margin of the time bounds. A late metadata record still arrives, so they
+// never count for a [Propagation].
 func (w Work) FaultsEnd(l *ledger.Ledger) (end id.Duration, last outage.Target) {
 	end = -outage.Forever
 	if len(l.Outages) == 0 {

@@ -198,16 +198,17 @@ func findGroup(l *ledger.Ledger, c id.Cluster, group id.Node) (shard *ledger.Par
 	return shard, false
 }
 
-// hopsPerOffsetSync bounds how often one offset sync meets a slow node or link. A sync that outlasts the interval is replaced by the next.
+// hopsPerOffsetSync bounds how often one offset sync meets a slow node or link. A sync that outlasts the interval delays the next.
 const hopsPerOffsetSync = 16
 
 // judge reports the offset if it has been awaited for too long.
 func (x dueOffset) judge(l *ledger.Ledger, awaited awaitedOffset, r *check.Reporter) {
 	interval, group := l.Topology.MetadataRefresh, awaited.group
 	work := check.OffsetSync(x.part, awaited.cluster, x.source, x.shard)
-	if interval == 0 || awaited.since == l.Now || hopsPerOffsetSync*work.Slowness(l) >= interval {
+	if interval == 0 || awaited.since == l.Now {
 		return
 	}
+	interval += hopsPerOffsetSync * work.Slowness(l)
 	class := check.Stored(r, l, depend.At(x.source, x.part.ID).Offset(group), depend.At(awaited.cluster, x.part.ID).Offset(group))
 	class, overdue := class.Bounded(l, work, awaited.since, check.After(l, offsetSyncIntervals*interval+ledger.SyncSettles))
 	if !overdue {

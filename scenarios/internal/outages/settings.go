@@ -2,6 +2,7 @@ package outages
 
 import (
 	"mirrorsim/model/id"
+	"mirrorsim/model/node"
 	"mirrorsim/model/setting"
 )
 
@@ -11,5 +12,5 @@ const pollMargin = id.Second
 // IdleFetchesTimeOut reports whether a leader can hold an empty fetch until its sender gives up. A mirror then fails because of the
 // settings, and not because of the protocol or an outage.
 func IdleFetchesTimeOut(s *setting.Settings) bool {
-	return s.FetchDeadline(s.FetchMaxWait) < s.FetchMaxWait+pollMargin
+	return max(s.FetchDeadline(s.FetchMaxWait), node.ResponseTimeout) < s.FetchMaxWait+pollMargin
 }

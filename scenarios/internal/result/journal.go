@@ -24,7 +24,7 @@ type Run interface {
 	StopThatMissed(source id.Cluster, p id.Partition) *format.Step
 	// OffsetsRetention returns for how long an unused group offset is kept. expires is false if it is kept forever.
 	OffsetsRetention() (limit id.Duration, expires bool)
-	// FetchTimeout returns for how long a fetcher waits for a response.
+	// FetchTimeout returns how soon a fetcher notices that its connection has failed.
 	FetchTimeout() id.Duration
 	// TopicName returns the name by which patterns select a topic.
 	TopicName(id.Topic) string

@@ -38,7 +38,7 @@ func TestUnreadableRecordsAreCountedFromTheHighWatermark(t *testing.T) {
 }
 
 func TestAPartitionIsUnwritableWhileItsHighWatermarkIsStuck(t *testing.T) {
-	const name, fault = "unwritable-while-the-isr-flaps", "fault disk-slow east0 by=4s"
+	const name, fault = "unwritable-while-the-isr-flaps", "fault disk-slow east0 by=31s"
 	withFault := func(replacement, end string) string {
 		before, _, _ := strings.Cut(edited(t, name, fault, replacement), "expect error")
 		return before + end

@@ -52,7 +52,7 @@ func awaitsISR(cp *ledger.ClusterPart, appended typed.Appended) bool {
 }
 
 // stalledSince returns when the oldest waiting write of a partition was appended. It is a stall once the write has waited for longer
-// than any fetch of a follower may take.
+// than fetch-timeout.
 func (j *Journal) stalledSince(at clusterPart, now id.Duration) (since id.Duration, stalled bool) {
 	waiting := j.waiting[at]
 	if len(waiting) == 0 {

@@ -103,10 +103,11 @@ func (p partition) backOff(c *call) {
 	c.inFlight, c.attempts = false, min(c.attempts+1, maxDoublings)
 }
 
-// expect starts the timeout of an attempt and returns its correlation id. Responses to earlier attempts are then ignored.
-func (p partition) expect(c *call, timeout id.Duration) uint32 {
+// expect starts the timeout of an attempt that goes to server, and returns its correlation id. Responses to earlier attempts are then
+// ignored. A failed connection is noticed within interval.
+func (p partition) expect(c *call, server id.Node, interval id.Duration) uint32 {
 	c.inFlight, c.correlation = true, p.NextCorrelation()
-	p.Out.Arm(p.timerOf(c), timeout, 0)
+	p.Out.Await(p.timerOf(c), server, interval)
 	return c.correlation
 }
 

@@ -25,7 +25,7 @@ func (p partition) fetch(c *call) {
 	}
 	p.side.Redirect(req)
 	c.to, c.forSideLog = p.source.leader, p.side.Filling()
-	req.Correlation = p.expect(c, p.Settings.FetchDeadline(req.MaxWait))
+	req.Correlation = p.expect(c, c.to, p.Settings.FetchDeadline(req.MaxWait))
 	p.send(c.to, req)
 }
 

@@ -24,11 +24,11 @@ func (p partition) attempt(c *call) {
 		p.lookUpOwn(c)
 	case leader.LookUp:
 		c.pending = metasync.PendingLookup{}
-		p.send(p.nextSourceBroker(),
-			&wire.LastMirroredPositionRequest{Asker: p.Cluster, Mirror: p.mirror, Partition: p.id, Correlation: p.expect(c, timeout)})
+		to := p.nextSourceBroker()
+		p.send(to, &wire.LastMirroredPositionRequest{Asker: p.Cluster, Mirror: p.mirror, Partition: p.id, Correlation: p.expect(c, to, timeout)})
 	case leader.FindSource:
-		p.send(p.nextSourceBroker(),
-			&wire.MetadataRequest{Partition: p.id, Confirm: p.Config.ConfirmsMissing(), Correlation: p.expect(c, timeout)})
+		to := p.nextSourceBroker()
+		p.send(to, &wire.MetadataRequest{Partition: p.id, Confirm: p.Config.ConfirmsMissing(), Correlation: p.expect(c, to, timeout)})
 	case leader.Fetch:
 		p.fetch(c)
 	case leader.Refill:
@@ -36,7 +36,7 @@ func (p partition) attempt(c *call) {
 	case leader.AppendMarkers:
 		p.appendMarkers(c)
 	case leader.Bump:
-		p.send(p.Controller, &wire.BumpLeaderEpochRequest{Partition: p.id, Minimum: c.Epoch, Correlation: p.expect(c, timeout)})
+		p.send(p.Controller, &wire.BumpLeaderEpochRequest{Partition: p.id, Minimum: c.Epoch, Correlation: p.expect(c, p.Controller, timeout)})
 	case leader.LowerOffsets:
 		p.lowerOffsets(c)
 	case leader.Sleep:
@@ -51,14 +51,14 @@ func (p partition) attempt(c *call) {
 }
 
 func (p partition) readState(c *call) {
-	n := p.expect(c, p.Settings.FetchTimeout)
+	n := p.expect(c, p.coordinator(), p.Settings.FetchTimeout)
 	p.Out.Report(typed.StateReadCalled{Partition: p.id, Mirror: p.mirror, Op: p.op(n), LeaderEpoch: p.replica.LeaderEpoch()}.Pack())
 	p.send(p.coordinator(), &wire.ReadMirrorStatesRequest{Mirror: p.mirror, Partition: p.id, Life: p.Image.Life(p.mirror, p.id.Topic),
 		Barrier: c.Barrier && p.Config.ReadRule() == protocol.ReadAfterBarrier, Correlation: n})
 }
 
 func (p partition) write(c *call) {
-	n := p.expect(c, p.Settings.FetchTimeout)
+	n := p.expect(c, p.coordinator(), p.Settings.FetchTimeout)
 	var r record.MirrorState
 	if c.Kind == leader.WriteState {
 		r = p.stateRecord(c.Record)
@@ -104,7 +104,7 @@ func (p partition) lookUpOwn(c *call) {
 		p.answer(leader.Input{Kind: c.Kind})
 		return
 	}
-	n := p.expect(c, p.Settings.FetchTimeout)
+	n := p.expect(c, p.Self, p.Settings.FetchTimeout)
 	if m := p.Image.Mirror(p.mirror); m != nil {
 		p.send(p.Self, &wire.LastMirroredPositionRequest{Asker: m.Source, Mirror: p.mirror, Partition: p.id, Own: true, Correlation: n})
 	}

@@ -34,7 +34,7 @@ func (p partition) responded(from id.Node, correlation uint32, body wire.Body) {
 		case c.Kind == leader.LookUpOwn:
 			p.lookedUpOwn(c, res)
 		case metasync.NeedsDescribeConfigs(res, p.Env.Env):
-			c.pending = metasync.DescribeConfigs(from, res, p.expect(c, p.Settings.FetchTimeout), p.Env.Env)
+			c.pending = metasync.DescribeConfigs(from, res, p.expect(c, from, p.Settings.FetchTimeout), p.Env.Env)
 		default:
 			p.lookedUp(c, from, res)
 		}

@@ -21,11 +21,13 @@ type groupSync struct {
 	fetches []groupFetch
 	offsets []groupOffset // only appended to, so that their indexes stay
 	asked   []askedOffset // ordered by correlation
+	awaited id.Set        // the brokers whose latest request has not timed out
 }
 
 // groupFetch is a group whose offsets the source's coordinator has been asked for.
 type groupFetch struct {
 	group       record.Group
+	coordinator id.Node
 	correlation uint32
 	topics      []syncedTopic // as they were then; never changed
 }
@@ -48,6 +50,7 @@ type groupOffset struct {
 	group       record.Group
 	partition   id.Partition
 	stage       syncStage
+	server      id.Node // of that stage
 	correlation uint32
 	offset      int64 // the source's
 	epoch       int32
@@ -67,10 +70,13 @@ const (
 	finished                       // nothing: it is committed, or left to the next pass
 )
 
-// syncGroups begins a pass for x, in the place of the last one.
+// syncGroups begins a pass for x, in the place of the last one, unless that can still get a response.
 func (m *Syncer) syncGroups(x id.Mirror, env Env) {
 	var previous groupListing
 	if i := slices.IndexFunc(m.syncs, func(s *groupSync) bool { return s.mirror == x }); i >= 0 {
+		if m.syncs[i].inProgress() {
+			return
+		}
 		previous = m.syncs[i].listing
 	}
 	m.syncs = slices.DeleteFunc(m.syncs, func(s *groupSync) bool { return s.mirror == x })
@@ -78,7 +84,9 @@ func (m *Syncer) syncGroups(x id.Mirror, env Env) {
 	if env.Image.GroupTopic == nil || len(syncedTopics(x, env)) == 0 {
 		return
 	}
-	m.syncs = append(m.syncs, &groupSync{mirror: x, source: r.Source, listing: previous.successor(r.Bootstrap, env)})
+	s := &groupSync{mirror: x, source: r.Source}
+	s.askForBrokers(&previous, r.Bootstrap, env)
+	m.syncs = append(m.syncs, s)
 }
 
 // syncedTopics returns the topics of mirror x whose desired state has their offsets synchronised.
@@ -192,7 +200,8 @@ func (m *Syncer) askOffset(s *groupSync, i int, stage syncStage, env Env) {
 		s.drop(i)
 		return
 	}
-	env.Out.Send(to, body)
+	o.server = to
+	s.send(to, body, env)
 }
 
 // boundsLocally reports whether this broker clamps offsets by its own replica (D19). A fenced sync needs the leader (D32).
@@ -234,9 +243,9 @@ func (s *groupSync) clone() *groupSync {
 // appendState appends what the pass waits for, without correlations.
 func (s *groupSync) appendState(dst []byte) []byte {
 	dst = append(dst, byte(s.mirror), byte(s.source), byte(len(s.fetches)))
-	dst = s.listing.appendState(dst)
+	dst = s.listing.appendState(binary.AppendUvarint(dst, uint64(s.awaited)))
 	for _, f := range s.fetches {
-		dst = binary.AppendUvarint(append(dst, byte(f.group.Client)), uint64(len(f.topics)))
+		dst = binary.AppendUvarint(append(dst, byte(f.group.Client), byte(f.coordinator)), uint64(len(f.topics)))
 		for _, t := range f.topics {
 			dst = binary.AppendVarint(binary.AppendUvarint(dst, uint64(t.topic)<<16|uint64(t.partitions)), t.createdAt)
 		}
@@ -246,7 +255,7 @@ func (s *groupSync) appendState(dst []byte) []byte {
 		if o.stage == finished {
 			continue
 		}
-		dst = append(dst, byte(o.stage), byte(o.group.Client))
+		dst = append(dst, byte(o.stage), byte(o.server), byte(o.group.Client))
 		for _, w := range [...]uint64{uint64(o.partition.Word())<<32 | uint64(uint32(o.epoch)), uint64(o.offset), uint64(o.expected),
 			uint64(o.createdAt), uint64(o.token)} {
 			dst = binary.LittleEndian.AppendUint64(dst, w)

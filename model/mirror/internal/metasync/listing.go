@@ -50,21 +50,21 @@ type groupLookup struct {
 	correlation uint32
 }
 
-// successor begins the listing of the next sync. It asks the brokers that this one found unfenced, or the bootstrap brokers if it found
-// none. Java's client asks them one at a time until one answers. Asking all at once, in another order each time, needs no timer.
-func (g *groupListing) successor(bootstrap []id.Node, env Env) groupListing {
-	known := slices.DeleteFunc(slices.Clone(bootstrap), func(b id.Node) bool { return !g.unfenced.Has(b) })
+// askForBrokers begins the listing. It asks the brokers that the previous one found unfenced, or the bootstrap brokers if that found
+// none. Java's client asks them one at a time until one answers. Asking all at once, in another order each time, needs no retry.
+func (s *groupSync) askForBrokers(previous *groupListing, bootstrap []id.Node, env Env) {
+	known := slices.DeleteFunc(slices.Clone(bootstrap), func(b id.Node) bool { return !previous.unfenced.Has(b) })
 	if len(known) == 0 {
 		known = bootstrap
 	}
 	next := groupListing{informer: id.None}
 	for i := range known {
-		next.turn = uint8((int(g.turn) + 1) % len(known))
+		next.turn = uint8((int(previous.turn) + 1) % len(known))
 		q := question{known[(int(next.turn)+i)%len(known)], env.NextCorrelation()}
 		next.metadata = append(next.metadata, q)
-		env.Out.Send(q.broker, &wire.MetadataRequest{Correlation: q.correlation})
+		s.send(q.broker, &wire.MetadataRequest{Correlation: q.correlation}, env)
 	}
-	return next
+	s.listing = next
 }
 
 // BrokersTold takes a source broker's metadata, and reports whether an offset sync has asked for it. The first answer decides which
@@ -81,19 +81,20 @@ func (m *Syncer) BrokersTold(res *wire.MetadataResponse, env Env) bool {
 			g.unfenced &= res.Brokers
 		default:
 			g.informer, g.unfenced = from, res.Brokers
-			g.askForGroups(env)
+			s.askForGroups(env)
 		}
 		return true
 	}
 	return false
 }
 
-func (g *groupListing) askForGroups(env Env) {
+func (s *groupSync) askForGroups(env Env) {
+	g := &s.listing
 	for broker := range id.Node(id.MaxBrokers) {
 		if g.unfenced.Has(broker) {
 			q := question{broker, env.NextCorrelation()}
 			g.brokers = append(g.brokers, q)
-			env.Out.Send(broker, &wire.ListGroupsRequest{Correlation: q.correlation})
+			s.send(broker, &wire.ListGroupsRequest{Correlation: q.correlation}, env)
 		}
 	}
 }
@@ -120,7 +121,7 @@ func (s *groupSync) lookUpListed(env Env) {
 		if r != nil && metadata.IncludesGroup(r, group.Name) && !s.has(group) {
 			lookup := groupLookup{group, env.NextCorrelation()}
 			g.lookups = append(g.lookups, lookup)
-			env.Out.Send(g.informer, &wire.FindCoordinatorRequest{Group: group, Correlation: lookup.correlation})
+			s.send(g.informer, &wire.FindCoordinatorRequest{Group: group, Correlation: lookup.correlation}, env)
 		}
 	}
 	g.listed = nil
@@ -137,9 +138,9 @@ func (m *Syncer) FoundCoordinator(res *wire.FindCoordinatorResponse, env Env) {
 		group, topics := g.lookups[i].group, syncedTopics(s.mirror, env)
 		g.lookups = slices.Delete(g.lookups, i, i+1)
 		if res.Code == wire.OK && len(topics) > 0 {
-			fetch := groupFetch{group: group, correlation: env.NextCorrelation(), topics: topics}
+			fetch := groupFetch{group: group, coordinator: res.Coordinator, correlation: env.NextCorrelation(), topics: topics}
 			s.fetches = append(s.fetches, fetch)
-			env.Out.Send(res.Coordinator, &wire.OffsetFetchRequest{Group: group, All: true, Correlation: fetch.correlation})
+			s.send(res.Coordinator, &wire.OffsetFetchRequest{Group: group, All: true, Correlation: fetch.correlation}, env)
 		}
 		return
 	}

@@ -24,7 +24,8 @@ type Syncer struct {
 type Env struct {
 	*replica.Env
 	Manager
-	Timer uint8 // the kind of timer whose expiry the broker reports with EndPass
+	Timer       uint8 // the kind of timer whose expiry the broker reports with EndPass
+	OffsetTimer uint8 // the kind that it reports with OffsetSyncTimedOut
 }
 
 // Manager is what a sync needs from the mirror manager.

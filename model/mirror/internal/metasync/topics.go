@@ -85,7 +85,7 @@ func synchronised(x id.Mirror, env Env) []id.Topic {
 func (m *Syncer) inquire(p *pass, s stage, env Env) uint32 {
 	correlation := env.NextCorrelation()
 	p.stage, p.correlation = s, correlation
-	env.Out.Arm(passTimer(p, env), env.Settings.FetchTimeout, 0)
+	env.Out.Await(passTimer(p, env), p.server, env.Settings.FetchTimeout)
 	return p.correlation
 }
 

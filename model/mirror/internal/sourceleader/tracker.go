@@ -17,7 +17,7 @@ type Tracker struct {
 	term   term // of leader; it never decreases
 
 	turn        uint8  // the index of the source broker that the last sync asked
-	correlation uint32 // of that request; 0 once it is answered
+	correlation uint32 // of every such request, because a response counts however late it is; 0 before the first
 }
 
 // term orders the leaders of a source partition. Leader epochs alone do not: a topic that a mirror creates again keeps its id, and
@@ -39,16 +39,17 @@ func (t *Tracker) Sync(x id.Mirror, p id.Partition, nextCorrelation func() uint3
 		return
 	}
 	t.turn = uint8((int(t.turn) + 1) % len(source.Bootstrap))
-	t.correlation = nextCorrelation()
+	if t.correlation == 0 {
+		t.correlation = nextCorrelation()
+	}
 	env.Out.Send(source.Bootstrap[t.turn], &wire.MetadataRequest{Partition: p, Correlation: t.correlation})
 }
 
-// Synced reports whether res is the response to Sync, and if so takes note of its leader.
+// Synced reports whether res is a response to Sync, and if so takes note of its leader.
 func (t *Tracker) Synced(x id.Mirror, res *wire.MetadataResponse, env *replica.Env) bool {
 	if t.correlation == 0 || t.correlation != res.Correlation {
 		return false
 	}
-	t.correlation = 0
 	if source := env.Image.Mirror(x); source != nil && source.Source == res.Cluster && res.Code == wire.OK {
 		t.Admit(res, env)
 	}

@@ -38,7 +38,7 @@ func faultsOn(run env.Run, f outages.Fault, broker id.Node) (list []faults.Fault
 	case outages.Isolation:
 		return []faults.Fault{{Kind: faults.Cut, Target: on}}
 	case outages.Slowness:
-		return []faults.Fault{{Kind: faults.Slow, Target: on, Amount: max(int64(layout.Settings.FetchTimeout/10), 1)}}
+		return []faults.Fault{{Kind: faults.Slow, Target: on, Amount: int64(slowness)}}
 	case outages.CannotSend:
 		for i := range layout.Scenario.Clusters {
 			cut(name, layout.Scenario.Clusters[i].Name)
@@ -61,6 +61,9 @@ func faultsOn(run env.Run, f outages.Fault, broker id.Node) (list []faults.Fault
 	}
 	return list
 }
+
+// slowness is how late a slow broker handles each input. An empty fetch then outlasts fetch-timeout, but no request times out.
+const slowness = id.Second
 
 // switchedReplicas returns the partitions that [Try] would switch, and of which the broker has a replica.
 func switchedReplicas(run env.Run, broker id.Node) []format.TP {

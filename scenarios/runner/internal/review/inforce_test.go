@@ -46,7 +46,7 @@ func TestAStepThatHangsOrIsRefusedListsTheFaultsInForce(t *testing.T) {
 		"lasting-fault-not-named":    "line 20 timed out: line 17 (`fault crash west-c0`), line 18 (`fault disk-error west0`).",
 		"one-broker-without-a-route": "line 21 was refused and line 22 timed out: line 17 (`fault cut west2>east`).",
 		"coordinator-not-named":      "line 16 timed out: line 12 (`fault crash west1`), line 13 (`fault crash west2`).",
-		"slow-broker-called-dead":    "line 19 was refused and line 20 timed out: line 17 (`fault disk-slow east0 by=4s`).",
+		"slow-broker-called-dead":    "line 19 was refused and line 20 timed out: line 17 (`fault disk-slow east0 by=31s`).",
 		"two-brokers-down-cites-the-stop": "line 18 was refused: line 15 (`fault shutdown west0 for 10m`), " +
 			"line 16 (`fault shutdown west1 for 10m`).",
 	} {
@@ -105,16 +105,18 @@ func firstFailure(r *runner.Result) string {
 	return failure.Of(r, r.Failures[0]).Message()
 }
 
-func TestASlowSourceNamesTheFetchTimeout(t *testing.T) {
-	const slowDisk = "disk-slow east0 by=4s"
-	for _, fault := range []string{"disk-slow east0 by=3s", "slow east0 by=900ms", "delay east>west by=1600ms"} {
+func TestASlowSourceNamesTheRequestTimeout(t *testing.T) {
+	const slowDisk = "disk-slow east0 by=31s"
+	for _, fault := range []string{"disk-slow east0 by=30s", "delay east>west by=29600ms"} {
 		r := runPartialOutage(t, "slow-broker-called-dead", slowDisk, fault)
-		if !strings.Contains(firstFailure(r), fault+"`) delays") || !strings.Contains(firstFailure(r), "fetch-timeout of 2s") {
+		if !strings.Contains(firstFailure(r), fault+"`) delays") || !strings.Contains(firstFailure(r), "request timeout of 30s") {
 			t.Errorf("%s: %v", fault, r.Failures)
 		}
 	}
-	if r := runPartialOutage(t, "slow-broker-called-dead", "protocol aligned", "protocol aligned\nsetting fetch-timeout=30s"); r.Violated() {
-		t.Errorf("with a longer timeout: %v", r.Problems())
+	for _, fault := range []string{"disk-slow east0 by=4s", "slow east0 by=900ms", "delay east>west by=29s"} {
+		if r := runPartialOutage(t, "slow-broker-called-dead", slowDisk, fault); r.Violated() || len(r.Warnings) > 0 {
+			t.Errorf("%s: the warnings are %v, and the failures %v", fault, r.Warnings, r.Problems())
+		}
 	}
 }
 
@@ -136,7 +138,7 @@ func TestAStopInARetryGetsTheDeadSourceWarning(t *testing.T) {
 		deadLeader + "wait 1s\n":                      true,
 		"fault pause east-c0\nfault pause east0\n":    true,
 		"fault cut west0>east\n":                      true,
-		"fault disk-slow east0 by=4s\n":               true,
+		"fault disk-slow east0 by=31s\n":              true,
 		"fault crash east0\n":                         false,
 		"fault crash east-c0\nfault crash east1\n":    false,
 		"fault cut west0>east for 5m\n":               false,

@@ -98,8 +98,6 @@ func (c conflict) change(e edit) string {
 		return fmt.Sprintf("add the partitions on %s, from which the mirror copies them", first.mirror.source)
 	case undoLaterStart:
 		return first.undoLaterStart()
-	case raiseFetchTimeout:
-		return fmt.Sprintf("use `setting fetch-timeout=%v`, which is Kafka's request.timeout.ms", patientFetchTimeout)
 	case fixDeadSource:
 		return "add `set stop-from=any` and `set failed-stop=at-once` to simulate that finding's fix, which no broker has"
 	case fixAddedPartition:

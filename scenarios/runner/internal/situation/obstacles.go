@@ -9,6 +9,7 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
+	"mirrorsim/model/node"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/narrate"
@@ -22,14 +23,10 @@ type slowPart struct {
 	hindrance event.Hindrance
 }
 
-// patientFetchTimeout is the default of Kafka's request.timeout.ms.
-const patientFetchTimeout = 30 * id.Second
-
 // obstacle is what keeps a mirror from copying a partition whose leader on the source is up. The zero value is none.
 type obstacle struct {
 	clause   string        // names the faults, and their lines
 	election *format.Elect // that gets the mirror past it, or nil
-	delay    id.Duration   // of a fetch that times out
 }
 
 // accessTo returns the status of a partition on its source, and the obstacle on the way to it.
@@ -102,26 +99,21 @@ func (k *Tracker) electionsFor(r reading) (quoted []string) {
 	return quoted
 }
 
-// timesOut reports whether faults delay a fetch from a broker of another cluster, until the asker has given up.
-func (k *Tracker) timesOut(asker, broker id.Node) bool {
-	return k.delayedFetch(asker, broker) > k.run.Layout().Settings.FetchTimeout
-}
-
-// delayedFetch returns how long a fetch from a broker of another cluster can take, or 0 if no fault delays it. A slow asker also notices
+// timesOut reports whether faults delay a fetch from a broker of another cluster, until the asker has given up. A slow asker also notices
 // its own timeout late, so that changes nothing.
-func (k *Tracker) delayedFetch(asker, broker id.Node) id.Duration {
+func (k *Tracker) timesOut(asker, broker id.Node) bool {
 	settings := k.run.Layout().Settings
 	_, there := k.run.Sim().LinkState(asker, broker)
 	_, back := k.run.Sim().LinkState(broker, asker)
-	slowInputs := k.slowness[slowPart{broker, event.SlowInputs}]
+	slowInputs := 2 * k.slowness[slowPart{broker, event.SlowInputs}] // the request, and the end of an empty fetch's wait
 	delay := there + back + slowInputs + k.slowness[slowPart{broker, event.SlowAnswers}]
-	if delay == 0 {
-		return 0
-	}
-	if settings.LongPollTimeout == 0 { // fetch-timeout then covers the wait of an empty fetch, which a slow broker ends late too
-		delay += settings.FetchMaxWait + slowInputs
-	}
-	return delay + 2*settings.LatencyBetween
+	return delay > 0 && delay+settings.FetchMaxWait+2*settings.LatencyBetween > k.fetchTimeout()
+}
+
+// fetchTimeout returns how long a mirror waits for a slow source.
+func (k *Tracker) fetchTimeout() id.Duration {
+	settings := k.run.Layout().Settings
+	return max(settings.FetchDeadline(settings.FetchMaxWait), node.ResponseTimeout)
 }
 
 // delayOf describes the faults that make the fetches of a partition time out. Its source must be sourceTooSlow.
@@ -131,13 +123,12 @@ func (k *Tracker) delayOf(pt *ledger.Part, standby, source id.Cluster) (x obstac
 	slowsNode := len(steps) > 0
 	for _, asker := range k.askers(pt, standby) {
 		steps = append(steps, k.run.FaultsInForce(func(u *strike.Use) bool { return u.DelaysLink(asker, leader) })...)
-		x.delay = max(x.delay, k.delayedFetch(asker, leader))
 	}
 	if !slowsNode && len(steps) > 0 {
 		delayed = "the link to"
 	}
-	x.clause = fmt.Sprintf("%s %s the source, %s, beyond the fetch-timeout of %v",
-		faultsThat(steps, "delays", "delay"), delayed, layout.Names.Cluster(source), layout.Settings.FetchTimeout)
+	x.clause = fmt.Sprintf("%s %s the source, %s, beyond the request timeout of %v",
+		faultsThat(steps, "delays", "delay"), delayed, layout.Names.Cluster(source), k.fetchTimeout())
 	return x
 }
 

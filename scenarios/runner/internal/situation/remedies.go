@@ -27,7 +27,6 @@ const (
 	writeToSource
 	growSource
 	undoLaterStart
-	raiseFetchTimeout
 	fixDeadSource
 	fixAddedPartition
 )
@@ -88,7 +87,6 @@ var remedies = map[Goal]map[class]remedy{
 		mirroring:    before(awaitSync, awaitSameLog),
 		cutOff:       {edit: fixDeadSource},
 		blocked:      catchUp(electLeaders, recoverTopics),
-		delayed:      {edit: raiseFetchTimeout},
 		orphaned:     {edit: stopTheOthers},
 		gaveUp:       catchUp(recoverTopics),
 		needsRepair:  catchUp(recoverTopics),
@@ -102,7 +100,6 @@ var remedies = map[Goal]map[class]remedy{
 		stale:        {edit: leaveOut},
 		starting:     catchUp(),
 		blocked:      catchUp(electLeaders, recoverTopics),
-		delayed:      {edit: raiseFetchTimeout},
 		gaveUp:       catchUp(recoverTopics),
 		needsRepair:  catchUp(recoverTopics),
 		pausing:      {edit: leaveOut},
@@ -173,9 +170,6 @@ func (t *Topic) remedyFor(goal Goal) remedy {
 	usesSource := r.edit == writeToSource || r.edit == growSource
 	movesAway := t.missedBy != nil || t.rival != nil // production may have left the source, or was meant to
 	if usesSource && (t.lead.source != sourceWritable || movesAway) {
-		return remedy{}
-	}
-	if r.edit == raiseFetchTimeout && t.lead.obstacle.delay >= patientFetchTimeout {
 		return remedy{}
 	}
 	for _, s := range r.steps {

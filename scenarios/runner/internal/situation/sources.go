@@ -110,14 +110,16 @@ func (k *Tracker) hasCandidate(pt *ledger.Part, source id.Cluster, asker id.Node
 func (k *Tracker) hasController(c id.Cluster, broker id.Node) bool {
 	layout := k.run.Layout()
 	cluster := &layout.Scenario.Clusters[c]
-	voters, reached := 0, false
+	var voters []id.Node
 	for i := range cluster.Controllers {
-		controller := layout.Node[cluster.Controller(i)]
-		if k.answers(layout.Node[cluster.Log()], controller) {
-			voters, reached = voters+1, reached || k.answers(controller, broker)
+		if controller := layout.Node[cluster.Controller(i)]; k.answers(layout.Node[cluster.Log()], controller) {
+			voters = append(voters, controller)
 		}
 	}
-	return reached && (cluster.Controllers <= 2 || 2*voters > cluster.Controllers)
+	return slices.ContainsFunc(voters, func(controller id.Node) bool {
+		supports := func(voter id.Node) bool { return voter != controller && k.run.Sim().Supports(voter, controller) }
+		return k.answers(controller, broker) && (cluster.Controllers <= 2 || slices.ContainsFunc(voters, supports))
+	})
 }
 
 func (k *Tracker) runs(broker id.Node) bool {

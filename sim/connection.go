@@ -1,0 +1,81 @@
+package sim
+
+import (
+	"math/bits"
+
+	"mirrorsim/model/id"
+	"mirrorsim/model/node"
+	"mirrorsim/model/wire"
+)
+
+// A Kafka node waits for a response until its request times out or its connection fails. The network has no connections, so the world
+// decides which of the two applies. The connection from a client to a server fails when the server crashes, and whenever a request or
+// a response meets something that TCP rules out: it is lost, refused, overtaken or delivered twice.
+//
+// A world with a quantum may fire any timer early, so it prolongs none.
+
+// patience is what lets a request's timeout be prolonged. The zero value belongs to a timer that fires when it is due.
+type patience struct {
+	servers node.Servers
+	since   id.Duration // when the request was sent
+	left    id.Duration // by how much the timer can still be prolonged
+}
+
+func (w *World) patienceOf(op *node.TimerOp) patience {
+	if !op.AwaitsResponse || w.quantum > 0 {
+		return patience{}
+	}
+	return patience{servers: op.Servers, since: w.now, left: node.ResponseTimeout - op.After}
+}
+
+// prolong makes a timer that is due wait once more if the response can still come, and reports whether it did.
+func (w *World) prolong(slot uint32) bool {
+	t := &w.timers.slots[slot]
+	p := &t.patience
+	if p.left <= 0 || !w.connected(t.node, p.servers.First, p.since, t.at) {
+		return false
+	}
+	for others := uint64(p.servers.Others); others != 0; others &= others - 1 {
+		if !w.connected(t.node, id.Node(bits.TrailingZeros64(others)), p.since, t.at) {
+			return false
+		}
+	}
+	by := min(t.wait, p.left)
+	t.at, p.left = t.at+by, p.left-by
+	w.queueTimer(slot)
+	return true
+}
+
+// connected reports whether the connection from client to server has held from since until now. A server that has been paused for a
+// whole request timeout has lost its connections, and completes no new one.
+func (w *World) connected(client, server id.Node, since, now id.Duration) bool {
+	if server == id.None {
+		return false
+	}
+	s := &w.nodes[server]
+	unresponsive := s.paused && now-s.pausedAt >= node.ResponseTimeout
+	return !unresponsive && !w.separated(client, server) && w.flow(client, server).connectedSince <= since
+}
+
+// disconnect fails the connection from client to server, and with it every request that has been sent so far.
+func (w *World) disconnect(client, server id.Node) {
+	w.flow(client, server).connectedSince = w.now + 1
+}
+
+// failConnection fails the connection that carries a message.
+func (w *World) failConnection(from, to id.Node, b wire.Body) {
+	switch {
+	case from == id.None:
+	case b.API().Answer():
+		w.disconnect(to, from)
+	default:
+		w.disconnect(from, to)
+	}
+}
+
+// failIfRefused fails the connection of a request to a node that has restarted, and has yet to open its port.
+func (w *World) failIfRefused(n id.Node, in node.Input) {
+	if w.nodes[n].life > 0 && in.Body != nil && !in.Body.API().Answer() && !w.listens(n) {
+		w.failConnection(in.From, n, in.Body)
+	}
+}
