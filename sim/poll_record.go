@@ -80,7 +80,7 @@ func (w *World) recordTimers(r *round, n id.Node) bool {
 		if op.After < 0 {
 			continue
 		}
-		if op.Jitter > 0 || r.count == maxRoundTimers {
+		if op.Jitter != 0 || r.count == maxRoundTimers {
 			return false
 		}
 		if s := w.timers.slot(n, op.Timer); !slices.Contains(r.timers[:r.count], s) {

@@ -85,7 +85,7 @@ func (w *World) setTimer(n id.Node, op *node.TimerOp) {
 		return
 	}
 	after := max(op.After, op.NotBefore-w.now)
-	if op.Jitter > 0 {
+	if op.Jitter != 0 {
 		odds := w.net.Jitter
 		if op.Unordered && odds > 0 {
 			odds = math.MaxUint16

@@ -16,6 +16,9 @@ type topicConfig struct {
 	Index  uint64      // of the event that says so
 	Asked  id.Duration // when a user set or deleted it last
 
+	// loweredFrom is the min.insync.replicas before the latest changes that have all lowered it, or 0.
+	loweredFrom uint8
+
 	// missed says that the cluster was promoted without ofSource, its source's value, and that the config has not changed since.
 	missed   bool
 	ofSource retention.Config
@@ -48,9 +51,13 @@ func (l *Ledger) foldConfig(e *event.Event, c id.Cluster) {
 		config.Asked = e.At
 	}
 	if change.Config == record.MinInsyncReplicas {
+		before := t.MinISR[c]
 		t.MinISR[c] = t.madeMinISR[c]
 		if change.Set {
 			t.MinISR[c] = uint8(min(change.Value, 255))
+		}
+		if highest := max(before, l.Was.Config.loweredFrom); t.MinISR[c] <= before && t.MinISR[c] < highest {
+			config.loweredFrom = highest
 		}
 	}
 }
@@ -96,6 +103,9 @@ func (x topicConfigs) appendState(dst []byte) []byte {
 	for k, c := range x {
 		if c.Set {
 			dst = Words(dst, uint64(k), uint64(c.Number))
+		}
+		if c.loweredFrom != 0 {
+			dst = append(dst, c.loweredFrom)
 		}
 		if c.missed {
 			dst = Words(dst, ^uint64(k), id.Bit64(c.ofSource.Set), uint64(c.ofSource.Number))

@@ -168,7 +168,11 @@ func (v liveness) lag(t Task) progress {
 	if source != NoCluster && t.Pt.In[source].Leader != t.Cp.Heard.Source {
 		why += ", an old leader of " + l.Where(t.Pt, source)
 	}
-	return unfinished(v.subject(t, symptom.Lag), why, asked, "its lag is "+Num(lag))
+	p := unfinished(v.subject(t, symptom.Lag), why, asked, "its lag is "+Num(lag))
+	if log := l.LeaderLog(t.Pt, t.Cluster); log != nil && lag == log.End-log.HighWatermark { // it has copied everything
+		return p.waitingFor(v.loweredMinimumWait(t.place()))
+	}
+	return p
 }
 
 // faultIsolation demands that a healthy mirrored partition neither fails nor lags beside one that cannot go on.
@@ -258,7 +262,7 @@ func (v liveness) unreadRecords(t Task) progress {
 	if v.onlyAStopEndsTransactions(t.place()) {
 		return p.waitingFor(wait{cause: endlessTransaction})
 	}
-	return p.waitingFor(v.coordinatorWait(t.place()))
+	return p.waitingFor(cmp.Or(v.coordinatorWait(t.place()), v.markerWait(t.place())))
 }
 
 func (v liveness) unfinishedTransaction(t Task) progress {

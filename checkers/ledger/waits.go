@@ -98,6 +98,36 @@ func (v liveness) coordinatorWait(p placed) wait {
 	return wait{}
 }
 
+// AwaitsWriteToCommit reports whether the leader of pt on cluster c has records that were waiting for a larger ISR when
+// min.insync.replicas was lowered, and has appended none since. Kafka leaves them above the high watermark.
+func (l *Ledger) AwaitsWriteToCommit(pt *Part, c id.Cluster) bool {
+	topic, log := l.Topics[pt.Topic], l.LeaderLog(pt, c)
+	if log == nil || log.HighWatermark == log.End || len(log.Log) == 0 {
+		return false
+	}
+	config, members := topic.Config(c, record.MinInsyncReplicas), pt.In[c].ISR.Len()
+	onlyMeetsLower := members >= int(topic.MinISR[c]) && members < min(int(config.loweredFrom), pt.In[c].replicas.Len())
+	knownBy := max(config.Since, l.Calm) + l.Topology.FetchTimeout // a fault may have kept the change from the leader
+	return onlyMeetsLower && log.Log[len(log.Log)-1].appendedAt <= knownBy
+}
+
+// loweredMinimumWait returns a wait if the records of p stay uncommitted after min.insync.replicas was lowered.
+func (v liveness) loweredMinimumWait(p placed) wait {
+	absent := p.state().replicas &^ v.core
+	if absent == 0 || !v.ledger.AwaitsWriteToCommit(p.pt, p.cluster) {
+		return wait{}
+	}
+	return wait{loweredMinimum, absent}
+}
+
+// markerWait returns a wait if the marker that p needs may be among such records, on p or on a cluster that p copies.
+func (v liveness) markerWait(p placed) (w wait) {
+	for hops := 0; w.cause == noCause && p.cluster != NoCluster && hops < v.ledger.Clusters; hops++ {
+		w, p.cluster = v.loweredMinimumWait(p), v.ledger.upstream(p.pt, p.cluster)
+	}
+	return w
+}
+
 // onlyAStopEndsTransactions reports whether no marker can reach the copy p, because a mirror between p and production does not fetch.
 // That mirror is paused or FAILED, has lost its source, is part of a loop, or waits by design.
 func (v liveness) onlyAStopEndsTransactions(p placed) bool {

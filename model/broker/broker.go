@@ -30,6 +30,7 @@ const (
 	timerProducerId                   // ask for producer ids again
 
 	timerHighWatermarks = process.TimerShutdown + 1 // write the high-watermark checkpoint
+	timerISRCheck       = process.TimerShutdown + 2 // remove the late followers from each ISR
 )
 
 // ExitTimers returns the timers that end a broker's process, or begin its shutdown, unless something cancels them.
@@ -75,6 +76,7 @@ type Broker struct {
 	held     []heldRequest // oldest first
 
 	highWatermarksDue bool // timerHighWatermarks is armed
+	isrCheckDue       bool // timerISRCheck is armed
 }
 
 // Boot boots a broker from what its disk kept. It leads and follows nothing until its image shows the registration of
@@ -127,6 +129,7 @@ func (b *Broker) Step(in node.Input, out *node.Effects) {
 	}
 	b.stampLives(out.Events)
 	b.scheduleHighWatermarks(out)
+	b.scheduleISRCheck(env)
 	out.Yield = b.point()
 }
 
@@ -191,6 +194,9 @@ func (b *Broker) fired(t node.Timer, env *replica.Env) {
 		return
 	case timerHighWatermarks:
 		b.storeHighWatermarks()
+		return
+	case timerISRCheck:
+		b.checkISRs(env)
 		return
 	case process.TimerFullDisk, process.TimerUnreported, process.TimerShutdown:
 		b.perform(b.lifecycle.Fired(t, env.Out), env)
@@ -333,7 +339,7 @@ func (b *Broker) Clone(d *disk.Disk) node.Node {
 
 // AppendState appends the broker's memory. The sum of its image stands for the image.
 func (b *Broker) AppendState(dst []byte) []byte {
-	dst = b.lifecycle.AppendState(append(dst, byte(b.controller), byte(b.epoch), id.Bit(b.highWatermarksDue)))
+	dst = b.lifecycle.AppendState(append(dst, byte(b.controller), byte(b.epoch), id.Bit(b.highWatermarksDue), id.Bit(b.isrCheckDue)))
 	dst = binary.LittleEndian.AppendUint64(dst, b.image.Sum)
 	for _, r := range b.replicas {
 		dst = r.AppendState(dst)

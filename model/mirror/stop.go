@@ -160,6 +160,7 @@ func (p *partition) stopAwaiting(w stopWait) *stop {
 // logCommitted reports whether the high watermark has reached the log end. If not, the step starts again once it has.
 func (s *stop) logCommitted(l leader) bool {
 	s.pending = awaitHighWatermark
+	l.replica.CommitWaiting(l.Env)
 	return l.replicated(l.replica.Log.HighWatermark() == l.replica.Log.End())
 }
 

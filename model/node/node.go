@@ -63,7 +63,8 @@ type Send struct {
 	Voters [2]id.Node
 }
 
-// TimerOp arms a timer: it fires After to After+Jitter from now. After < 0 cancels it.
+// TimerOp arms a timer: it fires After from now, or as the schedule decides up to After+Jitter. Jitter may be negative, down to -After.
+// After < 0 cancels the timer.
 type TimerOp struct {
 	Timer         Timer
 	After, Jitter id.Duration

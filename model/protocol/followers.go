@@ -27,6 +27,12 @@ func (c *Config) RestartsWithoutOverlap() bool { return c.restartOption() != Res
 // RestartsInAnyTopic reports whether the leader of any topic has such a log discarded before its follower can join the ISR (D55).
 func (c *Config) RestartsInAnyTopic() bool { return c.restartOption() == RestartAnyTopic }
 
+// FollowersWithdraw reports whether an option can make a follower wait until it has left the ISR before it truncates. Its leader must then
+// remove it even if its last counted fetch was at the log end, which Kafka does not do.
+func (c *Config) FollowersWithdraw() bool {
+	return c.RestartsWithoutOverlap() || c.AbsentReplicas() == AbsentRealigns || c.OnDivergence() == DivergenceRecovers
+}
+
 func (c *Config) restartOption() FollowerRestart { return c.FollowerRestart }
 
 // RecreatedTopic is D56: whether replication tells apart two topics with one id. Only a mirror creates a deleted topic id again.

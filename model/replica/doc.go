@@ -7,6 +7,10 @@
 // # Differences from Kafka
 //
 //   - A waiting acks=all request times out in the client, not in the broker.
+//   - If a follower outside the ISR holds the high watermark back, the wait ends after replica.lag.time.max.ms, or when the controller
+//     refuses to add it. By Kafka's code it lasts until the next write, or the next change of the partition or of a follower's log end.
+//   - A lower min.insync.replicas ends a log alignment's wait for the minimum. By the July 2026 prototype's code, that takes a follower's
+//     fetch or a change of the partition.
 //   - A follower of a mirrored topic sends no last fetched epoch if its log is empty.
 //   - A follower retries a rejected batch, where Kafka parks the partition until the next leader epoch. It stays behind either way.
 //   - The model backs off in two cases where Kafka retries at once. One is a follower's out-of-range fetch, if the network latency is

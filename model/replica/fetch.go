@@ -187,7 +187,12 @@ func (r *Replica) answer(to id.Node, req *wire.FetchRequest, res *wire.FetchResp
 		answered.Fetcher = event.Consumer
 	}
 	env.Out.Report(answered.Pack())
-	if f := r.follower(req.Replica); f != nil && res.Code == wire.OK && !res.Diverging {
+	switch f := r.follower(req.Replica); {
+	case f == nil:
+	case res.Diverging || res.Code == wire.OffsetOutOfRange:
+		f.withdrawing = env.Config.FollowersWithdraw()
+		r.watchLaggards(env)
+	case res.Code == wire.OK:
 		f.sentHW = res.HighWatermark
 	}
 	env.Out.Send(to, new(*res))

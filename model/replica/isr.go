@@ -17,7 +17,8 @@ func (r *Replica) heard(f *follower, req *wire.FetchRequest, env *Env) {
 	if req.Cut != r.cuts && env.Config.ForgetsFollowers() {
 		return // sent before the cut: it says nothing about the log after it
 	}
-	f.end = req.FetchOffset
+	endChanged := f.end != req.FetchOffset
+	f.end, f.withdrawing = req.FetchOffset, false
 	if req.FetchOffset >= min(f.leaderEnd, r.Log.End()) {
 		f.recent = true
 		env.Out.Arm(r.lagTimer(f.node), env.Settings.ReplicaLag, 0)
@@ -30,7 +31,10 @@ func (r *Replica) heard(f *follower, req *wire.FetchRequest, env *Env) {
 	if req.BrokerEpoch == 0 || req.BrokerEpoch == brokerEpoch(f.node, env) {
 		r.growISR(f, env)
 	}
-	r.raiseHighWatermark(env)
+	if endChanged {
+		r.raiseHighWatermark(env)
+	}
+	r.watchLaggards(env)
 }
 
 // growISR asks for f to join the ISR when it has caught up: its log end is at or above the high watermark, and at or
@@ -50,23 +54,45 @@ func (r *Replica) growISR(f *follower, env *Env) {
 	r.alter(r.Reg.ISR.With(f.node), env)
 }
 
-// Lagging is the lag timer of a follower: it leaves the ISR.
+// Lagging handles TimerLag: follower n has not caught up for replica.lag.time.max.ms. Only CheckISR removes it from the ISR.
 func (r *Replica) Lagging(n id.Node, env *Env) {
-	f := r.follower(n)
-	if f == nil {
-		return
+	if f := r.follower(n); f != nil {
+		f.recent = false
+		r.watchLaggards(env)
 	}
-	f.recent = false
-	if r.pending != 0 {
-		env.Out.Arm(r.lagTimer(n), env.Settings.RetryBackoffMax, 0) // look again when that change is through
-		return
+	if r.awaitsJoiner {
+		r.raiseHighWatermark(env)
 	}
-	if r.Reg.ISR.Has(n) {
+}
+
+// CheckISR is Kafka's Partition.maybeShrinkIsr. It removes all late followers with one request.
+func (r *Replica) CheckISR(env *Env) {
+	if late := r.lateMembers(); late != 0 {
 		r.joiningEpoch = 0
-		r.alter(r.Reg.ISR.Without(n), env)
-		return
+		r.alter(r.Reg.ISR&^late, env)
 	}
-	r.raiseHighWatermark(env)
+}
+
+// lateMembers returns the followers that an ISR check would remove: none while another change is in flight. A follower whose log end
+// equals the leader's is never late, however long it is silent (Kafka's ReplicaState.isCaughtUp).
+func (r *Replica) lateMembers() (late id.Set) {
+	if r.pending != 0 {
+		return 0
+	}
+	for i := range r.followers {
+		f := &r.followers[i]
+		if !f.recent && r.Reg.ISR.Has(f.node) && (f.end != r.Log.End() || f.withdrawing) {
+			late = late.With(f.node)
+		}
+	}
+	return late
+}
+
+// watchLaggards asks the broker for an ISR check if that would remove a follower. It follows every change that can make one late.
+func (r *Replica) watchLaggards(env *Env) {
+	if r.lateMembers() != 0 {
+		env.NeedsISRCheck = true
+	}
 }
 
 func (r *Replica) alter(isr id.Set, env *Env) {
@@ -103,16 +129,6 @@ func (r *Replica) Altered(res *wire.AlterPartitionResponse, env *Env) {
 	env.Out.Cancel(node.Timer{Kind: TimerAlter, Partition: r.ID()})
 	r.watchLaggards(env)
 	r.raiseHighWatermark(env)
-}
-
-// watchLaggards looks again, soon, at ISR members that are not caught up: the change that was to take them out did not
-// happen, or they joined without being caught up and have no lag timer.
-func (r *Replica) watchLaggards(env *Env) {
-	for i := range r.followers {
-		if f := &r.followers[i]; !f.recent && r.Reg.ISR.Has(f.node) {
-			env.Out.Arm(r.lagTimer(f.node), env.Settings.RetryBackoffMax, 0)
-		}
-	}
 }
 
 // Laggard is a replica that has not followed the leader's truncation yet, of those that wait names (D12, D30); id.None

@@ -109,9 +109,10 @@ func (r *Replica) Produce(from id.Node, req *wire.ProduceRequest, env *Env) {
 		refuse(wire.KafkaStorageError)
 		return
 	}
-	if !duplicate {
-		b := r.append(req.Batch, event.FromClient, env)
-		base = b.Base
+	if duplicate {
+		r.raiseHighWatermark(env)
+	} else {
+		base = r.append(req.Batch, event.FromClient, env).Base
 	}
 	w := Waiter{Kind: ForProduce, End: base + req.Batch.Count(), Base: base, To: from, Correlation: req.Correlation}
 	if req.Acks != wire.AcksAll {
@@ -187,6 +188,7 @@ func (r *Replica) dropUnusedEpochs(b *record.Batch, env *Env) {
 }
 
 func (r *Replica) appended(env *Env) {
+	r.watchLaggards(env)
 	r.raiseHighWatermark(env)
 	r.answerParked(env)
 }
@@ -271,6 +273,7 @@ func (r *Replica) cutOwn(env *Env) {
 			r.followers[i].end = unknownEnd
 		}
 	}
+	r.watchLaggards(env)
 	r.answerParked(env)
 	r.Progress = true
 }
@@ -327,9 +330,16 @@ func (r *Replica) complete() {
 	r.waiters = kept
 }
 
+// CommitWaiting commits the records that a lowered min.insync.replicas has left above the high watermark. A stop that waits for the high
+// watermark must call it, because no write can release them while the partition is read-only.
+func (r *Replica) CommitWaiting(env *Env) { r.raiseHighWatermark(env) }
+
 // raiseHighWatermark sets the high watermark to the smallest log end over this leader, the ISR (an expansion under way
 // counts as done) and the followers that are caught up and about to join, while the ISR has enough members.
+//
+// As in Kafka, it runs after a write, or a change of the partition or of a follower's log end. An idle fetch does not trigger it.
 func (r *Replica) raiseHighWatermark(env *Env) {
+	r.awaitsJoiner = false
 	if r.Role != Leader {
 		return
 	}
@@ -342,6 +352,7 @@ func (r *Replica) raiseHighWatermark(env *Env) {
 		f := &r.followers[i]
 		if (r.Reg.ISR | r.pending).Has(f.node) || f.recent && live.Has(f.node) {
 			hw = min(hw, f.end)
+			r.awaitsJoiner = r.awaitsJoiner || f.end < r.Log.End() && !r.Reg.ISR.Has(f.node)
 		}
 	}
 	if hw > r.Log.HighWatermark() && r.Log.SetHighWatermark(hw, r.Reg.LeaderEpoch, env.Out) {

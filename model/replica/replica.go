@@ -28,6 +28,9 @@ type Env struct {
 	DiskFull   bool    // no batch can be appended
 	Out        *node.Effects
 	Retired    uint32 // the highest [Replica.LastCorrelation] of the replicas that were moved away from this broker
+
+	// NeedsISRCheck is set by a leader that has a late follower. The broker must then schedule [Replica.CheckISR].
+	NeedsISRCheck bool
 }
 
 // The timers of a replica; the broker passes them on. Kinds below 16 are the replica's.
@@ -87,6 +90,7 @@ type Replica struct {
 
 	id            id.Partition // of Log; every message searches the replicas by it
 	minISR        int
+	nextMinISR    int   // differs from minISR only between SetTopic and the SetRegistration of the same step
 	followsSource bool  // desired is mirroring or paused
 	mirrored      bool  // the topic is in a mirror, stopped or not
 	createdAt     int64 // where the metadata log created the topic
@@ -98,6 +102,7 @@ type Replica struct {
 	pending      id.Set // the ISR asked of the controller; 0 if none is under way
 	alters       uint32 // correlation of that request
 	joiningEpoch uint32 // the broker epoch of the member that it adds
+	awaitsJoiner bool   // a follower outside the ISR holds the high watermark back
 	waiters      []Waiter
 	parked       []parked
 	deletions    []deletion
@@ -120,6 +125,9 @@ type follower struct {
 	leaderEnd int64  // this leader's log end when that fetch came
 	sentHW    int64  // the high watermark that it was told last
 	recent    bool   // caught up within replica.lag.time.max.ms
+
+	// withdrawing says that its log was rejected after its last counted fetch, so it may be waiting to leave the ISR: see mustWithdraw.
+	withdrawing bool
 }
 
 const unknownEnd = -1
@@ -150,21 +158,26 @@ func (r *Replica) LeaderEpoch() int32 {
 
 // SetTopic tells the replica what its topic's metadata say.
 //
-// As in Kafka, a new min.insync.replicas applies only after the registration that has arrived with it. A deposed leader would
-// otherwise commit records on the strength of its old ISR.
+// A lower min.insync.replicas commits nothing by itself. As in Kafka, it applies only after the registration that has arrived with it, so
+// neither does the clearing of the eligible replicas.
 func (r *Replica) SetTopic(t *metadata.Topic, env *Env) {
-	altered := r.minISR != int(t.MinISR)
-	r.minISR, r.createdAt = int(t.MinISR), t.CreatedAt
+	r.nextMinISR, r.createdAt = int(t.MinISR), t.CreatedAt
 	r.followsSource, r.mirrored = t.FollowsSource(), t.Desired != record.WantNone
-	if altered && r.Role == Leader && !r.awaitsRegistration(env) {
-		r.Progress = true // log alignment may be waiting for min.insync.replicas
-		r.raiseHighWatermark(env)
+	if r.nextMinISR > r.minISR || !r.awaitsRegistration(env) {
+		r.applyMinISR()
 	}
+}
+
+func (r *Replica) applyMinISR() {
+	if r.minISR != r.nextMinISR && r.Role == Leader {
+		r.Progress = true // log alignment may be waiting for min.insync.replicas
+	}
+	r.minISR = r.nextMinISR
 }
 
 // awaitsRegistration reports whether the broker's metadata has a newer registration than this replica has applied.
 func (r *Replica) awaitsRegistration(env *Env) bool {
-	if env.Image == nil {
+	if env.Image == nil || r.Reg == nil {
 		return false
 	}
 	newest := env.Image.Partition(r.id)
@@ -174,6 +187,7 @@ func (r *Replica) awaitsRegistration(env *Env) bool {
 // SetRegistration applies a newer registration of the partition. It answers whether the leader or the leader epoch
 // changed. An older one, by leader and partition epoch, is ignored (KAFKA-12686).
 func (r *Replica) SetRegistration(reg *record.PartitionRecord, env *Env) bool {
+	defer r.applyMinISR()
 	old := r.Reg
 	if old != nil && reg.PartitionEpoch <= old.PartitionEpoch {
 		return false

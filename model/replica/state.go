@@ -11,7 +11,7 @@ import (
 func (r *Replica) AppendState(dst []byte) []byte {
 	word := func(v uint64) { dst = binary.LittleEndian.AppendUint64(dst, v) }
 	dst = r.side.AppendState(r.Log.AppendState(dst))
-	word(uint64(r.Role)<<8 | id.Bit64(r.Failed)<<2 | id.Bit64(r.followsSource)<<1 | id.Bit64(r.mirrored))
+	word(uint64(r.Role)<<8 | id.Bit64(r.awaitsJoiner)<<3 | id.Bit64(r.Failed)<<2 | id.Bit64(r.followsSource)<<1 | id.Bit64(r.mirrored))
 	if r.Reg != nil {
 		word(uint64(r.Reg.LeaderEpoch)<<32 | uint64(uint32(r.Reg.PartitionEpoch)))
 	}
@@ -25,7 +25,7 @@ func (r *Replica) AppendState(dst []byte) []byte {
 	}
 	for i := range r.followers {
 		f := &r.followers[i]
-		word(uint64(f.node) | id.Bit64(f.recent)<<8 | uint64(f.cut)<<16)
+		word(uint64(f.node) | id.Bit64(f.recent)<<8 | id.Bit64(f.withdrawing)<<9 | uint64(f.cut)<<16)
 		word(uint64(f.start))
 		word(uint64(f.end))
 		word(uint64(uint32(f.lastEpoch)))

@@ -27,6 +27,7 @@ const (
 	migrationOf
 	briefStateOf
 	impatienceOf
+	isrTrialOf
 )
 
 // densePercent is the share of swarm seeds that get a dense scenario, including drills.
@@ -53,6 +54,7 @@ type dense struct {
 	drilled        bool              // the scenario consists of drills
 	migrates       bool              // A runs unmodified Kafka, and stays the source
 	deposes        bool              // each failover deposes the writer of the LME
+	trial          isrTrial          // nil in most scenarios
 	menu           []ingredient
 }
 
@@ -61,6 +63,7 @@ func (g *generator) denseScenario() {
 	d := &dense{generator: g, from: "A", to: "B", source: map[string]string{}, leader: map[string]int{}}
 	d.drilled = d.chance(drillOf, 42)
 	d.migrates = d.drilled && d.chance(migrationOf, migrationPercent)
+	d.trial = d.chooseISRTrial()
 	d.world()
 	// Nothing touches a destination before its first start: in Kafka, that start is what creates the topic.
 	d.then(request(format.StartTopics, "B"))
@@ -104,7 +107,11 @@ func (d *dense) phases() {
 	d.chooseEpisodes()
 	d.shortRetention = d.chance(shortRetentionOf, 10)
 	d.deposes = d.chance(lmeWriteOf, deposesPercent)
+	trialPhase := d.ask(isrTrialOf, 3)
 	for phase := range 3 + d.ask(roundsOf, 4) {
+		if d.trial != nil && phase == trialPhase {
+			d.tryISR()
+		}
 		d.mix(d.ask(burstsOf, 4), d.anyGap)
 		if d.chance(episodeOf, 40) {
 			d.play(d.target(d.writable()))
@@ -156,7 +163,7 @@ func (d *dense) world() {
 		}
 	}
 	if d.x.unclean {
-		d.set("replica-lag", uncleanLag)
+		d.set("replica-lag", uncleanLag.String())
 	}
 	d.polling()
 }
@@ -170,6 +177,9 @@ func (d *dense) cluster(name string) {
 	}
 	if d.chance(replicasOf, 20) {
 		t.Replicas = c.Brokers
+	}
+	if d.trial != nil {
+		c.Brokers, t.Replicas = 3, 3
 	}
 	if d.chance(minISROf, 25) {
 		t.MinISR = pick(d, minISROf, t.Replicas, 2)

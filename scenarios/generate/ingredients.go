@@ -113,8 +113,9 @@ func (d *dense) replaceDisk() {
 func (d *dense) uncleanElection() {
 	cluster := d.writable()
 	link := faults.Target{Node: d.replica(cluster, 1), Peer: d.replica(cluster, 0)}
-	const outOfISR = 12 * id.Second // above uncleanLag
+	outOfISR := removalTime(uncleanLag)
 	d.inject(faults.Fault{Kind: faults.Cut, Target: link, For: outOfISR + id.Second})
+	d.do(d.smallWrite(cluster)) // an idle follower would stay in the ISR
 	d.now += outOfISR
 	d.do(d.smallWrite(cluster))
 	d.now += 500 * id.Millisecond

@@ -11,7 +11,7 @@ import (
 // Of a run with unclean elections: after how long a replica that lags leaves the ISR, and how long one is cut off from its leader,
 // so that it leaves, lacks what is written then, and is elected while it lacks it.
 const (
-	uncleanLag = "10s"
+	uncleanLag = 10 * id.Second
 	uncleanCut = 26 * id.Second
 )
 
@@ -27,7 +27,7 @@ func (g *generator) unclean() {
 			t.Unclean = true
 		}
 	}
-	g.s.Settings = append(g.s.Settings, format.Set{Key: "replica-lag", Token: uncleanLag})
+	g.s.Settings = append(g.s.Settings, format.Set{Key: "replica-lag", Token: uncleanLag.String()})
 }
 
 // uncleanElections has, in the window, a partition of that cluster elect a replica that lacks records: it is cut off from its
@@ -46,7 +46,7 @@ func (g *generator) uncleanElections(cluster, to string) {
 	for range 1 + g.ask(burstsOf, 2) {
 		a := g.produce(cluster)
 		a.To = tp
-		g.at(at+16*id.Second+id.Millisecond*id.Duration(g.ask(offsetOf, 3000)), a)
+		g.at(at+11*id.Second+id.Millisecond*id.Duration(g.ask(offsetOf, 3000)), a)
 	}
 	g.at(at+20*id.Second+id.Millisecond*id.Duration(g.ask(offsetOf, 4000)), &format.Elect{Partition: tp, Unclean: true})
 }

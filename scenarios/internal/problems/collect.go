@@ -196,7 +196,7 @@ func (c *collector) failedStatements() (list List) {
 			p.Topics = append(p.Topics, tp.Topic)
 		}
 		p.Cause, p.Remedy, p.Finding = explainFailure(f, blockers)
-		p.HasOwnCause = blockers.BelowMinISR != ""
+		p.HasOwnCause = blockers.BelowMinISR != "" || blockers.Replication != ""
 		list = append(list, p)
 	}
 	return list
@@ -204,7 +204,7 @@ func (c *collector) failedStatements() (list List) {
 
 // explainFailure returns what was in the way of a statement, and at most one remedy.
 func explainFailure(f failure.Failure, b result.Blockers) (cause, remedy, finding string) {
-	facts := []string{b.NotStarted, b.Omitted, b.Reader, b.BelowMinISR, b.Refusal.Fact, b.Copy.Fact}
+	facts := []string{b.NotStarted, b.Omitted, b.Reader, b.BelowMinISR, b.Replication, b.Refusal.Fact, b.Copy.Fact}
 	remedy, finding = cmp.Or(b.Refusal.Remedy, b.Copy.Remedy), cmp.Or(b.Refusal.Finding, b.Copy.Finding)
 	if b.Failed != nil {
 		if remedy = b.Failed.Remedy(); remedy != "" { // the state can fill several lines, so the reader learns this first

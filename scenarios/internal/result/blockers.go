@@ -21,6 +21,7 @@ type Blockers struct {
 	Failed       *FailedMirror // nil unless the statement is a wait that depends on such a mirror
 	Copy         Explanation   // of any other copies that a wait depends on
 	BelowMinISR  string        // names the internal topics that a step needs, and that are below their minimum ISR
+	Replication  string        // names a rule of replication that keeps an ISR or a high watermark from changing
 	NotStarted   string        // see [Journal.NotStarted]
 	GroupSync    string        // see [Journal.WhyReadAgain] and [Journal.WhyOutdated]
 	Refusal      Explanation   // of the step whose result an `expect error` is about

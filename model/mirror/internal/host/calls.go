@@ -75,6 +75,9 @@ func (p partition) answer(in leader.Input, after ...point.Point) {
 
 // answerSatisfied answers one request whose condition has come true, and reports whether there was one.
 func (p partition) answerSatisfied() bool {
+	if c := p.call(leader.Await); c != nil && c.Until.Committed {
+		p.replica.CommitWaiting(p.Env.Env)
+	}
 	if c := p.call(leader.Await); c != nil && p.replication().Meets(c.Until) {
 		p.answer(leader.Input{Kind: leader.Await})
 		return true

@@ -37,7 +37,7 @@ func (r phase) timeToNotice() id.Duration {
 		return 0
 	}
 	s := r.Layout().Settings
-	return s.BrokerHeartbeat + s.BrokerSession + s.ReplicaLag
+	return s.BrokerHeartbeat + s.BrokerSession + s.ReplicaLag + s.ReplicaLag/2
 }
 
 // acceptedWaits follows the waits that the phase accepts, such as that of a FAILED partition for its next retry. One can end just before

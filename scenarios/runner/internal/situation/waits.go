@@ -28,6 +28,7 @@ func (k *Tracker) Blockers(condition format.Condition, named []format.TP) (b res
 		b.Misdirected = fmt.Sprintf("line %d: %s", x.step.Line, Facts(Stop, x.topic))
 	}
 	b.Reader = k.describeReader(condition)
+	b.Replication = k.describeReplication(condition, awaited)
 	return b
 }
 
