@@ -2,8 +2,8 @@ package main
 
 import "testing"
 
-// clientInputs is relative to resultInputs.
-const clientInputs = "../replication/"
+// replicationInputs is relative to resultInputs.
+const replicationInputs = "../replication/"
 
 const anyMissingTopic = "ask for the missing"
 
@@ -16,7 +16,7 @@ func TestAClientThatStartsBeforeItsTopic(t *testing.T) {
 	const name, consume, start = "consumer-before-the-start", "consume reports west/orders-0\n", "start orders in to-west\n"
 	early, silent := asksFor("consume reports", "reports", "west/orders"), rightResult{command: "run --seeds 3", unwanted: anyMissingTopic}
 	without := func(fault, end string) []string { return []string{consume, fault + consume, start, end + start} }
-	checkEachVariant(t, clientInputs, map[string]runbookVariant{
+	checkEachVariant(t, replicationInputs, map[string]runbookVariant{
 		"a group":                {name, nil, early},
 		"a consumer":             {name, []string{"reports group", "reports consumer"}, early},
 		"just before the start":  {name, []string{"wait 1m\n", ""}, early},
@@ -47,7 +47,7 @@ func TestAClientThatOutlivesItsTopic(t *testing.T) {
 			"topic log on east partitions=1 replicas=3\nclient audit processor", "expect no-loss", "production log on east",
 			"east/* west/*", "east/orders west/orders", "state east/*", "state east/orders")
 	}
-	checkEachVariant(t, clientInputs, map[string]runbookVariant{
+	checkEachVariant(t, replicationInputs, map[string]runbookVariant{
 		"a consumer":                {name, nil, outlives},
 		"beside a step of July":     {name, nil, asksFor("delete-topics orders", "audit", "east/orders")},
 		"started again at once":     {name, []string{"wait 1m\n", ""}, outlives},
@@ -67,7 +67,7 @@ func TestAClientThatOutlivesItsTopic(t *testing.T) {
 func TestAWriteWhileNoBrokerIsReachable(t *testing.T) {
 	const name, crash, wait = "write-during-a-restart", "fault crash east for 80s", "wait 10s\n"
 	refused := rightResult{exit: 1, want: "`produce shop east/orders-0 1` timed out"}
-	checkEachVariant(t, clientInputs, map[string]runbookVariant{
+	checkEachVariant(t, replicationInputs, map[string]runbookVariant{
 		"after 10 s": {name, nil, refused},
 		"cut off":    {name, []string{crash, "fault cut shop for 80s"}, refused},
 
@@ -79,7 +79,7 @@ func TestAWriteWhileNoBrokerIsReachable(t *testing.T) {
 
 func TestAGroupThatStartsAgainKnowsNoLeaderEpoch(t *testing.T) {
 	const name, consume = "restarted-group-remembers", "consume shipping west/orders\nproduce"
-	checkEachVariant(t, clientInputs, map[string]runbookVariant{
+	checkEachVariant(t, replicationInputs, map[string]runbookVariant{
 		"it reads again": {name, nil, rightResult{exit: 1, want: "read 5 records of west/orders again", unwanted: "topic-id-that-comes-back"}},
 		"and nothing else fails": {name, []string{consume, "consume shipping west/orders reset=earliest\nproduce"},
 			rightResult{command: "run --seeds 3", accepts: "expect read-again shipping west/orders<=5\n"}},
@@ -90,7 +90,7 @@ func TestATransactionalProducerThatChangesItsCluster(t *testing.T) {
 	const name, write = "switched-transactional-producer", "produce pay west/payments-0 3\n"
 	const fatal = "INVALID_PRODUCER_ID_MAPPING, because pay was not restarted"
 	switched, silent := rightResult{exit: 4, want: `"produce pay west/payments-0 3" would fail .* ` + fatal}, rightResult{unwanted: fatal}
-	checkEachVariant(t, clientInputs, map[string]runbookVariant{
+	checkEachVariant(t, replicationInputs, map[string]runbookVariant{
 		"without a restart": {name, nil, switched},
 		"after an abort":    {name, []string{"commit pay\n", "abort pay\n"}, switched},
 
@@ -108,7 +108,7 @@ func TestASourceThatStartsAboveTheHighWatermarkOfItsCopy(t *testing.T) {
 	const name, passed = "source-start-above-the-copy", "log start offset passed the high watermark of a copy: west/orders"
 	noted := rightResult{exit: 4, want: `"delete-records east/orders-0" works only in the model.* ` + passed, accepts: acceptISRChange}
 	silent := rightResult{command: "run --seeds 3", unwanted: passed, accepts: acceptISRChange}
-	checkEachVariant(t, clientInputs, map[string]runbookVariant{
+	checkEachVariant(t, replicationInputs, map[string]runbookVariant{
 		"above":    {name, nil, noted},
 		"accepted": {name, nil, rightResult{want: passed, accepts: acceptISRChange + "expect excused source-start-above-copy\n"}},
 
@@ -119,7 +119,7 @@ func TestASourceThatStartsAboveTheHighWatermarkOfItsCopy(t *testing.T) {
 }
 
 func TestTheDifferencesThatAreOnlyListed(t *testing.T) {
-	checkEachVariant(t, clientInputs, map[string]runbookVariant{
+	checkEachVariant(t, replicationInputs, map[string]runbookVariant{
 		"an unclean election deposes a leader": {"unclean-election-with-a-leader", nil,
 			rightResult{exit: 1, want: "orders east 5 "}},
 		"a tombstone expires in the active segment": {"tombstone-in-the-active-segment", nil,

@@ -61,7 +61,9 @@ func TestMinInsyncReplicasByConfig(t *testing.T) {
 	res, _ := take[*wire.ProduceResponse](r)
 	same(t, "acks=all", res.Code, wire.NotEnoughReplicas)
 	r.meta(config(record.MinInsyncReplicas, ""))
-	same(t, "it moves at once", r.count(event.HighWatermark), before+1)
+	same(t, "a lower minimum commits nothing", r.count(event.HighWatermark), before)
+	r.message(client, &wire.ProduceRequest{Partition: tp, Acks: wire.AcksAll, Batch: one, Correlation: 3})
+	same(t, "the next write does", r.count(event.HighWatermark), before+1)
 }
 
 // TestDescribeTopicsAndAcls: they are what the broker's image holds, internal topics apart.

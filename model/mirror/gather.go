@@ -53,21 +53,14 @@ func (m *Manager) begin(g *gather, env *replica.Env) {
 // await starts the timeout of the unanswered requests.
 func (g *gather) await(env *replica.Env) {
 	servers := node.Servers{First: env.Self}
-	add := func(server id.Node) {
-		if server == id.None {
-			servers.First = id.None
-		} else {
-			servers.Others = servers.Others.With(server)
-		}
-	}
 	for _, r := range g.reads {
 		if r.answer == nil {
-			add(r.server)
+			servers.Add(r.server)
 		}
 	}
 	for _, a := range g.asks {
 		if !a.done {
-			add(a.server)
+			servers.Add(a.server)
 		}
 	}
 	env.Out.AwaitAll(gatherTimer(g), servers, env.Settings.FetchTimeout)

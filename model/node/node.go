@@ -83,6 +83,15 @@ type Servers struct {
 	Others id.Set
 }
 
+// Add adds a broker. If that is id.None, the timeout cannot be prolonged.
+func (s *Servers) Add(broker id.Node) {
+	if broker == id.None {
+		s.First = id.None
+		return
+	}
+	s.Others = s.Others.With(broker)
+}
+
 // ResponseTimeout is how long a server waits for another one that is slow: the default of Kafka's request.timeout.ms and
 // replica.socket.timeout.ms.
 const ResponseTimeout = 30 * id.Second

@@ -101,7 +101,10 @@ func TestISRShrink(t *testing.T) {
 	equal(t, "lag timer after a fetch below the end", len(l.timers), 0)
 	l.fetch(b, 4, 1)
 	equal(t, "lag timer after a fetch at the end", l.timers[lagTimer(b)], l.settings.ReplicaLag)
+	l.produce(1, 1)
 	l.Lagging(b, &l.env)
+	equal(t, "asked before the check", l.alters(), nil)
+	l.check()
 	asked := l.asked0(t)
 	equal(t, "leader epoch and partition epoch", [2]int32{asked.LeaderEpoch, asked.PartitionEpoch}, [2]int32{1, 1})
 	equal(t, "ISR asked for", asked.ISR, id.SetOf(a, c))
@@ -109,10 +112,10 @@ func TestISRShrink(t *testing.T) {
 	l.AlterAgain(&l.env)
 	failIf(t, l.asked0(t).Correlation == asked.Correlation, "each try has its own correlation")
 	l.Lagging(c, &l.env)
+	l.CheckISR(&l.env)
 	equal(t, "asked while another change is under way", l.alters(), nil)
-	equal(t, "look at c again", l.timers[lagTimer(c)], l.settings.RetryBackoffMax)
 	l.register(a, 1, a, c)
-	l.Lagging(c, &l.env)
+	l.check()
 	equal(t, "ISR asked for", l.alters(), []id.Set{id.SetOf(a)})
 	_, armed := l.timers[node.Timer{Kind: replica.TimerAlter, Partition: testPartition}]
 	l.register(b, 2, b)
@@ -120,6 +123,37 @@ func TestISRShrink(t *testing.T) {
 	equal(t, "retry armed while it leads, and after", [2]bool{armed, still}, [2]bool{true, false})
 	l.AlterAgain(&l.env)
 	equal(t, "asked by a follower", l.alters(), nil)
+}
+
+// check runs the ISR check as the broker does: only if the leader has asked for one.
+func (h *host) check() {
+	if h.env.NeedsISRCheck {
+		h.env.NeedsISRCheck = false
+		h.CheckISR(&h.env)
+	}
+}
+
+func TestSilentFollowersStayUntilAWriteAndThenLeaveTogether(t *testing.T) {
+	l := newHost(t, a, spec{}).hold(t, "0-3@1")
+	l.register(a, 1, a, b, c)
+	for _, follower := range []id.Node{b, c} {
+		l.fetch(follower, 4, 1)
+		l.Lagging(follower, &l.env)
+	}
+	l.CheckISR(&l.env)
+	equal(t, "asked while they have every record", l.alters(), nil)
+	l.produce(1, 1)
+	l.check()
+	equal(t, "asked after a write", l.alters(), []id.Set{id.SetOf(a)})
+}
+
+func TestAFollowerThatCatchesUpBeforeTheCheckStays(t *testing.T) {
+	l := newHost(t, a, spec{}).hold(t, "0-3@1")
+	l.register(a, 1, a, b)
+	l.Lagging(b, &l.env)
+	l.fetch(b, 4, 1)
+	l.check()
+	equal(t, "asked", l.alters(), nil)
 }
 
 // asked0 is the one ISR change asked since the last look.
@@ -140,11 +174,10 @@ func TestISRShrinkOvertaken(t *testing.T) {
 	l := newHost(t, a, spec{}).hold(t, "0-3@1")
 	l.register(a, 1, a, b, c)
 	l.Lagging(b, &l.env)
+	l.check()
 	l.alters()
-	l.timers = map[node.Timer]id.Duration{}
 	l.register(a, 1, a, b) // the controller fenced c
-	equal(t, "look at b again", l.timers[lagTimer(b)], l.settings.RetryBackoffMax)
-	l.Lagging(b, &l.env)
+	l.check()
 	equal(t, "ISR asked for", l.alters(), []id.Set{id.SetOf(a)})
 }
 
@@ -154,6 +187,7 @@ func TestISRChangeWithoutController(t *testing.T) {
 	l.register(a, 1, a, b)
 	l.env.Controller = id.None
 	l.Lagging(b, &l.env)
+	l.check()
 	equal(t, "asked", l.alters(), nil)
 	l.env.Controller = activeController
 	l.AlterAgain(&l.env)

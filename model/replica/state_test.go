@@ -13,6 +13,7 @@ import (
 func TestStateTellsFieldsApart(t *testing.T) {
 	apart.Found(t, 40)(apart.Collisions(func() *Replica {
 		return &Replica{Log: &plog.Log{}, followers: make([]follower, 1), waiters: make([]Waiter, 1), parked: []parked{{req: &wire.FetchRequest{}}}}
-	}, func(r *Replica) []byte { return r.AppendState(nil) }, ".id", ".Done", ".Progress", ".minISR", ".createdAt", ".alters", ".fetches",
+	}, func(r *Replica) []byte { return r.AppendState(nil) }, ".id", ".Done", ".Progress", ".minISR", ".nextMinISR",
+		".createdAt", ".alters", ".fetches",
 		".followers.fetch", ".waiters.Base", ".waiters.Correlation", ".parked in length"))
 }

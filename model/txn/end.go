@@ -4,6 +4,7 @@ import (
 	"math"
 
 	"mirrorsim/model/id"
+	"mirrorsim/model/node"
 	"mirrorsim/model/record"
 	"mirrorsim/model/replica"
 	"mirrorsim/model/wire"
@@ -120,13 +121,14 @@ func (c *Coordinator) prepared(s *shard, e *entry, env *replica.Env) {
 // sendMarkers sends every marker that has no answer, and completes the end when there is none left. A partition of a topic
 // that was deleted needs none.
 func (c *Coordinator) sendMarkers(s *shard, e *entry, r *replica.Replica, env *replica.Env) {
-	kept := e.markers[:0]
+	kept, leaders := e.markers[:0], node.Servers{First: env.Self}
 	for _, m := range e.markers {
 		p := env.Image.Partition(m.partition)
 		if p == nil {
 			continue
 		}
 		kept = append(kept, m)
+		leaders.Add(p.Leader)
 		if p.Leader != id.None {
 			env.Out.Send(p.Leader, &wire.WriteTxnMarkersRequest{Partition: m.partition, ProducerID: e.stored.ProducerID,
 				ProducerEpoch: e.stored.ProducerEpoch, CoordinatorEpoch: r.LeaderEpoch(),
@@ -134,9 +136,16 @@ func (c *Coordinator) sendMarkers(s *shard, e *entry, r *replica.Replica, env *r
 		}
 	}
 	e.markers = kept
-	if len(kept) > 0 || !c.complete(e, r, env) {
-		env.Out.Arm(s.timer(TimerMarkers, e.client), env.Settings.RetryBackoffMax, 0)
+	if len(kept) > 0 { // a slow leader would append a marker for every copy of the request
+		env.Out.AwaitAll(s.timer(TimerMarkers, e.client), leaders, env.Settings.RetryBackoffMax)
+	} else if !c.complete(e, r, env) {
+		s.retryMarkers(e, env)
 	}
+}
+
+// retryMarkers calls MarkersAgain after a backoff.
+func (s *shard) retryMarkers(e *entry, env *replica.Env) {
+	env.Out.Arm(s.timer(TimerMarkers, e.client), env.Settings.RetryBackoffMax, 0)
 }
 
 // MarkersAgain sends the markers of a client again that have no answer, or tries again to store that all have one.
@@ -183,12 +192,19 @@ func (c *Coordinator) MarkerWritten(res *wire.WriteTxnMarkersResponse, find func
 				switch res.Code {
 				case wire.OK, wire.ReadOnlyTopic:
 					e.markers = append(e.markers[:j], e.markers[j+1:]...)
-					if len(e.markers) == 0 && c.complete(e, find(s.Partition), env) {
+					if len(e.markers) > 0 {
+						return
+					}
+					if c.complete(e, find(s.Partition), env) {
 						env.Out.Cancel(s.timer(TimerMarkers, e.client))
+					} else {
+						s.retryMarkers(e, env)
 					}
 				case wire.InvalidProducerEpoch, wire.TransactionCoordinatorFenced:
 					e.markers, e.dropped = nil, true
 					env.Out.Cancel(s.timer(TimerMarkers, e.client))
+				default:
+					s.retryMarkers(e, env)
 				}
 				return
 			}

@@ -1,14 +1,8 @@
 package generate
 
 import (
-	"testing"
-
-	"mirrorsim/faults"
 	"mirrorsim/model/id"
-	"mirrorsim/model/protocol"
 	"mirrorsim/model/wire"
-	"mirrorsim/scenarios/internal/testenv"
-	"mirrorsim/scenarios/runner"
 )
 
 // The situations in which a client has no metadata.
@@ -31,7 +25,7 @@ type clientOn struct {
 	cluster id.Cluster
 }
 
-func (x *clientSituations) deliver(_ id.Duration, _, to id.Node, body wire.Body) {
+func (x *clientSituations) deliver(to id.Node, body wire.Body) {
 	note := func(situation string, met bool) { x.found[situation] = x.found[situation] || met }
 	switch m := body.(type) {
 	case *wire.ProduceCommand:
@@ -48,31 +42,5 @@ func (x *clientSituations) deliver(_ id.Duration, _, to id.Node, body wire.Body)
 		}
 		topic, wasUnknown := x.unknown[who]
 		note(topicComesBack, m.Code == wire.OK && wasUnknown && topic == m.Partition.Topic)
-	}
-}
-
-func TestSwarmLeavesClientsWithoutMetadata(t *testing.T) {
-	testenv.Long(t)
-	const seeds = 400
-	config, err := protocol.Revision("hardened")
-	if err != nil {
-		t.Fatal(err)
-	}
-	runs := map[string]int{}
-	for seed := range uint64(seeds) {
-		x := clientSituations{map[string]bool{}, map[clientOn]bool{}, map[id.Node]bool{}, map[clientOn]id.Topic{}}
-		options := runner.Options{Protocol: config, Deliver: x.deliver}.WithLevel(seed, faults.Swarm)
-		if _, err := runner.Run(Generate(seed, faults.Swarm), options); err != nil {
-			t.Fatal(err)
-		}
-		for situation, met := range x.found {
-			runs[situation] += int(id.Bit(met))
-		}
-	}
-	for _, situation := range []string{disconnectedWrite, startAfterLeave, topicComesBack} {
-		t.Logf("%d of %d runs have %s", runs[situation], seeds, situation)
-		if 100*runs[situation] < seeds {
-			t.Errorf("fewer than 1 run in 100 has %s", situation)
-		}
 	}
 }
