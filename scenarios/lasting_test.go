@@ -221,9 +221,10 @@ func TestKeepFaultsDemandsOnlyWhatKafkaSurvives(t *testing.T) {
 			violated: []string{"lag-drains"}},
 		{name: "the same, and cut from its peers", victim: "a0", faults: cutFromController + "; " + cutFromPeers, steps: write,
 			violated: []string{"lag-drains"}},
-		{name: "a leader without its followers", victim: "b0", faults: cutFromPeers, steps: "wait 1m\n" + stop,
+		{name: "a leader without its followers", victim: "b0", faults: cutFromPeers, steps: "produce p A/t-0 1\nwait 1m\n" + stop,
 			accepted: []string{"becomes-writable", "isr-heals", "reaches-desired"}},
-		{name: "the same, just before the phase", victim: "a0", faults: cutFromPeers, accepted: []string{"isr-heals"}},
+		{name: "the same, just before the phase", victim: "a0", faults: cutFromPeers, steps: "produce p A/t-0 1 acks=1\n",
+			accepted: []string{"isr-heals"}},
 		{name: "a source leader that the mirror cannot reach", victim: "a0", faults: "cut B>X", steps: write,
 			accepted: []string{"reaches-desired"}},
 		{name: "a leader without new metadata", victim: "b0", faults: "stale X for 1m", steps: stop,
@@ -264,8 +265,9 @@ func TestAnUnrelatedFaultExcusesNoStaleSourceLeader(t *testing.T) {
 }
 
 func TestAShortPhaseStillLastsUntilAFaultIsNoticed(t *testing.T) {
-	const steps = "fault cut a1>a0\nfault cut a2>a0\nlive core=a1,a2,b0,b1,b2 within 10s keep-faults\n"
-	if r := (design{revision: "hardened"}).run(t, threeBrokersEach+steps); !r.Table().Topics[0].EndsUnwritable {
+	const steps = "fault cut a1>a0\nfault cut a2>a0\nproduce p A/t-0 1 acks=1\n" +
+		"live core=a1,a2,b0,b1,b2 within 10s keep-faults\nexpect isr A/t-0=1\n"
+	if r := (design{revision: "hardened"}).run(t, threeBrokersEach+steps); len(r.Failures) > 0 {
 		t.Errorf("the run has ended at %v, before the ISR has shrunk", r.Virtual)
 	}
 }
@@ -326,6 +328,7 @@ func TestAMirrorThatStaysWithADeposedLeaderIsNotQuiet(t *testing.T) {
 func TestKeepFaultsWarnsIfItTestsLessThanItSays(t *testing.T) {
 	const slowB = "fault slow b0 by=1ms\nfault slow b1 by=1ms\nfault slow b2 by=1ms\n"
 
+	heldWrite := faultLines(cutFromPeers, "a0") + "produce p A/t-0 1 acks=1\n"
 	oneReplica := strings.Replace(threeBrokersEach, "replicas=3 assign=a0,a1,a2", "replicas=1 assign=a0", 1)
 	twoNeeded := strings.Replace(threeBrokersEach, "replicas=3 assign=a0,a1,a2", "replicas=2 min-isr=2 assign=a1,a0", 1)
 	for name, c := range map[string]struct{ text, warning string }{
@@ -335,7 +338,7 @@ func TestKeepFaultsWarnsIfItTestsLessThanItSays(t *testing.T) {
 		"a wholly faulty cluster":  {threeBrokersEach + slowB + "live core=a0,a1,a2 keep-faults", "no progress of cluster B"},
 		"the only replica":         {oneReplica + "fault pause a0\n" + liveWithout("a0"), "healed a0"},
 		"one of the minimum ISR":   {twoNeeded + "fault pause a0\n" + liveWithout("a0"), "healed a0"},
-		"a read-back that is held": {threeBrokersEach + faultLines(cutFromPeers, "a0") + liveWithout("a0") + " read-back", "did not read back"},
+		"a read-back that is held": {threeBrokersEach + heldWrite + liveWithout("a0") + " read-back", "did not read back"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := design{revision: "hardened"}.run(t, c.text)

@@ -153,8 +153,8 @@ client p producer on A
 mirror m from A to B
 produce p A/t-0 2
 fault cut a1>a0
-until isr A/t-0=1
 produce p A/t-0 1
+until isr A/t-0=1
 start t in m
 until leo B/t-0=3
 elect A/t-0 to=a1 unclean

@@ -22,6 +22,18 @@ func (pt *Part) ISRStuck(l *Ledger, c id.Cluster) bool {
 	return leader != id.None && !r.hasController(leader) && pt.In[c].ISR&^r.inSyncWith(leader) != 0
 }
 
+// TooFewFetch reports whether fewer members of the ISR than its minimum can fetch from the leader of pt on cluster c, the leader
+// included. No write with acks=all then succeeds. The size of the ISR need not show that, because an idle follower stays in it.
+func (pt *Part) TooFewFetch(l *Ledger, c id.Cluster) bool {
+	r, cp := replicaSet{l, pt, c}, pt.In[c]
+	return cp.Leader != id.None && (cp.ISR&r.inSyncWith(cp.Leader)).With(cp.Leader).Len() < r.minISR()
+}
+
+// minISR returns min.insync.replicas, which Kafka caps at the number of replicas.
+func (r replicaSet) minISR() int {
+	return min(int(r.ledger.Topics[r.pt.Topic].MinISR[r.cluster]), r.pt.In[r.cluster].replicas.Len())
+}
+
 // connected reports whether two nodes are running and can exchange messages.
 func (r replicaSet) connected(a, b id.Node) bool { return !outage.Separates(r.ledger.Outages, a, b) }
 
@@ -67,11 +79,10 @@ func (r replicaSet) electable(broker id.Node) bool {
 // canCommit reports whether a broker, as the leader, can raise the high watermark to its log end.
 func (r replicaSet) canCommit(leader id.Node) bool {
 	cp, inSync := r.pt.In[r.cluster], r.inSyncWith(leader)
-	minISR := min(int(r.ledger.Topics[r.pt.Topic].MinISR[r.cluster]), cp.replicas.Len())
 	if r.hasController(leader) {
-		return inSync.Len() >= minISR
+		return inSync.Len() >= r.minISR()
 	}
-	return cp.ISR&^inSync == 0 && cp.ISR.Len() >= minISR
+	return cp.ISR&^inSync == 0 && cp.ISR.Len() >= r.minISR()
 }
 
 // inSyncWith returns the replicas that can be in sync with a leader, itself included. A replica that has restarted learns its role only

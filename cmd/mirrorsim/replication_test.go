@@ -1,6 +1,9 @@
 package main
 
-import "testing"
+import (
+	"strings"
+	"testing"
+)
 
 // passes is the result of a runbook that holds on the default schedule and on a few random ones.
 var passes = rightResult{command: "run --seeds 3", want: "holds: 4 runs"}
@@ -16,6 +19,16 @@ func TestAFollowerWithEveryRecordStaysInTheISR(t *testing.T) {
 		"a wait for it to leave": {"idle-first-write", []string{cut, cut + "until isr east/orders-0=2\n"},
 			rightResult{exit: 1, want: "east1 has every record of east/orders-0, and Kafka keeps such a follower in the ISR"}},
 	})
+}
+
+func TestAWholeISRHidesNoOutage(t *testing.T) {
+	const name, write = "idle-write-is-appended", "produce shop east/orders-0 1\n"
+	idle, _, _ := strings.Cut(uncommented(t, replicationInputs+name), write)
+	unwritable := rightResult{exit: 1, want: "accepts no writes in production when the run ends.* expect excused ends-unwritable #"}
+	unwritable.check(t, idle)
+	unwritable.check(t, idle+"expect isr east/orders-0=3\n")
+	rightResult{}.check(t, idle+"expect excused ends-unwritable\n")
+	rightResult{}.check(t, idle+"fault heal east1>east0\n")
 }
 
 // Production ends without enough replicas, which is harm. The expectation about the leader must not be part of the failure.

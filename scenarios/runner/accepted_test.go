@@ -22,8 +22,8 @@ mirror m from A to B
 produce p A/t-0 20
 until quiet
 fault cut a1>a0
-until isr A/t-0=1
 produce p A/t-0 10
+until isr A/t-0=1
 start t in m
 until lag B/t-0=0
 fault crash b1

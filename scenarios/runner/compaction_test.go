@@ -66,8 +66,8 @@ produce p A/t-0 6
 until quiet
 compact A/t-0 keep=1,5
 fault cut a1>a0
-until isr A/t-0=2
 produce p A/t-0 4 acks=1
+until isr A/t-0=2
 start t in m
 until leo B/t-0=10
 expect log B/t-0=1@0 5-9@0

@@ -207,7 +207,7 @@ func kafka16352(t *testing.T) {
 	sent := len(delivered[*wire.WriteTxnMarkersRequest](s, "a1", "a0"))
 	s.play("fault heal a1>a2")
 	s.complete("y")
-	s.play("expect log A/u-0=0@0 1-2:commit@0") // the delayed marker and its retry
+	s.play("expect log A/u-0=0@0 1:commit@0")
 	s.pass(5 * id.Second)
 	s.equal("markers of the third", len(delivered[*wire.WriteTxnMarkersRequest](s, "a1", "a0"))-sent, 0)
 }
@@ -320,7 +320,7 @@ func kafka18464(t *testing.T) {
 		s.equal("add and write again", []wire.Code{s.adds("a1", as), s.writes("a0", as)}, []wire.Code{wire.OK, wire.OK})
 		s.equal("commit", s.ends("a1", as, true), pair{ID: 0, Epoch: 4})
 		s.complete("x")
-		s.equal("log", batches(s.log("a0").Batches()), "data/1 commit/2 commit/2 commit/2 commit/2 data/3 commit/4") // with retries
+		s.equal("log", batches(s.log("a0").Batches()), "data/1 commit/2 data/3 commit/4")
 	})
 }
 

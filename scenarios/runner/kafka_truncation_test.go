@@ -113,17 +113,18 @@ func kafka7164(t *testing.T) {
 	s.equal("F's cuts", s.cuts("a1"), []string{"12→10"})
 }
 
-// The new leader's log ends at 10, all of it committed, and its high watermark is still 5. Y, whose log ends at 5, is not
+// The new leader's log ends at 10, all of it committed, and its high watermark is still 5. Y, whose log ends at 4, is not
 // taken into the ISR before it has reached the start of the new leader's epoch. The leader's high watermark cannot rise, for
 // another ISR member is cut off from it.
 func kafka7128(t *testing.T) {
 	s := newStage(t, staging{brokers: 4})
-	s.play("produce p A/t-0 5\nuntil quiet")
+	s.play("produce p A/t-0 4\nuntil quiet")
 	s.apart("a0", "a2")
-	s.play("until isr A/t-0=3")
+	s.play("produce p A/t-0 1 acks=1\nuntil isr A/t-0=3")
+	s.pass(id.Second)
 	s.send(5, wire.AcksAll)
 	s.wait("all is committed", func() bool { return s.log("a0").HighWatermark == 10 })
-	s.play("expect leo A/t-0@a1=10\nexpect hw A/t-0@a1=5\nexpect leo A/t-0@a2=5")
+	s.play("expect leo A/t-0@a1=10\nexpect hw A/t-0@a1=5\nexpect leo A/t-0@a2=4")
 	s.apart("a1", "a3")
 	s.from()
 	s.play("fault delay a1>a2 by=1s\nfault cut a0>a1\nfault crash a0")
@@ -133,7 +134,7 @@ func kafka7128(t *testing.T) {
 		}
 		return s.inSync("a2")
 	})
-	s.equal("Y's fetches before", s.fetches("a1", "a2"), []int64{5})
+	s.equal("Y's fetches before", s.fetches("a1", "a2"), []int64{4})
 	s.play("expect hw A/t-0@a1=5\nexpect leo A/t-0@a2=10\nfault heal a3\nuntil quiet\nexpect hw A/t-0@a1=10")
 }
 

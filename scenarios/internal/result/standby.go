@@ -57,7 +57,7 @@ func (b *builder) standbys(reports []*ledger.LossReport, production []id.Cluster
 			}
 			x.unpromoted = x.unpromoted || pt.In[c].Registered && b.l.State(c, pt.ID) != record.Stopped
 			x.Behind += b.uncopied(pt, source, c)
-			if pt.In[c].Registered && pt.In[c].ISR.Len() < minISR(b.l, pt, c) {
+			if pt.In[c].Registered && (pt.In[c].ISR.Len() < minISR(b.l, pt, c) || pt.TooFewFetch(b.l, c)) {
 				x.BelowMinISR = true
 			}
 		}

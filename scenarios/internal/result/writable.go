@@ -15,10 +15,15 @@ func (j *Journal) acceptance(l *ledger.Ledger, pt *ledger.Part, c id.Cluster) la
 	if !l.PartWritable(pt, c) || l.Nodes[cp.Leader].Down || j.fullDisks.Has(cp.Leader) {
 		return lag.NoWrites
 	}
-	if j.hasTooFewWriters(l, pt, c) || pt.ISRStuck(l, c) || j.isStalled(l, pt, c) {
+	if j.isrBlocksWrites(l, pt, c) || pt.TooFewFetch(l, c) {
 		return lag.LeaderOnlyWrites
 	}
 	return lag.AllWrites
+}
+
+// isrBlocksWrites reports whether the ISR is too small, or the leader keeps waiting for a member.
+func (j *Journal) isrBlocksWrites(l *ledger.Ledger, pt *ledger.Part, c id.Cluster) bool {
+	return j.hasTooFewWriters(l, pt, c) || pt.ISRStuck(l, c) || j.isStalled(l, pt, c)
 }
 
 // refusesWrites reports whether one of the clusters has pt, and does not accept all its writes now. The measured outages miss that if the
@@ -45,6 +50,7 @@ const (
 	ReadOnly Obstacles = 1 << iota // the mirror state forbids writes
 	NoLeader                       // there is none, or it is down or has a full disk; or it refuses writes although no other obstacle holds
 	ShortISR                       // too few members can append, or the leader keeps waiting for one
+	IdleISR                        // the ISR looks healthy, but the next write would shrink it below its minimum
 )
 
 // Obstacles returns what keeps cluster c from taking the writes of p now.
@@ -57,8 +63,11 @@ func (j *Journal) Obstacles(l *ledger.Ledger, c id.Cluster, p id.Partition) (all
 	if !l.PartWritable(pt, c) && cp.State != record.Stopped && cp.State != record.Unknown {
 		all |= ReadOnly
 	}
-	if accepts == lag.LeaderOnlyWrites || j.hasTooFewWriters(l, pt, c) {
+	switch leaderOnly := accepts == lag.LeaderOnlyWrites; {
+	case j.hasTooFewWriters(l, pt, c) || leaderOnly && j.isrBlocksWrites(l, pt, c):
 		all |= ShortISR
+	case leaderOnly:
+		all |= IdleISR
 	}
 	leaderWorks := cp.Leader != id.None && !l.Nodes[cp.Leader].Down && !j.fullDisks.Has(cp.Leader)
 	if !leaderWorks || accepts == lag.NoWrites && all == 0 {

@@ -126,7 +126,7 @@ func TestAStopWhileTheSourceLeaderIsFrozen(t *testing.T) {
 	if notes := race.Table().Notes; len(race.Warnings) > 0 || len(notes) != 1 || !strings.Contains(notes[0], "succeeded only because") {
 		t.Errorf("before the first failure, the warnings are %v, and the notes %q", race.Warnings, notes)
 	}
-	retry := runPartialOutage(t, "stop-slips-into-a-retry", outage, "fault pause east0\nuntil state west/orders=FAILED\n")
+	retry := runPartialOutage(t, "stop-slips-into-a-retry", outage, "fault pause east-c0\nfault pause east0\nuntil state west/orders=FAILED\n")
 	if len(retry.Warnings) != 1 || retry.Warnings[0].Kind != runner.NotModelled {
 		t.Errorf("in a retry, the warnings are %v", retry.Warnings)
 	}
