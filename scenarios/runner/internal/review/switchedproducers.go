@@ -34,8 +34,8 @@ func (r *Review) producerInitialized(producer id.Node, on id.Cluster) {
 	}
 	if before, running := r.initialized[producer]; running && before != on {
 		r.notModelled(format.SwitchedProducer,
-			fmt.Sprintf("would fail on Kafka with a fatal INVALID_PRODUCER_ID_MAPPING, because %s was not restarted, "+
-				"and still has its producer id from %s", names.Node(producer), names.Cluster(before)),
+			fmt.Sprintf("would not work on Kafka, because %s was not restarted: it keeps writing to %s, "+
+				"and once that is dead, fails with a fatal INVALID_PRODUCER_ID_MAPPING", names.Node(producer), names.Cluster(before)),
 			result.UseClientOn(names.Cluster(on))+", which stands for a new producer")
 	}
 	r.initialized[producer] = on

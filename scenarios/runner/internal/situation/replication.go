@@ -46,7 +46,7 @@ func (k *Tracker) describeIdleMember(pt *ledger.Part, c id.Cluster, wanted int) 
 	if i < 0 {
 		return ""
 	}
-	return fmt.Sprintf("%s has every record of %s, and Kafka keeps such a follower in the ISR until the next write",
+	return fmt.Sprintf("%s has every record of %s, and Kafka keeps such a follower in the ISR until a write, a leader change or its fencing",
 		l.Name(brokers[i]), l.Where(pt, c))
 }
 
