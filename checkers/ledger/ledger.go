@@ -21,6 +21,8 @@ type Topology struct {
 	Cluster []id.Cluster // by node
 	Names   *id.Names    // nil prints numbers; a topic named orders#2 is a later topic of the name orders
 
+	Controllers []id.Node // of all clusters; nil if unknown
+
 	RewritesEpochs          bool // D8=rewrite: a mirrored batch carries the destination's leader epoch
 	RewritesProducers       bool // D9=map-negative: a mirrored batch carries another producer id
 	ResetClosesTransactions bool // D21=producers-and-transactions

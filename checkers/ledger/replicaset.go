@@ -26,7 +26,19 @@ func (pt *Part) ISRStuck(l *Ledger, c id.Cluster) bool {
 // included. No write with acks=all then succeeds. The size of the ISR need not show that, because an idle follower stays in it.
 func (pt *Part) TooFewFetch(l *Ledger, c id.Cluster) bool {
 	r, cp := replicaSet{l, pt, c}, pt.In[c]
-	return cp.Leader != id.None && (cp.ISR&r.inSyncWith(cp.Leader)).With(cp.Leader).Len() < r.minISR()
+	return cp.Leader != id.None && (cp.ISR&r.fetchingInTime(cp.Leader)).With(cp.Leader).Len() < r.minISR()
+}
+
+// fetchingInTime returns the replicas that can be in sync with a leader, apart from those whose fetches a fault delays until they time out.
+func (r replicaSet) fetchingInTime(leader id.Node) id.Set {
+	l, set := r.ledger, r.inSyncWith(leader)
+	for n := range id.Node(len(r.pt.Replicas)) {
+		isFollower := func(peer id.Node) bool { return peer == n }
+		if timeout := l.Topology.RequestTimeout; timeout > 0 && outage.Slowness(l.Outages, leader, isFollower, l.Now) >= timeout {
+			set = set.Without(n)
+		}
+	}
+	return set
 }
 
 // minISR returns min.insync.replicas, which Kafka caps at the number of replicas.
@@ -55,7 +67,19 @@ func (r replicaSet) hasController(broker id.Node) bool {
 		return true
 	}
 	log := slices.IndexFunc(r.ledger.Nodes, func(n nodeState) bool { return n.metadataLog && n.Cluster == r.cluster })
-	return r.connected(controller, broker) && r.connected(controller, id.Node(log))
+	return r.connected(controller, broker) && r.connected(controller, id.Node(log)) && r.hasMajority(controller)
+}
+
+// hasMajority reports whether a controller reaches one of its two peers. In the model, one of fewer than three needs none.
+func (r replicaSet) hasMajority(controller id.Node) bool {
+	peers, reachesOne := 0, false
+	for _, n := range r.ledger.Topology.Controllers {
+		if n != controller && r.ledger.Cluster(n) == r.cluster {
+			peers++
+			reachesOne = reachesOne || r.connected(controller, n)
+		}
+	}
+	return peers < 2 || reachesOne
 }
 
 // mayLead reports whether a broker is the leader, or the leader is going to be replaced. A controller replaces no working leader that it

@@ -29,6 +29,19 @@ func TestAWholeISRHidesNoOutage(t *testing.T) {
 	unwritable.check(t, idle+"expect isr east/orders-0=3\n")
 	rightResult{}.check(t, idle+"expect excused ends-unwritable\n")
 	rightResult{}.check(t, idle+"fault heal east1>east0\n")
+
+	healthy, _, _ := strings.Cut(idle, "fault cut")
+	const noMajority = "fault cut east-c0>east-c1\nfault cut east-c0>east-c2\nfault cut east-c1>east-c2\n"
+	for faults, exit := range map[string]int{
+		"fault delay east1>east0 by=40s\nfault delay east2>east0 by=40s\n": 1,
+		"fault delay east1>east0 by=40s\n":                                 0,
+		"fault delay east1>east0 by=4s\nfault delay east2>east0 by=4s\n":   0,
+		"fault disk-slow east0 by=45s\n":                                   1,
+		noMajority + "fault cut east1>east0\n":                             1,
+		noMajority:                                                         0,
+	} {
+		rightResult{exit: exit}.check(t, strings.Replace(healthy, "brokers=3", "brokers=3 controllers=3", 1)+faults+"wait 2m\n")
+	}
 }
 
 // Production ends without enough replicas, which is harm. The expectation about the leader must not be part of the failure.

@@ -217,6 +217,11 @@ func (h *Header) topology() (*checkers.Topology, *names, *format.SyntaxError) {
 	}
 	t := b.t
 	t.Cluster, t.Names = b.names.cluster, b.names.of
+	for n, x := range h.Nodes {
+		if x.Role == Controller.String() {
+			t.Controllers = append(t.Controllers, id.Node(n))
+		}
+	}
 	t.PositionEpoch, t.PositionOffset = d.PositionEpoch, d.PositionOffset
 	t.RewritesEpochs, t.RewritesProducers = d.RewritesEpochs, d.RewritesProducers
 	t.ResetClosesTransactions, t.DropsEarlyPauses, t.StopsDeleted = d.ResetClosesTransactions, d.DropsEarlyPauses, d.StopsDeleted

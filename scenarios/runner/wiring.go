@@ -347,6 +347,7 @@ func (w *wiring) topology() checkers.Topology {
 	return checkers.Topology{
 		Cluster:                 w.Cluster,
 		Names:                   &w.Names,
+		Controllers:             w.controllers(),
 		RewritesEpochs:          epoch != 1,
 		RewritesProducers:       producer != 0,
 		ResetClosesTransactions: w.config.ResetClearsTransactions(),
@@ -377,6 +378,15 @@ func (w *wiring) shortestTimeout() id.Duration {
 		return 0
 	}
 	return min(w.Settings.FetchTimeout, w.Settings.FetchDeadline(w.Settings.FetchMaxWait))
+}
+
+func (w *wiring) controllers() (nodes []id.Node) {
+	for n, role := range w.roles {
+		if role == history.Controller {
+			nodes = append(nodes, id.Node(n))
+		}
+	}
+	return nodes
 }
 
 // requestTimeout returns the least virtual time after which a node gives up on a slow broker: a client, another broker, or a leader on

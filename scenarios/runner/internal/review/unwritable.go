@@ -70,6 +70,9 @@ func (r *Review) whyBrokersRefuse(at place) (why result.Explanation) {
 	waits := fmt.Sprintf("`until writable %s/%s`", tp.Cluster, tp.Topic)
 	if r.Obstacles(at.cluster, at.partition)&result.NoLeader == 0 { // `until writable` does not wait for the followers
 		facts = []string{tp.String() + " has too few working in-sync replicas"}
+		if l.Seek(at.partition).ISRStuck(l, at.cluster) {
+			facts = []string{tp.String() + " has an in-sync replica that cannot fetch, and no controller can remove it from the ISR"}
+		}
 		waits += fmt.Sprintf(" and `until isr %s/%s-*=%d`", tp.Cluster, tp.Topic, l.Replicas(at.cluster, at.partition).Len())
 	}
 	copies := r.copiesOf(at.partition)
