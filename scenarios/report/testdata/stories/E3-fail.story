@@ -11,12 +11,12 @@ Expected: The partition truncates, fails and waits for the operator. It is not r
   | B/t-0  empty  leader b0 in epoch 0
 
 3. fault cut a1>a0
-4. until isr A/t-0=1
             network partition from a1 to a0
-     30.1s  a-log   t-0 ISR is [a0]
 
-5. produce p A/t-0 10
-            a0      t-0 appends 20-29@0 from a producer
+4. after 1s produce p A/t-0 10
+5. until isr A/t-0=1
+      1.1s  a0      t-0 appends 20-29@0 from a producer
+     44.2s  a-log   t-0 ISR is [a0]
             p       t-0 acknowledged at 20-29 by a0
   | A/t-0  0-29@0  leader a0 in epoch 0
   |      a1: 0-19@0
@@ -25,15 +25,15 @@ Expected: The partition truncates, fails and waits for the operator. It is not r
 6. start t in m
 7. until state B/t-0=MIRRORING
 8. until lag B/t-0=0
-     30.2s  b-log   t is asked to start mirroring (mirror m)
+            b-log   t is asked to start mirroring (mirror m)
             b1      t-0 state UNKNOWN -> PREPARING
-            b0      t-0 looks up the LME at a1: none
+     44.3s  b0      t-0 looks up the LME at a1: none
             b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
-     30.3s  b0      t-0 stops fetching at offset 0
+     44.4s  b0      t-0 stops fetching at offset 0
             b0      t-0 finishes alignment at offset 0
             b1      t-0 state PREPARING -> MIRRORING
             b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
-     30.4s  b0      t-0 appends 0-29@0 from the source
+            b0      t-0 appends 0-29@0 from the source
   | A/t-0  0-29@0  leader a0 in epoch 0
   |      a1: 0-19@0
   | B/t-0  0-29@0  leader b0 in epoch 0
@@ -48,14 +48,14 @@ Expected: The partition truncates, fails and waits for the operator. It is not r
 10. fault heal a1>a0
 11. until isr A/t-0=2
             network is restored from a1 to a0
-     30.5s  b0      t-0 fetches from a1 at offset 30 (source leader epoch 1)
-     30.6s  a1      t-0 reports divergence to b0: epoch 0 ends at offset 20
-            b0      t-0 truncates from offset 30 to 20 (diverging epoch)
+     44.6s  b0      t-0 fetches from a1 at offset 30 (source leader epoch 1)
+            a1      t-0 reports divergence to b0: epoch 0 ends at offset 20
+     44.7s  b0      t-0 truncates from offset 30 to 20 (diverging epoch)
             b0      t-0 reports divergence to b1: epoch 0 ends at offset 20
             b0      t-0 stops fetching at offset 20
             b1      t-0 truncates from offset 30 to 20 (diverging epoch)
             b1      t-0 state MIRRORING -> FAILED: the source's history differs from what was mirrored; no more retries
-     32.4s  a1      t-0 reports divergence to a0: epoch 0 ends at offset 20
+     46.4s  a1      t-0 reports divergence to a0: epoch 0 ends at offset 20
             a0      t-0 truncates from offset 30 to 20 (diverging epoch)
             a-log   t-0 ISR is [a0 a1]
   | A/t-0  0-19@0  leader a1 in epoch 1
@@ -69,7 +69,7 @@ Expected: The partition truncates, fails and waits for the operator. It is not r
   | B/t-0  0-19@0  leader b0 in epoch 0
 
 14. after 5m describe B/t-0 in m
-     5m32s  b-admin t-0 described: desired mirroring, FAILED (the source's history differs from what was mirrored), attempts -1, lag unknown, last mirrored epoch -1
+     5m46s  b-admin t-0 described: desired mirroring, FAILED (the source's history differs from what was mirrored), attempts -1, lag unknown, last mirrored epoch -1
 
 15. stop t in m
 20. until state B/t-0=STOPPED

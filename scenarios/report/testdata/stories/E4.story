@@ -12,12 +12,12 @@ could bring back the 10 records that A lost.
   | B/t-0  empty  leader b0 in epoch 0
 
 3. fault cut a1>a0
-4. until isr A/t-0=1
             network partition from a1 to a0
-     30.1s  a-log   t-0 ISR is [a0]
 
-5. produce p A/t-0 10
-            a0      t-0 appends 20-29@0 from a producer
+4. after 1s produce p A/t-0 10
+5. until isr A/t-0=1
+      1.1s  a0      t-0 appends 20-29@0 from a producer
+     44.2s  a-log   t-0 ISR is [a0]
             p       t-0 acknowledged at 20-29 by a0
   | A/t-0  0-29@0  leader a0 in epoch 0
   |      a1: 0-19@0
@@ -27,15 +27,15 @@ could bring back the 10 records that A lost.
 7. until state B/t-0=MIRRORING
 8. until lag B/t-0=0
 9. until quiet within 1s or-go-on
-     30.2s  b-log   t is asked to start mirroring (mirror m)
+            b-log   t is asked to start mirroring (mirror m)
             b0      t-0 state UNKNOWN -> PREPARING
-            b0      t-0 looks up the LME at a1: none
+     44.3s  b0      t-0 looks up the LME at a1: none
             b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
-     30.3s  b0      t-0 stops fetching at offset 0
+            b0      t-0 stops fetching at offset 0
             b0      t-0 finishes alignment at offset 0
             b0      t-0 state PREPARING -> MIRRORING
-            b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
-     30.4s  b0      t-0 appends 0-29@0 from the source
+     44.4s  b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
+            b0      t-0 appends 0-29@0 from the source
   | A/t-0  0-29@0  leader a0 in epoch 0
   |      a1: 0-19@0
   | B/t-0  0-29@0  leader b0 in epoch 0
@@ -43,7 +43,7 @@ could bring back the 10 records that A lost.
 10. fault crash b1
 11. until isr B/t-0=1
             b1      crashes
-     39.0s  b-log   b1 is fenced
+     53.0s  b-log   b1 is fenced
             b-log   t-0 ISR is [b0]
 
 12. elect A/t-0 to=a1 unclean
@@ -56,12 +56,12 @@ could bring back the 10 records that A lost.
 13. fault heal a1>a0
 14. until isr A/t-0=2
             network is restored from a1 to a0
-     39.2s  b0      t-0 fetches from a1 at offset 30 (source leader epoch 1)
+     53.2s  b0      t-0 fetches from a1 at offset 30 (source leader epoch 1)
             a1      t-0 reports divergence to b0: epoch 0 ends at offset 20
             b0      t-0 truncates from offset 30 to 20 (diverging epoch)
             b0      t-0 stops fetching at offset 20
             b0      t-0 state MIRRORING -> ULE_RECOVERY
-     41.0s  a1      t-0 reports divergence to a0: epoch 0 ends at offset 20
+     55.0s  a1      t-0 reports divergence to a0: epoch 0 ends at offset 20
             a0      t-0 truncates from offset 30 to 20 (diverging epoch)
             a-log   t-0 ISR is [a0 a1]
   | A/t-0  0-19@0  leader a1 in epoch 1
@@ -77,7 +77,7 @@ could bring back the 10 records that A lost.
   |      b1: 0-29@0
 
 17. after 1m describe B/t-0 in m
-     1m41s  b-admin t-0 described: desired mirroring, ULE_RECOVERY, lag unknown, last mirrored epoch -1
+     1m55s  b-admin t-0 described: desired mirroring, ULE_RECOVERY, lag unknown, last mirrored epoch -1
 
 18. fault heal b1
 19. until state B/t-0=MIRRORING

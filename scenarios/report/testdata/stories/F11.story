@@ -35,9 +35,9 @@ Expected: b2 leaves the ISR, because a fetch alone does not count as catching up
             b0      t-0 stores the last mirrored epoch (LME): epoch 0
             b-log   t-0 leader epoch bumped to 1
             b0      t-0 appends reset marker 3@1 while stopping
-     10.4s  b-log   t-0 ISR is [b0 b1]
+     15.0s  b-log   t-0 ISR is [b0 b1]
             b0      t-0 state STOPPING -> STOPPED
-            b0      t-0 is writable
+     15.1s  b0      t-0 is writable
   | A/t-0  0-2@0  leader a0 in epoch 0
   | B/t-0  0-2@0 3:reset@1  leader b0 in epoch 1
   |      b2: 0-2@0

@@ -13,12 +13,12 @@ Expected: Truncating by epoch removes records that truncating by offset would ke
   | B/t-0  empty  leader b0 in epoch 0
 
 3. fault cut a1>a0
-4. until isr A/t-0=1
             network partition from a1 to a0
-     30.1s  a-log   t-0 ISR is [a0]
 
-5. produce p A/t-0 2
-            a0      t-0 appends 3-4@0 from a producer
+4. after 1s produce p A/t-0 2
+5. until isr A/t-0=1
+      1.1s  a0      t-0 appends 3-4@0 from a producer
+     44.2s  a-log   t-0 ISR is [a0]
             p       t-0 acknowledged at 3-4 by a0
   | A/t-0  0-4@0  leader a0 in epoch 0
   |      a1: 0-2@0
@@ -27,15 +27,15 @@ Expected: Truncating by epoch removes records that truncating by offset would ke
 6. start t in B/m
 7. until state B/t-0=MIRRORING
 8. until lag B/t-0=0
-     30.2s  b-log   t is asked to start mirroring (mirror m)
+            b-log   t is asked to start mirroring (mirror m)
             b1      t-0 state UNKNOWN -> PREPARING
-            b0      t-0 looks up the LME at a1: none
+     44.3s  b0      t-0 looks up the LME at a1: none
             b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
-     30.3s  b0      t-0 stops fetching at offset 0
+            b0      t-0 stops fetching at offset 0
             b0      t-0 finishes alignment at offset 0
             b1      t-0 state PREPARING -> MIRRORING
-            b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
-     30.4s  b0      t-0 appends 0-4@0 from the source
+     44.4s  b0      t-0 fetches from a0 at offset 0 (source leader epoch 0)
+            b0      t-0 appends 0-4@0 from the source
   | A/t-0  0-4@0  leader a0 in epoch 0
   |      a1: 0-2@0
   | B/t-0  0-4@0  leader b0 in epoch 0
@@ -64,7 +64,7 @@ Expected: Truncating by epoch removes records that truncating by offset would ke
 12. fault heal a1>a0
 13. until isr A/t-0=2
             network is restored from a1 to a0
-     32.4s  a1      t-0 reports divergence to a0: epoch 0 ends at offset 3
+     46.4s  a1      t-0 reports divergence to a0: epoch 0 ends at offset 3
             a0      t-0 truncates from offset 5 to 3 (diverging epoch)
             a-log   t-0 ISR is [a0 a1]
   | A/t-0  0-2@0  leader a1 in epoch 1
@@ -81,18 +81,18 @@ Expected: Truncating by epoch removes records that truncating by offset would ke
 17. until state A/t-0=MIRRORING
 18. until lag A/t-0=0
 19. until quiet
-            a-log   t is asked to start mirroring (mirror m)
+     46.5s  a-log   t is asked to start mirroring (mirror m)
             a1      t-0 state UNKNOWN -> PREPARING
-     32.5s  a1      t-0 looks up the LME at b1: epoch 0
+            a1      t-0 looks up the LME at b1: epoch 0
             a1      t-0 truncates from offset 5 to 3 (alignment to the LME)
             a1      t-0 reports divergence to a0: epoch 0 ends at offset 3
             a0      t-0 truncates from offset 5 to 3 (diverging epoch)
-            a1      t-0 fetches from b0 at offset 3 (source leader epoch 1)
+     46.6s  a1      t-0 fetches from b0 at offset 3 (source leader epoch 1)
             a1      t-0 stops fetching at offset 3
             a1      t-0 finishes alignment at offset 3
             a1      t-0 state PREPARING -> MIRRORING
-     32.6s  a1      t-0 fetches from b0 at offset 3 (source leader epoch 1)
-            a1      t-0 appends 3-4@0 from the source
+            a1      t-0 fetches from b0 at offset 3 (source leader epoch 1)
+     46.7s  a1      t-0 appends 3-4@0 from the source
             a1      t-0 appends reset marker 5@1 from the source
   | A/t-0  0-4@0 5:reset@1  leader a1 in epoch 1
   | B/t-0  0-4@0 5:reset@1  leader b0 in epoch 1

@@ -31,24 +31,22 @@ second the record of epoch 1. A waits for a0 because the topic supports unclean 
   | B/t-0  0@0  leader b0 in epoch 0
 
 7. fault cut a0>a1
-8. until isr A/t-0=1
             network partition from a0 to a1
       0.5s  b0      t-0 fetches from a1 at offset 1 (source leader epoch 1)
+
+8. after 1s produce p A/t-0 1
+9. until isr A/t-0=1
+10. until leo B/t-0=2
+11. until quiet within 1s or-go-on
+      1.4s  a1      t-0 appends 1@1 from a producer
      10.2s  b1      t-0 state MIRRORING -> EPOCH_FENCING
             b0      t-0 stops fetching at offset 1 (2 times)
             b-log   t-0 leader epoch bumped to 1
             b1      t-0 state EPOCH_FENCING -> MIRRORING
      10.3s  b0      t-0 fetches from a1 at offset 1 (source leader epoch 1)
-     30.3s  a-log   t-0 ISR is [a1]
-  | A/t-0  0@0  leader a1 in epoch 1
-  | B/t-0  0@0  leader b0 in epoch 1
-
-9. produce p A/t-0 1
-10. until leo B/t-0=2
-11. until quiet within 1s or-go-on
-     30.4s  a1      t-0 appends 1@1 from a producer
+     44.3s  a-log   t-0 ISR is [a1]
             p       t-0 acknowledged at 1 by a1
-            b0      t-0 appends 1@1 from the source
+     44.4s  b0      t-0 appends 1@1 from the source
   | A/t-0  0@0 1@1  leader a1 in epoch 1
   |      a0: 0@0
   | B/t-0  0@0 1@1  leader b0 in epoch 1
@@ -68,16 +66,16 @@ second the record of epoch 1. A waits for a0 because the topic supports unclean 
 18. until lag B/t-0=0
             a0      t-0 appends 1-2@2 from a producer
             x       t-0 acknowledged at 1-2 by a0
-     32.4s  b0      t-0 fetches from a0 at offset 2 (source leader epoch 2)
-     32.5s  a0      t-0 reports divergence to b0: epoch 0 ends at offset 1
+     46.4s  b0      t-0 fetches from a0 at offset 2 (source leader epoch 2)
+            a0      t-0 reports divergence to b0: epoch 0 ends at offset 1
             b0      t-0 truncates from offset 2 to 1 (diverging epoch)
             b0      t-0 reports divergence to b1: epoch 0 ends at offset 1
             b1      t-0 truncates from offset 2 to 1 (diverging epoch)
-            b1      t-0 state MIRRORING -> EPOCH_FENCING
+     46.5s  b1      t-0 state MIRRORING -> EPOCH_FENCING
             b0      t-0 stops fetching at offset 1 (2 times)
-     34.6s  b-log   t-0 leader epoch bumped to 2
+     48.5s  b-log   t-0 leader epoch bumped to 2
             b1      t-0 state EPOCH_FENCING -> MIRRORING
-     36.6s  b0      t-0 fetches from a0 at offset 1 (source leader epoch 2)
+     50.6s  b0      t-0 fetches from a0 at offset 1 (source leader epoch 2)
             b0      t-0 appends 1-2@2 from the source
   | A/t-0  0@0 1-2@2  leader a0 in epoch 2
   |      a1: 0@0 1@1
@@ -87,8 +85,8 @@ second the record of epoch 1. A waits for a0 because the topic supports unclean 
 
 20. stop t in B/m
 21. until state B/t-0=STOPPED
-     37.6s  b-log   t is asked to stop mirroring and fail over (mirror m)
-     37.7s  b1      t-0 state MIRRORING -> STOPPING
+     51.6s  b-log   t is asked to stop mirroring and fail over (mirror m)
+            b1      t-0 state MIRRORING -> STOPPING
             b0      t-0 stops fetching at offset 3
             b1      t-0 stores the last mirrored epoch (LME): epoch 2
             b-log   t-0 leader epoch bumped to 3
@@ -102,7 +100,7 @@ second the record of epoch 1. A waits for a0 because the topic supports unclean 
             b0      t-0 is writable
 
 23. produce q B/t-0 2
-     38.7s  b0      t-0 appends 4-5@3 from a producer
+     52.6s  b0      t-0 appends 4-5@3 from a producer
             q       t-0 acknowledged at 4-5 by b0
   | A/t-0  0@0 1-2@2  leader a0 in epoch 2
   |      a1: 0@0 1@1
@@ -114,14 +112,14 @@ second the record of epoch 1. A waits for a0 because the topic supports unclean 
 
 25. fault cut a0>a1
             network partition from a0 to a1
-     39.0s  a-log   a1 is fenced (2 times)
+     53.0s  a-log   a1 is fenced (2 times)
             a-log   __mirror_state-0 has no leader in epoch 1; eligible: [a1]
-     40.7s  a0      t-0 reports divergence to a1: epoch 0 ends at offset 1 (4 times)
+     54.6s  a0      t-0 reports divergence to a1: epoch 0 ends at offset 1 (4 times)
             a-log   a1 is unfenced
             a-log   __mirror_state-0 elects leader a1 in epoch 2
 
 26. after 10s elect A/t-0 to=a1 unclean
-     48.7s  a-log   t-0 elects leader a1 in epoch 3 (unclean election)
+      1m2s  a-log   t-0 elects leader a1 in epoch 3 (unclean election)
   | A/t-0  0@0 1@1  leader a1 in epoch 3
   |      a0: 0@0 1-2@2
   | B/t-0  0@0 1-2@2 3:reset@3 4-5@3  leader b0 in epoch 3
@@ -140,14 +138,14 @@ second the record of epoch 1. A waits for a0 because the topic supports unclean 
 30. until state A/t-0=PREPARING
             a-log   t is asked to start mirroring (mirror m)
             a1      t-0 state UNKNOWN -> PREPARING
-     48.8s  a1      t-0 looks up the LME at b1: epoch 2
+            a1      t-0 looks up the LME at b1: epoch 2
             a1      t-0 truncates from offset 8 to 2 (alignment to the LME)
   | A/t-0  0@0 1@1  leader a1 in epoch 3
   |      a0: 0@0 1-2@2
   | B/t-0  0@0 1-2@2 3:reset@3 4-5@3  leader b0 in epoch 3
 
 31. after 5s describe A/t-0 in A/m
-     53.7s  a-admin t-0 described: desired mirroring, PREPARING, lag unknown, last mirrored epoch -1
+      1m7s  a-admin t-0 described: desired mirroring, PREPARING, lag unknown, last mirrored epoch -1
 
 32. fault heal a0
             network is restored from a0 to a1
@@ -157,14 +155,14 @@ second the record of epoch 1. A waits for a0 because the topic supports unclean 
 34. until state A/t-0=MIRRORING
 35. until lag A/t-0=0
 36. until quiet
-     57.0s  a-log   a0 is fenced (2 times)
-     57.7s  a1      t-0 reports divergence to a0: epoch 1 ends at offset 2
+     1m11s  a-log   a0 is fenced (2 times)
+            a1      t-0 reports divergence to a0: epoch 1 ends at offset 2
             a-log   a0 is unfenced
             a0      t-0 truncates from offset 3 to 1 (diverging epoch)
             a1      t-0 finishes alignment at offset 2
             a1      t-0 state PREPARING -> MIRRORING
             a-log   t-0 ISR is [a0 a1]
-     57.8s  a1      t-0 fetches from b0 at offset 2 (source leader epoch 3)
+            a1      t-0 fetches from b0 at offset 2 (source leader epoch 3)
             b0      t-0 reports divergence to a1: epoch 0 ends at offset 1
             a1      t-0 state MIRRORING -> ULE_RECOVERY
             a1      t-0 stops fetching at offset 2
@@ -173,7 +171,7 @@ second the record of epoch 1. A waits for a0 because the topic supports unclean 
             a0      t-0 truncates from offset 2 to 1 (diverging epoch)
             a1      t-0 state ULE_RECOVERY -> MIRRORING
             a1      t-0 fetches from b0 at offset 1 (source leader epoch 3)
-     57.9s  a1      t-0 appends 1-2@2 from the source
+            a1      t-0 appends 1-2@2 from the source
             a1      t-0 appends reset marker 3@3 from the source
             a1      t-0 appends 4-5@3 from the source
   | A/t-0  0@0 1-2@2 3:reset@3 4-5@3  leader a1 in epoch 3

@@ -21,7 +21,8 @@ first is refused, although its other partitions are MIRRORING.
 7. until isr B/all-1=2
 8. until isr B/isr-1=2
             b2      crashes
-      5.1s  b-log   all-1, isr-1 ISR is [b0 b1]
+      9.0s  b-log   b2 is fenced
+            b-log   all-1, isr-1 ISR is [b0 b1]
 
 9. elect B/all-1 to=b1
             b-log   all-1 elects leader b1 in epoch 1
@@ -43,13 +44,13 @@ first is refused, although its other partitions are MIRRORING.
 13. until state B/isr-*=MIRRORING
 14. until state B/all-0=MIRRORING
 15. until state B/all-2=MIRRORING
-      5.2s  b-log   all, isr is asked to start mirroring (mirror m)
+      9.1s  b-log   all, isr is asked to start mirroring (mirror m)
             b0      all-0 … isr-2 (6) state UNKNOWN -> PREPARING
             b0      all-0 … isr-2 (4) looks up the LME at a0: none
             b1      all-1, isr-1 looks up the LME at a0: none
             b0      all-0 … isr-2 (4) fetches from a0 at offset 0 (source leader epoch 0)
             b1      all-1, isr-1 fetches from a0 at offset 0 (source leader epoch 0)
-      5.3s  b0      all-0 … isr-2 (4) stops fetching at offset 0
+      9.2s  b0      all-0 … isr-2 (4) stops fetching at offset 0
             b0      all-0 … isr-2 (4) finishes alignment at offset 0
             b0      all-0 … isr-2 (4) state PREPARING -> MIRRORING
             b1      all-1, isr-1 stops fetching at offset 0
@@ -59,10 +60,9 @@ first is refused, although its other partitions are MIRRORING.
 16. wait 5s
             b0      all-0 … isr-2 (4) fetches from a0 at offset 0 (source leader epoch 0)
             b1      isr-1 fetches from a0 at offset 0 (source leader epoch 0)
-      9.0s  b-log   b2 is fenced
 
 17. pause all in m
-     10.3s  b-admin all request fails: INVALID_CLUSTER_MIRROR_STATE
+     14.2s  b-admin all request fails: INVALID_CLUSTER_MIRROR_STATE
 
 19. fault heal b2
 20. until state B/all-1=MIRRORING
@@ -75,7 +75,7 @@ first is refused, although its other partitions are MIRRORING.
             b0      all-1 state PREPARING -> MIRRORING
             b-log   all-1, isr-1 ISR is [b0 b1 b2]
             b1      all-1 fetches from a0 at offset 0 (source leader epoch 0)
-     10.4s  b1      all-1 appends 0-1@0 from the source
+     14.3s  b1      all-1 appends 0-1@0 from the source
   | A/all-1  0-1@0  leader a0 in epoch 0
   | B/all-1  0-1@0  leader b1 in epoch 1
 

@@ -40,7 +40,7 @@ precedes STOPPED.
 10. until state B/t-0=STOPPED
       1.4s  a0      t-0 appends 3@0 from a producer
             p       t-0 acknowledged at 3 by a0
-      4.4s  b-log   t-0 leader epoch bumped to 1
+      9.1s  b-log   t-0 leader epoch bumped to 1
             b0      t-0 appends reset marker 3@1 while stopping
             b1      t-0 state STOPPING -> STOPPED
   | A/t-0  0-3@0  leader a0 in epoch 0

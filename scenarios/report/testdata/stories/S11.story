@@ -34,7 +34,7 @@ acknowledgement, b1 would know neither STOPPED nor the LME, and the stop would r
             b2      t-0 state MIRRORING -> STOPPING
             b0      t-0 stops fetching at offset 3
             network partition from b1 to b2
-            b2      t-0 stores the last mirrored epoch (LME): epoch 0 (2 times)
+            b2      t-0 stores the last mirrored epoch (LME): epoch 0
 
 8. after 3s fault crash b2
 9. until state B/t-0=STOPPED

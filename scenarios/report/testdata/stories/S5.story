@@ -38,9 +38,8 @@ Expected: The stop wins, and the topic becomes writable.
 10. until state B/t-0=STOPPED within 1m
 11. until quiet
             network is restored from b0 to b2
-      2.4s  b0      t-0 fetches from a0 at offset 3 (source leader epoch 0)
+      2.9s  b0      t-0 fetches from a0 at offset 3 (source leader epoch 0)
       3.4s  b2      t-0 state MIRRORING -> PAUSING
-            b2      t-0 state PAUSING is stored again
             b0      t-0 stops fetching at offset 3
             b2      t-0 state PAUSING -> PAUSED
             b2      t-0 state PAUSED -> STOPPING
