@@ -3,15 +3,15 @@ package checkers_test
 import (
 	"testing"
 
-	. "mirrorsim/checkers"
 	. "mirrorsim/checkers/internal/checktest"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 )
 
 // The ledger's exported methods take a packed event. Each must accept every kind, and answer only for its own.
 func TestLedgerMethodsAcceptEveryKind(t *testing.T) {
 	for k := event.Kind(0); int(k) <= event.Kinds; k++ {
-		l := NewLedger(TwoClusters)
+		l := ledger.NewLedger(TwoClusters)
 		history := Mirrored().Events
 		for i := range history {
 			l.Fold(&history[i])

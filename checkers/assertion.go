@@ -3,6 +3,7 @@ package checkers
 import (
 	"mirrorsim/checkers/internal/about"
 	"mirrorsim/checkers/internal/check"
+	"mirrorsim/checkers/property"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 )
@@ -11,18 +12,18 @@ import (
 // A node that was started has had its occasions.
 type assertionChecker struct{ check.Defaults }
 
-func (assertionChecker) Properties() []ID { return []ID{Assertion} }
+func (assertionChecker) Properties() []property.ID { return []property.ID{property.Assertion} }
 
 func (assertionChecker) Kinds() []event.Kind { return []event.Kind{event.Started, event.Asserted} }
 
-func (c assertionChecker) Clone() Checker { return c }
+func (c assertionChecker) Clone() check.Checker { return c }
 
-func (assertionChecker) Observe(l *Ledger, e *event.Event, r *Reporter) {
-	r.Exercised(Assertion)
+func (assertionChecker) Observe(l *Ledger, e *event.Event, r *check.Reporter) {
+	r.Exercised(property.Assertion)
 	if e.Kind == event.Asserted {
 		subject := about.Cluster(symptom.FailedAssertion, l.Cluster(e.Node)).On(e.Node)
 		name := l.Name(e.Node)
-		r.Violated(Assertion, subject.Complaint("a model assertion failed on "+name,
+		r.Violated(property.Assertion, subject.Complaint("a model assertion failed on "+name,
 			"the model's assertions must hold under every protocol", "an assertion failed on "+name, 0, e))
 	}
 }

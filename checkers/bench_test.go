@@ -5,6 +5,7 @@ import (
 
 	. "mirrorsim/checkers"
 	. "mirrorsim/checkers/internal/checktest"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -59,14 +60,14 @@ func BenchmarkSuite(b *testing.B) {
 // BenchmarkLedger is the cost of one event without checkers.
 func BenchmarkLedger(b *testing.B) {
 	events := long()
-	l := NewLedger(TwoClusters)
+	l := ledger.NewLedger(TwoClusters)
 	i := 0
 	b.ReportAllocs()
 	for b.Loop() {
 		if i == len(events) {
 			b.StopTimer()
 			i = 0
-			l = NewLedger(TwoClusters)
+			l = ledger.NewLedger(TwoClusters)
 			b.StartTimer()
 		}
 		l.Fold(&events[i])

@@ -280,7 +280,7 @@ func TestStateSeesWhatIsAskedFor(t *testing.T) {
 		"a source": func(l *Ledger, _ *ledger.ClusterPart) {
 			l.Sources[ClusterB] = []id.Cluster{ledger.NoCluster, ledger.NoCluster}
 		},
-		"a description":        func(_ *Ledger, cp *ledger.ClusterPart) { cp.Described = []Description{{Mirror: MirrorM}} },
+		"a description":        func(_ *Ledger, cp *ledger.ClusterPart) { cp.Described = []ledger.Description{{Mirror: MirrorM}} },
 		"a failure":            func(_ *Ledger, cp *ledger.ClusterPart) { cp.Failure.Attempts++ },
 		"a record read again":  func(l *Ledger, _ *ledger.ClusterPart) { l.ReadsOfGroup(R1, 0).On[0].Again++ },
 		"a record passed over": func(l *Ledger, _ *ledger.ClusterPart) { l.ReadsOfGroup(R1, 0).On[0].Skipped++ },

@@ -3,8 +3,8 @@ package checkers_test
 import (
 	"testing"
 
-	. "mirrorsim/checkers"
 	. "mirrorsim/checkers/internal/checktest"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -61,13 +61,13 @@ func TestCoarse(t *testing.T) {
 		}, "STOPPING: leader; follower"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			var states []Coarse
+			var states []ledger.Coarse
 			for _, leader := range []id.Node{A0, A1} {
 				b := &Builder{}
 				b.Boot()
 				b.Elect(ClusterA, leader, event.CleanElection)
 				c.history(b, leader, b.Other(leader))
-				l := NewLedger(TwoClusters)
+				l := ledger.NewLedger(TwoClusters)
 				for i := range b.Events {
 					l.Fold(&b.Events[i])
 				}
@@ -91,7 +91,7 @@ func TestCoarse(t *testing.T) {
 func TestCoarseOfNothing(t *testing.T) {
 	b := &Builder{}
 	b.Boot()
-	l := NewLedger(TwoClusters)
+	l := ledger.NewLedger(TwoClusters)
 	for i := range b.Events {
 		l.Fold(&b.Events[i])
 	}

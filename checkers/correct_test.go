@@ -6,6 +6,7 @@ import (
 
 	. "mirrorsim/checkers"
 	. "mirrorsim/checkers/internal/checktest"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -268,8 +269,8 @@ func TestBeyondTheBudgetNothingIsPromised(t *testing.T) {
 			b := Mirrored()
 			c.build(b)
 			s := Judge(t, b.Events)
-			for _, p := range []ID{Durability, LinearizableLog} {
-				if v := VerdictOf(t, s, p.String()); v.Status != NotPromised || v.Why != c.why {
+			for _, p := range []property.ID{property.Durability, property.LinearizableLog} {
+				if v := VerdictOf(t, s, p.String()); v.Status != property.NotPromised || v.Why != c.why {
 					t.Errorf("%s is %v because %q, want not promised because %q", p, v.Status, v.Why, c.why)
 				}
 			}

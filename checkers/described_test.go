@@ -5,8 +5,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	. "mirrorsim/checkers"
 	. "mirrorsim/checkers/internal/checktest"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -36,7 +36,7 @@ func TestDescribed(t *testing.T) {
 	for i := range b.Events[1:] {
 		before.Fold(&b.Events[1+i])
 	}
-	first := Description{
+	first := ledger.Description{
 		Mirror:   MirrorM,
 		Desired:  record.WantStopped,
 		State:    record.Failed,
@@ -53,7 +53,7 @@ func TestDescribed(t *testing.T) {
 	second, last := first, first
 	second.Mirror, second.LagKnown = 2, false
 	last.LagKnown, last.Attempts = false, 7
-	for m, want := range map[id.Mirror]Description{0: last, MirrorM: last, 2: second} {
+	for m, want := range map[id.Mirror]ledger.Description{0: last, MirrorM: last, 2: second} {
 		got, ok := before.Described(ClusterB, m, T0)
 		if d := cmp.Diff(want, got); d != "" || !ok {
 			t.Errorf("mirror %d: %v (-want +got)\n%s", m, ok, d)

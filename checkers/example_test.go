@@ -5,12 +5,13 @@ import (
 	"log"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 )
 
 func ExampleNewSuite() {
-	suite, err := checkers.NewSuite(checkers.Topology{Cluster: []id.Cluster{0}}, "assertion")
+	suite, err := checkers.NewSuite(ledger.Topology{Cluster: []id.Cluster{0}}, "assertion")
 	if err != nil {
 		log.Fatal(err)
 	}

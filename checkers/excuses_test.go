@@ -4,8 +4,10 @@ import (
 	"slices"
 	"testing"
 
-	. "mirrorsim/checkers"
 	. "mirrorsim/checkers/internal/checktest"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/linearize"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -54,24 +56,24 @@ func TestLostRecordExcusesOnlyTheChecksThatDependOnIt(t *testing.T) {
 		b.Returned(P2, ClusterB, op, 0, wire.OK)
 	}
 	for _, c := range []struct {
-		property  ID
+		property  property.ID
 		start     func() *Builder
 		violate   func(*Builder)
 		excusedBy []string
 	}{
-		{GroupOffset, Mirrored, func(b *Builder) { b.CommitStored(ClusterB, record.CommitMirror, 4, 0) },
+		{property.GroupOffset, Mirrored, func(b *Builder) { b.CommitStored(ClusterB, record.CommitMirror, 4, 0) },
 			[]string{"state on B", "offset on A", "offset on B"}},
-		{AckOffset, Stopped, takeForDuplicate, []string{"state on B", "p2 on B"}},
-		{Durability, Mirrored, func(b *Builder) { b.Truncate(A0, 2, event.Diverged) }, nil},
+		{property.AckOffset, Stopped, takeForDuplicate, []string{"state on B", "p2 on B"}},
+		{property.Durability, Mirrored, func(b *Builder) { b.Truncate(A0, 2, event.Diverged) }, nil},
 	} {
 		for name, lost := range records {
 			t.Run(c.property.String()+"/"+name, func(t *testing.T) {
 				b := c.start()
 				b.LoseBatch(lost.cluster, lost.topic, lost.batch)
 				c.violate(b)
-				want := Violated
+				want := property.Violated
 				if slices.Contains(c.excusedBy, name) {
-					want = NotPromised
+					want = property.NotPromised
 				}
 				if v := b.Verdict(t, TwoClusters, c.property); v.Status != want {
 					t.Errorf("%v because %q, want %v: %v", v.Status, v.Why, want, v.Violations)
@@ -104,7 +106,7 @@ func TestCrossCheckExcusesOnlyRelatedDamage(t *testing.T) {
 			op := b.Call(P2, ClusterB, b.Data(P2, 1, 7, 0), wire.AcksAll)
 			b.Returned(P2, ClusterB, op, 0, wire.OK)
 			anomalies, _ := CrossChecked(b.Events)
-			anomalies = slices.DeleteFunc(anomalies, func(a Anomaly) bool { return a.Object != "B/t-0" })
+			anomalies = slices.DeleteFunc(anomalies, func(a linearize.Anomaly) bool { return a.Object != "B/t-0" })
 			if len(anomalies) != c.anomalies {
 				t.Errorf("%v, want %d anomalies", anomalies, c.anomalies)
 			}
@@ -121,7 +123,7 @@ func TestCrossCheckIgnoresLaterDamage(t *testing.T) {
 	b.LoseBatch(lost.cluster, lost.topic, lost.batch)
 	b.On(B0, typed.BecameLeader{Partition: StatesP, LeaderEpoch: 1})
 	anomalies, _ := CrossChecked(b.Events)
-	if !slices.ContainsFunc(anomalies, func(a Anomaly) bool { return a.Object == "B/t-0" }) {
+	if !slices.ContainsFunc(anomalies, func(a linearize.Anomaly) bool { return a.Object == "B/t-0" }) {
 		t.Errorf("%v, want an anomaly of B/t-0", anomalies)
 	}
 }
@@ -141,7 +143,7 @@ func TestOnlyThePartitionsStateExcusesAnUnfinishedStop(t *testing.T) {
 		b.LoseBatch(c.lost.cluster, c.lost.topic, c.lost.batch)
 		b.Want(ClusterB, record.WantStopped)
 		pending := Fold(b).Pending(wholeCore)
-		i := slices.IndexFunc(pending, func(p Pending) bool { return p.Property == ReachesDesired })
+		i := slices.IndexFunc(pending, func(p ledger.Pending) bool { return p.Property == property.ReachesDesired })
 		if i < 0 || (pending[i].Excuse != "") != c.excused {
 			t.Errorf("after the loss of %s, %+v is pending; want reaches-desired, excused: %t", c.name, pending, c.excused)
 		}

@@ -40,13 +40,13 @@ func TestQueriesAfterF1(t *testing.T) {
 	if strip != batches || s.Start != 0 || s.End != 5 || s.HighWatermark != 5 {
 		t.Errorf("a1 holds%s, start %d, end %d, high watermark %d", strip, s.Start, s.End, s.HighWatermark)
 	}
-	if d := cmp.Diff([]Epoch{{Epoch: 0, Start: 0}, {Epoch: 1, Start: 3}}, s.Epochs()); d != "" {
+	if d := cmp.Diff([]ledger.Epoch{{Epoch: 0, Start: 0}, {Epoch: 1, Start: 3}}, s.Epochs()); d != "" {
 		t.Error(d)
 	}
 }
 
 func TestNothingIsKnownOfWhatTheHistoryHasNotNamed(t *testing.T) {
-	l := NewLedger(TwoClusters)
+	l := ledger.NewLedger(TwoClusters)
 	other := id.Partition{Topic: TopicT, Index: 7}
 	if n, epoch := l.Leader(ClusterA, other); n != id.None || epoch != -1 {
 		t.Errorf("leader %v in epoch %d", n, epoch)
@@ -67,10 +67,10 @@ func pendingOps(l *Ledger, client id.Node) int {
 }
 
 // lastResult is the newest result of a client; false if it has none.
-func lastResult(l *Ledger, client id.Node) (OpResult, bool) {
+func lastResult(l *Ledger, client id.Node) (ledger.OpResult, bool) {
 	done := l.Clients[client].Done
 	if len(done) == 0 {
-		return OpResult{}, false
+		return ledger.OpResult{}, false
 	}
 	return done[len(done)-1], true
 }
@@ -87,9 +87,9 @@ func TestOperationResults(t *testing.T) {
 	}
 	b.Returned(P1, ClusterA, op, -1, wire.ReadOnlyTopic)
 	l = Fold(b)
-	want := OpResult{Op: op, Client: P1, Partition: T0, Done: true, Code: uint8(wire.ReadOnlyTopic), Base: -1}
+	want := ledger.OpResult{Op: op, Client: P1, Partition: T0, Done: true, Code: uint8(wire.ReadOnlyTopic), Base: -1}
 	got, _ := l.Op(op)
-	if d := cmp.Diff(want, got, cmp.AllowUnexported(OpResult{})); d != "" {
+	if d := cmp.Diff(want, got, cmp.AllowUnexported(ledger.OpResult{})); d != "" {
 		t.Error(d)
 	}
 	if last, _ := lastResult(l, P1); last != got {
@@ -228,7 +228,7 @@ func TestLastStableOffset(t *testing.T) {
 			b.HighWatermark(A0, c.hw)
 			rules := TwoClusters
 			rules.ResetClosesTransactions = c.closes
-			l := NewLedger(rules)
+			l := ledger.NewLedger(rules)
 			for i := range b.Events {
 				l.Fold(&b.Events[i])
 			}

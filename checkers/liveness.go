@@ -7,6 +7,7 @@ import (
 	"mirrorsim/checkers/internal/about"
 	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
 )
 
@@ -16,7 +17,7 @@ import (
 func (s *Suite) JudgeLive(core id.Set, bound id.Duration, waits []string) {
 	s.lived = true
 	s.ledger.Tasks(core, func(t ledger.Task) {
-		if t.Property == IsrHeals { // which is asked once of every partition on every surviving cluster
+		if t.Property == property.IsrHeals { // which is asked once of every partition on every surviving cluster
 			s.judgeExclusion(t, bound)
 		}
 		s.tally.Exercised(t.Property)

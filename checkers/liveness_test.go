@@ -8,6 +8,7 @@ import (
 
 	. "mirrorsim/checkers"
 	. "mirrorsim/checkers/internal/checktest"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -185,7 +186,7 @@ func TestJudgeLive(t *testing.T) {
 	occasions := map[string]uint64{}
 	got := map[string]string{}
 	for _, v := range s.Clone().Verdicts() {
-		for _, p := range Properties() {
+		for _, p := range property.Properties() {
 			if p.ID == v.Property && p.Liveness {
 				occasions[p.ID] = v.Occasions
 				for _, x := range v.Violations {

@@ -7,6 +7,7 @@ import (
 	. "mirrorsim/checkers"
 	. "mirrorsim/checkers/internal/checktest"
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/linearize"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -29,13 +30,13 @@ func TestLossListSettles(t *testing.T) {
 	clone.Clip()
 	clone.Add(ClusterB, at(6))
 	standing := ledger.NewShadow()
-	standing.Append(third.At(0, 0), 1, 0, &Topology{}) // another place
+	standing.Append(third.At(0, 0), 1, 0, &ledger.Topology{}) // another place
 	x.Drop(standing.Mirrors)
 	if len(x.All()) != 3 {
 		t.Errorf("%d are left, but none of them stands in the log", len(x.All()))
 	}
 	standing = ledger.NewShadow()
-	standing.Append(third, 1, 0, &Topology{})
+	standing.Append(third, 1, 0, &ledger.Topology{})
 	x.Drop(standing.Mirrors)
 	if all := x.All(); len(all) != 2 || all[0].Batch != first || all[1].Batch != second {
 		t.Errorf("%v are left when the third stands in the log", all)
@@ -53,10 +54,10 @@ func TestLossListReleases(t *testing.T) {
 	b := &Builder{}
 	gone := b.Data(P1, 2, -1, -1).At(4, 0)
 	holds, lacks := ledger.NewShadow(), ledger.NewShadow()
-	holds.Append(gone, 1, 0, &Topology{})
+	holds.Append(gone, 1, 0, &ledger.Topology{})
 	for _, c := range []struct {
 		name        string
-		before, now *Shadow
+		before, now *ledger.Shadow
 		tookOver    bool
 		listed      int
 		held        int
@@ -213,7 +214,7 @@ func judgeTo(t *testing.T, events []event.Event) *Suite {
 
 // Under retention the second opinion keeps no more than the logs do, and what consumers have still to read.
 func TestSecondOpinionIsBoundedUnderRetention(t *testing.T) {
-	b, c := Booted(), NewCrossCheck(TwoClusters)
+	b, c := Booted(), linearize.NewCrossCheck(TwoClusters)
 	most, told := 0, 0
 	for range 100 {
 		from := b.End(A0)

@@ -7,6 +7,8 @@ import (
 	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/internal/depend"
 	"mirrorsim/checkers/internal/outside"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 )
 
@@ -14,15 +16,15 @@ import (
 // supplies only the topology.
 type outsideView struct{ events []event.Event }
 
-func (*outsideView) Properties() []ID {
-	return []ID{ClientRecords, ClientTransactions, ClientMetadata, MirrorComplete}
+func (*outsideView) Properties() []property.ID {
+	return []property.ID{property.ClientRecords, property.ClientTransactions, property.ClientMetadata, property.MirrorComplete}
 }
 
 func (*outsideView) Kinds() []event.Kind { return outside.Kinds }
 
-func (v *outsideView) Clone() Checker { return &outsideView{slices.Clip(v.events)} }
+func (v *outsideView) Clone() check.Checker { return &outsideView{slices.Clip(v.events)} }
 
-func (v *outsideView) Observe(_ *Ledger, e *event.Event, _ *Reporter) {
+func (v *outsideView) Observe(_ *Ledger, e *event.Event, _ *check.Reporter) {
 	if len(v.events) > 0 || e.Kind == event.RecordingStarted {
 		if len(v.events) == cap(v.events) {
 			v.events = slices.Grow(v.events, max(len(v.events), 1024)) // append would grow it by only a quarter
@@ -31,7 +33,7 @@ func (v *outsideView) Observe(_ *Ledger, e *event.Event, _ *Reporter) {
 	}
 }
 
-func (v *outsideView) Finish(l *Ledger, r *Reporter) {
+func (v *outsideView) Finish(l *Ledger, r *check.Reporter) {
 	result := outside.Check(setupOf(&l.Topology), v.events)
 	for _, p := range v.Properties() {
 		check.ExercisedTimes(r, p, result.Checks[p])
@@ -42,7 +44,7 @@ func (v *outsideView) Finish(l *Ledger, r *Reporter) {
 }
 
 // classOf starts the check that found an anomaly.
-func classOf(l *Ledger, a outside.Anomaly, r *Reporter) check.Class {
+func classOf(l *Ledger, a outside.Anomaly, r *check.Reporter) check.Class {
 	at := depend.At(a.Violation.Site.Cluster, a.Violation.Site.Partition).AsOf(a.Observed())
 	switch a.Class {
 	case outside.Structural:
@@ -63,7 +65,7 @@ func (v *outsideView) AppendState(dst []byte) []byte {
 	return binary.LittleEndian.AppendUint64(dst, hash)
 }
 
-func setupOf(t *Topology) outside.Setup {
+func setupOf(t *ledger.Topology) outside.Setup {
 	setup := outside.Setup{Names: t.Names, Cluster: t.Cluster, DropsEarlyPauses: t.DropsEarlyPauses, HandsOverStopped: t.HandsOverStopped,
 		ClampsToStable: t.LowersOffsets, ResetAborts: t.ResetClosesTransactions}
 	for _, s := range t.Sync {
@@ -79,7 +81,7 @@ func setupOf(t *Topology) outside.Setup {
 // ReadBackAccepted reports whether the latest round of the read-back shows nothing left to wait for. Mirroring is asynchronous, so a driver
 // repeats the round until it is accepted or time runs out. Only the last round is judged.
 func (s *Suite) ReadBackAccepted() bool {
-	return !slices.ContainsFunc(s.checkers, func(c Checker) bool {
+	return !slices.ContainsFunc(s.checkers, func(c check.Checker) bool {
 		v, ok := c.(*outsideView)
 		return ok && !outside.Converged(setupOf(&s.ledger.Topology), v.events)
 	})

@@ -7,8 +7,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	. "mirrorsim/checkers"
 	. "mirrorsim/checkers/internal/checktest"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -167,7 +167,7 @@ func TestAcceptedWaitsAreNoViolation(t *testing.T) {
 	b.Register(ClusterB, event.IsrChange, id.SetOf(B0))
 	s := Judge(t, b.Events)
 	s.JudgeLive(wholeCore.Without(B1), 60*id.Second, nil)
-	if v := VerdictOf(t, s, ReachesDesired.String()); v.Status != Holds || v.Occasions != 1 {
+	if v := VerdictOf(t, s, property.ReachesDesired.String()); v.Status != property.Holds || v.Occasions != 1 {
 		t.Errorf("%v, %d occasions: %v", v.Status, v.Occasions, v.Violations)
 	}
 	want := "reaches-desired: after a liveness phase of 1m, B/t-0 is ULE_RECOVERY instead of MIRRORING; no node reports"

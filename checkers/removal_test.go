@@ -6,9 +6,9 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	. "mirrorsim/checkers"
 	. "mirrorsim/checkers/internal/checktest"
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -36,7 +36,7 @@ func TestADeletedMirrorEnds(t *testing.T) {
 	b.CatchUp(ClusterB)
 	b.StopMirror(ClusterB)
 	s = Judge(t, b.Events)
-	if v := VerdictOf(t, s, LegalState.String()); v.Status != Holds {
+	if v := VerdictOf(t, s, property.LegalState.String()); v.Status != property.Holds {
 		t.Errorf("legal-state: %v %v", v.Status, v.Violations)
 	}
 	if r := s.Ledger().LossReport(T0); len(r.Failovers) != 2 || r.Failovers[0].Run != 1 || r.Failovers[1].Run != 1 {
@@ -75,18 +75,18 @@ func TestReadsAfterADeletion(t *testing.T) {
 	}
 	for _, c := range []struct {
 		name string
-		want Status
+		want property.Status
 		then func(b *Builder)
 	}{
-		{"what was committed before the tombstone", Holds, func(b *Builder) { readOf(b, record.Stopped, 4) }},
-		{"nothing", Holds, func(b *Builder) { readOf(b, record.Unknown, 0) }},
-		{"anything, since the mirror is gone", Holds, func(b *Builder) { readOf(b, record.Mirroring, 2) }},
-		{"what was committed before, when a new mirror has stored a state", Violated, func(b *Builder) {
+		{"what was committed before the tombstone", property.Holds, func(b *Builder) { readOf(b, record.Stopped, 4) }},
+		{"nothing", property.Holds, func(b *Builder) { readOf(b, record.Unknown, 0) }},
+		{"anything, since the mirror is gone", property.Holds, func(b *Builder) { readOf(b, record.Mirroring, 2) }},
+		{"what was committed before, when a new mirror has stored a state", property.Violated, func(b *Builder) {
 			b.CreateMirror(ClusterB)
 			b.Store(ClusterB, record.Preparing)
 			readOf(b, record.Stopped, 4)
 		}},
-		{"a read that was called before the tombstone", Holds, func(b *Builder) {
+		{"a read that was called before the tombstone", property.Holds, func(b *Builder) {
 			i := Find(t, b.Events, 0, KindOn(event.EntryRemoved, B1))
 			call := EventOn(B0, typed.StateReadCalled{Partition: T0, Mirror: MirrorM, Op: 99})
 			b.Events = append(b.Events[:i:i], append([]event.Event{call}, b.Events[i:]...)...)
@@ -97,7 +97,7 @@ func TestReadsAfterADeletion(t *testing.T) {
 			b := Stopped()
 			b.DeleteMirror(ClusterB)
 			c.then(b)
-			if v := VerdictOf(t, Judge(t, b.Events), LegalState.String()); v.Status != c.want {
+			if v := VerdictOf(t, Judge(t, b.Events), property.LegalState.String()); v.Status != c.want {
 				t.Errorf("%v, want %v: %v", v.Status, c.want, v.Violations)
 			}
 		})
@@ -111,15 +111,15 @@ func TestReadsBeforeTheTombstone(t *testing.T) {
 	topic := typed.TopicRemoved{Topic: TopicT}
 	for _, c := range []struct {
 		name          string
-		want          Status
+		want          property.Status
 		before, after func(b *Builder) // the call of the read
 	}{
-		{"nothing is deleted", Violated, func(*Builder) {}, func(*Builder) {}},
-		{"the mirror", Holds, func(b *Builder) { b.On(BLog, mirror) }, func(*Builder) {}},
-		{"the topic", Holds, func(b *Builder) { b.On(BLog, topic) }, func(*Builder) {}},
-		{"the mirror, while it is read", Holds, func(*Builder) {}, func(b *Builder) { b.On(BLog, mirror) }},
-		{"the other cluster's mirror", Violated, func(b *Builder) { b.On(ALog, mirror) }, func(*Builder) {}},
-		{"another mirror", Violated, func(b *Builder) { b.On(BLog, typed.MirrorRemoved{Mirror: MirrorM + 1}) }, func(*Builder) {}},
+		{"nothing is deleted", property.Violated, func(*Builder) {}, func(*Builder) {}},
+		{"the mirror", property.Holds, func(b *Builder) { b.On(BLog, mirror) }, func(*Builder) {}},
+		{"the topic", property.Holds, func(b *Builder) { b.On(BLog, topic) }, func(*Builder) {}},
+		{"the mirror, while it is read", property.Holds, func(*Builder) {}, func(b *Builder) { b.On(BLog, mirror) }},
+		{"the other cluster's mirror", property.Violated, func(b *Builder) { b.On(ALog, mirror) }, func(*Builder) {}},
+		{"another mirror", property.Violated, func(b *Builder) { b.On(BLog, typed.MirrorRemoved{Mirror: MirrorM + 1}) }, func(*Builder) {}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			b := Stopped()
@@ -127,7 +127,7 @@ func TestReadsBeforeTheTombstone(t *testing.T) {
 			b.On(B0, typed.StateReadCalled{Mirror: MirrorM, Op: 99})
 			c.after(b)
 			b.On(B0, typed.StateReadReturned{Mirror: MirrorM, Op: 99, State: record.Unknown})
-			if v := VerdictOf(t, Judge(t, b.Events), LegalState.String()); v.Status != c.want {
+			if v := VerdictOf(t, Judge(t, b.Events), property.LegalState.String()); v.Status != c.want {
 				t.Errorf("%v, want %v: %v", v.Status, c.want, v.Violations)
 			}
 		})
@@ -142,7 +142,7 @@ func TestADeletedTopicEnds(t *testing.T) {
 	l := Judge(t, b.Events).Ledger()
 	n, epoch := l.Leader(ClusterB, T0)
 	got := []any{n, epoch, l.ISR(ClusterB, T0), l.Desired(ClusterB, T0), l.Log(B0, T0).End, l.Pending(wholeCore)}
-	if d := cmp.Diff([]any{id.None, int32(-1), id.Set(0), record.WantNone, int64(0), []Pending(nil)}, got); d != "" {
+	if d := cmp.Diff([]any{id.None, int32(-1), id.Set(0), record.WantNone, int64(0), []ledger.Pending(nil)}, got); d != "" {
 		t.Errorf("(-want +got)\n%s", d)
 	}
 	b.Elect(ClusterB, B1, event.PartitionCreated)
@@ -172,8 +172,8 @@ func TestTransactionResults(t *testing.T) {
 	}
 	b.Emit(P1, typed.TransactionReturned{Op: op, ProducerID: 7, Code: wire.UnknownLeaderEpoch, Commit: true})
 	r, ok := Fold(b).Op(op)
-	want := OpResult{Op: op, Client: P1, Done: true, Code: uint8(wire.UnknownLeaderEpoch)}
-	if d := cmp.Diff(want, r, cmp.AllowUnexported(OpResult{})); d != "" || !ok {
+	want := ledger.OpResult{Op: op, Client: P1, Done: true, Code: uint8(wire.UnknownLeaderEpoch)}
+	if d := cmp.Diff(want, r, cmp.AllowUnexported(ledger.OpResult{})); d != "" || !ok {
 		t.Error(d)
 	}
 }
@@ -269,7 +269,7 @@ func TestTransactionReportText(t *testing.T) {
 			if got := string(r.AppendText(nil, TwoClusters.Names)); got != c.want {
 				t.Errorf("got\n%swant\n%s", got, c.want)
 			}
-			if v := VerdictOf(t, s, LossAccounted.String()); v.Status != Holds {
+			if v := VerdictOf(t, s, property.LossAccounted.String()); v.Status != property.Holds {
 				t.Errorf("loss-accounted: %v %v", v.Status, v.Violations)
 			}
 		})
@@ -317,7 +317,7 @@ func TestOwnTransactionIsTurnedRound(t *testing.T) {
 
 // What nobody ends hangs: on the cluster that took over, whose coordinator does not know it, and on one whose own has lost it.
 func TestHangingTransactions(t *testing.T) {
-	hanging := func(b *Builder) (all []HangingTransaction) {
+	hanging := func(b *Builder) (all []ledger.HangingTransaction) {
 		for _, r := range Fold(b).LossReports() {
 			all = append(all, r.Hanging...)
 		}
@@ -337,7 +337,7 @@ func TestHangingTransactions(t *testing.T) {
 	})].At
 	b.Coordinates(ClusterA, 7, 1, record.TransactionOngoing)
 	last := func() id.Duration { return b.Events[len(b.Events)-1].At }
-	want := []HangingTransaction{{Cluster: ClusterA, ProducerID: 7, Epoch: 0, First: 6, Age: last() - at}}
+	want := []ledger.HangingTransaction{{Cluster: ClusterA, ProducerID: 7, Epoch: 0, First: 6, Age: last() - at}}
 	if d := cmp.Diff(want, hanging(b)); d != "" {
 		t.Errorf("one that its coordinator has gone past (-want +got)\n%s", d)
 	}
@@ -369,7 +369,7 @@ func TestUntoldOutcomeIsReported(t *testing.T) {
 			appended.Origin = event.FromLeader // nothing tells that the stop did it
 		}
 	})
-	WantViolated(t, Judge(t, b.Events), LossAccounted.String(),
+	WantViolated(t, Judge(t, b.Events), property.LossAccounted.String(),
 		"A/t-0 stored offset 6 (leader epoch 0, key=7 value=5) in a transaction (producer 7, epoch 0) that p1 committed "+
 			"successfully, but the transaction is not committed in the final log of B/t-0 on b0, and no failover explains that")
 }

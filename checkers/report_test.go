@@ -4,8 +4,9 @@ import (
 	"slices"
 	"testing"
 
-	. "mirrorsim/checkers"
 	. "mirrorsim/checkers/internal/checktest"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/protocol"
@@ -18,10 +19,10 @@ type reportCase struct {
 }
 
 // reportsFall is what rightly falls in the histories of some reports.
-var reportsFall = map[string][]ID{
-	"copied anew, with the new source's log start above": {ExactCut, CleanSwitch},
-	"stopped when it was cut, and nothing copied yet":    {ExactCut, CleanSwitch, PromotionKeeps},
-	"cut by the stop": {CleanSwitch, StopKeepsMirrored, PositionDurable},
+var reportsFall = map[string][]property.ID{
+	"copied anew, with the new source's log start above": {property.ExactCut, property.CleanSwitch},
+	"stopped when it was cut, and nothing copied yet":    {property.ExactCut, property.CleanSwitch, property.PromotionKeeps},
+	"cut by the stop": {property.CleanSwitch, property.StopKeepsMirrored, property.PositionDurable},
 }
 
 var failoverReports = []reportCase{
@@ -147,9 +148,9 @@ func TestNothingIsListedTwice(t *testing.T) {
 
 // A transaction of the cluster's own that a stop has aborted stands under a heading that does not say that it was the source's.
 func TestTurnedTransactionsOfTheClustersOwn(t *testing.T) {
-	mirrored := TurnedTransaction{Source: ClusterA, Destination: ClusterB, ProducerID: 7, First: 6, Abort: 9, Records: 1,
+	mirrored := ledger.TurnedTransaction{Source: ClusterA, Destination: ClusterB, ProducerID: 7, First: 6, Abort: 9, Records: 1,
 		AtSource: "committed"}
-	own := TurnedTransaction{Source: ClusterB, Destination: ClusterB, ProducerID: 8, Epoch: 2, First: 7, Abort: 10, Records: 3,
+	own := ledger.TurnedTransaction{Source: ClusterB, Destination: ClusterB, ProducerID: 8, Epoch: 2, First: 7, Abort: 10, Records: 3,
 		AtSource: "aborted"}
 	of := "  reversed: 1 transaction committed at the source but aborted by the failover\n" +
 		"    A -> B producer 7 epoch 0 from offset 6: 1 record, aborted at offset 9; at the source it is committed\n"
@@ -157,14 +158,14 @@ func TestTurnedTransactionsOfTheClustersOwn(t *testing.T) {
 		"    B producer 8 epoch 2 from offset 7: 3 records, aborted at offset 10\n"
 	for _, c := range []struct {
 		name, want string
-		turned     []TurnedTransaction
+		turned     []ledger.TurnedTransaction
 	}{
-		{"of the source", of, []TurnedTransaction{mirrored}},
-		{"its own", ofOwn, []TurnedTransaction{own}},
-		{"both", of + ofOwn, []TurnedTransaction{own, mirrored}},
+		{"of the source", of, []ledger.TurnedTransaction{mirrored}},
+		{"its own", ofOwn, []ledger.TurnedTransaction{own}},
+		{"both", of + ofOwn, []ledger.TurnedTransaction{own, mirrored}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			r := LossReport{Partition: T0, Authority: ClusterB, Decided: true, Turned: c.turned}
+			r := ledger.LossReport{Partition: T0, Authority: ClusterB, Decided: true, Turned: c.turned}
 			if got, want := string(r.AppendText(nil, TwoClusters.Names)), "partition t-0: B is the active cluster\n"+c.want; got != want {
 				t.Errorf("got\n%s\nwant\n%s", got, want)
 			}

@@ -5,8 +5,9 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	. "mirrorsim/checkers"
 	. "mirrorsim/checkers/internal/checktest"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -141,7 +142,7 @@ func TestOppositeMirrorsAreNotAccountedFor(t *testing.T) {
 			b := Mirrored()
 			opposite(b)
 			c.build(b)
-			WantViolated(t, Judge(t, b.Events), LossAccounted.String(),
+			WantViolated(t, Judge(t, b.Events), property.LossAccounted.String(),
 				"A/t-0 acknowledged offset 2 (leader epoch 0, key=7 value=3) to p1, but the batch is missing from the final log of",
 				"no failover explains the loss")
 			r := Fold(b).LossReport(T0)
@@ -163,7 +164,7 @@ func TestMirrorStartedOverItsOwnSource(t *testing.T) {
 	b.Cut(ClusterB, 0, event.AlignedToLME)
 	b.Fetch(ClusterA, true)
 	b.Cut(ClusterA, 0, event.Diverged)
-	WantViolated(t, Judge(t, b.Events), LossAccounted.String(),
+	WantViolated(t, Judge(t, b.Events), property.LossAccounted.String(),
 		"B/t-0 acknowledged offset 4 (leader epoch 1, key=8 value=5) to p2, but the batch is missing from the final log of B/t-0 "+
 			"on b0", "no failover explains the loss")
 }
@@ -182,7 +183,7 @@ func TestRecordMissingBelowTheBoundary(t *testing.T) {
 	b := Mirrored()
 	skip(b)
 	b.StopMirror(ClusterB)
-	WantViolated(t, Judge(t, b.Events), LossAccounted.String(), "A/t-0 acknowledged offset 3 (leader epoch 0, key=7 value=4) to p1",
+	WantViolated(t, Judge(t, b.Events), property.LossAccounted.String(), "A/t-0 acknowledged offset 3 (leader epoch 0, key=7 value=4) to p1",
 		"no failover explains the loss")
 }
 
@@ -191,17 +192,17 @@ func TestLossBeyondTheBudgetOfAnotherCluster(t *testing.T) {
 	unclean := func(b *Builder) { b.Elect(ClusterB, B1, event.UncleanElection) }
 	for _, c := range []struct {
 		name  string
-		want  Status
+		want  property.Status
 		build func(b *Builder)
 	}{
-		{"acknowledged before", Violated, func(b *Builder) { skip(b); unclean(b) }},
-		{"acknowledged after", Violated, func(b *Builder) { unclean(b); skip(b) }},
+		{"acknowledged before", property.Violated, func(b *Builder) { skip(b); unclean(b) }},
+		{"acknowledged after", property.Violated, func(b *Builder) { unclean(b); skip(b) }},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			b := Mirrored()
 			c.build(b)
 			b.StopMirror(ClusterB)
-			if v := VerdictOf(t, Judge(t, b.Events), LossAccounted.String()); v.Status != c.want {
+			if v := VerdictOf(t, Judge(t, b.Events), property.LossAccounted.String()); v.Status != c.want {
 				t.Errorf("loss-accounted is %v because %q, want %v", v.Status, v.Why, c.want)
 			}
 		})
@@ -218,11 +219,11 @@ func TestSourceBeganAnotherHistory(t *testing.T) {
 	b.Produce(P1, ClusterA, b.Data(P1, 1, 7, 3))
 	b.StopMirror(ClusterB)
 	r := Fold(b).LossReport(T0)
-	want := []LostRecord{{Cluster: ClusterA, Offset: 2, Epoch: 1, Key: 7, Value: 4, Acknowledged: true}}
+	want := []ledger.LostRecord{{Cluster: ClusterA, Offset: 2, Epoch: 1, Key: 7, Value: 4, Acknowledged: true}}
 	if d := cmp.Diff(want, r.Lost); d != "" || r.Failovers[0].Common != 2 || r.Failovers[0].Boundary != 3 {
 		t.Errorf("common %d, boundary %d, want 2 and 3; lost:\n%s", r.Failovers[0].Common, r.Failovers[0].Boundary, d)
 	}
-	if v := VerdictOf(t, Judge(t, b.Events), LossAccounted.String()); v.Status != Holds {
+	if v := VerdictOf(t, Judge(t, b.Events), property.LossAccounted.String()); v.Status != property.Holds {
 		t.Errorf("loss-accounted is %v: %v", v.Status, v.Violations)
 	}
 }
@@ -248,7 +249,7 @@ func TestLogsPartWithinOneEpoch(t *testing.T) {
 	b.Prepare(ClusterA)
 	b.StopMirror(ClusterA)
 	r := Fold(b).LossReport(T0)
-	want := []LostRecord{{Cluster: ClusterB, Offset: 4, Epoch: 1, Key: 8, Value: 5, Acknowledged: true}}
+	want := []ledger.LostRecord{{Cluster: ClusterB, Offset: 4, Epoch: 1, Key: 8, Value: 5, Acknowledged: true}}
 	if d := cmp.Diff(want, r.Lost); d != "" {
 		t.Error(d)
 	}
@@ -263,7 +264,7 @@ func TestTakenBelowTheBoundary(t *testing.T) {
 	b.Elect(ClusterA, A1, event.UncleanElection)
 	b.Truncate(A0, 2, event.Diverged)
 	b.Produce(P1, ClusterA, b.Data(P1, 1, 7, 3))
-	want := []LostRecord{{Cluster: ClusterA, Offset: 2, Epoch: 1, Key: 7, Value: 4, Acknowledged: true}}
+	want := []ledger.LostRecord{{Cluster: ClusterA, Offset: 2, Epoch: 1, Key: 7, Value: 4, Acknowledged: true}}
 	if d := cmp.Diff(want, Fold(b).LossReport(T0).After); d != "" {
 		t.Errorf("after:\n%s", d)
 	}
@@ -281,7 +282,7 @@ func TestUndoneFailoverIsJudged(t *testing.T) {
 	b.Prepare(ClusterB)
 	b.Truncate(B1, 4, event.Diverged)
 	b.Elect(ClusterB, B1, event.CleanElection)
-	WantViolated(t, Judge(t, b.Events), LossAccounted.String(), "B/t-0 acknowledged offset 4 (leader epoch 1, key=8 value=5) to p2",
+	WantViolated(t, Judge(t, b.Events), property.LossAccounted.String(), "B/t-0 acknowledged offset 4 (leader epoch 1, key=8 value=5) to p2",
 		"no failover explains the loss")
 }
 
@@ -324,7 +325,7 @@ func TestStopOverAnEmptySource(t *testing.T) {
 	if len(r.After) != 1 || r.After[0].Offset != 4 || r.Failovers[1].Common != 0 || r.Failovers[1].Boundary != 8 {
 		t.Errorf("got\n%swant 1 record after, at 4, common 0 and boundary 8", r.AppendText(nil, TwoClusters.Names))
 	}
-	if v := VerdictOf(t, Judge(t, b.Events), LossAccounted.String()); v.Status != Holds {
+	if v := VerdictOf(t, Judge(t, b.Events), property.LossAccounted.String()); v.Status != property.Holds {
 		t.Errorf("loss-accounted is %v: %v", v.Status, v.Violations)
 	}
 }
@@ -338,7 +339,7 @@ func TestFirstMirrorOverOwnRecords(t *testing.T) {
 	b.Start(ClusterA, false, 0, event.AlignedToLME)
 	b.CatchUp(ClusterA)
 	b.StopMirror(ClusterA)
-	WantViolated(t, Judge(t, b.Events), LossAccounted.String(), "A/t-0 acknowledged offset 0 (leader epoch 0, key=7 value=1) to p1",
+	WantViolated(t, Judge(t, b.Events), property.LossAccounted.String(), "A/t-0 acknowledged offset 0 (leader epoch 0, key=7 value=1) to p1",
 		"no failover explains the loss")
 	if r := Fold(b).LossReport(T0); len(r.Unexplained) != 1 || len(r.Followed) > 0 {
 		t.Errorf("%d unexplained, %d followed, want 1 and 0", len(r.Unexplained), len(r.Followed))

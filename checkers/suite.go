@@ -12,22 +12,23 @@ import (
 	"mirrorsim/checkers/internal/loss"
 	"mirrorsim/checkers/internal/metadata"
 	"mirrorsim/checkers/internal/replication"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 )
 
 // newCheckers returns the checkers of a new run, in the order in which they see an event. Where two report the same property at one
 // event, that is the order of the violations.
-func newCheckers() []Checker {
+func newCheckers() []check.Checker {
 	return slices.Concat(
-		[]Checker{assertionChecker{}},
+		[]check.Checker{assertionChecker{}},
 		kipsteps.Checkers(),
 		replication.Checkers(),
 		loss.Checkers(),
 		clients.Checkers(),
 		lifecycle.Checkers(),
 		metadata.Checkers(),
-		[]Checker{&outsideView{}},
+		[]check.Checker{&outsideView{}},
 	)
 }
 
@@ -35,7 +36,7 @@ func newCheckers() []Checker {
 // answers a *Suite.
 type Suite struct {
 	ledger   *Ledger
-	checkers []Checker
+	checkers []check.Checker
 	byKind   *[event.Kinds][]uint8 // which checkers an event goes to; never changed, shared by clones
 	mirrors  failover.Checks
 	tally    check.Tally
@@ -46,8 +47,8 @@ type Suite struct {
 
 // NewSuite watches the properties of the given ids, all of them when none is given. An id that does not exist is an
 // error that lists those that do.
-func NewSuite(t Topology, ids ...string) (*Suite, error) {
-	s := &Suite{ledger: NewLedger(t), byKind: new([event.Kinds][]uint8), mirrors: failover.New()}
+func NewSuite(t ledger.Topology, ids ...string) (*Suite, error) {
+	s := &Suite{ledger: ledger.NewLedger(t), byKind: new([event.Kinds][]uint8), mirrors: failover.New()}
 	if err := s.tally.Select(ids); err != nil {
 		return nil, err
 	}
@@ -86,11 +87,11 @@ func (s *Suite) Finish() {
 
 // Verdicts is what is known of each chosen property, in the order of Properties. Before Finish, a property that has not
 // failed is Unknown. A run without a second phase has none on liveness.
-func (s *Suite) Verdicts() []Verdict {
-	var all []Verdict
+func (s *Suite) Verdicts() []property.Verdict {
+	var all []property.Verdict
 	for i := range property.Table {
-		if s.tally.Selected(ID(i)) && (s.lived || !property.Table[i].Liveness) && !property.Table[i].Sampled {
-			all = append(all, s.tally.Verdict(ID(i), s.finished))
+		if s.tally.Selected(property.ID(i)) && (s.lived || !property.Table[i].Liveness) && !property.Table[i].Sampled {
+			all = append(all, s.tally.Verdict(property.ID(i), s.finished))
 		}
 	}
 	return all
@@ -105,7 +106,7 @@ func (s *Suite) Violated() bool {
 func (s *Suite) Fallen() int {
 	n := 0
 	for i := range property.Table {
-		if s.tally.Selected(ID(i)) && s.tally.Count(ID(i)) > 0 {
+		if s.tally.Selected(property.ID(i)) && s.tally.Count(property.ID(i)) > 0 {
 			n++
 		}
 	}
@@ -115,14 +116,14 @@ func (s *Suite) Fallen() int {
 // DetectedAt returns the index of the event that first revealed a violation of the named property. It returns 0 if no event did,
 // which includes a violation that only Finish has found.
 func (s *Suite) DetectedAt(name string) uint64 {
-	if i := slices.IndexFunc(property.Table[:], func(p Property) bool { return p.ID == name }); i >= 0 {
-		return s.tally.DetectedAt(ID(i))
+	if i := slices.IndexFunc(property.Table[:], func(p property.Property) bool { return p.ID == name }); i >= 0 {
+		return s.tally.DetectedAt(property.ID(i))
 	}
 	return 0
 }
 
 // Count is how many violations of a property there are so far that count: those without an excuse.
-func (s *Suite) Count(p ID) uint64 { return s.tally.Count(p) }
+func (s *Suite) Count(p property.ID) uint64 { return s.tally.Count(p) }
 
 // Ledger is the fold that the checkers read.
 func (s *Suite) Ledger() *Ledger { return s.ledger }
@@ -131,7 +132,7 @@ func (s *Suite) Ledger() *Ledger { return s.ledger }
 func (s *Suite) Clone() *Suite {
 	c := &Suite{ledger: s.ledger.Clone(), byKind: s.byKind, mirrors: s.mirrors.Clone(), tally: s.tally.Clone(), finished: s.finished,
 		lived: s.lived, accepted: slices.Clip(s.accepted)}
-	c.checkers = make([]Checker, len(s.checkers))
+	c.checkers = make([]check.Checker, len(s.checkers))
 	for i, x := range s.checkers {
 		c.checkers[i] = x.Clone()
 	}

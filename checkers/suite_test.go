@@ -6,6 +6,7 @@ import (
 
 	. "mirrorsim/checkers"
 	. "mirrorsim/checkers/internal/checktest"
+	"mirrorsim/checkers/property"
 )
 
 // The calm F1 run breaks nothing, and every property has occasions in it but those of transactions, of groups and of mirror-wide
@@ -14,13 +15,13 @@ func TestF1Holds(t *testing.T) {
 	s := Judge(t, F1().Events)
 	for _, v := range s.Verdicts() {
 		switch v.Property {
-		case NoOpenTransaction.String(), TransactionIsolation.String(), GroupOffset.String(), MetadataSync.String(),
-			FailoverAvailable.String(), SafeDiscovery.String(), PromotedConfigs.String(),
-			ClientRecords.String(), ClientTransactions.String(), ClientMetadata.String(), MirrorComplete.String(), ExactlyOnce.String(),
-			KIPStep.String():
+		case property.NoOpenTransaction.String(), property.TransactionIsolation.String(), property.GroupOffset.String(), property.MetadataSync.String(),
+			property.FailoverAvailable.String(), property.SafeDiscovery.String(), property.PromotedConfigs.String(),
+			property.ClientRecords.String(), property.ClientTransactions.String(), property.ClientMetadata.String(), property.MirrorComplete.String(), property.ExactlyOnce.String(),
+			property.KIPStep.String():
 			continue
 		}
-		if v.Status != Holds || v.Occasions == 0 {
+		if v.Status != property.Holds || v.Occasions == 0 {
 			t.Errorf("%s: %v, %d occasions", v.Property, v.Status, v.Occasions)
 			for _, x := range v.Violations {
 				t.Log(x.Sentence)
@@ -37,7 +38,7 @@ func TestUnknownProperty(t *testing.T) {
 	if err == nil {
 		t.Fatal("an unknown property was accepted")
 	}
-	for _, p := range Properties() {
+	for _, p := range property.Properties() {
 		if !strings.Contains(err.Error(), p.ID) {
 			t.Errorf("%q does not list %s", err, p.ID)
 		}

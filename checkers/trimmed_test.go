@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	. "mirrorsim/checkers"
 	. "mirrorsim/checkers/internal/checktest"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/record"
 )
@@ -38,25 +38,25 @@ func TestLogStartAboveTheCommonPrefix(t *testing.T) {
 	}
 	b := passedBy(5)
 	s := Judge(t, b.Events)
-	WantViolated(t, s, ExactCut.String(),
+	WantViolated(t, s, property.ExactCut.String(),
 		"the log start offset is too high after alignment: A/t-0 on a0 starts at offset 5 and never copied offset 4 (leader "+
 			"epoch 1, key=8 value=4)",
 		"B/t-0 on b0 has that batch")
-	if v := VerdictOf(t, s, LossAccounted.String()); v.Status == Violated {
+	if v := VerdictOf(t, s, property.LossAccounted.String()); v.Status == property.Violated {
 		t.Errorf("B is in charge and has all, but %v", v.Violations)
 	}
 	b.StopMirror(ClusterA)
 	s = Judge(t, b.Events)
-	WantViolated(t, s, CleanSwitch.String(), "the failover to A/t-0 began with no lag at offset 7 and B/t-0 on b0 has offset 4",
+	WantViolated(t, s, property.CleanSwitch.String(), "the failover to A/t-0 began with no lag at offset 7 and B/t-0 on b0 has offset 4",
 		"A/t-0 on a0 starts at offset 5 and never copied that batch")
-	WantViolated(t, s, LossAccounted.String(), "B/t-0 acknowledged offset 4 (leader epoch 1,",
+	WantViolated(t, s, property.LossAccounted.String(), "B/t-0 acknowledged offset 4 (leader epoch 1,",
 		"is missing from the final log of A/t-0 on a0: no failover or retention explains",
 		"that log starts at offset 5")
 	r := s.Ledger().LossReport(T0)
 	if len(r.Unexplained) != 1 || r.Unexplained[0].Offset != 4 || r.Unexplained[0].Cluster != ClusterB || len(r.Lost) != 3 {
 		t.Errorf("unexplained are %v and lost %v, want B's record at 4 and the three that the old source deleted", r.Unexplained, r.Lost)
 	}
-	if v := VerdictOf(t, s, LossAccounted.String()); v.Count != 1 {
+	if v := VerdictOf(t, s, property.LossAccounted.String()); v.Count != 1 {
 		t.Errorf("%d violations, want one: %v", v.Count, v.Violations)
 	}
 }
@@ -123,16 +123,16 @@ func TestDeletedByTheClusterInCharge(t *testing.T) {
 // What a cluster has lost beyond the budget, and hides by its log start, the next clean switch has not lost. That damage does not
 // excuse the loss of another record, which the cluster never had.
 func TestCleanSwitchOverAHiddenLoss(t *testing.T) {
-	v := VerdictOf(t, Judge(t, UncleanlyLost(func(*Builder) {}).Events), CleanSwitch.String())
-	if v.Status != NotPromised || !strings.Contains(v.Why, "unclean election of a1 removed offset 3") {
+	v := VerdictOf(t, Judge(t, UncleanlyLost(func(*Builder) {}).Events), property.CleanSwitch.String())
+	if v.Status != property.NotPromised || !strings.Contains(v.Why, "unclean election of a1 removed offset 3") {
 		t.Errorf("%v because %q: %v", v.Status, v.Why, v.Violations)
 	}
 	own := UncleanlyLost(func(b *Builder) {
 		b.Produce(P2, ClusterB, b.Data(P2, 1, 8, 0))
 		b.Produce(P1, ClusterA, b.Data(P1, 1, 9, 2))
 	})
-	if v := VerdictOf(t, Judge(t, own.Events), CleanSwitch.String()); v.Status != Violated ||
-		!slices.ContainsFunc(v.Violations, func(x Violation) bool { return strings.Contains(x.Sentence, "B/t-0 on b0 has offset 5") }) {
+	if v := VerdictOf(t, Judge(t, own.Events), property.CleanSwitch.String()); v.Status != property.Violated ||
+		!slices.ContainsFunc(v.Violations, func(x property.Violation) bool { return strings.Contains(x.Sentence, "B/t-0 on b0 has offset 5") }) {
 		t.Errorf("%v: %v", v.Status, v.Violations)
 	}
 }

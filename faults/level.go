@@ -45,7 +45,7 @@ func ParseLevel(s string) (Level, error) {
 
 // Budget bounds what an adversary may do to one run. What is promised is promised under such faults only. Of all kinds only a
 // power loss can take away what was acknowledged, when it hits every in-sync replica, or lets an unclean election do so; the
-// checkers see both in the history and name them where a property is not promised (checkers.Reporter). Whatever else goes
+// checkers see both in the history and name them where a property is not promised. Whatever else goes
 // beyond a budget un-promises nothing: it delays, and the second phase begins when all of it has ended.
 type Budget struct {
 	Crashes     int         // process crashes, each with its restart

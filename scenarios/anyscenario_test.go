@@ -9,7 +9,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/format"
@@ -24,11 +24,11 @@ const mostDeviations = 64
 func wrongs(r *runner.Result) []string {
 	var list []string
 	live := map[string]bool{}
-	for _, p := range checkers.Properties() {
+	for _, p := range property.Properties() {
 		live[p.ID] = p.Liveness
 	}
 	for _, v := range r.Verdicts {
-		if v.Status == checkers.Violated && !live[v.Property] {
+		if v.Status == property.Violated && !live[v.Property] {
 			list = append(list, v.Property+": "+v.Violations[0].Sentence)
 		}
 	}

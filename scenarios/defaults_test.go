@@ -6,12 +6,19 @@ import (
 
 	"mirrorsim/faults"
 	"mirrorsim/model/protocol"
+	"mirrorsim/scenarios/explore"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/generate"
+	"mirrorsim/scenarios/guide"
+	"mirrorsim/scenarios/report"
+	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/shrink"
+	"mirrorsim/scenarios/sweep"
 )
 
-func hashOfRun(t *testing.T, s *format.Scenario, o Options) uint64 {
+func hashOfRun(t *testing.T, s *format.Scenario, o runner.Options) uint64 {
 	t.Helper()
-	r, err := Run(s, o)
+	r, err := runner.Run(s, o)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -20,13 +27,13 @@ func hashOfRun(t *testing.T, s *format.Scenario, o Options) uint64 {
 
 func TestZeroOptionsUseTheScenariosProtocol(t *testing.T) {
 	for _, revision := range []string{"", "add-remove", "hardened"} {
-		s := Generate(1, faults.None)
+		s := generate.Generate(1, faults.None)
 		s.Revision, s.Sets = revision, []format.Set{{Key: "stop-bump", Token: "plus-one"}}
-		d, err := Choose(s, "", nil)
+		d, err := runner.Choose(s, "", nil)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if hashOfRun(t, s, Options{}) != hashOfRun(t, s, Options{Protocol: d.Config}) {
+		if hashOfRun(t, s, runner.Options{}) != hashOfRun(t, s, runner.Options{Protocol: d.Config}) {
 			t.Errorf("protocol %q was ignored", revision)
 		}
 	}
@@ -35,11 +42,11 @@ func TestZeroOptionsUseTheScenariosProtocol(t *testing.T) {
 func TestWithSeedRepeatsTheSweep(t *testing.T) {
 	for level := range faults.Level(len(faults.Levels())) {
 		var want uint64
-		_, err := Sweep(t.Context(), SweepOptions{Start: 9, Count: 1, Level: level, Each: func(_ uint64, r *Result) { want = r.Hash }})
+		_, err := sweep.Sweep(t.Context(), sweep.SweepOptions{Start: 9, Count: 1, Level: level, Each: func(_ uint64, r *runner.Result) { want = r.Hash }})
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := hashOfRun(t, Generate(9, level), Options{}.WithSeed(9)); got != want {
+		if got := hashOfRun(t, generate.Generate(9, level), runner.Options{}.WithSeed(9)); got != want {
 			t.Errorf("%v: hash %x, in the sweep %x", level, got, want)
 		}
 	}
@@ -49,17 +56,17 @@ func errorOf[T any](_ T, err error) error { return err }
 
 func TestMeaninglessZeroValuesAreErrors(t *testing.T) {
 	ctx := t.Context()
-	_, _, recordErr := Record(nil, nil, Options{})
+	_, _, recordErr := runner.Record(nil, nil, runner.Options{})
 	for name, err := range map[string]error{
-		"Run":            errorOf(Run(nil, Options{})),
-		"partial Config": errorOf(Run(Generate(1, faults.None), Options{Protocol: protocol.Config{Marker: 1}})),
+		"Run":            errorOf(runner.Run(nil, runner.Options{})),
+		"partial Config": errorOf(runner.Run(generate.Generate(1, faults.None), runner.Options{Protocol: protocol.Config{Marker: 1}})),
 		"Record":         recordErr,
-		"Replay":         errorOf(new(Recording).Replay(Options{})),
-		"Verify":         errorOf(Verify(ctx, "", nil, nil, 0)),
-		"Tell":           errorOf(Tell("", nil, nil)),
-		"Shrink":         errorOf(Shrink(ctx, nil, ShrinkOptions{})),
-		"Doom":           errorOf(Doom(ctx, "", nil, DoomOptions{})),
-		"Explore":        errorOf(Explore(ctx, nil, ExploreOptions{})),
+		"Replay":         errorOf(new(runner.Recording).Replay(runner.Options{})),
+		"Verify":         errorOf(runner.Verify(ctx, "", nil, nil, 0)),
+		"Tell":           errorOf(report.Tell("", nil, nil)),
+		"Shrink":         errorOf(shrink.Shrink(ctx, nil, shrink.ShrinkOptions{})),
+		"Doom":           errorOf(shrink.Doom(ctx, "", nil, shrink.DoomOptions{})),
+		"Explore":        errorOf(explore.Explore(ctx, nil, explore.ExploreOptions{})),
 	} {
 		if err == nil {
 			t.Errorf("%s: no error", name)
@@ -68,22 +75,22 @@ func TestMeaninglessZeroValuesAreErrors(t *testing.T) {
 }
 
 func TestZeroCountsRunNothing(t *testing.T) {
-	ctx, o := t.Context(), SweepOptions{Level: faults.Light}
-	if r, err := Sweep(ctx, o); err != nil || r.Runs != 0 || r.Canary != nil || r.Verdict != "unknown" {
+	ctx, o := t.Context(), sweep.SweepOptions{Level: faults.Light}
+	if r, err := sweep.Sweep(ctx, o); err != nil || r.Runs != 0 || r.Canary != nil || r.Verdict != "unknown" {
 		t.Errorf("Sweep: %+v, %v", r, err)
 	}
-	if r, err := Soak(ctx, o, filepath.Join(t.TempDir(), "resume.jsonl")); err != nil || r.Runs != 0 || r.Verdict != "unknown" {
+	if r, err := sweep.Soak(ctx, o, filepath.Join(t.TempDir(), "resume.jsonl")); err != nil || r.Runs != 0 || r.Verdict != "unknown" {
 		t.Errorf("Soak: %+v, %v", r, err)
 	}
-	for _, columns := range [][]CompareDesign{nil, {{Name: "default"}}} {
-		if r, err := CompareDesigns(ctx, CompareDesignsOptions{Columns: columns}); err != nil || len(r.Columns) != len(columns) {
+	for _, columns := range [][]sweep.CompareDesign{nil, {{Name: "default"}}} {
+		if r, err := sweep.CompareDesigns(ctx, sweep.CompareDesignsOptions{Columns: columns}); err != nil || len(r.Columns) != len(columns) {
 			t.Errorf("CompareDesigns: %+v, %v", r, err)
 		}
 	}
-	if r, err := Guide(ctx, GuideOptions{}); err != nil || r.Runs != 0 {
+	if r, err := guide.Guide(ctx, guide.GuideOptions{}); err != nil || r.Runs != 0 {
 		t.Errorf("Guide: %+v, %v", r, err)
 	}
-	if r, err := MeasureGuidance(ctx, GuidanceOptions{}); err != nil || r.Pairs != 0 {
+	if r, err := guide.MeasureGuidance(ctx, guide.GuidanceOptions{}); err != nil || r.Pairs != 0 {
 		t.Errorf("MeasureGuidance: %+v, %v", r, err)
 	}
 }

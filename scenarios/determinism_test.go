@@ -92,12 +92,3 @@ func TestFreshProcessSameHash(t *testing.T) {
 		t.Errorf("a fresh process has other hashes:\n%s", out)
 	}
 }
-
-func TestAssigningToNoiseChangesSeededRuns(t *testing.T) {
-	before := Noise
-	defer func() { Noise = before }()
-	Noise.MaxDelay *= 2
-	if got := (Options{}).WithSeed(1).Net; got != Noise {
-		t.Errorf("got network %+v, want %+v", got, Noise)
-	}
-}

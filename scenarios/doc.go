@@ -1,8 +1,5 @@
 // Package scenarios is the root of the packages that build, run and search scenarios.
 //
-// Do not import it in new code. Except for [Walkthrough], its names are aliases of names in the subpackages, kept so that older
-// programs compile.
-//
 // To test from Go, start with [mirrorsim/scenarios/mirrortest]. It runs scenarios, sweeps, rapid and fuzzing under go test.
 // A program without a testing.T uses these subpackages:
 //

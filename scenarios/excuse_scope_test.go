@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -29,7 +29,7 @@ func TestAGapAtTheLogEndExcusesOnlyItsPartition(t *testing.T) {
 		var excused []string
 		pending := 0
 		for _, p := range l.Pending(id.SetOf(b0, b1)) {
-			if p.Property != checkers.IsrHeals {
+			if p.Property != property.IsrHeals {
 				continue
 			}
 			pending++
@@ -47,14 +47,14 @@ func TestAProcessorsStayIsSkippedOnlyUntilALeaderTakesOver(t *testing.T) {
 	leaderless := readFile(t, "corpus/processor-stay-ends-before-an-election.scn")
 	for name, c := range map[string]struct {
 		text string
-		want checkers.Status
+		want property.Status
 	}{
-		"no leader yet":      {leaderless, checkers.NotExercised},
-		"after the election": {strings.Replace(leaderless, "at 144812ms start", "wait 60s\nstart", 1), checkers.NotPromised},
-		"no power loss":      {strings.Replace(leaderless, "fault power-loss", "fault crash", 1), checkers.Holds},
+		"no leader yet":      {leaderless, property.NotExercised},
+		"after the election": {strings.Replace(leaderless, "at 144812ms start", "wait 60s\nstart", 1), property.NotPromised},
+		"no power loss":      {strings.Replace(leaderless, "fault power-loss", "fault crash", 1), property.Holds},
 	} {
 		verdicts := design{revision: "hardened"}.run(t, c.text).Verdicts
-		i := slices.IndexFunc(verdicts, func(v checkers.Verdict) bool { return v.Property == "exactly-once" })
+		i := slices.IndexFunc(verdicts, func(v property.Verdict) bool { return v.Property == "exactly-once" })
 		if got := verdicts[i].Status; got != c.want {
 			t.Errorf("%s: exactly-once is %v, want %v", name, got, c.want)
 		}

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"mirrorsim/checkers"
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
@@ -81,18 +81,18 @@ fault heal b3`
 func TestOnlyRelatedDamageExcusesAnAbortedRead(t *testing.T) {
 	for _, c := range []struct {
 		name, steps string
-		want        checkers.Status
+		want        property.Status
 	}{
-		{"a group's offset for the partition", "reset-offset g A/t-0 to=0\nfault empty-disk a1 for 1s", checkers.Violated},
-		{"another transactional id", neighbourOnly, checkers.Violated},
+		{"a group's offset for the partition", "reset-offset g A/t-0 to=0\nfault empty-disk a1 for 1s", property.Violated},
+		{"another transactional id", neighbourOnly, property.Violated},
 		{"a transactional id of another cluster", "produce stranger C/other-0 1\ncommit stranger\nwait 1s\nfault empty-disk c2 for 1s",
-			checkers.Violated},
-		{"the producer's transactional id", "fault empty-disk a2 for 1s\nfault empty-disk a3 for 1s", checkers.NotPromised},
-		{"the log of another topic", "produce stranger C/other-0 1\ncommit stranger\nwait 1s\nfault empty-disk c0 for 1s", checkers.Violated},
-		{"another partition's mirror state", otherStateOnly, checkers.Violated},
+			property.Violated},
+		{"the producer's transactional id", "fault empty-disk a2 for 1s\nfault empty-disk a3 for 1s", property.NotPromised},
+		{"the log of another topic", "produce stranger C/other-0 1\ncommit stranger\nwait 1s\nfault empty-disk c0 for 1s", property.Violated},
+		{"another partition's mirror state", otherStateOnly, property.Violated},
 		{"the partition's mirror state on another copy", "start t in fan\nuntil state C/t-0=MIRRORING\nfault empty-disk c3 for 1s",
-			checkers.Violated},
-		{"the partition's mirror state", "fault empty-disk b3 for 1s\nfault empty-disk b2 for 1s", checkers.NotPromised},
+			property.Violated},
+		{"the partition's mirror state", "fault empty-disk b3 for 1s\nfault empty-disk b2 for 1s", property.NotPromised},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			wantAbortedRead(t, strings.Replace(expiredAbort, "DAMAGE", c.steps, 1), c.want)
@@ -105,7 +105,7 @@ func TestUnconnectedClusterExcusesNothing(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	wantAbortedRead(t, string(source), checkers.Violated)
+	wantAbortedRead(t, string(source), property.Violated)
 }
 
 func TestLaterDamageOnAbandonedSourceExcusesNothing(t *testing.T) {
@@ -113,7 +113,7 @@ func TestLaterDamageOnAbandonedSourceExcusesNothing(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	wantAbortedRead(t, string(source), checkers.Violated)
+	wantAbortedRead(t, string(source), property.Violated)
 }
 
 // The damage comes before the read, unless a case's steps read first.
@@ -128,21 +128,21 @@ func TestDamageMustPrecedeAndReachAnAbortedRead(t *testing.T) {
 	start, _, _ := strings.Cut(expiredAbort, "DAMAGE")
 	for _, c := range []struct {
 		name, steps string
-		want        checkers.Status
+		want        property.Status
 	}{
-		{"the mirror state before the read", loseMirrorState + read, checkers.NotPromised},
-		{"the mirror state after the read", read + loseMirrorState, checkers.Violated},
-		{"the transactional id after the read", read + loseTransaction, checkers.Violated},
-		{"the transactional id before the failover", loseTransaction + failOver + read, checkers.NotPromised},
-		{"the transactional id after the failover", failOver + loseTransaction + read, checkers.Violated},
-		{"the source's log after the failover", failOver + loseLog + read, checkers.Violated},
+		{"the mirror state before the read", loseMirrorState + read, property.NotPromised},
+		{"the mirror state after the read", read + loseMirrorState, property.Violated},
+		{"the transactional id after the read", read + loseTransaction, property.Violated},
+		{"the transactional id before the failover", loseTransaction + failOver + read, property.NotPromised},
+		{"the transactional id after the failover", failOver + loseTransaction + read, property.Violated},
+		{"the source's log after the failover", failOver + loseLog + read, property.Violated},
 	} {
 		t.Run(c.name, func(t *testing.T) { wantAbortedRead(t, start+c.steps, c.want) })
 	}
 }
 
 // wantAbortedRead runs a scenario, which must damage something, and compares the status of client-transactions.
-func wantAbortedRead(t *testing.T, source string, want checkers.Status) {
+func wantAbortedRead(t *testing.T, source string, want property.Status) {
 	t.Helper()
 	s, err := format.Parse("excuses.scn", []byte(source))
 	if err != nil {
@@ -160,7 +160,7 @@ func wantAbortedRead(t *testing.T, source string, want checkers.Status) {
 	if !slices.ContainsFunc(r.Ledger.Parts, damaged) {
 		t.Error("the fault has damaged nothing")
 	}
-	v := r.Verdicts[slices.IndexFunc(r.Verdicts, func(v checkers.Verdict) bool { return v.Property == "client-transactions" })]
+	v := r.Verdicts[slices.IndexFunc(r.Verdicts, func(v property.Verdict) bool { return v.Property == "client-transactions" })]
 	if v.Status != want || !strings.HasPrefix(v.Violations[0].Sentence, "aborted-read") {
 		t.Errorf("client-transactions is %v because %q, want %v for an aborted read: %v", v.Status, v.Why, want, v.Violations)
 	}

@@ -12,6 +12,7 @@ import (
 	"pgregory.net/rapid"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/scenarios/format"
@@ -39,10 +40,10 @@ func runSource(t rapid.TB, source, revision string) (*runner.Result, []event.Eve
 }
 
 // violatedLosses returns the violated properties that are about lost records, offsets or LMEs.
-func violatedLosses(verdicts []checkers.Verdict) (names []string) {
+func violatedLosses(verdicts []property.Verdict) (names []string) {
 	losses := []string{"durability", "loss-accounted", "clean-switch", "exact-cut", "position-durable", "group-offset", "replicas-aligned"}
 	for _, v := range verdicts {
-		if v.Status == checkers.Violated && slices.Contains(losses, v.Property) {
+		if v.Status == property.Violated && slices.Contains(losses, v.Property) {
 			names = append(names, v.Property)
 		}
 	}

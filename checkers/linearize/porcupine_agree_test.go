@@ -8,8 +8,9 @@ import (
 	"strings"
 	"testing"
 
-	. "mirrorsim/checkers"
 	. "mirrorsim/checkers/internal/checktest"
+	"mirrorsim/checkers/linearize"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/record"
@@ -22,20 +23,20 @@ var histories = flag.Int("histories", 1500,
 // corruptions are what randomHistory puts into a history: both opinions complain of each, the direct checkers by that property.
 var corruptions = []struct {
 	name     string
-	property ID
+	property property.ID
 }{
-	{"two records swapped in a read", LinearizableLog},
-	{"a record left out of a read", LinearizableLog},
-	{"a record read that was never committed", LinearizableLog},
-	{"a read of more than is committed", LinearizableLog},
-	{"an append doubled", LinearizableLog},
-	{"an append acknowledged and never made", LinearizableLog},
-	{"an append acknowledged at an offset of another", LinearizableLog},
-	{"an append acknowledged below one that came before", LinearizableLog},
-	{"an acknowledged append lost", Durability},
-	{"a stale read of the state", LegalState},
-	{"a write of a lower leader epoch", LegalState},
-	{"a position of a lower leader epoch", LegalState},
+	{"two records swapped in a read", property.LinearizableLog},
+	{"a record left out of a read", property.LinearizableLog},
+	{"a record read that was never committed", property.LinearizableLog},
+	{"a read of more than is committed", property.LinearizableLog},
+	{"an append doubled", property.LinearizableLog},
+	{"an append acknowledged and never made", property.LinearizableLog},
+	{"an append acknowledged at an offset of another", property.LinearizableLog},
+	{"an append acknowledged below one that came before", property.LinearizableLog},
+	{"an acknowledged append lost", property.Durability},
+	{"a stale read of the state", property.LegalState},
+	{"a write of a lower leader epoch", property.LegalState},
+	{"a position of a lower leader epoch", property.LegalState},
 }
 
 // changes are made to one event of a correct history, at random. Some leave it correct, such as a read of the state that is told
@@ -136,12 +137,12 @@ func (h *randomHistory) change(seed uint64, make func(*rand.Rand, *randomHistory
 }
 
 // judged are the properties that the direct checkers judge of what porcupine is told.
-var judged = []ID{LinearizableLog, Durability, AckOffset, LegalState}
+var judged = []property.ID{property.LinearizableLog, property.Durability, property.AckOffset, property.LegalState}
 
 // opinions are what the direct checkers report of these properties, and what porcupine finds.
-func opinions(t *testing.T, events []event.Event, of []ID) (direct []Violation, second []Anomaly, counts CrossCounts) {
+func opinions(t *testing.T, events []event.Event, of []property.ID) (direct []property.Violation, second []linearize.Anomaly, counts linearize.CrossCounts) {
 	t.Helper()
-	s, c := Judge(t, events), NewCrossCheck(TwoClusters)
+	s, c := Judge(t, events), linearize.NewCrossCheck(TwoClusters)
 	for i := range events {
 		c.Observe(&events[i])
 	}
@@ -155,10 +156,10 @@ func opinions(t *testing.T, events []event.Event, of []ID) (direct []Violation, 
 // agreement counts what both said of the histories of one kind.
 type agreement struct {
 	silent, both, onlyDirect, onlySecond int
-	counts                               CrossCounts
+	counts                               linearize.CrossCounts
 }
 
-func (a *agreement) add(t *testing.T, what string, seed uint64, events []event.Event, of []ID) {
+func (a *agreement) add(t *testing.T, what string, seed uint64, events []event.Event, of []property.ID) {
 	t.Helper()
 	direct, second, counts := opinions(t, events, of)
 	a.counts.Windows += counts.Windows
@@ -203,7 +204,7 @@ func TestSecondOpinionAgrees(t *testing.T) {
 		var a agreement
 		for seed, n := uint64(0), 0; n < each; seed++ {
 			if h := newRandomHistory(seed, c.name); h.corrupted {
-				a.add(t, c.name, seed, h.Events, []ID{c.property})
+				a.add(t, c.name, seed, h.Events, []property.ID{c.property})
 				n++
 			}
 		}

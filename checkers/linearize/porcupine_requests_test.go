@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	. "mirrorsim/checkers"
 	. "mirrorsim/checkers/internal/checktest"
+	"mirrorsim/checkers/linearize"
 	"mirrorsim/model/event"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
@@ -93,7 +93,7 @@ func TestIntentsOfOtherRequests(t *testing.T) {
 			b := Booted()
 			b.Request(wire.StartMirrorTopics).Changed().Returned(wire.OK)
 			c.write(b)
-			x := NewCrossCheck(TwoClusters)
+			x := linearize.NewCrossCheck(TwoClusters)
 			x.Topology.DropsEarlyPauses, x.Topology.StopsDeleted = true, true
 			for i := range b.Events {
 				x.Observe(&b.Events[i])

@@ -4,9 +4,9 @@ import (
 	"strings"
 	"testing"
 
-	. "mirrorsim/checkers"
 	. "mirrorsim/checkers/internal/checktest"
 	"mirrorsim/checkers/linearize"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -26,7 +26,7 @@ func TestSecondOpinionOfWholeHistories(t *testing.T) {
 
 // A pending request keeps the window of a desired state open.
 func TestWindowsThatAreTooLargeAreNotJudged(t *testing.T) {
-	for requests, want := range map[int]CrossCounts{
+	for requests, want := range map[int]linearize.CrossCounts{
 		linearize.WindowOperations - 1: {Windows: 1, Operations: linearize.WindowOperations},
 		linearize.WindowOperations:     {NotChecked: 1},
 	} {
@@ -60,7 +60,7 @@ func TestWindowIsCutWhereNothingIsPending(t *testing.T) {
 		b.Plain(P1)
 	}
 	// Each window ends with the leader's log as one more operation.
-	want := CrossCounts{Windows: 10, Operations: 10 * (linearize.CutAfter + 1)}
+	want := linearize.CrossCounts{Windows: 10, Operations: 10 * (linearize.CutAfter + 1)}
 	if anomalies, counts := CrossChecked(b.Events); len(anomalies) > 0 || counts != want {
 		t.Errorf("%v, %+v", anomalies, counts)
 	}
@@ -230,8 +230,8 @@ func TestMetadataLogStartsAgain(t *testing.T) {
 }
 
 func TestCrossVerdict(t *testing.T) {
-	c := NewCrossCheck(TwoClusters)
-	if v, _ := c.Verdict(0); v.Status != NotExercised || v.Property != "cross-check" {
+	c := linearize.NewCrossCheck(TwoClusters)
+	if v, _ := c.Verdict(0); v.Status != property.NotExercised || v.Property != "cross-check" {
 		t.Errorf("without an event: %+v", v)
 	}
 	events := lose(wire.AcksAll, func(b *Builder) {
@@ -242,7 +242,7 @@ func TestCrossVerdict(t *testing.T) {
 		c.Observe(&events[i])
 	}
 	v, counts := c.Verdict(uint64(len(events)))
-	if v.Status != Violated || v.Count != 1 || v.Occasions != counts.Windows ||
+	if v.Status != property.Violated || v.Count != 1 || v.Occasions != counts.Windows ||
 		!strings.Contains(v.Violations[0].Sentence, "A/t-0") {
 		t.Errorf("%+v, %+v", v, counts)
 	}

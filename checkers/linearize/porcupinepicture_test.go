@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	. "mirrorsim/checkers"
 	. "mirrorsim/checkers/internal/checktest"
+	"mirrorsim/checkers/linearize"
 	"mirrorsim/model/wire"
 )
 
@@ -29,7 +29,7 @@ type drawn struct {
 }
 
 // pageOf writes the picture, and reads what is in it.
-func pageOf(t *testing.T, p *Picture) (string, drawn) {
+func pageOf(t *testing.T, p *linearize.Picture) (string, drawn) {
 	t.Helper()
 	var page bytes.Buffer
 	if err := p.Write(&page); err != nil {
@@ -57,7 +57,7 @@ func TestPictures(t *testing.T) {
 	} {
 		t.Run(c.corruption, func(t *testing.T) {
 			h := corruptedHistory(0, c.corruption)
-			x := NewCrossCheck(TwoClusters)
+			x := linearize.NewCrossCheck(TwoClusters)
 			for i := range h.Events {
 				x.Observe(&h.Events[i])
 			}
@@ -114,7 +114,7 @@ func TestPictureHasRowsForOperationsAtOnce(t *testing.T) {
 	b.Replicate(ClusterA)
 	b.Returned(P2, ClusterA, one, second.Base, wire.OK) // each is told the other's offset
 	b.Returned(P2, ClusterA, two, first.Base+7, wire.OK)
-	c := NewCrossCheck(TwoClusters)
+	c := linearize.NewCrossCheck(TwoClusters)
 	for i := range b.Events {
 		c.Observe(&b.Events[i])
 	}

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/faults"
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/format"
@@ -95,7 +95,7 @@ func violations(s *format.Scenario, o runner.Options, c protocol.Config) ([]stri
 	}
 	var list []string
 	for _, v := range r.Verdicts {
-		if v.Status == checkers.Violated {
+		if v.Status == property.Violated {
 			list = append(list, v.Property)
 		}
 	}

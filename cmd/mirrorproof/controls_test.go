@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
@@ -102,7 +102,7 @@ func (b *storedBug) run(t *testing.T, v *prover, s *format.Scenario) (result ver
 		t.Fatalf("this scenario does not run: %v\n%v", err, s)
 	}
 	for _, p := range report.Properties {
-		if p.Verdict == checkers.Violated.String() {
+		if p.Verdict == property.Violated.String() {
 			result.violated = append(result.violated, p.ID)
 		}
 	}

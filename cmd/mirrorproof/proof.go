@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
@@ -35,16 +35,16 @@ func (p *proof) wrong() string {
 	return strings.Join(p.sets, " ")
 }
 
-// property is a property as it is proven.
-type property struct{ id, doc string }
+// provable is a property as it is proven.
+type provable struct{ id, doc string }
 
 // proven are all properties: those of the checkers, and that a run can be repeated, which is judged by its hash.
-func proven() []property {
-	var list []property
-	for _, p := range checkers.Properties() {
-		list = append(list, property{p.ID, p.Doc})
+func proven() []provable {
+	var list []provable
+	for _, p := range property.Properties() {
+		list = append(list, provable{p.ID, p.Doc})
 	}
-	return append(list, property{runner.Determinism, "repeating a run produces the same history"})
+	return append(list, provable{runner.Determinism, "repeating a run produces the same history"})
 }
 
 // proofs are all of them, in the order of the properties; of one property the options come first. The error says that a file

@@ -12,7 +12,7 @@ import (
 	"strings"
 	"time"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 )
@@ -68,7 +68,7 @@ func (s *scorer) scorePart(out io.Writer, batch, defects []*defect) (bool, error
 			fmt.Fprintf(out, "%-48s %7s  NOT DETECTED\n", d.name, "-")
 			continue
 		}
-		if detected++; found.by == hang || found.by == panicked || found.by == checkers.Assertion.String() {
+		if detected++; found.by == hang || found.by == panicked || found.by == property.Assertion.String() {
 			byModel++
 		}
 		if s.search == bySweep {
@@ -102,7 +102,7 @@ func (s *scorer) failure(defect string, source []string) string {
 		return panicked
 	}
 	for _, p := range r.Properties {
-		if p.Verdict == checkers.Violated.String() {
+		if p.Verdict == property.Violated.String() {
 			return p.ID
 		}
 	}
@@ -157,7 +157,7 @@ func (s *scorer) confirm(d defect, source []string, by string) error {
 		return err
 	}
 	lines := "scenario " + d.name + "\nviolates " + by + "\n"
-	if d.assertions = by == checkers.Assertion.String(); d.assertions {
+	if d.assertions = by == property.Assertion.String(); d.assertions {
 		lines += "assertions on\n"
 	}
 	o, err := s.one(&proof{property: by, scenario: trial, defect: &d})

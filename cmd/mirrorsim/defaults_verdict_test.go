@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"mirrorsim/faults"
 	"mirrorsim/scenarios/catalogue"
-	"mirrorsim/scenarios/generate"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/verdict"
 )
@@ -85,7 +85,7 @@ func TestSeedsSetsTheNumberOfRuns(t *testing.T) {
 func TestALargeRunbookSaysHowManySeedsItGets(t *testing.T) {
 	s, err := load(safeRunbook)
 	noError(t, err)
-	plan := newPlan(safeRunbook, s, nil, generate.NoFaults, policyFlags{})
+	plan := newPlan(safeRunbook, s, nil, faults.None, policyFlags{})
 	for work, want := range map[uint64]string{1000: "", 500_000: "gets 10 seeds instead of 20", 1 << 40: "gets 3 seeds instead of 20"} {
 		got := seedNotice(&plan, &verdict.Run{Check: runner.Check{Result: &runner.Result{Deliveries: work}}})
 		if !strings.Contains(got, want) || (got == "") != (want == "") {

@@ -10,8 +10,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"mirrorsim/checkers"
-	"mirrorsim/scenarios/generate"
+	"mirrorsim/checkers/property"
+	"mirrorsim/faults"
 	"mirrorsim/scenarios/shrink"
 )
 
@@ -42,7 +42,7 @@ Exit status: 0 measured, 2 bad input or no such failure, 3 internal error, 4 int
 			"  mirrorsim doom small.scn --noise swarm --json",
 	}
 	f.add(c, "count only one failure group", f.run)
-	c.Flags().StringVar(&f.noise, "noise", "", "give the forks the network of this fault `LEVEL`: "+strings.Join(generate.Levels(), ", ")+
+	c.Flags().StringVar(&f.noise, "noise", "", "give the forks the network of this fault `LEVEL`: "+strings.Join(faults.Levels(), ", ")+
 		"\n(default: the run's own, or mild delays if it has no seed)")
 	addFaultsEnd(c, &f.faultsEnd, "")
 	c.Flags().IntVar(&f.runs, "runs", shrink.DefaultDoomRuns, "number of forks at each moment")
@@ -89,7 +89,7 @@ func (f *doomFlags) run(ctx context.Context, out, diag io.Writer) error {
 		fmt.Fprintln(diag, "mirrorsim: stopped before anything was measured")
 		return status(exitUnknown)
 	case err != nil:
-		return x.unusable(diag, err, "a run with a failure other than "+checkers.Crossed.String()+" or an on-schedule calm expectation")
+		return x.unusable(diag, err, "a run with a failure other than "+property.Crossed.String()+" or an on-schedule calm expectation")
 	}
 	r.Reproduce = x.Command
 	if *f.json {

@@ -11,7 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/scenarios/guide"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/sweep"
@@ -121,7 +121,7 @@ func printGuide(out io.Writer, r *guide.GuideReport, d *runner.Design) {
 	fmt.Fprintf(out, "guide: %s, faults %s, from seed %d\n\n", d.Flags(), r.Faults, r.SeedStart)
 	for _, x := range r.Failures {
 		fmt.Fprintf(out, "VIOLATED %s (%v) in %s, group %s, first in run %d:\n  %s\n", x.Property, x.Harm,
-			checkers.Several(x.Runs, "run", "runs"), x.Group, x.Run, x.Sentence)
+			ledger.Several(x.Runs, "run", "runs"), x.Group, x.Run, x.Sentence)
 		fmt.Fprintf(out, "  started from seed %d\n", x.Seed)
 		for _, b := range x.Branches {
 			fmt.Fprintf(out, "  branched at turn %d with schedule seed %d, in state %s\n", b.Turn, b.Seed, b.State)
@@ -142,8 +142,8 @@ func printGuide(out io.Writer, r *guide.GuideReport, d *runner.Design) {
 		fmt.Fprintf(out, "UNKNOWN: stopped early, after %d of %d runs\n", r.Runs, r.Count)
 	}
 	fmt.Fprintf(out, "%s: %s, %d from new seeds and %s (%d with an extra fault); %d failed\nCoverage: %s in %s\n", r.Verdict,
-		checkers.Several(r.Runs, "run", "runs"), r.Seeds, checkers.Several(r.Extended, "extension", "extensions"), r.Planted, r.Violated,
-		checkers.Several(r.States, "abstract state", "abstract states"), checkers.Several(r.Deliveries, "delivery", "deliveries"))
+		ledger.Several(r.Runs, "run", "runs"), r.Seeds, ledger.Several(r.Extended, "extension", "extensions"), r.Planted, r.Violated,
+		ledger.Several(r.States, "abstract state", "abstract states"), ledger.Several(r.Deliveries, "delivery", "deliveries"))
 }
 
 // compared compares guided searches with blind ones.
@@ -162,7 +162,7 @@ func (f *guideFlags) compared(ctx context.Context, o sweep.SweepOptions, out, di
 		f.printCompared(out, c, o.Designs)
 	}
 	if c.StoppedEarly {
-		fmt.Fprintf(diag, "mirrorsim: stopped early, after %d of %s\n", c.Pairs, checkers.Several(f.compare*len(o.Designs), "pair", "pairs"))
+		fmt.Fprintf(diag, "mirrorsim: stopped early, after %d of %s\n", c.Pairs, ledger.Several(f.compare*len(o.Designs), "pair", "pairs"))
 		return status(exitUnknown)
 	}
 	return nil
@@ -175,10 +175,10 @@ func (f *guideFlags) printCompared(out io.Writer, c *guide.Guidance, designs []*
 		flags = append(flags, d.Flags())
 	}
 	fmt.Fprintf(out, "%s, faults %s: %s each, from seed %d; an unguided search makes %s\n\n", strings.Join(flags, ", "), c.Faults,
-		checkers.Several(c.Bases, "pair of searches", "pairs of searches"), c.Start, checkers.Several(c.Runs, "run", "runs"))
+		ledger.Several(c.Bases, "pair of searches", "pairs of searches"), c.Start, ledger.Several(c.Runs, "run", "runs"))
 	c.WriteMarkdown(out)
 	sooner, later, same := c.Tally()
 	fmt.Fprintf(out, "\nOf the violations that take more than a few runs, guidance found %d sooner and %d later, with %d tied\n"+
 		"(by median deliveries). Guided: %s; unguided: %d. Millions of deliveries: %.1f and %.1f.\n", sooner, later,
-		same, checkers.Several(c.Guided.Runs, "run", "runs"), c.Blind.Runs, float64(c.Guided.Deliveries)/1e6, float64(c.Blind.Deliveries)/1e6)
+		same, ledger.Several(c.Guided.Runs, "run", "runs"), c.Blind.Runs, float64(c.Guided.Deliveries)/1e6, float64(c.Blind.Deliveries)/1e6)
 }

@@ -5,11 +5,11 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"mirrorsim/scenarios/generate"
+	"mirrorsim/faults"
 )
 
 // injectLevels are the fault levels without "none".
-var injectLevels = generate.Levels()[1:]
+var injectLevels = faults.Levels()[1:]
 
 func addInject(c *cobra.Command, level *string) {
 	usage := "add random faults of `LEVEL` to each run that has a seed: " + strings.Join(injectLevels, ", ")
@@ -17,9 +17,9 @@ func addInject(c *cobra.Command, level *string) {
 }
 
 // parseInject returns the level of --inject, or NoFaults if the flag is absent.
-func parseInject(word string) (generate.Level, error) {
-	level, _ := generate.ParseLevel(word)
-	if word != "" && level == generate.NoFaults {
+func parseInject(word string) (faults.Level, error) {
+	level, _ := faults.ParseLevel(word)
+	if word != "" && level == faults.None {
 		return level, wrongValue("inject", word, "not a level with faults", injectLevels...)
 	}
 	return level, nil

@@ -14,7 +14,7 @@ import (
 	jsonv1 "github.com/go-json-experiment/json/v1"
 	"github.com/spf13/cobra"
 
-	"mirrorsim/scenarios/generate"
+	"mirrorsim/faults"
 	"mirrorsim/scenarios/plan"
 )
 
@@ -84,7 +84,7 @@ func planCommand(asJSON *bool) *cobra.Command {
 	c.Flags().StringVar(&f.start, "seed-start", "0", "the first `SEED`")
 	c.Flags().IntVar(&f.count, "count", planCount, "number of schedules; unless it is given, a large plan may get fewer")
 	c.Flags().IntVar(&f.jobs, "jobs", 0, "runs at the same time (default one a core)")
-	c.Flags().StringVar(&f.level, "faults", "light", "fault `LEVEL`: "+strings.Join(generate.Levels(), ", "))
+	c.Flags().StringVar(&f.level, "faults", "light", "fault `LEVEL`: "+strings.Join(faults.Levels(), ", "))
 	c.Flags().StringSliceVar(&f.ask, "ask", nil, "the `QUESTIONS`, with commas between them (default those of the file, else all)")
 	c.Flags().BoolVar(&f.show, "show", false, "print the scenario of one partition instead of running the plan")
 	c.Flags().StringVar(&f.partition, "partition", "", "with --show: the `TOPIC-N` to print (default the first)")

@@ -8,9 +8,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"mirrorsim/cmd/internal/pins"
+	"mirrorsim/faults"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/generate"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/verdict"
 )
@@ -46,7 +46,7 @@ func (f *policyFlags) addSeeds(c *cobra.Command) {
 }
 
 // newPlan returns the plan of the scenario that a command line calls name. Only a file can be a runbook.
-func newPlan(name string, s *format.Scenario, d *runner.Design, injected generate.Level, f policyFlags) verdict.Plan {
+func newPlan(name string, s *format.Scenario, d *runner.Design, injected faults.Level, f policyFlags) verdict.Plan {
 	if isFile(name) {
 		s = verdict.OfUser(s)
 	}

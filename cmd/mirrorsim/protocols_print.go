@@ -7,7 +7,7 @@ import (
 	"text/tabwriter"
 
 	"mirrorsim/model/protocol"
-	"mirrorsim/scenarios"
+	"mirrorsim/scenarios/wording"
 )
 
 // printProtocols lists the revisions and tabulates their choices.
@@ -62,7 +62,7 @@ func explainDecision(out io.Writer, d decisionReport) {
 		width = max(width, len(o.Token))
 	}
 	for _, o := range d.Options {
-		fmt.Fprint(out, scenarios.Folded(fmt.Sprintf("  %-*s  ", width, o.Token), o.Doc))
+		fmt.Fprint(out, wording.Folded(fmt.Sprintf("  %-*s  ", width, o.Token), o.Doc))
 	}
 	fmt.Fprintln(out, "\nRevisions")
 	for _, p := range protocol.Revisions() {
@@ -71,7 +71,7 @@ func explainDecision(out io.Writer, d decisionReport) {
 		if c == choiceOf(p.Base, d.ID) {
 			text = c.Token + " (as in " + p.Base + ")"
 		}
-		fmt.Fprint(out, scenarios.Folded(fmt.Sprintf("  %-11s ", p.Name), text))
+		fmt.Fprint(out, wording.Folded(fmt.Sprintf("  %-11s ", p.Name), text))
 	}
 	fmt.Fprintf(out, "\nSee: %s\n", d.Source)
 }
@@ -82,7 +82,7 @@ func explainRevision(out io.Writer, r revisionReport) {
 		fmt.Fprintf(out, "Changes from %s\n", r.Base)
 	}
 	for _, c := range r.Changes {
-		fmt.Fprint(out, scenarios.Folded(fmt.Sprintf("  %-3s %-19s ", c.Decision, c.Name), withBasis(choiceOf(r.Name, c.Decision))))
+		fmt.Fprint(out, wording.Folded(fmt.Sprintf("  %-3s %-19s ", c.Decision, c.Name), withBasis(choiceOf(r.Name, c.Decision))))
 	}
 }
 

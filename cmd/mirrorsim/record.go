@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"io"
 
-	"mirrorsim/checkers"
-	"mirrorsim/scenarios/generate"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/faults"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/verdict"
 )
@@ -41,7 +41,7 @@ func (f *runFlags) replay(ctx context.Context, out, diag io.Writer) error {
 		return err
 	}
 	x := &source{name: f.replayFrom, written: rec.Scenario, design: d, chosenAt: file.ChooseLines}
-	x.plan = newPlan(x.name, rec.Scenario, d, generate.NoFaults, f.what.policy)
+	x.plan = newPlan(x.name, rec.Scenario, d, faults.None, f.what.policy)
 	rec.Scenario = verdict.OfRecording(rec.Scenario)
 	x.plan.Scenario = rec.Scenario
 	if x.Run, err = x.plan.Prepare(nil); err != nil {
@@ -58,16 +58,16 @@ func (f *runFlags) replay(ctx context.Context, out, diag io.Writer) error {
 
 // replayText says how a replay compares with its recording.
 func replayText(x *runner.Replay) string {
-	text := fmt.Sprintf("The replay matches the recording (%s).\n", checkers.Several(x.Result.Events, "event", "events"))
+	text := fmt.Sprintf("The replay matches the recording (%s).\n", ledger.Several(x.Result.Events, "event", "events"))
 	if x.Differs != nil {
 		text = fmt.Sprintf("The replay does not match the recording. The model or the options may have changed since it was recorded.\n"+
 			"The runs agree until %v.\n", x.Differs)
 	}
 	if x.Removed > 0 {
-		text += checkers.Several(x.Removed, "choose line was", "choose lines were") + " removed from the recording.\n"
+		text += ledger.Several(x.Removed, "choose line was", "choose lines were") + " removed from the recording.\n"
 	}
 	if x.Unused > 0 {
-		text += checkers.Several(x.Unused, "choose line", "choose lines") + " never applied.\n"
+		text += ledger.Several(x.Unused, "choose line", "choose lines") + " never applied.\n"
 	}
 	return "\n" + text
 }

@@ -7,7 +7,7 @@ import (
 	"io"
 	"slices"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/report"
 	"mirrorsim/scenarios/runner"
@@ -124,7 +124,7 @@ func (f *runFlags) play(ctx context.Context, j *judgedSource, out, diag io.Write
 // needsListeners reports whether the output needs more of the described run than its result. Key events explain a violation or a refusal,
 // and show the faults that were injected.
 func (f *runFlags) needsListeners(j *judgedSource) bool {
-	needsEvents := !j.testsItsSteps() || j.isInjected() || runner.AnyIs(j.Result.Verdicts, checkers.Violated) || len(j.Result.Refused) > 0
+	needsEvents := !j.testsItsSteps() || j.isInjected() || runner.AnyIs(j.Result.Verdicts, property.Violated) || len(j.Result.Refused) > 0
 	return needsEvents && !*f.json || f.verbose || f.inspects() || f.historyTo != "" || f.recordTo != ""
 }
 

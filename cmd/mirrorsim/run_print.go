@@ -7,11 +7,11 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/faults"
 	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/generate"
 	"mirrorsim/scenarios/report"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/sim/choice"
@@ -95,12 +95,12 @@ func (x *source) schedule() string {
 		return fmt.Sprintf("seed %d, faults %v", *x.Seed, x.level)
 	case x.isInjected():
 		return fmt.Sprintf("seed %d, injected faults %v", *x.Seed, x.plan.Inject)
-	case x.level != generate.NoFaults:
+	case x.level != faults.None:
 		return fmt.Sprintf("seed %d, delays and losses as under faults %v", *x.Seed, x.level)
 	case x.Seed != nil:
 		return fmt.Sprintf("seed %d", *x.Seed)
 	case n > 0:
-		return checkers.Several(n, "schedule perturbation", "schedule perturbations")
+		return ledger.Several(n, "schedule perturbation", "schedule perturbations")
 	}
 	return "default schedule"
 }

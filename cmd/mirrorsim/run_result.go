@@ -6,12 +6,13 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers"
-	"mirrorsim/scenarios"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/report"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/verdict"
+	"mirrorsim/scenarios/wording"
 )
 
 // runJSON is the JSON of run. Its verdict covers all runs, and the rest of runner.Report is about the described one.
@@ -174,7 +175,7 @@ func (j *judgedSource) otherRuns() (text string) {
 		case x.Wrong != "":
 			text += fmt.Sprintf("%s: `%s` is false: %s\n", j.name, x.Wrong, x.Problem)
 		case x != j.Run:
-			text += scenarios.Folded("", "Another failure, in "+checkers.Several(len(same), "run", "runs")+": "+x.Problem)
+			text += wording.Folded("", "Another failure, in "+ledger.Several(len(same), "run", "runs")+": "+x.Problem)
 			text += "  Reproduce: " + x.Command + "\n"
 		case len(j.runs) > 1 && x.Seed == nil:
 			text += fmt.Sprintf("This failure is in %d of %d runs, including the default schedule.\n", len(same), len(j.runs))
@@ -182,7 +183,7 @@ func (j *judgedSource) otherRuns() (text string) {
 			text += fmt.Sprintf("This failure is in %d of %d runs, first under seed %d.\n", len(same), len(j.runs), *x.Seed)
 		}
 		if x == j.Run && x.Hint != "" {
-			text += scenarios.Folded("", capitalized(x.Hint)+".")
+			text += wording.Folded("", capitalized(x.Hint)+".")
 		}
 	}
 	return text
@@ -220,7 +221,7 @@ func (f *runFlags) nextSteps(j *judgedSource, isMistake bool) (text string) {
 func (f *runFlags) ending(j *judgedSource, counts string) string {
 	tally, findings := j.tally()
 	text := tally.word() + ": " + counts
-	if r := j.played.Result; len(j.runs) == 1 && r.Verdict() == checkers.NotPromised.String() {
+	if r := j.played.Result; len(j.runs) == 1 && r.Verdict() == property.NotPromised.String() {
 		text = r.Verdict() + ": " + counts
 	}
 	if len(j.runs) > 1 || tally.AllowKnown {

@@ -7,7 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"mirrorsim/scenarios/generate"
+	"mirrorsim/faults"
 )
 
 const maxSeed = 1<<53 - 1
@@ -23,11 +23,11 @@ func parseSeed(flag, value string) (uint64, error) {
 
 // addFaults adds the flag of a fault level; what is what the level means to the command, "" where it is the faults of all runs.
 func addFaults(c *cobra.Command, level *string, what string) {
-	c.Flags().StringVar(level, "faults", generate.NoFaults.String(), "fault `LEVEL`: "+strings.Join(generate.Levels(), ", ")+what)
+	c.Flags().StringVar(level, "faults", faults.None.String(), "fault `LEVEL`: "+strings.Join(faults.Levels(), ", ")+what)
 }
 
 // parseSeeds reads the flags that say which seeds are run at which fault level.
-func parseSeeds(first, level string, count int) (start uint64, l generate.Level, err error) {
+func parseSeeds(first, level string, count int) (start uint64, l faults.Level, err error) {
 	if start, err = parseSeed("seed-start", first); err != nil {
 		return start, l, err
 	}
@@ -43,10 +43,10 @@ func parseSeeds(first, level string, count int) (start uint64, l generate.Level,
 }
 
 // parseLevel is the level of faults that a flag names.
-func parseLevel(flag, word string) (generate.Level, error) {
-	l, err := generate.ParseLevel(word)
+func parseLevel(flag, word string) (faults.Level, error) {
+	l, err := faults.ParseLevel(word)
 	if err != nil {
-		return l, wrongValue(flag, word, "unknown fault level", generate.Levels()...)
+		return l, wrongValue(flag, word, "unknown fault level", faults.Levels()...)
 	}
 	return l, nil
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"mirrorsim/faults"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
 	"mirrorsim/scenarios/runner"
@@ -38,7 +39,7 @@ func (f *runSource) add(c *cobra.Command) {
 	addInject(c, &f.inject)
 	c.Flags().StringVar(&f.reported, "simulation", "", "the simulation `VERSION` that the seed comes from; a different one is reported")
 	c.PreRun = func(c *cobra.Command, args []string) {
-		if level, _ := generate.ParseLevel(f.level); level != generate.NoFaults && len(args) > 0 && f.seed != "" && f.inject == "" {
+		if level, _ := faults.ParseLevel(f.level); level != faults.None && len(args) > 0 && f.seed != "" && f.inject == "" {
 			fmt.Fprintf(c.ErrOrStderr(), "mirrorsim: note: --faults adds no faults to a written scenario, and only sets the rate of "+
 				"message delay and loss. Use --inject %v for crashes and network partitions.\n", level)
 		}
@@ -63,7 +64,7 @@ type source struct {
 
 	name     string
 	design   *runner.Design
-	level    generate.Level
+	level    faults.Level
 	made     bool  // the scenario is generated, with the faults of the level
 	chosenAt []int // the lines of the scenario's file that have its schedule
 
@@ -94,7 +95,7 @@ func (f *runSource) load() (*source, error) {
 		return nil, together("seeds", "a generated scenario has one seed", "--seed N", "mirrorsim sweep --count N")
 	case seed != nil && f.policy.seeds != nil:
 		return nil, together("seeds", "--seed selects one run", "either --seed N or --seeds N")
-	case f.inject != "" && (f.generated || x.level != generate.NoFaults):
+	case f.inject != "" && (f.generated || x.level != faults.None):
 		return nil, together("inject", "adds faults to a written scenario, at its own level", "with a SCENARIO and without --faults")
 	case f.reported != "" && !simulationVersion.MatchString(f.reported):
 		return nil, wrongValue("simulation", f.reported, "not a simulation version", "a version as mirrorsim --version prints it")
@@ -105,7 +106,7 @@ func (f *runSource) load() (*source, error) {
 	case f.generated:
 		x.written = generate.Generate(*seed, x.level)
 		x.name = x.written.Name
-	case x.level != generate.NoFaults && seed == nil:
+	case x.level != faults.None && seed == nil:
 		return nil, wrongValue("faults", f.level, "adds no faults to a written scenario, and its random delays need a seed",
 			"--inject "+f.level+" --seed N, for faults", "with --seed N, for delays and lost messages", "none")
 	default:
@@ -123,7 +124,7 @@ func (f *runSource) load() (*source, error) {
 		return nil, err
 	}
 	x.plan = newPlan(x.name, x.written, x.design, injected, f.policy)
-	if seed == nil && injected != generate.NoFaults && !hasSeeds(&x.plan) {
+	if seed == nil && injected != faults.None && !hasSeeds(&x.plan) {
 		return nil, together("inject", "random faults need a seed", "with --seed N")
 	}
 	if x.Run, err = x.plan.Prepare(seed); err != nil {
@@ -132,7 +133,7 @@ func (f *runSource) load() (*source, error) {
 	switch {
 	case f.generated:
 		x.Options, x.Command = x.Options.WithLevel(*seed, x.level), sweep.ReproduceSeed(x.design, *seed, x.level)
-	case x.level != generate.NoFaults:
+	case x.level != faults.None:
 		x.Options = x.Options.WithLevel(*seed, x.level)
 		x.Command += " --faults " + x.level.String()
 	}
@@ -146,10 +147,10 @@ func (x *source) hasSeeds() bool { return x.Seed == nil && hasSeeds(&x.plan) }
 func (x *source) isRunbook() bool { return x.plan.Scenario.Class == format.Runbook }
 
 // isInjected reports whether faults were added to the scenario of the described run.
-func (x *source) isInjected() bool { return x.Seed != nil && x.plan.Inject != generate.NoFaults }
+func (x *source) isInjected() bool { return x.Seed != nil && x.plan.Inject != faults.None }
 
 // faultLevel is the level of the described run.
-func (x *source) faultLevel() generate.Level {
+func (x *source) faultLevel() faults.Level {
 	if x.isInjected() {
 		return x.plan.Inject
 	}

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
@@ -200,8 +200,8 @@ func TestCheckJudgesCoordinatorRecords(t *testing.T) {
 // No built-in checker leaves a finished run undecided, so the test supplies the result.
 func TestVerifyIsInconclusiveOnAnUndecidedRun(t *testing.T) {
 	plan := verdict.Plan{Scenario: &format.Scenario{}, Design: &runner.Design{}}
-	for check, want := range map[checkers.Status]error{checkers.Holds: nil, checkers.Unknown: status(4)} {
-		result := &runner.Result{Verdicts: []checkers.Verdict{{Status: check}}}
+	for check, want := range map[property.Status]error{property.Holds: nil, property.Unknown: status(4)} {
+		result := &runner.Result{Verdicts: []property.Verdict{{Status: check}}}
 		plain := &verdict.Run{Check: runner.Check{Result: result}}
 		fixed := &verdict.Run{Check: runner.Check{Result: &runner.Result{}}, Known: &explain.Verdict{Result: result}}
 		for _, x := range []*verdict.Run{plain, fixed} {

@@ -7,7 +7,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"mirrorsim/scenarios"
 	"mirrorsim/scenarios/history"
 )
 
@@ -18,7 +17,6 @@ var languageRules string
 
 // helpTopics returns the reference tables that "mirrorsim help TOPIC" prints.
 func helpTopics() []*cobra.Command {
-	language, _ := scenarios.Reference() // the error is always nil
 	return []*cobra.Command{{
 		Use:   "events",
 		Short: "The event kinds of a history file, and their fields",
@@ -27,7 +25,8 @@ func helpTopics() []*cobra.Command {
 	}, {
 		Use:   "language",
 		Short: "Fault kinds, failpoints, loss categories, warnings and the exact rules of scenario statements",
-		Long:  "Names and rules for scenario files. Start with docs/scenario-language.md.\n\n" + plainTables(language) + "\n" + languageRules,
+		Long: "Names and rules for scenario files. Start with docs/scenario-language.md.\n\n" +
+			plainTables(languageTables()) + "\n" + languageRules,
 	}}
 }
 

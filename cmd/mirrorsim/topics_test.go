@@ -5,17 +5,12 @@ import (
 	"strings"
 	"testing"
 
-	"mirrorsim/scenarios"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/history"
 )
 
 func TestHelpTopicsPrintEveryCell(t *testing.T) {
-	language, err := scenarios.Reference()
-	if err != nil {
-		t.Fatal(err)
-	}
-	for topic, tables := range map[string]string{"events": history.Tables(), "language": language} {
+	for topic, tables := range map[string]string{"events": history.Tables(), "language": languageTables()} {
 		wantExit(t, 0, "--help", "mirrorsim "+topic)
 		var out strings.Builder
 		if code := execute(t.Context(), []string{"help", topic}, &out, &out); code != 0 {
@@ -58,6 +53,31 @@ func TestLanguageTopicListsEveryWarning(t *testing.T) {
 	for _, kind := range kinds {
 		if !strings.Contains(help, "\n  - "+kind[1]+": ") {
 			t.Errorf("help language does not list the warning %s", kind[1])
+		}
+	}
+}
+
+// TestReferenceIsComplete: every word of a table has a text, and no two words of a table have the same one.
+func TestReferenceIsComplete(t *testing.T) {
+	for _, table := range referenceTables {
+		seen, rows := map[string]string{}, table.rows()
+		if len(rows) == 0 {
+			t.Errorf("%s: no words", table.title)
+		}
+		for _, row := range rows {
+			word, doc := row[0], strings.Join(row[1:], "|")
+			if len(row) != len(table.head) {
+				t.Errorf("%s: %s has %d cells", table.title, word, len(row))
+			}
+			for i, cell := range row {
+				if cell == "" {
+					t.Errorf("%s: %s has no text under %q", table.title, word, table.head[i])
+				}
+			}
+			if other, ok := seen[doc]; ok {
+				t.Errorf("%s: %s and %s have one text", table.title, other, word)
+			}
+			seen[doc] = word
 		}
 	}
 }

@@ -10,12 +10,12 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/faults"
 	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/generate"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/verdict"
 )
@@ -210,7 +210,7 @@ func (rep *verified) conclude(out io.Writer, total int, verbose, asJSON bool) er
 	case verbose:
 		fmt.Fprintln(out, "Not exercised:", strings.Join(rep.NotExercised, ", "))
 	default:
-		fmt.Fprintf(out, "Not exercised: %s (--verbose names them)\n", checkers.Several(len(rep.NotExercised), "property", "properties"))
+		fmt.Fprintf(out, "Not exercised: %s (--verbose names them)\n", ledger.Several(len(rep.NotExercised), "property", "properties"))
 	}
 	if !asJSON && rep.Leader != "" {
 		fmt.Fprint(out, rep.leaderLine())
@@ -263,7 +263,7 @@ func (rep *verified) verifyScenario(
 		return nil
 	}
 	plan := newPlan(name, s, d, level, f.policy)
-	if level != generate.NoFaults && !hasSeeds(&plan) {
+	if level != faults.None && !hasSeeds(&plan) {
 		return together("inject", "random faults need seeds", "with --seeds N")
 	}
 	progress := newStatusLine(f.diag, name)

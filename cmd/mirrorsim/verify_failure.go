@@ -7,7 +7,7 @@ import (
 	"io"
 	"strings"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/verdict"
@@ -37,7 +37,7 @@ func failureOf(p *verdict.Plan, x *verdict.Run) *verifyFailed {
 		if !isFile(x.Scenario) { // a built-in case can be new for failing in another way than its pin says
 			failure.run = nil
 		}
-		if runner.AnyIs(x.Result.Verdicts, checkers.Violated) { // the violations are known, so they are not the problem
+		if runner.AnyIs(x.Result.Verdicts, property.Violated) { // the violations are known, so they are not the problem
 			failure.Problem = unmetText(failure.Unmet[0])
 		}
 		return failure

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
@@ -114,7 +114,7 @@ func (r *scenarioRuns) printOutcome(out io.Writer, c *verifyCaveats, failures ma
 
 // print prints the counts of one scenario's runs, and what they did not judge.
 func (c *verifyCaveats) print(out io.Writer, runs, known, failed int, leaders *explain.LeaderTally) {
-	counts := checkers.Several(runs, "run", "runs")
+	counts := ledger.Several(runs, "run", "runs")
 	if known > 0 {
 		counts += fmt.Sprintf(", %d with a known flaw", known)
 	}

@@ -6,7 +6,7 @@ import (
 	"io"
 	"strings"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
@@ -69,9 +69,9 @@ func (rep *verified) leaderLine() string {
 	return fmt.Sprintf(
 		"Leader %s: ran %s; skipped %s and %s\n",
 		runner.Quoted(rep.Leader),
-		checkers.Several(rep.Scenarios, "scenario", "scenarios"),
-		checkers.Several(whole, "scenario", "scenarios"),
-		checkers.Several(len(rep.Skipped)-whole, "wrong line", "wrong lines"),
+		ledger.Several(rep.Scenarios, "scenario", "scenarios"),
+		ledger.Several(whole, "scenario", "scenarios"),
+		ledger.Several(len(rep.Skipped)-whole, "wrong line", "wrong lines"),
 	)
 }
 

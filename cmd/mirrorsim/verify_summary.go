@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
@@ -52,15 +52,15 @@ func (s *catalogueSummary) print(out io.Writer, causes []explain.Finding) {
 	if s.listed > 0 {
 		counts += fmt.Sprintf(", %d listed above", s.listed)
 	}
-	total := checkers.Several(s.passed+s.known+s.listed, "test case", "test cases")
+	total := ledger.Several(s.passed+s.known+s.listed, "test case", "test cases")
 	fmt.Fprintf(out, "%s: %s. --verbose lists each case and its runs.\n", total, counts)
 	if s.excusing > 0 {
 		fmt.Fprintf(out, "In %s, some checks were skipped because a fault or request voids the guarantee.\n",
-			checkers.Several(s.excusing, "case", "cases"))
+			ledger.Several(s.excusing, "case", "cases"))
 	}
 	if s.ownOptions > 0 {
 		fmt.Fprintf(out, "In %s, the file sets protocol options of its own, such as a fix that it tests.\n",
-			checkers.Several(s.ownOptions, "case", "cases"))
+			ledger.Several(s.ownOptions, "case", "cases"))
 	}
 }
 

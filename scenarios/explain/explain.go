@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/format"
@@ -307,7 +306,7 @@ func (c *inquiry) restoreCause(ctx context.Context, f *Failure, allFixed protoco
 func (c *inquiry) worse(ctx context.Context, config protocol.Config, f *Failure) (list []runner.Problem) {
 	cured := c.run(ctx, f.cure.on(config))
 	for _, v := range c.run(ctx, config).Verdicts {
-		left := slices.DeleteFunc(slices.Clone(cured.Verdicts), func(w checkers.Verdict) bool { return w.Property != v.Property })
+		left := slices.DeleteFunc(slices.Clone(cured.Verdicts), func(w property.Verdict) bool { return w.Property != v.Property })
 		if p := runner.Worst(v); p.Harm > max(f.OriginalHarm, runner.Worst(left...).Harm) {
 			list = append(list, p)
 		}

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/shrink"
@@ -15,7 +15,7 @@ import (
 // wrongStep says why a violation of kip-step is never known.
 const wrongStep = "a step of the KIP was not done as its text says, and no flaw of the design explains that"
 
-func isWrongStep(p runner.Problem) bool { return p.Property == checkers.KIPStep.String() }
+func isWrongStep(p runner.Problem) bool { return p.Property == property.KIPStep.String() }
 
 // foreign returns the first of problems that cannot be a known finding or follow from one, and the reason.
 func (c *inquiry) foreign(ctx context.Context, d *runner.Design, problems []runner.Problem) (*runner.Problem, string) {

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/findings"
@@ -55,7 +54,7 @@ func (l leaderInquiry) whyNew(ctx context.Context, p runner.Problem) string {
 		return "a leader's failures are put down to the design only under " + strings.Join(l.kip.Leader.Revisions, " and ")
 	case p.Property == runner.Expectation:
 		return l.whyUnmet(ctx, p)
-	case p.Property == checkers.Assertion.String(), !slices.Contains(format.Properties(), p.Property):
+	case p.Property == property.Assertion.String(), !slices.Contains(format.Properties(), p.Property):
 		return "no flaw of the KIP's text violates " + p.Property
 	case l.followsText():
 		return ""
@@ -96,9 +95,9 @@ func (l leaderInquiry) whyUnmet(ctx context.Context, p runner.Problem) string {
 
 // violatesAt reports whether the run r fails the same check of a property on the same partition and cluster.
 func violatesAt(r *runner.Result, id string, site property.Site) bool {
-	return slices.ContainsFunc(r.Verdicts, func(v checkers.Verdict) bool {
-		return v.Property == id && v.Status == checkers.Violated &&
-			slices.ContainsFunc(v.Violations, func(x checkers.Violation) bool { return x.Site == site })
+	return slices.ContainsFunc(r.Verdicts, func(v property.Verdict) bool {
+		return v.Property == id && v.Status == property.Violated &&
+			slices.ContainsFunc(v.Violations, func(x property.Violation) bool { return x.Site == site })
 	})
 }
 

@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 
-	"mirrorsim/checkers"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/explain/internal/mechanism"
@@ -36,7 +35,7 @@ func (c *inquiry) shows(ctx context.Context, config protocol.Config, p runner.Pr
 
 // dropsViolations reports whether the run may have violations of the property that its verdict does not list.
 func dropsViolations(r *runner.Result, id string) bool {
-	return slices.ContainsFunc(r.Verdicts, func(v checkers.Verdict) bool {
+	return slices.ContainsFunc(r.Verdicts, func(v property.Verdict) bool {
 		return v.Property == id && len(v.Violations) >= property.KeptViolations && v.Count > uint64(len(v.Violations))
 	})
 }

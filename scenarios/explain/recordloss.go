@@ -3,7 +3,7 @@ package explain
 import (
 	"strings"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -32,10 +32,10 @@ func (x recordLoss) records() int { return x.lost + x.skipped }
 func (x recordLoss) String() string {
 	var clauses []string
 	if x.lost > 0 {
-		clauses = append(clauses, "it loses "+checkers.Several(x.lost, "record", "records"))
+		clauses = append(clauses, "it loses "+ledger.Several(x.lost, "record", "records"))
 	}
 	if x.skipped > 0 {
-		clauses = append(clauses, "its consumers skip "+checkers.Several(x.skipped, "record", "records"))
+		clauses = append(clauses, "its consumers skip "+ledger.Several(x.skipped, "record", "records"))
 	}
 	return strings.Join(clauses, " and ")
 }

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/runner"
 )
@@ -17,8 +17,8 @@ func TestAWrongStepIsNeverKnown(t *testing.T) {
 	if v := must(Classify(t.Context(), s, d, runner.Options{}, r)); v.New != nil {
 		t.Fatalf("without the wrong step: %v", v.New)
 	}
-	v := &r.Verdicts[slices.IndexFunc(r.Verdicts, func(v checkers.Verdict) bool { return v.Property == "kip-step" })]
-	v.Status, v.Violations = checkers.Violated, []checkers.Violation{{Sentence: "wrong", Harm: checkers.KIPStep.Harm()}}
+	v := &r.Verdicts[slices.IndexFunc(r.Verdicts, func(v property.Verdict) bool { return v.Property == "kip-step" })]
+	v.Status, v.Violations = property.Violated, []property.Violation{{Sentence: "wrong", Harm: property.KIPStep.Harm()}}
 
 	if got := must(Classify(t.Context(), s, d, runner.Options{}, r)); got.New == nil || got.New.Property != "kip-step" {
 		t.Errorf("the new failure is %v", got.New)

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers"
-	"mirrorsim/scenarios/internal/narrate"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/wording"
 )
 
 // LeaderTally sums up what [Classify] has accepted from a leader under test, so that a pass can say what it rests on.
@@ -65,16 +65,16 @@ func (t *LeaderTally) Text() string {
 		list = append(list, fmt.Sprintf("%s (%d)", id, t.Properties[id]))
 	}
 	fmt.Fprintf(&b, "Put down to the design: %s in %s.\n",
-		checkers.Several(violations, "violation", "violations"), checkers.Several(t.Runs, "run", "runs"))
+		ledger.Several(violations, "violation", "violations"), ledger.Several(t.Runs, "run", "runs"))
 	if len(list) > 0 {
-		narrate.WriteFolded(&b, "A pass says little about: ", strings.Join(list, ", "))
+		wording.WriteFolded(&b, "A pass says little about: ", strings.Join(list, ", "))
 	}
 	if t.Nonconforming == 0 {
 		b.WriteString("The leader followed the KIP's text, as we read it and with the options that it has declared.\n")
 		return b.String()
 	}
-	fmt.Fprintf(&b, "The leader broke a rule in %s.\n", checkers.Several(t.Nonconforming, "run", "runs"))
-	narrate.WriteFolded(&b, "  Example:   ", t.Example)
+	fmt.Fprintf(&b, "The leader broke a rule in %s.\n", ledger.Several(t.Nonconforming, "run", "runs"))
+	wording.WriteFolded(&b, "  Example:   ", t.Example)
 	fmt.Fprintf(&b, "  Reproduce: %s\n", t.Reproduce)
 	return b.String()
 }

@@ -5,9 +5,10 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/wording"
 )
 
 // Text returns the explanation for a terminal: the run's lead, the new failures, and then the rest. Verbose adds the minimized
@@ -37,7 +38,7 @@ func (x *Explanation) Text(verbose bool) string {
 // writeVerdict writes the last line. It says "known" only if the run shows the mechanism behind every failure.
 func (x *Explanation) writeVerdict(b *strings.Builder) {
 	findings := strings.Join(x.labels(), ", ") + " (see " + strings.Join(x.pages(), " and ") + ")"
-	count := fmt.Sprintf("%d of %s", x.Unconfirmed, checkers.Several(len(x.Failures), "failure", "failures"))
+	count := fmt.Sprintf("%d of %s", x.Unconfirmed, ledger.Several(len(x.Failures), "failure", "failures"))
 	const isNew = "new: the run has a failure that no finding or limit of this revision excuses"
 	switch {
 	case !x.Known && x.Unconfirmed > 0:
@@ -45,10 +46,10 @@ func (x *Explanation) writeVerdict(b *strings.Builder) {
 	case !x.Known:
 		fmt.Fprintln(b, isNew)
 	case x.Unconfirmed > 0:
-		narrate.WriteFolded(b, "Findings: ", findings)
+		wording.WriteFolded(b, "Findings: ", findings)
 		fmt.Fprintf(b, "unconfirmed: %s; a finding's fix works, but its mechanism was not seen, so the cause may be new\n", count)
 	default:
-		narrate.WriteFolded(b, "known: ", findings)
+		wording.WriteFolded(b, "known: ", findings)
 	}
 }
 
@@ -86,49 +87,49 @@ func (x *Explanation) pages() (list []string) {
 }
 
 func (f *Failure) write(b *strings.Builder, scenario bool) {
-	narrate.WriteFolded(b, "VIOLATED "+f.Property+" ("+f.OriginalHarm.String()+"): ", f.Original)
+	wording.WriteFolded(b, "VIOLATED "+f.Property+" ("+f.OriginalHarm.String()+"): ", f.Original)
 	if f.Reproduce != "" {
 		fmt.Fprintf(b, "  Reproduce: %s\n", f.Reproduce)
 	}
 	if len(f.after) > 0 {
-		narrate.WriteFolded(b, "  Note:      ", "the run has this failure only once it is fixed with "+strings.Join(f.after.strings(), " and "))
+		wording.WriteFolded(b, "  Note:      ", "the run has this failure only once it is fixed with "+strings.Join(f.after.strings(), " and "))
 	}
 	named := slices.ContainsFunc(f.Findings, func(x Finding) bool { return !x.SameFix })
 	for _, finding := range f.Findings {
 		switch {
 		case finding.SameFix && named:
-			narrate.WriteFolded(b, "  Also:      ", "another part of the failure "+finding.String())
+			wording.WriteFolded(b, "  Also:      ", "another part of the failure "+finding.String())
 		case finding.SameFix:
-			narrate.WriteFolded(b, "  Finding:   ", "no known mechanism was seen in this run, but the failure "+finding.String())
+			wording.WriteFolded(b, "  Finding:   ", "no known mechanism was seen in this run, but the failure "+finding.String())
 		case finding.Limit:
-			narrate.WriteFolded(b, "  Limit:     ", finding.String())
+			wording.WriteFolded(b, "  Limit:     ", finding.String())
 		case finding.Cause != "":
-			narrate.WriteFolded(b, "  Finding:   ", finding.String()+" (a variant of "+finding.Cause+")")
+			wording.WriteFolded(b, "  Finding:   ", finding.String()+" (a variant of "+finding.Cause+")")
 		default:
-			narrate.WriteFolded(b, "  Finding:   ", finding.String())
+			wording.WriteFolded(b, "  Finding:   ", finding.String())
 		}
 	}
 	if f.Unlisted && named {
-		narrate.WriteFolded(b, "  Note:      ", "this is a further symptom of the finding, whose own scenario does not violate "+f.Property)
+		wording.WriteFolded(b, "  Note:      ", "this is a further symptom of the finding, whose own scenario does not violate "+f.Property)
 	}
 	if len(f.Findings) == 0 && f.Property != runner.Expectation { // f.New has what is known about an unmet expectation
 		b.WriteString("  The cause is unknown.\n")
 	}
 	if len(f.Fixes) > 0 {
-		narrate.WriteFolded(b, "  Fix:       ", fmt.Sprintf("%s, confirmed on %s of a scenario minimized to %s", strings.Join(f.Fixes, " and "),
-			checkers.Several(f.Schedules, "schedule", "schedules"), checkers.Several(f.Steps, "step", "steps")))
+		wording.WriteFolded(b, "  Fix:       ", fmt.Sprintf("%s, confirmed on %s of a scenario minimized to %s", strings.Join(f.Fixes, " and "),
+			ledger.Several(f.Schedules, "schedule", "schedules"), ledger.Several(f.Steps, "step", "steps")))
 	}
 	for _, sentence := range f.incompleteFixes() {
-		narrate.WriteFolded(b, "  Needs:     ", sentence)
+		wording.WriteFolded(b, "  Needs:     ", sentence)
 	}
 	for _, p := range f.worse {
-		narrate.WriteFolded(b, "  Prevents:  ", p.String())
+		wording.WriteFolded(b, "  Prevents:  ", p.String())
 	}
 	if len(f.Undone) > 0 {
-		narrate.WriteFolded(b, "  Caution:   ", "the fix may only hide the failure, because it also affects "+strings.Join(f.Undone, ", "))
+		wording.WriteFolded(b, "  Caution:   ", "the fix may only hide the failure, because it also affects "+strings.Join(f.Undone, ", "))
 	}
 	if f.New != "" {
-		narrate.WriteFolded(b, "  New:       ", f.New)
+		wording.WriteFolded(b, "  New:       ", f.New)
 	}
 	if scenario {
 		b.WriteString("\n    " + strings.ReplaceAll(strings.ReplaceAll(strings.TrimSpace(f.Scenario), "\n", "\n    "), "\n    \n", "\n\n") + "\n")

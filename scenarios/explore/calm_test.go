@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
@@ -78,7 +78,7 @@ func sameCalmRun(t *testing.T, s *format.Scenario, revision string) int {
 		t.Errorf("%s under %s: the explored calm run has another history than the run", s.Name, revision)
 	}
 	for _, v := range r.Verdicts {
-		if v.Property != checkers.NoHotLoop.String() && (v.Status == checkers.Violated) != slices.Contains(c.violates(), v.Property) {
+		if v.Property != property.NoHotLoop.String() && (v.Status == property.Violated) != slices.Contains(c.violates(), v.Property) {
 			t.Errorf("%s under %s: %s is %v in the run, and not in the explored one", s.Name, revision, v.Property, v.Status)
 		}
 	}

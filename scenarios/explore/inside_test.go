@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/findings"
@@ -274,7 +274,7 @@ func (x *inside) notJudged(t *testing.T, s *format.Scenario) {
 	t.Helper()
 	for _, line := range x.unjudged {
 		w := (&way{lines: line}).chosen(t, s)
-		unchecked := []string{checkers.Crossed.String(), checkers.NoHotLoop.String(), "client-transactions"}
+		unchecked := []string{property.Crossed.String(), property.NoHotLoop.String(), "client-transactions"}
 		readsBack := strings.HasSuffix(s.Steps[len(s.Steps)-1].String(), "read-back") // which is not explored
 		if len(w) != 1 || !slices.Contains(unchecked, w[0].Property) && !readsBack && !x.overdue {
 			t.Fatalf("an exploration has a judge of %s", line)

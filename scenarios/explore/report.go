@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/narrate"
@@ -100,11 +100,11 @@ func (x *exploration) finish(took time.Duration) error {
 	}
 	switch {
 	case len(r.Violations) > 0:
-		r.Verdict = checkers.Violated.String()
+		r.Verdict = property.Violated.String()
 	case r.Complete && r.NeverFinished == nil:
-		r.Verdict = checkers.Holds.String()
+		r.Verdict = property.Holds.String()
 	default:
-		r.Verdict = checkers.Unknown.String()
+		r.Verdict = property.Unknown.String()
 	}
 	for _, e := range x.cores {
 		r.LeftOut += e.left
@@ -155,7 +155,7 @@ func (x *exploration) repeat(f *shortest) (*ExploreViolation, error) {
 // story is the comment at the head of a violation's file.
 func (x *exploration) story(p *runner.Problem, f *shortest) string {
 	bounds := func(departures, crashes int, and string) string {
-		return checkers.Several(departures, "reordering", "reorderings") + and + checkers.Several(crashes, "crash", "crashes")
+		return ledger.Several(departures, "reordering", "reorderings") + and + ledger.Several(crashes, "crash", "crashes")
 	}
 	return fmt.Sprintf("%s: %s.\nFound by exploring %s with up to %s. This run has %s.\n"+
 		"In the choose lines, #N counts turns from 0.", p.Property, p.Sentence, x.scenario.Name,

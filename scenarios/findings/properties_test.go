@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 )
@@ -70,32 +70,32 @@ func TestPropertyBoundaries(t *testing.T) {
 		stop    = "after 20s stop t in m\n"
 		later   = "after 130s describe B/t-0 in m\n"
 
-		failover, discovery, configs = checkers.FailoverAvailable, checkers.SafeDiscovery, checkers.PromotedConfigs
+		failover, discovery, configs = property.FailoverAvailable, property.SafeDiscovery, property.PromotedConfigs
 	)
 	for _, c := range []struct {
 		name, steps string
-		property    checkers.ID
-		want        checkers.Status
+		property    property.ID
+		want        property.Status
 	}{
-		{"source crashed", mirror + start + "fault crash a0\n" + stop, failover, checkers.Violated},
-		{"source isolated", mirror + start + "fault isolate A\n" + stop, failover, checkers.Violated},
-		{"source healthy", mirror + start + stop, failover, checkers.NotExercised},
-		{"repeated stop", mirror + start + stop + "fault crash a0\n" + stop, failover, checkers.Holds},
-		{"slow source", mirror + "start t in m\nfault delay a0 by=1ms for 7s\nstop t in m\n", failover, checkers.NotExercised},
-		{"one-way pattern", pattern + later, discovery, checkers.Holds},
-		{"simultaneous discovery", pattern + back + later, discovery, checkers.Violated},
-		{"paused copy", mirror + back + start + "after 1s pause t in m\n" + later, discovery, checkers.Violated},
-		{"config missing", mirror + config + start + stop, configs, checkers.Violated},
-		{"config synced", mirror + config + start + later + stop, configs, checkers.Holds},
-		{"config set after the start", mirror + start + config + stop, configs, checkers.NotExercised},
-		{"config overridden", mirror + config + start + "config t on B retention.ms=1\n" + stop, configs, checkers.NotExercised},
-		{"config excluded", mirror + "config t on A min.insync.replicas=1\n" + start + stop, configs, checkers.NotExercised},
-		{"stale source broker", mirror + "fault stale a1 for 1m\n" + config + start + stop, configs, checkers.NotPromised},
+		{"source crashed", mirror + start + "fault crash a0\n" + stop, failover, property.Violated},
+		{"source isolated", mirror + start + "fault isolate A\n" + stop, failover, property.Violated},
+		{"source healthy", mirror + start + stop, failover, property.NotExercised},
+		{"repeated stop", mirror + start + stop + "fault crash a0\n" + stop, failover, property.Holds},
+		{"slow source", mirror + "start t in m\nfault delay a0 by=1ms for 7s\nstop t in m\n", failover, property.NotExercised},
+		{"one-way pattern", pattern + later, discovery, property.Holds},
+		{"simultaneous discovery", pattern + back + later, discovery, property.Violated},
+		{"paused copy", mirror + back + start + "after 1s pause t in m\n" + later, discovery, property.Violated},
+		{"config missing", mirror + config + start + stop, configs, property.Violated},
+		{"config synced", mirror + config + start + later + stop, configs, property.Holds},
+		{"config set after the start", mirror + start + config + stop, configs, property.NotExercised},
+		{"config overridden", mirror + config + start + "config t on B retention.ms=1\n" + stop, configs, property.NotExercised},
+		{"config excluded", mirror + "config t on A min.insync.replicas=1\n" + start + stop, configs, property.NotExercised},
+		{"stale source broker", mirror + "fault stale a1 for 1m\n" + config + start + stop, configs, property.NotPromised},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			s := parse(t, []byte(head+c.steps))
 			verdicts := run(t, s, "aligned").Verdicts
-			i := slices.IndexFunc(verdicts, func(v checkers.Verdict) bool { return v.Property == c.property.String() })
+			i := slices.IndexFunc(verdicts, func(v property.Verdict) bool { return v.Property == c.property.String() })
 			if got := verdicts[i].Status; got != c.want {
 				t.Errorf("%s: %s, want %s", c.property, got, c.want)
 			}

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"mirrorsim/model/record"
-	"mirrorsim/scenarios/internal/spelling"
 	"mirrorsim/scenarios/internal/textfile"
+	"mirrorsim/scenarios/wording"
 )
 
 // nameKind is a kind of name of which there are too many to list in an error.
@@ -100,7 +100,7 @@ func splitPhrases(want []string) (phrases, names []string) {
 // nearestFew returns at least one of the names, and further ones while they are few and short.
 func nearestFew(word string, names []string) []string {
 	const most, longest = 5, 100
-	few := spelling.ByLikeness(word, names)[:min(most, len(names))]
+	few := wording.ByLikeness(word, names)[:min(most, len(names))]
 	for len(few) > 1 && len(strings.Join(few, ", ")) > longest {
 		few = few[:len(few)-1]
 	}

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 
-	"mirrorsim/checkers"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/scenarios/internal/mismatch"
 )
@@ -117,7 +116,7 @@ func (e ReportIs) Check(v View) error {
 		unit = "transaction"
 	}
 	listed := func() string {
-		return fmt.Sprintf("the loss report has %s of %v as %v", checkers.Several(n, unit, unit+"s"), e.TP, e.Heading)
+		return fmt.Sprintf("the loss report has %s of %v as %v", ledger.Several(n, unit, unit+"s"), e.TP, e.Heading)
 	}
 	var others int64
 	var losses []string
@@ -135,5 +134,5 @@ func (e ReportIs) Check(v View) error {
 		losses = slices.Insert(losses, 0, listed())
 	}
 	return mismatch.Counted(n+others, mismatch.Found{Kind: mismatch.OtherLosses}.Errorf("%s lost in all categories, above the bound of %d: %s",
-		checkers.Several(n+others, "record is", "records are"), e.N, joinLosses(losses)))
+		ledger.Several(n+others, "record is", "records are"), e.N, joinLosses(losses)))
 }

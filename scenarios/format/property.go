@@ -1,10 +1,12 @@
 package format
 
-import "mirrorsim/checkers"
+import (
+	"mirrorsim/checkers/property"
+)
 
 // Properties are the ids that a file may name: those that a checker judges.
 func Properties() []string {
-	return mapped(checkers.Properties(), func(p checkers.Property) string { return p.ID })
+	return mapped(property.Properties(), func(p property.Property) string { return p.ID })
 }
 
 // property reads the id of a property.

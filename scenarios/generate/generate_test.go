@@ -8,7 +8,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/faults"
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/format"
@@ -58,7 +58,7 @@ func calmHolds(t *testing.T, level faults.Level, revision string) {
 		t.Fatal(err)
 	}
 	for _, v := range r.Verdicts {
-		if v.Status == checkers.Violated {
+		if v.Status == property.Violated {
 			t.Errorf("%s: %s", v.Property, v.Violations[0].Sentence)
 		}
 	}

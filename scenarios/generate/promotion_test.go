@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/faults"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -78,7 +79,7 @@ func TestPromotionDuringAlignment(t *testing.T) {
 		}
 		r, inTime := runHastyFailback(t, seed, hardened)
 		for _, v := range r.Verdicts {
-			if v.Status == checkers.Violated || v.Status == checkers.NotPromised {
+			if v.Status == property.Violated || v.Status == property.NotPromised {
 				t.Errorf("seed %d: %s is %s: %s", seed, v.Property, v.Status, v.Violations[0].Sentence)
 			}
 		}

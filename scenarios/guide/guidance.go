@@ -14,7 +14,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/internal/stats"
@@ -129,7 +129,7 @@ func (c *Guidance) add(d *runner.Design, pairs []pair) {
 		c.Blind.add(x.blind[whole])
 		c.Guided.add(x.guided[whole])
 	}
-	for _, p := range checkers.Properties() {
+	for _, p := range property.Properties() {
 		row := &GuidanceRow{Design: d.Flags(), Property: p.ID}
 		for _, x := range pairs {
 			row.Blind = append(row.Blind, cmp.Or(x.blind[p.ID], x.blind[whole]))

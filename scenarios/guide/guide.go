@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/faults"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
@@ -56,7 +56,7 @@ type guide struct {
 	options GuideOptions
 	rules   runner.Options
 	seed    uint64 // the next new one
-	seen    map[checkers.Coarse]int
+	seen    map[ledger.Coarse]int
 	pool    pool
 	runs    int
 	total   uint64
@@ -70,7 +70,7 @@ func Guide(ctx context.Context, o GuideOptions) (*GuideReport, error) {
 	if o.Design, err = o.Design.Resolve(nil); err != nil {
 		return nil, err
 	}
-	g := &guide{ctx: ctx, options: o, seed: o.Start, seen: map[checkers.Coarse]int{},
+	g := &guide{ctx: ctx, options: o, seed: o.Start, seen: map[ledger.Coarse]int{},
 		rules: runner.Options{Protocol: o.Design.Config, Stop: func() bool { return ctx.Err() != nil }}}
 	rep := &GuideReport{Schema: "mirrorsim.guide/1", Version: runner.Version, Protocol: o.Design.Report(), Faults: o.Level.String(),
 		Simulation: runner.SimulationVersion(),
@@ -237,8 +237,8 @@ type path struct {
 	known    []string // properties that were violated before it left that run
 
 	touched []placeOn // partitions of which something has changed in this turn
-	last    map[placeOn]checkers.Coarse
-	entered map[checkers.Coarse]bool
+	last    map[placeOn]ledger.Coarse
+	entered map[ledger.Coarse]bool
 	fresh   []*snapshot
 }
 
@@ -250,7 +250,7 @@ type placeOn struct {
 
 // path is a run that is to be followed.
 func (g *guide) path(r *runner.Execution, seed uint64) *path {
-	p := &path{g: g, run: r, seed: seed, last: map[placeOn]checkers.Coarse{}, entered: map[checkers.Coarse]bool{}}
+	p := &path{g: g, run: r, seed: seed, last: map[placeOn]ledger.Coarse{}, entered: map[ledger.Coarse]bool{}}
 	for _, at := range r.Ledger().Partitions() {
 		for c := range r.Names.Clusters {
 			on := placeOn{id.Cluster(c), at}
@@ -311,7 +311,7 @@ func (p *path) turn() bool {
 const keptOfARun = 6
 
 // keep takes a snapshot where a state is rare, and nothing of the second phase.
-func (p *path) keep(x checkers.Coarse) {
+func (p *path) keep(x ledger.Coarse) {
 	if p.run.InLivenessPhase() || len(p.fresh) == keptOfARun || !p.g.rare(x) {
 		return
 	}
@@ -321,7 +321,7 @@ func (p *path) keep(x checkers.Coarse) {
 }
 
 // rare: no more than one in a hundred runs so far has entered the state.
-func (g *guide) rare(x checkers.Coarse) bool { return g.seen[x]*100 <= g.runs }
+func (g *guide) rare(x ledger.Coarse) bool { return g.seen[x]*100 <= g.runs }
 
 // learn counts the states that a run has entered, once each, and takes its snapshots into the pool.
 func (g *guide) learn(p *path) {

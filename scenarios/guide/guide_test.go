@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/testenv"
@@ -111,8 +111,8 @@ func TestCoarseStatesAreKeptUp(t *testing.T) {
 		t.Fatal(err)
 	}
 	g := &guide{ctx: context.Background(), options: GuideOptions{Level: faults.Swarm, Design: d}, rules: runner.Options{Protocol: d.Config},
-		seen: map[checkers.Coarse]int{}}
-	states := map[checkers.Coarse]bool{}
+		seen: map[ledger.Coarse]int{}}
+	states := map[ledger.Coarse]bool{}
 	for range 20 {
 		p, err := g.begin()
 		if err != nil {
@@ -138,13 +138,13 @@ func TestCoarseStatesAreKeptUp(t *testing.T) {
 }
 
 func TestPool(t *testing.T) {
-	seen := map[checkers.Coarse]int{}
+	seen := map[ledger.Coarse]int{}
 	var p pool
 	if p.pick(seen) != nil {
 		t.Error("an empty pool has a snapshot")
 	}
 	for i := range poolSize + 10 {
-		x := checkers.Coarse(i + 1)
+		x := ledger.Coarse(i + 1)
 		seen[x] = 1 + i%7
 		p.add(&snapshot{state: x, turns: i}, seen)
 	}
@@ -164,7 +164,7 @@ func TestPool(t *testing.T) {
 	if second := p.pick(seen); second.turns != 7 {
 		t.Errorf("it picks snapshot %d then, want the next of the rarest", second.turns)
 	}
-	seen[checkers.Coarse(1)] = 0 // the rarest by far
+	seen[ledger.Coarse(1)] = 0 // the rarest by far
 	for first.used < mostUsed {
 		if p.pick(seen) != first {
 			t.Fatal("it does not pick the rarest")

@@ -3,7 +3,7 @@ package guide
 import (
 	"slices"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -13,7 +13,7 @@ type snapshot struct {
 	seed     uint64
 	branches []Branch // that led to it
 	turns    int      // of its run
-	state    checkers.Coarse
+	state    ledger.Coarse
 	used     int // extensions so far
 }
 
@@ -28,11 +28,11 @@ type pool []*snapshot
 
 // weight is the lower the sooner a snapshot is extended: those of states that few runs have seen, and that were extended less
 // often.
-func (s *snapshot) weight(seen map[checkers.Coarse]int) int { return seen[s.state] * (1 + s.used) }
+func (s *snapshot) weight(seen map[ledger.Coarse]int) int { return seen[s.state] * (1 + s.used) }
 
 // add adds a snapshot. One of the same state makes way for it if it was extended already; else, where the pool is full, that of
 // the state that most runs have seen, the oldest of these.
-func (p *pool) add(s *snapshot, seen map[checkers.Coarse]int) {
+func (p *pool) add(s *snapshot, seen map[ledger.Coarse]int) {
 	if i := slices.IndexFunc(*p, func(o *snapshot) bool { return o.state == s.state }); i >= 0 {
 		if (*p)[i].used == 0 {
 			return
@@ -53,7 +53,7 @@ func (p *pool) add(s *snapshot, seen map[checkers.Coarse]int) {
 
 // pick is the snapshot of the lowest weight, the oldest of these; nil if there is none. One that has been extended often enough
 // leaves the pool with it.
-func (p *pool) pick(seen map[checkers.Coarse]int) *snapshot {
+func (p *pool) pick(seen map[ledger.Coarse]int) *snapshot {
 	if len(*p) == 0 {
 		return nil
 	}

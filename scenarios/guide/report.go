@@ -3,7 +3,6 @@ package guide
 import (
 	"slices"
 
-	"mirrorsim/checkers"
 	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/runner"
@@ -87,13 +86,13 @@ func (r *GuideReport) finish(g *guide) {
 	r.StoppedEarly = g.ctx.Err() != nil
 	switch {
 	case r.Violated > 0:
-		r.Verdict = narrate.Status(checkers.Violated)
+		r.Verdict = narrate.Status(property.Violated)
 	case r.StoppedEarly || r.reachedBound:
-		r.Verdict = narrate.Status(checkers.Unknown)
+		r.Verdict = narrate.Status(property.Unknown)
 	case !g.options.Level.Promised():
-		r.Verdict = narrate.Status(checkers.NotPromised)
+		r.Verdict = narrate.Status(property.NotPromised)
 	default:
-		r.Verdict = narrate.Status(checkers.Holds)
+		r.Verdict = narrate.Status(property.Holds)
 	}
 }
 

@@ -11,7 +11,7 @@ import (
 	"github.com/go-json-experiment/json"
 	"github.com/go-json-experiment/json/jsontext"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
@@ -85,7 +85,7 @@ type Design struct {
 }
 
 // HeaderOf is the header of a run whose nodes have these roles. Its topics are in the order of their ids.
-func HeaderOf(t *checkers.Topology, roles []Role, about string) *Header {
+func HeaderOf(t *ledger.Topology, roles []Role, about string) *Header {
 	h := &Header{Schema: Schema, About: about, Clusters: t.Names.Clusters, Options: t.Options}
 	for n, c := range t.Cluster {
 		h.Nodes = append(h.Nodes, Node{t.Names.Node(id.Node(n)), t.Names.Cluster(c), roles[n].String()})
@@ -128,7 +128,7 @@ func topicIDs(n *id.Names) map[id.Topic]string {
 // clusterOf is the cluster that created a topic first, which its id says.
 func clusterOf(t id.Topic) id.Cluster { return id.Cluster(t >> 12) }
 
-func mirrorOf(s *checkers.SyncLists, ids map[id.Topic]string, n *id.Names) Mirror {
+func mirrorOf(s *ledger.SyncLists, ids map[id.Topic]string, n *id.Names) Mirror {
 	m := Mirror{Name: n.Mirror(s.Mirror), To: n.Cluster(s.Cluster)}
 	for k, excluded := range s.Excluded {
 		if excluded {
@@ -196,8 +196,8 @@ func headerError(err error) *format.SyntaxError {
 var jsonKinds = map[string]string{"struct": "object", "slice": "list", "bool": "true or false", "int64": "whole number"}
 
 // topology is what the header says, with the names for reading and writing events.
-func (h *Header) topology() (*checkers.Topology, *names, *format.SyntaxError) {
-	b := &headerBuilder{names: newNames(), t: &checkers.Topology{}}
+func (h *Header) topology() (*ledger.Topology, *names, *format.SyntaxError) {
+	b := &headerBuilder{names: newNames(), t: &ledger.Topology{}}
 	b.clusters(h.Clusters)
 	b.nodes(h.Nodes)
 	b.topics(h.Topics)

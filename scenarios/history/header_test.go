@@ -4,14 +4,14 @@ import (
 	"reflect"
 	"testing"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 )
 
 // Whatever the checkers are told of the system beforehand comes back from a header.
 func TestHeaderHasTheWholeTopology(t *testing.T) {
-	want := checkers.Topology{Cluster: []id.Cluster{0}, Names: &id.Names{Nodes: []string{"b0"}, Clusters: []string{"B"},
-		Topics: map[id.Topic]string{}, Mirrors: []string{"", "m"}}, Sync: []checkers.SyncLists{{Mirror: 1}}}
+	want := ledger.Topology{Cluster: []id.Cluster{0}, Names: &id.Names{Nodes: []string{"b0"}, Clusters: []string{"B"},
+		Topics: map[id.Topic]string{}, Mirrors: []string{"", "m"}}, Sync: []ledger.SyncLists{{Mirror: 1}}}
 	want.Options = allOptions(t)
 	v := reflect.ValueOf(&want).Elem()
 	for i := range v.NumField() {
@@ -40,7 +40,7 @@ func TestHeaderHasTheWholeTopology(t *testing.T) {
 // A header has only display names, from which the checkers must learn that two topics had one name in Kafka.
 func TestHeaderTellsTheBaseNameOfARecreatedTopic(t *testing.T) {
 	first, second := id.NewTopic(0, 1), id.NewTopic(0, 2)
-	written := checkers.Topology{Cluster: []id.Cluster{0}, Names: &id.Names{Nodes: []string{"b0"}, Clusters: []string{"B"},
+	written := ledger.Topology{Cluster: []id.Cluster{0}, Names: &id.Names{Nodes: []string{"b0"}, Clusters: []string{"B"},
 		Topics: map[id.Topic]string{first: "orders", second: "orders#2"}}}
 	got, _, err := HeaderOf(&written, []Role{Broker}, "").topology()
 	if err != nil {

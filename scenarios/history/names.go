@@ -8,7 +8,7 @@ import (
 	"strings"
 	"unicode"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
@@ -63,7 +63,7 @@ func newNames() *names {
 // headerBuilder gives ids to what a header names. It keeps the first error.
 type headerBuilder struct {
 	names *names
-	t     *checkers.Topology
+	t     *ledger.Topology
 	err   *format.SyntaxError
 }
 
@@ -208,7 +208,7 @@ func (b *headerBuilder) syncLists(x *Mirror) {
 		}
 		return
 	}
-	s := checkers.SyncLists{Cluster: b.cluster("mirror "+x.Name, x.To), Mirror: b.names.mirrors[x.Name]}
+	s := ledger.SyncLists{Cluster: b.cluster("mirror "+x.Name, x.To), Mirror: b.names.mirrors[x.Name]}
 	for _, name := range x.ExcludedConfigs {
 		k, ok := record.ParseConfigKey(name)
 		if !ok {
@@ -221,7 +221,7 @@ func (b *headerBuilder) syncLists(x *Mirror) {
 		if !ok {
 			b.fail(a.Acl, "not an ACL binding", aclForm)
 		}
-		synced := checkers.SyncedAcl{Word: word}
+		synced := ledger.SyncedAcl{Word: word}
 		for _, t := range a.Topics {
 			synced.Topics = append(synced.Topics, b.topic("an ACL of mirror "+x.Name, t))
 		}

@@ -14,7 +14,7 @@ import (
 
 	"github.com/go-json-experiment/json/jsontext"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
@@ -30,7 +30,7 @@ type Reader struct {
 	lines    *bufio.Scanner
 	number   int // of the line, from 1
 	header   *Header
-	topology *checkers.Topology
+	topology *ledger.Topology
 	names    *names
 	line     line
 	event    event.Event
@@ -94,7 +94,7 @@ func NewReader(file string, src io.Reader) (*Reader, error) {
 }
 
 // Topology is what the header says.
-func (r *Reader) Topology() checkers.Topology { return *r.topology }
+func (r *Reader) Topology() ledger.Topology { return *r.topology }
 
 // About is where the history is from, in the words of its header.
 func (r *Reader) About() string { return r.header.About }
@@ -346,8 +346,8 @@ func (r *Reader) end() (Line, *format.SyntaxError) {
 		return Line{}, bad
 	}
 	if uint64(v) != r.events {
-		verb := checkers.Noun(r.events, "is", "are")
-		wrong := refuse(fmt.Sprintf("there %s %s before it", verb, checkers.Several(r.events, "event", "events")), fmt.Sprint(r.events))
+		verb := ledger.Noun(r.events, "is", "are")
+		wrong := refuse(fmt.Sprintf("there %s %s before it", verb, ledger.Several(r.events, "event", "events")), fmt.Sprint(r.events))
 		return Line{}, fieldError(endKind, "events", raw, wrong)
 	}
 	if raw := r.line.take("assertion"); raw != nil {

@@ -10,7 +10,7 @@ import (
 	"github.com/go-json-experiment/json"
 	"github.com/go-json-experiment/json/jsontext"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 )
@@ -37,7 +37,7 @@ func NewWriter(out io.Writer, about string) *Writer {
 }
 
 // Begin writes the header of a run whose nodes have these roles. Call it once, before the first event.
-func (w *Writer) Begin(t *checkers.Topology, roles []Role) {
+func (w *Writer) Begin(t *ledger.Topology, roles []Role) {
 	h := HeaderOf(t, roles, w.about)
 	_, n, bad := h.topology()
 	if bad != nil {

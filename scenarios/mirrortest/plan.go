@@ -5,7 +5,7 @@ import (
 	"context"
 	"fmt"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/findings"
@@ -133,7 +133,7 @@ func (s *scenarioTest) tryWrongLines(t TB) {
 // only have an undecided property, which is logged.
 func (s *scenarioTest) refuseInconclusive(t TB, d *verdict.Decision) {
 	t.Helper()
-	warnings := checkers.Several(len(d.Warnings), "warning", "warnings")
+	warnings := ledger.Several(len(d.Warnings), "warning", "warnings")
 	switch {
 	case len(d.Warnings) > 0 && s.isExempt():
 		t.Fatalf("inconclusive: %s in strict mode", warnings)

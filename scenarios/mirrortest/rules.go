@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/faults"
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/catalogue"
@@ -132,5 +132,5 @@ func failsAnyway(t TB, x *trial, flawed bool) bool {
 		return false
 	}
 	r := under(&protocol.Rules{BumpEpoch: bump})
-	return r.Violated() && !slices.Contains(r.ViolatedProperties(), checkers.EraBoundary.String())
+	return r.Violated() && !slices.Contains(r.ViolatedProperties(), property.EraBoundary.String())
 }

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/findings"
@@ -142,7 +142,7 @@ func logText(t TB, text string) {
 func (c *config) logCaveats(t TB, caveats *runner.Caveats) {
 	t.Helper()
 	for _, name := range slices.Sorted(maps.Keys(c.known)) {
-		t.Logf("%s: %s", name, checkers.Several(c.known[name], "run", "runs"))
+		t.Logf("%s: %s", name, ledger.Several(c.known[name], "run", "runs"))
 	}
 	for _, line := range caveats.PropertyLines() {
 		t.Logf("%s", line)

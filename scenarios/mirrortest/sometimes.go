@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/scenarios/runner"
 )
@@ -79,7 +81,7 @@ func (s *sightings) observe(t TB, x *trial, o runner.Options) (result *runner.Re
 	o.Invariants = slices.Concat(o.Invariants, observers)
 	result = x.run(t, o)
 	for _, observer := range observers { // "holds" would be wrong for a run without a match
-		result.Verdicts = slices.DeleteFunc(result.Verdicts, func(v checkers.Verdict) bool { return v.Property == observer.Name })
+		result.Verdicts = slices.DeleteFunc(result.Verdicts, func(v property.Verdict) bool { return v.Property == observer.Name })
 	}
 	return result, matches
 }
@@ -98,13 +100,13 @@ func (s *sightings) add(matches []int) {
 // conclude logs the matches of each option, and stops the test if one has none.
 func (s *sightings) conclude(t TB) {
 	t.Helper()
-	runs := checkers.Several(s.runs, "run", "runs")
+	runs := ledger.Several(s.runs, "run", "runs")
 	var unmet []string
 	for _, r := range s.required {
 		if r.events == 0 {
 			unmet = append(unmet, r.label())
 		} else {
-			t.Logf("%s matched %s in %d of %s", r.label(), checkers.Several(r.events, "event", "events"), r.runs, runs)
+			t.Logf("%s matched %s in %d of %s", r.label(), ledger.Several(r.events, "event", "events"), r.runs, runs)
 		}
 	}
 	if len(unmet) > 0 {

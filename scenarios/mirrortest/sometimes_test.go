@@ -11,6 +11,7 @@ import (
 	"pgregory.net/rapid"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/faults"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -135,7 +136,7 @@ func TestSometimesHasNoSubtests(t *testing.T) {
 func TestSometimesLeavesNoTraceInTheResultOrTheOption(t *testing.T) {
 	option := Sometimes("truncation", truncatesToLME)
 	plain, observed := RunFile(t, failback, Seeds(0)), RunFile(t, failback, Seeds(0), option)
-	sameProperty := func(a, b checkers.Verdict) bool { return a.Property == b.Property }
+	sameProperty := func(a, b property.Verdict) bool { return a.Property == b.Property }
 	if observed.Hash != plain.Hash || !slices.EqualFunc(observed.Verdicts, plain.Verdicts, sameProperty) {
 		t.Errorf("got the hash %x and %v, want %x and %v", observed.Hash, observed.Verdicts, plain.Hash, plain.Verdicts)
 	}

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/ballast"
@@ -128,7 +128,7 @@ func (c *config) judge(t TB, x *trial, result *runner.Result) outcome {
 	}
 	skipReason := x.judgeBound(t, result, deciding)
 	for _, v := range result.Verdicts {
-		if v.Status == checkers.Unknown && !result.ReachedBound {
+		if v.Status == property.Unknown && !result.ReachedBound {
 			t.Logf("%s could not be decided", v.Property)
 		}
 	}

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/plan/internal/forecast"
 )
@@ -91,7 +91,7 @@ func (a *groupAnswerer) partition(p *part, f *forecast.Prediction) {
 			a.openDeferred(subject, p, c, x.Deferred[c])
 		}
 		if x.BadEpoch {
-			a.violate(checkers.ClientEpoch, subject+": a synced offset can have an epoch above the partition's leader epoch")
+			a.violate(property.ClientEpoch, subject+": a synced offset can have an epoch above the partition's leader epoch")
 		}
 		if a.neverCommitted(p, o) { // the counts rest on commits, and missingCommits leaves the question open
 			a.applies = true
@@ -100,7 +100,7 @@ func (a *groupAnswerer) partition(p *part, f *forecast.Prediction) {
 		last := a.lastReadOn(p, o)
 		unknown := o.facts[last].unknown || o.facts[1-last].unknown && !a.overwritesUnused(p, o, &a.rules[o.group])
 		if x.BadOffset && !unknown && a.unknownOffsets(p) == "" {
-			a.violate(checkers.GroupOffset, subject+": a synced offset can lie outside the log, or above records that the group has not read")
+			a.violate(property.GroupOffset, subject+": a synced offset can lie outside the log, or above records that the group has not read")
 		}
 		if x.Skipped[0].Of+x.Skipped[1].Of == 0 || !a.countable(p) {
 			continue
@@ -164,12 +164,12 @@ func (a *groupAnswerer) addStall(subject string, p *part, o groupOnPart, c int, 
 	a.result.Items = append(a.result.Items, i)
 	a.open(subject, "its position after a stall is not known")
 	if a.stalls.add(subject, i.Why); t.Worst.Stall() == forecast.EpochAbove {
-		a.violate(checkers.ClientEpoch, subject+": "+i.Why)
+		a.violate(property.ClientEpoch, subject+": "+i.Why)
 	}
 }
 
 // violate records the first violation of a property.
-func (a *groupAnswerer) violate(property checkers.ID, sentence string) {
+func (a *groupAnswerer) violate(property property.ID, sentence string) {
 	if !slices.ContainsFunc(a.violations, func(v Violation) bool { return v.Property == property.String() }) {
 		a.violations = append(a.violations, Violation{Property: property.String(), Runs: a.seeds, Sentence: sentence, Seed: a.options.Start,
 			Harm: property.Harm(), Command: a.planCommand() + " --ask Q3 --faults none"})

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers"
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	statement "mirrorsim/scenarios/internal/failure"
@@ -81,7 +81,7 @@ func (o *observer) finish(r *runner.Result) *outcome {
 		})
 	}
 	for _, v := range r.Verdicts {
-		if v.Status == checkers.Violated {
+		if v.Status == property.Violated {
 			x.violations = append(x.violations, Violation{Property: v.Property, Sentence: v.Violations[0].Sentence, Harm: v.Violations[0].Harm})
 		}
 	}

@@ -15,7 +15,7 @@ import (
 	"go.yaml.in/yaml/v4"
 	"golang.org/x/text/unicode/runenames"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/textfile"
@@ -247,7 +247,7 @@ func onceEach(errs []*format.SyntaxError) (list []*format.SyntaxError) {
 	}
 	for e, lines := range again {
 		lines = few(lines)
-		e.Message += fmt.Sprintf(", also in %s %s", checkers.Noun(len(lines), "line", "lines"), strings.Join(lines, ", "))
+		e.Message += fmt.Sprintf(", also in %s %s", ledger.Noun(len(lines), "line", "lines"), strings.Join(lines, ", "))
 	}
 	return list
 }

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 )
 
 // addRisks completes the report on the steps as written with what only the runs with faults showed.
@@ -104,12 +104,12 @@ func consequenceOf(v *Violation) string {
 }
 
 // riskOf says what a violation of the property puts at risk and where to read more.
-func riskOf(property string) string {
-	if r, ok := risks[property]; ok {
+func riskOf(name string) string {
+	if r, ok := risks[name]; ok {
 		return "At risk: " + r.consequence + `. For one known cause, see "` + r.finding + `" in FINDINGS.md.`
 	}
-	for _, p := range checkers.Properties() {
-		if p.ID == property {
+	for _, p := range property.Properties() {
+		if p.ID == name {
 			return `At risk is the guarantee "` + p.Doc + `". See docs/properties.md.`
 		}
 	}

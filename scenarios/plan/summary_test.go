@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 )
 
 // summary returns the report up to its details, on one line.
@@ -84,7 +84,7 @@ func TestRisksNameRealPropertiesAndFindings(t *testing.T) {
 		t.Fatal(err)
 	}
 	for name, r := range risks {
-		if !slices.ContainsFunc(checkers.Properties(), func(p checkers.Property) bool { return p.ID == name }) {
+		if !slices.ContainsFunc(property.Properties(), func(p property.Property) bool { return p.ID == name }) {
 			t.Errorf("%s is not a property", name)
 		}
 		if !strings.Contains(string(page), "### "+r.finding+"\n") && !strings.Contains(string(page), "["+r.finding+"](docs/findings/") {

@@ -10,8 +10,8 @@ import (
 
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
-	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/internal/textfile"
+	"mirrorsim/scenarios/wording"
 )
 
 // The text report shows this many rows of a table and lines of a list. The JSON report has all.
@@ -21,7 +21,7 @@ const (
 )
 
 // folded breaks text into lines. It escapes the text, which may hold any name that Kafka accepts.
-func folded(prefix, text string) string { return narrate.Folded(prefix, textfile.Escape(text)) }
+func folded(prefix, text string) string { return wording.Folded(prefix, textfile.Escape(text)) }
 
 // commandLines puts each part of a shell command on a line of its own.
 func commandLines(indent, command string) string {

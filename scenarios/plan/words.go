@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 )
 
 // scenarioWord matches the scenario's names for the partition, a replica of it, a broker or a cluster.
@@ -113,7 +113,7 @@ func count(n int64) string {
 
 // records is so many records, in words.
 func records(n int64) string {
-	return count(n) + " " + checkers.Noun(n, "record", "records")
+	return count(n) + " " + ledger.Noun(n, "record", "records")
 }
 
 // spread is a number or a range of numbers of records.

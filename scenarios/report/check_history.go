@@ -8,6 +8,9 @@ import (
 	"sort"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/linearize"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -21,7 +24,7 @@ import (
 // CheckedHistory is what the checkers say of a history that was read.
 type CheckedHistory struct {
 	About    string // where it is from, in its own words
-	Verdicts []checkers.Verdict
+	Verdicts []property.Verdict
 	Scenes   []Scene           // of the violated properties, in order of detection
 	Unknown  []history.Unknown // kinds of events that were not understood
 	Accepted []string          // waits that the design accepts (section 13), in words
@@ -30,7 +33,7 @@ type CheckedHistory struct {
 	Lived    bool              // it tells of the end of a second phase
 	Events   uint64
 	Virtual  id.Duration
-	Crossed  checkers.CrossCounts
+	Crossed  linearize.CrossCounts
 	Strict   bool // set by the caller: warnings make the verdict unknown
 
 	Names      *id.Names
@@ -63,9 +66,9 @@ func CheckHistory(ctx context.Context, file string, src io.Reader, crossCheck bo
 	if err != nil {
 		return nil, err
 	}
-	var cross *checkers.CrossCheck // nil: nobody asked for it
+	var cross *linearize.CrossCheck // nil: nobody asked for it
 	if crossCheck {
-		cross = checkers.NewCrossCheck(t)
+		cross = linearize.NewCrossCheck(t)
 	}
 	r, observer, assertion := &CheckedHistory{About: in.About(), Names: t.Names}, scene.NewObserver(), ""
 	for ctx.Err() == nil {
@@ -135,7 +138,7 @@ func (r *CheckedHistory) collectScenes(o *scene.Observer) {
 }
 
 // finish judges what the end shows, if the history has one.
-func (r *CheckedHistory) finish(suite *checkers.Suite, cross *checkers.CrossCheck, assertion string) {
+func (r *CheckedHistory) finish(suite *checkers.Suite, cross *linearize.CrossCheck, assertion string) {
 	if r.Complete {
 		suite.Finish()
 	}
@@ -145,23 +148,23 @@ func (r *CheckedHistory) finish(suite *checkers.Suite, cross *checkers.CrossChec
 		return
 	}
 	v, counts := cross.Verdict(r.Events)
-	if !r.Complete && v.Status != checkers.Violated {
-		v.Status = checkers.Unknown
+	if !r.Complete && v.Status != property.Violated {
+		v.Status = property.Unknown
 	}
 	r.Verdicts, r.Crossed = append(r.Verdicts, v), counts
 }
 
 // Table is the verdict on every property. Those of liveness are not exercised in a history without a second phase, of which
 // Verdicts says nothing.
-func (r *CheckedHistory) Table() []checkers.Verdict {
-	var list []checkers.Verdict
-	for _, p := range checkers.Properties() {
-		i := slices.IndexFunc(r.Verdicts, func(v checkers.Verdict) bool { return v.Property == p.ID })
+func (r *CheckedHistory) Table() []property.Verdict {
+	var list []property.Verdict
+	for _, p := range property.Properties() {
+		i := slices.IndexFunc(r.Verdicts, func(v property.Verdict) bool { return v.Property == p.ID })
 		switch {
 		case i >= 0:
 			list = append(list, r.Verdicts[i])
 		case p.Liveness:
-			list = append(list, checkers.Verdict{Property: p.ID, Status: checkers.NotExercised})
+			list = append(list, property.Verdict{Property: p.ID, Status: property.NotExercised})
 		}
 	}
 	return list
@@ -175,7 +178,7 @@ func (r *CheckedHistory) warnings() []string {
 		skipped += u.Events
 	}
 	if skipped > 0 {
-		list = append(list, fmt.Sprintf("the checkers did not see %s of unknown kind", checkers.Several(skipped, "event", "events")))
+		list = append(list, fmt.Sprintf("the checkers did not see %s of unknown kind", ledger.Several(skipped, "event", "events")))
 	}
 	if r.countsOnly {
 		list = append(list, "the history only counts its transaction and group records, so the coordinators' logs were not checked")
@@ -187,16 +190,16 @@ func (r *CheckedHistory) warnings() []string {
 		list = append(list, "no record is written in this history")
 	}
 	losses := r.Ledger.LossReports()
-	if slices.ContainsFunc(losses, func(x checkers.LossReport) bool { return len(x.Undeleted) > 0 }) {
+	if slices.ContainsFunc(losses, func(x ledger.LossReport) bool { return len(x.Undeleted) > 0 }) {
 		list = append(list, "a deleted key survives on a replica, because its tombstone expired before it was copied")
 	}
-	if slices.ContainsFunc(losses, func(x checkers.LossReport) bool { return len(x.Returned) > 0 }) {
+	if slices.ContainsFunc(losses, func(x ledger.LossReport) bool { return len(x.Returned) > 0 }) {
 		list = append(list, "records were served again after DeleteRecords had succeeded")
 	}
-	if slices.ContainsFunc(losses, func(x checkers.LossReport) bool { return len(x.Unaborted)+len(x.Uncommitted) > 0 }) {
+	if slices.ContainsFunc(losses, func(x ledger.LossReport) bool { return len(x.Unaborted)+len(x.Uncommitted) > 0 }) {
 		list = append(list, "a transaction has another outcome on a replica, because its marker expired before it was copied")
 	}
-	if runner.AnyIs(r.Verdicts, checkers.NotPromised) {
+	if runner.AnyIs(r.Verdicts, property.NotPromised) {
 		list = append(list, "a fault outside the fault model excused a property")
 	}
 	return list
@@ -205,15 +208,15 @@ func (r *CheckedHistory) warnings() []string {
 // Verdict returns holds, violated or unknown. A history cannot hold if it is incomplete, has no events or some that were skipped, exercises
 // no property, or has warnings under Strict. Records that a failover loses are no violation.
 func (r *CheckedHistory) Verdict() string {
-	exercised := slices.ContainsFunc(r.Verdicts, func(v checkers.Verdict) bool { return v.Occasions > 0 })
+	exercised := slices.ContainsFunc(r.Verdicts, func(v property.Verdict) bool { return v.Occasions > 0 })
 	seenWhole := r.Complete && r.Events > 0 && len(r.Unknown) == 0
 	switch {
-	case runner.AnyIs(r.Verdicts, checkers.Violated):
-		return checkers.Violated.String()
-	case runner.AnyIs(r.Verdicts, checkers.Unknown) || !seenWhole || !exercised || r.Strict && len(r.warnings()) > 0:
-		return checkers.Unknown.String()
+	case runner.AnyIs(r.Verdicts, property.Violated):
+		return property.Violated.String()
+	case runner.AnyIs(r.Verdicts, property.Unknown) || !seenWhole || !exercised || r.Strict && len(r.warnings()) > 0:
+		return property.Unknown.String()
 	}
-	return checkers.Holds.String()
+	return property.Holds.String()
 }
 
 // ExitStatus is that of a run: 0 holds, 1 violated, 4 unknown.

@@ -10,7 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/faults"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -52,7 +52,7 @@ func checkRoundTrip(t *testing.T, s *format.Scenario, o runner.Options) {
 	if d := cmp.Diff(r.Verdicts, c.Verdicts); d != "" {
 		t.Errorf("the check says something else (-run +check):\n%s", d)
 	}
-	if d := cmp.Diff(r.Ledger.LossReports(), c.Ledger.LossReports(), cmp.AllowUnexported(checkers.Failover{})); d != "" {
+	if d := cmp.Diff(r.Ledger.LossReports(), c.Ledger.LossReports(), cmp.AllowUnexported(ledger.Failover{})); d != "" {
 		t.Errorf("the loss report differs (-run +check):\n%s", d)
 	}
 	if !slices.Equal(r.Accepted, c.Accepted) || r.Crossed != c.Crossed {

@@ -1,7 +1,6 @@
 package report
 
 import (
-	"mirrorsim/checkers"
 	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/runner"
@@ -73,7 +72,7 @@ func (r *CheckedHistory) Report(file string) *HistoryReport {
 			}
 			rep.Violations = append(rep.Violations, HistoryViolation{v.Property, x.Sentence, x.Facts, x.Events, lines, x.Harm})
 		}
-		if v.Status == checkers.NotPromised {
+		if v.Status == property.NotPromised {
 			rep.NotPromised = append(rep.NotPromised, runner.ReportExcuse{Property: v.Property, Why: v.Why})
 		}
 		if v.NotJudged != "" {

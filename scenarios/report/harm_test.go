@@ -8,7 +8,6 @@ import (
 	"strings"
 	"testing"
 
-	"mirrorsim/checkers"
 	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
@@ -69,8 +68,8 @@ func TestDroppedWriteIsDataLoss(t *testing.T) {
 
 func TestWorstHarmLeads(t *testing.T) {
 	r, _, _ := summarize(t, "testdata/harm/dr-drill.scn")
-	r.Verdicts = append(r.Verdicts, checkers.Verdict{Property: "mine", Status: checkers.Violated,
-		Violations: []checkers.Violation{{Sentence: "first", Harm: property.NeedlessRecopy}, {Sentence: "second", Harm: property.DataLost}}})
+	r.Verdicts = append(r.Verdicts, property.Verdict{Property: "mine", Status: property.Violated,
+		Violations: []property.Violation{{Sentence: "first", Harm: property.NeedlessRecopy}, {Sentence: "second", Harm: property.DataLost}}})
 	text := new(Summary).Text(r)
 	if !strings.HasPrefix(text, "VIOLATED mine (data lost): second\n") || strings.Contains(text, "NOTE") {
 		t.Errorf("the summary does not lead with the loss:\n%s", text)
@@ -196,7 +195,7 @@ func TestWrongACLIsNoMereHazard(t *testing.T) {
 	r, text, _ := summarize(t, "../findings/revoked-acl-returns.scn", "\nprotocol hardened", "\nprotocol aligned",
 		"wait 70s", "wait 10m\nlive read-back")
 	for _, v := range r.Verdicts {
-		if v.Status == checkers.Violated && runner.Worst(v).Harm != property.ConsumersAffected {
+		if v.Status == property.Violated && runner.Worst(v).Harm != property.ConsumersAffected {
 			t.Errorf("%v", runner.Worst(v))
 		}
 	}

@@ -12,6 +12,9 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/linearize"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/history"
@@ -21,7 +24,7 @@ import (
 
 // readHistory is a history that can be judged again and again.
 type readHistory struct {
-	topology checkers.Topology
+	topology ledger.Topology
 	lines    []history.Line
 	kinds    [event.Kinds]bool // that it has
 }
@@ -51,13 +54,13 @@ func readAll(t *testing.T, text []byte) *readHistory {
 }
 
 // judge judges the history as if it had no event of that kind; 0: as it is.
-func (h *readHistory) judge(t *testing.T, without event.Kind) map[string]checkers.Verdict {
+func (h *readHistory) judge(t *testing.T, without event.Kind) map[string]property.Verdict {
 	t.Helper()
 	suite, err := checkers.NewSuite(h.topology)
 	if err != nil {
 		t.Fatal(err)
 	}
-	cross := checkers.NewCrossCheck(h.topology)
+	cross := linearize.NewCrossCheck(h.topology)
 	for _, l := range h.lines {
 		switch {
 		case l.Live != nil:
@@ -69,7 +72,7 @@ func (h *readHistory) judge(t *testing.T, without event.Kind) map[string]checker
 	}
 	suite.Finish()
 	v, _ := cross.Verdict(uint64(len(h.lines)))
-	all := map[string]checkers.Verdict{}
+	all := map[string]property.Verdict{}
 	for _, x := range append(suite.Verdicts(), v) {
 		all[x.Property] = x
 	}
@@ -98,7 +101,7 @@ var baseKinds = []string{"topic-created", "partition-changed", "became-leader", 
 // neededKinds returns, for each property, the other event kinds without which it is never checked or gets a wrong verdict.
 func neededKinds(t *testing.T, histories []*readHistory) map[string][]string {
 	t.Helper()
-	whole := make([]map[string]checkers.Verdict, len(histories))
+	whole := make([]map[string]property.Verdict, len(histories))
 	exercised := map[string]bool{}
 	for i, h := range histories {
 		whole[i] = h.judge(t, 0)
@@ -143,7 +146,7 @@ func TestPagesNeededEvents(t *testing.T) {
 	)
 	needed := neededKinds(t, historiesOfTheCatalogue(t))
 	want := "\n| Property | Events |\n|---|---|\n| all | " + strings.Join(baseKinds, ", ") + " |\n"
-	for _, p := range checkers.Properties() {
+	for _, p := range property.Properties() {
 		if kinds := needed[p.ID]; len(kinds) > 0 {
 			want += fmt.Sprintf("| `%s` | %s |\n", p.ID, strings.Join(kinds, ", "))
 		}

@@ -3,7 +3,7 @@ package report
 import (
 	"testing"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 )
@@ -31,7 +31,7 @@ live read-back
 	}
 	result, text, _ := runWithHistory(t, s, runner.Options{})
 	again := readAll(t, text).judge(t, 0)
-	if got := again["mirror-complete"].Status; got != checkers.Holds {
+	if got := again["mirror-complete"].Status; got != property.Holds {
 		t.Errorf("mirror-complete: %v", got)
 	}
 	for _, want := range result.Verdicts {

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 )
 
 // TestExampleOfThePage: the manual's history passes, and fails with another acknowledged offset.
@@ -26,8 +26,8 @@ func TestExampleOfThePage(t *testing.T) {
 			t.Errorf("answered %s: %s, %+v", c.answer, r.Verdict(), r.Verdicts)
 		}
 		for _, v := range r.Verdicts {
-			wrongAckVerdict := v.Property == checkers.AckOffset.String() && v.Status.String() != c.want
-			durabilityUnchecked := v.Property == checkers.Durability.String() && v.Occasions == 0
+			wrongAckVerdict := v.Property == property.AckOffset.String() && v.Status.String() != c.want
+			durabilityUnchecked := v.Property == property.Durability.String() && v.Occasions == 0
 			if wrongAckVerdict || durabilityUnchecked {
 				t.Errorf("answered %s: %+v", c.answer, v)
 			}

@@ -8,17 +8,20 @@ import (
 	"strings"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/report/internal/scene"
 	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/wording"
 )
 
 // outcome is the content of a summary, for a run or a history.
 type outcome struct {
 	verdict, totals string
-	verdicts        []checkers.Verdict
+	verdicts        []property.Verdict
 	ledger          *checkers.Ledger
 	table           *result.Table
 	violations      []scene.Violation // the lead violation first
@@ -105,7 +108,7 @@ func (s *screen) write() {
 		caveats = &runner.Caveats{NotJudged: caveats.NotJudged}
 	}
 	for _, line := range caveats.PropertyLines() {
-		s.lines = append(s.lines, narrate.Wrap(line, "    ")...)
+		s.lines = append(s.lines, wording.Wrap(line, "    ")...)
 	}
 }
 
@@ -113,7 +116,7 @@ func (s *screen) write() {
 func (s *screen) writeProblems() {
 	s.lines = append(s.lines, strings.Split(strings.TrimSuffix(s.problems, "\n"), "\n")...)
 	for _, v := range s.violations {
-		if v.Property == checkers.Crossed.String() && len(s.pictures) > 0 {
+		if v.Property == property.Crossed.String() && len(s.pictures) > 0 {
 			s.writeViolation(v.Verdict, false)
 		}
 	}
@@ -168,7 +171,7 @@ func (s *screen) writeResult() {
 // Any further lines of text quote a leader under test. They are bounded already, and are kept whole.
 func (s *screen) say(text string) {
 	text, quoted, _ := strings.Cut(text, "\n")
-	lines := narrate.Wrap(text, "    ")
+	lines := wording.Wrap(text, "    ")
 	if len(lines) > s.paragraph {
 		lines = lines[:s.paragraph]
 		lines[len(lines)-1] += " ..."
@@ -199,7 +202,7 @@ func list[T any](s *screen, items []T, what string, text func(T) string) {
 func (s *screen) writeViolations() {
 	var others []string
 	for i, v := range s.violations {
-		if i > s.items && v.Property != checkers.Crossed.String() { // which has a picture to point at
+		if i > s.items && v.Property != property.Crossed.String() { // which has a picture to point at
 			others = append(others, fmt.Sprintf("%s (%v)", v.Property, v.Worst.Harm))
 			continue
 		}
@@ -213,11 +216,11 @@ func (s *screen) writeViolations() {
 	}
 }
 
-func (s *screen) writeViolation(v checkers.Verdict, explain bool) {
-	worstFirst := func(a, b checkers.Violation) int { return cmp.Compare(b.Harm, a.Harm) }
+func (s *screen) writeViolation(v property.Verdict, explain bool) {
+	worstFirst := func(a, b property.Violation) int { return cmp.Compare(b.Harm, a.Harm) }
 	for _, x := range slices.SortedStableFunc(slices.Values(v.Violations), worstFirst) {
 		s.say(fmt.Sprintf("VIOLATED %s (%v): %s", v.Property, x.Harm, x.Sentence))
-		if i := slices.Index(v.Violations, x); v.Property == checkers.Crossed.String() && i < len(s.pictures) {
+		if i := slices.Index(v.Violations, x); v.Property == property.Crossed.String() && i < len(s.pictures) {
 			s.lines = append(s.lines, "  Diagram: "+s.pictures[i])
 		}
 		for k, fact := range x.Facts {
@@ -229,7 +232,7 @@ func (s *screen) writeViolation(v checkers.Verdict, explain bool) {
 			break
 		}
 	}
-	for _, p := range checkers.Properties() {
+	for _, p := range property.Properties() {
 		if explain && p.ID == v.Property {
 			s.say("  Property: " + p.Doc)
 		}
@@ -271,9 +274,9 @@ func (s *screen) writeScene(x *scene.Scene) {
 func (s *screen) writeTables() {
 	s.blank()
 	for _, v := range s.verdicts {
-		noun := checkers.Noun(v.Occasions, "check", "checks")
+		noun := ledger.Noun(v.Occasions, "check", "checks")
 		s.lines = append(s.lines, fmt.Sprintf("  %-22s %-14s %7d %s", v.Property, v.Status, v.Occasions, noun))
-		if v.Status == checkers.NotPromised {
+		if v.Status == property.NotPromised {
 			s.say("    outside the fault model: " + v.Why)
 		}
 	}
@@ -286,7 +289,7 @@ func (s *screen) writeTables() {
 func (o *outcome) caveats() *runner.Caveats { return (&runner.Result{Verdicts: o.verdicts}).Caveats() }
 
 func (o *outcome) verdictWord() string {
-	if o.verdict == checkers.Violated.String() && !runner.AnyIs(o.verdicts, checkers.Violated) {
+	if o.verdict == property.Violated.String() && !runner.AnyIs(o.verdicts, property.Violated) {
 		return scene.NotAsExpected
 	}
 	return o.verdict
@@ -294,22 +297,22 @@ func (o *outcome) verdictWord() string {
 
 // counts returns the harm, the number of properties with each status, and the size of the run.
 func (o *outcome) counts() string {
-	count := map[checkers.Status]int{}
+	count := map[property.Status]int{}
 	for _, v := range o.verdicts {
 		count[v.Status]++
 	}
-	count[checkers.NotExercised] = len(o.caveats().NotExercised)
-	parts := []string{checkers.Several(count[checkers.Holds], "property holds", "properties hold")}
-	for status, label := range [...]string{checkers.Violated: "violated", checkers.NotPromised: "outside the fault model",
-		checkers.NotExercised: "not exercised", checkers.Unknown: "undecided"} {
-		if n := count[checkers.Status(status)]; n > 0 && label != "" {
+	count[property.NotExercised] = len(o.caveats().NotExercised)
+	parts := []string{ledger.Several(count[property.Holds], "property holds", "properties hold")}
+	for status, label := range [...]string{property.Violated: "violated", property.NotPromised: "outside the fault model",
+		property.NotExercised: "not exercised", property.Unknown: "undecided"} {
+		if n := count[property.Status(status)]; n > 0 && label != "" {
 			parts = append(parts, fmt.Sprint(n, " ", label))
 		}
 	}
 	if o.warnings > 0 {
-		parts = append(parts, checkers.Several(o.warnings, "warning", "warnings"))
+		parts = append(parts, ledger.Several(o.warnings, "warning", "warnings"))
 	}
-	if count[checkers.Violated] > 0 {
+	if count[property.Violated] > 0 {
 		parts[0] = o.harm().String() + "; " + parts[0]
 	}
 	return fmt.Sprintf("%s (%s)", strings.Join(parts, ", "), o.totals)

@@ -6,7 +6,7 @@ import (
 
 	"mirrorsim/model/coordinator"
 	"mirrorsim/model/record"
-	"mirrorsim/scenarios/internal/narrate"
+	"mirrorsim/scenarios/wording"
 )
 
 // StateMachine is the state machine of a mirrored partition as JSON, schema mirrorsim.states/1. It is printed from the
@@ -53,10 +53,10 @@ func (m *StateMachine) String() string {
 		"PREPARING and LOG_ALIGNMENT are one state. The aligned revision uses the second name.\n")
 	for _, s := range m.States {
 		fmt.Fprintf(&b, "\n%s (%s)\n", s.State, s.Source)
-		narrate.WriteFolded(&b, "  action ", s.Action)
-		narrate.WriteFolded(&b, "  then   ", s.Then)
+		wording.WriteFolded(&b, "  action ", s.Action)
+		wording.WriteFolded(&b, "  then   ", s.Then)
 		for i, e := range s.From {
-			narrate.WriteFolded(&b, fmt.Sprintf("  %-6s %-13s ", [...]string{"from", ""}[min(i, 1)], e.State), e.text())
+			wording.WriteFolded(&b, fmt.Sprintf("  %-6s %-13s ", [...]string{"from", ""}[min(i, 1)], e.State), e.text())
 		}
 	}
 	return b.String()

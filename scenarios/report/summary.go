@@ -5,7 +5,8 @@ import (
 	"fmt"
 	"slices"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/failure"
@@ -88,23 +89,23 @@ func (s *Summary) HistoryText(r *CheckedHistory) string {
 		o.notes = append(o.notes, "UNKNOWN interrupted before the end of the history; end-of-run checks were skipped")
 	case !r.Complete:
 		o.notes = append(o.notes, `UNKNOWN the history has no "end" line and may be truncated; end-of-run checks were skipped`)
-	case !slices.ContainsFunc(r.Verdicts, func(v checkers.Verdict) bool { return v.Occasions > 0 }):
+	case !slices.ContainsFunc(r.Verdicts, func(v property.Verdict) bool { return v.Occasions > 0 }):
 		o.notes = append(o.notes, "UNKNOWN the history exercises no property")
 	}
-	if !runner.AnyIs(r.Verdicts, checkers.Violated) {
+	if !runner.AnyIs(r.Verdicts, property.Violated) {
 		for _, w := range r.warnings() {
 			o.notes = append(o.notes, "WARNING "+w)
 			o.warnings++
 		}
 	}
 	for _, u := range r.Unknown {
-		o.notes = append(o.notes, fmt.Sprintf("SKIPPED %s of unknown kind %s", checkers.Several(u.Events, "event", "events"), u.Kind))
+		o.notes = append(o.notes, fmt.Sprintf("SKIPPED %s of unknown kind %s", ledger.Several(u.Events, "event", "events"), u.Kind))
 	}
 	return o.text(s.Verbose, s.MaxLines)
 }
 
 func totals(events uint64, elapsed id.Duration) string {
-	return checkers.Several(events, "event", "events") + " in " + narrate.Time(elapsed)
+	return ledger.Several(events, "event", "events") + " in " + narrate.Time(elapsed)
 }
 
 func skippedTime(d id.Duration) string {

@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"strings"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/failure"
@@ -28,7 +28,7 @@ func Tell(name string, s *format.Scenario, d *runner.Design) (string, error) {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s: %s\n\n%s\n%s\n", name, d.Flags(), s.Story, o.String())
 	for _, v := range r.Verdicts {
-		if v.Status == checkers.Violated {
+		if v.Status == property.Violated {
 			fmt.Fprintf(&b, "VIOLATED %v\n", runner.Worst(v))
 		}
 	}

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/narrate"
@@ -156,7 +156,7 @@ func (x *Inspection) Finish(r *runner.Result) error {
 // markFinalViolations adds a row for each property that was checked only after the run, behind the last event that it cites.
 func (x *Inspection) markFinalViolations(r *runner.Result) {
 	for _, v := range r.Verdicts {
-		if v.Status != checkers.Violated || slices.Contains(x.probe.Violated(), v.Property) || !x.view.Trace {
+		if v.Status != property.Violated || slices.Contains(x.probe.Violated(), v.Property) || !x.view.Trace {
 			continue
 		}
 		cited := x.probe.Cited(&v.Violations[0])

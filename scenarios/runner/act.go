@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -196,7 +196,7 @@ func (r *Execution) asked(step int, client id.Node, n int) done {
 		if wasDown {
 			return r.Names.Node(client) + " was down when the step began", complete
 		}
-		return fmt.Sprintf("%s is still waiting for %s", r.Names.Node(client), checkers.Several(left, "response", "responses")), complete
+		return fmt.Sprintf("%s is still waiting for %s", r.Names.Node(client), ledger.Several(left, "response", "responses")), complete
 	}}
 }
 

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/format"
 )
 
@@ -19,28 +19,28 @@ var mended = []string{"epoch-source=log", "marker-rerun=keep-first", "coordinato
 // same run under another. The runs are those of files that are there for other reasons.
 func TestAlignmentPropertiesFall(t *testing.T) {
 	for _, c := range []struct {
-		property     checkers.ID
+		property     property.ID
 		file         string
 		wrong, right []string // besides mended
 	}{
-		{checkers.MirrorPrefix, "../catalogue/F4.scn", []string{"marker=none"}, nil},
-		{checkers.ExactCut, "../catalogue/F4.scn", []string{"marker=none"}, nil},
-		{checkers.ExactCut, "../catalogue/F2.scn", []string{"lookup-over=same-name", "reverse-check=unchecked"}, nil},
-		{checkers.ReplicasAligned, "../corpus/absent-replica.scn", []string{"absent-replica=fetch-only"}, nil},
-		{checkers.ReplicasAligned, "../corpus/leader-cut-kept.scn", []string{"leader-cut=keep"}, nil},
-		{checkers.PositionDurable, "../catalogue/S4.scn", []string{"marker-write=fire-and-forget"}, nil},
-		{checkers.PositionDurable, "../corpus/stop-runs-again.scn", []string{"marker-rerun=overwrite"}, nil},
-		{checkers.PositionDurable, "../corpus/stop-in-preparing.scn", []string{"alignment-wait=isr-or-all"},
+		{property.MirrorPrefix, "../catalogue/F4.scn", []string{"marker=none"}, nil},
+		{property.ExactCut, "../catalogue/F4.scn", []string{"marker=none"}, nil},
+		{property.ExactCut, "../catalogue/F2.scn", []string{"lookup-over=same-name", "reverse-check=unchecked"}, nil},
+		{property.ReplicasAligned, "../corpus/absent-replica.scn", []string{"absent-replica=fetch-only"}, nil},
+		{property.ReplicasAligned, "../corpus/leader-cut-kept.scn", []string{"leader-cut=keep"}, nil},
+		{property.PositionDurable, "../catalogue/S4.scn", []string{"marker-write=fire-and-forget"}, nil},
+		{property.PositionDurable, "../corpus/stop-runs-again.scn", []string{"marker-rerun=overwrite"}, nil},
+		{property.PositionDurable, "../corpus/stop-in-preparing.scn", []string{"alignment-wait=isr-or-all"},
 			[]string{"alignment-wait=source-then-isr-or-all"}},
-		{checkers.CleanSwitch, "../catalogue/F2.scn", []string{"lookup-over=same-name", "reverse-check=unchecked"}, nil},
-		{checkers.StopKeepsMirrored, "../decisions/D4-truncate-to-lso.scn", []string{"open-transactions=truncate-to-lso"},
+		{property.CleanSwitch, "../catalogue/F2.scn", []string{"lookup-over=same-name", "reverse-check=unchecked"}, nil},
+		{property.StopKeepsMirrored, "../decisions/D4-truncate-to-lso.scn", []string{"open-transactions=truncate-to-lso"},
 			[]string{"open-transactions=abort"}},
 	} {
 		t.Run(c.property.String()+" "+filepath.Base(c.file), func(t *testing.T) {
-			if v := alignmentVerdict(t, c.file, c.property, c.right); v.Status != checkers.Holds {
+			if v := alignmentVerdict(t, c.file, c.property, c.right); v.Status != property.Holds {
 				t.Errorf("it is %v with %v: %v", v.Status, c.right, v.Violations)
 			}
-			if v := alignmentVerdict(t, c.file, c.property, c.wrong); v.Status != checkers.Violated {
+			if v := alignmentVerdict(t, c.file, c.property, c.wrong); v.Status != property.Violated {
 				t.Errorf("it is %v with %v", v.Status, c.wrong)
 			}
 		})
@@ -48,7 +48,7 @@ func TestAlignmentPropertiesFall(t *testing.T) {
 }
 
 // alignmentVerdict runs the scenario of the file, on its calm schedule, with mended and the choices of set.
-func alignmentVerdict(t *testing.T, file string, property checkers.ID, set []string) checkers.Verdict {
+func alignmentVerdict(t *testing.T, file string, name property.ID, set []string) property.Verdict {
 	t.Helper()
 	source, err := os.ReadFile(file)
 	if err != nil {
@@ -67,10 +67,10 @@ func alignmentVerdict(t *testing.T, file string, property checkers.ID, set []str
 		t.Fatal(err)
 	}
 	for _, v := range r.Verdicts {
-		if v.Property == property.String() {
+		if v.Property == name.String() {
 			return v
 		}
 	}
-	t.Fatalf("no verdict on %s", property)
-	return checkers.Verdict{}
+	t.Fatalf("no verdict on %s", name)
+	return property.Verdict{}
 }

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
 	"mirrorsim/scenarios/internal/origin"
@@ -27,7 +27,7 @@ func (h handle) Charge(to id.Node, _ node.Input) bool {
 	if r.inputs++; r.inputs%stopEvery != 0 || r.abandoned() {
 		return !r.abandoned()
 	}
-	reason := r.meter.Charge(stopEvery, r.World.Now(), r.Suite().Count(checkers.NoHotLoop))
+	reason := r.meter.Charge(stopEvery, r.World.Now(), r.Suite().Count(property.NoHotLoop))
 	if reason != bound.None {
 		r.Result.ReachedBound = true
 		r.verdictsAtBound = slices.Concat(r.Suite().Verdicts(), violatedInvariants(r.watch().invariants))
@@ -64,9 +64,9 @@ func (h handle) describeBound(reason bound.Reason, last id.Node) string {
 	}
 }
 
-func describeBusyLoop(verdicts []checkers.Verdict) string {
+func describeBusyLoop(verdicts []property.Verdict) string {
 	for _, v := range verdicts {
-		if v.Property == checkers.NoHotLoop.String() && len(v.Violations) > 0 {
+		if v.Property == property.NoHotLoop.String() && len(v.Violations) > 0 {
 			return v.Violations[len(v.Violations)-1].Sentence
 		}
 	}
@@ -94,23 +94,23 @@ func (r *Execution) judgeBound(res *Result) {
 		return
 	}
 	res.ReachedBound = true
-	looped := slices.ContainsFunc(r.verdictsAtBound, func(v checkers.Verdict) bool {
-		return v.Property == checkers.NoHotLoop.String() && v.Status == checkers.Violated
+	looped := slices.ContainsFunc(r.verdictsAtBound, func(v property.Verdict) bool {
+		return v.Property == property.NoHotLoop.String() && v.Status == property.Violated
 	})
 	decided := looped && !r.hasClaims()
 	for i, x := range res.Verdicts {
-		v := checkers.Verdict{Property: x.Property, Status: checkers.NotExercised}
-		if k := slices.IndexFunc(r.verdictsAtBound, func(e checkers.Verdict) bool { return e.Property == x.Property }); k >= 0 {
+		v := property.Verdict{Property: x.Property, Status: property.NotExercised}
+		if k := slices.IndexFunc(r.verdictsAtBound, func(e property.Verdict) bool { return e.Property == x.Property }); k >= 0 {
 			v = r.verdictsAtBound[k]
 		}
 		switch {
-		case v.Status == checkers.Violated:
+		case v.Status == property.Violated:
 		case !decided:
-			v.Status, v.Why = checkers.Unknown, r.Result.CutShort
+			v.Status, v.Why = property.Unknown, r.Result.CutShort
 		case v.Occasions == 0:
-			v.Status = checkers.NotExercised
-		case v.Status == checkers.Unknown: // only because the run had not finished
-			v.Status = checkers.Holds
+			v.Status = property.NotExercised
+		case v.Status == property.Unknown: // only because the run had not finished
+			v.Status = property.Holds
 		}
 		res.Verdicts[i] = v
 	}

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/runner/internal/review"
 )
 
@@ -39,7 +39,7 @@ func (c *Caveats) Add(r *Result, seed *uint64) {
 	first := c.Warnings == nil
 	if first {
 		c.Warnings, c.Excused, c.OutOfScope = []Warning{}, []ReportExcuse{}, r.outOfScope
-		for _, p := range checkers.Properties() {
+		for _, p := range property.Properties() {
 			c.NotExercised = append(c.NotExercised, p.ID)
 		}
 	}
@@ -58,13 +58,13 @@ func (c *Caveats) Add(r *Result, seed *uint64) {
 		}
 	}
 	for _, v := range r.Verdicts {
-		if v.Property == LeaderContract && v.Status == checkers.Unknown && c.hang == "" {
+		if v.Property == LeaderContract && v.Status == property.Unknown && c.hang == "" {
 			c.hang = v.Why
 		}
-		if v.Status != checkers.NotExercised {
+		if v.Status != property.NotExercised {
 			c.NotExercised = slices.DeleteFunc(c.NotExercised, func(id string) bool { return id == v.Property })
 		}
-		if v.Status == checkers.NotPromised {
+		if v.Status == property.NotPromised {
 			c.Excused = withReason(c.Excused, v.Property, v.Why)
 		}
 		if v.NotJudged != "" {

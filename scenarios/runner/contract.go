@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers"
 	"mirrorsim/checkers/property"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/assert"
@@ -18,7 +17,7 @@ import (
 type breach struct {
 	assert.Breach
 	node     id.Node
-	verdicts []checkers.Verdict // at that moment
+	verdicts []property.Verdict // at that moment
 }
 
 // Breached keeps the verdicts so far. Whatever the checkers miss later is missing only because the run was cut short.
@@ -56,32 +55,32 @@ func (r *Execution) judgeContract(res *Result) {
 	if r.config.Leader == nil {
 		return
 	}
-	v := checkers.Verdict{Property: LeaderContract, Occasions: 1}
+	v := property.Verdict{Property: LeaderContract, Occasions: 1}
 	b := r.watch().breach
 	if b == nil {
 		if !r.watch().led {
-			v.Status, v.Occasions = checkers.NotExercised, 0
+			v.Status, v.Occasions = property.NotExercised, 0
 		}
 		res.Verdicts = append(res.Verdicts, v)
 		return
 	}
 	for i, x := range res.Verdicts {
-		res.Verdicts[i] = checkers.Verdict{Property: x.Property, Status: checkers.Unknown, Occasions: x.Occasions}
-		earlier := func(e checkers.Verdict) bool { return e.Property == x.Property && e.Status == checkers.Violated }
+		res.Verdicts[i] = property.Verdict{Property: x.Property, Status: property.Unknown, Occasions: x.Occasions}
+		earlier := func(e property.Verdict) bool { return e.Property == x.Property && e.Status == property.Violated }
 		if k := slices.IndexFunc(b.verdicts, earlier); k >= 0 && !b.Hang {
 			res.Verdicts[i] = b.verdicts[k]
 		}
 	}
 	message := strings.TrimSpace("on " + r.Names.Node(b.node) + ", " + b.Error())
 	if b.Hang {
-		v.Status, v.Why, res.Failures = checkers.Unknown, message, nil
+		v.Status, v.Why, res.Failures = property.Unknown, message, nil
 	} else {
-		v.Status, v.Count = checkers.Violated, 1
+		v.Status, v.Count = property.Violated, 1
 		c := r.Cluster[b.node]
 		detail := symptom.Detail{Symptom: symptom.FailedAssertion, Cluster: c, Peer: c, Brokers: id.SetOf(b.node), Client: id.None,
 			Offset: -1, Epoch: -1, Key: -1, Transaction: -1}
-		v.Violations = []checkers.Violation{
-			{Sentence: message, Site: property.Site{Check: b.Text}, Harm: checkers.Assertion.Harm(), Detail: detail},
+		v.Violations = []property.Violation{
+			{Sentence: message, Site: property.Site{Check: b.Text}, Harm: property.Assertion.Harm(), Detail: detail},
 		}
 	}
 	res.Verdicts, res.Breach = append(res.Verdicts, v), &b.Breach

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/runner/internal/calls"
 )
@@ -25,7 +25,7 @@ func (r *Execution) noteEarlyEnd() {
 	case r.failed():
 		r.cutShort("a model assertion failed")
 	case r.At.Phase == Finished && left > 0 && len(r.Result.Failures) > 0 && !r.Result.Stopped:
-		r.cutShort("a step did not finish; " + checkers.Several(left, "later step", "later steps") + " did not run")
+		r.cutShort("a step did not finish; " + ledger.Several(left, "later step", "later steps") + " did not run")
 	}
 }
 

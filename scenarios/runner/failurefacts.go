@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
@@ -53,8 +54,8 @@ func (r *Execution) factsOfUnmet(e *format.Expect, err error) failure.Facts {
 	return facts
 }
 
-func firstSymptom(verdicts []checkers.Verdict, property string) string {
-	i := slices.IndexFunc(verdicts, func(v checkers.Verdict) bool { return v.Property == property && len(v.Violations) > 0 })
+func firstSymptom(verdicts []property.Verdict, name string) string {
+	i := slices.IndexFunc(verdicts, func(v property.Verdict) bool { return v.Property == name && len(v.Violations) > 0 })
 	if i < 0 {
 		return ""
 	}

@@ -7,7 +7,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -209,7 +209,7 @@ func TestLiveMendsWhatHinders(t *testing.T) {
 		t.Run(fault, func(t *testing.T) {
 			r := play(t, hit+hitMirroring+"fault "+fault+"\nelect B/t-0 to=b1\nlive within 2m\n", nil)
 			for _, v := range r.Verdicts {
-				if v.Status == checkers.Violated {
+				if v.Status == property.Violated {
 					t.Errorf("%s: %s", v.Property, v.Violations[0].Sentence)
 				}
 			}

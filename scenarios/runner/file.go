@@ -9,7 +9,7 @@ import (
 	"strings"
 	"unicode"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/textfile"
 )
@@ -177,7 +177,7 @@ func (r *fileReader) readHashes() error {
 		}
 	}
 	if found != int(want) {
-		miscounted.Message = checkers.Several(found, "hash follows", "hashes follow")
+		miscounted.Message = ledger.Several(found, "hash follows", "hashes follow")
 		miscounted.Want = []string{fmt.Sprint(eventsWord, " ", found)}
 		return miscounted
 	}

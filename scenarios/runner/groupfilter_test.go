@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/leader"
@@ -145,7 +146,7 @@ func TestIgnoredGroupFilterIsAViolation(t *testing.T) {
 		suite.Finish()
 		var got []string
 		for _, v := range suite.Verdicts() {
-			if v.Status == checkers.Violated {
+			if v.Status == property.Violated {
 				got = append(got, v.Property)
 			}
 		}

@@ -8,7 +8,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/format"
@@ -44,7 +44,7 @@ func withLongWait(t *rapid.T) (*format.Scenario, Options) {
 // A skip shifts the phase of long polls, and that decides whether a follower sees a new log start offset before the next step.
 func conclusion(r *Result) (lines []string) {
 	for _, v := range r.Verdicts {
-		if v.Status != checkers.Holds && v.Status != checkers.NotExercised {
+		if v.Status != property.Holds && v.Status != property.NotExercised {
 			lines = append(lines, fmt.Sprint(v.Property, " ", v.Status))
 		}
 	}

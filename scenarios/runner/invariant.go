@@ -30,7 +30,7 @@ func validateInvariants(list []Invariant) error {
 		return nil
 	}
 	taken := map[string]bool{Expectation: true, Determinism: true, LeaderContract: true}
-	for _, p := range checkers.Properties() {
+	for _, p := range property.Properties() {
 		taken[p.ID] = true
 	}
 	for _, x := range list {
@@ -52,7 +52,7 @@ func validateInvariants(list []Invariant) error {
 // invariantRun is the state of an Invariant in one run.
 type invariantRun struct {
 	Invariant
-	verdict checkers.Verdict
+	verdict property.Verdict
 }
 
 func startInvariants(list []Invariant) (runs []*invariantRun) {
@@ -60,15 +60,15 @@ func startInvariants(list []Invariant) (runs []*invariantRun) {
 		if x.NewCheck != nil {
 			x.Check = x.guardedNewCheck()
 		}
-		runs = append(runs, &invariantRun{x, checkers.Verdict{Property: x.Name, Status: checkers.Holds}})
+		runs = append(runs, &invariantRun{x, property.Verdict{Property: x.Name, Status: property.Holds}})
 	}
 	return runs
 }
 
 // violatedInvariants returns the verdicts of the invariants that the events so far have violated.
-func violatedInvariants(runs []*invariantRun) (verdicts []checkers.Verdict) {
+func violatedInvariants(runs []*invariantRun) (verdicts []property.Verdict) {
 	for _, x := range runs {
-		if x.verdict.Status == checkers.Violated {
+		if x.verdict.Status == property.Violated {
 			verdicts = append(verdicts, x.verdict)
 		}
 	}
@@ -81,7 +81,7 @@ func (x Invariant) guardedNewCheck() EventCheck {
 }
 
 func (x *invariantRun) observe(l *checkers.Ledger, e *event.Event) {
-	if x.Check == nil || x.verdict.Status == checkers.Violated {
+	if x.Check == nil || x.verdict.Status == property.Violated {
 		return
 	}
 	x.verdict.Occasions++
@@ -94,8 +94,8 @@ func (x *invariantRun) observe(l *checkers.Ledger, e *event.Event) {
 	}
 }
 
-func (x *invariantRun) finish(l *checkers.Ledger) checkers.Verdict {
-	if x.AtEnd != nil && x.verdict.Status != checkers.Violated {
+func (x *invariantRun) finish(l *checkers.Ledger) property.Verdict {
+	if x.AtEnd != nil && x.verdict.Status != property.Violated {
 		x.verdict.Occasions++
 		defer guard(func() (string, string) { return "AtEnd of invariant " + x.Name, fmt.Sprint("the ledger at ", l.Now) })
 		if err := x.AtEnd(l); err != nil {
@@ -106,6 +106,6 @@ func (x *invariantRun) finish(l *checkers.Ledger) checkers.Verdict {
 }
 
 func (x *invariantRun) violate(sentence string, index uint64) {
-	x.verdict.Status, x.verdict.Count = checkers.Violated, 1
-	x.verdict.Violations = []checkers.Violation{{Sentence: sentence, Events: [2]uint64{index, index}, Harm: x.Harm}}
+	x.verdict.Status, x.verdict.Count = property.Violated, 1
+	x.verdict.Violations = []property.Violation{{Sentence: sentence, Events: [2]uint64{index, index}, Harm: x.Harm}}
 }

@@ -7,7 +7,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/controller"
 	"mirrorsim/model/disk"
 	"mirrorsim/model/event"
@@ -132,7 +133,7 @@ func (s *stage) judged() {
 	}
 	s.Finish()
 	for _, v := range s.Result.Verdicts {
-		if v.Status == checkers.Violated {
+		if v.Status == property.Violated {
 			s.Errorf("%s is violated: %s", v.Property, v.Violations[0].Sentence)
 		}
 	}
@@ -231,11 +232,11 @@ func (s *stage) lead(to string, unclean bool) {
 }
 
 // log is the log of a broker as its events tell it.
-func (s *stage) log(name string) *checkers.Shadow {
+func (s *stage) log(name string) *ledger.Shadow {
 	if log := s.Ledger().Log(s.Node[name], s.tp); log != nil {
 		return log
 	}
-	return &checkers.Shadow{}
+	return &ledger.Shadow{}
 }
 
 // inSync tells whether the broker is in the ISR of the metadata log.

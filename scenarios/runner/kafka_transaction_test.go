@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -368,7 +368,7 @@ func kip664(t *testing.T) {
 		s.equal("reports", len(reports), 1)
 		s.equal("partition", reports[0].Partition, s.tp)
 		age := s.history[len(s.history)-1].At - at[len(at)-1].At
-		s.equal("hanging", reports[0].Hanging, []checkers.HangingTransaction{{Cluster: 0, ProducerID: 0, Epoch: 1, First: 3, Age: age}})
+		s.equal("hanging", reports[0].Hanging, []ledger.HangingTransaction{{Cluster: 0, ProducerID: 0, Epoch: 1, First: 3, Age: age}})
 		s.equal("about five minutes", age > 5*id.Minute-id.Second, true)
 		const line = "A t-0 producer 0 epoch 1 from offset 3, open for "
 		if text := string(reports[0].AppendText(nil, &s.Names)); !strings.Contains(text, line) {

@@ -3,7 +3,7 @@ package runner
 import (
 	"slices"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 )
 
@@ -27,7 +27,7 @@ func (r *Execution) keepOn(broker id.Node, p id.Partition, keep []int64) []int64
 }
 
 // newestOffsets returns the offset of the newest record of each key, without those of open and aborted transactions. log may be nil.
-func newestOffsets(log *checkers.Shadow) map[uint64]int64 {
+func newestOffsets(log *ledger.Shadow) map[uint64]int64 {
 	if log == nil {
 		return nil
 	}

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
@@ -125,11 +125,11 @@ func TestLargeRun(t *testing.T) {
 	if summary := first.Summary(); summary != "" {
 		t.Error(summary)
 	}
-	for _, property := range []string{"convergence", "lag-drains", "transaction-isolation", "mirror-prefix", "isr-heals",
+	for _, name := range []string{"convergence", "lag-drains", "transaction-isolation", "mirror-prefix", "isr-heals",
 		"group-offset", "metadata-sync"} {
-		i := slices.IndexFunc(first.Verdicts, func(v checkers.Verdict) bool { return v.Property == property })
-		if v := first.Verdicts[i]; v.Status != checkers.Holds || v.Occasions < 5 {
-			t.Errorf("%s: %v on %d occasions: %s", property, v.Status, v.Occasions, v.Why)
+		i := slices.IndexFunc(first.Verdicts, func(v property.Verdict) bool { return v.Property == name })
+		if v := first.Verdicts[i]; v.Status != property.Holds || v.Occasions < 5 {
+			t.Errorf("%s: %v on %d occasions: %s", name, v.Status, v.Occasions, v.Why)
 		}
 	}
 	if first.Virtual < 10*id.Minute {

@@ -6,7 +6,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -62,7 +62,7 @@ func play(t *testing.T, text string, listen func(*event.Event)) *Result {
 func verdicts(r *Result, liveness bool) (violated map[string]string, occasions map[string]uint64) {
 	violated, occasions = map[string]string{}, map[string]uint64{}
 	kind := map[string]bool{}
-	for _, p := range checkers.Properties() {
+	for _, p := range property.Properties() {
 		kind[p.ID] = p.Liveness
 	}
 	for _, v := range r.Verdicts {
@@ -70,7 +70,7 @@ func verdicts(r *Result, liveness bool) (violated map[string]string, occasions m
 			continue
 		}
 		occasions[v.Property] = v.Occasions
-		if v.Status == checkers.Violated {
+		if v.Status == property.Violated {
 			violated[v.Property] = v.Violations[0].Sentence
 		}
 	}

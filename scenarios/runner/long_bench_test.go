@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/linearize"
 	"mirrorsim/model/event"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner/internal/calls"
@@ -103,7 +105,7 @@ type long struct {
 // told is how many events are kept until the judge is told, and timedAtOnce how many are timed together.
 const told, timedAtOnce = 10_000, 5_000
 
-func newLong(b *testing.B, first string, judge func(checkers.Topology) func(*event.Event)) *long {
+func newLong(b *testing.B, first string, judge func(ledger.Topology) func(*event.Event)) *long {
 	s, err := format.Parse("long", []byte(longHead+first))
 	if err != nil {
 		b.Fatal(err)
@@ -195,16 +197,16 @@ func (x *long) lap(round *format.Scenario, upto int) (perEvent float64, heap uin
 func BenchmarkLong(b *testing.B) {
 	for _, judge := range []struct {
 		name string
-		make func(checkers.Topology) func(*event.Event)
+		make func(ledger.Topology) func(*event.Event)
 	}{
-		{"checkers", func(t checkers.Topology) func(*event.Event) {
+		{"checkers", func(t ledger.Topology) func(*event.Event) {
 			s, err := checkers.NewSuite(t)
 			if err != nil {
 				b.Fatal(err)
 			}
 			return s.Observe
 		}},
-		{"cross-check", func(t checkers.Topology) func(*event.Event) { return checkers.NewCrossCheck(t).Observe }},
+		{"cross-check", func(t ledger.Topology) func(*event.Event) { return linearize.NewCrossCheck(t).Observe }},
 	} {
 		for _, w := range longWorkloads {
 			b.Run(judge.name+"/"+w.name, func(b *testing.B) {
@@ -219,7 +221,7 @@ func BenchmarkLong(b *testing.B) {
 	}
 }
 
-func measureLong(b *testing.B, first, round string, judge func(checkers.Topology) func(*event.Event)) {
+func measureLong(b *testing.B, first, round string, judge func(ledger.Topology) func(*event.Event)) {
 	const million = 1_000_000
 	x := newLong(b, first, judge)
 	s, err := format.Parse("round", []byte(longHead+round))

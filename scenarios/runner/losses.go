@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 )
 
@@ -44,11 +45,11 @@ func ReportRecords(l *checkers.Ledger) (all []ReportRecord) {
 // listing is a record under a category of the loss report.
 type listing struct {
 	category string
-	record   checkers.LostRecord
+	record   ledger.LostRecord
 }
 
 // missingFrom returns the names of the clusters on which each listing is the record's fate.
-func missingFrom(r *checkers.LossReport, names *id.Names) map[listing][]string {
+func missingFrom(r *ledger.LossReport, names *id.Names) map[listing][]string {
 	clusters := map[listing][]string{}
 	for _, x := range r.Missing {
 		at := listing{x.Fate.String(), x.LostRecord}

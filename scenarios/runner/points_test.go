@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/point"
@@ -91,7 +91,7 @@ func TestFaultsAtEveryPoint(t *testing.T) {
 						t.Error("the fault has not fallen")
 					}
 					for _, v := range r.Verdicts {
-						if v.Status == checkers.Violated {
+						if v.Status == property.Violated {
 							t.Errorf("%s: %s", v.Property, v.Violations[0].Sentence)
 						}
 					}

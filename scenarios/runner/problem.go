@@ -40,10 +40,10 @@ func (p Problem) String() string {
 }
 
 // Worst returns the violation with the worst harm among the violated verdicts, or the zero Problem. It has no group or trail.
-func Worst(verdicts ...checkers.Verdict) (worst Problem) {
+func Worst(verdicts ...property.Verdict) (worst Problem) {
 	for _, v := range verdicts {
 		for _, x := range v.Violations {
-			if v.Status == checkers.Violated && (worst.Property == "" || x.Harm > worst.Harm) {
+			if v.Status == property.Violated && (worst.Property == "" || x.Harm > worst.Harm) {
 				worst = Problem{Property: v.Property, Sentence: x.Sentence, Harm: x.Harm}
 			}
 		}
@@ -95,7 +95,7 @@ func (w *watch) note(e *event.Event) {
 func (r *Result) Problems() []Problem {
 	var list []Problem
 	for i := range r.Verdicts {
-		if v := &r.Verdicts[i]; v.Status == checkers.Violated {
+		if v := &r.Verdicts[i]; v.Status == property.Violated {
 			list = append(list, r.problem(v, 0))
 		}
 	}
@@ -110,10 +110,10 @@ func (r *Result) Problems() []Problem {
 // A wrong step of the KIP leads, because the rest may follow from it. Other properties are ordered by their worst harm and then by
 // detection, and the violations of one property by harm. Unmet expectations come last, with those of no-loss first.
 func (r *Result) Ranked() []Problem {
-	violated := slices.DeleteFunc(slices.Clone(r.Verdicts), func(v checkers.Verdict) bool { return v.Status != checkers.Violated })
-	detected := func(v checkers.Verdict) uint64 { return cmp.Or(r.detected[v.Property], math.MaxUint64) }
-	isStep := func(v checkers.Verdict) uint8 { return id.Bit(v.Property == checkers.KIPStep.String()) }
-	slices.SortStableFunc(violated, func(a, b checkers.Verdict) int {
+	violated := slices.DeleteFunc(slices.Clone(r.Verdicts), func(v property.Verdict) bool { return v.Status != property.Violated })
+	detected := func(v property.Verdict) uint64 { return cmp.Or(r.detected[v.Property], math.MaxUint64) }
+	isStep := func(v property.Verdict) uint8 { return id.Bit(v.Property == property.KIPStep.String()) }
+	slices.SortStableFunc(violated, func(a, b property.Verdict) int {
 		return cmp.Or(cmp.Compare(isStep(b), isStep(a)), cmp.Compare(Worst(b).Harm, Worst(a).Harm), cmp.Compare(detected(a), detected(b)))
 	})
 	var list []Problem
@@ -140,7 +140,7 @@ func detections(suite *checkers.Suite, r *Result) map[string]uint64 {
 }
 
 // problem assigns the i-th violation of v to its group, which depends on neither names nor the wording of the violation.
-func (r *Result) problem(v *checkers.Verdict, i int) Problem {
+func (r *Result) problem(v *property.Verdict, i int) Problem {
 	x := &v.Violations[i]
 	p := Problem{Property: v.Property, Sentence: x.Sentence, Harm: x.Harm, at: max(x.Events[0], x.Events[1])}
 	p.identityTag = failure.TagOf(failure.OfViolation(v, i))
@@ -149,7 +149,7 @@ func (r *Result) problem(v *checkers.Verdict, i int) Problem {
 	}
 	p.Trail = r.trail(x.Site, p.at)
 	cause := x.Site.Check
-	if v.Property == checkers.Assertion.String() {
+	if v.Property == property.Assertion.String() {
 		cause = r.Assertion // a constant that identifies the assertion
 	}
 	p.Group = GroupOf(v.Property, cause, nil)
@@ -158,10 +158,10 @@ func (r *Result) problem(v *checkers.Verdict, i int) Problem {
 
 // Find is the problem of that property and group, if the run failed by it. A property that is violated often is looked at
 // from its first violation to the last that was kept.
-func (r *Result) Find(property, group string) (Problem, bool) {
+func (r *Result) Find(name, group string) (Problem, bool) {
 	for i := range r.Verdicts {
 		v := &r.Verdicts[i]
-		if v.Property != property || v.Status != checkers.Violated {
+		if v.Property != name || v.Status != property.Violated {
 			continue
 		}
 		for k := range v.Violations {
@@ -171,7 +171,7 @@ func (r *Result) Find(property, group string) (Problem, bool) {
 		}
 	}
 	for _, f := range r.Failures {
-		if p := r.unmet(f); p.Property == property && p.Group == group {
+		if p := r.unmet(f); p.Property == name && p.Group == group {
 			return p, true
 		}
 	}
@@ -240,7 +240,7 @@ var number = regexp.MustCompile(`[0-9]+`)
 // ViolatedProperties are the ids of the properties that the run violates.
 func (r *Result) ViolatedProperties() (list []string) {
 	for i := range r.Verdicts {
-		if v := &r.Verdicts[i]; v.Status == checkers.Violated {
+		if v := &r.Verdicts[i]; v.Status == property.Violated {
 			list = append(list, v.Property)
 		}
 	}

@@ -7,7 +7,6 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"mirrorsim/checkers"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
 	"mirrorsim/model/point"
@@ -35,9 +34,9 @@ func siteAt(cluster id.Cluster, index uint16, check string) property.Site {
 }
 
 func problemOf(r *Result, name string, site property.Site, events ...uint64) Problem {
-	x := checkers.Violation{Site: site}
+	x := property.Violation{Site: site}
 	copy(x.Events[:], events)
-	return r.problem(&checkers.Verdict{Property: name, Violations: []checkers.Violation{x}}, 0)
+	return r.problem(&property.Verdict{Property: name, Violations: []property.Violation{x}}, 0)
 }
 
 func TestTrail(t *testing.T) {

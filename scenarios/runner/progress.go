@@ -5,7 +5,7 @@ import (
 	"slices"
 	"sort"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
@@ -50,7 +50,7 @@ type Execution struct {
 
 	meter           bound.Meter
 	inputs          int64              // that the nodes have handled
-	verdictsAtBound []checkers.Verdict // nil unless the run has reached the bound; never changed
+	verdictsAtBound []property.Verdict // nil unless the run has reached the bound; never changed
 
 	FaultsEnd bool // faults that have not fallen yet never do
 }

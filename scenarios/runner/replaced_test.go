@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 )
 
 // lostSource is B mirroring A, whose topic t has three records, and C, which has had two of them from A as well and was stopped then.
@@ -110,7 +110,7 @@ expect error last=CLUSTER_MIRROR_ALREADY_EXISTS
 				t.Errorf("line %d: %s: %s", f.Line, f.Text, f.Got)
 			}
 			for _, v := range r.Verdicts {
-				if wrong := strings.Contains(c.lines, "minus-one") && v.Property == checkers.LossAccounted.String(); (v.Status == checkers.Violated) != wrong {
+				if wrong := strings.Contains(c.lines, "minus-one") && v.Property == property.LossAccounted.String(); (v.Status == property.Violated) != wrong {
 					t.Errorf("%s: %v", v.Property, v.Violations)
 				}
 			}

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers"
 	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/failure"
@@ -112,10 +111,10 @@ type ReportFailure struct {
 }
 
 // NameAssertion puts what an assertion of the model says behind the sentence that one fired, which the history alone cannot tell.
-func NameAssertion(verdicts []checkers.Verdict, text string) {
+func NameAssertion(verdicts []property.Verdict, text string) {
 	for i := range verdicts {
 		v := &verdicts[i]
-		if text == "" || v.Property != checkers.Assertion.String() {
+		if text == "" || v.Property != property.Assertion.String() {
 			continue
 		}
 		v.Violations = slices.Clone(v.Violations)
@@ -137,13 +136,13 @@ type ReportRefusal struct {
 func (r *Result) Verdict() string {
 	switch {
 	case (r.Violated() || r.Harmed()) && !r.Stopped:
-		return checkers.Violated.String()
+		return property.Violated.String()
 	case r.Stopped || r.Unknown() || r.Class == format.Runbook && len(r.Warnings) > 0:
-		return checkers.Unknown.String()
+		return property.Unknown.String()
 	case r.Unpromised:
-		return checkers.NotPromised.String()
+		return property.NotPromised.String()
 	}
-	return checkers.Holds.String()
+	return property.Holds.String()
 }
 
 // Harmed reports whether the run fails by harm that its scenario does not accept.
@@ -153,12 +152,12 @@ func (r *Result) Harmed() bool {
 
 // Unknown reports whether any property was left undecided, or a strict run has warnings.
 func (r *Result) Unknown() bool {
-	return AnyIs(r.Verdicts, checkers.Unknown) || r.Strict && len(r.Warnings) > 0
+	return AnyIs(r.Verdicts, property.Unknown) || r.Strict && len(r.Warnings) > 0
 }
 
 // AnyIs tells whether one of the verdicts is of that status.
-func AnyIs(verdicts []checkers.Verdict, s checkers.Status) bool {
-	return slices.ContainsFunc(verdicts, func(v checkers.Verdict) bool { return v.Status == s })
+func AnyIs(verdicts []property.Verdict, s property.Status) bool {
+	return slices.ContainsFunc(verdicts, func(v property.Verdict) bool { return v.Status == s })
 }
 
 // ExitStatus is the exit status of a run: 0 holds, 1 violated, 4 unknown or not promised.

@@ -5,6 +5,9 @@ import (
 	"sync"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/linearize"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/assert"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
@@ -72,7 +75,7 @@ type Options struct {
 
 // Result is what a run came to.
 type Result struct {
-	Verdicts   []checkers.Verdict
+	Verdicts   []property.Verdict
 	Failures   []Failure      // expectations and waits that were not met, in order
 	Refused    []Refusal      // steps that were answered with an error nobody expected, in order
 	Unanswered []Refusal      // steps that had no response yet when the run ended; their Code means nothing
@@ -104,10 +107,10 @@ type Result struct {
 	Coverage                    Coverage
 	Reach                       Reach
 	Cost                        Cost
-	Crossed                     checkers.CrossCounts // with Options.CrossCheck
-	Pictures                    []*checkers.Picture  // of the violations of cross-check, in their order
-	Accepted                    []string             // waits that the design accepts, found by the second phase; in words
-	Waits                       []string             // with Options.Look, what the nodes wait for at the end: NODE says: WHAT
+	Crossed                     linearize.CrossCounts // with Options.CrossCheck
+	Pictures                    []*linearize.Picture  // of the violations of cross-check, in their order
+	Accepted                    []string              // waits that the design accepts, found by the second phase; in words
+	Waits                       []string              // with Options.Look, what the nodes wait for at the end: NODE says: WHAT
 
 	Names   *id.Names
 	Ledger  *checkers.Ledger
@@ -137,7 +140,7 @@ type Failure struct {
 
 // Violated tells whether the run violated a property or an expectation.
 func (r *Result) Violated() bool {
-	return AnyIs(r.Verdicts, checkers.Violated) || len(r.Failures) > 0
+	return AnyIs(r.Verdicts, property.Violated) || len(r.Failures) > 0
 }
 
 // Runnable is nil when s can be run under config, and otherwise the error that Run would answer.
@@ -265,7 +268,7 @@ func (r *Execution) Boot() error {
 	r.meter = bound.NewMeter(handle{r}.class())
 	w.invariants = startInvariants(r.Options.Invariants)
 	if r.Options.CrossCheck {
-		w.cross = checkers.NewCrossCheck(r.topology())
+		w.cross = linearize.NewCrossCheck(r.topology())
 	}
 	disks, past := r.initialDisks()
 	for _, x := range r.Scenario.Initial.Offsets {
@@ -320,7 +323,7 @@ func (r *Execution) Finish() {
 	res.Reach = r.watch().reach.Reach
 	losses := r.Ledger().LossReports()
 	res.Cost = r.watch().cost.Total(r.Ledger(), losses)
-	res.Coverage.LostAtFailover = slices.ContainsFunc(losses, func(x checkers.LossReport) bool { return len(x.Lost) > 0 })
+	res.Coverage.LostAtFailover = slices.ContainsFunc(losses, func(x ledger.LossReport) bool { return len(x.Lost) > 0 })
 	res.Verdicts, res.Ledger, res.Hash = r.watch().suite.Verdicts(), r.Ledger(), r.World.Hash()
 	if !r.breached() {
 		res.Assertion, _ = r.World.Failure()

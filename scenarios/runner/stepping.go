@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
@@ -103,8 +104,8 @@ func (r *Execution) properties() (ids []string) {
 	if !r.Lean {
 		return nil
 	}
-	for _, p := range checkers.Properties() {
-		if p.ID != checkers.NoHotLoop.String() {
+	for _, p := range property.Properties() {
+		if p.ID != property.NoHotLoop.String() {
 			ids = append(ids, p.ID)
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/protocol"
@@ -169,7 +170,7 @@ func TestUnrequestedStopOrStartIsAViolation(t *testing.T) {
 		suite.Finish()
 		var got []string
 		for _, v := range suite.Verdicts() {
-			if v.Status == checkers.Violated {
+			if v.Status == property.Violated {
 				got = append(got, v.Property)
 			}
 		}

@@ -9,7 +9,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/faults"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -212,7 +212,7 @@ func (x *transactions) reads(client, cluster string, i int) {
 func (x *transactions) holds() {
 	x.t.Helper()
 	for _, v := range x.watch().suite.Verdicts() {
-		if v.Status == checkers.Violated && v.Property != checkers.ClientEpoch.String() {
+		if v.Status == property.Violated && v.Property != property.ClientEpoch.String() {
 			x.t.Errorf("%s: %s", v.Property, v.Violations[0].Sentence)
 		}
 	}

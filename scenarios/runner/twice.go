@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/sim/choice"
@@ -52,7 +52,7 @@ func (t *Twice) Run(s *format.Scenario, o Options) (*Result, *Difference, error)
 	return r, differs, nil
 }
 
-func isCrossCheck(v checkers.Verdict) bool { return v.Property == checkers.Crossed.String() }
+func isCrossCheck(v property.Verdict) bool { return v.Property == property.Crossed.String() }
 
 func (t *Twice) once(s *format.Scenario, o Options, listen func(*event.Event), second bool) (*Result, error) {
 	o.Listen = listen

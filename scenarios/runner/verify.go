@@ -7,12 +7,12 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/faults"
+	"mirrorsim/model/id"
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/failure"
-	"mirrorsim/scenarios/internal/noise"
 	"mirrorsim/sim"
 	"mirrorsim/sim/choice"
 )
@@ -20,7 +20,9 @@ import (
 // Noise is what a seed may do to the network of a scenario run: messages are late, and all behind them on their link, as
 // on a connection; timers fire late, and the periodic ones have any phase. Nothing is lost, doubled or overtaken on its link; that
 // takes a fault.
-func Noise() sim.Network { return *noise.Network }
+func Noise() sim.Network {
+	return sim.Network{Delay: 1 << 12, Jitter: 1 << 14, Phase: 1<<16 - 1, MaxDelay: 100 * id.Millisecond}
+}
 
 // WithSeed returns o with the schedule of a seed, from 0 to 2^53-1, as in "mirrorsim run SCENARIO --seed N". For the
 // scenario generated from the same seed it equals WithLevel, so the run is the one that a sweep makes.
@@ -228,16 +230,16 @@ func (d *Design) With(sets []format.Set) (*Design, error) {
 }
 
 // notViolated says what is so of a property that is to be violated; "" if it is.
-func notViolated(r *Result, property string) string {
+func notViolated(r *Result, name string) string {
 	for _, v := range r.Verdicts {
-		if v.Property == property && v.Status == checkers.Violated {
+		if v.Property == name && v.Status == property.Violated {
 			return ""
 		}
-		if v.Property == property {
+		if v.Property == name {
 			return fmt.Sprintf("%s %s, but the file says that it is violated", v.Property, v.Status)
 		}
 	}
-	return property + " was not checked, but the file says that it is violated" // a second phase that is not reached, say
+	return name + " was not checked, but the file says that it is violated" // a second phase that is not reached, say
 }
 
 // named are the properties that are violated under these choices, by the file's wrong lines.
@@ -254,8 +256,8 @@ func named(s *format.Scenario, d *Design, under protocol.Config) (list []string)
 // violatedToo says which safety property is violated besides those; "" if none is.
 func violatedToo(r *Result, named []string) string {
 	for _, v := range r.Verdicts {
-		live := slices.ContainsFunc(checkers.Properties(), func(p checkers.Property) bool { return p.ID == v.Property && p.Liveness })
-		if v.Status == checkers.Violated && !live && !slices.Contains(named, v.Property) {
+		live := slices.ContainsFunc(property.Properties(), func(p property.Property) bool { return p.ID == v.Property && p.Liveness })
+		if v.Status == property.Violated && !live && !slices.Contains(named, v.Property) {
 			worst := Worst(v)
 			return fmt.Sprintf("%s is violated too, but no `wrong` line with these options lists it: %s (%v)",
 				v.Property, worst.Sentence, worst.Harm)
@@ -266,13 +268,13 @@ func violatedToo(r *Result, named []string) string {
 
 // onlyExpected tells whether a run failed by an expectation, and not by a property or a step that did not complete.
 func (r *Result) onlyExpected() bool {
-	return !AnyIs(r.Verdicts, checkers.Violated) && len(r.Failures) > 0 && !r.failures()[0].Unfinished()
+	return !AnyIs(r.Verdicts, property.Violated) && len(r.Failures) > 0 && !r.failures()[0].Unfinished()
 }
 
 // Summary is one sentence: a wrong step of the KIP, the worst violation, or else the first loss or other unmet expectation.
 func (r *Result) Summary() string {
 	for _, v := range r.Verdicts {
-		if v.Property == checkers.KIPStep.String() && v.Status == checkers.Violated {
+		if v.Property == property.KIPStep.String() && v.Status == property.Violated {
 			return Worst(v).String()
 		}
 	}

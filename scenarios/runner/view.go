@@ -4,7 +4,6 @@ import (
 	"iter"
 	"slices"
 
-	"mirrorsim/checkers"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/disk"
 	"mirrorsim/model/id"
@@ -130,13 +129,13 @@ func (v view) Listed(h format.Heading, tp format.TP) int64 {
 	r := v.Ledger().LossReport(p)
 	switch h {
 	case format.Duplicates:
-		return count(r.Duplicates, func(x *checkers.DuplicateRecord) bool { return x.Cluster == c })
+		return count(r.Duplicates, func(x *ledger.DuplicateRecord) bool { return x.Cluster == c })
 	case format.TurnedRound:
-		return count(r.Turned, func(x *checkers.TurnedTransaction) bool { return x.Destination == c })
+		return count(r.Turned, func(x *ledger.TurnedTransaction) bool { return x.Destination == c })
 	case format.Hanging:
-		return count(r.Hanging, func(x *checkers.HangingTransaction) bool { return x.Cluster == c })
+		return count(r.Hanging, func(x *ledger.HangingTransaction) bool { return x.Cluster == c })
 	}
-	return count(loss.Records(&r, h), func(x *checkers.LostRecord) bool { return x.Cluster == c })
+	return count(loss.Records(&r, h), func(x *ledger.LostRecord) bool { return x.Cluster == c })
 }
 
 func count[T any](list []T, is func(*T) bool) (n int64) {

@@ -5,6 +5,7 @@ import (
 	"sync/atomic"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/linearize"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/runner/internal/calls"
@@ -27,7 +28,7 @@ type watch struct {
 	lean    bool         // cover, reach and cost are nobody's business
 	cluster []id.Cluster // by node
 	calls   calls.Tracker
-	cross   *checkers.CrossCheck // nil: nobody asked for it
+	cross   *linearize.CrossCheck // nil: nobody asked for it
 	listen  func(*event.Event)
 	topics  []namedTopic // in the order in which the names were first used
 	layout  *env.Layout

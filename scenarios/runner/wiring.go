@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"strconv"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/broker"
 	"mirrorsim/model/client"
 	"mirrorsim/model/controller"
@@ -339,12 +339,12 @@ func configRecords(t *format.Topic, topic id.Topic) []record.TopicConfigRecord {
 }
 
 // topology is what the checkers must know beforehand.
-func (w *wiring) topology() checkers.Topology {
+func (w *wiring) topology() ledger.Topology {
 	epoch := w.config.MirroredEpoch(1, 0)
 	producer, _ := w.config.MirroredProducer(0)
 	byEpoch, byOffset := w.config.MarkerParts()
 	_, lowers := w.config.LowersOffsets()
-	return checkers.Topology{
+	return ledger.Topology{
 		Cluster:                 w.Cluster,
 		Names:                   &w.Names,
 		Controllers:             w.controllers(),

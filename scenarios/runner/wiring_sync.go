@@ -3,7 +3,7 @@ package runner
 import (
 	"slices"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
@@ -29,11 +29,11 @@ func (w *wiring) acls() (list []record.Acl) {
 }
 
 // syncLists are what each mirror's work is to synchronise, by its mirror statement.
-func (w *wiring) syncLists() (list []checkers.SyncLists) {
+func (w *wiring) syncLists() (list []ledger.SyncLists) {
 	for i := range w.Scenario.Mirrors {
 		m := &w.Scenario.Mirrors[i]
 		r := w.mirrorRecord(m)
-		x := checkers.SyncLists{Cluster: w.clusterOf(m.To), Mirror: r.Mirror}
+		x := ledger.SyncLists{Cluster: w.clusterOf(m.To), Mirror: r.Mirror}
 		for k := range record.ConfigKeys {
 			x.Excluded[k] = filter.ExcludesConfig(m, record.ConfigKey(k))
 		}
@@ -41,7 +41,7 @@ func (w *wiring) syncLists() (list []checkers.SyncLists) {
 			if !filter.IncludesACL(m, a) {
 				continue
 			}
-			synced := checkers.SyncedAcl{Word: a.Word()}
+			synced := ledger.SyncedAcl{Word: a.Word()}
 			if a.Resource == record.TopicResource {
 				synced.Topics = w.topicsNamed(m.To, a.Name)
 			}

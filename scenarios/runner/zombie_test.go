@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/scenarios/format"
 )
@@ -197,7 +197,7 @@ func TestRepeatIsAnOperation(t *testing.T) {
 		t.Errorf("not as expected: %v", r.Failures)
 	}
 	for _, v := range r.Verdicts {
-		if v.Status == checkers.Violated {
+		if v.Status == property.Violated {
 			t.Errorf("%s: %s", v.Property, v.Violations[0].Sentence)
 		}
 	}

@@ -5,7 +5,7 @@ import (
 	"context"
 	"slices"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
@@ -82,7 +82,7 @@ type dooming struct {
 	chooser  choice.Chooser // of the failing run
 	noise    sim.Network
 	problem  runner.Problem
-	number   checkers.ID // of the problem's property; not of an expectation
+	number   property.ID // of the problem's property; not of an expectation
 
 	list     []moment
 	kept     []*runner.Execution // forks of the failing run, by turns
@@ -106,7 +106,7 @@ type sample struct {
 // Judged are the ids of the properties that continuations can be judged by, and Expectation.
 func Judged() []string {
 	all := []string{runner.Expectation}
-	for _, p := range checkers.Properties() {
+	for _, p := range property.Properties() {
 		if !p.Sampled {
 			all = append(all, p.ID)
 		}
@@ -135,7 +135,7 @@ func newDooming(ctx context.Context, name string, s *format.Scenario, o DoomOpti
 	if d.problem, err = meant(r, name, o.Property, o.Group, leftOut); err != nil {
 		return nil, err
 	}
-	d.number = checkers.ID(slices.IndexFunc(checkers.Properties(), func(x checkers.Property) bool { return x.ID == d.problem.Property }))
+	d.number = property.ID(slices.IndexFunc(property.Properties(), func(x property.Property) bool { return x.ID == d.problem.Property }))
 	if err := d.pass(s); err != nil {
 		return nil, err
 	}

@@ -7,11 +7,12 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/wording"
 	"mirrorsim/sim"
 	"mirrorsim/sim/choice"
 )
@@ -145,7 +146,7 @@ func drawn(c choice.Deviation, n *id.Names) string {
 func (r *DoomReport) conclude() (list []string) {
 	if r.StoppedEarly {
 		return []string{fmt.Sprintf("The search stopped early, with %s measured. The point of no return is unknown.",
-			checkers.Several(len(r.Measured), "moment", "moments"))}
+			ledger.Several(len(r.Measured), "moment", "moments"))}
 	}
 	switch {
 	case r.LastSafe != nil:
@@ -212,7 +213,7 @@ func (r *DoomReport) keeps() string {
 		faults = "skips"
 	}
 	return fmt.Sprintf("The run was forked %s at each moment below. A fork gets a new random schedule and %s the remaining faults. "+
-		"N+M marks a moment that was measured twice.", checkers.Several(r.Each, "time", "times"), faults)
+		"N+M marks a moment that was measured twice.", ledger.Several(r.Each, "time", "times"), faults)
 }
 
 // barWidth is how many characters the bar of a moment has of which all continuations fail.
@@ -221,7 +222,7 @@ const barWidth = 20
 // WriteText writes the report for people: a strip of the moments that were measured, then what was found.
 func (r *DoomReport) WriteText(w io.Writer) {
 	problem := runner.Problem{Property: r.Property, Harm: r.Harm, Sentence: r.Sentence}
-	fmt.Fprintf(w, "%s\n%s\n", narrate.Folded("", problem.String()), narrate.Folded("", r.keeps()))
+	fmt.Fprintf(w, "%s\n%s\n", wording.Folded("", problem.String()), wording.Folded("", r.keeps()))
 	fmt.Fprintf(w, "  %7s  %9s  %-7s  %-*s  %s\n", "turn", "time", "fail", barWidth, fmt.Sprintf("of %d", r.Each),
 		"last event")
 	marks := map[*DoomMoment]string{r.FirstDoomed: "(first doomed) ", r.LastSafe: "(last safe) "}
@@ -234,10 +235,10 @@ func (r *DoomReport) WriteText(w io.Writer) {
 		}
 		bar := strings.Repeat("#", (m.Fail*barWidth+r.Each-1)/r.Each)
 		columns := fmt.Sprintf("  %7d  %9s  %-7s  %-*s  ", m.Turn, narrate.Timestamp(id.Duration(m.TimeUs)), fail, barWidth, bar)
-		fmt.Fprint(w, narrate.Folded(columns, marks[m]+m.words()))
+		fmt.Fprint(w, wording.Folded(columns, marks[m]+m.words()))
 	}
 	fmt.Fprintln(w)
 	for _, text := range r.Conclusion {
-		fmt.Fprint(w, narrate.Folded("", text))
+		fmt.Fprint(w, wording.Folded("", text))
 	}
 }

@@ -9,7 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
+	"mirrorsim/faults"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
 	"mirrorsim/scenarios/internal/testenv"
@@ -150,7 +151,7 @@ func TestContinuationsBeginAsTheRun(t *testing.T) {
 
 // searched is a search over moments that fail with a chance that is known, out of 1000.
 func searched(n int, chance func(at int) int) *dooming {
-	r, err := runner.Prepare(generate.Generate(0, generate.NoFaults), runner.Options{})
+	r, err := runner.Prepare(generate.Generate(0, faults.None), runner.Options{})
 	if err != nil {
 		panic(err)
 	}
@@ -251,7 +252,7 @@ func TestDoomOfNoFailure(t *testing.T) {
 		t.Fatal(err)
 	}
 	var none *NoFailureError
-	for _, o := range []DoomOptions{{Design: good}, {Design: d, Property: checkers.Durability.String()}, {Design: d, Group: "0000"}} {
+	for _, o := range []DoomOptions{{Design: good}, {Design: d, Property: property.Durability.String()}, {Design: d, Group: "0000"}} {
 		if _, err := Doom(context.Background(), s.Name, s, o); !errors.As(err, &none) || none.Property != o.Property {
 			t.Errorf("%+v: %v", o, err)
 		}

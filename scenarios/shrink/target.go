@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/assert"
 	"mirrorsim/scenarios/internal/failure"
@@ -52,7 +52,7 @@ func newTarget(r *runner.Result, p runner.Problem) target {
 }
 
 func losesCommitted(r *runner.Result) bool {
-	return slices.ContainsFunc(r.Ledger.LossReports(), func(x checkers.LossReport) bool { return len(x.Owed) > 0 })
+	return slices.ContainsFunc(r.Ledger.LossReports(), func(x ledger.LossReport) bool { return len(x.Owed) > 0 })
 }
 
 // in returns the target as the run r has it. It must have the same harm, and only failures that outranked it in the original run

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/generate"
@@ -64,7 +64,7 @@ func (o *SweepOptions) canary(ctx context.Context) (*SweepCanary, error) {
 			continue
 		}
 		for _, v := range planted.Verdicts {
-			if v.Status == checkers.Violated && !slices.Contains(baseline.ViolatedProperties(), v.Property) {
+			if v.Status == property.Violated && !slices.Contains(baseline.ViolatedProperties(), v.Property) {
 				c.Seed, c.Property, c.Reproduce = &seed, v.Property, ReproduceSeed(wrong, seed, o.Level)
 				if unnamedLeader(wrong) {
 					c.Reproduce = ""
@@ -111,5 +111,5 @@ func (c *SweepCanary) caught(verbose bool) string {
 // missed says why a sweep without its canary proves nothing.
 func (c *SweepCanary) missed() string {
 	return fmt.Sprintf("the canary was not found: %s is a planted bug, but the first %s did not catch it",
-		c.Change, checkers.Several(c.Tried, "seed", "seeds"))
+		c.Change, ledger.Several(c.Tried, "seed", "seeds"))
 }

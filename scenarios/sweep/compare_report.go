@@ -3,7 +3,6 @@ package sweep
 import (
 	"slices"
 
-	"mirrorsim/checkers"
 	"mirrorsim/checkers/property"
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
@@ -80,7 +79,7 @@ func newDesignComparison(o *CompareDesignsOptions) *DesignComparison {
 		x := &o.Columns[i]
 		c := &CompareColumn{Name: x.Name, Base: x.Base, Protocol: x.Design.Report(), LeaderEpoch: -1, design: x.Design,
 			level: o.Level}
-		for _, p := range checkers.Properties() {
+		for _, p := range property.Properties() {
 			c.Properties = append(c.Properties, CompareCell{ID: p.ID})
 		}
 		c.Properties = append(c.Properties, CompareCell{ID: runner.Expectation}, CompareCell{ID: runner.Determinism})
@@ -94,12 +93,12 @@ func (c *CompareColumn) add(seed uint64, x *runner.Result) {
 	for i := range x.Verdicts {
 		v := &x.Verdicts[i]
 		c.cell(v.Property).add(v.Status)
-		if v.Status == checkers.Violated {
+		if v.Status == property.Violated {
 			c.violated(seed, runner.Worst(*v))
 		}
 	}
-	for _, p := range checkers.Properties() { // a run may stop before its liveness phase
-		if p.Liveness && !slices.ContainsFunc(x.Verdicts, func(v checkers.Verdict) bool { return v.Property == p.ID }) {
+	for _, p := range property.Properties() { // a run may stop before its liveness phase
+		if p.Liveness && !slices.ContainsFunc(x.Verdicts, func(v property.Verdict) bool { return v.Property == p.ID }) {
 			c.cell(p.ID).NotExercised++
 		}
 	}
@@ -118,17 +117,17 @@ func (c *CompareColumn) cell(property string) *CompareCell {
 	return &c.Properties[i]
 }
 
-func (x *CompareCell) add(s checkers.Status) {
+func (x *CompareCell) add(s property.Status) {
 	switch s {
-	case checkers.Holds:
+	case property.Holds:
 		x.Holds++
-	case checkers.Violated:
+	case property.Violated:
 		x.Violated++
-	case checkers.NotPromised:
+	case property.NotPromised:
 		x.NotPromised++
-	case checkers.Unknown:
+	case property.Unknown:
 		x.Unknown++
-	case checkers.NotExercised:
+	case property.NotExercised:
 		x.NotExercised++
 	}
 }
@@ -186,30 +185,30 @@ func (r *DesignComparison) finish() {
 }
 
 // status is what the runs come to: a property that is not promised in one of them is judged by the others.
-func (x *CompareCell) status() checkers.Status {
+func (x *CompareCell) status() property.Status {
 	switch {
 	case x.Violated > 0:
-		return checkers.Violated
+		return property.Violated
 	case x.Unknown > 0:
-		return checkers.Unknown
+		return property.Unknown
 	case x.Holds > 0:
-		return checkers.Holds
+		return property.Holds
 	case x.NotPromised > 0:
-		return checkers.NotPromised
+		return property.NotPromised
 	}
-	return checkers.NotExercised
+	return property.NotExercised
 }
 
-func (r *DesignComparison) status() checkers.Status {
-	status := checkers.Holds
+func (r *DesignComparison) status() property.Status {
+	status := property.Holds
 	for _, c := range r.Columns {
 		switch {
 		case c.Violated > 0:
-			return checkers.Violated
+			return property.Violated
 		case c.Unknown > 0 || r.StoppedEarly:
-			status = checkers.Unknown
-		case c.NotPromised > 0 && status == checkers.Holds:
-			status = checkers.NotPromised
+			status = property.Unknown
+		case c.NotPromised > 0 && status == property.Holds:
+			status = property.NotPromised
 		}
 	}
 	return status

@@ -7,8 +7,9 @@ import (
 	"strings"
 	"text/tabwriter"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/scenarios/internal/narrate"
+	"mirrorsim/scenarios/wording"
 )
 
 // table is a comparison as rows of cells, the first being the head. Unless verbose, it omits the properties that hold everywhere.
@@ -241,9 +242,9 @@ func (r *DesignComparison) Text() string {
 	r.writeTable(&b, true)
 	for _, c := range r.Columns {
 		for _, x := range c.shown(r.Kind) {
-			runs := checkers.Several(x.Violated, "run", "runs")
+			runs := ledger.Several(x.Violated, "run", "runs")
 			fmt.Fprintf(&b, "\n%s violates %s in %s, first with seed %d (%v):\n", c.Name, x.ID, runs, *x.Seed, x.Harm)
-			narrate.WriteFolded(&b, "  ", x.Sentence)
+			wording.WriteFolded(&b, "  ", x.Sentence)
 			fmt.Fprintf(&b, "  %s\n", x.Reproduce)
 		}
 	}
@@ -281,7 +282,7 @@ func (r *DesignComparison) Markdown() string {
 	b.WriteString("\n" + r.legend() + "\n")
 	for _, c := range r.Columns {
 		for _, x := range c.shown(r.Kind) {
-			runs := checkers.Several(x.Violated, "run", "runs")
+			runs := ledger.Several(x.Violated, "run", "runs")
 			fmt.Fprintf(&b, "- %s violates `%s` in %s, first with seed %d (%v): %s  \n  `%s`\n",
 				c.Name, x.ID, runs, *x.Seed, x.Harm, x.Sentence, x.Reproduce)
 		}

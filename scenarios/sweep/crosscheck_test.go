@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/generate"
@@ -12,10 +12,10 @@ import (
 )
 
 // crossVerdict is the verdict on cross-check; false if the run has none.
-func crossVerdict(r *runner.Result) (checkers.Verdict, bool) {
-	i := slices.IndexFunc(r.Verdicts, func(v checkers.Verdict) bool { return v.Property == checkers.Crossed.String() })
+func crossVerdict(r *runner.Result) (property.Verdict, bool) {
+	i := slices.IndexFunc(r.Verdicts, func(v property.Verdict) bool { return v.Property == property.Crossed.String() })
 	if i < 0 {
-		return checkers.Verdict{}, false
+		return property.Verdict{}, false
 	}
 	return r.Verdicts[i], true
 }
@@ -25,11 +25,11 @@ func TestCrossCheckOfARun(t *testing.T) {
 	for _, c := range []struct {
 		name, scenario string
 		sets           []string
-		want           checkers.Status
+		want           property.Status
 	}{
-		{"a correct run", "F1", nil, checkers.Holds},
-		{"a write of a deposed leader", "S3", []string{"coordinator-fence=none"}, checkers.Violated},
-		{"an acknowledged batch that is nowhere", "T4", []string{"producer-ids=keep"}, checkers.Violated},
+		{"a correct run", "F1", nil, property.Holds},
+		{"a write of a deposed leader", "S3", []string{"coordinator-fence=none"}, property.Violated},
+		{"an acknowledged batch that is nowhere", "T4", []string{"producer-ids=keep"}, property.Violated},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			file, err := catalogue.Find(c.scenario)

@@ -8,12 +8,13 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/internal/upstream"
 	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/wording"
 )
 
 // SweepFinding counts the runs in which a published finding occurred, or those that only have the same fix.
@@ -55,7 +56,7 @@ func (f SweepFinding) fixedUpstream() bool { return !f.SameFix && !f.Limit && up
 
 // counted returns the name of a confirmed finding, with its number of runs and its status.
 func (f SweepFinding) counted() string {
-	details := checkers.Several(f.Runs, "run", "runs")
+	details := ledger.Several(f.Runs, "run", "runs")
 	switch {
 	case f.Limit:
 		details += ", a limit of hardened"
@@ -110,7 +111,7 @@ func (r *SweepReport) findingsText() string {
 		if f.SameFix {
 			label = "UNCONFIRMED "
 		}
-		narrate.WriteFolded(&b, label, fmt.Sprintf("in %s: %v", checkers.Several(f.Runs, "run", "runs"), f.Finding))
+		wording.WriteFolded(&b, label, fmt.Sprintf("in %s: %v", ledger.Several(f.Runs, "run", "runs"), f.Finding))
 		fmt.Fprintf(&b, "  Explain: %s\n", cmp.Or(f.Explain, fmt.Sprint("in Go, with seed ", f.Seed)))
 	}
 	return b.String()
@@ -129,15 +130,15 @@ func (r *SweepReport) findingsSummary() string {
 	byRuns := func(a, b SweepFinding) int { return b.Runs - a.Runs }
 	for _, f := range slices.SortedStableFunc(slices.Values(r.Findings), byRuns) {
 		if f.SameFix {
-			runs := checkers.Several(f.Runs, "run", "runs")
+			runs := ledger.Several(f.Runs, "run", "runs")
 			unconfirmed = append(unconfirmed, fmt.Sprintf("%s in %s%s", f.Label(), runs, r.example(f.Seed)))
 		} else if len(commonest) < shownFindings {
 			commonest = append(commonest, f.counted())
 		}
 	}
 	var lead strings.Builder
-	narrate.WriteFolded(&lead, "", fmt.Sprintf("Under %s, %d of %s broke a guarantee through %s.",
-		r.subject(), r.Known, checkers.Several(r.Runs, "seed", "seeds"), r.knownCauses()))
+	wording.WriteFolded(&lead, "", fmt.Sprintf("Under %s, %d of %s broke a guarantee through %s.",
+		r.subject(), r.Known, ledger.Several(r.Runs, "seed", "seeds"), r.knownCauses()))
 	text := lead.String() + labelled("Commonest: ", commonest)
 	if worst := r.Findings[0]; !worst.SameFix {
 		text += fmt.Sprintf("Worst: %v\n", worst.Finding)
@@ -158,7 +159,7 @@ func (r *SweepReport) openFlawsLine() string {
 // newFailuresLine says whether the sweep found anything besides the known flaws.
 func (r *SweepReport) newFailuresLine() string {
 	if r.Violated > 0 {
-		return checkers.Several(r.Violated, "seed has", "seeds have") + " a new failure, which is shown above.\n"
+		return ledger.Several(r.Violated, "seed has", "seeds have") + " a new failure, which is shown above.\n"
 	}
 	text := "No failure was new"
 	if r.hasUnconfirmed() {

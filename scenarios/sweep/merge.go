@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/textfile"
 )
@@ -76,7 +76,7 @@ func missing(files map[int]string, n int) string {
 		}
 		next = i + 1
 	}
-	return "missing " + checkers.Noun(n-len(files), "shard ", "shards ") + strings.Join(gaps, ", ")
+	return "missing " + ledger.Noun(n-len(files), "shard ", "shards ") + strings.Join(gaps, ", ")
 }
 
 // settings lists what all shards of a sweep must agree on.
@@ -87,7 +87,7 @@ func (r *SweepReport) settings() []string {
 	}
 	return []string{
 		r.origin(),
-		checkers.Several(r.Shard.stride(), "shard", "shards"),
+		ledger.Several(r.Shard.stride(), "shard", "shards"),
 		"--protocol " + protocolsText(r.Protocols),
 		"--faults " + r.Faults,
 		fmt.Sprint("--seed-start ", r.SeedStart),

@@ -7,7 +7,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/generate"
 	"mirrorsim/scenarios/runner"
@@ -15,8 +15,8 @@ import (
 
 func TestASweepGivesTheShareOfRunsThatWereJudgedInPart(t *testing.T) {
 	r := newSweepReport(&SweepOptions{Count: 4, Level: faults.Swarm, Designs: []*runner.Design{designOf(t)}})
-	for seed, verdict := range []checkers.Verdict{{}, {NotJudged: "suspended"}, {Why: "excused"}, {}} {
-		x := sweptRun(uint64(seed), checkers.Holds)
+	for seed, verdict := range []property.Verdict{{}, {NotJudged: "suspended"}, {Why: "excused"}, {}} {
+		x := sweptRun(uint64(seed), property.Holds)
 		x.result.Verdicts[0].NotJudged, x.result.Verdicts[0].Why = verdict.NotJudged, verdict.Why
 		r.add(x)
 	}

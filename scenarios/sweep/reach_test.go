@@ -8,7 +8,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/faults"
 	"mirrorsim/model/point"
 	"mirrorsim/model/record"
@@ -32,7 +32,7 @@ func TestSweepReach(t *testing.T) {
 	d := designOf(t)
 	r := newSweepReport(&SweepOptions{Count: MustHitRuns, Level: faults.Swarm, Designs: []*runner.Design{d}})
 	for i := range MustHitRuns {
-		x := sweptRun(uint64(i), checkers.Holds)
+		x := sweptRun(uint64(i), property.Holds)
 		x.design, x.acts = d, []string{"stop", uncleanElection}
 		for p := range point.Points {
 			x.result.Reach.Points[p], x.result.Reach.Crashes[p] = 1, 1
@@ -130,7 +130,7 @@ func TestSweepArms(t *testing.T) {
 	d := designOf(t)
 	r := newSweepReport(&SweepOptions{Count: 100, Level: faults.Swarm, Designs: []*runner.Design{d}})
 	for i, arm := range []faults.Arm{faults.Uniform, faults.Uniform, faults.AtPoints, faults.Halved} {
-		x := sweptRun(uint64(i), checkers.Holds)
+		x := sweptRun(uint64(i), property.Holds)
 		if x.design, x.arm = d, arm; arm != faults.Halved {
 			x.problems = []runner.Problem{{Property: "durability", Group: [...]string{"000a", "000b", "000b"}[i], Sentence: "x"}}
 		}
@@ -156,7 +156,7 @@ func TestSweepBeyondTheBudget(t *testing.T) {
 	if r.Violated > 0 || r.Holds > 0 || r.NotPromised != 6 || r.Verdict == "holds" || r.ExitStatus() != 4 {
 		t.Errorf("%s, exit status %d, %d violated", r.Verdict, r.ExitStatus(), r.Violated)
 	}
-	x := sweptRun(0, checkers.Holds).result
+	x := sweptRun(0, property.Holds).result
 	x.Unpromised = true
 	if x.Verdict() != "not promised" || x.ExitStatus() != 4 {
 		t.Errorf("%s, exit status %d", x.Verdict(), x.ExitStatus())

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/explain"
@@ -177,7 +177,7 @@ func newSweepReport(o *SweepOptions) *SweepReport {
 			r.Arms = append(r.Arms, &SweepArm{Name: a.String()})
 		}
 	}
-	for _, p := range checkers.Properties() {
+	for _, p := range property.Properties() {
 		r.Properties = append(r.Properties, SweepProperty{ID: p.ID})
 	}
 	for _, x := range o.Invariants {
@@ -231,7 +231,7 @@ func (r *SweepReport) add(x *swept) {
 		}
 		p := &r.Properties[slices.IndexFunc(r.Properties, same)]
 		*p = sumProperties(*p, ofRun(v))
-		if v.Status == checkers.Violated && p.Seed == nil {
+		if v.Status == property.Violated && p.Seed == nil {
 			p.Seed, p.Reproduce = new(x.seed), r.reproduce(x.design, x.seed, v.Property)
 		}
 	}
@@ -257,11 +257,11 @@ func (r *SweepReport) add(x *swept) {
 
 // isPartlyJudged reports whether a fault has waived or suspended a check of the run.
 func isPartlyJudged(r *runner.Result) bool {
-	return slices.ContainsFunc(r.Verdicts, func(v checkers.Verdict) bool { return v.NotJudged != "" || v.Why != "" })
+	return slices.ContainsFunc(r.Verdicts, func(v property.Verdict) bool { return v.NotJudged != "" || v.Why != "" })
 }
 
 // ofRun returns the verdict of one run as a summand.
-func ofRun(v *checkers.Verdict) SweepProperty {
+func ofRun(v *property.Verdict) SweepProperty {
 	p := SweepProperty{
 		ID:        v.Property,
 		Verdict:   narrate.Status(v.Status),
@@ -270,9 +270,9 @@ func ofRun(v *checkers.Verdict) SweepProperty {
 		Exercised: int(min(v.Occasions, 1)),
 	}
 	switch v.Status {
-	case checkers.Violated:
+	case property.Violated:
 		p.Violations = v.Count
-	case checkers.NotPromised:
+	case property.NotPromised:
 		p.NotPromised = 1
 	}
 	return p
@@ -314,10 +314,10 @@ func (r *SweepReport) finish(interrupted bool) {
 // conclude derives the verdicts from the counts. It may be called again after more runs were added.
 func (r *SweepReport) conclude(stopped bool) {
 	r.StoppedEarly, r.Short = stopped, []string{}
-	done := checkers.Several(r.Runs, "run", "runs")
+	done := ledger.Several(r.Runs, "run", "runs")
 	want := r.Shard.share(r.Count)
 	if want > 0 {
-		done = fmt.Sprintf("%d of %s", r.Runs, checkers.Several(want, "run", "runs"))
+		done = fmt.Sprintf("%d of %s", r.Runs, ledger.Several(want, "run", "runs"))
 	}
 	if stopped || r.Runs < want && r.DurationSeconds == 0 {
 		r.Short = append(r.Short, "the sweep was stopped after "+done)
@@ -329,8 +329,8 @@ func (r *SweepReport) conclude(stopped bool) {
 		p := &r.Properties[i]
 		all = sumProperties(all, *p)
 		p.Verdict = narrate.Status(p.status())
-		if p.status() == checkers.Holds && p.NotPromised > 0 && !r.level.Promised() {
-			p.Verdict = narrate.Status(checkers.NotPromised)
+		if p.status() == property.Holds && p.NotPromised > 0 && !r.level.Promised() {
+			p.Verdict = narrate.Status(property.NotPromised)
 		}
 	}
 	if r.BlindPercent != nil {
@@ -368,9 +368,9 @@ func (r *SweepReport) nameGroups() {
 // coverageGaps lists the coverage requirements that a whole sweep with faults has missed.
 func (r *SweepReport) coverageGaps() (gaps []string) {
 	for _, p := range r.Properties {
-		optional := slices.ContainsFunc(checkers.Properties(), func(x checkers.Property) bool { return x.ID == p.ID && (x.Sampled || x.Beside) })
+		optional := slices.ContainsFunc(property.Properties(), func(x property.Property) bool { return x.ID == p.ID && (x.Sampled || x.Beside) })
 		if p.Occasions == 0 && !optional {
-			gaps = append(gaps, fmt.Sprintf("%s was not exercised in %s", p.ID, checkers.Several(r.Runs, "run", "runs")))
+			gaps = append(gaps, fmt.Sprintf("%s was not exercised in %s", p.ID, ledger.Several(r.Runs, "run", "runs")))
 		}
 	}
 	for _, c := range r.Coverage {
@@ -390,28 +390,28 @@ func (p *SweepProperty) blindPercent() float64 {
 	return float64(p.Blind) * 100 / float64(max(p.Occasions, 1))
 }
 
-func (p *SweepProperty) status() checkers.Status {
+func (p *SweepProperty) status() property.Status {
 	switch {
 	case p.Violations > 0:
-		return checkers.Violated
-	case p.Verdict == narrate.Status(checkers.Unknown):
-		return checkers.Unknown
+		return property.Violated
+	case p.Verdict == narrate.Status(property.Unknown):
+		return property.Unknown
 	case p.Occasions == 0:
-		return checkers.NotExercised
+		return property.NotExercised
 	}
-	return checkers.Holds
+	return property.Holds
 }
 
-func (r *SweepReport) status() checkers.Status {
+func (r *SweepReport) status() property.Status {
 	switch {
 	case r.Violated > 0:
-		return checkers.Violated
+		return property.Violated
 	case r.Unknown > 0 || len(r.Short) > 0:
-		return checkers.Unknown
+		return property.Unknown
 	case !r.level.Promised():
-		return checkers.NotPromised
+		return property.NotPromised
 	}
-	return checkers.Holds
+	return property.Holds
 }
 
 // ExitStatus is the exit status of a sweep: 0 holds, 1 violated, 4 unknown or not promised.

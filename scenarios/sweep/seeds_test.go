@@ -7,7 +7,6 @@ import (
 	"strings"
 	"testing"
 
-	"mirrorsim/checkers"
 	"mirrorsim/checkers/property"
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/runner"
@@ -19,7 +18,7 @@ func failing(t *testing.T, first, step, end uint64) *SweepReport {
 	d := designOf(t)
 	r := newSweepReport(&SweepOptions{Level: faults.Light, Designs: []*runner.Design{d}})
 	for seed := first; seed < end; seed += step {
-		x := sweptRun(seed, checkers.Violated, runner.Problem{Property: "durability", Group: fmt.Sprintf("%04x", seed%10),
+		x := sweptRun(seed, property.Violated, runner.Problem{Property: "durability", Group: fmt.Sprintf("%04x", seed%10),
 			Harm: property.Hazard + property.Harm(seed/10%2)})
 		x.design = d
 		r.add(x)

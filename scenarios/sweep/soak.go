@@ -6,7 +6,7 @@ import (
 	"errors"
 	"fmt"
 
-	"mirrorsim/scenarios/generate"
+	"mirrorsim/faults"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -68,7 +68,7 @@ func Resumed(file string) (*SweepOptions, error) {
 	}
 	head := &f.sections[0].head
 	designs, badDesign := head.designs()
-	level, badLevel := generate.ParseLevel(head.Faults)
+	level, badLevel := faults.ParseLevel(head.Faults)
 	if err := cmp.Or(badDesign, badLevel); err != nil {
 		return nil, f.errorAt(f.sections[0].line, err.Error())
 	}

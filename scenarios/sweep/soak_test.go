@@ -12,7 +12,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
@@ -151,7 +151,7 @@ func TestReportMemoryIsFlat(t *testing.T) {
 		for total.Runs < runs {
 			block := newSweepReport(&o)
 			for i := range 1000 {
-				x := sweptRun(uint64(total.Runs+i), checkers.Holds)
+				x := sweptRun(uint64(total.Runs+i), property.Holds)
 				if x.design = o.Designs[0]; i%2 == 0 {
 					x.problems = []runner.Problem{{Property: "durability", Group: strconv.Itoa(i % 20)}}
 				}

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"mirrorsim/checkers"
 	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/internal/narrate"
 )
@@ -72,7 +71,7 @@ func sumProperties(a, b SweepProperty) SweepProperty {
 	a.Exercised += b.Exercised
 	a.Violations += b.Violations
 	a.NotPromised += b.NotPromised
-	if b.Verdict == narrate.Status(checkers.Unknown) {
+	if b.Verdict == narrate.Status(property.Unknown) {
 		a.Verdict = b.Verdict
 	}
 	if b.Seed != nil && (a.Seed == nil || *b.Seed < *a.Seed) {

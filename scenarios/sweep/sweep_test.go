@@ -10,7 +10,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/testenv"
@@ -199,14 +199,14 @@ func TestSweepTellsAPanic(t *testing.T) {
 }
 
 // sweptRun is a run whose properties all have the status, with everything met that a sweep must meet.
-func sweptRun(seed uint64, status checkers.Status, problems ...runner.Problem) *swept {
+func sweptRun(seed uint64, status property.Status, problems ...runner.Problem) *swept {
 	r := &runner.Result{Coverage: runner.Coverage{FinishedStop: true, FinishedFailback: true, FaultWhileAligningOrStopping: true,
 		LostAtFailover: true, PermanentFault: true}}
-	for _, p := range checkers.Properties() {
-		r.Verdicts = append(r.Verdicts, checkers.Verdict{Property: p.ID, Status: checkers.Holds, Occasions: 1})
+	for _, p := range property.Properties() {
+		r.Verdicts = append(r.Verdicts, property.Verdict{Property: p.ID, Status: property.Holds, Occasions: 1})
 	}
 	r.Verdicts[0].Status = status
-	if status == checkers.NotExercised {
+	if status == property.NotExercised {
 		r.Verdicts[0].Occasions = 0
 	}
 	r.Reach = runner.NewReach()
@@ -229,21 +229,21 @@ func TestSweepVerdict(t *testing.T) {
 		{name: "stopped", runs: 3, stopped: true, want: "unknown", exit: 4, short: "stopped after 3"},
 		{name: "one violated", runs: 3, change: func(i int, x *swept) {
 			if i == 1 {
-				*x = *sweptRun(1, checkers.Violated, problem)
+				*x = *sweptRun(1, property.Violated, problem)
 			}
 		}, want: "violated", exit: 1},
 		{name: "violated beats stopped", runs: 3, stopped: true,
-			change: func(_ int, x *swept) { *x = *sweptRun(1, checkers.Violated, problem) },
+			change: func(_ int, x *swept) { *x = *sweptRun(1, property.Violated, problem) },
 			want:   "violated", exit: 1, short: "stopped"},
-		{name: "one unknown", runs: 3, change: func(i int, x *swept) { *x = *sweptRun(1, checkers.Unknown) },
+		{name: "one unknown", runs: 3, change: func(i int, x *swept) { *x = *sweptRun(1, property.Unknown) },
 			want: "unknown", exit: 4},
-		{name: "no occasion in any", runs: 3, change: func(_ int, x *swept) { *x = *sweptRun(1, checkers.NotExercised) },
+		{name: "no occasion in any", runs: 3, change: func(_ int, x *swept) { *x = *sweptRun(1, property.NotExercised) },
 			want: "unknown", exit: 4, level: faults.Light, short: "epoch-order was not exercised"},
-		{name: "not exercised without faults", runs: 3, change: func(_ int, x *swept) { *x = *sweptRun(1, checkers.NotExercised) },
+		{name: "not exercised without faults", runs: 3, change: func(_ int, x *swept) { *x = *sweptRun(1, property.NotExercised) },
 			want: "holds", exit: 0},
 		{name: "no occasion in one", runs: 3, change: func(i int, x *swept) {
 			if i == 1 {
-				*x = *sweptRun(1, checkers.NotExercised)
+				*x = *sweptRun(1, property.NotExercised)
 			}
 		}, want: "holds", exit: 0},
 		{name: "too few failbacks", runs: standardRuns, level: faults.Swarm,
@@ -265,7 +265,7 @@ func TestSweepVerdict(t *testing.T) {
 			}
 			r := newSweepReport(&SweepOptions{Count: count, Level: c.level, Designs: []*runner.Design{designOf(t)}})
 			for i := range c.runs {
-				x := sweptRun(uint64(i), checkers.Holds)
+				x := sweptRun(uint64(i), property.Holds)
 				if c.change != nil {
 					c.change(i, x)
 				}
@@ -287,7 +287,7 @@ func TestASweepNamesItsFirstInconclusiveSeed(t *testing.T) {
 	shard := func(seeds ...uint64) *SweepReport {
 		r := newSweepReport(&SweepOptions{Count: 9, Level: faults.Light, Designs: []*runner.Design{designOf(t)}})
 		for _, seed := range seeds {
-			x := sweptRun(seed, checkers.Unknown)
+			x := sweptRun(seed, property.Unknown)
 			x.design = designOf(t)
 			r.add(x)
 		}
@@ -309,7 +309,7 @@ func TestSweepFilesFailures(t *testing.T) {
 	d := designOf(t)
 	r := newSweepReport(&SweepOptions{Count: 10, Level: faults.Light, Designs: []*runner.Design{d}})
 	for seed := range uint64(8) {
-		x := sweptRun(seed, checkers.Violated, a, b)
+		x := sweptRun(seed, property.Violated, a, b)
 		if seed == 7 {
 			x.problems = []runner.Problem{b}
 		}

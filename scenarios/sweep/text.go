@@ -8,12 +8,12 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/protocol"
-	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/wording"
 )
 
 // These bounds keep a report to about one screen, unless it is verbose.
@@ -72,7 +72,7 @@ func (r *SweepReport) body(verbose bool) string {
 	}
 	b.WriteString(cmp.Or(r.Hang, r.firstUnknown()))
 	for _, reason := range reasons {
-		narrate.WriteFolded(&b, "Incomplete: ", reason)
+		wording.WriteFolded(&b, "Incomplete: ", reason)
 	}
 	if r.Shard.Count > 1 {
 		b.WriteString("Coverage is checked when the shards' --json reports are combined with mirrorsim merge.\n")
@@ -144,7 +144,7 @@ func (r *SweepReport) summary() string {
 }
 
 func (r *SweepReport) counts() string {
-	text := fmt.Sprintf("%s, %d passed, %d failed", checkers.Several(r.Runs, "run", "runs"), r.Holds, r.Violated)
+	text := fmt.Sprintf("%s, %d passed, %d failed", ledger.Several(r.Runs, "run", "runs"), r.Holds, r.Violated)
 	if r.AllowKnown {
 		known := "known findings"
 		if r.LeaderTally != nil {
@@ -153,11 +153,11 @@ func (r *SweepReport) counts() string {
 		if r.hasUnconfirmed() {
 			known += " (" + r.unconfirmedCount() + " unconfirmed)"
 		}
-		text = fmt.Sprintf("%s, %d passed, %d with only %s, %d with new failures", checkers.Several(r.Runs, "run", "runs"),
+		text = fmt.Sprintf("%s, %d passed, %d with only %s, %d with new failures", ledger.Several(r.Runs, "run", "runs"),
 			r.Holds, r.Known, known, r.Violated)
 	}
 	if len(r.Failures) > 0 {
-		text += " in " + checkers.Several(len(r.Failures), "group", "groups")
+		text += " in " + ledger.Several(len(r.Failures), "group", "groups")
 	}
 	if r.Unknown > 0 {
 		text += fmt.Sprintf(", %d inconclusive", r.Unknown)
@@ -245,8 +245,8 @@ func (r *SweepReport) hiddenGroups(list []*SweepFailure) string {
 			unminimized++
 		}
 	}
-	groups := checkers.Several(len(list), "more group", "more groups")
-	text := fmt.Sprintf("Not shown: %s with %s", groups, checkers.Several(runs, "run", "runs"))
+	groups := ledger.Several(len(list), "more group", "more groups")
+	text := fmt.Sprintf("Not shown: %s with %s", groups, ledger.Several(runs, "run", "runs"))
 	if unminimized > 0 {
 		text += fmt.Sprintf(" (%d not minimized)", unminimized)
 	}
@@ -265,22 +265,22 @@ func (f *SweepFailure) text(seeds string, verbose bool) string {
 	if f.New != "" {
 		label = "NEW: " + label
 	}
-	fmt.Fprintf(&b, "%s in %s (group %s, %s)\n", label, checkers.Several(f.Runs, "run", "runs"), cmp.Or(f.ID, f.Group), f.minimization())
-	for _, p := range checkers.Properties() {
+	fmt.Fprintf(&b, "%s in %s (group %s, %s)\n", label, ledger.Several(f.Runs, "run", "runs"), cmp.Or(f.ID, f.Group), f.minimization())
+	for _, p := range property.Properties() {
 		if p.ID == f.Property {
-			narrate.WriteFolded(&b, "  Property:  ", p.Doc)
+			wording.WriteFolded(&b, "  Property:  ", p.Doc)
 		}
 	}
 	example, quoted, _ := strings.Cut(f.Sentence, "\n") // further lines quote a leader under test
-	narrate.WriteFolded(&b, "  Example:   ", example)
+	wording.WriteFolded(&b, "  Example:   ", example)
 	for line := range strings.Lines(quoted) {
 		fmt.Fprintln(&b, "            ", strings.TrimSuffix(line, "\n"))
 	}
 	if f.Worse != "" {
-		narrate.WriteFolded(&b, "  Worse:     ", f.Worse)
+		wording.WriteFolded(&b, "  Worse:     ", f.Worse)
 	}
 	if f.New != "" {
-		narrate.WriteFolded(&b, "  Why new:   ", f.New)
+		wording.WriteFolded(&b, "  Why new:   ", f.New)
 	}
 	fmt.Fprintf(&b, "  Reproduce: %s\n", cmp.Or(f.Reproduce, fmt.Sprint("in Go, with seed ", f.Examples[0])))
 	b.WriteString(seeds)
@@ -294,7 +294,7 @@ func (f *SweepFailure) text(seeds string, verbose bool) string {
 	if f.Doom != nil {
 		b.WriteString("  Point of no return in the minimized run:\n")
 		for _, text := range f.Doom.Conclusion {
-			narrate.WriteFolded(&b, "    ", text)
+			wording.WriteFolded(&b, "    ", text)
 		}
 	}
 	return b.String()
@@ -304,7 +304,7 @@ func (f *SweepFailure) minimization() string {
 	if f.Shrunk == "" {
 		return strings.TrimSuffix("not minimized: "+f.NotShrunk, ": ")
 	}
-	text := "minimized to " + checkers.Several(f.ShrunkTo.Steps, "step", "steps")
+	text := "minimized to " + ledger.Several(f.ShrunkTo.Steps, "step", "steps")
 	if f.ShrunkPartly {
 		return "partly " + text
 	}
@@ -360,17 +360,17 @@ func (r *SweepReport) otherProperties(verbose bool) string {
 	if r.Runs == 0 {
 		return ""
 	}
-	inRuns := func(id string, n int) string { return id + " (" + checkers.Several(n, "run", "runs") + ")" }
+	inRuns := func(id string, n int) string { return id + " (" + ledger.Several(n, "run", "runs") + ")" }
 	var held, violated int
 	var excused, rarest, unexercised []string
 	undecided := r.undecidedProperties()
 	for _, p := range slices.SortedStableFunc(slices.Values(r.Properties), func(a, b SweepProperty) int { return a.Exercised - b.Exercised }) {
 		switch p.status() {
-		case checkers.Violated:
+		case property.Violated:
 			violated++
 			continue
-		case checkers.Unknown: // in undecided
-		case checkers.NotExercised:
+		case property.Unknown: // in undecided
+		case property.NotExercised:
 			unexercised = append(unexercised, p.ID)
 		default:
 			held++
@@ -405,7 +405,7 @@ func (r *SweepReport) firstUnknown() string {
 func (r *SweepReport) undecidedProperties() []string {
 	var ids []string
 	for _, p := range r.Properties {
-		if p.status() == checkers.Unknown {
+		if p.status() == property.Unknown {
 			ids = append(ids, p.ID)
 		}
 	}
@@ -434,7 +434,7 @@ func (r *SweepReport) blindShare() string {
 func propertyCounts(held, violated, undecided, unexercised int) string {
 	text := "No property was violated."
 	if violated > 0 {
-		text = checkers.Several(violated, "property was", "properties were") + " violated."
+		text = ledger.Several(violated, "property was", "properties were") + " violated."
 	}
 	text += fmt.Sprintf(" Properties that held: %d.", held)
 	if undecided > 0 {

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
@@ -17,10 +17,10 @@ func TestTextFitsAScreen(t *testing.T) {
 	for _, groups := range []int{0, 100} {
 		r := newSweepReport(&SweepOptions{Count: MustHitRuns, Level: faults.Swarm, Shrink: 1, Designs: []*runner.Design{designOf(t)}})
 		for i := range MustHitRuns {
-			x := sweptRun(uint64(i), checkers.Holds)
+			x := sweptRun(uint64(i), property.Holds)
 			if i < groups {
 				x.problems = []runner.Problem{{Property: "durability", Group: fmt.Sprint(i), Sentence: strings.Repeat("word ", 50)}}
-				x.result.Verdicts[i%20].Status, x.result.Verdicts[i%20].Count = checkers.Violated, 1
+				x.result.Verdicts[i%20].Status, x.result.Verdicts[i%20].Count = property.Violated, 1
 			}
 			r.add(x)
 		}
@@ -44,7 +44,7 @@ func TestTextFitsAScreen(t *testing.T) {
 // A passing sweep is the first that a newcomer sees. It keeps its caveats, and leaves the manual's terms for them to --verbose.
 func TestAPassIsToldInPlainWords(t *testing.T) {
 	r := newSweepReport(&SweepOptions{Count: 1, Level: faults.Light, Designs: []*runner.Design{designOf(t)}})
-	r.add(sweptRun(0, checkers.Holds))
+	r.add(sweptRun(0, property.Holds))
 	r.Canary = &SweepCanary{Change: "producer-ids=keep", Seed: new(uint64(0))}
 	r.Properties[0].NotPromised, r.BlindPercent = 1, new(0.25)
 	plain, verbose := r.Text(false), r.Text(true)

@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
@@ -91,7 +91,7 @@ func stands(w runner.Warning) bool { return !w.Ineffective }
 
 // IsUndecided reports whether a check of x has not finished, or x is the run of a runbook outside the fault model.
 func (p *Plan) IsUndecided(x *Run) bool {
-	isOpen := func(r *runner.Result) bool { return r.Stopped || runner.AnyIs(r.Verdicts, checkers.Unknown) }
+	isOpen := func(r *runner.Result) bool { return r.Stopped || runner.AnyIs(r.Verdicts, property.Unknown) }
 	if x.Wrong != "" { // a run under a wrong line is meant to break, unless a leader under test does that
 		return p.Design.Config.Leader != nil && isOpen(x.Result)
 	}
@@ -105,7 +105,7 @@ func (x *Run) Violates() bool {
 	if x.Known != nil {
 		return x.Known.New != nil && x.Known.New.Property != runner.Expectation
 	}
-	return x.Wrong == "" && runner.AnyIs(x.Result.Verdicts, checkers.Violated)
+	return x.Wrong == "" && runner.AnyIs(x.Result.Verdicts, property.Violated)
 }
 
 func (d *Decision) addFailure(x *Run) {

@@ -3,8 +3,9 @@ package check_test
 import (
 	"testing"
 
-	"mirrorsim/checkers"
 	. "mirrorsim/checkers/internal/checktest"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -40,8 +41,8 @@ type stall struct {
 	show  func(b *Builder)
 }
 
-var stalls = map[checkers.ID]stall{
-	checkers.IntentObeyed: {
+var stalls = map[property.ID]stall{
+	property.IntentObeyed: {
 		begin: func() *Builder {
 			b := Mirrored()
 			b.Intent(ClusterB, record.WantStopped)
@@ -49,7 +50,7 @@ var stalls = map[checkers.ID]stall{
 		},
 		show: (*Builder).MirrorOne,
 	},
-	checkers.NoOpenTransaction: {
+	property.NoOpenTransaction: {
 		begin: func() *Builder {
 			b := MirroredTransactions()
 			b.StopWith(ClusterB, b.AbortByStop(ClusterB, 7))
@@ -59,7 +60,7 @@ var stalls = map[checkers.ID]stall{
 			b.On(B0, typed.HighWatermark{LeaderEpoch: b.Epoch[ClusterB], HighWatermark: 5, LogEnd: b.End(B0)})
 		},
 	},
-	checkers.MetadataSync: {
+	property.MetadataSync: {
 		begin: func() *Builder {
 			b := Mirrored()
 			b.On(ALog, typed.ConfigChanged{Config: record.RetentionMs, Set: true, Value: 5})
@@ -69,16 +70,16 @@ var stalls = map[checkers.ID]stall{
 	},
 }
 
-func syncingTopology() checkers.Topology {
+func syncingTopology() ledger.Topology {
 	topology := TwoClusters
 	topology.MetadataRefresh = 10 * id.Second
-	topology.Sync = []checkers.SyncLists{{Cluster: ClusterB, Mirror: MirrorM}}
+	topology.Sync = []ledger.SyncLists{{Cluster: ClusterB, Mirror: MirrorM}}
 	return topology
 }
 
-func violated(t *testing.T, b *Builder, p checkers.ID) bool {
+func violated(t *testing.T, b *Builder, p property.ID) bool {
 	t.Helper()
-	return b.Verdict(t, syncingTopology(), p).Status == checkers.Violated
+	return b.Verdict(t, syncingTopology(), p).Status == property.Violated
 }
 
 func TestBoundsCountOnlyTimeWithoutFaults(t *testing.T) {
@@ -103,7 +104,7 @@ func TestBoundsCountOnlyTimeWithoutFaults(t *testing.T) {
 }
 
 func TestLostSourceDoesNotSuspendTheBoundsOfAFailover(t *testing.T) {
-	for _, p := range []checkers.ID{checkers.IntentObeyed, checkers.NoOpenTransaction} {
+	for _, p := range []property.ID{property.IntentObeyed, property.NoOpenTransaction} {
 		b := stalls[p].begin()
 		b.Emit(A1, typed.Crashed{})
 		b.Later(130*id.Second, func() { stalls[p].show(b) })
@@ -137,7 +138,7 @@ func TestOnlyAFaultThatCanDelayTheWorkSuspendsItsBound(t *testing.T) {
 				topology := syncingTopology()
 				topology.FetchTimeout = 2 * id.Second
 				v := b.Verdict(t, topology, p)
-				if (v.Status == checkers.Violated) == c.suspends || (v.Suspended > 0) != c.suspends || (v.NotJudged != "") != c.suspends {
+				if (v.Status == property.Violated) == c.suspends || (v.Suspended > 0) != c.suspends || (v.NotJudged != "") != c.suspends {
 					t.Errorf("%v with %d suspended checks (%s), want suspended: %t", v.Status, v.Suspended, v.NotJudged, c.suspends)
 				}
 			})

@@ -3,7 +3,7 @@ package checktest
 import (
 	"slices"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -46,7 +46,7 @@ var TopicOffsets = id.NewTopic(ClusterB, 2)
 var T0 = id.Partition{Topic: TopicT}
 
 // TwoClusters is the topology of every built history: two brokers and a metadata log in each cluster, and the clients.
-var TwoClusters = checkers.Topology{
+var TwoClusters = ledger.Topology{
 	Cluster:       []id.Cluster{0, 0, 1, 1, 0, 1, 0, 1, 1, 0, 1},
 	PositionEpoch: true,
 	Names: &id.Names{
@@ -63,7 +63,7 @@ type Builder struct {
 	Logs    [4][]*record.Batch
 	Starts  [4]int64
 	Hw      [4]int64
-	Epochs  [4][]checkers.Epoch
+	Epochs  [4][]ledger.Epoch
 	Leader  [2]id.Node
 	Epoch   [2]int32
 	desired [2]record.Desired
@@ -169,7 +169,7 @@ func (b *Builder) AddEpoch(n id.Node, epoch int32, start int64) {
 	for k > 0 && b.Epochs[n][k-1].Start >= start {
 		k--
 	}
-	b.Epochs[n] = append(slices.Clone(b.Epochs[n][:k]), checkers.Epoch{Epoch: epoch, Start: start})
+	b.Epochs[n] = append(slices.Clone(b.Epochs[n][:k]), ledger.Epoch{Epoch: epoch, Start: start})
 	b.On(n, typed.EpochAdded{Epoch: epoch, Start: start, Entries: int32(k + 1)})
 }
 
@@ -192,7 +192,7 @@ func (b *Builder) Append(n id.Node, x *record.Batch, origin event.Origin) *recor
 		Batch:        x,
 	})
 	if last := b.lastEpoch(n); last != x.LeaderEpoch {
-		b.Epochs[n] = slices.DeleteFunc(slices.Clone(b.Epochs[n]), func(y checkers.Epoch) bool {
+		b.Epochs[n] = slices.DeleteFunc(slices.Clone(b.Epochs[n]), func(y ledger.Epoch) bool {
 			return y.Start >= before && y.Epoch > x.LeaderEpoch
 		})
 		b.AddEpoch(n, x.LeaderEpoch, x.Base)
@@ -246,7 +246,7 @@ func (b *Builder) Follow(n, f id.Node) {
 func (b *Builder) Truncate(n id.Node, end int64, cause event.TruncateCause) {
 	before := b.End(n)
 	b.Logs[n] = slices.DeleteFunc(slices.Clone(b.Logs[n]), func(x *record.Batch) bool { return x.Last >= end })
-	b.Epochs[n] = slices.DeleteFunc(slices.Clone(b.Epochs[n]), func(x checkers.Epoch) bool { return x.Start >= end })
+	b.Epochs[n] = slices.DeleteFunc(slices.Clone(b.Epochs[n]), func(x ledger.Epoch) bool { return x.Start >= end })
 	b.Hw[n] = min(b.Hw[n], end)
 	b.On(n, typed.Truncated{LeaderEpoch: b.Epoch[clusterOf(n)], LogEnd: end, LogEndBefore: before, Cause: cause})
 }

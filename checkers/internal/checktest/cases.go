@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 )
 
@@ -12,13 +12,13 @@ import (
 // It is an alias so that the tables of other packages can leave out the field names.
 type StateCase = struct {
 	Name  string
-	Want  checkers.Status
+	Want  property.Status
 	Why   string           // a prefix of the verdict's reason, or empty if it must have none
 	Build func(b *Builder) // what happens after boot
 }
 
 // RunStates builds each case on two clusters, and compares the verdict on the property.
-func RunStates(t *testing.T, property checkers.ID, cases []StateCase) {
+func RunStates(t *testing.T, property property.ID, cases []StateCase) {
 	for _, c := range cases {
 		t.Run(c.Name, func(t *testing.T) {
 			b := &Builder{}
@@ -35,7 +35,7 @@ func RunStates(t *testing.T, property checkers.ID, cases []StateCase) {
 // Defect is a history that violates a property. It is an alias for the same reason as StateCase.
 type Defect = struct {
 	Name     string
-	Property checkers.ID
+	Property property.ID
 	Words    []string // one violation's message has them all
 	Build    func(t *testing.T) []event.Event
 }

@@ -5,6 +5,9 @@ import (
 	"testing"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/linearize"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -16,11 +19,11 @@ import (
 var StatesP = id.Partition{Topic: id.NewTopic(ClusterB, 2)}
 
 // WantClean holds that no property is violated but those that are named, and that these are.
-func WantClean(t *testing.T, s *checkers.Suite, but ...checkers.ID) {
+func WantClean(t *testing.T, s *checkers.Suite, but ...property.ID) {
 	t.Helper()
 	for _, v := range s.Verdicts() {
-		if slices.ContainsFunc(but, func(p checkers.ID) bool { return p.String() == v.Property }) {
-			if v.Status != checkers.Violated {
+		if slices.ContainsFunc(but, func(p property.ID) bool { return p.String() == v.Property }) {
+			if v.Status != property.Violated {
 				t.Errorf("%s is %v, want violated", v.Property, v.Status)
 			}
 			continue
@@ -43,7 +46,7 @@ func Paused() *Builder {
 
 // Fold is a ledger of the builder's history.
 func Fold(b *Builder) *checkers.Ledger {
-	l := checkers.NewLedger(TwoClusters)
+	l := ledger.NewLedger(TwoClusters)
 	for i := range b.Events {
 		l.Fold(&b.Events[i])
 	}
@@ -54,8 +57,8 @@ func Fold(b *Builder) *checkers.Ledger {
 var StateTopic = id.NewTopic(ClusterB, 9)
 
 // CrossChecked runs events through a CrossCheck.
-func CrossChecked(events []event.Event) ([]checkers.Anomaly, checkers.CrossCounts) {
-	c := checkers.NewCrossCheck(TwoClusters)
+func CrossChecked(events []event.Event) ([]linearize.Anomaly, linearize.CrossCounts) {
+	c := linearize.NewCrossCheck(TwoClusters)
 	for i := range events {
 		c.Observe(&events[i])
 	}
@@ -113,7 +116,7 @@ func MirroredTransactions() *Builder {
 }
 
 // JudgeBy is judge under other rules.
-func JudgeBy(t *testing.T, rules checkers.Topology, events []event.Event) *checkers.Suite {
+func JudgeBy(t *testing.T, rules ledger.Topology, events []event.Event) *checkers.Suite {
 	t.Helper()
 	s, err := checkers.NewSuite(rules)
 	if err != nil {

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
@@ -32,23 +33,23 @@ func Judge(t *testing.T, events []event.Event) *checkers.Suite {
 }
 
 // VerdictOf returns the verdict on a property, and fails the test if there is none.
-func VerdictOf(t *testing.T, s *checkers.Suite, property string) checkers.Verdict {
+func VerdictOf(t *testing.T, s *checkers.Suite, name string) property.Verdict {
 	t.Helper()
 	for _, v := range s.Verdicts() {
-		if v.Property == property {
+		if v.Property == name {
 			return v
 		}
 	}
-	t.Fatalf("no verdict on %s", property)
-	return checkers.Verdict{}
+	t.Fatalf("no verdict on %s", name)
+	return property.Verdict{}
 }
 
 // WantViolated holds a verdict against the words that one of its sentences must have.
-func WantViolated(t *testing.T, s *checkers.Suite, property string, words ...string) {
+func WantViolated(t *testing.T, s *checkers.Suite, name string, words ...string) {
 	t.Helper()
-	v := VerdictOf(t, s, property)
-	if v.Status != checkers.Violated {
-		t.Fatalf("%s is %v, want violated", property, v.Status)
+	v := VerdictOf(t, s, name)
+	if v.Status != property.Violated {
+		t.Fatalf("%s is %v, want violated", name, v.Status)
 	}
 	for _, x := range v.Violations {
 		found := x.Facts[0] != "" && x.Facts[1] != ""
@@ -59,7 +60,7 @@ func WantViolated(t *testing.T, s *checkers.Suite, property string, words ...str
 			return
 		}
 	}
-	t.Fatalf("no sentence of %s has all of %q:\n%+v", property, words, v.Violations)
+	t.Fatalf("no sentence of %s has all of %q:\n%+v", name, words, v.Violations)
 }
 
 // Find is the place of the nth event (from 0) that fits.

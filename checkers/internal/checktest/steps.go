@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -41,7 +43,7 @@ func (b *Builder) LoseBatch(c id.Cluster, kind event.TopicFlags, lost *record.Ba
 }
 
 // Verdict drives a history and answers the verdict on property.
-func (b *Builder) Verdict(t *testing.T, with checkers.Topology, property checkers.ID) checkers.Verdict {
+func (b *Builder) Verdict(t *testing.T, with ledger.Topology, property property.ID) property.Verdict {
 	t.Helper()
 	s, err := checkers.NewSuite(with)
 	if err != nil {
@@ -370,7 +372,7 @@ func (b *Builder) Trim(c id.Cluster, offset int64) {
 		if len(b.Logs[n]) == 0 {
 			b.Epochs[n] = nil
 		} else {
-			b.Epochs[n] = []checkers.Epoch{{Epoch: b.Logs[n][0].LeaderEpoch, Start: offset}}
+			b.Epochs[n] = []ledger.Epoch{{Epoch: b.Logs[n][0].LeaderEpoch, Start: offset}}
 		}
 		b.On(n, typed.StartMoved{LogStart: offset})
 	}

@@ -3,8 +3,8 @@ package clients_test
 import (
 	"testing"
 
-	. "mirrorsim/checkers"
 	. "mirrorsim/checkers/internal/checktest"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/wire"
@@ -26,23 +26,23 @@ func TestProduceDefectsAreReported(t *testing.T) {
 	}
 	atZero := answered(0, func(ack *typed.ProduceReturned) { ack.BaseOffset = 0 })
 	for _, d := range []Defect{
-		{"below the log end", AckOffset,
+		{"below the log end", property.AckOffset,
 			[]string{"B/t-0 on b0 acknowledged a batch from p2 at offset 0, but the log end offset was already 4 when the batch was first " +
 				"sent"}, atZero},
-		{"where it was never appended", AckOffset,
+		{"where it was never appended", property.AckOffset,
 			[]string{"B/t-0 on b0 acknowledged a batch from p2 (producer 7, sequence 0) at offset 9, but it was appended at offset 4 (leader" +
 				" epoch 1)"},
 			answered(0, func(ack *typed.ProduceReturned) { ack.BaseOffset = 9 })},
-		{"inconsistent offset", LinearizableLog, []string{"inconsistent offset", "at offset 9"},
+		{"inconsistent offset", property.LinearizableLog, []string{"inconsistent offset", "at offset 9"},
 			answered(0, func(ack *typed.ProduceReturned) { ack.BaseOffset = 9 })},
-		{"stands twice", AckOffset, []string{"B/t-0 on b0 stored the same batch twice: producer 7, sequence 0, at offset 4 and again at 6"},
+		{"stands twice", property.AckOffset, []string{"B/t-0 on b0 stored the same batch twice: producer 7, sequence 0, at offset 4 and again at 6"},
 			twice},
-		{"duplicate", LinearizableLog, []string{"duplicate: B/t-0 on b0", "at offset 4 and again at 6"}, twice},
-		{"fresh producer stored twice", FreshProducer, []string{"at offset 4 and again at 6"}, twice},
-		{"fresh producer deduplicated against the past", FreshProducer,
+		{"duplicate", property.LinearizableLog, []string{"duplicate: B/t-0 on b0", "at offset 4 and again at 6"}, twice},
+		{"fresh producer stored twice", property.FreshProducer, []string{"at offset 4 and again at 6"}, twice},
+		{"fresh producer deduplicated against the past", property.FreshProducer,
 			[]string{"producer 7 started at sequence 0 after the reset marker at offset 3 of B/t-0, but its batch was acknowledged at offset" +
 				" 0 without being stored there"}, atZero},
-		{"fresh producer refused", FreshProducer,
+		{"fresh producer refused", property.FreshProducer,
 			[]string{"producer 7 started at sequence 0 after the reset marker at offset 3 of B/t-0, but b0 rejected its batch with " +
 				"OUT_OF_ORDER_SEQUENCE_NUMBER"},
 			func(t *testing.T) []event.Event {
@@ -51,7 +51,7 @@ func TestProduceDefectsAreReported(t *testing.T) {
 				b.Returned(P2, ClusterB, op, -1, wire.OutOfOrderSequenceNumber)
 				return b.Events
 			}},
-		{"against real time", LinearizableLog,
+		{"against real time", property.LinearizableLog,
 			[]string{"A/t-0 acknowledged offset 1 to p2, but an append ending at offset 3 was acknowledged before this one was sent"},
 			func(*testing.T) []event.Event {
 				b := Mirrored()

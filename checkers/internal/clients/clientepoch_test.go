@@ -3,8 +3,8 @@ package clients_test
 import (
 	"testing"
 
-	. "mirrorsim/checkers"
 	. "mirrorsim/checkers/internal/checktest"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 )
@@ -21,13 +21,13 @@ func TestClientEpochDefectsAreReported(t *testing.T) {
 		return b
 	}
 	for _, d := range []Defect{
-		{"by reading", ClientEpoch, []string{"r1 received leader epoch 1 for offset 1 of B/t-0, but the partition's leader epoch is only 0"},
+		{"by reading", property.ClientEpoch, []string{"r1 received leader epoch 1 for offset 1 of B/t-0, but the partition's leader epoch is only 0"},
 			func(*testing.T) []event.Event {
 				b := ahead()
 				b.Consume(R1, ClusterB, 0)
 				return b.Events
 			}},
-		{"by locating an end", ClientEpoch,
+		{"by locating an end", property.ClientEpoch,
 			[]string{"r1 received leader epoch 1 for offset 1 of B/t-0, but the partition's leader epoch is only 0"},
 			func(*testing.T) []event.Event {
 				b := ahead()
@@ -39,22 +39,22 @@ func TestClientEpochDefectsAreReported(t *testing.T) {
 	}
 	for _, c := range []struct {
 		name string
-		want Status
+		want property.Status
 		then func(b *Builder)
 	}{
-		{"B's leader epoch is as high", Holds, func(b *Builder) {
+		{"B's leader epoch is as high", property.Holds, func(b *Builder) {
 			b.Elect(ClusterB, B0, event.EpochBump)
 			b.Consume(R1, ClusterB, 0)
 		}},
-		{"A is no mirror", NotExercised, func(b *Builder) { b.Consume(R1, ClusterA, 0) }},
-		{"no record below the position", NotExercised, func(b *Builder) {
+		{"A is no mirror", property.NotExercised, func(b *Builder) { b.Consume(R1, ClusterA, 0) }},
+		{"no record below the position", property.NotExercised, func(b *Builder) {
 			b.On(R1, typed.ConsumerMoved{Cluster: ClusterB, Epoch: -1})
 		}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			b := ahead()
 			c.then(b)
-			if v := VerdictOf(t, Judge(t, b.Events), ClientEpoch.String()); v.Status != c.want {
+			if v := VerdictOf(t, Judge(t, b.Events), property.ClientEpoch.String()); v.Status != c.want {
 				t.Errorf("%v, want %v: %v", v.Status, c.want, v.Violations)
 			}
 		})

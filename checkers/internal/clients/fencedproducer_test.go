@@ -3,8 +3,8 @@ package clients_test
 import (
 	"testing"
 
-	. "mirrorsim/checkers"
 	. "mirrorsim/checkers/internal/checktest"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -28,22 +28,22 @@ func TestFreshProducerThatWasFenced(t *testing.T) {
 		name string
 		then func(*Builder)
 		code wire.Code
-		want Status
+		want property.Status
 	}{
-		{"nobody has fenced it", func(*Builder) {}, wire.InvalidProducerEpoch, Violated},
-		{"a higher epoch", stored(ClusterB, P2, 7, 1), wire.InvalidProducerEpoch, NotExercised},
-		{"another producer id", stored(ClusterB, P2, 8, 0), wire.InvalidProducerEpoch, NotExercised},
-		{"a higher epoch, and a gap in the sequence", stored(ClusterB, P2, 7, 1), wire.OutOfOrderSequenceNumber, Violated},
-		{"the epoch of the batch", stored(ClusterB, P2, 7, 0), wire.InvalidProducerEpoch, Violated},
-		{"another client's", stored(ClusterB, P1, 7, 1), wire.InvalidProducerEpoch, Violated},
-		{"another cluster's", stored(ClusterA, P2, 7, 1), wire.InvalidProducerEpoch, Violated},
+		{"nobody has fenced it", func(*Builder) {}, wire.InvalidProducerEpoch, property.Violated},
+		{"a higher epoch", stored(ClusterB, P2, 7, 1), wire.InvalidProducerEpoch, property.NotExercised},
+		{"another producer id", stored(ClusterB, P2, 8, 0), wire.InvalidProducerEpoch, property.NotExercised},
+		{"a higher epoch, and a gap in the sequence", stored(ClusterB, P2, 7, 1), wire.OutOfOrderSequenceNumber, property.Violated},
+		{"the epoch of the batch", stored(ClusterB, P2, 7, 0), wire.InvalidProducerEpoch, property.Violated},
+		{"another client's", stored(ClusterB, P1, 7, 1), wire.InvalidProducerEpoch, property.Violated},
+		{"another cluster's", stored(ClusterA, P2, 7, 1), wire.InvalidProducerEpoch, property.Violated},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			b := Stopped()
 			op := b.Call(P2, ClusterB, b.Data(P2, 1, 7, 0), wire.AcksAll)
 			c.then(b)
 			b.Returned(P2, ClusterB, op, -1, c.code)
-			if v := VerdictOf(t, Judge(t, b.Events), FreshProducer.String()); v.Status != c.want {
+			if v := VerdictOf(t, Judge(t, b.Events), property.FreshProducer.String()); v.Status != c.want {
 				t.Errorf("%v, want %v: %v", v.Status, c.want, v.Violations)
 			}
 		})

@@ -3,8 +3,8 @@ package clients_test
 import (
 	"testing"
 
-	. "mirrorsim/checkers"
 	. "mirrorsim/checkers/internal/checktest"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/wire"
 )
@@ -27,16 +27,16 @@ func TestWhatALostResetExcuses(t *testing.T) {
 		cause  event.ChangeCause
 		end    int64
 		offset int64
-		want   Status
+		want   property.Status
 	}{
-		{"lost by an unclean election", event.UncleanElection, 3, 0, NotPromised},
-		{"an unclean election that kept it", event.UncleanElection, 4, 0, Violated},
-		{"lost within the budget", event.CleanElection, 3, 0, Violated},
-		{"above the reset", event.UncleanElection, 3, 9, NotPromised},
+		{"lost by an unclean election", event.UncleanElection, 3, 0, property.NotPromised},
+		{"an unclean election that kept it", event.UncleanElection, 4, 0, property.Violated},
+		{"lost within the budget", event.CleanElection, 3, 0, property.Violated},
+		{"above the reset", event.UncleanElection, 3, 9, property.NotPromised},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			events := takenForOldHistory(c.cause, c.end, c.offset)
-			if v := VerdictOf(t, Judge(t, events), AckOffset.String()); v.Status != c.want {
+			if v := VerdictOf(t, Judge(t, events), property.AckOffset.String()); v.Status != c.want {
 				t.Errorf("ack-offset is %v because %q, %v, want %v", v.Status, v.Why, v.Violations, c.want)
 			}
 		})
@@ -45,14 +45,14 @@ func TestWhatALostResetExcuses(t *testing.T) {
 
 // Such an answer is not in the order of real time either, and that is no other violation; that of a leader which has the reset is one.
 func TestALostResetAndRealTime(t *testing.T) {
-	for end, want := range map[int64]Status{3: NotPromised, 4: Violated} {
+	for end, want := range map[int64]property.Status{3: property.NotPromised, 4: property.Violated} {
 		b := Stopped()
 		b.Truncate(B1, end, event.Diverged)
 		b.Elect(ClusterB, B1, event.UncleanElection)
 		b.Produce(P1, ClusterB, b.Data(P1, 1, 9, 0))
 		op := b.Call(P2, ClusterB, b.Data(P2, 1, 0, 0), wire.AcksAll)
 		b.Returned(P2, ClusterB, op, 0, wire.OK)
-		if v := VerdictOf(t, Judge(t, b.Events), LinearizableLog.String()); v.Status != want {
+		if v := VerdictOf(t, Judge(t, b.Events), property.LinearizableLog.String()); v.Status != want {
 			t.Errorf("log end %d: %v because %q, %v, want %v", end, v.Status, v.Why, v.Violations, want)
 		}
 	}

@@ -3,8 +3,8 @@ package clients_test
 import (
 	"testing"
 
-	. "mirrorsim/checkers"
 	. "mirrorsim/checkers/internal/checktest"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 )
@@ -23,16 +23,16 @@ func TestReadDefectsAreReported(t *testing.T) {
 	}
 	none := func(*typed.ConsumerRead) {}
 	for _, d := range []Defect{
-		{"unseen", LinearizableLog, []string{"unseen: r1 read offsets 4 to 6 of B/t-0 on b0"},
+		{"unseen", property.LinearizableLog, []string{"unseen: r1 read offsets 4 to 6 of B/t-0 on b0"},
 			reading(4, func(read *typed.ConsumerRead) { read.Digest++ })},
-		{"poll skip", LinearizableLog, []string{"poll skip: r1 read offsets 5 to 6",
+		{"poll skip", property.LinearizableLog, []string{"poll skip: r1 read offsets 5 to 6",
 			"the consumer was at offset 4 and the log has offset 4 (leader epoch 1)"},
 			reading(5, none)},
-		{"non-monotonic poll", LinearizableLog, []string{"non-monotonic poll: r1 read offsets 3 to 6", "the consumer was at offset 4"},
+		{"non-monotonic poll", property.LinearizableLog, []string{"non-monotonic poll: r1 read offsets 3 to 6", "the consumer was at offset 4"},
 			reading(3, none)},
-		{"unstable read", LinearizableLog, []string{"unstable read: r1", "the high watermark is 6"},
+		{"unstable read", property.LinearizableLog, []string{"unstable read: r1", "the high watermark is 6"},
 			reading(4, func(read *typed.ConsumerRead) { read.To = 7 })},
-		{"aborted read", LinearizableLog, []string{"aborted read: r1", "the last stable offset is 4"},
+		{"aborted read", property.LinearizableLog, []string{"aborted read: r1", "the last stable offset is 4"},
 			func(*testing.T) []event.Event {
 				b := Stopped()
 				x := b.Data(P2, 1, 7, 0)

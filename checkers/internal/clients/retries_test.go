@@ -3,8 +3,8 @@ package clients_test
 import (
 	"testing"
 
-	. "mirrorsim/checkers"
 	. "mirrorsim/checkers/internal/checktest"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/record"
@@ -53,7 +53,7 @@ func TestARefusedRetryIsReportedWithinTheWindow(t *testing.T) {
 			} else {
 				b.On(P1, typed.ProduceSent{Op: op, Broker: A0, Cluster: ClusterA, Attempt: 2, OutOfOrder: true})
 			}
-			if v := VerdictOf(t, Judge(t, b.Events), AckOffset.String()); (v.Status == Violated) != c.violated {
+			if v := VerdictOf(t, Judge(t, b.Events), property.AckOffset.String()); (v.Status == property.Violated) != c.violated {
 				t.Errorf("%v: %v", v.Status, v.Violations)
 			}
 		})
@@ -68,7 +68,7 @@ func TestARefusalBeforeTheAppendIsNotReported(t *testing.T) {
 	op := b.Call(P1, ClusterA, batch, wire.AcksAll)
 	b.Append(A0, batch, event.FromClient)
 	b.On(P1, typed.ProduceSent{Op: op, Broker: A0, Cluster: ClusterA, Attempt: 1, OutOfOrder: true})
-	if v := VerdictOf(t, Judge(t, b.Events), AckOffset.String()); v.Status == Violated {
+	if v := VerdictOf(t, Judge(t, b.Events), property.AckOffset.String()); v.Status == property.Violated {
 		t.Error(v.Violations)
 	}
 }

@@ -3,8 +3,8 @@ package clients_test
 import (
 	"testing"
 
-	. "mirrorsim/checkers"
 	. "mirrorsim/checkers/internal/checktest"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 )
@@ -39,7 +39,7 @@ func TestReadingPastAReplacedRecordIsReported(t *testing.T) {
 			b.Plain(P1)
 			b.Plain(P1)
 			b.Consume(R1, ClusterA, 2)
-			if v := VerdictOf(t, Judge(t, b.Events), ClientEpoch.String()); (v.Status == Violated) != c.violated {
+			if v := VerdictOf(t, Judge(t, b.Events), property.ClientEpoch.String()); (v.Status == property.Violated) != c.violated {
 				t.Errorf("%v: %v", v.Status, v.Violations)
 			}
 		})

@@ -3,8 +3,8 @@ package failover_test
 import (
 	"testing"
 
-	. "mirrorsim/checkers"
 	. "mirrorsim/checkers/internal/checktest"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -34,15 +34,15 @@ func unseen(b *Builder) {
 }
 
 var mirrorPrefixDefects = []Defect{
-	{"another record", MirrorPrefix, []string{"B/t-0 on b0 has offset 1 (leader epoch 0, key=99 value=99)",
+	{"another record", property.MirrorPrefix, []string{"B/t-0 on b0 has offset 1 (leader epoch 0, key=99 value=99)",
 		"but that batch was never committed at offset 1 of the source A/t-0"},
 		func(*testing.T) []event.Event { return Rewritten(1, OtherRecord, B0, B1) }},
-	{"another epoch", MirrorPrefix, []string{"B/t-0 on b0 has offset 2 (leader epoch 1, key=7 value=3)",
+	{"another epoch", property.MirrorPrefix, []string{"B/t-0 on b0 has offset 2 (leader epoch 1, key=7 value=3)",
 		"but that batch was never committed at offset 2 of the source A/t-0"},
 		func(*testing.T) []event.Event {
 			return Rewritten(2, func(b *record.Batch) { b.LeaderEpoch = 1 }, B0, B1)
 		}},
-	{"something is missing", MirrorPrefix,
+	{"something is missing", property.MirrorPrefix,
 		[]string{"B/t-0 on b0 has a gap at offsets 3 to 3, but the source A/t-0 had records there"},
 		func(*testing.T) []event.Event {
 			b := Mirrored()
@@ -52,7 +52,7 @@ var mirrorPrefixDefects = []Defect{
 			b.Replicate(ClusterB)
 			return b.Events
 		}},
-	{"the first is missing", MirrorPrefix, []string{"B/t-0 on b0 has a gap at offsets 0 to 0"},
+	{"the first is missing", property.MirrorPrefix, []string{"B/t-0 on b0 has a gap at offsets 0 to 0"},
 		func(*testing.T) []event.Event {
 			b := &Builder{}
 			b.Boot()
@@ -64,7 +64,7 @@ var mirrorPrefixDefects = []Defect{
 			b.Replicate(ClusterB)
 			return b.Events
 		}},
-	{"it was never below the source's high watermark", MirrorPrefix,
+	{"it was never below the source's high watermark", property.MirrorPrefix,
 		[]string{"B/t-0 on b0 has offset 3 (leader epoch 0, key=7 value=4)"},
 		func(*testing.T) []event.Event {
 			b := Mirrored()
@@ -73,7 +73,7 @@ var mirrorPrefixDefects = []Defect{
 			b.Replicate(ClusterB)
 			return b.Events
 		}},
-	{"it was never below it, and the source has cut it since", MirrorPrefix,
+	{"it was never below it, and the source has cut it since", property.MirrorPrefix,
 		[]string{"B/t-0 on b0 has offset 3 (leader epoch 0, key=7 value=4)"},
 		func(*testing.T) []event.Event {
 			b := Mirrored()
@@ -83,7 +83,7 @@ var mirrorPrefixDefects = []Defect{
 			b.HighWatermark(B0, 4)
 			return b.Events
 		}},
-	{"in PAUSED", MirrorPrefix, []string{"B/t-0 on b0 has offset 3 (leader epoch 0, key=7 value=4)"},
+	{"in PAUSED", property.MirrorPrefix, []string{"B/t-0 on b0 has offset 3 (leader epoch 0, key=7 value=4)"},
 		func(*testing.T) []event.Event {
 			b := Mirrored()
 			b.Append(B0, b.Data(P1, 1, -1, -1), event.FromMirror)
@@ -92,7 +92,7 @@ var mirrorPrefixDefects = []Defect{
 			b.Replicate(ClusterB)
 			return b.Events
 		}},
-	{"in the second run, from its log start on", MirrorPrefix,
+	{"in the second run, from its log start on", property.MirrorPrefix,
 		[]string{"A/t-0 on a0 has offset 3 (leader epoch 0, key=7 value=4)",
 			"but that batch was never committed at offset 3 of the source B/t-0"},
 		func(*testing.T) []event.Event {
@@ -111,12 +111,12 @@ func TestMirrorPrefixDefectsAreReported(t *testing.T) {
 }
 
 var mirrorPrefixCases = []StateCase{
-	{"no mirror", NotExercised, "", func(b *Builder) { b.Produce(P1, ClusterA, b.Data(P1, 1, 7, 0)) }},
-	{"aligned by nobody", NotExercised, "", func(b *Builder) {
+	{"no mirror", property.NotExercised, "", func(b *Builder) { b.Produce(P1, ClusterA, b.Data(P1, 1, 7, 0)) }},
+	{"aligned by nobody", property.NotExercised, "", func(b *Builder) {
 		b.Start(ClusterB, false, 0, event.AlignedToLME)
 		foreign(b)
 	}},
-	{"the source has lost it since", Holds, "", func(b *Builder) {
+	{"the source has lost it since", property.Holds, "", func(b *Builder) {
 		three(b)
 		unseen(b)
 		b.Truncate(A1, 3, event.Diverged)
@@ -124,7 +124,7 @@ var mirrorPrefixCases = []StateCase{
 		b.Truncate(A0, 3, event.Diverged)
 		b.HighWatermark(B0, 4)
 	}},
-	{"the source has trimmed it since", Holds, "", func(b *Builder) {
+	{"the source has trimmed it since", property.Holds, "", func(b *Builder) {
 		three(b)
 		unseen(b)
 		for _, n := range Brokers(ClusterA) {
@@ -132,7 +132,7 @@ var mirrorPrefixCases = []StateCase{
 		}
 		b.HighWatermark(B0, 4)
 	}},
-	{"the source's topic was deleted since", Holds, "", func(b *Builder) {
+	{"the source's topic was deleted since", property.Holds, "", func(b *Builder) {
 		three(b)
 		unseen(b)
 		b.On(ALog, typed.TopicRemoved{Topic: TopicT})
@@ -141,24 +141,24 @@ var mirrorPrefixCases = []StateCase{
 		}
 		b.HighWatermark(B0, 4)
 	}},
-	{"while a divergence is being cut", Violated, "", func(b *Builder) {
+	{"while a divergence is being cut", property.Violated, "", func(b *Builder) {
 		three(b)
 		b.Fetch(ClusterB, true)
 		foreign(b)
 	}},
-	{"when the divergence is cut", Violated, "", func(b *Builder) {
+	{"when the divergence is cut", property.Violated, "", func(b *Builder) {
 		three(b)
 		b.Fetch(ClusterB, true)
 		foreign(b)
 		b.Fetch(ClusterB, false)
 	}},
-	{"what an unclean election brought, before the source has answered", Holds, "", func(b *Builder) {
+	{"what an unclean election brought, before the source has answered", property.Holds, "", func(b *Builder) {
 		three(b)
 		b.Append(B1, b.Data(P1, 1, -1, -1).At(3, 0), event.FromLeader)
 		b.Elect(ClusterB, B1, event.UncleanElection)
 		b.HighWatermark(B1, 4)
 	}},
-	{"a leader that has not followed the cut of the one before it", Holds, "", func(b *Builder) {
+	{"a leader that has not followed the cut of the one before it", property.Holds, "", func(b *Builder) {
 		diverging(b)
 		b.Fetch(ClusterA, false)
 		b.Elect(ClusterA, A1, event.CleanElection)
@@ -168,14 +168,14 @@ var mirrorPrefixCases = []StateCase{
 		b.Truncate(A1, 3, event.Diverged)
 		b.Fetch(ClusterA, false)
 	}},
-	{"a leader that has not followed, and the source sees no divergence", Violated, "", func(b *Builder) {
+	{"a leader that has not followed, and the source sees no divergence", property.Violated, "", func(b *Builder) {
 		diverging(b)
 		b.Fetch(ClusterA, false)
 		b.Elect(ClusterA, A1, event.CleanElection)
 		b.HighWatermark(A1, 4)
 		b.Fetch(ClusterA, false)
 	}},
-	{"a leader that has followed the cut of the one before it", Violated, "", func(b *Builder) {
+	{"a leader that has followed the cut of the one before it", property.Violated, "", func(b *Builder) {
 		diverging(b)
 		b.Truncate(A1, 3, event.Diverged)
 		b.Fetch(ClusterA, false)
@@ -183,12 +183,12 @@ var mirrorPrefixCases = []StateCase{
 		b.Append(A1, b.Data(P1, 1, -1, -1), event.FromMirror)
 		b.HighWatermark(A1, 4)
 	}},
-	{"after the stop has begun", Violated, "", func(b *Builder) {
+	{"after the stop has begun", property.Violated, "", func(b *Builder) {
 		three(b)
 		b.Store(ClusterB, record.Stopping)
 		foreign(b)
 	}},
-	{"another leader goes on", Holds, "", func(b *Builder) {
+	{"another leader goes on", property.Holds, "", func(b *Builder) {
 		three(b)
 		b.Elect(ClusterB, B1, event.CleanElection)
 		b.Produce(P1, ClusterA, b.Data(P1, 1, 7, 3))
@@ -196,7 +196,7 @@ var mirrorPrefixCases = []StateCase{
 	}},
 }
 
-func TestMirrorPrefixStatus(t *testing.T) { RunStates(t, MirrorPrefix, mirrorPrefixCases) }
+func TestMirrorPrefixStatus(t *testing.T) { RunStates(t, property.MirrorPrefix, mirrorPrefixCases) }
 
 // What D8 and D9 change of a mirrored batch is not compared.
 func TestMirrorPrefixUnderRewriting(t *testing.T) {
@@ -205,14 +205,14 @@ func TestMirrorPrefixUnderRewriting(t *testing.T) {
 	for _, c := range []struct {
 		name string
 		with func(*record.Batch)
-		want Status
+		want property.Status
 	}{
-		{"epoch and producer", func(b *record.Batch) { b.LeaderEpoch, b.ProducerID = 5, -9 }, Holds},
-		{"records", OtherRecord, Violated},
+		{"epoch and producer", func(b *record.Batch) { b.LeaderEpoch, b.ProducerID = 5, -9 }, property.Holds},
+		{"records", OtherRecord, property.Violated},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			b := &Builder{Events: Rewritten(1, c.with, B0, B1)}
-			if v := b.Verdict(t, rewriting, MirrorPrefix); v.Status != c.want {
+			if v := b.Verdict(t, rewriting, property.MirrorPrefix); v.Status != c.want {
 				t.Errorf("mirror-prefix is %v, want %v: %v", v.Status, c.want, v.Violations)
 			}
 		})

@@ -3,9 +3,9 @@ package failover_test
 import (
 	"testing"
 
-	. "mirrorsim/checkers"
 	. "mirrorsim/checkers/internal/checktest"
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -15,7 +15,7 @@ import (
 
 func TestExactCutDefectsAreReported(t *testing.T) {
 	for _, d := range []Defect{
-		{"a common batch is cut", ExactCut,
+		{"a common batch is cut", property.ExactCut,
 			[]string{"broker a0 truncated A/t-0 to offset 2 and removed offset 2 (leader epoch 0, key=7 value=3), " +
 				"but the source B/t-0 still has that batch"},
 			func(*testing.T) []event.Event {
@@ -24,7 +24,7 @@ func TestExactCutDefectsAreReported(t *testing.T) {
 				b.CatchUp(ClusterA)
 				return b.Events
 			}},
-		{"a leader that died cut a common batch", ExactCut,
+		{"a leader that died cut a common batch", property.ExactCut,
 			[]string{"broker a0 truncated A/t-0 to offset 2 and removed offset 2 (leader epoch 0, key=7 value=3)", "A/t-0",
 				"but the source B/t-0 still has that batch"},
 			func(*testing.T) []event.Event {
@@ -35,7 +35,7 @@ func TestExactCutDefectsAreReported(t *testing.T) {
 				b.Fetch(ClusterA, false)
 				return b.Events
 			}},
-		{"a differing batch stays", ExactCut,
+		{"a differing batch stays", property.ExactCut,
 			[]string{"after alignment, A/t-0 on a0 still has records that its source B/t-0 on b0 does not have",
 				"A/t-0 on a0 has offset 3 (leader epoch 0, key=7 value=4)"},
 			func(*testing.T) []event.Event {
@@ -45,14 +45,14 @@ func TestExactCutDefectsAreReported(t *testing.T) {
 				b.Fetch(ClusterA, false)
 				return b.Events
 			}},
-		{"-1 where a position is stored", ExactCut,
+		{"-1 where a position is stored", property.ExactCut,
 			[]string{"A/t-0 on a0 was told by b0 that there is no last mirrored epoch (-1), but B/t-0 stores last mirrored epoch 0 for mirror m"},
 			func(*testing.T) []event.Event {
 				b := Stopped()
 				b.Start(ClusterA, false, 0, event.AlignedToLME)
 				return b.Events
 			}},
-		{"-1 where the leader's own cluster stores a position", ExactCut,
+		{"-1 where the leader's own cluster stores a position", property.ExactCut,
 			[]string{"B/t-0 on b0 was told by b0 that there is no last mirrored epoch (-1), but B/t-0 stores last mirrored epoch 0 for mirror m"},
 			func(*testing.T) []event.Event {
 				b := Stopped()
@@ -60,7 +60,7 @@ func TestExactCutDefectsAreReported(t *testing.T) {
 				b.On(B0, typed.PositionRecalled{Mirror: MirrorM, Epoch: record.NoPosition, Offset: record.NoPosition})
 				return b.Events
 			}},
-		{"a lookup that fails excuses nothing", ExactCut,
+		{"a lookup that fails excuses nothing", property.ExactCut,
 			[]string{"broker a0 truncated A/t-0 to offset 0 and removed offset 0 (leader epoch 0, key=7 value=1)"},
 			func(*testing.T) []event.Event {
 				b := Stopped()
@@ -76,21 +76,21 @@ func TestExactCutDefectsAreReported(t *testing.T) {
 }
 
 var exactCutCases = []StateCase{
-	{"no mirror", NotExercised, "", func(b *Builder) { b.Produce(P1, ClusterA, b.Data(P1, 1, 7, 0)) }},
-	{"copied anew when nothing was stored", Holds, "", func(b *Builder) {
+	{"no mirror", property.NotExercised, "", func(b *Builder) { b.Produce(P1, ClusterA, b.Data(P1, 1, 7, 0)) }},
+	{"copied anew when nothing was stored", property.Holds, "", func(b *Builder) {
 		b.Produce(P1, ClusterA, b.Data(P1, 1, 7, 0))
 		b.Append(B0, b.Logs[A0][0], event.FromMirror)
 		b.Start(ClusterB, false, 0, event.AlignedToLME)
 		b.CatchUp(ClusterB)
 	}},
-	{"copied anew after the mirror was deleted", Holds, "", func(b *Builder) {
+	{"copied anew after the mirror was deleted", property.Holds, "", func(b *Builder) {
 		three(b)
 		b.StopMirror(ClusterB)
 		b.On(B1, typed.EntryRemoved{Mirror: MirrorM, Entry: record.LastMirroredEpochs})
 		b.Start(ClusterA, false, 0, event.AlignedToLME)
 		b.CatchUp(ClusterA)
 	}},
-	{"what differs is cut by the next leader too", Holds, "", func(b *Builder) {
+	{"what differs is cut by the next leader too", property.Holds, "", func(b *Builder) {
 		three(b)
 		b.StopMirror(ClusterB)
 		b.Produce(P1, ClusterA, b.Data(P1, 1, 7, 3))
@@ -100,14 +100,14 @@ var exactCutCases = []StateCase{
 		b.Truncate(A1, 3, event.AlignedToLME)
 		b.Fetch(ClusterA, false)
 	}},
-	{"nothing, in words, was stored, and something is common", Violated, "", func(b *Builder) {
+	{"nothing, in words, was stored, and something is common", property.Violated, "", func(b *Builder) {
 		three(b)
 		b.Position(ClusterB, record.NoPosition)
 		editPositions(b, func(p *typed.PositionStored) { p.Offset = record.NoPosition })
 		b.Start(ClusterA, false, 0, event.AlignedToLME)
 		b.CatchUp(ClusterA)
 	}},
-	{"what is stored is of a mirror of another source", Holds, "", func(b *Builder) {
+	{"what is stored is of a mirror of another source", property.Holds, "", func(b *Builder) {
 		three(b)
 		b.On(BLog, typed.MirrorCreated{Mirror: MirrorM + 1, Source: ClusterB})
 		b.Position(ClusterB, 0)
@@ -115,7 +115,7 @@ var exactCutCases = []StateCase{
 		b.Start(ClusterA, false, 0, event.AlignedToLME)
 		b.CatchUp(ClusterA)
 	}},
-	{"the excuse of the run before excuses nothing", Violated, "", func(b *Builder) {
+	{"the excuse of the run before excuses nothing", property.Violated, "", func(b *Builder) {
 		b.Produce(P1, ClusterA, b.Data(P1, 1, 7, 0))
 		b.Append(B0, b.Logs[A0][0], event.FromMirror)
 		b.Prepare(ClusterB)
@@ -127,26 +127,26 @@ var exactCutCases = []StateCase{
 		b.Cut(ClusterB, 0, event.AlignedToLME)
 		b.CatchUp(ClusterB)
 	}},
-	{"copied anew, but something was cut before the source said so", Violated, "", func(b *Builder) {
+	{"copied anew, but something was cut before the source said so", property.Violated, "", func(b *Builder) {
 		hasOne(b)
 		b.Cut(ClusterB, 0, event.AlignedToLME)
 		b.On(B0, typed.LookupReturned{Mirror: MirrorM, Source: A0})
 		b.Fetch(ClusterB, false)
 	}},
-	{"what is cut where the source's answer diverges, it does not excuse", Violated, "", func(b *Builder) {
+	{"what is cut where the source's answer diverges, it does not excuse", property.Violated, "", func(b *Builder) {
 		hasOne(b)
 		b.On(B0, typed.LookupReturned{Mirror: MirrorM, Source: A0})
 		b.Cut(ClusterB, 0, event.Diverged)
 		b.Fetch(ClusterB, false)
 	}},
-	{"the source said so to the leader before", Violated, "", func(b *Builder) {
+	{"the source said so to the leader before", property.Violated, "", func(b *Builder) {
 		hasOne(b)
 		b.On(B0, typed.LookupReturned{Mirror: MirrorM, Source: A0})
 		b.Elect(ClusterB, B1, event.CleanElection)
 		b.Cut(ClusterB, 0, event.AlignedToLME)
 		b.Fetch(ClusterB, false)
 	}},
-	{"the leader since is told so too", Holds, "", func(b *Builder) {
+	{"the leader since is told so too", property.Holds, "", func(b *Builder) {
 		hasOne(b)
 		b.On(B0, typed.LookupReturned{Mirror: MirrorM, Source: A0})
 		b.Elect(ClusterB, B1, event.CleanElection)
@@ -154,64 +154,64 @@ var exactCutCases = []StateCase{
 		b.Cut(ClusterB, 0, event.AlignedToLME)
 		b.Fetch(ClusterB, false)
 	}},
-	{"asked again, the source names a position", Violated, "", func(b *Builder) {
+	{"asked again, the source names a position", property.Violated, "", func(b *Builder) {
 		hasOne(b)
 		b.On(B0, typed.LookupReturned{Mirror: MirrorM, Source: A0})
 		b.On(B0, typed.LookupReturned{Mirror: MirrorM, Source: A0, Found: true})
 		b.Cut(ClusterB, 0, event.AlignedToLME)
 		b.Fetch(ClusterB, false)
 	}},
-	{"asked again, the source does not answer", Violated, "", func(b *Builder) {
+	{"asked again, the source does not answer", property.Violated, "", func(b *Builder) {
 		hasOne(b)
 		b.On(B0, typed.LookupReturned{Mirror: MirrorM, Source: A0})
 		b.On(B0, typed.LookupReturned{Mirror: MirrorM, Source: A0, Code: wire.RequestTimedOut})
 		b.Cut(ClusterB, 0, event.AlignedToLME)
 		b.Fetch(ClusterB, false)
 	}},
-	{"an unclean election at the source has brought back what its position leaves out", NotPromised,
+	{"an unclean election at the source has brought back what its position leaves out", property.NotPromised,
 		"unclean election of b1 restored offset 2", func(b *Builder) {
 			broughtBack(b, event.UncleanElection, true, 2)
 		}},
-	{"an election that is not unclean", Violated, "", func(b *Builder) { broughtBack(b, event.CleanElection, true, 2) }},
-	{"an unclean election before the stop", Violated, "", func(b *Builder) { broughtBack(b, event.UncleanElection, false, 2) }},
-	{"an unclean election, and a cut to below the position and the damage", Violated, "", func(b *Builder) {
+	{"an election that is not unclean", property.Violated, "", func(b *Builder) { broughtBack(b, event.CleanElection, true, 2) }},
+	{"an unclean election before the stop", property.Violated, "", func(b *Builder) { broughtBack(b, event.UncleanElection, false, 2) }},
+	{"an unclean election, and a cut to below the position and the damage", property.Violated, "", func(b *Builder) {
 		broughtBack(b, event.UncleanElection, true, 1)
 	}},
-	{"an unclean election, and a cut where the source's answer diverges", NotPromised, "unclean election of b1", func(b *Builder) {
+	{"an unclean election, and a cut where the source's answer diverges", property.NotPromised, "unclean election of b1", func(b *Builder) {
 		broughtBack(b, event.UncleanElection, true, 3)
 		b.Prepare(ClusterA)
 		b.Cut(ClusterA, 2, event.Diverged)
 		b.Fetch(ClusterA, false)
 	}},
-	{"a log start hides what was lost uncleanly", NotPromised,
+	{"a log start hides what was lost uncleanly", property.NotPromised,
 		"unclean election of a1 removed offset 3",
 		func(b *Builder) { b.Events = UncleanlyLost(func(*Builder) {}).Events }},
-	{"and at the next alignment too", NotPromised, "unclean election of a1 removed offset 3",
+	{"and at the next alignment too", property.NotPromised, "unclean election of a1 removed offset 3",
 		func(b *Builder) { *b = *twiceAligned(func(*Builder) {}) }},
-	{"a log start hides what was never there", NotPromised, "unclean election of a1", func(b *Builder) {
+	{"a log start hides what was never there", property.NotPromised, "unclean election of a1", func(b *Builder) {
 		*b = *twiceAligned(func(b *Builder) {
 			b.Produce(P2, ClusterB, b.Data(P2, 1, 8, 0))
 			b.Produce(P1, ClusterA, b.Data(P1, 1, 9, 2))
 		})
 	}},
-	{"what the cleaner removed for what was cut is missing", Violated, "", func(b *Builder) { cleanedAndCut(b, 2, false) }},
-	{"what the cleaner removed for what was cut is missing at the source too", Holds, "", func(b *Builder) {
+	{"what the cleaner removed for what was cut is missing", property.Violated, "", func(b *Builder) { cleanedAndCut(b, 2, false) }},
+	{"what the cleaner removed for what was cut is missing at the source too", property.Holds, "", func(b *Builder) {
 		cleanedAndCut(b, 2, false, func() { b.Compact(B0, 0, 0) })
 	}},
-	{"what a leader copied without, whose cleaner removed it for what was cut, is missing", Violated, "", func(b *Builder) {
+	{"what a leader copied without, whose cleaner removed it for what was cut, is missing", property.Violated, "", func(b *Builder) {
 		copiedAndCut(b, 3, 0)
 	}},
-	{"what a leader copied as little of", Violated, "", func(b *Builder) { copiedAndCut(b, 3, 1) }},
-	{"what a leader copied without is copied again", Holds, "", func(b *Builder) { copiedAndCut(b, 0, 0) }},
-	{"what the cleaner removed for what was cut is copied again", Holds, "", func(b *Builder) { cleanedAndCut(b, 0, false) }},
-	{"what outdates what the cleaner removed has stayed", Holds, "", func(b *Builder) { cleanedAndCut(b, 3, false) }},
-	{"the cut begins above a gap, and takes what is common", Violated, "", func(b *Builder) { cleanedAndCut(b, 1, false) }},
-	{"the cleaner has removed what nothing outdated", Holds, "", func(b *Builder) {
+	{"what a leader copied as little of", property.Violated, "", func(b *Builder) { copiedAndCut(b, 3, 1) }},
+	{"what a leader copied without is copied again", property.Holds, "", func(b *Builder) { copiedAndCut(b, 0, 0) }},
+	{"what the cleaner removed for what was cut is copied again", property.Holds, "", func(b *Builder) { cleanedAndCut(b, 0, false) }},
+	{"what outdates what the cleaner removed has stayed", property.Holds, "", func(b *Builder) { cleanedAndCut(b, 3, false) }},
+	{"the cut begins above a gap, and takes what is common", property.Violated, "", func(b *Builder) { cleanedAndCut(b, 1, false) }},
+	{"the cleaner has removed what nothing outdated", property.Holds, "", func(b *Builder) {
 		b.Produce(P1, ClusterA, b.Data(P1, 1, 7, 0))
 		b.Produce(P2, ClusterA, b.Data(P2, 1, 8, 0))
 		cleanedBehind(b, b.Data(P2, 1, 8, 1))
 	}},
-	{"the cleaner had removed it before what was cut was written", Holds, "", func(b *Builder) {
+	{"the cleaner had removed it before what was cut was written", property.Holds, "", func(b *Builder) {
 		b.Produce(P1, ClusterA, b.Data(P1, 1, 7, 0))
 		b.Produce(P2, ClusterA, b.Data(P2, 1, 8, 0))
 		b.Start(ClusterB, false, 0, event.AlignedToLME)
@@ -223,14 +223,14 @@ var exactCutCases = []StateCase{
 		b.Start(ClusterA, true, 2, event.AlignedToLME)
 		b.Fetch(ClusterA, false)
 	}},
-	{"two have outdated what the cleaner removed, of which one was cut", Holds, "", func(b *Builder) {
+	{"two have outdated what the cleaner removed, of which one was cut", property.Holds, "", func(b *Builder) {
 		b.Produce(P1, ClusterA, b.Data(P1, 1, 7, 0))
 		b.Produce(P1, ClusterA, b.Data(P1, 1, 7, 1))
 		cleanedBehind(b, b.Data(P1, 1, 7, 2))
 	}},
-	{"the marker of what the cleaner removed was cut", Violated, "", func(b *Builder) { cleanedAndCut(b, 2, true) }},
-	{"the marker of what the cleaner removed has stayed", Holds, "", func(b *Builder) { cleanedAndCut(b, 3, true) }},
-	{"the source has lost what was common when it was cut", Holds, "", func(b *Builder) {
+	{"the marker of what the cleaner removed was cut", property.Violated, "", func(b *Builder) { cleanedAndCut(b, 2, true) }},
+	{"the marker of what the cleaner removed has stayed", property.Holds, "", func(b *Builder) { cleanedAndCut(b, 3, true) }},
+	{"the source has lost what was common when it was cut", property.Holds, "", func(b *Builder) {
 		three(b)
 		b.StopMirror(ClusterB)
 		b.Prepare(ClusterA)
@@ -238,7 +238,7 @@ var exactCutCases = []StateCase{
 		b.Cut(ClusterB, 2, event.Diverged)
 		b.Fetch(ClusterA, false)
 	}},
-	{"the resets of two clusters are equal bytes", Holds, "", func(b *Builder) {
+	{"the resets of two clusters are equal bytes", property.Holds, "", func(b *Builder) {
 		three(b)
 		b.StopMirror(ClusterB)
 		b.Elect(ClusterA, A0, event.EpochBump)
@@ -247,7 +247,7 @@ var exactCutCases = []StateCase{
 		b.Start(ClusterA, true, 3, event.AlignedToLME)
 		b.CatchUp(ClusterA)
 	}},
-	{"PREPARING is entered, and everything is cut, before it is stored", Holds, "", func(b *Builder) {
+	{"PREPARING is entered, and everything is cut, before it is stored", property.Holds, "", func(b *Builder) {
 		b.Produce(P1, ClusterA, b.Data(P1, 1, 7, 0))
 		b.Append(B0, b.Logs[A0][0], event.FromMirror)
 		b.On(B0, typed.StateEntered{Mirror: MirrorM, State: record.Preparing, Run: 1})
@@ -256,7 +256,7 @@ var exactCutCases = []StateCase{
 		b.Cut(ClusterB, 0, event.AlignedToLME)
 		b.CatchUp(ClusterB)
 	}},
-	{"PREPARING is stored again, in a run of another number", Violated, "", func(b *Builder) {
+	{"PREPARING is stored again, in a run of another number", property.Violated, "", func(b *Builder) {
 		three(b)
 		b.StopMirror(ClusterB)
 		b.Prepare(ClusterA)
@@ -264,47 +264,47 @@ var exactCutCases = []StateCase{
 		b.Store(ClusterA, record.Preparing)
 		b.Fetch(ClusterA, false)
 	}},
-	{"a truncation in MIRRORING removes a common batch", Violated, "", func(b *Builder) {
+	{"a truncation in MIRRORING removes a common batch", property.Violated, "", func(b *Builder) {
 		three(b)
 		b.Cut(ClusterB, 2, event.Diverged)
 		b.CatchUp(ClusterB)
 	}},
-	{"the coordinator of the source lost the position beyond the budget", NotPromised,
+	{"the coordinator of the source lost the position beyond the budget", property.NotPromised,
 		"unclean election of b0 removed offset 0 (leader epoch 0) of B/" + TwoClusters.Names.Partition(StatesP), func(b *Builder) {
 			three(b)
 			b.StopMirror(ClusterB)
 			b.LoseStates(ClusterB)
 			b.Start(ClusterA, false, 0, event.AlignedToLME)
 		}},
-	{"what the source lost beyond the budget is not in __mirror_state", Violated, "", func(b *Builder) {
+	{"what the source lost beyond the budget is not in __mirror_state", property.Violated, "", func(b *Builder) {
 		three(b)
 		b.StopMirror(ClusterB)
 		b.LoseInternal(ClusterB, event.TransactionStateTopic)
 		b.LoseInternal(ClusterB, event.ConsumerOffsetsTopic)
 		b.Start(ClusterA, false, 0, event.AlignedToLME)
 	}},
-	{"the coordinator lost MIRRORING beyond the budget, and the log begins anew", NotPromised,
+	{"the coordinator lost MIRRORING beyond the budget, and the log begins anew", property.NotPromised,
 		"unclean election of a0 removed offset 0 (leader epoch 0) of A/" + TwoClusters.Names.Partition(StatesP), func(b *Builder) {
 			failedBack(b)
 			b.LoseStates(ClusterA)
 			beginAgain(b, record.Unknown)
 		}},
-	{"the coordinator lost what came after PREPARING", NotPromised,
+	{"the coordinator lost what came after PREPARING", property.NotPromised,
 		"unclean election of a0 removed offset 0 (leader epoch 0) of A/" + TwoClusters.Names.Partition(StatesP), func(b *Builder) {
 			failedBack(b)
 			b.LoseStates(ClusterA)
 			beginAgain(b, record.Preparing)
 		}},
-	{"the log begins anew, and nothing was lost", Violated, "", func(b *Builder) {
+	{"the log begins anew, and nothing was lost", property.Violated, "", func(b *Builder) {
 		failedBack(b)
 		beginAgain(b, record.Unknown)
 	}},
-	{"the log begins anew, and the coordinator knew that it followed", NotPromised, "unclean election of a0", func(b *Builder) {
+	{"the log begins anew, and the coordinator knew that it followed", property.NotPromised, "unclean election of a0", func(b *Builder) {
 		failedBack(b)
 		b.LoseStates(ClusterA)
 		beginAgain(b, record.Mirroring)
 	}},
-	{"the coordinator lost something before the log began", NotPromised, "unclean election of a0", func(b *Builder) {
+	{"the coordinator lost something before the log began", property.NotPromised, "unclean election of a0", func(b *Builder) {
 		three(b)
 		b.StopMirror(ClusterB)
 		b.LoseStates(ClusterA)
@@ -437,7 +437,7 @@ func beginAgain(b *Builder, from record.State) {
 	b.CatchUp(ClusterA)
 }
 
-func TestExactCutStatus(t *testing.T) { RunStates(t, ExactCut, exactCutCases) }
+func TestExactCutStatus(t *testing.T) { RunStates(t, property.ExactCut, exactCutCases) }
 
 // A divergence that was answered twice is none that leads to nothing where the fetcher was removed meanwhile, so that the second
 // answer is to a fetch that came twice, or where the partition was FAILED or got a new leader epoch in between.
@@ -445,35 +445,35 @@ func TestDivergencesThatLeadToSomething(t *testing.T) {
 	for _, c := range []struct {
 		name    string
 		between func(b *Builder)
-		want    Status
+		want    property.Status
 	}{
-		{"nothing", func(*Builder) {}, Violated},
-		{"the fetcher was removed", func(b *Builder) { b.On(B0, typed.MirrorFetchStopped{Mirror: MirrorM}) }, Holds},
+		{"nothing", func(*Builder) {}, property.Violated},
+		{"the fetcher was removed", func(b *Builder) { b.On(B0, typed.MirrorFetchStopped{Mirror: MirrorM}) }, property.Holds},
 		{"and started again", func(b *Builder) {
 			b.On(B0, typed.MirrorFetchStopped{Mirror: MirrorM})
 			b.On(B0, typed.MirrorFetchStarted{Mirror: MirrorM})
-		}, Violated},
-		{"an election", func(b *Builder) { b.Elect(ClusterB, B1, event.CleanElection) }, Holds},
+		}, property.Violated},
+		{"an election", func(b *Builder) { b.Elect(ClusterB, B1, event.CleanElection) }, property.Holds},
 		{"an election that has come and gone", func(b *Builder) {
 			b.Elect(ClusterB, B1, event.CleanElection)
 			b.Elect(ClusterB, B0, event.CleanElection)
-		}, Holds},
+		}, property.Holds},
 		{"an election, and an answer to the leader before", func(b *Builder) {
 			b.Elect(ClusterB, B1, event.CleanElection)
 			b.On(B0, typed.MirrorFetched{Mirror: MirrorM, Source: A0, FetchOffset: 3, Diverging: true})
-		}, Holds},
+		}, property.Holds},
 		{"an election, and an answer to the leader since", func(b *Builder) {
 			b.Elect(ClusterB, B1, event.CleanElection)
 			b.Fetch(ClusterB, true)
-		}, Violated},
-		{"FAILED, and recovered", func(b *Builder) { b.Store(ClusterB, record.Failed); b.Store(ClusterB, record.Mirroring) }, Holds},
+		}, property.Violated},
+		{"FAILED, and recovered", func(b *Builder) { b.Store(ClusterB, record.Failed); b.Store(ClusterB, record.Mirroring) }, property.Holds},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			b := Mirrored()
 			b.Fetch(ClusterB, true)
 			c.between(b)
 			b.Fetch(ClusterB, true)
-			if v := VerdictOf(t, Judge(t, b.Events), Convergence.String()); v.Status != c.want {
+			if v := VerdictOf(t, Judge(t, b.Events), property.Convergence.String()); v.Status != c.want {
 				t.Errorf("%v, want %v: %v", v.Status, c.want, v.Violations)
 			}
 		})

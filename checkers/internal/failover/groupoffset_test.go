@@ -3,8 +3,8 @@ package failover_test
 import (
 	"testing"
 
-	. "mirrorsim/checkers"
 	. "mirrorsim/checkers/internal/checktest"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -20,19 +20,19 @@ func TestGroupOffsetDefectsAreReported(t *testing.T) {
 		}
 	}
 	for _, d := range []Defect{
-		{"above the high watermark", GroupOffset,
+		{"above the high watermark", property.GroupOffset,
 			[]string{"the mirror committed offset 4 (leader epoch 0) for group r1 in B/t-0, but that is above the high watermark 3"},
 			mirrorCommits(4, 0)},
-		{"another epoch", GroupOffset,
+		{"another epoch", property.GroupOffset,
 			[]string{"the mirror committed offset 2 (leader epoch 1) for group r1 in B/t-0, but the preceding batch is at offset 1 (leader " +
 				"epoch 0, key=7 value=2)"}, mirrorCommits(2, 1)},
-		{"no epoch", GroupOffset,
+		{"no epoch", property.GroupOffset,
 			[]string{"the mirror committed offset 2 (leader epoch -1) for group r1 in B/t-0, but the preceding batch is at offset 1 (leader " +
 				"epoch 0, key=7 value=2)"}, mirrorCommits(2, -1)},
-		{"lowered to the log start", GroupOffset,
+		{"lowered to the log start", property.GroupOffset,
 			[]string{"the mirror committed offset 0 (leader epoch -1) for group r1 in B/t-0, but that is the log start offset, and the group " +
 				"committed no lower offset at the source"}, mirrorCommits(0, -1)},
-		{"below the log start", GroupOffset,
+		{"below the log start", property.GroupOffset,
 			[]string{"the mirror committed offset 1 (leader epoch 0) for group r1 in B/t-0, but that is below the log start offset 2"},
 			func(*testing.T) []event.Event {
 				b := Mirrored()
@@ -40,7 +40,7 @@ func TestGroupOffsetDefectsAreReported(t *testing.T) {
 				b.CommitStored(ClusterB, record.CommitMirror, 1, 0)
 				return b.Events
 			}},
-		{"passes over records", GroupOffset,
+		{"passes over records", property.GroupOffset,
 			[]string{"group r1 resumed at offset 2 in B/t-0, but it skipped 1 record that it never read, starting with offset 1 (leader epoch 0," +
 				" key=7 value=2)"},
 			func(*testing.T) []event.Event {
@@ -50,15 +50,15 @@ func TestGroupOffsetDefectsAreReported(t *testing.T) {
 				b.Resume(ClusterB, 2)
 				return b.Events
 			}},
-		{"replaces a member's", GroupOffset,
+		{"replaces a member's", property.GroupOffset,
 			[]string{"offset 4 was committed after STOPPED, but the mirror committed offset 3 (leader epoch 0) for group r1 in B/t-0, " +
 				"overwriting it"},
 			replaces(record.CommitMember, record.CommitMirror)},
-		{"replaces an admin's", GroupOffset,
+		{"replaces an admin's", property.GroupOffset,
 			[]string{"offset 4 was committed after STOPPED, but the mirror committed offset 3 (leader epoch 0) for group r1 in B/t-0, " +
 				"overwriting it"},
 			replaces(record.CommitAdmin, record.CommitLower)},
-		{"epoch above the cluster's", ClientEpoch,
+		{"epoch above the cluster's", property.ClientEpoch,
 			[]string{"group r1 has committed leader epoch 1 for offset 2 of B/t-0, but the partition's leader epoch is only 0"},
 			mirrorCommits(2, 1)},
 	} {
@@ -94,49 +94,49 @@ func inAnotherCopy(b *Builder) {
 func TestGroupOffsetHolds(t *testing.T) {
 	for _, c := range []struct {
 		name string
-		want Status
+		want property.Status
 		then func(b *Builder)
 	}{
-		{"within the log", Holds, func(b *Builder) { b.CommitStored(ClusterB, record.CommitMirror, 3, 0) }},
-		{"at the log start, as at the source", Holds, func(b *Builder) { b.CommitStored(ClusterB, record.CommitMirror, 0, 0) }},
-		{"raised to the log start", Holds, func(b *Builder) {
+		{"within the log", property.Holds, func(b *Builder) { b.CommitStored(ClusterB, record.CommitMirror, 3, 0) }},
+		{"at the log start, as at the source", property.Holds, func(b *Builder) { b.CommitStored(ClusterB, record.CommitMirror, 0, 0) }},
+		{"raised to the log start", property.Holds, func(b *Builder) {
 			b.On(B0, typed.StartMoved{LogStart: 2})
 			b.CommitStored(ClusterA, record.CommitMember, 1, 0)
 			b.CommitStored(ClusterB, record.CommitMirror, 2, -1)
 		}},
-		{"the source's has no epoch", Holds, func(b *Builder) {
+		{"the source's has no epoch", property.Holds, func(b *Builder) {
 			b.CommitStored(ClusterA, record.CommitAdmin, 2, -1)
 			b.CommitStored(ClusterB, record.CommitMirror, 2, -1)
 		}},
-		{"an admin's commit is not bounded", NotExercised, func(b *Builder) { b.CommitStored(ClusterB, record.CommitAdmin, 9, -1) }},
-		{"resumes where it has read", Holds, func(b *Builder) {
+		{"an admin's commit is not bounded", property.NotExercised, func(b *Builder) { b.CommitStored(ClusterB, record.CommitAdmin, 9, -1) }},
+		{"resumes where it has read", property.Holds, func(b *Builder) {
 			b.Resume(ClusterA, -1)
 			b.Resume(ClusterB, 3)
 		}},
-		{"an admin has passed over records", Holds, func(b *Builder) {
+		{"an admin has passed over records", property.Holds, func(b *Builder) {
 			b.CommitStored(ClusterB, record.CommitAdmin, 2, -1)
 			b.Resume(ClusterB, 2)
 		}},
-		{"an admin has, of what was to come", Holds, func(b *Builder) {
+		{"an admin has, of what was to come", property.Holds, func(b *Builder) {
 			b.CommitStored(ClusterB, record.CommitAdmin, 4, -1)
 			b.Produce(P1, ClusterA, b.Data(P1, 2, 7, 3))
 			b.CatchUp(ClusterB)
 			b.Resume(ClusterB, 4)
 		}},
-		{"its reset policy has", Holds, func(b *Builder) {
+		{"its reset policy has", property.Holds, func(b *Builder) {
 			b.Emit(R1, typed.GroupJoined{Cluster: ClusterB, Generation: 1})
 			b.On(R1, typed.OffsetFetched{Cluster: ClusterB, Offset: -1})
 			b.On(R1, typed.ConsumerMoved{Cluster: ClusterB, Position: 2})
 			b.Resume(ClusterB, 2)
 		}},
-		{"goes on in another copy of the topic", NotExercised, inAnotherCopy},
-		{"a commit after STOPPED that a start gives up", Holds, func(b *Builder) {
+		{"goes on in another copy of the topic", property.NotExercised, inAnotherCopy},
+		{"a commit after STOPPED that a start gives up", property.Holds, func(b *Builder) {
 			b.StopMirror(ClusterB)
 			b.CommitStored(ClusterB, record.CommitMember, 4, 1)
 			b.Intent(ClusterB, record.WantMirroring)
 			b.CommitStored(ClusterB, record.CommitMirror, 3, 0)
 		}},
-		{"a commit before the stop", Holds, func(b *Builder) {
+		{"a commit before the stop", property.Holds, func(b *Builder) {
 			b.CommitStored(ClusterB, record.CommitMember, 2, 0)
 			b.CommitStored(ClusterB, record.CommitMirror, 3, 0)
 		}},
@@ -144,7 +144,7 @@ func TestGroupOffsetHolds(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			b := Mirrored()
 			c.then(b)
-			if v := VerdictOf(t, Judge(t, b.Events), GroupOffset.String()); v.Status != c.want {
+			if v := VerdictOf(t, Judge(t, b.Events), property.GroupOffset.String()); v.Status != c.want {
 				t.Errorf("%v, want %v: %v", v.Status, c.want, v.Violations)
 			}
 		})
@@ -225,7 +225,7 @@ func TestCommittedBelowTheHighWatermark(t *testing.T) {
 				b.On(B0, typed.BecameLeader{Partition: id.Partition{Topic: TopicOffsets, Index: i}})
 			}
 			c.tell(b)
-			v := VerdictOf(t, Judge(t, b.Events), GroupOffset.String())
+			v := VerdictOf(t, Judge(t, b.Events), property.GroupOffset.String())
 			switch {
 			case c.want == "" && v.Count > 0:
 				t.Errorf("%v", v.Violations)

@@ -3,8 +3,8 @@ package failover_test
 import (
 	"testing"
 
-	. "mirrorsim/checkers"
 	. "mirrorsim/checkers/internal/checktest"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -18,10 +18,10 @@ func TestSamePositionOfTwoLeaders(t *testing.T) {
 	for _, c := range []struct {
 		name      string
 		committed int32 // the leader epoch of the position that is committed
-		want      Status
+		want      property.Status
 	}{
-		{"the new leader's", 1, Holds},
-		{"the old leader's", 0, Violated},
+		{"the new leader's", 1, property.Holds},
+		{"the old leader's", 0, property.Violated},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			b := Mirrored()
@@ -34,7 +34,7 @@ func TestSamePositionOfTwoLeaders(t *testing.T) {
 			b.On(B1, position)
 			position.LeaderEpoch = c.committed
 			b.On(B1, PositionCommitted(position))
-			if v := VerdictOf(t, Judge(t, b.Events), LegalState.String()); v.Status != c.want {
+			if v := VerdictOf(t, Judge(t, b.Events), property.LegalState.String()); v.Status != c.want {
 				t.Errorf("%v %+v, want %v", v.Status, v.Violations, c.want)
 			}
 		})
@@ -48,11 +48,11 @@ func TestCommitToldLate(t *testing.T) {
 	for _, c := range []struct {
 		name   string
 		leader id.Node // of the partition of __mirror_state
-		want   Status
+		want   property.Status
 		state  record.State
 	}{
-		{"by the one before", B0, Holds, record.Stopped},
-		{"by the one in charge", B1, Violated, record.Mirroring},
+		{"by the one before", B0, property.Holds, record.Stopped},
+		{"by the one in charge", B1, property.Violated, record.Mirroring},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			b := Stopped()
@@ -76,7 +76,7 @@ func TestCommitToldLate(t *testing.T) {
 			committed.StoredIn = home
 			b.On(B1, committed)
 			s := Judge(t, b.Events)
-			if v := VerdictOf(t, s, LegalState.String()); v.Status != c.want {
+			if v := VerdictOf(t, s, property.LegalState.String()); v.Status != c.want {
 				t.Errorf("%v %+v, want %v", v.Status, v.Violations, c.want)
 			}
 			if got := s.Ledger().State(ClusterB, T0); got != c.state {
@@ -88,11 +88,11 @@ func TestCommitToldLate(t *testing.T) {
 
 // What a deposed leader is told is of no account; the leader in charge is never told old things.
 func TestReadOfADeposedLeader(t *testing.T) {
-	for n, want := range map[id.Node]Status{B0: Violated, B1: Holds} {
+	for n, want := range map[id.Node]property.Status{B0: property.Violated, B1: property.Holds} {
 		b := Stopped()
 		b.State[ClusterB], b.Version[ClusterB] = record.Preparing, 1
 		b.Read(n)
-		if v := VerdictOf(t, Judge(t, b.Events), LegalState.String()); v.Status != want {
+		if v := VerdictOf(t, Judge(t, b.Events), property.LegalState.String()); v.Status != want {
 			t.Errorf("a read of broker %d: %v %+v, want %v", n, v.Status, v.Violations, want)
 		}
 	}
@@ -129,7 +129,7 @@ func TestAnswerOfAWrite(t *testing.T) {
 			}
 			b.On(B0, typed.StateWriteReturned{Mirror: MirrorM, Op: op, State: record.Stopped, StateEpoch: c.answered, Code: c.code})
 			got := ""
-			for _, v := range VerdictOf(t, Judge(t, b.Events), LegalState.String()).Violations {
+			for _, v := range VerdictOf(t, Judge(t, b.Events), property.LegalState.String()).Violations {
 				got += v.Sentence
 			}
 			if got != c.want {
@@ -140,7 +140,7 @@ func TestAnswerOfAWrite(t *testing.T) {
 }
 
 func TestReadsAreJudgedOnceTheDeletedReplicaIsRemoved(t *testing.T) {
-	for removed, want := range map[bool]Status{false: Holds, true: Violated} {
+	for removed, want := range map[bool]property.Status{false: property.Holds, true: property.Violated} {
 		b := Stopped()
 		b.Removes(BLog)
 		b.On(B1, typed.EntryRemoved{Mirror: MirrorM, Entry: record.MirrorPartitionState})
@@ -151,7 +151,7 @@ func TestReadsAreJudgedOnceTheDeletedReplicaIsRemoved(t *testing.T) {
 		}
 		b.Version[ClusterB] += 7 // a state epoch that the new topic never had
 		b.Read(B0)
-		if v := VerdictOf(t, Judge(t, b.Events), LegalState.String()); v.Status != want {
+		if v := VerdictOf(t, Judge(t, b.Events), property.LegalState.String()); v.Status != want {
 			t.Errorf("replica removed %v: %v %v, want %v", removed, v.Status, v.Violations, want)
 		}
 	}

@@ -3,8 +3,9 @@ package failover_test
 import (
 	"testing"
 
-	. "mirrorsim/checkers"
 	. "mirrorsim/checkers/internal/checktest"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -12,7 +13,7 @@ import (
 )
 
 // withOffset is a topology under marker=epoch-and-offset.
-func withOffset() Topology {
+func withOffset() ledger.Topology {
 	t := TwoClusters
 	t.PositionOffset = true
 	return t
@@ -67,21 +68,21 @@ func changedPositions(with func(*typed.PositionStored)) func(*testing.T) []event
 }
 
 var positionDefects = []Defect{
-	{"nothing is stored", PositionDurable,
+	{"nothing is stored", property.PositionDurable,
 		[]string{"B/t-0 is STOPPED and stores nothing, but the failover offset is 3, so it should store last mirrored epoch 0"},
 		func(*testing.T) []event.Event {
 			b := Stopped()
 			dropPositions(b)
 			return b.Events
 		}},
-	{"another epoch", PositionDurable,
+	{"another epoch", property.PositionDurable,
 		[]string{"B/t-0 is STOPPED and stores last mirrored epoch 1, but the failover offset is 3, so it should store last mirrored " +
 			"epoch 0"},
 		changedPositions(func(p *typed.PositionStored) { p.Epoch = 1 })},
-	{"of an earlier run", PositionDurable,
+	{"of an earlier run", property.PositionDurable,
 		[]string{"B/t-0 is STOPPED and stores last mirrored epoch 0 from the earlier mirroring run 0, but the failover offset is 3"},
 		changedPositions(func(p *typed.PositionStored) { p.Run = 0 })},
-	{"stored though the log is empty", PositionDurable,
+	{"stored though the log is empty", property.PositionDurable,
 		[]string{"B/t-0 is STOPPED and stores last mirrored epoch 0, but the failover offset is 0, so it should store nothing"},
 		func(*testing.T) []event.Event {
 			b := &Builder{}
@@ -92,7 +93,7 @@ var positionDefects = []Defect{
 			b.StopMirror(ClusterB)
 			return b.Events
 		}},
-	{"of the markers of a stop that runs again", PositionDurable,
+	{"of the markers of a stop that runs again", property.PositionDurable,
 		[]string{"B/t-0 is STOPPED and stores last mirrored epoch 1, but the failover offset is 3"},
 		func(*testing.T) []event.Event {
 			b := Mirrored()
@@ -107,7 +108,7 @@ var positionDefects = []Defect{
 			b.Store(ClusterB, record.Stopped)
 			return b.Events
 		}},
-	{"of a log that the source has not agreed to", PositionDurable,
+	{"of a log that the source has not agreed to", property.PositionDurable,
 		[]string{"A/t-0 is STOPPED and stores last mirrored epoch 1, but alignment did not finish and the logs are known to match up to " +
 			"offset 3"},
 		func(*testing.T) []event.Event {
@@ -121,7 +122,7 @@ var positionDefects = []Defect{
 			b.Store(ClusterA, record.Stopped)
 			return b.Events
 		}},
-	{"changed after STOPPED", PositionDurable,
+	{"changed after STOPPED", property.PositionDurable,
 		[]string{"the __mirror_state entry of B/t-0 had last mirrored epoch 0 at STOPPED",
 			"but now it has last mirrored epoch 4 at coordinator b1"},
 		func(*testing.T) []event.Event {
@@ -129,7 +130,7 @@ var positionDefects = []Defect{
 			b.Position(ClusterB, 4)
 			return b.Events
 		}},
-	{"lost by a new coordinator", PositionDurable, []string{"but now it has nothing at coordinator b0"},
+	{"lost by a new coordinator", property.PositionDurable, []string{"but now it has nothing at coordinator b0"},
 		func(*testing.T) []event.Event {
 			b := Mirrored()
 			b.Home(B1, 0)
@@ -147,30 +148,30 @@ func TestPositionDurableDefectsAreReported(t *testing.T) {
 }
 
 var positionCases = []StateCase{
-	{"no stop", NotExercised, "", three},
-	{"nothing stored of an empty log", Holds, "", func(b *Builder) {
+	{"no stop", property.NotExercised, "", three},
+	{"nothing stored of an empty log", property.Holds, "", func(b *Builder) {
 		b.Start(ClusterB, false, 0, event.AlignedToLME)
 		b.CatchUp(ClusterB)
 		b.StopMirror(ClusterB)
 	}},
-	{"nothing, in words, stored of an empty log", Holds, "", func(b *Builder) {
+	{"nothing, in words, stored of an empty log", property.Holds, "", func(b *Builder) {
 		b.Start(ClusterB, false, 0, event.AlignedToLME)
 		b.CatchUp(ClusterB)
 		b.Position(ClusterB, record.NoPosition)
 		editPositions(b, func(p *typed.PositionStored) { p.Offset = record.NoPosition })
 		b.StopMirror(ClusterB)
 	}},
-	{"a stop before the source has agreed keeps what was stored", Holds, "", func(b *Builder) {
+	{"a stop before the source has agreed keeps what was stored", property.Holds, "", func(b *Builder) {
 		three(b)
 		b.StopMirror(ClusterB)
 		b.Produce(P2, ClusterB, b.Data(P2, 1, 7, 0))
 		b.Prepare(ClusterB)
 		b.StopMirror(ClusterB)
 	}},
-	{"a stop that runs again without the first reset", Holds, "", func(b *Builder) {
+	{"a stop that runs again without the first reset", property.Holds, "", func(b *Builder) {
 		rerun(b, func() { b.Position(ClusterB, 0) })
 	}},
-	{"a stop that fails after its reset, and goes on", Holds, "", func(b *Builder) {
+	{"a stop that fails after its reset, and goes on", property.Holds, "", func(b *Builder) {
 		three(b)
 		b.Intent(ClusterB, record.WantStopped)
 		b.Store(ClusterB, record.Stopping)
@@ -184,7 +185,7 @@ var positionCases = []StateCase{
 		b.Replicate(ClusterB)
 		b.Store(ClusterB, record.Stopped)
 	}},
-	{"the next stop stores another one", Holds, "", func(b *Builder) {
+	{"the next stop stores another one", property.Holds, "", func(b *Builder) {
 		three(b)
 		b.StopMirror(ClusterB)
 		b.Elect(ClusterA, A0, event.EpochBump)
@@ -193,14 +194,14 @@ var positionCases = []StateCase{
 		b.CatchUp(ClusterB)
 		b.StopMirror(ClusterB)
 	}},
-	{"a new coordinator has replayed it", Holds, "", func(b *Builder) {
+	{"a new coordinator has replayed it", property.Holds, "", func(b *Builder) {
 		three(b)
 		b.Home(B1, 0)
 		b.StopMirror(ClusterB)
 		b.Home(B0, 0)
 		b.On(B0, typed.CoordinatorLoaded{Partition: StatesP})
 	}},
-	{"the coordinator of other partitions has replayed its log", Holds, "", func(b *Builder) {
+	{"the coordinator of other partitions has replayed its log", property.Holds, "", func(b *Builder) {
 		three(b)
 		b.Home(B1, 0)
 		b.StopMirror(ClusterB)
@@ -208,7 +209,7 @@ var positionCases = []StateCase{
 		b.On(B0, typed.BecameLeader{Partition: other})
 		b.On(B0, typed.CoordinatorLoaded{Partition: other})
 	}},
-	{"back and forth, and back again", Holds, "", func(b *Builder) {
+	{"back and forth, and back again", property.Holds, "", func(b *Builder) {
 		three(b)
 		b.StopMirror(ClusterB)
 		b.Produce(P2, ClusterB, b.Data(P2, 1, 7, 0))
@@ -219,13 +220,13 @@ var positionCases = []StateCase{
 		b.CatchUp(ClusterB)
 		b.StopMirror(ClusterB)
 	}},
-	{"the mirror is deleted", Holds, "", func(b *Builder) {
+	{"the mirror is deleted", property.Holds, "", func(b *Builder) {
 		three(b)
 		b.StopMirror(ClusterB)
 		b.DeleteMirror(ClusterB)
 		b.Position(ClusterB, 4)
 	}},
-	{"damage to the partition's mirror state excuses it", NotPromised, "unclean election of b0", func(b *Builder) {
+	{"damage to the partition's mirror state excuses it", property.NotPromised, "unclean election of b0", func(b *Builder) {
 		three(b)
 		b.LoseStates(ClusterB)
 		b.StopMirror(ClusterB)
@@ -233,7 +234,7 @@ var positionCases = []StateCase{
 	}},
 }
 
-func TestPositionDurableStatus(t *testing.T) { RunStates(t, PositionDurable, positionCases) }
+func TestPositionDurableStatus(t *testing.T) { RunStates(t, property.PositionDurable, positionCases) }
 
 // The offset counts where D1 stores one, and with marker=none nothing may be stored.
 func TestPositionByMarker(t *testing.T) {
@@ -241,15 +242,15 @@ func TestPositionByMarker(t *testing.T) {
 	none.PositionEpoch = false
 	for _, c := range []struct {
 		name   string
-		with   Topology
+		with   ledger.Topology
 		offset int64
-		want   Status
+		want   property.Status
 	}{
-		{"right offset", withOffset(), 3, Holds},
-		{"wrong offset", withOffset(), 2, Violated},
-		{"offset that is not looked at", TwoClusters, 2, Holds},
-		{"a position without a marker", none, 3, Violated},
-		{"no marker, and none stored", none, record.NoPosition, Holds},
+		{"right offset", withOffset(), 3, property.Holds},
+		{"wrong offset", withOffset(), 2, property.Violated},
+		{"offset that is not looked at", TwoClusters, 2, property.Holds},
+		{"a position without a marker", none, 3, property.Violated},
+		{"no marker, and none stored", none, record.NoPosition, property.Holds},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			b := Stopped()
@@ -257,7 +258,7 @@ func TestPositionByMarker(t *testing.T) {
 			if c.offset == record.NoPosition {
 				dropPositions(b)
 			}
-			if v := b.Verdict(t, c.with, PositionDurable); v.Status != c.want {
+			if v := b.Verdict(t, c.with, property.PositionDurable); v.Status != c.want {
 				t.Errorf("position-durable is %v, want %v: %v", v.Status, c.want, v.Violations)
 			}
 		})
@@ -265,20 +266,20 @@ func TestPositionByMarker(t *testing.T) {
 	b := &Builder{}
 	b.Boot()
 	rerun(b, func() { b.Elect(ClusterB, B1, event.EpochBump) })
-	if v := b.Verdict(t, withOffset(), PositionDurable); v.Status != Holds {
+	if v := b.Verdict(t, withOffset(), property.PositionDurable); v.Status != property.Holds {
 		t.Errorf("the boundary of a stop that ran again is not that of the log in charge: %v", v.Violations)
 	}
 }
 
 // A leader that has been deposed and does not know appends its reset, and is elected again with it: the boundary is below it.
 func TestResetOfALeaderThatIsElectedAgain(t *testing.T) {
-	for name, want := range map[string]Status{"epoch of the source": Holds, "epoch of the reset": Violated} {
+	for name, want := range map[string]property.Status{"epoch of the source": property.Holds, "epoch of the reset": property.Violated} {
 		t.Run(name, func(t *testing.T) {
 			b := Mirrored()
 			b.Intent(ClusterB, record.WantStopped)
 			b.Store(ClusterB, record.Stopping)
 			stored := int32(0)
-			if want == Violated {
+			if want == property.Violated {
 				stored = 1
 			}
 			b.Position(ClusterB, stored)
@@ -292,7 +293,7 @@ func TestResetOfALeaderThatIsElectedAgain(t *testing.T) {
 			b.Elect(ClusterB, B0, event.CleanElection)
 			b.Replicate(ClusterB)
 			b.Store(ClusterB, record.Stopped)
-			if v := VerdictOf(t, Judge(t, b.Events), PositionDurable.String()); v.Status != want {
+			if v := VerdictOf(t, Judge(t, b.Events), property.PositionDurable.String()); v.Status != want {
 				t.Errorf("%v %v, want %v", v.Status, v.Violations, want)
 			}
 		})
@@ -308,5 +309,5 @@ func TestEntryAfterTwoDeletionsIsChecked(t *testing.T) {
 	b.Start(ClusterB, false, 0, event.AlignedToLME)
 	b.StopMirror(ClusterB)
 	b.Position(ClusterB, 4)
-	WantViolated(t, Judge(t, b.Events), PositionDurable.String(), "now it has last mirrored epoch 4")
+	WantViolated(t, Judge(t, b.Events), property.PositionDurable.String(), "now it has last mirrored epoch 4")
 }

@@ -3,9 +3,9 @@ package failover_test
 import (
 	"testing"
 
-	. "mirrorsim/checkers"
 	. "mirrorsim/checkers/internal/checktest"
 	"mirrorsim/checkers/internal/failover"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/record"
 )
@@ -42,18 +42,18 @@ func TestMirrorPrefixComparesBytes(t *testing.T) {
 		t.Fatalf("%d of %d are compared", len(sampled), records)
 	}
 	same := func(b *record.Batch) *record.Batch { return b }
-	verdict := func(events []event.Event) Verdict { return VerdictOf(t, Judge(t, events), "mirror-prefix") }
+	verdict := func(events []event.Event) property.Verdict { return VerdictOf(t, Judge(t, events), "mirror-prefix") }
 	well := verdict(mirroredLong(records, 0, same))
-	if want := uint64(records); well.Status == Violated || well.Occasions != want {
+	if want := uint64(records); well.Status == property.Violated || well.Occasions != want {
 		t.Errorf("%v with %d occasions, want %d", well.Status, well.Occasions, want)
 	}
-	if v := verdict(mirroredLong(records, sampled[0], (*record.Batch).Flipped)); v.Status != Violated {
+	if v := verdict(mirroredLong(records, sampled[0], (*record.Batch).Flipped)); v.Status != property.Violated {
 		t.Errorf("other bytes at %d: %v", sampled[0], v.Status)
 	}
 	WantViolated(t, Judge(t, mirroredLong(records, sampled[0], (*record.Batch).Flipped)), "mirror-prefix",
 		"B/t-0 on b0 has offset 155 (leader epoch 0, key=7 value=157)",
 		"but the batch at that offset of the source A/t-0 has different bytes")
-	if v := verdict(mirroredLong(records, sampled[0]+1, (*record.Batch).Flipped)); v.Status == Violated {
+	if v := verdict(mirroredLong(records, sampled[0]+1, (*record.Batch).Flipped)); v.Status == property.Violated {
 		t.Error("one that is not compared byte for byte is violated")
 	}
 }

@@ -4,10 +4,12 @@ import (
 	"slices"
 	"testing"
 
-	. "mirrorsim/checkers"
+	"mirrorsim/checkers/internal/check"
 	. "mirrorsim/checkers/internal/checktest"
 	"mirrorsim/checkers/internal/fact"
 	"mirrorsim/checkers/internal/failover"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -45,40 +47,40 @@ func supported(b *Builder) {
 }
 
 var replicasAlignedCases = []StateCase{
-	{"nothing was removed", NotExercised, "", three},
-	{"the absent replica stays away", Holds, "", absent},
-	{"the absent replica joins the ISR", Violated, "", func(b *Builder) {
+	{"nothing was removed", property.NotExercised, "", three},
+	{"the absent replica stays away", property.Holds, "", absent},
+	{"the absent replica joins the ISR", property.Violated, "", func(b *Builder) {
 		absent(b)
 		b.Register(ClusterA, event.IsrChange, id.SetOf(A0, A1))
 	}},
-	{"the absent replica is cut and joins the ISR", Holds, "", func(b *Builder) {
+	{"the absent replica is cut and joins the ISR", property.Holds, "", func(b *Builder) {
 		absent(b)
 		b.Truncate(A1, 3, event.Diverged)
 		b.Follow(A0, A1)
 		b.Register(ClusterA, event.IsrChange, id.SetOf(A0, A1))
 	}},
-	{"the absent replica is alive, with unclean support", Violated, "", func(b *Builder) {
+	{"the absent replica is alive, with unclean support", property.Violated, "", func(b *Builder) {
 		supported(b)
 		absent(b)
 	}},
-	{"the absent replica is down, with unclean support", Holds, "", func(b *Builder) {
+	{"the absent replica is down, with unclean support", property.Holds, "", func(b *Builder) {
 		supported(b)
 		b.Emit(A1, typed.Crashed{})
 		absent(b)
 	}},
-	{"the absent replica leads after an unclean election", NotPromised, "unclean election of a1", func(b *Builder) {
+	{"the absent replica leads after an unclean election", property.NotPromised, "unclean election of a1", func(b *Builder) {
 		absent(b)
 		b.Hw[A1] = 4
 		b.Elect(ClusterA, A1, event.UncleanElection)
 	}},
-	{"the same with unclean support", Violated, "", func(b *Builder) {
+	{"the same with unclean support", property.Violated, "", func(b *Builder) {
 		b.Emit(A1, typed.Crashed{})
 		supported(b)
 		absent(b)
 		b.Hw[A1] = 4
 		b.Elect(ClusterA, A1, event.UncleanElection)
 	}},
-	{"MIRRORING before the ISR has followed, and the follower leads", Violated, "", func(b *Builder) {
+	{"MIRRORING before the ISR has followed, and the follower leads", property.Violated, "", func(b *Builder) {
 		three(b)
 		b.StopMirror(ClusterB)
 		b.Produce(P1, ClusterA, b.Data(P1, 1, 7, 3))
@@ -87,22 +89,22 @@ var replicasAlignedCases = []StateCase{
 		b.Store(ClusterA, record.Mirroring)
 		b.Elect(ClusterA, A1, event.CleanElection)
 	}},
-	{"a leader that has not followed a divergence yet", NotExercised, "", func(b *Builder) {
+	{"a leader that has not followed a divergence yet", property.NotExercised, "", func(b *Builder) {
 		diverging(b)
 		b.Elect(ClusterA, A1, event.CleanElection)
 		b.Fetch(ClusterA, true)
 		b.Truncate(A1, 3, event.Diverged)
 	}},
-	{"a leader that has not followed a divergence, and the source sees none", Violated, "", func(b *Builder) {
+	{"a leader that has not followed a divergence, and the source sees none", property.Violated, "", func(b *Builder) {
 		diverging(b)
 		b.Elect(ClusterA, A1, event.CleanElection)
 		b.Fetch(ClusterA, false)
 	}},
-	{"the high watermark passes a follower that has not followed", Violated, "", func(b *Builder) {
+	{"the high watermark passes a follower that has not followed", property.Violated, "", func(b *Builder) {
 		diverging(b)
 		b.MirrorAlone()
 	}},
-	{"what was removed comes back to a leader that had followed", Violated, "", func(b *Builder) {
+	{"what was removed comes back to a leader that had followed", property.Violated, "", func(b *Builder) {
 		diverging(b)
 		gone := b.Logs[A1][3]
 		b.Truncate(A1, 3, event.Diverged)
@@ -111,7 +113,7 @@ var replicasAlignedCases = []StateCase{
 		b.HighWatermark(A1, 4)
 		b.Fetch(ClusterA, false)
 	}},
-	{"what was removed was mirrored again, and the source has lost it since", NotExercised, "", func(b *Builder) {
+	{"what was removed was mirrored again, and the source has lost it since", property.NotExercised, "", func(b *Builder) {
 		three(b)
 		b.Fetch(ClusterB, true)
 		b.Cut(ClusterB, 2, event.Diverged)
@@ -119,14 +121,14 @@ var replicasAlignedCases = []StateCase{
 		b.Cut(ClusterA, 2, event.Diverged)
 		b.Elect(ClusterB, B1, event.CleanElection)
 	}},
-	{"what was removed is the source's, and a leader that had not followed keeps it", Holds, "", func(b *Builder) {
+	{"what was removed is the source's, and a leader that had not followed keeps it", property.Holds, "", func(b *Builder) {
 		three(b)
 		b.Fetch(ClusterB, true)
 		b.Truncate(B0, 2, event.Diverged)
 		b.Elect(ClusterB, B1, event.CleanElection)
 		b.Fetch(ClusterB, false)
 	}},
-	{"what was removed is the source's again when the logs are aligned, and the source deletes it later", Holds, "", func(b *Builder) {
+	{"what was removed is the source's again when the logs are aligned, and the source deletes it later", property.Holds, "", func(b *Builder) {
 		three(b)
 		b.Fetch(ClusterB, true)
 		b.Truncate(B0, 2, event.Diverged)
@@ -135,7 +137,7 @@ var replicasAlignedCases = []StateCase{
 		b.Trim(ClusterA, 3)
 		b.Elect(ClusterB, B1, event.CleanElection)
 	}},
-	{"the source has deleted a common batch that one leader removed", Holds, "", func(b *Builder) {
+	{"the source has deleted a common batch that one leader removed", property.Holds, "", func(b *Builder) {
 		three(b)
 		b.Fetch(ClusterB, true)
 		b.Truncate(B0, 2, event.Diverged)
@@ -143,14 +145,14 @@ var replicasAlignedCases = []StateCase{
 		b.Trim(ClusterA, 3)
 		b.Fetch(ClusterB, false)
 	}},
-	{"the absent replica joins the ISR in the next alignment", Holds, "", func(b *Builder) {
+	{"the absent replica joins the ISR in the next alignment", property.Holds, "", func(b *Builder) {
 		absent(b)
 		b.Store(ClusterA, record.Stopping)
 		b.Store(ClusterA, record.Stopped)
 		b.Prepare(ClusterA)
 		b.Register(ClusterA, event.IsrChange, id.SetOf(A0, A1))
 	}},
-	{"what was removed is a gap where it is mirrored again, and the source has lost the gap since", Holds, "", func(b *Builder) {
+	{"what was removed is a gap where it is mirrored again, and the source has lost the gap since", property.Holds, "", func(b *Builder) {
 		three(b)
 		b.Produce(P1, ClusterA, b.Data(P1, 1, 7, 3))
 		b.CatchUp(ClusterB)
@@ -161,11 +163,11 @@ var replicasAlignedCases = []StateCase{
 		b.Trim(ClusterA, 4)
 		b.Register(ClusterB, event.IsrChange, id.SetOf(B0, B1))
 	}},
-	{"the log is started anew where the source has deleted what it had, and the next leader has it", NotExercised, "", func(b *Builder) {
+	{"the log is started anew where the source has deleted what it had, and the next leader has it", property.NotExercised, "", func(b *Builder) {
 		startedAnew(b, true)
 	}},
-	{"the log is fully truncated, and the source deletes the common batches later", Holds, "", func(b *Builder) { startedAnew(b, false) }},
-	{"what was removed is mirrored again", Holds, "", func(b *Builder) {
+	{"the log is fully truncated, and the source deletes the common batches later", property.Holds, "", func(b *Builder) { startedAnew(b, false) }},
+	{"what was removed is mirrored again", property.Holds, "", func(b *Builder) {
 		three(b)
 		b.Fetch(ClusterB, true)
 		b.Cut(ClusterB, 2, event.Diverged)
@@ -193,14 +195,16 @@ func startedAnew(b *Builder, deleted bool) {
 	b.Fetch(ClusterB, false)
 }
 
-func TestReplicasAlignedStatus(t *testing.T) { RunStates(t, ReplicasAligned, replicasAlignedCases) }
+func TestReplicasAlignedStatus(t *testing.T) {
+	RunStates(t, property.ReplicasAligned, replicasAlignedCases)
+}
 
 func TestReplicasAlignedSentence(t *testing.T) {
 	b := &Builder{}
 	b.Boot()
 	absent(b)
 	b.Register(ClusterA, event.IsrChange, id.SetOf(A0, A1))
-	WantViolated(t, Judge(t, b.Events), ReplicasAligned.String(),
+	WantViolated(t, Judge(t, b.Events), property.ReplicasAligned.String(),
 		"ISR member A/t-0 on a1 still has offset 3 (leader epoch 0, key=7 value=5) below the high watermark 5 of leader a0",
 		"but the leader truncated that batch to match the source")
 }
@@ -213,11 +217,11 @@ func TestRemovalsAreForgotten(t *testing.T) {
 	for _, n := range slices.Concat(Brokers(ClusterB), Brokers(ClusterA)) {
 		b.On(n, typed.StartMoved{LogStart: 4})
 	}
-	l, checks := NewLedger(TwoClusters), failover.New()
+	l, checks := ledger.NewLedger(TwoClusters), failover.New()
 	for i := range b.Events {
 		e := fact.Stamp(l, &b.Events[i])
 		l.Fold(e)
-		checks.Observe(l, e, new(Reporter))
+		checks.Observe(l, e, new(check.Reporter))
 		if i == len(b.Events)-2 && checks.Removed(l, ClusterA, T0) != 1 {
 			t.Error("what was removed is forgotten while a log start is below it")
 		}

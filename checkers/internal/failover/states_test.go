@@ -3,8 +3,8 @@ package failover_test
 import (
 	"testing"
 
-	. "mirrorsim/checkers"
 	. "mirrorsim/checkers/internal/checktest"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/record"
@@ -12,14 +12,14 @@ import (
 
 func TestStateDefectsAreReported(t *testing.T) {
 	for _, d := range []Defect{
-		{"illegal edge", LegalState,
+		{"illegal edge", property.LegalState,
 			[]string{"B/t-0: coordinator b1 stored MIRRORING → PREPARING for leader epoch 0, but that is an illegal transition"},
 			func(*testing.T) []event.Event {
 				b := Mirrored()
 				b.Store(ClusterB, record.Preparing)
 				return b.Events
 			}},
-		{"stale read", LegalState,
+		{"stale read", property.LegalState,
 			[]string{"B/t-0: b0 read the mirror state PREPARING#1, but during the read the stored state was only ever STOPPED#4",
 				"but during the read the stored state was only ever STOPPED#4"},
 			func(*testing.T) []event.Event {
@@ -28,7 +28,7 @@ func TestStateDefectsAreReported(t *testing.T) {
 				b.Read(B0)
 				return b.Events
 			}},
-		{"state of an older leader", LegalState,
+		{"state of an older leader", property.LegalState,
 			[]string{"a write from leader epoch 1 was committed, but a stale write of MIRRORING from leader epoch 0 took effect after it"},
 			func(*testing.T) []event.Event {
 				b := Stopped()
@@ -37,7 +37,7 @@ func TestStateDefectsAreReported(t *testing.T) {
 				b.On(B1, StateCommitted(stale))
 				return b.Events
 			}},
-		{"position of an older leader", LegalState,
+		{"position of an older leader", property.LegalState,
 			[]string{"a stale write of last mirrored epoch 4 from leader epoch 0 took effect after it"},
 			func(*testing.T) []event.Event {
 				b := Stopped()
@@ -46,7 +46,7 @@ func TestStateDefectsAreReported(t *testing.T) {
 				b.On(B1, PositionCommitted(stale))
 				return b.Events
 			}},
-		{"assertion", Assertion, []string{"a model assertion failed on b0"},
+		{"assertion", property.Assertion, []string{"a model assertion failed on b0"},
 			func(*testing.T) []event.Event {
 				b := Mirrored()
 				b.Emit(B0, typed.Asserted{})

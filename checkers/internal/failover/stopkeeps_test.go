@@ -5,6 +5,7 @@ import (
 
 	. "mirrorsim/checkers"
 	. "mirrorsim/checkers/internal/checktest"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/protocol"
@@ -13,7 +14,7 @@ import (
 
 func TestStopKeepsMirroredDefectsAreReported(t *testing.T) {
 	for _, d := range []Defect{
-		{"a plain batch", StopKeepsMirrored,
+		{"a plain batch", property.StopKeepsMirrored,
 			[]string{"broker b0 truncated B/t-0 to offset 2 during failover and lost offset 2 (leader epoch 0, key=7 value=3), " +
 				"but the batch was below the high watermark 3 and not part of an open transaction"},
 			func(*testing.T) []event.Event {
@@ -37,9 +38,9 @@ func mirrorAll(b *Builder, batches ...*record.Batch) {
 }
 
 var stopKeepsCases = []StateCase{
-	{"no stop", NotExercised, "", three},
-	{"a stop that cuts nothing", Holds, "", func(b *Builder) { three(b); b.StopMirror(ClusterB) }},
-	{"a leader with a lower high watermark begins again", Violated, "", func(b *Builder) {
+	{"no stop", property.NotExercised, "", three},
+	{"a stop that cuts nothing", property.Holds, "", func(b *Builder) { three(b); b.StopMirror(ClusterB) }},
+	{"a leader with a lower high watermark begins again", property.Violated, "", func(b *Builder) {
 		three(b)
 		b.Hw[B1] = 2
 		b.Store(ClusterB, record.Stopping)
@@ -48,7 +49,7 @@ var stopKeepsCases = []StateCase{
 		b.On(B1, typed.StopStepDone{Mirror: MirrorM, Step: protocol.StepFetchers, LogEnd: 3})
 		b.Truncate(B1, 2, event.CutToLastStable)
 	}},
-	{"a stop that fails and goes on cuts more", Violated, "", func(b *Builder) {
+	{"a stop that fails and goes on cuts more", property.Violated, "", func(b *Builder) {
 		three(b)
 		b.Store(ClusterB, record.Stopping)
 		b.On(B0, typed.StopStepDone{Mirror: MirrorM, Step: protocol.StepFetchers, LogEnd: 3})
@@ -56,7 +57,7 @@ var stopKeepsCases = []StateCase{
 		b.Store(ClusterB, record.Stopping)
 		b.Truncate(B0, 2, event.CutToLastStable)
 	}},
-	{"the second stop keeps what was mirrored since the first", Violated, "", func(b *Builder) {
+	{"the second stop keeps what was mirrored since the first", property.Violated, "", func(b *Builder) {
 		three(b)
 		b.StopMirror(ClusterB)
 		for i := range 3 {
@@ -68,29 +69,29 @@ var stopKeepsCases = []StateCase{
 		b.On(B0, typed.StopStepDone{Mirror: MirrorM, Step: protocol.StepFetchers, LogEnd: 6})
 		b.Truncate(B0, 4, event.CutToLastStable)
 	}},
-	{"an open transaction", Holds, "", func(b *Builder) {
+	{"an open transaction", property.Holds, "", func(b *Builder) {
 		mirrorAll(b, b.Data(P1, 2, -1, -1), b.Data(P1, 2, 7, 0).InTransaction())
 		dirtyCut(b)
 	}},
-	{"a plain batch behind it", Violated, "", func(b *Builder) {
+	{"a plain batch behind it", property.Violated, "", func(b *Builder) {
 		mirrorAll(b, b.Data(P1, 2, -1, -1), b.Data(P1, 2, 7, 0).InTransaction(), b.Data(P1, 1, -1, -1))
 		dirtyCut(b)
 	}},
-	{"a transaction that has ended", Violated, "", func(b *Builder) {
+	{"a transaction that has ended", property.Violated, "", func(b *Builder) {
 		mirrorAll(b, b.Data(P1, 2, -1, -1), b.Data(P1, 2, 7, 0).InTransaction(), record.NewMarker(record.Commit, 7, 0, 0))
 		dirtyCut(b)
 	}},
-	{"a transaction whose marker is above the high watermark", Holds, "", func(b *Builder) {
+	{"a transaction whose marker is above the high watermark", property.Holds, "", func(b *Builder) {
 		mirrorAll(b, b.Data(P1, 2, -1, -1), b.Data(P1, 2, 7, 0).InTransaction())
 		b.Append(B0, record.NewMarker(record.Commit, 7, 0, 0), event.FromMirror)
 		dirtyCut(b)
 	}},
-	{"what is above the high watermark", Holds, "", func(b *Builder) {
+	{"what is above the high watermark", property.Holds, "", func(b *Builder) {
 		mirrorAll(b, b.Data(P1, 2, -1, -1))
 		b.Append(B0, b.Data(P1, 1, -1, -1), event.FromMirror)
 		dirtyCut(b)
 	}},
-	{"a batch of the stop itself", Holds, "", func(b *Builder) {
+	{"a batch of the stop itself", property.Holds, "", func(b *Builder) {
 		mirrorAll(b, b.Data(P1, 2, -1, -1))
 		b.Store(ClusterB, record.Stopping)
 		b.On(B0, typed.StopStepDone{Mirror: MirrorM, Step: protocol.StepFetchers, LogEnd: 2})
@@ -100,7 +101,9 @@ var stopKeepsCases = []StateCase{
 	}},
 }
 
-func TestStopKeepsMirroredStatus(t *testing.T) { RunStates(t, StopKeepsMirrored, stopKeepsCases) }
+func TestStopKeepsMirroredStatus(t *testing.T) {
+	RunStates(t, property.StopKeepsMirrored, stopKeepsCases)
+}
 
 // Under reset-scope=producers-and-transactions a mirrored reset has closed the transactions below it.
 func TestStopKeepsWhatAResetClosed(t *testing.T) {
@@ -127,6 +130,6 @@ func TestStopKeepsWhatAResetClosed(t *testing.T) {
 		for i := range b.Events {
 			s.Observe(&b.Events[i])
 		}
-		WantViolated(t, s, StopKeepsMirrored.String(), want)
+		WantViolated(t, s, property.StopKeepsMirrored.String(), want)
 	}
 }

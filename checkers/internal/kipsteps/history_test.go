@@ -4,7 +4,6 @@ import (
 	"slices"
 	"testing"
 
-	"mirrorsim/checkers"
 	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/internal/kipsteps"
 	"mirrorsim/checkers/ledger"
@@ -17,7 +16,7 @@ import (
 
 // history is the run of a catalogue case on the default schedule.
 type history struct {
-	topology  checkers.Topology
+	topology  ledger.Topology
 	events    []event.Event
 	exercised []string // the properties
 }

@@ -11,8 +11,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"mirrorsim/checkers"
 	"mirrorsim/checkers/internal/kipsteps"
+	"mirrorsim/checkers/property"
 )
 
 // numberedSteps returns every numbered step of the two texts.
@@ -109,7 +109,7 @@ func TestManualNamesExistingRulesAndChecks(t *testing.T) {
 }
 
 func isProperty(name string) bool {
-	return slices.ContainsFunc(checkers.Properties(), func(p checkers.Property) bool { return p.ID == name })
+	return slices.ContainsFunc(property.Properties(), func(p property.Property) bool { return p.ID == name })
 }
 
 // Under the revision of a step's text, its cases must reach all of its checks.

@@ -3,9 +3,9 @@ package lifecycle_test
 import (
 	"testing"
 
-	. "mirrorsim/checkers"
 	. "mirrorsim/checkers/internal/checktest"
 	"mirrorsim/checkers/internal/lifecycle"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -37,19 +37,19 @@ func TestNoHotLoop(t *testing.T) {
 		event nodeEvent
 		n     int
 		apart id.Duration
-		want  Status
+		want  property.Status
 	}{
-		{"as many as may be", answer(true), hotLoopBound, id.Millisecond, Holds},
-		{"one more", answer(true), hotLoopBound + 1, id.Millisecond, Violated},
-		{"that many in two seconds", answer(true), 2 * hotLoopBound, 5 * id.Millisecond, Holds},
-		{"answers that give something", answer(false), 3 * hotLoopBound, id.Millisecond, NotExercised},
-		{"joins of a group", nodeEvent{R1, typed.GroupJoined{Cluster: ClusterA}}, hotLoopBound + 1, id.Millisecond, Violated},
-		{"generations of a group", nodeEvent{A0, typed.GroupStored{Group: R1}}, hotLoopBound + 1, id.Millisecond, Violated},
-		{"passes of a mirror", nodeEvent{B0, typed.MirrorSynced{Mirror: MirrorM}}, hotLoopBound + 1, id.Millisecond, Violated},
-		{"commits of a mirror", stored(record.CommitMirror), hotLoopBound + 1, id.Millisecond, Violated},
-		{"offsets that are lowered", stored(record.CommitLower), hotLoopBound + 1, id.Millisecond, Violated},
-		{"commits of a member", stored(record.CommitMember), hotLoopBound + 1, id.Millisecond, Violated},
-		{"commits of an admin", stored(record.CommitAdmin), hotLoopBound + 1, id.Millisecond, NotExercised},
+		{"as many as may be", answer(true), hotLoopBound, id.Millisecond, property.Holds},
+		{"one more", answer(true), hotLoopBound + 1, id.Millisecond, property.Violated},
+		{"that many in two seconds", answer(true), 2 * hotLoopBound, 5 * id.Millisecond, property.Holds},
+		{"answers that give something", answer(false), 3 * hotLoopBound, id.Millisecond, property.NotExercised},
+		{"joins of a group", nodeEvent{R1, typed.GroupJoined{Cluster: ClusterA}}, hotLoopBound + 1, id.Millisecond, property.Violated},
+		{"generations of a group", nodeEvent{A0, typed.GroupStored{Group: R1}}, hotLoopBound + 1, id.Millisecond, property.Violated},
+		{"passes of a mirror", nodeEvent{B0, typed.MirrorSynced{Mirror: MirrorM}}, hotLoopBound + 1, id.Millisecond, property.Violated},
+		{"commits of a mirror", stored(record.CommitMirror), hotLoopBound + 1, id.Millisecond, property.Violated},
+		{"offsets that are lowered", stored(record.CommitLower), hotLoopBound + 1, id.Millisecond, property.Violated},
+		{"commits of a member", stored(record.CommitMember), hotLoopBound + 1, id.Millisecond, property.Violated},
+		{"commits of an admin", stored(record.CommitAdmin), hotLoopBound + 1, id.Millisecond, property.NotExercised},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			b := Booted()
@@ -58,10 +58,10 @@ func TestNoHotLoop(t *testing.T) {
 				e := b.On(c.event.node, c.event.what)
 				e.At = at + id.Duration(i)*c.apart
 			}
-			before := VerdictOf(t, Judge(t, b.Events[:first]), NoHotLoop.String())
-			v := VerdictOf(t, Judge(t, b.Events), NoHotLoop.String())
+			before := VerdictOf(t, Judge(t, b.Events[:first]), property.NoHotLoop.String())
+			v := VerdictOf(t, Judge(t, b.Events), property.NoHotLoop.String())
 			if v.Occasions == before.Occasions {
-				v.Status = NotExercised
+				v.Status = property.NotExercised
 			}
 			if v.Status != c.want {
 				t.Errorf("%v, want %v: %v", v.Status, c.want, v.Violations)
@@ -76,7 +76,7 @@ func TestHotLoopIsTold(t *testing.T) {
 	for range 3 * hotLoopBound {
 		b.On(A1, typed.Truncated{Cause: event.Diverged}).At = 100 * id.Second
 	}
-	v := VerdictOf(t, Judge(t, b.Events), NoHotLoop.String())
+	v := VerdictOf(t, Judge(t, b.Events), property.NoHotLoop.String())
 	if v.Count != 1 || v.Violations[0].Sentence != "A/t-0 is in a busy loop: more than 200 events during second 100 of the run; "+
 		"the last was 'truncated' on a1" {
 		t.Errorf("%d violations: %v", v.Count, v.Violations)
@@ -105,7 +105,7 @@ func TestHotLoopIsToldWhereItIs(t *testing.T) {
 			b.On(c.event.node, c.event.what).At = 100 * id.Second
 			b.On(c.other.node, c.other.what).At = 100 * id.Second
 		}
-		v := VerdictOf(t, Judge(t, b.Events), NoHotLoop.String())
+		v := VerdictOf(t, Judge(t, b.Events), property.NoHotLoop.String())
 		switch {
 		case c.words == "" && v.Count > 0:
 			t.Errorf("%v and %v: %v", c.event.what, c.other.what, v.Violations)
@@ -144,7 +144,7 @@ func TestRequestsDoNotHideALoop(t *testing.T) {
 			for range c.events {
 				b.On(A1, typed.Truncated{}).At = start + c.after
 			}
-			if v := VerdictOf(t, Judge(t, b.Events), NoHotLoop.String()); v.Count != c.want {
+			if v := VerdictOf(t, Judge(t, b.Events), property.NoHotLoop.String()); v.Count != c.want {
 				t.Errorf("%d violations, want %d: %v", v.Count, c.want, v.Violations)
 			}
 		})
@@ -157,7 +157,7 @@ func TestFetchesThatAdvanceAreNoLoop(t *testing.T) {
 		for i := range int64(2 * hotLoopBound) {
 			b.On(B0, typed.MirrorFetched{Source: A0, Mirror: MirrorM, FetchOffset: 1 + i*step}).At = 100 * id.Second
 		}
-		if v := VerdictOf(t, Judge(t, b.Events), NoHotLoop.String()); v.Count != want {
+		if v := VerdictOf(t, Judge(t, b.Events), property.NoHotLoop.String()); v.Count != want {
 			t.Errorf("step %d: %d violations, want %d", step, v.Count, want)
 		}
 	}

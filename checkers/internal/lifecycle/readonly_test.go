@@ -3,8 +3,8 @@ package lifecycle_test
 import (
 	"testing"
 
-	. "mirrorsim/checkers"
 	. "mirrorsim/checkers/internal/checktest"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/record"
@@ -12,7 +12,7 @@ import (
 
 func TestReadOnlyDefectsAreReported(t *testing.T) {
 	for _, d := range []Defect{
-		{"append while mirroring", ReadOnly,
+		{"append while mirroring", property.ReadOnly,
 			[]string{"B/t-0 on b0 accepted a client write at offset 3 (leader epoch 0)",
 				"although the broker knows that the topic is mirrored (desired state: mirroring) and last read the state MIRRORING"},
 			func(*testing.T) []event.Event {
@@ -20,7 +20,7 @@ func TestReadOnlyDefectsAreReported(t *testing.T) {
 				b.Append(B0, b.Data(P2, 1, -1, -1), event.FromClient)
 				return b.Events
 			}},
-		{"append before the state is read", ReadOnly, []string{"B/t-0 on b1 accepted a client write at offset 4 (leader epoch 2)",
+		{"append before the state is read", property.ReadOnly, []string{"B/t-0 on b1 accepted a client write at offset 4 (leader epoch 2)",
 			"although the broker knows that the topic is mirrored (desired state: stopped) and has not read the mirror state"},
 			func(*testing.T) []event.Event {
 				b := Stopped()
@@ -28,7 +28,7 @@ func TestReadOnlyDefectsAreReported(t *testing.T) {
 				b.Append(B1, b.Data(P2, 1, -1, -1), event.FromClient)
 				return b.Events
 			}},
-		{"acknowledged between PREPARING and STOPPED", ReadOnly,
+		{"acknowledged between PREPARING and STOPPED", property.ReadOnly,
 			[]string{"B/t-0 acknowledged offset 3 to p2 with acks=all", "between PREPARING and STOPPED"},
 			func(*testing.T) []event.Event {
 				b := Mirrored()

@@ -4,9 +4,9 @@ import (
 	"strings"
 	"testing"
 
-	. "mirrorsim/checkers"
 	. "mirrorsim/checkers/internal/checktest"
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -15,21 +15,21 @@ import (
 
 func TestSideDefectsAreReported(t *testing.T) {
 	for _, d := range []Defect{
-		{"a mirror says that it takes client writes", OneWritableSide,
+		{"a mirror says that it takes client writes", property.OneWritableSide,
 			[]string{"B/t-0 mirrors cluster A, where a0 accepts client writes, but B/t-0 on b0 also accepts them, in leader epoch 0"},
 			func(*testing.T) []event.Event {
 				b := Mirrored()
 				b.On(B0, typed.WritableChanged{Mirror: MirrorM, Writable: true})
 				return b.Events
 			}},
-		{"a new leader that knows no state takes a client's batch", OneWritableSide,
+		{"a new leader that knows no state takes a client's batch", property.OneWritableSide,
 			[]string{"but B/t-0 on b1 also accepts them, in leader epoch 1"}, func(*testing.T) []event.Event {
 				b := Mirrored()
 				b.Elect(ClusterB, B1, event.CleanElection)
 				b.Append(B1, b.Data(P2, 1, -1, -1), event.FromClient)
 				return b.Events
 			}},
-		{"the old source stays writable when it is fenced", OneWritableSide,
+		{"the old source stays writable when it is fenced", property.OneWritableSide,
 			[]string{"A/t-0 mirrors cluster B, where b0 accepts client writes, but A/t-0 on a0 also accepts them, in leader epoch 0"},
 			func(*testing.T) []event.Event {
 				b := Stopped()
@@ -37,7 +37,7 @@ func TestSideDefectsAreReported(t *testing.T) {
 				b.On(A0, typed.WritableChanged{Mirror: MirrorM, Writable: true})
 				return b.Events
 			}},
-		{"the source takes a batch only afterwards", OneWritableSide, []string{"but B/t-0 on b0 also accepts them, in leader epoch 0"},
+		{"the source takes a batch only afterwards", property.OneWritableSide, []string{"but B/t-0 on b0 also accepts them, in leader epoch 0"},
 			func(*testing.T) []event.Event {
 				b := Mirrored()
 				b.Leader[ClusterA] = id.None
@@ -54,17 +54,17 @@ func TestSideDefectsAreReported(t *testing.T) {
 func TestSidesAreNotReported(t *testing.T) {
 	for _, c := range []struct {
 		name  string
-		want  Status
+		want  property.Status
 		build func(b *Builder)
 	}{
-		{"after a stop both sides are writable", Holds, func(b *Builder) { b.StopMirror(ClusterB) }},
-		{"a deposed leader does not know it", Holds, func(b *Builder) {
+		{"after a stop both sides are writable", property.Holds, func(b *Builder) { b.StopMirror(ClusterB) }},
+		{"a deposed leader does not know it", property.Holds, func(b *Builder) {
 			x := b.Data(P2, 1, -1, -1)
 			b.Elect(ClusterB, B1, event.CleanElection)
 			b.On(B0, typed.WritableChanged{Mirror: MirrorM, Writable: true})
 			b.Append(B0, x, event.FromClient)
 		}},
-		{"the other side has no leader", Holds, func(b *Builder) {
+		{"the other side has no leader", property.Holds, func(b *Builder) {
 			b.Leader[ClusterA] = id.None
 			b.Register(ClusterA, event.NoLeader, id.SetOf(A0))
 			b.On(B0, typed.WritableChanged{Mirror: MirrorM, Writable: true})
@@ -74,7 +74,7 @@ func TestSidesAreNotReported(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			b := Mirrored()
 			c.build(b)
-			if v := VerdictOf(t, Judge(t, b.Events), OneWritableSide.String()); v.Status != c.want {
+			if v := VerdictOf(t, Judge(t, b.Events), property.OneWritableSide.String()); v.Status != c.want {
 				t.Errorf("%v, want %v: %v", v.Status, c.want, v.Violations)
 			}
 		})
@@ -82,7 +82,7 @@ func TestSidesAreNotReported(t *testing.T) {
 	b := &Builder{}
 	b.Boot()
 	b.Produce(P1, ClusterA, b.Data(P1, 1, 7, 0))
-	if v := VerdictOf(t, Judge(t, b.Events), OneWritableSide.String()); v.Status != NotExercised {
+	if v := VerdictOf(t, Judge(t, b.Events), property.OneWritableSide.String()); v.Status != property.NotExercised {
 		t.Errorf("without a mirror: %v", v.Status)
 	}
 }
@@ -121,33 +121,33 @@ func TestLoopsAreReported(t *testing.T) {
 		b.CatchUp(ClusterA)
 		return b.Events
 	}
-	d := Defect{"both mirrors run", NoLoop,
+	d := Defect{"both mirrors run", property.NoLoop,
 		[]string{"A/t-0 on a0 appended offset 0 (leader epoch 0, key=7 value=1) from its source B, but the batch has come back through a " +
 			"mirror loop: A→B→A"}, loop}
 	t.Run(d.Name, Detects(d))
 	for _, c := range []struct {
 		name  string
-		want  Status
+		want  property.Status
 		build func(b *Builder)
 	}{
-		{"a failback copies what is A's own", Holds, func(b *Builder) {
+		{"a failback copies what is A's own", property.Holds, func(b *Builder) {
 			b.StopMirror(ClusterB)
 			b.Start(ClusterA, false, 0, event.AlignedToLME)
 			b.CatchUp(ClusterA)
 		}},
-		{"the opposite mirror's PREPARING is merely stored", Holds, func(b *Builder) {
+		{"the opposite mirror's PREPARING is merely stored", property.Holds, func(b *Builder) {
 			b.StopMirror(ClusterB)
 			b.StoreOnly(ClusterB, record.Preparing)
 			b.Produce(P2, ClusterB, b.Data(P2, 1, 7, 0))
 			b.Start(ClusterA, true, 3, event.AlignedToLME)
 			b.CatchUp(ClusterA)
 		}},
-		{"no mirror leads back", NotExercised, func(b *Builder) { b.MirrorOne() }},
+		{"no mirror leads back", property.NotExercised, func(b *Builder) { b.MirrorOne() }},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			b := Mirrored()
 			c.build(b)
-			if v := VerdictOf(t, Judge(t, b.Events), NoLoop.String()); v.Status != c.want {
+			if v := VerdictOf(t, Judge(t, b.Events), property.NoLoop.String()); v.Status != c.want {
 				t.Errorf("%v, want %v: %v", v.Status, c.want, v.Violations)
 			}
 		})
@@ -159,7 +159,7 @@ func TestLoopsAreReported(t *testing.T) {
 	b.Start(ClusterB, false, 1, event.AlignedToLME)
 	b.Start(ClusterA, false, 0, event.AlignedToLME)
 	b.CatchUp(ClusterA)
-	if v := VerdictOf(t, Judge(t, b.Events), NoLoop.String()); v.Status != Holds {
+	if v := VerdictOf(t, Judge(t, b.Events), property.NoLoop.String()); v.Status != property.Holds {
 		t.Errorf("a record of B's own: %v %v", v.Status, v.Violations)
 	}
 }

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	. "mirrorsim/checkers"
 	. "mirrorsim/checkers/internal/checktest"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -48,11 +48,11 @@ func TestElectableReplicaWithAGap(t *testing.T) {
 			for _, step := range c.steps {
 				step(b)
 			}
-			v := b.Verdict(t, TwoClusters, ElectableComplete)
+			v := b.Verdict(t, TwoClusters, property.ElectableComplete)
 			switch {
-			case c.want == "" && v.Status != Holds:
+			case c.want == "" && v.Status != property.Holds:
 				t.Errorf("%v, want it to hold: %v", v.Status, v.Violations)
-			case c.want != "" && (v.Status != Violated || !strings.HasPrefix(v.Violations[0].Sentence, c.want)):
+			case c.want != "" && (v.Status != property.Violated || !strings.HasPrefix(v.Violations[0].Sentence, c.want)):
 				t.Errorf("%v, want the violation %q: %v", v.Status, c.want, v.Violations)
 			}
 		})

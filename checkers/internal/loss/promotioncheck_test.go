@@ -5,8 +5,9 @@ import (
 	"strings"
 	"testing"
 
-	. "mirrorsim/checkers"
 	. "mirrorsim/checkers/internal/checktest"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -18,7 +19,7 @@ var (
 	cLog = c0 + 1
 )
 
-func threeClusters() Topology {
+func threeClusters() ledger.Topology {
 	topology, names := TwoClusters, *TwoClusters.Names
 	names.Clusters = []string{"A", "B", "C"}
 	names.Nodes = slices.Concat(names.Nodes, []string{"c0", "c-log"})
@@ -50,14 +51,14 @@ func TestOnlyAnUpstreamPurgeExcusesAGap(t *testing.T) {
 	for _, c := range []struct {
 		name  string
 		steps []func(*Builder)
-		want  Status
+		want  property.Status
 	}{
-		{"direct source", []func(*Builder){fetches(B0, c0), purges}, Holds},
-		{"chain", []func(*Builder){fetches(A0, c0), purges}, Holds},
-		{"chain without a purge", []func(*Builder){fetches(A0, c0)}, Violated},
-		{"unrelated cluster", []func(*Builder){purges}, Violated},
-		{"downstream cluster", []func(*Builder){fetches(c0, B0), purges}, Violated},
-		{"another copy of the source", []func(*Builder){fetches(c0, A0), purges}, Violated},
+		{"direct source", []func(*Builder){fetches(B0, c0), purges}, property.Holds},
+		{"chain", []func(*Builder){fetches(A0, c0), purges}, property.Holds},
+		{"chain without a purge", []func(*Builder){fetches(A0, c0)}, property.Violated},
+		{"unrelated cluster", []func(*Builder){purges}, property.Violated},
+		{"downstream cluster", []func(*Builder){fetches(c0, B0), purges}, property.Violated},
+		{"another copy of the source", []func(*Builder){fetches(c0, A0), purges}, property.Violated},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			b := mirroredWithThirdCopy()
@@ -68,10 +69,10 @@ func TestOnlyAnUpstreamPurgeExcusesAGap(t *testing.T) {
 			b.Register(ClusterB, event.IsrChange, id.SetOf(B0, B1))
 			b.Elect(ClusterB, B1, event.CleanElection)
 			b.StopMirror(ClusterB)
-			for _, property := range []ID{ElectableComplete, PromotionKeeps} {
-				v := b.Verdict(t, threeClusters(), property)
-				if v.Status != c.want || c.want == Violated && !strings.Contains(v.Violations[0].Sentence, "B/t-0 on b1") {
-					t.Errorf("%v: %v, want %v: %v", property, v.Status, c.want, v.Violations)
+			for _, name := range []property.ID{property.ElectableComplete, property.PromotionKeeps} {
+				v := b.Verdict(t, threeClusters(), name)
+				if v.Status != c.want || c.want == property.Violated && !strings.Contains(v.Violations[0].Sentence, "B/t-0 on b1") {
+					t.Errorf("%v: %v, want %v: %v", name, v.Status, c.want, v.Violations)
 				}
 			}
 		})

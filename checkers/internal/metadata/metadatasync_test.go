@@ -6,6 +6,8 @@ import (
 
 	. "mirrorsim/checkers"
 	. "mirrorsim/checkers/internal/checktest"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -277,16 +279,16 @@ var syncCases = []struct {
 func TestMetadataSync(t *testing.T) {
 	top, names := TwoClusters, *TwoClusters.Names
 	names.Acls = map[uint64]string{aclOfT: "topic:t alice read", aclOfGroup: "group:g alice read", aclOfNone: "mirror:m alice alter"}
-	lists := SyncLists{Cluster: ClusterB, Mirror: MirrorM, Acls: []SyncedAcl{{Word: aclOfT, Topics: []id.Topic{TopicT}}, {Word: aclOfGroup}}}
+	lists := ledger.SyncLists{Cluster: ClusterB, Mirror: MirrorM, Acls: []ledger.SyncedAcl{{Word: aclOfT, Topics: []id.Topic{TopicT}}, {Word: aclOfGroup}}}
 	lists.Excluded[record.MinInsyncReplicas] = true
-	top.Names, top.MetadataRefresh, top.Sync = &names, 60*id.Second, []SyncLists{lists}
+	top.Names, top.MetadataRefresh, top.Sync = &names, 60*id.Second, []ledger.SyncLists{lists}
 	for _, c := range syncCases {
 		t.Run(c.name, func(t *testing.T) {
 			b := &syncing{now: id.Second}
 			b.Boot()
 			b.desires(record.WantMirroring, false)
 			c.write(b)
-			s, err := NewSuite(top, MetadataSync.String())
+			s, err := NewSuite(top, property.MetadataSync.String())
 			if err != nil {
 				t.Fatal(err)
 			}

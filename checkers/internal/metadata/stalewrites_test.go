@@ -6,8 +6,9 @@ import (
 	"strings"
 	"testing"
 
-	. "mirrorsim/checkers"
 	. "mirrorsim/checkers/internal/checktest"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -16,7 +17,7 @@ import (
 func TestAStaleWriteIsASecondViolationOnlyIfItLasts(t *testing.T) {
 	topology := TwoClusters
 	topology.MetadataRefresh = 60 * id.Second
-	topology.Sync = []SyncLists{{Cluster: ClusterB, Mirror: MirrorM, Acls: []SyncedAcl{{Word: aclOfGroup}}}}
+	topology.Sync = []ledger.SyncLists{{Cluster: ClusterB, Mirror: MirrorM, Acls: []ledger.SyncedAcl{{Word: aclOfGroup}}}}
 	for _, c := range []struct {
 		name    string
 		write   func(b *syncing, log id.Node, version int64, by id.Mirror)
@@ -42,9 +43,9 @@ func TestAStaleWriteIsASecondViolationOnlyIfItLasts(t *testing.T) {
 				c.write(b, BLog, 1, MirrorM)
 				b.wait(laterSyncs)
 
-				violations := b.Verdict(t, topology, MetadataSync).Violations
+				violations := b.Verdict(t, topology, property.MetadataSync).Violations
 				reports := func(words string) bool {
-					return slices.ContainsFunc(violations, func(v Violation) bool { return strings.Contains(v.Sentence, words) })
+					return slices.ContainsFunc(violations, func(v property.Violation) bool { return strings.Contains(v.Sentence, words) })
 				}
 				if !reports("had already applied newer metadata") || reports(c.overdue) != wantOverdue {
 					t.Errorf("got %v; want the stale write, and an overdue sync: %t", violations, wantOverdue)

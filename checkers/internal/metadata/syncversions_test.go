@@ -3,8 +3,8 @@ package metadata_test
 import (
 	"testing"
 
-	"mirrorsim/checkers"
 	"mirrorsim/checkers/internal/checktest"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event/typed"
 )
 
@@ -17,10 +17,10 @@ func TestALateSyncMustChangeNothing(t *testing.T) {
 			b.On(checktest.B0, sync)
 		}
 	}
-	checktest.RunStates(t, checkers.MetadataSync, []checktest.StateCase{
-		{Name: "an older version changes something", Want: checkers.Violated, Build: afterVersion5(4, true)},
-		{Name: "an older version changes nothing", Want: checkers.NotExercised, Build: afterVersion5(4, false)},
-		{Name: "the same version changes something", Want: checkers.NotExercised, Build: afterVersion5(5, true)},
-		{Name: "a newer version changes something", Want: checkers.NotExercised, Build: afterVersion5(6, true)},
+	checktest.RunStates(t, property.MetadataSync, []checktest.StateCase{
+		{Name: "an older version changes something", Want: property.Violated, Build: afterVersion5(4, true)},
+		{Name: "an older version changes nothing", Want: property.NotExercised, Build: afterVersion5(4, false)},
+		{Name: "the same version changes something", Want: property.NotExercised, Build: afterVersion5(5, true)},
+		{Name: "a newer version changes something", Want: property.NotExercised, Build: afterVersion5(6, true)},
 	})
 }

@@ -3,8 +3,8 @@ package metadata_test
 import (
 	"testing"
 
-	. "mirrorsim/checkers"
 	. "mirrorsim/checkers/internal/checktest"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -34,14 +34,14 @@ func TestTopicIdentityDefectsAreReported(t *testing.T) {
 		}
 	}
 	for _, d := range []Defect{
-		{"a client's batch", TopicIdentity,
+		{"a client's batch", property.TopicIdentity,
 			[]string{"A/t-0 on a0 appended offset 3 (leader epoch 0, key=7 value=4) from A/topic2-0, which has a different topic id (2, not 1)",
 				"which has a different topic id (2, not 1)"},
 			strayed(A0, event.FromClient)},
-		{"a mirrored batch", TopicIdentity,
+		{"a mirrored batch", property.TopicIdentity,
 			[]string{"B/t-0 on b0 appended offset 3 (leader epoch 0, key=7 value=4) from A/topic2-0, which has a different topic id (2, not 1)"},
 			strayed(B0, event.FromMirror)},
-		{"a replicated batch", TopicIdentity,
+		{"a replicated batch", property.TopicIdentity,
 			[]string{"B/t-0 on b1 appended offset 3 (leader epoch 0, key=7 value=4) from B/topic2-0, which has a different topic id (2, not 1)"},
 			strayed(B1, event.FromLeader)},
 	} {
@@ -49,7 +49,7 @@ func TestTopicIdentityDefectsAreReported(t *testing.T) {
 	}
 	b := Mirrored()
 	b.Append(B0, b.Data(P1, 1, 7, 3).At(3, 0), event.FromMirror)
-	if v := VerdictOf(t, Judge(t, b.Events), TopicIdentity.String()); v.Status != Holds {
+	if v := VerdictOf(t, Judge(t, b.Events), property.TopicIdentity.String()); v.Status != property.Holds {
 		t.Errorf("a batch that its source has lost since: %v %v", v.Status, v.Violations)
 	}
 	events := Mirrored().Events
@@ -58,7 +58,7 @@ func TestTopicIdentityDefectsAreReported(t *testing.T) {
 			events[i] = event.Event{Index: events[i].Index, Kind: event.PointReached}
 		}
 	}
-	if v := VerdictOf(t, Judge(t, events), TopicIdentity.String()); v.Status != NotExercised {
+	if v := VerdictOf(t, Judge(t, events), property.TopicIdentity.String()); v.Status != property.NotExercised {
 		t.Errorf("with one topic: %v", v.Status)
 	}
 }

@@ -8,6 +8,8 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/checkers/internal/outside"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -22,7 +24,7 @@ type run struct {
 	outside.Setup
 	events   []event.Event
 	all      []event.Event // the whole history
-	topology checkers.Topology
+	topology ledger.Topology
 }
 
 // play runs read-back.scn, with extra steps before its last one.
@@ -357,12 +359,12 @@ func TestSuiteExcusesOnlyRealDamage(t *testing.T) {
 	for _, c := range []struct {
 		steps string
 		lose  bool
-		want  checkers.Status
+		want  property.Status
 	}{
-		{"elect A/t-0 unclean", true, checkers.Violated},
-		{"fault power-loss a0 for 1s", true, checkers.Violated},
-		{harmful, true, checkers.Violated},
-		{harmful, false, checkers.NotPromised},
+		{"elect A/t-0 unclean", true, property.Violated},
+		{"fault power-loss a0 for 1s", true, property.Violated},
+		{harmful, true, property.Violated},
+		{harmful, false, property.NotPromised},
 	} {
 		r := play(t, "config t on A retention.ms=-1\n"+c.steps) // or the check after a restart empties the log
 		if c.lose {

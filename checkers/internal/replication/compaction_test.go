@@ -4,8 +4,8 @@ import (
 	"slices"
 	"testing"
 
-	. "mirrorsim/checkers"
 	. "mirrorsim/checkers/internal/checktest"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -84,13 +84,13 @@ func TestCompactedLogsMatch(t *testing.T) {
 			b := &Builder{}
 			build(b)
 			b.Report(event.ReportEnd, B0)
-			for _, property := range []ID{LogMatching, MirrorPrefix, Convergence, ExactCut, Durability, LossAccounted, LinearizableLog,
-				EpochOrder} {
-				if v := b.Verdict(t, TwoClusters, property); v.Status == Violated {
+			for _, propertyName := range []property.ID{property.LogMatching, property.MirrorPrefix, property.Convergence, property.ExactCut, property.Durability, property.LossAccounted, property.LinearizableLog,
+				property.EpochOrder} {
+				if v := b.Verdict(t, TwoClusters, propertyName); v.Status == property.Violated {
 					t.Errorf("%s", v.Violations[0].Sentence)
 				}
 			}
-			if v := b.Verdict(t, TwoClusters, MirrorPrefix); v.Occasions == 0 {
+			if v := b.Verdict(t, TwoClusters, property.MirrorPrefix); v.Occasions == 0 {
 				t.Error("mirror-prefix had no occasion")
 			}
 		})
@@ -106,19 +106,19 @@ func TestCompactionDefectsAreReported(t *testing.T) {
 		}
 	}
 	for _, d := range []Defect{
-		{"a gap that compaction does not explain", MirrorPrefix, []string{"B/t-0 on b0 has a gap at offsets 2 to 7",
+		{"a gap that compaction does not explain", property.MirrorPrefix, []string{"B/t-0 on b0 has a gap at offsets 2 to 7",
 			"but the source A/t-0 had records there"},
 			history(func(b *Builder) { five(b, true); copyOf(b, 4) })},
-		{"and the logs differ", LogMatching, []string{"but their logs differ"},
+		{"and the logs differ", property.LogMatching, []string{"but their logs differ"},
 			history(func(b *Builder) { five(b, true); copyOf(b, 4) })},
-		{"above the last stable offset", Durability, []string{"A/t-0 on a0 was compacted up to offset 4, beyond its last stable offset 2"},
+		{"above the last stable offset", property.Durability, []string{"A/t-0 on a0 was compacted up to offset 4, beyond its last stable offset 2"},
 			history(func(b *Builder) {
 				b.Boot()
 				b.Produce(P1, ClusterA, b.Data(P1, 2, 7, 0))
 				b.Append(A0, b.Data(P1, 2, 7, 2), event.FromClient)
 				b.Compact(A0, 1, 2)
 			})},
-		{"a read that shows what was removed", LinearizableLog, []string{"unseen"},
+		{"a read that shows what was removed", property.LinearizableLog, []string{"unseen"},
 			history(func(b *Builder) {
 				five(b, true)
 				b.Logs[A0][1] = b.Logs[A0][0] // not what is left

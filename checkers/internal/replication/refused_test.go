@@ -3,8 +3,8 @@ package replication_test
 import (
 	"testing"
 
-	. "mirrorsim/checkers"
 	. "mirrorsim/checkers/internal/checktest"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
@@ -17,11 +17,11 @@ func TestDivergenceWhileAStateIsAskedFor(t *testing.T) {
 		name    string
 		refused bool
 		fetches int
-		want    Status
+		want    property.Status
 	}{
-		{"not answered yet", false, 20, Holds},
-		{"refused a moment ago", true, 4, Holds},
-		{"refused, and asked for no more", true, 20, Violated},
+		{"not answered yet", false, 20, property.Holds},
+		{"refused a moment ago", true, 4, property.Holds},
+		{"refused, and asked for no more", true, 20, property.Violated},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			b := Mirrored()
@@ -33,7 +33,7 @@ func TestDivergenceWhileAStateIsAskedFor(t *testing.T) {
 				b.Fetch(ClusterB, true)
 			}
 			for _, v := range Judge(t, b.Events).Verdicts() {
-				if v.Property == Convergence.String() && v.Status != c.want {
+				if v.Property == property.Convergence.String() && v.Status != c.want {
 					t.Errorf("%v, want %v: %v", v.Status, c.want, v.Violations)
 				}
 			}

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
@@ -51,8 +51,8 @@ func (r *run) judge(t *testing.T) *explain.Verdict {
 
 // Each change is what a defect of the model could do to the result of E2.
 func TestAnyOtherFailureIsNew(t *testing.T) {
-	violated := func(v checkers.Verdict) bool { return v.Status == checkers.Violated }
-	other := checkers.Verdict{Property: "durability", Status: checkers.Violated, Violations: []checkers.Violation{{Sentence: "lost"}}}
+	violated := func(v property.Verdict) bool { return v.Status == property.Violated }
+	other := property.Verdict{Property: "durability", Status: property.Violated, Violations: []property.Violation{{Sentence: "lost"}}}
 	for name, c := range map[string]struct {
 		change func(*runner.Result)
 		why    string

@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"mirrorsim/faults"
 	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
@@ -71,7 +72,7 @@ func verify(path string, source []byte, revision string) func() ([]runner.Check,
 // generated runs the scenario of a seed as a sweep does. Every property is to hold under hardened. The published revisions lose
 // some in such runs, and a change of the code may well show another of those: there only an assertion tells against the code.
 func generated(seed uint64) ([]runner.Check, error) {
-	level, err := generate.ParseLevel("swarm")
+	level, err := faults.ParseLevel("swarm")
 	if err != nil {
 		return nil, err
 	}

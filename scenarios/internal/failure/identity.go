@@ -1,7 +1,6 @@
 package failure
 
 import (
-	"mirrorsim/checkers"
 	"mirrorsim/checkers/property"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/scenarios/internal/mismatch"
@@ -20,19 +19,19 @@ type Identity struct {
 }
 
 // OfViolation returns the identity of the i-th violation of a verdict.
-func OfViolation(v *checkers.Verdict, i int) Identity {
+func OfViolation(v *property.Verdict, i int) Identity {
 	return Identity{Index: i, Site: v.Violations[i].Site, Detail: v.Violations[i].Detail}
 }
 
 // In returns the violation of a property that has the identity, if one of the verdicts counts it.
-func (x Identity) In(verdicts []checkers.Verdict, violated string) (checkers.Violation, bool) {
+func (x Identity) In(verdicts []property.Verdict, violated string) (property.Violation, bool) {
 	for i := range verdicts {
 		v := &verdicts[i]
-		if v.Property == violated && v.Status == checkers.Violated && x.Index < len(v.Violations) && OfViolation(v, x.Index) == x {
+		if v.Property == violated && v.Status == property.Violated && x.Index < len(v.Violations) && OfViolation(v, x.Index) == x {
 			return v.Violations[x.Index], true
 		}
 	}
-	return checkers.Violation{}, false
+	return property.Violation{}, false
 }
 
 // Tag carries an identity.

@@ -6,6 +6,7 @@ import (
 	"unicode/utf8"
 
 	"mirrorsim/model/id"
+	"mirrorsim/scenarios/wording"
 )
 
 // Cells are the parts of a line of a trace.
@@ -40,5 +41,5 @@ func (w Widths) Format(c Cells) string {
 // Wrap is like Format, but continues a long text in its own column.
 func (w Widths) Wrap(c Cells) []string {
 	textColumn := len(w.Format(Cells{}))
-	return Wrap(w.Format(c), strings.Repeat(" ", textColumn))
+	return wording.Wrap(w.Format(c), strings.Repeat(" ", textColumn))
 }

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers"
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
 )
 
@@ -56,62 +56,14 @@ func Shortened(act string) string {
 }
 
 // Status is a status as JSON has it: without a blank.
-func Status(s checkers.Status) string { return strings.ReplaceAll(s.String(), " ", "-") }
-
-// Folded is a text behind a prefix, in lines of at most 118 characters.
-func Folded(prefix, text string) string {
-	var b strings.Builder
-	WriteFolded(&b, prefix, text)
-	return b.String()
-}
-
-// WriteFolded writes text behind a prefix, in lines of at most 118 characters.
-func WriteFolded(b *strings.Builder, prefix, text string) {
-	for line := range strings.SplitSeq(Fold(text, 118-len(prefix)), "\n") {
-		b.WriteString(prefix + line + "\n")
-		prefix = strings.Repeat(" ", len(prefix))
-	}
-}
-
-// Fold breaks text into lines of at most width characters.
-func Fold(text string, width int) string {
-	var b strings.Builder
-	column := 0
-	for _, word := range strings.Fields(text) {
-		switch {
-		case column == 0:
-		case column+1+len(word) > width:
-			b.WriteByte('\n')
-			column = 0
-		default:
-			b.WriteByte(' ')
-			column++
-		}
-		b.WriteString(word)
-		column += len(word)
-	}
-	return b.String()
-}
-
-// Wrap breaks a line at spaces to fit a terminal and indents the continuation lines. Unlike Fold it keeps runs of spaces.
-func Wrap(text, indent string) (lines []string) {
-	const width = 110
-	for len(text) > width {
-		at := strings.LastIndexByte(text[:width+1], ' ')
-		if at <= len(indent) {
-			break
-		}
-		lines, text = append(lines, text[:at]), indent+text[at+1:]
-	}
-	return append(lines, text)
-}
+func Status(s property.Status) string { return strings.ReplaceAll(s.String(), " ", "-") }
 
 // ExitStatus returns the exit status of a verdict: 0 if it holds, 1 if it is violated, and otherwise 4.
 func ExitStatus(verdict string) int {
 	switch verdict {
-	case checkers.Holds.String():
+	case property.Holds.String():
 		return 0
-	case checkers.Violated.String():
+	case property.Violated.String():
 		return 1
 	}
 	return 4

@@ -73,3 +73,6 @@ func answerOf(d protocol.Decision, token string) (string, error) {
 	}
 	return strings.Join(answers, " "), nil
 }
+
+// code is a word as the pages set words of scenario files.
+func code(word string) string { return "`" + word + "`" }

@@ -130,28 +130,3 @@ func TestPageShortensSteps(t *testing.T) {
 		}
 	}
 }
-
-// TestReferenceIsComplete: every word of a table has a text, and no two words of a table have the same one.
-func TestReferenceIsComplete(t *testing.T) {
-	for _, table := range referenceTables {
-		seen, rows := map[string]string{}, table.rows()
-		if len(rows) == 0 {
-			t.Errorf("%s: no words", table.title)
-		}
-		for _, row := range rows {
-			word, doc := row[0], strings.Join(row[1:], "|")
-			if len(row) != len(table.head) {
-				t.Errorf("%s: %s has %d cells", table.title, word, len(row))
-			}
-			for i, cell := range row {
-				if cell == "" {
-					t.Errorf("%s: %s has no text under %q", table.title, word, table.head[i])
-				}
-			}
-			if other, ok := seen[doc]; ok {
-				t.Errorf("%s: %s and %s have one text", table.title, other, word)
-			}
-			seen[doc] = word
-		}
-	}
-}

@@ -1,6 +1,8 @@
 package problems
 
-import "mirrorsim/checkers"
+import (
+	"mirrorsim/checkers/ledger"
+)
 
 // budget admits the optional parts of a report while there is room.
 type budget struct {
@@ -34,5 +36,5 @@ func (b *budget) leftOut() string {
 	if b.refused == 0 {
 		return ""
 	}
-	return "--verbose has " + checkers.Several(b.refused, "more problem or note", "more problems or notes") + ".\n"
+	return "--verbose has " + ledger.Several(b.refused, "more problem or note", "more problems or notes") + ".\n"
 }

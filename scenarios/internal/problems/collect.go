@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/failure"
@@ -176,7 +176,7 @@ func (c *collector) violations() (list List) {
 }
 
 func definitionOf(name string) string {
-	for _, p := range checkers.Properties() {
+	for _, p := range property.Properties() {
 		if p.ID == name {
 			return "Property: " + p.Doc
 		}

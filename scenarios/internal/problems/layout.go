@@ -6,7 +6,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"mirrorsim/scenarios/internal/narrate"
+	"mirrorsim/scenarios/wording"
 )
 
 func countWords(s string) int { return len(strings.Fields(s)) }
@@ -57,5 +57,5 @@ func wrapped(paragraph string) string {
 		}
 		return strings.ReplaceAll(statement, " ", fixedSpace)
 	})
-	return strings.ReplaceAll(text(narrate.Wrap(kept, "    ")), fixedSpace, " ")
+	return strings.ReplaceAll(text(wording.Wrap(kept, "    ")), fixedSpace, " ")
 }

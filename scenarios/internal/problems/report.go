@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/internal/result"
@@ -233,7 +233,7 @@ func (a Advice) String() string {
 	if len(a.Findings) == 0 {
 		return a.Fix
 	}
-	return checkers.Noun(len(a.Findings), "known flaw ", "known flaws ") + narrate.And(a.Findings) + ": " + a.Fix
+	return ledger.Noun(len(a.Findings), "known flaw ", "known flaws ") + narrate.And(a.Findings) + ": " + a.Fix
 }
 
 // unmerged tells every problem, and all advice.

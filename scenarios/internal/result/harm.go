@@ -1,7 +1,7 @@
 package result
 
 import (
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/internal/narrate"
 )
@@ -62,7 +62,7 @@ func (t *Table) harmCounts() (counts []string) {
 	}
 	add := func(n int, singular, plural string) {
 		if n > 0 {
-			counts = append(counts, checkers.Several(n, singular, plural))
+			counts = append(counts, ledger.Several(n, singular, plural))
 		}
 	}
 	add(lost, "lost record", "lost records")

@@ -3,7 +3,7 @@ package result
 import (
 	"slices"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/origin"
@@ -57,7 +57,7 @@ func IsNoRunbook(t *Table) bool {
 
 // Ending says how a run ended, if it was cut short or left steps without a response. It returns "" otherwise.
 func Ending(cutShort string, unanswered int) string {
-	open := checkers.Several(unanswered, "step", "steps") + " had no response yet"
+	open := ledger.Several(unanswered, "step", "steps") + " had no response yet"
 	switch {
 	case unanswered == 0:
 		return cutShort

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strconv"
 
-	"mirrorsim/checkers"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
@@ -53,7 +52,7 @@ func (b *builder) addProcessors() {
 		)
 		if r.Undecided > 0 {
 			b.Notes = append(b.Notes, fmt.Sprintf("Not known for %s: %s, because the outcome of a commit is unknown.",
-				row.Name, checkers.Several(r.Undecided, "input", "inputs")))
+				row.Name, ledger.Several(r.Undecided, "input", "inputs")))
 		}
 		if r.Unreadable != "" {
 			b.Notes = append(b.Notes, "Not known for "+row.Name+": "+r.Unreadable+".")
@@ -91,7 +90,7 @@ func (b *builder) explain(r *ledger.ProcessorReport, faults []ledger.ProcessFaul
 	var paragraphs []Paragraph
 	for _, same := range fold(all, func(x, y explained) bool { return x.cause == y.cause }) {
 		topics := listOf(same, func(x explained) string { return x.topic })
-		p := b.paragraphOf(fmt.Sprintf(headline, app, checkers.Several(len(same), unit, unit+"s"), topics), same[0].cause)
+		p := b.paragraphOf(fmt.Sprintf(headline, app, ledger.Several(len(same), unit, unit+"s"), topics), same[0].cause)
 		p.OfProcessor = true
 		paragraphs = append(paragraphs, p)
 	}

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 )
@@ -215,4 +214,4 @@ func appendNew(list []string, x string) []string {
 	return append(list, x)
 }
 
-func records(n int) string { return checkers.Several(n, "record", "records") }
+func records(n int) string { return ledger.Several(n, "record", "records") }

@@ -12,6 +12,7 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/internal/breach"
 	"mirrorsim/scenarios/internal/narrate"
+	"mirrorsim/scenarios/wording"
 )
 
 // AllClear is the sentence for a run that is known to have lost nothing.
@@ -220,14 +221,14 @@ func (t *Table) Lines(limit int) (lines []string) {
 	lines = GridLines(t, 2*limit)
 	paragraphs, more := shorten(Paragraphs(t), limit)
 	for _, p := range paragraphs {
-		lines = append(lines, narrate.Wrap(p.Headline, "    ")...)
+		lines = append(lines, wording.Wrap(p.Headline, "    ")...)
 		if p.Cause != "" {
-			lines = append(lines, narrate.Wrap("  "+p.Cause, "    ")...)
+			lines = append(lines, wording.Wrap("  "+p.Cause, "    ")...)
 		}
 	}
 	lines = append(lines, more...)
 	for _, note := range t.shortNotes(limit) {
-		lines = append(lines, narrate.Wrap(note, "    ")...)
+		lines = append(lines, wording.Wrap(note, "    ")...)
 	}
 	return lines
 }
@@ -264,7 +265,7 @@ func (g Grid) lines(limit int) []string {
 	_ = w.Flush() // a strings.Builder does not fail
 	var lines []string
 	for line := range strings.Lines(text.String()) {
-		lines = append(lines, narrate.Wrap(strings.TrimSuffix(line, "\n"), "    ")...)
+		lines = append(lines, wording.Wrap(strings.TrimSuffix(line, "\n"), "    ")...)
 	}
 	return append(lines, more...)
 }

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/internal/narrate"
@@ -63,7 +62,7 @@ func partialNote(list []Transaction) string {
 		readable = append(readable, x.Readable...)
 	}
 	return fmt.Sprintf("Readable in part on %s: %s of %s. A read_committed consumer gets %s, but not %s.",
-		listOf(readable, clusterOfPiece), checkers.Several(len(list), "transaction", "transactions"), listOf(list, clientOf),
+		listOf(readable, clusterOfPiece), ledger.Several(len(list), "transaction", "transactions"), listOf(list, clientOf),
 		describePieces(readable), describeMissing(list))
 }
 

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
@@ -110,7 +111,7 @@ func (r *run) takeResult(result *runner.Result) {
 	r.counts = countsOf(result.Table())
 	r.violated = result.ViolatedProperties()
 	r.summary = strings.Split(new(report.Summary).Text(result), "\n")
-	r.listsLoss = slices.ContainsFunc(result.Ledger.LossReports(), func(x checkers.LossReport) bool { return !x.Lossless() })
+	r.listsLoss = slices.ContainsFunc(result.Ledger.LossReports(), func(x ledger.LossReport) bool { return !x.Lossless() })
 	r.allClear = slices.ContainsFunc(r.summary, func(line string) bool { return strings.HasPrefix(line, "No record was lost") })
 	r.noLossMet = true
 	for _, f := range result.Failures {

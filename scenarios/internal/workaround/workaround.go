@@ -7,8 +7,8 @@ import (
 
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/internal/writeup"
+	"mirrorsim/scenarios/wording"
 )
 
 // testedRevision is the only one under which the workarounds have run.
@@ -72,5 +72,5 @@ func (w *Workaround) String() string {
 		text = fmt.Sprintf("workaround for %s (tested %s): %s See docs/examples/workarounds/%[1]s-avoided.scn.", w.Finding, w.Tested, w.Advice)
 	}
 	oneLine := strings.Join(strings.Fields(text), " ")
-	return strings.Join(narrate.Wrap(oneLine, "    "), "\n")
+	return strings.Join(wording.Wrap(oneLine, "    "), "\n")
 }

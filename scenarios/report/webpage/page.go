@@ -12,7 +12,7 @@ import (
 	"regexp"
 	"strings"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/failure"
@@ -64,7 +64,7 @@ type runPage struct {
 	Ending           string         // how the run ended, if that is remarkable
 	Unmet            []failure.Failure
 	Harm             table.RunHarm
-	Verdicts         []checkers.Verdict
+	Verdicts         []property.Verdict
 	Caveats          *runner.Caveats // nil if the run failed
 	Unexercised      int             // properties, if the run did not fail
 	Grids            []table.Grid

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"sort"
 
-	"mirrorsim/checkers"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/internal/failure"
@@ -77,7 +76,7 @@ func (t *trace) pinFailures(r *runner.Result) (f failures) {
 }
 
 func promiseOf(id string) string {
-	for _, p := range checkers.Properties() {
+	for _, p := range property.Properties() {
 		if p.ID == id {
 			return p.Doc
 		}

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/faults"
 	"mirrorsim/model/assert"
 	"mirrorsim/model/kip1279"
@@ -89,7 +89,7 @@ func TestBreachViolatesOnlyTheContract(t *testing.T) {
 func TestContractIsListedOnlyWithALeader(t *testing.T) {
 	for config, want := range map[protocol.Config]bool{hardened(): false, under(inProcess).Config: true} {
 		r := must(runner.Run(parse(mirrorOneRecord), runner.Options{Protocol: config}))
-		listed := slices.ContainsFunc(r.Verdicts, func(v checkers.Verdict) bool { return v.Property == runner.LeaderContract })
+		listed := slices.ContainsFunc(r.Verdicts, func(v property.Verdict) bool { return v.Property == runner.LeaderContract })
 		if listed != want || r.ExitStatus() != 0 {
 			t.Errorf("listed: %t, want %t; %s", listed, want, r.Verdict())
 		}

@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/record"
@@ -34,8 +35,8 @@ func (r *Run) judge(ctx context.Context) error {
 		}
 	}
 	r.closeConsumers()
-	suite, err := checkers.NewSuite(r.Topology, checkers.ClientRecords.String(), checkers.ClientTransactions.String(),
-		checkers.ClientMetadata.String(), checkers.MirrorComplete.String())
+	suite, err := checkers.NewSuite(r.Topology, property.ClientRecords.String(), property.ClientTransactions.String(),
+		property.ClientMetadata.String(), property.MirrorComplete.String())
 	if err != nil {
 		return err
 	}
@@ -44,7 +45,7 @@ func (r *Run) judge(ctx context.Context) error {
 	}
 	suite.Finish()
 	for _, verdict := range suite.Verdicts() {
-		if verdict.Status == checkers.NotPromised {
+		if verdict.Status == property.NotPromised {
 			err = fmt.Errorf("%s was not judged: %s", verdict.Property, verdict.Why)
 			continue
 		}

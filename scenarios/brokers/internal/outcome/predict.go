@@ -6,6 +6,8 @@ import (
 	"slices"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/protocol"
@@ -26,7 +28,7 @@ type Prediction struct {
 	Worst    string   // the most harmful violation, in words
 	Symptom  string   // the violation of the scenario's first wrong line for Revision that the run shows, or else the most harmful
 	Warnings []string // such as a request that was refused
-	Topology checkers.Topology
+	Topology ledger.Topology
 	Declared []event.Event // the topics and mirrors that the run starts with, for the outside view
 
 	Assigned map[*format.Consume][]format.TP // the partitions that each consume step of the script reads
@@ -98,9 +100,9 @@ func (x *Script) Predict(config protocol.Config) (*Prediction, error) {
 		return nil, fmt.Errorf("scenario %s: the model does not complete %q: %s", paced.Name, result.Failures[0].Text, result.Failures[0].Got)
 	}
 	p.Violated, p.Topology = result.ViolatedProperties(), result.Ledger.Topology
-	var worst checkers.Violation
+	var worst property.Violation
 	for _, v := range result.Verdicts {
-		if v.Status == checkers.Violated && (p.Worst == "" || v.Violations[0].Harm > worst.Harm) {
+		if v.Status == property.Violated && (p.Worst == "" || v.Violations[0].Harm > worst.Harm) {
 			worst = v.Violations[0]
 			p.Worst = fmt.Sprintf("%s (%v): %s", v.Property, worst.Harm, worst.Sentence)
 		}
@@ -121,7 +123,7 @@ func (x *Script) Predict(config protocol.Config) (*Prediction, error) {
 func (x *Script) ownViolation(result *runner.Result) string {
 	for _, w := range x.Scenario.Wrong {
 		for _, v := range result.Verdicts {
-			if w.Revision == Revision && w.Property == v.Property && v.Status == checkers.Violated {
+			if w.Revision == Revision && w.Property == v.Property && v.Status == property.Violated {
 				return v.Violations[0].Sentence
 			}
 		}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -43,8 +44,8 @@ func (x *sourcelessStops) follow(r *runner.Execution) {
 	})
 }
 
-func availabilityChecks(verdicts []checkers.Verdict) uint64 {
-	if i := slices.IndexFunc(verdicts, func(v checkers.Verdict) bool { return v.Property == checkers.FailoverAvailable.String() }); i >= 0 {
+func availabilityChecks(verdicts []property.Verdict) uint64 {
+	if i := slices.IndexFunc(verdicts, func(v property.Verdict) bool { return v.Property == property.FailoverAvailable.String() }); i >= 0 {
 		return verdicts[i].Occasions
 	}
 	return 0

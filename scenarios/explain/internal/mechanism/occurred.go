@@ -3,7 +3,7 @@ package mechanism
 import (
 	"slices"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
@@ -79,17 +79,17 @@ func (rec *recorder) Ended(m sim.Message) {
 }
 
 func (rec *recorder) start(r *runner.Execution) {
-	property := slices.IndexFunc(checkers.Properties(), func(p checkers.Property) bool { return p.ID == rec.problem.Property })
+	name := slices.IndexFunc(property.Properties(), func(p property.Property) bool { return p.ID == rec.problem.Property })
 	var count uint64
 	r.AlsoListen(func(e *event.Event) {
 		if rec.complete {
 			return
 		}
 		rec.history = append(rec.history, *e)
-		if r.World == nil || property < 0 { // the nodes are booting, or the property is a custom invariant
+		if r.World == nil || name < 0 { // the nodes are booting, or the property is a custom invariant
 			return
 		}
-		if n := r.Suite().Count(checkers.ID(property)); n != count {
+		if n := r.Suite().Count(property.ID(name)); n != count {
 			count = n
 			_, rec.complete = failure.IdentityOf(rec.problem).In(r.Suite().Verdicts(), rec.problem.Property)
 		}

@@ -35,7 +35,7 @@ type scene struct {
 }
 
 // newScene builds the scene of v. online says that the last event of the history revealed v, and not the end of the run.
-func newScene(history events, l *checkers.Ledger, violated string, v checkers.Violation, online bool) *scene {
+func newScene(history events, l *checkers.Ledger, violated string, v property.Violation, online bool) *scene {
 	s := &scene{facts: v.Detail, site: v.Site, cites: v.Events, property: violated, ledger: l, history: history}
 	if s.facts.Symptom == symptom.None {
 		s.facts = symptom.Detail{Client: id.None, Offset: -1, Epoch: -1, Key: -1, Transaction: -1}
@@ -57,7 +57,7 @@ func (s *scene) at(c id.Cluster, p id.Partition) *scene {
 
 // sites returns the scene. A record that one cluster accepted may be missing from the final log of another, whose scene then follows.
 func (s *scene) sites() []*scene {
-	if s.property == checkers.LossAccounted.String() && s.facts.Peer != s.cluster {
+	if s.property == property.LossAccounted.String() && s.facts.Peer != s.cluster {
 		return []*scene{s, s.at(s.facts.Peer, s.partition)}
 	}
 	return []*scene{s}

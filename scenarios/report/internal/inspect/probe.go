@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
@@ -72,7 +73,7 @@ func (p *Probe) LastEvent() uint64 { return p.last }
 func (p *Probe) Violated() []string { return p.violated }
 
 // Cited returns the number of the event at which a trace places a violation that it did not see happen.
-func (p *Probe) Cited(v *checkers.Violation) uint64 { return cmp.Or(slices.Max(v.Events[:]), p.last) }
+func (p *Probe) Cited(v *property.Violation) uint64 { return cmp.Or(slices.Max(v.Events[:]), p.last) }
 
 func (p *Probe) start(r *runner.Execution) {
 	p.run, p.teller, p.polled = r, narrate.Teller{Names: &r.Names}, map[poll]string{}
@@ -107,7 +108,7 @@ func (p *Probe) settle(next id.Duration, end bool) {
 	if n := p.run.Suite().Fallen(); n > p.fallen {
 		p.fallen = n
 		for _, v := range p.run.Suite().Verdicts() {
-			if v.Status == checkers.Violated {
+			if v.Status == property.Violated {
 				p.pending = append(p.pending, [2]string{v.Property, v.Violations[0].Sentence})
 			}
 		}

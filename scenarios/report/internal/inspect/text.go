@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"mirrorsim/scenarios/internal/narrate"
+	"mirrorsim/scenarios/wording"
 )
 
 // String formats the state for a terminal.
@@ -53,6 +54,6 @@ func (r *Replica) write(b *strings.Builder) {
 
 func writeList(b *strings.Builder, label string, items ...string) {
 	if len(items) > 0 {
-		narrate.WriteFolded(b, label, strings.Join(items, "; "))
+		wording.WriteFolded(b, label, strings.Join(items, "; "))
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -50,8 +51,8 @@ func NewObserver() *Observer {
 
 // Violation is a violated property with its worst violation.
 type Violation struct {
-	checkers.Verdict
-	Worst checkers.Violation
+	property.Verdict
+	Worst property.Violation
 	Order int // of detection
 	Scene *Scene
 }
@@ -128,9 +129,9 @@ func (o *Observer) check(suite *checkers.Suite, trigger *event.Event) {
 }
 
 // Notice captures a scene for each newly violated property.
-func (o *Observer) Notice(l *checkers.Ledger, verdicts []checkers.Verdict) {
+func (o *Observer) Notice(l *checkers.Ledger, verdicts []property.Verdict) {
 	for _, v := range verdicts {
-		if v.Status == checkers.Violated && o.orderOf(v.Property) < 0 {
+		if v.Status == property.Violated && o.orderOf(v.Property) < 0 {
 			first := v.Violations[0]
 			o.detected = append(o.detected, Violation{Verdict: v, Worst: first, Scene: o.captureViolation(l, v.Property, &first)})
 		}
@@ -143,21 +144,21 @@ func (o *Observer) orderOf(property string) int {
 
 // Violations returns the violated properties among the final verdicts: the worst harm first, and then in order of detection. The
 // first one is the run's lead violation.
-func (o *Observer) Violations(l *checkers.Ledger, verdicts []checkers.Verdict) []Violation {
+func (o *Observer) Violations(l *checkers.Ledger, verdicts []property.Verdict) []Violation {
 	o.Notice(l, verdicts)
 	var all []Violation
 	for _, v := range verdicts {
-		if v.Status != checkers.Violated {
+		if v.Status != property.Violated {
 			continue
 		}
 		x := Violation{Verdict: v, Order: o.orderOf(v.Property)}
-		x.Worst = slices.MaxFunc(v.Violations, func(a, b checkers.Violation) int { return cmp.Compare(a.Harm, b.Harm) })
+		x.Worst = slices.MaxFunc(v.Violations, func(a, b property.Violation) int { return cmp.Compare(a.Harm, b.Harm) })
 		if x.Scene = o.detected[x.Order].Scene; x.Worst != v.Violations[0] {
 			x.Scene = o.captureViolation(l, v.Property, &x.Worst)
 		}
 		all = append(all, x)
 	}
-	isStep := func(v Violation) uint8 { return id.Bit(v.Property == checkers.KIPStep.String()) } // it leads, as in Result.Ranked
+	isStep := func(v Violation) uint8 { return id.Bit(v.Property == property.KIPStep.String()) } // it leads, as in Result.Ranked
 	slices.SortFunc(all, func(a, b Violation) int {
 		return cmp.Or(cmp.Compare(isStep(b), isStep(a)), cmp.Compare(b.Worst.Harm, a.Worst.Harm), a.Order-b.Order)
 	})

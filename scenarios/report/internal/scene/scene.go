@@ -7,6 +7,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
@@ -61,7 +62,7 @@ func (s *Scene) include(index uint64, line narrate.Cells) {
 }
 
 // captureViolation returns the scene of a violation of a property.
-func (o *Observer) captureViolation(l *checkers.Ledger, property string, v *checkers.Violation) *Scene {
+func (o *Observer) captureViolation(l *checkers.Ledger, property string, v *property.Violation) *Scene {
 	names, facts := l.Topology.Names, v.Detail
 	var candidates []place
 	if facts.Partition.Topic != 0 {

@@ -3,7 +3,8 @@ package scene
 import (
 	"slices"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/runner"
@@ -13,14 +14,14 @@ import (
 const NotAsExpected = "not as expected"
 
 // Harm returns the harm of a whole run, including its unmet expectations and unfinished steps.
-func Harm(verdicts []checkers.Verdict, failures []failure.Failure, table *result.Table) result.RunHarm {
+func Harm(verdicts []property.Verdict, failures []failure.Failure, table *result.Table) result.RunHarm {
 	unmet := len(slices.DeleteFunc(slices.Clone(failures), failure.Failure.Unfinished))
 	var counts []string
 	if unmet > 0 {
-		counts = append(counts, checkers.Several(unmet, "unmet expectation", "unmet expectations"))
+		counts = append(counts, ledger.Several(unmet, "unmet expectation", "unmet expectations"))
 	}
 	if unfinished := len(failures) - unmet; unfinished > 0 {
-		counts = append(counts, checkers.Several(unfinished, "unfinished step", "unfinished steps"))
+		counts = append(counts, ledger.Several(unfinished, "unfinished step", "unfinished steps"))
 	}
 	return result.HarmOfRun(runner.Worst(verdicts...).Harm, table, counts...)
 }
@@ -28,6 +29,6 @@ func Harm(verdicts []checkers.Verdict, failures []failure.Failure, table *result
 // LossNotRuledOut reports whether a report must not say that r lost no record: the run violated a property, ended early, or failed a
 // no-loss expectation.
 func LossNotRuledOut(r *runner.Result) bool {
-	return runner.AnyIs(r.Verdicts, checkers.Violated) || r.Stopped || r.CutShort != "" ||
+	return runner.AnyIs(r.Verdicts, property.Violated) || r.Stopped || r.CutShort != "" ||
 		slices.ContainsFunc(failure.List(r, r.Failures), func(f failure.Failure) bool { return f.Unfinished() || f.IsNoLoss() })
 }

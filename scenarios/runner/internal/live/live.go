@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"mirrorsim/checkers"
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
@@ -57,7 +57,7 @@ func (r phase) settle(core id.Set, within id.Duration, ready func() bool) (_ id.
 	seeded, halted := r.Generated(), r.halted(core)
 	var accepted acceptedWaits
 	for {
-		if seeded && r.Suite().Count(checkers.NoHotLoop) > 0 {
+		if seeded && r.Suite().Count(property.NoHotLoop) > 0 {
 			return core, false
 		}
 		// A fault may have hit just before the phase, and the metadata log names an ISR without the core only now.
@@ -86,7 +86,7 @@ func (r phase) settle(core id.Set, within id.Duration, ready func() bool) (_ id.
 }
 
 // awaits reports whether the phase goes on while p is pending.
-func (r phase) awaits(p checkers.Pending) bool { return r.only == nil || r.only.has(p) }
+func (r phase) awaits(p ledger.Pending) bool { return r.only == nil || r.only.has(p) }
 
 // awaitsAny reports whether any such task is pending. It stops at the first one, so it costs less than listing them.
 func (r phase) awaitsAny(core id.Set) (found bool) {
@@ -103,7 +103,7 @@ func (r phase) awaitsAny(core id.Set) (found bool) {
 // phaseEnd returns when to judge the pending work. That is the limit, unless some work could begin only later than the phase: the retry
 // of a partition that may stay FAILED, or any work behind an accepted wait that ended at unblocked. Such work has the phase's length to
 // end in, from its own start or from the limit, whichever is earlier.
-func phaseEnd(pending []checkers.Pending, unblocked, limit, within id.Duration) id.Duration {
+func phaseEnd(pending []ledger.Pending, unblocked, limit, within id.Duration) id.Duration {
 	end := limit
 	for _, p := range pending {
 		if !p.Accepted {

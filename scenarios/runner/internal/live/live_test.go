@@ -5,7 +5,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner/internal/env"
@@ -15,18 +16,18 @@ func TestPhaseEndWaitsOnlyForAnOptionalRetry(t *testing.T) {
 	const start, within, limit = 100 * id.Second, 60 * id.Second, 160 * id.Second
 	cases := []struct {
 		name    string
-		pending checkers.Pending
+		pending ledger.Pending
 		want    id.Duration
 	}{
-		{"no retry", checkers.Pending{}, limit},
-		{"a retry that has taken the whole phase", checkers.Pending{RetryStart: start - id.Second}, limit},
-		{"a retry near the limit", checkers.Pending{RetryStart: limit - id.Second}, limit - id.Second + within},
-		{"a retry after the limit", checkers.Pending{RetryStart: limit + id.Second}, limit + within},
-		{"a truncation near the limit", checkers.Pending{TruncatedAt: limit - id.Second}, limit - id.Second + within},
-		{"an accepted wait", checkers.Pending{RetryStart: limit - id.Second, Accepted: true}, limit},
+		{"no retry", ledger.Pending{}, limit},
+		{"a retry that has taken the whole phase", ledger.Pending{RetryStart: start - id.Second}, limit},
+		{"a retry near the limit", ledger.Pending{RetryStart: limit - id.Second}, limit - id.Second + within},
+		{"a retry after the limit", ledger.Pending{RetryStart: limit + id.Second}, limit + within},
+		{"a truncation near the limit", ledger.Pending{TruncatedAt: limit - id.Second}, limit - id.Second + within},
+		{"an accepted wait", ledger.Pending{RetryStart: limit - id.Second, Accepted: true}, limit},
 	}
 	for _, c := range cases {
-		if got := phaseEnd([]checkers.Pending{c.pending}, 0, limit, within); got != c.want {
+		if got := phaseEnd([]ledger.Pending{c.pending}, 0, limit, within); got != c.want {
 			t.Errorf("%s: the phase ends at %v, want %v", c.name, got, c.want)
 		}
 	}
@@ -34,17 +35,17 @@ func TestPhaseEndWaitsOnlyForAnOptionalRetry(t *testing.T) {
 
 func TestWorkBehindAnAcceptedWaitGetsOnePhase(t *testing.T) {
 	const within, limit = 60 * id.Second, 160 * id.Second
-	failed, lag := checkers.Pending{Property: checkers.ReachesDesired, Accepted: true}, checkers.Pending{Property: checkers.LagDrains}
+	failed, lag := ledger.Pending{Property: property.ReachesDesired, Accepted: true}, ledger.Pending{Property: property.LagDrains}
 	var waits acceptedWaits
 	for _, c := range []struct {
 		name      string
-		pending   []checkers.Pending
+		pending   []ledger.Pending
 		now, want id.Duration
 	}{
-		{"beside the wait", []checkers.Pending{failed, lag}, limit - 2*id.Second, limit},
-		{"after it", []checkers.Pending{lag}, limit - id.Second, limit - id.Second + within},
-		{"only the wait", []checkers.Pending{failed}, limit, limit},
-		{"after the limit", []checkers.Pending{lag}, limit + id.Second, limit + within},
+		{"beside the wait", []ledger.Pending{failed, lag}, limit - 2*id.Second, limit},
+		{"after it", []ledger.Pending{lag}, limit - id.Second, limit - id.Second + within},
+		{"only the wait", []ledger.Pending{failed}, limit, limit},
+		{"after the limit", []ledger.Pending{lag}, limit + id.Second, limit + within},
 	} {
 		waits.observe(c.pending, c.now)
 		if got := phaseEnd(c.pending, waits.ended, limit, within); got != c.want {

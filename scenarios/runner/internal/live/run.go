@@ -2,6 +2,7 @@ package live
 
 import (
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner/internal/calls"
@@ -65,7 +66,7 @@ func Step(run Run, a *format.Live) {
 	}
 	switch {
 	case !end.judged && !r.Ended():
-		r.CutShort("it had already violated " + checkers.NoHotLoop.String() + "; liveness and the read-back were not checked")
+		r.CutShort("it had already violated " + property.NoHotLoop.String() + "; liveness and the read-back were not checked")
 	case end.judged && a.ReadBack:
 		r.readBack(end.core)
 	}

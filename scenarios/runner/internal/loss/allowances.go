@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/breach"
 )
@@ -29,7 +29,7 @@ type allowances struct {
 }
 
 // allowancesOver returns the allowances of list, having counted the breaches of the reports.
-func (k Counter) allowancesOver(reports []checkers.LossReport, list []format.Allowance) allowances {
+func (k Counter) allowancesOver(reports []ledger.LossReport, list []format.Allowance) allowances {
 	a := allowances{Counter: k, list: list}
 	for _, x := range list {
 		a.limits, a.records = append(a.limits, limitOfAllowance(x)), append(a.records, map[breach.Record]bool{})
@@ -50,7 +50,7 @@ func (a allowances) isExceeded(i int) bool { return int64(len(a.records[i])) > a
 func (a allowances) exceeded() (texts []string) {
 	for i, x := range a.list {
 		if a.isExceeded(i) {
-			texts = append(texts, fmt.Sprintf("%s more than `%v` allows", checkers.Several(len(a.records[i]), "record is", "records are"), x))
+			texts = append(texts, fmt.Sprintf("%s more than `%v` allows", ledger.Several(len(a.records[i]), "record is", "records are"), x))
 		}
 	}
 	return texts

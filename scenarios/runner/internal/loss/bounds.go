@@ -3,7 +3,6 @@ package loss
 import (
 	"slices"
 
-	"mirrorsim/checkers"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/breach"
@@ -36,7 +35,7 @@ func BoundsRecords(e format.ReportIs) bool {
 }
 
 // Records returns the records of a category.
-func Records(report *checkers.LossReport, h format.Heading) []checkers.LostRecord {
+func Records(report *ledger.LossReport, h format.Heading) []ledger.LostRecord {
 	categories := report.Categories()
 	return categories[slices.IndexFunc(categories, func(x ledger.LossCategory) bool { return x.Name == h.String() })].Records
 }

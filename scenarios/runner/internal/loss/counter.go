@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"mirrorsim/checkers"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
@@ -20,7 +19,7 @@ type Counter struct {
 }
 
 // Reports returns the loss report of each partition that e is about.
-func (k Counter) Reports(e format.NoLoss) (reports []checkers.LossReport) {
+func (k Counter) Reports(e format.NoLoss) (reports []ledger.LossReport) {
 	l := k.Run.Ledger()
 	for _, p := range l.Partitions() {
 		if !l.Topics[l.Seek(p).Topic].Internal && k.covers(e, p) {
@@ -40,7 +39,7 @@ func (k Counter) covers(e format.NoLoss, p id.Partition) bool {
 
 // Losses describes what the partitions of e have lost so far beyond its allowances, by their loss reports. If those list nothing, it
 // describes the violations that the checkers rate as lost data: a record can be lost to one leader and come back with the next.
-func (k Counter) Losses(e format.NoLossExcept, verdicts func() []checkers.Verdict) []string {
+func (k Counter) Losses(e format.NoLossExcept, verdicts func() []property.Verdict) []string {
 	reports := k.Reports(e.NoLoss)
 	allowed := k.allowancesOver(reports, e.Allowances)
 	losses := allowed.exceeded()
@@ -55,10 +54,10 @@ func (k Counter) Losses(e format.NoLossExcept, verdicts func() []checkers.Verdic
 		return losses
 	}
 	for _, verdict := range verdicts() {
-		i := slices.IndexFunc(verdict.Violations, func(x checkers.Violation) bool {
+		i := slices.IndexFunc(verdict.Violations, func(x property.Violation) bool {
 			return x.Harm == property.DataLost && (x.Site.Partition.Topic == 0 || k.covers(e.NoLoss, x.Site.Partition))
 		})
-		if i >= 0 && verdict.Status == checkers.Violated {
+		if i >= 0 && verdict.Status == property.Violated {
 			losses = append(losses, verdict.Property+" is violated: "+verdict.Violations[i].Sentence)
 		}
 	}
@@ -76,7 +75,7 @@ func (k Counter) Unallowed(e format.NoLossExcept) (breaches []breach.Breach) {
 }
 
 // breaches returns those of one partition. A record that may still become readable counts only when the run ends.
-func (k Counter) breaches(report *checkers.LossReport) []breach.Breach {
+func (k Counter) breaches(report *ledger.LossReport) []breach.Breach {
 	return slices.DeleteFunc(breach.List(k.Run.Ledger(), report), func(b breach.Breach) bool { return b.Provisional() && !k.Final })
 }
 

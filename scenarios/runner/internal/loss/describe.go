@@ -5,14 +5,14 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/internal/breach"
 	"mirrorsim/scenarios/internal/narrate"
 )
 
 // describe puts some breaches of a report into words.
-func (k Counter) describe(report *checkers.LossReport, breaches []breach.Breach) []string {
+func (k Counter) describe(report *ledger.LossReport, breaches []breach.Breach) []string {
 	l := k.Run.Ledger()
 	losses := k.describeRecords(report, breaches)
 	for _, t := range report.Turned {
@@ -29,7 +29,7 @@ func (k Counter) describe(report *checkers.LossReport, breaches []breach.Breach)
 }
 
 // describeRecords describes the breaches that are no skips.
-func (k Counter) describeRecords(report *checkers.LossReport, breaches []breach.Breach) (losses []string) {
+func (k Counter) describeRecords(report *ledger.LossReport, breaches []breach.Breach) (losses []string) {
 	var lost lostRecords
 	for _, b := range breaches {
 		if !b.Skipped() {
@@ -38,7 +38,7 @@ func (k Counter) describeRecords(report *checkers.LossReport, breaches []breach.
 	}
 	l := k.Run.Ledger()
 	for _, g := range lost {
-		losses = append(losses, fmt.Sprintf("%s of %s (%s) %s", checkers.Several(len(g.offsets), "record", "records"),
+		losses = append(losses, fmt.Sprintf("%s of %s (%s) %s", ledger.Several(len(g.offsets), "record", "records"),
 			l.Where(l.Seek(report.Partition), g.cluster), narrate.Offsets(g.offsets), g.how))
 	}
 	return losses
@@ -54,14 +54,14 @@ func (k Counter) describeSkips(p id.Partition, breaches []breach.Breach) (losses
 	}
 	l := k.Run.Ledger()
 	for _, g := range skipped {
-		losses = append(losses, fmt.Sprintf("%s of %s %s (%s)", checkers.Several(len(g.offsets), "record", "records"),
+		losses = append(losses, fmt.Sprintf("%s of %s %s (%s)", ledger.Several(len(g.offsets), "record", "records"),
 			l.Where(l.Seek(p), g.cluster), g.how, narrate.Offsets(g.offsets)))
 	}
 	return losses
 }
 
 // undecided says that several clusters may be in production, and how to choose one.
-func (k Counter) undecided(report *checkers.LossReport) string {
+func (k Counter) undecided(report *ledger.LossReport) string {
 	var names []string
 	for _, c := range report.Candidates {
 		names = append(names, k.Run.Layout().Names.Cluster(c))
@@ -72,7 +72,7 @@ func (k Counter) undecided(report *checkers.LossReport) string {
 }
 
 // missingFrom names the cluster that lacks x, unless that is the active one.
-func (k Counter) missingFrom(report *checkers.LossReport, x breach.Breach) string {
+func (k Counter) missingFrom(report *ledger.LossReport, x breach.Breach) string {
 	if x.On == report.Authority || x.On == x.Cluster || x.Provisional() {
 		return ""
 	}
@@ -89,7 +89,7 @@ type lostGroup struct {
 	records map[breach.Record]bool
 }
 
-func (l *lostRecords) add(x checkers.LostRecord, how string) {
+func (l *lostRecords) add(x ledger.LostRecord, how string) {
 	i := slices.IndexFunc(*l, func(g lostGroup) bool { return g.cluster == x.Cluster && g.how == how })
 	if i < 0 {
 		i, *l = len(*l), append(*l, lostGroup{cluster: x.Cluster, how: how, records: map[breach.Record]bool{}})

@@ -6,18 +6,18 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/scenarios/format"
 )
 
 func TestLostRecordsAreGroupedByClusterAndCause(t *testing.T) {
 	var got lostRecords
-	got.add(checkers.LostRecord{Offset: 1}, "truncated")
-	got.add(checkers.LostRecord{Offset: 2}, "deleted")
-	got.add(checkers.LostRecord{Offset: 3}, "truncated")
-	got.add(checkers.LostRecord{Offset: 3}, "truncated")
-	got.add(checkers.LostRecord{Offset: 3, Value: 7}, "truncated")
-	got.add(checkers.LostRecord{Cluster: 1, Offset: 3}, "truncated")
+	got.add(ledger.LostRecord{Offset: 1}, "truncated")
+	got.add(ledger.LostRecord{Offset: 2}, "deleted")
+	got.add(ledger.LostRecord{Offset: 3}, "truncated")
+	got.add(ledger.LostRecord{Offset: 3}, "truncated")
+	got.add(ledger.LostRecord{Offset: 3, Value: 7}, "truncated")
+	got.add(ledger.LostRecord{Cluster: 1, Offset: 3}, "truncated")
 	want := lostRecords{{0, "truncated", []int64{1, 3, 3}, nil}, {0, "deleted", []int64{2}, nil}, {1, "truncated", []int64{3}, nil}}
 	if diff := cmp.Diff(want, got, cmp.AllowUnexported(lostGroup{}), cmpopts.IgnoreFields(lostGroup{}, "records")); diff != "" {
 		t.Errorf("(-want +got):\n%s", diff)

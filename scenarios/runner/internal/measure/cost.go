@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -122,7 +123,7 @@ func (c *Costing) finished(x *asked, at id.Duration) {
 }
 
 // Total is the cost of a run that has ended. losses are the loss reports of l.
-func (c *Costing) Total(l *checkers.Ledger, losses []checkers.LossReport) Cost {
+func (c *Costing) Total(l *checkers.Ledger, losses []ledger.LossReport) Cost {
 	t := c.Cost
 	t.LeaderEpoch = -1
 	for _, x := range c.topics {

@@ -3,7 +3,6 @@ package review
 import (
 	"slices"
 
-	"mirrorsim/checkers"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/client"
 	"mirrorsim/model/event"
@@ -124,7 +123,7 @@ func (r *Review) diagnoseAutoCreation(first missingTopic) diagnosis {
 		remedy = "first close the topic's clients (`leave` for a group or a processor, and `fault crash` for any other)"
 	}
 	return diagnosis{
-		problem: "lets " + narrate.And(clients) + " ask for the missing " + checkers.Noun(len(topics), "topic ", "topics ") +
+		problem: "lets " + narrate.And(clients) + " ask for the missing " + ledger.Noun(len(topics), "topic ", "topics ") +
 			narrate.And(topics) + ". By default, Kafka's brokers then create such a topic with a new id, and no mirror can start on it",
 		remedy: remedy + ". If " + cluster + " has auto.create.topics.enable=false, add `auto-create=false` to its `cluster` line",
 	}

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -92,7 +92,7 @@ func (r *Review) checkKeptMarkers(a *format.Compact) {
 	}
 }
 
-func whyKept(log *checkers.Shadow, marker *record.Batch) string {
+func whyKept(log *ledger.Shadow, marker *record.Batch) string {
 	switch {
 	case marker == log.Newest():
 		return "the newest batch is never cleaned"
@@ -127,7 +127,7 @@ func (r *Review) holdsFailoverValue(tp format.TP) bool {
 	return false
 }
 
-func (r *Review) leaderLog(tp format.TP) *checkers.Shadow {
+func (r *Review) leaderLog(tp format.TP) *ledger.Shadow {
 	c, p := r.Partition(tp)
 	leader, _ := r.Ledger().Leader(c, p)
 	return r.Ledger().Log(leader, p)

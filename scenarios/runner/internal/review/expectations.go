@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner/internal/env"
@@ -131,7 +131,7 @@ func (r *Review) vacuous(e format.Expectation) (vacuous bool, why, remedy string
 
 func (r *Review) neverMirror(tp format.TP) (vacuous bool, why, remedy string) {
 	c, p := r.Partition(tp)
-	stopped := slices.ContainsFunc(r.Ledger().LossReport(p).Failovers, func(f checkers.Failover) bool { return f.Destination == c })
+	stopped := slices.ContainsFunc(r.Ledger().LossReport(p).Failovers, func(f ledger.Failover) bool { return f.Destination == c })
 	vacuous = !stopped && r.Ledger().State(c, p) == record.Unknown
 	return vacuous, fmt.Sprintf("%v has not been a mirror", tp), "name the destination, after the mirror has started"
 }

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -160,7 +160,7 @@ func (r *Review) checkGroups() {
 	for _, x := range r.resets {
 		r.harm(DefaultReset, x.step.Line, x.step.String(),
 			"had no usable committed offset, and reset to earliest by default; Java's default is latest, which would have skipped "+
-				checkers.Several(x.unread, "record", "records"),
+				ledger.Several(x.unread, "record", "records"),
 			"add your consumer's auto.offset.reset, as reset=latest or reset=earliest")
 	}
 	r.endMembers(func(member) bool { return true })

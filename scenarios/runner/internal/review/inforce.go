@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/faults"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -124,7 +124,7 @@ func describeSetbacks(all []setback) string {
 		}
 	}
 	if n := len(refused); n > 0 {
-		clauses = append(clauses, checkers.Noun(n, "line ", "lines ")+narrate.And(refused)+checkers.Noun(n, " was refused", " were refused"))
+		clauses = append(clauses, ledger.Noun(n, "line ", "lines ")+narrate.And(refused)+ledger.Noun(n, " was refused", " were refused"))
 	}
 	if i := slices.IndexFunc(all, func(x setback) bool { return x.timedOut }); i >= 0 { // a run ends at its first timeout
 		clauses = append(clauses, fmt.Sprintf("line %d timed out", all[i].step.Line))

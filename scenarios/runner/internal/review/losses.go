@@ -3,7 +3,6 @@ package review
 import (
 	"fmt"
 
-	"mirrorsim/checkers"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
@@ -16,10 +15,10 @@ func (r *Review) checkLosses() {
 	const retainLonger = "keep delete.retention.ms above the longest pause or lag"
 	names := r.Ledger().Topology.Names
 	for _, report := range r.Ledger().LossReports() {
-		where := func(x checkers.LostRecord) string {
+		where := func(x ledger.LostRecord) string {
 			return names.Cluster(x.Cluster) + "/" + names.Partition(report.Partition)
 		}
-		warnRanges := func(kind string, records []checkers.LostRecord, problem string, remedy func(last checkers.LostRecord) string) {
+		warnRanges := func(kind string, records []ledger.LostRecord, problem string, remedy func(last ledger.LostRecord) string) {
 			for len(records) > 0 {
 				n := consecutive(records)
 				first, last := records[0], records[n-1]
@@ -27,8 +26,8 @@ func (r *Review) checkLosses() {
 				records = records[n:]
 			}
 		}
-		deleteAgain := func(last checkers.LostRecord) string { return r.deletionRemedy(report.Partition, last) }
-		retainMarkers := func(checkers.LostRecord) string { return retainLonger }
+		deleteAgain := func(last ledger.LostRecord) string { return r.deletionRemedy(report.Partition, last) }
+		retainMarkers := func(ledger.LostRecord) string { return retainLonger }
 		for _, x := range r.unacceptedOf(&report, ledger.LossUndeleted) {
 			r.harm(TombstoneExpired, 0, fmt.Sprintf("%s key=%d", where(x), x.Key),
 				"survives on a replica, because its tombstone expired before it was copied", retainLonger)
@@ -43,7 +42,7 @@ func (r *Review) checkLosses() {
 
 // deletionRemedy returns the remedy for a range of deleted records that came back. The new request ends with the range's last record.
 // The original request's offset can be above this log's high watermark, or above records that were written to this log since.
-func (r *Review) deletionRemedy(p id.Partition, last checkers.LostRecord) string {
+func (r *Review) deletionRemedy(p id.Partition, last ledger.LostRecord) string {
 	const wait = "wait until every replica and mirror has the new log start offset"
 	if log := r.Ledger().StandingLog(r.Ledger().Seek(p), last.Cluster); log != nil && log.Start > last.Offset { // they are gone again
 		return wait + ", or delete the records again before a consumer can read them"
@@ -72,7 +71,7 @@ func ReusedOffsets(ranges []reuse.Range, names *id.Names) (warnings []Warning) {
 }
 
 // consecutive returns how many of the leading records are on one cluster at consecutive offsets.
-func consecutive(records []checkers.LostRecord) int {
+func consecutive(records []ledger.LostRecord) int {
 	n := 1
 	for n < len(records) && records[n].Cluster == records[0].Cluster && records[n].Offset == records[n-1].Offset+1 {
 		n++

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner/internal/env"
 	"mirrorsim/scenarios/runner/internal/loss"
@@ -22,7 +22,7 @@ func (r *Review) checkNoLoss() {
 		} else if !noLoss {
 			continue
 		}
-		if noLoss && !slices.ContainsFunc(r.Losses().Reports(x), func(report checkers.LossReport) bool { return report.Promised > 0 }) {
+		if noLoss && !slices.ContainsFunc(r.Losses().Reports(x), func(report ledger.LossReport) bool { return report.Promised > 0 }) {
 			r.cannotFail(&e, "checks nothing: no record was acknowledged", "add `produce`, and commit a transaction")
 		}
 		var topics []string
@@ -126,7 +126,7 @@ func (r *Review) vacuousLossBound(e format.ReportIs) (vacuous bool, why, remedy 
 	if written == 0 {
 		return true, "no record has been written to " + e.TP.String(), "put `produce` before it"
 	}
-	return written <= e.N, fmt.Sprintf("the scenario writes only %s there", checkers.Several(written, "record", "records")),
+	return written <= e.N, fmt.Sprintf("the scenario writes only %s there", ledger.Several(written, "record", "records")),
 		"lower the bound, or produce more"
 }
 

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 
-	"mirrorsim/checkers"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/breach"
@@ -60,7 +59,7 @@ func (r *Review) allowedBy(e *format.Expect) func(breach.Breach) bool {
 
 // unacceptedOf returns the records of a category, except those that a runbook accepts as lost. A value that has outlived its tombstone is
 // accepted with that tombstone.
-func (r *Review) unacceptedOf(report *checkers.LossReport, category ledger.Category) (records []checkers.LostRecord) {
+func (r *Review) unacceptedOf(report *ledger.LossReport, category ledger.Category) (records []ledger.LostRecord) {
 	if records = report.Records(category); len(records) == 0 || !r.isRunbook() {
 		return records
 	}

@@ -3,7 +3,6 @@ package review
 import (
 	"slices"
 
-	"mirrorsim/checkers"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner/internal/env"
@@ -56,7 +55,7 @@ func (r *Review) checkExactlyOnce(e *format.Expect, report *ledger.ProcessorRepo
 	allowed, _ := e.Do.(format.ExactlyOnce)
 	switch {
 	case report.Undecided > 0:
-		problem := "cannot judge " + checkers.Several(report.Undecided, "input", "inputs") + ", because the outcome of a commit is unknown"
+		problem := "cannot judge " + ledger.Several(report.Undecided, "input", "inputs") + ", because the outcome of a commit is unknown"
 		r.cannotFail(e, problem, "let the processor finish, and keep its results until it has")
 	case report.Inputs == 0 && report.Faults() == 0:
 		r.cannotFail(e, "checks nothing: the processor has no input", "produce to its input topic")

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/result"
@@ -99,7 +99,7 @@ func (r *Review) repetitions() (all []repetition) {
 
 func (r *Review) warnOfDuplicates(x *repeatsInTopic) {
 	r.diagnosedHarm(Duplicates, 0, x.topic.Cluster+"/"+x.topic.Topic, diagnosis{
-		problem:    "has " + checkers.Several(x.total, "record", "records") + " twice, written before a failover and again after it",
+		problem:    "has " + ledger.Several(x.total, "record", "records") + " twice, written before a failover and again after it",
 		remedy:     "let the producer's writes finish before the failover",
 		acceptedBy: format.ReportIs{Heading: format.Duplicates, TP: x.topic, N: x.total, AtMost: true},
 		ruledOutBy: format.ReportIs{Heading: format.Duplicates, TP: x.topic, AtMost: true},
@@ -113,7 +113,7 @@ func (r *Review) warnOfRereading(x *repeatsInTopic) {
 	for _, at := range x.unaccepted {
 		offsets = append(offsets, result.GroupOffset{Group: x.group, Cluster: at.cluster, Partition: at.partition})
 	}
-	records := checkers.Several(x.total, "record", "records")
+	records := ledger.Several(x.total, "record", "records")
 	d := diagnosis{
 		problem:    fmt.Sprintf("makes %s read %s of %s/%s again", group, records, x.topic.Cluster, x.topic.Topic),
 		remedy:     r.Journal().WhyReadAgain(r.Ledger(), offsets),

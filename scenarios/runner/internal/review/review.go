@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
@@ -96,7 +96,7 @@ type Review struct {
 
 // Outcome is the part of a finished run's result that a review needs.
 type Outcome struct {
-	Verdicts            []checkers.Verdict
+	Verdicts            []property.Verdict
 	Refused, Unanswered []calls.Refusal
 	Deviations          []choice.Deviation
 	UnusedChoices       int  // choose lines that did not apply

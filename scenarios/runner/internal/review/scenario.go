@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/property"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
 )
@@ -58,12 +58,12 @@ func (r *Review) checkHolds(outcome *Outcome) {
 		if !ok || e.Calm && r.Perturbed() {
 			continue
 		}
-		i := slices.IndexFunc(outcome.Verdicts, func(v checkers.Verdict) bool { return v.Property == holds.Property })
+		i := slices.IndexFunc(outcome.Verdicts, func(v property.Verdict) bool { return v.Property == holds.Property })
 		switch {
-		case i < 0 || outcome.Verdicts[i].Status == checkers.NotExercised:
+		case i < 0 || outcome.Verdicts[i].Status == property.NotExercised:
 			r.cannotFail(&e, "checks nothing: the property was not exercised",
 				"add steps that exercise it (`live`, for a liveness property)")
-		case outcome.Verdicts[i].Status == checkers.NotPromised:
+		case outcome.Verdicts[i].Status == property.NotPromised:
 			r.overlooks(&e, "was excused: "+outcome.Verdicts[i].Why, "remove that fault or this line")
 		}
 	}
@@ -72,7 +72,7 @@ func (r *Review) checkHolds(outcome *Outcome) {
 // checkExcuses warns of excuses that the scenario does not expect. Which properties a fault breaks depends on the schedule,
 // so an expected excuse need not occur.
 func (r *Review) checkExcuses(outcome *Outcome) {
-	excused := slices.DeleteFunc(slices.Clone(outcome.Verdicts), func(v checkers.Verdict) bool { return v.Status != checkers.NotPromised })
+	excused := slices.DeleteFunc(slices.Clone(outcome.Verdicts), func(v property.Verdict) bool { return v.Status != property.NotPromised })
 	var expected, unexpected []string
 	for _, e := range r.excusingLines() {
 		names := e.Do.(format.Excused).Properties
@@ -83,8 +83,8 @@ func (r *Review) checkExcuses(outcome *Outcome) {
 			r.cannotFail(e, why, "check the timing of the fault, or remove the line")
 		}
 	}
-	if slices.Contains(expected, checkers.Durability.String()) { // the same damage excuses these, and older scenarios cannot name them
-		expected = append(expected, checkers.PromotionKeeps.String(), checkers.ElectableComplete.String())
+	if slices.Contains(expected, property.Durability.String()) { // the same damage excuses these, and older scenarios cannot name them
+		expected = append(expected, property.PromotionKeeps.String(), property.ElectableComplete.String())
 	}
 	for _, x := range excused {
 		if !slices.Contains(expected, x.Property) {

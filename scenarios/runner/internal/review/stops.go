@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -53,7 +54,7 @@ func (r *Review) expectsNoLoss() bool {
 }
 
 // watchedReports returns the loss report of each partition of a runbook, and otherwise of those that a no-loss expectation covers.
-func (r *Review) watchedReports() (reports []checkers.LossReport) {
+func (r *Review) watchedReports() (reports []ledger.LossReport) {
 	if r.seeksAllHarm() {
 		return r.Losses().Reports(format.NoLoss{})
 	}

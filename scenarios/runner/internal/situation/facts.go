@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/internal/result"
@@ -27,13 +27,13 @@ func Facts(goal Goal, topics ...*Topic) string {
 	unnamed := 0
 	for i, predicate := range predicates {
 		if names := subjects[predicate]; i < mostNamed {
-			clauses = append(clauses, firstFew(names)+" "+checkers.Noun(len(names), "is", "are")+" "+predicate)
+			clauses = append(clauses, firstFew(names)+" "+ledger.Noun(len(names), "is", "are")+" "+predicate)
 		} else {
 			unnamed += len(names)
 		}
 	}
 	if unnamed > 0 {
-		clauses = append(clauses, checkers.Several(unnamed, "more topic is", "more topics are")+" in the way")
+		clauses = append(clauses, ledger.Several(unnamed, "more topic is", "more topics are")+" in the way")
 	}
 	return strings.Join(clauses, "; ")
 }

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 
-	"mirrorsim/checkers"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
@@ -141,5 +140,5 @@ func faultsThat(steps []*format.Step, singular, plural string) string {
 	if len(lines) == 0 {
 		return "a fault " + singular
 	}
-	return narrate.And(lines) + " " + checkers.Noun(len(lines), singular, plural)
+	return narrate.And(lines) + " " + ledger.Noun(len(lines), singular, plural)
 }

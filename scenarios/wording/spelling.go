@@ -1,4 +1,4 @@
-package spelling
+package wording
 
 // Distance is how many letters must be put in, left out or changed to make b of a (Levenshtein).
 func Distance(a, b string) int {

@@ -1,4 +1,4 @@
-package pages
+package main
 
 import (
 	"fmt"
@@ -22,8 +22,8 @@ var referenceTables = []struct {
 	{"Failure reasons", []string{"After FAILED", "Reasons"}, reasonRows},
 }
 
-// Reference returns the Markdown tables that "mirrorsim help language" prints. The error is always nil.
-func Reference() (string, error) {
+// languageTables returns the Markdown tables that "mirrorsim help language" prints.
+func languageTables() string {
 	var b strings.Builder
 	for _, t := range referenceTables {
 		fmt.Fprintf(&b, "### %s\n\n| %s |\n|%s\n", t.title, strings.Join(t.head, " | "), strings.Repeat("---|", len(t.head)))
@@ -38,22 +38,19 @@ func Reference() (string, error) {
 	}
 	configs := strings.Join(names, ", ")
 	fmt.Fprintf(&b, "### Topic configs\n\nThe model stores %s, and syncs those that the mirror does not exclude. Only the controller sets mirror.name.\n", configs)
-	return b.String(), nil
+	return b.String()
 }
-
-// code is a word as the pages set words of scenario files.
-func code(word string) string { return "`" + word + "`" }
 
 func faultRows() (rows [][]string) {
 	for i, word := range faults.Kinds() {
-		rows = append(rows, []string{code(word), faults.Kind(i).Doc()})
+		rows = append(rows, []string{word, faults.Kind(i).Doc()})
 	}
 	return rows
 }
 
 func pointRows() (rows [][]string) {
 	for p := point.None + 1; int(p) < point.Points; p++ {
-		rows = append(rows, []string{code(p.String()), p.Doc()})
+		rows = append(rows, []string{p.String(), p.Doc()})
 	}
 	return rows
 }
@@ -61,7 +58,7 @@ func pointRows() (rows [][]string) {
 func reasonRows() [][]string {
 	retried := map[bool][]string{}
 	for r := record.NoReason + 1; int(r) < record.NumReasons; r++ {
-		retried[r.Retryable()] = append(retried[r.Retryable()], code(r.Token()))
+		retried[r.Retryable()] = append(retried[r.Retryable()], r.Token())
 	}
 	return [][]string{
 		{"retried automatically", strings.Join(retried[true], ", ")},
@@ -71,7 +68,7 @@ func reasonRows() [][]string {
 
 func headingRows() (rows [][]string) {
 	for _, h := range format.Headings() {
-		rows = append(rows, []string{code(h.String()), h.Doc(), h.Cluster()})
+		rows = append(rows, []string{h.String(), h.Doc(), h.Cluster()})
 	}
 	return rows
 }
