@@ -9,7 +9,6 @@ import (
 	"mirrorsim/scenarios/explore"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
-	"mirrorsim/scenarios/guide"
 	"mirrorsim/scenarios/report"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/shrink"
@@ -86,11 +85,5 @@ func TestZeroCountsRunNothing(t *testing.T) {
 		if r, err := sweep.CompareDesigns(ctx, sweep.CompareDesignsOptions{Columns: columns}); err != nil || len(r.Columns) != len(columns) {
 			t.Errorf("CompareDesigns: %+v, %v", r, err)
 		}
-	}
-	if r, err := guide.Guide(ctx, guide.GuideOptions{}); err != nil || r.Runs != 0 {
-		t.Errorf("Guide: %+v, %v", r, err)
-	}
-	if r, err := guide.MeasureGuidance(ctx, guide.GuidanceOptions{}); err != nil || r.Pairs != 0 {
-		t.Errorf("MeasureGuidance: %+v, %v", r, err)
 	}
 }

@@ -16,7 +16,6 @@
 //	explain    names the findings and fixes of a failure
 //	sweep      runs many seeds in parallel and groups the failures
 //	explore    tries every schedule within a bound
-//	guide      searches by coverage
 //	plan       predicts the cost of a failover plan
 //	audit      compares the log files of real clusters
 //	brokers    runs a scenario on real brokers

@@ -63,7 +63,7 @@
 //
 // ledger.go also declares Ledger, Topic and Part, and cluster.go declares ClusterPart. query.go has the simple accessors, and clone.go has
 // Clone and AppendState. sentence.go and several.go format messages ([Ledger.Where], [Spell], [Complaint]). site.go assigns an event or a
-// liveness violation to a cluster. coarse.go reduces a partition to an abstract state for the guided search ([Ledger.Coarse]).
+// liveness violation to a cluster.
 //
 // Each of the following sections, up to Vocabulary, describes one group of facts. Readers are packages in checkers/internal, except for
 // runner, which is scenarios/runner.

@@ -38,8 +38,7 @@ func isUneditedScenario(content io.Reader) (bool, error) {
 // searchHeader matches the comment and the name that a search gives to a scenario.
 var searchHeader = regexp.MustCompile(`\A(?:#.*\n)*(?:` +
 	`# Shrunk in .* to (\d+) steps? and (\d+) perturbations?\.\n(?:#.*\n)*scenario \S+-shrunk|` + // shrink, explain and sweep
-	`# Found by exploring .*\n#.*\nscenario \S+-explored|` + // explore
-	`# [a-z-]+ \(.*\): .*\nscenario seed-\d+-[a-z]+` + // guide
+	`# Found by exploring .*\n#.*\nscenario \S+-explored` + // explore
 	`)\n`)
 
 // agreesWithHeader judges a scenario without a checksum, as earlier releases wrote them. It must have the header of a search and

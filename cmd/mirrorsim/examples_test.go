@@ -26,7 +26,6 @@ var cheap = map[string]struct {
 	"explore": {[]string{"--max-states", "3000"}, []int{0, 1, 4}},
 	"shrink":  {[]string{"--runs", "60"}, []int{0, 4}},
 	"doom":    {[]string{"--runs", "1"}, []int{0}},
-	"guide":   {[]string{"--count", "2", "--compare", "1"}, []int{0, 1, 4}},
 }
 
 // Every example of every help text runs: in the order of the commands, as some leave a file for another.

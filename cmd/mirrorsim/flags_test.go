@@ -39,8 +39,6 @@ var wrongValues = []struct{ command, flag, value, want string }{
 	{"", "simulation", "0.1.0", "as mirrorsim --version prints it"},
 	{"shrink", "out", ".", "a file"},
 	{"explore", "out", "no/such/x.scn", "a directory that exists"},
-	{"guide", "out", "no-such", "a directory that exists"},
-	{"guide", "compare", "-1", "a whole number from 0"},
 	{"run", "record", "no/such/x.rec", "a directory that exists"},
 	{"run", "report", "no/such/x.html", "a directory that exists"},
 	{"run", "replay", "no/such/x.rec", "a recording"},

@@ -184,7 +184,6 @@ func TestOversizedInputs(t *testing.T) {
 	saveAs(t, "huge.scn", "")
 	noError(t, os.Truncate("huge.scn", 1<<30+1))
 	wantExit(t, 2, "run huge.scn", "larger than 1 GiB")
-	wantExit(t, 2, "guide --compare 2000000000", "too large")
 	wantExit(t, 2, "scenarios verify F1 --seeds 2000000000", "too large")
 	if !testing.Short() {
 		saveAs(t, "bomb.gz", strings.Repeat(gzipped(t, strings.Repeat("#", 1<<20)), 4096))

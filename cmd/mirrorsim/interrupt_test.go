@@ -60,8 +60,6 @@ func TestInterrupted(t *testing.T) {
 		{"explore", "F1"},
 		append([]string{"shrink"}, fails...),
 		append([]string{"doom"}, fails...),
-		{"guide", "--count", "5"},
-		{"guide", "--count", "5", "--compare", "2"},
 		{"scenarios", "verify", "F1", "F2"},
 	} {
 		t.Run(strings.Join(args, " "), func(t *testing.T) {

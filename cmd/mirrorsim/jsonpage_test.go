@@ -13,7 +13,6 @@ import (
 	"mirrorsim/scenarios/audit"
 	"mirrorsim/scenarios/brokers"
 	"mirrorsim/scenarios/explore"
-	"mirrorsim/scenarios/guide"
 	"mirrorsim/scenarios/plan"
 	"mirrorsim/scenarios/report"
 	"mirrorsim/scenarios/shrink"
@@ -23,7 +22,7 @@ import (
 // schemas are the types that --json prints, by the NAME in mirrorsim.NAME/1.
 var schemas = map[string]any{
 	"audit": audit.Report{}, "check": report.HistoryReport{}, "compare": sweep.DesignComparison{}, "doom": shrink.DoomReport{},
-	"error": errorReport{}, "explore": explore.ExploreReport{}, "guidance": guide.Guidance{}, "guide": guide.GuideReport{},
+	"error": errorReport{}, "explore": explore.ExploreReport{},
 	"import": plan.ImportReport{}, "plan": plan.PlanReport{}, "protocols": protocolsReport{}, "run": runJSON{},
 	"scenarios": listing{}, "shrink": shrunkReport{}, "states": report.StateMachine{}, "sweep": sweep.SweepReport{},
 	"verify": verified{}, "explain": explainReport{}, "brokers": brokers.Report{},
@@ -59,11 +58,7 @@ func TestReleasedJSONKeysExist(t *testing.T) {
 	for name, value := range schemas {
 		keys = append(keys, jsonKeys(reflect.TypeOf(value), name+".")...)
 	}
-	var fixtures string
-	for _, path := range stored("json-keys.txt") {
-		fixtures += contentOf(t, path)
-	}
-	for line := range strings.Lines(fixtures) {
+	for line := range strings.Lines(contentOf(t, "testdata/json-keys.txt")) {
 		object, released, _ := strings.Cut(line, ": ")
 		for key := range strings.FieldsSeq(released) {
 			if path := object + "." + key; !slices.Contains(keys, path) && !slices.Contains(keys, strings.TrimSuffix(path, "?")) {

@@ -7,7 +7,7 @@ import (
 
 func TestRepeatedListFlagAccumulates(t *testing.T) {
 	for path, flags := range map[string][]string{
-		"compare": {"protocols"}, "sweep": {"protocol"}, "guide": {"protocol"}, "plan import": {"source-bootstrap", "mirror-bootstrap"},
+		"compare": {"protocols"}, "sweep": {"protocol"}, "plan import": {"source-bootstrap", "mirror-bootstrap"},
 	} {
 		for _, name := range flags {
 			c, _, err := rootCommand(new(bool)).Find(strings.Fields(path))

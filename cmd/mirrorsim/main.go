@@ -146,7 +146,7 @@ failover and failback keep the logs correct. Every run is repeatable. Start with
 	}
 	group("Everyday commands", runCommand, sweepCommand, explainCommand, shrinkCommand, scenariosCommand, protocolsCommand, vectorsCommand)
 	group("Real clusters", planCommand, auditCommand, brokersCommand, checkCommand)
-	group("Deeper analysis", compareCommand, mergeCommand, doomCommand, exploreCommand, guideCommand)
+	group("Deeper analysis", compareCommand, mergeCommand, doomCommand, exploreCommand)
 	root.AddCommand(helpTopics()...)
 	root.SetFlagErrorFunc(flagError)
 	readIntegersAsDecimal(root)

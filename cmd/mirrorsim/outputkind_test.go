@@ -16,7 +16,6 @@ const (
 	handWritten = "scenario mine\ncluster east brokers=1\n"
 	flawedF4    = "F4 --protocol start-stop --set marker=none"
 	failedSweep = "sweep --count 1 --seed-start 3 --faults light --protocol aligned --shrink-runs 3"
-	failedGuide = "guide --protocol start-stop --count 1"
 )
 
 // releasedOutputs returns the files that commit 7016d324 wrote, by name.
@@ -24,7 +23,7 @@ func releasedOutputs(t *testing.T) map[string]string {
 	t.Helper()
 	files := map[string]string{}
 	for _, name := range []string{
-		"run.rec", "history.jsonl.gz", "run.html.gz", "index.html.gz", "diagram.html.gz", "shrunk.scn", "explored.scn", "guided.scn",
+		"run.rec", "history.jsonl.gz", "run.html.gz", "index.html.gz", "diagram.html.gz", "shrunk.scn", "explored.scn",
 	} {
 		files[strings.TrimSuffix(name, ".gz")] = storedText(t, "testdata/outputs/"+name)
 	}
@@ -53,7 +52,7 @@ func TestOutputReplacesOnlyItsOwnKind(t *testing.T) {
 		"theirs.jsonl":    `{"schema":"mirrorsim.history/1","about":"our brokers"}` + "\n",
 		"notes.txt":       "\n",
 	})
-	scenarios := []string{"shrunk.scn", "explored.scn", "guided.scn"}
+	scenarios := []string{"shrunk.scn", "explored.scn"}
 	for _, c := range []struct {
 		line string
 		exit int
@@ -135,7 +134,7 @@ func TestDirectoryEntriesAreCheckedBeforeTheRun(t *testing.T) {
 	t.Chdir(t.TempDir())
 	_, shard, _ := command(strings.Fields(failedSweep + " --shard 0/1 --json")...)
 	saveAs(t, "shard.json", shard)
-	for line, wantEntries := range map[string]int{failedSweep + " --report ": 3, "merge shard.json --report ": 3, failedGuide + " --out ": 1} {
+	for line, wantEntries := range map[string]int{failedSweep + " --report ": 3, "merge shard.json --report ": 3} {
 		dir := t.TempDir()
 		wantExit(t, 1, line+dir, "")
 		entries, err := filepath.Glob(filepath.Join(dir, "*"))

@@ -105,7 +105,6 @@ func TestNoProgressBarStaysOnTheScreen(t *testing.T) {
 		"sweep":               {"sweep --count 2 --protocol hardened", "", 0},
 		"interrupted sweep":   {"sweep --duration 1h --protocol hardened", "(1/", exitUnknown},
 		"interrupted doom":    {"doom --runs 1000" + failure, "% |", exitUnknown},
-		"interrupted guide":   {"guide --count 10000 --protocol hardened", "% |", exitUnknown},
 		"interrupted compare": {"compare --count 10000 --protocols first,hardened --faults none", "% |", exitUnknown},
 	} {
 		t.Run(name, func(t *testing.T) {

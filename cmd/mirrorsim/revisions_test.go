@@ -22,7 +22,7 @@ func TestProtocolsHasAColumnForEveryRevision(t *testing.T) {
 func TestHelpGivesTheDefaultRevisionAndItsReason(t *testing.T) {
 	for name, revision := range map[string]string{
 		"run": "aligned", "sweep": "aligned", "explain": "aligned", "shrink": "aligned", "doom": "aligned", "explore": "aligned",
-		"guide": "aligned", "scenarios verify": "aligned", "plan": "hardened", "compare": "hardened", "brokers": "aligned",
+		"scenarios verify": "aligned", "plan": "hardened", "compare": "hardened", "brokers": "aligned",
 	} {
 		_, out, _ := command(append(strings.Fields(name), "--help")...)
 		reason := regexp.MustCompile(`--protocol REVISION .*\(default: .*` + revision + `,\n.*(so that|because|closest to real brokers)`)

@@ -205,13 +205,6 @@ func TestTraceIsReadable(t *testing.T) {
 	}
 }
 
-func TestGuideIsHidden(t *testing.T) {
-	_, help, _ := command("--help")
-	if _, out, _ := command("guide", "--help"); strings.Contains(help, "guide") || !strings.Contains(out, "guide is experimental") {
-		t.Errorf("the help is:\n%s\nand that of guide:\n%s", help, out)
-	}
-}
-
 func TestNumberedGroupIsAccepted(t *testing.T) {
 	_, want, wantDiag := command("shrink", "F1", "--group", "df29")
 	if _, got, diag := command("shrink", "F1", "--group", "df29-2"); got != want || diag != wantDiag {

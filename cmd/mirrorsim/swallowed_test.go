@@ -34,7 +34,6 @@ func TestNothingIsSwallowed(t *testing.T) {
 		{"plan x.yaml --ask=", "--ask", "--ask VALUE"},
 		{"protocols --mermaid", "--mermaid", "--states --mermaid"},
 		{"scenarios show F1 --protocol first", "--protocol", "with --story"},
-		{"guide --out . --compare 1", "--out", "--compare N"},
 	} {
 		t.Run(c.line, func(t *testing.T) {
 			code, out, _ := command(append(strings.Fields(c.line), "--json")...)

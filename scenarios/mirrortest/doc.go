@@ -49,7 +49,7 @@
 //
 // A mirrored partition has the same id on both clusters, so an invariant that keeps state must key it by l.Cluster(e.Node) too.
 // report.Event prints an event with the names of its nodes and topics. The options of packages runner, sweep and shrink take invariants
-// as well. Searches that fork a run (explore, guide and doom) check only the built-in properties.
+// as well. Searches that fork a run (explore and doom) check only the built-in properties.
 //
 // The fetcher's divergence check is one of the safeguards that [CheckRules] turns off: it repairs most failbacks that truncate nothing.
 // The hardened revision relies on that check, so there the Default of TruncationOffset is usually the log end offset. Without the

@@ -114,7 +114,6 @@ var graph = map[string][]string{
 	"scenarios/explain": scenario("internal/failure", "explain/internal/...", "findings", "format", "internal/declared", "internal/result",
 		"internal/problems", "runner", "shrink", "internal/shrinkrule", "internal/upstream", "internal/workaround", "internal/writeup"),
 	"scenarios/explore": scenario("internal/failure", "format", "runner"),
-	"scenarios/guide":   scenario("format", "generate", "runner"),
 	"scenarios/audit":   scenario("format", "internal/kafkalog"),
 	"scenarios/mirrortest": scenario("explain", "catalogue", "corpus", "findings", "format", "generate", "inject",
 		"internal/everypoll", "internal/fuzzrun", "internal/mutate", "report", "runner", "shrink", "sweep", "verdict"),
