@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers/internal/about"
 	"mirrorsim/checkers/internal/check"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
@@ -32,7 +31,7 @@ func (s *Suite) JudgeLive(core id.Set, bound id.Duration, waits []string) {
 			check.Suspend(&s.tally.Reporter, t.Property, "the wait of "+where+" is an accepted limit")
 			return
 		}
-		v := about.Of(p).Violation(sentence, p.Facts, [2]uint64{})
+		v := p.Subject.Violation(sentence, p.Facts, [2]uint64{})
 		v.Site = t.Site()
 		check.Limit(&s.tally.Reporter, p.Excuse).Violated(t.Property, v)
 	})

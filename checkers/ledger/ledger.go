@@ -85,7 +85,7 @@ type Ledger struct {
 	Calm         id.Duration       // since when no node, link, registration or controller has changed
 	Outages      outage.Set        // when each injected fault was in force
 	index        uint64            // of the last event
-	servers
+	Servers      outage.Servers    // the nodes that the metadata logs have named
 
 	// What the event that was folded in last has changed, for the checkers that are asked about it.
 	Was struct {
@@ -128,8 +128,6 @@ type Ledger struct {
 
 	Transitions []event.Event // the StateStored events whose states took effect with this event
 }
-
-type servers = outage.Servers
 
 // replicaReport is what a replica says of itself: its events stand together in the history.
 type replicaReport struct {

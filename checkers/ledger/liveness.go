@@ -28,10 +28,8 @@ type Pending struct {
 	// TruncatedAt is when the leader of a lagging mirror last truncated, or 0. Copying began again then.
 	TruncatedAt id.Duration
 
-	carrier // of the facts behind Why
+	Subject about.Subject // the facts behind Why
 }
-
-type carrier = about.Carrier
 
 // Task is one partition on one cluster of which one liveness property is asked.
 type Task struct {
@@ -81,7 +79,7 @@ func (l *Ledger) PendingOf(t Task, core id.Set) (Pending, bool) {
 	if p.status == done {
 		return result, false
 	}
-	result.Why, result.Facts, result.carrier = p.why, [2]string{p.asked, p.found}, about.Carry(p.subject)
+	result.Why, result.Facts, result.Subject = p.why, [2]string{p.asked, p.found}, p.subject
 	result.Accepted, result.Blamed, result.Excuse = p.status == waiting, p.wait.blamed, p.excuse
 	result.RetryStart, result.TruncatedAt = v.optionalRetryStart(t), p.truncatedAt
 	return result, true

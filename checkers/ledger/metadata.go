@@ -5,7 +5,6 @@ import (
 	"math/bits"
 	"slices"
 
-	"mirrorsim/checkers/internal/outage"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -18,7 +17,7 @@ func (l *Ledger) FoldMetadata(e *event.Event) {
 	if c == NoCluster {
 		return
 	}
-	outage.NoteServers(&l.servers, e, c)
+	l.Servers.Note(e, c)
 	switch e.Kind {
 	case event.TopicCreated:
 		l.foldTopicCreated(e, c)

@@ -10,7 +10,6 @@ import (
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/shrinkrule"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/shrink"
 )
@@ -290,8 +289,8 @@ func (c *inquiry) restoreCause(ctx context.Context, f *Failure, allFixed protoco
 	}
 	o := f.minimizing
 	o.Keep = nil
-	find := func(*runner.Result, runner.Problem) shrinkrule.Rule { return cause.rule(ctx) }
-	small, err := shrink.Shrink(shrinkrule.With(ctx, find), c.scenario, o)
+	o.FindRule = func(*runner.Result, runner.Problem) shrink.Rule { return cause.rule(ctx) }
+	small, err := shrink.Shrink(ctx, c.scenario, o)
 	if err != nil {
 		return err
 	}

@@ -9,7 +9,6 @@ import (
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/explain/internal/lastcheck"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/shrinkrule"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/shrink"
 )
@@ -34,7 +33,7 @@ func Minimize(ctx context.Context, s *format.Scenario, o shrink.ShrinkOptions) (
 	last := lastcheck.New(ctx)
 	defer last.Release()
 	outOfTime := false
-	find := func(original *runner.Result, p runner.Problem) shrinkrule.Rule {
+	o.FindRule = func(original *runner.Result, p runner.Problem) shrink.Rule {
 		search, cancel := firstHalf(minimizing)
 		defer cancel()
 		c.results[c.design.Config] = original
@@ -45,7 +44,7 @@ func Minimize(ctx context.Context, s *format.Scenario, o shrink.ShrinkOptions) (
 		}
 		return cause.rule(last.Context())
 	}
-	small, err := shrink.Shrink(shrinkrule.With(minimizing, find), s, o)
+	small, err := shrink.Shrink(minimizing, s, o)
 	if err == nil && outOfTime {
 		small.Scenario.Story += "\nThere was not enough time to find the cause of the original failure, so this run may have another one."
 	}
@@ -143,7 +142,7 @@ func (c *inquiry) newKnownCause(
 }
 
 // rule returns the rule that keeps this cause, or nil if k is nil.
-func (k *knownCause) rule(ctx context.Context) shrinkrule.Rule {
+func (k *knownCause) rule(ctx context.Context) shrink.Rule {
 	if k == nil {
 		return nil
 	}

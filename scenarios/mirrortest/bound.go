@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"strings"
 
-	"mirrorsim/scenarios/internal/everypoll"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -55,9 +54,7 @@ func (x *trial) withoutOwnCode() *trial {
 	control.design = new(*x.design)
 	control.design.Config.Leader, control.design.Config.Rules = nil, nil
 	control.options.Protocol = control.design.Config
-	if x.design.Config.Leader != nil {
-		control.options.Tap = everypoll.Tap{}
-	}
+	control.options.EveryPoll = x.design.Config.Leader != nil
 	return &control
 }
 

@@ -3,7 +3,6 @@ package runner
 import (
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/everypoll"
 	"mirrorsim/scenarios/runner/internal/expiry"
 )
 
@@ -24,8 +23,7 @@ func isLarge(s *format.Scenario) bool {
 
 // needsEveryPoll reports whether no idle poll may be skipped. A leader under test may count the responses.
 func (r *Execution) needsEveryPoll() bool {
-	_, requested := r.Options.Tap.(everypoll.Tap)
-	return requested || r.config.Leader != nil || r.Options.neverSkip || r.Lean
+	return r.Options.EveryPoll || r.config.Leader != nil || r.Options.neverSkip || r.Lean
 }
 
 // elapseInWait is Elapse within the current wait. If that ends at a known time, the next step finds every fetch where it would have been.

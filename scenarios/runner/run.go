@@ -66,6 +66,8 @@ type Options struct {
 	Withdrawn []Warning
 	// Tap, if not nil, sees every message and is called between steps.
 	Tap sim.Tap
+	// EveryPoll simulates the idle fetches, as a run with a leader under test does, so that the work of the two can be compared.
+	EveryPoll bool
 
 	journalMode
 

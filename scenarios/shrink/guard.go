@@ -2,7 +2,6 @@ package shrink
 
 import (
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/shrinkrule"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -12,7 +11,7 @@ const checkInterval = 8
 
 // guard keeps a minimization within a rule. Its zero value has none.
 type guard struct {
-	rule      shrinkrule.Rule
+	rule      Rule
 	approved  kept // the last scenario that has passed the rule, or else the original
 	unchecked int  // scenarios that were taken since
 	broken    bool // a check has failed, and the minimizer has yet to go back

@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/shrinkrule"
 	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
 )
@@ -16,17 +15,15 @@ func hasRepeat(s *format.Scenario) bool {
 	return slices.ContainsFunc(s.Steps, func(step format.Step) bool { return step.Do.Keyword() == "repeat" })
 }
 
-// keepingTheRepeat returns a context with a rule that the failure of padded does not need, so plain minimizing breaks it.
-func keepingTheRepeat(ctx context.Context) context.Context {
-	return shrinkrule.With(ctx, func(*runner.Result, runner.Problem) shrinkrule.Rule {
-		return func(s *format.Scenario, _ runner.Problem) bool { return hasRepeat(s) }
-	})
+// keepTheRepeat returns a rule that the failure of padded does not need, so plain minimizing breaks it.
+func keepTheRepeat(*runner.Result, runner.Problem) Rule {
+	return func(s *format.Scenario, _ runner.Problem) bool { return hasRepeat(s) }
 }
 
 func TestMinimizingGoesBackToAScenarioThatPassedTheRule(t *testing.T) {
 	testenv.Long(t)
 	s, d := padded(t)
-	x, err := Shrink(keepingTheRepeat(t.Context()), s, ShrinkOptions{Design: d})
+	x, err := Shrink(t.Context(), s, ShrinkOptions{Design: d, FindRule: keepTheRepeat})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -47,7 +44,8 @@ func TestARuleHoldsWheneverMinimizingStops(t *testing.T) {
 			}
 		}
 		for _, o := range []ShrinkOptions{{Design: d, Runs: runs}, {Design: d, Progress: interrupt}} {
-			x, err := Shrink(keepingTheRepeat(ctx), s, o)
+			o.FindRule = keepTheRepeat
+			x, err := Shrink(ctx, s, o)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -69,7 +67,7 @@ func TestAnEarlyStopGoesBackNoFurtherThanTheLastApproval(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
 	var approved *format.Scenario
-	find := func(*runner.Result, runner.Problem) shrinkrule.Rule {
+	find := func(*runner.Result, runner.Problem) Rule {
 		return func(s *format.Scenario, _ runner.Problem) bool {
 			approved = cmp.Or(approved, s)
 			return s == approved
@@ -80,7 +78,7 @@ func TestAnEarlyStopGoesBackNoFurtherThanTheLastApproval(t *testing.T) {
 			cancel()
 		}
 	}
-	x, err := Shrink(shrinkrule.With(ctx, find), s, ShrinkOptions{Design: d, Progress: interrupt})
+	x, err := Shrink(ctx, s, ShrinkOptions{Design: d, FindRule: find, Progress: interrupt})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -13,7 +13,6 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/origin"
-	"mirrorsim/scenarios/internal/shrinkrule"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/sim"
 	"mirrorsim/sim/choice"
@@ -39,7 +38,15 @@ type ShrinkOptions struct {
 
 	// Keep, if not nil, rejects a smaller scenario that fails in the same group for another reason. It gets the scenario's run.
 	Keep func(*format.Scenario, *runner.Result) bool
+	// FindRule, if not nil, is called once with the original run and its failure. It returns the rule for that failure, or nil.
+	FindRule func(original *runner.Result, p runner.Problem) Rule
 }
+
+// Rule reports whether a smaller scenario, whose run has failure p, may be the result. It reports false if it runs out of time.
+//
+// A rule costs several runs to check. So the minimizer checks it only now and then, and goes back to the last scenario that passed if the
+// check fails. It also calls the rule after an interruption, to check the smallest scenario so far.
+type Rule func(smaller *format.Scenario, p runner.Problem) bool
 
 // ShrinkProgress is how far a shrinker is.
 type ShrinkProgress struct {
@@ -207,7 +214,9 @@ func (k *shrinker) begin(s *format.Scenario) (Size, error) {
 	k.runs = 2
 	size := sizeOf(k.best)
 	k.onlyExpect(first)
-	k.guard.rule = shrinkrule.Find(k.ctx, first, problem)
+	if k.options.FindRule != nil {
+		k.guard.rule = k.options.FindRule(first, problem)
+	}
 	if written := first.WithOutageSteps(k.best); written != nil && !k.options.ScheduleOnly && k.try(written) {
 		size = sizeOf(k.best) // steps can be dropped and simplified, and a choose line cannot
 	}

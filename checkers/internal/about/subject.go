@@ -148,14 +148,3 @@ func (x Subject) Violation(sentence string, facts [2]string, events [2]uint64) p
 func (x Subject) Complaint(sentence, earlier, later string, since uint64, e *event.Event) property.Violation {
 	return x.Violation(sentence, [2]string{earlier, later}, [2]uint64{since, e.Index})
 }
-
-// Carrier lets an exported struct carry a subject without an exported name. Embed it under an unexported alias, and read it with Of.
-type Carrier struct{ subject Subject }
-
-// Carry returns the carrier of x.
-func Carry(x Subject) Carrier { return Carrier{x} }
-
-func (c Carrier) carried() Subject { return c.subject }
-
-// Of returns the subject of a struct that embeds a Carrier.
-func Of(x interface{ carried() Subject }) Subject { return x.carried() }

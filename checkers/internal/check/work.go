@@ -66,7 +66,7 @@ func DeadBrokers(l *ledger.Ledger, c id.Cluster) id.Set {
 }
 
 func brokersOf(l *ledger.Ledger, c id.Cluster) (brokers id.Set) {
-	all := outage.Brokers(outage.ServersOf(l))
+	all := l.Servers.Brokers()
 	for n := range id.Node(min(len(l.Nodes), id.MaxBrokers)) {
 		if all.Has(n) && l.Cluster(n) == c {
 			brokers = brokers.With(n)
@@ -155,7 +155,7 @@ func (x *exposure) has(n id.Node) bool {
 		return true
 	}
 	c := x.ledger.Cluster(n)
-	return (c == x.cluster || c == x.source) && outage.IsControl(outage.ServersOf(x.ledger), n)
+	return (c == x.cluster || c == x.source) && x.ledger.Servers.IsControl(n)
 }
 
 // mustSurvive reports whether w has to finish while a fault of the target lasts. An offset sync needs a link to no other source broker
@@ -210,6 +210,5 @@ func (w Work) Slowness(l *ledger.Ledger) (sum id.Duration) {
 
 // lastChange returns when a leader, an ISR, a registration or the controller last changed on a cluster of w.
 func (w Work) lastChange(l *ledger.Ledger) id.Duration {
-	servers := outage.ServersOf(l)
-	return max(outage.LastChange(servers, w.cluster), outage.LastChange(servers, w.source))
+	return max(l.Servers.LastChange(w.cluster), l.Servers.LastChange(w.source))
 }

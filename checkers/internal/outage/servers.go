@@ -9,20 +9,15 @@ import (
 )
 
 // Servers says which nodes the metadata logs have named, and when each cluster last changed. The zero value is empty, and a copy is
-// independent. It has no exported method, so that an exported struct can embed it under an unexported alias. Read it with ServersOf.
+// independent.
 type Servers struct {
 	brokers id.Set
 	control []id.Node     // the metadata logs, and the controllers that have been active; never changed in place
 	changed []id.Duration // by cluster; never changed in place
 }
 
-func (s *Servers) embedded() *Servers { return s }
-
-// ServersOf returns the Servers that x embeds.
-func ServersOf(x interface{ embedded() *Servers }) *Servers { return x.embedded() }
-
-// NoteServers applies a record of the metadata log of cluster c.
-func NoteServers(s *Servers, e *event.Event, c id.Cluster) {
+// Note applies a record of the metadata log of cluster c.
+func (s *Servers) Note(e *event.Event, c id.Cluster) {
 	switch e.Kind {
 	case event.BrokerChanged:
 		s.brokers = s.brokers.With(typed.AsBrokerChanged(e).Broker)
@@ -34,7 +29,7 @@ func NoteServers(s *Servers, e *event.Event, c id.Cluster) {
 		return
 	}
 	s.addControl(e.Node)
-	if LastChange(s, c) != e.At {
+	if s.LastChange(c) != e.At {
 		changed := make([]id.Duration, max(len(s.changed), int(c)+1))
 		copy(changed, s.changed)
 		changed[c], s.changed = e.At, changed
@@ -42,19 +37,19 @@ func NoteServers(s *Servers, e *event.Event, c id.Cluster) {
 }
 
 func (s *Servers) addControl(n id.Node) {
-	if !IsControl(s, n) {
+	if !s.IsControl(n) {
 		s.control = append(slices.Clip(s.control), n)
 	}
 }
 
 // Brokers returns the brokers of all clusters.
-func Brokers(s *Servers) id.Set { return s.brokers }
+func (s *Servers) Brokers() id.Set { return s.brokers }
 
 // IsControl reports whether n is a metadata log, or a controller that has been active.
-func IsControl(s *Servers, n id.Node) bool { return slices.Contains(s.control, n) }
+func (s *Servers) IsControl(n id.Node) bool { return slices.Contains(s.control, n) }
 
 // LastChange returns when a leader, an ISR, a registration or the controller of cluster c last changed.
-func LastChange(s *Servers, c id.Cluster) id.Duration {
+func (s *Servers) LastChange(c id.Cluster) id.Duration {
 	if int(c) < len(s.changed) {
 		return s.changed[c]
 	}
