@@ -2,7 +2,7 @@ package checkers
 
 import (
 	"mirrorsim/checkers/internal/about"
-	"mirrorsim/checkers/internal/check"
+	"mirrorsim/checkers/internal/checks"
 	"mirrorsim/checkers/property"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
@@ -10,15 +10,15 @@ import (
 
 // assertionChecker: the model asserts only what holds under every setting of every decision, so one that fires is a violation.
 // A node that was started has had its occasions.
-type assertionChecker struct{ check.Defaults }
+type assertionChecker struct{ checks.Defaults }
 
 func (assertionChecker) Properties() []property.ID { return []property.ID{property.Assertion} }
 
 func (assertionChecker) Kinds() []event.Kind { return []event.Kind{event.Started, event.Asserted} }
 
-func (c assertionChecker) Clone() check.Checker { return c }
+func (c assertionChecker) Clone() checks.Checker { return c }
 
-func (assertionChecker) Observe(l *Ledger, e *event.Event, r *check.Reporter) {
+func (assertionChecker) Observe(l *Ledger, e *event.Event, r *checks.Reporter) {
 	r.Exercised(property.Assertion)
 	if e.Kind == event.Asserted {
 		subject := about.Cluster(symptom.FailedAssertion, l.Cluster(e.Node)).On(e.Node)

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	. "mirrorsim/checkers"
-	. "mirrorsim/checkers/internal/checktest"
+	. "mirrorsim/checkers/internal/checks/checktest"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"

@@ -7,7 +7,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	. "mirrorsim/checkers"
-	. "mirrorsim/checkers/internal/checktest"
+	. "mirrorsim/checkers/internal/checks/checktest"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"

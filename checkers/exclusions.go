@@ -1,8 +1,8 @@
 package checkers
 
 import (
-	"mirrorsim/checkers/internal/check"
-	"mirrorsim/checkers/internal/depend"
+	"mirrorsim/checkers/internal/checks"
+	"mirrorsim/checkers/internal/facts/depend"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
 	"mirrorsim/checkers/symptom"
@@ -24,13 +24,13 @@ func (s *Suite) judgeExclusion(t ledger.Task, bound id.Duration) {
 	if !excluded || topic.Desired[t.Cluster] != record.WantMirroring || refresh == 0 || bound < exclusionSyncs*refresh+ledger.SyncSettles {
 		return
 	}
-	subject := check.Partition(l, symptom.WrongState, t.Pt, t.Cluster).InState(t.Cp.State)
+	subject := checks.Partition(l, symptom.WrongState, t.Pt, t.Cluster).InState(t.Cp.State)
 	asked := "a config change has excluded " + subject.Where() + " from mirror " + l.Topology.Names.Mirror(mirror)
 	found := "its failover has not begun, and it is " + t.Cp.State.Name(l.Topology.Names)
 	v := subject.Violation(asked+", but after a liveness phase of "+bound.String()+" "+found, [2]string{asked, found}, [2]uint64{})
 	v.Site = t.Site()
 	v.Site.Check = "excluded"
-	class := check.Stored(&s.tally.Reporter, l, depend.Since(depend.At(t.Cluster, t.Pt.ID).MirrorStates(), topic.DesiredBy[t.Cluster]))
+	class := checks.Stored(&s.tally.Reporter, l, depend.Since(depend.At(t.Cluster, t.Pt.ID).MirrorStates(), topic.DesiredBy[t.Cluster]))
 	class.Exercised(property.BecomesWritable)
 	class.Violated(property.BecomesWritable, v)
 }

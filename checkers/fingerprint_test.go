@@ -9,7 +9,7 @@ import (
 	"unsafe"
 
 	. "mirrorsim/checkers"
-	. "mirrorsim/checkers/internal/checktest"
+	. "mirrorsim/checkers/internal/checks/checktest"
 	"mirrorsim/scenarios/apart"
 )
 

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers/internal/check"
+	"mirrorsim/checkers/internal/checks"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
@@ -28,12 +28,12 @@ func (s *Suite) JudgeLive(core id.Set, bound id.Duration, waits []string) {
 		sentence := "after a liveness phase of " + bound.String() + ", " + where + " " + p.Why + "; " + quote(where, waits)
 		if p.Accepted {
 			s.accepted = append(s.accepted, t.Property.String()+": "+sentence)
-			check.Suspend(&s.tally.Reporter, t.Property, "the wait of "+where+" is an accepted limit")
+			checks.Suspend(&s.tally.Reporter, t.Property, "the wait of "+where+" is an accepted limit")
 			return
 		}
 		v := p.Subject.Violation(sentence, p.Facts, [2]uint64{})
 		v.Site = t.Site()
-		check.Limit(&s.tally.Reporter, p.Excuse).Violated(t.Property, v)
+		checks.Limit(&s.tally.Reporter, p.Excuse).Violated(t.Property, v)
 	})
 }
 

@@ -7,7 +7,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	. "mirrorsim/checkers"
-	. "mirrorsim/checkers/internal/checktest"
+	. "mirrorsim/checkers/internal/checks/checktest"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"

@@ -4,9 +4,9 @@ import (
 	"encoding/binary"
 	"slices"
 
-	"mirrorsim/checkers/internal/check"
-	"mirrorsim/checkers/internal/depend"
-	"mirrorsim/checkers/internal/outside"
+	"mirrorsim/checkers/internal/checks"
+	"mirrorsim/checkers/internal/checks/outside"
+	"mirrorsim/checkers/internal/facts/depend"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
@@ -22,9 +22,9 @@ func (*outsideView) Properties() []property.ID {
 
 func (*outsideView) Kinds() []event.Kind { return outside.Kinds }
 
-func (v *outsideView) Clone() check.Checker { return &outsideView{slices.Clip(v.events)} }
+func (v *outsideView) Clone() checks.Checker { return &outsideView{slices.Clip(v.events)} }
 
-func (v *outsideView) Observe(_ *Ledger, e *event.Event, _ *check.Reporter) {
+func (v *outsideView) Observe(_ *Ledger, e *event.Event, _ *checks.Reporter) {
 	if len(v.events) > 0 || e.Kind == event.RecordingStarted {
 		if len(v.events) == cap(v.events) {
 			v.events = slices.Grow(v.events, max(len(v.events), 1024)) // append would grow it by only a quarter
@@ -33,10 +33,10 @@ func (v *outsideView) Observe(_ *Ledger, e *event.Event, _ *check.Reporter) {
 	}
 }
 
-func (v *outsideView) Finish(l *Ledger, r *check.Reporter) {
+func (v *outsideView) Finish(l *Ledger, r *checks.Reporter) {
 	result := outside.Check(setupOf(&l.Topology), v.events)
 	for _, p := range v.Properties() {
-		check.ExercisedTimes(r, p, result.Checks[p])
+		checks.ExercisedTimes(r, p, result.Checks[p])
 	}
 	for _, a := range result.Anomalies {
 		classOf(l, a, r).Violated(a.Property, a.Violation)
@@ -44,15 +44,15 @@ func (v *outsideView) Finish(l *Ledger, r *check.Reporter) {
 }
 
 // classOf starts the check that found an anomaly.
-func classOf(l *Ledger, a outside.Anomaly, r *check.Reporter) check.Class {
+func classOf(l *Ledger, a outside.Anomaly, r *checks.Reporter) checks.Class {
 	at := depend.At(a.Violation.Site.Cluster, a.Violation.Site.Partition).AsOf(a.Observed())
 	switch a.Class {
 	case outside.Structural:
-		return check.Limit(r, a.Limit)
+		return checks.Limit(r, a.Limit)
 	case outside.PerRecord:
-		return check.PerRecord(r, l, at, a.Batches, a.DependsOn...)
+		return checks.PerRecord(r, l, at, a.Batches, a.DependsOn...)
 	default:
-		return check.Derived(r, l, at, a.Began, append(a.DependsOn, at.Log(a.Batches))...)
+		return checks.Derived(r, l, at, a.Began, append(a.DependsOn, at.Log(a.Batches))...)
 	}
 }
 
@@ -81,7 +81,7 @@ func setupOf(t *ledger.Topology) outside.Setup {
 // ReadBackAccepted reports whether the latest round of the read-back shows nothing left to wait for. Mirroring is asynchronous, so a driver
 // repeats the round until it is accepted or time runs out. Only the last round is judged.
 func (s *Suite) ReadBackAccepted() bool {
-	return !slices.ContainsFunc(s.checkers, func(c check.Checker) bool {
+	return !slices.ContainsFunc(s.checkers, func(c checks.Checker) bool {
 		v, ok := c.(*outsideView)
 		return ok && !outside.Converged(setupOf(&s.ledger.Topology), v.events)
 	})

@@ -3,7 +3,7 @@ package checkers_test
 import (
 	"testing"
 
-	. "mirrorsim/checkers/internal/checktest"
+	. "mirrorsim/checkers/internal/checks/checktest"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/record"
 )

@@ -3,15 +3,14 @@ package checkers
 import (
 	"slices"
 
-	"mirrorsim/checkers/internal/check"
-	"mirrorsim/checkers/internal/clients"
-	"mirrorsim/checkers/internal/fact"
-	"mirrorsim/checkers/internal/failover"
-	"mirrorsim/checkers/internal/kipsteps"
-	"mirrorsim/checkers/internal/lifecycle"
-	"mirrorsim/checkers/internal/loss"
-	"mirrorsim/checkers/internal/metadata"
-	"mirrorsim/checkers/internal/replication"
+	"mirrorsim/checkers/internal/checks"
+	"mirrorsim/checkers/internal/checks/failover"
+	"mirrorsim/checkers/internal/checks/intent"
+	"mirrorsim/checkers/internal/checks/kipsteps"
+	"mirrorsim/checkers/internal/checks/loss"
+	"mirrorsim/checkers/internal/checks/replication"
+	"mirrorsim/checkers/internal/checks/responses"
+	"mirrorsim/checkers/internal/checks/syncing"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
@@ -19,16 +18,16 @@ import (
 
 // newCheckers returns the checkers of a new run, in the order in which they see an event. Where two report the same property at one
 // event, that is the order of the violations.
-func newCheckers() []check.Checker {
+func newCheckers() []checks.Checker {
 	return slices.Concat(
-		[]check.Checker{assertionChecker{}},
+		[]checks.Checker{assertionChecker{}},
 		kipsteps.Checkers(),
 		replication.Checkers(),
 		loss.Checkers(),
-		clients.Checkers(),
-		lifecycle.Checkers(),
-		metadata.Checkers(),
-		[]check.Checker{&outsideView{}},
+		responses.Checkers(),
+		intent.Checkers(),
+		syncing.Checkers(),
+		[]checks.Checker{&outsideView{}},
 	)
 }
 
@@ -36,10 +35,10 @@ func newCheckers() []check.Checker {
 // answers a *Suite.
 type Suite struct {
 	ledger   *Ledger
-	checkers []check.Checker
+	checkers []checks.Checker
 	byKind   *[event.Kinds][]uint8 // which checkers an event goes to; never changed, shared by clones
 	mirrors  failover.Checks
-	tally    check.Tally
+	tally    checks.Tally
 	finished bool
 	lived    bool // the second phase was judged
 	accepted []string
@@ -65,7 +64,7 @@ func NewSuite(t ledger.Topology, ids ...string) (*Suite, error) {
 
 // Observe takes in the next event of the history and judges it.
 func (s *Suite) Observe(e *event.Event) {
-	e = fact.Stamp(s.ledger, e)
+	e = failover.Stamp(s.ledger, e)
 	s.ledger.Fold(e)
 	s.mirrors.Observe(s.ledger, e, &s.tally.Reporter)
 	if !s.mirrors.Outdated(s.ledger, e) {
@@ -132,7 +131,7 @@ func (s *Suite) Ledger() *Ledger { return s.ledger }
 func (s *Suite) Clone() *Suite {
 	c := &Suite{ledger: s.ledger.Clone(), byKind: s.byKind, mirrors: s.mirrors.Clone(), tally: s.tally.Clone(), finished: s.finished,
 		lived: s.lived, accepted: slices.Clip(s.accepted)}
-	c.checkers = make([]check.Checker, len(s.checkers))
+	c.checkers = make([]checks.Checker, len(s.checkers))
 	for i, x := range s.checkers {
 		c.checkers[i] = x.Clone()
 	}

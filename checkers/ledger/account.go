@@ -5,18 +5,17 @@ import (
 	"slices"
 	"sync"
 
-	"mirrorsim/checkers/internal/account"
-	"mirrorsim/checkers/internal/committed"
-	"mirrorsim/checkers/internal/handover"
-	"mirrorsim/checkers/internal/processing"
-	"mirrorsim/checkers/internal/production"
-	"mirrorsim/checkers/internal/retention"
+	"mirrorsim/checkers/internal/facts/book"
+	"mirrorsim/checkers/internal/facts/committed"
+	"mirrorsim/checkers/internal/facts/processing"
+	"mirrorsim/checkers/internal/facts/production"
+	"mirrorsim/checkers/internal/facts/retention"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
 
 // Fate is what has become of a record on one cluster: readable, superseded, deleted, or lost in a named category.
-type Fate = account.Fate
+type Fate = book.Fate
 
 // AccountEntry is the fate of one record on one cluster that has to serve it.
 type AccountEntry struct {
@@ -51,7 +50,7 @@ func (l *Ledger) IsStray(p id.Partition, x AccountEntry) bool {
 	if pt == nil {
 		return false
 	}
-	w := pt.book.Find(account.Key{Offset: x.Offset, Record: record.Record{Key: x.Key, Value: x.Value}})
+	w := pt.book.Find(book.Key{Offset: x.Offset, Record: record.Record{Key: x.Key, Value: x.Value}})
 	return w != nil && !l.productionOf(pt).ByProduction(x.On, production.Act{Cluster: w.Cluster, At: w.Written})
 }
 
@@ -60,10 +59,10 @@ type audit struct {
 	*Ledger
 	pt        *Part
 	timeline  *production.Timeline
-	serving   account.Clusters
-	promoting account.Clusters // those that were asked to stop mirroring, and have not finished
-	logs      []searchable     // the standing logs, by cluster
-	removals  map[account.Key][]removal
+	serving   book.Clusters
+	promoting book.Clusters // those that were asked to stop mirroring, and have not finished
+	logs      []searchable  // the standing logs, by cluster
+	removals  map[book.Key][]removal
 	failovers []Failover        // that have moved the partition's clients
 	declared  []production.Move // the moves of production without a failover
 
@@ -84,38 +83,38 @@ func (l *Ledger) newAudit(pt *Part) *audit {
 			a.logs[c].Shadow = l.StandingLog(pt, id.Cluster(c))
 		}
 		if cp.Registered && cp.State != record.Stopped && l.Topics[pt.Topic].Desired[c] == record.WantStopped {
-			a.promoting |= account.Only(id.Cluster(c))
+			a.promoting |= book.Only(id.Cluster(c))
 		}
 	}
 	a.failovers, a.declared = l.leadingPart(pt).Loss.Failovers, a.timeline.DeclaredMoves()
 	a.forgottenOn = sync.OnceValues(func() (id.Cluster, bool) { return l.ForgottenOn(pt.ID) })
 	x, after := &pt.Loss, l.After(pt)
-	a.addRemovals(account.Unexplained, x.Unexplained.All(), a.neverCopiedAgain(after), a.orphansOfProduction())
-	a.addRemovals(account.Faulted, x.lostToFaults())
-	a.addRemovals(account.NotMirrored, x.leftByFailovers(), a.leftByDeclaration(after, x.Discarded.All(), x.trimmed.All()))
-	a.addRemovals(account.WrittenAfter, slices.DeleteFunc(slices.Clone(after), a.wasLeftByDeclaration))
-	a.addRemovals(account.CutByStop, x.CutByStop.All())
-	a.addRemovals(account.Discarded, x.Discarded.All())
-	a.addRemovals(account.Trimmed, x.trimmed.All())
-	a.addRemovals(account.Followed, x.Followed.All())
+	a.addRemovals(book.Unexplained, x.Unexplained.All(), a.neverCopiedAgain(after), a.orphansOfProduction())
+	a.addRemovals(book.Faulted, x.lostToFaults())
+	a.addRemovals(book.NotMirrored, x.leftByFailovers(), a.leftByDeclaration(after, x.Discarded.All(), x.trimmed.All()))
+	a.addRemovals(book.WrittenAfter, slices.DeleteFunc(slices.Clone(after), a.wasLeftByDeclaration))
+	a.addRemovals(book.CutByStop, x.CutByStop.All())
+	a.addRemovals(book.Discarded, x.Discarded.All())
+	a.addRemovals(book.Trimmed, x.trimmed.All())
+	a.addRemovals(book.Followed, x.Followed.All())
 	return a
 }
 
 // addRemovals must be called in the order of the fates, so that the first removal of a record is its fate.
 func (a *audit) addRemovals(fate Fate, lists ...[]Loss) {
-	leftBehind := fate == account.NotMirrored || fate == account.WrittenAfter
+	leftBehind := fate == book.NotMirrored || fate == book.WrittenAfter
 	for _, g := range slices.Concat(lists...) {
 		if a.removals == nil {
-			a.removals = map[account.Key][]removal{}
+			a.removals = map[book.Key][]removal{}
 		}
-		for k := range account.KeysOf(g.Batch) {
+		for k := range book.KeysOf(g.Batch) {
 			if leftBehind && a.deletedOnEvery(a.pt.book.Find(k)) { // production had it after all
 				continue
 			}
 			r := removal{fate, g.Cluster, g.Batch.LeaderEpoch}
-			if w := a.pt.book.Find(k); fate == account.WrittenAfter && w != nil && w.Cluster != g.Cluster {
+			if w := a.pt.book.Find(k); fate == book.WrittenAfter && w != nil && w.Cluster != g.Cluster {
 				if x := a.atFailovers(w, a.pt.Loss.Authority); x.Owed && x.From == g.Cluster { // it was still on its way down a chain
-					r.fate = account.NotMirrored
+					r.fate = book.NotMirrored
 				}
 			}
 			if !slices.Contains(a.removals[k], r) {
@@ -146,17 +145,17 @@ func (x *Losses) standingFailovers() (standing uint64) {
 }
 
 // deletion returns the first deletion of w by the cluster then in production, if production ends on cluster c.
-func (a *audit) deletion(w *account.Write, c id.Cluster) (account.Deletion, bool) {
+func (a *audit) deletion(w *book.Write, c id.Cluster) (book.Deletion, bool) {
 	for _, d := range w.Deletions {
 		if a.timeline.ByProduction(c, d.Act) {
 			return d, true
 		}
 	}
-	return account.Deletion{}, false
+	return book.Deletion{}, false
 }
 
 // deletedOnEvery reports whether production has deleted w, whichever of the responsible clusters it ends on. w may be nil.
-func (a *audit) deletedOnEvery(w *account.Write) bool {
+func (a *audit) deletedOnEvery(w *book.Write) bool {
 	if w == nil {
 		return false
 	}
@@ -169,19 +168,19 @@ func (a *audit) deletedOnEvery(w *account.Write) bool {
 }
 
 // owed reports whether the absence of w, which the entry describes, breaks the promise of no loss.
-func (a *audit) owed(w *account.Write, entry AccountEntry) bool {
+func (a *audit) owed(w *book.Write, entry AccountEntry) bool {
 	d, deleted := a.deletion(w, entry.On)
-	superseded := a.supersededByProduction(w, entry.On) && a.atFailovers(w, entry.On).Standing != handover.Outdated
+	superseded := a.supersededByProduction(w, entry.On) && a.atFailovers(w, entry.On).Standing != production.Outdated
 	settled := deleted && !d.Unintended && w.Unmirrored(d) == 0 || superseded
 	servedWrongly := a.logs[entry.On].servesOlderValue(w) || a.servedDeletedValue(w, entry.On) ||
-		entry.Fate == account.Reversed || a.pt.Loss.reverses(w)
+		entry.Fate == book.Reversed || a.pt.Loss.reverses(w)
 	return w.Promised && (!settled || servedWrongly)
 }
 
 // settlement says whether cluster c lacks w because production deleted or superseded it. Such a deletion may have been a loss, as when a
 // mirror had yet to copy w, but consumers of production could read w until then. A newer record that a failover has lost supersedes
 // nothing.
-func (a *audit) settlement(w *account.Write, c id.Cluster) processing.Settlement {
+func (a *audit) settlement(w *book.Write, c id.Cluster) processing.Settlement {
 	found, _ := a.logs[c].find(w)
 	if found == held || a.pt.Loss.reverses(w) {
 		return processing.Unsettled
@@ -195,21 +194,21 @@ func (a *audit) settlement(w *account.Write, c id.Cluster) processing.Settlement
 }
 
 // settlementBy returns the settlement of a removed record whose transaction has the given outcome.
-func settlementBy(outcome account.Outcome) processing.Settlement {
+func settlementBy(outcome book.Outcome) processing.Settlement {
 	return [...]processing.Settlement{
-		account.InDoubt:   processing.SettledInDoubt,
-		account.Committed: processing.SettledCommitted,
-		account.Aborted:   processing.Unsettled,
+		book.InDoubt:   processing.SettledInDoubt,
+		book.Committed: processing.SettledCommitted,
+		book.Aborted:   processing.Unsettled,
 	}[outcome]
 }
 
 // supersededByProduction reports whether the cleaner of the cluster then in production removed w, if production ends on cluster c.
-func (a *audit) supersededByProduction(w *account.Write, c id.Cluster) bool {
+func (a *audit) supersededByProduction(w *book.Write, c id.Cluster) bool {
 	return a.anyByProduction(c, w.Supersessions)
 }
 
 // servedDeletedValue reports whether production has at some time served a value that the expired tombstone w had deleted.
-func (a *audit) servedDeletedValue(w *account.Write, c id.Cluster) bool {
+func (a *audit) servedDeletedValue(w *book.Write, c id.Cluster) bool {
 	return a.anyByProduction(c, w.Undeletions)
 }
 
@@ -218,7 +217,7 @@ func (a *audit) anyByProduction(end id.Cluster, acts []production.Act) bool {
 }
 
 // appendFates appends the entries of w: all of them, or only the losses.
-func (a *audit) appendFates(entries []AccountEntry, w *account.Write, all bool) []AccountEntry {
+func (a *audit) appendFates(entries []AccountEntry, w *book.Write, all bool) []AccountEntry {
 	if !w.Promised && a.removals[w.ID()] == nil {
 		return entries
 	}
@@ -229,7 +228,7 @@ func (a *audit) appendFates(entries []AccountEntry, w *account.Write, all bool) 
 			if !w.Promised || !entry.Fate.Lost() || a.lostEverywhere(w, responsible) {
 				continue
 			}
-			entry = a.entry(w, c, account.Unavailable, a.whyNotServedYet(w, entry))
+			entry = a.entry(w, c, book.Unavailable, a.whyNotServedYet(w, entry))
 		}
 		if entry.Fate.Lost() || all && w.Promised {
 			entries = append(entries, entry)
@@ -239,7 +238,7 @@ func (a *audit) appendFates(entries []AccountEntry, w *account.Write, all bool) 
 }
 
 // whyNotServedYet describes w on a cluster whose failover has not finished. The entry gives the fate that w has there now.
-func (a *audit) whyNotServedYet(w *account.Write, now AccountEntry) string {
+func (a *audit) whyNotServedYet(w *book.Write, now AccountEntry) string {
 	if found, _ := a.logs[now.On].find(w); found == held {
 		return now.Why + "; the failover to " + a.name(now.On) + " has not finished"
 	}
@@ -247,7 +246,7 @@ func (a *audit) whyNotServedYet(w *account.Write, now AccountEntry) string {
 }
 
 // causes returns the fates of the given losses of w, and every other removal of w if one of them is a removal. None is listed twice.
-func (a *audit) causes(w *account.Write, losses []AccountEntry) (causes []removal) {
+func (a *audit) causes(w *book.Write, losses []AccountEntry) (causes []removal) {
 	for _, x := range losses {
 		fate, removals := removal{x.Fate, x.Cluster, x.Epoch}, a.removals[w.ID()]
 		switch {
@@ -262,7 +261,7 @@ func (a *audit) causes(w *account.Write, losses []AccountEntry) (causes []remova
 }
 
 // lostEverywhere reports whether w is lost for good on all the given clusters.
-func (a *audit) lostEverywhere(w *account.Write, clusters account.Clusters) bool {
+func (a *audit) lostEverywhere(w *book.Write, clusters book.Clusters) bool {
 	for c := range clusters.All() {
 		if fate := a.fate(w, c).Fate; !fate.Lost() || fate.Provisional() {
 			return false
@@ -272,7 +271,7 @@ func (a *audit) lostEverywhere(w *account.Write, clusters account.Clusters) bool
 }
 
 // fate decides what has become of w on cluster c. The log decides first, then the removals on record, and then the book.
-func (a *audit) fate(w *account.Write, c id.Cluster) AccountEntry {
+func (a *audit) fate(w *book.Write, c id.Cluster) AccountEntry {
 	log := &a.logs[c]
 	found, entry := log.find(w)
 	removals := a.removals[w.ID()]
@@ -280,28 +279,28 @@ func (a *audit) fate(w *account.Write, c id.Cluster) AccountEntry {
 	case found == held:
 		return a.fateInLog(w, c, entry)
 	case w.Copies == 0:
-		return a.entry(w, c, account.NeverStored, "")
+		return a.entry(w, c, book.NeverStored, "")
 	case w.Promised && a.pt.Loss.reverses(w) && len(removals) == 0 && (entry == nil || log.aborts(entry)):
-		return a.entry(w, c, account.Reversed, "")
+		return a.entry(w, c, book.Reversed, "")
 	case a.servedDeletedValue(w, c):
-		return a.entry(w, c, account.TombstoneExpired, "")
+		return a.entry(w, c, book.TombstoneExpired, "")
 	case found == cleaned && (a.superseded(w, c) || !w.Promised && entry != nil && log.aborts(entry)):
-		return a.entry(w, c, account.Superseded, "")
+		return a.entry(w, c, book.Superseded, "")
 	case found == cleaned && w.Tombstone() && (log.servesOlderValue(w) || a.leftValueOnMirror(w, c)):
-		return a.entry(w, c, account.TombstoneExpired, "")
-	case found == cleaned && len(removals) > 0 && removals[0].fate == account.Unexplained && a.tombstoneExpired(w, c):
-		return a.entry(w, c, account.Deleted, "")
+		return a.entry(w, c, book.TombstoneExpired, "")
+	case found == cleaned && len(removals) > 0 && removals[0].fate == book.Unexplained && a.tombstoneExpired(w, c):
+		return a.entry(w, c, book.Deleted, "")
 	case len(removals) > 0:
 		return a.removed(w, c, removals[0])
 	case found == cleaned && w.Tombstone():
-		return a.entry(w, c, account.Deleted, "")
+		return a.entry(w, c, book.Deleted, "")
 	}
 	return a.fateInBook(w, c)
 }
 
 // superseded reports whether a newer record stands in for w on cluster c. None does if the cluster became active without w, and a consumer
 // ends up with an older value: then the newer records are lost too. Nor does one if production was to keep every value.
-func (a *audit) superseded(w *account.Write, c id.Cluster) bool {
+func (a *audit) superseded(w *book.Write, c id.Cluster) bool {
 	if w.KeptByProduction && !a.supersededByProduction(w, c) {
 		return false
 	}
@@ -309,25 +308,25 @@ func (a *audit) superseded(w *account.Write, c id.Cluster) bool {
 }
 
 // tombstoneExpired reports whether w is a tombstone that the cleaner of cluster c may have removed by its age, without a newer record.
-func (a *audit) tombstoneExpired(w *account.Write, c id.Cluster) bool {
+func (a *audit) tombstoneExpired(w *book.Write, c id.Cluster) bool {
 	limit := a.Topics[a.pt.Topic].Config(c, record.DeleteRetentionMs).value()
 	return w.Tombstone() && retention.TombstoneExpired(limit, a.Now-w.Timestamp)
 }
 
 // leftValueOnMirror reports whether production removed the tombstone w before a mirror that had a value of its key had copied it.
-func (a *audit) leftValueOnMirror(w *account.Write, c id.Cluster) bool {
+func (a *audit) leftValueOnMirror(w *book.Write, c id.Cluster) bool {
 	d, deleted := a.deletion(w, c)
 	return deleted && w.Unmirrored(d) != 0
 }
 
 // fateInLog decides the fate of a record that cluster c has in the given entry of its log.
-func (a *audit) fateInLog(w *account.Write, c id.Cluster, entry *Entry) AccountEntry {
+func (a *audit) fateInLog(w *book.Write, c id.Cluster, entry *Entry) AccountEntry {
 	log := a.logs[c].Shadow
 	if !w.Promised {
-		return a.entry(w, c, account.Readable, "")
+		return a.entry(w, c, book.Readable, "")
 	}
 	if log.Hidden(entry.Now) {
-		if fate := a.transactionFate(c, log, entry); fate == account.MarkerExpired || fate == account.Faulted {
+		if fate := a.transactionFate(c, log, entry); fate == book.MarkerExpired || fate == book.Faulted {
 			return a.removed(w, c, removal{fate, c, entry.Batch.LeaderEpoch})
 		} else if fate.Lost() {
 			return a.entry(w, c, fate, "")
@@ -337,11 +336,11 @@ func (a *audit) fateInLog(w *account.Write, c id.Cluster, entry *Entry) AccountE
 		if on, inMirror := a.forgottenOn(); on == c && !inMirror {
 			why += "; " + a.Topology.Names.Topic(a.pt.ID.Topic) + " is in no mirror"
 		}
-		unavailable := a.entry(w, c, account.Unavailable, "acknowledged, but "+why)
+		unavailable := a.entry(w, c, book.Unavailable, "acknowledged, but "+why)
 		unavailable.Cluster = c
 		return unavailable
 	}
-	return a.entry(w, c, account.Readable, "")
+	return a.entry(w, c, book.Readable, "")
 }
 
 // transactionFate decides the fate of an entry whose transaction a client has committed, and the log of cluster c has not.
@@ -349,17 +348,17 @@ func (a *audit) transactionFate(c id.Cluster, log *Shadow, entry *Entry) Fate {
 	x := log.TransactionOf(entry.Now)
 	switch {
 	case log.markerExpired(entry.Batch):
-		return account.MarkerExpired
+		return book.MarkerExpired
 	case x == nil:
-		return account.Unexplained
+		return book.Unexplained
 	case x.How == open && a.AwaitsCoordinator(a.pt, c, x):
-		return account.Readable
+		return book.Readable
 	case a.faultRemovedMarker(c, entry.Batch):
-		return account.Faulted
+		return book.Faulted
 	case a.explainsOutcome(a.pt, c, x):
-		return account.Reversed
+		return book.Reversed
 	}
-	return account.Unexplained
+	return book.Unexplained
 }
 
 // faultRemovedMarker reports whether a fault outside the fault model has removed the COMMIT marker of b's transaction from cluster c.
@@ -373,17 +372,17 @@ func (a *audit) faultRemovedMarker(c id.Cluster, b *record.Batch) bool {
 }
 
 // removed returns the entry of a record whose fate on cluster c is the removal r.
-func (a *audit) removed(w *account.Write, c id.Cluster, r removal) AccountEntry {
+func (a *audit) removed(w *book.Write, c id.Cluster, r removal) AccountEntry {
 	entry := a.entry(w, c, r.fate, "")
 	entry.Cluster, entry.Epoch = r.cluster, r.epoch
-	if r.fate == account.WrittenAfter && a.pt.Loss.wasPromoted(production.Act{Cluster: r.cluster, At: w.Written}) {
+	if r.fate == book.WrittenAfter && a.pt.Loss.wasPromoted(production.Act{Cluster: r.cluster, At: w.Written}) {
 		entry.Why = "written only to a promoted cluster on which production does not end"
 	}
-	if r.fate != account.NotMirrored {
+	if r.fate != book.NotMirrored {
 		return entry
 	}
 	x := a.atFailovers(w, c)
-	entry.DeletedByCopy = x.Standing == handover.DeletedByCopy || x.Owed && !x.Standing.Missed() && w.RemovedBy.Has(x.To)
+	entry.DeletedByCopy = x.Standing == production.DeletedByCopy || x.Owed && !x.Standing.Missed() && w.RemovedBy.Has(x.To)
 	if entry.DeletedByCopy {
 		entry.Why += ", because " + a.name(x.To) + " had deleted its copy before the promotion"
 	}
@@ -391,14 +390,14 @@ func (a *audit) removed(w *account.Write, c id.Cluster, r removal) AccountEntry 
 }
 
 // entry returns the entry of w on cluster c. An empty why stands for the description of the fate.
-func (a *audit) entry(w *account.Write, c id.Cluster, fate Fate, why string) AccountEntry {
+func (a *audit) entry(w *book.Write, c id.Cluster, fate Fate, why string) AccountEntry {
 	if why == "" {
 		why = fate.Description()
 	}
 	return AccountEntry{LostRecord{w.Cluster, w.Offset, w.Batch.LeaderEpoch, w.Key, w.Value, w.Acknowledged}, c, fate, why, false}
 }
 
-func (a *audit) holds(w *account.Write, c id.Cluster) bool {
+func (a *audit) holds(w *book.Write, c id.Cluster) bool {
 	found, _ := a.logs[c].find(w)
 	return found != absent
 }

@@ -1,9 +1,9 @@
 package ledger
 
 import (
-	"mirrorsim/checkers/internal/account"
-	"mirrorsim/checkers/internal/atomicity"
-	"mirrorsim/checkers/internal/delivery"
+	"mirrorsim/checkers/internal/facts/atomicity"
+	"mirrorsim/checkers/internal/facts/book"
+	"mirrorsim/checkers/internal/facts/delivery"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -38,29 +38,29 @@ func (v productionView) audit(p id.Partition) *audit {
 	return v.audits[p]
 }
 
-func (v productionView) Serving(p id.Partition, written id.Cluster) account.Clusters {
+func (v productionView) Serving(p id.Partition, written id.Cluster) book.Clusters {
 	a := v.audit(p)
 	if a.serving != 0 {
 		return a.serving
 	}
 	if source, ok := a.timeline.Current(); ok {
-		return account.Only(source)
+		return book.Only(source)
 	}
-	return account.Only(written)
+	return book.Only(written)
 }
 
-func (v productionView) Promoted(p id.Partition, k account.Key) (promoted account.Clusters) {
+func (v productionView) Promoted(p id.Partition, k book.Key) (promoted book.Clusters) {
 	pt := v.ledger.Seek(p)
 	w := pt.book.Find(k)
 	for _, f := range v.ledger.leadingPart(pt).Loss.Failovers {
 		if w != nil && (f.moment > w.Written || f.Destination != w.Cluster) {
-			promoted |= account.Only(f.Destination)
+			promoted |= book.Only(f.Destination)
 		}
 	}
 	return promoted
 }
 
-func (v productionView) Visibility(p id.Partition, k account.Key, c id.Cluster) atomicity.Visibility {
+func (v productionView) Visibility(p id.Partition, k book.Key, c id.Cluster) atomicity.Visibility {
 	a := v.audit(p)
 	switch w := a.pt.book.Find(k); {
 	case w == nil: // production has deleted it
@@ -74,9 +74,9 @@ func (v productionView) Visibility(p id.Partition, k account.Key, c id.Cluster) 
 
 func visibilityOf(fate Fate) atomicity.Visibility {
 	switch fate {
-	case account.Readable, account.Superseded:
+	case book.Readable, book.Superseded:
 		return atomicity.Visible
-	case account.Deleted, account.Unavailable, account.Overtaken, account.TombstoneExpired, account.ExpiredEarly, account.TopicDeleted:
+	case book.Deleted, book.Unavailable, book.Overtaken, book.TombstoneExpired, book.ExpiredEarly, book.TopicDeleted:
 		return atomicity.Undecided
 	default:
 		return atomicity.Invisible
@@ -84,7 +84,7 @@ func visibilityOf(fate Fate) atomicity.Visibility {
 }
 
 // visibilityInLog judges a record that has no fate, because no producer was told of its commit.
-func (a *audit) visibilityInLog(w *account.Write, c id.Cluster) atomicity.Visibility {
+func (a *audit) visibilityInLog(w *book.Write, c id.Cluster) atomicity.Visibility {
 	log := &a.logs[c]
 	found, entry := log.find(w)
 	switch {

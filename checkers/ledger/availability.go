@@ -3,8 +3,8 @@ package ledger
 import (
 	"slices"
 
-	"mirrorsim/checkers/internal/account"
-	"mirrorsim/checkers/internal/outage"
+	"mirrorsim/checkers/internal/facts/book"
+	"mirrorsim/checkers/outage"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 )
@@ -70,7 +70,7 @@ func (s *Shadow) blocksFrom(x *txn) int64 {
 
 // abortOver returns an aborted transaction with the producer ID of w that begins before w and ends after it, or nil. A reset marker that
 // leaves a transaction open allows that. Consumers know only the ID, so they drop w although its own transaction is committed.
-func (s *Shadow) abortOver(w *account.Write) *txn {
+func (s *Shadow) abortOver(w *book.Write) *txn {
 	for i := len(s.Ended) - 1; w.Batch.Transactional && i >= 0 && s.Ended[i].marker > w.Offset; i-- {
 		if x := &s.Ended[i]; x.How == aborted && x.producer == w.Batch.ProducerID && x.First <= w.Offset {
 			return x
@@ -81,7 +81,7 @@ func (s *Shadow) abortOver(w *account.Write) *txn {
 
 // whyUnavailable says why a consumer cannot reach w, which the standing log of cluster c has, or returns "". Intact followers do not make
 // up for a corrupt leader, because Kafka neither repairs nor replaces it.
-func (a *audit) whyUnavailable(c id.Cluster, standing *Shadow, w *account.Write) string {
+func (a *audit) whyUnavailable(c id.Cluster, standing *Shadow, w *book.Write) string {
 	const undecided = " when the run ends, so a loss cannot be ruled out"
 	name := a.Topology.Names.Cluster
 	if base := standing.firstCorrupt(); base <= w.Offset {
@@ -133,7 +133,7 @@ var obstacleWords = [...]string{
 }
 
 // obstacleTo returns what keeps a broker from serving w, now and after any clean election.
-func (r replicaSet) obstacleTo(w *account.Write, broker id.Node) obstacle {
+func (r replicaSet) obstacleTo(w *book.Write, broker id.Node) obstacle {
 	s := r.pt.Replicas[broker]
 	if s == nil || r.ledger.Nodes[broker].Cluster != r.cluster || outage.Halts(r.ledger.Outages, broker) {
 		return notRunning

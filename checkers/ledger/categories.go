@@ -1,11 +1,13 @@
 package ledger
 
-import "mirrorsim/checkers/internal/account"
+import (
+	"mirrorsim/checkers/internal/facts/book"
+)
 
 // Category is a cause of loss, or of other harm to records. A [Fate] that is a loss converts to its category.
 type Category uint8
 
-func (c Category) row() *account.Wording { return account.Category(c).Wording() }
+func (c Category) row() *book.Wording { return book.Category(c).Wording() }
 
 // String returns the name of c in JSON and in scenarios, or "" if they do not have it.
 func (c Category) String() string { return c.row().Name }
@@ -24,31 +26,31 @@ func (c Category) Intended() bool { return c.row().Intended }
 
 // The categories that an expectation or a cause tells apart. The fields of [LossReport] say what each one counts.
 const (
-	LossUnexplained      = Category(account.Unexplained)
-	LossFaulted          = Category(account.Faulted)
-	LossNotMirrored      = Category(account.NotMirrored)
-	LossWrittenAfter     = Category(account.WrittenAfter)
-	LossCutByStop        = Category(account.CutByStop)
-	LossDiscarded        = Category(account.Discarded)
-	LossTrimmed          = Category(account.Trimmed)
-	LossFollowed         = Category(account.Followed)
-	LossReversed         = Category(account.Reversed)
-	LossMarkerExpired    = Category(account.MarkerExpired)
-	LossTombstoneExpired = Category(account.TombstoneExpired)
-	LossOvertaken        = Category(account.Overtaken)
-	LossNeverStored      = Category(account.NeverStored)
-	LossTopicDeleted     = Category(account.TopicDeleted)
-	LossUnavailable      = Category(account.Unavailable)
-	LossExpiredEarly     = Category(account.ExpiredEarly)
-	LossCopiedAgain      = Category(account.CopiedAgain)
-	LossUndeleted        = Category(account.Undeleted)
-	LossSkipped          = Category(account.Skipped)
+	LossUnexplained      = Category(book.Unexplained)
+	LossFaulted          = Category(book.Faulted)
+	LossNotMirrored      = Category(book.NotMirrored)
+	LossWrittenAfter     = Category(book.WrittenAfter)
+	LossCutByStop        = Category(book.CutByStop)
+	LossDiscarded        = Category(book.Discarded)
+	LossTrimmed          = Category(book.Trimmed)
+	LossFollowed         = Category(book.Followed)
+	LossReversed         = Category(book.Reversed)
+	LossMarkerExpired    = Category(book.MarkerExpired)
+	LossTombstoneExpired = Category(book.TombstoneExpired)
+	LossOvertaken        = Category(book.Overtaken)
+	LossNeverStored      = Category(book.NeverStored)
+	LossTopicDeleted     = Category(book.TopicDeleted)
+	LossUnavailable      = Category(book.Unavailable)
+	LossExpiredEarly     = Category(book.ExpiredEarly)
+	LossCopiedAgain      = Category(book.CopiedAgain)
+	LossUndeleted        = Category(book.Undeleted)
+	LossSkipped          = Category(book.Skipped)
 )
 
 // Categories returns every category, in the order of the reports.
 func Categories() []Category {
-	all := make([]Category, len(account.Categories))
-	for i, w := range account.Categories {
+	all := make([]Category, len(book.Categories))
+	for i, w := range book.Categories {
 		all[i] = Category(w.Category)
 	}
 	return all
@@ -63,8 +65,8 @@ type LossCategory struct {
 
 // Categories returns every list of records in the report, even an empty one, in the order in which they are printed.
 func (r *LossReport) Categories() (all []LossCategory) {
-	for _, w := range account.Categories {
-		if w.Category != account.Skipped {
+	for _, w := range book.Categories {
+		if w.Category != book.Skipped {
 			all = append(all, LossCategory{Name: w.Name, Label: w.Label, Records: *r.field(w.Category)})
 		}
 	}
@@ -76,33 +78,33 @@ func (r *LossReport) Records(c Category) []LostRecord {
 	if c == LossSkipped {
 		return nil
 	}
-	return *r.field(account.Category(c))
+	return *r.field(book.Category(c))
 }
 
 // field returns the field that has the records of a category.
-func (r *LossReport) field(c account.Category) *[]LostRecord {
+func (r *LossReport) field(c book.Category) *[]LostRecord {
 	return [...]*[]LostRecord{
-		account.Unexplained:      &r.Unexplained,
-		account.Faulted:          &r.Faulted,
-		account.NotMirrored:      &r.Lost,
-		account.WrittenAfter:     &r.After,
-		account.CutByStop:        &r.CutByStop,
-		account.Discarded:        &r.Discarded,
-		account.Trimmed:          &r.Trimmed,
-		account.Followed:         &r.Followed,
-		account.Reversed:         &r.Reversed,
-		account.MarkerExpired:    &r.Uncommitted,
-		account.TombstoneExpired: &r.ExpiredTombstones,
-		account.Overtaken:        &r.Overtaken,
-		account.Unreplicated:     &r.Unreplicated,
-		account.NeverStored:      &r.NeverStored,
-		account.TopicDeleted:     &r.TopicDeleted,
-		account.Unavailable:      &r.Unavailable,
-		account.ExpiredEarly:     &r.ExpiredEarly,
-		account.NotCopiedAgain:   &r.NotCopiedAgain,
-		account.CopiedAgain:      &r.Recopied,
-		account.Undeleted:        &r.Undeleted,
-		account.Returned:         &r.Returned,
-		account.Unaborted:        &r.Unaborted,
+		book.Unexplained:      &r.Unexplained,
+		book.Faulted:          &r.Faulted,
+		book.NotMirrored:      &r.Lost,
+		book.WrittenAfter:     &r.After,
+		book.CutByStop:        &r.CutByStop,
+		book.Discarded:        &r.Discarded,
+		book.Trimmed:          &r.Trimmed,
+		book.Followed:         &r.Followed,
+		book.Reversed:         &r.Reversed,
+		book.MarkerExpired:    &r.Uncommitted,
+		book.TombstoneExpired: &r.ExpiredTombstones,
+		book.Overtaken:        &r.Overtaken,
+		book.Unreplicated:     &r.Unreplicated,
+		book.NeverStored:      &r.NeverStored,
+		book.TopicDeleted:     &r.TopicDeleted,
+		book.Unavailable:      &r.Unavailable,
+		book.ExpiredEarly:     &r.ExpiredEarly,
+		book.NotCopiedAgain:   &r.NotCopiedAgain,
+		book.CopiedAgain:      &r.Recopied,
+		book.Undeleted:        &r.Undeleted,
+		book.Returned:         &r.Returned,
+		book.Unaborted:        &r.Unaborted,
 	}[c]
 }

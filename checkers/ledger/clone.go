@@ -4,7 +4,7 @@ import (
 	"encoding/binary"
 	"slices"
 
-	"mirrorsim/checkers/internal/retention"
+	"mirrorsim/checkers/internal/facts/retention"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 )

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"math"
 
-	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/checkers/internal/facts/committed"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"

@@ -1,7 +1,7 @@
 package ledger
 
 import (
-	"mirrorsim/checkers/internal/retention"
+	"mirrorsim/checkers/internal/facts/retention"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"

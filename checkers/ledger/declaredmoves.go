@@ -3,9 +3,8 @@ package ledger
 import (
 	"slices"
 
-	"mirrorsim/checkers/internal/account"
-	"mirrorsim/checkers/internal/handover"
-	"mirrorsim/checkers/internal/production"
+	"mirrorsim/checkers/internal/facts/book"
+	"mirrorsim/checkers/internal/facts/production"
 	"mirrorsim/model/id"
 )
 
@@ -13,14 +12,14 @@ import (
 // at any failover.
 
 // withDeclaredMoves merges those moves into the failovers, which are oldest first, given that production ends on cluster c.
-func (a *audit) withDeclaredMoves(standing []handover.Failover, c id.Cluster) []handover.Failover {
+func (a *audit) withDeclaredMoves(standing []production.Failover, c id.Cluster) []production.Failover {
 	for _, m := range a.declared {
 		onTheWay := a.timeline.ByProduction(c, production.Act{Cluster: m.To, At: m.At})
-		later := slices.IndexFunc(standing, func(f handover.Failover) bool { return f.At > m.At })
+		later := slices.IndexFunc(standing, func(f production.Failover) bool { return f.At > m.At })
 		if later < 0 {
 			later = len(standing)
 		}
-		standing = slices.Insert(standing, later, handover.Failover{From: m.From, To: m.To, At: m.At, Declared: true, OnTheWay: onTheWay})
+		standing = slices.Insert(standing, later, production.Failover{From: m.From, To: m.To, At: m.At, Declared: true, OnTheWay: onTheWay})
 	}
 	return standing
 }
@@ -34,7 +33,7 @@ func (a *audit) wasLeftByDeclaration(g Loss) bool {
 	if len(a.declared) == 0 {
 		return false
 	}
-	for k := range account.KeysOf(g.Batch) {
+	for k := range book.KeysOf(g.Batch) {
 		if w := a.pt.book.Find(k); w != nil {
 			x := a.atFailovers(w, a.pt.Loss.Authority)
 			return x.Declared && x.Owed && x.Standing.Missed() && x.From == g.Cluster

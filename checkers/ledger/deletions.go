@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"mirrorsim/checkers/internal/account"
-	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/checkers/internal/facts/book"
+	"mirrorsim/checkers/internal/facts/committed"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -90,22 +90,22 @@ func (pt *Part) noteReturnedRead(c id.Cluster, b *record.Batch, from int64) {
 // log, and were read on no cluster in between.
 func (a *audit) returned() []LostRecord {
 	x := &a.pt.Loss
-	harmless := map[account.Key]account.Clusters{}
+	harmless := map[book.Key]book.Clusters{}
 	for _, again := range x.deletedAgain.All() {
 		log := a.StandingLog(a.pt, again.Cluster)
-		for k := range account.KeysOf(again.Batch) {
+		for k := range book.KeysOf(again.Batch) {
 			if log == nil || k.Offset < log.Start || !log.Mirrors(again.Batch) {
-				harmless[k] |= account.Only(again.Cluster)
+				harmless[k] |= book.Only(again.Cluster)
 			}
 		}
 	}
 	for _, read := range x.returnedRead.All() {
-		for k := range account.KeysOf(read.Batch) {
+		for k := range book.KeysOf(read.Batch) {
 			delete(harmless, k)
 		}
 	}
 	return slices.DeleteFunc(distinct(a.records(x.returned.All())), func(r LostRecord) bool {
-		return harmless[account.Key{Offset: r.Offset, Record: record.Record{Key: r.Key, Value: r.Value}}].Has(r.Cluster)
+		return harmless[book.Key{Offset: r.Offset, Record: record.Record{Key: r.Key, Value: r.Value}}].Has(r.Cluster)
 	})
 }
 

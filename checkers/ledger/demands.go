@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/internal/about"
-	"mirrorsim/checkers/internal/committed"
-	"mirrorsim/checkers/internal/depend"
+	"mirrorsim/checkers/internal/facts/committed"
+	"mirrorsim/checkers/internal/facts/depend"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"mirrorsim/checkers/internal/committed"
-	"mirrorsim/checkers/internal/depend"
+	"mirrorsim/checkers/internal/facts/committed"
+	"mirrorsim/checkers/internal/facts/depend"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )

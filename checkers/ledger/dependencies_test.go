@@ -4,8 +4,8 @@ import (
 	"slices"
 	"testing"
 
-	"mirrorsim/checkers/internal/committed"
-	"mirrorsim/checkers/internal/depend"
+	"mirrorsim/checkers/internal/facts/committed"
+	"mirrorsim/checkers/internal/facts/depend"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"

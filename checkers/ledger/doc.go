@@ -38,8 +38,8 @@
 // [Ledger.Config], [Ledger.Stored] and [Ledger.ReadsOfGroup] create an entry that is missing. [Ledger.Seek] looks up a partition without
 // creating it.
 //
-// To add a property, follow the example in [mirrorsim/checkers/internal/check]. The checkers of package failover read typed facts, which
-// [mirrorsim/checkers/internal/fact] derives from the event and the ledger.
+// To add a property, follow the example in [mirrorsim/checkers/internal/checks]. The checkers of package failover read typed facts, which
+// [mirrorsim/checkers/internal/checks/failover] derives from the event and the ledger.
 //
 // # Structure
 //
@@ -154,7 +154,7 @@
 // can be compared with that log only if Was.Judgeable is true. Ledger.Txns has the last stored state of each transactional id.
 //
 // A group has one member, whose node names it. [GroupCommit] is its committed offset on one cluster, with the earlier ones. [GroupReads]
-// has the records that it has received on any cluster, and those that it has skipped. [mirrorsim/checkers/internal/delivery] judges that.
+// has the records that it has received on any cluster, and those that it has skipped. [mirrorsim/checkers/internal/facts/delivery] judges that.
 //
 //   - Events: the client, coordinator and admin groups; Appended; FetchAnswered to a consumer; BatchPolled.
 //   - Files: client.go (producers and consumers), admin.go (admin requests), commits.go (committed offsets), groupevents.go (what package
@@ -167,13 +167,13 @@
 // [Ledger.Account] gives each record one [Fate] on each cluster that has to serve it. It is the only place that decides what is lost. It
 // looks at the cluster's standing log first. If the record is not there, the lists of the next section name the cause. If they do not, the
 // partition's book says whether the record was deleted on purpose, and its trail says at which failover it was left behind
-// ([mirrorsim/checkers/internal/handover]). Otherwise its loss is unexplained. The reports on processors use the same account.
+// ([mirrorsim/checkers/internal/facts/production]). Otherwise its loss is unexplained. The reports on processors use the same account.
 //
 //   - Events: Appended, ProduceReturned, TransactionReturned, StartMoved, Compacted, TopicRemoved, Corrupted, NodeSet, and failovers.
 //   - Files: the bookkeeper of writes.go keeps the book. production.go decides which clusters have to serve a record, from the timeline of
-//     [mirrorsim/checkers/internal/production]. The audit of account.go and absent.go decides the fates, with searchable.go to find a
+//     [mirrorsim/checkers/internal/facts/production]. The audit of account.go and absent.go decides the fates, with searchable.go to find a
 //     record in a log and availability.go and replicaset.go to tell whether a consumer can reach it. retention.go says whether a record
-//     has outlived retention.ms. processorlogs.go shows the account to [mirrorsim/checkers/internal/processing].
+//     has outlived retention.ms. processorlogs.go shows the account to [mirrorsim/checkers/internal/facts/processing].
 //   - Accessors: [Ledger.Account], LossReport.Missing for the records that are gone, and [LossReport.Lossless] for the verdict.
 //   - Readers: loss, runner, and the reports in scenarios.
 //

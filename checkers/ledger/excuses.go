@@ -3,7 +3,7 @@ package ledger
 import (
 	"cmp"
 
-	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/checkers/internal/facts/committed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"mirrorsim/checkers/internal/account"
-	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/checkers/internal/facts/book"
+	"mirrorsim/checkers/internal/facts/committed"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -168,7 +168,7 @@ func (t tracker) takeOver(n id.Node, epoch int32) {
 func (t tracker) lostSuccessors(s *Shadow) {
 	for i := range s.Log {
 		entry := &s.Log[i]
-		for x := range account.KeysOf(entry.Batch) {
+		for x := range book.KeysOf(entry.Batch) {
 			if entry.HoldsAt(x.Offset) {
 				continue
 			}

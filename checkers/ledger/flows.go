@@ -4,7 +4,7 @@ import (
 	"math"
 	"slices"
 
-	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/checkers/internal/facts/committed"
 	"mirrorsim/model/id"
 )
 

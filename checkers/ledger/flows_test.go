@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"mirrorsim/checkers/internal/committed"
-	"mirrorsim/checkers/internal/depend"
+	"mirrorsim/checkers/internal/facts/committed"
+	"mirrorsim/checkers/internal/facts/depend"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"

@@ -3,10 +3,10 @@ package ledger
 import (
 	"slices"
 
-	"mirrorsim/checkers/internal/account"
-	"mirrorsim/checkers/internal/committed"
-	"mirrorsim/checkers/internal/delivery"
-	"mirrorsim/checkers/internal/production"
+	"mirrorsim/checkers/internal/facts/book"
+	"mirrorsim/checkers/internal/facts/committed"
+	"mirrorsim/checkers/internal/facts/delivery"
+	"mirrorsim/checkers/internal/facts/production"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -50,9 +50,9 @@ func (v *groupLog) detached() bool {
 	return active != NoCluster && active != v.cluster && v.ledger.AligningTo(v.pt.In[v.cluster], v.cluster) == NoCluster
 }
 
-func (v *groupLog) Writes(from, to int64) []account.Write { return v.pt.book.Between(from, to) }
+func (v *groupLog) Writes(from, to int64) []book.Write { return v.pt.book.Between(from, to) }
 
-func (v *groupLog) Standing(w *account.Write) delivery.Standing {
+func (v *groupLog) Standing(w *book.Write) delivery.Standing {
 	s := v.log.Shadow
 	switch found, entry := v.log.find(w); {
 	case v.pt.book.Revived(w):
@@ -73,9 +73,9 @@ func (v *groupLog) Standing(w *account.Write) delivery.Standing {
 
 // mayBeOwed reports whether a group that starts above w in this log may have missed it. An old source's own retention leaves such
 // records, because a failback starts at its log end.
-func (v *groupLog) mayBeOwed(w *account.Write) bool {
+func (v *groupLog) mayBeOwed(w *book.Write) bool {
 	timeline := v.ledger.productionOf(v.pt)
-	if w.Compacted || slices.ContainsFunc(w.Deletions, func(d account.Deletion) bool { return timeline.Final(d.Act) }) {
+	if w.Compacted || slices.ContainsFunc(w.Deletions, func(d book.Deletion) bool { return timeline.Final(d.Act) }) {
 		return false
 	}
 	return w.RemovedBy.Has(v.cluster) || v.pt.activeHolds(v.cluster, w.Batch)

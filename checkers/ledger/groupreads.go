@@ -4,8 +4,8 @@ import (
 	"iter"
 	"slices"
 
-	"mirrorsim/checkers/internal/account"
-	"mirrorsim/checkers/internal/delivery"
+	"mirrorsim/checkers/internal/facts/book"
+	"mirrorsim/checkers/internal/facts/delivery"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -90,11 +90,11 @@ func (g *GroupReads) receive(b *record.Batch, from int64) (again int64) {
 }
 
 // Forget drops the batches that end below offset low. One that begins there may reach above it.
-func (g *GroupReads) Forget(low int64) { g.forget(low, &account.Book{}) }
+func (g *GroupReads) Forget(low int64) { g.forget(low, &book.Book{}) }
 
 // forget is like Forget, but keeps what it takes to judge the records that are still in the book.
-func (g *GroupReads) forget(low int64, book *account.Book) {
-	g.delivery.Forget(low, func(k account.Key) bool { return book.Find(k) != nil })
+func (g *GroupReads) forget(low int64, b *book.Book) {
+	g.delivery.Forget(low, func(k book.Key) bool { return b.Find(k) != nil })
 	g.Seen = g.delivery.Receipts()
 }
 
@@ -109,7 +109,7 @@ func (l *Ledger) owedAt(pt *Part, skip delivery.Skip) bool {
 	if !timeline.Begun() {
 		end = w.Cluster
 	}
-	byProduction := func(d account.Deletion) bool { return timeline.ByProduction(end, d.Act) }
+	byProduction := func(d book.Deletion) bool { return timeline.ByProduction(end, d.Act) }
 	return !slices.ContainsFunc(w.Deletions[:skip.Deletions], byProduction)
 }
 

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"mirrorsim/checkers/internal/outage"
-	"mirrorsim/checkers/internal/processing"
+	"mirrorsim/checkers/internal/facts/processing"
+	"mirrorsim/checkers/outage"
 	"mirrorsim/checkers/property"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/id"

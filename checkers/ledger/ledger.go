@@ -4,11 +4,11 @@ import (
 	"slices"
 	"sort"
 
-	"mirrorsim/checkers/internal/account"
-	"mirrorsim/checkers/internal/atomicity"
-	"mirrorsim/checkers/internal/outage"
-	"mirrorsim/checkers/internal/processing"
-	"mirrorsim/checkers/internal/production"
+	"mirrorsim/checkers/internal/facts/atomicity"
+	"mirrorsim/checkers/internal/facts/book"
+	"mirrorsim/checkers/internal/facts/processing"
+	"mirrorsim/checkers/internal/facts/production"
+	"mirrorsim/checkers/outage"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -212,7 +212,7 @@ type Part struct {
 	Replicas []*Shadow      // by node; nil where the node has none
 	In       []*ClusterPart // by cluster
 	Loss     Losses
-	book     account.Book // empty for an internal topic
+	book     book.Book // empty for an internal topic
 	sides    sides
 	flows    []flow // never changed in place
 }

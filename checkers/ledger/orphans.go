@@ -3,8 +3,8 @@ package ledger
 import (
 	"slices"
 
-	"mirrorsim/checkers/internal/committed"
-	"mirrorsim/checkers/internal/depend"
+	"mirrorsim/checkers/internal/facts/committed"
+	"mirrorsim/checkers/internal/facts/depend"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )

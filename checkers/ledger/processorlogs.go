@@ -4,10 +4,10 @@ import (
 	"iter"
 	"slices"
 
-	"mirrorsim/checkers/internal/account"
-	"mirrorsim/checkers/internal/delivery"
-	"mirrorsim/checkers/internal/processing"
-	"mirrorsim/checkers/internal/production"
+	"mirrorsim/checkers/internal/facts/book"
+	"mirrorsim/checkers/internal/facts/delivery"
+	"mirrorsim/checkers/internal/facts/processing"
+	"mirrorsim/checkers/internal/facts/production"
 	"mirrorsim/model/id"
 )
 
@@ -30,7 +30,7 @@ func (v clusterLogs) auditOf(p id.Partition) *audit {
 }
 
 // find returns the entry of a record in the book, or nil.
-func (v clusterLogs) find(p id.Partition, k account.Key) *account.Write {
+func (v clusterLogs) find(p id.Partition, k book.Key) *book.Write {
 	if pt := v.ledger.Seek(p); pt != nil {
 		return pt.book.Find(k)
 	}
@@ -52,15 +52,15 @@ func (v clusterLogs) Partitions(t id.Topic) (list []id.Partition) {
 	return list
 }
 
-func (v clusterLogs) Read(p id.Partition) iter.Seq2[account.Key, bool] {
-	return func(yield func(account.Key, bool) bool) {
+func (v clusterLogs) Read(p id.Partition) iter.Seq2[book.Key, bool] {
+	return func(yield func(book.Key, bool) bool) {
 		a := v.auditOf(p)
 		if a == nil || a.logs[v.cluster].Shadow == nil || a.logs[v.cluster].deleted {
 			return
 		}
 		log := a.logs[v.cluster].Shadow
 		for _, entry := range log.Log {
-			for k := range account.KeysOf(entry.Now) {
+			for k := range book.KeysOf(entry.Now) {
 				standing := log.standingOf(entry.Now)
 				if k.Offset < log.Start || standing == delivery.Aborted {
 					continue
@@ -74,11 +74,11 @@ func (v clusterLogs) Read(p id.Partition) iter.Seq2[account.Key, bool] {
 }
 
 // Promised yields nothing, because a stay owes no result for an input that has left the log.
-func (clusterLogs) Promised(id.Partition) iter.Seq[account.Key] {
-	return slices.Values([]account.Key(nil))
+func (clusterLogs) Promised(id.Partition) iter.Seq[book.Key] {
+	return slices.Values([]book.Key(nil))
 }
 
-func (v clusterLogs) Superseded(p id.Partition, k account.Key) bool {
+func (v clusterLogs) Superseded(p id.Partition, k book.Key) bool {
 	w := v.find(p, k)
 	if w == nil {
 		return false
@@ -88,12 +88,12 @@ func (v clusterLogs) Superseded(p id.Partition, k account.Key) bool {
 	return a.supersededByProduction(w, v.cluster) || found != held && w.SupersededFor(v.cluster)
 }
 
-func (v clusterLogs) Deleted(p id.Partition, k account.Key) bool {
+func (v clusterLogs) Deleted(p id.Partition, k book.Key) bool {
 	w := v.find(p, k)
 	return w == nil || w.RemovedBy.Has(v.cluster)
 }
 
-func (v clusterLogs) Settled(p id.Partition, k account.Key) processing.Settlement {
+func (v clusterLogs) Settled(p id.Partition, k book.Key) processing.Settlement {
 	w := v.find(p, k)
 	if w == nil { // it was deleted and forgotten before the processor started, and a replica that had missed that has served it
 		return processing.SettledInDoubt
@@ -145,8 +145,8 @@ func (v productionLogs) With(p id.Partition) processing.Logs {
 	return followedLogs{v.on(p), v.auditOf(p)}
 }
 
-func (v productionLogs) Read(p id.Partition) iter.Seq2[account.Key, bool] {
-	return func(yield func(account.Key, bool) bool) {
+func (v productionLogs) Read(p id.Partition) iter.Seq2[book.Key, bool] {
+	return func(yield func(book.Key, bool) bool) {
 		logs := v.on(p)
 		for k, stable := range logs.Read(p) {
 			v.noteUnreadable(v.auditOf(p), logs.cluster, k)
@@ -157,7 +157,7 @@ func (v productionLogs) Read(p id.Partition) iter.Seq2[account.Key, bool] {
 	}
 }
 
-func (v productionLogs) noteUnreadable(a *audit, c id.Cluster, k account.Key) {
+func (v productionLogs) noteUnreadable(a *audit, c id.Cluster, k book.Key) {
 	if w := a.pt.book.Find(k); *v.unreadable == "" && w != nil && w.Promised {
 		if why := a.whyUnavailable(c, a.logs[c].Shadow, w); why != "" {
 			*v.unreadable = "offset " + Num(k.Offset) + " of " + a.Where(a.pt, c) + " is " + why
@@ -165,8 +165,8 @@ func (v productionLogs) noteUnreadable(a *audit, c id.Cluster, k account.Key) {
 	}
 }
 
-func (v productionLogs) Promised(p id.Partition) iter.Seq[account.Key] {
-	return func(yield func(account.Key) bool) {
+func (v productionLogs) Promised(p id.Partition) iter.Seq[book.Key] {
+	return func(yield func(book.Key) bool) {
 		a := v.auditOf(p)
 		for i := 0; a != nil && i < len(a.pt.book.All()); i++ {
 			if w := &a.pt.book.All()[i]; w.Promised && !yield(w.ID()) {
@@ -176,13 +176,13 @@ func (v productionLogs) Promised(p id.Partition) iter.Seq[account.Key] {
 	}
 }
 
-func (v productionLogs) Superseded(p id.Partition, k account.Key) bool {
+func (v productionLogs) Superseded(p id.Partition, k book.Key) bool {
 	return v.on(p).Superseded(p, k)
 }
 
-func (v productionLogs) Deleted(p id.Partition, k account.Key) bool { return v.on(p).Deleted(p, k) }
+func (v productionLogs) Deleted(p id.Partition, k book.Key) bool { return v.on(p).Deleted(p, k) }
 
-func (v productionLogs) Settled(p id.Partition, k account.Key) processing.Settlement {
+func (v productionLogs) Settled(p id.Partition, k book.Key) processing.Settlement {
 	return followedLogs{v.on(p), nil}.Settled(p, k)
 }
 
@@ -193,7 +193,7 @@ type followedLogs struct {
 	input *audit // nil if only each topic's own production counts
 }
 
-func (v followedLogs) Settled(p id.Partition, k account.Key) processing.Settlement {
+func (v followedLogs) Settled(p id.Partition, k book.Key) processing.Settlement {
 	w := v.find(p, k)
 	if w == nil {
 		return v.clusterLogs.Settled(p, k)

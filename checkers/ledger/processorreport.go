@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers/internal/account"
-	"mirrorsim/checkers/internal/processing"
+	"mirrorsim/checkers/internal/facts/book"
+	"mirrorsim/checkers/internal/facts/processing"
 	"mirrorsim/model/id"
 )
 
@@ -57,7 +57,7 @@ func (r *ProcessorReport) Summary() string {
 // ProcessorReports judges each processor that has been started, where production is now. If that is undecided, an input has every fault
 // that it has on some candidate.
 func (l *Ledger) ProcessorReports() (reports []ProcessorReport) {
-	var candidates account.Clusters
+	var candidates book.Clusters
 	for _, pt := range l.Parts {
 		candidates |= l.serving(pt)
 	}
@@ -65,7 +65,7 @@ func (l *Ledger) ProcessorReports() (reports []ProcessorReport) {
 	for i := range l.apps {
 		app, unreadable := &l.apps[i], ""
 		var readings []processing.Logs
-		for c := range max(candidates, account.Only(0)).All() {
+		for c := range max(candidates, book.Only(0)).All() {
 			readings = append(readings, productionLogs{clusterLogs{l, c, audits}, &unreadable})
 		}
 		r := reportOf(app.Client, app.Judge(readings...))

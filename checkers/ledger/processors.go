@@ -3,9 +3,9 @@ package ledger
 import (
 	"slices"
 
-	"mirrorsim/checkers/internal/account"
-	"mirrorsim/checkers/internal/depend"
-	"mirrorsim/checkers/internal/processing"
+	"mirrorsim/checkers/internal/facts/book"
+	"mirrorsim/checkers/internal/facts/depend"
+	"mirrorsim/checkers/internal/facts/processing"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -95,7 +95,7 @@ func pastOf(pt *Part, offset int64) (past processing.Past) {
 }
 
 // supersededIn returns the records of pt that a read has passed without receiving them, because newer values had replaced them.
-func supersededIn(pt *Part, read typed.ConsumerRead, received []*record.Batch) (keys []account.Key) {
+func supersededIn(pt *Part, read typed.ConsumerRead, received []*record.Batch) (keys []book.Key) {
 	writes := pt.book.Between(read.From, read.To)
 	for i := range writes {
 		w := &writes[i]

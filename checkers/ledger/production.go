@@ -5,8 +5,8 @@ import (
 	"math"
 	"slices"
 
-	"mirrorsim/checkers/internal/account"
-	"mirrorsim/checkers/internal/production"
+	"mirrorsim/checkers/internal/facts/book"
+	"mirrorsim/checkers/internal/facts/production"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -50,7 +50,7 @@ func (l *Ledger) recordPromotion(pt *Part) {
 	l.bookkeeper(pt).deleteOverdue(f.Destination)
 	f.moment = l.nextMoment()
 	x.timeline.Promote(f.Destination, source, f.moment)
-	x.moved, x.repointed = f.moment, x.repointed&^account.Only(f.Destination)
+	x.moved, x.repointed = f.moment, x.repointed&^book.Only(f.Destination)
 	l.topicToChange(pt.Topic).failedOver = &pt.ID
 	l.applyTimeline(pt, f.Source == x.Authority)
 	l.bookkeeper(pt).activated(f.Destination, f.began)
@@ -71,14 +71,14 @@ func (l *Ledger) recordFollowing(pt *Part, c, source id.Cluster) {
 	}
 	l.applyTimeline(pt, false)
 	if wasActive && x.Authority != c && x.between(c, source) < 0 {
-		x.repointed |= account.Only(c)
+		x.repointed |= book.Only(c)
 	}
 }
 
 // recordTopicDeletion applies that cluster c is about to delete the topic.
 func (l *Ledger) recordTopicDeletion(pt *Part, c id.Cluster) {
 	pt.Loss.timeline.Delete(c, l.nextMoment())
-	pt.Loss.repointed &^= account.Only(c)
+	pt.Loss.repointed &^= book.Only(c)
 	l.applyTimeline(pt, false)
 }
 
@@ -254,10 +254,10 @@ func (a *audit) stayedOn() id.Cluster {
 
 // serving returns the clusters that have to serve all records of a partition: those that may be in production. It is empty until
 // production has moved for the first time.
-func (l *Ledger) serving(pt *Part) (set account.Clusters) {
+func (l *Ledger) serving(pt *Part) (set book.Clusters) {
 	if x := &l.leadingPart(pt).Loss; x.moved > 0 {
 		for _, c := range x.timeline.Candidates() {
-			set |= account.Only(c)
+			set |= book.Only(c)
 		}
 	}
 	return set
@@ -265,14 +265,14 @@ func (l *Ledger) serving(pt *Part) (set account.Clusters) {
 
 // responsible returns the clusters that have to serve w, given the result of serving. Without a failover that is the source, or the
 // cluster that w was written to if the source never had it.
-func (pt *Part) responsible(w *account.Write, serving account.Clusters) account.Clusters {
+func (pt *Part) responsible(w *book.Write, serving book.Clusters) book.Clusters {
 	switch source, _ := pt.Loss.timeline.Current(); {
 	case serving != 0:
 		return serving
 	case pt.Loss.timeline.Begun() && w.Copies.Has(source):
-		return account.Only(source)
+		return book.Only(source)
 	}
-	return account.Only(w.Cluster)
+	return book.Only(w.Cluster)
 }
 
 // wasPromoted reports whether the last failover that involved the cluster of an act, before that act, was to it. A failover from it that

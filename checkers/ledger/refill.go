@@ -3,7 +3,7 @@ package ledger
 import (
 	"slices"
 
-	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/checkers/internal/facts/committed"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/record"

@@ -3,7 +3,7 @@ package ledger
 import (
 	"slices"
 
-	"mirrorsim/checkers/internal/account"
+	"mirrorsim/checkers/internal/facts/book"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -183,7 +183,7 @@ func (l *Ledger) foldAppended(pt *Part, s *Shadow, e *event.Event) {
 	}
 	if s.deleted { // the broker has not heard of the topic's deletion yet
 		for w := range pt.book.Of(b) {
-			w.TopicDeleted |= account.Only(l.Cluster(e.Node))
+			w.TopicDeleted |= book.Only(l.Cluster(e.Node))
 		}
 	}
 	if lost && s.LostEnd == 0 {

@@ -3,7 +3,7 @@ package ledger
 import (
 	"slices"
 
-	"mirrorsim/checkers/internal/outage"
+	"mirrorsim/checkers/outage"
 	"mirrorsim/model/id"
 )
 

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"sort"
 
-	"mirrorsim/checkers/internal/account"
-	"mirrorsim/checkers/internal/production"
+	"mirrorsim/checkers/internal/facts/book"
+	"mirrorsim/checkers/internal/facts/production"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -198,10 +198,10 @@ func (r *LossReport) addLosses(a *audit) {
 
 // list adds a record to the list of a fate, which stays ordered by cluster. Uncommitted is filled from the replicas' logs instead.
 func (r *LossReport) list(fate Fate, x LostRecord) {
-	if fate == account.MarkerExpired {
+	if fate == book.MarkerExpired {
 		return
 	}
-	list := r.field(account.Category(fate))
+	list := r.field(book.Category(fate))
 	at := sort.Search(len(*list), func(i int) bool { return (*list)[i].Cluster > x.Cluster })
 	*list = slices.Insert(*list, at, x)
 }
@@ -263,7 +263,7 @@ func (a *audit) notCopiedAgain() []Loss {
 func (a *audit) records(from []Loss) []LostRecord {
 	var all []LostRecord
 	for _, x := range from {
-		for k := range account.KeysOf(x.Batch) {
+		for k := range book.KeysOf(x.Batch) {
 			w := a.pt.book.Find(k)
 			all = append(all, LostRecord{x.Cluster, k.Offset, x.Batch.LeaderEpoch, k.Key, k.Value, w != nil && w.Acknowledged})
 		}

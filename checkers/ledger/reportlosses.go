@@ -3,10 +3,10 @@ package ledger
 import (
 	"slices"
 
-	"mirrorsim/checkers/internal/account"
-	"mirrorsim/checkers/internal/committed"
-	"mirrorsim/checkers/internal/depend"
-	"mirrorsim/checkers/internal/production"
+	"mirrorsim/checkers/internal/facts/book"
+	"mirrorsim/checkers/internal/facts/committed"
+	"mirrorsim/checkers/internal/facts/depend"
+	"mirrorsim/checkers/internal/facts/production"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -23,7 +23,7 @@ type Losses struct {
 	Authority   id.Cluster // NoCluster before the first mirror is started, and once production has deleted the topic
 	timeline    production.Timeline
 	moved       production.Moment // when production was last promoted, named or given back; 0 before the first two
-	repointed   account.Clusters  // they gave up production to follow a cluster with which they have had no failover
+	repointed   book.Clusters     // they gave up production to follow a cluster with which they have had no failover
 	Failovers   []Failover
 	alignments  []Alignment
 	Lost        LossList

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strconv"
 
-	"mirrorsim/checkers/internal/account"
+	"mirrorsim/checkers/internal/facts/book"
 	"mirrorsim/model/id"
 )
 
@@ -35,7 +35,7 @@ func (r *LossReport) AppendText(dst []byte, names *id.Names) []byte {
 	if r.BothWritable > 0 {
 		dst = append(dst, "  both clusters were writable for "+SpellAge(r.BothWritable)+"\n"...)
 	}
-	for _, category := range account.Categories {
+	for _, category := range book.Categories {
 		records := r.printed(category.Category)
 		if len(records) == 0 {
 			continue
@@ -147,8 +147,8 @@ func SpellAge(d id.Duration) string {
 }
 
 // printed returns the records that a verbose report lists under a category. No record is both copied again and not.
-func (r *LossReport) printed(c account.Category) []LostRecord {
-	if c != account.CopiedAgain {
+func (r *LossReport) printed(c book.Category) []LostRecord {
+	if c != book.CopiedAgain {
 		return r.Records(Category(c))
 	}
 	lacking := make(map[LostRecord]bool, len(r.NotCopiedAgain))

@@ -3,8 +3,8 @@ package ledger
 import (
 	"slices"
 
-	"mirrorsim/checkers/internal/account"
-	"mirrorsim/checkers/internal/retention"
+	"mirrorsim/checkers/internal/facts/book"
+	"mirrorsim/checkers/internal/facts/retention"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -39,7 +39,7 @@ func (l *Ledger) foldRetentionCheck(c id.Cluster, cleaned typed.LogCleaned) {
 }
 
 // outlived reports whether the configs of cluster c let retention delete w by now, or did at the check that log s has yet to finish.
-func (k bookkeeper) outlived(c id.Cluster, s *Shadow, w *account.Write) bool {
+func (k bookkeeper) outlived(c id.Cluster, s *Shadow, w *book.Write) bool {
 	now := retention.Check{At: k.Now, Policy: k.Topics[k.pt.Topic].policy(c)}
 	return now.Deletes(w.Timestamp) || s.check.Deletes(w.Timestamp)
 }
@@ -60,7 +60,7 @@ func (k bookkeeper) deleteOverdue(standby id.Cluster) {
 		w := &all[i]
 		served := w.Copies.Has(current) && !w.Trail.MissedBy(current)
 		if served && w.RemovedBy.Has(standby) && k.Topics[k.pt.Topic].intendedPolicy(current).Deletes(k.Now-w.Timestamp) {
-			w.Delete(account.Deletion{Act: k.actOf(current)})
+			w.Delete(book.Deletion{Act: k.actOf(current)})
 		}
 	}
 }

@@ -1,8 +1,8 @@
 package ledger
 
 import (
-	"mirrorsim/checkers/internal/account"
-	"mirrorsim/checkers/internal/delivery"
+	"mirrorsim/checkers/internal/facts/book"
+	"mirrorsim/checkers/internal/facts/delivery"
 )
 
 // presence says whether a log has a record.
@@ -27,7 +27,7 @@ type keyState struct {
 }
 
 // find says whether the log has w. The entry is the one that lists it, or nil.
-func (s *searchable) find(w *account.Write) (presence, *Entry) {
+func (s *searchable) find(w *book.Write) (presence, *Entry) {
 	if s.Shadow == nil || s.deleted || w.Offset < s.Start || w.Offset >= s.End {
 		return absent, nil
 	}
@@ -36,7 +36,7 @@ func (s *searchable) find(w *account.Write) (presence, *Entry) {
 		return unlisted(w), nil
 	}
 	entry := &s.Log[i]
-	for k := range account.KeysOf(entry.Batch) {
+	for k := range book.KeysOf(entry.Batch) {
 		switch {
 		case k != w.ID():
 		case entry.Now == entry.Batch || entry.HoldsAt(w.Offset):
@@ -52,7 +52,7 @@ func (s *searchable) find(w *account.Write) (presence, *Entry) {
 }
 
 // unlisted is the presence of w in a gap of which the ledger does not know the contents.
-func unlisted(w *account.Write) presence {
+func unlisted(w *book.Write) presence {
 	if w.Compacted {
 		return cleaned
 	}
@@ -60,13 +60,13 @@ func unlisted(w *account.Write) presence {
 }
 
 // supersedes reports whether the log has, or has had, a newer committed record of the key of w.
-func (s *searchable) supersedes(w *account.Write) bool {
+func (s *searchable) supersedes(w *book.Write) bool {
 	state, known := s.key(w.Key)
 	return known && state.newest > w.Offset
 }
 
 // servesOlderValue reports whether a consumer ends up with a value of the key of w that was written before w.
-func (s *searchable) servesOlderValue(w *account.Write) bool {
+func (s *searchable) servesOlderValue(w *book.Write) bool {
 	state, known := s.key(w.Key)
 	return known && 0 <= state.value && state.value < w.Offset
 }
@@ -86,7 +86,7 @@ func (s *searchable) addKeys(entry *Entry) {
 	if entry.Now != nil && s.Hidden(entry.Now) || entry.Now == nil && s.aborts(entry) {
 		return
 	}
-	for k := range account.KeysOf(entry.Batch) {
+	for k := range book.KeysOf(entry.Batch) {
 		state, known := s.keys[k.Key]
 		if !known {
 			state.value = -1
@@ -107,17 +107,17 @@ func (s *searchable) aborts(entry *Entry) bool {
 }
 
 // outcomeOf returns what the log shows of the transaction of w.
-func (s *searchable) outcomeOf(w *account.Write) account.Outcome {
+func (s *searchable) outcomeOf(w *book.Write) book.Outcome {
 	if !w.Batch.Transactional {
-		return account.Committed
+		return book.Committed
 	}
 	switch found, entry := s.find(w); {
 	case entry == nil:
-		return account.InDoubt
+		return book.InDoubt
 	case s.aborts(entry):
-		return account.Aborted
+		return book.Aborted
 	case found == cleaned || s.standingOf(entry.Now) == delivery.Committed: // the cleaner stays below the last stable offset
-		return account.Committed
+		return book.Committed
 	}
-	return account.InDoubt
+	return book.InDoubt
 }

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"sort"
 
-	"mirrorsim/checkers/internal/retention"
+	"mirrorsim/checkers/internal/facts/retention"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"

@@ -3,7 +3,7 @@ package ledger
 import (
 	"slices"
 
-	"mirrorsim/checkers/internal/production"
+	"mirrorsim/checkers/internal/facts/production"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"

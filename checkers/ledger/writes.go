@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"slices"
 
-	"mirrorsim/checkers/internal/account"
-	"mirrorsim/checkers/internal/handover"
-	"mirrorsim/checkers/internal/processing"
-	"mirrorsim/checkers/internal/retention"
+	"mirrorsim/checkers/internal/facts/book"
+	"mirrorsim/checkers/internal/facts/processing"
+	"mirrorsim/checkers/internal/facts/production"
+	"mirrorsim/checkers/internal/facts/retention"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -123,7 +123,7 @@ func (l *Ledger) bookTransactionEnded(client id.Node, result typed.TransactionRe
 // records of its own accord only if they have outlived its retention.ms. Otherwise it follows its source.
 func (k bookkeeper) startMoving(broker id.Node, s *Shadow, start int64) {
 	c, log := k.Cluster(broker), searchable{Shadow: s}
-	var removed []*account.Write
+	var removed []*book.Write
 	k.Expired = s.Role == Leading && start <= s.End
 	for below, i := k.pt.book.Between(s.Start, start), 0; s.Role == Leading && i < len(below); i++ {
 		if found, _ := log.find(&below[i]); found != absent {
@@ -164,16 +164,16 @@ func (k bookkeeper) compacting(c id.Cluster, s *Shadow, compacted typed.Compacte
 		case left.HoldsAt(w.Offset):
 		case unintended && w.Promised:
 			w.Compacted, w.KeptByProduction = true, true
-			w.Delete(account.Deletion{Act: k.actOf(c), Unintended: true})
+			w.Delete(book.Deletion{Act: k.actOf(c), Unintended: true})
 		case compacted.ByKey || log.supersedes(w):
 			w.Supersede(k.actOf(c))
 			if k.compactsUnlikeProduction(c) {
 				w.KeptByProduction = true
-				w.RemovedBy |= account.Only(c)
+				w.RemovedBy |= book.Only(c)
 			}
 		case k.pt.In[c].Mirrored: // which settles nothing, because the source still has to serve it
 			w.Compacted = true
-			w.RemovedBy |= account.Only(c)
+			w.RemovedBy |= book.Only(c)
 		case w.Tombstone(): // only a mirror that has a value of the key needs it
 			deletion := k.deletionOf(c, w)
 			deletion.ByCleaner = true
@@ -186,13 +186,13 @@ func (k bookkeeper) compacting(c id.Cluster, s *Shadow, compacted typed.Compacte
 }
 
 // deletionOf describes the deletion of w that the writable cluster c makes now.
-func (k bookkeeper) deletionOf(c id.Cluster, w *account.Write) account.Deletion {
-	return account.Deletion{Act: k.actOf(c), AwaitedBy: k.runningMirrors(c, w.Offset)}
+func (k bookkeeper) deletionOf(c id.Cluster, w *book.Write) book.Deletion {
+	return book.Deletion{Act: k.actOf(c), AwaitedBy: k.runningMirrors(c, w.Offset)}
 }
 
 // unmarkedCopies returns the offset of the COMMIT marker of w in s, a log of cluster c, and the running mirrors that have copied w and
 // not that marker. They cannot serve w yet.
-func (k bookkeeper) unmarkedCopies(c id.Cluster, s *Shadow, w *account.Write) (marker int64, copies account.Clusters) {
+func (k bookkeeper) unmarkedCopies(c id.Cluster, s *Shadow, w *book.Write) (marker int64, copies book.Clusters) {
 	if !w.Batch.Transactional {
 		return 0, 0
 	}
@@ -202,7 +202,7 @@ func (k bookkeeper) unmarkedCopies(c id.Cluster, s *Shadow, w *account.Write) (m
 	}
 	for other := range (k.runningMirrors(c, x.marker) & w.Copies).All() {
 		if log := k.StandingLog(k.pt, other); log != nil && log.End <= x.marker {
-			copies |= account.Only(other)
+			copies |= book.Only(other)
 		}
 	}
 	return x.marker, copies
@@ -222,8 +222,8 @@ func (pt *Part) bookMarker(c id.Cluster, marker *record.Batch) {
 
 // runningMirrors returns the clusters that mirror pt from cluster c, directly or through a chain. A mirror whose log starts above the
 // offset is not going to copy it, or to pass it on.
-func (k bookkeeper) runningMirrors(c id.Cluster, offset int64) account.Clusters {
-	topic, reached := k.Topics[k.pt.Topic], account.Only(c)
+func (k bookkeeper) runningMirrors(c id.Cluster, offset int64) book.Clusters {
+	topic, reached := k.Topics[k.pt.Topic], book.Only(c)
 	for range k.Clusters { // each round follows the chains one mirror further
 		for other, desired := range topic.Desired {
 			running := mirrors(desired) || k.pt.In[other].Mirrored
@@ -232,11 +232,11 @@ func (k bookkeeper) runningMirrors(c id.Cluster, offset int64) account.Clusters 
 				continue
 			}
 			if log := k.StandingLog(k.pt, id.Cluster(other)); log == nil || log.deleted || log.Start <= offset {
-				reached |= account.Only(id.Cluster(other))
+				reached |= book.Only(id.Cluster(other))
 			}
 		}
 	}
-	return reached &^ account.Only(c)
+	return reached &^ book.Only(c)
 }
 
 // topicDeleting notes the records that cluster c is about to delete with their topic.
@@ -244,7 +244,7 @@ func (k bookkeeper) topicDeleting(c id.Cluster) {
 	log, all := searchable{Shadow: k.StandingLog(k.pt, c)}, k.pt.book.All()
 	for i := range all {
 		if found, _ := log.find(&all[i]); found != absent {
-			all[i].TopicDeleted |= account.Only(c)
+			all[i].TopicDeleted |= book.Only(c)
 		}
 	}
 }
@@ -255,7 +255,7 @@ func (k bookkeeper) activated(c id.Cluster, began uint64) {
 	for i := range all {
 		w := &all[i]
 		found, _ := log.find(w)
-		sight := handover.Sight{
+		sight := production.Sight{
 			Held:       found == held,
 			BelowStart: log.Shadow != nil && !log.deleted && w.Offset < log.Start,
 			Late:       w.Handover().IsLate(c, began),
@@ -279,8 +279,8 @@ func (k bookkeeper) forget(low int64) {
 		return
 	}
 	timeline := k.productionOf(k.pt)
-	k.pt.book.Forget(low, func(w *account.Write) bool {
-		deleted := slices.ContainsFunc(w.Deletions, func(d account.Deletion) bool { return timeline.Final(d.Act) }) && !w.Contested()
+	k.pt.book.Forget(low, func(w *book.Write) bool {
+		deleted := slices.ContainsFunc(w.Deletions, func(d book.Deletion) bool { return timeline.Final(d.Act) }) && !w.Contested()
 		unpromised := !w.Promised && (!w.Acknowledged || w.RemovedBy != 0)
 		return w.Batch.Last < low && (deleted || unpromised) && !k.pt.Loss.mentions(w) && !k.skipped(w)
 	})
@@ -294,7 +294,7 @@ func (k bookkeeper) isProcessed() bool {
 }
 
 // skipped reports whether a group has skipped w.
-func (k bookkeeper) skipped(w *account.Write) bool {
+func (k bookkeeper) skipped(w *book.Write) bool {
 	for g := range k.groupsOf(k.pt) {
 		if g.delivery.Skipped(w.ID()) {
 			return true
@@ -304,14 +304,14 @@ func (k bookkeeper) skipped(w *account.Write) bool {
 }
 
 // mentions reports whether a truncation, a fault or a failover is on record for w.
-func (x *Losses) mentions(w *account.Write) bool {
+func (x *Losses) mentions(w *book.Write) bool {
 	return x.reverses(w) || slices.ContainsFunc(x.lists(), func(list *LossList) bool {
 		return list != &x.Recopied && list.Named(w.Batch)
 	})
 }
 
 // reverses reports whether a stop has aborted the committed transaction of w.
-func (x *Losses) reverses(w *account.Write) bool {
+func (x *Losses) reverses(w *book.Write) bool {
 	return w.Batch.Transactional && slices.ContainsFunc(x.turned, func(y turned) bool {
 		return y.committed && y.producer == w.Batch.ProducerID && y.first <= w.Offset && w.Offset < y.marker && !x.inDrill(&y)
 	})

@@ -1,7 +1,7 @@
 package linearize
 
 import (
-	"mirrorsim/checkers/internal/committed"
+	"mirrorsim/checkers/internal/facts/committed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/internal/about"
-	"mirrorsim/checkers/internal/codes"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -102,7 +101,7 @@ func (a *requestAct) apply(s intentState) (intentState, bool) {
 }
 
 func (a *requestAct) describe(*id.Names) string {
-	return "the request for desired state " + a.desired.String() + " by " + a.name + ", which returned " + codes.Name(a.code)
+	return "the request for desired state " + a.desired.String() + " by " + a.name + ", which returned " + about.CodeName(a.code)
 }
 
 // intentAct is what the metadata log shows.

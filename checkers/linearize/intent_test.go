@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"mirrorsim/checkers/internal/checktest"
+	"mirrorsim/checkers/internal/checks/checktest"
 	"mirrorsim/checkers/linearize"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"

@@ -4,7 +4,7 @@ import (
 	"math/rand/v2"
 	"slices"
 
-	. "mirrorsim/checkers/internal/checktest"
+	. "mirrorsim/checkers/internal/checks/checktest"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"

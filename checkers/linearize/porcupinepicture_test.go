@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	. "mirrorsim/checkers/internal/checktest"
+	. "mirrorsim/checkers/internal/checks/checktest"
 	"mirrorsim/checkers/linearize"
 	"mirrorsim/model/wire"
 )

@@ -19,7 +19,7 @@ import (
 // sentenceSites are the functions through which every sentence of a violation or a failed step passes. scrambling is inserted at the
 // start of each.
 var sentenceSites = []struct{ file, function, scrambling string }{
-	{"checkers/internal/check/reporter.go", "Violated",
+	{"checkers/internal/checks/reporter.go", "Violated",
 		"v.Sentence, v.Facts = scramble(v.Sentence), [2]string{scramble(v.Facts[0]), scramble(v.Facts[1])}"},
 	{"checkers/linearize/crosscheck.go", "Finish",
 		"defer func() { for i := range c.anomaly { c.anomaly[i].Sentence = scramble(c.anomaly[i].Sentence) } }()"},

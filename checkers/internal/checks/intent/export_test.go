@@ -1,0 +1,6 @@
+package intent
+
+const (
+	HotLoopBound     = hotLoopBound
+	EventsPerRequest = eventsPerRequest
+)

@@ -1,0 +1,21 @@
+package responses
+
+import (
+	"mirrorsim/checkers/internal/checks"
+)
+
+// Checkers returns the family's checkers for a new run, in the order in which they see an event.
+func Checkers() []checks.Checker {
+	return []checks.Checker{
+		coordinatorsChecker{},
+		acknowledgementChecker{},
+		&retryRecognition{},
+		clientEpochChecker{},
+		&positionValidation{},
+		committedOffsetsChecker{},
+		producerResetChecker{},
+		transactionIsolationChecker{},
+		readsChecker{},
+		exactlyOnceChecker{},
+	}
+}

@@ -1,2 +1,0 @@
-// Package codes names error codes in the sentences of violations.
-package codes

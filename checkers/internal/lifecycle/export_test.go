@@ -1,6 +1,0 @@
-package lifecycle
-
-const (
-	HotLoopBound     = hotLoopBound
-	EventsPerRequest = eventsPerRequest
-)
