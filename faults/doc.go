@@ -20,7 +20,7 @@ package faults
 //  3. Give it a budget in faults/level.go, and let generated runs draw it in faults/adversary.go. Also add it to shares in
 //     faults/portfolio.go, from which the levels with a portfolio, such as Swarm, draw their faults.
 //  4. Have the liveness phase (scenarios/runner/internal/live) heal it.
-//  5. Describe its effect, and the event that ends it, in scenarios/runner/internal/strike/inforce.go. Otherwise a report leaves it out
+//  5. Describe its effect, and the event that ends it, in scenarios/internal/strike/inforce.go. Otherwise a report leaves it out
 //     of the faults in force.
-//  6. If Kafka survives a broker that keeps the fault, make it a lasting fault too: add it to scenarios/internal/outages, and to faultsOn
-//     in scenarios/runner/internal/lasting. checkers/ledger/lasting.go decides what the liveness phase may then demand.
+//  6. If Kafka survives a broker that keeps the fault, make it a lasting fault too: add it to faults, and to faultsOn
+//     in scenarios/runner/internal/live. checkers/ledger/lasting.go decides what the liveness phase may then demand.

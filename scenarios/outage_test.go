@@ -11,7 +11,6 @@ import (
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/outages"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/shrink"
 	"mirrorsim/sim"
@@ -19,18 +18,18 @@ import (
 
 // withLastingFault returns a scenario whose sixth step forks with the lasting fault of an answer.
 func withLastingFault(answer uint32) string {
-	return threeBrokersEach + fmt.Sprintf("produce p A/t-0 1\nwait 1s\nchoose outage %d #5=%d\n", outages.StepBegun, answer)
+	return threeBrokersEach + fmt.Sprintf("produce p A/t-0 1\nwait 1s\nchoose outage %d #5=%d\n", faults.OutageAtStep, answer)
 }
 
 // onTheSourceLeader returns the answer that gives a fault to a0, the source's leader, and to b2, which leads nothing.
-func onTheSourceLeader(fault outages.Fault) uint32 { return uint32(outages.Faults+fault) + 1 }
+func onTheSourceLeader(fault faults.LastingKind) uint32 { return uint32(faults.LastingKinds+fault) + 1 }
 
 func TestAForkWithALastingFaultIsJudgedAndLeavesTheRunAlone(t *testing.T) {
 	hardened := design{revision: "hardened"}
 	withoutFork, _, _ := strings.Cut(withLastingFault(1), "choose")
 	want := hardened.requirePass(t, withoutFork).Hash
-	for answer := uint32(1); answer < outages.Answers; answer++ {
-		fault := outages.LastingOf(answer).Fault
+	for answer := uint32(1); answer < faults.OutageAnswers; answer++ {
+		fault := faults.LastingOf(answer).Fault
 		t.Run(fmt.Sprint(fault, "/", answer), func(t *testing.T) {
 			r := hardened.requirePass(t, withLastingFault(answer))
 			if r.Reach.Lasting[fault] != 1 || !r.Coverage.PermanentFault {
@@ -52,21 +51,21 @@ start t in m
 wait 10s
 wait 1s
 choose outage %d #2=1
-`, outages.StepBegun)
+`, faults.OutageAtStep)
 	for settings, want := range map[string]int{
 		"setting fetch-max-wait=40s\n":                                0,
 		"setting fetch-max-wait=40s\nsetting long-poll-timeout=42s\n": 1,
 		"setting fetch-max-wait=12s\n":                                1,
 	} {
 		r := design{revision: "hardened"}.run(t, "scenario idle\n"+settings+steps)
-		if got := int(r.Reach.Lasting[outages.LastingOf(1).Fault]); got != want || r.Violated() {
+		if got := int(r.Reach.Lasting[faults.LastingOf(1).Fault]); got != want || r.Violated() {
 			t.Errorf("%s%d forks were judged, want %d; %s", settings, got, want, r.Summary())
 		}
 	}
 }
 
 func TestAForkWithALastingFaultFailsOverAndBack(t *testing.T) {
-	for fault := range outages.Faults {
+	for fault := range faults.LastingKinds {
 		text := strings.Replace(withLastingFault(onTheSourceLeader(fault)), " absent", "", 1)
 		if c := (design{revision: "hardened"}).requirePass(t, text).Coverage; !c.FinishedFailback {
 			t.Errorf("%v: the coverage is %+v", fault, c)
@@ -76,7 +75,7 @@ func TestAForkWithALastingFaultFailsOverAndBack(t *testing.T) {
 
 func TestAFailingForkMinimizesToOrdinarySteps(t *testing.T) {
 	cached := design{revision: "hardened", sets: []string{"source-leader=cached"}}
-	text := withLastingFault(onTheSourceLeader(outages.LostController))
+	text := withLastingFault(onTheSourceLeader(faults.LastingLostController))
 	r := cached.run(t, text)
 	if !r.Violated() || !strings.Contains(r.CutShort, "lost controller") {
 		t.Fatalf("%s, cut short because %q", r.Verdict(), r.CutShort)

@@ -13,7 +13,7 @@ import (
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/kafkalog"
+	"mirrorsim/scenarios/internal/kafka/logdir"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -105,11 +105,11 @@ func simulatedLayout(r *runner.Execution, broker, topic string) []string {
 func realLayout(t *testing.T, dir string) []string {
 	t.Helper()
 	dir = filepath.Join("testdata", "kafka-mirrored", dir)
-	batches, err := kafkalog.ReadAll(dir)
+	batches, err := logdir.ReadAll(dir)
 	if err != nil || len(batches) == 0 {
 		t.Fatalf("%s: %d batches, error %v", dir, len(batches), err)
 	}
-	epochs, err := kafkalog.ReadEpochs(filepath.Join(dir, "leader-epoch-checkpoint"))
+	epochs, err := logdir.ReadEpochs(filepath.Join(dir, "leader-epoch-checkpoint"))
 	if err != nil {
 		t.Fatal(err)
 	}

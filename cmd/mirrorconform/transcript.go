@@ -9,7 +9,7 @@ import (
 	"os"
 	"strings"
 
-	"mirrorsim/scenarios/atomicfile"
+	"mirrorsim/scenarios/textfile"
 )
 
 // transcript is a sequence with Kafka's answers. In a file it is a line "# name", then one line "operation => answer"
@@ -83,5 +83,5 @@ func writeTranscripts(kafka oracle, path string, all []transcript) error {
 		}
 		text = compressed.Bytes()
 	}
-	return atomicfile.Write(path, text)
+	return textfile.Replace(path, text)
 }

@@ -5,7 +5,7 @@ import (
 	"io"
 	"os"
 
-	"mirrorsim/scenarios/atomicfile"
+	"mirrorsim/scenarios/textfile"
 )
 
 // replace atomically writes a file that the user named. It follows symbolic links.
@@ -26,7 +26,7 @@ func (k outputKind) replaceEntry(file, text string) error {
 	if err := k.checkEntry(file); err != nil {
 		return err
 	}
-	return cannotWrite(file, atomicfile.Write(file, []byte(text)))
+	return cannotWrite(file, textfile.Replace(file, []byte(text)))
 }
 
 func cannotWrite(file string, err error) error {
@@ -68,5 +68,5 @@ func openOutput(file string) (pendingOutput, error) {
 	if err != nil {
 		return nil, err
 	}
-	return atomicfile.Create(file)
+	return textfile.NewReplacement(file)
 }

@@ -7,7 +7,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"mirrorsim/cmd/internal/pins"
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
@@ -53,7 +52,7 @@ func newPlan(name string, s *format.Scenario, d *runner.Design, injected faults.
 	p := verdict.Plan{Name: name, Scenario: s, Design: d, Inject: injected, Seeds: f.seeds, Strict: f.strict, Jobs: runtime.GOMAXPROCS(0)}
 	if f.allowKnown {
 		p.Classify = func(ctx context.Context, x *verdict.Run) (*explain.Verdict, error) {
-			return pins.Judge(ctx, x.Steps, d, x.Options, x.Check)
+			return verdict.JudgePinned(ctx, x.Steps, d, x.Options, x.Check)
 		}
 	}
 	return p

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"mirrorsim/model/record"
-	"mirrorsim/scenarios/internal/kafkalog"
+	"mirrorsim/scenarios/internal/kafka/logdir"
 )
 
 // account requires evidence for every offset that a replica has no batch for: retention below its first segment, a cleaner
@@ -30,7 +30,7 @@ func (s *scan) accountForEnds() {
 	if epochs := s.files.Epochs; len(epochs) > 0 { // retention trims this file at once, and checkpoints the log start later
 		start, reached = max(start, epochs[0].Start), max(reached, epochs[len(epochs)-1].Start)
 	}
-	if start != kafkalog.Unknown && start < s.LocalStart {
+	if start != logdir.Unknown && start < s.LocalStart {
 		s.result.doubt("the %s has no segment for offsets %d-%d: they are lost or in remote storage", s.name, start, s.LocalStart-1)
 	}
 	if s.End < reached {
@@ -124,7 +124,7 @@ func (s *scan) awaitsFirstFetch(source *scan) bool {
 // promoted there, or the source must be failing back: it mirrors the topic, and the other side was promoted last.
 func (c *comparison) accountForLead() {
 	s, m, source := c.source, c.mirror, c.source.replica.in
-	_, index, _ := kafkalog.SplitName(c.result.Partition)
+	_, index, _ := logdir.SplitName(c.result.Partition)
 	promotedAfter := func(in *input) int64 { // an LME counts if a reset marker follows it
 		if lme, ok := in.stored[partitionID{m.files.TopicID, index}]; ok && (m.reset == nil || lme.Epoch < m.reset.epoch) {
 			return int64(lme.Epoch)

@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/kafkalog"
+	"mirrorsim/scenarios/internal/kafka/logdir"
 )
 
 // Options are the optional inputs of Run and RunClusters.
@@ -64,7 +64,7 @@ func RunClusters(ctx context.Context, sources, mirrors []string, opts Options) (
 		}
 	}
 	e := estate{Report: r, source: s, mirror: m, exclude: exclude}
-	buffers := new([2]kafkalog.Records)
+	buffers := new([2]logdir.Records)
 	for i, name := range names {
 		a := partitionAudit{ctx: ctx, result: &Partition{Partition: name}, buffers: buffers}
 		if err := a.run(s, m, opts.lmeOf(name)); err != nil {

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"mirrorsim/scenarios/internal/kafkalog"
+	"mirrorsim/scenarios/internal/kafka/logdir"
 )
 
 // sampledKeys is how many keys at the start of a log are searched for a duplicate.
@@ -16,7 +16,7 @@ func (s *scan) inferCleanedTo() {
 		s.cleanedTo = at
 		s.result.warn("the %s was being compacted: its files show a cleaner at offset %d, beyond its checkpoint", s.name, at)
 	}
-	if s.replica.Cleaned == kafkalog.Unknown && (s.cleanedTo > 0 || s.replica.compacted) {
+	if s.replica.Cleaned == logdir.Unknown && (s.cleanedTo > 0 || s.replica.compacted) {
 		s.cleanedTo = max(s.cleanedTo, s.sampleKeys().end)
 	}
 }
@@ -83,7 +83,7 @@ func (s *scan) accountForGaps(replicas []*replicaDir) {
 	start := max(s.LocalStart, s.cleanedTo)
 	seek := map[*scan]func(int64) span{}
 	for _, r := range replicas {
-		reader := kafkalog.NewReader(r.files.Segments, r.scan.indexAt(start).position)
+		reader := logdir.NewReader(r.files.Segments, r.scan.indexAt(start).position)
 		defer reader.Close()
 		seek[r.scan] = r.scan.seeker(reader)
 	}
@@ -131,13 +131,13 @@ func (s *scan) mayBeCompaction(gap span, lacking, holding []*scan) bool {
 	copied := s.lastInnerGapEnd > max(s.ownCleanerAt(), s.LocalStart) && s.sampleKeys().keylessAt >= gap.to
 	return slices.ContainsFunc(lacking, func(r *scan) bool {
 		covers := r.LocalStart <= gap.from && gap.to <= r.End
-		plausible := copied || r.replica.compacted || r.replica.Cleaned == kafkalog.Unknown
+		plausible := copied || r.replica.compacted || r.replica.Cleaned == logdir.Unknown
 		return covers && plausible && r.sampleKeys().duplicateAt >= gap.to
 	})
 }
 
 // seeker returns a function that finds the first batch that ends above an offset. The offsets must not descend.
-func (s *scan) seeker(r *kafkalog.Reader) func(offset int64) span {
+func (s *scan) seeker(r *logdir.Reader) func(offset int64) span {
 	var batch span
 	return func(offset int64) span {
 		for batch.to <= offset {

@@ -7,7 +7,7 @@ import (
 
 	"mirrorsim/model/disk"
 	"mirrorsim/model/record"
-	"mirrorsim/scenarios/internal/kafkalog"
+	"mirrorsim/scenarios/internal/kafka/logdir"
 )
 
 // comparison walks two logs in offset order. Batches with equal bytes are never decompressed. Within one cluster, source
@@ -68,7 +68,7 @@ func (a *partitionAudit) compare(source, mirror *replicaDir, sourceName, mirrorN
 }
 
 // step consumes at least one of the two heads, or finds the divergence.
-func (c *comparison) step(s, m *kafkalog.Batch) {
+func (c *comparison) step(s, m *logdir.Batch) {
 	switch {
 	case s.Last < c.common.from:
 		c.source.advance(nil)
@@ -126,7 +126,7 @@ func (c *comparison) compareLastEpoch(s *scan) {
 
 // sameBatch reports whether two overlapping batches are equal, or can be what the cleaner left of one batch. Otherwise it
 // records the divergence. The cleaner may recompress a batch and rebase its timestamps, so records are compared decoded.
-func (c *comparison) sameBatch(s, m *kafkalog.Batch) bool {
+func (c *comparison) sameBatch(s, m *logdir.Batch) bool {
 	if bytes.Equal(s.Bytes, m.Bytes) {
 		c.countMatched(s, s.Count)
 		return true
@@ -163,7 +163,7 @@ func (c *comparison) sameBatch(s, m *kafkalog.Batch) bool {
 	return !c.diverged()
 }
 
-func (c *comparison) countMatched(b *kafkalog.Batch, records int64) {
+func (c *comparison) countMatched(b *logdir.Batch, records int64) {
 	if b.Control == record.Data {
 		c.matchedRecords += min(records, b.Last+1-c.common.from)
 	}
@@ -182,7 +182,7 @@ func (c *comparison) divergeAtHeads(offset int64) {
 }
 
 // divergeByEpoch records that s has batch b where the other log has begun the newer epoch e.
-func (c *comparison) divergeByEpoch(s *scan, b *kafkalog.Batch, e disk.Epoch) {
+func (c *comparison) divergeByEpoch(s *scan, b *logdir.Batch, e disk.Epoch) {
 	c.diverge(max(b.Base, e.Start), "the %s began leader epoch %d at offset %d, the %s has %s",
 		c.other(s).name, e.Epoch, e.Start, s.name, describe(b))
 }
@@ -194,7 +194,7 @@ func (c *comparison) diverge(offset int64, format string, args ...any) {
 	}
 }
 
-func describe(b *kafkalog.Batch) string {
+func describe(b *logdir.Batch) string {
 	if b.Control == record.Data {
 		return fmt.Sprintf("batch %d-%d (leader epoch %d)", b.Base, b.Last, b.LeaderEpoch)
 	}

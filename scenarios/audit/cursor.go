@@ -2,23 +2,23 @@ package audit
 
 import (
 	"mirrorsim/model/record"
-	"mirrorsim/scenarios/internal/kafkalog"
+	"mirrorsim/scenarios/internal/kafka/logdir"
 )
 
 // cursor reads the data records of a log again, after its scan has found the outcome of every transaction.
 type cursor struct {
-	*kafkalog.Records // the current record; its Offset is noOffset at the end
+	*logdir.Records // the current record; its Offset is noOffset at the end
 
 	log       *scan
-	reader    *kafkalog.Reader
-	batch     *kafkalog.Batch
+	reader    *logdir.Reader
+	batch     *logdir.Batch
 	committed bool  // the current record is not in an aborted or open transaction
 	failed    spans // batches whose records could not be decoded
 }
 
 // newCursor returns a cursor at the first record at or above from. The caller closes its reader.
 func newCursor(s *scan, from int64) *cursor {
-	c := &cursor{Records: s.records, log: s, reader: kafkalog.NewReader(s.files.Segments, s.indexAt(from).position)}
+	c := &cursor{Records: s.records, log: s, reader: logdir.NewReader(s.files.Segments, s.indexAt(from).position)}
 	for c.advance(); c.Offset < from; {
 		c.advance()
 	}

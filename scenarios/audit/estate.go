@@ -9,7 +9,7 @@ import (
 	"slices"
 
 	"mirrorsim/model/record"
-	"mirrorsim/scenarios/internal/kafkalog"
+	"mirrorsim/scenarios/internal/kafka/logdir"
 )
 
 // estate makes the checks that need all partitions, once each has been audited.
@@ -123,7 +123,7 @@ func (e *estate) absent() (names []string) {
 	topics, found := map[string]string{}, map[partitionID]bool{} // topics has names by id
 	indexes := map[string][]int32{}                              // by topic name
 	for i, id := range e.ids {
-		topic, _, _ := kafkalog.SplitName(e.Partitions[i].Partition)
+		topic, _, _ := logdir.SplitName(e.Partitions[i].Partition)
 		topics[id.topicID], found[id] = topic, true
 		if p := e.Partitions[i]; p.Source != nil && p.Mirror != nil || p.Unaccounted != nil {
 			indexes[topic] = append(indexes[topic], id.index)
@@ -173,7 +173,7 @@ func skippedPartitions(topic string, indexes []int32) (names []string) {
 func (e *estate) noteMissing(in *input) {
 	topics, logs := map[string]bool{}, map[string][]*Log{}
 	for _, p := range e.Partitions {
-		topic, _, _ := kafkalog.SplitName(p.Partition)
+		topic, _, _ := logdir.SplitName(p.Partition)
 		topics[topic] = true
 		for _, l := range append([]*Log{p.Source, p.Mirror}, p.OtherReplicas...) {
 			if in.missing != nil && l != nil && l.Side == in.side {
@@ -183,7 +183,7 @@ func (e *estate) noteMissing(in *input) {
 	}
 	var lost, moved []string
 	for _, x := range in.missing {
-		topic, _, _ := kafkalog.SplitName(x.Name)
+		topic, _, _ := logdir.SplitName(x.Name)
 		switch {
 		case !topics[topic]:
 		case hasMoved(x, logs[x.Name]):
@@ -204,7 +204,7 @@ func (e *estate) noteMissing(in *input) {
 
 // hasMoved reports whether a checkpoint entry is merely out of date. One of the side's logs must reach its offset, and either the
 // entry's disk was emptied or that log is on the same broker, which holds a partition only once.
-func hasMoved(x kafkalog.MissingReplica, logs []*Log) bool {
+func hasMoved(x logdir.MissingReplica, logs []*Log) bool {
 	return slices.ContainsFunc(logs, func(l *Log) bool {
 		return l.End >= x.HighWatermark && (x.Emptied || sameBroker(x.LogDir, filepath.Dir(l.Dir)))
 	})

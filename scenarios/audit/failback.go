@@ -10,7 +10,7 @@ import (
 	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
 	"mirrorsim/model/replica"
-	"mirrorsim/scenarios/internal/kafkalog"
+	"mirrorsim/scenarios/internal/kafka/logdir"
 )
 
 // lmeFromFlag is the Failback.LMEFrom of an LME in Options.LME.
@@ -119,7 +119,7 @@ func (c *comparison) findLME(given *LME) (promoted *scan, _ *Failback) {
 	if promoted != nil {
 		candidates = []*scan{promoted}
 	}
-	_, index, named := kafkalog.SplitName(c.result.Partition)
+	_, index, named := logdir.SplitName(c.result.Partition)
 	for _, s := range candidates {
 		stored, ok := s.replica.in.stored[partitionID{s.files.TopicID, index}]
 		if named && ok && (s == promoted || c.matchedEnd > 0 && stored.Epoch >= c.matchedEpoch) {

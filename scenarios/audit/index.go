@@ -8,7 +8,7 @@ import (
 	"sort"
 
 	"mirrorsim/model/record"
-	"mirrorsim/scenarios/internal/kafkalog"
+	"mirrorsim/scenarios/internal/kafka/logdir"
 )
 
 const (
@@ -20,7 +20,7 @@ const (
 type indexEntry struct {
 	offset   int64
 	records  int64 // data records before offset
-	position kafkalog.Position
+	position logdir.Position
 }
 
 func (s *scan) indexAt(offset int64) indexEntry {
@@ -28,22 +28,22 @@ func (s *scan) indexAt(offset int64) indexEntry {
 }
 
 // reread returns the next batch of a second pass, or nil at the end. It skips the corruption that the scan reported.
-func (s *scan) reread(r *kafkalog.Reader) *kafkalog.Batch {
+func (s *scan) reread(r *logdir.Reader) *logdir.Batch {
 	for s.ctx.Err() == nil {
 		b, err := r.Next()
 		if err == nil || errors.Is(err, io.EOF) {
 			return b
 		}
-		if _, corrupt := errors.AsType[*kafkalog.CorruptError](err); !corrupt {
+		if _, corrupt := errors.AsType[*logdir.CorruptError](err); !corrupt {
 			s.report(err, s.End)
 		}
 	}
 	return nil
 }
 
-func (s *scan) batchesFrom(e indexEntry) iter.Seq[*kafkalog.Batch] {
-	return func(yield func(*kafkalog.Batch) bool) {
-		r := kafkalog.NewReader(s.files.Segments, e.position)
+func (s *scan) batchesFrom(e indexEntry) iter.Seq[*logdir.Batch] {
+	return func(yield func(*logdir.Batch) bool) {
+		r := logdir.NewReader(s.files.Segments, e.position)
 		defer r.Close()
 		for b := s.reread(r); b != nil && yield(b); {
 			b = s.reread(r)

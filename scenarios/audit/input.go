@@ -12,8 +12,8 @@ import (
 	"slices"
 
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/kafkalog"
-	"mirrorsim/scenarios/internal/textfile"
+	"mirrorsim/scenarios/internal/kafka/logdir"
+	"mirrorsim/scenarios/textfile"
 )
 
 const mirrorStateTopic = "__mirror_state"
@@ -27,13 +27,13 @@ var internalTopics = []string{
 // input is the directories of one side.
 type input struct {
 	side     Side
-	replicas map[string][]kafkalog.Replica // by partition name
-	selects  bool                          // every path is a partition directory
+	replicas map[string][]logdir.Replica // by partition name
+	selects  bool                        // every path is a partition directory
 	mirrorState
 
 	clusterID   string          // from meta.properties; empty if there is none
 	excludedIDs map[string]bool // of the topics that Options.Exclude matched
-	missing     []kafkalog.MissingReplica
+	missing     []logdir.MissingReplica
 	unindexed   bool // a segment with an aborted transaction has no offset index
 }
 
@@ -44,7 +44,7 @@ var (
 
 // metaProperty returns a value in a log directory's meta.properties, or "". Copies of a log directory often lack the file.
 func metaProperty(logDir string, line *regexp.Regexp) string {
-	meta, _ := kafkalog.ReadFile(filepath.Join(logDir, "meta.properties"), 1<<20)
+	meta, _ := logdir.ReadFile(filepath.Join(logDir, "meta.properties"), 1<<20)
 	if m := line.FindSubmatch(meta); m != nil {
 		return string(m[1])
 	}
@@ -57,8 +57,8 @@ type partitionID struct {
 }
 
 func openInput(ctx context.Context, side Side, paths []string, exclude *regexp.Regexp, r *Report) (*input, error) {
-	in := &input{side: side, replicas: map[string][]kafkalog.Replica{}, selects: len(paths) > 0, excludedIDs: map[string]bool{}}
-	var cluster kafkalog.Cluster
+	in := &input{side: side, replicas: map[string][]logdir.Replica{}, selects: len(paths) > 0, excludedIDs: map[string]bool{}}
+	var cluster logdir.Cluster
 	for _, path := range paths {
 		single, err := cluster.Add(ctx, path)
 		if pathErr, ok := errors.AsType[*fs.PathError](err); ok {
@@ -77,12 +77,12 @@ func openInput(ctx context.Context, side Side, paths []string, exclude *regexp.R
 	logDirs := map[string]bool{}
 	for _, replica := range cluster.Replicas {
 		logDirs[filepath.Dir(replica.Resolved)] = true
-		switch topic, _, named := kafkalog.SplitName(replica.Name); {
+		switch topic, _, named := logdir.SplitName(replica.Name); {
 		case !in.selects && slices.Contains(internalTopics, topic):
 			r.Skipped = append(r.Skipped, replica.Dir)
 		case named && exclude.MatchString(topic):
 			r.Excluded = append(r.Excluded, topic)
-			id, _ := kafkalog.ReadTopicID(replica.Dir) // an excluded topic's files may be bad
+			id, _ := logdir.ReadTopicID(replica.Dir) // an excluded topic's files may be bad
 			in.excludedIDs[id] = true
 		default:
 			in.replicas[replica.Name] = append(in.replicas[replica.Name], replica)
@@ -128,8 +128,8 @@ func match(source, mirror *input) ([]string, error) {
 		names = m
 	}
 	slices.SortFunc(names, func(a, b string) int {
-		aTopic, aIndex, _ := kafkalog.SplitName(a)
-		bTopic, bIndex, _ := kafkalog.SplitName(b)
+		aTopic, aIndex, _ := logdir.SplitName(a)
+		bTopic, bIndex, _ := logdir.SplitName(b)
 		return cmp.Or(cmp.Compare(aTopic, bTopic), cmp.Compare(aIndex, bIndex), cmp.Compare(a, b))
 	})
 	return slices.Compact(names), nil
@@ -137,5 +137,5 @@ func match(source, mirror *input) ([]string, error) {
 
 // merge files all replicas under one name.
 func (in *input) merge(name string) {
-	in.replicas = map[string][]kafkalog.Replica{name: slices.Concat(slices.Collect(maps.Values(in.replicas))...)}
+	in.replicas = map[string][]logdir.Replica{name: slices.Concat(slices.Collect(maps.Values(in.replicas))...)}
 }

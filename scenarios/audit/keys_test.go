@@ -10,7 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
 
-	"mirrorsim/scenarios/internal/kafkalog"
+	"mirrorsim/scenarios/internal/kafka/logdir"
 )
 
 // cleaned renders a prefix of a log of two-record batches after a random amount of compaction.
@@ -50,7 +50,7 @@ func TestKeyLimitDoesNotChangeTheResult(t *testing.T) {
 	}
 	dirs := map[Side]string{Source: writeLog(t, strings.Join(batches, " ")), Mirror: writeLog(t, strings.Join(batches[400:], " "))}
 	audit := func(limit int) *Partition {
-		a := partitionAudit{ctx: t.Context(), result: &Partition{Partition: "t-0"}, buffers: new([2]kafkalog.Records)}
+		a := partitionAudit{ctx: t.Context(), result: &Partition{Partition: "t-0"}, buffers: new([2]logdir.Records)}
 		open := func(side Side) *replicaDir {
 			in, err := openInput(t.Context(), side, []string{dirs[side]}, regexp.MustCompile("^$"), &Report{})
 			check(t, err)

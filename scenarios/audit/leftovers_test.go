@@ -12,7 +12,7 @@ import (
 	"strings"
 	"testing"
 
-	"mirrorsim/scenarios/internal/kafkalog"
+	"mirrorsim/scenarios/internal/kafka/logdir"
 )
 
 func TestCleaningInProgress(t *testing.T) {
@@ -118,7 +118,7 @@ func TestLimitsOfTheReaderAreNotDefects(t *testing.T) {
 	_, err := w.Write(make([]byte, 1<<20))
 	check(t, err)
 	check(t, w.Close())
-	large := withPayload(encode(t, "1@0:b=1"), 1, bytes.Repeat(megabyte.Bytes(), kafkalog.MaxBatchBytes>>20+1))
+	large := withPayload(encode(t, "1@0:b=1"), 1, bytes.Repeat(megabyte.Bytes(), logdir.MaxBatchBytes>>20+1))
 	source, mirror := segment("source/t-0", 0), segment("mirror/t-0", 0)
 	first, second := string(encode(t, "0@0:a=1")), string(encode(t, "1@0:b=1"))
 	v0, v1 := legacyMessage(0, 0), legacyMessage(1, 1)
@@ -137,15 +137,15 @@ func TestBatchOverTheLimitOnDisk(t *testing.T) {
 	root := t.TempDir()
 	edits{"source/t-0": twoRecords, "mirror/t-0": twoRecords}.apply(t, root)
 	batch, path := encode(t, "2@0:c=1")[:61], segment(root+"/source/t-0", 2)
-	binary.BigEndian.PutUint32(batch[8:], 49+kafkalog.MaxBatchBytes)
+	binary.BigEndian.PutUint32(batch[8:], 49+logdir.MaxBatchBytes)
 	sum, zeros := crc32.Checksum(batch[21:], castagnoli), make([]byte, 1<<20)
-	for range kafkalog.MaxBatchBytes >> 20 {
+	for range logdir.MaxBatchBytes >> 20 {
 		sum = crc32.Update(sum, castagnoli, zeros)
 	}
 	for stored, want := range map[uint32]string{sum: unproven, sum + 1: defective + "corrupt source@2"} {
 		binary.BigEndian.PutUint32(batch[17:], stored)
 		writeFile(t, path, batch)
-		check(t, os.Truncate(path, 61+kafkalog.MaxBatchBytes))
+		check(t, os.Truncate(path, 61+logdir.MaxBatchBytes))
 		wantVerdict(t, root, want, "a batch of over 64 MiB")
 	}
 }

@@ -6,14 +6,14 @@ import (
 	"math"
 	"slices"
 
-	"mirrorsim/scenarios/internal/kafkalog"
+	"mirrorsim/scenarios/internal/kafka/logdir"
 )
 
 // replicaDir is an opened partition directory.
 type replicaDir struct {
-	kafkalog.Replica
+	logdir.Replica
 	in          *input
-	files       *kafkalog.Partition
+	files       *logdir.Partition
 	lastEpoch   int32 // lastEpoch and lastEnd rank the replicas of a side that has several
 	lastEnd     int64
 	scan        *scan // the first finished one, which has reported the replica's own defects
@@ -25,8 +25,8 @@ type replicaDir struct {
 type partitionAudit struct {
 	ctx      context.Context
 	result   *Partition
-	replicas []*replicaDir        // of both sides
-	buffers  *[2]kafkalog.Records // reused for every pair of logs
+	replicas []*replicaDir      // of both sides
+	buffers  *[2]logdir.Records // reused for every pair of logs
 	age      age
 }
 
@@ -105,7 +105,7 @@ func farFromCommitted(replicas []*replicaDir) int64 {
 
 // id returns the partition's key in __mirror_state. Its topic id is empty if no replica has one.
 func (a *partitionAudit) id() partitionID {
-	_, index, named := kafkalog.SplitName(a.result.Partition)
+	_, index, named := logdir.SplitName(a.result.Partition)
 	for _, r := range a.replicas {
 		if named && r.files.TopicID != "" {
 			return partitionID{r.files.TopicID, index}
@@ -119,7 +119,7 @@ func (a *partitionAudit) open(in *input) (replicas []*replicaDir) {
 	found := in.replicas[a.result.Partition]
 	delete(in.replicas, a.result.Partition) // to free memory
 	for _, f := range found {
-		files, err := kafkalog.Open(f.Dir)
+		files, err := logdir.Open(f.Dir)
 		bad := Problem{Kind: BadFile, Side: in.side, Dir: f.Dir}
 		if joined, ok := err.(interface{ Unwrap() []error }); ok {
 			for _, err := range joined.Unwrap() {

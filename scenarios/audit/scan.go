@@ -9,7 +9,7 @@ import (
 
 	"mirrorsim/model/disk"
 	"mirrorsim/model/record"
-	"mirrorsim/scenarios/internal/kafkalog"
+	"mirrorsim/scenarios/internal/kafka/logdir"
 )
 
 // scan reads one log from start to end, reports the defects that need no second log, and keeps the summary that later
@@ -21,10 +21,10 @@ type scan struct {
 	ctx     context.Context
 	result  *Partition
 	pair    *comparison // nil if the log is scanned alone
-	files   *kafkalog.Partition
-	reader  *kafkalog.Reader
-	records *kafkalog.Records
-	head    *kafkalog.Batch // the next batch to consume; nil at the end
+	files   *logdir.Partition
+	reader  *logdir.Reader
+	records *logdir.Records
+	head    *logdir.Batch // the next batch to consume; nil at the end
 
 	index      []indexEntry
 	unindexed  int   // bytes since the last index entry
@@ -56,21 +56,21 @@ type resetMarker struct {
 	epoch, lme int32
 }
 
-func (a *partitionAudit) newScan(r *replicaDir, name string, records *kafkalog.Records, pair *comparison) *scan {
+func (a *partitionAudit) newScan(r *replicaDir, name string, records *logdir.Records, pair *comparison) *scan {
 	s := &scan{
 		Log:     &Log{Side: r.in.side, Dir: r.Dir, Start: r.LogStart, LocalStart: r.localStart()},
 		replica: r, name: name, ctx: a.ctx, result: a.result, files: r.files, records: records,
-		reader: kafkalog.NewReader(r.files.Segments, kafkalog.Position{}), index: []indexEntry{{}},
+		reader: logdir.NewReader(r.files.Segments, logdir.Position{}), index: []indexEntry{{}},
 		epoch: -1, mirroredEpoch: -1, open: map[int64]int64{}, uncommitted: map[int64]spans{}, pair: pair,
 		cleanedTo: max(r.Cleaned, 0), checkpoint: r.files.Epochs, txnIndex: txnIndexCheck{ended: map[int64]int64{}},
 	}
 	if len(r.files.Segments) > 0 {
 		s.End = r.files.Segments[0].Base
 	}
-	if r.LogStart == kafkalog.Unknown {
+	if r.LogStart == logdir.Unknown {
 		s.Start = s.LocalStart
 	}
-	if r.HighWatermark != kafkalog.Unknown {
+	if r.HighWatermark != logdir.Unknown {
 		s.HighWatermark = new(r.HighWatermark)
 	}
 	s.load(nil)
@@ -91,7 +91,7 @@ func (s *scan) addOnce(p Problem, format string, args ...any) {
 }
 
 // load makes the next readable batch the head.
-func (s *scan) load(twin *kafkalog.Batch) {
+func (s *scan) load(twin *logdir.Batch) {
 	var err error
 	s.head, err = s.reader.NextLike(twin)
 	if err == nil || errors.Is(err, io.EOF) {
@@ -107,7 +107,7 @@ func (s *scan) load(twin *kafkalog.Batch) {
 		if s.replica.scan == nil {
 			s.report(failure, s.End)
 		}
-		if e, ok := errors.AsType[*kafkalog.UnsupportedError](failure); ok {
+		if e, ok := errors.AsType[*logdir.UnsupportedError](failure); ok {
 			s.End = max(s.End, e.Last+1)
 		}
 		s.forgetTransactions() // their markers may be in the unreadable part
@@ -123,7 +123,7 @@ func (s *scan) load(twin *kafkalog.Batch) {
 func (s *scan) endsInCrash(err error) bool {
 	e := crashTail(err, s.files, s.replica.Checkpoints, s.End)
 	switch {
-	case e == nil || s.HighWatermark == nil && e.Damage != kafkalog.Torn:
+	case e == nil || s.HighWatermark == nil && e.Damage != logdir.Torn:
 		return false
 	case s.replica.scan != nil: // an earlier scan has noted it
 	case s.HighWatermark == nil:
@@ -138,16 +138,16 @@ func (s *scan) endsInCrash(err error) bool {
 // crashTail returns err if it can be an unfinished write: in the active segment, after everything that the checkpoints have as
 // committed or flushed, and before no intact batch. The log is readable up to end. A broker truncates it there, unless it had
 // shut down cleanly.
-func crashTail(err error, files *kafkalog.Partition, c kafkalog.Checkpoints, end int64) *kafkalog.CorruptError {
-	e, ok := errors.AsType[*kafkalog.CorruptError](err)
-	if !ok || e.Damage == kafkalog.Malformed || c.CleanShutdown || len(files.Segments) == 0 {
+func crashTail(err error, files *logdir.Partition, c logdir.Checkpoints, end int64) *logdir.CorruptError {
+	e, ok := errors.AsType[*logdir.CorruptError](err)
+	if !ok || e.Damage == logdir.Malformed || c.CleanShutdown || len(files.Segments) == 0 {
 		return nil
 	}
 	active := files.Segments[len(files.Segments)-1]
 	if e.File != active.Path || max(end, active.Base) < max(c.HighWatermark, c.RecoveryPoint) {
 		return nil
 	}
-	if kafkalog.BatchFollows(active, e.Position, end) {
+	if logdir.BatchFollows(active, e.Position, end) {
 		return nil
 	}
 	return e
@@ -155,7 +155,7 @@ func crashTail(err error, files *kafkalog.Partition, c kafkalog.Checkpoints, end
 
 // report records a read error, unless it is listed already. A limit of the reader is no defect of the log.
 func (s *scan) report(err error, offset int64) {
-	if _, ok := errors.AsType[*kafkalog.UnsupportedError](err); ok {
+	if _, ok := errors.AsType[*logdir.UnsupportedError](err); ok {
 		if !s.replica.unsupported {
 			s.result.doubt("the %s was not read in full: %v", s.name, err)
 		}
@@ -166,14 +166,14 @@ func (s *scan) report(err error, offset int64) {
 		return
 	}
 	p := Problem{Kind: BadFile, Offset: offset}
-	if e, ok := errors.AsType[*kafkalog.CorruptError](err); ok {
+	if e, ok := errors.AsType[*logdir.CorruptError](err); ok {
 		p.Kind, p.File, p.Position = Corrupt, e.File, &e.Position
 	}
 	s.add(p, "%v", err)
 }
 
 // advance consumes the head. twin, if not nil, is the other log's batch that the new head probably equals.
-func (s *scan) advance(twin *kafkalog.Batch) {
+func (s *scan) advance(twin *logdir.Batch) {
 	b := s.head
 	if s.unindexed += len(b.Bytes); s.unindexed > indexIntervalBytes {
 		s.index, s.unindexed = append(s.index, indexEntry{b.Base, s.counted, b.Position}), 0
@@ -212,7 +212,7 @@ func (s *scan) advance(twin *kafkalog.Batch) {
 	s.load(twin)
 }
 
-func (s *scan) changeEpoch(b *kafkalog.Batch) {
+func (s *scan) changeEpoch(b *logdir.Batch) {
 	if b.LeaderEpoch < s.epoch && b.Base > s.LocalStart {
 		s.addOnce(Problem{Kind: EpochRegression, Offset: b.Base},
 			"the %s's leader epoch drops from %d to %d at offset %d", s.name, s.epoch, b.LeaderEpoch, b.Base)
@@ -223,7 +223,7 @@ func (s *scan) changeEpoch(b *kafkalog.Batch) {
 
 // matchEpoch checks a batch's leader epoch, which its CRC does not cover, against leader-epoch-checkpoint. A broker truncates by
 // that file. It may lack only the epochs above the checkpointed offsets, which can be newer than a copy of the file.
-func (s *scan) matchEpoch(b *kafkalog.Batch) {
+func (s *scan) matchEpoch(b *logdir.Batch) {
 	for len(s.checkpoint) > 1 && s.checkpoint[1].Start <= b.Base {
 		s.checkpoint = s.checkpoint[1:]
 	}

@@ -10,13 +10,13 @@ import (
 	"slices"
 
 	"mirrorsim/model/record"
-	"mirrorsim/scenarios/internal/kafkalog"
+	"mirrorsim/scenarios/internal/kafka/logdir"
 )
 
 // mirrorState is what one side's __mirror_state holds.
 type mirrorState struct {
-	states        map[partitionID]kafkalog.StoredState
-	stored        map[partitionID]kafkalog.LastMirrored
+	states        map[partitionID]logdir.StoredState
+	stored        map[partitionID]logdir.LastMirrored
 	mirrored      map[string]bool // the topic ids in states
 	stateLost     []string        // the partitions of __mirror_state that must exist and are absent
 	stateFound    bool            // the inputs have a partition of __mirror_state
@@ -26,8 +26,8 @@ type mirrorState struct {
 // stateReplica is one replica of a __mirror_state partition.
 type stateReplica struct {
 	index  int32
-	states map[kafkalog.MirrorKey]kafkalog.StoredState
-	lmes   map[kafkalog.MirrorKey]kafkalog.LastMirrored
+	states map[logdir.MirrorKey]logdir.StoredState
+	lmes   map[logdir.MirrorKey]logdir.LastMirrored
 	epoch  int32
 	end    int64
 
@@ -50,8 +50,8 @@ func (in *input) readState(logDirs []string, r *Report) {
 		}
 	}
 	in.mirrorState = mirrorState{
-		states:     map[partitionID]kafkalog.StoredState{},
-		stored:     map[partitionID]kafkalog.LastMirrored{},
+		states:     map[partitionID]logdir.StoredState{},
+		stored:     map[partitionID]logdir.LastMirrored{},
 		mirrored:   map[string]bool{},
 		stateFound: len(newest) > 0,
 	}
@@ -75,7 +75,7 @@ func (in *input) readState(logDirs []string, r *Report) {
 func (in *input) lostState(newest map[int32]*stateReplica) (names []string) {
 	indexes := slices.Collect(maps.Keys(newest))
 	for _, x := range in.missing {
-		topic, index, _ := kafkalog.SplitName(x.Name)
+		topic, index, _ := logdir.SplitName(x.Name)
 		if topic == mirrorStateTopic && (newest[index] == nil || newest[index].end < x.HighWatermark) {
 			names = append(names, x.Name)
 			indexes = append(indexes, index)
@@ -93,29 +93,29 @@ func (x *stateReplica) supersedes(old *stateReplica) bool {
 
 // readStateReplicas reads the __mirror_state partitions in one log directory.
 func readStateReplicas(logDir string) (replicas []*stateReplica) {
-	var checkpoints func(name string) kafkalog.Checkpoints
+	var checkpoints func(name string) logdir.Checkpoints
 	entries, _ := os.ReadDir(logDir) // the parent of a partition directory need not be readable
 	for _, e := range entries {
-		topic, index, _ := kafkalog.SplitName(e.Name())
+		topic, index, _ := logdir.SplitName(e.Name())
 		if topic != mirrorStateTopic {
 			continue
 		}
 		if checkpoints == nil {
-			checkpoints, _ = kafkalog.ReadCheckpoints(logDir) // the search for replicas has reported the errors
+			checkpoints, _ = logdir.ReadCheckpoints(logDir) // the search for replicas has reported the errors
 		}
 		replicas = append(replicas, readStateReplica(filepath.Join(logDir, e.Name()), index, checkpoints(e.Name())))
 	}
 	return replicas
 }
 
-func readStateReplica(dir string, index int32, c kafkalog.Checkpoints) *stateReplica {
+func readStateReplica(dir string, index int32, c logdir.Checkpoints) *stateReplica {
 	x := &stateReplica{index: index}
-	files, _ := kafkalog.Open(dir) // the replay reports a bad segment, and needs no other file
+	files, _ := logdir.Open(dir) // the replay reports a bad segment, and needs no other file
 	x.epoch, x.end = files.Tail()
-	states, known, err := kafkalog.ReadStates(dir)
+	states, known, err := logdir.ReadStates(dir)
 	x.states, x.statesErr = states, err
-	x.lmes, x.lmesErr = kafkalog.ReadLastMirrored(dir)
-	if e := crashTail(err, files, c, x.end); e != nil && e.Damage == kafkalog.Torn && c.HighWatermark != kafkalog.Unknown {
+	x.lmes, x.lmesErr = logdir.ReadLastMirrored(dir)
+	if e := crashTail(err, files, c, x.end); e != nil && e.Damage == logdir.Torn && c.HighWatermark != logdir.Unknown {
 		x.statesErr, x.lmesErr = nil, nil
 	}
 	switch {

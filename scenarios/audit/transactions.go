@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"mirrorsim/model/record"
-	"mirrorsim/scenarios/internal/kafkalog"
+	"mirrorsim/scenarios/internal/kafka/logdir"
 )
 
 // sharedTransactions holds, by producer id, the transactions that have records in both logs and have not ended in both.
@@ -36,7 +36,7 @@ func (o outcome) String() string {
 	return "open"
 }
 
-func (s *scan) trackTransaction(b *kafkalog.Batch) {
+func (s *scan) trackTransaction(b *logdir.Batch) {
 	if b.Control != record.Data {
 		s.matchMarker(b)
 	}
@@ -111,7 +111,7 @@ func (s *scan) forgetTransactions() {
 }
 
 // shareTransaction notes that both logs hold the transactional data batch b.
-func (c *comparison) shareTransaction(b *kafkalog.Batch) {
+func (c *comparison) shareTransaction(b *logdir.Batch) {
 	t, ok := c.shared[b.ProducerID]
 	if ok && !t.source.ended() && !t.mirror.ended() {
 		return

@@ -8,17 +8,17 @@ import (
 	"strings"
 
 	"mirrorsim/model/record"
-	"mirrorsim/scenarios/internal/kafkalog"
+	"mirrorsim/scenarios/internal/kafka/logdir"
 )
 
 // txnIndexCheck matches the ABORT markers of each segment with its transaction index, from which a broker tells read_committed
 // consumers what to skip. A marker needs an entry only while the log has records of its transaction.
 type txnIndexCheck struct {
-	loaded  int                   // segments whose index has been read
-	rebuilt bool                  // the last of those has no offset index, so a broker discards its transaction index
-	entries []kafkalog.AbortedTxn // of the last of those, not yet matched
-	stops   []searchStop          // of the matched entries; lastStable ascends
-	ended   map[int64]int64       // end of the last marker, by producer id
+	loaded  int                 // segments whose index has been read
+	rebuilt bool                // the last of those has no offset index, so a broker discards its transaction index
+	entries []logdir.AbortedTxn // of the last of those, not yet matched
+	stops   []searchStop        // of the matched entries; lastStable ascends
+	ended   map[int64]int64     // end of the last marker, by producer id
 }
 
 // searchStop is an index entry that ends a broker's search for any fetch below lastStable (TransactionIndex.collectAbortedTxns).
@@ -29,7 +29,7 @@ type searchStop struct {
 }
 
 // matchMarker checks a transaction marker before it ends its transaction.
-func (s *scan) matchMarker(b *kafkalog.Batch) {
+func (s *scan) matchMarker(b *logdir.Batch) {
 	s.skipEntries(b.Position.Segment, b.Base)
 	x := &s.txnIndex
 	first, hasRecords := s.open[b.ProducerID]
@@ -104,7 +104,7 @@ func (s *scan) reportHiddenOpen() {
 
 // rebuildTxnIndex returns the remedy for a segment's transaction index. Deleting an offset index does nothing while the segment has a
 // .log.swap file: Kafka's LogLoader opens that file, which creates the index again, before it looks for missing indexes.
-func rebuildTxnIndex(segment kafkalog.Segment) string {
+func rebuildTxnIndex(segment logdir.Segment) string {
 	swap := strings.TrimSuffix(segment.Path, ".swap") + ".swap"
 	if _, err := os.Stat(swap); err == nil {
 		return fmt.Sprintf("restart the broker, which finishes the cleaner's swap of %s, and audit again; "+

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"mirrorsim/model/record"
-	"mirrorsim/scenarios/internal/kafkalog"
+	"mirrorsim/scenarios/internal/kafka/logdir"
 )
 
 // verdict is the report's first line. Its first word follows the exit status.
@@ -87,7 +87,7 @@ func (p *Partition) hasEmptyCopy() bool {
 // topicsOf returns the topics of partitions that are ordered by topic.
 func topicsOf(partitions []string) (topics []string) {
 	for _, name := range partitions {
-		topic, _, _ := kafkalog.SplitName(name)
+		topic, _, _ := logdir.SplitName(name)
 		topics = append(topics, topic)
 	}
 	return slices.Compact(topics)

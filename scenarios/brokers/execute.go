@@ -15,7 +15,7 @@ import (
 	"mirrorsim/scenarios/brokers/internal/drive"
 	"mirrorsim/scenarios/brokers/internal/outcome"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/cluster"
+	"mirrorsim/scenarios/internal/kafka/cluster"
 )
 
 // A driver completes the runs of a batch on clusters whose files are in dir.

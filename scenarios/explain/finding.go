@@ -9,9 +9,9 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/explain/internal/mechanism"
+	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/failure"
-	"mirrorsim/scenarios/internal/upstream"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -45,7 +45,7 @@ func (f Finding) String() string {
 	if f.Limit {
 		return f.Name + ": " + f.Title + " (a limit of hardened, with no fix)"
 	}
-	if upstream.Fixed(f.Name) {
+	if findings.FixedUpstream(f.Name) {
 		return f.Name + ": " + f.Title + " (fixed upstream)"
 	}
 	return f.Name + ": " + f.Title

@@ -9,7 +9,6 @@ import (
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/declared"
 	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/runner"
 )
@@ -29,7 +28,7 @@ type leaderInquiry struct {
 // classifyLeader is [Classify] for a leader under test, whose run is r.
 func (c *inquiry) classifyLeader(ctx context.Context, r *runner.Result) *Verdict {
 	l := leaderInquiry{inquiry: c, result: r}
-	l.risky = c.own.without(func(s runner.Set) bool { return declared.Option(s).NoWorseThanText(c.revision) })
+	l.risky = c.own.without(func(s runner.Set) bool { return protocol.Declared(s).NoWorseThanText(c.revision) })
 	l.kip = c.own.without(l.risky.decides).on(c.baseline)
 	l.kip.Leader = protocol.KIPLeader()
 	l.kip.Leader.Revision = c.revision

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"mirrorsim/model/protocol"
-	"mirrorsim/scenarios/explain/internal/lastcheck"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/shrink"
@@ -30,7 +29,7 @@ func Minimize(ctx context.Context, s *format.Scenario, o shrink.ShrinkOptions) (
 	}
 	minimizing, stopMinimizing := context.WithCancel(ctx)
 	defer stopMinimizing()
-	last := lastcheck.New(ctx)
+	last := newLastCheck(ctx)
 	defer last.Release()
 	outOfTime := false
 	o.FindRule = func(original *runner.Result, p runner.Problem) shrink.Rule {

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"strings"
 
-	"mirrorsim/scenarios/explain/internal/missingwait"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/runner"
@@ -45,7 +44,7 @@ func (c *inquiry) missingRecover(ctx context.Context, r *runner.Result) (_ nextS
 		return nextStep{}, false
 	}
 	if len(failed.Recovers) > 0 {
-		if s, ok := missingwait.RecoverBefore(c.scenario, wait.Line, failed.Recovers); ok && c.tryEdit(ctx, s, r) != nil {
+		if s, ok := recoverBefore(c.scenario, wait.Line, failed.Recovers); ok && c.tryEdit(ctx, s, r) != nil {
 			return byEdit(wait.Line, fmt.Sprintf(advice, failed.RecoverSteps(), "this step, once the cause is gone"+cost)), true
 		}
 	}
@@ -63,8 +62,8 @@ func (c *inquiry) missingWait(ctx context.Context, r *runner.Result) (_ nextStep
 }
 
 // bestGuess returns the first guess that works, and its run, or nil. Before a stop, it also waits for the mirror to catch up.
-func (c *inquiry) bestGuess(ctx context.Context, r *runner.Result, recovers ...*format.Operate) (*missingwait.Guess, *runner.Result) {
-	for _, guess := range missingwait.Guesses(c.scenario, r, recovers...) {
+func (c *inquiry) bestGuess(ctx context.Context, r *runner.Result, recovers ...*format.Operate) (*waitGuess, *runner.Result) {
+	for _, guess := range guessWaits(c.scenario, r, recovers...) {
 		waited := c.tryGuess(ctx, &guess, r)
 		if waited == nil {
 			continue
@@ -80,9 +79,9 @@ func (c *inquiry) bestGuess(ctx context.Context, r *runner.Result, recovers ...*
 }
 
 // tryGuess is like tryEdit, and also requires that the guess's request succeeds.
-func (c *inquiry) tryGuess(ctx context.Context, guess *missingwait.Guess, original *runner.Result) *runner.Result {
+func (c *inquiry) tryGuess(ctx context.Context, guess *waitGuess, original *runner.Result) *runner.Result {
 	waited := c.tryEdit(ctx, guess.Scenario, original)
-	if waited == nil || missingwait.Failed(guess.Scenario, waited, guess.Request) {
+	if waited == nil || failedStep(guess.Scenario, waited, guess.Request) {
 		return nil
 	}
 	return waited

@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"mirrorsim/model/protocol"
+	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/writeup"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -58,7 +58,7 @@ func completed(c protocol.Config, cure fix, findings []Finding, keep fix) fix {
 // too, because hardened has every fix.
 func stillNeeded(root *format.Scenario, c protocol.Config) (f fix) {
 	complete := hardened()
-	for _, option := range writeup.Options(root) {
+	for _, option := range findings.Options(root) {
 		if token := c.Get(option.Key); token != option.Token && token != complete.Get(option.Key) {
 			f = append(f, runner.Set{Name: option.Key, Token: option.Token})
 		}

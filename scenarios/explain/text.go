@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"mirrorsim/checkers/ledger"
-	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/wording"
 )
@@ -146,7 +145,7 @@ func (f *Failure) incompleteFixes() (sentences []string) {
 		root := rootOf(findingNamed(finding.Name))
 		if more := stillNeeded(root, f.cure.on(f.config)); len(more) > 0 {
 			sentences = appendNew(sentences, fmt.Sprintf("the whole fix needs more options than this failure does: %s; see docs/findings/%s.md",
-				narrate.And(more.strings()), root.Name))
+				wording.And(more.strings()), root.Name))
 		}
 	}
 	return sentences

@@ -1,7 +1,7 @@
 package explain
 
 import (
-	"mirrorsim/scenarios/internal/workaround"
+	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -16,7 +16,7 @@ func Workarounds[Report Finding | *Verdict | runner.Warning](d *runner.Design, r
 	}
 	for _, report := range reports {
 		for _, name := range blamedBy(report) {
-			if w := workaround.For(name, d.Revision); w != nil {
+			if w := findings.WorkaroundFor(name, d.Revision); w != nil {
 				paragraphs = appendNew(paragraphs, w.String())
 			}
 		}

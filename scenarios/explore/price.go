@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"mirrorsim/scenarios/internal/stats"
+	"mirrorsim/scenarios/internal/measure"
 )
 
 // ExplorePrices are what the parts of a move take, in microseconds of one core: the median of what was measured, which is one move
@@ -77,7 +77,7 @@ func medians(cores []*expander) ExplorePrices {
 			return 0
 		}
 		slices.Sort(took)
-		return float64(stats.Median(took).Nanoseconds()) / 1000
+		return float64(measure.Median(took).Nanoseconds()) / 1000
 	}
 	return ExplorePrices{Fork: us(partFork), Step: us(partStep), Fingerprint: us(partPrint), Monitor: us(partMonitor)}
 }

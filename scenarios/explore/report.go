@@ -10,7 +10,6 @@ import (
 	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/narrate"
-	"mirrorsim/scenarios/internal/origin"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -121,7 +120,7 @@ func (r *ExploreReport) ExitStatus() int { return narrate.ExitStatus(r.Verdict) 
 // repeat runs a violation as a scenario of its own, which a file can hold.
 func (x *exploration) repeat(f *shortest) (*ExploreViolation, error) {
 	c := runner.Baked(x.scenario, x.options.Design, &runner.Result{Deviations: f.schedule})
-	c.Name, c.Wrong = x.scenario.Name+origin.Explored, nil
+	c.Name, c.Wrong = x.scenario.Name+format.ExploredSuffix, nil
 	parsed, err := format.Parse(c.Name+".scn", c.AppendText(nil))
 	if err != nil {
 		return nil, &UnrepeatedError{f.property, "its scenario does not parse: " + err.Error(), x.options.Command, string(c.AppendText(nil))}

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"mirrorsim/model/record"
-	"mirrorsim/scenarios/internal/textfile"
+	"mirrorsim/scenarios/textfile"
 	"mirrorsim/scenarios/wording"
 )
 

@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"slices"
 	"strings"
-
-	"mirrorsim/scenarios/internal/pattern"
 )
 
 // In a step, * is short for a list of topics. The parser writes the list out from the lines above, as if each request succeeds, so
@@ -109,7 +107,7 @@ func (p *parser) hasTopic(cluster, name string) bool {
 }
 
 func (m *Mirror) includes(topic string) bool {
-	return !m.Absent && pattern.MatchesAny(m.Include, topic) && !pattern.MatchesAny(m.Excludes(), topic)
+	return !m.Absent && MatchesAny(m.Include, topic) && !MatchesAny(m.Excludes(), topic)
 }
 
 // topicsOfMirror returns the topics that m has been given by a start, an initial state or its include=.
@@ -151,7 +149,7 @@ func (l *line) allTopicsOf(a *Operate) []string {
 	if a.Request != StartTopics {
 		return l.someTopics(l.p.topicsOfMirror(&m), "no line above has put a topic into mirror "+m.Name)
 	}
-	topics := l.p.s.topicsWhere(func(name string) bool { return l.p.hasTopic(m.From, name) && !pattern.MatchesAny(m.Excludes(), name) })
+	topics := l.p.s.topicsWhere(func(name string) bool { return l.p.hasTopic(m.From, name) && !MatchesAny(m.Excludes(), name) })
 	return l.someTopics(topics, "by this line, cluster "+m.From+" has no topic that the mirror does not exclude")
 }
 

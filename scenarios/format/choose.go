@@ -3,7 +3,7 @@ package format
 import (
 	"strings"
 
-	"mirrorsim/scenarios/internal/textfile"
+	"mirrorsim/scenarios/textfile"
 	"mirrorsim/sim/choice"
 )
 

@@ -2,8 +2,6 @@ package format
 
 import (
 	"slices"
-
-	"mirrorsim/scenarios/internal/mismatch"
 )
 
 // expectations are their first words with their parsers, in the order of the manual.
@@ -91,7 +89,7 @@ func (e Now) Check(v View) error {
 	if met {
 		return nil
 	}
-	var found mismatch.Found
+	var found Mismatch
 	switch c := e.Condition.(type) {
 	case StateIs:
 		found.Name = v.State(c.TP).String()

@@ -4,7 +4,6 @@ import (
 	"strconv"
 
 	"mirrorsim/model/record"
-	"mirrorsim/scenarios/internal/mismatch"
 )
 
 // Description is what the answer to a describe said of a partition.
@@ -141,7 +140,7 @@ func (e DescribedIs) Check(v View) error {
 	}
 	for _, x := range e.options(&d) {
 		if x.want != "" && x.want != x.got {
-			return mismatch.Found{Name: x.key}.Errorf("%v was described with %s=%s%s", e.TP, x.key, x.got, m.note)
+			return Mismatch{Name: x.key}.Errorf("%v was described with %s=%s%s", e.TP, x.key, x.got, m.note)
 		}
 	}
 	return m.bind()

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"mirrorsim/model/wire"
-	"mirrorsim/scenarios/internal/mismatch"
 )
 
 // ErrorIs is that a step had that result: the first error code that one of its operations returned, NONE if all
@@ -115,7 +114,7 @@ func (e ErrorIs) Check(v View) error {
 		return absent.Errorf("step %d has no result%s yet", e.Step, of)
 	}
 	if c != e.Code {
-		return mismatch.Found{Name: c.String()}.Errorf("the result of step %d%s is %v", e.Step, of, c)
+		return Mismatch{Name: c.String()}.Errorf("the result of step %d%s is %v", e.Step, of, c)
 	}
 	return nil
 }

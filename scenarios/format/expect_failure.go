@@ -4,7 +4,6 @@ import (
 	"fmt"
 
 	"mirrorsim/model/record"
-	"mirrorsim/scenarios/internal/mismatch"
 )
 
 // AttemptsAre is that the state of a partition which was stored last says so many failures in a row, or that the failure is
@@ -55,7 +54,7 @@ func (e ReasonIs) AppendText(dst []byte) []byte {
 // Check compares the reason.
 func (e ReasonIs) Check(v View) error {
 	if r, _ := v.Failure(e.TP); r != e.Reason {
-		return mismatch.Found{Name: r.Token()}.Errorf("the failure reason of %v is %s", e.TP, r.Token())
+		return Mismatch{Name: r.Token()}.Errorf("the failure reason of %v is %s", e.TP, r.Token())
 	}
 	return nil
 }

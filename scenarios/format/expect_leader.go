@@ -2,8 +2,6 @@ package format
 
 import (
 	"fmt"
-
-	"mirrorsim/scenarios/internal/mismatch"
 )
 
 // LeaderIs is that the metadata log of the cluster names that broker as the partition's leader, or none:
@@ -37,7 +35,7 @@ func (e LeaderIs) Check(v View) error {
 		n = noLeader
 	}
 	if n != e.Node {
-		found := mismatch.Found{}
+		found := Mismatch{}
 		if !ok {
 			found = absent
 		}

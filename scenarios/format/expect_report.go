@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/ledger"
-	"mirrorsim/scenarios/internal/mismatch"
 )
 
 // ReportIs is that so many records, or transactions for TurnedRound and Hanging, stand under a heading of the loss report:
@@ -127,12 +126,12 @@ func (e ReportIs) Check(v View) error {
 	case n+others == e.N, e.AtMost && n+others < e.N:
 		return nil
 	case !e.AtMost:
-		return mismatch.Counted(n, errors.New(listed()))
+		return WithCount(n, errors.New(listed()))
 	case others == 0:
-		return mismatch.Counted(n, fmt.Errorf("%s, above the bound of %d", listed(), e.N))
+		return WithCount(n, fmt.Errorf("%s, above the bound of %d", listed(), e.N))
 	case n > 0:
 		losses = slices.Insert(losses, 0, listed())
 	}
-	return mismatch.Counted(n+others, mismatch.Found{Kind: mismatch.OtherLosses}.Errorf("%s lost in all categories, above the bound of %d: %s",
+	return WithCount(n+others, Mismatch{Kind: FoundOtherLosses}.Errorf("%s lost in all categories, above the bound of %d: %s",
 		ledger.Several(n+others, "record is", "records are"), e.N, joinLosses(losses)))
 }

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"mirrorsim/model/protocol"
-	"mirrorsim/scenarios/internal/textfile"
+	"mirrorsim/scenarios/textfile"
 	"mirrorsim/scenarios/wording"
 )
 

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"mirrorsim/scenarios/internal/textfile"
+	"mirrorsim/scenarios/textfile"
 )
 
 func TestLimits(t *testing.T) {

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"mirrorsim/model/id"
-	"mirrorsim/scenarios/internal/textfile"
+	"mirrorsim/scenarios/textfile"
 )
 
 // line reads the words of one line. The first thing that goes wrong is kept and everything after it answers zero values,

@@ -10,7 +10,7 @@ import (
 	"strconv"
 	"strings"
 
-	"mirrorsim/scenarios/internal/textfile"
+	"mirrorsim/scenarios/textfile"
 	"mirrorsim/sim/choice"
 )
 

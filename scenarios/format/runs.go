@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"mirrorsim/model/record"
-	"mirrorsim/scenarios/internal/mismatch"
 )
 
 // Run is a stretch of a log in one leader epoch, as people write it:
@@ -178,7 +177,7 @@ func (e LogIs) Check(v View) error {
 	}
 	m := matchEpochs(v, e.TP)
 	if !m.matches(e.Runs, log.Batches) {
-		return mismatch.Found{Name: shapeOf(log.Batches)}.Errorf("the log of %v on %s is %s%s", e.TP, log.Node, Strip(log.Batches), m.note)
+		return Mismatch{Name: shapeOf(log.Batches)}.Errorf("the log of %v on %s is %s%s", e.TP, log.Node, Strip(log.Batches), m.note)
 	}
 	return m.bind()
 }
@@ -191,7 +190,7 @@ func unknownLog(tp TP) error {
 }
 
 // absent is what an expectation finds if the thing that it asks about does not exist.
-var absent = mismatch.Found{Kind: mismatch.Absent}
+var absent = Mismatch{Kind: FoundNothing}
 
 // shapeOf lists the kinds of a log's runs, without their offsets and epochs.
 func shapeOf(batches []*record.Batch) string {

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"mirrorsim/model/record"
-	"mirrorsim/scenarios/internal/mismatch"
 )
 
 // SameLog expects two logs to have the same start offset, end offset and batches. Batches are compared by offsets, leader
@@ -17,7 +16,7 @@ import (
 // A wait for it ([Becomes]) also accepts logs that differ only by compaction or retention, or that retention has emptied.
 type SameLog struct{ A, B TP } // without a node: the leader's log
 
-var errEmptyLogs = mismatch.Found{Kind: mismatch.Empty}.Errorf("both logs are empty, so there is nothing to compare")
+var errEmptyLogs = Mismatch{Kind: FoundEmpty}.Errorf("both logs are empty, so there is nothing to compare")
 
 func parseSameLog(l *line) Expectation {
 	const form = "a partition or replica, such as B/orders-0 or B/orders-0@b1"
@@ -61,12 +60,12 @@ func compareLogs(a, b Log) error {
 	}
 	switch {
 	case a.Start != b.Start:
-		return mismatch.Found{Kind: mismatch.OtherStart}.Errorf("the log starts at offset %d on %s and at %d on %s",
+		return Mismatch{Kind: FoundOtherStart}.Errorf("the log starts at offset %d on %s and at %d on %s",
 			a.Start, a.Node, b.Start, b.Node)
 	case n < len(a.Batches) || n < len(b.Batches):
-		found := mismatch.Found{Kind: mismatch.OtherRecord, Name: shapeOf(a.batchAt(n)) + "/" + shapeOf(b.batchAt(n))}
+		found := Mismatch{Kind: FoundOtherRecord, Name: shapeOf(a.batchAt(n)) + "/" + shapeOf(b.batchAt(n))}
 		err := found.Errorf("the logs first differ where %s has %s and %s has %s", a.Node, a.batchText(n), b.Node, b.batchText(n))
-		return mismatch.At(slices.Concat(a.batchAt(n), b.batchAt(n))[0].Base, err)
+		return WithOffset(slices.Concat(a.batchAt(n), b.batchAt(n))[0].Base, err)
 	case a.End != b.End:
 		return differentEnds(a, b)
 	case n == 0:
@@ -76,7 +75,7 @@ func compareLogs(a, b Log) error {
 }
 
 func differentEnds(a, b Log) error {
-	return mismatch.Found{Kind: mismatch.OtherEnd}.Errorf("the log ends at offset %d on %s and at %d on %s", a.End, a.Node, b.End, b.Node)
+	return Mismatch{Kind: FoundOtherEnd}.Errorf("the log ends at offset %d on %s and at %d on %s", a.End, a.Node, b.End, b.Node)
 }
 
 // batchAt returns the i-th batch as a list, which is empty at the end of the log.

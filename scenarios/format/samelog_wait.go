@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"mirrorsim/model/record"
-	"mirrorsim/scenarios/internal/mismatch"
 )
 
 // equivalentLogs is SameLog in a wait. It tolerates the differences that compaction and retention leave, since waiting does not end them.
@@ -135,17 +134,17 @@ func (c logContents) coveredBy(other logContents) error {
 		switch {
 		case found && entry == counterpart:
 		case found && entry.record == counterpart.record && entry.outcome != counterpart.outcome:
-			return mismatch.Found{Kind: mismatch.OtherOutcome}.Errorf(
+			return Mismatch{Kind: FoundOtherOutcome}.Errorf(
 				"the transaction of offset %d has different outcomes on %s and %s", offset, c.broker, other.broker)
 		case found:
-			return mismatch.Found{Kind: mismatch.OtherRecord}.Errorf("the logs of %s and %s differ at offset %d", c.broker, other.broker, offset)
+			return Mismatch{Kind: FoundOtherRecord}.Errorf("the logs of %s and %s differ at offset %d", c.broker, other.broker, offset)
 		case entry.control == record.Commit || entry.control == record.Abort || entry.outcome == record.Abort:
 		case entry.control != record.Data:
-			return mismatch.Found{Kind: mismatch.LacksRecord, Name: entry.control.String()}.Errorf(
+			return Mismatch{Kind: FoundNoRecord, Name: entry.control.String()}.Errorf(
 				"%s has a %v marker at offset %d that %s lacks", c.broker, entry.control, offset, other.broker)
 		case other.newest[entry.record.Key] > offset:
 		default:
-			return mismatch.Found{Kind: mismatch.LacksRecord}.Errorf(
+			return Mismatch{Kind: FoundNoRecord}.Errorf(
 				"broker %s has offset %d (key %d), but broker %s has neither that record nor a newer one of the key%s",
 				c.broker, offset, entry.record.Key, other.broker, entry.whyKept())
 		}

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"mirrorsim/scenarios/internal/textfile"
+	"mirrorsim/scenarios/textfile"
 )
 
 // SyntaxError says what is wrong with a scenario file: where, at which word, and what would be accepted there. It maps

@@ -5,8 +5,6 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/generate/internal/skew"
-	"mirrorsim/scenarios/internal/origin"
 	"mirrorsim/sim/choice"
 )
 
@@ -15,15 +13,15 @@ import (
 // options of Options.WithLevel with the same seed and level.
 func Generate(seed uint64, level faults.Level) *format.Scenario {
 	s := GenerateFrom(choice.NewSource(choice.Seeded(seed)), level)
-	s.Name = origin.OfSeed(seed, level)
+	s.Name = format.SeedName(seed, level)
 	return s
 }
 
 // GenerateFrom is Generate with other choices than those of a seed. The calm one is a small failover without a fault.
 func GenerateFrom(c *choice.Source, level faults.Level) *format.Scenario {
-	g := &generator{c: c, level: level, s: &format.Scenario{Name: origin.Unseeded}}
+	g := &generator{c: c, level: level, s: &format.Scenario{Name: format.UnseededName}}
 	if level.Budget().Portfolio {
-		g.skew = skew.Skew(c.Int(choice.Workload, uint32(skewOf), skew.Count, skewedPercent<<16/100))
+		g.skew = skew(c.Int(choice.Workload, uint32(skewOf), skewCount, skewedPercent<<16/100))
 	}
 	if level.Budget().Portfolio && g.chance(denseOf, densePercent) {
 		g.denseScenario()
@@ -140,7 +138,7 @@ const skewedPercent = 75
 type generator struct {
 	c                  *choice.Source
 	level              faults.Level
-	skew               skew.Skew
+	skew               skew
 	s                  *format.Scenario
 	now                id.Duration   // when the next window begins, at the earliest
 	timed              []timedAct    // of the present window

@@ -13,7 +13,6 @@ import (
 	"mirrorsim/model/record"
 	"mirrorsim/model/setting"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/generate/internal/vary"
 )
 
 // neverGenerated maps what no seed has to the reason. vary.FixedSettings has the settings.
@@ -108,7 +107,7 @@ func TestSeedsVaryAllThatAUserCanSet(t *testing.T) {
 		want["config "+name] = true
 	}
 	listed := maps.Clone(neverGenerated)
-	for key, reason := range vary.FixedSettings {
+	for key, reason := range FixedSettings {
 		listed["setting "+key] = reason
 	}
 

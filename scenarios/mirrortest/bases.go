@@ -11,8 +11,8 @@ import (
 	"mirrorsim/scenarios/corpus"
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/textfile"
 	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/textfile"
 )
 
 const (

@@ -14,7 +14,6 @@ import (
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/fuzzrun"
-	"mirrorsim/scenarios/internal/origin"
 	"mirrorsim/scenarios/report"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/shrink"
@@ -64,7 +63,7 @@ func (f *failure) String() string {
 	default:
 		fmt.Fprintf(&b, "  mirrorsim run %s\n", runner.Quoted(m.path))
 	}
-	logged := f.underRapid && f.scenario.Name == origin.Drawn
+	logged := f.underRapid && f.scenario.Name == format.DrawnName
 	switch {
 	case !logged || m.saveErr != nil || wantsView:
 		f.print(&b, m.scenario, m.heading, needsGo || wantsView)
@@ -82,7 +81,7 @@ func (f *failure) problems() string {
 	if f.harmed != nil {
 		return explain.Problems(f.file, f.design, f.harmed, nil, false)
 	}
-	if origin.Generated(f.scenario.Name) || f.isNew && f.problem.Property != runner.Expectation {
+	if format.IsGenerated(f.scenario.Name) || f.isNew && f.problem.Property != runner.Expectation {
 		text := f.problem.String() + "\n"
 		for _, p := range f.others {
 			text += "Also in this run: " + firstLine(p.String()) + "\n"

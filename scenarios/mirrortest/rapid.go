@@ -11,8 +11,6 @@ import (
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
 	"mirrorsim/scenarios/internal/mutate"
-	"mirrorsim/scenarios/internal/origin"
-	"mirrorsim/scenarios/internal/outages"
 	"mirrorsim/sim/choice"
 )
 
@@ -34,7 +32,7 @@ func Scenarios(level faults.Level) *rapid.Generator[*format.Scenario] {
 		must(t, checkLevel(level))
 		level := min(level, faults.Swarm)
 		s := generate.Generate(drawSeed(t), level)
-		s.Name, s.Steps = origin.Drawn, drawSteps(t, s.Steps)
+		s.Name, s.Steps = format.DrawnName, drawSteps(t, s.Steps)
 		words := strings.Fields(string((&format.Scenario{Steps: s.Steps}).AppendText(nil)))
 		s.Clients = slices.DeleteFunc(s.Clients, func(c format.Client) bool { return !slices.Contains(words, c.Name) })
 		if level > faults.None {
@@ -77,12 +75,12 @@ func drawSteps(t *rapid.T, all []format.Step) (kept []format.Step) {
 func drawLastingFault(t *rapid.T, steps int) []choice.Deviation {
 	seed := drawSeed(t)
 	source := choice.NewSource(choice.Seeded(seed))
-	answer := source.Int(choice.Outage, outages.StepBegun, outages.Answers, 1<<15)
+	answer := source.Int(choice.Outage, faults.OutageAtStep, faults.OutageAnswers, 1<<15)
 	if seed == 0 || answer == 0 {
 		return nil
 	}
 	step := source.Int(choice.Workload, 0, uint32(steps), 1<<16-1)
-	return []choice.Deviation{{Key: choice.Key{Label: choice.Outage, Subject: outages.StepBegun, Nth: step}, Value: answer}}
+	return []choice.Deviation{{Key: choice.Key{Label: choice.Outage, Subject: faults.OutageAtStep, Nth: step}, Value: answer}}
 }
 
 // drawSchedule draws perturbations of the brokers' messages, timers and disks, and outages to try.

@@ -9,8 +9,8 @@ import (
 	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/ballast"
 	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/sweep"
 	"mirrorsim/scenarios/verdict"
 )
 
@@ -73,7 +73,7 @@ func firstLine(text string) string {
 // run runs x with the options o, which may differ from its own.
 func (x *trial) run(t TB, o runner.Options) (result *runner.Result) {
 	t.Helper()
-	defer ballast.Hold()()
+	defer sweep.HoldBallast()()
 	x.do(t, func() (err error) {
 		result, err = runner.Run(x.scenario, o)
 		return err

@@ -3,8 +3,8 @@ package plan
 import (
 	"fmt"
 
+	"mirrorsim/scenarios/internal/kafka/snapshot"
 	"mirrorsim/scenarios/plan/internal/forecast"
-	"mirrorsim/scenarios/plan/internal/kafkastate"
 )
 
 // A plan simulates neither retention nor compaction. Where they can cost records, it is UNKNOWN at best, whichever questions are asked.
@@ -20,9 +20,9 @@ func (p *Plan) askedOrFirst(q Question) Question {
 // openUnequalDeletion leaves the question open for each config by which the two clusters would delete different records of a topic.
 func (a *answerer) openUnequalDeletion() {
 	for i := range a.Topics {
-		for _, d := range kafkastate.DeletionDifferences(a.Topics[i].given) {
+		for _, d := range snapshot.DeletionDifferences(a.Topics[i].given) {
 			a.open(a.Topics[i].Name, fmt.Sprintf("%s differs: %s on %s, %s on %s. One cluster may delete records that the other keeps; %s",
-				d.Name, d.Values[0], a.Clusters[0].Name, d.Values[1], a.Clusters[1].Name, kafkastate.DeletionRemedy))
+				d.Name, d.Values[0], a.Clusters[0].Name, d.Values[1], a.Clusters[1].Name, snapshot.DeletionRemedy))
 		}
 	}
 }

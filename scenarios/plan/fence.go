@@ -5,7 +5,7 @@ import (
 	"regexp"
 
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/textfile"
+	"mirrorsim/scenarios/textfile"
 )
 
 // fenceLine captures the indentation and the fence of a line that opens or closes a Markdown code block.

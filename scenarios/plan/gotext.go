@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"mirrorsim/faults"
-	"mirrorsim/scenarios/internal/textfile"
+	"mirrorsim/scenarios/textfile"
 )
 
 // The text of a GO fits on one screen. It always has every answer and assumption; warnings, notes and risks share what is left.

@@ -15,11 +15,10 @@ import (
 	"time"
 
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/textfile"
-	"mirrorsim/scenarios/plan/internal/kafkaadmin"
-	"mirrorsim/scenarios/plan/internal/kafkastate"
-	"mirrorsim/scenarios/plan/internal/kafkatool"
+	"mirrorsim/scenarios/internal/kafka/admin"
+	"mirrorsim/scenarios/internal/kafka/snapshot"
 	"mirrorsim/scenarios/plan/internal/planwriter"
+	"mirrorsim/scenarios/textfile"
 )
 
 // ImportOptions say how to read two clusters: from the saved output of Kafka's tools, or from running brokers.
@@ -81,8 +80,8 @@ func ImportContext(ctx context.Context, o ImportOptions) (*ImportReport, error) 
 	if err := readRunning(ctx, source, mirror, o.Sample); err != nil {
 		return nil, err
 	}
-	kafkatool.ExpandNames(source.Cluster)
-	kafkatool.ExpandNames(mirror.Cluster)
+	snapshot.ExpandNames(source.Cluster)
+	snapshot.ExpandNames(mirror.Cluster)
 	in.Source, in.Mirror, in.SourceDown = source.Cluster, mirror.Cluster, in.SourceDown || source.down
 	text, missing, err := planwriter.Write(in)
 	if err == nil {
@@ -96,12 +95,12 @@ func ImportContext(ctx context.Context, o ImportOptions) (*ImportReport, error) 
 
 // importSide is one cluster of an import.
 type importSide struct {
-	*kafkastate.Cluster // the saved output, until the brokers are read
-	flag, bootstrap     string
-	paths               []string
-	client              *kafkaadmin.Client // nil without a bootstrap server
-	earlier             *kafkastate.Cluster
-	down                bool
+	*snapshot.Cluster // the saved output, until the brokers are read
+	flag, bootstrap   string
+	paths             []string
+	client            *admin.Client // nil without a bootstrap server
+	earlier           *snapshot.Cluster
+	down              bool
 }
 
 // brokerAddress skips a listener name such as PLAINTEXT://, as Kafka's client does.
@@ -109,7 +108,7 @@ var brokerAddress = regexp.MustCompile(`^(?:[\w.%-]*://)?\[?([^\[\]@/]+)\]?:(\d+
 
 // open reads the files of a side. It does not connect.
 func (s *importSide) open(ctx context.Context, config string) (err error) {
-	if s.Cluster, err = kafkatool.Read(s.paths); err != nil {
+	if s.Cluster, err = snapshot.ReadSaved(s.paths); err != nil {
 		return fileError(s.flag, err, "saved tool output and log directories")
 	}
 	if s.bootstrap == "" {
@@ -128,7 +127,7 @@ func (s *importSide) open(ctx context.Context, config string) (err error) {
 		}
 		servers[i] = net.JoinHostPort(m[1], m[2])
 	}
-	if s.client, err = kafkaadmin.NewClient(ctx, servers, config); err != nil {
+	if s.client, err = admin.NewClient(ctx, servers, config); err != nil {
 		return fileError(s.flag+"-config", err, "a Kafka client properties file")
 	}
 	return nil
@@ -181,13 +180,13 @@ func readRunning(ctx context.Context, source, mirror *importSide, sample time.Du
 			switch err := step(s); {
 			case ctx.Err() != nil:
 				return ctx.Err()
-			case s == source && errors.Is(err, kafkaadmin.ErrNoAnswer):
+			case s == source && errors.Is(err, admin.ErrNoAnswer):
 				s.down = true
 				s.Gap("", fmt.Sprintf("every broker is taken to be down, since %.200v: check that from the mirror's brokers", err))
 			case err != nil:
 				want := "a running broker, with its TLS and SASL settings in " + s.flag + "-config" +
 					when(s == source, "; for a dead source, no --source-bootstrap and --state FAILED")
-				if errors.Is(err, kafkaadmin.ErrAdvertised) {
+				if errors.Is(err, admin.ErrAdvertised) {
 					want = "a listener whose advertised.listeners lead from this machine to its own brokers; or saved output in " + s.flag
 				}
 				return &format.InputError{

@@ -5,7 +5,7 @@ import (
 	"io"
 	"slices"
 
-	"mirrorsim/scenarios/internal/textfile"
+	"mirrorsim/scenarios/textfile"
 )
 
 // ReadFile is Parse for a file. An error from opening or reading the file is an *fs.PathError.

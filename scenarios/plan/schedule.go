@@ -8,7 +8,6 @@ import (
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/origin"
 	"mirrorsim/sim/choice"
 )
 
@@ -23,7 +22,7 @@ func (s *script) text(v Schedule) (string, map[int]line) {
 	var b strings.Builder
 	name, schedule := s.Name, "default schedule"
 	if v.Seed != nil {
-		name, schedule = origin.OfPlan(*v.Seed, v.Level), fmt.Sprintf("seed %d, faults %v", *v.Seed, v.Level)
+		name, schedule = format.PlanName(*v.Seed, v.Level), fmt.Sprintf("seed %d, faults %v", *v.Seed, v.Level)
 	}
 	fmt.Fprintf(&b, "# Partition %s of plan %s, %s.\n%sscenario %s\n%s", s.part.title(), s.Name, schedule, s.legend, name, s.head)
 	number, lines := strings.Count(b.String(), "\n"), map[int]line{}

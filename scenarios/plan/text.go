@@ -10,7 +10,7 @@ import (
 
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
-	"mirrorsim/scenarios/internal/textfile"
+	"mirrorsim/scenarios/textfile"
 	"mirrorsim/scenarios/wording"
 )
 

@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
+	"mirrorsim/scenarios/internal/kafka/snapshot"
 	"mirrorsim/scenarios/plan/internal/forecast"
-	"mirrorsim/scenarios/plan/internal/kafkastate"
 )
 
 // defaultRetentionMillis is Kafka's default for retention.ms.
@@ -17,7 +17,7 @@ const defaultRetentionMillis = 604_800_000
 
 // limit returns a config that is a time or a size, and whether it is valid. Only sizes and local limits may be below -1.
 func (t *Topic) limit(c int, name string) (n int64, valid bool) {
-	n, err := kafkastate.Number(t.given[c][name])
+	n, err := snapshot.Number(t.given[c][name])
 	return n, err == nil && (n >= -1 || strings.HasPrefix(name, "local.") || name == "retention.bytes")
 }
 

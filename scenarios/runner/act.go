@@ -11,11 +11,10 @@ import (
 	"mirrorsim/model/metadata"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/mismatch"
-	"mirrorsim/scenarios/runner/internal/calls"
-	"mirrorsim/scenarios/runner/internal/env"
+	"mirrorsim/scenarios/internal/calls"
+	"mirrorsim/scenarios/internal/layout"
+	"mirrorsim/scenarios/internal/strike"
 	"mirrorsim/scenarios/runner/internal/live"
-	"mirrorsim/scenarios/runner/internal/strike"
 )
 
 // condition tells whether something is so in a run by now; if not, it says in words what is so instead. It works on the run that
@@ -101,7 +100,7 @@ var resets = [...]wire.Reset{format.Earliest: wire.ResetEarliest, format.Latest:
 func (r *Execution) consume(step int, a *format.Consume) done {
 	partitions := a.Partitions(view{r})
 	if len(partitions) == 0 {
-		err := mismatch.Found{Kind: mismatch.Absent}.Errorf("the topic does not exist on that cluster: first create it, or wait for its mirror")
+		err := format.Mismatch{Kind: format.FoundNothing}.Errorf("the topic does not exist on that cluster: first create it, or wait for its mirror")
 		facts := factsOfError(err)
 		facts.Step = r.doing
 		r.fail(r.doing.Line, string(a.AppendText(nil)), err.Error(), facts)
@@ -150,7 +149,7 @@ func (r *Execution) move(step int, a *format.Move) done {
 func (r *Execution) retain(a *format.Retention) {
 	c, p := r.partition(a.Partition)
 	if leader, _ := r.Ledger().Leader(c, p); leader != id.None {
-		env.ReportCleaning(handle{r}, c, p, event.DeleteBefore, a.Before)
+		layout.ReportCleaning(handle{r}, c, p, event.DeleteBefore, a.Before)
 		r.World.Inject(leader, &wire.RetentionCommand{Partition: p, Before: a.Before})
 		r.until(never, r.World.Now())
 	}
@@ -163,7 +162,7 @@ func (r *Execution) compact(a *format.Compact) {
 	if a.Keep != nil {
 		how = event.CompactByOffset
 	}
-	env.ReportCleaning(handle{r}, c, p, how, 0)
+	layout.ReportCleaning(handle{r}, c, p, how, 0)
 	for _, n := range r.brokersOf(c) {
 		r.World.Inject(n, &wire.CompactCommand{Partition: p, Keep: r.keepOn(n, p, a.Keep), ExpireMarkers: a.Keep != nil && !a.KeepMarkers})
 	}

@@ -7,7 +7,7 @@ import (
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
 	"mirrorsim/model/node"
-	"mirrorsim/scenarios/internal/origin"
+	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner/internal/bound"
 )
 
@@ -15,7 +15,7 @@ func (h handle) class() bound.Class {
 	switch {
 	case h.Lean():
 		return bound.Explored
-	case h.Generated(), origin.FromExploration(h.r.Scenario.Name): // such a path has a timer quantum, so no time is skipped
+	case h.Generated(), format.IsExplored(h.r.Scenario.Name): // such a path has a timer quantum, so no time is skipped
 		return bound.Generated
 	}
 	return bound.Written

@@ -6,7 +6,6 @@ import (
 
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/origin"
 	"mirrorsim/sim/choice"
 )
 
@@ -42,7 +41,7 @@ func (o Options) resolve(s *format.Scenario) (Options, error) {
 		return o, err
 	}
 	if o.Net == Noise() { // set by WithSeed
-		if seed, level, ok := origin.Seed(s.Name); ok && o.Choices == choice.Seeded(seed) {
+		if seed, level, ok := format.ParseSeedName(s.Name); ok && o.Choices == choice.Seeded(seed) {
 			o = o.WithLevel(seed, level)
 		}
 	}
@@ -73,6 +72,6 @@ func validated(s *format.Scenario) (*format.Scenario, error) {
 
 // generated reports whether s comes straight from package generate.
 func generated(s *format.Scenario) bool {
-	_, _, seeded := origin.Seed(s.Name)
-	return (seeded || s.Name == origin.Unseeded) && len(s.Clusters) > 0 && s.Clusters[0].Line == 0
+	_, _, seeded := format.ParseSeedName(s.Name)
+	return (seeded || s.Name == format.UnseededName) && len(s.Clusters) > 0 && s.Clusters[0].Line == 0
 }

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/scenarios/internal/calls"
 	"mirrorsim/scenarios/internal/narrate"
-	"mirrorsim/scenarios/runner/internal/calls"
 )
 
 // cutShort records why the run ends before its scenario does. The first reason stands.

@@ -11,7 +11,6 @@ import (
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/failure"
-	"mirrorsim/scenarios/internal/mismatch"
 )
 
 // Embedded under these names, the types of package failure add no exported field.
@@ -25,7 +24,7 @@ func (r *Result) failures() []failure.Failure { return failure.List(r, r.Failure
 
 // factsOfError returns what the error of an expectation or a condition carries.
 func factsOfError(err error) failure.Facts {
-	facts := failure.Facts{Found: mismatch.Of(err), Quantities: mismatch.QuantitiesOf(err)}
+	facts := failure.Facts{Found: format.MismatchOf(err), Quantities: format.QuantitiesOf(err)}
 	var one interface{ Partition() format.TP }
 	if errors.As(err, &one) {
 		facts.Partitions = []format.TP{one.Partition()}

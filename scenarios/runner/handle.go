@@ -8,23 +8,21 @@ import (
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/origin"
+	"mirrorsim/scenarios/internal/calls"
+	"mirrorsim/scenarios/internal/expect"
+	"mirrorsim/scenarios/internal/layout"
 	"mirrorsim/scenarios/internal/result"
-	"mirrorsim/scenarios/runner/internal/calls"
+	"mirrorsim/scenarios/internal/strike"
 	"mirrorsim/scenarios/runner/internal/effect"
-	"mirrorsim/scenarios/runner/internal/env"
-	"mirrorsim/scenarios/runner/internal/filter"
 	"mirrorsim/scenarios/runner/internal/live"
-	"mirrorsim/scenarios/runner/internal/loss"
 	"mirrorsim/scenarios/runner/internal/situation"
-	"mirrorsim/scenarios/runner/internal/strike"
 	"mirrorsim/sim"
 )
 
 // handle is a run as the packages in internal see it. Their Run interfaces document its methods, which are no part of the API of Execution.
 type handle struct{ r *Execution }
 
-func (h handle) Layout() *env.Layout { return h.r.layout }
+func (h handle) Layout() *layout.Layout { return h.r.layout }
 
 func (h handle) Sim() *sim.World { return h.r.World }
 
@@ -97,7 +95,7 @@ func (h handle) Situations() *situation.Tracker {
 
 func (h handle) Effects() *effect.Tracker { return h.r.effects }
 
-func (h handle) Losses() loss.Counter { return h.r.losses() }
+func (h handle) Losses() expect.Counter { return h.r.losses() }
 
 func (h handle) Steps() []format.Due { return h.r.At.Steps[1:] }
 
@@ -124,7 +122,7 @@ func (h handle) OffsetsRetention() (limit id.Duration, expires bool) {
 }
 
 func (h handle) SyncsConfig(ref format.MirrorRef, key record.ConfigKey) bool {
-	return !filter.ExcludesConfig(h.r.Scenario.FindMirror(ref), key)
+	return !layout.ExcludesConfig(h.r.Scenario.FindMirror(ref), key)
 }
 
 func (h handle) FetchTimeout() id.Duration { return h.r.Settings.FetchTimeout }
@@ -151,7 +149,7 @@ func (h handle) Suite() *checkers.Suite { return h.r.Suite() }
 
 func (h handle) DeclaredTopic(c id.Cluster, name string) id.Topic { return h.r.topic[topicOn{c, name}] }
 
-func (h handle) Generated() bool { return origin.Generated(h.r.Scenario.Name) }
+func (h handle) Generated() bool { return format.IsGenerated(h.r.Scenario.Name) }
 
 func (h handle) Lean() bool { return h.r.Lean }
 

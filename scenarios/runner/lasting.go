@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"mirrorsim/faults"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -11,10 +12,8 @@ import (
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/narrate"
-	"mirrorsim/scenarios/internal/origin"
-	"mirrorsim/scenarios/internal/outages"
-	"mirrorsim/scenarios/runner/internal/lasting"
 	"mirrorsim/scenarios/runner/internal/live"
+	"mirrorsim/scenarios/wording"
 	"mirrorsim/sim"
 	"mirrorsim/sim/choice"
 )
@@ -53,7 +52,7 @@ type outageCues struct {
 	degraded       bool
 	degradedLeader id.Node
 	committed      bool
-	commit         lasting.Commit
+	commit         live.Commit
 }
 
 // partitionChanged notes a partition that is below min.insync.replicas, and could recover without its leader.
@@ -68,7 +67,7 @@ func (w *watch) partitionChanged(e *event.Event) {
 // offsetCommitted notes a member's commit, which a mirror may have to sync.
 func (w *watch) offsetCommitted(e *event.Event) {
 	if commit := typed.AsOffsetCommitted(e); !w.lean && commit.Origin == record.CommitMember && !commit.Tombstone {
-		w.cues.committed, w.cues.commit = true, lasting.Commit{Group: commit.Group, Coordinator: e.Node, Partition: e.Partition}
+		w.cues.committed, w.cues.commit = true, live.Commit{Group: commit.Group, Coordinator: e.Node, Partition: e.Partition}
 	}
 }
 
@@ -85,20 +84,20 @@ func (r *Execution) tryOutages() {
 	cues := own.cues
 	own.cues = outageCues{}
 	if x := cues.waiting; x.state != record.Unknown {
-		b := outages.Blocker(r.askOutage(uint32(x.state), uint32(outages.Blockers), uint32(r.Options.Net.Outage)*uint32(waitWeights[x.state])))
+		b := faults.Blocker(r.askOutage(uint32(x.state), uint32(faults.Blockers), uint32(r.Options.Net.Outage)*uint32(waitWeights[x.state])))
 		if down := r.blockingBrokers(x, b); down != 0 && r.World.Node(r.admin[x.cluster]) != nil {
 			r.tryInFork(func(run *Execution) { run.failOverWithout(down, x) })
 		}
 	}
 	odds := uint32(0) // a written scenario has a lasting fault only if a choose line asks for it
-	if origin.Generated(r.Scenario.Name) {
+	if format.IsGenerated(r.Scenario.Name) {
 		odds = uint32(r.Options.Net.Outage)
 	}
 	if cues.stepBegun {
-		r.tryLasting(r.askOutage(outages.StepBegun, outages.Answers, odds*stepWeight/uint32(len(r.At.Steps))), id.None)
+		r.tryLasting(r.askOutage(faults.OutageAtStep, faults.OutageAnswers, odds*stepWeight/uint32(len(r.At.Steps))), id.None)
 	}
 	if cues.degraded {
-		r.tryLasting(r.askOutage(outages.Degraded, outages.Answers, odds*degradedWeight), cues.degradedLeader)
+		r.tryLasting(r.askOutage(faults.OutageWhenDegraded, faults.OutageAnswers, odds*degradedWeight), cues.degradedLeader)
 	}
 	if cues.committed {
 		r.tryUnreachable(cues.commit, odds*commitWeight)
@@ -147,11 +146,11 @@ func (r *Execution) endWithBreachOf(fork *Execution) {
 
 // tryLasting tries the lasting fault of an answer, and counts it if it was still in force when the fork was judged.
 func (r *Execution) tryLasting(answer uint32, leader id.Node) {
-	if answer == 0 || outages.IdleFetchesTimeOut(&r.Settings) {
+	if answer == 0 || faults.IdleFetchesTimeOut(&r.Settings) {
 		return
 	}
-	x := outages.LastingOf(answer)
-	victims := lasting.Victims(handle{r}, x.Roles, leader)
+	x := faults.LastingOf(answer)
+	victims := live.Victims(handle{r}, x.LastingRoles, leader)
 	if victims == 0 {
 		return
 	}
@@ -164,29 +163,29 @@ func (r *Execution) tryLasting(answer uint32, leader id.Node) {
 }
 
 // tryUnreachable asks whether to cut a standby off from a source broker that its sync of a commit does not need.
-func (r *Execution) tryUnreachable(commit lasting.Commit, odds uint32) {
-	if _, possible := lasting.FindUnreachable(handle{r}, commit, 0); !possible {
+func (r *Execution) tryUnreachable(commit live.Commit, odds uint32) {
+	if _, possible := live.FindUnreachable(handle{r}, commit, 0); !possible {
 		return
 	}
-	answer := r.askOutage(outages.Committed, outages.Bystanders, odds)
+	answer := r.askOutage(faults.OutageAtCommit, faults.Bystanders, odds)
 	if answer == 0 {
 		return
 	}
-	x, _ := lasting.FindUnreachable(handle{r}, commit, int(answer-1))
+	x, _ := live.FindUnreachable(handle{r}, commit, int(answer-1))
 	why := fmt.Sprintf("a lasting cut from %s to %s replaced the remaining steps with a wait for the offset sync",
 		r.Names.Cluster(x.Standby), r.Names.Node(x.Broker))
 	r.tryInFork(func(run *Execution) { run.replaceRemainingSteps(why, x.Try) })
 }
 
 // goOnWithFault replaces the remaining steps with those of a lasting fault.
-func (r *Execution) goOnWithFault(fault outages.Fault, victims id.Set) {
-	brokers := narrate.And((&narrate.Teller{Names: &r.Names}).Brokers(victims))
+func (r *Execution) goOnWithFault(fault faults.LastingKind, victims id.Set) {
+	brokers := wording.And((&narrate.Teller{Names: &r.Names}).Brokers(victims))
 	why := fmt.Sprintf("a lasting fault (%v) on %s replaced the remaining steps with writes, a failover and a failback", fault, brokers)
-	r.replaceRemainingSteps(why, func(run lasting.Run) { lasting.Try(run, fault, victims) })
+	r.replaceRemainingSteps(why, func(run live.LastingRun) { live.TryLasting(run, fault, victims) })
 }
 
 // replaceRemainingSteps ends the run with the steps that perform takes, on a network without random faults.
-func (r *Execution) replaceRemainingSteps(why string, perform func(lasting.Run)) {
+func (r *Execution) replaceRemainingSteps(why string, perform func(live.LastingRun)) {
 	r.cutShort(why)
 	if r.At.Phase == awaited {
 		r.At.Next--
@@ -240,19 +239,19 @@ func (r *Result) WithOutageSteps(s *format.Scenario) *format.Scenario {
 }
 
 // blockingBrokers returns the brokers that b stands for. Among the followers it prefers one that is already out of the ISR.
-func (r *Execution) blockingBrokers(x waitingPartition, b outages.Blocker) id.Set {
+func (r *Execution) blockingBrokers(x waitingPartition, b faults.Blocker) id.Set {
 	l := r.Ledger()
 	switch b {
-	case outages.NoBlocker:
+	case faults.NoBlocker:
 		return 0
-	case outages.ReplicaBlocks:
+	case faults.ReplicaBlocks:
 		leader, _ := l.Leader(x.cluster, x.partition)
 		followers := l.Replicas(x.cluster, x.partition).Without(leader)
 		if absent := followers &^ l.ISR(x.cluster, x.partition); absent != 0 {
 			followers = absent
 		}
 		return followers & -followers
-	case outages.SourceBlocks:
+	case faults.SourceBlocks:
 		source, _ := l.Source(x.cluster, x.mirror)
 		return id.SetOf(r.brokersOf(source)...)
 	default:

@@ -8,7 +8,6 @@ import (
 
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/declared"
 )
 
 // leaderRevision is the default revision of a run with a leader.
@@ -49,7 +48,7 @@ func ChooseWithLeader(s *format.Scenario, revision string, sets []string, l *pro
 		return nil, err
 	}
 	d.lead(l)
-	isDeclared := func(o declared.Option) bool {
+	isDeclared := func(o protocol.Declared) bool {
 		onCommandLine := slices.ContainsFunc(sets, func(set string) bool { return DecisionName(strings.Split(set, "=")[0]) == o.Name })
 		return o.Accepted(d.Revision) && (onCommandLine || s != nil && s.Leader != "")
 	}
@@ -60,15 +59,15 @@ func ChooseWithLeader(s *format.Scenario, revision string, sets []string, l *pro
 }
 
 // refusal returns the error for options that a leader has not declared.
-func refusal(ignored []declared.Option, revision string) error {
+func refusal(ignored []protocol.Declared, revision string) error {
 	err := &LeaderSideError{Options: spelled(ignored)}
-	if slices.ContainsFunc(ignored, func(o declared.Option) bool { return !o.Accepted(revision) }) {
+	if slices.ContainsFunc(ignored, func(o protocol.Declared) bool { return !o.Accepted(revision) }) {
 		return fmt.Errorf("%w; docs/rules.md lists the options that it can declare", err)
 	}
 	return fmt.Errorf("%w; if it follows the option, declare that with --set %s", err, strings.Join(err.Options, " --set "))
 }
 
-func spelled(options []declared.Option) (list []string) {
+func spelled(options []protocol.Declared) (list []string) {
 	for _, o := range options {
 		list = append(list, o.String())
 	}
@@ -93,13 +92,13 @@ func (d *Design) lead(l *protocol.Leader) {
 }
 
 // leaderSide returns the options in which d differs from its revision, and which its leader has to follow by itself.
-func (d *Design) leaderSide() (options []declared.Option) {
+func (d *Design) leaderSide() (options []protocol.Declared) {
 	base, err := protocol.Revision(d.Revision)
 	if d.Config.Leader == nil || err != nil {
 		return nil
 	}
 	for _, name := range d.Config.LeaderSide(&base) {
-		options = append(options, declared.Option{Name: name, Token: d.Config.Get(name)})
+		options = append(options, protocol.Declared{Name: name, Token: d.Config.Get(name)})
 	}
 	return options
 }
@@ -147,7 +146,7 @@ func (d *Design) builtInOnly(w *format.Wrong) (reasons []string, err error) {
 		return nil, err
 	}
 	needed := slices.Concat(broken.leaderSide(), mended.leaderSide())
-	needed = slices.DeleteFunc(needed, func(o declared.Option) bool { return slices.Contains(d.leaderSide(), o) })
+	needed = slices.DeleteFunc(needed, func(o protocol.Declared) bool { return slices.Contains(d.leaderSide(), o) })
 	reasons = slices.Compact(slices.Sorted(slices.Values(spelled(needed))))
 	if broken.Revision != leaderRevision || broken.Revision != d.Revision {
 		reasons = slices.Insert(reasons, 0, "protocol "+broken.Revision)

@@ -12,7 +12,7 @@ import (
 	"mirrorsim/checkers/linearize"
 	"mirrorsim/model/event"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/runner/internal/calls"
+	"mirrorsim/scenarios/internal/calls"
 	"mirrorsim/sim"
 )
 

@@ -1,6 +1,8 @@
 package runner
 
-import "mirrorsim/scenarios/runner/internal/measure"
+import (
+	"mirrorsim/scenarios/internal/measure"
+)
 
 // Cost is how long a run's failovers and failbacks took, and what they used up. It affects no verdict. Its fields are:
 //

@@ -4,11 +4,12 @@ import (
 	"slices"
 
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/runner/internal/loss"
-	"mirrorsim/scenarios/runner/internal/settle"
+	"mirrorsim/scenarios/internal/expect"
 )
 
-func (r *Execution) losses() loss.Counter { return loss.Counter{Run: handle{r}, Final: r.At.complete} }
+func (r *Execution) losses() expect.Counter {
+	return expect.Counter{Run: handle{r}, Final: r.At.complete}
+}
 
 // Losses describes what the partitions of e have lost so far.
 func (v view) Losses(e format.NoLoss) []string { return v.LossesExcept(format.NoLossExcept{NoLoss: e}) }
@@ -20,12 +21,12 @@ func (v view) LossesExcept(e format.NoLossExcept) []string {
 
 // OtherLosses counts and describes the lost records of e's partitions that no bound counts in its own category.
 func (v view) OtherLosses(e format.ReportIs) (n int64, losses []string) {
-	if !loss.BoundsRecords(e) {
+	if !expect.BoundsRecords(e) {
 		return 0, nil
 	}
 	inForce := format.PerPartition(e, v)
 	for _, other := range v.Scenario.Expect {
-		if x, ok := other.Do.(format.ReportIs); ok && x != e && loss.BoundsRecords(x) && (!other.Calm || !v.perturbed()) {
+		if x, ok := other.Do.(format.ReportIs); ok && x != e && expect.BoundsRecords(x) && (!other.Calm || !v.perturbed()) {
 			inForce = append(inForce, format.PerPartition(x, v)...)
 		}
 	}
@@ -44,7 +45,7 @@ func (v view) SkippedByReset(group string, tp format.TP) int64 {
 
 // countsSkips reports whether the outcome of the run depends on the records that its readers skip.
 func (r *Execution) countsSkips() bool {
-	return r.Settings.Settle == 1 || slices.ContainsFunc(r.Scenario.Expect, loss.IsCheckedAtEnd) || hasSeek(r.Scenario)
+	return r.Settings.Settle == 1 || slices.ContainsFunc(r.Scenario.Expect, expect.IsCheckedAtEnd) || hasSeek(r.Scenario)
 }
 
 // hasSeek reports whether a consume step has from=.
@@ -65,7 +66,7 @@ func (r *Execution) settleReaders() {
 	if hasSeek(r.Scenario) || slices.ContainsFunc(r.Scenario.Clients, func(c format.Client) bool { return c.Kind.HasGroup() }) {
 		r.until(never, r.World.Now()) // a consume step completes before its client has received the command
 	}
-	r.until(settled, r.World.Now()+settle.Limit)
+	r.until(settled, r.World.Now()+expect.SettleLimit)
 	for _, x := range r.watch().readers.Unsettled() {
 		r.review.Unsettled(x)
 	}
@@ -74,12 +75,12 @@ func (r *Execution) settleReaders() {
 // doubtedFailure is a failure of a loss expectation, with what it relied on.
 type doubtedFailure struct {
 	Failure
-	doubt loss.Doubt
+	doubt expect.Doubt
 }
 
 // doubtLastFailure notes the basis of the failure that e has just had, if a later step can change where production was.
 func (r *Execution) doubtLastFailure(e *format.Expect) {
-	if n := len(r.Result.Failures); n > 0 && !r.At.complete && loss.IsCheckedAtEnd(*e) {
+	if n := len(r.Result.Failures); n > 0 && !r.At.complete && expect.IsCheckedAtEnd(*e) {
 		r.doubted = append(slices.Clip(r.doubted), doubtedFailure{r.Result.Failures[n-1], r.losses().Doubt(e.Do)})
 	}
 }
@@ -102,7 +103,7 @@ func (r *Execution) judgeLossesAtEnd() {
 	r.withdrawRefutedFailures()
 	for i := range r.Scenario.Expect {
 		e := &r.Scenario.Expect[i]
-		if (loss.IsCheckedAtEnd(*e) || isExactlyOnce(*e)) && !r.hasFailed(e) {
+		if (expect.IsCheckedAtEnd(*e) || isExactlyOnce(*e)) && !r.hasFailed(e) {
 			r.judge([]*format.Expect{e})
 		}
 	}

@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"mirrorsim/model/protocol"
-	"mirrorsim/scenarios/internal/narrate"
+	"mirrorsim/scenarios/wording"
 )
 
 // ReliesOnFixes returns the line that qualifies a pass under one of our own revisions, or "" for a published one.
@@ -23,7 +23,7 @@ func isOurs(revision string) bool { return revision == firstRevision || revision
 func (d *Design) ReliesOnFixes() string {
 	text := ReliesOnFixes(d.Revision)
 	if rules := replacedRules(&d.Config); isOurs(d.Revision) && len(rules) > 0 {
-		text += "As run here, " + d.Revision + " replaces the KIP's " + narrate.And(rules) + ".\n"
+		text += "As run here, " + d.Revision + " replaces the KIP's " + wording.And(rules) + ".\n"
 	}
 	return text + d.optionsNotice()
 }

@@ -8,7 +8,7 @@ import (
 	"mirrorsim/model/mirror"
 	"mirrorsim/model/node"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/runner/internal/timing"
+	"mirrorsim/scenarios/runner/internal/clock"
 	"mirrorsim/sim/choice"
 )
 
@@ -17,12 +17,12 @@ func (r *Execution) shiftTimers() {
 	if r.Lean || r.Settings.TimerQuantum > 0 {
 		return
 	}
-	r.Result.shifts = timing.Choose(r.layout, r.World.Choices(), r.Options.Net.Phase)
+	r.Result.shifts = clock.ChoosePhases(r.layout, r.World.Choices(), r.Options.Net.Phase)
 	for _, s := range r.Result.shifts {
 		switch s.Timer {
-		case timing.RetentionCheck:
+		case clock.RetentionCheck:
 			r.watchToChange().clock.SetPhase(s.Cluster, s.Offset)
-		case timing.MetadataSync:
+		case clock.MetadataSync:
 			for _, broker := range r.brokersOf(s.Cluster) {
 				r.World.Rearm(broker, node.Timer{Kind: mirror.TimerSync}, s.Offset)
 			}
@@ -54,12 +54,12 @@ func PhaseNote(ctx context.Context, s *format.Scenario, o Options, r *Result) st
 		_, fails := again.Find(ranked[0].Property, ranked[0].Group)
 		return fails
 	}
-	failsWithout := func(shifts []timing.Shift) bool { return failsUnder(unshifted{chooser, shifts}) }
+	failsWithout := func(shifts []clock.Shift) bool { return failsUnder(unshifted{chooser, shifts}) }
 	// A shift also changes which message gets which delay, and so can decide a race by chance. The shifts must suffice on their own.
 	if failsWithout(r.shifts) || !failsUnder(onlyShifted{chooser, r.shifts}) {
 		return ""
 	}
-	var needless []timing.Shift
+	var needless []clock.Shift
 	var needed []string
 	for _, x := range r.shifts {
 		if more := append(slices.Clip(needless), x); failsWithout(more) {
@@ -78,7 +78,7 @@ func PhaseNote(ctx context.Context, s *format.Scenario, o Options, r *Result) st
 // unshifted is a schedule in which some timers have their default phase.
 type unshifted struct {
 	choice.Chooser
-	shifts []timing.Shift
+	shifts []clock.Shift
 }
 
 func (u unshifted) Choose(k choice.Key, n uint32, odds uint16) uint32 {
@@ -91,7 +91,7 @@ func (u unshifted) Choose(k choice.Key, n uint32, odds uint16) uint32 {
 // onlyShifted is the default schedule, except that some timers have their phase from another one.
 type onlyShifted struct {
 	choice.Chooser
-	shifts []timing.Shift
+	shifts []clock.Shift
 }
 
 func (o onlyShifted) Choose(k choice.Key, n uint32, odds uint16) uint32 {
@@ -101,6 +101,6 @@ func (o onlyShifted) Choose(k choice.Key, n uint32, odds uint16) uint32 {
 	return 0
 }
 
-func choosesShift(k choice.Key, shifts []timing.Shift) bool {
-	return slices.ContainsFunc(shifts, func(s timing.Shift) bool { return s.Key() == k })
+func choosesShift(k choice.Key, shifts []clock.Shift) bool {
+	return slices.ContainsFunc(shifts, func(s clock.Shift) bool { return s.Key() == k })
 }

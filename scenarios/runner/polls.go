@@ -3,7 +3,7 @@ package runner
 import (
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/runner/internal/expiry"
+	"mirrorsim/scenarios/runner/internal/clock"
 )
 
 // largeScenario is the number of partitions from which idle polls are skipped without the setting skip-idle-fetches. A smaller run
@@ -30,7 +30,7 @@ func (r *Execution) needsEveryPoll() bool {
 // Otherwise it may find one parked that would have been in flight, so only polls with a short round trip are skipped.
 func (r *Execution) elapseInWait() bool {
 	if _, waits := r.At.Steps[r.At.Next].Step.Do.(*format.Wait); r.At.Phase == awaited || r.At.Phase == UnderWay && waits {
-		return r.elapseSkippingPolls(expiry.Never)
+		return r.elapseSkippingPolls(clock.Never)
 	}
 	return r.elapseSkippingPolls(shortTrip)
 }

@@ -9,9 +9,8 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/mismatch"
-	"mirrorsim/scenarios/runner/internal/calls"
-	"mirrorsim/scenarios/runner/internal/settle"
+	"mirrorsim/scenarios/internal/calls"
+	"mirrorsim/scenarios/internal/expect"
 )
 
 // process starts a processor on each partition of the step. The results of partition n go to partition n of each output topic, modulo
@@ -70,9 +69,9 @@ func (v view) CheckResults(e format.ExactlyOnce) error {
 		if !slices.Contains(exceeded, true) {
 			return nil
 		}
-		return mismatch.Found{Name: fmt.Sprint(exceeded)}.Errorf("%s", x.Summary())
+		return format.Mismatch{Name: fmt.Sprint(exceeded)}.Errorf("%s", x.Summary())
 	}
-	return mismatch.Found{Kind: mismatch.Absent}.Errorf("%s has processed nothing, because no `process` step has started it", e.Client)
+	return format.Mismatch{Kind: format.FoundNothing}.Errorf("%s has processed nothing, because no `process` step has started it", e.Client)
 }
 
 // settleProcessors goes on after the last step until the processors have nothing left to do, for at most settle.Limit. That is so once
@@ -84,7 +83,7 @@ func (r *Execution) settleProcessors() {
 		return
 	}
 	before := int64(-1)
-	for end := r.World.Now() + settle.Limit; r.World.Now() < end; {
+	for end := r.World.Now() + expect.SettleLimit; r.World.Now() < end; {
 		read, busy := r.processorActivity()
 		if read == before && !busy {
 			return

@@ -9,7 +9,6 @@ import (
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/origin"
 	"mirrorsim/scenarios/runner/internal/bound"
 	"mirrorsim/scenarios/runner/internal/effect"
 	"mirrorsim/scenarios/runner/internal/reuse"
@@ -229,7 +228,7 @@ func (r *Execution) GiveUp() {
 	case r.abandoned():
 		r.At.Phase = Finished
 	case r.At.Phase == awaited:
-		r.noise.stepBegins(r.World, r.Options.Net, origin.Generated(r.Scenario.Name))
+		r.noise.stepBegins(r.World, r.Options.Net, format.IsGenerated(r.Scenario.Name))
 		r.start(step)
 		if !r.Lean {
 			r.watchToChange().cues.stepBegun = true

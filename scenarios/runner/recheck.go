@@ -3,7 +3,7 @@ package runner
 import (
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/runner/internal/expiry"
+	"mirrorsim/scenarios/runner/internal/clock"
 )
 
 // over reports whether the wait's condition is met. Conditions read only facts derived from the history, so a condition is
@@ -61,15 +61,15 @@ func (r *Execution) isQuiet() (met bool) {
 // earliestEndOfWait returns a time before which polls alone cannot end the current wait. They can end only a wait for metadata syncs.
 func (r *Execution) earliestEndOfWait() id.Duration {
 	if r.At.Phase != UnderWay {
-		return expiry.Never
+		return clock.Never
 	}
 	until, ok := r.At.Steps[r.At.Next].Step.Do.(*format.Until)
 	if !ok {
-		return expiry.Never
+		return clock.Never
 	}
 	syncs, ok := until.Cond.(format.PassesAre)
 	if !ok {
-		return expiry.Never
+		return clock.Never
 	}
 	done, _ := view{r}.Passes(syncs.Mirror)
 	return r.World.Now() + id.Duration(int(syncs.N)-done-1)*r.Settings.MetadataRefresh

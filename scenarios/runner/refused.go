@@ -6,9 +6,9 @@ import (
 
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/calls"
 	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/internal/result"
-	"mirrorsim/scenarios/runner/internal/calls"
 )
 
 // Refusal is a step that was answered with an error of which no expect error of the scenario speaks.

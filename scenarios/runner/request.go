@@ -5,7 +5,7 @@ import (
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/runner/internal/filter"
+	"mirrorsim/scenarios/internal/layout"
 )
 
 // request is the request of an admin that an act stands for, the cluster whose admin sends it, and how many results the
@@ -50,9 +50,9 @@ func (r *Execution) request(a format.Act) (c id.Cluster, request wire.Body, resu
 	case *format.ConfigMirror:
 		req := &wire.IncrementalAlterConfigsRequest{Client: id.None}
 		if m := r.Scenario.FindMirror(a.Mirror); a.Topics {
-			req.TopicFilter = filter.TopicRecord(r.layout, m, a.Exclude, a.Patterns)
+			req.TopicFilter = layout.TopicFilterRecord(r.layout, m, a.Exclude, a.Patterns)
 		} else {
-			req.GroupFilter = filter.GroupRecord(r.layout, m, a.Exclude, a.Patterns)
+			req.GroupFilter = layout.GroupFilterRecord(r.layout, m, a.Exclude, a.Patterns)
 		}
 		return r.clusterOf(a.Mirror.Cluster), req, 1
 	case *format.AlterAcl:

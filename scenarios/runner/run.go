@@ -15,19 +15,18 @@ import (
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/history"
+	"mirrorsim/scenarios/internal/calls"
 	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/internal/journaling"
+	"mirrorsim/scenarios/internal/measure"
 	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/runner/internal/bound"
-	"mirrorsim/scenarios/runner/internal/calls"
+	"mirrorsim/scenarios/runner/internal/clock"
 	"mirrorsim/scenarios/runner/internal/effect"
-	"mirrorsim/scenarios/runner/internal/expiry"
 	"mirrorsim/scenarios/runner/internal/live"
-	"mirrorsim/scenarios/runner/internal/measure"
 	"mirrorsim/scenarios/runner/internal/reuse"
 	"mirrorsim/scenarios/runner/internal/review"
 	"mirrorsim/scenarios/runner/internal/situation"
-	"mirrorsim/scenarios/runner/internal/timing"
 	"mirrorsim/sim"
 	"mirrorsim/sim/choice"
 )
@@ -118,7 +117,7 @@ type Result struct {
 	Ledger  *checkers.Ledger
 	points  []pointReached // in order, for the groups of failures
 	cluster []id.Cluster   // by node
-	shifts  []timing.Shift // the timers that are off their default phase
+	shifts  []clock.Shift  // the timers that are off their default phase
 
 	detected map[string]uint64 // by violated property: the event that revealed it, or 0 for the end of the run
 
@@ -261,7 +260,7 @@ func (r *Execution) Boot() error {
 		cost:    measure.NewCosting(r.Cluster),
 		cluster: r.Cluster,
 		settles: !r.Lean && r.countsSkips(),
-		clock:   expiry.NewClock(r.layout),
+		clock:   clock.NewClock(r.layout),
 		calls:   calls.New(len(r.boots)),
 		listen:  r.Options.Listen,
 		layout:  r.layout,
@@ -275,7 +274,7 @@ func (r *Execution) Boot() error {
 	disks, past := r.initialDisks()
 	for _, x := range r.Scenario.Initial.Offsets {
 		c, partition := r.wiring.partition(x.TP)
-		w.clock.AddInitialOffset(expiry.Group{Cluster: c, Client: r.Node[x.Group]}, partition)
+		w.clock.AddInitialOffset(clock.Group{Cluster: c, Client: r.Node[x.Group]}, partition)
 	}
 	r.World = sim.New(sim.Spec{Boot: r.boots, Cluster: r.Cluster, Choices: choice.NewSource(chooser), Net: r.bootNetwork(),
 		Deliver: r.Options.Deliver, Tap: r.Options.Tap, Monitor: w, Disks: disks, Past: past,

@@ -6,7 +6,7 @@ import (
 	"mirrorsim/model/broker"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/runner/internal/expiry"
+	"mirrorsim/scenarios/runner/internal/clock"
 )
 
 // followUp is the time that the nodes get to finish what a timer has begun.
@@ -45,7 +45,7 @@ func (r *Execution) lastExit() (last id.Duration, pending bool) {
 // idleUntil lets time pass without a step.
 func (r *Execution) idleUntil(at id.Duration) {
 	r.At.Limit = at
-	for !r.stopped() && r.elapseSkippingPolls(expiry.Never) {
+	for !r.stopped() && r.elapseSkippingPolls(clock.Never) {
 	}
 }
 

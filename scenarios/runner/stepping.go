@@ -8,7 +8,7 @@ import (
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/runner/internal/timing"
+	"mirrorsim/scenarios/runner/internal/clock"
 )
 
 // Prepare builds the topology of s without starting it. To run it, call Boot and Begin, then Turn until it returns false,
@@ -130,7 +130,7 @@ func (r *Execution) Insert(step format.Step) bool {
 		changed.Steps = slices.Insert(slices.Clone(changed.Steps), n-1, step)
 		rewired, layout := *r.wiring, *r.layout
 		layout.Scenario = &changed
-		if !timing.SamePhases(r.layout, &layout, r.World.Choices().Deviations()) {
+		if !clock.SamePhases(r.layout, &layout, r.World.Choices().Deviations()) {
 			return false
 		}
 		rewired.Scenario, rewired.layout = &changed, &layout

@@ -11,8 +11,8 @@ import (
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/runner/internal/filter"
-	"mirrorsim/scenarios/runner/internal/loss"
+	"mirrorsim/scenarios/internal/expect"
+	"mirrorsim/scenarios/internal/layout"
 )
 
 // view shows a run under way to waits and expectations, by the scenario's names.
@@ -135,7 +135,7 @@ func (v view) Listed(h format.Heading, tp format.TP) int64 {
 	case format.Hanging:
 		return count(r.Hanging, func(x *ledger.HangingTransaction) bool { return x.Cluster == c })
 	}
-	return count(loss.Records(&r, h), func(x *ledger.LostRecord) bool { return x.Cluster == c })
+	return count(expect.Records(&r, h), func(x *ledger.LostRecord) bool { return x.Cluster == c })
 }
 
 func count[T any](list []T, is func(*T) bool) (n int64) {
@@ -223,7 +223,7 @@ func (v view) Config(cluster, topic string, k record.ConfigKey) (string, bool) {
 // MirrorFilters returns the filters of a mirror by the metadata log of its cluster.
 func (v view) MirrorFilters(ref format.MirrorRef) (m format.Mirror, exists bool) {
 	mirror, c := v.mirrorOf(ref)
-	return filter.Stored(v.World.Disk(v.Node[v.Scenario.Clusters[c].Log()]).Metadata, mirror)
+	return layout.StoredFilters(v.World.Disk(v.Node[v.Scenario.Clusters[c].Log()]).Metadata, mirror)
 }
 
 // HasAcl tells whether the cluster has the binding by its metadata log.

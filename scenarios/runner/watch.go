@@ -8,13 +8,12 @@ import (
 	"mirrorsim/checkers/linearize"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
-	"mirrorsim/scenarios/runner/internal/calls"
-	"mirrorsim/scenarios/runner/internal/env"
-	"mirrorsim/scenarios/runner/internal/expiry"
-	"mirrorsim/scenarios/runner/internal/filter"
-	"mirrorsim/scenarios/runner/internal/measure"
-	"mirrorsim/scenarios/runner/internal/settle"
-	"mirrorsim/scenarios/runner/internal/strike"
+	"mirrorsim/scenarios/internal/calls"
+	"mirrorsim/scenarios/internal/expect"
+	"mirrorsim/scenarios/internal/layout"
+	"mirrorsim/scenarios/internal/measure"
+	"mirrorsim/scenarios/internal/strike"
+	"mirrorsim/scenarios/runner/internal/clock"
 	"mirrorsim/sim"
 )
 
@@ -31,15 +30,15 @@ type watch struct {
 	cross   *linearize.CrossCheck // nil: nobody asked for it
 	listen  func(*event.Event)
 	topics  []namedTopic // in the order in which the names were first used
-	layout  *env.Layout
+	layout  *layout.Layout
 	points  []pointReached // so far
 	last    pointReached   // where the last event was: its node and partition
 	cues    outageCues
-	clock   expiry.Clock
+	clock   clock.Clock
 	outages strike.Outages
-	readers settle.Readers // empty unless settles
+	readers expect.Readers // empty unless settles
 	settles bool           // the run waits for its groups at the end
-	filters filter.Groups
+	filters layout.GroupFilters
 	holders atomic.Int32 // how many worlds share it at most; 0: it is one world's alone
 
 	led    bool    // a mirrored partition has entered a state, so its leader has run

@@ -18,7 +18,7 @@ import (
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/history"
-	"mirrorsim/scenarios/runner/internal/env"
+	"mirrorsim/scenarios/internal/layout"
 )
 
 // wiring is a scenario's topology as nodes of a world: what boots them, and what they are called. It is never changed once
@@ -35,9 +35,9 @@ type wiring struct {
 	topic    map[topicOn]id.Topic   // as the topic statements say; see run.topicOn
 	again    map[topicOn][]id.Topic // ids for what create-topics steps create anew, in their order
 	mirror   map[string]id.Mirror
-	admin    []id.Node   // by cluster
-	Brokers  int         // the nodes below are brokers
-	layout   *env.Layout // the same, for the packages in internal
+	admin    []id.Node      // by cluster
+	Brokers  int            // the nodes below are brokers
+	layout   *layout.Layout // the same, for the packages in internal
 }
 
 type topicOn struct {
@@ -55,7 +55,7 @@ const upstreamAttempts = 20
 func wireUp(s *format.Scenario, config protocol.Config) (*wiring, error) {
 	w := &wiring{Scenario: s, config: config, Settings: setting.Default(), Node: map[string]id.Node{},
 		topic: map[topicOn]id.Topic{}, again: map[topicOn][]id.Topic{}, mirror: map[string]id.Mirror{}}
-	w.layout = &env.Layout{Scenario: s, Protocol: &w.config, Settings: &w.Settings, Names: &w.Names, Node: w.Node, Mirror: w.mirror}
+	w.layout = &layout.Layout{Scenario: s, Protocol: &w.config, Settings: &w.Settings, Names: &w.Names, Node: w.Node, Mirror: w.mirror}
 	w.Settings.FailureAttempts = ScenarioAttempts
 	if config.CountsAlignmentFailures() {
 		w.Settings.FailureAttempts = upstreamAttempts

@@ -7,7 +7,7 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/runner/internal/filter"
+	"mirrorsim/scenarios/internal/layout"
 )
 
 // nameAcls notes the words of every ACL binding that a step adds or removes: mirrors only carry them on.
@@ -35,10 +35,10 @@ func (w *wiring) syncLists() (list []ledger.SyncLists) {
 		r := w.mirrorRecord(m)
 		x := ledger.SyncLists{Cluster: w.clusterOf(m.To), Mirror: r.Mirror}
 		for k := range record.ConfigKeys {
-			x.Excluded[k] = filter.ExcludesConfig(m, record.ConfigKey(k))
+			x.Excluded[k] = layout.ExcludesConfig(m, record.ConfigKey(k))
 		}
 		for _, a := range w.acls() {
-			if !filter.IncludesACL(m, a) {
+			if !layout.IncludesACL(m, a) {
 				continue
 			}
 			synced := ledger.SyncedAcl{Word: a.Word()}

@@ -12,7 +12,6 @@ import (
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/origin"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/sim"
 	"mirrorsim/sim/choice"
@@ -107,7 +106,7 @@ func Shrink(ctx context.Context, s *format.Scenario, o ShrinkOptions) (*Shrunk, 
 	}
 	out := &Shrunk{Scenario: k.best, Problem: k.last, Original: k.target.Problem, Runs: k.runs, Before: first, After: sizeOf(k.best),
 		StoppedEarly: k.over(), Interrupted: ctx.Err() != nil, Hung: k.hung}
-	out.Scenario.Name, out.Scenario.Story = s.Name+origin.Shrunk, out.story(o.Found, k.lead)
+	out.Scenario.Name, out.Scenario.Story = s.Name+format.ShrunkSuffix, out.story(o.Found, k.lead)
 	out.Scenario.Class = format.Exempt
 	// What the original claims, such as a reproduction on brokers, need not be true of the result.
 	out.Scenario.Title, out.Scenario.Evidence, out.Scenario.Finding = format.Text{}, format.Text{}, nil

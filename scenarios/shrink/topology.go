@@ -5,9 +5,9 @@ import (
 	"reflect"
 	"slices"
 
+	"mirrorsim/faults"
 	"mirrorsim/model/setting"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/outages"
 	"mirrorsim/sim/choice"
 )
 
@@ -38,7 +38,7 @@ func (k *shrinker) dropSettings() {
 	for i := len(k.best.Settings) - 1; i >= 0; i-- {
 		c := *k.best
 		c.Settings = without(c.Settings, i)
-		if !outages.IdleFetchesTimeOut(settingsOf(&c)) || outages.IdleFetchesTimeOut(settingsOf(k.best)) {
+		if !faults.IdleFetchesTimeOut(settingsOf(&c)) || faults.IdleFetchesTimeOut(settingsOf(k.best)) {
 			k.tryRenamed(&c)
 		}
 	}

@@ -6,8 +6,8 @@ import (
 	"mirrorsim/checkers/property"
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
+	"mirrorsim/scenarios/internal/measure"
 	"mirrorsim/scenarios/internal/narrate"
-	"mirrorsim/scenarios/internal/stats"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -164,7 +164,7 @@ func (t *CompareTime) finish() {
 	for _, d := range t.all {
 		total += d
 	}
-	t.MedianUs, t.MeanUs = int64(stats.Median(t.all)), int64(total)/int64(t.Finished)
+	t.MedianUs, t.MeanUs = int64(measure.Median(t.all)), int64(total)/int64(t.Finished)
 }
 
 // finish judges what was counted.

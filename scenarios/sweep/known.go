@@ -10,9 +10,8 @@ import (
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/scenarios/explain"
+	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/narrate"
-	"mirrorsim/scenarios/internal/upstream"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/wording"
 )
@@ -52,7 +51,9 @@ func (f SweepFinding) rank() int {
 }
 
 // fixedUpstream reports whether the runs show a flaw that the prototype has fixed.
-func (f SweepFinding) fixedUpstream() bool { return !f.SameFix && !f.Limit && upstream.Fixed(f.Name) }
+func (f SweepFinding) fixedUpstream() bool {
+	return !f.SameFix && !f.Limit && findings.FixedUpstream(f.Name)
+}
 
 // counted returns the name of a confirmed finding, with its number of runs and its status.
 func (f SweepFinding) counted() string {
@@ -189,7 +190,7 @@ func (r *SweepReport) subject() string {
 			names = append(names, name)
 		}
 	}
-	return narrate.And(names)
+	return wording.And(names)
 }
 
 const limitsPage = "docs/properties.md#known-limits-of-hardened"

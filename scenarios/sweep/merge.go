@@ -11,7 +11,7 @@ import (
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/textfile"
+	"mirrorsim/scenarios/textfile"
 )
 
 // Merge combines the JSON reports of all shards of a sweep, one per file, in any order. Except for WallSeconds, which is the sum

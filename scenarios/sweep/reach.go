@@ -12,7 +12,6 @@ import (
 	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/outages"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -117,7 +116,7 @@ func (x *reached) report(designs []*runner.Design, must bool) []SweepReach {
 		}
 	}
 	lasting := newReach("lasting-fault")
-	for fault := range outages.Faults {
+	for fault := range faults.LastingKinds {
 		lasting.count(fault.String(), x.Lasting[fault], 0)
 	}
 	return []SweepReach{points, crashes, edges, kinds, pairs, acts, x.options(), lasting}

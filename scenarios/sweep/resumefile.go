@@ -13,10 +13,9 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/scenarios/atomicfile"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/textfile"
 	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/textfile"
 )
 
 const (
@@ -203,7 +202,7 @@ func (f *resumeFile) save(head soakHead, r *SweepReport) error {
 	if err != nil {
 		return err
 	}
-	if err := atomicfile.Write(f.path, text.Bytes()); err != nil {
+	if err := textfile.Replace(f.path, text.Bytes()); err != nil {
 		return fmt.Errorf("saving %s: %w", f.name, err)
 	}
 	return nil

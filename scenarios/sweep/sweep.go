@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"mirrorsim/faults"
-	"mirrorsim/scenarios/internal/ballast"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/sim/choice"
 )
@@ -72,7 +71,7 @@ const (
 
 // complete runs the seeds that r does not cover yet, then the canary and the minimizer. It calls save whenever r has advanced.
 func (o *SweepOptions) complete(ctx context.Context, r *SweepReport, save func() error) (err error) {
-	defer ballast.Hold()()
+	defer HoldBallast()()
 	r.Simulation = runner.SimulationVersion()
 	if r.Reach == nil {
 		r.finish(true)

@@ -6,7 +6,6 @@ import (
 
 	"mirrorsim/scenarios/corpus"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/origin"
 )
 
 // The settings that a runbook has by default.
@@ -21,7 +20,7 @@ const (
 // The defaults of a runbook are settings, so that a recording or a minimized file of its run has them too. Choose lines count every fetch,
 // unless they come with the setting that skips some.
 func OfUser(s *format.Scenario) *format.Scenario {
-	if !origin.Written(s.Name) || corpus.Has(s) {
+	if !format.IsWritten(s.Name) || corpus.Has(s) {
 		return s
 	}
 	runbook := *s
@@ -34,7 +33,7 @@ func OfUser(s *format.Scenario) *format.Scenario {
 
 // OfRecording returns the scenario of a recording, as it was judged when it was recorded. Only the recording of a runbook has its setting.
 func OfRecording(s *format.Scenario) *format.Scenario {
-	if !origin.Written(s.Name) || !hasSetting(s.Settings, settle) {
+	if !format.IsWritten(s.Name) || !hasSetting(s.Settings, settle) {
 		return s
 	}
 	runbook := *s
@@ -43,7 +42,7 @@ func OfRecording(s *format.Scenario) *format.Scenario {
 }
 
 func classOf(written *format.Scenario) format.Class {
-	if strings.HasSuffix(written.Name, origin.Injected) {
+	if strings.HasSuffix(written.Name, format.InjectedSuffix) {
 		return format.Injected
 	}
 	return format.Runbook

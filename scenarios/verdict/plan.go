@@ -11,7 +11,6 @@ import (
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/inject"
-	"mirrorsim/scenarios/internal/origin"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -68,7 +67,7 @@ func (p *Plan) Prepare(seed *uint64) (*Run, error) {
 			return nil, &format.InputError{Word: p.Name, Message: p.Name + ": " + err.Error()}
 		}
 		if faulty.Class == format.Runbook {
-			faulty.Name, faulty.Class = faulty.Name+origin.Injected, format.Injected
+			faulty.Name, faulty.Class = faulty.Name+format.InjectedSuffix, format.Injected
 		}
 		x.Steps, x.Options = faulty, x.Options.WithLevel(*seed, p.Inject)
 		x.Command += " --inject " + p.Inject.String()

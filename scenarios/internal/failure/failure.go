@@ -7,7 +7,6 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/mismatch"
 )
 
 // Statement has the fields of runner.Failure.
@@ -38,8 +37,8 @@ type Facts struct {
 	// and on other clusters, so it is no part of Statement.Got, by which failures are compared.
 	Actual, Situation string
 
-	Found mismatch.Found
-	mismatch.Quantities
+	Found format.Mismatch
+	format.Quantities
 
 	Partitions []format.TP // the one at fault, if that is known, and then those that the statement names
 	Reader     string      // the group or consumer whose skip is the first loss

@@ -3,7 +3,7 @@ package failure
 import (
 	"mirrorsim/checkers/property"
 	"mirrorsim/checkers/symptom"
-	"mirrorsim/scenarios/internal/mismatch"
+	"mirrorsim/scenarios/format"
 )
 
 // Identity tells a problem from the others of its property, also in a repetition of its run.
@@ -15,7 +15,7 @@ type Identity struct {
 
 	// Of a failed statement.
 	Line  int
-	Found mismatch.Found
+	Found format.Mismatch
 }
 
 // OfViolation returns the identity of the i-th violation of a verdict.

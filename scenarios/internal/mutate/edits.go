@@ -9,8 +9,6 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/origin"
-	"mirrorsim/scenarios/internal/outages"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/sim/choice"
 )
@@ -63,7 +61,7 @@ func Edit(s *format.Scenario, o runner.Options, edits []uint64, level faults.Lev
 		c.Steps[i], before[i] = step, append(before[i], e.added[i]...)
 	}
 	if len(edits) > 0 {
-		c.Name = origin.Fuzzed(c.Name)
+		c.Name = format.FuzzedName(c.Name)
 	}
 	c.Expect, c.Wrong = nil, nil
 	assemble(c, before, longest)
@@ -209,7 +207,7 @@ func (e *editor) burst() burst {
 		key.Label = oneOf(e, choice.NetDelay, choice.NetReorder, choice.NetDuplicate, choice.NetDrop, choice.Outage)
 	}
 	if key.Label == choice.Outage {
-		key.Subject, key.Nth = oneOf(e, uint32(e.number(record.States)), outages.StepBegun, outages.Degraded), 0
+		key.Subject, key.Nth = oneOf(e, uint32(e.number(record.States)), faults.OutageAtStep, faults.OutageWhenDegraded), 0
 	}
 	return burst{key, e.seed}
 }

@@ -6,7 +6,6 @@ import (
 
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/origin"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -26,7 +25,7 @@ after 1s consume g A/t read-committed
 		t.Fatalf("%v\n%v", err, edited)
 	}
 	changed, _, err := Edit(s, runner.Options{}, []uint64{1}, faults.Swarm)
-	if err != nil || edited.Name != s.Name || !origin.Generated(changed.Name) {
+	if err != nil || edited.Name != s.Name || !format.IsGenerated(changed.Name) {
 		t.Errorf("only an edit may mark the copy as generated; got the names %s and %v, and the error %v", edited.Name, changed, err)
 	}
 }

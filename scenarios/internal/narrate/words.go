@@ -26,15 +26,6 @@ func List(names []string) string {
 	return fmt.Sprintf("%s … %s (%d)", names[0], names[len(names)-1], len(names))
 }
 
-// And joins items in their order, as in "a, b and c".
-func And(items []string) string {
-	last := len(items) - 1
-	if last < 1 {
-		return strings.Join(items, "")
-	}
-	return strings.Join(items[:last], ", ") + " and " + items[last]
-}
-
 // mostWords is how long a step may be that the page prints as it is.
 const mostWords = 12
 

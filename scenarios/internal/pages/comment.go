@@ -4,14 +4,13 @@ import (
 	"cmp"
 	"strings"
 
-	"mirrorsim/scenarios/internal/workaround"
-	"mirrorsim/scenarios/internal/writeup"
+	"mirrorsim/scenarios/findings"
 )
 
-func (e *entry) paragraph(label string) string { return writeup.Paragraph(e.Scenario, label) }
+func (e *entry) paragraph(label string) string { return findings.Paragraph(e.Scenario, label) }
 
 // Outline says what the scenario does.
-func (e *entry) Outline() string { return writeup.Outline(e.Scenario) }
+func (e *entry) Outline() string { return findings.Outline(e.Scenario) }
 
 // Explanation states the flaw.
 func (e *entry) Explanation() string { return e.paragraph("Finding") }
@@ -20,7 +19,7 @@ func (e *entry) Explanation() string { return e.paragraph("Finding") }
 func (e *entry) Note() string { return e.paragraph("Note") }
 
 // Workaround says how an operator can avoid the flaw without a patch. It may be nil.
-func (e *entry) Workaround() *workaround.Workaround { return workaround.In(e.Scenario) }
+func (e *entry) Workaround() *findings.Workaround { return findings.WorkaroundIn(e.Scenario) }
 
 // WorkaroundAdvice is the advice of the workaround, for its own page. Where a command gives the path of that page, the page points to
 // the details that follow.

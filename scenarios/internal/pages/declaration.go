@@ -6,7 +6,6 @@ import (
 
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/declared"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -44,7 +43,7 @@ func (e *entry) Declaration() (string, error) {
 }
 
 func changesLeader(s format.Set) bool {
-	return declared.Option{Name: s.Key, Token: s.Token}.ChangesLeader()
+	return protocol.Declared{Name: s.Key, Token: s.Token}.ChangesLeader()
 }
 
 // declarable splits options by whether a leader of the revision's text can run with each, together with those before it.

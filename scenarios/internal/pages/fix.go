@@ -3,13 +3,13 @@ package pages
 import (
 	"slices"
 
+	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/narrate"
-	"mirrorsim/scenarios/internal/writeup"
+	"mirrorsim/scenarios/wording"
 )
 
 // fixOptions returns every option that the fix needs, starting with the finding's own.
-func (e *entry) fixOptions() []format.Set { return writeup.Options(e.Scenario) }
+func (e *entry) fixOptions() []format.Set { return findings.Options(e.Scenario) }
 
 // FixedCommand adds the whole fix to Command.
 func (e *entry) FixedCommand() string { return e.Command() + setFlags(e.fixOptions()) }
@@ -25,7 +25,7 @@ func (e *entry) Required() (string, error) {
 		}
 		names = append(names, name)
 	}
-	return narrate.And(names), err
+	return wording.And(names), err
 }
 
 // pageOf returns the first root cause whose own option this is, or "". Its page has the rules of that option.

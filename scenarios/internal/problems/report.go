@@ -8,11 +8,11 @@ import (
 	"strings"
 
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/internal/failure"
-	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/internal/result"
-	"mirrorsim/scenarios/internal/workaround"
 	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/wording"
 )
 
 const (
@@ -212,10 +212,10 @@ func (r Report) advise(p Problem) (_ Problem, aboutFlaw string) {
 		p.Remedy = ""
 		return p, indented(a.String()) + r.workarounds(a.Findings[:1])
 	case len(a.Findings) > 0:
-		return p, indented(a.String()) + indented(workaround.Link(a.Findings[0], r.Revision))
+		return p, indented(a.String()) + indented(findings.Link(a.Findings[0], r.Revision))
 	case p.Finding != "":
 		p.Cause = result.Explanation{Fact: p.Cause, Finding: p.Finding}.Problem()
-		return p, indented(a.String()) + indented(workaround.Link(p.Finding, r.Revision))
+		return p, indented(a.String()) + indented(findings.Link(p.Finding, r.Revision))
 	}
 	return p, indented(a.String())
 }
@@ -233,7 +233,7 @@ func (a Advice) String() string {
 	if len(a.Findings) == 0 {
 		return a.Fix
 	}
-	return ledger.Noun(len(a.Findings), "known flaw ", "known flaws ") + narrate.And(a.Findings) + ": " + a.Fix
+	return ledger.Noun(len(a.Findings), "known flaw ", "known flaws ") + wording.And(a.Findings) + ": " + a.Fix
 }
 
 // unmerged tells every problem, and all advice.
@@ -296,11 +296,11 @@ func (r Report) place(line int) string {
 }
 
 // workarounds returns that of each finding, once.
-func (r Report) workarounds(findings []string) (told string) {
-	for i, name := range findings {
-		w := workaround.For(name, r.Revision)
+func (r Report) workarounds(found []string) (told string) {
+	for i, name := range found {
+		w := findings.WorkaroundFor(name, r.Revision)
 		switch {
-		case w == nil || slices.Index(findings, name) < i:
+		case w == nil || slices.Index(found, name) < i:
 		case r.Verbose:
 			told += w.String() + "\n"
 		default:
@@ -361,5 +361,5 @@ func listed(items []string) string {
 	if len(items) > shown {
 		items = append(items[:shown-1:shown-1], fmt.Sprint(len(items)-shown+1, " more"))
 	}
-	return narrate.And(items)
+	return wording.And(items)
 }

@@ -8,14 +8,14 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
-	"mirrorsim/scenarios/internal/breach"
+	"mirrorsim/scenarios/internal/expect"
 	"mirrorsim/scenarios/internal/result/internal/lag"
 )
 
 // Avoidable is a record that a failover has lost for another reason than the lag of a running mirror. Recorded facts decide that. The
 // steps only name the line to blame.
 type Avoidable struct {
-	breach.Breach
+	expect.Breach
 	Step int // the number of the step during which it was written
 
 	place  string // its cluster and topic
@@ -38,7 +38,7 @@ func DescribeAvoidable(list []Avoidable) string {
 }
 
 // noteAvoidable lists x if it is an avoidable loss. c is its cause.
-func (b *builder) noteAvoidable(q *inquiry, x breach.Breach, c cause) {
+func (b *builder) noteAvoidable(q *inquiry, x expect.Breach, c cause) {
 	if q.Journal == nil || x.Category != ledger.LossNotMirrored && x.Category != ledger.LossReversed {
 		return
 	}
@@ -54,7 +54,7 @@ func (b *builder) noteAvoidable(q *inquiry, x breach.Breach, c cause) {
 }
 
 // whyAvoidable returns a relative clause on the record of b, or "" if its loss is lag.
-func (q *inquiry) whyAvoidable(b breach.Breach) string {
+func (q *inquiry) whyAvoidable(b expect.Breach) string {
 	if b.DeletedByCopy || q.wasNotCopiedAgain(b) {
 		return "the standby had copied and then deleted"
 	}
@@ -67,7 +67,7 @@ func (q *inquiry) whyAvoidable(b breach.Breach) string {
 }
 
 // judge says whether it was lag that cluster to was promoted without the record of b.
-func (q *inquiry) judge(b breach.Breach, to id.Cluster) lag.Verdict {
+func (q *inquiry) judge(b expect.Breach, to id.Cluster) lag.Verdict {
 	w := q.writeOf(b.LostRecord)
 	x := lag.Loss{Standby: to, Source: b.Cluster, Writer: w.cluster, Written: w.time}
 	if b.Category == ledger.LossReversed {

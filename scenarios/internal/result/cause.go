@@ -8,11 +8,11 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/breach"
+	"mirrorsim/scenarios/internal/expect"
 )
 
 // causeOf explains a breach other than a skip.
-func (q *inquiry) causeOf(b breach.Breach) cause {
+func (q *inquiry) causeOf(b expect.Breach) cause {
 	x, on := b.LostRecord, b.On
 	if b.Category == ledger.LossNotMirrored && q.wasNotCopiedAgain(b) {
 		return q.notCopiedAgain(on)
@@ -119,11 +119,11 @@ func (q *inquiry) expiry(w *entry, offset int64, to id.Cluster, what string) cau
 }
 
 // wasNotCopiedAgain reports whether a mirror has truncated the record of b although its source had it, and still lacks it.
-func (q *inquiry) wasNotCopiedAgain(b breach.Breach) bool {
+func (q *inquiry) wasNotCopiedAgain(b expect.Breach) bool {
 	if q.uncopied == nil {
-		q.uncopied = map[breach.Record]bool{}
+		q.uncopied = map[expect.Record]bool{}
 		for _, x := range q.report.NotCopiedAgain {
-			q.uncopied[breach.RecordOf(b.Partition, x)] = true
+			q.uncopied[expect.RecordOf(b.Partition, x)] = true
 		}
 	}
 	return q.uncopied[b.Record()]
@@ -146,7 +146,7 @@ func (q *inquiry) deletedTopic(w *entry, from id.Cluster) cause {
 		"it deleted the topic, and no cluster in production has a copy of the records.")
 }
 
-func (q *inquiry) unavailable(b breach.Breach) cause {
+func (q *inquiry) unavailable(b expect.Breach) cause {
 	s := cmp.Or(q.shutdownByLive(b), q.outageAt(q.end(), b.On, b.On), q.outageAt(q.end(), b.Cluster, b.On), q.lastInOutage(b.On))
 	if stop := q.stopThatMissed(b.On); stop != nil {
 		return blame(s, "the records were %s. Their topic did not fail over, because %s does not cover it.", b.Why, Cite(stop))
@@ -155,7 +155,7 @@ func (q *inquiry) unavailable(b breach.Breach) cause {
 }
 
 // shutdownByLive returns the live step if it has shut down a broker that has the record of b, and otherwise nil.
-func (q *inquiry) shutdownByLive(b breach.Breach) *step {
+func (q *inquiry) shutdownByLive(b expect.Breach) *step {
 	live := q.during(q.end())
 	if live == nil || !is(func(a *format.Live) bool { return len(a.Core) > 0 && !a.KeepFaults })(live) {
 		return nil

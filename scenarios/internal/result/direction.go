@@ -8,7 +8,7 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/breach"
+	"mirrorsim/scenarios/internal/expect"
 )
 
 // directionSection is the section of the runbook reference with the remedies for records that were written to the wrong side.
@@ -57,7 +57,7 @@ func (t *truncation) eachDirection(subject string) string {
 // mayBeBackwards reports whether the scenario leaves open that the start which truncated b has the wrong direction. Counts cannot decide
 // that: a drill can write more than production does, and a dead source can hold more than its successor. The scenario rules a
 // reversal out if it allows the loss, if a production line names the mirror's source, or if that source cannot become a copy.
-func (q *inquiry) mayBeBackwards(t *truncation, b breach.Breach) bool {
+func (q *inquiry) mayBeBackwards(t *truncation, b expect.Breach) bool {
 	return !q.isAllowed(b) && q.namedBefore(t) != t.source && !q.isUnmodified(t.source)
 }
 
@@ -75,7 +75,7 @@ const (
 // adviseReversal adds the advice to mirror in the opposite direction, unless the scenario rules that out. Only the user knows whether its
 // condition holds. It may hold for one topic of the start and not for another, and the clients may have moved since they wrote. The stop
 // has a condition of its own: after a drill the clients stay where they are, and a stop would be a failover.
-func (q *inquiry) adviseReversal(c cause, t *truncation, b breach.Breach, lead reversalLead) cause {
+func (q *inquiry) adviseReversal(c cause, t *truncation, b expect.Breach, lead reversalLead) cause {
 	if !q.mayBeBackwards(t, b) {
 		return c
 	}
@@ -93,7 +93,7 @@ func (q *inquiry) adviseReversal(c cause, t *truncation, b breach.Breach, lead r
 
 // adviseFailback adds the advice to mirror the write w back from a promoted cluster. The failback must follow w, and precede the
 // return of production, whose writes it would truncate. There is no advice if the scenario has no such place, or accepts the loss.
-func (q *inquiry) adviseFailback(c cause, b breach.Breach, w, promotion *entry) cause {
+func (q *inquiry) adviseFailback(c cause, b expect.Breach, w, promotion *entry) cause {
 	promoted, home := q.name(w.cluster), q.name(b.On)
 	back := q.returnTo(b.On, promotion.moment)
 	if back == nil || back.order < w.order || q.isAllowed(b) || q.isUnmodified(home) {

@@ -6,7 +6,6 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/pattern"
 )
 
 // steps returns the steps that a cause can blame for what happened to the topic: all but the requests that failed without an effect on it.
@@ -32,7 +31,7 @@ func (q *inquiry) failureOf(s *step) wire.Code {
 // scenario expects was not meant to succeed, and does not count.
 func (q *inquiry) failedStop(c id.Cluster, after, before moment) *step {
 	stops := is(func(a *format.Operate) bool {
-		covers := q.hasTopic(a.Topics) || pattern.MatchesAny(a.Patterns, q.topic)
+		covers := q.hasTopic(a.Topics) || format.MatchesAny(a.Patterns, q.topic)
 		return a.Request == format.StopTopics && q.mirrorOn(a.Mirror, c) != nil && covers
 	})
 	return last(q.begun, before, func(s *step) bool {

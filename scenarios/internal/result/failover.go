@@ -9,7 +9,7 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/breach"
+	"mirrorsim/scenarios/internal/expect"
 	"mirrorsim/scenarios/internal/result/internal/lag"
 )
 
@@ -35,7 +35,7 @@ func (q *inquiry) successor(source, on id.Cluster) id.Cluster {
 }
 
 // reversed explains a record whose COMMIT marker a promoted cluster lacked. Cluster to was the first that took over.
-func (q *inquiry) reversed(b breach.Breach, w *entry, to id.Cluster) cause {
+func (q *inquiry) reversed(b expect.Breach, w *entry, to id.Cluster) cause {
 	marker := q.markerOf(w)
 	stop, promoted := q.promotionAfter(w.moment, to)
 	if marker == nil || stop == nil {
@@ -71,7 +71,7 @@ func (q *inquiry) adviseCatchUp(c cause, to id.Cluster, m moment, stop *step) ca
 }
 
 // leftBehind explains why cluster to was promoted without the record of b. Unless that was lag, no cause calls it in flight or acceptable.
-func (q *inquiry) leftBehind(b breach.Breach, w *entry, to id.Cluster) cause {
+func (q *inquiry) leftBehind(b expect.Breach, w *entry, to id.Cluster) cause {
 	v, since := q.judge(b, to), w.moment
 	restart := last(q.ofTopic, q.end(), func(e *entry) bool { return desired(record.WantMirroring, to)(e) && e.time < v.Promoted })
 	if restart != nil && restart.order > since.order {
@@ -91,7 +91,7 @@ func (q *inquiry) leftBehind(b breach.Breach, w *entry, to id.Cluster) cause {
 }
 
 // promotedWithout names the step that kept cluster to from copying the record of b before its first promotion since a moment.
-func (q *inquiry) promotedWithout(b breach.Breach, w *entry, to id.Cluster, since moment) cause {
+func (q *inquiry) promotedWithout(b expect.Breach, w *entry, to id.Cluster, since moment) cause {
 	x := b.LostRecord
 	stop, at := q.promotionAfter(since, to)
 	if stop == nil {
@@ -253,7 +253,7 @@ func (q *inquiry) notRestarted(source, to id.Cluster, stopped *entry, m moment, 
 
 // writtenElsewhere explains a record that was written to a cluster on which production did not stay. If a start has truncated the
 // record, the cause names that start, even if a refused stop came before the write.
-func (q *inquiry) writtenElsewhere(b breach.Breach, w *entry) cause {
+func (q *inquiry) writtenElsewhere(b expect.Breach, w *entry) cause {
 	produce, here := q.producer(w), q.name(w.cluster)
 	failover := last(q.ofTopic, w.moment, isStop)
 	cut := q.truncationOf(b.LostRecord, w)

@@ -3,7 +3,7 @@ package result
 import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
-	"mirrorsim/scenarios/internal/narrate"
+	"mirrorsim/scenarios/wording"
 )
 
 // RunHarm is the harm of a whole run that violates a property. The harm of a violation says nothing about the rest of its run, so every
@@ -26,7 +26,7 @@ func HarmOfRun(worst property.Harm, t *Table, failedLines ...string) RunHarm {
 		h.AffectsNoUser = len(besides) == 0 && t.Harmless()
 	}
 	if len(besides) > 0 {
-		h.Besides = narrate.And(besides)
+		h.Besides = wording.And(besides)
 	}
 	return h
 }

@@ -12,8 +12,7 @@ import (
 	"mirrorsim/model/point"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/breach"
-	"mirrorsim/scenarios/internal/origin"
+	"mirrorsim/scenarios/internal/expect"
 )
 
 // cause explains a loss. The zero value says nothing.
@@ -90,7 +89,7 @@ func (c cause) withoutRemedy() cause {
 
 // asTold returns c as a table tells it. Nobody edits the steps of a generated scenario, so its causes have no remedy and no allowance.
 func (b *builder) asTold(c cause) cause {
-	if b.j != nil && origin.Generated(b.j.scenario.Name) {
+	if b.j != nil && format.IsGenerated(b.j.scenario.Name) {
 		c = c.withoutRemedy()
 		c.acceptable = false
 	}
@@ -170,7 +169,7 @@ type inquiry struct {
 	ofTopic   []entry
 	ofPart    []entry
 	writes    map[record.Record]*entry    // filled when first needed
-	uncopied  map[breach.Record]bool      // likewise
+	uncopied  map[expect.Record]bool      // likewise
 	effective []step                      // likewise; see steps
 	faultAt   map[outageQuery]*step       // the results of outageAt, which every lost record asks for
 	missedBy  map[id.Cluster]*format.Step // the results of stopThatMissed

@@ -10,7 +10,7 @@ import (
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/breach"
+	"mirrorsim/scenarios/internal/expect"
 	"mirrorsim/scenarios/internal/result/internal/lag"
 )
 
@@ -38,10 +38,10 @@ type Run interface {
 type Journal struct {
 	scenario *format.Scenario
 	run      Run
-	accepted map[breach.Breach]bool   // by the scenario's allowances
-	bounded  map[breach.Breach]bool   // by the bounds that the run has met
-	expected map[breach.Identity]bool // by the exact counts that the run has met
-	rejected map[breach.Identity]bool // no line of a runbook accepts them
+	accepted map[expect.Breach]bool   // by the scenario's allowances
+	bounded  map[expect.Breach]bool   // by the bounds that the run has met
+	expected map[expect.Identity]bool // by the exact counts that the run has met
+	rejected map[expect.Identity]bool // no line of a runbook accepts them
 	blockers map[statement]Blockers
 	inForce  []FaultsInForce
 	refusals map[statement]Explanation
@@ -177,7 +177,7 @@ func NewJournal(s *format.Scenario, run Run) *Journal {
 	return &Journal{
 		scenario:       s,
 		run:            run,
-		expected:       map[breach.Identity]bool{},
+		expected:       map[expect.Identity]bool{},
 		blockers:       map[statement]Blockers{},
 		refusals:       map[statement]Explanation{},
 		topics:         map[id.Topic][]entry{},
@@ -210,15 +210,15 @@ func (j *Journal) Begin(s *format.Due, now id.Duration) {
 }
 
 // Expect notes the losses of an exact count that the run has met.
-func (j *Journal) Expect(losses []breach.Identity) {
+func (j *Journal) Expect(losses []expect.Identity) {
 	for _, x := range losses {
 		j.expected[x] = true
 	}
 }
 
 // Reject notes the losses that fail a runbook because none of its lines accepts them.
-func (j *Journal) Reject(losses []breach.Breach) {
-	j.rejected = map[breach.Identity]bool{}
+func (j *Journal) Reject(losses []expect.Breach) {
+	j.rejected = map[expect.Identity]bool{}
 	for _, x := range losses {
 		j.rejected[x.Identity()] = true
 	}
@@ -228,14 +228,14 @@ func (j *Journal) Reject(losses []breach.Breach) {
 func (j *Journal) AddNote(sentence string) { j.addedNotes = append(j.addedNotes, sentence) }
 
 // End notes when the run has ended, which can be long after its last event, and which losses its allowances and its bounds have accepted.
-func (j *Journal) End(l *ledger.Ledger, now id.Duration, accepted, bounded map[breach.Breach]bool) {
+func (j *Journal) End(l *ledger.Ledger, now id.Duration, accepted, bounded map[expect.Breach]bool) {
 	j.measureAll(l)
 	j.tick(now)
 	j.accepted, j.bounded = accepted, bounded
 }
 
 // isAllowed reports whether the scenario accepts b by an allowance, a bound or an exact count.
-func (j *Journal) isAllowed(b breach.Breach) bool {
+func (j *Journal) isAllowed(b expect.Breach) bool {
 	return j.accepted[b] || j.bounded[b] || j.expected[b.Identity()]
 }
 

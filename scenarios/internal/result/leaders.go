@@ -11,7 +11,7 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/breach"
+	"mirrorsim/scenarios/internal/expect"
 )
 
 // clusterPart is a partition on one cluster.
@@ -50,7 +50,7 @@ func (j *Journal) followLeader(l *ledger.Ledger, e *event.Event) {
 }
 
 // faulted explains a record that a fault or an election removed from the cluster of b. No later step is to blame.
-func (q *inquiry) faulted(b breach.Breach, w *entry) cause {
+func (q *inquiry) faulted(b expect.Breach, w *entry) cause {
 	offset, lacks := b.Offset, "the records"
 	if log := q.ledger.StandingLog(q.ledger.Seek(q.report.Partition), b.Cluster); log != nil && w.batch != nil && log.Mirrors(w.batch) {
 		lacks = "their COMMIT marker"
@@ -82,7 +82,7 @@ func (q *inquiry) faulted(b breach.Breach, w *entry) cause {
 }
 
 // remover returns the election or the fault that removed the record of b from its cluster, or nil. removal is nil if none was recorded.
-func (q *inquiry) remover(b breach.Breach, w, removal *entry) *step {
+func (q *inquiry) remover(b expect.Breach, w, removal *entry) *step {
 	gone := q.end()
 	if removal != nil {
 		gone = removal.moment

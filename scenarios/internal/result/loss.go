@@ -8,7 +8,7 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
-	"mirrorsim/scenarios/internal/breach"
+	"mirrorsim/scenarios/internal/expect"
 )
 
 // Loss counts the records of one topic that were lost in the same way and for the same reason.
@@ -36,7 +36,7 @@ type Loss struct {
 	allowed bool   // an allowance of the scenario accepts it
 	inLog   bool   // the log on MissingFrom has the records, but cannot serve them
 
-	records  []breach.Record
+	records  []expect.Record
 	rejected bool // a runbook fails by some of its records
 	expected bool // exact counts that the run has met include all its records
 }
@@ -47,15 +47,15 @@ const skipped = "skipped"
 // violates loss-accounted, so it counts even if its producer was not yet told of its commit.
 func (b *builder) addLosses(q *inquiry) int {
 	type absence struct {
-		breach.Record
+		expect.Record
 		on id.Cluster
 	}
-	r, lost, listed := q.report, map[breach.Record]bool{}, map[absence]bool{}
-	all := breach.List(b.l, r)
-	var unexplained []breach.Breach
+	r, lost, listed := q.report, map[expect.Record]bool{}, map[absence]bool{}
+	all := expect.Breaches(b.l, r)
+	var unexplained []expect.Breach
 	for _, x := range r.Missing {
 		if ledger.Category(x.Fate) == ledger.LossUnexplained {
-			unexplained = append(unexplained, breach.OfEntry(b.l, r.Partition, x))
+			unexplained = append(unexplained, expect.BreachesOfEntry(b.l, r.Partition, x))
 		}
 	}
 	for _, x := range slices.Concat(all[:len(r.Owed)], unexplained, all[len(r.Owed):]) {
@@ -79,7 +79,7 @@ func (b *builder) addLosses(q *inquiry) int {
 }
 
 // isInLog reports whether the cluster that has to serve a record has it in its log.
-func (b *builder) isInLog(x breach.Breach) bool {
+func (b *builder) isInLog(x expect.Breach) bool {
 	log := b.l.StandingLog(b.l.Seek(x.Partition), x.On)
 	if log == nil {
 		return false
@@ -89,7 +89,7 @@ func (b *builder) isInLog(x breach.Breach) bool {
 }
 
 // addSkip adds a record that a group, or a consumer without one, has skipped.
-func (b *builder) addSkip(q *inquiry, x breach.Breach) {
+func (b *builder) addSkip(q *inquiry, x expect.Breach) {
 	loss := Loss{Category: skipped, label: "Skipped by " + x.MissedRecord.Reader(b.names)}
 	if x.NoGroup {
 		loss.Consumer, loss.Partition, loss.Offsets = x.Reader, b.names.Partition(x.Partition), []int64{x.Offset}
@@ -102,7 +102,7 @@ func (b *builder) addSkip(q *inquiry, x breach.Breach) {
 }
 
 // count adds one record to the loss that has the same category, place and cause.
-func (b *builder) count(x Loss, record breach.Breach, q *inquiry, c cause) {
+func (b *builder) count(x Loss, record expect.Breach, q *inquiry, c cause) {
 	c = b.asTold(c)
 	x.Cluster, x.Topic = b.names.Cluster(record.Cluster), b.names.Topic(record.Partition.Topic)
 	x.reason, x.label = c.reason(), cmp.Or(c.heading, x.label)
@@ -118,7 +118,7 @@ func (b *builder) count(x Loss, record breach.Breach, q *inquiry, c cause) {
 		}
 	}
 	x.Records, x.Line, x.Step, x.Cause, x.InFlight = 1, c.line, c.step, c.fullText(), c.inFlight
-	x.why, x.records = c, []breach.Record{record.Record()}
+	x.why, x.records = c, []expect.Record{record.Record()}
 	if c.acceptable && record.Category.Intended() {
 		x.Allowance = x.Category + " " + x.Cluster + "/" + q.topic
 	}

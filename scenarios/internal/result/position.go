@@ -6,7 +6,6 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/origin"
 )
 
 // Position is when something happened in a run.
@@ -52,7 +51,7 @@ func StepAt(t *Table, at Position) *format.Step {
 
 // IsNoRunbook reports whether the scenario is a finding, or a program has chosen its steps.
 func IsNoRunbook(t *Table) bool {
-	return t.journal != nil && (t.journal.scenario.Finding != nil || origin.Generated(t.journal.scenario.Name))
+	return t.journal != nil && (t.journal.scenario.Finding != nil || format.IsGenerated(t.journal.scenario.Name))
 }
 
 // Ending says how a run ended, if it was cut short or left steps without a response. It returns "" otherwise.

@@ -10,7 +10,6 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/pattern"
 )
 
 // This file has the steps that harm a promoted topic on the July 2026 prototype, while its stopped mirror still exists.
@@ -81,8 +80,8 @@ func (x *liftedExclusions) observeFilters(l *ledger.Ledger, c id.Cluster, m id.M
 	x.changed[ref] = now.Exclude
 	for _, t := range promotedTopics(l) {
 		name := x.run.TopicName(t.topic)
-		lifted := pattern.MatchesAny(before, name) && !pattern.MatchesAny(now.Exclude, name)
-		if t.cluster == c && t.mirror != m && lifted && pattern.MatchesAny(now.Include, name) {
+		lifted := format.MatchesAny(before, name) && !format.MatchesAny(now.Exclude, name)
+		if t.cluster == c && t.mirror != m && lifted && format.MatchesAny(now.Include, name) {
 			x.topics = append(x.topics, t.clusterTopic)
 		}
 	}

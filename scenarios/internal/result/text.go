@@ -10,7 +10,7 @@ import (
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
-	"mirrorsim/scenarios/internal/breach"
+	"mirrorsim/scenarios/internal/expect"
 	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/wording"
 )
@@ -118,7 +118,7 @@ func placeOf(x Loss) string {
 
 // headline counts the records of losses with one cause. While production is undecided, several clusters can lack the same record.
 func headline(same []Loss) string {
-	total, seen := 0, map[breach.Record]bool{}
+	total, seen := 0, map[expect.Record]bool{}
 	byCluster := map[string]int{} // the records that it lacks
 	var lacking []string
 	for _, x := range same {
@@ -139,7 +139,7 @@ func headline(same []Loss) string {
 	if !slices.ContainsFunc(same, func(x Loss) bool { return x.MissingFrom != "" }) {
 		return text
 	}
-	clusters := narrate.And(lacking)
+	clusters := wording.And(lacking)
 	if slices.ContainsFunc(lacking, func(c string) bool { return byCluster[c] < total }) {
 		clusters = strings.Join(lacking, " or ")
 	}

@@ -5,7 +5,7 @@ import (
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
-	"mirrorsim/scenarios/internal/narrate"
+	"mirrorsim/scenarios/wording"
 )
 
 // neverMirrored explains why cluster to lacked a topic that no mirror had been given at m, when something happened that the clause then
@@ -45,7 +45,7 @@ func (q *inquiry) separateTopics(name string, clusters ...id.Cluster) string {
 	if len(topics) < 2 {
 		return ""
 	}
-	return narrate.And(topics)
+	return wording.And(topics)
 }
 
 // existedOn reports whether cluster c had the topic at m. The journal lacks the initial state, so the next change decides that, or else

@@ -14,10 +14,10 @@ import (
 
 	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/explain"
+	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/failure"
 	table "mirrorsim/scenarios/internal/result"
-	"mirrorsim/scenarios/internal/upstream"
 	"mirrorsim/scenarios/report/internal/scene"
 	"mirrorsim/scenarios/runner"
 )
@@ -28,7 +28,7 @@ var assets embed.FS
 var pages = template.Must(template.New("").Funcs(template.FuncMap{
 	"simulation": runner.SimulationVersion,
 	"unfinished": failure.Failure.Unfinished,
-	"fixed":      upstream.Fixed,
+	"fixed":      findings.FixedUpstream,
 	"prose":      prose,
 	"className":  func(words string) string { return strings.ReplaceAll(words, " ", "-") },
 	"style":      inline[template.CSS]("style.css"),

@@ -9,11 +9,11 @@ import (
 	"runtime/debug"
 	"strings"
 
-	"mirrorsim/cmd/internal/pins"
 	"mirrorsim/model/event"
 	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/verdict"
 )
 
 var commands = map[string]func(*testCase) error{
@@ -98,7 +98,7 @@ func (c *testCase) runUntilDoomed() (*runner.Result, error) {
 	var run *runner.Execution
 	var doomed *runner.Result
 	o := c.options()
-	if !pins.Has(c.scenario.Name, c.design.Revision) {
+	if !verdict.HasPin(c.scenario.Name, c.design.Revision) {
 		o.Story = &runner.Hooks{Start: func(r *runner.Execution) { run = r }}
 		o.Stop = func() bool {
 			if doomed == nil && run != nil && run.Suite().Violated() {
@@ -132,7 +132,7 @@ func (c *testCase) judge(x runner.Check) error {
 	case x.Wrong != "":
 		return errors.New(x.Wrong + ": " + x.Problem)
 	}
-	v, err := pins.Judge(context.Background(), c.scenario, c.design, c.options(), x)
+	v, err := verdict.JudgePinned(context.Background(), c.scenario, c.design, c.options(), x)
 	if err != nil || v.New == nil {
 		return err
 	}

@@ -13,7 +13,7 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/brokers/internal/outcome"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/cluster"
+	"mirrorsim/scenarios/internal/kafka/cluster"
 )
 
 // Batch is runs that share their clusters and run at the same time.

@@ -15,7 +15,7 @@ import (
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/kafkalog"
+	"mirrorsim/scenarios/internal/kafka/logdir"
 	"mirrorsim/scenarios/internal/readback"
 )
 
@@ -56,7 +56,7 @@ func unpack(b *record.Batch) error {
 
 // readFiles returns a replica's whole log, which no client can fetch.
 func (p *partition) readFiles(broker int32) ([]*record.Batch, error) {
-	batches, err := kafkalog.ReadAll(p.dir(broker))
+	batches, err := logdir.ReadAll(p.dir(broker))
 	for _, b := range batches {
 		err = errors.Join(err, unpack(b))
 	}
@@ -79,7 +79,7 @@ func (p *partition) offsets(ctx context.Context) (format.Log, error) {
 
 func (p *partition) fetch(ctx context.Context, offset int64, committed bool) (answer kmsg.FetchResponseTopicPartition, err error) {
 	req, from := kmsg.NewPtrFetchRequest(), kmsg.NewFetchRequestTopicPartition()
-	from.Partition, from.FetchOffset, from.PartitionMaxBytes = p.Partition, offset, kafkalog.MaxBatchBytes
+	from.Partition, from.FetchOffset, from.PartitionMaxBytes = p.Partition, offset, logdir.MaxBatchBytes
 	req.IsolationLevel = int8(id.Bit(committed))
 	req.Topics = []kmsg.FetchRequestTopic{{Topic: p.topic, Partitions: []kmsg.FetchRequestTopicPartition{from}}}
 	res, err := req.RequestWith(ctx, p.leader())

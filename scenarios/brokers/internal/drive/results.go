@@ -9,7 +9,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kerr"
 
 	"mirrorsim/model/wire"
-	"mirrorsim/scenarios/internal/cluster"
+	"mirrorsim/scenarios/internal/kafka/cluster"
 )
 
 // resultOf returns the name of Kafka's error code in err. Any other error is a failure of the driver, and is returned.

@@ -12,7 +12,7 @@ import (
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/brokers/internal/outcome"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/cluster"
+	"mirrorsim/scenarios/internal/kafka/cluster"
 )
 
 // Run is one real run of a model's script. Batch.Run fills in the other exported fields.

@@ -12,8 +12,8 @@ import (
 
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/cluster"
-	"mirrorsim/scenarios/internal/kafkalog"
+	"mirrorsim/scenarios/internal/kafka/cluster"
+	"mirrorsim/scenarios/internal/kafka/logdir"
 )
 
 // description is a partition in the mirror tool's output.
@@ -50,8 +50,8 @@ func (p *partition) id() partitionID {
 
 // stored is the newest state and LME of a partition, in whichever mirror.
 type stored struct {
-	state kafkalog.StoredState
-	lme   *kafkalog.LastMirrored
+	state logdir.StoredState
+	lme   *logdir.LastMirrored
 }
 
 // mirrorState returns what __mirror_state holds of p. Runs share each reading for a moment.
@@ -72,13 +72,13 @@ func (s *site) readStored(ctx context.Context) (map[partitionID]stored, error) {
 	if err != nil {
 		return nil, err
 	}
-	states, newest, unknown := map[kafkalog.MirrorKey]kafkalog.StoredState{}, map[partitionID]stored{}, false
+	states, newest, unknown := map[logdir.MirrorKey]logdir.StoredState{}, map[partitionID]stored{}, false
 	for _, p := range partitions {
 		if p.Leader < 0 {
 			p.Leader = p.Replicas[0]
 		}
-		some, known, stateErr := kafkalog.ReadStates(p.dir(p.Leader))
-		lmes, lmeErr := kafkalog.ReadLastMirrored(p.dir(p.Leader))
+		some, known, stateErr := logdir.ReadStates(p.dir(p.Leader))
+		lmes, lmeErr := logdir.ReadLastMirrored(p.dir(p.Leader))
 		if err := errors.Join(stateErr, lmeErr); err != nil {
 			return nil, err
 		}
@@ -111,7 +111,7 @@ func (s *site) addDescribed(ctx context.Context, newest map[partitionID]stored) 
 		}
 		if int(d.Partition) < len(partitions) {
 			id := partitions[d.Partition].id()
-			newest[id] = stored{kafkalog.StoredState{State: d.state()}, newest[id].lme}
+			newest[id] = stored{logdir.StoredState{State: d.state()}, newest[id].lme}
 		}
 	}
 	return err

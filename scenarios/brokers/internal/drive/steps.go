@@ -12,7 +12,7 @@ import (
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/cluster"
+	"mirrorsim/scenarios/internal/kafka/cluster"
 )
 
 // do carries out an action. See resultOf for its error.

@@ -3,7 +3,7 @@ package planwriter
 import (
 	"cmp"
 
-	"mirrorsim/scenarios/plan/internal/kafkastate"
+	"mirrorsim/scenarios/internal/kafka/snapshot"
 )
 
 // link is one direction of a mirror resource.
@@ -26,7 +26,7 @@ type listing struct {
 }
 
 // listings returns the listing of each topic that has a mirror state. A running mirror takes precedence over a stopped one.
-func listings(x *kafkastate.Cluster) map[string]listing {
+func listings(x *snapshot.Cluster) map[string]listing {
 	topics := map[string]listing{}
 	for _, p := range sortedPartitions(x.States, nil) {
 		s := x.States[p]
@@ -39,7 +39,7 @@ func listings(x *kafkastate.Cluster) map[string]listing {
 }
 
 // listsEveryTopic reports whether a topic without a mirror state on x is in no mirror to x. The output of --failed does not show that.
-func listsEveryTopic(x *kafkastate.Cluster) bool {
+func listsEveryTopic(x *snapshot.Cluster) bool {
 	for _, s := range x.States {
 		if s.State != "FAILED" {
 			return !x.StatesPartial

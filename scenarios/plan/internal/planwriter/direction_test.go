@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"mirrorsim/scenarios/internal/kafka/snapshot"
 	"mirrorsim/scenarios/plan"
-	"mirrorsim/scenarios/plan/internal/kafkastate"
 	"mirrorsim/scenarios/plan/internal/planwriter"
 )
 
@@ -99,15 +99,15 @@ func TestCopyOnTheSourceIsAhead(t *testing.T) {
 }
 
 func TestClientsOfTheOtherDirectionStay(t *testing.T) {
-	signups := kafkastate.Partition{Topic: "signups"}
-	cluster := func(mirrored kafkastate.Partition) *kafkastate.Cluster {
+	signups := snapshot.Partition{Topic: "signups"}
+	cluster := func(mirrored snapshot.Partition) *snapshot.Cluster {
 		c := sampled([2]int64{900, 1000}, [2]int64{900, 1000})
-		c.States = map[kafkastate.Partition]kafkastate.MirrorState{mirrored: {Mirror: "dr", State: "MIRRORING"}}
-		for _, x := range []*kafkastate.Cluster{c, c.Earlier} {
+		c.States = map[snapshot.Partition]snapshot.MirrorState{mirrored: {Mirror: "dr", State: "MIRRORING"}}
+		for _, x := range []*snapshot.Cluster{c, c.Earlier} {
 			x.Topics["signups"] = x.Topics["orders"]
 			x.Earliest[signups] = 0
 			x.Latest[signups] = 2 * x.Latest[orders]
-			x.Group("my signups").Offsets[signups] = kafkastate.Commit{Offset: x.Latest[signups]}
+			x.Group("my signups").Offsets[signups] = snapshot.Commit{Offset: x.Latest[signups]}
 		}
 		return c
 	}

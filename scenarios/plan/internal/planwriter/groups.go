@@ -7,13 +7,13 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/scenarios/plan/internal/kafkastate"
+	"mirrorsim/scenarios/internal/kafka/snapshot"
 )
 
 // group is a consumer group on both clusters.
 type group struct {
 	name       string
-	on         [2]*kafkastate.Group
+	on         [2]*snapshot.Group
 	active     [2]bool
 	partitions []*partition // all of each topic of the plan that it reads or has an offset in, on either cluster
 }
@@ -50,7 +50,7 @@ func (w *writer) groupsComplete() bool {
 		if x.Groups == nil || x.GroupsPartial {
 			return false
 		}
-		for _, groups := range []map[string]*kafkastate.Group{x.Groups, x.StreamsGroups} {
+		for _, groups := range []map[string]*snapshot.Group{x.Groups, x.StreamsGroups} {
 			for _, g := range groups {
 				if g.Partial {
 					return false
@@ -64,10 +64,10 @@ func (w *writer) groupsComplete() bool {
 func (w *writer) group(name string) *group {
 	g := &group{name: name}
 	streams := w.Source.StreamsGroups[name] != nil || w.Mirror.StreamsGroups[name] != nil
-	reads := map[kafkastate.Partition]kafkastate.Commit{}
+	reads := map[snapshot.Partition]snapshot.Commit{}
 	for c, x := range w.clusters {
 		hidden := streams && x.Time.IsZero() // neither tool prints the offsets of a streams group without members
-		g.on[c] = cmp.Or(x.StreamsGroups[name], x.Groups[name], &kafkastate.Group{Partial: x.Groups == nil || x.GroupsPartial || hidden})
+		g.on[c] = cmp.Or(x.StreamsGroups[name], x.Groups[name], &snapshot.Group{Partial: x.Groups == nil || x.GroupsPartial || hidden})
 		g.active[c] = g.on[c].Active
 		if streams && g.on[c].Partial {
 			w.unknown.add(name, "on the "+clusterNames[c]+", offsets of this streams group are missing: "+
@@ -75,7 +75,7 @@ func (w *writer) group(name string) *group {
 		}
 		maps.Copy(reads, g.on[c].Offsets)
 		for _, p := range g.on[c].Assigned {
-			reads[p] = kafkastate.Commit{}
+			reads[p] = snapshot.Commit{}
 		}
 	}
 	var last *topic
@@ -168,7 +168,7 @@ func (w *writer) writeGroup(g *group) {
 	}
 }
 
-func commitText(g *kafkastate.Group, p kafkastate.Partition) string {
+func commitText(g *snapshot.Group, p snapshot.Partition) string {
 	switch commit, ok := g.Offsets[p]; {
 	case !ok && g.Partial:
 		return "unknown"

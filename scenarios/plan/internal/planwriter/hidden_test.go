@@ -12,8 +12,8 @@ import (
 	"strings"
 	"testing"
 
+	"mirrorsim/scenarios/internal/kafka/snapshot"
 	"mirrorsim/scenarios/plan"
-	"mirrorsim/scenarios/plan/internal/kafkastate"
 )
 
 func unknowns(t *testing.T, o plan.ImportOptions) string {
@@ -122,7 +122,7 @@ var remedy = regexp.MustCompile(`[:;] (if [^,]+, )?` +
 // The test reads the source, so that it also covers the unknowns that no input of another test produces.
 func TestEveryUnknownNamesItsRemedy(t *testing.T) {
 	checked := 0
-	for _, dir := range []string{".", "../kafkatool", "../kafkaadmin", "../kafkastate", "../.."} {
+	for _, dir := range []string{".", "../../../internal/kafka/snapshot", "../../../internal/kafka/admin", "../../../internal/kafka/snapshot", "../.."} {
 		files, _ := filepath.Glob(dir + "/*.go")
 		for _, name := range files {
 			if strings.HasSuffix(name, "_test.go") {
@@ -165,7 +165,7 @@ func literalText(file *ast.File, x ast.Expr) (text string) {
 			text += s
 		case *ast.Ident:
 			if n.Name == "DeletionRemedy" {
-				text += kafkastate.DeletionRemedy
+				text += snapshot.DeletionRemedy
 			}
 			for other := range ast.Preorder(file) {
 				if spec, ok := other.(*ast.ValueSpec); ok && spec.Names[0].Name == n.Name && spec.Values != nil {

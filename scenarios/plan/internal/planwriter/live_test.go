@@ -4,28 +4,28 @@ import (
 	"testing"
 	"time"
 
+	"mirrorsim/scenarios/internal/kafka/snapshot"
 	"mirrorsim/scenarios/plan"
-	"mirrorsim/scenarios/plan/internal/kafkastate"
 	"mirrorsim/scenarios/plan/internal/planwriter"
 )
 
-var orders = kafkastate.Partition{Topic: "orders"}
+var orders = snapshot.Partition{Topic: "orders"}
 
 // sample is a cluster with one partition and one group, which has no members.
-func sample(second, end, committed int64) *kafkastate.Cluster {
-	return &kafkastate.Cluster{
-		Topics: map[string]*kafkastate.Topic{
-			"orders": {Count: 1, Partitions: map[int]kafkastate.Assignment{0: {Replicas: []int64{0}, ISR: []int64{0}}}},
+func sample(second, end, committed int64) *snapshot.Cluster {
+	return &snapshot.Cluster{
+		Topics: map[string]*snapshot.Topic{
+			"orders": {Count: 1, Partitions: map[int]snapshot.Assignment{0: {Replicas: []int64{0}, ISR: []int64{0}}}},
 		},
-		Earliest: map[kafkastate.Partition]int64{orders: 0},
-		Latest:   map[kafkastate.Partition]int64{orders: end},
-		Groups:   map[string]*kafkastate.Group{"g": {Offsets: map[kafkastate.Partition]kafkastate.Commit{orders: {Offset: committed}}}},
+		Earliest: map[snapshot.Partition]int64{orders: 0},
+		Latest:   map[snapshot.Partition]int64{orders: end},
+		Groups:   map[string]*snapshot.Group{"g": {Offsets: map[snapshot.Partition]snapshot.Commit{orders: {Offset: committed}}}},
 		Time:     time.Unix(second, 0),
 	}
 }
 
 // sampled returns a cluster that was read twice, 10 s apart.
-func sampled(ends, commits [2]int64) *kafkastate.Cluster {
+func sampled(ends, commits [2]int64) *snapshot.Cluster {
 	c := sample(10, ends[1], commits[1])
 	c.Earlier = sample(0, ends[0], commits[0])
 	return c
@@ -35,7 +35,7 @@ func TestRates(t *testing.T) {
 	type pair = [2]int64
 	for name, c := range map[string]struct {
 		state          string
-		source, mirror *kafkastate.Cluster
+		source, mirror *snapshot.Cluster
 		want           []string
 	}{
 		"idle": {"MIRRORING", sampled(pair{900, 900}, pair{900, 900}), sampled(pair{900, 900}, pair{900, 900}),

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"mirrorsim/scenarios/plan/internal/kafkastate"
+	"mirrorsim/scenarios/internal/kafka/snapshot"
 )
 
 // unbounded is the highest rate that a plan accepts, in records a second.
@@ -15,7 +15,7 @@ const unbounded = 1e9
 
 // rate returns a range for n records between the two samples of a cluster. One sample does not show bursts, so the range is from
 // half to twice the measured rate. If the rate was limited by demand, there is no upper bound.
-func rate(x *kafkastate.Cluster, n int64, limitedByDemand bool) string {
+func rate(x *snapshot.Cluster, n int64, limitedByDemand bool) string {
 	measured := float64(n) / max(x.Time.Sub(x.Earlier.Time).Seconds(), 1e-3)
 	least, most := math.Floor(measured/2*100)/100, math.Ceil(measured*2*100)/100
 	if limitedByDemand {
@@ -26,7 +26,7 @@ func rate(x *kafkastate.Cluster, n int64, limitedByDemand bool) string {
 }
 
 // growth returns how far a high watermark moved between the samples, and whether both have it.
-func growth(x *kafkastate.Cluster, p kafkastate.Partition) (n int64, known bool) {
+func growth(x *snapshot.Cluster, p snapshot.Partition) (n int64, known bool) {
 	if x.Earlier == nil {
 		return 0, false
 	}
@@ -39,7 +39,7 @@ func growth(x *kafkastate.Cluster, p kafkastate.Partition) (n int64, known bool)
 }
 
 // committedSince returns how far a group's commit moved between the samples, or 0 if that is not known.
-func (w *writer) committedSince(c int, name string, p kafkastate.Partition) int64 {
+func (w *writer) committedSince(c int, name string, p snapshot.Partition) int64 {
 	x := w.clusters[c]
 	if x.Earlier == nil || x.Earlier.Groups[name] == nil || x.Groups[name] == nil {
 		return 0
@@ -52,7 +52,7 @@ func (w *writer) committedSince(c int, name string, p kafkastate.Partition) int6
 
 // backlogged reports whether a reader at offset has not yet reached the end that x had at the first sample. Only then does its
 // progress show how fast it can read.
-func backlogged(x *kafkastate.Cluster, p kafkastate.Partition, offset int64) bool {
+func backlogged(x *snapshot.Cluster, p snapshot.Partition, offset int64) bool {
 	return x.Earlier != nil && offset < x.Earlier.Latest[p]
 }
 
@@ -141,7 +141,7 @@ type byPartition struct {
 	entries []string
 }
 
-func (m *byPartition) add(p kafkastate.Partition, value string) {
+func (m *byPartition) add(p snapshot.Partition, value string) {
 	entry := fmt.Sprintf("%d: %s", p.Index, value)
 	if p.Topic != m.topic {
 		if n := len(m.entries); n > 0 {

@@ -7,21 +7,21 @@ import (
 	"strings"
 
 	"mirrorsim/model/disk"
-	"mirrorsim/scenarios/plan/internal/kafkastate"
+	"mirrorsim/scenarios/internal/kafka/snapshot"
 )
 
 // side is a partition on one cluster.
 type side struct {
-	kafkastate.Assignment // without replicas if it is not known
-	absent, measured      bool
-	start, end            int64
-	partial               string // the offsets of a side that is not measured, each a number or unknown
-	highWatermark         int64
-	lastStable            *int64
-	epochs                []disk.Epoch
+	snapshot.Assignment // without replicas if it is not known
+	absent, measured    bool
+	start, end          int64
+	partial             string // the offsets of a side that is not measured, each a number or unknown
+	highWatermark       int64
+	lastStable          *int64
+	epochs              []disk.Epoch
 }
 
-func (w *writer) side(c int, p kafkastate.Partition) (s side) {
+func (w *writer) side(c int, p snapshot.Partition) (s side) {
 	x, on := w.clusters[c], "on the "+clusterNames[c]+", "
 	t := x.Topics[p.Topic]
 	if t == nil {

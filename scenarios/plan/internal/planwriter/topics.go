@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/textfile"
-	"mirrorsim/scenarios/plan/internal/kafkastate"
+	"mirrorsim/scenarios/internal/kafka/snapshot"
+	"mirrorsim/scenarios/textfile"
 )
 
 // topic is a topic of the plan.
@@ -23,8 +23,8 @@ type topic struct {
 }
 
 type partition struct {
-	kafkastate.Partition
-	kafkastate.MirrorState
+	snapshot.Partition
+	snapshot.MirrorState
 	sides    [2]side
 	failover int64 // where the destination's own records begin, or -1
 }
@@ -43,7 +43,7 @@ func (w *writer) selectTopics() error {
 	var unmirrored []string
 	for _, name := range sortedKeys(w.Source.Topics, w.Mirror.Topics) {
 		switch a, b := w.Source.Topics[name], w.Mirror.Topics[name]; {
-		case kafkastate.Internal(name):
+		case snapshot.Internal(name):
 			if a != nil && b != nil && a.ID != "" && a.ID == b.ID {
 				w.unknown.add(name, "this internal topic has the same id on both sides, so both outputs are from one cluster: "+
 					"save each cluster's again")
@@ -71,7 +71,7 @@ func (w *writer) selectTopics() error {
 		}
 	}
 	for _, p := range sortedPartitions(w.Source.Latest, nil) {
-		if w.Source.Topics[p.Topic] == nil && !kafkastate.Internal(p.Topic) {
+		if w.Source.Topics[p.Topic] == nil && !snapshot.Internal(p.Topic) {
 			w.unknown.add(p.Topic, "on the source, kafka-topics does not list it: save that output again, for all topics")
 		}
 	}
@@ -122,7 +122,7 @@ func (w *writer) addTopic(name string, l link, count int) {
 			"check the mirror's source")
 	}
 	for i := range count {
-		p := partition{Partition: kafkastate.Partition{Topic: name, Index: i}}
+		p := partition{Partition: snapshot.Partition{Topic: name, Index: i}}
 		p.sides = [2]side{w.side(source, p.Partition), w.side(mirror, p.Partition)}
 		p.MirrorState = w.state(t, &p)
 		if t.to == source {
@@ -145,7 +145,7 @@ func (w *writer) addTopic(name string, l link, count int) {
 	}
 }
 
-func (w *writer) state(t *topic, p *partition) kafkastate.MirrorState {
+func (w *writer) state(t *topic, p *partition) snapshot.MirrorState {
 	s, listed := w.clusters[t.to].States[p.Partition]
 	s.State = strings.Replace(s.State, "LOG_TRUNCATION", "LOG_ALIGNMENT", 1) // its name in July 2026
 	switch {
@@ -169,7 +169,7 @@ func (w *writer) state(t *topic, p *partition) kafkastate.MirrorState {
 }
 
 // transactional reports whether a partition may hold transaction markers.
-func (w *writer) transactional(p kafkastate.Partition) (may bool) {
+func (w *writer) transactional(p snapshot.Partition) (may bool) {
 	for _, x := range w.clusters {
 		seen, known := x.Transactional[p]
 		used := x.Topics["__transaction_state"] != nil // Kafka creates it for the first transactional producer
@@ -194,16 +194,16 @@ func (w *writer) writeConfigs(t *topic) {
 		}
 	}
 	keys := slices.Clone(w.Configs)
-	for _, d := range kafkastate.DeletionDifferences(configs) {
+	for _, d := range snapshot.DeletionDifferences(configs) {
 		w.unknown.add(t.name, fmt.Sprintf("%s differs (%.40s on the source, %.40s on the mirror), "+
 			"so one may delete records that the other keeps: ",
-			d.Name, d.Values[source], d.Values[mirror])+kafkastate.DeletionRemedy)
+			d.Name, d.Values[source], d.Values[mirror])+snapshot.DeletionRemedy)
 		if !slices.Contains(keys, d.Name) {
 			keys = append(keys, d.Name)
 		}
 	}
 	for _, given := range configs { // a plan takes a limit that it lacks to be Kafka's default
-		for _, d := range kafkastate.DeletionDifferences([2]map[string]string{given, {}}) {
+		for _, d := range snapshot.DeletionDifferences([2]map[string]string{given, {}}) {
 			if strings.HasPrefix(d.Name, "retention.") && !slices.Contains(keys, d.Name) {
 				keys = append(keys, d.Name)
 			}
@@ -247,8 +247,8 @@ func (w *writer) writeTopic(t *topic) {
 }
 
 // sortedPartitions returns the keys of two maps, each once.
-func sortedPartitions[V any](a, b map[kafkastate.Partition]V) []kafkastate.Partition {
+func sortedPartitions[V any](a, b map[snapshot.Partition]V) []snapshot.Partition {
 	keys := slices.AppendSeq(slices.Collect(maps.Keys(a)), maps.Keys(b))
-	slices.SortFunc(keys, func(p, q kafkastate.Partition) int { return cmp.Or(cmp.Compare(p.Topic, q.Topic), p.Index-q.Index) })
+	slices.SortFunc(keys, func(p, q snapshot.Partition) int { return cmp.Or(cmp.Compare(p.Topic, q.Topic), p.Index-q.Index) })
 	return slices.Compact(keys)
 }

@@ -8,13 +8,13 @@ import (
 	"strings"
 
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/textfile"
-	"mirrorsim/scenarios/plan/internal/kafkastate"
+	"mirrorsim/scenarios/internal/kafka/snapshot"
+	"mirrorsim/scenarios/textfile"
 )
 
 // Input is what an import has read.
 type Input struct {
-	Source, Mirror *kafkastate.Cluster
+	Source, Mirror *snapshot.Cluster
 	SourceDown     bool     // Source is then from before the outage, or empty
 	State          string   // of the partitions that have none in Mirror.States; empty if not known
 	Configs        []string // the topic configs that a plan uses
@@ -31,7 +31,7 @@ var clusterNames = [2]string{"source", "mirror"}
 
 type writer struct {
 	Input
-	clusters [2]*kafkastate.Cluster
+	clusters [2]*snapshot.Cluster
 	down     [2][]int64
 
 	listed          [2]map[string]listing // by cluster and topic
@@ -47,7 +47,7 @@ type writer struct {
 
 // Write returns the plan in YAML, and the facts that the input does not show.
 func Write(in Input) (text string, missing []string, err error) {
-	w := &writer{Input: in, clusters: [2]*kafkastate.Cluster{in.Source, in.Mirror}, byName: map[string]*topic{}}
+	w := &writer{Input: in, clusters: [2]*snapshot.Cluster{in.Source, in.Mirror}, byName: map[string]*topic{}}
 	if in.Source.ID != "" && in.Source.ID == in.Mirror.ID {
 		return "", nil, &format.InputError{
 			Message: "both bootstrap servers belong to cluster " + textfile.Escape(in.Source.ID),
@@ -130,7 +130,7 @@ func (w *writer) inspectCluster(c int) {
 					delete(offline, b)
 				}
 			}
-			if kafkastate.Internal(name) && (a.Leader < 0 || len(a.ISR) < min(2, len(a.Replicas))) {
+			if snapshot.Internal(name) && (a.Leader < 0 || len(a.ISR) < min(2, len(a.Replicas))) {
 				w.unknown.add(name, on+"this internal topic lacks a leader or in-sync replicas, but the plan takes it to be healthy: "+
 					"restore its brokers and import again")
 				x.GroupsPartial = x.GroupsPartial || name == "__consumer_offsets" && a.Leader < 0

@@ -11,7 +11,6 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/failure"
-	"mirrorsim/scenarios/internal/mismatch"
 )
 
 // usage is what the steps so far have asked of a client.
@@ -85,7 +84,7 @@ func namesOf(f failure.Failure) (names []string) {
 	for _, code := range f.Codes {
 		names = append(names, code.String())
 	}
-	if f.Found.Kind == mismatch.Absent {
+	if f.Found.Kind == format.FoundNothing {
 		names = append(names, "leader")
 	}
 	return names

@@ -9,13 +9,13 @@ import (
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/scenarios/internal/layout"
 	"mirrorsim/scenarios/internal/narrate"
-	"mirrorsim/scenarios/runner/internal/env"
 )
 
 // WhyAwake says in one clause why the time of a run is not being skipped. last is the event that keeps it from being idle, or nil if
 // no event does.
-func WhyAwake(r env.Run, last *event.Event) string {
+func WhyAwake(r layout.Run, last *event.Event) string {
 	if r.Layout().Settings.TimerQuantum > 0 {
 		return "no time is skipped under the timer quantum of an exploration"
 	}
@@ -37,7 +37,7 @@ func WhyAwake(r env.Run, last *event.Event) string {
 
 // swappedByIdleMirror reports whether a mirror has changed an ACL, its source mirrors its cluster in turn, and one of these two mirrors
 // copies no topic. That one would leave the ACL alone under acl-sync=included.
-func swappedByIdleMirror(r env.Run, e *event.Event) bool {
+func swappedByIdleMirror(r layout.Run, e *event.Event) bool {
 	l, layout := r.Ledger(), r.Layout()
 	here, writer := layout.Cluster[e.Node], typed.AsAclChanged(e).ByMirror
 	there, known := l.Source(here, writer)

@@ -8,15 +8,14 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/pattern"
-	"mirrorsim/scenarios/runner/internal/calls"
-	"mirrorsim/scenarios/runner/internal/env"
+	"mirrorsim/scenarios/internal/calls"
+	"mirrorsim/scenarios/internal/layout"
 	"mirrorsim/scenarios/runner/internal/situation"
 )
 
 // Run is what a tracker reads of its run.
 type Run interface {
-	env.Run
+	layout.Run
 	Calls() *calls.Tracker
 }
 
@@ -70,7 +69,7 @@ func (t *Tracker) asksFor(a format.Act, e *event.Event) bool {
 		intent := typed.AsIntentChanged(e)
 		bySync := intent.Discovered || intent.Excluded
 		asked := intent.Mirror == layout.Mirror[a.Mirror.Name] && intent.Desired == situation.GoalOf(a).Desired()
-		return asked && !bySync && (named(a.Topics) || pattern.MatchesAny(a.Patterns, layout.TopicName(intent.Topic)))
+		return asked && !bySync && (named(a.Topics) || format.MatchesAny(a.Patterns, layout.TopicName(intent.Topic)))
 	case *format.CreateTopics:
 		return e.Kind == event.TopicCreated && named(a.Topics)
 	case *format.DeleteTopics:

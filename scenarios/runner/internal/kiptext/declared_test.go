@@ -11,7 +11,6 @@ import (
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/generate"
-	"mirrorsim/scenarios/internal/declared"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -28,7 +27,7 @@ func TestTheKIPLeaderFollowsWhatItDeclares(t *testing.T) {
 		seeds = 1
 	}
 	declarations := [][]string{allFixes, {"stop-order=fetchers,reset,transactions,bump,record"}}
-	for _, o := range declared.Options() {
+	for _, o := range protocol.DeclaredOptions() {
 		declarations = append(declarations, []string{o.String()})
 	}
 	for i, sets := range declarations {

@@ -7,7 +7,6 @@ import (
 
 	"mirrorsim/model/leader"
 	"mirrorsim/model/protocol"
-	"mirrorsim/scenarios/internal/declared"
 )
 
 // departure is a step of the leader that breaks a rule.
@@ -41,7 +40,7 @@ func (m Monitor) explain(d *departure, in leader.Input, out leader.Output) error
 	if name := d.decision; name != "" && m.options.Get(name) != text.Get(name) {
 		broken = append(broken, name+"="+m.options.Get(name))
 	}
-	for _, o := range declared.Options() {
+	for _, o := range protocol.DeclaredOptions() {
 		switch {
 		case o.Token == m.options.Get(o.Name), !m.acceptsWith(o, in, out):
 		case o.Token != text.Get(o.Name):
@@ -66,7 +65,7 @@ func (m Monitor) explain(d *departure, in leader.Input, out leader.Output) error
 }
 
 // acceptsWith reports whether the step would be right if the leader had declared one more option.
-func (m Monitor) acceptsWith(o declared.Option, in leader.Input, out leader.Output) bool {
+func (m Monitor) acceptsWith(o protocol.Declared, in leader.Input, out leader.Output) bool {
 	options := *m.options
 	if options.Set(o.Name, o.Token) != nil {
 		return false

@@ -6,6 +6,7 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/internal/narrate"
+	"mirrorsim/scenarios/wording"
 )
 
 // An accepted wait claims that a faulty broker causes it. The control of that claim is a fork in which the broker is healed.
@@ -63,7 +64,7 @@ func (r phase) acquittals(waits blamedWaits) (lines []string) {
 	l := r.Ledger()
 	teller := narrate.Teller{Names: l.Topology.Names}
 	for _, p := range waits {
-		line := "the fault of " + narrate.And(teller.Brokers(p.Blamed)) + " was not the cause, because " +
+		line := "the fault of " + wording.And(teller.Brokers(p.Blamed)) + " was not the cause, because " +
 			l.Where(l.Seek(p.Partition), p.Cluster) + " still waited after the liveness phase had healed it"
 		if !slices.Contains(lines, line) {
 			lines = append(lines, line)

@@ -10,8 +10,7 @@ import (
 	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/runner/internal/env"
-	"mirrorsim/scenarios/runner/internal/filter"
+	"mirrorsim/scenarios/internal/layout"
 )
 
 // Declare tells the outside view which topics and mirrors the operator has set up. It must be the run's first event.
@@ -59,7 +58,7 @@ func declareTopic(r Run, t *format.Topic) {
 
 // declaration reports the parts of one mirror statement.
 type declaration struct {
-	layout    *env.Layout
+	layout    *layout.Layout
 	statement *format.Mirror
 	mirror    id.Mirror
 	report    func(typed.Event) // as the admin of the destination
@@ -79,7 +78,7 @@ func (d declaration) source() {
 
 func (d declaration) includedTopics() {
 	for _, t := range slices.Sorted(maps.Keys(d.layout.Names.Topics)) {
-		if filter.IncludesTopic(d.statement, d.layout.TopicName(t)) {
+		if layout.IncludesTopic(d.statement, d.layout.TopicName(t)) {
 			d.report(typed.MirrorIncludes{Mirror: d.mirror, Topic: t, Group: id.None})
 		}
 	}
@@ -87,7 +86,7 @@ func (d declaration) includedTopics() {
 
 func (d declaration) includedGroups() {
 	for _, g := range d.layout.Groups() {
-		if filter.IncludesGroup(d.statement, g.Name) {
+		if layout.IncludesGroup(d.statement, g.Name) {
 			d.report(typed.MirrorIncludes{Mirror: d.mirror, Group: g.Client})
 		}
 	}
@@ -98,8 +97,8 @@ func (d declaration) groupFilters() {
 	if !d.isChanged(d.layout.Scenario.Steps, ofGroups) {
 		return
 	}
-	include := filter.GroupRecord(d.layout, d.statement, false, d.statement.Groups)
-	exclude := filter.GroupRecord(d.layout, d.statement, true, d.statement.NoGroups)
+	include := layout.GroupFilterRecord(d.layout, d.statement, false, d.statement.Groups)
+	exclude := layout.GroupFilterRecord(d.layout, d.statement, true, d.statement.NoGroups)
 	for _, list := range []*record.GroupFilterRecord{include, exclude} {
 		for _, x := range list.Intent {
 			d.report(typed.GroupFilterValue{Stage: event.Declared, Mirror: d.mirror, Group: x.Group, Exclude: list.Exclude, Passes: x.Passes})
@@ -112,8 +111,8 @@ func (d declaration) topicFilters() {
 	if !d.isChanged(d.layout.Scenario.Steps, ofTopics) {
 		return
 	}
-	include := filter.TopicRecord(d.layout, d.statement, false, d.statement.Include)
-	exclude := filter.TopicRecord(d.layout, d.statement, true, d.statement.Exclude)
+	include := layout.TopicFilterRecord(d.layout, d.statement, false, d.statement.Include)
+	exclude := layout.TopicFilterRecord(d.layout, d.statement, true, d.statement.Exclude)
 	for _, list := range []*record.TopicFilterRecord{include, exclude} {
 		for _, x := range list.Intent {
 			d.report(typed.TopicFilterValue{Stage: event.Declared, Mirror: d.mirror, Topic: x.Topic, Exclude: list.Exclude, Passes: x.Passes})

@@ -7,7 +7,7 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/runner/internal/env"
+	"mirrorsim/scenarios/internal/layout"
 	"mirrorsim/sim"
 )
 
@@ -107,7 +107,7 @@ func (r phase) withMissed(core id.Set) id.Set {
 }
 
 // Faulty returns the brokers that have a fault in force, or one on a link.
-func Faulty(r env.Run) (brokers id.Set) {
+func Faulty(r layout.Run) (brokers id.Set) {
 	var links [][2]id.Node
 	for _, o := range r.Ledger().Outages {
 		if o.Active {

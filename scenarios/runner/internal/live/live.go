@@ -9,7 +9,7 @@ import (
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/runner/internal/filter"
+	"mirrorsim/scenarios/internal/layout"
 	"mirrorsim/sim"
 )
 
@@ -74,7 +74,7 @@ func (r phase) settle(core id.Set, within id.Duration, ready func() bool) (_ id.
 				accepted.observe(pending, now)
 			}
 			end = phaseEnd(pending, accepted.ended, limit, within)
-			if ready() && filter.ExclusionsSettled(r) && !slices.ContainsFunc(pending, r.awaits) {
+			if ready() && layout.ExclusionsSettled(r) && !slices.ContainsFunc(pending, r.awaits) {
 				end = min(end, noticed)
 			}
 		}

@@ -9,7 +9,7 @@ import (
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/runner/internal/env"
+	"mirrorsim/scenarios/internal/layout"
 )
 
 func TestPhaseEndWaitsOnlyForAnOptionalRetry(t *testing.T) {
@@ -57,8 +57,8 @@ func TestWorkBehindAnAcceptedWaitGetsOnePhase(t *testing.T) {
 // twoClusters is a run with only a layout: brokers a0, a1 and b0, each cluster's metadata log, and a client.
 type twoClusters struct{ Run }
 
-func (twoClusters) Layout() *env.Layout {
-	return &env.Layout{
+func (twoClusters) Layout() *layout.Layout {
+	return &layout.Layout{
 		Scenario: &format.Scenario{Clusters: []format.Cluster{{Name: "A", Brokers: 2}, {Name: "B", Brokers: 1}}},
 		Node:     map[string]id.Node{"a0": 0, "a1": 1, "b0": 2, "a-log": 3, "b-log": 4, "p": 5},
 		Cluster:  []id.Cluster{0, 0, 1, 0, 1, 1},

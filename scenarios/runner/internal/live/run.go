@@ -5,13 +5,13 @@ import (
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/runner/internal/calls"
-	"mirrorsim/scenarios/runner/internal/env"
+	"mirrorsim/scenarios/internal/calls"
+	"mirrorsim/scenarios/internal/layout"
 )
 
 // Run is what the liveness phase needs of a run.
 type Run interface {
-	env.Run
+	layout.Run
 	Suite() *checkers.Suite
 	Calls() *calls.Tracker
 	// DeclaredTopic returns the id that the topic statements give to a name on a cluster, or 0.

@@ -5,6 +5,7 @@ import (
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/narrate"
+	"mirrorsim/scenarios/wording"
 )
 
 // This file warns of a live step that has judged less than it says. named is always the step's core, and core the one that it needed.
@@ -16,11 +17,11 @@ func (r phase) downBrokers() id.Set { return r.core(&format.Live{}) &^ r.Ledger(
 func (r phase) warnOfKeptFaults(named, core id.Set) {
 	teller := narrate.Teller{Names: r.Ledger().Topology.Names}
 	if healed := core &^ named; healed != 0 {
-		r.StepUnused("healed "+narrate.And(teller.Brokers(healed))+", without which a partition had no leader or too few in-sync replicas",
+		r.StepUnused("healed "+wording.And(teller.Brokers(healed))+", without which a partition had no leader or too few in-sync replicas",
 			"give every topic enough replicas in the core")
 	}
 	if faultless := r.kept(core) &^ Faulty(r); faultless != 0 {
-		r.StepUnused("found no fault in force on "+narrate.And(teller.Brokers(faultless))+" outside the core",
+		r.StepUnused("found no fault in force on "+wording.And(teller.Brokers(faultless))+" outside the core",
 			"list every healthy broker of every cluster in core=, and let the fault last until this step")
 	}
 	for c, cluster := range r.Layout().Scenario.Clusters {
@@ -35,7 +36,7 @@ func (r phase) warnOfKeptFaults(named, core id.Set) {
 func (r phase) warnOfChangedBrokers(named, core, down id.Set) {
 	teller := narrate.Teller{Names: r.Ledger().Topology.Names}
 	if revived := core &^ named & down; revived != 0 {
-		r.StepUnused("restarted "+narrate.And(teller.Brokers(revived))+" outside the core, without which a partition had no leader or "+
+		r.StepUnused("restarted "+wording.And(teller.Brokers(revived))+" outside the core, without which a partition had no leader or "+
 			"too few in-sync replicas", "give every topic enough replicas in the core")
 	}
 	for n, cluster := range r.Layout().Scenario.Clusters {

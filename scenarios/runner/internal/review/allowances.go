@@ -5,15 +5,14 @@ import (
 	"slices"
 
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/breach"
+	"mirrorsim/scenarios/internal/expect"
 	"mirrorsim/scenarios/internal/result"
-	"mirrorsim/scenarios/runner/internal/loss"
 )
 
 // checkAllowances warns of a recovery point objective that allows for every record that the scenario writes.
 func (r *Review) checkAllowances() {
 	for _, e := range r.Layout().Scenario.Expect {
-		noLoss, _ := loss.AsNoLoss(e.Do)
+		noLoss, _ := expect.AsNoLoss(e.Do)
 		for _, a := range noLoss.Allowances {
 			if a.Category != format.Lost.String() || a.N == 0 {
 				continue
@@ -28,7 +27,7 @@ func (r *Review) checkAllowances() {
 // checkAvoidableLosses warns of an allowance or a bound that accepts more than the lag of a running mirror.
 func (r *Review) checkAvoidableLosses() {
 	losses, all := r.Losses(), r.Layout().Scenario.Expect
-	if !losses.Final || !slices.ContainsFunc(all, loss.IsLimit) {
+	if !losses.Final || !slices.ContainsFunc(all, expect.IsLimit) {
 		return
 	}
 	unstated := slices.DeleteFunc(slices.Clone(result.AvoidablyLost(r.Table())), r.isCountedExactly)
@@ -52,7 +51,7 @@ func (r *Review) checkAvoidableLosses() {
 // countedLoss is a lost or skipped record that an exact count has included. What a count accepts also depends on its category, so each
 // count has an occurrence of its own.
 type countedLoss struct {
-	record breach.Identity
+	record expect.Identity
 	count  format.Expectation // a format.ReportIs or a format.GroupReadIs
 }
 
@@ -66,19 +65,19 @@ func (r *Review) lossesShownBy(line metLine) (shown []occurrence) {
 }
 
 // hasShown reports whether an exact count included b when it was met.
-func (r *Review) hasShown(count format.Expectation, b breach.Breach) bool {
+func (r *Review) hasShown(count format.Expectation, b expect.Breach) bool {
 	return r.acceptance.has(countedLoss{b.Identity(), count})
 }
 
 // isCounted reports whether some line counts b. A line that is checked at the end has seen every loss.
-func (r *Review) isCounted(b breach.Breach) bool {
+func (r *Review) isCounted(b expect.Breach) bool {
 	return slices.ContainsFunc(r.Layout().Scenario.Expect, func(e format.Expect) bool {
-		return r.Losses().Counts(e.Do, b) && (loss.IsCheckedAtEnd(e) || r.hasShown(e.Do, b))
+		return r.Losses().Counts(e.Do, b) && (expect.IsCheckedAtEnd(e) || r.hasShown(e.Do, b))
 	})
 }
 
 // orCountAtEnd is the clause of a remedy that names the line which counts b. It is "" if no count has the category of b.
-func (r *Review) orCountAtEnd(b breach.Breach) string {
+func (r *Review) orCountAtEnd(b expect.Breach) string {
 	if count, ok := r.Losses().LineThatCounts(b, r.View()); ok {
 		return ", or " + r.acceptAtEnd(count)
 	}
@@ -98,7 +97,7 @@ func (r *Review) checkUncheckedLosses() {
 	all := r.Layout().Scenario.Expect
 	i := slices.IndexFunc(all, func(e format.Expect) bool {
 		bound, ok := e.Do.(format.ReportIs)
-		return ok && loss.BoundsRecords(bound)
+		return ok && expect.BoundsRecords(bound)
 	})
 	if !r.Losses().Final {
 		return

@@ -9,7 +9,7 @@ import (
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/narrate"
+	"mirrorsim/scenarios/wording"
 )
 
 // autoCreations finds the topics that Kafka's brokers would create, because a client asks for them while they are missing
@@ -123,8 +123,8 @@ func (r *Review) diagnoseAutoCreation(first missingTopic) diagnosis {
 		remedy = "first close the topic's clients (`leave` for a group or a processor, and `fault crash` for any other)"
 	}
 	return diagnosis{
-		problem: "lets " + narrate.And(clients) + " ask for the missing " + ledger.Noun(len(topics), "topic ", "topics ") +
-			narrate.And(topics) + ". By default, Kafka's brokers then create such a topic with a new id, and no mirror can start on it",
+		problem: "lets " + wording.And(clients) + " ask for the missing " + ledger.Noun(len(topics), "topic ", "topics ") +
+			wording.And(topics) + ". By default, Kafka's brokers then create such a topic with a new id, and no mirror can start on it",
 		remedy: remedy + ". If " + cluster + " has auto.create.topics.enable=false, add `auto-create=false` to its `cluster` line",
 	}
 }

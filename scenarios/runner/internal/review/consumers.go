@@ -8,10 +8,9 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/breach"
+	"mirrorsim/scenarios/internal/calls"
+	"mirrorsim/scenarios/internal/expect"
 	"mirrorsim/scenarios/internal/result"
-	"mirrorsim/scenarios/runner/internal/calls"
-	"mirrorsim/scenarios/runner/internal/settle"
 )
 
 // assignment is a partition that a consume step has given to a client.
@@ -100,7 +99,7 @@ func (r *Review) checkOwnOffsets() {
 	}
 	table := sync.OnceValue(r.Table)
 	for _, x := range seeks {
-		needsNoWarning := func(b breach.Breach) bool {
+		needsNoWarning := func(b expect.Breach) bool {
 			if r.isCounted(b) {
 				return true
 			}
@@ -118,7 +117,7 @@ func (r *Review) checkOwnOffsets() {
 }
 
 // lineBlamedFor returns the line that the result table gives as the cause of a consumer's skip, or 0.
-func (r *Review) lineBlamedFor(skip breach.Breach, table *result.Table) int {
+func (r *Review) lineBlamedFor(skip expect.Breach, table *result.Table) int {
 	names := r.Layout().Names
 	for _, x := range table.Losses {
 		samePlace := x.Cluster == names.Cluster(skip.Cluster) && x.Partition == names.Partition(skip.Partition)
@@ -144,7 +143,7 @@ func (r *Review) hadNoTimeToRead(client string) (vacuous bool, why, remedy strin
 }
 
 // Unsettled warns of a group or a consumer that may still skip records, because the run has ended before a leader accepted its position.
-func (r *Review) Unsettled(x settle.Reader) {
+func (r *Review) Unsettled(x expect.Reader) {
 	if r == nil {
 		return
 	}
@@ -155,5 +154,5 @@ func (r *Review) Unsettled(x settle.Reader) {
 		who, remedy = "group ", remedy+", or `leave` the group"
 	}
 	r.untested(CannotFail, 0, who+names.Node(x.Group)+" on "+where,
-		fmt.Sprintf("had no accepted position %v after the last step, so the records that it skips are not counted", settle.Limit), remedy)
+		fmt.Sprintf("had no accepted position %v after the last step, so the records that it skips are not counted", expect.SettleLimit), remedy)
 }

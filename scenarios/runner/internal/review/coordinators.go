@@ -9,7 +9,7 @@ import (
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/narrate"
+	"mirrorsim/scenarios/wording"
 )
 
 // The model places the internal topics in the same way under every seed. In a large cluster, it can therefore keep every coordinator away
@@ -62,7 +62,7 @@ func (r *Review) noteFixedCoordinators() {
 		r.Note(fmt.Sprintf("%s were fenced at the same time. No seed changes which brokers of %s hold %s, whereas Kafka spreads the "+
 			"coordinators over all brokers, so this outage can block clients or mirrors that it spares here. To try that, declare each such "+
 			"topic as in `topic %s on %s partitions=1 replicas=3 assign=%s`.",
-			narrate.And(r.nodeNames(down)), cluster, narrate.And(topics), topics[0], cluster, strings.Join(worst, ",")))
+			wording.And(r.nodeNames(down)), cluster, wording.And(topics), topics[0], cluster, strings.Join(worst, ",")))
 	}
 }
 

@@ -5,7 +5,7 @@ import (
 
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/runner/internal/env"
+	"mirrorsim/scenarios/internal/layout"
 )
 
 // checkMisdirectedCommits warns of a commit that succeeded on another cluster than its transaction's. That coordinator has taken it for
@@ -22,7 +22,7 @@ func (r *Review) checkMisdirectedCommits() {
 
 // checkHangingTransactions warns of a transaction that no coordinator will end, if the scenario has nothing that would judge it.
 func (r *Review) checkHangingTransactions() {
-	if env.HasStep(r, func(*format.Live) bool { return true }) {
+	if layout.HasStep(r, func(*format.Live) bool { return true }) {
 		return
 	}
 	names := r.Ledger().Topology.Names

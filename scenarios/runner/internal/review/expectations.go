@@ -8,8 +8,8 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/runner/internal/env"
-	"mirrorsim/scenarios/runner/internal/loss"
+	"mirrorsim/scenarios/internal/expect"
+	"mirrorsim/scenarios/internal/layout"
 )
 
 // Expectation takes a line that is due now, and is either met or skipped. It records what the line accepts, and warns if the line is
@@ -38,7 +38,7 @@ func (r *Review) Expectation(e *format.Expect, skipped bool) {
 // now.
 func (r *Review) StillStands(e *format.Expect, skipped bool) {
 	switch {
-	case r == nil || loss.IsCheckedAtEnd(*e):
+	case r == nil || expect.IsCheckedAtEnd(*e):
 	case skipped:
 		r.accept(metLine{e.Do, skippedInPlace})
 	case showsState(e.Do) && e.Do.Check(r.View()) == nil:
@@ -58,13 +58,13 @@ func showsState(e format.Expectation) bool {
 // vacuousForTopic is like vacuous for an expectation that may name a whole topic. It checks nothing if that is so for each partition.
 // A total of zero losses also hides any partition with records that its category does not count.
 func (r *Review) vacuousForTopic(e format.Expectation) (vacuous bool, why, remedy string) {
-	if _, noLoss := loss.AsNoLoss(e); noLoss || loss.IsBound(e) && !r.Losses().Final {
+	if _, noLoss := expect.AsNoLoss(e); noLoss || expect.IsBound(e) && !r.Losses().Final {
 		return false, "", "" // decided when the run ends
 	}
-	if bound, ok := e.(format.ReportIs); ok && loss.BoundsRecords(bound) {
+	if bound, ok := e.(format.ReportIs); ok && expect.BoundsRecords(bound) {
 		return r.vacuousLossBound(bound)
 	}
-	if r.isRunbook() && loss.IsBound(e) && acceptsSome(e) {
+	if r.isRunbook() && expect.IsBound(e) && acceptsSome(e) {
 		return false, "", "" // an accepting line need not be needed
 	}
 	each := format.PerPartition(e, r.View())
@@ -100,8 +100,8 @@ func (r *Review) vacuous(e format.Expectation) (vacuous bool, why, remedy string
 	case format.Aborted:
 		return r.noTransaction(e.TP)
 	case format.ReadsAre:
-		consumes := env.HasStep(r, func(a *format.Consume) bool { return a.Client == e.Client })
-		if !consumes && !env.HasStep(r, func(a *format.Process) bool { return a.Client == e.Client }) {
+		consumes := layout.HasStep(r, func(a *format.Consume) bool { return a.Client == e.Client })
+		if !consumes && !layout.HasStep(r, func(a *format.Process) bool { return a.Client == e.Client }) {
 			return true, e.Client + " is not consuming", "put `consume` before it"
 		}
 		return r.hadNoTimeToRead(e.Client)
@@ -115,13 +115,13 @@ func (r *Review) vacuous(e format.Expectation) (vacuous bool, why, remedy string
 		}
 		return r.hadNoTimeToRead(e.Client)
 	case format.AclIs:
-		return e.Absent && !env.HasStep(r, func(a *format.AlterAcl) bool { return a.Acl == e.Acl && !a.Remove }),
+		return e.Absent && !layout.HasStep(r, func(a *format.AlterAcl) bool { return a.Acl == e.Acl && !a.Remove }),
 			"no cluster has had this ACL", "put `acl add` before it"
 	case format.ConfigIs:
-		configured := env.HasStep(r, func(a *format.Config) bool { return a.Changes(e.Key) }) ||
+		configured := layout.HasStep(r, func(a *format.Config) bool { return a.Changes(e.Key) }) ||
 			slices.ContainsFunc(r.Layout().Scenario.Topics, func(t format.Topic) bool { return t.Configs[e.Key.String()] != "" })
 		if e.Key == record.MirrorName {
-			started := configured || env.HasStep(r, func(*format.Operate) bool { return true })
+			started := configured || layout.HasStep(r, func(*format.Operate) bool { return true })
 			return e.Value == "" && !started, "no step has started a mirror or tried to set this config", "put `start` before it"
 		}
 		return e.Value == "" && !configured, "no step has set this config", "put `config` before it"
@@ -137,11 +137,11 @@ func (r *Review) neverMirror(tp format.TP) (vacuous bool, why, remedy string) {
 }
 
 func (r *Review) noTransaction(tp format.TP) (vacuous bool, why, remedy string) {
-	written := env.HasStep(r, func(a *format.Produce) bool {
+	written := layout.HasStep(r, func(a *format.Produce) bool {
 		transactionalWriter := func(c format.Client) bool { return c.Name == a.Client && c.Kind == format.Transactional }
 		return a.To.Topic == tp.Topic && slices.ContainsFunc(r.Layout().Scenario.Clients, transactionalWriter)
 	})
-	written = written || env.HasStep(r, func(a *format.Process) bool { return slices.Contains(a.To, tp.Topic) })
+	written = written || layout.HasStep(r, func(a *format.Process) bool { return slices.Contains(a.To, tp.Topic) })
 	return !written, "no transaction has written to " + tp.Topic, "produce with a transactional client first"
 }
 

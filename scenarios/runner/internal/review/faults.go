@@ -9,8 +9,8 @@ import (
 	"mirrorsim/model/point"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/runner/internal/env"
-	"mirrorsim/scenarios/runner/internal/strike"
+	"mirrorsim/scenarios/internal/layout"
+	"mirrorsim/scenarios/internal/strike"
 )
 
 // faultUse follows one execution of a fault step.
@@ -52,7 +52,7 @@ func (r *Review) keepsDownAny(brokers id.Set) bool {
 func (r *Review) checkFaults() {
 	const recovery = 30 * id.Second
 	now := r.Sim().Now()
-	healed := env.HasStep(r, func(*format.Live) bool { return true })
+	healed := layout.HasStep(r, func(*format.Live) bool { return true })
 	injected := slices.DeleteFunc(slices.Clone(r.faults), func(u *faultUse) bool { return !r.Injected(u.step) })
 	if len(injected) > 0 && !slices.ContainsFunc(injected, func(u *faultUse) bool { return u.Hit }) {
 		r.ineffective(FaultUnused, 0, InjectedFaults, "had no effect", "run more seeds")

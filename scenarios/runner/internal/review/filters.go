@@ -7,13 +7,12 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/metadata"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/pattern"
-	"mirrorsim/scenarios/runner/internal/filter"
+	"mirrorsim/scenarios/internal/layout"
 )
 
 // checkTopicFilters warns of an exclusion whose failover the run has not reached, and of an entry that excludes no topic.
 func (r *Review) checkTopicFilters() {
-	pending := filter.PendingExclusions(r)
+	pending := layout.PendingExclusions(r)
 	for _, due := range slices.Backward(r.Begun()) {
 		a, ok := due.Step.Do.(*format.ConfigMirror)
 		if !ok || !a.Topics || !a.Exclude {
@@ -22,8 +21,8 @@ func (r *Review) checkTopicFilters() {
 		warn := func(problem, remedy string) {
 			r.ineffective(StepUnused, due.Step.Line, string(a.AppendText(nil)), problem, remedy)
 		}
-		ofStep := func(x filter.Exclusion) bool {
-			return x.Mirror == a.Mirror && !filter.PassesTopic(true, a.Patterns, x.Topic)
+		ofStep := func(x layout.Exclusion) bool {
+			return x.Mirror == a.Mirror && !layout.PassesTopic(true, a.Patterns, x.Topic)
 		}
 		if i := slices.IndexFunc(pending, ofStep); i >= 0 {
 			topic := a.Mirror.Cluster + "/" + pending[i].Topic
@@ -35,7 +34,7 @@ func (r *Review) checkTopicFilters() {
 			pending = slices.DeleteFunc(pending, ofStep)
 		}
 		for _, entry := range a.Patterns {
-			matches := func(t id.Topic) bool { return pattern.MatchesAny([]string{entry}, r.Layout().TopicName(t)) }
+			matches := func(t id.Topic) bool { return format.MatchesAny([]string{entry}, r.Layout().TopicName(t)) }
 			if entry != metadata.DefaultExclude && !slices.ContainsFunc(slices.Collect(maps.Keys(r.Layout().Names.Topics)), matches) {
 				warn("excludes no topic by "+entry, "name a declared topic")
 			}

@@ -11,11 +11,10 @@ import (
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/narrate"
-	"mirrorsim/scenarios/internal/origin"
+	"mirrorsim/scenarios/internal/calls"
 	"mirrorsim/scenarios/internal/result"
-	"mirrorsim/scenarios/runner/internal/calls"
-	"mirrorsim/scenarios/runner/internal/strike"
+	"mirrorsim/scenarios/internal/strike"
+	"mirrorsim/scenarios/wording"
 )
 
 // This file lists the faults that were in force when a step timed out or got an error. That is a fact, and no claim about the cause.
@@ -90,7 +89,7 @@ func (r *Review) noteErrors(all []calls.Call) {
 // noteFaultsInForce adds a note for each set of faults under which a step timed out or was refused. An error that the scenario expects
 // is no refusal. A generated scenario gets no such note, because its steps have no lines and are often refused.
 func (r *Review) noteFaultsInForce(refused []calls.Refusal) {
-	if origin.Generated(r.Layout().Scenario.Name) {
+	if format.IsGenerated(r.Layout().Scenario.Name) {
 		return
 	}
 	left := slices.DeleteFunc(slices.Clone(r.setbacks), func(x setback) bool {
@@ -124,7 +123,7 @@ func describeSetbacks(all []setback) string {
 		}
 	}
 	if n := len(refused); n > 0 {
-		clauses = append(clauses, ledger.Noun(n, "line ", "lines ")+narrate.And(refused)+ledger.Noun(n, " was refused", " were refused"))
+		clauses = append(clauses, ledger.Noun(n, "line ", "lines ")+wording.And(refused)+ledger.Noun(n, " was refused", " were refused"))
 	}
 	if i := slices.IndexFunc(all, func(x setback) bool { return x.timedOut }); i >= 0 { // a run ends at its first timeout
 		clauses = append(clauses, fmt.Sprintf("line %d timed out", all[i].step.Line))

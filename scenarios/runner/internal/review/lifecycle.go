@@ -8,8 +8,7 @@ import (
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/narrate"
-	"mirrorsim/scenarios/internal/origin"
+	"mirrorsim/scenarios/wording"
 )
 
 // registrationTimeout is initial.broker.registration.timeout.ms.
@@ -54,9 +53,9 @@ func (r *Review) noteSupervisor() {
 			names = append(names, r.Layout().Names.Node(broker))
 		}
 	}
-	if len(names) > 0 && !origin.Generated(r.Layout().Scenario.Name) {
+	if len(names) > 0 && !format.IsGenerated(r.Layout().Scenario.Name) {
 		r.Note(fmt.Sprintf("%s could not register within %v of starting. Kafka's broker then exits, so this run assumes a supervisor "+
-			"that starts it again.", narrate.And(names), registrationTimeout))
+			"that starts it again.", wording.And(names), registrationTimeout))
 	}
 }
 

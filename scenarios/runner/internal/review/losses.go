@@ -6,7 +6,7 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/runner/internal/loss"
+	"mirrorsim/scenarios/internal/expect"
 	"mirrorsim/scenarios/runner/internal/reuse"
 )
 
@@ -22,7 +22,7 @@ func (r *Review) checkLosses() {
 			for len(records) > 0 {
 				n := consecutive(records)
 				first, last := records[0], records[n-1]
-				r.harm(kind, 0, where(first)+" "+loss.OffsetRange(first.Offset, last.Offset), problem, remedy(last))
+				r.harm(kind, 0, where(first)+" "+expect.OffsetRange(first.Offset, last.Offset), problem, remedy(last))
 				records = records[n:]
 			}
 		}
@@ -61,7 +61,7 @@ func ReusedOffsets(ranges []reuse.Range, names *id.Names) (warnings []Warning) {
 			Kind:       OffsetsReused,
 			Excuse:     OffsetsReused,
 			RuledOutBy: format.NoHarm{Kind: OffsetsReused},
-			Text:       names.Cluster(x.Cluster) + "/" + names.Partition(x.Partition) + " " + loss.OffsetRange(x.First, x.Last),
+			Text:       names.Cluster(x.Cluster) + "/" + names.Partition(x.Partition) + " " + expect.OffsetRange(x.First, x.Last),
 			Problem: "had been read by a consumer, but will hold new records: the copy had followed its source's log start offset back, " +
 				"and was promoted before it had caught up",
 			Remedy: "a consumer that keeps its offset without a leader epoch skips the new records",

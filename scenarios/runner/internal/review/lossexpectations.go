@@ -7,17 +7,17 @@ import (
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/runner/internal/env"
-	"mirrorsim/scenarios/runner/internal/loss"
+	"mirrorsim/scenarios/internal/expect"
+	"mirrorsim/scenarios/internal/layout"
 )
 
 // checkNoLoss warns of a no-loss expectation that had no record to protect, or that leaves out records which a user would miss.
 // The second applies to a bound on lost records too.
 func (r *Review) checkNoLoss() {
 	for _, e := range r.Layout().Scenario.Expect {
-		except, noLoss := loss.AsNoLoss(e.Do)
+		except, noLoss := expect.AsNoLoss(e.Do)
 		x := except.NoLoss
-		if bound, ok := e.Do.(format.ReportIs); ok && loss.BoundsRecords(bound) {
+		if bound, ok := e.Do.(format.ReportIs); ok && expect.BoundsRecords(bound) {
 			x.TP = bound.TP
 		} else if !noLoss {
 			continue
@@ -89,7 +89,7 @@ func (r *Review) countsOn(e format.ReportIs) bool {
 // checkOtherClusters warns of an expectation of no loss in a category, if another cluster has such losses and no line states them.
 func (r *Review) checkOtherClusters(e *format.Expect) {
 	whole, ok := e.Do.(format.ReportIs)
-	if !ok || whole.N > 0 && !whole.AtMost || loss.BoundsRecords(whole) || loss.IsBound(whole) && !r.Losses().Final {
+	if !ok || whole.N > 0 && !whole.AtMost || expect.BoundsRecords(whole) || expect.IsBound(whole) && !r.Losses().Final {
 		return
 	}
 	for _, x := range format.PerPartition(whole, r.View()) {
@@ -112,9 +112,9 @@ func (r *Review) checkOtherClusters(e *format.Expect) {
 // written reports whether the scenario has put records into the partition, on any cluster.
 func (r *Review) written(tp format.TP) bool {
 	same := func(o format.TP) bool { return o.Topic == tp.Topic && o.Partition == tp.Partition }
-	return env.HasStep(r, func(a *format.Produce) bool { return same(a.To) }) ||
+	return layout.HasStep(r, func(a *format.Produce) bool { return same(a.To) }) ||
 		slices.ContainsFunc(r.Layout().Scenario.Initial.Logs, func(l format.InitialLog) bool { return same(l.TP) && len(l.Batches) > 0 }) ||
-		env.HasStep(r, func(a *format.Process) bool { return slices.Contains(a.To, tp.Topic) })
+		layout.HasStep(r, func(a *format.Process) bool { return slices.Contains(a.To, tp.Topic) })
 }
 
 // vacuousLossBound reports whether a bound on lost records allows for every record that the scenario has written.
@@ -177,8 +177,8 @@ func (r *Review) checkTopicsLeftBehind() {
 }
 
 // leftBehind returns the topics of e that were never mirrored, except those that a production step keeps where they are.
-func (r *Review) leftBehind(e format.NoLoss) []loss.TopicOn {
-	return slices.DeleteFunc(r.Losses().LeftBehind(e), func(x loss.TopicOn) bool {
-		return r.isRunbook() && env.HasStep(r, func(a *format.Production) bool { return a.On == x.Cluster && slices.Contains(a.Topics, x.Topic) })
+func (r *Review) leftBehind(e format.NoLoss) []expect.TopicOn {
+	return slices.DeleteFunc(r.Losses().LeftBehind(e), func(x expect.TopicOn) bool {
+		return r.isRunbook() && layout.HasStep(r, func(a *format.Production) bool { return a.On == x.Cluster && slices.Contains(a.Topics, x.Topic) })
 	})
 }

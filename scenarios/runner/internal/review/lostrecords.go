@@ -6,14 +6,13 @@ import (
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/breach"
-	"mirrorsim/scenarios/runner/internal/loss"
+	"mirrorsim/scenarios/internal/expect"
 )
 
 // checkLostRecords warns once of all the lost and skipped records that no line of a runbook counts. The result table has their causes.
 func (r *Review) checkLostRecords() {
-	isKeptValue := func(b breach.Breach) bool { return b.Category == ledger.LossUndeleted }
-	unaccepted := r.Losses().Rejected(func(b breach.Breach) bool { return isKeptValue(b) && r.isExcused(TombstoneExpired) || r.isAccepted(b) })
+	isKeptValue := func(b expect.Breach) bool { return b.Category == ledger.LossUndeleted }
+	unaccepted := r.Losses().Rejected(func(b expect.Breach) bool { return isKeptValue(b) && r.isExcused(TombstoneExpired) || r.isAccepted(b) })
 	r.Journal().Reject(unaccepted)
 	if unaccepted = slices.DeleteFunc(unaccepted, isKeptValue); len(unaccepted) == 0 { // such a value has a warning of its own
 		return
@@ -31,9 +30,9 @@ func (r *Review) checkLostRecords() {
 }
 
 // isAccepted reports whether a line accepts b. A line that this schedule skips accepts its categories, whatever its numbers are.
-func (r *Review) isAccepted(b breach.Breach) bool {
+func (r *Review) isAccepted(b expect.Breach) bool {
 	return slices.ContainsFunc(r.Layout().Scenario.Expect, func(e format.Expect) bool {
-		noLoss, isNoLoss := loss.AsNoLoss(e.Do)
+		noLoss, isNoLoss := expect.AsNoLoss(e.Do)
 		switch {
 		case !r.Losses().Counts(e.Do, b):
 			return false
@@ -41,7 +40,7 @@ func (r *Review) isAccepted(b breach.Breach) bool {
 			return r.Losses().HasAllowance(noLoss, b)
 		case isNoLoss:
 			return r.allowedBy(&e)(b)
-		case loss.IsBound(e.Do): // the run fails by a bound that is exceeded
+		case expect.IsBound(e.Do): // the run fails by a bound that is exceeded
 			return r.Losses().NamesCluster(e.Do, b) && (acceptsSome(e.Do) || !r.isSkipped(&e))
 		}
 		return r.hasShown(e.Do, b)
@@ -49,7 +48,7 @@ func (r *Review) isAccepted(b breach.Breach) bool {
 }
 
 // allowedBy returns the test of whether the allowances of a no-loss line accept a breach. It must not be called before the run ends.
-func (r *Review) allowedBy(e *format.Expect) func(breach.Breach) bool {
+func (r *Review) allowedBy(e *format.Expect) func(expect.Breach) bool {
 	key := e.String()
 	if r.allowed[key] == nil {
 		r.allowed[key] = r.Losses().AcceptedBy(e.Do, r.Layout().Scenario.Expect, r.View())
@@ -64,7 +63,7 @@ func (r *Review) unacceptedOf(report *ledger.LossReport, category ledger.Categor
 		return records
 	}
 	records = nil
-	for _, b := range breach.Without(breach.List(r.Ledger(), report), r.isAccepted) {
+	for _, b := range expect.Without(expect.Breaches(r.Ledger(), report), r.isAccepted) {
 		if b.Category == category {
 			records = append(records, b.LostRecord)
 		}

@@ -10,7 +10,7 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/narrate"
+	"mirrorsim/scenarios/wording"
 )
 
 // cutOffFromProduction reports whether no new record reaches a partition on a cluster: production has left that cluster, or the one
@@ -114,7 +114,7 @@ func (r *Review) warnLeftBehind(members []member) {
 	}
 	m, names := members[0], r.Layout().Names
 	problem := fmt.Sprintf("leaves %s on %s after the failover, so it %s",
-		names.Node(m.group), names.Cluster(m.cluster), describeMissed(missed, read, narrate.And(topics)))
+		names.Node(m.group), names.Cluster(m.cluster), describeMissed(missed, read, wording.And(topics)))
 	r.harm(MemberRejoined, m.step.Line, m.step.String(), problem, r.moveOrRetire(m))
 }
 

@@ -7,8 +7,8 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/expect"
 	"mirrorsim/scenarios/internal/result"
-	"mirrorsim/scenarios/runner/internal/loss"
 )
 
 // finalOutage is a topic that takes no writes on a cluster after the last step. One partition is enough to show it. The cluster is
@@ -44,7 +44,7 @@ func (r *Review) mustBeWritable(topic result.Topic) bool {
 		return topic.Mirrored || len(topic.Production) > 0
 	}
 	covers := func(e format.Expectation) bool {
-		x, noLoss := loss.AsNoLoss(e)
+		x, noLoss := expect.AsNoLoss(e)
 		return noLoss && (x.TP == format.TP{} || r.Layout().Scenario.Covers(x.TP, topic.Name, x.TP.Partition))
 	}
 	return topic.Mirrored && (expects(r, covers) || r.isCopyOfItself(topic.Name))

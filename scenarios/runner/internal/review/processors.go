@@ -5,8 +5,8 @@ import (
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/runner/internal/env"
-	"mirrorsim/scenarios/runner/internal/loss"
+	"mirrorsim/scenarios/internal/expect"
+	"mirrorsim/scenarios/internal/layout"
 )
 
 // checkProcessors warns of an exactly-once expectation that is met without having checked every input. It also warns of a
@@ -23,7 +23,7 @@ func (r *Review) checkProcessors() {
 			x, ok := e.Do.(format.ExactlyOnce)
 			return ok && x.Client == app
 		})
-		switch other := slices.IndexFunc(all, loss.IsCheckedAtEnd); {
+		switch other := slices.IndexFunc(all, expect.IsCheckedAtEnd); {
 		case r.isRunbook() && (own < 0 || r.isSkipped(&all[own]) && !acceptsSome(all[own].Do)):
 			r.checkResults(app, &report)
 		case own >= 0:
@@ -70,9 +70,9 @@ func (r *Review) checkSharedWork(e *format.Expect, app string, reports []ledger.
 	for _, report := range reports {
 		other := r.Ledger().Name(report.Client)
 		shares := func(mine *format.Process) bool {
-			return mine.Client == app && env.HasStep(r, func(a *format.Process) bool { return a.Client == other && overlap(mine, a) })
+			return mine.Client == app && layout.HasStep(r, func(a *format.Process) bool { return a.Client == other && overlap(mine, a) })
 		}
-		if other != app && env.HasStep(r, shares) {
+		if other != app && layout.HasStep(r, shares) {
 			r.overlooks(e, "does not count the results that "+other+" writes for the same inputs to the same topic",
 				"use one processor on every cluster, or give each its own outputs")
 		}

@@ -10,8 +10,8 @@ import (
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/calls"
 	"mirrorsim/scenarios/internal/result"
-	"mirrorsim/scenarios/runner/internal/calls"
 )
 
 // producerStateCodes are the errors with which a leader refuses a batch that does not fit the state of its producer id.

@@ -8,23 +8,22 @@ import (
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/breach"
+	"mirrorsim/scenarios/internal/calls"
+	"mirrorsim/scenarios/internal/expect"
+	"mirrorsim/scenarios/internal/layout"
 	"mirrorsim/scenarios/internal/result"
-	"mirrorsim/scenarios/runner/internal/calls"
 	"mirrorsim/scenarios/runner/internal/effect"
-	"mirrorsim/scenarios/runner/internal/env"
-	"mirrorsim/scenarios/runner/internal/loss"
 	"mirrorsim/scenarios/runner/internal/situation"
 	"mirrorsim/sim/choice"
 )
 
 // Run is what a review reads of its run.
 type Run interface {
-	env.Run
+	layout.Run
 	View() format.View
 	Calls() *calls.Tracker
 	Effects() *effect.Tracker
-	Losses() loss.Counter
+	Losses() expect.Counter
 	// Table returns the result table of the finished run.
 	Table() *result.Table
 	// Note adds a sentence below that table. It changes no verdict.
@@ -74,7 +73,7 @@ type Review struct {
 	autoCreations   autoCreations
 
 	acceptance  acceptance
-	allowed     map[string]func(breach.Breach) bool // by the text of a no-loss line
+	allowed     map[string]func(expect.Breach) bool // by the text of a no-loss line
 	standstills episodes                            // the periods between a mirror's successful fetches
 	exhaustions episodes                            // the periods in which a partition has no retries left
 	earlyCounts []earlyCount
@@ -109,7 +108,7 @@ func New(run Run) *Review {
 		transactions: transactions{starts: map[topicOn]*format.Step{}}, clocks: newUnmodelledClocks(), paused: pausedClients{},
 		unreached: map[place]int64{}, crashes: map[id.Topic][]*memberCrash{}, initialized: initializedProducers{},
 		acceptance: acceptance{accepted: map[occurrence]bool{}, repeats: map[repetition]int64{}},
-		allowed:    map[string]func(breach.Breach) bool{}, standstills: episodes{}, exhaustions: episodes{},
+		allowed:    map[string]func(expect.Breach) bool{}, standstills: episodes{}, exhaustions: episodes{},
 		patternStops: patternStops{sentAt: map[uint32]uint64{}}, exitsInOutage: map[topicInMirror]exit{}}
 }
 

@@ -9,7 +9,6 @@ import (
 
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/pattern"
 	"mirrorsim/scenarios/wording"
 )
 
@@ -61,7 +60,7 @@ func (r *Review) checkFilterSpelling() {
 
 func (r *Review) checkEntries(line int, statement string, f filterEntries, meantFor func(name, entry string) bool) {
 	for _, entry := range f.entries {
-		if slices.ContainsFunc(f.of.names, func(name string) bool { return pattern.MatchesAny([]string{entry}, name) }) {
+		if slices.ContainsFunc(f.of.names, func(name string) bool { return format.MatchesAny([]string{entry}, name) }) {
 			continue
 		}
 		if i := slices.IndexFunc(f.of.names, func(name string) bool { return meantFor(name, entry) }); i >= 0 {
@@ -75,7 +74,7 @@ func (r *Review) checkEntries(line int, statement string, f filterEntries, meant
 // stand at one end only, because a quoted list is split at its commas.
 func (f filterEntries) missesByQuotesOrCase(name, entry string) bool {
 	unquoted := strings.Trim(entry, "\"'`“”‘’")
-	return pattern.MatchesAny([]string{"(?i)" + unquoted}, name) && !pattern.MatchesAny(f.entries, name)
+	return format.MatchesAny([]string{"(?i)" + unquoted}, name) && !format.MatchesAny(f.entries, name)
 }
 
 // misspells also allows for a typing mistake.

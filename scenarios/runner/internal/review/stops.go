@@ -11,8 +11,7 @@ import (
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/pattern"
-	"mirrorsim/scenarios/runner/internal/loss"
+	"mirrorsim/scenarios/internal/expect"
 )
 
 // A stop that promotes nothing leaves production on the source, where no record is missing. A no-loss expectation then says nothing about
@@ -48,7 +47,7 @@ func isStopUnfinished(l *checkers.Ledger, at place) bool {
 
 func (r *Review) expectsNoLoss() bool {
 	return expects(r, func(e format.Expectation) bool {
-		_, ok := loss.AsNoLoss(e)
+		_, ok := expect.AsNoLoss(e)
 		return ok
 	})
 }
@@ -59,7 +58,7 @@ func (r *Review) watchedReports() (reports []ledger.LossReport) {
 		return r.Losses().Reports(format.NoLoss{})
 	}
 	for _, e := range r.Layout().Scenario.Expect {
-		if x, ok := loss.AsNoLoss(e.Do); ok {
+		if x, ok := expect.AsNoLoss(e.Do); ok {
 			reports = append(reports, r.Losses().Reports(x.NoLoss)...)
 		}
 	}
@@ -156,7 +155,7 @@ func (r *Review) topicsMatching(stop *format.Operate) (matching []topicIntent) {
 	m := layout.Scenario.FindMirror(stop.Mirror)
 	for _, x := range r.patternStops.intents {
 		inMirror := x.cluster == layout.ClusterOf(m.To) && x.mirror == layout.Mirror[m.Name]
-		if inMirror && pattern.MatchesAny(stop.Patterns, layout.TopicName(x.topic)) {
+		if inMirror && format.MatchesAny(stop.Patterns, layout.TopicName(x.topic)) {
 			matching = append(matching, x)
 		}
 	}

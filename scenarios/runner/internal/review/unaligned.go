@@ -5,7 +5,7 @@ import (
 
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/runner/internal/loss"
+	"mirrorsim/scenarios/internal/expect"
 )
 
 // unalignedLog is a mirror that has yet to align its log, in one state of one standstill.
@@ -52,7 +52,7 @@ func (r *Review) noteEarlyCount(e *format.Expect) {
 		return
 	}
 	expectsNone := !whole.AtMost && whole.N == 0
-	finalBound := whole.AtMost && !loss.BoundsRecords(whole) && r.Losses().Final
+	finalBound := whole.AtMost && !expect.BoundsRecords(whole) && r.Losses().Final
 	if !expectsNone && !finalBound {
 		return
 	}

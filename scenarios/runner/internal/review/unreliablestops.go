@@ -8,7 +8,6 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/pattern"
 	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/runner/internal/situation"
 )
@@ -225,7 +224,7 @@ func (r *Review) stopOf(x topicInMirror) (step *format.Step, byName bool) {
 			return call.Step, true
 		}
 		appliesExclusions := len(stop.Patterns) > 0 && call.InFlight() // any pattern also stops the topics that were excluded before
-		if appliesExclusions || pattern.MatchesAny(stop.Patterns, name) {
+		if appliesExclusions || format.MatchesAny(stop.Patterns, name) {
 			return call.Step, false
 		}
 	}

@@ -9,8 +9,8 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/layout"
 	"mirrorsim/scenarios/internal/result"
-	"mirrorsim/scenarios/runner/internal/env"
 	"mirrorsim/scenarios/runner/internal/situation"
 )
 
@@ -105,5 +105,5 @@ func (r *Review) copiesOf(p id.Partition) (copies []*situation.Topic) {
 }
 
 func (r *Review) hadFault() bool {
-	return env.HasStep(r, func(a *format.Fault) bool { return a.Plan.Fault.Kind != faults.Heal })
+	return layout.HasStep(r, func(a *format.Fault) bool { return a.Plan.Fault.Kind != faults.Heal })
 }

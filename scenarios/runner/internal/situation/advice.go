@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"mirrorsim/model/record"
-	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/internal/result"
+	"mirrorsim/scenarios/wording"
 )
 
 // CostOfAStop is a clause for the remedies that let a stop promote a copy.
@@ -210,7 +210,7 @@ func (c conflict) statements() string {
 			all = append(all, s.statements(topics)...)
 		}
 	}
-	return narrate.And(all)
+	return wording.And(all)
 }
 
 var requestKeywords = map[step]string{startTopics: "start", resumeTopics: "resume", recoverTopics: "recover"}

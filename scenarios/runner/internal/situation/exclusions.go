@@ -7,7 +7,6 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/pattern"
 	"mirrorsim/scenarios/internal/result"
 )
 
@@ -30,7 +29,7 @@ func (k *Tracker) exclusionOf(c id.Cluster, ref format.MirrorRef, topic string) 
 func (k *Tracker) excludingPattern(ref format.MirrorRef, topic string) string {
 	filters, _ := k.run.MirrorFilters(ref)
 	for _, entry := range filters.Exclude {
-		if pattern.MatchesAny([]string{entry}, topic) {
+		if format.MatchesAny([]string{entry}, topic) {
 			return entry
 		}
 	}

@@ -7,8 +7,8 @@ import (
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/record"
-	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/internal/result"
+	"mirrorsim/scenarios/wording"
 )
 
 // mostNamed is how many topics, or groups of topics, a sentence names before it counts the rest.
@@ -180,7 +180,7 @@ func firstFew(names []string) string {
 	if len(names) > mostNamed {
 		names = append(slices.Clone(names[:mostNamed]), fmt.Sprint(len(names)-mostNamed, " more"))
 	}
-	return narrate.And(names)
+	return wording.And(names)
 }
 
 func appendNew[T comparable](list []T, x T) []T {

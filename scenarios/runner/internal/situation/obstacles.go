@@ -11,9 +11,9 @@ import (
 	"mirrorsim/model/node"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/internal/result"
-	"mirrorsim/scenarios/runner/internal/strike"
+	"mirrorsim/scenarios/internal/strike"
+	"mirrorsim/scenarios/wording"
 )
 
 // slowPart is the part of a node that a fault makes slow: its inputs or its responses.
@@ -140,5 +140,5 @@ func faultsThat(steps []*format.Step, singular, plural string) string {
 	if len(lines) == 0 {
 		return "a fault " + singular
 	}
-	return narrate.And(lines) + " " + ledger.Noun(len(lines), singular, plural)
+	return wording.And(lines) + " " + ledger.Noun(len(lines), singular, plural)
 }

@@ -8,8 +8,8 @@ import (
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/calls"
 	"mirrorsim/scenarios/internal/result"
-	"mirrorsim/scenarios/runner/internal/calls"
 )
 
 // statement identifies a step. The steps of a repeat share their number, and generated ones have no line.

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/pattern"
 )
 
 // The functions of this file read from the steps what a scenario intends, whether or not those steps succeeded. Each skips the given
@@ -63,7 +62,7 @@ func (k *Tracker) namedAsProduction(topic string, begun int) string {
 }
 
 func covers(request *format.Operate, topic string) bool {
-	return slices.Contains(request.Topics, topic) || pattern.MatchesAny(request.Patterns, topic)
+	return slices.Contains(request.Topics, topic) || format.MatchesAny(request.Patterns, topic)
 }
 
 // undoes reports whether a start covers every topic of a stop.

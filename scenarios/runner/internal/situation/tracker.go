@@ -9,14 +9,14 @@ import (
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/runner/internal/calls"
-	"mirrorsim/scenarios/runner/internal/env"
-	"mirrorsim/scenarios/runner/internal/strike"
+	"mirrorsim/scenarios/internal/calls"
+	"mirrorsim/scenarios/internal/layout"
+	"mirrorsim/scenarios/internal/strike"
 )
 
 // Run is what a tracker reads of its run.
 type Run interface {
-	env.Run
+	layout.Run
 	Calls() *calls.Tracker
 	// MirrorFilters returns the filters that a mirror has now.
 	MirrorFilters(format.MirrorRef) (m format.Mirror, exists bool)

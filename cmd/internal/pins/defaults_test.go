@@ -1,3 +1,0 @@
-package pins
-
-import _ "mirrorsim/cmd/testdefaults"

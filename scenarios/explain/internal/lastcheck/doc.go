@@ -1,7 +1,0 @@
-// Package lastcheck gives an interrupted search the time to check its best result.
-//
-//	last := lastcheck.New(ctx)
-//	defer last.Release()
-//	last.Reserve(stopSearching)
-//	ok := check(last.Context(), search())
-package lastcheck

@@ -1,0 +1,71 @@
+package expect
+
+import (
+	"slices"
+
+	"mirrorsim/model/id"
+	"mirrorsim/scenarios/format"
+)
+
+// Unchecked describes the losses that are not counted, and returns the one that the first description begins with.
+func (k Counter) Unchecked(counted func(Breach) bool) (losses []string, first Breach) {
+	for _, report := range k.Reports(format.NoLoss{}) {
+		rest := Without(k.breaches(&report), counted)
+		if len(losses) == 0 && len(rest) > 0 {
+			first = rest[0]
+		}
+		losses = append(losses, k.describe(&report, rest)...)
+	}
+	return losses, first
+}
+
+// Rejected returns the breaches of all partitions that accept rejects.
+func (k Counter) Rejected(accept func(Breach) bool) (rejected []Breach) {
+	for _, report := range k.Reports(format.NoLoss{}) {
+		rejected = append(rejected, Without(k.breaches(&report), accept)...)
+	}
+	return rejected
+}
+
+// Describe puts breaches into words. Those of one partition must be adjacent.
+func (k Counter) Describe(breaches []Breach) (losses []string) {
+	for len(breaches) > 0 {
+		p := breaches[0].Partition
+		n := slices.IndexFunc(breaches, func(b Breach) bool { return b.Partition != p })
+		if n < 0 {
+			n = len(breaches)
+		}
+		report := k.Run.Ledger().LossReport(p)
+		losses, breaches = append(losses, k.describe(&report, breaches[:n])...), breaches[n:]
+	}
+	return losses
+}
+
+// UncheckedSkips is like Unchecked, for the records of one partition that a client has skipped.
+func (k Counter) UncheckedSkips(counted func(Breach) bool, client string, p id.Partition) (skips []string, first Breach) {
+	report := k.Run.Ledger().LossReport(p)
+	rest := Without(k.breaches(&report), func(b Breach) bool { return b.Reader != client || counted(b) })
+	if len(rest) == 0 {
+		return nil, first
+	}
+	return k.describeSkips(p, rest), rest[0]
+}
+
+// Counts reports whether e counts b. A bound on lost records counts those of every category, but no skip.
+func (k Counter) Counts(e format.Expectation, b Breach) bool {
+	switch e := e.(type) {
+	case format.GroupReadIs:
+		return e.PassedOver && len(k.matching([]limit{limitOfSkips(e)}, b)) > 0
+	case format.ReportIs:
+		return k.listsInCategory(e, b) || !b.Skipped() && BoundsRecords(e) && k.covers(format.NoLoss{TP: e.TP}, b.Partition)
+	}
+	noLoss, ok := AsNoLoss(e)
+	return ok && k.covers(noLoss.NoLoss, b.Partition)
+}
+
+// NamesCluster is false if e counts lost records on another cluster than that of b. A bound also counts the losses of the other clusters,
+// but does not say that those are intended.
+func (k Counter) NamesCluster(e format.Expectation, b Breach) bool {
+	count, ok := e.(format.ReportIs)
+	return !ok || k.names(count.TP, b.Cluster, b.Partition) || k.listsInCategory(count, b)
+}

@@ -1,0 +1,3 @@
+package logdir
+
+import _ "mirrorsim/cmd/testdefaults"

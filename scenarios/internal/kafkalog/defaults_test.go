@@ -1,3 +1,0 @@
-package kafkalog
-
-import _ "mirrorsim/cmd/testdefaults"

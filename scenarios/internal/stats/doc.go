@@ -1,2 +1,0 @@
-// Package stats holds the statistics that the searches share.
-package stats

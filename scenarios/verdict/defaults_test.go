@@ -1,0 +1,3 @@
+package verdict
+
+import _ "mirrorsim/cmd/testdefaults"

@@ -1,0 +1,134 @@
+package verdict
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"mirrorsim/scenarios/catalogue"
+	"mirrorsim/scenarios/explain"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
+)
+
+// This file is the verdict of `mirrorsim scenarios verify --allow-known` on one run.
+//
+// The built-in test cases expect a correct protocol, so some of them fail under a revision that has flaws. pins.txt lists each such
+// failure exactly: its findings, its violations and its unmet lines. A case may fail as its pin says, and in no other way.
+//
+// No tool writes pins.txt, because a regenerated pin would accept any regression. To add or change one, run
+//
+// It prints the entry that each failure would need. Check that the finding explains every line, and copy the entry into the file.
+
+// JudgePinned divides the failures of x, a failed run of s with o under d, into known ones and the first new one. x is not the run of a
+// wrong line.
+//
+// x.Scenario is the name on the command line, so a file has no pins, whatever it is called and whatever it contains. Nor has a run
+// with another leader. For a built-in test case:
+//
+//   - A run that fails exactly as the case's pin says is known.
+//   - Any other failure of the case as it is written, on the default schedule, is new.
+//   - The pins say nothing else about a run with a seed or with other options. Like all other runs, it is left to [explain.Classify],
+//     which accepts no unmet line.
+func JudgePinned(ctx context.Context, s *format.Scenario, d *runner.Design, o runner.Options, x runner.Check) (*explain.Verdict, error) {
+	builtIn, notBuiltIn := catalogue.Find(x.Scenario)
+	if notBuiltIn != nil || d.Config.Leader != nil {
+		return explain.Classify(ctx, s, d, o, x.Result)
+	}
+	written, err := builtIn.Scenario() // s may have injected faults
+	if err != nil {
+		return nil, err
+	}
+	own, err := runner.Choose(written, d.Revision, nil)
+	if err != nil {
+		return nil, err
+	}
+	pins, err := published()
+	if err != nil {
+		return nil, err
+	}
+	v, err := pins[key{builtIn.Name, d.Revision}].judge(ctx, written, d, x)
+	if err != nil || v.New == nil || x.Seed == nil && d.Config == own.Config {
+		return v, err
+	}
+	return explain.Classify(ctx, s, d, o, x.Result)
+}
+
+// HasPin reports whether a built-in test case has a pin under a revision.
+func HasPin(name, revision string) bool {
+	pins, _ := published() // Judge reports a malformed file
+	return pins[key{name, revision}] != nil
+}
+
+// judge compares a failed run of test case s with p, which is nil if the case has no pin.
+func (p *pin) judge(ctx context.Context, s *format.Scenario, d *runner.Design, x runner.Check) (*explain.Verdict, error) {
+	subject, got := s.Name+" under "+d.Revision, failuresOf(x.Result)
+	refuse := func(f failure, why string, args ...any) (*explain.Verdict, error) {
+		return &explain.Verdict{New: &f.Problem, Why: fmt.Sprintf(why, args...), Design: d, Result: x.Result}, nil
+	}
+	if p == nil {
+		return refuse(got[0], "%s has no known failure", subject)
+	}
+	missing := slices.Clone(p.failures)
+	if x.Seed != nil { // such lines are not checked
+		missing = slices.DeleteFunc(missing, func(text string) bool { return strings.Contains(text, " on-schedule calm: ") })
+	}
+	for _, f := range got {
+		i := slices.Index(missing, f.text)
+		if i < 0 {
+			return refuse(f, "%s is known to fail, but not by %s", subject, p.contrast(f))
+		}
+		missing = slices.Delete(missing, i, i+1)
+	}
+	if len(missing) > 0 {
+		return refuse(got[0], "the known failure of %s also has %s", subject, missing[0])
+	}
+	findings, err := explain.Exposed(ctx, s, d)
+	if err != nil {
+		return nil, err
+	}
+	if !slices.Equal(namesOf(findings), p.findings) {
+		return refuse(got[0], "%s is known to fail by %s, but this run is not traced to that", subject, strings.Join(p.findings, " and "))
+	}
+	return &explain.Verdict{Findings: findings, Design: d, Result: x.Result}, nil
+}
+
+// contrast names the line or property of a failure that p lacks, and quotes what p has there instead.
+func (p *pin) contrast(f failure) string {
+	place, _, _ := strings.Cut(f.text, ": ")
+	for _, text := range p.failures {
+		if known, ok := strings.CutPrefix(text, place+": "); ok {
+			return fmt.Sprintf("this failure of %s; a known one is %q", place, known)
+		}
+	}
+	return place
+}
+
+// failure is a violation or an unmet line, with its text in pins.txt.
+type failure struct {
+	runner.Problem
+	text string
+}
+
+// failuresOf returns each violation of r as "PROPERTY: SENTENCE", and then each unmet line as "line N: STATEMENT: ACTUAL VALUE".
+func failuresOf(r *runner.Result) (list []failure) {
+	for _, p := range r.Ranked() {
+		if p.Property != runner.Expectation {
+			list = append(list, failure{p, p.Property + ": " + p.Sentence})
+		}
+	}
+	for _, f := range r.Failures {
+		unmet := runner.Unmet(f)
+		list = append(list, failure{unmet, runner.AtLine(f.Line) + unmet.Sentence})
+	}
+	return list
+}
+
+func namesOf(findings []explain.Finding) (names []string) {
+	for _, f := range findings {
+		names = append(names, f.Name)
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
+}
