@@ -64,20 +64,20 @@ soak: ## run 20,000 swarm seeds under hardened from SEED=0; resumes from soak.js
 	go run ./cmd/mirrorsim sweep --count 20000 --seed-start $(SEED) --faults swarm --protocol hardened --resume soak.jsonl $(ARGS)
 
 proposal: ## regenerate the figures of docs/proposal.md
-	GOGC=800 go run ./cmd/mirrorbench proposal -seed-start $(SEED) -runs 300 $(ARGS) docs/proposal.md
+	GOGC=800 go run ./cmd/dev/bench proposal -seed-start $(SEED) -runs 300 $(ARGS) docs/proposal.md
 
 explore: ## try every schedule of a failover and failback within DEPARTURES=0 perturbations and CRASHES=1
 	go run ./cmd/mirrorsim explore scenarios/explore/stop-and-failback.scn --from 5 --departures $(DEPARTURES) --crashes $(CRASHES) $(ARGS)
 
 proof: ## show that every property, or NAME=exact-cut, can fail, and compare the checkers with porcupine
-	go run ./cmd/mirrorproof $(NAME)
+	go run ./cmd/dev/proof $(NAME)
 	@test -n "$(NAME)" || go test ./checkers/linearize -short=false -run '^TestSecondOpinionAgrees$$' -v -histories 10000
 
 score: ## measure the CPU time to detect each bug in DIR; ARGS="-search rapid" or fuzz replaces the sweep
-	go run ./cmd/mirrorproof -score $(or $(DIR),checkers/defects) $(ARGS)
+	go run ./cmd/dev/proof -score $(or $(DIR),checkers/defects) $(ARGS)
 
 mutants: ## test 300 mutations of model/, or all with ALL=1; resumes from mutants.jsonl
-	go run ./cmd/mirrormutants $(if $(ALL),-all) $(ARGS)
+	go run ./cmd/dev/mutants $(if $(ALL),-all) $(ARGS)
 
 # The compiler and the tests spend about a fifth of their time in the garbage collector at Go's default of 100.
 quick test test-long test-rest race: export GOGC ?= 400
@@ -87,7 +87,7 @@ quick: ## the inner loop: test model, sim, faults and checkers, the built-in cas
 	go run ./cmd/mirrorsim scenarios verify
 	go test ./scenarios -run '^TestCorpus$$'
 
-# In this repository go test defaults to -short and a fixed rapid seed (cmd/testdefaults). RAPID_SEED=0 draws a fresh seed.
+# In this repository go test defaults to -short and a fixed rapid seed (cmd/dev/testenv). RAPID_SEED=0 draws a fresh seed.
 # The timeout is only for a test that hangs. A busy machine can reach Go's default of 10 minutes.
 # `make lint` runs all of go vet, so the tests need not repeat a part of it.
 test: ## run the quick tests, as a plain go test ./... does
@@ -97,7 +97,7 @@ test-long: ## run every test, including the slow suites (some need Chromium, or 
 	go test -short=false -timeout 60m ./...
 
 test-rest: ## run what test-long adds to test: the long tests, and the larger size of those that have two
-	tests=$$(go run ./cmd/internal/picktests long) && go test -short=false -timeout 60m $$tests
+	tests=$$(go run ./cmd/dev/picktests long) && go test -short=false -timeout 60m $$tests
 
 generate: ## rewrite the generated pages, golden files and the simulation version
 	go generate ./...
@@ -121,28 +121,28 @@ java-leader: ## test the leader in docs/examples/java on the scenarios and on CO
 	go run ./cmd/mirrorsim sweep --count $(COUNT) --seed-start $(SEED) --faults swarm --leader '$(JAVA_LEADER)' $(ARGS)
 
 conformance: ## compare model/plog with Kafka's UnifiedLog on OPS=100000 random operations (needs JDK 17 and Maven)
-	mvn -B -q -f cmd/mirrorconform/harness/pom.xml dependency:build-classpath -Dmdep.outputFile="$(CURDIR)/bin/kafka.classpath"
-	go build -o bin/ ./cmd/mirrorconform
-	bin/mirrorconform -classpath "$$(cat bin/kafka.classpath)" -ops $(OPS) $(ARGS)
+	mvn -B -q -f cmd/dev/conform/harness/pom.xml dependency:build-classpath -Dmdep.outputFile="$(CURDIR)/bin/kafka.classpath"
+	go build -o bin/ ./cmd/dev/conform
+	bin/conform -classpath "$$(cat bin/kafka.classpath)" -ops $(OPS) $(ARGS)
 
 # Without a rename limit, git recognizes every moved file, so that golangci-lint does not take its lines for new ones.
 lint: ## run gofmt, go vet, the project's own rules, and golangci-lint on code written since the first release
 	@unformatted=$$(gofmt -l .) && test -z "$$unformatted" || { echo "run gofmt -w on:"; echo "$$unformatted"; exit 1; }
 	go vet ./...
-	go run ./cmd/mirrorlint ./...
-	go run ./cmd/mirrorlint -tree
+	go run ./cmd/dev/lint ./...
+	go run ./cmd/dev/lint -tree
 	GIT_CONFIG_PARAMETERS="'diff.renameLimit=0'" $(GOLANGCI_LINT) run --new-from-rev=$(FIRST_RELEASE)
 
 bench: ## run the Go benchmarks: BENCH=packages BENCHTIME=200ms
 	go test -short=false -run '^$$' -bench . -benchmem -benchtime=$(BENCHTIME) $(BENCH)
 
 bench-search: ## measure the runs and CPU time to detect each harmful option, up to COUNT=2000 fresh seeds each
-	GOMAXPROCS=1 go run ./cmd/mirrorbench search -runs $(COUNT) $(ARGS)
+	GOMAXPROCS=1 go run ./cmd/dev/bench search -runs $(COUNT) $(ARGS)
 
 bench-speed: build ## compare runs per CPU-second and peak memory with the latest release, on COUNT=2000 fresh seeds
 	@old=$$(mktemp -d) && trap 'rm -rf "$$old"' EXIT && git archive $(BASELINE) | tar -x -C "$$old" && \
 		go build -C "$$old" -pgo=$(PROFILE) -o "$(CURDIR)/bin/mirrorsim-$(BASELINE)" ./cmd/mirrorsim
-	go run ./cmd/mirrorbench speed -runs $(COUNT) $(ARGS) bin/mirrorsim-$(BASELINE) bin/mirrorsim
+	go run ./cmd/dev/bench speed -runs $(COUNT) $(ARGS) bin/mirrorsim-$(BASELINE) bin/mirrorsim
 
 pgo: ## refresh the profile with which build and install optimize the command
 	@mkdir -p bin
@@ -155,4 +155,4 @@ long: ## explore every finding at full depth, and benchmark a run of ten million
 # MIRRORSIM_RACE keeps a long test from skipping itself. -short stays on, so a test that has two sizes takes the smaller one.
 # A worker pool defaults to GOMAXPROCS workers, so -cpu gives it several on any machine.
 race: ## run the tests that are marked //test:race under the race detector (needs a C compiler)
-	tests=$$(go run ./cmd/internal/picktests race) && MIRRORSIM_RACE=1 go test -race -cpu 4 -timeout 30m $$tests
+	tests=$$(go run ./cmd/dev/picktests race) && MIRRORSIM_RACE=1 go test -race -cpu 4 -timeout 30m $$tests

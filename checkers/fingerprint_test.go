@@ -10,7 +10,7 @@ import (
 
 	. "mirrorsim/checkers"
 	. "mirrorsim/checkers/internal/checks/checktest"
-	"mirrorsim/scenarios/apart"
+	"mirrorsim/cmd/dev/apart"
 )
 
 // visibility says how the changes of a field must show in the fingerprint.

@@ -9,9 +9,9 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
 )
 

@@ -13,10 +13,10 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/checkers/property"
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
 )
 

@@ -4,10 +4,10 @@ import (
 	"regexp"
 	"testing"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
 )
 

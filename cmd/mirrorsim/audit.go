@@ -13,7 +13,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"mirrorsim/cmd/internal/progress"
+	"mirrorsim/cmd/mirrorsim/progress"
 	"mirrorsim/scenarios/audit"
 	"mirrorsim/scenarios/format"
 )

@@ -9,7 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"mirrorsim/cmd/internal/progress"
+	"mirrorsim/cmd/mirrorsim/progress"
 	"mirrorsim/scenarios/brokers"
 	"mirrorsim/scenarios/format"
 )

@@ -8,7 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"mirrorsim/cmd/internal/progress"
+	"mirrorsim/cmd/mirrorsim/progress"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"

@@ -12,7 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"mirrorsim/checkers/ledger"
-	"mirrorsim/cmd/internal/progress"
+	"mirrorsim/cmd/mirrorsim/progress"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/explore"
 	"mirrorsim/scenarios/format"

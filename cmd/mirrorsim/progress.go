@@ -3,7 +3,7 @@ package main
 import (
 	"io"
 
-	"mirrorsim/cmd/internal/progress"
+	"mirrorsim/cmd/mirrorsim/progress"
 )
 
 // newBar returns a progress bar that counts runs.

@@ -14,7 +14,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"mirrorsim/cmd/internal/progress"
+	"mirrorsim/cmd/mirrorsim/progress"
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/sweep"

@@ -4,10 +4,10 @@ import (
 	"slices"
 	"testing"
 
+	"mirrorsim/cmd/dev/apart"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
-	"mirrorsim/scenarios/apart"
 )
 
 // A client's state tells apart whatever its future depends on (architecture, "Forks"). Left out are what it was configured with;

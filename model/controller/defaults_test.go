@@ -1,3 +1,3 @@
 package controller_test
 
-import _ "mirrorsim/cmd/testdefaults"
+import _ "mirrorsim/cmd/dev/testenv"

@@ -1,3 +1,3 @@
 package coordinator_test
 
-import _ "mirrorsim/cmd/testdefaults"
+import _ "mirrorsim/cmd/dev/testenv"

@@ -4,9 +4,9 @@ import (
 	"bytes"
 	"testing"
 
+	"mirrorsim/cmd/dev/apart"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
-	"mirrorsim/scenarios/apart"
 )
 
 func filled() *Disk {

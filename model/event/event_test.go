@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
+	"mirrorsim/cmd/dev/apart"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
-	"mirrorsim/scenarios/apart"
 )
 
 // full is an event with every field set.

@@ -1,3 +1,3 @@
 package kip1279
 
-import _ "mirrorsim/cmd/testdefaults"
+import _ "mirrorsim/cmd/dev/testenv"

@@ -4,11 +4,11 @@ import (
 	"strings"
 	"testing"
 
+	"mirrorsim/cmd/dev/apart"
 	"mirrorsim/model/id"
 	"mirrorsim/model/point"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
-	"mirrorsim/scenarios/apart"
 )
 
 // A manager's state tells apart whatever its future depends on (architecture, "Forks"). Left out are correlations, of which only

@@ -5,7 +5,7 @@
 // after it.
 //
 // Segments, producer snapshots, the transaction index and the leader-epoch checkpoint are stored in a disk.Partition;
-// Open rebuilds everything else. cmd/mirrorconform compares the package with Kafka's UnifiedLog (docs/fidelity.md).
+// Open rebuilds everything else. cmd/dev/conform compares the package with Kafka's UnifiedLog (docs/fidelity.md).
 // Who may append, when the high watermark moves and what a truncation is for is decided
 // elsewhere: the log knows no leader, no replica set and no mirror.
 //

@@ -3,8 +3,8 @@ package plog
 import (
 	"testing"
 
+	"mirrorsim/cmd/dev/apart"
 	"mirrorsim/model/kip1279"
-	"mirrorsim/scenarios/apart"
 )
 
 // A log's state tells apart whatever its future depends on (architecture, "Forks"), but for its files, which are the disk's. A

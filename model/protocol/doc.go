@@ -34,6 +34,6 @@
 //   - its scenario in scenarios/findings
 //   - the events that identify it, in scenarios/explain/internal/mechanism/evidence.go
 //   - a row of insides in scenarios/explore/findings_test.go
-//   - its anchor in scenarios/internal/pages/testdata/published-anchors.txt
-//   - a recording in scenarios/internal/repro, if its page is to have steps for Kafka's tools
+//   - its anchor in cmd/dev/pages/testdata/published-anchors.txt
+//   - a recording in cmd/dev/pages/repro, if its page is to have steps for Kafka's tools
 package protocol

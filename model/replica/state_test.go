@@ -3,9 +3,9 @@ package replica
 import (
 	"testing"
 
+	"mirrorsim/cmd/dev/apart"
 	"mirrorsim/model/plog"
 	"mirrorsim/model/wire"
-	"mirrorsim/scenarios/apart"
 )
 
 // A replica's state tells apart whatever its future depends on (architecture, "Forks"). Left out are its log's id; correlations; what its

@@ -3,8 +3,8 @@ package txn
 import (
 	"testing"
 
+	"mirrorsim/cmd/dev/apart"
 	"mirrorsim/model/wire"
-	"mirrorsim/scenarios/apart"
 )
 
 // The state of a coordinator and of a verifier tells apart whatever its future depends on (architecture, "Forks"). Left out are

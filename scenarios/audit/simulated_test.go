@@ -13,6 +13,7 @@ import (
 	"pgregory.net/rapid"
 
 	"mirrorsim/checkers"
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
 	"mirrorsim/model/disk"
 	"mirrorsim/model/id"
@@ -22,7 +23,6 @@ import (
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
-	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
 )
 

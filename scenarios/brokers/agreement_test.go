@@ -11,8 +11,8 @@ import (
 	"strings"
 	"testing"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/scenarios/brokers/internal/drive"
-	"mirrorsim/scenarios/internal/testenv"
 )
 
 // seedsDir has the files that `brokers --seeds N --keep DIR` wrote for a contiguous range of seeds, whatever their outcome.

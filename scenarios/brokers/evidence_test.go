@@ -11,11 +11,11 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"mirrorsim/cmd/dev/pages/repro"
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/scenarios/brokers/internal/drive"
 	"mirrorsim/scenarios/brokers/internal/outcome"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/repro"
-	"mirrorsim/scenarios/internal/testenv"
 )
 
 func must[T any](value T, err error) T {

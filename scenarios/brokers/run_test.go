@@ -15,8 +15,8 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 	"go.uber.org/goleak"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/testenv"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }

@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/scenarios/brokers/internal/drive"
-	"mirrorsim/scenarios/internal/testenv"
 )
 
 const outageFinding = "min-isr-changed-without-a-leader"

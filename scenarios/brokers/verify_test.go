@@ -11,11 +11,11 @@ import (
 	"strings"
 	"testing"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/scenarios/brokers/internal/drive"
 	"mirrorsim/scenarios/brokers/internal/outcome"
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
 )
 

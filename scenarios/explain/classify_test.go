@@ -9,11 +9,11 @@ import (
 	"testing"
 
 	"mirrorsim/checkers"
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/model/event"
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/shrink"
 )

@@ -11,9 +11,9 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/shrink"
 )

@@ -7,9 +7,9 @@ import (
 	"testing/synctest"
 	"time"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/generate"
-	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/shrink"
 )

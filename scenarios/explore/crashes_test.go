@@ -3,7 +3,7 @@ package explore
 import (
 	"testing"
 
-	"mirrorsim/scenarios/internal/testenv"
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/sim/choice"
 )

@@ -14,9 +14,9 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/sim"
 	"mirrorsim/sim/choice"

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"mirrorsim/cmd/overlay"
-	"mirrorsim/scenarios/internal/testenv"
+	"mirrorsim/cmd/dev/overlay"
+	"mirrorsim/cmd/dev/testenv"
 )
 
 // A defect of the simulator that leaves out one kind of what is enabled, where explore asks for it, is found by random runs, which look

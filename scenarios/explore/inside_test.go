@@ -8,11 +8,11 @@ import (
 	"testing"
 
 	"mirrorsim/checkers/property"
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/sim"
 )

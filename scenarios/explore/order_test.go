@@ -9,7 +9,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"mirrorsim/scenarios/internal/testenv"
+	"mirrorsim/cmd/dev/testenv"
 )
 
 // verdictsOf are the violated properties of a report, each with the departures and crashes of its shortest run.

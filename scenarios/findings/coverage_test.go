@@ -4,12 +4,12 @@ import (
 	"slices"
 	"testing"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
-	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
 )
 

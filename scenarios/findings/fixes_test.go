@@ -8,10 +8,10 @@ import (
 	"strings"
 	"testing"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/testenv"
 )
 
 // headline returns the wrong line that FINDINGS.md prints: the first one of the latest published revision that has any.

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"testing"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/narrate"
-	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
 )
 

@@ -3,13 +3,13 @@ package generate
 import (
 	"testing"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/leader"
 	"mirrorsim/model/protocol"
 	"mirrorsim/model/wire"
-	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
 )
 

@@ -3,12 +3,12 @@ package generate
 import (
 	"testing"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/protocol"
 	"mirrorsim/model/wire"
-	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
 )
 

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"mirrorsim/scenarios/internal/testenv"
+	"mirrorsim/cmd/dev/testenv"
 )
 
 // failingModule is a module of another name with the tests of testdata/failing.

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"mirrorsim/checkers"
-	"mirrorsim/scenarios/internal/testenv"
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/scenarios/runner"
 )
 

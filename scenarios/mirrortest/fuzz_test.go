@@ -9,11 +9,11 @@ import (
 
 	"pgregory.net/rapid"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
 	"mirrorsim/scenarios/internal/mutate"
-	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/sim/choice"
 )

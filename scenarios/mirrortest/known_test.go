@@ -7,8 +7,8 @@ import (
 
 	"pgregory.net/rapid"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
-	"mirrorsim/scenarios/internal/testenv"
 )
 
 func TestAllowKnownPassesAndNamesAFinding(t *testing.T) {

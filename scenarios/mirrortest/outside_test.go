@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"mirrorsim/scenarios/internal/testenv"
+	"mirrorsim/cmd/dev/testenv"
 )
 
 // TestOutsideModule runs usage_test.go and the README's code in new modules. It needs no network: dependencies come from the module

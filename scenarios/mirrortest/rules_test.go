@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
 	"mirrorsim/model/protocol"
-	"mirrorsim/scenarios/internal/testenv"
 	view "mirrorsim/scenarios/report"
 )
 

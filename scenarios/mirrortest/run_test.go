@@ -16,12 +16,12 @@ import (
 	"pgregory.net/rapid"
 
 	"mirrorsim/checkers"
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
 	"mirrorsim/model/event"
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
-	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/sweep"
 )

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"mirrorsim/scenarios/internal/testenv"
+	"mirrorsim/cmd/dev/testenv"
 )
 
 func TestARunbookThatDoesNotFinishFailsAndNamesItsFix(t *testing.T) {

@@ -3,8 +3,8 @@ package mirrortest
 import (
 	"testing"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
-	"mirrorsim/scenarios/internal/testenv"
 )
 
 // Plain delta debugging takes this seed to another finding, which the seed's fix does not remove.

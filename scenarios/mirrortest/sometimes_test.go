@@ -12,6 +12,7 @@ import (
 
 	"mirrorsim/checkers"
 	"mirrorsim/checkers/property"
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -19,7 +20,6 @@ import (
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
-	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
 )
 

@@ -8,7 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"mirrorsim/scenarios/internal/testenv"
+	"mirrorsim/cmd/dev/testenv"
 )
 
 const maxTestOffset = 1_000_000_000_000

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"mirrorsim/scenarios/internal/testenv"
+	"mirrorsim/cmd/dev/testenv"
 )
 
 // outage returns the changes that give the mirror of lagged no lag, min.insync.replicas=2, and these brokers down and replica lists.

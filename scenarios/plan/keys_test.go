@@ -7,9 +7,9 @@ import (
 	"strings"
 	"testing"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/testenv"
 )
 
 // everyMapping is a failover with one mapping of each kind. <KIND> marks where keys can be added.

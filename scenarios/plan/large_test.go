@@ -11,8 +11,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
-	"mirrorsim/scenarios/internal/testenv"
 )
 
 var savePlan = flag.String("save-plan", "", "write the plan of BenchmarkLargePlan to this file")

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"unicode"
 
-	"mirrorsim/scenarios/internal/testenv"
+	"mirrorsim/cmd/dev/testenv"
 )
 
 // Steps that make the plans of testdata/operations harmless.

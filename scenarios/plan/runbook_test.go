@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/testenv"
 )
 
 // drained is a safe failover. Each case below edits it.

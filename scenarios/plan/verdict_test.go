@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
-	"mirrorsim/scenarios/internal/testenv"
 )
 
 // twinCase is an input that once got a false all-clear or a wrong count. Its twin differs only in what makes it harmful, and must get a GO.

@@ -9,12 +9,12 @@ import (
 	"slices"
 	"testing"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
 	"mirrorsim/scenarios/internal/fuzzrun"
-	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
 )
 

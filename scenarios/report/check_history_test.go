@@ -11,6 +11,7 @@ import (
 	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -19,7 +20,6 @@ import (
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
 	"mirrorsim/scenarios/history"
-	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
 )
 

@@ -15,10 +15,10 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/linearize"
 	"mirrorsim/checkers/property"
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/model/event"
 	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/history"
-	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
 )
 

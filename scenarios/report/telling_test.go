@@ -8,9 +8,9 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
 )
 

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"mirrorsim/scenarios/internal/testenv"
+	"mirrorsim/cmd/dev/testenv"
 )
 
 // accountingCase is a runbook of testdata/accounting, or a variant of it, with its right result.

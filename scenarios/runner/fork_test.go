@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"testing"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/sim"
 	"mirrorsim/sim/choice"
 )

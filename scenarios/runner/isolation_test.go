@@ -9,12 +9,12 @@ import (
 	"testing"
 	"unsafe"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
 	"mirrorsim/model/leader"
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/generate"
-	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
 )
 

@@ -7,10 +7,10 @@ import (
 	"testing"
 
 	"mirrorsim/checkers/property"
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/testenv"
 )
 
 // large is ten minutes of three clusters and four mirrors, a chain among them, with ten partitions each: producers write, a

@@ -5,10 +5,10 @@ import (
 	"testing"
 
 	"mirrorsim/checkers/property"
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/point"
-	"mirrorsim/scenarios/internal/testenv"
 )
 
 // pointed is a run that comes to every point: it aligns, mirrors a transaction, stops, and begins the failback. Each of its

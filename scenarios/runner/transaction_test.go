@@ -10,6 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"mirrorsim/checkers/property"
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -17,7 +18,6 @@ import (
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/sim"
 	"mirrorsim/sim/choice"
 )

@@ -4,9 +4,9 @@ import (
 	"strings"
 	"testing"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/testenv"
 )
 
 // problems are what Verify finds about a changed file of the catalogue, "" for a run that came out as the file says.

@@ -10,10 +10,10 @@ import (
 	"testing"
 
 	"mirrorsim/checkers/property"
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
-	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
 )
 

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"testing"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
 )
 

@@ -12,7 +12,7 @@ import (
 	"strings"
 	"testing"
 
-	"mirrorsim/scenarios/internal/testenv"
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/scenarios/runner"
 )
 

@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"mirrorsim/checkers/property"
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
-	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
 )
 

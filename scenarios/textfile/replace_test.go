@@ -5,7 +5,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	_ "mirrorsim/scenarios/internal/testenv"
+	_ "mirrorsim/cmd/dev/testenv"
 	"mirrorsim/scenarios/textfile"
 )
 

@@ -1,3 +1,3 @@
 package verdict
 
-import _ "mirrorsim/cmd/testdefaults"
+import _ "mirrorsim/cmd/dev/testenv"

@@ -15,6 +15,6 @@
 // Node tells the sides apart. Where a comment says "none", a node is [id.None], which is not the zero value,
 // a batch is nil, and anything else is zero.
 //
-// These structs are the only description of the kinds. "make generate" derives the rest from them; cmd/internal/eventgen explains their
+// These structs are the only description of the kinds. "make generate" derives the rest from them; cmd/dev/eventgen explains their
 // directives and tags.
 package typed

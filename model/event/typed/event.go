@@ -2,7 +2,7 @@ package typed
 
 import "mirrorsim/model/event"
 
-//go:generate go run ../../../cmd/internal/eventgen ../../..
+//go:generate go run ../../../cmd/dev/eventgen ../../..
 
 // Event is the struct of any kind of event.
 type Event interface {

@@ -8,7 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	_ "mirrorsim/cmd/testdefaults"
+	_ "mirrorsim/cmd/dev/testenv"
 	"mirrorsim/scenarios/runner"
 )
 

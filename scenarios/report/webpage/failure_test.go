@@ -12,12 +12,12 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
 	"mirrorsim/scenarios/internal/narrate"
-	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/report"
 	"mirrorsim/scenarios/runner"
 )

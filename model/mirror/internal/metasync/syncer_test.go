@@ -3,8 +3,8 @@ package metasync
 import (
 	"testing"
 
+	"mirrorsim/cmd/dev/apart"
 	"mirrorsim/model/record"
-	"mirrorsim/scenarios/apart"
 )
 
 // The sync's behaviour is tested through a broker, in package mirror.

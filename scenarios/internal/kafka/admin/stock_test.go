@@ -20,10 +20,10 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 	"github.com/twmb/franz-go/pkg/kversion"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/scenarios/internal/kafka/admin"
 	"mirrorsim/scenarios/internal/kafka/cluster"
 	"mirrorsim/scenarios/internal/kafka/logdir"
-	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/plan"
 )
 

@@ -19,9 +19,9 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 	"github.com/twmb/franz-go/pkg/kversion"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/internal/kafka/cluster"
-	"mirrorsim/scenarios/internal/testenv"
 )
 
 // stock is a cluster of a Kafka release that takes the steps of the timeline.

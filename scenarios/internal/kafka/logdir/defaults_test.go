@@ -1,3 +1,3 @@
 package logdir
 
-import _ "mirrorsim/cmd/testdefaults"
+import _ "mirrorsim/cmd/dev/testenv"

@@ -6,13 +6,13 @@ import (
 	"strings"
 	"testing"
 
+	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
 	"mirrorsim/model/assert"
 	"mirrorsim/model/kip1279"
 	"mirrorsim/model/leader"
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/generate"
-	"mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
 )
 

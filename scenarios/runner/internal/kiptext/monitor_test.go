@@ -5,12 +5,12 @@ import (
 	"strings"
 	"testing"
 
+	_ "mirrorsim/cmd/dev/testenv"
 	"mirrorsim/model/kip1279"
 	"mirrorsim/model/leader"
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
-	_ "mirrorsim/scenarios/internal/testenv"
 	"mirrorsim/scenarios/runner"
 )
 

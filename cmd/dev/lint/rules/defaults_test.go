@@ -1,0 +1,3 @@
+package rules
+
+import _ "mirrorsim/cmd/dev/testenv"

@@ -1,0 +1,3 @@
+package repro
+
+import _ "mirrorsim/cmd/dev/testenv"

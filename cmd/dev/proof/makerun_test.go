@@ -1,0 +1,68 @@
+package main
+
+import (
+	"bytes"
+	"os"
+	"os/exec"
+	"regexp"
+	"testing"
+
+	"mirrorsim/cmd/dev/overlay"
+)
+
+const makeRunLines = 75
+
+// passingSweep matches the command of make run that accepts no failure, with its continuation lines.
+var passingSweep = regexp.MustCompile(`(?m)^go run \S+ sweep .*--protocol hardened(?:.*\\\n)*.*`)
+
+// make run is the first command in the README. It must pass within makeRunLines, and fail when any of the KIP's main rules is disabled.
+// Its passing sweep must notice a wrong LME truncation by itself.
+func TestMakeRunFailsWithoutEachCoreRule(t *testing.T) {
+	if testing.Short() {
+		t.Skip("builds mirrorsim with several defects")
+	}
+	root, err := moduleRoot()
+	if err != nil {
+		t.Fatal(err)
+	}
+	defects, err := readBatch("testdata/core-rules")
+	if err != nil {
+		t.Fatal(err)
+	}
+	o := planted{overlay.New(root)}
+	if err := o.plant(defects); err != nil {
+		t.Fatal(err)
+	}
+	list, err := o.Write(t.TempDir())
+	if err != nil {
+		t.Fatal(err)
+	}
+	const makeRun = "make --no-print-directory run"
+	shell := func(line, defect string) ([]byte, error) {
+		c := exec.CommandContext(t.Context(), "sh", "-c", line)
+		c.Dir = root
+		c.Env = append(os.Environ(), "GOFLAGS="+os.Getenv("GOFLAGS")+" -overlay="+list, "MAKEFLAGS=", defectVariable+"="+defect)
+		return c.CombinedOutput()
+	}
+	passed, err := shell(makeRun, "")
+	if err != nil {
+		t.Fatalf("without a defect: %v\n%s", err, passed)
+	}
+	if lines := bytes.Count(passed, []byte("\n")); lines > makeRunLines {
+		t.Errorf("make run prints %d lines, want at most %d:\n%s", lines, makeRunLines, passed)
+	}
+	violated := regexp.MustCompile(`(?m)^(NEW: |\S+:\d+: )?VIOLATED (?s:.*)^exit status 1$`)
+	t.Run("passing sweep", func(t *testing.T) {
+		sweep := string(passingSweep.Find(passed))
+		if out, err := shell(sweep+" --no-shrink", "no-lme-truncation"); err == nil || !violated.Match(out) {
+			t.Errorf("%q: want a violation, got %v:\n%s", sweep, err, out)
+		}
+	})
+	for _, d := range defects {
+		t.Run(d.name, func(t *testing.T) {
+			if out, err := shell(makeRun, d.name); err == nil || !violated.Match(out) {
+				t.Errorf("want a violation, got %v:\n%s", err, out)
+			}
+		})
+	}
+}

@@ -1,0 +1,112 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"time"
+
+	"mirrorsim/cmd/dev/overlay"
+)
+
+// search is a way to look for a defect.
+type search string
+
+const (
+	bySweep  search = "sweep"
+	byRapid  search = "rapid"
+	byFuzzer search = "fuzz"
+)
+
+// blockSeeds is the number of seeds per sweep. Those of a sweep that fails are then run one by one.
+const blockSeeds = 200
+
+// testAttempts bounds the restarts of rapid or the fuzzer after a failure that the defect did not cause.
+const testAttempts = 3
+
+// suspect is a run that fails with a defect and passes without it.
+type suspect struct {
+	source []string      // the arguments that select it
+	by     string        // the property that it violates, hang or panicked
+	cpu    time.Duration // that the search took to reach it
+}
+
+// sweepSuspects yields the suspects of the seeds, in order. A sweep's time counts up to the suspect's position in it.
+func (s *scorer) sweepSuspects(d *defect, yield func(suspect) bool) {
+	var spent time.Duration
+	for from, end := s.start, s.start+s.count; from < end; from += blockSeeds {
+		n := min(blockSeeds, end-from)
+		_, status, cpu := s.simulate(d.name, s.timeout*time.Duration(1+n/50), "sweep", "--no-shrink", "--jobs=1", "--faults=swarm",
+			fmt.Sprint("--seed-start=", from), fmt.Sprint("--count=", n))
+		for i := uint64(0); i < n && status != 0 && status != 4; i++ { // 4: too few seeds for its coverage
+			source := []string{"--faults=swarm", fmt.Sprint("--seed=", from+i)}
+			if by := s.caused(d, source); by != "" && !yield(suspect{source, by, spent + cpu*time.Duration(i+1)/time.Duration(n)}) {
+				return
+			}
+		}
+		spent += cpu
+	}
+}
+
+// buildTests builds the property test and the fuzz target with the defects, instrumented as by make fuzz-hardened.
+func (s *scorer) buildTests() error {
+	dir := filepath.Dir(s.binary)
+	args := []string{"test", "-c", "-vet=off", "-overlay", filepath.Join(dir, "overlay.json"), "-o", filepath.Join(dir, "target.test")}
+	if s.search == byFuzzer {
+		args = append(args, "-gcflags=mirrorsim/model/...=-d=libfuzzer")
+	}
+	return overlay.New(s.root).Go(append(args, "./cmd/dev/proof/testdata/target")...)
+}
+
+var savedScenario = regexp.MustCompile(`mirrorsim run (\S+\.scn)`)
+
+// testSuspects yields the failures of rapid or the fuzzer. The fuzzer's time includes up to two seconds of minimizing.
+func (s *scorer) testSuspects(d *defect, yield func(suspect) bool) {
+	var spent time.Duration
+	for attempt := range uint64(testAttempts) {
+		dir, err := os.MkdirTemp(filepath.Dir(s.binary), d.name)
+		if err != nil {
+			fmt.Fprintf(os.Stderr, "%s: %v\n", d.name, err)
+			return
+		}
+		args := []string{
+			"-test.run=^$",
+			"-test.fuzz=.",
+			"-test.parallel=1",
+			"-test.fuzzcachedir=" + dir,
+			fmt.Sprintf("-test.fuzztime=%dx", s.count),
+		}
+		if s.search == byRapid {
+			args = []string{
+				"-test.run=TestRapid",
+				"-rapid.nofailfile",
+				fmt.Sprint("-rapid.checks=", s.count),
+				fmt.Sprint("-rapid.seed=", s.start+attempt<<32+1),
+			}
+		}
+		ctx, cancel := context.WithTimeout(context.Background(), s.timeout*time.Duration(1+s.count/50))
+		c := exec.CommandContext(ctx, filepath.Join(filepath.Dir(s.binary), "target.test"), args...)
+		c.Dir, c.Env = dir, append(withDefect(d.name), "TMPDIR="+dir)
+		out, err := c.CombinedOutput()
+		if cancel(); err == nil {
+			return
+		}
+		spent += cpuOf(c)
+		if m := savedScenario.FindSubmatch(out); m == nil {
+			fmt.Fprintf(os.Stderr, "%s: not counted: the test failed without a scenario: %v\n%s", d.name, err, out[max(0, len(out)-500):])
+		} else if source := []string{string(m[1])}; s.caused(d, source) != "" && !yield(suspect{source, s.failure(d.name, source), spent}) {
+			return
+		}
+	}
+}
+
+// cpuOf returns the CPU time of a finished command and its children.
+func cpuOf(c *exec.Cmd) time.Duration {
+	if c.ProcessState == nil {
+		return 0
+	}
+	return c.ProcessState.UserTime() + c.ProcessState.SystemTime()
+}

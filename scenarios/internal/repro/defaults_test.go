@@ -1,3 +1,0 @@
-package repro
-
-import _ "mirrorsim/cmd/testdefaults"

@@ -1,2 +1,0 @@
-// Package testenv holds helpers shared by the tests of the scenario packages.
-package testenv
