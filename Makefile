@@ -85,7 +85,7 @@ quick test test-long test-rest race: export GOGC ?= 400
 quick: ## the inner loop: test model, sim, faults and checkers, the built-in cases and a sample of the corpus
 	go test ./model/... ./sim/... ./faults/... ./checkers/...
 	go run ./cmd/mirrorsim scenarios verify
-	go test ./scenarios -run '^TestCorpus$$'
+	go test ./scenarios/internal/acceptance -run '^TestCorpus$$'
 
 # In this repository go test defaults to -short and a fixed rapid seed (cmd/dev/testenv). RAPID_SEED=0 draws a fresh seed.
 # The timeout is only for a test that hangs. A busy machine can reach Go's default of 10 minutes.

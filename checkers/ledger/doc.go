@@ -254,7 +254,7 @@
 //     omitted field can hide a violation. Leave out times and event indexes, which would keep equal states apart.
 //  5. If it grows with the log, drop its old entries in forget (past.go).
 //
-// TestFingerprintHasEveryField in checkers fails until the field is appended, or listed with a reason. checkers/clone_test.go and
+// TestFingerprintHasEveryField in checkers fails until the field is appended, or listed with a reason. checkers/internal/suitetest/clone_test.go and
 // TestClonesAreEqualAndIsolated in scenarios/runner test steps 3 and 5, but only for fields that their histories write to. Add a case for
 // the new field.
 package ledger

@@ -1,0 +1,45 @@
+package suitetest_test
+
+import (
+	"testing"
+
+	. "mirrorsim/checkers/internal/checks/checktest"
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/event"
+)
+
+// The ledger's exported methods take a packed event. Each must accept every kind, and answer only for its own.
+func TestLedgerMethodsAcceptEveryKind(t *testing.T) {
+	for k := event.Kind(0); int(k) <= event.Kinds; k++ {
+		l := ledger.NewLedger(TwoClusters)
+		history := Mirrored().Events
+		for i := range history {
+			l.Fold(&history[i])
+		}
+		e := event.Blank(k, T0)
+		e.Node, e.Mirror = B0, MirrorM
+		pt := l.Part(T0)
+		for method, answer := range map[string]struct {
+			got bool
+			own event.Kind
+		}{
+			"ProvesAligned": {l.ProvesAligned(pt, ClusterB, &e), event.MirrorFetched},
+			"Refills":       {l.Refills(&e), event.Truncated},
+			"Stored":        {l.Stored(pt.In[ClusterB], &e), event.StateStored},
+		} {
+			if answer.got && k != answer.own {
+				t.Errorf("%s is true of a %v", method, k)
+			}
+		}
+		if l.ToldLate(ClusterB, &e) && k.Group() != event.MirrorEvents {
+			t.Errorf("ToldLate is true of a %v", k)
+		}
+		if c := l.ClusterOfEvent(&e); c != ClusterB {
+			t.Errorf("a %v of b0 is in cluster %d", k, c)
+		}
+		l.FoldSynced(&e, ClusterB)
+		if k.Group() != event.MetadataEvents {
+			l.FoldMetadata(&e)
+		}
+	}
+}

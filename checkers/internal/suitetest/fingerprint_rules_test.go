@@ -1,0 +1,124 @@
+package suitetest_test
+
+// specimenValues open the conditions under which AppendState reads other fields. Keys are names, as in a rule. 0 is also nil.
+var specimenValues = map[string]int64{
+	"Ledger.Clusters":            1,
+	"ACLBinding.Mirror":          4,
+	"Shadow.LostEnd":             128,
+	"ClusterPart.recovered":      1,
+	"ClusterPart.resetIndex":     1,
+	"flow.last":                  -1,
+	"appenders.n":                1,
+	"attempt.recent":             128,
+	"attempt.earlier":            128,
+	"storedState.replacedAt":     1,
+	"electableComplete.unfenced": 4,
+	"elections.incarnations":     4,
+	"durability.PerCluster.Rows": 4,
+
+	// A fact points back into the ledger.
+	"At.Ledger":      0,
+	"At.Part":        0,
+	"At.ClusterPart": 0,
+}
+
+// fieldRules list every field of the suite that is not exactly in its fingerprint, and the exceptions inside such fields.
+var fieldRules = []rule{
+	{reduced, "an event index: only whether it is set, or its order against another one, is kept", `
+		ClusterPart.recovered ClusterPart.moved ClusterPart.resetIndex recovery.called stop.Index flow.last
+		History.Batches.Committed History.Batches.Acked History.Batches.Mirrored corruption.appended Shadow.Log.Index
+		exactCut.rejectedAt loweredOffsets.index stopKeepsMirrored.index storedState.replacedAt pendingRead.index mirrorRun.index
+		aclOrigin.index`},
+	{reduced, "a virtual time: only whether it is set is kept", `
+		retry.longest topicFilter.rejectedAt requested.until`},
+	{reduced, "only whether it equals another field is kept", `
+		Shadow.Cuts probe.Cuts readState.cuts ClusterPart.Leaving MirrorEntry.Number Failover.entry Topic.failedOver`},
+	{reduced, "only whether it is zero decides a verdict", `
+		row.occasions row.violated`},
+	{reduced, "only the number of replicas decides a verdict", `
+		History.Batches.Replicas`},
+	{reduced, "it is kept for the entries that it selects", `
+		pendingRead.node`},
+
+	{omitted, "a virtual time: worlds that differ only in times are merged by design", `
+		Ledger.Now Ledger.Calm Servers.changed spread.known spread.clearFrom spread.slowness
+		Topic.DesiredAt partitionCount.Since partitionCount.Asked topicConfig.Since topicConfig.Asked
+		ACLBinding.Since ACLBinding.Asked passes.Recent retry.since retry.undisturbed sides.since sides.total txn.at
+		ClusterPart.timeouts Entry.appendedAt Shadow.truncatedAt Write.Timestamp Event.At proposal.at Origin.At
+		Outage.delay Outage.settled Outage.dropped noOpenTransaction.at attempt.silentSince busySecond.second halt.trouble sight.at
+		rejection.since awaitedOffset.since mirrorRun.at mirrorRun.known staleWrite.at departureFromFailed.at`},
+	{omitted, "an event index: worlds that differ only in indexes are merged by design", `
+		Ledger.index GroupReads.began noOpenTransaction.began
+		Topic.DesiredBy partitionCount.Index topicConfig.Index ACLBinding.Index PastCommit.Index Op.Called Ack.Index client.ended txn.Index
+		ClusterPart.ExcusedAt ClusterPart.Began ClusterPart.eraIndex ClusterPart.EndedBy stop.stepped Removal.earlier.Index
+		Failover.began Write.Appended Record.Committed Drop.Index row.detected Event.Index Origin.Event
+		cleanSwitch.index failedWrite.index clamp.index groupCommit.index entryHistory.forgotten entryHistory.highestAt removal.by
+		noOpenTransaction.index sealedLME.index truncatedBatch.index pendingStop.index busySecond.first halt.storedAt sight.index
+		rejection.index awaitedOffset.standing acknowledgement.index metadataChange.index appender.index followerKeepsShared.asked.value`},
+	{omitted, "an incarnation, named by its offset in the metadata log: it is left out as event indexes are", `
+		Event.Life proposal.life Entry.Life Reader.lives`},
+	{omitted, "the same in every world of a search", `
+		Ledger.Topology nodeState.Cluster Suite.byKind Reporter.selected`},
+	{omitted, "set when the run ends, and no world is compared after that", `
+		Suite.finished Suite.lived Suite.accepted`},
+	{omitted, "written and read within one step of the world", `
+		Ledger.Was Ledger.Cut Ledger.thinned Ledger.cleaned Ledger.endedInGap Ledger.startBefore Ledger.Missing Ledger.Expired
+		Ledger.ExpiredEarly Ledger.Report Ledger.Transitions nodeState.States client.polled Reporter.unlocated row.last
+		Reader.appended Reader.accepted Reader.committed Reader.responded`},
+	{omitted, "it only saves work or memory", `
+		Ledger.last Topic.shared Shadow.shared Reader.shared holder.confirmed receipts.widest member.checked member.checkedTo`},
+	{omitted, "a number in the order of first sight, which only has to be unique or the newest", `
+		Part.Slot Ledger.entries Ledger.moment`},
+	{omitted, "it only pairs a response with its request", `
+		deletion.op recovery.op proposal.stored.Op requested.op pendingStop.op failedWrite.request storedState.request
+		retry.op pendingRead.request resultBatch.op write.op request.op`},
+	{omitted, "it describes a call to the scenario that made it, and no checker reads it", `
+		OpResult.Client OpResult.Cluster OpResult.Partition OpResult.Admin OpResult.Done client.Done.Op`},
+	{omitted, "it is only printed", `
+		ClusterPart.Excuse damage.why Drop.Leader Losses.alignments lookedUp.alignment
+		Failover.PositionEpoch Failover.PositionOffset Failover.SourceDeleted Failover.ByDeletion
+		row.excused row.blind row.suspended row.notJudged row.kept row.excuses`},
+	{exact, "kept, although the rest of the alignment is not", `
+		lookedUp.alignment.Found lookedUp.alignment.Epoch`},
+	{omitted, "no checker reads it", `
+		resultBatch.inputs.LeaderEpoch
+		ClusterPart.Past ClusterPart.PreviousStop ClusterPart.stopStep Shadow.Version Heard.Version probe.Version Entry.Produced`},
+	{omitted, "only a recorded history sets it, and those are not searched", `
+		checker.occurred checker.doubtful`},
+	{omitted, "only a test reads it", `
+		checker.exercised`},
+	{omitted, "it is never set there", `
+		client.admin.Base client.Done.waits besidePartitions.busySecond.elections besidePartitions.busySecond.fetched`},
+	{omitted, "only the sums of the dropped entries are stored", `
+		Shadow.below`},
+	{exact, "those sums", `
+		Shadow.below.sum Shadow.below.content`},
+	{omitted, "Entry.sum covers the batches of the log", `
+		Entry.Batch.LeaderEpoch Entry.Batch.CRC Entry.Now.Base Entry.Now.LeaderEpoch Removal.earlier.sum Removal.earlier.content
+		Shadow.Reset`},
+	{omitted, "PastCommit.sum covers the chain", `
+		PastCommit.Offset PastCommit.Epoch PastCommit.Version PastCommit.Previous`},
+	{omitted, "Op.Crc covers it", `
+		Op.Producer Op.Sequence Op.built Op.Stored.CRC`},
+	{omitted, "another field implies it", `
+		Servers.brokers Servers.control Topic.ID Topic.Internal Topic.states Topic.Offsets GroupReads.Seen electionRules.before
+		Successor.Record.Key ClusterPart.Reset.CRC Timeline.terms Timeline.candidates Timeline.mirrors`},
+	{omitted, "it only explains the gaps of a response in flight, which the world's own fingerprint has", `
+		Shadow.former`},
+	{omitted, "it is kept once, in the history of the partition", `
+		Origin.Node`},
+	{exact, "that history", `
+		History.Batches.Batch.Origin.Node`},
+	{omitted, "a received batch is identified by its records, which a mirror does not rewrite", `
+		receipts.list.batch`},
+	{exact, "those records", `
+		receipts.list.batch.Records`},
+
+	{unchecked, "a batch is identified by its base offset, leader epoch and CRC, and the CRC covers the rest", `
+		Batch.Last Batch.ProducerID Batch.ProducerEpoch Batch.BaseSequence Batch.Control Batch.Transactional Batch.CoordinatorEpoch
+		Batch.Records Batch.States Batch.Transactions Batch.Deltas Batch.Groups Batch.Raw`},
+	{unchecked, "an event index whose order shows only with several clusters, as in TestStateTellsHowFarDamageHasReached", `
+		flow.first damage.index`},
+	{unchecked, "the rest of a chain, whose first links are tested", `
+		Removal.earlier.Removal.earlier`},
+}
