@@ -1,4 +1,4 @@
-// Package check is what every checker is built from: the [Checker] interface, the [Reporter], and the classes of check.
+// Package checks is what every checker is built from: the [Checker] interface, the [Reporter], and the classes of check.
 //
 // # Writing a checker
 //

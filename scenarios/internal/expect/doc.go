@@ -1,4 +1,4 @@
-// Package loss judges the expectations about lost records: no-loss with its allowances, and the bounds on a category of the loss report.
+// Package expect judges the expectations about lost records: no-loss with its allowances, and the bounds on a category of the loss report.
 // The ledger decides which records are lost. This package selects those that an expectation covers, and puts them
 // into words.
 //

@@ -1,4 +1,4 @@
-// Package env has what every part of the runner may know of a run: the fixed [Layout] of its nodes, and access to the [Run] in progress.
+// Package layout has what every part of the runner may know of a run: the fixed [Layout] of its nodes, and access to the [Run] in progress.
 //
 // Each part declares an interface that embeds Run and adds the few things that it needs besides. The runner implements them all.
 //

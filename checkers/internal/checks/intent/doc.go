@@ -1,4 +1,4 @@
-// Package lifecycle checks that a mirror starts, pauses and stops as the operator asks.
+// Package intent checks that a mirror starts, pauses and stops as the operator asks.
 //
 // Its properties are read-only, intent-obeyed, one-writable-side, no-loop, no-hot-loop and failover-available. [Checkers] lists its
 // checkers. Start with noloop.go.

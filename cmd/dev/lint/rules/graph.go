@@ -23,7 +23,7 @@ var nodes = []string{
 }
 
 // graph says which of the project's packages each directory may import (types, "Imports, one way"). A name with "/..."
-// stands for the directory and all below it. The rows of nodes are made by row.
+// stands for the directory and all below it. The rows of nodes, families and layers are made by row.
 var graph = map[string][]string{
 	"model":          {},
 	"model/id":       {},
@@ -47,174 +47,95 @@ var graph = map[string][]string{
 
 	"model/event/typed": {"model/event", "model/id", "model/point", "model/protocol", "model/record", "model/wire"},
 
-	"checkers": with(family(families...), "checkers/internal/fact", "checkers/internal/outside", "checkers/linearize"),
+	"checkers": with(checking, "checkers/internal/checks/...", "checkers/linearize"),
 
-	"checkers/symptom":            {"model/id", "model/record"},
-	"checkers/internal/about":     with(observed, "checkers/property", "checkers/symptom"),
-	"checkers/internal/codes":     {"model/wire"},
-	"checkers/internal/fact":      with(judging, "checkers/ledger", "checkers/property", "checkers/internal/about", "checkers/symptom"),
-	"checkers/internal/committed": observed,
-	"checkers/internal/depend":    with(observed, "checkers/internal/committed"),
-	"checkers/internal/owed":      with(observed, "checkers/internal/account"),
-	"checkers/internal/retention": observed,
-	"checkers/internal/outage":    {"model/event/...", "model/id"},
-	"checkers/internal/handover":  {"checkers/internal/production", "model/id"},
-	"checkers/internal/account":   with(observed, "checkers/internal/handover", "checkers/internal/production"),
-	"checkers/internal/delivery": with(observed, "checkers/internal/account", "checkers/internal/committed",
-		"checkers/internal/production"),
-	"checkers/internal/atomicity":  with(observed, "checkers/internal/account"),
-	"checkers/internal/processing": with(observed, "checkers/internal/account"),
-	"checkers/internal/production": {"model/id"},
-	"checkers/internal/outside": {"checkers/internal/committed", "checkers/internal/depend", "checkers/internal/outage", "checkers/property",
-		"checkers/internal/about", "checkers/symptom", "model/event/...", "model/id", "model/record", "model/wire"},
-	"checkers/internal/check": with(judging, "checkers/internal/outage", "checkers/ledger", "checkers/property",
-		"checkers/internal/about", "checkers/symptom"),
-	"checkers/internal/checktest": with(observed, "checkers", "checkers/ledger", "checkers/property", "checkers/symptom"),
-	"checkers/property":           with(observed, "checkers/symptom"),
-	"checkers/ledger": with(judging, "checkers/internal/account", "checkers/internal/delivery", "checkers/internal/outage",
-		"checkers/internal/atomicity", "checkers/internal/processing", "checkers/internal/production", "checkers/internal/retention",
-		"checkers/internal/handover", "checkers/property", "checkers/internal/about", "checkers/symptom"),
-	"checkers/linearize": with(observed, "checkers/internal/codes", "checkers/internal/committed", "checkers/property",
-		"checkers/ledger", "checkers/internal/about", "checkers/symptom"),
+	"checkers/symptom":        {"model/id", "model/record"},
+	"checkers/outage":         {"model/event/...", "model/id"},
+	"checkers/property":       with(observed, "checkers/symptom"),
+	"checkers/internal/about": naming,
+	"checkers/ledger":         with(reporting, "checkers/internal/facts/...", "checkers/outage"),
 
-	"checkers/internal/clients":     family(),
-	"checkers/internal/failover":    family("checkers/internal/fact"),
-	"checkers/internal/kipsteps":    family(),
-	"checkers/internal/lifecycle":   family("checkers/internal/outage"),
-	"checkers/internal/loss":        family("checkers/internal/account", "checkers/internal/owed", "checkers/internal/retention"),
-	"checkers/internal/metadata":    family("checkers/internal/outage", "checkers/internal/retention"),
-	"checkers/internal/replication": family(),
+	"checkers/internal/facts/production": {"model/id"},
+	"checkers/internal/facts/committed":  observed,
+	"checkers/internal/facts/retention":  observed,
+	"checkers/internal/facts/depend":     with(observed, facts("committed")...),
+	"checkers/internal/facts/book":       with(observed, facts("production")...),
+	"checkers/internal/facts/atomicity":  with(observed, facts("book")...),
+	"checkers/internal/facts/processing": with(observed, facts("book")...),
+	"checkers/internal/facts/delivery":   with(observed, facts("book", "committed", "production")...),
 
-	"scenarios":                               scenario("..."),
-	"scenarios/atomicfile":                    {},
-	"scenarios/apart":                         scenario(),
-	"scenarios/format":                        scenario(),
-	"scenarios/history":                       scenario("format"),
-	"scenarios/catalogue":                     scenario("format"),
-	"scenarios/findings":                      scenario("catalogue", "format"),
-	"scenarios/generate":                      scenario("format", "generate/internal/..."),
-	"scenarios/generate/internal/skew":        scenario(),
-	"scenarios/generate/internal/application": scenario("format"),
-	"scenarios/generate/internal/vary":        scenario("format"),
-	"scenarios/inject":                        scenario("format", "internal/mutate"),
-	"scenarios/corpus":                        scenario("catalogue", "format"),
-	"scenarios/verdict":                       scenario("corpus", "explain", "format", "inject", "runner"),
-	"scenarios/internal/problems":             scenario("format", "internal/failure", "internal/result", "internal/workaround", "runner"),
-	"scenarios/report": scenario("internal/failure", "format", "history", "internal/problems", "internal/result", "report/internal/inspect",
-		"report/internal/scene", "runner"),
-	"scenarios/report/webpage": scenario("internal/failure", "explain", "format", "internal/result", "report/internal/inspect",
-		"report/internal/scene", "internal/upstream", "internal/workaround", "runner"),
-	"scenarios/report/internal/scene":   scenario("internal/failure", "format", "internal/result", "report/internal/inspect", "runner"),
-	"scenarios/report/internal/inspect": scenario("format", "runner"),
-	"scenarios/internal/result":         scenario("format", "internal/breach", "internal/result/internal/lag"),
-	"scenarios/shrink":                  scenario("internal/failure", "format", "internal/shrinkrule", "runner"),
-	"scenarios/internal/shrinkrule":     scenario("format", "runner"),
-	"scenarios/sweep": scenario("apart", "atomicfile", "explain", "format", "generate", "internal/result", "report/webpage", "runner",
-		"internal/upstream", "shrink"),
-	"scenarios/explain": scenario("internal/failure", "explain/internal/...", "findings", "format", "internal/declared", "internal/result",
-		"internal/problems", "runner", "shrink", "internal/shrinkrule", "internal/upstream", "internal/workaround", "internal/writeup"),
-	"scenarios/explore": scenario("internal/failure", "format", "runner"),
-	"scenarios/audit":   scenario("format", "internal/kafkalog"),
-	"scenarios/mirrortest": scenario("explain", "catalogue", "corpus", "findings", "format", "generate", "inject",
-		"internal/everypoll", "internal/fuzzrun", "internal/mutate", "report", "runner", "shrink", "sweep", "verdict"),
-	"scenarios/internal/...":            scenario(),
-	"scenarios/internal/failure":        scenario("format"),
-	"scenarios/internal/upstream":       scenario("findings"),
-	"scenarios/internal/workaround":     scenario("findings", "format", "internal/writeup"),
-	"scenarios/internal/mutate":         scenario("format", "generate", "runner"),
-	"scenarios/plan/internal/kafkatool": scenario("format", "internal/kafkalog", "plan/internal/kafkastate"),
-	"scenarios/internal/pages": scenario("catalogue", "explain", "findings", "format", "internal/declared", "internal/repro",
-		"internal/workaround", "internal/writeup", "report", "runner", "sweep"),
-	"scenarios/internal/writeup": scenario("format"),
-	"scenarios/internal/repro":   scenario("format", "runner"),
-	"scenarios/plan":             scenario("format", "internal/failure", "runner", "plan/internal/..."),
+	"checkers/internal/checks":           with(reporting, "checkers/internal/facts/...", "checkers/outage", "checkers/ledger"),
+	"checkers/internal/checks/checktest": with(reporting, "checkers", "checkers/ledger", "checkers/linearize"),
+	"checkers/internal/suitetest":        {},
 
-	"scenarios/runner/internal/kiptext":  {"model/kip1279", "model/leader", "model/protocol", "scenarios/internal/declared"},
-	"scenarios/internal/declared":        {"model/protocol"},
-	"scenarios/internal/testenv":         {"cmd/testdefaults"},
-	"scenarios/plan/internal/kafkaadmin": scenario("format", "plan/internal/kafkastate"),
-	"scenarios/plan/internal/planwriter": scenario("format", "plan/internal/kafkastate"),
-	"scenarios/explain/internal/...":     scenario("internal/failure", "catalogue", "format", "runner"),
-	"scenarios/plan/internal/kafkastate": scenario(),
-	"scenarios/plan/internal/forecast":   {"model/protocol", "model/record"},
+	// These two judge apart from the families, so that one mistake cannot fool every judge.
+	"checkers/internal/checks/outside": slices.Concat(reporting, facts("committed", "depend"), []string{"checkers/outage"}),
+	"checkers/linearize":               slices.Concat(reporting, facts("committed"), []string{"checkers/ledger"}),
 
-	"scenarios/runner": scenario("format", "history", "internal/declared", "internal/everypoll", "internal/failure", "internal/noise",
-		"internal/result", "runner/internal/..."),
+	"scenarios":                         {},
+	"scenarios/runner/internal/kiptext": {"model/kip1279", "model/leader", "model/protocol"},
+	"scenarios/plan/internal/forecast":  {"model/protocol", "model/record"},
 
-	"scenarios/runner/internal/expiry": scenario("format", "runner/internal/env"),
-	"scenarios/runner/internal/env":    scenario("format"),
-	"scenarios/runner/internal/filter": scenario("format", "runner/internal/env"),
-	"scenarios/runner/internal/calls":  scenario("format", "runner/internal/env"),
-	"scenarios/runner/internal/effect": scenario("format", "runner/internal/calls", "runner/internal/env", "runner/internal/situation"),
-	"scenarios/runner/internal/bound":  scenario("runner/internal/env"),
-	"scenarios/runner/internal/loss":   scenario("format", "internal/breach", "runner/internal/env"),
-	"scenarios/runner/internal/strike": scenario("format", "runner/internal/calls", "runner/internal/env", "runner/internal/measure"),
-	"scenarios/runner/internal/review": scenario("format", "internal/breach", "internal/result", "runner/internal/..."),
-	"scenarios/runner/internal/situation": with(scenario("format", "internal/failure", "internal/result", "runner/internal/calls",
-		"runner/internal/env", "runner/internal/strike"), "model/kip1279"),
-	"scenarios/runner/internal/live": scenario("format", "internal/readback", "runner/internal/calls",
-		"runner/internal/env", "runner/internal/filter"),
-	"scenarios/internal/outages":        {"model/id", "model/setting"},
-	"scenarios/runner/internal/lasting": scenario("format", "runner/internal/env"),
-	"scenarios/runner/internal/timing":  scenario("format", "runner/internal/env"),
-	"scenarios/runner/internal/settle":  scenario(),
-	"scenarios/runner/internal/measure": scenario(),
-	"scenarios/runner/internal/reuse":   scenario(),
-
-	"scenarios/brokers":                  scenario("catalogue", "findings", "format", "runner", "brokers/internal/...", "internal/cluster"),
-	"scenarios/internal/cluster":         {},
-	"scenarios/brokers/internal/outcome": scenario("findings", "format", "runner"),
-	"scenarios/brokers/internal/drive": scenario("audit", "format", "brokers/internal/outcome", "internal/cluster", "internal/kafkalog",
-		"internal/readback"),
-
-	"cmd/mirrorsim/...": {"checkers", "checkers/property", "cmd/internal/pins", "cmd/internal/progress", "cmd/mirrorsim/...",
-		"model/id", "model/leader", "model/protocol", "model/setting", "scenarios/...", "sim/choice"},
+	"cmd/mirrorsim": {
+		"checkers", "checkers/ledger", "checkers/linearize", "checkers/property", "cmd/mirrorsim/...", "faults", "model/id", "model/leader",
+		"model/protocol", "model/point", "model/record", "model/setting", "scenarios/...", "sim/choice",
+	},
+	"cmd/mirrorsim/progress":         {},
+	"cmd/mirrorsim/internal/memory":  {},
 	"cmd/mirrorsim/internal/vectors": {"model/kip1279"},
 	"cmd/mirrorsim/internal/child":   {"model/assert", "model/kip1279", "model/leader", "model/protocol"},
-	"cmd/dev/proof":                {"checkers", "cmd/overlay", "scenarios/..."},
-	"cmd/dev/bench":                {"checkers", "checkers/property", "faults", "model/protocol", "scenarios/..."},
-	"cmd/testdefaults":               {},
-	"cmd/internal/eventgen":          {},
-	"cmd/internal/picktests":         {},
-	"cmd/internal/pins":              {"scenarios/catalogue", "scenarios/explain", "scenarios/format", "scenarios/runner"},
-	"cmd/internal/progress":          {},
-	"cmd/overlay":                    {},
-	"cmd/dev/lint/...":             {"cmd/dev/lint/..."},
-	"cmd/dev/conform": {
-		"model/disk", "model/event/...", "model/id", "model/node", "model/plog", "model/record", "model/wire", "scenarios/atomicfile",
-	},
-	"cmd/dev/mutants/...": {
-		"cmd/internal/pins", "cmd/internal/progress", "cmd/dev/mutants/rewrite", "cmd/overlay", "model/event", "scenarios/...",
-	},
+
+	"cmd/dev/lint/...": {"cmd/dev/lint/..."},
+	"cmd/dev/...":      with(below, "scenarios/...", "cmd/mirrorsim/progress", "cmd/dev/mutants/rewrite", "cmd/dev/overlay", "cmd/dev/pages/repro"),
 }
 
 func with(list []string, more ...string) []string { return slices.Concat(list, more) }
 
-// families are the packages of checkers that the suite runs.
-var families = []string{
-	"checkers/internal/clients", "checkers/internal/failover", "checkers/internal/kipsteps", "checkers/internal/lifecycle",
-	"checkers/internal/loss", "checkers/internal/metadata", "checkers/internal/replication",
-}
+// naming is what a package needs to name a violation, and reporting to build one.
+var (
+	naming    = with(observed, "checkers/property", "checkers/symptom")
+	reporting = with(naming, "checkers/internal/about")
+)
 
-// judging is what a package needs to say which damage excuses a check.
-var judging = with(observed, "checkers/internal/committed", "checkers/internal/depend")
+// checking is the row of a family of checks.
+var checking = with(reporting, "checkers/internal/checks", "checkers/internal/facts/...", "checkers/ledger", "checkers/outage")
 
-// family returns the row of a family of checkers. No family may import another.
-func family(more ...string) []string {
-	shared := with(observed, "checkers/internal/check", "checkers/internal/codes", "checkers/internal/committed",
-		"checkers/internal/depend", "checkers/ledger", "checkers/property", "checkers/internal/about", "checkers/symptom")
-	return with(shared, more...)
-}
+// families are the packages of checks that the suite runs. None may import another.
+var families = under("checkers/internal/checks", "failover", "intent", "kipsteps", "loss", "replication", "responses", "syncing")
 
-// scenario returns the row of a package under scenarios/: the lower layers, the shared helpers and the named siblings.
-func scenario(siblings ...string) []string {
-	may := []string{"checkers/...", "faults/...", "model/...", "sim/...", "scenarios/internal/narrate", "scenarios/internal/stats",
-		"scenarios/internal/textfile", "scenarios/internal/ballast", "scenarios/internal/pattern", "scenarios/internal/spelling",
-		"scenarios/internal/origin", "scenarios/internal/outages", "scenarios/internal/mismatch", "scenarios/internal/journaling"}
-	for _, name := range siblings {
-		may = append(may, "scenarios/"+name)
+func facts(names ...string) []string { return under("checkers/internal/facts", names...) }
+
+// below is what every layer may import.
+var below = []string{"checkers/...", "faults", "model/...", "sim/..."}
+
+// layers are the packages of scenarios in the order of their imports: each may import those before it. A layer includes its subpackages.
+var layers = under("scenarios",
+	"textfile", "wording", "format", "catalogue", "findings", "corpus", "history", "generate",
+	"internal/narrate", "internal/layout", "internal/measure", "internal/calls", "internal/strike", "internal/expect", "internal/readback",
+	"internal/failure", "internal/journaling", "internal/result",
+	"runner",
+	"internal/runbooktest", "internal/mutate", "inject", "internal/problems", "shrink", "explain", "verdict", "explore", "report", "sweep",
+	"internal/kafka", "plan", "audit", "brokers",
+	"internal/fuzzrun", "mirrortest", "internal/acceptance",
+)
+
+func under(dir string, names ...string) (dirs []string) {
+	for _, name := range names {
+		dirs = append(dirs, dir+"/"+name)
 	}
-	return may
+	return dirs
+}
+
+// layerRow returns the row of a package in a layer.
+func layerRow(dir string) (may []string, ok bool) {
+	may = slices.Clone(below)
+	for _, layer := range layers {
+		may = append(may, layer+"/...")
+		if within(dir, layer) {
+			return may, true
+		}
+	}
+	return nil, false
 }
 
 // row answers what a directory may import; ok is false for a directory that the table does not know.
@@ -223,6 +144,12 @@ func row(dir string) (may []string, ok bool) {
 		return slices.Concat(contract, []string{"model/leader", "model/protocol"}, nodes[:i]), true
 	}
 	if may, ok = graph[dir]; ok {
+		return may, true
+	}
+	if slices.Contains(families, dir) {
+		return checking, true
+	}
+	if may, ok = layerRow(dir); ok {
 		return may, true
 	}
 	for up := dir; up != ""; up = up[:max(0, strings.LastIndexByte(up, '/'))] {

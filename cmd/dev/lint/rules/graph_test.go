@@ -18,7 +18,7 @@ func TestGraphHasNoWayBack(t *testing.T) {
 	for dir := range maps.Keys(graph) {
 		dirs = append(dirs, strings.TrimSuffix(dir, "/..."))
 	}
-	dirs = append(dirs, nodes...)
+	dirs = slices.Concat(dirs, nodes, families, layers)
 	slices.Sort(dirs)
 	reached := map[[2]string]bool{}
 	for _, from := range dirs {
@@ -81,12 +81,12 @@ func TestEdges(t *testing.T) {
 		{"checkers", "model/event", true},
 		{"checkers", "model/node", false},
 		{"checkers", "sim", false},
-		{"scenarios", "model/broker", true},
-		{"scenarios", "cmd/mirrorsim", false},
+		{"scenarios/runner", "model/broker", true},
+		{"scenarios/runner", "cmd/mirrorsim", false},
 		{"scenarios/sweep", "scenarios/runner", true},
 		{"scenarios/sweep", "scenarios", false},
 		{"scenarios/runner", "scenarios/sweep", false},
-		{"cmd/mirrorsim", "scenarios", true},
+		{"cmd/mirrorsim", "scenarios/runner", true},
 		{"cmd/mirrorsim", "model/broker", false},
 		{"cmd/dev/lint/rules", "model/id", false},
 		{"cmd/dev/lint/rules/deep", "cmd/dev/lint/rules", true},

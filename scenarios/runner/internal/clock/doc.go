@@ -1,4 +1,4 @@
-// Package expiry has Kafka's rules for what expires when: records by retention.ms, tombstones and transaction markers by
+// Package clock has Kafka's rules for what expires when: records by retention.ms, tombstones and transaction markers by
 // delete.retention.ms, and committed offsets by offsets.retention.minutes.
 //
 // Nodes store no absolute time, so a [Clock] keeps it for them. At each retention check of a cluster it applies the rules, and commands
