@@ -1,6 +1,6 @@
 // Package checkers decides from the history of a run whether each property holds. It sees events, never nodes.
 //
-// A test rarely calls this package. It reads the [Verdict] of each of the [Properties] in a run's result, or passes a custom
+// A test rarely calls this package. It reads the [property.Verdict] of each property in a run's result, or passes a custom
 // invariant to mirrortest.Invariant:
 //
 //	func(l *checkers.Ledger, e *event.Event) error
@@ -8,7 +8,7 @@
 // [Ledger] is an alias of [ledger.Ledger], the state of the clusters after the event. Most invariants need only its methods Leader,
 // ISR, Log, State, Writable and Name. "go doc mirrorsim/checkers/ledger" describes them.
 //
-// To check a history of your own, use a [Suite]. It folds each event into a ledger, then passes both to every [Checker]:
+// To check a history of your own, use a [Suite]. It folds each event into a ledger, then passes both to every checker:
 //
 //	suite, err := checkers.NewSuite(topology)
 //	suite.Observe(&e) // for each event
@@ -21,15 +21,18 @@
 //	symptom    the facts of a violation
 //	ledger     the state of the clusters, and the loss report
 //	linearize  an independent linearizability check
+//	outage     when each injected fault was in force
 //
-// The checkers themselves are internal. Package internal/check is their framework, and its documentation shows how to write one.
-// They come in seven families, none of which may import another:
+// The rest is internal. internal/facts has what the ledger knows, one package for each subject. internal/checks is the framework of the
+// checkers, and its documentation shows how to write one. Below it are seven families, none of which may import another:
 //
-//	internal/kipsteps     each numbered step of the KIP does what its text says
-//	internal/replication  leader epochs, matching logs and electable replicas
-//	internal/loss         committed and acknowledged records are kept, or their loss is reported
-//	internal/clients      the answers that producers and consumers get
-//	internal/lifecycle    a mirror starts, pauses and stops as the operator asks
-//	internal/failover     the truncation, stop and stored state of each mirrored partition
-//	internal/metadata     the sync of topics, configs, ACLs and group offsets
+//	kipsteps     each numbered step of the KIP does what its text says
+//	replication  leader epochs, matching logs and electable replicas
+//	loss         committed and acknowledged records are kept, or their loss is reported
+//	responses    the answers that producers and consumers get
+//	intent       a mirror starts, pauses and stops as the operator asks
+//	failover     the truncation, stop and stored state of each mirrored partition
+//	syncing      the sync of topics, configs, ACLs and group offsets
+//
+// internal/checks/outside judges only what clients saw, without the ledger.
 package checkers

@@ -49,7 +49,7 @@
 //	    Replicas[n]       Shadow (s): the replica on one broker, or nil
 //	    In[c]             ClusterPart (cp): the partition on one cluster
 //	    Loss              Losses: its failovers, and the batches that they and truncations removed
-//	    book              account.Book: its records, and what their producers were told
+//	    book              book.Book: its records, and what their producers were told
 //
 // Fold dispatches on the group of the event's kind:
 //
@@ -73,7 +73,7 @@
 // Leaders, ISRs, eligible leader replicas, partition counts, configs, ACLs, mirrors and desired states are those of each cluster's metadata
 // log. A broker may not have seen them yet. Its own view is in Shadow.Role and Topic.Seen, which a crash resets, and Shadow.LeaderEpoch.
 // [ClusterPart.Current] reports whether a broker is the leader and knows it. Ledger.Nodes says which nodes are down.
-// Ledger.Outages says when each injected fault was in force. Time bounds read it through check.Work.
+// Ledger.Outages says when each injected fault was in force. Time bounds read it through checks.Work.
 //
 // Deleting a topic starts a new [ClusterPart.Incarnation]. The committed history, mirror entries and pending produce requests carry over.
 //
@@ -109,7 +109,7 @@
 // A follower's truncation counts only if that follower is elected.
 //
 // An unclean election, or the loss of unflushed writes on every electable replica, is outside the fault model. History records the batches
-// that such a fault changed as damage. A checker states the class of each check, and package check decides whether damage excuses it.
+// that such a fault changed as damage. A checker states the class of each check, and package checks decides whether damage excuses it.
 //
 //   - Events: Appended, HighWatermark, Truncated, StartMoved, Compacted, Refilled, BecameLeader, PartitionChanged, TopicRemoved, Crashed,
 //     ProduceReturned.
@@ -225,7 +225,7 @@
 //	intent        the desired mirror state
 //	marker        a control batch: COMMIT, ABORT, or MIRROR_PID_RESET, which is called the reset
 //	orphan        a record that compaction removed because of a newer record or ABORT marker; a mirror then truncated that newer entry
-//	owed          Losses.owed: truncated by the active cluster, which must copy it again; unrelated to package owed
+//	owed          Losses.owed: truncated by the active cluster, which must copy it again
 //	own, local    written on this cluster, as opposed to mirrored
 //	pass          one metadata sync of a mirror
 //	position      the LME and last mirrored offset; but Shadow.Position is an index into Shadow.Log, and a consumer's is its next offset

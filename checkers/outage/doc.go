@@ -2,4 +2,6 @@
 //
 // The ledger keeps a [Set], and so does the outside view, which must not depend on the ledger. A message that the schedule drops or
 // delays by chance has no event, so each bound has to leave room for those.
+//
+// It is outside internal only because the reports need it too.
 package outage

@@ -36,7 +36,7 @@ func cannotWrite(file string, err error) error {
 	return nil
 }
 
-// pendingOutput is an [atomicfile.File] or a stream.
+// pendingOutput is a [textfile.Replacement] or a stream.
 type pendingOutput interface {
 	io.Writer
 	Commit() error

@@ -27,7 +27,7 @@
 //     scenarios/runner/internal/kiptext. Check first whether Config.Reference already passes it to both as a rule.
 //  7. Add a scenario to scenarios/decisions that tells the option from the others.
 //  8. Name the option in its section of docs/protocol.md. If hardened takes it and aligned does not, add it to docs/proposal.md.
-//  9. Run make generate. Released histories lack a new decision, so list it in scenarios/history/options.go.
+//  9. Run make generate. Stored histories lack a new decision, so list it in scenarios/history/options.go.
 //
 // If the option fixes a new finding, the finding needs:
 //

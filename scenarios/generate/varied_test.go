@@ -15,7 +15,7 @@ import (
 	"mirrorsim/scenarios/format"
 )
 
-// neverGenerated maps what no seed has to the reason. vary.FixedSettings has the settings.
+// neverGenerated maps what no seed has to the reason. FixedSettings has the settings.
 var neverGenerated = map[string]string{
 	"ResetOffsetWithEpoch.Epoch": "An epoch above 0 can be above the leader's. That is the operator's mistake, and violates client-epoch",
 

@@ -1,5 +1,5 @@
 // Package history writes a run's history as lines of JSON, and reads such lines, from a run or from another system, back as
-// events. A checkers.Topology and events go in and text comes out; text comes in and the same events come out, or a
+// events. A ledger.Topology and events go in and text comes out; text comes in and the same events come out, or a
 // *format.SyntaxError that names the line. It judges nothing: that is for package checkers, and for CheckHistory of package
 // scenarios. The page for users is docs/file-formats.md.
 //

@@ -10,7 +10,7 @@ var decisionNames = func() (names []string) {
 	return names
 }()
 
-// chosenOptions returns the Options of a run's [checkers.Topology].
+// chosenOptions returns the Options of a run's [ledger.Topology].
 func chosenOptions(c *protocol.Config) map[string]string {
 	options := make(map[string]string, len(decisionNames)+1)
 	for _, name := range decisionNames {

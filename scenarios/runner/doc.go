@@ -10,13 +10,10 @@
 //   - calls matches the steps' requests with their results.
 //   - effect says what a request has changed although it returned an error.
 //   - strike injects faults.
-//   - expiry runs the retention checks, and skips idle time.
-//   - timing chooses when the retention checks and the metadata syncs first fire.
+//   - clock runs the retention checks, and skips idle time.
 //   - bound limits the work of a run, and says what keeps it from becoming idle.
-//   - live runs the liveness phase and the read-back.
-//   - lasting has the steps of a fork with a lasting fault.
-//   - loss and filter say what a loss expectation covers, and what a mirror's filters select.
-//   - settle says whether the groups have shown where they read.
+//   - live runs the liveness phase, the read-back, and the steps of a fork with a lasting fault.
+//   - expect says what a loss expectation covers.
 //   - situation says which state a refused or stuck step has met.
 //   - review and reuse find the warnings.
 package runner

@@ -39,7 +39,7 @@ func (h handle) SendUnasked(c id.Cluster, request wire.Body, results int) {
 	h.r.World.Inject(h.r.admin[c], &wire.AdminCommand{Request: request})
 }
 
-// For package expiry.
+// For package clock.
 
 func (h handle) SyncsGroup(c id.Cluster, m id.Mirror, group id.Node) bool {
 	return h.r.watch().filters.Syncs(h.r.layout, c, m, group)

@@ -204,7 +204,7 @@ type replacedSteps struct {
 	steps []format.Step
 }
 
-// Perform implements lasting.Run.
+// Perform implements live.LastingRun.
 func (h handle) Perform(a format.Act) (code wire.Code, finished bool) {
 	r, replaced := h.r, h.r.Result.outage
 	if r.ended() {

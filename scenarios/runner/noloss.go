@@ -57,7 +57,7 @@ func hasSeek(s *format.Scenario) bool {
 }
 
 // settleReaders goes on after the last step until every group, and every consumer with from=, has shown where it reads. It waits for at
-// most settle.Limit.
+// most expect.SettleLimit.
 func (r *Execution) settleReaders() {
 	settled := func(r *Execution) (string, bool) { return "", len(r.watch().readers.Unsettled()) == 0 }
 	if !r.watch().settles || r.InLivenessPhase() { // that phase has waited for them already

@@ -74,8 +74,8 @@ func (v view) CheckResults(e format.ExactlyOnce) error {
 	return format.Mismatch{Kind: format.FoundNothing}.Errorf("%s has processed nothing, because no `process` step has started it", e.Client)
 }
 
-// settleProcessors goes on after the last step until the processors have nothing left to do, for at most settle.Limit. That is so once
-// none of them waits for anything, or has read anything for a second.
+// settleProcessors goes on after the last step until the processors have nothing left to do, for at most expect.SettleLimit. That is so
+// once none of them waits for anything, or has read anything for a second.
 func (r *Execution) settleProcessors() {
 	isProcessor := func(c format.Client) bool { return c.Kind == format.Processor }
 	settles := r.Settings.Settle == 1 && slices.ContainsFunc(r.Scenario.Clients, isProcessor)

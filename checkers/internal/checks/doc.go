@@ -5,22 +5,22 @@
 // A checker is a type that implements [Checker]. The suite folds each event into the ledger, and then calls Observe if the event is of one
 // of the checker's Kinds. This one checks that every leader is in its ISR:
 //
-//	type leaderInISR struct{ check.Defaults }
+//	type leaderInISR struct{ checks.Defaults }
 //
 //	func (leaderInISR) Properties() []property.ID { return []property.ID{property.LeaderInISR} }
 //	func (leaderInISR) Kinds() []event.Kind       { return []event.Kind{event.PartitionChanged} }
-//	func (c leaderInISR) Clone() check.Checker    { return c }
+//	func (c leaderInISR) Clone() checks.Checker    { return c }
 //
-//	func (leaderInISR) Observe(l *ledger.Ledger, e *event.Event, r *check.Reporter) {
+//	func (leaderInISR) Observe(l *ledger.Ledger, e *event.Event, r *checks.Reporter) {
 //		c := l.Cluster(e.Node)
 //		leader, _ := l.Leader(c, e.Partition)
 //		if leader == id.None {
 //			return
 //		}
-//		class := check.Structural(r)
+//		class := checks.Structural(r)
 //		class.Exercised(property.LeaderInISR)
 //		if !l.ISR(c, e.Partition).Has(leader) {
-//			subject := check.Replica(l, symptom.UnsafeISR, l.Seek(e.Partition), leader)
+//			subject := checks.Replica(l, symptom.UnsafeISR, l.Seek(e.Partition), leader)
 //			leads := subject.Replica() + " is the leader"
 //			class.Violated(property.LeaderInISR, subject.Complaint(leads+", but is not in the ISR", leads, "it is not in the ISR", 0, e))
 //		}
@@ -45,9 +45,8 @@
 //
 // # Adding a property
 //
-//  1. In checkers/property, append an ID and its row of Table. The row must state the property's Harm. Alias the ID in
-//     checkers/aliases.go.
-//  2. Choose one of the seven families in checkers/doc.go. Implement check.Checker there, and list it in the family's family.go and
+//  1. In checkers/property, append an ID and its row of Table. The row must state the property's Harm.
+//  2. Choose one of the seven families in checkers/doc.go. Implement checks.Checker there, and list it in the family's family.go and
 //     doc.go. Package ledger lists the facts that a checker can read. The failover family is a single checker, so it takes no new ones.
 //  3. Test it beside the checker, on a small history from package checktest. Then run "go test ./checkers/...", because the existing
 //     histories are judged against the new property too.

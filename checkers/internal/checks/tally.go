@@ -11,8 +11,7 @@ import (
 	"mirrorsim/model/id"
 )
 
-// Tally is the suite's side of a Reporter: it selects the properties and reads the verdicts. It is a type of its own because every
-// method of Reporter is public, as checkers.Reporter.
+// Tally is the suite's side of a Reporter: it selects the properties and reads the verdicts. A checker has none of its methods.
 type Tally struct{ Reporter }
 
 // Select watches the properties with the given ids, or all if there is none. The error lists the valid ids.

@@ -9,7 +9,7 @@
 //
 //	//event:kind number=24 group=Replica from=broker
 //
-// The number is the value of the Kind. It is hashed and released, so a new kind takes the next free one. The group is an event.Group
+// The number is the value of the Kind. Stored recordings have its hash, so a new kind takes the next free one. The group is an event.Group
 // without "Events". from lists the roles of the nodes that report the kind, or is "any".
 //
 // A field's line comment documents it in Go and in the help. Its tags are all optional:

@@ -7,4 +7,6 @@
 //	report := sweep(seeds, func() { bar.Add(1) })
 //	bar.End()
 //	fmt.Print(report)
+//
+// It is outside internal only because cmd/dev/mutants needs it too.
 package progress

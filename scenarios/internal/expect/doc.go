@@ -2,5 +2,5 @@
 // The ledger decides which records are lost. This package selects those that an expectation covers, and puts them
 // into words.
 //
-//	losses := loss.Counter{Run: run, Final: true}.Losses(format.NoLossExcept{}, verdicts)
+//	losses := expect.Counter{Run: run, Final: true}.Losses(format.NoLossExcept{}, verdicts)
 package expect

@@ -4,6 +4,5 @@
 //   - [Covering] builds a [Coverage]: which of the situations that a sweep must include occurred.
 //   - [Reaching] builds a [Reach]: how often each failpoint, state transition and fault occurred.
 //
-// Each builder observes every event after the ledger has, and is cloned when the run forks. Package runner exports the three results
-// as aliases, so their fields and methods are released API.
+// Each builder observes every event after the ledger has, and is cloned when the run forks.
 package measure

@@ -2,7 +2,7 @@
 //
 // Its properties are mirror-prefix, exact-cut, replicas-aligned, clean-switch, stop-keeps-mirrored, group-offset, no-open-transaction,
 // legal-state and position-durable. They must all agree on which run of a mirror an event belongs to. So they are parts of one checker,
-// [Checks], and read the typed facts of package fact instead of events. Start with stopkeeps.go.
+// [Checks], and read the typed facts of reader.go instead of events. Start with stopkeeps.go.
 //
 // For group-offset, a record that was withheld from a read_committed group as aborted was not read. If a mirror replaces the ABORT
 // marker with a COMMIT, the group must neither resume nor commit above that record before it has received it.

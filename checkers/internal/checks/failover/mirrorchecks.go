@@ -69,12 +69,12 @@ func (c *Checks) deliver(f Fact, r *checks.Reporter) {
 	row.lme.observe(f, r)
 }
 
-// Observe is as in check.Checker.
+// Observe is as in checks.Checker.
 func (c *Checks) Observe(l *ledger.Ledger, e *event.Event, r *checks.Reporter) {
 	c.reader.Read(l, e, func(f Fact) { c.deliver(f, r) })
 }
 
-// Finish is as in check.Checker.
+// Finish is as in checks.Checker.
 func (c *Checks) Finish(l *ledger.Ledger, r *checks.Reporter) {
 	for _, pt := range l.Parts {
 		for cluster := range pt.In {
@@ -83,7 +83,7 @@ func (c *Checks) Finish(l *ledger.Ledger, r *checks.Reporter) {
 	}
 }
 
-// Clone is as in check.Checker.
+// Clone is as in checks.Checker.
 func (c *Checks) Clone() Checks {
 	d := Checks{c.reader.Clone(), c.rows.Copy()}
 	for i := range d.rows.Rows {
@@ -101,7 +101,7 @@ func (c *Checks) Clone() Checks {
 	return d
 }
 
-// AppendState is as in check.Checker.
+// AppendState is as in checks.Checker.
 func (c *Checks) AppendState(dst []byte) []byte {
 	for i := range c.rows.Rows {
 		x := &c.rows.Rows[i]

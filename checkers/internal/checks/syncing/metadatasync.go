@@ -21,7 +21,7 @@ import (
 //
 // The time for it is two intervals. A message that is lost costs one more, and no event says so: judged is what is different
 // after syncPasses passes have begun and ended, or after syncIntervals intervals and syncSettles where they do not end. No time
-// counts in which a fault can delay the sync (check.NextSync), or before the source's side changed last, or this
+// counts in which a fault can delay the sync (checks.NextSync), or before the source's side changed last, or this
 // one by a user: what mirror-wide work itself did here does not give it more time, unless that was itself reported (staleWrites).
 //
 // An ACL binding that the lists of two mirrors into one cluster include is made equal to both sources in turn. The design says

@@ -109,7 +109,7 @@ const (
 // ID returns the identity of the record.
 func (w *Write) ID() Key { return Key{w.Offset, w.Record} }
 
-// Handover returns what package handover needs to know of w.
+// Handover returns what package production needs to know of w.
 func (w *Write) Handover() production.Record {
 	return production.Record{
 		Trail:    w.Trail,
