@@ -51,12 +51,12 @@ var fieldRules = []rule{
 		Ledger.index GroupReads.began noOpenTransaction.began
 		Topic.DesiredBy partitionCount.Index topicConfig.Index ACLBinding.Index PastCommit.Index Op.Called Ack.Index client.ended txn.Index
 		ClusterPart.ExcusedAt ClusterPart.Began ClusterPart.eraIndex ClusterPart.EndedBy stop.stepped Removal.earlier.Index
-		Failover.began Write.Appended Record.Committed Drop.Index row.detected Event.Index Origin.Event
+		Failover.began Write.Appended owedRecord.Committed Drop.Index row.detected Event.Index Origin.Event
 		cleanSwitch.index failedWrite.index clamp.index groupCommit.index entryHistory.forgotten entryHistory.highestAt removal.by
 		noOpenTransaction.index sealedLME.index truncatedBatch.index pendingStop.index busySecond.first halt.storedAt sight.index
 		rejection.index awaitedOffset.standing acknowledgement.index metadataChange.index appender.index followerKeepsShared.asked.value`},
 	{omitted, "an incarnation, named by its offset in the metadata log: it is left out as event indexes are", `
-		Event.Life proposal.life Entry.Life Reader.lives`},
+		Event.Life proposal.life Entry.Life FactReader.lives`},
 	{omitted, "the same in every world of a search", `
 		Ledger.Topology nodeState.Cluster Suite.byKind Reporter.selected`},
 	{omitted, "set when the run ends, and no world is compared after that", `
@@ -64,9 +64,9 @@ var fieldRules = []rule{
 	{omitted, "written and read within one step of the world", `
 		Ledger.Was Ledger.Cut Ledger.thinned Ledger.cleaned Ledger.endedInGap Ledger.startBefore Ledger.Missing Ledger.Expired
 		Ledger.ExpiredEarly Ledger.Report Ledger.Transitions nodeState.States client.polled Reporter.unlocated row.last
-		Reader.appended Reader.accepted Reader.committed Reader.responded`},
+		FactReader.appended FactReader.accepted FactReader.committed FactReader.responded`},
 	{omitted, "it only saves work or memory", `
-		Ledger.last Topic.shared Shadow.shared Reader.shared holder.confirmed receipts.widest member.checked member.checkedTo`},
+		Ledger.last Topic.shared Shadow.shared FactReader.shared holder.confirmed receipts.widest member.checked member.checkedTo`},
 	{omitted, "a number in the order of first sight, which only has to be unique or the newest", `
 		Part.Slot Ledger.entries Ledger.moment`},
 	{omitted, "it only pairs a response with its request", `

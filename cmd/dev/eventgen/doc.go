@@ -17,7 +17,7 @@
 //	slot   the field of event.Event that holds it; by default the one of the same name. Topic and Index are the halves of Partition.
 //	file   its name in history files, by default in snake case. ",optional" omits it when it is zero or id.None.
 //	       "-" is for a field that the history reader derives from another one.
-//	range  the numbers that a file may have, such as "1..65535", "-1.." or "../../internal"; by default from 0 to the slot's maximum.
+//	range  the numbers that a file may have, such as "1..65535", "-1.." or ".."; by default from 0 to the slot's maximum.
 //	role   the role of an id.Node: broker (the default), controller, client, fetcher or any.
 //	form   a variable of scenarios/history that reads and writes the field, if its type does not decide that.
 //

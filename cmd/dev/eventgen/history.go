@@ -115,7 +115,7 @@ func (f field) slotLimit() int64 {
 
 // bounds returns the range of an integer field. An open end is the limit of its slot.
 func (f field) bounds() (least, most int64) {
-	from, to, _ := strings.Cut(cmp.Or(f.tag.Get("range"), "0.."), "../../internal")
+	from, to, _ := strings.Cut(cmp.Or(f.tag.Get("range"), "0.."), "..")
 	least, err := strconv.ParseInt(from, 10, 64)
 	if err != nil {
 		least = -f.slotLimit()

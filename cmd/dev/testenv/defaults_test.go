@@ -38,7 +38,7 @@ func TestDefaultsAndOverrides(t *testing.T) {
 // Without the import, a package's long tests or fresh seeds would run in a plain go test.
 func TestPackagesImportTheDefaults(t *testing.T) {
 	needs := regexp.MustCompile(`testing\.Short\(\)|(?m)^(import|\t) ?"pgregory\.net/rapid"`)
-	imports := regexp.MustCompile(`"mirrorsim/(cmd/dev/testenv|cmd/dev/testenv)"`)
+	imports := regexp.MustCompile(`"mirrorsim/cmd/dev/testenv"`)
 	root, needed, imported := os.DirFS("../../.."), map[string]bool{}, map[string]bool{"cmd/dev/testenv": true}
 	walkGoFiles(t, root, func(name string) {
 		if !strings.HasSuffix(name, "_test.go") {

@@ -47,7 +47,7 @@ var graph = map[string][]string{
 
 	"model/event/typed": {"model/event", "model/id", "model/point", "model/protocol", "model/record", "model/wire"},
 
-	"checkers": with(checking, "checkers/internal/checks/...", "checkers/linearize"),
+	"checkers": slices.Concat(checking, families, []string{"checkers/internal/checks/outside", "checkers/linearize"}),
 
 	"checkers/symptom":        {"model/id", "model/record"},
 	"checkers/outage":         {"model/event/...", "model/id"},

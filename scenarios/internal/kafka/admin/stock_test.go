@@ -159,7 +159,7 @@ func (s *stock) expect(mechanism, user string, texts ...string) {
 
 // refusesWrongListeners connects to ports of the running source with settings that do not fit them.
 func (s *stock) refusesWrongListeners() {
-	properties, err := os.ReadFile(filepath.Join(s.source.LogDir(0), "../../../plan/internal", "server.properties"))
+	properties, err := os.ReadFile(filepath.Join(s.source.LogDir(0), "..", "server.properties"))
 	s.check(err)
 	controller := regexp.MustCompile(`controller.quorum.voters=\d+@(.*)`).FindSubmatch(properties)[1]
 	withTLS := admin.WriteFile(s.T, "tls.properties", "security.protocol=SSL\n"+s.keys)
