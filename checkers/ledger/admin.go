@@ -5,7 +5,6 @@ import (
 
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
-	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
 )
 
@@ -29,7 +28,7 @@ func (l *Ledger) foldAdmin(e *event.Event) {
 		l.foldProductionNamed(l.Cluster(e.Node), typed.AsProductionNamed(e).Topic)
 	case event.AdminCalled:
 		call := typed.AsAdminCalled(e)
-		l.client(e.Node).adminCalled(e.Node, call)
+		l.client(e.Node).adminCalled(call)
 		l.foldRecoveryCalled(call, e.Index)
 		l.foldStopCalled(call)
 	case event.AdminReturned:
@@ -47,7 +46,7 @@ func (l *Ledger) foldAdmin(e *event.Event) {
 }
 
 // adminCalled opens a request, or adds a topic to an open one. A request has one call and one result per topic.
-func (k *client) adminCalled(admin id.Node, call typed.AdminCalled) {
+func (k *client) adminCalled(call typed.AdminCalled) {
 	for i := range k.admin {
 		if k.admin[i].Op == call.Op {
 			k.admin[i].waits++
@@ -55,14 +54,7 @@ func (k *client) adminCalled(admin id.Node, call typed.AdminCalled) {
 		}
 	}
 	k.Called++
-	k.admin = append(k.admin, OpResult{
-		Op:        call.Op,
-		Client:    admin,
-		Cluster:   call.Cluster,
-		Partition: id.Partition{Topic: call.Topic, Index: call.Index},
-		Admin:     true,
-		waits:     1,
-	})
+	k.admin = append(k.admin, OpResult{Op: call.Op, waits: 1})
 }
 
 // adminReturned records one topic's result. The request keeps its first error, and finishes with the result of its last topic.
@@ -79,7 +71,6 @@ func (k *client) adminReturned(result typed.AdminReturned) {
 	if request.waits > 0 {
 		return
 	}
-	request.Done = true
 	k.finish(*request)
 	k.admin = slices.Delete(k.admin, i, i+1)
 }

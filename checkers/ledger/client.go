@@ -53,11 +53,8 @@ type client struct {
 	admin            []OpResult // under way
 	reads            []readState
 	polled           []*record.Batch // what a consumer gets with its next ConsumerRead
-	Done             []OpResult      // the last results, oldest first; appended to or cut, never changed in place
+	Last             OpResult        // the newest result, if any has returned
 }
-
-// recentOps is how many results are kept of one client, at least.
-const recentOps = 32
 
 // readState is one consumer's reading of one partition.
 type readState struct {
@@ -78,15 +75,10 @@ type readState struct {
 
 // OpResult is one operation of a client.
 type OpResult struct {
-	Op        uint32
-	Client    id.Node
-	Cluster   id.Cluster
-	Partition id.Partition // of an admin request: the topic, of the first result
-	Admin     bool
-	Done      bool
-	Code      uint8 // the error code; of an admin request the first that is not NONE
-	Base      int64 // of a produce
-	waits     int
+	Op    uint32
+	Code  uint8 // the error code; of an admin request the first that is not NONE
+	Base  int64 // of a produce
+	waits int
 }
 
 func (l *Ledger) client(n id.Node) *client {
@@ -106,13 +98,10 @@ func (k *client) read(slot int32, c id.Cluster) *readState {
 	return &k.reads[len(k.reads)-1]
 }
 
-// finish counts and keeps a result, and forgets half of them when there are twice as many as must be kept.
+// finish counts and keeps a result.
 func (k *client) finish(r OpResult) {
 	k.Returned++
-	if n := len(k.Done); n == 2*recentOps {
-		k.Done = append(make([]OpResult, 0, 2*recentOps), k.Done[n-recentOps:]...)
-	}
-	k.Done = append(k.Done, r)
+	k.Last = r
 }
 
 // stored notes that a broker has appended b, if b is of an operation that is under way. Batches are told apart by
@@ -203,7 +192,7 @@ func (l *Ledger) foldClient(e *event.Event) {
 	case event.OffsetFetched:
 		l.foldOffsetFetched(e.Node, typed.AsOffsetFetched(e))
 	case event.GroupReturned:
-		l.client(e.Node).groupReturned(e.Node, typed.AsGroupReturned(e))
+		l.client(e.Node).groupReturned(typed.AsGroupReturned(e))
 	}
 }
 
@@ -272,15 +261,7 @@ func (cp *ClusterPart) find(id uint32) int {
 // foldProduceReturned closes a pending produce. A success with acks=all marks its batch as acknowledged.
 func (l *Ledger) foldProduceReturned(e *event.Event) {
 	result := typed.AsProduceReturned(e)
-	l.client(e.Node).finish(OpResult{
-		Op:        result.Op,
-		Client:    e.Node,
-		Cluster:   result.Cluster,
-		Partition: result.Partition,
-		Done:      true,
-		Code:      uint8(result.Code),
-		Base:      result.BaseOffset,
-	})
+	l.client(e.Node).finish(OpResult{Op: result.Op, Code: uint8(result.Code), Base: result.BaseOffset})
 	pt := l.Part(result.Partition)
 	cp := pt.In[result.Cluster]
 	i := cp.find(result.Op)
@@ -380,8 +361,8 @@ func (k *client) received(s *Shadow, read typed.ConsumerRead) (batches []*record
 }
 
 // groupReturned finishes an offset commit, or a request to leave the group. A member that has left reads nothing more on that cluster.
-func (k *client) groupReturned(member id.Node, result typed.GroupReturned) {
-	k.finish(OpResult{Op: result.Op, Client: member, Cluster: result.Cluster, Done: true, Code: uint8(result.Code)})
+func (k *client) groupReturned(result typed.GroupReturned) {
+	k.finish(OpResult{Op: result.Op, Code: uint8(result.Code)})
 	for i := range k.reads {
 		if r := &k.reads[i]; result.Leave && r.cluster == result.Cluster {
 			r.left = true

@@ -46,7 +46,7 @@ func (l *Ledger) Clone() *Ledger {
 	for i, k := range l.Clients {
 		if k != nil {
 			u := *k
-			u.admin, u.reads, u.Done = slices.Clone(k.admin), slices.Clone(k.reads), k.Done[:len(k.Done):len(k.Done)]
+			u.admin, u.reads = slices.Clone(k.admin), slices.Clone(k.reads)
 			u.polled = slices.Clip(k.polled)
 			c.Clients[i] = &u
 		}
@@ -109,7 +109,7 @@ func (pt *Part) clone(c *Part) {
 		in[i] = *cp
 		in[i].Mirrors, in[i].Pending = slices.Clone(cp.Mirrors), slices.Clone(cp.Pending)
 		in[i].Acked, in[i].commits = slices.Clone(cp.Acked), cp.commits[:len(cp.commits):len(cp.commits)]
-		in[i].History, in[i].Past = cp.History.Clone(), slices.Clone(cp.Past)
+		in[i].History = cp.History.Clone()
 		c.In[i] = &in[i]
 	}
 	c.book = pt.book.Clone()
@@ -398,8 +398,8 @@ func (k *client) appendState(l *Ledger, dst []byte) []byte {
 		return append(dst, 0)
 	}
 	dst = Words(append(dst, 1, id.Bit(k.group)), uint64(k.Called-k.Returned))
-	if n := len(k.Done); n > 0 {
-		dst = Words(dst, uint64(k.Done[n-1].Code), uint64(k.Done[n-1].Base))
+	if k.Returned > 0 {
+		dst = Words(dst, uint64(k.Last.Code), uint64(k.Last.Base))
 	}
 	for _, r := range k.admin {
 		dst = Words(dst, uint64(r.Op), uint64(r.waits), uint64(r.Code))

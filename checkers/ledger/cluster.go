@@ -60,37 +60,31 @@ type ClusterPart struct {
 
 	// Eras. The present one takes local batches of leader epochs from eraFloor on; ended is the highest epoch that an
 	// earlier one has used.
-	Era          int32
-	born         int32  // the first one of the topic: another of that id was deleted before
-	Mirrored     bool   // PREPARING of a run has taken effect, and STOPPED has not
-	Began        uint64 // index of the event at which that PREPARING took effect
-	Begun        bool   // a leader has begun to align the log in that run: the state was committed first, unless D17 or D29 is otherwise
-	Fenced       bool   // a leader has begun its action: it takes no client writes until STOPPED is stored
-	Copy         bool   // a current leader has truncated to the LME since then, so the source decides the transactions in the log
-	followed     bool   // MIRRORING of the last run is committed: the replicas have followed what its source had agreed to
-	Aligned      bool   // in the last run a fetch of the leader was answered without divergence by that of the source
-	departed     int64  // from where the source's leader has cut its log since it last confirmed this one's; -1: it has not
-	EraFloor     int32
-	eraMax       int32
-	eraIndex     uint64 // of the event that raised eraMax
-	Ended        int32
-	EndedBy      uint64
-	Stop         stop
-	PreviousStop uint64        // Stop.Index of the last earlier run that was aligned; if none was, Began of the first
-	stopStep     uint8         // 1 + the step of the stop sequence that was done last, while STOPPING is committed; 0: none
-	Reset        *record.Batch // the newest MIRROR_PID_RESET of a stop of this cluster; nil before the first
-	resetIndex   uint64        // of the event that appended it
-	lostState    string        // the fault that has rolled the stored state back since then, if any
+	Era        int32
+	born       int32  // the first one of the topic: another of that id was deleted before
+	Mirrored   bool   // PREPARING of a run has taken effect, and STOPPED has not
+	Began      uint64 // index of the event at which that PREPARING took effect
+	Begun      bool   // a leader has begun to align the log in that run: the state was committed first, unless D17 or D29 is otherwise
+	Fenced     bool   // a leader has begun its action: it takes no client writes until STOPPED is stored
+	Copy       bool   // a current leader has truncated to the LME since then, so the source decides the transactions in the log
+	followed   bool   // MIRRORING of the last run is committed: the replicas have followed what its source had agreed to
+	Aligned    bool   // in the last run a fetch of the leader was answered without divergence by that of the source
+	departed   int64  // from where the source's leader has cut its log since it last confirmed this one's; -1: it has not
+	EraFloor   int32
+	eraMax     int32
+	eraIndex   uint64 // of the event that raised eraMax
+	Ended      int32
+	EndedBy    uint64
+	Stop       stop
+	Reset      *record.Batch // the newest MIRROR_PID_RESET of a stop of this cluster; nil before the first
+	resetIndex uint64        // of the event that appended it
+	lostState  string        // the fault that has rolled the stored state back since then, if any
 
 	Pending  []Op // client operations that have not returned, oldest first
 	Acked    []Ack
 	decided  []decision // by its transaction coordinator, and still open in the log; copied before it is changed
 	commits  []commit   // of transactions with batches in acked; appended to or cut, never changed in place
 	ackedEnd int64      // the end of the highest append that was acknowledged with acks=all in this era
-
-	// Past lists the committed batches that some replica has truncated, lost or deleted, until they are below every log start offset.
-	// No checker reads it: History also gives their fates.
-	Past []committed.Batch
 }
 
 // stop is what the ledger knows of the last stop of a partition.
@@ -118,9 +112,6 @@ func (cp *ClusterPart) Cancelled() bool {
 	reset := cp.History.Find(cp.Reset)
 	return reset != nil && reset.Committed == 0
 }
-
-// Leaves tells whether b lies at or beyond the boundary of the stop, which is known.
-func (s *stop) Leaves(b *record.Batch) bool { return s.Fixed && b.Base >= s.Boundary }
 
 // Heard is what the destination leader has heard last from the source.
 type Heard struct {
@@ -184,32 +175,9 @@ func (cp *ClusterPart) darken(brokers id.Set, index uint64) {
 	}
 }
 
-// ResetSkipped describes the fault outside the fault model that rolled back the stored state, if the last stop then took the mirror
-// for a cancelled start and appended no markers. Otherwise it returns "".
-func (cp *ClusterPart) ResetSkipped() string {
-	if cp.Mirrored && !cp.Stop.Active || !cp.Cancelled() {
-		return ""
-	}
-	return cp.lostState
-}
-
-// ResetGone describes the fault outside the fault model because of which log s lacks the reset marker of the cluster's last stop,
-// or returns "". Such a log still has the producer state from before the failover.
-func (cp *ClusterPart) ResetGone(s *Shadow) string {
-	if cp.Reset == nil || s == nil || s.Holds(cp.Reset) {
-		return cp.ResetSkipped()
-	}
-	return cp.History.Fault(cp.resetIndex, func(b *record.Batch) bool { return b.Control == record.MirrorPidReset })
-}
-
 // startMirroring ends the era of local writing: the cluster is going to be aligned to another one.
 func (cp *ClusterPart) startMirroring() {
 	cp.Era++
-	if cp.Aligned {
-		cp.PreviousStop = max(cp.PreviousStop, cp.Stop.Index)
-	} else if cp.Stop.Active && cp.PreviousStop == 0 { // a stop before alignment records no LME
-		cp.PreviousStop = cp.Began
-	}
 	cp.Mirrored, cp.Aligned, cp.followed, cp.departed = true, false, false, -1
 	if cp.eraMax > cp.Ended {
 		cp.Ended, cp.EndedBy = cp.eraMax, cp.eraIndex

@@ -62,7 +62,7 @@
 //	admin, outside  foldAdmin        admin.go
 //
 // ledger.go also declares Ledger, Topic and Part, and cluster.go declares ClusterPart. query.go has the simple accessors, and clone.go has
-// Clone and AppendState. sentence.go and several.go format messages ([Ledger.Where], [Spell], [Complaint]). site.go assigns an event or a
+// Clone and AppendState. sentence.go and several.go format messages ([Ledger.Where], [Spell]). site.go assigns an event or a
 // liveness violation to a cluster.
 //
 // Each of the following sections, up to Vocabulary, describes one group of facts. Readers are packages in checkers/internal, except for
@@ -159,7 +159,7 @@
 //   - Events: the client, coordinator and admin groups; Appended; FetchAnswered to a consumer; BatchPolled.
 //   - Files: client.go (producers and consumers), admin.go (admin requests), commits.go (committed offsets), groupevents.go (what package
 //     delivery is told), groupreads.go (which skips count), reporttransactions.go (transaction coordinators).
-//   - Accessors: [Ledger.Op], [Ledger.ReadTo], [ClusterPart.Told], [Ledger.CommittedOffset], [Ledger.GroupReads].
+//   - Accessors: [Ledger.ReadTo], [Ledger.CommittedOffset], [Ledger.GroupReads].
 //   - Readers: clients, loss, lifecycle, runner; failover and metadata read committed offsets.
 //
 // # The account of records
@@ -191,7 +191,7 @@
 //     Four files each find special cases. reporttransactions.go: reversed and hanging
 //     transactions, and duplicates. deletions.go: records served again after DeleteRecords. orphans.go: keys that compaction left with no
 //     value, or with a deleted one. expiredmarkers.go: transactions whose marker was compacted away before a replica copied it.
-//   - Accessors: [Ledger.LossReport], [Ledger.LossReports], [Ledger.Lost], [Ledger.Discarded], [Ledger.CutByStop], [Losses.Accounts].
+//   - Accessors: [Ledger.LossReport], [Ledger.LossReports], [Ledger.Lost], [Losses.Accounts].
 //   - Readers: loss, runner, and the reports in scenarios.
 //
 // # Progress

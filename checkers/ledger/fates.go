@@ -320,7 +320,6 @@ func (t tracker) expired(s *Shadow, gone []Entry) {
 			}
 		}
 	}
-	t.cp.keepPast(gone)
 	t.pt.Loss.Recopied.trim(gone)
 }
 
@@ -334,11 +333,8 @@ func (t tracker) remove(x *committed.Batch) {
 // announce adds a batch that is gone to Missing if its loss breaks a promise.
 func (t tracker) announce(x *committed.Batch) {
 	a := t.cp.ackOf(x)
-	switch {
-	case x.Fate == committed.Unexplained:
+	if x.Fate == committed.Unexplained || x.Fate == committed.Faulted && x.Acked > 0 {
 		a.Gone, t.Missing = true, append(t.Missing, missing{Ack: *a})
-	case x.Fate == committed.Faulted && x.Acked > 0:
-		a.Gone, t.Missing = true, append(t.Missing, missing{*a, t.cp.History.Fault(0, committed.Is(x.Batch))})
 	}
 }
 

@@ -183,7 +183,7 @@ func (l *Ledger) foldReaderRead(pt *Part, s *Shadow, member id.Node, read typed.
 	batches, recorded := l.client(member).received(s, read)
 	for _, b := range batches {
 		pt.noteReturnedRead(read.Cluster, b, read.From)
-		if again := g.receive(b, read.From); !g.standalone { // a standalone consumer has no committed offset to resume from
+		if again := g.delivery.Receive(b, read.From); !g.standalone { // a standalone consumer has no committed offset to resume from
 			g.at(read.Cluster).Again += again
 		}
 	}
@@ -267,9 +267,6 @@ func (l *Ledger) publish(g *GroupReads, skipsBefore int, position int64, finding
 		First:    finding.First,
 		Stale:    finding.Stale,
 		Withheld: finding.Withheld,
-	}
-	if b := finding.First; b != nil {
-		l.Was.Resumed.Unclean = l.Parts[g.slot].Fault(0, committed.Offsets(b.Base, b.Last)) != ""
 	}
 	if finding.Skipped > 0 || len(g.delivery.Skips()) > skipsBefore {
 		l.countSkips(g)

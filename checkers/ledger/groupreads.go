@@ -14,12 +14,11 @@ import (
 type GroupReads struct {
 	group      id.Node
 	slot       int32
-	began      uint64             // the event at which the group first had anything to do with the partition
-	standalone bool               // it is a consumer without a group
-	Seen       []delivery.Receipt // the batches of which it has received records, by offset
+	began      uint64 // the event at which the group first had anything to do with the partition
+	standalone bool   // it is a consumer without a group
 	On         []GroupOn
 
-	delivery delivery.Group // Seen and the counts of skips in On are derived from it
+	delivery delivery.Group // the counts of skips in On are derived from it
 }
 
 // GroupOn is what a group has done on one cluster.
@@ -36,7 +35,6 @@ type resumed struct {
 	Skipped int64
 	First   *record.Batch
 	Stale   bool // they all lie below a position from a deposed leader
-	Unclean bool // a fault outside the fault model removed or restored a batch at the offsets of First
 
 	Withheld bool // First was aborted when the group moved past it
 	ByCommit bool // At is an offset that the member has committed, not one that it has fetched from
@@ -80,22 +78,9 @@ func (g *GroupReads) at(c id.Cluster) *GroupOn {
 	return &g.On[i]
 }
 
-// Add notes that the group has received all of b. It reports whether the group had received any of its records before.
-func (g *GroupReads) Add(b *record.Batch) (again bool) { return g.receive(b, b.Base) > 0 }
-
-func (g *GroupReads) receive(b *record.Batch, from int64) (again int64) {
-	again = g.delivery.Receive(b, from)
-	g.Seen = g.delivery.Receipts()
-	return again
-}
-
-// Forget drops the batches that end below offset low. One that begins there may reach above it.
-func (g *GroupReads) Forget(low int64) { g.forget(low, &book.Book{}) }
-
-// forget is like Forget, but keeps what it takes to judge the records that are still in the book.
+// forget drops the batches that end below offset low, but keeps what it takes to judge the records that are still in the book.
 func (g *GroupReads) forget(low int64, b *book.Book) {
 	g.delivery.Forget(low, func(k book.Key) bool { return b.Find(k) != nil })
-	g.Seen = g.delivery.Receipts()
 }
 
 // owedAt reports whether a producer could rely on a skipped record, and production had not deleted it when the group moved past it.
@@ -239,7 +224,6 @@ func (a *audit) groupReports() (list []GroupReport) {
 func (g *GroupReads) clone() GroupReads {
 	c := *g
 	c.delivery, c.On = g.delivery.Clone(), slices.Clone(g.On)
-	c.Seen = c.delivery.Receipts()
 	return c
 }
 

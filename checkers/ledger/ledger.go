@@ -150,8 +150,7 @@ type ProducerEntry struct {
 
 // missing is a lost batch. If no client was told of it, Ack.Client is id.None and Ack.Index is the event that committed it.
 type missing struct {
-	Ack     Ack
-	Excused string // why its loss is beyond the fault budget; "" if it is not
+	Ack Ack
 }
 
 // NoCluster stands for "no cluster" in tables.

@@ -85,18 +85,6 @@ func (l *Ledger) PendingOf(t Task, core id.Set) (Pending, bool) {
 	return result, true
 }
 
-// Endless tells whether only an operator could end a transaction that is open in a mirror: the partition is paused, or FAILED, with the
-// way out that he has, or follows a cluster that is lost, or one of which the same is so; or the two follow each other, which both are
-// refused (D20); or its alignment waits for a replica or a cluster that is down for good.
-func (l *Ledger) Endless(t Task, core id.Set) bool {
-	return liveness{l, core}.onlyAStopEndsTransactions(t.place())
-}
-
-// Afflicted says what keeps the partition's mirror on cluster c from going on, "" if nothing does.
-func (l *Ledger) Afflicted(pt *Part, c id.Cluster, core id.Set) string {
-	return liveness{l, core}.affliction(placed{pt, c})
-}
-
 // liveness judges the liveness properties at the present event. The brokers of core are healthy. The others are down for good, or keep
 // running with their faults.
 type liveness struct {

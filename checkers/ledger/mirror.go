@@ -153,7 +153,6 @@ func (l *Ledger) foldMirrorActivity(pt *Part, c id.Cluster, e *event.Event) {
 		}
 	case event.StopStepDone:
 		done := typed.AsStopStepDone(e)
-		cp.stopStep = uint8(done.Step) + 1
 		l.foldStopStep(pt, c, e.Node, done, e.Index)
 	case event.WritableChanged:
 		if s := pt.Replicas[e.Node]; s != nil {
@@ -272,7 +271,7 @@ func (l *Ledger) foldEntryRemoved(cp *ClusterPart, c id.Cluster, removed typed.E
 
 // commit takes a state as committed.
 func (cp *ClusterPart) commit(state record.State) {
-	cp.State, cp.stopStep = state, 0
+	cp.State = state
 	switch state {
 	case record.Preparing:
 		cp.committed, cp.followed = true, false

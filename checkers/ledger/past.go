@@ -10,17 +10,6 @@ import (
 	"mirrorsim/model/record"
 )
 
-// keepPast adds to Past the committed batches among those that a replica has removed.
-func (cp *ClusterPart) keepPast(gone []Entry) {
-	past := committed.History{Batches: cp.Past}
-	for _, g := range gone {
-		if x := cp.History.Find(g.Batch); x != nil && (x.Committed > 0 || x.Expired) {
-			past.Add(x.Batch, x.PrevEnd)
-		}
-	}
-	cp.Past = past.Batches
-}
-
 // forget drops what is below every log start, for nothing comes back from there: past batches, acknowledgements of what some log
 // has lost to its log start, and what groups have read. What is listed as lost there is settled. An empty log counts only if it is
 // a mirror's: a fetch response with batches that the source has deleted since may be on its way to it.
@@ -43,7 +32,6 @@ func (l *Ledger) forget(pt *Part) {
 	}
 	for _, cp := range pt.In {
 		cp.History.Forget(low)
-		cp.Past = slices.DeleteFunc(cp.Past, func(x committed.Batch) bool { return x.Last < low })
 		cp.Acked = slices.DeleteFunc(cp.Acked, func(a Ack) bool { return a.Trimmed && a.Batch.Last < low && !pt.Loss.Accounts(a.Batch) })
 		cp.commits = slices.DeleteFunc(slices.Clone(cp.commits), func(x commit) bool { return x.last < low })
 	}

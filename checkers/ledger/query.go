@@ -152,25 +152,6 @@ func (l *Ledger) Lag(c id.Cluster, p id.Partition) (int64, bool) {
 	return cp.Heard.End - s.HighWatermark, true
 }
 
-// Op is the result of an operation: one that has returned, among the last 32 of its client, or an admin request under
-// way.
-func (l *Ledger) Op(op uint32) (OpResult, bool) {
-	n := op >> 24
-	if int(n) >= len(l.Clients) || l.Clients[n] == nil {
-		return OpResult{}, false
-	}
-	k := l.Clients[n]
-	for i := len(k.Done) - 1; i >= 0; i-- {
-		if k.Done[i].Op == op {
-			return k.Done[i], true
-		}
-	}
-	if i := slices.IndexFunc(k.admin, func(r OpResult) bool { return r.Op == op }); i >= 0 {
-		return k.admin[i], true
-	}
-	return OpResult{}, false
-}
-
 // ReadTo is the number of data records of p that the client has read on cluster c; a record read twice counts twice.
 func (l *Ledger) ReadTo(client id.Node, c id.Cluster, p id.Partition) int64 {
 	pt := l.Seek(p)
@@ -189,17 +170,6 @@ func (l *Ledger) ReadTo(client id.Node, c id.Cluster, p id.Partition) int64 {
 // in c's log, and the other cluster had not mirrored them when it was stopped.
 func (l *Ledger) Lost(c id.Cluster, p id.Partition) int64 {
 	return countOn(c, l.LossReport(p).Lost)
-}
-
-// Discarded is the number of records of p that were cut from cluster c's log when it was aligned to another cluster and
-// that this one does not have.
-func (l *Ledger) Discarded(c id.Cluster, p id.Partition) int64 {
-	return countOn(c, l.LossReport(p).Discarded)
-}
-
-// CutByStop is the number of records of p that a stop on cluster c cut from its log (D4).
-func (l *Ledger) CutByStop(c id.Cluster, p id.Partition) int64 {
-	return countOn(c, l.LossReport(p).CutByStop)
 }
 
 func countOn(c id.Cluster, records []LostRecord) (n int64) {

@@ -112,7 +112,6 @@ func (l *Ledger) foldEpochAdded(s *Shadow, added typed.EpochAdded) {
 func (l *Ledger) foldRecovered(cp *ClusterPart, s *Shadow, broker id.Node, recovered typed.Recovered) {
 	l.Was.End = s.End
 	l.Cut = s.recover(recovered.LogStart, recovered.LogEnd)
-	cp.keepPast(l.Cut)
 	l.Was.lostTail = s.LostEnd > 0
 	s.forgetRole()
 	if !l.Was.lostTail {
@@ -241,7 +240,6 @@ func (l *Ledger) foldTruncated(pt *Part, s *Shadow, e *event.Event) {
 		l.Cut = s.truncate(truncation.LogEnd)
 	}
 	l.track(pt, c, e).truncated(s, l.Cut, truncation.Cause)
-	cp.keepPast(l.Cut)
 	first := slices.IndexFunc(l.Cut, func(x Entry) bool { return x.Batch.Last >= truncation.LogEnd }) // a restart also drops what is below
 	l.thinned = first >= 0 && l.Cut[first].missesFrom(max(truncation.LogEnd, l.startBefore))
 	if l.thinned {

@@ -19,10 +19,9 @@ type Failover struct {
 	Common              int64 // up to where its log was the source's: below Boundary where they had departed from each other
 	SourceEnd           int64 // the log end of the source's leader at the first step of the stop; -1 if nobody led
 	PositionEpoch       int32 // the last mirrored position that is committed; -1 if none is
-	PositionOffset      int64
-	SourceDeleted       bool // the source had deleted the topic by then
-	ByDeletion          bool // and that alone stops a mirror (D24=stop): no operator need have asked
-	Undone              bool // it was a drill: the destination became a mirror again or deleted the topic, and never was in production
+	SourceDeleted       bool  // the source had deleted the topic by then
+	ByDeletion          bool  // and that alone stops a mirror (D24=stop): no operator need have asked
+	Undone              bool  // it was a drill: the destination became a mirror again or deleted the topic, and never was in production
 
 	sourceEpoch int32 // the source's leader epoch when the stop began
 	entry       int   // the number of the mirror's entry: a mirror of that name may have been deleted since

@@ -81,7 +81,7 @@ func (x *Losses) Departure(c id.Cluster) departure {
 func (l *Ledger) recordFailover(pt *Part, cp *ClusterPart, c id.Cluster) {
 	st, x := &cp.Stop, &pt.Loss
 	f := Failover{Source: l.SourceCluster(c, st.Mirror), Destination: c, Mirror: st.Mirror, Run: st.Run, Boundary: st.Boundary,
-		Common: st.Boundary, SourceEnd: st.sourceEnd, PositionEpoch: cp.position.Epoch, PositionOffset: cp.position.Offset,
+		Common: st.Boundary, SourceEnd: st.sourceEnd, PositionEpoch: cp.position.Epoch,
 		sourceEpoch: st.SourceEpoch, epoch: cp.LeaderEpoch, entry: l.Entry(cp, st.Mirror).Number, began: max(st.Index, st.stepped)}
 	again := x.sameStop(&f, cp.Began)
 	if again >= 0 && again < len(x.Failovers)-1 {

@@ -183,7 +183,7 @@ func (x *Coordinated) commits(y *turned) bool {
 func (l *Ledger) foldTransactionReturned(e *event.Event) {
 	result := typed.AsTransactionReturned(e)
 	k := l.client(e.Node)
-	k.finish(OpResult{Op: result.Op, Client: e.Node, Cluster: result.Cluster, Done: true, Code: uint8(result.Code)})
+	k.finish(OpResult{Op: result.Op, Code: uint8(result.Code)})
 	previousEnd := k.ended
 	k.ended = e.Index
 	l.atomicity.Ended(e.Node, result)
@@ -204,14 +204,6 @@ func (l *Ledger) foldTransactionReturned(e *event.Event) {
 			}
 		}
 	}
-}
-
-// Told tells whether a client has heard that b's transaction is committed. A producer's epoch rises with every transaction
-// (KIP-890), and where it does not, the acknowledged batches reach up to the last one's.
-func (cp *ClusterPart) Told(b *record.Batch) bool {
-	return b.Transactional && slices.ContainsFunc(cp.commits, func(x commit) bool {
-		return x.producer == b.ProducerID && x.epoch == int32(b.ProducerEpoch) && b.Last <= x.last
-	})
 }
 
 // abortedByStop notes the transaction that a stop on cluster c has ended with the ABORT marker at that offset of log s.
@@ -341,14 +333,8 @@ func (a *audit) turnedTransactions() []TurnedTransaction {
 	return all
 }
 
-// AccountsOutcome tells whether the report says that b, which a client heard to be committed, is not so in the log final:
-// its transaction was aborted by a failover, or hangs there. One whose COMMIT marker the coordinator has yet to write is not lost.
-func (l *Ledger) AccountsOutcome(pt *Part, final *Shadow, b *record.Batch) bool {
-	x := final.TransactionOf(b)
-	return x != nil && l.explainsOutcome(pt, pt.Loss.Authority, x)
-}
-
-// explainsOutcome is like AccountsOutcome for transaction x in the log of cluster c.
+// explainsOutcome reports whether the loss report says why transaction x, which a client heard to be committed, is not so in the log of
+// cluster c: a failover aborted it, or it hangs there. One whose COMMIT marker the coordinator has yet to write is not lost.
 func (l *Ledger) explainsOutcome(pt *Part, c id.Cluster, x *txn) bool {
 	if x.How == open {
 		return l.hanging(c, x) || slices.ContainsFunc(l.Txns, func(y Coordinated) bool {

@@ -3,8 +3,6 @@ package ledger
 import (
 	"strconv"
 
-	"mirrorsim/checkers/property"
-	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -53,11 +51,6 @@ func describeBatch(b *record.Batch, detail string) string {
 		s += ", " + b.Control.String() + " marker"
 	}
 	return s + detail + ")"
-}
-
-// Complaint makes a violation of a sentence, its two facts and the events that show them.
-func Complaint(sentence, fact1, fact2 string, event1 uint64, e *event.Event) property.Violation {
-	return property.Violation{Sentence: sentence, Facts: [2]string{fact1, fact2}, Events: [2]uint64{event1, e.Index}}
 }
 
 // Difference is the first place in [from, to) where two logs differ, in words, and the events that appended what stands

@@ -46,8 +46,3 @@ func (l *Ledger) BeginsAbove(pt *Part, n, source id.Node, over []*record.Batch) 
 	return l.Replica(pt, n) + " starts at offset " + Num(pt.Replicas[n].Start) + " and never copied " + Contents(over[0]) + "; " +
 		l.Replica(pt, source) + " has that batch, and neither retention nor DeleteRecords removed it", facts
 }
-
-// LostHere returns the index of the first batch that no fault outside the fault model has removed from cluster c, or -1.
-func (l *Ledger) LostHere(pt *Part, c id.Cluster, over []*record.Batch) (other int) {
-	return slices.IndexFunc(over, func(b *record.Batch) bool { return pt.In[c].History.Fault(0, committed.Is(b)) == "" })
-}

@@ -54,13 +54,6 @@ type crossRequest struct {
 	changed uint64 // the event at which the metadata log took it
 }
 
-// The numbers of wire.StartMirrorTopics, wire.StopMirrorTopics and wire.PauseMirrorTopics.
-const (
-	ActionStart = 0
-	ActionStop  = 1
-	ActionPause = 2
-)
-
 // asksFor is the desired state that each mirror action asks for. Of the other requests, only DeleteMirror matters here.
 var asksFor = []record.Desired{
 	wire.StartMirrorTopics:  record.WantMirroring,

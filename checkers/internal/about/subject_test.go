@@ -35,11 +35,10 @@ func TestASubjectGivesItsFactsToTheViolation(t *testing.T) {
 // A subject cannot be made without a symptom, so a check can only lack one by making its violation in another way.
 func TestEveryCheckGivesItsSymptom(t *testing.T) {
 	const root = "../.."
-	exempt := map[string]bool{"internal/about/subject.go": true, "ledger/sentence.go": true} // Complaint is for other modules' checkers
 	files := token.NewFileSet()
 	err := filepath.WalkDir(root, func(path string, _ fs.DirEntry, err error) error {
 		name := strings.TrimPrefix(filepath.ToSlash(path), root+"/")
-		if err != nil || filepath.Ext(name) != ".go" || strings.HasSuffix(name, "_test.go") || exempt[name] {
+		if err != nil || filepath.Ext(name) != ".go" || strings.HasSuffix(name, "_test.go") || name == "internal/about/subject.go" {
 			return err
 		}
 		file, err := parser.ParseFile(files, path, nil, parser.SkipObjectResolution)
@@ -58,15 +57,13 @@ func TestEveryCheckGivesItsSymptom(t *testing.T) {
 	}
 }
 
-// bypassesSubject reports whether n is a literal or a variable of type Violation, or a call of ledger.Complaint.
+// bypassesSubject reports whether n is a literal or a variable of type Violation.
 func bypassesSubject(n ast.Node) bool {
 	switch n := n.(type) {
 	case *ast.CompositeLit:
 		return isNamed(n.Type, "property", "Violation")
 	case *ast.ValueSpec:
 		return isNamed(n.Type, "property", "Violation")
-	case *ast.CallExpr:
-		return isNamed(n.Fun, "ledger", "Complaint")
 	}
 	return false
 }

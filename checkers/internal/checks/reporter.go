@@ -83,14 +83,6 @@ func (r *Reporter) Excused(p property.ID, why string) {
 	x.why = cmp.Or(x.why, why)
 }
 
-// NotPromised says that the run went beyond what the property is promised for as a whole, and how. The first reason is kept.
-func (r *Reporter) NotPromised(p property.ID, why string) {
-	x := &r.rows[p]
-	if x.all = true; x.why == "" {
-		x.why = why
-	}
-}
-
 // ExercisedTimes counts n occasions on which the property could have failed.
 func ExercisedTimes(r *Reporter, p property.ID, n uint64) { r.rows[p].occasions += n }
 

@@ -6,6 +6,7 @@ import (
 	. "mirrorsim/checkers/internal/checks/checktest"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
+	"mirrorsim/model/id"
 )
 
 // The ledger's exported methods take a packed event. Each must accept every kind, and answer only for its own.
@@ -16,7 +17,7 @@ func TestLedgerMethodsAcceptEveryKind(t *testing.T) {
 		for i := range history {
 			l.Fold(&history[i])
 		}
-		e := event.Blank(k, T0)
+		e := event.Event{Kind: k, Partition: T0, Peer: id.None}
 		e.Node, e.Mirror = B0, MirrorM
 		pt := l.Part(T0)
 		for method, answer := range map[string]struct {

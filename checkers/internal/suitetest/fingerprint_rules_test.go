@@ -73,22 +73,22 @@ var fieldRules = []rule{
 		deletion.op recovery.op proposal.stored.Op requested.op pendingStop.op failedWrite.request storedState.request
 		retry.op pendingRead.request resultBatch.op write.op request.op`},
 	{omitted, "it describes a call to the scenario that made it, and no checker reads it", `
-		OpResult.Client OpResult.Cluster OpResult.Partition OpResult.Admin OpResult.Done client.Done.Op`},
+		client.Last.Op`},
 	{omitted, "it is only printed", `
 		ClusterPart.Excuse damage.why Drop.Leader Losses.alignments lookedUp.alignment
-		Failover.PositionEpoch Failover.PositionOffset Failover.SourceDeleted Failover.ByDeletion
+		Failover.PositionEpoch Failover.SourceDeleted Failover.ByDeletion
 		row.excused row.blind row.suspended row.notJudged row.kept row.excuses`},
 	{exact, "kept, although the rest of the alignment is not", `
 		lookedUp.alignment.Found lookedUp.alignment.Epoch`},
 	{omitted, "no checker reads it", `
 		resultBatch.inputs.LeaderEpoch
-		ClusterPart.Past ClusterPart.PreviousStop ClusterPart.stopStep Shadow.Version Heard.Version probe.Version Entry.Produced`},
+		Shadow.Version Heard.Version probe.Version Entry.Produced`},
 	{omitted, "only a recorded history sets it, and those are not searched", `
 		checker.occurred checker.doubtful`},
 	{omitted, "only a test reads it", `
 		checker.exercised`},
 	{omitted, "it is never set there", `
-		client.admin.Base client.Done.waits besidePartitions.busySecond.elections besidePartitions.busySecond.fetched`},
+		client.admin.Base client.Last.waits besidePartitions.busySecond.elections besidePartitions.busySecond.fetched`},
 	{omitted, "only the sums of the dropped entries are stored", `
 		Shadow.below`},
 	{exact, "those sums", `
@@ -101,7 +101,7 @@ var fieldRules = []rule{
 	{omitted, "Op.Crc covers it", `
 		Op.Producer Op.Sequence Op.built Op.Stored.CRC`},
 	{omitted, "another field implies it", `
-		Servers.brokers Servers.control Topic.ID Topic.Internal Topic.states Topic.Offsets GroupReads.Seen electionRules.before
+		Servers.brokers Servers.control Topic.ID Topic.Internal Topic.states Topic.Offsets electionRules.before
 		Successor.Record.Key ClusterPart.Reset.CRC Timeline.terms Timeline.candidates Timeline.mirrors`},
 	{omitted, "it only explains the gaps of a response in flight, which the world's own fingerprint has", `
 		Shadow.former`},

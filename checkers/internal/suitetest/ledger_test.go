@@ -23,10 +23,10 @@ func TestQueriesAfterF1(t *testing.T) {
 	_, heardB := l.Lag(ClusterB, T0)
 	got := []any{leader, epoch, l.ISR(ClusterB, T0), l.State(ClusterA, T0), l.State(ClusterB, T0), l.Desired(ClusterA, T0),
 		l.Writable(ClusterB, T0), position, offset, known, lag, heard, heardB, l.ReadTo(R1, ClusterB, T0), pendingOps(l, P1),
-		l.Discarded(ClusterA, T0), l.Lost(ClusterA, T0), l.CutByStop(ClusterB, T0), l.LastStable(B0, T0), l.Partitions()}
+		len(l.LossReport(T0).Discarded), l.Lost(ClusterA, T0), len(l.LossReport(T0).CutByStop), l.LastStable(B0, T0), l.Partitions()}
 	want := []any{B0, int32(1), id.SetOf(B0, B1), record.Mirroring, record.Stopped, record.WantMirroring,
 		true, int32(0), int64(3), true, int64(0), true, false, int64(4), 0,
-		int64(2), int64(0), int64(0), int64(5), []id.Partition{T0}}
+		2, int64(0), 0, int64(5), []id.Partition{T0}}
 	if d := cmp.Diff(want, got); d != "" {
 		t.Error(d)
 	}
@@ -68,11 +68,7 @@ func pendingOps(l *Ledger, client id.Node) int {
 
 // lastResult is the newest result of a client; false if it has none.
 func lastResult(l *Ledger, client id.Node) (ledger.OpResult, bool) {
-	done := l.Clients[client].Done
-	if len(done) == 0 {
-		return ledger.OpResult{}, false
-	}
-	return done[len(done)-1], true
+	return l.Clients[client].Last, l.Clients[client].Returned > 0
 }
 
 func TestOperationResults(t *testing.T) {
@@ -82,18 +78,15 @@ func TestOperationResults(t *testing.T) {
 	if n := pendingOps(l, P1); n != 1 {
 		t.Errorf("%d operations pending, want 1", n)
 	}
-	if _, done := l.Op(op); done {
+	if _, done := lastResult(l, P1); done {
 		t.Error("an operation under way has a result")
 	}
 	b.Returned(P1, ClusterA, op, -1, wire.ReadOnlyTopic)
 	l = Fold(b)
-	want := ledger.OpResult{Op: op, Client: P1, Partition: T0, Done: true, Code: uint8(wire.ReadOnlyTopic), Base: -1}
-	got, _ := l.Op(op)
+	want := ledger.OpResult{Op: op, Code: uint8(wire.ReadOnlyTopic), Base: -1}
+	got, _ := lastResult(l, P1)
 	if d := cmp.Diff(want, got, cmp.AllowUnexported(ledger.OpResult{})); d != "" {
 		t.Error(d)
-	}
-	if last, _ := lastResult(l, P1); last != got {
-		t.Errorf("the last result is %+v", last)
 	}
 }
 

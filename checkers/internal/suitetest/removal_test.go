@@ -171,8 +171,8 @@ func TestTransactionResults(t *testing.T) {
 		t.Errorf("%d operations pending, want 1", n)
 	}
 	b.Emit(P1, typed.TransactionReturned{Op: op, ProducerID: 7, Code: wire.UnknownLeaderEpoch, Commit: true})
-	r, ok := Fold(b).Op(op)
-	want := ledger.OpResult{Op: op, Client: P1, Done: true, Code: uint8(wire.UnknownLeaderEpoch)}
+	r, ok := lastResult(Fold(b), P1)
+	want := ledger.OpResult{Op: op, Code: uint8(wire.UnknownLeaderEpoch)}
 	if d := cmp.Diff(want, r, cmp.AllowUnexported(ledger.OpResult{})); d != "" || !ok {
 		t.Error(d)
 	}

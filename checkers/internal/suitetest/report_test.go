@@ -120,9 +120,7 @@ func TestLossReportText(t *testing.T) {
 			if got := string(r.AppendText(nil, TwoClusters.Names)); got != c.want {
 				t.Errorf("got\n%swant\n%s", got, c.want)
 			}
-			if int64(len(r.Lost)) != l.Lost(ClusterA, T0)+l.Lost(ClusterB, T0) ||
-				int64(len(r.Discarded)) != l.Discarded(ClusterA, T0)+l.Discarded(ClusterB, T0) ||
-				int64(len(r.CutByStop)) != l.CutByStop(ClusterB, T0) {
+			if int64(len(r.Lost)) != l.Lost(ClusterA, T0)+l.Lost(ClusterB, T0) {
 				t.Error("the counts are not those of the report")
 			}
 			WantClean(t, Judge(t, b.Events), reportsFall[c.name]...)

@@ -7,7 +7,6 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	. "mirrorsim/checkers/internal/checks/checktest"
-	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -126,21 +125,5 @@ func TestRetryOfWhatIsRefused(t *testing.T) {
 				t.Errorf("(-want +got)\n%s", d)
 			}
 		})
-	}
-}
-
-// What is refused in a retry cannot go on beside others either, and a transaction that is open there is ended by a stop only.
-func TestRefusedInARetryIsAsFailed(t *testing.T) {
-	l := Judge(t, tried(2, record.ReverseActive).Events).Ledger()
-	pt := l.Seek(T0)
-	if got := l.Afflicted(pt, ClusterA, wholeCore); got != "is FAILED: the reverse mirror is active" {
-		t.Errorf("afflicted: %q", got)
-	}
-	if !l.Endless(ledger.Task{Pt: pt, Cp: pt.In[ClusterA], Cluster: ClusterA}, wholeCore) {
-		t.Error("an open transaction there is said to end")
-	}
-	l = Judge(t, tried(1, record.ReverseActive).Events).Ledger()
-	if got := l.Afflicted(l.Seek(T0), ClusterA, wholeCore); got != "" {
-		t.Errorf("the first retry is afflicted: %q", got)
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -23,7 +24,7 @@ func TestAGapAtTheLogEndExcusesOnlyItsPartition(t *testing.T) {
 		"damage without a gap": {strings.Replace(withGap, "cleanup.policy=compact", "", 1), ""},
 	} {
 		l := design{revision: "hardened"}.run(t, c.text).Ledger
-		if l.Damage(func(*record.Batch) bool { return true }, l.Parts...) == "" {
+		if !slices.ContainsFunc(l.Parts, func(pt *ledger.Part) bool { return pt.Fault(0, func(*record.Batch) bool { return true }) != "" }) {
 			t.Fatalf("%s: the power loss has removed nothing", name)
 		}
 		var excused []string

@@ -226,11 +226,7 @@ func TestPastIsForgotten(t *testing.T) {
 		for _, n := range nodes {
 			b.On(n, typed.StartMoved{LogStart: 2})
 		}
-		cp := Fold(b).Part(T0).In[ClusterA]
-		if n := len(cp.History.Below(2)); n != len(cp.Past) {
-			t.Errorf("History has %d deleted batches, and Past %d", n, len(cp.Past))
-		}
-		return len(cp.Past)
+		return len(Fold(b).Part(T0).In[ClusterA].History.Below(2))
 	}
 	if n := start(A0, A1); n != 2 {
 		t.Errorf("%d batches are remembered when the source has trimmed 2, want 2", n)

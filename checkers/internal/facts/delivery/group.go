@@ -53,9 +53,6 @@ const (
 	ByOperator                   // an operator set its offset beyond the end of the log, and the record was written after that
 )
 
-// Receipts returns the batches of which the group has received records, by offset. The caller must not change them.
-func (g *Group) Receipts() []Receipt { return g.received.list }
-
 // Skips returns the records that the group has skipped, by offset. The caller must not change them.
 func (g *Group) Skips() []Skip { return g.skips }
 

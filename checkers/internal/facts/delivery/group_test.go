@@ -243,8 +243,28 @@ func TestForgetKeepsWhatALogCanStillShow(t *testing.T) {
 	c := consumer{width: 1}
 	c.resetTo(onA("xxx"), 0)
 	c.Forget(2, func(k book.Key) bool { return k.Offset == 1 })
-	if receipts := c.Receipts(); len(receipts) != 2 || receipts[0].Offset != 1 {
+	if receipts := c.received.list; len(receipts) != 2 || receipts[0].Offset != 1 {
 		t.Errorf("%+v", receipts)
+	}
+}
+
+// A group may read again, on another cluster, a batch that spans the log start offset.
+func TestForgetKeepsABatchThatSpansTheLogStart(t *testing.T) {
+	var g Group
+	for i, span := range [][2]int64{{0, 2}, {3, 5}, {6, 8}, {9, 11}, {6, 8}, {7, 7}} { // the last two are of diverged logs
+		b := &record.Batch{Base: span[0], Last: span[1]}
+		for range span[1] - span[0] + 1 {
+			b.Records = append(b.Records, record.Record{Value: uint64(i)})
+		}
+		g.Receive(b, b.Base)
+	}
+	inNoBook := func(book.Key) bool { return false }
+	g.Forget(8, inNoBook)
+	if left := g.received.list; len(left) != 3 || left[0].Offset != 6 || left[1].Offset != 6 || left[2].Offset != 9 {
+		t.Errorf("%v are left, want both that begin at 6, and the one at 9", left)
+	}
+	if g.Forget(12, inNoBook); len(g.received.list) != 0 {
+		t.Errorf("%v are left", g.received.list)
 	}
 }
 

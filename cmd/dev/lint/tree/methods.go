@@ -11,7 +11,7 @@ var methodLimits = []struct {
 	dir, name string
 	limit     int
 }{
-	{"checkers/ledger", "Ledger", 263},
+	{"checkers/ledger", "Ledger", 250},
 }
 
 // methodCounts checks methodLimits. It does not count the methods of test files.
