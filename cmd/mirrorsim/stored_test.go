@@ -106,9 +106,9 @@ func TestStoredRecordings(t *testing.T) {
 	namesEvent := regexp.MustCompile(`event \d+ `)
 	swarm := stored("swarm.rec.gz")[3:] // the first three releases have none
 	for _, name := range append(stored("failback.rec", "aligned.rec"), swarm...) {
-		recording, err := runner.ParseRecording(name, []byte(contentOf(t, name)))
+		file, err := runner.ReadRecording(name)
 		noError(t, err)
-		if diff := cmp.Diff(storedText(t, name), string(recording.AppendText(nil))); diff != "" {
+		if diff := cmp.Diff(storedText(t, name), string(file.Recording.AppendText(nil))); diff != "" {
 			t.Errorf("%s is not read whole (-file +read):\n%s", name, diff)
 		}
 		got := commandJSON[report](t, "run", "--replay", name).Replay

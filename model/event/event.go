@@ -30,9 +30,6 @@ type Event struct {
 	Life int64
 }
 
-// Blank returns an event of that kind whose slots are empty.
-func Blank(k Kind, p id.Partition) Event { return Event{Kind: k, Partition: p, Peer: id.None} }
-
 // ClearOp empties the Op slot, so that events which differ only in the number of their operation hash alike.
 func (e *Event) ClearOp() { e.Op = 0 }
 

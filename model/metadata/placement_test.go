@@ -5,15 +5,6 @@ import (
 	"testing"
 )
 
-// The vectors of section 8 of the design.
-func TestMurmur2(t *testing.T) {
-	for key, want := range map[string]int32{"foobar": -790332482, "21": -973932308} {
-		if got := Murmur2([]byte(key)); got != want {
-			t.Errorf("murmur2(%q) = %d, want %d", key, got, want)
-		}
-	}
-}
-
 func TestPlacement(t *testing.T) {
 	var u [16]byte
 	for i := range u {

@@ -124,12 +124,6 @@ func (e *Effects) Cancel(t Timer) { e.Timers = append(e.Timers, TimerOp{Timer: t
 // Report adds an event, which a struct of package typed has packed. The world sets Index, At and Node.
 func (e *Effects) Report(packed event.Event) { e.Events = append(e.Events, packed) }
 
-// Emit adds a blank event of that kind, for the caller to fill in at once. Prefer Report, which needs no knowledge of the packed form.
-func (e *Effects) Emit(k event.Kind, p id.Partition) *event.Event {
-	e.Report(event.Blank(k, p))
-	return &e.Events[len(e.Events)-1]
-}
-
 // Reset empties the effects for the next step and keeps the memory.
 func (e *Effects) Reset() {
 	clear(e.Sends)

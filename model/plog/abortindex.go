@@ -20,12 +20,6 @@ type indexRules interface {
 	IndexesAfterFetch() bool
 }
 
-// Aborted returns the aborted transactions with an offset at or above from and below to, in the order of their markers. It is nil if
-// there is none.
-func (l *Log) Aborted(from, to int64) []AbortedTransaction {
-	return overlapping(l.files.Aborted, from, to)
-}
-
 func overlapping(index []disk.Aborted, from, to int64) (found []AbortedTransaction) {
 	first := len(index)
 	for first > 0 && index[first-1].Last >= from {
@@ -40,7 +34,7 @@ func overlapping(index []disk.Aborted, from, to int64) (found []AbortedTransacti
 }
 
 // AbortedInFetch returns the aborted transactions that a read_committed fetch lists for the offsets from from up to to, the end of its
-// last batch. It is Aborted, except that Kafka reads the index only from the segment of from, and only until an entry's last stable offset
+// last batch. Kafka reads the index only from the segment of from, and only until an entry's last stable offset
 // reaches the fetch's upper bound (TransactionIndex.collectAbortedTxns).
 func (l *Log) AbortedInFetch(from, to int64) []AbortedTransaction {
 	index := l.files.Aborted

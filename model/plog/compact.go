@@ -104,11 +104,8 @@ func (l *Log) noteCleaned(from, to int64) {
 	l.files.CleanedFrom, l.files.CleanedTo = from, max(to, l.files.CleanedTo)
 }
 
-// CutOutsideCleaned returns where to truncate instead of at offset. If the cleaner has looked beyond offset, that is the first gap
-// below it, because the record or ABORT marker that caused the gap may be truncated.
-func (l *Log) CutOutsideCleaned(offset int64) int64 { return l.FirstGapToRefill(0, offset) }
-
-// FirstGapToRefill is CutOutsideCleaned for the gaps at or above from.
+// FirstGapToRefill returns where to truncate instead of at offset. If the cleaner has looked beyond offset, that is the first gap at or
+// above from and below offset, because the record or ABORT marker that caused the gap may be truncated.
 func (l *Log) FirstGapToRefill(from, offset int64) int64 {
 	if offset >= l.files.CleanedTo || offset >= l.files.End {
 		return offset

@@ -296,7 +296,7 @@ func TestKAFKA3330Snapshot(t *testing.T) {
 
 // Where a log may be cut that a cleaner has been through: what it has removed below may have been outdated by what is cut. In toCompact
 // it looks at what is below 9, and removes from 2 on or from 0 on; a later pass or a cut moves that.
-func TestCutOutsideCleaned(t *testing.T) {
+func TestFirstGapToRefillOfAWholeLog(t *testing.T) {
 	for _, c := range []struct {
 		name string
 		do   func(f *fixture)
@@ -333,7 +333,7 @@ func TestCutOutsideCleaned(t *testing.T) {
 			f := toCompact()
 			c.do(f)
 			for offset, want := range c.want {
-				if got := f.CutOutsideCleaned(offset); got != want {
+				if got := f.FirstGapToRefill(0, offset); got != want {
 					t.Errorf("a cut at %d is at %d, want %d", offset, got, want)
 				}
 			}
@@ -350,7 +350,7 @@ func TestCleanedUpToAGap(t *testing.T) {
 	f.commit(4)
 	f.Compact(nil, f.out)
 	for offset, want := range map[int64]int64{3: 0, 4: 4, 5: 5} {
-		if got := f.CutOutsideCleaned(offset); got != want {
+		if got := f.FirstGapToRefill(0, offset); got != want {
 			t.Errorf("a cut at %d is at %d, want %d", offset, got, want)
 		}
 	}
@@ -364,7 +364,7 @@ func TestCleanedUpToTheHighWatermark(t *testing.T) {
 		f.commit(high)
 		f.Compact([]int64{1}, f.out)
 		for offset, want := range cuts {
-			if got := f.CutOutsideCleaned(offset); got != want {
+			if got := f.FirstGapToRefill(0, offset); got != want {
 				t.Errorf("high watermark %d: a cut at %d is at %d, want %d", high, offset, got, want)
 			}
 		}

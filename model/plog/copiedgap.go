@@ -10,7 +10,7 @@ import (
 func (l *Log) CleanedEnd() int64 { return l.files.CleanedTo }
 
 // NoteCopiedGap is called before a fetched batch is appended, with the CleanedEnd of the log that it comes from. If records are
-// missing before or inside b, CutOutsideCleaned treats them as removed by this log's own cleaner.
+// missing before or inside b, FirstGapToRefill treats them as removed by this log's own cleaner.
 func (l *Log) NoteCopiedGap(b *record.Batch, cleanedEnd int64) {
 	if cleanedEnd > l.files.End && (b.Base > l.files.End || b.Compacted()) {
 		l.noteCleaned(l.files.End, cleanedEnd)

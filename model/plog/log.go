@@ -104,14 +104,6 @@ func (l *Log) LastMirroredEpoch() int32 {
 	return -1
 }
 
-// MirroredEnd is the offset behind that batch, the log start if there is none.
-func (l *Log) MirroredEnd() int64 {
-	if b := l.lastMirrored(); b != nil {
-		return b.Last + 1
-	}
-	return l.files.Start
-}
-
 func (l *Log) lastMirrored() *record.Batch {
 	for i := len(l.files.Batches) - 1; i >= 0; i-- {
 		if b := l.files.Batches[i]; b.Control != record.MirrorPidReset && b.Control != record.Abort {

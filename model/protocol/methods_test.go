@@ -7,6 +7,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"mirrorsim/model/kip1279"
 	"mirrorsim/model/protocol"
 )
 
@@ -98,12 +99,19 @@ var simpleAnswers = []answer{
 	yes("D64", (*protocol.Config).CountsAlignmentFailures, false, true),
 }
 
+// distinctEpochs has epoch 1 in its last mirrored batch, 2 in its last batch and 3 in its epoch cache, and leader epoch 4.
+var distinctEpochs = kip1279.Stop{
+	Batches:     []kip1279.Batch{{Type: kip1279.Data, LeaderEpoch: 1}, {Type: kip1279.PIDReset, LeaderEpoch: 2}},
+	Log:         kip1279.Log{Epochs: []kip1279.EpochEntry{{Epoch: 3}}},
+	LeaderEpoch: 4,
+}
+
 var fullAnswers = []answer{
 	{"D1", func(c *protocol.Config) string {
 		epoch, offset := c.MarkerParts()
 		return fmt.Sprint("epoch ", epoch, " offset ", offset)
 	}, []string{"epoch false offset false", "epoch false offset true", "epoch true offset false", "epoch true offset true"}},
-	{"D2", func(c *protocol.Config) string { return fmt.Sprint(c.RecordedEpoch(1, 2, 3, 4)) }, []string{"1", "2", "3", "4"}},
+	{"D2", func(c *protocol.Config) string { return fmt.Sprint(c.StopRules().LMEEpoch(distinctEpochs)) }, []string{"1", "2", "3", "4"}},
 	{"D5", func(c *protocol.Config) string { return fmt.Sprint(c.KeepsFirstPosition()) },
 		[]string{"false false", "true false", "true true"}},
 	{"D4", func(c *protocol.Config) string {

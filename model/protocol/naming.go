@@ -60,16 +60,3 @@ func (n Naming) LegalMirrorName(name string) bool { return n.rules().Valid(name)
 func NameRune(r rune) bool {
 	return r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z' || r >= '0' && r <= '9' || r == '.' || r == '_' || r == '-'
 }
-
-// MirrorNameConfig is the value of the topic config mirror.name for a topic of the mirror of that name: the name alone
-// while mirroring is desired, otherwise with the suffix of the one desired state that is set. The controller stores the value in
-// record.MirrorTopicRecord and the brokers parse it, which is why names may not end in a suffix.
-func (n Naming) MirrorNameConfig(mirror string, paused, stopped bool) string {
-	switch {
-	case stopped:
-		return n.rules().Format(mirror, kip1279.WantStopped)
-	case paused:
-		return n.rules().Format(mirror, kip1279.WantPaused)
-	}
-	return mirror
-}

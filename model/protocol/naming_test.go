@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
-	"pgregory.net/rapid"
 
 	"mirrorsim/model/protocol"
 )
@@ -56,35 +55,4 @@ func TestLegalMirrorName(t *testing.T) {
 			t.Errorf("%.20q is legal: older %v, newer %v", row.name, older, newer)
 		}
 	}
-}
-
-func TestMirrorNameConfig(t *testing.T) {
-	for _, row := range []struct {
-		naming          protocol.Naming
-		paused, stopped bool
-		want            string
-	}{
-		{protocol.OlderNames, false, false, "m"}, {protocol.OlderNames, true, false, "m.paused"},
-		{protocol.OlderNames, false, true, "m.removed"}, {protocol.NewerNames, false, false, "m"},
-		{protocol.NewerNames, true, false, "m.paused"}, {protocol.NewerNames, false, true, "m.stopped"},
-	} {
-		if got := row.naming.MirrorNameConfig("m", row.paused, row.stopped); got != row.want {
-			t.Errorf("%s: %s, want %s", row.naming, got, row.want)
-		}
-	}
-}
-
-// No two desired states of legal names have the same value: that is what the suffixes are reserved for.
-func TestMirrorNameConfigTellsStatesApart(t *testing.T) {
-	rapid.Check(t, func(r *rapid.T) {
-		n := rapid.SampledFrom([]protocol.Naming{protocol.OlderNames, protocol.NewerNames}).Draw(r, "naming")
-		names := rapid.StringMatching(`[ab](\.paused|\.removed|\.stopped){0,2}`).Filter(n.LegalMirrorName)
-		states := rapid.IntRange(0, 2)
-		name, other := names.Draw(r, "name"), names.Draw(r, "other name")
-		state, another := states.Draw(r, "state"), states.Draw(r, "other state")
-		value, second := n.MirrorNameConfig(name, state == 1, state == 2), n.MirrorNameConfig(other, another == 1, another == 2)
-		if (value == second) != (name == other && state == another) {
-			r.Fatalf("%s: %q in state %d is %q, %q in state %d is %q", n, name, state, value, other, another, second)
-		}
-	})
 }

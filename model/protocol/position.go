@@ -1,7 +1,5 @@
 package protocol
 
-import "mirrorsim/model/kip1279"
-
 // Marker is D1: what a stop leaves in __mirror_state for a later failback.
 type Marker uint8
 
@@ -49,14 +47,6 @@ func (EpochSource) decision() Decision {
 		option("cache", "The latest entry of the leader-epoch cache."),
 		option("leader", "The partition's leader epoch. The start-stop text says \"the current leader epoch\", but its prototype used "+
 			"the cache."))
-}
-
-// RecordedEpoch is D2 (epoch-source; seed 000, Remove, 4.4; seed 004, Stop, 5.2; section 6 of the design): which epoch a
-// stop records. mirrored is of the newest batch that a stop does not append, log of the newest batch, cache of the newest
-// leader-epoch entry, leader the partition's leader epoch. Each is -1 where there is none.
-func (c *Config) RecordedEpoch(mirrored, log, cache, leader int32) int32 {
-	return c.lmeEpoch(false)(kip1279.Stop{Log: kip1279.Log{Epochs: []kip1279.EpochEntry{{Epoch: cache}}}, LeaderEpoch: leader,
-		Batches: []kip1279.Batch{{Type: kip1279.Data, LeaderEpoch: mirrored}, {Type: kip1279.PIDReset, LeaderEpoch: log}}})
 }
 
 // MarkerRerun is D5: what happens to the position when the stop's steps run again.

@@ -22,11 +22,6 @@ const (
 	NumReasons        int    = iota
 )
 
-// Reasons counts the reasons up to PartitionMissing.
-//
-// Deprecated: Use NumReasons, which counts all of them.
-const Reasons int = 12
-
 var reasonTexts = [NumReasons]string{"", "no broker of the source answers", "a batch of the source is corrupt",
 	"the source's metadata are stale", "this broker's storage fails", "the source has deleted the topic",
 	"the source is another cluster", "tiered storage is on for the topic",

@@ -17,7 +17,6 @@ const (
 	PrepareAbort
 	CompleteCommit
 	CompleteAbort
-	TransactionStates int = iota
 )
 
 // String is Kafka's name.

@@ -9,11 +9,6 @@ import (
 	"mirrorsim/model/wire"
 )
 
-// SetAligned has no effect.
-//
-// Deprecated: absent-replica=realign compares batches, so the leader needs no alignment offset.
-func (r *Replica) SetAligned(int64, bool, *Env) {}
-
 // tail returns what this follower's fetch says about the end of its log.
 func (r *Replica) tail(env *Env) wire.LogTail {
 	if env.Config.AbsentReplicas() != protocol.AbsentRealigns {

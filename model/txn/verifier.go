@@ -75,17 +75,6 @@ func timer(p id.Partition, client id.Node) node.Timer {
 	return node.Timer{Kind: TimerVerify, Partition: p, Peer: client}
 }
 
-// Verified is like Release, but returns only the ProduceRequests.
-func (v *Verifier) Verified(res *wire.AddPartitionsToTxnResponse, env *replica.Env) (client id.Node, requests []*wire.ProduceRequest) {
-	client, released := v.Release(res, env)
-	for _, body := range released {
-		if req, ok := body.(*wire.ProduceRequest); ok {
-			requests = append(requests, req)
-		}
-	}
-	return client, requests
-}
-
 // Release takes the coordinator's answer. It gives back the requests to go on with, and whose they are; what is refused is
 // answered. A coordinator that could not be asked is NOT_ENOUGH_REPLICAS, as in Kafka: the producer tries again.
 func (v *Verifier) Release(res *wire.AddPartitionsToTxnResponse, env *replica.Env) (id.Node, []wire.Body) {

@@ -52,7 +52,12 @@ func (v *verifying) hold(b *record.Batch) bool {
 }
 
 func (v *verifying) verified(correlation uint32, code wire.Code) (id.Node, []*wire.ProduceRequest) {
-	return v.verifier.Verified(&wire.AddPartitionsToTxnResponse{Partition: own, Code: code, Correlation: correlation}, v.env())
+	to, released := v.verifier.Release(&wire.AddPartitionsToTxnResponse{Partition: own, Code: code, Correlation: correlation}, v.env())
+	var requests []*wire.ProduceRequest
+	for _, body := range released {
+		requests = append(requests, body.(*wire.ProduceRequest))
+	}
+	return to, requests
 }
 
 // The first batch waits for the coordinator, and those that come behind it wait with it, in their order.

@@ -27,9 +27,9 @@ type Verdict struct {
 	Fixes  []string // as NAME=TOKEN
 	// Result is the run under Design. Without a new failure, it is the run in which the known ones are fixed.
 	Result *runner.Result
-	// PassesWith is the result of [PassesWith] if New is a false expectation or an unfinished step.
+	// PassesWith is the list of fixes of [Diagnose] if New is a false expectation or an unfinished step.
 	PassesWith []string
-	// Advice is the sentence of [Advise] in that case.
+	// Advice is the sentence of [Diagnose] in that case.
 	Advice string
 
 	advice problems.Advice // the facts behind Advice

@@ -129,7 +129,7 @@ func Explain(ctx context.Context, s *format.Scenario, o shrink.ShrinkOptions) (*
 }
 
 // explainToUser explains the failure that o selects. An option that removes an unmet expectation may only shift the timing, so
-// such a failure keeps its fix only if [Advise] names it too.
+// such a failure keeps its fix only if [Diagnose] names it too.
 func (c *inquiry) explainToUser(ctx context.Context, o shrink.ShrinkOptions) (*Failure, error) {
 	f, err := c.explain(ctx, o, nil)
 	if err != nil {

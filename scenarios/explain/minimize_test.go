@@ -42,8 +42,8 @@ func wantProgressKept(ctx context.Context, t *testing.T, afterRun func(runs int)
 		reported = shrink.Size{Steps: p.Steps, Deviations: p.Deviations}
 		afterRun(p.Runs)
 	}}))
-	if !x.Interrupted || x.After != reported || x.After == x.Before {
-		t.Errorf("from %v, progress showed %v, and the result has %v (interrupted: %t)", x.Before, reported, x.After, x.Interrupted)
+	if !x.StoppedEarly || x.After != reported || x.After == x.Before {
+		t.Errorf("from %v, progress showed %v, and the result has %v (interrupted: %t)", x.Before, reported, x.After, x.StoppedEarly)
 	}
 	causes := must(Exposed(t.Context(), x.Scenario, d))
 	if len(causes) != 1 || causes[0].Label() != "election-in-stopping" {

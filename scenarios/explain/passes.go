@@ -16,25 +16,10 @@ import (
 	"mirrorsim/scenarios/runner"
 )
 
-// PassesWith returns a minimal list of published fixes, as NAME=TOKEN, with which a failed run has no failure at all. r is the result
-// of running s with o under d. Only the fixes of findings whose mechanism the run shows are tried, because any other option can make a
-// run pass merely by shifting its timing. The list is empty if those do not suffice, or if the leader is not the built-in one.
-func PassesWith(ctx context.Context, s *format.Scenario, d *runner.Design, o runner.Options, r *runner.Result) ([]string, error) {
-	c, err := newInquiry(s, d, o)
-	if err != nil || c.design.Config.Leader != nil || !r.Violated() || slices.ContainsFunc(r.Problems(), isWrongStep) {
-		return nil, err
-	}
-	f := c.smallestFix(ctx, c.suspectsOf(ctx, r), passed)
-	if c.err != nil {
-		return nil, c.err
-	}
-	return f.strings(), nil
-}
-
 // noKnownFlaw begins a sentence about a failure that no fix is named for. A flaw whose mechanism was not seen may still be its cause.
 const noKnownFlaw = "no known flaw of the protocol was found to cause "
 
-// Remedy puts the result of [PassesWith] into words. [Advise] says more about a run that no fix makes pass.
+// Remedy puts Verdict.PassesWith into words. [Diagnose] says more about a run that no fix makes pass.
 func Remedy(fixes []string) string {
 	if len(fixes) == 0 {
 		return noKnownFlaw + "this failure, so check the scenario's steps and expectations first"
@@ -42,19 +27,16 @@ func Remedy(fixes []string) string {
 	return "this run passes only with a fix: " + setFlags(fixes)
 }
 
-// Advise is like [PassesWith], and also returns a sentence that names the next step. If no fix makes the whole run pass, the sentence
-// names the fix of the first failure and what fails next with it, or a missing recover or until step, or else the step to
-// check.
-func Advise(ctx context.Context, s *format.Scenario, d *runner.Design, o runner.Options, r *runner.Result) (
-	passesWith []string, advice string, err error) {
-	v, err := Diagnose(ctx, s, d, o, r)
-	if err != nil {
-		return nil, "", err
-	}
-	return v.PassesWith, v.Advice, nil
-}
-
-// Diagnose returns the results of [Advise] as a verdict, which can be passed to [Workarounds]. It sets only PassesWith and Advice.
+// Diagnose returns a verdict with only PassesWith and Advice, which can be passed to [Workarounds]. r is the result of running s with o
+// under d.
+//
+// PassesWith is a minimal list of published fixes with which the run has no failure at all. Only the fixes of findings whose mechanism the
+// run shows are tried, because any other option can make a run pass merely by shifting its timing. The list is empty if those do not
+// suffice, or if the leader is not the built-in one.
+//
+// Advice names the next step. If no fix makes the whole run pass, it names the fix of the first failure and what fails next with it, or a
+// missing recover or until step, or else the step to check.
+//
 // Unlike [Classify], it does not decide whether a failure is new.
 func Diagnose(ctx context.Context, s *format.Scenario, d *runner.Design, o runner.Options, r *runner.Result) (*Verdict, error) {
 	c, err := newInquiry(s, d, o)

@@ -26,7 +26,7 @@ func TestAWrongStepIsNeverKnown(t *testing.T) {
 	if got := must(LeadFindings(t.Context(), s, d, runner.Options{}, r)); got != nil {
 		t.Errorf("the run is put down to %v", got)
 	}
-	if fixes, advice, err := Advise(t.Context(), s, d, runner.Options{}, r); err != nil || fixes != nil || advice != wrongStep {
-		t.Errorf("got the fixes %v, the advice %q and the error %v", fixes, advice, err)
+	if got := must(Diagnose(t.Context(), s, d, runner.Options{}, r)); got.PassesWith != nil || got.Advice != wrongStep {
+		t.Errorf("got the fixes %v and the advice %q", got.PassesWith, got.Advice)
 	}
 }

@@ -121,7 +121,7 @@ func TestEveryOptionOfAFixIsNeeded(t *testing.T) {
 				}
 				less := w
 				less.Mend = slices.Delete(slices.Clone(w.Mend), i, i+1)
-				if c, err := runner.VerifyWrong(s.Name, s, design(t, s, ""), &less); err != nil || c.Problem == "" {
+				if c, err := verifyWrong(t, s, less); err != nil || c.Problem == "" {
 					t.Errorf("%s: %s is not needed (error: %v)", &w, w.Mend[i].Key, err)
 				}
 			}
@@ -147,10 +147,25 @@ func TestEveryStepIsNeeded(t *testing.T) {
 	})
 }
 
+// verifyWrong runs s under one wrong line.
+func verifyWrong(t *testing.T, s *format.Scenario, w format.Wrong) (runner.Check, error) {
+	t.Helper()
+	one := *s
+	one.Wrong = []format.Wrong{w}
+	checks, err := runner.VerifyWrongLines(t.Context(), s.Name, &one, design(t, s, ""))
+	if err != nil {
+		return runner.Check{}, err
+	}
+	if len(checks) != 1 {
+		t.Fatalf("%s: %d checks, want 1", &w, len(checks))
+	}
+	return checks[0], nil
+}
+
 // stillViolates is a cheap first check: it runs only the first wrong line.
 func stillViolates(t *testing.T, s *format.Scenario) bool {
 	t.Helper()
-	c, err := runner.VerifyWrong(s.Name, s, design(t, s, ""), &s.Wrong[0])
+	c, err := verifyWrong(t, s, s.Wrong[0])
 	return err == nil && c.Problem == ""
 }
 

@@ -89,7 +89,6 @@ type Partition struct {
 	Index       int
 	Sides       [2]Side
 	State       string // of the mirror, one of states
-	Unreachable bool   // FAILED because the source was not reached
 	Lag         *int64
 	LagAge      *id.Duration
 	MirroredEnd *int64 // STOPPED: where the destination's own records begin

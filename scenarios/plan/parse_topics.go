@@ -137,7 +137,6 @@ func (p *parser) mirrorState(f map[string]*yaml.Node, part *Partition) {
 	}
 	if v := f["reason"]; v != nil {
 		part.reason, _ = record.ParseReason(p.text(v, "a reason"))
-		part.Unreachable = part.reason == record.SourceUnreachable
 		if part.State != "FAILED" {
 			p.fail(v, wordOf(v), "only a FAILED partition has a reason", "state: FAILED")
 		}

@@ -338,7 +338,7 @@ func TestScenarios(t *testing.T) {
 		seen := map[string]bool{}
 		for seed := range uint64(12) {
 			for _, level := range []faults.Level{faults.None, faults.Light, faults.Swarm} {
-				text := p.Scenario(Schedule{&seed, level})
+				text := firstScenario(p, Schedule{&seed, level})
 				if seen[text] && level != faults.None {
 					t.Logf("%s: seed %d is as another", name, seed)
 				}
@@ -351,7 +351,7 @@ func TestScenarios(t *testing.T) {
 		if len(seen) < 12 {
 			t.Errorf("%s: %d scenarios of 12 seeds", name, len(seen))
 		}
-		if calm := p.Scenario(Schedule{}); strings.Contains(calm, "at-point") || !slices.Contains(strings.Split(calm, "\n"), "scenario "+p.Name) {
+		if calm := firstScenario(p, Schedule{}); strings.Contains(calm, "at-point") || !slices.Contains(strings.Split(calm, "\n"), "scenario "+p.Name) {
 			t.Errorf("%s", calm)
 		}
 	}

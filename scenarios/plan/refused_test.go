@@ -48,9 +48,15 @@ steps:
 - start: {mirror: to-east}
 `
 
+// firstScenario returns the scenario file of the plan's first partition. It is empty if the plan's protocol is invalid.
+func firstScenario(p *Plan, v Schedule) string {
+	text, _ := p.PartitionScenario("", v)
+	return text
+}
+
 func TestSoundIsAccepted(t *testing.T) {
 	p := parsed(t, "sound.yaml", sound)
-	if s := p.Scenario(Schedule{}); s == "" || len(p.Topics) != 2 || len(p.Steps) != 5 || p.Groups[0].Offsets[0].At != [2]int64{90, 80} {
+	if s := firstScenario(p, Schedule{}); s == "" || len(p.Topics) != 2 || len(p.Steps) != 5 || p.Groups[0].Offsets[0].At != [2]int64{90, 80} {
 		t.Errorf("%+v\n%s", p, s)
 	}
 }
@@ -254,7 +260,7 @@ func FuzzParse(f *testing.F) {
 			}
 			return
 		}
-		if text := p.Scenario(Schedule{}); text != "" {
+		if text := firstScenario(p, Schedule{}); text != "" {
 			if _, err := format.Parse("mine.scn", []byte(text)); err != nil {
 				t.Fatalf("%v\n%s\n%s", err, src, text)
 			}

@@ -77,12 +77,6 @@ func (p *Plan) design(sets []string) (*runner.Design, error) {
 	return runner.Choose(&format.Scenario{}, p.revision(), append(all, sets...))
 }
 
-// Scenario returns the scenario file of the plan's first partition for a schedule. It is empty if the plan's protocol is invalid.
-func (p *Plan) Scenario(v Schedule) string {
-	text, _ := p.PartitionScenario("", v)
-	return text
-}
-
 // PartitionScenario returns the scenario file of a partition such as "orders-0", or of the first one for "".
 func (p *Plan) PartitionScenario(partition string, v Schedule) (string, error) {
 	d, err := p.design(nil)

@@ -204,7 +204,7 @@ func checkEdited(t *testing.T, base []historyLine, edits []byte) (judged bool) {
 	}
 	r.Report("edited")
 	for _, x := range r.Ledger.LossReports() {
-		x.AppendText(nil, r.Names)
+		x.AppendText(nil, r.Ledger.Topology.Names)
 	}
 	return true
 }

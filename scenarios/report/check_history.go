@@ -33,10 +33,8 @@ type CheckedHistory struct {
 	Lived    bool              // it tells of the end of a second phase
 	Events   uint64
 	Virtual  id.Duration
-	Crossed  linearize.CrossCounts
 	Strict   bool // set by the caller: warnings make the verdict unknown
 
-	Names      *id.Names
 	Ledger     *checkers.Ledger
 	hasData    bool
 	hasCalls   bool // it has recording-started, which the outside view needs
@@ -49,8 +47,7 @@ type eventLine struct{ index, line uint64 }
 
 // Scene holds the key events before a violation, in columns of time, node and description.
 type Scene struct {
-	Property string
-	Rows     []string
+	Rows []string
 }
 
 // CheckHistory reads a history line by line and judges it, with porcupine as a second opinion if crossCheck is set. file is its
@@ -70,7 +67,7 @@ func CheckHistory(ctx context.Context, file string, src io.Reader, crossCheck bo
 	if crossCheck {
 		cross = linearize.NewCrossCheck(t)
 	}
-	r, observer, assertion := &CheckedHistory{About: in.About(), Names: t.Names}, scene.NewObserver(), ""
+	r, observer, assertion := &CheckedHistory{About: in.About()}, scene.NewObserver(), ""
 	for ctx.Err() == nil {
 		index, _ := in.Events()
 		l, err := in.Next()
@@ -128,7 +125,7 @@ const sceneRows = 12
 func (r *CheckedHistory) collectScenes(o *scene.Observer) {
 	r.violations = o.Violations(r.Ledger, r.Verdicts)
 	for _, v := range slices.SortedFunc(slices.Values(r.violations), func(a, b scene.Violation) int { return a.Order - b.Order }) {
-		x := Scene{Property: v.Property}
+		var x Scene
 		rows, widths := v.Scene.Key(sceneRows)
 		for _, row := range rows {
 			x.Rows = append(x.Rows, widths.Format(row.Cells))
@@ -147,11 +144,11 @@ func (r *CheckedHistory) finish(suite *checkers.Suite, cross *linearize.CrossChe
 	if cross == nil {
 		return
 	}
-	v, counts := cross.Verdict(r.Events)
+	v, _ := cross.Verdict(r.Events)
 	if !r.Complete && v.Status != property.Violated {
 		v.Status = property.Unknown
 	}
-	r.Verdicts, r.Crossed = append(r.Verdicts, v), counts
+	r.Verdicts = append(r.Verdicts, v)
 }
 
 // Table is the verdict on every property. Those of liveness are not exercised in a history without a second phase, of which

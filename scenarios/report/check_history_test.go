@@ -55,8 +55,8 @@ func checkRoundTrip(t *testing.T, s *format.Scenario, o runner.Options) {
 	if d := cmp.Diff(r.Ledger.LossReports(), c.Ledger.LossReports(), cmp.AllowUnexported(ledger.Failover{})); d != "" {
 		t.Errorf("the loss report differs (-run +check):\n%s", d)
 	}
-	if !slices.Equal(r.Accepted, c.Accepted) || r.Crossed != c.Crossed {
-		t.Errorf("the run accepts %v and crosses %v, the check %v and %v", r.Accepted, r.Crossed, c.Accepted, c.Crossed)
+	if !slices.Equal(r.Accepted, c.Accepted) {
+		t.Errorf("the run accepts %v, the check %v", r.Accepted, c.Accepted)
 	}
 	if r.Events != c.Events || r.Virtual != c.Virtual || !c.Complete || len(c.Unknown) > 0 {
 		t.Errorf("the run has %d events in %v, the check %d in %v, %v %v", r.Events, r.Virtual, c.Events, c.Virtual, c.Complete, c.Unknown)

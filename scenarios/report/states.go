@@ -69,29 +69,6 @@ func (e EdgeReport) text() string {
 	return e.When + " (" + e.Decision + ")"
 }
 
-// Markdown is the state machine as a table. Edges from several states for one reason stand together.
-func (m *StateMachine) Markdown() string {
-	var b strings.Builder
-	b.WriteString("| state | the leader's action | then | is stored over | source |\n|---|---|---|---|---|\n")
-	for _, s := range m.States {
-		fmt.Fprintf(&b, "| %s | %s | %s | %s | %s |\n", s.State, s.Action, s.Then, over(s.From), s.Source)
-	}
-	return b.String()
-}
-
-// over lists edges, those for one reason together.
-func over(edges []EdgeReport) string {
-	var b strings.Builder
-	for i, e := range edges {
-		if i+1 < len(edges) && edges[i+1].text() == e.text() {
-			b.WriteString(e.State + ", ")
-		} else {
-			b.WriteString(e.State + ": " + e.text() + "<br>")
-		}
-	}
-	return strings.TrimSuffix(b.String(), "<br>")
-}
-
 // Mermaid is the state diagram in Mermaid's language. UNKNOWN is its beginning, because nothing is stored then; an edge
 // that depends on a decision names it. Self-edges are left out.
 func (m *StateMachine) Mermaid() string {

@@ -1,7 +1,6 @@
 package runner
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
 	"io"
@@ -30,20 +29,6 @@ func ReadFile(path string) (*File, error) {
 // ReadRecording is ReadFile for a file that must be a recording.
 func ReadRecording(path string) (*File, error) {
 	return textfile.Stream(path, func(src io.Reader, size int64) (*File, error) { return newFileReader(path, src, size).read(true) })
-}
-
-// IsRecording tells whether a file is meant as a recording, by its first word.
-func IsRecording(src []byte) bool {
-	return strings.HasPrefix(strings.TrimSpace(newFileReader("", bytes.NewReader(src), int64(len(src))).head), recordingHead)
-}
-
-// ParseRecording reads a recording; file is its name for errors, which are of type *format.SyntaxError.
-func ParseRecording(file string, src []byte) (*Recording, error) {
-	f, err := newFileReader(file, bytes.NewReader(src), int64(len(src))).read(true)
-	if err != nil {
-		return nil, err
-	}
-	return f.Recording, nil
 }
 
 // fileReader reads each line of a File once.

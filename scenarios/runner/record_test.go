@@ -1,6 +1,7 @@
 package runner
 
 import (
+	"bytes"
 	"fmt"
 	"os"
 	"slices"
@@ -23,7 +24,7 @@ func recorded(t *testing.T) (*Recording, *Result, Options) {
 		t.Fatal(err)
 	}
 	text := string(rec.AppendText(nil))
-	back, err := ParseRecording("f1.rec", []byte(text))
+	back, err := parseRecording("f1.rec", []byte(text))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -165,7 +166,7 @@ func TestBadRecordings(t *testing.T) {
 		{"a hash too many", head + body + "events 0\n00000000\n", 4, "0"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			_, err := ParseRecording("x.rec", []byte(c.text))
+			_, err := parseRecording("x.rec", []byte(c.text))
 			syntax, ok := err.(*format.SyntaxError)
 			if !ok {
 				t.Fatalf("%v", err)
@@ -189,7 +190,7 @@ func TestPagesRecording(t *testing.T) {
 		t.Fatal("docs/file-formats.md has no example")
 	}
 	text = recordingHead + text
-	example, err := ParseRecording("../../docs/file-formats.md", []byte(strings.ReplaceAll(text, "...", strings.Repeat(" 00000000", 33))))
+	example, err := parseRecording("../../docs/file-formats.md", []byte(strings.ReplaceAll(text, "...", strings.Repeat(" 00000000", 33))))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -199,4 +200,13 @@ func TestPagesRecording(t *testing.T) {
 	if got := string(example.AppendText(nil)); !strings.HasPrefix(got, text[:strings.Index(text, "events")]) {
 		t.Errorf("not in the form in which it is written:\n%s", got)
 	}
+}
+
+// parseRecording is ReadRecording for a file in memory.
+func parseRecording(name string, src []byte) (*Recording, error) {
+	f, err := newFileReader(name, bytes.NewReader(src), int64(len(src))).read(true)
+	if err != nil {
+		return nil, err
+	}
+	return f.Recording, nil
 }

@@ -1,14 +1,11 @@
 package runner
 
 import (
-	"slices"
-
 	"mirrorsim/checkers"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/runner/internal/clock"
 )
 
 // Prepare builds the topology of s without starting it. To run it, call Boot and Begin, then Turn until it returns false,
@@ -115,29 +112,6 @@ func (r *Execution) properties() (ids []string) {
 // ViolatedProperties are the properties that are violated by now.
 func (r *Execution) ViolatedProperties() []string {
 	return r.ResultSoFar().ViolatedProperties()
-}
-
-// Insert puts a step before the first one that has a later time and is not looked at yet. It returns false if there is none,
-// or if the changed scenario would boot with other timer phases than this run has.
-func (r *Execution) Insert(step format.Step) bool {
-	steps := r.At.Steps
-	for i := r.At.Next + 2; i < len(steps); i++ {
-		n, w := steps[i].Number, steps[i].Step.When
-		if w.Kind != format.At || w.Time <= step.When.Time || steps[i-1].Number >= n {
-			continue
-		}
-		changed := *r.Scenario
-		changed.Steps = slices.Insert(slices.Clone(changed.Steps), n-1, step)
-		rewired, layout := *r.wiring, *r.layout
-		layout.Scenario = &changed
-		if !clock.SamePhases(r.layout, &layout, r.World.Choices().Deviations()) {
-			return false
-		}
-		rewired.Scenario, rewired.layout = &changed, &layout
-		r.wiring, r.At.Steps = &rewired, changed.Unroll()
-		return true
-	}
-	return false
 }
 
 // Coordinator returns the broker that coordinates partition p of mirror m on cluster c, or id.None.

@@ -128,12 +128,7 @@ func VerifyWrongLines(ctx context.Context, name string, s *format.Scenario, d *D
 	return list, nil
 }
 
-// VerifyWrong runs s under a wrong line.
-func VerifyWrong(name string, s *format.Scenario, d *Design, w *format.Wrong) (Check, error) {
-	return checkWrong(name, s, d, w, nil)
-}
-
-// checkWrong is VerifyWrong with an [Options.Stop].
+// checkWrong runs s under a wrong line, with an [Options.Stop].
 func checkWrong(name string, s *format.Scenario, d *Design, w *format.Wrong, stop func() bool) (Check, error) {
 	c, err := verifyWrong(name, s, d, w, stop)
 	if err == nil && d.Config.Leader != nil && c.Problem != "" {

@@ -82,7 +82,7 @@ func TestAnEarlyStopGoesBackNoFurtherThanTheLastApproval(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if !x.Interrupted || x.After != sizeOf(approved) || x.After.Steps >= x.Before.Steps {
-		t.Errorf("from %v, the rule approved %v, and the result has %v (interrupted: %t)", x.Before, sizeOf(approved), x.After, x.Interrupted)
+	if !x.StoppedEarly || x.After != sizeOf(approved) || x.After.Steps >= x.Before.Steps {
+		t.Errorf("from %v, the rule approved %v, and the result has %v (interrupted: %t)", x.Before, sizeOf(approved), x.After, x.StoppedEarly)
 	}
 }

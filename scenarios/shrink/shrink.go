@@ -49,7 +49,7 @@ type Rule func(smaller *format.Scenario, p runner.Problem) bool
 
 // ShrinkProgress is how far a shrinker is.
 type ShrinkProgress struct {
-	Runs, Most        int // so far; at most
+	Runs              int // so far
 	Steps, Deviations int // of the smallest failing scenario so far, repeats counted out
 }
 
@@ -61,7 +61,6 @@ type Shrunk struct {
 	Runs          int
 	Before, After Size
 	StoppedEarly  bool // by the context, or by the bound on runs: smaller may be possible
-	Interrupted   bool // by the context
 	Hung          bool // it stopped early because the leader under test did not answer in a smaller scenario
 }
 
@@ -105,7 +104,7 @@ func Shrink(ctx context.Context, s *format.Scenario, o ShrinkOptions) (*Shrunk, 
 		return nil, k.panicked
 	}
 	out := &Shrunk{Scenario: k.best, Problem: k.last, Original: k.target.Problem, Runs: k.runs, Before: first, After: sizeOf(k.best),
-		StoppedEarly: k.over(), Interrupted: ctx.Err() != nil, Hung: k.hung}
+		StoppedEarly: k.over(), Hung: k.hung}
 	out.Scenario.Name, out.Scenario.Story = s.Name+format.ShrunkSuffix, out.story(o.Found, k.lead)
 	out.Scenario.Class = format.Exempt
 	// What the original claims, such as a reproduction on brokers, need not be true of the result.
@@ -259,7 +258,7 @@ func (k *shrinker) try(c *format.Scenario) bool {
 	failed := k.take(parsed)
 	if k.options.Progress != nil {
 		size := sizeOf(k.best)
-		k.options.Progress(ShrinkProgress{k.runs, k.most, size.Steps, size.Deviations})
+		k.options.Progress(ShrinkProgress{k.runs, size.Steps, size.Deviations})
 	}
 	return failed
 }

@@ -211,7 +211,7 @@ func TestShrinkLeavesTheBest(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if !x.StoppedEarly || x.Runs != runs || x.Interrupted != (stop == "context") || x.After.Steps >= x.Before.Steps {
+			if !x.StoppedEarly || x.Runs != runs || x.After.Steps >= x.Before.Steps {
 				t.Errorf("%+v", x)
 			}
 			fails(t, x, want.Property, want.Group)

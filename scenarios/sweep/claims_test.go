@@ -51,7 +51,7 @@ func TestOnlyAFixedFlawIsMarkedFixedUpstream(t *testing.T) {
 	} {
 		r := knownRunUnder(t, "start-stop", f)
 		texts := []string{r.Text(false), r.Text(true)}
-		err := r.Pages(func(_, content string) error {
+		err := r.PagesContext(t.Context(), func(_, content string) error {
 			texts = append(texts, content)
 			return nil
 		})

@@ -69,7 +69,7 @@ func TestTheIndexLeadsWithFindings(t *testing.T) {
 	o := alignedSweep(6)
 	o.AllowKnown = false
 	var index string
-	err := sweepOf(t, o).Pages(func(_, content string) error { index = content; return nil })
+	err := sweepOf(t, o).PagesContext(t.Context(), func(_, content string) error { index = content; return nil })
 	if at := strings.Index(index, "acl-that-changes-sides"); err != nil || at < 0 || at > strings.Index(index, "Failures by first violation") {
 		t.Errorf("%v:\n%s", err, index)
 	}

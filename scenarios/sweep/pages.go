@@ -19,15 +19,12 @@ import (
 // unsafeInName matches what a property read from a file must not put into a file name.
 var unsafeInName = regexp.MustCompile(`[^a-zA-Z0-9-]`)
 
-// Pages calls write with each file of an HTML report: a page and the minimized scenario for each group of failures, then index.html.
+// PagesContext calls write with each file of an HTML report: a page and the minimized scenario of each group of failures, then index.html.
 // The index leads with the findings, for which a sweep without AllowKnown classifies its first 200 seeds.
 // It repeats the example runs, so r must come from this simulation version. The page of a group that was not minimized shows the
 // whole run.
-func (r *SweepReport) Pages(write func(name, content string) error) error {
-	return r.PagesContext(context.Background(), write)
-}
-
-// PagesContext is [SweepReport.Pages] with a context. Once that is done, it repeats no more runs. It still writes the minimized scenarios
+//
+// Once ctx is done, it repeats no more runs. It still writes the minimized scenarios
 // and an index of all failures, and returns the context's error if anything is missing.
 func (r *SweepReport) PagesContext(ctx context.Context, write func(name, content string) error) error {
 	if r.Simulation != runner.SimulationVersion() {

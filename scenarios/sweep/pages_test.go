@@ -17,7 +17,7 @@ func TestTheIndexNamesAndOrdersHarmsLikeTheTerminal(t *testing.T) {
 	}
 	r.addFindings(SweepFinding{Finding: explain.Finding{Name: "unconfirmed", Harm: "loss", SameFix: true}, Runs: 1})
 	var index string
-	if err := r.Pages(func(_, content string) error { index = content; return nil }); err != nil {
+	if err := r.PagesContext(t.Context(), func(_, content string) error { index = content; return nil }); err != nil {
 		t.Fatal(err)
 	}
 	var got []string

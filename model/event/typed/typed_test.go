@@ -6,18 +6,15 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/google/go-cmp/cmp"
-
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
-	"mirrorsim/model/wire"
 )
 
 // filled returns the struct of kind k with a different value in each field. Signed fields get sign times that value.
 func filled(t *testing.T, k event.Kind, sign int64) Event {
 	t.Helper()
-	blank := event.Blank(k, id.Partition{})
+	blank := event.Event{Kind: k, Peer: id.None}
 	x := reflect.New(reflect.TypeOf(Unpack(&blank))).Elem()
 	for i := range x.NumField() {
 		field := x.Field(i)
@@ -79,15 +76,6 @@ func TestAccessorsReadTheFieldOfTheirName(t *testing.T) {
 				t.Errorf("%s of %#v is %v, %t", name, x, got, ok)
 			}
 		}
-	}
-}
-
-// Released programs read the packed form, so a field must stay in its slot. The hashes of the scenarios guard the other kinds.
-func TestPackedForm(t *testing.T) {
-	got := MirrorFetched{Source: 3, FetchOffset: 5, SourceHighWatermark: 9, SourceEpoch: 2, Code: wire.FencedLeaderEpoch, Diverging: true}
-	want := event.Event{Kind: 54, Peer: 3, Offset: 5, End: 9, BatchEpoch: 2, To: 8, Cause: 1}
-	if diff := cmp.Diff(want, got.Pack()); diff != "" {
-		t.Error(diff)
 	}
 }
 

@@ -1,6 +1,7 @@
 package acceptance
 
 import (
+	"encoding/binary"
 	"testing"
 
 	"mirrorsim/scenarios/format"
@@ -66,7 +67,7 @@ func FuzzWorld(f *testing.F) {
 	f.Fuzz(func(t *testing.T, data []byte) {
 		defer run.Count(t)
 		s := *rich
-		s.Schedule = choice.FromBytes(data[:min(len(data), mostDeviations*choice.Size)])
+		s.Schedule = scheduleOf(data[:min(len(data), mostDeviations*deviationSize)])
 		mustBeSafe(t, &s, false) // the goroutines of porcupine would make every run look like new coverage
 	})
 	run.Finish()
@@ -88,4 +89,20 @@ func TestRichScenario(t *testing.T) {
 	if r.Crossed.Windows < 8 || r.Crossed.Operations < 50 {
 		t.Errorf("it gives porcupine %+v", r.Crossed)
 	}
+}
+
+// deviationSize is the number of bytes of one deviation in a fuzz input: label 1, subject 2, nth 3, value 2, big-endian.
+const deviationSize = 8
+
+// scheduleOf reads a fuzz input. Any bytes will do: a label wraps around, and a value of 0 and an incomplete deviation are left out.
+func scheduleOf(b []byte) (list []choice.Deviation) {
+	const labels = uint64(choice.TimerPhase) // with more labels, the saved inputs would change their meaning
+	for ; len(b) >= deviationSize; b = b[deviationSize:] {
+		w := binary.BigEndian.Uint64(b)
+		key := choice.Key{Label: choice.Label(w >> 56 % labels), Subject: uint32(w >> 40 & 0xffff), Nth: uint32(w >> 16 & 0xffffff)}
+		if value := uint32(w & 0xffff); value != 0 {
+			list = append(list, choice.Deviation{Key: key, Value: value})
+		}
+	}
+	return list
 }

@@ -80,14 +80,9 @@ const explainedEvents = 3_000_000
 
 type explainer func(*runner.Result) ([]namedFinding, error)
 
-// Run runs s and writes its page to w. The page shows command as the way to reproduce the run. Run replaces o.Story, and writes
-// nothing if o.Stop ends the run early.
-func Run(w io.Writer, s *format.Scenario, o runner.Options, command string) (*runner.Result, error) {
-	return run(w, s, o, command, func(*runner.Result) ([]namedFinding, error) { return nil, nil })
-}
-
-// RunExplained is [Run] under design d. The page also names the findings behind the first violation, which takes further runs,
-// unless the run has more than 3 million events. It writes nothing if ctx ends first.
+// RunExplained runs s under design d and writes its page to w. The page shows command as the way to reproduce the run. It also names the
+// findings behind the first violation, which takes further runs, unless the run has more than 3 million events. RunExplained replaces
+// o.Story, and writes nothing if o.Stop or ctx ends the run early.
 func RunExplained(ctx context.Context, w io.Writer, s *format.Scenario, d *runner.Design, o runner.Options,
 	command string) (*runner.Result, error) {
 	return run(w, s, o, command, func(r *runner.Result) ([]namedFinding, error) {
@@ -171,7 +166,7 @@ type Finding struct {
 
 // Failure is one group of failed runs in an [Index].
 type Failure struct {
-	Page     string // relative URL of the page that [Run] wrote for the example
+	Page     string // relative URL of the page that [RunExplained] wrote for the example
 	Property string
 	Harm     string // the worst of each run
 	Runs     int

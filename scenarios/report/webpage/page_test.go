@@ -45,7 +45,7 @@ func builtIn(t *testing.T, name string) *format.Scenario {
 func render(t *testing.T, s *format.Scenario, o runner.Options) ([]byte, *runner.Result) {
 	t.Helper()
 	var page bytes.Buffer
-	result, err := Run(&page, s, o, "mirrorsim run "+s.Name)
+	result, err := run(&page, s, o, "mirrorsim run "+s.Name, func(*runner.Result) ([]namedFinding, error) { return nil, nil })
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -85,15 +85,6 @@ func ChoosePhases(l *layout.Layout, choices *choice.Source, odds uint16) (shifts
 	return shifts
 }
 
-// SamePhases reports whether a schedule gives the timers of two scenarios the same phases. An answer that aims at a step depends on the
-// times of all steps.
-func SamePhases(a, b *layout.Layout, schedule []choice.Deviation) bool {
-	phases := func(l *layout.Layout) []Shift {
-		return ChoosePhases(l, choice.NewSource(choice.Replay(schedule, nil)), 0)
-	}
-	return slices.Equal(phases(a), phases(b))
-}
-
 // nominalTimes returns 0, and the distinct times at which the steps other than waits would begin if only waits took time.
 func nominalTimes(s *format.Scenario) []id.Duration {
 	times, now := []id.Duration{0}, id.Duration(0)
