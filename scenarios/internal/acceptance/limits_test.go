@@ -22,7 +22,7 @@ func TestKnownLimits(t *testing.T) {
 		t.Fatalf("%d scenarios for %d rows in the manual (%v)", len(files), len(rows), err)
 	}
 	for _, row := range rows {
-		file, property := row[1], row[2]
+		file, property := "../../"+row[1], row[2]
 		source, err := os.ReadFile(file)
 		if err != nil {
 			t.Fatal(err)
