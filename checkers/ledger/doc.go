@@ -81,7 +81,7 @@
 //   - Files: metadata.go, configs.go, acls.go; passes.go counts each mirror's completed metadata syncs.
 //   - Accessors: [Ledger.Leader], [Ledger.ISR], [ClusterPart.Electable], [Ledger.Desired], [Ledger.Source], [Ledger.Config], [Ledger.ACL],
 //     [Ledger.Passes], [Ledger.Up].
-//   - Readers: most checkers. Package metadata reads configs, ACLs and syncs.
+//   - Readers: most checkers. Package syncing reads configs, ACLs and syncs.
 //
 // # Replica logs
 //
@@ -99,7 +99,7 @@
 //     stable offset. compaction.go records what a cleaner removed, and refill.go what a replica restored in a gap. replicareport.go
 //     collects the epoch cache and producer state that a replica reports about itself, in Ledger.Report, for comparison with its shadow.
 //   - Accessors: [Shadow.At], [Shadow.Position], [Shadow.Epochs], [Shadow.LastStable], [Shadow.TransactionOf], [Shadow.Hidden].
-//   - Readers: replication, clients, loss, failover, runner.
+//   - Readers: replication, responses, loss, failover, runner.
 //
 // # Committed history
 //
@@ -118,7 +118,7 @@
 //     removed from those that a mirror skipped. past.go bounds memory: it forgets batches below every log start offset. It also
 //     compares a batch with its mirrored copy ([Topology.Mirrors]), and has the accessors [Ledger.Stored] and [Ledger.Trimmed].
 //   - Accessors: [Ledger.Stood], [Ledger.WasTrimmed], [Ledger.Survives], [Ledger.DamageTo], [Part.Fault].
-//   - Readers: loss, failover, clients; check reads the damage.
+//   - Readers: loss, failover, responses; checks reads the damage.
 //
 // # Mirror state
 //
@@ -145,7 +145,7 @@
 //     were writable. legalstate.go is the table of legal transitions.
 //   - Accessors: [Ledger.State], [Ledger.Position], [Ledger.Lag], [Ledger.AligningTo], [Ledger.Failure], [Ledger.Described],
 //     [Ledger.PartWritable], which unlike [Ledger.Writable] is also true of an ordinary topic.
-//   - Readers: fact, failover, lifecycle, runner; replication reads Probe and Heard.
+//   - Readers: failover, intent, runner; replication reads Probe and Heard.
 //
 // # Clients, transactions and groups
 //
@@ -154,13 +154,13 @@
 // can be compared with that log only if Was.Judgeable is true. Ledger.Txns has the last stored state of each transactional id.
 //
 // A group has one member, whose node names it. [GroupCommit] is its committed offset on one cluster, with the earlier ones. [GroupReads]
-// has the records that it has received on any cluster, and those that it has skipped. [mirrorsim/checkers/internal/facts/delivery] judges that.
+// has the records that it has received on any cluster, and those that it has skipped. Package delivery judges that.
 //
 //   - Events: the client, coordinator and admin groups; Appended; FetchAnswered to a consumer; BatchPolled.
 //   - Files: client.go (producers and consumers), admin.go (admin requests), commits.go (committed offsets), groupevents.go (what package
 //     delivery is told), groupreads.go (which skips count), reporttransactions.go (transaction coordinators).
 //   - Accessors: [Ledger.ReadTo], [Ledger.CommittedOffset], [Ledger.GroupReads].
-//   - Readers: clients, loss, lifecycle, runner; failover and metadata read committed offsets.
+//   - Readers: responses, loss, intent, runner; failover and syncing read committed offsets.
 //
 // # The account of records
 //
@@ -254,7 +254,7 @@
 //     omitted field can hide a violation. Leave out times and event indexes, which would keep equal states apart.
 //  5. If it grows with the log, drop its old entries in forget (past.go).
 //
-// TestFingerprintHasEveryField in checkers fails until the field is appended, or listed with a reason. checkers/internal/suitetest/clone_test.go and
-// TestClonesAreEqualAndIsolated in scenarios/runner test steps 3 and 5, but only for fields that their histories write to. Add a case for
-// the new field.
+// TestFingerprintHasEveryField in checkers/internal/suitetest fails until the field is appended, or listed with a reason. There,
+// clone_test.go tests steps 3 and 5, as does TestClonesAreEqualAndIsolated in scenarios/runner, but only for fields that their histories
+// write to. Add a case for the new field.
 package ledger

@@ -140,7 +140,8 @@ func (h *randomHistory) change(seed uint64, make func(*rand.Rand, *randomHistory
 var judged = []property.ID{property.LinearizableLog, property.Durability, property.AckOffset, property.LegalState}
 
 // opinions are what the direct checkers report of these properties, and what porcupine finds.
-func opinions(t *testing.T, events []event.Event, of []property.ID) (direct []property.Violation, second []linearize.Anomaly, counts linearize.CrossCounts) {
+func opinions(t *testing.T, events []event.Event, of []property.ID) (
+	direct []property.Violation, second []linearize.Anomaly, counts linearize.CrossCounts) {
 	t.Helper()
 	s, c := Judge(t, events), linearize.NewCrossCheck(TwoClusters)
 	for i := range events {

@@ -22,7 +22,7 @@
 //  4. If package mirror reads the decision, list it in leaderside.go. If it takes full effect under any leader, list it in
 //     outsideLeader in leaderside_test.go instead.
 //  5. If hardened's leader takes the option, implement it in model/leader/reference.go too. model/leader/doc.go lists the other copies.
-//  6. If a leader under test may declare the option, list it in model/protocol, and give its rule in docs/rules.md.
+//  6. If a leader under test may declare the option, list it in declared.go, and give its rule in docs/rules.md.
 //     If it changes that leader, implement it in model/leader/kip.go or kip_fixes.go, and in the monitor in
 //     scenarios/runner/internal/kiptext. Check first whether Config.Reference already passes it to both as a rule.
 //  7. Add a scenario to scenarios/decisions that tells the option from the others.

@@ -22,8 +22,8 @@ type Workaround struct {
 	link string // a variant is on the page of its root cause
 }
 
-// WorkaroundFor returns the workaround of the named finding, or nil if it has none under that revision. A variant does not inherit the workaround
-// of its root cause.
+// WorkaroundFor returns the workaround of the named finding, or nil if it has none under that revision. A variant does not inherit the
+// workaround of its root cause.
 func WorkaroundFor(finding, revision string) *Workaround {
 	if revision != testedRevision {
 		return nil

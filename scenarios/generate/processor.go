@@ -29,7 +29,8 @@ type applicationPass struct {
 	left    string // the cluster that it was asked to leave before the previous timed step, or ""
 }
 
-// addApplication adds a processor of the input topic of s. One time in four it adds a second one, of that topic or of the first one's results.
+// addApplication adds a processor of the input topic of s. One time in four it adds a second one, of that topic or of the first one's
+// results.
 func addApplication(s *format.Scenario, input string, draw applicationDraw) {
 	first := &applicationPass{s: s, client: "app", input: input, draw: draw}
 	first.outputs = applicationChoice(first, []string{"out"}, []string{"out"}, []string{"out", "sum"})

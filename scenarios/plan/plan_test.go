@@ -351,7 +351,8 @@ func TestScenarios(t *testing.T) {
 		if len(seen) < 12 {
 			t.Errorf("%s: %d scenarios of 12 seeds", name, len(seen))
 		}
-		if calm := firstScenario(p, Schedule{}); strings.Contains(calm, "at-point") || !slices.Contains(strings.Split(calm, "\n"), "scenario "+p.Name) {
+		calm := firstScenario(p, Schedule{})
+		if strings.Contains(calm, "at-point") || !slices.Contains(strings.Split(calm, "\n"), "scenario "+p.Name) {
 			t.Errorf("%s", calm)
 		}
 	}

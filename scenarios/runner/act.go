@@ -100,7 +100,8 @@ var resets = [...]wire.Reset{format.Earliest: wire.ResetEarliest, format.Latest:
 func (r *Execution) consume(step int, a *format.Consume) done {
 	partitions := a.Partitions(view{r})
 	if len(partitions) == 0 {
-		err := format.Mismatch{Kind: format.FoundNothing}.Errorf("the topic does not exist on that cluster: first create it, or wait for its mirror")
+		err := format.Mismatch{Kind: format.FoundNothing}.Errorf(
+			"the topic does not exist on that cluster: first create it, or wait for its mirror")
 		facts := factsOfError(err)
 		facts.Step = r.doing
 		r.fail(r.doing.Line, string(a.AppendText(nil)), err.Error(), facts)

@@ -5,7 +5,8 @@
 //
 // Searches step and fork a run through [Prepare] and [Execution].
 //
-// This package steps, forks and performs the steps. Each other job has a package in internal, which sees the run through a handle:
+// This package steps, forks and performs the steps. Each other job has a package in internal or in scenarios/internal,
+// which sees the run through a handle:
 //
 //   - calls matches the steps' requests with their results.
 //   - effect says what a request has changed although it returned an error.

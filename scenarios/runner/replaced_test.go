@@ -110,7 +110,8 @@ expect error last=CLUSTER_MIRROR_ALREADY_EXISTS
 				t.Errorf("line %d: %s: %s", f.Line, f.Text, f.Got)
 			}
 			for _, v := range r.Verdicts {
-				if wrong := strings.Contains(c.lines, "minus-one") && v.Property == property.LossAccounted.String(); (v.Status == property.Violated) != wrong {
+				wrong := strings.Contains(c.lines, "minus-one") && v.Property == property.LossAccounted.String()
+				if (v.Status == property.Violated) != wrong {
 					t.Errorf("%s: %v", v.Property, v.Violations)
 				}
 			}

@@ -160,7 +160,8 @@ func (s *SweepReach) count(name string, n, want int) {
 func (s *SweepReach) short(runs int) (list []string) {
 	for _, h := range s.Hits {
 		if h.Count*MustHitRuns < h.Want*runs {
-			list = append(list, fmt.Sprintf("%s %s was hit %s in %s, want at least %d", s.ID, h.Name, ledger.Several(h.Count, "time", "times"), ledger.Several(runs, "run", "runs"),
+			list = append(list, fmt.Sprintf("%s %s was hit %s in %s, want at least %d", s.ID, h.Name,
+				ledger.Several(h.Count, "time", "times"), ledger.Several(runs, "run", "runs"),
 				(h.Want*runs+MustHitRuns-1)/MustHitRuns))
 		}
 	}

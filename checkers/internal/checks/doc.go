@@ -9,7 +9,7 @@
 //
 //	func (leaderInISR) Properties() []property.ID { return []property.ID{property.LeaderInISR} }
 //	func (leaderInISR) Kinds() []event.Kind       { return []event.Kind{event.PartitionChanged} }
-//	func (c leaderInISR) Clone() checks.Checker    { return c }
+//	func (c leaderInISR) Clone() checks.Checker   { return c }
 //
 //	func (leaderInISR) Observe(l *ledger.Ledger, e *event.Event, r *checks.Reporter) {
 //		c := l.Cluster(e.Node)

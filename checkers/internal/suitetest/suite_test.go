@@ -15,9 +15,11 @@ func TestF1Holds(t *testing.T) {
 	s := Judge(t, F1().Events)
 	for _, v := range s.Verdicts() {
 		switch v.Property {
-		case property.NoOpenTransaction.String(), property.TransactionIsolation.String(), property.GroupOffset.String(), property.MetadataSync.String(),
+		case property.NoOpenTransaction.String(), property.TransactionIsolation.String(),
+			property.GroupOffset.String(), property.MetadataSync.String(),
 			property.FailoverAvailable.String(), property.SafeDiscovery.String(), property.PromotedConfigs.String(),
-			property.ClientRecords.String(), property.ClientTransactions.String(), property.ClientMetadata.String(), property.MirrorComplete.String(), property.ExactlyOnce.String(),
+			property.ClientRecords.String(), property.ClientTransactions.String(), property.ClientMetadata.String(),
+			property.MirrorComplete.String(), property.ExactlyOnce.String(),
 			property.KIPStep.String():
 			continue
 		}

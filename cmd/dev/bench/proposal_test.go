@@ -64,7 +64,7 @@ func paragraph(s *format.Scenario, label string) string {
 }
 
 // savesCopying is the one decision in which hardened prevents work, and no violation. No property can show the need for it, so
-// TestAStandbyWithAShorterRetentionCopiesEachRecordOnce in package scenarios does.
+// TestAStandbyWithAShorterRetentionCopiesEachRecordOnce in package acceptance does.
 const savesCopying = "mirror-retention"
 
 func TestEveryOptionFixesAFindingOfItsGroup(t *testing.T) {

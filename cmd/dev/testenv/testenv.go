@@ -3,7 +3,6 @@ package testenv
 import (
 	"os"
 	"testing"
-
 )
 
 // Long skips a slow test unless -short=false is given, or `make race` runs it.

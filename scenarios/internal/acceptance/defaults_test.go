@@ -41,7 +41,8 @@ func TestZeroOptionsUseTheScenariosProtocol(t *testing.T) {
 func TestWithSeedRepeatsTheSweep(t *testing.T) {
 	for level := range faults.Level(len(faults.Levels())) {
 		var want uint64
-		_, err := sweep.Sweep(t.Context(), sweep.SweepOptions{Start: 9, Count: 1, Level: level, Each: func(_ uint64, r *runner.Result) { want = r.Hash }})
+		_, err := sweep.Sweep(t.Context(), sweep.SweepOptions{Start: 9, Count: 1, Level: level,
+			Each: func(_ uint64, r *runner.Result) { want = r.Hash }})
 		if err != nil {
 			t.Fatal(err)
 		}

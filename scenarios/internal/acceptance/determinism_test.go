@@ -48,7 +48,7 @@ const goldenHashes = "testdata/hashes.golden"
 
 // A run is a function of its input: the same hash twice in a process, with one processor and with two. The golden is
 // compared by every build, so it holds with the race detector and on other machines as well. A change of behaviour
-// changes it; go test ./scenarios -run SameInput -update rewrites it.
+// changes it; go test ./scenarios/internal/acceptance -run SameInput -update rewrites it.
 func TestSameInputSameHash(t *testing.T) {
 	first := hashes(t)
 	if *update {

@@ -74,7 +74,8 @@ func (x *cleanSwitch) checkComplete(f *Head, r *checks.Reporter) {
 		class := checks.Derived(r, l, f.Place(), x.index, f.Place().Log(committed.Either(append(others, committed.Is(b))...)))
 		claim := fmt.Sprintf("the failover to %s began with no lag at offset %d and %s has %s",
 			f, x.end, checks.StandingReplica(l, f.Part, x.source), ledger.Contents(b))
-		class.Violated(property.CleanSwitch, f.Violation(subject.Batch(b), x.index, claim, checks.StandingReplica(l, f.Part, f.Cluster)+" "+lacks))
+		class.Violated(property.CleanSwitch,
+			f.Violation(subject.Batch(b), x.index, claim, checks.StandingReplica(l, f.Part, f.Cluster)+" "+lacks))
 	}
 	for _, b := range source.History.Below(x.end) {
 		switch {

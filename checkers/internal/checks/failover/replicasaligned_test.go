@@ -127,15 +127,16 @@ var replicasAlignedCases = []StateCase{
 		b.Elect(ClusterB, B1, event.CleanElection)
 		b.Fetch(ClusterB, false)
 	}},
-	{"what was removed is the source's again when the logs are aligned, and the source deletes it later", property.Holds, "", func(b *Builder) {
-		three(b)
-		b.Fetch(ClusterB, true)
-		b.Truncate(B0, 2, event.Diverged)
-		b.Elect(ClusterB, B1, event.CleanElection)
-		b.Fetch(ClusterB, false)
-		b.Trim(ClusterA, 3)
-		b.Elect(ClusterB, B1, event.CleanElection)
-	}},
+	{"what was removed is the source's again when the logs are aligned, and the source deletes it later",
+		property.Holds, "", func(b *Builder) {
+			three(b)
+			b.Fetch(ClusterB, true)
+			b.Truncate(B0, 2, event.Diverged)
+			b.Elect(ClusterB, B1, event.CleanElection)
+			b.Fetch(ClusterB, false)
+			b.Trim(ClusterA, 3)
+			b.Elect(ClusterB, B1, event.CleanElection)
+		}},
 	{"the source has deleted a common batch that one leader removed", property.Holds, "", func(b *Builder) {
 		three(b)
 		b.Fetch(ClusterB, true)
@@ -162,10 +163,12 @@ var replicasAlignedCases = []StateCase{
 		b.Trim(ClusterA, 4)
 		b.Register(ClusterB, event.IsrChange, id.SetOf(B0, B1))
 	}},
-	{"the log is started anew where the source has deleted what it had, and the next leader has it", property.NotExercised, "", func(b *Builder) {
-		startedAnew(b, true)
-	}},
-	{"the log is fully truncated, and the source deletes the common batches later", property.Holds, "", func(b *Builder) { startedAnew(b, false) }},
+	{"the log is started anew where the source has deleted what it had, and the next leader has it",
+		property.NotExercised, "", func(b *Builder) {
+			startedAnew(b, true)
+		}},
+	{"the log is fully truncated, and the source deletes the common batches later", property.Holds, "",
+		func(b *Builder) { startedAnew(b, false) }},
 	{"what was removed is mirrored again", property.Holds, "", func(b *Builder) {
 		three(b)
 		b.Fetch(ClusterB, true)

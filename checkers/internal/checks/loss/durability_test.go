@@ -21,7 +21,8 @@ func TestLossesAreReported(t *testing.T) {
 			cutByLeader},
 		{"lost write", property.LinearizableLog, []string{"lost write: leader A/t-0 on a0 is missing the batch at offset 2 (leader epoch 0)"},
 			cutByLeader},
-		{"clean election of a short replica", property.Durability, []string{"leader A/t-0 on a1 is missing the batch at offset 2 (leader epoch 0)"},
+		{"clean election of a short replica", property.Durability,
+			[]string{"leader A/t-0 on a1 is missing the batch at offset 2 (leader epoch 0)"},
 			func(*testing.T) []event.Event {
 				b := Mirrored()
 				b.Truncate(A1, 2, event.Diverged)

@@ -84,7 +84,8 @@ func TestCompactedLogsMatch(t *testing.T) {
 			b := &Builder{}
 			build(b)
 			b.Report(event.ReportEnd, B0)
-			for _, propertyName := range []property.ID{property.LogMatching, property.MirrorPrefix, property.Convergence, property.ExactCut, property.Durability, property.LossAccounted, property.LinearizableLog,
+			for _, propertyName := range []property.ID{property.LogMatching, property.MirrorPrefix, property.Convergence,
+				property.ExactCut, property.Durability, property.LossAccounted, property.LinearizableLog,
 				property.EpochOrder} {
 				if v := b.Verdict(t, TwoClusters, propertyName); v.Status == property.Violated {
 					t.Errorf("%s", v.Violations[0].Sentence)
@@ -111,7 +112,8 @@ func TestCompactionDefectsAreReported(t *testing.T) {
 			history(func(b *Builder) { five(b, true); copyOf(b, 4) })},
 		{"and the logs differ", property.LogMatching, []string{"but their logs differ"},
 			history(func(b *Builder) { five(b, true); copyOf(b, 4) })},
-		{"above the last stable offset", property.Durability, []string{"A/t-0 on a0 was compacted up to offset 4, beyond its last stable offset 2"},
+		{"above the last stable offset", property.Durability,
+			[]string{"A/t-0 on a0 was compacted up to offset 4, beyond its last stable offset 2"},
 			history(func(b *Builder) {
 				b.Boot()
 				b.Produce(P1, ClusterA, b.Data(P1, 2, 7, 0))

@@ -21,7 +21,8 @@ func TestClientEpochDefectsAreReported(t *testing.T) {
 		return b
 	}
 	for _, d := range []Defect{
-		{"by reading", property.ClientEpoch, []string{"r1 received leader epoch 1 for offset 1 of B/t-0, but the partition's leader epoch is only 0"},
+		{"by reading", property.ClientEpoch,
+			[]string{"r1 received leader epoch 1 for offset 1 of B/t-0, but the partition's leader epoch is only 0"},
 			func(*testing.T) []event.Event {
 				b := ahead()
 				b.Consume(R1, ClusterB, 0)

@@ -215,7 +215,8 @@ func (x dueOffset) judge(l *ledger.Ledger, awaited awaitedOffset, r *checks.Repo
 		return
 	}
 	class.Exercised(property.MetadataSync)
-	subject := checks.Partition(l, symptom.UnsyncedMetadata, x.part, awaited.cluster).ComparedWith(x.source).Client(group).At(x.original.Offset)
+	subject := checks.Partition(l, symptom.UnsyncedMetadata, x.part, awaited.cluster).ComparedWith(x.source).
+		Client(group).At(x.original.Offset)
 	found := "no offset"
 	if x.standing.Offset >= 0 {
 		found = "offset " + ledger.Num(x.standing.Offset)

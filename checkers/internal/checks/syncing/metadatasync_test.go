@@ -279,7 +279,8 @@ var syncCases = []struct {
 func TestMetadataSync(t *testing.T) {
 	top, names := TwoClusters, *TwoClusters.Names
 	names.Acls = map[uint64]string{aclOfT: "topic:t alice read", aclOfGroup: "group:g alice read", aclOfNone: "mirror:m alice alter"}
-	lists := ledger.SyncLists{Cluster: ClusterB, Mirror: MirrorM, Acls: []ledger.SyncedAcl{{Word: aclOfT, Topics: []id.Topic{TopicT}}, {Word: aclOfGroup}}}
+	lists := ledger.SyncLists{Cluster: ClusterB, Mirror: MirrorM,
+		Acls: []ledger.SyncedAcl{{Word: aclOfT, Topics: []id.Topic{TopicT}}, {Word: aclOfGroup}}}
 	lists.Excluded[record.MinInsyncReplicas] = true
 	top.Names, top.MetadataRefresh, top.Sync = &names, 60*id.Second, []ledger.SyncLists{lists}
 	for _, c := range syncCases {

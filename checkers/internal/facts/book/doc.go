@@ -19,6 +19,6 @@
 //
 // [Categories] is the only table of the causes of loss. Reports, allowances and bounds take their names from it.
 //
-// TestAccountAgreesWithAConsumer in package scenarios compares the accounting with what a new read_committed consumer reads at the end
+// TestAccountAgreesWithAConsumer in package acceptance compares the accounting with what a new read_committed consumer reads at the end
 // of a swarm run. Package runbooktest generates runbooks whose correct verdict is known by construction.
 package book

@@ -86,7 +86,8 @@ var graph = map[string][]string{
 	"cmd/mirrorsim/internal/child":   {"model/assert", "model/kip1279", "model/leader", "model/protocol"},
 
 	"cmd/dev/lint/...": {"cmd/dev/lint/..."},
-	"cmd/dev/...":      with(below, "scenarios/...", "cmd/mirrorsim/progress", "cmd/dev/mutants/rewrite", "cmd/dev/overlay", "cmd/dev/pages/repro"),
+	"cmd/dev/...": with(below, "scenarios/...", "cmd/mirrorsim/progress",
+		"cmd/dev/mutants/rewrite", "cmd/dev/overlay", "cmd/dev/pages/repro"),
 }
 
 func with(list []string, more ...string) []string { return slices.Concat(list, more) }

@@ -122,7 +122,7 @@ var remedy = regexp.MustCompile(`[:;] (if [^,]+, )?` +
 // The test reads the source, so that it also covers the unknowns that no input of another test produces.
 func TestEveryUnknownNamesItsRemedy(t *testing.T) {
 	checked := 0
-	for _, dir := range []string{".", "../../../internal/kafka/snapshot", "../../../internal/kafka/admin", "../../../internal/kafka/snapshot", "../.."} {
+	for _, dir := range []string{".", "../../../internal/kafka/snapshot", "../../../internal/kafka/admin", "../.."} {
 		files, _ := filepath.Glob(dir + "/*.go")
 		for _, name := range files {
 			if strings.HasSuffix(name, "_test.go") {

@@ -179,6 +179,7 @@ func (r *Review) checkTopicsLeftBehind() {
 // leftBehind returns the topics of e that were never mirrored, except those that a production step keeps where they are.
 func (r *Review) leftBehind(e format.NoLoss) []expect.TopicOn {
 	return slices.DeleteFunc(r.Losses().LeftBehind(e), func(x expect.TopicOn) bool {
-		return r.isRunbook() && layout.HasStep(r, func(a *format.Production) bool { return a.On == x.Cluster && slices.Contains(a.Topics, x.Topic) })
+		return r.isRunbook() &&
+			layout.HasStep(r, func(a *format.Production) bool { return a.On == x.Cluster && slices.Contains(a.Topics, x.Topic) })
 	})
 }
