@@ -53,7 +53,7 @@ type client struct {
 	admin            []OpResult // under way
 	reads            []readState
 	polled           []*record.Batch // what a consumer gets with its next ConsumerRead
-	Last             OpResult        // the newest result, if any has returned
+	Last             *OpResult       // the newest result, or nil; replaced, never changed in place
 }
 
 // readState is one consumer's reading of one partition.
@@ -101,7 +101,7 @@ func (k *client) read(slot int32, c id.Cluster) *readState {
 // finish counts and keeps a result.
 func (k *client) finish(r OpResult) {
 	k.Returned++
-	k.Last = r
+	k.Last = &r
 }
 
 // stored notes that a broker has appended b, if b is of an operation that is under way. Batches are told apart by

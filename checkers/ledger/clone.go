@@ -398,7 +398,7 @@ func (k *client) appendState(l *Ledger, dst []byte) []byte {
 		return append(dst, 0)
 	}
 	dst = Words(append(dst, 1, id.Bit(k.group)), uint64(k.Called-k.Returned))
-	if k.Returned > 0 {
+	if k.Last != nil {
 		dst = Words(dst, uint64(k.Last.Code), uint64(k.Last.Base))
 	}
 	for _, r := range k.admin {

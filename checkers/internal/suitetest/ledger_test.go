@@ -68,7 +68,10 @@ func pendingOps(l *Ledger, client id.Node) int {
 
 // lastResult is the newest result of a client; false if it has none.
 func lastResult(l *Ledger, client id.Node) (ledger.OpResult, bool) {
-	return l.Clients[client].Last, l.Clients[client].Returned > 0
+	if last := l.Clients[client].Last; last != nil {
+		return *last, true
+	}
+	return ledger.OpResult{}, false
 }
 
 func TestOperationResults(t *testing.T) {
@@ -78,7 +81,7 @@ func TestOperationResults(t *testing.T) {
 	if n := pendingOps(l, P1); n != 1 {
 		t.Errorf("%d operations pending, want 1", n)
 	}
-	if _, done := lastResult(l, P1); done {
+	if last, _ := lastResult(l, P1); last.Op == op {
 		t.Error("an operation under way has a result")
 	}
 	b.Returned(P1, ClusterA, op, -1, wire.ReadOnlyTopic)
