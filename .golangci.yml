@@ -13,6 +13,13 @@ linters:
         - fmt.Fprint
         - fmt.Fprintf
         - fmt.Fprintln
+  exclusions:
+    # These lines are older than the first release. Git takes their files for new ones, because they have both moved and changed much.
+    rules:
+      - path: cmd/dev/proof/defect.go
+        source: head, change, found :=
+      - path: scenarios/sweep/compare_report.go
+        linters: [lll]
 issues:
   max-issues-per-linter: 0
   max-same-issues: 0
