@@ -6,7 +6,7 @@ import (
 	. "mirrorsim/checkers/internal/checks/checktest"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
-	"mirrorsim/model/id"
+	"mirrorsim/model/event/typed"
 )
 
 // The ledger's exported methods take a packed event. Each must accept every kind, and answer only for its own.
@@ -17,8 +17,8 @@ func TestLedgerMethodsAcceptEveryKind(t *testing.T) {
 		for i := range history {
 			l.Fold(&history[i])
 		}
-		e := event.Event{Kind: k, Partition: T0, Peer: id.None}
-		e.Node, e.Mirror = B0, MirrorM
+		e := typed.PointReached{}.Pack() // its slots are empty
+		e.Kind, e.Partition, e.Node, e.Mirror = k, T0, B0, MirrorM
 		pt := l.Part(T0)
 		for method, answer := range map[string]struct {
 			got bool
