@@ -98,15 +98,13 @@ func TestEncodingsGiveTheSameResult(t *testing.T) {
 		saveAs(t, "copy", text)
 		want := wantExit(t, 0, c.line, "")
 		for name, content := range map[string]string{
-			"BOM and CRLF":         windows,
-			"UTF-16LE":             inUTF16(binary.LittleEndian, windows),
-			"UTF-16BE":             inUTF16(binary.BigEndian, windows),
-			"UTF-16LE without BOM": inUTF16(binary.LittleEndian, text),
-			"UTF-16BE without BOM": inUTF16(binary.BigEndian, text),
-			"gzip":                 gzipped(t, text),
-			"gzip of UTF-16":       gzipped(t, inUTF16(binary.LittleEndian, windows)),
-			"blank lines":          "\n" + strings.ReplaceAll(text, "\n", "\n \t\n"),
-			"no final newline":     strings.TrimSpace(text),
+			"BOM and CRLF":     windows,
+			"UTF-16LE":         inUTF16(binary.LittleEndian, windows),
+			"UTF-16BE":         inUTF16(binary.BigEndian, windows),
+			"gzip":             gzipped(t, text),
+			"gzip of UTF-16":   gzipped(t, inUTF16(binary.LittleEndian, windows)),
+			"blank lines":      "\n" + strings.ReplaceAll(text, "\n", "\n \t\n"),
+			"no final newline": strings.TrimSpace(text),
 		} {
 			t.Run(c.file+"/"+name, func(t *testing.T) {
 				saveAs(t, "copy", content)
@@ -124,6 +122,25 @@ func TestEncodingsGiveTheSameResult(t *testing.T) {
 			saveAs(t, "copy", content)
 			wantExit(t, 2, c.line, cause)
 		}
+	}
+}
+
+func TestNULByteAsksForUTF8(t *testing.T) {
+	inInputs(t)
+	const cause = "the file has a NUL byte, so it is binary or in another encoding; save it as UTF-8"
+	for _, line := range []string{
+		"run ./copy", "run --replay copy", "scenarios fmt copy", "check copy", "plan copy", "merge copy", "sweep --count 1 --resume copy",
+		"plan import --source copy --state MIRRORING --mirror copy",
+	} {
+		for _, order := range []binary.AppendByteOrder{binary.LittleEndian, binary.BigEndian} {
+			saveAs(t, "copy", inUTF16(order, "scenario x\n"))
+			wantExit(t, 2, line, "copy:1: "+cause)
+		}
+	}
+	// Windows PowerShell's >> appends UTF-16 to a file in any encoding.
+	for line, text := range map[string]string{"run ./copy": "scenario x\n", "plan copy": "plan: x\n"} {
+		saveAs(t, "copy", text+inUTF16(binary.LittleEndian, "# appended\r\n"))
+		wantExit(t, 2, line, "copy:2: "+cause)
 	}
 }
 

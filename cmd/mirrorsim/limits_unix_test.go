@@ -18,21 +18,22 @@ func TestInputsBeyondALimit(t *testing.T) {
 	)
 	entries := `{"schema":"mirrorsim.sweep/1","properties":[` + strings.Repeat("0,", 1_000_000) + "0]}"
 	text := strings.Repeat("#\n", 40_000) // more than the import reads to recognize a file
+	longLine := strings.Repeat("x", 65<<20)
 	for name, c := range map[string]struct {
 		content    string
 		size       int64 // of the file, with a hole after the content
 		line, want string
 	}{
-		"scenario":          {scenario, nearLimit, "run ./input", "less than 64 MiB"},
-		"recording":         {"mirrorsim.recording/1 deviations=0\n" + scenario + "events 1\n", nearLimit, "run --replay input", "not a hash"},
-		"plan":              {"plan: x\n", nearLimit, "plan input", "control characters"},
+		"scenario":          {scenario + longLine, nearLimit, "run ./input", "less than 64 MiB"},
+		"recording":         {"mirrorsim.recording/1 deviations=0\n" + scenario + "events 1\n" + longLine, nearLimit, "run --replay input", "not a hash"},
+		"plan":              {"plan: x\n", nearLimit, "plan input", "NUL byte"},
 		"large plan":        {"plan: x\n", 3 << 30, "plan input", "larger than 1 GiB"},
 		"properties":        {"security.protocol=PLAINTEXT\n", 5 << 30, connect + "input", "input: the file is larger than 16 MiB"},
 		"properties device": {"", 0, connect + "/dev/zero", "/dev/zero: the file is larger than 16 MiB"},
 		"store":             {"security.protocol=SSL\nssl.truststore.location=/dev/zero\n", 0, connect + "input", "larger than 16 MiB"},
 		"JSON":              {`[{"mirror":"dr","topic":"t","partition":0,"state":"MIRRORING"}]`, 3 << 30, saved, "larger than 128 MiB"},
 		"tool output":       {topics + text, 3 << 30, saved, "larger than 1 GiB"},
-		"tool's line":       {topics + text, nearLimit, saved, "longer than 1 MiB"},
+		"tool's line":       {topics + text + longLine[:2<<20], nearLimit, saved, "longer than 1 MiB"},
 		"not rows":          {topics + strings.Repeat("x\n", 100_001), 0, saved, "more than 100000 lines"},
 		"shard":             {"{", 3 << 30, "merge input", "larger than 64 MiB"},
 		"shard's entries":   {entries, 0, "merge input", "more than 1000000 list entries"},
@@ -52,8 +53,7 @@ func TestInputsBeyondALimit(t *testing.T) {
 
 func TestScenarioWithAHugeComment(t *testing.T) {
 	t.Chdir(t.TempDir())
-	saveAs(t, "x.scn", "scenario x\ncluster A brokers=1\nwait 1s\n# ")
-	noError(t, os.Truncate("x.scn", 65<<20))
+	saveAs(t, "x.scn", "scenario x\ncluster A brokers=1\nwait 1s\n# "+strings.Repeat("x", 65<<20))
 	wantExit(t, 0, "run x.scn", "x.scn")
 }
 

@@ -107,8 +107,8 @@ func ReadFile(path string) (*Scenario, error) {
 func parseStream(file string, src io.Reader, size int64) (*Scenario, error) {
 	lines := textfile.NewLines(src, size)
 	s, err := parseLines(file, lines.All(), math.MaxInt)
-	if undecodable, ok := errors.AsType[textfile.Error](lines.Err()); ok {
-		return nil, &SyntaxError{File: file, Line: 1, Message: undecodable.Error(), Want: []string{textfile.Accepted}}
+	if undecodable, ok := errors.AsType[*textfile.Error](lines.Err()); ok {
+		return nil, &SyntaxError{File: file, Line: undecodable.Line, Message: undecodable.Message, Want: undecodable.Want}
 	} else if lines.Err() != nil {
 		return nil, lines.Err()
 	}

@@ -128,12 +128,12 @@ func (r *Reader) next() ([]byte, error) {
 
 // readError adds the position to an error from reading the next line.
 func (r *Reader) readError(err error) error {
-	var encoding textfile.Error
+	var encoding *textfile.Error
 	switch {
 	case errors.Is(err, bufio.ErrTooLong):
 		return r.at(problem("", "the line is too long", fmt.Sprintf("at most %d bytes", maxLine)), r.number+1)
 	case errors.As(err, &encoding):
-		return r.at(problem("", encoding.Error(), textfile.Accepted), r.number+1)
+		return r.at(problem("", encoding.Message, encoding.Want...), r.number+1)
 	}
 	return fmt.Errorf("%s: %w", r.file, err)
 }

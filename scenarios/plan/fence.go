@@ -5,7 +5,6 @@ import (
 	"regexp"
 
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/textfile"
 )
 
 // fenceLine captures the indentation and the fence of a line that opens or closes a Markdown code block.
@@ -15,7 +14,7 @@ var fenceLine = regexp.MustCompile("^([ \t]*)((?:`{3,}|~{3,})\\w*)\\s*$")
 // be part of a text, so it counts only if it begins the file, or is on the line at which the parser gave up.
 func (r *reader) markdownFence(failedLine int) *format.SyntaxError {
 	number, begun := 0, false
-	for line := range bytes.Lines(bytes.TrimPrefix(textfile.FromUTF16(r.src), []byte("\ufeff"))) {
+	for line := range bytes.Lines(r.src) {
 		number++
 		match := fenceLine.FindSubmatch(line)
 		if match != nil && (len(match[1]) == 0 || !begun || number == failedLine) {

@@ -1,6 +1,7 @@
 package plan
 
 import (
+	"bytes"
 	"regexp"
 	"slices"
 	"strings"
@@ -45,6 +46,11 @@ func (l *nameList) add(name string) {
 
 // Parse reads a plan. The error is a *format.SyntaxError with all that is wrong with the file, at most ten.
 func Parse(file string, src []byte) (*Plan, error) {
+	return parseStream(file, bytes.NewReader(src), int64(len(src)))
+}
+
+// parseText is Parse for decoded text.
+func parseText(file string, src []byte) (*Plan, error) {
 	p := &parser{reader: reader{file: file, src: src}, plan: &Plan{File: file}}
 	root := p.root(src)
 	if root == nil {

@@ -119,11 +119,11 @@ func (r *reader) notYAML(src []byte, err error) {
 	r.errs = append(r.errs, cmp.Or(r.markdownFence(e.Line), e))
 }
 
-// characterAt returns the character at a mark of the YAML scanner, or 0. The mark's index counts characters from after a byte order mark.
+// characterAt returns the character at a mark of the YAML scanner, or 0. The mark's index counts characters.
 // A mark without a line comes from the decoder of the encoding instead, and is at no character.
 func characterAt(src []byte, mark yaml.Mark) rune {
 	index := 0
-	for _, c := range strings.TrimPrefix(string(textfile.FromUTF16(src)), "\ufeff") {
+	for _, c := range string(src) {
 		if index == mark.Index && mark.Line > 0 {
 			return c
 		}
@@ -208,7 +208,7 @@ func (r *reader) err() error {
 func (r *reader) oddInLines(first, last int) (text string) {
 	const searched = 1 << 20 // bytes of a line
 	n := 0
-	for line := range bytes.Lines(bytes.TrimPrefix(r.src, []byte("\ufeff"))) {
+	for line := range bytes.Lines(r.src) {
 		if n++; first <= n && n <= last {
 			line = line[:min(len(line), searched)]
 			text = cmp.Or(oddCharacter(fmt.Sprint(" in line ", n), comment.ReplaceAllString(string(line), ""), false), text)

@@ -2,35 +2,26 @@ package plan
 
 import (
 	"bytes"
+	"errors"
 	"io"
-	"slices"
 
+	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/textfile"
 )
 
 // ReadFile is Parse for a file. An error from opening or reading the file is an *fs.PathError.
 func ReadFile(path string) (*Plan, error) {
-	src, err := textfile.Stream(path, readText)
-	if err != nil {
-		return nil, err
-	}
-	return Parse(path, src)
+	return textfile.Stream(path, func(src io.Reader, size int64) (*Plan, error) { return parseStream(path, src, size) })
 }
 
-// readText stops after the first block that has a NUL character, which Parse refuses. Three zero bytes include one in UTF-16 too.
-func readText(src io.Reader, size int64) ([]byte, error) {
-	const blockBytes = 1 << 20
-	text := make([]byte, size)
-	read := 0
-	for block := range slices.Chunk(text, blockBytes) {
-		n, err := io.ReadFull(src, block)
-		read += n
-		if err != nil && err != io.EOF && err != io.ErrUnexpectedEOF {
-			return nil, err
-		}
-		if err != nil || bytes.Contains(block, []byte("\x00\x00\x00")) {
-			break
-		}
+// parseStream decodes and parses a file of size bytes.
+func parseStream(file string, src io.Reader, size int64) (*Plan, error) {
+	text := bytes.NewBuffer(make([]byte, 0, size+bytes.MinRead)) // UTF-8 fits, so it is not copied again
+	_, err := text.ReadFrom(textfile.Text(src))
+	if undecodable, ok := errors.AsType[*textfile.Error](err); ok {
+		return nil, &format.SyntaxError{File: file, Line: undecodable.Line, Message: undecodable.Message}
+	} else if err != nil {
+		return nil, err
 	}
-	return text[:read], nil
+	return parseText(file, text.Bytes())
 }

@@ -60,8 +60,8 @@ func (r *fileReader) read(recording bool) (_ *File, err error) {
 	} else {
 		r.Scenario, err = format.ParseLines(r.name, r.scenarioLines)
 	}
-	if undecodable, ok := errors.AsType[textfile.Error](r.lines.Err()); ok {
-		err = &format.SyntaxError{File: r.name, Line: 1, Message: undecodable.Error(), Want: []string{textfile.Accepted}}
+	if undecodable, ok := errors.AsType[*textfile.Error](r.lines.Err()); ok {
+		err = &format.SyntaxError{File: r.name, Line: undecodable.Line, Message: undecodable.Message, Want: undecodable.Want}
 	} else if r.lines.Err() != nil {
 		err = r.lines.Err()
 	}

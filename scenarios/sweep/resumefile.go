@@ -96,7 +96,7 @@ func readResumeFile(name string) (*resumeFile, error) {
 }
 
 func (f *resumeFile) parse(in io.Reader) error {
-	lines := bufio.NewScanner(in)
+	lines := bufio.NewScanner(textfile.Text(in))
 	lines.Buffer(nil, maxReportBytes)
 	unterminated := false
 	lines.Split(func(data []byte, atEOF bool) (int, []byte, error) {
@@ -104,8 +104,8 @@ func (f *resumeFile) parse(in io.Reader) error {
 		return bufio.ScanLines(data, atEOF)
 	})
 	n := 1
-	for ; lines.Scan(); n++ {
-		line := bytes.TrimSpace(bytes.TrimPrefix(lines.Bytes(), []byte(byteOrderMark)))
+	for ; lines.Scan() && lines.Err() == nil; n++ { // after a read error, Scan still yields the partial line
+		line := bytes.TrimSpace(lines.Bytes())
 		if len(f.sections) > 0 && (len(line) == 0 || unterminated && tornReport(line)) {
 			continue
 		}

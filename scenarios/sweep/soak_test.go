@@ -104,7 +104,7 @@ func TestSoakFiles(t *testing.T) {
 	whole := textOf(t, file)
 	lines := strings.SplitAfter(whole, "\n")
 	for text, want := range map[string]int{
-		whole[:len(whole)-20]: 0, whole[:len(whole)-1]: 2, byteOrderMark + strings.ReplaceAll(whole, "\n", "\r\n\r\n"): 2,
+		whole[:len(whole)-20]: 0, whole[:len(whole)-1]: 2, "\ufeff" + strings.ReplaceAll(whole, "\n", "\r\n\r\n"): 2,
 	} {
 		resumed := -1
 		r := soakOf(t, SweepOptions{Count: 2, Started: func(_ uint64, n, _ int) { resumed = n }}, fileWith(t, text))

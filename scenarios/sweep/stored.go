@@ -20,7 +20,6 @@ const (
 	maxReportBytes = 64 << 20
 	maxEntries     = 1_000_000 // of all lists in a report, other than seeds
 	maxResumeBytes = 1 << 30
-	byteOrderMark  = "\ufeff"
 )
 
 // decodeReport parses a stored report and checks everything that summing and printing rely on.

@@ -8,30 +8,32 @@ import (
 	"fmt"
 	"io"
 	"strings"
-
-	"golang.org/x/text/encoding/unicode"
 )
-
-// Accepted names the supported encodings, for error messages.
-const Accepted = "UTF-8 or UTF-16 text, optionally compressed with gzip"
 
 const (
 	maxExpanded = 64 << 20 // bytes that Lines decompresses
 	headBytes   = 4        // enough to recognize every format
 	gzipMagic   = "\x1f\x8b"
-	utf8BOM     = "\xef\xbb\xbf"
 )
 
 // Error says why a file's content cannot be decoded. I/O errors keep their own types.
-type Error string
+type Error struct {
+	Line    int // 1 if the cause is not in one line
+	Message string
+	Want    []string // the supported formats, unless the message says what to do
+}
 
-// Error returns the reason.
-func (e Error) Error() string { return string(e) }
+// Error returns the message.
+func (e *Error) Error() string { return e.Message }
+
+// unreadable returns the error for a file whose format is unsupported or damaged.
+func unreadable(message string) error {
+	return &Error{Line: 1, Message: message, Want: []string{"UTF-8 or UTF-16 text, optionally compressed with gzip"}}
+}
 
 var unsupported = []struct{ magic, name string }{
 	{"\xff\xfe\x00\x00", "encoded in UTF-32"},
 	{"\x00\x00\xfe\xff", "encoded in UTF-32"},
-	{"\x00\x00", "binary"},
 	{"\x7fELF", "binary"},
 	{"PK\x03\x04", "a zip archive"},
 	{"\x28\xb5\x2f\xfd", "compressed with zstd"},
@@ -40,8 +42,7 @@ var unsupported = []struct{ magic, name string }{
 	{gzipMagic, "compressed twice"},
 }
 
-// NewReader returns a stream of src's text in UTF-8, without a byte order mark. Invalid UTF-8 passes through unchanged, so that
-// comments in a legacy code page do no harm.
+// NewReader is Text for a stream that may be compressed with gzip. Its errors name the formats that it cannot read.
 func NewReader(src io.Reader) (io.Reader, error) {
 	r, head, err := peek(src)
 	if err == nil && strings.HasPrefix(head, gzipMagic) {
@@ -56,20 +57,10 @@ func NewReader(src io.Reader) (io.Reader, error) {
 	}
 	for _, u := range unsupported {
 		if strings.HasPrefix(head, u.magic) {
-			return nil, Error("the file is " + u.name)
+			return nil, unreadable("the file is " + u.name)
 		}
 	}
-	// Every format starts with ASCII, so alternating zero bytes identify UTF-16 that has no byte order mark.
-	zeros := func(i int) bool { return len(head) == headBytes && head[i] == 0 && head[i+2] == 0 }
-	switch {
-	case strings.HasPrefix(head, utf8BOM):
-		_, err = r.Discard(len(utf8BOM))
-	case strings.HasPrefix(head, "\xff\xfe"), zeros(1):
-		return unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewDecoder().Reader(r), nil
-	case strings.HasPrefix(head, "\xfe\xff"), zeros(0):
-		return unicode.UTF16(unicode.BigEndian, unicode.UseBOM).NewDecoder().Reader(r), nil
-	}
-	return r, err
+	return Text(r), nil
 }
 
 // Decode is NewReader for a file in memory. It bounds decompression, and converts line ends that are carriage returns alone.
@@ -90,7 +81,7 @@ func bounded(src io.Reader, size int64) (io.Reader, error) {
 	return &limited{r, limit, errExpands}, err
 }
 
-var errExpands = Error(fmt.Sprintf("the gzip data expands to more than %d MiB; decompress it first", maxExpanded>>20))
+var errExpands = unreadable(fmt.Sprintf("the gzip data expands to more than %d MiB; decompress it first", maxExpanded>>20))
 
 func peek(src io.Reader) (*bufio.Reader, string, error) {
 	r := bufio.NewReader(src)
@@ -112,4 +103,4 @@ func (z gzipReader) Read(p []byte) (int, error) {
 	return n, err
 }
 
-func damaged(err error) error { return Error("the gzip data is damaged: " + err.Error()) }
+func damaged(err error) error { return unreadable("the gzip data is damaged: " + err.Error()) }

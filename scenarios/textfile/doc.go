@@ -1,6 +1,5 @@
-// Package textfile decodes scenarios, recordings and histories as editors, shells and archivers save them: UTF-8 or UTF-16, with
-// or without a byte order mark, optionally compressed with gzip. It also bounds the size of the files that a user names, and
-// replaces a file whole or not at all.
+// Package textfile decodes input files as editors, shells and archivers save them: UTF-8, or UTF-16 with a byte order mark,
+// optionally compressed with gzip. It also bounds the size of the files that a user names, and replaces a file whole or not at all.
 //
 //	text, err := textfile.Decode(data)
 //

@@ -50,7 +50,7 @@ func (l *Lines) All() iter.Seq[string] {
 // Number returns the line number of the last piece, from 1.
 func (l *Lines) Number() int { return l.number }
 
-// Err returns the error that ended the text early: an Error, or that of the source.
+// Err returns the error that ended the text early: an *Error, or that of the source.
 func (l *Lines) Err() error {
 	if l.err == io.EOF {
 		return nil

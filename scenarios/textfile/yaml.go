@@ -3,8 +3,6 @@ package textfile
 import (
 	"bytes"
 	"regexp"
-
-	"golang.org/x/text/encoding/unicode"
 )
 
 const (
@@ -17,32 +15,23 @@ const (
 
 // yaml12Directives match the directive of a file's first document, and that of any later one. Neither can be part of a scalar.
 var yaml12Directives = []*regexp.Regexp{
-	regexp.MustCompile(`\A\x{FEFF}?` + prologueLines + yaml12Line),
+	regexp.MustCompile(`\A` + prologueLines + yaml12Line),
 	regexp.MustCompile(`\n` + yaml12Line + prologueLines + `---\s`),
 }
 
 // HideYAMLVersion returns src with each %YAML 1.2 directive turned into a comment, because the YAML library accepts only version 1.1
-// there. Every line and column keeps its number, and src is not changed. The result is in UTF-8 if it had the directive.
+// there. Every line and column keeps its number, and src is not changed. src is UTF-8 without a byte order mark.
 func HideYAMLVersion(src []byte) []byte {
-	text := FromUTF16(src)
 	var matches [][]int
 	for _, directive := range yaml12Directives {
-		matches = append(matches, directive.FindAllSubmatchIndex(text, -1)...)
+		matches = append(matches, directive.FindAllSubmatchIndex(src, -1)...)
 	}
 	if len(matches) == 0 {
 		return src
 	}
-	hidden := bytes.Clone(text)
+	hidden := bytes.Clone(src)
 	for _, match := range matches {
 		hidden[match[2]] = '#'
 	}
 	return hidden
-}
-
-// FromUTF16 converts text that begins with a UTF-16 byte order mark, as the YAML library does. It returns any other text as it is.
-func FromUTF16(src []byte) []byte {
-	if text, err := unicode.UTF16(unicode.LittleEndian, unicode.ExpectBOM).NewDecoder().Bytes(src); err == nil {
-		return text
-	}
-	return src
 }

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"io"
 	"maps"
 	"reflect"
 	"slices"
@@ -75,8 +76,12 @@ func (e *Evidence) Marshal() ([]byte, error) {
 
 // ParseEvidence reads what Marshal wrote.
 func ParseEvidence(src []byte) (*Evidence, error) {
+	text, err := io.ReadAll(textfile.Text(bytes.NewReader(src)))
+	if err != nil {
+		return nil, err
+	}
 	var e Evidence
-	if err := yaml.Unmarshal(textfile.HideYAMLVersion(src), &e); err != nil {
+	if err := yaml.Unmarshal(textfile.HideYAMLVersion(text), &e); err != nil {
 		return nil, err
 	}
 	if e.Schema != evidenceSchema || len(e.Runs) == 0 {

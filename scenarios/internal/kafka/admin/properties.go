@@ -8,6 +8,7 @@ import (
 	"crypto/x509"
 	"errors"
 	"fmt"
+	"io"
 	"net"
 	"regexp"
 	"slices"
@@ -43,11 +44,15 @@ func securityOptions(path string) (opts []kgo.Opt, err error) {
 	if c.text, err = textfile.ReadFile(path, maxFileBytes); err != nil {
 		return nil, err
 	}
-	c.text = []byte(strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(strings.TrimPrefix(string(c.text), "\ufeff")))
+	c.text, err = io.ReadAll(textfile.Text(bytes.NewReader(c.text)))
+	if undecodable, ok := errors.AsType[*textfile.Error](err); ok {
+		return nil, &format.SyntaxError{File: path, Line: undecodable.Line, Message: undecodable.Message}
+	}
+	c.text = []byte(strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(string(c.text)))
 	// Java reads ISO 8859-1, and continues any line. The library continues only values.
 	loader := &properties.Loader{Encoding: properties.ISO_8859_1, DisableExpansion: true}
 	p, err := loader.LoadBytes(continuation.ReplaceAll(c.text, []byte("$1")))
-	if err != nil || bytes.IndexByte(c.text, 0) >= 0 {
+	if err != nil {
 		return nil, &format.SyntaxError{File: path, Line: 1, Message: "not a Java properties file, or one with a malformed escape"}
 	}
 	c.values = p.Map()
@@ -216,7 +221,7 @@ func (c *clientConfig) store(prefix string, inline ...string) (key string, data 
 		}
 		return "", nil, err
 	}
-	if err := s.read(data); err != nil {
+	if err := s.read(textfile.ToUTF8(data)); err != nil {
 		// Java reads a trust store without its password, so one that seems to have a wrong password may be convertible too.
 		if inFile && (!s.withKey || errors.As(err, new(unsupportedError))) {
 			err = fmt.Errorf("%w; convert it with: %s", err, s.conversion(c.get(key)))

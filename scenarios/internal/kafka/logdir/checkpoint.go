@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"mirrorsim/model/disk"
+	"mirrorsim/scenarios/textfile"
 )
 
 // Unknown is the value of an offset that no checkpoint file has.
@@ -91,7 +92,7 @@ func readCheckpoint(path, form string, entry func(fields []string) bool) error {
 	}
 	width := len(strings.Fields(form))
 	var line, declared, found int
-	for raw := range strings.Lines(string(data)) {
+	for raw := range strings.Lines(string(textfile.ToUTF8(data))) {
 		line++
 		text := strings.TrimSpace(raw)
 		ok, want := true, form

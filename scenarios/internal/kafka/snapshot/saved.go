@@ -10,9 +10,6 @@ import (
 	"path/filepath"
 	"strings"
 
-	"golang.org/x/text/encoding/unicode"
-	"golang.org/x/text/transform"
-
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/kafka/logdir"
 	"mirrorsim/scenarios/textfile"
@@ -77,6 +74,8 @@ func ReadSaved(paths []string) (*Cluster, error) {
 				err = &format.SyntaxError{File: path, Line: 1, Message: err.Error(),
 					Want: []string{"kafka-topics --describe", "kafka-get-offsets", "kafka-consumer-groups --describe",
 						"kafka-streams-groups --describe", "kafka-cluster-mirrors --describe"}}
+			} else if undecodable, ok := errors.AsType[*textfile.Error](err); ok {
+				err = &format.SyntaxError{File: path, Line: undecodable.Line, Message: undecodable.Message}
 			}
 		}
 		if err != nil {
@@ -100,8 +99,8 @@ func (c *reader) readDirectory(dir string) error {
 			path = filepath.Join(path, checkpointName)
 		}
 		if isFile(path) {
-			if err := c.readFile(path); err == errUnknownFile {
-				c.Notes = append(c.Notes, Remark{Subject: e.Name(), Text: "skipped, " + err.Error()})
+			if err := c.readFile(path); errors.Is(err, errUnknownFile) {
+				c.Notes = append(c.Notes, Remark{Subject: e.Name(), Text: "skipped, " + errUnknownFile.Error()})
 			} else if err != nil {
 				return err
 			}
@@ -152,16 +151,19 @@ func (c *reader) readFile(path string) error {
 		return err
 	}
 	defer func() { _ = f.Close() }()
-	text := bufio.NewReaderSize(transform.NewReader(f, unicode.BOMOverride(transform.Nop)), sniffBytes)
+	text := bufio.NewReaderSize(textfile.Text(f), sniffBytes)
 	head, err := text.Peek(sniffBytes)
-	if err != nil && err != io.EOF {
+	undecodable, hasNUL := errors.AsType[*textfile.Error](err)
+	if err != nil && err != io.EOF && !hasNUL {
 		return fmt.Errorf("%s: %w", path, err)
 	}
 	if findMirrorJSON(plainJSON(head)) >= 0 {
 		return c.parseMirrorJSON(path, textfile.Limit(text, textfile.Size(f), maxJSONBytes))
 	}
 	parse := c.parserFor(strings.ToLower(filepath.Base(path)), []byte(plain(string(head))))
-	if parse == nil {
+	if parse == nil && hasNUL {
+		return errors.Join(errUnknownFile, undecodable) // a directory may hold binary files, which are skipped
+	} else if parse == nil {
 		return errUnknownFile
 	}
 	if bytes.Contains(head, []byte("\r")) && !bytes.Contains(head, []byte("\n")) {
