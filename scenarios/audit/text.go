@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/scenarios/textfile"
 )
 
@@ -181,9 +182,4 @@ func (f *Failback) write(b *strings.Builder, diverged bool) {
 	}
 }
 
-func plural[N int | int64](n N, noun string) string {
-	if n == 1 {
-		return "1 " + noun
-	}
-	return fmt.Sprintf("%d %ss", n, noun)
-}
+func plural[N int | int64](n N, noun string) string { return ledger.Several(n, noun, "") }

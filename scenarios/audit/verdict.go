@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/dustin/go-humanize/english"
+
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/internal/kafka/logdir"
 )
@@ -44,7 +46,7 @@ func (r *Report) verdict() string {
 func (r *Report) caveats() (caveats []string) {
 	add := func(what string, has func(*Partition) bool) {
 		if n := len(r.names(has)); n > 0 {
-			caveats = append(caveats, fmt.Sprintf("%d of them %s %s", n, isOrAre(n), what))
+			caveats = append(caveats, fmt.Sprintf("%d of them %s %s", n, english.PluralWord(n, "is", "are"), what))
 		}
 	}
 	add("not MIRRORING", func(p *Partition) bool { return p.unusualState() != "" })
@@ -91,13 +93,6 @@ func topicsOf(partitions []string) (topics []string) {
 		topics = append(topics, topic)
 	}
 	return slices.Compact(topics)
-}
-
-func isOrAre(n int) string {
-	if n == 1 {
-		return "is"
-	}
-	return "are"
 }
 
 // faults says why the audit failed.

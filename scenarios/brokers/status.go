@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/scenarios/brokers/internal/drive"
 )
 
@@ -30,14 +31,7 @@ func (x *execution) announce(batches []*drive.Batch, runs int) {
 	}
 	minutes := max(int(slices.Max(busy).Round(time.Minute).Minutes()), 1)
 	x.options.Status(fmt.Sprintf("%s on %s of clusters: a pass takes about %s, and can take twice as long on a busy machine",
-		several(runs, "run"), several(len(batches), "set"), several(minutes, "minute")))
-}
-
-func several(n int, noun string) string {
-	if n != 1 {
-		noun += "s"
-	}
-	return fmt.Sprint(n, " ", noun)
+		ledger.Several(runs, "run", "runs"), ledger.Several(len(batches), "set", "sets"), ledger.Several(minutes, "minute", "minutes")))
 }
 
 // starting reports that the brokers of a batch are being started.
@@ -90,7 +84,7 @@ func (x *execution) status(w wait, others int) {
 		line += fmt.Sprintf(" (%v so far)", waited)
 	}
 	if others > 0 {
-		line += "; " + several(others, "other run") + " in progress"
+		line += "; " + ledger.Several(others, "other run", "other runs") + " in progress"
 	}
 	x.options.Status(line)
 }

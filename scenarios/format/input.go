@@ -5,9 +5,10 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/agnivade/levenshtein"
+
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/textfile"
-	"mirrorsim/scenarios/wording"
 )
 
 // InputError says of a word that stands in no file, but on a command line, that it is not accepted, and what would be. It maps to
@@ -48,7 +49,7 @@ func Nearest(word string, words []string) string {
 		if len(word) > 2*len(k)+maxOptionValue {
 			continue // cannot be a typo, and distance is quadratic
 		}
-		switch n := wording.Distance(word, k); {
+		switch n := levenshtein.ComputeDistance(word, k); {
 		case n == 0:
 			return ""
 		case n < most && alike(word, k):
@@ -69,5 +70,5 @@ func alike(a, b string) bool {
 	case pair && otherPair:
 		a, b = value, otherValue
 	}
-	return 3*wording.Distance(a, b) <= len(b)
+	return 3*levenshtein.ComputeDistance(a, b) <= len(b)
 }

@@ -10,8 +10,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/dustin/go-humanize/english"
 	"github.com/go-json-experiment/json"
-
 	"github.com/go-json-experiment/json/jsontext"
 
 	"mirrorsim/checkers/ledger"
@@ -346,7 +346,7 @@ func (r *Reader) end() (Line, *format.SyntaxError) {
 		return Line{}, bad
 	}
 	if uint64(v) != r.events {
-		verb := ledger.Noun(r.events, "is", "are")
+		verb := english.PluralWord(int(r.events), "is", "are")
 		wrong := refuse(fmt.Sprintf("there %s %s before it", verb, ledger.Several(r.events, "event", "events")), fmt.Sprint(r.events))
 		return Line{}, fieldError(endKind, "events", raw, wrong)
 	}

@@ -6,6 +6,8 @@ import (
 	"math"
 	"slices"
 
+	"github.com/dustin/go-humanize/english"
+
 	"mirrorsim/scenarios/plan/internal/forecast"
 	"mirrorsim/scenarios/runner"
 )
@@ -169,7 +171,8 @@ func (a *answerer) item(what string, p *part, c int, t *forecast.Tally, n interv
 	facts := factsOf(t)
 	i.Depends, a.depends = facts.names(), a.depends|facts
 	i.Worst = &Worst{Seed: t.Seed, Records: i.Most, Command: a.commandOf(p, t.Seed)}
-	i.Sentence = fmt.Sprintf("%s record%s %s in %d of %s", i.amount(), when(i.Most != 1, "s"), verbs[what], t.Runs, several(t.Of, "run"))
+	i.Sentence = fmt.Sprintf("%s %s %s in %d of %s", i.amount(), english.PluralWord(int(i.Most), "record", ""),
+		verbs[what], t.Runs, several(t.Of, "run"))
 	total := cmp.Or(a.sums[what], &sum{})
 	total.Least, total.Most, total.about, a.sums[what] = total.Least+n.Least, total.Most+n.Most, total.about || i.About, total
 	return i

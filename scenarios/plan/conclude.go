@@ -4,6 +4,10 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+
+	"github.com/dustin/go-humanize"
+
+	"mirrorsim/scenarios/wording"
 )
 
 // conclude puts the worst items first and sums them up.
@@ -134,13 +138,13 @@ func (a *answerer) found(q Question, runs string) string {
 	partial := when(slices.ContainsFunc(x.Unanswered, func(u Unanswered) bool { return u.Why != unknownThroughput }),
 		" Part of the question is not answered, so there may be more.")
 	if a.depends != 0 {
-		partial = " It depends on " + list(a.depends.names()) + "." + partial
+		partial = " It depends on " + wording.And(a.depends.names()) + "." + partial
 	}
 	switch {
 	case q == Finished:
-		return "Unfinished in " + runs + ": " + list(few(subjects)) + "." + partial
+		return "Unfinished in " + runs + ": " + wording.And(few(subjects)) + "." + partial
 	case len(x.Totals) == 0:
-		return "Stalled in " + runs + ": " + list(few(subjects)) + "." + partial
+		return "Stalled in " + runs + ": " + wording.And(few(subjects)) + "." + partial
 	}
 	for _, t := range x.Totals {
 		totals = append(totals, a.total(t))
@@ -148,18 +152,18 @@ func (a *answerer) found(q Question, runs string) string {
 	if slices.ContainsFunc(x.Items, func(i Item) bool { return i.OrMore }) {
 		totals = append(totals, "aborted transactions of unknown size")
 	}
-	return fmt.Sprintf("At worst %s: %s.%s%s", list(totals), list(few(subjects)), a.acknowledgedOf(x.Totals[0].Most), partial)
+	return fmt.Sprintf("At worst %s: %s.%s%s", wording.And(totals), wording.And(few(subjects)), a.acknowledgedOf(x.Totals[0].Most), partial)
 }
 
 // total states a sum, keeping apart the records that retention has already removed from the other cluster.
 func (a *answerer) total(t Total) string {
 	const reason = " mirrored earlier and since expired on the other cluster"
 	about, expired := when(t.About, "about "), roundUp(a.expired)
-	best := when(t.Least < t.Most, " (at best "+count(t.Least)+when(expired > 0, " in all")+")")
+	best := when(t.Least < t.Most, " (at best "+humanize.Comma(t.Least)+when(expired > 0, " in all")+")")
 	if expired >= t.Most {
 		return about + records(t.Most) + " " + verbs[t.What] + ", all" + reason + best
 	}
-	return about + records(t.Most-expired) + " " + verbs[t.What] + when(expired > 0, ", plus "+about+count(expired)+reason) + best
+	return about + records(t.Most-expired) + " " + verbs[t.What] + when(expired > 0, ", plus "+about+humanize.Comma(expired)+reason) + best
 }
 
 // acknowledgedOf returns a sentence if fewer than all n records were acknowledged.
@@ -170,6 +174,6 @@ func (a *answerer) acknowledgedOf(n int64) string {
 	case acknowledged <= 0:
 		return " None was acknowledged with acks=all."
 	default:
-		return " At most " + count(acknowledged) + " had been acknowledged with acks=all."
+		return " At most " + humanize.Comma(acknowledged) + " had been acknowledged with acks=all."
 	}
 }

@@ -6,6 +6,8 @@ import (
 	"math"
 	"slices"
 
+	"github.com/dustin/go-humanize"
+
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/plan/internal/forecast"
 )
@@ -164,7 +166,7 @@ func (s *study) describeCommits(p *part, o groupOnPart) string {
 	commit := func(c int) string {
 		offset := "none"
 		if o.At[c] >= 0 {
-			offset = count(o.At[c])
+			offset = humanize.Comma(o.At[c])
 		}
 		return fmt.Sprintf("%s on %s (%s)", offset, s.Clusters[c].Name, ago(int64(s.age(&p.Sides[c]))))
 	}
@@ -211,7 +213,8 @@ func (s *study) lateCommits(rules []forecast.GroupRules) []conflict {
 			return drift{}
 		}
 		readings := func() string {
-			return fmt.Sprintf("its position on %s was %s and its commit %s", s.Clusters[c].Name, count(*position), count(o.At[c]))
+			return fmt.Sprintf("its position on %s was %s and its commit %s",
+				s.Clusters[c].Name, humanize.Comma(*position), humanize.Comma(o.At[c]))
 		}
 		return drift{offsets: float64(*position - o.At[c]), seconds: driftMargin * seconds(s.settings.GroupCommit), readings: readings}
 	})

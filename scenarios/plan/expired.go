@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"mirrorsim/scenarios/plan/internal/forecast"
+	"mirrorsim/scenarios/wording"
 )
 
 // expiries collects the expired records that Q1 and Q2 do not count, by the cluster that still has them.
@@ -30,7 +31,7 @@ func (e *expiries) warnings(s *study) (lines []string) {
 		if x.parts != nil {
 			lines = append(lines, fmt.Sprintf("%s: %s expired on %s but not yet on %s. "+
 				"No group has any of these left to read, so they are not a loss",
-				list(few(titles(x.parts))), when(x.besides, "another ")+records(roundUp(x.records)), s.Clusters[1-c].Name, s.Clusters[c].Name))
+				wording.And(few(titles(x.parts))), when(x.besides, "another ")+records(roundUp(x.records)), s.Clusters[1-c].Name, s.Clusters[c].Name))
 		}
 	}
 	return lines

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/dustin/go-humanize"
+
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/textfile"
 )
@@ -90,7 +92,7 @@ func printWithin(b *bytes.Buffer, room int, entries []string, kind string) {
 		}
 		left := len(entries) - i
 		if len(lines)+min(left-1, 1) > room {
-			fmt.Fprintf(b, "%s: %s more; --json lists all\n", kind, count(int64(left)))
+			fmt.Fprintf(b, "%s: %s more; --json lists all\n", kind, humanize.Comma(int64(left)))
 			return
 		}
 		for _, l := range lines {

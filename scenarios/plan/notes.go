@@ -4,7 +4,10 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/dustin/go-humanize"
+
 	"mirrorsim/model/record"
+	"mirrorsim/scenarios/wording"
 )
 
 // warnings lists what needs attention whichever questions are asked.
@@ -72,7 +75,7 @@ func (p *part) gapWarning() string {
 		return ""
 	}
 	return fmt.Sprintf("gap of %s (offsets %s to %s), which the source deleted before they were mirrored", records(p.gap()),
-		count(p.mirrored), count(p.mirrored+p.gap()-1))
+		humanize.Comma(p.mirrored), humanize.Comma(p.mirrored+p.gap()-1))
 }
 
 // notes lists the assumptions of a report, and then where the simulation or its counts differ from the file.
@@ -87,7 +90,7 @@ func (s *simulation) notes(report *PlanReport) []string {
 	note(counted && len(s.parts) > 1, "", "Totals add up the best and the worst case of each partition.")
 	note(slices.ContainsFunc(s.Steps, func(x Step) bool { return max(x.For, x.Within, x.Takes) > longestWait }), "",
 		fmt.Sprintf("A step is simulated for at most %v. Writes are counted for its whole length.", longestWait))
-	note(len(s.ignored) > 0, "", "These topic configs are not simulated: "+list(few(s.ignored))+".")
+	note(len(s.ignored) > 0, "", "These topic configs are not simulated: "+wording.And(few(s.ignored))+".")
 	note(max(s.Clusters[0].Controllers, s.Clusters[1].Controllers) > maxControllers, "",
 		fmt.Sprintf("Only %d controllers of a cluster are simulated.", maxControllers))
 	for _, p := range s.parts {

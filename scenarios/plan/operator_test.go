@@ -4,6 +4,8 @@ import (
 	"os"
 	"strings"
 	"testing"
+
+	"github.com/dustin/go-humanize"
 )
 
 // edited parses a plan of testdata after replacing pairs of strings everywhere.
@@ -69,7 +71,7 @@ func TestRealFailback(t *testing.T) {
 		{"discarded", "payments-0", 60, false}, {"discarded", "payments-1", 4, false}, {"discarded", "profiles-0", 3, false},
 		{"discarded", "profiles-1", 4, false}, {"skipped", "stayed of orders-2", 0, true}, {"read-again", "stayed of orders-2", 0, true}}
 	for i, n := range []int64{65, 65, 45} {
-		partition := " of orders-" + count(int64(i))
+		partition := " of orders-" + humanize.Comma(int64(i))
 		figures = append(figures, figure{"read-again", "billing" + partition, n, true}, figure{"skipped", "billing" + partition, 0, true},
 			figure{"read-again", "search" + partition, 30, true}, figure{"skipped", "search" + partition, 0, true})
 	}

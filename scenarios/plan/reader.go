@@ -12,10 +12,11 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/dustin/go-humanize"
+	"github.com/dustin/go-humanize/english"
 	"go.yaml.in/yaml/v4"
 	"golang.org/x/text/unicode/runenames"
 
-	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/textfile"
@@ -71,7 +72,7 @@ func (r *reader) root(src []byte) *yaml.Node {
 
 func (r *reader) tooLarge(line int) {
 	r.errs = append(r.errs, &format.SyntaxError{File: r.file, Line: line, Message: "the plan is too large",
-		Want: []string{"at most " + count(maxNodes) + " keys and values, with aliases expanded; split the topics over several plans"}})
+		Want: []string{"at most " + humanize.Comma(maxNodes) + " keys and values, with aliases expanded; split the topics over several plans"}})
 }
 
 // maxNodes bounds the memory of the YAML parser, which needs about 200 bytes for each key, value and list entry.
@@ -155,7 +156,7 @@ func (r *reader) tooMany(n *yaml.Node, message string, most int) bool {
 		first *= 2
 	}
 	if len(n.Content) > first {
-		r.fail(n.Content[first], "", message, "at most "+count(int64(most)))
+		r.fail(n.Content[first], "", message, "at most "+humanize.Comma(int64(most)))
 	}
 	return len(n.Content) > first
 }
@@ -247,7 +248,7 @@ func onceEach(errs []*format.SyntaxError) (list []*format.SyntaxError) {
 	}
 	for e, lines := range again {
 		lines = few(lines)
-		e.Message += fmt.Sprintf(", also in %s %s", ledger.Noun(len(lines), "line", "lines"), strings.Join(lines, ", "))
+		e.Message += fmt.Sprintf(", also in %s %s", english.PluralWord(len(lines), "line", "lines"), strings.Join(lines, ", "))
 	}
 	return list
 }

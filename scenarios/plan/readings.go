@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"fmt"
 
+	"github.com/dustin/go-humanize"
+
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/plan/internal/forecast"
 )
@@ -222,13 +224,13 @@ func (s *study) slowMirrors() (conflicts []conflict) {
 func (s *study) describeMirror(p *part) string {
 	text := s.describeEnd(p, p.to)
 	if p.Lag != nil {
-		text += fmt.Sprintf(" and its lag %s (%s)", count(*p.Lag), ago(int64(s.lagAge(p))))
+		text += fmt.Sprintf(" and its lag %s (%s)", humanize.Comma(*p.Lag), ago(int64(s.lagAge(p))))
 	}
 	return text
 }
 
 func (s *study) describeEnd(p *part, c int) string {
-	return fmt.Sprintf("its end on %s was %s (%s)", s.Clusters[c].Name, count(p.Sides[c].End), ago(int64(s.age(&p.Sides[c]))))
+	return fmt.Sprintf("its end on %s was %s (%s)", s.Clusters[c].Name, humanize.Comma(p.Sides[c].End), ago(int64(s.age(&p.Sides[c]))))
 }
 
 // unprovenProgress says that records of p are overdue and no two readings show the mirror catching up at its share, or returns "".
@@ -260,7 +262,7 @@ func (s *study) slowProgress(p *part, share float64) string {
 	copied := cmp.Or(when(progress == 0, "nothing"), "at most "+records(roundUp(progress)))
 	return fmt.Sprintf("%s, so the mirror copied %s in %v, not the %s a second assumed; "+
 		"check that the lag falls and measure both again, or give the mirror's real throughput",
-		s.describeMirror(p), copied, earlier.age-later.age, count(roundUp(share)))
+		s.describeMirror(p), copied, earlier.age-later.age, humanize.Comma(roundUp(share)))
 }
 
 // staleZeroLag says that a lag of 0 follows a backlog that the mirror cannot have copied in between, or returns "".

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"mirrorsim/scenarios/plan/internal/forecast"
+	"mirrorsim/scenarios/wording"
 )
 
 // finished answers Q5.
@@ -97,7 +98,8 @@ func (a *answerer) stepFailed(k int) bool {
 		}
 	}
 	if worst.Runs > 0 {
-		why := fmt.Sprintf("%s (%s:%d, for %s)", a.translate(affected[0], worst.why), a.File, a.Steps[k].Line, list(few(titles(affected))))
+		why := fmt.Sprintf("%s (%s:%d, for %s)", a.translate(affected[0], worst.why), a.File, a.Steps[k].Line,
+			wording.And(few(titles(affected))))
 		a.result.Items = append(a.result.Items, a.stepItem(k, affected[0], &worst.Tally, why))
 	}
 	return worst.Runs == a.seeds

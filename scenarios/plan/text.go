@@ -8,6 +8,8 @@ import (
 	"strings"
 	"text/tabwriter"
 
+	"github.com/dustin/go-humanize"
+
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/textfile"
@@ -133,8 +135,8 @@ func (r *PlanReport) headline() string {
 	if slices.ContainsFunc(r.Violations, func(v Violation) bool { return !v.NeedsFault }) {
 		found = append(found, "VIOLATED")
 	}
-	return strings.ToUpper(r.Verdict) + " for the steps as written." + when(found != nil, " See "+list(found)+".") +
-		when(open != nil, " Open: "+list(open)+".") + when(len(asked) < int(questions), " Asked: only "+list(asked)+".") +
+	return strings.ToUpper(r.Verdict) + " for the steps as written." + when(found != nil, " See "+wording.And(found)+".") +
+		when(open != nil, " Open: "+wording.And(open)+".") + when(len(asked) < int(questions), " Asked: only "+wording.And(asked)+".") +
 		when(r.Verdicts[realRevision] == Go, " It holds under both "+Default+" and "+realRevision+".")
 }
 
@@ -203,7 +205,7 @@ func printLines(b *bytes.Buffer, prefix string, lines []string) {
 		b.WriteString(folded(prefix, l))
 	}
 	if n := len(lines) - maxLines; n > 0 {
-		fmt.Fprintf(b, "%s%s more; --json lists all\n", prefix, count(int64(n)))
+		fmt.Fprintf(b, "%s%s more; --json lists all\n", prefix, humanize.Comma(int64(n)))
 	}
 }
 
@@ -235,7 +237,7 @@ func (a *Answer) printDetails(b *bytes.Buffer) {
 		columns(b, rows)
 	}
 	if hidden > 0 {
-		fmt.Fprintf(b, "    %s more, none worse; --json lists all\n", count(int64(hidden)))
+		fmt.Fprintf(b, "    %s more, none worse; --json lists all\n", humanize.Comma(int64(hidden)))
 	}
 	printLines(b, "    ", causes.lines())
 	if len(a.Items) > 0 && a.Items[0].Worst != nil {
@@ -286,7 +288,7 @@ func cell(n *int64) string {
 	if n == nil {
 		return "-"
 	}
-	return count(*n)
+	return humanize.Comma(*n)
 }
 
 // ago is how old a knowledge is.
@@ -302,7 +304,7 @@ func (i *Item) which() string {
 	if i.Worst == nil || len(i.Worst.Offsets) == 0 {
 		return "-"
 	}
-	return count(i.Worst.Offsets[0].First) + " to " + count(i.Worst.Offsets[0].Last)
+	return humanize.Comma(i.Worst.Offsets[0].First) + " to " + humanize.Comma(i.Worst.Offsets[0].Last)
 }
 
 func (i *Item) partition() string {

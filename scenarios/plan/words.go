@@ -7,7 +7,10 @@ import (
 	"strconv"
 	"strings"
 
-	"mirrorsim/checkers/ledger"
+	"github.com/dustin/go-humanize"
+	"github.com/dustin/go-humanize/english"
+
+	"mirrorsim/scenarios/wording"
 )
 
 // scenarioWord matches the scenario's names for the partition, a replica of it, a broker or a cluster.
@@ -52,7 +55,7 @@ func when(condition bool, text string) string {
 }
 
 // several returns a number with a regular noun: "1 run", "1,200 runs".
-func several(n int, noun string) string { return count(int64(n)) + " " + noun + when(n != 1, "s") }
+func several(n int, noun string) string { return english.Plural(n, noun, "") }
 
 // maxNames is how many names a sentence lists.
 const maxNames = 4
@@ -96,35 +99,18 @@ func (r *remarks) add(subject, remark string) {
 // lines returns "subjects: remark" for each remark.
 func (r *remarks) lines() (lines []string) {
 	for _, remark := range r.order {
-		subjects := list(few(r.subjects[remark]))
+		subjects := wording.And(few(r.subjects[remark]))
 		lines = append(lines, subjects+when(subjects != "", ": ")+remark)
 	}
 	return lines
 }
 
-// count is a number with commas between its thousands.
-func count(n int64) string {
-	s := strconv.FormatInt(n, 10)
-	for i := len(s) - 3; i > 0 && s[i-1] != '-'; i -= 3 {
-		s = s[:i] + "," + s[i:]
-	}
-	return s
-}
-
 // records is so many records, in words.
 func records(n int64) string {
-	return count(n) + " " + ledger.Noun(n, "record", "records")
+	return english.Plural(int(n), "record", "")
 }
 
 // spread is a number or a range of numbers of records.
 func spread(least, most int64, about bool) string {
-	return when(about, "about ") + when(least != most, count(least)+" to ") + count(most)
-}
-
-// list joins names as a sentence has them.
-func list(names []string) string {
-	if n := len(names); n > 1 {
-		return strings.Join(names[:n-1], ", ") + " and " + names[n-1]
-	}
-	return strings.Join(names, "")
+	return when(about, "about ") + when(least != most, humanize.Comma(least)+" to ") + humanize.Comma(most)
 }

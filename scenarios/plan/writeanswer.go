@@ -6,6 +6,7 @@ import (
 
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/plan/internal/forecast"
+	"mirrorsim/scenarios/wording"
 )
 
 // writing answers Q4 for a partition. writes are those of its class, by writer.
@@ -103,7 +104,7 @@ func (a *answerer) refused(x *refusal) string {
 		i.Answer = Certain // however slow the producer is
 	}
 	i.Why = fmt.Sprintf("%s refuses %s writes of producer %s from this step on (%s:%d), since it is read-only or unavailable for %s",
-		i.Cluster, i.amount(), i.Producer, a.File, step.Line, list(few(titles(x.parts))))
+		i.Cluster, i.amount(), i.Producer, a.File, step.Line, wording.And(few(titles(x.parts))))
 	i.Sentence = i.Why
 	a.result.Items = append(a.result.Items, i)
 	return i.Subject + ": " + i.Why

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/dustin/go-humanize/english"
+
 	"mirrorsim/checkers"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
@@ -274,7 +276,7 @@ func (s *screen) writeScene(x *scene.Scene) {
 func (s *screen) writeTables() {
 	s.blank()
 	for _, v := range s.verdicts {
-		noun := ledger.Noun(v.Occasions, "check", "checks")
+		noun := english.PluralWord(int(v.Occasions), "check", "checks")
 		s.lines = append(s.lines, fmt.Sprintf("  %-22s %-14s %7d %s", v.Property, v.Status, v.Occasions, noun))
 		if v.Status == property.NotPromised {
 			s.say("    outside the fault model: " + v.Why)

@@ -9,6 +9,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/dustin/go-humanize/english"
+
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/textfile"
@@ -76,7 +78,7 @@ func missing(files map[int]string, n int) string {
 		}
 		next = i + 1
 	}
-	return "missing " + ledger.Noun(n-len(files), "shard ", "shards ") + strings.Join(gaps, ", ")
+	return "missing " + english.PluralWord(n-len(files), "shard ", "shards ") + strings.Join(gaps, ", ")
 }
 
 // settings lists what all shards of a sweep must agree on.

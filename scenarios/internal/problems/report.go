@@ -7,7 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers/ledger"
+	"github.com/dustin/go-humanize/english"
+
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/internal/result"
@@ -233,7 +234,7 @@ func (a Advice) String() string {
 	if len(a.Findings) == 0 {
 		return a.Fix
 	}
-	return ledger.Noun(len(a.Findings), "known flaw ", "known flaws ") + wording.And(a.Findings) + ": " + a.Fix
+	return english.PluralWord(len(a.Findings), "known flaw ", "known flaws ") + wording.And(a.Findings) + ": " + a.Fix
 }
 
 // unmerged tells every problem, and all advice.

@@ -3,6 +3,8 @@ package review
 import (
 	"slices"
 
+	"github.com/dustin/go-humanize/english"
+
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/client"
 	"mirrorsim/model/event"
@@ -123,7 +125,7 @@ func (r *Review) diagnoseAutoCreation(first missingTopic) diagnosis {
 		remedy = "first close the topic's clients (`leave` for a group or a processor, and `fault crash` for any other)"
 	}
 	return diagnosis{
-		problem: "lets " + wording.And(clients) + " ask for the missing " + ledger.Noun(len(topics), "topic ", "topics ") +
+		problem: "lets " + wording.And(clients) + " ask for the missing " + english.PluralWord(len(topics), "topic ", "topics ") +
 			wording.And(topics) + ". By default, Kafka's brokers then create such a topic with a new id, and no mirror can start on it",
 		remedy: remedy + ". If " + cluster + " has auto.create.topics.enable=false, add `auto-create=false` to its `cluster` line",
 	}

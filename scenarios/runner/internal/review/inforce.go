@@ -5,7 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers/ledger"
+	"github.com/dustin/go-humanize/english"
+
 	"mirrorsim/faults"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -123,7 +124,8 @@ func describeSetbacks(all []setback) string {
 		}
 	}
 	if n := len(refused); n > 0 {
-		clauses = append(clauses, ledger.Noun(n, "line ", "lines ")+wording.And(refused)+ledger.Noun(n, " was refused", " were refused"))
+		lines := english.PluralWord(n, "line ", "lines ") + wording.And(refused)
+		clauses = append(clauses, lines+english.PluralWord(n, " was refused", " were refused"))
 	}
 	if i := slices.IndexFunc(all, func(x setback) bool { return x.timedOut }); i >= 0 { // a run ends at its first timeout
 		clauses = append(clauses, fmt.Sprintf("line %d timed out", all[i].step.Line))

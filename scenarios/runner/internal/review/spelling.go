@@ -7,9 +7,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/agnivade/levenshtein"
+
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/wording"
 )
 
 // namespace is the names that one kind of filter selects from.
@@ -84,7 +85,7 @@ func (f filterEntries) misspells(name, entry string) bool {
 
 // isTopicTypo allows for one wrong letter in every three, and for one in any name.
 func isTopicTypo(name, entry string) bool {
-	return wording.Distance(entry, name) <= max(1, len(name)/3)
+	return levenshtein.ComputeDistance(entry, name) <= max(1, len(name)/3)
 }
 
 var (
@@ -99,7 +100,7 @@ func isGroupTypo(name, entry string) bool {
 	if len(name) < shortest || number.ReplaceAllString(name, "") == number.ReplaceAllString(entry, "") {
 		return false
 	}
-	return wording.Distance(hyphenate(entry), hyphenate(name)) <= 1 || swapsTwoLetters(name, entry)
+	return levenshtein.ComputeDistance(hyphenate(entry), hyphenate(name)) <= 1 || swapsTwoLetters(name, entry)
 }
 
 // swapsTwoLetters reports whether entry is name with two adjacent letters exchanged.

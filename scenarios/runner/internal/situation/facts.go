@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/dustin/go-humanize/english"
+
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/internal/result"
@@ -27,7 +29,7 @@ func Facts(goal Goal, topics ...*Topic) string {
 	unnamed := 0
 	for i, predicate := range predicates {
 		if names := subjects[predicate]; i < mostNamed {
-			clauses = append(clauses, firstFew(names)+" "+ledger.Noun(len(names), "is", "are")+" "+predicate)
+			clauses = append(clauses, firstFew(names)+" "+english.PluralWord(len(names), "is", "are")+" "+predicate)
 		} else {
 			unnamed += len(names)
 		}

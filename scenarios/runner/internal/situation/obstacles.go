@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/dustin/go-humanize/english"
+
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
@@ -140,5 +142,5 @@ func faultsThat(steps []*format.Step, singular, plural string) string {
 	if len(lines) == 0 {
 		return "a fault " + singular
 	}
-	return wording.And(lines) + " " + ledger.Noun(len(lines), singular, plural)
+	return wording.And(lines) + " " + english.PluralWord(len(lines), singular, plural)
 }
