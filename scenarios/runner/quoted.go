@@ -6,6 +6,8 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"mirrorsim/scenarios/wording"
 )
 
 // plainWord is what a shell takes as it is.
@@ -27,5 +29,5 @@ func Quoted(word string) string {
 		}
 		return `"$(printf '` + octal.String() + `')"`
 	}
-	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
+	return wording.SingleQuoted(word)
 }

@@ -12,6 +12,8 @@ import (
 // This file replaces a file whole or not at all. The library and the commands write their results with it.
 //
 // The new content goes to a temporary file in the same directory, which is synced and then renamed. A link is replaced, not followed.
+//
+// No library fits: google/renameio does not support Windows, and natefinch/atomic and moby/sys/atomicwriter ignore the umask.
 
 // Replacement is the new content of a file. Nobody sees it at its destination before Commit.
 type Replacement struct {

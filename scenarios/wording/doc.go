@@ -1,4 +1,5 @@
-// Package wording shapes the text of messages: it joins lists, wraps lines, and finds the name that a misspelt word resembles.
+// Package wording shapes the text of messages: it joins lists, wraps lines, quotes shell words, and finds the name that a
+// misspelt word resembles.
 //
 //	fmt.Print(wording.Folded("  note: ", sentence))
 //

@@ -9,6 +9,8 @@ func TestFold(t *testing.T) {
 		{"one two three", "one two\nthree"},
 		{"one two thr", "one two\nthr"},
 		{"longerthanthat a b", "longerthanthat\na b"},
+		{"a longerthanthat andthenanother b c", "a\nlongerthanthat\nandthenanother\nb c"},
+		{"use --seed-start", "use\n--seed-start"},
 	} {
 		if got := Fold(c.text, 8); got != c.want {
 			t.Errorf("fold(%q) gives %q, want %q", c.text, got, c.want)

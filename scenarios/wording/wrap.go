@@ -17,29 +17,25 @@ func WriteFolded(b *strings.Builder, prefix, text string) {
 	}
 }
 
-// Fold breaks text into lines of at most width characters.
+// Fold breaks text into lines of at most width characters. A longer word gets a line of its own.
 func Fold(text string, width int) string {
-	var b strings.Builder
-	column := 0
-	for _, word := range strings.Fields(text) {
-		switch {
-		case column == 0:
-		case column+1+len(word) > width:
-			b.WriteByte('\n')
-			column = 0
-		default:
-			b.WriteByte(' ')
-			column++
-		}
-		b.WriteString(word)
-		column += len(word)
+	lines := breakLines(strings.Join(strings.Fields(text), " "), "", max(width, 0))
+	last := &lines[len(lines)-1]
+	if word, rest, more := strings.Cut(*last, " "); more && len(*last) > width {
+		*last = word + "\n" + Fold(rest, width)
 	}
-	return b.String()
+	return strings.Join(lines, "\n")
 }
 
 // Wrap breaks a line at spaces to fit a terminal and indents the continuation lines. Unlike Fold it keeps runs of spaces.
-func Wrap(text, indent string) (lines []string) {
+func Wrap(text, indent string) []string {
 	const width = 110
+	return breakLines(text, indent, width)
+}
+
+// breakLines breaks text at spaces, up to the first word that fits on no line. The wrapping libraries either break at hyphens, which
+// flags and names contain, or cannot make the continuation lines narrower than the first.
+func breakLines(text, indent string, width int) (lines []string) {
 	for len(text) > width {
 		at := strings.LastIndexByte(text[:width+1], ' ')
 		if at <= len(indent) {

@@ -12,6 +12,7 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/wording"
 )
 
 // script is a scenario reduced to actions that run one at a time. It has no until, no delay and no fault that heals by itself.
@@ -218,5 +219,5 @@ func quote(text string) string {
 	if shellWord.MatchString(text) {
 		return text
 	}
-	return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'"
+	return wording.SingleQuoted(text)
 }

@@ -8,7 +8,8 @@ import (
 )
 
 // split splits a command line at white space outside of single or double quotes. Nothing is expanded. A backslash escapes a quote or
-// a space, except within single quotes. Any other backslash is kept, as a Windows path needs.
+// a space, except within single quotes. Any other backslash is kept, as a Windows path needs. The libraries that split as a shell does
+// drop those backslashes.
 func split(line string) ([]string, error) {
 	var words []string
 	var word strings.Builder

@@ -12,13 +12,14 @@ import (
 	"errors"
 	"regexp"
 	"slices"
-	"strings"
 	"unicode/utf16"
 
 	"github.com/pavlo-v-chernykh/keystore-go/v4"
 	"github.com/youmark/pkcs8"
 	"golang.org/x/text/encoding/charmap"
 	"software.sslmate.com/src/go-pkcs12"
+
+	"mirrorsim/scenarios/wording"
 )
 
 // store converts a trust store or key store to unencrypted PEM.
@@ -41,7 +42,7 @@ func isJCEKS(data []byte) bool { return bytes.HasPrefix(data, []byte("\xce\xce\x
 
 // conversion returns the keytool command that writes a store's file in a form that read accepts.
 func (s *store) conversion(path string) string {
-	from := "'" + strings.ReplaceAll(path, "'", `'\''`) + "'"
+	from := wording.SingleQuoted(path)
 	if s.withKey {
 		return "keytool -importkeystore -srckeystore " + from + " -srcalias ALIAS -destkeystore converted.p12 -deststoretype PKCS12"
 	}
