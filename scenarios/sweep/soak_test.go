@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	"golang.org/x/text/encoding/unicode"
 
 	"mirrorsim/checkers/property"
 	"mirrorsim/cmd/dev/testenv"
@@ -103,8 +104,13 @@ func TestSoakFiles(t *testing.T) {
 	soakOf(t, o, file)
 	whole := textOf(t, file)
 	lines := strings.SplitAfter(whole, "\n")
+	inUTF16, err := unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder().String(whole)
+	if err != nil {
+		t.Fatal(err)
+	}
 	for text, want := range map[string]int{
 		whole[:len(whole)-20]: 0, whole[:len(whole)-1]: 2, "\ufeff" + strings.ReplaceAll(whole, "\n", "\r\n\r\n"): 2,
+		inUTF16: 2,
 	} {
 		resumed := -1
 		r := soakOf(t, SweepOptions{Count: 2, Started: func(_ uint64, n, _ int) { resumed = n }}, fileWith(t, text))

@@ -7,8 +7,11 @@ import (
 	"errors"
 	"net"
 	"os"
+	"path/filepath"
 	"strings"
 	"testing"
+
+	"golang.org/x/text/encoding/unicode"
 )
 
 // fixture returns the CA of the stores that testdata/stores.sh wrote, and the key that it signed for CN=broker.test.
@@ -89,6 +92,20 @@ func TestTrustStoresThatKafkaLoads(t *testing.T) {
 				t.Errorf("got %v, want the command %s", err, conversion)
 			}
 		})
+	}
+}
+
+// Windows PowerShell writes UTF-16 when it runs the command that converts a store.
+func TestPropertiesAndPEMInUTF16(t *testing.T) {
+	encode := unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder().String
+	store := WriteFile(t, "ca.pem", must(encode(string(must(os.ReadFile("testdata/ca.pem"))))))
+	text := "security.protocol=SSL\r\nssl.truststore.location=" + filepath.ToSlash(store) + "\r\n"
+	if _, err := securityOptions(WriteFile(t, "p", must(encode(text)))); err != nil {
+		t.Error(err)
+	}
+	_, err := securityOptions(WriteFile(t, "p", must(encode(text+"ssl.keystore.type=\x00"))))
+	if err == nil || !strings.Contains(err.Error(), "p:3: the file has a NUL byte") {
+		t.Errorf("got %v, want the NUL byte of line 3", err)
 	}
 }
 
