@@ -11,6 +11,7 @@ import (
 func TestInputsBeyondALimit(t *testing.T) {
 	const (
 		scenario  = "scenario x\ncluster A brokers=1\n"
+		recording = "mirrorsim.recording/1 deviations=0\n" + scenario + "events 1\n"
 		topics    = "Topic: t\tPartitionCount: 1\n"
 		saved     = "plan import --source input --state MIRRORING --mirror input"
 		connect   = "plan import --state FAILED --mirror-bootstrap 127.0.0.1:1 --mirror-config " // refused before it connects
@@ -25,7 +26,7 @@ func TestInputsBeyondALimit(t *testing.T) {
 		line, want string
 	}{
 		"scenario":          {scenario + longLine, nearLimit, "run ./input", "less than 64 MiB"},
-		"recording":         {"mirrorsim.recording/1 deviations=0\n" + scenario + "events 1\n" + longLine, nearLimit, "run --replay input", "not a hash"},
+		"recording":         {recording + longLine, nearLimit, "run --replay input", "not a hash"},
 		"plan":              {"plan: x\n", nearLimit, "plan input", "NUL byte"},
 		"large plan":        {"plan: x\n", 3 << 30, "plan input", "larger than 1 GiB"},
 		"properties":        {"security.protocol=PLAINTEXT\n", 5 << 30, connect + "input", "input: the file is larger than 16 MiB"},
