@@ -91,7 +91,7 @@ func TestParseRefuses(t *testing.T) {
 		{"crash a0 by=3s", `"by=3s": crash does not take a delay`},
 		{"crash a0 for 3", `"3": not a positive duration; accepted: numbers with d, h, m, s, ms or us, such as 500ms, 1.5s or 2d16h`},
 		{"crash a0 for 0s", `"0s": not a positive duration; accepted: numbers with d, h, m, s, ms or us, such as 500ms, 1.5s or 2d16h`},
-		{"crash a0 at-point stop.nth", `"stop.nth": unknown failpoint; accepted: ` + strings.Join(Points(), ", ")},
+		{"crash a0 at-point stop.nth", `"stop.nth": unknown failpoint; accepted: ` + strings.Join(points(), ", ")},
 		{"crash a0 at-point state.stored nth=0", `"nth=0": invalid number; accepted: an integer of at least 1`},
 		{"crash a0 a1", `"a1": unexpected word in a fault; accepted: for TIME, if-spared, at-point POINT [nth=N] [on=NODE]`},
 		{"cut a0 if-spared", `"if-spared": this option applies only to crash and power-loss`},
@@ -189,7 +189,7 @@ func draw(t *rapid.T) Planned {
 	if f.Kind == DiskError {
 		f.TP = rapid.SampledFrom([]string{"", "B/t-0"}).Draw(t, "partition")
 	}
-	if f.Kind.Moves() {
+	if f.Kind.moves() {
 		f.To = rapid.SampledFrom([]string{"", "b1"}).Draw(t, "to")
 	}
 	f.Spare = f.Kind.Downs() && rapid.Bool().Draw(t, "spare")
@@ -211,7 +211,7 @@ func drawTarget(t *rapid.T, k Kind) (x Target) {
 		x.Role = "coordinator m B/t-0"
 	case k.row().falls == onBatch || form == 2 && !k.OfCluster():
 		x.Role = "leader B/t-0"
-	case form == 3 && k.OfLinks():
+	case form == 3 && k.ofLinks():
 		x.Node = name.Draw(t, "node")
 		x.Peer = name.Filter(func(s string) bool { return s != x.Node }).Draw(t, "peer")
 	default:

@@ -142,8 +142,8 @@ func Kinds() []string {
 	return names
 }
 
-// ParseKind is the kind of that word.
-func ParseKind(s string) (Kind, bool) {
+// parseKind is the kind of that word.
+func parseKind(s string) (Kind, bool) {
 	i := slices.IndexFunc(kindRows[:], func(r kindRow) bool { return r.name == s })
 	return Kind(max(i, 0)), i >= 0
 }
@@ -151,8 +151,8 @@ func ParseKind(s string) (Kind, bool) {
 // Downs tells whether the fault takes a node down, so that it may be spared.
 func (k Kind) Downs() bool { return k == Crash || k == PowerLoss || k == EmptyDisk }
 
-// Moves tells whether the fault gives a role to another node.
-func (k Kind) Moves() bool { return k == MoveController || k == MoveCoordinator }
+// moves tells whether the fault gives a role to another node.
+func (k Kind) moves() bool { return k == MoveController || k == MoveCoordinator }
 
 // OfCluster tells whether the fault falls upon a whole cluster.
 func (k Kind) OfCluster() bool { return k.row().falls == onCluster }
@@ -163,8 +163,8 @@ func (k Kind) OfMessages() bool { return k.row().falls == onMessages }
 // OfAdmin tells whether the fault is a request of a cluster's admin, which whoever runs the scenario sends.
 func (k Kind) OfAdmin() bool { return k == MoveCoordinator || k == FenceProducer || k == RepeatRequest }
 
-// OfLinks tells whether the fault may fall upon a link.
-func (k Kind) OfLinks() bool { return k.row().falls == onLinks || k.OfMessages() }
+// ofLinks tells whether the fault may fall upon a link.
+func (k Kind) ofLinks() bool { return k.row().falls == onLinks || k.OfMessages() }
 
 // OfDisk tells whether the fault is one of a broker's disk.
 func (k Kind) OfDisk() bool {
@@ -211,7 +211,7 @@ func (k Kind) options() []string {
 	if k.OfMessages() {
 		list = append(list, "api=MESSAGE", "nth=N")
 	}
-	if k.Moves() {
+	if k.moves() {
 		list = append(list, "to=NODE")
 	}
 	if k.row().falls == onTransactional {

@@ -110,7 +110,7 @@ func (r *reader) option(prefix string) (value string, ok bool) {
 
 func (r *reader) kind() Kind {
 	w := r.word("a kind of fault")
-	k, ok := ParseKind(w)
+	k, ok := parseKind(w)
 	if !ok {
 		r.fail(w, "unknown kind of fault", Kinds()...)
 	}
@@ -136,7 +136,7 @@ func (r *reader) target(k Kind) Target {
 	switch {
 	case node == "" || link && peer == "" || node == peer:
 		r.fail(w, "not a target", k.targets()...)
-	case link && !k.OfLinks():
+	case link && !k.ofLinks():
 		r.fail(w, k.String()+" cannot target a link", k.targets()...)
 	}
 	return Target{Node: node, Peer: peer}
@@ -245,7 +245,7 @@ func messages() []string {
 func (r *reader) receiver(f *Fault) {
 	value, ok := r.option("to=")
 	switch {
-	case ok && !f.Kind.Moves():
+	case ok && !f.Kind.moves():
 		r.fail("to="+value, f.Kind.String()+" does not take a destination node")
 	case ok && value == "":
 		r.fail("to=", "not a node", "to=NODE")
@@ -302,7 +302,7 @@ func (r *reader) point() point.Point {
 	w := r.word("a failpoint")
 	p, err := point.Parse(w)
 	if err != nil {
-		r.fail(w, "unknown failpoint", Points()...)
+		r.fail(w, "unknown failpoint", points()...)
 	}
 	return p
 }
@@ -323,8 +323,8 @@ func (r *reader) offset(value string) int64 {
 	return n
 }
 
-// Points are the names of the points at which a fault may fall.
-func Points() []string { return pointNames(func(point.Point) bool { return true }) }
+// points are the names of the points at which a fault may fall.
+func points() []string { return pointNames(func(point.Point) bool { return true }) }
 
 func pointNames(keep func(point.Point) bool) (names []string) {
 	for p := point.None + 1; int(p) < point.Points; p++ {

@@ -16,7 +16,7 @@ func (w *World) Fork(c choice.Chooser) *World {
 	for i := range w.nodes {
 		w.nodes[i].shared = true
 	}
-	if x, ok := w.monitor.(Shared); ok {
+	if x, ok := w.monitor.(shared); ok {
 		x.Share()
 	}
 	w.linksShared, w.monitorShared, w.timers.shared = true, true, true

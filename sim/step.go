@@ -131,20 +131,20 @@ func (w *World) abort(n id.Node, reason any) {
 	}
 }
 
-// A BreachMonitor is a Monitor that is told when the leader under test on a node ends the run.
-type BreachMonitor interface {
+// A breachMonitor is a Monitor that is told when the leader under test on a node ends the run.
+type breachMonitor interface {
 	Breached(id.Node, assert.Breach)
 }
 
 // EndWith ends the run because the leader under test on n has broken its contract. A BreachMonitor is told, and the history gets no
 // event. Under any other monitor the breach counts as a failed assertion, so that it cannot go unnoticed.
 func (w *World) EndWith(n id.Node, b assert.Breach) {
-	if _, ok := w.monitor.(BreachMonitor); !ok {
+	if _, ok := w.monitor.(breachMonitor); !ok {
 		w.fail(n, b.Text)
 		return
 	}
 	w.halted, w.failed, w.failure = true, true, b.Text
-	w.MonitorToChange().(BreachMonitor).Breached(n, b)
+	w.MonitorToChange().(breachMonitor).Breached(n, b)
 }
 
 // fail ends the run. What the step did before its assertion fired is not part of the history.

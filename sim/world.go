@@ -21,8 +21,8 @@ type Monitor interface {
 	AppendState(dst []byte) []byte
 }
 
-// Shared is a Monitor that knows how many worlds share it, so that the last of them need not clone it.
-type Shared interface {
+// shared is a Monitor that knows how many worlds share it, so that the last of them need not clone it.
+type shared interface {
 	Monitor
 	// Share says that one more world holds it. Clones may be taken by several goroutines at a time until it is owned again.
 	Share()
@@ -188,7 +188,7 @@ func (w *World) MonitorToChange() Monitor {
 func (w *World) ownMonitor() {
 	if w.monitorShared {
 		w.monitorShared = false
-		if x, ok := w.monitor.(Shared); ok {
+		if x, ok := w.monitor.(shared); ok {
 			w.monitor = x.Own()
 		} else {
 			w.monitor = w.monitor.Clone()

@@ -120,10 +120,10 @@ func (x *LossList) Clip() {
 }
 
 // Named tells whether the list has the batch, of whatever cluster.
-func (x *LossList) Named(b *record.Batch) bool { return Named(x.Live, b) || Named(x.Settled, b) }
+func (x *LossList) Named(b *record.Batch) bool { return named(x.Live, b) || named(x.Settled, b) }
 
-// Named reports whether the list holds a batch's records.
-func Named(list []Loss, b *record.Batch) bool {
+// named reports whether the list holds a batch's records.
+func named(list []Loss, b *record.Batch) bool {
 	return slices.ContainsFunc(list, func(g Loss) bool { return SameRecords(g.Batch, b) })
 }
 

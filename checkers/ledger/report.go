@@ -238,7 +238,7 @@ func (a *audit) copiedAgain() []Loss {
 func (a *audit) neverCopiedAgain(after []Loss) []Loss {
 	x := &a.pt.Loss
 	return slices.DeleteFunc(slices.Clone(x.Recopied.All()), func(g Loss) bool {
-		return !a.awaitsCopy(g) || !listed(x.owed.All(), g.Cluster, g.Batch) || x.Accounts(g.Batch) || Named(after, g.Batch)
+		return !a.awaitsCopy(g) || !listed(x.owed.All(), g.Cluster, g.Batch) || x.Accounts(g.Batch) || named(after, g.Batch)
 	})
 }
 

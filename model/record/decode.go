@@ -33,16 +33,16 @@ func (f Flaw) String() string {
 		"a record does not fit", "no control batch that is known", "no compression that is known"}[f]
 }
 
-// DecodeError says that bytes are no record batch of version 2, and where that shows.
-type DecodeError struct {
+// decodeError says that bytes are no record batch of version 2, and where that shows.
+type decodeError struct {
 	Flaw Flaw
 	At   int // in bytes from the start of the batch
 }
 
 // Error names the flaw and the byte.
-func (e *DecodeError) Error() string { return fmt.Sprintf("%v, at byte %d", e.Flaw, e.At) }
+func (e *decodeError) Error() string { return fmt.Sprintf("%v, at byte %d", e.Flaw, e.At) }
 
-func flaw(f Flaw, at int) error { return &DecodeError{f, at} }
+func flaw(f Flaw, at int) error { return &decodeError{f, at} }
 
 // DecodeV2 decodes the record batch in Kafka's format version 2 with which src begins, and answers how many bytes it
 // takes. A batch that this package would encode in another way (with timestamps, headers, compression, or keys and values

@@ -154,7 +154,7 @@ func TestDecodeMalformed(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			src := c.change(own()["data"].AppendV2(nil))
 			b, n, err := DecodeV2(src)
-			var got *DecodeError
+			var got *decodeError
 			if b != nil || n != 0 || !errors.As(err, &got) || got.Flaw != c.want {
 				t.Errorf("%v, want %v", err, c.want)
 			}
@@ -168,7 +168,7 @@ func TestDecodeFlippedBit(t *testing.T) {
 		src := b.AppendV2(nil)
 		for i := crcStart * 8; i < len(src)*8; i++ {
 			src[i/8] ^= 1 << (i % 8)
-			if _, _, err := DecodeV2(src); err == nil || err.(*DecodeError).Flaw != FlawCRC {
+			if _, _, err := DecodeV2(src); err == nil || err.(*decodeError).Flaw != FlawCRC {
 				t.Fatalf("%s: bit %d: %v", name, i, err)
 			}
 			src[i/8] ^= 1 << (i % 8)
@@ -182,7 +182,7 @@ func TestFlaws(t *testing.T) {
 			t.Errorf("flaw %d has no words", f)
 		}
 	}
-	if s := (&DecodeError{FlawCRC, 17}).Error(); s != "the bytes do not have their CRC, at byte 17" {
+	if s := (&decodeError{FlawCRC, 17}).Error(); s != "the bytes do not have their CRC, at byte 17" {
 		t.Error(s)
 	}
 }
@@ -228,7 +228,7 @@ func FuzzBatchDecode(f *testing.F) {
 			src = resealed(bytes.Clone(src)) // or hardly anything gets past the CRC
 		}
 		b, n, err := DecodeV2(src)
-		var flawed *DecodeError
+		var flawed *decodeError
 		switch {
 		case err != nil && !errors.As(err, &flawed):
 			t.Fatalf("an error of another type: %v", err)

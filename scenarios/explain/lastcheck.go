@@ -46,9 +46,9 @@ func withDeadlineOnly(ctx context.Context) (context.Context, context.CancelFunc)
 // Context returns the context for the checks.
 func (b *lastCheck) Context() context.Context { return b.checks }
 
-// Reserve arranges that stopSearching is called a second before the deadline, if there is one. The search keeps at least half of the time
+// reserve arranges that stopSearching is called a second before the deadline, if there is one. The search keeps at least half of the time
 // that is left. Reserve may be called once.
-func (b *lastCheck) Reserve(stopSearching func()) {
+func (b *lastCheck) reserve(stopSearching func()) {
 	if deadline, ok := b.checks.Deadline(); ok {
 		left := time.Until(deadline)
 		b.reserved = time.AfterFunc(left-min(grace, left/2), stopSearching)

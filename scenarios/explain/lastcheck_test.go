@@ -37,7 +37,7 @@ func TestBothTheSearchAndItsCheckGetTimeBeforeADeadline(t *testing.T) {
 			search, stop := context.WithCancel(ctx)
 			b := newLastCheck(ctx)
 			defer b.Release()
-			b.Reserve(stop)
+			b.reserve(stop)
 			synctest.Wait()
 			if search.Err() != nil {
 				t.Fatalf("a timeout of %v leaves no time to search", timeout)

@@ -39,7 +39,7 @@ func Minimize(ctx context.Context, s *format.Scenario, o shrink.ShrinkOptions) (
 		cause := c.causeOf(search, p)
 		outOfTime = errors.Is(c.err, context.DeadlineExceeded)
 		if cause != nil {
-			last.Reserve(stopMinimizing)
+			last.reserve(stopMinimizing)
 		}
 		return cause.rule(last.Context())
 	}

@@ -27,8 +27,7 @@ func Remedy(fixes []string) string {
 	return "this run passes only with a fix: " + setFlags(fixes)
 }
 
-// Diagnose returns a verdict with only PassesWith and Advice, which can be passed to [Workarounds]. r is the result of running s with o
-// under d.
+// Diagnose returns a verdict with only PassesWith and Advice. r is the result of running s with o under d.
 //
 // PassesWith is a minimal list of published fixes with which the run has no failure at all. Only the fixes of findings whose mechanism the
 // run shows are tried, because any other option can make a run pass merely by shifting its timing. The list is empty if those do not

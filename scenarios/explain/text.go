@@ -56,7 +56,7 @@ func (x *Explanation) writeVerdict(b *strings.Builder) {
 func (x *Explanation) workarounds() (list []string) {
 	for _, f := range x.Failures {
 		if x.design != nil {
-			list = appendNew(list, Workarounds(x.design, f.Findings...)...)
+			list = appendNew(list, workarounds(x.design, f.Findings...)...)
 		}
 	}
 	return list

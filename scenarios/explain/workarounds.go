@@ -5,12 +5,12 @@ import (
 	"mirrorsim/scenarios/runner"
 )
 
-// Workarounds returns a paragraph for each finding that one of the reports blames, on what an operator can do without a patch. The text
+// workarounds returns a paragraph for each finding that one of the reports blames, on what an operator can do without a patch. The text
 // is for people, and its wording may change. Only some findings have a workaround, and only if the revision of d is aligned.
 //
 // A [Finding] blames itself if its mechanism was seen. A [Verdict] blames the findings that its Advice gives as the cause, and may be
 // nil. A warning blames its Finding.
-func Workarounds[Report Finding | *Verdict | runner.Warning](d *runner.Design, reports ...Report) (paragraphs []string) {
+func workarounds[Report Finding | *Verdict | runner.Warning](d *runner.Design, reports ...Report) (paragraphs []string) {
 	if d == nil {
 		return nil
 	}

@@ -20,21 +20,21 @@ func TestOnlyABlamedFindingsOwnWorkaroundIsReturned(t *testing.T) {
 		{Name: "revoked-acl-returns", Cause: "acl-that-changes-sides"},
 		{Name: "election-in-stopping"},
 	}
-	want := Workarounds(aligned, list...)
+	want := workarounds(aligned, list...)
 	if len(want) != 1 || !strings.HasPrefix(want[0], "workaround for "+blamed+" ") {
 		t.Fatalf("want one paragraph, on %s: %q", blamed, want)
 	}
 
 	verdict := &Verdict{Advice: "known flaw two-way-patterns: ", Findings: []Finding{{Name: "cut-into-a-gap"}},
 		advice: problems.Advice{Findings: []string{blamed}}}
-	if diff := cmp.Diff(want, Workarounds(aligned, nil, verdict)); diff != "" {
+	if diff := cmp.Diff(want, workarounds(aligned, nil, verdict)); diff != "" {
 		t.Errorf("of a verdict (-want +got):\n%s", diff)
 	}
 	warnings := []runner.Warning{{Problem: "(see the finding two-way-patterns)"}, {Finding: blamed}}
-	if diff := cmp.Diff(want, Workarounds(aligned, warnings...)); diff != "" {
+	if diff := cmp.Diff(want, workarounds(aligned, warnings...)); diff != "" {
 		t.Errorf("of warnings (-want +got):\n%s", diff)
 	}
-	if got := Workarounds(&runner.Design{Revision: "start-stop"}, list...); got != nil {
+	if got := workarounds(&runner.Design{Revision: "start-stop"}, list...); got != nil {
 		t.Errorf("under start-stop: %q", got)
 	}
 }

@@ -353,7 +353,7 @@ func drawExpect(t *rapid.T, s *Scenario) Expect {
 	tp, at, n := drawTP(t, s), drawReplica(t, s), rapid.Int64Range(0, 1<<31-1).Draw(t, "n")
 	small := int(n % maxRecords)
 	list := []Expectation{
-		LogIs{at, drawRuns(t)},
+		logIs{at, drawRuns(t)},
 		OffsetIs{Offset(n % 4), at, n, n%2 == 1},
 		Now{StateIs{tp, record.State(n % int64(record.States))}},
 		EpochIs{tp, comparisons[n%6], int32(n)},
@@ -367,11 +367,11 @@ func drawExpect(t *rapid.T, s *Scenario) Expect {
 		CommittedIs{Client: "g", TP: tp, Offset: n - 1},
 		GroupReadIs{n%2 == 0, "g", tp, n, n%3 == 0},
 		LeaderIs{tp, rapid.SampledFrom([]string{noLeader, strings.ToLower(tp.Cluster) + "0"}).Draw(t, "leader")},
-		LagWas{tp, rapid.SampledFrom([]string{unknownLag, "0", "-5", "12"}).Draw(t, "lag")},
+		lagWas{tp, rapid.SampledFrom([]string{unknownLag, "0", "-5", "12"}).Draw(t, "lag")},
 		Aborted{at, small},
 		drawDescribed(t, s),
 		drawConfigIs(t, tp),
-		AskedIs{MirrorRef{"", "n"}, n},
+		askedIs{MirrorRef{"", "n"}, n},
 		drawAclIs(t, tp),
 	}
 	last := len(s.Steps)

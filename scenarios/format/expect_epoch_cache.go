@@ -11,17 +11,17 @@ import (
 	"mirrorsim/model/disk"
 )
 
-// EpochCacheIs expects the entries of a replica's leader epoch cache, each written EPOCH:START-OFFSET:
+// epochCacheIs expects the entries of a replica's leader epoch cache, each written EPOCH:START-OFFSET:
 //
 //	expect epoch-cache A/orders-0=0:0,1:5
 //	expect epoch-cache B/orders-0@b1=none
-type EpochCacheIs struct {
+type epochCacheIs struct {
 	TP      TP // without a node: on the current leader
 	Entries []disk.Epoch
 }
 
-// EpochCacheView is the optional part of a View that EpochCacheIs needs.
-type EpochCacheView interface {
+// epochCacheView is the optional part of a View that EpochCacheIs needs.
+type epochCacheView interface {
 	// EpochCache returns the leader epoch cache of tp's replica on the given broker.
 	EpochCache(broker string, tp TP) []disk.Epoch
 }
@@ -30,7 +30,7 @@ const noEntries = "none"
 
 func parseEpochCacheIs(l *line) Expectation {
 	key, value := l.pair("TP=EPOCH:OFFSET,...")
-	e := EpochCacheIs{TP: l.parseTP(key+"="+value, key)}
+	e := epochCacheIs{TP: l.parseTP(key+"="+value, key)}
 	if value == noEntries {
 		return e
 	}
@@ -49,17 +49,17 @@ func parseEpochCacheIs(l *line) Expectation {
 }
 
 // AppendText appends the expectation.
-func (e EpochCacheIs) AppendText(dst []byte) []byte {
+func (e epochCacheIs) AppendText(dst []byte) []byte {
 	return fmt.Appendf(dst, "epoch-cache %v=%s", e.TP, cmp.Or(epochCacheText(e.Entries), noEntries))
 }
 
 // Check compares the whole cache.
-func (e EpochCacheIs) Check(v View) error {
+func (e epochCacheIs) Check(v View) error {
 	log, ok := v.Log(e.TP)
 	if !ok {
 		return unknownLog(e.TP)
 	}
-	caches, ok := v.(EpochCacheView)
+	caches, ok := v.(epochCacheView)
 	if !ok {
 		return errors.New("this view does not show epoch caches")
 	}

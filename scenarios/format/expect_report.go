@@ -126,12 +126,12 @@ func (e ReportIs) Check(v View) error {
 	case n+others == e.N, e.AtMost && n+others < e.N:
 		return nil
 	case !e.AtMost:
-		return WithCount(n, errors.New(listed()))
+		return withCount(n, errors.New(listed()))
 	case others == 0:
-		return WithCount(n, fmt.Errorf("%s, above the bound of %d", listed(), e.N))
+		return withCount(n, fmt.Errorf("%s, above the bound of %d", listed(), e.N))
 	case n > 0:
 		losses = slices.Insert(losses, 0, listed())
 	}
-	return WithCount(n+others, Mismatch{Kind: FoundOtherLosses}.Errorf("%s lost in all categories, above the bound of %d: %s",
+	return withCount(n+others, Mismatch{Kind: FoundOtherLosses}.Errorf("%s lost in all categories, above the bound of %d: %s",
 		ledger.Several(n+others, "record is", "records are"), e.N, joinLosses(losses)))
 }

@@ -31,25 +31,25 @@ func (c LagIs) Met(v View) (string, bool) {
 	return fmt.Sprintf("the lag of %v is %d", c.TP, n), n == c.N
 }
 
-// LagWas is that the lag is so many records by the history, or not known. Below 0 the source is behind:
+// lagWas is that the lag is so many records by the history, or not known. Below 0 the source is behind:
 //
 //	expect lag B/orders-0=0
 //	expect lag B/orders-0=unknown
-type LagWas struct {
+type lagWas struct {
 	TP  TP
 	Lag string
 }
 
 func parseLagWas(l *line) Expectation {
 	tp, word, value := l.partitionIs("TP=N|unknown")
-	return LagWas{tp, l.lag(word, value)}
+	return lagWas{tp, l.lag(word, value)}
 }
 
 // AppendText appends the expectation.
-func (e LagWas) AppendText(dst []byte) []byte { return fmt.Appendf(dst, "lag %v=%s", e.TP, e.Lag) }
+func (e lagWas) AppendText(dst []byte) []byte { return fmt.Appendf(dst, "lag %v=%s", e.TP, e.Lag) }
 
 // Check compares the lag.
-func (e LagWas) Check(v View) error {
+func (e lagWas) Check(v View) error {
 	if lag := lagText(v.Lag(e.TP)); lag != e.Lag {
 		return fmt.Errorf("the lag of %v is %s", e.TP, lag)
 	}

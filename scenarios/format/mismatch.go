@@ -40,13 +40,13 @@ type Quantities struct {
 	Offset int64 // where a log is wrong; -1 if there is no such offset
 }
 
-// WithCount adds a count to an error.
-func WithCount(n int64, err error) error {
+// withCount adds a count to an error.
+func withCount(n int64, err error) error {
 	return &mismatchError{err, MismatchOf(err), Quantities{n, -1}}
 }
 
-// WithOffset adds an offset to an error.
-func WithOffset(offset int64, err error) error {
+// withOffset adds an offset to an error.
+func withOffset(offset int64, err error) error {
 	return &mismatchError{err, MismatchOf(err), Quantities{0, offset}}
 }
 

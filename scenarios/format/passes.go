@@ -37,24 +37,24 @@ func (c PassesAre) Met(v View) (string, bool) {
 	return fmt.Sprintf("the metadata sync count of mirror %v is %d", c.Mirror, done), int64(done) >= c.N
 }
 
-// AskedIs is that the last pass over the topics of a mirror asked the controller for so many changes:
+// askedIs is that the last pass over the topics of a mirror asked the controller for so many changes:
 //
 //	expect asked m=0
-type AskedIs struct {
+type askedIs struct {
 	Mirror MirrorRef
 	N      int64
 }
 
 func parseAskedIs(l *line) Expectation {
 	m, n := l.mirrorIs()
-	return AskedIs{m, n}
+	return askedIs{m, n}
 }
 
 // AppendText appends the expectation.
-func (e AskedIs) AppendText(dst []byte) []byte { return fmt.Appendf(dst, "asked %v=%d", e.Mirror, e.N) }
+func (e askedIs) AppendText(dst []byte) []byte { return fmt.Appendf(dst, "asked %v=%d", e.Mirror, e.N) }
 
 // Check compares the number.
-func (e AskedIs) Check(v View) error {
+func (e askedIs) Check(v View) error {
 	switch done, asked := v.Passes(e.Mirror); {
 	case done == 0:
 		return absent.Errorf("mirror %v has not completed a metadata sync", e.Mirror)

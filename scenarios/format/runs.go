@@ -147,13 +147,13 @@ func (m *epochMatcher) matches(runs []Run, batches []*record.Batch) bool {
 	return i == len(runs)
 }
 
-// LogIs is that a log is exactly so:
+// logIs is that a log is exactly so:
 //
 //	expect log B/orders-0@b1=0-2@0 3:reset@1 4@1
 //	expect log A/orders-0=empty
 //
 // Without @ it is the log of the present leader.
-type LogIs struct {
+type logIs struct {
 	TP   TP
 	Runs []Run
 }
@@ -161,16 +161,16 @@ type LogIs struct {
 func parseLogIs(l *line) Expectation {
 	key, value := l.pair("TP=RUNS")
 	tp := l.parseTP(key+"="+value, key)
-	return LogIs{tp, l.parseRuns(value)}
+	return logIs{tp, l.parseRuns(value)}
 }
 
 // AppendText appends the expectation.
-func (e LogIs) AppendText(dst []byte) []byte {
+func (e logIs) AppendText(dst []byte) []byte {
 	return AppendRuns(fmt.Appendf(dst, "log %v=", e.TP), e.Runs)
 }
 
 // Check compares the log batch by batch.
-func (e LogIs) Check(v View) error {
+func (e logIs) Check(v View) error {
 	log, ok := v.Log(e.TP)
 	if !ok {
 		return unknownLog(e.TP)

@@ -65,7 +65,7 @@ func compareLogs(a, b Log) error {
 	case n < len(a.Batches) || n < len(b.Batches):
 		found := Mismatch{Kind: FoundOtherRecord, Name: shapeOf(a.batchAt(n)) + "/" + shapeOf(b.batchAt(n))}
 		err := found.Errorf("the logs first differ where %s has %s and %s has %s", a.Node, a.batchText(n), b.Node, b.batchText(n))
-		return WithOffset(slices.Concat(a.batchAt(n), b.batchAt(n))[0].Base, err)
+		return withOffset(slices.Concat(a.batchAt(n), b.batchAt(n))[0].Base, err)
 	case a.End != b.End:
 		return differentEnds(a, b)
 	case n == 0:

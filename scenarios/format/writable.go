@@ -8,8 +8,8 @@ import "fmt"
 //	writable B/orders-0
 type writable struct{ TP TP }
 
-// WritableView is the optional part of a View that "until writable" needs.
-type WritableView interface {
+// writableView is the optional part of a View that "until writable" needs.
+type writableView interface {
 	// Writable reports whether tp has a leader that does not treat it as read-only.
 	Writable(tp TP) bool
 }
@@ -22,7 +22,7 @@ func (c writable) AppendText(dst []byte) []byte { return fmt.Appendf(dst, "writa
 
 // Met reports whether the partition is writable.
 func (c writable) Met(v View) (string, bool) {
-	w, ok := v.(WritableView)
+	w, ok := v.(writableView)
 	if !ok {
 		return "this view does not show writability", false
 	}

@@ -170,7 +170,7 @@ type timedAct struct {
 // every second time.
 func (g *generator) ask(of work, n int) int {
 	answer := int(g.c.Int(choice.Workload, uint32(of), uint32(n), uint16((n-1)<<16/n)))
-	if favourite, ok := g.skew.Favourite(uint32(of), n); ok && g.c.Int(choice.Workload, uint32(favouriteOf), 2, 1<<15) == 1 {
+	if favourite, ok := g.skew.favourite(uint32(of), n); ok && g.c.Int(choice.Workload, uint32(favouriteOf), 2, 1<<15) == 1 {
 		return favourite
 	}
 	return answer
@@ -178,7 +178,7 @@ func (g *generator) ask(of work, n int) int {
 
 // chance asks for something that is so in odds of 100 runs, unless the skew makes it common, and is not so in a calm one.
 func (g *generator) chance(of work, odds int) bool {
-	return g.c.Int(choice.Workload, uint32(of), 2, uint16(g.skew.Odds(uint32(of), odds)<<16/100)) == 1
+	return g.c.Int(choice.Workload, uint32(of), 2, uint16(g.skew.odds(uint32(of), odds)<<16/100)) == 1
 }
 
 // topology is two clusters with one topic, its mirrors in both directions, and the clients.

@@ -29,16 +29,16 @@ func (s skew) selects(subject uint32, variant int) bool {
 	return s != 0 && s.pick(selectedOneIn, subject, variant, choice.Workload) == 0
 }
 
-// Odds returns the odds, in percent, of a yes-or-no question whose unskewed odds are percent.
-func (s skew) Odds(subject uint32, percent int) int {
+// odds returns the odds, in percent, of a yes-or-no question whose unskewed odds are percent.
+func (s skew) odds(subject uint32, percent int) int {
 	if percent > 0 && percent <= rarePercent && s.selects(subject, percent) {
 		return commonPercent
 	}
 	return percent
 }
 
-// Favourite returns the answer that a question with n equally likely answers prefers. Most questions have none.
-func (s skew) Favourite(subject uint32, n int) (answer int, ok bool) {
+// favourite returns the answer that a question with n equally likely answers prefers. Most questions have none.
+func (s skew) favourite(subject uint32, n int) (answer int, ok bool) {
 	if n < 2 || !s.selects(subject, -n) {
 		return 0, false
 	}

@@ -6,7 +6,7 @@ const subjects = 3000
 
 func TestZeroChangesNothing(t *testing.T) {
 	for subject := range uint32(subjects) {
-		if _, has := skew(0).Favourite(subject, 4); has || skew(0).Odds(subject, 10) != 10 {
+		if _, has := skew(0).favourite(subject, 4); has || skew(0).odds(subject, 10) != 10 {
 			t.Fatalf("subject %d is skewed", subject)
 		}
 	}
@@ -16,12 +16,12 @@ func TestAThirdOfTheRareQuestionsBecomeCommon(t *testing.T) {
 	const a, b = skew(1), skew(2)
 	inA, inBoth := 0, 0
 	for subject := range uint32(subjects) {
-		if a.Odds(subject, 0) != 0 || a.Odds(subject, 50) != 50 {
+		if a.odds(subject, 0) != 0 || a.odds(subject, 50) != 50 {
 			t.Fatalf("subject %d is skewed although it is impossible or common", subject)
 		}
-		if a.Odds(subject, 10) == commonPercent {
+		if a.odds(subject, 10) == commonPercent {
 			inA++
-			if b.Odds(subject, 10) == commonPercent {
+			if b.odds(subject, 10) == commonPercent {
 				inBoth++
 			}
 		}
@@ -37,7 +37,7 @@ func TestAThirdOfTheRareQuestionsBecomeCommon(t *testing.T) {
 func TestEveryAnswerIsSometimesTheFavourite(t *testing.T) {
 	var counts [4]int
 	for s := range skew(subjects) {
-		if answer, has := s.Favourite(7, len(counts)); has {
+		if answer, has := s.favourite(7, len(counts)); has {
 			counts[answer]++
 		}
 	}

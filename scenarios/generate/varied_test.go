@@ -15,7 +15,7 @@ import (
 	"mirrorsim/scenarios/format"
 )
 
-// neverGenerated maps what no seed has to the reason. FixedSettings has the settings.
+// neverGenerated maps what no seed has to the reason. fixedSettings has the settings.
 var neverGenerated = map[string]string{
 	"ResetOffsetWithEpoch.Epoch": "An epoch above 0 can be above the leader's. That is the operator's mistake, and violates client-epoch",
 
@@ -107,7 +107,7 @@ func TestSeedsVaryAllThatAUserCanSet(t *testing.T) {
 		want["config "+name] = true
 	}
 	listed := maps.Clone(neverGenerated)
-	for key, reason := range FixedSettings {
+	for key, reason := range fixedSettings {
 		listed["setting "+key] = reason
 	}
 

@@ -9,8 +9,8 @@ import (
 	"mirrorsim/scenarios/format"
 )
 
-// FixedSettings maps each setting that keeps its default to the reason.
-var FixedSettings = map[string]string{
+// fixedSettings maps each setting that keeps its default to the reason.
+var fixedSettings = map[string]string{
 	"timer-quantum": "It bounds the search of explore, and is no setting of Kafka",
 	"timer-lead":    "It bounds the search of explore, and is no setting of Kafka",
 
@@ -27,7 +27,7 @@ const beyondRun = 5 * id.Minute
 func (p *varyPass) varySettings() {
 	defaults := setting.Default()
 	for _, row := range defaults.Table() {
-		_, fixed := FixedSettings[row.Key]
+		_, fixed := fixedSettings[row.Key]
 		if fixed || slices.ContainsFunc(p.s.Settings, func(s format.Set) bool { return s.Key == row.Key }) {
 			continue
 		}

@@ -20,9 +20,9 @@ import (
 // Schema names the format and its version.
 const Schema = "mirrorsim.history/1"
 
-// Header is the first line: what the checkers must know before the first event. Nodes, topics and mirrors are named by it;
+// fileHeader is the first line: what the checkers must know before the first event. Nodes, topics and mirrors are named by it;
 // events name nothing else.
-type Header struct {
+type fileHeader struct {
 	Schema   string   `json:"schema"`
 	About    string   `json:"about,omitzero"` // for people: where the history is from
 	Clusters []string `json:"clusters"`
@@ -84,9 +84,9 @@ type Design struct {
 	RequestTimeoutUs        int64 `json:"request_timeout_us,omitzero"`
 }
 
-// HeaderOf is the header of a run whose nodes have these roles. Its topics are in the order of their ids.
-func HeaderOf(t *ledger.Topology, roles []Role, about string) *Header {
-	h := &Header{Schema: Schema, About: about, Clusters: t.Names.Clusters, Options: t.Options}
+// headerOf is the header of a run whose nodes have these roles. Its topics are in the order of their ids.
+func headerOf(t *ledger.Topology, roles []Role, about string) *fileHeader {
+	h := &fileHeader{Schema: Schema, About: about, Clusters: t.Names.Clusters, Options: t.Options}
 	for n, c := range t.Cluster {
 		h.Nodes = append(h.Nodes, Node{t.Names.Node(id.Node(n)), t.Names.Cluster(c), roles[n].String()})
 	}
@@ -146,7 +146,7 @@ func mirrorOf(s *ledger.SyncLists, ids map[id.Topic]string, n *id.Names) Mirror 
 }
 
 // parseHeader reads the first line; the error has no file and line yet.
-func parseHeader(line []byte) (*Header, *format.SyntaxError) {
+func parseHeader(line []byte) (*fileHeader, *format.SyntaxError) {
 	var head struct {
 		Schema string `json:"schema"`
 	}
@@ -162,7 +162,7 @@ func parseHeader(line []byte) (*Header, *format.SyntaxError) {
 	if head.Schema != Schema {
 		return nil, problem(head.Schema, "the header has an unsupported schema", want)
 	}
-	h := &Header{}
+	h := &fileHeader{}
 	if err := json.Unmarshal(line, h, json.RejectUnknownMembers(true)); err != nil {
 		return nil, headerError(err)
 	}
@@ -196,7 +196,7 @@ func headerError(err error) *format.SyntaxError {
 var jsonKinds = map[string]string{"struct": "object", "slice": "list", "bool": "true or false", "int64": "whole number"}
 
 // topology is what the header says, with the names for reading and writing events.
-func (h *Header) topology() (*ledger.Topology, *names, *format.SyntaxError) {
+func (h *fileHeader) topology() (*ledger.Topology, *names, *format.SyntaxError) {
 	b := &headerBuilder{names: newNames(), t: &ledger.Topology{}}
 	b.clusters(h.Clusters)
 	b.nodes(h.Nodes)

@@ -25,7 +25,7 @@ func TestHeaderHasTheWholeTopology(t *testing.T) {
 			t.Fatalf("this test sets no %s", v.Type().Field(i).Name)
 		}
 	}
-	got, _, err := HeaderOf(&want, []Role{Broker}, "").topology()
+	got, _, err := headerOf(&want, []Role{Broker}, "").topology()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -42,7 +42,7 @@ func TestHeaderTellsTheBaseNameOfARecreatedTopic(t *testing.T) {
 	first, second := id.NewTopic(0, 1), id.NewTopic(0, 2)
 	written := ledger.Topology{Cluster: []id.Cluster{0}, Names: &id.Names{Nodes: []string{"b0"}, Clusters: []string{"B"},
 		Topics: map[id.Topic]string{first: "orders", second: "orders#2"}}}
-	got, _, err := HeaderOf(&written, []Role{Broker}, "").topology()
+	got, _, err := headerOf(&written, []Role{Broker}, "").topology()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -29,7 +29,7 @@ type Reader struct {
 	file     string
 	lines    *bufio.Scanner
 	number   int // of the line, from 1
-	header   *Header
+	header   *fileHeader
 	topology *ledger.Topology
 	names    *names
 	line     line

@@ -38,7 +38,7 @@ func NewWriter(out io.Writer, about string) *Writer {
 
 // Begin writes the header of a run whose nodes have these roles. Call it once, before the first event.
 func (w *Writer) Begin(t *ledger.Topology, roles []Role) {
-	h := HeaderOf(t, roles, w.about)
+	h := headerOf(t, roles, w.about)
 	_, n, bad := h.topology()
 	if bad != nil {
 		w.fail(fmt.Errorf("the history's header cannot be written: %w", bad))

@@ -9,10 +9,10 @@ import (
 	"mirrorsim/scenarios/runner"
 )
 
-// Attach sets o.Story to [Summary.Narrator]. If o has a leader under test, a failure's summary also shows that leader's last inputs and
+// Attach lets the summary follow the run of o. If o has a leader under test, a failure's summary also shows that leader's last inputs and
 // commands. The run and its hash do not change.
 func (s *Summary) Attach(o *runner.Options) {
-	o.Story = s.Narrator()
+	o.Story = s.narrator()
 	inspect.WatchLeader(o, s.observer.NoteExchange)
 }
 

@@ -29,7 +29,7 @@ func summarize(t *testing.T, file string, edits ...string) (r *runner.Result, te
 		t.Fatal(err)
 	}
 	var summary Summary
-	if r, err = runner.Run(s, runner.Options{Protocol: d.Config, Story: summary.Narrator(), Strict: true, CrossCheck: true}); err != nil {
+	if r, err = runner.Run(s, runner.Options{Protocol: d.Config, Story: summary.narrator(), Strict: true, CrossCheck: true}); err != nil {
 		t.Fatal(err)
 	}
 	data, err := json.Marshal(r.Report(file, d, nil))

@@ -18,7 +18,7 @@ import (
 )
 
 // Summary describes one run on about one screen: the worst violation with the logs and events behind it, or the key events of
-// a run that passed. Set runner.Options.Story to [Summary.Narrator] before the run and call [Summary.Text] after it.
+// a run that passed. Call [Summary.Attach] before the run and [Summary.Text] after it.
 type Summary struct {
 	Quiet    bool     // omit the events and logs of a run that passed
 	Brief    bool     // omit the events and logs of any run, as under a trace that has them all
@@ -33,8 +33,8 @@ type Summary struct {
 	observer *scene.Observer
 }
 
-// Narrator returns the hooks that collect events and logs. Without them the summary has only the verdicts.
-func (s *Summary) Narrator() runner.Narrator {
+// narrator returns the hooks that collect events and logs. Without them the summary has only the verdicts.
+func (s *Summary) narrator() runner.Narrator {
 	s.observer = scene.NewObserver()
 	return s.observer.Narrator(nil)
 }

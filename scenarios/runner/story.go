@@ -62,14 +62,14 @@ func (t *Story) step(r *Execution, number int, text string) {
 
 func (t *Story) end(r *Execution) {
 	t.feed.Flush()
-	if s := Strips(r); s != t.strips {
+	if s := strips(r); s != t.strips {
 		fmt.Fprint(t.out, s)
 		t.strips = s
 	}
 }
 
-// Strips are the logs of every data partition, as a person would draw them; followers only where they differ.
-func Strips(r *Execution) string {
+// strips are the logs of every data partition, as a person would draw them; followers only where they differ.
+func strips(r *Execution) string {
 	var b strings.Builder
 	for _, p := range r.Ledger().Partitions() {
 		if format.Internal(r.Names.Topic(p.Topic)) {

@@ -137,7 +137,7 @@ func (r *DesignComparison) ordersTable(verbose bool) [][]string {
 		}
 		var fallen []string
 		seed := "-"
-		for _, x := range c.Fallen() {
+		for _, x := range c.fallen() {
 			fallen = append(fallen, fmt.Sprintf("%s (%d)", x.ID, x.Violated))
 		}
 		if first := c.first(); first != nil {
@@ -156,7 +156,7 @@ func (r *DesignComparison) ordersTable(verbose bool) [][]string {
 func (r *DesignComparison) likeOrders(verbose bool) (groups [][]*CompareColumn) {
 	for _, c := range r.Columns {
 		i := slices.IndexFunc(groups, func(g []*CompareColumn) bool {
-			return !g[0].Base && slices.EqualFunc(g[0].Fallen(), c.Fallen(), func(a, b *CompareCell) bool { return a.ID == b.ID })
+			return !g[0].Base && slices.EqualFunc(g[0].fallen(), c.fallen(), func(a, b *CompareCell) bool { return a.ID == b.ID })
 		})
 		switch {
 		case c.Base && !verbose:
@@ -170,8 +170,8 @@ func (r *DesignComparison) likeOrders(verbose bool) (groups [][]*CompareColumn) 
 	return groups
 }
 
-// Fallen are the properties that some run violates.
-func (c *CompareColumn) Fallen() (list []*CompareCell) {
+// fallen are the properties that some run violates.
+func (c *CompareColumn) fallen() (list []*CompareCell) {
 	for i := range c.Properties {
 		if x := &c.Properties[i]; x.Violated > 0 {
 			list = append(list, x)
@@ -182,7 +182,7 @@ func (c *CompareColumn) Fallen() (list []*CompareCell) {
 
 // first is the property that the smallest seed violates, nil if none does.
 func (c *CompareColumn) first() *CompareCell {
-	list := c.Fallen()
+	list := c.fallen()
 	if len(list) == 0 {
 		return nil
 	}
@@ -266,7 +266,7 @@ func (c *CompareColumn) shown(kind string) []*CompareCell {
 	if first := c.first(); kind == CompareStopOrders && first != nil {
 		return []*CompareCell{first}
 	}
-	return c.Fallen()
+	return c.fallen()
 }
 
 // Markdown is the comparison as a page has it.

@@ -80,10 +80,10 @@ func TestCompareIsASweepOfEach(t *testing.T) {
 				t.Errorf("%s: %d runs, %d hold, %d violated; alone %d, %d, %d", c.Name, c.Runs, c.Holds, c.Violated, alone.Runs,
 					alone.Holds, alone.Violated)
 			}
-			if len(smallest) != len(c.Fallen()) || (c.Violated > 0) != (c.Name == "start-stop") {
-				t.Errorf("%s: %v fall, %d in the table", c.Name, smallest, len(c.Fallen()))
+			if len(smallest) != len(c.fallen()) || (c.Violated > 0) != (c.Name == "start-stop") {
+				t.Errorf("%s: %v fall, %d in the table", c.Name, smallest, len(c.fallen()))
 			}
-			for _, x := range c.Fallen() {
+			for _, x := range c.fallen() {
 				again := ReproduceSeed(columns[i].Design, *x.Seed, faults.Light)
 				if *x.Seed != smallest[x.ID] || x.Reproduce != again || x.Sentence == "" {
 					t.Errorf("%s: %+v", c.Name, x)

@@ -57,7 +57,7 @@ func TestTheReferenceLeaderPassesASwarmSweep(t *testing.T) {
 	t.Parallel()
 	o := SweepOptions{Count: 20, Level: faults.Swarm, Designs: ledBy(t, "reference", leader.NewReference)}
 	if !testing.Short() {
-		o.Count = MustHitRuns
+		o.Count = mustHitRuns
 	}
 	r := mustSweep(t, o)
 	if r.Holds+r.Violated != o.Count || !testing.Short() && (len(r.Short) > 0 || r.Canary == nil) {
@@ -139,7 +139,7 @@ func TestTheCanaryOfALeaderIsOutsideIt(t *testing.T) {
 func TestALeaderChoosesItsOwnEdges(t *testing.T) {
 	empty := newReached()
 	for _, table := range empty.report(ledBy(t, "reference", leader.NewReference), true) {
-		gaps := table.short(MustHitRuns)
+		gaps := table.short(mustHitRuns)
 		if table.ID == "transition" && len(gaps) > 0 || table.ID == "point" && len(gaps) == 0 {
 			t.Errorf("%s requires %v", table.ID, gaps)
 		}

@@ -68,17 +68,17 @@ func operations(s *format.Scenario) (list []string) {
 	return list
 }
 
-// MustHitRuns is to how many runs MustHit refers, and how many a sweep must have to be judged by it.
-const MustHitRuns = 2000
+// mustHitRuns is to how many runs mustHit refers, and how many a sweep must have to be judged by it.
+const mustHitRuns = 2000
 
-// MustHit is how often so many runs must come to each thing that must be hit.
-const MustHit = 20
+// mustHit is how often so many runs must come to each thing that must be hit.
+const mustHit = 20
 
 // report lists what was reached, for runs of these designs. Where must is set, what must be hit is marked.
 func (x *reached) report(designs []*runner.Design, must bool) []SweepReach {
 	want := func(yes bool) int {
 		if must && yes {
-			return MustHit
+			return mustHit
 		}
 		return 0
 	}
@@ -159,17 +159,17 @@ func (s *SweepReach) count(name string, n, want int) {
 // short are sentences about what was hit less often than it must be.
 func (s *SweepReach) short(runs int) (list []string) {
 	for _, h := range s.Hits {
-		if h.Count*MustHitRuns < h.Want*runs {
+		if h.Count*mustHitRuns < h.Want*runs {
 			list = append(list, fmt.Sprintf("%s %s was hit %s in %s, want at least %d", s.ID, h.Name,
 				ledger.Several(h.Count, "time", "times"), ledger.Several(runs, "run", "runs"),
-				(h.Want*runs+MustHitRuns-1)/MustHitRuns))
+				(h.Want*runs+mustHitRuns-1)/mustHitRuns))
 		}
 	}
 	return list
 }
 
-// Rarest are the things that were hit the least often, at most n, without those that never were.
-func (s *SweepReach) Rarest(n int) []ReachCount {
+// rarest are the things that were hit the least often, at most n, without those that never were.
+func (s *SweepReach) rarest(n int) []ReachCount {
 	list := slices.DeleteFunc(slices.Clone(s.Hits), func(c ReachCount) bool { return c.Count == 0 })
 	slices.SortStableFunc(list, func(a, b ReachCount) int { return cmp.Compare(a.Count, b.Count) })
 	return list[:min(n, len(list))]

@@ -30,8 +30,8 @@ func reachOf(t *testing.T, r *SweepReport, id string) *SweepReach {
 // A sweep says what its runs came to, and which must-hit thing they did not come to often enough.
 func TestSweepReach(t *testing.T) {
 	d := designOf(t)
-	r := newSweepReport(&SweepOptions{Count: MustHitRuns, Level: faults.Swarm, Designs: []*runner.Design{d}})
-	for i := range MustHitRuns {
+	r := newSweepReport(&SweepOptions{Count: mustHitRuns, Level: faults.Swarm, Designs: []*runner.Design{d}})
+	for i := range mustHitRuns {
 		x := sweptRun(uint64(i), property.Holds)
 		x.design, x.acts = d, []string{"stop", uncleanElection}
 		for p := range point.Points {
@@ -48,7 +48,7 @@ func TestSweepReach(t *testing.T) {
 				x.result.Reach.Pairs[k][s] = 1
 			}
 		}
-		if i >= MustHit-1 { // of three things one too few
+		if i >= mustHit-1 { // of three things one too few
 			x.result.Reach.Crashes[point.ProducersReset] = 0
 			x.result.Reach.Edges[record.Pausing][record.Paused] = 0
 			x.result.Reach.Pairs[faults.Pause][record.Stopping] = 0
@@ -65,14 +65,14 @@ func TestSweepReach(t *testing.T) {
 		t.Errorf("%s (-want +got)\n%s", r.Verdict, d)
 	}
 	acts := reachOf(t, r, "operation")
-	if d := cmp.Diff([]ReachCount{{"stop", MustHitRuns, 0}, {uncleanElection, MustHitRuns, 0}}, acts.Hits); d != "" {
+	if d := cmp.Diff([]ReachCount{{"stop", mustHitRuns, 0}, {uncleanElection, mustHitRuns, 0}}, acts.Hits); d != "" {
 		t.Error(d)
 	}
 	if !slices.Contains(acts.Never, "start") || slices.Contains(acts.Never, "fault") {
 		t.Errorf("never %v", acts.Never)
 	}
 	options := reachOf(t, r, "option")
-	if !slices.Contains(options.Hits, ReachCount{"marker=epoch", MustHitRuns, 0}) || !slices.Contains(options.Never, "marker=none") {
+	if !slices.Contains(options.Hits, ReachCount{"marker=epoch", mustHitRuns, 0}) || !slices.Contains(options.Never, "marker=none") {
 		t.Errorf("%+v", options)
 	}
 }

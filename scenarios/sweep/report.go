@@ -378,7 +378,7 @@ func (r *SweepReport) coverageGaps() (gaps []string) {
 			gaps = append(gaps, fmt.Sprintf("%s occurred in %.1f%% of the runs; %d%% is required", c.ID, c.Percent, c.Want))
 		}
 	}
-	if r.Runs >= MustHitRuns {
+	if r.Runs >= mustHitRuns {
 		for i := range r.Reach {
 			gaps = append(gaps, r.Reach[i].short(r.Runs)...)
 		}

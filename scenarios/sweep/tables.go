@@ -50,14 +50,14 @@ func (r *SweepReport) writeReach(b *strings.Builder) {
 		if x.ID == "fault" {
 			unusedFaults = x.Never
 		}
-		hit := len(x.Rarest(len(x.Hits)))
+		hit := len(x.rarest(len(x.Hits)))
 		fmt.Fprintf(b, "\n%s: %d of %d covered\n", cmp.Or(reachTitles[x.ID], x.ID), hit, hit+len(x.Never))
 		label, shown := "  rarest: ", rarestShown
 		if x.ID == "lasting-fault" {
 			label, shown = "  forks:  ", hit
 		}
 		var rarest []string
-		for _, h := range x.Rarest(shown) {
+		for _, h := range x.rarest(shown) {
 			rarest = append(rarest, fmt.Sprintf("%s (%d)", h.Name, h.Count))
 		}
 		never := slices.DeleteFunc(slices.Clone(x.Never), func(name string) bool { // name an unused fault once, not per state

@@ -15,8 +15,8 @@ import (
 func TestTextFitsAScreen(t *testing.T) {
 	testenv.Long(t)
 	for _, groups := range []int{0, 100} {
-		r := newSweepReport(&SweepOptions{Count: MustHitRuns, Level: faults.Swarm, Shrink: 1, Designs: []*runner.Design{designOf(t)}})
-		for i := range MustHitRuns {
+		r := newSweepReport(&SweepOptions{Count: mustHitRuns, Level: faults.Swarm, Shrink: 1, Designs: []*runner.Design{designOf(t)}})
+		for i := range mustHitRuns {
 			x := sweptRun(uint64(i), property.Holds)
 			if i < groups {
 				x.problems = []runner.Problem{{Property: "durability", Group: fmt.Sprint(i), Sentence: strings.Repeat("word ", 50)}}

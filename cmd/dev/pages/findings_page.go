@@ -66,8 +66,8 @@ const readmeRows = 7
 // Top returns the README's findings.
 func (r ranking) Top() []*entry { return r.Recorded[:min(readmeRows, len(r.Recorded))] }
 
-// FindingsPage returns FINDINGS.md. The tests of packages findings and brokers verify what the scenario files claim.
-func FindingsPage() (string, error) { return renderRanking("findings.tmpl") }
+// findingsPage returns FINDINGS.md. The tests of packages findings and brokers verify what the scenario files claim.
+func findingsPage() (string, error) { return renderRanking("findings.tmpl") }
 
 // findingsDir holds the page of each root cause, and nothing else.
 const findingsDir = "docs/findings"

@@ -20,7 +20,7 @@ func currentReadme() (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return Readme(string(text))
+	return readme(string(text))
 }
 
 func must[T any](value T, err error) T {
@@ -31,7 +31,7 @@ func must[T any](value T, err error) T {
 }
 
 func TestEveryFindingIsListedAndDescribed(t *testing.T) {
-	overview, pages := must(FindingsPage()), must(findingPages())
+	overview, pages := must(findingsPage()), must(findingPages())
 	for _, f := range findings.All() {
 		s := must(f.Scenario())
 		if !strings.Contains(overview, "`"+s.Name+"`") {
@@ -53,7 +53,7 @@ func TestEveryFindingIsListedAndDescribed(t *testing.T) {
 // A reviewer reads FINDINGS.md in ten minutes. Details belong in the "Note:" paragraph, which only the finding's page prints.
 func TestFindingsPageIsShort(t *testing.T) {
 	const limit = 2100
-	visible := regexp.MustCompile(`<[^>]*>|\]\([^)]*\)`).ReplaceAllString(must(FindingsPage()), "")
+	visible := regexp.MustCompile(`<[^>]*>|\]\([^)]*\)`).ReplaceAllString(must(findingsPage()), "")
 	if words := len(regexp.MustCompile(`\S*\w\S*`).FindAllString(visible, -1)); words > limit {
 		t.Errorf("FINDINGS.md has %d words, want at most %d", words, limit)
 	}

@@ -30,7 +30,7 @@ func TestPages(t *testing.T) {
 		make func() (string, error)
 	}{
 		{"SCENARIOS.md", scenariosPage},
-		{"FINDINGS.md", FindingsPage},
+		{"FINDINGS.md", findingsPage},
 		{"README.md", currentReadme},
 	} {
 		t.Run(page.path, func(t *testing.T) {

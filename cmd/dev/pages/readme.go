@@ -13,8 +13,8 @@ var (
 	readmeCount = regexp.MustCompile("\\d+ of `start-stop`'s \\d+ decisions are our interpretation")
 )
 
-// Readme returns the README with the current ranking in the table under "What it has found", and the current count of interpretations.
-func Readme(old string) (string, error) {
+// readme returns the README with the current ranking in the table under "What it has found", and the current count of interpretations.
+func readme(old string) (string, error) {
 	table, err := renderRanking("readme")
 	if err != nil {
 		return "", err

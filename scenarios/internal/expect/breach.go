@@ -96,10 +96,10 @@ func (b Breach) Skipped() bool { return b.Category == ledger.LossSkipped }
 // Provisional reports whether the record can still become readable.
 func (b Breach) Provisional() bool { return b.Category == ledger.LossUnavailable }
 
-// CoveredBy returns the categories of the allowances and bounds that cover b, in order of precedence. A write to a cluster that is not
+// coveredBy returns the categories of the allowances and bounds that cover b, in order of precedence. A write to a cluster that is not
 // in production is listed as after. Once that cluster has become a mirror, it is listed as discarded, or as trimmed if the new source's
 // log starts above it.
-func (b Breach) CoveredBy() []ledger.Category {
+func (b Breach) coveredBy() []ledger.Category {
 	switch {
 	case b.Category == ledger.LossWrittenAfter:
 		return []ledger.Category{b.Category, ledger.LossDiscarded}

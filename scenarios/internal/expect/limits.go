@@ -24,7 +24,7 @@ func limitOfSkips(e format.GroupReadIs) limit {
 // matching returns the indexes of the limits that count b. It is the only judge of that. Those of a category that merely covers
 // b's count it only if none names its own.
 func (k Counter) matching(limits []limit, b Breach) (indexes []int) {
-	for _, category := range b.CoveredBy() {
+	for _, category := range b.coveredBy() {
 		for i, x := range limits {
 			if x.category == category.String() && x.reader == b.Reader && k.names(x.tp, b.Cluster, b.Partition) {
 				indexes = append(indexes, i)

@@ -28,12 +28,12 @@ type collector struct {
 }
 
 // all returns the problems in the order of the run.
-func (c *collector) all() List {
+func (c *collector) all() problemList {
 	return slices.Concat(c.losses(), c.refusals(), c.violations(), c.failedStatements(), c.warnings()).sorted()
 }
 
 // allViolationsFirst is like all, but begins with the violations, in the order of [runner.Result.Ranked].
-func (c *collector) allViolationsFirst() List {
+func (c *collector) allViolationsFirst() problemList {
 	return append(c.violations(), slices.Concat(c.losses(), c.refusals(), c.failedStatements(), c.warnings()).sorted()...)
 }
 
@@ -57,7 +57,7 @@ func (c *collector) notes() []string {
 	return notes
 }
 
-func (c *collector) losses() (list List) {
+func (c *collector) losses() (list problemList) {
 	paragraphs := result.MergedParagraphs(c.table)
 	if c.unmerged {
 		paragraphs = result.Paragraphs(c.table)
@@ -98,7 +98,7 @@ func (c *collector) failsBy(p result.Paragraph) bool {
 	return slices.ContainsFunc(c.failures, counts) || c.endedEarly() && p.RuledOut
 }
 
-func (c *collector) refusals() (list List) {
+func (c *collector) refusals() (list problemList) {
 	for _, x := range c.run.Refused {
 		p := Problem{Kind: Refusal, When: result.PositionOfStep(c.table, x.Step, x.Line), Line: x.Line}
 		if x.Code == wire.RequestTimedOut {
@@ -150,7 +150,7 @@ func topicsOf(step *format.Step) []string {
 }
 
 // violations returns the worst violation of each property, or all of them if the list is unmerged.
-func (c *collector) violations() (list List) {
+func (c *collector) violations() (list problemList) {
 	seen := map[string]bool{}
 	for _, v := range c.run.Ranked() {
 		x, found := failure.IdentityOf(v).In(c.run.Verdicts, v.Property)
@@ -184,7 +184,7 @@ func definitionOf(name string) string {
 	return ""
 }
 
-func (c *collector) failedStatements() (list List) {
+func (c *collector) failedStatements() (list problemList) {
 	for _, f := range failure.LossFirst(c.failures) {
 		blockers := result.BlockersOf(c.table, f.Line, f.Text)
 		p := Problem{Kind: Unmet, When: blockers.When, Line: f.Line, Harm: fmt.Sprintf("`%s` is not met: %s", f.Text, f.Actual)}
@@ -220,7 +220,7 @@ func explainFailure(f failure.Failure, b result.Blockers) (cause, remedy, findin
 }
 
 // warnings returns those that are not about a refusal, or about harm that the result table describes.
-func (c *collector) warnings() List {
+func (c *collector) warnings() problemList {
 	others := slices.DeleteFunc(slices.Clone(c.run.Warnings), func(w runner.Warning) bool {
 		aboutTheEnd := w.Line == 0 || w.Kind == runner.FaultUnfinished || w.Kind == runner.CannotFail
 		isRefusal := slices.ContainsFunc(c.run.Refused, func(x runner.Refusal) bool { return warnsOf(x)(w) })
@@ -236,7 +236,7 @@ func (c *collector) warnings() List {
 
 // ofWarnings returns warnings as problems. Unless unmerged is set, the first of each kind on a line stands for the others,
 // and a failed request is only mentioned beside another warning of its line.
-func ofWarnings(warnings []runner.Warning, unmerged bool) (list List) {
+func ofWarnings(warnings []runner.Warning, unmerged bool) (list problemList) {
 	for left := symptomsLast(warnings); len(left) > 0; {
 		first := left[0]
 		var others []string

@@ -48,10 +48,10 @@ type Problem struct {
 	NotModelled bool   // a warning about real brokers, so it explains nothing in the run
 }
 
-// List is the problems of a run, earliest first.
-type List []Problem
+// problemList is the problems of a run, earliest first.
+type problemList []Problem
 
-func (l List) sorted() List {
+func (l problemList) sorted() problemList {
 	return slices.SortedStableFunc(slices.Values(l), func(a, b Problem) int {
 		return cmp.Or(cmp.Compare(a.When.Step, b.When.Step), cmp.Compare(a.rank(), b.rank()))
 	})

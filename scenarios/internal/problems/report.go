@@ -65,7 +65,7 @@ func (r Report) Run(run *runner.Result) string {
 
 // others tells the problems beside the first while there is room, and the flaws that the run has shown. A problem that the file does not
 // accept gets at least its headline, if that fits.
-func (r Report) others(list List, room *budget) (all string) {
+func (r Report) others(list problemList, room *budget) (all string) {
 	withAdvice := slices.IndexFunc(list, func(p Problem) bool { return p.Kind == Violation && p.Property == r.Advice.OnlyFor })
 	if withAdvice < 0 {
 		all = r.shown(room)
@@ -127,7 +127,7 @@ func (r Report) Warnings(warnings []runner.Warning) string {
 }
 
 // lead tells the first problem that the file does not accept, and what followed from it. It also returns the other problems.
-func (r Report) lead(list List) (told string, others List) {
+func (r Report) lead(list problemList) (told string, others problemList) {
 	at := slices.IndexFunc(list, func(p Problem) bool { return !p.Accepted && !r.isBesideTheMistake(p) })
 	if at < 0 {
 		at = slices.IndexFunc(list, func(p Problem) bool { return !p.Accepted })
@@ -136,7 +136,7 @@ func (r Report) lead(list List) (told string, others List) {
 		return "", list
 	}
 	first := list[at]
-	var followers List
+	var followers problemList
 	for i, p := range list {
 		switch {
 		case i == at:
@@ -238,7 +238,7 @@ func (a Advice) String() string {
 }
 
 // unmerged tells every problem, and all advice.
-func (r Report) unmerged(list List) string {
+func (r Report) unmerged(list problemList) string {
 	var all strings.Builder
 	findings := slices.Clone(r.Advice.Findings)
 	for _, p := range list {
@@ -312,7 +312,7 @@ func (r Report) workarounds(found []string) (told string) {
 }
 
 // consequences tells in one sentence what followed from a problem. It returns "" if nothing did.
-func consequences(followers List) string {
+func consequences(followers problemList) string {
 	var lines [Warning][]int
 	var losses, properties []string
 	for _, p := range followers {

@@ -8,22 +8,22 @@ import (
 )
 
 // readAttempt delivers what a broker does and is told as it tries to mirror. A deposed leader can fail too, so no broker is left out.
-func (r *FactReader) readAttempt(h Head, e *event.Event, deliver func(Fact)) {
+func (r *factReader) readAttempt(h Head, e *event.Event, deliver func(fact)) {
 	var cause record.Reason
 	switch e.Kind {
 	case event.StateEntered:
-		deliver((*StateAssumed)(stateFact(h, r.entry(h.At, e.Mirror), e)))
+		deliver((*stateAssumed)(stateFact(h, r.entry(h.at, e.Mirror), e)))
 	case event.LookupReturned:
 		cause = lookupCause(typed.AsLookupReturned(e))
-		r.responded = SourceResponded{Head: h}
+		r.responded = sourceResponded{Head: h}
 		deliver(&r.responded)
 	case event.MirrorFetched:
 		cause = fetchCause(typed.AsMirrorFetched(e))
-		r.responded = SourceResponded{Head: h, Matches: cause == record.NoReason}
+		r.responded = sourceResponded{Head: h, Matches: cause == record.NoReason}
 		deliver(&r.responded)
 	}
 	if cause != record.NoReason {
-		deliver(&CauseSeen{h, cause})
+		deliver(&causeSeen{h, cause})
 	}
 }
 

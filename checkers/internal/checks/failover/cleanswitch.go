@@ -21,21 +21,21 @@ import (
 type cleanSwitch struct {
 	begun          bool // the stop of this run is requested
 	clean, stopped bool
-	entry          Entry
+	entry          entry
 	source         id.Cluster
 	end            int64  // of both logs when the stop was requested
 	index          uint64 // of that request
 }
 
-func (x *cleanSwitch) observe(f Fact, r *checks.Reporter) {
+func (x *cleanSwitch) observe(f fact, r *checks.Reporter) {
 	switch f := f.(type) {
-	case *StateStored:
+	case *stateStored:
 		x.noteStop((*StateFact)(f))
-	case *StateEntered: // which comes first under persist-order=act-first
+	case *stateEntered: // which comes first under persist-order=act-first
 		x.noteStop((*StateFact)(f))
-	case *StateChanged:
+	case *stateChanged:
 		switch state := f.Value.State; {
-		case state == record.Stopped && x.clean && !x.stopped && x.entry == f.Entry:
+		case state == record.Stopped && x.clean && !x.stopped && x.entry == f.entry:
 			x.stopped = true
 			x.checkComplete(&f.Head, r)
 		case state != record.Stopping && state != record.Stopped:
@@ -50,7 +50,7 @@ func (x *cleanSwitch) noteStop(f *StateFact) {
 		return
 	}
 	own, heard := f.Ledger.LeaderLog(f.Part, f.Cluster), &f.Heard
-	*x = cleanSwitch{begun: true, entry: f.Entry, source: source.Cluster, index: f.Index}
+	*x = cleanSwitch{begun: true, entry: f.entry, source: source.Cluster, index: f.Index}
 	if f.From != record.Mirroring || !f.Aligned || !heard.Known || heard.LeaderEpoch != f.LeaderEpoch || !f.Current(heard.Node, own) {
 		return
 	}
@@ -63,19 +63,19 @@ func (x *cleanSwitch) noteStop(f *StateFact) {
 }
 
 func (x *cleanSwitch) checkComplete(f *Head, r *checks.Reporter) {
-	l, source := f.Ledger, f.On(x.source)
+	l, source := f.Ledger, f.on(x.source)
 	own, log := f.Log(), source.Log()
 	if own == nil || log == nil {
 		return
 	}
-	checks.Derived(r, l, f.Place(), x.index).Exercised(property.CleanSwitch)
+	checks.Derived(r, l, f.place(), x.index).Exercised(property.CleanSwitch)
 	report := func(s symptom.Symptom, b *record.Batch, lacks string, others ...committed.Evidence) {
-		subject := f.Subject(s).ComparedWith(x.source).On(checks.StandingBroker(l, f.Part, f.Cluster), checks.StandingBroker(l, f.Part, x.source))
-		class := checks.Derived(r, l, f.Place(), x.index, f.Place().Log(committed.Either(append(others, committed.Is(b))...)))
+		subject := f.subject(s).ComparedWith(x.source).On(checks.StandingBroker(l, f.Part, f.Cluster), checks.StandingBroker(l, f.Part, x.source))
+		class := checks.Derived(r, l, f.place(), x.index, f.place().Log(committed.Either(append(others, committed.Is(b))...)))
 		claim := fmt.Sprintf("the failover to %s began with no lag at offset %d and %s has %s",
 			f, x.end, checks.StandingReplica(l, f.Part, x.source), ledger.Contents(b))
 		class.Violated(property.CleanSwitch,
-			f.Violation(subject.Batch(b), x.index, claim, checks.StandingReplica(l, f.Part, f.Cluster)+" "+lacks))
+			f.violation(subject.Batch(b), x.index, claim, checks.StandingReplica(l, f.Part, f.Cluster)+" "+lacks))
 	}
 	for _, b := range source.History.Below(x.end) {
 		switch {
@@ -95,24 +95,24 @@ func (x *cleanSwitch) checkComplete(f *Head, r *checks.Reporter) {
 }
 
 // failbackSource returns the source of a mirror whose leader truncates or has its first fetch accepted.
-func failbackSource(f Fact) (At, bool) {
+func failbackSource(f fact) (at, bool) {
 	switch f.(type) {
-	case *Truncated, *Accepted:
+	case *truncated, *accepted:
 		if h := f.About(); h.Leads && h.Mirrored {
 			return h.Source()
 		}
 	}
-	return At{}, false
+	return at{}, false
 }
 
 // failback is called on the promoted cluster for a fact of a cluster that mirrors it.
-func (x *cleanSwitch) failback(f Fact, promoted At, r *checks.Reporter) {
+func (x *cleanSwitch) failback(f fact, promoted at, r *checks.Reporter) {
 	h := f.About()
 	if !x.stopped || x.source != h.Cluster || promoted.ForgottenEnd >= max(x.end, 1) { // the operator has deleted the mirror, and so its LME
 		return
 	}
-	class := checks.Derived(r, h.Ledger, h.Place(), x.index, depend.Since(promoted.Place().MirrorStates(), x.index))
-	t, truncated := f.(*Truncated)
+	class := checks.Derived(r, h.Ledger, h.place(), x.index, depend.Since(promoted.place().MirrorStates(), x.index))
+	t, truncated := f.(*truncated)
 	if !truncated {
 		class.Exercised(property.CleanSwitch)
 		x.clean, x.stopped = false, false
@@ -120,11 +120,11 @@ func (x *cleanSwitch) failback(f Fact, promoted At, r *checks.Reporter) {
 	}
 	shared := sharedRemovals(t, math.MaxUint64)
 	if i := slices.IndexFunc(shared, func(b *record.Batch) bool { return b.Last < x.end && !promoted.Log().Cleaned(b) }); i >= 0 {
-		subject := promoted.Subject(symptom.NeedlessTruncation).ComparedWith(h.Cluster).On(h.Node).Batch(shared[i])
+		subject := promoted.subject(symptom.NeedlessTruncation).ComparedWith(h.Cluster).On(h.Node).Batch(shared[i])
 		claim := fmt.Sprintf("the failover to %s began with no lag at offset %d", promoted, x.end)
 		contradiction := fmt.Sprintf("during failback broker %s truncated %s to offset %d and removed %s",
 			h.Ledger.Name(h.Node), h, t.To, ledger.Contents(shared[i]))
-		v := h.Violation(subject, x.index, claim, contradiction)
+		v := h.violation(subject, x.index, claim, contradiction)
 		v.Harm, x.clean, x.stopped = property.NeedlessRecopy, false, false
 		class.Violated(property.CleanSwitch, v)
 	}

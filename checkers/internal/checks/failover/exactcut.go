@@ -32,41 +32,41 @@ type exactCut struct {
 type removal struct {
 	batch  *record.Batch
 	gap    int64 // if not -1, only this offset: compaction had removed it in favour of a record that is now truncated
-	by     *Truncated
+	by     *truncated
 	forLME bool
 }
 
-func (x *exactCut) observe(f Fact, r *checks.Reporter) {
+func (x *exactCut) observe(f fact, r *checks.Reporter) {
 	switch f := f.(type) {
-	case *StateChanged:
+	case *stateChanged:
 		if f.Value.State == record.Stopped { // the cluster is promoted without them
 			x.reportRemoved(&f.Head, property.DataLost, r)
 		}
 		x.unconfirmed = x.unconfirmed || f.Value.State == record.Preparing
-	case *LookedUp:
+	case *lookedUp:
 		x.checkLookup(f, r)
-	case *Rejected:
+	case *rejected:
 		x.rejectedAt = cmp.Or(x.rejectedAt, f.Index)
-	case *Truncated:
+	case *truncated:
 		if f.Leads && f.Mirrored && f.Cause != event.CutToLastStable {
 			x.noteRemoved(f)
 		}
-	case *Accepted:
+	case *accepted:
 		if x.rejectedAt = 0; x.unconfirmed {
 			x.unconfirmed = false
 			checkMatch(f, r)
 			x.reportBatches(&f.Head, r)
 		}
-	case *Appended:
+	case *batchAppended:
 		if f.FromSource && !f.Follower && !x.unconfirmed {
 			x.reportRemoved(&f.Head, property.NeedlessRecopy, r)
 		}
-	case *Finished:
+	case *finished:
 		x.reportRemoved(&f.Head, property.NeedlessRecopy, r)
 	}
 }
 
-func (x *exactCut) checkLookup(f *LookedUp, r *checks.Reporter) {
+func (x *exactCut) checkLookup(f *lookedUp, r *checks.Reporter) {
 	l := f.Ledger
 	if x.mayWipe = 0; f.Local {
 		x.localLME = f.Found
@@ -74,22 +74,22 @@ func (x *exactCut) checkLookup(f *LookedUp, r *checks.Reporter) {
 	if f.Failed || !l.Topology.PositionEpoch && !l.Topology.PositionOffset {
 		return
 	}
-	class := checks.Stored(r, l, depend.Since(f.Place().MirrorStates(), f.Index))
+	class := checks.Stored(r, l, depend.Since(f.place().MirrorStates(), f.Index))
 	switch class.Exercised(property.ExactCut); {
 	case f.Found:
 	case !f.Stored.Known && !x.localLME && !f.Local:
 		x.mayWipe = id.SetOf(f.Node)
 	case !f.Stored.Nothing():
-		subject := f.Subject(symptom.LMENotFound).On(f.Node, f.Broker).ComparedWith(l.Cluster(f.Broker))
+		subject := f.subject(symptom.LMENotFound).On(f.Node, f.Broker).ComparedWith(l.Cluster(f.Broker))
 		claim := fmt.Sprintf("%s was told by %s that there is no last mirrored epoch (-1)", subject.Replica(), l.Name(f.Broker))
-		v := f.Violation(subject, 0, claim,
-			fmt.Sprintf("%s stores %s for mirror %s", f.On(l.Cluster(f.Broker)), describeLME(l, f.Stored), l.Topology.Names.Mirror(f.Stored.Mirror)))
+		v := f.violation(subject, 0, claim,
+			fmt.Sprintf("%s stores %s for mirror %s", f.on(l.Cluster(f.Broker)), describeLME(l, f.Stored), l.Topology.Names.Mirror(f.Stored.Mirror)))
 		v.Harm = property.NeedlessRecopy
 		class.Violated(property.ExactCut, v)
 	}
 }
 
-func (x *exactCut) noteRemoved(f *Truncated) {
+func (x *exactCut) noteRemoved(f *truncated) {
 	forLME, since := f.Cause == event.AlignedToLME, x.rejectedAt
 	x.unconfirmed, x.rejectedAt = true, 0
 	if forLME && x.mayWipe.Has(f.Node) {
@@ -108,9 +108,9 @@ func (x *exactCut) noteRemoved(f *Truncated) {
 
 // sharedRemovals returns the truncated data batches that the source has had since before the given event. A mirror may go further
 // back to fill a compaction gap, and a restart above a batch is left to checkMatch.
-func sharedRemovals(f *Truncated, since uint64) (shared []*record.Batch) {
+func sharedRemovals(f *truncated, since uint64) (shared []*record.Batch) {
 	source, ok := f.Source()
-	if !ok || source.Aligning() || f.Ledger.ThinnedFor(source.Log()) {
+	if !ok || source.aligning() || f.Ledger.ThinnedFor(source.Log()) {
 		return nil
 	}
 	for _, x := range f.Removed {
@@ -145,7 +145,7 @@ func (x *exactCut) reportRemoved(f *Head, harm property.Harm, r *checks.Reporter
 		if !g.isMissing(f) {
 			continue
 		}
-		subject := f.Subject(symptom.NeedlessTruncation).ComparedWith(source.Cluster).On(g.by.Node).Batch(g.batch)
+		subject := f.subject(symptom.NeedlessTruncation).ComparedWith(source.Cluster).On(g.by.Node).Batch(g.batch)
 		what, found := "removed "+ledger.Contents(g.batch), harm
 		if g.gap >= 0 { // no fetch goes back for it
 			subject, found = subject.Shows(symptom.KeptGap), property.DataLost
@@ -153,12 +153,12 @@ func (x *exactCut) reportRemoved(f *Head, harm property.Harm, r *checks.Reporter
 				g.gap, ledger.Contents(g.batch))
 		}
 		claim := fmt.Sprintf("broker %s truncated %s to offset %d and %s", l.Name(g.by.Node), f, g.by.To, what)
-		v := f.Violation(subject, g.by.Index, claim, fmt.Sprintf("the source %s still has that batch", source))
+		v := f.violation(subject, g.by.Index, claim, fmt.Sprintf("the source %s still has that batch", source))
 		if v.Harm = found; harm == property.DataLost {
 			v.Detail.State = record.Stopped
 			v.Sentence += fmt.Sprintf("; the failover to %s lost it", f)
 		}
-		at := f.Place()
+		at := f.place()
 		if g.gap < 0 { // the truncation was wrong when it happened, whereas a gap is a fact about the present log
 			at = at.AsOf(g.by.Index)
 		}
@@ -192,7 +192,7 @@ func hasRecord(l *ledger.Ledger, log *ledger.Shadow, g removal) bool {
 }
 
 // checkMatch compares the logs, unless one of them has changed since the source answered.
-func checkMatch(f *Accepted, r *checks.Reporter) {
+func checkMatch(f *accepted, r *checks.Reporter) {
 	l, own, source := f.Ledger, f.Part.Replicas[f.Node], f.Part.Replicas[f.Broker]
 	r.Exercised(property.ExactCut)
 	probe := f.Probe
@@ -205,9 +205,9 @@ func checkMatch(f *Accepted, r *checks.Reporter) {
 		r.Violated(property.ExactCut, checks.Difference(l, f.Part, f.Node, f.Broker, from, f.Offset, claim))
 	} else if skipped := l.RecordsPassedOver(f.Part, own, source); len(skipped) > 0 {
 		words, facts := l.BeginsAbove(f.Part, f.Node, f.Broker, skipped)
-		subject := f.Subject(symptom.HighLogStart).On(f.Node, f.Broker).ComparedWith(l.Cluster(f.Broker)).Batch(skipped[0])
+		subject := f.subject(symptom.HighLogStart).On(f.Node, f.Broker).ComparedWith(l.Cluster(f.Broker)).Batch(skipped[0])
 		v := subject.Violation("the log start offset is too high after alignment: "+words, facts, [2]uint64{0, f.Index})
-		class := checks.PerRecord(r, l, f.Place(), committed.Is(skipped[0]), f.Place().Log(committed.ReusedOffsets))
+		class := checks.PerRecord(r, l, f.place(), committed.Is(skipped[0]), f.place().Log(committed.ReusedOffsets))
 		class.Violated(property.ExactCut, checks.WithHarm(property.DataLost, v))
 	}
 }

@@ -71,25 +71,25 @@ var causeOf = [record.NumReasons]string{
 	record.EqualNumbers:      "a source with this cluster's number",
 }
 
-func (x *failureHasCause) observe(f Fact, r *checks.Reporter) {
+func (x *failureHasCause) observe(f fact, r *checks.Reporter) {
 	switch f := f.(type) {
-	case *CauseSeen:
+	case *causeSeen:
 		x.of(f.Node).meet(f.Reason)
-	case *SourceResponded:
+	case *sourceResponded:
 		x.of(f.Node).responded(f)
-	case *StateAssumed:
+	case *stateAssumed:
 		x.of(f.Node).enter(f)
-	case *ReadReturned:
+	case *readReturned:
 		a := x.of(f.Node)
 		a.writing, a.spent = false, 0
 		if f.Value.State == record.Failed {
 			a.spent = x.stored
 		}
-	case *WriteReturned:
+	case *writeReturned:
 		x.of(f.Node).writing = false
-	case *StateRequested:
+	case *stateRequested:
 		x.requested(f)
-	case *StateStored:
+	case *stateStored:
 		x.check(f, r)
 	}
 }
@@ -108,14 +108,14 @@ func (a *attempt) meet(reason record.Reason) {
 	}
 }
 
-func (a *attempt) responded(f *SourceResponded) {
+func (a *attempt) responded(f *sourceResponded) {
 	a.silentSince = f.Ledger.Now
 	if f.Matches {
 		a.earlier, a.recent = a.recent, 0
 	}
 }
 
-func (a *attempt) enter(f *StateAssumed) {
+func (a *attempt) enter(f *stateAssumed) {
 	switch a.state = f.Value.State; {
 	case a.state == record.Failed:
 		a.spent, a.earlier, a.recent = a.causes(&f.Head), 0, 0
@@ -152,7 +152,7 @@ func (a *attempt) possibleCauses(h *Head) reasons {
 	return possible
 }
 
-func (x *failureHasCause) requested(f *StateRequested) {
+func (x *failureHasCause) requested(f *stateRequested) {
 	a := x.of(f.Node)
 	a.writing = true
 	if f.Value.State != record.Failed || f.Ledger.Now == 0 { // the cause of an initial state lies before the history
@@ -163,7 +163,7 @@ func (x *failureHasCause) requested(f *StateRequested) {
 	x.writes = x.writes[max(len(x.writes)-keptWrites, 0):]
 }
 
-func (x *failureHasCause) check(f *StateStored, r *checks.Reporter) {
+func (x *failureHasCause) check(f *stateStored, r *checks.Reporter) {
 	if f.Value.State != record.Failed {
 		return
 	}
@@ -178,14 +178,14 @@ func (x *failureHasCause) check(f *StateStored, r *checks.Reporter) {
 	if write.causes&reasonsOf(f.Reason) != 0 {
 		return
 	}
-	subject := f.Subject(symptom.GroundlessFailure).On(write.writer).InState(record.Failed)
+	subject := f.subject(symptom.GroundlessFailure).On(write.writer).InState(record.Failed)
 	claim := fmt.Sprintf("%s: %s stored FAILED", f, f.Ledger.Name(write.writer))
 	missing := "it gave no reason"
 	if f.Reason != record.NoReason && int(f.Reason) < record.NumReasons {
 		claim += " with reason " + f.Reason.Token()
 		missing = "that takes " + causeOf[f.Reason] + ", and it has met none since it last failed or made progress"
 	}
-	r.Violated(property.LegalState, f.Violation(subject, write.index, claim, missing))
+	r.Violated(property.LegalState, f.violation(subject, write.index, claim, missing))
 }
 
 func (x *failureHasCause) clone() failureHasCause {

@@ -48,27 +48,27 @@ type groupCommit struct {
 	lowerTo int64 // if overtaken, the offset to which it must be lowered before the log grows again; otherwise -1
 }
 
-func (x *groupOffset) observe(f Fact, r *checks.Reporter) {
+func (x *groupOffset) observe(f fact, r *checks.Reporter) {
 	switch f := f.(type) {
-	case *OffsetBounded:
+	case *offsetBounded:
 		if last := x.lastClamp(); last.start == f.Start && last.lastStable == f.LastStable && last.highWatermark == f.HighWatermark {
 			x.clamps = x.clamps[:len(x.clamps)-1]
 		}
 		x.clamps, x.leaderEpoch = append(x.clamps, clamp{f.Start, f.LastStable, f.HighWatermark, f.Index}), f.LeaderEpoch
-	case *Started:
+	case *mirroringStarted:
 		x.commits = slices.DeleteFunc(x.commits, func(c groupCommit) bool { return c.lowerTo < 0 })
-	case *OffsetStored:
+	case *offsetStored:
 		x.stored(f, r)
-	case *Resumed:
+	case *resumed:
 		checkResumed(f, r)
-	case *Appended:
+	case *batchAppended:
 		x.reportOvertaken(&f.Head, f.Batch.Last, r)
-	case *Finished:
+	case *finished:
 		x.reportOvertaken(&f.Head, 1<<62, r)
 	}
 }
 
-func (x *groupOffset) stored(f *OffsetStored, r *checks.Reporter) {
+func (x *groupOffset) stored(f *offsetStored, r *checks.Reporter) {
 	l, byMirror := f.Ledger, f.By == record.CommitMirror || f.By == record.CommitLower
 	x.commits = slices.DeleteFunc(x.commits, func(c groupCommit) bool {
 		return c.group == f.Group && (f.Offset <= c.lowerTo || c.lowerTo < 0 && !byMirror)
@@ -85,8 +85,8 @@ func (x *groupOffset) stored(f *OffsetStored, r *checks.Reporter) {
 		if restarted := f.By == record.CommitLower && runBegan > c.index; c.group == f.Group && c.lowerTo < 0 && !restarted {
 			subject := commitSubject(f, symptom.OverwrittenCommit)
 			claim := fmt.Sprintf("offset %d was committed after STOPPED", c.offset)
-			class := checks.Stored(r, l, depend.Since(f.Place().MirrorStates(), c.index), depend.Since(f.Place().Offset(f.Group), c.index))
-			class.Violated(property.GroupOffset, f.Violation(subject, c.index, claim, describeCommit(f)+", overwriting it"))
+			class := checks.Stored(r, l, depend.Since(f.place().MirrorStates(), c.index), depend.Since(f.place().Offset(f.Group), c.index))
+			class.Violated(property.GroupOffset, f.violation(subject, c.index, claim, describeCommit(f)+", overwriting it"))
 		}
 	}
 	switch log := l.LeaderLog(f.Part, f.Cluster); {
@@ -94,26 +94,26 @@ func (x *groupOffset) stored(f *OffsetStored, r *checks.Reporter) {
 	case l.Topology.LowersOffsets && x.leaderEpoch == f.LeaderEpoch && log.End < f.Offset && f.Offset <= x.lastClamp().highWatermark:
 		x.commits = append(x.commits, groupCommit{f.Group, f.Offset, f.Index, log.End})
 	default:
-		class := offsetCheck(r, f.At, f.Group)
+		class := offsetCheck(r, f.at, f.Group)
 		class.Exercised(property.GroupOffset)
 		if s, problem := x.misplaced(f, log); s != symptom.None {
-			class.Violated(property.GroupOffset, f.Violation(commitSubject(f, s), 0, describeCommit(f), problem))
+			class.Violated(property.GroupOffset, f.violation(commitSubject(f, s), 0, describeCommit(f), problem))
 		}
 	}
 }
 
 // offsetCheck starts a check that compares a group's committed offset with the log. A batch that was lost before the group existed
 // has moved none of its offsets.
-func offsetCheck(r *checks.Reporter, a At, group id.Node) checks.Class {
-	at := a.Place()
+func offsetCheck(r *checks.Reporter, a at, group id.Node) checks.Class {
+	at := a.place()
 	return checks.Stored(r, a.Ledger, depend.SinceFirstRead(at.Log(committed.Any), group), depend.SinceFirstRead(at.MirrorStates(), group),
 		at.Offset(group))
 }
 
 // skipCheck starts a check that a group has not moved past a batch. Only damage between that batch and its position can have moved it
 // so far. The loss of an offset that has been committed again cannot.
-func skipCheck(r *checks.Reporter, f *Resumed, first *record.Batch, position int64) checks.Class {
-	at := f.Place()
+func skipCheck(r *checks.Reporter, f *resumed, first *record.Batch, position int64) checks.Class {
+	at := f.place()
 	passed := committed.Offsets(first.Base, position-1)
 	if first.Transactional { // its marker decides whether the group gets it
 		passed = committed.Either(passed, committed.ProducerState(first.ProducerID))
@@ -122,16 +122,16 @@ func skipCheck(r *checks.Reporter, f *Resumed, first *record.Batch, position int
 		depend.Since(at.Offset(f.Group), f.Index))
 }
 
-func commitSubject(f *OffsetStored, s symptom.Symptom) about.Subject {
-	return f.Subject(s).Client(f.Group).At(f.Offset).InEpoch(f.Epoch)
+func commitSubject(f *offsetStored, s symptom.Symptom) about.Subject {
+	return f.subject(s).Client(f.Group).At(f.Offset).InEpoch(f.Epoch)
 }
 
-func describeCommit(f *OffsetStored) string {
+func describeCommit(f *offsetStored) string {
 	return fmt.Sprintf("the mirror committed offset %d (leader epoch %d) for group %s in %s", f.Offset, f.Epoch, f.Ledger.Name(f.Group), f)
 }
 
 // misplaced says what is wrong with the place of a mirror's commit in the leader's log, or returns symptom.None.
-func (x *groupOffset) misplaced(f *OffsetStored, log *ledger.Shadow) (s symptom.Symptom, problem string) {
+func (x *groupOffset) misplaced(f *offsetStored, log *ledger.Shadow) (s symptom.Symptom, problem string) {
 	high := log.HighWatermark // a new leader's may lag behind its predecessor's
 	for _, b := range f.History.Below(f.Offset) {
 		undisputed := b.Fate == committed.None || b.Fate == committed.Deleted // the predecessor may also have deleted more
@@ -176,7 +176,7 @@ func (x *groupOffset) lastClamp() clamp {
 // wasInLog reports whether a commit fits its own clamp, although the log now starts elsewhere.
 // A delayed commit may have an earlier clamp than the last. It must then be as good as one that arrived on time:
 // it copies an offset that the source still had when the commit that it replaces was made here.
-func (x *groupOffset) wasInLog(f *OffsetStored, log *ledger.Shadow, raised bool) bool {
+func (x *groupOffset) wasInLog(f *offsetStored, log *ledger.Shadow, raised bool) bool {
 	if last := x.lastClamp(); last.start <= f.Offset && f.Offset < log.Start || raised && f.Offset == last.start {
 		return true
 	}
@@ -204,17 +204,17 @@ func (x *groupOffset) reportOvertaken(f *Head, last int64, r *checks.Reporter) {
 		if c.lowerTo < 0 || last < c.lowerTo {
 			return false
 		}
-		subject := f.Subject(symptom.WrongCommit).Client(c.group).At(c.offset)
+		subject := f.subject(symptom.WrongCommit).Client(c.group).At(c.offset)
 		claim := fmt.Sprintf("the mirror committed offset %d for group %s in %s after the log was truncated to offset %d",
 			c.offset, f.Ledger.Name(c.group), f, c.lowerTo)
-		offsetCheck(r, f.At, c.group).Violated(property.GroupOffset, f.Violation(subject, c.index, claim, "it did not lower it"))
+		offsetCheck(r, f.at, c.group).Violated(property.GroupOffset, f.violation(subject, c.index, claim, "it did not lower it"))
 		return true
 	})
 }
 
-func checkResumed(f *Resumed, r *checks.Reporter) {
+func checkResumed(f *resumed, r *checks.Reporter) {
 	resumed := f.Ledger.Was.Resumed
-	if offsetCheck(r, f.At, f.Group).Exercised(property.GroupOffset); resumed.Skipped == 0 {
+	if offsetCheck(r, f.at, f.Group).Exercised(property.GroupOffset); resumed.Skipped == 0 {
 		return
 	}
 	class := skipCheck(r, f, resumed.First, resumed.At)
@@ -225,7 +225,7 @@ func checkResumed(f *Resumed, r *checks.Reporter) {
 	if resumed.ByCommit {
 		action = "committed"
 	}
-	subject := f.Subject(symptom.SkippedRecords).Client(f.Group).Batch(resumed.First).Counting(int(resumed.Skipped))
+	subject := f.subject(symptom.SkippedRecords).Client(f.Group).Batch(resumed.First).Counting(int(resumed.Skipped))
 	claim := fmt.Sprintf("group %s %s offset %d in %s", f.Ledger.Name(f.Group), action, resumed.At, f)
 	contradiction := fmt.Sprintf("it skipped %s that it never read, starting with %s",
 		ledger.Several(resumed.Skipped, "record", "records"), ledger.Contents(resumed.First))
@@ -233,7 +233,7 @@ func checkResumed(f *Resumed, r *checks.Reporter) {
 		subject = subject.Shows(symptom.WithheldRecords)
 		contradiction += ", which was withheld from it as aborted and is now committed"
 	}
-	class.Violated(property.GroupOffset, f.Violation(subject, 0, claim, contradiction))
+	class.Violated(property.GroupOffset, f.violation(subject, 0, claim, contradiction))
 }
 
 func (x *groupOffset) appendState(dst []byte) []byte {

@@ -65,7 +65,7 @@ type resource struct {
 const deleted = -1
 
 // foldLives follows the creation and deletion of topics and mirrors in the metadata logs.
-func (r *FactReader) foldLives(l *ledger.Ledger, c id.Cluster, e *event.Event) {
+func (r *factReader) foldLives(l *ledger.Ledger, c id.Cluster, e *event.Event) {
 	key := resource{cluster: c, mirror: e.Mirror}
 	if e.Kind == event.TopicCreated || e.Kind == event.TopicRemoved {
 		key = resource{cluster: c, topic: e.Partition.Topic}
@@ -92,16 +92,16 @@ func (r *FactReader) foldLives(l *ledger.Ledger, c id.Cluster, e *event.Event) {
 }
 
 // entry returns the current entry of a partition in mirror m. Its life is deleted if the topic or the mirror is.
-func (r *FactReader) entry(a At, m id.Mirror) Entry {
+func (r *factReader) entry(a at, m id.Mirror) entry {
 	topic, mirror := r.lives[resource{cluster: a.Cluster, topic: a.Part.ID.Topic}], r.lives[resource{cluster: a.Cluster, mirror: m}]
 	if min(topic, mirror) == deleted {
-		return Entry{m, deleted}
+		return entry{m, deleted}
 	}
-	return Entry{m, max(topic, mirror)}
+	return entry{m, max(topic, mirror)}
 }
 
 // outdated reports whether a replica's event is about a deleted topic.
-func (r *FactReader) outdated(a At, e *event.Event) bool {
+func (r *factReader) outdated(a at, e *event.Event) bool {
 	if a.Incarnation() == 0 {
 		return false
 	}
@@ -113,7 +113,7 @@ func (r *FactReader) outdated(a At, e *event.Event) bool {
 
 // outdatedEntry reports whether an event about a mirror is about a deleted entry. Without a stamp it is until the tombstone is
 // stored, and while the broker has a replica of the deleted topic.
-func (r *FactReader) outdatedEntry(a At, entry Entry, e *event.Event) bool {
+func (r *factReader) outdatedEntry(a at, entry entry, e *event.Event) bool {
 	number := a.Ledger.Entry(a.ClusterPart, e.Mirror).Number
 	firstState := e.Kind == event.StateStored && typed.AsStateStored(e).Before == record.Unknown
 	if firstState && entry.Life != deleted { // an empty entry gets no tombstone
@@ -125,11 +125,11 @@ func (r *FactReader) outdatedEntry(a At, entry Entry, e *event.Event) bool {
 	return r.outdated(a, e) || slices.Contains(r.orphaned, number)
 }
 
-// OutdatedState reports whether e commits a state of a deleted topic or mirror. No checker should see it.
-func (r *FactReader) OutdatedState(l *ledger.Ledger, e *event.Event) bool {
+// outdatedState reports whether e commits a state of a deleted topic or mirror. No checker should see it.
+func (r *factReader) outdatedState(l *ledger.Ledger, e *event.Event) bool {
 	c := l.Cluster(e.Node)
 	if e.Kind != event.StateCommitted || e.Life == 0 || c == ledger.NoCluster {
 		return false
 	}
-	return e.Life != r.entry(head(l, l.Part(e.Partition), c, e).At, e.Mirror).Life
+	return e.Life != r.entry(head(l, l.Part(e.Partition), c, e).at, e.Mirror).Life
 }

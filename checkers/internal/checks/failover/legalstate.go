@@ -20,7 +20,7 @@ import (
 type legalState struct{ entries []entryHistory }
 
 type entryHistory struct {
-	entry     Entry
+	entry     entry
 	values    []storedState // oldest first
 	forgotten uint64        // reads that began before this event may have seen a value that is no longer kept
 	reads     []pendingRead
@@ -45,34 +45,34 @@ type pendingRead struct {
 // keptValues bounds the replaced values that are kept of an entry.
 const keptValues = 32
 
-func (x *legalState) observe(f Fact, r *checks.Reporter) {
+func (x *legalState) observe(f fact, r *checks.Reporter) {
 	switch f := f.(type) {
-	case *StateRequested:
+	case *stateRequested:
 		checkMarkersCommitted(f, r)
-	case *StateStored:
+	case *stateStored:
 		checkTransition(f, r)
-		h := x.history(f.Entry)
+		h := x.history(f.entry)
 		h.values = append(h.values, storedState{State: f.Value, request: f.Request})
-	case *StateCommitted:
-		x.history(f.Entry).commit(f, r)
-	case *LMECommitted:
-		if h := x.history(f.Entry); f.LeaderEpoch >= 0 && f.LME != h.lme { // writing the same LME again changes nothing
+	case *stateCommitted:
+		x.history(f.entry).commit(f, r)
+	case *lmeCommitted:
+		if h := x.history(f.entry); f.LeaderEpoch >= 0 && f.LME != h.lme { // writing the same LME again changes nothing
 			h.lme = f.LME
 			h.checkFenced(&f.Head, f.LeaderEpoch, fmt.Sprint("last mirrored epoch ", f.LME.Epoch), r)
 		}
-	case *ReadCalled:
-		h := x.history(f.Entry)
+	case *readCalled:
+		h := x.history(f.entry)
 		h.reads = slices.DeleteFunc(h.reads, func(p pendingRead) bool { return p.node == f.Node })
 		h.reads = append(h.reads, pendingRead{f.Node, f.Request, f.Index})
-	case *ReadReturned:
-		x.history(f.Entry).checkRead(f, r)
-	case *WriteReturned:
-		x.history(f.Entry).checkWrite(f, r)
+	case *readReturned:
+		x.history(f.entry).checkRead(f, r)
+	case *writeReturned:
+		x.history(f.entry).checkWrite(f, r)
 	}
 }
 
 // history returns that of an entry. It starts as UNKNOWN, and replaces any earlier one of the same mirror.
-func (x *legalState) history(entry Entry) *entryHistory {
+func (x *legalState) history(entry entry) *entryHistory {
 	i := slices.IndexFunc(x.entries, func(h entryHistory) bool { return h.entry.Mirror == entry.Mirror })
 	if i < 0 {
 		i, x.entries = len(x.entries), append(x.entries, entryHistory{})
@@ -83,28 +83,28 @@ func (x *legalState) history(entry Entry) *entryHistory {
 	return &x.entries[i]
 }
 
-func checkTransition(f *StateStored, r *checks.Reporter) {
+func checkTransition(f *stateStored, r *checks.Reporter) {
 	from, to, names := f.From, f.Value.State, f.Ledger.Topology.Names
 	if r.Exercised(property.LegalState); from != to && (int(to) >= record.States || ledger.LegalFrom[to]&(1<<from) == 0) {
-		subject := f.Subject(symptom.IllegalTransition).InState(to)
+		subject := f.subject(symptom.IllegalTransition).InState(to)
 		r.Violated(property.LegalState,
-			f.Violation(subject, 0, fmt.Sprintf("%s: coordinator %s stored %s → %s for leader epoch %d", f, f.Ledger.Name(f.Node),
+			f.violation(subject, 0, fmt.Sprintf("%s: coordinator %s stored %s → %s for leader epoch %d", f, f.Ledger.Name(f.Node),
 				from.Name(names), to.Name(names), f.Value.LeaderEpoch), "that is an illegal transition"))
 	}
 }
 
-func checkMarkersCommitted(f *StateRequested, r *checks.Reporter) {
+func checkMarkersCommitted(f *stateRequested, r *checks.Reporter) {
 	log := f.Part.Replicas[f.Node]
-	if b := log.Newest(); f.From == record.Stopping && f.Value.State == record.Stopped && b != nil && !b.IsData() && f.SinceStop(b) {
+	if b := log.Newest(); f.From == record.Stopping && f.Value.State == record.Stopped && b != nil && !b.IsData() && f.sinceStop(b) {
 		if r.Exercised(property.LegalState); log.HighWatermark <= b.Last && b.Origin.Node == f.Node && b.LeaderEpoch == f.Value.LeaderEpoch {
-			subject := f.Subject(symptom.PrematureCommit).On(f.Node).Batch(b)
-			r.Violated(property.LegalState, f.Violation(subject, b.Origin.Event, subject.Replica()+" asked to store STOPPED",
+			subject := f.subject(symptom.PrematureCommit).On(f.Node).Batch(b)
+			r.Violated(property.LegalState, f.violation(subject, b.Origin.Event, subject.Replica()+" asked to store STOPPED",
 				fmt.Sprintf("its %s is not committed: the high watermark is %d", ledger.Spell(b), log.HighWatermark)))
 		}
 	}
 }
 
-func (h *entryHistory) commit(f *StateCommitted, r *checks.Reporter) {
+func (h *entryHistory) commit(f *stateCommitted, r *checks.Reporter) {
 	i := slices.IndexFunc(h.values, func(v storedState) bool { return v.State == f.Value })
 	if i < 0 || h.values[i].committed { // a new coordinator may report a commit again
 		return
@@ -122,7 +122,7 @@ func (h *entryHistory) commit(f *StateCommitted, r *checks.Reporter) {
 }
 
 func (h *entryHistory) checkFenced(f *Head, epoch int32, what string, r *checks.Reporter) {
-	class := checks.Stored(r, f.Ledger, depend.Since(f.Place().MirrorEntry(h.entry.Mirror), h.highestAt))
+	class := checks.Stored(r, f.Ledger, depend.Since(f.place().MirrorEntry(h.entry.Mirror), h.highestAt))
 	if h.highest >= 0 {
 		class.Exercised(property.LegalState)
 	}
@@ -131,12 +131,12 @@ func (h *entryHistory) checkFenced(f *Head, epoch int32, what string, r *checks.
 		return
 	}
 	claim := fmt.Sprintf("%s: a write from leader epoch %d was committed", f, h.highest)
-	class.Violated(property.LegalState, f.Violation(f.Subject(symptom.StaleState), h.highestAt, claim,
+	class.Violated(property.LegalState, f.violation(f.subject(symptom.StaleState), h.highestAt, claim,
 		fmt.Sprintf("a stale write of %s from leader epoch %d took effect after it at coordinator %s", what, epoch, f.Ledger.Name(f.Node))))
 }
 
 // checkRead skips a deposed leader, which may be told anything by a coordinator that was deposed with it. Its writes are fenced.
-func (h *entryHistory) checkRead(f *ReadReturned, r *checks.Reporter) {
+func (h *entryHistory) checkRead(f *readReturned, r *checks.Reporter) {
 	i := slices.IndexFunc(h.reads, func(p pendingRead) bool { return p.node == f.Node && p.request == f.Request })
 	if i < 0 {
 		return
@@ -150,7 +150,7 @@ func (h *entryHistory) checkRead(f *ReadReturned, r *checks.Reporter) {
 	}
 }
 
-func (h *entryHistory) checkWrite(f *WriteReturned, r *checks.Reporter) {
+func (h *entryHistory) checkWrite(f *writeReturned, r *checks.Reporter) {
 	if stored := func(v storedState) bool { return v.request == f.Request }; slices.ContainsFunc(h.values[1:], stored) {
 		h.checkAnswer((*StateFact)(f), 0, "was told that its write was stored as", "the coordinator stored", stored, r)
 	}
@@ -158,7 +158,7 @@ func (h *entryHistory) checkWrite(f *WriteReturned, r *checks.Reporter) {
 
 // checkAnswer requires the state and state epoch of f to be those of a possible value.
 func (h *entryHistory) checkAnswer(f *StateFact, since uint64, got, could string, possible func(storedState) bool, r *checks.Reporter) {
-	class, names := checks.Stored(r, f.Ledger, depend.Since(f.Place().MirrorEntry(h.entry.Mirror), since)), f.Ledger.Topology.Names
+	class, names := checks.Stored(r, f.Ledger, depend.Since(f.place().MirrorEntry(h.entry.Mirror), since)), f.Ledger.Topology.Names
 	class.Exercised(property.LegalState)
 	if slices.ContainsFunc(h.values, func(v storedState) bool {
 		sameRun := since == 0 || v.Run == f.Value.Run // only a read returns the run
@@ -171,9 +171,9 @@ func (h *entryHistory) checkAnswer(f *StateFact, since uint64, got, could string
 			could += fmt.Sprintf(" %s#%d", v.State.State.Name(names), v.StateEpoch)
 		}
 	}
-	subject := f.Subject(symptom.StaleState).On(f.Node).InState(f.Value.State)
+	subject := f.subject(symptom.StaleState).On(f.Node).InState(f.Value.State)
 	claim := fmt.Sprintf("%s: %s %s %s#%d", f, f.Ledger.Name(f.Node), got, f.Value.State.Name(names), f.Value.StateEpoch)
-	class.Violated(property.LegalState, f.Violation(subject, since, claim, could))
+	class.Violated(property.LegalState, f.violation(subject, since, claim, could))
 }
 
 func (x *legalState) appendState(dst []byte) []byte {

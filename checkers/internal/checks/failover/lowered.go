@@ -24,19 +24,19 @@ type loweredOffsets struct {
 	reopened bool // one of those truncations removed a marker that aborts, so a group may have moved past records without reading them
 }
 
-func (x *loweredOffsets) observe(f Fact, r *checks.Reporter) {
+func (x *loweredOffsets) observe(f fact, r *checks.Reporter) {
 	if h := f.About(); !h.Leads || !h.Ledger.Topology.LowersOffsets || h.Incarnation() > 0 {
 		return
 	}
 	switch f := f.(type) {
-	case *Truncated:
+	case *truncated:
 		if f.Cause == event.RestartedAt && len(f.Removed) == 0 { // an empty log steps back to the base of the batch that it starts in
 			x.start = max(f.To, f.From)
 		} else if f.To < f.From {
 			reopened := x.reopened || slices.ContainsFunc(f.Removed, abortsTransactions)
 			*x = loweredOffsets{index: f.Index, end: max(x.end, f.From), reopened: reopened}
 		}
-	case *Appended:
+	case *batchAppended:
 		if x.index == 0 || !f.Batch.IsData() && f.Batch.Control != record.Commit || f.Ledger.WasTrimmed(f.Part, f.Batch) ||
 			f.History.Has(f.Batch, func(y committed.Batch) bool { return y.Committed > 0 }) { // the same records again
 			return
@@ -51,7 +51,7 @@ func (x *loweredOffsets) observe(f Fact, r *checks.Reporter) {
 }
 
 // check looks at the newest offset of each group in one partition of __consumer_offsets.
-func (x *loweredOffsets) check(f *Appended, h *committed.History, r *checks.Reporter) {
+func (x *loweredOffsets) check(f *batchAppended, h *committed.History, r *checks.Reporter) {
 	var seen []record.Group
 	limit := max(f.Batch.Base, x.start)
 	if x.reopened {
@@ -67,10 +67,10 @@ func (x *loweredOffsets) check(f *Appended, h *committed.History, r *checks.Repo
 			}
 			seen = append(seen, g.Group)
 			if (b.Committed < x.index || g.Origin == record.CommitLower) && limit < g.Offset && g.Offset <= x.end {
-				subject := f.Subject(symptom.WrongCommit).On(f.Node).Client(g.Group.Client).Batch(f.Batch)
+				subject := f.subject(symptom.WrongCommit).On(f.Node).Client(g.Group.Client).Batch(f.Batch)
 				claim := subject.Replica() + " mirrored " + ledger.Spell(f.Batch) + " after a truncation"
 				contradiction := fmt.Sprintf("group %s still has offset %d from before it", f.Ledger.Name(g.Group.Client), g.Offset)
-				offsetCheck(r, f.At, g.Group.Client).Violated(property.GroupOffset, f.Violation(subject, x.index, claim, contradiction))
+				offsetCheck(r, f.at, g.Group.Client).Violated(property.GroupOffset, f.violation(subject, x.index, claim, contradiction))
 			}
 		}
 	}
@@ -81,7 +81,7 @@ func abortsTransactions(e ledger.Entry) bool {
 }
 
 // firstUndecided returns the offset of the leader's first batch whose outcome was not known before the append.
-func firstUndecided(f *Appended) int64 {
+func firstUndecided(f *batchAppended) int64 {
 	log := f.Part.Replicas[f.Node]
 	appendedTo := log.TransactionOf(f.Batch) // the transaction that the batch continues or commits
 	for _, e := range log.Log {

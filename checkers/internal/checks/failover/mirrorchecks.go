@@ -14,15 +14,15 @@ import (
 //
 // The facts depend on every event, and the suite asks them which events are outdated. So it calls Checks first, and for every event.
 type Checks struct {
-	reader FactReader
+	reader factReader
 	rows   checks.PerCluster[partitionChecks]
 }
 
 // New returns the checker of a new run.
-func New() Checks { return Checks{reader: NewFactReader()} }
+func New() Checks { return Checks{reader: newFactReader()} }
 
 // Outdated reports whether e belongs to a deleted incarnation or a deposed coordinator, so that no other checker should judge it.
-func (c *Checks) Outdated(l *ledger.Ledger, e *event.Event) bool { return c.reader.OutdatedState(l, e) }
+func (c *Checks) Outdated(l *ledger.Ledger, e *event.Event) bool { return c.reader.outdatedState(l, e) }
 
 // Share says that clones will be taken, by several goroutines at a time.
 func (c *Checks) Share() { c.reader.Share() }
@@ -43,7 +43,7 @@ type partitionChecks struct {
 	lme          positionDurable
 }
 
-func (c *Checks) at(a At) *partitionChecks {
+func (c *Checks) at(a at) *partitionChecks {
 	row := c.rows.At(a.Ledger, a.Part, a.Cluster)
 	if row.incarnation != a.Incarnation() {
 		*row = partitionChecks{incarnation: a.Incarnation()}
@@ -51,11 +51,11 @@ func (c *Checks) at(a At) *partitionChecks {
 	return row
 }
 
-func (c *Checks) deliver(f Fact, r *checks.Reporter) {
+func (c *Checks) deliver(f fact, r *checks.Reporter) {
 	if source, ok := failbackSource(f); ok {
 		c.at(source).cleanSwitch.failback(f, source, r)
 	}
-	row := c.at(f.About().At)
+	row := c.at(f.About().at)
 	row.prefix.observe(f, r)
 	row.exactCut.observe(f, r)
 	row.replicas.observe(f, r)
@@ -71,14 +71,14 @@ func (c *Checks) deliver(f Fact, r *checks.Reporter) {
 
 // Observe is as in checks.Checker.
 func (c *Checks) Observe(l *ledger.Ledger, e *event.Event, r *checks.Reporter) {
-	c.reader.Read(l, e, func(f Fact) { c.deliver(f, r) })
+	c.reader.Read(l, e, func(f fact) { c.deliver(f, r) })
 }
 
 // Finish is as in checks.Checker.
 func (c *Checks) Finish(l *ledger.Ledger, r *checks.Reporter) {
 	for _, pt := range l.Parts {
 		for cluster := range pt.In {
-			c.deliver(&Finished{Head: Head{At: At{Ledger: l, Part: pt}.On(id.Cluster(cluster)), Node: id.None}}, r)
+			c.deliver(&finished{Head: Head{at: at{Ledger: l, Part: pt}.on(id.Cluster(cluster)), Node: id.None}}, r)
 		}
 	}
 }

@@ -31,9 +31,9 @@ type noOpenTransaction struct {
 // stableBound is four request timeouts without a fault in the promoted cluster.
 const stableBound = 120 * id.Second
 
-func (x *noOpenTransaction) observe(f Fact, r *checks.Reporter) {
+func (x *noOpenTransaction) observe(f fact, r *checks.Reporter) {
 	switch f := f.(type) {
-	case *StateChanged:
+	case *stateChanged:
 		if log := f.Log(); f.Mirrored {
 			x.checkStable(&f.Head, r)
 			x.stopped = false
@@ -44,13 +44,13 @@ func (x *noOpenTransaction) observe(f Fact, r *checks.Reporter) {
 			}
 			x.checkOpen(&f.Head, r)
 		}
-	case *ReplicasChanged:
+	case *replicasChanged:
 		if f.Registration {
 			x.checkOpen(&f.Head, r)
 		}
-	case *StopBlocked:
+	case *stopBlocked:
 		reportBlockedStop(f, r)
-	case *Finished:
+	case *finished:
 		x.checkOpen(&f.Head, r)
 		x.checkStable(&f.Head, r)
 	}
@@ -60,7 +60,7 @@ func (x *noOpenTransaction) checkOpen(f *Head, r *checks.Reporter) {
 	if !x.stopped {
 		return
 	}
-	at := f.Place()
+	at := f.place()
 	if x.exercised {
 		checks.Derived(r, f.Ledger, at, x.began).Exercised(property.NoOpenTransaction)
 	}
@@ -69,8 +69,8 @@ func (x *noOpenTransaction) checkOpen(f *Head, r *checks.Reporter) {
 		for i := 0; log != nil && f.ISR.Has(id.Node(n)) && log.LostEnd == 0 && i < len(log.Open); i++ {
 			if t := &log.Open[i]; t.First < x.limit && (!x.cancelled || !f.Ledger.AwaitsCoordinator(f.Part, f.Cluster, t)) {
 				class := checks.Derived(r, f.Ledger, at, x.began, x.dependenciesOf(f, t.Producer())...)
-				subject := f.Subject(symptom.OpenTransaction).On(id.Node(n)).At(x.limit).Transaction(t.First)
-				class.Violated(property.NoOpenTransaction, f.Violation(subject, t.Index, fmt.Sprintf("%s is STOPPED at offset %d", f, x.limit),
+				subject := f.subject(symptom.OpenTransaction).On(id.Node(n)).At(x.limit).Transaction(t.First)
+				class.Violated(property.NoOpenTransaction, f.violation(subject, t.Index, fmt.Sprintf("%s is STOPPED at offset %d", f, x.limit),
 					fmt.Sprintf("on ISR member %s %s is still open", f.Ledger.Name(id.Node(n)), ledger.SpellTxn(t))))
 			}
 		}
@@ -80,7 +80,7 @@ func (x *noOpenTransaction) checkOpen(f *Head, r *checks.Reporter) {
 // dependenciesOf returns what decides whether the stop ends a producer's transaction. The mirror state since its first batch tells the stop
 // that the log is a copy. The stop of a copy aborts the transaction, whatever its coordinator knows.
 func (x *noOpenTransaction) dependenciesOf(f *Head, producerID int64) []depend.Dependency {
-	at := f.Place()
+	at := f.place()
 	states := depend.Since(at.MirrorStates(), committed.FirstCommit(&f.History, committed.Producer(producerID)))
 	if !x.cancelled {
 		return []depend.Dependency{states}
@@ -88,8 +88,8 @@ func (x *noOpenTransaction) dependenciesOf(f *Head, producerID int64) []depend.D
 	return []depend.Dependency{states, at.Producer(producerID), at.Log(committed.ProducerState(producerID))}
 }
 
-func reportBlockedStop(f *StopBlocked, r *checks.Reporter) {
-	subject := f.Subject(symptom.BlockedStop).On(f.Node)
+func reportBlockedStop(f *stopBlocked, r *checks.Reporter) {
+	subject := f.subject(symptom.BlockedStop).On(f.Node)
 	transaction, why, since := "a transaction of producer "+ledger.Num(f.Producer), "", f.Index
 	log := f.Part.Replicas[f.Node]
 	for i := range log.Open {
@@ -99,10 +99,10 @@ func reportBlockedStop(f *StopBlocked, r *checks.Reporter) {
 			break
 		}
 	}
-	class := checks.Derived(r, f.Ledger, f.Place(), f.Stop.Index)
+	class := checks.Derived(r, f.Ledger, f.place(), f.Stop.Index)
 	class.Exercised(property.NoOpenTransaction)
 	class.Violated(property.NoOpenTransaction,
-		f.Violation(subject, since, "the stop of "+subject.Replica()+" has to abort "+transaction, "it has given up and stays in STOPPING"+why))
+		f.violation(subject, since, "the stop of "+subject.Replica()+" has to abort "+transaction, "it has given up and stays in STOPPING"+why))
 }
 
 // whyUnmarked says why a log has no marker for the producer's transaction that begins at offset first, as a suffix of a sentence.
@@ -124,13 +124,13 @@ func (x *noOpenTransaction) checkStable(f *Head, r *checks.Reporter) {
 	if !commits || log.LastStable() >= x.limit || x.cancelled && len(log.Open) > 0 && log.Open[0].First < x.limit {
 		return
 	}
-	class, due := checks.Derived(r, l, f.Place(), x.began).Bounded(l, checks.Commit(f.Part, f.Cluster), x.at, checks.After(l, stableBound))
+	class, due := checks.Derived(r, l, f.place(), x.began).Bounded(l, checks.Commit(f.Part, f.Cluster), x.at, checks.After(l, stableBound))
 	if due {
-		subject := f.Subject(symptom.StuckLastStableOffset).On(f.Leader).At(log.LastStable())
+		subject := f.subject(symptom.StuckLastStableOffset).On(f.Leader).At(log.LastStable())
 		claim := fmt.Sprintf("the last stable offset of %s is still %d, %v after STOPPED was stored",
 			subject.Replica(), log.LastStable(), l.Now-x.at)
 		contradiction := fmt.Sprintf("it should have reached offset %d", x.limit)
-		class.Violated(property.NoOpenTransaction, f.Violation(subject, x.index, claim, contradiction))
+		class.Violated(property.NoOpenTransaction, f.violation(subject, x.index, claim, contradiction))
 	}
 }
 

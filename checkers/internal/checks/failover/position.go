@@ -29,31 +29,31 @@ type positionDurable struct {
 
 // sealedLME is the LME of an entry that was visibly STOPPED.
 type sealedLME struct {
-	entry Entry
+	entry entry
 	lme   ledger.MirrorPosition
 	index uint64
 }
 
-func (x *positionDurable) observe(f Fact, r *checks.Reporter) {
+func (x *positionDurable) observe(f fact, r *checks.Reporter) {
 	switch f := f.(type) {
-	case *StateChanged:
+	case *stateChanged:
 		if f.Value.State == record.Stopping && f.From != record.Stopping {
 			x.sealed = slices.DeleteFunc(x.sealed, func(s sealedLME) bool { return s.entry.Mirror == f.Mirror })
 			x.recorded, x.logEnd = false, 0
 		}
-	case *StateCommitted:
+	case *stateCommitted:
 		x.seal((*StateFact)(f), r)
-	case *ReadReturned:
+	case *readReturned:
 		x.seal((*StateFact)(f), r)
-	case *LMECommitted:
-		if s := x.find(f.Entry); s != nil {
-			class := checks.Stored(r, f.Ledger, depend.Since(f.Place().MirrorEntry(f.Mirror), s.index))
+	case *lmeCommitted:
+		if s := x.find(f.entry); s != nil {
+			class := checks.Stored(r, f.Ledger, depend.Since(f.place().MirrorEntry(f.Mirror), s.index))
 			class.Exercised(property.PositionDurable)
 			if !sameLME(f.Ledger, f.LME, s.lme) {
-				subject := f.Subject(symptom.WrongLME)
+				subject := f.subject(symptom.WrongLME)
 				claim := fmt.Sprintf("the __mirror_state entry of %s had %s at STOPPED", f, describeLME(f.Ledger, s.lme))
 				contradiction := fmt.Sprintf("now it has %s at coordinator %s", describeLME(f.Ledger, f.LME), f.Ledger.Name(f.Node))
-				class.Violated(property.PositionDurable, f.Violation(subject, s.index, claim, contradiction))
+				class.Violated(property.PositionDurable, f.violation(subject, s.index, claim, contradiction))
 			}
 			s.lme = f.LME
 		} else if log := f.Log(); log != nil && !x.recorded {
@@ -62,7 +62,7 @@ func (x *positionDurable) observe(f Fact, r *checks.Reporter) {
 	}
 }
 
-func (x *positionDurable) find(entry Entry) *sealedLME {
+func (x *positionDurable) find(entry entry) *sealedLME {
 	if i := slices.IndexFunc(x.sealed, func(s sealedLME) bool { return s.entry == entry }); i >= 0 {
 		return &x.sealed[i]
 	}
@@ -72,11 +72,11 @@ func (x *positionDurable) find(entry Entry) *sealedLME {
 // seal checks the LME when the latest stop first shows as STOPPED.
 func (x *positionDurable) seal(f *StateFact, r *checks.Reporter) {
 	l, log, stop := f.Ledger, f.Log(), f.Stop
-	if f.Value.State != record.Stopped || f.Mirrored || f.Value.Run != stop.Run || x.find(f.Entry) != nil {
+	if f.Value.State != record.Stopped || f.Mirrored || f.Value.Run != stop.Run || x.find(f.entry) != nil {
 		return
 	}
 	stored := l.Entry(f.ClusterPart, f.Mirror).Position
-	x.sealed = append(x.sealed, sealedLME{f.Entry, stored, f.Index})
+	x.sealed = append(x.sealed, sealedLME{f.entry, stored, f.Index})
 	recorded, logEnd := x.recorded, x.logEnd
 	x.recorded, x.logEnd = false, 0
 	if !stop.Active || stop.Mirror != f.Mirror || !showsFailoverOffset(log, f.ClusterPart) {
@@ -86,10 +86,10 @@ func (x *positionDurable) seal(f *StateFact, r *checks.Reporter) {
 	if f.Aligned {
 		began = stop.Index
 	}
-	class := checks.Derived(r, l, f.Place(), began)
+	class := checks.Derived(r, l, f.place(), began)
 	class.Exercised(property.PositionDurable)
 	failover := log.End
-	if i := slices.IndexFunc(log.Log, func(e ledger.Entry) bool { return f.SinceStop(e.Batch) }); i >= 0 {
+	if i := slices.IndexFunc(log.Log, func(e ledger.Entry) bool { return f.sinceStop(e.Batch) }); i >= 0 {
 		failover = log.Log[i].Batch.Base
 	}
 	s, matched, where := symptom.WrongLME, failover, fmt.Sprintf("the failover offset is %d", failover)
@@ -97,22 +97,22 @@ func (x *positionDurable) seal(f *StateFact, r *checks.Reporter) {
 		if recorded {
 			matched = min(matched, logEnd)
 		}
-		s, matched = symptom.UnalignedLME, f.KnownCommon(matched)
+		s, matched = symptom.UnalignedLME, f.knownCommon(matched)
 		where = fmt.Sprintf("alignment did not finish and the logs are known to match up to offset %d", matched)
 	}
 	want, current := expectedLME(l, log, matched), stored.Known && stored.Run == stop.Run
 	keptEarlier, exact := !f.Aligned && !current, (current || stored.Nothing()) && sameLME(l, stored, want)
-	if keptEarlier || exact || current && endsMirroredBatch(f.At, stored, matched, failover) { // which covers a deleted last batch too
+	if keptEarlier || exact || current && endsMirroredBatch(f.at, stored, matched, failover) { // which covers a deleted last batch too
 		return
 	}
 	stores := describeLME(l, stored)
 	if stored.Known && !current {
 		stores += fmt.Sprintf(" from the earlier mirroring run %d", stored.Run)
 	}
-	subject := f.Subject(s).At(matched)
+	subject := f.subject(s).At(matched)
 	claim := fmt.Sprintf("%s is STOPPED and stores %s", f, stores)
 	contradiction := where + ", so it should store " + describeLME(l, want)
-	class.Violated(property.PositionDurable, f.Violation(subject, 0, claim, contradiction))
+	class.Violated(property.PositionDurable, f.violation(subject, 0, claim, contradiction))
 }
 
 // showsFailoverOffset reports whether log still has the part around the failover offset of the latest stop. A deletion can remove that
@@ -131,7 +131,7 @@ func expectedLME(l *ledger.Ledger, log *ledger.Shadow, end int64) ledger.MirrorP
 }
 
 // endsMirroredBatch reports whether lme is the end of a mirrored batch between two offsets, which the log may have deleted by now.
-func endsMirroredBatch(a At, lme ledger.MirrorPosition, from, to int64) bool {
+func endsMirroredBatch(a at, lme ledger.MirrorPosition, from, to int64) bool {
 	l, batches := a.Ledger, a.History.Below(to)
 	if lme.Nothing() || !l.Topology.PositionEpoch && !l.Topology.PositionOffset {
 		return false
@@ -145,7 +145,7 @@ func endsMirroredBatch(a At, lme ledger.MirrorPosition, from, to int64) bool {
 		return true
 	}
 	return slices.ContainsFunc(batches, func(b committed.Batch) bool {
-		return b.Last+1 >= from && (b.Held || l.WasTrimmed(a.Part, b.Batch)) && (a.Aligned || a.SourceHas(b.Batch)) &&
+		return b.Last+1 >= from && (b.Held || l.WasTrimmed(a.Part, b.Batch)) && (a.Aligned || a.sourceHas(b.Batch)) &&
 			sameLME(l, lme, ledger.MirrorPosition{Epoch: b.LeaderEpoch, Offset: b.Last + 1, Known: true})
 	})
 }

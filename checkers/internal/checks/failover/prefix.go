@@ -25,14 +25,14 @@ type mirrorPrefix struct {
 	floor                  int64   // the source had deleted its records below this offset, so they could not be compared
 }
 
-func (x *mirrorPrefix) observe(f Fact, r *checks.Reporter) {
+func (x *mirrorPrefix) observe(f fact, r *checks.Reporter) {
 	switch f := f.(type) {
-	case *Truncated:
+	case *truncated:
 		if f.Node == x.leader {
 			x.checked = min(x.checked, f.To)
 		}
-	case *Accepted:
-		log, source := f.Part.Replicas[f.Node], f.On(f.Ledger.Cluster(f.Broker))
+	case *accepted:
+		log, source := f.Part.Replicas[f.Node], f.on(f.Ledger.Cluster(f.Broker))
 		if !f.Leads || !f.Mirrored || f.Stop.Active {
 			return
 		}
@@ -45,7 +45,7 @@ func (x *mirrorPrefix) observe(f Fact, r *checks.Reporter) {
 		for i := log.Position(x.checked); i < len(log.Log) && log.Log[i].Batch.Last < log.HighWatermark && x.check(&f.Head, source, i, r); i++ {
 		}
 		x.checked = max(x.checked, log.HighWatermark)
-	case *Appended:
+	case *batchAppended:
 		if !f.FromSource || x.era != f.Era {
 			return
 		}
@@ -56,7 +56,7 @@ func (x *mirrorPrefix) observe(f Fact, r *checks.Reporter) {
 }
 
 // check reports whether the i-th batch of the leader's log is in order.
-func (x *mirrorPrefix) check(f *Head, source At, i int, r *checks.Reporter) bool {
+func (x *mirrorPrefix) check(f *Head, source at, i int, r *checks.Reporter) bool {
 	l, log := f.Ledger, f.Part.Replicas[f.Node]
 	entry, after := log.Log[i], pastCompacted(f.Part, log.Start)
 	if i > 0 {
@@ -65,21 +65,21 @@ func (x *mirrorPrefix) check(f *Head, source At, i int, r *checks.Reporter) bool
 	r.Exercised(property.MirrorPrefix)
 	b := entry.Batch
 	original, contiguous := l.Stood(f.Part, source.Cluster, b, after)
-	subject := f.Subject(symptom.DifferentRecords).On(f.Node).ComparedWith(source.Cluster).Batch(b)
+	subject := f.subject(symptom.DifferentRecords).On(f.Node).ComparedWith(source.Cluster).Batch(b)
 	has, problem := "", ""
 	switch {
 	case entry.Now == nil, original == nil && (b.Last < x.floor || l.Trimmed(f.Part, source.Cluster, b.Base)):
 	case original == nil:
 		problem = fmt.Sprintf("that batch was never committed at offset %d of the source %s", b.Base, source)
 	case !contiguous && after < b.Base:
-		subject = f.Subject(symptom.MissingRecord).On(f.Node).ComparedWith(source.Cluster).At(after)
+		subject = f.subject(symptom.MissingRecord).On(f.Node).ComparedWith(source.Cluster).At(after)
 		has, problem = fmt.Sprintf("has a gap at offsets %d to %d", after, b.Base-1), fmt.Sprintf("the source %s had records there", source)
 	case compared(f.Cluster, f.Part.ID, b.Base) && !sameBytes(original, entry.Now):
 		problem = fmt.Sprintf("the batch at that offset of the source %s has different bytes", source)
 	}
 	if problem != "" {
 		r.Violated(property.MirrorPrefix,
-			f.Violation(subject, entry.Index, subject.Replica()+" "+cmp.Or(has, "has "+ledger.Contents(b)), problem))
+			f.violation(subject, entry.Index, subject.Replica()+" "+cmp.Or(has, "has "+ledger.Contents(b)), problem))
 	}
 	return problem == ""
 }

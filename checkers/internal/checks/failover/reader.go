@@ -15,24 +15,24 @@ import (
 // would otherwise guess: which incarnation of a topic or mirror an event belongs to, where a batch came from, and whether a broker
 // still leads. Events of a deleted incarnation, and late reports of a deposed coordinator, yield no fact.
 
-// FactReader derives facts from the events of one run.
-type FactReader struct {
+// factReader derives facts from the events of one run.
+type factReader struct {
 	lives    map[resource]int64
 	shared   bool  // a clone has the same map
 	orphaned []int // the ledger's numbers of deleted entries
 
 	// The most frequent facts reuse their memory.
-	appended  Appended
-	accepted  Accepted
-	committed Committed
-	responded SourceResponded
+	appended  batchAppended
+	accepted  accepted
+	committed highWatermarkRose
+	responded sourceResponded
 }
 
-// NewFactReader returns a Reader for a new run.
-func NewFactReader() FactReader { return FactReader{lives: map[resource]int64{}} }
+// newFactReader returns a reader for a new run.
+func newFactReader() factReader { return factReader{lives: map[resource]int64{}} }
 
 // AppendState appends the deleted entries to a fingerprint.
-func (r *FactReader) AppendState(dst []byte) []byte {
+func (r *factReader) AppendState(dst []byte) []byte {
 	for _, number := range r.orphaned {
 		dst = ledger.Words(dst, uint64(number))
 	}
@@ -40,24 +40,24 @@ func (r *FactReader) AppendState(dst []byte) []byte {
 }
 
 // Share prepares r for being cloned by several goroutines at once.
-func (r *FactReader) Share() {
+func (r *factReader) Share() {
 	if !r.shared { // so that concurrent calls only read
 		r.shared = true
 	}
 }
 
 // Clone returns an independent copy.
-func (r *FactReader) Clone() FactReader {
+func (r *factReader) Clone() factReader {
 	r.Share()
 	return *r
 }
 
 // Read delivers the facts of e, which l has folded in.
-func (r *FactReader) Read(l *ledger.Ledger, e *event.Event, deliver func(Fact)) {
+func (r *factReader) Read(l *ledger.Ledger, e *event.Event, deliver func(fact)) {
 	for i := range l.Transitions {
 		t := &l.Transitions[i]
 		h := head(l, l.Part(t.Partition), l.Cluster(t.Node), t)
-		deliver((*StateChanged)(stateFact(h, r.entry(h.At, t.Mirror), t)))
+		deliver((*stateChanged)(stateFact(h, r.entry(h.at, t.Mirror), t)))
 	}
 	c := l.Cluster(e.Node)
 	if c == ledger.NoCluster {
@@ -82,9 +82,9 @@ func (r *FactReader) Read(l *ledger.Ledger, e *event.Event, deliver func(Fact)) 
 			r.readReplica(head(l, pt, c, e), e, deliver)
 		}
 	case event.StopBlocked:
-		deliver(&StopBlocked{head(l, l.Part(e.Partition), c, e), typed.AsStopBlocked(e).ProducerID})
+		deliver(&stopBlocked{head(l, l.Part(e.Partition), c, e), typed.AsStopBlocked(e).ProducerID})
 	case event.FailureCauseSeen:
-		deliver(&CauseSeen{head(l, l.Part(e.Partition), c, e), typed.AsFailureCauseSeen(e).Reason})
+		deliver(&causeSeen{head(l, l.Part(e.Partition), c, e), typed.AsFailureCauseSeen(e).Reason})
 	case event.StateWriteCalled, event.StateStored, event.StateCommitted, event.StateEntered, event.StateReadCalled, event.StateReadReturned,
 		event.StateWriteReturned, event.PositionCommitted, event.PositionRecalled, event.LookupReturned, event.MirrorFetched, event.StopStepDone:
 		h := head(l, l.Part(e.Partition), c, e)
@@ -94,12 +94,12 @@ func (r *FactReader) Read(l *ledger.Ledger, e *event.Event, deliver func(Fact)) 
 }
 
 func head(l *ledger.Ledger, pt *ledger.Part, c id.Cluster, e *event.Event) Head {
-	return Head{At{pt.In[c], l, pt, c}, e.Node, pt.In[c].Current(e.Node, pt.Replicas[e.Node]), e.Index}
+	return Head{at{pt.In[c], l, pt, c}, e.Node, pt.In[c].Current(e.Node, pt.Replicas[e.Node]), e.Index}
 }
 
 // stateFact returns what e says about the state of an entry.
-func stateFact(h Head, entry Entry, e *event.Event) *StateFact {
-	f := &StateFact{Head: h, Entry: entry}
+func stateFact(h Head, entry entry, e *event.Event) *StateFact {
+	f := &StateFact{Head: h, entry: entry}
 	f.Request, _ = typed.Op(e)
 	switch e.Kind {
 	case event.StateWriteCalled:
@@ -129,19 +129,19 @@ func stateFact(h Head, entry Entry, e *event.Event) *StateFact {
 }
 
 // readCluster handles the events that concern several partitions.
-func (r *FactReader) readCluster(l *ledger.Ledger, c id.Cluster, e *event.Event, deliver func(Fact)) {
+func (r *factReader) readCluster(l *ledger.Ledger, c id.Cluster, e *event.Event, deliver func(fact)) {
 	loaded := e.Kind == event.CoordinatorLoaded && !l.Part(e.Partition).In[c].Deposed(e.Node)
 	started := e.Kind == event.IntentChanged && typed.AsIntentChanged(e).Desired == record.WantMirroring
 	for _, pt := range l.Parts {
 		if started && pt.ID.Topic == e.Partition.Topic {
-			deliver(&Started{head(l, pt, c, e)})
+			deliver(&mirroringStarted{head(l, pt, c, e)})
 		}
 		for i := 0; loaded && i < len(pt.In[c].Mirrors); i++ {
 			h, logs := head(l, pt, c, e), l.Part(e.Partition).Replicas
-			entry := r.entry(h.At, pt.In[c].Mirrors[i].Mirror)
+			entry := r.entry(h.at, pt.In[c].Mirrors[i].Mirror)
 			for n, log := range logs { // the entry belongs to this coordinator if any replica of its partition has a record of it
 				if l.Cluster(id.Node(n)) == c && lastLME(log, entry, pt.ID).Known {
-					deliver(&LMECommitted{h, entry, lastLME(logs[e.Node], entry, pt.ID), -1})
+					deliver(&lmeCommitted{h, entry, lastLME(logs[e.Node], entry, pt.ID), -1})
 					break
 				}
 			}
@@ -150,7 +150,7 @@ func (r *FactReader) readCluster(l *ledger.Ledger, c id.Cluster, e *event.Event,
 }
 
 // lastLME returns the newest LME of an entry in a log of __mirror_state.
-func lastLME(log *ledger.Shadow, entry Entry, p id.Partition) (lme ledger.MirrorPosition) {
+func lastLME(log *ledger.Shadow, entry entry, p id.Partition) (lme ledger.MirrorPosition) {
 	for i := 0; log != nil && i < len(log.Log); i++ {
 		for _, x := range log.Log[i].Batch.States {
 			if x.Kind == record.LastMirroredEpochs && x.Mirror == entry.Mirror && x.Partition == p && (x.Life == 0 || x.Life == entry.Life) {
@@ -161,14 +161,14 @@ func lastLME(log *ledger.Shadow, entry Entry, p id.Partition) (lme ledger.Mirror
 	return lme
 }
 
-func (r *FactReader) readReplica(h Head, e *event.Event, deliver func(Fact)) {
-	if r.outdated(h.At, e) {
+func (r *factReader) readReplica(h Head, e *event.Event, deliver func(fact)) {
+	if r.outdated(h.at, e) {
 		return
 	}
 	switch e.Kind {
 	case event.Appended:
 		appended := typed.AsAppended(e)
-		r.appended = Appended{
+		r.appended = batchAppended{
 			Head:       h,
 			Batch:      appended.Batch,
 			FromSource: appended.Origin == event.FromMirror,
@@ -177,15 +177,15 @@ func (r *FactReader) readReplica(h Head, e *event.Event, deliver func(Fact)) {
 		deliver(&r.appended)
 	case event.Truncated:
 		truncation := typed.AsTruncated(e)
-		deliver(&Truncated{Head: h, From: truncation.LogEndBefore, To: truncation.LogEnd, Cause: truncation.Cause, Removed: h.Ledger.Cut})
+		deliver(&truncated{Head: h, From: truncation.LogEndBefore, To: truncation.LogEnd, Cause: truncation.Cause, Removed: h.Ledger.Cut})
 	case event.HighWatermark:
 		if before := h.Ledger.Was.HW; h.Leads && typed.AsHighWatermark(e).HighWatermark > before {
-			r.committed = Committed{Head: h, From: before}
+			r.committed = highWatermarkRose{Head: h, From: before}
 			deliver(&r.committed)
 		}
 	case event.ReplicaReported:
 		if report := typed.AsReplicaReported(e); report.Cause == event.ReportOffsetSync {
-			deliver(&OffsetBounded{
+			deliver(&offsetBounded{
 				Head:          h,
 				Start:         report.LogStart,
 				LastStable:    h.Part.Replicas[e.Node].LastStable(),
@@ -194,60 +194,60 @@ func (r *FactReader) readReplica(h Head, e *event.Event, deliver func(Fact)) {
 			})
 		}
 	default:
-		deliver(&ReplicasChanged{Head: h, Registration: e.Kind == event.PartitionChanged})
+		deliver(&replicasChanged{Head: h, Registration: e.Kind == event.PartitionChanged})
 	}
 }
 
-func (r *FactReader) readMirror(h Head, e *event.Event, deliver func(Fact)) {
-	l, entry := h.Ledger, r.entry(h.At, e.Mirror)
+func (r *factReader) readMirror(h Head, e *event.Event, deliver func(fact)) {
+	l, entry := h.Ledger, r.entry(h.at, e.Mirror)
 	switch k := e.Kind; {
-	case r.outdatedEntry(h.At, entry, e) || l.ToldLate(h.Cluster, e):
+	case r.outdatedEntry(h.at, entry, e) || l.ToldLate(h.Cluster, e):
 	case k == event.MirrorFetched:
 		if l.ProvesAligned(h.Part, h.Cluster, e) {
 			fetch := typed.AsMirrorFetched(e)
-			r.accepted = Accepted{Head: h, Broker: fetch.Source, Offset: fetch.FetchOffset}
+			r.accepted = accepted{Head: h, Broker: fetch.Source, Offset: fetch.FetchOffset}
 			deliver(&r.accepted)
 		}
 	case k == event.StateWriteCalled && h.Part.Replicas[e.Node] != nil:
 		f := stateFact(h, entry, e)
 		f.From = h.Part.Replicas[e.Node].Known
-		deliver((*StateRequested)(f))
+		deliver((*stateRequested)(f))
 	case k == event.StateStored:
-		deliver((*StateStored)(stateFact(h, entry, e)))
+		deliver((*stateStored)(stateFact(h, entry, e)))
 	case k == event.StateCommitted:
-		deliver((*StateCommitted)(stateFact(h, entry, e)))
+		deliver((*stateCommitted)(stateFact(h, entry, e)))
 	case k == event.StateEntered && h.Leads:
-		deliver((*StateEntered)(stateFact(h, entry, e)))
+		deliver((*stateEntered)(stateFact(h, entry, e)))
 	case k == event.StateReadCalled:
-		deliver((*ReadCalled)(stateFact(h, entry, e)))
+		deliver((*readCalled)(stateFact(h, entry, e)))
 	case k == event.StateReadReturned && typed.AsStateReadReturned(e).Code == wire.OK:
-		deliver((*ReadReturned)(stateFact(h, entry, e)))
+		deliver((*readReturned)(stateFact(h, entry, e)))
 	case k == event.StateWriteReturned && typed.AsStateWriteReturned(e).Code == wire.OK:
-		deliver((*WriteReturned)(stateFact(h, entry, e)))
+		deliver((*writeReturned)(stateFact(h, entry, e)))
 	case k == event.PositionCommitted:
-		deliver(&LMECommitted{h, entry, l.Entry(h.ClusterPart, e.Mirror).Position, typed.AsPositionCommitted(e).LeaderEpoch})
+		deliver(&lmeCommitted{h, entry, l.Entry(h.ClusterPart, e.Mirror).Position, typed.AsPositionCommitted(e).LeaderEpoch})
 	case k == event.PositionRecalled && h.Leader == e.Node:
 		deliver(r.recalled(h, typed.AsPositionRecalled(e)))
 	case k == event.LookupReturned && h.Leader == e.Node:
 		deliver(r.lookedUp(h, typed.AsLookupReturned(e)))
 	case k == event.StopStepDone && h.Leads:
-		deliver(&StepDone{h})
+		deliver(&stepDone{h})
 	}
 }
 
 // lookedUp returns the fact of an LME lookup at the source. After a success, it has the LME that the source has really stored.
-func (r *FactReader) lookedUp(h Head, lookup typed.LookupReturned) *LookedUp {
-	f := &LookedUp{Head: h, Broker: lookup.Source, Failed: lookup.Code != wire.OK, Found: lookup.Found}
+func (r *factReader) lookedUp(h Head, lookup typed.LookupReturned) *lookedUp {
+	f := &lookedUp{Head: h, Broker: lookup.Source, Failed: lookup.Code != wire.OK, Found: lookup.Found}
 	if !f.Failed {
-		f.Stored = r.storedLME(h.On(h.Ledger.Cluster(lookup.Source)), h.Cluster)
+		f.Stored = r.storedLME(h.on(h.Ledger.Cluster(lookup.Source)), h.Cluster)
 	}
 	return f
 }
 
 // recalled returns the fact of an LME lookup on the leader's own cluster, with the LME that this cluster has really stored.
-func (r *FactReader) recalled(h Head, lme typed.PositionRecalled) *LookedUp {
-	f := &LookedUp{Head: h, Broker: h.Node, Local: true, Found: lme.Found && mirroredAny(lme.Epoch, lme.Offset)}
-	if stored := r.storedLME(h.At, h.Ledger.SourceCluster(h.Cluster, lme.Mirror)); mirroredAny(stored.Epoch, stored.Offset) {
+func (r *factReader) recalled(h Head, lme typed.PositionRecalled) *lookedUp {
+	f := &lookedUp{Head: h, Broker: h.Node, Local: true, Found: lme.Found && mirroredAny(lme.Epoch, lme.Offset)}
+	if stored := r.storedLME(h.at, h.Ledger.SourceCluster(h.Cluster, lme.Mirror)); mirroredAny(stored.Epoch, stored.Offset) {
 		f.Stored = stored
 	}
 	return f
@@ -257,7 +257,7 @@ func (r *FactReader) recalled(h Head, lme typed.PositionRecalled) *LookedUp {
 func mirroredAny(epoch int32, offset int64) bool { return epoch >= 0 || offset > 0 }
 
 // storedLME returns the LME that a cluster stores for a current mirror of source.
-func (r *FactReader) storedLME(at At, source id.Cluster) ledger.MirrorPosition {
+func (r *factReader) storedLME(at at, source id.Cluster) ledger.MirrorPosition {
 	for _, m := range at.Mirrors {
 		if m.Position.Known && at.Ledger.SourceCluster(at.Cluster, m.Mirror) == source && !slices.Contains(r.orphaned, m.Number) {
 			return m.Position
@@ -267,33 +267,33 @@ func (r *FactReader) storedLME(at At, source id.Cluster) ledger.MirrorPosition {
 }
 
 // readFetch handles the response of a broker of cluster c to a fetch.
-func readFetch(l *ledger.Ledger, c id.Cluster, e *event.Event, deliver func(Fact)) {
+func readFetch(l *ledger.Ledger, c id.Cluster, e *event.Event, deliver func(fact)) {
 	switch fetch := typed.AsFetchAnswered(e); fetch.Fetcher {
 	case event.Consumer:
 		readResumed(l, c, fetch.To, e, deliver)
 	case event.MirrorFetcher:
 		if fetch.Diverging || fetch.Code == wire.OffsetOutOfRange {
-			deliver(&Rejected{head(l, l.Part(fetch.Partition), l.Cluster(fetch.To), e)})
+			deliver(&rejected{head(l, l.Part(fetch.Partition), l.Cluster(fetch.To), e)})
 		}
 	}
 }
 
 // readResumed delivers Resumed if the ledger has found that, with e, the group continued from a committed offset on cluster c.
-func readResumed(l *ledger.Ledger, c id.Cluster, group id.Node, e *event.Event, deliver func(Fact)) {
+func readResumed(l *ledger.Ledger, c id.Cluster, group id.Node, e *event.Event, deliver func(fact)) {
 	if l.Was.Resumed.Judged {
-		deliver(&Resumed{Head: head(l, l.Part(e.Partition), c, e), Group: group})
+		deliver(&resumed{Head: head(l, l.Part(e.Partition), c, e), Group: group})
 	}
 }
 
 // readOffsetStored handles an offset that a group coordinator of cluster c has appended.
-func (r *FactReader) readOffsetStored(l *ledger.Ledger, c id.Cluster, e *event.Event, deliver func(Fact)) {
+func (r *factReader) readOffsetStored(l *ledger.Ledger, c id.Cluster, e *event.Event, deliver func(fact)) {
 	stored := typed.AsOffsetStored(e)
 	readResumed(l, c, stored.Group, e, deliver)
 	h := head(l, l.Part(stored.Partition), c, e)
-	if r.outdated(h.At, e) || stored.Tombstone { // a tombstone follows the topic's deletion
+	if r.outdated(h.at, e) || stored.Tombstone { // a tombstone follows the topic's deletion
 		return
 	}
-	deliver(&OffsetStored{
+	deliver(&offsetStored{
 		Head:       h,
 		Group:      stored.Group,
 		Offset:     stored.Offset,

@@ -32,46 +32,46 @@ type truncatedBatch struct {
 	assigned   id.Set // the replicas that the leader could wait for
 }
 
-func (x *replicasAligned) observe(f Fact, r *checks.Reporter) {
+func (x *replicasAligned) observe(f fact, r *checks.Reporter) {
 	h := f.About()
 	switch f := f.(type) {
-	case *StateChanged:
+	case *stateChanged:
 		x.stateChanged(f, r)
-	case *Truncated:
+	case *truncated:
 		if f.Leads && f.Mirrored && f.Cause != event.CutToLastStable {
 			x.noteRemoved(f)
 		}
-		x.noteFollowed(h.At)
+		x.noteFollowed(h.at)
 	}
 	if len(x.removed) == 0 {
 		return
 	}
 	switch f := f.(type) {
-	case *StateRequested:
+	case *stateRequested:
 		if f.Leads && f.Value.State == record.Mirroring && (f.From == record.Preparing || f.From == record.UleRecovery) {
 			x.checkWaited(h, r)
 		}
-	case *Appended:
+	case *batchAppended:
 		if i := x.find(f.Batch); i >= 0 && f.Follower {
 			x.removed[i].followed = false // from a fetch response that was in flight
 		} else if i >= 0 && f.Leads {
 			x.removed = slices.Delete(x.removed, i, i+1)
 		}
-	case *Accepted:
-		x.dropShared(h.At, r)
+	case *accepted:
+		x.dropShared(h.at, r)
 		for i, g := range x.removed { // the leader has had its chance to truncate them
-			x.removed[i].followed = g.followed || h.Log().Holds(g.batch) && f.Covers(g.batch)
+			x.removed[i].followed = g.followed || h.Log().Holds(g.batch) && f.covers(g.batch)
 		}
 		x.check(h, 0, r)
-	case *Committed:
+	case *highWatermarkRose:
 		x.check(h, f.From, r)
-	case *ReplicasChanged:
+	case *replicasChanged:
 		x.removed = slices.DeleteFunc(x.removed, func(g truncatedBatch) bool { return h.History.Find(g.batch) == nil }) // deleted everywhere
 		for i := range x.removed {
 			x.removed[i].assigned &= h.Ledger.Replicas(h.Cluster, h.Part.ID)
 		}
 		x.check(h, 0, r)
-		x.noteFollowed(h.At)
+		x.noteFollowed(h.at)
 	}
 }
 
@@ -79,12 +79,12 @@ func (x *replicasAligned) find(b *record.Batch) int {
 	return slices.IndexFunc(x.removed, func(g truncatedBatch) bool { return g.batch.Base == b.Base && committed.Same(g.batch, b) })
 }
 
-func (x *replicasAligned) stateChanged(f *StateChanged, r *checks.Reporter) {
+func (x *replicasAligned) stateChanged(f *stateChanged, r *checks.Reporter) {
 	if x.aligning = f.Value.State == record.Preparing || x.aligning && f.Value.State != record.Mirroring; f.Value.State != record.Mirroring {
 		return
 	}
 	if f.From == record.Preparing || f.From == record.UleRecovery {
-		x.dropShared(f.At, r)
+		x.dropShared(f.at, r)
 		for i := range x.removed {
 			x.removed[i].followed, x.removed[i].everywhere = true, f.Ledger.UncleanSupport(f.Part, f.Cluster)
 		}
@@ -93,7 +93,7 @@ func (x *replicasAligned) stateChanged(f *StateChanged, r *checks.Reporter) {
 }
 
 // noteRemoved skips what the source has deleted. That is no other history, and may return with an unclean election.
-func (x *replicasAligned) noteRemoved(f *Truncated) {
+func (x *replicasAligned) noteRemoved(f *truncated) {
 	everywhere := f.Ledger.UncleanSupport(f.Part, f.Cluster) && f.State == record.Mirroring && f.Leaving < 0
 	for _, e := range f.Removed {
 		if b := e.Batch; (b.Last >= f.To || !f.Ledger.WasTrimmed(f.Part, b)) && x.find(b) < 0 {
@@ -107,7 +107,7 @@ func (x *replicasAligned) noteRemoved(f *Truncated) {
 	}
 }
 
-func (x *replicasAligned) noteFollowed(a At) {
+func (x *replicasAligned) noteFollowed(a at) {
 	for i := range x.removed {
 		g := &x.removed[i]
 		g.followed = g.followed || !a.History.Holds(g.batch) && holder(a, g.batch, a.Electable()) == id.None
@@ -115,16 +115,16 @@ func (x *replicasAligned) noteFollowed(a At) {
 }
 
 // dropShared forgets the batches that both the leader and its source have. They have come back rightly.
-func (x *replicasAligned) dropShared(a At, r *checks.Reporter) {
+func (x *replicasAligned) dropShared(a at, r *checks.Reporter) {
 	n := len(x.removed)
-	x.removed = slices.DeleteFunc(x.removed, func(g truncatedBatch) bool { return a.History.Holds(g.batch) && a.SourceHas(g.batch) })
+	x.removed = slices.DeleteFunc(x.removed, func(g truncatedBatch) bool { return a.History.Holds(g.batch) && a.sourceHas(g.batch) })
 	if len(x.removed) < n {
 		r.Exercised(property.ReplicasAligned)
 	}
 }
 
 // holder returns one of the brokers whose replica has b, or id.None.
-func holder(a At, b *record.Batch, brokers id.Set) id.Node {
+func holder(a at, b *record.Batch, brokers id.Set) id.Node {
 	for i, s := range a.Part.Replicas {
 		if s != nil && brokers.Has(id.Node(i)) && !s.Outlived() && s.Holds(b) && !s.Cleaned(b) {
 			return id.Node(i)
@@ -136,12 +136,12 @@ func holder(a At, b *record.Batch, brokers id.Set) id.Node {
 func (x *replicasAligned) checkWaited(f *Head, r *checks.Reporter) {
 	r.Exercised(property.ReplicasAligned)
 	for _, g := range x.removed {
-		if n := holder(f.At, g.batch, f.ISR); n != id.None && !f.History.Holds(g.batch) && !f.SourceHas(g.batch) {
-			subject := f.Subject(symptom.UntruncatedReplica).On(f.Node, n).Batch(g.batch)
-			v := f.Violation(subject, g.index, subject.Replica()+" asked to store MIRRORING",
+		if n := holder(f.at, g.batch, f.ISR); n != id.None && !f.History.Holds(g.batch) && !f.sourceHas(g.batch) {
+			subject := f.subject(symptom.UntruncatedReplica).On(f.Node, n).Batch(g.batch)
+			v := f.violation(subject, g.index, subject.Replica()+" asked to store MIRRORING",
 				fmt.Sprintf("ISR member %s has not yet truncated %s", f.Ledger.Name(n), ledger.Contents(g.batch)))
 			v.Harm = property.Hazard
-			checks.Derived(r, f.Ledger, f.Place(), g.index).Violated(property.ReplicasAligned, v)
+			checks.Derived(r, f.Ledger, f.place(), g.index).Violated(property.ReplicasAligned, v)
 			return
 		}
 	}
@@ -163,18 +163,18 @@ func (x *replicasAligned) check(f *Head, from int64, r *checks.Reporter) {
 		if g.everywhere {
 			brokers |= g.assigned & l.Up()
 		}
-		if n := holder(f.At, b, brokers); n != id.None && !f.SourceHas(b) {
-			who, class := "live replica", checks.PerRecord(r, l, f.Place(), committed.Is(b))
+		if n := holder(f.at, b, brokers); n != id.None && !f.sourceHas(b) {
+			who, class := "live replica", checks.PerRecord(r, l, f.place(), committed.Is(b))
 			if f.ISR.Has(n) {
 				who = "ISR member"
 			}
 			if g.everywhere || !leader.Holds(b) { // only a batch that is back on the leader can be damage
 				class = checks.Structural(r)
 			}
-			subject := f.Subject(symptom.UntruncatedReplica).On(n, f.Leader).Batch(b)
+			subject := f.subject(symptom.UntruncatedReplica).On(n, f.Leader).Batch(b)
 			claim := fmt.Sprintf("%s %s still has %s below the high watermark %d of leader %s",
 				who, subject.Replica(), ledger.Contents(b), leader.HighWatermark, l.Name(f.Leader))
-			class.Violated(property.ReplicasAligned, f.Violation(subject, g.index, claim, "the leader truncated that batch to match the source"))
+			class.Violated(property.ReplicasAligned, f.violation(subject, g.index, claim, "the leader truncated that batch to match the source"))
 		}
 	}
 }

@@ -20,22 +20,22 @@ type stopKeepsMirrored struct {
 	index         uint64 // of the first step; 0 before the first stop
 }
 
-func (x *stopKeepsMirrored) observe(f Fact, r *checks.Reporter) {
+func (x *stopKeepsMirrored) observe(f fact, r *checks.Reporter) {
 	switch f := f.(type) {
-	case *StepDone:
+	case *stepDone:
 		if log := f.Part.Replicas[f.Node]; f.Stop.Active && (x.index == 0 || x.stop != f.StopKey()) {
 			if *x = (stopKeepsMirrored{f.StopKey(), log.HighWatermark, f.Index}); log.HighWatermark > log.Start {
 				r.Exercised(property.StopKeepsMirrored)
 			}
 		}
-	case *Truncated:
+	case *truncated:
 		if f.Leads && f.Stop.Active && x.stop == f.StopKey() {
 			x.check(f, r)
 		}
 	}
 }
 
-func (x *stopKeepsMirrored) check(f *Truncated, r *checks.Reporter) {
+func (x *stopKeepsMirrored) check(f *truncated, r *checks.Reporter) {
 	l := f.Ledger
 	below := slices.DeleteFunc(slices.Clone(f.Removed), func(e ledger.Entry) bool { return e.Batch.Last >= x.highWatermark })
 	for i, e := range below {
@@ -45,8 +45,8 @@ func (x *stopKeepsMirrored) check(f *Truncated, r *checks.Reporter) {
 				m.Batch.Transactional && !m.Batch.IsData() && m.Batch.ProducerID == b.ProducerID
 		}
 		if open := b.Transactional && b.IsData() && !slices.ContainsFunc(below[i+1:], ends); !open {
-			subject := f.Subject(symptom.MissingRecord).On(f.Node).Batch(b)
-			checks.PerRecord(r, l, f.Place(), committed.Is(b)).Violated(property.StopKeepsMirrored, f.Violation(subject, x.index,
+			subject := f.subject(symptom.MissingRecord).On(f.Node).Batch(b)
+			checks.PerRecord(r, l, f.place(), committed.Is(b)).Violated(property.StopKeepsMirrored, f.violation(subject, x.index,
 				fmt.Sprintf("broker %s truncated %s to offset %d during failover and lost %s", l.Name(f.Node), f, f.To, ledger.Contents(b)),
 				fmt.Sprintf("the batch was below the high watermark %d and not part of an open transaction", x.highWatermark)))
 			return

@@ -42,7 +42,7 @@ func (c *promotionKeeps) checkCandidate(e replicaEvent, broker id.Node, standing
 	var lacking, damaged []owedRecord
 	var excuse string
 	var newest map[uint64]int64
-	records := c.list(e).Between(from, math.MaxInt64)
+	records := c.list(e).between(from, math.MaxInt64)
 	for i := range records {
 		x := &records[i]
 		if x.Status != statusOwed || serves(e.log, x) || !serves(standing, x) || !inForce(e, x) {

@@ -41,29 +41,29 @@ type owedRecord struct {
 	Batch     *record.Batch // that holds it
 	Committed uint64        // the event that committed it
 	Status    owedStatus
-	Dropped   *Drop // nil unless a leader has dropped it while it was owed
+	Dropped   *drop // nil unless a leader has dropped it while it was owed
 	InGap     bool  // it was dropped to follow a source that had truncated the compaction gap where it used to be
 
 	Marker     *record.Batch // the COMMIT marker of its transaction, or nil
-	ReplacedBy []Successor   // the records that this cluster's cleaners removed it in favour of; never changed in place
+	ReplacedBy []successor   // the records that this cluster's cleaners removed it in favour of; never changed in place
 }
 
-// Successor is the next record of a key in the log of a cleaner.
-type Successor struct {
+// successor is the next record of a key in the log of a cleaner.
+type successor struct {
 	record.Record
 	Offset int64
 	Batch  *record.Batch // that holds it
 }
 
 // Replace records that a cleaner has removed x in favour of next.
-func (x *owedRecord) Replace(next Successor) {
-	if !slices.ContainsFunc(x.ReplacedBy, func(s Successor) bool { return s.Offset == next.Offset && s.Record == next.Record }) {
+func (x *owedRecord) Replace(next successor) {
+	if !slices.ContainsFunc(x.ReplacedBy, func(s successor) bool { return s.Offset == next.Offset && s.Record == next.Record }) {
 		x.ReplacedBy = append(slices.Clip(x.ReplacedBy), next)
 	}
 }
 
-// Drop is the removal of owed records from a leader's log. It is never changed.
-type Drop struct {
+// drop is the removal of owed records from a leader's log. It is never changed.
+type drop struct {
 	Index  uint64 // of the event
 	Leader id.Node
 	Source id.Cluster // that the leader was mirroring
@@ -81,14 +81,14 @@ type owedList struct {
 	// Unchecked holds the leaders that became writable after another had taken over, and still are. An election promotes them.
 	Unchecked id.Set
 
-	Corrupt []Corruption // never changed in place
+	Corrupt []corruption // never changed in place
 
-	Purged  Purges
+	Purged  purges
 	Sources book.Clusters // that it has fetched from, even through a mirror that has been deleted since
 }
 
-// Corruption is a batch that a fault has corrupted on one replica. A copy that the replica appends later is intact.
-type Corruption struct {
+// corruption is a batch that a fault has corrupted on one replica. A copy that the replica appends later is intact.
+type corruption struct {
 	Node     id.Node
 	Base     int64
 	Appended uint64 // the event that appended the corrupt copy
@@ -97,8 +97,8 @@ type Corruption struct {
 // All returns every record. The caller may change their status.
 func (l *owedList) All() []owedRecord { return l.records }
 
-// Between returns the records at or above offset from and below offset to. The caller may change their status.
-func (l *owedList) Between(from, to int64) []owedRecord {
+// between returns the records at or above offset from and below offset to. The caller may change their status.
+func (l *owedList) between(from, to int64) []owedRecord {
 	return l.records[l.search(from):l.search(max(from, to))]
 }
 
@@ -128,11 +128,11 @@ func (l *owedList) Add(x owedRecord) {
 	}
 }
 
-// Reuse records that a leader's log ends at offset. What it appends from there on is new, even at the offsets of forgotten records.
-func (l *owedList) Reuse(offset int64) { l.forgotten = min(l.forgotten, offset) }
+// reuse records that a leader's log ends at offset. What it appends from there on is new, even at the offsets of forgotten records.
+func (l *owedList) reuse(offset int64) { l.forgotten = min(l.forgotten, offset) }
 
-// Forget drops the oldest records below offset, up to the first that is owed.
-func (l *owedList) Forget(offset int64) {
+// forget drops the oldest records below offset, up to the first that is owed.
+func (l *owedList) forget(offset int64) {
 	for len(l.records) > 0 && l.records[0].Offset < offset && l.records[0].Status != statusOwed {
 		if x := &l.records[0]; x.Status == statusDeleted {
 			l.forgotten = max(l.forgotten, x.Offset+1)
@@ -148,8 +148,8 @@ func (l *owedList) Clone() owedList {
 	return c
 }
 
-// Digest hashes what later verdicts depend on. The only event indexes in it are those that identify corrupt batches.
-func (l *owedList) Digest() (sum uint64) {
+// digest hashes what later verdicts depend on. The only event indexes in it are those that identify corrupt batches.
+func (l *owedList) digest() (sum uint64) {
 	sum = uint64(l.Unchecked) + uint64(l.forgotten)<<32 + l.Purged.digest()
 	for c := range l.Sources.All() {
 		sum += event.Mix(^uint64(0), uint64(c))

@@ -76,7 +76,7 @@ func (c *promotionKeeps) checkReadable(e replicaEvent, r *checks.Reporter) {
 		}
 	}
 	var blocked []owedRecord
-	for _, x := range list.Between(first, e.log.End) {
+	for _, x := range list.between(first, e.log.End) {
 		if x.Status == statusOwed && serves(e.log, &x) {
 			blocked = append(blocked, x)
 		}
@@ -170,7 +170,7 @@ func (c *promotionKeeps) damageTo(e replicaEvent, x *owedRecord) string {
 // can copy a compaction gap, or follow the truncation of one.
 func (c *promotionKeeps) evidence(e replicaEvent, x *owedRecord) committed.Evidence {
 	compacted := wasCompacted(e, x) || x.Dropped != nil && x.InGap
-	chain := owedRecord{ReplacedBy: []Successor{{Record: x.Record, Offset: x.Offset, Batch: x.Batch}}}
+	chain := owedRecord{ReplacedBy: []successor{{Record: x.Record, Offset: x.Offset, Batch: x.Batch}}}
 	var markers []*record.Batch
 	for i := 0; i < len(chain.ReplacedBy); i++ {
 		link := chain.ReplacedBy[i]
@@ -188,7 +188,7 @@ func (c *promotionKeeps) evidence(e replicaEvent, x *owedRecord) committed.Evide
 		if compacted && b.Control == record.MirrorPidReset && b.Base > x.Offset {
 			return true
 		}
-		return slices.ContainsFunc(chain.ReplacedBy, func(link Successor) bool { return committed.SameRecords(b, link.Batch) }) ||
+		return slices.ContainsFunc(chain.ReplacedBy, func(link successor) bool { return committed.SameRecords(b, link.Batch) }) ||
 			slices.ContainsFunc(markers, func(marker *record.Batch) bool { return committed.Same(b, marker) })
 	}
 }

@@ -48,7 +48,7 @@ func (c *promotionKeeps) Clone() checks.Checker {
 
 func (c *promotionKeeps) AppendState(dst []byte) []byte {
 	for i := range c.Rows {
-		if digest := c.Rows[i].Digest(); digest != 0 {
+		if digest := c.Rows[i].digest(); digest != 0 {
 			dst = ledger.Words(dst, uint64(i), digest)
 		}
 	}
@@ -119,10 +119,10 @@ func (c *promotionKeeps) replicaChanged(e replicaEvent, r *checks.Reporter) {
 		c.startMoved(e)
 	case e.initial():
 	case e.Kind == event.Truncated:
-		c.list(e).Reuse(e.log.End)
+		c.list(e).reuse(e.log.End)
 		c.truncated(e)
 	case e.Kind == event.BecameLeader:
-		c.list(e).Reuse(e.log.End)
+		c.list(e).reuse(e.log.End)
 		c.startInherited(e)
 		c.elected(e, r)
 	case e.Kind == event.WritableChanged && e.standing():
@@ -231,7 +231,7 @@ func (c *promotionKeeps) truncated(e replicaEvent) {
 // so does a mirror on which they have outlived retention.ms.
 func (c *promotionKeeps) startMoved(e replicaEvent) {
 	list, moved := c.list(e), typed.AsStartMoved(e.Event)
-	records := list.Between(moved.LogStartBefore, moved.LogStart)
+	records := list.between(moved.LogStartBefore, moved.LogStart)
 	inMirror := e.ledger.Topics[e.part.Topic].Seen[e.Node] != record.WantNone
 	readOnly := inMirror && e.log.Knows && e.log.Known != record.Stopped
 	drop := dropBy(e)
@@ -245,7 +245,7 @@ func (c *promotionKeeps) startMoved(e replicaEvent) {
 			x.Status = statusDeleted
 		}
 	}
-	list.Forget(min(e.log.Start, lowestStart(e, e.cluster)))
+	list.forget(min(e.log.Start, lowestStart(e, e.cluster)))
 }
 
 // startInherited accounts for the records below the log start offset of a mirror's new leader. It may have followed a deletion on the
@@ -255,7 +255,7 @@ func (c *promotionKeeps) startInherited(e replicaEvent) {
 	if source == ledger.NoCluster || !e.standing() {
 		return
 	}
-	records := c.list(e).Between(0, e.log.Start)
+	records := c.list(e).between(0, e.log.Start)
 	for i := range records {
 		if x := &records[i]; x.Status == statusOwed && c.onSource(e, x, source).Status == statusDeleted {
 			x.Status = statusDeleted
@@ -282,16 +282,16 @@ func lowestStart(e replicaEvent, cluster id.Cluster) int64 {
 }
 
 // dropBy describes e as a removal of records.
-func dropBy(e replicaEvent) *Drop {
+func dropBy(e replicaEvent) *drop {
 	source := e.ledger.AligningTo(e.part.In[e.cluster], e.cluster)
 	if topic := e.ledger.Topics[e.part.Topic]; source == ledger.NoCluster && topic.Desired[e.cluster] != record.WantNone {
 		source = e.ledger.SourceCluster(e.cluster, topic.Mirror[e.cluster])
 	}
-	return &Drop{Index: e.Index, Leader: e.Node, Source: source}
+	return &drop{Index: e.Index, Leader: e.Node, Source: source}
 }
 
 // dropped gives x the status that it has on the source. If that is Owed, or there is no source, the cluster has to get x back.
-func (c *promotionKeeps) dropped(e replicaEvent, x *owedRecord, drop *Drop) {
+func (c *promotionKeeps) dropped(e replicaEvent, x *owedRecord, drop *drop) {
 	if x.Dropped == nil {
 		x.Dropped = drop
 	}
@@ -333,16 +333,16 @@ func (c *promotionKeeps) replaced(e replicaEvent, cleaned typed.Compacted) {
 }
 
 // nextOfKey returns the first record above x with its key that a read_committed consumer of the log gets.
-func nextOfKey(log *ledger.Shadow, x *owedRecord) (Successor, bool) {
+func nextOfKey(log *ledger.Shadow, x *owedRecord) (successor, bool) {
 	for k := log.Position(x.Offset); k < len(log.Log); k++ {
 		entry := &log.Log[k]
 		for i := 0; entry.Now != nil && i < len(entry.Now.Records); i++ {
 			if r := entry.Now.Records[i]; r.Key == x.Key && entry.Now.OffsetOf(i) > x.Offset && !log.Hidden(entry.Batch) {
-				return Successor{Record: r, Offset: entry.Now.OffsetOf(i), Batch: entry.Batch}, true
+				return successor{Record: r, Offset: entry.Now.OffsetOf(i), Batch: entry.Batch}, true
 			}
 		}
 	}
-	return Successor{}, false
+	return successor{}, false
 }
 
 // compacted follows "compact keep=", which may remove the newest record of a key, as the expiry of a tombstone does. That deletes the
@@ -360,7 +360,7 @@ func (c *promotionKeeps) compacted(e replicaEvent, cleaned typed.Compacted) {
 		if latest, stays := newest[r.Key]; stays && latest >= offset || c.keepsKey(e, r.Key, offset) {
 			continue
 		}
-		older := c.list(e).Between(0, offset+1)
+		older := c.list(e).between(0, offset+1)
 		for k := range older {
 			if older[k].Key == r.Key && !serves(e.log, &older[k]) {
 				c.list(e).Purged.Add(&older[k])
@@ -373,7 +373,7 @@ func (c *promotionKeeps) compacted(e replicaEvent, cleaned typed.Compacted) {
 // older value shows the key as deleted, so it needs neither the tombstone nor that newer record.
 func (c *promotionKeeps) tombstonesExpired(e replicaEvent, cleaned typed.Compacted) {
 	for _, tombstone := range expiredTombstones(e.ledger, e.part, e.Event, cleaned) {
-		older := c.list(e).Between(0, tombstone.Offset+1)
+		older := c.list(e).between(0, tombstone.Offset+1)
 		served := func(x owedRecord) bool { return x.Key == tombstone.Key && serves(e.log, &x) }
 		if slices.ContainsFunc(older, served) {
 			continue
@@ -398,11 +398,11 @@ func (c *promotionKeeps) keepsKey(e replicaEvent, key uint64, offset int64) bool
 // corrupted records that a batch on the replica's disk was corrupted or repaired.
 func (c *promotionKeeps) corrupted(e replicaEvent) {
 	list, flip := c.list(e), typed.AsCorrupted(e.Event)
-	list.Corrupt = slices.DeleteFunc(slices.Clone(list.Corrupt), func(x Corruption) bool {
+	list.Corrupt = slices.DeleteFunc(slices.Clone(list.Corrupt), func(x corruption) bool {
 		return x.Node == e.Node && x.Base == flip.BaseOffset
 	})
 	if entry := e.log.At(flip.BaseOffset); entry != nil && flip.Corrupt {
-		list.Corrupt = append(list.Corrupt, Corruption{Node: e.Node, Base: flip.BaseOffset, Appended: entry.Index})
+		list.Corrupt = append(list.Corrupt, corruption{Node: e.Node, Base: flip.BaseOffset, Appended: entry.Index})
 	}
 }
 

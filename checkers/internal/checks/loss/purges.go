@@ -7,9 +7,9 @@ import (
 	"mirrorsim/model/record"
 )
 
-// Purges holds the records that a cluster's cleaners have deleted on purpose, with no newer record of their key to replace them.
+// purges holds the records that a cluster's cleaners have deleted on purpose, with no newer record of their key to replace them.
 // A mirror can keep the gap long after the cluster has deleted those offsets or the topic, so a purge is never forgotten.
-type Purges struct {
+type purges struct {
 	records []purged // only appended to, so clones share it
 }
 
@@ -19,7 +19,7 @@ type purged struct {
 }
 
 // Add gives x, which a cleaner has removed, the status Deleted.
-func (p *Purges) Add(x *owedRecord) {
+func (p *purges) Add(x *owedRecord) {
 	if x.Status != statusDeleted || !p.Has(x) {
 		p.records = append(p.records, purged{x.Record, x.Offset})
 	}
@@ -27,13 +27,13 @@ func (p *Purges) Add(x *owedRecord) {
 }
 
 // Has reports whether a cleaner has deleted x, which may be another cluster's copy of the record.
-func (p *Purges) Has(x *owedRecord) bool {
+func (p *purges) Has(x *owedRecord) bool {
 	return slices.Contains(p.records, purged{x.Record, x.Offset})
 }
 
-func (p *Purges) clone() Purges { return Purges{slices.Clip(p.records)} }
+func (p *purges) clone() purges { return purges{slices.Clip(p.records)} }
 
-func (p *Purges) digest() (sum uint64) {
+func (p *purges) digest() (sum uint64) {
 	for _, x := range p.records {
 		sum += event.Mix(event.Mix(event.Mix(0, uint64(x.offset)), x.Key), x.Value)
 	}

@@ -145,7 +145,7 @@ func (g *Group) Forget(low int64, shown func(book.Key) bool) {
 	gone := func(k book.Key) bool { return k.Offset < low && !shown(k) }
 	g.waived, g.withheld = slices.DeleteFunc(g.waived, gone), slices.DeleteFunc(g.withheld, gone)
 	g.earlier = slices.DeleteFunc(g.earlier, gone)
-	g.received.list = slices.DeleteFunc(g.received.list, func(r Receipt) bool {
+	g.received.list = slices.DeleteFunc(g.received.list, func(r receipt) bool {
 		if r.batch.Last >= low {
 			return false
 		}

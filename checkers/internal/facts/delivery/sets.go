@@ -8,15 +8,15 @@ import (
 	"mirrorsim/model/record"
 )
 
-// Receipt says that a group has received the records of a batch from some offset on.
-type Receipt struct {
+// receipt says that a group has received the records of a batch from some offset on.
+type receipt struct {
 	Offset int64 // the base offset of the batch
 
 	batch *record.Batch // as it was received, so without the records that compaction had removed
 	from  int64
 }
 
-func (r Receipt) has(k book.Key) bool {
+func (r receipt) has(k book.Key) bool {
 	b := r.batch
 	i := sort.Search(len(b.Records), func(i int) bool { return b.OffsetOf(i) >= k.Offset })
 	return k.Offset >= r.from && i < len(b.Records) && b.OffsetOf(i) == k.Offset && b.Records[i] == k.Record
@@ -24,7 +24,7 @@ func (r Receipt) has(k book.Key) bool {
 
 // receipts is a set of records, stored by batch. Batches of diverged logs can overlap.
 type receipts struct {
-	list   []Receipt // ordered by Offset
+	list   []receipt // ordered by Offset
 	widest int64     // no batch in list ends further above its base offset
 }
 
@@ -46,7 +46,7 @@ func (s *receipts) has(k book.Key) bool {
 func (s *receipts) add(b *record.Batch, from int64) {
 	for k := range book.KeysOf(b) {
 		if k.Offset >= from && !s.has(k) {
-			s.list = slices.Insert(s.list, s.above(b.Base), Receipt{Offset: b.Base, batch: b, from: from})
+			s.list = slices.Insert(s.list, s.above(b.Base), receipt{Offset: b.Base, batch: b, from: from})
 			s.widest = max(s.widest, b.Last-b.Base)
 			return
 		}

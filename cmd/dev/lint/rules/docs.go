@@ -14,9 +14,9 @@ const (
 	maxFileLines     = 500
 )
 
-// Docs refuses an exported identifier without a doc comment, a package without a doc.go, a function of more than 70
+// docs refuses an exported identifier without a doc comment, a package without a doc.go, a function of more than 70
 // lines and a file of more than 500 (architecture, "Rooms" and "Examples to learn from").
-var Docs = &analysis.Analyzer{
+var docs = &analysis.Analyzer{
 	Name: "docs",
 	Doc: "refuse missing doc comments and long functions and files\n\n" +
 		"Every exported identifier has a doc comment, every package a doc.go with its package comment; functions have " +

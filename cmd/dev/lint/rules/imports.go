@@ -9,9 +9,9 @@ import (
 	"golang.org/x/tools/go/analysis"
 )
 
-// Imports refuses an import between two of the project's packages that the table does not have: cmd, then scenarios,
+// imports refuses an import between two of the project's packages that the table does not have: cmd, then scenarios,
 // then sim, faults and checkers, then model.
-var Imports = &analysis.Analyzer{
+var imports = &analysis.Analyzer{
 	Name: "imports",
 	Doc: "refuse imports against the one way\n\n" +
 		"The table in cmd/dev/lint/rules/graph.go says which package may import which. Test files import anything.",

@@ -11,7 +11,7 @@ import (
 const module = "mirrorsim"
 
 // All answers every rule, in the order in which the package comment names them.
-func All() []*analysis.Analyzer { return []*analysis.Analyzer{Determinism, Imports, slots, Docs} }
+func All() []*analysis.Analyzer { return []*analysis.Analyzer{Determinism, imports, slots, docs} }
 
 // packageDir is the directory of the analyzed package below the project root, "" for the root itself; ok is false for
 // a package of another module. go vet calls a package that is compiled with its tests "path [path.test]".

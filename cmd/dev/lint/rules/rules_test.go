@@ -19,12 +19,12 @@ var cases = []struct {
 		"model/imports", "model/text", "model/thread", "model/maps", "model/address", "model/global", "sim", "faults",
 		"checkers",
 	}},
-	{Imports, []string{
+	{imports, []string{
 		"model/id", "model/wire", "model/plog", "model/mirror", "model/replica", "model/client", "model/strange", "sim",
 		"checkers", "scenarios/sweep", "cmd/mirrorsim",
 	}},
 	{slots, []string{"model/event", "model/event/typed", "scenarios/history", "checkers"}},
-	{Docs, []string{"good", "bad", "empty"}},
+	{docs, []string{"good", "bad", "empty"}},
 }
 
 func TestRules(t *testing.T) {
@@ -105,7 +105,7 @@ func TestLengths(t *testing.T) {
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
 			p := open("testdata/docs", map[string]string{"long/" + test.file: test.source})
-			found, _ := p.diagnose(t, Docs, "long")
+			found, _ := p.diagnose(t, docs, "long")
 			var got string
 			for _, d := range found {
 				got += d.Message

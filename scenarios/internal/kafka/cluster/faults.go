@@ -66,8 +66,8 @@ func (c *Cluster) SetLink(peer string, up bool) error {
 	return nil
 }
 
-// Bootstrap returns the bootstrap.servers by which a peer reaches this cluster.
-func (c *Cluster) Bootstrap(peer string) string {
+// bootstrap returns the bootstrap.servers by which a peer reaches this cluster.
+func (c *Cluster) bootstrap(peer string) string {
 	addresses := make([]string, c.Brokers)
 	for i := range addresses {
 		addresses[i] = c.nodes[i].address

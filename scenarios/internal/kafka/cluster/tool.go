@@ -63,7 +63,7 @@ func (c *Cluster) runTool(ctx context.Context, flag string, args []string) ([]by
 // CreateMirror creates a mirror of source on this cluster, with additional mirror properties.
 func (c *Cluster) CreateMirror(ctx context.Context, name string, source *Cluster, config map[string]string) error {
 	file := name + ".properties"
-	text := "bootstrap.servers=" + source.Bootstrap(c.Name) + "\n" + properties(config)
+	text := "bootstrap.servers=" + source.bootstrap(c.Name) + "\n" + properties(config)
 	if err := os.WriteFile(filepath.Join(c.dir, file), []byte(text), 0o644); err != nil {
 		return err
 	}

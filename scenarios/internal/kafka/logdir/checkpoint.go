@@ -31,7 +31,7 @@ type Checkpoints struct {
 // ReadCheckpoints reads a log directory's checkpoint files, and returns a lookup by partition name.
 func ReadCheckpoints(dir string) (_ func(name string) Checkpoints, errs []error) {
 	read := func(file string, unlisted int64) func(string) int64 {
-		offsets, err := optional(ReadOffsets(filepath.Join(dir, file)))
+		offsets, err := optional(readOffsets(filepath.Join(dir, file)))
 		if err != nil {
 			errs = append(errs, err)
 		}
@@ -68,8 +68,8 @@ func ReadEpochs(path string) ([]disk.Epoch, error) {
 	return epochs, nil
 }
 
-// ReadOffsets reads an offset checkpoint, such as log-start-offset-checkpoint. The keys are names like "orders-0".
-func ReadOffsets(path string) (map[string]int64, error) {
+// readOffsets reads an offset checkpoint, such as log-start-offset-checkpoint. The keys are names like "orders-0".
+func readOffsets(path string) (map[string]int64, error) {
 	offsets := map[string]int64{}
 	err := readCheckpoint(path, "TOPIC PARTITION OFFSET", func(fields []string) bool {
 		_, indexErr := strconv.ParseUint(fields[1], 10, 31)

@@ -109,7 +109,7 @@ func (c *Cluster) walk(ctx context.Context, dir string, l listing) (found bool) 
 	if l.isLogDir || len(replicas) > 0 {
 		found = true
 		c.addReplicas(dir, append(replicas, empty...))
-		listed, _ := ReadOffsets(filepath.Join(dir, highWatermarksFile)) // addReplicas has noted an error
+		listed, _ := readOffsets(filepath.Join(dir, highWatermarksFile)) // addReplicas has noted an error
 		emptied := !slices.ContainsFunc(replicas, func(r Replica) bool { return r.Name != metadataLog })
 		for _, name := range slices.Sorted(maps.Keys(listed)) {
 			if i, found := slices.BinarySearch(l.dirs, name); !found && (i == len(l.dirs) || !strings.HasPrefix(l.dirs[i], name+".")) {

@@ -64,7 +64,7 @@ func FuzzCheckpoint(f *testing.F) {
 	f.Fuzz(func(t *testing.T, data []byte) {
 		check(t, os.WriteFile(path, data, 0o644))
 		_, epochsErr := ReadEpochs(path)
-		_, offsetsErr := ReadOffsets(path)
+		_, offsetsErr := readOffsets(path)
 		for _, err := range []error{epochsErr, offsetsErr} {
 			if err != nil && (!strings.HasPrefix(err.Error(), path+":") || len(err.Error()) > len(path)+500) {
 				t.Errorf("want a short error that names the file, got %v", err)

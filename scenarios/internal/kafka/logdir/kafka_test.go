@@ -43,7 +43,7 @@ type counts struct {
 func count(t *testing.T, dir string, codecs map[codec]bool) counts {
 	p, err := Open(dir)
 	check(t, err)
-	starts, err := ReadOffsets(filepath.Join(dir, "../log-start-offset-checkpoint"))
+	starts, err := readOffsets(filepath.Join(dir, "../log-start-offset-checkpoint"))
 	check(t, err)
 	c := counts{Start: starts[filepath.Base(dir)], Segments: len(p.Segments), Markers: map[int64]string{}}
 	for _, e := range p.Epochs {

@@ -96,8 +96,8 @@ type MirrorState struct {
 // Group returns the group of that name, which it adds if necessary. Groups must not be nil.
 func (c *Cluster) Group(name string) *Group { return group(c.Groups, name) }
 
-// StreamsGroup is Group for StreamsGroups.
-func (c *Cluster) StreamsGroup(name string) *Group { return group(c.StreamsGroups, name) }
+// streamsGroup is Group for StreamsGroups.
+func (c *Cluster) streamsGroup(name string) *Group { return group(c.StreamsGroups, name) }
 
 func group(groups map[string]*Group, name string) *Group {
 	if groups[name] == nil {

@@ -229,7 +229,7 @@ func (t *groupTable) parse(line string) error {
 	}
 	if m := streamsStatus.FindStringSubmatch(line); m != nil {
 		allocate(&t.cluster.StreamsGroups)
-		t.cluster.StreamsGroup(m[1]).Partial = true // the tool may print no rows for it
+		t.cluster.streamsGroup(m[1]).Partial = true // the tool may print no rows for it
 		t.empty = m[1]
 		return nil
 	}
@@ -267,7 +267,7 @@ func (t *groupTable) row(line string, cells []string) error {
 	t.last = cells[0]
 	var g *Group
 	if streams { // the rows are those of its members' tasks, and no offset of a repartition topic is looked up
-		g = t.cluster.StreamsGroup(cells[0])
+		g = t.cluster.streamsGroup(cells[0])
 		g.Active = g.Active || cells[0] != t.empty
 		g.Partial = g.Partial || offset < 0 || cells[offset] == "-" && strings.HasSuffix(cells[1], "-repartition")
 	} else {

@@ -14,17 +14,17 @@ import (
 func Runs(batches []*record.Batch) (runs []format.Run) {
 	for _, b := range batches {
 		if b.Deltas == nil {
-			runs = Extend(runs, format.Run{First: b.Base, Last: b.Last, Control: b.Control, Epoch: b.LeaderEpoch})
+			runs = extend(runs, format.Run{First: b.Base, Last: b.Last, Control: b.Control, Epoch: b.LeaderEpoch})
 		}
 		for i := range b.Deltas {
-			runs = Extend(runs, format.Run{First: b.OffsetOf(i), Last: b.OffsetOf(i), Control: b.Control, Epoch: b.LeaderEpoch})
+			runs = extend(runs, format.Run{First: b.OffsetOf(i), Last: b.OffsetOf(i), Control: b.Control, Epoch: b.LeaderEpoch})
 		}
 	}
 	return runs
 }
 
-// Extend appends r to runs, or to the last run if r continues it.
-func Extend(runs []format.Run, r format.Run) []format.Run {
+// extend appends r to runs, or to the last run if r continues it.
+func extend(runs []format.Run, r format.Run) []format.Run {
 	if n := len(runs) - 1; n >= 0 && runs[n].Last+1 == r.First && runs[n].Control == r.Control && runs[n].Epoch == r.Epoch {
 		runs[n].Last = r.Last
 		return runs
@@ -32,8 +32,8 @@ func Extend(runs []format.Run, r format.Run) []format.Run {
 	return append(runs, r)
 }
 
-// LogText formats batches as scenarios write a log, such as "0-2@0 3:reset@1".
-func LogText(batches []*record.Batch) string { return string(format.AppendRuns(nil, Runs(batches))) }
+// logText formats batches as scenarios write a log, such as "0-2@0 3:reset@1".
+func logText(batches []*record.Batch) string { return string(format.AppendRuns(nil, Runs(batches))) }
 
 func epochsText(epochs []disk.Epoch) string {
 	var entries []string

@@ -138,7 +138,7 @@ func (p *printer) value(v reflect.Value) string {
 	case record.MirrorState:
 		return when(x.Partition.Topic != 0, when(x.Kind == record.LastMirroredEpochs, "LME")+"{"+p.fields(v)+"}")
 	case []*record.Batch:
-		return "[" + when(len(x) > 0, LogText(x)) + "]"
+		return "[" + when(len(x) > 0, logText(x)) + "]"
 	case *record.Batch:
 		return batchText(x)
 	case fmt.Stringer:

@@ -45,7 +45,7 @@ func (p *Probe) ruleCalled(name string, log protocol.LogView, result, standard i
 				continue
 			}
 			partition, files := p.run.Names.Partition(r.ID()), p.run.World.Disk(n).Find(r.ID())
-			logText := fmt.Sprintf("%s (start %d, end %d, HW %d)", LogText(files.Batches), log.Start(), log.End(), log.HighWatermark())
+			logText := fmt.Sprintf("%s (start %d, end %d, HW %d)", logText(files.Batches), log.Start(), log.End(), log.HighWatermark())
 			p.emit(&Row{
 				Kind:  Rule,
 				Node:  p.run.Names.Node(n),

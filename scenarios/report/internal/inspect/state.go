@@ -142,7 +142,7 @@ func (p *Probe) mirror(c id.Cluster, x id.Partition) *Mirror {
 func (p *Probe) replica(n id.Node, x id.Partition, waits *[]string, tail int) Replica {
 	l, names, files := p.run.Ledger(), &p.run.Names, p.run.World.Disk(n).Find(x)
 	skipped := max(0, len(files.Batches)-cmp.Or(tail, len(files.Batches)))
-	s := Replica{Broker: names.Node(n), Role: "down", LeaderEpoch: -1, Log: when(skipped > 0, "... ") + LogText(files.Batches[skipped:]),
+	s := Replica{Broker: names.Node(n), Role: "down", LeaderEpoch: -1, Log: when(skipped > 0, "... ") + logText(files.Batches[skipped:]),
 		Start: files.Start, End: files.End, HighWatermark: files.HighWatermark, LastStable: -1, Epochs: epochsText(files.Epochs)}
 	all := p.replicasOn(n)
 	i, up := slices.BinarySearchFunc(all, x.Word(), func(r *replica.Replica, word uint32) int { return cmp.Compare(r.ID().Word(), word) })

@@ -7,8 +7,8 @@ import (
 	"mirrorsim/model/record"
 )
 
-// Policy is how the cleaner treats one log.
-type Policy struct {
+// policy is how the cleaner treats one log.
+type policy struct {
 	Lag                 id.Duration // min.compaction.lag.ms
 	KeepsFailoverValues bool        // a record that is superseded from beyond a reset marker stays as long as a tombstone does
 	// Limit returns the delete.retention.ms that applies to a batch which became cleanable at since.
@@ -34,7 +34,7 @@ type transaction struct {
 
 // cleaner knows when each part of a log becomes removable.
 type cleaner struct {
-	Policy
+	policy
 	batches   []*record.Batch
 	reached   []id.Duration          // of each batch below the last stable offset but the newest: when it becomes cleanable
 	ended     []transaction          // whose marker is among those batches
@@ -42,12 +42,12 @@ type cleaner struct {
 	removable map[int64]id.Duration  // by offset: when a committed record can go
 }
 
-// Clean returns what a cleaning at the time now removes:
+// clean returns what a cleaning at the time now removes:
 //
 //   - A record goes once the cleaner has reached a newer one of its key.
 //   - A tombstone expires a limit after the cleaner has first reached it, and takes the older records of its key with it.
 //   - A marker expires a limit after the last record of its transaction has become removable.
-func Clean(batches []*record.Batch, lastStable int64, policy Policy, now id.Duration) Cleaning {
+func clean(batches []*record.Batch, lastStable int64, policy policy, now id.Duration) Cleaning {
 	c := newCleaner(batches, lastStable, policy)
 	result := Cleaning{Removed: map[int64]bool{}, Next: Never}
 	isDue := func(at id.Duration) bool {
@@ -97,8 +97,8 @@ func Clean(batches []*record.Batch, lastStable int64, policy Policy, now id.Dura
 	return result
 }
 
-func newCleaner(batches []*record.Batch, lastStable int64, policy Policy) *cleaner {
-	c := &cleaner{Policy: policy, batches: batches, aborted: map[*record.Batch]bool{}, removable: map[int64]id.Duration{}}
+func newCleaner(batches []*record.Batch, lastStable int64, policy policy) *cleaner {
+	c := &cleaner{policy: policy, batches: batches, aborted: map[*record.Batch]bool{}, removable: map[int64]id.Duration{}}
 	var oldEnough id.Duration // the cleaner stops at the first batch that is younger than the lag
 	for i := 0; i < len(batches)-1 && batches[i].Last < lastStable; i++ {
 		oldEnough = max(oldEnough, min(batches[i].Origin.At+policy.Lag, Never))

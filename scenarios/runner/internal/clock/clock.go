@@ -40,7 +40,7 @@ func NewClock(l *layout.Layout) Clock {
 }
 
 // AddInitialOffset counts an offset that the world starts with as committed at time 0. No event shows such an offset.
-func (k *Clock) AddInitialOffset(g Group, p id.Partition) { k.offsets.Renew(g, p, 0) }
+func (k *Clock) AddInitialOffset(g Group, p id.Partition) { k.offsets.renew(g, p, 0) }
 
 // SetPhase has the first check of cluster c at the given time. It must precede every check.
 func (k *Clock) SetPhase(c id.Cluster, first id.Duration) { k.schedule.setPhase(c, first) }
@@ -116,7 +116,7 @@ func (k *Clock) keptInSync(r Run, commit Commit) bool {
 	if !known || l.State(c, commit.Partition) != record.Mirroring || !r.SyncsGroup(c, mirror, commit.Client) {
 		return false
 	}
-	return !k.offsets.Active(commit.Group) &&
+	return !k.offsets.active(commit.Group) &&
 		k.offsets.has(Group{Cluster: source, Client: commit.Client}, commit.Partition) &&
 		r.Sim().Now()-commit.offered < 2*r.Layout().Settings.MetadataRefresh
 }
@@ -125,7 +125,7 @@ func (k *Clock) keptInSync(r Run, commit Commit) bool {
 func (k *Clock) renewSyncedOffsets(r Run) {
 	for _, commit := range k.offsets.Commits() {
 		if k.keptInSync(r, commit) {
-			k.offsets.Renew(commit.Group, commit.Partition, max(commit.renewed, commit.offered))
+			k.offsets.renew(commit.Group, commit.Partition, max(commit.renewed, commit.offered))
 		}
 	}
 }

@@ -56,7 +56,7 @@ func TestACloneOfAClockIsIndependent(t *testing.T) {
 	clone := k.Clone()
 	observeAt(&clone, id.Second, typed.GroupStored{Group: 1})
 	clone.Stop()
-	if g := (Group{Client: 1}); !k.offsets.Active(g) || clone.offsets.Active(g) {
+	if g := (Group{Client: 1}); !k.offsets.active(g) || clone.offsets.active(g) {
 		t.Error("the group must be active in the original only")
 	}
 	if slices.Equal(k.AppendState(nil), clone.AppendState(nil)) {

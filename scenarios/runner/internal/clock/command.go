@@ -78,7 +78,7 @@ func (c *checkedCommand) Restrict(log []*record.Batch, lastStable int64) wire.Bo
 			restricted.Keep = append(slices.Clip(planned.Keep), unseen...)
 			return &restricted
 		}
-		if len(unseen) > 0 && newCleaner(log, lastStable, Policy{}).removesByKey(unseen) {
+		if len(unseen) > 0 && newCleaner(log, lastStable, policy{}).removesByKey(unseen) {
 			return nil
 		}
 	case *wire.OffsetRetentionCommand:

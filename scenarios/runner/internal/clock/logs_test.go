@@ -58,7 +58,7 @@ func TestRetention(t *testing.T) {
 	}
 }
 
-var oneDay = Policy{Limit: func(*record.Batch, id.Duration) id.Duration { return Day }}
+var oneDay = policy{Limit: func(*record.Batch, id.Duration) id.Duration { return Day }}
 
 func TestClean(t *testing.T) {
 	for _, c := range []struct {
@@ -76,7 +76,7 @@ func TestClean(t *testing.T) {
 		{"a committed transaction whose records are superseded", "at bt COMMIT a b c", 29, []int64{0, 1, 2}},
 	} {
 		log := hourly(c.log)
-		clean := func(now id.Duration) Cleaning { return Clean(log, int64(len(log)), oneDay, now) }
+		clean := func(now id.Duration) Cleaning { return clean(log, int64(len(log)), oneDay, now) }
 		if c.expires == 0 {
 			if got := clean(1000 * Day); len(got.Removed) > 0 || got.Next != Never {
 				t.Errorf("%s: %+v", c.name, got)
@@ -93,7 +93,7 @@ func TestClean(t *testing.T) {
 }
 
 func TestCleanStopsAtTheLastStableOffset(t *testing.T) {
-	if got := Clean(hourly("a bt a- c"), 1, oneDay, 10*Day); len(got.Removed) > 0 {
+	if got := clean(hourly("a bt a- c"), 1, oneDay, 10*Day); len(got.Removed) > 0 {
 		t.Errorf("%+v", got)
 	}
 }
@@ -106,7 +106,7 @@ func TestCleanRemovesSupersededValues(t *testing.T) {
 	for _, c := range []struct {
 		name   string
 		log    []*record.Batch
-		policy Policy
+		policy policy
 		now    id.Duration
 		want   Cleaning
 	}{
@@ -119,7 +119,7 @@ func TestCleanRemovesSupersededValues(t *testing.T) {
 		{"the value at a failover", acrossAReset, keeping, 26 * hour, Cleaning{Next: 27 * hour}},
 		{"once that has expired", acrossAReset, keeping, 27 * hour, Cleaning{Removed: map[int64]bool{0: true}, Next: Never}},
 	} {
-		if diff := cmp.Diff(c.want, Clean(c.log, int64(len(c.log)), c.policy, c.now), cmpopts.EquateEmpty()); diff != "" {
+		if diff := cmp.Diff(c.want, clean(c.log, int64(len(c.log)), c.policy, c.now), cmpopts.EquateEmpty()); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", c.name, diff)
 		}
 	}

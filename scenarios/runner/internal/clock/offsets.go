@@ -58,13 +58,13 @@ func (o *Offsets) Observe(c id.Cluster, e *event.Event) {
 	switch e.Kind {
 	case event.GroupStored:
 		stored := typed.AsGroupStored(e)
-		o.SetActive(Group{c, stored.Group}, stored.Active, e.At)
+		o.setActive(Group{c, stored.Group}, stored.Active, e.At)
 	case event.OffsetStored:
 		stored := typed.AsOffsetStored(e)
 		if g := (Group{c, stored.Group}); stored.Tombstone {
 			o.Delete(g, stored.Partition)
 		} else {
-			o.Renew(g, stored.Partition, e.At)
+			o.renew(g, stored.Partition, e.At)
 		}
 	case event.ReplicaReported:
 		if typed.AsReplicaReported(e).Cause == event.ReportOffsetSync {
@@ -76,7 +76,7 @@ func (o *Offsets) Observe(c id.Cluster, e *event.Event) {
 		}
 	case event.ConsumerAssigned:
 		assigned := typed.AsConsumerAssigned(e)
-		o.Subscribe(Group{assigned.Cluster, e.Node}, assigned.Partition.Topic)
+		o.subscribe(Group{assigned.Cluster, e.Node}, assigned.Partition.Topic)
 	case event.GroupCalled:
 		if call := typed.AsGroupCalled(e); call.Leave {
 			o.leaving(Group{call.Cluster, e.Node})
@@ -108,19 +108,19 @@ func (o *Offsets) membership(g Group) *membership {
 	return nil
 }
 
-// Active reports whether the group has a member.
-func (o *Offsets) Active(g Group) bool {
+// active reports whether the group has a member.
+func (o *Offsets) active(g Group) bool {
 	m := o.membership(g)
 	return m != nil && m.active
 }
 
-// Reads reports whether the group has a member that subscribes to the topic.
-func (o *Offsets) Reads(g Group, t id.Topic) bool {
-	return o.Active(g) && slices.ContainsFunc(o.subscriptions, func(s subscription) bool { return s.Group == g && s.topic == t })
+// reads reports whether the group has a member that subscribes to the topic.
+func (o *Offsets) reads(g Group, t id.Topic) bool {
+	return o.active(g) && slices.ContainsFunc(o.subscriptions, func(s subscription) bool { return s.Group == g && s.topic == t })
 }
 
-// Subscribe records that the group's member is to read a topic. A member that has left begins with no other.
-func (o *Offsets) Subscribe(g Group, t id.Topic) {
+// subscribe records that the group's member is to read a topic. A member that has left begins with no other.
+func (o *Offsets) subscribe(g Group, t id.Topic) {
 	o.subscriptions = slices.DeleteFunc(o.subscriptions, func(s subscription) bool { return s.Group == g && (s.left || s.topic == t) })
 	o.subscriptions = append(o.subscriptions, subscription{Group: g, topic: t})
 }
@@ -134,8 +134,8 @@ func (o *Offsets) leaving(g Group) {
 	}
 }
 
-// SetActive records that the group has a member now, or is empty.
-func (o *Offsets) SetActive(g Group, active bool, now id.Duration) {
+// setActive records that the group has a member now, or is empty.
+func (o *Offsets) setActive(g Group, active bool, now id.Duration) {
 	if o.membership(g) == nil {
 		o.groups = append(o.groups, membership{Group: g})
 	}
@@ -143,8 +143,8 @@ func (o *Offsets) SetActive(g Group, active bool, now id.Duration) {
 	m.active, m.emptied = active, now
 }
 
-// Renew records a commit, or a sync that counts as one.
-func (o *Offsets) Renew(g Group, p id.Partition, now id.Duration) {
+// renew records a commit, or a sync that counts as one.
+func (o *Offsets) renew(g Group, p id.Partition, now id.Duration) {
 	i := slices.IndexFunc(o.commits, func(c Commit) bool { return c.Group == g && c.Partition == p })
 	if i < 0 {
 		i, o.commits = len(o.commits), append(o.commits, Commit{Group: g, Partition: p, offered: now})
@@ -160,10 +160,10 @@ func (o *Offsets) Delete(g Group, p id.Partition) {
 	}
 }
 
-// Expires returns when a commit expires unless it is renewed, or Never. synced says that syncs keep renewing it.
-func (o *Offsets) Expires(c Commit, limit id.Duration, synced bool) id.Duration {
+// expires returns when a commit expires unless it is renewed, or Never. synced says that syncs keep renewing it.
+func (o *Offsets) expires(c Commit, limit id.Duration, synced bool) id.Duration {
 	switch m := o.membership(c.Group); {
-	case m == nil && synced, o.Reads(c.Group, c.Partition.Topic):
+	case m == nil && synced, o.reads(c.Group, c.Partition.Topic):
 		return Never
 	case m == nil, m.active:
 		return c.renewed + limit

@@ -103,7 +103,7 @@ func (k *Clock) scanCompacted(r Run, pt *ledger.Part, c id.Cluster, found *findi
 		if log == nil || log.Role == ledger.NoRole {
 			continue
 		}
-		policy := Policy{
+		policy := policy{
 			Lag:                 configuredLimit(topic, c, minCompactionLag, 0),
 			KeepsFailoverValues: !r.Layout().Scenario.Clusters[c].Unmodified && r.Layout().Protocol.KeepsFailoverValues(),
 			Limit: func(b *record.Batch, since id.Duration) id.Duration {
@@ -114,7 +114,7 @@ func (k *Clock) scanCompacted(r Run, pt *ledger.Part, c id.Cluster, found *findi
 			},
 		}
 		batches := log.Batches()
-		cleaning := Clean(batches, log.LastStable(), policy, r.Sim().Now())
+		cleaning := clean(batches, log.LastStable(), policy, r.Sim().Now())
 		found.next = min(found.next, cleaning.Next)
 		if len(cleaning.Removed) > 0 {
 			x := expired{c, pt.ID, broker, log.Version, expiredTombstonesOrMarkers, int64(len(cleaning.Removed))}
@@ -138,13 +138,13 @@ func offsetsExcept(batches []*record.Batch, removed map[int64]bool) []int64 {
 // scanOffsets applies offsets.retention.minutes.
 func (k *Clock) scanOffsets(r Run, found *findings) {
 	for _, commit := range k.offsets.Commits() {
-		expires := k.offsets.Expires(commit, r.Layout().Settings.OffsetsRetention, k.keptInSync(r, commit))
+		expires := k.offsets.expires(commit, r.Layout().Settings.OffsetsRetention, k.keptInSync(r, commit))
 		if expires > r.Sim().Now() {
 			found.next = min(found.next, expires)
 			continue
 		}
 		what := expiredOffset
-		if k.offsets.Active(commit.Group) {
+		if k.offsets.active(commit.Group) {
 			what = expiredUnreadOffset
 		}
 		found.expired = append(found.expired, expired{cluster: commit.Cluster, partition: commit.Partition, node: commit.Client, what: what})
