@@ -51,6 +51,7 @@ func Parse(file string, src []byte) (*Plan, error) {
 
 // parseText is Parse for decoded text.
 func parseText(file string, src []byte) (*Plan, error) {
+	src = bytes.ToValidUTF8(src, []byte("\uFFFD")) // YAML would refuse a comment in a legacy code page
 	p := &parser{reader: reader{file: file, src: src}, plan: &Plan{File: file}}
 	root := p.root(src)
 	if root == nil {

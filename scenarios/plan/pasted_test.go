@@ -41,6 +41,14 @@ func TestASecondPlanWithAVersionDirectiveIsNamed(t *testing.T) {
 	}
 }
 
+func TestACommentCanBeInALegacyCodePage(t *testing.T) {
+	const comment = "# \xdcbergabe an K\xf6ln\n"
+	if _, err := Parse("mine.yaml", []byte(comment+sound)); err != nil {
+		t.Error(err)
+	}
+	wantErrorAt(t, comment+"plan: x\nclusters: @x\n", 3, "neither YAML nor JSON")
+}
+
 func TestAMarkdownFenceIsNamed(t *testing.T) {
 	const named = "Markdown code fence"
 	wantErrorAt(t, "```yaml\n"+sound+"```\n", 1, named)
