@@ -10,8 +10,8 @@ import (
 
 // Whatever the checkers are told of the system beforehand comes back from a header.
 func TestHeaderHasTheWholeTopology(t *testing.T) {
-	want := ledger.Topology{Cluster: []id.Cluster{0}, Names: &id.Names{Nodes: []string{"b0"}, Clusters: []string{"B"},
-		Topics: map[id.Topic]string{}, Mirrors: []string{"", "m"}}, Sync: []ledger.SyncLists{{Mirror: 1}}}
+	want := ledger.Topology{Cluster: []id.Cluster{0, 0}, Names: &id.Names{Nodes: []string{"b0", "b-c0"}, Clusters: []string{"B"},
+		Topics: map[id.Topic]string{}, Mirrors: []string{"", "m"}}, Sync: []ledger.SyncLists{{Mirror: 1}}, Controllers: []id.Node{1}}
 	want.Options = allOptions(t)
 	v := reflect.ValueOf(&want).Elem()
 	for i := range v.NumField() {
@@ -25,7 +25,7 @@ func TestHeaderHasTheWholeTopology(t *testing.T) {
 			t.Fatalf("this test sets no %s", v.Type().Field(i).Name)
 		}
 	}
-	got, _, err := headerOf(&want, []Role{Broker}, "").topology()
+	got, _, err := headerOf(&want, []Role{Broker, Controller}, "").topology()
 	if err != nil {
 		t.Fatal(err)
 	}

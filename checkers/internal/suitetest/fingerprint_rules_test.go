@@ -17,9 +17,9 @@ var specimenValues = map[string]int64{
 	"durability.PerCluster.Rows": 4,
 
 	// A fact points back into the ledger.
-	"At.Ledger":      0,
-	"At.Part":        0,
-	"At.ClusterPart": 0,
+	"at.Ledger":      0,
+	"at.Part":        0,
+	"at.ClusterPart": 0,
 }
 
 // fieldRules list every field of the suite that is not exactly in its fingerprint, and the exceptions inside such fields.
@@ -51,12 +51,12 @@ var fieldRules = []rule{
 		Ledger.index GroupReads.began noOpenTransaction.began
 		Topic.DesiredBy partitionCount.Index topicConfig.Index ACLBinding.Index PastCommit.Index Op.Called Ack.Index client.ended txn.Index
 		ClusterPart.ExcusedAt ClusterPart.Began ClusterPart.eraIndex ClusterPart.EndedBy stop.stepped Removal.earlier.Index
-		Failover.began Write.Appended owedRecord.Committed Drop.Index row.detected Event.Index Origin.Event
+		Failover.began Write.Appended owedRecord.Committed drop.Index row.detected Event.Index Origin.Event
 		cleanSwitch.index failedWrite.index clamp.index groupCommit.index entryHistory.forgotten entryHistory.highestAt removal.by
 		noOpenTransaction.index sealedLME.index truncatedBatch.index pendingStop.index busySecond.first halt.storedAt sight.index
 		rejection.index awaitedOffset.standing acknowledgement.index metadataChange.index appender.index followerKeepsShared.asked.value`},
 	{omitted, "an incarnation, named by its offset in the metadata log: it is left out as event indexes are", `
-		Event.Life proposal.life Entry.Life FactReader.lives`},
+		Event.Life proposal.life entry.Life factReader.lives`},
 	{omitted, "the same in every world of a search", `
 		Ledger.Topology nodeState.Cluster Suite.byKind Reporter.selected`},
 	{omitted, "set when the run ends, and no world is compared after that", `
@@ -64,9 +64,9 @@ var fieldRules = []rule{
 	{omitted, "written and read within one step of the world", `
 		Ledger.Was Ledger.Cut Ledger.thinned Ledger.cleaned Ledger.endedInGap Ledger.startBefore Ledger.Missing Ledger.Expired
 		Ledger.ExpiredEarly Ledger.Report Ledger.Transitions nodeState.States client.polled Reporter.unlocated row.last
-		FactReader.appended FactReader.accepted FactReader.committed FactReader.responded`},
+		factReader.appended factReader.accepted factReader.committed factReader.responded`},
 	{omitted, "it only saves work or memory", `
-		Ledger.last Topic.shared Shadow.shared FactReader.shared holder.confirmed receipts.widest member.checked member.checkedTo`},
+		Ledger.last Topic.shared Shadow.shared factReader.shared holder.confirmed receipts.widest member.checked member.checkedTo`},
 	{omitted, "a number in the order of first sight, which only has to be unique or the newest", `
 		Part.Slot Ledger.entries Ledger.moment`},
 	{omitted, "it only pairs a response with its request", `
@@ -75,7 +75,7 @@ var fieldRules = []rule{
 	{omitted, "it describes a call to the scenario that made it, and no checker reads it", `
 		client.Last.Op`},
 	{omitted, "it is only printed", `
-		ClusterPart.Excuse damage.why Drop.Leader Losses.alignments lookedUp.alignment
+		ClusterPart.Excuse damage.why drop.Leader Losses.alignments lookedUp.alignment
 		Failover.PositionEpoch Failover.SourceDeleted Failover.ByDeletion
 		row.excused row.blind row.suspended row.notJudged row.kept row.excuses`},
 	{exact, "kept, although the rest of the alignment is not", `
@@ -102,7 +102,7 @@ var fieldRules = []rule{
 		Op.Producer Op.Sequence Op.built Op.Stored.CRC`},
 	{omitted, "another field implies it", `
 		Servers.brokers Servers.control Topic.ID Topic.Internal Topic.states Topic.Offsets electionRules.before
-		Successor.Record.Key ClusterPart.Reset.CRC Timeline.terms Timeline.candidates Timeline.mirrors`},
+		successor.Record.Key ClusterPart.Reset.CRC Timeline.terms Timeline.candidates Timeline.mirrors`},
 	{omitted, "it only explains the gaps of a response in flight, which the world's own fingerprint has", `
 		Shadow.former`},
 	{omitted, "it is kept once, in the history of the partition", `
