@@ -138,6 +138,7 @@ func TestAMemberThatStartsBeforeItsTopicCommitsOnlyToTheFirstOne(t *testing.T) {
 		r.TopicRemoved(orders.Topic)
 	}
 	remove()
+	r.env.Image.Deleted = nil // it has never existed
 	m := r.join(0)
 	r.Fetch(client, &wire.OffsetFetchRequest{Group: billing, Member: m.Member, Partition: orders}, r.env)
 	equal(t, "offset of the missing topic", response[*wire.OffsetFetchResponse](r).Offset, -1)

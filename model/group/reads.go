@@ -24,7 +24,7 @@ type readOf struct {
 
 const (
 	notCreated int64 = -1 // the member reads the next topic that gets the id
-	removed    int64 = -2 // and that topic has been deleted
+	removed    int64 = -2 // the member may have read a topic that has been deleted
 )
 
 // reading notes that a member fetches the committed offset of a partition; member is 0 for who is not in the group.
@@ -35,6 +35,8 @@ func (g *group) reading(member uint32, p id.Partition, env *replica.Env) {
 	x := readOf{p, notCreated}
 	if t := env.Image.Topic(p.Topic); t != nil {
 		x.createdAt = t.CreatedAt
+	} else if env.Image.EarlierEpoch(p.Topic) >= 0 { // a broker that has missed the deletion may still serve the old topic
+		x.createdAt = removed
 	}
 	if i := g.reads.index(p); i >= 0 {
 		g.reads.partitions[i] = x
