@@ -214,10 +214,13 @@ func (b *Broker) fired(t node.Timer, env *replica.Env) {
 		b.verifier.TimedOut(t.Partition, t.Peer, env)
 		return
 	}
-	r := b.find(t.Partition)
-	if r == nil {
-		return
+	if r := b.find(t.Partition); r != nil {
+		b.firedFor(r, t, env)
 	}
+}
+
+// firedFor handles a timer of a replica, or of the coordinator whose partition that is.
+func (b *Broker) firedFor(r *replica.Replica, t node.Timer, env *replica.Env) {
 	switch t.Kind {
 	case replica.TimerFetch:
 		r.FetchAgain(env)

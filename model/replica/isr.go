@@ -15,6 +15,7 @@ func (r *Replica) heard(f *follower, req *wire.FetchRequest, env *Env) {
 	moved := f.end != req.FetchOffset || f.cut != req.Cut || f.lastEpoch != req.LastFetchedEpoch
 	f.cut, f.lastEpoch = req.Cut, req.LastFetchedEpoch
 	if req.Cut != r.cuts && env.Config.ForgetsFollowers() {
+		r.watchLaggards(env)
 		return // sent before the cut: it says nothing about the log after it
 	}
 	endChanged := f.end != req.FetchOffset
@@ -67,21 +68,23 @@ func (r *Replica) Lagging(n id.Node, env *Env) {
 
 // CheckISR is Kafka's Partition.maybeShrinkIsr. It removes all late followers with one request.
 func (r *Replica) CheckISR(env *Env) {
-	if late := r.lateMembers(); late != 0 {
+	if late := r.lateMembers(env); late != 0 {
 		r.joiningEpoch = 0
 		r.alter(r.Reg.ISR&^late, env)
 	}
 }
 
 // lateMembers returns the followers that an ISR check would remove: none while another change is in flight. A follower whose log end
-// equals the leader's is never late, however long it is silent (Kafka's ReplicaState.isCaughtUp).
-func (r *Replica) lateMembers() (late id.Set) {
+// equals the leader's is never late, however long it is silent (Kafka's ReplicaState.isCaughtUp). The exceptions are those that our fixes
+// wait for, because no write can come to make them late.
+func (r *Replica) lateMembers(env *Env) (late id.Set) {
 	if r.pending != 0 {
 		return 0
 	}
 	for i := range r.followers {
 		f := &r.followers[i]
-		if !f.recent && r.Reg.ISR.Has(f.node) && (f.end != r.Log.End() || f.withdrawing) {
+		awaited := f.withdrawing || f.cut != r.cuts && env.Config.AppendsAfterISR()
+		if !f.recent && r.Reg.ISR.Has(f.node) && (f.end != r.Log.End() || awaited) {
 			late = late.With(f.node)
 		}
 	}
@@ -90,7 +93,7 @@ func (r *Replica) lateMembers() (late id.Set) {
 
 // watchLaggards asks the broker for an ISR check if that would remove a follower. It follows every change that can make one late.
 func (r *Replica) watchLaggards(env *Env) {
-	if r.lateMembers() != 0 {
+	if r.lateMembers(env) != 0 {
 		env.NeedsISRCheck = true
 	}
 }

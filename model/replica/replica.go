@@ -187,7 +187,12 @@ func (r *Replica) awaitsRegistration(env *Env) bool {
 // SetRegistration applies a newer registration of the partition. It answers whether the leader or the leader epoch
 // changed. An older one, by leader and partition epoch, is ignored (KAFKA-12686).
 func (r *Replica) SetRegistration(reg *record.PartitionRecord, env *Env) bool {
-	defer r.applyMinISR()
+	changed := r.applyRegistration(reg, env)
+	r.applyMinISR()
+	return changed
+}
+
+func (r *Replica) applyRegistration(reg *record.PartitionRecord, env *Env) bool {
 	old := r.Reg
 	if old != nil && reg.PartitionEpoch <= old.PartitionEpoch {
 		return false
