@@ -24,7 +24,7 @@ const (
 	unconfirmedDeletion           // every source broker has to confirm that the topic is gone, and one is outside the core
 	endlessTransaction            // only a stop can end the transaction that blocks a consumer
 	blockedCoordinator            // __transaction_state needs a replica outside the core to end the transaction that blocks a consumer
-	loweredMinimum                // only a write, or the return of a replica, commits the records that waited when min.insync.replicas was lowered
+	loweredMinimum                // only a write or a replica's return commits what waited when min.insync.replicas was lowered
 	fewRetries                    // every retry so far may have asked a faulty broker of the source
 	lastingFault                  // a faulty broker would block the work on Kafka too
 )

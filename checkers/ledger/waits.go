@@ -100,7 +100,7 @@ func (v liveness) coordinatorWait(p placed) wait {
 
 // AwaitsWriteToCommit reports whether the leader of pt on cluster c has records that were waiting for a larger ISR when
 // min.insync.replicas was lowered, and has appended none since. Kafka leaves them above the high watermark.
-func (l *Ledger) AwaitsWriteToCommit(pt *Part, c id.Cluster) bool {
+func (pt *Part) AwaitsWriteToCommit(l *Ledger, c id.Cluster) bool {
 	topic, log := l.Topics[pt.Topic], l.LeaderLog(pt, c)
 	if log == nil || log.HighWatermark == log.End || len(log.Log) == 0 {
 		return false
@@ -114,7 +114,7 @@ func (l *Ledger) AwaitsWriteToCommit(pt *Part, c id.Cluster) bool {
 // loweredMinimumWait returns a wait if the records of p stay uncommitted after min.insync.replicas was lowered.
 func (v liveness) loweredMinimumWait(p placed) wait {
 	absent := p.state().replicas &^ v.core
-	if absent == 0 || !v.ledger.AwaitsWriteToCommit(p.pt, p.cluster) {
+	if absent == 0 || !p.pt.AwaitsWriteToCommit(v.ledger, p.cluster) {
 		return wait{}
 	}
 	return wait{loweredMinimum, absent}

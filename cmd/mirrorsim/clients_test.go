@@ -89,7 +89,8 @@ func TestAGroupThatStartsAgainKnowsNoLeaderEpoch(t *testing.T) {
 func TestATransactionalProducerThatChangesItsCluster(t *testing.T) {
 	const name, write = "switched-transactional-producer", "produce pay west/payments-0 3\n"
 	const fatal = "because pay was not restarted: it keeps writing to .* INVALID_PRODUCER_ID_MAPPING"
-	switched, silent := rightResult{exit: 4, want: `"produce pay west/payments-0 3" would not work on Kafka, ` + fatal}, rightResult{unwanted: fatal}
+	switched := rightResult{exit: 4, want: `"produce pay west/payments-0 3" would not work on Kafka, ` + fatal}
+	silent := rightResult{unwanted: fatal}
 	checkEachVariant(t, replicationInputs, map[string]runbookVariant{
 		"without a restart": {name, nil, switched},
 		"after an abort":    {name, []string{"commit pay\n", "abort pay\n"}, switched},

@@ -37,7 +37,8 @@ func languageTables() string {
 		names = append(names, strings.Join(k.Names(), " or "))
 	}
 	configs := strings.Join(names, ", ")
-	fmt.Fprintf(&b, "### Topic configs\n\nThe model stores %s, and syncs those that the mirror does not exclude. Only the controller sets mirror.name.\n", configs)
+	fmt.Fprintf(&b, "### Topic configs\n\nThe model stores %s, and syncs those that the mirror does not exclude. "+
+		"Only the controller sets mirror.name.\n", configs)
 	return b.String()
 }
 

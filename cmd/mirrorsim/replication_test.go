@@ -61,19 +61,21 @@ func TestALowerMinimumCommitsNothing(t *testing.T) {
 	const drain = "until state west/*=MIRRORING\nuntil same-log east/* west/*\n"
 	checkEachVariant(t, replicationInputs, map[string]runbookVariant{
 		"the mirror cannot catch up": {name, nil, rightResult{exit: 1, want: "a lower min.insync.replicas commits nothing until the next write"}},
-		"a stop at lag 0 loses":      {name, []string{drain, "until lag west/orders=0\n"}, rightResult{exit: 1, want: "5 records of east/orders"}},
-		"a write releases them":      {name, []string{config, config + "wait 5s\nproduce shop-east east/orders-0 1\n"}, rightResult{}},
+		"a stop at lag 0 loses": {name, []string{drain, "until lag west/orders=0\n"},
+			rightResult{exit: 1, want: "5 records of east/orders"}},
+		"a write releases them": {name, []string{config, config + "wait 5s\nproduce shop-east east/orders-0 1\n"}, rightResult{}},
 	})
 }
 
 func TestASlowAnswerIsStillAnAnswer(t *testing.T) {
 	const delay = "fault delay east0 by=1s"
 	variants := map[string]runbookVariant{
-		"a leader":         {"slow-broker", nil, passes},
-		"a slower leader":  {"slow-broker", []string{"by=1s", "by=3s"}, passes},
-		"a controller":     {"slow-controller", nil, passes},
-		"a sync":           {"slow-link-fast-sync", nil, passes},
-		"past the timeout": {"slow-broker", []string{"east0 by=1s", "east>west by=40s"}, rightResult{exit: 1, want: "`until same-log .* timed out"}},
+		"a leader":        {"slow-broker", nil, passes},
+		"a slower leader": {"slow-broker", []string{"by=1s", "by=3s"}, passes},
+		"a controller":    {"slow-controller", nil, passes},
+		"a sync":          {"slow-link-fast-sync", nil, passes},
+		"past the timeout": {"slow-broker", []string{"east0 by=1s", "east>west by=40s"},
+			rightResult{exit: 1, want: "`until same-log .* timed out"}},
 	}
 	for _, fault := range []string{delay, "fault delay west0 by=1s", "fault delay east>west by=5s", "fault delay west-c0 by=1s"} {
 		variants[fault] = runbookVariant{"slow-round-trip", []string{delay, fault}, rightResult{}}

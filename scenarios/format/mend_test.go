@@ -15,7 +15,8 @@ func TestFiveMistakes(t *testing.T) {
 		t.Fatal(err)
 	}
 	refused(t, string(text), strings.Join([]string{
-		`x.scn:6: "brokrs=2": unknown option for cluster (did you mean brokers=N?); accepted: brokers=N, controllers=N, number=N, unmodified, auto-create=true|false`,
+		`x.scn:6: "brokrs=2": unknown option for cluster (did you mean brokers=N?); ` +
+			`accepted: brokers=N, controllers=N, number=N, unmodified, auto-create=true|false`,
 		`x.scn:12: "A/order-0": cluster A has no topic order; accepted: orders`,
 		`x.scn:14: "B/orders-0=MIRORING": unknown state; accepted: ` + strings.Join(stateNames(), ", "),
 		`x.scn:16: "5": not a duration; accepted: numbers with d, h, m, s, ms or us, such as 500ms, 1.5s or 2d16h`,

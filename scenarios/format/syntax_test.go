@@ -44,7 +44,8 @@ func TestMalformedFiles(t *testing.T) {
 		{"cluster twice", "scenario a\ncluster A brokers=2\ncluster a brokers=2", `x.scn:3: "a": duplicate cluster name (case is ignored)`},
 		{"cluster without brokers", "scenario a\ncluster A", `x.scn:2: the number of brokers is missing; accepted: brokers=N`},
 		{"option of cluster", "scenario a\ncluster A brokrs=2",
-			`x.scn:2: "brokrs=2": unknown option for cluster (did you mean brokers=N?); accepted: brokers=N, controllers=N, number=N, unmodified, auto-create=true|false`},
+			`x.scn:2: "brokrs=2": unknown option for cluster (did you mean brokers=N?); ` +
+				`accepted: brokers=N, controllers=N, number=N, unmodified, auto-create=true|false`},
 		{"option twice", "scenario a\ncluster A brokers=2 brokers=2", `x.scn:2: "brokers=2": this option is given twice`},
 		{"value of auto-create", "scenario a\ncluster A brokers=1 auto-create=no",
 			`x.scn:2: "auto-create=no": invalid value; accepted: true, false`},

@@ -50,5 +50,5 @@ func (x *isrSituations) look(l *ledger.Ledger, e *event.Event) {
 	wasFollower := before.Leader != id.None && before.Leader != now.Leader && before.ISR.Has(now.Leader)
 	note(silentElected, wasFollower && hasFetched && e.At-fetchedAt > setting.Default().ReplicaLag)
 	note(removedTogether, now.Cause == event.IsrChange && before.ISR.Len()-now.ISR.Len() == 2)
-	note(leftWaiting, l.AwaitsWriteToCommit(pt, l.Cluster(e.Node)))
+	note(leftWaiting, pt.AwaitsWriteToCommit(l, l.Cluster(e.Node)))
 }

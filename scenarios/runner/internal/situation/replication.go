@@ -53,7 +53,7 @@ func (k *Tracker) describeIdleMember(pt *ledger.Part, c id.Cluster, wanted int) 
 // describeWaitingRecords says that a lowered min.insync.replicas has left records above the high watermark, if it has.
 func (k *Tracker) describeWaitingRecords(pt *ledger.Part, c id.Cluster) string {
 	l := k.run.Ledger()
-	if !l.AwaitsWriteToCommit(pt, c) {
+	if !pt.AwaitsWriteToCommit(l, c) {
 		return ""
 	}
 	return fmt.Sprintf("the high watermark of %s is still %d, because a lower min.insync.replicas commits nothing until the next write",
