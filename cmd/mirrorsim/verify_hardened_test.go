@@ -24,6 +24,8 @@ func TestRareSwarmFailuresOfHardened(t *testing.T) {
 		{"key-written-after-its-removal", 1, []string{"NEW exact-cut"}, "at 163395ms produce p A/t-0 1", "wait 31s"},
 		{"gap-below-an-earlier-sources-start", 1, []string{"NEW loss-accounted", "exact-cut"}, "\ncompact A/t-1\n", "\n"},
 		{"stop-after-the-state-was-erased", 1, []string{"NEW consumer-progress"}, "fault empty-disk b0", "fault crash b0"},
+		{"session-shorter-than-a-slow-join", 1, []string{"NEW consumer-progress"}, "setting group-session=15s\n", ""},
+		{"late-isr-change-after-a-new-disk", 1, []string{"NEW kip-step", "VIOLATED durability"}, "fault empty-disk b1", "fault crash b1"},
 		{"state-read-after-a-power-loss", 1, []string{"NEW legal-state"}, "at 175318ms fault crash a1\n", ""},
 		{"commit-marker-expired-on-the-source", 1, []string{"NEW loss-accounted"}, "delete.retention.ms=2\n", "delete.retention.ms=86400000\n"},
 		{"deposed-leader-misses-a-deleted-marker", 1, []string{"NEW consumer-progress"}, "at 104380ms delete-records A/t-0\n", ""},
