@@ -21,7 +21,7 @@ import (
 // notCloned lists the fields that a Clone may drop or share although they are written later, with the reason for each.
 var notCloned = map[string]string{
 	"broker.Broker.lent":        "rebuilt at the start of each step",
-	"fact.Head.At":              "set whenever a reused fact is delivered",
+	"failover.Head.at":          "set whenever a reused fact is delivered",
 	"ledger.Ledger.Cut":         "describes only the current event",
 	"ledger.Ledger.Missing":     "describes only the current event",
 	"ledger.Ledger.Transitions": "describes only the current event",

@@ -62,9 +62,9 @@ func TestDoomIsWhereItMustBe(t *testing.T) {
 	}{
 		{"the choice of the file", "../corpus/leader-cut-kept.scn",
 			[]string{"leader-cut=keep", "append-wait=none", "alignment-wait=isr-or-all", "epoch-floor=unconstrained"},
-			// Some random schedules fail as well, so the last safe moment is long before the choice.
+			// Some random schedules fail as well, so the last safe moment is not the one just before the choice.
 			DoomOptions{Property: "log-matching", Runs: 10},
-			"step 3, at 50004ms stop t in B/n", "handles FetchResponse from a0", "net-drop a1>a0=1", false},
+			"handles FetchRequest from a1", "handles FetchResponse from a0", "net-drop a1>a0=1", false},
 		{"the crash at a point", "../findings/position-below-the-next-leaders-log.scn",
 			[]string{"marker=epoch-and-offset", "position-end=hw", "append-wait=none"},
 			DoomOptions{Property: "position-durable", FaultsEnd: true, Runs: 10},

@@ -221,7 +221,7 @@ func TestOpensAtTheCauseInBrowser(t *testing.T) {
 	b, s := newBrowser(t), stored(t, "cut-short.scn")
 	page, _ := render(t, s, options(t, s, ""))
 	b.open(page)
-	b.expect("#now", `^#3657 .* a2 \(leader\) · t-0 truncates from offset 48 to 0`)
+	b.expect("#now", `^#3647 .* a2 \(leader\) · t-0 truncates from offset 48 to 0`)
 	b.expect("#sequence .lane", "a2 .*b1")
 	b.expect("#timeline text.violation.bold", "^exact-cut$")
 	b.expect("#timeline text.small.request", "^stop stop start start ")

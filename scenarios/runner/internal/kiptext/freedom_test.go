@@ -41,9 +41,12 @@ func (m *hesitant) draw(n uint64) uint64 {
 
 func (m *hesitant) Step(in leader.Input) leader.Output {
 	var commands []leader.Command
-	if in.Kind == leader.Sleep && m.sleeps {
+	switch {
+	case in.Kind == leader.Sleep && m.sleeps:
 		m.sleeps = false
-	} else {
+	case in.Rejected && in.Kind != leader.Append: // the text lets no leader go on once it has been told of a rejected write
+		m.queue, m.removed = slices.Insert(m.queue, 0, in), m.removed || in.Removed
+	default:
 		m.queue, m.removed = append(m.queue, in), m.removed || in.Removed
 	}
 	for len(m.queue) > 0 && !m.sleeps {
