@@ -487,10 +487,7 @@ var insides = []inside{
 	{name: "tiering-after-failover",
 		unjudged: []string{"aligned violates cross-check", "hardened set tiered-check=any-state violates cross-check"},
 	},
-	{name: "topic-id-that-comes-back",
-		late:    []way{{without: "fault cut r", none: true}},
-		outside: "r hears nothing while the topic is missing",
-	},
+	{name: "topic-id-that-comes-back", late: []way{{without: "fault cut r", none: true}}, outside: "r is cut off meanwhile"},
 	{name: "transaction-of-the-log-before",
 		late: []way{
 			{lines: "add-remove", without: "fault cut b0"},
