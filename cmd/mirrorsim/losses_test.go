@@ -84,7 +84,7 @@ func TestAGeneratedScenarioTellsEachLossOnceAndWithoutARemedy(t *testing.T) {
 }
 
 func TestAStopIsNoCauseOfAReadOnlyTopic(t *testing.T) {
-	wantText(t, oneRun+" ../../scenarios/runner/internal/review/testdata/partial/two-brokers-down-cites-the-stop.scn", 1,
+	wantText(t, oneRun+" ../../scenarios/diagnose/warnings/testdata/partial/two-brokers-down-cites-the-stop.scn", 1,
 		"; after ", "scn:18: .* was refused with READ_ONLY_TOPIC In force then: ")
 }
 

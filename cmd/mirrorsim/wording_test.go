@@ -24,7 +24,7 @@ var sentenceSites = []struct{ file, function, scrambling string }{
 	{"checkers/linearize/crosscheck.go", "Finish",
 		"defer func() { for i := range c.anomaly { c.anomaly[i].Sentence = scramble(c.anomaly[i].Sentence) } }()"},
 	{"scenarios/runner/run.go", "fail", "got = scramble(got)"},
-	{"scenarios/internal/result/blockers.go", "Situation",
+	{"scenarios/diagnose/result/blockers.go", "Situation",
 		"b.Copy.Fact, b.Refusal.Fact, b.BelowMinISR = scramble(b.Copy.Fact), scramble(b.Refusal.Fact), scramble(b.BelowMinISR)"},
 }
 

@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"strings"
 
+	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/runner"
 )
 

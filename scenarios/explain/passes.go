@@ -8,11 +8,11 @@ import (
 	"strings"
 
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/explain/internal/mechanism"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/internal/problems"
-	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/runner"
 )
 

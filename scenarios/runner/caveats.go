@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"mirrorsim/checkers/property"
-	"mirrorsim/scenarios/runner/internal/review"
+	"mirrorsim/scenarios/diagnose/warnings"
 )
 
 // Caveats lists what the runs of one scenario did not show, even if they passed. The zero value has no runs.
@@ -47,7 +47,7 @@ func (c *Caveats) Add(r *Result, seed *uint64) {
 	for _, w := range r.Warnings {
 		if w.Seed = seed; !w.Ineffective {
 			c.addStanding(w)
-		} else if first || w.Text == review.InjectedFaults && !c.seeded { // no earlier run has had this statement
+		} else if first || w.Text == warnings.InjectedFaults && !c.seeded { // no earlier run has had this statement
 			c.Warnings = append(c.Warnings, w)
 		}
 	}

@@ -5,9 +5,9 @@ import (
 	"slices"
 
 	"mirrorsim/model/id"
+	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/failure"
-	"mirrorsim/scenarios/internal/result"
 )
 
 // noteInitialOffsets gives a journal the scenario's initial offsets. They are all from time 0, so the order of their lines means nothing.

@@ -7,15 +7,15 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
+	"mirrorsim/scenarios/diagnose/effect"
+	"mirrorsim/scenarios/diagnose/obstacles"
+	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/calls"
 	"mirrorsim/scenarios/internal/expect"
 	"mirrorsim/scenarios/internal/layout"
-	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/internal/strike"
-	"mirrorsim/scenarios/runner/internal/effect"
 	"mirrorsim/scenarios/runner/internal/live"
-	"mirrorsim/scenarios/runner/internal/situation"
 	"mirrorsim/sim"
 )
 
@@ -86,9 +86,9 @@ func (h handle) Obstacles(c id.Cluster, p id.Partition) result.Obstacles {
 	return h.r.Result.journal.Obstacles(h.r.Ledger(), c, p)
 }
 
-func (h handle) Situations() *situation.Tracker {
+func (h handle) Situations() *obstacles.Tracker {
 	if h.r.situations == nil {
-		return situation.NewTracker(h)
+		return obstacles.NewTracker(h)
 	}
 	return h.r.situations
 }

@@ -8,12 +8,12 @@ import (
 	"mirrorsim/checkers/property"
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
+	"mirrorsim/scenarios/diagnose/effect"
+	"mirrorsim/scenarios/diagnose/obstacles"
+	"mirrorsim/scenarios/diagnose/reuse"
+	"mirrorsim/scenarios/diagnose/warnings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner/internal/bound"
-	"mirrorsim/scenarios/runner/internal/effect"
-	"mirrorsim/scenarios/runner/internal/reuse"
-	"mirrorsim/scenarios/runner/internal/review"
-	"mirrorsim/scenarios/runner/internal/situation"
 	"mirrorsim/sim"
 	"mirrorsim/sim/choice"
 )
@@ -32,9 +32,9 @@ type Execution struct {
 	turns   uint            // of waits, for Options.Stop
 	created map[topicOn]int // create-topics steps so far
 	Result  *Result
-	review  *review.Review // nil: no warnings are collected
+	review  *warnings.Review // nil: no warnings are collected
 
-	situations *situation.Tracker // nil: no situations are recorded
+	situations *obstacles.Tracker // nil: no situations are recorded
 	effects    *effect.Tracker    // nil unless the run is analysed
 	offsets    *reuse.Tracker     // likewise
 

@@ -5,10 +5,10 @@ import (
 	"fmt"
 
 	"mirrorsim/model/wire"
+	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/calls"
 	"mirrorsim/scenarios/internal/failure"
-	"mirrorsim/scenarios/internal/result"
 )
 
 // Refusal is a step that was answered with an error of which no expect error of the scenario speaks.

@@ -13,20 +13,20 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/protocol"
 	"mirrorsim/model/wire"
+	"mirrorsim/scenarios/diagnose/effect"
+	"mirrorsim/scenarios/diagnose/obstacles"
+	"mirrorsim/scenarios/diagnose/result"
+	"mirrorsim/scenarios/diagnose/reuse"
+	"mirrorsim/scenarios/diagnose/warnings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/history"
 	"mirrorsim/scenarios/internal/calls"
 	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/internal/journaling"
 	"mirrorsim/scenarios/internal/measure"
-	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/runner/internal/bound"
 	"mirrorsim/scenarios/runner/internal/clock"
-	"mirrorsim/scenarios/runner/internal/effect"
 	"mirrorsim/scenarios/runner/internal/live"
-	"mirrorsim/scenarios/runner/internal/reuse"
-	"mirrorsim/scenarios/runner/internal/review"
-	"mirrorsim/scenarios/runner/internal/situation"
 	"mirrorsim/sim"
 	"mirrorsim/sim/choice"
 )
@@ -202,7 +202,7 @@ func run(s *format.Scenario, o Options, journaled bool) (_ *Result, err error) {
 func (r *Execution) analyse(journaled bool) {
 	reviewed := r.Options.Strict || !generated(r.Scenario) // a generated scenario's random faults and requests often have no effect
 	if reviewed || r.Options.Story != nil {                // the refusals of other runs, such as those of a sweep, are not printed
-		r.situations = situation.NewTracker(handle{r})
+		r.situations = obstacles.NewTracker(handle{r})
 		r.AlsoListen(func(e *event.Event) { // before the review, which asks about the event
 			if r.World != nil {
 				r.situations.Observe(e)
@@ -210,7 +210,7 @@ func (r *Execution) analyse(journaled bool) {
 		})
 	}
 	if reviewed {
-		r.review = review.New(handle{r})
+		r.review = warnings.New(handle{r})
 		r.AlsoListen(r.review.Observe)
 	}
 	r.offsets = new(reuse.Tracker)

@@ -3,9 +3,9 @@ package runner
 import (
 	"slices"
 
+	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/failure"
-	"mirrorsim/scenarios/internal/result"
 )
 
 // scheduleHint returns the advice on expectations that hold on the default schedule, and that have failed under a seed. No seed checks

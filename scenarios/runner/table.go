@@ -1,9 +1,9 @@
 package runner
 
 import (
+	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/internal/calls"
 	"mirrorsim/scenarios/internal/failure"
-	"mirrorsim/scenarios/internal/result"
 )
 
 // ResultTable gives a run's result for each topic and group, and the cause of each loss. docs/file-formats.md describes its keys.

@@ -5,11 +5,11 @@ import (
 	"slices"
 	"strings"
 
+	"mirrorsim/scenarios/diagnose/reuse"
+	"mirrorsim/scenarios/diagnose/warnings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/calls"
 	"mirrorsim/scenarios/internal/failure"
-	"mirrorsim/scenarios/runner/internal/reuse"
-	"mirrorsim/scenarios/runner/internal/review"
 )
 
 // WarningKind is the cause of a [Warning].
@@ -17,38 +17,38 @@ type WarningKind string
 
 // The kinds of warning.
 const (
-	FaultUnfinished  WarningKind = review.FaultUnfinished  // the run ended before a timed fault did
-	FaultUnused      WarningKind = review.FaultUnused      // a fault never took effect
-	ChoiceUnused     WarningKind = review.ChoiceUnused     // a choose line never applied
-	CannotFail       WarningKind = review.CannotFail       // an expectation had nothing to check
-	RequestFailed    WarningKind = review.RequestFailed    // a request got an unexpected error, or no response
-	StepUnused       WarningKind = review.StepUnused       // a step had no effect, a wait timed out, or a read-back was incomplete
-	PropertyExcused  WarningKind = review.PropertyExcused  // a property was excused, and no expectation says so
-	TombstoneExpired WarningKind = review.TombstoneExpired // a replica keeps a deleted key, because it missed the expired tombstone
-	MarkerExpired    WarningKind = review.MarkerExpired    // a transaction has another outcome on a replica that missed its expired marker
-	DeletionUndone   WarningKind = review.DeletionUndone   // records that DeleteRecords had deleted, or a revoked ACL, came back
-	ConfigMissed     WarningKind = review.ConfigMissed     // a copy was promoted without a config change of its source
-	PartitionFailed  WarningKind = review.PartitionFailed  // a partition ends FAILED without further retries, and no expectation says so
-	OffsetsReused    WarningKind = review.OffsetsReused    // a promoted copy gives new records offsets that consumers had read
-	AmbiguousName    WarningKind = review.AmbiguousName    // a name is both a partition and a topic, or both a node and a cluster
-	DefaultReset     WarningKind = review.DefaultReset     // a group names no reset policy, and Java's default would have skipped records
-	MemberRejoined   WarningKind = review.MemberRejoined   // a group has moved, and its old member is active on the old source
-	AvoidableLoss    WarningKind = review.AvoidableLoss    // an allowance or a bound accepts more than the lag of a running mirror
-	NotModelled      WarningKind = review.NotModelled      // real brokers would refuse or ignore a step that works in the model
-	EndsUnwritable   WarningKind = review.EndsUnwritable   // a topic ends unwritable or mid-stop under `expect no-loss`, or in a mirror loop
+	FaultUnfinished  WarningKind = warnings.FaultUnfinished  // the run ended before a timed fault did
+	FaultUnused      WarningKind = warnings.FaultUnused      // a fault never took effect
+	ChoiceUnused     WarningKind = warnings.ChoiceUnused     // a choose line never applied
+	CannotFail       WarningKind = warnings.CannotFail       // an expectation had nothing to check
+	RequestFailed    WarningKind = warnings.RequestFailed    // a request got an unexpected error, or no response
+	StepUnused       WarningKind = warnings.StepUnused       // a step had no effect, a wait timed out, or a read-back was incomplete
+	PropertyExcused  WarningKind = warnings.PropertyExcused  // a property was excused, and no expectation says so
+	TombstoneExpired WarningKind = warnings.TombstoneExpired // a replica keeps a deleted key, because it missed the expired tombstone
+	MarkerExpired    WarningKind = warnings.MarkerExpired    // a transaction has another outcome on a replica that missed its expired marker
+	DeletionUndone   WarningKind = warnings.DeletionUndone   // records that DeleteRecords had deleted, or a revoked ACL, came back
+	ConfigMissed     WarningKind = warnings.ConfigMissed     // a copy was promoted without a config change of its source
+	PartitionFailed  WarningKind = warnings.PartitionFailed  // a partition ends FAILED without further retries, and no expectation says so
+	OffsetsReused    WarningKind = warnings.OffsetsReused    // a promoted copy gives new records offsets that consumers had read
+	AmbiguousName    WarningKind = warnings.AmbiguousName    // a name is both a partition and a topic, or both a node and a cluster
+	DefaultReset     WarningKind = warnings.DefaultReset     // a group names no reset policy, and Java's default would have skipped records
+	MemberRejoined   WarningKind = warnings.MemberRejoined   // a group has moved, and its old member is active on the old source
+	AvoidableLoss    WarningKind = warnings.AvoidableLoss    // an allowance or a bound accepts more than the lag of a running mirror
+	NotModelled      WarningKind = warnings.NotModelled      // real brokers would refuse or ignore a step that works in the model
+	EndsUnwritable   WarningKind = warnings.EndsUnwritable   // a topic ends unwritable or mid-stop under `expect no-loss`, or in a mirror loop
 
 	// HangingTransaction says that a run without a liveness phase ends with a transaction that no coordinator will end.
-	HangingTransaction WarningKind = review.HangingTransaction
+	HangingTransaction WarningKind = warnings.HangingTransaction
 	// TransactionalIDBlocked says that under aligned a transaction has to end on a read-only partition.
-	TransactionalIDBlocked WarningKind = review.TransactionalIDBlocked
+	TransactionalIDBlocked WarningKind = warnings.TransactionalIDBlocked
 
 	// Only a runbook gets these.
 
-	RecordsLost     WarningKind = review.RecordsLost     // records were lost or skipped, and no line accepts them
-	ReadAgain       WarningKind = review.ReadAgain       // a group has read records twice, and no line counts them
-	Duplicates      WarningKind = review.Duplicates      // a log has records twice, and no line counts them
-	WrongResults    WarningKind = review.WrongResults    // a processor does not have one result for each input, and no line allows that
-	PartitionPaused WarningKind = review.PartitionPaused // a standby of production ends PAUSED, and no final expectation says so
+	RecordsLost     WarningKind = warnings.RecordsLost     // records were lost or skipped, and no line accepts them
+	ReadAgain       WarningKind = warnings.ReadAgain       // a group has read records twice, and no line counts them
+	Duplicates      WarningKind = warnings.Duplicates      // a log has records twice, and no line counts them
+	WrongResults    WarningKind = warnings.WrongResults    // a processor does not have one result for each input, and no line allows that
+	PartitionPaused WarningKind = warnings.PartitionPaused // a standby of production ends PAUSED, and no final expectation says so
 )
 
 // Warning is harm that no line of the scenario accepts, or something that the run did not test. [Result.Verdict] says what follows from it.
@@ -97,7 +97,7 @@ func (r *Execution) addWarnings(reused []reuse.Range) {
 	if r.breached() || r.abandoned() {
 		return
 	}
-	outcome := review.Outcome{Verdicts: res.Verdicts, Deviations: res.Deviations, UnusedChoices: res.Unused,
+	outcome := warnings.Outcome{Verdicts: res.Verdicts, Deviations: res.Deviations, UnusedChoices: res.Unused,
 		SkipsChecks: len(res.outOfScope) > 0}
 	for _, x := range res.Refused {
 		outcome.Refused = append(outcome.Refused, calls.Refusal(x))
@@ -105,25 +105,25 @@ func (r *Execution) addWarnings(reused []reuse.Range) {
 	for _, x := range res.Unanswered {
 		outcome.Unanswered = append(outcome.Unanswered, calls.Refusal(x))
 	}
-	for _, w := range r.review.Finish(&outcome, review.ReusedOffsets(reused, &r.Names)) {
+	for _, w := range r.review.Finish(&outcome, warnings.ReusedOffsets(reused, &r.Names)) {
 		r.judgeNoHarm(w)
 		r.addWarning(w)
 	}
 }
 
-func (r *Execution) addWarning(x review.Warning) {
+func (r *Execution) addWarning(x warnings.Warning) {
 	class := r.Scenario.Class
 	w := Warning{Kind: WarningKind(x.Kind), Line: x.Line, Text: x.Text, Problem: x.Problem, Remedy: x.Remedy, Finding: x.Finding,
-		Excuse: x.Excuse, Ineffective: x.Class == review.Ineffective, AcceptedBy: x.AcceptedBy, RuledOutBy: x.RuledOutBy,
+		Excuse: x.Excuse, Ineffective: x.Class == warnings.Ineffective, AcceptedBy: x.AcceptedBy, RuledOutBy: x.RuledOutBy,
 		AutoCreatesOn: x.AutoCreatesOn}
-	w.Fails = x.Class == review.Harm && (class == format.Runbook || class == format.Injected && w.Kind == RecordsLost)
+	w.Fails = x.Class == warnings.Harm && (class == format.Runbook || class == format.Injected && w.Kind == RecordsLost)
 	if !w.Ineffective || !slices.ContainsFunc(r.Options.Withdrawn, w.sameStatement) {
 		r.Result.Warnings = append(r.Result.Warnings, w)
 	}
 }
 
 // judgeNoHarm fails the no-harm lines about the kind of w.
-func (r *Execution) judgeNoHarm(w review.Warning) {
+func (r *Execution) judgeNoHarm(w warnings.Warning) {
 	for i := range r.Scenario.Expect {
 		e := &r.Scenario.Expect[i]
 		line, ok := e.Do.(format.NoHarm)

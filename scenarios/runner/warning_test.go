@@ -7,9 +7,9 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"mirrorsim/faults"
+	"mirrorsim/scenarios/diagnose/warnings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
-	"mirrorsim/scenarios/runner/internal/review"
 )
 
 const warningSetup = `scenario s
@@ -180,7 +180,7 @@ func TestGeneratedScenariosAreReviewedOnlyOnRequest(t *testing.T) {
 	}
 }
 
-func resultWith(warnings ...review.Warning) *Result {
+func resultWith(warnings ...warnings.Warning) *Result {
 	r := &Execution{wiring: &wiring{Scenario: &format.Scenario{}}, Result: &Result{}}
 	for _, w := range warnings {
 		r.addWarning(w)
@@ -190,20 +190,20 @@ func resultWith(warnings ...review.Warning) *Result {
 
 func TestCaveatsOfSeveralRuns(t *testing.T) {
 	c := resultWith(
-		review.Warning{Class: review.Ineffective, Line: 1, Problem: "effective under a seed"},
-		review.Warning{Class: review.Ineffective, Line: 2, Problem: "never effective"},
-		review.Warning{Class: review.IneffectiveOnItsSchedule, Line: 3, Problem: "skipped under a seed"},
-		review.Warning{Class: review.Harm, Line: 4, Problem: "harm without a seed"},
-		review.Warning{Class: review.Ineffective, Line: 5, Problem: "ineffective before it has harm"},
+		warnings.Warning{Class: warnings.Ineffective, Line: 1, Problem: "effective under a seed"},
+		warnings.Warning{Class: warnings.Ineffective, Line: 2, Problem: "never effective"},
+		warnings.Warning{Class: warnings.IneffectiveOnItsSchedule, Line: 3, Problem: "skipped under a seed"},
+		warnings.Warning{Class: warnings.Harm, Line: 4, Problem: "harm without a seed"},
+		warnings.Warning{Class: warnings.Ineffective, Line: 5, Problem: "ineffective before it has harm"},
 	).Caveats()
 	c.Add(resultWith(
-		review.Warning{Class: review.Ineffective, Line: 2},
-		review.Warning{Class: review.Ineffective, Line: 4},
-		review.Warning{Class: review.Ineffective, Line: 5},
-		review.Warning{Class: review.Harm, Line: 5, Problem: "harm"},
-		review.Warning{Class: review.Ineffective, Line: 6, Problem: "effective without a seed"},
+		warnings.Warning{Class: warnings.Ineffective, Line: 2},
+		warnings.Warning{Class: warnings.Ineffective, Line: 4},
+		warnings.Warning{Class: warnings.Ineffective, Line: 5},
+		warnings.Warning{Class: warnings.Harm, Line: 5, Problem: "harm"},
+		warnings.Warning{Class: warnings.Ineffective, Line: 6, Problem: "effective without a seed"},
 	), new(uint64(7)))
-	c.Add(resultWith(review.Warning{Class: review.Ineffective, Line: 2}), new(uint64(8)))
+	c.Add(resultWith(warnings.Warning{Class: warnings.Ineffective, Line: 2}), new(uint64(8)))
 	want := []Warning{
 		{Line: 2, Problem: "never effective", Ineffective: true},
 		{Line: 3, Problem: "skipped under a seed"},

@@ -11,7 +11,7 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/protocol"
-	"mirrorsim/scenarios/internal/result"
+	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/wording"
 )

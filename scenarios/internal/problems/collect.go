@@ -8,9 +8,9 @@ import (
 
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/wire"
+	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/failure"
-	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/runner"
 )
 

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
+	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/result"
 )
 
 // Kind is the way in which a run went wrong. Within one step, a lower kind is the likelier cause of a higher one.

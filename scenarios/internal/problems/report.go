@@ -9,9 +9,9 @@ import (
 
 	"github.com/dustin/go-humanize/english"
 
+	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/internal/failure"
-	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/wording"
 )

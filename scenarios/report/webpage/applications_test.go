@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	table "mirrorsim/scenarios/internal/result"
+	"mirrorsim/scenarios/diagnose/result"
 )
 
 func TestThePageNamesHarmToApplications(t *testing.T) {
@@ -13,9 +13,9 @@ func TestThePageNamesHarmToApplications(t *testing.T) {
 		"commit-after-the-failover": "their commit was refused on south: 9 records",
 		"offset-kept-outside":       "Skipped by consumer warehouse: 7 records",
 	} {
-		s := stored(t, "../../../internal/result/testdata/applications/"+file+".scn")
+		s := stored(t, "../../../diagnose/result/testdata/applications/"+file+".scn")
 		page, _ := render(t, s, options(t, s, ""))
-		if !strings.Contains(string(page), want) || strings.Contains(string(page), table.AllClear) {
+		if !strings.Contains(string(page), want) || strings.Contains(string(page), result.AllClear) {
 			t.Errorf("%s: the page lacks %q, or gives the all-clear", file, want)
 		}
 	}

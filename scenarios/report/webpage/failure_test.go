@@ -148,7 +148,7 @@ func TestThePageLeadsWithTheResult(t *testing.T) {
 	}{
 		"violation": {failback(t), []string{"marker=none"},
 			`^Violated: log-matching \(logs diverged\) .* Also violated: .* Also not as expected: .* Topic Production .* t B 2 .* Caused by line`},
-		"loss": {stored(t, "../../../internal/result/testdata/early-stop.scn"), nil,
+		"loss": {stored(t, "../../../diagnose/result/testdata/early-stop.scn"), nil,
 			`^Unmet expectation .* expect no-loss .* Topic Production .* orders west 5 .* Caused by line 16`},
 		"unmet expectations": {parsed("expect leo A/t-0=3\nexpect leo A/t-0=4\n"), nil,
 			`^Unmet expectation · Line 6: expect leo A/t-0=3 .* Also not as expected: expect leo A/t-0=4 Topic Production`},

@@ -13,11 +13,11 @@ import (
 	"strings"
 
 	"mirrorsim/checkers/property"
+	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/failure"
-	table "mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/report/internal/scene"
 	"mirrorsim/scenarios/runner"
 )
@@ -63,12 +63,12 @@ type runPage struct {
 	Findings         []namedFinding // behind the lead violation
 	Ending           string         // how the run ended, if that is remarkable
 	Unmet            []failure.Failure
-	Harm             table.RunHarm
+	Harm             result.RunHarm
 	Verdicts         []property.Verdict
 	Caveats          *runner.Caveats // nil if the run failed
 	Unexercised      int             // properties, if the run did not fail
-	Grids            []table.Grid
-	Causes           []table.Paragraph
+	Grids            []result.Grid
+	Causes           []result.Paragraph
 	Notes            []string // of the result table, with the all-clear if the run is known to have lost nothing
 	Losses, Scenario string
 	Trace            []byte // gzipped JSON, which the template writes as base64
@@ -102,33 +102,33 @@ func RunExplained(ctx context.Context, w io.Writer, s *format.Scenario, d *runne
 }
 
 func run(w io.Writer, s *format.Scenario, o runner.Options, command string, findings explainer) (*runner.Result, error) {
-	t, result, err := collect(s, o)
-	if err != nil || result.Stopped {
-		return result, err
+	t, ran, err := collect(s, o)
+	if err != nil || ran.Stopped {
+		return ran, err
 	}
 	page := runPage{
-		Title: s.Name, Verdict: result.Verdict(), Description: s.Story, Command: command,
-		failures: t.pinFailures(result), Ending: table.Ending(result.CutShort, len(result.Unanswered)),
+		Title: s.Name, Verdict: ran.Verdict(), Description: s.Story, Command: command,
+		failures: t.pinFailures(ran), Ending: result.Ending(ran.CutShort, len(ran.Unanswered)),
 
-		Unmet:    failure.LossFirst(failure.List(result, result.Failures)),
-		Verdicts: result.Verdicts, Scenario: t.run.Scenario.String(),
+		Unmet:    failure.LossFirst(failure.List(ran, ran.Failures)),
+		Verdicts: ran.Verdicts, Scenario: t.run.Scenario.String(),
 	}
-	if page.Findings, err = findings(result); err != nil {
+	if page.Findings, err = findings(ran); err != nil {
 		return nil, err
 	}
-	if len(page.Violations) == 0 && (len(page.Unmet) > 0 || result.Harmed()) {
+	if len(page.Violations) == 0 && (len(page.Unmet) > 0 || ran.Harmed()) {
 		page.Verdict = scene.NotAsExpected
 	}
-	if !result.Violated() {
-		page.Caveats = result.Caveats()
+	if !ran.Violated() {
+		page.Caveats = ran.Caveats()
 		page.Unexercised, page.Caveats.NotExercised = len(page.Caveats.NotExercised), nil // the table of properties names them
 	}
 	if s.Title.Text != "" {
 		page.Title += ": " + s.Title.Text
 	}
-	page.setResult(result)
-	for _, losses := range result.Ledger.LossReports() {
-		page.Losses += string(losses.AppendText(nil, result.Names))
+	page.setResult(ran)
+	for _, losses := range ran.Ledger.LossReports() {
+		page.Losses += string(losses.AppendText(nil, ran.Names))
 	}
 	var packed bytes.Buffer
 	z := gzip.NewWriter(&packed)
@@ -136,15 +136,15 @@ func run(w io.Writer, s *format.Scenario, o runner.Options, command string, find
 		return nil, err
 	}
 	page.Trace = packed.Bytes()
-	return result, pages.ExecuteTemplate(w, "run", page)
+	return ran, pages.ExecuteTemplate(w, "run", page)
 }
 
 func (p *runPage) setResult(r *runner.Result) {
 	t := r.Table()
 	p.Harm = scene.Harm(r.Verdicts, failure.List(r, r.Failures), t)
-	p.Grids, p.Causes, p.Notes = table.Grids(t), table.Paragraphs(t), t.Notes
+	p.Grids, p.Causes, p.Notes = result.Grids(t), result.Paragraphs(t), t.Notes
 	if t.Lossless() && !scene.LossNotRuledOut(r) {
-		p.Notes = append(p.Notes, table.AllClear)
+		p.Notes = append(p.Notes, result.AllClear)
 	}
 }
 

@@ -5,8 +5,8 @@ import (
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/internal/failure"
-	"mirrorsim/scenarios/internal/result"
 	"mirrorsim/scenarios/runner"
 )
 

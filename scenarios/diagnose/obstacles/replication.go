@@ -1,0 +1,61 @@
+package obstacles
+
+import (
+	"fmt"
+	"slices"
+
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/id"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/failure"
+)
+
+// describeReplication names a rule of Kafka's replication that keeps a wait for some partitions from ending, or returns "".
+func (k *Tracker) describeReplication(condition format.Condition, awaited []format.TP) string {
+	layout, describe := k.run.Layout(), k.describeWaitingRecords
+	for _, part := range failure.Parts(condition) {
+		if isr, ok := part.(format.ISRIs); ok {
+			describe = func(pt *ledger.Part, c id.Cluster) string { return k.describeIdleMember(pt, c, isr.N) }
+		}
+	}
+	for _, pt := range k.run.Ledger().Parts {
+		for _, tp := range awaited {
+			if !layout.Scenario.Covers(tp, layout.TopicName(pt.ID.Topic), int(pt.ID.Index)) {
+				continue
+			}
+			if fact := describe(pt, layout.ClusterOf(tp.Cluster)); fact != "" {
+				return fact
+			}
+		}
+	}
+	return ""
+}
+
+// describeIdleMember names a follower that stays in an ISR of more than wanted members, although it cannot fetch.
+func (k *Tracker) describeIdleMember(pt *ledger.Part, c id.Cluster, wanted int) string {
+	l, cp := k.run.Ledger(), pt.In[c]
+	leader := l.LeaderLog(pt, c)
+	if leader == nil || cp.ISR.Len() <= wanted {
+		return ""
+	}
+	brokers := k.run.Layout().BrokersOf(c)
+	i := slices.IndexFunc(brokers, func(n id.Node) bool {
+		log := l.Log(n, pt.ID)
+		return n != cp.Leader && cp.ISR.Has(n) && log != nil && log.End == leader.End && !k.answers(cp.Leader, n)
+	})
+	if i < 0 {
+		return ""
+	}
+	return fmt.Sprintf("%s has every record of %s, and Kafka keeps such a follower in the ISR until a write, a leader change or its fencing",
+		l.Name(brokers[i]), l.Where(pt, c))
+}
+
+// describeWaitingRecords says that a lowered min.insync.replicas has left records above the high watermark, if it has.
+func (k *Tracker) describeWaitingRecords(pt *ledger.Part, c id.Cluster) string {
+	l := k.run.Ledger()
+	if !pt.AwaitsWriteToCommit(l, c) {
+		return ""
+	}
+	return fmt.Sprintf("the high watermark of %s is still %d, because a lower min.insync.replicas commits nothing until the next write",
+		l.Where(pt, c), l.LeaderLog(pt, c).HighWatermark)
+}

@@ -1,0 +1,130 @@
+package warnings
+
+import (
+	"fmt"
+	"slices"
+
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+	"mirrorsim/scenarios/format"
+)
+
+// mirroredTopic is a topic on the destination of a mirror, between a start and a stop.
+type mirroredTopic struct {
+	cluster id.Cluster
+	topic   id.Topic
+	mirror  id.Mirror
+	started uint64 // the index of the start
+}
+
+// missedConfig is a config that the source had changed since the start, and that differed on the copy at its stop.
+type missedConfig struct {
+	mirroredTopic
+	source  id.Cluster
+	key     record.ConfigKey
+	stopped uint64 // the index of the stop
+	changed uint64 // the index of the source's change
+	want    string // the source's value at the stop
+}
+
+// missedChange is a change of a config on the source that the copy on a cluster lacks.
+type missedChange struct {
+	cluster id.Cluster
+	changed uint64 // the index of the change
+}
+
+func (missedChange) isOccurrence() {}
+
+// missedChangesShownBy returns the changes of the line's config that a copy lacks now, whether or not its mirror has been stopped yet.
+func (r *Review) missedChangesShownBy(line metLine) (shown []occurrence) {
+	e, ok := line.Expectation.(format.ConfigIs)
+	if !ok {
+		return nil
+	}
+	isNamed := func(x mirroredTopic) bool {
+		return e.On == r.Layout().Names.Cluster(x.cluster) && (e.Topic == format.AllTopics || e.Topic == r.Layout().TopicName(x.topic))
+	}
+	lacking := slices.Clone(r.missed)
+	for _, x := range r.mirrored {
+		if isNamed(x) {
+			lacking = append(lacking, missedConfigs(r.Ledger(), x, 0)...)
+		}
+	}
+	for _, x := range lacking {
+		if x.key == e.Key && isNamed(x.mirroredTopic) {
+			shown = append(shown, missedChange{x.cluster, x.changed})
+		}
+	}
+	return shown
+}
+
+// observePromotion notes the config changes that a copy has missed when e stops its mirror. promoted-configs does not cover them, because
+// changes after the start are asynchronous.
+func (r *Review) observePromotion(e *event.Event) {
+	if e.Kind != event.IntentChanged {
+		return
+	}
+	intent := typed.AsIntentChanged(e)
+	this := mirroredTopic{r.Layout().Cluster[e.Node], intent.Topic, intent.Mirror, e.Index}
+	i := slices.IndexFunc(r.mirrored, func(x mirroredTopic) bool { return x.cluster == this.cluster && x.topic == this.topic })
+	switch {
+	case intent.Desired == record.WantMirroring && i < 0:
+		r.mirrored = append(r.mirrored, this)
+	case intent.Desired == record.WantStopped && i >= 0:
+		if booted := r.Sim() != nil; booted { // the stop of an initial state has missed nothing
+			this.started = r.mirrored[i].started
+			r.missed = append(r.missed, missedConfigs(r.Ledger(), this, e.Index)...)
+		}
+		r.mirrored = slices.Delete(r.mirrored, i, i+1)
+	}
+}
+
+func missedConfigs(l *ledger.Ledger, x mirroredTopic, now uint64) (missed []missedConfig) {
+	source := l.SourceCluster(x.cluster, x.mirror)
+	i := slices.IndexFunc(l.Topology.Sync, func(s ledger.SyncLists) bool { return s.Cluster == x.cluster && s.Mirror == x.mirror })
+	if source == ledger.NoCluster || i < 0 {
+		return nil
+	}
+	t := l.Topics[l.TopicIndex(x.topic)]
+	for key := range t.ConfigLimit(source) {
+		want, got := t.Config(source, key), t.Config(x.cluster, key)
+		differs := want.Set != got.Set || want.Set && want.Number != got.Number
+		if differs && want.Index > max(x.started, got.Index) && !l.Topology.Sync[i].Excluded[key] {
+			missed = append(missed, missedConfig{x, source, key, now, want.Index, describeConfig(key, want.Number, want.Set)})
+		}
+	}
+	return missed
+}
+
+func describeConfig(key record.ConfigKey, number int64, set bool) string {
+	if !set {
+		return "the default"
+	}
+	return record.ConfigText(key, number)
+}
+
+// checkMissedConfigs warns of each missed change that nothing has made up for, unless a line has accepted it.
+func (r *Review) checkMissedConfigs() {
+	l := r.Ledger()
+	for _, x := range r.missed {
+		t, cluster := l.Topics[l.TopicIndex(x.topic)], r.Layout().Names.Cluster(x.cluster)
+		topic, got := r.Layout().TopicName(x.topic), t.Config(x.cluster, x.key)
+		mirrorsAgain := t.Desired[x.cluster] == record.WantMirroring || t.Desired[x.cluster] == record.WantPaused
+		if got.Index > x.stopped || mirrorsAgain || r.acceptance.has(missedChange{x.cluster, x.changed}) {
+			continue
+		}
+		kept := format.ConfigIs{Topic: topic, On: cluster, Key: x.key}
+		if got.Set {
+			kept.Value = record.ConfigText(x.key, got.Number)
+		}
+		d := diagnosis{
+			problem: fmt.Sprintf("is %s after the failover, although %s had changed it to %s",
+				describeConfig(x.key, got.Number, got.Set), r.Layout().Names.Cluster(x.source), x.want),
+			remedy: "set it on the copy, or wait for a sync before the stop (no sync copies the removal of a config)",
+		}
+		r.diagnosedHarm(ConfigMissed, 0, fmt.Sprintf("%s of %s on %s", x.key, topic, cluster), r.acceptedAtEnd(d, kept))
+	}
+}

@@ -1,0 +1,90 @@
+package warnings
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
+	"mirrorsim/model/id"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/wording"
+)
+
+// The model places the internal topics in the same way under every seed. In a large cluster, it can therefore keep every coordinator away
+// from an outage that would take some of Kafka's.
+
+// largeCluster is the fewest brokers of which one has no replica of an internal topic in the default layout.
+const largeCluster = 5
+
+// brokerOutages finds the large clusters that go on with several brokers fenced.
+type brokerOutages struct {
+	fenced id.Set
+	first  [][]id.Node // the first such brokers of each such cluster
+}
+
+func (r *Review) observeBrokerOutages(e *event.Event) {
+	if e.Kind != event.BrokerChanged {
+		return
+	}
+	change, before := typed.AsBrokerChanged(e), r.outages.fenced
+	if !change.Fenced {
+		r.outages.fenced = before.Without(change.Broker)
+		return
+	}
+	r.outages.fenced = before.With(change.Broker)
+	brokers := r.Layout().BrokersOf(r.Layout().Cluster[change.Broker])
+	isKnown := slices.ContainsFunc(r.outages.first, func(down []id.Node) bool { return slices.Contains(brokers, down[0]) })
+	if len(brokers) < largeCluster || before.Has(change.Broker) || isKnown {
+		return
+	}
+	// If all brokers are down or restarting, the places of the coordinators make no difference.
+	serving := id.SetOf(brokers...) & r.Ledger().Up() &^ r.outages.fenced &^ r.restarts.unregistered
+	down := slices.DeleteFunc(brokers, func(n id.Node) bool { return !r.outages.fenced.Has(n) })
+	if len(down) > 1 && serving != 0 {
+		r.outages.first = append(r.outages.first, down)
+	}
+}
+
+// noteFixedCoordinators adds a note for each such cluster that uses an internal topic without declaring it.
+func (r *Review) noteFixedCoordinators() {
+	layout := r.Layout()
+	for _, down := range r.outages.first {
+		c := layout.Cluster[down[0]]
+		cluster := layout.Names.Cluster(c)
+		topics := undeclaredInternalTopics(layout.Scenario, cluster)
+		if len(topics) == 0 {
+			continue
+		}
+		up := slices.DeleteFunc(layout.BrokersOf(c), func(n id.Node) bool { return slices.Contains(down, n) })
+		worst := r.nodeNames(slices.Concat(down, up)[:3])
+		r.Note(fmt.Sprintf("%s were fenced at the same time. No seed changes which brokers of %s hold %s, whereas Kafka spreads the "+
+			"coordinators over all brokers, so this outage can block clients or mirrors that it spares here. To try that, declare each such "+
+			"topic as in `topic %s on %s partitions=1 replicas=3 assign=%s`.",
+			wording.And(r.nodeNames(down)), cluster, wording.And(topics), topics[0], cluster, strings.Join(worst, ",")))
+	}
+}
+
+func (r *Review) nodeNames(nodes []id.Node) (names []string) {
+	for _, n := range nodes {
+		names = append(names, r.Layout().Names.Node(n))
+	}
+	return names
+}
+
+// undeclaredInternalTopics returns the internal topics that a cluster has a use for, and that have the default layout there.
+func undeclaredInternalTopics(s *format.Scenario, cluster string) (topics []string) {
+	if slices.ContainsFunc(s.Clients, func(c format.Client) bool { return c.Kind.HasTransactions() }) {
+		topics = append(topics, format.TransactionTopic)
+	}
+	if slices.ContainsFunc(s.Clients, func(c format.Client) bool { return c.Kind.HasGroup() }) {
+		topics = append(topics, format.GroupTopic)
+	}
+	if slices.ContainsFunc(s.Mirrors, func(m format.Mirror) bool { return m.To == cluster }) {
+		topics = append(topics, format.StateTopic)
+	}
+	return slices.DeleteFunc(topics, func(name string) bool {
+		return slices.ContainsFunc(s.Topics, func(t format.Topic) bool { return t.Name == name && t.On == cluster })
+	})
+}

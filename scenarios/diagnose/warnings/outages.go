@@ -1,0 +1,191 @@
+package warnings
+
+import (
+	"slices"
+
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+	"mirrorsim/scenarios/diagnose/result"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/expect"
+)
+
+// finalOutage is a topic that takes no writes on a cluster after the last step. One partition is enough to show it. The cluster is
+// ledger.NoCluster for a topic that is deleted in production.
+type finalOutage struct {
+	topic   string
+	cluster id.Cluster
+}
+
+func (finalOutage) isOccurrence() {}
+
+// checkUnwritableTopics warns of a topic that is unwritable when the run ends. No record need be lost then, but the runbook has not
+// restored service. The warned topics have a more exact warning already. It returns the topics that it has warned of.
+func (r *Review) checkUnwritableTopics(warned []string) (unwritable []string) {
+	for _, topic := range r.Table().Topics {
+		if !topic.EndsUnwritable || slices.Contains(warned, topic.Name) || !r.mustBeWritable(topic) {
+			continue
+		}
+		outages := r.outagesInProduction(topic)
+		if slices.ContainsFunc(outages, r.acceptance.has) {
+			continue
+		}
+		r.diagnosedHarm(EndsUnwritable, 0, topic.Name, r.diagnoseOutage(topic, outages))
+		unwritable = append(unwritable, topic.Name)
+	}
+	return unwritable
+}
+
+// mustBeWritable reports whether a topic has to take writes when the run ends. In a runbook, each one has to, unless it is deleted and was
+// never mirrored. Otherwise, a mirrored topic has to if a no-loss expectation covers it, or if its clusters mirror each other.
+func (r *Review) mustBeWritable(topic result.Topic) bool {
+	if r.seeksAllHarm() {
+		return topic.Mirrored || len(topic.Production) > 0
+	}
+	covers := func(e format.Expectation) bool {
+		x, noLoss := expect.AsNoLoss(e)
+		return noLoss && (x.TP == format.TP{} || r.Layout().Scenario.Covers(x.TP, topic.Name, x.TP.Partition))
+	}
+	return topic.Mirrored && (expects(r, covers) || r.isCopyOfItself(topic.Name))
+}
+
+// isCopyOfItself reports whether the mirrors of a topic form a loop, so that it is read-only on each of their clusters until a stop.
+func (r *Review) isCopyOfItself(name string) bool {
+	l := r.Ledger()
+	return slices.ContainsFunc(l.Topics, func(t *ledger.Topic) bool {
+		for start := range id.Cluster(l.Clusters) {
+			at, copies := start, r.Layout().TopicName(t.ID) == name
+			for hops := 0; copies && hops < l.Clusters; hops++ {
+				source, exists := l.Source(at, t.Mirror[at])
+				copies = exists && (t.Desired[at] == record.WantMirroring || t.Desired[at] == record.WantPaused)
+				if at = source; copies && at == start {
+					return true
+				}
+			}
+		}
+		return false
+	})
+}
+
+// outagesInProduction returns the outages of which a line has to show one.
+func (r *Review) outagesInProduction(topic result.Topic) (outages []occurrence) {
+	if len(topic.Production) == 0 {
+		return []occurrence{finalOutage{topic.Name, ledger.NoCluster}}
+	}
+	for _, cluster := range topic.Production {
+		outages = append(outages, finalOutage{topic.Name, r.Layout().ClusterOf(cluster)})
+	}
+	return outages
+}
+
+// outagesShownBy returns the outages that a line after the last step shows. An earlier line shows none: the runbook goes on from there.
+func (r *Review) outagesShownBy(line metLine) (shown []occurrence) {
+	if line.how == cameTrue || len(r.Begun()) < len(r.Steps()) {
+		return nil
+	}
+	return r.outagesMeantBy(line)
+}
+
+// outagesMeantBy returns the outages whose obstacle a line is about. A leader and an ISR tell only of their own cluster. A mirror state
+// can tell of its source too.
+func (r *Review) outagesMeantBy(line metLine) (shown []occurrence) {
+	tp, about := r.obstaclesMeantBy(line.Expectation)
+	if about == 0 {
+		return nil
+	}
+	_, isState := expectedState(line.Expectation)
+	for c, cluster := range r.Layout().Scenario.Clusters {
+		there := format.TP{Cluster: cluster.Name, Topic: tp.Topic, Partition: tp.Partition}
+		if (isState || cluster.Name == tp.Cluster) && r.obstaclesFor(there, line.how)&about != 0 {
+			shown = append(shown, finalOutage{tp.Topic, id.Cluster(c)})
+		}
+	}
+	if isState && about&result.NoLeader != 0 {
+		shown = append(shown, finalOutage{tp.Topic, ledger.NoCluster})
+	}
+	return shown
+}
+
+// obstaclesMeantBy returns the partition that e names, and the obstacles to writes that its value can stand for.
+func (r *Review) obstaclesMeantBy(e format.Expectation) (format.TP, result.Obstacles) {
+	if leader, ok := e.(format.LeaderIs); ok {
+		return leader.TP, result.NoLeader
+	}
+	now, _ := e.(format.Now)
+	switch is := now.Condition.(type) {
+	case format.ISRIs:
+		return is.TP, result.ShortISR
+	case format.StateIs:
+		return is.TP, r.obstaclesMeantByState(is)
+	}
+	return format.TP{}, 0
+}
+
+func (r *Review) obstaclesMeantByState(is format.StateIs) result.Obstacles {
+	switch {
+	case is.State == record.Stopped:
+		return 0
+	case is.State == record.Mirroring:
+		return result.ReadOnly
+	case r.Ledger().Desired(r.Partition(is.TP)) == record.WantStopped: // an unfinished failover, whatever has prompted it
+		return result.ReadOnly | result.NoLeader | result.ShortISR
+	case is.State == record.Failed: // a mirror fails when its source has no leader
+		return result.ReadOnly | result.NoLeader
+	}
+	return result.ReadOnly
+}
+
+// obstaclesFor returns the obstacles that a line about tp can show. For a skipped line, the schedule decides which partition a fault
+// hits, and whether it hits the leader or a follower.
+func (r *Review) obstaclesFor(tp format.TP, how meeting) (all result.Obstacles) {
+	c, p := r.Partition(tp)
+	if how != skippedInPlace {
+		return r.Obstacles(c, p)
+	}
+	for p.Index = 0; r.Ledger().Seek(p) != nil; p.Index++ {
+		all |= r.Obstacles(c, p)
+	}
+	const ofBrokers = result.NoLeader | result.ShortISR
+	if all&ofBrokers != 0 {
+		all |= ofBrokers
+	}
+	return all
+}
+
+// lineThatShows returns an expectation that is true now and shows one of the outages of a topic, or nil if there is none. It is about
+// production's cluster, unless the topic is deleted there.
+func (r *Review) lineThatShows(topic result.Topic, outages []occurrence) format.Expectation {
+	isWanted := func(x occurrence) bool { return slices.Contains(outages, x) }
+	inProduction, anywhere := r.trueLinesAbout(topic.Name, topic.Production), r.trueLinesAbout(topic.Name, r.Layout().Names.Clusters)
+	for _, line := range slices.Concat(inProduction, anywhere) {
+		if slices.ContainsFunc(r.outagesMeantBy(metLine{line, checkedInPlace}), isWanted) {
+			return line
+		}
+	}
+	return nil
+}
+
+// trueLinesAbout states the leader, the ISR and the mirror state of each partition of a topic. The leaders come first, because a
+// partition without one has no ISR worth stating.
+func (r *Review) trueLinesAbout(topic string, clusters []string) []format.Expectation {
+	var leaders, isrs, states []format.Expectation
+	for _, pt := range r.Ledger().Parts {
+		for c, cp := range pt.In {
+			tp := r.tpOf(place{id.Cluster(c), pt.ID})
+			if tp.Topic != topic || !cp.Registered || !slices.Contains(clusters, tp.Cluster) {
+				continue
+			}
+			leader, led := r.View().Leader(tp)
+			if !led {
+				leader = "none"
+			}
+			leaders = append(leaders, format.LeaderIs{TP: tp, Node: leader})
+			if members, ok := r.View().ISR(tp); ok {
+				isrs = append(isrs, format.Now{Condition: format.ISRIs{TP: tp, N: members}})
+			}
+			states = append(states, stateLine(tp, r.View().State(tp)))
+		}
+	}
+	return slices.Concat(leaders, isrs, states)
+}

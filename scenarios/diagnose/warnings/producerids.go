@@ -1,0 +1,121 @@
+package warnings
+
+import (
+	"fmt"
+	"slices"
+
+	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
+	"mirrorsim/scenarios/diagnose/result"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/calls"
+)
+
+// producerStateCodes are the errors with which a leader refuses a batch that does not fit the state of its producer id.
+var producerStateCodes = []wire.Code{wire.OutOfOrderSequenceNumber, wire.InvalidProducerEpoch, wire.InvalidTxnState}
+
+// producerIDs follows the ids under which the clients write. The zero value is empty.
+type producerIDs struct {
+	inUse      map[place]map[id.Node]int64 // since the last reset marker
+	collisions []idCollision
+}
+
+// idCollision is a write that was refused while a client of another cluster used the same producer id on its partition.
+type idCollision struct {
+	place
+	code           wire.Code
+	producerID     int64
+	refused, other *format.Client
+}
+
+func (r *Review) observeProducerIDs(e *event.Event) {
+	switch e.Kind {
+	case event.ProduceCalled:
+		if call := typed.AsProduceCalled(e); call.ProducerID != record.NoProducer {
+			r.producerIDs.use(place{call.Cluster, call.Partition}, e.Node, call.ProducerID)
+		}
+	case event.Appended:
+		if a := typed.AsAppended(e); a.Origin == event.FromStop && a.Batch.Control == record.MirrorPidReset {
+			delete(r.producerIDs.inUse, place{r.Layout().Cluster[e.Node], a.Partition})
+		}
+	case event.ProduceReturned:
+		if x := typed.AsProduceReturned(e); slices.Contains(producerStateCodes, x.Code) {
+			r.noteCollision(place{x.Cluster, x.Partition}, e.Node, x.Code)
+		}
+	}
+}
+
+func (x *producerIDs) use(at place, client id.Node, producerID int64) {
+	if x.inUse == nil {
+		x.inUse = map[place]map[id.Node]int64{}
+	}
+	if x.inUse[at] == nil {
+		x.inUse[at] = map[id.Node]int64{}
+	}
+	x.inUse[at][client] = producerID
+}
+
+// noteCollision records the refusal of a client's write, if the client shares its producer id.
+func (r *Review) noteCollision(at place, client id.Node, code wire.Code) {
+	x, refused := &r.producerIDs, r.declaredClient(r.Layout().Names.Node(client))
+	own, known := x.inUse[at][client]
+	if !known || refused == nil {
+		return
+	}
+	for _, other := range r.Layout().Scenario.Clients {
+		if theirs, writes := x.inUse[at][r.Layout().Node[other.Name]]; writes && theirs == own && other.On != refused.On {
+			x.collisions = append(x.collisions, idCollision{at, code, own, refused, &other})
+			return
+		}
+	}
+}
+
+// declaredClient returns nil for a client that the scenario does not declare.
+func (r *Review) declaredClient(name string) *format.Client {
+	clients := r.Layout().Scenario.Clients
+	if i := slices.IndexFunc(clients, func(c format.Client) bool { return c.Name == name }); i >= 0 {
+		return &clients[i]
+	}
+	return nil
+}
+
+// explainProducerState explains a write that was refused for the state of its producer id. ok is false for any other refusal, and
+// for a transactional producer whose id is its own.
+func (r *Review) explainProducerState(x calls.Refusal) (_ result.Explanation, ok bool) {
+	a, produces := r.refusedAct(x).(*format.Produce)
+	if !produces || !slices.Contains(producerStateCodes, x.Code) {
+		return result.Explanation{}, false
+	}
+	c := r.collisionOf(a, x.Code)
+	if c == nil {
+		client := r.declaredClient(a.Client)
+		return result.Explanation{}, client != nil && client.Kind == format.Producer
+	}
+	moved, other := c.refused, c.other
+	if moved.On == a.To.Cluster {
+		moved, other = other, moved
+	}
+	return result.Explanation{
+		Fact: fmt.Sprintf("%s has kept producer id %d from %s, and %s has the same id on %s (see the finding moved-producer-id)",
+			moved.Name, c.producerID, moved.On, other.Name, a.To.Cluster),
+		Remedy: fmt.Sprintf("restart %s when it moves (%s)", moved.Name, result.UseClientOn(a.To.Cluster)),
+	}, true
+}
+
+// collisionOf returns the collision for which a step was refused, or nil. An id that the step chooses with pid= is not due to a move.
+func (r *Review) collisionOf(a *format.Produce, code wire.Code) *idCollision {
+	if a.PID >= 0 {
+		return nil
+	}
+	for _, c := range r.producerIDs.collisions {
+		tp := r.tpOf(c.place)
+		samePlace := tp.Cluster == a.To.Cluster && r.Layout().Scenario.Covers(a.To, tp.Topic, tp.Partition)
+		if samePlace && c.refused.Name == a.Client && c.code == code {
+			return &c
+		}
+	}
+	return nil
+}

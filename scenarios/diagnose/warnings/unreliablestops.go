@@ -1,0 +1,232 @@
+package warnings
+
+import (
+	"cmp"
+	"slices"
+
+	"mirrorsim/model/event/typed"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+	"mirrorsim/scenarios/diagnose/obstacles"
+	"mirrorsim/scenarios/diagnose/result"
+	"mirrorsim/scenarios/format"
+)
+
+// The prototype cannot stop a FAILED topic. This file reports the stops that get past that rule in the model, and on which a real
+// failover cannot rely.
+
+// loophole is the way in which a stop got past the rule. A step gets one warning, for the first of its loopholes in this order.
+type loophole uint8
+
+const (
+	// uncheckedPattern: the states are checked only for the topics that a stop names, so a pattern can stop a FAILED one. The model
+	// applies that stop at the next retry. The retries of the July 2026 prototype ignore it.
+	uncheckedPattern loophole = iota
+	// deadSource: the topic is stopped while a partition's source is dead, and it was still mirroring when that source died. See
+	// Review.hasDeadSource.
+	deadSource
+	// raceWithSilentSource: the source cannot be reached, but the mirror has not noticed yet. Real brokers can win or lose that race.
+	raceWithSilentSource
+)
+
+// exitKind is a way to end the mirroring of a topic. Its value is its name in a report.
+type exitKind string
+
+const (
+	byStop      exitKind = "stop"
+	byPause     exitKind = "pause"
+	byExclusion exitKind = "exclusion"
+)
+
+// exit is the change with which a topic has ceased to mirror.
+type exit struct {
+	kind exitKind
+	step *format.Step     // nil if it is not known
+	met  *obstacles.Topic // as the change met it
+}
+
+// unreliableStop has the topics that one step has taken through one loophole.
+type unreliableStop struct {
+	kind     exitKind
+	step     *format.Step // nil if it is not known
+	loophole loophole
+	topics   []*obstacles.Topic // as the step met them
+}
+
+func (x unreliableStop) problem() string {
+	if x.loophole == uncheckedPattern {
+		return "leaves a FAILED topic read-only on the July 2026 prototype"
+	}
+	if x.kind == byExclusion {
+		return "promotes no topic on the July 2026 prototype while the source is down"
+	}
+	return "succeeded only because no partition was FAILED at that instant"
+}
+
+// judgeIntent takes a new desired state that the controller has accepted in the latest event, and the one until then.
+func (r *Review) judgeIntent(topic topicInMirror, before record.Desired, intent typed.IntentChanged) {
+	config := r.Layout().Protocol
+	followsPrototype := config.SaysLogAlignment() // only aligned does
+	stopsInAnyState := config.StopAccepted(false, false)
+	if r.Sim() == nil || !followsPrototype || stopsInAnyState {
+		return
+	}
+	if intent.Desired != record.WantPaused && intent.Desired != record.WantStopped {
+		delete(r.exitsInOutage, topic)
+		return
+	}
+	x, checked := r.exitBy(topic, before, intent)
+	if x.kind == byStop && x.step == nil {
+		return
+	}
+	own := x.step == nil || !r.Injected(x.step)
+	sourceIsDown := r.hasDeadSource(topic)
+	if before == record.WantMirroring && own && sourceIsDown {
+		r.exitsInOutage[topic] = x
+	}
+	if intent.Desired != record.WantStopped {
+		return
+	}
+	late, wasMirroringInOutage := r.exitsInOutage[topic]
+	switch {
+	case x.kind == byStop && !checked && r.hasFailedPartition(topic):
+		r.addUnreliableStop(x, uncheckedPattern)
+	case !own:
+	case sourceIsDown && wasMirroringInOutage:
+		r.addUnreliableStop(late, deadSource)
+	case x.kind == byStop && before == record.WantMirroring && r.lacksSource(topic):
+		r.addUnreliableStop(x, raceWithSilentSource)
+	}
+}
+
+// hasDeadSource reports whether the scenario's own faults keep the source leader of a partition from answering, so that real brokers
+// would have that partition FAILED. That is so once the partition has failed, and is MIRRORING only for the length of a retry. It is so
+// at once if the leader is down and cannot be replaced, because its connections are refused.
+func (r *Review) hasDeadSource(topic topicInMirror) bool {
+	l, situations := r.Ledger(), r.Situations()
+	source := l.SourceCluster(topic.cluster, topic.mirror)
+	return slices.ContainsFunc(r.withSilentSource(topic), func(p id.Partition) bool {
+		leaders := l.Replicas(source, p)
+		if leader, _ := l.Leader(source, p); leader != id.None {
+			leaders = id.SetOf(leader)
+		}
+		isRetrying := situations.IsRetrying(topic.cluster, p) && r.hasOnlyOwnFaults()
+		return isRetrying || r.keepsDownAny(leaders) && situations.LacksSource(topic.cluster, p, source)
+	})
+}
+
+// lacksSource reports whether a partition's leader on the source does not answer, and is not about to be replaced.
+func (r *Review) lacksSource(topic topicInMirror) bool {
+	source := r.Ledger().SourceCluster(topic.cluster, topic.mirror)
+	return slices.ContainsFunc(r.withSilentSource(topic), func(p id.Partition) bool {
+		return r.Situations().LacksSource(topic.cluster, p, source)
+	})
+}
+
+// withSilentSource returns the partitions of a topic whose leader on the source does not answer.
+func (r *Review) withSilentSource(topic topicInMirror) (silent []id.Partition) {
+	source := r.Ledger().SourceCluster(topic.cluster, topic.mirror)
+	for p := (id.Partition{Topic: topic.topic}); r.Ledger().Seek(p) != nil; p.Index++ {
+		if r.Situations().SourceLeaderIsSilent(topic.cluster, p, source) {
+			silent = append(silent, p)
+		}
+	}
+	return silent
+}
+
+// hasOnlyOwnFaults reports whether a fault is in force, and none of those is injected.
+func (r *Review) hasOnlyOwnFaults() bool {
+	all := r.FaultsInForce(anyFault)
+	return len(all) > 0 && !slices.ContainsFunc(all, r.Injected)
+}
+
+// exitBy describes a pause or a stop. checked says that a broker has checked the states of the topic for it.
+func (r *Review) exitBy(topic topicInMirror, before record.Desired, intent typed.IntentChanged) (x exit, checked bool) {
+	x.step = r.Situations().AskedBy(topic.cluster, topic.topic)
+	switch {
+	case intent.Desired == record.WantPaused:
+		x.kind, checked = byPause, true
+	case intent.Excluded:
+		x.kind = byExclusion
+	default:
+		x.kind = byStop
+		x.step, checked = r.stopOf(topic)
+	}
+	x.met = r.Situations().BeforeLatestIntent(topic.cluster, topic.topic, before, checked)
+	return x, checked
+}
+
+func (r *Review) addUnreliableStop(by exit, through loophole) {
+	same := func(x unreliableStop) bool { return x.kind == by.kind && x.step == by.step && x.loophole == through }
+	i := slices.IndexFunc(r.unreliableStops, same)
+	if i < 0 {
+		i = len(r.unreliableStops)
+		r.unreliableStops = append(r.unreliableStops, unreliableStop{kind: by.kind, step: by.step, loophole: through})
+	}
+	r.unreliableStops[i].topics = append(r.unreliableStops[i].topics, by.met)
+}
+
+// checkUnreliableStops warns of those stops in a runbook. Another scenario gets a warning only if it claims a failover without loss, and
+// the source is dead. If there is no warning, the result table gets a note.
+func (r *Review) checkUnreliableStops() {
+	slices.SortStableFunc(r.unreliableStops, func(a, b unreliableStop) int { return cmp.Compare(a.loophole, b.loophole) })
+	for _, x := range r.unreliableStops {
+		d, name := explained(x.problem(), obstacles.Explain(obstacles.Stop, x.topics...)), format.DeadSourceStop
+		if x.loophole == raceWithSilentSource {
+			name = format.SilentSourceStop
+		}
+		warns := r.isRunbook() || name == format.DeadSourceStop && r.expectsNoLoss()
+		switch {
+		case !warns || r.isExcused(name):
+			r.Note(x.subject() + " " + d.problem + ".")
+		case x.step == nil:
+			r.unmodelled(name, 0, "the "+string(x.kind), d)
+		default:
+			r.unmodelled(name, x.step.Line, x.step.String(), d)
+		}
+	}
+}
+
+// subject begins a sentence about the step.
+func (x unreliableStop) subject() string {
+	if x.step == nil {
+		return "The " + string(x.kind)
+	}
+	if line := result.Cite(x.step); line != "" {
+		return "The " + string(x.kind) + " on " + line
+	}
+	return "The step `" + x.step.String() + "`"
+}
+
+func (r *Review) hasFailedPartition(x topicInMirror) bool {
+	for p := (id.Partition{Topic: x.topic}); r.Ledger().Seek(p) != nil; p.Index++ {
+		if r.Ledger().State(x.cluster, p) == record.Failed {
+			return true
+		}
+	}
+	return false
+}
+
+// stopOf returns the latest stop step that covers a topic, or nil. byName says that it names the topic, so that it has passed the check
+// of the states.
+func (r *Review) stopOf(x topicInMirror) (step *format.Step, byName bool) {
+	layout := r.Layout()
+	name := layout.TopicName(x.topic)
+	for _, call := range slices.Backward(r.Calls().Of(layout.Admin[x.cluster])) {
+		if sent := call.Op != 0; !sent || call.Step == nil {
+			continue
+		}
+		stop, ok := call.Step.Do.(*format.Operate)
+		if !ok || stop.Request != format.StopTopics || layout.Mirror[stop.Mirror.Name] != x.mirror {
+			continue
+		}
+		if slices.Contains(stop.Topics, name) {
+			return call.Step, true
+		}
+		appliesExclusions := len(stop.Patterns) > 0 && call.InFlight() // any pattern also stops the topics that were excluded before
+		if appliesExclusions || format.MatchesAny(stop.Patterns, name) {
+			return call.Step, false
+		}
+	}
+	return nil, false
+}
