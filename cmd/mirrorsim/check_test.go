@@ -12,7 +12,6 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"mirrorsim/scenarios/report"
-	"mirrorsim/scenarios/runner"
 )
 
 // takeHistory runs a scenario with --history, and answers the file and the exit status of the run.
@@ -50,7 +49,7 @@ func TestCheck(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			file, want := takeHistory(t, c.args...)
 			_, out, _ := command(append([]string{"run", "--json"}, c.args...)...)
-			var run runner.Report
+			var run report.Run
 			if err := json.Unmarshal([]byte(out), &run); err != nil {
 				t.Fatal(err)
 			}
@@ -58,7 +57,7 @@ func TestCheck(t *testing.T) {
 			if code != want || rep.Verdict != run.Verdict || !rep.Complete || rep.Events != run.Events || rep.VirtualUs != run.VirtualUs {
 				t.Errorf("exit status %d, of the run %d: %+v", code, want, rep)
 			}
-			judged := map[string]runner.ReportProperty{}
+			judged := map[string]report.Property{}
 			for _, p := range rep.Properties {
 				judged[p.ID] = p
 			}

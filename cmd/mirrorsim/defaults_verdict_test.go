@@ -9,6 +9,7 @@ import (
 
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/catalogue"
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/verdict"
 )
@@ -87,7 +88,7 @@ func TestALargeRunbookSaysHowManySeedsItGets(t *testing.T) {
 	noError(t, err)
 	plan := newPlan(safeRunbook, s, nil, faults.None, policyFlags{})
 	for work, want := range map[uint64]string{1000: "", 500_000: "gets 10 seeds instead of 20", 1 << 40: "gets 3 seeds instead of 20"} {
-		got := seedNotice(&plan, &verdict.Run{Check: runner.Check{Result: &runner.Result{Deliveries: work}}})
+		got := seedNotice(&plan, &verdict.Run{Result: &diagnose.Diagnosis{Result: &runner.Result{Deliveries: work}}})
 		if !strings.Contains(got, want) || (got == "") != (want == "") {
 			t.Errorf("%d deliveries: got %q, want %q", work, got, want)
 		}

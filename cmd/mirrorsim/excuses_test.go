@@ -5,7 +5,8 @@ import (
 	"slices"
 	"testing"
 
-	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/diagnose"
+	"mirrorsim/scenarios/report"
 )
 
 // excuseInputs is the directory of resultInputs in which a bug or a mistake stands beside a fault that did not cause it.
@@ -83,11 +84,11 @@ func TestARunSaysWhichChecksAFaultHasSuspended(t *testing.T) {
 	file := runbookFile(t, topology+steps)
 	wantText(t, "run --verbose "+file, 0, "VIOLATED", "Some checks of metadata-sync were not judged: "+why)
 	_, out, _ := command("run", "--json", file)
-	var report runner.Report
+	var report report.Run
 	if err := json.Unmarshal([]byte(out), &report); err != nil {
 		t.Fatal(err)
 	}
-	if !slices.Contains(report.NotJudged, runner.ReportExcuse{Property: "metadata-sync", Why: why}) {
+	if !slices.Contains(report.NotJudged, diagnose.Excuse{Property: "metadata-sync", Why: why}) {
 		t.Errorf("not_judged is %v", report.NotJudged)
 	}
 }

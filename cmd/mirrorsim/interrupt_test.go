@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"mirrorsim/scenarios/plan"
-	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/report"
 )
 
 // underway runs a command line whose context is done once it has written so many times: 0, before it begins.
@@ -101,7 +101,7 @@ func TestInterruptedUnderway(t *testing.T) {
 	dir := t.TempDir()
 	code, out, diag = underway(0, "run", "--seed", "7", "--faults", "light", "--json", "--record", filepath.Join(dir, "x.rec"),
 		"--history", filepath.Join(dir, "x.jsonl"))
-	var rep runner.Report
+	var rep report.Run
 	if err := json.Unmarshal([]byte(out), &rep); err != nil || code != exitUnknown || rep.Verdict != "unknown" || len(rep.Properties) != 0 ||
 		strings.Count(diag, "is not written") != 2 {
 		t.Errorf("exit status %d, %v: %s%s", code, err, out, diag)

@@ -10,13 +10,13 @@ import (
 	"strings"
 	"testing"
 
-	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/report"
 )
 
 const longInputs = "testdata/long/"
 
 // runReport returns the exit code and the JSON of a run, and what it wrote to stderr.
-func runReport(t *testing.T, file string) (code int, rep *runner.Report, diag string) {
+func runReport(t *testing.T, file string) (code int, rep *report.Run, diag string) {
 	t.Helper()
 	code, out, diag := command("run", "--json", file)
 	if err := json.Unmarshal([]byte(out), &rep); err != nil {
@@ -129,7 +129,7 @@ func TestAnInterruptedSearchForTheFindingIsInconclusive(t *testing.T) {
 	page := filepath.Join(t.TempDir(), "run.html")
 	code, out, diag := interruptedAt(t, "Wrote", "run", "abort-that-failed", "--protocol", "aligned", "--allow-known", "--json",
 		"--report", page)
-	var rep runner.Report
+	var rep report.Run
 	if err := json.Unmarshal([]byte(out), &rep); err != nil || code != exitUnknown || rep.Verdict != "unknown" ||
 		!strings.Contains(diag, "interrupted") {
 		t.Errorf("exit %d, %v\n%s%s", code, err, out, diag)

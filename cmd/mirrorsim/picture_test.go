@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/report"
 )
 
 // unexplained is a run in which porcupine finds no order for the operations on B/t-0.
@@ -54,7 +54,7 @@ func TestPicturesWithJSON(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			_, out, _ := command(c.args...)
-			var rep runner.Report
+			var rep report.Run
 			if err := json.Unmarshal([]byte(out), &rep); err != nil {
 				t.Fatal(err)
 			}

@@ -52,7 +52,7 @@ func newPlan(name string, s *format.Scenario, d *runner.Design, injected faults.
 	p := verdict.Plan{Name: name, Scenario: s, Design: d, Inject: injected, Seeds: f.seeds, Strict: f.strict, Jobs: runtime.GOMAXPROCS(0)}
 	if f.allowKnown {
 		p.Classify = func(ctx context.Context, x *verdict.Run) (*explain.Verdict, error) {
-			return verdict.JudgePinned(ctx, x.Steps, d, x.Options, x.Check)
+			return verdict.JudgePinned(ctx, d, x)
 		}
 	}
 	return p
@@ -68,7 +68,7 @@ func hasSeeds(p *verdict.Plan) bool {
 
 // seedNotice returns a line that says how many seeds a runbook got, if that is fewer than a small one gets. first is its first run.
 func seedNotice(p *verdict.Plan, first *verdict.Run) string {
-	got, usual := p.SeedCount(first.Result), p.SeedCount(&runner.Result{})
+	got, usual := p.SeedCount(first.Result.Result), p.SeedCount(&runner.Result{})
 	if got == usual || first.Seed != nil {
 		return ""
 	}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/report"
 	"mirrorsim/scenarios/runner"
@@ -165,7 +166,7 @@ func (f *runFlags) judge(ctx context.Context, x *source, out, diag io.Writer) (e
 	if x.hasSeeds() || wrongLines { // otherwise describe makes the only run
 		if j.runs, err = runPlan(ctx, j.progress, x.plan, wrongLines); ctx.Err() != nil {
 			j.tellFailureSoFar(diag)
-			return f.stopped(x, &runner.Result{Stopped: true}, out, diag)
+			return f.stopped(x, &diagnose.Diagnosis{Result: &runner.Result{Stopped: true}}, out, diag)
 		} else if err != nil {
 			return err
 		}
@@ -210,7 +211,7 @@ func (f *runFlags) printScenario(ctx context.Context, out, diag io.Writer, x *so
 }
 
 // stopped tells of a run that was interrupted: it is not judged, and no file of it is whole.
-func (f *runFlags) stopped(x *source, r *runner.Result, out, diag io.Writer) error {
+func (f *runFlags) stopped(x *source, r *diagnose.Diagnosis, out, diag io.Writer) error {
 	if *f.json {
 		printJSON(out, x.report(r))
 	}

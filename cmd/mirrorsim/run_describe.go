@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/property"
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/report"
 	"mirrorsim/scenarios/runner"
@@ -22,8 +23,9 @@ type judgedSource struct {
 	decision *verdict.Decision // nil until then
 	status   verdict.Status    // that of the decision, unless the command has a reason of its own to doubt a pass
 
-	played     *runner.Replay // the described run, with the listeners that the flags ask for
-	head       string         // what is left to print of its heading
+	played     *diagnose.Diagnosis // the described run, with the observers that the flags ask for
+	replay     *runner.Replay      // how it compares with its recording; zero without one
+	head       string              // what is left to print of its heading
 	summary    report.Summary
 	inspection *report.Inspection // nil without --trace and --at
 	accepting  *verdict.Acceptance
@@ -41,6 +43,15 @@ func (j *judgedSource) decide() {
 	}
 }
 
+// policy returns how the described run is diagnosed.
+func (j *judgedSource) policy() diagnose.Policy {
+	p := j.Policy
+	if j.decision != nil {
+		p.Withdrawn = j.decision.Withdrawn(j.Run)
+	}
+	return p
+}
+
 // playFunc makes the described run with the given options.
 type playFunc func(runner.Options) (*runner.Replay, error)
 
@@ -49,7 +60,7 @@ func (f *runFlags) describe(ctx context.Context, j *judgedSource, out, diag io.W
 	if err := f.play(ctx, j, out, diag, play); err != nil {
 		return err
 	}
-	r := j.played.Result
+	r := j.played
 	if err := f.writeReport(ctx, j, diag); err != nil {
 		return err
 	}
@@ -80,12 +91,10 @@ func (f *runFlags) describe(ctx context.Context, j *judgedSource, out, diag io.W
 
 // play sets j.played.
 func (f *runFlags) play(ctx context.Context, j *judgedSource, out, diag io.Writer, play playFunc) error {
-	o := j.Options
-	if j.head = f.head(out, j, &o); j.decision != nil {
-		o.Withdrawn = j.decision.Withdrawn(j.Run)
-	}
+	o, policy := j.Options, j.policy()
+	j.head, j.replay = f.head(out, j, &o), &runner.Replay{}
 	if j.decision != nil && !f.needsListeners(j) {
-		j.played, j.summary.Brief = &runner.Replay{Result: withoutWithdrawn(j.Result, o.Withdrawn)}, true
+		j.played, j.summary.Brief = j.Result.Without(policy.Withdrawn), true
 		return nil
 	}
 	putHistory, dropHistory, err := f.takeDown(j.Command, &o)
@@ -105,14 +114,16 @@ func (f *runFlags) play(ctx context.Context, j *judgedSource, out, diag io.Write
 		j.progress.columns = 0
 	}
 	o.Stop, o.Progress = func() bool { return ctx.Err() != nil }, j.progress.update
-	j.played, err = play(o)
+	observer := policy.Observer()
+	j.replay, err = play(o.With(observer))
 	j.progress.erase()
-	switch {
-	case err != nil:
+	if err != nil {
 		return err
-	case j.played.Result.Stopped:
+	}
+	switch j.played = observer.Diagnose(j.replay.Result); {
+	case j.played.Stopped:
 		j.progress.tellInterruption()
-		return f.stopped(j.source, j.played.Result, out, diag)
+		return f.stopped(j.source, j.played, out, diag)
 	case j.inspection != nil:
 		if err := j.inspection.Finish(j.played.Result); err != nil {
 			return err
@@ -128,14 +139,6 @@ func (f *runFlags) needsListeners(j *judgedSource) bool {
 	return needsEvents && !*f.json || f.verbose || f.inspects() || f.historyTo != "" || f.recordTo != ""
 }
 
-func withoutWithdrawn(r *runner.Result, withdrawn []runner.Warning) *runner.Result {
-	c := *r
-	c.Warnings = slices.DeleteFunc(slices.Clone(r.Warnings), func(w runner.Warning) bool {
-		return w.Ineffective && slices.ContainsFunc(withdrawn, func(x runner.Warning) bool { return x.Line == w.Line && x.Text == w.Text })
-	})
-	return &c
-}
-
 // doubt makes a pass inconclusive if its run is not the one that the user has asked about, or is outside the fault model.
 func (f *runFlags) doubt(j *judgedSource, diag io.Writer) {
 	if j.status != verdict.Passed {
@@ -145,7 +148,7 @@ func (f *runFlags) doubt(j *judgedSource, diag io.Writer) {
 		fmt.Fprintln(diag, "mirrorsim: inconclusive: this pass says nothing about the run that was reported")
 	}
 	unpromised := slices.ContainsFunc(j.runs, func(x *verdict.Run) bool { return x.Result != nil && x.Result.Unpromised })
-	if f.what.foreign() || unpromised || j.played.Differs != nil {
+	if f.what.foreign() || unpromised || j.replay.Differs != nil {
 		j.status = verdict.Inconclusive
 	}
 }
@@ -158,9 +161,10 @@ func (j *judgedSource) tellFailureSoFar(diag io.Writer) {
 }
 
 // stoppedJudging tells of a failed run whose findings were still being looked for at the interruption. It may yet have passed.
-func (f *runFlags) stoppedJudging(x *source, r *runner.Result, out, diag io.Writer) error {
+func (f *runFlags) stoppedJudging(x *source, r *diagnose.Diagnosis, out, diag io.Writer) error {
 	if *f.json {
 		stopped := *r
+		stopped.Result = new(*r.Result)
 		stopped.Stopped = true
 		printJSON(out, x.report(&stopped))
 	}

@@ -48,7 +48,7 @@ func (f *runFlags) head(out io.Writer, x *judgedSource, o *runner.Options) strin
 	}
 	x.summary = report.Summary{Quiet: f.quiet, Brief: f.view.Trace, Verbose: f.verbose, MaxLines: screenLines - strings.Count(text, "\n")}
 	if f.verbose && !f.quiet && !f.inspects() {
-		o.Story = runner.NewStory(out)
+		*o = o.With(report.NewStory(out))
 	} else {
 		x.summary.Attach(o)
 	}

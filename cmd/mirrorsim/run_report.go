@@ -16,19 +16,16 @@ func (f *runFlags) writeReport(ctx context.Context, x *judgedSource, diag io.Wri
 	if f.reportTo == "" {
 		return nil
 	}
-	r := x.played.Result
+	r := x.played
 	var page strings.Builder
-	o := runner.Options{Protocol: x.design.Config, CrossCheck: true, Unpromised: r.Unpromised, Strict: r.Strict}
-	if o.Stop = func() bool { return ctx.Err() != nil }; x.decision != nil {
-		o.Withdrawn = x.decision.Withdrawn(x.Run)
-	}
-	s := runner.Baked(x.Steps, x.design, r)
+	o := runner.Options{Protocol: x.design.Config, CrossCheck: true, Unpromised: r.Unpromised, Stop: func() bool { return ctx.Err() != nil }}
+	s := runner.Baked(x.Steps, x.design, r.Result)
 	if x.Seed != nil || f.replayFrom != "" { // the warnings depend on whether the schedule is the file's own
 		o.Choices = choice.Replay(s.Schedule, new(int))
 	} else {
 		s.Schedule = x.Steps.Schedule
 	}
-	again, err := webpage.RunExplained(ctx, &page, s, x.design, o, x.Command)
+	again, err := webpage.RunExplained(ctx, &page, s, x.design, o, x.policy(), x.Command)
 	switch {
 	case ctx.Err() != nil:
 		fmt.Fprintf(diag, "mirrorsim: interrupted; %s is not written\n", f.reportTo)

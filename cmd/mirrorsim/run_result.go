@@ -8,6 +8,7 @@ import (
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/scenarios/diagnose/warnings"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/report"
 	"mirrorsim/scenarios/runner"
@@ -15,9 +16,9 @@ import (
 	"mirrorsim/scenarios/wording"
 )
 
-// runJSON is the JSON of run. Its verdict covers all runs, and the rest of runner.Report is about the described one.
+// runJSON is the JSON of run. Its verdict covers all runs, and the rest of report.Run is about the described one.
 type runJSON struct {
-	*runner.Report
+	*report.Run
 	*knownRun
 
 	Runbook    bool                `json:"runbook"`            // it was judged as one
@@ -76,8 +77,8 @@ func (j *judgedSource) reproduce() string {
 
 // printRun prints the result as JSON or text.
 func (f *runFlags) printRun(out, diag io.Writer, j *judgedSource) error {
-	r := j.played.Result
-	pictures, err := f.pictures(j.source, r)
+	r := j.played
+	pictures, err := f.pictures(j.source, r.Result)
 	if err != nil {
 		return err
 	}
@@ -92,7 +93,7 @@ func (f *runFlags) printRun(out, diag io.Writer, j *judgedSource) error {
 
 func (f *runFlags) jsonOf(j *judgedSource) runJSON {
 	tally, _ := j.tally()
-	rep := runJSON{Report: j.report(j.played.Result), Runbook: j.isRunbook(), Runs: tally.Runs, FailedRuns: len(tally.Problems),
+	rep := runJSON{Run: j.report(j.played), Runbook: j.isRunbook(), Runs: tally.Runs, FailedRuns: len(tally.Problems),
 		Accept: j.accepting, Inspection: j.inspection}
 	if rep.Pictures, rep.Reproduce = j.summary.Pictures, j.reproduce(); len(j.runs) > 1 || tally.AllowKnown {
 		rep.Verdict = tally.Verdict
@@ -101,9 +102,9 @@ func (f *runFlags) jsonOf(j *judgedSource) runJSON {
 		rep.Problems = append(rep.Problems, runFailure{same[0].Problem, same[0].Wrong, len(same), same[0].Command})
 	}
 	if f.replayFrom != "" {
-		rep.Replay = &runner.ReportReplay{Same: j.played.Differs == nil, Removed: j.played.Removed, Unused: j.played.Unused}
-		if j.played.Differs != nil {
-			rep.Replay.Differs = j.played.Differs.String()
+		rep.Replay = &report.Replay{Same: j.replay.Differs == nil, Removed: j.replay.Removed, Unused: j.replay.Unused}
+		if j.replay.Differs != nil {
+			rep.Replay.Differs = j.replay.Differs.String()
 		}
 	}
 	if tally.AllowKnown {
@@ -117,7 +118,7 @@ func (f *runFlags) jsonOf(j *judgedSource) runJSON {
 
 // printText prints the described run, what the other runs add, the commands to try next, and the verdict.
 func (f *runFlags) printText(out, diag io.Writer, j *judgedSource) {
-	r := j.played.Result
+	r := j.played
 	terse := j.testsItsSteps() && !j.isInjected() && !f.verbose && !f.inspects()
 	leadsWithProblems := terse && j.summary.Problems != ""
 	leadsWithWarnings := terse && !r.Violated() && !r.Harmed() && len(j.decision.Warnings) > 0
@@ -132,7 +133,7 @@ func (f *runFlags) printText(out, diag io.Writer, j *judgedSource) {
 		}
 	}
 	if f.replayFrom != "" {
-		preface = replayText(j.played) + preface
+		preface = replayText(j.replay) + preface
 	}
 	if j.inspection != nil {
 		fmt.Fprint(out, j.inspection.Text())
@@ -152,17 +153,17 @@ func (f *runFlags) printText(out, diag io.Writer, j *judgedSource) {
 
 // warn prints the warnings, unless the described run has failed. Those of a runbook decide its verdict, so they are part of its report.
 func (f *runFlags) warn(out, diag io.Writer, j *judgedSource) {
-	r := j.played.Result
+	r := j.played
 	failed := j.plan.StatusOf(j.Run) == verdict.Failed || r.Violated() && !j.isRunbook()
 	if failed || !j.isRunbook() {
 		out = diag
 	}
 	isOneOfItsSeeds := j.Seed != nil && f.what.seed == ""
-	if !isOneOfItsSeeds && (j.played.Differs == nil || f.verbose) { // after a difference, most of the schedule is unused
-		j.warnUnusedChoices(out, r)
+	if !isOneOfItsSeeds && (j.replay.Differs == nil || f.verbose) { // after a difference, most of the schedule is unused
+		j.warnUnusedChoices(out, r.Result)
 	}
 	if !failed {
-		isTold := func(w runner.Warning) bool { return w.Kind == runner.ChoiceUnused }
+		isTold := func(w warnings.Warning) bool { return w.Kind == warnings.ChoiceUnused }
 		fmt.Fprint(out, explain.Warnings(j.name, j.design, slices.DeleteFunc(slices.Clone(j.decision.Caveats.Warnings), isTold), f.verbose))
 	}
 }
@@ -193,7 +194,7 @@ func capitalized(text string) string { return strings.ToUpper(text[:1]) + text[1
 
 // nextSteps returns what qualifies a pass, and the commands to try next. isMistake says that the report is about the scenario's steps.
 func (f *runFlags) nextSteps(j *judgedSource, isMistake bool) (text string) {
-	r := j.played.Result
+	r := j.played
 	switch {
 	case j.status == verdict.Failed || r.Violated() || j.status == verdict.Inconclusive && j.isRunbook():
 		text = "Reproduce: " + j.reproduce() + "\n"
@@ -221,7 +222,7 @@ func (f *runFlags) nextSteps(j *judgedSource, isMistake bool) (text string) {
 func (f *runFlags) ending(j *judgedSource, counts string) string {
 	tally, findings := j.tally()
 	text := tally.word() + ": " + counts
-	if r := j.played.Result; len(j.runs) == 1 && r.Verdict() == property.NotPromised.String() {
+	if r := j.played; len(j.runs) == 1 && r.Verdict() == property.NotPromised.String() {
 		text = r.Verdict() + ": " + counts
 	}
 	if len(j.runs) > 1 || tally.AllowKnown {

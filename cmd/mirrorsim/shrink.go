@@ -92,7 +92,7 @@ func (f *failingRun) load(ctx context.Context, diag io.Writer) (*source, error) 
 	} else {
 		o := x.Options
 		o.Stop = func() bool { return ctx.Err() != nil }
-		x.Result, err = runner.Run(x.Steps, o)
+		x.Result, err = x.Policy.Run(x.Steps, o)
 	}
 	switch {
 	case ctx.Err() != nil: // each command reports that in its own form, as soon as it starts on the run

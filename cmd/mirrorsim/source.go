@@ -9,8 +9,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"mirrorsim/faults"
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
+	"mirrorsim/scenarios/report"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/sweep"
 	"mirrorsim/scenarios/verdict"
@@ -158,8 +160,8 @@ func (x *source) faultLevel() faults.Level {
 }
 
 // report is a run of x as JSON.
-func (x *source) report(r *runner.Result) *runner.Report {
-	rep := r.Report(x.name, x.design, x.Seed)
+func (x *source) report(r *diagnose.Diagnosis) *report.Run {
+	rep := report.OfRun(r, x.name, x.design, x.Seed)
 	rep.Faults, rep.Reproduce = x.faultLevel().String(), x.Command
 	return rep
 }

@@ -10,8 +10,10 @@ import (
 	"testing"
 
 	"mirrorsim/checkers/property"
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/report"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/sweep"
 	"mirrorsim/scenarios/verdict"
@@ -61,7 +63,7 @@ func TestStrict(t *testing.T) {
 
 func TestRemedyExposesTheFlaw(t *testing.T) {
 	file := strictInput(t, "ends-before-restart")
-	remedy := strings.Split(commandJSON[runner.Report](t, "run", file).Warnings[0].Remedy, "`")
+	remedy := strings.Split(commandJSON[report.Run](t, "run", file).Warnings[0].Remedy, "`")
 	for _, step := range []string{remedy[1], remedy[3]} {
 		longer := t.TempDir() + "/longer.scn"
 		saveAs(t, longer, contentOf(t, file)+step+"\n")
@@ -103,7 +105,7 @@ func TestExcusedAndUnexercisedAreNamed(t *testing.T) {
 func TestSweepCountsExercisedRuns(t *testing.T) {
 	want := map[string]int{}
 	for seed := range 4 {
-		for _, p := range commandJSON[runner.Report](t, "run", "--faults=light", fmt.Sprint("--seed=", seed)).Properties {
+		for _, p := range commandJSON[report.Run](t, "run", "--faults=light", fmt.Sprint("--seed=", seed)).Properties {
 			want[p.ID] += int(min(p.Occasions, 1))
 		}
 	}
@@ -202,8 +204,8 @@ func TestVerifyIsInconclusiveOnAnUndecidedRun(t *testing.T) {
 	plan := verdict.Plan{Scenario: &format.Scenario{}, Design: &runner.Design{}}
 	for check, want := range map[property.Status]error{property.Holds: nil, property.Unknown: status(4)} {
 		result := &runner.Result{Verdicts: []property.Verdict{{Status: check}}}
-		plain := &verdict.Run{Check: runner.Check{Result: result}}
-		fixed := &verdict.Run{Check: runner.Check{Result: &runner.Result{}}, Known: &explain.Verdict{Result: result}}
+		plain := &verdict.Run{Result: &diagnose.Diagnosis{Result: result}}
+		fixed := &verdict.Run{Result: &diagnose.Diagnosis{Result: &runner.Result{}}, Known: &explain.Verdict{Result: plain.Result}}
 		for _, x := range []*verdict.Run{plain, fixed} {
 			rep, runs := verified{AllowKnown: x.Known != nil}, []*verdict.Run{x}
 			judged := &scenarioRuns{plan, runs, plan.Judge(runs), newStatusLine(io.Discard, "")}

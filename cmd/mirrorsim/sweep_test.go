@@ -12,7 +12,7 @@ import (
 	"syscall"
 	"testing"
 
-	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/report"
 	"mirrorsim/scenarios/sweep"
 )
 
@@ -31,14 +31,14 @@ func swept(t *testing.T, args ...string) *sweep.SweepReport {
 }
 
 // reportOf is a run in JSON.
-func reportOf(t *testing.T, line string) *runner.Report {
+func reportOf(t *testing.T, line string) *report.Run {
 	t.Helper()
 	words := strings.Fields(line)
 	if words[0] != "mirrorsim" {
 		t.Fatalf("not a command of this program: %s", line)
 	}
 	_, out, diag := command(append(words[1:], "--json")...)
-	var rep runner.Report
+	var rep report.Run
 	if err := json.Unmarshal([]byte(out), &rep); err != nil {
 		t.Fatalf("%s: %v: %s%s", line, err, out, diag)
 	}
@@ -46,7 +46,7 @@ func reportOf(t *testing.T, line string) *runner.Report {
 }
 
 // violates tells whether a run failed by that property in that group.
-func violates(r *runner.Report, property, group string) bool {
+func violates(r *report.Run, property, group string) bool {
 	for _, v := range r.Violations {
 		if v.Property == property && v.Group == group {
 			return true

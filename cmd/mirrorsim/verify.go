@@ -14,9 +14,11 @@ import (
 	"mirrorsim/checkers/property"
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/catalogue"
+	"mirrorsim/scenarios/diagnose"
+	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/report"
 	"mirrorsim/scenarios/verdict"
 )
 
@@ -56,9 +58,9 @@ type verified struct {
 // verifyCaveats covers the runs of one scenario, except those under its wrong lines.
 type verifyCaveats struct {
 	Scenario string `json:"scenario"`
-	runner.Caveats
+	diagnose.Caveats
 
-	Result *runner.ResultTable `json:"result,omitempty"` // of a file's run on the default schedule, if that has passed
+	Result *result.Table `json:"result,omitempty"` // of a file's run on the default schedule, if that has passed
 
 	Runbook bool                `json:"runbook"`          // it was judged as one
 	Accept  *verdict.Acceptance `json:"accept,omitempty"` // the lines with which a runbook would accept its runs
@@ -77,15 +79,15 @@ type verifyFailed struct {
 	Harm     property.Harm     `json:"harm,omitempty"`     // the worst of the run's violations
 	New      string            `json:"new,omitempty"`      // with --allow-known: why the failure is not a known finding
 
-	Unmet      []runner.ReportFailure `json:"unmet,omitempty"`       // false expectations and unfinished steps
-	PassesWith []string               `json:"passes_with,omitempty"` // with unmet: the options, as NAME=TOKEN, with which this run passes
+	Unmet      []report.Failure `json:"unmet,omitempty"`       // false expectations and unfinished steps
+	PassesWith []string         `json:"passes_with,omitempty"` // with unmet: the options, as NAME=TOKEN, with which this run passes
 
-	Result *runner.ResultTable `json:"result,omitempty"` // of the run; absent under a wrong line
+	Result *result.Table `json:"result,omitempty"` // of the run; absent under a wrong line
 
-	violates     bool             // the problem is a violated property, and not only an unmet line
-	run          *runner.Result   // nil unless the problem is that this run has failed; its report then tells the problem
-	judged       *explain.Verdict // what further runs have shown about it; nil if none was made
-	unclassified bool             // the run violated a property under a seed, which only --allow-known traces to a finding
+	violates     bool                // the problem is a violated property, and not only an unmet line
+	run          *diagnose.Diagnosis // nil unless the problem is that this run has failed; its report then tells the problem
+	judged       *explain.Verdict    // what further runs have shown about it; nil if none was made
+	unclassified bool                // the run violated a property under a seed, which only --allow-known traces to a finding
 }
 
 type verifyFlags struct {

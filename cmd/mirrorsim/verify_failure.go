@@ -8,7 +8,9 @@ import (
 	"strings"
 
 	"mirrorsim/checkers/property"
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/explain"
+	"mirrorsim/scenarios/report"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/verdict"
 )
@@ -19,11 +21,11 @@ func failureOf(p *verdict.Plan, x *verdict.Run) *verifyFailed {
 		return nil
 	}
 	failure := &verifyFailed{Scenario: x.Scenario, Wrong: x.Wrong, Problem: x.Problem, Reproduce: x.Command, violates: x.Violates(),
-		Harm: runner.Worst(cmp.Or(x.Mended, x.Result).Verdicts...).Harm}
+		Harm: runner.Worst(cmp.Or(x.Mended, x.Result.Result).Verdicts...).Harm}
 	if x.Wrong != "" {
 		return failure
 	}
-	failure.Unmet = x.Result.Report(x.Scenario, p.Design, x.Seed).Failures
+	failure.Unmet = report.OfRun(x.Result, x.Scenario, p.Design, x.Seed).Failures
 	failure.Result, failure.run, failure.judged = x.Result.Table(), x.Result, x.Known
 	known := x.Known
 	if known == nil || known.New == nil {
@@ -75,7 +77,7 @@ func (r *scenarioRuns) findCause(ctx context.Context, failure *verifyFailed, x *
 	if len(failure.Unmet) == 0 || r.Design.Config.Leader != nil {
 		return nil
 	}
-	v, err := explain.Diagnose(ctx, x.Steps, r.Design, x.Options, x.Result)
+	v, err := explain.Advise(ctx, x.Steps, r.Design, x.Options, x.Result)
 	if err != nil {
 		return err
 	}
@@ -84,11 +86,11 @@ func (r *scenarioRuns) findCause(ctx context.Context, failure *verifyFailed, x *
 	return nil
 }
 
-func unmetText(f runner.ReportFailure) string { return runner.AtLine(f.Line) + f.Expect + ": " + f.Got }
+func unmetText(f report.Failure) string { return runner.AtLine(f.Line) + f.Expect + ": " + f.Got }
 
 // printFailures prints each way in which the runs have failed, with the command of its first run. It returns the runs whose whole
 // report it has printed.
-func (r *scenarioRuns) printFailures(out io.Writer, failures map[*verdict.Run]*verifyFailed, verbose bool) (reported []*runner.Result) {
+func (r *scenarioRuns) printFailures(out io.Writer, failures map[*verdict.Run]*verifyFailed, verbose bool) (reported []*diagnose.Diagnosis) {
 	for _, same := range r.decision.Failures {
 		first := failures[same[0]]
 		if first.run != nil {

@@ -9,9 +9,10 @@ import (
 	"strings"
 
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/scenarios/diagnose"
+	"mirrorsim/scenarios/diagnose/warnings"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/verdict"
 )
 
@@ -49,7 +50,7 @@ func (rep *verified) addScenario(ctx context.Context, out io.Writer, runs *scena
 			caveats.keepResultOf(x)
 		}
 		if rep.LeaderTally != nil && x.Known != nil {
-			leaders.Add(x.Result, x.Known, "")
+			leaders.Add(x.Result.Result, x.Known, "")
 		}
 	}
 	if rep.status = max(rep.status, runs.decision.Status); runs.decision.Status != verdict.Passed {
@@ -97,8 +98,8 @@ const resultEntries = 3
 // printOutcome prints the failures of the runs and their other warnings, or else the warnings and the result table.
 func (r *scenarioRuns) printOutcome(out io.Writer, c *verifyCaveats, failures map[*verdict.Run]*verifyFailed, verbose bool) {
 	told := r.printFailures(out, failures, verbose)
-	untold := slices.DeleteFunc(slices.Clone(c.Warnings), func(w runner.Warning) bool {
-		return w.Fails || slices.ContainsFunc(told, func(run *runner.Result) bool { return warnsOf(run, w) })
+	untold := slices.DeleteFunc(slices.Clone(c.Warnings), func(w warnings.Warning) bool {
+		return w.Fails || slices.ContainsFunc(told, func(run *diagnose.Diagnosis) bool { return warnsOf(run, w) })
 	})
 	fmt.Fprint(out, explain.Warnings(r.Name, r.Design, untold, verbose))
 	if c.Result != nil && len(failures) == 0 {
@@ -122,7 +123,7 @@ func (c *verifyCaveats) print(out io.Writer, runs, known, failed int, leaders *e
 	if leaders.Runs > 0 {
 		fmt.Fprintln(out, "  Not counted against the leader:", strings.Join(slices.Sorted(maps.Keys(leaders.Properties)), ", "))
 	}
-	for _, line := range (&runner.Caveats{Excused: c.Excused, OutOfScope: c.OutOfScope, ReachedBound: c.ReachedBound}).PropertyLines() {
+	for _, line := range (&diagnose.Caveats{Excused: c.Excused, OutOfScope: c.OutOfScope, ReachedBound: c.ReachedBound}).PropertyLines() {
 		fmt.Fprintln(out, " ", line)
 	}
 }
@@ -131,7 +132,7 @@ func (c *verifyCaveats) print(out io.Writer, runs, known, failed int, leaders *e
 func (rep *verified) add(out io.Writer, p *verdict.Plan, run *verdict.Run, x *verifyFailed) {
 	known := run.Known
 	if rep.Runs++; run.Wrong == "" && rep.LeaderTally != nil {
-		rep.LeaderTally.Add(run.Result, known, run.Command)
+		rep.LeaderTally.Add(run.Result.Result, known, run.Command)
 	}
 	if p.IsUndecided(run) {
 		rep.Undecided++

@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/scenarios/diagnose"
+	"mirrorsim/scenarios/diagnose/warnings"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
@@ -86,12 +88,12 @@ func (rep *verified) needsAttention(before *verified, c *verifyCaveats) bool {
 }
 
 // flawsCause reports whether known flaws cause the warnings in every run that has them. It is false if an error leaves that open.
-func (r *scenarioRuns) flawsCause(ctx context.Context, warnings []runner.Warning) bool {
+func (r *scenarioRuns) flawsCause(ctx context.Context, all []warnings.Warning) bool {
 	for _, x := range r.runs {
 		if x.Steps == nil {
 			continue
 		}
-		own := slices.DeleteFunc(slices.Clone(warnings), func(w runner.Warning) bool { return !warnsOf(x.Result, w) })
+		own := slices.DeleteFunc(slices.Clone(all), func(w warnings.Warning) bool { return !warnsOf(x.Result, w) })
 		if len(own) == 0 {
 			continue
 		}
@@ -123,19 +125,19 @@ func fixesOf(list []explain.Finding) (fixes []format.Set) {
 }
 
 // passesWithout reports whether the run passes under d, and has none of the warnings.
-func passesWithout(ctx context.Context, run *verdict.Run, d *runner.Design, warnings []runner.Warning) bool {
+func passesWithout(ctx context.Context, run *verdict.Run, d *runner.Design, all []warnings.Warning) bool {
 	options := run.Options
 	options.Protocol, options.Stop = d.Config, func() bool { return ctx.Err() != nil }
-	fixed, err := runner.Run(run.Steps, options)
+	fixed, err := run.Policy.Run(run.Steps, options)
 	if err != nil {
 		return false
 	}
 	skipped := fixed.Caveats().OutOfScope // a line that did not run proves nothing
-	remains := func(w runner.Warning) bool { return warnsOf(fixed, w) || slices.Contains(skipped, w.Line) }
-	return fixed.ExitStatus() == 0 && !slices.ContainsFunc(warnings, remains)
+	remains := func(w warnings.Warning) bool { return warnsOf(fixed, w) || slices.Contains(skipped, w.Line) }
+	return fixed.ExitStatus() == 0 && !slices.ContainsFunc(all, remains)
 }
 
 // warnsOf reports whether r has a warning about the same statement as w.
-func warnsOf(r *runner.Result, w runner.Warning) bool {
-	return slices.ContainsFunc(r.Warnings, func(x runner.Warning) bool { return x.Line == w.Line && x.Text == w.Text })
+func warnsOf(r *diagnose.Diagnosis, w warnings.Warning) bool {
+	return slices.ContainsFunc(r.Warnings, func(x warnings.Warning) bool { return x.Line == w.Line && x.Text == w.Text })
 }

@@ -12,7 +12,6 @@ import (
 
 	"pgregory.net/rapid"
 
-	"mirrorsim/checkers"
 	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
 	"mirrorsim/model/disk"
@@ -48,10 +47,14 @@ func simulate(t *rapid.T) (*runner.Execution, *protocol.Config) {
 		t.Fatal(err)
 	}
 	steps := len(s.Steps) * (130 - spread(t, 110, "end")) / 100
-	options := runner.Options{Protocol: design.Config, BeforeStep: func(*checkers.Ledger, *format.Step) { steps-- }}
+	options := runner.Options{Protocol: design.Config}.With(runner.Hooks{OnStep: func(_ runner.View, note runner.Note) {
+		if _, begins := note.(runner.StepBegun); begins {
+			steps--
+		}
+	}})
 	r, err := runner.Prepare(s, options.WithLevel(seed, level))
 	if err == nil {
-		r.Lean = true
+		r.Options.Lean = true
 		err = r.Boot()
 	}
 	if err != nil {

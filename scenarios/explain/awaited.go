@@ -4,18 +4,19 @@ import (
 	"reflect"
 	"slices"
 
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/failure"
+	"mirrorsim/scenarios/internal/operands"
 	"mirrorsim/scenarios/runner"
 )
 
 // awaitedLoss returns a clause on the lost or skipped records that the unfinished step f may be waiting for, or "".
-func (c *inquiry) awaitedLoss(r *runner.Result, f runner.Failure) string {
+func (c *inquiry) awaitedLoss(r *diagnose.Diagnosis, f runner.Failure) string {
 	s, err := c.scenario.Under(c.design.Config)
 	if err != nil {
 		return ""
 	}
-	acts := actsUpTo(s, failure.Of(r, f).Step)
+	acts := actsUpTo(s, f.Step)
 	if len(acts) == 0 {
 		return ""
 	}
@@ -80,7 +81,7 @@ func awaits(s *format.Scenario, acts []format.Act, topic string, partition int) 
 	case format.Quiet:
 		return true
 	}
-	return slices.ContainsFunc(failure.Parts(until.Cond), needsRecords) && namesPartition(step, topic, partition)
+	return slices.ContainsFunc(operands.Parts(until.Cond), needsRecords) && namesPartition(step, topic, partition)
 }
 
 // needsRecords reports whether records have to arrive for a condition to be met.
@@ -113,7 +114,7 @@ func inputsOf(client string, acts []format.Act) (inputs []format.TP) {
 
 // namesPartition reports whether a step names a partition, or its whole topic.
 func namesPartition(step format.Act, topic string, partition int) bool {
-	return slices.ContainsFunc(failure.OperandsOf(step).Partitions, func(tp format.TP) bool {
+	return slices.ContainsFunc(operands.Of(step).Partitions, func(tp format.TP) bool {
 		return tp.Topic == topic && (tp.Partition == format.AllPartitions || tp.Partition == partition)
 	})
 }

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"mirrorsim/model/protocol"
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/internal/problems"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/shrink"
@@ -26,10 +26,10 @@ type Verdict struct {
 	Design *runner.Design
 	Fixes  []string // as NAME=TOKEN
 	// Result is the run under Design. Without a new failure, it is the run in which the known ones are fixed.
-	Result *runner.Result
-	// PassesWith is the list of fixes of [Diagnose] if New is a false expectation or an unfinished step.
+	Result *diagnose.Diagnosis
+	// PassesWith is the list of fixes of [Advise] if New is a false expectation or an unfinished step.
 	PassesWith []string
-	// Advice is the sentence of [Diagnose] in that case.
+	// Advice is the sentence of [Advise] in that case.
 	Advice string
 
 	advice problems.Advice // the facts behind Advice
@@ -79,12 +79,17 @@ func Classify(ctx context.Context, s *format.Scenario, d *runner.Design, o runne
 	if v.Design, err = d.Resolve(s); err != nil {
 		return nil, err
 	}
-	unmet := runner.Unmet(r.Failures[0])
-	advised, err := Diagnose(ctx, s, d, o, r)
+	unmet := r.Failures[0].Problem()
+	again := newTrial(s, o) // r may lack a diagnosis
+	diagnosis := again.run(ctx, v.Design.Config)
+	if again.err != nil {
+		return v, again.err
+	}
+	advised, err := Advise(ctx, s, d, o, diagnosis)
 	if err == nil {
 		v.PassesWith, v.Advice, v.advice = advised.PassesWith, advised.Advice, advised.advice
 	}
-	v.New, v.Fixes, v.Result = &unmet, []string{}, r
+	v.New, v.Fixes, v.Result = &unmet, []string{}, diagnosis
 	v.Why = "a false expectation or an unfinished step is never accepted as known; " + v.Advice
 	return v, err
 }
@@ -99,7 +104,7 @@ func classifyCauses(ctx context.Context, s *format.Scenario, d *runner.Design, o
 		v := c.classifyLeader(ctx, r)
 		return v, c.err
 	}
-	c.results[c.design.Config] = r
+	c.results[c.design.Config] = &diagnose.Diagnosis{Result: r}
 	v := c.classify(ctx)
 	v.Findings = appendNew(v.Findings, c.limitsIn(ctx, v.Design.Config)...)
 	if v.New != nil {
@@ -119,7 +124,7 @@ func classifyCauses(ctx context.Context, s *format.Scenario, d *runner.Design, o
 func (c *inquiry) needed(ctx context.Context, config protocol.Config) fix {
 	want := c.run(ctx, config).Problems()
 	same := func(p, q runner.Problem) bool { // a command with these fixes must also print the same numbers
-		x, y := failure.IdentityOf(p), failure.IdentityOf(q)
+		x, y := p.Identity, q.Identity
 		return x.Detail == y.Detail && x.Found == y.Found && p.String() == q.String()
 	}
 	sameFailures := func(f fix) bool { return slices.EqualFunc(c.run(ctx, f.on(c.design.Config)).Problems(), want, same) }
@@ -270,7 +275,7 @@ func (c *inquiry) preferSeenInRun(ctx context.Context, d *runner.Design, p runne
 
 // likelyCure returns a fix that removes failure p of the run under d, and the findings that have that fix. It confirms nothing.
 func (c *inquiry) likelyCure(ctx context.Context, d *runner.Design, p runner.Problem) *Failure {
-	suspects := c.occurred(ctx, d.Config, p).first(c.suspects(d.Config, p.Property, c.run(ctx, d.Config), c.scenario))
+	suspects := c.occurred(ctx, d.Config, p).first(c.suspects(d.Config, p.Property, c.run(ctx, d.Config).Result, c.scenario))
 	removes := func(f fix) bool { return !c.shows(ctx, f.on(d.Config), p) }
 	f := &Failure{cure: cure(d.Config, suspects, c.own, removes)}
 	// Where several fixes work, the right one also lets the scenario meet its expectations.

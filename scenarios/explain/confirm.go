@@ -6,6 +6,8 @@ import (
 	"slices"
 
 	"mirrorsim/model/protocol"
+	"mirrorsim/scenarios/diagnose"
+	"mirrorsim/scenarios/diagnose/warnings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/sim/choice"
@@ -29,7 +31,8 @@ func newConfirmation(
 	p runner.Problem,
 	invariants []runner.Invariant,
 ) *confirmation {
-	own := newTrial(s, runner.Options{Invariants: invariants, Strict: true})
+	own := newTrial(s, runner.Options{Invariants: invariants})
+	own.policy.Strict = true
 	k := &confirmation{config: c, problem: p, schedules: []*trial{own}}
 	k.excused = append(undone(own.run(ctx, c), p), undone(own.run(ctx, difference(hardened(), c).on(c)), p)...)
 	net := runner.Noise()
@@ -74,7 +77,7 @@ func (c *inquiry) upstream(ctx context.Context, k *confirmation, fallback, keep 
 		if p.Property == k.problem.Property {
 			break
 		}
-		suspects := c.suspects(k.config, p.Property, r, own.scenario)
+		suspects := c.suspects(k.config, p.Property, r.Result, own.scenario)
 		f := cure(k.config, suspects, keep, func(f fix) bool { return !own.shows(ctx, f.on(k.config), p) && k.removedBy(ctx, f.on(k.config)) })
 		if causes := blame(k.config, f, suspects); len(causes) > 0 {
 			return f, causes
@@ -109,9 +112,9 @@ func (k *confirmation) undone(ctx context.Context, c protocol.Config) []string {
 }
 
 // undone lists what a run left undone: refused requests, unfinished steps, faults that never fired, and the check that p failed.
-func undone(r *runner.Result, p runner.Problem) (list []string) {
+func undone(r *diagnose.Diagnosis, p runner.Problem) (list []string) {
 	for _, w := range r.Warnings {
-		if w.Kind != runner.ChoiceUnused && w.Kind != runner.FaultUnfinished { // these follow from any change in timing
+		if w.Kind != warnings.ChoiceUnused && w.Kind != warnings.FaultUnfinished { // these follow from any change in timing
 			list = append(list, fmt.Sprintf("%q (%s)", w.Text, w.Kind))
 		}
 	}

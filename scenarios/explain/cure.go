@@ -6,9 +6,9 @@ import (
 	"slices"
 
 	"mirrorsim/model/protocol"
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/explain/internal/mechanism"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -16,25 +16,26 @@ import (
 type trial struct {
 	scenario   *format.Scenario
 	options    runner.Options
-	results    map[protocol.Config]*runner.Result
+	policy     diagnose.Policy
+	results    map[protocol.Config]*diagnose.Diagnosis
 	mechanisms map[failureUnder]mechanisms
 	limits     map[failureUnder]*mechanism.Limit
-	hung       *runner.Result // a run in which a leader under test gave no answer; it shows no failure, but proves no fix
-	err        error          // the first error; every later run is then empty
+	hung       *diagnose.Diagnosis // a run in which a leader under test gave no answer; it shows no failure, but proves no fix
+	err        error               // the first error; every later run is then empty
 }
 
 // failureUnder identifies a failure of a trial.
 type failureUnder struct {
 	config   protocol.Config
 	property string
-	identity failure.Identity
+	identity runner.Identity
 }
 
-// newTrial takes the schedule and the invariants from o, and none of its listeners.
+// newTrial takes the schedule and the invariants from o, and none of its observers.
 func newTrial(s *format.Scenario, o runner.Options) *trial {
-	return &trial{scenario: s, results: map[protocol.Config]*runner.Result{}, mechanisms: map[failureUnder]mechanisms{},
+	return &trial{scenario: s, results: map[protocol.Config]*diagnose.Diagnosis{}, mechanisms: map[failureUnder]mechanisms{},
 		limits:  map[failureUnder]*mechanism.Limit{},
-		options: runner.Options{Choices: o.Choices, Net: o.Net, Invariants: o.Invariants, Strict: o.Strict, CrossCheck: true}}
+		options: runner.Options{Choices: o.Choices, Net: o.Net, Invariants: o.Invariants, CrossCheck: true}}
 }
 
 func (t *trial) optionsFor(ctx context.Context, c protocol.Config) runner.Options {
@@ -43,16 +44,16 @@ func (t *trial) optionsFor(ctx context.Context, c protocol.Config) runner.Option
 	return o
 }
 
-func (t *trial) run(ctx context.Context, c protocol.Config) *runner.Result {
+func (t *trial) run(ctx context.Context, c protocol.Config) *diagnose.Diagnosis {
 	if t.results[c] == nil && t.err == nil {
-		t.results[c], t.err = runner.Run(t.scenario, t.optionsFor(ctx, c))
+		t.results[c], t.err = t.policy.Run(t.scenario, t.optionsFor(ctx, c))
 		t.err = cmp.Or(t.err, ctx.Err())
 		if r := t.results[c]; t.err == nil && (r.Hung() || r.ReachedBound && !r.Violated()) {
 			t.hung = r
 		}
 	}
 	if t.err != nil {
-		return &runner.Result{}
+		return &diagnose.Diagnosis{Result: &runner.Result{}}
 	}
 	return t.results[c]
 }

@@ -129,7 +129,7 @@ func Explain(ctx context.Context, s *format.Scenario, o shrink.ShrinkOptions) (*
 }
 
 // explainToUser explains the failure that o selects. An option that removes an unmet expectation may only shift the timing, so
-// such a failure keeps its fix only if [Diagnose] names it too.
+// such a failure keeps its fix only if [Advise] names it too.
 func (c *inquiry) explainToUser(ctx context.Context, o shrink.ShrinkOptions) (*Failure, error) {
 	f, err := c.explain(ctx, o, nil)
 	if err != nil {
@@ -204,7 +204,7 @@ func (c *inquiry) explain(ctx context.Context, o shrink.ShrinkOptions, keep fix)
 	if o.Found != "" {
 		o.Found = strings.Join(append([]string{o.Found}, c.needed(ctx, config).strings()...), " --set ")
 	}
-	if p, found := selected(c.run(ctx, config), o.Property, o.Group); found {
+	if p, found := selected(c.run(ctx, config).Result, o.Property, o.Group); found {
 		if limit := c.limitOfGroup(ctx, config, p); limit != nil {
 			return c.explainLimit(ctx, o, p, limit)
 		}
@@ -221,7 +221,7 @@ func (c *inquiry) explain(ctx context.Context, o shrink.ShrinkOptions, keep fix)
 	f.New = c.introduced(ctx, o.Design, p)
 	r := k.schedules[0].run(ctx, config)
 	occurred := c.occurred(ctx, config, original)
-	suspects := occurred.first(c.suspects(config, p.Property, r, c.scenario, small.Scenario))
+	suspects := occurred.first(c.suspects(config, p.Property, r.Result, c.scenario, small.Scenario))
 	// Several fixes may work. Prefer the one that the minimized scenario suggests, so that explaining it gives the same answer.
 	if i := slices.IndexFunc(suspects, func(s *flaw) bool {
 		return !slices.ContainsFunc(s.fix, keep.decides) && k.removedBy(ctx, s.fix.on(config)) && !c.shows(ctx, s.fix.on(config), p)
@@ -232,12 +232,12 @@ func (c *inquiry) explain(ctx context.Context, o shrink.ShrinkOptions, keep fix)
 	if len(f.causes) == 0 && len(k.schedules) > 1 && slices.Contains(format.Properties(), p.Property) {
 		if f.cure, f.causes = c.upstream(ctx, k, f.cure, keep); len(f.causes) == 0 && c.familiar(p) {
 			// The symptom stands alone, but the revision is known to have it.
-			f.causes = blame(config, f.cure, c.suspects(config, anyProperty, r, small.Scenario))
+			f.causes = blame(config, f.cure, c.suspects(config, anyProperty, r.Result, small.Scenario))
 		}
 		f.Unlisted = len(f.causes) > 0
 	}
 	if p.Property == runner.Expectation && len(f.cure) > 0 {
-		f.causes = blame(config, f.cure, c.suspects(config, anyProperty, r, small.Scenario))
+		f.causes = blame(config, f.cure, c.suspects(config, anyProperty, r.Result, small.Scenario))
 		f.New = cmp.Or(f.New, "a finding never excuses an unmet expectation")
 	}
 	c.preferSeen(ctx, config, original, f, func(cure fix) bool {
@@ -322,12 +322,12 @@ func (c *inquiry) worse(ctx context.Context, config protocol.Config, f *Failure)
 func (c *inquiry) guess(ctx context.Context, o *shrink.ShrinkOptions, keep fix) fix {
 	config := o.Design.Config
 	r := c.run(ctx, config)
-	p, found := selected(r, o.Property, o.Group)
+	p, found := selected(r.Result, o.Property, o.Group)
 	if !found {
 		return nil
 	}
 	occurred := c.occurred(ctx, config, p)
-	suspects := occurred.first(c.suspects(config, p.Property, r, c.scenario))
+	suspects := occurred.first(c.suspects(config, p.Property, r.Result, c.scenario))
 	f := cure(config, suspects, keep, func(f fix) bool { return !c.shows(ctx, f.on(config), p) })
 	named := slices.DeleteFunc(slices.Clone(occurred), func(name string) bool { return !f.addresses(findingNamed(name)) })
 	incurable, allFixed := len(f) == 0, allFixes(config, keep).on(config)

@@ -8,10 +8,10 @@ import (
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
 	"mirrorsim/model/protocol"
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/explain/internal/mechanism"
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -59,7 +59,7 @@ func LeadFindings(ctx context.Context, s *format.Scenario, d *runner.Design, o r
 	if err != nil || c.design.Config.Leader != nil || len(ranked) == 0 || ranked[0].Property == runner.Expectation {
 		return nil, err
 	}
-	c.results[c.design.Config] = r
+	c.results[c.design.Config] = &diagnose.Diagnosis{Result: r}
 	if limit := c.limitBehind(ctx, c.design.Config, ranked[0]); limit != nil {
 		return []Finding{describeLimit(limit)}, c.err
 	}
@@ -78,7 +78,7 @@ type mechanisms []string
 
 // occurred returns the mechanisms behind failure p of the run under c.
 func (t *trial) occurred(ctx context.Context, c protocol.Config, p runner.Problem) mechanisms {
-	key := failureUnder{c, p.Property, failure.IdentityOf(p)}
+	key := failureUnder{c, p.Property, p.Identity}
 	if _, known := t.mechanisms[key]; !known && t.err == nil {
 		t.mechanisms[key], t.err = mechanism.Occurred(t.scenario, t.optionsFor(ctx, c), p)
 		t.err = cmp.Or(t.err, ctx.Err()) // an interrupted run shows no mechanism

@@ -7,9 +7,9 @@ import (
 
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/protocol"
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -32,7 +32,7 @@ func (c *inquiry) classifyLeader(ctx context.Context, r *runner.Result) *Verdict
 	l.kip = c.own.without(l.risky.decides).on(c.baseline)
 	l.kip.Leader = protocol.KIPLeader()
 	l.kip.Leader.Revision = c.revision
-	v := &Verdict{Design: c.design, Result: r}
+	v := &Verdict{Design: c.design, Result: &diagnose.Diagnosis{Result: r}}
 	// The first violation of each property comes first, because the earliest one is the closest to the cause.
 	for _, p := range slices.Concat(r.Problems(), r.Ranked()) {
 		if v.Why = l.whyNew(ctx, p); v.Why != "" {
@@ -57,7 +57,7 @@ func (l leaderInquiry) whyNew(ctx context.Context, p runner.Problem) string {
 		return "no flaw of the KIP's text violates " + p.Property
 	case l.followsText():
 		return ""
-	case violatesAt(l.run(ctx, l.kip), p.Property, failure.IdentityOf(p).Site):
+	case violatesAt(l.run(ctx, l.kip).Result, p.Property, p.Identity.Site):
 		return ""
 	case nonconformance != "":
 		return "the kip leader does not fail this way, and " + nonconformance
@@ -101,17 +101,17 @@ func violatesAt(r *runner.Result, id string, site property.Site) bool {
 }
 
 // builtInLine returns the unmet line p of run r, if s is a built-in scenario that has that line. s may have injected faults.
-func builtInLine(s *format.Scenario, r *runner.Result, p runner.Problem) (line failure.Failure, ok bool) {
+func builtInLine(s *format.Scenario, r *runner.Result, p runner.Problem) (line runner.Failure, ok bool) {
 	file, err := findings.Find(s.Name)
 	if err != nil {
 		return line, false
 	}
 	original := must(file.Scenario())
 	i := slices.IndexFunc(r.Failures, func(f runner.Failure) bool {
-		return f.Line == failure.IdentityOf(p).Line && runner.Unmet(f).Group == p.Group && strings.Contains(original.String(), f.Text)
+		return f.Line == p.Identity.Line && f.Problem().Group == p.Group && strings.Contains(original.String(), f.Text)
 	})
 	if i < 0 || original.Story != s.Story {
 		return line, false
 	}
-	return failure.Of(r, r.Failures[i]), true
+	return r.Failures[i], true
 }

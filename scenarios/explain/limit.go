@@ -8,7 +8,6 @@ import (
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/explain/internal/mechanism"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/shrink"
 )
@@ -17,10 +16,10 @@ import (
 // also fail under plain hardened. That leaves a failure with a fix to its finding, and one that needs the user's changes to the user.
 func (c *inquiry) limitBehind(ctx context.Context, config protocol.Config, p runner.Problem) *mechanism.Limit {
 	plainHardened := allFixes(c.published, nil).on(c.published)
-	if !mechanism.LimitViolates(p.Property) || !c.trial.shows(ctx, plainHardened, p) || dropsViolations(c.run(ctx, config), p.Property) {
+	if !mechanism.LimitViolates(p.Property) || !c.trial.shows(ctx, plainHardened, p) || dropsViolations(c.run(ctx, config).Result, p.Property) {
 		return nil
 	}
-	key := failureUnder{config, p.Property, failure.IdentityOf(p)}
+	key := failureUnder{config, p.Property, p.Identity}
 	if _, known := c.limits[key]; !known && c.err == nil {
 		c.limits[key], c.err = mechanism.LimitBehind(c.scenario, c.optionsFor(ctx, config), p)
 	}
@@ -88,7 +87,7 @@ func (c *inquiry) limitOfGroup(ctx context.Context, config protocol.Config, p ru
 func (c *inquiry) limitWhenMinimized(ctx context.Context, s *format.Scenario, config protocol.Config, p runner.Problem) *mechanism.Limit {
 	smaller := *c
 	smaller.trial = newTrial(s, runner.Options{})
-	p, _ = selected(smaller.run(ctx, config), p.Property, p.Group)
+	p, _ = selected(smaller.run(ctx, config).Result, p.Property, p.Group)
 	return smaller.limitOfGroup(ctx, config, p)
 }
 

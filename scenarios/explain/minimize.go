@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"mirrorsim/model/protocol"
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/shrink"
@@ -35,7 +36,7 @@ func Minimize(ctx context.Context, s *format.Scenario, o shrink.ShrinkOptions) (
 	o.FindRule = func(original *runner.Result, p runner.Problem) shrink.Rule {
 		search, cancel := firstHalf(minimizing)
 		defer cancel()
-		c.results[c.design.Config] = original
+		c.results[c.design.Config] = &diagnose.Diagnosis{Result: original}
 		cause := c.causeOf(search, p)
 		outOfTime = errors.Is(c.err, context.DeadlineExceeded)
 		if cause != nil {
@@ -132,7 +133,7 @@ func (c *inquiry) newKnownCause(
 		}
 	}
 	for _, fixed := range slices.Compact([]protocol.Config{cure.on(config), allFixed}) {
-		k.fixed = append(k.fixed, fixedRun{fixed, failedProperties(c.run(ctx, fixed))})
+		k.fixed = append(k.fixed, fixedRun{fixed, failedProperties(c.run(ctx, fixed).Result)})
 	}
 	if len(k.needed) == 0 || c.err != nil {
 		return nil
@@ -154,7 +155,7 @@ func (k *knownCause) accept(ctx context.Context, smaller *format.Scenario, p run
 	t := newTrial(smaller, runner.Options{Invariants: k.invariants})
 	var next []fixedRun
 	for _, before := range k.fixed {
-		remaining := failedProperties(t.run(ctx, before.config))
+		remaining := failedProperties(t.run(ctx, before.config).Result)
 		if t.err != nil || t.hung != nil || t.shows(ctx, before.config, k.problem) || !isSubset(remaining, before.remaining) {
 			return false
 		}

@@ -6,13 +6,14 @@ import (
 	"fmt"
 	"strings"
 
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 )
 
 // blockersOf returns the facts that r recorded at one of its failures.
-func blockersOf(r *runner.Result, f runner.Failure) result.Blockers {
+func blockersOf(r *diagnose.Diagnosis, f runner.Failure) result.Blockers {
 	table := r.Table()
 	if table == nil {
 		return result.Blockers{}
@@ -22,7 +23,7 @@ func blockersOf(r *runner.Result, f runner.Failure) result.Blockers {
 
 // missingRecover returns the advice on a wait for a mirror that is not retried any more. It says where to add a recover step only if a
 // run with that step gets past the first failure.
-func (c *inquiry) missingRecover(ctx context.Context, r *runner.Result) (_ nextStep, found bool) {
+func (c *inquiry) missingRecover(ctx context.Context, r *diagnose.Diagnosis) (_ nextStep, found bool) {
 	const advice = "the mirror has stopped retrying, so add %s before %s"
 	i := firstUnfinished(r)
 	if i < 0 {
@@ -52,7 +53,7 @@ func (c *inquiry) missingRecover(ctx context.Context, r *runner.Result) (_ nextS
 }
 
 // missingWait names the until steps without which a request came too early.
-func (c *inquiry) missingWait(ctx context.Context, r *runner.Result) (_ nextStep, found bool) {
+func (c *inquiry) missingWait(ctx context.Context, r *diagnose.Diagnosis) (_ nextStep, found bool) {
 	guess, waited := c.bestGuess(ctx, r)
 	if guess == nil {
 		return nextStep{}, false
@@ -62,8 +63,8 @@ func (c *inquiry) missingWait(ctx context.Context, r *runner.Result) (_ nextStep
 }
 
 // bestGuess returns the first guess that works, and its run, or nil. Before a stop, it also waits for the mirror to catch up.
-func (c *inquiry) bestGuess(ctx context.Context, r *runner.Result, recovers ...*format.Operate) (*waitGuess, *runner.Result) {
-	for _, guess := range guessWaits(c.scenario, r, recovers...) {
+func (c *inquiry) bestGuess(ctx context.Context, r *diagnose.Diagnosis, recovers ...*format.Operate) (*waitGuess, *diagnose.Diagnosis) {
+	for _, guess := range guessWaits(c.scenario, r.Result, recovers...) {
 		waited := c.tryGuess(ctx, &guess, r)
 		if waited == nil {
 			continue
@@ -79,16 +80,16 @@ func (c *inquiry) bestGuess(ctx context.Context, r *runner.Result, recovers ...*
 }
 
 // tryGuess is like tryEdit, and also requires that the guess's request succeeds.
-func (c *inquiry) tryGuess(ctx context.Context, guess *waitGuess, original *runner.Result) *runner.Result {
+func (c *inquiry) tryGuess(ctx context.Context, guess *waitGuess, original *diagnose.Diagnosis) *diagnose.Diagnosis {
 	waited := c.tryEdit(ctx, guess.Scenario, original)
-	if waited == nil || failedStep(guess.Scenario, waited, guess.Request) {
+	if waited == nil || failedStep(guess.Scenario, waited.Result, guess.Request) {
 		return nil
 	}
 	return waited
 }
 
 // tryEdit runs a scenario that has added steps. It returns nil unless that run gets past the first failure of the original.
-func (c *inquiry) tryEdit(ctx context.Context, edited *format.Scenario, original *runner.Result) *runner.Result {
+func (c *inquiry) tryEdit(ctx context.Context, edited *format.Scenario, original *diagnose.Diagnosis) *diagnose.Diagnosis {
 	t := newTrial(edited, c.options)
 	r := t.run(ctx, c.design.Config)
 	c.err = cmp.Or(c.err, t.err)

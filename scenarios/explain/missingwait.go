@@ -7,6 +7,7 @@ import (
 
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/calls"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -138,7 +139,7 @@ func failedStep(s *format.Scenario, r *runner.Result, step format.Step) bool {
 		failed := func(f runner.Failure) bool { return f.Line == e.Line }
 		return ok && s.Steps[x.Step-1].Line == step.Line && slices.ContainsFunc(r.Failures, failed)
 	}
-	refused := func(x runner.Refusal) bool { return x.Line == step.Line }
+	refused := func(x calls.Refusal) bool { return x.Line == step.Line }
 	return step.Line > 0 && (slices.ContainsFunc(r.Refused, refused) || slices.ContainsFunc(s.Expect, unmet))
 }
 

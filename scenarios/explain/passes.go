@@ -8,10 +8,11 @@ import (
 	"strings"
 
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/diagnose/result"
+	"mirrorsim/scenarios/diagnose/warnings"
 	"mirrorsim/scenarios/explain/internal/mechanism"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/internal/problems"
 	"mirrorsim/scenarios/runner"
 )
@@ -19,7 +20,7 @@ import (
 // noKnownFlaw begins a sentence about a failure that no fix is named for. A flaw whose mechanism was not seen may still be its cause.
 const noKnownFlaw = "no known flaw of the protocol was found to cause "
 
-// Remedy puts Verdict.PassesWith into words. [Diagnose] says more about a run that no fix makes pass.
+// Remedy puts Verdict.PassesWith into words. [Advise] says more about a run that no fix makes pass.
 func Remedy(fixes []string) string {
 	if len(fixes) == 0 {
 		return noKnownFlaw + "this failure, so check the scenario's steps and expectations first"
@@ -27,7 +28,7 @@ func Remedy(fixes []string) string {
 	return "this run passes only with a fix: " + setFlags(fixes)
 }
 
-// Diagnose returns a verdict with only PassesWith and Advice. r is the result of running s with o under d.
+// Advise returns a verdict with only PassesWith and Advice. r is the result of running s with o under d.
 //
 // PassesWith is a minimal list of published fixes with which the run has no failure at all. Only the fixes of findings whose mechanism the
 // run shows are tried, because any other option can make a run pass merely by shifting its timing. The list is empty if those do not
@@ -37,7 +38,7 @@ func Remedy(fixes []string) string {
 // missing recover or until step, or else the step to check.
 //
 // Unlike [Classify], it does not decide whether a failure is new.
-func Diagnose(ctx context.Context, s *format.Scenario, d *runner.Design, o runner.Options, r *runner.Result) (*Verdict, error) {
+func Advise(ctx context.Context, s *format.Scenario, d *runner.Design, o runner.Options, r *diagnose.Diagnosis) (*Verdict, error) {
 	c, err := newInquiry(s, d, o)
 	if err != nil {
 		return nil, err
@@ -48,6 +49,7 @@ func Diagnose(ctx context.Context, s *format.Scenario, d *runner.Design, o runne
 	if slices.ContainsFunc(r.Problems(), isWrongStep) { // an option that replaces the step would only hide it
 		return &Verdict{Advice: wrongStep, advice: problems.Advice{Fix: wrongStep}}, nil
 	}
+	c.policy.Strict = r.Strict
 	next := c.advise(ctx, c.suspectsOf(ctx, r), r)
 	if c.err != nil {
 		return nil, c.err
@@ -83,14 +85,14 @@ func byEdit(line int, edit string) nextStep {
 }
 
 // noFlawFound is the advice on a run of which further runs have shown at most that it passes without the user's options.
-func (c *inquiry) noFlawFound(ctx context.Context, r *runner.Result, restated string) nextStep {
+func (c *inquiry) noFlawFound(ctx context.Context, r *diagnose.Diagnosis, restated string) nextStep {
 	if effect := c.optionsToCheck(ctx, r); effect != "" {
 		return byFix(effect)
 	}
 	return nextStep{Advice: problems.Advice{NoFlaw: true}, restated: restated}
 }
 
-func (c *inquiry) advise(ctx context.Context, suspects []*flaw, r *runner.Result) nextStep {
+func (c *inquiry) advise(ctx context.Context, suspects []*flaw, r *diagnose.Diagnosis) nextStep {
 	switch f := c.smallestFix(ctx, suspects, passed); {
 	case len(f) > 0:
 		next := byFix(c.fullRemedy(ctx, f), c.flawsFixedBy(f, suspects)...)
@@ -127,10 +129,10 @@ func (c *inquiry) flawsFixedBy(f fix, suspects []*flaw) (names []string) {
 func setFlags(fixes []string) string { return "--set " + strings.Join(fixes, " --set ") }
 
 // passed is false for a run that was cut off, which has not checked everything.
-func passed(r *runner.Result) bool { return !r.Violated() && !r.ReachedBound }
+func passed(r *diagnose.Diagnosis) bool { return !r.Violated() && !r.ReachedBound }
 
 // suspectsOf returns the flaws whose mechanism precedes a violation of r, or has obstructed one of its failovers, mirrors or waits.
-func (c *inquiry) suspectsOf(ctx context.Context, r *runner.Result) (suspects []*flaw) {
+func (c *inquiry) suspectsOf(ctx context.Context, r *diagnose.Diagnosis) (suspects []*flaw) {
 	config := c.design.Config
 	for _, p := range r.Problems() {
 		suspects = appendNew(suspects, c.occurred(ctx, config, p).flawsOf(config)...)
@@ -147,19 +149,19 @@ func (c *inquiry) suspectsOf(ctx context.Context, r *runner.Result) (suspects []
 }
 
 // fixOfFirstFailure returns a minimal list of the suspects' fixes with which the run gets past the first failed statement of r, or nil.
-func (c *inquiry) fixOfFirstFailure(ctx context.Context, suspects []*flaw, r *runner.Result) fix {
-	return c.smallestFix(ctx, suspects, func(fixed *runner.Result) bool { return getsPast(fixed, r) })
+func (c *inquiry) fixOfFirstFailure(ctx context.Context, suspects []*flaw, r *diagnose.Diagnosis) fix {
+	return c.smallestFix(ctx, suspects, func(fixed *diagnose.Diagnosis) bool { return getsPast(fixed, r) })
 }
 
 // smallestFix returns a minimal list of the suspects' fixes with which the run is acceptable, or nil.
-func (c *inquiry) smallestFix(ctx context.Context, suspects []*flaw, acceptable func(*runner.Result) bool) fix {
+func (c *inquiry) smallestFix(ctx context.Context, suspects []*flaw, acceptable func(*diagnose.Diagnosis) bool) fix {
 	works := func(f fix) bool { return acceptable(c.run(ctx, f.on(c.design.Config))) }
 	found, _ := cureAmong(c.design.Config, suspects, c.own, works)
 	return reduce(found, works)
 }
 
 // partialRemedy returns the advice for a run that has an unmet expectation or an unfinished step, and that no fix makes pass.
-func (c *inquiry) partialRemedy(ctx context.Context, suspects []*flaw, r *runner.Result) nextStep {
+func (c *inquiry) partialRemedy(ctx context.Context, suspects []*flaw, r *diagnose.Diagnosis) nextStep {
 	first := r.Failures[0]
 	if advice := blockersOf(r, first).RepeatedStop; advice != "" { // a fix that accepts the stop would promote a stale copy
 		return nextStep{restated: advice}
@@ -173,7 +175,7 @@ func (c *inquiry) partialRemedy(ctx context.Context, suspects []*flaw, r *runner
 }
 
 // remedyInScenario returns the advice for a run that no fix takes past its first failed statement.
-func (c *inquiry) remedyInScenario(ctx context.Context, suspects []*flaw, r *runner.Result) nextStep {
+func (c *inquiry) remedyInScenario(ctx context.Context, suspects []*flaw, r *diagnose.Diagnosis) nextStep {
 	first := r.Failures[0]
 	if next, found := c.missingRecover(ctx, r); found {
 		return next
@@ -184,7 +186,7 @@ func (c *inquiry) remedyInScenario(ctx context.Context, suspects []*flaw, r *run
 	if fact := c.awaitedLoss(r, first); fact != "" && unfinished(r, first) && len(r.ViolatedProperties())+len(r.Refused) == 0 {
 		return byFix(fact + ", which may be why this step cannot finish")
 	}
-	if _, ok := failure.Expected[format.ExactlyOnce](failure.Of(r, first).Facts); ok && len(r.ViolatedProperties()) == 0 {
+	if _, ok := first.Do().(format.ExactlyOnce); ok && len(r.ViolatedProperties()) == 0 {
 		return nextStep{restated: exactlyOnceAdvice(r)}
 	}
 	ownLoss := c.lossAdvice(ctx, r)
@@ -195,7 +197,7 @@ func (c *inquiry) remedyInScenario(ctx context.Context, suspects []*flaw, r *run
 	if lead.Property == runner.Expectation {
 		return c.noFlawFound(ctx, r, stepToCheck(r))
 	}
-	f := c.smallestFix(ctx, suspects, func(fixed *runner.Result) bool {
+	f := c.smallestFix(ctx, suspects, func(fixed *diagnose.Diagnosis) bool {
 		_, remains := fixed.Find(lead.Property, lead.Group)
 		return !remains
 	})
@@ -211,7 +213,7 @@ func (c *inquiry) remedyInScenario(ctx context.Context, suspects []*flaw, r *run
 }
 
 // optionsToCheck says that r passes without the options that were set over its file. It returns "" if it has none, or fails anyway.
-func (c *inquiry) optionsToCheck(ctx context.Context, r *runner.Result) string {
+func (c *inquiry) optionsToCheck(ctx context.Context, r *diagnose.Diagnosis) string {
 	ofFile, err := runner.Choose(c.scenario, c.revision, nil)
 	if err != nil {
 		return ""
@@ -234,7 +236,7 @@ func (c *inquiry) optionsToCheck(ctx context.Context, r *runner.Result) string {
 }
 
 // stepToCheck blames the first step that was refused, or else the first statement that failed. It adds what was in its way.
-func stepToCheck(r *runner.Result) string {
+func stepToCheck(r *diagnose.Diagnosis) string {
 	if len(r.Refused) > 0 {
 		x := r.Refused[0]
 		advice := fmt.Sprintf("%sthe failure, so check the step that was refused with %v first (%s%s)", noKnownFlaw, x.Code,
@@ -263,28 +265,28 @@ func stepToCheck(r *runner.Result) string {
 }
 
 // exactlyOnceAdvice returns the advice for an unmet exactly-once expectation.
-func exactlyOnceAdvice(r *runner.Result) string {
+func exactlyOnceAdvice(r *diagnose.Diagnosis) string {
 	if !slices.ContainsFunc(r.Ledger.LossReports(), func(x ledger.LossReport) bool { return x.Decided }) {
 		return "no failover is involved, so check the processor's steps"
 	}
 	return "KIP-1279 does not promise exactly-once across a failover; docs/runbook-reference.md has the order of steps that keeps it"
 }
 
-func unfinished(r *runner.Result, f runner.Failure) bool { return failure.Of(r, f).Unfinished() }
+func unfinished(r *diagnose.Diagnosis, f runner.Failure) bool { return f.Unfinished() }
 
 // firstUnfinished returns the index of the first step among the failures of r, or -1.
-func firstUnfinished(r *runner.Result) int {
-	return slices.IndexFunc(failure.List(r, r.Failures), failure.Failure.Unfinished)
+func firstUnfinished(r *diagnose.Diagnosis) int {
+	return slices.IndexFunc(r.Failures, runner.Failure.Unfinished)
 }
 
 // failsAt reports whether r fails at the statement of f.
-func failsAt(r *runner.Result, f runner.Failure) bool {
+func failsAt(r *diagnose.Diagnosis, f runner.Failure) bool {
 	return slices.ContainsFunc(r.Failures, func(g runner.Failure) bool { return g.Line == f.Line && g.Text == f.Text })
 }
 
 // getsPast reports whether the fixed run passes the statement at which the original run first failed. A fix that makes an earlier
 // statement fail does not count, and neither does one that ends the run before an expectation could be checked.
-func getsPast(fixed, original *runner.Result) bool {
+func getsPast(fixed, original *diagnose.Diagnosis) bool {
 	first := original.Failures[0]
 	hides := func(f runner.Failure) bool {
 		return !failsAt(original, f) && (f.Line < first.Line || unfinished(fixed, f) && !unfinished(original, first))
@@ -293,10 +295,10 @@ func getsPast(fixed, original *runner.Result) bool {
 }
 
 // nextFailure describes the first failed statement of r, or else its worst violation.
-func nextFailure(r *runner.Result) string {
+func nextFailure(r *diagnose.Diagnosis) string {
 	if len(r.Failures) > 0 {
 		f := r.Failures[0]
-		return "the next failure is " + runner.AtLine(f.Line) + f.Text + ": " + failure.Of(r, f).Actual
+		return "the next failure is " + runner.AtLine(f.Line) + f.Text + ": " + f.Actual
 	}
 	if ranked := r.Ranked(); len(ranked) > 0 {
 		return "the run violates " + ranked[0].String()
@@ -319,23 +321,23 @@ func nextFailure(r *runner.Result) string {
 	return outcome + ", but " + strings.Join(caveats, ", and ")
 }
 
-// whatRemains names the first harm among some warnings, or else the first warning. It leaves out lost records if they have been told.
-func whatRemains(warnings []runner.Warning, lossIsTold bool) string {
-	warnings = slices.DeleteFunc(slices.Clone(warnings), func(w runner.Warning) bool { return lossIsTold && w.Kind == runner.RecordsLost })
-	if len(warnings) == 0 {
+// whatRemains names the first harm among some list, or else the first warning. It leaves out lost records if they have been told.
+func whatRemains(list []warnings.Warning, lossIsTold bool) string {
+	list = slices.DeleteFunc(slices.Clone(list), func(w warnings.Warning) bool { return lossIsTold && w.Kind == warnings.RecordsLost })
+	if len(list) == 0 {
 		return ""
 	}
-	what, w := "a warning", warnings[0]
-	if i := slices.IndexFunc(warnings, func(w runner.Warning) bool { return w.Fails }); i >= 0 {
-		what, w = "harm", warnings[i]
+	what, w := "a warning", list[0]
+	if i := slices.IndexFunc(list, func(w warnings.Warning) bool { return w.Fails }); i >= 0 {
+		what, w = "harm", list[i]
 	}
 	return what + " remains (" + runner.AtLine(w.Line) + w.Text + ")"
 }
 
 // lossAdvice names the cause of the records that r has lost. It returns "" unless a failed statement is about lost records, and the first
 // such statement also fails without the user's own options.
-func (c *inquiry) lossAdvice(ctx context.Context, r *runner.Result) string {
-	i := slices.IndexFunc(failure.List(r, r.Failures), reportsLoss)
+func (c *inquiry) lossAdvice(ctx context.Context, r *diagnose.Diagnosis) string {
+	i := slices.IndexFunc(r.Failures, reportsLoss)
 	if i < 0 || c.baseline != c.design.Config && !failsAt(c.run(ctx, c.baseline), r.Failures[i]) {
 		return ""
 	}
@@ -343,8 +345,8 @@ func (c *inquiry) lossAdvice(ctx context.Context, r *runner.Result) string {
 }
 
 // reportsLoss reports whether f is a no-loss expectation, or a count of lost or skipped records that found some.
-func reportsLoss(f failure.Failure) bool {
-	count, counts := failure.Expected[format.ReportIs](f.Facts)
+func reportsLoss(f runner.Failure) bool {
+	count, counts := f.Do().(format.ReportIs)
 	isLoss := func(c ledger.Category) bool { return c.Allowable() && c.String() == count.Heading.String() }
 	return f.IsNoLoss() || counts && f.Count > 0 && slices.ContainsFunc(ledger.Categories(), isLoss)
 }

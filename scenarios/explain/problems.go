@@ -3,6 +3,8 @@ package explain
 import (
 	"slices"
 
+	"mirrorsim/scenarios/diagnose"
+	"mirrorsim/scenarios/diagnose/warnings"
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/internal/problems"
 	"mirrorsim/scenarios/runner"
@@ -13,8 +15,8 @@ import (
 // with all its advice. For a built-in or generated scenario, or a leader under test, any violation comes first.
 // The text is for people, and its wording may change.
 //
-// file may be "". v is the run's result of [Diagnose] or [Classify], or nil. The report does not repeat the notes of earlier runs.
-func Problems(file string, d *runner.Design, r *runner.Result, v *Verdict, verbose bool, earlier ...*runner.Result) string {
+// file may be "". v is the run's result of [Advise] or [Classify], or nil. The report does not repeat the notes of earlier runs.
+func Problems(file string, d *runner.Design, r *diagnose.Diagnosis, v *Verdict, verbose bool, earlier ...*diagnose.Diagnosis) string {
 	_, notBuiltIn := findings.Find(file)
 	report := problems.Report{File: file, Revision: d.Revision, Verbose: verbose}
 	report.TestsTheProtocol = notBuiltIn == nil || d.Config.Leader != nil
@@ -35,6 +37,6 @@ func Problems(file string, d *runner.Design, r *runner.Result, v *Verdict, verbo
 }
 
 // Warnings returns the warnings of runs that have not failed, in the form of [Problems].
-func Warnings(file string, d *runner.Design, warnings []runner.Warning, verbose bool) string {
+func Warnings(file string, d *runner.Design, warnings []warnings.Warning, verbose bool) string {
 	return problems.Report{File: file, Revision: d.Revision, Verbose: verbose}.Warnings(warnings)
 }

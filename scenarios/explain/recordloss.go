@@ -4,13 +4,13 @@ import (
 	"strings"
 
 	"mirrorsim/checkers/ledger"
-	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/diagnose"
 )
 
 // recordLoss counts what a run has lost, whether or not its scenario allows that. Advice that promises a pass must also state it.
 type recordLoss struct{ lost, skipped int }
 
-func lossOf(r *runner.Result) (loss recordLoss) {
+func lossOf(r *diagnose.Diagnosis) (loss recordLoss) {
 	table := r.Table()
 	if table == nil {
 		return loss

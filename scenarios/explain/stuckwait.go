@@ -4,13 +4,13 @@ import (
 	"cmp"
 	"context"
 
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/runner"
 )
 
 // suspectsBehindWait returns the flaws that a liveness phase shows in place of the unfinished until step of r. Without that phase, a
 // partition that is merely stuck violates no property, and so shows no mechanism.
-func (c *inquiry) suspectsBehindWait(ctx context.Context, r *runner.Result) (suspects []*flaw) {
+func (c *inquiry) suspectsBehindWait(ctx context.Context, r *diagnose.Diagnosis) (suspects []*flaw) {
 	i := firstUnfinished(r)
 	if i < 0 || r.Failures[i].Line == 0 || c.err != nil {
 		return nil

@@ -1,6 +1,7 @@
 package explain
 
 import (
+	"mirrorsim/scenarios/diagnose/warnings"
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/runner"
 )
@@ -10,7 +11,7 @@ import (
 //
 // A [Finding] blames itself if its mechanism was seen. A [Verdict] blames the findings that its Advice gives as the cause, and may be
 // nil. A warning blames its Finding.
-func workarounds[Report Finding | *Verdict | runner.Warning](d *runner.Design, reports ...Report) (paragraphs []string) {
+func workarounds[Report Finding | *Verdict | warnings.Warning](d *runner.Design, reports ...Report) (paragraphs []string) {
 	if d == nil {
 		return nil
 	}
@@ -24,7 +25,7 @@ func workarounds[Report Finding | *Verdict | runner.Warning](d *runner.Design, r
 	return paragraphs
 }
 
-func blamedBy[Report Finding | *Verdict | runner.Warning](report Report) (findings []string) {
+func blamedBy[Report Finding | *Verdict | warnings.Warning](report Report) (findings []string) {
 	switch x := any(report).(type) {
 	case Finding:
 		if !x.SameFix && !x.Limit {
@@ -34,7 +35,7 @@ func blamedBy[Report Finding | *Verdict | runner.Warning](report Report) (findin
 		if x != nil {
 			return x.advice.Findings
 		}
-	case runner.Warning:
+	case warnings.Warning:
 		if x.Finding != "" {
 			return []string{x.Finding}
 		}

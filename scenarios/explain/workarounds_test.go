@@ -6,6 +6,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"mirrorsim/scenarios/diagnose/warnings"
 	"mirrorsim/scenarios/internal/problems"
 	"mirrorsim/scenarios/runner"
 )
@@ -30,7 +31,7 @@ func TestOnlyABlamedFindingsOwnWorkaroundIsReturned(t *testing.T) {
 	if diff := cmp.Diff(want, workarounds(aligned, nil, verdict)); diff != "" {
 		t.Errorf("of a verdict (-want +got):\n%s", diff)
 	}
-	warnings := []runner.Warning{{Problem: "(see the finding two-way-patterns)"}, {Finding: blamed}}
+	warnings := []warnings.Warning{{Problem: "(see the finding two-way-patterns)"}, {Finding: blamed}}
 	if diff := cmp.Diff(want, workarounds(aligned, warnings...)); diff != "" {
 		t.Errorf("of warnings (-want +got):\n%s", diff)
 	}

@@ -181,7 +181,7 @@ func leanRun(s *format.Scenario, d *runner.Design) (*runner.Result, error) {
 	if err != nil {
 		return nil, err
 	}
-	r.Lean = true
+	r.Options.Lean = true
 	if err := r.Boot(); err != nil {
 		return nil, err
 	}

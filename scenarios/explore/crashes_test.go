@@ -61,7 +61,7 @@ func replayed(t *testing.T, s *state, list []choice.Deviation) *state {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r.Lean = true
+	r.Options.Lean = true
 	if err := r.Boot(); err != nil {
 		t.Fatal(err)
 	}

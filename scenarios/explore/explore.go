@@ -123,11 +123,10 @@ func newExploration(s *format.Scenario, o ExploreOptions) (x *exploration, first
 
 // begin is the state before the first turn.
 func begin(s *format.Scenario, d *runner.Design) (*state, error) {
-	r, err := runner.Prepare(s, runner.Options{Protocol: d.Config, Choices: calm{}})
+	r, err := runner.Prepare(s, runner.Options{Protocol: d.Config, Choices: calm{}, Lean: true})
 	if err != nil {
 		return nil, err
 	}
-	r.Lean = true
 	if err := r.Boot(); err != nil {
 		return nil, err
 	}

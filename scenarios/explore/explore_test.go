@@ -285,7 +285,7 @@ func wander(t *testing.T, world *format.Scenario, o ExploreOptions, seed uint64,
 		t.Fatal(err)
 	}
 	c.brokers = uint32(r.Brokers)
-	r.Lean = true
+	r.Options.Lean = true
 	x := &exploration{options: ExploreOptions{From: o.From, To: len(world.Steps)}}
 	s := &state{Execution: r}
 	c.window = func() bool { return r.At.Steps != nil && x.window(s) }

@@ -8,8 +8,10 @@ import (
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/narrate"
+	"mirrorsim/scenarios/report"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -53,7 +55,7 @@ type ExploreReport struct {
 	Prices     ExplorePrices      `json:"prices"`            // of the parts of a move
 	Reproduce  string             `json:"reproduce"`         // the command that repeats the exploration
 
-	NeverFinished *runner.ReportFailure `json:"never_finished,omitempty"` // the step that no run got past; the verdict is then not holds
+	NeverFinished *report.Failure `json:"never_finished,omitempty"` // the step that no run got past; the verdict is then not holds
 }
 
 // ExploreViolation is the shortest run that violates a property: one with the fewest departures and crashes, and of those with few
@@ -125,8 +127,8 @@ func (x *exploration) repeat(f *shortest) (*ExploreViolation, error) {
 	if err != nil {
 		return nil, &UnrepeatedError{f.property, "its scenario does not parse: " + err.Error(), x.options.Command, string(c.AppendText(nil))}
 	}
-	tail := &runner.Tail{}
-	r, err := runner.Run(parsed, runner.Options{Protocol: x.options.Design.Config, Story: tail})
+	tail := &report.Tail{}
+	r, err := diagnose.Run(parsed, runner.Options{Protocol: x.options.Design.Config}.With(tail))
 	if err != nil {
 		return nil, err
 	}
@@ -144,7 +146,7 @@ func (x *exploration) repeat(f *shortest) (*ExploreViolation, error) {
 				Moves:      f.depth,
 				Scenario:   string(c.AppendText(nil)),
 				Acts:       tail.Rows(),
-				Result:     r,
+				Result:     r.Result,
 			}, nil
 		}
 	}

@@ -3,25 +3,25 @@ package explore
 import (
 	"slices"
 
-	"mirrorsim/scenarios/internal/failure"
+	"mirrorsim/scenarios/report"
 	"mirrorsim/scenarios/runner"
 )
 
 // stall is a step that did not finish, and so ended its run.
 type stall struct {
-	failure.Failure
+	runner.Failure
 	position int // among the unrolled steps
 }
 
 // hasUnmetExpectation reports whether the run has failed by anything but a step.
 func (s *state) hasUnmetExpectation() bool {
-	return slices.ContainsFunc(failure.List(s.Result, s.Result.Failures), func(f failure.Failure) bool { return !f.Unfinished() })
+	return slices.ContainsFunc(s.Result.Failures, func(f runner.Failure) bool { return !f.Unfinished() })
 }
 
 // stalled returns the step that ended the run early, or nil.
 func (s *state) stalled() *stall {
-	failures := failure.List(s.Result, s.Result.Failures)
-	i := slices.IndexFunc(failures, failure.Failure.Unfinished)
+	failures := s.Result.Failures
+	i := slices.IndexFunc(failures, runner.Failure.Unfinished)
 	if i < 0 {
 		return nil
 	}
@@ -39,9 +39,9 @@ func (x *exploration) ended(at *stall) {
 
 // neverFinished returns the step that no run got past, or nil. One stalled run proves nothing, because a broker may stay down. If all
 // stall, the rest of the scenario was never checked.
-func (x *exploration) neverFinished() *runner.ReportFailure {
+func (x *exploration) neverFinished() *report.Failure {
 	if x.finished || x.furthest == nil {
 		return nil
 	}
-	return &runner.ReportFailure{Line: x.furthest.Line, Expect: x.furthest.Text, Got: x.furthest.Message()}
+	return &report.Failure{Line: x.furthest.Line, Expect: x.furthest.Text, Got: x.furthest.Message()}
 }

@@ -49,7 +49,7 @@ func countLMEWrites(t *testing.T, config protocol.Config, seeds uint64) (writes,
 		}
 	}
 	for seed := range seeds {
-		options := runner.Options{Protocol: config, Listen: count}.WithLevel(seed, faults.Swarm)
+		options := runner.Options{Protocol: config, Observers: []runner.Observer{runner.Listener(count)}}.WithLevel(seed, faults.Swarm)
 		if _, err := runner.Run(Generate(seed, faults.Swarm), options); err != nil {
 			t.Fatal(err)
 		}

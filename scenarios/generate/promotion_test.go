@@ -4,7 +4,6 @@ import (
 	"slices"
 	"testing"
 
-	"mirrorsim/checkers"
 	"mirrorsim/checkers/property"
 	"mirrorsim/faults"
 	"mirrorsim/model/event"
@@ -44,15 +43,15 @@ func runHastyFailback(t *testing.T, seed uint64, config protocol.Config) (r *run
 	t.Helper()
 	var compacted, mirrored, stopped bool
 	options := runner.Options{Protocol: config, CrossCheck: true}.WithLevel(seed, faults.Swarm)
-	options.Look = func(l *checkers.Ledger, e *event.Event) {
-		if l.Cluster(e.Node) != 0 {
+	observe := func(v runner.View, e *event.Event) {
+		if !v.Booted() || v.Layout().Cluster[e.Node] != 0 {
 			return
 		}
 		compacted = compacted || e.Kind == event.Compacted
 		mirrored = mirrored || e.Kind == event.Appended && typed.AsAppended(e).Origin == event.FromMirror
 		stopped = stopped || e.Kind == event.StateEntered && typed.AsStateEntered(e).State == record.Stopping
 	}
-	r, err := runner.Run(hastyFailbackAlone(seed), options)
+	r, err := runner.Run(hastyFailbackAlone(seed), options.With(runner.Hooks{OnEvent: observe}))
 	if err != nil {
 		t.Fatal(err)
 	}

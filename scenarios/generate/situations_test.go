@@ -5,6 +5,7 @@ import (
 
 	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
+	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/protocol"
@@ -24,7 +25,12 @@ func TestSwarmReachesTheSituationsOfClientsAndOfTheISR(t *testing.T) {
 		found := map[string]bool{}
 		clients := clientSituations{found, map[clientOn]bool{}, map[id.Node]bool{}, map[clientOn]id.Topic{}}
 		isr := isrSituations{found, map[replicaOn]typed.PartitionChanged{}, map[replicaOn]id.Duration{}}
-		options := runner.Options{Protocol: config, Look: isr.look}.WithLevel(seed, faults.Swarm)
+		look := func(v runner.View, e *event.Event) {
+			if v.Booted() {
+				isr.look(v.Ledger(), e)
+			}
+		}
+		options := runner.Options{Protocol: config}.With(runner.Hooks{OnEvent: look}).WithLevel(seed, faults.Swarm)
 		options.Deliver = func(at id.Duration, from, to id.Node, body wire.Body) {
 			clients.deliver(to, body)
 			isr.deliver(at, from, body)

@@ -71,7 +71,7 @@ func TestGeneratedZombiesShow(t *testing.T) {
 			continue
 		}
 		fences := map[uint32]bool{}
-		runUnder(t, s, runner.Options{Listen: func(e *event.Event) {
+		runUnder(t, s, runner.Options{Observers: []runner.Observer{runner.Listener(func(e *event.Event) {
 			switch e.Kind {
 			case event.ProduceReturned, event.TransactionReturned:
 				code, _ := typed.Code(e)
@@ -87,7 +87,7 @@ func TestGeneratedZombiesShow(t *testing.T) {
 					seen["a fence is answered "+result.Code.String()]++
 				}
 			}
-		}}.WithLevel(seed, faults.Light))
+		})}}.WithLevel(seed, faults.Light))
 	}
 	if seen["a zombie is refused"] < 5 || seen["a fence is answered NONE"] < 10 {
 		t.Errorf("%v", seen)

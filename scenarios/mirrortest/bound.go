@@ -4,15 +4,17 @@ import (
 	"fmt"
 	"strings"
 
-	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/diagnose"
 )
 
 // undecidedAtBound reports whether the bound on work has left a property of the run undecided.
-func undecidedAtBound(result *runner.Result) bool { return result.ReachedBound && result.Unknown() }
+func undecidedAtBound(result *diagnose.Diagnosis) bool {
+	return result.ReachedBound && result.Unknown()
+}
 
 // judgeBound returns "" unless the bound on work has left x undecided. It then returns the reason if x may be skipped, and otherwise stops
 // the test. result is the run of x, and deciding is the run on which AllowKnown's verdict rests, or else result.
-func (x *trial) judgeBound(t TB, result, deciding *runner.Result) (skipReason string) {
+func (x *trial) judgeBound(t TB, result, deciding *diagnose.Diagnosis) (skipReason string) {
 	t.Helper()
 	if !undecidedAtBound(result) && !undecidedAtBound(deciding) {
 		return ""

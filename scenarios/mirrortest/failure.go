@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/fuzzrun"
@@ -30,11 +31,11 @@ const (
 // shrinks, but formats only the logs of the last failure.
 type failure struct {
 	*trial
-	result   *runner.Result
+	result   *diagnose.Diagnosis
 	problem  runner.Problem
-	others   []runner.Problem // of the same run
-	harmed   *runner.Result   // the run of the scenario as it is written, if that has failed only by harm
-	test     string           // its name
+	others   []runner.Problem    // of the same run
+	harmed   *diagnose.Diagnosis // the run of the scenario as it is written, if that has failed only by harm
+	test     string              // its name
 	rerun    string
 	deadline time.Time // of the test; zero if it has none
 	isNew    bool      // AllowKnown has found it to be no known finding
@@ -92,7 +93,7 @@ func (f *failure) problems() string {
 	if len(f.result.Failures) > 0 {
 		ctx, cancel := halfOfTimeLeft(f.deadline)
 		defer cancel()
-		judged, _ = explain.Diagnose(ctx, f.scenario, f.design, f.options, f.result) // the report stands without advice
+		judged, _ = explain.Advise(ctx, f.scenario, f.design, f.options, f.result) // the report stands without advice
 	}
 	if judged != nil && f.isNew {
 		judged.New = &f.problem
@@ -158,14 +159,14 @@ func (f *failure) inspect(b *strings.Builder, s *format.Scenario) error {
 	if err != nil {
 		return err
 	}
-	r, err := runner.Run(s, o)
+	r, err := diagnose.Run(s, o)
 	if err != nil {
 		return err
 	}
 	if r.Stopped {
 		return errNoTime
 	}
-	if err := inspection.Finish(r); err != nil {
+	if err := inspection.Finish(r.Result); err != nil {
 		return err
 	}
 	b.WriteString("\nThe rest of this report is about that scenario.\n" + inspection.Text() + "\n" + summary.Text(r))
@@ -209,7 +210,7 @@ func (f *failure) minimize() (s *format.Scenario, heading string) {
 	})
 	switch {
 	case err != nil:
-		return runner.Baked(f.scenario, f.design, f.result), "Minimizing failed: " + strings.TrimSpace(err.Error()) + "\n\nOriginal scenario"
+		return runner.Baked(f.scenario, f.design, f.result.Result), "Minimizing failed: " + strings.TrimSpace(err.Error()) + "\n\nOriginal scenario"
 	case small.StoppedEarly:
 		return small.Scenario, "Partly minimized scenario"
 	}

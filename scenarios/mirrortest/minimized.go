@@ -37,7 +37,7 @@ func (f *failure) minimizeOnce() minimized {
 	}
 	key := failureKey{
 		test:     f.test,
-		scenario: runner.Baked(f.scenario, f.design, f.result).String(),
+		scenario: runner.Baked(f.scenario, f.design, f.result.Result).String(),
 		hash:     f.result.Hash,
 		problem:  f.problem.String(),
 		isNew:    f.isNew,

@@ -141,7 +141,7 @@ func Rules(rules protocol.Rules) Option {
 	}
 }
 
-// Strict fails a test on any [runner.Warning], and if a property is undecided. A runbook fails by those anyway, so Strict matters for
+// Strict fails a test on any [warnings.Warning], and if a property is undecided. A runbook fails by those anyway, so Strict matters for
 // built-in and minimized scenarios, and for the runs with [Inject]. With [AllowKnown], it also fails an unconfirmed run, which needs the
 // fix of a finding without showing its mechanism. [Sweep] and [Fuzz] reject it.
 func Strict() Option { return func(c *config) { c.strict = true } }

@@ -7,6 +7,7 @@ import (
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/faults"
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
@@ -29,7 +30,7 @@ func run(t TB, s *format.Scenario, name string, options []Option) *runner.Result
 	if found := test.try(t, nil); !found {
 		test.finish(t)
 	}
-	return test.runs[0].Result
+	return test.runs[0].Result.Result
 }
 
 func (c *config) planOf(t TB, s *format.Scenario, name string) *verdict.Plan {
@@ -46,7 +47,7 @@ func (c *config) planOf(t TB, s *format.Scenario, name string) *verdict.Plan {
 	}
 	if c.known != nil {
 		p.Classify = func(ctx context.Context, x *verdict.Run) (*explain.Verdict, error) {
-			return explain.Classify(ctx, x.Steps, p.Design, x.Options, x.Result)
+			return explain.Classify(ctx, x.Steps, p.Design, x.Options, x.Result.Result)
 		}
 	}
 	return p
@@ -59,7 +60,7 @@ func (s *scenarioTest) try(t TB, seed *uint64) (found bool) {
 	planned, err := p.Prepare(seed)
 	must(t, err)
 	x := &trial{
-		scenario: planned.Steps, design: p.Design, options: planned.Options,
+		scenario: planned.Steps, design: p.Design, options: planned.Options, policy: planned.Policy,
 		label: "scenario " + p.Scenario.Name, file: p.Name, plan: p, planned: planned,
 	}
 	if p.Name != "" && outlivesTest(p.Name) {
@@ -76,14 +77,14 @@ func (s *scenarioTest) try(t TB, seed *uint64) (found bool) {
 // finish makes the runs after that of the default schedule, and stops the test unless all pass together.
 func (s *scenarioTest) finish(t TB) {
 	t.Helper()
-	seeds := s.plan.SeedCount(s.runs[0].Result)
+	seeds := s.plan.SeedCount(s.runs[0].Result.Result)
 	ran, found := s.eachSeed(t, seeds, func(t TB, seed uint64) bool { t.Helper(); return s.try(t, &seed) })
 	if found {
 		return
 	}
 	complete := ran == seeds
 	if !complete { // a run without warnings stands for the other seeds, in which every line may be effective
-		s.runs = append(s.runs, &verdict.Run{Check: runner.Check{Result: &runner.Result{}}})
+		s.runs = append(s.runs, &verdict.Run{Result: &diagnose.Diagnosis{Result: &runner.Result{}}})
 	}
 	s.tryWrongLines(t)
 	decision := s.plan.Judge(s.runs)

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/internal/fuzzrun"
-	"mirrorsim/scenarios/runner"
 )
 
 // workerTime is the deadline of one input while fuzzing. Go reports an input that takes 10 seconds as a deadlock.
@@ -43,7 +43,7 @@ func (z *fuzzer) checkOrPostpone(t *testing.T, x *trial, run *fuzzrun.Run, in fu
 }
 
 // runOrPostpone returns a run of x that no deadline has stopped. A trial that cannot be postponed takes as long as it needs.
-func (x *trial) runOrPostpone(t TB) *runner.Result {
+func (x *trial) runOrPostpone(t TB) *diagnose.Diagnosis {
 	t.Helper()
 	if x.postpone == nil {
 		return x.run(t, x.options)

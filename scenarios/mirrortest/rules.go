@@ -121,7 +121,7 @@ func failsAnyway(t TB, x *trial, flawed bool) bool {
 	under := func(rules *protocol.Rules) *runner.Result {
 		o := x.options
 		o.Protocol.Rules, o.Invariants = rules, nil
-		return x.run(t, o)
+		return x.run(t, o).Result
 	}
 	if under(nil).Violated() {
 		return true

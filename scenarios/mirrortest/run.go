@@ -10,6 +10,7 @@ import (
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/faults"
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
@@ -87,7 +88,7 @@ func Sweep(t TB, level faults.Level, options ...Option) {
 	must(t, checkLevel(level))
 	c := configure(t, options)
 	d := c.design(t, nil)
-	var caveats runner.Caveats
+	var caveats diagnose.Caveats
 	seeds := c.seedsOr(t, defaultSweepSeeds)
 	ran, found := c.eachSeed(t, seeds, func(t TB, seed uint64) bool {
 		t.Helper()
@@ -139,7 +140,7 @@ func logText(t TB, text string) {
 }
 
 // logCaveats logs the known findings of all runs of a test, and the properties that those runs have not judged.
-func (c *config) logCaveats(t TB, caveats *runner.Caveats) {
+func (c *config) logCaveats(t TB, caveats *diagnose.Caveats) {
 	t.Helper()
 	for _, name := range slices.Sorted(maps.Keys(c.known)) {
 		t.Logf("%s: %s", name, ledger.Several(c.known[name], "run", "runs"))

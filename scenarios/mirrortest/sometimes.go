@@ -10,6 +10,7 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -65,7 +66,7 @@ type requiredEvent struct {
 
 // observe runs x with the options o, and returns the number of events that match each option. The checks are attached to this run
 // alone, so no repeat of x calls them. They run as invariants that always hold, which gives a panic its report.
-func (s *sightings) observe(t TB, x *trial, o runner.Options) (result *runner.Result, matches []int) {
+func (s *sightings) observe(t TB, x *trial, o runner.Options) (result *diagnose.Diagnosis, matches []int) {
 	t.Helper()
 	matches = make([]int, len(s.required))
 	var observers []runner.Invariant

@@ -68,7 +68,7 @@ func TestSometimesCountsOnlyTheSeedsOfASweep(t *testing.T) {
 	must(t, err)
 	events := 0
 	for seed := range uint64(seeds) {
-		o := runner.Options{Protocol: design.Config, Listen: func(*event.Event) { events++ }}
+		o := runner.Options{Protocol: design.Config, Observers: []runner.Observer{runner.Listener(func(*event.Event) { events++ })}}
 		_, err := runner.Run(generate.Generate(seed, faults.Light), o.WithLevel(seed, faults.Light))
 		must(t, err)
 	}

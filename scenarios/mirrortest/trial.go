@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"mirrorsim/checkers/property"
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
@@ -19,6 +20,7 @@ type trial struct {
 	scenario *format.Scenario
 	design   *runner.Design
 	options  runner.Options
+	policy   diagnose.Policy
 	label    string // the scenario and the seed, for people
 	command  string // the mirrorsim command for the same run; "" if the scenario has no name or file
 	file     string // the scenario's name or path in that command, or ""
@@ -71,11 +73,11 @@ func firstLine(text string) string {
 }
 
 // run runs x with the options o, which may differ from its own.
-func (x *trial) run(t TB, o runner.Options) (result *runner.Result) {
+func (x *trial) run(t TB, o runner.Options) (result *diagnose.Diagnosis) {
 	t.Helper()
 	defer sweep.HoldBallast()()
 	x.do(t, func() (err error) {
-		result, err = runner.Run(x.scenario, o)
+		result, err = x.policy.Run(x.scenario, o)
 		return err
 	})
 	if x.propertiesOnly {
@@ -91,7 +93,7 @@ type outcome struct {
 }
 
 // check runs x and judges the result.
-func (c *config) check(t TB, x *trial) (*runner.Result, outcome) {
+func (c *config) check(t TB, x *trial) (*diagnose.Diagnosis, outcome) {
 	t.Helper()
 	result, matches := c.sometimes.observe(t, x, x.options)
 	c.sometimes.add(matches)
@@ -99,7 +101,7 @@ func (c *config) check(t TB, x *trial) (*runner.Result, outcome) {
 }
 
 // judge stops the test if the result of x is a failure or inconclusive. Under WantViolation, no violation is a failure.
-func (c *config) judge(t TB, x *trial, result *runner.Result) outcome {
+func (c *config) judge(t TB, x *trial, result *diagnose.Diagnosis) outcome {
 	t.Helper()
 	problems, deciding := problemsOf(result), result
 	if x.plan != nil {
@@ -108,7 +110,7 @@ func (c *config) judge(t TB, x *trial, result *runner.Result) outcome {
 	if c.known != nil && len(problems) > 0 {
 		problems, deciding = c.newProblems(t, x, result)
 	} else {
-		c.tally.Add(result, nil, x.where())
+		c.tally.Add(result.Result, nil, x.where())
 	}
 	if result.Nonconformance != "" {
 		t.Logf("a rule was broken: %s", result.Nonconformance)
@@ -139,13 +141,13 @@ func (c *config) judge(t TB, x *trial, result *runner.Result) outcome {
 }
 
 // problemsOf returns the worst violation of each property and the unmet expectations, in the order in which mirrorsim run prints them.
-func problemsOf(result *runner.Result) []runner.Problem {
+func problemsOf(result *diagnose.Diagnosis) []runner.Problem {
 	sameProperty := func(a, b runner.Problem) bool { return a.Property == b.Property && a.Property != runner.Expectation }
 	return slices.CompactFunc(result.Ranked(), sameProperty)
 }
 
 // fail stops the test with the report of the first problem.
-func (c *config) fail(t TB, x *trial, result *runner.Result, problems []runner.Problem) {
+func (c *config) fail(t TB, x *trial, result *diagnose.Diagnosis, problems []runner.Problem) {
 	t.Helper()
 	p := problems[0]
 	announce(t, x.where()+": "+firstLine(p.String()))
@@ -178,21 +180,24 @@ func (c *config) logFailure(t TB, f *failure) {
 	t.Logf("%v", f)
 	ctx, cancel := halfOfTimeLeft(f.deadline)
 	defer cancel()
-	logText(t, runner.PhaseNote(ctx, f.scenario, f.options, f.result))
+	logText(t, diagnose.PhaseNote(ctx, f.scenario, f.options, f.result.Result))
 }
 
 // classify looks for the known causes of a failed run. If there is no time for that, it postpones x if it can, and otherwise returns nil.
-func (x *trial) classify(t TB, result *runner.Result) *explain.Verdict {
+func (x *trial) classify(t TB, result *diagnose.Diagnosis) *explain.Verdict {
 	t.Helper()
 	ctx, cancel := halfOfTimeLeft(deadlineOf(t))
 	defer cancel()
 	var v *explain.Verdict
 	x.do(t, func() (err error) {
-		if v, err = explain.Classify(ctx, x.scenario, x.design, x.options, result); ctx.Err() != nil {
+		if v, err = explain.Classify(ctx, x.scenario, x.design, x.options, result.Result); ctx.Err() != nil {
 			v, err = nil, nil
 		}
 		return err
 	})
+	if v != nil && v.Result.Result == result.Result { // Classify has not seen its diagnosis
+		v.Result = result
+	}
 	if v == nil && x.postpone != nil {
 		x.postpone()
 	}
@@ -201,7 +206,7 @@ func (x *trial) classify(t TB, result *runner.Result) *explain.Verdict {
 
 // newProblems logs the known findings of a failed run. It returns the first new failure with the run that shows it, and makes x that run.
 // Without a new failure, it returns the run on which that verdict rests, which may be undecided. An unclassified failure counts as new.
-func (c *config) newProblems(t TB, x *trial, result *runner.Result) ([]runner.Problem, *runner.Result) {
+func (c *config) newProblems(t TB, x *trial, result *diagnose.Diagnosis) ([]runner.Problem, *diagnose.Diagnosis) {
 	t.Helper()
 	v := x.classify(t, result)
 	if v == nil {
@@ -218,7 +223,7 @@ func (c *config) newProblems(t TB, x *trial, result *runner.Result) ([]runner.Pr
 			t.Logf("known finding %v", f)
 		}
 	}
-	c.tally.Add(result, v, x.where())
+	c.tally.Add(result.Result, v, x.where())
 	if c.strict && c.want == "" && v.Unconfirmed() {
 		t.Fatalf("inconclusive: %s has an unconfirmed failure in strict mode", x.where())
 	}

@@ -14,6 +14,7 @@ import (
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/plan/internal/forecast"
+	"mirrorsim/scenarios/runner"
 )
 
 // stuckAfter is how long a MIRRORING partition may stay behind before it counts as not copying.
@@ -39,6 +40,8 @@ type observer struct {
 	restored   [2]bool
 	starting   [2]bool // a start was requested, and the alignment has not begun
 	inStopping [2]bool
+
+	waits []string // what the nodes wait for at the end
 }
 
 func (s *script) observer(lines map[int]line) *observer {
@@ -54,6 +57,24 @@ func (o *observer) clusterOf(n id.Node) int {
 	}
 	return 1
 }
+
+// Event implements [runner.Observer].
+func (o *observer) Event(v runner.View, e *event.Event) {
+	o.listen(e)
+	if v.Booted() {
+		o.look(v.Ledger(), e)
+	}
+}
+
+// Step implements [runner.Observer].
+func (o *observer) Step(v runner.View, note runner.Note) {
+	if n, begins := note.(runner.StepBegun); begins {
+		o.step(v.Ledger(), n.Step)
+	}
+}
+
+// End implements [runner.Observer].
+func (o *observer) End(v runner.View) { o.waits = v.Waits() }
 
 // listen also hears the events that stand for the initial state.
 func (o *observer) listen(e *event.Event) {

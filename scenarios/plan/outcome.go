@@ -9,7 +9,6 @@ import (
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
-	statement "mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/plan/internal/forecast"
 	"mirrorsim/scenarios/runner"
 )
@@ -56,7 +55,7 @@ func (o *observer) finish(r *runner.Result) *outcome {
 		o.endStep()
 	}
 	for c := range letters {
-		x.endings[c] = o.ending(c, r.Waits)
+		x.endings[c] = o.ending(c, o.waits)
 	}
 	loss := o.ledger.LossReport(o.partition)
 	x.removed[Lost] = len(loss.Turned) > 0 || slices.ContainsFunc(loss.Lost, func(r ledger.LostRecord) bool {
@@ -74,7 +73,7 @@ func (o *observer) finish(r *runner.Result) *outcome {
 			x.problems = append(x.problems, stepProblem{l.step, "the request got no response", true})
 		}
 	}
-	for _, f := range statement.List(r, r.Failures) {
+	for _, f := range r.Failures {
 		x.problems = append(x.problems, stepProblem{
 			step: o.lines[f.Line].step,
 			why:  "the step did not complete, and no later step ran: " + f.Message(),

@@ -202,7 +202,12 @@ func (d *drill) simulate(t *rapid.T, seed uint64) *reality {
 	}
 	real := &reality{drill: d, counts: map[string]int64{}, commits: map[[2]int]typed.OffsetCommitted{}, fenced: map[[2]int]bool{},
 		read: map[record.Record]bool{}, lost: map[record.Record]bool{}, position: map[int]groupPosition{}, stepEnds: d.firstStep}
-	r, err := runner.Run(s, runner.Options{Protocol: design.Config, Look: real.look, Deliver: real.deliver}.WithSeed(seed))
+	look := func(v runner.View, e *event.Event) {
+		if v.Booted() {
+			real.look(v.Ledger(), e)
+		}
+	}
+	r, err := runner.Run(s, runner.Options{Protocol: design.Config, Deliver: real.deliver}.With(runner.Hooks{OnEvent: look}).WithSeed(seed))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -29,7 +29,7 @@ func runWithHistory(t testing.TB, s *format.Scenario, o runner.Options) (*runner
 	var out bytes.Buffer
 	var events []event.Event
 	o.History = history.NewWriter(&out, "a test")
-	o.Listen = func(e *event.Event) { events = append(events, *e) }
+	o = o.With(runner.Listener(func(e *event.Event) { events = append(events, *e) }))
 	r, err := runner.Run(s, o)
 	if err != nil {
 		t.Fatal(err)

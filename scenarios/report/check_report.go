@@ -2,6 +2,7 @@ package report
 
 import (
 	"mirrorsim/checkers/property"
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/runner"
 )
@@ -15,23 +16,23 @@ type HistoryReport struct {
 	Verdict  string `json:"verdict"`  // holds, violated or unknown
 	Complete bool   `json:"complete"` // whether the file has the line that ends a history
 	// SecondPhase is whether the file has the line of the liveness phase. Without it no liveness property is judged.
-	SecondPhase  bool                    `json:"second_phase"`
-	Properties   []runner.ReportProperty `json:"properties"`     // the verdict on each
-	Violations   []HistoryViolation      `json:"violations"`     // in their order, of all properties
-	NotPromised  []runner.ReportExcuse   `json:"not_promised"`   // properties of which the history was beyond the budget
-	Accepted     []string                `json:"accepted"`       // waits that the design accepts (section 13), in words
-	Unknown      []HistoryUnknown        `json:"not_understood"` // kinds of events that were passed over
-	Events       uint64                  `json:"events"`         // entries of the history
-	VirtualUs    int64                   `json:"virtual_us"`     // the time of the last one, in microseconds
-	StoppedEarly bool                    `json:"stopped_early"`  // it was interrupted: the file was not read to its end
+	SecondPhase  bool               `json:"second_phase"`
+	Properties   []Property         `json:"properties"`     // the verdict on each
+	Violations   []HistoryViolation `json:"violations"`     // in their order, of all properties
+	NotPromised  []diagnose.Excuse  `json:"not_promised"`   // properties of which the history was beyond the budget
+	Accepted     []string           `json:"accepted"`       // waits that the design accepts (section 13), in words
+	Unknown      []HistoryUnknown   `json:"not_understood"` // kinds of events that were passed over
+	Events       uint64             `json:"events"`         // entries of the history
+	VirtualUs    int64              `json:"virtual_us"`     // the time of the last one, in microseconds
+	StoppedEarly bool               `json:"stopped_early"`  // it was interrupted: the file was not read to its end
 
 	Strict   bool     `json:"strict"`   // warnings make the verdict unknown
 	Warnings []string `json:"warnings"` // skipped events or checks, no records, or an excused property
 
 	// NotJudged lists the properties with a check that damage made blind, or that a fault suspended.
-	NotJudged []runner.ReportExcuse `json:"not_judged,omitempty"`
+	NotJudged []diagnose.Excuse `json:"not_judged,omitempty"`
 
-	LossReport []runner.ReportRecord `json:"loss_report,omitempty"` // its records, without transactions and duplicates
+	LossReport []Record `json:"loss_report,omitempty"` // its records, without transactions and duplicates
 }
 
 // HistoryViolation is one violation, with the indexes of the events that show it, and their lines in the file; 0 where a fact
@@ -54,12 +55,12 @@ type HistoryUnknown struct {
 // Report is the checked history as it is printed in JSON; file is its name.
 func (r *CheckedHistory) Report(file string) *HistoryReport {
 	rep := &HistoryReport{Schema: "mirrorsim.check/1", Version: runner.Version, File: file, About: r.About, Verdict: r.Verdict(),
-		Complete: r.Complete, SecondPhase: r.Lived, Properties: []runner.ReportProperty{}, Violations: []HistoryViolation{},
-		NotPromised: []runner.ReportExcuse{}, Accepted: append([]string{}, r.Accepted...), Unknown: []HistoryUnknown{},
+		Complete: r.Complete, SecondPhase: r.Lived, Properties: []Property{}, Violations: []HistoryViolation{},
+		NotPromised: []diagnose.Excuse{}, Accepted: append([]string{}, r.Accepted...), Unknown: []HistoryUnknown{},
 		Events: r.Events, VirtualUs: int64(r.Virtual), StoppedEarly: r.Stopped, Strict: r.Strict, Warnings: r.warnings(),
-		LossReport: runner.ReportRecords(r.Ledger)}
+		LossReport: Records(r.Ledger)}
 	for _, v := range r.Table() {
-		rep.Properties = append(rep.Properties, runner.ReportProperty{
+		rep.Properties = append(rep.Properties, Property{
 			ID:         v.Property,
 			Verdict:    narrate.Status(v.Status),
 			Occasions:  v.Occasions,
@@ -73,10 +74,10 @@ func (r *CheckedHistory) Report(file string) *HistoryReport {
 			rep.Violations = append(rep.Violations, HistoryViolation{v.Property, x.Sentence, x.Facts, x.Events, lines, x.Harm})
 		}
 		if v.Status == property.NotPromised {
-			rep.NotPromised = append(rep.NotPromised, runner.ReportExcuse{Property: v.Property, Why: v.Why})
+			rep.NotPromised = append(rep.NotPromised, diagnose.Excuse{Property: v.Property, Why: v.Why})
 		}
 		if v.NotJudged != "" {
-			rep.NotJudged = append(rep.NotJudged, runner.ReportExcuse{Property: v.Property, Why: v.NotJudged})
+			rep.NotJudged = append(rep.NotJudged, diagnose.Excuse{Property: v.Property, Why: v.NotJudged})
 		}
 	}
 	for _, u := range r.Unknown {

@@ -12,7 +12,8 @@ import (
 // Attach lets the summary follow the run of o. If o has a leader under test, a failure's summary also shows that leader's last inputs and
 // commands. The run and its hash do not change.
 func (s *Summary) Attach(o *runner.Options) {
-	o.Story = s.narrator()
+	s.observer = scene.NewObserver()
+	*o = o.With(s.observer.Hooks())
 	inspect.WatchLeader(o, s.observer.NoteExchange)
 }
 

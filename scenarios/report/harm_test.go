@@ -9,12 +9,14 @@ import (
 	"testing"
 
 	"mirrorsim/checkers/property"
+	"mirrorsim/scenarios/diagnose"
+	"mirrorsim/scenarios/diagnose/warnings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 )
 
 // summarize runs a scenario strictly, after replacing pairs of strings in it. It returns the summary on one line, and the JSON.
-func summarize(t *testing.T, file string, edits ...string) (r *runner.Result, text, asJSON string) {
+func summarize(t *testing.T, file string, edits ...string) (r *diagnose.Diagnosis, text, asJSON string) {
 	t.Helper()
 	source, err := os.ReadFile(file)
 	if err != nil {
@@ -29,10 +31,12 @@ func summarize(t *testing.T, file string, edits ...string) (r *runner.Result, te
 		t.Fatal(err)
 	}
 	var summary Summary
-	if r, err = runner.Run(s, runner.Options{Protocol: d.Config, Story: summary.narrator(), Strict: true, CrossCheck: true}); err != nil {
+	o := runner.Options{Protocol: d.Config, CrossCheck: true}
+	summary.Attach(&o)
+	if r, err = (diagnose.Policy{Strict: true}).Run(s, o); err != nil {
 		t.Fatal(err)
 	}
-	data, err := json.Marshal(r.Report(file, d, nil))
+	data, err := json.Marshal(OfRun(r, file, d, nil))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -120,8 +124,8 @@ func TestExpiredTombstone(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			r, text, _ := summarize(t, "testdata/harm/expired-tombstone.scn", c.edits...)
-			warned := slices.ContainsFunc(r.Warnings, func(w runner.Warning) bool {
-				return w.Kind == runner.TombstoneExpired && w.Text == "B/users-0 key=1"
+			warned := slices.ContainsFunc(r.Warnings, func(w warnings.Warning) bool {
+				return w.Kind == warnings.TombstoneExpired && w.Text == "B/users-0 key=1"
 			})
 			listed := strings.Contains(text, "Kept because the tombstone expired before it was copied: 1 record of B/users")
 			if r.Violated() || warned != c.kept || listed != c.kept || (r.ExitStatus() == 4) != c.kept {
@@ -160,7 +164,7 @@ func TestDeletedRecordsThatReturn(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			r, text, asJSON := summarize(t, c.file, c.edits...)
-			warned := slices.ContainsFunc(r.Warnings, func(w runner.Warning) bool { return w.Kind == runner.DeletionUndone })
+			warned := slices.ContainsFunc(r.Warnings, func(w warnings.Warning) bool { return w.Kind == warnings.DeletionUndone })
 			listed := strings.Contains(text, "Served again after DeleteRecords succeeded: "+c.want)
 			inJSON := regexp.MustCompile(`{"category":"returned","cluster":"[AB]","partition":"t-0","offset":1,`).MatchString(asJSON)
 			if want := c.want != ""; r.Violated() || warned != want || listed != want || inJSON != want {
@@ -183,7 +187,7 @@ func TestRevokedACLThatReturns(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			r, text, _ := summarize(t, "testdata/harm/failback-grants-a-revoked-acl.scn", c.edits...)
-			warned := slices.ContainsFunc(r.Warnings, func(w runner.Warning) bool { return w.Kind == runner.DeletionUndone })
+			warned := slices.ContainsFunc(r.Warnings, func(w warnings.Warning) bool { return w.Kind == warnings.DeletionUndone })
 			if r.Violated() || warned != c.warned {
 				t.Errorf("warnings %v: %s", r.Warnings, text)
 			}

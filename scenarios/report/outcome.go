@@ -12,8 +12,9 @@ import (
 	"mirrorsim/checkers"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/diagnose/result"
-	"mirrorsim/scenarios/internal/failure"
+	"mirrorsim/scenarios/internal/calls"
 	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/report/internal/scene"
 	"mirrorsim/scenarios/runner"
@@ -28,9 +29,9 @@ type outcome struct {
 	table           *result.Table
 	violations      []scene.Violation // the lead violation first
 	fallback        *scene.Scene      // shown if no property is violated
-	failures        []failure.Failure
+	failures        []runner.Failure
 	problems        string // if set, it takes the place of the violations, the refusals, the ending and the result table
-	refused         []runner.Refusal
+	refused         []calls.Refusal
 	observer        *scene.Observer // knows what caused them
 	ending          string          // how the run ended, if that is remarkable
 	mayHaveLost     bool            // the summary must not say that no record was lost
@@ -107,7 +108,7 @@ func (s *screen) write() {
 		caveats.NotExercised, caveats.NotJudged = nil, nil // the verdict line counts the former
 	}
 	if len(s.violations)+len(s.failures) > 0 {
-		caveats = &runner.Caveats{NotJudged: caveats.NotJudged}
+		caveats = &diagnose.Caveats{NotJudged: caveats.NotJudged}
 	}
 	for _, line := range caveats.PropertyLines() {
 		s.lines = append(s.lines, wording.Wrap(line, "    ")...)
@@ -145,7 +146,7 @@ func (s *screen) writeEvents() {
 }
 
 // refusalLine names a refused step, with the fact or the event that explains its error.
-func (s *screen) refusalLine(x runner.Refusal) string {
+func (s *screen) refusalLine(x calls.Refusal) string {
 	text := fmt.Sprintf("REFUSED step %d: %v: %s%s", x.Step, x.Code, runner.AtLine(x.Line), x.Text)
 	if why := result.WhyRefused(s.table, x.Step, x.Line, x.Text); why.Fact != "" {
 		return text + "; " + why.Fact
@@ -157,7 +158,7 @@ func (s *screen) refusalLine(x runner.Refusal) string {
 }
 
 // needsNoEvent reports whether a fact explains a refusal, or no event does.
-func (s *screen) needsNoEvent(x runner.Refusal) bool {
+func (s *screen) needsNoEvent(x calls.Refusal) bool {
 	return result.WhyRefused(s.table, x.Step, x.Line, x.Text).Fact != "" || s.observer.CauseOf(x.Step, x.Code) == ""
 }
 
@@ -288,7 +289,9 @@ func (s *screen) writeTables() {
 	s.blank()
 }
 
-func (o *outcome) caveats() *runner.Caveats { return (&runner.Result{Verdicts: o.verdicts}).Caveats() }
+func (o *outcome) caveats() *diagnose.Caveats {
+	return (&diagnose.Diagnosis{Result: &runner.Result{Verdicts: o.verdicts}}).Caveats()
+}
 
 func (o *outcome) verdictWord() string {
 	if o.verdict == property.Violated.String() && !runner.AnyIs(o.verdicts, property.Violated) {

@@ -8,9 +8,9 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/internal/problems"
 	"mirrorsim/scenarios/report/internal/scene"
@@ -33,26 +33,22 @@ type Summary struct {
 	observer *scene.Observer
 }
 
-// narrator returns the hooks that collect events and logs. Without them the summary has only the verdicts.
-func (s *Summary) narrator() runner.Narrator {
-	s.observer = scene.NewObserver()
-	return s.observer.Narrator(nil)
+// Text returns the summary of the finished run. Its last line is the verdict.
+func (s *Summary) Text(r *diagnose.Diagnosis) string {
+	return s.outcomeOf(r).text(s.Verbose, s.MaxLines)
 }
 
-// Text returns the summary of the finished run. Its last line is the verdict.
-func (s *Summary) Text(r *runner.Result) string { return s.outcomeOf(r).text(s.Verbose, s.MaxLines) }
-
 // Parts is like Text for a caller that has its own verdict. counts is what the last line has after that word.
-func (s *Summary) Parts(r *runner.Result) (body, counts string) {
+func (s *Summary) Parts(r *diagnose.Diagnosis) (body, counts string) {
 	o := s.outcomeOf(r)
 	return o.body(s.Verbose, s.MaxLines), o.counts()
 }
 
-func (s *Summary) outcomeOf(r *runner.Result) *outcome {
+func (s *Summary) outcomeOf(r *diagnose.Diagnosis) *outcome {
 	o := &outcome{verdict: r.Verdict(), verdicts: r.Verdicts, ledger: r.Ledger, table: r.Table(), refused: r.Refused,
-		failures: failure.List(r, r.Failures),
+		failures: r.Failures,
 
-		ending: result.Ending(r.CutShort, len(r.Unanswered)), accepted: r.Accepted, pictures: s.Pictures, mayHaveLost: scene.LossNotRuledOut(r),
+		ending: result.Ending(r.CutShort, len(r.Unanswered)), accepted: r.Accepted, pictures: s.Pictures, mayHaveLost: scene.LossNotRuledOut(r.Result),
 		totals: totals(r.Events, r.Virtual) + skippedTime(r.Skipped) + fmt.Sprintf(", hash %016x", r.Hash)}
 	if o.problems = s.Problems; o.problems == "" && (len(r.Failures) > 0 || r.Harmed()) {
 		o.problems = problems.Report{Verbose: s.Verbose, TestsTheProtocol: true}.Run(r)
@@ -73,7 +69,7 @@ func (s *Summary) outcomeOf(r *runner.Result) *outcome {
 		o.notes = append(o.notes, "NOTE the faults of this run are outside the fault model, so it cannot count as a pass")
 	}
 	o.observer = cmp.Or(s.observer, scene.NewObserver())
-	o.violations, o.fallback = o.observer.Violations(r.Ledger, r.Verdicts), o.observer.Unmet(r.Ledger, r)
+	o.violations, o.fallback = o.observer.Violations(r.Ledger, r.Verdicts), o.observer.Unmet(r.Ledger, r.Result)
 	if o.brief = s.Brief || s.observer == nil; !r.Violated() && !s.Quiet {
 		o.fallback = o.observer.End(r.Ledger)
 	}

@@ -7,8 +7,8 @@ import (
 
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/runner"
 )
@@ -20,8 +20,8 @@ func Tell(name string, s *format.Scenario, d *runner.Design) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	o := &runner.Outline{}
-	r, err := runner.Run(s, runner.Options{Protocol: d.Config, Story: o, CrossCheck: true})
+	o := &Outline{}
+	r, err := diagnose.Run(s, runner.Options{Protocol: d.Config, CrossCheck: true}.With(o))
 	if err != nil {
 		return "", err
 	}
@@ -32,14 +32,14 @@ func Tell(name string, s *format.Scenario, d *runner.Design) (string, error) {
 			fmt.Fprintf(&b, "VIOLATED %v\n", runner.Worst(v))
 		}
 	}
-	for _, x := range failure.List(r, r.Failures) {
+	for _, x := range r.Failures {
 		label := "UNMET EXPECTATION"
 		if x.Unfinished() {
 			label = "UNFINISHED STEP"
 		}
 		fmt.Fprintf(&b, "%s %s%s: %s\n", label, runner.AtLine(x.Line), x.Text, x.Message())
 	}
-	writeLosses(&b, r)
+	writeLosses(&b, r.Result)
 	return b.String(), nil
 }
 

@@ -72,7 +72,7 @@ func (v View) Attach(o *runner.Options) (*Inspection, error) {
 	x.probe.Attach(o)
 	if v.At == atViolation {
 		x.observer = scene.NewObserver()
-		o.Story = x.observer.Narrator(o.Story)
+		*o = o.With(x.observer.Hooks())
 	}
 	return x, nil
 }
@@ -122,7 +122,7 @@ func (x *Inspection) between(next id.Duration, end bool) {
 	if x.view.At != "" && (end || next > x.at || x.probe.LastEvent() >= x.event) {
 		take("")
 	}
-	if _, past := x.states[""]; past || x.probe.Run().World.Now() > x.to {
+	if _, past := x.states[""]; past || x.probe.Run().World().Now() > x.to {
 		x.probe.NoMessages = true // the run goes on only for its verdict
 	}
 }

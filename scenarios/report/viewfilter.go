@@ -11,7 +11,7 @@ import (
 // shows reports whether a row passes the filters. Steps, violations and network faults always do. So does a row that names no
 // user's partition, as far as Partitions goes: a crash or a coordinator's election can matter to any.
 func (x *Inspection) shows(r *inspect.Row) bool {
-	_, byNode := x.probe.Run().Node[r.Node]
+	_, byNode := x.probe.Run().Layout().Node[r.Node]
 	clusters := []string{x.clusterOf(r.Node), x.clusterOf(r.To)}
 	named := slices.ContainsFunc(r.About, func(s inspect.Subject) bool { return x.selects(s, clusters...) })
 	general := !slices.ContainsFunc(r.About, func(s inspect.Subject) bool { return !s.Internal() })
@@ -52,7 +52,7 @@ func (x *Inspection) selectsNode(name string) bool {
 }
 
 func (x *Inspection) clusterOf(node string) string {
-	run := x.probe.Run()
+	run := x.probe.Run().Layout()
 	if n, ok := run.Node[node]; ok {
 		return run.Names.Cluster(run.Cluster[n])
 	}

@@ -2,7 +2,6 @@ package runner
 
 import (
 	"fmt"
-	"slices"
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
@@ -64,7 +63,7 @@ func (r *Execution) do(step int, a format.Act) done {
 	case *format.Abort:
 		return r.conclude(step, a.Client, a.On, false)
 	case *format.Fault:
-		strike.Step(handle{r}, a, r.review.Fault())
+		strike.Step(handle{r}, a, r.watchFault())
 		return atOnce
 	case *format.Until:
 		met := func(r *Execution) (string, bool) { return r.guardedMet(a.Cond) }
@@ -72,10 +71,10 @@ func (r *Execution) do(step int, a format.Act) done {
 	case *format.Wait:
 		return done{met: never, limit: a.For, orGoOn: true}
 	case *format.Retention:
-		r.review.Retention(a, func() { r.retain(a) })
+		r.retain(a)
 		return atOnce
 	case *format.Compact:
-		r.review.Compaction(a, func() { r.compact(a) })
+		r.compact(a)
 		return atOnce
 	case *format.Production:
 		for _, topic := range r.topicsOn(a.On, a.Topics) {
@@ -94,6 +93,17 @@ func (r *Execution) do(step int, a format.Act) done {
 	panic(fmt.Sprintf("scenarios: the wiring let %T pass", a))
 }
 
+// watchFault returns where to record the effect of the current step's fault, or nil if nobody observes the run.
+func (r *Execution) watchFault() *strike.Use {
+	if !r.audience.present() {
+		return nil
+	}
+	step := r.doing
+	use := &strike.Use{Applied: func() { r.audience.tell(FaultApplied{step}) }}
+	r.audience.tell(FaultArmed{use})
+	return use
+}
+
 var resets = [...]wire.Reset{format.Earliest: wire.ResetEarliest, format.Latest: wire.ResetLatest, format.NoReset: wire.NoReset}
 
 // consume assigns partitions to a consumer. The step fails if it names a whole topic that does not exist.
@@ -102,9 +112,7 @@ func (r *Execution) consume(step int, a *format.Consume) done {
 	if len(partitions) == 0 {
 		err := format.Mismatch{Kind: format.FoundNothing}.Errorf(
 			"the topic does not exist on that cluster: first create it, or wait for its mirror")
-		facts := factsOfError(err)
-		facts.Step = r.doing
-		r.fail(r.doing.Line, string(a.AppendText(nil)), err.Error(), facts)
+		r.fail(factsOfError(err).ofStep(r.doing, err.Error()))
 	}
 	for _, tp := range partitions {
 		c, p := r.partition(tp)
@@ -113,17 +121,11 @@ func (r *Execution) consume(step int, a *format.Consume) done {
 		r.watchToChange().calls.Assign(calls.Assignment{Step: r.doing, Number: step, Client: r.Node[a.Client], Cluster: c, Partition: p})
 		r.World.Inject(r.Node[a.Client], command)
 	}
-	r.review.Assigned(a.Client, partitions...)
+	r.audience.tell(Assigned{a.Client, partitions})
 	return atOnce
 }
 
 func (r *Execution) produce(step int, a *format.Produce) done {
-	transactional := func(c format.Client) bool { return c.Name == a.Client && c.Kind == format.Transactional }
-	if a.PID >= 0 && slices.ContainsFunc(r.Scenario.Clients, transactional) {
-		r.review.StepUnused("ignores pid=, because a transactional client gets its producer id from its coordinator",
-			"remove pid=, or use a `producer` client")
-	}
-	r.review.ClientNeeds(a.Client, a.To)
 	c, p := r.partition(a.To)
 	outage, unreachable := r.World.Unreachable(r.Node[a.Client], r.brokersOf(c))
 	disconnected := unreachable && outage > r.Settings.RetryBackoff // Java's producer notices at its next metadata request
@@ -135,7 +137,6 @@ func (r *Execution) produce(step int, a *format.Produce) done {
 // move waits for what the client had under way for the partition: that returns at once, as its outcome is not known any
 // more, and is called for anew.
 func (r *Execution) move(step int, a *format.Move) done {
-	r.review.ClientNeeds(a.Client, a.To)
 	from, p := r.partition(a.From)
 	client := r.Node[a.Client]
 	before := r.watch().calls.Returned(client)
@@ -176,7 +177,6 @@ func (r *Execution) conclude(step int, name, on string, commit bool) done {
 	client, c := r.layout.ClientOn(name, on)
 	var command wire.Body = &wire.TransactionCommand{Cluster: c, Commit: commit}
 	if r.Scenario.IsGroup(name) {
-		r.review.GroupCommand(name, c, !commit)
 		command = &wire.GroupCommand{Cluster: c, Leave: !commit}
 	}
 	r.World.Inject(client, command)

@@ -1,9 +1,11 @@
-package runner
+package runner_test
 
 import (
 	"slices"
 	"strings"
 	"testing"
+
+	"mirrorsim/scenarios/diagnose/warnings"
 )
 
 const failBack = "start t u in back\nuntil same-log A/t B/t\n"
@@ -62,8 +64,8 @@ func TestABoundWarnsOfLossesThatNothingChecks(t *testing.T) {
 		otherTopic:                          "1 record of A/u-0",
 		otherTopic + "expect after A/u=1\n": "",
 	} {
-		r := play(t, text, nil)
-		i := slices.IndexFunc(r.Warnings, func(w Warning) bool { return strings.HasPrefix(w.Problem, "does not count") })
+		r := play(t, text)
+		i := slices.IndexFunc(r.Warnings, func(w warnings.Warning) bool { return strings.HasPrefix(w.Problem, "does not count") })
 		if r.Violated() || (i >= 0) != (want != "") || i >= 0 && !strings.Contains(r.Warnings[i].Problem, want) {
 			t.Errorf("warnings %v and %s, want a warning with %q, in\n%s", r.Warnings, r.Summary(), want, text)
 		}
@@ -72,8 +74,8 @@ func TestABoundWarnsOfLossesThatNothingChecks(t *testing.T) {
 
 func TestAnAllowanceForAllRecordsWarns(t *testing.T) {
 	for limit, want := range map[string]bool{"3": false, "4": true} {
-		r := play(t, twoLost+"expect no-loss except lost A/t<="+limit+"\n", nil)
-		if got := slices.ContainsFunc(r.Warnings, func(w Warning) bool { return w.Kind == CannotFail }); got != want {
+		r := play(t, twoLost+"expect no-loss except lost A/t<="+limit+"\n")
+		if got := slices.ContainsFunc(r.Warnings, func(w warnings.Warning) bool { return w.Kind == warnings.CannotFail }); got != want {
 			t.Errorf("an allowance of %s: warnings %v", limit, r.Warnings)
 		}
 	}
@@ -96,8 +98,8 @@ func TestAProductionLineIsNoFailover(t *testing.T) {
 		"stop t in m\nuntil writable B/t\n": true,
 		"stop * in m\nuntil writable B/*\n": false,
 	} {
-		r := play(t, twoTopics+steps+named, nil)
-		if got := slices.ContainsFunc(r.Warnings, func(w Warning) bool { return strings.Contains(w.Problem, "read-only copy") }); got != want {
+		r := play(t, twoTopics+steps+named)
+		if got := slices.ContainsFunc(r.Warnings, func(w warnings.Warning) bool { return strings.Contains(w.Problem, "read-only copy") }); got != want {
 			t.Errorf("after %q: warnings %v", steps, r.Warnings)
 		}
 	}
@@ -105,7 +107,7 @@ func TestAProductionLineIsNoFailover(t *testing.T) {
 
 func TestTheTableSaysThatAnOutageNeverEnds(t *testing.T) {
 	for steps, want := range map[string]bool{"fault crash A\n": true, "fault crash A for 1s\nwait 1m\n": false} {
-		if row := play(t, twoTopics+steps, nil).Table().Topics[0]; row.EndsUnwritable != want {
+		if row := play(t, twoTopics+steps).Table().Topics[0]; row.EndsUnwritable != want {
 			t.Errorf("after %q: %+v", steps, row)
 		}
 	}
@@ -114,7 +116,7 @@ func TestTheTableSaysThatAnOutageNeverEnds(t *testing.T) {
 // Each partition keeps its own history of drills when a production line names their topic.
 func TestAProductionLineKeepsEarlierDrills(t *testing.T) {
 	const drill, end = "stop t in m\nuntil writable B/t\n", "start t in m\nuntil same-log A/t B/t\nuntil state B/t=MIRRORING\n"
-	r := play(t, twoTopics+drill+end+drill+"production t on A\n"+end, nil)
+	r := play(t, twoTopics+drill+end+drill+"production t on A\n"+end)
 	for _, report := range r.Ledger.LossReports() {
 		for i, f := range report.Failovers {
 			if !f.Undone {

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"mirrorsim/scenarios/diagnose"
+	"mirrorsim/scenarios/diagnose/warnings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 )
@@ -30,13 +32,13 @@ at 56970ms retention B/t-1 before=23
 start t in A/m
 `
 
-func runBounded(t *testing.T, text string, o runner.Options) *runner.Result {
+func runBounded(t *testing.T, text string, o runner.Options) *diagnose.Diagnosis {
 	t.Helper()
 	s, err := format.Parse("test.scn", []byte(text))
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := runner.Run(s, o)
+	r, err := diagnose.Run(s, o)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -112,8 +114,8 @@ func TestARetryThatStartsOverIsSkipped(t *testing.T) {
 	}
 }
 
-func warnsOfWrites(r *runner.Result) bool {
-	return slices.ContainsFunc(r.Warnings, func(w runner.Warning) bool { return strings.HasPrefix(w.Problem, "cannot write its results") })
+func warnsOfWrites(r *diagnose.Diagnosis) bool {
+	return slices.ContainsFunc(r.Warnings, func(w warnings.Warning) bool { return strings.HasPrefix(w.Problem, "cannot write its results") })
 }
 
 func TestAProcessorWithoutItsOutputBacksOff(t *testing.T) {

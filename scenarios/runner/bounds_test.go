@@ -1,10 +1,12 @@
-package runner
+package runner_test
 
 import (
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
+
+	"mirrorsim/scenarios/diagnose/warnings"
 )
 
 // twoLost leaves 2 of the 4 records of t-0 behind at a failover.
@@ -72,8 +74,8 @@ func TestBoundsThatCannotFailWarn(t *testing.T) {
 		"expect read-again g A/t<=1\nconsume g A/t-0\n":    false,
 		"consume g A/t-0\nexpect passed-over g B/t-0<=1\n": true,
 	} {
-		r := play(t, twoTopics+steps, nil)
-		if got := slices.ContainsFunc(r.Warnings, func(w Warning) bool { return w.Kind == CannotFail }); got != warns || r.Violated() {
+		r := play(t, twoTopics+steps)
+		if got := slices.ContainsFunc(r.Warnings, func(w warnings.Warning) bool { return w.Kind == warnings.CannotFail }); got != warns || r.Violated() {
 			t.Errorf("%q: warnings %v, %s", steps, r.Warnings, r.Summary())
 		}
 	}

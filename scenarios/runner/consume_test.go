@@ -1,10 +1,11 @@
-package runner
+package runner_test
 
 import (
 	"fmt"
 	"slices"
 	"testing"
 
+	"mirrorsim/scenarios/diagnose/warnings"
 	"mirrorsim/scenarios/format"
 )
 
@@ -29,8 +30,8 @@ func TestOnlyAssignedPartitionsCountAsConsumed(t *testing.T) {
 		"expect read-again g A/u-1=0\n": true,
 		"expect read-again g B/u=0\n":   true,
 	} {
-		r := play(t, grown+line, nil)
-		if got := slices.ContainsFunc(r.Warnings, func(w Warning) bool { return w.Kind == CannotFail }); got != warns || r.Violated() {
+		r := play(t, grown+line)
+		if got := slices.ContainsFunc(r.Warnings, func(w warnings.Warning) bool { return w.Kind == warnings.CannotFail }); got != warns || r.Violated() {
 			t.Errorf("%q: warnings %v, %s", line, r.Warnings, r.Summary())
 		}
 	}
@@ -49,8 +50,8 @@ func TestConsumerThatStopsIsAWarning(t *testing.T) {
 		stops + fmt.Sprintf("wait 1m\nexpect error %d=OFFSET_OUT_OF_RANGE\n", len(s.Steps)): false,
 		"reset-offset g B/u-0 to=0\n" + stops + "wait 1m\n":                                 false,
 	} {
-		r := play(t, twoTopics+steps, nil)
-		if got := slices.ContainsFunc(r.Warnings, func(w Warning) bool { return w.Kind == RequestFailed }); got != warns || r.Violated() {
+		r := play(t, twoTopics+steps)
+		if got := slices.ContainsFunc(r.Warnings, func(w warnings.Warning) bool { return w.Kind == warnings.RequestFailed }); got != warns || r.Violated() {
 			t.Errorf("%q: warnings %v, %s", steps, r.Warnings, r.Summary())
 		}
 	}

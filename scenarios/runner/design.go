@@ -113,3 +113,26 @@ func (d *Design) Report() ReportProtocol {
 	}
 	return p
 }
+
+// Version is the version of this program, as reports carry it.
+const Version = "v0.1.0"
+
+// ReportProtocol is the design of a run.
+type ReportProtocol struct {
+	Revision string            `json:"revision"` // its name
+	Set      map[string]string `json:"set"`      // options that were put in place of the revision's, by the name of the decision
+
+	Leader string `json:"leader,omitempty"` // the value of --leader; absent for the built-in leader
+}
+
+// Reproduce is the command that repeats a run. With a seed, it names the simulation version.
+func Reproduce(name string, d *Design, seed *uint64) string {
+	if strings.HasPrefix(name, "-") {
+		name = "./" + name // otherwise it would be read as a flag
+	}
+	text := "mirrorsim run " + Quoted(name)
+	if seed == nil {
+		return strings.TrimSpace(text + " " + d.Flags())
+	}
+	return strings.TrimSpace(fmt.Sprint(text, " --seed ", *seed, " ", d.Flags())) + " --simulation " + SimulationVersion()
+}

@@ -10,21 +10,11 @@ import (
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/failure"
 )
-
-// Embedded under these names, the types of package failure add no exported field.
-type (
-	failureLog  = failure.Log
-	identityTag = failure.Tag
-)
-
-// failures returns the failures of r with their facts.
-func (r *Result) failures() []failure.Failure { return failure.List(r, r.Failures) }
 
 // factsOfError returns what the error of an expectation or a condition carries.
-func factsOfError(err error) failure.Facts {
-	facts := failure.Facts{Found: format.MismatchOf(err), Quantities: format.QuantitiesOf(err)}
+func factsOfError(err error) Failure {
+	facts := Failure{Found: format.MismatchOf(err), Quantities: format.QuantitiesOf(err)}
 	var one interface{ Partition() format.TP }
 	if errors.As(err, &one) {
 		facts.Partitions = []format.TP{one.Partition()}
@@ -33,9 +23,9 @@ func factsOfError(err error) failure.Facts {
 }
 
 // factsOfUnmet returns the facts of an expectation that has just returned err.
-func (r *Execution) factsOfUnmet(e *format.Expect, err error) failure.Facts {
+func (r *Execution) factsOfUnmet(e *format.Expect, err error) Failure {
 	facts := factsOfError(err)
-	facts.Expect = e
+	facts.Expect, facts.Line, facts.Text, facts.Actual = e, e.Line, e.String(), err.Error()
 	switch x := e.Do.(type) {
 	case format.ErrorIs:
 		code, _ := view{r}.Code(x.Step)
@@ -62,7 +52,7 @@ func firstSymptom(verdicts []property.Verdict, name string) string {
 }
 
 // addFirstLoss adds the partition of the first loss that e does not allow, and the categories of all.
-func (r *Execution) addFirstLoss(facts *failure.Facts, e format.NoLossExcept) {
+func (r *Execution) addFirstLoss(facts *Failure, e format.NoLossExcept) {
 	var categories []string
 	for i, b := range r.losses().Unallowed(e) {
 		if i == 0 {
@@ -76,18 +66,22 @@ func (r *Execution) addFirstLoss(facts *failure.Facts, e format.NoLossExcept) {
 }
 
 // factsOfUnfinished returns the facts of a step that has just timed out.
-func (r *Execution) factsOfUnfinished(step *format.Step) failure.Facts {
+func (r *Execution) factsOfUnfinished(step *format.Step, found string) Failure {
 	facts := factsOfError(nil)
-	facts.Step = step
-	switch condition := facts.Awaited(); condition.(type) {
+	switch condition := (Failure{Step: step}).Awaited(); condition.(type) {
 	case nil:
 	case format.Quiet:
 		facts.Partitions = r.firstUnsettled()
 	default:
 		facts = factsOfError(r.guardedCheck(format.Now{Condition: condition}))
-		facts.Step = step
 	}
-	return facts
+	return facts.ofStep(step, found)
+}
+
+// ofStep returns f as the failure of a step.
+func (f Failure) ofStep(step *format.Step, found string) Failure {
+	f.Step, f.Line, f.Text, f.Actual = step, step.Line, string(step.Do.AppendText(nil)), found
+	return f
 }
 
 // firstUnsettled returns the partition that keeps the run from being quiet, on the first cluster where its mirror is not at rest. If

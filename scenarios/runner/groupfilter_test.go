@@ -1,4 +1,4 @@
-package runner
+package runner_test
 
 import (
 	"os"
@@ -12,14 +12,16 @@ import (
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/leader"
 	"mirrorsim/model/protocol"
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
 	"mirrorsim/sim"
 	"mirrorsim/sim/choice"
 )
 
 const (
 	fastSync = "setting metadata-refresh=5s\n"
-	synced3  = commits3 + "until committed g B/t-0=3\n"
+	synced3  = runner.Commits3 + "until committed g B/t-0=3\n"
 	commits6 = "wait 40s\nproduce p A/t-0 3\nuntil committed g A/t-0=6\nwait 20s\n"
 	staysAt3 = "expect committed g B/t-0=3\n"
 	reaches6 = "until committed g B/t-0=6\n"
@@ -27,13 +29,13 @@ const (
 )
 
 // runFiltered runs steps below the clusters of mirrored, whose mirror gets the options that steps begin with.
-func runFiltered(t *testing.T, steps string, o Options) *Result {
+func runFiltered(t *testing.T, steps string, o runner.Options) *diagnose.Diagnosis {
 	t.Helper()
-	s, err := format.Parse("x.scn", []byte(strings.Replace(mirrored, "\n", "\n"+fastSync, 1)+steps))
+	s, err := format.Parse("x.scn", []byte(strings.Replace(runner.Mirrored, "\n", "\n"+fastSync, 1)+steps))
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := Run(s, o)
+	r, err := diagnose.Run(s, o)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -64,7 +66,7 @@ func TestOffsetSyncTurnedOff(t *testing.T) {
 		"kip":       withLeader(t, "start-stop", protocol.KIPLeader()),
 		"reference": withLeader(t, "hardened", &protocol.Leader{Name: "reference", New: leader.NewReference}),
 	} {
-		r, err := Run(s, Options{Protocol: config, Strict: true})
+		r, err := diagnose.Policy{Strict: true}.Run(s, runner.Options{Protocol: config})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -78,8 +80,8 @@ var filterChanges = map[string]string{
 	"exclude":        synced3 + "config m on B exclude-groups=g\n" + commits6 + staysAt3,
 	"narrow include": synced3 + "config m on B groups=h.*\n" + commits6 + staysAt3,
 	"another group":  synced3 + "config m on B exclude-groups=h\n" + commits6 + reaches6,
-	"delete exclude": " exclude-groups=g" + commits3 + "config m on B exclude-groups=\n" + commits6 + reaches6,
-	"delete include": " groups=h" + commits3 + "config m on B groups=\n" + commits6 + reaches6,
+	"delete exclude": " exclude-groups=g" + runner.Commits3 + "config m on B exclude-groups=\n" + commits6 + reaches6,
+	"delete include": " groups=h" + runner.Commits3 + "config m on B groups=\n" + commits6 + reaches6,
 	"exclude wins":   synced3 + "config m on B exclude-groups=g\nconfig m on B groups=g\n" + commits6 + staysAt3,
 	"off and on":     synced3 + "config m on B exclude-groups=.*\n" + commits6 + staysAt3 + "config m on B exclude-groups=\n" + reaches6,
 	"restart": synced3 + "config m on B exclude-groups=g\nfault crash B\nafter 5s fault heal B\nwait 20s\n" +
@@ -95,7 +97,7 @@ func TestGroupFilterChanges(t *testing.T) {
 	}
 	for name, steps := range filterChanges {
 		for seed := range seeds {
-			o := Options{Protocol: withLeader(t, "hardened", nil)}
+			o := runner.Options{Protocol: withLeader(t, "hardened", nil)}
 			if seed > 0 {
 				o.Choices, o.Net = choice.Seeded(seed), sim.Network{Delay: 1000, Duplicate: 500, Reorder: 500, Jitter: 8000}
 			}
@@ -130,11 +132,11 @@ func TestIgnoredGroupFilterIsAViolation(t *testing.T) {
 		want        []string
 	}{
 		{"still synced", synced3 + "config m on B exclude-groups=h\n", []string{"client-metadata", "metadata-sync"}},
-		{"still not synced", " groups=h" + commits3 + "config m on B groups=h\n", []string{"mirror-complete"}},
+		{"still not synced", " groups=h" + runner.Commits3 + "config m on B groups=h\n", []string{"mirror-complete"}},
 	} {
 		var events []event.Event
-		r := runFiltered(t, c.steps+commits6+readBack, Options{Protocol: withLeader(t, "hardened", nil),
-			Listen: func(e *event.Event) { events = append(events, *e) }})
+		r := runFiltered(t, c.steps+commits6+readBack, runner.Options{Protocol: withLeader(t, "hardened", nil),
+			Observers: []runner.Observer{runner.Listener(func(e *event.Event) { events = append(events, *e) })}})
 		suite, err := checkers.NewSuite(r.Ledger.Topology)
 		if err != nil {
 			t.Fatal(err)

@@ -40,11 +40,11 @@ func playGroups(t *testing.T, text string) (synced int) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := Run(s, Options{Protocol: d.Config, Listen: func(e *event.Event) {
+	r, err := Run(s, Options{Protocol: d.Config, Observers: []Observer{Listener(func(e *event.Event) {
 		if e.Kind == event.OffsetStored && typed.AsOffsetStored(e).Origin == record.CommitMirror {
 			synced++
 		}
-	}})
+	})}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -138,11 +138,11 @@ after 20s describe B/t-0 in m`))
 			t.Fatal(err)
 		}
 		joins := 0
-		if _, err = Run(s, Options{Protocol: d.Config, Listen: func(e *event.Event) {
+		if _, err = Run(s, Options{Protocol: d.Config, Observers: []Observer{Listener(func(e *event.Event) {
 			if e.Kind == event.GroupJoined {
 				joins++
 			}
-		}}); err != nil {
+		})}}); err != nil {
 			t.Fatal(err)
 		}
 		if joins != want {

@@ -87,8 +87,8 @@ func newStage(t *testing.T, set staging) *stage {
 	_, s.tp = w.partition(format.TP{Cluster: "A", Topic: "t"})
 	s.rewire(w, set)
 	s.Execution = newRun(w, Options{Protocol: config, Choices: set.late.chooser(w),
-		Listen:  func(e *event.Event) { s.history = append(s.history, *e) },
-		Deliver: func(_ id.Duration, from, to id.Node, b wire.Body) { s.mail = append(s.mail, letter{from, to, b}) }})
+		Observers: []Observer{Listener(func(e *event.Event) { s.history = append(s.history, *e) })},
+		Deliver:   func(_ id.Duration, from, to id.Node, b wire.Body) { s.mail = append(s.mail, letter{from, to, b}) }})
 	if err := s.Boot(); err != nil {
 		t.Fatal(err)
 	}

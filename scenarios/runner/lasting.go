@@ -255,7 +255,7 @@ func (r *Execution) blockingBrokers(x waitingPartition, b faults.Blocker) id.Set
 		source, _ := l.Source(x.cluster, x.mirror)
 		return id.SetOf(r.brokersOf(source)...)
 	default:
-		return id.SetOf(r.Coordinator(x.cluster, x.mirror, x.partition))
+		return id.SetOf(View{r}.Coordinator(x.cluster, x.mirror, x.partition))
 	}
 }
 
@@ -264,9 +264,7 @@ func (r *Execution) failOverWithout(down id.Set, x waitingPartition) {
 	failover := fmt.Sprintf("stop %s in %s/%s, with %v down for good", r.Names.Topic(x.partition.Topic), r.Names.Cluster(x.cluster),
 		r.Names.Mirror(x.mirror), (&narrate.Teller{Names: &r.Names}).Brokers(down))
 	r.cutShort("a lasting outage replaced the remaining steps: " + failover)
-	if r.Options.Story != nil {
-		r.Options.Story.step(r, r.At.Steps[r.At.Next].Number, "instead of the remaining steps: "+failover)
-	}
+	r.audience.tell(StepsReplaced{r.At.Steps[r.At.Next].Number, failover})
 	r.beforeChange()
 	admin := r.admin[x.cluster]
 	handle{r}.SendUnasked(x.cluster, &wire.MirrorTopicsRequest{Action: wire.StopMirrorTopics, Mirror: x.mirror,

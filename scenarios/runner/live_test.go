@@ -51,7 +51,11 @@ func play(t *testing.T, text string, listen func(*event.Event)) *Result {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := Run(s, Options{Protocol: config, Listen: listen})
+	o := Options{Protocol: config}
+	if listen != nil {
+		o = o.With(Listener(listen))
+	}
+	r, err := Run(s, o)
 	if err != nil {
 		t.Fatal(err)
 	}

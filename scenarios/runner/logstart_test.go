@@ -1,4 +1,4 @@
-package runner
+package runner_test
 
 import (
 	"os"
@@ -9,6 +9,8 @@ import (
 	"mirrorsim/model/leader"
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/report"
+	"mirrorsim/scenarios/runner"
 )
 
 func TestTraceSaysWhyTheLogStartOffsetMoves(t *testing.T) {
@@ -27,7 +29,7 @@ func TestTraceSaysWhyTheLogStartOffsetMoves(t *testing.T) {
 		for name, l := range map[string]*protocol.Leader{"built-in": nil, "reference": {Name: "reference", New: leader.NewReference}} {
 			t.Run(c.name+"/"+name, func(t *testing.T) {
 				var trace strings.Builder
-				d, err := ChooseWithLeader(nil, "hardened", nil, l)
+				d, err := runner.ChooseWithLeader(nil, "hardened", nil, l)
 				if err != nil {
 					t.Fatal(err)
 				}
@@ -35,7 +37,7 @@ func TestTraceSaysWhyTheLogStartOffsetMoves(t *testing.T) {
 				if err != nil {
 					t.Fatal(err)
 				}
-				if _, err := Run(s, Options{Protocol: d.Config, Story: NewStory(&trace)}); err != nil {
+				if _, err := runner.Run(s, runner.Options{Protocol: d.Config}.With(report.NewStory(&trace))); err != nil {
 					t.Fatal(err)
 				}
 				if got := move.FindStringSubmatch(trace.String()); got == nil || got[1] != c.want {

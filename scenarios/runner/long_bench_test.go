@@ -121,11 +121,12 @@ func newLong(b *testing.B, first string, judge func(ledger.Topology) func(*event
 	x := &long{Execution: newRun(w, Options{Protocol: d.Config}.WithSeed(1)), b: b}
 	x.Options.Net = sim.Network{}
 	x.judge = judge(w.topology())
-	x.Options.Listen = func(e *event.Event) {
+	listener := Listener(func(e *event.Event) {
 		if x.chunk = append(x.chunk, *e); len(x.chunk) == told {
 			x.tell()
 		}
-	}
+	})
+	x.audience = audience{View{x.Execution}, []Observer{listener}}
 	if err := x.Boot(); err != nil {
 		b.Fatal(err)
 	}

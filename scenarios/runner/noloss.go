@@ -8,7 +8,7 @@ import (
 )
 
 func (r *Execution) losses() expect.Counter {
-	return expect.Counter{Run: handle{r}, Final: r.At.complete}
+	return expect.Counter{Run: View{r}, Final: r.At.complete}
 }
 
 // Losses describes what the partitions of e have lost so far.
@@ -68,7 +68,7 @@ func (r *Execution) settleReaders() {
 	}
 	r.until(settled, r.World.Now()+expect.SettleLimit)
 	for _, x := range r.watch().readers.Unsettled() {
-		r.review.Unsettled(x)
+		r.audience.tell(ReaderUnsettled{x})
 	}
 }
 
@@ -88,7 +88,7 @@ func (r *Execution) doubtLastFailure(e *format.Expect) {
 // withdrawRefutedFailures removes the failures that took a drill for a failover.
 func (r *Execution) withdrawRefutedFailures() {
 	for _, x := range r.doubted {
-		if i := slices.Index(r.Result.Failures, x.Failure); i >= 0 && r.losses().Refutes(x.doubt) {
+		if i := slices.IndexFunc(r.Result.Failures, x.Is); i >= 0 && r.losses().Refutes(x.doubt) {
 			r.Result.Failures = slices.Delete(r.Result.Failures, i, i+1)
 		}
 	}
@@ -103,7 +103,7 @@ func (r *Execution) judgeLossesAtEnd() {
 	r.withdrawRefutedFailures()
 	for i := range r.Scenario.Expect {
 		e := &r.Scenario.Expect[i]
-		if (expect.IsCheckedAtEnd(*e) || isExactlyOnce(*e)) && !r.hasFailed(e) {
+		if (expect.IsCheckedAtEnd(*e) || isExactlyOnce(*e)) && !r.Result.HasFailed(e) {
 			r.judge([]*format.Expect{e})
 		}
 	}

@@ -1,4 +1,4 @@
-package runner
+package runner_test
 
 import (
 	"os"
@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"mirrorsim/scenarios/diagnose/warnings"
 )
 
 // twins returns a runbook of testdata/noloss without its lines marked "# safe", the same without those marked "# unsafe", and the
@@ -28,7 +30,7 @@ func twins(t *testing.T, file string) (lossy, safe, loss string) {
 
 func wantUnmet(t *testing.T, text, line, got string) {
 	t.Helper()
-	r := play(t, text, nil)
+	r := play(t, text)
 	if len(r.Failures) != 1 || !strings.HasPrefix(r.Failures[0].Text, line) || !strings.Contains(r.Failures[0].Got, got) {
 		t.Errorf("failures %v, want one of %q with %q", r.Failures, line, got)
 	}
@@ -120,8 +122,8 @@ func TestLossExpectationsThatCheckNothingWarn(t *testing.T) {
 		stopped + "expect lost B/t=0\n": true,
 		stopped + "create-partitions t on A partitions=4\nproduce p A/t-3 1\nexpect lost A/t=0\n": true,
 	} {
-		r := play(t, twoTopics+steps, nil)
-		if got := slices.ContainsFunc(r.Warnings, func(w Warning) bool { return w.Kind == CannotFail }); got != warns || r.Violated() {
+		r := play(t, twoTopics+steps)
+		if got := slices.ContainsFunc(r.Warnings, func(w warnings.Warning) bool { return w.Kind == warnings.CannotFail }); got != warns || r.Violated() {
 			t.Errorf("%q: warnings %v, %s", steps, r.Warnings, r.Summary())
 		}
 	}
@@ -133,7 +135,7 @@ func TestOnlyARequestThatTookEffectHasALostResponse(t *testing.T) {
 		"create-partitions u on A partitions=2\ncreate-partitions u on A partitions=2\n":              "was refused",
 		"fault crash a0\ncreate-partitions u on A partitions=2\n":                                     "timed out",
 	} {
-		if r := play(t, twoTopics+steps, nil); len(r.Warnings) != 1 || !strings.HasPrefix(r.Warnings[0].Problem, want) {
+		if r := play(t, twoTopics+steps); len(r.Warnings) != 1 || !strings.HasPrefix(r.Warnings[0].Problem, want) {
 			t.Errorf("%q: warnings %v, want %q", steps, r.Warnings, want)
 		}
 	}
@@ -186,8 +188,8 @@ func TestNoLossWarnsOfATopicLeftBehind(t *testing.T) {
 		onlyT + "expect no-loss\n":               false,
 		twoTopics + stopped + "expect no-loss\n": false,
 	} {
-		r := play(t, text, nil)
-		if got := slices.ContainsFunc(r.Warnings, func(w Warning) bool { return strings.Contains(w.Problem, "A/u,") }); got != warns {
+		r := play(t, text)
+		if got := slices.ContainsFunc(r.Warnings, func(w warnings.Warning) bool { return strings.Contains(w.Problem, "A/u,") }); got != warns {
 			t.Errorf("warnings %v of\n%s", r.Warnings, text)
 		}
 	}

@@ -3,7 +3,7 @@ package runner
 import (
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/runner/internal/clock"
+	"mirrorsim/scenarios/internal/clock"
 )
 
 // largeScenario is the number of partitions from which idle polls are skipped without the setting skip-idle-fetches. A smaller run
@@ -23,7 +23,7 @@ func isLarge(s *format.Scenario) bool {
 
 // needsEveryPoll reports whether no idle poll may be skipped. A leader under test may count the responses.
 func (r *Execution) needsEveryPoll() bool {
-	return r.Options.EveryPoll || r.config.Leader != nil || r.Options.neverSkip || r.Lean
+	return r.Options.EveryPoll || r.config.Leader != nil || r.Options.neverSkip || r.Options.Lean
 }
 
 // elapseInWait is Elapse within the current wait. If that ends at a known time, the next step finds every fetch where it would have been.

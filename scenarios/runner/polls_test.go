@@ -67,13 +67,13 @@ func TestSkippedPollsKeepTheTimeOfEveryOtherEvent(t *testing.T) {
 	}
 	history := func(large bool) (times map[event.Kind][]id.Duration, polls int) {
 		times = map[event.Kind][]id.Duration{}
-		_, err := Run(s, Options{asIfLarge: large, Listen: func(e *event.Event) {
+		_, err := Run(s, Options{asIfLarge: large, Observers: []Observer{Listener(func(e *event.Event) {
 			if e.Kind == event.FetchAnswered || e.Kind == event.MirrorFetched {
 				polls++
 			} else {
 				times[e.Kind] = append(times[e.Kind], e.At)
 			}
-		}})
+		})}})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -15,7 +15,6 @@ import (
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/point"
-	"mirrorsim/scenarios/internal/failure"
 )
 
 // Problem is one thing that a run failed by, with the group that it belongs to: failures of one group are likely to have
@@ -27,8 +26,9 @@ type Problem struct {
 	Harm     property.Harm // unknown for an expectation
 	Trail    []string      // the last points of the protocol before it, with nodes named by role
 
+	Identity Identity
+
 	at uint64 // the index of the later event that shows it
-	identityTag
 }
 
 // String returns the property, the harm and the sentence.
@@ -96,12 +96,12 @@ func (r *Result) Problems() []Problem {
 	var list []Problem
 	for i := range r.Verdicts {
 		if v := &r.Verdicts[i]; v.Status == property.Violated {
-			list = append(list, r.problem(v, 0))
+			list = append(list, r.Violation(v, 0))
 		}
 	}
 	slices.SortStableFunc(list, func(a, b Problem) int { return cmp.Compare(a.at, b.at) })
 	for _, f := range r.Failures {
-		list = append(list, r.unmet(f))
+		list = append(list, f.Problem())
 	}
 	return list
 }
@@ -120,12 +120,12 @@ func (r *Result) Ranked() []Problem {
 	for _, v := range violated {
 		first := len(list)
 		for i := range v.Violations {
-			list = append(list, r.problem(&v, i))
+			list = append(list, r.Violation(&v, i))
 		}
 		slices.SortStableFunc(list[first:], func(a, b Problem) int { return cmp.Compare(b.Harm, a.Harm) })
 	}
-	for _, f := range r.lossFirst() {
-		list = append(list, r.unmet(f))
+	for _, f := range LossFirst(r.Failures) {
+		list = append(list, f.Problem())
 	}
 	return list
 }
@@ -139,11 +139,11 @@ func detections(suite *checkers.Suite, r *Result) map[string]uint64 {
 	return at
 }
 
-// problem assigns the i-th violation of v to its group, which depends on neither names nor the wording of the violation.
-func (r *Result) problem(v *property.Verdict, i int) Problem {
+// Violation assigns the i-th violation of v to its group, which depends on neither names nor the wording of the violation.
+func (r *Result) Violation(v *property.Verdict, i int) Problem {
 	x := &v.Violations[i]
 	p := Problem{Property: v.Property, Sentence: x.Sentence, Harm: x.Harm, at: max(x.Events[0], x.Events[1])}
-	p.identityTag = failure.TagOf(failure.OfViolation(v, i))
+	p.Identity = identityOf(v, i)
 	if p.at == 0 {
 		p.at = r.Events // something is missing: that is known at the end
 	}
@@ -165,34 +165,17 @@ func (r *Result) Find(name, group string) (Problem, bool) {
 			continue
 		}
 		for k := range v.Violations {
-			if p := r.problem(v, k); p.Group == group {
+			if p := r.Violation(v, k); p.Group == group {
 				return p, true
 			}
 		}
 	}
 	for _, f := range r.Failures {
-		if p := r.unmet(f); p.Property == name && p.Group == group {
+		if p := f.Problem(); p.Property == name && p.Group == group {
 			return p, true
 		}
 	}
 	return Problem{}, false
-}
-
-// Unmet is an expectation that was not met, as a problem. One that names a step by its number is the same when steps
-// before it are gone.
-func Unmet(f Failure) Problem {
-	text := f.Text
-	if strings.HasPrefix(text, "expect error ") {
-		text = number.ReplaceAllString(text, "#")
-	}
-	return Problem{Property: Expectation, Sentence: f.Text + ": " + f.Got, Group: GroupOf(Expectation, text, nil)}
-}
-
-// unmet is Unmet for a failure of r, with its identity.
-func (r *Result) unmet(f Failure) Problem {
-	p := Unmet(f)
-	p.identityTag = failure.TagOf(failure.Identity{Line: f.Line, Found: failure.Of(r, f).Found})
-	return p
 }
 
 // trail returns the last failpoints that the site's partition passed before event at, or that any partition passed if the site

@@ -36,7 +36,7 @@ func siteAt(cluster id.Cluster, index uint16, check string) property.Site {
 func problemOf(r *Result, name string, site property.Site, events ...uint64) Problem {
 	x := property.Violation{Site: site}
 	copy(x.Events[:], events)
-	return r.problem(&property.Verdict{Property: name, Violations: []property.Violation{x}}, 0)
+	return r.Violation(&property.Verdict{Property: name, Violations: []property.Violation{x}}, 0)
 }
 
 func TestTrail(t *testing.T) {
@@ -89,8 +89,8 @@ func TestGroups(t *testing.T) {
 		{"other cluster", problemOf(stop, "log-matching", siteAt(0, 0, "x"), 5, 35), first, true},
 		{"other property", problemOf(stop, "durability", siteAt(1, 0, "x"), 5, 35), first, false},
 		{"other check", problemOf(stop, "log-matching", siteAt(1, 0, "y"), 5, 35), first, false},
-		{"step renumbered", Unmet(Failure{Text: "expect error 3=NONE"}), Unmet(Failure{Text: "expect error 12=NONE", Got: "x"}), true},
-		{"other expectation", Unmet(Failure{Text: "expect hw A/t-0=3"}), Unmet(Failure{Text: "expect hw A/t-0=4"}), false},
+		{"step renumbered", Failure{Expect: &format.Expect{Do: format.ErrorIs{}}, Text: "expect error 3=NONE"}.Problem(), Failure{Expect: &format.Expect{Do: format.ErrorIs{}}, Text: "expect error 12=NONE", Got: "x"}.Problem(), true},
+		{"other expectation", Failure{Text: "expect hw A/t-0=3"}.Problem(), Failure{Text: "expect hw A/t-0=4"}.Problem(), false},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			if got := c.other.Group == c.of.Group; got != c.same {
@@ -116,7 +116,7 @@ func TestGroupsIgnoreClusterNamesAndWording(t *testing.T) {
 		for _, v := range r.Verdicts {
 			for i := range v.Violations {
 				v.Violations[i].Sentence = sentence
-				list = append(list, r.problem(&v, i).Group)
+				list = append(list, r.Violation(&v, i).Group)
 			}
 		}
 		return list

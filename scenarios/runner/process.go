@@ -19,8 +19,7 @@ func (r *Execution) process(step int, a *format.Process) done {
 	partitionsOf := func(tp format.TP) []format.TP {
 		partitions := (&format.Consume{From: tp}).Partitions(view{r})
 		if len(partitions) == 0 {
-			r.review.ClientNeeds(a.Client, tp)
-			handle{r}.StepUnused("starts nothing, because "+tp.Topic+" does not exist there", "first create it, or wait for its mirror")
+			r.audience.tell(TopicMissing{a.Client, tp})
 		}
 		return partitions
 	}
@@ -43,7 +42,7 @@ func (r *Execution) process(step int, a *format.Process) done {
 		r.watchToChange().calls.Assign(calls.Assignment{Step: r.doing, Number: step, Client: r.Node[a.Client], Cluster: c, Partition: p})
 		r.World.Inject(r.Node[a.Client], command)
 	}
-	r.review.Assigned(a.Client, inputs...)
+	r.audience.tell(Assigned{a.Client, inputs})
 	return atOnce
 }
 

@@ -8,10 +8,6 @@ import (
 	"mirrorsim/checkers/property"
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
-	"mirrorsim/scenarios/diagnose/effect"
-	"mirrorsim/scenarios/diagnose/obstacles"
-	"mirrorsim/scenarios/diagnose/reuse"
-	"mirrorsim/scenarios/diagnose/warnings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner/internal/bound"
 	"mirrorsim/sim"
@@ -24,7 +20,6 @@ import (
 type Execution struct {
 	*wiring
 	Options Options
-	Lean    bool // leave out coverage, the outside view and its read-back, as an exploration does
 	World   *sim.World
 	At      progress
 	Due     []timed         // ends of faults and starts of background faults, ordered by time
@@ -32,11 +27,8 @@ type Execution struct {
 	turns   uint            // of waits, for Options.Stop
 	created map[topicOn]int // create-topics steps so far
 	Result  *Result
-	review  *warnings.Review // nil: no warnings are collected
 
-	situations *obstacles.Tracker // nil: no situations are recorded
-	effects    *effect.Tracker    // nil unless the run is analysed
-	offsets    *reuse.Tracker     // likewise
+	audience audience
 
 	epochNames map[format.TP]map[int64]int64 // bound so far by expectations and waits
 
@@ -92,7 +84,7 @@ const settleLimit = 2 * id.Minute
 
 func newRun(w *wiring, o Options) *Execution {
 	return &Execution{wiring: w, Options: o, created: map[topicOn]int{}, epochNames: map[format.TP]map[int64]int64{},
-		Result: &Result{Names: &w.Names, Unpromised: o.Unpromised, Strict: o.Strict, Class: w.Scenario.Class}}
+		Result: &Result{Names: &w.Names, Unpromised: o.Unpromised, Class: w.Scenario.Class}}
 }
 
 // runOf is the run that goes on in w.
@@ -103,9 +95,8 @@ func runOf(w *sim.World) *Execution { return w.Host().(*Execution) }
 func (r *Execution) Fork(c choice.Chooser) *Execution {
 	f := new(Execution)
 	*f = *r
-	f.Options.Deliver, f.Options.Listen, f.Options.Story, f.Options.History = nil, nil, nil, nil
-	f.Options.BeforeStep, f.Options.Progress = nil, nil
-	f.review, f.situations, f.effects, f.offsets = nil, nil, nil, nil
+	f.Options.Deliver, f.Options.Observers, f.Options.History, f.Options.Progress = nil, nil, nil, nil
+	f.audience = audience{}
 	f.World = r.World.Fork(c)
 	f.World.SetHost(f)
 	f.World.SetMeter(handle{f})
@@ -113,7 +104,7 @@ func (r *Execution) Fork(c choice.Chooser) *Execution {
 	f.created, f.epochNames = maps.Clone(r.created), maps.Clone(r.epochNames)
 	f.Result = new(Result)
 	*f.Result = *r.Result
-	f.Result.Failures, f.Result.journal = slices.Clone(r.Result.Failures), nil
+	f.Result.Failures = slices.Clone(r.Result.Failures)
 	return f
 }
 
@@ -230,18 +221,19 @@ func (r *Execution) GiveUp() {
 	case r.At.Phase == awaited:
 		r.noise.stepBegins(r.World, r.Options.Net, format.IsGenerated(r.Scenario.Name))
 		r.start(step)
-		if !r.Lean {
+		if !r.Options.Lean {
 			r.watchToChange().cues.stepBegun = true
 		}
 	case r.At.Phase == UnderWay && (!r.At.wait.orGoOn || r.failed()):
+		found := r.waitsFor(r.At.wait.met)
 		if !r.ended() {
-			r.review.StepTimedOut(step.Step)
+			r.audience.tell(StepTimedOut{Found: found})
 		}
-		r.fail(step.Step.Line, string(step.Step.Do.AppendText(nil)), r.waitsFor(r.At.wait.met), r.factsOfUnfinished(step.Step))
+		r.fail(r.factsOfUnfinished(step.Step, found))
 		r.At.Phase = Finished
 	default:
-		if _, until := step.Step.Do.(*format.Until); until && r.At.Phase == UnderWay && r.review != nil {
-			r.review.StepUnused("timed out: "+r.waitsFor(r.At.wait.met), "allow more time, or use `wait` if that is intended")
+		if _, until := step.Step.Do.(*format.Until); until && r.At.Phase == UnderWay && r.audience.present() {
+			r.audience.tell(StepTimedOut{Found: r.waitsFor(r.At.wait.met), GoesOn: true})
 		}
 		r.completed()
 	}
@@ -258,21 +250,15 @@ func (r *Execution) waitsFor(met condition) string {
 
 // start begins a step.
 func (r *Execution) start(step *format.Due) {
-	if r.Options.Story != nil {
-		r.Options.Story.step(r, step.Number, step.Step.String())
-	}
-	if r.Options.BeforeStep != nil {
-		r.Options.BeforeStep(r.Ledger(), step.Step)
-	}
 	r.doing = step.Step
+	r.audience.tell(StepBegun{step})
 	r.beforeChange()
-	r.Result.journal.Begin(step, r.World.Now())
-	r.review.StepBegun(step.Step.Do)
 	if _, fault := step.Step.Do.(*format.Fault); fault && r.FaultsEnd {
 		r.At.wait = atOnce
 	} else {
 		r.At.wait = r.do(step.Number, step.Step.Do)
 	}
+	r.audience.tell(StepPerformed{step.Step})
 	if next := r.At.Next + 1; next < len(r.At.Steps) && r.At.Steps[next].Step.When.Kind == format.At && len(step.Expect) == 0 {
 		r.await(next) // it begins at its time, whether or not this one has completed
 		return
@@ -284,7 +270,7 @@ func (r *Execution) start(step *format.Due) {
 // that the end is judged at rest.
 func (r *Execution) completed() {
 	if r.At.Phase == UnderWay {
-		r.review.StepCompleted()
+		r.audience.tell(StepCompleted{})
 	}
 	last := r.At.Next == len(r.At.Steps)-1
 	if last && r.At.Phase == UnderWay && !r.At.wait.atRest {

@@ -3,7 +3,7 @@ package runner
 import (
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/runner/internal/clock"
+	"mirrorsim/scenarios/internal/clock"
 )
 
 // over reports whether the wait's condition is met. Conditions read only facts derived from the history, so a condition is

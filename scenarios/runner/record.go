@@ -20,7 +20,7 @@ type Recording struct {
 	Hashes   []uint32 // the upper 32 bits of the running hash after every event
 }
 
-// Record runs s and records it. o.Protocol is d.Config; o.Listen is called as well. The error is that of Run.
+// Record runs s and records it. o.Protocol is d.Config; The error is that of Run.
 func Record(s *format.Scenario, d *Design, o Options) (*Result, *Recording, error) {
 	d, err := d.Resolve(s)
 	if err != nil {
@@ -30,8 +30,7 @@ func Record(s *format.Scenario, d *Design, o Options) (*Result, *Recording, erro
 		o.Protocol = d.Config
 	}
 	t := &tracer{}
-	o.Listen = both(t.keep, o.Listen)
-	r, err := Run(s, o)
+	r, err := Run(s, o.With(Listener(t.keep)))
 	if err != nil {
 		return nil, nil, err
 	}
@@ -71,8 +70,7 @@ func (r *Recording) Replay(o Options) (*Replay, error) {
 	if r.Scenario != nil {
 		o.Choices = choice.Replay(r.Scenario.Schedule, &unused) // stands for the recorded seed, so the choose lines get no warnings
 	}
-	o.Listen = both(both(t.compare, old.compareWithoutOutsideView), o.Listen)
-	result, err := Run(r.Scenario, o)
+	result, err := Run(r.Scenario, o.With(Listener(t.compare), Listener(old.compareWithoutOutsideView)))
 	if err != nil {
 		return nil, err
 	}
@@ -175,20 +173,6 @@ func (t *tracer) differs(r *Result) *Difference {
 		return &Difference{Index: uint64(t.matched), At: r.Virtual}
 	}
 	return nil
-}
-
-// both calls the first and then the second. Either may be nil.
-func both(first, second func(*event.Event)) func(*event.Event) {
-	if first == nil {
-		return second
-	}
-	if second == nil {
-		return first
-	}
-	return func(e *event.Event) {
-		first(e)
-		second(e)
-	}
 }
 
 // The words of the format.

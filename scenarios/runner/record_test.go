@@ -79,7 +79,7 @@ func firstDifference(t *testing.T, a, b *format.Scenario, o Options) int {
 	t.Helper()
 	var histories [2][]string
 	for i, s := range []*format.Scenario{a, b} {
-		o.Listen = func(e *event.Event) { histories[i] = append(histories[i], fmt.Sprintf("%x", e.Mix(0))) }
+		o = o.With(Listener(func(e *event.Event) { histories[i] = append(histories[i], fmt.Sprintf("%x", e.Mix(0))) }))
 		if _, err := Run(s, o); err != nil {
 			t.Fatal(err)
 		}
@@ -107,11 +107,11 @@ func TestReplayNamesTheEvent(t *testing.T) {
 	rec, r, o := recorded(t)
 	const changed = 200
 	var want event.Event
-	o.Listen = func(e *event.Event) {
+	o = o.With(Listener(func(e *event.Event) {
 		if e.Index == changed {
 			want = *e
 		}
-	}
+	}))
 	all := len(rec.Hashes)
 	for _, c := range []struct {
 		name   string

@@ -2,51 +2,36 @@ package runner
 
 import (
 	"slices"
-	"sync"
 
 	"mirrorsim/checkers"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/linearize"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/assert"
-	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/protocol"
 	"mirrorsim/model/wire"
-	"mirrorsim/scenarios/diagnose/effect"
-	"mirrorsim/scenarios/diagnose/obstacles"
-	"mirrorsim/scenarios/diagnose/result"
-	"mirrorsim/scenarios/diagnose/reuse"
-	"mirrorsim/scenarios/diagnose/warnings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/history"
 	"mirrorsim/scenarios/internal/calls"
-	"mirrorsim/scenarios/internal/failure"
-	"mirrorsim/scenarios/internal/journaling"
+	"mirrorsim/scenarios/internal/clock"
 	"mirrorsim/scenarios/internal/measure"
+	"mirrorsim/scenarios/internal/operands"
 	"mirrorsim/scenarios/runner/internal/bound"
-	"mirrorsim/scenarios/runner/internal/clock"
 	"mirrorsim/scenarios/runner/internal/live"
 	"mirrorsim/sim"
 	"mirrorsim/sim/choice"
 )
-
-type journalMode = journaling.Mode
 
 // Options say how a scenario is run.
 type Options struct {
 	Protocol protocol.Config // zero: the protocol and set lines of the scenario
 	Choices  choice.Chooser  // nil: the file's choose lines, and calm where there is none
 	Net      sim.Network     // what the choices may do to messages; the zero value is a calm network
-	// Deliver hears every message right before its receiver handles it, Listen every event, and Story tells the run. Nil:
-	// nobody listens.
+	// Observers follow the run, in this order.
+	Observers []Observer
+	// Deliver, if not nil, hears every message right before its receiver handles it.
 	Deliver func(at id.Duration, from, to id.Node, b wire.Body)
-	Listen  func(*event.Event)
-	Story   Narrator
-	// Look hears every event with the ledger that has folded it in; it must not keep the ledger. Nil: nobody looks.
-	Look func(*checkers.Ledger, *event.Event)
-	// BeforeStep, if not nil, is called as each step begins.
-	BeforeStep func(*checkers.Ledger, *format.Step)
 	// CrossCheck has porcupine look at the operations too; the run then has a verdict on cross-check.
 	CrossCheck bool
 	// Unpromised: the run's faults are beyond the budget, so that it does not hold, whatever it comes to.
@@ -59,16 +44,12 @@ type Options struct {
 	Progress func(Progress)
 	// Invariants are checked in addition to the built-in properties. Forking a run drops them.
 	Invariants []Invariant
-	// Strict makes any run with warnings inconclusive, as a runbook is anyway. Without it, a generated scenario gets no warnings.
-	Strict bool
-	// Withdrawn has the warnings about statements that were effective in another run of the scenario. This run leaves them out.
-	Withdrawn []Warning
 	// Tap, if not nil, sees every message and is called between steps.
 	Tap sim.Tap
 	// EveryPoll simulates the idle fetches, as a run with a leader under test does, so that the work of the two can be compared.
 	EveryPoll bool
-
-	journalMode
+	// Lean leaves out coverage, the outside view and its read-back, as an exploration does.
+	Lean bool
 
 	neverSkip bool // simulate idle time too; for the test that skipping changes nothing
 	asIfLarge bool // skip idle polls however few partitions there are; for the same test
@@ -77,20 +58,23 @@ type Options struct {
 // Result is what a run came to.
 type Result struct {
 	Verdicts   []property.Verdict
-	Failures   []Failure      // expectations and waits that were not met, in order
-	Refused    []Refusal      // steps that were answered with an error nobody expected, in order
-	Unanswered []Refusal      // steps that had no response yet when the run ended; their Code means nothing
-	CutShort   string         // a sentence on why the run ended before its scenario did; "" if it did not
-	Assertion  string         // of the model; "" if none fired
-	Breach     *assert.Breach // what a leader under test did to end the run; nil if nothing
+	Failures   []Failure       // expectations and waits that were not met, in order
+	Refused    []calls.Refusal // steps that were answered with an error nobody expected, in order
+	Unanswered []calls.Refusal // steps that had no response yet when the run ended; their Code means nothing
+	CutShort   string          // a sentence on why the run ended before its scenario did; "" if it did not
+	Assertion  string          // of the model; "" if none fired
+	Breach     *assert.Breach  // what a leader under test did to end the run; nil if nothing
 	Hash       uint64
 	Deviations []choice.Deviation
 	Unused     int          // choose lines that did not apply
 	Stopped    bool         // by Options.Stop: no verdict of the run counts
 	Unpromised bool         // Options.Unpromised
-	Strict     bool         // Options.Strict
 	Class      format.Class // of the scenario
-	Warnings   []Warning    // ordered by line; set by [Run] only
+	OutOfScope []int        // the lines of the checks that do not apply to this protocol
+
+	// Diagnosed is what the checks of package diagnose come to. The runner cannot make them, so it leaves this unknown for a scenario whose
+	// verdict needs them: a runbook, or one with `expect no-harm`.
+	Diagnosed property.Status
 
 	// ReachedBound says that the run ended because it had done too much work. It has a violation or is inconclusive, and CutShort says
 	// what kept it working.
@@ -111,37 +95,16 @@ type Result struct {
 	Crossed                     linearize.CrossCounts // with Options.CrossCheck
 	Pictures                    []*linearize.Picture  // of the violations of cross-check, in their order
 	Accepted                    []string              // waits that the design accepts, found by the second phase; in words
-	Waits                       []string              // with Options.Look, what the nodes wait for at the end: NODE says: WHAT
 
 	Names   *id.Names
 	Ledger  *checkers.Ledger
 	points  []pointReached // in order, for the groups of failures
 	cluster []id.Cluster   // by node
-	shifts  []clock.Shift  // the timers that are off their default phase
+	Shifts  []clock.Shift  // the timers that are off their default phase
 
 	detected map[string]uint64 // by violated property: the event that revealed it, or 0 for the end of the run
 
 	outage *replacedSteps // nil unless a lasting fault has ended the run
-
-	journal *result.Journal // nil unless Run made the result, and has not deferred it
-
-	withJournal func() (*Result, error) // repeats a run whose journal was deferred; otherwise nil
-
-	outOfScope []int // the lines of the checks that do not apply to this protocol
-
-	failureLog // the facts of Failures
-}
-
-// Failure is an expectation that was not met, or a step that did not complete.
-type Failure struct {
-	Line int    // of the scenario
-	Text string // the line
-	Got  string // what was so instead, and which steps before it were refused
-}
-
-// Violated tells whether the run violated a property or an expectation.
-func (r *Result) Violated() bool {
-	return AnyIs(r.Verdicts, property.Violated) || len(r.Failures) > 0
 }
 
 // Runnable is nil when s can be run under config, and otherwise the error that Run would answer.
@@ -151,99 +114,23 @@ func Runnable(s *format.Scenario, config protocol.Config) error {
 }
 
 // Run runs a scenario to its end. The error says that it cannot be run, or is a *[PanicError].
-func Run(s *format.Scenario, o Options) (*Result, error) {
-	if !journaling.Take(&o.journalMode) {
-		return run(s, o, true)
-	}
-	r, err := run(s, o, false)
-	if err != nil {
-		return nil, err
-	}
-	if len(r.Failures) > 0 { // their wording needs the journal
-		return run(s, o, true)
-	}
-	o.Stop = nil
-	r.withJournal = sync.OnceValues(func() (*Result, error) { return run(s, o, true) })
-	return r, nil
-}
-
-func run(s *format.Scenario, o Options, journaled bool) (_ *Result, err error) {
+func Run(s *format.Scenario, o Options) (_ *Result, err error) {
 	defer catchGuarded(&err)
 	r, err := Prepare(s, o)
 	if err != nil {
 		return nil, err
 	}
 	defer r.leaseLeader().End()
-	if o.History != nil {
-		t := r.topology()
-		o.History.Begin(&t, r.roles)
-		r.AlsoListen(o.History.Event)
-	}
-	if o.Look != nil {
-		r.AlsoListen(func(e *event.Event) {
-			if r.World != nil { // which it is not while its nodes are booted
-				o.Look(r.Ledger(), e)
-			}
-		})
-	}
-	r.analyse(journaled)
 	if err := r.Boot(); err != nil {
 		return nil, err
 	}
 	r.steps()
-	if o.Story != nil {
-		o.Story.end(r)
-	}
 	r.Finish()
 	return r.Result, nil
 }
 
-// analyse attaches the listeners that explain the run and find its warnings. It must precede Boot.
-func (r *Execution) analyse(journaled bool) {
-	reviewed := r.Options.Strict || !generated(r.Scenario) // a generated scenario's random faults and requests often have no effect
-	if reviewed || r.Options.Story != nil {                // the refusals of other runs, such as those of a sweep, are not printed
-		r.situations = obstacles.NewTracker(handle{r})
-		r.AlsoListen(func(e *event.Event) { // before the review, which asks about the event
-			if r.World != nil {
-				r.situations.Observe(e)
-			}
-		})
-	}
-	if reviewed {
-		r.review = warnings.New(handle{r})
-		r.AlsoListen(r.review.Observe)
-	}
-	r.offsets = new(reuse.Tracker)
-	if r.effects = effect.NewTracker(handle{r}); journaled {
-		r.beginJournal()
-	}
-	r.AlsoListen(func(e *event.Event) {
-		if r.World == nil {
-			return
-		}
-		r.offsets.Observe(r.Ledger(), e)
-		if journaled {
-			r.Result.journal.Observe(r.Ledger(), e)
-		}
-		r.effects.Observe(e)
-	})
-}
-
-// endAnalysis completes the journal and the warnings of a run that has been analysed.
-func (r *Execution) endAnalysis() {
-	if r.Result.journal != nil {
-		r.endJournal()
-	}
-	if r.offsets != nil {
-		r.addWarnings(r.offsets.Reused())
-	}
-}
-
 // Boot makes the world.
 func (r *Execution) Boot() error {
-	if r.offsets == nil && r.Scenario.RulesOutHarm() {
-		r.analyse(true)
-	}
 	chooser := r.Options.Choices
 	if chooser == nil {
 		chooser = choice.Replay(r.Scenario.Schedule, &r.Result.Unused)
@@ -254,15 +141,15 @@ func (r *Execution) Boot() error {
 	}
 	w := &watch{
 		suite:   suite,
-		lean:    r.Lean,
+		lean:    r.Options.Lean,
 		cover:   measure.NewCovering(r.Cluster),
 		reach:   measure.NewReaching(r.Brokers),
 		cost:    measure.NewCosting(r.Cluster),
 		cluster: r.Cluster,
-		settles: !r.Lean && r.countsSkips(),
+		settles: !r.Options.Lean && r.countsSkips(),
 		clock:   clock.NewClock(r.layout),
 		calls:   calls.New(len(r.boots)),
-		listen:  r.Options.Listen,
+		listen:  r.audience.listener(),
 		layout:  r.layout,
 	}
 	r.created = map[topicOn]int{}
@@ -285,7 +172,7 @@ func (r *Execution) Boot() error {
 	r.World.SetMeter(handle{r})
 	r.large = isLarge(r.Scenario) || r.Options.asIfLarge
 	r.shiftTimers()
-	if disks == nil && !r.Lean {
+	if disks == nil && !r.Options.Lean {
 		live.Declare(handle{r})
 	} else {
 		live.DeclareIncludedTopics(handle{r})
@@ -304,22 +191,20 @@ func (r *Execution) watchToChange() *watch { return r.World.MonitorToChange().(*
 
 // Finish has every replica report its state and every client close what it has open, and asks for the verdicts.
 func (r *Execution) Finish() {
+	r.audience.tell(StepsOver{})
 	r.noteEarlyEnd()
 	refused := r.refusals()
 	for n := range r.boots {
 		r.World.Inject(id.Node(n), &wire.ReportCommand{})
 	}
 	next := r.World.NextUntil
-	if r.Lean {
+	if r.Options.Lean {
 		next = r.World.Calm
 	}
 	for next(r.World.Now()) {
 	}
 	r.watchToChange().suite.Finish()
 	res := r.Result
-	if r.Options.Look != nil {
-		res.Waits = r.Waits()
-	}
 	res.Coverage = r.watch().cover.Met()
 	res.Reach = r.watch().reach.Reach
 	losses := r.Ledger().LossReports()
@@ -333,7 +218,7 @@ func (r *Execution) Finish() {
 	if r.Options.History != nil && !r.abandoned() && !r.breached() { // a history without an end cannot pass
 		r.Options.History.End(r.World.Now(), res.Assertion)
 	}
-	res.Refused, res.Unanswered = publicRefusals(refused), publicRefusals(r.unanswered(refused))
+	res.Refused, res.Unanswered = refused, r.unanswered(refused)
 	res.points, res.cluster, res.detected = r.watch().points, r.Cluster, detections(r.watch().suite, res)
 	res.Deviations, res.Virtual = r.World.Choices().Deviations(), r.World.Now()
 	res.Deliveries, res.Events, res.Choices = r.World.Count()
@@ -347,39 +232,49 @@ func (r *Execution) Finish() {
 	r.judgeLossesAtEnd() // some checkers report only now
 	r.judgeContract(res)
 	r.judgeBound(res)
-	r.endAnalysis()
+	r.audience.end()
 }
 
 // judge judges expectations at the present moment.
 func (r *Execution) judge(list []*format.Expect) {
 	for _, e := range list {
-		skipped := e.Calm && r.perturbed()
-		if !skipped {
-			if err := r.guardedCheck(e.Do); err != nil {
-				r.fail(e.Line, e.String(), err.Error(), r.factsOfUnmet(e, err))
-				r.doubtLastFailure(e)
-				r.review.Unmet(e)
-				continue
-			}
-			if journal := r.Result.journal; journal != nil {
-				journal.Expect(r.losses().Stated(e.Do))
-				journal.ExpectReads(r.exactlyCountedBy(e.Do))
-			}
+		outcome := Met
+		if e.Calm && r.perturbed() {
+			outcome = Skipped
+		} else if err := r.guardedCheck(e.Do); err != nil {
+			outcome = Unmet
+			r.fail(r.factsOfUnmet(e, err))
+			r.doubtLastFailure(e)
 		}
-		r.review.Expectation(e, skipped)
+		r.audience.tell(Judged{e, outcome})
 	}
 }
 
+// recentRefusals is how many refusals a failure keeps, the last ones before it.
+const recentRefusals = 3
+
 // fail records that a statement has failed.
-func (r *Execution) fail(line int, text, got string, facts failure.Facts) {
+func (r *Execution) fail(f Failure) {
 	if r.breached() || r.abandoned() { // the run was cut short, so this says nothing
 		return
 	}
-	facts.Partitions = append(facts.Partitions, failure.OperandsOf(facts.Do()).Partitions...)
-	facts.Actual = got
-	blockers, got := r.blockers(&facts)
-	r.Result.journal.Fail(line, text, blockers)
-	f := Failure{line, text, got}
-	r.Result.failureLog = failure.With(r.Result.failureLog, f, facts)
+	f = r.inContext(f)
+	r.audience.tell(Failed{f})
 	r.Result.Failures = append(r.Result.Failures, f)
 }
+
+// inContext returns f with its operands and the recent refusals.
+func (r *Execution) inContext(f Failure) Failure {
+	refused := r.refusals()
+	f.Got, f.Refused = f.Actual, refused[max(len(refused)-recentRefusals, 0):]
+	f.Partitions = append(f.Partitions, operands.Of(f.Do()).Partitions...)
+	for _, x := range f.Refused {
+		f.Codes = append(f.Codes, x.Code)
+	}
+	return f
+}
+
+// refusals returns those of the run so far.
+func (r *Execution) refusals() []calls.Refusal { return r.watch().calls.Refusals(r.layout) }
+
+func (r *Execution) perturbed() bool { return View{r}.Perturbed() }

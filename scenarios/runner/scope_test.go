@@ -1,11 +1,14 @@
-package runner
+package runner_test
 
 import (
 	"slices"
 	"strings"
 	"testing"
 
+	"mirrorsim/scenarios/diagnose"
+	"mirrorsim/scenarios/diagnose/warnings"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
 )
 
 // promoted ends with B's log at 0-2@0 3:reset@E, where E is 1 under first and 10 under aligned.
@@ -27,7 +30,7 @@ until quiet
 `
 
 // runPromoted runs more lines after promoted, and checks on the way that they survive printing.
-func runPromoted(t *testing.T, lines, revision string, sets ...string) *Result {
+func runPromoted(t *testing.T, lines, revision string, sets ...string) *diagnose.Diagnosis {
 	t.Helper()
 	s, err := format.Parse("promoted", []byte(promoted+lines+"\n"))
 	if err != nil {
@@ -36,11 +39,11 @@ func runPromoted(t *testing.T, lines, revision string, sets ...string) *Result {
 	if !strings.HasSuffix(s.String(), "\n"+lines+"\n") {
 		t.Errorf("the scenario prints as\n%s", s)
 	}
-	d, err := Choose(s, revision, sets)
+	d, err := runner.Choose(s, revision, sets)
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := Run(s, Options{Protocol: d.Config, Strict: true})
+	r, err := diagnose.Policy{Strict: true}.Run(s, runner.Options{Protocol: d.Config})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -114,7 +117,7 @@ func TestScopesSelectLines(t *testing.T) {
 		if step.Violated() != c.applies || expectation.Violated() != c.applies {
 			t.Errorf("%+v: the step gives %q and the expectation %q", c, step.Summary(), expectation.Summary())
 		}
-		if warned := slices.ContainsFunc(expectation.Warnings, func(w Warning) bool { return w.Kind == CannotFail }); warned == c.applies {
+		if warned := slices.ContainsFunc(expectation.Warnings, func(w warnings.Warning) bool { return w.Kind == warnings.CannotFail }); warned == c.applies {
 			t.Errorf("%+v: warnings are %v", c, expectation.Warnings)
 		}
 	}
@@ -130,7 +133,7 @@ func TestSkippedChecksAreReported(t *testing.T) {
 	if lines := r.Caveats().PropertyLines(); !slices.Contains(lines, skipped) {
 		t.Errorf("got %q", lines)
 	}
-	if r := runPromoted(t, "under aligned: until leo A/t-0=99", "first"); len(r.Warnings) != 1 || r.Warnings[0].Kind != CannotFail {
+	if r := runPromoted(t, "under aligned: until leo A/t-0=99", "first"); len(r.Warnings) != 1 || r.Warnings[0].Kind != warnings.CannotFail {
 		t.Errorf("a run whose only check is out of scope has the warnings %v", r.Warnings)
 	}
 }
@@ -146,7 +149,7 @@ func TestNeededTopicOutOfScopeIsRefused(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := Run(s, Options{}); err == nil || !strings.Contains(err.Error(), "out of scope") {
+	if _, err := diagnose.Run(s, runner.Options{}); err == nil || !strings.Contains(err.Error(), "out of scope") {
 		t.Errorf("got %v", err)
 	}
 }

@@ -1,12 +1,10 @@
 package runner
 
 import (
-	"slices"
-
 	"mirrorsim/model/broker"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/runner/internal/clock"
+	"mirrorsim/scenarios/internal/clock"
 )
 
 // followUp is the time that the nodes get to finish what a timer has begun.
@@ -54,20 +52,18 @@ func (r *Execution) idleUntil(at id.Duration) {
 func (r *Execution) judgeSettled() {
 	for _, e := range r.At.Steps[len(r.At.Steps)-1].Expect {
 		skipped := e.Calm && r.perturbed()
-		if skipped || r.hasFailed(e) {
-			r.review.StillStands(e, skipped)
+		if skipped || r.Result.HasFailed(e) {
+			r.audience.tell(JudgedAgain{e, skipped})
 			continue
 		}
 		switch e.Do.(type) {
 		case format.ConfigIs, format.AclIs:
 			if err := r.guardedCheck(e.Do); err != nil {
-				r.fail(e.Line, e.String(), "it held after the last step, but once the run had settled, "+err.Error(), r.factsOfUnmet(e, err))
+				f := r.factsOfUnmet(e, err)
+				f.Actual = "it held after the last step, but once the run had settled, " + f.Actual
+				r.fail(f)
 			}
 		}
-		r.review.StillStands(e, false)
+		r.audience.tell(JudgedAgain{Expect: e})
 	}
-}
-
-func (r *Execution) hasFailed(e *format.Expect) bool {
-	return slices.ContainsFunc(r.Result.Failures, func(f Failure) bool { return f.Line == e.Line && f.Text == e.String() })
 }

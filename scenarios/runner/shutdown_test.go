@@ -30,7 +30,7 @@ func TestShutdown(t *testing.T) {
 			}
 			var causes []event.CrashCause
 			recovered := int64(-1)
-			_, err = Run(s, Options{Protocol: d.Config, Listen: func(e *event.Event) {
+			_, err = Run(s, Options{Protocol: d.Config, Observers: []Observer{Listener(func(e *event.Event) {
 				switch {
 				case e.Node == 0 && e.Kind == event.Crashed:
 					causes = append(causes, typed.AsCrashed(e).Cause)
@@ -39,7 +39,7 @@ func TestShutdown(t *testing.T) {
 						recovered = max(recovered, moved.HighWatermark)
 					}
 				}
-			}})
+			})}})
 			if err != nil || !slices.Equal(causes, []event.CrashCause{c.cause}) || recovered != c.recovered {
 				t.Errorf("exits %v, high watermark %d, error %v; want %v, %d", causes, recovered, err, c.cause, c.recovered)
 			}

@@ -3,7 +3,6 @@ package runner
 import (
 	"mirrorsim/checkers"
 	"mirrorsim/checkers/property"
-	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
 )
@@ -27,10 +26,17 @@ func Prepare(s *format.Scenario, o Options) (*Execution, error) {
 		return nil, err
 	}
 	r := newRun(w, o)
-	r.Result.outOfScope = skipped
-	if o.Story != nil {
-		o.Story.listen(r)
+	r.Result.OutOfScope = skipped
+	if s.Class != format.Exempt || s.RulesOutHarm() {
+		r.Result.Diagnosed = property.Unknown
 	}
+	if o.History != nil {
+		t := r.topology()
+		o.History.Begin(&t, r.roles)
+		o = o.With(Listener(o.History.Event))
+	}
+	r.audience = audience{View{r}, o.Observers}
+	r.audience.tell(Prepared{})
 	return r, nil
 }
 
@@ -40,8 +46,11 @@ func (r *Execution) Suite() *checkers.Suite { return r.watch().suite }
 // InLivenessPhase reports whether the liveness phase has begun.
 func (r *Execution) InLivenessPhase() bool { return r.watch().cover.Over }
 
-// SetListener replaces the function that receives each event of a booted run.
-func (r *Execution) SetListener(f func(*event.Event)) { r.watchToChange().listen = f }
+// Observe replaces the observers of a booted run, such as a fork.
+func (r *Execution) Observe(observers ...Observer) {
+	r.audience = audience{View{r}, observers}
+	r.watchToChange().listen = r.audience.listener()
+}
 
 // ResultSoFar returns the verdicts of an unfinished run, with enough context for [Result.Problems].
 func (r *Execution) ResultSoFar() *Result {
@@ -50,41 +59,6 @@ func (r *Execution) ResultSoFar() *Result {
 	r.judgeContract(res)
 	r.judgeBound(res)
 	return res
-}
-
-// Hooks is a Narrator made of functions. Nil functions are skipped.
-type Hooks struct {
-	Start func(r *Execution)                          // called before the nodes boot
-	Step  func(r *Execution, number int, text string) // called when a step begins
-	End   func(r *Execution)                          // called after the last step
-	Next  Narrator                                    // another narrator of the same run, or nil
-}
-
-func (h *Hooks) listen(r *Execution) {
-	if h.Start != nil {
-		h.Start(r)
-	}
-	if h.Next != nil {
-		h.Next.listen(r)
-	}
-}
-
-func (h *Hooks) step(r *Execution, number int, text string) {
-	if h.Step != nil {
-		h.Step(r, number, text)
-	}
-	if h.Next != nil {
-		h.Next.step(r, number, text)
-	}
-}
-
-func (h *Hooks) end(r *Execution) {
-	if h.End != nil {
-		h.End(r)
-	}
-	if h.Next != nil {
-		h.Next.end(r)
-	}
 }
 
 // NextOwn is when the run does something by itself, if nothing happens before.
@@ -98,7 +72,7 @@ func (r *Execution) NextOwn() id.Duration {
 // properties are those that a run is judged by; none means all. Of an explored run noHotLoop is not asked: between two ticks no
 // time passes, so that a second has as many events as the ticks in it have work.
 func (r *Execution) properties() (ids []string) {
-	if !r.Lean {
+	if !r.Options.Lean {
 		return nil
 	}
 	for _, p := range property.Properties() {
@@ -112,10 +86,4 @@ func (r *Execution) properties() (ids []string) {
 // ViolatedProperties are the properties that are violated by now.
 func (r *Execution) ViolatedProperties() []string {
 	return r.ResultSoFar().ViolatedProperties()
-}
-
-// Coordinator returns the broker that coordinates partition p of mirror m on cluster c, or id.None.
-func (r *Execution) Coordinator(c id.Cluster, m id.Mirror, p id.Partition) id.Node {
-	n, _ := r.Ledger().Leader(c, r.statePartition(format.MirrorRef{Name: r.Names.Mirror(m)}, c, p))
-	return n
 }

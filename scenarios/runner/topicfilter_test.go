@@ -1,4 +1,4 @@
-package runner
+package runner_test
 
 import (
 	"fmt"
@@ -12,7 +12,9 @@ import (
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/protocol"
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
 	"mirrorsim/sim"
 	"mirrorsim/sim/choice"
 )
@@ -33,13 +35,13 @@ mirror m from A to B `
 	uMirrors     = "until state B/u-0=MIRRORING\n"
 )
 
-func runText(t *testing.T, text string, o Options) *Result {
+func runText(t *testing.T, text string, o runner.Options) *diagnose.Diagnosis {
 	t.Helper()
 	s, err := format.Parse("x.scn", []byte(text))
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := Run(s, o)
+	r, err := diagnose.Policy{Strict: true}.Run(s, o)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -47,7 +49,7 @@ func runText(t *testing.T, text string, o Options) *Result {
 }
 
 // complaints returns the failures, warnings and violated properties of a run, or "".
-func complaints(r *Result) string {
+func complaints(r *diagnose.Diagnosis) string {
 	if len(r.Failures)+len(r.Warnings)+len(r.ViolatedProperties()) == 0 {
 		return ""
 	}
@@ -64,7 +66,7 @@ func TestTopicExcludedByConfig(t *testing.T) {
 		"hardened":   withLeader(t, "hardened", nil),
 		"start-stop": withLeader(t, "start-stop", protocol.KIPLeader()),
 	} {
-		if got := complaints(runText(t, string(text), Options{Protocol: config, Strict: true})); got != "" {
+		if got := complaints(runText(t, string(text), runner.Options{Protocol: config})); got != "" {
 			t.Errorf("%s: %s", name, got)
 		}
 	}
@@ -97,7 +99,7 @@ func TestTopicFilterChanges(t *testing.T) {
 	}
 	for name, steps := range topicFilterChanges {
 		for seed := range seeds {
-			o := Options{Protocol: withLeader(t, "hardened", nil), CrossCheck: true}
+			o := runner.Options{Protocol: withLeader(t, "hardened", nil), CrossCheck: true}
 			if seed > 0 {
 				o.Choices, o.Net = choice.Seeded(seed), sim.Network{Delay: 1000, Duplicate: 500, Reorder: 500, Jitter: 8000}
 			}
@@ -110,7 +112,7 @@ func TestTopicFilterChanges(t *testing.T) {
 
 func TestLiveWaitsForAnExclusion(t *testing.T) {
 	text := topicsTAndU + bothMirrored + excludeU + "live\nexpect state B/u-0=STOPPED\n"
-	if got := complaints(runText(t, text, Options{Protocol: withLeader(t, "hardened", nil), Strict: true})); got != "" {
+	if got := complaints(runText(t, text, runner.Options{Protocol: withLeader(t, "hardened", nil)})); got != "" {
 		t.Error(got)
 	}
 }
@@ -132,7 +134,7 @@ func TestTopicFilterComplaints(t *testing.T) {
 		"excluded before":     {uUndiscovered + excludeU + stopT + "expect no-loss\n", notCounted},
 		"another excluded":    {uUndiscovered + "config m on B exclude=t\nuntil writable B/t-0\nexpect no-loss\n", notCounted},
 	} {
-		r := runText(t, topicsTAndU+c.steps, Options{Protocol: withLeader(t, "hardened", nil), Strict: true})
+		r := runText(t, topicsTAndU+c.steps, runner.Options{Protocol: withLeader(t, "hardened", nil)})
 		if got := complaints(r); !strings.Contains(got, c.want) {
 			t.Errorf("%s: got %q, want %q in it", name, got, c.want)
 		}
@@ -146,8 +148,8 @@ func TestUnrequestedStopOrStartIsAViolation(t *testing.T) {
 		onlyT + "config m on B include=t,u\n" + uMirrors: false,
 	} {
 		var events []event.Event
-		r := runText(t, topicsTAndU+steps+readBack, Options{Protocol: withLeader(t, "hardened", nil),
-			Listen: func(e *event.Event) { events = append(events, *e) }})
+		r := runText(t, topicsTAndU+steps+readBack, runner.Options{Protocol: withLeader(t, "hardened", nil),
+			Observers: []runner.Observer{runner.Listener(func(e *event.Event) { events = append(events, *e) })}})
 		suite, err := checkers.NewSuite(r.Ledger.Topology)
 		if err != nil {
 			t.Fatal(err)
@@ -183,7 +185,7 @@ func TestUnrequestedStopOrStartIsAViolation(t *testing.T) {
 func TestExcludingAPausedTopicIsAWarning(t *testing.T) {
 	for _, end := range []string{"wait 20s\n", "live\n"} {
 		text := topicsTAndU + bothMirrored + "pause u in m\nuntil state B/u-0=PAUSED\n" + excludeU + end
-		r := runText(t, text, Options{Protocol: withLeader(t, "hardened", nil), Strict: true})
+		r := runText(t, text, runner.Options{Protocol: withLeader(t, "hardened", nil)})
 		if got := complaints(r); len(r.Failures)+len(r.ViolatedProperties()) > 0 || !strings.Contains(got, "does not stop a paused topic") {
 			t.Errorf("with %s got %q", end, got)
 		}
@@ -194,7 +196,7 @@ func TestExcludingAPausedTopicIsAWarning(t *testing.T) {
 func TestShortLivenessPhaseOnlyWarnsOfAnExclusion(t *testing.T) {
 	text := strings.Replace(topicsTAndU, fastSync, "setting metadata-refresh=10m\n", 1) +
 		"\nstart u in m\n" + uMirrors + excludeU + "live\n"
-	r := runText(t, text, Options{Protocol: withLeader(t, "hardened", nil)})
+	r := runText(t, text, runner.Options{Protocol: withLeader(t, "hardened", nil)})
 	if got := complaints(r); r.Violated() || !strings.Contains(got, "has not stopped B/u yet") {
 		t.Errorf("got %q, want only a warning", got)
 	}

@@ -62,7 +62,7 @@ func newTransactions(t *testing.T, seed uint64) *transactions {
 	if seed != 0 {
 		o = o.WithSeed(seed)
 	}
-	o.Net, o.Listen = sim.Network{}, func(e *event.Event) { x.events = append(x.events, *e) }
+	o.Net, o.Observers = sim.Network{}, []Observer{Listener(func(e *event.Event) { x.events = append(x.events, *e) })}
 	x.Execution = newRun(w, o)
 	if err := x.Boot(); err != nil {
 		t.Fatal(err)

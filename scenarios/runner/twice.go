@@ -28,6 +28,7 @@ func (t *Twice) Run(s *format.Scenario, o Options) (*Result, *Difference, error)
 		return r, nil, err
 	}
 	second := &tracer{want: first.hashes}
+	o.Observers = nil                           // they follow one run
 	o.CrossCheck = o.CrossCheck || r.Violated() // a failing run gets its second opinion
 	again, err := t.once(s, o, second.compare, true)
 	if err != nil {
@@ -55,9 +56,8 @@ func (t *Twice) Run(s *format.Scenario, o Options) (*Result, *Difference, error)
 func isCrossCheck(v property.Verdict) bool { return v.Property == property.Crossed.String() }
 
 func (t *Twice) once(s *format.Scenario, o Options, listen func(*event.Event), second bool) (*Result, error) {
-	o.Listen = listen
 	if t.Choices != nil {
 		o.Choices = t.Choices(second, o.Choices)
 	}
-	return Run(s, o)
+	return Run(s, o.With(Listener(listen)))
 }

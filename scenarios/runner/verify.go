@@ -12,7 +12,6 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/sim"
 	"mirrorsim/sim/choice"
 )
@@ -37,7 +36,6 @@ type Check struct {
 	Seed     *uint64 // nil: calm
 	Wrong    string  // the wrong line under which it ran, "" for none
 	Problem  string  // "" if it came out as the file says
-	Hint     string  // the end of Problem, if that says how the failure depends on the schedule
 	Command  string  // that repeats it
 	Result   *Result
 	Mended   *Result // under a wrong line that says what mends it; nil under others
@@ -69,45 +67,21 @@ func Verify(ctx context.Context, name string, s *format.Scenario, d *Design, see
 			return list, err
 		}
 		c := Check{Scenario: name, Seed: seed, Problem: r.Problem(), Command: Reproduce(name, d, seed), Result: r}
-		c.AddHint(ctx, s, o, i >= 0 && list[0].Problem == "")
+		if c.Problem == "" && r.Diagnosed == property.Unknown {
+			c.Problem = "only package verdict can judge a runbook or `expect no-harm`"
+		}
 		list = append(list, c)
 	}
 	wrong, err := VerifyWrongLines(ctx, name, s, d)
 	return append(list, wrong...), err
 }
 
-// Problem returns one sentence on why the run has failed, or "" if it has not.
+// Problem returns one sentence on the violation or the failed statement of the run, or "" if it has none.
 func (r *Result) Problem() string {
-	switch {
-	case !r.Violated():
-		return r.Harm()
-	case r.CutShort != "" && len(r.Failures) == 0: // the steps that were left out may have prevented it
+	if r.Violated() && r.CutShort != "" && len(r.Failures) == 0 { // the steps that were left out may have prevented it
 		return r.Summary() + "; " + r.CutShort
 	}
 	return r.Summary()
-}
-
-// Harm returns one sentence on the first harm that fails the run, or "".
-func (r *Result) Harm() string {
-	for _, w := range r.Warnings {
-		if w.Fails {
-			return fmt.Sprintf("%s%q %s", AtLine(w.Line), w.Text, w.Problem)
-		}
-	}
-	return ""
-}
-
-// AddHint says how the failure of c depends on its schedule, if it does. c is the run of s with o. It repeats that run a few times.
-func (c *Check) AddHint(ctx context.Context, s *format.Scenario, o Options, defaultSchedulePasses bool) {
-	if !c.Result.Violated() {
-		return
-	}
-	if c.Hint = PhaseNote(ctx, s, o, c.Result); c.Hint == "" && defaultSchedulePasses && c.Result.onlyExpected() {
-		c.Hint = c.Result.scheduleHint()
-	}
-	if c.Hint != "" {
-		c.Problem += "; " + c.Hint
-	}
 }
 
 // VerifyWrongLines runs s under each of its wrong lines that applies to d, until the context is done.
@@ -261,11 +235,6 @@ func violatedToo(r *Result, named []string) string {
 	return ""
 }
 
-// onlyExpected tells whether a run failed by an expectation, and not by a property or a step that did not complete.
-func (r *Result) onlyExpected() bool {
-	return !AnyIs(r.Verdicts, property.Violated) && len(r.Failures) > 0 && !r.failures()[0].Unfinished()
-}
-
 // Summary is one sentence: a wrong step of the KIP, the worst violation, or else the first loss or other unmet expectation.
 func (r *Result) Summary() string {
 	for _, v := range r.Verdicts {
@@ -276,8 +245,8 @@ func (r *Result) Summary() string {
 	if worst := Worst(r.Verdicts...); worst.Property != "" {
 		return worst.String()
 	}
-	for _, f := range r.lossFirst() {
-		return AtLine(f.Line) + f.Text + ": " + failure.Of(r, f).Message()
+	for _, f := range LossFirst(r.Failures) {
+		return AtLine(f.Line) + f.Text + ": " + f.Message()
 	}
 	return ""
 }

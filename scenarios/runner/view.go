@@ -1,255 +1,105 @@
 package runner
 
 import (
-	"iter"
 	"slices"
 
-	"mirrorsim/checkers/ledger"
-	"mirrorsim/model/disk"
+	"mirrorsim/checkers"
 	"mirrorsim/model/id"
-	"mirrorsim/model/kip1279"
-	"mirrorsim/model/record"
-	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/calls"
 	"mirrorsim/scenarios/internal/expect"
 	"mirrorsim/scenarios/internal/layout"
 )
 
-// view shows a run under way to waits and expectations, by the scenario's names.
-type view struct{ *Execution }
+// View shows a run to its observers. They must change nothing that it returns. Until the run has booted, it has no
+// world, and so no ledger, checkers or calls. A view stays valid after the run has ended.
+type View struct{ r *Execution }
 
-var _ format.View = view{}
+// Layout returns the scenario with its nodes and names.
+func (v View) Layout() *layout.Layout { return v.r.layout }
 
-// Log is the log of the replica on tp's node, or of the present leader.
-func (v view) Log(tp format.TP) (format.Log, bool) {
-	c, p := v.partition(tp)
-	n, _ := v.Ledger().Leader(c, p)
-	if tp.Node != "" {
-		n = v.Node[tp.Node]
+// Booted reports whether all nodes have booted.
+func (v View) Booted() bool { return v.r.World != nil }
+
+// World returns the present state of the nodes and links.
+func (v View) World() layout.World { return v.r.World }
+
+// Ledger returns the facts so far. Any event can replace it, so the caller must not keep it.
+func (v View) Ledger() *checkers.Ledger { return v.r.Ledger() }
+
+// Suite returns the run's checkers.
+func (v View) Suite() *checkers.Suite { return v.r.Suite() }
+
+// Calls returns the requests of the steps, with their results so far.
+func (v View) Calls() *calls.Tracker { return &v.r.watch().calls }
+
+// Losses counts what the run has lost so far.
+func (v View) Losses() expect.Counter { return v.r.losses() }
+
+// Checked returns the run as its waits and expectations see it.
+func (v View) Checked() format.View { return view{v.r} }
+
+// Partition returns the partition that tp names now. A name can pass to a recreated topic.
+func (v View) Partition(tp format.TP) (id.Cluster, id.Partition) {
+	if !v.Booted() {
+		return v.r.wiring.partition(tp)
 	}
-	if n == id.None {
-		return format.Log{}, false
-	}
-	s := v.Ledger().Log(n, p)
-	if s == nil {
-		return format.Log{}, false
-	}
-	return format.Log{Node: v.Names.Node(n), Start: s.Start, End: s.End, HighWatermark: s.HighWatermark,
-		LastStable: v.Ledger().LastStable(n, p), Batches: s.Batches()}, true
+	return v.r.partition(tp)
 }
 
-// EpochCache implements format.EpochCacheView.
-func (v view) EpochCache(broker string, tp format.TP) []disk.Epoch {
-	_, p := v.partition(tp)
-	if files := v.World.Disk(v.Node[broker]).Find(p); files != nil {
-		return files.Epochs
-	}
-	return nil
-}
-
-// EpochNames lets waits and expectations bind names such as e1 for the rest of the run.
-func (v view) EpochNames() map[format.TP]map[int64]int64 { return v.epochNames }
-
-// Writable implements format.WritableView.
-func (v view) Writable(tp format.TP) bool {
-	c, p := v.partition(tp)
-	part := v.Ledger().Seek(p)
-	return part != nil && v.Ledger().PartWritable(part, c)
-}
-
-// ResetAborts reports whether a reset marker aborts the transactions that are open below it.
-func (v view) ResetAborts() bool { return v.Ledger().Topology.ResetAbortsTransactions }
-
-// State is the last committed actual mirror state.
-func (v view) State(tp format.TP) record.State { return v.Ledger().State(v.partition(tp)) }
-
-// Failure is the reason and the attempts of the state that was stored last.
-func (v view) Failure(tp format.TP) (record.Reason, int) { return v.Ledger().Failure(v.partition(tp)) }
-
-// Described is the answer to the last describe of tp.
-func (v view) Described(m format.MirrorRef, tp format.TP) (format.Description, bool) {
-	c, p := v.partition(tp)
-	d, ok := v.Ledger().Described(c, v.mirror[m.Name], p)
-	return format.Description{Desired: d.Desired, State: d.State, Reason: d.Reason, Attempts: int(d.Attempts), Lag: d.Lag,
-		LagKnown: d.LagKnown, Epoch: d.Epoch, Offset: d.Offset}, ok
-}
-
-// Position is the last mirrored position as committed.
-func (v view) Position(tp format.TP) (int32, int64, bool) {
-	return v.Ledger().Position(v.partition(tp))
-}
-
-// Committed is a group's committed offset, with the epoch of the record before it.
-func (v view) Committed(group string, tp format.TP) (int64, int32, bool) {
-	c, p := v.partition(tp)
-	return v.Ledger().CommittedOffset(v.Node[group], c, p)
-}
-
-// GroupReads are how many records a group has read again, and passed over.
-func (v view) GroupReads(group string, tp format.TP) (again, passed int64) {
-	c, p := v.partition(tp)
-	return v.Ledger().GroupReads(v.Node[group], c, p)
-}
-
-// Lag is in records.
-func (v view) Lag(tp format.TP) (int64, bool) { return v.Ledger().Lag(v.partition(tp)) }
-
-// LeaderEpoch is that of the cluster's metadata log.
-func (v view) LeaderEpoch(tp format.TP) (int32, bool) {
-	_, epoch := v.Ledger().Leader(v.partition(tp))
-	return epoch, epoch >= 0
-}
-
-// Leader is the broker that the metadata log names.
-func (v view) Leader(tp format.TP) (string, bool) {
-	n, _ := v.Ledger().Leader(v.partition(tp))
-	return v.Names.Node(n), n != id.None
-}
-
-// ISR is the number of in-sync replicas.
-func (v view) ISR(tp format.TP) (int, bool) {
-	s := v.Ledger().ISR(v.partition(tp))
-	return s.Len(), s != 0
-}
-
-// Read is the number of records that a consumer has read.
-func (v view) Read(client string) int64 {
-	var n int64
-	for _, p := range v.Ledger().Partitions() {
-		for c := range v.Names.Clusters {
-			n += v.Ledger().ReadTo(v.Node[client], id.Cluster(c), p)
-		}
-	}
+// Coordinator returns the broker that coordinates partition p of mirror m on cluster c, or id.None.
+func (v View) Coordinator(c id.Cluster, m id.Mirror, p id.Partition) id.Node {
+	n, _ := v.Ledger().Leader(c, v.r.statePartition(format.MirrorRef{Name: v.r.Names.Mirror(m)}, c, p))
 	return n
 }
 
-// Listed is the number of records or transactions under a heading of the loss report.
-func (v view) Listed(h format.Heading, tp format.TP) int64 {
-	c, p := v.partition(tp)
-	r := v.Ledger().LossReport(p)
-	switch h {
-	case format.Duplicates:
-		return count(r.Duplicates, func(x *ledger.DuplicateRecord) bool { return x.Cluster == c })
-	case format.TurnedRound:
-		return count(r.Turned, func(x *ledger.TurnedTransaction) bool { return x.Destination == c })
-	case format.Hanging:
-		return count(r.Hanging, func(x *ledger.HangingTransaction) bool { return x.Cluster == c })
-	}
-	return count(expect.Records(&r, h), func(x *ledger.LostRecord) bool { return x.Cluster == c })
+// MirrorFilters returns the filters that a mirror has now.
+func (v View) MirrorFilters(ref format.MirrorRef) (m format.Mirror, exists bool) {
+	return view{v.r}.MirrorFilters(ref)
 }
 
-func count[T any](list []T, is func(*T) bool) (n int64) {
-	for i := range list {
-		if is(&list[i]) {
-			n++
-		}
-	}
-	return n
+// SyncsGroup reports whether the filters of a mirror cover a group now.
+func (v View) SyncsGroup(c id.Cluster, m id.Mirror, group id.Node) bool {
+	return v.r.watch().filters.Syncs(v.r.layout, c, m, group)
 }
 
-// Partitions returns the topic's number of partitions on the cluster, or on its mirror's source if that has more.
-func (v view) Partitions(cluster, topic string) int {
-	l, c, want := v.Ledger(), v.clusterOf(cluster), v.topicOn(cluster, topic)
-	i := slices.IndexFunc(l.Topics, func(t *ledger.Topic) bool { return t.ID == want })
-	if i < 0 {
-		return 0
-	}
-	t := l.Topics[i]
-	n := t.Partitions[c].N
-	if source, ok := l.Source(c, t.Mirror[c]); ok && t.Desired[c] == record.WantMirroring {
-		n = max(n, t.Partitions[source].N)
-	}
-	return int(n)
+// Steps returns all steps, with repeats unrolled.
+func (v View) Steps() []format.Due { return v.r.At.Steps[1:] }
+
+// Begun returns the steps up to the one that is under way or waited for.
+func (v View) Begun() []format.Due { return v.r.At.Steps[1 : v.r.At.Next+1] }
+
+// Current returns the step that has begun last, or nil.
+func (v View) Current() *format.Step { return v.r.doing }
+
+// StepsOver reports whether the run will take no further step.
+func (v View) StepsOver() bool { return v.r.At.Phase == Finished }
+
+// Result returns what the run has come to. Until the run ends, only its failures are up to date.
+func (v View) Result() *Result { return v.r.Result }
+
+// FromGenerator reports whether the scenario comes straight from package generate.
+func (v View) FromGenerator() bool { return generated(v.r.Scenario) }
+
+// ResultSoFar is [Execution.ResultSoFar].
+func (v View) ResultSoFar() *Result { return v.r.ResultSoFar() }
+
+// Seeded reports whether the choices come from elsewhere than the scenario's own choose lines.
+func (v View) Seeded() bool { return v.r.Options.Choices != nil }
+
+// Perturbed reports whether the run is off the default schedule.
+func (v View) Perturbed() bool {
+	return len(v.r.World.Choices().Deviations()) > 0 || v.hasBackgroundFaults()
 }
 
-// Topics yields the names of the cluster's topics, except the internal ones.
-func (v view) Topics(cluster string) iter.Seq[string] {
-	return func(yield func(string) bool) {
-		seen := map[string]bool{}
-		for i := range v.Scenario.Topics {
-			name := v.Scenario.Topics[i].Name
-			if !seen[name] && !format.Internal(name) && v.Partitions(cluster, name) > 0 && !yield(name) {
-				return
-			}
-			seen[name] = true
-		}
-	}
+// Injected reports whether package inject has added a step.
+func (v View) Injected(step *format.Step) bool { return step.Line == 0 && v.hasBackgroundFaults() }
+
+func (v View) hasBackgroundFaults() bool {
+	return slices.ContainsFunc(v.Steps(), func(d format.Due) bool { return d.Step.IsBackgroundFault() })
 }
 
-// Mirrors reports whether the desired states have tp mirrored from the source cluster, directly or through other clusters.
-func (v view) Mirrors(tp format.TP, source string) bool {
-	l := v.Ledger()
-	c, p := v.partition(tp)
-	part := l.Seek(p)
-	if part == nil {
-		return false
-	}
-	t := l.Topics[part.Topic]
-	for range v.Names.Clusters { // mirrors can form a cycle
-		next, ok := l.Source(c, t.Mirror[c])
-		if !ok || t.Desired[c] != record.WantMirroring {
-			return false
-		}
-		if c = next; c == v.clusterOf(source) {
-			return true
-		}
-	}
-	return false
-}
-
-// Code is the result of a step.
-func (v view) Code(step int) (wire.Code, bool) { return v.watch().calls.Result(step) }
-
-// TopicCode is the result of a step for one topic.
-func (v view) TopicCode(step int, topic string) (wire.Code, bool) {
-	return v.watch().calls.TopicResult(step, func(t id.Topic) bool { return v.layout.TopicName(t) == topic })
-}
-
-// Config is the value of a dynamic config by the metadata log.
-func (v view) Config(cluster, topic string, k record.ConfigKey) (string, bool) {
-	if k == record.MirrorName {
-		l, c := v.Ledger(), v.clusterOf(cluster)
-		t := l.Topics[l.TopicIndex(v.topicOn(cluster, topic))]
-		value := v.config.MirrorNameRules().Format(v.Names.Mirror(t.Mirror[c]), kip1279.Desired(t.Desired[c].String()))
-		return value, value != ""
-	}
-	n, set := v.Ledger().Config(v.clusterOf(cluster), v.topicOn(cluster, topic), k)
-	if !set {
-		return "", false
-	}
-	return record.ConfigText(k, n), true
-}
-
-// MirrorFilters returns the filters of a mirror by the metadata log of its cluster.
-func (v view) MirrorFilters(ref format.MirrorRef) (m format.Mirror, exists bool) {
-	mirror, c := v.mirrorOf(ref)
-	return layout.StoredFilters(v.World.Disk(v.Node[v.Scenario.Clusters[c].Log()]).Metadata, mirror)
-}
-
-// HasAcl tells whether the cluster has the binding by its metadata log.
-func (v view) HasAcl(cluster string, a record.Acl) bool {
-	return v.Ledger().HasAcl(v.clusterOf(cluster), a.Word())
-}
-
-// Passes is how many passes over a mirror's topics are done, and the last one's requests to the controller.
-func (v view) Passes(m format.MirrorRef) (int, int) {
-	x, c := v.mirrorOf(m)
-	done, asked := v.Ledger().Passes(c, x)
-	return done + v.watch().clock.SkippedSyncs(c, x), asked
-}
-
-// Violated tells whether the property is violated so far.
-func (v view) Violated(property string) (string, bool) {
-	for _, x := range v.watch().suite.Verdicts() {
-		if x.Property == property && len(x.Violations) > 0 {
-			return x.Violations[0].Sentence, true
-		}
-	}
-	return "", false
-}
-
-// Quiet tells whether nothing is pending.
-func (v view) Quiet() (string, bool) {
-	quiet, pending := v.Ledger().Quiet()
-	return pending, quiet
+// Unmet returns the failure that an expectation would have now, for an observer that judges it. It does not record that failure.
+func (v View) Unmet(e *format.Expect, found string) Failure {
+	return v.r.inContext(Failure{Line: e.Line, Text: e.String(), Actual: found, Expect: e})
 }

@@ -9,7 +9,8 @@ import (
 )
 
 // Waits returns what each node waits for, as "NODE says: WHAT".
-func (r *Execution) Waits() []string {
+func (v View) Waits() []string {
+	r := v.r
 	var list []string
 	r.World.Waits(func(n id.Node, what string) bool {
 		list = append(list, r.Names.Node(n)+" says: "+r.withNodes(r.Names.Request(what)))

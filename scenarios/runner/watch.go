@@ -9,11 +9,11 @@ import (
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/internal/calls"
+	"mirrorsim/scenarios/internal/clock"
 	"mirrorsim/scenarios/internal/expect"
 	"mirrorsim/scenarios/internal/layout"
 	"mirrorsim/scenarios/internal/measure"
 	"mirrorsim/scenarios/internal/strike"
-	"mirrorsim/scenarios/runner/internal/clock"
 	"mirrorsim/sim"
 )
 

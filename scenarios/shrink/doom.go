@@ -7,6 +7,7 @@ import (
 
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/sim"
@@ -124,10 +125,11 @@ func newDooming(ctx context.Context, name string, s *format.Scenario, o DoomOpti
 	}
 	d.options.Runs = cmp.Or(o.Runs, DefaultDoomRuns)
 	d.run = runner.Options{Protocol: o.Design.Config, Choices: d.chooser, Net: o.Net, Stop: func() bool { return ctx.Err() != nil }}
-	r, err := runner.Run(s, d.run)
+	diagnosis, err := diagnose.Run(s, d.run)
 	if err != nil {
 		return nil, err
 	}
+	r := diagnosis.Result
 	if r.Stopped {
 		return nil, ctx.Err()
 	}
@@ -146,14 +148,14 @@ func newDooming(ctx context.Context, name string, s *format.Scenario, o DoomOpti
 func calmOnly(s *format.Scenario, r *runner.Result, p *runner.Problem) bool {
 	return slices.ContainsFunc(r.Failures, func(f runner.Failure) bool {
 		calm := func(e format.Expect) bool { return e.Line == f.Line && e.Calm }
-		return runner.Unmet(f).Group == p.Group && slices.ContainsFunc(s.Expect, calm)
+		return f.Problem().Group == p.Group && slices.ContainsFunc(s.Expect, calm)
 	})
 }
 
 // failed tells whether the run has failed so far in the way that counts.
 func (d *dooming) failed(r *runner.Execution) bool {
 	if d.problem.Property == runner.Expectation {
-		return slices.ContainsFunc(r.Result.Failures, func(f runner.Failure) bool { return runner.Unmet(f).Group == d.problem.Group })
+		return slices.ContainsFunc(r.Result.Failures, func(f runner.Failure) bool { return f.Problem().Group == d.problem.Group })
 	}
 	if d.problem.Property == runner.LeaderContract {
 		_, found := r.ResultSoFar().Find(d.problem.Property, d.problem.Group)
@@ -185,9 +187,6 @@ func (d *dooming) at(turn int) *runner.Execution {
 // continued is a fork of the failing run that goes on from the moment, answered by c. Where that is in the midst of a turn, the
 // turn is done again up to there by the failing run's own choices.
 func (d *dooming) continued(m *moment, c choice.Chooser) *runner.Execution {
-	if d.scenario.RulesOutHarm() {
-		return d.repeated(m, c)
-	}
 	if m.nth == 0 {
 		f := d.at(m.turn).Fork(c)
 		d.anew(f)
@@ -195,15 +194,31 @@ func (d *dooming) continued(m *moment, c choice.Chooser) *runner.Execution {
 	}
 	turn := &turning{now: d.chooser}
 	f := d.at(m.turn - 1).Fork(turn)
-	f.SetListener(d.turnAtPoint(m.nth, f, turn, c))
+	f.Observe(runner.Listener(d.turnAtPoint(m.nth, f, turn, c)))
 	return f
 }
 
-// repeated is like continued, but repeats the run from its start, because a fork cannot judge a no-harm line.
-func (d *dooming) repeated(m *moment, c choice.Chooser) *runner.Execution {
+// finished returns the result of a run that goes on from the moment to its end, answered by c.
+func (d *dooming) finished(m *moment, c choice.Chooser) *runner.Result {
+	if !d.scenario.RulesOutHarm() {
+		return finish(d.continued(m, c))
+	}
+	observer := diagnose.Policy{}.Observer()
+	return observer.Diagnose(finish(d.repeated(m, c, observer))).Result
+}
+
+func finish(r *runner.Execution) *runner.Result {
+	for r.Turn() {
+	}
+	r.Finish()
+	return r.Result
+}
+
+// repeated is like continued, but repeats the run from its start, because a fork has no observer to judge a no-harm line.
+func (d *dooming) repeated(m *moment, c choice.Chooser, observer runner.Observer) *runner.Execution {
 	turn, listen := &turning{now: d.chooser}, func(*event.Event) {}
-	o := d.run
-	o.Choices, o.Listen = turn, func(e *event.Event) { listen(e) }
+	o := d.run.With(observer, runner.Listener(func(e *event.Event) { listen(e) }))
+	o.Choices = turn
 	r, err := startRun(d.scenario, o)
 	if err != nil {
 		panic(err) // the failing run has started in the same way
@@ -259,13 +274,10 @@ func (d *dooming) goOn(at, n, m int) (fail, group int, ok bool) {
 		if d.ctx.Err() != nil {
 			return 0, 0, false
 		}
-		f := d.continued(&d.list[at], continuation(n))
-		for f.Turn() {
-		}
-		f.Finish()
-		cutShort := f.Result.Hung() || f.Result.ReachedBound && !f.Result.Violated() ||
-			f.Result.Breach != nil && d.problem.Property != runner.LeaderContract
-		if f.Result.Stopped || cutShort { // such a continuation must not count as one that passed
+		r := d.finished(&d.list[at], continuation(n))
+		cutShort := r.Hung() || r.ReachedBound && !r.Violated() ||
+			r.Breach != nil && d.problem.Property != runner.LeaderContract
+		if r.Stopped || cutShort { // such a continuation must not count as one that passed
 			d.giveUp()
 			return 0, 0, false
 		}
@@ -273,12 +285,12 @@ func (d *dooming) goOn(at, n, m int) (fail, group int, ok bool) {
 		if d.options.Progress != nil {
 			d.options.Progress(d.runs, d.about())
 		}
-		_, same := f.Result.Find(d.problem.Property, d.problem.Group)
+		_, same := r.Find(d.problem.Property, d.problem.Group)
 		if same {
 			group++
 		}
 		// An expectation is no property, so only the same one counts.
-		if same || d.options.Group == "" && slices.Contains(f.Result.ViolatedProperties(), d.problem.Property) {
+		if same || d.options.Group == "" && slices.Contains(r.ViolatedProperties(), d.problem.Property) {
 			fail++
 		}
 	}

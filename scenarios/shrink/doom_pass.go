@@ -60,15 +60,23 @@ type recorder struct {
 
 // pass has the failing run done again, and takes its moments down.
 func (d *dooming) pass(s *format.Scenario) error {
-	r, err := d.start(s, nil)
+	r, err := startRun(s, d.run)
 	if err != nil {
 		return err
 	}
 	d.kept, d.turns = []*runner.Execution{r}, []int{0}
 	k := &recorder{d: d, now: moment{node: id.None}}
-	if r, err = d.start(s, &runner.Hooks{Start: k.listen, Step: k.step}); err != nil {
+	o := d.run.With(runner.Listener(k.event), runner.Hooks{OnStep: k.step})
+	o.Deliver = k.deliver
+	if k.r, err = runner.Prepare(s, o); err != nil {
 		return err
 	}
+	r = k.r
+	k.tell, k.idle = &narrate.Teller{Names: &r.Names}, narrate.NewIdle(r.Cluster)
+	if err := r.Boot(); err != nil {
+		return err
+	}
+	r.Begin()
 	k.now.told = []string{"the start"}
 	k.close(0, point.None)
 	for !k.over && k.next() {
@@ -79,13 +87,6 @@ func (d *dooming) pass(s *format.Scenario) error {
 		k.end()
 	}
 	return nil
-}
-
-// start is the failing run at its start.
-func (d *dooming) start(s *format.Scenario, story runner.Narrator) (*runner.Execution, error) {
-	o := d.run
-	o.Story = story
-	return startRun(s, o)
 }
 
 func startRun(s *format.Scenario, o runner.Options) (*runner.Execution, error) {
@@ -100,14 +101,10 @@ func startRun(s *format.Scenario, o runner.Options) (*runner.Execution, error) {
 	return r, nil
 }
 
-func (k *recorder) listen(r *runner.Execution) {
-	k.r, k.tell, k.idle = r, &narrate.Teller{Names: &r.Names}, narrate.NewIdle(r.Cluster)
-	r.Options.Deliver = k.deliver
-	r.AlsoListen(k.event)
-}
-
-func (k *recorder) step(_ *runner.Execution, number int, text string) {
-	k.now.told = append(k.now.told, fmt.Sprintf("step %d, %s", number, text))
+func (k *recorder) step(_ runner.View, note runner.Note) {
+	if number, text, begins := runner.Heading(note); begins {
+		k.now.told = append(k.now.told, fmt.Sprintf("step %d, %s", number, text))
+	}
 }
 
 // end is the failure.

@@ -71,15 +71,17 @@ func (k *shrinker) stepTimes() []id.Duration {
 	k.runs++
 	const never = -1
 	times := slices.Repeat([]id.Duration{never}, len(k.best.Steps)+1)
-	o := k.runOptions()
-	o.Story = &runner.Hooks{
-		Step: func(r *runner.Execution, number int, _ string) {
-			if times[number-1] == never { // the steps of a repeat share its number
-				times[number-1] = r.World.Now()
+	note := func(v runner.View, note runner.Note) {
+		switch n := note.(type) {
+		case runner.StepBegun:
+			if times[n.Number-1] == never { // the steps of a repeat share its number
+				times[n.Number-1] = v.World().Now()
 			}
-		},
-		End: func(r *runner.Execution) { times[len(times)-1] = r.World.Now() },
+		case runner.StepsOver:
+			times[len(times)-1] = v.World().Now()
+		}
 	}
+	o := k.runOptions().With(runner.Hooks{OnStep: note})
 	if _, err := k.run(k.best, o); err != nil {
 		return nil
 	}

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/sim"
@@ -193,10 +194,12 @@ func (k *shrinker) begin(s *format.Scenario) (Size, error) {
 	}
 	o := runner.Options{Protocol: k.options.Design.Config, Choices: k.options.Choices, Net: k.options.Net, CrossCheck: true,
 		Invariants: k.options.Invariants}
-	first, differs, err := (&runner.Twice{Ctx: k.ctx}).Run(s, o)
-	switch {
-	case err != nil:
+	observer := diagnose.Policy{}.Observer()
+	first, differs, err := (&runner.Twice{Ctx: k.ctx}).Run(s, o.With(observer))
+	if err != nil {
 		return Size{}, err
+	}
+	switch observer.Diagnose(first); {
 	case first.Stopped:
 		return Size{}, k.ctx.Err()
 	case first.Violated() && differs != nil:
@@ -229,7 +232,7 @@ func (k *shrinker) onlyExpect(r *runner.Result) {
 	k.best.Expect = nil
 	for _, f := range r.Failures {
 		at := slices.IndexFunc(all, func(e format.Expect) bool { return e.Line == f.Line && e.String() == f.Text })
-		if k.target.Property == runner.Expectation && at >= 0 && runner.Unmet(f).Group == k.target.Group {
+		if k.target.Property == runner.Expectation && at >= 0 && f.Problem().Group == k.target.Group {
 			k.best.Expect = append(slices.DeleteFunc(slices.Clone(all[:at]), func(e format.Expect) bool {
 				return !epochName.MatchString(f.Text) || !epochName.MatchString(e.String())
 			}), all[at])
@@ -288,11 +291,14 @@ func (k *shrinker) take(c *format.Scenario) bool {
 
 // run runs a candidate. A panic in the caller's code ends the minimizing, because skipping the candidate would hide it.
 func (k *shrinker) run(c *format.Scenario, o runner.Options) (*runner.Result, error) {
-	r, err := runner.Run(c, o)
+	d, err := diagnose.Run(c, o)
 	if k.panicked == nil && errors.As(err, new(*runner.PanicError)) {
 		k.panicked = fmt.Errorf("%w\nThe panic occurred in this smaller scenario:\n\n%s", err, c)
 	}
-	return r, err
+	if err != nil {
+		return nil, err
+	}
+	return d.Result, nil
 }
 
 // runOptions enable every check that `mirrorsim run` does, because any of them can outrank the target.

@@ -8,7 +8,6 @@ import (
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/assert"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -76,7 +75,7 @@ func alike(p, q runner.Problem) bool {
 
 // found returns what an unmet expectation or unfinished step found. Its group covers only the line, which can fail for unrelated
 // reasons. A violation's group already names the failed check, so it yields the zero value.
-func found(p runner.Problem) format.Mismatch { return failure.IdentityOf(p).Found }
+func found(p runner.Problem) format.Mismatch { return p.Identity.Found }
 
 // NoFailureError says that a run does not fail, or not in the way that is asked for.
 type NoFailureError struct {

@@ -11,10 +11,10 @@ import (
 
 	"mirrorsim/checkers/property"
 	"mirrorsim/faults"
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
-	"mirrorsim/scenarios/internal/journaling"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/sim/choice"
 )
@@ -100,7 +100,7 @@ func (o *SweepOptions) runSeed(ctx context.Context, seed uint64) (x *swept, err 
 	s, design := generate.Generate(seed, o.Level), o.designOf(seed)
 	run := runner.Options{Protocol: design.Config, CrossCheck: true}.WithLevel(seed, o.Level)
 	run.Invariants = o.Invariants
-	r, differs, err := o.run(ctx, seed, s, run)
+	r, differs, err := o.runAndExplain(ctx, seed, s, run)
 	if err != nil {
 		return nil, fmt.Errorf("seed %d: %w", seed, err)
 	}
@@ -123,6 +123,26 @@ func (o *SweepOptions) runSeed(ctx context.Context, seed uint64) (x *swept, err 
 	return x, nil
 }
 
+// runAndExplain is like run. Only the sentence of a failed statement needs a diagnosis, so it repeats such a run with one.
+func (o *SweepOptions) runAndExplain(
+	ctx context.Context,
+	seed uint64,
+	s *format.Scenario,
+	run runner.Options,
+) (*runner.Result, *runner.Difference, error) {
+	if len(run.Invariants) == 0 && run.Protocol.Leader == nil { // the caller's code would notice a repetition
+		if r, differs, err := o.run(ctx, seed, s, run); err != nil || differs != nil || len(r.Failures) == 0 {
+			return r, differs, err
+		}
+	}
+	observer := diagnose.Policy{}.Observer()
+	r, differs, err := o.run(ctx, seed, s, run.With(observer))
+	if err != nil {
+		return nil, nil, err
+	}
+	return observer.Diagnose(r).Result, differs, nil
+}
+
 // run runs a seed, and repeats it if it is in the sample. The minimizer repeats the failures that it works on.
 func (o *SweepOptions) run(
 	ctx context.Context,
@@ -135,9 +155,6 @@ func (o *SweepOptions) run(
 		t.Choices = func(second bool, c choice.Chooser) choice.Chooser { return o.choices(seed, second, c) }
 	}
 	if !comparedAnyway(seed) {
-		if len(run.Invariants) == 0 && run.Protocol.Leader == nil { // the caller's code would notice a repetition
-			journaling.Defer(&run)
-		}
 		run.Stop = func() bool { return ctx.Err() != nil }
 		r, err := runner.Run(s, run)
 		return r, nil, err

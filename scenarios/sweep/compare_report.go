@@ -104,7 +104,7 @@ func (c *CompareColumn) add(seed uint64, x *runner.Result) {
 	}
 	if len(x.Failures) > 0 {
 		c.cell(runner.Expectation).Violated++
-		c.violated(seed, runner.Unmet(x.Failures[0]))
+		c.violated(seed, x.Failures[0].Problem())
 	}
 	c.Stops.all = append(c.Stops.all, x.Cost.Stops...)
 	c.Failbacks.all = append(c.Failbacks.all, x.Cost.Failbacks...)

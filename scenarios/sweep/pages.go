@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"mirrorsim/checkers/property"
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
 	"mirrorsim/scenarios/internal/narrate"
@@ -129,7 +130,7 @@ func (r *SweepReport) page(ctx context.Context, f *SweepFailure, scenarioFile st
 		command = fmt.Sprint("in Go, with seed ", seed)
 	}
 	var b strings.Builder
-	_, err = webpage.RunExplained(ctx, &b, s, design, o, command)
+	_, err = webpage.RunExplained(ctx, &b, s, design, o, diagnose.Policy{}, command)
 	return b.String(), err
 }
 

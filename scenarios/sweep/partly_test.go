@@ -1,15 +1,11 @@
 package sweep
 
 import (
-	"fmt"
 	"strings"
 	"testing"
 
-	"github.com/google/go-cmp/cmp"
-
 	"mirrorsim/checkers/property"
 	"mirrorsim/faults"
-	"mirrorsim/scenarios/generate"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -26,21 +22,4 @@ func TestASweepGivesTheShareOfRunsThatWereJudgedInPart(t *testing.T) {
 			t.Errorf("verbose %t:\n%s", verbose, text)
 		}
 	}
-}
-
-// A sweep defers the journal, so the table of one of its runs comes from a repetition.
-func TestTheTableOfASweptRunIsThatOfThePlainRun(t *testing.T) {
-	design := hardenedOf(t)
-	each := func(seed uint64, swept *runner.Result) {
-		options := runner.Options{Protocol: design.Config, CrossCheck: true}.WithLevel(seed, faults.Light)
-		plain, err := runner.Run(generate.Generate(seed, faults.Light), options)
-		if err != nil {
-			t.Error(err)
-			return
-		}
-		if diff := cmp.Diff(fmt.Sprint(plain.Table().Lines(100)), fmt.Sprint(swept.Table().Lines(100))); diff != "" {
-			t.Errorf("seed %d (-plain +swept):\n%s", seed, diff)
-		}
-	}
-	sweepOf(t, SweepOptions{Count: 6, Level: faults.Light, Designs: []*runner.Design{design}, Each: each})
 }

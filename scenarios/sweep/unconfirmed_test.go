@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/runner"
 )
@@ -26,7 +27,7 @@ func knownRuns(t *testing.T, o SweepOptions, runs ...[]explain.Finding) *SweepRe
 	for i, findings := range runs {
 		result := &runner.Result{}
 		r.add(&swept{seed: o.Shard.seed(o.Start, i), design: o.Designs[0], result: result,
-			known: &explain.Verdict{Findings: findings, Result: result}})
+			known: &explain.Verdict{Findings: findings, Result: &diagnose.Diagnosis{Result: result}}})
 	}
 	r.finish(false)
 	return r

@@ -10,7 +10,6 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/runner"
 )
 
 // maxRounds bounds the search for accepting lines. A line can uncover another warning, as an allowance does for a loss that is no lag, and
@@ -73,7 +72,7 @@ func (p *Plan) repeat(ctx context.Context, runs []*Run) ([]*Run, error) {
 		return nil, err
 	}
 	x.Steps, x.Options.Stop = prepared.Steps, func() bool { return ctx.Err() != nil }
-	r, err := runner.Run(x.Steps, x.Options)
+	r, err := x.Policy.Run(x.Steps, x.Options)
 	if err = cmp.Or(err, ctx.Err()); err != nil {
 		return nil, err
 	}

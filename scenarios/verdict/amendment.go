@@ -5,8 +5,8 @@ import (
 
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
+	"mirrorsim/scenarios/diagnose/warnings"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/runner"
 )
 
 // amendment collects the edits that accept the warnings of a runbook's runs.
@@ -22,17 +22,17 @@ type amendment struct {
 // offer is a final line, and the warnings that it accepts.
 type offer struct {
 	format.Expect
-	warnings []runner.Warning // at least one
+	warnings []warnings.Warning // at least one
 }
 
 // subject identifies a warning in all runs.
 type subject struct {
-	kind runner.WarningKind
+	kind warnings.Kind
 	line int
 	text string
 }
 
-func subjectOf(w runner.Warning) subject { return subject{w.Kind, w.Line, w.Text} }
+func subjectOf(w warnings.Warning) subject { return subject{w.Kind, w.Line, w.Text} }
 
 func (a *amendment) isEmpty() bool { return len(a.resets)+len(a.clusters)+len(a.lines) == 0 }
 
@@ -77,7 +77,7 @@ func (a *amendment) edits() (edits []Edit) {
 	for _, step := range a.original.Steps {
 		if slices.Contains(a.resets, step.Line) {
 			named := namingItsReset(step)
-			edits = append(edits, Edit{step.Line, named.String(), conditions[runner.DefaultReset]})
+			edits = append(edits, Edit{step.Line, named.String(), conditions[warnings.DefaultReset]})
 		}
 	}
 	for _, x := range a.lines {
@@ -95,7 +95,7 @@ func (a *amendment) extend(d *Decision, runs []*Run) (changed, ok bool) {
 	tried := slices.Clone(a.tried)
 	for _, x := range runs {
 		for _, w := range x.Result.Warnings {
-			counts := slices.ContainsFunc(d.Warnings, func(y runner.Warning) bool { return subjectOf(y) == subjectOf(w) })
+			counts := slices.ContainsFunc(d.Warnings, func(y warnings.Warning) bool { return subjectOf(y) == subjectOf(w) })
 			if counts && (w.Fails || x.Result.Class == format.Runbook) && !a.accept(w, runs, tried) && w.Fails {
 				return false, false
 			}
@@ -116,7 +116,7 @@ func (a *amendment) replaceFailedLines(runs []*Run) bool {
 		}
 	}
 	slices.Sort(failed)
-	var refuted []runner.Warning
+	var refuted []warnings.Warning
 	for _, line := range slices.Backward(slices.Compact(failed)) {
 		if i := line - lastLine(a.original) - 1; i >= 0 {
 			refuted, a.lines = append(refuted, a.lines[i].warnings...), slices.Delete(a.lines, i, i+1)
@@ -124,7 +124,7 @@ func (a *amendment) replaceFailedLines(runs []*Run) bool {
 			return false
 		}
 	}
-	return !slices.ContainsFunc(refuted, func(w runner.Warning) bool { return !a.excuse(w) })
+	return !slices.ContainsFunc(refuted, func(w warnings.Warning) bool { return !a.excuse(w) })
 }
 
 func (a *amendment) remove(line int) bool {
@@ -135,7 +135,7 @@ func (a *amendment) remove(line int) bool {
 	switch e := a.original.Expect[i].Do.(type) {
 	case format.NoLoss, format.ExactlyOnce:
 	case format.NoLossExcept:
-		a.raise(format.NoLossExcept{Allowances: e.Allowances}, runner.Warning{Kind: runner.RecordsLost})
+		a.raise(format.NoLossExcept{Allowances: e.Allowances}, warnings.Warning{Kind: warnings.RecordsLost})
 	default:
 		return false
 	}
@@ -144,10 +144,10 @@ func (a *amendment) remove(line int) bool {
 }
 
 // accept adds the edit for w, and reports whether there is one. The tried warnings have had an exact line, which was not enough.
-func (a *amendment) accept(w runner.Warning, runs []*Run, tried []subject) bool {
+func (a *amendment) accept(w warnings.Warning, runs []*Run, tried []subject) bool {
 	isOwnStep := func(step format.Step) bool { return step.Line == w.Line }
 	switch {
-	case w.Kind == runner.DefaultReset && slices.ContainsFunc(a.original.Steps, isOwnStep): // and not one inside a repeat
+	case w.Kind == warnings.DefaultReset && slices.ContainsFunc(a.original.Steps, isOwnStep): // and not one inside a repeat
 		a.resets = append(a.resets, w.Line)
 		return true
 	case w.AutoCreatesOn != "":
@@ -167,7 +167,7 @@ func (a *amendment) accept(w runner.Warning, runs []*Run, tried []subject) bool 
 	return true
 }
 
-func (a *amendment) excuse(w runner.Warning) bool {
+func (a *amendment) excuse(w warnings.Warning) bool {
 	if w.Excuse != "" {
 		a.add(format.Expect{Do: format.Excused{Properties: []string{w.Excuse}}}, w)
 	}
@@ -175,7 +175,7 @@ func (a *amendment) excuse(w runner.Warning) bool {
 }
 
 // add offers a line for w. Warnings that need the same line share it.
-func (a *amendment) add(line format.Expect, w runner.Warning) {
+func (a *amendment) add(line format.Expect, w warnings.Warning) {
 	i := slices.IndexFunc(a.lines, func(x offer) bool { return x.String() == line.String() })
 	if i < 0 {
 		i, a.lines = len(a.lines), append(a.lines, offer{Expect: line})
@@ -184,7 +184,7 @@ func (a *amendment) add(line format.Expect, w runner.Warning) {
 }
 
 // raise merges an upper limit or a list of properties into the line of its subject. It returns false for any other line.
-func (a *amendment) raise(limit format.Expectation, w runner.Warning) bool {
+func (a *amendment) raise(limit format.Expectation, w warnings.Warning) bool {
 	if _, isLimit := merged(limit, limit); !isLimit {
 		return false
 	}
@@ -238,9 +238,9 @@ func mergedAllowances(first, second []format.Allowance) []format.Allowance {
 
 // exactLine returns the line that states the value behind w. Unless every run has that value and no timer decides it, the line is for the
 // default schedule only, and accepts any value under a seed. ok is false if the default schedule has no value to state.
-func exactLine(w runner.Warning, runs []*Run) (line format.Expect, ok bool) {
+func exactLine(w warnings.Warning, runs []*Run) (line format.Expect, ok bool) {
 	valueIn := func(x *Run) format.Expectation {
-		i := slices.IndexFunc(x.Result.Warnings, func(y runner.Warning) bool { return subjectOf(y) == subjectOf(w) })
+		i := slices.IndexFunc(x.Result.Warnings, func(y warnings.Warning) bool { return subjectOf(y) == subjectOf(w) })
 		if i < 0 {
 			return nil
 		}

@@ -6,6 +6,8 @@ import (
 
 	"mirrorsim/checkers/property"
 	"mirrorsim/faults"
+	"mirrorsim/scenarios/diagnose"
+	"mirrorsim/scenarios/diagnose/warnings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 )
@@ -31,9 +33,9 @@ type Decision struct {
 	// Failures has the failed runs, with one list for each way to fail. Both are in the order of the runs.
 	Failures [][]*Run
 	// Caveats covers all runs but those under wrong lines.
-	Caveats runner.Caveats
+	Caveats diagnose.Caveats
 	// Warnings has those of the caveats that keep the scenario from passing.
-	Warnings []runner.Warning
+	Warnings []warnings.Warning
 
 	defaultPasses bool // the default schedule is among the runs, and has not failed
 }
@@ -87,15 +89,15 @@ func (p *Plan) StatusOf(x *Run) Status {
 	return Passed
 }
 
-func stands(w runner.Warning) bool { return !w.Ineffective }
+func stands(w warnings.Warning) bool { return !w.IsIneffective() }
 
 // IsUndecided reports whether a check of x has not finished, or x is the run of a runbook outside the fault model.
 func (p *Plan) IsUndecided(x *Run) bool {
 	isOpen := func(r *runner.Result) bool { return r.Stopped || runner.AnyIs(r.Verdicts, property.Unknown) }
 	if x.Wrong != "" { // a run under a wrong line is meant to break, unless a leader under test does that
-		return p.Design.Config.Leader != nil && isOpen(x.Result)
+		return p.Design.Config.Leader != nil && isOpen(x.Result.Result)
 	}
-	return isOpen(x.Result) || x.Known != nil && isOpen(x.Known.Result) || x.Result.Unpromised && x.Result.Class != format.Exempt
+	return isOpen(x.Result.Result) || x.Known != nil && isOpen(x.Known.Result.Result) || x.Result.Unpromised && x.Result.Class != format.Exempt
 }
 
 func (x *Run) onlyKnownFlaws() bool { return x.Known != nil && x.Known.New == nil }
@@ -150,25 +152,25 @@ func (x *Run) symptoms() (all []symptom) {
 }
 
 // Withdrawn returns the warnings of x about statements that were effective in another run.
-func (d *Decision) Withdrawn(x *Run) []runner.Warning {
-	return slices.DeleteFunc(slices.Clone(x.Result.Warnings), func(w runner.Warning) bool { return !d.withdraws(w) })
+func (d *Decision) Withdrawn(x *Run) []warnings.Warning {
+	return slices.DeleteFunc(slices.Clone(x.Result.Warnings), func(w warnings.Warning) bool { return !d.withdraws(w) })
 }
 
-func (d *Decision) withdraws(w runner.Warning) bool {
-	remains := func(x runner.Warning) bool { return x.Ineffective && x.Line == w.Line && x.Text == w.Text }
-	return w.Ineffective && !slices.ContainsFunc(d.Caveats.Warnings, remains)
+func (d *Decision) withdraws(w warnings.Warning) bool {
+	remains := func(x warnings.Warning) bool { return x.IsIneffective() && x.Line == w.Line && x.Text == w.Text }
+	return w.IsIneffective() && !slices.ContainsFunc(d.Caveats.Warnings, remains)
 }
 
 // Exposed returns the scenario of x in a form that fails by a violation or by one of its own lines, as a minimized file has to.
 // If x fails only by harm, that is an exempt copy with a line that rules out the first harm.
 func (x *Run) Exposed() *format.Scenario {
-	harms := slices.DeleteFunc(slices.Clone(x.Result.Warnings), func(w runner.Warning) bool { return !w.Fails })
+	harms := slices.DeleteFunc(slices.Clone(x.Result.Warnings), func(w warnings.Warning) bool { return !w.Fails })
 	if len(harms) == 0 || len(x.Result.Failures) > 0 || x.Violates() {
 		return x.Steps
 	}
 	// The harm of a step comes before that which only the end of the run shows, unless records are lost.
-	first := max(slices.IndexFunc(harms, func(w runner.Warning) bool { return w.Line > 0 }), 0)
-	if i := slices.IndexFunc(harms, func(w runner.Warning) bool { return w.Kind == runner.RecordsLost }); i >= 0 {
+	first := max(slices.IndexFunc(harms, func(w warnings.Warning) bool { return w.Line > 0 }), 0)
+	if i := slices.IndexFunc(harms, func(w warnings.Warning) bool { return w.Kind == warnings.RecordsLost }); i >= 0 {
 		first = i
 	}
 	exposed := withFinalLines(x.Steps, format.Expect{Do: harms[first].RuledOutBy})
@@ -209,7 +211,9 @@ func (d *Decision) AddHints(ctx context.Context) {
 func (x *Run) addHint(ctx context.Context, defaultPasses bool) {
 	exposed := x.Exposed()
 	if exposed == x.Steps {
-		x.AddHint(ctx, x.Steps, x.Options, defaultPasses)
+		if x.Hint = x.Result.Hint(ctx, x.Steps, x.Options, defaultPasses); x.Hint != "" {
+			x.Problem += "; " + x.Hint
+		}
 		return
 	}
 	if x.Seed == nil {
@@ -217,7 +221,7 @@ func (x *Run) addHint(ctx context.Context, defaultPasses bool) {
 	}
 	o := x.Options
 	o.Stop = func() bool { return ctx.Err() != nil }
-	if r, err := runner.Run(exposed, o); err == nil { // the verdict stands without a hint
-		x.Hint = runner.PhaseNote(ctx, exposed, x.Options, r)
+	if r, err := diagnose.Run(exposed, o); err == nil { // the verdict stands without a hint
+		x.Hint = diagnose.PhaseNote(ctx, exposed, x.Options, r.Result)
 	}
 }

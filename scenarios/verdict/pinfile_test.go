@@ -49,7 +49,7 @@ func (r *run) entry(t *testing.T) string {
 		return "(none is possible: no finding accounts for " + r.check.Result.Summary() + ")"
 	}
 	text := fmt.Sprintf("%s under %s: %s\n", r.scenario.Name, r.design.Revision, strings.Join(namesOf(findings), ", "))
-	for _, f := range failuresOf(r.check.Result) {
+	for _, f := range failuresOf(r.check.Result.Result) {
 		text += "\t" + f.text + "\n"
 	}
 	return text

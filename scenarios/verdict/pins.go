@@ -31,10 +31,11 @@ import (
 //   - Any other failure of the case as it is written, on the default schedule, is new.
 //   - The pins say nothing else about a run with a seed or with other options. Like all other runs, it is left to [explain.Classify],
 //     which accepts no unmet line.
-func JudgePinned(ctx context.Context, s *format.Scenario, d *runner.Design, o runner.Options, x runner.Check) (*explain.Verdict, error) {
+func JudgePinned(ctx context.Context, d *runner.Design, x *Run) (*explain.Verdict, error) {
+	s, o := x.Steps, x.Options
 	builtIn, notBuiltIn := catalogue.Find(x.Scenario)
 	if notBuiltIn != nil || d.Config.Leader != nil {
-		return explain.Classify(ctx, s, d, o, x.Result)
+		return explain.Classify(ctx, s, d, o, x.Result.Result)
 	}
 	written, err := builtIn.Scenario() // s may have injected faults
 	if err != nil {
@@ -52,7 +53,7 @@ func JudgePinned(ctx context.Context, s *format.Scenario, d *runner.Design, o ru
 	if err != nil || v.New == nil || x.Seed == nil && d.Config == own.Config {
 		return v, err
 	}
-	return explain.Classify(ctx, s, d, o, x.Result)
+	return explain.Classify(ctx, s, d, o, x.Result.Result)
 }
 
 // HasPin reports whether a built-in test case has a pin under a revision.
@@ -62,8 +63,8 @@ func HasPin(name, revision string) bool {
 }
 
 // judge compares a failed run of test case s with p, which is nil if the case has no pin.
-func (p *pin) judge(ctx context.Context, s *format.Scenario, d *runner.Design, x runner.Check) (*explain.Verdict, error) {
-	subject, got := s.Name+" under "+d.Revision, failuresOf(x.Result)
+func (p *pin) judge(ctx context.Context, s *format.Scenario, d *runner.Design, x *Run) (*explain.Verdict, error) {
+	subject, got := s.Name+" under "+d.Revision, failuresOf(x.Result.Result)
 	refuse := func(f failure, why string, args ...any) (*explain.Verdict, error) {
 		return &explain.Verdict{New: &f.Problem, Why: fmt.Sprintf(why, args...), Design: d, Result: x.Result}, nil
 	}
@@ -119,7 +120,7 @@ func failuresOf(r *runner.Result) (list []failure) {
 		}
 	}
 	for _, f := range r.Failures {
-		unmet := runner.Unmet(f)
+		unmet := f.Problem()
 		list = append(list, failure{unmet, runner.AtLine(f.Line) + unmet.Sentence})
 	}
 	return list

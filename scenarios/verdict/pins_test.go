@@ -7,6 +7,7 @@ import (
 
 	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/catalogue"
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
@@ -17,7 +18,7 @@ type run struct {
 	scenario *format.Scenario
 	design   *runner.Design
 	options  runner.Options
-	check    runner.Check
+	check    *Run
 }
 
 func runCase(t *testing.T, name, revision string) *run {
@@ -26,7 +27,7 @@ func runCase(t *testing.T, name, revision string) *run {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r := &run{check: runner.Check{Scenario: name}}
+	r := &run{check: &Run{Scenario: name}}
 	if r.scenario, err = f.Scenario(); err != nil {
 		t.Fatal(err)
 	}
@@ -34,7 +35,7 @@ func runCase(t *testing.T, name, revision string) *run {
 		t.Fatal(err)
 	}
 	r.options = runner.Options{Protocol: r.design.Config, CrossCheck: true}
-	if r.check.Result, err = runner.Run(r.scenario, r.options); err != nil {
+	if r.check.Result, err = diagnose.Run(r.scenario, r.options); err != nil {
 		t.Fatal(err)
 	}
 	return r
@@ -42,7 +43,8 @@ func runCase(t *testing.T, name, revision string) *run {
 
 func (r *run) judge(t *testing.T) *explain.Verdict {
 	t.Helper()
-	v, err := JudgePinned(t.Context(), r.scenario, r.design, r.options, r.check)
+	r.check.Steps, r.check.Options = r.scenario, r.options
+	v, err := JudgePinned(t.Context(), r.design, r.check)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -68,7 +70,7 @@ func TestAnyOtherFailureIsNew(t *testing.T) {
 		"no unmet line": {func(r *runner.Result) { r.Failures = nil }, "also has line "},
 	} {
 		r := runCase(t, "E2", "start-stop")
-		c.change(r.check.Result)
+		c.change(r.check.Result.Result)
 		if v := r.judge(t); v.New == nil || !strings.Contains(v.Why, c.why) {
 			t.Errorf("%s: got new failure %v because %q, want %q", name, v.New, v.Why, c.why)
 		}

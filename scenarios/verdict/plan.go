@@ -8,6 +8,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"mirrorsim/faults"
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/inject"
@@ -44,17 +45,28 @@ type Plan struct {
 
 // Run is one run of a plan.
 type Run struct {
-	runner.Check
+	Scenario string  // as a command names it
+	Seed     *uint64 // nil for the default schedule
+	Command  string  // that repeats the run
+	Result   *diagnose.Diagnosis
+	Problem  string // "" if it came out as the file says
+	Hint     string // how the failure depends on the schedule, or ""; Problem ends with it
+
+	// These are as in [runner.Check].
+	Wrong, Skipped string
+	Mended         *runner.Result
 
 	Steps   *format.Scenario // the plan's scenario, with any injected faults; nil under a wrong line
 	Options runner.Options
+	Policy  diagnose.Policy
 	Known   *explain.Verdict // the result of Plan.Classify, or nil
 }
 
 // Prepare returns the run of a seed, or of the default schedule for nil, without its result.
 func (p *Plan) Prepare(seed *uint64) (*Run, error) {
-	x := &Run{Steps: p.Scenario, Check: runner.Check{Scenario: p.Name, Seed: seed, Command: runner.Reproduce(p.Name, p.Design, seed)}}
-	x.Options = runner.Options{Protocol: p.Design.Config, Invariants: p.Invariants, CrossCheck: true, Strict: p.Strict && p.Classify == nil}
+	x := &Run{Steps: p.Scenario, Scenario: p.Name, Seed: seed, Command: runner.Reproduce(p.Name, p.Design, seed)}
+	x.Options = runner.Options{Protocol: p.Design.Config, Invariants: p.Invariants, CrossCheck: true}
+	x.Policy.Strict = p.Strict && p.Classify == nil
 	switch {
 	case seed == nil && p.Scenario.Class != format.Exempt:
 		x.Command += " --seeds 0"
@@ -76,7 +88,7 @@ func (p *Plan) Prepare(seed *uint64) (*Run, error) {
 }
 
 // Finish gives x its result, and looks for the known flaws behind it if the plan accepts those.
-func (p *Plan) Finish(ctx context.Context, x *Run, r *runner.Result) (err error) {
+func (p *Plan) Finish(ctx context.Context, x *Run, r *diagnose.Diagnosis) (err error) {
 	x.Result, x.Problem = r, r.Problem()
 	if p.Classify != nil && r.Violated() {
 		x.Known, err = p.Classify(ctx, x)
@@ -102,7 +114,7 @@ func (p *Plan) Run(ctx context.Context) ([]*Run, error) {
 	if err != nil {
 		return nil, err
 	}
-	runs := make([]*Run, 1+p.SeedCount(first.Result))
+	runs := make([]*Run, 1+p.SeedCount(first.Result.Result))
 	runs[0] = first
 	workers, failed := errgroup.WithContext(ctx)
 	workers.SetLimit(max(p.Jobs, 1))
@@ -134,7 +146,7 @@ func (p *Plan) run(ctx context.Context, seed *uint64) (*Run, error) {
 			p.Progress(at)
 		}
 	}
-	r, err := runner.Run(x.Steps, o)
+	r, err := x.Policy.Run(x.Steps, o)
 	if err = cmp.Or(err, ctx.Err()); err != nil {
 		return nil, err
 	}
@@ -151,7 +163,11 @@ func (p *Plan) RunWrongLines(ctx context.Context) (runs []*Run, err error) {
 		if c.Wrong != "" && p.Scenario.Class != format.Exempt { // every run of a runbook checks these lines
 			c.Command = runner.Reproduce(p.Name, p.Design, nil) + " --seeds 0"
 		}
-		runs = append(runs, &Run{Check: c})
+		x := &Run{Scenario: c.Scenario, Command: c.Command, Problem: c.Problem, Wrong: c.Wrong, Skipped: c.Skipped, Mended: c.Mended}
+		if c.Result != nil {
+			x.Result = &diagnose.Diagnosis{Result: c.Result}
+		}
+		runs = append(runs, x)
 	}
 	return runs, cmp.Or(err, ctx.Err())
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"mirrorsim/model/protocol"
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
@@ -18,17 +19,17 @@ func conformance(s *format.Scenario, revision string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	r, err := runner.Run(s, runner.Options{Protocol: d.Config, CrossCheck: true, Strict: true})
+	r, err := diagnose.Policy{Strict: true}.Run(s, runner.Options{Protocol: d.Config, CrossCheck: true})
 	if err != nil {
 		return "", err
 	}
 	cell := "ok"
 	switch {
 	case len(r.ViolatedProperties()) > 0:
-		cell, err = findingNames(s, d, r)
+		cell, err = findingNames(s, d, r.Result)
 	case r.Violated():
 		err = fmt.Errorf("it fails on expectations alone: %s", r.Summary())
-	case r.Unknown():
+	case r.Unknown() || len(r.Warnings) > 0:
 		err = fmt.Errorf("its pass is inconclusive: %v", r.Warnings)
 	}
 	if err != nil {

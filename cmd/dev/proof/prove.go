@@ -13,6 +13,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"mirrorsim/scenarios/report"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -28,13 +29,13 @@ type prover struct {
 	root, binary string
 
 	mutex sync.Mutex
-	right map[string]func() (*runner.Report, error) // runs without anything wrong, by scenario
+	right map[string]func() (*report.Run, error) // runs without anything wrong, by scenario
 }
 
 // newProver builds the wrong command, with all defects, into dir.
 func newProver(root, dir string, defects []*defect) (*prover, error) {
 	binary, err := buildWrong(root, dir, defects)
-	return &prover{root: root, binary: binary, right: map[string]func() (*runner.Report, error){}}, err
+	return &prover{root: root, binary: binary, right: map[string]func() (*report.Run, error){}}, err
 }
 
 // prove runs the proofs, one a core, and answers what they came to, in their order. The error says that the command does not
@@ -74,7 +75,7 @@ func (v *prover) one(p *proof) (outcome, error) {
 		o.sentence = reported(wrong)
 		return o, nil
 	}
-	counts := func(x runner.ReportProperty) bool { return x.ID == p.property && x.Verdict == "violated" }
+	counts := func(x report.Property) bool { return x.ID == p.property && x.Verdict == "violated" }
 	for _, x := range wrong.Violations { // which include the excused ones
 		if x.Property == p.property && slices.ContainsFunc(wrong.Properties, counts) {
 			o.sentence = x.Sentence
@@ -120,11 +121,11 @@ func environment(p *proof) []string {
 }
 
 // without is the run of p's scenario without anything wrong, done once for all proofs that use it.
-func (v *prover) without(p *proof) (*runner.Report, error) {
+func (v *prover) without(p *proof) (*report.Run, error) {
 	v.mutex.Lock()
 	run := v.right[p.scenario]
 	if run == nil {
-		run = sync.OnceValues(func() (*runner.Report, error) { return v.run(p.scenario, nil, nil) })
+		run = sync.OnceValues(func() (*report.Run, error) { return v.run(p.scenario, nil, nil) })
 		v.right[p.scenario] = run
 	}
 	v.mutex.Unlock()
@@ -132,7 +133,7 @@ func (v *prover) without(p *proof) (*runner.Report, error) {
 }
 
 // run runs the wrong command.
-func (v *prover) run(scenario string, sets, environment []string) (*runner.Report, error) {
+func (v *prover) run(scenario string, sets, environment []string) (*report.Run, error) {
 	c := v.command(scenario, sets, environment)
 	c.Args = append(c.Args, "--json")
 	var diagnostics strings.Builder
@@ -142,7 +143,7 @@ func (v *prover) run(scenario string, sets, environment []string) (*runner.Repor
 	if err != nil && !errors.As(err, &exit) {
 		return nil, err
 	}
-	r := new(runner.Report)
+	r := new(report.Run)
 	if json.Unmarshal(out, r) != nil {
 		return nil, fmt.Errorf("%s %s: no report, %w: %s", strings.Join(environment, " "), c, err, &diagnostics)
 	}
@@ -159,7 +160,7 @@ func (v *prover) command(scenario string, sets, environment []string) *exec.Cmd 
 }
 
 // reported is what a run says instead: its violations by their properties, or what was expected and is not so.
-func reported(r *runner.Report) string {
+func reported(r *report.Run) string {
 	var list []string
 	for _, p := range r.Properties {
 		if p.Violations > 0 {

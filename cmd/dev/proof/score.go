@@ -14,6 +14,7 @@ import (
 
 	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/report"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -92,7 +93,7 @@ func (s *scorer) caused(d *defect, source []string) string {
 // failure returns the first property that a run violates, hang or panicked; "" if it does not fail.
 func (s *scorer) failure(defect string, source []string) string {
 	out, status, _ := s.simulate(defect, s.timeout, append([]string{"run", "--json"}, source...)...)
-	var r runner.Report
+	var r report.Run
 	switch {
 	case status == 0 || status == 4:
 		return ""

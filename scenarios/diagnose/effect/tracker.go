@@ -15,7 +15,8 @@ import (
 
 // Run is what a tracker reads of its run.
 type Run interface {
-	layout.Run
+	layout.Reader
+	Booted() bool
 	Calls() *calls.Tracker
 }
 

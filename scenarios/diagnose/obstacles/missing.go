@@ -8,13 +8,14 @@ import (
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/failure"
+	"mirrorsim/scenarios/internal/operands"
+	"mirrorsim/scenarios/runner"
 )
 
 // MissingRequest says which topics lack the start or stop that a failed statement needs. For an expectation, it also says if that request
 // was only unfinished. It returns "" if the statement is not about MIRRORING or STOPPED, or if neither is the case.
-func (k *Tracker) MissingRequest(failed failure.Facts) string {
-	for _, part := range failure.Parts(failed.Do()) {
+func (k *Tracker) MissingRequest(failed runner.Failure) string {
+	for _, part := range operands.Parts(failed.Do()) {
 		x, isState := part.(format.StateIs)
 		switch awaited := failed.Awaited() != nil; {
 		case isState && x.State == record.Mirroring:

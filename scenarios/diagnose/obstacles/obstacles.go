@@ -104,8 +104,8 @@ func (k *Tracker) electionsFor(r reading) (quoted []string) {
 // its own timeout late, so that changes nothing.
 func (k *Tracker) timesOut(asker, broker id.Node) bool {
 	settings := k.run.Layout().Settings
-	_, there := k.run.Sim().LinkState(asker, broker)
-	_, back := k.run.Sim().LinkState(broker, asker)
+	_, there := k.run.World().LinkState(asker, broker)
+	_, back := k.run.World().LinkState(broker, asker)
 	slowInputs := 2 * k.slowness[slowPart{broker, event.SlowInputs}] // the request, and the end of an empty fetch's wait
 	delay := there + back + slowInputs + k.slowness[slowPart{broker, event.SlowAnswers}]
 	return delay > 0 && delay+settings.FetchMaxWait+2*settings.LatencyBetween > k.fetchTimeout()

@@ -7,7 +7,9 @@ import (
 	"strings"
 	"testing"
 
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/diagnose/result"
+	"mirrorsim/scenarios/diagnose/warnings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 )
@@ -95,7 +97,7 @@ func TestEachRequestInEachState(t *testing.T) {
 	}
 }
 
-func (c stateCase) check(t *testing.T, lines []string, w runner.Warning) {
+func (c stateCase) check(t *testing.T, lines []string, w warnings.Warning) {
 	t.Log(w.In("runbook"))
 	if !regexp.MustCompile(c.fact).MatchString(w.Problem) {
 		t.Errorf("want the fact %q", c.fact)
@@ -248,7 +250,7 @@ func TestAnEarlyStopUnderSeeds(t *testing.T) {
 		for seed := range uint64(40) {
 			options := runner.Options{}.WithSeed(seed)
 			for _, w := range runWith(t, append(lines, "wait 1m"), options).Warnings {
-				if w.Kind != runner.RequestFailed {
+				if w.Kind != warnings.RequestFailed {
 					continue
 				}
 				refused++
@@ -274,7 +276,7 @@ func script(revision string, parts ...string) []string {
 
 // refusalOfLast returns the warning that the last line was refused. The run goes on with a live source, so that a description of its
 // end would differ.
-func refusalOfLast(t *testing.T, lines []string) (_ runner.Warning, ok bool) {
+func refusalOfLast(t *testing.T, lines []string) (_ warnings.Warning, ok bool) {
 	t.Helper()
 	r := run(t, slices.Concat(lines, []string{"fault heal east", "wait 10s"}))
 	if len(r.Failures) > 0 {
@@ -285,21 +287,21 @@ func refusalOfLast(t *testing.T, lines []string) (_ runner.Warning, ok bool) {
 			return w, true
 		}
 	}
-	return runner.Warning{}, false
+	return warnings.Warning{}, false
 }
 
-func run(t *testing.T, lines []string) *runner.Result {
+func run(t *testing.T, lines []string) *diagnose.Diagnosis {
 	t.Helper()
 	return runWith(t, lines, runner.Options{})
 }
 
-func runWith(t *testing.T, lines []string, options runner.Options) *runner.Result {
+func runWith(t *testing.T, lines []string, options runner.Options) *diagnose.Diagnosis {
 	t.Helper()
 	s, err := format.ParseLines("runbook", slices.Values(lines))
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := runner.Run(s, options)
+	r, err := diagnose.Run(s, options)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -7,13 +7,13 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/failure"
+	"mirrorsim/scenarios/internal/operands"
 )
 
 // describeReplication names a rule of Kafka's replication that keeps a wait for some partitions from ending, or returns "".
 func (k *Tracker) describeReplication(condition format.Condition, awaited []format.TP) string {
 	layout, describe := k.run.Layout(), k.describeWaitingRecords
-	for _, part := range failure.Parts(condition) {
+	for _, part := range operands.Parts(condition) {
 		if isr, ok := part.(format.ISRIs); ok {
 			describe = func(pt *ledger.Part, c id.Cluster) string { return k.describeIdleMember(pt, c, isr.N) }
 		}

@@ -117,7 +117,7 @@ func (k *Tracker) hasController(c id.Cluster, broker id.Node) bool {
 		}
 	}
 	return slices.ContainsFunc(voters, func(controller id.Node) bool {
-		supports := func(voter id.Node) bool { return voter != controller && k.run.Sim().Supports(voter, controller) }
+		supports := func(voter id.Node) bool { return voter != controller && k.run.World().Supports(voter, controller) }
 		return k.answers(controller, broker) && (cluster.Controllers <= 2 || slices.ContainsFunc(voters, supports))
 	})
 }

@@ -16,7 +16,8 @@ import (
 
 // Run is what a tracker reads of its run.
 type Run interface {
-	layout.Run
+	layout.Reader
+	Booted() bool
 	Calls() *calls.Tracker
 	// MirrorFilters returns the filters that a mirror has now.
 	MirrorFilters(format.MirrorRef) (m format.Mirror, exists bool)

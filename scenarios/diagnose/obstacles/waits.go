@@ -10,7 +10,7 @@ import (
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/failure"
+	"mirrorsim/scenarios/internal/operands"
 )
 
 // Blockers describes the copies that a wait has just failed on. named are the partitions of its statement and of its failure. The result
@@ -43,11 +43,11 @@ type awaitedCopy struct {
 func explainWait(condition format.Condition, copies []awaitedCopy) result.Explanation {
 	goal := AwaitCopy
 	matters := func(c awaitedCopy) bool { return c.class() != mirroring && c.class() != isSource }
-	for _, part := range failure.Parts(condition) {
+	for _, part := range operands.Parts(condition) {
 		switch x := part.(type) {
 		case format.ISRIs, format.LeaderIs: // these are about the brokers of one cluster
 			return result.Explanation{}
-		case failure.Writable:
+		case operands.Writable:
 			goal, matters = AwaitWritable, func(c awaitedCopy) bool { return c.named && (!c.isIdle() || !c.isSettled()) }
 		case format.StateIs:
 			matters = func(c awaitedCopy) bool {

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/diagnose/result"
-	"mirrorsim/scenarios/runner"
 )
 
 // variant returns a file of testdata/applications without its expectations on reads, and with some text replaced.
@@ -26,7 +26,7 @@ func variant(t *testing.T, name string, edits ...string) string {
 }
 
 // passing runs a scenario that must meet its expectations and every property.
-func passing(t *testing.T, text string) *runner.Result {
+func passing(t *testing.T, text string) *diagnose.Diagnosis {
 	t.Helper()
 	r := run(t, text)
 	if r.Violated() {

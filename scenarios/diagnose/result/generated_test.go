@@ -6,6 +6,7 @@ import (
 
 	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/generate"
 	"mirrorsim/scenarios/runner"
 )
@@ -14,7 +15,7 @@ import (
 func TestTheTableOfAGeneratedScenario(t *testing.T) {
 	testenv.Long(t)
 	for seed := range uint64(150) {
-		r, err := runner.Run(generate.Generate(seed, faults.Swarm), runner.Options{}.WithLevel(seed, faults.Swarm))
+		r, err := diagnose.Run(generate.Generate(seed, faults.Swarm), runner.Options{}.WithLevel(seed, faults.Swarm))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"mirrorsim/faults"
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/inject"
 	"mirrorsim/scenarios/runner"
@@ -32,12 +33,12 @@ const (
 	newPartition = "create-partitions input on B partitions=2\nuntil writable B/input-1\nproduce feed B/input-1 2\n"
 )
 
-func counts(r *runner.Result) string {
+func counts(r *diagnose.Diagnosis) string {
 	p := r.Table().Processors[0]
 	return fmt.Sprintf("%d without a result, %d with several, %d without an input", p.NoResult, p.Several, p.NoInput)
 }
 
-func warnings(r *runner.Result) string { return fmt.Sprint(r.Warnings) }
+func warningsOf(r *diagnose.Diagnosis) string { return fmt.Sprint(r.Warnings) }
 
 // Each kind of outcome was seen on the prototype, where a planned failback did not change it either.
 func TestWhatAFailoverDoesToAProcessor(t *testing.T) {
@@ -131,7 +132,7 @@ func TestAProcessorThatIsNotCheckedGetsAWarning(t *testing.T) {
 		"the processor has no input":                                       oneCluster + start + expectation,
 		"starts nothing, because later does not exist there":               oneCluster + "process app A/input to later\n",
 	} {
-		if got := warnings(passing(t, text)); !strings.Contains(got, want) {
+		if got := warningsOf(passing(t, text)); !strings.Contains(got, want) {
 			t.Errorf("no %q in %s", want, got)
 		}
 	}
@@ -214,7 +215,7 @@ wait 1s
 fault crash app
 `
 	text := oneCluster + steps + expectation
-	if got := warnings(run(t, text)); !strings.Contains(got, "cannot judge 1 input, because the outcome of a commit is unknown") {
+	if got := warningsOf(run(t, text)); !strings.Contains(got, "cannot judge 1 input, because the outcome of a commit is unknown") {
 		t.Errorf("warnings: %s", got)
 	}
 }
@@ -242,12 +243,12 @@ func TestAnAllowanceOfExactlyOnceCoversOnlyItsOwnFault(t *testing.T) {
 func TestASecondProcessorOfTheSameWorkGetsAWarningExceptInADrill(t *testing.T) {
 	const second, warning = "process other B/input to output\nwait 1s\n", "does not count the results that other writes"
 	declared := []string{"client feed", "client other processor on B\nclient feed"}
-	if got := warnings(passing(t, switchedTo(t, second, declared...))); !strings.Contains(got, warning) {
+	if got := warningsOf(passing(t, switchedTo(t, second, declared...))); !strings.Contains(got, warning) {
 		t.Errorf("no %q in %s", warning, got)
 	}
 	drill := second + "leave other\nstart input output in ab\nuntil same-log A/output B/output\nexpect no-loss except discarded B/output<=8\n"
-	if r := passing(t, switchedTo(t, drill, declared...)); strings.Contains(warnings(r), "other") {
-		t.Errorf("warnings: %s", warnings(r))
+	if r := passing(t, switchedTo(t, drill, declared...)); strings.Contains(warningsOf(r), "other") {
+		t.Errorf("warnings: %s", warningsOf(r))
 	}
 }
 
@@ -273,7 +274,7 @@ process app B/input to output
 wait 1s
 `
 	const rejoined = "the old member of app rejoined on A"
-	if got := warnings(passing(t, steps+"fault heal A\nwait 1m\n"+expectation)); !strings.Contains(got, rejoined) {
+	if got := warningsOf(passing(t, steps+"fault heal A\nwait 1m\n"+expectation)); !strings.Contains(got, rejoined) {
 		t.Errorf("the runbook restarts the source: warnings %s", got)
 	}
 	s, err := format.Parse("test.scn", []byte(steps+expectation))
@@ -285,11 +286,11 @@ wait 1s
 		if err != nil {
 			t.Fatal(err)
 		}
-		r, err := runner.Run(faulty, runner.Options{})
+		r, err := diagnose.Run(faulty, runner.Options{})
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := warnings(r); strings.Contains(got, rejoined) {
+		if got := warningsOf(r); strings.Contains(got, rejoined) {
 			t.Errorf("seed %d restarts the source: warnings %s", seed, got)
 		}
 	}
@@ -298,7 +299,7 @@ wait 1s
 func TestAnAllowanceCanNameAProcessorsOutput(t *testing.T) {
 	const allowances = "expect exactly-once app except no-result<=3\nexpect no-loss except lost A/output<=3\n"
 	text := strings.Replace(read(t, "applications/output-lags.scn"), expectation, allowances, 1)
-	if got := warnings(passing(t, text)); strings.Contains(got, "cannot exceed") {
+	if got := warningsOf(passing(t, text)); strings.Contains(got, "cannot exceed") {
 		t.Errorf("warnings %s", got)
 	}
 }

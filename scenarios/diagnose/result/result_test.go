@@ -12,6 +12,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"mirrorsim/model/id"
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
@@ -26,13 +27,13 @@ func read(t *testing.T, name string) string {
 	return string(text)
 }
 
-func run(t *testing.T, text string) *runner.Result {
+func run(t *testing.T, text string) *diagnose.Diagnosis {
 	t.Helper()
 	s, err := format.Parse("test.scn", []byte(text))
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := runner.Run(s, runner.Options{})
+	r, err := diagnose.Run(s, runner.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -159,7 +160,7 @@ func TestNoLossWarnsOfAPartitionThatWasNotPromoted(t *testing.T) {
 		"it has no records":           strings.Replace(late, "produce pe east/orders-1 4\n", "", 1),
 		"it is added afterwards":      grownAfterTheFailover(t),
 	} {
-		if got := warnings(passing(t, text)); !namesThePartition.MatchString(got) {
+		if got := warningsOf(passing(t, text)); !namesThePartition.MatchString(got) {
 			t.Errorf("%s: warnings %s", name, got)
 		}
 	}

@@ -50,7 +50,7 @@ const (
 // accept records the harms that are present now, and that a line shows.
 func (r *Review) accept(line metLine) {
 	r.acceptance.add(r.lossesShownBy(line))
-	for _, e := range format.PerPartition(line.Expectation, r.View()) {
+	for _, e := range format.PerPartition(line.Expectation, r.Checked()) {
 		part := metLine{e, line.how}
 		r.acceptance.add(r.failuresShownBy(part))
 		r.acceptance.add(r.unalignedLogsShownBy(part))
@@ -70,7 +70,7 @@ func (r *Review) acceptExpectation(e format.Expectation, skipped bool) {
 		return
 	}
 	r.accept(metLine{e, skippedInPlace})
-	if r.canShowLateHarm(e) && e.Check(r.View()) != nil {
+	if r.canShowLateHarm(e) && e.Check(r.Checked()) != nil {
 		r.acceptance.await(e)
 	}
 }
@@ -80,7 +80,7 @@ func (r *Review) Unmet(e *format.Expect) {
 	if r == nil {
 		return
 	}
-	for _, part := range format.PerPartition(e.Do, r.View()) {
+	for _, part := range format.PerPartition(e.Do, r.Checked()) {
 		r.acceptRepeats(metLine{part, checkedInPlace})
 	}
 }
@@ -105,7 +105,7 @@ func acceptsSome(e format.Expectation) bool {
 
 // canShowLateHarm reports whether e is a count, a config or a failure. Checking those has no effect on the run.
 func (r *Review) canShowLateHarm(e format.Expectation) bool {
-	return slices.ContainsFunc(format.PerPartition(e, r.View()), func(part format.Expectation) bool {
+	return slices.ContainsFunc(format.PerPartition(e, r.Checked()), func(part format.Expectation) bool {
 		switch part.(type) {
 		case format.ConfigIs, format.ReportIs, format.GroupReadIs:
 			return true
@@ -134,7 +134,7 @@ func (r *Review) StepCompleted() {
 	}
 	var stillFalse []format.Expectation
 	for _, e := range r.acceptance.awaited {
-		if e.Check(r.View()) == nil {
+		if e.Check(r.Checked()) == nil {
 			r.accept(metLine{e, cameTrue})
 		} else {
 			stillFalse = append(stillFalse, e)

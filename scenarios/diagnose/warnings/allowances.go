@@ -35,12 +35,12 @@ func (r *Review) checkAvoidableLosses() {
 		return
 	}
 	for _, e := range all {
-		accepts := losses.AcceptedBy(e.Do, all, r.View())
+		accepts := losses.AcceptedBy(e.Do, all, r.Checked())
 		accepted := slices.DeleteFunc(slices.Clone(unstated), func(x result.Avoidable) bool { return !accepts(x.Breach) })
 		if len(accepted) > 0 {
 			d := diagnosis{problem: "accepts " + result.DescribeAvoidable(accepted), ruledOutBy: format.NoLoss{}}
 			d.remedy = "a recovery point objective is only for the lag of a running mirror, so remove that cause"
-			if count, ok := losses.LineThatCounts(accepted[0].Breach, r.View()); ok {
+			if count, ok := losses.LineThatCounts(accepted[0].Breach, r.Checked()); ok {
 				d = r.acceptedAtEnd(d, count)
 			}
 			r.diagnosedHarm(AvoidableLoss, e.Line, e.String(), d)
@@ -78,7 +78,7 @@ func (r *Review) isCounted(b expect.Breach) bool {
 
 // orCountAtEnd is the clause of a remedy that names the line which counts b. It is "" if no count has the category of b.
 func (r *Review) orCountAtEnd(b expect.Breach) string {
-	if count, ok := r.Losses().LineThatCounts(b, r.View()); ok {
+	if count, ok := r.Losses().LineThatCounts(b, r.Checked()); ok {
 		return ", or " + r.acceptAtEnd(count)
 	}
 	return ""

@@ -53,8 +53,8 @@ func (r *Review) exists(t topicOn) bool {
 // canAsk reports whether the client runs, and can reach a broker of the topic's cluster.
 func (r *Review) canAsk(x missingTopic) bool {
 	_, paused := r.paused[x.client]
-	_, unreachable := r.Sim().Unreachable(x.client, r.Layout().BrokersOf(x.cluster))
-	return r.Sim().Node(x.client) != nil && !paused && !unreachable
+	_, unreachable := r.World().Unreachable(x.client, r.Layout().BrokersOf(x.cluster))
+	return r.World().Node(x.client) != nil && !paused && !unreachable
 }
 
 func (r *Review) observeAutoCreations(e *event.Event) {
@@ -80,7 +80,7 @@ func (r *Review) topicDeleted(deleted topicOn) {
 		}
 	}
 	for _, c := range layout.Scenario.Clients {
-		if n := layout.Node[c.Name]; step != nil && client.Uses(r.Sim().Node(n), deleted.cluster, deleted.topic) {
+		if n := layout.Node[c.Name]; step != nil && client.Uses(r.World().Node(n), deleted.cluster, deleted.topic) {
 			r.autoCreations.pending = append(r.autoCreations.pending, missingTopic{deleted, n, step})
 		}
 	}
@@ -89,7 +89,7 @@ func (r *Review) topicDeleted(deleted topicOn) {
 func (r *Review) askForPendingTopics() {
 	x := &r.autoCreations
 	x.pending = slices.DeleteFunc(x.pending, func(m missingTopic) bool {
-		asks := r.canAsk(m) && client.Uses(r.Sim().Node(m.client), m.cluster, m.topic)
+		asks := r.canAsk(m) && client.Uses(r.World().Node(m.client), m.cluster, m.topic)
 		if asks {
 			x.asked = append(x.asked, m)
 		}

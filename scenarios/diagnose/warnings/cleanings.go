@@ -11,34 +11,31 @@ import (
 	"mirrorsim/scenarios/format"
 )
 
-// Retention runs a retention step by calling do, and warns if it removes nothing.
-func (r *Review) Retention(a *format.Retention, do func()) {
-	if r == nil {
-		do()
-		return
-	}
-	before := r.cleaned(a.Partition)
-	do()
-	if r.cleaned(a.Partition) == before {
-		r.StepUnused("removed nothing", "it needs a writable leader and a whole committed batch below before=")
-	}
+// cleaningStep is what a retention or compact step has found before it ran.
+type cleaningStep struct {
+	before     cleaning
+	mustRemove bool // false if a retention check has left it nothing to do
 }
 
-// Compaction runs a compact step by calling do, and warns if it removes nothing, or keeps a marker that it was asked to remove.
-// A step that a retention check has left nothing to do gets no warning.
-func (r *Review) Compaction(a *format.Compact, do func()) {
-	if r == nil {
-		do()
-		return
-	}
+func (r *Review) beginCompaction(a *format.Compact) {
 	c, p := r.Partition(a.Partition)
-	before := r.cleaned(a.Partition)
-	mustRemove := !r.compacted[place{c, p}] && (a.Keep != nil || !r.holdsFailoverValue(a.Partition))
-	do()
-	delete(r.compacted, place{c, p})
-	r.checkKeptMarkers(a)
-	if mustRemove && r.cleaned(a.Partition) == before {
-		r.StepUnused("removed nothing", "the newest batch is never cleaned, so overwrite a key and then produce once more")
+	r.cleaning = cleaningStep{r.cleaned(a.Partition), !r.compacted[place{c, p}] && (a.Keep != nil || !r.holdsFailoverValue(a.Partition))}
+}
+
+// checkCleaning warns of a retention or compact step that has removed nothing, or has kept a marker that it was asked to remove.
+func (r *Review) checkCleaning(act format.Act) {
+	switch a := act.(type) {
+	case *format.Retention:
+		if r.cleaned(a.Partition) == r.cleaning.before {
+			r.StepUnused("removed nothing", "it needs a writable leader and a whole committed batch below before=")
+		}
+	case *format.Compact:
+		c, p := r.Partition(a.Partition)
+		delete(r.compacted, place{c, p})
+		r.checkKeptMarkers(a)
+		if r.cleaning.mustRemove && r.cleaned(a.Partition) == r.cleaning.before {
+			r.StepUnused("removed nothing", "the newest batch is never cleaned, so overwrite a key and then produce once more")
+		}
 	}
 }
 

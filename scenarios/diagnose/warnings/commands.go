@@ -29,7 +29,7 @@ func (r *Review) observePauses(e *event.Event) {
 
 // commanded records that the current step has sent a client a command that has no response. It warns if the client is down.
 func (r *Review) commanded(client id.Node) {
-	if r.Sim().Node(client) == nil {
+	if r.World().Node(client) == nil {
 		r.StepUnused("has no effect, because "+r.Layout().Names.Node(client)+" is down", "wait until it has restarted")
 	} else if queued, paused := r.paused[client]; paused && !r.Injected(r.Current()) {
 		r.paused[client] = append(queued, r.Current())
@@ -38,7 +38,7 @@ func (r *Review) commanded(client id.Node) {
 
 // checkPausedClients warns of the steps whose client is still paused.
 func (r *Review) checkPausedClients() {
-	for n := range id.Node(r.Sim().Nodes()) {
+	for n := range id.Node(r.World().Nodes()) {
 		r.warnUnhandled(n)
 	}
 }

@@ -74,7 +74,7 @@ func (r *Review) observePromotion(e *event.Event) {
 	case intent.Desired == record.WantMirroring && i < 0:
 		r.mirrored = append(r.mirrored, this)
 	case intent.Desired == record.WantStopped && i >= 0:
-		if booted := r.Sim() != nil; booted { // the stop of an initial state has missed nothing
+		if booted := r.Booted(); booted { // the stop of an initial state has missed nothing
 			this.started = r.mirrored[i].started
 			r.missed = append(r.missed, missedConfigs(r.Ledger(), this, e.Index)...)
 		}

@@ -27,7 +27,7 @@ func (r *Review) Assigned(client string, partitions ...format.TP) {
 			r.ClientNeeds(client, tp)
 		}
 		r.commanded(r.Layout().Node[client])
-		r.consumed[client] = lastConsume{r.Sim().Now(), r.View().Read(client)}
+		r.consumed[client] = lastConsume{r.World().Now(), r.Checked().Read(client)}
 		r.runs[clientOn{r.Layout().Node[client], r.Layout().ClusterOf(partitions[0].Cluster)}] = true
 	}
 }
@@ -138,7 +138,7 @@ type lastConsume struct {
 func (r *Review) hadNoTimeToRead(client string) (vacuous bool, why, remedy string) {
 	const enough = id.Second // to join a group, fetch its offset and get the first records
 	last := r.consumed[client]
-	vacuous = r.Sim().Now()-last.at < enough && r.View().Read(client) == last.read
+	vacuous = r.World().Now()-last.at < enough && r.Checked().Read(client) == last.read
 	return vacuous, client + " has had no time to read since its last `consume`", "put `until read` or `wait 1s` before it"
 }
 

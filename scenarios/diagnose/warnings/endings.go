@@ -33,7 +33,7 @@ func (r *Review) checkHangingTransactions() {
 				continue
 			}
 			count := format.ReportIs{Heading: format.Hanging, TP: r.tpOf(at)}
-			count.N = r.View().Listed(count.Heading, count.TP)
+			count.N = r.Checked().Listed(count.Heading, count.TP)
 			d := diagnosis{
 				problem:    fmt.Sprintf("ends with a hanging transaction, which blocks read_committed consumers at offset %d", x.First),
 				remedy:     r.orAccept("end with `live` to check that", r.acceptAtEnd(count)),

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/diagnose/warnings"
 )
 
 func TestACommitOnTheWrongClusterIsAWarning(t *testing.T) {
@@ -22,7 +22,7 @@ stop t in m
 until writable B/t
 produce tx B/t-0 2
 `
-	requireWarnings(t, "aligned", runbook+"commit tx\nexpect no-loss\n", runner.RequestFailed)
+	requireWarnings(t, "aligned", runbook+"commit tx\nexpect no-loss\n", warnings.RequestFailed)
 	requireWarnings(t, "aligned", runbook+"commit tx on B\nexpect no-loss\n")
 }
 
@@ -47,7 +47,7 @@ elect A/t-0 to=a0
 produce p A/t-0 1
 wait 1m
 `
-	requireWarnings(t, "aligned", runbook, runner.HangingTransaction)
+	requireWarnings(t, "aligned", runbook, warnings.HangingTransaction)
 	requireWarnings(t, "aligned", runbook+"expect hanging A/t-0=1\n")
 	requireWarnings(t, "hardened", runbook)
 }
@@ -56,10 +56,10 @@ func TestAHealThatAlsoEndsACutIsAWarning(t *testing.T) {
 	const end = "wait 1m\nexpect leo B/t-0>=3\n"
 	for name, c := range map[string]struct {
 		steps string
-		want  []runner.WarningKind
+		want  []warnings.Kind
 	}{
-		"the clusters are cut":     {"fault crash a0\nfault cut A>B for 20s\nfault heal a0\n", []runner.WarningKind{runner.FaultUnfinished}},
-		"the cluster is isolated":  {"fault isolate A\nfault crash a0\nfault heal a0\n", []runner.WarningKind{runner.FaultUnfinished}},
+		"the clusters are cut":     {"fault crash a0\nfault cut A>B for 20s\nfault heal a0\n", []warnings.Kind{warnings.FaultUnfinished}},
+		"the cluster is isolated":  {"fault isolate A\nfault crash a0\nfault heal a0\n", []warnings.Kind{warnings.FaultUnfinished}},
 		"the cut is over":          {"fault crash a0\nfault cut A>B for 20s\nwait 21s\nfault heal a0\n", nil},
 		"the cut names the broker": {"fault crash a0\nfault cut a0\nfault heal a0\n", nil},
 		"the broker is running":    {"fault cut A>B for 20s\nfault heal a0\n", nil},
@@ -72,17 +72,17 @@ func TestStepsThatTestNothingAreWarnings(t *testing.T) {
 	const failover = "stop t in m\nuntil writable B/t-0\n"
 	for name, c := range map[string]struct {
 		steps string
-		want  []runner.WarningKind
+		want  []warnings.Kind
 	}{
-		"the consumer is down":      {"fault crash g for 10s\nconsume g A/t\nwait 1m\n", []runner.WarningKind{runner.StepUnused}},
+		"the consumer is down":      {"fault crash g for 10s\nconsume g A/t\nwait 1m\n", []warnings.Kind{warnings.StepUnused}},
 		"the consumer is back":      {"fault crash g for 10s\nwait 11s\nconsume g A/t\nwait 1m\n", nil},
-		"the consumer stays paused": {"fault pause g\nconsume g A/t\nwait 1m\n", []runner.WarningKind{runner.StepUnused}},
+		"the consumer stays paused": {"fault pause g\nconsume g A/t\nwait 1m\n", []warnings.Kind{warnings.StepUnused}},
 		"the consumer resumes":      {"fault pause g for 10s\nconsume g A/t\nwait 1m\n", nil},
 		"it crashes in its pause": {"fault pause g\nconsume g A/t\nfault crash g for 1s\nwait 1m\n",
-			[]runner.WarningKind{runner.StepUnused}},
-		"the other direction is healed": {"fault cut A>B\nfault heal B>A\nwait 1m\n", []runner.WarningKind{runner.FaultUnused}},
+			[]warnings.Kind{warnings.StepUnused}},
+		"the other direction is healed": {"fault cut A>B\nfault heal B>A\nwait 1m\n", []warnings.Kind{warnings.FaultUnused}},
 		"the cut is healed":             {"fault cut A>B\nfault heal A>B\nwait 1m\n", nil},
-		"the run ends with a cut":       {failover + "fault cut a0\n", []runner.WarningKind{runner.FaultUnfinished}},
+		"the run ends with a cut":       {failover + "fault cut a0\n", []warnings.Kind{warnings.FaultUnfinished}},
 	} {
 		t.Run(name, func(t *testing.T) { requireWarnings(t, "hardened", migration+c.steps+"expect no-loss\n", c.want...) })
 	}
@@ -108,8 +108,8 @@ until state A/t=MIRRORING
 start t in m
 wait 1m
 `
-	requireWarnings(t, "hardened", runbook+"expect no-loss A/t\n", runner.EndsUnwritable)
-	requireWarnings(t, "hardened", runbook+"expect no-loss A/u\n", runner.EndsUnwritable) // a loop needs no expectation
+	requireWarnings(t, "hardened", runbook+"expect no-loss A/t\n", warnings.EndsUnwritable)
+	requireWarnings(t, "hardened", runbook+"expect no-loss A/u\n", warnings.EndsUnwritable) // a loop needs no expectation
 	outage := strings.Replace(runbook, "start t in m\nwait", "fault crash b0\nwait", 1)
 	requireWarnings(t, "hardened", outage+"expect no-loss A/u\n")
 	requireWarnings(t, "hardened", runbook+"expect no-loss A/t\nexpect state A/t=MIRRORING\n")
@@ -125,6 +125,6 @@ func TestAHealthyStateDoesNotAcceptAnOutage(t *testing.T) {
 		"expect isr A/t=1":           true,
 		"expect isr B/t=1":           false,
 	} {
-		requireWarnings(t, "hardened", neverHalts+steps(outage+expectation), kindIf(warns, runner.EndsUnwritable)...)
+		requireWarnings(t, "hardened", neverHalts+steps(outage+expectation), kindIf(warns, warnings.EndsUnwritable)...)
 	}
 }

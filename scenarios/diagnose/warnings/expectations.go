@@ -41,7 +41,7 @@ func (r *Review) StillStands(e *format.Expect, skipped bool) {
 	case r == nil || expect.IsCheckedAtEnd(*e):
 	case skipped:
 		r.accept(metLine{e.Do, skippedInPlace})
-	case showsState(e.Do) && e.Do.Check(r.View()) == nil:
+	case showsState(e.Do) && e.Do.Check(r.Checked()) == nil:
 		r.accept(metLine{e.Do, checkedInPlace})
 	}
 }
@@ -67,7 +67,7 @@ func (r *Review) vacuousForTopic(e format.Expectation) (vacuous bool, why, remed
 	if r.isRunbook() && expect.IsBound(e) && acceptsSome(e) {
 		return false, "", "" // an accepting line need not be needed
 	}
-	each := format.PerPartition(e, r.View())
+	each := format.PerPartition(e, r.Checked())
 	if len(each) == 0 {
 		return true, "the topic does not exist on that cluster", "name a cluster that has it, or move the line further down"
 	}
@@ -156,7 +156,7 @@ func expects[E format.Expectation](r *Review, match func(E) bool) bool {
 // expectsOfPartition is like expects, but takes an expectation of a whole topic as one for each of its partitions.
 func expectsOfPartition[E format.Expectation](r *Review, match func(E) bool) bool {
 	return expects(r, func(whole format.Expectation) bool {
-		return slices.ContainsFunc(format.PerPartition(whole, r.View()), func(e format.Expectation) bool {
+		return slices.ContainsFunc(format.PerPartition(whole, r.Checked()), func(e format.Expectation) bool {
 			x, ok := e.(E)
 			return ok && match(x)
 		})

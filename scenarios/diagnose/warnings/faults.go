@@ -16,18 +16,7 @@ import (
 // faultUse follows one execution of a fault step.
 type faultUse struct {
 	step *format.Step
-	strike.Use
-}
-
-// Fault returns where to record the effect of the current step's fault, or nil for a nil Review.
-func (r *Review) Fault() *strike.Use {
-	if r == nil {
-		return nil
-	}
-	u := &faultUse{step: r.Current()}
-	u.Applied = func() { r.endWithCluster(u.step) }
-	r.faults = append(r.faults, u)
-	return &u.Use
+	*strike.Use
 }
 
 // observeRestarts ends the part that any fault has in the outage of a node that starts again.
@@ -51,14 +40,14 @@ func (r *Review) keepsDownAny(brokers id.Set) bool {
 // checkFaults warns of a fault that had no effect, or whose effect outlasted the run.
 func (r *Review) checkFaults() {
 	const recovery = 30 * id.Second
-	now := r.Sim().Now()
+	now := r.World().Now()
 	healed := layout.HasStep(r, func(*format.Live) bool { return true })
 	injected := slices.DeleteFunc(slices.Clone(r.faults), func(u *faultUse) bool { return !r.Injected(u.step) })
 	if len(injected) > 0 && !slices.ContainsFunc(injected, func(u *faultUse) bool { return u.Hit }) {
 		r.ineffective(FaultUnused, 0, InjectedFaults, "had no effect", "run more seeds")
 	}
 	for _, u := range r.faults {
-		warn := func(kind string, problem, remedy string) {
+		warn := func(kind Kind, problem, remedy string) {
 			r.ineffective(kind, u.step.Line, u.step.String(), problem, remedy)
 		}
 		switch {

@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"mirrorsim/faults"
+	"mirrorsim/scenarios/diagnose"
+	"mirrorsim/scenarios/diagnose/warnings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/inject"
 	"mirrorsim/scenarios/runner"
@@ -58,14 +60,14 @@ func TestAGroupThatStaysOnTheOldSourceIsAWarning(t *testing.T) {
 				"until state B/t=MIRRORING; " + failover, false},
 	} {
 		t.Run(name, func(t *testing.T) {
-			requireWarnings(t, "hardened", threeSites+steps(c.steps+"expect no-loss"), kindIf(c.warns, runner.MemberRejoined)...)
+			requireWarnings(t, "hardened", threeSites+steps(c.steps+"expect no-loss"), kindIf(c.warns, warnings.MemberRejoined)...)
 		})
 	}
 }
 
-func kindIf(warns bool, kind runner.WarningKind) []runner.WarningKind {
+func kindIf(warns bool, kind warnings.Kind) []warnings.Kind {
 	if warns {
-		return []runner.WarningKind{kind}
+		return []warnings.Kind{kind}
 	}
 	return nil
 }
@@ -88,7 +90,7 @@ func TestUsedUpRetriesAreAWarningOnceTheSourceIsBack(t *testing.T) {
 		"the end expects the failure":     {cut + heal + "expect state B/t=FAILED; ", false},
 	} {
 		t.Run(name, func(t *testing.T) {
-			requireWarnings(t, "aligned", onePartition+steps(c.steps+"expect no-loss"), kindIf(c.warns, runner.PartitionFailed)...)
+			requireWarnings(t, "aligned", onePartition+steps(c.steps+"expect no-loss"), kindIf(c.warns, warnings.PartitionFailed)...)
 		})
 	}
 }
@@ -105,7 +107,7 @@ func TestASourceThatOnlyAnInjectedPhaseRestartsIsNotBack(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := runner.Run(s, runner.Options{Protocol: d.Config}.WithLevel(1, faults.Light))
+	r, err := diagnose.Run(s, runner.Options{Protocol: d.Config}.WithLevel(1, faults.Light))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -113,7 +115,7 @@ func TestASourceThatOnlyAnInjectedPhaseRestartsIsNotBack(t *testing.T) {
 		t.Fatalf("the mirror has not failed: %+v", standby)
 	}
 	for _, w := range r.Warnings {
-		if w.Kind == runner.PartitionFailed {
+		if w.Kind == warnings.PartitionFailed {
 			t.Errorf("unwanted warning: %+v", w)
 		}
 	}
@@ -132,7 +134,7 @@ func TestAFilterThatJustMissesANameIsAWarning(t *testing.T) {
 	} {
 		t.Run(options, func(t *testing.T) {
 			runbook := strings.Replace(threeSites, "from A to B", "from A to B "+options, 1)
-			requireWarnings(t, "aligned", runbook, kindIf(warns, runner.StepUnused)...)
+			requireWarnings(t, "aligned", runbook, kindIf(warns, warnings.StepUnused)...)
 		})
 	}
 	for option, warns := range map[string]bool{
@@ -143,7 +145,7 @@ func TestAFilterThatJustMissesANameIsAWarning(t *testing.T) {
 		`groups=billing,audit`:             false,
 	} {
 		t.Run("config "+option, func(t *testing.T) {
-			requireWarnings(t, "aligned", threeSites+"config m on B "+option+"\n", kindIf(warns, runner.StepUnused)...)
+			requireWarnings(t, "aligned", threeSites+"config m on B "+option+"\n", kindIf(warns, warnings.StepUnused)...)
 		})
 	}
 }
@@ -163,7 +165,7 @@ func TestASimilarGroupNameIsAWarningOnlyIfItIsOneSlipAway(t *testing.T) {
 		"billing-test": false,
 	} {
 		t.Run(entry, func(t *testing.T) {
-			requireWarnings(t, "aligned", runbook+"config m on B exclude-groups="+entry+"\n", kindIf(warns, runner.StepUnused)...)
+			requireWarnings(t, "aligned", runbook+"config m on B exclude-groups="+entry+"\n", kindIf(warns, warnings.StepUnused)...)
 		})
 	}
 }

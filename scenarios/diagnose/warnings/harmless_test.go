@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/diagnose/warnings"
 )
 
 // edited returns a scenario of testdata with one text replaced. If old is empty, replacement is put before the scenario.
@@ -36,7 +36,7 @@ func TestAReadCommittedGroupMissesNoAbortedRecord(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			scenario := edited(t, "group-dead-only-aborted", c.old, c.replacement)
-			requireWarnings(t, "aligned", scenario, kindIf(c.warns, runner.MemberRejoined)...)
+			requireWarnings(t, "aligned", scenario, kindIf(c.warns, warnings.MemberRejoined)...)
 		})
 	}
 }
@@ -55,7 +55,7 @@ func TestAWriteThatAResendHasStoredIsNoRefusal(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			scenario := edited(t, "refused-write-is-stored", afterTheWrite, c.replacement)
-			requireWarnings(t, "aligned", scenario, kindIf(c.refused, runner.RequestFailed)...)
+			requireWarnings(t, "aligned", scenario, kindIf(c.refused, warnings.RequestFailed)...)
 		})
 	}
 }

@@ -33,7 +33,7 @@ func (r *Review) FaultsInForce(match func(*strike.Use) bool) (steps []*format.St
 		return nil
 	}
 	for _, u := range r.faults {
-		if u.InForce(r.Sim()) && match(&u.Use) && !slices.Contains(steps, u.step) {
+		if u.InForce(r.World()) && match(u.Use) && !slices.Contains(steps, u.step) {
 			steps = append(steps, u.step)
 		}
 	}

@@ -8,13 +8,14 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"mirrorsim/scenarios/diagnose"
+	"mirrorsim/scenarios/diagnose/warnings"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/runner"
 )
 
 // runPartialOutage runs a scenario of testdata/partial. edits are pairs of a text and its replacement.
-func runPartialOutage(t *testing.T, name string, edits ...string) *runner.Result {
+func runPartialOutage(t *testing.T, name string, edits ...string) *diagnose.Diagnosis {
 	t.Helper()
 	src, err := os.ReadFile("testdata/partial/" + name + ".scn")
 	if err != nil {
@@ -28,7 +29,7 @@ func runPartialOutage(t *testing.T, name string, edits ...string) *runner.Result
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := runner.Run(s, runner.Options{})
+	r, err := diagnose.Run(s, runner.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -37,7 +38,7 @@ func runPartialOutage(t *testing.T, name string, edits ...string) *runner.Result
 
 const inForce = "Faults in force when "
 
-func notesOnFaults(r *runner.Result) []string {
+func notesOnFaults(r *diagnose.Diagnosis) []string {
 	return slices.DeleteFunc(r.Table().Notes, func(note string) bool { return !strings.HasPrefix(note, inForce) })
 }
 
@@ -98,11 +99,11 @@ func TestAnExpectedErrorListsNoFault(t *testing.T) {
 }
 
 // firstFailure returns the message of a run's first failed statement, with the situation that it has met.
-func firstFailure(r *runner.Result) string {
+func firstFailure(r *diagnose.Diagnosis) string {
 	if len(r.Failures) == 0 {
 		return ""
 	}
-	return failure.Of(r, r.Failures[0]).Message()
+	return r.Failures[0].Message()
 }
 
 func TestASlowSourceNamesTheRequestTimeout(t *testing.T) {
@@ -127,7 +128,7 @@ func TestAStopWhileTheSourceLeaderIsFrozen(t *testing.T) {
 		t.Errorf("before the first failure, the warnings are %v, and the notes %q", race.Warnings, notes)
 	}
 	retry := runPartialOutage(t, "stop-slips-into-a-retry", outage, "fault pause east-c0\nfault pause east0\nuntil state west/orders=FAILED\n")
-	if len(retry.Warnings) != 1 || retry.Warnings[0].Kind != runner.NotModelled {
+	if len(retry.Warnings) != 1 || retry.Warnings[0].Kind != warnings.NotModelled {
 		t.Errorf("in a retry, the warnings are %v", retry.Warnings)
 	}
 }
@@ -145,7 +146,7 @@ func TestAStopInARetryGetsTheDeadSourceWarning(t *testing.T) {
 		"fault crash east-c0\nfault cut west1>east\n": false,
 	} {
 		r := runPartialOutage(t, "stop-slips-into-a-retry", deadLeader, faults)
-		warned := slices.ContainsFunc(r.Warnings, func(w runner.Warning) bool { return w.Kind == runner.NotModelled })
+		warned := slices.ContainsFunc(r.Warnings, func(w warnings.Warning) bool { return w.Kind == warnings.NotModelled })
 		if warned != want || r.Violated() {
 			t.Errorf("%q: the warnings are %v, and the failures %v", faults, r.Warnings, r.Problems())
 		}

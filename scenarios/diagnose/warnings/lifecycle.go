@@ -49,7 +49,7 @@ func (x *restarts) endWait(broker id.Node, now id.Duration) {
 func (r *Review) noteSupervisor() {
 	var names []string
 	for broker := range id.Node(r.Layout().Brokers) {
-		if r.restarts.endWait(broker, r.Sim().Now()); r.restarts.late.Has(broker) {
+		if r.restarts.endWait(broker, r.World().Now()); r.restarts.late.Has(broker) {
 			names = append(names, r.Layout().Names.Node(broker))
 		}
 	}

@@ -18,7 +18,7 @@ func (r *Review) checkLosses() {
 		where := func(x ledger.LostRecord) string {
 			return names.Cluster(x.Cluster) + "/" + names.Partition(report.Partition)
 		}
-		warnRanges := func(kind string, records []ledger.LostRecord, problem string, remedy func(last ledger.LostRecord) string) {
+		warnRanges := func(kind Kind, records []ledger.LostRecord, problem string, remedy func(last ledger.LostRecord) string) {
 			for len(records) > 0 {
 				n := consecutive(records)
 				first, last := records[0], records[n-1]
@@ -59,8 +59,8 @@ func ReusedOffsets(ranges []reuse.Range, names *id.Names) (warnings []Warning) {
 		warnings = append(warnings, Warning{
 			Class:      Harm,
 			Kind:       OffsetsReused,
-			Excuse:     OffsetsReused,
-			RuledOutBy: format.NoHarm{Kind: OffsetsReused},
+			Excuse:     string(OffsetsReused),
+			RuledOutBy: format.NoHarm{Kind: string(OffsetsReused)},
 			Text:       names.Cluster(x.Cluster) + "/" + names.Partition(x.Partition) + " " + expect.OffsetRange(x.First, x.Last),
 			Problem: "had been read by a consumer, but will hold new records: the copy had followed its source's log start offset back, " +
 				"and was promoted before it had caught up",

@@ -92,7 +92,7 @@ func (r *Review) checkOtherClusters(e *format.Expect) {
 	if !ok || whole.N > 0 && !whole.AtMost || expect.BoundsRecords(whole) || expect.IsBound(whole) && !r.Losses().Final {
 		return
 	}
-	for _, x := range format.PerPartition(whole, r.View()) {
+	for _, x := range format.PerPartition(whole, r.Checked()) {
 		count, _ := x.(format.ReportIs)
 		if demoted, promoted := r.roles(count.TP); demoted && promoted && r.countsOn(count) {
 			continue // the cluster has had both roles, so it cannot be the wrong one
@@ -101,7 +101,7 @@ func (r *Review) checkOtherClusters(e *format.Expect) {
 			other := count.TP
 			other.Cluster = cluster.Name
 			stated := func(x format.ReportIs) bool { return x.Heading == count.Heading && x.TP == other }
-			if n := r.View().Listed(count.Heading, other); n > 0 && !expectsOfPartition(r, stated) {
+			if n := r.Checked().Listed(count.Heading, other); n > 0 && !expectsOfPartition(r, stated) {
 				r.overlooks(e, fmt.Sprintf("checks nothing: the count is %d on %s", n, cluster.Name),
 					fmt.Sprintf("expect `%v` of %v", count.Heading, other))
 			}

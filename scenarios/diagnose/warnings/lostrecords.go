@@ -12,7 +12,9 @@ import (
 // checkLostRecords warns once of all the lost and skipped records that no line of a runbook counts. The result table has their causes.
 func (r *Review) checkLostRecords() {
 	isKeptValue := func(b expect.Breach) bool { return b.Category == ledger.LossUndeleted }
-	unaccepted := r.Losses().Rejected(func(b expect.Breach) bool { return isKeptValue(b) && r.isExcused(TombstoneExpired) || r.isAccepted(b) })
+	unaccepted := r.Losses().Rejected(func(b expect.Breach) bool {
+		return isKeptValue(b) && r.isExcused(string(TombstoneExpired)) || r.isAccepted(b)
+	})
 	r.Journal().Reject(unaccepted)
 	if unaccepted = slices.DeleteFunc(unaccepted, isKeptValue); len(unaccepted) == 0 { // such a value has a warning of its own
 		return
@@ -51,7 +53,7 @@ func (r *Review) isAccepted(b expect.Breach) bool {
 func (r *Review) allowedBy(e *format.Expect) func(expect.Breach) bool {
 	key := e.String()
 	if r.allowed[key] == nil {
-		r.allowed[key] = r.Losses().AcceptedBy(e.Do, r.Layout().Scenario.Expect, r.View())
+		r.allowed[key] = r.Losses().AcceptedBy(e.Do, r.Layout().Scenario.Expect, r.Checked())
 	}
 	return r.allowed[key]
 }

@@ -36,7 +36,7 @@ func (r *Review) cutOffFromProduction(at place) bool {
 // observeUnreached counts, for each place, the records that production has taken since the place was cut off from it. They are counted
 // as they are written, because retention can remove them before the run ends. The probes of a liveness phase do not count.
 func (r *Review) observeUnreached(e *event.Event) {
-	if e.Kind != event.Appended && e.Kind != event.StateStored || r.Sim() == nil || r.inLivenessPhase {
+	if e.Kind != event.Appended && e.Kind != event.StateStored || !r.Booted() || r.inLivenessPhase {
 		return
 	}
 	var written int64

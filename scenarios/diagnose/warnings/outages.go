@@ -176,15 +176,15 @@ func (r *Review) trueLinesAbout(topic string, clusters []string) []format.Expect
 			if tp.Topic != topic || !cp.Registered || !slices.Contains(clusters, tp.Cluster) {
 				continue
 			}
-			leader, led := r.View().Leader(tp)
+			leader, led := r.Checked().Leader(tp)
 			if !led {
 				leader = "none"
 			}
 			leaders = append(leaders, format.LeaderIs{TP: tp, Node: leader})
-			if members, ok := r.View().ISR(tp); ok {
+			if members, ok := r.Checked().ISR(tp); ok {
 				isrs = append(isrs, format.Now{Condition: format.ISRIs{TP: tp, N: members}})
 			}
-			states = append(states, stateLine(tp, r.View().State(tp)))
+			states = append(states, stateLine(tp, r.Checked().State(tp)))
 		}
 	}
 	return slices.Concat(leaders, isrs, states)

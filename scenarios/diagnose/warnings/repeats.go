@@ -38,7 +38,7 @@ func (r *Review) acceptRepeats(line metLine) {
 
 func (r *Review) countRepeats(at repetition) int64 {
 	if at.group == id.None {
-		return r.View().Listed(format.Duplicates, r.tpOf(at.place))
+		return r.Checked().Listed(format.Duplicates, r.tpOf(at.place))
 	}
 	again, _ := r.Ledger().GroupReads(at.group, at.cluster, at.partition)
 	return again

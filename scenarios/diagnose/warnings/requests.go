@@ -8,10 +8,11 @@ import (
 	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/calls"
+	"mirrorsim/scenarios/runner"
 )
 
 // checkRequests warns of the requests that were refused, and of those that did not complete.
-func (r *Review) checkRequests(outcome *Outcome) {
+func (r *Review) checkRequests(outcome *runner.Result) {
 	for _, x := range outcome.Refused {
 		d := r.diagnose(x)
 		d.acceptedBy, d.ruledOutBy = format.ErrorIs{Step: x.Step, Code: x.Code}, format.ErrorIs{Step: x.Step, Code: wire.OK}
@@ -33,7 +34,7 @@ func (r *Review) checkRequests(outcome *Outcome) {
 	}
 }
 
-func (r *Review) checkUnanswered(outcome *Outcome) {
+func (r *Review) checkUnanswered(outcome *runner.Result) {
 	for _, x := range outcome.Unanswered {
 		r.harm(RequestFailed, x.Line, x.Text, "had no response when the run ended",
 			"wait for its result, and end the faults that block it")

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/diagnose/effect"
@@ -14,13 +13,14 @@ import (
 	"mirrorsim/scenarios/internal/calls"
 	"mirrorsim/scenarios/internal/expect"
 	"mirrorsim/scenarios/internal/layout"
-	"mirrorsim/sim/choice"
+	"mirrorsim/scenarios/runner"
 )
 
 // Run is what a review reads of its run.
 type Run interface {
-	layout.Run
-	View() format.View
+	layout.Reader
+	Booted() bool
+	Checked() format.View
 	Calls() *calls.Tracker
 	Effects() *effect.Tracker
 	Losses() expect.Counter
@@ -57,6 +57,7 @@ type Review struct {
 	assigned  []assignment
 	runs      map[clientOn]bool // from a consume or process step until the leave
 	compacted map[place]bool    // since the last compact step there
+	cleaning  cleaningStep      // the latest one
 	skipped   bool              // a seed skipped an expectation for the default schedule
 	warnings  []Warning
 
@@ -91,15 +92,6 @@ type Review struct {
 	outages         brokerOutages
 	paused          pausedClients
 	setbacks        []setback // in the order of the run
-}
-
-// Outcome is the part of a finished run's result that a review needs.
-type Outcome struct {
-	Verdicts            []property.Verdict
-	Refused, Unanswered []calls.Refusal
-	Deviations          []choice.Deviation
-	UnusedChoices       int  // choose lines that did not apply
-	SkipsChecks         bool // the scenario has checks for other protocols only
 }
 
 // New returns the review of a run that has not booted yet.
@@ -160,7 +152,7 @@ func (r *Review) BeginLivenessPhase() {
 }
 
 // Finish returns the warnings of the finished run, ordered by line. They include those that were found without a review.
-func (r *Review) Finish(outcome *Outcome, found []Warning) []Warning {
+func (r *Review) Finish(outcome *runner.Result, found []Warning) []Warning {
 	if r == nil {
 		return found
 	}

@@ -4,25 +4,7 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
-
-	"mirrorsim/model/event"
-	"mirrorsim/scenarios/format"
 )
-
-// A run without a review must still perform its steps.
-func TestANilReviewOnlyRunsTheCleanings(t *testing.T) {
-	var r *Review
-	cleanings := 0
-	r.Observe(&event.Event{Kind: event.AclChanged})
-	r.Assigned("g", format.TP{})
-	r.Expectation(&format.Expect{}, false)
-	r.StepUnused("timed out", "wait longer")
-	r.Retention(&format.Retention{}, func() { cleanings++ })
-	r.Compaction(&format.Compact{}, func() { cleanings++ })
-	if use, warnings := r.Fault(), r.Finish(&Outcome{}, nil); cleanings != 2 || use != nil || warnings != nil {
-		t.Errorf("%d cleanings, fault %v, warnings %v", cleanings, use, warnings)
-	}
-}
 
 func TestNoWarningHidesHarm(t *testing.T) {
 	r := New(nil)

@@ -8,10 +8,11 @@ import (
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
 )
 
 // checkScenario warns if the run as a whole did or checked nothing.
-func (r *Review) checkScenario(outcome *Outcome) {
+func (r *Review) checkScenario(outcome *runner.Result) {
 	s := r.Layout().Scenario
 	checksSomething := func(e format.Expect) bool {
 		_, excuse := e.Do.(format.Excused)
@@ -21,7 +22,7 @@ func (r *Review) checkScenario(outcome *Outcome) {
 	switch {
 	case len(r.Steps()) == 0:
 		r.ineffective(CannotFail, 0, "scenario "+s.Name, "has no steps", "add some, such as `produce` and `start`")
-	case outcome.SkipsChecks && !slices.ContainsFunc(s.Expect, checksSomething):
+	case (len(outcome.OutOfScope) > 0) && !slices.ContainsFunc(s.Expect, checksSomething):
 		r.ineffective(CannotFail, 0, "scenario "+s.Name, "has no expectation for this protocol", "state its outcome with `under`")
 	case r.skipped && !checks && !r.isRunbook(): // which is checked for harm on every schedule
 		r.ineffective(CannotFail, 0, "scenario "+s.Name, "has no expectation for a random schedule", "add one without `on-schedule calm`")
@@ -38,8 +39,8 @@ func (r *Review) checkNames() {
 }
 
 // checkChoices warns of the first choose line that did not apply.
-func (r *Review) checkChoices(outcome *Outcome) {
-	if outcome.UnusedChoices == 0 || r.Seeded() {
+func (r *Review) checkChoices(outcome *runner.Result) {
+	if outcome.Unused == 0 || r.Seeded() {
 		return
 	}
 	for _, d := range r.Layout().Scenario.Schedule {
@@ -52,7 +53,7 @@ func (r *Review) checkChoices(outcome *Outcome) {
 }
 
 // checkHolds uses the final verdicts, because some properties are checked only at the end of a run.
-func (r *Review) checkHolds(outcome *Outcome) {
+func (r *Review) checkHolds(outcome *runner.Result) {
 	for _, e := range r.Layout().Scenario.Expect {
 		holds, ok := e.Do.(format.Holds)
 		if !ok || e.Calm && r.Perturbed() {
@@ -71,7 +72,7 @@ func (r *Review) checkHolds(outcome *Outcome) {
 
 // checkExcuses warns of excuses that the scenario does not expect. Which properties a fault breaks depends on the schedule,
 // so an expected excuse need not occur.
-func (r *Review) checkExcuses(outcome *Outcome) {
+func (r *Review) checkExcuses(outcome *runner.Result) {
 	excused := slices.DeleteFunc(slices.Clone(outcome.Verdicts), func(v property.Verdict) bool { return v.Status != property.NotPromised })
 	var expected, unexpected []string
 	for _, e := range r.excusingLines() {

@@ -5,6 +5,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"mirrorsim/scenarios/diagnose"
+	"mirrorsim/scenarios/diagnose/warnings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 )
@@ -34,21 +36,21 @@ func TestAPassWarnsOfWhatItHasNotSeen(t *testing.T) {
 	)
 	for _, c := range []struct {
 		name, revision, steps string
-		want                  []runner.WarningKind
+		want                  []warnings.Kind
 	}{
-		{"reads are counted at once", "hardened", moved + "expect reads g=3\n", []runner.WarningKind{runner.CannotFail}},
+		{"reads are counted at once", "hardened", moved + "expect reads g=3\n", []warnings.Kind{warnings.CannotFail}},
 		{"reads are counted later", "hardened", moved + "wait 1s\nexpect read-again g B/t-0=3\n", nil},
-		{"a sync would grant the ACL again", "aligned", revoked, []runner.WarningKind{runner.DeletionUndone}},
+		{"a sync would grant the ACL again", "aligned", revoked, []warnings.Kind{warnings.DeletionUndone}},
 		{"the stop has ended the sync", "hardened", revoked, nil},
 		{"the mirror is deleted", "aligned", revoked + "delete m\n", nil},
 		{"the source has revoked it too", "aligned", revoked + "acl remove topic:t bob write on A\n", nil},
-		{"a config changes before the stop", "hardened", changed + failover, []runner.WarningKind{runner.ConfigMissed}},
-		{"a config is removed", "hardened", "config t on A retention.ms=\nwait 3m\n" + failover, []runner.WarningKind{runner.ConfigMissed}},
+		{"a config changes before the stop", "hardened", changed + failover, []warnings.Kind{warnings.ConfigMissed}},
+		{"a config is removed", "hardened", "config t on A retention.ms=\nwait 3m\n" + failover, []warnings.Kind{warnings.ConfigMissed}},
 		{"the change is synced", "hardened", changed + "wait 3m\n" + failover, nil},
 		{"the change is repeated on the copy", "hardened", changed + failover + "config t on B retention.ms=7200000\n", nil},
 		{"the old value is expected", "hardened", changed + failover + "expect config t on B retention.ms=3600000\n", nil},
 		{"the old source changes afterwards", "hardened", failover + changed, nil},
-		{"a restart fails for good", "hardened", restart, []runner.WarningKind{runner.PartitionFailed}},
+		{"a restart fails for good", "hardened", restart, []warnings.Kind{warnings.PartitionFailed}},
 		{"that failure is expected", "hardened", restart + "expect state B/t-0=FAILED\n", nil},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -58,7 +60,7 @@ func TestAPassWarnsOfWhatItHasNotSeen(t *testing.T) {
 }
 
 // requireWarnings requires a scenario to pass with exactly these warnings.
-func requireWarnings(t *testing.T, revision, scenario string, want ...runner.WarningKind) {
+func requireWarnings(t *testing.T, revision, scenario string, want ...warnings.Kind) {
 	t.Helper()
 	s, err := format.Parse("runbook.scn", []byte(scenario))
 	if err != nil {
@@ -68,11 +70,11 @@ func requireWarnings(t *testing.T, revision, scenario string, want ...runner.War
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := runner.Run(s, runner.Options{Protocol: d.Config})
+	r, err := diagnose.Run(s, runner.Options{Protocol: d.Config})
 	if err != nil || r.Violated() {
 		t.Fatalf("error %v, or a violation: %+v", err, r.Problems())
 	}
-	var got []runner.WarningKind
+	var got []warnings.Kind
 	for _, w := range r.Warnings {
 		got = append(got, w.Kind)
 	}

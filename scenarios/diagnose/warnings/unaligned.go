@@ -27,7 +27,7 @@ func isUnaligned(s record.State) bool { return s == record.Preparing || s == rec
 
 // unalignedAt returns the log of a partition, if it is unaligned now.
 func (r *Review) unalignedAt(tp format.TP) (_ unalignedLog, ok bool) {
-	state := r.View().State(tp)
+	state := r.Checked().State(tp)
 	if !isUnaligned(state) {
 		return unalignedLog{}, false
 	}
@@ -57,7 +57,7 @@ func (r *Review) noteEarlyCount(e *format.Expect) {
 		return
 	}
 	count := earlyCount{line: e}
-	for _, part := range format.PerPartition(whole, r.View()) {
+	for _, part := range format.PerPartition(whole, r.Checked()) {
 		tp := part.(format.ReportIs).TP
 		if log, unaligned := r.unalignedAt(tp); unaligned && r.written(tp) {
 			count.unaligned = append(count.unaligned, log)

@@ -68,7 +68,7 @@ func (r *Review) judgeIntent(topic topicInMirror, before record.Desired, intent 
 	config := r.Layout().Protocol
 	followsPrototype := config.SaysLogAlignment() // only aligned does
 	stopsInAnyState := config.StopAccepted(false, false)
-	if r.Sim() == nil || !followsPrototype || stopsInAnyState {
+	if !r.Booted() || !followsPrototype || stopsInAnyState {
 		return
 	}
 	if intent.Desired != record.WantPaused && intent.Desired != record.WantStopped {

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"mirrorsim/scenarios/diagnose"
+	"mirrorsim/scenarios/diagnose/warnings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 )
@@ -30,14 +32,14 @@ func TestOnlyTheFilesOwnFaultsMakeAStopARace(t *testing.T) {
 			if c.injected {
 				s.Steps[slices.IndexFunc(s.Steps, format.Step.IsBackgroundFault)].Line = 0
 			}
-			r, err := runner.Run(s, runner.Options{})
+			r, err := diagnose.Run(s, runner.Options{})
 			if err != nil {
 				t.Fatal(err)
 			}
 			if len(r.Refused)+len(r.Failures) > 0 {
 				t.Fatalf("the failover fails: %v, %v", r.Refused, r.Failures)
 			}
-			warned := slices.ContainsFunc(r.Warnings, func(w runner.Warning) bool { return w.Kind == runner.NotModelled })
+			warned := slices.ContainsFunc(r.Warnings, func(w warnings.Warning) bool { return w.Kind == warnings.NotModelled })
 			if warned != c.warned {
 				t.Errorf("warned: %t, want %t: %v", warned, c.warned, r.Warnings)
 			}

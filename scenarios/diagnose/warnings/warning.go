@@ -2,42 +2,51 @@ package warnings
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
+	"strings"
 
 	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
 )
 
-// The kinds of warning. Package runner documents them.
+// Kind is the cause of a [Warning].
+type Kind string
+
+// The kinds of warning.
 const (
-	FaultUnfinished  = "fault-unfinished"
-	FaultUnused      = "fault-unused"
-	ChoiceUnused     = "choice-unused"
-	CannotFail       = "cannot-fail"
-	RequestFailed    = "request-failed"
-	StepUnused       = "step-unused"
-	PropertyExcused  = "property-excused"
-	TombstoneExpired = "tombstone-expired"
-	MarkerExpired    = "marker-expired"
-	DeletionUndone   = "deletion-undone"
-	ConfigMissed     = "config-missed"
-	PartitionFailed  = "partition-failed"
-	OffsetsReused    = "offsets-reused"
-	AmbiguousName    = "ambiguous-name"
-	DefaultReset     = "default-reset"
-	MemberRejoined   = "member-rejoined"
-	AvoidableLoss    = "avoidable-loss"
-	NotModelled      = "not-modelled"
-	EndsUnwritable   = "ends-unwritable"
+	FaultUnfinished  Kind = "fault-unfinished"  // the run ended before a timed fault did
+	FaultUnused      Kind = "fault-unused"      // a fault never took effect
+	ChoiceUnused     Kind = "choice-unused"     // a choose line never applied
+	CannotFail       Kind = "cannot-fail"       // an expectation had nothing to check
+	RequestFailed    Kind = "request-failed"    // a request got an unexpected error, or no response
+	StepUnused       Kind = "step-unused"       // a step had no effect, a wait timed out, or a read-back was incomplete
+	PropertyExcused  Kind = "property-excused"  // a property was excused, and no expectation says so
+	TombstoneExpired Kind = "tombstone-expired" // a replica keeps a deleted key, because it missed the expired tombstone
+	MarkerExpired    Kind = "marker-expired"    // a transaction has another outcome on a replica that missed its expired marker
+	DeletionUndone   Kind = "deletion-undone"   // records that DeleteRecords had deleted, or a revoked ACL, came back
+	ConfigMissed     Kind = "config-missed"     // a copy was promoted without a config change of its source
+	PartitionFailed  Kind = "partition-failed"  // a partition ends FAILED without further retries, and no expectation says so
+	OffsetsReused    Kind = "offsets-reused"    // a promoted copy gives new records offsets that consumers had read
+	AmbiguousName    Kind = "ambiguous-name"    // a name is both a partition and a topic, or both a node and a cluster
+	DefaultReset     Kind = "default-reset"     // a group names no reset policy, and Java's default would have skipped records
+	MemberRejoined   Kind = "member-rejoined"   // a group has moved, and its old member is active on the old source
+	AvoidableLoss    Kind = "avoidable-loss"    // an allowance or a bound accepts more than the lag of a running mirror
+	NotModelled      Kind = "not-modelled"      // real brokers would refuse or ignore a step that works in the model
+	EndsUnwritable   Kind = "ends-unwritable"   // a topic ends unwritable or mid-stop under `expect no-loss`, or in a mirror loop
 
-	HangingTransaction     = "hanging-transaction"
-	TransactionalIDBlocked = "transactional-id-blocked"
+	// HangingTransaction says that a run without a liveness phase ends with a transaction that no coordinator will end.
+	HangingTransaction Kind = "hanging-transaction"
+	// TransactionalIDBlocked says that under aligned a transaction has to end on a read-only partition.
+	TransactionalIDBlocked Kind = "transactional-id-blocked"
 
-	RecordsLost     = "records-lost"
-	ReadAgain       = "read-again"
-	Duplicates      = "duplicates"
-	WrongResults    = "wrong-results"
-	PartitionPaused = "partition-paused"
+	// Only a runbook gets these.
+
+	RecordsLost     Kind = "records-lost"     // records were lost or skipped, and no line accepts them
+	ReadAgain       Kind = "read-again"       // a group has read records twice, and no line counts them
+	Duplicates      Kind = "duplicates"       // a log has records twice, and no line counts them
+	WrongResults    Kind = "wrong-results"    // a processor does not have one result for each input, and no line allows that
+	PartitionPaused Kind = "partition-paused" // a standby of production ends PAUSED, and no final expectation says so
 )
 
 // InjectedFaults is the text of the warning about all injected faults together.
@@ -58,21 +67,53 @@ const (
 	IneffectiveOnItsSchedule
 )
 
-// Warning has the fields of runner.Warning that one run decides, and its class.
+// Warning is harm that no line of the scenario accepts, or something that the run did not test.
 type Warning struct {
-	Class   Class
-	Kind    string
-	Line    int
-	Text    string
-	Problem string
-	Remedy  string
-	Finding string
+	Kind    Kind    `json:"kind"`
+	Line    int     `json:"line"` // 0 if unknown
+	Text    string  `json:"text"` // the statement, or the excused properties
+	Problem string  `json:"problem"`
+	Remedy  string  `json:"remedy"`
+	Seed    *uint64 `json:"seed,omitempty"`   // of several runs: the first seed that shows it, unless the default schedule does
+	Fails   bool    `json:"fails,omitempty"`  // it is harm that fails the run
+	Excuse  string  `json:"excuse,omitempty"` // the name with which `expect excused` accepts it
+	Finding string  `json:"-"`                // the name of the finding that Problem gives as the cause, or ""
 
-	Excuse     string             // the name with which `expect excused` accepts it, or ""
-	AcceptedBy format.Expectation // a more exact line that accepts it in this run, or nil
-	RuledOutBy format.Expectation // for harm, a line that it makes false when the run ends
+	Class      Class              `json:"-"`
+	AcceptedBy format.Expectation `json:"-"` // a final line that accepts it in this run, and is more exact than Excuse; or nil
+	RuledOutBy format.Expectation `json:"-"` // if it fails the run, a final line that it makes false
 
-	AutoCreatesOn string // the cluster whose auto-create=false accepts it, or ""
+	AutoCreatesOn string `json:"-"` // the cluster whose auto-create=false accepts it, or ""
+}
+
+// In formats the warning for the scenario of that name, as "file:line: warning: ...". Without a name, it has no place.
+func (w Warning) In(file string) string {
+	switch {
+	case file == "":
+	case w.Line > 0:
+		file += fmt.Sprint(":", w.Line, ": ")
+	default:
+		file += ": "
+	}
+	if w.Seed != nil {
+		symptom, _, _ := strings.Cut(w.Problem, ": ")
+		w.Problem = fmt.Sprint(symptom, " under seed ", *w.Seed, w.Problem[len(symptom):])
+	}
+	if !w.Fails {
+		file += "warning: "
+	}
+	return fmt.Sprintf("%s%q %s; %s", file, w.Text, w.Problem, w.Remedy)
+}
+
+// IsIneffective reports whether the statement of w tested nothing, so that a run in which it does withdraws the warning.
+func (w Warning) IsIneffective() bool { return w.Class == Ineffective }
+
+// SameStatement reports whether two warnings are about one statement.
+func (w Warning) SameStatement(o Warning) bool { return w.Line == o.Line && w.Text == o.Text }
+
+// IsAmong reports whether w is one of the warnings that other runs have withdrawn.
+func (w Warning) IsAmong(withdrawn []Warning) bool {
+	return w.IsIneffective() && slices.ContainsFunc(withdrawn, w.SameStatement)
 }
 
 // diagnosis is what a warning says about its statement.
@@ -113,8 +154,7 @@ func (r *Review) acceptedAtEnd(d diagnosis, line format.Expectation) diagnosis {
 // repeats reports whether w adds nothing to an earlier warning. A statement that has a warning gets another only for a new kind of
 // harm, so no warning hides harm.
 func (w Warning) repeats(earlier Warning) bool {
-	sameStatement := w.Line == earlier.Line && w.Text == earlier.Text
-	return sameStatement && (!w.stands() || earlier.stands() && earlier.Kind == w.Kind && earlier.Excuse == w.Excuse)
+	return w.SameStatement(earlier) && (!w.stands() || earlier.stands() && earlier.Kind == w.Kind && earlier.Excuse == w.Excuse)
 }
 
 // stands reports whether w is about the run, and not about a statement that tested nothing.
@@ -127,21 +167,21 @@ func (r *Review) add(w Warning) {
 }
 
 // harm warns of something that went wrong in the run.
-func (r *Review) harm(kind string, line int, text, problem, remedy string) {
+func (r *Review) harm(kind Kind, line int, text, problem, remedy string) {
 	r.diagnosedHarm(kind, line, text, diagnosis{problem: problem, remedy: remedy})
 }
 
 // diagnosedHarm is like harm, and keeps the finding and the lines of d.
-func (r *Review) diagnosedHarm(kind string, line int, text string, d diagnosis) {
+func (r *Review) diagnosedHarm(kind Kind, line int, text string, d diagnosis) {
 	w := d.warning(Harm, kind, line, text)
-	if slices.Contains(format.NamedHarms(), kind) {
-		w.Excuse, w.RuledOutBy = kind, cmp.Or[format.Expectation](w.RuledOutBy, format.NoHarm{Kind: kind})
+	if slices.Contains(format.NamedHarms(), string(kind)) {
+		w.Excuse, w.RuledOutBy = string(kind), cmp.Or[format.Expectation](w.RuledOutBy, format.NoHarm{Kind: string(kind)})
 	}
 	r.add(w)
 }
 
 // untested warns of something that the run could not judge.
-func (r *Review) untested(kind string, line int, text, problem, remedy string) {
+func (r *Review) untested(kind Kind, line int, text, problem, remedy string) {
 	r.add(Warning{Class: Untested, Kind: kind, Line: line, Text: text, Problem: problem, Remedy: remedy})
 }
 
@@ -152,13 +192,13 @@ func (r *Review) unmodelled(name string, line int, text string, d diagnosis) {
 	r.add(w)
 }
 
-func (d diagnosis) warning(class Class, kind string, line int, text string) Warning {
+func (d diagnosis) warning(class Class, kind Kind, line int, text string) Warning {
 	return Warning{Class: class, Kind: kind, Line: line, Text: text, Problem: d.problem, Remedy: cmp.Or(d.remedy, "no safe remedy is known"),
 		Finding: d.finding, AcceptedBy: d.acceptedBy, RuledOutBy: d.ruledOutBy}
 }
 
 // ineffective warns of a statement that applies to every schedule, and tested nothing in this run.
-func (r *Review) ineffective(kind string, line int, text, problem, remedy string) {
+func (r *Review) ineffective(kind Kind, line int, text, problem, remedy string) {
 	r.add(Warning{Class: Ineffective, Kind: kind, Line: line, Text: text, Problem: problem, Remedy: remedy})
 }
 

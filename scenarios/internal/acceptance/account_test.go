@@ -63,12 +63,13 @@ const unreadRuns = "(runs that were not read)"
 // compareAccount runs a seed and returns the first disagreement in each partition. It adds the entries that it compared to counts.
 func compareAccount(t *testing.T, seed uint64, config protocol.Config, counts map[string]int) (differences []string) {
 	t.Helper()
-	r, err := runner.Prepare(generate.Generate(seed, faults.Swarm), runner.Options{Protocol: config}.WithLevel(seed, faults.Swarm))
+	clients := &clientView{sent: map[uint32]*record.Batch{}, acks: map[uint32]int8{}}
+	options := runner.Options{Protocol: config}.With(runner.Listener(clients.observe))
+	r, err := runner.Prepare(generate.Generate(seed, faults.Swarm), options.WithLevel(seed, faults.Swarm))
 	if err != nil {
 		t.Fatal(err)
 	}
-	clients := &clientView{run: r, sent: map[uint32]*record.Batch{}, acks: map[uint32]int8{}}
-	r.AlsoListen(clients.observe)
+	clients.run = r
 	if err := r.Boot(); err != nil {
 		t.Fatal(err)
 	}

@@ -8,8 +8,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/report"
-	"mirrorsim/scenarios/runner"
 )
 
 // accountCase is a scenario of testdata/account, with some of its text replaced, and the losses that it has.
@@ -76,7 +76,9 @@ var accountCases = []accountCase{
 	{"a refill replaces a corrupt batch", "refilled-over-corruption", nil, []string{"discarded on A: t-0 [5 6 7]"}},
 }
 
-func summaryLines(r *runner.Result) []string { return strings.Split(new(report.Summary).Text(r), "\n") }
+func summaryLines(r *diagnose.Diagnosis) []string {
+	return strings.Split(new(report.Summary).Text(r), "\n")
+}
 
 // The JSON report, the summary and expect no-loss agree on each case, and none of its losses violates a property.
 func TestEveryReaderOfTheAccountAgrees(t *testing.T) {
@@ -114,7 +116,7 @@ func TestAccountOfCollidingProducerIDs(t *testing.T) {
 	}
 }
 
-func (c *accountCase) run(t *testing.T) *runner.Result {
+func (c *accountCase) run(t *testing.T) *diagnose.Diagnosis {
 	t.Helper()
 	text := strings.Replace(readFile(t, "testdata/account/"+c.file+".scn"), "live read-back", "expect no-loss\nlive read-back", 1)
 	for pair := range slices.Chunk(c.replace, 2) {
@@ -127,9 +129,9 @@ func (c *accountCase) run(t *testing.T) *runner.Result {
 }
 
 // reportedFates returns the fates in the JSON report of a run, in the form of accountCase.want.
-func reportedFates(r *runner.Result) (fates []string) {
+func reportedFates(r *diagnose.Diagnosis) (fates []string) {
 	offsets := map[string][]int64{}
-	for _, x := range runner.ReportRecords(r.Ledger) {
+	for _, x := range report.Records(r.Ledger) {
 		if x.MissingFrom != "" {
 			group := x.Category + " on " + x.MissingFrom + ": " + x.Partition
 			offsets[group] = append(offsets[group], x.Offset)

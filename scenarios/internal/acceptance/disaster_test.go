@@ -9,6 +9,7 @@ import (
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
+	"mirrorsim/scenarios/diagnose/warnings"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -75,7 +76,7 @@ func TestALossOutlastsTheRecordsRetention(t *testing.T) {
 
 func TestAnExpiredTombstoneIsAWarningToo(t *testing.T) {
 	r := runText(t, strings.Replace(disaster(t, "tombstone-expires-before-failback"), "expect no-loss\n", "", 1))
-	if !slices.ContainsFunc(r.Warnings, func(w runner.Warning) bool { return w.Kind == runner.TombstoneExpired }) {
+	if !slices.ContainsFunc(r.Warnings, func(w warnings.Warning) bool { return w.Kind == warnings.TombstoneExpired }) {
 		t.Errorf("warnings %v", r.Warnings)
 	}
 }

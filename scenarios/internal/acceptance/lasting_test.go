@@ -11,6 +11,7 @@ import (
 
 	"mirrorsim/model/id"
 	"mirrorsim/model/protocol"
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 )
@@ -40,17 +41,17 @@ func (d design) options(t *testing.T) runner.Options {
 			t.Fatal(err)
 		}
 	}
-	options.Strict, options.CrossCheck = true, true
+	options.CrossCheck = true
 	return options
 }
 
-func (d design) run(t *testing.T, text string) *runner.Result {
+func (d design) run(t *testing.T, text string) *diagnose.Diagnosis {
 	t.Helper()
 	s, err := format.Parse("test.scn", []byte(text))
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := runner.Run(s, d.options(t))
+	r, err := diagnose.Policy{Strict: true}.Run(s, d.options(t))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -58,7 +59,7 @@ func (d design) run(t *testing.T, text string) *runner.Result {
 }
 
 // requirePass fails unless a scenario has no failure, warning or accepted limit.
-func (d design) requirePass(t *testing.T, text string) *runner.Result {
+func (d design) requirePass(t *testing.T, text string) *diagnose.Diagnosis {
 	t.Helper()
 	r := d.run(t, text)
 	if r.ExitStatus() != 0 || len(r.Accepted) > 0 {
@@ -296,7 +297,7 @@ func TestARetryJustBeforeTheEndOfThePhaseGetsTimeToCatchUp(t *testing.T) {
 	}
 }
 
-func acceptedProperties(r *runner.Result) (properties []string) {
+func acceptedProperties(r *diagnose.Diagnosis) (properties []string) {
 	for _, limit := range r.Accepted {
 		property, _, _ := strings.Cut(limit, ":")
 		properties = append(properties, property)

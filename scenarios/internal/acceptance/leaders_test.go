@@ -119,7 +119,7 @@ func stepsOfStop(t *testing.T, o runner.Options) string {
 			steps = append(steps, step)
 		}
 	}
-	o.Listen = func(e *event.Event) { note(stepOfEvent(e)) }
+	o = o.With(runner.Listener(func(e *event.Event) { note(stepOfEvent(e)) }))
 	o.Deliver = func(_ id.Duration, _, _ id.Node, body wire.Body) { note(stepOfRequest(body)) }
 	s, err := format.Parse("every-step", []byte(everyStep))
 	if err != nil {

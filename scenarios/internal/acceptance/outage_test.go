@@ -10,8 +10,8 @@ import (
 
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/shrink"
 	"mirrorsim/sim"
 )
@@ -107,7 +107,7 @@ func TestAWrittenScenarioGetsNoLastingFaultFromItsSeed(t *testing.T) {
 			t.Fatal(err)
 		}
 		for seed := range uint64(10) {
-			r, err := runner.Run(s, design{revision: "hardened"}.options(t).WithLevel(seed, faults.Swarm))
+			r, err := diagnose.Run(s, design{revision: "hardened"}.options(t).WithLevel(seed, faults.Swarm))
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -131,7 +131,7 @@ func TestTheNetworkOfAGeneratedRunRestsDuringALongStay(t *testing.T) {
 		}
 		options := design{revision: "hardened"}.options(t).WithSeed(1)
 		options.Net = sim.Network{Drop: 1 << 16 / 100}
-		r, err := runner.Run(s, options)
+		r, err := diagnose.Run(s, options)
 		if err != nil {
 			t.Fatal(err)
 		}

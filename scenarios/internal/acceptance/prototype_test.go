@@ -14,6 +14,7 @@ import (
 	"mirrorsim/scenarios/catalogue"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/kafka/logdir"
+	"mirrorsim/scenarios/report"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -45,14 +46,18 @@ func TestPrototypeRuns(t *testing.T) {
 		t.Run(test.scenario, func(t *testing.T) {
 			simulated := map[string][]string{}
 			var violated []string
-			snapshot := func(r *runner.Execution, _ int, step string) {
+			snapshot := func(r runner.View, note runner.Note) {
+				_, step, begins := runner.Heading(note)
+				if _, over := note.(runner.StepsOver); !begins && !over {
+					return
+				}
 				for _, c := range test.captures {
 					if c.before == step {
 						simulated[c.dir] = simulatedLayout(r, c.broker, test.topic)
 					}
 				}
 			}
-			result := runAligned(t, test.scenario, &runner.Hooks{Step: snapshot, End: func(r *runner.Execution) { snapshot(r, 0, "") }})
+			result := runAligned(t, test.scenario, runner.Hooks{OnStep: snapshot})
 			for _, c := range test.captures {
 				if d := cmp.Diff(realLayout(t, c.dir), simulated[c.dir]); d != "" {
 					t.Errorf("%s (-brokers +simulation):\n%s", c.dir, d)
@@ -70,7 +75,7 @@ func TestPrototypeRuns(t *testing.T) {
 	}
 }
 
-func runAligned(t *testing.T, name string, story runner.Narrator) *runner.Result {
+func runAligned(t *testing.T, name string, story runner.Observer) *runner.Result {
 	t.Helper()
 	file, err := catalogue.Find(name)
 	if err != nil {
@@ -85,16 +90,16 @@ func runAligned(t *testing.T, name string, story runner.Narrator) *runner.Result
 	if err != nil {
 		t.Fatal(err)
 	}
-	result, err := runner.Run(s, runner.Options{Protocol: design.Config, Story: story})
+	result, err := runner.Run(s, runner.Options{Protocol: design.Config}.With(story))
 	if err != nil {
 		t.Fatal(err)
 	}
 	return result
 }
 
-func simulatedLayout(r *runner.Execution, broker, topic string) []string {
+func simulatedLayout(r runner.View, broker, topic string) []string {
 	for _, p := range r.Ledger().Partitions() {
-		if files := r.World.Disk(r.Node[broker]).Find(p); files != nil && r.Names.Topic(p.Topic) == topic {
+		if files := r.World().Disk(r.Layout().Node[broker]).Find(p); files != nil && r.Layout().Names.Topic(p.Topic) == topic {
 			// A bump adds 10. July's controller added one more each time, so 10 and 20 were 11 and 22 on the brokers.
 			return logLayout(files.Batches, files.Epochs, func(e int32) int32 { return e + e/10 })
 		}
@@ -134,7 +139,7 @@ func logLayout(batches []*record.Batch, epochs []disk.Epoch, renumber func(int32
 
 func TestAlignedPrintsLogAlignment(t *testing.T) {
 	var trace strings.Builder
-	runAligned(t, "K1", runner.NewStory(&trace))
+	runAligned(t, "K1", report.NewStory(&trace))
 	if text := trace.String(); !strings.Contains(text, "LOG_ALIGNMENT") || strings.Contains(text, "PREPARING") {
 		t.Errorf("the trace should say LOG_ALIGNMENT and never PREPARING:\n%s", text)
 	}

@@ -79,11 +79,11 @@ func finalLogs(t *testing.T, text string, l *protocol.Leader) map[string][]strin
 	}
 	var fetched typed.MirrorFetched
 	o := optionsUnder(t, "hardened", l)
-	o.Listen = func(e *event.Event) {
+	o = o.With(runner.Listener(func(e *event.Event) {
 		if e.Kind == event.MirrorFetched {
 			fetched = typed.AsMirrorFetched(e)
 		}
-	}
+	}))
 	r, err := runner.Run(s, o)
 	if err != nil {
 		t.Fatal(err)

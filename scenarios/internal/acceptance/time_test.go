@@ -9,6 +9,8 @@ import (
 
 	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
+	"mirrorsim/scenarios/diagnose"
+	"mirrorsim/scenarios/diagnose/warnings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 )
@@ -34,9 +36,9 @@ func timedRunbook(t *testing.T, name string, edits ...string) *format.Scenario {
 	return s
 }
 
-func runStrictly(t *testing.T, s *format.Scenario) *runner.Result {
+func runStrictly(t *testing.T, s *format.Scenario) *diagnose.Diagnosis {
 	t.Helper()
-	r, err := runner.Run(s, runner.Options{Strict: true})
+	r, err := diagnose.Policy{Strict: true}.Run(s, runner.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -77,7 +79,7 @@ func TestClocksDecideARunbook(t *testing.T) {
 
 func TestAGroupThatNeverSettlesGetsAWarning(t *testing.T) {
 	r := runStrictly(t, timedRunbook(t, "ends-before-group-moves", "consume ship west", "fault cut ship>west\nconsume ship west"))
-	unsettled := func(w runner.Warning) bool { return w.Text == "group ship on west/orders" }
+	unsettled := func(w warnings.Warning) bool { return w.Text == "group ship on west/orders" }
 	if r.ExitStatus() != 4 || !slices.ContainsFunc(r.Warnings, unsettled) {
 		t.Errorf("%s %s %v", r.Verdict(), r.Summary(), r.Warnings)
 	}
@@ -145,7 +147,7 @@ func TestALateCleaningKeepsWhatItsCheckNeverSaw(t *testing.T) {
 					commands++
 				}
 			}
-			r, err := runner.Run(timedRunbook(t, name), runner.Options{Deliver: count})
+			r, err := diagnose.Run(timedRunbook(t, name), runner.Options{Deliver: count})
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -10,6 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"mirrorsim/model/event"
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 )
@@ -127,13 +128,13 @@ func readFile(t testing.TB, path string) string {
 }
 
 // runText runs a scenario on the default schedule, under the protocol that it names.
-func runText(t testing.TB, text string) *runner.Result {
+func runText(t testing.TB, text string) *diagnose.Diagnosis {
 	t.Helper()
 	return listenTo(t, text, nil)
 }
 
 // listenTo is runText with a listener for the events.
-func listenTo(t testing.TB, text string, listen func(*event.Event)) *runner.Result {
+func listenTo(t testing.TB, text string, listen func(*event.Event)) *diagnose.Diagnosis {
 	t.Helper()
 	s, err := format.Parse(t.Name(), []byte(text))
 	if err != nil {
@@ -143,7 +144,11 @@ func listenTo(t testing.TB, text string, listen func(*event.Event)) *runner.Resu
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := runner.Run(s, runner.Options{Protocol: design.Config, Listen: listen})
+	o := runner.Options{Protocol: design.Config}
+	if listen != nil {
+		o = o.With(runner.Listener(listen))
+	}
+	r, err := diagnose.Run(s, o)
 	if err != nil {
 		t.Fatal(err)
 	}

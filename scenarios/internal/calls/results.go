@@ -89,12 +89,12 @@ func (t *Tracker) TopicResult(number int, is func(id.Topic) bool) (code wire.Cod
 }
 
 // Refusal is a step that failed with an error which no expectation covers. A write has not failed if the producer has resent every
-// batch that got an error, and all of them were acknowledged. Refusal has the fields of runner.Refusal.
+// batch that got an error, and all of them were acknowledged.
 type Refusal struct {
-	Step int
-	Line int
-	Text string
-	Code wire.Code
+	Step int       // as expect error counts them, from 1: a repeat is one
+	Line int       // of the scenario
+	Text string    // the line
+	Code wire.Code // the first unexpected error of the step
 }
 
 // Refusals returns the refusals so far, in the order of the file. A step that is repeated has at most one.

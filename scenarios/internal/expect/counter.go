@@ -13,7 +13,7 @@ import (
 
 // Counter counts the losses of a run as they are now.
 type Counter struct {
-	Run   layout.Run
+	Run   layout.Reader
 	Final bool // every step has finished, so a record that is not readable now counts as lost
 }
 

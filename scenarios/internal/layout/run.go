@@ -4,18 +4,40 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/disk"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
+	"mirrorsim/model/node"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/sim"
 )
 
-// Run is a run in progress. A fork is another Run.
+// Run is a run in progress, which the caller may change. A fork is another Run.
 type Run interface {
-	Layout() *Layout
-	// Sim returns the run's world, or nil while its nodes boot. Ledger and Partition need the world.
+	Reader
+	// Sim returns the run's world, or nil while its nodes boot.
 	Sim() *sim.World
+}
+
+// World is the part of a [sim.World] that changes nothing.
+type World interface {
+	Now() id.Duration
+	Busy() bool
+	Nodes() int
+	Node(id.Node) node.Node
+	Disk(id.Node) *disk.Disk
+	LinkState(from, to id.Node) (up bool, delay id.Duration)
+	Unreachable(client id.Node, servers []id.Node) (lasted id.Duration, unreachable bool)
+	Supports(voter, controller id.Node) bool
+	InFlight(yield func(sim.Message) bool)
+	Catches(yield func(sim.Catch) bool)
+}
+
+// Reader reads a run whose nodes have booted.
+type Reader interface {
+	Layout() *Layout
+	World() World
 	// Ledger returns the facts so far. Any event can replace it, and the caller must not change it.
 	Ledger() *ledger.Ledger
 	// Partition returns the partition that tp names now. A name can pass to a recreated topic.
@@ -24,8 +46,8 @@ type Run interface {
 	Begun() []format.Due
 }
 
-// HasStep reports whether a matching step of type A is among those that [Run.Begun] returns.
-func HasStep[A format.Act](r Run, match func(A) bool) bool {
+// HasStep reports whether a matching step of type A is among those that [Reader.Begun] returns.
+func HasStep[A format.Act](r Reader, match func(A) bool) bool {
 	return slices.ContainsFunc(r.Begun(), func(d format.Due) bool {
 		a, ok := d.Step.Do.(A)
 		return ok && match(a)

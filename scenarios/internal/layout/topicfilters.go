@@ -26,7 +26,7 @@ type Exclusion struct {
 }
 
 // PendingExclusions returns the excluded topics that are still mirrored or paused. Each has a failover ahead that no verdict covers yet.
-func PendingExclusions(r Run) (list []Exclusion) {
+func PendingExclusions(r Reader) (list []Exclusion) {
 	l, layout := r.Ledger(), r.Layout()
 	for _, t := range l.Topics {
 		for c := range id.Cluster(l.Clusters) {
@@ -41,6 +41,6 @@ func PendingExclusions(r Run) (list []Exclusion) {
 }
 
 // ExclusionsSettled reports whether every failover by exclusion that needs no further step has begun.
-func ExclusionsSettled(r Run) bool {
+func ExclusionsSettled(r Reader) bool {
 	return !slices.ContainsFunc(PendingExclusions(r), func(x Exclusion) bool { return !x.Paused })
 }

@@ -29,7 +29,7 @@ func TestCostOfAFailback(t *testing.T) {
 	}
 	var want runner.Cost
 	var began, failback id.Duration
-	r, err := runner.Run(s, runner.Options{Protocol: d.Config, Listen: func(e *event.Event) {
+	r, err := runner.Run(s, runner.Options{Protocol: d.Config, Observers: []runner.Observer{runner.Listener(func(e *event.Event) {
 		switch {
 		case e.Kind == event.IntentChanged && typed.AsIntentChanged(e).Desired == record.WantStopped:
 			began = e.At
@@ -40,7 +40,7 @@ func TestCostOfAFailback(t *testing.T) {
 		case e.Kind == event.HighWatermark && failback > 0 && e.Node == 0:
 			want.Failbacks = runner.Times{e.At - failback} // the last time that it moves on the old source's leader, a0
 		}
-	}})
+	})}})
 	if err != nil {
 		t.Fatal(err)
 	}

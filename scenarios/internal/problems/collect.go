@@ -8,9 +8,11 @@ import (
 
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/wire"
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/diagnose/result"
+	"mirrorsim/scenarios/diagnose/warnings"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/failure"
+	"mirrorsim/scenarios/internal/calls"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -19,9 +21,9 @@ const reference = "docs/runbook-reference.md"
 
 // collector makes the problems of one run.
 type collector struct {
-	run      *runner.Result
+	run      *diagnose.Diagnosis
 	table    *result.Table
-	failures []failure.Failure
+	failures []runner.Failure
 	unmerged bool
 
 	acceptsViolations bool
@@ -41,7 +43,7 @@ func (c *collector) allViolationsFirst() problemList {
 func (c *collector) ignoresEnd() bool { return !c.unmerged && c.endedEarly() }
 
 func (c *collector) endedEarly() bool {
-	return c.run.CutShort != "" || slices.ContainsFunc(c.failures, failure.Failure.Unfinished)
+	return c.run.CutShort != "" || slices.ContainsFunc(c.failures, runner.Failure.Unfinished)
 }
 
 // notes returns those of the result table, and what a reader must know to understand it.
@@ -80,13 +82,13 @@ func (c *collector) losses() (list problemList) {
 
 // isHarmedBy reports whether the run fails by the harm of p, because no line accepts it.
 func (c *collector) isHarmedBy(p result.Paragraph) bool {
-	wrongResults := func(w runner.Warning) bool { return w.Kind == runner.WrongResults }
+	wrongResults := func(w warnings.Warning) bool { return w.Kind == warnings.WrongResults }
 	return p.Rejected || p.OfProcessor && slices.ContainsFunc(c.run.Warnings, wrongResults)
 }
 
 // failsBy reports whether the run fails by the harm of p, or would have if it had gone on to its expectations.
 func (c *collector) failsBy(p result.Paragraph) bool {
-	counts := func(f failure.Failure) bool {
+	counts := func(f runner.Failure) bool {
 		if f.Unfinished() {
 			return false
 		}
@@ -129,9 +131,9 @@ func outcomeOf(code wire.Code) string {
 	return fmt.Sprint("was refused with ", code)
 }
 
-func warnsOf(x runner.Refusal) func(runner.Warning) bool {
-	return func(w runner.Warning) bool {
-		return w.Kind == runner.RequestFailed && w.Line == x.Line && w.Text == x.Text
+func warnsOf(x calls.Refusal) func(warnings.Warning) bool {
+	return func(w warnings.Warning) bool {
+		return w.Kind == warnings.RequestFailed && w.Line == x.Line && w.Text == x.Text
 	}
 }
 
@@ -153,7 +155,7 @@ func topicsOf(step *format.Step) []string {
 func (c *collector) violations() (list problemList) {
 	seen := map[string]bool{}
 	for _, v := range c.run.Ranked() {
-		x, found := failure.IdentityOf(v).In(c.run.Verdicts, v.Property)
+		x, found := v.Identity.In(c.run.Verdicts, v.Property)
 		if !found || seen[v.Property] && !c.unmerged {
 			continue
 		}
@@ -185,7 +187,7 @@ func definitionOf(name string) string {
 }
 
 func (c *collector) failedStatements() (list problemList) {
-	for _, f := range failure.LossFirst(c.failures) {
+	for _, f := range runner.LossFirst(c.failures) {
 		blockers := result.BlockersOf(c.table, f.Line, f.Text)
 		p := Problem{Kind: Unmet, When: blockers.When, Line: f.Line, Harm: fmt.Sprintf("`%s` is not met: %s", f.Text, f.Actual)}
 		if f.Unfinished() {
@@ -203,7 +205,7 @@ func (c *collector) failedStatements() (list problemList) {
 }
 
 // explainFailure returns what was in the way of a statement, and at most one remedy.
-func explainFailure(f failure.Failure, b result.Blockers) (cause, remedy, finding string) {
+func explainFailure(f runner.Failure, b result.Blockers) (cause, remedy, finding string) {
 	facts := []string{b.NotStarted, b.Omitted, b.Reader, b.BelowMinISR, b.Replication, b.Refusal.Fact, b.Copy.Fact}
 	remedy, finding = cmp.Or(b.Refusal.Remedy, b.Copy.Remedy), cmp.Or(b.Refusal.Finding, b.Copy.Finding)
 	if b.Failed != nil {
@@ -221,10 +223,10 @@ func explainFailure(f failure.Failure, b result.Blockers) (cause, remedy, findin
 
 // warnings returns those that are not about a refusal, or about harm that the result table describes.
 func (c *collector) warnings() problemList {
-	others := slices.DeleteFunc(slices.Clone(c.run.Warnings), func(w runner.Warning) bool {
-		aboutTheEnd := w.Line == 0 || w.Kind == runner.FaultUnfinished || w.Kind == runner.CannotFail
-		isRefusal := slices.ContainsFunc(c.run.Refused, func(x runner.Refusal) bool { return warnsOf(x)(w) })
-		isInTable := w.Kind == runner.RecordsLost || w.Kind == runner.WrongResults
+	others := slices.DeleteFunc(slices.Clone(c.run.Warnings), func(w warnings.Warning) bool {
+		aboutTheEnd := w.Line == 0 || w.Kind == warnings.FaultUnfinished || w.Kind == warnings.CannotFail
+		isRefusal := slices.ContainsFunc(c.run.Refused, func(x calls.Refusal) bool { return warnsOf(x)(w) })
+		isInTable := w.Kind == warnings.RecordsLost || w.Kind == warnings.WrongResults
 		return aboutTheEnd && c.ignoresEnd() || isRefusal || isInTable
 	})
 	list := ofWarnings(others, c.unmerged)
@@ -236,18 +238,18 @@ func (c *collector) warnings() problemList {
 
 // ofWarnings returns warnings as problems. Unless unmerged is set, the first of each kind on a line stands for the others,
 // and a failed request is only mentioned beside another warning of its line.
-func ofWarnings(warnings []runner.Warning, unmerged bool) (list problemList) {
-	for left := symptomsLast(warnings); len(left) > 0; {
+func ofWarnings(all []warnings.Warning, unmerged bool) (list problemList) {
+	for left := symptomsLast(all); len(left) > 0; {
 		first := left[0]
 		var others []string
 		stepFailed := false
-		left = slices.DeleteFunc(left[1:], func(w runner.Warning) bool {
+		left = slices.DeleteFunc(left[1:], func(w warnings.Warning) bool {
 			switch {
 			case unmerged || w.Line != first.Line:
 				return false
 			case w.Kind == first.Kind && w.Excuse == first.Excuse:
 				others = append(others, fmt.Sprintf("%q", w.Text))
-			case w.Kind == runner.RequestFailed && w.Line > 0:
+			case w.Kind == warnings.RequestFailed && w.Line > 0:
 				stepFailed = true
 			default:
 				return false
@@ -255,7 +257,7 @@ func ofWarnings(warnings []runner.Warning, unmerged bool) (list problemList) {
 			return true
 		})
 		p := Problem{Kind: Warning, Line: first.Line, Accepted: !first.Fails, Finding: first.Finding, Name: first.Text, Harm: first.In("")}
-		p.NotModelled = first.Kind == runner.NotModelled
+		p.NotModelled = first.Kind == warnings.NotModelled
 		if len(others) > 0 {
 			p.Cause = "There is a warning of this kind for " + listed(others) + " too. "
 		}
@@ -269,11 +271,11 @@ func ofWarnings(warnings []runner.Warning, unmerged bool) (list problemList) {
 }
 
 // symptomsLast returns a copy of warnings in which a failed request follows the other warnings of its line, which may be its cause.
-func symptomsLast(warnings []runner.Warning) []runner.Warning {
-	sorted := slices.Clone(warnings)
+func symptomsLast(all []warnings.Warning) []warnings.Warning {
+	sorted := slices.Clone(all)
 	for i := 1; i < len(sorted); i++ {
 		before, after := sorted[i-1], sorted[i]
-		if before.Kind == runner.RequestFailed && after.Kind != runner.RequestFailed && before.Line == after.Line {
+		if before.Kind == warnings.RequestFailed && after.Kind != warnings.RequestFailed && before.Line == after.Line {
 			sorted[i-1], sorted[i] = after, before
 		}
 	}

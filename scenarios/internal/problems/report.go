@@ -9,9 +9,10 @@ import (
 
 	"github.com/dustin/go-humanize/english"
 
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/diagnose/result"
+	"mirrorsim/scenarios/diagnose/warnings"
 	"mirrorsim/scenarios/findings"
-	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/wording"
 )
@@ -38,9 +39,9 @@ type Report struct {
 }
 
 // Run returns the problems of a failed run, followed by its result table.
-func (r Report) Run(run *runner.Result) string {
+func (r Report) Run(run *diagnose.Diagnosis) string {
 	table := run.Table()
-	c := collector{run: run, table: table, failures: failure.List(run, run.Failures), unmerged: r.Verbose,
+	c := collector{run: run, table: table, failures: run.Failures, unmerged: r.Verbose,
 		acceptsViolations: r.AcceptsViolations}
 	list := c.all()
 	if r.TestsTheProtocol = r.TestsTheProtocol || result.IsNoRunbook(table); r.TestsTheProtocol {
@@ -116,7 +117,7 @@ func (s said) once(sentence string) string {
 }
 
 // Warnings returns the warnings of runs that have not failed, with the workarounds of the findings that they name.
-func (r Report) Warnings(warnings []runner.Warning) string {
+func (r Report) Warnings(warnings []warnings.Warning) string {
 	var all strings.Builder
 	var findings []string
 	for _, p := range ofWarnings(warnings, r.Verbose) {

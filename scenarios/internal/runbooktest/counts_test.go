@@ -7,6 +7,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
 
+	"mirrorsim/scenarios/diagnose"
+	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 )
@@ -31,7 +33,7 @@ func newCounts() counts {
 	return counts{map[string]int{}, map[string]int{}, map[string]int{}, map[string]faultCounts{}, map[string]int{}}
 }
 
-func countsOf(table *runner.ResultTable) counts {
+func countsOf(table *result.Table) counts {
 	c := newCounts()
 	for _, x := range table.Topics {
 		put(c.Lost, x.Name, x.Lost)
@@ -54,7 +56,7 @@ func runApplication(t fataler, book *applicationRunbook) counts {
 	if err != nil {
 		t.Fatalf("generator error: %v\n%s", err, book.text())
 	}
-	r, err := runner.Run(scenario, runner.Options{})
+	r, err := diagnose.Run(scenario, runner.Options{})
 	if err != nil {
 		t.Fatalf("generator error: %v\n%s", err, book.text())
 	}

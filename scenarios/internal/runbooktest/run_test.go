@@ -5,11 +5,12 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers"
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/calls"
 	"mirrorsim/scenarios/internal/readback"
 	"mirrorsim/scenarios/report"
 	"mirrorsim/scenarios/runner"
@@ -63,15 +64,18 @@ func executeWith(t fataler, book *runbook, revision string, options runner.Optio
 		t.Fatalf("generator error: %v\n%s", err, text)
 	}
 	clients := newOracle()
-	options.Listen = clients.observe
-	options.BeforeStep = func(_ *checkers.Ledger, s *format.Step) {
-		intent := book.stepAt(s.Line)
+	beginStep := func(_ runner.View, note runner.Note) {
+		n, begins := note.(runner.StepBegun)
+		if !begins {
+			return
+		}
+		intent := book.stepAt(n.Step.Line)
 		if revision == aligned {
 			intent.deletes = slices.Concat(intent.deletes, intent.mayDelete)
 		}
 		clients.beginStep(intent)
 	}
-	execution, err := runner.Prepare(scenario, options)
+	execution, err := runner.Prepare(scenario, options.With(runner.Listener(clients.observe), runner.Hooks{OnStep: beginStep}))
 	if err == nil {
 		clients.names = &execution.Names
 		err = execution.Boot()
@@ -85,8 +89,8 @@ func executeWith(t fataler, book *runbook, revision string, options runner.Optio
 	fork := execution.Fork(nil)
 	execution.Finish()
 	r := &run{runbook: book, revision: revision}
-	r.takeResult(execution.Result)
-	fork.SetListener(clients.observe)
+	r.takeResult(&diagnose.Diagnosis{Result: execution.Result})
+	fork.Observe(runner.Listener(clients.observe))
 	readback.New(fork.World, []readback.Cluster{clusterNamed(fork, book.production)}, nil, 0, 10*id.Second).ReadLeaders()
 	r.losses, r.erasedSkip = clients.losses(), clients.erasedSkip
 	r.lacking = clients.lacking()
@@ -107,7 +111,7 @@ func clusterNamed(execution *runner.Execution, name string) readback.Cluster {
 	return c
 }
 
-func (r *run) takeResult(result *runner.Result) {
+func (r *run) takeResult(result *diagnose.Diagnosis) {
 	r.counts = countsOf(result.Table())
 	r.violated = result.ViolatedProperties()
 	r.summary = strings.Split(new(report.Summary).Text(result), "\n")
@@ -132,7 +136,7 @@ func (r *run) takeResult(result *runner.Result) {
 }
 
 // isTolerated reports whether a refused request leaves the clusters as the model expects.
-func isTolerated(x runner.Refusal) bool {
+func isTolerated(x calls.Refusal) bool {
 	// A pattern was faster. The next step waits for the outcome either way.
 	started := strings.HasPrefix(x.Text, "start ")
 	// A truncation has lowered the group's offset and fenced its member.

@@ -7,6 +7,7 @@ import (
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
+	"mirrorsim/scenarios/internal/layout"
 	"mirrorsim/sim"
 )
 
@@ -101,7 +102,7 @@ func (u *Use) Observe(e *event.Event) {
 }
 
 // InForce reports whether the fault still affects a node, a link or a message of w.
-func (u *Use) InForce(w *sim.World) bool {
+func (u *Use) InForce(w layout.World) bool {
 	if u.Hit && len(u.effects) > 0 || u.Arrives > w.Now() {
 		return true
 	}

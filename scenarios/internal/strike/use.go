@@ -21,7 +21,7 @@ type Use struct {
 	Arrives   id.Duration      // when the last message that it delayed or copied is due, which `live` does not wait for
 	Hosted    func() bool      // for a fault of one log: whether the broker has that log, which it may get later
 	Refusal   func() wire.Code // for a fault that is an election
-	Applied   func()           // is called once the fault has been applied; the owner of the Use must set it
+	Applied   func()           // is called once the fault has been applied
 
 	// KeepsDown has the nodes that it takes down. The owner of the Use removes those that start again.
 	KeepsDown []id.Node

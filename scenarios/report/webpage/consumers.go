@@ -41,11 +41,11 @@ var idleConsumer = consumerStatus{Position: none, Committed: none, CommittedEpoc
 // updateConsumers records what e changed for the consumers of p on cluster c.
 func (t *trace) updateConsumers(p *partition, c id.Cluster, e *event.Event) {
 	addressed, _ := typed.Cluster(e)
-	for _, client := range t.run.Scenario.Clients {
+	for _, client := range t.run.Layout().Scenario.Clients {
 		if client.Kind != format.Consumer && !client.Kind.HasGroup() {
 			continue
 		}
-		n, before := t.run.Node[client.Name], idleConsumer
+		n, before := t.run.Layout().Node[client.Name], idleConsumer
 		x := p.Sides[c].Consumers[n]
 		if x != nil {
 			before = x.Changes.last()
@@ -59,7 +59,7 @@ func (t *trace) updateConsumers(p *partition, c id.Cluster, e *event.Event) {
 			case event.ConsumerRead:
 				poll := typed.AsConsumerRead(e)
 				now.Position = poll.To
-				read = &offsetRange{From: poll.From, To: poll.To, Broker: t.run.Names.Node(poll.Broker)}
+				read = &offsetRange{From: poll.From, To: poll.To, Broker: t.run.Layout().Names.Node(poll.Broker)}
 			case event.ConsumerMoved:
 				now.Position = typed.AsConsumerMoved(e).Position
 			}
@@ -109,7 +109,7 @@ func (t *trace) commitSentence(commit typed.OffsetCommitted) string {
 		Origin:    commit.Origin,
 		Tombstone: commit.Tombstone,
 	}.Pack()
-	teller := narrate.Teller{Names: &t.run.Names}
+	teller := narrate.Teller{Names: t.run.Layout().Names}
 	return teller.Sentence(&stored) + " (committed)"
 }
 

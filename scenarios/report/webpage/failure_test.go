@@ -15,6 +15,7 @@ import (
 	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
 	"mirrorsim/scenarios/internal/narrate"
@@ -46,9 +47,9 @@ func terminal(t *testing.T, s *format.Scenario, o runner.Options) (summary, trac
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := runner.Run(s, o)
+	r, err := diagnose.Run(s, o)
 	if err == nil {
-		err = view.Finish(r)
+		err = view.Finish(r.Result)
 	}
 	if err != nil {
 		t.Fatal(err)
@@ -61,11 +62,11 @@ func TestPageAgreesWithTheTerminal(t *testing.T) {
 	failed := 0
 	for seed := uint64(100); seed < 105; seed++ {
 		s := generate.Generate(seed, faults.Swarm)
-		trace, result, err := collect(s, options(t, s, "aligned").WithLevel(seed, faults.Swarm))
+		trace, result, err := collect(s, options(t, s, "aligned").WithLevel(seed, faults.Swarm), diagnose.Policy{})
 		if err != nil {
 			t.Fatal(err)
 		}
-		f := trace.pinFailures(result)
+		f := trace.pinFailures(result.Result)
 		if len(f.Violations) == 0 {
 			continue
 		}
@@ -115,7 +116,7 @@ func TestRunThatIsCutShort(t *testing.T) {
 			t.Errorf("no request timed out and no record was copied again: %.3000s", text)
 		}
 	}
-	if r := result.Report("", &runner.Design{}, nil); r.CutShort == "" || len(r.Unanswered) != 9 || len(r.Refused) != 3 {
+	if r := report.OfRun(&diagnose.Diagnosis{Result: result}, "", &runner.Design{}, nil); r.CutShort == "" || len(r.Unanswered) != 9 || len(r.Refused) != 3 {
 		t.Errorf("cut short %q, unanswered %v, refused %v", r.CutShort, r.Unanswered, r.Refused)
 	}
 }
@@ -186,11 +187,11 @@ func TestOpensAtAnUnmetExpectation(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	trace, result, err := collect(s, options(t, s, ""))
+	trace, result, err := collect(s, options(t, s, ""), diagnose.Policy{})
 	if err != nil {
 		t.Fatal(err)
 	}
-	trace.pinFailures(result)
+	trace.pinFailures(result.Result)
 	at := trace.Opening
 	if trace.Partitions[at.Partition].Name != "t-1" || !strings.Contains(trace.Events[at.Event].Text, "until leo A/t-1=3") {
 		t.Errorf("the page opens at %+v", trace.Events[at.Event])
@@ -208,7 +209,7 @@ func TestPageNamesTheFinding(t *testing.T) {
 			t.Fatal(err)
 		}
 		var page strings.Builder
-		if _, err := RunExplained(t.Context(), &page, s, d, runner.Options{Protocol: d.Config}, ""); err != nil {
+		if _, err := RunExplained(t.Context(), &page, s, d, runner.Options{Protocol: d.Config}, diagnose.Policy{}, ""); err != nil {
 			t.Fatal(err)
 		}
 		if strings.Contains(page.String(), "</b> (abort-that-failed)") != named {

@@ -35,7 +35,7 @@ func (t *trace) addMessage(r *inspect.Row) {
 	about := slices.DeleteFunc(slices.Compact(r.About), inspect.Subject.Internal)
 	t.Messages = append(t.Messages, message{r, r.Fate(), about})
 	for _, p := range t.Partitions { // a message can change a wait without any event
-		if slices.Contains(about, inspect.SubjectOf(&t.run.Names, p.id)) {
+		if slices.Contains(about, inspect.SubjectOf(t.run.Layout().Names, p.id)) {
 			t.stale[p.id] = true
 		}
 	}
@@ -62,7 +62,7 @@ func (t *trace) markStale(e *event.Event) {
 	if e.Kind == event.FetchAnswered {
 		return
 	}
-	internalChange := e.Kind == event.PartitionChanged && format.Internal(t.run.Names.Topic(e.Partition.Topic))
+	internalChange := e.Kind == event.PartitionChanged && format.Internal(t.run.Layout().Names.Topic(e.Partition.Topic))
 	whole := e.Kind == event.Crashed || e.Kind == event.Started || internalChange
 	if t.stale[e.Partition] = true; whole || e.Kind == event.IntentChanged || e.Kind == event.IntentSeen {
 		for _, p := range t.Partitions {

@@ -7,6 +7,7 @@ import (
 
 	"mirrorsim/model/leader"
 	"mirrorsim/model/protocol"
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -16,7 +17,7 @@ func TestPageHasTheLeadersSteps(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	trace, _, err := collect(s, runner.Options{Protocol: d.Config})
+	trace, _, err := collect(s, runner.Options{Protocol: d.Config}, diagnose.Policy{})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -133,7 +133,7 @@ func (t *trace) updateLogs(e *event.Event) {
 	} else if e.Kind == event.IntentChanged || e.Kind == event.IntentSeen {
 		for _, p := range t.Partitions {
 			if p.id.Topic == e.Partition.Topic {
-				t.updateSide(p, t.run.Cluster[e.Node], e)
+				t.updateSide(p, t.run.Layout().Cluster[e.Node], e)
 			}
 		}
 	} else if number, ok := t.numbers[e.Partition]; ok {
@@ -142,10 +142,10 @@ func (t *trace) updateLogs(e *event.Event) {
 }
 
 func (t *trace) addPartition(which id.Partition, index uint64) {
-	if _, known := t.numbers[which]; known || format.Internal(t.run.Names.Topic(which.Topic)) {
+	if _, known := t.numbers[which]; known || format.Internal(t.run.Layout().Names.Topic(which.Topic)) {
 		return
 	}
-	p := &partition{Name: t.run.Names.Partition(which), id: which, contents: map[batchKey]content{}}
+	p := &partition{Name: t.run.Layout().Names.Partition(which), id: which, contents: map[batchKey]content{}}
 	if t.named(p.Name) != none {
 		p.Name += " (another topic ID)"
 	}
@@ -162,7 +162,7 @@ func (t *trace) updatePartition(p *partition, e *event.Event) {
 		t.updateSide(p, id.Cluster(c), e)
 		t.updateConsumers(p, id.Cluster(c), e)
 	}
-	for n := range id.Node(t.run.Brokers) {
+	for n := range id.Node(t.run.Layout().Brokers) {
 		t.updateReplica(p, n, e)
 	}
 }
@@ -173,18 +173,18 @@ func (t *trace) updateSide(p *partition, c id.Cluster, e *event.Event) {
 		return // the cluster does not have the partition
 	}
 	status := p.Sides[c].Changes.last()
-	status.Leader, status.LeaderEpoch, status.State = t.run.Names.Node(leader), epoch, ""
+	status.Leader, status.LeaderEpoch, status.State = t.run.Layout().Names.Node(leader), epoch, ""
 	if status.Summary = narrate.MirrorState(t.run.Ledger(), c, p.id); status.Summary != "" {
-		status.State = t.run.Ledger().State(c, p.id).Name(&t.run.Names)
+		status.State = t.run.Ledger().State(c, p.id).Name(t.run.Layout().Names)
 		if leader != id.None && !t.run.Ledger().PartWritable(t.run.Ledger().Seek(p.id), c) {
 			status.Summary += ", read-only"
 		}
 	}
 	switch {
-	case e.Kind == event.PositionStored && t.run.Cluster[e.Node] == c:
+	case e.Kind == event.PositionStored && t.run.Layout().Cluster[e.Node] == c:
 		stored := typed.AsPositionStored(e)
 		status.setLME(stored.Epoch, stored.Offset, "stored at failover")
-	case e.Kind == event.LookupReturned && t.run.Cluster[e.Node] == c:
+	case e.Kind == event.LookupReturned && t.run.Layout().Cluster[e.Node] == c:
 		if lookup := typed.AsLookupReturned(e); lookup.Code == wire.OK {
 			status.setLME(lookup.Epoch, lookup.Offset, "found at the source")
 		}
@@ -199,7 +199,7 @@ func (s *sideStatus) setLME(epoch int32, offset int64, source string) {
 }
 
 func (t *trace) updateReplica(p *partition, n id.Node, e *event.Event) {
-	log, c := t.run.Ledger().Log(n, p.id), t.run.Cluster[n]
+	log, c := t.run.Ledger().Log(n, p.id), t.run.Layout().Cluster[n]
 	if log == nil {
 		return
 	}
@@ -207,7 +207,7 @@ func (t *trace) updateReplica(p *partition, n id.Node, e *event.Event) {
 	r := s.Replicas[n]
 	switch {
 	case r == nil:
-		r = &replica{Broker: t.run.Names.Node(n), Batches: []*batch{}}
+		r = &replica{Broker: t.run.Layout().Names.Node(n), Batches: []*batch{}}
 		s.Replicas[n] = r
 		p.replaceBatches(r, s.Cluster, log.Batches(), e)
 	case e.Node != n:

@@ -13,11 +13,11 @@ import (
 	"strings"
 
 	"mirrorsim/checkers/property"
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/report/internal/scene"
 	"mirrorsim/scenarios/runner"
 )
@@ -27,7 +27,7 @@ var assets embed.FS
 
 var pages = template.Must(template.New("").Funcs(template.FuncMap{
 	"simulation": runner.SimulationVersion,
-	"unfinished": failure.Failure.Unfinished,
+	"unfinished": runner.Failure.Unfinished,
 	"fixed":      findings.FixedUpstream,
 	"prose":      prose,
 	"className":  func(words string) string { return strings.ReplaceAll(words, " ", "-") },
@@ -62,11 +62,11 @@ type runPage struct {
 	failures
 	Findings         []namedFinding // behind the lead violation
 	Ending           string         // how the run ended, if that is remarkable
-	Unmet            []failure.Failure
+	Unmet            []runner.Failure
 	Harm             result.RunHarm
 	Verdicts         []property.Verdict
-	Caveats          *runner.Caveats // nil if the run failed
-	Unexercised      int             // properties, if the run did not fail
+	Caveats          *diagnose.Caveats // nil if the run failed
+	Unexercised      int               // properties, if the run did not fail
 	Grids            []result.Grid
 	Causes           []result.Paragraph
 	Notes            []string // of the result table, with the all-clear if the run is known to have lost nothing
@@ -81,11 +81,11 @@ const explainedEvents = 3_000_000
 type explainer func(*runner.Result) ([]namedFinding, error)
 
 // RunExplained runs s under design d and writes its page to w. The page shows command as the way to reproduce the run. It also names the
-// findings behind the first violation, which takes further runs, unless the run has more than 3 million events. RunExplained replaces
-// o.Story, and writes nothing if o.Stop or ctx ends the run early.
+// findings behind the first violation, which takes further runs, unless the run has more than 3 million events. RunExplained
+// writes nothing if o.Stop or ctx ends the run early.
 func RunExplained(ctx context.Context, w io.Writer, s *format.Scenario, d *runner.Design, o runner.Options,
-	command string) (*runner.Result, error) {
-	return run(w, s, o, command, func(r *runner.Result) ([]namedFinding, error) {
+	policy diagnose.Policy, command string) (*runner.Result, error) {
+	return run(w, s, o, policy, command, func(r *runner.Result) ([]namedFinding, error) {
 		if r.Events > explainedEvents {
 			return nil, nil
 		}
@@ -101,19 +101,23 @@ func RunExplained(ctx context.Context, w io.Writer, s *format.Scenario, d *runne
 	})
 }
 
-func run(w io.Writer, s *format.Scenario, o runner.Options, command string, findings explainer) (*runner.Result, error) {
-	t, ran, err := collect(s, o)
-	if err != nil || ran.Stopped {
-		return ran, err
+func run(w io.Writer, s *format.Scenario, o runner.Options, policy diagnose.Policy, command string,
+	findings explainer) (*runner.Result, error) {
+	t, ran, err := collect(s, o, policy)
+	if err != nil {
+		return nil, err
+	}
+	if ran.Stopped {
+		return ran.Result, nil
 	}
 	page := runPage{
 		Title: s.Name, Verdict: ran.Verdict(), Description: s.Story, Command: command,
-		failures: t.pinFailures(ran), Ending: result.Ending(ran.CutShort, len(ran.Unanswered)),
+		failures: t.pinFailures(ran.Result), Ending: result.Ending(ran.CutShort, len(ran.Unanswered)),
 
-		Unmet:    failure.LossFirst(failure.List(ran, ran.Failures)),
-		Verdicts: ran.Verdicts, Scenario: t.run.Scenario.String(),
+		Unmet:    runner.LossFirst(ran.Failures),
+		Verdicts: ran.Verdicts, Scenario: t.run.Layout().Scenario.String(),
 	}
-	if page.Findings, err = findings(ran); err != nil {
+	if page.Findings, err = findings(ran.Result); err != nil {
 		return nil, err
 	}
 	if len(page.Violations) == 0 && (len(page.Unmet) > 0 || ran.Harmed()) {
@@ -136,14 +140,14 @@ func run(w io.Writer, s *format.Scenario, o runner.Options, command string, find
 		return nil, err
 	}
 	page.Trace = packed.Bytes()
-	return ran, pages.ExecuteTemplate(w, "run", page)
+	return ran.Result, pages.ExecuteTemplate(w, "run", page)
 }
 
-func (p *runPage) setResult(r *runner.Result) {
+func (p *runPage) setResult(r *diagnose.Diagnosis) {
 	t := r.Table()
-	p.Harm = scene.Harm(r.Verdicts, failure.List(r, r.Failures), t)
+	p.Harm = scene.Harm(r.Verdicts, r.Failures, t)
 	p.Grids, p.Causes, p.Notes = result.Grids(t), result.Paragraphs(t), t.Notes
-	if t.Lossless() && !scene.LossNotRuledOut(r) {
+	if t.Lossless() && !scene.LossNotRuledOut(r.Result) {
 		p.Notes = append(p.Notes, result.AllClear)
 	}
 }

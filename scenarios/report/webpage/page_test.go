@@ -11,6 +11,7 @@ import (
 	"mirrorsim/cmd/dev/testenv"
 	"mirrorsim/faults"
 	"mirrorsim/model/record"
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
@@ -45,7 +46,7 @@ func builtIn(t *testing.T, name string) *format.Scenario {
 func render(t *testing.T, s *format.Scenario, o runner.Options) ([]byte, *runner.Result) {
 	t.Helper()
 	var page bytes.Buffer
-	result, err := run(&page, s, o, "mirrorsim run "+s.Name, func(*runner.Result) ([]namedFinding, error) { return nil, nil })
+	result, err := run(&page, s, o, diagnose.Policy{}, "mirrorsim run "+s.Name, func(*runner.Result) ([]namedFinding, error) { return nil, nil })
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -58,7 +59,7 @@ func TestTraceEndsWithTheLedgersLogs(t *testing.T) {
 	removed := 0
 	for seed := range uint64(12) {
 		s := generate.Generate(seed, faults.Swarm)
-		trace, result, err := collect(s, options(t, s, "start-stop").WithLevel(seed, faults.Swarm))
+		trace, result, err := collect(s, options(t, s, "start-stop").WithLevel(seed, faults.Swarm), diagnose.Policy{})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -69,7 +70,7 @@ func TestTraceEndsWithTheLedgersLogs(t *testing.T) {
 				}
 			}
 		}
-		for _, v := range trace.pinFailures(result).Violations {
+		for _, v := range trace.pinFailures(result.Result).Violations {
 			if got := trace.Events[v.Event]; got.Kind != kindViolation || got.Verb != v.Property {
 				t.Errorf("seed %d: %s links to %+v", seed, v.Property, got)
 			}
@@ -155,11 +156,11 @@ const skippingGroup = "group-that-reads-on-at-the-source"
 func TestTraceHasSkippedRecords(t *testing.T) {
 	s := builtIn(t, skippingGroup)
 	for revision, want := range map[string][]offsetRange{"aligned": {{From: 4, To: 5}}, "hardened": nil} {
-		trace, _, err := collect(s, options(t, s, revision))
+		trace, _, err := collect(s, options(t, s, revision), diagnose.Policy{})
 		if err != nil {
 			t.Fatal(err)
 		}
-		g := trace.Partitions[0].Sides[0].Consumers[trace.run.Node["g"]]
+		g := trace.Partitions[0].Sides[0].Consumers[trace.run.Layout().Node["g"]]
 		var got []offsetRange
 		for _, skip := range g.Skips {
 			got = append(got, skip.Value)

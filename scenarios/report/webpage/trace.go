@@ -7,6 +7,7 @@ import (
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/report/internal/inspect"
@@ -24,7 +25,7 @@ type trace struct {
 	Faults     []fault      `json:"faults"`
 	Opening    opening      `json:"opening"`
 
-	run      *runner.Execution
+	run      runner.View
 	probe    inspect.Probe
 	observer *scene.Observer
 	stale    map[id.Partition]bool // changed since their state was last read
@@ -85,14 +86,13 @@ const (
 )
 
 // collect runs s and returns its trace.
-func collect(s *format.Scenario, o runner.Options) (*trace, *runner.Result, error) {
+func collect(s *format.Scenario, o runner.Options, policy diagnose.Policy) (*trace, *diagnose.Diagnosis, error) {
 	t := &trace{Partitions: []*partition{}, acts: map[string]format.Act{}, numbers: map[id.Partition]int{}, down: map[id.Node]bool{},
 		noticed: map[string]*inspect.Row{}, stale: map[id.Partition]bool{}, observer: scene.NewObserver(),
 		Messages: []message{}, Faults: []fault{}}
-	t.probe, o.Story = inspect.Probe{Row: t.row, Between: t.readStates}, nil
+	t.probe = inspect.Probe{Row: t.row, Between: t.readStates}
 	t.probe.Attach(&o)
-	o.Story = t.observer.Narrator(&runner.Hooks{Start: t.start, Next: o.Story})
-	result, err := runner.Run(s, o)
+	result, err := policy.Run(s, o.With(t.observer.Hooks(), runner.Hooks{OnStep: t.start, OnEvent: t.event}))
 	if err != nil {
 		return nil, nil, err
 	}
@@ -103,8 +103,12 @@ func collect(s *format.Scenario, o runner.Options) (*trace, *runner.Result, erro
 	return t, result, nil
 }
 
-func (t *trace) start(r *runner.Execution) {
-	t.run = r
+func (t *trace) start(v runner.View, note runner.Note) {
+	if _, first := note.(runner.Prepared); !first {
+		return
+	}
+	t.run = v
+	r := v.Layout()
 	for c, name := range r.Names.Clusters {
 		t.Clusters = append(t.Clusters, cluster{Name: name})
 		for n, node := range r.Names.Nodes {
@@ -121,7 +125,6 @@ func (t *trace) start(r *runner.Execution) {
 			t.acts[due.Step.String()] = due.Step.Do
 		}
 	}
-	r.AlsoListen(t.event)
 }
 
 func (t *trace) row(r *inspect.Row) {
@@ -159,13 +162,13 @@ func (t *trace) step(text string) {
 
 // note adds an entry that is not an event of the history.
 func (t *trace) note(k kind, verb, text string) {
-	t.Events = append(t.Events, entry{Index: uint64(max(len(t.times)-1, 0)), Seconds: seconds(t.run.World.Now()),
+	t.Events = append(t.Events, entry{Index: uint64(max(len(t.times)-1, 0)), Seconds: seconds(t.run.World().Now()),
 		Kind: k, Node: "scenario", Verb: verb, Text: text, Partition: none, Offset: none})
 }
 
-func (t *trace) event(e *event.Event) {
+func (t *trace) event(_ runner.View, e *event.Event) {
 	t.times = append(t.times, e.At)
-	if t.run.World == nil { // the nodes are booting, and the ledger cannot be read yet
+	if !t.run.Booted() { // the nodes are booting, and the ledger cannot be read yet
 		return
 	}
 	t.updateLogs(e)
@@ -187,7 +190,7 @@ func (t *trace) addEvent(r *inspect.Row) {
 		ofHistory: true,
 		node:      e.Node,
 	}
-	x.decides = e.Kind == event.StateStored || int(e.Node) >= t.run.Brokers && e.Partition.Topic != 0
+	x.decides = e.Kind == event.StateStored || int(e.Node) >= t.run.Layout().Brokers && e.Partition.Topic != 0
 	if number, ok := t.numbers[e.Partition]; ok && !narrate.AboutTopic(e.Kind) {
 		x.Partition = number
 	} else if e.Kind == event.PartitionChanged || x.Kind == kindTruncation {
@@ -195,7 +198,7 @@ func (t *trace) addEvent(r *inspect.Row) {
 	}
 	switch x.Kind {
 	case kindElection:
-		x.Lane = t.run.Names.Node(typed.AsPartitionChanged(e).Leader)
+		x.Lane = t.run.Layout().Names.Node(typed.AsPartitionChanged(e).Leader)
 	case kindAppend:
 		x.Offset = typed.AsAppended(e).BaseOffset
 	case kindTruncation:

@@ -7,7 +7,6 @@ import (
 
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
-	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/report/internal/inspect"
 	"mirrorsim/scenarios/report/internal/scene"
 	"mirrorsim/scenarios/runner"
@@ -58,7 +57,7 @@ func (t *trace) pinFailures(r *runner.Result) (f failures) {
 	unmet := t.observer.Unmet(r.Ledger, r)
 	if len(r.Failures) > 0 {
 		row := cmp.Or(t.noticed[runner.Expectation], &inspect.Row{Event: t.probe.LastEvent(), At: r.Virtual}) // some are judged last
-		t.pin(row, runner.Expectation, "not as expected: "+r.Failures[0].Text+": "+failure.Of(r, r.Failures[0]).Message(), unmet)
+		t.pin(row, runner.Expectation, "not as expected: "+r.Failures[0].Text+": "+r.Failures[0].Message(), unmet)
 	}
 	for _, v := range violated {
 		f.Violations = append(f.Violations, violation{Property: v.Property, Sentence: v.Worst.Sentence, Promise: promiseOf(v.Property),
@@ -110,9 +109,9 @@ func (t *trace) openAt(s *scene.Scene, pin int) (rows []keyEvent) {
 		}
 		t.Opening.Event = t.reaction(at, t.Opening.Partition)
 	}
-	for n := range id.Node(t.run.Brokers) {
+	for n := range id.Node(t.run.Layout().Brokers) {
 		if s.Brokers.Has(n) {
-			t.Opening.Brokers = append(t.Opening.Brokers, t.run.Names.Node(n))
+			t.Opening.Brokers = append(t.Opening.Brokers, t.run.Layout().Names.Node(n))
 		}
 	}
 	key, widths := s.Key(keyEvents)
@@ -133,7 +132,7 @@ func (t *trace) reaction(at, partition int) int {
 		return at
 	}
 	later := slices.IndexFunc(t.Events[at+1:], func(e entry) bool {
-		byBroker := e.ofHistory && int(e.node) < t.run.Brokers && t.run.Cluster[e.node] == t.run.Cluster[decision.node]
+		byBroker := e.ofHistory && int(e.node) < t.run.Layout().Brokers && t.run.Layout().Cluster[e.node] == t.run.Layout().Cluster[decision.node]
 		return byBroker && e.Partition == partition && e.Seconds <= decision.Seconds+soon
 	})
 	return at + 1 + later // later is -1 if none does

@@ -39,7 +39,7 @@ func record(t *testing.T, name, revision string, change ...func(*protocol.Config
 		f(&d.Config)
 	}
 	var h history
-	r, err := runner.Run(s, runner.Options{Protocol: d.Config, Listen: func(e *event.Event) { h.events = append(h.events, *e) }})
+	r, err := runner.Run(s, runner.Options{Protocol: d.Config, Observers: []runner.Observer{runner.Listener(func(e *event.Event) { h.events = append(h.events, *e) })}})
 	if err != nil {
 		t.Fatal(err)
 	}

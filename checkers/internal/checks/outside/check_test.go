@@ -48,12 +48,12 @@ func playFile(t *testing.T, file, extra string) *run {
 		t.Fatal(err)
 	}
 	r := &run{}
-	result, err := runner.Run(s, runner.Options{Protocol: design.Config, Listen: func(e *event.Event) {
+	result, err := runner.Run(s, runner.Options{Protocol: design.Config, Observers: []runner.Observer{runner.Listener(func(e *event.Event) {
 		r.all = append(r.all, *e)
 		if e.Kind == event.RecordingStarted || r.events != nil && slices.Contains(outside.Kinds, e.Kind) {
 			r.events = append(r.events, *e)
 		}
-	}})
+	})}})
 	if err != nil {
 		t.Fatal(err)
 	}

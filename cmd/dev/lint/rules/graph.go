@@ -113,9 +113,9 @@ var below = []string{"checkers/...", "faults", "model/...", "sim/..."}
 var layers = under("scenarios",
 	"textfile", "wording", "format", "catalogue", "findings", "corpus", "history", "generate",
 	"internal/narrate", "internal/layout", "internal/measure", "internal/calls", "internal/strike", "internal/expect", "internal/readback",
-	"internal/failure", "internal/journaling", "internal/result",
-	"runner",
-	"internal/runbooktest", "internal/mutate", "inject", "internal/problems", "shrink", "explain", "verdict", "explore", "report", "sweep",
+	"internal/clock", "internal/operands",
+	"runner", "diagnose",
+	"internal/runbooktest", "internal/mutate", "inject", "internal/problems", "shrink", "explain", "verdict", "report", "explore", "sweep",
 	"internal/kafka", "plan", "audit", "brokers",
 	"internal/fuzzrun", "mirrortest", "internal/acceptance",
 )

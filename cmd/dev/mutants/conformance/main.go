@@ -11,6 +11,7 @@ import (
 
 	"mirrorsim/model/event"
 	"mirrorsim/scenarios/catalogue"
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/verdict"
@@ -78,7 +79,7 @@ func (c *testCase) printHash() error {
 
 func (c *testCase) printEvents() error {
 	o := c.options()
-	o.Listen = func(e *event.Event) { fmt.Println(e) }
+	o = o.With(runner.Listener(func(e *event.Event) { fmt.Println(e) }))
 	_, err := runner.Run(c.scenario, o)
 	return err
 }
@@ -95,13 +96,13 @@ func (c *testCase) compare() error {
 // runUntilDoomed runs the default schedule. A case without a pin may violate nothing, so its result is that of the run up to its first
 // violation. The rest can take a thousand times as long as the case, if a mutant loops until a step's timeout.
 func (c *testCase) runUntilDoomed() (*runner.Result, error) {
-	var run *runner.Execution
+	var run runner.View
 	var doomed *runner.Result
 	o := c.options()
 	if !verdict.HasPin(c.scenario.Name, c.design.Revision) {
-		o.Story = &runner.Hooks{Start: func(r *runner.Execution) { run = r }}
+		o = o.With(runner.Hooks{OnStep: func(v runner.View, _ runner.Note) { run = v }})
 		o.Stop = func() bool {
-			if doomed == nil && run != nil && run.Suite().Violated() {
+			if doomed == nil && run.Booted() && run.Suite().Violated() {
 				doomed = run.ResultSoFar()
 			}
 			return doomed != nil
@@ -132,7 +133,8 @@ func (c *testCase) judge(x runner.Check) error {
 	case x.Wrong != "":
 		return errors.New(x.Wrong + ": " + x.Problem)
 	}
-	v, err := verdict.JudgePinned(context.Background(), c.scenario, c.design, c.options(), x)
+	run := &verdict.Run{Scenario: x.Scenario, Seed: x.Seed, Steps: c.scenario, Options: c.options(), Result: &diagnose.Diagnosis{Result: x.Result}}
+	v, err := verdict.JudgePinned(context.Background(), c.design, run)
 	if err != nil || v.New == nil {
 		return err
 	}

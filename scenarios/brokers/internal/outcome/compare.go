@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"mirrorsim/model/protocol"
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 )
@@ -195,7 +196,7 @@ func (m *Model) unprovenFixes(actual Trace, violated []string) (doubts []string)
 // checkAsWritten simulates the scenario with its own timing, waits and expectations, and reports what the script does not show.
 func (m *Model) checkAsWritten(c *Comparison, options []runner.Set, shown []string) {
 	config, configErr := m.configWith(options)
-	written, err := runner.Run(m.Scenario, runner.Options{Protocol: config, CrossCheck: true})
+	written, err := diagnose.Run(m.Scenario, runner.Options{Protocol: config, CrossCheck: true})
 	if err = errors.Join(configErr, err); err != nil {
 		c.Doubts = append(c.Doubts, err.Error())
 		return

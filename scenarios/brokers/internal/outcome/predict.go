@@ -13,6 +13,7 @@ import (
 	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
+	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 )
@@ -86,13 +87,17 @@ func (x *Script) Predict(config protocol.Config) (*Prediction, error) {
 	if last := x.Scenario.Steps[len(x.Scenario.Steps)-1].Do; last.Keyword() == "live" {
 		add(last)
 	}
-	result, err := runner.Run(&paced, runner.Options{Protocol: config, CrossCheck: true,
-		BeforeStep: func(l *checkers.Ledger, _ *format.Step) { ledger = l },
-		Listen: func(e *event.Event) {
-			if ledger == nil && slices.Contains(declarations, e.Kind) {
-				p.Declared = append(p.Declared, *e)
-			}
-		}})
+	onStep := func(v runner.View, note runner.Note) {
+		if _, begins := note.(runner.StepBegun); begins {
+			ledger = v.Ledger()
+		}
+	}
+	onEvent := func(_ runner.View, e *event.Event) {
+		if ledger == nil && slices.Contains(declarations, e.Kind) {
+			p.Declared = append(p.Declared, *e)
+		}
+	}
+	result, err := diagnose.Run(&paced, runner.Options{Protocol: config, CrossCheck: true}.With(runner.Hooks{OnEvent: onEvent, OnStep: onStep}))
 	if err != nil {
 		return nil, err
 	}
@@ -107,7 +112,7 @@ func (x *Script) Predict(config protocol.Config) (*Prediction, error) {
 			p.Worst = fmt.Sprintf("%s (%v): %s", v.Property, worst.Harm, worst.Sentence)
 		}
 	}
-	p.Symptom = cmp.Or(x.ownViolation(result), worst.Sentence)
+	p.Symptom = cmp.Or(x.ownViolation(result.Result), worst.Sentence)
 	for _, w := range result.Warnings {
 		if w.Line > 0 && !slices.ContainsFunc(x.Scenario.Expect, func(e format.Expect) bool {
 			want, ok := e.Do.(format.ErrorIs)

@@ -31,17 +31,15 @@ func (x *sourcelessStops) blockedFailover(l *checkers.Ledger) bool {
 	})
 }
 
-func (x *sourcelessStops) follow(r *runner.Execution) {
-	r.AlsoListen(func(e *event.Event) {
-		if e.Kind != event.AdminReturned || r.World == nil {
-			return
-		}
-		if checks := availabilityChecks(r.Suite().Verdicts()); checks > x.checks {
-			response := typed.AsAdminReturned(e)
-			x.checks, x.responses = checks, append(x.responses, response)
-			x.refused = x.refused || refusesToStop(r.Ledger(), response)
-		}
-	})
+func (x *sourcelessStops) observe(v runner.View, e *event.Event) {
+	if e.Kind != event.AdminReturned {
+		return
+	}
+	if checks := availabilityChecks(v.Suite().Verdicts()); checks > x.checks {
+		response := typed.AsAdminReturned(e)
+		x.checks, x.responses = checks, append(x.responses, response)
+		x.refused = x.refused || refusesToStop(v.Ledger(), response)
+	}
 }
 
 func availabilityChecks(verdicts []property.Verdict) uint64 {

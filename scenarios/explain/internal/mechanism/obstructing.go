@@ -11,17 +11,15 @@ func Obstructing(s *format.Scenario, o runner.Options) (findings []string, err e
 	var stops sourcelessStops
 	var syncBlocked bool
 	sources, unreachable := newStaleSources(), newUnreachableBrokers()
-	o.Story = &runner.Hooks{Start: func(r *runner.Execution) {
-		stops.follow(r)
-		r.AlsoListen(func(e *event.Event) {
-			unreachable.observe(e)
-			if r.World != nil { // otherwise the nodes are booting
-				sources.observe(r.Ledger(), e)
-				syncBlocked = syncBlocked || unreachable.blockSync(r.Ledger(), e)
-			}
-		})
-	}}
-	r, err := runner.Run(s, o)
+	observe := func(v runner.View, e *event.Event) {
+		unreachable.observe(e)
+		if v.Booted() {
+			stops.observe(v, e)
+			sources.observe(v.Ledger(), e)
+			syncBlocked = syncBlocked || unreachable.blockSync(v.Ledger(), e)
+		}
+	}
+	r, err := runner.Run(s, o.With(runner.Hooks{OnEvent: observe}))
 	if err != nil {
 		return nil, err
 	}

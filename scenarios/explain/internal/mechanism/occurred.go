@@ -8,7 +8,6 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/sim"
 )
@@ -40,13 +39,13 @@ func sceneOf(s *format.Scenario, o runner.Options, p runner.Problem) (*scene, er
 		return nil, nil
 	}
 	rec := &recorder{problem: p}
-	o.Story = &runner.Hooks{Start: rec.start}
+	rec.property = slices.IndexFunc(property.Properties(), func(x property.Property) bool { return x.ID == p.Property })
 	o.Tap = rec
-	r, err := runner.Run(s, o)
+	r, err := runner.Run(s, o.With(runner.Hooks{OnEvent: rec.observe}))
 	if err != nil {
 		return nil, err
 	}
-	v, found := failure.IdentityOf(p).In(r.Verdicts, p.Property)
+	v, found := p.Identity.In(r.Verdicts, p.Property)
 	if !found {
 		return nil, nil
 	}
@@ -57,9 +56,11 @@ func sceneOf(s *format.Scenario, o runner.Options, p runner.Problem) (*scene, er
 
 // recorder keeps the events of a run up to the one that reveals a problem. If only the end of the run reveals it, it keeps all.
 type recorder struct {
-	problem  runner.Problem
-	history  events
-	complete bool
+	problem    runner.Problem
+	property   int    // the number of its property; -1 for a custom invariant
+	violations uint64 // of that property so far
+	history    events
+	complete   bool
 
 	deliveries []delivery
 }
@@ -78,20 +79,16 @@ func (rec *recorder) Ended(m sim.Message) {
 	}
 }
 
-func (rec *recorder) start(r *runner.Execution) {
-	name := slices.IndexFunc(property.Properties(), func(p property.Property) bool { return p.ID == rec.problem.Property })
-	var count uint64
-	r.AlsoListen(func(e *event.Event) {
-		if rec.complete {
-			return
-		}
-		rec.history = append(rec.history, *e)
-		if r.World == nil || name < 0 { // the nodes are booting, or the property is a custom invariant
-			return
-		}
-		if n := r.Suite().Count(property.ID(name)); n != count {
-			count = n
-			_, rec.complete = failure.IdentityOf(rec.problem).In(r.Suite().Verdicts(), rec.problem.Property)
-		}
-	})
+func (rec *recorder) observe(v runner.View, e *event.Event) {
+	if rec.complete {
+		return
+	}
+	rec.history = append(rec.history, *e)
+	if !v.Booted() || rec.property < 0 {
+		return
+	}
+	if n := v.Suite().Count(property.ID(rec.property)); n != rec.violations {
+		rec.violations = n
+		_, rec.complete = rec.problem.Identity.In(v.Suite().Verdicts(), rec.problem.Property)
+	}
 }

@@ -121,18 +121,19 @@ func run(t *testing.T, text string) (states []state, refused map[string]string) 
 		t.Fatal(err)
 	}
 	registrations := map[id.Partition]typed.PartitionChanged{}
-	result, err := runner.Run(s, runner.Options{
-		Listen: func(e *event.Event) {
-			if e.Kind == event.PartitionChanged {
-				registrations[e.Partition] = typed.AsPartitionChanged(e)
+	onEvent := func(_ runner.View, e *event.Event) {
+		if e.Kind == event.PartitionChanged {
+			registrations[e.Partition] = typed.AsPartitionChanged(e)
+		}
+	}
+	onStep := func(v runner.View, note runner.Note) {
+		if n, begins := note.(runner.StepBegun); begins {
+			if w, ok := n.Step.Do.(*format.Wait); ok && *w == (format.Wait{}) {
+				states = append(states, modelState(v.Ledger(), registrations))
 			}
-		},
-		BeforeStep: func(l *checkers.Ledger, step *format.Step) {
-			if w, ok := step.Do.(*format.Wait); ok && *w == (format.Wait{}) {
-				states = append(states, modelState(l, registrations))
-			}
-		},
-	})
+		}
+	}
+	result, err := runner.Run(s, runner.Options{}.With(runner.Hooks{OnEvent: onEvent, OnStep: onStep}))
 	if err != nil || len(states) != len(timeline())+1 {
 		t.Fatalf("the model stopped after %d states: %v %+v", len(states), err, result)
 	}

@@ -33,7 +33,7 @@ type outageKey struct {
 }
 
 func (p *Probe) begin(o Outage) {
-	o.Since, o.First, o.Active = p.run.World.Now(), p.last, true
+	o.Since, o.First, o.Active = p.run.World().Now(), p.last, true
 	p.Outages, p.active = append(p.Outages, &o), append(p.active, &o)
 }
 
@@ -78,7 +78,7 @@ func (p *Probe) trackFault(x *narrate.Line, text string) {
 
 // trackCatches begins and ends the outages of message faults, which have no events of their own until they catch a message.
 func (p *Probe) trackCatches() {
-	waiting := slices.Collect(p.run.World.Catches)
+	waiting := slices.Collect(p.run.World().Catches)
 	p.end(func(o *Outage) bool {
 		if o.key.kind != event.Caught {
 			return false
@@ -109,5 +109,5 @@ func (p *Probe) describeCatch(c sim.Catch) string {
 	if c.Nth > 0 {
 		form = "will %s one %v %s"
 	}
-	return fmt.Sprintf(form, effect, p.run.Names.Request(c.API.String()), p.teller.Links(c.Links))
+	return fmt.Sprintf(form, effect, p.run.Layout().Names.Request(c.API.String()), p.teller.Links(c.Links))
 }

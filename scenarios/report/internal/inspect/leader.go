@@ -18,7 +18,7 @@ func WatchLeader(o *runner.Options, report func(*Row)) {
 		return
 	}
 	w := &leaderWatch{report: report}
-	o.Story = &runner.Hooks{Start: func(r *runner.Execution) { w.run = r }, Next: o.Story}
+	*o = o.With(runner.Hooks{OnStep: func(v runner.View, _ runner.Note) { w.run = v }})
 	watched, newMachine := *o.Protocol.Leader, o.Protocol.Leader.New
 	watched.New = func(rules kip1279.Revision) leader.Machine {
 		return watchedMachine{watch: w}.around(newMachine(rules))
@@ -27,17 +27,19 @@ func WatchLeader(o *runner.Options, report func(*Row)) {
 }
 
 type leaderWatch struct {
-	run    *runner.Execution
+	run    runner.View
 	report func(*Row)
 }
 
 // inRun reports whether the caller is a node of the run. A fork of the run takes its steps between those of the run.
-func (w *leaderWatch) inRun() bool { return w.run != nil && w.run.World != nil && w.run.World.Busy() }
+func (w *leaderWatch) inRun() bool {
+	return w.run != runner.View{} && w.run.Booted() && w.run.World().Busy()
+}
 
 // partitionOf returns the partition whose leader is being elected. A leader knows a topic that was created again as t, and the run as t#2.
 func (w *leaderWatch) partitionOf(c *leader.Config) (led id.Partition) {
-	for _, r := range w.run.World.Node(id.Node(c.Node)).(*broker.Broker).Replicas() {
-		if w.run.Names.BaseName(r.ID().Topic) == c.Topic && int32(r.ID().Index) == c.Partition {
+	for _, r := range w.run.World().Node(id.Node(c.Node)).(*broker.Broker).Replicas() {
+		if w.run.Layout().Names.BaseName(r.ID().Topic) == c.Topic && int32(r.ID().Index) == c.Partition {
 			led = r.ID()
 		}
 	}
@@ -110,8 +112,8 @@ func shortened(answer string) string {
 // row returns the row of an input, without the answer.
 func (m *watchedMachine) row(in leader.Input) *Row {
 	run := m.watch.run
-	about := SubjectOf(&run.Names, m.led)
-	return &Row{Kind: Exchange, At: run.World.Now(), Node: run.Names.Node(m.node), Role: "leader", Led: m.led, About: []Subject{about},
+	about := SubjectOf(run.Layout().Names, m.led)
+	return &Row{Kind: Exchange, At: run.World().Now(), Node: run.Layout().Names.Node(m.node), Role: "leader", Led: m.led, About: []Subject{about},
 		Text: about.Partition + " <- " + inputText(in)}
 }
 

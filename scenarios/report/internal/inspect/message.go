@@ -39,8 +39,8 @@ var polls = []wire.API{wire.Fetch, wire.MetadataFetch, wire.BrokerHeartbeat, wir
 	wire.DescribeAcls, wire.DescribeTopicPartitions}
 
 // messageRow describes m. It leaves Idle to the caller.
-func messageRow(run *runner.Execution, m sim.Message) *Row {
-	names := &run.Names
+func messageRow(run runner.View, m sim.Message) *Row {
+	names := run.Layout().Names
 	api, p := m.Body.API(), printer{names: names}
 	name := names.Request(wire.MessageOf(m.Body).String())
 	r := &Row{Kind: Message, At: m.At, Node: names.Node(m.From), To: names.Node(m.To), Name: name, Sent: &m.Sent, Delay: m.Late,
@@ -49,7 +49,7 @@ func messageRow(run *runner.Execution, m sim.Message) *Row {
 	switch request := api &^ 1; {
 	case request == wire.Fetch:
 		r.Internal = r.About[0].Internal()
-	case request == wire.AppendMetadata, request == wire.ControllerHeartbeat, request == wire.MetadataFetch && int(m.To) >= run.Brokers:
+	case request == wire.AppendMetadata, request == wire.ControllerHeartbeat, request == wire.MetadataFetch && int(m.To) >= run.Layout().Brokers:
 		r.Internal = true
 	}
 	return r

@@ -27,7 +27,7 @@ type Probe struct {
 
 	Outages []*Outage // so far
 
-	run      *runner.Execution
+	run      runner.View
 	teller   narrate.Teller
 	feed     *narrate.Feed
 	last     uint64 // the number of the last event
@@ -39,10 +39,10 @@ type Probe struct {
 	over     bool
 }
 
-// Attach adds the probe to o. It keeps the narrator, rules, leader and invariants that o has.
+// Attach adds the probe to o. It keeps the observers, rules, leader and invariants that o has.
 func (p *Probe) Attach(o *runner.Options) {
 	o.Tap = p
-	o.Story = &runner.Hooks{Start: p.start, Step: p.step, End: p.finish, Next: o.Story}
+	*o = o.With(runner.Hooks{OnEvent: p.event, OnStep: p.note})
 	WatchLeader(o, p.exchanged)
 	o.Protocol.Rules, o.Invariants = p.observeRules(o.Protocol.Rules), slices.Clone(o.Invariants)
 	for i, x := range o.Invariants {
@@ -64,7 +64,7 @@ func (p *Probe) Attach(o *runner.Options) {
 }
 
 // Run returns the run, once it has been prepared.
-func (p *Probe) Run() *runner.Execution { return p.run }
+func (p *Probe) Run() runner.View { return p.run }
 
 // LastEvent returns the number of the last event so far.
 func (p *Probe) LastEvent() uint64 { return p.last }
@@ -75,24 +75,25 @@ func (p *Probe) Violated() []string { return p.violated }
 // Cited returns the number of the event at which a trace places a violation that it did not see happen.
 func (p *Probe) Cited(v *property.Violation) uint64 { return cmp.Or(slices.Max(v.Events[:]), p.last) }
 
-func (p *Probe) start(r *runner.Execution) {
-	p.run, p.teller, p.polled = r, narrate.Teller{Names: &r.Names}, map[poll]string{}
-	p.feed = narrate.NewFeed(r.Cluster, p.line)
-	r.AlsoListen(func(e *event.Event) {
-		if p.last = e.Index; r.World != nil && !p.over {
-			p.feed.Add(r.Ledger(), e)
-		}
-	})
+func (p *Probe) event(v runner.View, e *event.Event) {
+	if p.last = e.Index; v.Booted() && !p.over {
+		p.feed.Add(v.Ledger(), e)
+	}
 }
 
-func (p *Probe) step(r *runner.Execution, number int, text string) {
-	p.Before(r.World.Now())
-	p.emit(&Row{Kind: Step, Node: fmt.Sprint("step ", number), Text: text})
-}
-
-func (p *Probe) finish(r *runner.Execution) {
-	p.settle(r.World.Now(), true)
-	p.over = true
+func (p *Probe) note(v runner.View, note runner.Note) {
+	if number, text, begins := runner.Heading(note); begins {
+		p.Before(v.World().Now())
+		p.emit(&Row{Kind: Step, Node: fmt.Sprint("step ", number), Text: text})
+	}
+	switch note.(type) {
+	case runner.Prepared:
+		p.run, p.teller, p.polled = v, narrate.Teller{Names: v.Layout().Names}, map[poll]string{}
+		p.feed = narrate.NewFeed(v.Layout().Cluster, p.line)
+	case runner.StepsOver:
+		p.settle(v.World().Now(), true)
+		p.over = true
+	}
 }
 
 // Before implements sim.Tap.
@@ -113,7 +114,7 @@ func (p *Probe) settle(next id.Duration, end bool) {
 			}
 		}
 	}
-	if failures := p.run.Result.Failures; len(failures) > 0 {
+	if failures := p.run.Result().Failures; len(failures) > 0 {
 		p.pending = append(p.pending, [2]string{runner.Expectation, failures[0].Text + ": " + failures[0].Got})
 	}
 	for _, v := range p.pending {
@@ -128,7 +129,7 @@ func (p *Probe) settle(next id.Duration, end bool) {
 
 // emit reports a row that belongs to the present moment.
 func (p *Probe) emit(r *Row) {
-	r.Event, r.At = p.last, p.run.World.Now()
+	r.Event, r.At = p.last, p.run.World().Now()
 	p.Row(r)
 }
 
@@ -147,9 +148,9 @@ func (p *Probe) line(x *narrate.Line) {
 	p.trackFault(x, who+" "+what)
 	r := &Row{Kind: Event, Event: x.Index, At: x.At, Node: strings.TrimSuffix(who, " "+x.Role), Role: x.Role, Text: what, Line: x}
 	if x.Partition.Topic != 0 && narrate.AboutTopic(x.Kind) {
-		r.About = []Subject{{Topic: p.run.Names.Topic(x.Partition.Topic)}}
+		r.About = []Subject{{Topic: p.run.Layout().Names.Topic(x.Partition.Topic)}}
 	} else if x.Partition.Topic != 0 {
-		r.About = []Subject{SubjectOf(&p.run.Names, x.Partition)}
+		r.About = []Subject{SubjectOf(p.run.Layout().Names, x.Partition)}
 	}
 	r.Idle = x.Kind == event.Caught // the row of the message says so
 	p.Row(r)
@@ -157,7 +158,7 @@ func (p *Probe) line(x *narrate.Line) {
 
 // Ended implements sim.Tap. Commands from the scenario are not messages: they have the row of their step.
 func (p *Probe) Ended(m sim.Message) {
-	if p.NoMessages || p.over || m.From == id.None || p.run.World == nil {
+	if p.NoMessages || p.over || m.From == id.None || !p.run.Booted() {
 		return
 	}
 	r := messageRow(p.run, m)

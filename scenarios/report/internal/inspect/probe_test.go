@@ -48,7 +48,14 @@ func TestProbeSeesEverythingAndChangesNothing(t *testing.T) {
 		s.Steps = slices.DeleteFunc(s.Steps, func(step format.Step) bool { return step.Do.Keyword() == "live" }) // no node handles its responses
 		var want, got []string
 		var names *id.Names
-		o.Story = &runner.Hooks{Start: func(r *runner.Execution) { names = &r.Names }, End: func(*runner.Execution) { names = nil }}
+		o = o.With(runner.Hooks{OnStep: func(v runner.View, note runner.Note) {
+			switch note.(type) {
+			case runner.Prepared:
+				names = v.Layout().Names
+			case runner.StepsOver:
+				names = nil
+			}
+		}})
 		o.Deliver = func(at id.Duration, from, to id.Node, _ wire.Body) {
 			if from != id.None && names != nil {
 				want = append(want, fmt.Sprint(at, names.Node(from), names.Node(to)))

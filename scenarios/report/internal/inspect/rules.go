@@ -39,18 +39,18 @@ func (p *Probe) observeStop(name string, rule func(protocol.StopInput) int32) fu
 
 // ruleCalled finds the caller by its log. It finds none for a call in a fork of the run.
 func (p *Probe) ruleCalled(name string, log protocol.LogView, result, standard int64, input string) {
-	for n := range id.Node(p.run.Brokers) {
+	for n := range id.Node(p.run.Layout().Brokers) {
 		for _, r := range p.replicasOn(n) {
 			if protocol.LogView(r.Log) != log {
 				continue
 			}
-			partition, files := p.run.Names.Partition(r.ID()), p.run.World.Disk(n).Find(r.ID())
+			partition, files := p.run.Layout().Names.Partition(r.ID()), p.run.World().Disk(n).Find(r.ID())
 			logText := fmt.Sprintf("%s (start %d, end %d, HW %d)", logText(files.Batches), log.Start(), log.End(), log.HighWatermark())
 			p.emit(&Row{
 				Kind:  Rule,
-				Node:  p.run.Names.Node(n),
+				Node:  p.run.Layout().Names.Node(n),
 				Role:  narrate.ReplicaRole(p.run.Ledger(), n, r.ID()),
-				About: []Subject{SubjectOf(&p.run.Names, r.ID())},
+				About: []Subject{SubjectOf(p.run.Layout().Names, r.ID())},
 				Text: fmt.Sprintf("%s rule %s returns %d, the default is %d; input: %s, log %s, epoch cache %s",
 					partition, name, result, standard, input, logText, epochsText(files.Epochs)),
 			})

@@ -66,7 +66,7 @@ type Replica struct {
 
 // State reads the whole state. Call it only from Between.
 func (p *Probe) State() *State {
-	s := &State{Event: p.last, At: p.run.World.Now(), Partitions: []Partition{}, Faults: []Outage{}, InFlight: []*Row{}}
+	s := &State{Event: p.last, At: p.run.World().Now(), Partitions: []Partition{}, Faults: []Outage{}, InFlight: []*Row{}}
 	waits := append([]string{}, p.run.Waits()...)
 	for _, x := range p.run.Ledger().Partitions() {
 		s.Partitions = append(s.Partitions, p.Partition(x, &waits, 0)...)
@@ -75,7 +75,7 @@ func (p *Probe) State() *State {
 	for _, o := range p.active {
 		s.Faults = append(s.Faults, *o)
 	}
-	for m := range p.run.World.InFlight {
+	for m := range p.run.World().InFlight {
 		if m.From != id.None {
 			s.InFlight = append(s.InFlight, messageRow(p.run, m))
 		}
@@ -87,19 +87,19 @@ func (p *Probe) State() *State {
 // Partition reads x on each cluster that has it, and takes its replicas' lines out of waits. Unless tail is 0, it shows only so many
 // batches of each log. Call it only from Between.
 func (p *Probe) Partition(x id.Partition, waits *[]string, tail int) (sides []Partition) {
-	l, names := p.run.Ledger(), &p.run.Names
+	l, names := p.run.Ledger(), p.run.Layout().Names
 	for i := range names.Clusters {
 		c := id.Cluster(i)
 		leader, epoch := l.Leader(c, x)
 		side := Partition{Cluster: names.Cluster(c), Subject: SubjectOf(names, x), Leader: names.Node(leader), LeaderEpoch: epoch,
 			ISR: p.teller.Brokers(l.ISR(c, x)), Mirror: p.mirror(c, x), Configs: p.configs(c, x)}
-		for n := range id.Node(p.run.Brokers) {
-			if p.run.Cluster[n] == c && p.run.World.Disk(n).Find(x) != nil {
+		for n := range id.Node(p.run.Layout().Brokers) {
+			if p.run.Layout().Cluster[n] == c && p.run.World().Disk(n).Find(x) != nil {
 				side.Replicas = append(side.Replicas, p.replica(n, x, waits, tail))
 			}
 		}
-		for _, client := range p.run.Scenario.Clients {
-			if offset, epoch, ok := l.CommittedOffset(p.run.Node[client.Name], c, x); ok {
+		for _, client := range p.run.Layout().Scenario.Clients {
+			if offset, epoch, ok := l.CommittedOffset(p.run.Layout().Node[client.Name], c, x); ok {
 				side.Groups = append(side.Groups, fmt.Sprintf("%s at %d@%d", client.Name, offset, epoch))
 			}
 		}
@@ -123,7 +123,7 @@ func (p *Probe) configs(c id.Cluster, x id.Partition) []string {
 }
 
 func (p *Probe) mirror(c id.Cluster, x id.Partition) *Mirror {
-	l, names := p.run.Ledger(), &p.run.Names
+	l, names := p.run.Ledger(), p.run.Layout().Names
 	m := l.Topics[l.Seek(x).Topic].Mirror[c]
 	if m == 0 {
 		return nil
@@ -140,7 +140,7 @@ func (p *Probe) mirror(c id.Cluster, x id.Partition) *Mirror {
 }
 
 func (p *Probe) replica(n id.Node, x id.Partition, waits *[]string, tail int) Replica {
-	l, names, files := p.run.Ledger(), &p.run.Names, p.run.World.Disk(n).Find(x)
+	l, names, files := p.run.Ledger(), p.run.Layout().Names, p.run.World().Disk(n).Find(x)
 	skipped := max(0, len(files.Batches)-cmp.Or(tail, len(files.Batches)))
 	s := Replica{Broker: names.Node(n), Role: "down", LeaderEpoch: -1, Log: when(skipped > 0, "... ") + logText(files.Batches[skipped:]),
 		Start: files.Start, End: files.End, HighWatermark: files.HighWatermark, LastStable: -1, Epochs: epochsText(files.Epochs)}
@@ -171,7 +171,7 @@ func (p *Probe) replica(n id.Node, x id.Partition, waits *[]string, tail int) Re
 	for _, t := range producers.Open {
 		s.Transactions = append(s.Transactions, fmt.Sprintf("ID %d from offset %d", t.ProducerID, t.Start))
 	}
-	prefix := s.Broker + " says: " + names.Cluster(p.run.Cluster[n]) + "/" + names.Partition(x)
+	prefix := s.Broker + " says: " + names.Cluster(p.run.Layout().Cluster[n]) + "/" + names.Partition(x)
 	*waits = slices.DeleteFunc(*waits, func(wait string) bool {
 		rest, own := strings.CutPrefix(wait, prefix)
 		if own = own && strings.IndexAny(rest, " :") == 0; own {
@@ -183,7 +183,7 @@ func (p *Probe) replica(n id.Node, x id.Partition, waits *[]string, tail int) Re
 }
 
 func (p *Probe) replicasOn(n id.Node) []*replica.Replica {
-	if b, ok := p.run.World.Node(n).(*broker.Broker); ok {
+	if b, ok := p.run.World().Node(n).(*broker.Broker); ok {
 		return b.Replicas()
 	}
 	return nil

@@ -11,7 +11,6 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/report/internal/inspect"
 	"mirrorsim/scenarios/runner"
@@ -64,30 +63,33 @@ type cause struct {
 	row  string
 }
 
-// Narrator returns the hooks that feed o from a run. They also call next, which may be nil.
-func (o *Observer) Narrator(next runner.Narrator) runner.Narrator {
-	start := func(r *runner.Execution) {
-		o.scenario = r.Scenario
-		r.AlsoListen(func(e *event.Event) {
-			switch {
-			case r.World == nil: // the nodes are booting
-			case r.At.Phase == runner.Finished: // the final checks make clients give up, which is no part of the story
-				o.check(r.Suite(), nil)
-			default:
-				o.noticeUnmet(r)
-				o.Observe(r.Suite(), e)
-			}
-		})
+// Hooks returns the observer that feeds o from a run.
+func (o *Observer) Hooks() runner.Hooks { return runner.Hooks{OnEvent: o.onEvent, OnStep: o.onStep} }
+
+func (o *Observer) onEvent(v runner.View, e *event.Event) {
+	switch {
+	case !v.Booted():
+	case v.StepsOver(): // the final checks make clients give up, which is no part of the story
+		o.check(v.Suite(), nil)
+	default:
+		o.Unmet(v.Ledger(), v.Result())
+		o.Observe(v.Suite(), e)
 	}
-	step := func(r *runner.Execution, number int, _ string) {
-		o.noticeUnmet(r)
-		o.step = number
-		o.noteStep(r.At.Steps[r.At.Next].Step.Do)
-	}
-	return &runner.Hooks{Start: start, Step: step, End: o.noticeUnmet, Next: next}
 }
 
-func (o *Observer) noticeUnmet(r *runner.Execution) { o.Unmet(r.Ledger(), r.Result) }
+func (o *Observer) onStep(v runner.View, note runner.Note) {
+	if number, _, begins := runner.Heading(note); begins {
+		o.Unmet(v.Ledger(), v.Result())
+		o.step = number
+		o.noteStep(v.Begun()[len(v.Begun())-1].Step.Do)
+	}
+	switch note.(type) {
+	case runner.Prepared:
+		o.scenario = v.Layout().Scenario
+	case runner.StepsOver:
+		o.Unmet(v.Ledger(), v.Result())
+	}
+}
 
 // Observe takes an event that the suite has already seen.
 func (o *Observer) Observe(suite *checkers.Suite, e *event.Event) {
@@ -168,8 +170,8 @@ func (o *Observer) Violations(l *checkers.Ledger, verdicts []property.Verdict) [
 // Unmet returns the scene of the first unmet expectation, or nil. It is captured at the first call that has one.
 func (o *Observer) Unmet(l *checkers.Ledger, r *runner.Result) *Scene {
 	if len(r.Failures) > o.failures {
-		lead := failure.LossFirst(failure.List(r, r.Failures))[0]
-		if !slices.Contains(r.Failures[:o.failures], runner.Failure(lead.Statement)) {
+		lead := runner.LossFirst(r.Failures)[0]
+		if !slices.ContainsFunc(r.Failures[:o.failures], lead.Is) {
 			o.unmet = o.captureFailure(l, lead)
 		}
 		o.failures = len(r.Failures)

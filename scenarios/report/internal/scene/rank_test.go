@@ -26,7 +26,7 @@ func keyEvents(t *testing.T, path string) string {
 		t.Fatal(err)
 	}
 	o := NewObserver()
-	r, err := runner.Run(s, runner.Options{Protocol: d.Config, Story: o.Narrator(nil)})
+	r, err := runner.Run(s, runner.Options{Protocol: d.Config}.With(o.Hooks()))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -10,7 +10,8 @@ import (
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/failure"
+	"mirrorsim/scenarios/internal/operands"
+	"mirrorsim/scenarios/runner"
 )
 
 // usage is what the steps so far have asked of a client.
@@ -40,10 +41,10 @@ func appendMissing[T comparable](list []T, x T) []T {
 
 // captureFailure returns the scene of an unmet expectation or an unfinished step. It is about the consumer that the failure names, or
 // else about the first partition that it names or that its producer writes to.
-func (o *Observer) captureFailure(l *checkers.Ledger, f failure.Failure) *Scene {
+func (o *Observer) captureFailure(l *checkers.Ledger, f runner.Failure) *Scene {
 	o.flush()
-	operands, named := failure.OperandsOf(f.Do()), f.Partitions
-	if x, ok := failure.Expected[format.ErrorIs](f.Facts); ok {
+	operands, named := operands.Of(f.Do()), f.Partitions
+	if x, ok := f.Do().(format.ErrorIs); ok {
 		operands = o.operandsOfStep(x)
 		named = operands.Partitions
 	}
@@ -77,8 +78,8 @@ func (o *Observer) captureFailure(l *checkers.Ledger, f failure.Failure) *Scene 
 }
 
 // namesOf returns the names of a failure in the evidence table, including its error codes. If a log was absent, so was its leader.
-func namesOf(f failure.Failure) (names []string) {
-	for _, part := range failure.Parts(f.Do()) {
+func namesOf(f runner.Failure) (names []string) {
+	for _, part := range operands.Parts(f.Do()) {
 		names = append(names, evidenceNames(part)...)
 	}
 	for _, code := range f.Codes {
@@ -97,7 +98,7 @@ func evidenceNames(part any) []string {
 		return []string{"leader"}
 	case format.StateIs:
 		return []string{"state"}
-	case failure.Writable:
+	case operands.Writable:
 		return []string{"writable"}
 	case format.Config, format.ConfigIs, format.ConfigMirror, format.AlterAcl:
 		return []string{"config"}
@@ -133,11 +134,11 @@ func namesIf(applies bool, names ...string) []string {
 }
 
 // operandsOfStep returns the operands of the step that an expected error is about, or only the topic that the expectation names.
-func (o *Observer) operandsOfStep(x format.ErrorIs) failure.Operands {
+func (o *Observer) operandsOfStep(x format.ErrorIs) operands.Operands {
 	if x.Topic != "" || o.scenario == nil || x.Step < 1 || x.Step > len(o.scenario.Steps) {
-		return failure.OperandsOf(x)
+		return operands.Of(x)
 	}
-	return failure.OperandsOf(o.scenario.Steps[x.Step-1].Do)
+	return operands.Of(o.scenario.Steps[x.Step-1].Do)
 }
 
 // firstUsed returns the first of the clients that a step has had read or write, or "".
@@ -152,7 +153,7 @@ func (o *Observer) firstUsed(clients []string) string {
 
 // partitionsOf returns the first single partition in named, or else all partitions of the first topic. Those with the most records in the
 // loss category that f is about come first, and then the most eventful.
-func (o *Observer) partitionsOf(l *checkers.Ledger, f failure.Failure, named []format.TP) []subject {
+func (o *Observer) partitionsOf(l *checkers.Ledger, f runner.Failure, named []format.TP) []subject {
 	all := o.partitions(l)
 	for _, tp := range named {
 		if p := (subject{tp.Topic, tp.Partition}); slices.Contains(all, p) {
@@ -163,7 +164,7 @@ func (o *Observer) partitionsOf(l *checkers.Ledger, f failure.Failure, named []f
 	if i < 0 {
 		return nil
 	}
-	count, counts := failure.Expected[format.ReportIs](f.Facts)
+	count, counts := f.Do().(format.ReportIs)
 	lost := map[subject]int{}
 	for _, report := range l.LossReports() {
 		about := partitionSubject(l.Topology.Names, report.Partition)

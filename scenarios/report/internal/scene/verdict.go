@@ -6,7 +6,6 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/diagnose/result"
-	"mirrorsim/scenarios/internal/failure"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -14,8 +13,8 @@ import (
 const NotAsExpected = "not as expected"
 
 // Harm returns the harm of a whole run, including its unmet expectations and unfinished steps.
-func Harm(verdicts []property.Verdict, failures []failure.Failure, table *result.Table) result.RunHarm {
-	unmet := len(slices.DeleteFunc(slices.Clone(failures), failure.Failure.Unfinished))
+func Harm(verdicts []property.Verdict, failures []runner.Failure, table *result.Table) result.RunHarm {
+	unmet := len(slices.DeleteFunc(slices.Clone(failures), runner.Failure.Unfinished))
 	var counts []string
 	if unmet > 0 {
 		counts = append(counts, ledger.Several(unmet, "unmet expectation", "unmet expectations"))
@@ -30,5 +29,5 @@ func Harm(verdicts []property.Verdict, failures []failure.Failure, table *result
 // no-loss expectation.
 func LossNotRuledOut(r *runner.Result) bool {
 	return runner.AnyIs(r.Verdicts, property.Violated) || r.Stopped || r.CutShort != "" ||
-		slices.ContainsFunc(failure.List(r, r.Failures), func(f failure.Failure) bool { return f.Unfinished() || f.IsNoLoss() })
+		slices.ContainsFunc(r.Failures, func(f runner.Failure) bool { return f.Unfinished() || f.IsNoLoss() })
 }

@@ -1,10 +1,11 @@
-package runner
+package diagnose
 
 import (
 	"strings"
 	"testing"
 
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
 )
 
 func TestClusterAndBackgroundFaults(t *testing.T) {
@@ -51,11 +52,11 @@ func TestRunValidatesGoValues(t *testing.T) {
 	}
 	produce := &format.Produce{Client: "p", To: format.TP{Cluster: "A", Topic: "t"}, Count: 2}
 	s.Steps = append(s.Steps, format.Step{Do: produce})
-	if r, err := Run(s, Options{}); err != nil || r.Violated() || !strings.HasSuffix(Baked(s, nil, r).String(), "produce p A/t-0 2\n") {
+	if r, err := Run(s, runner.Options{}); err != nil || r.Violated() || !strings.HasSuffix(runner.Baked(s, nil, r.Result).String(), "produce p A/t-0 2\n") {
 		t.Errorf("a produce with default options: %v", err)
 	}
 	produce.Client = "nobody"
-	if _, err := Run(s, Options{}); err == nil || !strings.Contains(err.Error(), "`produce nobody A/t-0 2`") {
+	if _, err := Run(s, runner.Options{}); err == nil || !strings.Contains(err.Error(), "`produce nobody A/t-0 2`") {
 		t.Errorf("an unknown client: %v", err)
 	}
 }

@@ -1,21 +1,10 @@
-package failure
+package operands
 
 import (
 	"reflect"
 
 	"mirrorsim/scenarios/format"
 )
-
-// Do returns the expectation or the action that failed, or nil if no facts were recorded.
-func (f Facts) Do() any {
-	switch {
-	case f.Expect != nil:
-		return f.Expect.Do
-	case f.Step != nil:
-		return f.Step.Do
-	}
-	return nil
-}
 
 // Operands are the things that a statement names, in the order of its fields.
 type Operands struct {
@@ -24,9 +13,9 @@ type Operands struct {
 	Clients    []string
 }
 
-// OperandsOf returns the operands of an action, a condition or an expectation. Package format gives a field the same name in every
+// Of returns the operands of an action, a condition or an expectation. Package format gives a field the same name in every
 // statement, so a new statement needs no case here. The targets of a fault are left out, since a fault step cannot fail.
-func OperandsOf(statement any) (o Operands) {
+func Of(statement any) (o Operands) {
 	walk("", reflect.ValueOf(statement), func(field string, value any) {
 		switch x := value.(type) {
 		case format.TP:

@@ -1,4 +1,4 @@
-package runner
+package report
 
 import (
 	"fmt"
@@ -13,6 +13,7 @@ import (
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/narrate"
+	"mirrorsim/scenarios/runner"
 )
 
 // Outline tells a run in short, for a reader who wants to know what the protocol did and not how often it asked: the acts with
@@ -40,17 +41,31 @@ type outlineRow struct {
 	times         int
 }
 
-func (o *Outline) listen(r *Execution) {
-	o.tell, o.shown = &narrate.Teller{Names: &r.Names}, map[id.Partition]string{}
-	o.feed = narrate.NewFeed(r.Cluster, o.take)
-	r.AlsoListen(func(e *event.Event) { o.feed.Add(nil, e) })
+// Event implements [runner.Observer].
+func (o *Outline) Event(_ runner.View, e *event.Event) { o.feed.Add(nil, e) }
+
+// Step implements [runner.Observer].
+func (o *Outline) Step(v runner.View, note runner.Note) {
+	if number, text, begins := runner.Heading(note); begins {
+		o.step(v, number, text)
+	}
+	switch note.(type) {
+	case runner.Prepared:
+		o.tell, o.shown = &narrate.Teller{Names: v.Layout().Names}, map[id.Partition]string{}
+		o.feed = narrate.NewFeed(v.Layout().Cluster, o.take)
+	case runner.StepsOver:
+		o.end(v)
+	}
 }
 
+// End implements [runner.Observer].
+func (*Outline) End(runner.View) {}
+
 // step begins an act, or adds a wait to it.
-func (o *Outline) step(r *Execution, number int, text string) {
+func (o *Outline) step(v runner.View, number int, text string) {
 	again := number == o.act // of a repeat
-	if _, waits := r.At.Steps[r.At.Next].Step.Do.(*format.Until); !again && !waits {
-		o.end(r)
+	if _, waits := v.Begun()[len(v.Begun())-1].Step.Do.(*format.Until); !again && !waits {
+		o.end(v)
 		o.act = number
 	}
 	if line := fmt.Sprintf("%d. %s", number, narrate.Shortened(text)); !slices.Contains(o.steps, line) {
@@ -59,7 +74,7 @@ func (o *Outline) step(r *Execution, number int, text string) {
 }
 
 // end prints the act with what happened, and the logs that it changed.
-func (o *Outline) end(r *Execution) {
+func (o *Outline) end(v runner.View) {
 	o.feed.Flush()
 	if len(o.steps) == 0 {
 		return
@@ -68,7 +83,7 @@ func (o *Outline) end(r *Execution) {
 	for i := range o.rows {
 		o.write(&o.rows[i])
 	}
-	o.strips(r)
+	o.strips(v)
 	o.steps, o.rows = o.steps[:0], o.rows[:0]
 }
 
@@ -194,16 +209,16 @@ func (o *Outline) write(r *outlineRow) {
 
 // strips prints the logs of each partition of which one has changed, on every cluster. Partitions whose logs are the same are
 // printed once.
-func (o *Outline) strips(r *Execution) {
+func (o *Outline) strips(v runner.View) {
 	var texts []string
 	named := map[string][]string{}
-	for _, p := range r.Ledger().Partitions() {
-		if format.Internal(r.Names.Topic(p.Topic)) {
+	for _, p := range v.Ledger().Partitions() {
+		if format.Internal(v.Layout().Names.Topic(p.Topic)) {
 			continue
 		}
 		text := ""
-		for c := range r.Names.Clusters {
-			text += logStrip(r, id.Cluster(c), p, "\x00", inRuns) // a zero byte stands for the partition
+		for c := range v.Layout().Names.Clusters {
+			text += logStrip(v, id.Cluster(c), p, "\x00", inRuns) // a zero byte stands for the partition
 		}
 		if text == o.shown[p] {
 			continue
@@ -212,7 +227,7 @@ func (o *Outline) strips(r *Execution) {
 		if named[text] == nil {
 			texts = append(texts, text)
 		}
-		named[text] = append(named[text], r.Names.Partition(p))
+		named[text] = append(named[text], v.Layout().Names.Partition(p))
 	}
 	for _, text := range texts {
 		o.b.WriteString(strings.ReplaceAll(text, "\x00", narrate.List(named[text])))
@@ -220,17 +235,17 @@ func (o *Outline) strips(r *Execution) {
 }
 
 // logStrip is a partition's log on a cluster, and those of the followers that differ. draw writes the batches.
-func logStrip(r *Execution, c id.Cluster, p id.Partition, name string, draw func([]*record.Batch) string) string {
-	leader, epoch := r.Ledger().Leader(c, p)
+func logStrip(v runner.View, c id.Cluster, p id.Partition, name string, draw func([]*record.Batch) string) string {
+	leader, epoch := v.Ledger().Leader(c, p)
 	if leader == id.None {
 		return ""
 	}
-	log := r.Ledger().Log(leader, p)
+	log := v.Ledger().Log(leader, p)
 	if log == nil {
 		return ""
 	}
 	own := draw(log.Batches())
-	text := fmt.Sprintf("  | %s/%s  %s", r.Names.Clusters[c], name, own)
+	text := fmt.Sprintf("  | %s/%s  %s", v.Layout().Names.Clusters[c], name, own)
 	if log.Start > 0 {
 		text += fmt.Sprintf("  log start %d", log.Start)
 	}
@@ -240,14 +255,14 @@ func logStrip(r *Execution, c id.Cluster, p id.Partition, name string, draw func
 	if log.HighWatermark != log.End {
 		text += fmt.Sprintf("  high watermark %d", log.HighWatermark)
 	}
-	text += fmt.Sprintf("  leader %s in epoch %d\n", r.Names.Node(leader), epoch)
-	for n := range r.Brokers {
-		other := r.Ledger().Log(id.Node(n), p)
-		if other == nil || r.Cluster[n] != c || id.Node(n) == leader {
+	text += fmt.Sprintf("  leader %s in epoch %d\n", v.Layout().Names.Node(leader), epoch)
+	for n := range v.Layout().Brokers {
+		other := v.Ledger().Log(id.Node(n), p)
+		if other == nil || v.Layout().Cluster[n] != c || id.Node(n) == leader {
 			continue
 		}
 		if s := draw(other.Batches()); s != own {
-			text += fmt.Sprintf("  |      %s: %s\n", r.Names.Node(id.Node(n)), s)
+			text += fmt.Sprintf("  |      %s: %s\n", v.Layout().Names.Node(id.Node(n)), s)
 		}
 	}
 	return text

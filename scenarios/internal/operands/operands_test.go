@@ -1,4 +1,4 @@
-package failure
+package operands
 
 import (
 	"testing"
@@ -8,7 +8,7 @@ import (
 	"mirrorsim/scenarios/format"
 )
 
-func TestOperandsOf(t *testing.T) {
+func TestOf(t *testing.T) {
 	const head = `scenario operands
 cluster A brokers=1
 cluster B brokers=1
@@ -33,13 +33,13 @@ mirror m-1 from A to B
 		if err != nil {
 			t.Fatal(err)
 		}
-		var facts Facts
+		var do any
 		if len(s.Steps) > 0 {
-			facts.Step = &s.Steps[0]
+			do = s.Steps[0].Do
 		} else {
-			facts.Expect = &s.Expect[0]
+			do = s.Expect[0].Do
 		}
-		if diff := cmp.Diff(want, OperandsOf(facts.Do())); diff != "" {
+		if diff := cmp.Diff(want, Of(do)); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", statement, diff)
 		}
 	}

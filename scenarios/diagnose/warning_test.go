@@ -1,4 +1,4 @@
-package runner
+package diagnose
 
 import (
 	"strings"
@@ -10,6 +10,7 @@ import (
 	"mirrorsim/scenarios/diagnose/warnings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
+	"mirrorsim/scenarios/runner"
 )
 
 const warningSetup = `scenario s
@@ -29,7 +30,7 @@ until hw B/t-0=3
 `
 
 // strictRun runs steps, separated by semicolons, after warningSetup. It also returns the line of the step marked with "!".
-func strictRun(t *testing.T, steps string) (r *Result, line int) {
+func strictRun(t *testing.T, steps string) (r *Diagnosis, line int) {
 	t.Helper()
 	text := warningSetup + strings.NewReplacer("; ", "\n", "FAILOVER", "stop t in m\nuntil writable B/t-0",
 		"FAILBACK", "start t in back\nuntil quiet").Replace(steps) + "\n"
@@ -41,7 +42,7 @@ func strictRun(t *testing.T, steps string) (r *Result, line int) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if r, err = Run(s, Options{Strict: true}); err != nil {
+	if r, err = (Policy{Strict: true}).Run(s, runner.Options{}); err != nil {
 		t.Fatal(err)
 	}
 	return r, line
@@ -57,15 +58,15 @@ const (
 
 func TestWarningsAndTheirHarmlessTwins(t *testing.T) {
 	const drop, late = "fault drop A>B api=FetchResponse", "fault late p>A by=5m api=ProduceRequest"
-	cases := map[WarningKind][][2]string{
-		FaultUnfinished: {
+	cases := map[warnings.Kind][][2]string{
+		warnings.FaultUnfinished: {
 			{"!fault crash a1 for 5m", "fault crash a1 for 5m; wait 6m"},
 			{"!fault delay A>B by=1ms for 1m; wait 1m", "fault delay A>B by=1ms for 1m; live"},
 			{"!fault cut A>B for 1m at-point stop.epoch-bumped; FAILOVER", "fault cut A>B at-point stop.epoch-bumped; FAILOVER"},
 			{"!fault twice A>B by=1m api=FetchResponse; wait 5s", "fault twice A>B by=1m api=FetchResponse; wait 2m"},
 			{"!fault twice A>B by=1m api=FetchResponse; wait 5s; live", "fault twice A>B by=1m api=FetchResponse; wait 2m; live"},
 		},
-		FaultUnused: {
+		warnings.FaultUnused: {
 			{"FAILOVER; !fault crash a1 at-point stop.epoch-bumped; live", "fault crash a1 at-point stop.epoch-bumped; FAILOVER; live"},
 			{drop + "; !" + drop + " nth=99; wait 9s", drop + "; " + drop + " nth=2; wait 9s"},
 			{"!" + late + " for 1s; wait 9s", drop + " for 1s; wait 9s"},
@@ -78,7 +79,7 @@ func TestWarningsAndTheirHarmlessTwins(t *testing.T) {
 			{"!fault repeat-request A", "fault repeat-request B"},
 			{"fault crash b1; wait 1m; !fault move-coordinator m B/t-0; wait 5m", "fault move-coordinator m B/t-0; wait 5m"},
 		},
-		StepUnused: {
+		warnings.StepUnused: {
 			{"!until writable B/t-0 within 5s or-go-on", "stop t in m; until writable B/t-0 within 5s or-go-on"},
 			{"produce p A/u-0 3 key=1; !compact A/u-0", "produce p A/u-0 3; compact A/u-0"},
 			{"fault corrupt A/t-0 offset=1; !live read-back", "fault corrupt A/t-0 offset=1 for 1h; live read-back"},
@@ -86,12 +87,12 @@ func TestWarningsAndTheirHarmlessTwins(t *testing.T) {
 			{"!config m on B exclude-groups=G", "config m on B exclude-groups=g.*"},
 			{"!config m on B exclude-groups=G,h", "config m on B exclude-groups=g,h"},
 		},
-		PropertyExcused: {
+		warnings.PropertyExcused: {
 			{uncleanLoss, uncleanLoss + "; expect excused durability,linearizable-log"},
 			{uncleanLoss + "; expect excused durability", uncleanLoss + "; expect excused durability; expect excused linearizable-log"},
 		},
-		ChoiceUnused: {{"choose net-delay 9999 #0=1", "choose net-delay 1 #0=1"}},
-		RequestFailed: {
+		warnings.ChoiceUnused: {{"choose net-delay 9999 #0=1", "choose net-delay 1 #0=1"}},
+		warnings.RequestFailed: {
 			{"fault crash b-admin; !stop t in m; at 9s produce p A/t-0 1", "stop t in m; at 9s produce p A/t-0 1"},
 			{"!produce p B/t-0 1", "produce p B/t-0 1; expect error last=READ_ONLY_TOPIC"},
 			{"!pause t u in m; expect error last/t=NONE", "pause t u in m; expect error last/u=UNKNOWN_TOPIC_OR_PARTITION"},
@@ -101,8 +102,8 @@ func TestWarningsAndTheirHarmlessTwins(t *testing.T) {
 }
 
 func TestVacuousExpectations(t *testing.T) {
-	cases := map[WarningKind][][2]string{
-		CannotFail: {
+	cases := map[warnings.Kind][][2]string{
+		warnings.CannotFail: {
 			{"!expect lost A/t-0=0; FAILOVER", "FAILOVER; expect lost A/t-0=0"},
 			{"FAILOVER; !expect discarded A/t-0=0", "FAILOVER; FAILBACK; expect discarded A/t-0=0"},
 			{"FAILOVER; FAILBACK; !expect discarded B/t-0=0", "FAILOVER; FAILBACK; expect copied-again A/t-0=0"},
@@ -134,13 +135,13 @@ func TestVacuousExpectations(t *testing.T) {
 		const steps = "produce tx A/t-0 1; commit tx; until hw B/t-0=5; FAILOVER; !expect "
 		onWrongCluster := steps + category + " " + sides[:1] + "/t-0=0"
 		onRightCluster := steps + category + " " + sides[1:] + "/t-0=0"
-		cases[CannotFail] = append(cases[CannotFail], [2]string{onWrongCluster, onRightCluster})
+		cases[warnings.CannotFail] = append(cases[warnings.CannotFail], [2]string{onWrongCluster, onRightCluster})
 	}
 	wantWarnings(t, cases)
 }
 
 // wantWarnings checks that the first of each pair gives one warning of that kind, and the second none.
-func wantWarnings(t *testing.T, cases map[WarningKind][][2]string) {
+func wantWarnings(t *testing.T, cases map[warnings.Kind][][2]string) {
 	t.Helper()
 	for kind, pairs := range cases {
 		for _, pair := range pairs {
@@ -162,30 +163,26 @@ func TestFailureWinsOverWarning(t *testing.T) {
 }
 
 func TestGeneratedScenariosAreReviewedOnlyOnRequest(t *testing.T) {
-	warnings := 0
+	found := 0
 	for seed := range uint64(5) {
-		var runs [2]*Result
+		var runs [2]*Diagnosis
 		for i, strict := range []bool{false, true} {
 			var err error
-			if runs[i], err = Run(generate.Generate(seed, faults.Swarm), Options{Strict: strict}.WithLevel(seed, faults.Swarm)); err != nil {
+			if runs[i], err = (Policy{Strict: strict}).Run(generate.Generate(seed, faults.Swarm), runner.Options{}.WithLevel(seed, faults.Swarm)); err != nil {
 				t.Fatal(err)
 			}
 		}
-		if warnings += len(runs[1].Warnings); len(runs[0].Warnings) > 0 || runs[0].Hash != runs[1].Hash {
+		if found += len(runs[1].Warnings); len(runs[0].Warnings) > 0 || runs[0].Hash != runs[1].Hash {
 			t.Errorf("seed %d: the review changed the run, or was not asked for: %+v", seed, runs[0].Warnings)
 		}
 	}
-	if warnings == 0 {
+	if found == 0 {
 		t.Error("no strict run had a warning")
 	}
 }
 
-func resultWith(warnings ...warnings.Warning) *Result {
-	r := &Execution{wiring: &wiring{Scenario: &format.Scenario{}}, Result: &Result{}}
-	for _, w := range warnings {
-		r.addWarning(w)
-	}
-	return r.Result
+func resultWith(all ...warnings.Warning) *Diagnosis {
+	return &Diagnosis{Result: &runner.Result{}, Warnings: all}
 }
 
 func TestCaveatsOfSeveralRuns(t *testing.T) {
@@ -204,9 +201,9 @@ func TestCaveatsOfSeveralRuns(t *testing.T) {
 		warnings.Warning{Class: warnings.Ineffective, Line: 6, Problem: "effective without a seed"},
 	), new(uint64(7)))
 	c.Add(resultWith(warnings.Warning{Class: warnings.Ineffective, Line: 2}), new(uint64(8)))
-	want := []Warning{
-		{Line: 2, Problem: "never effective", Ineffective: true},
-		{Line: 3, Problem: "skipped under a seed"},
+	want := []warnings.Warning{
+		{Line: 2, Problem: "never effective", Class: warnings.Ineffective},
+		{Line: 3, Problem: "skipped under a seed", Class: warnings.IneffectiveOnItsSchedule},
 		{Line: 4, Problem: "harm without a seed"},
 		{Line: 5, Problem: "harm", Seed: new(uint64(7))},
 	}
@@ -232,7 +229,7 @@ func TestOnlyAnIneffectiveLineIsWithdrawnByAnotherRun(t *testing.T) {
 	} {
 		r, _ := strictRun(t, steps)
 		c := r.Caveats()
-		c.Add(&Result{}, new(uint64(1)))
+		c.Add(&Diagnosis{Result: &runner.Result{}}, new(uint64(1)))
 		if len(r.Warnings) == 0 || len(c.Warnings) > 0 != stands {
 			t.Errorf("%s: of the warnings %+v, these stand: %+v", steps, r.Warnings, c.Warnings)
 		}

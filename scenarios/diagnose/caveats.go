@@ -1,4 +1,4 @@
-package runner
+package diagnose
 
 import (
 	"fmt"
@@ -7,45 +7,48 @@ import (
 
 	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/diagnose/warnings"
+	"mirrorsim/scenarios/runner"
 )
 
 // Caveats lists what the runs of one scenario did not show, even if they passed. The zero value has no runs.
 type Caveats struct {
 	// Warnings has the harm of any run, and the statements that were ineffective in every run to which they apply.
-	Warnings     []Warning      `json:"warnings"`
-	Excused      []ReportExcuse `json:"not_promised"`           // in any run, with the first reason
-	NotExercised []string       `json:"not_exercised"`          // the properties that no run exercised
-	OutOfScope   []int          `json:"out_of_scope,omitempty"` // the lines of the checks that do not apply to the protocol
+	Warnings     []warnings.Warning `json:"warnings"`
+	Excused      []Excuse           `json:"not_promised"`           // in any run, with the first reason
+	NotExercised []string           `json:"not_exercised"`          // the properties that no run exercised
+	OutOfScope   []int              `json:"out_of_scope,omitempty"` // the lines of the checks that do not apply to the protocol
 
 	// NotJudged has the properties with a check that damage made blind or that a fault suspended in any run, with the first reason.
-	NotJudged []ReportExcuse `json:"not_judged,omitempty"`
+	NotJudged []Excuse `json:"not_judged,omitempty"`
 
 	// ReachedBound describes the first run that reached the bound on its work.
 	ReachedBound string `json:"reached_bound,omitempty"`
 
-	hang   string // the first run that a leader under test left undecided
-	seeded bool   // a run with a seed was added
+	// Hang describes the first run that a leader under test left undecided.
+	Hang string `json:"-"`
+
+	seeded bool // a run with a seed was added
 }
 
 // Caveats returns the caveats of this run alone.
-func (r *Result) Caveats() *Caveats {
+func (d *Diagnosis) Caveats() *Caveats {
 	c := &Caveats{}
-	c.Add(r, nil)
+	c.Add(d, nil)
 	return c
 }
 
 // Add includes one more run. seed is nil for the default schedule.
-func (c *Caveats) Add(r *Result, seed *uint64) {
+func (c *Caveats) Add(r *Diagnosis, seed *uint64) {
 	first := c.Warnings == nil
 	if first {
-		c.Warnings, c.Excused, c.OutOfScope = []Warning{}, []ReportExcuse{}, r.outOfScope
+		c.Warnings, c.Excused, c.OutOfScope = []warnings.Warning{}, []Excuse{}, r.OutOfScope
 		for _, p := range property.Properties() {
 			c.NotExercised = append(c.NotExercised, p.ID)
 		}
 	}
 	c.withdrawWarnings(r)
 	for _, w := range r.Warnings {
-		if w.Seed = seed; !w.Ineffective {
+		if w.Seed = seed; !w.IsIneffective() {
 			c.addStanding(w)
 		} else if first || w.Text == warnings.InjectedFaults && !c.seeded { // no earlier run has had this statement
 			c.Warnings = append(c.Warnings, w)
@@ -58,8 +61,8 @@ func (c *Caveats) Add(r *Result, seed *uint64) {
 		}
 	}
 	for _, v := range r.Verdicts {
-		if v.Property == LeaderContract && v.Status == property.Unknown && c.hang == "" {
-			c.hang = v.Why
+		if v.Property == runner.LeaderContract && v.Status == property.Unknown && c.Hang == "" {
+			c.Hang = v.Why
 		}
 		if v.Status != property.NotExercised {
 			c.NotExercised = slices.DeleteFunc(c.NotExercised, func(id string) bool { return id == v.Property })
@@ -74,15 +77,15 @@ func (c *Caveats) Add(r *Result, seed *uint64) {
 }
 
 // withReason adds a property to a list, unless it has a reason there already.
-func withReason(list []ReportExcuse, property, why string) []ReportExcuse {
-	if slices.ContainsFunc(list, func(x ReportExcuse) bool { return x.Property == property }) {
+func withReason(list []Excuse, property, why string) []Excuse {
+	if slices.ContainsFunc(list, func(x Excuse) bool { return x.Property == property }) {
 		return list
 	}
-	return append(list, ReportExcuse{property, why})
+	return append(list, Excuse{property, why})
 }
 
 // linesByReason returns one line for each reason in a list. layout gets the properties and the reason.
-func linesByReason(list []ReportExcuse, layout string) (lines []string) {
+func linesByReason(list []Excuse, layout string) (lines []string) {
 	properties := map[string][]string{}
 	for _, x := range list {
 		properties[x.Why] = append(properties[x.Why], x.Property)
@@ -96,16 +99,16 @@ func linesByReason(list []ReportExcuse, layout string) (lines []string) {
 }
 
 // withdrawWarnings removes the warnings about statements that have been ineffective so far, and were effective in r.
-func (c *Caveats) withdrawWarnings(r *Result) {
-	c.Warnings = slices.DeleteFunc(c.Warnings, func(w Warning) bool {
-		return w.Ineffective && !slices.ContainsFunc(r.Warnings, func(x Warning) bool { return x.Ineffective && x.sameStatement(w) })
+func (c *Caveats) withdrawWarnings(r *Diagnosis) {
+	c.Warnings = slices.DeleteFunc(c.Warnings, func(w warnings.Warning) bool {
+		return w.IsIneffective() && !slices.ContainsFunc(r.Warnings, func(x warnings.Warning) bool { return x.IsIneffective() && x.SameStatement(w) })
 	})
 }
 
 // addStanding adds a warning that no run can withdraw, unless an earlier run has one of its kind for the same statement.
-func (c *Caveats) addStanding(w Warning) {
-	same := func(x Warning) bool {
-		return x.Kind == w.Kind && x.sameStatement(w) && x.Excuse == w.Excuse && !x.Ineffective
+func (c *Caveats) addStanding(w warnings.Warning) {
+	same := func(x warnings.Warning) bool {
+		return x.Kind == w.Kind && x.SameStatement(w) && x.Excuse == w.Excuse && !x.IsIneffective()
 	}
 	if !slices.ContainsFunc(c.Warnings, same) {
 		c.Warnings = append(c.Warnings, w)
@@ -116,8 +119,8 @@ func (c *Caveats) addStanding(w Warning) {
 // scope and the properties that were not exercised. If a leader under test has hung, or a run has reached the bound, it describes that
 // instead.
 func (c *Caveats) PropertyLines() (lines []string) {
-	if c.hang != "" {
-		return strings.Split("Inconclusive: "+strings.ReplaceAll(c.hang, "\n", "\n    "), "\n")
+	if c.Hang != "" {
+		return strings.Split("Inconclusive: "+strings.ReplaceAll(c.Hang, "\n", "\n    "), "\n")
 	}
 	if c.ReachedBound != "" {
 		return []string{"Not checked to the end: " + c.ReachedBound}
@@ -132,4 +135,10 @@ func (c *Caveats) PropertyLines() (lines []string) {
 		lines = append(lines, "Not exercised: "+strings.Join(c.NotExercised, ", "))
 	}
 	return lines
+}
+
+// Excuse is a property that a run has not judged in full.
+type Excuse struct {
+	Property string `json:"property"`
+	Why      string `json:"why"`
 }

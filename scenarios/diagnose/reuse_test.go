@@ -1,4 +1,4 @@
-package runner
+package diagnose
 
 import (
 	"os"
@@ -7,7 +7,9 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"mirrorsim/scenarios/diagnose/warnings"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
 )
 
 func TestPromotionBelowAReadOffsetIsReported(t *testing.T) {
@@ -31,11 +33,11 @@ func TestPromotionBelowAReadOffsetIsReported(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			d, err := Choose(s, "", nil)
+			d, err := runner.Choose(s, "", nil)
 			if err != nil {
 				t.Fatal(err)
 			}
-			r, err := Run(s, Options{Protocol: d.Config})
+			r, err := Run(s, runner.Options{Protocol: d.Config})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -44,7 +46,7 @@ func TestPromotionBelowAReadOffsetIsReported(t *testing.T) {
 			}
 			var got []string
 			for _, w := range r.Warnings {
-				if w.Kind == OffsetsReused {
+				if w.Kind == warnings.OffsetsReused {
 					got = append(got, w.Text)
 				}
 			}

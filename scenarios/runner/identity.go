@@ -1,4 +1,4 @@
-package failure
+package runner
 
 import (
 	"mirrorsim/checkers/property"
@@ -18,8 +18,8 @@ type Identity struct {
 	Found format.Mismatch
 }
 
-// OfViolation returns the identity of the i-th violation of a verdict.
-func OfViolation(v *property.Verdict, i int) Identity {
+// identityOf returns the identity of the i-th violation of a verdict.
+func identityOf(v *property.Verdict, i int) Identity {
 	return Identity{Index: i, Site: v.Violations[i].Site, Detail: v.Violations[i].Detail}
 }
 
@@ -27,20 +27,9 @@ func OfViolation(v *property.Verdict, i int) Identity {
 func (x Identity) In(verdicts []property.Verdict, violated string) (property.Violation, bool) {
 	for i := range verdicts {
 		v := &verdicts[i]
-		if v.Property == violated && v.Status == property.Violated && x.Index < len(v.Violations) && OfViolation(v, x.Index) == x {
+		if v.Property == violated && v.Status == property.Violated && x.Index < len(v.Violations) && identityOf(v, x.Index) == x {
 			return v.Violations[x.Index], true
 		}
 	}
 	return property.Violation{}, false
 }
-
-// Tag carries an identity.
-type Tag struct{ identity Identity }
-
-// TagOf returns the tag of x.
-func TagOf(x Identity) Tag { return Tag{x} }
-
-func (t Tag) tagged() Identity { return t.identity }
-
-// IdentityOf returns the identity of a struct that embeds a Tag.
-func IdentityOf(p interface{ tagged() Identity }) Identity { return p.tagged() }

@@ -1,8 +1,6 @@
 package runner
 
 import (
-	"encoding/json"
-	"strings"
 	"testing"
 
 	"mirrorsim/model/assert"
@@ -52,8 +50,7 @@ func TestAssertionIsTold(t *testing.T) {
 	if len(r.Failures) != 1 || r.Failures[0].Got != "a failed model assertion ended the run: "+says {
 		t.Errorf("the failures are %+v", r.Failures)
 	}
-	text, err := json.Marshal(r.Report("test", &Design{Revision: DefaultRevision}, nil))
-	if err != nil || !strings.Contains(string(text), `"assertion":"`+says+`"`) {
-		t.Errorf("%v, the report is %s", err, text)
+	if r.Assertion != says {
+		t.Errorf("the assertion is %q", r.Assertion)
 	}
 }

@@ -1,10 +1,10 @@
-package runner
+package diagnose
 
 import (
 	"testing"
 
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/failure"
+	"mirrorsim/scenarios/runner"
 )
 
 func TestWhichExpectationsCheckRecords(t *testing.T) {
@@ -33,7 +33,7 @@ start t in m
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := checksRecords(failure.Failure{Facts: failure.Facts{Expect: &s.Expect[0]}}); got != want {
+		if got := checksRecords(runner.Failure{Expect: &s.Expect[0]}); got != want {
 			t.Errorf("%s: got %t, want %t", text, got, want)
 		}
 	}

@@ -1,4 +1,4 @@
-package runner
+package report
 
 import (
 	"strings"
@@ -8,8 +8,8 @@ import (
 	"mirrorsim/model/id"
 )
 
-// ReportRecord is a record that the loss report lists.
-type ReportRecord struct {
+// Record is a record that the loss report lists.
+type Record struct {
 	Category     string `json:"category"` // such as lost, discarded or returned
 	Cluster      string `json:"cluster"`
 	Partition    string `json:"partition"`
@@ -24,8 +24,8 @@ type ReportRecord struct {
 	MissingFrom string `json:"missing_from,omitempty"`
 }
 
-// ReportRecords returns the records of all loss reports, by partition and category.
-func ReportRecords(l *checkers.Ledger) (all []ReportRecord) {
+// Records returns the records of all loss reports, by partition and category.
+func Records(l *checkers.Ledger) (all []Record) {
 	names := l.Topology.Names
 	for _, r := range l.LossReports() {
 		missing := missingFrom(&r, names)
@@ -34,7 +34,7 @@ func ReportRecords(l *checkers.Ledger) (all []ReportRecord) {
 				continue
 			}
 			for _, x := range category.Records {
-				all = append(all, ReportRecord{category.Name, names.Cluster(x.Cluster), names.Partition(r.Partition),
+				all = append(all, Record{category.Name, names.Cluster(x.Cluster), names.Partition(r.Partition),
 					x.Offset, x.Epoch, x.Key, x.Value, x.Acknowledged, strings.Join(missing[listing{category.Name, x}], ",")})
 			}
 		}

@@ -1,0 +1,86 @@
+package diagnose
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"mirrorsim/scenarios/diagnose/result"
+	"mirrorsim/scenarios/diagnose/warnings"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/calls"
+	"mirrorsim/scenarios/runner"
+)
+
+// explain returns a statement that has just failed, with what may have kept it from succeeding. The ledger moves on, so this cannot wait
+// for the end of the run.
+func (o *Observer) explain(f runner.Failure) runner.Failure {
+	b := o.obstacles.Blockers(f.Awaited(), f.Partitions)
+	if f.Step != nil {
+		b.BelowMinISR = o.obstacles.BelowMinISR(f.Step.Do, f.Partitions)
+	}
+	b.Refusal = o.refusalExpectedBy(f)
+	b.GroupSync = o.explainGroupOffsets(checkedBy(f))
+	f.Situation = b.Situation()
+	if b.NotStarted = o.journal.NotStarted(o.run.Ledger(), f.Partitions); b.NotStarted != "" {
+		f.Got += "; " + b.NotStarted
+	} else {
+		b.Omitted = o.obstacles.MissingRequest(f)
+	}
+	for _, x := range f.Refused {
+		f.Got += fmt.Sprintf("; step %d, `%s`, failed with %v", x.Step, x.Text, x.Code)
+		if why := o.whyRefused(x); why.RepeatsAStop {
+			b.RepeatedStop = cmp.Or(b.RepeatedStop, runner.AtLine(x.Line)+why.String())
+		}
+	}
+	o.journal.Fail(f.Line, f.Text, b)
+	return f
+}
+
+// whyRefused returns what was in the way of a step. Nothing was if the request took effect, and only its retry was refused.
+func (o *Observer) whyRefused(x calls.Refusal) result.Explanation {
+	if o.effects.TookEffect(x) {
+		return result.Explanation{}
+	}
+	return o.obstacles.WhyRefused(x)
+}
+
+// refusalExpectedBy returns what was in the way of the step that an `expect error` is about. It says nothing for any other statement.
+func (o *Observer) refusalExpectedBy(f runner.Failure) result.Explanation {
+	expected, ok := f.Do().(format.ErrorIs)
+	if !ok {
+		return result.Explanation{}
+	}
+	for _, call := range o.run.Calls().All() {
+		if call.Step == nil || call.Number != expected.Step {
+			continue
+		}
+		if why := o.whyRefused(call.Refusal(call.Code)); why.Fact != "" {
+			return why
+		}
+	}
+	return result.Explanation{}
+}
+
+// completeFailures replaces each failure of r with its explained form. The runner may have withdrawn some, and keeps the order of the rest.
+func (o *Observer) completeFailures(r *runner.Result) {
+	explained := o.failures
+	for i, f := range r.Failures {
+		k := slices.IndexFunc(explained, f.Is)
+		r.Failures[i], explained = explained[k], explained[k+1:]
+	}
+}
+
+// judgeNoHarm fails the no-harm lines about the kind of w, if the run has finished its steps.
+func (o *Observer) judgeNoHarm(r *runner.Result, w warnings.Warning) {
+	s := o.run.Layout().Scenario
+	for i := range s.Expect {
+		e := &s.Expect[i]
+		line, ok := e.Do.(format.NoHarm)
+		applies := ok && line.Kind == string(w.Kind) && o.run.Losses().Final && (!e.Calm || !o.run.Perturbed())
+		if applies && !r.HasFailed(e) {
+			f := o.run.Unmet(e, fmt.Sprintf("%q %s", w.Text, w.Problem))
+			r.Failures = append(r.Failures, o.explain(f))
+		}
+	}
+}

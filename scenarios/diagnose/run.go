@@ -1,0 +1,89 @@
+package diagnose
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"mirrorsim/checkers/property"
+	"mirrorsim/scenarios/diagnose/result"
+	"mirrorsim/scenarios/diagnose/warnings"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
+)
+
+// Policy says how strictly a run is judged. The zero value is the default.
+type Policy struct {
+	// Strict makes any run with warnings inconclusive, as a runbook is anyway. Without it, a generated scenario gets no warnings.
+	Strict bool
+	// Withdrawn has the warnings about statements that were effective in another run of the scenario. This run leaves them out.
+	Withdrawn []warnings.Warning
+}
+
+// Run runs a scenario and diagnoses it under the default policy. The error is that of [runner.Run].
+func Run(s *format.Scenario, o runner.Options) (*Diagnosis, error) { return Policy{}.Run(s, o) }
+
+// Run runs a scenario and diagnoses it. The error is that of [runner.Run].
+func (p Policy) Run(s *format.Scenario, o runner.Options) (*Diagnosis, error) {
+	observer := p.Observer()
+	r, err := runner.Run(s, o.With(observer))
+	if err != nil {
+		return nil, err
+	}
+	return observer.Diagnose(r), nil
+}
+
+// Diagnosis is the result of a run, with what explains it. One that has only a Result has no warnings, and a table without causes.
+type Diagnosis struct {
+	*runner.Result
+	Warnings []warnings.Warning // ordered by line
+	Strict   bool               // Policy.Strict
+
+	journal *result.Journal
+}
+
+// Table returns the result table of a finished run, or nil for another.
+func (d *Diagnosis) Table() *result.Table {
+	if d.Ledger == nil {
+		return nil
+	}
+	return result.New(d.Ledger, d.journal)
+}
+
+// Harmed reports whether the run fails by harm that its scenario does not accept.
+func (d *Diagnosis) Harmed() bool {
+	return slices.ContainsFunc(d.Warnings, func(w warnings.Warning) bool { return w.Fails })
+}
+
+// Harm returns one sentence on the first harm that fails the run, or "".
+func (d *Diagnosis) Harm() string {
+	for _, w := range d.Warnings {
+		if w.Fails {
+			return fmt.Sprintf("%s%q %s", runner.AtLine(w.Line), w.Text, w.Problem)
+		}
+	}
+	return ""
+}
+
+// Problem returns one sentence on why the run has failed, or "" if it has not.
+func (d *Diagnosis) Problem() string { return cmp.Or(d.Result.Problem(), d.Harm()) }
+
+// Without returns a copy of d without the warnings about some statements, which were effective in another run.
+func (d *Diagnosis) Without(withdrawn []warnings.Warning) *Diagnosis {
+	c := *d
+	c.Result = new(*d.Result)
+	c.Warnings = slices.DeleteFunc(slices.Clone(d.Warnings), func(w warnings.Warning) bool { return w.IsAmong(withdrawn) })
+	c.Diagnosed = c.status()
+	return &c
+}
+
+// status returns what the warnings come to.
+func (d *Diagnosis) status() property.Status {
+	switch {
+	case d.Harmed():
+		return property.Violated
+	case len(d.Warnings) > 0 && (d.Strict || d.Class == format.Runbook):
+		return property.Unknown
+	}
+	return property.Holds
+}
