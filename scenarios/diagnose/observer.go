@@ -8,7 +8,6 @@ import (
 	"mirrorsim/scenarios/diagnose/effect"
 	"mirrorsim/scenarios/diagnose/obstacles"
 	"mirrorsim/scenarios/diagnose/result"
-	"mirrorsim/scenarios/diagnose/reuse"
 	"mirrorsim/scenarios/diagnose/warnings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/layout"
@@ -24,8 +23,7 @@ type Observer struct {
 	journal   *result.Journal
 	effects   *effect.Tracker
 	obstacles *obstacles.Tracker
-	offsets   reuse.Tracker
-	review    *warnings.Review // nil if the run gets no warnings
+	review    *warnings.Review
 
 	failures []runner.Failure // as explained when they happened, in that order
 	found    []warnings.Warning
@@ -39,9 +37,8 @@ func (o *Observer) begin(v runner.View) {
 	o.run = v
 	shared, layout := analysed{v, o}, v.Layout()
 	o.obstacles, o.effects = obstacles.NewTracker(shared), effect.NewTracker(shared)
-	if o.policy.Strict || !v.FromGenerator() { // a generated scenario's random faults and requests often have no effect
-		o.review = warnings.New(shared)
-	}
+	// a generated scenario's random faults and requests often have no effect
+	o.review = warnings.New(shared, o.policy.Strict || !v.FromGenerator())
 	o.journal = result.NewJournal(layout.Scenario, shared)
 	if layout.Protocol.SaysLogAlignment() { // only aligned does
 		o.journal.CompareWithPrototype(layout.Protocol.SyncsStopped())
@@ -57,7 +54,6 @@ func (o *Observer) Event(v runner.View, e *event.Event) {
 	}
 	o.obstacles.Observe(e) // before the review, which asks about the event
 	o.review.Observe(e)
-	o.offsets.Observe(v.Ledger(), e)
 	o.journal.Observe(v.Ledger(), e)
 	o.effects.Observe(e)
 }
@@ -89,7 +85,7 @@ func (o *Observer) End(v runner.View) {
 		o.journal.Refuse(x.Step, x.Line, x.Text, o.whyRefused(x))
 	}
 	if r.Breach == nil && !r.Stopped && !r.ReachedBound {
-		o.found = o.review.Finish(r, warnings.ReusedOffsets(o.offsets.Reused(), r.Names))
+		o.found = o.review.Finish(r)
 	}
 }
 

@@ -5,30 +5,26 @@ import (
 
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/expect"
 )
 
-// acceptance has the harms that the lines of a scenario have accepted. A line accepts a harm that is present when the line is met, and
-// that its value shows. The mere presence of a line in the scenario accepts nothing.
+// acceptance decides when a line of the scenario accepts harm, and passes it to the subjects then. A line accepts a harm that is present
+// when the line is met, and that its value shows. The mere presence of a line in the scenario accepts nothing.
 type acceptance struct {
-	accepted map[occurrence]bool
-	repeats  map[repetition]int64 // how many records a line has shown
-	awaited  []format.Expectation // waits and skipped lines that accept when they come true; each is comparable, and listed once
+	run *run
+
+	losses      *losses
+	byPartition []acceptor           // the subjects that take a line about a topic as one for each partition
+	awaited     []format.Expectation // waits and skipped lines that accept when they come true; each is comparable, and listed once
 }
 
-// occurrence identifies one occurrence of a harm. A later harm of the same kind in the same place is another occurrence.
-type occurrence interface{ isOccurrence() }
+// acceptor is a subject that keeps which occurrences of its harm the lines have accepted. A later harm of the same kind in the same place
+// is another occurrence.
+type acceptor interface{ accept(metLine) }
 
-func (a *acceptance) has(x occurrence) bool { return a.accepted[x] }
-
-func (a *acceptance) add(shown []occurrence) {
-	for _, x := range shown {
-		a.accepted[x] = true
-	}
-}
-
-func (a *acceptance) await(e format.Expectation) {
-	if !slices.Contains(a.awaited, e) {
-		a.awaited = append(a.awaited, e)
+func (ac *acceptance) await(e format.Expectation) {
+	if !slices.Contains(ac.awaited, e) {
+		ac.awaited = append(ac.awaited, e)
 	}
 }
 
@@ -48,45 +44,27 @@ const (
 )
 
 // accept records the harms that are present now, and that a line shows.
-func (r *Review) accept(line metLine) {
-	r.acceptance.add(r.lossesShownBy(line))
-	for _, e := range format.PerPartition(line.Expectation, r.Checked()) {
-		part := metLine{e, line.how}
-		r.acceptance.add(r.failuresShownBy(part))
-		r.acceptance.add(r.unalignedLogsShownBy(part))
-		r.acceptance.add(r.outagesShownBy(part))
-		r.acceptance.add(r.missedChangesShownBy(part))
-		r.acceptance.add(r.hangingShownBy(part))
-		r.acceptance.add(r.standstillsShownBy(part))
-		r.acceptRepeats(part)
+func (ac *acceptance) accept(line metLine) {
+	ac.losses.accept(line)
+	for _, e := range format.PerPartition(line.Expectation, ac.run.Checked()) {
+		for _, subject := range ac.byPartition {
+			subject.accept(metLine{e, line.how})
+		}
 	}
 }
 
 // acceptExpectation applies an expectation that is due, and has not failed. If a skipped one is false where it stands, its harm may only
 // be late, so it is also awaited.
-func (r *Review) acceptExpectation(e format.Expectation, skipped bool) {
+func (ac *acceptance) acceptExpectation(e format.Expectation, skipped bool) {
 	if !skipped {
-		r.accept(metLine{e, checkedInPlace})
+		ac.accept(metLine{e, checkedInPlace})
 		return
 	}
-	r.accept(metLine{e, skippedInPlace})
-	if r.canShowLateHarm(e) && e.Check(r.Checked()) != nil {
-		r.acceptance.await(e)
+	ac.accept(metLine{e, skippedInPlace})
+	if ac.canShowLateHarm(e) && e.Check(ac.run.Checked()) != nil {
+		ac.await(e)
 	}
 }
-
-// Unmet takes a line that is false. The run fails by it, so the repeated records that it counts need no warning of their own.
-func (r *Review) Unmet(e *format.Expect) {
-	if r == nil {
-		return
-	}
-	for _, part := range format.PerPartition(e.Do, r.Checked()) {
-		r.acceptRepeats(metLine{part, checkedInPlace})
-	}
-}
-
-// isSkipped reports whether e is for the default schedule only, and this run has another.
-func (r *Review) isSkipped(e *format.Expect) bool { return e.Calm && r.Perturbed() }
 
 // acceptsSome reports whether e has an allowance, or a number above 0.
 func acceptsSome(e format.Expectation) bool {
@@ -104,8 +82,8 @@ func acceptsSome(e format.Expectation) bool {
 }
 
 // canShowLateHarm reports whether e is a count, a config or a failure. Checking those has no effect on the run.
-func (r *Review) canShowLateHarm(e format.Expectation) bool {
-	return slices.ContainsFunc(format.PerPartition(e, r.Checked()), func(part format.Expectation) bool {
+func (ac *acceptance) canShowLateHarm(e format.Expectation) bool {
+	return slices.ContainsFunc(format.PerPartition(e, ac.run.Checked()), func(part format.Expectation) bool {
 		switch part.(type) {
 		case format.ConfigIs, format.ReportIs, format.GroupReadIs:
 			return true
@@ -115,30 +93,59 @@ func (r *Review) canShowLateHarm(e format.Expectation) bool {
 	})
 }
 
-// StepBegun notes a wait for the failure of one partition. No other wait accepts a harm. The wait is noted at its beginning, because it
+// stepBegun notes a wait for the failure of one partition. No other wait accepts a harm. The wait is noted at its beginning, because it
 // does not complete if an `at` step follows it.
-func (r *Review) StepBegun(a format.Act) {
+func (ac *acceptance) stepBegun(a format.Act) {
 	until, waits := a.(*format.Until)
-	if r == nil || !waits {
+	if !waits {
 		return
 	}
 	if is, ok := until.Cond.(format.StateIs); ok && is.State == record.Failed {
-		r.acceptance.await(format.Now{Condition: is})
+		ac.await(format.Now{Condition: is})
 	}
 }
 
-// StepCompleted applies the waits and the skipped lines that have come true.
-func (r *Review) StepCompleted() {
-	if r == nil {
-		return
-	}
+// stepCompleted applies the waits and the skipped lines that have come true.
+func (ac *acceptance) stepCompleted() {
 	var stillFalse []format.Expectation
-	for _, e := range r.acceptance.awaited {
-		if e.Check(r.Checked()) == nil {
-			r.accept(metLine{e, cameTrue})
+	for _, e := range ac.awaited {
+		if e.Check(ac.run.Checked()) == nil {
+			ac.accept(metLine{e, cameTrue})
 		} else {
 			stillFalse = append(stillFalse, e)
 		}
 	}
-	r.acceptance.awaited = stillFalse
+	ac.awaited = stillFalse
+}
+
+// expectedState returns the state that e expects of one partition.
+func expectedState(e format.Expectation) (_ format.StateIs, ok bool) {
+	now, _ := e.(format.Now)
+	is, ok := now.Condition.(format.StateIs)
+	return is, ok
+}
+
+func stateLine(tp format.TP, s record.State) format.Expectation {
+	return format.Now{Condition: format.StateIs{TP: tp, State: s}}
+}
+
+// stillStands takes a line after the last step, once the run has settled. If it is skipped or still true, it accepts the harm that it shows
+// now.
+func (ac *acceptance) stillStands(e *format.Expect, skipped bool) {
+	switch {
+	case expect.IsCheckedAtEnd(*e):
+	case skipped:
+		ac.accept(metLine{e.Do, skippedInPlace})
+	case showsState(e.Do) && e.Do.Check(ac.run.Checked()) == nil:
+		ac.accept(metLine{e.Do, checkedInPlace})
+	}
+}
+
+// showsState reports whether e is about the leader, the ISR or the mirror state of partitions. Checking those has no effect on the run.
+func showsState(e format.Expectation) bool {
+	switch e.(type) {
+	case format.LeaderIs, format.Now, format.ReasonIs:
+		return true
+	}
+	return false
 }

@@ -3,47 +3,34 @@ package warnings
 import (
 	"fmt"
 	"slices"
+	"sync"
 
 	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/calls"
 	"mirrorsim/scenarios/internal/expect"
 )
 
-// checkAllowances warns of a recovery point objective that allows for every record that the scenario writes.
-func (r *Review) checkAllowances() {
-	for _, e := range r.Layout().Scenario.Expect {
-		noLoss, _ := expect.AsNoLoss(e.Do)
-		for _, a := range noLoss.Allowances {
-			if a.Category != format.Lost.String() || a.N == 0 {
-				continue
-			}
-			if vacuous, why, remedy := r.vacuousLossBound(format.ReportIs{TP: a.TP, N: a.N, AtMost: true}); vacuous {
-				r.cannotFail(&e, fmt.Sprintf("cannot exceed `%v`: %s", a, why), remedy)
-			}
-		}
-	}
-}
-
 // checkAvoidableLosses warns of an allowance or a bound that accepts more than the lag of a running mirror.
-func (r *Review) checkAvoidableLosses() {
-	losses, all := r.Losses(), r.Layout().Scenario.Expect
+func (ls *losses) checkAvoidableLosses() {
+	losses, all := ls.run.Losses(), ls.run.Layout().Scenario.Expect
 	if !losses.Final || !slices.ContainsFunc(all, expect.IsLimit) {
 		return
 	}
-	unstated := slices.DeleteFunc(slices.Clone(result.AvoidablyLost(r.Table())), r.isCountedExactly)
+	unstated := slices.DeleteFunc(slices.Clone(result.AvoidablyLost(ls.run.Table())), ls.isCountedExactly)
 	if len(unstated) == 0 {
 		return
 	}
 	for _, e := range all {
-		accepts := losses.AcceptedBy(e.Do, all, r.Checked())
+		accepts := losses.AcceptedBy(e.Do, all, ls.run.Checked())
 		accepted := slices.DeleteFunc(slices.Clone(unstated), func(x result.Avoidable) bool { return !accepts(x.Breach) })
 		if len(accepted) > 0 {
 			d := diagnosis{problem: "accepts " + result.DescribeAvoidable(accepted), ruledOutBy: format.NoLoss{}}
 			d.remedy = "a recovery point objective is only for the lag of a running mirror, so remove that cause"
-			if count, ok := losses.LineThatCounts(accepted[0].Breach, r.Checked()); ok {
-				d = r.acceptedAtEnd(d, count)
+			if count, ok := losses.LineThatCounts(accepted[0].Breach, ls.run.Checked()); ok {
+				d = ls.warn.acceptedAtEnd(d, count)
 			}
-			r.diagnosedHarm(AvoidableLoss, e.Line, e.String(), d)
+			ls.warn.diagnosedHarm(AvoidableLoss, e.Line, e.String(), d)
 		}
 	}
 }
@@ -55,58 +42,49 @@ type countedLoss struct {
 	count  format.Expectation // a format.ReportIs or a format.GroupReadIs
 }
 
-func (countedLoss) isOccurrence() {}
-
-func (r *Review) lossesShownBy(line metLine) (shown []occurrence) {
-	for _, x := range r.Losses().Shown(line.Expectation, line.how == skippedInPlace) {
-		shown = append(shown, countedLoss{x, line.Expectation})
-	}
-	return shown
-}
-
 // hasShown reports whether an exact count included b when it was met.
-func (r *Review) hasShown(count format.Expectation, b expect.Breach) bool {
-	return r.acceptance.has(countedLoss{b.Identity(), count})
+func (ls *losses) hasShown(count format.Expectation, b expect.Breach) bool {
+	return ls.counted[countedLoss{b.Identity(), count}]
 }
 
 // isCounted reports whether some line counts b. A line that is checked at the end has seen every loss.
-func (r *Review) isCounted(b expect.Breach) bool {
-	return slices.ContainsFunc(r.Layout().Scenario.Expect, func(e format.Expect) bool {
-		return r.Losses().Counts(e.Do, b) && (expect.IsCheckedAtEnd(e) || r.hasShown(e.Do, b))
+func (ls *losses) isCounted(b expect.Breach) bool {
+	return slices.ContainsFunc(ls.run.Layout().Scenario.Expect, func(e format.Expect) bool {
+		return ls.run.Losses().Counts(e.Do, b) && (expect.IsCheckedAtEnd(e) || ls.hasShown(e.Do, b))
 	})
 }
 
 // orCountAtEnd is the clause of a remedy that names the line which counts b. It is "" if no count has the category of b.
-func (r *Review) orCountAtEnd(b expect.Breach) string {
-	if count, ok := r.Losses().LineThatCounts(b, r.Checked()); ok {
-		return ", or " + r.acceptAtEnd(count)
+func (ls *losses) orCountAtEnd(b expect.Breach) string {
+	if count, ok := ls.run.Losses().LineThatCounts(b, ls.run.Checked()); ok {
+		return ", or " + ls.warn.acceptAtEnd(count)
 	}
 	return ""
 }
 
 // isCountedExactly reports whether the scenario intends the loss of x. A count is taken where its line stands, so it must follow the write.
-func (r *Review) isCountedExactly(x result.Avoidable) bool {
-	return slices.ContainsFunc(r.Layout().Scenario.Expect, func(e format.Expect) bool {
-		return e.After >= x.Step && r.Losses().CountsExactly(e.Do, x.Breach) && r.hasShown(e.Do, x.Breach)
+func (ls *losses) isCountedExactly(x result.Avoidable) bool {
+	return slices.ContainsFunc(ls.run.Layout().Scenario.Expect, func(e format.Expect) bool {
+		return e.After >= x.Step && ls.run.Losses().CountsExactly(e.Do, x.Breach) && ls.hasShown(e.Do, x.Breach)
 	})
 }
 
 // checkUncheckedLosses warns, at the first bound on lost records, of the losses that no expectation counts. Such a bound says that the
 // user cares about losses, but it covers neither groups nor other topics. Without one, only the skips of from= get a warning.
-func (r *Review) checkUncheckedLosses() {
-	all := r.Layout().Scenario.Expect
+func (ls *losses) checkUncheckedLosses() {
+	all := ls.run.Layout().Scenario.Expect
 	i := slices.IndexFunc(all, func(e format.Expect) bool {
 		bound, ok := e.Do.(format.ReportIs)
 		return ok && expect.BoundsRecords(bound)
 	})
-	if !r.Losses().Final {
+	if !ls.run.Losses().Final {
 		return
 	}
 	if i < 0 {
-		r.checkOwnOffsets()
+		ls.checkOwnOffsets()
 		return
 	}
-	losses, first := r.Losses().Unchecked(r.isCounted)
+	losses, first := ls.run.Losses().Unchecked(ls.isCounted)
 	if len(losses) == 0 {
 		return
 	}
@@ -115,5 +93,68 @@ func (r *Review) checkUncheckedLosses() {
 		problem += fmt.Sprintf(", and %d more", more)
 	}
 	remedy := fmt.Sprintf("write `expect no-loss except %s` to check everything else", all[i].Do.AppendText(nil))
-	r.overlooks(&all[i], problem, remedy+r.orCountAtEnd(first))
+	ls.warn.overlooks(&all[i], problem, remedy+ls.orCountAtEnd(first))
+}
+
+// checkOwnOffsets warns of the records that a consumer with from= has skipped, if no expectation counts them. A group that skips by
+// its offset violates a property, but nothing else would tell this run from a clean one. A skip that one such step has caused is not
+// reported for the others.
+func (ls *losses) checkOwnOffsets() {
+	var seeks []calls.Assignment
+	for _, x := range ls.run.Calls().Assignments() {
+		if x.Step == nil {
+			continue
+		}
+		if a, ok := x.Step.Do.(*format.Consume); ok && a.Seeks {
+			seeks = append(seeks, x)
+		}
+	}
+	table := sync.OnceValue(ls.run.Table)
+	for _, x := range seeks {
+		needsNoWarning := func(b expect.Breach) bool {
+			if ls.isCounted(b) {
+				return true
+			}
+			line := ls.lineBlamedFor(b, table())
+			return line != x.Step.Line && slices.ContainsFunc(seeks, func(other calls.Assignment) bool {
+				return other.Step.Line == line && other.Client == x.Client && other.Partition == x.Partition
+			})
+		}
+		a := x.Step.Do.(*format.Consume)
+		if skips, first := ls.run.Losses().UncheckedSkips(needsNoWarning, a.Client, x.Partition); len(skips) > 0 {
+			ls.warn.untested(CannotFail, x.Step.Line, string(a.AppendText(nil)), "has a skip that no expectation counts: "+skips[0],
+				"add `expect no-loss`"+ls.orCountAtEnd(first))
+		}
+	}
+}
+
+// lineBlamedFor returns the line that the result table gives as the cause of a consumer's skip, or 0.
+func (ls *losses) lineBlamedFor(skip expect.Breach, table *result.Table) int {
+	names := ls.run.Layout().Names
+	for _, x := range table.Losses {
+		samePlace := x.Cluster == names.Cluster(skip.Cluster) && x.Partition == names.Partition(skip.Partition)
+		if samePlace && x.Consumer == skip.Reader && slices.Contains(x.Offsets, skip.Offset) {
+			return x.Line
+		}
+	}
+	return 0
+}
+
+// unsettled warns of a group or a consumer that may still skip records, because the run has ended before a leader accepted its position.
+func (ls *losses) unsettled(x expect.Reader) {
+	names := ls.run.Layout().Names
+	where := names.Cluster(x.Cluster) + "/" + names.Topic(x.Partition.Topic)
+	who, remedy := "consumer ", "end what blocks it"
+	if ls.run.Layout().Scenario.IsGroup(names.Node(x.Group)) {
+		who, remedy = "group ", remedy+", or `leave` the group"
+	}
+	ls.warn.untested(CannotFail, 0, who+names.Node(x.Group)+" on "+where,
+		fmt.Sprintf("had no accepted position %v after the last step, so the records that it skips are not counted", expect.SettleLimit), remedy)
+}
+
+// accept records the lost and skipped records that an exact count includes.
+func (ls *losses) accept(line metLine) {
+	for _, x := range ls.run.Losses().Shown(line.Expectation, line.how == skippedInPlace) {
+		ls.counted[countedLoss{x, line.Expectation}] = true
+	}
 }

@@ -6,10 +6,18 @@ import (
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
-	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
 )
+
+// cleanings finds the retention and compact steps that remove less than they are meant to.
+type cleanings struct {
+	run  *run
+	warn *list
+
+	compacted map[place]bool // since the last compact step there
+	latest    cleaningStep   // the latest one
+}
 
 // cleaningStep is what a retention or compact step has found before it ran.
 type cleaningStep struct {
@@ -17,47 +25,47 @@ type cleaningStep struct {
 	mustRemove bool // false if a retention check has left it nothing to do
 }
 
-func (r *Review) beginCompaction(a *format.Compact) {
-	c, p := r.Partition(a.Partition)
-	r.cleaning = cleaningStep{r.cleaned(a.Partition), !r.compacted[place{c, p}] && (a.Keep != nil || !r.holdsFailoverValue(a.Partition))}
-}
-
-// checkCleaning warns of a retention or compact step that has removed nothing, or has kept a marker that it was asked to remove.
-func (r *Review) checkCleaning(act format.Act) {
+// stepBegun notes what a retention or compact step finds.
+func (cl *cleanings) stepBegun(act format.Act) {
 	switch a := act.(type) {
 	case *format.Retention:
-		if r.cleaned(a.Partition) == r.cleaning.before {
-			r.StepUnused("removed nothing", "it needs a writable leader and a whole committed batch below before=")
+		cl.latest = cleaningStep{before: cl.cleaned(a.Partition)}
+	case *format.Compact:
+		mustRemove := !cl.compacted[cl.run.placeOf(a.Partition)] && (a.Keep != nil || !cl.holdsFailoverValue(a.Partition))
+		cl.latest = cleaningStep{cl.cleaned(a.Partition), mustRemove}
+	}
+}
+
+// stepPerformed warns of a retention or compact step that has removed nothing, or has kept a marker that it was asked to remove.
+func (cl *cleanings) stepPerformed(act format.Act) {
+	switch a := act.(type) {
+	case *format.Retention:
+		if cl.cleaned(a.Partition) == cl.latest.before {
+			cl.warn.stepUnused("removed nothing", "it needs a writable leader and a whole committed batch below before=")
 		}
 	case *format.Compact:
-		c, p := r.Partition(a.Partition)
-		delete(r.compacted, place{c, p})
-		r.checkKeptMarkers(a)
-		if r.cleaning.mustRemove && r.cleaned(a.Partition) == r.cleaning.before {
-			r.StepUnused("removed nothing", "the newest batch is never cleaned, so overwrite a key and then produce once more")
+		c, p := cl.run.Partition(a.Partition)
+		delete(cl.compacted, place{c, p})
+		cl.checkKeptMarkers(a)
+		if cl.latest.mustRemove && cl.cleaned(a.Partition) == cl.latest.before {
+			cl.warn.stepUnused("removed nothing", "the newest batch is never cleaned, so overwrite a key and then produce once more")
 		}
 	}
 }
 
-// place is a partition on one cluster.
-type place struct {
-	cluster   id.Cluster
-	partition id.Partition
-}
-
-func (r *Review) observeCompaction(e *event.Event) {
+func (cl *cleanings) observe(e *event.Event) {
 	if e.Kind == event.Compacted {
-		r.compacted[place{r.Layout().Cluster[e.Node], e.Partition}] = true
+		cl.compacted[place{cl.run.Layout().Cluster[e.Node], e.Partition}] = true
 	}
 }
 
 // cleaning sums what retention and compaction have removed from the replicas of a partition.
 type cleaning struct{ logStarts, compacted int64 }
 
-func (r *Review) cleaned(tp format.TP) (sum cleaning) {
-	c, p := r.Partition(tp)
-	for _, n := range r.Layout().BrokersOf(c) {
-		log := r.Ledger().Log(n, p)
+func (cl *cleanings) cleaned(tp format.TP) (sum cleaning) {
+	c, p := cl.run.Partition(tp)
+	for _, n := range cl.run.Layout().BrokersOf(c) {
+		log := cl.run.Ledger().Log(n, p)
 		if log == nil {
 			continue
 		}
@@ -74,8 +82,8 @@ func (r *Review) cleaned(tp format.TP) (sum cleaning) {
 }
 
 // checkKeptMarkers warns of the first transaction marker that keep= omits and that stays, although its transaction has no record left.
-func (r *Review) checkKeptMarkers(a *format.Compact) {
-	log := r.leaderLog(a.Partition)
+func (cl *cleanings) checkKeptMarkers(a *format.Compact) {
+	log := cl.leaderLog(a.Partition)
 	if a.Keep == nil || a.KeepMarkers || log == nil {
 		return
 	}
@@ -83,7 +91,7 @@ func (r *Review) checkKeptMarkers(a *format.Compact) {
 	for _, b := range log.Batches() {
 		omitted := b.Transactional && !b.IsData() && !slices.Contains(a.Keep, b.Base)
 		if omitted && !slices.ContainsFunc(log.BatchesEndedBy(b), hasRecords) {
-			r.StepUnused(fmt.Sprintf("cannot remove the marker at offset %d, because %s", b.Base, whyKept(log, b)), "add it to keep=")
+			cl.warn.stepUnused(fmt.Sprintf("cannot remove the marker at offset %d, because %s", b.Base, whyKept(log, b)), "add it to keep=")
 			return
 		}
 	}
@@ -103,9 +111,9 @@ func whyKept(log *ledger.Shadow, marker *record.Batch) string {
 
 // holdsFailoverValue reports whether failover-compaction=between is all that keeps a record of the leader's log from being compacted.
 // A compaction that removes nothing has then tested that option.
-func (r *Review) holdsFailoverValue(tp format.TP) bool {
-	log := r.leaderLog(tp)
-	if log == nil || !r.Layout().Protocol.KeepsFailoverValues() {
+func (cl *cleanings) holdsFailoverValue(tp format.TP) bool {
+	log := cl.leaderLog(tp)
+	if log == nil || !cl.run.Layout().Protocol.KeepsFailoverValues() {
 		return false
 	}
 	written := map[uint64]int64{} // the offset of each key's last record
@@ -124,8 +132,8 @@ func (r *Review) holdsFailoverValue(tp format.TP) bool {
 	return false
 }
 
-func (r *Review) leaderLog(tp format.TP) *ledger.Shadow {
-	c, p := r.Partition(tp)
-	leader, _ := r.Ledger().Leader(c, p)
-	return r.Ledger().Log(leader, p)
+func (cl *cleanings) leaderLog(tp format.TP) *ledger.Shadow {
+	c, p := cl.run.Partition(tp)
+	leader, _ := cl.run.Ledger().Leader(c, p)
+	return cl.run.Ledger().Log(leader, p)
 }

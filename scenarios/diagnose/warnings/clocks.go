@@ -2,7 +2,6 @@ package warnings
 
 import (
 	"fmt"
-	"slices"
 
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -17,47 +16,46 @@ const transactionalIDExpiry = 7 * 24 * 60 * id.Minute
 
 // unmodelledClocks keeps two of Kafka's timeouts that the model leaves out, so that a step that Kafka would refuse gets a warning.
 type unmodelledClocks struct {
+	run  *run
+	warn *list
+
 	joined map[clientOn]bool        // the processors that are in their group
 	left   map[clientOn]id.Duration // when a processor left its group. Kafka Streams would still be a member for a session timeout
 	stored map[clientOn]id.Duration // when a coordinator last stored the state of a transactional id
 }
 
-func newUnmodelledClocks() unmodelledClocks {
-	return unmodelledClocks{joined: map[clientOn]bool{}, left: map[clientOn]id.Duration{}, stored: map[clientOn]id.Duration{}}
-}
-
-func (r *Review) observeUnmodelledClocks(e *event.Event) {
+func (u *unmodelledClocks) observe(e *event.Event) {
 	switch e.Kind {
 	case event.GroupJoined:
-		r.clocks.joined[clientOn{e.Node, typed.AsGroupJoined(e).Cluster}] = r.isProcessor(e.Node)
+		u.joined[clientOn{e.Node, typed.AsGroupJoined(e).Cluster}] = u.run.isProcessor(e.Node)
 	case event.ConsumerMoved:
 		if move := typed.AsConsumerMoved(e); move.Code != wire.OK { // it has shut down, and the model lets its session expire
-			delete(r.clocks.joined, clientOn{e.Node, move.Cluster})
+			delete(u.joined, clientOn{e.Node, move.Cluster})
 		}
 	case event.GroupCalled:
 		call := typed.AsGroupCalled(e)
-		if who := (clientOn{e.Node, call.Cluster}); call.Leave && r.clocks.joined[who] {
-			r.clocks.left[who], r.clocks.joined[who] = e.At, false
+		if who := (clientOn{e.Node, call.Cluster}); call.Leave && u.joined[who] {
+			u.left[who], u.joined[who] = e.At, false
 		}
 	case event.AdminCalled:
 		if call := typed.AsAdminCalled(e); call.Request.Is(wire.OffsetCommit) {
-			r.checkResetAfterClose(clientOn{call.Client, call.Cluster}, e.At)
+			u.checkResetAfterClose(clientOn{call.Client, call.Cluster}, e.At)
 		}
 	case event.TransactionStored:
 		stored := typed.AsTransactionStored(e)
-		who := clientOn{stored.TransactionalID, r.Layout().Cluster[e.Node]}
+		who := clientOn{stored.TransactionalID, u.run.Layout().Cluster[e.Node]}
 		if stored.State == record.TransactionOngoing && stored.Before != record.TransactionOngoing {
-			r.checkIDExpiry(who, e.At)
+			u.checkIDExpiry(who, e.At)
 		}
-		r.clocks.stored[who] = e.At
+		u.stored[who] = e.At
 	}
 }
 
 // checkResetAfterClose warns of a reset of a processor's offset while Kafka Streams would still be in its group.
-func (r *Review) checkResetAfterClose(group clientOn, now id.Duration) {
-	session := r.Layout().Settings.GroupSession
-	if left, ok := r.clocks.left[group]; ok && now-left < session {
-		r.notModelled(format.ResetAfterClose,
+func (u *unmodelledClocks) checkResetAfterClose(group clientOn, now id.Duration) {
+	session := u.run.Layout().Settings.GroupSession
+	if left, ok := u.left[group]; ok && now-left < session {
+		u.warn.notModelled(format.ResetAfterClose,
 			fmt.Sprintf("would be refused by Kafka, because Streams stays in its group for %v after close()", session),
 			fmt.Sprintf("put `wait %v` after the `leave`", session))
 	}
@@ -65,21 +63,10 @@ func (r *Review) checkResetAfterClose(group clientOn, now id.Duration) {
 
 // checkIDExpiry warns of a transaction that begins under an id that Kafka would have forgotten. A producer that has just been
 // initialized has renewed its id, and Kafka Streams does that by itself after the error.
-func (r *Review) checkIDExpiry(producer clientOn, now id.Duration) {
-	if last, ok := r.clocks.stored[producer]; ok && now-last > transactionalIDExpiry && !r.isProcessor(producer.client) {
-		r.notModelled(format.ExpiredID, "would fail on Kafka with INVALID_PRODUCER_ID_MAPPING, because the transactional id of "+
-			r.Layout().Names.Node(producer.client)+" has expired after 7 idle days",
+func (u *unmodelledClocks) checkIDExpiry(producer clientOn, now id.Duration) {
+	if last, ok := u.stored[producer]; ok && now-last > transactionalIDExpiry && !u.run.isProcessor(producer.client) {
+		u.warn.notModelled(format.ExpiredID, "would fail on Kafka with INVALID_PRODUCER_ID_MAPPING, because the transactional id of "+
+			u.run.Layout().Names.Node(producer.client)+" has expired after 7 idle days",
 			"write with a new client, as an application would after a restart")
 	}
-}
-
-func (r *Review) notModelled(name, problem, remedy string) {
-	if step := r.Current(); step != nil {
-		r.unmodelled(name, step.Line, step.String(), diagnosis{problem: problem, remedy: remedy})
-	}
-}
-
-func (r *Review) isProcessor(client id.Node) bool {
-	name := r.Layout().Names.Node(client)
-	return slices.ContainsFunc(r.Layout().Scenario.Clients, func(c format.Client) bool { return c.Name == name && c.Kind == format.Processor })
 }

@@ -12,6 +12,16 @@ import (
 	"mirrorsim/scenarios/format"
 )
 
+// configs finds the changes of topic configs that a copy has missed at its promotion.
+type configs struct {
+	run  *run
+	warn *list
+
+	mirrored []mirroredTopic
+	missed   []missedConfig
+	accepted map[missedChange]bool
+}
+
 // mirroredTopic is a topic on the destination of a mirror, between a start and a stop.
 type mirroredTopic struct {
 	cluster id.Cluster
@@ -36,49 +46,24 @@ type missedChange struct {
 	changed uint64 // the index of the change
 }
 
-func (missedChange) isOccurrence() {}
-
-// missedChangesShownBy returns the changes of the line's config that a copy lacks now, whether or not its mirror has been stopped yet.
-func (r *Review) missedChangesShownBy(line metLine) (shown []occurrence) {
-	e, ok := line.Expectation.(format.ConfigIs)
-	if !ok {
-		return nil
-	}
-	isNamed := func(x mirroredTopic) bool {
-		return e.On == r.Layout().Names.Cluster(x.cluster) && (e.Topic == format.AllTopics || e.Topic == r.Layout().TopicName(x.topic))
-	}
-	lacking := slices.Clone(r.missed)
-	for _, x := range r.mirrored {
-		if isNamed(x) {
-			lacking = append(lacking, missedConfigs(r.Ledger(), x, 0)...)
-		}
-	}
-	for _, x := range lacking {
-		if x.key == e.Key && isNamed(x.mirroredTopic) {
-			shown = append(shown, missedChange{x.cluster, x.changed})
-		}
-	}
-	return shown
-}
-
-// observePromotion notes the config changes that a copy has missed when e stops its mirror. promoted-configs does not cover them, because
+// observe notes the config changes that a copy has missed when e stops its mirror. promoted-configs does not cover them, because
 // changes after the start are asynchronous.
-func (r *Review) observePromotion(e *event.Event) {
+func (c *configs) observe(e *event.Event) {
 	if e.Kind != event.IntentChanged {
 		return
 	}
 	intent := typed.AsIntentChanged(e)
-	this := mirroredTopic{r.Layout().Cluster[e.Node], intent.Topic, intent.Mirror, e.Index}
-	i := slices.IndexFunc(r.mirrored, func(x mirroredTopic) bool { return x.cluster == this.cluster && x.topic == this.topic })
+	this := mirroredTopic{c.run.Layout().Cluster[e.Node], intent.Topic, intent.Mirror, e.Index}
+	i := slices.IndexFunc(c.mirrored, func(x mirroredTopic) bool { return x.cluster == this.cluster && x.topic == this.topic })
 	switch {
 	case intent.Desired == record.WantMirroring && i < 0:
-		r.mirrored = append(r.mirrored, this)
+		c.mirrored = append(c.mirrored, this)
 	case intent.Desired == record.WantStopped && i >= 0:
-		if booted := r.Booted(); booted { // the stop of an initial state has missed nothing
-			this.started = r.mirrored[i].started
-			r.missed = append(r.missed, missedConfigs(r.Ledger(), this, e.Index)...)
+		if booted := c.run.Booted(); booted { // the stop of an initial state has missed nothing
+			this.started = c.mirrored[i].started
+			c.missed = append(c.missed, missedConfigs(c.run.Ledger(), this, e.Index)...)
 		}
-		r.mirrored = slices.Delete(r.mirrored, i, i+1)
+		c.mirrored = slices.Delete(c.mirrored, i, i+1)
 	}
 }
 
@@ -107,13 +92,13 @@ func describeConfig(key record.ConfigKey, number int64, set bool) string {
 }
 
 // checkMissedConfigs warns of each missed change that nothing has made up for, unless a line has accepted it.
-func (r *Review) checkMissedConfigs() {
-	l := r.Ledger()
-	for _, x := range r.missed {
-		t, cluster := l.Topics[l.TopicIndex(x.topic)], r.Layout().Names.Cluster(x.cluster)
-		topic, got := r.Layout().TopicName(x.topic), t.Config(x.cluster, x.key)
+func (c *configs) checkMissedConfigs() {
+	l := c.run.Ledger()
+	for _, x := range c.missed {
+		t, cluster := l.Topics[l.TopicIndex(x.topic)], c.run.Layout().Names.Cluster(x.cluster)
+		topic, got := c.run.Layout().TopicName(x.topic), t.Config(x.cluster, x.key)
 		mirrorsAgain := t.Desired[x.cluster] == record.WantMirroring || t.Desired[x.cluster] == record.WantPaused
-		if got.Index > x.stopped || mirrorsAgain || r.acceptance.has(missedChange{x.cluster, x.changed}) {
+		if got.Index > x.stopped || mirrorsAgain || c.accepted[missedChange{x.cluster, x.changed}] {
 			continue
 		}
 		kept := format.ConfigIs{Topic: topic, On: cluster, Key: x.key}
@@ -122,9 +107,31 @@ func (r *Review) checkMissedConfigs() {
 		}
 		d := diagnosis{
 			problem: fmt.Sprintf("is %s after the failover, although %s had changed it to %s",
-				describeConfig(x.key, got.Number, got.Set), r.Layout().Names.Cluster(x.source), x.want),
+				describeConfig(x.key, got.Number, got.Set), c.run.Layout().Names.Cluster(x.source), x.want),
 			remedy: "set it on the copy, or wait for a sync before the stop (no sync copies the removal of a config)",
 		}
-		r.diagnosedHarm(ConfigMissed, 0, fmt.Sprintf("%s of %s on %s", x.key, topic, cluster), r.acceptedAtEnd(d, kept))
+		c.warn.diagnosedHarm(ConfigMissed, 0, fmt.Sprintf("%s of %s on %s", x.key, topic, cluster), c.warn.acceptedAtEnd(d, kept))
+	}
+}
+
+// accept records the changes of the line's config that a copy lacks now, whether or not its mirror has been stopped yet.
+func (c *configs) accept(line metLine) {
+	e, ok := line.Expectation.(format.ConfigIs)
+	if !ok {
+		return
+	}
+	isNamed := func(x mirroredTopic) bool {
+		return e.On == c.run.Layout().Names.Cluster(x.cluster) && (e.Topic == format.AllTopics || e.Topic == c.run.Layout().TopicName(x.topic))
+	}
+	lacking := slices.Clone(c.missed)
+	for _, x := range c.mirrored {
+		if isNamed(x) {
+			lacking = append(lacking, missedConfigs(c.run.Ledger(), x, 0)...)
+		}
+	}
+	for _, x := range lacking {
+		if x.key == e.Key && isNamed(x.mirroredTopic) {
+			c.accepted[missedChange{x.cluster, x.changed}] = true
+		}
 	}
 }

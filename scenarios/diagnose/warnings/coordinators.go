@@ -20,37 +20,41 @@ const largeCluster = 5
 
 // brokerOutages finds the large clusters that go on with several brokers fenced.
 type brokerOutages struct {
-	fenced id.Set
-	first  [][]id.Node // the first such brokers of each such cluster
+	run *run
+
+	restarts restarts
+	fenced   id.Set
+	first    [][]id.Node // the first such brokers of each such cluster
 }
 
-func (r *Review) observeBrokerOutages(e *event.Event) {
+func (b *brokerOutages) observe(e *event.Event) {
+	b.restarts.observe(e, b.run.Layout().Brokers)
 	if e.Kind != event.BrokerChanged {
 		return
 	}
-	change, before := typed.AsBrokerChanged(e), r.outages.fenced
+	change, before := typed.AsBrokerChanged(e), b.fenced
 	if !change.Fenced {
-		r.outages.fenced = before.Without(change.Broker)
+		b.fenced = before.Without(change.Broker)
 		return
 	}
-	r.outages.fenced = before.With(change.Broker)
-	brokers := r.Layout().BrokersOf(r.Layout().Cluster[change.Broker])
-	isKnown := slices.ContainsFunc(r.outages.first, func(down []id.Node) bool { return slices.Contains(brokers, down[0]) })
+	b.fenced = before.With(change.Broker)
+	brokers := b.run.Layout().BrokersOf(b.run.Layout().Cluster[change.Broker])
+	isKnown := slices.ContainsFunc(b.first, func(down []id.Node) bool { return slices.Contains(brokers, down[0]) })
 	if len(brokers) < largeCluster || before.Has(change.Broker) || isKnown {
 		return
 	}
 	// If all brokers are down or restarting, the places of the coordinators make no difference.
-	serving := id.SetOf(brokers...) & r.Ledger().Up() &^ r.outages.fenced &^ r.restarts.unregistered
-	down := slices.DeleteFunc(brokers, func(n id.Node) bool { return !r.outages.fenced.Has(n) })
+	serving := id.SetOf(brokers...) & b.run.Ledger().Up() &^ b.fenced &^ b.restarts.unregistered
+	down := slices.DeleteFunc(brokers, func(n id.Node) bool { return !b.fenced.Has(n) })
 	if len(down) > 1 && serving != 0 {
-		r.outages.first = append(r.outages.first, down)
+		b.first = append(b.first, down)
 	}
 }
 
 // noteFixedCoordinators adds a note for each such cluster that uses an internal topic without declaring it.
-func (r *Review) noteFixedCoordinators() {
-	layout := r.Layout()
-	for _, down := range r.outages.first {
+func (b *brokerOutages) noteFixedCoordinators() {
+	layout := b.run.Layout()
+	for _, down := range b.first {
 		c := layout.Cluster[down[0]]
 		cluster := layout.Names.Cluster(c)
 		topics := undeclaredInternalTopics(layout.Scenario, cluster)
@@ -58,17 +62,17 @@ func (r *Review) noteFixedCoordinators() {
 			continue
 		}
 		up := slices.DeleteFunc(layout.BrokersOf(c), func(n id.Node) bool { return slices.Contains(down, n) })
-		worst := r.nodeNames(slices.Concat(down, up)[:3])
-		r.Note(fmt.Sprintf("%s were fenced at the same time. No seed changes which brokers of %s hold %s, whereas Kafka spreads the "+
+		worst := b.nodeNames(slices.Concat(down, up)[:3])
+		b.run.Note(fmt.Sprintf("%s were fenced at the same time. No seed changes which brokers of %s hold %s, whereas Kafka spreads the "+
 			"coordinators over all brokers, so this outage can block clients or mirrors that it spares here. To try that, declare each such "+
 			"topic as in `topic %s on %s partitions=1 replicas=3 assign=%s`.",
-			wording.And(r.nodeNames(down)), cluster, wording.And(topics), topics[0], cluster, strings.Join(worst, ",")))
+			wording.And(b.nodeNames(down)), cluster, wording.And(topics), topics[0], cluster, strings.Join(worst, ",")))
 	}
 }
 
-func (r *Review) nodeNames(nodes []id.Node) (names []string) {
+func (b *brokerOutages) nodeNames(nodes []id.Node) (names []string) {
 	for _, n := range nodes {
-		names = append(names, r.Layout().Names.Node(n))
+		names = append(names, b.run.Layout().Names.Node(n))
 	}
 	return names
 }

@@ -38,55 +38,50 @@ func (c *memberCrash) strandedByFailover(l *ledger.Ledger) bool {
 }
 
 // observeCrashes follows the members whose clients have crashed.
-func (r *Review) observeCrashes(e *event.Event) {
+func (g *groups) observeCrashes(e *event.Event) {
 	switch e.Kind {
 	case event.Crashed:
-		r.clientCrashed(e.Node)
+		g.clientCrashed(e.Node)
 	case event.AdminCalled: // it may start a mirror that reconnects a cluster before production has taken any write
-		for _, m := range r.members {
+		for _, m := range g.members {
 			if m.crash != nil {
-				r.noteIfStranded(m.crash)
+				g.noteIfStranded(m.crash)
 			}
 		}
 	}
 }
 
 // clientCrashed applies a crash to the live members of a client. While one of them was reading production, the others missed nothing.
-func (r *Review) clientCrashed(client id.Node) {
+func (g *groups) clientCrashed(client id.Node) {
 	crashes := map[*member]*memberCrash{}
-	for i, m := range r.members {
+	for i, m := range g.members {
 		if m.group != client || m.crash != nil {
 			continue
 		}
-		c := &memberCrash{place: m.place, afterCluster: r.clusterIsDown(m.cluster)}
-		r.noteIfStranded(c)
-		if c.missed > 0 && r.readsProduction(m) {
+		c := &memberCrash{place: m.place, afterCluster: g.clusterIsDown(m.cluster)}
+		g.noteIfStranded(c)
+		if c.missed > 0 && g.readsProduction(m) {
 			c.missed = 0
 		}
-		crashes[&r.members[i]] = c
-		r.crashes[m.partition.Topic] = append(r.crashes[m.partition.Topic], c)
+		crashes[&g.members[i]] = c
+		g.crashes[m.partition.Topic] = append(g.crashes[m.partition.Topic], c)
 	}
 	for m, c := range crashes { // only now, because readsProduction must see the members as they were
 		m.crash = c
 	}
 }
 
-func (r *Review) clusterIsDown(c id.Cluster) bool {
-	running := func(broker id.Node) bool { return !r.Ledger().Nodes[broker].Down }
-	return !slices.ContainsFunc(r.Layout().BrokersOf(c), running)
-}
-
 // noteIfStranded decides the fate of a crashed member whose cluster is cut off now. A drill decides nothing.
-func (r *Review) noteIfStranded(c *memberCrash) {
-	l := r.Ledger()
+func (g *groups) noteIfStranded(c *memberCrash) {
+	l := g.run.Ledger()
 	if c.fate == retired || c.strandedByFailover(l) {
 		return
 	}
 	c.fate, c.successors, c.missed = undecided, nil, 0
-	if !r.cutOffFromProduction(c.place) {
+	if !g.run.cutOffFromProduction(c.place) {
 		return
 	}
-	c.fate, c.missed = stranded, r.unreached[c.place]
+	c.fate, c.missed = stranded, g.unreached[c.place]
 	for cluster := range id.Cluster(l.Clusters) {
 		if _, inProduction := l.ProductionLeft(c.partition, cluster); inProduction {
 			c.successors = append(c.successors, l.Seek(c.partition).DrillTest(l, cluster))
@@ -94,10 +89,10 @@ func (r *Review) noteIfStranded(c *memberCrash) {
 	}
 }
 
-// countForCrashedMembers applies that production has taken some records of p. Review.unreached must not include them yet.
-func (r *Review) countForCrashedMembers(p id.Partition, written int64) {
-	for _, c := range r.crashes[p.Topic] {
-		r.noteIfStranded(c)
+// countForCrashedMembers applies that production has taken some records of p. groups.unreached must not include them yet.
+func (g *groups) countForCrashedMembers(p id.Partition, written int64) {
+	for _, c := range g.crashes[p.Topic] {
+		g.noteIfStranded(c)
 		switch {
 		case c.fate == stranded && c.partition == p:
 			c.missed += written

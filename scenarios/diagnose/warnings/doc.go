@@ -1,10 +1,6 @@
-// Package review finds the statements of a scenario that did not test what they seem to, and the outcomes that would surprise an
+// Package warnings finds the statements of a scenario that did not test what they seem to, and the outcomes that would surprise an
 // operator although they violate no property.
 //
-//	r := review.New(run)
-//	r.Observe(e) // for every event
-//	warnings := r.Finish(outcome)
-//
-// A review only reads its run, so a run has the same history with and without one. Forks have none, and neither do generated scenarios
-// outside strict mode. Every exported method therefore accepts a nil Review.
+// A [Review] passes the events and steps of one run to its subjects. Each subject is a type that follows what it needs, and adds its
+// warnings to one list.
 package warnings

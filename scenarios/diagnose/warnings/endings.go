@@ -8,12 +8,20 @@ import (
 	"mirrorsim/scenarios/internal/layout"
 )
 
+// endings finds the transactions that have not ended as their client meant them to.
+type endings struct {
+	run  *run
+	warn *list
+
+	accepted map[hangingTransaction]bool
+}
+
 // checkMisdirectedCommits warns of a commit that succeeded on another cluster than its transaction's. That coordinator has taken it for
 // a retry of the client's last commit there, so no error tells the application that its records are lost.
-func (r *Review) checkMisdirectedCommits() {
-	for _, x := range r.Table().Transactions {
+func (en *endings) checkMisdirectedCommits() {
+	for _, x := range en.run.Table().Transactions {
 		if x.Error == wire.OK.String() {
-			r.harm(RequestFailed, 0, "commit "+x.Client,
+			en.warn.harm(RequestFailed, 0, "commit "+x.Client,
 				fmt.Sprintf("succeeded on %s, but its transaction is on %s, and is not committed", x.RefusedOn, x.Cluster),
 				fmt.Sprintf("write `commit %s on %s`", x.Client, x.Cluster))
 		}
@@ -21,26 +29,26 @@ func (r *Review) checkMisdirectedCommits() {
 }
 
 // checkHangingTransactions warns of a transaction that no coordinator will end, if the scenario has nothing that would judge it.
-func (r *Review) checkHangingTransactions() {
-	if layout.HasStep(r, func(*format.Live) bool { return true }) {
+func (en *endings) checkHangingTransactions() {
+	if layout.HasStep(en.run, func(*format.Live) bool { return true }) {
 		return
 	}
-	names := r.Ledger().Topology.Names
-	for _, report := range r.Ledger().LossReports() {
+	names := en.run.Ledger().Topology.Names
+	for _, report := range en.run.Ledger().LossReports() {
 		for _, x := range report.Hanging {
 			at := place{x.Cluster, report.Partition}
-			if r.acceptance.has(hangingTransaction{at, x.ProducerID, x.First}) {
+			if en.accepted[hangingTransaction{at, x.ProducerID, x.First}] {
 				continue
 			}
-			count := format.ReportIs{Heading: format.Hanging, TP: r.tpOf(at)}
-			count.N = r.Checked().Listed(count.Heading, count.TP)
+			count := format.ReportIs{Heading: format.Hanging, TP: en.run.tpOf(at)}
+			count.N = en.run.Checked().Listed(count.Heading, count.TP)
 			d := diagnosis{
 				problem:    fmt.Sprintf("ends with a hanging transaction, which blocks read_committed consumers at offset %d", x.First),
-				remedy:     r.orAccept("end with `live` to check that", r.acceptAtEnd(count)),
+				remedy:     en.warn.orAccept("end with `live` to check that", en.warn.acceptAtEnd(count)),
 				acceptedBy: format.ReportIs{Heading: format.Hanging, TP: count.TP, N: count.N, AtMost: true},
 				ruledOutBy: format.ReportIs{Heading: format.Hanging, TP: count.TP, AtMost: true},
 			}
-			r.diagnosedHarm(HangingTransaction, 0, names.Cluster(x.Cluster)+"/"+names.Partition(report.Partition), d)
+			en.warn.diagnosedHarm(HangingTransaction, 0, names.Cluster(x.Cluster)+"/"+names.Partition(report.Partition), d)
 		}
 	}
 }
@@ -52,18 +60,16 @@ type hangingTransaction struct {
 	firstOffset int64
 }
 
-func (hangingTransaction) isOccurrence() {}
-
-func (r *Review) hangingShownBy(line metLine) (shown []occurrence) {
+// accept records the hanging transactions that a line counts.
+func (en *endings) accept(line metLine) {
 	count, ok := line.Expectation.(format.ReportIs)
 	if !ok || count.Heading != format.Hanging {
-		return nil
+		return
 	}
-	at := r.placeOf(count.TP)
-	for _, x := range r.Ledger().LossReport(at.partition).Hanging {
+	at := en.run.placeOf(count.TP)
+	for _, x := range en.run.Ledger().LossReport(at.partition).Hanging {
 		if x.Cluster == at.cluster {
-			shown = append(shown, hangingTransaction{at, x.ProducerID, x.First})
+			en.accepted[hangingTransaction{at, x.ProducerID, x.First}] = true
 		}
 	}
-	return shown
 }

@@ -28,17 +28,17 @@ func (s episodes) end(at place) {
 	}
 }
 
-// observeEpisodes ends a standstill when its mirror fetches successfully. The state cannot decide that, because retries pass through
+// observe ends a standstill when its mirror fetches successfully. The state cannot decide that, because retries pass through
 // MIRRORING. It ends an exhaustion when the partition has retries again.
-func (r *Review) observeEpisodes(e *event.Event) {
+func (f *failures) observe(e *event.Event) {
 	switch {
-	case e.Kind == event.MirrorFetched && len(r.standstills) > 0:
+	case e.Kind == event.MirrorFetched && len(f.standstills) > 0:
 		if fetch := typed.AsMirrorFetched(e); fetch.Code == wire.OK && !fetch.Diverging {
-			r.standstills.end(place{r.Layout().Cluster[e.Node], e.Partition})
+			f.standstills.end(place{f.run.Layout().Cluster[e.Node], e.Partition})
 		}
-	case e.Kind == event.StateStored && len(r.exhaustions) > 0:
-		if at := (place{r.Layout().Cluster[e.Node], e.Partition}); !r.Situations().UsedUpRetries(at.cluster, at.partition) {
-			r.exhaustions.end(at)
+	case e.Kind == event.StateStored && len(f.exhaustions) > 0:
+		if at := (place{f.run.Layout().Cluster[e.Node], e.Partition}); !f.run.Situations().UsedUpRetries(at.cluster, at.partition) {
+			f.exhaustions.end(at)
 		}
 	}
 }

@@ -6,75 +6,63 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/expect"
 	"mirrorsim/scenarios/internal/layout"
+	"mirrorsim/scenarios/runner"
 )
 
-// Expectation takes a line that is due now, and is either met or skipped. It records what the line accepts, and warns if the line is
+// expectations finds the expectations that would have been met whatever the brokers did.
+type expectations struct {
+	run         *run
+	warn        *list
+	earlyCounts *earlyCounts
+
+	consumed map[string]lastConsume // by client
+	assigned []assignment
+	skipped  bool // a seed skipped an expectation for the default schedule
+}
+
+// judged takes a line that is due now, and is either met or skipped. It warns if the line is
 // skipped on the file's own schedule or has nothing to check.
-func (r *Review) Expectation(e *format.Expect, skipped bool) {
-	if r == nil {
-		return
-	}
-	r.acceptExpectation(e.Do, skipped)
+func (ex *expectations) judged(e *format.Expect, skipped bool) {
 	switch {
 	case !skipped:
-		r.checkOtherClusters(e)
-		r.noteEarlyCount(e)
-		if vacuous, why, remedy := r.vacuousForTopic(e.Do); vacuous {
-			r.cannotFail(e, "checks nothing: "+why, remedy)
+		ex.checkOtherClusters(e)
+		ex.earlyCounts.noteEarlyCount(e)
+		if vacuous, why, remedy := ex.vacuousForTopic(e.Do); vacuous {
+			ex.warn.cannotFail(e, "checks nothing: "+why, remedy)
 		}
-	case !r.Seeded():
+	case !ex.run.Seeded():
 		const why = "is skipped, because the file has choose lines or background faults"
-		r.cannotFail(e, why, "remove `on-schedule calm`")
+		ex.warn.cannotFail(e, why, "remove `on-schedule calm`")
 	default:
-		r.skipped = true
+		ex.skipped = true
 	}
-}
-
-// StillStands takes a line after the last step, once the run has settled. If it is skipped or still true, it accepts the harm that it shows
-// now.
-func (r *Review) StillStands(e *format.Expect, skipped bool) {
-	switch {
-	case r == nil || expect.IsCheckedAtEnd(*e):
-	case skipped:
-		r.accept(metLine{e.Do, skippedInPlace})
-	case showsState(e.Do) && e.Do.Check(r.Checked()) == nil:
-		r.accept(metLine{e.Do, checkedInPlace})
-	}
-}
-
-// showsState reports whether e is about the leader, the ISR or the mirror state of partitions. Checking those has no effect on the run.
-func showsState(e format.Expectation) bool {
-	switch e.(type) {
-	case format.LeaderIs, format.Now, format.ReasonIs:
-		return true
-	}
-	return false
 }
 
 // vacuousForTopic is like vacuous for an expectation that may name a whole topic. It checks nothing if that is so for each partition.
 // A total of zero losses also hides any partition with records that its category does not count.
-func (r *Review) vacuousForTopic(e format.Expectation) (vacuous bool, why, remedy string) {
-	if _, noLoss := expect.AsNoLoss(e); noLoss || expect.IsBound(e) && !r.Losses().Final {
+func (ex *expectations) vacuousForTopic(e format.Expectation) (vacuous bool, why, remedy string) {
+	if _, noLoss := expect.AsNoLoss(e); noLoss || expect.IsBound(e) && !ex.run.Losses().Final {
 		return false, "", "" // decided when the run ends
 	}
 	if bound, ok := e.(format.ReportIs); ok && expect.BoundsRecords(bound) {
-		return r.vacuousLossBound(bound)
+		return ex.vacuousLossBound(bound)
 	}
-	if r.isRunbook() && expect.IsBound(e) && acceptsSome(e) {
+	if ex.run.isRunbook() && expect.IsBound(e) && acceptsSome(e) {
 		return false, "", "" // an accepting line need not be needed
 	}
-	each := format.PerPartition(e, r.Checked())
+	each := format.PerPartition(e, ex.run.Checked())
 	if len(each) == 0 {
 		return true, "the topic does not exist on that cluster", "name a cluster that has it, or move the line further down"
 	}
 	checked := false
 	for _, x := range each {
-		idle, because, advice := r.vacuous(x)
-		if count, ok := x.(format.ReportIs); ok && idle && r.written(count.TP) {
+		idle, because, advice := ex.vacuous(x)
+		if count, ok := x.(format.ReportIs); ok && idle && ex.run.written(count.TP) {
 			return true, because, advice
 		}
 		checked, why, remedy = checked || !idle, cmp.Or(why, because), cmp.Or(remedy, advice)
@@ -83,45 +71,45 @@ func (r *Review) vacuousForTopic(e format.Expectation) (vacuous bool, why, remed
 }
 
 // vacuous reports whether a met expectation would have been met whatever the brokers did.
-func (r *Review) vacuous(e format.Expectation) (vacuous bool, why, remedy string) {
+func (ex *expectations) vacuous(e format.Expectation) (vacuous bool, why, remedy string) {
 	switch e := e.(type) {
 	case format.ReportIs:
-		return r.vacuousLoss(e)
+		return ex.vacuousLoss(e)
 	case format.OffsetIs:
 		return e.AtLeast && e.N == 0, "offsets are never negative", "raise the bound"
 	case format.EpochIs:
 		return e.Op == ">=" && e.N == 0, "leader epochs are never negative", "raise the bound"
 	case format.ReasonIs:
-		return r.neverMirror(e.TP)
+		return ex.neverMirror(e.TP)
 	case format.AttemptsAre:
-		return r.neverMirror(e.TP)
+		return ex.neverMirror(e.TP)
 	case format.PositionIs:
-		return r.neverMirror(e.TP)
+		return ex.neverMirror(e.TP)
 	case format.Aborted:
-		return r.noTransaction(e.TP)
+		return ex.noTransaction(e.TP)
 	case format.ReadsAre:
-		consumes := layout.HasStep(r, func(a *format.Consume) bool { return a.Client == e.Client })
-		if !consumes && !layout.HasStep(r, func(a *format.Process) bool { return a.Client == e.Client }) {
+		consumes := layout.HasStep(ex.run, func(a *format.Consume) bool { return a.Client == e.Client })
+		if !consumes && !layout.HasStep(ex.run, func(a *format.Process) bool { return a.Client == e.Client }) {
 			return true, e.Client + " is not consuming", "put `consume` before it"
 		}
-		return r.hadNoTimeToRead(e.Client)
+		return ex.hadNoTimeToRead(e.Client)
 	case format.GroupReadIs:
-		if c, p := r.Partition(e.TP); e.PassedOver && !e.AtMost && !r.Ledger().GroupResumed(r.Layout().Node[e.Client], c, p) {
+		if c, p := ex.run.Partition(e.TP); e.PassedOver && !e.AtMost && !ex.run.Ledger().GroupResumed(ex.run.Layout().Node[e.Client], c, p) {
 			return true, fmt.Sprintf("%s has not resumed from a committed offset on %v, and records skipped by reset= do not count", e.Client, e.TP),
 				"put `until committed` before `consume`, or use `expect reads`"
 		}
-		if !slices.Contains(r.assigned, assignment{e.Client, e.TP}) {
+		if !slices.Contains(ex.assigned, assignment{e.Client, e.TP}) {
 			return true, fmt.Sprintf("%s has not consumed %v", e.Client, e.TP), "name the partition that it reads, after `consume`"
 		}
-		return r.hadNoTimeToRead(e.Client)
+		return ex.hadNoTimeToRead(e.Client)
 	case format.AclIs:
-		return e.Absent && !layout.HasStep(r, func(a *format.AlterAcl) bool { return a.Acl == e.Acl && !a.Remove }),
+		return e.Absent && !layout.HasStep(ex.run, func(a *format.AlterAcl) bool { return a.Acl == e.Acl && !a.Remove }),
 			"no cluster has had this ACL", "put `acl add` before it"
 	case format.ConfigIs:
-		configured := layout.HasStep(r, func(a *format.Config) bool { return a.Changes(e.Key) }) ||
-			slices.ContainsFunc(r.Layout().Scenario.Topics, func(t format.Topic) bool { return t.Configs[e.Key.String()] != "" })
+		configured := layout.HasStep(ex.run, func(a *format.Config) bool { return a.Changes(e.Key) }) ||
+			slices.ContainsFunc(ex.run.Layout().Scenario.Topics, func(t format.Topic) bool { return t.Configs[e.Key.String()] != "" })
 		if e.Key == record.MirrorName {
-			started := configured || layout.HasStep(r, func(*format.Operate) bool { return true })
+			started := configured || layout.HasStep(ex.run, func(*format.Operate) bool { return true })
 			return e.Value == "" && !started, "no step has started a mirror or tried to set this config", "put `start` before it"
 		}
 		return e.Value == "" && !configured, "no step has set this config", "put `config` before it"
@@ -129,36 +117,64 @@ func (r *Review) vacuous(e format.Expectation) (vacuous bool, why, remedy string
 	return false, "", ""
 }
 
-func (r *Review) neverMirror(tp format.TP) (vacuous bool, why, remedy string) {
-	c, p := r.Partition(tp)
-	stopped := slices.ContainsFunc(r.Ledger().LossReport(p).Failovers, func(f ledger.Failover) bool { return f.Destination == c })
-	vacuous = !stopped && r.Ledger().State(c, p) == record.Unknown
+func (ex *expectations) neverMirror(tp format.TP) (vacuous bool, why, remedy string) {
+	c, p := ex.run.Partition(tp)
+	stopped := slices.ContainsFunc(ex.run.Ledger().LossReport(p).Failovers, func(f ledger.Failover) bool { return f.Destination == c })
+	vacuous = !stopped && ex.run.Ledger().State(c, p) == record.Unknown
 	return vacuous, fmt.Sprintf("%v has not been a mirror", tp), "name the destination, after the mirror has started"
 }
 
-func (r *Review) noTransaction(tp format.TP) (vacuous bool, why, remedy string) {
-	written := layout.HasStep(r, func(a *format.Produce) bool {
+func (ex *expectations) noTransaction(tp format.TP) (vacuous bool, why, remedy string) {
+	written := layout.HasStep(ex.run, func(a *format.Produce) bool {
 		transactionalWriter := func(c format.Client) bool { return c.Name == a.Client && c.Kind == format.Transactional }
-		return a.To.Topic == tp.Topic && slices.ContainsFunc(r.Layout().Scenario.Clients, transactionalWriter)
+		return a.To.Topic == tp.Topic && slices.ContainsFunc(ex.run.Layout().Scenario.Clients, transactionalWriter)
 	})
-	written = written || layout.HasStep(r, func(a *format.Process) bool { return slices.Contains(a.To, tp.Topic) })
+	written = written || layout.HasStep(ex.run, func(a *format.Process) bool { return slices.Contains(a.To, tp.Topic) })
 	return !written, "no transaction has written to " + tp.Topic, "produce with a transactional client first"
 }
 
-// expects reports whether the scenario has a matching expectation of type E.
-func expects[E format.Expectation](r *Review, match func(E) bool) bool {
-	return slices.ContainsFunc(r.Layout().Scenario.Expect, func(e format.Expect) bool {
-		x, ok := e.Do.(E)
-		return ok && match(x)
-	})
+// assignment is a partition that a consume step has given to a client.
+type assignment struct {
+	client    string
+	partition format.TP
 }
 
-// expectsOfPartition is like expects, but takes an expectation of a whole topic as one for each of its partitions.
-func expectsOfPartition[E format.Expectation](r *Review, match func(E) bool) bool {
-	return expects(r, func(whole format.Expectation) bool {
-		return slices.ContainsFunc(format.PerPartition(whole, r.Checked()), func(e format.Expectation) bool {
-			x, ok := e.(E)
-			return ok && match(x)
-		})
-	})
+// lastConsume is when a client's latest consume step began, and how many records the client had read by then.
+type lastConsume struct {
+	at   id.Duration
+	read int64
+}
+
+// hadNoTimeToRead reports whether a count of a client's reads says nothing yet of its latest consume step.
+func (ex *expectations) hadNoTimeToRead(client string) (vacuous bool, why, remedy string) {
+	const enough = id.Second // to join a group, fetch its offset and get the first records
+	last := ex.consumed[client]
+	vacuous = ex.run.World().Now()-last.at < enough && ex.run.Checked().Read(client) == last.read
+	return vacuous, client + " has had no time to read since its last `consume`", "put `until read` or `wait 1s` before it"
+}
+
+// checkScenario warns if the run as a whole did or checked nothing.
+func (ex *expectations) checkScenario(outcome *runner.Result) {
+	s := ex.run.Layout().Scenario
+	checksSomething := func(e format.Expect) bool {
+		_, excuse := e.Do.(format.Excused)
+		return !excuse
+	}
+	checks := slices.ContainsFunc(s.Expect, func(e format.Expect) bool { return !e.Calm && checksSomething(e) })
+	switch {
+	case len(ex.run.Steps()) == 0:
+		ex.warn.ineffective(CannotFail, 0, "scenario "+s.Name, "has no steps", "add some, such as `produce` and `start`")
+	case (len(outcome.OutOfScope) > 0) && !slices.ContainsFunc(s.Expect, checksSomething):
+		ex.warn.ineffective(CannotFail, 0, "scenario "+s.Name, "has no expectation for this protocol", "state its outcome with `under`")
+	case ex.skipped && !checks && !ex.run.isRunbook(): // which is checked for harm on every schedule
+		ex.warn.ineffective(CannotFail, 0, "scenario "+s.Name, "has no expectation for a random schedule", "add one without `on-schedule calm`")
+	}
+}
+
+// consumes records that the current step has given partitions to a consumer or a processor.
+func (ex *expectations) consumes(client string, partitions []format.TP) {
+	for _, tp := range partitions {
+		ex.assigned = append(ex.assigned, assignment{client, tp})
+	}
+	ex.consumed[client] = lastConsume{ex.run.World().Now(), ex.run.Checked().Read(client)}
 }

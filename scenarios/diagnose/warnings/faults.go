@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"mirrorsim/faults"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/point"
@@ -13,45 +14,55 @@ import (
 	"mirrorsim/scenarios/internal/strike"
 )
 
+// faultSteps finds the faults that have no effect, or another one than on Kafka.
+type faultSteps struct {
+	run  *run
+	warn *list
+
+	uses []*faultUse
+}
+
 // faultUse follows one execution of a fault step.
 type faultUse struct {
 	step *format.Step
 	*strike.Use
 }
 
-// observeRestarts ends the part that any fault has in the outage of a node that starts again.
-func (r *Review) observeRestarts(e *event.Event) {
-	if e.Kind != event.Started {
-		return
-	}
-	for _, u := range r.faults {
-		u.KeepsDown = slices.DeleteFunc(u.KeepsDown, func(n id.Node) bool { return n == e.Node })
+// observe ends the faults that an event shows to be over, and the part that any fault has in the outage of a node that starts again.
+func (fs *faultSteps) observe(e *event.Event) {
+	if e.Kind.Group() == event.WorldEvents {
+		for _, u := range fs.uses {
+			if e.Kind == event.Started {
+				u.KeepsDown = slices.DeleteFunc(u.KeepsDown, func(n id.Node) bool { return n == e.Node })
+			}
+			u.Observe(e)
+		}
 	}
 }
 
 // keepsDownAny reports whether one of the brokers is down, and would be without the injected faults.
-func (r *Review) keepsDownAny(brokers id.Set) bool {
-	return slices.ContainsFunc(r.faults, func(u *faultUse) bool {
-		isDown := func(n id.Node) bool { return n < id.MaxBrokers && brokers.Has(n) && r.Ledger().Nodes[n].Down }
-		return slices.ContainsFunc(u.KeepsDown, isDown) && !r.Injected(u.step)
+func (fs *faultSteps) keepsDownAny(brokers id.Set) bool {
+	return slices.ContainsFunc(fs.uses, func(u *faultUse) bool {
+		isDown := func(n id.Node) bool { return n < id.MaxBrokers && brokers.Has(n) && fs.run.Ledger().Nodes[n].Down }
+		return slices.ContainsFunc(u.KeepsDown, isDown) && !fs.run.Injected(u.step)
 	})
 }
 
 // checkFaults warns of a fault that had no effect, or whose effect outlasted the run.
-func (r *Review) checkFaults() {
+func (fs *faultSteps) checkFaults() {
 	const recovery = 30 * id.Second
-	now := r.World().Now()
-	healed := layout.HasStep(r, func(*format.Live) bool { return true })
-	injected := slices.DeleteFunc(slices.Clone(r.faults), func(u *faultUse) bool { return !r.Injected(u.step) })
+	now := fs.run.World().Now()
+	healed := layout.HasStep(fs.run, func(*format.Live) bool { return true })
+	injected := slices.DeleteFunc(slices.Clone(fs.uses), func(u *faultUse) bool { return !fs.run.Injected(u.step) })
 	if len(injected) > 0 && !slices.ContainsFunc(injected, func(u *faultUse) bool { return u.Hit }) {
-		r.ineffective(FaultUnused, 0, InjectedFaults, "had no effect", "run more seeds")
+		fs.warn.ineffective(FaultUnused, 0, InjectedFaults, "had no effect", "run more seeds")
 	}
-	for _, u := range r.faults {
+	for _, u := range fs.uses {
 		warn := func(kind Kind, problem, remedy string) {
-			r.ineffective(kind, u.step.Line, u.step.String(), problem, remedy)
+			fs.warn.ineffective(kind, u.step.Line, u.step.String(), problem, remedy)
 		}
 		switch {
-		case r.Injected(u.step):
+		case fs.run.Injected(u.step):
 		case !u.Triggered && u.step.Do.(*format.Fault).Plan.When.Point == point.None:
 			warn(FaultUnused, "never fired", "end with a `wait` that lasts until it is due")
 		case !u.Triggered:
@@ -76,6 +87,59 @@ func (r *Review) checkFaults() {
 		case u.Ends > 0 && u.Ends >= now && !healed:
 			warn(FaultUnfinished, "outlasted the run, so the recovery was not tested",
 				fmt.Sprintf("end with `wait %ds` or `live`", (u.Ends-now+recovery)/id.Second))
+		}
+	}
+}
+
+// observeQuorum warns of the latest fault that removes one of two controllers while the other changes the metadata.
+func (fs *faultSteps) observeQuorum(e *event.Event) {
+	if e.Kind != event.PartitionChanged && e.Kind != event.BrokerChanged && e.Kind != event.IntentChanged {
+		return
+	}
+	layout := fs.run.Layout()
+	cluster := &layout.Scenario.Clusters[layout.Cluster[e.Node]]
+	if cluster.Controllers != 2 {
+		return
+	}
+	for _, u := range slices.Backward(fs.uses) {
+		if fs.removesVoter(u, cluster) && !fs.run.Injected(u.step) {
+			fs.warn.unmodelled(format.TwoControllers, u.step.Line, u.step.String(), diagnosis{
+				problem: "leaves one of the two controllers of " + cluster.Name + ", which goes on here, whereas Kafka would have no quorum",
+				remedy:  "give the cluster `controllers=3`",
+			})
+			return
+		}
+	}
+}
+
+// removesVoter reports whether u keeps one of the cluster's two controllers down, paused or cut off from the other.
+func (fs *faultSteps) removesVoter(u *faultUse, cluster *format.Cluster) bool {
+	first, second := fs.run.Layout().Node[cluster.Controller(0)], fs.run.Layout().Node[cluster.Controller(1)]
+	return slices.Contains(u.KeepsDown, first) || slices.Contains(u.KeepsDown, second) || u.Separates(first, second)
+}
+
+// inForce returns the steps whose faults are in force now and match.
+func (fs *faultSteps) inForce(match func(*strike.Use) bool) (steps []*format.Step) {
+	for _, u := range fs.uses {
+		if u.InForce(fs.run.World()) && match(u.Use) && !slices.Contains(steps, u.step) {
+			steps = append(steps, u.step)
+		}
+	}
+	return steps
+}
+
+func anyFault(*strike.Use) bool { return true }
+
+// endWithCluster ends the crashes and isolations of the cluster that a step has just healed, although a node with a fault of its own
+// stays down.
+func (fs *faultSteps) endWithCluster(step *format.Step) {
+	heal := step.Do.(*format.Fault).Plan.Fault
+	if heal.Kind != faults.Heal || !slices.Contains(fs.run.Layout().Names.Clusters, heal.Target.Node) {
+		return
+	}
+	for _, u := range fs.uses {
+		if f := u.step.Do.(*format.Fault).Plan.Fault; f.Target == heal.Target && (f.Kind.Downs() || f.Kind == faults.Isolate) {
+			u.End()
 		}
 	}
 }

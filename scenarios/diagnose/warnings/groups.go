@@ -12,6 +12,20 @@ import (
 	"mirrorsim/scenarios/format"
 )
 
+// groups follows the members of the consumer groups through failovers.
+type groups struct {
+	run  *run
+	warn *list
+
+	members         []member
+	anyReplaced     bool     // some member has been replaced; this only saves work
+	rejoined        []member // the members that have rejoined, and have ended since
+	resets          []defaultReset
+	unreached       map[place]int64 // the records that production has taken since the place was cut off from it
+	crashes         map[id.Topic][]*memberCrash
+	productionReads productionReads
+}
+
 // member is a group's consumer of one partition on one cluster, from its consume step until it leaves.
 type member struct {
 	group id.Node
@@ -34,142 +48,142 @@ type defaultReset struct {
 	unread int64
 }
 
-// observeGroups follows the members of the groups.
-func (r *Review) observeGroups(e *event.Event) {
+// observe follows the members of the groups.
+func (g *groups) observe(e *event.Event) {
 	switch e.Kind {
 	case event.ConsumerAssigned:
-		r.memberAssigned(e.Node, typed.AsConsumerAssigned(e))
+		g.memberAssigned(e.Node, typed.AsConsumerAssigned(e))
 	case event.GroupCalled:
 		if call := typed.AsGroupCalled(e); call.Leave {
-			r.memberLeft(e.Node, call.Cluster)
+			g.memberLeft(e.Node, call.Cluster)
 		}
 	case event.ConsumerMoved:
-		r.memberMoved(e.Node, typed.AsConsumerMoved(e))
+		g.memberMoved(e.Node, typed.AsConsumerMoved(e))
 	case event.Started:
-		for i := range r.members {
-			m := &r.members[i]
-			m.restarted = m.restarted || m.replaced && m.cluster == r.Layout().Cluster[e.Node]
+		for i := range g.members {
+			m := &g.members[i]
+			m.restarted = m.restarted || m.replaced && m.cluster == g.run.Layout().Cluster[e.Node]
 		}
 	case event.GroupJoined:
 		c := typed.AsGroupJoined(e).Cluster
-		r.noteOldMembers(e.Node, false, func(m member) bool { return m.cluster == c })
+		g.noteOldMembers(e.Node, false, func(m member) bool { return m.cluster == c })
 	case event.ConsumerRead:
 		read := typed.AsConsumerRead(e)
-		if !r.cutOffFromProduction(place{read.Cluster, read.Partition}) {
-			r.productionReads.of(read.Partition).noteRead(e.Node, read)
+		if !g.run.cutOffFromProduction(place{read.Cluster, read.Partition}) {
+			g.productionReads.of(read.Partition).noteRead(e.Node, read)
 		}
-		r.noteOldMembers(e.Node, true, func(m member) bool { return m.place == place{read.Cluster, read.Partition} })
+		g.noteOldMembers(e.Node, true, func(m member) bool { return m.place == place{read.Cluster, read.Partition} })
 	case event.FetchAnswered: // a member whose session has outlived its coordinator needs no JoinGroup
 		if fetch := typed.AsFetchAnswered(e); fetch.Code == wire.OK {
-			at := place{r.Layout().Cluster[e.Node], fetch.Partition}
-			r.noteOldMembers(fetch.To, false, func(m member) bool { return m.restarted && m.place == at })
+			at := place{g.run.Layout().Cluster[e.Node], fetch.Partition}
+			g.noteOldMembers(fetch.To, false, func(m member) bool { return m.restarted && m.place == at })
 		}
 	}
 }
 
-func (r *Review) memberAssigned(client id.Node, assigned typed.ConsumerAssigned) {
-	if !r.Layout().Scenario.IsGroup(r.Layout().Names.Node(client)) {
+func (g *groups) memberAssigned(client id.Node, assigned typed.ConsumerAssigned) {
+	if !g.run.Layout().Scenario.IsGroup(g.run.Layout().Names.Node(client)) {
 		return
 	}
 	next := member{group: client, place: place{assigned.Cluster, assigned.Partition}}
-	if pt := r.Ledger().Seek(next.partition); pt != nil {
-		next.startedInDrill = pt.DrillTest(r.Ledger(), next.cluster)
+	if pt := g.run.Ledger().Seek(next.partition); pt != nil {
+		next.startedInDrill = pt.DrillTest(g.run.Ledger(), next.cluster)
 	}
-	for _, x := range slices.Backward(r.Calls().Assignments()) {
+	for _, x := range slices.Backward(g.run.Calls().Assignments()) {
 		if x.Client == client && next.place == (place{x.Cluster, x.Partition}) {
 			next.step = x.Step
 			break
 		}
 	}
-	r.endMembers(func(m member) bool { return m.group == client && m.place == next.place })
-	for i := range r.members {
-		if m := &r.members[i]; m.group == client && m.cluster != next.cluster && m.partition == next.partition {
-			m.replaced, r.anyReplaced = true, true
+	g.endMembers(func(m member) bool { return m.group == client && m.place == next.place })
+	for i := range g.members {
+		if m := &g.members[i]; m.group == client && m.cluster != next.cluster && m.partition == next.partition {
+			m.replaced, g.anyReplaced = true, true
 		}
 	}
 	if next.step != nil {
-		r.members = append(r.members, next)
+		g.members = append(g.members, next)
 	}
 }
 
 // memberLeft ends the members of a group on cluster c. One that came back and has read nothing has done no harm.
-func (r *Review) memberLeft(group id.Node, c id.Cluster) {
+func (g *groups) memberLeft(group id.Node, c id.Cluster) {
 	leaves := func(m member) bool { return m.group == group && m.cluster == c }
-	r.members = slices.DeleteFunc(r.members, func(m member) bool { return leaves(m) && !m.read })
-	r.endMembers(leaves)
+	g.members = slices.DeleteFunc(g.members, func(m member) bool { return leaves(m) && !m.read })
+	g.endMembers(leaves)
 }
 
-func (r *Review) endMembers(ends func(member) bool) {
-	for _, m := range r.members {
+func (g *groups) endMembers(ends func(member) bool) {
+	for _, m := range g.members {
 		if m.rejoined && ends(m) {
-			r.rejoined = append(r.rejoined, m)
+			g.rejoined = append(g.rejoined, m)
 		}
 	}
-	r.members = slices.DeleteFunc(r.members, ends)
+	g.members = slices.DeleteFunc(g.members, ends)
 }
 
 // memberMoved notes a reset whose outcome the default policy has decided.
-func (r *Review) memberMoved(group id.Node, moved typed.ConsumerMoved) {
-	i := slices.IndexFunc(r.members, func(m member) bool { return m.group == group && m.place == place{moved.Cluster, moved.Partition} })
+func (g *groups) memberMoved(group id.Node, moved typed.ConsumerMoved) {
+	i := slices.IndexFunc(g.members, func(m member) bool { return m.group == group && m.place == place{moved.Cluster, moved.Partition} })
 	if i < 0 || moved.Code != wire.OK {
 		return
 	}
-	step := r.members[i].step
+	step := g.members[i].step
 	if a, ok := step.Do.(*format.Consume); !ok || a.Reset != format.Earliest || a.NamesEarliest {
 		return
 	}
-	unread := r.Ledger().UnreadAtReset(group, moved.Cluster, moved.Partition)
-	if k := slices.IndexFunc(r.resets, func(x defaultReset) bool { return x.step == step }); k >= 0 {
-		r.resets[k].unread += unread
+	unread := g.run.Ledger().UnreadAtReset(group, moved.Cluster, moved.Partition)
+	if k := slices.IndexFunc(g.resets, func(x defaultReset) bool { return x.step == step }); k >= 0 {
+		g.resets[k].unread += unread
 	} else if unread > 0 {
-		r.resets = append(r.resets, defaultReset{step, unread})
+		g.resets = append(g.resets, defaultReset{step, unread})
 	}
 }
 
 // noteOldMembers notes the active members of a group that have been replaced, on a cluster that production has left.
 // An injected liveness phase restarts a source that the runbook leaves down, so what happens then is not the runbook's fault.
-func (r *Review) noteOldMembers(group id.Node, read bool, active func(member) bool) {
-	if !r.anyReplaced || r.Injected(r.Current()) {
+func (g *groups) noteOldMembers(group id.Node, read bool, active func(member) bool) {
+	if !g.anyReplaced || g.run.Injected(g.run.Current()) {
 		return
 	}
-	for i := range r.members {
-		m := &r.members[i]
-		if m.group == group && r.rejoinedInDrill(*m) {
+	for i := range g.members {
+		m := &g.members[i]
+		if m.group == group && g.rejoinedInDrill(*m) {
 			m.rejoined, m.read = false, false
 		}
 		if m.group != group || !m.replaced || m.read || !active(*m) {
 			continue
 		}
-		if left, back := r.Ledger().ProductionLeft(m.partition, m.cluster); left && !back {
-			m.rejoined, m.read, m.failover = true, read, len(r.Ledger().Seek(m.partition).Loss.Failovers)-1
+		if left, back := g.run.Ledger().ProductionLeft(m.partition, m.cluster); left && !back {
+			m.rejoined, m.read, m.failover = true, read, len(g.run.Ledger().Seek(m.partition).Loss.Failovers)-1
 		}
 	}
 }
 
 // rejoinedInDrill reports whether the failover after which m was active has turned out to be a drill. m was serving production then.
-func (r *Review) rejoinedInDrill(m member) bool {
+func (g *groups) rejoinedInDrill(m member) bool {
 	if !m.rejoined {
 		return false
 	}
-	left, _ := r.Ledger().ProductionLeft(m.partition, m.cluster)
-	return !left || m.failover >= 0 && r.Ledger().Seek(m.partition).Loss.Failovers[m.failover].Undone
+	left, _ := g.run.Ledger().ProductionLeft(m.partition, m.cluster)
+	return !left || m.failover >= 0 && g.run.Ledger().Seek(m.partition).Loss.Failovers[m.failover].Undone
 }
 
 // checkGroups warns of the resets that Java's default policy would have turned into a loss, and of the old members that came back.
-func (r *Review) checkGroups() {
-	for _, x := range r.resets {
-		r.harm(DefaultReset, x.step.Line, x.step.String(),
+func (g *groups) checkGroups() {
+	for _, x := range g.resets {
+		g.warn.harm(DefaultReset, x.step.Line, x.step.String(),
 			"had no usable committed offset, and reset to earliest by default; Java's default is latest, which would have skipped "+
 				ledger.Several(x.unread, "record", "records"),
 			"add your consumer's auto.offset.reset, as reset=latest or reset=earliest")
 	}
-	r.endMembers(func(member) bool { return true })
-	for _, m := range r.rejoined {
-		if r.rejoinedInDrill(m) {
+	g.endMembers(func(member) bool { return true })
+	for _, m := range g.rejoined {
+		if g.rejoinedInDrill(m) {
 			continue
 		}
-		group, cluster := r.Layout().Names.Node(m.group), r.Layout().Names.Cluster(m.cluster)
-		r.harm(MemberRejoined, m.step.Line, m.step.String(),
+		group, cluster := g.run.Layout().Names.Node(m.group), g.run.Layout().Names.Cluster(m.cluster)
+		g.warn.harm(MemberRejoined, m.step.Line, m.step.String(),
 			fmt.Sprintf("was still running after the group had moved, so the old member of %s rejoined on %s: "+
 				"it reads there as well, and no sync updates its offsets", group, cluster),
 			fmt.Sprintf("add `leave %s on %s` before the group moves or, if %[2]s is down then, `fault crash %[1]s for 1s`", group, cluster))

@@ -5,16 +5,15 @@ import (
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
-	"mirrorsim/scenarios/diagnose/reuse"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/expect"
 )
 
 // checkLosses warns of the categories of the loss report that surprise an application, although they need not violate a property.
-func (r *Review) checkLosses() {
+func (ls *losses) checkLosses() {
 	const retainLonger = "keep delete.retention.ms above the longest pause or lag"
-	names := r.Ledger().Topology.Names
-	for _, report := range r.Ledger().LossReports() {
+	names := ls.run.Ledger().Topology.Names
+	for _, report := range ls.run.Ledger().LossReports() {
 		where := func(x ledger.LostRecord) string {
 			return names.Cluster(x.Cluster) + "/" + names.Partition(report.Partition)
 		}
@@ -22,52 +21,35 @@ func (r *Review) checkLosses() {
 			for len(records) > 0 {
 				n := consecutive(records)
 				first, last := records[0], records[n-1]
-				r.harm(kind, 0, where(first)+" "+expect.OffsetRange(first.Offset, last.Offset), problem, remedy(last))
+				ls.warn.harm(kind, 0, where(first)+" "+expect.OffsetRange(first.Offset, last.Offset), problem, remedy(last))
 				records = records[n:]
 			}
 		}
-		deleteAgain := func(last ledger.LostRecord) string { return r.deletionRemedy(report.Partition, last) }
+		deleteAgain := func(last ledger.LostRecord) string { return ls.deletionRemedy(report.Partition, last) }
 		retainMarkers := func(ledger.LostRecord) string { return retainLonger }
-		for _, x := range r.unacceptedOf(&report, ledger.LossUndeleted) {
-			r.harm(TombstoneExpired, 0, fmt.Sprintf("%s key=%d", where(x), x.Key),
+		for _, x := range ls.unacceptedOf(&report, ledger.LossUndeleted) {
+			ls.warn.harm(TombstoneExpired, 0, fmt.Sprintf("%s key=%d", where(x), x.Key),
 				"survives on a replica, because its tombstone expired before it was copied", retainLonger)
 		}
 		warnRanges(DeletionUndone, report.Returned, "came back after DeleteRecords had succeeded", deleteAgain)
 		warnRanges(MarkerExpired, report.Unaborted,
 			"was aborted, but is committed or open on a replica that missed the expired ABORT marker", retainMarkers)
-		warnRanges(MarkerExpired, r.unacceptedOf(&report, ledger.LossMarkerExpired),
+		warnRanges(MarkerExpired, ls.unacceptedOf(&report, ledger.LossMarkerExpired),
 			"was committed, but is aborted or open on a replica that missed the expired COMMIT marker", retainMarkers)
 	}
 }
 
 // deletionRemedy returns the remedy for a range of deleted records that came back. The new request ends with the range's last record.
 // The original request's offset can be above this log's high watermark, or above records that were written to this log since.
-func (r *Review) deletionRemedy(p id.Partition, last ledger.LostRecord) string {
+func (ls *losses) deletionRemedy(p id.Partition, last ledger.LostRecord) string {
 	const wait = "wait until every replica and mirror has the new log start offset"
-	if log := r.Ledger().StandingLog(r.Ledger().Seek(p), last.Cluster); log != nil && log.Start > last.Offset { // they are gone again
+	l := ls.run.Ledger()
+	if log := l.StandingLog(l.Seek(p), last.Cluster); log != nil && log.Start > last.Offset { // they are gone again
 		return wait + ", or delete the records again before a consumer can read them"
 	}
-	request := format.DeleteRecords{Partition: r.tpOf(place{last.Cluster, p}), Before: last.Offset + 1}
+	request := format.DeleteRecords{Partition: ls.run.tpOf(place{last.Cluster, p}), Before: last.Offset + 1}
 	return fmt.Sprintf("%s, or delete the records again with `%s` after the failover, failback or election, "+
 		"before a consumer reads them (a higher offset can be refused, or delete new records)", wait, request.AppendText(nil))
-}
-
-// ReusedOffsets warns of each range of offsets that a promoted copy uses again. Generated scenarios get these warnings too, because the
-// loss report does not show them.
-func ReusedOffsets(ranges []reuse.Range, names *id.Names) (warnings []Warning) {
-	for _, x := range ranges {
-		warnings = append(warnings, Warning{
-			Class:      Harm,
-			Kind:       OffsetsReused,
-			Excuse:     string(OffsetsReused),
-			RuledOutBy: format.NoHarm{Kind: string(OffsetsReused)},
-			Text:       names.Cluster(x.Cluster) + "/" + names.Partition(x.Partition) + " " + expect.OffsetRange(x.First, x.Last),
-			Problem: "had been read by a consumer, but will hold new records: the copy had followed its source's log start offset back, " +
-				"and was promoted before it had caught up",
-			Remedy: "a consumer that keeps its offset without a leader epoch skips the new records",
-		})
-	}
-	return warnings
 }
 
 // consecutive returns how many of the leading records are on one cluster at consecutive offsets.

@@ -9,63 +9,72 @@ import (
 	"mirrorsim/scenarios/internal/expect"
 )
 
+// losses finds the lost and skipped records that no line accepts, and the lines that accept too much.
+type losses struct {
+	run  *run
+	warn *list
+
+	counted map[countedLoss]bool
+	allowed map[string]func(expect.Breach) bool // by the text of a no-loss line
+}
+
 // checkLostRecords warns once of all the lost and skipped records that no line of a runbook counts. The result table has their causes.
-func (r *Review) checkLostRecords() {
+func (ls *losses) checkLostRecords() {
 	isKeptValue := func(b expect.Breach) bool { return b.Category == ledger.LossUndeleted }
-	unaccepted := r.Losses().Rejected(func(b expect.Breach) bool {
-		return isKeptValue(b) && r.isExcused(string(TombstoneExpired)) || r.isAccepted(b)
+	unaccepted := ls.run.Losses().Rejected(func(b expect.Breach) bool {
+		return isKeptValue(b) && ls.run.isExcused(string(TombstoneExpired)) || ls.isAccepted(b)
 	})
-	r.Journal().Reject(unaccepted)
+	ls.run.Journal().Reject(unaccepted)
 	if unaccepted = slices.DeleteFunc(unaccepted, isKeptValue); len(unaccepted) == 0 { // such a value has a warning of its own
 		return
 	}
-	losses := r.Losses().Describe(unaccepted)
+	losses := ls.run.Losses().Describe(unaccepted)
 	d := diagnosis{problem: "has lost or skipped records that no line accepts: " + losses[0], remedy: "remove the cause of the loss"}
 	if more := len(losses) - 1; more > 0 {
 		d.problem += fmt.Sprintf(", and %d more", more)
 	}
 	d.ruledOutBy = format.NoLoss{}
-	if line, ok := r.Losses().LineThatAllowsAll(); ok {
+	if line, ok := ls.run.Losses().LineThatAllowsAll(); ok {
 		d.acceptedBy = line
 	}
-	r.diagnosedHarm(RecordsLost, 0, "scenario "+r.Layout().Scenario.Name, d)
+	ls.warn.diagnosedHarm(RecordsLost, 0, "scenario "+ls.run.Layout().Scenario.Name, d)
 }
 
 // isAccepted reports whether a line accepts b. A line that this schedule skips accepts its categories, whatever its numbers are.
-func (r *Review) isAccepted(b expect.Breach) bool {
-	return slices.ContainsFunc(r.Layout().Scenario.Expect, func(e format.Expect) bool {
+func (ls *losses) isAccepted(b expect.Breach) bool {
+	return slices.ContainsFunc(ls.run.Layout().Scenario.Expect, func(e format.Expect) bool {
 		noLoss, isNoLoss := expect.AsNoLoss(e.Do)
 		switch {
-		case !r.Losses().Counts(e.Do, b):
+		case !ls.run.Losses().Counts(e.Do, b):
 			return false
-		case isNoLoss && r.isSkipped(&e):
-			return r.Losses().HasAllowance(noLoss, b)
+		case isNoLoss && ls.run.isSkipped(&e):
+			return ls.run.Losses().HasAllowance(noLoss, b)
 		case isNoLoss:
-			return r.allowedBy(&e)(b)
+			return ls.allowedBy(&e)(b)
 		case expect.IsBound(e.Do): // the run fails by a bound that is exceeded
-			return r.Losses().NamesCluster(e.Do, b) && (acceptsSome(e.Do) || !r.isSkipped(&e))
+			return ls.run.Losses().NamesCluster(e.Do, b) && (acceptsSome(e.Do) || !ls.run.isSkipped(&e))
 		}
-		return r.hasShown(e.Do, b)
+		return ls.hasShown(e.Do, b)
 	})
 }
 
 // allowedBy returns the test of whether the allowances of a no-loss line accept a breach. It must not be called before the run ends.
-func (r *Review) allowedBy(e *format.Expect) func(expect.Breach) bool {
+func (ls *losses) allowedBy(e *format.Expect) func(expect.Breach) bool {
 	key := e.String()
-	if r.allowed[key] == nil {
-		r.allowed[key] = r.Losses().AcceptedBy(e.Do, r.Layout().Scenario.Expect, r.Checked())
+	if ls.allowed[key] == nil {
+		ls.allowed[key] = ls.run.Losses().AcceptedBy(e.Do, ls.run.Layout().Scenario.Expect, ls.run.Checked())
 	}
-	return r.allowed[key]
+	return ls.allowed[key]
 }
 
 // unacceptedOf returns the records of a category, except those that a runbook accepts as lost. A value that has outlived its tombstone is
 // accepted with that tombstone.
-func (r *Review) unacceptedOf(report *ledger.LossReport, category ledger.Category) (records []ledger.LostRecord) {
-	if records = report.Records(category); len(records) == 0 || !r.isRunbook() {
+func (ls *losses) unacceptedOf(report *ledger.LossReport, category ledger.Category) (records []ledger.LostRecord) {
+	if records = report.Records(category); len(records) == 0 || !ls.run.isRunbook() {
 		return records
 	}
 	records = nil
-	for _, b := range expect.Without(expect.Breaches(r.Ledger(), report), r.isAccepted) {
+	for _, b := range expect.Without(expect.Breaches(ls.run.Ledger(), report), ls.isAccepted) {
 		if b.Category == category {
 			records = append(records, b.LostRecord)
 		}

@@ -11,6 +11,14 @@ import (
 	"mirrorsim/scenarios/internal/expect"
 )
 
+// outages finds the topics that take no writes in production when the run ends.
+type outages struct {
+	run  *run
+	warn *list
+
+	accepted map[finalOutage]bool
+}
+
 // finalOutage is a topic that takes no writes on a cluster after the last step. One partition is enough to show it. The cluster is
 // ledger.NoCluster for a topic that is deleted in production.
 type finalOutage struct {
@@ -18,20 +26,18 @@ type finalOutage struct {
 	cluster id.Cluster
 }
 
-func (finalOutage) isOccurrence() {}
-
 // checkUnwritableTopics warns of a topic that is unwritable when the run ends. No record need be lost then, but the runbook has not
 // restored service. The warned topics have a more exact warning already. It returns the topics that it has warned of.
-func (r *Review) checkUnwritableTopics(warned []string) (unwritable []string) {
-	for _, topic := range r.Table().Topics {
-		if !topic.EndsUnwritable || slices.Contains(warned, topic.Name) || !r.mustBeWritable(topic) {
+func (o *outages) checkUnwritableTopics(warned []string) (unwritable []string) {
+	for _, topic := range o.run.Table().Topics {
+		if !topic.EndsUnwritable || slices.Contains(warned, topic.Name) || !o.mustBeWritable(topic) {
 			continue
 		}
-		outages := r.outagesInProduction(topic)
-		if slices.ContainsFunc(outages, r.acceptance.has) {
+		outages := o.outagesInProduction(topic)
+		if slices.ContainsFunc(outages, func(x finalOutage) bool { return o.accepted[x] }) {
 			continue
 		}
-		r.diagnosedHarm(EndsUnwritable, 0, topic.Name, r.diagnoseOutage(topic, outages))
+		o.warn.diagnosedHarm(EndsUnwritable, 0, topic.Name, o.diagnoseOutage(topic, outages))
 		unwritable = append(unwritable, topic.Name)
 	}
 	return unwritable
@@ -39,23 +45,23 @@ func (r *Review) checkUnwritableTopics(warned []string) (unwritable []string) {
 
 // mustBeWritable reports whether a topic has to take writes when the run ends. In a runbook, each one has to, unless it is deleted and was
 // never mirrored. Otherwise, a mirrored topic has to if a no-loss expectation covers it, or if its clusters mirror each other.
-func (r *Review) mustBeWritable(topic result.Topic) bool {
-	if r.seeksAllHarm() {
+func (o *outages) mustBeWritable(topic result.Topic) bool {
+	if o.run.seeksAllHarm() {
 		return topic.Mirrored || len(topic.Production) > 0
 	}
 	covers := func(e format.Expectation) bool {
 		x, noLoss := expect.AsNoLoss(e)
-		return noLoss && (x.TP == format.TP{} || r.Layout().Scenario.Covers(x.TP, topic.Name, x.TP.Partition))
+		return noLoss && (x.TP == format.TP{} || o.run.Layout().Scenario.Covers(x.TP, topic.Name, x.TP.Partition))
 	}
-	return topic.Mirrored && (expects(r, covers) || r.isCopyOfItself(topic.Name))
+	return topic.Mirrored && (expects(o.run, covers) || o.isCopyOfItself(topic.Name))
 }
 
 // isCopyOfItself reports whether the mirrors of a topic form a loop, so that it is read-only on each of their clusters until a stop.
-func (r *Review) isCopyOfItself(name string) bool {
-	l := r.Ledger()
+func (o *outages) isCopyOfItself(name string) bool {
+	l := o.run.Ledger()
 	return slices.ContainsFunc(l.Topics, func(t *ledger.Topic) bool {
 		for start := range id.Cluster(l.Clusters) {
-			at, copies := start, r.Layout().TopicName(t.ID) == name
+			at, copies := start, o.run.Layout().TopicName(t.ID) == name
 			for hops := 0; copies && hops < l.Clusters; hops++ {
 				source, exists := l.Source(at, t.Mirror[at])
 				copies = exists && (t.Desired[at] == record.WantMirroring || t.Desired[at] == record.WantPaused)
@@ -69,35 +75,37 @@ func (r *Review) isCopyOfItself(name string) bool {
 }
 
 // outagesInProduction returns the outages of which a line has to show one.
-func (r *Review) outagesInProduction(topic result.Topic) (outages []occurrence) {
+func (o *outages) outagesInProduction(topic result.Topic) (outages []finalOutage) {
 	if len(topic.Production) == 0 {
-		return []occurrence{finalOutage{topic.Name, ledger.NoCluster}}
+		return []finalOutage{finalOutage{topic.Name, ledger.NoCluster}}
 	}
 	for _, cluster := range topic.Production {
-		outages = append(outages, finalOutage{topic.Name, r.Layout().ClusterOf(cluster)})
+		outages = append(outages, finalOutage{topic.Name, o.run.Layout().ClusterOf(cluster)})
 	}
 	return outages
 }
 
-// outagesShownBy returns the outages that a line after the last step shows. An earlier line shows none: the runbook goes on from there.
-func (r *Review) outagesShownBy(line metLine) (shown []occurrence) {
-	if line.how == cameTrue || len(r.Begun()) < len(r.Steps()) {
-		return nil
+// accept records the outages that a line after the last step shows. An earlier line shows none: the runbook goes on from there.
+func (o *outages) accept(line metLine) {
+	if line.how == cameTrue || len(o.run.Begun()) < len(o.run.Steps()) {
+		return
 	}
-	return r.outagesMeantBy(line)
+	for _, x := range o.outagesMeantBy(line) {
+		o.accepted[x] = true
+	}
 }
 
 // outagesMeantBy returns the outages whose obstacle a line is about. A leader and an ISR tell only of their own cluster. A mirror state
 // can tell of its source too.
-func (r *Review) outagesMeantBy(line metLine) (shown []occurrence) {
-	tp, about := r.obstaclesMeantBy(line.Expectation)
+func (o *outages) outagesMeantBy(line metLine) (shown []finalOutage) {
+	tp, about := o.obstaclesMeantBy(line.Expectation)
 	if about == 0 {
 		return nil
 	}
 	_, isState := expectedState(line.Expectation)
-	for c, cluster := range r.Layout().Scenario.Clusters {
+	for c, cluster := range o.run.Layout().Scenario.Clusters {
 		there := format.TP{Cluster: cluster.Name, Topic: tp.Topic, Partition: tp.Partition}
-		if (isState || cluster.Name == tp.Cluster) && r.obstaclesFor(there, line.how)&about != 0 {
+		if (isState || cluster.Name == tp.Cluster) && o.obstaclesFor(there, line.how)&about != 0 {
 			shown = append(shown, finalOutage{tp.Topic, id.Cluster(c)})
 		}
 	}
@@ -108,7 +116,7 @@ func (r *Review) outagesMeantBy(line metLine) (shown []occurrence) {
 }
 
 // obstaclesMeantBy returns the partition that e names, and the obstacles to writes that its value can stand for.
-func (r *Review) obstaclesMeantBy(e format.Expectation) (format.TP, result.Obstacles) {
+func (o *outages) obstaclesMeantBy(e format.Expectation) (format.TP, result.Obstacles) {
 	if leader, ok := e.(format.LeaderIs); ok {
 		return leader.TP, result.NoLeader
 	}
@@ -117,18 +125,18 @@ func (r *Review) obstaclesMeantBy(e format.Expectation) (format.TP, result.Obsta
 	case format.ISRIs:
 		return is.TP, result.ShortISR
 	case format.StateIs:
-		return is.TP, r.obstaclesMeantByState(is)
+		return is.TP, o.obstaclesMeantByState(is)
 	}
 	return format.TP{}, 0
 }
 
-func (r *Review) obstaclesMeantByState(is format.StateIs) result.Obstacles {
+func (o *outages) obstaclesMeantByState(is format.StateIs) result.Obstacles {
 	switch {
 	case is.State == record.Stopped:
 		return 0
 	case is.State == record.Mirroring:
 		return result.ReadOnly
-	case r.Ledger().Desired(r.Partition(is.TP)) == record.WantStopped: // an unfinished failover, whatever has prompted it
+	case o.run.Ledger().Desired(o.run.Partition(is.TP)) == record.WantStopped: // an unfinished failover, whatever has prompted it
 		return result.ReadOnly | result.NoLeader | result.ShortISR
 	case is.State == record.Failed: // a mirror fails when its source has no leader
 		return result.ReadOnly | result.NoLeader
@@ -138,13 +146,13 @@ func (r *Review) obstaclesMeantByState(is format.StateIs) result.Obstacles {
 
 // obstaclesFor returns the obstacles that a line about tp can show. For a skipped line, the schedule decides which partition a fault
 // hits, and whether it hits the leader or a follower.
-func (r *Review) obstaclesFor(tp format.TP, how meeting) (all result.Obstacles) {
-	c, p := r.Partition(tp)
+func (o *outages) obstaclesFor(tp format.TP, how meeting) (all result.Obstacles) {
+	c, p := o.run.Partition(tp)
 	if how != skippedInPlace {
-		return r.Obstacles(c, p)
+		return o.run.Obstacles(c, p)
 	}
-	for p.Index = 0; r.Ledger().Seek(p) != nil; p.Index++ {
-		all |= r.Obstacles(c, p)
+	for p.Index = 0; o.run.Ledger().Seek(p) != nil; p.Index++ {
+		all |= o.run.Obstacles(c, p)
 	}
 	const ofBrokers = result.NoLeader | result.ShortISR
 	if all&ofBrokers != 0 {
@@ -155,11 +163,11 @@ func (r *Review) obstaclesFor(tp format.TP, how meeting) (all result.Obstacles) 
 
 // lineThatShows returns an expectation that is true now and shows one of the outages of a topic, or nil if there is none. It is about
 // production's cluster, unless the topic is deleted there.
-func (r *Review) lineThatShows(topic result.Topic, outages []occurrence) format.Expectation {
-	isWanted := func(x occurrence) bool { return slices.Contains(outages, x) }
-	inProduction, anywhere := r.trueLinesAbout(topic.Name, topic.Production), r.trueLinesAbout(topic.Name, r.Layout().Names.Clusters)
+func (o *outages) lineThatShows(topic result.Topic, outages []finalOutage) format.Expectation {
+	isWanted := func(x finalOutage) bool { return slices.Contains(outages, x) }
+	inProduction, anywhere := o.trueLinesAbout(topic.Name, topic.Production), o.trueLinesAbout(topic.Name, o.run.Layout().Names.Clusters)
 	for _, line := range slices.Concat(inProduction, anywhere) {
-		if slices.ContainsFunc(r.outagesMeantBy(metLine{line, checkedInPlace}), isWanted) {
+		if slices.ContainsFunc(o.outagesMeantBy(metLine{line, checkedInPlace}), isWanted) {
 			return line
 		}
 	}
@@ -168,23 +176,23 @@ func (r *Review) lineThatShows(topic result.Topic, outages []occurrence) format.
 
 // trueLinesAbout states the leader, the ISR and the mirror state of each partition of a topic. The leaders come first, because a
 // partition without one has no ISR worth stating.
-func (r *Review) trueLinesAbout(topic string, clusters []string) []format.Expectation {
+func (o *outages) trueLinesAbout(topic string, clusters []string) []format.Expectation {
 	var leaders, isrs, states []format.Expectation
-	for _, pt := range r.Ledger().Parts {
+	for _, pt := range o.run.Ledger().Parts {
 		for c, cp := range pt.In {
-			tp := r.tpOf(place{id.Cluster(c), pt.ID})
+			tp := o.run.tpOf(place{id.Cluster(c), pt.ID})
 			if tp.Topic != topic || !cp.Registered || !slices.Contains(clusters, tp.Cluster) {
 				continue
 			}
-			leader, led := r.Checked().Leader(tp)
+			leader, led := o.run.Checked().Leader(tp)
 			if !led {
 				leader = "none"
 			}
 			leaders = append(leaders, format.LeaderIs{TP: tp, Node: leader})
-			if members, ok := r.Checked().ISR(tp); ok {
+			if members, ok := o.run.Checked().ISR(tp); ok {
 				isrs = append(isrs, format.Now{Condition: format.ISRIs{TP: tp, N: members}})
 			}
-			states = append(states, stateLine(tp, r.Checked().State(tp)))
+			states = append(states, stateLine(tp, o.run.Checked().State(tp)))
 		}
 	}
 	return slices.Concat(leaders, isrs, states)

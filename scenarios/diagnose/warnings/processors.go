@@ -9,71 +9,79 @@ import (
 	"mirrorsim/scenarios/internal/layout"
 )
 
+// processors finds the processors whose results are wrong or unchecked, or that cannot write any.
+type processors struct {
+	run  *run
+	warn *list
+
+	streaks []failureStreak
+}
+
 // checkProcessors warns of an exactly-once expectation that is met without having checked every input. It also warns of a
 // processor's faults that no line checks, in a runbook or a scenario that checks for losses.
-func (r *Review) checkProcessors() {
-	if !r.Losses().Final {
+func (p *processors) checkProcessors() {
+	if !p.run.Losses().Final {
 		return
 	}
-	all := r.Layout().Scenario.Expect
-	reports := slices.DeleteFunc(r.Ledger().ProcessorReports(), func(x ledger.ProcessorReport) bool { return x.Rehearsal })
+	all := p.run.Layout().Scenario.Expect
+	reports := slices.DeleteFunc(p.run.Ledger().ProcessorReports(), func(x ledger.ProcessorReport) bool { return x.Rehearsal })
 	for _, report := range reports {
-		app := r.Ledger().Name(report.Client)
+		app := p.run.Ledger().Name(report.Client)
 		own := slices.IndexFunc(all, func(e format.Expect) bool {
 			x, ok := e.Do.(format.ExactlyOnce)
 			return ok && x.Client == app
 		})
 		switch other := slices.IndexFunc(all, expect.IsCheckedAtEnd); {
-		case r.isRunbook() && (own < 0 || r.isSkipped(&all[own]) && !acceptsSome(all[own].Do)):
-			r.checkResults(app, &report)
+		case p.run.isRunbook() && (own < 0 || p.run.isSkipped(&all[own]) && !acceptsSome(all[own].Do)):
+			p.checkResults(app, &report)
 		case own >= 0:
-			r.checkExactlyOnce(&all[own], &report)
-			r.checkSharedWork(&all[own], app, reports)
+			p.checkExactlyOnce(&all[own], &report)
+			p.checkSharedWork(&all[own], app, reports)
 		case other >= 0 && report.Faults() > 0:
-			r.overlooks(&all[other], "does not check the results of "+app+": "+report.Summary(),
+			p.warn.overlooks(&all[other], "does not check the results of "+app+": "+report.Summary(),
 				"add `expect exactly-once "+app+"`, with allowances if you accept that")
 		}
 	}
 }
 
 // checkResults warns if a processor does not have exactly one result for each input, or if that is not known.
-func (r *Review) checkResults(app string, report *ledger.ProcessorReport) {
+func (p *processors) checkResults(app string, report *ledger.ProcessorReport) {
 	switch {
 	case report.Faults() > 0:
-		r.diagnosedHarm(WrongResults, 0, app, diagnosis{
+		p.warn.diagnosedHarm(WrongResults, 0, app, diagnosis{
 			problem:    "has wrong results: " + report.Summary(),
 			remedy:     "docs/runbook-reference.md has the order of steps that keeps exactly-once",
 			acceptedBy: format.ExactlyOnce{Client: app, NoResult: len(report.NoResult), Several: len(report.Several), NoInput: len(report.NoInput)},
 			ruledOutBy: format.ExactlyOnce{Client: app},
 		})
 	case report.Undecided > 0 || report.Unreadable != "":
-		r.untested(CannotFail, 0, app, "cannot be judged: "+report.Summary(), "let the processor finish, and keep its topics readable")
+		p.warn.untested(CannotFail, 0, app, "cannot be judged: "+report.Summary(), "let the processor finish, and keep its topics readable")
 	}
 }
 
-func (r *Review) checkExactlyOnce(e *format.Expect, report *ledger.ProcessorReport) {
+func (p *processors) checkExactlyOnce(e *format.Expect, report *ledger.ProcessorReport) {
 	allowed, _ := e.Do.(format.ExactlyOnce)
 	switch {
 	case report.Undecided > 0:
 		problem := "cannot judge " + ledger.Several(report.Undecided, "input", "inputs") + ", because the outcome of a commit is unknown"
-		r.cannotFail(e, problem, "let the processor finish, and keep its results until it has")
+		p.warn.cannotFail(e, problem, "let the processor finish, and keep its results until it has")
 	case report.Inputs == 0 && report.Faults() == 0:
-		r.cannotFail(e, "checks nothing: the processor has no input", "produce to its input topic")
-	case r.isRunbook() && (len(report.NoResult) == 0 || len(report.NoResult) >= allowed.NoResult): // not needed, or needed in full
+		p.warn.cannotFail(e, "checks nothing: the processor has no input", "produce to its input topic")
+	case p.run.isRunbook() && (len(report.NoResult) == 0 || len(report.NoResult) >= allowed.NoResult): // not needed, or needed in full
 	case allowed.NoResult > 0 && allowed.NoResult >= report.Inputs:
-		r.cannotFail(e, "allows every input to have no result", "lower the allowance, or produce more records")
+		p.warn.cannotFail(e, "allows every input to have no result", "lower the allowance, or produce more records")
 	}
 }
 
 // checkSharedWork warns if another processor writes results of the same input to the same topic. Each is judged alone.
-func (r *Review) checkSharedWork(e *format.Expect, app string, reports []ledger.ProcessorReport) {
+func (p *processors) checkSharedWork(e *format.Expect, app string, reports []ledger.ProcessorReport) {
 	for _, report := range reports {
-		other := r.Ledger().Name(report.Client)
+		other := p.run.Ledger().Name(report.Client)
 		shares := func(mine *format.Process) bool {
-			return mine.Client == app && layout.HasStep(r, func(a *format.Process) bool { return a.Client == other && overlap(mine, a) })
+			return mine.Client == app && layout.HasStep(p.run, func(a *format.Process) bool { return a.Client == other && overlap(mine, a) })
 		}
-		if other != app && layout.HasStep(r, shares) {
-			r.overlooks(e, "does not count the results that "+other+" writes for the same inputs to the same topic",
+		if other != app && layout.HasStep(p.run, shares) {
+			p.warn.overlooks(e, "does not count the results that "+other+" writes for the same inputs to the same topic",
 				"use one processor on every cluster, or give each its own outputs")
 		}
 	}

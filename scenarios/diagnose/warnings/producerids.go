@@ -11,14 +11,15 @@ import (
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/calls"
 )
 
 // producerStateCodes are the errors with which a leader refuses a batch that does not fit the state of its producer id.
 var producerStateCodes = []wire.Code{wire.OutOfOrderSequenceNumber, wire.InvalidProducerEpoch, wire.InvalidTxnState}
 
-// producerIDs follows the ids under which the clients write. The zero value is empty.
+// producerIDs follows the ids under which the clients write.
 type producerIDs struct {
+	run *run
+
 	inUse      map[place]map[id.Node]int64 // since the last reset marker
 	collisions []idCollision
 }
@@ -31,67 +32,55 @@ type idCollision struct {
 	refused, other *format.Client
 }
 
-func (r *Review) observeProducerIDs(e *event.Event) {
+func (p *producerIDs) observe(e *event.Event) {
 	switch e.Kind {
 	case event.ProduceCalled:
 		if call := typed.AsProduceCalled(e); call.ProducerID != record.NoProducer {
-			r.producerIDs.use(place{call.Cluster, call.Partition}, e.Node, call.ProducerID)
+			p.use(place{call.Cluster, call.Partition}, e.Node, call.ProducerID)
 		}
 	case event.Appended:
 		if a := typed.AsAppended(e); a.Origin == event.FromStop && a.Batch.Control == record.MirrorPidReset {
-			delete(r.producerIDs.inUse, place{r.Layout().Cluster[e.Node], a.Partition})
+			delete(p.inUse, place{p.run.Layout().Cluster[e.Node], a.Partition})
 		}
 	case event.ProduceReturned:
 		if x := typed.AsProduceReturned(e); slices.Contains(producerStateCodes, x.Code) {
-			r.noteCollision(place{x.Cluster, x.Partition}, e.Node, x.Code)
+			p.noteCollision(place{x.Cluster, x.Partition}, e.Node, x.Code)
 		}
 	}
 }
 
-func (x *producerIDs) use(at place, client id.Node, producerID int64) {
-	if x.inUse == nil {
-		x.inUse = map[place]map[id.Node]int64{}
+func (p *producerIDs) use(at place, client id.Node, producerID int64) {
+	if p.inUse[at] == nil {
+		p.inUse[at] = map[id.Node]int64{}
 	}
-	if x.inUse[at] == nil {
-		x.inUse[at] = map[id.Node]int64{}
-	}
-	x.inUse[at][client] = producerID
+	p.inUse[at][client] = producerID
 }
 
 // noteCollision records the refusal of a client's write, if the client shares its producer id.
-func (r *Review) noteCollision(at place, client id.Node, code wire.Code) {
-	x, refused := &r.producerIDs, r.declaredClient(r.Layout().Names.Node(client))
-	own, known := x.inUse[at][client]
+func (p *producerIDs) noteCollision(at place, client id.Node, code wire.Code) {
+	refused := p.run.declaredClient(p.run.Layout().Names.Node(client))
+	own, known := p.inUse[at][client]
 	if !known || refused == nil {
 		return
 	}
-	for _, other := range r.Layout().Scenario.Clients {
-		if theirs, writes := x.inUse[at][r.Layout().Node[other.Name]]; writes && theirs == own && other.On != refused.On {
-			x.collisions = append(x.collisions, idCollision{at, code, own, refused, &other})
+	for _, other := range p.run.Layout().Scenario.Clients {
+		if theirs, writes := p.inUse[at][p.run.Layout().Node[other.Name]]; writes && theirs == own && other.On != refused.On {
+			p.collisions = append(p.collisions, idCollision{at, code, own, refused, &other})
 			return
 		}
 	}
 }
 
-// declaredClient returns nil for a client that the scenario does not declare.
-func (r *Review) declaredClient(name string) *format.Client {
-	clients := r.Layout().Scenario.Clients
-	if i := slices.IndexFunc(clients, func(c format.Client) bool { return c.Name == name }); i >= 0 {
-		return &clients[i]
-	}
-	return nil
-}
-
 // explainProducerState explains a write that was refused for the state of its producer id. ok is false for any other refusal, and
 // for a transactional producer whose id is its own.
-func (r *Review) explainProducerState(x calls.Refusal) (_ result.Explanation, ok bool) {
-	a, produces := r.refusedAct(x).(*format.Produce)
-	if !produces || !slices.Contains(producerStateCodes, x.Code) {
+func (p *producerIDs) explainProducerState(act format.Act, code wire.Code) (_ result.Explanation, ok bool) {
+	a, produces := act.(*format.Produce)
+	if !produces || !slices.Contains(producerStateCodes, code) {
 		return result.Explanation{}, false
 	}
-	c := r.collisionOf(a, x.Code)
+	c := p.collisionOf(a, code)
 	if c == nil {
-		client := r.declaredClient(a.Client)
+		client := p.run.declaredClient(a.Client)
 		return result.Explanation{}, client != nil && client.Kind == format.Producer
 	}
 	moved, other := c.refused, c.other
@@ -106,13 +95,13 @@ func (r *Review) explainProducerState(x calls.Refusal) (_ result.Explanation, ok
 }
 
 // collisionOf returns the collision for which a step was refused, or nil. An id that the step chooses with pid= is not due to a move.
-func (r *Review) collisionOf(a *format.Produce, code wire.Code) *idCollision {
+func (p *producerIDs) collisionOf(a *format.Produce, code wire.Code) *idCollision {
 	if a.PID >= 0 {
 		return nil
 	}
-	for _, c := range r.producerIDs.collisions {
-		tp := r.tpOf(c.place)
-		samePlace := tp.Cluster == a.To.Cluster && r.Layout().Scenario.Covers(a.To, tp.Topic, tp.Partition)
+	for _, c := range p.collisions {
+		tp := p.run.tpOf(c.place)
+		samePlace := tp.Cluster == a.To.Cluster && p.run.Layout().Scenario.Covers(a.To, tp.Topic, tp.Partition)
 		if samePlace && c.refused.Name == a.Client && c.code == code {
 			return &c
 		}

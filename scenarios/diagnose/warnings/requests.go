@@ -11,83 +11,91 @@ import (
 	"mirrorsim/scenarios/runner"
 )
 
+// requests finds the steps that got an error or no response. It explains each.
+type requests struct {
+	run         *run
+	warn        *list
+	setbacks    *setbacks
+	producerIDs *producerIDs
+}
+
 // checkRequests warns of the requests that were refused, and of those that did not complete.
-func (r *Review) checkRequests(outcome *runner.Result) {
+func (rq *requests) checkRequests(outcome *runner.Result) {
 	for _, x := range outcome.Refused {
-		d := r.diagnose(x)
+		d := rq.diagnose(x)
 		d.acceptedBy, d.ruledOutBy = format.ErrorIs{Step: x.Step, Code: x.Code}, format.ErrorIs{Step: x.Step, Code: wire.OK}
-		r.diagnosedHarm(RequestFailed, x.Line, x.Text, d)
+		rq.warn.diagnosedHarm(RequestFailed, x.Line, x.Text, d)
 	}
-	for _, pt := range r.Ledger().Parts {
+	for _, pt := range rq.run.Ledger().Parts {
 		for c, cp := range pt.In {
 			if cp.Reassigning {
-				r.ineffective(StepUnused, 0, "reassign "+r.Ledger().Where(pt, id.Cluster(c)), "never completed",
+				rq.warn.ineffective(StepUnused, 0, "reassign "+rq.run.Ledger().Where(pt, id.Cluster(c)), "never completed",
 					"every added replica must join the ISR, even one that a later reassignment has removed again")
 			}
 		}
 	}
-	for ticket, x := range r.Calls().All() {
-		if _, done := r.Calls().Waiting(ticket); x.Step != nil && !done {
+	for ticket, x := range rq.run.Calls().All() {
+		if _, done := rq.run.Calls().Waiting(ticket); x.Step != nil && !done {
 			request := string(x.Step.Do.AppendText(nil))
-			r.harm(RequestFailed, x.Step.Line, request, "got no response", "send it while its client is up, and wait for it")
+			rq.warn.harm(RequestFailed, x.Step.Line, request, "got no response", "send it while its client is up, and wait for it")
 		}
 	}
 }
 
-func (r *Review) checkUnanswered(outcome *runner.Result) {
+func (rq *requests) checkUnanswered(outcome *runner.Result) {
 	for _, x := range outcome.Unanswered {
-		r.harm(RequestFailed, x.Line, x.Text, "had no response when the run ended",
+		rq.warn.harm(RequestFailed, x.Line, x.Text, "had no response when the run ended",
 			"wait for its result, and end the faults that block it")
 	}
 }
 
 // diagnose says why a step got an error, and what the scenario can do about it.
-func (r *Review) diagnose(x calls.Refusal) diagnosis {
+func (rq *requests) diagnose(x calls.Refusal) diagnosis {
 	accept := fmt.Sprintf("add `expect error last=%v` after it", x.Code)
-	if r.Seeded() {
+	if rq.run.Seeded() {
 		accept = "add `expect error last=NONE on-schedule calm` after it, which accepts any result under a seed"
 	}
 	switch {
-	case r.Effects().TookEffect(x):
+	case rq.run.Effects().TookEffect(x):
 		return diagnosis{problem: fmt.Sprint("took effect, but its response was lost and the retry failed with ", x.Code),
-			remedy: r.orAccept("", accept)}
+			remedy: rq.warn.orAccept("", accept)}
 	case x.Code == wire.RequestTimedOut:
 		problem := "timed out, so its outcome is unknown"
-		if fact := r.Situations().WhyRefused(x).Fact; fact != "" {
+		if fact := rq.run.Situations().WhyRefused(x).Fact; fact != "" {
 			problem += ": " + fact
 		}
 		remedy := "end the fault or create the partition that it waits for"
-		if r.wasUnderAFault(x.Line) {
+		if rq.setbacks.wasUnderAFault(x.Line) {
 			remedy = "if it waits for a fault, end that fault before this step"
 		}
-		return diagnosis{problem: problem, remedy: r.orAccept(remedy, accept)}
+		return diagnosis{problem: problem, remedy: rq.warn.orAccept(remedy, accept)}
 	}
 	line := fmt.Sprintf("`expect error last=%v`", x.Code)
-	if r.Seeded() { // other schedules may get another result
+	if rq.run.Seeded() { // other schedules may get another result
 		line = "`expect error`"
 	}
-	d := explained(fmt.Sprint("was refused with ", x.Code), r.whyRefused(x))
-	d.remedy = r.orAccept(d.remedy, "accept the result with "+line)
+	d := explained(fmt.Sprint("was refused with ", x.Code), rq.whyRefused(x))
+	d.remedy = rq.warn.orAccept(d.remedy, "accept the result with "+line)
 	return d
 }
 
 // whyRefused prefers the situation that the step has met to what its error code implies.
-func (r *Review) whyRefused(x calls.Refusal) result.Explanation {
-	if why := r.Situations().WhyRefused(x); why.Fact != "" {
+func (rq *requests) whyRefused(x calls.Refusal) result.Explanation {
+	if why := rq.run.Situations().WhyRefused(x); why.Fact != "" {
 		return why
 	}
-	if why, ok := r.explainProducerState(x); ok {
+	if why, ok := rq.producerIDs.explainProducerState(rq.refusedAct(x), x.Code); ok {
 		return why
 	}
-	if why := r.whyInvalid(x); why != "" {
+	if why := rq.whyInvalid(x); why != "" {
 		return result.Explanation{Fact: why, Remedy: "correct it"}
 	}
-	return result.Explanation{Remedy: remedyForRefusal(r.refusedAct(x), x.Code)}
+	return result.Explanation{Remedy: remedyForRefusal(rq.refusedAct(x), x.Code)}
 }
 
 // refusedAct returns the action of the step that got the refusal.
-func (r *Review) refusedAct(x calls.Refusal) format.Act {
-	for _, call := range r.Calls().All() {
+func (rq *requests) refusedAct(x calls.Refusal) format.Act {
+	for _, call := range rq.run.Calls().All() {
 		if call.Step != nil && call.Number == x.Step && string(call.Step.Do.AppendText(nil)) == x.Text {
 			return call.Step.Do
 		}
@@ -96,9 +104,38 @@ func (r *Review) refusedAct(x calls.Refusal) format.Act {
 }
 
 // whyInvalid says what is wrong with the name or value of a config step that was refused for it. It returns "" for other refusals.
-func (r *Review) whyInvalid(x calls.Refusal) string {
-	if a, ok := r.refusedAct(x).(*format.Config); ok && x.Code == wire.InvalidConfig {
+func (rq *requests) whyInvalid(x calls.Refusal) string {
+	if a, ok := rq.refusedAct(x).(*format.Config); ok && x.Code == wire.InvalidConfig {
 		return a.WhyInvalid()
 	}
 	return ""
+}
+
+// checkConsumers warns of a consumer that has stopped with an error, unless the scenario expects that error.
+func (rq *requests) checkConsumers() {
+	for _, x := range rq.run.Calls().Assignments() {
+		expected := func(e format.ErrorIs) bool { return e.Step == x.Number && e.Code == x.Code }
+		if x.Code == wire.OK || x.Step == nil || expects(rq.run, expected) {
+			continue
+		}
+		accept := fmt.Sprintf("end the scenario with `expect error %d=%v`", x.Number, x.Code)
+		rq.warn.diagnosedHarm(RequestFailed, x.Step.Line, string(x.Step.Do.AppendText(nil)), diagnosis{
+			problem:    fmt.Sprintf("stopped with %v on %s, and reads no more there", x.Code, rq.run.Layout().Names.Partition(x.Partition)),
+			remedy:     rq.warn.orAccept(remedyForStop(x.Step.Do, x.Code), accept),
+			acceptedBy: format.ErrorIs{Step: x.Number, Code: x.Code},
+		})
+	}
+}
+
+// remedyForStop says how to keep the client of a consume or process step from stopping with an error.
+func remedyForStop(step format.Act, code wire.Code) string {
+	switch _, processes := step.(*format.Process); {
+	case !processes:
+		return "give it a valid offset or another reset="
+	case code == wire.ReadOnlyTopic:
+		return "if production is to move there, promote its output topics first (`until same-log`, `stop`, then `until writable`); " +
+			"otherwise run it where they are writable, or `leave` before they become read-only"
+	default:
+		return "remove the cause and repeat the `process` step"
+	}
 }

@@ -6,212 +6,274 @@ import (
 
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
-	"mirrorsim/scenarios/diagnose/effect"
-	"mirrorsim/scenarios/diagnose/obstacles"
-	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/calls"
 	"mirrorsim/scenarios/internal/expect"
-	"mirrorsim/scenarios/internal/layout"
+	"mirrorsim/scenarios/internal/strike"
 	"mirrorsim/scenarios/runner"
 )
 
-// Run is what a review reads of its run.
-type Run interface {
-	layout.Reader
-	Booted() bool
-	Checked() format.View
-	Calls() *calls.Tracker
-	Effects() *effect.Tracker
-	Losses() expect.Counter
-	// Table returns the result table of the finished run.
-	Table() *result.Table
-	// Note adds a sentence below that table. It changes no verdict.
-	Note(string)
-	// Journal returns the record from which that table is made.
-	Journal() *result.Journal
-	NoteFaultsInForce(result.FaultsInForce)
-	// Obstacles returns what keeps a cluster from taking the writes of a partition now.
-	Obstacles(id.Cluster, id.Partition) result.Obstacles
-	Situations() *obstacles.Tracker
-	// Steps returns all steps, with repeats unrolled. Current returns the one that has begun last.
-	Steps() []format.Due
-	Current() *format.Step
-	// Seeded reports whether the choices come from elsewhere than the scenario's own choose lines.
-	Seeded() bool
-	// Perturbed reports whether the run is off the default schedule.
-	Perturbed() bool
-	// Injected reports whether package inject has added the step.
-	Injected(*format.Step) bool
-}
-
-// Review collects the evidence for the warnings of one run.
+// Review passes one run to the subjects, and returns their warnings.
+//
+// The order of its calls matters: of two warnings about one statement, the later one can be dropped. See [Warning.repeats].
 type Review struct {
-	Run
-	faults    []*faultUse
-	revoked   []revocation
-	granted   []grant
-	mirrored  []mirroredTopic
-	missed    []missedConfig
-	consumed  map[string]lastConsume // by client
-	assigned  []assignment
-	runs      map[clientOn]bool // from a consume or process step until the leave
-	compacted map[place]bool    // since the last compact step there
-	cleaning  cleaningStep      // the latest one
-	skipped   bool              // a seed skipped an expectation for the default schedule
-	warnings  []Warning
+	run      run
+	warn     list
+	thorough bool // false if only the reuse of offsets gets a warning
 
-	members     []member
-	anyReplaced bool     // some member has been replaced; this only saves work
-	rejoined    []member // the members that have rejoined, and have ended since
-	resets      []defaultReset
-	unreached   map[place]int64 // the records that production has taken since the place was cut off from it
-	crashes     map[id.Topic][]*memberCrash
+	// Statements.
+	scenario     scenario
+	acceptance   acceptance
+	expectations expectations
+	earlyCounts  earlyCounts
+	faults       faultSteps
+	setbacks     setbacks
+	requests     requests
+	commands     commands
+	cleanings    cleanings
+	filters      filters
+	patternStops patternStops
 
-	productionReads productionReads
-	producerIDs     producerIDs
-	initialized     initializedProducers
-	autoCreations   autoCreations
+	// Harm.
+	losses       losses
+	repeats      repeats
+	reuse        reusedOffsets
+	outages      outages
+	failures     failures
+	groups       groups
+	processors   processors
+	producerIDs  producerIDs
+	transactions transactions
+	endings      endings
+	configs      configs
+	acls         acls
 
-	acceptance  acceptance
-	allowed     map[string]func(expect.Breach) bool // by the text of a no-loss line
-	standstills episodes                            // the periods between a mirror's successful fetches
-	exhaustions episodes                            // the periods in which a partition has no retries left
-	earlyCounts []earlyCount
-
-	inLivenessPhase  bool
-	livenessInjected bool // the scenario's own steps ended where that phase began
-
-	unreliableStops []unreliableStop
-	exitsInOutage   map[topicInMirror]exit // of the topics that last ceased to mirror while their source was kept down
-	patternStops    patternStops
-	transactions    transactions
-	streaks         []failureStreak
-	clocks          unmodelledClocks
-	restarts        restarts
-	outages         brokerOutages
-	paused          pausedClients
-	setbacks        []setback // in the order of the run
+	// Differences between the model and real brokers.
+	unreliableStops   unreliableStops
+	autoCreations     autoCreations
+	clocks            unmodelledClocks
+	switchedProducers switchedProducers
+	brokerOutages     brokerOutages
 }
 
-// New returns the review of a run that has not booted yet.
-func New(run Run) *Review {
-	return &Review{Run: run, consumed: map[string]lastConsume{}, runs: map[clientOn]bool{}, compacted: map[place]bool{},
-		transactions: transactions{starts: map[topicOn]*format.Step{}}, clocks: newUnmodelledClocks(), paused: pausedClients{},
-		unreached: map[place]int64{}, crashes: map[id.Topic][]*memberCrash{}, initialized: initializedProducers{},
-		acceptance: acceptance{accepted: map[occurrence]bool{}, repeats: map[repetition]int64{}},
-		allowed:    map[string]func(expect.Breach) bool{}, standstills: episodes{}, exhaustions: episodes{},
-		patternStops: patternStops{sentAt: map[uint32]uint64{}}, exitsInOutage: map[topicInMirror]exit{}}
+// New returns the review of a run that has not booted yet. Unless it is thorough, it warns only of reused offsets, which the loss report
+// does not show.
+func New(of Run, thorough bool) *Review {
+	r := &Review{run: run{Run: of}, thorough: thorough}
+	run, warn := &r.run, &r.warn
+	r.warn = list{run: run}
+	r.reuse = reusedOffsets{run: run, copies: map[place]progress{}}
+	if !thorough {
+		return r
+	}
+	standstills := episodes{}
+
+	r.scenario = scenario{run: run, warn: warn}
+	r.acceptance = acceptance{run: run, losses: &r.losses,
+		byPartition: []acceptor{&r.failures, &r.earlyCounts, &r.outages, &r.configs, &r.endings, &r.repeats}}
+	r.expectations = expectations{run: run, warn: warn, earlyCounts: &r.earlyCounts, consumed: map[string]lastConsume{}}
+	r.earlyCounts = earlyCounts{run: run, warn: warn, standstills: standstills, accepted: map[unalignedLog]bool{}}
+	r.faults = faultSteps{run: run, warn: warn}
+	r.setbacks = setbacks{run: run, faults: &r.faults}
+	r.requests = requests{run: run, warn: warn, setbacks: &r.setbacks, producerIDs: &r.producerIDs}
+	r.commands = commands{run: run, warn: warn, paused: map[id.Node][]*format.Step{}, runs: map[clientOn]bool{}}
+	r.cleanings = cleanings{run: run, warn: warn, compacted: map[place]bool{}}
+	r.filters = filters{run: run, warn: warn}
+	r.patternStops = patternStops{run: run, warn: warn, unreliableStops: &r.unreliableStops, sentAt: map[uint32]uint64{}}
+
+	r.losses = losses{run: run, warn: warn, counted: map[countedLoss]bool{}, allowed: map[string]func(expect.Breach) bool{}}
+	r.repeats = repeats{run: run, warn: warn, accepted: map[repetition]int64{}}
+	r.outages = outages{run: run, warn: warn, accepted: map[finalOutage]bool{}}
+	r.failures = failures{run: run, warn: warn, standstills: standstills, exhaustions: episodes{},
+		acceptedFailures: map[permanentFailure]bool{}, acceptedExhaustions: map[episode]bool{}, acceptedAtEnd: map[finalStandstill]bool{}}
+	r.groups = groups{run: run, warn: warn, unreached: map[place]int64{}, crashes: map[id.Topic][]*memberCrash{}}
+	r.processors = processors{run: run, warn: warn}
+	r.producerIDs = producerIDs{run: run, inUse: map[place]map[id.Node]int64{}}
+	r.transactions = transactions{run: run, warn: warn, starts: map[topicOn]*format.Step{}}
+	r.endings = endings{run: run, warn: warn, accepted: map[hangingTransaction]bool{}}
+	r.configs = configs{run: run, warn: warn, accepted: map[missedChange]bool{}}
+	r.acls = acls{run: run, warn: warn}
+
+	r.unreliableStops = unreliableStops{run: run, warn: warn, faults: &r.faults, exitsInOutage: map[topicInMirror]exit{}}
+	r.autoCreations = autoCreations{run: run, warn: warn, commands: &r.commands}
+	r.clocks = unmodelledClocks{run: run, warn: warn,
+		joined: map[clientOn]bool{}, left: map[clientOn]id.Duration{}, stored: map[clientOn]id.Duration{}}
+	r.switchedProducers = switchedProducers{run: run, warn: warn, initialized: map[id.Node]id.Cluster{}}
+	r.brokerOutages = brokerOutages{run: run}
+	return r
 }
 
-func (r *Review) isRunbook() bool { return r.Layout().Scenario.Class == format.Runbook }
-
-// seeksAllHarm reports whether the review looks for harm that no line of the scenario is about.
-func (r *Review) seeksAllHarm() bool { return r.isRunbook() || r.Layout().Scenario.RulesOutHarm() }
-
-func (r *Review) syncInterval() result.SyncInterval {
-	return result.SyncInterval(r.Layout().Settings.MetadataRefresh)
+// FaultsInForce returns the steps whose faults are in force now and match.
+func (r *Review) FaultsInForce(match func(*strike.Use) bool) []*format.Step {
+	return r.faults.inForce(match)
 }
 
 // Observe takes the next event, which the ledger has already folded.
 func (r *Review) Observe(e *event.Event) {
-	if r != nil {
-		r.observeACL(e)
-		r.observePromotion(e)
-		r.observeCompaction(e)
-		r.observeGroups(e)
-		r.observeCrashes(e)
-		r.observeUnreached(e)
-		r.observeProducerIDs(e)
-		r.observeTransactions(e)
-		r.observeFailureStreaks(e)
-		r.observeUnmodelledClocks(e)
-		r.observePauses(e)
-		r.observeSwitchedProducers(e)
-		r.observeAutoCreations(e)
-		r.observeRestarts(e)
-		r.observeFaultsInForce(e)
-		r.observeEpisodes(e)
-		r.observePatternStops(e)
-		r.observeQuorum(e)
-		r.restarts.observe(e, r.Layout().Brokers)
-		r.observeBrokerOutages(e)
+	if r.run.Booted() {
+		r.reuse.observe(e)
 	}
-}
-
-// BeginLivenessPhase is called before that phase heals the nodes. An injected one brings back a source that the runbook leaves down, so
-// the retries are judged before it.
-func (r *Review) BeginLivenessPhase() {
-	if r == nil || r.inLivenessPhase {
+	if !r.thorough {
 		return
 	}
-	r.inLivenessPhase, r.livenessInjected = true, r.Injected(r.Current())
-	if r.livenessInjected {
-		r.checkExhaustedRetries()
+	r.acls.observe(e)
+	r.configs.observe(e)
+	r.cleanings.observe(e)
+	r.groups.observe(e)
+	r.groups.observeCrashes(e)
+	r.groups.observeUnreached(e)
+	r.producerIDs.observe(e)
+	r.transactions.observe(e)
+	r.processors.observe(e)
+	r.clocks.observe(e)
+	r.commands.observe(e)
+	r.switchedProducers.observe(e)
+	r.autoCreations.observe(e)
+	r.faults.observe(e)
+	r.setbacks.observe(e)
+	r.failures.observe(e)
+	r.patternStops.observe(e)
+	r.faults.observeQuorum(e)
+	r.brokerOutages.observe(e)
+}
+
+// Step takes a note of the runner.
+func (r *Review) Step(note runner.Note) {
+	if !r.thorough {
+		return
+	}
+	switch n := note.(type) {
+	case runner.StepBegun:
+		r.acceptance.stepBegun(n.Step.Do)
+		r.commands.stepBegun(n.Step.Do)
+		r.autoCreations.stepBegun(n.Step.Do)
+		r.cleanings.stepBegun(n.Step.Do)
+	case runner.StepPerformed:
+		r.cleanings.stepPerformed(n.Do)
+	case runner.StepCompleted:
+		r.acceptance.stepCompleted()
+	case runner.StepTimedOut:
+		if n.GoesOn {
+			r.warn.stepUnused("timed out: "+n.Found, "allow more time, or use `wait` if that is intended")
+		} else {
+			r.setbacks.stepTimedOut(r.run.Current())
+		}
+	case runner.StepIneffective:
+		r.warn.stepUnused(n.Problem, n.Remedy)
+	case runner.Assigned:
+		r.assigned(n.Client, n.Partitions)
+	case runner.TopicMissing:
+		r.autoCreations.clientNeeds(n.Client, n.Topic)
+		r.warn.stepUnused("starts nothing, because "+n.Topic.Topic+" does not exist there", "first create it, or wait for its mirror")
+	case runner.FaultArmed:
+		r.faults.uses = append(r.faults.uses, &faultUse{r.run.Current(), n.Use})
+	case runner.FaultApplied:
+		r.faults.endWithCluster(n.Step)
+	case runner.Judged:
+		r.judged(n.Expect, n.Outcome)
+	case runner.JudgedAgain:
+		r.acceptance.stillStands(n.Expect, n.Skipped)
+	case runner.LivenessBegins:
+		r.livenessBegins()
+	case runner.ReaderUnsettled:
+		r.losses.unsettled(n.Reader)
 	}
 }
 
-// Finish returns the warnings of the finished run, ordered by line. They include those that were found without a review.
-func (r *Review) Finish(outcome *runner.Result, found []Warning) []Warning {
-	if r == nil {
-		return found
+func (r *Review) assigned(client string, partitions []format.TP) {
+	if len(partitions) == 0 {
+		return
 	}
-	r.warnings = append(found, r.warnings...)
-	r.noteFaultsInForce(outcome.Refused)
-	r.noteSupervisor()
-	r.noteFixedCoordinators()
-	r.checkUnreliableStops()
-	r.StepCompleted()
-	r.checkEarlyCounts()
-	r.checkNames()
-	r.checkFaults()
-	r.checkPausedClients()
-	r.checkRequests(outcome)
-	r.checkUnanswered(outcome)
-	r.checkConsumers()
-	r.checkStalledProcessors()
-	r.checkGroupsLeftBehind()
-	r.checkGroups()
-	r.checkTransactionalIDs()
-	r.checkMisdirectedCommits()
-	r.checkHangingTransactions()
-	unwritable := r.checkNamedProduction()
-	unwritable = append(unwritable, r.checkUnwritableTopics(unwritable)...)
-	unwritable = append(unwritable, r.checkUnfinishedStops(unwritable)...)
-	r.checkPatternStops()
-	r.checkHolds(outcome)
-	r.checkExcuses(outcome)
-	r.checkScenario(outcome)
-	r.checkChoices(outcome)
-	r.checkLosses()
-	r.checkNoLoss()
-	r.checkAllowances()
-	r.checkAvoidableLosses()
-	r.checkPromotedPartitions(unwritable)
-	if r.Layout().Scenario.Class == format.Exempt {
-		r.checkUncheckedLosses()
+	for _, tp := range partitions {
+		r.autoCreations.clientNeeds(client, tp)
+	}
+	r.commands.assigned(client, partitions[0].Cluster)
+	r.expectations.consumes(client, partitions)
+}
+
+func (r *Review) judged(e *format.Expect, outcome runner.Outcome) {
+	if outcome == runner.Unmet { // the run fails by the line, so the repeated records that it counts need no warning of their own
+		for _, part := range format.PerPartition(e.Do, r.run.Checked()) {
+			r.repeats.accept(metLine{part, checkedInPlace})
+		}
+		return
+	}
+	r.acceptance.acceptExpectation(e.Do, outcome == runner.Skipped)
+	r.expectations.judged(e, outcome == runner.Skipped)
+}
+
+// livenessBegins is called before that phase heals the nodes. An injected one brings back a source that the runbook leaves down, so the
+// retries are judged before it.
+func (r *Review) livenessBegins() {
+	if r.run.inLivenessPhase {
+		return
+	}
+	r.run.inLivenessPhase, r.run.livenessInjected = true, r.run.Injected(r.run.Current())
+	if r.run.livenessInjected {
+		r.failures.checkExhaustedRetries()
+	}
+}
+
+// Finish returns the warnings of the finished run, ordered by line.
+func (r *Review) Finish(outcome *runner.Result) []Warning {
+	if !r.thorough {
+		return r.reuse.found
+	}
+	r.warn.warnings = append(r.reuse.found, r.warn.warnings...)
+	r.setbacks.noteFaultsInForce(outcome.Refused)
+	r.brokerOutages.noteSupervisor()
+	r.brokerOutages.noteFixedCoordinators()
+	r.unreliableStops.checkUnreliableStops()
+	r.acceptance.stepCompleted()
+	r.earlyCounts.checkEarlyCounts()
+	r.scenario.checkNames()
+	r.faults.checkFaults()
+	r.commands.checkPausedClients()
+	r.requests.checkRequests(outcome)
+	r.requests.checkUnanswered(outcome)
+	r.requests.checkConsumers()
+	r.processors.checkStalledProcessors()
+	r.groups.checkGroupsLeftBehind()
+	r.groups.checkGroups()
+	r.transactions.checkTransactionalIDs()
+	r.endings.checkMisdirectedCommits()
+	r.endings.checkHangingTransactions()
+	unwritable := r.outages.checkNamedProduction()
+	unwritable = append(unwritable, r.outages.checkUnwritableTopics(unwritable)...)
+	unwritable = append(unwritable, r.outages.checkUnfinishedStops(unwritable)...)
+	r.patternStops.checkPatternStops()
+	r.scenario.checkHolds(outcome)
+	r.scenario.checkExcuses(outcome)
+	r.expectations.checkScenario(outcome)
+	r.scenario.checkChoices(outcome)
+	r.losses.checkLosses()
+	r.expectations.checkNoLoss()
+	r.expectations.checkAllowances()
+	r.losses.checkAvoidableLosses()
+	r.outages.checkPromotedPartitions(unwritable)
+	if r.run.Layout().Scenario.Class == format.Exempt {
+		r.losses.checkUncheckedLosses()
 	} else {
-		r.checkLostRecords()
+		r.losses.checkLostRecords()
 	}
-	r.checkProcessors()
-	r.checkFailedPartitions(unwritable)
-	if !r.livenessInjected {
-		r.checkExhaustedRetries()
+	r.processors.checkProcessors()
+	r.failures.checkFailedPartitions(unwritable)
+	if !r.run.livenessInjected {
+		r.failures.checkExhaustedRetries()
 	}
-	r.checkMissedConfigs()
-	r.checkRevocations()
-	r.checkFilterSpelling()
-	r.checkTopicFilters()
-	if r.seeksAllHarm() && r.Losses().Final {
-		r.checkStandbys()
-		r.checkRepeats()
-		r.checkTopicsLeftBehind()
+	r.configs.checkMissedConfigs()
+	r.acls.checkRevocations()
+	r.filters.checkFilterSpelling()
+	r.filters.checkTopicFilters()
+	if r.run.seeksAllHarm() && r.run.Losses().Final {
+		r.failures.checkStandbys()
+		r.repeats.checkRepeats()
+		r.expectations.checkTopicsLeftBehind()
 	}
-	if r.isRunbook() {
-		r.checkJulySteps()
-		r.checkAutoCreations()
+	if r.run.isRunbook() {
+		r.scenario.checkJulySteps()
+		r.autoCreations.checkAutoCreations()
 	}
-	r.warnings = slices.DeleteFunc(r.warnings, func(w Warning) bool { return r.isExcused(w.Excuse) })
-	slices.SortStableFunc(r.warnings, func(a, b Warning) int { return cmp.Compare(a.Line, b.Line) })
-	return r.warnings
+	found := slices.DeleteFunc(r.warn.warnings, func(w Warning) bool { return r.run.isExcused(w.Excuse) })
+	slices.SortStableFunc(found, func(a, b Warning) int { return cmp.Compare(a.Line, b.Line) })
+	return found
 }

@@ -7,15 +7,15 @@ import (
 )
 
 func TestNoWarningHidesHarm(t *testing.T) {
-	r := New(nil)
-	r.ineffective(FaultUnused, 3, "fault crash a0", "first", "")
-	r.ineffective(FaultUnfinished, 3, "fault crash a0", "second", "")
-	r.ineffective(CannotFail, 4, "expect no-loss", "another line", "")
-	r.harm(CannotFail, 4, "expect no-loss", "harm", "")
-	r.harm(CannotFail, 4, "expect no-loss", "more of that kind", "")
-	r.harm(AvoidableLoss, 4, "expect no-loss", "another kind", "")
+	var l list
+	l.ineffective(FaultUnused, 3, "fault crash a0", "first", "")
+	l.ineffective(FaultUnfinished, 3, "fault crash a0", "second", "")
+	l.ineffective(CannotFail, 4, "expect no-loss", "another line", "")
+	l.harm(CannotFail, 4, "expect no-loss", "harm", "")
+	l.harm(CannotFail, 4, "expect no-loss", "more of that kind", "")
+	l.harm(AvoidableLoss, 4, "expect no-loss", "another kind", "")
 	var got []string
-	for _, w := range r.warnings {
+	for _, w := range l.warnings {
 		got = append(got, w.Problem)
 	}
 	if diff := cmp.Diff([]string{"first", "another line", "harm", "another kind"}, got); diff != "" {

@@ -6,46 +6,33 @@ import (
 	"strings"
 
 	"mirrorsim/checkers/property"
-	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 )
 
-// checkScenario warns if the run as a whole did or checked nothing.
-func (r *Review) checkScenario(outcome *runner.Result) {
-	s := r.Layout().Scenario
-	checksSomething := func(e format.Expect) bool {
-		_, excuse := e.Do.(format.Excused)
-		return !excuse
-	}
-	checks := slices.ContainsFunc(s.Expect, func(e format.Expect) bool { return !e.Calm && checksSomething(e) })
-	switch {
-	case len(r.Steps()) == 0:
-		r.ineffective(CannotFail, 0, "scenario "+s.Name, "has no steps", "add some, such as `produce` and `start`")
-	case (len(outcome.OutOfScope) > 0) && !slices.ContainsFunc(s.Expect, checksSomething):
-		r.ineffective(CannotFail, 0, "scenario "+s.Name, "has no expectation for this protocol", "state its outcome with `under`")
-	case r.skipped && !checks && !r.isRunbook(): // which is checked for harm on every schedule
-		r.ineffective(CannotFail, 0, "scenario "+s.Name, "has no expectation for a random schedule", "add one without `on-schedule calm`")
-	}
+// scenario finds what is wrong with the names, choices and excuses of a scenario, and the steps that fail on the prototype.
+type scenario struct {
+	run  *run
+	warn *list
 }
 
 // checkNames warns of the names with two meanings. That replaces the line's other warnings that it tested nothing, which the wrong
 // meaning can explain.
-func (r *Review) checkNames() {
-	for _, x := range r.Layout().Scenario.Ambiguities() {
-		r.withdrawIneffective(x.Line, x.Statement)
-		r.ineffective(AmbiguousName, x.Line, x.Statement, x.Problem, x.Remedy)
+func (sc *scenario) checkNames() {
+	for _, x := range sc.run.Layout().Scenario.Ambiguities() {
+		sc.warn.withdrawIneffective(x.Line, x.Statement)
+		sc.warn.ineffective(AmbiguousName, x.Line, x.Statement, x.Problem, x.Remedy)
 	}
 }
 
 // checkChoices warns of the first choose line that did not apply.
-func (r *Review) checkChoices(outcome *runner.Result) {
-	if outcome.Unused == 0 || r.Seeded() {
+func (sc *scenario) checkChoices(outcome *runner.Result) {
+	if outcome.Unused == 0 || sc.run.Seeded() {
 		return
 	}
-	for _, d := range r.Layout().Scenario.Schedule {
+	for _, d := range sc.run.Layout().Scenario.Schedule {
 		if !slices.Contains(outcome.Deviations, d) {
-			r.add(Warning{Class: IneffectiveOnItsSchedule, Kind: ChoiceUnused, Text: fmt.Sprint("choose ", d),
+			sc.warn.add(Warning{Class: IneffectiveOnItsSchedule, Kind: ChoiceUnused, Text: fmt.Sprint("choose ", d),
 				Problem: "never applied", Remedy: "remove it, or minimize the failure again"})
 			return // the later ones usually follow from the first
 		}
@@ -53,35 +40,35 @@ func (r *Review) checkChoices(outcome *runner.Result) {
 }
 
 // checkHolds uses the final verdicts, because some properties are checked only at the end of a run.
-func (r *Review) checkHolds(outcome *runner.Result) {
-	for _, e := range r.Layout().Scenario.Expect {
+func (sc *scenario) checkHolds(outcome *runner.Result) {
+	for _, e := range sc.run.Layout().Scenario.Expect {
 		holds, ok := e.Do.(format.Holds)
-		if !ok || e.Calm && r.Perturbed() {
+		if !ok || e.Calm && sc.run.Perturbed() {
 			continue
 		}
 		i := slices.IndexFunc(outcome.Verdicts, func(v property.Verdict) bool { return v.Property == holds.Property })
 		switch {
 		case i < 0 || outcome.Verdicts[i].Status == property.NotExercised:
-			r.cannotFail(&e, "checks nothing: the property was not exercised",
+			sc.warn.cannotFail(&e, "checks nothing: the property was not exercised",
 				"add steps that exercise it (`live`, for a liveness property)")
 		case outcome.Verdicts[i].Status == property.NotPromised:
-			r.overlooks(&e, "was excused: "+outcome.Verdicts[i].Why, "remove that fault or this line")
+			sc.warn.overlooks(&e, "was excused: "+outcome.Verdicts[i].Why, "remove that fault or this line")
 		}
 	}
 }
 
 // checkExcuses warns of excuses that the scenario does not expect. Which properties a fault breaks depends on the schedule,
 // so an expected excuse need not occur.
-func (r *Review) checkExcuses(outcome *runner.Result) {
+func (sc *scenario) checkExcuses(outcome *runner.Result) {
 	excused := slices.DeleteFunc(slices.Clone(outcome.Verdicts), func(v property.Verdict) bool { return v.Status != property.NotPromised })
 	var expected, unexpected []string
-	for _, e := range r.excusingLines() {
+	for _, e := range sc.run.excusingLines() {
 		names := e.Do.(format.Excused).Properties
 		expected = append(expected, names...)
 		onlyProperties := !slices.ContainsFunc(names, func(name string) bool { return !slices.Contains(format.Properties(), name) })
-		if onlyProperties && !r.isRunbook() && len(excused) == 0 && !r.faultRemovedData() {
+		if onlyProperties && !sc.run.isRunbook() && len(excused) == 0 && !sc.run.faultRemovedData() {
 			const why = "is unused: no fault removed committed data"
-			r.cannotFail(e, why, "check the timing of the fault, or remove the line")
+			sc.warn.cannotFail(e, why, "check the timing of the fault, or remove the line")
 		}
 	}
 	if slices.Contains(expected, property.Durability.String()) { // the same damage excuses these, and older scenarios cannot name them
@@ -94,34 +81,21 @@ func (r *Review) checkExcuses(outcome *runner.Result) {
 	}
 	if list := strings.Join(unexpected, ","); list != "" {
 		d := diagnosis{problem: "passed only because it was excused", acceptedBy: format.Excused{Properties: unexpected}}
-		d.remedy = r.orAccept("remove the fault that is outside the fault model", "add `expect excused "+list+"` if it is intended")
-		r.add(d.warning(Untested, PropertyExcused, 0, list))
+		d.remedy = sc.warn.orAccept("remove the fault that is outside the fault model", "add `expect excused "+list+"` if it is intended")
+		sc.warn.add(d.warning(Untested, PropertyExcused, 0, list))
 	}
 }
 
-// excusingLines returns the `expect excused` lines that apply to this run.
-func (r *Review) excusingLines() (lines []*format.Expect) {
-	all := r.Layout().Scenario.Expect
-	for i := range all {
-		if _, ok := all[i].Do.(format.Excused); ok && !r.isSkipped(&all[i]) {
-			lines = append(lines, &all[i])
+// checkJulySteps warns of each kind of step that has failed on the July 2026 prototype. An excused one keeps its note.
+func (sc *scenario) checkJulySteps() {
+	for _, x := range sc.run.Journal().JulySteps(sc.run.Ledger()) {
+		if x.Step == nil || sc.run.isExcused(x.Name) {
+			continue
 		}
+		sc.run.Journal().DropNote(x.Name)
+		sc.warn.unmodelled(x.Name, x.Step.Line, x.Step.String(), diagnosis{
+			problem: "works only in the model. " + strings.TrimSuffix(x.Note, "."),
+			remedy:  "see docs/runbook-reference.md#steps-that-fail-on-the-july-build",
+		})
 	}
-	return lines
-}
-
-// isExcused reports whether a line accepts a kind of step or harm.
-func (r *Review) isExcused(name string) bool {
-	return slices.ContainsFunc(r.excusingLines(), func(e *format.Expect) bool {
-		return slices.Contains(e.Do.(format.Excused).Properties, name)
-	})
-}
-
-func (r *Review) faultRemovedData() bool {
-	for _, pt := range r.Ledger().Parts {
-		if pt.Fault(0, func(*record.Batch) bool { return true }) != "" {
-			return true
-		}
-	}
-	return false
 }

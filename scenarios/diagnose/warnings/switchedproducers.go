@@ -10,33 +10,38 @@ import (
 	"mirrorsim/scenarios/format"
 )
 
-// initializedProducers maps each transactional client to the cluster that gave its running producer an id.
-type initializedProducers map[id.Node]id.Cluster
+// switchedProducers finds the transactional producers that change clusters without a restart.
+type switchedProducers struct {
+	run  *run
+	warn *list
 
-// observeSwitchedProducers warns of a transactional producer that gets an id from a second cluster. Java's would keep the first one.
-func (r *Review) observeSwitchedProducers(e *event.Event) {
+	initialized map[id.Node]id.Cluster // the cluster that gave the running producer of each transactional client an id
+}
+
+// observe warns of a transactional producer that gets an id from a second cluster. Java's would keep the first one.
+func (s *switchedProducers) observe(e *event.Event) {
 	switch e.Kind {
 	case event.Crashed:
-		delete(r.initialized, e.Node)
+		delete(s.initialized, e.Node)
 	case event.TransactionReturned:
 		if typed.AsTransactionReturned(e).Fatal {
-			delete(r.initialized, e.Node)
+			delete(s.initialized, e.Node)
 		}
 	case event.ProducerIdReceived:
-		r.producerInitialized(e.Node, typed.AsProducerIdReceived(e).Cluster)
+		s.producerInitialized(e.Node, typed.AsProducerIdReceived(e).Cluster)
 	}
 }
 
-func (r *Review) producerInitialized(producer id.Node, on id.Cluster) {
-	names := r.Layout().Names
-	if c := r.declaredClient(names.Node(producer)); c == nil || c.Kind != format.Transactional || !r.isRunbook() {
+func (s *switchedProducers) producerInitialized(producer id.Node, on id.Cluster) {
+	names := s.run.Layout().Names
+	if c := s.run.declaredClient(names.Node(producer)); c == nil || c.Kind != format.Transactional || !s.run.isRunbook() {
 		return
 	}
-	if before, running := r.initialized[producer]; running && before != on {
-		r.notModelled(format.SwitchedProducer,
+	if before, running := s.initialized[producer]; running && before != on {
+		s.warn.notModelled(format.SwitchedProducer,
 			fmt.Sprintf("would not work on Kafka, because %s was not restarted: it keeps writing to %s, "+
 				"and once that is dead, fails with a fatal INVALID_PRODUCER_ID_MAPPING", names.Node(producer), names.Cluster(before)),
 			result.UseClientOn(names.Cluster(on))+", which stands for a new producer")
 	}
-	r.initialized[producer] = on
+	s.initialized[producer] = on
 }

@@ -16,14 +16,12 @@ import (
 // transactions follows the markers that the transaction coordinators owe. The model's coordinator skips a marker that a read-only
 // partition refuses. The prototype's fails on it, and never completes the transaction.
 type transactions struct {
+	run  *run
+	warn *list
+
 	current []transaction
 	starts  map[topicOn]*format.Step // the step that has made a topic read-only, while it is; nil for an initial state
 	blocked []blockedID
-}
-
-type topicOn struct {
-	cluster id.Cluster
-	topic   id.Topic
 }
 
 // transaction is one that its coordinator has not completed.
@@ -44,98 +42,98 @@ type blockedID struct {
 	start *format.Step
 }
 
-// observeTransactions follows the transactions of a run under aligned, the only revision that says LOG_ALIGNMENT.
-func (r *Review) observeTransactions(e *event.Event) {
-	if !r.Layout().Protocol.SaysLogAlignment() {
+// observe follows the transactions of a run under aligned, the only revision that says LOG_ALIGNMENT.
+func (tx *transactions) observe(e *event.Event) {
+	if !tx.run.Layout().Protocol.SaysLogAlignment() {
 		return
 	}
-	x, c := &r.transactions, r.Layout().Cluster[e.Node]
+	c := tx.run.Layout().Cluster[e.Node]
 	switch e.Kind {
 	case event.IntentChanged:
-		x.intentChanged(c, typed.AsIntentChanged(e), r.Current())
+		tx.intentChanged(c, typed.AsIntentChanged(e), tx.run.Current())
 	case event.TopicRemoved:
-		delete(x.starts, topicOn{c, typed.AsTopicRemoved(e).Topic})
+		delete(tx.starts, topicOn{c, typed.AsTopicRemoved(e).Topic})
 	case event.TransactionStored:
-		x.stored(c, typed.AsTransactionStored(e), r.Current())
+		tx.stored(c, typed.AsTransactionStored(e), tx.run.Current())
 	case event.ProduceSent:
 		sent := typed.AsProduceSent(e)
-		if t := x.of(e.Node, sent.Cluster); t != nil && !t.ending && !slices.Contains(t.unmarked, sent.Partition) {
+		if t := tx.of(e.Node, sent.Cluster); t != nil && !t.ending && !slices.Contains(t.unmarked, sent.Partition) {
 			t.unmarked = append(t.unmarked, sent.Partition)
 		}
 	case event.Appended:
-		x.appended(c, typed.AsAppended(e))
+		tx.appended(c, typed.AsAppended(e))
 	}
 }
 
-func (x *transactions) of(client id.Node, c id.Cluster) *transaction {
-	if i := slices.IndexFunc(x.current, func(t transaction) bool { return t.client == client && t.cluster == c }); i >= 0 {
-		return &x.current[i]
+func (tx *transactions) of(client id.Node, c id.Cluster) *transaction {
+	if i := slices.IndexFunc(tx.current, func(t transaction) bool { return t.client == client && t.cluster == c }); i >= 0 {
+		return &tx.current[i]
 	}
 	return nil
 }
 
-func (x *transactions) intentChanged(c id.Cluster, intent typed.IntentChanged, step *format.Step) {
+func (tx *transactions) intentChanged(c id.Cluster, intent typed.IntentChanged, step *format.Step) {
 	topic := topicOn{c, intent.Topic}
-	switch _, readOnly := x.starts[topic]; {
+	switch _, readOnly := tx.starts[topic]; {
 	case intent.Desired != record.WantMirroring && intent.Desired != record.WantPaused:
-		delete(x.starts, topic)
+		delete(tx.starts, topic)
 	case !readOnly:
-		x.starts[topic] = step
+		tx.starts[topic] = step
 	}
 }
 
-func (x *transactions) stored(c id.Cluster, s typed.TransactionStored, step *format.Step) {
-	switch t := x.of(s.TransactionalID, c); {
+func (tx *transactions) stored(c id.Cluster, s typed.TransactionStored, step *format.Step) {
+	switch t := tx.of(s.TransactionalID, c); {
 	case t == nil:
 		if s.State == record.TransactionOngoing && step != nil {
-			x.current = append(x.current, transaction{client: s.TransactionalID, cluster: c, producer: s.ProducerID, begun: step})
+			tx.current = append(tx.current, transaction{client: s.TransactionalID, cluster: c, producer: s.ProducerID, begun: step})
 		}
 	case s.State == record.TransactionOngoing, s.State == record.PrepareCommit, s.State == record.PrepareAbort:
 		t.ending = s.State != record.TransactionOngoing
 	default:
-		x.noteBlocked(t)
-		x.current = slices.DeleteFunc(x.current, func(t transaction) bool { return t.client == s.TransactionalID && t.cluster == c })
+		tx.noteBlocked(t)
+		tx.current = slices.DeleteFunc(tx.current, func(t transaction) bool { return t.client == s.TransactionalID && t.cluster == c })
 	}
 }
 
 // appended notes a coordinator's marker. A marker that a mirror has copied or a stop has written does not complete the transaction.
-func (x *transactions) appended(c id.Cluster, a typed.Appended) {
+func (tx *transactions) appended(c id.Cluster, a typed.Appended) {
 	if a.Origin != event.FromCoordinator {
 		return
 	}
-	for i := range x.current {
-		if t := &x.current[i]; t.cluster == c && t.producer == a.ProducerID {
+	for i := range tx.current {
+		if t := &tx.current[i]; t.cluster == c && t.producer == a.ProducerID {
 			t.unmarked = slices.DeleteFunc(t.unmarked, func(p id.Partition) bool { return p == a.Partition })
 		}
 	}
 }
 
 // noteBlocked notes t if it lacks the marker of a read-only partition. Only the first such transaction of an id on a cluster counts.
-func (x *transactions) noteBlocked(t *transaction) {
+func (tx *transactions) noteBlocked(t *transaction) {
 	for _, p := range t.unmarked {
-		start, readOnly := x.starts[topicOn{t.cluster, p.Topic}]
-		if readOnly && !slices.ContainsFunc(x.blocked, func(b blockedID) bool { return b.client == t.client && b.cluster == t.cluster }) {
-			x.blocked = append(x.blocked, blockedID{t.client, t.begun.Line, place{t.cluster, p}, cmp.Or(start, t.begun)})
+		start, readOnly := tx.starts[topicOn{t.cluster, p.Topic}]
+		if readOnly && !slices.ContainsFunc(tx.blocked, func(b blockedID) bool { return b.client == t.client && b.cluster == t.cluster }) {
+			tx.blocked = append(tx.blocked, blockedID{t.client, t.begun.Line, place{t.cluster, p}, cmp.Or(start, t.begun)})
 		}
 	}
 }
 
 // checkTransactionalIDs warns of each step that makes a partition read-only before a transaction has ended there. A transaction that is
 // still open counts too, because it will time out.
-func (r *Review) checkTransactionalIDs() {
-	x, names := &r.transactions, r.Layout().Names
-	for i := range x.current {
-		x.noteBlocked(&x.current[i])
+func (tx *transactions) checkTransactionalIDs() {
+	names := tx.run.Layout().Names
+	for i := range tx.current {
+		tx.noteBlocked(&tx.current[i])
 	}
-	for _, first := range x.blocked {
+	for _, first := range tx.blocked {
 		var ids []string
-		for _, b := range x.blocked {
+		for _, b := range tx.blocked {
 			if b.start == first.start {
 				ids = append(ids, fmt.Sprintf("%s (begun during line %d, on %s/%s)",
 					names.Node(b.client), b.line, names.Cluster(b.cluster), names.Partition(b.partition)))
 			}
 		}
-		r.harm(TransactionalIDBlocked, first.start.Line, first.start.String(),
+		tx.warn.harm(TransactionalIDBlocked, first.start.Line, first.start.String(),
 			"leaves a transaction to end on a read-only partition, which on the prototype blocks its transactional id until the topic is "+
 				"writable and the coordinator has restarted: "+strings.Join(ids, ", "),
 			"end the transaction before this step, or wait until it has timed out, and begin none while the topic is mirrored")

@@ -12,8 +12,16 @@ import (
 	"mirrorsim/scenarios/format"
 )
 
-// The prototype cannot stop a FAILED topic. This file reports the stops that get past that rule in the model, and on which a real
-// failover cannot rely.
+// unreliableStops finds the stops on which a real failover cannot rely. The prototype cannot stop a FAILED topic, and these get past that
+// rule in the model.
+type unreliableStops struct {
+	run    *run
+	warn   *list
+	faults *faultSteps
+
+	stops         []unreliableStop
+	exitsInOutage map[topicInMirror]exit // of the topics that last ceased to mirror while their source was kept down
+}
 
 // loophole is the way in which a stop got past the rule. A step gets one warning, for the first of its loopholes in this order.
 type loophole uint8
@@ -23,7 +31,7 @@ const (
 	// applies that stop at the next retry. The retries of the July 2026 prototype ignore it.
 	uncheckedPattern loophole = iota
 	// deadSource: the topic is stopped while a partition's source is dead, and it was still mirroring when that source died. See
-	// Review.hasDeadSource.
+	// unreliableStops.hasDeadSource.
 	deadSource
 	// raceWithSilentSource: the source cannot be reached, but the mirror has not noticed yet. Real brokers can win or lose that race.
 	raceWithSilentSource
@@ -64,70 +72,70 @@ func (x unreliableStop) problem() string {
 }
 
 // judgeIntent takes a new desired state that the controller has accepted in the latest event, and the one until then.
-func (r *Review) judgeIntent(topic topicInMirror, before record.Desired, intent typed.IntentChanged) {
-	config := r.Layout().Protocol
+func (u *unreliableStops) judgeIntent(topic topicInMirror, before record.Desired, intent typed.IntentChanged) {
+	config := u.run.Layout().Protocol
 	followsPrototype := config.SaysLogAlignment() // only aligned does
 	stopsInAnyState := config.StopAccepted(false, false)
-	if !r.Booted() || !followsPrototype || stopsInAnyState {
+	if !u.run.Booted() || !followsPrototype || stopsInAnyState {
 		return
 	}
 	if intent.Desired != record.WantPaused && intent.Desired != record.WantStopped {
-		delete(r.exitsInOutage, topic)
+		delete(u.exitsInOutage, topic)
 		return
 	}
-	x, checked := r.exitBy(topic, before, intent)
+	x, checked := u.exitBy(topic, before, intent)
 	if x.kind == byStop && x.step == nil {
 		return
 	}
-	own := x.step == nil || !r.Injected(x.step)
-	sourceIsDown := r.hasDeadSource(topic)
+	own := x.step == nil || !u.run.Injected(x.step)
+	sourceIsDown := u.hasDeadSource(topic)
 	if before == record.WantMirroring && own && sourceIsDown {
-		r.exitsInOutage[topic] = x
+		u.exitsInOutage[topic] = x
 	}
 	if intent.Desired != record.WantStopped {
 		return
 	}
-	late, wasMirroringInOutage := r.exitsInOutage[topic]
+	late, wasMirroringInOutage := u.exitsInOutage[topic]
 	switch {
-	case x.kind == byStop && !checked && r.hasFailedPartition(topic):
-		r.addUnreliableStop(x, uncheckedPattern)
+	case x.kind == byStop && !checked && u.hasFailedPartition(topic):
+		u.addUnreliableStop(x, uncheckedPattern)
 	case !own:
 	case sourceIsDown && wasMirroringInOutage:
-		r.addUnreliableStop(late, deadSource)
-	case x.kind == byStop && before == record.WantMirroring && r.lacksSource(topic):
-		r.addUnreliableStop(x, raceWithSilentSource)
+		u.addUnreliableStop(late, deadSource)
+	case x.kind == byStop && before == record.WantMirroring && u.lacksSource(topic):
+		u.addUnreliableStop(x, raceWithSilentSource)
 	}
 }
 
 // hasDeadSource reports whether the scenario's own faults keep the source leader of a partition from answering, so that real brokers
 // would have that partition FAILED. That is so once the partition has failed, and is MIRRORING only for the length of a retry. It is so
 // at once if the leader is down and cannot be replaced, because its connections are refused.
-func (r *Review) hasDeadSource(topic topicInMirror) bool {
-	l, situations := r.Ledger(), r.Situations()
+func (u *unreliableStops) hasDeadSource(topic topicInMirror) bool {
+	l, situations := u.run.Ledger(), u.run.Situations()
 	source := l.SourceCluster(topic.cluster, topic.mirror)
-	return slices.ContainsFunc(r.withSilentSource(topic), func(p id.Partition) bool {
+	return slices.ContainsFunc(u.withSilentSource(topic), func(p id.Partition) bool {
 		leaders := l.Replicas(source, p)
 		if leader, _ := l.Leader(source, p); leader != id.None {
 			leaders = id.SetOf(leader)
 		}
-		isRetrying := situations.IsRetrying(topic.cluster, p) && r.hasOnlyOwnFaults()
-		return isRetrying || r.keepsDownAny(leaders) && situations.LacksSource(topic.cluster, p, source)
+		isRetrying := situations.IsRetrying(topic.cluster, p) && u.hasOnlyOwnFaults()
+		return isRetrying || u.faults.keepsDownAny(leaders) && situations.LacksSource(topic.cluster, p, source)
 	})
 }
 
 // lacksSource reports whether a partition's leader on the source does not answer, and is not about to be replaced.
-func (r *Review) lacksSource(topic topicInMirror) bool {
-	source := r.Ledger().SourceCluster(topic.cluster, topic.mirror)
-	return slices.ContainsFunc(r.withSilentSource(topic), func(p id.Partition) bool {
-		return r.Situations().LacksSource(topic.cluster, p, source)
+func (u *unreliableStops) lacksSource(topic topicInMirror) bool {
+	source := u.run.Ledger().SourceCluster(topic.cluster, topic.mirror)
+	return slices.ContainsFunc(u.withSilentSource(topic), func(p id.Partition) bool {
+		return u.run.Situations().LacksSource(topic.cluster, p, source)
 	})
 }
 
 // withSilentSource returns the partitions of a topic whose leader on the source does not answer.
-func (r *Review) withSilentSource(topic topicInMirror) (silent []id.Partition) {
-	source := r.Ledger().SourceCluster(topic.cluster, topic.mirror)
-	for p := (id.Partition{Topic: topic.topic}); r.Ledger().Seek(p) != nil; p.Index++ {
-		if r.Situations().SourceLeaderIsSilent(topic.cluster, p, source) {
+func (u *unreliableStops) withSilentSource(topic topicInMirror) (silent []id.Partition) {
+	source := u.run.Ledger().SourceCluster(topic.cluster, topic.mirror)
+	for p := (id.Partition{Topic: topic.topic}); u.run.Ledger().Seek(p) != nil; p.Index++ {
+		if u.run.Situations().SourceLeaderIsSilent(topic.cluster, p, source) {
 			silent = append(silent, p)
 		}
 	}
@@ -135,14 +143,14 @@ func (r *Review) withSilentSource(topic topicInMirror) (silent []id.Partition) {
 }
 
 // hasOnlyOwnFaults reports whether a fault is in force, and none of those is injected.
-func (r *Review) hasOnlyOwnFaults() bool {
-	all := r.FaultsInForce(anyFault)
-	return len(all) > 0 && !slices.ContainsFunc(all, r.Injected)
+func (u *unreliableStops) hasOnlyOwnFaults() bool {
+	all := u.faults.inForce(anyFault)
+	return len(all) > 0 && !slices.ContainsFunc(all, u.run.Injected)
 }
 
 // exitBy describes a pause or a stop. checked says that a broker has checked the states of the topic for it.
-func (r *Review) exitBy(topic topicInMirror, before record.Desired, intent typed.IntentChanged) (x exit, checked bool) {
-	x.step = r.Situations().AskedBy(topic.cluster, topic.topic)
+func (u *unreliableStops) exitBy(topic topicInMirror, before record.Desired, intent typed.IntentChanged) (x exit, checked bool) {
+	x.step = u.run.Situations().AskedBy(topic.cluster, topic.topic)
 	switch {
 	case intent.Desired == record.WantPaused:
 		x.kind, checked = byPause, true
@@ -150,39 +158,39 @@ func (r *Review) exitBy(topic topicInMirror, before record.Desired, intent typed
 		x.kind = byExclusion
 	default:
 		x.kind = byStop
-		x.step, checked = r.stopOf(topic)
+		x.step, checked = u.stopOf(topic)
 	}
-	x.met = r.Situations().BeforeLatestIntent(topic.cluster, topic.topic, before, checked)
+	x.met = u.run.Situations().BeforeLatestIntent(topic.cluster, topic.topic, before, checked)
 	return x, checked
 }
 
-func (r *Review) addUnreliableStop(by exit, through loophole) {
+func (u *unreliableStops) addUnreliableStop(by exit, through loophole) {
 	same := func(x unreliableStop) bool { return x.kind == by.kind && x.step == by.step && x.loophole == through }
-	i := slices.IndexFunc(r.unreliableStops, same)
+	i := slices.IndexFunc(u.stops, same)
 	if i < 0 {
-		i = len(r.unreliableStops)
-		r.unreliableStops = append(r.unreliableStops, unreliableStop{kind: by.kind, step: by.step, loophole: through})
+		i = len(u.stops)
+		u.stops = append(u.stops, unreliableStop{kind: by.kind, step: by.step, loophole: through})
 	}
-	r.unreliableStops[i].topics = append(r.unreliableStops[i].topics, by.met)
+	u.stops[i].topics = append(u.stops[i].topics, by.met)
 }
 
 // checkUnreliableStops warns of those stops in a runbook. Another scenario gets a warning only if it claims a failover without loss, and
 // the source is dead. If there is no warning, the result table gets a note.
-func (r *Review) checkUnreliableStops() {
-	slices.SortStableFunc(r.unreliableStops, func(a, b unreliableStop) int { return cmp.Compare(a.loophole, b.loophole) })
-	for _, x := range r.unreliableStops {
+func (u *unreliableStops) checkUnreliableStops() {
+	slices.SortStableFunc(u.stops, func(a, b unreliableStop) int { return cmp.Compare(a.loophole, b.loophole) })
+	for _, x := range u.stops {
 		d, name := explained(x.problem(), obstacles.Explain(obstacles.Stop, x.topics...)), format.DeadSourceStop
 		if x.loophole == raceWithSilentSource {
 			name = format.SilentSourceStop
 		}
-		warns := r.isRunbook() || name == format.DeadSourceStop && r.expectsNoLoss()
+		warns := u.run.isRunbook() || name == format.DeadSourceStop && u.run.expectsNoLoss()
 		switch {
-		case !warns || r.isExcused(name):
-			r.Note(x.subject() + " " + d.problem + ".")
+		case !warns || u.run.isExcused(name):
+			u.run.Note(x.subject() + " " + d.problem + ".")
 		case x.step == nil:
-			r.unmodelled(name, 0, "the "+string(x.kind), d)
+			u.warn.unmodelled(name, 0, "the "+string(x.kind), d)
 		default:
-			r.unmodelled(name, x.step.Line, x.step.String(), d)
+			u.warn.unmodelled(name, x.step.Line, x.step.String(), d)
 		}
 	}
 }
@@ -198,9 +206,9 @@ func (x unreliableStop) subject() string {
 	return "The step `" + x.step.String() + "`"
 }
 
-func (r *Review) hasFailedPartition(x topicInMirror) bool {
-	for p := (id.Partition{Topic: x.topic}); r.Ledger().Seek(p) != nil; p.Index++ {
-		if r.Ledger().State(x.cluster, p) == record.Failed {
+func (u *unreliableStops) hasFailedPartition(x topicInMirror) bool {
+	for p := (id.Partition{Topic: x.topic}); u.run.Ledger().Seek(p) != nil; p.Index++ {
+		if u.run.Ledger().State(x.cluster, p) == record.Failed {
 			return true
 		}
 	}
@@ -209,10 +217,10 @@ func (r *Review) hasFailedPartition(x topicInMirror) bool {
 
 // stopOf returns the latest stop step that covers a topic, or nil. byName says that it names the topic, so that it has passed the check
 // of the states.
-func (r *Review) stopOf(x topicInMirror) (step *format.Step, byName bool) {
-	layout := r.Layout()
+func (u *unreliableStops) stopOf(x topicInMirror) (step *format.Step, byName bool) {
+	layout := u.run.Layout()
 	name := layout.TopicName(x.topic)
-	for _, call := range slices.Backward(r.Calls().Of(layout.Admin[x.cluster])) {
+	for _, call := range slices.Backward(u.run.Calls().Of(layout.Admin[x.cluster])) {
 		if sent := call.Op != 0; !sent || call.Step == nil {
 			continue
 		}

@@ -5,40 +5,37 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/faults"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/diagnose/obstacles"
 	"mirrorsim/scenarios/diagnose/result"
-	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/layout"
 )
 
 // finishTheRun is the remedy for a state in which a run has ended early. The steps that did not run may have changed that state.
 const finishTheRun = "the run was cut short, so correct the cause of that first"
 
 // diagnoseOutage says why a topic ends unwritable in production.
-func (r *Review) diagnoseOutage(topic result.Topic, outages []occurrence) diagnosis {
+func (o *outages) diagnoseOutage(topic result.Topic, outages []finalOutage) diagnosis {
 	const problem = "accepts no writes in production when the run ends"
-	if !r.Losses().Final {
+	if !o.run.Losses().Final {
 		return diagnosis{problem: problem, remedy: finishTheRun}
 	}
-	d := explained(problem, r.whyProductionIsUnwritable(topic))
-	if line := r.lineThatShows(topic, outages); line != nil {
-		return r.acceptedAtEnd(d, line)
+	d := explained(problem, o.whyProductionIsUnwritable(topic))
+	if line := o.lineThatShows(topic, outages); line != nil {
+		return o.warn.acceptedAtEnd(d, line)
 	}
 	return d
 }
 
-func (r *Review) whyProductionIsUnwritable(topic result.Topic) result.Explanation {
+func (o *outages) whyProductionIsUnwritable(topic result.Topic) result.Explanation {
 	if len(topic.Production) == 0 {
 		return result.Explanation{Fact: "it was deleted there"}
 	}
 	for _, cluster := range topic.Production {
-		c := r.Layout().ClusterOf(cluster)
-		for _, pt := range r.Ledger().Parts {
-			if r.Layout().Names.Topic(pt.ID.Topic) == topic.Name && r.Obstacles(c, pt.ID) != 0 {
-				return r.whyUnwritable(place{c, pt.ID})
+		c := o.run.Layout().ClusterOf(cluster)
+		for _, pt := range o.run.Ledger().Parts {
+			if o.run.Layout().Names.Topic(pt.ID.Topic) == topic.Name && o.run.Obstacles(c, pt.ID) != 0 {
+				return o.whyUnwritable(place{c, pt.ID})
 			}
 		}
 	}
@@ -46,45 +43,45 @@ func (r *Review) whyProductionIsUnwritable(topic result.Topic) result.Explanatio
 }
 
 // whyUnwritable explains a partition that takes no writes now, by its mirror state and by the health of its brokers.
-func (r *Review) whyUnwritable(at place) result.Explanation {
-	l, tp := r.Ledger(), r.tpOf(at)
+func (o *outages) whyUnwritable(at place) result.Explanation {
+	l, tp := o.run.Ledger(), o.run.tpOf(at)
 	if !l.Seek(at.partition).In[at.cluster].Registered {
 		return result.Explanation{Fact: tp.String() + " does not exist"}
 	}
 	desired, state := l.Desired(at.cluster, at.partition), l.State(at.cluster, at.partition)
 	if desired == record.WantNone || desired == record.WantStopped && state == record.Stopped {
-		return r.whyBrokersRefuse(at)
+		return o.whyBrokersRefuse(at)
 	}
-	why := obstacles.Explain(obstacles.EndWritable, r.Situations().OfPartition(at.cluster, at.partition))
+	why := obstacles.Explain(obstacles.EndWritable, o.run.Situations().OfPartition(at.cluster, at.partition))
 	awaitsBrokers := desired == record.WantStopped && state != record.Unknown && state != record.Failed
-	if awaitsBrokers && why.Remedy != "" && r.hadFault() {
+	if awaitsBrokers && why.Remedy != "" && o.run.hadFault() {
 		why.Remedy = "end any fault that blocks the stop, and " + why.Remedy
 	}
 	return why
 }
 
 // whyBrokersRefuse explains a partition whose mirror state allows writes. It also describes the copies, of which none was promoted.
-func (r *Review) whyBrokersRefuse(at place) (why result.Explanation) {
-	l, tp := r.Ledger(), r.tpOf(at)
+func (o *outages) whyBrokersRefuse(at place) (why result.Explanation) {
+	l, tp := o.run.Ledger(), o.run.tpOf(at)
 	facts := []string{tp.String() + " has no leader that takes writes"}
 	waits := fmt.Sprintf("`until writable %s/%s`", tp.Cluster, tp.Topic)
-	if r.Obstacles(at.cluster, at.partition)&result.NoLeader == 0 { // `until writable` does not wait for the followers
+	if o.run.Obstacles(at.cluster, at.partition)&result.NoLeader == 0 { // `until writable` does not wait for the followers
 		facts = []string{tp.String() + " has too few working in-sync replicas"}
 		if l.Seek(at.partition).ISRStuck(l, at.cluster) {
 			facts = []string{tp.String() + " has an in-sync replica that cannot fetch, and no controller can remove it from the ISR"}
 		}
 		waits += fmt.Sprintf(" and `until isr %s/%s-*=%d`", tp.Cluster, tp.Topic, l.Replicas(at.cluster, at.partition).Len())
 	}
-	copies := r.copiesOf(at.partition)
+	copies := o.copiesOf(at.partition)
 	for _, t := range copies {
 		facts = append(facts, obstacles.Facts(obstacles.FailOver, t))
 	}
 	why.Fact = strings.Join(facts, "; ")
-	if r.Situations().StopThatMissed(at.cluster, at.partition) != nil {
+	if o.run.Situations().StopThatMissed(at.cluster, at.partition) != nil {
 		return why // with the source back, the run would pass although the topic never fails over
 	}
 	why.Remedy = "add " + waits
-	if r.hadFault() {
+	if o.run.hadFault() {
 		why.Remedy = "end the fault, and " + why.Remedy
 	}
 	if slices.ContainsFunc(copies, (*obstacles.Topic).WasLeftOutOfAStop) { // only the user knows whether that was a wave or a mistake
@@ -94,16 +91,12 @@ func (r *Review) whyBrokersRefuse(at place) (why result.Explanation) {
 }
 
 // copiesOf returns the situation of p's topic on each cluster where it is to mirror or to be paused.
-func (r *Review) copiesOf(p id.Partition) (copies []*obstacles.Topic) {
-	l := r.Ledger()
+func (o *outages) copiesOf(p id.Partition) (copies []*obstacles.Topic) {
+	l := o.run.Ledger()
 	for c := range id.Cluster(l.Clusters) {
 		if desired := l.Desired(c, p); desired == record.WantMirroring || desired == record.WantPaused {
-			copies = append(copies, r.Situations().OfTopic(c, p.Topic))
+			copies = append(copies, o.run.Situations().OfTopic(c, p.Topic))
 		}
 	}
 	return copies
-}
-
-func (r *Review) hadFault() bool {
-	return layout.HasStep(r, func(a *format.Fault) bool { return a.Plan.Fault.Kind != faults.Heal })
 }

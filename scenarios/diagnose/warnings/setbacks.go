@@ -7,18 +7,22 @@ import (
 
 	"github.com/dustin/go-humanize/english"
 
-	"mirrorsim/faults"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/calls"
-	"mirrorsim/scenarios/internal/strike"
 	"mirrorsim/scenarios/wording"
 )
 
-// This file lists the faults that were in force when a step timed out or got an error. That is a fact, and no claim about the cause.
+// setbacks has the faults that were in force when a step timed out or got an error. That is a fact, and no claim about the cause.
+type setbacks struct {
+	run    *run
+	faults *faultSteps
+
+	all []setback // in the order of the run
+}
 
 // setback is the first time that a step has timed out, or has got an error.
 type setback struct {
@@ -27,73 +31,37 @@ type setback struct {
 	faults   []*format.Step // in force then
 }
 
-// FaultsInForce returns the steps whose faults are in force now and match. It is nil for a nil Review.
-func (r *Review) FaultsInForce(match func(*strike.Use) bool) (steps []*format.Step) {
-	if r == nil {
-		return nil
-	}
-	for _, u := range r.faults {
-		if u.InForce(r.World()) && match(u.Use) && !slices.Contains(steps, u.step) {
-			steps = append(steps, u.step)
-		}
-	}
-	return steps
+// stepTimedOut is called when the run gives up a step.
+func (s *setbacks) stepTimedOut(step *format.Step) {
+	s.all = append(s.all, setback{step, true, s.faults.inForce(anyFault)})
 }
 
-func anyFault(*strike.Use) bool { return true }
-
-// endWithCluster ends the crashes and isolations of the cluster that a step has just healed, although a node with a fault of its own
-// stays down.
-func (r *Review) endWithCluster(step *format.Step) {
-	heal := step.Do.(*format.Fault).Plan.Fault
-	if heal.Kind != faults.Heal || !slices.Contains(r.Layout().Names.Clusters, heal.Target.Node) {
-		return
-	}
-	for _, u := range r.faults {
-		if f := u.step.Do.(*format.Fault).Plan.Fault; f.Target == heal.Target && (f.Kind.Downs() || f.Kind == faults.Isolate) {
-			u.End()
-		}
-	}
-}
-
-// StepTimedOut is called when the run gives up a step.
-func (r *Review) StepTimedOut(step *format.Step) {
-	if r != nil {
-		r.setbacks = append(r.setbacks, setback{step, true, r.FaultsInForce(anyFault)})
-	}
-}
-
-// observeFaultsInForce ends the faults that an event shows to be over, and notes the steps that it gives their first error.
-func (r *Review) observeFaultsInForce(e *event.Event) {
-	if e.Kind.Group() == event.WorldEvents {
-		for _, u := range r.faults {
-			u.Observe(e)
-		}
-	}
+// observe notes the steps that an event gives their first error.
+func (s *setbacks) observe(e *event.Event) {
 	switch e.Kind {
 	case event.AdminReturned, event.ProduceReturned, event.TransactionReturned, event.GroupReturned:
 		if code, _ := typed.Code(e); code != wire.OK {
-			r.noteErrors(r.Calls().Of(e.Node))
+			s.noteErrors(s.run.Calls().Of(e.Node))
 		}
 	}
 }
 
-func (r *Review) noteErrors(all []calls.Call) {
+func (s *setbacks) noteErrors(all []calls.Call) {
 	for _, call := range all {
 		known := func(x setback) bool { return x.step == call.Step }
-		if call.Step != nil && call.Code != wire.OK && !slices.ContainsFunc(r.setbacks, known) {
-			r.setbacks = append(r.setbacks, setback{call.Step, false, r.FaultsInForce(anyFault)})
+		if call.Step != nil && call.Code != wire.OK && !slices.ContainsFunc(s.all, known) {
+			s.all = append(s.all, setback{call.Step, false, s.faults.inForce(anyFault)})
 		}
 	}
 }
 
 // noteFaultsInForce adds a note for each set of faults under which a step timed out or was refused. An error that the scenario expects
 // is no refusal. A generated scenario gets no such note, because its steps have no lines and are often refused.
-func (r *Review) noteFaultsInForce(refused []calls.Refusal) {
-	if format.IsGenerated(r.Layout().Scenario.Name) {
+func (s *setbacks) noteFaultsInForce(refused []calls.Refusal) {
+	if format.IsGenerated(s.run.Layout().Scenario.Name) {
 		return
 	}
-	left := slices.DeleteFunc(slices.Clone(r.setbacks), func(x setback) bool {
+	left := slices.DeleteFunc(slices.Clone(s.all), func(x setback) bool {
 		isOfStep := func(y calls.Refusal) bool { return y.Line == x.step.Line }
 		return len(x.faults) == 0 || x.step.Line == 0 || !x.timedOut && !slices.ContainsFunc(refused, isOfStep)
 	})
@@ -106,14 +74,14 @@ func (r *Review) noteFaultsInForce(refused []calls.Refusal) {
 		for _, x := range same {
 			inForce.Lines = append(inForce.Lines, x.step.Line)
 		}
-		r.NoteFaultsInForce(inForce)
+		s.run.NoteFaultsInForce(inForce)
 		left = slices.DeleteFunc(left, func(x setback) bool { return !other(x) })
 	}
 }
 
 // wasUnderAFault reports whether a fault was in force when the step on a line got its first error.
-func (r *Review) wasUnderAFault(line int) bool {
-	return slices.ContainsFunc(r.setbacks, func(x setback) bool { return x.step.Line == line && len(x.faults) > 0 })
+func (s *setbacks) wasUnderAFault(line int) bool {
+	return slices.ContainsFunc(s.all, func(x setback) bool { return x.step.Line == line && len(x.faults) > 0 })
 }
 
 func describeSetbacks(all []setback) string {

@@ -1,0 +1,62 @@
+package warnings
+
+import (
+	"cmp"
+
+	"mirrorsim/scenarios/diagnose/result"
+	"mirrorsim/scenarios/format"
+)
+
+// diagnosis is what a warning says about its statement.
+type diagnosis struct {
+	problem, remedy string
+	finding         string // that causes the problem, or ""
+
+	acceptedBy, ruledOutBy format.Expectation // as in Warning; either may be nil
+}
+
+// explained returns a diagnosis with the fact and the remedy of an explanation.
+func explained(problem string, why result.Explanation) diagnosis {
+	d := diagnosis{problem: problem, remedy: why.Remedy, finding: why.Finding}
+	if why.Fact != "" {
+		d.problem += ": " + why.Problem()
+	}
+	return d
+}
+
+func (d diagnosis) warning(class Class, kind Kind, line int, text string) Warning {
+	return Warning{Class: class, Kind: kind, Line: line, Text: text, Problem: d.problem, Remedy: cmp.Or(d.remedy, "no safe remedy is known"),
+		Finding: d.finding, AcceptedBy: d.acceptedBy, RuledOutBy: d.ruledOutBy}
+}
+
+// orAccept adds a clause on how to accept the problem to a remedy, which may be empty. A runbook gets no such clause: its report has the
+// lines that accept all its runs together.
+func (l *list) orAccept(remedy, clause string) string {
+	switch {
+	case l.run.isRunbook():
+		return remedy
+	case remedy == "":
+		return "if you expect this outcome, " + clause
+	}
+	return remedy + ", or " + clause
+}
+
+// acceptedAtEnd returns d with the line that accepts its problem, and that is true when the run ends.
+func (l *list) acceptedAtEnd(d diagnosis, line format.Expectation) diagnosis {
+	d.remedy, d.acceptedBy = l.orAccept(d.remedy, l.acceptAtEnd(line)), line
+	return d
+}
+
+// acceptAtEnd is the clause of a remedy that names the line which accepts the harm.
+func (l *list) acceptAtEnd(e format.Expectation) string {
+	return "accept it with a final " + l.quoteLine(e)
+}
+
+// quoteLine spells an expectation for a remedy, with the revision's name of a state.
+func (l *list) quoteLine(e format.Expectation) string {
+	text := string(e.AppendText(nil))
+	if is, ok := expectedState(e); ok {
+		text = "state " + is.TP.String() + "=" + is.State.Name(l.run.Layout().Names)
+	}
+	return "`expect " + text + "`"
+}

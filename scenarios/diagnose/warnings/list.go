@@ -1,0 +1,92 @@
+package warnings
+
+import (
+	"cmp"
+	"slices"
+
+	"mirrorsim/scenarios/format"
+)
+
+// list collects the warnings of one run, and drops those that add nothing to an earlier one.
+type list struct {
+	run      *run
+	warnings []Warning
+}
+
+func (l *list) add(w Warning) {
+	if !slices.ContainsFunc(l.warnings, w.repeats) {
+		l.warnings = append(l.warnings, w)
+	}
+}
+
+// repeats reports whether w adds nothing to an earlier warning. A statement that has a warning gets another only for a new kind of
+// harm, so no warning hides harm.
+func (w Warning) repeats(earlier Warning) bool {
+	return w.SameStatement(earlier) && (!w.stands() || earlier.stands() && earlier.Kind == w.Kind && earlier.Excuse == w.Excuse)
+}
+
+// stands reports whether w is about the run, and not about a statement that tested nothing.
+func (w Warning) stands() bool { return w.Class == Harm || w.Class == Untested }
+
+// harm warns of something that went wrong in the run.
+func (l *list) harm(kind Kind, line int, text, problem, remedy string) {
+	l.diagnosedHarm(kind, line, text, diagnosis{problem: problem, remedy: remedy})
+}
+
+// diagnosedHarm is like harm, and keeps the finding and the lines of d.
+func (l *list) diagnosedHarm(kind Kind, line int, text string, d diagnosis) {
+	w := d.warning(Harm, kind, line, text)
+	if slices.Contains(format.NamedHarms(), string(kind)) {
+		w.Excuse, w.RuledOutBy = string(kind), cmp.Or[format.Expectation](w.RuledOutBy, format.NoHarm{Kind: string(kind)})
+	}
+	l.add(w)
+}
+
+// untested warns of something that the run could not judge.
+func (l *list) untested(kind Kind, line int, text, problem, remedy string) {
+	l.add(Warning{Class: Untested, Kind: kind, Line: line, Text: text, Problem: problem, Remedy: remedy})
+}
+
+// unmodelled warns of a step that works in the model, and not on real brokers. name is its kind, as `expect excused` spells it.
+func (l *list) unmodelled(name string, line int, text string, d diagnosis) {
+	w := d.warning(Untested, NotModelled, line, text)
+	w.Excuse = name
+	l.add(w)
+}
+
+// ineffective warns of a statement that applies to every schedule, and tested nothing in this run.
+func (l *list) ineffective(kind Kind, line int, text, problem, remedy string) {
+	l.add(Warning{Class: Ineffective, Kind: kind, Line: line, Text: text, Problem: problem, Remedy: remedy})
+}
+
+// withdrawIneffective removes the warnings that a statement tested nothing, so that a more exact one can take their place.
+func (l *list) withdrawIneffective(line int, text string) {
+	l.warnings = slices.DeleteFunc(l.warnings, func(w Warning) bool { return !w.stands() && w.Line == line && w.Text == text })
+}
+
+// cannotFail warns of an expectation that tested nothing in this run.
+func (l *list) cannotFail(e *format.Expect, problem, remedy string) {
+	class := Ineffective
+	if e.Calm {
+		class = IneffectiveOnItsSchedule
+	}
+	l.add(Warning{Class: class, Kind: CannotFail, Line: e.Line, Text: e.String(), Problem: problem, Remedy: remedy})
+}
+
+// overlooks warns of an expectation that was met although it leaves out a part of the run.
+func (l *list) overlooks(e *format.Expect, problem, remedy string) {
+	l.untested(CannotFail, e.Line, e.String(), problem, remedy)
+}
+
+// stepUnused warns that the current step had no effect. The user cannot act on a step that was injected, so that gets no warning.
+func (l *list) stepUnused(problem, remedy string) {
+	if step := l.run.Current(); !l.run.Injected(step) {
+		l.ineffective(StepUnused, step.Line, step.String(), problem, remedy)
+	}
+}
+
+func (l *list) notModelled(name, problem, remedy string) {
+	if step := l.run.Current(); step != nil {
+		l.unmodelled(name, step.Line, step.String(), diagnosis{problem: problem, remedy: remedy})
+	}
+}

@@ -1,0 +1,125 @@
+package warnings
+
+import (
+	"slices"
+
+	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
+	"mirrorsim/scenarios/format"
+)
+
+// patternStops has the facts that decide whether a stop by pattern has failed over a topic. Times are event indexes.
+type patternStops struct {
+	run             *run
+	warn            *list
+	unreliableStops *unreliableStops
+
+	sentAt  map[uint32]uint64 // by the operation of a request that has patterns
+	intents []topicIntent     // one for each topic of each mirror
+}
+
+// topicInMirror is a topic that a mirror on a cluster has been given.
+type topicInMirror struct {
+	cluster id.Cluster
+	mirror  id.Mirror
+	topic   id.Topic
+}
+
+// topicIntent is the latest desired state of a topic in one mirror.
+type topicIntent struct {
+	topicInMirror
+	desired     record.Desired
+	restartedAt uint64 // when it last ceased to be stopped; 0 if it never did
+}
+
+// wasStoppedSince reports whether the topic was stopped at any time from the given one on.
+func (x topicIntent) wasStoppedSince(index uint64) bool {
+	return x.desired == record.WantStopped || x.restartedAt > index
+}
+
+func (p *patternStops) observe(e *event.Event) {
+	switch e.Kind {
+	case event.AdminCalled:
+		if call := typed.AsAdminCalled(e); call.Patterns {
+			p.sentAt[call.Op] = e.Index
+		}
+	case event.IntentChanged:
+		intent := typed.AsIntentChanged(e)
+		topic := topicInMirror{p.run.Layout().Cluster[e.Node], intent.Mirror, intent.Topic}
+		if before := p.desiredOf(topic); before != intent.Desired { // a recover repeats the desired state
+			p.unreliableStops.judgeIntent(topic, before, intent)
+		}
+		p.noteIntent(topic, intent.Desired, e.Index)
+	}
+}
+
+func (p *patternStops) desiredOf(topic topicInMirror) record.Desired {
+	for _, x := range p.intents {
+		if x.topicInMirror == topic {
+			return x.desired
+		}
+	}
+	return record.WantNone
+}
+
+func (p *patternStops) noteIntent(topic topicInMirror, desired record.Desired, index uint64) {
+	i := slices.IndexFunc(p.intents, func(x topicIntent) bool { return x.topicInMirror == topic })
+	if i < 0 {
+		p.intents = append(p.intents, topicIntent{topicInMirror: topic, desired: desired})
+		return
+	}
+	if p.intents[i].desired == record.WantStopped {
+		p.intents[i].restartedAt = index
+	}
+	p.intents[i].desired = desired
+}
+
+// checkPatternStops warns of an accepted stop that has only patterns, if from then on its mirror has no stopped topic that matches.
+func (p *patternStops) checkPatternStops() {
+	if !p.run.seeksAllHarm() && !p.run.expectsNoLoss() {
+		return
+	}
+	for _, call := range p.run.Calls().All() {
+		sentAt, hasPatterns := p.sentAt[call.Op]
+		if !hasPatterns || call.Step == nil || call.InFlight() || call.Code != wire.OK {
+			continue
+		}
+		stop, ok := call.Step.Do.(*format.Operate)
+		if !ok || len(stop.Topics) > 0 {
+			continue
+		}
+		matching := p.topicsMatching(stop)
+		if !slices.ContainsFunc(matching, func(x topicIntent) bool { return x.wasStoppedSince(sentAt) }) {
+			p.warn.untested(StepUnused, call.Step.Line, call.Step.String(), "failed over no topic: its mirror stopped none that matches",
+				p.remedyForPatternStop(matching))
+		}
+	}
+}
+
+// topicsMatching returns the topics that the mirror of a stop has ever had, and that match the stop's patterns.
+func (p *patternStops) topicsMatching(stop *format.Operate) (matching []topicIntent) {
+	layout := p.run.Layout()
+	m := layout.Scenario.FindMirror(stop.Mirror)
+	for _, x := range p.intents {
+		inMirror := x.cluster == layout.ClusterOf(m.To) && x.mirror == layout.Mirror[m.Name]
+		if inMirror && format.MatchesAny(stop.Patterns, layout.TopicName(x.topic)) {
+			matching = append(matching, x)
+		}
+	}
+	return matching
+}
+
+func (p *patternStops) remedyForPatternStop(matching []topicIntent) string {
+	for _, x := range matching {
+		if x.desired == record.WantPaused {
+			return p.run.Layout().TopicName(x.topic) + " is paused, so resume it and add `until same-log`, both before the stop"
+		}
+	}
+	return "if you mean to fail over, check the pattern, and that the mirror has copied the topic before this step: " +
+		"it needs a `start` or an include=, followed by " + p.run.syncInterval().WaitStep() +
+		", and cannot copy a topic if its own cluster has another one of that name " +
+		"(" + startDiscards + "); if the step is meant to stop nothing, remove it"
+}

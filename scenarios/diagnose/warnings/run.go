@@ -1,0 +1,193 @@
+package warnings
+
+import (
+	"slices"
+
+	"mirrorsim/faults"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+	"mirrorsim/scenarios/diagnose/effect"
+	"mirrorsim/scenarios/diagnose/obstacles"
+	"mirrorsim/scenarios/diagnose/result"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/calls"
+	"mirrorsim/scenarios/internal/expect"
+	"mirrorsim/scenarios/internal/layout"
+)
+
+// Run is what a review reads of its run.
+type Run interface {
+	layout.Reader
+	Booted() bool
+	Checked() format.View
+	Calls() *calls.Tracker
+	Effects() *effect.Tracker
+	Losses() expect.Counter
+	// Table returns the result table of the finished run.
+	Table() *result.Table
+	// Note adds a sentence below that table. It changes no verdict.
+	Note(string)
+	// Journal returns the record from which that table is made.
+	Journal() *result.Journal
+	NoteFaultsInForce(result.FaultsInForce)
+	// Obstacles returns what keeps a cluster from taking the writes of a partition now.
+	Obstacles(id.Cluster, id.Partition) result.Obstacles
+	Situations() *obstacles.Tracker
+	// Steps returns all steps, with repeats unrolled. Current returns the one that has begun last.
+	Steps() []format.Due
+	Current() *format.Step
+	// Seeded reports whether the choices come from elsewhere than the scenario's own choose lines.
+	Seeded() bool
+	// Perturbed reports whether the run is off the default schedule.
+	Perturbed() bool
+	// Injected reports whether package inject has added the step.
+	Injected(*format.Step) bool
+}
+
+// run answers the questions that several subjects have about the run and its scenario.
+type run struct {
+	Run
+	inLivenessPhase  bool
+	livenessInjected bool // the scenario's own steps ended where that phase began
+}
+
+// place is a partition on one cluster.
+type place struct {
+	cluster   id.Cluster
+	partition id.Partition
+}
+
+type topicOn struct {
+	cluster id.Cluster
+	topic   id.Topic
+}
+
+// clientOn is a client's instance on one cluster.
+type clientOn struct {
+	client  id.Node
+	cluster id.Cluster
+}
+
+func (r *run) isRunbook() bool { return r.Layout().Scenario.Class == format.Runbook }
+
+// seeksAllHarm reports whether the review looks for harm that no line of the scenario is about.
+func (r *run) seeksAllHarm() bool { return r.isRunbook() || r.Layout().Scenario.RulesOutHarm() }
+
+func (r *run) syncInterval() result.SyncInterval {
+	return result.SyncInterval(r.Layout().Settings.MetadataRefresh)
+}
+
+// tpOf returns the name of a place in a scenario.
+func (r *run) tpOf(at place) format.TP {
+	return format.TP{
+		Cluster:   r.Layout().Names.Cluster(at.cluster),
+		Topic:     r.Layout().TopicName(at.partition.Topic),
+		Partition: int(at.partition.Index),
+	}
+}
+
+func (r *run) placeOf(tp format.TP) place {
+	c, p := r.Partition(tp)
+	return place{c, p}
+}
+
+// declaredClient returns nil for a client that the scenario does not declare.
+func (r *run) declaredClient(name string) *format.Client {
+	clients := r.Layout().Scenario.Clients
+	if i := slices.IndexFunc(clients, func(c format.Client) bool { return c.Name == name }); i >= 0 {
+		return &clients[i]
+	}
+	return nil
+}
+
+func (r *run) isProcessor(client id.Node) bool {
+	c := r.declaredClient(r.Layout().Names.Node(client))
+	return c != nil && c.Kind == format.Processor
+}
+
+// isSkipped reports whether e is for the default schedule only, and this run has another.
+func (r *run) isSkipped(e *format.Expect) bool { return e.Calm && r.Perturbed() }
+
+// excusingLines returns the `expect excused` lines that apply to this run.
+func (r *run) excusingLines() (lines []*format.Expect) {
+	all := r.Layout().Scenario.Expect
+	for i := range all {
+		if _, ok := all[i].Do.(format.Excused); ok && !r.isSkipped(&all[i]) {
+			lines = append(lines, &all[i])
+		}
+	}
+	return lines
+}
+
+// isExcused reports whether a line accepts a kind of step or harm.
+func (r *run) isExcused(name string) bool {
+	return slices.ContainsFunc(r.excusingLines(), func(e *format.Expect) bool {
+		return slices.Contains(e.Do.(format.Excused).Properties, name)
+	})
+}
+
+func (r *run) faultRemovedData() bool {
+	for _, pt := range r.Ledger().Parts {
+		if pt.Fault(0, func(*record.Batch) bool { return true }) != "" {
+			return true
+		}
+	}
+	return false
+}
+
+// expects reports whether the scenario has a matching expectation of type E.
+func expects[E format.Expectation](r *run, match func(E) bool) bool {
+	return slices.ContainsFunc(r.Layout().Scenario.Expect, func(e format.Expect) bool {
+		x, ok := e.Do.(E)
+		return ok && match(x)
+	})
+}
+
+// expectsOfPartition is like expects, but takes an expectation of a whole topic as one for each of its partitions.
+func expectsOfPartition[E format.Expectation](r *run, match func(E) bool) bool {
+	return expects(r, func(whole format.Expectation) bool {
+		return slices.ContainsFunc(format.PerPartition(whole, r.Checked()), func(e format.Expectation) bool {
+			x, ok := e.(E)
+			return ok && match(x)
+		})
+	})
+}
+
+func (r *run) expectsNoLoss() bool {
+	return expects(r, func(e format.Expectation) bool {
+		_, ok := expect.AsNoLoss(e)
+		return ok
+	})
+}
+
+// written reports whether the scenario has put records into the partition, on any cluster.
+func (r *run) written(tp format.TP) bool {
+	same := func(o format.TP) bool { return o.Topic == tp.Topic && o.Partition == tp.Partition }
+	return layout.HasStep(r, func(a *format.Produce) bool { return same(a.To) }) ||
+		slices.ContainsFunc(r.Layout().Scenario.Initial.Logs, func(l format.InitialLog) bool { return same(l.TP) && len(l.Batches) > 0 }) ||
+		layout.HasStep(r, func(a *format.Process) bool { return slices.Contains(a.To, tp.Topic) })
+}
+
+// cutOffFromProduction reports whether no new record reaches a partition on a cluster: production has left that cluster, or the one
+// from which its mirrors lead to it.
+func (r *run) cutOffFromProduction(at place) bool {
+	l, origin := r.Ledger(), at.cluster
+	pt := l.Seek(at.partition)
+	if pt == nil {
+		return false
+	}
+	topic := l.Topics[pt.Topic]
+	for range l.Clusters { // mirrors can form a ring
+		source, ok := l.Source(origin, topic.Mirror[origin])
+		if desired := topic.Desired[origin]; !ok || desired != record.WantMirroring && desired != record.WantPaused {
+			break
+		}
+		origin = source
+	}
+	left, back := l.ProductionLeft(at.partition, origin)
+	return left && !back
+}
+
+func (r *run) hadFault() bool {
+	return layout.HasStep(r, func(a *format.Fault) bool { return a.Plan.Fault.Kind != faults.Heal })
+}
