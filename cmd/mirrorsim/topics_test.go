@@ -44,7 +44,7 @@ mirror m from A to B
 }
 
 func TestLanguageTopicListsEveryWarning(t *testing.T) {
-	kinds := regexp.MustCompile(`(?m)^\t\w+ += "(.+?)"`).
+	kinds := regexp.MustCompile(`(?m)^\t\w+ +Kind += "(.+?)"`).
 		FindAllStringSubmatch(contentOf(t, "../../scenarios/diagnose/warnings/warning.go"), -1)
 	if len(kinds) == 0 {
 		t.Fatal("found no kinds of warning")

@@ -138,8 +138,8 @@ func (s *state) key() [2]uint64 {
 	if s.fell.turn == s.World.Turns()+1 {
 		mix(uint64(s.fell.node)<<8 | 4)
 	}
-	for i := range s.Due {
-		mix(uint64(s.Due[i].Kind)<<56 ^ uint64(s.Due[i].Line)<<40 ^ uint64(s.Due[i].At-now))
+	for i := range s.Faults.Due {
+		mix(uint64(s.Faults.Due[i].Kind)<<56 ^ uint64(s.Faults.Due[i].Line)<<40 ^ uint64(s.Faults.Due[i].At-now))
 	}
 	for _, f := range s.Result.Failures {
 		mix(uint64(f.Line) << 32)

@@ -39,7 +39,7 @@ func (o *order) saw(after *state) {
 		after.World.Now() == s.World.Now() &&
 		after.At.Next == s.At.Next &&
 		after.At.Phase == s.At.Phase &&
-		len(after.Due) == len(s.Due) &&
+		len(after.Faults.Due) == len(s.Faults.Due) &&
 		len(after.Result.Failures) == len(s.Result.Failures) &&
 		after.Suite().Fallen() == s.Suite().Fallen()
 }

@@ -1,6 +1,7 @@
 package runner
 
 import (
+	"fmt"
 	"iter"
 	"slices"
 
@@ -16,7 +17,7 @@ import (
 )
 
 // view shows a run under way to waits and expectations, by the scenario's names.
-type view struct{ *Execution }
+type view struct{ *judge }
 
 var _ format.View = view{}
 
@@ -252,4 +253,69 @@ func (v view) Violated(property string) (string, bool) {
 func (v view) Quiet() (string, bool) {
 	quiet, pending := v.Ledger().Quiet()
 	return pending, quiet
+}
+
+// Losses describes what the partitions of e have lost so far.
+func (v view) Losses(e format.NoLoss) []string { return v.LossesExcept(format.NoLossExcept{NoLoss: e}) }
+
+// LossesExcept describes what the partitions of e have lost so far, beyond its allowances.
+func (v view) LossesExcept(e format.NoLossExcept) []string {
+	return v.losses().Losses(e, v.Suite().Verdicts)
+}
+
+// OtherLosses counts and describes the lost records of e's partitions that no bound counts in its own category.
+func (v view) OtherLosses(e format.ReportIs) (n int64, losses []string) {
+	if !expect.BoundsRecords(e) {
+		return 0, nil
+	}
+	inForce := format.PerPartition(e, v)
+	for _, other := range v.Scenario.Expect {
+		if x, ok := other.Do.(format.ReportIs); ok && x != e && expect.BoundsRecords(x) && (!other.Calm || !v.perturbed()) {
+			inForce = append(inForce, format.PerPartition(x, v)...)
+		}
+	}
+	var bounds []format.ReportIs
+	for _, x := range inForce {
+		bounds = append(bounds, x.(format.ReportIs))
+	}
+	return v.losses().OtherLosses(e, bounds)
+}
+
+// SkippedByReset returns how many unread records a group has skipped through its reset policy.
+func (v view) SkippedByReset(group string, tp format.TP) int64 {
+	c, p := v.partition(tp)
+	return v.Ledger().SkippedByReset(v.Node[group], c, p)
+}
+
+// CheckResults returns what is wrong with a processor's results where production ends, unless e allows all of it.
+func (v view) CheckResults(e format.ExactlyOnce) error {
+	if !v.At.complete {
+		return nil
+	}
+	for _, x := range v.Ledger().ProcessorReports() {
+		if x.Client != v.Node[e.Client] {
+			continue
+		}
+		exceeded := []bool{len(x.NoResult) > e.NoResult, len(x.Several) > e.Several, len(x.NoInput) > e.NoInput, x.Unreadable != ""}
+		if !slices.Contains(exceeded, true) {
+			return nil
+		}
+		return format.Mismatch{Name: fmt.Sprint(exceeded)}.Errorf("%s", x.Summary())
+	}
+	return format.Mismatch{Kind: format.FoundNothing}.Errorf("%s has processed nothing, because no `process` step has started it", e.Client)
+}
+
+// processorActivity returns how many records the processors have read, and whether one has work left on a cluster.
+func (v view) processorActivity() (read int64, busy bool) {
+	for _, c := range v.Scenario.Clients {
+		if c.Kind == format.Processor {
+			read += v.Read(c.Name)
+		}
+	}
+	v.World.Waits(func(n id.Node, _ string) bool {
+		busy = slices.ContainsFunc(v.Scenario.Clients, func(c format.Client) bool { return c.Kind == format.Processor && v.Node[c.Name] == n })
+		return !busy
+	})
+	unfinished := func(x ledger.ProcessorReport) bool { return len(x.NoResult) > 0 || x.Undecided > 0 }
+	return read, busy || slices.ContainsFunc(v.Ledger().ProcessorReports(), unfinished)
 }

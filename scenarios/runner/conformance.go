@@ -16,15 +16,7 @@ type monitoredMachine struct {
 	inner   leader.Machine
 	monitor kiptext.Monitor
 	config  *leader.Config
-	run     *Execution
-}
-
-// monitored returns m under a monitor if the revision is one of the KIP's texts. A nil machine stays nil, for the host to report.
-func (r *Execution) monitored(m leader.Machine, revision string) leader.Machine {
-	if m == nil || !protocol.KIPLeader().Implements(revision) {
-		return m
-	}
-	return &monitoredMachine{inner: m, monitor: kiptext.NewMonitor(revision, &r.config), run: r}
+	run     *runState
 }
 
 func (m *monitoredMachine) Step(in leader.Input) leader.Output {
@@ -63,4 +55,12 @@ func (m *monitoredMachine) LastExchange() string {
 		return witness.LastExchange()
 	}
 	return ""
+}
+
+// monitored returns m under a monitor if the revision is one of the KIP's texts. A nil machine stays nil, for the host to report.
+func (s *runState) monitored(m leader.Machine, revision string) leader.Machine {
+	if m == nil || !protocol.KIPLeader().Implements(revision) {
+		return m
+	}
+	return &monitoredMachine{inner: m, monitor: kiptext.NewMonitor(revision, &s.config), run: s}
 }

@@ -27,38 +27,19 @@ func (w *watch) Breached(n id.Node, b assert.Breach) {
 	}
 }
 
-func (r *Execution) breached() bool { return r.watch().breach != nil }
-
 // Hung reports whether a leader under test gave no answer in time. Such a run is inconclusive.
 func (r *Result) Hung() bool { return r.Breach != nil && r.Breach.Hang }
 
-// leaseLeader puts the machines of the run and its forks under one lease, and under the monitor of the KIP's text. It must precede Boot.
-func (r *Execution) leaseLeader() *protocol.Lease {
-	lease := &protocol.Lease{}
-	if original := r.config.Leader; original != nil {
-		leased := *original
-		leased.New = func(rules kip1279.Revision) leader.Machine {
-			m := original.New(rules)
-			if tenant, ok := m.(protocol.Tenant); ok {
-				tenant.Join(lease)
-			}
-			return r.monitored(m, original.Revision)
-		}
-		r.config.Leader = &leased
-	}
-	return lease
-}
-
 // judgeContract adds the verdict on LeaderContract, if the run has a leader under test. After a breach only the earlier violations
 // stand, and every other property is undecided. After a hang all are.
-func (r *Execution) judgeContract(res *Result) {
-	if r.config.Leader == nil {
+func (s *runState) judgeContract(res *Result) {
+	if s.config.Leader == nil {
 		return
 	}
 	v := property.Verdict{Property: LeaderContract, Occasions: 1}
-	b := r.watch().breach
+	b := s.watch().breach
 	if b == nil {
-		if !r.watch().led {
+		if !s.watch().led {
 			v.Status, v.Occasions = property.NotExercised, 0
 		}
 		res.Verdicts = append(res.Verdicts, v)
@@ -71,12 +52,12 @@ func (r *Execution) judgeContract(res *Result) {
 			res.Verdicts[i] = b.verdicts[k]
 		}
 	}
-	message := strings.TrimSpace("on " + r.Names.Node(b.node) + ", " + b.Error())
+	message := strings.TrimSpace("on " + s.Names.Node(b.node) + ", " + b.Error())
 	if b.Hang {
 		v.Status, v.Why, res.Failures = property.Unknown, message, nil
 	} else {
 		v.Status, v.Count = property.Violated, 1
-		c := r.Cluster[b.node]
+		c := s.Cluster[b.node]
 		detail := symptom.Detail{Symptom: symptom.FailedAssertion, Cluster: c, Peer: c, Brokers: id.SetOf(b.node), Client: id.None,
 			Offset: -1, Epoch: -1, Key: -1, Transaction: -1}
 		v.Violations = []property.Violation{
@@ -84,4 +65,21 @@ func (r *Execution) judgeContract(res *Result) {
 		}
 	}
 	res.Verdicts, res.Breach = append(res.Verdicts, v), &b.Breach
+}
+
+// leaseLeader puts the machines of the run and its forks under one lease, and under the monitor of the KIP's text. It must precede Boot.
+func (s *runState) leaseLeader() *protocol.Lease {
+	lease := &protocol.Lease{}
+	if original := s.config.Leader; original != nil {
+		leased := *original
+		leased.New = func(rules kip1279.Revision) leader.Machine {
+			m := original.New(rules)
+			if tenant, ok := m.(protocol.Tenant); ok {
+				tenant.Join(lease)
+			}
+			return s.monitored(m, original.Revision)
+		}
+		s.config.Leader = &leased
+	}
+	return lease
 }

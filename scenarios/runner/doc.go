@@ -3,18 +3,19 @@
 //	design, err := runner.Choose(s, "hardened", nil)
 //	result, err := runner.Run(s, runner.Options{Protocol: design.Config})
 //
-// Searches step and fork a run through [Prepare] and [Execution].
+// It explains nothing. Whatever follows a run is an [Observer], which gets each event, a [Note] of each step, and a read-only [View].
+// Package diagnose is the observer that finds causes and warnings, and a runbook needs it for its verdict: see [Result.Diagnosed].
 //
-// This package steps, forks and performs the steps. Each other job has a package in internal or in scenarios/internal,
-// which sees the run through a handle:
+// Searches step and fork a run through [Prepare] and [Execution]. An Execution lets time pass, and leaves the rest to its parts:
 //
-//   - calls matches the steps' requests with their results.
-//   - effect says what a request has changed although it returned an error.
-//   - strike injects faults.
-//   - clock runs the retention checks, and skips idle time.
-//   - bound limits the work of a run, and says what keeps it from becoming idle.
-//   - live runs the liveness phase, the read-back, and the steps of a fork with a lasting fault.
-//   - expect says what a loss expectation covers.
-//   - situation says which state a refused or stuck step has met.
-//   - review and reuse find the warnings.
+//   - cursor is the place in the scenario, and what the run waits for.
+//   - performer turns steps into commands for the nodes. Package calls matches those with their results.
+//   - agenda has the ends of faults, and their delayed starts. Package strike injects them.
+//   - judge checks the expectations, and records each [Failure]. Package expect says what a loss expectation covers.
+//   - pacer turns the network's noise on and off, and skips idle time. Package clock runs its retention checks.
+//   - budget ends a run that has done too much work, as package bound measures it, or that the caller has stopped.
+//   - trials chooses the lasting outages that a fork tries. Package live runs those, and the liveness phase.
+//
+// The world sends each event to its watch, which has the checkers and everything else that follows from the history. A fork of the world
+// shares the watch until one of the two changes it.
 package runner

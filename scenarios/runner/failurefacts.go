@@ -23,22 +23,22 @@ func factsOfError(err error) Failure {
 }
 
 // factsOfUnmet returns the facts of an expectation that has just returned err.
-func (r *Execution) factsOfUnmet(e *format.Expect, err error) Failure {
+func (j *judge) factsOfUnmet(e *format.Expect, err error) Failure {
 	facts := factsOfError(err)
 	facts.Expect, facts.Line, facts.Text, facts.Actual = e, e.Line, e.String(), err.Error()
 	switch x := e.Do.(type) {
 	case format.ErrorIs:
-		code, _ := view{r}.Code(x.Step)
+		code, _ := j.view().Code(x.Step)
 		if x.Topic != "" {
-			code, _ = view{r}.TopicCode(x.Step, x.Topic)
+			code, _ = j.view().TopicCode(x.Step, x.Topic)
 		}
 		facts.Codes = []wire.Code{code}
 	case format.Holds:
-		facts.Found.Name = firstSymptom(r.Suite().Verdicts(), x.Property)
+		facts.Found.Name = firstSymptom(j.Suite().Verdicts(), x.Property)
 	case format.NoLoss:
-		r.addFirstLoss(&facts, format.NoLossExcept{NoLoss: x})
+		j.addFirstLoss(&facts, format.NoLossExcept{NoLoss: x})
 	case format.NoLossExcept:
-		r.addFirstLoss(&facts, x)
+		j.addFirstLoss(&facts, x)
 	}
 	return facts
 }
@@ -52,11 +52,11 @@ func firstSymptom(verdicts []property.Verdict, name string) string {
 }
 
 // addFirstLoss adds the partition of the first loss that e does not allow, and the categories of all.
-func (r *Execution) addFirstLoss(facts *Failure, e format.NoLossExcept) {
+func (j *judge) addFirstLoss(facts *Failure, e format.NoLossExcept) {
 	var categories []string
-	for i, b := range r.losses().Unallowed(e) {
+	for i, b := range j.losses().Unallowed(e) {
 		if i == 0 {
-			facts.Partitions, facts.Offset, facts.Reader = []format.TP{r.nameOf(b.Cluster, b.Partition)}, b.Offset, b.Reader
+			facts.Partitions, facts.Offset, facts.Reader = []format.TP{j.nameOf(b.Cluster, b.Partition)}, b.Offset, b.Reader
 		}
 		if name := b.Category.String(); !slices.Contains(categories, name) {
 			categories = append(categories, name)
@@ -66,14 +66,14 @@ func (r *Execution) addFirstLoss(facts *Failure, e format.NoLossExcept) {
 }
 
 // factsOfUnfinished returns the facts of a step that has just timed out.
-func (r *Execution) factsOfUnfinished(step *format.Step, found string) Failure {
+func (j *judge) factsOfUnfinished(step *format.Step, found string) Failure {
 	facts := factsOfError(nil)
 	switch condition := (Failure{Step: step}).Awaited(); condition.(type) {
 	case nil:
 	case format.Quiet:
-		facts.Partitions = r.firstUnsettled()
+		facts.Partitions = j.firstUnsettled()
 	default:
-		facts = factsOfError(r.guardedCheck(format.Now{Condition: condition}))
+		facts = factsOfError(j.view().guardedCheck(format.Now{Condition: condition}))
 	}
 	return facts.ofStep(step, found)
 }
@@ -86,9 +86,9 @@ func (f Failure) ofStep(step *format.Step, found string) Failure {
 
 // firstUnsettled returns the partition that keeps the run from being quiet, on the first cluster where its mirror is not at rest. If
 // there is no such cluster, it is the first one that has the partition.
-func (r *Execution) firstUnsettled() []format.TP {
+func (j *judge) firstUnsettled() []format.TP {
 	const noPartition = ^uint(0)
-	l := r.Ledger()
+	l := j.Ledger()
 	quiet, position := l.QuietFrom(0)
 	if _, same := l.QuietFrom(noPartition); quiet || same == noPartition { // a request is in flight
 		return nil
@@ -100,9 +100,9 @@ func (r *Execution) firstUnsettled() []format.TP {
 			continue
 		}
 		if !mirrorIsAtRest(l, c, pt.ID) {
-			return []format.TP{r.nameOf(c, pt.ID)}
+			return []format.TP{j.nameOf(c, pt.ID)}
 		}
-		settled = append(settled, r.nameOf(c, pt.ID))
+		settled = append(settled, j.nameOf(c, pt.ID))
 	}
 	return settled[:1]
 }
@@ -118,8 +118,4 @@ func mirrorIsAtRest(l *checkers.Ledger, c id.Cluster, p id.Partition) bool {
 		return l.State(c, p) == record.Stopped
 	}
 	return true
-}
-
-func (r *Execution) nameOf(c id.Cluster, p id.Partition) format.TP {
-	return format.TP{Cluster: r.Names.Cluster(c), Topic: r.layout.TopicName(p.Topic), Partition: int(p.Index)}
 }

@@ -89,6 +89,7 @@ func newStage(t *testing.T, set staging) *stage {
 	s.Execution = newRun(w, Options{Protocol: config, Choices: set.late.chooser(w),
 		Observers: []Observer{Listener(func(e *event.Event) { s.history = append(s.history, *e) })},
 		Deliver:   func(_ id.Duration, from, to id.Node, b wire.Body) { s.mail = append(s.mail, letter{from, to, b}) }})
+	s.At.Steps = parsed.Unroll()
 	if err := s.Boot(); err != nil {
 		t.Fatal(err)
 	}
@@ -151,13 +152,15 @@ func (s *stage) play(lines string) {
 	}
 	for _, due := range parsed.Unroll() {
 		if due.Step != nil {
-			s.until(never, s.dueAt(due.Step.When))
+			next := cursor{Steps: []format.Due{due}}
+			next.await(0, s.World.Now())
+			s.runUntil(next.Limit)
 			done := s.do(0, due.Step.Do)
 			if waits, ok := s.until(done.met, s.World.Now()+done.limit); !ok {
 				s.Fatalf("%s: %s", due.Step.Do.AppendText(nil), waits)
 			}
 		}
-		s.judge(due.Expect)
+		s.judge.check(due.Expect)
 	}
 	for _, f := range s.Result.Failures {
 		s.Fatalf("%s: %s", f.Text, f.Got)
@@ -167,7 +170,7 @@ func (s *stage) play(lines string) {
 // wait lets things happen, one input at a time, until met; for ten virtual minutes at most.
 func (s *stage) wait(what string, met func() bool) {
 	s.Helper()
-	_, ok := s.until(func(*Execution) (string, bool) { return "", met() }, s.World.Now()+stepLimit)
+	_, ok := s.until(func(view) (string, bool) { return "", met() }, s.World.Now()+stepLimit)
 	if !ok {
 		s.Fatalf("it never happens that %s", what)
 	}
@@ -175,7 +178,7 @@ func (s *stage) wait(what string, met func() bool) {
 
 // pass lets a span of time go by.
 func (s *stage) pass(d id.Duration) {
-	s.until(func(*Execution) (string, bool) { return "", false }, s.World.Now()+d)
+	s.until(func(view) (string, bool) { return "", false }, s.World.Now()+d)
 }
 
 // send has producer p write n records as one batch, and waits for nothing.

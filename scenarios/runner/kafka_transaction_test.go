@@ -126,7 +126,7 @@ func (s *stage) begin(act string) (await func()) {
 	begun := s.do(0, list[len(list)-1].Step.Do)
 	return func() {
 		s.Helper()
-		s.wait("this completes: "+act, func() bool { _, met := begun.met(s.Execution); return met })
+		s.wait("this completes: "+act, func() bool { _, met := begun.met(s.judge.view()); return met })
 	}
 }
 
@@ -275,7 +275,7 @@ func kafka17754(t *testing.T) {
 	s.complete("y")
 	s.pass(id.Second)
 	s.equal("log", batches(s.log("a0").Batches()), "data/0 commit/1 data/1 abort/2")
-	s.equal("records read", view{s.Execution}.Read("r"), int64(1))
+	s.equal("records read", s.judge.view().Read("r"), int64(1))
 }
 
 // A transaction to which nothing was added is aborted: by a producer whose request to add did not arrive, and behind a commit
@@ -363,7 +363,7 @@ func kip664(t *testing.T) {
 		s.play("produce p A/t-0 2")
 		s.pass(5 * id.Minute)
 		s.play("expect hanging A/t-0=1\nexpect lso A/t-0=3")
-		s.equal("records read", view{s.Execution}.Read("r"), int64(3))
+		s.equal("records read", s.judge.view().Read("r"), int64(3))
 		reports := s.Ledger().LossReports()
 		s.equal("reports", len(reports), 1)
 		s.equal("partition", reports[0].Partition, s.tp)

@@ -19,7 +19,7 @@ func kafka9835(t *testing.T) {
 	s.play("consume r A/t-0\nuntil read r=8\nexpect hw A/t-0=10")
 	s.play("produce p A/t-0 2 acks=1")
 	s.pass(id.Second)
-	s.equal("consumer's records", view{s.Execution}.Read("r"), int64(8))
+	s.equal("consumer's records", s.judge.view().Read("r"), int64(8))
 	s.equal("batches from 5 on", len(s.fetch("x", "a0", 5, 0).Batches), 3)
 	s.equal("batches from 8 on", len(s.fetch("x", "a0", 8, 0).Batches), 0)
 	s.equal("batches for the follower", len(s.fetch("a1", "a0", 10, 0).Batches), 3)
@@ -64,7 +64,7 @@ func kip320(t *testing.T) {
 	s.equal("without a policy", s.moves("r"), []string{"10@3 LOG_TRUNCATION"})
 	s.equal("with earliest", s.moves("s"), []string{"10@3"})
 	s.equal("with latest", s.moves("u"), []string{"10@3"})
-	s.equal("records read without a policy", view{s.Execution}.Read("r"), int64(12))
+	s.equal("records read without a policy", s.judge.view().Read("r"), int64(12))
 }
 
 // A consumer stands at 12 behind a record of epoch 3 and asks a broker that believes to lead epoch 2 and knows of no epoch

@@ -9,7 +9,7 @@ import (
 
 // keepOn returns the offsets that "compact keep=" keeps on one broker. The list describes the leader's log, so a replica that has not
 // copied the leader's newest value of a key also keeps its own newest one.
-func (r *Execution) keepOn(broker id.Node, p id.Partition, keep []int64) []int64 {
+func (r *performer) keepOn(broker id.Node, p id.Partition, keep []int64) []int64 {
 	l := r.Ledger()
 	own := l.Log(broker, p)
 	if keep == nil || own == nil {

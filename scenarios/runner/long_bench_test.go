@@ -126,7 +126,7 @@ func newLong(b *testing.B, first string, judge func(ledger.Topology) func(*event
 			x.tell()
 		}
 	})
-	x.audience = audience{View{x.Execution}, []Observer{listener}}
+	x.audience = audience{x.view(), []Observer{listener}}
 	if err := x.Boot(); err != nil {
 		b.Fatal(err)
 	}

@@ -22,21 +22,6 @@ type stayNoise struct {
 	wakesAt id.Duration // 0 unless the brokers are booting
 }
 
-// bootNetwork returns the network with which the world starts.
-func (r *Execution) bootNetwork() sim.Network {
-	if r.Settings.Settle == 0 {
-		return r.Options.Net
-	}
-	r.noise.wakesAt = max(bootTrips*r.Settings.LatencyInside, 1)
-	return sim.Network{}
-}
-
-// SetNetwork gives the rest of the run another network than that of its options.
-func (r *Execution) SetNetwork(net sim.Network) {
-	r.noise.wakesAt = 0
-	r.World.SetNetwork(net)
-}
-
 // stepBegins makes a silenced network noisy again. Only the network of a generated run is ever silenced.
 func (n *stayNoise) stepBegins(w *sim.World, net sim.Network, generated bool) {
 	if n.resting {

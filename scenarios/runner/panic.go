@@ -182,15 +182,15 @@ func (m *guardedMachine) LastExchange() string {
 }
 
 // guardedMet evaluates a condition, which may be of the caller's type.
-func (r *Execution) guardedMet(c format.Condition) (waits string, met bool) {
-	defer guard(func() (string, string) { return "`until " + string(c.AppendText(nil)) + "`", r.viewText() })
-	return c.Met(view{r})
+func (v view) guardedMet(c format.Condition) (waits string, met bool) {
+	defer guard(func() (string, string) { return "`until " + string(c.AppendText(nil)) + "`", v.viewText() })
+	return c.Met(v)
 }
 
 // guardedCheck evaluates an expectation, which may be of the caller's type.
-func (r *Execution) guardedCheck(e format.Expectation) error {
-	defer guard(func() (string, string) { return "`expect " + string(e.AppendText(nil)) + "`", r.viewText() })
-	return e.Check(view{r})
+func (v view) guardedCheck(e format.Expectation) error {
+	defer guard(func() (string, string) { return "`expect " + string(e.AppendText(nil)) + "`", v.viewText() })
+	return e.Check(v)
 }
 
-func (r *Execution) viewText() string { return fmt.Sprint("the view of the run at ", r.World.Now()) }
+func (v view) viewText() string { return fmt.Sprint("the view of the run at ", v.World.Now()) }

@@ -10,6 +10,7 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
+	"mirrorsim/scenarios/internal/strike"
 	"mirrorsim/sim/choice"
 )
 
@@ -80,9 +81,9 @@ func TestRunsFork(t *testing.T) {
 // What a fork is to do later is no matter of its original's, even where both have it in order in the same memory.
 func TestForksEndTheirOwnFaults(t *testing.T) {
 	r := begun(t, 1, 100)
-	r.Due = slices.Grow(r.Due[:0:0], 8)
+	r.Faults.Due = slices.Grow(r.Faults.Due[:0:0], 8)
 	later := func(r *Execution, minute id.Duration) {
-		r.after(minute*id.Minute, faults.Pause, id.None, func(*Execution) {})
+		r.struck().After(minute*id.Minute, faults.Pause, id.None, func(strike.Run) {})
 	}
 	for _, minute := range []id.Duration{1, 2, 4, 5} {
 		later(r, minute)
@@ -91,7 +92,7 @@ func TestForksEndTheirOwnFaults(t *testing.T) {
 	later(f, 3)
 	later(r, 3)
 	var got []id.Duration
-	for _, x := range f.Due {
+	for _, x := range f.Faults.Due {
 		got = append(got, (x.At-f.World.Now())/id.Minute)
 	}
 	if !slices.Equal(got, []id.Duration{1, 2, 3, 4, 5}) {

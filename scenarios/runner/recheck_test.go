@@ -26,7 +26,7 @@ func TestIsQuietAgreesWithQuiet(t *testing.T) {
 			} else {
 				busyTurns++
 			}
-			if r.quietHint > 0 {
+			if r.At.quietHint > 0 {
 				resumedTurns++
 			}
 		}
@@ -41,7 +41,7 @@ func checkQuiet(t *testing.T, r *Execution, seed uint64) bool {
 	t.Helper()
 	l := r.Ledger()
 	want, why := l.Quiet()
-	if got := r.isQuiet(); got != want {
+	if got := r.judge.view().isQuiet(); got != want {
 		t.Fatalf("seed %d at %v: isQuiet() = %v, but Quiet() = %v, %q", seed, r.World.Now(), got, want, why)
 	}
 	count := uint(len(l.Index))

@@ -79,7 +79,7 @@ func firstDifference(t *testing.T, a, b *format.Scenario, o Options) int {
 	t.Helper()
 	var histories [2][]string
 	for i, s := range []*format.Scenario{a, b} {
-		o = o.With(Listener(func(e *event.Event) { histories[i] = append(histories[i], fmt.Sprintf("%x", e.Mix(0))) }))
+		o.Observers = []Observer{Listener(func(e *event.Event) { histories[i] = append(histories[i], fmt.Sprintf("%x", e.Mix(0))) })}
 		if _, err := Run(s, o); err != nil {
 			t.Fatal(err)
 		}

@@ -10,7 +10,7 @@ import (
 
 // request is the request of an admin that an act stands for, the cluster whose admin sends it, and how many results the
 // history has of it: one for each topic, or one. It is nil for an act of another kind.
-func (r *Execution) request(a format.Act) (c id.Cluster, request wire.Body, results int) {
+func (r *performer) request(a format.Act) (c id.Cluster, request wire.Body, results int) {
 	switch a := a.(type) {
 	case *format.Operate:
 		return r.operate(a)
@@ -75,7 +75,7 @@ func (r *Execution) request(a format.Act) (c id.Cluster, request wire.Body, resu
 	return 0, nil, 0
 }
 
-func (r *Execution) resetOffset(a *format.ResetOffset, epoch int32) (id.Cluster, wire.Body, int) {
+func (r *performer) resetOffset(a *format.ResetOffset, epoch int32) (id.Cluster, wire.Body, int) {
 	c, p := r.partition(a.Partition)
 	return c, &wire.OffsetCommitRequest{Group: record.Group{Client: r.Node[a.Client], Name: a.Client}, Generation: -1, Partition: p,
 		Offset: a.To, Epoch: epoch, Origin: record.CommitAdmin, Expected: wire.AnyVersion}, 1
@@ -87,7 +87,7 @@ var actions = [...]wire.MirrorAction{format.StartTopics: wire.StartMirrorTopics,
 // operate is a request for topics of a mirror. A start names the source's topics, other requests those of the destination, under
 // their names at that time. A topic that stands on one side only has the id that it has there. A stop by patterns alone has one
 // result.
-func (r *Execution) operate(a *format.Operate) (id.Cluster, wire.Body, int) {
+func (r *performer) operate(a *format.Operate) (id.Cluster, wire.Body, int) {
 	m, c := r.mirrorOf(a.Mirror)
 	req := &wire.MirrorTopicsRequest{Action: actions[a.Request], Mirror: m, Patterns: a.Patterns, Client: id.None}
 	x := r.Scenario.FindMirror(a.Mirror)
@@ -105,21 +105,21 @@ func (r *Execution) operate(a *format.Operate) (id.Cluster, wire.Body, int) {
 }
 
 // sourceOf is the cluster that a mirror leads from now, and as its statement says while there is none.
-func (r *Execution) sourceOf(m *format.Mirror) string {
+func (r *performer) sourceOf(m *format.Mirror) string {
 	if c, ok := r.Ledger().Source(r.clusterOf(m.To), r.mirror[m.Name]); ok {
 		return r.Names.Cluster(c)
 	}
 	return m.From
 }
 
-func (r *Execution) topicsOn(cluster string, names []string) (list []id.Topic) {
+func (r *performer) topicsOn(cluster string, names []string) (list []id.Topic) {
 	for _, name := range names {
 		list = append(list, r.topicOn(cluster, name))
 	}
 	return list
 }
 
-func (r *Execution) elect(a *format.Elect) (id.Cluster, wire.Body, int) {
+func (r *performer) elect(a *format.Elect) (id.Cluster, wire.Body, int) {
 	c, p := r.partition(a.Partition)
 	if a.Coordinator.Name != "" {
 		p = r.statePartition(a.Coordinator, c, p)
@@ -131,11 +131,31 @@ func (r *Execution) elect(a *format.Elect) (id.Cluster, wire.Body, int) {
 	return c, req, 1
 }
 
-func (r *Execution) reassign(a *format.Reassign) (id.Cluster, wire.Body, int) {
+func (r *performer) reassign(a *format.Reassign) (id.Cluster, wire.Body, int) {
 	c, p := r.partition(a.Partition)
 	req := &wire.AlterPartitionReassignmentsRequest{Partition: p, Client: id.None}
 	for _, name := range a.To {
 		req.Replicas = append(req.Replicas, r.Node[name])
 	}
 	return c, req, 1
+}
+
+// anotherTopic is what a create-topics step asks for. Only the first one for an absent topic asks for that of the statement:
+// behind it, and where the topic is there when the run begins, the name may stand for a topic that was deleted.
+func (r *performer) anotherTopic(c id.Cluster, t *format.Topic) wire.NewTopic {
+	at := topicOn{c, t.Name}
+	made := r.newTopic(c, t)
+	if len(t.Assign) == 0 {
+		made.Replicas, made.ReplicationFactor = nil, t.Replicas
+	}
+	n := r.created[at]
+	r.created[at]++
+	if t.Absent {
+		n--
+	}
+	if n >= 0 {
+		made.Record.Topic = r.again[at][n]
+		made.Configs = configRecords(t, made.Record.Topic)
+	}
+	return made
 }

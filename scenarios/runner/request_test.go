@@ -108,7 +108,7 @@ func TestRequests(t *testing.T) {
 			if err := r.Boot(); err != nil {
 				t.Fatal(err)
 			}
-			cluster, request, results := r.request(s.Steps[0].Do)
+			cluster, request, results := r.performer.request(s.Steps[0].Do)
 			if d := cmp.Diff([]any{c.cluster, c.request, c.results}, []any{cluster, request, results}); d != "" {
 				t.Errorf("cluster, request, results (-want +got)\n%s", d)
 			}

@@ -16,8 +16,6 @@ import (
 	"mirrorsim/scenarios/internal/calls"
 	"mirrorsim/scenarios/internal/clock"
 	"mirrorsim/scenarios/internal/measure"
-	"mirrorsim/scenarios/internal/operands"
-	"mirrorsim/scenarios/runner/internal/bound"
 	"mirrorsim/scenarios/runner/internal/live"
 	"mirrorsim/sim"
 	"mirrorsim/sim/choice"
@@ -131,6 +129,8 @@ func Run(s *format.Scenario, o Options) (_ *Result, err error) {
 
 // Boot makes the world.
 func (r *Execution) Boot() error {
+	r.performer, r.judge, r.trials = newPerformer(r), newJudge(&r.runState), trials{&r.runState, uint32(r.Options.Net.Outage)}
+	r.pacer, r.budget = newPacer(&r.runState, &r.Options), newBudget(&r.runState, &r.Options)
 	chooser := r.Options.Choices
 	if chooser == nil {
 		chooser = choice.Replay(r.Scenario.Schedule, &r.Result.Unused)
@@ -146,14 +146,12 @@ func (r *Execution) Boot() error {
 		reach:   measure.NewReaching(r.Brokers),
 		cost:    measure.NewCosting(r.Cluster),
 		cluster: r.Cluster,
-		settles: !r.Options.Lean && r.countsSkips(),
+		settles: !r.Options.Lean && r.judge.countsSkips(),
 		clock:   clock.NewClock(r.layout),
 		calls:   calls.New(len(r.boots)),
 		listen:  r.audience.listener(),
 		layout:  r.layout,
 	}
-	r.created = map[topicOn]int{}
-	r.meter = bound.NewMeter(handle{r}.class())
 	w.invariants = startInvariants(r.Options.Invariants)
 	if r.Options.CrossCheck {
 		w.cross = linearize.NewCrossCheck(r.topology())
@@ -163,31 +161,21 @@ func (r *Execution) Boot() error {
 		c, partition := r.wiring.partition(x.TP)
 		w.clock.AddInitialOffset(clock.Group{Cluster: c, Client: r.Node[x.Group]}, partition)
 	}
-	r.World = sim.New(sim.Spec{Boot: r.boots, Cluster: r.Cluster, Choices: choice.NewSource(chooser), Net: r.bootNetwork(),
+	r.World = sim.New(sim.Spec{Boot: r.boots, Cluster: r.Cluster, Choices: choice.NewSource(chooser), Net: r.pacer.bootNetwork(),
 		Deliver: r.Options.Deliver, Tap: r.Options.Tap, Monitor: w, Disks: disks, Past: past,
 		LatencyInside: r.Settings.LatencyInside, LatencyBetween: r.Settings.LatencyBetween,
 		Quantum: r.Settings.TimerQuantum, Lead: r.Settings.TimerLead})
 	w.calls = calls.New(len(r.boots)) // requests in the past belong to no step
 	r.World.SetHost(r)
-	r.World.SetMeter(handle{r})
-	r.large = isLarge(r.Scenario) || r.Options.asIfLarge
-	r.shiftTimers()
+	r.World.SetMeter(&r.budget)
+	r.pacer.shiftTimers()
 	if disks == nil && !r.Options.Lean {
-		live.Declare(handle{r})
+		live.Declare(r.live())
 	} else {
-		live.DeclareIncludedTopics(handle{r})
+		live.DeclareIncludedTopics(r.live())
 	}
 	return nil
 }
-
-// watch is to be read only: a fork may share it.
-func (r *Execution) watch() *watch { return r.World.Monitor().(*watch) }
-
-// Ledger returns the facts of the run so far. It is read-only.
-func (r *Execution) Ledger() *checkers.Ledger { return r.watch().suite.Ledger() }
-
-// watchToChange is the watch for what the run itself notes there.
-func (r *Execution) watchToChange() *watch { return r.World.MonitorToChange().(*watch) }
 
 // Finish has every replica report its state and every client close what it has open, and asks for the verdicts.
 func (r *Execution) Finish() {
@@ -229,52 +217,8 @@ func (r *Execution) Finish() {
 		v, counts := cross.Verdict(res.Events)
 		res.Verdicts, res.Crossed, res.Pictures = append(res.Verdicts, v), counts, cross.Pictures()
 	}
-	r.judgeLossesAtEnd() // some checkers report only now
+	r.judge.checkLossesAtEnd() // some checkers report only now
 	r.judgeContract(res)
-	r.judgeBound(res)
+	r.budget.correctVerdicts(res)
 	r.audience.end()
 }
-
-// judge judges expectations at the present moment.
-func (r *Execution) judge(list []*format.Expect) {
-	for _, e := range list {
-		outcome := Met
-		if e.Calm && r.perturbed() {
-			outcome = Skipped
-		} else if err := r.guardedCheck(e.Do); err != nil {
-			outcome = Unmet
-			r.fail(r.factsOfUnmet(e, err))
-			r.doubtLastFailure(e)
-		}
-		r.audience.tell(Judged{e, outcome})
-	}
-}
-
-// recentRefusals is how many refusals a failure keeps, the last ones before it.
-const recentRefusals = 3
-
-// fail records that a statement has failed.
-func (r *Execution) fail(f Failure) {
-	if r.breached() || r.abandoned() { // the run was cut short, so this says nothing
-		return
-	}
-	f = r.inContext(f)
-	r.audience.tell(Failed{f})
-	r.Result.Failures = append(r.Result.Failures, f)
-}
-
-// inContext returns f with its operands and the recent refusals.
-func (r *Execution) inContext(f Failure) Failure {
-	refused := r.refusals()
-	f.Got, f.Refused = f.Actual, refused[max(len(refused)-recentRefusals, 0):]
-	f.Partitions = append(f.Partitions, operands.Of(f.Do()).Partitions...)
-	for _, x := range f.Refused {
-		f.Codes = append(f.Codes, x.Code)
-	}
-	return f
-}
-
-// refusals returns those of the run so far.
-func (r *Execution) refusals() []calls.Refusal { return r.watch().calls.Refusals(r.layout) }
-
-func (r *Execution) perturbed() bool { return View{r}.Perturbed() }

@@ -1,10 +1,13 @@
 package runner
 
 import (
+	"slices"
+
 	"mirrorsim/model/broker"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/clock"
+	"mirrorsim/scenarios/internal/expect"
 )
 
 // followUp is the time that the nodes get to finish what a timer has begun.
@@ -17,53 +20,58 @@ func (r *Execution) settle() {
 		return
 	}
 	r.idleUntil(r.World.Now() + r.Settings.MetadataRefresh + followUp)
-	if at, pending := r.watchToChange().clock.PendingCheck(handle{r}); pending {
+	if at, pending := r.pacer.pendingCheck(); pending {
 		r.idleUntil(at + followUp)
 	}
 	for range broker.ExitTimers() { // one such timer can arm another
-		if at, pending := r.lastExit(); pending {
+		if at, pending := r.pacer.lastExit(); pending {
 			r.idleUntil(at + r.Settings.BrokerSession + followUp)
 		}
 	}
-	r.judgeSettled()
-}
-
-// lastExit returns when the last of the brokers' armed exit timers fires.
-func (r *Execution) lastExit() (last id.Duration, pending bool) {
-	for n := range id.Node(r.Brokers) {
-		for _, timer := range broker.ExitTimers() {
-			if at, armed := r.World.Due(n, timer); armed {
-				last, pending = max(last, at), true
-			}
-		}
-	}
-	return last, pending
+	r.judge.checkSettled()
 }
 
 // idleUntil lets time pass without a step.
 func (r *Execution) idleUntil(at id.Duration) {
 	r.At.Limit = at
-	for !r.stopped() && r.elapseSkippingPolls(clock.Never) {
+	for !r.budget.spent() && r.elapseSkippingPolls(clock.Never) {
 	}
 }
 
-// judgeSettled checks the final lines about configs and ACLs again, because a sync can undo them. The other final lines have been judged
-// where they stand. Those that are still true also accept the harm that they show now.
-func (r *Execution) judgeSettled() {
-	for _, e := range r.At.Steps[len(r.At.Steps)-1].Expect {
-		skipped := e.Calm && r.perturbed()
-		if skipped || r.Result.HasFailed(e) {
-			r.audience.tell(JudgedAgain{e, skipped})
-			continue
+// settleReaders goes on after the last step until every group, and every consumer with from=, has shown where it reads. It waits for at
+// most expect.SettleLimit.
+func (r *Execution) settleReaders() {
+	if !r.watch().settles || r.InLivenessPhase() { // that phase has waited for them already
+		return
+	}
+	if hasSeek(r.Scenario) || slices.ContainsFunc(r.Scenario.Clients, func(c format.Client) bool { return c.Kind.HasGroup() }) {
+		r.runUntil(r.World.Now()) // a consume step completes before its client has received the command
+	}
+	for limit := r.World.Now() + expect.SettleLimit; len(r.watch().readers.Unsettled()) > 0 && !r.budget.spent() && r.Elapse(limit); {
+	}
+	for _, x := range r.watch().readers.Unsettled() {
+		r.audience.tell(ReaderUnsettled{x})
+	}
+}
+
+// settleProcessors goes on after the last step until the processors have nothing left to do, for at most expect.SettleLimit. That is so
+// once none of them waits for anything, or has read anything for a second.
+func (r *Execution) settleProcessors() {
+	isProcessor := func(c format.Client) bool { return c.Kind == format.Processor }
+	settles := r.Settings.Settle == 1 && slices.ContainsFunc(r.Scenario.Clients, isProcessor)
+	if !settles && !slices.ContainsFunc(r.Scenario.Expect, isExactlyOnce) {
+		return
+	}
+	before := int64(-1)
+	for end := r.World.Now() + expect.SettleLimit; r.World.Now() < end; {
+		read, busy := r.judge.view().processorActivity()
+		if read == before && !busy {
+			return
 		}
-		switch e.Do.(type) {
-		case format.ConfigIs, format.AclIs:
-			if err := r.guardedCheck(e.Do); err != nil {
-				f := r.factsOfUnmet(e, err)
-				f.Actual = "it held after the last step, but once the run had settled, " + f.Actual
-				r.fail(f)
-			}
+		before = read
+		from := r.World.Now()
+		if r.runUntil(from + id.Second); r.World.Now() == from { // the run has been cut short
+			return
 		}
-		r.audience.tell(JudgedAgain{Expect: e})
 	}
 }

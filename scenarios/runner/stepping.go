@@ -1,9 +1,7 @@
 package runner
 
 import (
-	"mirrorsim/checkers"
 	"mirrorsim/checkers/property"
-	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
 )
 
@@ -25,30 +23,23 @@ func Prepare(s *format.Scenario, o Options) (*Execution, error) {
 	if err != nil {
 		return nil, err
 	}
+	if o.History != nil {
+		t := w.topology()
+		o.History.Begin(&t, w.roles)
+		o = o.With(Listener(o.History.Event))
+	}
 	r := newRun(w, o)
 	r.Result.OutOfScope = skipped
 	if s.Class != format.Exempt || s.RulesOutHarm() {
 		r.Result.Diagnosed = property.Unknown
 	}
-	if o.History != nil {
-		t := r.topology()
-		o.History.Begin(&t, r.roles)
-		o = o.With(Listener(o.History.Event))
-	}
-	r.audience = audience{View{r}, o.Observers}
 	r.audience.tell(Prepared{})
 	return r, nil
 }
 
-// Suite returns the run's checkers. It is read-only because forks may share it.
-func (r *Execution) Suite() *checkers.Suite { return r.watch().suite }
-
-// InLivenessPhase reports whether the liveness phase has begun.
-func (r *Execution) InLivenessPhase() bool { return r.watch().cover.Over }
-
 // Observe replaces the observers of a booted run, such as a fork.
 func (r *Execution) Observe(observers ...Observer) {
-	r.audience = audience{View{r}, observers}
+	r.audience = audience{r.view(), observers}
 	r.watchToChange().listen = r.audience.listener()
 }
 
@@ -57,16 +48,8 @@ func (r *Execution) ResultSoFar() *Result {
 	_, events, _ := r.World.Count()
 	res := &Result{Verdicts: r.Suite().Verdicts(), Events: events, Names: &r.Names, points: r.watch().points, cluster: r.Cluster}
 	r.judgeContract(res)
-	r.judgeBound(res)
+	r.budget.correctVerdicts(res)
 	return res
-}
-
-// NextOwn is when the run does something by itself, if nothing happens before.
-func (r *Execution) NextOwn() id.Duration {
-	if len(r.Due) > 0 && r.Due[0].At < r.At.Limit {
-		return min(r.Due[0].At, r.nextCheck())
-	}
-	return min(r.At.Limit, r.nextCheck())
 }
 
 // properties are those that a run is judged by; none means all. Of an explored run noHotLoop is not asked: between two ticks no

@@ -18,6 +18,7 @@ import (
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/strike"
 	"mirrorsim/sim"
 	"mirrorsim/sim/choice"
 )
@@ -90,7 +91,7 @@ func (x *transactions) end(cluster id.Cluster, commit bool) wire.Code {
 	n := len(x.events)
 	x.World.Inject(x.Node["x"], &wire.TransactionCommand{Cluster: cluster, Commit: commit})
 	at := -1
-	x.until(func(*Execution) (string, bool) {
+	x.until(func(view) (string, bool) {
 		at = slices.IndexFunc(x.events[n:], func(e event.Event) bool { return e.Kind == event.TransactionReturned })
 		return "", at >= 0
 	}, x.World.Now()+5*id.Minute)
@@ -101,7 +102,7 @@ func (x *transactions) end(cluster id.Cluster, commit bool) wire.Code {
 }
 
 func (x *transactions) pass(d id.Duration) {
-	x.until(func(*Execution) (string, bool) { return "", false }, x.World.Now()+d)
+	x.until(func(view) (string, bool) { return "", false }, x.World.Now()+d)
 }
 
 // log is what a replica holds by the history.
@@ -286,7 +287,7 @@ func transactUnderFaults(t *testing.T, seed uint64) {
 		if down != id.None && draw.IntN(2) == 0 {
 			x.World.Restart(down)
 		} else if down != id.None {
-			x.after(30*id.Second, faults.Crash, id.None, func(*Execution) { x.World.Restart(down) })
+			x.struck().After(30*id.Second, faults.Crash, id.None, func(strike.Run) { x.World.Restart(down) })
 		}
 		commit := draw.IntN(3) > 0
 		code := x.end(0, commit)

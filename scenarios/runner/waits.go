@@ -9,11 +9,10 @@ import (
 )
 
 // Waits returns what each node waits for, as "NODE says: WHAT".
-func (v View) Waits() []string {
-	r := v.r
+func (r reader) Waits() []string {
 	var list []string
-	r.World.Waits(func(n id.Node, what string) bool {
-		list = append(list, r.Names.Node(n)+" says: "+r.withNodes(r.Names.Request(what)))
+	r.s.World.Waits(func(n id.Node, what string) bool {
+		list = append(list, r.s.Names.Node(n)+" says: "+r.s.withNodes(r.s.Names.Request(what)))
 		return true
 	})
 	return list
@@ -23,12 +22,12 @@ func (v View) Waits() []string {
 var nodeNumber = regexp.MustCompile(`\bnode ?(\d+)\b`)
 
 // withNodes is what a node says, with the names of the nodes of which it speaks.
-func (r *Execution) withNodes(what string) string {
+func (w *wiring) withNodes(what string) string {
 	return nodeNumber.ReplaceAllStringFunc(what, func(word string) string {
 		n, err := strconv.ParseUint(strings.TrimLeft(word, "node "), 10, 8)
-		if err != nil || int(n) >= len(r.Names.Nodes) {
+		if err != nil || int(n) >= len(w.Names.Nodes) {
 			return word
 		}
-		return r.Names.Node(id.Node(n))
+		return w.Names.Node(id.Node(n))
 	})
 }

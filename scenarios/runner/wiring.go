@@ -11,6 +11,7 @@ import (
 	"mirrorsim/model/controller"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
+	"mirrorsim/model/metadata"
 	"mirrorsim/model/node"
 	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
@@ -423,4 +424,10 @@ func (w *wiring) topicOn(cluster, name string) id.Topic {
 // mirrorOf is the mirror that ref names and its destination cluster.
 func (w *wiring) mirrorOf(ref format.MirrorRef) (id.Mirror, id.Cluster) {
 	return w.mirror[ref.Name], w.clusterOf(w.Scenario.FindMirror(ref).To)
+}
+
+// statePartition is the partition of __mirror_state on c that holds the mirror's entries of p.
+func (w *wiring) statePartition(ref format.MirrorRef, c id.Cluster, p id.Partition) id.Partition {
+	n := uint16(w.internalTopic(c, format.StateTopic).Partitions)
+	return id.Partition{Topic: w.topic[topicOn{c, format.StateTopic}], Index: metadata.Coordinator(ref.Name, p, n)}
 }

@@ -250,7 +250,7 @@ func (d *dooming) turnAtPoint(nth int, r *runner.Execution, turn *turning, c cho
 func (d *dooming) anew(f *runner.Execution) {
 	f.SetNetwork(d.noise)
 	if d.options.FaultsEnd {
-		f.FaultsEnd = true
+		f.Faults.Ended = true
 		f.World.Disarm()
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"mirrorsim/scenarios/diagnose/warnings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/verdict"
 )
 
 // timedRunbook reads a file of testdata/time. edits are pairs of old and new text.
@@ -94,16 +95,32 @@ func TestSyncsInSkippedTimeAreCounted(t *testing.T) {
 	}
 }
 
+// hintedRuns runs a runbook on the default schedule and under some seeds. The problem of each failed run has its hint.
+func hintedRuns(t *testing.T, name string, seeds int) []*verdict.Run {
+	t.Helper()
+	s := timedRunbook(t, name)
+	design, err := runner.Choose(s, "", nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	plan := verdict.Plan{Name: name, Scenario: s, Design: design, Seeds: &seeds}
+	runs, err := plan.Run(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, x := range runs {
+		plan.Judge([]*verdict.Run{x}).AddHints(t.Context())
+	}
+	return runs
+}
+
 func TestAFailureThatNeedsAPhaseIsFoundAndSaysSo(t *testing.T) {
 	for name, timer := range map[string]string{"retention-phase": "retention check on west", "sync-phase": "metadata sync on west"} {
-		checks, err := runner.Verify(t.Context(), name, timedRunbook(t, name), nil, 5)
-		if err != nil {
-			t.Fatal(err)
-		}
+		checks := hintedRuns(t, name, 5)
 		if checks[0].Problem != "" {
 			t.Errorf("%s fails on the default schedule: %s", name, checks[0].Problem)
 		}
-		failed := slices.DeleteFunc(checks, func(c runner.Check) bool { return c.Problem == "" })
+		failed := slices.DeleteFunc(checks, func(c *verdict.Run) bool { return c.Problem == "" })
 		if len(failed) == 0 {
 			t.Errorf("%s passes under 5 seeds", name)
 		}
@@ -116,11 +133,7 @@ func TestAFailureThatNeedsAPhaseIsFoundAndSaysSo(t *testing.T) {
 }
 
 func TestAFailureUnderEveryPhaseBlamesNone(t *testing.T) {
-	checks, err := runner.Verify(t.Context(), "horizon-raised", timedRunbook(t, "horizon-raised"), nil, 2)
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, c := range checks {
+	for _, c := range hintedRuns(t, "horizon-raised", 2) {
 		if c.Problem == "" || strings.Contains(c.Problem, "timer") {
 			t.Errorf("%s: %q", c.Command, c.Problem)
 		}

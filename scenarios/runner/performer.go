@@ -2,51 +2,37 @@ package runner
 
 import (
 	"fmt"
+	"maps"
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
-	"mirrorsim/model/metadata"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/calls"
 	"mirrorsim/scenarios/internal/layout"
-	"mirrorsim/scenarios/internal/strike"
-	"mirrorsim/scenarios/runner/internal/live"
 )
 
-// condition tells whether something is so in a run by now; if not, it says in words what is so instead. It works on the run that
-// it is given: that may be a fork of the one in which it was made.
-type condition func(*Execution) (string, bool)
+// performer turns the steps of clients and operators into commands for the nodes.
+type performer struct {
+	*runState
+	judge *judge
+	clock interface{ runUntil(id.Duration) } // some steps last until the nodes have handled their commands
 
-var (
-	always condition = func(*Execution) (string, bool) { return "", true }
-	never  condition = func(*Execution) (string, bool) { return "", false }
-	quiet  condition = func(r *Execution) (string, bool) { return view{r}.Quiet() }
-)
-
-// done says when an act has completed, and how long that may take.
-type done struct {
-	met   condition
-	holds func(*Execution) bool // met without the cost of its message; may be nil
-	cond  format.Condition      // of an until step; nil for any other
-	limit id.Duration
-
-	orGoOn bool // one that has not completed by then is no failure
-	atRest bool // the run need not go on behind it
-
-	recheckAt uint64                 // the condition is known to be false while the history has fewer events
-	obstacle  func(format.View) bool // the condition is known to be false while this is true; may be nil
+	created map[topicOn]int // create-topics steps so far
 }
 
-var (
-	atOnce    = done{met: always}
-	onceQuiet = done{met: quiet, holds: (*Execution).isQuiet}
-)
+func newPerformer(r *Execution) performer {
+	return performer{runState: &r.runState, judge: &r.judge, clock: r, created: map[topicOn]int{}}
+}
+
+func (r *performer) fork(into *Execution) performer {
+	return performer{runState: &into.runState, judge: &into.judge, clock: into, created: maps.Clone(r.created)}
+}
 
 // do begins an act and says when it has completed.
-func (r *Execution) do(step int, a format.Act) done {
+func (r *performer) do(step int, a format.Act) done {
 	switch a := a.(type) {
 	case *format.Produce:
 		return r.produce(step, a)
@@ -62,11 +48,8 @@ func (r *Execution) do(step int, a format.Act) done {
 		return r.conclude(step, a.Client, a.On, false)
 	case *format.Abort:
 		return r.conclude(step, a.Client, a.On, false)
-	case *format.Fault:
-		strike.Step(handle{r}, a, r.watchFault())
-		return atOnce
 	case *format.Until:
-		met := func(r *Execution) (string, bool) { return r.guardedMet(a.Cond) }
+		met := func(v view) (string, bool) { return v.guardedMet(a.Cond) }
 		return done{met: met, holds: predicate(a.Cond), cond: a.Cond, limit: a.Limit(), orGoOn: a.OrGoOn}
 	case *format.Wait:
 		return done{met: never, limit: a.For, orGoOn: true}
@@ -81,9 +64,6 @@ func (r *Execution) do(step int, a format.Act) done {
 			r.World.Report(r.admin[r.clusterOf(a.On)], typed.ProductionNamed{Topic: topic}.Pack())
 		}
 		return atOnce
-	case *format.Live:
-		live.Step(handle{r}, a)
-		return done{met: always, atRest: true}
 	}
 	if c, request, results := r.request(a); request != nil {
 		r.watchToChange().calls.Remember(r.admin[c], request, results)
@@ -93,39 +73,28 @@ func (r *Execution) do(step int, a format.Act) done {
 	panic(fmt.Sprintf("scenarios: the wiring let %T pass", a))
 }
 
-// watchFault returns where to record the effect of the current step's fault, or nil if nobody observes the run.
-func (r *Execution) watchFault() *strike.Use {
-	if !r.audience.present() {
-		return nil
-	}
-	step := r.doing
-	use := &strike.Use{Applied: func() { r.audience.tell(FaultApplied{step}) }}
-	r.audience.tell(FaultArmed{use})
-	return use
-}
-
 var resets = [...]wire.Reset{format.Earliest: wire.ResetEarliest, format.Latest: wire.ResetLatest, format.NoReset: wire.NoReset}
 
 // consume assigns partitions to a consumer. The step fails if it names a whole topic that does not exist.
-func (r *Execution) consume(step int, a *format.Consume) done {
-	partitions := a.Partitions(view{r})
+func (r *performer) consume(step int, a *format.Consume) done {
+	partitions := a.Partitions(r.judge.view())
 	if len(partitions) == 0 {
 		err := format.Mismatch{Kind: format.FoundNothing}.Errorf(
 			"the topic does not exist on that cluster: first create it, or wait for its mirror")
-		r.fail(factsOfError(err).ofStep(r.doing, err.Error()))
+		r.judge.fail(factsOfError(err).ofStep(r.At.doing, err.Error()))
 	}
 	for _, tp := range partitions {
 		c, p := r.partition(tp)
 		command := &wire.ConsumeCommand{Cluster: c, Partition: p, ReadCommitted: a.ReadCommitted, Reset: resets[a.Reset],
 			Seek: a.Seeks, Offset: a.Offset}
-		r.watchToChange().calls.Assign(calls.Assignment{Step: r.doing, Number: step, Client: r.Node[a.Client], Cluster: c, Partition: p})
+		r.watchToChange().calls.Assign(calls.Assignment{Step: r.At.doing, Number: step, Client: r.Node[a.Client], Cluster: c, Partition: p})
 		r.World.Inject(r.Node[a.Client], command)
 	}
 	r.audience.tell(Assigned{a.Client, partitions})
 	return atOnce
 }
 
-func (r *Execution) produce(step int, a *format.Produce) done {
+func (r *performer) produce(step int, a *format.Produce) done {
 	c, p := r.partition(a.To)
 	outage, unreachable := r.World.Unreachable(r.Node[a.Client], r.brokersOf(c))
 	disconnected := unreachable && outage > r.Settings.RetryBackoff // Java's producer notices at its next metadata request
@@ -136,44 +105,44 @@ func (r *Execution) produce(step int, a *format.Produce) done {
 
 // move waits for what the client had under way for the partition: that returns at once, as its outcome is not known any
 // more, and is called for anew.
-func (r *Execution) move(step int, a *format.Move) done {
+func (r *performer) move(step int, a *format.Move) done {
 	from, p := r.partition(a.From)
 	client := r.Node[a.Client]
 	before := r.watch().calls.Returned(client)
 	r.watchToChange().calls.SetMoving(client, true)
 	r.World.Inject(client, &wire.MoveCommand{From: from, To: r.clusterOf(a.To.Cluster), Partition: p})
-	r.until(never, r.World.Now())
+	r.clock.runUntil(r.World.Now())
 	r.watchToChange().calls.SetMoving(client, false)
 	return r.asked(step, client, r.watch().calls.Returned(client)-before)
 }
 
 // retain has retention look at the log of whoever leads now; where nobody does nothing happens.
-func (r *Execution) retain(a *format.Retention) {
+func (r *performer) retain(a *format.Retention) {
 	c, p := r.partition(a.Partition)
 	if leader, _ := r.Ledger().Leader(c, p); leader != id.None {
-		layout.ReportCleaning(handle{r}, c, p, event.DeleteBefore, a.Before)
+		layout.ReportCleaning(r.writer(), c, p, event.DeleteBefore, a.Before)
 		r.World.Inject(leader, &wire.RetentionCommand{Partition: p, Before: a.Before})
-		r.until(never, r.World.Now())
+		r.clock.runUntil(r.World.Now())
 	}
 }
 
 // compact has the cleaner of each broker of the cluster look at its replica.
-func (r *Execution) compact(a *format.Compact) {
+func (r *performer) compact(a *format.Compact) {
 	c, p := r.partition(a.Partition)
 	how := event.CompactByKey
 	if a.Keep != nil {
 		how = event.CompactByOffset
 	}
-	layout.ReportCleaning(handle{r}, c, p, how, 0)
+	layout.ReportCleaning(r.writer(), c, p, how, 0)
 	for _, n := range r.brokersOf(c) {
 		r.World.Inject(n, &wire.CompactCommand{Partition: p, Keep: r.keepOn(n, p, a.Keep), ExpireMarkers: a.Keep != nil && !a.KeepMarkers})
 	}
-	r.until(never, r.World.Now())
+	r.clock.runUntil(r.World.Now())
 }
 
 // conclude has a client finish its work on a cluster, its home if none is named. A group's member commits its positions, and
 // then stays or leaves; a producer commits or aborts its transaction.
-func (r *Execution) conclude(step int, name, on string, commit bool) done {
+func (r *performer) conclude(step int, name, on string, commit bool) done {
 	client, c := r.layout.ClientOn(name, on)
 	var command wire.Body = &wire.TransactionCommand{Cluster: c, Commit: commit}
 	if r.Scenario.IsGroup(name) {
@@ -184,24 +153,18 @@ func (r *Execution) conclude(step int, name, on string, commit bool) done {
 }
 
 // asked waits until n operations that a step asks of a client have returned.
-func (r *Execution) asked(step int, client id.Node, n int) done {
-	ticket := r.watchToChange().calls.Ask(r.doing, step, client, n)
-	holds := func(r *Execution) bool {
-		_, complete := r.watch().calls.Waiting(ticket)
+func (r *performer) asked(step int, client id.Node, n int) done {
+	ticket := r.watchToChange().calls.Ask(r.At.doing, step, client, n)
+	holds := func(v view) bool {
+		_, complete := v.watch().calls.Waiting(ticket)
 		return complete
 	}
 	wasDown := r.World.Node(client) == nil
-	return done{limit: stepLimit, holds: holds, met: func(r *Execution) (string, bool) {
-		left, complete := r.watch().calls.Waiting(ticket)
+	return done{limit: stepLimit, holds: holds, met: func(v view) (string, bool) {
+		left, complete := v.watch().calls.Waiting(ticket)
 		if wasDown {
-			return r.Names.Node(client) + " was down when the step began", complete
+			return v.Names.Node(client) + " was down when the step began", complete
 		}
-		return fmt.Sprintf("%s is still waiting for %s", r.Names.Node(client), ledger.Several(left, "response", "responses")), complete
+		return fmt.Sprintf("%s is still waiting for %s", v.Names.Node(client), ledger.Several(left, "response", "responses")), complete
 	}}
-}
-
-// statePartition is the partition of __mirror_state on c that holds the mirror's entries of p.
-func (w *wiring) statePartition(ref format.MirrorRef, c id.Cluster, p id.Partition) id.Partition {
-	n := uint16(w.internalTopic(c, format.StateTopic).Partitions)
-	return id.Partition{Topic: w.topic[topicOn{c, format.StateTopic}], Index: metadata.Coordinator(ref.Name, p, n)}
 }
