@@ -17,8 +17,8 @@ import (
 
 const allClear = "No record was lost to a failover or failback."
 
-// verdict is the right result of a runbook in testdata/verdicts.
-type verdict struct {
+// wantedRun is the right result of a runbook in testdata/verdicts.
+type wantedRun struct {
 	extra    string   // expectations to add to the file
 	violated []string // properties
 	unmet    []string // expectations
@@ -32,7 +32,7 @@ var wipedForLackOfAConfig = verdict{
 	line:     "Deleted for lack of the source's config: 5 records",
 }
 
-var verdicts = map[string]verdict{
+var verdicts = map[string]wantedRun{
 	"aborted-alarm": {extra: "expect lost A/t-0=3", line: allClear, strict: true},
 	"batch-hides-skip": {
 		violated: []string{"group-offset"},
