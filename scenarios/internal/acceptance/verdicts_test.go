@@ -26,7 +26,7 @@ type wantedRun struct {
 	strict   bool     // the run has no warning
 }
 
-var wipedForLackOfAConfig = verdict{
+var wipedForLackOfAConfig = wantedRun{
 	violated: []string{"promoted-configs"},
 	unmet:    []string{"expect no-loss"},
 	line:     "Deleted for lack of the source's config: 5 records",
