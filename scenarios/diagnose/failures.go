@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/diagnose/warnings"
 	"mirrorsim/scenarios/format"
@@ -22,7 +23,7 @@ func (o *Observer) explain(f runner.Failure) runner.Failure {
 	b.Refusal = o.refusalExpectedBy(f)
 	b.GroupSync = o.explainGroupOffsets(checkedBy(f))
 	f.Situation = b.Situation()
-	if b.NotStarted = o.journal.NotStarted(o.run.Ledger(), f.Partitions); b.NotStarted != "" {
+	if b.NotStarted = result.NotStarted(o.timeline, f.Partitions); b.NotStarted != "" {
 		f.Got += "; " + b.NotStarted
 	} else {
 		b.Omitted = o.obstacles.MissingRequest(f)
@@ -33,13 +34,14 @@ func (o *Observer) explain(f runner.Failure) runner.Failure {
 			b.RepeatedStop = cmp.Or(b.RepeatedStop, runner.AtLine(x.Line)+why.String())
 		}
 	}
-	o.journal.Fail(f.Line, f.Text, b)
+	b.When, b.Turn = result.PositionNow(o.timeline), o.timeline.Log.Turns(f.Line)
+	o.blockers[timeline.Statement{Line: f.Line, Step: f.Text}] = b
 	return f
 }
 
 // whyRefused returns what was in the way of a step. Nothing was if the request took effect, and only its retry was refused.
 func (o *Observer) whyRefused(x calls.Refusal) result.Explanation {
-	if o.effects.TookEffect(x) {
+	if o.timeline.Requests.TookEffect(x) {
 		return result.Explanation{}
 	}
 	return o.obstacles.WhyRefused(x)

@@ -1,17 +1,16 @@
 package diagnose
 
 import (
+	"slices"
+	"sync"
+
 	"mirrorsim/model/event"
-	"mirrorsim/model/id"
-	"mirrorsim/model/record"
-	"mirrorsim/model/wire"
-	"mirrorsim/scenarios/diagnose/effect"
-	"mirrorsim/scenarios/diagnose/obstacles"
+	"mirrorsim/scenarios/diagnose/internal/july"
+	"mirrorsim/scenarios/diagnose/internal/obstacles"
+	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/diagnose/warnings"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/layout"
-	"mirrorsim/scenarios/internal/strike"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -20,13 +19,16 @@ type Observer struct {
 	policy Policy
 	run    runner.View
 
-	journal   *result.Journal
-	effects   *effect.Tracker
+	timeline  *timeline.Timeline
+	july      *july.Watcher
 	obstacles *obstacles.Tracker
 	review    *warnings.Review
 
 	failures []runner.Failure // as explained when they happened, in that order
+	blockers map[timeline.Statement]result.Blockers
+	table    func() *result.Table // of the finished run, without remarks; it is built when first needed
 	found    []warnings.Warning
+	remarks  warnings.Remarks
 	ended    bool
 }
 
@@ -34,28 +36,24 @@ type Observer struct {
 func (p Policy) Observer() *Observer { return &Observer{policy: p} }
 
 func (o *Observer) begin(v runner.View) {
-	o.run = v
-	shared, layout := analysed{v, o}, v.Layout()
-	o.obstacles, o.effects = obstacles.NewTracker(shared), effect.NewTracker(shared)
-	// a generated scenario's random faults and requests often have no effect
-	o.review = warnings.New(shared, o.policy.Strict || !v.FromGenerator())
-	o.journal = result.NewJournal(layout.Scenario, shared)
-	if layout.Protocol.SaysLogAlignment() { // only aligned does
-		o.journal.CompareWithPrototype(layout.Protocol.SyncsStopped())
-	}
-	o.noteInitialOffsets()
+	tl := timeline.New(v)
+	o.run, o.timeline, o.july, o.obstacles = v, tl, july.NewWatcher(tl), obstacles.NewTracker(tl)
+	o.blockers = map[timeline.Statement]result.Blockers{}
+	o.table = sync.OnceValue(func() *result.Table { return result.New(v.Ledger(), tl) })
+	o.review = warnings.New(analysed{v, o}, o.isThorough())
 }
+
+// isThorough reports whether the run gets all warnings. A generated scenario's random faults and requests often have no effect.
+func (o *Observer) isThorough() bool { return o.policy.Strict || !o.run.FromGenerator() }
 
 // Event implements [runner.Observer].
 func (o *Observer) Event(v runner.View, e *event.Event) {
-	if !v.Booted() {
-		o.review.Observe(e)
-		return
+	if v.Booted() {
+		o.timeline.Event(e)
+		o.july.Event(e)
+		o.obstacles.Observe(e)
 	}
-	o.obstacles.Observe(e) // before the review, which asks about the event
 	o.review.Observe(e)
-	o.journal.Observe(v.Ledger(), e)
-	o.effects.Observe(e)
 }
 
 // Step implements [runner.Observer].
@@ -63,30 +61,35 @@ func (o *Observer) Step(v runner.View, note runner.Note) {
 	switch n := note.(type) {
 	case runner.Prepared:
 		o.begin(v)
-	case runner.StepBegun:
-		o.journal.Begin(n.Due, v.World().Now())
 	case runner.Failed:
 		o.failures = append(o.failures, o.explain(n.Failure))
-	case runner.Judged:
-		if n.Outcome == runner.Met {
-			o.journal.Expect(v.Losses().Stated(n.Do))
-			o.journal.ExpectReads(o.exactlyCountedBy(n.Do))
+	case runner.FaultArmed:
+		if !o.isThorough() { // the sentences about such a run cite no fault step
+			return
 		}
 	}
+	o.timeline.Step(note)
 	o.review.Step(note)
 }
 
 // End implements [runner.Observer].
 func (o *Observer) End(v runner.View) {
-	r, expectations := v.Result(), v.Layout().Scenario.Expect
 	o.ended = true
-	o.journal.End(v.Ledger(), v.World().Now(), v.Losses().Accepted(expectations), v.Losses().Bounded(expectations, v.Checked()))
-	for _, x := range r.Refused {
-		o.journal.Refuse(x.Step, x.Line, x.Text, o.whyRefused(x))
+	o.timeline.End()
+	if r := v.Result(); r.Breach == nil && !r.Stopped && !r.ReachedBound {
+		o.found, o.remarks = o.review.Finish(r)
 	}
-	if r.Breach == nil && !r.Stopped && !r.ReachedBound {
-		o.found = o.review.Finish(r)
+}
+
+// finalTable returns the result table with the remarks of the warnings. A July step gets a note unless it has a warning.
+func (o *Observer) finalTable() *result.Table {
+	var notes []string
+	for _, x := range o.july.Steps() {
+		if !slices.Contains(o.remarks.JulyWarned, x.Name) {
+			notes = append(notes, x.Note)
+		}
 	}
+	return o.table().With(append(notes, o.remarks.Notes...), o.remarks.Rejected)
 }
 
 // Diagnose returns the diagnosis of the finished run whose result is r. It completes the failures and the verdict of r, so it may be
@@ -96,7 +99,11 @@ func (o *Observer) Diagnose(r *runner.Result) *Diagnosis {
 	if !o.ended || o.run.Result() != r {
 		return d
 	}
-	d.journal = o.journal
+	d.table, d.blockers, d.inForce = sync.OnceValue(o.finalTable), o.blockers, o.remarks.InForce
+	d.refusals = map[timeline.Statement]result.Explanation{}
+	for _, x := range r.Refused {
+		d.refusals[statementOf(x)] = o.whyRefused(x)
+	}
 	o.completeFailures(r)
 	for _, w := range o.found {
 		o.judgeNoHarm(r, w)
@@ -109,45 +116,13 @@ func (o *Observer) Diagnose(r *runner.Result) *Diagnosis {
 	return d
 }
 
-// analysed is a run with the analysers that ask each other.
+// analysed is a run with the analysers that the warnings read.
 type analysed struct {
 	runner.View
 	o *Observer
 }
 
-func (h analysed) Effects() *effect.Tracker                 { return h.o.effects }
-func (h analysed) Table() *result.Table                     { return result.New(h.Ledger(), h.o.journal) }
-func (h analysed) Journal() *result.Journal                 { return h.o.journal }
-func (h analysed) Note(sentence string)                     { h.o.journal.AddNote(sentence) }
-func (h analysed) NoteFaultsInForce(x result.FaultsInForce) { h.o.journal.NoteFaultsInForce(x) }
-func (h analysed) Situations() *obstacles.Tracker           { return h.o.obstacles }
-func (h analysed) Obstacles(c id.Cluster, p id.Partition) result.Obstacles {
-	return h.o.journal.Obstacles(h.Ledger(), c, p)
-}
-
-func (h analysed) FailureOf(step *format.Step, ops []uint32, topic string) wire.Code {
-	return h.o.effects.FailureOf(step, ops, topic)
-}
-
-func (h analysed) StopThatMissed(source id.Cluster, p id.Partition) *format.Step {
-	return h.o.obstacles.StopThatMissed(source, p)
-}
-
-func (h analysed) OffsetsRetention() (limit id.Duration, expires bool) {
-	return h.Layout().Settings.OffsetsRetention, h.Layout().Settings.RetentionCheck > 0
-}
-
-func (h analysed) SyncsConfig(ref format.MirrorRef, key record.ConfigKey) bool {
-	return !layout.ExcludesConfig(h.Layout().Scenario.FindMirror(ref), key)
-}
-
-func (h analysed) FetchTimeout() id.Duration   { return h.Layout().Settings.FetchTimeout }
-func (h analysed) TopicName(t id.Topic) string { return h.Layout().TopicName(t) }
-
-func (h analysed) RanInOutage(step *format.Step, source, standby id.Cluster, p id.Partition) bool {
-	return h.o.journal.RanInOutage(h.Ledger(), step, source, standby, p)
-}
-
-func (h analysed) FaultsInForce(match func(*strike.Use) bool) []*format.Step {
-	return h.o.review.FaultsInForce(match)
-}
+func (h analysed) Timeline() *timeline.Timeline   { return h.o.timeline }
+func (h analysed) Table() *result.Table           { return h.o.table() }
+func (h analysed) Situations() *obstacles.Tracker { return h.o.obstacles }
+func (h analysed) JulySteps() []july.Step         { return h.o.july.Steps() }

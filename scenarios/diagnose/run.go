@@ -6,9 +6,11 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/property"
+	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/diagnose/warnings"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/calls"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -39,15 +41,43 @@ type Diagnosis struct {
 	Warnings []warnings.Warning // ordered by line
 	Strict   bool               // Policy.Strict
 
-	journal *result.Journal
+	table    func() *result.Table
+	blockers map[timeline.Statement]result.Blockers
+	refusals map[timeline.Statement]result.Explanation
+	inForce  []result.FaultsInForce
 }
 
-// Table returns the result table of a finished run, or nil for another.
+// Table returns the result table of a finished run, or nil for another. All callers share it, so they must not change it.
 func (d *Diagnosis) Table() *result.Table {
-	if d.Ledger == nil {
+	switch {
+	case d.Ledger == nil:
 		return nil
+	case d.table == nil:
+		return result.New(d.Ledger, nil)
 	}
-	return result.New(d.Ledger, d.journal)
+	return d.table()
+}
+
+// Blockers returns the facts that were recorded when a statement failed.
+func (d *Diagnosis) Blockers(f runner.Failure) result.Blockers {
+	return d.blockers[timeline.Statement{Line: f.Line, Step: f.Text}]
+}
+
+// WhyRefused returns what was in the way of a refused step.
+func (d *Diagnosis) WhyRefused(x calls.Refusal) result.Explanation { return d.refusals[statementOf(x)] }
+
+func statementOf(x calls.Refusal) timeline.Statement {
+	return timeline.Statement{Line: x.Line, Number: x.Step, Step: x.Text}
+}
+
+// FaultsInForceAt returns the faults under which the step on a line timed out or was refused. It is the zero value if there were none.
+func (d *Diagnosis) FaultsInForceAt(line int) result.FaultsInForce {
+	for _, x := range d.inForce {
+		if slices.Contains(x.Lines, line) {
+			return x
+		}
+	}
+	return result.FaultsInForce{}
 }
 
 // Harmed reports whether the run fails by harm that its scenario does not accept.

@@ -12,15 +12,6 @@ import (
 	"mirrorsim/scenarios/runner"
 )
 
-// blockersOf returns the facts that r recorded at one of its failures.
-func blockersOf(r *diagnose.Diagnosis, f runner.Failure) result.Blockers {
-	table := r.Table()
-	if table == nil {
-		return result.Blockers{}
-	}
-	return result.BlockersOf(table, f.Line, f.Text)
-}
-
 // missingRecover returns the advice on a wait for a mirror that is not retried any more. It says where to add a recover step only if a
 // run with that step gets past the first failure.
 func (c *inquiry) missingRecover(ctx context.Context, r *diagnose.Diagnosis) (_ nextStep, found bool) {
@@ -30,7 +21,7 @@ func (c *inquiry) missingRecover(ctx context.Context, r *diagnose.Diagnosis) (_ 
 		return nextStep{}, false
 	}
 	wait := r.Failures[i]
-	failed := blockersOf(r, wait).Failed
+	failed := r.Blockers(wait).Failed
 	if failed == nil {
 		return nextStep{}, false
 	}

@@ -163,7 +163,7 @@ func (c *inquiry) smallestFix(ctx context.Context, suspects []*flaw, acceptable 
 // partialRemedy returns the advice for a run that has an unmet expectation or an unfinished step, and that no fix makes pass.
 func (c *inquiry) partialRemedy(ctx context.Context, suspects []*flaw, r *diagnose.Diagnosis) nextStep {
 	first := r.Failures[0]
-	if advice := blockersOf(r, first).RepeatedStop; advice != "" { // a fix that accepts the stop would promote a stale copy
+	if advice := r.Blockers(first).RepeatedStop; advice != "" { // a fix that accepts the stop would promote a stale copy
 		return nextStep{restated: advice}
 	}
 	if f := c.fixOfFirstFailure(ctx, suspects, r); len(f) > 0 {
@@ -241,13 +241,13 @@ func stepToCheck(r *diagnose.Diagnosis) string {
 		x := r.Refused[0]
 		advice := fmt.Sprintf("%sthe failure, so check the step that was refused with %v first (%s%s)", noKnownFlaw, x.Code,
 			runner.AtLine(x.Line), x.Text)
-		if why := result.WhyRefused(r.Table(), x.Step, x.Line, x.Text); why.Fact != "" && why.Finding == "" { // its fix was tried
+		if why := r.WhyRefused(x); why.Fact != "" && why.Finding == "" { // its fix was tried
 			advice += ": " + why.String()
 		}
 		return advice
 	}
 	first := r.Failures[0]
-	blockers := blockersOf(r, first)
+	blockers := r.Blockers(first)
 	switch {
 	case blockers.NotStarted != "":
 		return runner.AtLine(first.Line) + blockers.NotStarted

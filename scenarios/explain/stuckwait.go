@@ -16,7 +16,7 @@ func (c *inquiry) suspectsBehindWait(ctx context.Context, r *diagnose.Diagnosis)
 		return nil
 	}
 	wait := r.Failures[i]
-	s, ok := liveInstead(c.scenario, wait.Line, blockersOf(r, wait).Turn)
+	s, ok := liveInstead(c.scenario, wait.Line, r.Blockers(wait).Turn)
 	if !ok {
 		return nil
 	}

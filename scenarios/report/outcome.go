@@ -27,8 +27,9 @@ type outcome struct {
 	verdicts        []property.Verdict
 	ledger          *checkers.Ledger
 	table           *result.Table
-	violations      []scene.Violation // the lead violation first
-	fallback        *scene.Scene      // shown if no property is violated
+	whyRefused      func(calls.Refusal) result.Explanation // nil for a history, which has no refusals
+	violations      []scene.Violation                      // the lead violation first
+	fallback        *scene.Scene                           // shown if no property is violated
 	failures        []runner.Failure
 	problems        string // if set, it takes the place of the violations, the refusals, the ending and the result table
 	refused         []calls.Refusal
@@ -148,7 +149,7 @@ func (s *screen) writeEvents() {
 // refusalLine names a refused step, with the fact or the event that explains its error.
 func (s *screen) refusalLine(x calls.Refusal) string {
 	text := fmt.Sprintf("REFUSED step %d: %v: %s%s", x.Step, x.Code, runner.AtLine(x.Line), x.Text)
-	if why := result.WhyRefused(s.table, x.Step, x.Line, x.Text); why.Fact != "" {
+	if why := s.whyRefused(x); why.Fact != "" {
 		return text + "; " + why.Fact
 	}
 	if cause := s.observer.CauseOf(x.Step, x.Code); cause != "" {
@@ -159,7 +160,7 @@ func (s *screen) refusalLine(x calls.Refusal) string {
 
 // needsNoEvent reports whether a fact explains a refusal, or no event does.
 func (s *screen) needsNoEvent(x calls.Refusal) bool {
-	return result.WhyRefused(s.table, x.Step, x.Line, x.Text).Fact != "" || s.observer.CauseOf(x.Step, x.Code) == ""
+	return s.whyRefused(x).Fact != "" || s.observer.CauseOf(x.Step, x.Code) == ""
 }
 
 // writeResult adds the result table. It gives the all-clear only if no property is violated either.

@@ -46,7 +46,8 @@ func (s *Summary) Parts(r *diagnose.Diagnosis) (body, counts string) {
 
 func (s *Summary) outcomeOf(r *diagnose.Diagnosis) *outcome {
 	o := &outcome{verdict: r.Verdict(), verdicts: r.Verdicts, ledger: r.Ledger, table: r.Table(), refused: r.Refused,
-		failures: r.Failures,
+		whyRefused: r.WhyRefused,
+		failures:   r.Failures,
 
 		ending: result.Ending(r.CutShort, len(r.Unanswered)), accepted: r.Accepted, pictures: s.Pictures, mayHaveLost: scene.LossNotRuledOut(r.Result),
 		totals: totals(r.Events, r.Virtual) + skippedTime(r.Skipped) + fmt.Sprintf(", hash %016x", r.Hash)}

@@ -5,10 +5,11 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/wording"
 )
 
 // Blockers are the facts that may explain a failed statement. They are recorded when it fails. Its message and the advice on it are
@@ -22,11 +23,11 @@ type Blockers struct {
 	Copy         Explanation   // of any other copies that a wait depends on
 	BelowMinISR  string        // names the internal topics that a step needs, and that are below their minimum ISR
 	Replication  string        // names a rule of replication that keeps an ISR or a high watermark from changing
-	NotStarted   string        // see [Journal.NotStarted]
-	GroupSync    string        // see [Journal.WhyReadAgain] and [Journal.WhyOutdated]
+	NotStarted   string        // see [NotStarted]
+	GroupSync    string        // see [WhyReadAgain] and [WhyOutdated]
 	Refusal      Explanation   // of the step whose result an `expect error` is about
-	When         Position      // as [Journal.Fail] has noted
-	Turn         int           // how often the step on its line had begun, as [Journal.Fail] has counted
+	When         Position      // the step that had begun last
+	Turn         int           // how often the step on its line had begun
 }
 
 // Situation describes the topics that were in the way. It may be "".
@@ -59,7 +60,7 @@ func RecoverCost(stopping ...string) string {
 
 // CostOfRecovering is [RecoverCost] as a bare clause.
 func CostOfRecovering(stopping []string) string {
-	return "the `recover` completes the pending stop of " + listOf(stopping, strings.Clone) + ", and loses what the copy lacks; " +
+	return "the `recover` completes the pending stop of " + wording.Few(stopping, strings.Clone) + ", and loses what the copy lacks; " +
 		"to avoid that, recover and catch up before the stop"
 }
 
@@ -89,16 +90,13 @@ func (m *FailedMirror) Remedy() string {
 }
 
 // NotStarted says that no mirror was started for a topic, if one of the partitions of a failure is a copy that only a mirror can fill.
-// It returns "" otherwise, or if j is nil.
-func (j *Journal) NotStarted(l *ledger.Ledger, partitions []format.TP) string {
-	if j == nil {
-		return ""
-	}
+// It returns "" otherwise.
+func NotStarted(tl *timeline.Timeline, partitions []format.TP) string {
 	for _, tp := range partitions {
 		if tp.Topic == format.AllTopics { // the first partition is the one for which the statement has failed
 			tp.Topic = partitions[0].Topic
 		}
-		if j.awaitsFirstStart(l, tp) {
+		if awaitsFirstStart(tl, tp) {
 			return "no mirror was started for " + tp.Topic + " on " + tp.Cluster
 		}
 	}
@@ -107,49 +105,27 @@ func (j *Journal) NotStarted(l *ledger.Ledger, partitions []format.TP) string {
 
 // awaitsFirstStart reports whether the cluster of tp has a mirror from a cluster with that topic, and has neither mirrored the topic nor
 // had one of its own.
-func (j *Journal) awaitsFirstStart(l *ledger.Ledger, tp format.TP) bool {
+func awaitsFirstStart(tl *timeline.Timeline, tp format.TP) bool {
+	l, scenario := tl.Run.Ledger(), tl.Run.Layout().Scenario
 	names := l.Topology.Names
 	c := slices.Index(names.Clusters, tp.Cluster)
-	canMirror := func(m format.Mirror) bool { return m.To == tp.Cluster && j.scenario.TopicOf(m.From, tp.Topic) != nil }
-	if c < 0 || !slices.ContainsFunc(j.scenario.Mirrors, canMirror) {
+	canMirror := func(m format.Mirror) bool { return m.To == tp.Cluster && scenario.TopicOf(m.From, tp.Topic) != nil }
+	if c < 0 || !slices.ContainsFunc(scenario.Mirrors, canMirror) {
 		return false
 	}
-	isCopy := slices.ContainsFunc(j.scenario.Topics, func(t format.Topic) bool {
+	isCopy := slices.ContainsFunc(scenario.Topics, func(t format.Topic) bool {
 		return t.Name == tp.Topic && t.On == tp.Cluster && t.IDOf != ""
 	})
 	for _, pt := range l.Parts {
-		q := topicInquiry(l, j, pt.ID.Topic)
-		if q.topic != tp.Topic {
+		if names.BaseName(pt.ID.Topic) != tp.Topic {
 			continue
 		}
-		changed := slices.ContainsFunc(q.ofTopic, func(e entry) bool {
-			return e.cluster == id.Cluster(c) && (e.kind == desiredChanged || e.kind == topicRemoved)
+		changed := slices.ContainsFunc(tl.Log.Topics[pt.ID.Topic], func(e entry) bool {
+			return e.Cluster == id.Cluster(c) && (e.Kind == timeline.DesiredChanged || e.Kind == timeline.TopicRemoved)
 		})
 		if changed || l.Desired(id.Cluster(c), pt.ID) != record.WantNone || pt.In[c].Registered && !isCopy {
 			return false
 		}
 	}
 	return true
-}
-
-// Fail notes that the statement with a line and a text has failed. It does nothing if j is nil.
-func (j *Journal) Fail(line int, text string, b Blockers) {
-	if j == nil {
-		return
-	}
-	for _, s := range j.begun {
-		if s.Line == line {
-			b.Turn++
-		}
-	}
-	b.When = j.now()
-	j.blockers[statement{line: line, step: text}] = b
-}
-
-// BlockersOf returns what [Journal.Fail] has noted for a statement in the run of t.
-func BlockersOf(t *Table, line int, text string) Blockers {
-	if t.journal == nil {
-		return Blockers{}
-	}
-	return t.journal.blockers[statement{line: line, step: text}]
 }

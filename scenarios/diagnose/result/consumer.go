@@ -6,20 +6,21 @@ import (
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/record"
+	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/format"
 )
 
 // causeOfConsumerSkip explains why a consumer without a group moved past a record.
 func (q *inquiry) causeOfConsumerSkip(x ledger.MissedRecord) cause {
-	if q.Journal == nil {
+	if q.timeline == nil {
 		return cause{}
 	}
 	here, write := q.name(x.Cluster), q.writeOf(x.LostRecord)
-	moved := first(q.ofPart, write.moment, func(e *entry) bool {
-		return on(groupMoved, x.Cluster)(e) && e.group == x.Group && e.to > x.Offset
+	moved := q.ofPart.First(write.Moment, func(e *entry) bool {
+		return timeline.GroupMoved.On(x.Cluster)(e) && e.Group == x.Group && e.To > x.Offset
 	})
-	at := cmp.Or(moved, &entry{moment: q.end()}).moment
-	consume := last(q.steps(), at, is(func(a *format.Consume) bool {
+	at := cmp.Or(moved, &entry{Moment: q.log.End()}).Moment
+	consume := q.steps.Last(at, timeline.Is(func(a *format.Consume) bool {
 		return a.Client == q.names.Node(x.Group) && (q.isPartition(a.From, x.Cluster) || a.From.Topic == format.AllTopics)
 	}))
 	if consume == nil {
@@ -27,10 +28,10 @@ func (q *inquiry) causeOfConsumerSkip(x ledger.MissedRecord) cause {
 	}
 	a := consume.Do.(*format.Consume)
 	removal := cmp.Or(
-		last(q.ofPart, at, func(e *entry) bool { return on(truncated, x.Cluster)(e) && e.from <= x.Offset }),
-		last(q.ofTopic, at, on(topicRemoved, x.Cluster)))
-	earlier := last(q.ofPart, at, func(e *entry) bool { return on(groupMoved, x.Cluster)(e) && e.group == x.Group })
-	hadOffset := a.Seeks || earlier != nil && earlier.order > consume.order // each consume step starts from scratch
+		q.ofPart.Last(at, func(e *entry) bool { return timeline.Truncated.On(x.Cluster)(e) && e.From <= x.Offset }),
+		q.ofTopic.Last(at, timeline.TopicRemoved.On(x.Cluster)))
+	earlier := q.ofPart.Last(at, func(e *entry) bool { return timeline.GroupMoved.On(x.Cluster)(e) && e.Group == x.Group })
+	hadOffset := a.Seeks || earlier != nil && earlier.Order > consume.Order // each consume step starts from scratch
 	switch {
 	case x.ByReset && a.Reset == format.Latest && !hadOffset:
 		return blame(consume, "the consumer had no offset on %s, so it started at the end.", here).
@@ -40,9 +41,9 @@ func (q *inquiry) causeOfConsumerSkip(x ledger.MissedRecord) cause {
 			advise("Use reset=earliest.")
 	case x.ByReset:
 		return blame(consume, "%s had deleted the records when the consumer came to its log start offset.", here)
-	case removal != nil && removal.order > consume.order:
-		start := last(q.steps(), removal.moment, q.request(format.StartTopics, x.Cluster))
-		return blame(cmp.Or(start, q.during(removal.moment)),
+	case removal != nil && removal.Order > consume.Order:
+		start := q.steps.Last(removal.Moment, q.steps.Request(format.StartTopics, x.Cluster))
+		return blame(cmp.Or(start, q.log.During(removal.Moment)),
 			"%s replaced its records below the consumer's position, and no new leader epoch made the consumer validate it.", here).
 			advise("Restart the consumer afterwards, or use a group.")
 	case a.Seeks:
@@ -56,9 +57,9 @@ func (q *inquiry) causeOfConsumerSkip(x ledger.MissedRecord) cause {
 
 // whenWritten returns a clause about records that were written to a promoted cluster, or "".
 func (q *inquiry) whenWritten(write *entry) string {
-	change := last(q.ofTopic, write.moment, on(desiredChanged, write.cluster))
-	if change == nil || change.desired != record.WantStopped {
+	change := q.ofTopic.Last(write.Moment, timeline.DesiredChanged.On(write.Cluster))
+	if change == nil || change.Desired != record.WantStopped {
 		return ""
 	}
-	return fmt.Sprintf(", which were written to %s after the failover", q.name(write.cluster))
+	return fmt.Sprintf(", which were written to %s after the failover", q.name(write.Cluster))
 }

@@ -7,6 +7,7 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/expect"
 )
@@ -18,24 +19,24 @@ const directionSection = "records-on-the-wrong-cluster"
 type truncation struct {
 	start               *step
 	source, destination string
-	counts              *divergence // nil if the topic was mirroring in the initial state
+	counts              *timeline.Divergence // nil if the topic was mirroring in the initial state
 }
 
 // truncationOf returns the start whose alignment truncated x. It returns nil if there is none.
 func (q *inquiry) truncationOf(x ledger.LostRecord, w *entry) *truncation {
-	cut, removed := q.end(), q.removal(truncated, x.Cluster, x.Offset, w.moment)
+	cut, removed := q.log.End(), q.removal(timeline.Truncated, x.Cluster, x.Offset, w.Moment)
 	if removed != nil {
-		cut = removed.moment
+		cut = removed.Moment
 	}
-	start := last(q.steps(), cut, q.request(format.StartTopics, x.Cluster))
-	if start == nil || removed == nil && start.order < w.order {
+	start := q.steps.Last(cut, q.steps.Request(format.StartTopics, x.Cluster))
+	if start == nil || removed == nil && start.Order < w.Order {
 		return nil
 	}
 	return &truncation{
 		start:       start,
-		source:      q.mirrorOn(start.Do.(*format.Operate).Mirror, x.Cluster).From,
+		source:      q.steps.MirrorOn(start.Do.(*format.Operate).Mirror, x.Cluster).From,
 		destination: q.name(x.Cluster),
-		counts:      lastDivergence(q.ofTopic, cut, x.Cluster),
+		counts:      timeline.LastDivergence(q.ofTopic, cut, x.Cluster),
 	}
 }
 
@@ -45,10 +46,10 @@ func (t *truncation) eachDirection(subject string) string {
 	if t.counts == nil {
 		return ""
 	}
-	n := t.counts.total
+	n := t.counts.Total
 	text := fmt.Sprintf("Of the committed records that differ, %s truncates %d on %s, "+
-		"and the opposite one would truncate %d on %s.", subject, n.destination, t.destination, n.source, t.source)
-	if topics := len(t.counts.topics); topics > 1 {
+		"and the opposite one would truncate %d on %s.", subject, n.Destination, t.destination, n.Source, t.source)
+	if topics := len(t.counts.Topics); topics > 1 {
 		text += fmt.Sprintf(" Both counts are totals for %d topics.", topics)
 	}
 	return text
@@ -58,7 +59,7 @@ func (t *truncation) eachDirection(subject string) string {
 // that: a drill can write more than production does, and a dead source can hold more than its successor. The scenario rules a
 // reversal out if it allows the loss, if a production line names the mirror's source, or if that source cannot become a copy.
 func (q *inquiry) mayBeBackwards(t *truncation, b expect.Breach) bool {
-	return !q.isAllowed(b) && q.namedBefore(t) != t.source && !q.isUnmodified(t.source)
+	return !q.timeline.Allowances.Allow(b) && q.namedBefore(t) != t.source && !q.isUnmodified(t.source)
 }
 
 // A reversalLead begins the sentence that advises the opposite direction.
@@ -94,9 +95,9 @@ func (q *inquiry) adviseReversal(c cause, t *truncation, b expect.Breach, lead r
 // adviseFailback adds the advice to mirror the write w back from a promoted cluster. The failback must follow w, and precede the
 // return of production, whose writes it would truncate. There is no advice if the scenario has no such place, or accepts the loss.
 func (q *inquiry) adviseFailback(c cause, b expect.Breach, w, promotion *entry) cause {
-	promoted, home := q.name(w.cluster), q.name(b.On)
-	back := q.returnTo(b.On, promotion.moment)
-	if back == nil || back.order < w.order || q.isAllowed(b) || q.isUnmodified(home) {
+	promoted, home := q.name(w.Cluster), q.name(b.On)
+	back := q.returnTo(b.On, promotion.Moment)
+	if back == nil || back.Order < w.Order || q.timeline.Allowances.Allow(b) || q.isUnmodified(home) {
 		return c
 	}
 	return c.advise("If they are real records, they need a reverse mirror before production returns. Before %[1]v, `start` the topic in "+
@@ -106,14 +107,14 @@ func (q *inquiry) adviseFailback(c cause, b expect.Breach, w, promotion *entry) 
 
 // returnTo returns the first step after m that names cluster c as the topic's production or writes to the topic there, or nil.
 func (q *inquiry) returnTo(c id.Cluster, m moment) *step {
-	return first(q.steps(), m, func(s *step) bool {
+	return q.steps.First(m, func(s *step) bool {
 		switch a := s.Do.(type) {
 		case *format.Production:
-			return a.On == q.name(c) && q.hasTopic(a.Topics)
+			return a.On == q.name(c) && q.steps.HasTopic(a.Topics)
 		case *format.Produce:
-			return a.To.Cluster == q.name(c) && q.hasTopic([]string{a.To.Topic})
+			return a.To.Cluster == q.name(c) && q.steps.HasTopic([]string{a.To.Topic})
 		case *format.Process:
-			return a.From.Cluster == q.name(c) && q.hasTopic(a.To)
+			return a.From.Cluster == q.name(c) && q.steps.HasTopic(a.To)
 		}
 		return false
 	})
@@ -126,8 +127,8 @@ func (q *inquiry) isUnmodified(cluster string) bool {
 
 // namedBefore returns the cluster that the last production line before a start names, or "" if a stop has moved production since.
 func (q *inquiry) namedBefore(t *truncation) string {
-	named, stop := last(q.steps(), t.start.moment, q.namesProduction()), last(q.ofTopic, t.start.moment, q.stopsAtEitherEnd(t))
-	if named == nil || stop != nil && named.order < stop.order {
+	named, stop := q.steps.Last(t.start.Moment, q.namesProduction()), q.ofTopic.Last(t.start.Moment, q.stopsAtEitherEnd(t))
+	if named == nil || stop != nil && named.Order < stop.Order {
 		return ""
 	}
 	return named.Do.(*format.Production).On
@@ -136,15 +137,17 @@ func (q *inquiry) namedBefore(t *truncation) string {
 // stopsAtEitherEnd matches the stops that decide between the two clusters of a start. A drill on a third one does not.
 func (q *inquiry) stopsAtEitherEnd(t *truncation) func(*entry) bool {
 	return func(e *entry) bool {
-		return isStop(e) && (q.name(e.cluster) == t.source || q.name(e.cluster) == t.destination)
+		return isStop(e) && (q.name(e.Cluster) == t.source || q.name(e.Cluster) == t.destination)
 	}
 }
 
 func (q *inquiry) namesProduction() func(*step) bool {
-	return is(func(a *format.Production) bool { return q.hasTopic(a.Topics) })
+	return timeline.Is(func(a *format.Production) bool { return q.steps.HasTopic(a.Topics) })
 }
 
-func isStop(e *entry) bool { return e.kind == desiredChanged && e.desired == record.WantStopped }
+func isStop(e *entry) bool {
+	return e.Kind == timeline.DesiredChanged && e.Desired == record.WantStopped
+}
 
 // blameStart blames the start for the records of a produce step.
 func (t *truncation) blameStart(produce *step) cause {

@@ -8,34 +8,36 @@ import (
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/format"
 )
 
 // stayedFailed explains a mirror from source that stored a failure and was still FAILED at m, before something happened that the clause
 // then describes. It advises a recover only for a cause that has ended, or together with the step that ends it.
 func (q *inquiry) stayedFailed(failure *entry, source id.Cluster, m moment, then string) cause {
-	standby := failure.cluster
-	if start := last(q.ofTopic, failure.moment, on(desiredChanged, standby)); start != nil && start.source != ledger.NoCluster {
-		source = start.source // in a chain, that is not the cluster that took the write
+	standby := failure.Cluster
+	if start := q.ofTopic.Last(failure.Moment, timeline.DesiredChanged.On(standby)); start != nil && start.Source != ledger.NoCluster {
+		source = start.Source // in a chain, that is not the cluster that took the write
 	}
-	since := q.momentAt(failure.time - longestFetch) // a request can time out after its fault has ended
-	candidates := q.faultsBetween(since, failure.moment, func(s *step) bool { return q.canCause(s, failure, source) })
+	since := q.log.MomentAt(failure.Time - timeline.LongestFetch) // a request can time out after its fault has ended
+	candidates := q.faults.Between(since, failure.Moment, func(s *step) bool { return q.canCause(s, failure, source) })
 	fault := sole(candidates)
-	if failure.reason == record.SourceUnreachable {
-		fault = cmp.Or(q.outageAt(failure.moment, source, standby), fault)
+	if failure.Reason == record.SourceUnreachable {
+		fault = cmp.Or(q.faults.OutageAt(failure.Moment, source, standby), fault)
 	}
 	c := blame(fault, "the mirror failed after this step, and was still FAILED when %s.", then)
 	switch {
-	case fault == nil && failure.reason == record.SourceUnreachable:
+	case fault == nil && failure.Reason == record.SourceUnreachable:
 		c = blame(nil, "the mirror got no response from %s, and was still FAILED when %s.", q.name(source), then)
 	case fault == nil:
-		c = blame(nil, "the mirror had failed (%v), and was still FAILED when %s.", failure.reason, then)
+		c = blame(nil, "the mirror had failed (%v), and was still FAILED when %s.", failure.Reason, then)
 	default:
 		candidates = []*step{fault}
 	}
-	lasts := slices.ContainsFunc(candidates, func(s *step) bool { return !q.healed(s, s.Do.(*format.Fault), m) })
-	if damage := last(q.ofPart, failure.moment, on(corrupted, source)); lasts && failure.reason == record.CorruptBatch && damage != nil {
-		if moved := first(q.ofPart, damage.moment, on(leaderMoved, source)); moved == nil || moved.order > m.order {
+	lasts := slices.ContainsFunc(candidates, func(s *step) bool { return !q.faults.Healed(s, s.Do.(*format.Fault), m) })
+	damage := q.ofPart.Last(failure.Moment, timeline.Corrupted.On(source))
+	if lasts && failure.Reason == record.CorruptBatch && damage != nil {
+		if moved := q.ofPart.First(damage.Moment, timeline.LeaderMoved.On(source)); moved == nil || moved.Order > m.Order {
 			return q.adviseIntactLeader(c, damage, fault)
 		}
 		lasts = false
@@ -48,21 +50,21 @@ func (q *inquiry) stayedFailed(failure *entry, source id.Cluster, m moment, then
 	default:
 		c = c.advise("Add a `recover` once the fault has ended, and let the mirror catch up.")
 	}
-	return q.adviseRecoverBeforeStop(c, standby, failure.moment)
+	return q.adviseRecoverBeforeStop(c, standby, failure.Moment)
 }
 
 // canCause reports whether the fault of step s can give a mirror from source the reason of a failure.
 func (q *inquiry) canCause(s *step, failure *entry, source id.Cluster) bool {
 	f := &s.Do.(*format.Fault).Plan.Fault
-	switch failure.reason {
+	switch failure.Reason {
 	case record.CorruptBatch:
 		partition, _ := f.Target.Leader()
 		return f.Kind == faults.Corrupt && partition == q.partitionOn(source).String()
 	case record.StorageError:
-		return (f.Kind == faults.DiskFull || f.Kind == faults.DiskError) && q.touches(s, failure.cluster, failure.moment)
+		return (f.Kind == faults.DiskFull || f.Kind == faults.DiskError) && q.faults.Touches(s, failure.Cluster, failure.Moment)
 	case record.SourceUnreachable, record.StaleSource:
-		cutsOffStandby := f.Target.Peer == "" && !f.Kind.Downs() && q.touches(s, failure.cluster, failure.moment)
-		return f.Kind != faults.Corrupt && (q.touches(s, source, failure.moment) || cutsOffStandby)
+		cutsOffStandby := f.Target.Peer == "" && !f.Kind.Downs() && q.faults.Touches(s, failure.Cluster, failure.Moment)
+		return f.Kind != faults.Corrupt && (q.faults.Touches(s, source, failure.Moment) || cutsOffStandby)
 	}
 	return false
 }
@@ -70,10 +72,10 @@ func (q *inquiry) canCause(s *step, failure *entry, source id.Cluster) bool {
 // adviseIntactLeader adds the election that gets a mirror past a batch that a fault has corrupted, if a replica has it intact.
 func (q *inquiry) adviseIntactLeader(c cause, damage *entry, fault *step) cause {
 	for n := range id.Node(id.MaxBrokers) {
-		if fault != nil && damage.intact.Has(n) {
-			election := &format.Elect{Partition: q.partitionOn(damage.cluster), To: q.names.Node(n)}
+		if fault != nil && damage.Intact.Has(n) {
+			election := &format.Elect{Partition: q.partitionOn(damage.Cluster), To: q.names.Node(n)}
 			return c.advise("Only the leader's copy is corrupt, so add `%s` after %s, and let the mirror catch up.",
-				election.AppendText(nil), fault.ref())
+				election.AppendText(nil), fault.Ref())
 		}
 	}
 	return c
@@ -81,14 +83,14 @@ func (q *inquiry) adviseIntactLeader(c cause, damage *entry, fault *step) cause 
 
 // adviseRecoverBeforeStop completes the advice to recover a mirror, if the standby's next stop after m was left pending in FAILED.
 func (q *inquiry) adviseRecoverBeforeStop(c cause, standby id.Cluster, m moment) cause {
-	stop := first(q.ofTopic, m, desired(record.WantStopped, standby))
+	stop := q.ofTopic.First(m, timeline.Desired(record.WantStopped, standby))
 	if stop == nil {
 		return c
 	}
-	before := last(q.ofPart, stop.moment, on(stateStored, standby))
-	after := first(q.ofPart, stop.moment, on(stateStored, standby))
-	foundFailed := before != nil && before.state == record.Failed
-	appliedAtOnce := after != nil && after.state == record.Stopping
+	before := q.ofPart.Last(stop.Moment, timeline.StateStored.On(standby))
+	after := q.ofPart.First(stop.Moment, timeline.StateStored.On(standby))
+	foundFailed := before != nil && before.State == record.Failed
+	appliedAtOnce := after != nil && after.State == record.Stopping
 	if !foundFailed || appliedAtOnce {
 		return c
 	}

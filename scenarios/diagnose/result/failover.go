@@ -8,7 +8,8 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
-	"mirrorsim/scenarios/diagnose/lag"
+	"mirrorsim/scenarios/diagnose/internal/lag"
+	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/expect"
 )
@@ -37,23 +38,26 @@ func (q *inquiry) successor(source, on id.Cluster) id.Cluster {
 // reversed explains a record whose COMMIT marker a promoted cluster lacked. Cluster to was the first that took over.
 func (q *inquiry) reversed(b expect.Breach, w *entry, to id.Cluster) cause {
 	marker := q.markerOf(w)
-	stop, promoted := q.promotionAfter(w.moment, to)
+	stop, promoted := q.promotionAfter(w.Moment, to)
 	if marker == nil || stop == nil {
 		return q.leftBehind(b, w, to)
 	}
 	latestOn := func(c id.Cluster) *entry {
-		return last(q.ofPart, promoted, func(e *entry) bool { return on(committed, c)(e) && e.batch.ProducerID == marker.batch.ProducerID })
+		return q.ofPart.Last(promoted, func(e *entry) bool {
+			return timeline.Committed.On(c)(e) && e.Batch.ProducerID == marker.Batch.ProducerID
+		})
 	}
 	isLost := func(x *entry, until moment) bool {
-		gone := cmp.Or(q.removal(leftWithLeader, x.cluster, x.from, x.moment), q.removal(truncated, x.cluster, x.from, x.moment))
-		return gone != nil && gone.order < until.order
+		gone := cmp.Or(q.removal(timeline.LeftWithLeader, x.Cluster, x.From, x.Moment),
+			q.removal(timeline.Truncated, x.Cluster, x.From, x.Moment))
+		return gone != nil && gone.Order < until.Order
 	}
 	later, at := q.promotionAfter(promoted, b.On)
-	switch copied, source := latestOn(to), latestOn(w.cluster); {
-	case later != nil && copied != nil && copied.from >= marker.from && !isLost(copied, at):
+	switch copied, source := latestOn(to), latestOn(w.Cluster); {
+	case later != nil && copied != nil && copied.From >= marker.From && !isLost(copied, at):
 		c := blame(later, "it promoted %s before the mirror had copied their COMMIT marker from %s.", q.name(b.On), q.name(to))
-		if start := last(q.ofTopic, at, desired(record.WantMirroring, b.On)); start != nil && q.outageAt(at, to, b.On) == nil {
-			return q.adviseCatchUp(c, b.On, start.moment, later)
+		if start := q.ofTopic.Last(at, timeline.Desired(record.WantMirroring, b.On)); start != nil && q.faults.OutageAt(at, to, b.On) == nil {
+			return q.adviseCatchUp(c, b.On, start.Moment, later)
 		}
 		return c
 	case source == marker && isLost(marker, promoted):
@@ -64,18 +68,20 @@ func (q *inquiry) reversed(b expect.Breach, w *entry, to id.Cluster) cause {
 
 // adviseCatchUp adds the waits that let cluster to catch up between m and a stop, unless the scenario has them there.
 func (q *inquiry) adviseCatchUp(c cause, to id.Cluster, m moment, stop *step) cause {
-	if q.awaitsSameLog(to, m, stop.moment) {
+	if q.awaitsSameLog(to, m, stop.Moment) {
 		return c
 	}
-	return c.advise("Stop the producers and add `until same-log` before %s.", stop.ref())
+	return c.advise("Stop the producers and add `until same-log` before %s.", stop.Ref())
 }
 
 // leftBehind explains why cluster to was promoted without the record of b. Unless that was lag, no cause calls it in flight or acceptable.
 func (q *inquiry) leftBehind(b expect.Breach, w *entry, to id.Cluster) cause {
-	v, since := q.judge(b, to), w.moment
-	restart := last(q.ofTopic, q.end(), func(e *entry) bool { return desired(record.WantMirroring, to)(e) && e.time < v.Promoted })
-	if restart != nil && restart.order > since.order {
-		since = restart.moment // any promotion before that was a drill
+	v, since := q.judge(b, to), w.Moment
+	restart := q.ofTopic.Last(q.log.End(), func(e *entry) bool {
+		return timeline.Desired(record.WantMirroring, to)(e) && e.Time < v.Promoted
+	})
+	if restart != nil && restart.Order > since.Order {
+		since = restart.Moment // any promotion before that was a drill
 	}
 	c := q.promotedWithout(b, w, to, since)
 	switch {
@@ -97,33 +103,33 @@ func (q *inquiry) promotedWithout(b expect.Breach, w *entry, to id.Cluster, sinc
 	if stop == nil {
 		return q.writtenElsewhere(b, w)
 	}
-	if cut := q.removal(truncated, to, x.Offset, at); cut != nil && cut.byStop && q.isStopOf(cut, at) {
+	if cut := q.removal(timeline.Truncated, to, x.Offset, at); cut != nil && cut.ByStop && q.isStopOf(cut, at) {
 		return q.cutByStop(x, cut, stop).under(truncatedByStop)
 	}
 	if c, blocked := q.obstacle(w, x.Cluster, to, at, stop.String()+" promoted "+q.name(to)); blocked {
-		if fault := q.outageSince(w.moment, at, x.Cluster, to); c.acceptable && fault.order > w.order {
+		if fault := q.faults.OutageSince(w.Moment, at, x.Cluster, to); c.acceptable && fault.Order > w.Order {
 			c = q.caughtByFault(fault, w, to, at)
 		}
-		if c.step == "" {
-			c.statement = stop.statement()
+		if c.Step == "" {
+			c.Statement = stop.Statement()
 		}
 		return c
 	}
-	if stop.order < w.order {
+	if stop.Order < w.Order {
 		return q.writtenElsewhere(b, w)
 	}
 	if c, lost := q.lostWithLeader(x, w, to, stop, at); lost {
 		return c
 	}
 	c := blame(stop, "it promoted %s before the mirror had caught up with %v.", q.name(to), q.producer(w))
-	if writer, _ := q.writer(w); w.batch != nil && w.batch.Transactional {
-		commit := first(q.steps(), w.moment, is(func(a *format.Commit) bool { return a.Client == writer }))
+	if writer, _ := q.writer(w); w.Batch != nil && w.Batch.Transactional {
+		commit := q.steps.First(w.Moment, timeline.Is(func(a *format.Commit) bool { return a.Client == writer }))
 		switch {
 		case q.isProcessor(writer): // it commits by itself
-		case commit == nil || commit.order > stop.order:
-			return c.advise("Commit the transaction, and then add `until same-log`, both before %s.", stop.ref())
-		case commit.order > since.order:
-			since = commit.moment
+		case commit == nil || commit.Order > stop.Order:
+			return c.advise("Commit the transaction, and then add `until same-log`, both before %s.", stop.Ref())
+		case commit.Order > since.Order:
+			since = commit.Moment
 		}
 	}
 	return q.adviseCatchUp(c, to, since, stop)
@@ -131,14 +137,14 @@ func (q *inquiry) promotedWithout(b expect.Breach, w *entry, to id.Cluster, sinc
 
 // isStopOf reports whether a truncation belongs to the stop that was accepted at m, and not to a later one.
 func (q *inquiry) isStopOf(cut *entry, m moment) bool {
-	change := last(q.ofTopic, cut.moment, on(desiredChanged, cut.cluster))
-	return change != nil && change.order == m.order
+	change := q.ofTopic.Last(cut.Moment, timeline.DesiredChanged.On(cut.Cluster))
+	return change != nil && change.Order == m.Order
 }
 
 // cutByStop explains why the record x was above the last stable offset, to which a stop has truncated the log.
 func (q *inquiry) cutByStop(x ledger.LostRecord, cut *entry, stop *step) cause {
-	here := q.name(cut.cluster)
-	if x.Offset < cut.highWatermark {
+	here := q.name(cut.Cluster)
+	if x.Offset < cut.HighWatermark {
 		return blame(stop, "it truncated the log on %s to an open transaction.", here).
 			advise("End every transaction before it, and let the mirror copy the markers.")
 	}
@@ -149,19 +155,19 @@ func (q *inquiry) cutByStop(x ledger.LostRecord, cut *entry, stop *step) cause {
 // caughtByFault explains a record that was written before the fault that ended mirroring to cluster to. It was in flight only if the
 // mirror was running when it was written. The cluster was promoted at the given moment.
 func (q *inquiry) caughtByFault(fault *step, w *entry, to id.Cluster, promoted moment) cause {
-	started := last(q.ofTopic, fault.moment, on(desiredChanged, to))
-	if started == nil || started.desired == record.WantStopped {
-		if late := last(q.ofTopic, promoted, desired(record.WantMirroring, to)); late != nil && late.order > fault.order {
+	started := q.ofTopic.Last(fault.Moment, timeline.DesiredChanged.On(to))
+	if started == nil || started.Desired == record.WantStopped {
+		if late := q.ofTopic.Last(promoted, timeline.Desired(record.WantMirroring, to)); late != nil && late.Order > fault.Order {
 			return blame(q.behind(late), "it started the mirror after %v, so nothing was copied.", fault).
-				advise("End that fault, and add `until same-log` after %s.", q.behind(late).ref())
+				advise("End that fault, and add `until same-log` after %s.", q.behind(late).Ref())
 		}
 	}
-	if started != nil && started.order > w.order {
+	if started != nil && started.Order > w.Order {
 		c := blame(q.behind(started), "the mirror had not caught up since this step when %v ended the copying.", fault)
-		if q.awaitsSameLog(to, started.moment, fault.moment) {
+		if q.awaitsSameLog(to, started.Moment, fault.Moment) {
 			return c
 		}
-		return c.advise("Add `until same-log` after %s.", q.behind(started).ref())
+		return c.advise("Add `until same-log` after %s.", q.behind(started).Ref())
 	}
 	c := blame(fault, "the mirror had not copied the records yet. Mirroring is asynchronous, so no step can avoid that.")
 	c.inFlight, c.acceptable = true, true
@@ -171,7 +177,7 @@ func (q *inquiry) caughtByFault(fault *step, w *entry, to id.Cluster, promoted m
 // deletedCopy explains why a promoted cluster had removed x, which production kept.
 func (q *inquiry) deletedCopy(x ledger.LostRecord, w *entry, to id.Cluster) cause {
 	c := blame(q.lastPromotion(to), "it promoted %s, which had removed its copy of the records.", q.name(to))
-	if gone := q.removal(expired, to, x.Offset, w.moment); gone != nil {
+	if gone := q.removal(timeline.Expired, to, x.Offset, w.Moment); gone != nil {
 		c = q.deleter(gone)
 	}
 	return c.under(deletedFromCopy)
@@ -179,15 +185,15 @@ func (q *inquiry) deletedCopy(x ledger.LostRecord, w *entry, to id.Cluster) caus
 
 // deleter blames the step that removed records from a copy, or else the step that left the copy with its config, if there is one.
 func (q *inquiry) deleter(gone *entry) cause {
-	here, remover := q.name(gone.cluster), q.during(gone.moment)
+	here, remover := q.name(gone.Cluster), q.log.During(gone.Moment)
 	if remover != nil && removes(remover) {
 		return blame(remover, "it removed the records from %s, which was promoted later.", here)
 	}
 	if c, kept := q.keptConfig(gone); kept {
 		return c
 	}
-	config := last(q.steps(), gone.moment, is(func(a *format.Config) bool {
-		return a.On == here && q.hasTopic(a.Topics) && (a.Key == "retention.ms" || a.Key == "cleanup.policy")
+	config := q.steps.Last(gone.Moment, timeline.Is(func(a *format.Config) bool {
+		return a.On == here && q.steps.HasTopic(a.Topics) && (a.Key == "retention.ms" || a.Key == "cleanup.policy")
 	}))
 	return blame(cmp.Or(config, remover), "%s removed its copy of the records during %v, and was promoted later.", here, remover).
 		advise("Give it the retention.ms and the cleanup.policy of production.")
@@ -204,33 +210,33 @@ func removes(s *step) bool {
 
 // obstacle says why cluster to was not mirroring the write w from source at m, when something happened that the clause then describes.
 func (q *inquiry) obstacle(w *entry, source, to id.Cluster, m moment, then string) (c cause, blocked bool) {
-	change := last(q.ofTopic, m, on(desiredChanged, to))
-	fault, healthy := q.outageSince(w.moment, m, source, to), m
-	if start := q.outageSince(moment{}, m, source, to); start != nil {
-		healthy = start.moment // a failure after that follows from the fault, and a pause changes nothing
+	change := q.ofTopic.Last(m, timeline.DesiredChanged.On(to))
+	fault, healthy := q.faults.OutageSince(w.Moment, m, source, to), m
+	if start := q.faults.OutageSince(moment{}, m, source, to); start != nil {
+		healthy = start.Moment // a failure after that follows from the fault, and a pause changes nothing
 	}
-	state := last(q.ofPart, healthy, on(stateStored, to))
-	discovers := change == nil && q.report.StayedOn != ledger.NoCluster || change != nil && change.desired == record.WantMirroring
-	created := last(q.steps(), m, func(s *step) bool {
+	state := q.ofPart.Last(healthy, timeline.StateStored.On(to))
+	discovers := change == nil && q.report.StayedOn != ledger.NoCluster || change != nil && change.Desired == record.WantMirroring
+	created := q.steps.Last(m, func(s *step) bool {
 		grow, grows := s.Do.(*format.CreatePartitions)
 		create, creates := s.Do.(*format.CreateTopics)
-		return grows && q.hasTopic(grow.Topics) || creates && q.hasTopic(create.Topics)
+		return grows && q.steps.HasTopic(grow.Topics) || creates && q.steps.HasTopic(create.Topics)
 	})
 	switch {
 	case change == nil && state == nil && q.hadNamesake(to, m):
 		return q.nameTaken(to, then), true
-	case state == nil && discovers && created != nil && (change == nil || change.order < created.order):
+	case state == nil && discovers && created != nil && (change == nil || change.Order < created.Order):
 		return blame(created, "the mirror had not found the new partitions when %s.", then).
 			advise("It looks for them %s, so add %s after %s.",
-				q.syncInterval().frequency(), q.syncInterval().WaitStep(), created.ref()), true
+				q.syncInterval().frequency(), q.syncInterval().WaitStep(), created.Ref()), true
 	case change == nil && state == nil:
 		return q.neverMirrored(to, m, then), true
-	case change != nil && change.desired == record.WantPaused && change.order < healthy.order:
+	case change != nil && change.Desired == record.WantPaused && change.Order < healthy.Order:
 		return blame(q.behind(change), "the mirror was still paused when %s.", then).
 			advise(catchUpAroundPause), true
-	case change != nil && change.desired != record.WantMirroring && change.desired != record.WantPaused:
+	case change != nil && change.Desired != record.WantMirroring && change.Desired != record.WantPaused:
 		return q.notRestarted(source, to, change, m, then), true
-	case state != nil && state.state == record.Failed:
+	case state != nil && state.State == record.Failed:
 		return q.stayedFailed(state, source, healthy, then), true
 	case fault != nil:
 		c = blame(fault, "the mirror could not copy from %s to %s from this step until %s.", q.name(source), q.name(to), then)
@@ -243,7 +249,7 @@ func (q *inquiry) obstacle(w *entry, source, to id.Cluster, m moment, then strin
 // notRestarted blames the last failover before m, after which no step started the mirror to cluster to again.
 func (q *inquiry) notRestarted(source, to id.Cluster, stopped *entry, m moment, then string) cause {
 	since := q.behind(stopped)
-	if back := last(q.ofTopic, m, desired(record.WantStopped, source)); back != nil && back.order > stopped.order {
+	if back := q.ofTopic.Last(m, timeline.Desired(record.WantStopped, source)); back != nil && back.Order > stopped.Order {
 		since = q.behind(back)
 	}
 	return blame(since, "no `start` of the mirror from %s to %s follows this step, so nothing was being copied when %s.",
@@ -254,77 +260,77 @@ func (q *inquiry) notRestarted(source, to id.Cluster, stopped *entry, m moment, 
 // writtenElsewhere explains a record that was written to a cluster on which production did not stay. If a start has truncated the
 // record, the cause names that start, even if a refused stop came before the write.
 func (q *inquiry) writtenElsewhere(b expect.Breach, w *entry) cause {
-	produce, here := q.producer(w), q.name(w.cluster)
-	failover := last(q.ofTopic, w.moment, isStop)
+	produce, here := q.producer(w), q.name(w.Cluster)
+	failover := q.ofTopic.Last(w.Moment, isStop)
 	cut := q.truncationOf(b.LostRecord, w)
 	failback := q.failedFailback(w, failover)
 	var c cause
 	switch {
 	case failback != nil && cut == nil:
 		c = blame(failback, "it failed with %v, so production had not returned to %s when %v wrote there.",
-			q.failureOf(failback), here, produce)
+			q.steps.FailureOf(failback), here, produce)
 		return q.adviseEndingDrill(c, q.behind(failover).String(), failover)
 	case failback != nil:
 		c = cut.blameStart(produce)
-		c.text += fmt.Sprintf(" Before that write, %v had failed with %v.", failback, q.failureOf(failback))
+		c.text += fmt.Sprintf(" Before that write, %v had failed with %v.", failback, q.steps.FailureOf(failback))
 		return q.adviseReversal(c, cut, b, afterFailedStop)
-	case cut != nil && (failover == nil || failover.cluster == w.cluster):
+	case cut != nil && (failover == nil || failover.Cluster == w.Cluster):
 		c = q.adviseReversal(cut.blameStart(produce), cut, b, forAnyWrite).under(truncatedByStart)
 		writer, _ := q.writer(w)
 		c.kind, c.acceptable = c.kind+writer, failover != nil
 		return c
 	case failover == nil:
 		c = blame(produce, "it wrote to %s, where production does not end.", here).under(strayWrite)
-	case failover.cluster == w.cluster:
+	case failover.Cluster == w.Cluster:
 		c = blame(produce, "it wrote to %s, which %v had promoted, but production does not end there and nothing mirrored the records.",
 			here, q.behind(failover)).under(strayWrite)
 		c = q.adviseFailback(c, b, w, failover)
 		c.acceptable = true
-	case cut == nil && q.clientsMoved(failover, w.cluster, q.end()):
+	case cut == nil && q.clientsMoved(failover, w.Cluster, q.log.End()):
 		c = q.adviseEndingDrill(q.adviseMovingProducer(q.blameLateWrite(produce, w, failover), failover), "that stop", failover)
 	case cut == nil:
 		c = q.blameLateWrite(produce, w, failover)
-		if first(q.ofTopic, failover.moment, desired(record.WantMirroring, failover.cluster)) == nil {
+		if q.ofTopic.First(failover.Moment, timeline.Desired(record.WantMirroring, failover.Cluster)) == nil {
 			c.text += " Nothing started that mirror again."
 			c.awaitsStart = true
 		}
 		c = q.adviseMovingProducer(q.adviseEndingDrill(c, "that stop", failover), failover)
-	case q.clientsMoved(failover, w.cluster, cut.start.moment) && q.namedBefore(cut) != cut.destination:
+	case q.clientsMoved(failover, w.Cluster, cut.start.Moment) && q.namedBefore(cut) != cut.destination:
 		c = q.adviseMovingProducer(q.blameLateWrite(produce, w, failover), failover).
 			orElse(directionSection, "%s", cut.eachDirection("the direction of "+cut.start.String()))
 		c = q.adviseReversal(c, cut, b, forLateWrite)
 	default:
 		c = cut.blameStart(produce).
-			advise("If %v was a real failover, move that producer: %s.", q.behind(failover), UseClientOn(q.name(failover.cluster)))
+			advise("If %v was a real failover, move that producer: %s.", q.behind(failover), UseClientOn(q.name(failover.Cluster)))
 		return q.adviseReversal(c, cut, b, forLateWrite)
 	}
 	if produce != nil {
-		c.client = produce.writer() + " " + here
+		c.client = produce.Writer() + " " + here
 	}
 	return c
 }
 
 // failedFailback returns the stop that was to bring production back before the write w, or nil. failover may be nil.
 func (q *inquiry) failedFailback(w, failover *entry) *step {
-	if failover == nil || failover.cluster == w.cluster {
+	if failover == nil || failover.Cluster == w.Cluster {
 		return nil
 	}
-	return q.failedStop(w.cluster, failover.moment, w.moment)
+	return q.steps.FailedStop(w.Cluster, failover.Moment, w.Moment)
 }
 
 // adviseEndingDrill adds the other reading of a failover, whose step the subject names.
 func (q *inquiry) adviseEndingDrill(c cause, subject string, failover *entry) cause {
 	const remedy = "If %s was only a drill, start its mirror again, which discards what was written only to %s."
 	if c.likeliest == "" {
-		return c.advise(remedy, subject, q.name(failover.cluster))
+		return c.advise(remedy, subject, q.name(failover.Cluster))
 	}
-	return c.orElse(directionSection, remedy, subject, q.name(failover.cluster))
+	return c.orElse(directionSection, remedy, subject, q.name(failover.Cluster))
 }
 
 // blameLateWrite blames a produce step that wrote to the old source of a failover.
 func (q *inquiry) blameLateWrite(produce *step, w, failover *entry) cause {
 	stop := q.behind(failover)
-	c := blame(produce, "it wrote to %s after %v had moved production away.", q.name(w.cluster), stop)
+	c := blame(produce, "it wrote to %s after %v had moved production away.", q.name(w.Cluster), stop)
 	if stop != nil {
 		c.afterStop = stop.Line
 	}
@@ -335,9 +341,9 @@ func (q *inquiry) blameLateWrite(produce *step, w, failover *entry) cause {
 func (q *inquiry) adviseMovingProducer(c cause, failover *entry) cause {
 	const remedy = "If that stop was a real failover, move this producer: %s."
 	if c.likeliest == "" {
-		return c.advise(remedy, UseClientOn(q.name(failover.cluster)))
+		return c.advise(remedy, UseClientOn(q.name(failover.Cluster)))
 	}
-	return c.orElse(directionSection, remedy, UseClientOn(q.name(failover.cluster)))
+	return c.orElse(directionSection, remedy, UseClientOn(q.name(failover.Cluster)))
 }
 
 // UseClientOn says how a runbook moves a producer. A client that only changes its address keeps a producer id that may be taken there.
@@ -349,9 +355,9 @@ func UseClientOn(cluster string) string {
 // the cause names both readings. It was a failover if, until m, a group moved to the promoted cluster, or that cluster took a third of the
 // topic's records, or if it took any and is failed back from.
 func (q *inquiry) clientsMoved(promotion *entry, old id.Cluster, m moment) bool {
-	promoted, produced, readOnOld := q.name(promotion.cluster), map[string]int{}, map[string]bool{}
-	for _, s := range q.steps() {
-		between := promotion.order < s.order && s.order < m.order
+	promoted, produced, readOnOld := q.name(promotion.Cluster), map[string]int{}, map[string]bool{}
+	for _, s := range q.steps.Effective() {
+		between := promotion.Order < s.Order && s.Order < m.Order
 		switch a := s.Do.(type) {
 		case *format.Produce:
 			if between && a.To.Topic == q.topic {
@@ -364,6 +370,6 @@ func (q *inquiry) clientsMoved(promotion *entry, old id.Cluster, m moment) bool 
 			readOnOld[a.Client] = readOnOld[a.Client] || a.From.Cluster == q.name(old)
 		}
 	}
-	failedBack := first(q.ofTopic, m, desired(record.WantStopped, old)) != nil
+	failedBack := q.ofTopic.First(m, timeline.Desired(record.WantStopped, old)) != nil
 	return produced[promoted] > 0 && (failedBack || 2*produced[promoted] >= produced[q.name(old)])
 }

@@ -36,9 +36,10 @@ type Loss struct {
 	allowed bool   // an allowance of the scenario accepts it
 	inLog   bool   // the log on MissingFrom has the records, but cannot serve them
 
-	records  []expect.Record
-	rejected bool // a runbook fails by some of its records
-	expected bool // exact counts that the run has met include all its records
+	records    []expect.Record
+	identities []expect.Identity // of those records
+	rejected   bool              // a runbook fails by some of its records
+	expected   bool              // exact counts that the run has met include all its records
 }
 
 const skipped = "skipped"
@@ -106,19 +107,18 @@ func (b *builder) count(x Loss, record expect.Breach, q *inquiry, c cause) {
 	c = b.asTold(c)
 	x.Cluster, x.Topic = b.names.Cluster(record.Cluster), b.names.Topic(record.Partition.Topic)
 	x.reason, x.label = c.reason(), cmp.Or(c.heading, x.label)
-	x.allowed = b.j != nil && b.j.accepted[record]
-	x.expected = b.j != nil && b.j.expected[record.Identity()]
-	x.rejected = b.j != nil && b.j.rejected[record.Identity()]
+	x.allowed = b.timeline != nil && b.timeline.Allowances.Accepted[record]
+	x.expected = b.timeline != nil && b.timeline.Allowances.Expected[record.Identity()]
 	for i := len(b.Losses) - 1; i >= 0 && b.Losses[i].Topic == x.Topic; i-- {
 		if y := &b.Losses[i]; y.sameCause(&x) && y.Cluster == x.Cluster && y.MissingFrom == x.MissingFrom {
 			y.Records, y.Offsets, y.allowed = y.Records+1, append(y.Offsets, x.Offsets...), y.allowed && x.allowed
-			y.rejected = y.rejected || x.rejected
+			y.identities = append(y.identities, record.Identity())
 			y.expected, y.records = y.expected && x.expected, append(y.records, record.Record())
 			return
 		}
 	}
-	x.Records, x.Line, x.Step, x.Cause, x.InFlight = 1, c.line, c.step, c.fullText(), c.inFlight
-	x.why, x.records = c, []expect.Record{record.Record()}
+	x.Records, x.Line, x.Step, x.Cause, x.InFlight = 1, c.Line, c.Step, c.fullText(), c.inFlight
+	x.why, x.records, x.identities = c, []expect.Record{record.Record()}, []expect.Identity{record.Identity()}
 	if c.acceptable && record.Category.Intended() {
 		x.Allowance = x.Category + " " + x.Cluster + "/" + q.topic
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"mirrorsim/model/id"
+	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/format"
 )
 
@@ -25,15 +26,15 @@ func (q *inquiry) passedOver(group id.Node, standby id.Cluster, needs *step, m m
 // blameMember blames the step that gave the group a member on the standby, if that member was in the way of a sync before a deadline.
 // The cause has no remedy if the deadline is unplanned.
 func (u unsyncedOffset) blameMember(d syncDeadline) (c cause, ok bool) {
-	chance := u.chanceUntil(d.moment)
-	interruptedTooSoon := (d.isUnplanned() || d.isPause) && !u.syncRanBefore(d.moment)
+	chance := u.chanceUntil(d.Moment)
+	interruptedTooSoon := (d.isUnplanned() || d.isPause) && !u.syncRanBefore(d.Moment)
 	if chance.member == nil || interruptedTooSoon {
 		return cause{}, false
 	}
-	group, here, wait := u.names.Node(u.commit.group), u.name(u.standby), u.syncInterval().WaitStep()
-	consumes := is(func(a *format.Consume) bool { return a.Client == group && a.From.Cluster == here })
-	processes := is(func(a *format.Process) bool { return a.Client == group && a.From.Cluster == here })
-	starter := last(u.steps(), chance.member.moment, func(s *step) bool { return consumes(s) || processes(s) })
+	group, here, wait := u.names.Node(u.commit.Group), u.name(u.standby), u.syncInterval().WaitStep()
+	consumes := timeline.Is(func(a *format.Consume) bool { return a.Client == group && a.From.Cluster == here })
+	processes := timeline.Is(func(a *format.Process) bool { return a.Client == group && a.From.Cluster == here })
+	starter := u.steps.Last(chance.member.Moment, func(s *step) bool { return consumes(s) || processes(s) })
 
 	const effect = "A sync skips a group that has a member there, and %s."
 	if chance.hasLeft {
@@ -54,14 +55,14 @@ func (u unsyncedOffset) blameMember(d syncDeadline) (c cause, ok bool) {
 // syncRanBefore reports whether a whole sync ran between the time when the offset was ready to be copied and a deadline.
 func (u unsyncedOffset) syncRanBefore(deadline moment) bool {
 	ready := u.readySince(deadline)
-	isInTime := func(completed id.Duration) bool { return completed >= ready+syncDuration && completed <= deadline.time }
-	return u.syncInterval().fitsIn(deadline.time-ready) || slices.ContainsFunc(u.syncs[clusterMirror{u.standby, u.mirror}], isInTime)
+	isInTime := func(completed id.Duration) bool { return completed >= ready+syncDuration && completed <= deadline.Time }
+	return u.syncInterval().fitsIn(deadline.Time-ready) || slices.ContainsFunc(u.timeline.Mirrors.Syncs(u.standby, u.mirror), isInTime)
 }
 
 // leaveSteps quotes the steps with which the group leaves both clusters before a deadline, which may be nil.
 func (u unsyncedOffset) leaveSteps(deadline *step) string {
-	leave := func(c id.Cluster) string { return "`leave " + u.names.Node(u.commit.group) + " on " + u.name(c) + "`" }
-	if deadline != nil && u.hasMember(u.commit.group, u.source, deadline.moment) {
+	leave := func(c id.Cluster) string { return "`leave " + u.names.Node(u.commit.Group) + " on " + u.name(c) + "`" }
+	if deadline != nil && u.hasMember(u.commit.Group, u.source, deadline.Moment) {
 		return leave(u.source) + ", " + leave(u.standby)
 	}
 	return leave(u.standby)

@@ -53,7 +53,7 @@ func Paragraphs(t *Table) []Paragraph { return t.paragraphs(byCause(t.Losses)) }
 // MergedParagraphs is like Paragraphs, but does not tell apart the clients whose records one step has lost in one way.
 func MergedParagraphs(t *Table) []Paragraph {
 	return t.paragraphs(fold(t.Losses, func(a, b Loss) bool {
-		sameStep := a.why.statement == b.why.statement && a.why.text != "" && a.Line > 0
+		sameStep := a.why.Statement == b.why.Statement && a.why.text != "" && a.Line > 0
 		return a.sameCause(&b) || sameStep && a.label == b.label && a.inLog == b.inLog && a.why.remedyKind == b.why.remedyKind
 	}))
 }
@@ -85,9 +85,9 @@ func (t *Table) describe(same []Loss) Paragraph {
 	}
 	p.Allowed = !slices.ContainsFunc(same, func(x Loss) bool { return !x.allowed && !x.expected })
 	p.Rejected = slices.ContainsFunc(same, func(x Loss) bool { return x.rejected })
-	p.RuledOut = !p.Allowed && t.journal != nil && slices.ContainsFunc(t.journal.scenario.Expect, p.IsCoveredBy)
+	p.RuledOut = !p.Allowed && t.timeline != nil && slices.ContainsFunc(t.scenario().Expect, p.IsCoveredBy)
 	if p.Provisional = x.Category == ledger.LossUnavailable.String(); p.Provisional {
-		p.When = t.journal.now()
+		p.When = PositionNow(t.timeline)
 	}
 	if allAllowed(same) {
 		p.Offer = "The scenario already allows this loss."
@@ -100,16 +100,16 @@ func (t *Table) describe(same []Loss) Paragraph {
 
 // paragraphOf returns the paragraph of a harm with a cause.
 func (t *Table) paragraphOf(headline string, c cause) Paragraph {
-	p := Paragraph{Headline: headline, Line: c.line, When: PositionOfStep(t, c.number, c.line), Remedy: c.likeliest, Section: c.section}
+	p := Paragraph{Headline: headline, Line: c.Line, When: PositionOfStep(t, c.Number, c.Line), Remedy: c.likeliest, Section: c.section}
 	p.AfterStop, p.AwaitsStart = c.afterStop, c.awaitsStart
-	if c.step == "" || c.awaitsStart {
-		p.When = t.journal.now()
+	if c.Step == "" || c.awaitsStart {
+		p.When = PositionNow(t.timeline)
 	}
 	var lead string
 	switch {
 	case c.inFlight:
 		lead = "In flight at " + c.String() + ": "
-	case c.step != "":
+	case c.Step != "":
 		lead = "Caused by " + c.String() + ": "
 	case c.text != "":
 		lead = "Cause: "
@@ -120,5 +120,5 @@ func (t *Table) paragraphOf(headline string, c cause) Paragraph {
 
 // isOfRunbook reports whether the table is that of a runbook, whose report has the lines that accept all its runs together.
 func (t *Table) isOfRunbook() bool {
-	return t.journal != nil && t.journal.scenario.Class == format.Runbook
+	return t.timeline != nil && t.scenario().Class == format.Runbook
 }

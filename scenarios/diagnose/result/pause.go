@@ -6,6 +6,7 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/scenarios/diagnose/internal/timeline"
 )
 
 // catchUpAroundPause is the remedy for records that a paused mirror has not copied. A pause is also the workaround for a dead source,
@@ -28,22 +29,22 @@ func (q *inquiry) pausedBefore(stop *entry, group id.Node) *pausedSync {
 	if stop == nil {
 		return nil
 	}
-	pause := q.pauseAt(stop.cluster, stop.moment)
+	pause := q.pauseAt(stop.Cluster, stop.Moment)
 	if pause == nil {
 		return nil
 	}
 	found := &pausedSync{pause: q.behind(pause), interval: q.syncInterval()}
-	source := stop.source
+	source := stop.Source
 	if source == ledger.NoCluster {
 		return found
 	}
-	found.outage = q.outageSince(pause.moment, stop.moment, source, stop.cluster)
-	if found.outage != nil && found.outage.order < pause.order {
+	found.outage = q.faults.OutageSince(pause.Moment, stop.Moment, source, stop.Cluster)
+	if found.outage != nil && found.outage.Order < pause.Order {
 		return nil
 	}
-	deadline := stop.moment
+	deadline := stop.Moment
 	if found.outage != nil {
-		deadline = found.outage.moment
+		deadline = found.outage.Moment
 	}
 	found.reading = q.hasMember(group, source, deadline)
 	return found
@@ -52,10 +53,10 @@ func (q *inquiry) pausedBefore(stop *entry, group id.Node) *pausedSync {
 // pauseAt returns the first pause since the topic was last mirroring on cluster c before m, or nil. A request can be repeated.
 func (q *inquiry) pauseAt(c id.Cluster, m moment) *entry {
 	var since moment
-	if mirroring := last(q.ofTopic, m, desired(record.WantMirroring, c)); mirroring != nil {
-		since = mirroring.moment
+	if mirroring := q.ofTopic.Last(m, timeline.Desired(record.WantMirroring, c)); mirroring != nil {
+		since = mirroring.Moment
 	}
-	if pause := first(q.ofTopic, since, desired(record.WantPaused, c)); pause != nil && pause.order < m.order {
+	if pause := q.ofTopic.First(since, timeline.Desired(record.WantPaused, c)); pause != nil && pause.Order < m.Order {
 		return pause
 	}
 	return nil

@@ -9,7 +9,9 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
+	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/wording"
 )
 
 // Processor is the result for one exactly-once application, where production ends.
@@ -63,7 +65,7 @@ func (b *builder) addProcessors() {
 
 // rulesOutSeveral reports whether the scenario ends with an expectation that allows a processor fewer inputs with several results.
 func (b *builder) rulesOutSeveral(p Processor) bool {
-	return b.j != nil && slices.ContainsFunc(b.j.scenario.Expect, func(e format.Expect) bool {
+	return b.timeline != nil && slices.ContainsFunc(b.scenario().Expect, func(e format.Expect) bool {
 		x, ok := e.Do.(format.ExactlyOnce)
 		return ok && x.Client == p.Name && x.Several < p.Several
 	})
@@ -81,15 +83,15 @@ func (b *builder) explain(r *ledger.ProcessorReport, faults []ledger.ProcessFaul
 	var all []explained
 	app := b.names.Node(r.Client)
 	for _, x := range faults {
-		q := newInquiry(b.l, b.j, &ledger.LossReport{Partition: x.Partition})
+		q := newInquiry(b.l, b.timeline, &ledger.LossReport{Partition: x.Partition})
 		all = append(all, explained{topic: q.name(x.Cluster) + "/" + q.topic})
-		if b.j != nil {
+		if b.timeline != nil {
 			all[len(all)-1].cause = b.asTold(why(q, app, x))
 		}
 	}
 	var paragraphs []Paragraph
 	for _, same := range fold(all, func(x, y explained) bool { return x.cause == y.cause }) {
-		topics := listOf(same, func(x explained) string { return x.topic })
+		topics := wording.Few(same, func(x explained) string { return x.topic })
 		p := b.paragraphOf(fmt.Sprintf(headline, app, ledger.Several(len(same), unit, unit+"s"), topics), same[0].cause)
 		p.OfProcessor = true
 		paragraphs = append(paragraphs, p)
@@ -99,23 +101,25 @@ func (b *builder) explain(r *ledger.ProcessorReport, faults []ledger.ProcessFaul
 
 // resumption returns the last move of a processor's position in the partition that matches, or nil.
 func (q *inquiry) resumption(app string, match func(*entry) bool) *entry {
-	return last(q.ofPart, q.end(), func(e *entry) bool { return e.kind == groupMoved && q.names.Node(e.group) == app && match(e) })
+	return q.ofPart.Last(q.log.End(), func(e *entry) bool {
+		return e.Kind == timeline.GroupMoved && q.names.Node(e.Group) == app && match(e)
+	})
 }
 
 // lastProcess returns the last step that started a processor on the partition, on whichever cluster.
 func (q *inquiry) lastProcess(app string, before moment) *step {
-	return last(q.steps(), before, is(func(a *format.Process) bool { return a.Client == app && a.From.Topic == q.topic }))
+	return q.steps.Last(before, timeline.Is(func(a *format.Process) bool { return a.Client == app && a.From.Topic == q.topic }))
 }
 
 // offsetSetter returns the last step before a resumption that decided its offset: a reset, or else the stop that ended the offset sync.
 func (q *inquiry) offsetSetter(app string, resumed *entry) (s *step, isReset bool) {
-	reset := is(func(a *format.ResetOffset) bool {
-		return a.Client == app && q.isPartition(a.Partition, resumed.cluster)
+	reset := timeline.Is(func(a *format.ResetOffset) bool {
+		return a.Client == app && q.isPartition(a.Partition, resumed.Cluster)
 	})
-	if stop := last(q.ofTopic, resumed.moment, desired(record.WantStopped, resumed.cluster)); stop != nil {
+	if stop := q.ofTopic.Last(resumed.Moment, timeline.Desired(record.WantStopped, resumed.Cluster)); stop != nil {
 		s = q.behind(stop)
 	}
-	if r := last(q.steps(), resumed.moment, reset); r != nil && (s == nil || r.order > s.order) {
+	if r := q.steps.Last(resumed.Moment, reset); r != nil && (s == nil || r.Order > s.Order) {
 		return r, true
 	}
 	return s, false
@@ -126,24 +130,24 @@ func (q *inquiry) causeOfSeveral(app string, x ledger.ProcessFault) cause {
 		return blame(nil, "%s wrote results for those inputs to %s. These are separate topics that no mirror links, "+
 			"and the results in each of them count.", app, outputs)
 	}
-	resumed := q.resumption(app, func(e *entry) bool { return e.to <= x.Offset })
+	resumed := q.resumption(app, func(e *entry) bool { return e.To <= x.Offset })
 	if resumed == nil {
 		return cause{}
 	}
-	here := q.name(resumed.cluster)
-	stored := q.lastOffset(resumed.group, resumed.cluster, resumed.moment)
-	filter := q.filterAgainst(resumed.group, resumed.cluster, resumed.moment)
+	here := q.name(resumed.Cluster)
+	stored := q.lastOffset(resumed.Group, resumed.Cluster, resumed.Moment)
+	filter := q.filterAgainst(resumed.Group, resumed.Cluster, resumed.Moment)
 	switch setter, isReset := q.offsetSetter(app, resumed); {
 	case isReset:
 		return blame(setter, "it moved %s back on %s, to inputs that already had results.", app, here)
 	case filter != nil:
-		return q.filteredGroup(filter, resumed.moment, app+" therefore processed inputs again").advise("Sync the group.")
-	case stored != nil && stored.kind == offsetRemoved && q.awaitingSync(resumed.group, resumed.cluster, resumed.moment) == nil:
+		return q.filteredGroup(filter, resumed.Moment, app+" therefore processed inputs again").advise("Sync the group.")
+	case stored != nil && stored.Kind == timeline.OffsetRemoved && q.awaitingSync(resumed.Group, resumed.Cluster, resumed.Moment) == nil:
 		return q.expiredOffset(stored, app+" therefore began again at the start of the log")
 	case setter == nil:
-		return blame(q.lastProcess(app, resumed.moment), "%s resumed on %s at inputs that already had results.", app, here)
-	case q.liveMember(resumed.group, resumed.cluster, setter.moment) != nil:
-		return q.oldMember(app, q.liveMember(resumed.group, resumed.cluster, setter.moment), setter)
+		return blame(q.lastProcess(app, resumed.Moment), "%s resumed on %s at inputs that already had results.", app, here)
+	case q.liveMember(resumed.Group, resumed.Cluster, setter.Moment) != nil:
+		return q.oldMember(app, q.liveMember(resumed.Group, resumed.Cluster, setter.Moment), setter)
 	default:
 		return q.staleOffset(app, resumed, setter)
 	}
@@ -153,24 +157,24 @@ func (q *inquiry) causeOfSeveral(app string, x ledger.ProcessFault) cause {
 func (q *inquiry) staleOffset(app string, resumed *entry, stop *step) cause {
 	const behind = "the offset of %[1]s on %[2]s was behind the results that had been mirrored, so %[1]s processed those inputs again."
 	const afterACrash = "After a crash, reset its offsets to match the results, or accept this with `except several<=N`."
-	here := q.name(resumed.cluster)
-	stopped := last(q.ofTopic, resumed.moment, desired(record.WantStopped, resumed.cluster))
-	if paused := q.pausedBefore(stopped, resumed.group); paused != nil {
+	here := q.name(resumed.Cluster)
+	stopped := q.ofTopic.Last(resumed.Moment, timeline.Desired(record.WantStopped, resumed.Cluster))
+	if paused := q.pausedBefore(stopped, resumed.Group); paused != nil {
 		c := paused.blame(app, "the mirror was paused while "+behind, app, here)
 		if c.remedy == "" {
 			c = c.advise(afterACrash)
 		}
 		return c
 	}
-	if commit := q.offsetToSync(resumed.group, resumed.cluster, resumed.moment); commit != nil {
-		u, lacks := q.lacking(commit, resumed.cluster, resumed.moment, app+" therefore processed inputs again")
-		if lacks && u.chanceUntil(u.deadline(stop, resumed.moment).moment).hadTime {
+	if commit := q.offsetToSync(resumed.Group, resumed.Cluster, resumed.Moment); commit != nil {
+		u, lacks := q.lacking(commit, resumed.Cluster, resumed.Moment, app+" therefore processed inputs again")
+		if lacks && u.chanceUntil(u.deadline(stop, resumed.Moment).Moment).hadTime {
 			return u.notCopied(stop)
 		}
 	}
 	wait := "have it leave first, and wait"
-	latest := last(q.members, stopped.moment, func(e *entry) bool { return e.group == resumed.group })
-	if latest != nil && latest.kind == memberLeft && latest.cluster != resumed.cluster {
+	latest := q.log.Members.Last(stopped.Moment, func(e *entry) bool { return e.Group == resumed.Group })
+	if latest != nil && latest.Kind == timeline.MemberLeft && latest.Cluster != resumed.Cluster {
 		wait = "wait"
 	}
 	return blame(stop, behind, app, here).
@@ -179,14 +183,14 @@ func (q *inquiry) staleOffset(app string, resumed *entry, stop *step) cause {
 
 // oldMember blames the step that started a member of app which was still alive at the stop. The sync skips a group that has a member.
 func (q *inquiry) oldMember(app string, joined *entry, stop *step) cause {
-	here, survived := q.name(joined.cluster), ""
-	crash := first(q.steps(), joined.moment, is(func(a *format.Fault) bool {
+	here, survived := q.name(joined.Cluster), ""
+	crash := q.steps.First(joined.Moment, timeline.Is(func(a *format.Fault) bool {
 		return a.Plan.Fault.Kind.Downs() && a.Plan.Fault.Target.Node == here
 	}))
-	if crash != nil && crash.order < stop.order {
+	if crash != nil && crash.Order < stop.Order {
 		survived = fmt.Sprintf(" It had survived %v, which leaves clients running.", crash)
 	}
-	return blame(q.lastProcess(app, joined.moment), "this old member of %s on %s was still alive at %v, so no sync had updated its offsets "+
+	return blame(q.lastProcess(app, joined.Moment), "this old member of %s on %s was still alive at %v, so no sync had updated its offsets "+
 		"there.%s Have it leave, or add `fault crash %[1]s`.", app, here, stop, survived)
 }
 
@@ -201,19 +205,20 @@ func (b *builder) causeOfNoResult(q *inquiry, app string, x ledger.ProcessFault)
 		return b.followsFromLoss(x.Output, "%s had committed their results on %s, but %s lacks them where production ends, and %[1]s has "+
 			"not processed those inputs again.", app, q.name(x.ProcessedOn[0]), x.Output)
 	}
-	started := q.lastProcess(app, q.end())
-	gone := q.removal(expired, x.Cluster, x.Offset, moment{})
-	switch resumed := q.resumption(app, func(e *entry) bool { return e.cluster == x.Cluster }); {
+	started := q.lastProcess(app, q.log.End())
+	gone := q.removal(timeline.Expired, x.Cluster, x.Offset, moment{})
+	switch resumed := q.resumption(app, func(e *entry) bool { return e.Cluster == x.Cluster }); {
 	case resumed == nil:
 		return blame(nil, "%s never read this partition on %s, where production ends. It needs a `process` step there, at a time when it "+
 			"is up and its topics exist.", app, here)
-	case resumed.code != wire.OK:
+	case resumed.Code != wire.OK:
 		return blame(started, "%s then stopped on %s with %v. If the production of its outputs is to move there, "+
-			"promote them before it starts, once the logs are equal.", app, here, resumed.code)
-	case gone != nil && gone.order < resumed.order:
+			"promote them before it starts, once the logs are equal.", app, here, resumed.Code)
+	case gone != nil && gone.Order < resumed.Order:
 		gone = q.originOf(gone, x.Offset)
-		return blame(q.during(gone.moment), "%s deleted the inputs during this step, before %s had processed them.", q.name(gone.cluster), app)
-	case resumed.to <= x.Offset:
+		return blame(q.log.During(gone.Moment), "%s deleted the inputs during this step, before %s had processed them.", q.name(gone.Cluster),
+			app)
+	case resumed.To <= x.Offset:
 		return blame(nil, "%s had not processed them on %s when the run ended. It had left, crashed or could not commit.", app, here)
 	default:
 		setter, _ := q.offsetSetter(app, resumed)
@@ -224,27 +229,28 @@ func (b *builder) causeOfNoResult(q *inquiry, app string, x ledger.ProcessFault)
 // originOf returns the deletion of an offset that a mirror's deletion has followed. Any other deletion is its own origin.
 func (q *inquiry) originOf(deletion *entry, offset int64) *entry {
 	byMirror := func(e *entry) bool {
-		change := last(q.ofTopic, e.moment, on(desiredChanged, e.cluster))
-		return change != nil && (change.desired == record.WantMirroring || change.desired == record.WantPaused)
+		change := q.ofTopic.Last(e.Moment, timeline.DesiredChanged.On(e.Cluster))
+		return change != nil && (change.Desired == record.WantMirroring || change.Desired == record.WantPaused)
 	}
 	if !byMirror(deletion) {
 		return deletion
 	}
-	return cmp.Or(last(q.ofPart, deletion.moment, func(e *entry) bool {
-		return e.kind == expired && e.from <= offset && offset < e.to && !byMirror(e)
+	return cmp.Or(q.ofPart.Last(deletion.Moment, func(e *entry) bool {
+		return e.Kind == timeline.Expired && e.From <= offset && offset < e.To && !byMirror(e)
 	}), deletion)
 }
 
 func (b *builder) causeOfNoInput(q *inquiry, app string, x ledger.ProcessFault) cause {
-	return b.followsFromLoss(q.topic, "%s has the results, but the inputs that %s read are missing from %s.", x.Output, app, q.name(x.Cluster))
+	return b.followsFromLoss(q.topic, "%s has the results, but the inputs that %s read are missing from %s.", x.Output, app,
+		q.name(x.Cluster))
 }
 
 // followsFromLoss returns a cause that has the step of a topic's lost records, if one step is to blame for all of them.
 func (b *builder) followsFromLoss(topic, text string, args ...any) cause {
 	c := blame(nil, text+" In a planned switch, promote inputs and outputs together, once the logs are equal.", args...)
 	losses := slices.DeleteFunc(slices.Clone(b.Losses), func(x Loss) bool { return x.Topic != topic || x.Category == skipped })
-	if len(losses) > 0 && !slices.ContainsFunc(losses, func(x Loss) bool { return x.why.statement != losses[0].why.statement }) {
-		c.statement = losses[0].why.statement
+	if len(losses) > 0 && !slices.ContainsFunc(losses, func(x Loss) bool { return x.why.Statement != losses[0].why.Statement }) {
+		c.Statement = losses[0].why.Statement
 	}
 	return c
 }

@@ -6,6 +6,7 @@ import (
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
+	"mirrorsim/scenarios/wording"
 )
 
 // recopy counts the records that a mirror has truncated although its source had them. They are not lost, but the copy does not protect
@@ -44,7 +45,7 @@ func (r *recopy) note() string {
 		return ""
 	}
 	const label = "Truncated although the source had them"
-	count := records(r.records) + " of " + listOf(r.copies, strings.Clone)
+	count := records(r.records) + " of " + wording.Few(r.copies, strings.Clone)
 	if r.pending > 0 {
 		return fmt.Sprintf("%s: %s (the copy still lacks %d)", label, count, r.pending)
 	}

@@ -35,15 +35,9 @@ func Cite(s *format.Step) string {
 	return (&step{Step: s}).String()
 }
 
-// Refuse notes why the step with a number, a line and a text was refused.
-func (j *Journal) Refuse(number, line int, text string, why Explanation) {
-	j.refusals[statement{line: line, number: number, step: text}] = why
-}
-
-// WhyRefused returns what [Journal.Refuse] has noted for a step in the run of t.
-func WhyRefused(t *Table, number, line int, text string) Explanation {
-	if t.journal == nil {
-		return Explanation{}
-	}
-	return t.journal.refusals[statement{line: line, number: number, step: text}]
+// FaultsInForce are the faults under which some steps timed out or were refused. That is a fact, and no claim about the cause.
+type FaultsInForce struct {
+	Lines  []int  // of those steps
+	Faults string // cites the steps of the faults
+	Note   string // says all that in a sentence
 }

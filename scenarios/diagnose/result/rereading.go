@@ -5,63 +5,28 @@ import (
 	"fmt"
 	"slices"
 
-	"mirrorsim/checkers/ledger"
-	"mirrorsim/model/event"
-	"mirrorsim/model/event/typed"
 	"mirrorsim/model/record"
+	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/format"
 )
 
-// noteMove records a position that is not where the consumer's last read ended.
-func (j *Journal) noteMove(l *ledger.Ledger, e *event.Event, x typed.ConsumerMoved) {
-	move := entry{kind: groupMoved, cluster: x.Cluster, group: e.Node, to: x.Position, code: x.Code}
-	if pt := l.Seek(x.Partition); pt != nil {
-		if log := l.StandingLog(pt, x.Cluster); log != nil {
-			move.logStart = log.Start
-		}
-	}
-	j.note(e, move)
-}
-
-// noteRead records a read in which a group has received a record that it had received before.
-func (j *Journal) noteRead(l *ledger.Ledger, e *event.Event, x typed.ConsumerRead) {
-	offset := GroupOffset{e.Node, x.Cluster, x.Partition}
-	if again, _ := l.GroupReads(e.Node, x.Cluster, x.Partition); again > 0 && again > j.readAgain[offset] {
-		j.readAgain[offset] = again
-		j.note(e, entry{kind: readAgain, cluster: x.Cluster, group: e.Node})
-	}
-}
-
-// readCount is the state of a group's reading of a partition when a count of its reads held.
-type readCount struct {
-	moment
-	readAgain int64
-}
-
-// ExpectReads notes that an exact count of the reads at these offsets has held.
-func (j *Journal) ExpectReads(offsets []GroupOffset) {
-	for _, x := range offsets {
-		j.counted[x] = readCount{j.clock, j.readAgain[x]}
-	}
-}
-
 // WhyReadAgain explains the latest time that a group resumed from one of the offsets, below its last commit, and read records again.
-// If it has read records again since a count held, only those are explained. It returns "" if there is nothing to explain, or if j is nil.
-func (j *Journal) WhyReadAgain(l *ledger.Ledger, offsets []GroupOffset) (explanation string) {
-	if j == nil {
-		return ""
-	}
-	hasGrown := slices.ContainsFunc(offsets, func(x GroupOffset) bool { return j.readAgain[x] > j.counted[x].readAgain })
+// If it has read records again since a count held, only those are explained. It returns "" if there is nothing to explain.
+func WhyReadAgain(tl *timeline.Timeline, offsets []timeline.GroupOffset) (explanation string) {
+	hasGrown := slices.ContainsFunc(offsets, func(x timeline.GroupOffset) bool {
+		_, hasGrown := tl.Groups.LastCount(x)
+		return hasGrown
+	})
 	var latest moment
 	for _, x := range offsets {
 		var since moment
 		if hasGrown {
-			since = j.counted[x].moment
+			since, _ = tl.Groups.LastCount(x)
 		}
-		q := j.inquireInto(l, x)
+		q := inquireInto(tl, x)
 		for _, resumed := range q.resumptionsToReadAgain(since) {
-			if text := q.explainRereading(resumed); text != "" && resumed.order > latest.order {
-				explanation, latest = text, resumed.moment
+			if text := q.explainRereading(resumed); text != "" && resumed.Order > latest.Order {
+				explanation, latest = text, resumed.Moment
 			}
 		}
 	}
@@ -73,10 +38,10 @@ func (q offsetInquiry) resumptionsToReadAgain(after moment) (all []*entry) {
 	var position *entry
 	for i := range q.ofPart {
 		switch e := &q.ofPart[i]; {
-		case e.group != q.group || e.cluster != q.cluster:
-		case e.kind == groupMoved:
+		case e.Group != q.group || e.Cluster != q.cluster:
+		case e.Kind == timeline.GroupMoved:
 			position = e
-		case e.kind == readAgain && position != nil && e.order > after.order:
+		case e.Kind == timeline.ReadAgain && position != nil && e.Order > after.Order:
 			all, position = append(all, position), nil
 		}
 	}
@@ -86,18 +51,18 @@ func (q offsetInquiry) resumptionsToReadAgain(after moment) (all []*entry) {
 // explainRereading compares the position at which the group resumed with its last commit. It adds the reason for the difference only if
 // that is known. It returns "" if there is no difference, or if no consume step has started the member.
 func (q offsetInquiry) explainRereading(resumed *entry) string {
-	m, name := resumed.moment, q.names.Node(q.group)
-	consume := last(q.steps(), m, is(func(a *format.Consume) bool { return a.Client == name && q.isPartitionOrAll(a.From) }))
+	m, name := resumed.Moment, q.names.Node(q.group)
+	consume := q.steps.Last(m, timeline.Is(func(a *format.Consume) bool { return a.Client == name && q.isPartitionOrAll(a.From) }))
 	commit, verb := q.lastCommit(m), "had last committed"
 	own, synced := q.rewind(m)
-	if own != nil && own.origin == record.CommitMember && own.to > commit.to { // and not a reset
+	if own != nil && own.Origin == record.CommitMember && own.To > commit.To { // and not a reset
 		commit, verb = own, "had committed"
 	}
-	if consume == nil || commit == nil || commit.to <= resumed.to {
+	if consume == nil || commit == nil || commit.To <= resumed.To {
 		return ""
 	}
 	facts := fmt.Sprintf("%s resumed %v at offset %d, but %s offset %d on %s",
-		name, q.partition(), resumed.to, verb, commit.to, q.name(commit.cluster))
+		name, q.partition(), resumed.To, verb, commit.To, q.name(commit.Cluster))
 	reason, hasRemedy := q.whyNotSynced(commit, q.firstOfMove(consume, commit), resumed)
 	remedyUndoesRewind := hasRemedy && commit != own // the sync would copy a later commit
 	switch {
@@ -111,7 +76,7 @@ func (q offsetInquiry) explainRereading(resumed *entry) string {
 
 // whyNotSynced says why no sync had copied a commit when the group resumed. It returns "" if that is not known.
 func (q offsetInquiry) whyNotSynced(commit *entry, consume *step, resumed *entry) (reason string, hasRemedy bool) {
-	m := resumed.moment
+	m := resumed.Moment
 	if why, u, ok := q.passedOver(q.group, q.cluster, consume, m, q.notUpdated()); ok && u.wouldHaveServed(resumed) {
 		if d := u.deadline(consume, m); !u.canCommitBy(d) {
 			why.text, why.remedy = fmt.Sprintf("%s Its last commit came after %v.", why.text, d.step), ""
@@ -127,11 +92,11 @@ func (q offsetInquiry) whyNotSynced(commit *entry, consume *step, resumed *entry
 // firstOfMove returns the consume step with which the group began to move to the cluster after a commit. Such steps are one move if no
 // sync fits between them, and a wait has to precede them all.
 func (q offsetInquiry) firstOfMove(consume *step, commit *entry) *step {
-	joins := is(func(a *format.Consume) bool {
+	joins := timeline.Is(func(a *format.Consume) bool {
 		return a.Client == q.names.Node(q.group) && a.From.Cluster == q.name(q.cluster)
 	})
-	earlier := first(q.steps(), commit.moment, func(s *step) bool {
-		return s.order < consume.order && joins(s) && !q.syncInterval().fitsIn(consume.time-s.time)
+	earlier := q.steps.First(commit.Moment, func(s *step) bool {
+		return s.Order < consume.Order && joins(s) && !q.syncInterval().fitsIn(consume.Time-s.Time)
 	})
 	return cmp.Or(earlier, consume)
 }
@@ -144,14 +109,14 @@ func (q offsetInquiry) isPartitionOrAll(tp format.TP) bool {
 // lateCommit explains a commit that came too late for the sync. ok is false unless time is all that the sync lacked: the mirror was to
 // copy that commit, no sync was due before the deadline, and nothing else has decided where the group resumed.
 func (q offsetInquiry) lateCommit(commit *entry, consume *step, resumed *entry) (_ cause, ok bool) {
-	u, lacks := q.lacking(commit, q.cluster, resumed.moment, "")
-	if !lacks || !q.wasToCopy(commit, resumed.moment) {
+	u, lacks := q.lacking(commit, q.cluster, resumed.Moment, "")
+	if !lacks || !q.wasToCopy(commit, resumed.Moment) {
 		return cause{}, false
 	}
-	d := u.deadline(consume, consume.moment)
-	local := q.lastOffset(q.group, q.cluster, resumed.moment)
-	changedSince := local != nil && local.order > min(commit.order, d.order)
-	if changedSince || u.chanceUntil(d.moment).hadTime || !u.wouldHaveServed(resumed) {
+	d := u.deadline(consume, consume.Moment)
+	local := q.lastOffset(q.group, q.cluster, resumed.Moment)
+	changedSince := local != nil && local.Order > min(commit.Order, d.Order)
+	if changedSince || u.chanceUntil(d.Moment).hadTime || !u.wouldHaveServed(resumed) {
 		return cause{}, false
 	}
 	why := blame(nil, "No offset sync copied that commit before %v.", d.step)
@@ -163,23 +128,25 @@ func (q offsetInquiry) lateCommit(commit *entry, consume *step, resumed *entry) 
 
 // wasToCopy reports whether a commit was the group's offset on the mirror's source at m, and is known to have passed the group filters.
 func (q offsetInquiry) wasToCopy(commit *entry, m moment) bool {
-	start := last(q.ofTopic, m, desired(record.WantMirroring, q.cluster))
-	if start == nil || q.lastOffset(q.group, start.source, m) != commit {
+	start := q.ofTopic.Last(m, timeline.Desired(record.WantMirroring, q.cluster))
+	if start == nil || q.lastOffset(q.group, start.Source, m) != commit {
 		return false
 	}
-	changed := first(q.groups, commit.moment, func(e *entry) bool { return on(groupFilterChanged, q.cluster)(e) && e.group == q.group })
+	changed := q.log.Groups.First(commit.Moment, func(e *entry) bool {
+		return timeline.GroupFilterChanged.On(q.cluster)(e) && e.Group == q.group
+	})
 	stop := q.stopInForce(q.cluster, m)
-	unchanged := changed == nil || stop != nil && stop.order < changed.order
+	unchanged := changed == nil || stop != nil && stop.Order < changed.Order
 	return unchanged && q.filterAgainst(q.group, q.cluster, m) == nil
 }
 
 // waitWouldSync reports whether a wait before the deadline lets a sync copy the commit. The source and the mirror must work throughout,
 // and the group must have no member on the standby.
 func (u unsyncedOffset) waitWouldSync(d syncDeadline) bool {
-	state := last(u.ofPart, d.moment, on(stateStored, u.standby))
-	hasFailed := state != nil && state.state == record.Failed
-	afterWait := moment{d.order - 1, d.time + u.syncInterval().advisedWait()}
-	outageIsDue := u.outageAt(afterWait, u.source, u.standby) != nil
-	works := !d.isUnplanned() && !hasFailed && !u.sourceIsDown(d.moment) && !outageIsDue
-	return d.step != nil && works && u.canCommitBy(d) && u.chanceUntil(d.moment).member == nil
+	state := u.ofPart.Last(d.Moment, timeline.StateStored.On(u.standby))
+	hasFailed := state != nil && state.State == record.Failed
+	afterWait := moment{Order: d.Order - 1, Time: d.Time + u.syncInterval().advisedWait()}
+	outageIsDue := u.faults.OutageAt(afterWait, u.source, u.standby) != nil
+	works := !d.isUnplanned() && !hasFailed && !u.sourceIsDown(d.Moment) && !outageIsDue
+	return d.step != nil && works && u.canCommitBy(d) && u.chanceUntil(d.Moment).member == nil
 }

@@ -8,6 +8,7 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/scenarios/diagnose/internal/timeline"
 )
 
 // standby is a cluster whose mirror of a topic has production as its source when the run ends.
@@ -57,7 +58,7 @@ func (b *builder) standbys(reports []*ledger.LossReport, production []id.Cluster
 			}
 			x.unpromoted = x.unpromoted || pt.In[c].Registered && b.l.State(c, pt.ID) != record.Stopped
 			x.Behind += b.uncopied(pt, source, c)
-			if pt.In[c].Registered && (pt.In[c].ISR.Len() < minISR(b.l, pt, c) || pt.TooFewFetch(b.l, c)) {
+			if pt.In[c].Registered && (pt.In[c].ISR.Len() < timeline.MinISR(b.l, pt, c) || pt.TooFewFetch(b.l, c)) {
 				x.BelowMinISR = true
 			}
 		}
@@ -92,7 +93,7 @@ func (b *builder) uncopied(pt *ledger.Part, source, c id.Cluster) (n int) {
 	lacksMarker := map[int64]bool{} // by producer ID: of the transaction that the loop is in
 	for _, entry := range slices.Backward(original.Log) {
 		batch := entry.Batch
-		lacks := entry.Now != nil && (copied == nil || !hasPassed(pt.In[c], copied, batch))
+		lacks := entry.Now != nil && (copied == nil || !timeline.HasPassed(pt.In[c], copied, batch))
 		switch {
 		case !batch.IsData():
 			lacksMarker[batch.ProducerID] = lacks
@@ -101,20 +102,6 @@ func (b *builder) uncopied(pt *ledger.Part, source, c id.Cluster) (n int) {
 		}
 	}
 	return n
-}
-
-// hasPassed reports whether a copy has committed a batch of its source, or has had it. A log start offset above the batch shows that only
-// while the log is aligned with the source's. A log that has diverged had other records at those offsets.
-func hasPassed(cp *ledger.ClusterPart, copied *ledger.Shadow, batch *record.Batch) bool {
-	if batch.Last >= copied.Start {
-		return copied.Mirrors(batch) && batch.Last < copied.HighWatermark
-	}
-	for _, had := range cp.History.At(batch.Base) {
-		if ledger.SameRecords(had.Batch, batch) {
-			return true
-		}
-	}
-	return cp.Mirrored && cp.Aligned
 }
 
 // protection says whether a mirror of the topic is running when the run ends.

@@ -7,6 +7,9 @@ import (
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
+	"mirrorsim/scenarios/diagnose/internal/timeline"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/expect"
 )
 
 // Table is the result of a run for its topics and consumer groups.
@@ -21,9 +24,10 @@ type Table struct {
 	Transactions []Transaction `json:"transactions,omitempty"` // those that a failover has broken; the first notes describe them
 
 	avoidable []Avoidable
-	journal   *Journal // nil for a history
-	recopy    recopy   // the last note describes it
-	pinned    []string // the notes that a shortened table still shows
+	timeline  *timeline.Timeline // nil for a history
+	recopy    recopy             // the last note describes it
+	pinned    []string           // the notes that a shortened table still shows
+	remarksAt int                // where in Notes those of [Table.With] go
 
 	judged bool // some partition has failed over or lost records
 }
@@ -49,12 +53,12 @@ type Group struct {
 	Unread    int64  `json:"unread"`     // acknowledged records in production at the end that it has yet to reach
 }
 
-// New returns the table of a finished run. j may be nil.
-func New(l *ledger.Ledger, j *Journal) *Table {
-	t := &Table{Topics: []Topic{}, Groups: []Group{}, Losses: []Loss{}, journal: j}
-	b := builder{Table: t, l: l, j: j, names: l.Topology.Names}
-	if j != nil {
-		for _, c := range j.scenario.Clients {
+// New returns the table of a finished run. tl may be nil.
+func New(l *ledger.Ledger, tl *timeline.Timeline) *Table {
+	t := &Table{Topics: []Topic{}, Groups: []Group{}, Losses: []Loss{}, timeline: tl}
+	b := builder{Table: t, l: l, names: l.Topology.Names}
+	if tl != nil {
+		for _, c := range t.scenario().Clients {
 			if c.Kind.HasGroup() {
 				b.group(c.Name)
 			}
@@ -76,20 +80,37 @@ func New(l *ledger.Ledger, j *Journal) *Table {
 	}
 	b.Transactions = brokenTransactions(b.names, l.BrokenTransactions())
 	b.Notes = append(transactionNotes(b.Transactions), notes(b.names, reports)...)
-	if j != nil {
-		b.pinNote(j.unstopped.note(l))
-		for _, x := range j.JulySteps(l) {
-			b.pinNote(x.Note)
-		}
-		for _, note := range j.addedNotes {
-			b.pinNote(note)
-		}
+	if tl != nil {
+		b.pinNote(unstoppedNote(b.names, tl.Unstopped()))
 	}
+	b.remarksAt = len(b.Notes)
 	b.addProcessors()
 	b.pinNote(b.recopy.note())
 	b.sumAllowances()
 	return b.Table
 }
+
+// With returns a copy of t with what the rest of a diagnosis has found: notes that no limit hides, and the losses that fail a runbook
+// because none of its lines accepts them.
+func (t *Table) With(notes []string, rejected []expect.Breach) *Table {
+	c := *t
+	c.Notes, c.pinned, c.Losses = slices.Clone(t.Notes[:t.remarksAt]), slices.Clone(t.pinned), slices.Clone(t.Losses)
+	for _, note := range notes {
+		c.pinNote(note)
+	}
+	c.Notes = slices.Clip(append(c.Notes, t.Notes[t.remarksAt:]...))
+	isRejected := map[expect.Identity]bool{}
+	for _, x := range rejected {
+		isRejected[x.Identity()] = true
+	}
+	for i, x := range c.Losses {
+		c.Losses[i].rejected = slices.ContainsFunc(x.identities, func(y expect.Identity) bool { return isRejected[y] })
+	}
+	return &c
+}
+
+// scenario returns that of the run, which must be no history.
+func (t *Table) scenario() *format.Scenario { return t.timeline.Run.Layout().Scenario }
 
 // Lossless reports whether the run has a failover to judge, and is harmless.
 func (t *Table) Lossless() bool { return t.judged && t.Harmless() }
@@ -103,14 +124,13 @@ func (t *Table) Harmless() bool {
 type builder struct {
 	*Table
 	l     *ledger.Ledger
-	j     *Journal
 	names *id.Names
 }
 
 // pinNote adds a note that no limit hides, unless it is "".
-func (b *builder) pinNote(note string) {
-	b.Notes = appendNew(b.Notes, note)
-	b.pinned = appendNew(b.pinned, note)
+func (t *Table) pinNote(note string) {
+	t.Notes = appendNew(t.Notes, note)
+	t.pinned = appendNew(t.pinned, note)
 }
 
 func (b *builder) group(name string) *Group {
@@ -133,16 +153,16 @@ func (b *builder) addTopic(reports []*ledger.LossReport) {
 		pt := b.l.Seek(r.Partition)
 		row.Mirrored = row.Mirrored || len(r.Failovers)+len(r.Alignments) > 0 ||
 			slices.ContainsFunc(pt.In, func(cp *ledger.ClusterPart) bool { return cp.Mirrored || len(cp.Mirrors) > 0 })
-		if b.j != nil {
-			longest, endsDown := b.j.outageOf(pt)
-			endsDown = endsDown || b.j.refusesWrites(b.l, pt, production)
+		if b.timeline != nil {
+			longest, endsDown := b.timeline.Service.LongestOutage(pt)
+			endsDown = endsDown || b.timeline.Service.RefusesWrites(b.l, pt, production)
 			row.UnwritableUs, row.EndsUnwritable = max(row.UnwritableUs, int64(longest)), row.EndsUnwritable || endsDown
 		}
 		for _, g := range r.Groups {
 			b.group(b.names.Node(g.Group)).ReadAgain += g.Again
 		}
 		b.recopy.add(b.names, r)
-		q := newInquiry(b.l, b.j, r)
+		q := newInquiry(b.l, b.timeline, r)
 		row.Lost += b.addLosses(q)
 		b.addUnread(q, production)
 	}
@@ -167,6 +187,14 @@ func (b *builder) production(reports []*ledger.LossReport) []id.Cluster {
 		}
 	}
 	return clusters
+}
+
+// unstoppedNote describes the topics that a stop by pattern has left out. They get no warning, because a canary or a wave does the same.
+func unstoppedNote(names *id.Names, topics []timeline.TopicOn) string {
+	if len(topics) == 0 {
+		return ""
+	}
+	return "Still mirrored and read-only after a stop by pattern, and not stopped later: " + timeline.ListTopics(names, topics) + "."
 }
 
 // notes describes the harm that is not a loss.

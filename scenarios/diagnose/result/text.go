@@ -32,7 +32,7 @@ func Grids(t *Table) []Grid {
 	})
 	for _, same := range fold(sorted, foldable) {
 		x := slices.MaxFunc(same, func(a, b Topic) int { return cmp.Compare(a.UnwritableUs, b.UnwritableUs) })
-		topics.Rows = append(topics.Rows, []string{listOf(same, func(x Topic) string { return x.Name }),
+		topics.Rows = append(topics.Rows, []string{wording.Few(same, func(x Topic) string { return x.Name }),
 			cmp.Or(strings.Join(x.Production, " or "), "deleted"), strconv.Itoa(x.Lost), t.unwritable(x),
 			x.protection()})
 	}
@@ -47,7 +47,7 @@ func groupGrid(t *Table) Grid {
 	allZero := func(g Group) bool { return g == Group{Name: g.Name} }
 	for _, same := range fold(worstFirst, func(a, b Group) bool { return allZero(a) && allZero(b) }) {
 		grid.Rows = append(grid.Rows, []string{
-			listOf(same, func(g Group) string { return g.Name }),
+			wording.Few(same, func(g Group) string { return g.Name }),
 			strconv.Itoa(same[0].Skipped),
 			strconv.FormatInt(same[0].ReadAgain, 10),
 			strconv.FormatInt(same[0].Unread, 10),
@@ -66,7 +66,7 @@ func foldable(a, b Topic) bool {
 
 func (t *Table) unwritable(x Topic) string {
 	switch {
-	case t.journal == nil:
+	case t.timeline == nil:
 		return "unknown"
 	case x.EndsUnwritable:
 		return "never ends"
@@ -86,19 +86,6 @@ func fold[T any](items []T, alike func(a, b T) bool) (lists [][]T) {
 		}
 	}
 	return lists
-}
-
-// listOf names the first few distinct items, and counts the rest.
-func listOf[T any](items []T, name func(T) string) string {
-	const shown = 3
-	var names []string
-	for _, x := range items {
-		names = appendNew(names, name(x))
-	}
-	if len(names) > shown {
-		return fmt.Sprintf("%s and %d more", strings.Join(names[:shown-1], ", "), len(names)-shown+1)
-	}
-	return strings.Join(names, ", ")
 }
 
 // byCause groups the losses. Those that nobody can have intended come first.
@@ -135,7 +122,7 @@ func headline(same []Loss) string {
 		byCluster[on] += x.Records
 		lacking = appendNew(lacking, on)
 	}
-	text := fmt.Sprintf("%s: %s of %s", same[0].label, records(total), listOf(same, placeOf))
+	text := fmt.Sprintf("%s: %s of %s", same[0].label, records(total), wording.Few(same, placeOf))
 	if !slices.ContainsFunc(same, func(x Loss) bool { return x.MissingFrom != "" }) {
 		return text
 	}
@@ -195,7 +182,7 @@ func Advice(t *Table) string {
 	inFlight := slices.DeleteFunc(slices.Clone(losses), func(x Loss) bool { return !x.InFlight })
 	switch {
 	case len(steps) > 0:
-		return "the " + harm + " is caused by " + listOf(steps, strings.Clone)
+		return "the " + harm + " is caused by " + wording.Few(steps, strings.Clone)
 	case len(inFlight) == 0:
 		return ""
 	case slices.ContainsFunc(inFlight, func(x Loss) bool { return x.Allowance == "" }):

@@ -8,6 +8,7 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/internal/narrate"
+	"mirrorsim/scenarios/wording"
 )
 
 // Transaction is a transaction that a failover has broken. It is readable in part, or its commit was refused, or both.
@@ -62,15 +63,15 @@ func partialNote(list []Transaction) string {
 		readable = append(readable, x.Readable...)
 	}
 	return fmt.Sprintf("Readable in part on %s: %s of %s. A read_committed consumer gets %s, but not %s.",
-		listOf(readable, clusterOfPiece), ledger.Several(len(list), "transaction", "transactions"), listOf(list, clientOf),
+		wording.Few(readable, clusterOfPiece), ledger.Several(len(list), "transaction", "transactions"), wording.Few(list, clientOf),
 		describePieces(readable), describeMissing(list))
 }
 
 func refusedNote(list []Transaction) string {
 	return fmt.Sprintf("Acknowledged, but their commit was refused on %s: %s. The commit of %s returned %s. "+
 		"They are gone unless the application writes them again, and `expect no-loss` does not count them.",
-		listOf(list, func(x Transaction) string { return x.RefusedOn }), describeMissing(list),
-		listOf(list, clientOf), listOf(list, func(x Transaction) string { return x.Error }))
+		wording.Few(list, func(x Transaction) string { return x.RefusedOn }), describeMissing(list),
+		wording.Few(list, clientOf), wording.Few(list, func(x Transaction) string { return x.Error }))
 }
 
 func clientOf(x Transaction) string { return x.Client }
@@ -85,7 +86,7 @@ func describeMissing(list []Transaction) string {
 			missing, written = append(missing, p), append(written, Piece{x.Cluster, p.Partition, p.Offsets})
 		}
 	}
-	return describePieces(written) + ", missing from " + listOf(missing, clusterOfPiece)
+	return describePieces(written) + ", missing from " + wording.Few(missing, clusterOfPiece)
 }
 
 // describePieces counts the records of some pieces, and gives their offsets by partition.
@@ -100,7 +101,7 @@ func describePieces(pieces []Piece) string {
 		total += len(slices.Compact(slices.Sorted(slices.Values(offsets))))
 		places = append(places, placeOfOffsets(same[0].Cluster, same[0].Partition, offsets))
 	}
-	return records(total) + " of " + listOf(places, strings.Clone)
+	return records(total) + " of " + wording.Few(places, strings.Clone)
 }
 
 func placeOfOffsets(cluster, partition string, offsets []int64) string {

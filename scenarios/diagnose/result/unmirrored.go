@@ -5,6 +5,7 @@ import (
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
+	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/wording"
 )
 
@@ -12,7 +13,7 @@ import (
 // describes.
 func (q *inquiry) neverMirrored(to id.Cluster, m moment, then string) cause {
 	c := blame(nil, "the topic had never been mirrored to %s when %s.", q.name(to), then)
-	if q.existedOn(to, m) {
+	if q.existedOn(q.topicID, to, m) {
 		return c.advise("Add it to a `start`, which discards what was written only to %s.", q.name(to))
 	}
 	return c.advise("Add it to a `start`.")
@@ -20,15 +21,14 @@ func (q *inquiry) neverMirrored(to id.Cluster, m moment, then string) cause {
 
 // nameTaken is like neverMirrored, for a cluster that had a namesake. No step of the mirror would have helped, so it advises none.
 func (q *inquiry) nameTaken(to id.Cluster, then string) cause {
-	return blame(nil, "the topic had never been mirrored to %s when %s. Cluster %[1]s has another topic of that name, "+
+	return blame(nil, "the topic had never been mirrored to %s when %s. Cluster %[1]s has anq.names.BaseName(t.ID) of that name, "+
 		"so it refuses a start with INCONSISTENT_TOPIC_ID.", q.name(to), then)
 }
 
 // hadNamesake reports whether cluster c had a topic with the same name and another ID at m.
 func (q *inquiry) hadNamesake(c id.Cluster, m moment) bool {
 	return slices.ContainsFunc(q.ledger.Topics, func(t *ledger.Topic) bool {
-		other := topicInquiry(q.ledger, q.Journal, t.ID)
-		return other.topicID != q.topicID && other.topic == q.topic && other.existedOn(c, m)
+		return t.ID != q.topicID && q.names.BaseName(t.ID) == q.topic && q.existedOn(t.ID, c, m)
 	})
 }
 
@@ -36,8 +36,7 @@ func (q *inquiry) hadNamesake(c id.Cluster, m moment) bool {
 func (q *inquiry) separateTopics(name string, clusters ...id.Cluster) string {
 	var topics []string
 	for _, t := range q.ledger.Topics {
-		other := topicInquiry(q.ledger, q.Journal, t.ID)
-		has := func(c id.Cluster) bool { return other.topic == name && other.existedOn(c, q.end()) }
+		has := func(c id.Cluster) bool { return q.names.BaseName(t.ID) == name && q.existedOn(t.ID, c, q.log.End()) }
 		if i := slices.IndexFunc(clusters, has); i >= 0 {
 			topics = appendNew(topics, q.name(clusters[i])+"/"+name)
 		}
@@ -48,13 +47,13 @@ func (q *inquiry) separateTopics(name string, clusters ...id.Cluster) string {
 	return wording.And(topics)
 }
 
-// existedOn reports whether cluster c had the topic at m. The journal lacks the initial state, so the next change decides that, or else
+// existedOn reports whether cluster c had topic t at m. The timeline lacks the initial state, so the next change decides that, or else
 // the final state.
-func (q *inquiry) existedOn(c id.Cluster, m moment) bool {
-	next := first(q.ofTopic, m, func(e *entry) bool { return on(topicCreated, c)(e) || on(topicRemoved, c)(e) })
+func (q *inquiry) existedOn(t id.Topic, c id.Cluster, m moment) bool {
+	next := q.log.Topics[t].First(m, func(e *entry) bool { return timeline.TopicCreated.On(c)(e) || timeline.TopicRemoved.On(c)(e) })
 	if next != nil {
-		return next.kind == topicRemoved
+		return next.Kind == timeline.TopicRemoved
 	}
-	pt := q.ledger.Seek(id.Partition{Topic: q.topicID})
+	pt := q.ledger.Seek(id.Partition{Topic: t})
 	return pt != nil && pt.In[c].Registered
 }

@@ -28,7 +28,7 @@ func (b *builder) addUnread(q *inquiry, production []id.Cluster) {
 // subscribers returns the groups that a step has told to read the partition. A step for a whole topic also covers the partitions that
 // the topic gets later.
 func (q *inquiry) subscribers() (groups []id.Node) {
-	if q.Journal == nil {
+	if q.timeline == nil {
 		return nil
 	}
 	subscribe := func(client string, to format.TP) {
@@ -36,7 +36,7 @@ func (q *inquiry) subscribers() (groups []id.Node) {
 			groups = append(groups, id.Node(slices.Index(q.names.Nodes, client)))
 		}
 	}
-	for _, s := range q.steps() {
+	for _, s := range q.steps.Effective() {
 		switch a := s.Do.(type) {
 		case *format.Consume:
 			subscribe(a.Client, a.From)

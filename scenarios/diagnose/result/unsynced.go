@@ -8,6 +8,7 @@ import (
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/format"
 )
 
@@ -32,7 +33,7 @@ type syncChance struct {
 // syncDeadline is the step after which no sync could copy an offset.
 type syncDeadline struct {
 	step *step // nil for the initial state
-	moment
+	timeline.Moment
 	isFault bool
 	isPause bool
 }
@@ -49,11 +50,11 @@ func isDisaster(fault *step) bool {
 
 // unsynced describes the offset that a standby lacks at m, given the group's latest commit on any cluster.
 func (q *inquiry) unsynced(latest *entry, standby id.Cluster, m moment, consequence string) unsyncedOffset {
-	u := unsyncedOffset{inquiry: q, commit: latest, source: latest.cluster, standby: standby, consequence: consequence}
-	if start := last(q.ofTopic, m, desired(record.WantMirroring, standby)); start != nil && start.source != ledger.NoCluster {
-		u.mirror, u.source = start.mirror, start.source
+	u := unsyncedOffset{inquiry: q, commit: latest, source: latest.Cluster, standby: standby, consequence: consequence}
+	if start := q.ofTopic.Last(m, timeline.Desired(record.WantMirroring, standby)); start != nil && start.Source != ledger.NoCluster {
+		u.mirror, u.source = start.Mirror, start.Source
 	}
-	onSource := last(q.ofPart, m, func(e *entry) bool { return on(offsetStored, u.source)(e) && e.group == latest.group })
+	onSource := q.ofPart.Last(m, func(e *entry) bool { return timeline.OffsetStored.On(u.source)(e) && e.Group == latest.Group })
 	u.commit = cmp.Or(onSource, latest)
 	return u
 }
@@ -62,15 +63,15 @@ func (q *inquiry) unsynced(latest *entry, standby id.Cluster, m moment, conseque
 func (q *inquiry) lacking(commit *entry, standby id.Cluster, m moment, consequence string) (u unsyncedOffset, ok bool) {
 	u = q.unsynced(commit, standby, m, consequence)
 	u.commit = commit
-	switch local := q.lastOffset(commit.group, standby, m); {
+	switch local := q.lastOffset(commit.Group, standby, m); {
 	case local == nil:
-	case local.kind == offsetRemoved:
-		u.outdatedAt = local.time
-	case local.order < commit.order && local.to < commit.to:
+	case local.Kind == timeline.OffsetRemoved:
+		u.outdatedAt = local.Time
+	case local.Order < commit.Order && local.To < commit.To:
 		isAhead := func(e *entry) bool {
-			return on(offsetStored, commit.cluster)(e) && e.group == commit.group && e.to > local.to
+			return timeline.OffsetStored.On(commit.Cluster)(e) && e.Group == commit.Group && e.To > local.To
 		}
-		u.outdatedAt = first(q.ofPart, local.moment, isAhead).time
+		u.outdatedAt = q.ofPart.First(local.Moment, isAhead).Time
 	default:
 		return u, false
 	}
@@ -80,42 +81,43 @@ func (q *inquiry) lacking(commit *entry, standby id.Cluster, m moment, consequen
 // deadline returns the earliest of the step that needed the offset at m, and the stop, pause or outage that had ended the sync by then.
 // If no stop or pause had, a brief outage does not count, because it only delays the sync.
 func (u unsyncedOffset) deadline(needs *step, m moment) syncDeadline {
-	d := syncDeadline{step: needs, moment: m}
+	d := syncDeadline{step: needs, Moment: m}
 	if needs != nil { // the member of a consume step joins before m
-		d.moment = needs.moment
+		d.Moment = needs.Moment
 	}
 	if stop := u.stopInForce(u.standby, m); stop != nil {
-		d = syncDeadline{step: u.behind(stop), moment: stop.moment}
+		d = syncDeadline{step: u.behind(stop), Moment: stop.Moment}
 	}
-	if pause := u.pauseAt(u.standby, d.moment); pause != nil {
-		d = syncDeadline{step: u.behind(pause), moment: pause.moment, isPause: true}
+	if pause := u.pauseAt(u.standby, d.Moment); pause != nil {
+		d = syncDeadline{step: u.behind(pause), Moment: pause.Moment, isPause: true}
 	}
-	fault := u.outageAt(d.moment, u.commit.cluster, u.standby)
-	if fault == nil || d.step == needs && u.endsDuringWait(fault, d.moment) {
+	fault := u.faults.OutageAt(d.Moment, u.commit.Cluster, u.standby)
+	if fault == nil || d.step == needs && u.endsDuringWait(fault, d.Moment) {
 		return d
 	}
-	return syncDeadline{step: fault, moment: u.onset(fault), isFault: true}
+	return syncDeadline{step: fault, Moment: u.faults.Onset(fault), isFault: true}
 }
 
 // endsDuringWait reports whether a timed fault ends so soon after m that a whole sync still fits into the advised wait.
 func (u unsyncedOffset) endsDuringWait(fault *step, m moment) bool {
-	return u.healed(fault, fault.Do.(*format.Fault), moment{m.order, m.time + syncMargin - syncDuration})
+	return u.faults.Healed(fault, fault.Do.(*format.Fault), moment{Order: m.Order, Time: m.Time + syncMargin - syncDuration})
 }
 
 // wouldHaveServed reports whether the group could have resumed from the offset when it moved, had a sync copied it in time. It is false
 // if the offset was below the log start offset by then, or may have expired. It would have lasted as long as any older one has.
 func (u unsyncedOffset) wouldHaveServed(moved *entry) bool {
-	limit, expires := u.run.OffsetsRetention()
-	age := moved.time - u.deadline(nil, moved.moment).time
-	older := u.lastOffset(u.commit.group, u.standby, moved.moment)
-	lasts := !expires || age < limit || older != nil && older.kind == offsetStored
-	return lasts && u.commit.to >= moved.logStart
+	settings := u.timeline.Run.Layout().Settings
+	limit, expires := settings.OffsetsRetention, settings.RetentionCheck > 0
+	age := moved.Time - u.deadline(nil, moved.Moment).Time
+	older := u.lastOffset(u.commit.Group, u.standby, moved.Moment)
+	lasts := !expires || age < limit || older != nil && older.Kind == timeline.OffsetStored
+	return lasts && u.commit.To >= moved.LogStart
 }
 
 // awaitingSync is like offsetToSync, but returns nil if the standby's own offset has changed since its mirror started.
 func (q *inquiry) awaitingSync(group id.Node, standby id.Cluster, m moment) *entry {
-	start, local := last(q.ofTopic, m, desired(record.WantMirroring, standby)), q.lastOffset(group, standby, m)
-	if start != nil && local != nil && local.order > start.order {
+	start, local := q.ofTopic.Last(m, timeline.Desired(record.WantMirroring, standby)), q.lastOffset(group, standby, m)
+	if start != nil && local != nil && local.Order > start.Order {
 		return nil
 	}
 	return q.offsetToSync(group, standby, m)
@@ -123,15 +125,15 @@ func (q *inquiry) awaitingSync(group id.Node, standby id.Cluster, m moment) *ent
 
 // offsetToSync returns the group's offset on the source, if the standby's latest mirror before m was to copy it. Otherwise it returns nil.
 func (q *inquiry) offsetToSync(group id.Node, standby id.Cluster, m moment) *entry {
-	start := last(q.ofTopic, m, desired(record.WantMirroring, standby))
+	start := q.ofTopic.Last(m, timeline.Desired(record.WantMirroring, standby))
 	if start == nil || q.filterAgainst(group, standby, m) != nil {
 		return nil
 	}
 	if stop := q.stopInForce(standby, m); stop != nil {
-		m = stop.moment
+		m = stop.Moment
 	}
-	onSource := q.lastOffset(group, start.source, m)
-	if onSource == nil || onSource.kind == offsetRemoved {
+	onSource := q.lastOffset(group, start.Source, m)
+	if onSource == nil || onSource.Kind == timeline.OffsetRemoved {
 		return nil
 	}
 	return onSource
@@ -139,25 +141,27 @@ func (q *inquiry) offsetToSync(group id.Node, standby id.Cluster, m moment) *ent
 
 // lastOffset returns the last commit or removal of a group's offset on cluster c before m, or nil.
 func (q *inquiry) lastOffset(group id.Node, c id.Cluster, m moment) *entry {
-	return last(q.ofPart, m, func(e *entry) bool { return e.group == group && (on(offsetStored, c)(e) || on(offsetRemoved, c)(e)) })
+	return q.ofPart.Last(m, func(e *entry) bool {
+		return e.Group == group && (timeline.OffsetStored.On(c)(e) || timeline.OffsetRemoved.On(c)(e))
+	})
 }
 
 // stopInForce returns the stop that has ended the topic's mirroring on cluster c by m. It returns nil if a start has followed.
 func (q *inquiry) stopInForce(c id.Cluster, m moment) *entry {
-	stop := last(q.ofTopic, m, desired(record.WantStopped, c))
-	if start := last(q.ofTopic, m, desired(record.WantMirroring, c)); stop != nil && start != nil && start.order > stop.order {
+	stop := q.ofTopic.Last(m, timeline.Desired(record.WantStopped, c))
+	if start := q.ofTopic.Last(m, timeline.Desired(record.WantMirroring, c)); stop != nil && start != nil && start.Order > stop.Order {
 		return nil
 	}
 	return stop
 }
 
-// hasMirrored reports whether the topic was to mirror on cluster c at any time before m. The journal has no entry for an initial state.
+// hasMirrored reports whether the topic was to mirror on cluster c at any time before m. The timeline has no entry for an initial state.
 func (q *inquiry) hasMirrored(c id.Cluster, m moment) bool {
 	halted := []record.State{record.Pausing, record.Paused, record.Stopping, record.Stopped}
 	mirrorsInitially := slices.ContainsFunc(q.scenario.Initial.States, func(x format.InitialState) bool {
 		return x.TP.Cluster == q.name(c) && x.TP.Topic == q.topic && !slices.Contains(halted, x.State)
 	})
-	return mirrorsInitially || last(q.ofTopic, m, desired(record.WantMirroring, c)) != nil
+	return mirrorsInitially || q.ofTopic.Last(m, timeline.Desired(record.WantMirroring, c)) != nil
 }
 
 // explain says why the offset was not synced when a consume step needed it at m, so that the group has skipped records.
@@ -171,7 +175,7 @@ func (u unsyncedOffset) explain(consume *step, m moment) cause {
 		return orResetToEarliest(c)
 	}
 	here, stop := u.name(u.standby), u.stopInForce(u.standby, m)
-	if paused := u.pausedBefore(stop, u.commit.group); paused != nil {
+	if paused := u.pausedBefore(stop, u.commit.Group); paused != nil {
 		const tooEarly = "the mirror was paused before the group's offset was on %s, and %s."
 		return orResetToEarliest(paused.blame("the group", tooEarly, here, u.consequence))
 	}
@@ -180,7 +184,7 @@ func (u unsyncedOffset) explain(consume *step, m moment) cause {
 		return u.beforeConsume(consume, m)
 	case d.isFault:
 		return orResetToEarliest(blame(d.step, "it came before the group's offset was synced to %s, and %s.", here, u.consequence))
-	case u.chanceUntil(d.moment).hadTime:
+	case u.chanceUntil(d.Moment).hadTime:
 		return u.notCopied(d.step)
 	}
 	return u.adviseWait(blame(d.step, "it ended the sync before the group's offset was on %s, and %s.", here, u.consequence), d)
@@ -188,7 +192,7 @@ func (u unsyncedOffset) explain(consume *step, m moment) cause {
 
 // isCutOffForGood reports whether a deadline is a fault that has no set end, and that has kept the sync from a commit on the source.
 func (u unsyncedOffset) isCutOffForGood(d syncDeadline) bool {
-	return d.isFault && d.step.Do.(*format.Fault).Plan.Fault.For == 0 && u.commit.cluster == u.source
+	return d.isFault && d.step.Do.(*format.Fault).Plan.Fault.For == 0 && u.commit.Cluster == u.source
 }
 
 // orResetToEarliest gives a skip the remedy that needs no sync, if it has no other.
@@ -202,10 +206,10 @@ func orResetToEarliest(c cause) cause {
 // sourceIsDown reports whether the source takes no writes at m, although it is no copy itself and no broker there keeps
 // running on a full disk. A wait may then bring no sync.
 func (u unsyncedOffset) sourceIsDown(m moment) bool {
-	isCopy := last(u.ofTopic, m, desired(record.WantMirroring, u.source)) != nil && u.stopInForce(u.source, m) == nil
-	filled := last(u.steps(), m, func(s *step) bool {
-		fault := u.faultOn(s, u.source, m)
-		return fault != nil && fault.Kind == faults.DiskFull && !u.kills(fault.Kind) && !u.healed(s, s.Do.(*format.Fault), m)
+	isCopy := u.ofTopic.Last(m, timeline.Desired(record.WantMirroring, u.source)) != nil && u.stopInForce(u.source, m) == nil
+	filled := u.steps.Last(m, func(s *step) bool {
+		fault := u.faults.FaultOn(s, u.source, m)
+		return fault != nil && fault.Kind == faults.DiskFull && !u.faults.Kills(fault.Kind) && !u.faults.Healed(s, s.Do.(*format.Fault), m)
 	})
 	return !isCopy && filled == nil && u.takesNoWrites(u.source, m)
 }
@@ -213,23 +217,23 @@ func (u unsyncedOffset) sourceIsDown(m moment) bool {
 // canCommitBy reports whether the group had made its commit by a deadline, or could have. That needs the records below the commit, and
 // a member that commits when it leaves.
 func (u unsyncedOffset) canCommitBy(d syncDeadline) bool {
-	lateWrite := first(u.ofPart, d.moment, func(e *entry) bool { return on(written, u.source)(e) && e.from < u.commit.to })
-	return u.commit.order < d.order || lateWrite == nil && u.hasMember(u.commit.group, u.source, d.moment)
+	lateWrite := u.ofPart.First(d.Moment, func(e *entry) bool { return timeline.Written.On(u.source)(e) && e.From < u.commit.To })
+	return u.commit.Order < d.Order || lateWrite == nil && u.hasMember(u.commit.Group, u.source, d.Moment)
 }
 
 // adviseWait adds the manual's steps that let a sync copy the group's final offset before a deadline, which must be planned.
 func (u unsyncedOffset) adviseWait(c cause, d syncDeadline) cause {
 	add := "Add"
-	if u.hasMember(u.commit.group, u.commit.cluster, d.moment) {
+	if u.hasMember(u.commit.Group, u.commit.Cluster, d.Moment) {
 		add = "Have the group leave, and add"
 	}
-	return c.advise("%s %s before %s.", add, u.syncInterval().WaitStep(), d.step.ref())
+	return c.advise("%s %s before %s.", add, u.syncInterval().WaitStep(), d.step.Ref())
 }
 
 // beforeConsume explains why the offset was not synced before the group, at m, began to read a copy that was not promoted.
 func (u unsyncedOffset) beforeConsume(consume *step, m moment) cause {
 	if consume != nil { // its own member joins before m
-		m = consume.moment
+		m = consume.Moment
 	}
 	if u.chanceUntil(m).hadTime || u.pauseAt(u.standby, m) != nil {
 		return u.notCopied(consume)
@@ -240,36 +244,36 @@ func (u unsyncedOffset) beforeConsume(consume *step, m moment) cause {
 
 // needsOnlyAChance reports whether a lack of time or a member on the standby is all that prevented a sync before a deadline.
 func (u unsyncedOffset) needsOnlyAChance(deadline moment) bool {
-	running := u.pauseAt(u.standby, deadline) == nil && u.outageAt(deadline, u.source, u.standby) == nil
+	running := u.pauseAt(u.standby, deadline) == nil && u.faults.OutageAt(deadline, u.source, u.standby) == nil
 	return running && !u.chanceUntil(deadline).hadTime
 }
 
 // chanceUntil returns the opportunity for a sync before a deadline.
 func (u unsyncedOffset) chanceUntil(deadline moment) syncChance {
 	ready, interval := u.readySince(deadline), u.syncInterval()
-	if ready > deadline.time {
+	if ready > deadline.Time {
 		return syncChance{}
 	}
 	var joined *entry
 	empty, emptySince := true, ready
-	for i := range u.groups {
-		switch e := &u.groups[i]; {
-		case e.group != u.commit.group || e.cluster != u.standby || e.order > deadline.order:
-		case e.kind == groupOccupied && empty:
-			if interval.fitsIn(e.time - emptySince) {
+	for i := range u.log.Groups {
+		switch e := &u.log.Groups[i]; {
+		case e.Group != u.commit.Group || e.Cluster != u.standby || e.Order > deadline.Order:
+		case e.Kind == timeline.GroupOccupied && empty:
+			if interval.fitsIn(e.Time - emptySince) {
 				return syncChance{hadTime: true}
 			}
 			empty, joined = false, e
-		case e.kind == groupEmptied && !empty:
-			empty, emptySince = true, max(ready, e.time)
+		case e.Kind == timeline.GroupEmptied && !empty:
+			empty, emptySince = true, max(ready, e.Time)
 		}
 	}
 	switch {
 	case !empty:
 		return syncChance{member: joined}
-	case interval.fitsIn(deadline.time - emptySince):
+	case interval.fitsIn(deadline.Time - emptySince):
 		return syncChance{hadTime: true}
-	case interval.fitsIn(deadline.time - ready):
+	case interval.fitsIn(deadline.Time - ready):
 		return syncChance{member: joined, hasLeft: true}
 	}
 	return syncChance{}
@@ -277,25 +281,25 @@ func (u unsyncedOffset) chanceUntil(deadline moment) syncChance {
 
 // readySince returns the time since which the group had an offset on the other cluster, and the standby had begun to mirror the partition.
 func (u unsyncedOffset) readySince(deadline moment) id.Duration {
-	ofGroup := func(k kind) func(*entry) bool {
-		return func(e *entry) bool { return on(k, u.commit.cluster)(e) && e.group == u.commit.group }
+	ofGroup := func(k timeline.Kind) func(*entry) bool {
+		return func(e *entry) bool { return k.On(u.commit.Cluster)(e) && e.Group == u.commit.Group }
 	}
 	beginning := &entry{}
-	removed := cmp.Or(last(u.ofPart, u.commit.moment, ofGroup(offsetRemoved)), beginning)
-	committed := first(u.ofPart, removed.moment, ofGroup(offsetStored))
+	removed := cmp.Or(u.ofPart.Last(u.commit.Moment, ofGroup(timeline.OffsetRemoved)), beginning)
+	committed := u.ofPart.First(removed.Moment, ofGroup(timeline.OffsetStored))
 
-	started := cmp.Or(last(u.ofTopic, deadline, desired(record.WantMirroring, u.standby)), beginning)
-	mirroring := first(u.ofPart, started.moment, func(e *entry) bool {
-		return on(stateStored, u.standby)(e) && e.state == record.Mirroring && e.order < deadline.order
+	started := cmp.Or(u.ofTopic.Last(deadline, timeline.Desired(record.WantMirroring, u.standby)), beginning)
+	mirroring := u.ofPart.First(started.Moment, func(e *entry) bool {
+		return timeline.StateStored.On(u.standby)(e) && e.State == record.Mirroring && e.Order < deadline.Order
 	})
-	return max(committed.time, cmp.Or(mirroring, started).time, u.outdatedAt)
+	return max(committed.Time, cmp.Or(mirroring, started).Time, u.outdatedAt)
 }
 
 // notCopied states what is known if neither a lack of time nor a member explains the missing offset. It blames no step.
 func (u unsyncedOffset) notCopied(deadline *step) cause {
 	const fact = "no sync copied the group's offset to %[1]s before %[2]v, and %[3]s. "
 	need := "A sync needs a running mirror that can reach the group coordinators of both %[4]s and %[1]s."
-	if u.commit.cluster != u.source {
+	if u.commit.Cluster != u.source {
 		need = "A sync needs the offset on the mirror's source, and %[4]s did not have it either."
 	}
 	return blame(nil, fact+need, u.name(u.standby), deadline, u.consequence, u.name(u.source))

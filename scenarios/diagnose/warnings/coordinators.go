@@ -63,7 +63,7 @@ func (b *brokerOutages) noteFixedCoordinators() {
 		}
 		up := slices.DeleteFunc(layout.BrokersOf(c), func(n id.Node) bool { return slices.Contains(down, n) })
 		worst := b.nodeNames(slices.Concat(down, up)[:3])
-		b.run.Note(fmt.Sprintf("%s were fenced at the same time. No seed changes which brokers of %s hold %s, whereas Kafka spreads the "+
+		b.run.note(fmt.Sprintf("%s were fenced at the same time. No seed changes which brokers of %s hold %s, whereas Kafka spreads the "+
 			"coordinators over all brokers, so this outage can block clients or mirrors that it spares here. To try that, declare each such "+
 			"topic as in `topic %s on %s partitions=1 replicas=3 assign=%s`.",
 			wording.And(b.nodeNames(down)), cluster, wording.And(topics), topics[0], cluster, strings.Join(worst, ",")))

@@ -5,7 +5,7 @@ import (
 
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
-	"mirrorsim/scenarios/diagnose/obstacles"
+	"mirrorsim/scenarios/diagnose/internal/obstacles"
 	"mirrorsim/scenarios/format"
 )
 

@@ -39,7 +39,7 @@ func runPartialOutage(t *testing.T, name string, edits ...string) *diagnose.Diag
 const inForce = "Faults in force when "
 
 func notesOnFaults(r *diagnose.Diagnosis) []string {
-	return slices.DeleteFunc(r.Table().Notes, func(note string) bool { return !strings.HasPrefix(note, inForce) })
+	return slices.DeleteFunc(slices.Clone(r.Table().Notes), func(note string) bool { return !strings.HasPrefix(note, inForce) })
 }
 
 func TestAStepThatHangsOrIsRefusedListsTheFaultsInForce(t *testing.T) {
@@ -127,7 +127,8 @@ func TestAStopWhileTheSourceLeaderIsFrozen(t *testing.T) {
 	if notes := race.Table().Notes; len(race.Warnings) > 0 || len(notes) != 1 || !strings.Contains(notes[0], "succeeded only because") {
 		t.Errorf("before the first failure, the warnings are %v, and the notes %q", race.Warnings, notes)
 	}
-	retry := runPartialOutage(t, "stop-slips-into-a-retry", outage, "fault pause east-c0\nfault pause east0\nuntil state west/orders=FAILED\n")
+	retry := runPartialOutage(t, "stop-slips-into-a-retry", outage,
+		"fault pause east-c0\nfault pause east0\nuntil state west/orders=FAILED\n")
 	if len(retry.Warnings) != 1 || retry.Warnings[0].Kind != warnings.NotModelled {
 		t.Errorf("in a retry, the warnings are %v", retry.Warnings)
 	}

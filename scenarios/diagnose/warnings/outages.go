@@ -6,6 +6,7 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/expect"
@@ -109,52 +110,52 @@ func (o *outages) outagesMeantBy(line metLine) (shown []finalOutage) {
 			shown = append(shown, finalOutage{tp.Topic, id.Cluster(c)})
 		}
 	}
-	if isState && about&result.NoLeader != 0 {
+	if isState && about&timeline.NoLeader != 0 {
 		shown = append(shown, finalOutage{tp.Topic, ledger.NoCluster})
 	}
 	return shown
 }
 
 // obstaclesMeantBy returns the partition that e names, and the obstacles to writes that its value can stand for.
-func (o *outages) obstaclesMeantBy(e format.Expectation) (format.TP, result.Obstacles) {
+func (o *outages) obstaclesMeantBy(e format.Expectation) (format.TP, timeline.Obstacles) {
 	if leader, ok := e.(format.LeaderIs); ok {
-		return leader.TP, result.NoLeader
+		return leader.TP, timeline.NoLeader
 	}
 	now, _ := e.(format.Now)
 	switch is := now.Condition.(type) {
 	case format.ISRIs:
-		return is.TP, result.ShortISR
+		return is.TP, timeline.ShortISR
 	case format.StateIs:
 		return is.TP, o.obstaclesMeantByState(is)
 	}
 	return format.TP{}, 0
 }
 
-func (o *outages) obstaclesMeantByState(is format.StateIs) result.Obstacles {
+func (o *outages) obstaclesMeantByState(is format.StateIs) timeline.Obstacles {
 	switch {
 	case is.State == record.Stopped:
 		return 0
 	case is.State == record.Mirroring:
-		return result.ReadOnly
+		return timeline.ReadOnly
 	case o.run.Ledger().Desired(o.run.Partition(is.TP)) == record.WantStopped: // an unfinished failover, whatever has prompted it
-		return result.ReadOnly | result.NoLeader | result.ShortISR
+		return timeline.ReadOnly | timeline.NoLeader | timeline.ShortISR
 	case is.State == record.Failed: // a mirror fails when its source has no leader
-		return result.ReadOnly | result.NoLeader
+		return timeline.ReadOnly | timeline.NoLeader
 	}
-	return result.ReadOnly
+	return timeline.ReadOnly
 }
 
 // obstaclesFor returns the obstacles that a line about tp can show. For a skipped line, the schedule decides which partition a fault
 // hits, and whether it hits the leader or a follower.
-func (o *outages) obstaclesFor(tp format.TP, how meeting) (all result.Obstacles) {
+func (o *outages) obstaclesFor(tp format.TP, how meeting) (all timeline.Obstacles) {
 	c, p := o.run.Partition(tp)
 	if how != skippedInPlace {
-		return o.run.Obstacles(c, p)
+		return o.run.Timeline().Service.Obstacles(c, p)
 	}
 	for p.Index = 0; o.run.Ledger().Seek(p) != nil; p.Index++ {
-		all |= o.run.Obstacles(c, p)
+		all |= o.run.Timeline().Service.Obstacles(c, p)
 	}
-	const ofBrokers = result.NoLeader | result.ShortISR
+	const ofBrokers = timeline.NoLeader | timeline.ShortISR
 	if all&ofBrokers != 0 {
 		all |= ofBrokers
 	}

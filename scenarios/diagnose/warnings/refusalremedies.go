@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"mirrorsim/model/wire"
-	"mirrorsim/scenarios/diagnose/obstacles"
+	"mirrorsim/scenarios/diagnose/internal/obstacles"
 	"mirrorsim/scenarios/format"
 )
 

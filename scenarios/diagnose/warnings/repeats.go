@@ -6,6 +6,7 @@ import (
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
+	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
 )
@@ -117,14 +118,14 @@ func (rp *repeats) warnOfDuplicates(x *repeatsInTopic) {
 // warnOfRereading warns at the latest step that has given the group that topic on that cluster.
 func (rp *repeats) warnOfRereading(x *repeatsInTopic) {
 	group := rp.run.Layout().Names.Node(x.group)
-	var offsets []result.GroupOffset
+	var offsets []timeline.GroupOffset
 	for _, at := range x.unaccepted {
-		offsets = append(offsets, result.GroupOffset{Group: x.group, Cluster: at.cluster, Partition: at.partition})
+		offsets = append(offsets, timeline.GroupOffset{Group: x.group, Cluster: at.cluster, Partition: at.partition})
 	}
 	records := ledger.Several(x.total, "record", "records")
 	d := diagnosis{
 		problem:    fmt.Sprintf("makes %s read %s of %s/%s again", group, records, x.topic.Cluster, x.topic.Topic),
-		remedy:     rp.run.Journal().WhyReadAgain(rp.run.Ledger(), offsets),
+		remedy:     result.WhyReadAgain(rp.run.Timeline(), offsets),
 		acceptedBy: format.GroupReadIs{Client: group, TP: x.topic, N: x.total, AtMost: true},
 		ruledOutBy: format.GroupReadIs{Client: group, TP: x.topic, AtMost: true},
 	}

@@ -56,7 +56,7 @@ func (rq *requests) diagnose(x calls.Refusal) diagnosis {
 		accept = "add `expect error last=NONE on-schedule calm` after it, which accepts any result under a seed"
 	}
 	switch {
-	case rq.run.Effects().TookEffect(x):
+	case rq.run.Timeline().Requests.TookEffect(x):
 		return diagnosis{problem: fmt.Sprint("took effect, but its response was lost and the retry failed with ", x.Code),
 			remedy: rq.warn.orAccept("", accept)}
 	case x.Code == wire.RequestTimedOut:

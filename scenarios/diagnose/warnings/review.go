@@ -214,9 +214,9 @@ func (r *Review) livenessBegins() {
 }
 
 // Finish returns the warnings of the finished run, ordered by line.
-func (r *Review) Finish(outcome *runner.Result) []Warning {
+func (r *Review) Finish(outcome *runner.Result) ([]Warning, Remarks) {
 	if !r.thorough {
-		return r.reuse.found
+		return r.reuse.found, r.run.remarks
 	}
 	r.warn.warnings = append(r.reuse.found, r.warn.warnings...)
 	r.setbacks.noteFaultsInForce(outcome.Refused)
@@ -275,5 +275,5 @@ func (r *Review) Finish(outcome *runner.Result) []Warning {
 	}
 	found := slices.DeleteFunc(r.warn.warnings, func(w Warning) bool { return r.run.isExcused(w.Excuse) })
 	slices.SortStableFunc(found, func(a, b Warning) int { return cmp.Compare(a.Line, b.Line) })
-	return found
+	return found, r.run.remarks
 }

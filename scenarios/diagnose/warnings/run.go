@@ -6,8 +6,9 @@ import (
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
-	"mirrorsim/scenarios/diagnose/effect"
-	"mirrorsim/scenarios/diagnose/obstacles"
+	"mirrorsim/scenarios/diagnose/internal/july"
+	"mirrorsim/scenarios/diagnose/internal/obstacles"
+	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/calls"
@@ -21,17 +22,11 @@ type Run interface {
 	Booted() bool
 	Checked() format.View
 	Calls() *calls.Tracker
-	Effects() *effect.Tracker
+	Timeline() *timeline.Timeline
 	Losses() expect.Counter
 	// Table returns the result table of the finished run.
 	Table() *result.Table
-	// Note adds a sentence below that table. It changes no verdict.
-	Note(string)
-	// Journal returns the record from which that table is made.
-	Journal() *result.Journal
-	NoteFaultsInForce(result.FaultsInForce)
-	// Obstacles returns what keeps a cluster from taking the writes of a partition now.
-	Obstacles(id.Cluster, id.Partition) result.Obstacles
+	JulySteps() []july.Step
 	Situations() *obstacles.Tracker
 	// Steps returns all steps, with repeats unrolled. Current returns the one that has begun last.
 	Steps() []format.Due
@@ -44,9 +39,18 @@ type Run interface {
 	Injected(*format.Step) bool
 }
 
+// Remarks is what a review has found besides its warnings. Package diagnose applies it to the result table, or keeps it beside that.
+type Remarks struct {
+	Notes      []string               // sentences below the table, which change no verdict
+	Rejected   []expect.Breach        // the losses that fail a runbook, because none of its lines accepts them
+	JulyWarned []string               // the names of the July steps whose warning takes the place of their note
+	InForce    []result.FaultsInForce // each has one of the notes
+}
+
 // run answers the questions that several subjects have about the run and its scenario.
 type run struct {
 	Run
+	remarks          Remarks
 	inLivenessPhase  bool
 	livenessInjected bool // the scenario's own steps ended where that phase began
 }
@@ -67,6 +71,8 @@ type clientOn struct {
 	client  id.Node
 	cluster id.Cluster
 }
+
+func (r *run) note(sentence string) { r.remarks.Notes = append(r.remarks.Notes, sentence) }
 
 func (r *run) isRunbook() bool { return r.Layout().Scenario.Class == format.Runbook }
 

@@ -88,11 +88,11 @@ func (sc *scenario) checkExcuses(outcome *runner.Result) {
 
 // checkJulySteps warns of each kind of step that has failed on the July 2026 prototype. An excused one keeps its note.
 func (sc *scenario) checkJulySteps() {
-	for _, x := range sc.run.Journal().JulySteps(sc.run.Ledger()) {
+	for _, x := range sc.run.JulySteps() {
 		if x.Step == nil || sc.run.isExcused(x.Name) {
 			continue
 		}
-		sc.run.Journal().DropNote(x.Name)
+		sc.run.remarks.JulyWarned = append(sc.run.remarks.JulyWarned, x.Name)
 		sc.warn.unmodelled(x.Name, x.Step.Line, x.Step.String(), diagnosis{
 			problem: "works only in the model. " + strings.TrimSuffix(x.Note, "."),
 			remedy:  "see docs/runbook-reference.md#steps-that-fail-on-the-july-build",

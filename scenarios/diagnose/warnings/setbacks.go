@@ -74,7 +74,8 @@ func (s *setbacks) noteFaultsInForce(refused []calls.Refusal) {
 		for _, x := range same {
 			inForce.Lines = append(inForce.Lines, x.step.Line)
 		}
-		s.run.NoteFaultsInForce(inForce)
+		s.run.remarks.InForce = append(s.run.remarks.InForce, inForce)
+		s.run.note(inForce.Note)
 		left = slices.DeleteFunc(left, func(x setback) bool { return !other(x) })
 	}
 }

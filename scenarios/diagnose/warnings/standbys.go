@@ -5,7 +5,8 @@ import (
 
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
-	"mirrorsim/scenarios/diagnose/obstacles"
+	"mirrorsim/scenarios/diagnose/internal/obstacles"
+	"mirrorsim/scenarios/diagnose/internal/timeline"
 )
 
 // finalStandstill is a topic whose mirror on a cluster is failed or paused after the last step. One partition is enough to show it.
@@ -41,7 +42,8 @@ func (f *failures) standstillAt(at place) (_ record.State, still bool) {
 	case record.WantPaused:
 		return record.Paused, true
 	case record.WantMirroring:
-		failing := l.State(at.cluster, at.partition) == record.Failed || f.run.Situations().IsRetrying(at.cluster, at.partition)
+		failing := l.State(at.cluster, at.partition) == record.Failed ||
+			f.run.Timeline().Mirrors.IsRetrying(timeline.PartitionOn{Cluster: at.cluster, Partition: at.partition})
 		return record.Failed, failing && !f.hasFailedForGood(at) && !f.needsOnlyRecover(at)
 	}
 	return record.Unknown, false

@@ -7,7 +7,8 @@ import (
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
-	"mirrorsim/scenarios/diagnose/obstacles"
+	"mirrorsim/scenarios/diagnose/internal/obstacles"
+	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
 )
@@ -118,7 +119,7 @@ func (u *unreliableStops) hasDeadSource(topic topicInMirror) bool {
 		if leader, _ := l.Leader(source, p); leader != id.None {
 			leaders = id.SetOf(leader)
 		}
-		isRetrying := situations.IsRetrying(topic.cluster, p) && u.hasOnlyOwnFaults()
+		isRetrying := u.run.Timeline().Mirrors.IsRetrying(timeline.PartitionOn{Cluster: topic.cluster, Partition: p}) && u.hasOnlyOwnFaults()
 		return isRetrying || u.faults.keepsDownAny(leaders) && situations.LacksSource(topic.cluster, p, source)
 	})
 }
@@ -186,7 +187,7 @@ func (u *unreliableStops) checkUnreliableStops() {
 		warns := u.run.isRunbook() || name == format.DeadSourceStop && u.run.expectsNoLoss()
 		switch {
 		case !warns || u.run.isExcused(name):
-			u.run.Note(x.subject() + " " + d.problem + ".")
+			u.run.note(x.subject() + " " + d.problem + ".")
 		case x.step == nil:
 			u.warn.unmodelled(name, 0, "the "+string(x.kind), d)
 		default:

@@ -7,7 +7,8 @@ import (
 
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
-	"mirrorsim/scenarios/diagnose/obstacles"
+	"mirrorsim/scenarios/diagnose/internal/obstacles"
+	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/diagnose/result"
 )
 
@@ -34,7 +35,7 @@ func (o *outages) whyProductionIsUnwritable(topic result.Topic) result.Explanati
 	for _, cluster := range topic.Production {
 		c := o.run.Layout().ClusterOf(cluster)
 		for _, pt := range o.run.Ledger().Parts {
-			if o.run.Layout().Names.Topic(pt.ID.Topic) == topic.Name && o.run.Obstacles(c, pt.ID) != 0 {
+			if o.run.Layout().Names.Topic(pt.ID.Topic) == topic.Name && o.run.Timeline().Service.Obstacles(c, pt.ID) != 0 {
 				return o.whyUnwritable(place{c, pt.ID})
 			}
 		}
@@ -65,7 +66,8 @@ func (o *outages) whyBrokersRefuse(at place) (why result.Explanation) {
 	l, tp := o.run.Ledger(), o.run.tpOf(at)
 	facts := []string{tp.String() + " has no leader that takes writes"}
 	waits := fmt.Sprintf("`until writable %s/%s`", tp.Cluster, tp.Topic)
-	if o.run.Obstacles(at.cluster, at.partition)&result.NoLeader == 0 { // `until writable` does not wait for the followers
+	// `until writable` does not wait for the followers
+	if o.run.Timeline().Service.Obstacles(at.cluster, at.partition)&timeline.NoLeader == 0 {
 		facts = []string{tp.String() + " has too few working in-sync replicas"}
 		if l.Seek(at.partition).ISRStuck(l, at.cluster) {
 			facts = []string{tp.String() + " has an in-sync replica that cannot fetch, and no controller can remove it from the ISR"}
@@ -77,7 +79,7 @@ func (o *outages) whyBrokersRefuse(at place) (why result.Explanation) {
 		facts = append(facts, obstacles.Facts(obstacles.FailOver, t))
 	}
 	why.Fact = strings.Join(facts, "; ")
-	if o.run.Situations().StopThatMissed(at.cluster, at.partition) != nil {
+	if o.run.Timeline().StopThatMissed(at.cluster, at.partition) != nil {
 		return why // with the source back, the run would pass although the topic never fails over
 	}
 	why.Remedy = "add " + waits

@@ -106,9 +106,9 @@ func (c *collector) refusals() (list problemList) {
 		if x.Code == wire.RequestTimedOut {
 			p.Kind = Timeout
 		}
-		p.Faults = result.FaultsInForceAt(c.table, x.Line)
+		p.Faults = c.run.FaultsInForceAt(x.Line)
 		p.Topics = topicsOf(result.StepAt(c.table, p.When))
-		why := result.WhyRefused(c.table, x.Step, x.Line, x.Text)
+		why := c.run.WhyRefused(x)
 		p.Harm, p.Cause, p.Remedy, p.Finding = fmt.Sprintf("`%s` %s", x.Text, outcomeOf(x.Code)), why.Fact, why.Remedy, why.Finding
 		if i := slices.IndexFunc(c.run.Warnings, warnsOf(x)); i >= 0 { // the review knows more causes, and how to accept the result
 			w := c.run.Warnings[i]
@@ -188,11 +188,11 @@ func definitionOf(name string) string {
 
 func (c *collector) failedStatements() (list problemList) {
 	for _, f := range runner.LossFirst(c.failures) {
-		blockers := result.BlockersOf(c.table, f.Line, f.Text)
+		blockers := c.run.Blockers(f)
 		p := Problem{Kind: Unmet, When: blockers.When, Line: f.Line, Harm: fmt.Sprintf("`%s` is not met: %s", f.Text, f.Actual)}
 		if f.Unfinished() {
 			p.Kind, p.Harm = Timeout, fmt.Sprintf("`%s` timed out: %s", f.Text, f.Actual)
-			p.Faults = result.FaultsInForceAt(c.table, f.Line)
+			p.Faults = c.run.FaultsInForceAt(f.Line)
 		}
 		for _, tp := range f.Partitions {
 			p.Topics = append(p.Topics, tp.Topic)

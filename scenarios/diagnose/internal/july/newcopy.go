@@ -1,0 +1,79 @@
+package july
+
+import (
+	"fmt"
+
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+	"mirrorsim/scenarios/diagnose/internal/timeline"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/wording"
+)
+
+// newCopies finds the copies that a start or a pattern has created with a replica on a fenced broker. The model places such a
+// replica as CreateTopics does. The July 2026 prototype refuses to (ReplicationControlManager.createMirrorTopic).
+type newCopies struct {
+	latest   creation
+	fenced   id.Set // by their controllers; a broker that has just crashed is not fenced yet
+	inactive []timeline.Replica
+}
+
+// creation identifies the metadata batch that has created a topic. For a copy, that batch also sets the desired state.
+type creation struct {
+	cluster id.Cluster
+	topic   id.Topic
+	at      id.Duration
+}
+
+func (n *newCopies) observe(l *ledger.Ledger, e *event.Event) {
+	switch e.Kind {
+	case event.BrokerChanged:
+		change := typed.AsBrokerChanged(e)
+		if n.fenced = n.fenced.Without(change.Broker); change.Fenced {
+			n.fenced = n.fenced.With(change.Broker)
+		}
+	case event.TopicCreated:
+		n.latest = creation{l.Cluster(e.Node), typed.AsTopicCreated(e).Topic, e.At}
+	case event.IntentChanged:
+		intent := typed.AsIntentChanged(e)
+		if intent.Desired == record.WantMirroring && n.latest == (creation{l.Cluster(e.Node), intent.Topic, e.At}) {
+			n.noteInactive(l, n.latest)
+		}
+	}
+}
+
+func (n *newCopies) noteInactive(l *ledger.Ledger, created creation) {
+	for p := (id.Partition{Topic: created.topic}); l.Seek(p) != nil; p.Index++ {
+		for broker := range min(id.Node(len(l.Nodes)), id.MaxBrokers) {
+			if n.fenced.Has(broker) && l.Replicas(created.cluster, p).Has(broker) {
+				n.inactive = append(n.inactive, timeline.Replica{Broker: broker, Partition: p})
+			}
+		}
+	}
+}
+
+// canCreateCopy reports whether an action starts a topic, or gives a pattern a topic to find.
+func canCreateCopy(a format.Act) bool {
+	switch a := a.(type) {
+	case *format.Operate:
+		return a.Request == format.StartTopics
+	case *format.CreateMirror, *format.ConfigMirror, *format.CreateTopics:
+		return true
+	}
+	return false
+}
+
+func (n *newCopies) found() bool { return len(n.inactive) > 0 }
+
+func (n *newCopies) note(l *ledger.Ledger) string {
+	names := l.Topology.Names
+	copies := wording.Few(n.inactive, func(r timeline.Replica) string {
+		return names.Cluster(l.Cluster(r.Broker)) + "/" + names.Topic(r.Partition.Topic)
+	})
+	brokers := wording.Few(n.inactive, func(r timeline.Replica) string { return names.Node(r.Broker) })
+	return fmt.Sprintf("Created with a replica on a broker that was fenced (%s): %s. "+
+		"The July 2026 prototype refuses to create a copy with a replica on an inactive broker (INVALID_REPLICATION_FACTOR).", brokers, copies)
+}

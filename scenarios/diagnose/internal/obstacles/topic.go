@@ -1,0 +1,119 @@
+package obstacles
+
+import (
+	"mirrorsim/model/record"
+	"mirrorsim/scenarios/diagnose/internal/timeline"
+	"mirrorsim/scenarios/diagnose/result"
+	"mirrorsim/scenarios/format"
+)
+
+// Topic is the situation of a topic on one cluster. It is a snapshot, which later events do not change.
+type Topic struct {
+	name, cluster string
+	exists        bool
+	mirror        mirror // that has the topic; the zero value if none does
+	desired       record.Desired
+	askedBy       *format.Step // asked for the desired state; nil if that is not known
+	askedAt       uint64       // the event that set the desired state
+
+	lead      partition // the one that is furthest from the desired state
+	stateName string    // of that partition, as the revision spells it
+	uniform   bool      // all partitions have that state
+
+	elections []string // the statements that get its partitions past their obstacles; nil unless each obstacle has one
+
+	emptySource bool   // no partition has a batch on the source
+	lacksConfig bool   // a sync would change one of its configs
+	neverStops  bool   // the lead is UNKNOWN, and this protocol does not stop such a partition
+	grown       bool   // partitions were added after the desired state was set
+	onward      *Topic // a copy that follows this cluster; nil if there is none
+	rival       *Topic // see Tracker.rivalOf; nil if there is none
+	hasFailed   bool   // a partition has been FAILED since the desired state was set
+	inLoop      bool   // the sources of running mirrors lead back to this cluster
+
+	// These fields are about the mirror that a request names. Without a request, that is the topic's own.
+	addressed    mirror
+	exclusion    exclusion
+	hasNamesake  bool         // the topics of this name here and on the source have different topic ids
+	wasUsed      bool         // see Tracker.wasUsed; of this cluster's topic of that name
+	needsCopy    bool         // this cluster lacks the source's topic, and this protocol's start does not create it
+	leftOutBy    *format.Step // a start of other topics since this one was stopped, or nil
+	missedBy     *format.Step // a stop of other topics since this one was started, or nil
+	sourceInUse  bool         // since this topic was stopped, the source has taken a write, or has become production
+	ownMirrorFit bool         // the topic's own mirror would have accepted the request
+	wasInTransit bool         // a partition had not reached the desired state when the request was sent
+}
+
+// mirror is a mirror on the cluster of a topic.
+type mirror struct {
+	ref    format.MirrorRef
+	source string // "" if the mirror does not exist
+	sync   result.SyncInterval
+}
+
+// partition is the situation of one partition.
+type partition struct {
+	index    int
+	state    record.State
+	reason   record.Reason // of a FAILED partition
+	retries  retries       // likewise
+	source   sourceStatus
+	obstacle obstacle
+	aligning bool // it has yet to finish the truncation that its start has asked for
+	promoted bool // it has reached STOPPED since it was last a copy
+}
+
+// retries says whether a FAILED partition is tried again without the operator.
+type retries uint8
+
+const (
+	retriesRemain retries = iota
+	retriesUsedUp
+	notRetryable
+)
+
+// sourceStatus is the condition of a partition on the source of a mirror, from best to worst.
+type sourceStatus uint8
+
+const (
+	sourceWritable sourceStatus = iota
+	sourceReadable              // it can be reached, but takes no writes now
+	sourceTooSlow               // its responses arrive after the mirror has given up
+	sourceUnreachable
+	sourceLacksIt
+)
+
+func (s sourceStatus) canBeCopied() bool { return s == sourceWritable || s == sourceReadable }
+
+// exclusion is the entry of mirror.topics.exclude that matches a topic. The zero value is none.
+type exclusion struct {
+	pattern string
+	origin  string // the line that set it, within a sentence; "" if that is not known
+}
+
+// targets has the state in which each desired state is reached.
+var targets = map[record.Desired]record.State{
+	record.WantMirroring: record.Mirroring,
+	record.WantPaused:    record.Paused,
+	record.WantStopped:   record.Stopped,
+}
+
+// WasLeftOutOfAStop reports whether other topics have been stopped between the same two clusters since this one was started.
+func (t *Topic) WasLeftOutOfAStop() bool { return t.missedBy != nil }
+
+func (t *Topic) isSettled() bool { return t.lead.state == targets[t.desired] }
+
+// isSteady is like isSettled, but also holds for a step that takes the place of the request, or precedes it.
+func (t *Topic) isSteady() bool { return t.isSettled() && !t.wasInTransit }
+
+// isIdle reports whether only a start makes the topic follow a source.
+func (t *Topic) isIdle() bool { return !timeline.Follows(t.desired) }
+
+func (t *Topic) inAnotherMirror() bool {
+	return t.desired != record.WantNone && t.mirror.ref != t.addressed.ref
+}
+
+// awaitsOperator reports whether a partition is FAILED, and is not tried again by itself.
+func (t *Topic) awaitsOperator() bool {
+	return t.desired != record.WantNone && t.lead.state == record.Failed && t.lead.retries != retriesRemain
+}

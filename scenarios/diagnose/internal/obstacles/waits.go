@@ -1,0 +1,201 @@
+package obstacles
+
+import (
+	"fmt"
+	"slices"
+
+	"mirrorsim/model/event/typed"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+	"mirrorsim/model/wire"
+	"mirrorsim/scenarios/diagnose/internal/timeline"
+	"mirrorsim/scenarios/diagnose/result"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/operands"
+)
+
+// Blockers describes the copies that a wait has just failed on. named are the partitions of its statement and of its failure. The result
+// is empty if condition is nil.
+func (k *Tracker) Blockers(condition format.Condition, named []format.TP) (b result.Blockers) {
+	if condition == nil {
+		return b
+	}
+	awaited := k.awaitedPartitions(condition, named)
+	copies := k.copiesBehind(awaited)
+	if b.Failed = k.failedMirror(copies); b.Failed == nil && len(awaited) > 0 {
+		b.Copy = explainWait(condition, copies)
+	}
+	if x := k.repeatedStop; x != nil && x.step.Line > 0 {
+		b.Misdirected = fmt.Sprintf("line %d: %s", x.step.Line, Facts(Stop, x.topic))
+	}
+	b.Reader = k.describeReader(condition)
+	b.Replication = k.describeReplication(condition, awaited)
+	return b
+}
+
+// awaitedCopy is a topic of a mirror that a wait depends on.
+type awaitedCopy struct {
+	*Topic
+	at    timeline.TopicOn
+	named bool // by the wait; otherwise it feeds a named one
+}
+
+// explainWait describes the copies whose situation matters to a condition.
+func explainWait(condition format.Condition, copies []awaitedCopy) result.Explanation {
+	goal := AwaitCopy
+	matters := func(c awaitedCopy) bool { return c.class() != mirroring && c.class() != isSource }
+	for _, part := range operands.Parts(condition) {
+		switch x := part.(type) {
+		case format.ISRIs, format.LeaderIs: // these are about the brokers of one cluster
+			return result.Explanation{}
+		case operands.Writable:
+			goal, matters = AwaitWritable, func(c awaitedCopy) bool { return c.named && (!c.isIdle() || !c.isSettled()) }
+		case format.StateIs:
+			matters = func(c awaitedCopy) bool {
+				reached := c.uniform && x.State.String() == c.stateName
+				return c.named && !reached
+			}
+			if x.State != record.Mirroring {
+				goal = Other
+			}
+		}
+	}
+	var inTheWay []*Topic
+	for _, c := range copies {
+		if matters(c) {
+			inTheWay = append(inTheWay, c.Topic)
+		}
+	}
+	return Explain(goal, inTheWay...)
+}
+
+// copiesBehind returns the topics of mirrors that are awaited, or that feed an awaited one. If none is awaited, any may be.
+func (k *Tracker) copiesBehind(awaited []format.TP) (copies []awaitedCopy) {
+	layout := k.run.Layout()
+	for _, topic := range k.run.Ledger().Topics {
+		for c := range id.Cluster(k.run.Ledger().Clusters) {
+			if topic.Desired[c] == record.WantNone {
+				continue
+			}
+			at := timeline.TopicOn{Cluster: c, Topic: topic.ID}
+			feeding := slices.DeleteFunc(slices.Clone(awaited), func(tp format.TP) bool { return !k.feeds(at, tp) })
+			if len(awaited) > 0 && len(feeding) == 0 {
+				continue
+			}
+			index := format.AllPartitions
+			if len(feeding) > 0 && !slices.ContainsFunc(feeding, func(tp format.TP) bool { return tp.Partition != feeding[0].Partition }) {
+				index = feeding[0].Partition
+			}
+			named := slices.ContainsFunc(feeding, func(tp format.TP) bool { return layout.ClusterOf(tp.Cluster) == c })
+			copies = append(copies, awaitedCopy{k.describe(k.read(at), topic.Mirror[c], index), at, named})
+		}
+	}
+	return copies
+}
+
+// feeds reports whether tp is a partition of a topic, or mirrors one through any number of clusters.
+func (k *Tracker) feeds(at timeline.TopicOn, tp format.TP) bool {
+	layout := k.run.Layout()
+	if !layout.Scenario.Covers(tp, layout.TopicName(at.Topic), max(tp.Partition, 0)) {
+		return false
+	}
+	c := layout.ClusterOf(tp.Cluster)
+	return c == at.Cluster || slices.Contains(k.chainAbove(timeline.TopicOn{Cluster: c, Topic: at.Topic}), at.Cluster)
+}
+
+// awaitedPartitions returns the partitions that a failed wait names, or else those that its consumer reads. A wait with neither, such
+// as one for a config, can depend on any partition.
+func (k *Tracker) awaitedPartitions(condition format.Condition, named []format.TP) (list []format.TP) {
+	layout := k.run.Layout()
+	for _, cluster := range layout.Names.Clusters {
+		if all := (format.TP{Cluster: cluster, Topic: format.AllTopics, Partition: format.AllPartitions}); slices.Contains(named, all) {
+			list = append(list, all)
+		}
+	}
+	for _, p := range k.run.Ledger().Partitions() {
+		for _, cluster := range layout.Names.Clusters {
+			tp := format.TP{Cluster: cluster, Topic: layout.TopicName(p.Topic), Partition: int(p.Index)}
+			all := format.TP{Cluster: cluster, Topic: tp.Topic, Partition: format.AllPartitions}
+			if slices.Contains(named, tp) || slices.Contains(named, all) {
+				list = append(list, tp)
+			}
+		}
+	}
+	reads, isRead := condition.(format.ReadIs)
+	if len(list) > 0 || !isRead {
+		return list
+	}
+	for _, due := range k.run.Begun() {
+		if consume, ok := due.Step.Do.(*format.Consume); ok && consume.Client == reads.Client {
+			list = append(list, consume.From)
+		}
+	}
+	return list
+}
+
+// failedMirror describes the copies that wait for the operator, or returns nil if none does.
+func (k *Tracker) failedMirror(copies []awaitedCopy) *result.FailedMirror {
+	var failed []*Topic
+	m := &result.FailedMirror{}
+	for _, c := range copies {
+		if !c.awaitsOperator() {
+			continue
+		}
+		failed = append(failed, c.Topic)
+		if !slices.Contains(c.remedyFor(EndHealthy).steps, recoverTopics) {
+			continue
+		}
+		m.Recovers = append(m.Recovers, &format.Operate{Request: format.RecoverTopics, Topics: []string{c.name}, Mirror: c.mirror.ref})
+		m.Refused = m.Refused || k.lastRequestRefused(c.at)
+		if c.class() == stopNeedsRecover {
+			m.Stopping = appendNew(m.Stopping, c.name)
+		}
+	}
+	if len(failed) == 0 {
+		return nil
+	}
+	m.State = Facts(AwaitCopy, failed...)
+	return m
+}
+
+// lastRequestRefused reports whether the latest mirror request for a topic was refused for its state, against the scenario's
+// expectations.
+func (k *Tracker) lastRequestRefused(on timeline.TopicOn) bool {
+	layout := k.run.Layout()
+	for _, call := range slices.Backward(k.run.Calls().Of(layout.Admin[on.Cluster])) {
+		i := slices.IndexFunc(call.Topics, func(x wire.TopicResult) bool { return x.Topic == on.Topic })
+		if i < 0 || call.Step == nil {
+			continue
+		}
+		if _, ofMirror := call.Step.Do.(*format.Operate); ofMirror {
+			expected := func(e format.Expect) bool {
+				x, ok := e.Do.(format.ErrorIs)
+				return ok && x.Step == call.Number && x.Code == wire.InvalidClusterMirrorState
+			}
+			return call.Topics[i].Code == wire.InvalidClusterMirrorState && !slices.ContainsFunc(layout.Scenario.Expect, expected)
+		}
+	}
+	return false
+}
+
+// repeatedStop is a stop of a stopped topic that another mirror copies. Some protocols accept it, so only a later wait fails.
+type repeatedStop struct {
+	step  *format.Step
+	topic *Topic
+}
+
+// noteRepeatedStop takes one topic of a request that is being sent.
+func (k *Tracker) noteRepeatedStop(admin id.Node, request typed.AdminCalled) {
+	call := k.callOf(admin, request.Op)
+	if call == nil || GoalOf(call.Step.Do).Desired() == record.WantNone || k.repeatedStop != nil && k.repeatedStop.step == call.Step {
+		return
+	}
+	k.repeatedStop = nil
+	at := timeline.TopicOn{Cluster: request.Cluster, Topic: request.Topic}
+	if GoalOf(call.Step.Do) != Stop || k.timeline.Mirrors.IntentOf(at).Desired != record.WantStopped {
+		return
+	}
+	if t := k.OfTopic(request.Cluster, request.Topic); t.onward != nil {
+		k.repeatedStop = &repeatedStop{call.Step, t}
+	}
+}

@@ -1,0 +1,180 @@
+package timeline
+
+import (
+	"cmp"
+	"slices"
+
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/outage"
+	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+	"mirrorsim/scenarios/diagnose/internal/lag"
+	"mirrorsim/scenarios/runner"
+)
+
+// Service records which writes of a partition each cluster took over time, whatever the reason was.
+type Service struct {
+	run     runner.View
+	log     *Log
+	faults  *Faults
+	lag     *lag.Tracker
+	outages []outages                      // by the ledger's slot
+	waiting map[PartitionOn][]waitingWrite // oldest first
+}
+
+// watchOutages looks again at the partitions that an event can make writable or read-only, or whose production it can move.
+func (s *Service) watchOutages(l *ledger.Ledger, e *event.Event) {
+	for i := range l.Transitions {
+		s.measure(l, l.Seek(l.Transitions[i].Partition))
+	}
+	switch e.Kind {
+	case event.BecameLeader, event.BecameFollower, event.ReplicaFailed, event.ReplicaRemoved, event.WritableChanged,
+		event.PartitionChanged, event.StateEntered, event.LookupReturned:
+		if pt := l.Seek(e.Partition); pt != nil {
+			s.measure(l, pt)
+		}
+	case event.AdminReturned: // a stop of a stopped topic
+		s.measureTopic(l, typed.AsAdminReturned(e).Topic)
+	case event.IntentSeen:
+		s.measureTopic(l, typed.AsIntentSeen(e).Topic)
+	case event.TopicRemoved:
+		s.measureTopic(l, typed.AsTopicRemoved(e).Topic)
+	case event.ConfigChanged:
+		s.measureTopic(l, typed.AsConfigChanged(e).Topic)
+	case event.LinkSet:
+		if l.Cluster(e.Node) == l.Cluster(typed.AsLinkSet(e).To) {
+			s.measureAll(l)
+		}
+	case event.ProductionNamed:
+		s.noteNamed(l, l.Cluster(e.Node), typed.AsProductionNamed(e).Topic)
+	case event.Started, event.Crashed, event.NodeSet, event.ControllerElected:
+		s.measureAll(l)
+	}
+}
+
+// noteNamed applies a production step that names cluster c.
+func (s *Service) noteNamed(l *ledger.Ledger, c id.Cluster, t id.Topic) {
+	for p := (id.Partition{Topic: t}); l.Seek(p) != nil; p.Index++ {
+		pt := l.Seek(p)
+		o := &s.outagesOf(pt).named
+		o.began, o.cluster, o.failovers = true, c, len(pt.Loss.Failovers)
+	}
+	s.measureAll(l)
+}
+
+func (s *Service) outagesOf(pt *ledger.Part) *outages {
+	for len(s.outages) <= int(pt.Slot) {
+		s.outages = append(s.outages, outages{})
+	}
+	return &s.outages[pt.Slot]
+}
+
+func (s *Service) measureAll(l *ledger.Ledger) {
+	for _, pt := range l.Parts {
+		s.measure(l, pt)
+	}
+}
+
+func (s *Service) measureTopic(l *ledger.Ledger, t id.Topic) {
+	for p := (id.Partition{Topic: t}); l.Seek(p) != nil; p.Index++ {
+		s.measure(l, l.Seek(p))
+	}
+}
+
+func (s *Service) measure(l *ledger.Ledger, pt *ledger.Part) {
+	topic := l.Topics[pt.Topic]
+	if topic.Internal {
+		return
+	}
+	var exists, promoted bool
+	writableOn := make([]bool, len(pt.In))
+	for c, cp := range pt.In {
+		exists = exists || cp.Registered
+		promoted = promoted || cp.Registered && topic.Desired[c] == record.WantStopped
+		accepts := s.acceptance(l, pt, id.Cluster(c))
+		writableOn[c] = accepts == lag.AllWrites
+		if accepts != lag.NoWrites && outage.Halts(l.Outages, cp.Leader) {
+			accepts = lag.NoWrites
+		}
+		s.lag.SetAcceptance(l, pt.ID, id.Cluster(c), accepts)
+		s.noteService(l, pt, id.Cluster(c), accepts)
+	}
+	writable := slices.Contains(writableOn, true)
+	all := s.outagesOf(pt)
+	o := &all.everywhere
+	o.began = exists && (o.began || writable || promoted)
+	o.set(o.began && !writable, l.Now)
+	all.measurePromoted(pt, writableOn, l.Now)
+	all.measureNamed(pt, writableOn, l.Now)
+	all.on = append(all.on, make([]downtime, len(pt.In)-len(all.on))...)
+	for c, writable := range writableOn {
+		all.on[c].set(!writable, l.Now)
+	}
+	for c := range id.Cluster(len(pt.In)) {
+		if since, stalled := s.stalledSince(PartitionOn{c, pt.ID}, l.Now); stalled {
+			all.backdate(pt, c, since)
+		}
+	}
+}
+
+// LongestOutage returns the longest time for which production did not accept the writes of pt, and whether it ends that way.
+func (s *Service) LongestOutage(pt *ledger.Part) (longest id.Duration, endsDown bool) {
+	if int(pt.Slot) >= len(s.outages) {
+		return 0, false
+	}
+	all := &s.outages[pt.Slot]
+	longest = max(all.everywhere.longestAt(s.log.clock.Time), all.named.longestAt(s.log.clock.Time))
+	endsDown = all.everywhere.down || all.named.down
+	for i, o := range all.promoted {
+		if !pt.Loss.Failovers[i].Undone {
+			longest, endsDown = max(longest, o.longestAt(s.log.clock.Time)), endsDown || o.down
+		}
+	}
+	return longest, endsDown
+}
+
+// noteService records a change in the writes of pt that cluster c takes. Writes that wait for a lost ISR member count as refused if
+// the ISR will be too small without it, so an outage begins with its fault and not when the ISR shrinks.
+func (s *Service) noteService(l *ledger.Ledger, pt *ledger.Part, c id.Cluster, accepts lag.Acceptance) {
+	if accepts == lag.AllWrites && s.workingISR(l, pt, c).Len() < MinISR(l, pt, c) {
+		accepts = lag.LeaderOnlyWrites
+	}
+	all := s.outagesOf(pt)
+	if all.accepts == nil {
+		all.accepts = slices.Repeat([]lag.Acceptance{lag.AllWrites}, len(pt.In))
+	}
+	if all.accepts[c] != accepts {
+		all.accepts[c] = accepts
+		s.log.Parts[pt.ID] = append(s.log.Parts[pt.ID], Entry{Moment: s.log.tick(l.Now), Kind: ServiceChanged, Cluster: c, Accepts: accepts})
+	}
+}
+
+// workingISR returns the ISR members of pt on cluster c that are running and are not cut off from the leader.
+func (s *Service) workingISR(l *ledger.Ledger, pt *ledger.Part, c id.Cluster) id.Set {
+	working, leader := pt.In[c].ISR, pt.In[c].Leader
+	for n := range id.Node(len(l.Nodes)) {
+		if working.Has(n) && (outage.Halts(l.Outages, n) || isCut(l, leader, n) || isCut(l, n, leader)) {
+			working = working.Without(n)
+		}
+	}
+	return working
+}
+
+// isCut reports whether a fault drops the messages from one node to another.
+func isCut(l *ledger.Ledger, from, to id.Node) bool {
+	for _, x := range l.Outages {
+		if x.Active && x.Drops && x.From == from && x.To == to {
+			return true
+		}
+	}
+	return false
+}
+
+// OutageStart returns the entry since which a cluster has been refusing some or all writes of a partition, or nil if it takes all now.
+func (s *Service) OutageStart(c id.Cluster, p id.Partition) *Entry {
+	entries, changes := s.log.Parts[p], ServiceChanged.On(c)
+	healthy := entries.Last(s.log.End(), func(e *Entry) bool { return changes(e) && e.Accepts == lag.AllWrites })
+	return entries.First(cmp.Or(healthy, &Entry{}).Moment, changes)
+}
