@@ -11,7 +11,11 @@ import (
 // AppendText appends the report as text for people: one line a failover and an alignment, then the headings that are
 // not empty, with one line a record.
 func (r *LossReport) AppendText(dst []byte, names *id.Names) []byte {
-	dst = append(dst, "partition "+names.Partition(r.Partition)...)
+	return r.AppendFate(append(dst, "partition "+names.Partition(r.Partition)...), names, SpellAge)
+}
+
+// AppendFate appends the part of the text that follows the partition's name. spell formats the time for which both clusters were writable.
+func (r *LossReport) AppendFate(dst []byte, names *id.Names, spell func(id.Duration) string) []byte {
 	switch {
 	case r.Decided && r.Authority == NoCluster:
 		dst = append(dst, ": no active cluster, the topic was deleted\n"...)
@@ -33,7 +37,7 @@ func (r *LossReport) AppendText(dst []byte, names *id.Names) []byte {
 		dst = r.Alignments[i].appendText(dst, names)
 	}
 	if r.BothWritable > 0 {
-		dst = append(dst, "  both clusters were writable for "+SpellAge(r.BothWritable)+"\n"...)
+		dst = append(dst, "  both clusters were writable for "+spell(r.BothWritable)+"\n"...)
 	}
 	for _, category := range book.Categories {
 		records := r.printed(category.Category)

@@ -22,6 +22,17 @@ var statusNames = [...]string{"holds", "violated", "not promised", "not exercise
 // String is the word that verdicts are printed with.
 func (s Status) String() string { return statusNames[s] }
 
+// ExitStatus returns that of a command with this verdict: 0 if it holds, 1 if it is violated, and otherwise 4.
+func (s Status) ExitStatus() int {
+	switch s {
+	case Holds:
+		return 0
+	case Violated:
+		return 1
+	}
+	return 4
+}
+
 // Violation is two facts that contradict each other, in words for people, and the events that show them.
 type Violation struct {
 	Sentence string    // names cluster, partition, replica and offsets

@@ -155,7 +155,7 @@ func (f *runFlags) doubt(j *judgedSource, diag io.Writer) {
 
 // tellFailureSoFar names the first failure among the runs that had finished at an interruption.
 func (j *judgedSource) tellFailureSoFar(diag io.Writer) {
-	if i := slices.IndexFunc(j.runs, func(x *verdict.Run) bool { return x.Skipped == "" && j.plan.StatusOf(x) == verdict.Failed }); i >= 0 {
+	if i := slices.IndexFunc(j.runs, func(x *verdict.Run) bool { return x.Skipped == nil && j.plan.StatusOf(x) == verdict.Failed }); i >= 0 {
 		fmt.Fprintf(diag, "mirrorsim: a run had already failed: %s\nReproduce: %s\n", j.runs[i].Problem, j.runs[i].Command)
 	}
 }

@@ -55,7 +55,7 @@ func (j *judgedSource) tally() (_ *verified, findings string) {
 	}
 	var text strings.Builder
 	for _, x := range j.runs {
-		if x.Skipped == "" {
+		if x.Skipped == nil {
 			rep.add(&text, &j.plan, x, failureOf(&j.plan, x))
 		}
 	}
@@ -222,7 +222,7 @@ func (f *runFlags) nextSteps(j *judgedSource, isMistake bool) (text string) {
 func (f *runFlags) ending(j *judgedSource, counts string) string {
 	tally, findings := j.tally()
 	text := tally.word() + ": " + counts
-	if r := j.played; len(j.runs) == 1 && r.Verdict() == property.NotPromised.String() {
+	if r := j.played; len(j.runs) == 1 && r.Status() == property.NotPromised {
 		text = r.Verdict() + ": " + counts
 	}
 	if len(j.runs) > 1 || tally.AllowKnown {

@@ -252,7 +252,7 @@ func (rep *verified) verifyScenario(
 	f *verifyFlags,
 	asJSON bool,
 ) error {
-	d, needs, err := f.designOf(name, s)
+	d, skipped, err := f.designOf(name, s)
 	level, badLevel := parseInject(f.inject)
 	if err = cmp.Or(err, badLevel); err != nil {
 		return err
@@ -260,8 +260,8 @@ func (rep *verified) verifyScenario(
 	if asJSON {
 		out = io.Discard
 	}
-	if len(needs) > 0 {
-		rep.skip(out, verifySkipped{Scenario: name, Needs: needs})
+	if skipped != nil {
+		rep.skip(out, *skipped)
 		return nil
 	}
 	plan := newPlan(name, s, d, level, f.policy)

@@ -41,8 +41,8 @@ func (rep *verified) addScenario(ctx context.Context, out io.Writer, runs *scena
 	var leaders explain.LeaderTally // of this scenario
 	var findingLines strings.Builder
 	for _, x := range runs.runs {
-		if x.Skipped != "" {
-			rep.skip(skippedLines, verifySkipped{name, x.Wrong, strings.Split(x.Skipped, ", ")})
+		if x.Skipped != nil {
+			rep.skip(skippedLines, verifySkipped{Scenario: name, Wrong: x.Wrong, Needs: x.Skipped})
 			continue
 		}
 		rep.add(&findingLines, &runs.Plan, x, failures[x])

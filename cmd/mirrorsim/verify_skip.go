@@ -17,10 +17,12 @@ type verifySkipped struct {
 	Scenario string   `json:"scenario"`        // its name
 	Wrong    string   `json:"wrong,omitempty"` // the line; absent if the whole scenario was skipped
 	Needs    []string `json:"needs"`           // leader-side options as NAME=TOKEN, "protocol REVISION", or "its timing"
+
+	lacksOptions bool // the scenario sets options that the leader has not declared
 }
 
 // designOf returns the design under which s is verified, or else what s needs of the built-in leader.
-func (f *verifyFlags) designOf(name string, s *format.Scenario) (d *runner.Design, needs []string, err error) {
+func (f *verifyFlags) designOf(name string, s *format.Scenario) (d *runner.Design, skipped *verifySkipped, err error) {
 	if f.design.leader != nil {
 		if _, err := f.design.choose(nil); err != nil { // an option of the command line is refused, not skipped
 			return nil, nil, err
@@ -31,9 +33,9 @@ func (f *verifyFlags) designOf(name string, s *format.Scenario) (d *runner.Desig
 	var side *runner.LeaderSideError
 	switch {
 	case errors.As(err, &side):
-		return nil, side.Options, nil
+		return nil, &verifySkipped{Scenario: name, Needs: side.Options, lacksOptions: true}, nil
 	case err == nil && f.describesBuiltIn(s):
-		return nil, []string{"protocol " + s.Revision}, nil
+		return nil, &verifySkipped{Scenario: name, Needs: []string{"protocol " + s.Revision}}, nil
 	}
 	return d, nil, err
 }
@@ -47,7 +49,7 @@ func (f *verifyFlags) describesBuiltIn(s *format.Scenario) bool {
 func (rep *verified) skip(out io.Writer, x verifySkipped) {
 	rep.Skipped = append(rep.Skipped, x)
 	reason := "needs the built-in leader for %s"
-	if x.Wrong == "" && strings.Contains(x.Needs[0], "=") {
+	if x.lacksOptions {
 		reason = "needs %s, which is not among this leader's options"
 	}
 	fmt.Fprintf(out, "SKIPPED %s: "+reason+"\n", strings.TrimSpace(x.Scenario+" "+x.Wrong), strings.Join(x.Needs, ", "))

@@ -40,7 +40,7 @@ func (rep *verified) lastLine(total, warnings int) string {
 		return "unknown: every scenario was skipped"
 	case len(rep.Problems) > 0:
 		return rep.failedLine()
-	case rep.Verdict == "holds":
+	case rep.status == verdict.Passed:
 		return rep.passedLine(warnings)
 	case rep.leaderBreaksRule():
 		return "unknown: the leader breaks a rule; no harm was traced to that, but the text's flaws can hide it"

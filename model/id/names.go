@@ -13,8 +13,7 @@ type Names struct {
 	Mirrors  []string          // by Mirror; index 0 is unused
 	Acls     map[uint64]string // the ACL bindings that a run may have, by their numbers; looked up, never ranged over
 
-	// BaseNames has the Kafka name of each topic that was created again. Topics has its display name, such as orders#2. If it is nil,
-	// as for the names of a stored history or a hand-built topology, that suffix is all that marks such a topic.
+	// BaseNames has the Kafka name of each topic that was created again. Topics has its display name, such as orders#2.
 	BaseNames map[Topic]string
 
 	LogAlignment bool // the PREPARING state is printed as LOG_ALIGNMENT
@@ -66,11 +65,7 @@ func (n *Names) BaseName(t Topic) string {
 	if name, ok := n.BaseNames[t]; ok {
 		return name
 	}
-	if n.BaseNames != nil {
-		return n.Topic(t)
-	}
-	name, _, _ := strings.Cut(n.Topic(t), "#")
-	return name
+	return n.Topic(t)
 }
 
 // Mirror is the name of m; "-" for 0.

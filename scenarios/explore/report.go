@@ -10,7 +10,6 @@ import (
 	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/report"
 	"mirrorsim/scenarios/runner"
 )
@@ -99,14 +98,7 @@ func (x *exploration) finish(took time.Duration) error {
 	if r.Complete && slices.ContainsFunc(x.cores, func(e *expander) bool { return e.reachedBound }) {
 		r.cut(cutByWork)
 	}
-	switch {
-	case len(r.Violations) > 0:
-		r.Verdict = property.Violated.String()
-	case r.Complete && r.NeverFinished == nil:
-		r.Verdict = property.Holds.String()
-	default:
-		r.Verdict = property.Unknown.String()
-	}
+	r.Verdict = r.status().String()
 	for _, e := range x.cores {
 		r.LeftOut += e.left
 	}
@@ -117,7 +109,17 @@ func (x *exploration) finish(took time.Duration) error {
 }
 
 // ExitStatus is 0 if all holds, 1 if something is violated, 4 if it is unknown.
-func (r *ExploreReport) ExitStatus() int { return narrate.ExitStatus(r.Verdict) }
+func (r *ExploreReport) ExitStatus() int { return r.status().ExitStatus() }
+
+func (r *ExploreReport) status() property.Status {
+	switch {
+	case len(r.Violations) > 0:
+		return property.Violated
+	case r.Complete && r.NeverFinished == nil:
+		return property.Holds
+	}
+	return property.Unknown
+}
 
 // repeat runs a violation as a scenario of its own, which a file can hold.
 func (x *exploration) repeat(f *shortest) (*ExploreViolation, error) {

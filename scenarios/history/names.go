@@ -55,7 +55,8 @@ type names struct {
 }
 
 func newNames() *names {
-	return &names{of: &id.Names{Topics: map[id.Topic]string{}, Mirrors: []string{""}, Acls: map[uint64]string{}},
+	return &names{of: &id.Names{Topics: map[id.Topic]string{}, BaseNames: map[id.Topic]string{},
+		Mirrors: []string{""}, Acls: map[uint64]string{}},
 		clusters: map[string]id.Cluster{}, nodes: map[string]id.Node{}, topics: map[string]id.Topic{},
 		topicIDs: map[id.Topic]string{}, mirrors: map[string]id.Mirror{}, partitions: map[id.Topic]int64{}}
 }
@@ -155,6 +156,9 @@ func (b *headerBuilder) topics(list []Topic) {
 		}
 		t := id.NewTopic(c, created[c])
 		n.topics[x.ID], n.topicIDs[t], n.of.Topics[t] = t, x.ID, name
+		if base, _, recreated := strings.Cut(name, "#"); recreated { // the format marks such a topic only by this suffix
+			n.of.BaseNames[t] = base
+		}
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"strings"
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/faults"
@@ -121,8 +122,8 @@ func (s *scenarioTest) tryWrongLines(t TB) {
 		return err
 	})
 	for _, x := range runs {
-		if x.Skipped != "" {
-			t.Logf("%s: `%s` is not run, because only the built-in leader has %s", s.name(), x.Wrong, x.Skipped)
+		if x.Skipped != nil {
+			t.Logf("%s: `%s` is not run, because only the built-in leader has %s", s.name(), x.Wrong, strings.Join(x.Skipped, ", "))
 		} else if x.Problem != "" {
 			t.Fatalf("%s: `%s` is false: %s", s.name(), x.Wrong, x.Problem)
 		}

@@ -39,7 +39,7 @@ func (a *answerer) conclude(q Question) Answer {
 	case !a.applies && nobody == "":
 		x.Answer, x.Sentence = NotApplicable, inapplicable[q]
 	default:
-		x.Answer, x.Bound = Never, new(boundOf(a.seeds))
+		x.Answer, x.Bound, x.nobody = Never, new(boundOf(a.seeds)), nobody != ""
 		bound := fmt.Sprintf(" (95%% upper bound per partition: %.3g%%).", 100**x.Bound)
 		if a.seeds < minSeeds {
 			bound = fmt.Sprintf(", too few to rule it out; use --count %d or more.", minSeeds)
@@ -66,10 +66,8 @@ var everybody = [questions]struct{ who, what string }{Groups: {"groups", "skippe
 // nobody returns the answer to a question about groups or producers if the file says that there are none.
 func (a *answerer) nobody(q Question) string {
 	none := q == Groups && a.GroupsSaid && len(a.Groups) == 0 || q == Writing && a.ProducersSaid && len(a.Producers) == 0
-	return when(none, nobodyAnswer(q))
+	return when(none, "The plan has no "+everybody[q].who+".")
 }
-
-func nobodyAnswer(q Question) string { return "The plan has no " + everybody[q].who + "." }
 
 // openWhole notes what leaves the whole question open.
 func (a *answerer) openWhole(q Question) {

@@ -106,7 +106,7 @@ func TestClassesGiveTheSameAnswers(t *testing.T) {
 	if shared.Simulated > shared.Partitions/2 {
 		t.Errorf("%d classes for %d partitions", shared.Simulated, shared.Partitions)
 	}
-	if diff := cmp.Diff(s.report(d, o).Answers, shared.Answers); diff != "" {
+	if diff := cmp.Diff(s.report(d, o).Answers, shared.Answers, cmp.AllowUnexported(Answer{})); diff != "" {
 		t.Errorf("%.4000s", diff)
 	}
 }

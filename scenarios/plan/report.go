@@ -69,6 +69,8 @@ type Answer struct {
 	Totals     []Total      `json:"totals,omitempty"` // over all items
 	Items      []Item       `json:"items"`            // what was counted, worst first
 	Unanswered []Unanswered `json:"unanswered"`       // what part of it is not answered
+
+	nobody bool // the plan says that it has none of the clients that the question is about
 }
 
 // Total is the range of one kind of count over all partitions. It is rounded after adding up, unlike the items.

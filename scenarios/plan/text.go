@@ -87,7 +87,7 @@ func (a *Answer) word() string {
 func (a *Answer) foundNothing() (q Question, ok bool) {
 	for q := range Question(questions) {
 		if a.Question == q.String() {
-			return q, a.Answer == Never && a.Bound != nil && a.Sentence != nobodyAnswer(q)
+			return q, a.Answer == Never && a.Bound != nil && !a.nobody
 		}
 	}
 	return 0, false

@@ -16,7 +16,6 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/history"
-	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/report/internal/scene"
 	"mirrorsim/scenarios/runner"
 )
@@ -204,20 +203,22 @@ func (r *CheckedHistory) warnings() []string {
 
 // Verdict returns holds, violated or unknown. A history cannot hold if it is incomplete, has no events or some that were skipped, exercises
 // no property, or has warnings under Strict. Records that a failover loses are no violation.
-func (r *CheckedHistory) Verdict() string {
+func (r *CheckedHistory) Verdict() string { return r.status().String() }
+
+func (r *CheckedHistory) status() property.Status {
 	exercised := slices.ContainsFunc(r.Verdicts, func(v property.Verdict) bool { return v.Occasions > 0 })
 	seenWhole := r.Complete && r.Events > 0 && len(r.Unknown) == 0
 	switch {
 	case runner.AnyIs(r.Verdicts, property.Violated):
-		return property.Violated.String()
+		return property.Violated
 	case runner.AnyIs(r.Verdicts, property.Unknown) || !seenWhole || !exercised || r.Strict && len(r.warnings()) > 0:
-		return property.Unknown.String()
+		return property.Unknown
 	}
-	return property.Holds.String()
+	return property.Holds
 }
 
 // ExitStatus is that of a run: 0 holds, 1 violated, 4 unknown.
-func (r *CheckedHistory) ExitStatus() int { return narrate.ExitStatus(r.Verdict()) }
+func (r *CheckedHistory) ExitStatus() int { return r.status().ExitStatus() }
 
 // Line is the line of the file in which the event of that index stands: the header is the first.
 func (r *CheckedHistory) Line(index uint64) uint64 {

@@ -23,25 +23,26 @@ import (
 
 // outcome is the content of a summary, for a run or a history.
 type outcome struct {
-	verdict, totals string
-	verdicts        []property.Verdict
-	ledger          *checkers.Ledger
-	table           *result.Table
-	whyRefused      func(calls.Refusal) result.Explanation // nil for a history, which has no refusals
-	violations      []scene.Violation                      // the lead violation first
-	fallback        *scene.Scene                           // shown if no property is violated
-	failures        []runner.Failure
-	problems        string // if set, it takes the place of the violations, the refusals, the ending and the result table
-	refused         []calls.Refusal
-	observer        *scene.Observer // knows what caused them
-	ending          string          // how the run ended, if that is remarkable
-	mayHaveLost     bool            // the summary must not say that no record was lost
-	brief           bool            // no scene is shown
-	warnings        int
-	accepted        []string
-	notes           []string
-	pictures        []string
-	lineOf          func(event uint64) uint64 // nil unless the events come from a file
+	status      property.Status
+	totals      string
+	verdicts    []property.Verdict
+	ledger      *checkers.Ledger
+	table       *result.Table
+	whyRefused  func(calls.Refusal) result.Explanation // nil for a history, which has no refusals
+	violations  []scene.Violation                      // the lead violation first
+	fallback    *scene.Scene                           // shown if no property is violated
+	failures    []runner.Failure
+	problems    string // if set, it takes the place of the violations, the refusals, the ending and the result table
+	refused     []calls.Refusal
+	observer    *scene.Observer // knows what caused them
+	ending      string          // how the run ended, if that is remarkable
+	mayHaveLost bool            // the summary must not say that no record was lost
+	brief       bool            // no scene is shown
+	warnings    int
+	accepted    []string
+	notes       []string
+	pictures    []string
+	lineOf      func(event uint64) uint64 // nil unless the events come from a file
 }
 
 // layout limits each part of a summary.
@@ -295,10 +296,10 @@ func (o *outcome) caveats() *diagnose.Caveats {
 }
 
 func (o *outcome) verdictWord() string {
-	if o.verdict == property.Violated.String() && !runner.AnyIs(o.verdicts, property.Violated) {
+	if o.status == property.Violated && !runner.AnyIs(o.verdicts, property.Violated) {
 		return scene.NotAsExpected
 	}
-	return o.verdict
+	return o.status.String()
 }
 
 // counts returns the harm, the number of properties with each status, and the size of the run.

@@ -45,11 +45,9 @@ func (s *Summary) Parts(r *diagnose.Diagnosis) (body, counts string) {
 }
 
 func (s *Summary) outcomeOf(r *diagnose.Diagnosis) *outcome {
-	o := &outcome{verdict: r.Verdict(), verdicts: r.Verdicts, ledger: r.Ledger, table: r.Table(), refused: r.Refused,
-		whyRefused: r.WhyRefused,
-		failures:   r.Failures,
-
-		ending: result.Ending(r.CutShort, len(r.Unanswered)), accepted: r.Accepted, pictures: s.Pictures, mayHaveLost: scene.LossNotRuledOut(r.Result),
+	o := &outcome{status: r.Status(), verdicts: r.Verdicts, ledger: r.Ledger, table: r.Table(), refused: r.Refused,
+		whyRefused: r.WhyRefused, failures: r.Failures, ending: result.Ending(r.CutShort, len(r.Unanswered)), accepted: r.Accepted,
+		pictures: s.Pictures, mayHaveLost: scene.LossNotRuledOut(r.Result),
 		totals: totals(r.Events, r.Virtual) + skippedTime(r.Skipped) + fmt.Sprintf(", hash %016x", r.Hash)}
 	if o.problems = s.Problems; o.problems == "" && (len(r.Failures) > 0 || r.Harmed()) {
 		o.problems = problems.Report{Verbose: s.Verbose, TestsTheProtocol: true}.Run(r)
@@ -79,7 +77,7 @@ func (s *Summary) outcomeOf(r *diagnose.Diagnosis) *outcome {
 
 // HistoryText returns the summary of a checked history. It needs no narrator.
 func (s *Summary) HistoryText(r *CheckedHistory) string {
-	o := outcome{verdict: r.Verdict(), verdicts: r.Table(), ledger: r.Ledger, accepted: r.Accepted, violations: r.violations,
+	o := outcome{status: r.status(), verdicts: r.Table(), ledger: r.Ledger, accepted: r.Accepted, violations: r.violations,
 		table: result.New(r.Ledger, nil), lineOf: r.Line, mayHaveLost: r.Stopped || !r.Complete, totals: totals(r.Events, r.Virtual)}
 	switch {
 	case r.Stopped:

@@ -2,9 +2,9 @@ package report
 
 import (
 	"fmt"
-	"regexp"
 	"strings"
 
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/diagnose"
@@ -49,21 +49,21 @@ func writeLosses(b *strings.Builder, r *runner.Result) {
 	named := map[string][]string{}
 	reports := r.Ledger.LossReports()
 	for i := range reports {
-		text := string(reports[i].AppendText(nil, r.Names))
-		name := r.Names.Partition(reports[i].Partition)
-		if both := reports[i].BothWritable; both < id.Minute {
-			text = bothWritable.ReplaceAllString(text, fmt.Sprintf("${1}%.1fs", float64(both)/float64(id.Second)))
-		}
-		text = strings.TrimPrefix(text, "partition "+name)
+		text := string(reports[i].AppendFate(nil, r.Names, roughly))
 		if named[text] == nil {
 			texts = append(texts, text)
 		}
-		named[text] = append(named[text], name)
+		named[text] = append(named[text], r.Names.Partition(reports[i].Partition))
 	}
 	for _, text := range texts {
 		fmt.Fprintf(b, "%s%s", narrate.List(named[text]), text)
 	}
 }
 
-// bothWritable finds the time for which both sides were writable, to be rounded to a tenth of a second: it is never twice the same.
-var bothWritable = regexp.MustCompile(`(both clusters were writable for ).*`)
+// roughly spells a duration to a tenth of a second at most, so that partitions with nearly the same one are told together.
+func roughly(d id.Duration) string {
+	if d >= id.Minute {
+		return ledger.SpellAge(d)
+	}
+	return fmt.Sprintf("%.1fs", float64(d)/float64(id.Second))
+}

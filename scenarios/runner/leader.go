@@ -162,7 +162,7 @@ func (c Check) withLeader() Check {
 	case r.Unknown():
 		c.Problem, c.Result = "", r
 	case r.Assertion == "":
-		return Check{Scenario: c.Scenario, Wrong: c.Wrong, Skipped: "its timing"}
+		return Check{Scenario: c.Scenario, Wrong: c.Wrong, Skipped: []string{"its timing"}}
 	}
 	return c
 }

@@ -5,7 +5,6 @@ import (
 
 	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/narrate"
 )
 
 // Violated tells whether the run violated a property or an expectation.
@@ -13,17 +12,20 @@ func (r *Result) Violated() bool {
 	return AnyIs(r.Verdicts, property.Violated) || len(r.Failures) > 0
 }
 
-// Verdict is what a run comes to. Violated beats unknown, and unknown beats holds. A run beyond the fault budget never holds.
-func (r *Result) Verdict() string {
+// Verdict is the word for [Result.Status].
+func (r *Result) Verdict() string { return r.Status().String() }
+
+// Status is what a run comes to. Violated beats unknown, and unknown beats holds. A run beyond the fault budget never holds.
+func (r *Result) Status() property.Status {
 	switch {
 	case (r.Violated() || r.Diagnosed == property.Violated) && !r.Stopped:
-		return property.Violated.String()
+		return property.Violated
 	case r.Stopped || r.Unknown() || r.Diagnosed == property.Unknown:
-		return property.Unknown.String()
+		return property.Unknown
 	case r.Unpromised:
-		return property.NotPromised.String()
+		return property.NotPromised
 	}
-	return property.Holds.String()
+	return property.Holds
 }
 
 // Unknown reports whether any property was left undecided.
@@ -35,7 +37,7 @@ func AnyIs(verdicts []property.Verdict, s property.Status) bool {
 }
 
 // ExitStatus is the exit status of a run: 0 holds, 1 violated, 4 unknown or not promised.
-func (r *Result) ExitStatus() int { return narrate.ExitStatus(r.Verdict()) }
+func (r *Result) ExitStatus() int { return r.Status().ExitStatus() }
 
 // NameAssertion puts what an assertion of the model says behind the sentence that one fired, which the history alone cannot tell.
 func NameAssertion(verdicts []property.Verdict, text string) {

@@ -5,7 +5,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 
 	"mirrorsim/checkers/property"
 	"mirrorsim/faults"
@@ -40,8 +39,8 @@ type Check struct {
 	Result   *Result
 	Mended   *Result // under a wrong line that says what mends it; nil under others
 
-	// Skipped is what a wrong line needs of the built-in leader, if the design has another, separated by ", ". Result is nil then.
-	Skipped string
+	// Skipped is what a wrong line needs of the built-in leader, if the design has another. Result is nil then.
+	Skipped []string
 }
 
 // Verify runs a scenario as its file means it: on the calm schedule and under seeds 0 to seeds-1 nothing may fail, and
@@ -117,7 +116,7 @@ func verifyWrong(name string, s *format.Scenario, d *Design, w *format.Wrong, st
 			Message: "verify cannot apply code defects"}
 	}
 	if needs, err := d.builtInOnly(w); err != nil || len(needs) > 0 {
-		return Check{Scenario: name, Wrong: w.String(), Skipped: strings.Join(needs, ", ")}, err
+		return Check{Scenario: name, Wrong: w.String(), Skipped: needs}, err
 	}
 	broken, err := d.Under(w)
 	if err != nil {

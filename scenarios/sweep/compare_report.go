@@ -215,4 +215,4 @@ func (r *DesignComparison) status() property.Status {
 }
 
 // ExitStatus is the exit status of a comparison: 0 all designs hold, 1 one of them is violated, 4 unknown or not promised.
-func (r *DesignComparison) ExitStatus() int { return narrate.ExitStatus(r.status().String()) }
+func (r *DesignComparison) ExitStatus() int { return r.status().ExitStatus() }

@@ -415,7 +415,7 @@ func (r *SweepReport) status() property.Status {
 }
 
 // ExitStatus is the exit status of a sweep: 0 holds, 1 violated, 4 unknown or not promised.
-func (r *SweepReport) ExitStatus() int { return narrate.ExitStatus(r.status().String()) }
+func (r *SweepReport) ExitStatus() int { return r.status().ExitStatus() }
 
 // ReproduceSeed is the command that repeats the run of a seed of a sweep. It names the simulation version.
 func ReproduceSeed(d *runner.Design, seed uint64, level faults.Level) string {

@@ -137,7 +137,7 @@ func (r *SweepReport) summary() string {
 	if len(r.Failures) > 0 {
 		return fmt.Sprintf("%s: %v; %s", r.Verdict, harmOfRuns(r.worstFirst()[0].Harm), r.counts())
 	}
-	if r.Verdict == "holds" && r.Known > 0 {
+	if r.status() == property.Holds && r.Known > 0 {
 		return "holds apart from known flaws: " + r.counts()
 	}
 	return r.Verdict + ": " + r.counts()

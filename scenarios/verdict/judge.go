@@ -44,7 +44,7 @@ type Decision struct {
 func (p *Plan) Judge(runs []*Run) *Decision {
 	d := &Decision{Lead: runs[0], defaultPasses: runs[0].Seed == nil && p.StatusOf(runs[0]) != Failed}
 	for _, x := range runs {
-		if x.Skipped != "" {
+		if x.Skipped != nil {
 			continue
 		}
 		status := p.StatusOf(x)

@@ -53,8 +53,9 @@ type Run struct {
 	Hint     string // how the failure depends on the schedule, or ""; Problem ends with it
 
 	// These are as in [runner.Check].
-	Wrong, Skipped string
-	Mended         *runner.Result
+	Wrong   string
+	Skipped []string
+	Mended  *runner.Result
 
 	Steps   *format.Scenario // the plan's scenario, with any injected faults; nil under a wrong line
 	Options runner.Options

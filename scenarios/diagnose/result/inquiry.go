@@ -12,6 +12,7 @@ import (
 	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/expect"
+	"mirrorsim/scenarios/internal/operands"
 )
 
 // cause explains a loss. The zero value says nothing.
@@ -254,11 +255,16 @@ func latest(together []*step) *step {
 
 // awaitsSameLog reports whether a step between two moments waits until the partition on cluster c equals another log.
 func (q *inquiry) awaitsSameLog(c id.Cluster, from, to moment) bool {
-	here := q.name(c) + "/"
-	spellings := []string{here + format.AllTopics, here + q.topic, here + q.topic + "-*", q.partitionOn(c).String()}
+	here := q.partitionOn(c)
+	covers := func(log format.TP) bool {
+		wholeTopic := log.Topic == format.AllTopics || log.Topic == here.Topic && log.Partition == format.AllPartitions
+		return log == here || wholeTopic && log.Cluster == here.Cluster && log.Node == ""
+	}
 	wait := q.log.Steps.First(from, timeline.Is(func(a *format.Until) bool {
-		words := strings.Fields(string(a.Cond.AppendText(nil))) // package format hides the type of a wait for a whole topic
-		return words[0] == "same-log" && slices.ContainsFunc(words[1:], func(log string) bool { return slices.Contains(spellings, log) })
+		return slices.ContainsFunc(operands.Parts(a.Cond), func(part any) bool {
+			same, ok := part.(format.SameLog)
+			return ok && (covers(same.A) || covers(same.B))
+		})
 	}))
 	return wait != nil && wait.Order < to.Order
 }

@@ -49,17 +49,6 @@ func Shortened(act string) string {
 // Status is a status as JSON has it: without a blank.
 func Status(s property.Status) string { return strings.ReplaceAll(s.String(), " ", "-") }
 
-// ExitStatus returns the exit status of a verdict: 0 if it holds, 1 if it is violated, and otherwise 4.
-func ExitStatus(verdict string) int {
-	switch verdict {
-	case property.Holds.String():
-		return 0
-	case property.Violated.String():
-		return 1
-	}
-	return 4
-}
-
 // Timestamp is [Time] for the moment of an event. It keeps the milliseconds for the first hour, as in 4m10.208s.
 func Timestamp(d id.Duration) string {
 	rounded := (d + id.Millisecond/2) / id.Millisecond * id.Millisecond
