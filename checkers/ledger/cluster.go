@@ -34,7 +34,7 @@ type ClusterPart struct {
 	dark         id.Set // replicas that may be elected cleanly, although they may have lost writes and have not caught up again
 
 	wasCorrupt   bool // corrupt has been above 0
-	corrupt      int  // batches on disks of which a bit is not as it was written
+	corrupt      int  // batches that were corrupted and not repaired, even if they are gone
 	Mirrors      []MirrorEntry
 	proposed     []proposal   // oldest first; never changed in place
 	State        record.State // committed last, over all mirrors

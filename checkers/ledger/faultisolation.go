@@ -1,6 +1,9 @@
 package ledger
 
 import (
+	"slices"
+
+	"mirrorsim/checkers/outage"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -12,7 +15,7 @@ import (
 // or waits for a replica that is down for good or for a group coordinator that nobody leads, the lag of every other partition on
 // that cluster still drains, within the same bound, and none is FAILED for what is wrong with another one.
 
-// foldCorrupted counts the batches of a cluster's partition of which a bit is not as it was written.
+// foldCorrupted notes the damage to a replica. [Ledger.Outages] says whether it lasts.
 func (l *Ledger) foldCorrupted(e *event.Event) {
 	corrupt := typed.AsCorrupted(e).Corrupt // false if the batch is intact again
 	cp := l.Part(e.Partition).In[l.Cluster(e.Node)]
@@ -28,6 +31,19 @@ func (l *Ledger) foldCorrupted(e *event.Event) {
 	}
 }
 
+// endRemovedCorruptions ends the corruptions of the batches that a replica has truncated, deleted or replaced.
+func (s *Shadow) endRemovedCorruptions(faults outage.Set, e *event.Event) {
+	faults.EndCorruptions(e.Node, e.At, func(b outage.Batch) bool {
+		isKept := func(x corruption) bool { return x.base == b.Base && s.stillHas(x) }
+		return b.Partition == e.Partition && !slices.ContainsFunc(s.corruptions, isKept)
+	})
+}
+
+// hasCorruptBatch reports whether a broker of cluster c has a corrupt batch of pt now.
+func (l *Ledger) hasCorruptBatch(pt *Part, c id.Cluster) bool {
+	return pt.In[c].wasCorrupt && l.Outages.Corrupts(pt.ID, func(n id.Node) bool { return l.Cluster(n) == c })
+}
+
 // affliction says what keeps the mirror of p from going on. It returns "" if nothing does.
 func (v liveness) affliction(p placed) string {
 	l := v.ledger
@@ -37,7 +53,7 @@ func (v liveness) affliction(p placed) string {
 	}
 	from := p.pt.In[source]
 	switch why := l.refused(p.pt, p.cluster); {
-	case from.corrupt > 0:
+	case l.hasCorruptBatch(p.pt, source):
 		return "has a corrupt batch at its source"
 	case !from.Registered:
 		return "mirrors a topic that the source has deleted"

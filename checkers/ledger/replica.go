@@ -81,6 +81,9 @@ func (l *Ledger) foldReplica(e *event.Event) {
 			s.reloadTransactions(l.Report.Producers, e)
 		}
 	}
+	if pt.In[c].wasCorrupt {
+		s.endRemovedCorruptions(l.Outages, e)
+	}
 }
 
 // foldIntentSeen records the desired mirror state that a broker has seen for a topic.

@@ -57,13 +57,12 @@ func (v liveness) owedRetry(t Task, reason record.Reason) string {
 	if source == NoCluster || v.lost(source) {
 		return ""
 	}
-	from := t.Pt.In[source]
 	passed := reason == record.SourceUnreachable || reason == record.StorageError || reason == record.PartitionMissing ||
-		reason == record.ReverseActive && !l.leadsBack(t.Pt, t.Cluster) || reason == record.CorruptBatch && from.corrupt == 0
+		reason == record.ReverseActive && !l.leadsBack(t.Pt, t.Cluster) || reason == record.CorruptBatch && !l.hasCorruptBatch(t.Pt, source)
 	switch {
 	case cp.recovered > cp.moved:
 		return "RecoverMirrorTopics succeeded afterwards"
-	case passed && from.Registered && cp.Failure.inARow() <= l.Topology.PromptRetries:
+	case passed && t.Pt.In[source].Registered && cp.Failure.inARow() <= l.Topology.PromptRetries:
 		return "that is no longer true"
 	}
 	return ""
@@ -132,7 +131,7 @@ func (l *Ledger) refused(pt *Part, c id.Cluster) record.Reason {
 		return record.NoReason
 	case r.reason == record.ReverseActive && l.leadsBack(pt, c),
 		r.reason == record.PartitionMissing && !pt.In[source].Registered,
-		r.reason == record.CorruptBatch && pt.In[source].corrupt > 0:
+		r.reason == record.CorruptBatch && l.hasCorruptBatch(pt, source):
 		return r.reason
 	}
 	return record.NoReason

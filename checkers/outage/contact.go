@@ -22,7 +22,17 @@ func Loses(s Set, from, to id.Node, since id.Duration) bool {
 
 // HasFullDisk reports whether a broker's disk is full.
 func HasFullDisk(s Set, n id.Node) bool {
-	return slices.ContainsFunc(s, func(o Outage) bool { return o.Target == Target{Hindered, n, n, event.DiskFull} && o.Active })
+	return s.Active(Target{Kind: Hindered, From: n, To: n, Hindrance: event.DiskFull}) != nil
+}
+
+// FullDisks returns the brokers whose disks are full.
+func FullDisks(s Set) (brokers id.Set) {
+	for i := range s {
+		if o := &s[i]; o.Active && o.Kind == Hindered && o.Hindrance == event.DiskFull && o.From < id.MaxBrokers {
+			brokers = brokers.With(o.From)
+		}
+	}
+	return brokers
 }
 
 // hopsPerRequest bounds how often one request meets a slow node, as a long poll or a forwarded request does, with a margin.
@@ -34,7 +44,7 @@ func TooSlow(delay, timeout id.Duration) bool { return hopsPerRequest*delay >= t
 // Delay returns what the fault adds to a message or an input while it is in force. only is false if the fault does more than delay, or
 // has ended. A fault of one message has ended as soon as it is seen.
 func Delay(o *Outage) (delay id.Duration, only bool) {
-	slows := o.Kind == Link && !o.Drops || o.Kind == Hindered && (o.hindrance == event.SlowInputs || o.hindrance == event.SlowAnswers)
+	slows := o.Kind == Link && !o.Drops || o.Kind == Hindered && (o.Hindrance == event.SlowInputs || o.Hindrance == event.SlowAnswers)
 	return o.delay, o.Active && slows
 }
 
@@ -43,7 +53,7 @@ func Residue(o *Outage, retry id.Duration) id.Duration { return max(o.settled, o
 
 // OnDisk reports whether a fault affects only a broker's logs.
 func OnDisk(on Target) bool {
-	return on.Kind == Hindered && (on.hindrance == event.DiskFull || on.hindrance == event.DiskBroken)
+	return on.Kind == Hindered && (on.Hindrance == event.DiskFull || on.Hindrance == event.DiskBroken)
 }
 
 // Slowness returns how much a node's faults add to a request and its response, on the slowest of its links to a peer. A fault of
@@ -53,7 +63,7 @@ func Slowness(s Set, n id.Node, isPeer func(id.Node) bool, since id.Duration) id
 	for _, o := range s {
 		switch inForce := o.Active || o.Kind == Message && o.settled >= since; {
 		case !inForce:
-		case o.Kind == Hindered && o.From == n && (o.hindrance == event.SlowInputs || o.hindrance == event.SlowAnswers):
+		case o.Kind == Hindered && o.From == n && (o.Hindrance == event.SlowInputs || o.Hindrance == event.SlowAnswers):
 			own += o.delay
 		case o.From == n && isPeer(o.To):
 

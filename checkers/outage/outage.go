@@ -20,14 +20,21 @@ const (
 	Hindered             // a node is paused or slow, or its disk is slow, full or broken
 	Link                 // a link is cut or slow
 	Message              // a message was lost, delayed or duplicated
-	Corrupt              // a broker has a corrupt batch
+	Corrupt              // a batch on a broker's disk is corrupt
 )
 
 // Target is what a fault affects. A later event about the same target ends or replaces the fault.
 type Target struct {
 	Kind      Kind
-	From, To  id.Node // the same for a fault of a node
-	hindrance event.Hindrance
+	From, To  id.Node         // the same for a fault of a node
+	Hindrance event.Hindrance // if Hindered
+	Batch     Batch           // if Corrupt
+}
+
+// Batch names a batch on a broker's disk.
+type Batch struct {
+	Partition id.Partition
+	Base      int64
 }
 
 // Outage is the latest fault of a target.
@@ -35,6 +42,9 @@ type Outage struct {
 	Target
 	Active bool // no event has ended the fault yet
 	Drops  bool // the fault loses messages
+
+	Began uint64      // the event that began it
+	Since id.Duration // from when the target has had such a fault without a break
 
 	delay   id.Duration // that the fault adds while it is active
 	settled id.Duration // when everything that the target's ended faults delayed has arrived
@@ -59,36 +69,45 @@ func (s *Set) Observe(e *event.Event) bool {
 	switch e.Kind {
 	case event.Started:
 		on.Kind = Down
-		s.end(on, e.At)
+		s.find(on).end(e.At)
 		return false
 	case event.Crashed:
-		s.end(Target{Hindered, e.Node, e.Node, event.Paused}, e.At) // a pause ends with the process
+		s.find(Target{Kind: Hindered, From: e.Node, To: e.Node, Hindrance: event.Paused}).end(e.At) // a pause ends with the process
+		if typed.AsCrashed(e).Cause == event.DiskLost {
+			s.EndCorruptions(e.Node, e.At, func(Batch) bool { return true })
+		}
 		on.Kind = Down
-		return s.replace(Outage{Target: on, Active: true, Drops: true}, e.At)
+		return s.replace(Outage{Target: on, Active: true, Drops: true}, e)
 	case event.NodeSet:
 		fault := typed.AsNodeSet(e)
-		on.Kind, on.hindrance = Hindered, fault.Hindrance
-		return s.replace(Outage{Target: on, Active: fault.Begins, delay: fault.Delay}, e.At)
+		on.Kind, on.Hindrance = Hindered, fault.Hindrance
+		return s.replace(Outage{Target: on, Active: fault.Begins, delay: fault.Delay}, e)
 	case event.LinkSet:
 		link := typed.AsLinkSet(e)
 		on.Kind, on.To = Link, link.To
-		return s.replace(Outage{Target: on, Active: !link.Up || link.Delay > 0, Drops: !link.Up, delay: link.Delay}, e.At)
+		return s.replace(Outage{Target: on, Active: !link.Up || link.Delay > 0, Drops: !link.Up, delay: link.Delay}, e)
 	case event.Caught:
 		message := typed.AsCaught(e)
 		on.Kind, on.To = Message, message.To
-		s.replace(Outage{Target: on, Active: true, Drops: message.Became == event.Lost, delay: message.Delay}, e.At)
-		s.end(on, e.At)
+		s.replace(Outage{Target: on, Active: true, Drops: message.Became == event.Lost, delay: message.Delay}, e)
+		s.find(on).end(e.At)
 		return true
 	case event.Corrupted:
-		on.Kind = Corrupt
-		return s.replace(Outage{Target: on, Active: typed.AsCorrupted(e).Corrupt}, e.At)
+		flip := typed.AsCorrupted(e)
+		on.Kind, on.Batch = Corrupt, Batch{flip.Partition, flip.BaseOffset}
+		return s.replace(Outage{Target: on, Active: flip.Corrupt}, e)
 	}
 	return false
 }
 
 // replace ends the fault of next's target, and begins next if it is active. It reports whether it is.
-func (s *Set) replace(next Outage, now id.Duration) bool {
-	o := s.end(next.Target, now)
+func (s *Set) replace(next Outage, e *event.Event) bool {
+	next.Began, next.Since = e.Index, e.At
+	o := s.find(next.Target)
+	if o != nil && o.Active && o.Drops == next.Drops {
+		next.Since = o.Since
+	}
+	o.end(e.At)
 	switch {
 	case !next.Active:
 	case o == nil:
@@ -101,16 +120,36 @@ func (s *Set) replace(next Outage, now id.Duration) bool {
 	return next.Active
 }
 
-// end ends the active fault of a target, if there is one. It returns nil if the target has never had a fault.
-func (s Set) end(on Target, now id.Duration) *Outage {
-	o := s.find(on)
+// end ends the fault if it is active. o is nil for a target that has never had one.
+func (o *Outage) end(now id.Duration) {
 	if o != nil && o.Active {
 		o.Active, o.settled = false, max(o.settled, now+o.delay)
 		if o.Drops {
 			o.dropped = now
 		}
 	}
-	return o
+}
+
+// EndCorruptions ends the corruptions of the batches that a broker's disk has lost. No event of a fault tells of that.
+func (s Set) EndCorruptions(broker id.Node, now id.Duration, isGone func(Batch) bool) {
+	for i := range s {
+		if o := &s[i]; o.Active && o.Kind == Corrupt && o.From == broker && isGone(o.Batch) {
+			o.end(now)
+		}
+	}
+}
+
+// Active returns the fault that is in force on a target, or nil.
+func (s Set) Active(on Target) *Outage {
+	if o := s.find(on); o != nil && o.Active {
+		return o
+	}
+	return nil
+}
+
+// Corrupts reports whether one of the brokers has a corrupt batch of a partition.
+func (s Set) Corrupts(p id.Partition, among func(id.Node) bool) bool {
+	return slices.ContainsFunc(s, func(o Outage) bool { return o.Active && o.Kind == Corrupt && o.Batch.Partition == p && among(o.From) })
 }
 
 // find returns the outage of a target, or nil. It copies no element, because every change of a link searches the whole set.
@@ -137,7 +176,7 @@ func (s Set) End(retry id.Duration, counts func(Target) bool) id.Duration {
 // Halts reports whether a node is down or paused.
 func Halts(s Set, n id.Node) bool {
 	return slices.ContainsFunc(s, func(o Outage) bool {
-		return o.Active && o.From == n && (o.Kind == Down || o.Kind == Hindered && o.hindrance == event.Paused)
+		return o.Active && o.From == n && (o.Kind == Down || o.Kind == Hindered && o.Hindrance == event.Paused)
 	})
 }
 
@@ -153,7 +192,10 @@ func (s Set) Fingerprint() (sum uint64) {
 	for _, o := range s {
 		if o.Active {
 			link := event.Mix(^uint64(0), uint64(o.From)<<32|uint64(o.To))
-			sum += event.Mix(link, uint64(o.Kind)<<16|uint64(o.hindrance)<<1|id.Bit64(o.Drops))
+			if o.Kind == Corrupt {
+				link = event.Mix(event.Mix(link, uint64(o.Batch.Partition.Topic)<<16|uint64(o.Batch.Partition.Index)), uint64(o.Batch.Base))
+			}
+			sum += event.Mix(link, uint64(o.Kind)<<16|uint64(o.Hindrance)<<1|id.Bit64(o.Drops))
 		}
 	}
 	return sum

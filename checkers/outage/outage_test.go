@@ -30,6 +30,10 @@ func TestEnd(t *testing.T) {
 		{"another link is healed", []typed.Event{typed.LinkSet{To: 1}, typed.LinkSet{To: 2, Up: true}}, Forever},
 		{"a message is lost", []typed.Event{typed.Caught{To: 1, Became: event.Lost}}, 100 + retry},
 		{"the latest arrival counts", []typed.Event{typed.Caught{To: 1, Became: event.Late, Delay: 900}, typed.Caught{To: 1}}, 1000},
+		{"another batch is repaired", []typed.Event{typed.Corrupted{Corrupt: true}, typed.Corrupted{BaseOffset: 6}}, Forever},
+		{"a corruption ends with its disk", []typed.Event{typed.Corrupted{Corrupt: true}, typed.Crashed{Cause: event.DiskLost}, typed.Started{}},
+			300 + retry},
+		{"a corruption outlasts a crash", []typed.Event{typed.Corrupted{Corrupt: true}, typed.Crashed{}, typed.Started{}}, Forever},
 		{"a batch is repaired", []typed.Event{typed.Corrupted{Corrupt: true}, typed.Corrupted{}}, 200},
 	} {
 		t.Run(c.name, func(t *testing.T) {
