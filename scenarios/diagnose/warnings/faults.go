@@ -35,7 +35,6 @@ func (fs *faultSteps) observe(e *event.Event) {
 			if e.Kind == event.Started {
 				u.KeepsDown = slices.DeleteFunc(u.KeepsDown, func(n id.Node) bool { return n == e.Node })
 			}
-			u.Observe(e)
 		}
 	}
 }
@@ -121,7 +120,7 @@ func (fs *faultSteps) removesVoter(u *faultUse, cluster *format.Cluster) bool {
 // inForce returns the steps whose faults are in force now and match.
 func (fs *faultSteps) inForce(match func(*strike.Use) bool) (steps []*format.Step) {
 	for _, u := range fs.uses {
-		if u.InForce(fs.run.World()) && match(u.Use) && !slices.Contains(steps, u.step) {
+		if u.InForce(fs.run) && match(u.Use) && !slices.Contains(steps, u.step) {
 			steps = append(steps, u.step)
 		}
 	}

@@ -3,31 +3,19 @@ package strike
 import (
 	"slices"
 
+	"mirrorsim/checkers/outage"
 	"mirrorsim/faults"
 	"mirrorsim/model/event"
-	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/internal/layout"
-	"mirrorsim/sim"
 )
 
-// damage is a state that a fault leaves a node or a link in.
-type damage uint8
-
-const (
-	down damage = iota
-	hindered
-	corrupted
-	linkCut
-	linkDelayed
-)
-
-// effect is the damage of a fault to one node or link. It lasts until an event shows that state to be over.
+// effect is what a fault does to one target. The ledger's outages say whether it lasts.
 type effect struct {
-	damage    damage
-	from, to  id.Node         // the same for a node
-	hindrance event.Hindrance // if hindered
-	delay     id.Duration     // that it adds
+	outage.Target
+	cuts    bool        // a link; otherwise the fault delays it
+	delay   id.Duration // that it adds
+	pending bool        // a shutdown has not taken its broker down yet
 }
 
 var hindrances = map[faults.Kind]event.Hindrance{
@@ -38,30 +26,37 @@ var hindrances = map[faults.Kind]event.Hindrance{
 	faults.DiskError: event.DiskBroken,
 }
 
-// effectsOf returns the effects that f has on its targets.
-func effectsOf(f faults.Fault, targets []faults.Resolved, w *sim.World) (all []effect) {
+// effectsOf returns the effects that f, which has just been applied, has on its targets. Its events began with number first.
+func effectsOf(f faults.Fault, targets []faults.Resolved, r layout.Reader, first uint64) (all []effect) {
 	for _, at := range targets {
+		on := outage.Target{From: at.Node, To: at.Node}
 		hindrance, hinders := hindrances[f.Kind]
 		switch {
 		case f.Kind.Downs() || f.Kind == faults.Shutdown:
-			all = append(all, effect{damage: down, from: at.Node, to: at.Node})
+			on.Kind = outage.Down
+			all = append(all, effect{Target: on, pending: f.Kind == faults.Shutdown})
 		case hinders:
-			all = append(all, effect{hindered, at.Node, at.Node, hindrance, id.Duration(f.Amount)})
-		case f.Kind == faults.Corrupt:
-			all = append(all, effect{damage: corrupted, from: at.Node, to: at.Node})
+			on.Kind, on.Hindrance = outage.Hindered, hindrance
+			all = append(all, effect{Target: on, delay: id.Duration(f.Amount)})
+		case f.Kind == faults.Corrupt: // only its event says which batch has the offset
+			for _, o := range r.Ledger().Outages {
+				if o.Kind == outage.Corrupt && o.Began >= first {
+					all = append(all, effect{Target: o.Target})
+				}
+			}
 		case f.Kind == faults.Cut || f.Kind == faults.Isolate:
-			all = append(all, onLinks(effect{damage: linkCut}, at, w)...)
+			all = append(all, onLinks(effect{cuts: true}, at, r.World())...)
 		case f.Kind == faults.Delay:
-			all = append(all, onLinks(effect{damage: linkDelayed, delay: id.Duration(f.Amount)}, at, w)...)
+			all = append(all, onLinks(effect{delay: id.Duration(f.Amount)}, at, r.World())...)
 		}
 	}
 	return all
 }
 
 // onLinks returns x for the link of a target, or for every link of its node.
-func onLinks(x effect, at faults.Resolved, w *sim.World) (all []effect) {
+func onLinks(x effect, at faults.Resolved, w layout.World) (all []effect) {
 	add := func(from, to id.Node) {
-		x.from, x.to = from, to
+		x.Target = outage.Target{Kind: outage.Link, From: from, To: to}
 		all = append(all, x)
 	}
 	if at.Peer != id.None {
@@ -77,33 +72,38 @@ func onLinks(x effect, at faults.Resolved, w *sim.World) (all []effect) {
 	return all
 }
 
-// endsWith reports whether an event of the effect's node shows that it is over, or that a later fault has replaced it.
-func (x effect) endsWith(e *event.Event) bool {
-	switch e.Kind {
-	case event.Started:
-		return x.damage == down
-	case event.Crashed:
-		return x.damage == hindered && x.hindrance == event.Paused
-	case event.NodeSet:
-		set := typed.AsNodeSet(e)
-		return x.damage == hindered && x.hindrance == set.Hindrance && (!set.Begins || set.Delay != x.delay)
-	case event.Corrupted:
-		return x.damage == corrupted && !typed.AsCorrupted(e).Corrupt
-	case event.LinkSet:
-		link := typed.AsLinkSet(e)
-		return x.to == link.To && (x.damage == linkCut && link.Up || x.damage == linkDelayed && link.Delay != x.delay)
+// isAmong reports whether the target of x has such a fault now.
+func (x effect) isAmong(inForce outage.Set) bool {
+	o := inForce.Active(x.Target)
+	switch {
+	case o == nil:
+		return false
+	case x.cuts:
+		return o.Drops
 	}
-	return false
+	delay, _ := outage.Delay(o)
+	return delay == x.delay
 }
 
-// Observe takes the next event of the run.
-func (u *Use) Observe(e *event.Event) {
-	u.effects = slices.DeleteFunc(u.effects, func(x effect) bool { return x.from == e.Node && x.endsWith(e) })
+// Update drops the effects that are over. It must follow each event of a node's faults, because a later fault can have the same effect.
+func (u *Use) Update(inForce outage.Set, e *event.Event) {
+	kept := u.effects[:0]
+	for _, x := range u.effects {
+		if x.From != e.Node {
+			kept = append(kept, x)
+		} else if lasts := x.isAmong(inForce); lasts || x.pending {
+			x.pending = !lasts
+			kept = append(kept, x)
+		}
+	}
+	u.effects = kept
 }
 
-// InForce reports whether the fault still affects a node, a link or a message of w.
-func (u *Use) InForce(w layout.World) bool {
-	if u.Hit && len(u.effects) > 0 || u.Arrives > w.Now() {
+// InForce reports whether the fault still affects a node, a link or a message.
+func (u *Use) InForce(r layout.Reader) bool {
+	w := r.World()
+	lasts := func(x effect) bool { return x.pending || x.isAmong(r.Ledger().Outages) }
+	if u.Hit && slices.ContainsFunc(u.effects, lasts) || u.Arrives > w.Now() {
 		return true
 	}
 	if u.catch == nil {
@@ -117,31 +117,34 @@ func (u *Use) InForce(w layout.World) bool {
 	return false
 }
 
+// joins reports whether x is on the link between two nodes, in either direction.
+func (x effect) joins(a, b id.Node) bool {
+	return x.Kind == outage.Link && (x.From == a && x.To == b || x.From == b && x.To == a)
+}
+
 // DelaysLink reports whether the fault delays the messages between two nodes, in either direction.
 func (u *Use) DelaysLink(a, b id.Node) bool {
-	return slices.ContainsFunc(u.effects, func(x effect) bool {
-		return x.damage == linkDelayed && (x.from == a && x.to == b || x.from == b && x.to == a)
-	})
+	return slices.ContainsFunc(u.effects, func(x effect) bool { return !x.cuts && x.joins(a, b) })
 }
 
 // Separates reports whether the fault has paused one of two nodes, or cut a link between them.
 func (u *Use) Separates(a, b id.Node) bool {
 	return slices.ContainsFunc(u.effects, func(x effect) bool {
-		paused := x.damage == hindered && x.hindrance == event.Paused && (x.from == a || x.from == b)
-		return paused || x.damage == linkCut && (x.from == a && x.to == b || x.from == b && x.to == a)
+		paused := x.Kind == outage.Hindered && x.Hindrance == event.Paused && (x.From == a || x.From == b)
+		return paused || x.cuts && x.joins(a, b)
 	})
 }
 
 // SlowsNode reports whether the fault makes a node or its disk slow.
 func (u *Use) SlowsNode(n id.Node) bool {
-	return slices.ContainsFunc(u.effects, func(x effect) bool { return x.damage == hindered && x.from == n && x.delay > 0 })
+	return slices.ContainsFunc(u.effects, func(x effect) bool { return x.Kind == outage.Hindered && x.From == n && x.delay > 0 })
 }
 
-// begin records the effects of a fault that has just been applied to its targets.
-func (u *Use) begin(f faults.Fault, targets []faults.Resolved, w *sim.World) {
-	u.effects = effectsOf(f, targets, w)
+// begin records the effects of a fault that has just been applied to its targets. Its events began with number first.
+func (u *Use) begin(f faults.Fault, targets []faults.Resolved, r layout.Reader, first uint64) {
+	u.effects = effectsOf(f, targets, r, first)
 	if catchesAll := f.Kind == faults.Stale || f.Kind.OfMessages() && f.Nth == 0; catchesAll {
-		for newest := range w.Catches {
+		for newest := range r.World().Catches {
 			u.catch = &newest
 		}
 	}

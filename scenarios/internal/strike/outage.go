@@ -9,7 +9,7 @@ import (
 
 // Outages says which nodes the scenario's own steps keep down, so that no other fault's end restarts them. The zero value has none.
 type Outages struct {
-	byNode [id.None]outage
+	byNode [id.None]downReason
 }
 
 // Clone returns an independent copy.
@@ -25,13 +25,13 @@ func (o *Outages) AppendState(dst []byte) []byte {
 	return append(dst, byte(id.None))
 }
 
-// outage says why the scenario's own steps keep a node down. Both reasons can hold at once. Background faults do not count.
-type outage uint8
+// downReason says why the scenario's own steps keep a node down. Both reasons can hold at once. Background faults do not count.
+type downReason uint8
 
 const (
-	noOutage      outage = 0
-	nodeOutage    outage = 1 // a fault named the node, or its role
-	clusterOutage outage = 2 // a fault named its cluster
+	noOutage      downReason = 0
+	nodeOutage    downReason = 1 // a fault named the node, or its role
+	clusterOutage downReason = 2 // a fault named its cluster
 )
 
 // wholeCluster reports whether f crashes or heals a cluster.

@@ -39,7 +39,7 @@ func (t *Tracker) promote(l *ledger.Ledger, pt *ledger.Part, c, source id.Cluste
 	cutAt, direct := forever, true // direct: no cluster on the route has been promoted before
 	for route := []id.Cluster{c}; source != ledger.NoCluster && !slices.Contains(route, source); source = sourceOf(l, pt, source) {
 		writable := part[source].writable
-		cutAt = min(cutAt, t.cuts.since(l, pt, route[len(route)-1], source))
+		cutAt = min(cutAt, cutSince(l, pt, route[len(route)-1], source))
 		g := gap{origin: source, route: slices.Clip(route), caughtUp: part[c].recency[source]}
 		g.behind = writable.between(g.caughtUp, l.Now)
 		if direct { // otherwise the origin has left production, and its state now says nothing about this failover

@@ -16,7 +16,6 @@ type Tracker struct {
 	parts     map[id.Partition]partition
 	intents   map[topicOn][]intent  // oldest first
 	restops   map[uint32][]id.Topic // by request: the topics that were stopped already when it asked to stop them
-	cuts      cuts
 	lastFault id.Duration
 	begun     bool // an event has been observed
 }
@@ -45,7 +44,7 @@ type intent struct {
 
 // NewTracker returns the tracker of a run that has not begun.
 func NewTracker() *Tracker {
-	return &Tracker{parts: map[id.Partition]partition{}, intents: map[topicOn][]intent{}, restops: map[uint32][]id.Topic{}, cuts: cuts{}}
+	return &Tracker{parts: map[id.Partition]partition{}, intents: map[topicOn][]intent{}, restops: map[uint32][]id.Topic{}}
 }
 
 func (t *Tracker) partition(l *ledger.Ledger, p id.Partition) partition {
@@ -85,11 +84,7 @@ func (t *Tracker) Observe(l *ledger.Ledger, e *event.Event) {
 		}
 	case event.TimeSkipped:
 		t.skip(period{e.At - typed.AsTimeSkipped(e).Duration, e.At})
-	case event.LinkSet:
-		x := typed.AsLinkSet(e)
-		t.cuts.set(link{e.Node, x.To}, x.Up, e.At)
-		t.lastFault = e.At
-	case event.Crashed, event.NodeSet:
+	case event.LinkSet, event.Crashed, event.NodeSet:
 		t.lastFault = e.At
 	case event.IntentChanged:
 		t.observeIntent(l, l.Cluster(e.Node), typed.AsIntentChanged(e))
@@ -169,7 +164,7 @@ func (t *Tracker) observeIntent(l *ledger.Ledger, c id.Cluster, x typed.IntentCh
 			if x.Desired == record.WantStopped {
 				s.promotions = append(s.promotions, t.promote(l, pt, c, source))
 			}
-			next.cutOff = next.cutOff || source != ledger.NoCluster && t.cuts.since(l, pt, c, source) != forever
+			next.cutOff = next.cutOff || source != ledger.NoCluster && cutSince(l, pt, c, source) != forever
 		case x.Desired == record.WantStopped && !topic.Internal && topic.Desired[c] == record.WantNone:
 			s, p := &t.partition(l, pt.ID)[c], t.promote(l, pt, c, source)
 			p.ended, p.ofOtherTopic = l.Now, true

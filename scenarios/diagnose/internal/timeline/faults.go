@@ -3,6 +3,7 @@ package timeline
 import (
 	"slices"
 
+	"mirrorsim/checkers/outage"
 	"mirrorsim/faults"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -12,15 +13,12 @@ import (
 	"mirrorsim/scenarios/runner"
 )
 
-// Faults follows the fault steps, and knows what of their effects the ledger's outages lack.
+// Faults follows the fault steps. The ledger's outages say which faults are in force, and this adds the steps that have begun them.
 type Faults struct {
 	run  runner.View
 	Uses []FaultUse // in the order of the run
 
-	fullDisks id.Set
 	hasHalted bool // a full disk has halted a broker. A scenario can delay that beyond its end
-	delays    map[slowPart]id.Duration
-	corrupt   map[Replica]int // how many of its batches are
 }
 
 // FaultUse is one execution of a fault step.
@@ -29,16 +27,10 @@ type FaultUse struct {
 	*strike.Use
 }
 
-// slowPart is the part of a node that a fault makes slow: its inputs or its responses.
-type slowPart struct {
-	node      id.Node
-	hindrance event.Hindrance
-}
-
 func (f *Faults) observe(e *event.Event) {
-	if e.Kind.Group() == event.WorldEvents {
+	if e.Kind.Group() == event.WorldEvents && f.run.Booted() {
 		for _, u := range f.Uses {
-			u.Observe(e)
+			u.Update(f.run.Ledger().Outages, e)
 		}
 	}
 	switch e.Kind {
@@ -48,26 +40,6 @@ func (f *Faults) observe(e *event.Event) {
 		}
 	case event.Crashed:
 		f.hasHalted = f.hasHalted || typed.AsCrashed(e).Cause == event.FullDiskHalt
-	case event.NodeSet:
-		f.noteHindrance(e.Node, typed.AsNodeSet(e))
-	case event.Corrupted:
-		if at := (Replica{e.Node, e.Partition}); typed.AsCorrupted(e).Corrupt {
-			f.corrupt[at]++
-		} else {
-			f.corrupt[at]--
-		}
-	}
-}
-
-func (f *Faults) noteHindrance(n id.Node, set typed.NodeSet) {
-	switch {
-	case set.Hindrance != event.DiskFull:
-		f.delays[slowPart{n, set.Hindrance}] = set.Delay
-	case n >= id.MaxBrokers:
-	case set.Begins:
-		f.fullDisks = f.fullDisks.With(n)
-	default:
-		f.fullDisks = f.fullDisks.Without(n)
 	}
 }
 
@@ -86,17 +58,22 @@ func (f *Faults) endWithCluster(applied *format.Step) {
 }
 
 // Delay returns what a fault adds to the inputs or to the responses of a node now.
-func (f *Faults) Delay(n id.Node, of event.Hindrance) id.Duration { return f.delays[slowPart{n, of}] }
+func (f *Faults) Delay(n id.Node, of event.Hindrance) (delay id.Duration) {
+	if o := f.run.Ledger().Outages.Active(outage.Target{Kind: outage.Hindered, From: n, To: n, Hindrance: of}); o != nil {
+		delay, _ = outage.Delay(o)
+	}
+	return delay
+}
 
 // IsCorrupt reports whether a replica has a corrupt batch now.
 func (f *Faults) IsCorrupt(broker id.Node, p id.Partition) bool {
-	return f.corrupt[Replica{broker, p}] > 0
+	return f.run.Ledger().Outages.Corrupts(p, func(n id.Node) bool { return n == broker })
 }
 
 // FaultsInForce returns the steps whose faults are in force now and match.
 func (t *Timeline) FaultsInForce(match func(*strike.Use) bool) (steps []*format.Step) {
 	for _, u := range t.Faults.Uses {
-		if u.InForce(t.Run.World()) && match(u.Use) && !slices.Contains(steps, u.Step) {
+		if u.InForce(t.Run) && match(u.Use) && !slices.Contains(steps, u.Step) {
 			steps = append(steps, u.Step)
 		}
 	}

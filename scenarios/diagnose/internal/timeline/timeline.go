@@ -42,7 +42,7 @@ func New(v runner.View) *Timeline {
 	log := &Log{Topics: map[id.Topic]List[Entry]{}, Parts: map[id.Partition]List[Entry]{}}
 	t := &Timeline{Run: v, Log: log, Lag: lag.NewTracker(), Allowances: Allowances{Expected: map[expect.Identity]bool{}}}
 	t.Requests = &Requests{run: v, log: log, stops: map[uint32]bool{}, failed: map[uint32]bool{}, written: map[TopicOn]uint64{}}
-	t.Faults = &Faults{run: v, delays: map[slowPart]id.Duration{}, corrupt: map[Replica]int{}}
+	t.Faults = &Faults{run: v}
 	t.Mirrors = &Mirrors{run: v, log: log, requests: t.Requests, retrying: map[PartitionOn]bool{}, syncs: map[clusterMirror][]id.Duration{}}
 	t.Groups = &Groups{run: v, log: log, readAgain: map[GroupOffset]int64{}, counted: map[GroupOffset]readCount{}}
 	t.Service = &Service{run: v, log: log, faults: t.Faults, lag: t.Lag, waiting: map[PartitionOn][]waitingWrite{}}

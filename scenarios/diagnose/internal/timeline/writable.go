@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/outage"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/diagnose/internal/lag"
@@ -12,7 +13,7 @@ import (
 // acceptance says which writes to pt cluster c accepts now.
 func (s *Service) acceptance(l *ledger.Ledger, pt *ledger.Part, c id.Cluster) lag.Acceptance {
 	cp := pt.In[c]
-	if !l.PartWritable(pt, c) || l.Nodes[cp.Leader].Down || s.faults.fullDisks.Has(cp.Leader) {
+	if !l.PartWritable(pt, c) || l.Nodes[cp.Leader].Down || outage.HasFullDisk(l.Outages, cp.Leader) {
 		return lag.NoWrites
 	}
 	if s.isrBlocksWrites(l, pt, c) || pt.TooFewFetch(l, c) {
@@ -34,7 +35,7 @@ func (s *Service) RefusesWrites(l *ledger.Ledger, pt *ledger.Part, clusters []id
 
 // hasTooFewWriters reports whether the ISR members that can still append are fewer than the minimum.
 func (s *Service) hasTooFewWriters(l *ledger.Ledger, pt *ledger.Part, c id.Cluster) bool {
-	return (pt.In[c].ISR &^ s.faults.fullDisks).Len() < MinISR(l, pt, c)
+	return (pt.In[c].ISR &^ outage.FullDisks(l.Outages)).Len() < MinISR(l, pt, c)
 }
 
 // MinISR returns min.insync.replicas, which Kafka caps at the number of replicas.
@@ -70,7 +71,7 @@ func (s *Service) Obstacles(c id.Cluster, p id.Partition) (all Obstacles) {
 	case leaderOnly:
 		all |= IdleISR
 	}
-	leaderWorks := cp.Leader != id.None && !l.Nodes[cp.Leader].Down && !s.faults.fullDisks.Has(cp.Leader)
+	leaderWorks := cp.Leader != id.None && !l.Nodes[cp.Leader].Down && !outage.HasFullDisk(l.Outages, cp.Leader)
 	if !leaderWorks || accepts == lag.NoWrites && all == 0 {
 		all |= NoLeader
 	}

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
+	"mirrorsim/checkers/outage"
 	"mirrorsim/model/event"
-	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/sim"
@@ -19,17 +19,9 @@ type Outage struct {
 	Last   uint64      `json:"-"`
 	Active bool        `json:"-"`
 
-	key   outageKey
-	links [][2]id.Node // that it still affects
-	catch sim.Catch    // of a message fault
-}
-
-// outageKey matches the event that ends a fault with the one that began it.
-type outageKey struct {
-	kind      event.Kind
-	node      id.Node
-	hindrance event.Hindrance // of a NodeSet
-	offset    int64           // of a corrupted batch
+	targets []outage.Target // that it still affects; none for a fault of messages
+	event   uint64          // the last one that began it on a target
+	catch   *sim.Catch      // of a fault of messages
 }
 
 func (p *Probe) begin(o Outage) {
@@ -44,56 +36,53 @@ func (p *Probe) end(over func(*Outage) bool) {
 	})
 }
 
-// trackFault begins or ends the outages that a line tells of.
+// trackFault begins the outage that a line tells of, if it does.
 func (p *Probe) trackFault(x *narrate.Line, text string) {
-	key := outageKey{kind: x.Kind, node: x.Node}
-	var begins bool
-	switch x.Kind {
-	case event.LinkSet:
-		begins = narrate.Faulty(typed.AsLinkSet(&x.Event))
-	case event.Crashed, event.Started:
-		key.kind, begins = event.Crashed, x.Kind == event.Crashed
-		pause := outageKey{kind: event.NodeSet, node: x.Node, hindrance: event.Paused}
-		p.end(func(o *Outage) bool { return o.key == pause })
-	case event.NodeSet:
-		fault := typed.AsNodeSet(&x.Event)
-		key.hindrance, begins = fault.Hindrance, fault.Begins
-	case event.Corrupted:
-		flip := typed.AsCorrupted(&x.Event)
-		key.offset, begins = flip.BaseOffset, flip.Corrupt
-	default:
+	if x.Kind.Group() != event.WorldEvents {
 		return
 	}
-	p.end(func(o *Outage) bool {
-		if o.key.kind != event.LinkSet {
-			return o.key == key
+	p.endOutages()
+	o := Outage{Text: text}
+	for _, fault := range p.run.Ledger().Outages {
+		onLink := fault.Kind == outage.Link && fault.Began >= x.Index && slices.Contains(x.Links, [2]id.Node{fault.From, fault.To})
+		if fault.Active && (fault.Began == x.Index || onLink) {
+			o.targets, o.event = append(o.targets, fault.Target), max(o.event, fault.Began)
 		}
-		o.links = slices.DeleteFunc(o.links, func(link [2]id.Node) bool { return slices.Contains(x.Links, link) })
-		return len(o.links) == 0
-	})
-	if begins {
-		p.begin(Outage{Text: text, key: key, links: slices.Clone(x.Links)})
 	}
+	if o.targets != nil {
+		p.begin(o)
+	}
+}
+
+// endOutages ends those whose faults are over, or have been replaced by later ones.
+func (p *Probe) endOutages() {
+	p.end(func(o *Outage) bool {
+		o.targets = slices.DeleteFunc(o.targets, func(on outage.Target) bool {
+			fault := p.run.Ledger().Outages.Active(on)
+			return fault == nil || fault.Began > o.event
+		})
+		return o.catch == nil && len(o.targets) == 0
+	})
 }
 
 // trackCatches begins and ends the outages of message faults, which have no events of their own until they catch a message.
 func (p *Probe) trackCatches() {
 	waiting := slices.Collect(p.run.World().Catches)
 	p.end(func(o *Outage) bool {
-		if o.key.kind != event.Caught {
+		if o.catch == nil {
 			return false
 		}
 		i := slices.IndexFunc(waiting, o.isOf)
 		if i >= 0 {
 			waiting = slices.Delete(waiting, i, i+1)
 		} else if o.catch.Nth == 0 { // otherwise the row of the caught message shows the end
-			p.emit(&Row{Kind: Recovery, Node: "network", Text: "no longer " + p.describeCatch(o.catch)})
+			p.emit(&Row{Kind: Recovery, Node: "network", Text: "no longer " + p.describeCatch(*o.catch)})
 		}
 		return i < 0
 	})
 	for _, c := range waiting {
 		text := p.describeCatch(c)
-		p.begin(Outage{Text: "network " + text, key: outageKey{kind: event.Caught}, catch: c})
+		p.begin(Outage{Text: "network " + text, catch: &c})
 		p.emit(&Row{Kind: Fault, Node: "network", Text: text})
 	}
 }

@@ -105,6 +105,7 @@ func (p *Probe) Before(t id.Duration) {
 
 func (p *Probe) settle(next id.Duration, end bool) {
 	p.feed.Flush()
+	p.endOutages()
 	p.trackCatches()
 	if n := p.run.Suite().Fallen(); n > p.fallen {
 		p.fallen = n
