@@ -12,6 +12,11 @@ import (
 	"mirrorsim/scenarios/internal/expect"
 )
 
+// directions explains the records that were written to a cluster on which production did not stay.
+type directions struct {
+	*inquiry
+}
+
 // directionSection is the section of the runbook reference with the remedies for records that were written to the wrong side.
 const directionSection = "records-on-the-wrong-cluster"
 
@@ -23,7 +28,7 @@ type truncation struct {
 }
 
 // truncationOf returns the start whose alignment truncated x. It returns nil if there is none.
-func (q *inquiry) truncationOf(x ledger.LostRecord, w *entry) *truncation {
+func (q *directions) truncationOf(x ledger.LostRecord, w *entry) *truncation {
 	cut, removed := q.log.End(), q.removal(timeline.Truncated, x.Cluster, x.Offset, w.Moment)
 	if removed != nil {
 		cut = removed.Moment
@@ -58,7 +63,7 @@ func (t *truncation) eachDirection(subject string) string {
 // mayBeBackwards reports whether the scenario leaves open that the start which truncated b has the wrong direction. Counts cannot decide
 // that: a drill can write more than production does, and a dead source can hold more than its successor. The scenario rules a
 // reversal out if it allows the loss, if a production line names the mirror's source, or if that source cannot become a copy.
-func (q *inquiry) mayBeBackwards(t *truncation, b expect.Breach) bool {
+func (q *directions) mayBeBackwards(t *truncation, b expect.Breach) bool {
 	return !q.timeline.Allowances.Allow(b) && q.namedBefore(t) != t.source && !q.isUnmodified(t.source)
 }
 
@@ -76,7 +81,7 @@ const (
 // adviseReversal adds the advice to mirror in the opposite direction, unless the scenario rules that out. Only the user knows whether its
 // condition holds. It may hold for one topic of the start and not for another, and the clients may have moved since they wrote. The stop
 // has a condition of its own: after a drill the clients stay where they are, and a stop would be a failover.
-func (q *inquiry) adviseReversal(c cause, t *truncation, b expect.Breach, lead reversalLead) cause {
+func (q *directions) adviseReversal(c cause, t *truncation, b expect.Breach, lead reversalLead) cause {
 	if !q.mayBeBackwards(t, b) {
 		return c
 	}
@@ -94,7 +99,7 @@ func (q *inquiry) adviseReversal(c cause, t *truncation, b expect.Breach, lead r
 
 // adviseFailback adds the advice to mirror the write w back from a promoted cluster. The failback must follow w, and precede the
 // return of production, whose writes it would truncate. There is no advice if the scenario has no such place, or accepts the loss.
-func (q *inquiry) adviseFailback(c cause, b expect.Breach, w, promotion *entry) cause {
+func (q *directions) adviseFailback(c cause, b expect.Breach, w, promotion *entry) cause {
 	promoted, home := q.name(w.Cluster), q.name(b.On)
 	back := q.returnTo(b.On, promotion.Moment)
 	if back == nil || back.Order < w.Order || q.timeline.Allowances.Allow(b) || q.isUnmodified(home) {
@@ -106,7 +111,7 @@ func (q *inquiry) adviseFailback(c cause, b expect.Breach, w, promotion *entry) 
 }
 
 // returnTo returns the first step after m that names cluster c as the topic's production or writes to the topic there, or nil.
-func (q *inquiry) returnTo(c id.Cluster, m moment) *step {
+func (q *directions) returnTo(c id.Cluster, m moment) *step {
 	return q.steps.First(m, func(s *step) bool {
 		switch a := s.Do.(type) {
 		case *format.Production:
@@ -121,12 +126,12 @@ func (q *inquiry) returnTo(c id.Cluster, m moment) *step {
 }
 
 // isUnmodified reports whether a cluster runs Kafka without mirroring, so that it cannot become a copy.
-func (q *inquiry) isUnmodified(cluster string) bool {
+func (q *directions) isUnmodified(cluster string) bool {
 	return slices.ContainsFunc(q.scenario.Clusters, func(c format.Cluster) bool { return c.Name == cluster && c.Unmodified })
 }
 
 // namedBefore returns the cluster that the last production line before a start names, or "" if a stop has moved production since.
-func (q *inquiry) namedBefore(t *truncation) string {
+func (q *directions) namedBefore(t *truncation) string {
 	named, stop := q.steps.Last(t.start.Moment, q.namesProduction()), q.ofTopic.Last(t.start.Moment, q.stopsAtEitherEnd(t))
 	if named == nil || stop != nil && named.Order < stop.Order {
 		return ""
@@ -135,13 +140,13 @@ func (q *inquiry) namedBefore(t *truncation) string {
 }
 
 // stopsAtEitherEnd matches the stops that decide between the two clusters of a start. A drill on a third one does not.
-func (q *inquiry) stopsAtEitherEnd(t *truncation) func(*entry) bool {
+func (q *directions) stopsAtEitherEnd(t *truncation) func(*entry) bool {
 	return func(e *entry) bool {
 		return isStop(e) && (q.name(e.Cluster) == t.source || q.name(e.Cluster) == t.destination)
 	}
 }
 
-func (q *inquiry) namesProduction() func(*step) bool {
+func (q *directions) namesProduction() func(*step) bool {
 	return timeline.Is(func(a *format.Production) bool { return q.steps.HasTopic(a.Topics) })
 }
 
@@ -154,4 +159,128 @@ func (t *truncation) blameStart(produce *step) cause {
 	c := blame(t.start, "it made %s a copy of %s, and so truncated what %v had written.", t.destination, t.source, produce)
 	c.counts = t.eachDirection("this direction")
 	return c
+}
+
+// writtenElsewhere explains a record that was written to a cluster on which production did not stay. If a start has truncated the
+// record, the cause names that start, even if a refused stop came before the write.
+func (q *directions) writtenElsewhere(b expect.Breach, w *entry) cause {
+	produce, here := q.producer(w), q.name(w.Cluster)
+	failover := q.ofTopic.Last(w.Moment, isStop)
+	cut := q.truncationOf(b.LostRecord, w)
+	failback := q.failedFailback(w, failover)
+	var c cause
+	switch {
+	case failback != nil && cut == nil:
+		c = blame(failback, "it failed with %v, so production had not returned to %s when %v wrote there.",
+			q.steps.FailureOf(failback), here, produce)
+		return q.adviseEndingDrill(c, q.behind(failover).String(), failover)
+	case failback != nil:
+		c = cut.blameStart(produce)
+		c.text += fmt.Sprintf(" Before that write, %v had failed with %v.", failback, q.steps.FailureOf(failback))
+		return q.adviseReversal(c, cut, b, afterFailedStop)
+	case cut != nil && (failover == nil || failover.Cluster == w.Cluster):
+		c = q.adviseReversal(cut.blameStart(produce), cut, b, forAnyWrite).under(truncatedByStart)
+		writer, _ := q.writer(w)
+		c.kind, c.acceptable = c.kind+writer, failover != nil
+		return c
+	case failover == nil:
+		c = blame(produce, "it wrote to %s, where production does not end.", here).under(strayWrite)
+	case failover.Cluster == w.Cluster:
+		c = blame(produce, "it wrote to %s, which %v had promoted, but production does not end there and nothing mirrored the records.",
+			here, q.behind(failover)).under(strayWrite)
+		c = q.adviseFailback(c, b, w, failover)
+		c.acceptable = true
+	case cut == nil && q.clientsMoved(failover, w.Cluster, q.log.End()):
+		c = q.adviseEndingDrill(q.adviseMovingProducer(q.blameLateWrite(produce, w, failover), failover), "that stop", failover)
+	case cut == nil:
+		c = q.blameLateWrite(produce, w, failover)
+		if q.ofTopic.First(failover.Moment, timeline.Desired(record.WantMirroring, failover.Cluster)) == nil {
+			c.text += " Nothing started that mirror again."
+			c.awaitsStart = true
+		}
+		c = q.adviseMovingProducer(q.adviseEndingDrill(c, "that stop", failover), failover)
+	case q.clientsMoved(failover, w.Cluster, cut.start.Moment) && q.namedBefore(cut) != cut.destination:
+		c = q.adviseMovingProducer(q.blameLateWrite(produce, w, failover), failover).
+			orElse(directionSection, "%s", cut.eachDirection("the direction of "+cut.start.String()))
+		c = q.adviseReversal(c, cut, b, forLateWrite)
+	default:
+		c = cut.blameStart(produce).
+			advise("If %v was a real failover, move that producer: %s.", q.behind(failover), UseClientOn(q.name(failover.Cluster)))
+		return q.adviseReversal(c, cut, b, forLateWrite)
+	}
+	if produce != nil {
+		c.client = produce.Writer() + " " + here
+	}
+	return c
+}
+
+// failedFailback returns the stop that was to bring production back before the write w, or nil. failover may be nil.
+func (q *directions) failedFailback(w, failover *entry) *step {
+	if failover == nil || failover.Cluster == w.Cluster {
+		return nil
+	}
+	return q.steps.FailedStop(w.Cluster, failover.Moment, w.Moment)
+}
+
+// adviseEndingDrill adds the other reading of a failover, whose step the subject names.
+func (q *directions) adviseEndingDrill(c cause, subject string, failover *entry) cause {
+	const remedy = "If %s was only a drill, start its mirror again, which discards what was written only to %s."
+	if c.likeliest == "" {
+		return c.advise(remedy, subject, q.name(failover.Cluster))
+	}
+	return c.orElse(directionSection, remedy, subject, q.name(failover.Cluster))
+}
+
+// blameLateWrite blames a produce step that wrote to the old source of a failover.
+func (q *directions) blameLateWrite(produce *step, w, failover *entry) cause {
+	stop := q.behind(failover)
+	c := blame(produce, "it wrote to %s after %v had moved production away.", q.name(w.Cluster), stop)
+	if stop != nil {
+		c.afterStop = stop.Line
+	}
+	return c
+}
+
+// adviseMovingProducer adds the reading that the promotion which a late write has followed was meant as a failover.
+func (q *directions) adviseMovingProducer(c cause, failover *entry) cause {
+	const remedy = "If that stop was a real failover, move this producer: %s."
+	if c.likeliest == "" {
+		return c.advise(remedy, UseClientOn(q.name(failover.Cluster)))
+	}
+	return c.orElse(directionSection, remedy, UseClientOn(q.name(failover.Cluster)))
+}
+
+// UseClientOn says how a runbook moves a producer. A client that only changes its address keeps a producer id that may be taken there.
+func UseClientOn(cluster string) string {
+	return "write to " + cluster + " with a client that is declared on " + cluster
+}
+
+// clientsMoved guesses whether a promotion was meant as a failover from cluster old, and not as a drill. The steps cannot decide that, so
+// the cause names both readings. It was a failover if, until m, a group moved to the promoted cluster, or that cluster took a third of the
+// topic's records, or if it took any and is failed back from.
+func (q *directions) clientsMoved(promotion *entry, old id.Cluster, m moment) bool {
+	promoted, produced, readOnOld := q.name(promotion.Cluster), map[string]int{}, map[string]bool{}
+	for _, s := range q.steps.Effective() {
+		between := promotion.Order < s.Order && s.Order < m.Order
+		switch a := s.Do.(type) {
+		case *format.Produce:
+			if between && a.To.Topic == q.topic {
+				produced[a.To.Cluster] += a.Count
+			}
+		case *format.Consume:
+			if between && a.From.Cluster == promoted && readOnOld[a.Client] {
+				return true
+			}
+			readOnOld[a.Client] = readOnOld[a.Client] || a.From.Cluster == q.name(old)
+		}
+	}
+	failedBack := q.ofTopic.First(m, timeline.Desired(record.WantStopped, old)) != nil
+	return produced[promoted] > 0 && (failedBack || 2*produced[promoted] >= produced[q.name(old)])
+}
+
+func (q *directions) unexplained(x ledger.LostRecord, w *entry) cause {
+	if cut := q.truncationOf(x, w); cut != nil && q.removal(timeline.Truncated, x.Cluster, x.Offset, w.Moment) != nil {
+		return blame(cut.start, "it made %s a copy of %s, which lacks the records. No failover explains that.", cut.destination, cut.source)
+	}
+	return blame(nil, "no step explains it, so see the violation.")
 }

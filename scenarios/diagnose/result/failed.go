@@ -14,7 +14,7 @@ import (
 
 // stayedFailed explains a mirror from source that stored a failure and was still FAILED at m, before something happened that the clause
 // then describes. It advises a recover only for a cause that has ended, or together with the step that ends it.
-func (q *inquiry) stayedFailed(failure *entry, source id.Cluster, m moment, then string) cause {
+func (q *stoppages) stayedFailed(failure *entry, source id.Cluster, m moment, then string) cause {
 	standby := failure.Cluster
 	if start := q.ofTopic.Last(failure.Moment, timeline.DesiredChanged.On(standby)); start != nil && start.Source != ledger.NoCluster {
 		source = start.Source // in a chain, that is not the cluster that took the write
@@ -54,7 +54,7 @@ func (q *inquiry) stayedFailed(failure *entry, source id.Cluster, m moment, then
 }
 
 // canCause reports whether the fault of step s can give a mirror from source the reason of a failure.
-func (q *inquiry) canCause(s *step, failure *entry, source id.Cluster) bool {
+func (q *stoppages) canCause(s *step, failure *entry, source id.Cluster) bool {
 	f := &s.Do.(*format.Fault).Plan.Fault
 	switch failure.Reason {
 	case record.CorruptBatch:
@@ -70,7 +70,7 @@ func (q *inquiry) canCause(s *step, failure *entry, source id.Cluster) bool {
 }
 
 // adviseIntactLeader adds the election that gets a mirror past a batch that a fault has corrupted, if a replica has it intact.
-func (q *inquiry) adviseIntactLeader(c cause, damage *entry, fault *step) cause {
+func (q *stoppages) adviseIntactLeader(c cause, damage *entry, fault *step) cause {
 	for n := range id.Node(id.MaxBrokers) {
 		if fault != nil && damage.Intact.Has(n) {
 			election := &format.Elect{Partition: q.partitionOn(damage.Cluster), To: q.names.Node(n)}
@@ -82,7 +82,7 @@ func (q *inquiry) adviseIntactLeader(c cause, damage *entry, fault *step) cause 
 }
 
 // adviseRecoverBeforeStop completes the advice to recover a mirror, if the standby's next stop after m was left pending in FAILED.
-func (q *inquiry) adviseRecoverBeforeStop(c cause, standby id.Cluster, m moment) cause {
+func (q *stoppages) adviseRecoverBeforeStop(c cause, standby id.Cluster, m moment) cause {
 	stop := q.ofTopic.First(m, timeline.Desired(record.WantStopped, standby))
 	if stop == nil {
 		return c

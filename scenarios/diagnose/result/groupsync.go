@@ -13,12 +13,14 @@ import (
 // offsetInquiry is an inquiry about one such offset.
 type offsetInquiry struct {
 	*inquiry
+	groups  *groups
 	group   id.Node
 	cluster id.Cluster
 }
 
 func inquireInto(tl *timeline.Timeline, x timeline.GroupOffset) offsetInquiry {
-	return offsetInquiry{newInquiry(tl.Run.Ledger(), tl, &ledger.LossReport{Partition: x.Partition}), x.Group, x.Cluster}
+	q := newInquiry(tl.Run.Ledger(), tl, &ledger.LossReport{Partition: x.Partition})
+	return offsetInquiry{q, &groups{q}, x.Group, x.Cluster}
 }
 
 // WhyOutdated says how the offset sync has left one of the offsets behind what its group has committed. It returns "" if the sync has done
@@ -31,15 +33,15 @@ func WhyOutdated(tl *timeline.Timeline, offsets []timeline.GroupOffset) string {
 	check := &step{Step: latest.Step, Moment: tl.Log.End(), Number: latest.Number}
 	for _, x := range offsets {
 		q := inquireInto(tl, x)
-		if mirror := q.filterAgainst(q.group, q.cluster, tl.Log.End()); mirror != nil {
-			if filter := q.filteredGroup(mirror, tl.Log.End(), ""); filter.Line > 0 {
+		if mirror := q.groups.filterAgainst(q.group, q.cluster, tl.Log.End()); mirror != nil {
+			if filter := q.groups.filteredGroup(mirror, tl.Log.End(), ""); filter.Line > 0 {
 				return fmt.Sprintf("the filter of %v keeps the offsets of %s from being synced", filter.Statement, q.names.Node(q.group))
 			}
 		}
 		if own, synced := q.rewind(tl.Log.End()); own != nil {
 			return q.describeRewind(own, synced)
 		}
-		if why, _, ok := q.passedOver(q.group, q.cluster, check, tl.Log.End(), q.notUpdated()); ok {
+		if why, _, ok := q.groups.passedOver(q.group, q.cluster, check, tl.Log.End(), q.notUpdated()); ok {
 			return q.names.Node(q.group) + " " + q.describeMember(why)
 		}
 	}
@@ -47,7 +49,7 @@ func WhyOutdated(tl *timeline.Timeline, offsets []timeline.GroupOffset) string {
 }
 
 func (q offsetInquiry) partition() format.TP {
-	return format.TP{Cluster: q.name(q.cluster), Topic: q.topic, Partition: int(q.report.Partition.Index)}
+	return q.partitionOn(q.cluster)
 }
 
 // lastCommit returns the latest offset that a member of the group has committed on any cluster before m, or nil.
@@ -62,7 +64,7 @@ func (q offsetInquiry) lastCommit(m moment) *entry {
 func (q offsetInquiry) rewind(m moment) (own, synced *entry) {
 	stored := func(e *entry) bool { return timeline.OffsetStored.On(q.cluster)(e) && e.Group == q.group }
 	own = q.ofPart.Last(m, func(e *entry) bool { return stored(e) && e.Origin != record.CommitMirror })
-	present := q.lastOffset(q.group, q.cluster, m)
+	present := q.groups.lastOffset(q.group, q.cluster, m)
 	if own == nil || present.Kind == timeline.OffsetRemoved || present.To >= own.To || q.isOvertaken(own, m) {
 		return nil, nil
 	}

@@ -2,91 +2,15 @@ package result
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
-	"strings"
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/expect"
 	"mirrorsim/scenarios/internal/operands"
 )
-
-// cause explains a loss. The zero value says nothing.
-type cause struct {
-	timeline.Statement
-	text   string // what happened
-	remedy string // what to change, with every alternative; it may be empty
-
-	counts    string // figures behind text, which a short report leaves out
-	likeliest string // remedy without the alternatives
-	section   string // of the runbook reference that has them
-
-	heading     string // replaces the label of the category, if that would suggest another cause
-	kind        string // tells apart the causes that one step can be
-	remedyKind  string // and their remedies
-	client      string // if set, all steps of this client are one cause
-	afterStop   int    // the line of the stop that had moved production away before a blamed write
-	inFlight    bool
-	awaitsStart bool // a later start of the mirror would have copied the records
-	acceptable  bool // a runbook may intend it
-}
-
-func (c cause) reason() string {
-	return c.kind + c.remedyKind + "\n" + cmp.Or(c.client, fmt.Sprint(c.Statement))
-}
-
-func (c cause) under(heading string) cause {
-	c.heading = heading
-	return c
-}
-
-// advise returns c with a further sentence of remedy. Causes whose remedies have different formats are of different kinds.
-func (c cause) advise(remedy string, args ...any) cause {
-	c.remedy = strings.TrimSpace(c.remedy + " " + fmt.Sprintf(remedy, args...))
-	c.likeliest = strings.TrimSpace(c.likeliest + " " + fmt.Sprintf(remedy, args...))
-	c.remedyKind += " " + remedy
-	return c
-}
-
-// orElse is like advise, for an alternative or further steps. A short report links to a section of the runbook reference instead.
-func (c cause) orElse(section, remedy string, args ...any) cause {
-	likeliest := c.likeliest
-	c = c.advise(remedy, args...)
-	c.likeliest, c.section = likeliest, section
-	return c
-}
-
-func (c cause) withoutRemedy() cause {
-	c.remedy, c.remedyKind, c.likeliest, c.section = "", "", "", ""
-	return c
-}
-
-// asTold returns c as a table tells it. Nobody edits the steps of a generated scenario, so its causes have no remedy and no allowance.
-func (b *builder) asTold(c cause) cause {
-	if b.timeline != nil && format.IsGenerated(b.scenario().Name) {
-		c = c.withoutRemedy()
-		c.acceptable = false
-	}
-	return c
-}
-
-// fullText returns the explanation, followed by its figures and its remedies.
-func (c cause) fullText() string {
-	return strings.Join(slices.DeleteFunc([]string{c.text, c.counts, c.remedy}, func(part string) bool { return part == "" }), " ")
-}
-
-// blame returns a cause. s is nil if no step is to blame.
-func blame(s *step, text string, args ...any) cause {
-	c := cause{text: fmt.Sprintf(text, args...), kind: text}
-	if s != nil {
-		c.Statement = s.Statement()
-	}
-	return c
-}
 
 // The types of the timeline that every cause is made from.
 type (
@@ -95,7 +19,7 @@ type (
 	moment = timeline.Moment
 )
 
-// inquiry looks up the steps and the entries of a timeline that concern one partition.
+// inquiry looks up the steps and the entries of a timeline that concern one partition. Each subject that explains a harm embeds it.
 type inquiry struct {
 	names   *id.Names
 	ledger  *ledger.Ledger
@@ -112,15 +36,12 @@ type inquiry struct {
 	ofTopic  timeline.List[entry]
 	ofPart   timeline.List[entry]
 
-	writes   map[record.Record]*entry    // filled when first needed
-	uncopied map[expect.Record]bool      // likewise
-	missedBy map[id.Cluster]*format.Step // the results of stopThatMissed
+	writes map[record.Record]*entry // filled when first needed
 }
 
 func newInquiry(l *ledger.Ledger, tl *timeline.Timeline, r *ledger.LossReport) *inquiry {
 	p := r.Partition
-	q := &inquiry{names: l.Topology.Names, ledger: l, report: r, topicID: p.Topic, topic: l.Topology.Names.BaseName(p.Topic),
-		missedBy: map[id.Cluster]*format.Step{}}
+	q := &inquiry{names: l.Topology.Names, ledger: l, report: r, topicID: p.Topic, topic: l.Topology.Names.BaseName(p.Topic)}
 	if tl != nil {
 		q.timeline, q.log, q.scenario = tl, tl.Log, tl.Run.Layout().Scenario
 		q.steps, q.faults, q.ofTopic, q.ofPart = tl.StepsOf(p.Topic), tl.FaultStepsOf(p), tl.Log.Topics[p.Topic], tl.Log.Parts[p]
@@ -233,10 +154,6 @@ func (q *inquiry) lastPromotion(c id.Cluster) *step {
 	return nil
 }
 
-func (q *inquiry) isProcessor(name string) bool {
-	return slices.ContainsFunc(q.scenario.Clients, func(c format.Client) bool { return c.Name == name && c.Kind == format.Processor })
-}
-
 // sole returns the only candidate for a cause. It returns nil if the facts leave several, or none.
 func sole(candidates []*step) *step {
 	if len(candidates) == 0 || slices.ContainsFunc(candidates, func(s *step) bool { return s.Step != candidates[0].Step }) {
@@ -283,3 +200,48 @@ func (q *inquiry) markerOf(w *entry) *entry {
 func (q *inquiry) partitionOn(c id.Cluster) format.TP {
 	return format.TP{Cluster: q.name(c), Topic: q.topic, Partition: int(q.report.Partition.Index)}
 }
+
+// writer returns the client that sent the batch of a write. ok is false for a record of an initial log.
+func (q *inquiry) writer(w *entry) (client string, ok bool) {
+	send := q.ofPart.Last(w.Moment, func(e *entry) bool {
+		return e.Kind == timeline.Sent && len(e.Batch.Records) > 0 && slices.Contains(w.Batch.Records, e.Batch.Records[0])
+	})
+	if send == nil {
+		return "", false
+	}
+	return q.names.Node(send.Group), true
+}
+
+// stopInForce returns the stop that has ended the topic's mirroring on cluster c by m. It returns nil if a start has followed.
+func (q *inquiry) stopInForce(c id.Cluster, m moment) *entry {
+	stop := q.ofTopic.Last(m, timeline.Desired(record.WantStopped, c))
+	if start := q.ofTopic.Last(m, timeline.Desired(record.WantMirroring, c)); stop != nil && start != nil && start.Order > stop.Order {
+		return nil
+	}
+	return stop
+}
+
+// pauseAt returns the first pause since the topic was last mirroring on cluster c before m, or nil. A request can be repeated.
+func (q *inquiry) pauseAt(c id.Cluster, m moment) *entry {
+	var since moment
+	if mirroring := q.ofTopic.Last(m, timeline.Desired(record.WantMirroring, c)); mirroring != nil {
+		since = mirroring.Moment
+	}
+	if pause := q.ofTopic.First(since, timeline.Desired(record.WantPaused, c)); pause != nil && pause.Order < m.Order {
+		return pause
+	}
+	return nil
+}
+
+// existedOn reports whether cluster c had topic t at m. The timeline lacks the initial state, so the next change decides that, or else
+// the final state.
+func (q *inquiry) existedOn(t id.Topic, c id.Cluster, m moment) bool {
+	next := q.log.Topics[t].First(m, func(e *entry) bool { return timeline.TopicCreated.On(c)(e) || timeline.TopicRemoved.On(c)(e) })
+	if next != nil {
+		return next.Kind == timeline.TopicRemoved
+	}
+	pt := q.ledger.Seek(id.Partition{Topic: t})
+	return pt != nil && pt.In[c].Registered
+}
+
+func (q *inquiry) syncInterval() SyncInterval { return SyncInterval(q.ledger.Topology.MetadataRefresh) }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/faults"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/diagnose/internal/timeline"
@@ -11,8 +12,13 @@ import (
 	"mirrorsim/scenarios/internal/expect"
 )
 
+// leaders explains the records that a cluster has lost with a leader.
+type leaders struct {
+	*inquiry
+}
+
 // faulted explains a record that a fault or an election removed from the cluster of b. No later step is to blame.
-func (q *inquiry) faulted(b expect.Breach, w *entry) cause {
+func (q *leaders) faulted(b expect.Breach, w *entry) cause {
 	offset, lacks := b.Offset, "the records"
 	if log := q.ledger.StandingLog(q.ledger.Seek(q.report.Partition), b.Cluster); log != nil && w.Batch != nil && log.Mirrors(w.Batch) {
 		lacks = "their COMMIT marker"
@@ -45,7 +51,7 @@ func (q *inquiry) faulted(b expect.Breach, w *entry) cause {
 }
 
 // remover returns the election or the fault that removed the record of b from its cluster, or nil. removal is nil if none was recorded.
-func (q *inquiry) remover(b expect.Breach, w, removal *entry) *step {
+func (q *leaders) remover(b expect.Breach, w, removal *entry) *step {
 	gone := q.log.End()
 	if removal != nil {
 		gone = removal.Moment
@@ -71,7 +77,7 @@ func (q *inquiry) remover(b expect.Breach, w, removal *entry) *step {
 }
 
 // followedBy returns the truncation with which a mirror has followed its source's removal of records, or nil. removal may be nil.
-func (q *inquiry) followedBy(removal *entry) *entry {
+func (q *leaders) followedBy(removal *entry) *entry {
 	if removal == nil {
 		return nil
 	}
@@ -85,7 +91,7 @@ func (q *inquiry) followedBy(removal *entry) *entry {
 }
 
 // isCopy reports whether the log on cluster c at m is a copy: it has been MIRRORING, and has not been promoted since.
-func (q *inquiry) isCopy(c id.Cluster, m moment) bool {
+func (q *leaders) isCopy(c id.Cluster, m moment) bool {
 	state := q.ofPart.Last(m, func(e *entry) bool {
 		return timeline.StateStored.On(c)(e) && (e.State == record.Mirroring || e.State == record.Stopped)
 	})
@@ -94,7 +100,7 @@ func (q *inquiry) isCopy(c id.Cluster, m moment) bool {
 
 // lostWithLeader explains a record that the leader of cluster to had copied and its successor lacks. The promotion of that cluster began
 // at the given moment, by the step stop. lost is false if the leader did not change in that way before the promotion had finished.
-func (q *inquiry) lostWithLeader(x ledger.LostRecord, w *entry, to id.Cluster, stop *step, promotion moment) (c cause, lost bool) {
+func (q *leaders) lostWithLeader(x ledger.LostRecord, w *entry, to id.Cluster, stop *step, promotion moment) (c cause, lost bool) {
 	stored := func(state record.State) func(*entry) bool {
 		return func(e *entry) bool { return timeline.StateStored.On(to)(e) && e.State == state }
 	}
@@ -113,7 +119,7 @@ func (q *inquiry) lostWithLeader(x ledger.LostRecord, w *entry, to id.Cluster, s
 }
 
 // deposer returns the election during which a leader was replaced, or else the fault that removed it, or nil.
-func (q *inquiry) deposer(change *entry) *step {
+func (q *leaders) deposer(change *entry) *step {
 	election := timeline.Is(func(a *format.Elect) bool { return q.isPartition(a.Partition, change.Cluster) })
 	if s := q.log.During(change.Moment); s != nil && election(s) {
 		return s
@@ -122,7 +128,7 @@ func (q *inquiry) deposer(change *entry) *step {
 }
 
 // leaderFault returns the last fault that can have removed the leader which a change has replaced, or nil.
-func (q *inquiry) leaderFault(change *entry) *step {
+func (q *leaders) leaderFault(change *entry) *step {
 	return q.steps.Last(change.Moment, func(s *step) bool {
 		f := q.faults.FaultOn(s, change.Cluster, change.Moment)
 		if f == nil {
@@ -130,5 +136,21 @@ func (q *inquiry) leaderFault(change *entry) *step {
 		}
 		hitsLeader := f.Target.Role != "" || f.Target.Node == q.names.Node(change.OldLeader) || f.Target.Node == q.name(change.Cluster)
 		return hitsLeader && q.faults.TakesDown(s, change.Cluster, change.Moment)
+	})
+}
+
+// diskOfLastKnownLeader returns the step that emptied the last known leader whose election is the given removal, or nil.
+func (q *leaders) diskOfLastKnownLeader(removal *entry) *step {
+	if removal == nil {
+		return nil
+	}
+	return q.steps.Last(removal.Moment, func(s *step) bool {
+		f := q.faults.FaultOn(s, removal.Cluster, removal.Moment)
+		for n := range id.Node(id.MaxBrokers) {
+			if f != nil && f.Kind == faults.EmptyDisk && removal.EmptyLeader.Has(n) && f.Target.Node == q.names.Node(n) {
+				return true
+			}
+		}
+		return false
 	})
 }

@@ -52,6 +52,7 @@ func (b *builder) addLosses(q *inquiry) int {
 		on id.Cluster
 	}
 	r, lost, listed := q.report, map[expect.Record]bool{}, map[absence]bool{}
+	causes, skips := newLossCauses(q), &skips{q, &groups{q}}
 	all := expect.Breaches(b.l, r)
 	var unexplained []expect.Breach
 	for _, x := range r.Missing {
@@ -62,7 +63,7 @@ func (b *builder) addLosses(q *inquiry) int {
 	for _, x := range slices.Concat(all[:len(r.Owed)], unexplained, all[len(r.Owed):]) {
 		switch at := (absence{x.Record(), x.On}); {
 		case x.Skipped():
-			b.addSkip(q, x)
+			b.addSkip(skips, x)
 		case !listed[at]:
 			if listed[at] = true; !x.GoesWithTombstone(all) {
 				lost[at.Record] = true
@@ -71,9 +72,9 @@ func (b *builder) addLosses(q *inquiry) int {
 			if x.On != x.Cluster {
 				loss.MissingFrom, loss.inLog = b.names.Cluster(x.On), x.Provisional() && b.isInLog(x)
 			}
-			c := q.causeOf(x)
+			c := causes.causeOf(x)
 			b.count(loss, x, q, c)
-			b.noteAvoidable(q, x, c)
+			b.noteAvoidable(causes.failovers, x, c)
 		}
 	}
 	return len(lost)
@@ -90,16 +91,16 @@ func (b *builder) isInLog(x expect.Breach) bool {
 }
 
 // addSkip adds a record that a group, or a consumer without one, has skipped.
-func (b *builder) addSkip(q *inquiry, x expect.Breach) {
+func (b *builder) addSkip(q *skips, x expect.Breach) {
 	loss := Loss{Category: skipped, label: "Skipped by " + x.MissedRecord.Reader(b.names)}
 	if x.NoGroup {
 		loss.Consumer, loss.Partition, loss.Offsets = x.Reader, b.names.Partition(x.Partition), []int64{x.Offset}
-		b.count(loss, x, q, q.causeOfConsumerSkip(x.MissedRecord))
+		b.count(loss, x, q.inquiry, q.causeOfConsumerSkip(x.MissedRecord))
 		return
 	}
 	loss.Group = x.Reader
 	b.group(x.Reader).Skipped++
-	b.count(loss, x, q, q.causeOfSkip(x.MissedRecord))
+	b.count(loss, x, q.inquiry, q.causeOfSkip(x.MissedRecord))
 }
 
 // count adds one record to the loss that has the same category, place and cause.

@@ -12,7 +12,7 @@ import (
 
 // passedOver blames a group's member on a standby, if that member is why the standby lacks the source's offset at m, when a step needs
 // it. The clause so describes the consequence. u is that offset.
-func (q *inquiry) passedOver(group id.Node, standby id.Cluster, needs *step, m moment, so string) (c cause, u unsyncedOffset, ok bool) {
+func (q *groups) passedOver(group id.Node, standby id.Cluster, needs *step, m moment, so string) (c cause, u unsyncedOffset, ok bool) {
 	onSource := q.offsetToSync(group, standby, m)
 	if onSource == nil {
 		return c, u, false
@@ -62,7 +62,7 @@ func (u unsyncedOffset) syncRanBefore(deadline moment) bool {
 // leaveSteps quotes the steps with which the group leaves both clusters before a deadline, which may be nil.
 func (u unsyncedOffset) leaveSteps(deadline *step) string {
 	leave := func(c id.Cluster) string { return "`leave " + u.names.Node(u.commit.Group) + " on " + u.name(c) + "`" }
-	if deadline != nil && u.hasMember(u.commit.Group, u.source, deadline.Moment) {
+	if deadline != nil && u.groups.hasMember(u.commit.Group, u.source, deadline.Moment) {
 		return leave(u.source) + ", " + leave(u.standby)
 	}
 	return leave(u.standby)

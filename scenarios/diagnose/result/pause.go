@@ -5,8 +5,6 @@ import (
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
-	"mirrorsim/model/record"
-	"mirrorsim/scenarios/diagnose/internal/timeline"
 )
 
 // catchUpAroundPause is the remedy for records that a paused mirror has not copied. A pause is also the workaround for a dead source,
@@ -25,7 +23,7 @@ type pausedSync struct {
 
 // pausedBefore returns the pause in which a stop found the topic. It returns nil if there is no stop, if the topic was not paused, or if
 // one fault kept the sync from running from the pause until the stop.
-func (q *inquiry) pausedBefore(stop *entry, group id.Node) *pausedSync {
+func (q *groups) pausedBefore(stop *entry, group id.Node) *pausedSync {
 	if stop == nil {
 		return nil
 	}
@@ -48,18 +46,6 @@ func (q *inquiry) pausedBefore(stop *entry, group id.Node) *pausedSync {
 	}
 	found.reading = q.hasMember(group, source, deadline)
 	return found
-}
-
-// pauseAt returns the first pause since the topic was last mirroring on cluster c before m, or nil. A request can be repeated.
-func (q *inquiry) pauseAt(c id.Cluster, m moment) *entry {
-	var since moment
-	if mirroring := q.ofTopic.Last(m, timeline.Desired(record.WantMirroring, c)); mirroring != nil {
-		since = mirroring.Moment
-	}
-	if pause := q.ofTopic.First(since, timeline.Desired(record.WantPaused, c)); pause != nil && pause.Order < m.Order {
-		return pause
-	}
-	return nil
 }
 
 // blame blames the pause for the offset of a group or a processor. The sentence describes the consequence. The cause has no remedy if

@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/diagnose/internal/timeline"
@@ -43,7 +44,7 @@ func (b *builder) addProcessors() {
 			Undecided:  r.Undecided,
 			Unreadable: r.Unreadable,
 		}
-		several := b.explain(&r, r.Several, "Several results from %s: %s of %s", "input", (*inquiry).causeOfSeveral)
+		several := b.explain(&r, r.Several, "Several results from %s: %s of %s", "input", (*processors).causeOfSeveral)
 		for i := range several {
 			several[i].RuledOut = b.rulesOutSeveral(row)
 		}
@@ -72,7 +73,7 @@ func (b *builder) rulesOutSeveral(p Processor) bool {
 }
 
 // faultExplainer finds the cause of one fault of a processor.
-type faultExplainer func(q *inquiry, app string, x ledger.ProcessFault) cause
+type faultExplainer func(q *processors, app string, x ledger.ProcessFault) cause
 
 // explain returns one paragraph for each cause among the faults. The headline takes the processor, a count of units and the topics.
 func (b *builder) explain(r *ledger.ProcessorReport, faults []ledger.ProcessFault, headline, unit string, why faultExplainer) []Paragraph {
@@ -86,7 +87,7 @@ func (b *builder) explain(r *ledger.ProcessorReport, faults []ledger.ProcessFaul
 		q := newInquiry(b.l, b.timeline, &ledger.LossReport{Partition: x.Partition})
 		all = append(all, explained{topic: q.name(x.Cluster) + "/" + q.topic})
 		if b.timeline != nil {
-			all[len(all)-1].cause = b.asTold(why(q, app, x))
+			all[len(all)-1].cause = b.asTold(why(&processors{q, &groups{q}}, app, x))
 		}
 	}
 	var paragraphs []Paragraph
@@ -99,20 +100,21 @@ func (b *builder) explain(r *ledger.ProcessorReport, faults []ledger.ProcessFaul
 	return paragraphs
 }
 
+// processors explains the missing and extra results of the processors.
+type processors struct {
+	*inquiry
+	groups *groups
+}
+
 // resumption returns the last move of a processor's position in the partition that matches, or nil.
-func (q *inquiry) resumption(app string, match func(*entry) bool) *entry {
+func (q *processors) resumption(app string, match func(*entry) bool) *entry {
 	return q.ofPart.Last(q.log.End(), func(e *entry) bool {
 		return e.Kind == timeline.GroupMoved && q.names.Node(e.Group) == app && match(e)
 	})
 }
 
-// lastProcess returns the last step that started a processor on the partition, on whichever cluster.
-func (q *inquiry) lastProcess(app string, before moment) *step {
-	return q.steps.Last(before, timeline.Is(func(a *format.Process) bool { return a.Client == app && a.From.Topic == q.topic }))
-}
-
 // offsetSetter returns the last step before a resumption that decided its offset: a reset, or else the stop that ended the offset sync.
-func (q *inquiry) offsetSetter(app string, resumed *entry) (s *step, isReset bool) {
+func (q *processors) offsetSetter(app string, resumed *entry) (s *step, isReset bool) {
 	reset := timeline.Is(func(a *format.ResetOffset) bool {
 		return a.Client == app && q.isPartition(a.Partition, resumed.Cluster)
 	})
@@ -125,7 +127,7 @@ func (q *inquiry) offsetSetter(app string, resumed *entry) (s *step, isReset boo
 	return s, false
 }
 
-func (q *inquiry) causeOfSeveral(app string, x ledger.ProcessFault) cause {
+func (q *processors) causeOfSeveral(app string, x ledger.ProcessFault) cause {
 	if outputs := q.separateTopics(x.Output, x.ProcessedOn...); outputs != "" {
 		return blame(nil, "%s wrote results for those inputs to %s. These are separate topics that no mirror links, "+
 			"and the results in each of them count.", app, outputs)
@@ -135,39 +137,40 @@ func (q *inquiry) causeOfSeveral(app string, x ledger.ProcessFault) cause {
 		return cause{}
 	}
 	here := q.name(resumed.Cluster)
-	stored := q.lastOffset(resumed.Group, resumed.Cluster, resumed.Moment)
-	filter := q.filterAgainst(resumed.Group, resumed.Cluster, resumed.Moment)
+	stored := q.groups.lastOffset(resumed.Group, resumed.Cluster, resumed.Moment)
+	filter := q.groups.filterAgainst(resumed.Group, resumed.Cluster, resumed.Moment)
 	switch setter, isReset := q.offsetSetter(app, resumed); {
 	case isReset:
 		return blame(setter, "it moved %s back on %s, to inputs that already had results.", app, here)
 	case filter != nil:
-		return q.filteredGroup(filter, resumed.Moment, app+" therefore processed inputs again").advise("Sync the group.")
-	case stored != nil && stored.Kind == timeline.OffsetRemoved && q.awaitingSync(resumed.Group, resumed.Cluster, resumed.Moment) == nil:
-		return q.expiredOffset(stored, app+" therefore began again at the start of the log")
+		return q.groups.filteredGroup(filter, resumed.Moment, app+" therefore processed inputs again").advise("Sync the group.")
+	case stored != nil && stored.Kind == timeline.OffsetRemoved &&
+		q.groups.awaitingSync(resumed.Group, resumed.Cluster, resumed.Moment) == nil:
+		return q.groups.expiredOffset(stored, app+" therefore began again at the start of the log")
 	case setter == nil:
-		return blame(q.lastProcess(app, resumed.Moment), "%s resumed on %s at inputs that already had results.", app, here)
-	case q.liveMember(resumed.Group, resumed.Cluster, setter.Moment) != nil:
-		return q.oldMember(app, q.liveMember(resumed.Group, resumed.Cluster, setter.Moment), setter)
+		return blame(q.groups.lastProcess(app, resumed.Moment), "%s resumed on %s at inputs that already had results.", app, here)
+	case q.groups.liveMember(resumed.Group, resumed.Cluster, setter.Moment) != nil:
+		return q.oldMember(app, q.groups.liveMember(resumed.Group, resumed.Cluster, setter.Moment), setter)
 	default:
 		return q.staleOffset(app, resumed, setter)
 	}
 }
 
 // staleOffset explains why a processor resumed at an offset that the last sync before a stop had left behind its results.
-func (q *inquiry) staleOffset(app string, resumed *entry, stop *step) cause {
+func (q *processors) staleOffset(app string, resumed *entry, stop *step) cause {
 	const behind = "the offset of %[1]s on %[2]s was behind the results that had been mirrored, so %[1]s processed those inputs again."
 	const afterACrash = "After a crash, reset its offsets to match the results, or accept this with `except several<=N`."
 	here := q.name(resumed.Cluster)
 	stopped := q.ofTopic.Last(resumed.Moment, timeline.Desired(record.WantStopped, resumed.Cluster))
-	if paused := q.pausedBefore(stopped, resumed.Group); paused != nil {
+	if paused := q.groups.pausedBefore(stopped, resumed.Group); paused != nil {
 		c := paused.blame(app, "the mirror was paused while "+behind, app, here)
 		if c.remedy == "" {
 			c = c.advise(afterACrash)
 		}
 		return c
 	}
-	if commit := q.offsetToSync(resumed.Group, resumed.Cluster, resumed.Moment); commit != nil {
-		u, lacks := q.lacking(commit, resumed.Cluster, resumed.Moment, app+" therefore processed inputs again")
+	if commit := q.groups.offsetToSync(resumed.Group, resumed.Cluster, resumed.Moment); commit != nil {
+		u, lacks := q.groups.lacking(commit, resumed.Cluster, resumed.Moment, app+" therefore processed inputs again")
 		if lacks && u.chanceUntil(u.deadline(stop, resumed.Moment).Moment).hadTime {
 			return u.notCopied(stop)
 		}
@@ -182,7 +185,7 @@ func (q *inquiry) staleOffset(app string, resumed *entry, stop *step) cause {
 }
 
 // oldMember blames the step that started a member of app which was still alive at the stop. The sync skips a group that has a member.
-func (q *inquiry) oldMember(app string, joined *entry, stop *step) cause {
+func (q *processors) oldMember(app string, joined *entry, stop *step) cause {
 	here, survived := q.name(joined.Cluster), ""
 	crash := q.steps.First(joined.Moment, timeline.Is(func(a *format.Fault) bool {
 		return a.Plan.Fault.Kind.Downs() && a.Plan.Fault.Target.Node == here
@@ -190,11 +193,12 @@ func (q *inquiry) oldMember(app string, joined *entry, stop *step) cause {
 	if crash != nil && crash.Order < stop.Order {
 		survived = fmt.Sprintf(" It had survived %v, which leaves clients running.", crash)
 	}
-	return blame(q.lastProcess(app, joined.Moment), "this old member of %s on %s was still alive at %v, so no sync had updated its offsets "+
-		"there.%s Have it leave, or add `fault crash %[1]s`.", app, here, stop, survived)
+	return blame(q.groups.lastProcess(app, joined.Moment),
+		"this old member of %s on %s was still alive at %v, so no sync had updated its offsets "+
+			"there.%s Have it leave, or add `fault crash %[1]s`.", app, here, stop, survived)
 }
 
-func (b *builder) causeOfNoResult(q *inquiry, app string, x ledger.ProcessFault) cause {
+func (b *builder) causeOfNoResult(q *processors, app string, x ledger.ProcessFault) cause {
 	here := q.name(x.Cluster)
 	if len(x.ProcessedOn) > 0 {
 		if outputs := q.separateTopics(x.Output, x.ProcessedOn[0], x.Cluster); outputs != "" {
@@ -205,7 +209,7 @@ func (b *builder) causeOfNoResult(q *inquiry, app string, x ledger.ProcessFault)
 		return b.followsFromLoss(x.Output, "%s had committed their results on %s, but %s lacks them where production ends, and %[1]s has "+
 			"not processed those inputs again.", app, q.name(x.ProcessedOn[0]), x.Output)
 	}
-	started := q.lastProcess(app, q.log.End())
+	started := q.groups.lastProcess(app, q.log.End())
 	gone := q.removal(timeline.Expired, x.Cluster, x.Offset, moment{})
 	switch resumed := q.resumption(app, func(e *entry) bool { return e.Cluster == x.Cluster }); {
 	case resumed == nil:
@@ -227,7 +231,7 @@ func (b *builder) causeOfNoResult(q *inquiry, app string, x ledger.ProcessFault)
 }
 
 // originOf returns the deletion of an offset that a mirror's deletion has followed. Any other deletion is its own origin.
-func (q *inquiry) originOf(deletion *entry, offset int64) *entry {
+func (q *processors) originOf(deletion *entry, offset int64) *entry {
 	byMirror := func(e *entry) bool {
 		change := q.ofTopic.Last(e.Moment, timeline.DesiredChanged.On(e.Cluster))
 		return change != nil && (change.Desired == record.WantMirroring || change.Desired == record.WantPaused)
@@ -240,7 +244,7 @@ func (q *inquiry) originOf(deletion *entry, offset int64) *entry {
 	}), deletion)
 }
 
-func (b *builder) causeOfNoInput(q *inquiry, app string, x ledger.ProcessFault) cause {
+func (b *builder) causeOfNoInput(q *processors, app string, x ledger.ProcessFault) cause {
 	return b.followsFromLoss(q.topic, "%s has the results, but the inputs that %s read are missing from %s.", x.Output, app,
 		q.name(x.Cluster))
 }
@@ -263,4 +267,19 @@ func processorGrid(t *Table) Grid {
 			[]string{p.Name, strconv.Itoa(p.Inputs), strconv.Itoa(p.NoResult), strconv.Itoa(p.Several), strconv.Itoa(p.NoInput)})
 	}
 	return grid
+}
+
+// separateTopics lists the topics of one name with which some clusters end. It returns "" unless they have several IDs.
+func (q *processors) separateTopics(name string, clusters ...id.Cluster) string {
+	var topics []string
+	for _, t := range q.ledger.Topics {
+		has := func(c id.Cluster) bool { return q.names.BaseName(t.ID) == name && q.existedOn(t.ID, c, q.log.End()) }
+		if i := slices.IndexFunc(clusters, has); i >= 0 {
+			topics = appendNew(topics, q.name(clusters[i])+"/"+name)
+		}
+	}
+	if len(topics) < 2 {
+		return ""
+	}
+	return wording.And(topics)
 }

@@ -77,7 +77,7 @@ func (q offsetInquiry) explainRereading(resumed *entry) string {
 // whyNotSynced says why no sync had copied a commit when the group resumed. It returns "" if that is not known.
 func (q offsetInquiry) whyNotSynced(commit *entry, consume *step, resumed *entry) (reason string, hasRemedy bool) {
 	m := resumed.Moment
-	if why, u, ok := q.passedOver(q.group, q.cluster, consume, m, q.notUpdated()); ok && u.wouldHaveServed(resumed) {
+	if why, u, ok := q.groups.passedOver(q.group, q.cluster, consume, m, q.notUpdated()); ok && u.wouldHaveServed(resumed) {
 		if d := u.deadline(consume, m); !u.canCommitBy(d) {
 			why.text, why.remedy = fmt.Sprintf("%s Its last commit came after %v.", why.text, d.step), ""
 		}
@@ -109,12 +109,12 @@ func (q offsetInquiry) isPartitionOrAll(tp format.TP) bool {
 // lateCommit explains a commit that came too late for the sync. ok is false unless time is all that the sync lacked: the mirror was to
 // copy that commit, no sync was due before the deadline, and nothing else has decided where the group resumed.
 func (q offsetInquiry) lateCommit(commit *entry, consume *step, resumed *entry) (_ cause, ok bool) {
-	u, lacks := q.lacking(commit, q.cluster, resumed.Moment, "")
+	u, lacks := q.groups.lacking(commit, q.cluster, resumed.Moment, "")
 	if !lacks || !q.wasToCopy(commit, resumed.Moment) {
 		return cause{}, false
 	}
 	d := u.deadline(consume, consume.Moment)
-	local := q.lastOffset(q.group, q.cluster, resumed.Moment)
+	local := q.groups.lastOffset(q.group, q.cluster, resumed.Moment)
 	changedSince := local != nil && local.Order > min(commit.Order, d.Order)
 	if changedSince || u.chanceUntil(d.Moment).hadTime || !u.wouldHaveServed(resumed) {
 		return cause{}, false
@@ -129,7 +129,7 @@ func (q offsetInquiry) lateCommit(commit *entry, consume *step, resumed *entry) 
 // wasToCopy reports whether a commit was the group's offset on the mirror's source at m, and is known to have passed the group filters.
 func (q offsetInquiry) wasToCopy(commit *entry, m moment) bool {
 	start := q.ofTopic.Last(m, timeline.Desired(record.WantMirroring, q.cluster))
-	if start == nil || q.lastOffset(q.group, start.Source, m) != commit {
+	if start == nil || q.groups.lastOffset(q.group, start.Source, m) != commit {
 		return false
 	}
 	changed := q.log.Groups.First(commit.Moment, func(e *entry) bool {
@@ -137,7 +137,7 @@ func (q offsetInquiry) wasToCopy(commit *entry, m moment) bool {
 	})
 	stop := q.stopInForce(q.cluster, m)
 	unchanged := changed == nil || stop != nil && stop.Order < changed.Order
-	return unchanged && q.filterAgainst(q.group, q.cluster, m) == nil
+	return unchanged && q.groups.filterAgainst(q.group, q.cluster, m) == nil
 }
 
 // waitWouldSync reports whether a wait before the deadline lets a sync copy the commit. The source and the mirror must work throughout,

@@ -3,8 +3,6 @@ package result
 import (
 	"cmp"
 	"fmt"
-	"slices"
-	"strings"
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/record"
@@ -12,8 +10,14 @@ import (
 	"mirrorsim/scenarios/format"
 )
 
+// skips explains the records that a group or a consumer has moved past.
+type skips struct {
+	*inquiry
+	groups *groups
+}
+
 // causeOfSkip explains why a group moved past a record.
-func (q *inquiry) causeOfSkip(x ledger.MissedRecord) cause {
+func (q *skips) causeOfSkip(x ledger.MissedRecord) cause {
 	if q.timeline == nil {
 		return cause{}
 	}
@@ -24,7 +28,7 @@ func (q *inquiry) causeOfSkip(x ledger.MissedRecord) cause {
 	moved = cmp.Or(moved, &entry{Moment: q.log.End()})
 	at := moved.Moment
 	consume := q.steps.Last(at, timeline.Is(func(a *format.Consume) bool { return a.Client == group && q.isPartition(a.From, x.Cluster) }))
-	consume = cmp.Or(consume, q.lastProcess(group, at))
+	consume = cmp.Or(consume, q.groups.lastProcess(group, at))
 	if x.ByReset {
 		return q.noOffset(x, moved, fmt.Sprintf("%v therefore began at the end of the log", consume), consume)
 	}
@@ -44,8 +48,8 @@ func (q *inquiry) causeOfSkip(x ledger.MissedRecord) cause {
 
 // resetBeyond returns the step that set the offset from which the group skipped x at m, and that offset. It returns nil unless x was
 // written after the step, into a log that had not been truncated in between.
-func (q *inquiry) resetBeyond(x ledger.MissedRecord, m moment) (*step, int64) {
-	stored := q.lastOffset(x.Group, x.Cluster, m)
+func (q *skips) resetBeyond(x ledger.MissedRecord, m moment) (*step, int64) {
+	stored := q.groups.lastOffset(x.Group, x.Cluster, m)
 	if stored == nil || stored.Kind != timeline.OffsetStored || stored.To <= x.Offset {
 		return nil, 0
 	}
@@ -65,7 +69,7 @@ func (q *inquiry) resetBeyond(x ledger.MissedRecord, m moment) (*step, int64) {
 
 // truncatedBelowOffset blames a start that left a group with an offset for records that are gone. The group skipped x at m. A sync
 // replaces that offset only if the group has one on the source, and neither a sync nor a reset changes a group that has a member.
-func (q *inquiry) truncatedBelowOffset(x ledger.MissedRecord, start, consume *step, m moment) cause {
+func (q *skips) truncatedBelowOffset(x ledger.MissedRecord, start, consume *step, m moment) cause {
 	group, here := q.names.Node(x.Group), q.name(x.Cluster)
 	c := blame(start, "it truncated %s below the group's offset, and other records then took those offsets.", here)
 	returns := "you start the group on " + here + " again"
@@ -77,33 +81,32 @@ func (q *inquiry) truncatedBelowOffset(x ledger.MissedRecord, start, consume *st
 	if stop := q.stopInForce(x.Cluster, m); stop != nil {
 		syncEnds, deadline = q.behind(stop).String(), stop.Moment
 	}
-	if stayed || q.hasMember(x.Group, x.Cluster, deadline) {
+	if stayed || q.groups.hasMember(x.Group, x.Cluster, deadline) {
 		c = c.advise("Put `leave %s on %s` before %s.", group, here, start.Ref())
 	}
-	commit := q.awaitingSync(x.Group, x.Cluster, m)
-	if commit != nil && q.unsynced(commit, x.Cluster, m, "").needsOnlyAChance(deadline) {
+	commit := q.groups.awaitingSync(x.Group, x.Cluster, m)
+	if commit != nil && q.groups.unsynced(commit, x.Cluster, m, "").needsOnlyAChance(deadline) {
 		return c.advise("Add %s before %s, so that a sync replaces the offset.", q.syncInterval().WaitStep(), syncEnds)
 	}
-	partition := format.TP{Cluster: here, Topic: q.topic, Partition: int(q.report.Partition.Index)}
-	reset := format.ResetOffset{Client: group, Partition: partition, To: x.Offset}
+	reset := format.ResetOffset{Client: group, Partition: q.partitionOn(x.Cluster), To: x.Offset}
 	return c.advise("Before %s, reset the offset of each affected partition to its first skipped record, as in `%s`.",
 		returns, reset.AppendText(nil))
 }
 
 // noOffset explains why a group had no usable committed offset when it moved. The clause so describes the consequence.
-func (q *inquiry) noOffset(x ledger.MissedRecord, moved *entry, so string, consume *step) cause {
+func (q *skips) noOffset(x ledger.MissedRecord, moved *entry, so string, consume *step) cause {
 	here, m := q.name(x.Cluster), moved.Moment
-	member, unsynced, passedOver := q.passedOver(x.Group, x.Cluster, consume, m, so)
+	member, unsynced, passedOver := q.groups.passedOver(x.Group, x.Cluster, consume, m, so)
 	ofGroup := func(e *entry) bool {
 		return (e.Kind == timeline.OffsetStored || e.Kind == timeline.OffsetRemoved) && e.Group == x.Group
 	}
-	local := q.lastOffset(x.Group, x.Cluster, m)
+	local := q.groups.lastOffset(x.Group, x.Cluster, m)
 	latest := q.ofPart.Last(m, ofGroup)
-	filter := q.filterAgainst(x.Group, x.Cluster, m)
-	awaited := q.awaitingSync(x.Group, x.Cluster, m)
+	filter := q.groups.filterAgainst(x.Group, x.Cluster, m)
+	awaited := q.groups.awaitingSync(x.Group, x.Cluster, m)
 	switch {
 	case filter != nil:
-		return q.filteredGroup(filter, m, so).advise("Sync the group, or use reset=earliest.")
+		return q.groups.filteredGroup(filter, m, so).advise("Sync the group, or use reset=earliest.")
 	case passedOver && unsynced.wouldHaveServed(moved):
 		return orResetToEarliest(member)
 	case local != nil && local.Kind == timeline.OffsetStored:
@@ -112,40 +115,69 @@ func (q *inquiry) noOffset(x ledger.MissedRecord, moved *entry, so string, consu
 	case passedOver:
 		return orResetToEarliest(blame(consume, "the group had no offset on %s, so it began at the end of the log.", here))
 	case awaited != nil:
-		return q.unsynced(awaited, x.Cluster, m, so).explain(consume, m)
+		return q.groups.unsynced(awaited, x.Cluster, m, so).explain(consume, m)
 	case local != nil:
-		return q.expiredOffset(local, so)
+		return q.groups.expiredOffset(local, so)
 	case latest == nil:
 		return blame(consume,
 			"the group had never committed an offset for partition %d, so it began at the end of the log.", q.report.Partition.Index).
 			advise("Use reset=earliest.")
 	case latest.Kind == timeline.OffsetRemoved:
-		return q.expiredOffset(latest, so)
+		return q.groups.expiredOffset(latest, so)
 	}
-	return q.unsynced(latest, x.Cluster, m, so).explain(consume, m)
+	return q.groups.unsynced(latest, x.Cluster, m, so).explain(consume, m)
 }
 
-func (q *inquiry) expiredOffset(removed *entry, so string) cause {
-	stay := q.log.During(removed.Moment)
-	return blame(stay, "the group's offset expired on %s during this step, and %s.", q.name(removed.Cluster), so).
-		advise("Shorten %s, or raise offsets.retention.minutes.", stay.Ref())
-}
-
-// filteredGroup blames the statement that had set the group filters of a mirror by m. The clause so describes the consequence.
-func (q *inquiry) filteredGroup(mirror *entry, m moment, so string) cause {
-	ref, c := format.MirrorRef{Name: q.names.Mirror(mirror.Mirror)}, mirror.Cluster
-	if mirror.Desired == record.WantStopped {
-		m = mirror.Moment
+// causeOfConsumerSkip explains why a consumer without a group moved past a record.
+func (q *skips) causeOfConsumerSkip(x ledger.MissedRecord) cause {
+	if q.timeline == nil {
+		return cause{}
 	}
-	changed := q.steps.Last(m, timeline.Is(func(a *format.ConfigMirror) bool {
-		return !a.Topics && a.Mirror.Name == ref.Name && q.steps.MirrorOn(a.Mirror, c) != nil
+	here, write := q.name(x.Cluster), q.writeOf(x.LostRecord)
+	moved := q.ofPart.First(write.Moment, func(e *entry) bool {
+		return timeline.GroupMoved.On(x.Cluster)(e) && e.Group == x.Group && e.To > x.Offset
+	})
+	at := cmp.Or(moved, &entry{Moment: q.log.End()}).Moment
+	consume := q.steps.Last(at, timeline.Is(func(a *format.Consume) bool {
+		return a.Client == q.names.Node(x.Group) && (q.isPartition(a.From, x.Cluster) || a.From.Topic == format.AllTopics)
 	}))
-	why := blame(changed, "its filter keeps the group's offsets from being synced to %s, and %s.", q.name(c), so)
-	if declared := q.steps.MirrorOn(ref, c); changed == nil && declared != nil {
-		words := []string{"mirror", declared.Name, "from", declared.From, "to", declared.To,
-			"groups=" + strings.Join(declared.Groups, ","), "exclude-groups=" + strings.Join(declared.NoGroups, ",")}
-		words = slices.DeleteFunc(words, func(w string) bool { return strings.HasSuffix(w, "=") })
-		why.Statement = timeline.Statement{Line: declared.Line, Step: strings.Join(words, " ")}
+	if consume == nil {
+		return blame(nil, "the consumer's position on %s was above records that it had not received.", here)
 	}
-	return why
+	a := consume.Do.(*format.Consume)
+	removal := cmp.Or(
+		q.ofPart.Last(at, func(e *entry) bool { return timeline.Truncated.On(x.Cluster)(e) && e.From <= x.Offset }),
+		q.ofTopic.Last(at, timeline.TopicRemoved.On(x.Cluster)))
+	earlier := q.ofPart.Last(at, func(e *entry) bool { return timeline.GroupMoved.On(x.Cluster)(e) && e.Group == x.Group })
+	hadOffset := a.Seeks || earlier != nil && earlier.Order > consume.Order // each consume step starts from scratch
+	switch {
+	case x.ByReset && a.Reset == format.Latest && !hadOffset:
+		return blame(consume, "the consumer had no offset on %s, so it started at the end.", here).
+			advise("Pass its offset with from=, or use reset=earliest.")
+	case x.ByReset && a.Reset == format.Latest:
+		return blame(consume, "the consumer's offset was outside the log on %s, so it went on at the end.", here).
+			advise("Use reset=earliest.")
+	case x.ByReset:
+		return blame(consume, "%s had deleted the records when the consumer came to its log start offset.", here)
+	case removal != nil && removal.Order > consume.Order:
+		start := q.steps.Last(removal.Moment, q.steps.Request(format.StartTopics, x.Cluster))
+		return blame(cmp.Or(start, q.log.During(removal.Moment)),
+			"%s replaced its records below the consumer's position, and no new leader epoch made the consumer validate it.", here).
+			advise("Restart the consumer afterwards, or use a group.")
+	case a.Seeks:
+		return blame(consume,
+			"offset %d has no leader epoch, so nothing validated it, and the application cannot have read these records%s.",
+			a.Offset, q.whenWritten(write)).
+			advise("Start at the first of them, or discard the stored offset.")
+	}
+	return blame(consume, "the consumer's position on %s was above records that it had not received.", here)
+}
+
+// whenWritten returns a clause about records that were written to a promoted cluster, or "".
+func (q *skips) whenWritten(write *entry) string {
+	change := q.ofTopic.Last(write.Moment, timeline.DesiredChanged.On(write.Cluster))
+	if change == nil || change.Desired != record.WantStopped {
+		return ""
+	}
+	return fmt.Sprintf(", which were written to %s after the failover", q.name(write.Cluster))
 }

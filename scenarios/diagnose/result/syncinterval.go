@@ -36,5 +36,3 @@ func (i SyncInterval) frequency() string {
 	}
 	return "every " + id.Duration(i).String()
 }
-
-func (q *inquiry) syncInterval() SyncInterval { return SyncInterval(q.ledger.Topology.MetadataRefresh) }

@@ -2,7 +2,6 @@ package result
 
 import (
 	"cmp"
-	"slices"
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/faults"
@@ -15,6 +14,7 @@ import (
 // unsyncedOffset is a group's committed offset that no sync has copied to a standby, although the mirror's filters cover the group.
 type unsyncedOffset struct {
 	*inquiry
+	groups      *groups
 	commit      *entry     // the group's latest on the source, or else on any other cluster
 	mirror      id.Mirror  // of the standby
 	source      id.Cluster // of that mirror
@@ -49,8 +49,8 @@ func isDisaster(fault *step) bool {
 }
 
 // unsynced describes the offset that a standby lacks at m, given the group's latest commit on any cluster.
-func (q *inquiry) unsynced(latest *entry, standby id.Cluster, m moment, consequence string) unsyncedOffset {
-	u := unsyncedOffset{inquiry: q, commit: latest, source: latest.Cluster, standby: standby, consequence: consequence}
+func (q *groups) unsynced(latest *entry, standby id.Cluster, m moment, consequence string) unsyncedOffset {
+	u := unsyncedOffset{inquiry: q.inquiry, groups: q, commit: latest, source: latest.Cluster, standby: standby, consequence: consequence}
 	if start := q.ofTopic.Last(m, timeline.Desired(record.WantMirroring, standby)); start != nil && start.Source != ledger.NoCluster {
 		u.mirror, u.source = start.Mirror, start.Source
 	}
@@ -60,7 +60,7 @@ func (q *inquiry) unsynced(latest *entry, standby id.Cluster, m moment, conseque
 }
 
 // lacking is like unsynced, for a commit on the standby's source. ok is false if the standby's offset at m is as high, or is the newer one.
-func (q *inquiry) lacking(commit *entry, standby id.Cluster, m moment, consequence string) (u unsyncedOffset, ok bool) {
+func (q *groups) lacking(commit *entry, standby id.Cluster, m moment, consequence string) (u unsyncedOffset, ok bool) {
 	u = q.unsynced(commit, standby, m, consequence)
 	u.commit = commit
 	switch local := q.lastOffset(commit.Group, standby, m); {
@@ -109,64 +109,14 @@ func (u unsyncedOffset) wouldHaveServed(moved *entry) bool {
 	settings := u.timeline.Run.Layout().Settings
 	limit, expires := settings.OffsetsRetention, settings.RetentionCheck > 0
 	age := moved.Time - u.deadline(nil, moved.Moment).Time
-	older := u.lastOffset(u.commit.Group, u.standby, moved.Moment)
+	older := u.groups.lastOffset(u.commit.Group, u.standby, moved.Moment)
 	lasts := !expires || age < limit || older != nil && older.Kind == timeline.OffsetStored
 	return lasts && u.commit.To >= moved.LogStart
 }
 
-// awaitingSync is like offsetToSync, but returns nil if the standby's own offset has changed since its mirror started.
-func (q *inquiry) awaitingSync(group id.Node, standby id.Cluster, m moment) *entry {
-	start, local := q.ofTopic.Last(m, timeline.Desired(record.WantMirroring, standby)), q.lastOffset(group, standby, m)
-	if start != nil && local != nil && local.Order > start.Order {
-		return nil
-	}
-	return q.offsetToSync(group, standby, m)
-}
-
-// offsetToSync returns the group's offset on the source, if the standby's latest mirror before m was to copy it. Otherwise it returns nil.
-func (q *inquiry) offsetToSync(group id.Node, standby id.Cluster, m moment) *entry {
-	start := q.ofTopic.Last(m, timeline.Desired(record.WantMirroring, standby))
-	if start == nil || q.filterAgainst(group, standby, m) != nil {
-		return nil
-	}
-	if stop := q.stopInForce(standby, m); stop != nil {
-		m = stop.Moment
-	}
-	onSource := q.lastOffset(group, start.Source, m)
-	if onSource == nil || onSource.Kind == timeline.OffsetRemoved {
-		return nil
-	}
-	return onSource
-}
-
-// lastOffset returns the last commit or removal of a group's offset on cluster c before m, or nil.
-func (q *inquiry) lastOffset(group id.Node, c id.Cluster, m moment) *entry {
-	return q.ofPart.Last(m, func(e *entry) bool {
-		return e.Group == group && (timeline.OffsetStored.On(c)(e) || timeline.OffsetRemoved.On(c)(e))
-	})
-}
-
-// stopInForce returns the stop that has ended the topic's mirroring on cluster c by m. It returns nil if a start has followed.
-func (q *inquiry) stopInForce(c id.Cluster, m moment) *entry {
-	stop := q.ofTopic.Last(m, timeline.Desired(record.WantStopped, c))
-	if start := q.ofTopic.Last(m, timeline.Desired(record.WantMirroring, c)); stop != nil && start != nil && start.Order > stop.Order {
-		return nil
-	}
-	return stop
-}
-
-// hasMirrored reports whether the topic was to mirror on cluster c at any time before m. The timeline has no entry for an initial state.
-func (q *inquiry) hasMirrored(c id.Cluster, m moment) bool {
-	halted := []record.State{record.Pausing, record.Paused, record.Stopping, record.Stopped}
-	mirrorsInitially := slices.ContainsFunc(q.scenario.Initial.States, func(x format.InitialState) bool {
-		return x.TP.Cluster == q.name(c) && x.TP.Topic == q.topic && !slices.Contains(halted, x.State)
-	})
-	return mirrorsInitially || q.ofTopic.Last(m, timeline.Desired(record.WantMirroring, c)) != nil
-}
-
 // explain says why the offset was not synced when a consume step needed it at m, so that the group has skipped records.
 func (u unsyncedOffset) explain(consume *step, m moment) cause {
-	if !u.hasMirrored(u.standby, m) {
+	if !u.groups.hasMirrored(u.standby, m) {
 		const noSync = "the topic had not been mirroring on %s, so no sync could copy the group's offset, and %s."
 		return orResetToEarliest(blame(consume, noSync, u.name(u.standby), u.consequence))
 	}
@@ -175,7 +125,7 @@ func (u unsyncedOffset) explain(consume *step, m moment) cause {
 		return orResetToEarliest(c)
 	}
 	here, stop := u.name(u.standby), u.stopInForce(u.standby, m)
-	if paused := u.pausedBefore(stop, u.commit.Group); paused != nil {
+	if paused := u.groups.pausedBefore(stop, u.commit.Group); paused != nil {
 		const tooEarly = "the mirror was paused before the group's offset was on %s, and %s."
 		return orResetToEarliest(paused.blame("the group", tooEarly, here, u.consequence))
 	}
@@ -211,20 +161,20 @@ func (u unsyncedOffset) sourceIsDown(m moment) bool {
 		fault := u.faults.FaultOn(s, u.source, m)
 		return fault != nil && fault.Kind == faults.DiskFull && !u.faults.Kills(fault.Kind) && !u.faults.Healed(s, s.Do.(*format.Fault), m)
 	})
-	return !isCopy && filled == nil && u.takesNoWrites(u.source, m)
+	return !isCopy && filled == nil && u.groups.takesNoWrites(u.source, m)
 }
 
 // canCommitBy reports whether the group had made its commit by a deadline, or could have. That needs the records below the commit, and
 // a member that commits when it leaves.
 func (u unsyncedOffset) canCommitBy(d syncDeadline) bool {
 	lateWrite := u.ofPart.First(d.Moment, func(e *entry) bool { return timeline.Written.On(u.source)(e) && e.From < u.commit.To })
-	return u.commit.Order < d.Order || lateWrite == nil && u.hasMember(u.commit.Group, u.source, d.Moment)
+	return u.commit.Order < d.Order || lateWrite == nil && u.groups.hasMember(u.commit.Group, u.source, d.Moment)
 }
 
 // adviseWait adds the manual's steps that let a sync copy the group's final offset before a deadline, which must be planned.
 func (u unsyncedOffset) adviseWait(c cause, d syncDeadline) cause {
 	add := "Add"
-	if u.hasMember(u.commit.Group, u.commit.Cluster, d.Moment) {
+	if u.groups.hasMember(u.commit.Group, u.commit.Cluster, d.Moment) {
 		add = "Have the group leave, and add"
 	}
 	return c.advise("%s %s before %s.", add, u.syncInterval().WaitStep(), d.step.Ref())

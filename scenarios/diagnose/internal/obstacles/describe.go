@@ -2,14 +2,24 @@ package obstacles
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/runner"
 )
+
+// topics describes the present situation of the topics.
+type topics struct {
+	run      runner.View
+	timeline *timeline.Timeline
+	sources  *sources
+}
 
 // reading is the desired and the actual states of a topic on one cluster.
 type reading struct {
@@ -19,9 +29,9 @@ type reading struct {
 }
 
 // read returns the present states.
-func (k *Tracker) read(at timeline.TopicOn) reading {
-	l := k.run.Ledger()
-	r := reading{TopicOn: at, Intent: k.timeline.Mirrors.IntentOf(at)}
+func (ts *topics) read(at timeline.TopicOn) reading {
+	l := ts.run.Ledger()
+	r := reading{TopicOn: at, Intent: ts.timeline.Mirrors.IntentOf(at)}
 	for p := (id.Partition{Topic: at.Topic}); l.Seek(p) != nil && l.Seek(p).In[at.Cluster].Registered; p.Index++ {
 		reason, attempts := l.Failure(at.Cluster, p)
 		r.states = append(r.states, timeline.StoredState{State: l.State(at.Cluster, p), Reason: reason, Attempts: attempts})
@@ -33,52 +43,27 @@ func (r reading) place(index int) timeline.PartitionOn {
 	return timeline.PartitionOn{Cluster: r.Cluster, Partition: id.Partition{Topic: r.Topic, Index: uint16(index)}}
 }
 
-// OfTopic returns the present situation of a topic on cluster c.
-func (k *Tracker) OfTopic(c id.Cluster, topic id.Topic) *Topic {
-	r := k.read(timeline.TopicOn{Cluster: c, Topic: topic})
-	return k.describe(r, r.Mirror, format.AllPartitions)
-}
-
-// OfPartition is like OfTopic, but for one partition.
-func (k *Tracker) OfPartition(c id.Cluster, p id.Partition) *Topic {
-	r := k.read(timeline.TopicOn{Cluster: c, Topic: p.Topic})
-	return k.describe(r, r.Mirror, int(p.Index))
-}
-
-// BeforeLatestIntent returns the situation that a stop or a pause has met, given the desired state until then. The controller must have
-// accepted it in the latest event. If a broker has checked the states, any failure came after that check, and is taken back.
-func (k *Tracker) BeforeLatestIntent(c id.Cluster, topic id.Topic, desired record.Desired, checked bool) *Topic {
-	r := k.read(timeline.TopicOn{Cluster: c, Topic: topic})
-	previous := k.timeline.Mirrors.PreviousIntent(r.TopicOn)
-	r.Desired, r.AskedBy, r.Event = desired, previous.AskedBy, previous.Event
-	for i, stored := range r.states {
-		if checked && stored.State == record.Failed {
-			r.states[i] = timeline.StoredState{State: targets[desired]}
-		}
-	}
-	return k.describe(r, r.Mirror, format.AllPartitions)
-}
-
-// AskedBy returns the step that has asked for the present desired state of a topic on cluster c, or nil if that is not known.
-func (k *Tracker) AskedBy(c id.Cluster, topic id.Topic) *format.Step {
-	return k.timeline.Mirrors.IntentOf(timeline.TopicOn{Cluster: c, Topic: topic}).AskedBy
+// present returns the present situation of a topic on cluster c.
+func (ts *topics) present(c id.Cluster, topic id.Topic) *Topic {
+	r := ts.read(timeline.TopicOn{Cluster: c, Topic: topic})
+	return ts.describe(r, r.Mirror, format.AllPartitions)
 }
 
 // describe returns the situation of one partition or of all, including the copies that depend on it.
-func (k *Tracker) describe(r reading, addressed id.Mirror, index int) *Topic {
-	t := k.describeAlone(r, addressed, index)
-	t.emptySource = k.isEmpty(timeline.TopicOn{Cluster: k.run.Ledger().SourceCluster(r.Cluster, addressed), Topic: r.Topic})
+func (ts *topics) describe(r reading, addressed id.Mirror, index int) *Topic {
+	t := ts.describeAlone(r, addressed, index)
+	t.emptySource = ts.isEmpty(timeline.TopicOn{Cluster: ts.run.Ledger().SourceCluster(r.Cluster, addressed), Topic: r.Topic})
 	if timeline.Follows(r.Desired) {
-		t.missedBy, t.lacksConfig = k.timeline.Mirrors.StopWithout(r.TopicOn, r.Intent), k.lacksConfig(r)
+		t.missedBy, t.lacksConfig = ts.timeline.Mirrors.StopWithout(r.TopicOn, r.Intent), ts.lacksConfig(r)
 	}
-	t.rival = k.rivalOf(r, addressed)
-	chain := k.chainAbove(r.TopicOn)
+	t.rival = ts.rivalOf(r, addressed)
+	chain := ts.chainAbove(r.TopicOn)
 	t.inLoop = slices.Contains(chain, r.Cluster)
-	for c := range id.Cluster(k.run.Ledger().Clusters) {
-		source, ok := k.timeline.Mirrors.Upstream(timeline.TopicOn{Cluster: c, Topic: r.Topic})
+	for c := range id.Cluster(ts.run.Ledger().Clusters) {
+		source, ok := ts.timeline.Mirrors.Upstream(timeline.TopicOn{Cluster: c, Topic: r.Topic})
 		if ok && source == r.Cluster && (!t.inLoop || slices.Contains(chain, c)) {
-			onward := k.read(timeline.TopicOn{Cluster: c, Topic: r.Topic})
-			t.onward = k.describeAlone(onward, onward.Mirror, format.AllPartitions)
+			onward := ts.read(timeline.TopicOn{Cluster: c, Topic: r.Topic})
+			t.onward = ts.describeAlone(onward, onward.Mirror, format.AllPartitions)
 			break
 		}
 	}
@@ -87,56 +72,56 @@ func (k *Tracker) describe(r reading, addressed id.Mirror, index int) *Topic {
 
 // rivalOf returns the topic on another standby of the same source, if that makes the source a doubtful choice for this cluster: the
 // other standby has been promoted, or only it has the topic. It returns nil otherwise.
-func (k *Tracker) rivalOf(r reading, addressed id.Mirror) *Topic {
-	l := k.run.Ledger()
+func (ts *topics) rivalOf(r reading, addressed id.Mirror) *Topic {
+	l := ts.run.Ledger()
 	for c := range id.Cluster(l.Clusters) {
-		other := k.timeline.Mirrors.IntentOf(timeline.TopicOn{Cluster: c, Topic: r.Topic})
+		other := ts.timeline.Mirrors.IntentOf(timeline.TopicOn{Cluster: c, Topic: r.Topic})
 		if c == r.Cluster || other.Desired == record.WantNone || l.SourceCluster(c, other.Mirror) != l.SourceCluster(r.Cluster, addressed) {
 			continue
 		}
 		if other.Desired == record.WantStopped || r.Desired == record.WantNone {
-			return k.describeAlone(k.read(timeline.TopicOn{Cluster: c, Topic: r.Topic}), other.Mirror, format.AllPartitions)
+			return ts.describeAlone(ts.read(timeline.TopicOn{Cluster: c, Topic: r.Topic}), other.Mirror, format.AllPartitions)
 		}
 	}
 	return nil
 }
 
-func (k *Tracker) describeAlone(r reading, addressed id.Mirror, index int) *Topic {
-	l, layout := k.run.Ledger(), k.run.Layout()
+func (ts *topics) describeAlone(r reading, addressed id.Mirror, index int) *Topic {
+	l, layout := ts.run.Ledger(), ts.run.Layout()
 	t := &Topic{
 		name:      layout.TopicName(r.Topic),
 		cluster:   layout.Names.Cluster(r.Cluster),
 		exists:    len(r.states) > 0,
 		desired:   r.Desired,
 		askedBy:   r.AskedBy,
-		addressed: k.mirrorOn(r.Cluster, addressed),
+		addressed: ts.mirrorOn(r.Cluster, addressed),
 	}
 	if r.Desired == record.WantNone {
-		t.lead.source, t.lead.obstacle = k.accessTo(r.place(0), l.SourceCluster(r.Cluster, addressed))
+		t.lead.source, t.lead.obstacle = ts.sources.accessTo(r.place(0), l.SourceCluster(r.Cluster, addressed))
 		return t
 	}
 	stored := l.Topics[l.Seek(r.place(0).Partition).Topic]
-	t.mirror, t.askedAt = k.mirrorOn(r.Cluster, r.Mirror), r.Event
-	t.lead = k.leadOf(r, index)
+	t.mirror, t.askedAt = ts.mirrorOn(r.Cluster, r.Mirror), r.Event
+	t.lead = ts.leadOf(r, index)
 	if t.lead.obstacle.election != nil {
-		t.elections = k.electionsFor(r)
+		t.elections = ts.electionsFor(r)
 	}
 	t.stateName = t.lead.state.Name(layout.Names)
 	t.uniform = !slices.ContainsFunc(r.states, func(s timeline.StoredState) bool { return s.State != t.lead.state })
 	t.neverStops = r.Desired == record.WantStopped && t.lead.state == record.Unknown && !layout.Protocol.StopsUnknown()
-	t.hasFailed = k.timeline.Mirrors.HasFailedSince(r.TopicOn, t.askedAt)
+	t.hasFailed = ts.timeline.Mirrors.HasFailedSince(r.TopicOn, t.askedAt)
 	t.grown = stored.Partitions[r.Cluster].Index > t.askedAt
 	return t
 }
 
 // leadOf returns the partition with an index. If there is none, it returns the first of those furthest from the desired state.
-func (k *Tracker) leadOf(r reading, index int) partition {
+func (ts *topics) leadOf(r reading, index int) partition {
 	if index >= 0 && index < len(r.states) {
-		return k.partitionOf(r, index)
+		return ts.partitionOf(r, index)
 	}
 	var all []partition
 	for i := range r.states {
-		all = append(all, k.partitionOf(r, i))
+		all = append(all, ts.partitionOf(r, i))
 	}
 	unsettled := func(p partition) uint8 { return id.Bit(p.state != targets[r.Desired]) }
 	unreachable := func(p partition) uint8 { return id.Bit(p.source == sourceUnreachable || p.source == sourceTooSlow) }
@@ -153,31 +138,145 @@ func (k *Tracker) leadOf(r reading, index int) partition {
 	})
 }
 
-func (k *Tracker) partitionOf(r reading, index int) partition {
-	l, at, stored := k.run.Ledger(), r.place(index), r.states[index]
+func (ts *topics) partitionOf(r reading, index int) partition {
+	l, at, stored := ts.run.Ledger(), r.place(index), r.states[index]
 	p := partition{
 		index:    index,
 		state:    stored.State,
-		aligning: k.timeline.Mirrors.IsAligning(at),
+		aligning: ts.timeline.Mirrors.IsAligning(at),
 		promoted: r.Desired == record.WantStopped && !l.Seek(at.Partition).In[r.Cluster].Mirrored,
 	}
-	p.source, p.obstacle = k.accessTo(at, l.SourceCluster(r.Cluster, r.Mirror))
+	p.source, p.obstacle = ts.sources.accessTo(at, l.SourceCluster(r.Cluster, r.Mirror))
 	if stored.State == record.Failed {
-		p.reason, p.retries = stored.Reason, k.retriesAfter(stored.Attempts)
+		p.reason, p.retries = stored.Reason, ts.retriesAfter(stored.Attempts)
 	}
 	return p
 }
 
 // mirrorOn names a mirror of cluster c as a step has to: with its cluster, if another one has a mirror of that name.
-func (k *Tracker) mirrorOn(c id.Cluster, m id.Mirror) (x mirror) {
-	layout := k.run.Layout()
+func (ts *topics) mirrorOn(c id.Cluster, m id.Mirror) (x mirror) {
+	layout := ts.run.Layout()
 	name, cluster := layout.Names.Mirror(m), layout.Names.Cluster(c)
 	x.ref.Name, x.sync = name, result.SyncInterval(layout.Settings.MetadataRefresh)
 	if slices.ContainsFunc(layout.Scenario.Mirrors, func(m format.Mirror) bool { return m.Name == name && m.To != cluster }) {
 		x.ref.Cluster = cluster
 	}
-	if source, exists := k.run.Ledger().Source(c, m); exists {
+	if source, exists := ts.run.Ledger().Source(c, m); exists {
 		x.source = layout.Names.Cluster(source)
 	}
 	return x
+}
+
+// electionsFor quotes the elections that the partitions of a copy need. It returns nil if no election helps one of them.
+func (ts *topics) electionsFor(r reading) (quoted []string) {
+	for i := range r.states {
+		switch p := ts.partitionOf(r, i); {
+		case p.obstacle.election != nil:
+			quoted = append(quoted, fmt.Sprintf("`%s`", p.obstacle.election.AppendText(nil)))
+		case p.obstacle.clause != "" || !p.source.canBeCopied():
+			return nil
+		}
+	}
+	return quoted
+}
+
+func (ts *topics) retriesAfter(attempts int) retries {
+	switch {
+	case attempts == record.NotRetryable:
+		return notRetryable
+	case int64(attempts) > ts.run.Layout().Settings.FailureAttempts:
+		return retriesUsedUp
+	}
+	return retriesRemain
+}
+
+// isEmpty reports whether every partition of a topic is known to have an empty log.
+func (ts *topics) isEmpty(at timeline.TopicOn) bool {
+	l := ts.run.Ledger()
+	if at.Cluster == ledger.NoCluster {
+		return false
+	}
+	for p := (id.Partition{Topic: at.Topic}); l.Seek(p) != nil; p.Index++ {
+		if log := l.StandingLog(l.Seek(p), at.Cluster); log == nil || len(log.Log) > 0 {
+			return false
+		}
+	}
+	return true
+}
+
+// lacksConfig reports whether the source of a copy has a config that the mirror is to sync, and that the copy does not have yet.
+func (ts *topics) lacksConfig(r reading) bool {
+	l := ts.run.Ledger()
+	source, ok := l.Source(r.Cluster, r.Mirror)
+	i := slices.IndexFunc(l.Topology.Sync, func(s ledger.SyncLists) bool { return s.Cluster == r.Cluster && s.Mirror == r.Mirror })
+	if !ok || i < 0 {
+		return false
+	}
+	topic := l.Topics[l.Seek(r.place(0).Partition).Topic]
+	for key := range topic.ConfigLimit(source) {
+		want, got := topic.Config(source, key), topic.Config(r.Cluster, key)
+		if want.Set && (!got.Set || got.Number != want.Number) && !l.Topology.Sync[i].Excluded[key] {
+			return true
+		}
+	}
+	return false
+}
+
+// chainAbove returns the clusters that a topic follows, nearest first. It ends with the topic's own cluster if that is in a loop.
+func (ts *topics) chainAbove(at timeline.TopicOn) (chain []id.Cluster) {
+	for {
+		source, ok := ts.timeline.Mirrors.Upstream(at)
+		if !ok || slices.Contains(chain, source) {
+			return chain
+		}
+		chain, at.Cluster = append(chain, source), source
+	}
+}
+
+func (ts *topics) topicsIn(c id.Cluster, ref format.MirrorRef) (topics []reading) {
+	for _, t := range ts.run.Ledger().Topics {
+		if t.Desired[c] != record.WantNone && t.Mirror[c] == ts.run.Layout().Mirror[ref.Name] {
+			topics = append(topics, ts.read(timeline.TopicOn{Cluster: c, Topic: t.ID}))
+		}
+	}
+	return topics
+}
+
+// readingsOf returns the topics that tp names. A * names those that its cluster has, or else those that it can get.
+func (ts *topics) readingsOf(tp format.TP) (list []reading) {
+	layout := ts.run.Layout()
+	for _, topic := range ts.run.Ledger().Topics {
+		name := layout.TopicName(topic.ID)
+		if !format.Internal(name) && layout.Scenario.Covers(tp, name, max(tp.Partition, 0)) {
+			list = append(list, ts.read(timeline.TopicOn{Cluster: layout.ClusterOf(tp.Cluster), Topic: topic.ID}))
+		}
+	}
+	isAbsent := func(r reading) bool { return len(r.states) == 0 }
+	if existing := slices.DeleteFunc(slices.Clone(list), isAbsent); len(existing) > 0 {
+		return existing
+	}
+	return list
+}
+
+// topicNamed returns the topic that has a name on cluster c now, or 0.
+func (ts *topics) topicNamed(c id.Cluster, name string) id.Topic {
+	l := ts.run.Ledger()
+	for _, t := range l.Topics {
+		if pt := l.Seek(id.Partition{Topic: t.ID}); pt != nil && pt.In[c].Registered && ts.run.Layout().TopicName(t.ID) == name {
+			return t.ID
+		}
+	}
+	return 0
+}
+
+// wasUsed reports whether a topic has ever had a record on its cluster, or is at either end of a mirror there.
+func (ts *topics) wasUsed(at timeline.TopicOn) bool {
+	l := ts.run.Ledger()
+	r := ts.read(at)
+	for i := range r.states {
+		if log := l.StandingLog(l.Seek(r.place(i).Partition), at.Cluster); log != nil && log.End > 0 {
+			return true
+		}
+	}
+	return ts.timeline.Requests.LastWrite(at) != 0 || r.Desired != record.WantNone || ts.present(at.Cluster, at.Topic).onward != nil
 }

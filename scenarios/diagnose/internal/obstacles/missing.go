@@ -20,9 +20,9 @@ func (k *Tracker) MissingRequest(failed runner.Failure) string {
 		x, isState := part.(format.StateIs)
 		switch awaited := failed.Awaited() != nil; {
 		case isState && x.State == record.Mirroring:
-			return k.missing(neededStart, x.TP, awaited)
+			return k.waits.missing(neededStart, x.TP, awaited)
 		case isState && x.State == record.Stopped:
-			return k.missing(neededStop, x.TP, awaited)
+			return k.waits.missing(neededStop, x.TP, awaited)
 		}
 	}
 	return ""
@@ -40,14 +40,14 @@ var (
 	neededStop  = neededRequest{"stop", []record.Desired{record.WantMirroring, record.WantPaused}, record.Stopping}
 )
 
-func (k *Tracker) missing(request neededRequest, tp format.TP, awaited bool) string {
+func (w *waits) missing(request neededRequest, tp format.TP, awaited bool) string {
 	var lacking []string
 	var omittedBy *format.Step
 	unfinished := false
-	for _, r := range k.readingsOf(tp) {
+	for _, r := range w.topics.readingsOf(tp) {
 		if slices.Contains(request.lackedBy, r.Desired) {
-			lacking = append(lacking, k.run.Layout().TopicName(r.Topic))
-			omittedBy = cmp.Or(omittedBy, k.OfTopic(r.Cluster, r.Topic).missedBy)
+			lacking = append(lacking, w.run.Layout().TopicName(r.Topic))
+			omittedBy = cmp.Or(omittedBy, w.topics.present(r.Cluster, r.Topic).missedBy)
 		}
 		unfinished = unfinished || slices.ContainsFunc(r.states, func(s timeline.StoredState) bool { return s.State == request.underway })
 	}
@@ -62,29 +62,13 @@ func (k *Tracker) missing(request neededRequest, tp format.TP, awaited bool) str
 	return ""
 }
 
-// readingsOf returns the topics that tp names. A * names those that its cluster has, or else those that it can get.
-func (k *Tracker) readingsOf(tp format.TP) (list []reading) {
-	layout := k.run.Layout()
-	for _, topic := range k.run.Ledger().Topics {
-		name := layout.TopicName(topic.ID)
-		if !format.Internal(name) && layout.Scenario.Covers(tp, name, max(tp.Partition, 0)) {
-			list = append(list, k.read(timeline.TopicOn{Cluster: layout.ClusterOf(tp.Cluster), Topic: topic.ID}))
-		}
-	}
-	isAbsent := func(r reading) bool { return len(r.states) == 0 }
-	if existing := slices.DeleteFunc(slices.Clone(list), isAbsent); len(existing) > 0 {
-		return existing
-	}
-	return list
-}
-
 // describeReader names the steps that decide what the client of a condition on reads can read. It returns "" for any other condition.
-func (k *Tracker) describeReader(condition format.Condition) string {
+func (w *waits) describeReader(condition format.Condition) string {
 	reads, isRead := condition.(format.ReadIs)
 	if !isRead {
 		return ""
 	}
-	for _, due := range slices.Backward(k.run.Begun()) {
+	for _, due := range slices.Backward(w.run.Begun()) {
 		from, readsCommitted, ok := readingOf(due.Step, reads.Client)
 		switch {
 		case !ok:
@@ -93,7 +77,7 @@ func (k *Tracker) describeReader(condition format.Condition) string {
 			return ""
 		}
 		told := reads.Client + " was last told where to read by " + result.Cite(due.Step)
-		if write := k.uncommittedWrite(from); write != nil && readsCommitted {
+		if write := w.uncommittedWrite(from); write != nil && readsCommitted {
 			told += ", and no `commit` has followed " + result.Cite(write)
 		}
 		return told
@@ -113,10 +97,10 @@ func readingOf(step *format.Step, client string) (from format.TP, readsCommitted
 }
 
 // uncommittedWrite returns the latest transactional write to some partitions that no step has committed or aborted, or nil.
-func (k *Tracker) uncommittedWrite(to format.TP) *format.Step {
-	s := k.run.Layout().Scenario
+func (w *waits) uncommittedWrite(to format.TP) *format.Step {
+	s := w.run.Layout().Scenario
 	var ended []string
-	for _, due := range slices.Backward(k.run.Begun()) {
+	for _, due := range slices.Backward(w.run.Begun()) {
 		switch a := due.Step.Do.(type) {
 		case *format.Commit:
 			ended = append(ended, a.Client)

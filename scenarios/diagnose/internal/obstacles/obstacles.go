@@ -26,54 +26,56 @@ type obstacle struct {
 }
 
 // accessTo returns the status of a partition on its source, and the obstacle on the way to it.
-func (k *Tracker) accessTo(at timeline.PartitionOn, source id.Cluster) (sourceStatus, obstacle) {
-	status := k.statusOnSource(at, source)
+func (ss *sources) accessTo(at timeline.PartitionOn, source id.Cluster) (sourceStatus, obstacle) {
+	status := ss.statusOnSource(at, source)
 	if status == sourceLacksIt {
 		return status, obstacle{}
 	}
-	pt := k.run.Ledger().Seek(at.Partition)
+	pt := ss.run.Ledger().Seek(at.Partition)
 	leader := pt.In[source].Leader
 	switch {
 	case status == sourceTooSlow:
-		return status, k.delayOf(pt, at.Cluster, source)
-	case !k.runs(leader) || hasRestarted(pt, leader) || !pt.In[at.Cluster].Registered || !k.runs(pt.In[at.Cluster].Leader):
+		return status, ss.delayOf(pt, at.Cluster, source)
+	case !ss.runs(leader) || hasRestarted(pt, leader) || !pt.In[at.Cluster].Registered || !ss.runs(pt.In[at.Cluster].Leader):
 		return status, obstacle{}
 	case status == sourceUnreachable:
-		return status, k.cutOf(pt, at.Cluster, source)
+		return status, ss.cutOf(pt, at.Cluster, source)
 	}
-	if reason, _ := k.run.Ledger().Failure(at.Cluster, pt.ID); reason != record.CorruptBatch || !k.timeline.Faults.IsCorrupt(leader, pt.ID) {
+	reason, _ := ss.run.Ledger().Failure(at.Cluster, pt.ID)
+	if reason != record.CorruptBatch || !ss.timeline.Faults.IsCorrupt(leader, pt.ID) {
 		return status, obstacle{}
 	}
-	clause := "the source's leader, " + k.run.Layout().Names.Node(leader) + ", still has that batch"
-	return status, obstacle{clause: clause, election: k.electionFor(pt, at.Cluster, source)}
+	clause := "the source's leader, " + ss.run.Layout().Names.Node(leader) + ", still has that batch"
+	return status, obstacle{clause: clause, election: ss.electionFor(pt, at.Cluster, source)}
 }
 
 // cutOf describes the cut link between the leaders of a partition. It is no obstacle, but an outage, unless other brokers can take the
 // place of either leader.
-func (k *Tracker) cutOf(pt *ledger.Part, standby, source id.Cluster) obstacle {
-	layout := k.run.Layout()
+func (ss *sources) cutOf(pt *ledger.Part, standby, source id.Cluster) obstacle {
+	layout := ss.run.Layout()
 	asker, leader := pt.In[standby].Leader, pt.In[source].Leader
-	election := k.electionFor(pt, standby, source)
-	if election == nil && !slices.ContainsFunc(layout.BrokersOf(standby), func(n id.Node) bool { return k.runs(n) && k.answers(leader, n) }) {
+	election := ss.electionFor(pt, standby, source)
+	reaches := func(n id.Node) bool { return ss.runs(n) && ss.answers(leader, n) }
+	if election == nil && !slices.ContainsFunc(layout.BrokersOf(standby), reaches) {
 		return obstacle{}
 	}
-	steps := k.timeline.FaultsInForce(func(u *strike.Use) bool { return u.Separates(asker, leader) })
+	steps := ss.timeline.FaultsInForce(func(u *strike.Use) bool { return u.Separates(asker, leader) })
 	clause := fmt.Sprintf("%s the link between its leader, %s, and the source's, %s",
 		faultsThat(steps, "cuts", "cut"), layout.Names.Node(asker), layout.Names.Node(leader))
 	return obstacle{clause: clause, election: election}
 }
 
 // electionFor returns a clean election on either cluster after which the leaders of a partition can copy it, or nil.
-func (k *Tracker) electionFor(pt *ledger.Part, standby, source id.Cluster) *format.Elect {
-	layout := k.run.Layout()
+func (ss *sources) electionFor(pt *ledger.Part, standby, source id.Cluster) *format.Elect {
+	layout := ss.run.Layout()
 	for _, c := range []id.Cluster{standby, source} {
 		for _, n := range layout.BrokersOf(c) {
 			asker, leader := n, pt.In[source].Leader
 			if c == source {
 				asker, leader = pt.In[standby].Leader, n
 			}
-			copies := k.answers(leader, asker) && !k.timesOut(asker, leader) && !k.timeline.Faults.IsCorrupt(leader, pt.ID)
-			if copies && pt.In[c].ISR.Has(n) && k.runs(n) && k.hasController(c, n) {
+			copies := ss.answers(leader, asker) && !ss.timesOut(asker, leader) && !ss.timeline.Faults.IsCorrupt(leader, pt.ID)
+			if copies && pt.In[c].ISR.Has(n) && ss.runs(n) && ss.hasController(c, n) {
 				tp := format.TP{Cluster: layout.Names.Cluster(c), Topic: layout.TopicName(pt.ID.Topic), Partition: int(pt.ID.Index)}
 				return &format.Elect{Partition: tp, To: layout.Names.Node(n)}
 			}
@@ -82,49 +84,36 @@ func (k *Tracker) electionFor(pt *ledger.Part, standby, source id.Cluster) *form
 	return nil
 }
 
-// electionsFor quotes the elections that the partitions of a copy need. It returns nil if no election helps one of them.
-func (k *Tracker) electionsFor(r reading) (quoted []string) {
-	for i := range r.states {
-		switch p := k.partitionOf(r, i); {
-		case p.obstacle.election != nil:
-			quoted = append(quoted, fmt.Sprintf("`%s`", p.obstacle.election.AppendText(nil)))
-		case p.obstacle.clause != "" || !p.source.canBeCopied():
-			return nil
-		}
-	}
-	return quoted
-}
-
 // timesOut reports whether faults delay a fetch from a broker of another cluster, until the asker has given up. A slow asker also notices
 // its own timeout late, so that changes nothing.
-func (k *Tracker) timesOut(asker, broker id.Node) bool {
-	settings := k.run.Layout().Settings
-	_, there := k.run.World().LinkState(asker, broker)
-	_, back := k.run.World().LinkState(broker, asker)
-	slowInputs := 2 * k.timeline.Faults.Delay(broker, event.SlowInputs) // the request, and the end of an empty fetch's wait
-	delay := there + back + slowInputs + k.timeline.Faults.Delay(broker, event.SlowAnswers)
-	return delay > 0 && delay+settings.FetchMaxWait+2*settings.LatencyBetween > k.fetchTimeout()
+func (ss *sources) timesOut(asker, broker id.Node) bool {
+	settings := ss.run.Layout().Settings
+	_, there := ss.run.World().LinkState(asker, broker)
+	_, back := ss.run.World().LinkState(broker, asker)
+	slowInputs := 2 * ss.timeline.Faults.Delay(broker, event.SlowInputs) // the request, and the end of an empty fetch's wait
+	delay := there + back + slowInputs + ss.timeline.Faults.Delay(broker, event.SlowAnswers)
+	return delay > 0 && delay+settings.FetchMaxWait+2*settings.LatencyBetween > ss.fetchTimeout()
 }
 
 // fetchTimeout returns how long a mirror waits for a slow source.
-func (k *Tracker) fetchTimeout() id.Duration {
-	settings := k.run.Layout().Settings
+func (ss *sources) fetchTimeout() id.Duration {
+	settings := ss.run.Layout().Settings
 	return max(settings.FetchDeadline(settings.FetchMaxWait), node.ResponseTimeout)
 }
 
 // delayOf describes the faults that make the fetches of a partition time out. Its source must be sourceTooSlow.
-func (k *Tracker) delayOf(pt *ledger.Part, standby, source id.Cluster) (x obstacle) {
-	layout, leader := k.run.Layout(), pt.In[source].Leader
-	steps, delayed := k.timeline.FaultsInForce(func(u *strike.Use) bool { return u.SlowsNode(leader) }), "the responses of"
+func (ss *sources) delayOf(pt *ledger.Part, standby, source id.Cluster) (x obstacle) {
+	layout, leader := ss.run.Layout(), pt.In[source].Leader
+	steps, delayed := ss.timeline.FaultsInForce(func(u *strike.Use) bool { return u.SlowsNode(leader) }), "the responses of"
 	slowsNode := len(steps) > 0
-	for _, asker := range k.askers(pt, standby) {
-		steps = append(steps, k.timeline.FaultsInForce(func(u *strike.Use) bool { return u.DelaysLink(asker, leader) })...)
+	for _, asker := range ss.askers(pt, standby) {
+		steps = append(steps, ss.timeline.FaultsInForce(func(u *strike.Use) bool { return u.DelaysLink(asker, leader) })...)
 	}
 	if !slowsNode && len(steps) > 0 {
 		delayed = "the link to"
 	}
 	x.clause = fmt.Sprintf("%s %s the source, %s, beyond the request timeout of %v",
-		faultsThat(steps, "delays", "delay"), delayed, layout.Names.Cluster(source), k.fetchTimeout())
+		faultsThat(steps, "delays", "delay"), delayed, layout.Names.Cluster(source), ss.fetchTimeout())
 	return x
 }
 

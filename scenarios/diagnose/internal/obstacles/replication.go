@@ -11,14 +11,14 @@ import (
 )
 
 // describeReplication names a rule of Kafka's replication that keeps a wait for some partitions from ending, or returns "".
-func (k *Tracker) describeReplication(condition format.Condition, awaited []format.TP) string {
-	layout, describe := k.run.Layout(), k.describeWaitingRecords
+func (w *waits) describeReplication(condition format.Condition, awaited []format.TP) string {
+	layout, describe := w.run.Layout(), w.describeWaitingRecords
 	for _, part := range operands.Parts(condition) {
 		if isr, ok := part.(format.ISRIs); ok {
-			describe = func(pt *ledger.Part, c id.Cluster) string { return k.describeIdleMember(pt, c, isr.N) }
+			describe = func(pt *ledger.Part, c id.Cluster) string { return w.describeIdleMember(pt, c, isr.N) }
 		}
 	}
-	for _, pt := range k.run.Ledger().Parts {
+	for _, pt := range w.run.Ledger().Parts {
 		for _, tp := range awaited {
 			if !layout.Scenario.Covers(tp, layout.TopicName(pt.ID.Topic), int(pt.ID.Index)) {
 				continue
@@ -32,16 +32,16 @@ func (k *Tracker) describeReplication(condition format.Condition, awaited []form
 }
 
 // describeIdleMember names a follower that stays in an ISR of more than wanted members, although it cannot fetch.
-func (k *Tracker) describeIdleMember(pt *ledger.Part, c id.Cluster, wanted int) string {
-	l, cp := k.run.Ledger(), pt.In[c]
+func (w *waits) describeIdleMember(pt *ledger.Part, c id.Cluster, wanted int) string {
+	l, cp := w.run.Ledger(), pt.In[c]
 	leader := l.LeaderLog(pt, c)
 	if leader == nil || cp.ISR.Len() <= wanted {
 		return ""
 	}
-	brokers := k.run.Layout().BrokersOf(c)
+	brokers := w.run.Layout().BrokersOf(c)
 	i := slices.IndexFunc(brokers, func(n id.Node) bool {
 		log := l.Log(n, pt.ID)
-		return n != cp.Leader && cp.ISR.Has(n) && log != nil && log.End == leader.End && !k.answers(cp.Leader, n)
+		return n != cp.Leader && cp.ISR.Has(n) && log != nil && log.End == leader.End && !w.sources.answers(cp.Leader, n)
 	})
 	if i < 0 {
 		return ""
@@ -51,8 +51,8 @@ func (k *Tracker) describeIdleMember(pt *ledger.Part, c id.Cluster, wanted int) 
 }
 
 // describeWaitingRecords says that a lowered min.insync.replicas has left records above the high watermark, if it has.
-func (k *Tracker) describeWaitingRecords(pt *ledger.Part, c id.Cluster) string {
-	l := k.run.Ledger()
+func (w *waits) describeWaitingRecords(pt *ledger.Part, c id.Cluster) string {
+	l := w.run.Ledger()
 	if !pt.AwaitsWriteToCommit(l, c) {
 		return ""
 	}

@@ -1,17 +1,18 @@
 package obstacles
 
 import (
+	"fmt"
 	"slices"
 
 	"mirrorsim/model/id"
 	"mirrorsim/model/kip1279"
-	"mirrorsim/model/record"
 	"mirrorsim/scenarios/diagnose/internal/timeline"
+	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
 )
 
 // accepts reports whether the states of a topic allow a request to a mirror.
-func (k *Tracker) accepts(goal Goal, r reading, addressed id.Mirror) bool {
+func (rs *refusals) accepts(goal Goal, r reading, addressed id.Mirror) bool {
 	topic := kip1279.Topic{Exists: len(r.states) > 0, Desired: kip1279.Desired(r.Desired.String()), OtherMirror: r.Mirror != addressed}
 	for _, s := range r.states {
 		topic.States = append(topic.States, kip1279.State(s.State.String()))
@@ -19,50 +20,70 @@ func (k *Tracker) accepts(goal Goal, r reading, addressed id.Mirror) bool {
 	if goal == Recover {
 		return slices.Contains(topic.States, kip1279.Failed)
 	}
-	rules := k.run.Layout().Protocol.RequestRules()
+	rules := rs.run.Layout().Protocol.RequestRules()
 	return rules.Precheck(kipRequests[goal], topic) && rules.Validate(kipRequests[goal], topic) == kip1279.OK
 }
 
 // describeForRequest adds the facts that decide whether the addressed mirror could take the topic.
-func (k *Tracker) describeForRequest(r reading, goal Goal, addressed id.Mirror) *Topic {
-	t := k.describe(r, addressed, format.AllPartitions)
-	t.ownMirrorFit, t.wasInTransit = k.accepts(goal, r, r.Mirror), k.inTransit[r.TopicOn]
-	source, mirrorExists := k.run.Ledger().Source(r.Cluster, addressed)
+func (rs *refusals) describeForRequest(r reading, goal Goal, addressed id.Mirror) *Topic {
+	t := rs.topics.describe(r, addressed, format.AllPartitions)
+	t.ownMirrorFit, t.wasInTransit = rs.accepts(goal, r, r.Mirror), rs.inTransit[r.TopicOn]
+	source, mirrorExists := rs.run.Ledger().Source(r.Cluster, addressed)
 	if !mirrorExists || !t.isIdle() {
 		return t
 	}
-	here, there := k.topicNamed(r.Cluster, t.name), k.topicNamed(source, t.name)
+	here, there := rs.topics.topicNamed(r.Cluster, t.name), rs.topics.topicNamed(source, t.name)
 	t.hasNamesake = here != 0 && there != 0 && here != there
-	t.wasUsed = here != 0 && k.wasUsed(timeline.TopicOn{Cluster: r.Cluster, Topic: here})
-	t.needsCopy = here != there && there != 0 && !k.run.Layout().Protocol.RequestRules().CreatesTopic
-	t.exclusion = k.exclusionOf(r.Cluster, t.addressed.ref, t.name)
-	lastUse := max(k.timeline.Requests.LastWrite(timeline.TopicOn{Cluster: source, Topic: r.Topic}), k.OfTopic(source, r.Topic).askedAt)
-	t.sourceInUse = lastUse > t.askedAt || k.namedAsProduction(t.name, r.Begun) == t.addressed.source
+	t.wasUsed = here != 0 && rs.topics.wasUsed(timeline.TopicOn{Cluster: r.Cluster, Topic: here})
+	t.needsCopy = here != there && there != 0 && !rs.run.Layout().Protocol.RequestRules().CreatesTopic
+	t.exclusion = rs.exclusionOf(r.Cluster, t.addressed.ref, t.name)
+	lastUse := max(rs.timeline.Requests.LastWrite(timeline.TopicOn{Cluster: source, Topic: r.Topic}),
+		rs.topics.present(source, r.Topic).askedAt)
+	t.sourceInUse = lastUse > t.askedAt || rs.namedAsProduction(t.name, r.Begun) == t.addressed.source
 	if goal != Start {
-		t.leftOutBy = k.startWithout(t, r.Begun)
+		t.leftOutBy = rs.startWithout(t, r.Begun)
 	}
 	return t
 }
 
-// topicNamed returns the topic that has a name on cluster c now, or 0.
-func (k *Tracker) topicNamed(c id.Cluster, name string) id.Topic {
-	l := k.run.Ledger()
-	for _, t := range l.Topics {
-		if pt := l.Seek(id.Partition{Topic: t.ID}); pt != nil && pt.In[c].Registered && k.run.Layout().TopicName(t.ID) == name {
-			return t.ID
-		}
+// exclusionOf returns the entry that keeps a mirror on cluster c from starting a topic.
+func (rs *refusals) exclusionOf(c id.Cluster, ref format.MirrorRef, topic string) exclusion {
+	x := exclusion{pattern: rs.timeline.Requests.ExcludingPattern(ref, topic)}
+	if x.pattern == "" {
+		return x
 	}
-	return 0
+	declared := rs.run.Layout().Scenario.FindMirror(ref)
+	if step := rs.timeline.Requests.ExcluderOf(c, ref, x.pattern); step != nil {
+		x.origin = result.Cite(step)
+	} else if declared.Line > 0 && slices.Contains(declared.Exclude, x.pattern) {
+		x.origin = fmt.Sprint("line ", declared.Line)
+	}
+	return x
 }
 
-// wasUsed reports whether a topic has ever had a record on its cluster, or is at either end of a mirror there.
-func (k *Tracker) wasUsed(at timeline.TopicOn) bool {
-	l := k.run.Ledger()
-	r := k.read(at)
-	for i := range r.states {
-		if log := l.StandingLog(l.Seek(r.place(i).Partition), at.Cluster); log != nil && log.End > 0 {
-			return true
+// startWithout returns the latest start in the addressed mirror, skipping the given number of steps. It returns nil if one of those
+// starts covers the topic, whether or not it succeeded.
+func (rs *refusals) startWithout(t *Topic, begun int) (start *format.Step) {
+	scenario := rs.run.Layout().Scenario
+	for _, due := range rs.run.Begun()[begun:] {
+		a, ok := due.Step.Do.(*format.Operate)
+		if !ok || GoalOf(a) != Start || scenario.FindMirror(a.Mirror) != scenario.FindMirror(t.addressed.ref) {
+			continue
+		}
+		if timeline.Covers(a, t.name) || due.Step.Line == 0 {
+			return nil
+		}
+		start = due.Step
+	}
+	return start
+}
+
+// namedAsProduction returns the cluster of the latest production step for a topic, skipping the given number of steps, or "".
+func (rs *refusals) namedAsProduction(topic string, begun int) string {
+	for _, due := range slices.Backward(rs.run.Begun()[begun:]) {
+		if a, ok := due.Step.Do.(*format.Production); ok && slices.Contains(a.Topics, topic) {
+			return a.On
 		}
 	}
-	return k.timeline.Requests.LastWrite(at) != 0 || r.Desired != record.WantNone || k.OfTopic(at.Cluster, at.Topic).onward != nil
+	return ""
 }

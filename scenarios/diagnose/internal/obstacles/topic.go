@@ -27,7 +27,7 @@ type Topic struct {
 	neverStops  bool   // the lead is UNKNOWN, and this protocol does not stop such a partition
 	grown       bool   // partitions were added after the desired state was set
 	onward      *Topic // a copy that follows this cluster; nil if there is none
-	rival       *Topic // see Tracker.rivalOf; nil if there is none
+	rival       *Topic // see topics.rivalOf; nil if there is none
 	hasFailed   bool   // a partition has been FAILED since the desired state was set
 	inLoop      bool   // the sources of running mirrors lead back to this cluster
 
@@ -35,7 +35,7 @@ type Topic struct {
 	addressed    mirror
 	exclusion    exclusion
 	hasNamesake  bool         // the topics of this name here and on the source have different topic ids
-	wasUsed      bool         // see Tracker.wasUsed; of this cluster's topic of that name
+	wasUsed      bool         // see topics.wasUsed; of this cluster's topic of that name
 	needsCopy    bool         // this cluster lacks the source's topic, and this protocol's start does not create it
 	leftOutBy    *format.Step // a start of other topics since this one was stopped, or nil
 	missedBy     *format.Step // a stop of other topics since this one was started, or nil

@@ -1,43 +1,130 @@
 package obstacles
 
 import (
+	"slices"
+
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
+	"mirrorsim/model/record"
 	"mirrorsim/scenarios/diagnose/internal/timeline"
+	"mirrorsim/scenarios/diagnose/result"
+	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/calls"
 	"mirrorsim/scenarios/runner"
 )
 
-// Tracker samples the situation of each refused step, because the ledger moves on.
+// Tracker says what is in the way of the steps of one run.
 type Tracker struct {
-	run      runner.View
-	timeline *timeline.Timeline
-
-	refusals     map[statement]conflict    // the first of each step
-	timeouts     map[statement]string      // see BelowMinISR; as of the first timeout of each step
-	inTransit    map[timeline.TopicOn]bool // see Topic.wasInTransit; as of the latest request for each topic
-	failedWrites map[id.Node]conflict      // the latest write of each client that a copy has refused
-	repeatedStop *repeatedStop             // nil unless the latest mirror request is one
+	run            runner.View
+	timeline       *timeline.Timeline
+	sources        *sources
+	topics         *topics
+	waits          *waits
+	internalTopics *internalTopics
+	refusals       *refusals
 }
 
 // NewTracker returns a tracker that has observed nothing.
 func NewTracker(t *timeline.Timeline) *Tracker {
-	return &Tracker{run: t.Run, timeline: t, refusals: map[statement]conflict{}, timeouts: map[statement]string{},
+	k := &Tracker{run: t.Run, timeline: t, sources: &sources{t.Run, t}}
+	k.topics = &topics{t.Run, t, k.sources}
+	k.waits = &waits{run: t.Run, timeline: t, sources: k.sources, topics: k.topics}
+	k.internalTopics = &internalTopics{t.Run, k.topics, k.waits}
+	k.refusals = &refusals{run: t.Run, timeline: t, internalTopics: k.internalTopics, topics: k.topics,
+		conflicts: map[timeline.Statement]conflict{}, timeouts: map[timeline.Statement]string{},
 		inTransit: map[timeline.TopicOn]bool{}, failedWrites: map[id.Node]conflict{}}
+	return k
 }
 
 // Observe takes the next event, after the timeline.
 func (k *Tracker) Observe(e *event.Event) {
 	switch e.Kind {
 	case event.AdminCalled:
-		k.noteTransit(typed.AsAdminCalled(e))
-		k.noteRepeatedStop(e.Node, typed.AsAdminCalled(e))
+		k.refusals.noteTransit(typed.AsAdminCalled(e))
+		k.waits.noteRepeatedStop(e.Node, typed.AsAdminCalled(e))
 	case event.AdminReturned:
-		k.noteResponse(e.Node, typed.AsAdminReturned(e))
+		k.refusals.noteResponse(e.Node, typed.AsAdminReturned(e))
 	case event.ProduceReturned:
-		k.noteWrite(e.Node, typed.AsProduceReturned(e))
+		k.refusals.noteWrite(e.Node, typed.AsProduceReturned(e))
 	case event.TransactionReturned:
-		k.blameFailedWrite(e.Node, typed.AsTransactionReturned(e).Code)
+		k.refusals.blameFailedWrite(e.Node, typed.AsTransactionReturned(e).Code)
 	}
-	k.noteTimeouts(e)
+	k.refusals.noteTimeouts(e)
+}
+
+// WhyRefused returns what was in the way of a step when it was first refused. The result is empty if no topic was.
+func (k *Tracker) WhyRefused(x calls.Refusal) result.Explanation { return k.refusals.explain(x) }
+
+// BelowMinISR names each internal topic in which a step needs a partition that is below its minimum ISR now. It may return "".
+func (k *Tracker) BelowMinISR(a format.Act, named []format.TP) string {
+	return k.internalTopics.belowMinISR(a, named)
+}
+
+// OfTopic returns the present situation of a topic on cluster c.
+func (k *Tracker) OfTopic(c id.Cluster, topic id.Topic) *Topic { return k.topics.present(c, topic) }
+
+// OfPartition is like OfTopic, but for one partition.
+func (k *Tracker) OfPartition(c id.Cluster, p id.Partition) *Topic {
+	r := k.topics.read(timeline.TopicOn{Cluster: c, Topic: p.Topic})
+	return k.topics.describe(r, r.Mirror, int(p.Index))
+}
+
+// BeforeLatestIntent returns the situation that a stop or a pause has met, given the desired state until then. The controller must have
+// accepted it in the latest event. If a broker has checked the states, any failure came after that check, and is taken back.
+func (k *Tracker) BeforeLatestIntent(c id.Cluster, topic id.Topic, desired record.Desired, checked bool) *Topic {
+	r := k.topics.read(timeline.TopicOn{Cluster: c, Topic: topic})
+	previous := k.timeline.Mirrors.PreviousIntent(r.TopicOn)
+	r.Desired, r.AskedBy, r.Event = desired, previous.AskedBy, previous.Event
+	for i, stored := range r.states {
+		if checked && stored.State == record.Failed {
+			r.states[i] = timeline.StoredState{State: targets[desired]}
+		}
+	}
+	return k.topics.describe(r, r.Mirror, format.AllPartitions)
+}
+
+// AskedBy returns the step that has asked for the present desired state of a topic on cluster c, or nil if that is not known.
+func (k *Tracker) AskedBy(c id.Cluster, topic id.Topic) *format.Step {
+	return k.timeline.Mirrors.IntentOf(timeline.TopicOn{Cluster: c, Topic: topic}).AskedBy
+}
+
+// UsedUpRetries reports whether a partition of a mirror is FAILED, and has had all its retries.
+func (k *Tracker) UsedUpRetries(c id.Cluster, p id.Partition) bool {
+	l := k.run.Ledger()
+	_, attempts := l.Failure(c, p)
+	return l.State(c, p) == record.Failed && l.Desired(c, p) != record.WantNone && k.topics.retriesAfter(attempts) == retriesUsedUp
+}
+
+// SourceLeaderAnswers reports whether the leader of a mirrored partition would get a response from the leader on its source.
+func (k *Tracker) SourceLeaderAnswers(c id.Cluster, p id.Partition) bool {
+	l := k.run.Ledger()
+	pt := l.Seek(p)
+	asker := pt.In[c].Leader
+	if asker != id.None && l.Nodes[asker].Down {
+		return false
+	}
+	source, ok := l.Source(c, l.Topics[pt.Topic].Mirror[c])
+	return ok && pt.In[source].Registered && k.sources.answers(pt.In[source].Leader, asker)
+}
+
+// LacksSource reports whether the leader of a mirrored partition on its source cannot answer it in time, and is not about to be replaced
+// by one that can.
+func (k *Tracker) LacksSource(c id.Cluster, p id.Partition, source id.Cluster) bool {
+	status := k.sources.statusOnSource(timeline.PartitionOn{Cluster: c, Partition: p}, source)
+	return status == sourceUnreachable || status == sourceTooSlow
+}
+
+// SourceLeaderIsSilent reports whether a mirrored partition would get no response from its source's leader in time, or that source has
+// no leader. Another one may be about to take over.
+func (k *Tracker) SourceLeaderIsSilent(c id.Cluster, p id.Partition, source id.Cluster) bool {
+	pt := k.run.Ledger().Seek(p)
+	if source == ledger.NoCluster || !pt.In[source].Registered {
+		return false
+	}
+	leader := pt.In[source].Leader
+	return !slices.ContainsFunc(k.sources.askers(pt, c), func(asker id.Node) bool {
+		return k.sources.answers(leader, asker) && !k.sources.timesOut(asker, leader)
+	})
 }

@@ -12,7 +12,18 @@ import (
 	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/operands"
+	"mirrorsim/scenarios/runner"
 )
+
+// waits describes what a failed wait depends on.
+type waits struct {
+	run      runner.View
+	timeline *timeline.Timeline
+	sources  *sources
+	topics   *topics
+
+	repeatedStop *repeatedStop // nil unless the latest mirror request is one
+}
 
 // Blockers describes the copies that a wait has just failed on. named are the partitions of its statement and of its failure. The result
 // is empty if condition is nil.
@@ -20,16 +31,16 @@ func (k *Tracker) Blockers(condition format.Condition, named []format.TP) (b res
 	if condition == nil {
 		return b
 	}
-	awaited := k.awaitedPartitions(condition, named)
-	copies := k.copiesBehind(awaited)
-	if b.Failed = k.failedMirror(copies); b.Failed == nil && len(awaited) > 0 {
+	awaited := k.waits.awaitedPartitions(condition, named)
+	copies := k.waits.copiesBehind(awaited)
+	if b.Failed = k.waits.failedMirror(copies); b.Failed == nil && len(awaited) > 0 {
 		b.Copy = explainWait(condition, copies)
 	}
-	if x := k.repeatedStop; x != nil && x.step.Line > 0 {
+	if x := k.waits.repeatedStop; x != nil && x.step.Line > 0 {
 		b.Misdirected = fmt.Sprintf("line %d: %s", x.step.Line, Facts(Stop, x.topic))
 	}
-	b.Reader = k.describeReader(condition)
-	b.Replication = k.describeReplication(condition, awaited)
+	b.Reader = k.waits.describeReader(condition)
+	b.Replication = k.waits.describeReplication(condition, awaited)
 	return b
 }
 
@@ -70,15 +81,15 @@ func explainWait(condition format.Condition, copies []awaitedCopy) result.Explan
 }
 
 // copiesBehind returns the topics of mirrors that are awaited, or that feed an awaited one. If none is awaited, any may be.
-func (k *Tracker) copiesBehind(awaited []format.TP) (copies []awaitedCopy) {
-	layout := k.run.Layout()
-	for _, topic := range k.run.Ledger().Topics {
-		for c := range id.Cluster(k.run.Ledger().Clusters) {
+func (w *waits) copiesBehind(awaited []format.TP) (copies []awaitedCopy) {
+	layout := w.run.Layout()
+	for _, topic := range w.run.Ledger().Topics {
+		for c := range id.Cluster(w.run.Ledger().Clusters) {
 			if topic.Desired[c] == record.WantNone {
 				continue
 			}
 			at := timeline.TopicOn{Cluster: c, Topic: topic.ID}
-			feeding := slices.DeleteFunc(slices.Clone(awaited), func(tp format.TP) bool { return !k.feeds(at, tp) })
+			feeding := slices.DeleteFunc(slices.Clone(awaited), func(tp format.TP) bool { return !w.feeds(at, tp) })
 			if len(awaited) > 0 && len(feeding) == 0 {
 				continue
 			}
@@ -87,32 +98,32 @@ func (k *Tracker) copiesBehind(awaited []format.TP) (copies []awaitedCopy) {
 				index = feeding[0].Partition
 			}
 			named := slices.ContainsFunc(feeding, func(tp format.TP) bool { return layout.ClusterOf(tp.Cluster) == c })
-			copies = append(copies, awaitedCopy{k.describe(k.read(at), topic.Mirror[c], index), at, named})
+			copies = append(copies, awaitedCopy{w.topics.describe(w.topics.read(at), topic.Mirror[c], index), at, named})
 		}
 	}
 	return copies
 }
 
 // feeds reports whether tp is a partition of a topic, or mirrors one through any number of clusters.
-func (k *Tracker) feeds(at timeline.TopicOn, tp format.TP) bool {
-	layout := k.run.Layout()
+func (w *waits) feeds(at timeline.TopicOn, tp format.TP) bool {
+	layout := w.run.Layout()
 	if !layout.Scenario.Covers(tp, layout.TopicName(at.Topic), max(tp.Partition, 0)) {
 		return false
 	}
 	c := layout.ClusterOf(tp.Cluster)
-	return c == at.Cluster || slices.Contains(k.chainAbove(timeline.TopicOn{Cluster: c, Topic: at.Topic}), at.Cluster)
+	return c == at.Cluster || slices.Contains(w.topics.chainAbove(timeline.TopicOn{Cluster: c, Topic: at.Topic}), at.Cluster)
 }
 
 // awaitedPartitions returns the partitions that a failed wait names, or else those that its consumer reads. A wait with neither, such
 // as one for a config, can depend on any partition.
-func (k *Tracker) awaitedPartitions(condition format.Condition, named []format.TP) (list []format.TP) {
-	layout := k.run.Layout()
+func (w *waits) awaitedPartitions(condition format.Condition, named []format.TP) (list []format.TP) {
+	layout := w.run.Layout()
 	for _, cluster := range layout.Names.Clusters {
 		if all := (format.TP{Cluster: cluster, Topic: format.AllTopics, Partition: format.AllPartitions}); slices.Contains(named, all) {
 			list = append(list, all)
 		}
 	}
-	for _, p := range k.run.Ledger().Partitions() {
+	for _, p := range w.run.Ledger().Partitions() {
 		for _, cluster := range layout.Names.Clusters {
 			tp := format.TP{Cluster: cluster, Topic: layout.TopicName(p.Topic), Partition: int(p.Index)}
 			all := format.TP{Cluster: cluster, Topic: tp.Topic, Partition: format.AllPartitions}
@@ -125,7 +136,7 @@ func (k *Tracker) awaitedPartitions(condition format.Condition, named []format.T
 	if len(list) > 0 || !isRead {
 		return list
 	}
-	for _, due := range k.run.Begun() {
+	for _, due := range w.run.Begun() {
 		if consume, ok := due.Step.Do.(*format.Consume); ok && consume.Client == reads.Client {
 			list = append(list, consume.From)
 		}
@@ -134,7 +145,7 @@ func (k *Tracker) awaitedPartitions(condition format.Condition, named []format.T
 }
 
 // failedMirror describes the copies that wait for the operator, or returns nil if none does.
-func (k *Tracker) failedMirror(copies []awaitedCopy) *result.FailedMirror {
+func (w *waits) failedMirror(copies []awaitedCopy) *result.FailedMirror {
 	var failed []*Topic
 	m := &result.FailedMirror{}
 	for _, c := range copies {
@@ -146,7 +157,7 @@ func (k *Tracker) failedMirror(copies []awaitedCopy) *result.FailedMirror {
 			continue
 		}
 		m.Recovers = append(m.Recovers, &format.Operate{Request: format.RecoverTopics, Topics: []string{c.name}, Mirror: c.mirror.ref})
-		m.Refused = m.Refused || k.lastRequestRefused(c.at)
+		m.Refused = m.Refused || w.lastRequestRefused(c.at)
 		if c.class() == stopNeedsRecover {
 			m.Stopping = appendNew(m.Stopping, c.name)
 		}
@@ -160,9 +171,9 @@ func (k *Tracker) failedMirror(copies []awaitedCopy) *result.FailedMirror {
 
 // lastRequestRefused reports whether the latest mirror request for a topic was refused for its state, against the scenario's
 // expectations.
-func (k *Tracker) lastRequestRefused(on timeline.TopicOn) bool {
-	layout := k.run.Layout()
-	for _, call := range slices.Backward(k.run.Calls().Of(layout.Admin[on.Cluster])) {
+func (w *waits) lastRequestRefused(on timeline.TopicOn) bool {
+	layout := w.run.Layout()
+	for _, call := range slices.Backward(w.run.Calls().Of(layout.Admin[on.Cluster])) {
 		i := slices.IndexFunc(call.Topics, func(x wire.TopicResult) bool { return x.Topic == on.Topic })
 		if i < 0 || call.Step == nil {
 			continue
@@ -185,17 +196,17 @@ type repeatedStop struct {
 }
 
 // noteRepeatedStop takes one topic of a request that is being sent.
-func (k *Tracker) noteRepeatedStop(admin id.Node, request typed.AdminCalled) {
-	call := k.callOf(admin, request.Op)
-	if call == nil || GoalOf(call.Step.Do).Desired() == record.WantNone || k.repeatedStop != nil && k.repeatedStop.step == call.Step {
+func (w *waits) noteRepeatedStop(admin id.Node, request typed.AdminCalled) {
+	call := callOf(w.run.Calls().Of(admin), request.Op)
+	if call == nil || GoalOf(call.Step.Do).Desired() == record.WantNone || w.repeatedStop != nil && w.repeatedStop.step == call.Step {
 		return
 	}
-	k.repeatedStop = nil
+	w.repeatedStop = nil
 	at := timeline.TopicOn{Cluster: request.Cluster, Topic: request.Topic}
-	if GoalOf(call.Step.Do) != Stop || k.timeline.Mirrors.IntentOf(at).Desired != record.WantStopped {
+	if GoalOf(call.Step.Do) != Stop || w.timeline.Mirrors.IntentOf(at).Desired != record.WantStopped {
 		return
 	}
-	if t := k.OfTopic(request.Cluster, request.Topic); t.onward != nil {
-		k.repeatedStop = &repeatedStop{call.Step, t}
+	if t := w.topics.present(request.Cluster, request.Topic); t.onward != nil {
+		w.repeatedStop = &repeatedStop{call.Step, t}
 	}
 }

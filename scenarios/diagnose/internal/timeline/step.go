@@ -7,6 +7,7 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/calls"
 )
 
 // Step is a step that has begun.
@@ -24,6 +25,9 @@ type Statement struct {
 	Line, Number int
 	Step         string
 }
+
+// StatementOf returns the statement of a refused step. The steps of a repeat share their number, and generated ones have no line.
+func StatementOf(x calls.Refusal) Statement { return Statement{x.Line, x.Step, x.Text} }
 
 // String names the statement within a sentence.
 func (s Statement) String() string {
