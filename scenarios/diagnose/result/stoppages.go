@@ -123,7 +123,7 @@ func (q *stoppages) neverMirrored(to id.Cluster, m moment, then string) cause {
 
 // nameTaken is like neverMirrored, for a cluster that had a namesake. No step of the mirror would have helped, so it advises none.
 func (q *stoppages) nameTaken(to id.Cluster, then string) cause {
-	return blame(nil, "the topic had never been mirrored to %s when %s. Cluster %[1]s has anq.names.BaseName(t.ID) of that name, "+
+	return blame(nil, "the topic had never been mirrored to %s when %s. Cluster %[1]s has another topic of that name, "+
 		"so it refuses a start with INCONSISTENT_TOPIC_ID.", q.name(to), then)
 }
 
