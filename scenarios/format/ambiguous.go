@@ -40,7 +40,7 @@ func (s *Scenario) ambiguity(at Pos, do any) (problem, remedy string) {
 	}
 	for _, tp := range partitionsOrTopics(do) {
 		if topic := tp.asTopic(); !at.Padded && s.hasTopic(topic) {
-			return fmt.Sprintf("is ambiguous: %v is read as partition %d of topic %s, but %s is a topic too",
+			return fmt.Sprintf("%v is read as partition %d of topic %s, but %s is a topic too",
 					tp, tp.Partition, tp.Topic, topic.Topic),
 				fmt.Sprintf("write %v for the topic, or %s for the partition", topic, tp.padded())
 		}
@@ -57,10 +57,10 @@ func (s *Scenario) ambiguousTarget(f faults.Fault) (problem, remedy string) {
 			continue
 		}
 		if s.client(name) == nil {
-			return "is ambiguous: " + name + " is read as the node, but it is a cluster too",
+			return name + " is read as the node, but it is a cluster too",
 				"rename the cluster; write its new name here for the cluster, or keep " + name + " for the node"
 		}
-		return "is ambiguous: " + name + " is read as the client, but it is a cluster too",
+		return name + " is read as the client, but it is a cluster too",
 			"rename the client; keep " + name + " here for the cluster, or write the new name for the client"
 	}
 	return "", ""

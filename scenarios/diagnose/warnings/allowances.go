@@ -25,12 +25,12 @@ func (ls *losses) checkAvoidableLosses() {
 		accepts := losses.AcceptedBy(e.Do, all, ls.run.Checked())
 		accepted := slices.DeleteFunc(slices.Clone(unstated), func(x result.Avoidable) bool { return !accepts(x.Breach) })
 		if len(accepted) > 0 {
-			d := diagnosis{problem: "accepts " + result.DescribeAvoidable(accepted), ruledOutBy: format.NoLoss{}}
+			d := diagnosis{symptom: "accepts " + result.DescribeAvoidable(accepted), ruledOutBy: format.NoLoss{}}
 			d.remedy = "a recovery point objective is only for the lag of a running mirror, so remove that cause"
 			if count, ok := losses.LineThatCounts(accepted[0].Breach, ls.run.Checked()); ok {
 				d = ls.warn.acceptedAtEnd(d, count)
 			}
-			ls.warn.diagnosedHarm(AvoidableLoss, e.Line, e.String(), d)
+			ls.warn.harm(AvoidableLoss, e.Line, e.String(), d)
 		}
 	}
 }
@@ -93,7 +93,7 @@ func (ls *losses) checkUncheckedLosses() {
 		problem += fmt.Sprintf(", and %d more", more)
 	}
 	remedy := fmt.Sprintf("write `expect no-loss except %s` to check everything else", all[i].Do.AppendText(nil))
-	ls.warn.overlooks(&all[i], problem, remedy+ls.orCountAtEnd(first))
+	ls.warn.overlooks(&all[i], plain(problem, remedy+ls.orCountAtEnd(first)))
 }
 
 // checkOwnOffsets warns of the records that a consumer with from= has skipped, if no expectation counts them. A group that skips by
@@ -122,8 +122,8 @@ func (ls *losses) checkOwnOffsets() {
 		}
 		a := x.Step.Do.(*format.Consume)
 		if skips, first := ls.run.Losses().UncheckedSkips(needsNoWarning, a.Client, x.Partition); len(skips) > 0 {
-			ls.warn.untested(CannotFail, x.Step.Line, string(a.AppendText(nil)), "has a skip that no expectation counts: "+skips[0],
-				"add `expect no-loss`"+ls.orCountAtEnd(first))
+			ls.warn.untested(CannotFail, x.Step.Line, string(a.AppendText(nil)), detailed("has a skip that no expectation counts", skips[0],
+				"add `expect no-loss`"+ls.orCountAtEnd(first)))
 		}
 	}
 }
@@ -149,7 +149,8 @@ func (ls *losses) unsettled(x expect.Reader) {
 		who, remedy = "group ", remedy+", or `leave` the group"
 	}
 	ls.warn.untested(CannotFail, 0, who+names.Node(x.Group)+" on "+where,
-		fmt.Sprintf("had no accepted position %v after the last step, so the records that it skips are not counted", expect.SettleLimit), remedy)
+		plain(fmt.Sprintf("had no accepted position %v after the last step, so the records that it skips are not counted", expect.SettleLimit),
+			remedy))
 }
 
 // accept records the lost and skipped records that an exact count includes.

@@ -139,7 +139,7 @@ func (ac *autoCreations) diagnoseAutoCreation(first missingTopic) diagnosis {
 		remedy = "first close the topic's clients (`leave` for a group or a processor, and `fault crash` for any other)"
 	}
 	return diagnosis{
-		problem: "lets " + wording.And(clients) + " ask for the missing " + english.PluralWord(len(topics), "topic ", "topics ") +
+		symptom: "lets " + wording.And(clients) + " ask for the missing " + english.PluralWord(len(topics), "topic ", "topics ") +
 			wording.And(topics) + ". By default, Kafka's brokers then create such a topic with a new id, and no mirror can start on it",
 		remedy: remedy + ". If " + cluster + " has auto.create.topics.enable=false, add `auto-create=false` to its `cluster` line",
 	}

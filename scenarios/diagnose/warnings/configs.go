@@ -106,11 +106,11 @@ func (c *configs) checkMissedConfigs() {
 			kept.Value = record.ConfigText(x.key, got.Number)
 		}
 		d := diagnosis{
-			problem: fmt.Sprintf("is %s after the failover, although %s had changed it to %s",
+			symptom: fmt.Sprintf("is %s after the failover, although %s had changed it to %s",
 				describeConfig(x.key, got.Number, got.Set), c.run.Layout().Names.Cluster(x.source), x.want),
 			remedy: "set it on the copy, or wait for a sync before the stop (no sync copies the removal of a config)",
 		}
-		c.warn.diagnosedHarm(ConfigMissed, 0, fmt.Sprintf("%s of %s on %s", x.key, topic, cluster), c.warn.acceptedAtEnd(d, kept))
+		c.warn.harm(ConfigMissed, 0, fmt.Sprintf("%s of %s on %s", x.key, topic, cluster), c.warn.acceptedAtEnd(d, kept))
 	}
 }
 

@@ -9,24 +9,42 @@ import (
 
 // diagnosis is what a warning says about its statement.
 type diagnosis struct {
-	problem, remedy string
+	symptom, detail string // as in Warning
+	remedy          string
 	finding         string // that causes the problem, or ""
 
 	acceptedBy, ruledOutBy format.Expectation // as in Warning; either may be nil
 }
 
+func plain(symptom, remedy string) diagnosis { return diagnosis{symptom: symptom, remedy: remedy} }
+
+func detailed(symptom, detail, remedy string) diagnosis {
+	return diagnosis{symptom: symptom, detail: detail, remedy: remedy}
+}
+
 // explained returns a diagnosis with the fact and the remedy of an explanation.
-func explained(problem string, why result.Explanation) diagnosis {
-	d := diagnosis{problem: problem, remedy: why.Remedy, finding: why.Finding}
+func explained(symptom string, why result.Explanation) diagnosis {
+	d := diagnosis{symptom: symptom, remedy: why.Remedy, finding: why.Finding}
 	if why.Fact != "" {
-		d.problem += ": " + why.Problem()
+		d.detail = why.Problem()
 	}
 	return d
 }
 
+// withDetail joins the two parts of a problem.
+func withDetail(symptom, detail string) string {
+	if detail == "" {
+		return symptom
+	}
+	return symptom + ": " + detail
+}
+
 func (d diagnosis) warning(class Class, kind Kind, line int, text string) Warning {
-	return Warning{Class: class, Kind: kind, Line: line, Text: text, Problem: d.problem, Remedy: cmp.Or(d.remedy, "no safe remedy is known"),
-		Finding: d.finding, AcceptedBy: d.acceptedBy, RuledOutBy: d.ruledOutBy}
+	return Warning{
+		Class: class, Kind: kind, Line: line, Text: text,
+		Symptom: d.symptom, Detail: d.detail, Problem: withDetail(d.symptom, d.detail), Remedy: cmp.Or(d.remedy, "no safe remedy is known"),
+		Finding: d.finding, AcceptedBy: d.acceptedBy, RuledOutBy: d.ruledOutBy,
+	}
 }
 
 // orAccept adds a clause on how to accept the problem to a remedy, which may be empty. A runbook gets no such clause: its report has the

@@ -22,8 +22,8 @@ func (en *endings) checkMisdirectedCommits() {
 	for _, x := range en.run.Table().Transactions {
 		if x.Error == wire.OK.String() {
 			en.warn.harm(RequestFailed, 0, "commit "+x.Client,
-				fmt.Sprintf("succeeded on %s, but its transaction is on %s, and is not committed", x.RefusedOn, x.Cluster),
-				fmt.Sprintf("write `commit %s on %s`", x.Client, x.Cluster))
+				plain(fmt.Sprintf("succeeded on %s, but its transaction is on %s, and is not committed", x.RefusedOn, x.Cluster),
+					fmt.Sprintf("write `commit %s on %s`", x.Client, x.Cluster)))
 		}
 	}
 }
@@ -43,12 +43,12 @@ func (en *endings) checkHangingTransactions() {
 			count := format.ReportIs{Heading: format.Hanging, TP: en.run.tpOf(at)}
 			count.N = en.run.Checked().Listed(count.Heading, count.TP)
 			d := diagnosis{
-				problem:    fmt.Sprintf("ends with a hanging transaction, which blocks read_committed consumers at offset %d", x.First),
+				symptom:    fmt.Sprintf("ends with a hanging transaction, which blocks read_committed consumers at offset %d", x.First),
 				remedy:     en.warn.orAccept("end with `live` to check that", en.warn.acceptAtEnd(count)),
 				acceptedBy: format.ReportIs{Heading: format.Hanging, TP: count.TP, N: count.N, AtMost: true},
 				ruledOutBy: format.ReportIs{Heading: format.Hanging, TP: count.TP, AtMost: true},
 			}
-			en.warn.diagnosedHarm(HangingTransaction, 0, names.Cluster(x.Cluster)+"/"+names.Partition(report.Partition), d)
+			en.warn.harm(HangingTransaction, 0, names.Cluster(x.Cluster)+"/"+names.Partition(report.Partition), d)
 		}
 	}
 }

@@ -33,11 +33,11 @@ func (ex *expectations) judged(e *format.Expect, skipped bool) {
 		ex.checkOtherClusters(e)
 		ex.earlyCounts.noteEarlyCount(e)
 		if vacuous, why, remedy := ex.vacuousForTopic(e.Do); vacuous {
-			ex.warn.cannotFail(e, "checks nothing: "+why, remedy)
+			ex.warn.cannotFail(e, detailed("checks nothing", why, remedy))
 		}
 	case !ex.run.Seeded():
 		const why = "is skipped, because the file has choose lines or background faults"
-		ex.warn.cannotFail(e, why, "remove `on-schedule calm`")
+		ex.warn.cannotFail(e, plain(why, "remove `on-schedule calm`"))
 	default:
 		ex.skipped = true
 	}
@@ -163,11 +163,12 @@ func (ex *expectations) checkScenario(outcome *runner.Result) {
 	checks := slices.ContainsFunc(s.Expect, func(e format.Expect) bool { return !e.Calm && checksSomething(e) })
 	switch {
 	case len(ex.run.Steps()) == 0:
-		ex.warn.ineffective(CannotFail, 0, "scenario "+s.Name, "has no steps", "add some, such as `produce` and `start`")
+		ex.warn.ineffective(CannotFail, 0, "scenario "+s.Name, plain("has no steps", "add some, such as `produce` and `start`"))
 	case (len(outcome.OutOfScope) > 0) && !slices.ContainsFunc(s.Expect, checksSomething):
-		ex.warn.ineffective(CannotFail, 0, "scenario "+s.Name, "has no expectation for this protocol", "state its outcome with `under`")
+		ex.warn.ineffective(CannotFail, 0, "scenario "+s.Name, plain("has no expectation for this protocol", "state its outcome with `under`"))
 	case ex.skipped && !checks && !ex.run.isRunbook(): // which is checked for harm on every schedule
-		ex.warn.ineffective(CannotFail, 0, "scenario "+s.Name, "has no expectation for a random schedule", "add one without `on-schedule calm`")
+		ex.warn.ineffective(CannotFail, 0, "scenario "+s.Name,
+			plain("has no expectation for a random schedule", "add one without `on-schedule calm`"))
 	}
 }
 

@@ -57,7 +57,7 @@ func (f *failures) warnOfFinalFailure(at place) {
 	if !f.run.Losses().Final && !f.run.livenessInjected {
 		d.remedy = finishTheRun
 	}
-	f.warn.diagnosedHarm(PartitionFailed, 0, where, d)
+	f.warn.harm(PartitionFailed, 0, where, d)
 }
 
 // needsOnlyRecover reports whether a partition has used up its retries, although its source can be reached again.

@@ -54,38 +54,37 @@ func (fs *faultSteps) checkFaults() {
 	healed := layout.HasStep(fs.run, func(*format.Live) bool { return true })
 	injected := slices.DeleteFunc(slices.Clone(fs.uses), func(u *faultUse) bool { return !fs.run.Injected(u.step) })
 	if len(injected) > 0 && !slices.ContainsFunc(injected, func(u *faultUse) bool { return u.Hit }) {
-		fs.warn.ineffective(FaultUnused, 0, InjectedFaults, "had no effect", "run more seeds")
+		fs.warn.ineffective(FaultUnused, 0, InjectedFaults, plain("had no effect", "run more seeds"))
 	}
 	for _, u := range fs.uses {
-		warn := func(kind Kind, problem, remedy string) {
-			fs.warn.ineffective(kind, u.step.Line, u.step.String(), problem, remedy)
-		}
+		warn := func(kind Kind, d diagnosis) { fs.warn.ineffective(kind, u.step.Line, u.step.String(), d) }
 		switch {
 		case fs.run.Injected(u.step):
 		case !u.Triggered && u.step.Do.(*format.Fault).Plan.When.Point == point.None:
-			warn(FaultUnused, "never fired", "end with a `wait` that lasts until it is due")
+			warn(FaultUnused, plain("never fired", "end with a `wait` that lasts until it is due"))
 		case !u.Triggered:
-			warn(FaultUnused, "never fired", "arm it before the step that reaches the failpoint, and check nth= and on=")
+			warn(FaultUnused, plain("never fired", "arm it before the step that reaches the failpoint, and check nth= and on="))
 		case u.LeftDown:
-			warn(FaultUnused, "does not restart nodes that crashed one by one", "heal each node, or use `fault crash CLUSTER`")
+			warn(FaultUnused, plain("does not restart nodes that crashed one by one", "heal each node, or use `fault crash CLUSTER`"))
 		case u.Reconnected:
-			warn(FaultUnfinished, "restarts the node, and also ends its part in a network partition",
-				"give the crash a `for` instead, or heal the links in a step before it")
+			warn(FaultUnfinished, plain("restarts the node, and also ends its part in a network partition",
+				"give the crash a `for` instead, or heal the links in a step before it"))
 		case u.Reversed:
-			warn(FaultUnused, "had no effect: only the opposite direction is cut or delayed", "swap the two ends")
+			warn(FaultUnused, detailed("had no effect", "only the opposite direction is cut or delayed", "swap the two ends"))
 		case !u.Hit && u.Catching:
-			warn(FaultUnused, "caught no message", "put it before the step that sends the message, and check the link, api= and nth=")
+			warn(FaultUnused, plain("caught no message", "put it before the step that sends the message, and check the link, api= and nth="))
 		case !u.Hit && (u.Hosted == nil || !u.Hosted()):
-			warn(FaultUnused, "had no effect: its target was missing, down or not spared", "wait for the target with `until`")
+			warn(FaultUnused, detailed("had no effect", "its target was missing, down or not spared", "wait for the target with `until`"))
 		case u.Refusal != nil && u.Refusal() != wire.OK:
-			warn(FaultUnused, fmt.Sprint("was refused with ", u.Refusal()), "give __mirror_state another in-sync replica")
+			warn(FaultUnused, plain(fmt.Sprint("was refused with ", u.Refusal()), "give __mirror_state another in-sync replica"))
 		case u.Arrives > 0 && u.Arrives >= now:
-			warn(FaultUnfinished, "delayed a message beyond the end of the run", fmt.Sprintf("add `wait %ds`", (u.Arrives-now+recovery)/id.Second))
+			warn(FaultUnfinished, plain("delayed a message beyond the end of the run",
+				fmt.Sprintf("add `wait %ds`", (u.Arrives-now+recovery)/id.Second)))
 		case u.Silenced != nil && *u.Silenced == now:
-			warn(FaultUnfinished, "began when the run ended, so no node has noticed it", "add `wait 1m`")
+			warn(FaultUnfinished, plain("began when the run ended, so no node has noticed it", "add `wait 1m`"))
 		case u.Ends > 0 && u.Ends >= now && !healed:
-			warn(FaultUnfinished, "outlasted the run, so the recovery was not tested",
-				fmt.Sprintf("end with `wait %ds` or `live`", (u.Ends-now+recovery)/id.Second))
+			warn(FaultUnfinished, plain("outlasted the run, so the recovery was not tested",
+				fmt.Sprintf("end with `wait %ds` or `live`", (u.Ends-now+recovery)/id.Second)))
 		}
 	}
 }
@@ -103,7 +102,7 @@ func (fs *faultSteps) observeQuorum(e *event.Event) {
 	for _, u := range slices.Backward(fs.uses) {
 		if fs.removesVoter(u, cluster) && !fs.run.Injected(u.step) {
 			fs.warn.unmodelled(format.TwoControllers, u.step.Line, u.step.String(), diagnosis{
-				problem: "leaves one of the two controllers of " + cluster.Name + ", which goes on here, whereas Kafka would have no quorum",
+				symptom: "leaves one of the two controllers of " + cluster.Name + ", which goes on here, whereas Kafka would have no quorum",
 				remedy:  "give the cluster `controllers=3`",
 			})
 			return

@@ -74,8 +74,8 @@ func (fl *filters) checkEntries(line int, statement string, f filterEntries, mea
 			continue
 		}
 		if i := slices.IndexFunc(f.of.names, func(name string) bool { return meantFor(name, entry) }); i >= 0 {
-			fl.warn.ineffective(StepUnused, line, statement, fmt.Sprintf("%s no %s by %s", f.verb, f.of.noun, entry),
-				fmt.Sprintf("to match %s, spell it exactly and without quotes", f.of.names[i]))
+			fl.warn.ineffective(StepUnused, line, statement, plain(fmt.Sprintf("%s no %s by %s", f.verb, f.of.noun, entry),
+				fmt.Sprintf("to match %s, spell it exactly and without quotes", f.of.names[i])))
 		}
 	}
 }
@@ -149,7 +149,7 @@ func (fl *filters) checkTopicFilters() {
 			continue
 		}
 		warn := func(problem, remedy string) {
-			fl.warn.ineffective(StepUnused, due.Step.Line, string(a.AppendText(nil)), problem, remedy)
+			fl.warn.ineffective(StepUnused, due.Step.Line, string(a.AppendText(nil)), plain(problem, remedy))
 		}
 		ofStep := func(x layout.Exclusion) bool {
 			return x.Mirror == a.Mirror && !layout.PassesTopic(true, a.Patterns, x.Topic)

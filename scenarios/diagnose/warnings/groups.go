@@ -173,9 +173,9 @@ func (g *groups) rejoinedInDrill(m member) bool {
 func (g *groups) checkGroups() {
 	for _, x := range g.resets {
 		g.warn.harm(DefaultReset, x.step.Line, x.step.String(),
-			"had no usable committed offset, and reset to earliest by default; Java's default is latest, which would have skipped "+
+			plain("had no usable committed offset, and reset to earliest by default; Java's default is latest, which would have skipped "+
 				ledger.Several(x.unread, "record", "records"),
-			"add your consumer's auto.offset.reset, as reset=latest or reset=earliest")
+				"add your consumer's auto.offset.reset, as reset=latest or reset=earliest"))
 	}
 	g.endMembers(func(member) bool { return true })
 	for _, m := range g.rejoined {
@@ -184,8 +184,8 @@ func (g *groups) checkGroups() {
 		}
 		group, cluster := g.run.Layout().Names.Node(m.group), g.run.Layout().Names.Cluster(m.cluster)
 		g.warn.harm(MemberRejoined, m.step.Line, m.step.String(),
-			fmt.Sprintf("was still running after the group had moved, so the old member of %s rejoined on %s: "+
-				"it reads there as well, and no sync updates its offsets", group, cluster),
-			fmt.Sprintf("add `leave %s on %s` before the group moves or, if %[2]s is down then, `fault crash %[1]s for 1s`", group, cluster))
+			detailed(fmt.Sprintf("was still running after the group had moved, so the old member of %s rejoined on %s", group, cluster),
+				"it reads there as well, and no sync updates its offsets",
+				fmt.Sprintf("add `leave %s on %s` before the group moves or, if %[2]s is down then, `fault crash %[1]s for 1s`", group, cluster)))
 	}
 }

@@ -29,12 +29,7 @@ func (w Warning) repeats(earlier Warning) bool {
 func (w Warning) stands() bool { return w.Class == Harm || w.Class == Untested }
 
 // harm warns of something that went wrong in the run.
-func (l *list) harm(kind Kind, line int, text, problem, remedy string) {
-	l.diagnosedHarm(kind, line, text, diagnosis{problem: problem, remedy: remedy})
-}
-
-// diagnosedHarm is like harm, and keeps the finding and the lines of d.
-func (l *list) diagnosedHarm(kind Kind, line int, text string, d diagnosis) {
+func (l *list) harm(kind Kind, line int, text string, d diagnosis) {
 	w := d.warning(Harm, kind, line, text)
 	if slices.Contains(format.NamedHarms(), string(kind)) {
 		w.Excuse, w.RuledOutBy = string(kind), cmp.Or[format.Expectation](w.RuledOutBy, format.NoHarm{Kind: string(kind)})
@@ -43,8 +38,8 @@ func (l *list) diagnosedHarm(kind Kind, line int, text string, d diagnosis) {
 }
 
 // untested warns of something that the run could not judge.
-func (l *list) untested(kind Kind, line int, text, problem, remedy string) {
-	l.add(Warning{Class: Untested, Kind: kind, Line: line, Text: text, Problem: problem, Remedy: remedy})
+func (l *list) untested(kind Kind, line int, text string, d diagnosis) {
+	l.add(d.warning(Untested, kind, line, text))
 }
 
 // unmodelled warns of a step that works in the model, and not on real brokers. name is its kind, as `expect excused` spells it.
@@ -55,8 +50,8 @@ func (l *list) unmodelled(name string, line int, text string, d diagnosis) {
 }
 
 // ineffective warns of a statement that applies to every schedule, and tested nothing in this run.
-func (l *list) ineffective(kind Kind, line int, text, problem, remedy string) {
-	l.add(Warning{Class: Ineffective, Kind: kind, Line: line, Text: text, Problem: problem, Remedy: remedy})
+func (l *list) ineffective(kind Kind, line int, text string, d diagnosis) {
+	l.add(d.warning(Ineffective, kind, line, text))
 }
 
 // withdrawIneffective removes the warnings that a statement tested nothing, so that a more exact one can take their place.
@@ -65,28 +60,29 @@ func (l *list) withdrawIneffective(line int, text string) {
 }
 
 // cannotFail warns of an expectation that tested nothing in this run.
-func (l *list) cannotFail(e *format.Expect, problem, remedy string) {
+func (l *list) cannotFail(e *format.Expect, d diagnosis) {
 	class := Ineffective
 	if e.Calm {
 		class = IneffectiveOnItsSchedule
 	}
-	l.add(Warning{Class: class, Kind: CannotFail, Line: e.Line, Text: e.String(), Problem: problem, Remedy: remedy})
+	l.add(d.warning(class, CannotFail, e.Line, e.String()))
 }
 
 // overlooks warns of an expectation that was met although it leaves out a part of the run.
-func (l *list) overlooks(e *format.Expect, problem, remedy string) {
-	l.untested(CannotFail, e.Line, e.String(), problem, remedy)
+func (l *list) overlooks(e *format.Expect, d diagnosis) {
+	l.untested(CannotFail, e.Line, e.String(), d)
 }
 
 // stepUnused warns that the current step had no effect. The user cannot act on a step that was injected, so that gets no warning.
-func (l *list) stepUnused(problem, remedy string) {
+func (l *list) stepUnused(d diagnosis) {
 	if step := l.run.Current(); !l.run.Injected(step) {
-		l.ineffective(StepUnused, step.Line, step.String(), problem, remedy)
+		l.ineffective(StepUnused, step.Line, step.String(), d)
 	}
 }
 
-func (l *list) notModelled(name, problem, remedy string) {
+// notModelled is like unmodelled for the current step.
+func (l *list) notModelled(name string, d diagnosis) {
 	if step := l.run.Current(); step != nil {
-		l.unmodelled(name, step.Line, step.String(), diagnosis{problem: problem, remedy: remedy})
+		l.unmodelled(name, step.Line, step.String(), d)
 	}
 }

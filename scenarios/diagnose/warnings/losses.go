@@ -21,7 +21,7 @@ func (ls *losses) checkLosses() {
 			for len(records) > 0 {
 				n := consecutive(records)
 				first, last := records[0], records[n-1]
-				ls.warn.harm(kind, 0, where(first)+" "+expect.OffsetRange(first.Offset, last.Offset), problem, remedy(last))
+				ls.warn.harm(kind, 0, where(first)+" "+expect.OffsetRange(first.Offset, last.Offset), plain(problem, remedy(last)))
 				records = records[n:]
 			}
 		}
@@ -29,7 +29,7 @@ func (ls *losses) checkLosses() {
 		retainMarkers := func(ledger.LostRecord) string { return retainLonger }
 		for _, x := range ls.unacceptedOf(&report, ledger.LossUndeleted) {
 			ls.warn.harm(TombstoneExpired, 0, fmt.Sprintf("%s key=%d", where(x), x.Key),
-				"survives on a replica, because its tombstone expired before it was copied", retainLonger)
+				plain("survives on a replica, because its tombstone expired before it was copied", retainLonger))
 		}
 		warnRanges(DeletionUndone, report.Returned, "came back after DeleteRecords had succeeded", deleteAgain)
 		warnRanges(MarkerExpired, report.Unaborted,

@@ -23,7 +23,7 @@ func (ex *expectations) checkNoLoss() {
 			continue
 		}
 		if noLoss && !slices.ContainsFunc(ex.run.Losses().Reports(x), func(report ledger.LossReport) bool { return report.Promised > 0 }) {
-			ex.warn.cannotFail(&e, "checks nothing: no record was acknowledged", "add `produce`, and commit a transaction")
+			ex.warn.cannotFail(&e, detailed("checks nothing", "no record was acknowledged", "add `produce`, and commit a transaction"))
 		}
 		var topics []string
 		for _, topic := range ex.leftBehind(x) {
@@ -31,8 +31,8 @@ func (ex *expectations) checkNoLoss() {
 		}
 		if len(topics) > 0 {
 			ex.warn.overlooks(&e,
-				"does not count the records of "+strings.Join(topics, ", ")+", which were never mirrored although another topic failed over",
-				"mirror every topic, or name the topics that must survive in the expectation")
+				plain("does not count the records of "+strings.Join(topics, ", ")+", which were never mirrored although another topic failed over",
+					"mirror every topic, or name the topics that must survive in the expectation"))
 		}
 	}
 }
@@ -102,8 +102,8 @@ func (ex *expectations) checkOtherClusters(e *format.Expect) {
 			other.Cluster = cluster.Name
 			stated := func(x format.ReportIs) bool { return x.Heading == count.Heading && x.TP == other }
 			if n := ex.run.Checked().Listed(count.Heading, other); n > 0 && !expectsOfPartition(ex.run, stated) {
-				ex.warn.overlooks(e, fmt.Sprintf("checks nothing: the count is %d on %s", n, cluster.Name),
-					fmt.Sprintf("expect `%v` of %v", count.Heading, other))
+				ex.warn.overlooks(e, detailed("checks nothing", fmt.Sprintf("the count is %d on %s", n, cluster.Name),
+					fmt.Sprintf("expect `%v` of %v", count.Heading, other)))
 			}
 		}
 	}
@@ -163,8 +163,8 @@ func (ex *expectations) checkTopicsLeftBehind() {
 		return
 	}
 	for _, topic := range ex.leftBehind(format.NoLoss{}) {
-		ex.warn.untested(CannotFail, 0, topic.String(), "was never mirrored, although another topic failed over",
-			fmt.Sprintf("mirror it or, if it is meant to stay, end with `production %s on %s`", topic.Topic, topic.Cluster))
+		ex.warn.untested(CannotFail, 0, topic.String(), plain("was never mirrored, although another topic failed over",
+			fmt.Sprintf("mirror it or, if it is meant to stay, end with `production %s on %s`", topic.Topic, topic.Cluster)))
 	}
 }
 
@@ -185,7 +185,7 @@ func (ex *expectations) checkAllowances() {
 				continue
 			}
 			if vacuous, why, remedy := ex.vacuousLossBound(format.ReportIs{TP: a.TP, N: a.N, AtMost: true}); vacuous {
-				ex.warn.cannotFail(&e, fmt.Sprintf("cannot exceed `%v`: %s", a, why), remedy)
+				ex.warn.cannotFail(&e, detailed(fmt.Sprintf("cannot exceed `%v`", a), why, remedy))
 			}
 		}
 	}

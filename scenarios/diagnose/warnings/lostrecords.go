@@ -29,15 +29,15 @@ func (ls *losses) checkLostRecords() {
 		return
 	}
 	losses := ls.run.Losses().Describe(unaccepted)
-	d := diagnosis{problem: "has lost or skipped records that no line accepts: " + losses[0], remedy: "remove the cause of the loss"}
+	d := detailed("has lost or skipped records that no line accepts", losses[0], "remove the cause of the loss")
 	if more := len(losses) - 1; more > 0 {
-		d.problem += fmt.Sprintf(", and %d more", more)
+		d.detail += fmt.Sprintf(", and %d more", more)
 	}
 	d.ruledOutBy = format.NoLoss{}
 	if line, ok := ls.run.Losses().LineThatAllowsAll(); ok {
 		d.acceptedBy = line
 	}
-	ls.warn.diagnosedHarm(RecordsLost, 0, "scenario "+ls.run.Layout().Scenario.Name, d)
+	ls.warn.harm(RecordsLost, 0, "scenario "+ls.run.Layout().Scenario.Name, d)
 }
 
 // isAccepted reports whether a line accepts b. A line that this schedule skips accepts its categories, whatever its numbers are.

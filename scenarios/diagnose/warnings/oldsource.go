@@ -95,7 +95,7 @@ func (g *groups) warnLeftBehind(members []member) {
 	m, names := members[0], g.run.Layout().Names
 	problem := fmt.Sprintf("leaves %s on %s after the failover, so it %s",
 		names.Node(m.group), names.Cluster(m.cluster), describeMissed(missed, read, wording.And(topics)))
-	g.warn.harm(MemberRejoined, m.step.Line, m.step.String(), problem, g.moveOrRetire(m))
+	g.warn.harm(MemberRejoined, m.step.Line, m.step.String(), plain(problem, g.moveOrRetire(m)))
 }
 
 // describeMissed says what a group does not get. Of the records that its members miss, it has read some on another cluster.

@@ -38,7 +38,7 @@ func (o *outages) checkUnwritableTopics(warned []string) (unwritable []string) {
 		if slices.ContainsFunc(outages, func(x finalOutage) bool { return o.accepted[x] }) {
 			continue
 		}
-		o.warn.diagnosedHarm(EndsUnwritable, 0, topic.Name, o.diagnoseOutage(topic, outages))
+		o.warn.harm(EndsUnwritable, 0, topic.Name, o.diagnoseOutage(topic, outages))
 		unwritable = append(unwritable, topic.Name)
 	}
 	return unwritable

@@ -93,8 +93,8 @@ func (p *patternStops) checkPatternStops() {
 		}
 		matching := p.topicsMatching(stop)
 		if !slices.ContainsFunc(matching, func(x topicIntent) bool { return x.wasStoppedSince(sentAt) }) {
-			p.warn.untested(StepUnused, call.Step.Line, call.Step.String(), "failed over no topic: its mirror stopped none that matches",
-				p.remedyForPatternStop(matching))
+			p.warn.untested(StepUnused, call.Step.Line, call.Step.String(), detailed("failed over no topic", "its mirror stopped none that matches",
+				p.remedyForPatternStop(matching)))
 		}
 	}
 }

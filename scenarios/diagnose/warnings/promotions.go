@@ -26,7 +26,7 @@ func (o *outages) checkPromotedPartitions(warned []string) {
 		if o.run.hadFault() {
 			remedy = "if a fault is the cause, end it; " + remedy
 		}
-		o.warn.harm(EndsUnwritable, 0, tp.String(), "takes no writes, although production ends there", remedy)
+		o.warn.harm(EndsUnwritable, 0, tp.String(), plain("takes no writes, although production ends there", remedy))
 	}
 }
 
@@ -60,7 +60,7 @@ func (o *outages) checkUnfinishedStops(warned []string) (unfinished []string) {
 			}
 			d := explained("was asked to stop mirroring, but is still read-only when the run ends", o.whyUnwritable(at))
 			d = o.warn.acceptedAtEnd(d, stateLine(tp, o.run.Ledger().State(c, at.partition)))
-			o.warn.diagnosedHarm(EndsUnwritable, 0, tp.Cluster+"/"+tp.Topic, d)
+			o.warn.harm(EndsUnwritable, 0, tp.Cluster+"/"+tp.Topic, d)
 			unfinished = append(unfinished, tp.Topic)
 		}
 	}
@@ -106,7 +106,7 @@ func (o *outages) checkNamedProduction() (readOnly []string) {
 			}
 			if named.On == names.Cluster(c) && !o.accepted[finalOutage{topic, c}] {
 				problem := fmt.Sprintf("sends no request, and %s/%s is still a read-only copy when the run ends", named.On, topic)
-				o.warn.harm(EndsUnwritable, due.Step.Line, due.Step.String(), problem, remedy)
+				o.warn.harm(EndsUnwritable, due.Step.Line, due.Step.String(), plain(problem, remedy))
 				readOnly = append(readOnly, topic)
 			}
 			break

@@ -107,8 +107,8 @@ func (rp *repeats) repetitions() (all []repetition) {
 }
 
 func (rp *repeats) warnOfDuplicates(x *repeatsInTopic) {
-	rp.warn.diagnosedHarm(Duplicates, 0, x.topic.Cluster+"/"+x.topic.Topic, diagnosis{
-		problem:    "has " + ledger.Several(x.total, "record", "records") + " twice, written before a failover and again after it",
+	rp.warn.harm(Duplicates, 0, x.topic.Cluster+"/"+x.topic.Topic, diagnosis{
+		symptom:    "has " + ledger.Several(x.total, "record", "records") + " twice, written before a failover and again after it",
 		remedy:     "let the producer's writes finish before the failover",
 		acceptedBy: format.ReportIs{Heading: format.Duplicates, TP: x.topic, N: x.total, AtMost: true},
 		ruledOutBy: format.ReportIs{Heading: format.Duplicates, TP: x.topic, AtMost: true},
@@ -124,7 +124,7 @@ func (rp *repeats) warnOfRereading(x *repeatsInTopic) {
 	}
 	records := ledger.Several(x.total, "record", "records")
 	d := diagnosis{
-		problem:    fmt.Sprintf("makes %s read %s of %s/%s again", group, records, x.topic.Cluster, x.topic.Topic),
+		symptom:    fmt.Sprintf("makes %s read %s of %s/%s again", group, records, x.topic.Cluster, x.topic.Topic),
 		remedy:     result.WhyReadAgain(rp.run.Timeline(), offsets),
 		acceptedBy: format.GroupReadIs{Client: group, TP: x.topic, N: x.total, AtMost: true},
 		ruledOutBy: format.GroupReadIs{Client: group, TP: x.topic, AtMost: true},

@@ -24,28 +24,28 @@ func (rq *requests) checkRequests(outcome *runner.Result) {
 	for _, x := range outcome.Refused {
 		d := rq.diagnose(x)
 		d.acceptedBy, d.ruledOutBy = format.ErrorIs{Step: x.Step, Code: x.Code}, format.ErrorIs{Step: x.Step, Code: wire.OK}
-		rq.warn.diagnosedHarm(RequestFailed, x.Line, x.Text, d)
+		rq.warn.harm(RequestFailed, x.Line, x.Text, d)
 	}
 	for _, pt := range rq.run.Ledger().Parts {
 		for c, cp := range pt.In {
 			if cp.Reassigning {
-				rq.warn.ineffective(StepUnused, 0, "reassign "+rq.run.Ledger().Where(pt, id.Cluster(c)), "never completed",
-					"every added replica must join the ISR, even one that a later reassignment has removed again")
+				rq.warn.ineffective(StepUnused, 0, "reassign "+rq.run.Ledger().Where(pt, id.Cluster(c)), plain("never completed",
+					"every added replica must join the ISR, even one that a later reassignment has removed again"))
 			}
 		}
 	}
 	for ticket, x := range rq.run.Calls().All() {
 		if _, done := rq.run.Calls().Waiting(ticket); x.Step != nil && !done {
 			request := string(x.Step.Do.AppendText(nil))
-			rq.warn.harm(RequestFailed, x.Step.Line, request, "got no response", "send it while its client is up, and wait for it")
+			rq.warn.harm(RequestFailed, x.Step.Line, request, plain("got no response", "send it while its client is up, and wait for it"))
 		}
 	}
 }
 
 func (rq *requests) checkUnanswered(outcome *runner.Result) {
 	for _, x := range outcome.Unanswered {
-		rq.warn.harm(RequestFailed, x.Line, x.Text, "had no response when the run ended",
-			"wait for its result, and end the faults that block it")
+		rq.warn.harm(RequestFailed, x.Line, x.Text, plain("had no response when the run ended",
+			"wait for its result, and end the faults that block it"))
 	}
 }
 
@@ -57,18 +57,14 @@ func (rq *requests) diagnose(x calls.Refusal) diagnosis {
 	}
 	switch {
 	case rq.run.Timeline().Requests.TookEffect(x):
-		return diagnosis{problem: fmt.Sprint("took effect, but its response was lost and the retry failed with ", x.Code),
+		return diagnosis{symptom: fmt.Sprint("took effect, but its response was lost and the retry failed with ", x.Code),
 			remedy: rq.warn.orAccept("", accept)}
 	case x.Code == wire.RequestTimedOut:
-		problem := "timed out, so its outcome is unknown"
-		if fact := rq.run.Situations().WhyRefused(x).Fact; fact != "" {
-			problem += ": " + fact
-		}
 		remedy := "end the fault or create the partition that it waits for"
 		if rq.setbacks.wasUnderAFault(x.Line) {
 			remedy = "if it waits for a fault, end that fault before this step"
 		}
-		return diagnosis{problem: problem, remedy: rq.warn.orAccept(remedy, accept)}
+		return detailed("timed out, so its outcome is unknown", rq.run.Situations().WhyRefused(x).Fact, rq.warn.orAccept(remedy, accept))
 	}
 	line := fmt.Sprintf("`expect error last=%v`", x.Code)
 	if rq.run.Seeded() { // other schedules may get another result
@@ -119,8 +115,8 @@ func (rq *requests) checkConsumers() {
 			continue
 		}
 		accept := fmt.Sprintf("end the scenario with `expect error %d=%v`", x.Number, x.Code)
-		rq.warn.diagnosedHarm(RequestFailed, x.Step.Line, string(x.Step.Do.AppendText(nil)), diagnosis{
-			problem:    fmt.Sprintf("stopped with %v on %s, and reads no more there", x.Code, rq.run.Layout().Names.Partition(x.Partition)),
+		rq.warn.harm(RequestFailed, x.Step.Line, string(x.Step.Do.AppendText(nil)), diagnosis{
+			symptom:    fmt.Sprintf("stopped with %v on %s, and reads no more there", x.Code, rq.run.Layout().Names.Partition(x.Partition)),
 			remedy:     rq.warn.orAccept(remedyForStop(x.Step.Do, x.Code), accept),
 			acceptedBy: format.ErrorIs{Step: x.Number, Code: x.Code},
 		})

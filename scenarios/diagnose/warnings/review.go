@@ -153,17 +153,17 @@ func (r *Review) Step(note runner.Note) {
 		r.acceptance.stepCompleted()
 	case runner.StepTimedOut:
 		if n.GoesOn {
-			r.warn.stepUnused("timed out: "+n.Found, "allow more time, or use `wait` if that is intended")
+			r.warn.stepUnused(detailed("timed out", n.Found, "allow more time, or use `wait` if that is intended"))
 		} else {
 			r.setbacks.stepTimedOut(r.run.Current())
 		}
 	case runner.StepIneffective:
-		r.warn.stepUnused(n.Problem, n.Remedy)
+		r.warn.stepUnused(plain(n.Problem, n.Remedy))
 	case runner.Assigned:
 		r.assigned(n.Client, n.Partitions)
 	case runner.TopicMissing:
 		r.autoCreations.clientNeeds(n.Client, n.Topic)
-		r.warn.stepUnused("starts nothing, because "+n.Topic.Topic+" does not exist there", "first create it, or wait for its mirror")
+		r.warn.stepUnused(plain("starts nothing, because "+n.Topic.Topic+" does not exist there", "first create it, or wait for its mirror"))
 	case runner.FaultArmed:
 		r.faults.uses = append(r.faults.uses, &faultUse{r.run.Current(), n.Use})
 	case runner.FaultApplied:

@@ -8,12 +8,12 @@ import (
 
 func TestNoWarningHidesHarm(t *testing.T) {
 	var l list
-	l.ineffective(FaultUnused, 3, "fault crash a0", "first", "")
-	l.ineffective(FaultUnfinished, 3, "fault crash a0", "second", "")
-	l.ineffective(CannotFail, 4, "expect no-loss", "another line", "")
-	l.harm(CannotFail, 4, "expect no-loss", "harm", "")
-	l.harm(CannotFail, 4, "expect no-loss", "more of that kind", "")
-	l.harm(AvoidableLoss, 4, "expect no-loss", "another kind", "")
+	l.ineffective(FaultUnused, 3, "fault crash a0", plain("first", ""))
+	l.ineffective(FaultUnfinished, 3, "fault crash a0", plain("second", ""))
+	l.ineffective(CannotFail, 4, "expect no-loss", plain("another line", ""))
+	l.harm(CannotFail, 4, "expect no-loss", plain("harm", ""))
+	l.harm(CannotFail, 4, "expect no-loss", plain("more of that kind", ""))
+	l.harm(AvoidableLoss, 4, "expect no-loss", plain("another kind", ""))
 	var got []string
 	for _, w := range l.warnings {
 		got = append(got, w.Problem)

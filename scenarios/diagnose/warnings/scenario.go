@@ -21,7 +21,7 @@ type scenario struct {
 func (sc *scenario) checkNames() {
 	for _, x := range sc.run.Layout().Scenario.Ambiguities() {
 		sc.warn.withdrawIneffective(x.Line, x.Statement)
-		sc.warn.ineffective(AmbiguousName, x.Line, x.Statement, x.Problem, x.Remedy)
+		sc.warn.ineffective(AmbiguousName, x.Line, x.Statement, detailed("is ambiguous", x.Problem, x.Remedy))
 	}
 }
 
@@ -30,10 +30,10 @@ func (sc *scenario) checkChoices(outcome *runner.Result) {
 	if outcome.Unused == 0 || sc.run.Seeded() {
 		return
 	}
-	for _, d := range sc.run.Layout().Scenario.Schedule {
-		if !slices.Contains(outcome.Deviations, d) {
-			sc.warn.add(Warning{Class: IneffectiveOnItsSchedule, Kind: ChoiceUnused, Text: fmt.Sprint("choose ", d),
-				Problem: "never applied", Remedy: "remove it, or minimize the failure again"})
+	for _, choice := range sc.run.Layout().Scenario.Schedule {
+		if !slices.Contains(outcome.Deviations, choice) {
+			d := plain("never applied", "remove it, or minimize the failure again")
+			sc.warn.add(d.warning(IneffectiveOnItsSchedule, ChoiceUnused, 0, fmt.Sprint("choose ", choice)))
 			return // the later ones usually follow from the first
 		}
 	}
@@ -49,10 +49,10 @@ func (sc *scenario) checkHolds(outcome *runner.Result) {
 		i := slices.IndexFunc(outcome.Verdicts, func(v property.Verdict) bool { return v.Property == holds.Property })
 		switch {
 		case i < 0 || outcome.Verdicts[i].Status == property.NotExercised:
-			sc.warn.cannotFail(&e, "checks nothing: the property was not exercised",
-				"add steps that exercise it (`live`, for a liveness property)")
+			sc.warn.cannotFail(&e, detailed("checks nothing", "the property was not exercised",
+				"add steps that exercise it (`live`, for a liveness property)"))
 		case outcome.Verdicts[i].Status == property.NotPromised:
-			sc.warn.overlooks(&e, "was excused: "+outcome.Verdicts[i].Why, "remove that fault or this line")
+			sc.warn.overlooks(&e, detailed("was excused", outcome.Verdicts[i].Why, "remove that fault or this line"))
 		}
 	}
 }
@@ -67,8 +67,8 @@ func (sc *scenario) checkExcuses(outcome *runner.Result) {
 		expected = append(expected, names...)
 		onlyProperties := !slices.ContainsFunc(names, func(name string) bool { return !slices.Contains(format.Properties(), name) })
 		if onlyProperties && !sc.run.isRunbook() && len(excused) == 0 && !sc.run.faultRemovedData() {
-			const why = "is unused: no fault removed committed data"
-			sc.warn.cannotFail(e, why, "check the timing of the fault, or remove the line")
+			sc.warn.cannotFail(e, detailed("is unused", "no fault removed committed data",
+				"check the timing of the fault, or remove the line"))
 		}
 	}
 	if slices.Contains(expected, property.Durability.String()) { // the same damage excuses these, and older scenarios cannot name them
@@ -80,7 +80,7 @@ func (sc *scenario) checkExcuses(outcome *runner.Result) {
 		}
 	}
 	if list := strings.Join(unexpected, ","); list != "" {
-		d := diagnosis{problem: "passed only because it was excused", acceptedBy: format.Excused{Properties: unexpected}}
+		d := diagnosis{symptom: "passed only because it was excused", acceptedBy: format.Excused{Properties: unexpected}}
 		d.remedy = sc.warn.orAccept("remove the fault that is outside the fault model", "add `expect excused "+list+"` if it is intended")
 		sc.warn.add(d.warning(Untested, PropertyExcused, 0, list))
 	}
@@ -94,7 +94,7 @@ func (sc *scenario) checkJulySteps() {
 		}
 		sc.run.remarks.JulyWarned = append(sc.run.remarks.JulyWarned, x.Name)
 		sc.warn.unmodelled(x.Name, x.Step.Line, x.Step.String(), diagnosis{
-			problem: "works only in the model. " + strings.TrimSuffix(x.Note, "."),
+			symptom: "works only in the model. " + strings.TrimSuffix(x.Note, "."),
 			remedy:  "see docs/runbook-reference.md#steps-that-fail-on-the-july-build",
 		})
 	}

@@ -55,10 +55,10 @@ func (p *processors) checkStalledProcessors() {
 			continue
 		}
 		if _, ok := x.Step.Do.(*format.Process); ok {
-			problem := fmt.Sprintf("cannot write its results: its last %d transactions failed, the first with %v",
+			detail := fmt.Sprintf("its last %d transactions failed, the first with %v",
 				p.streaks[i].count, p.streaks[i].first)
-			p.warn.harm(RequestFailed, x.Step.Line, string(x.Step.Do.AppendText(nil)), problem,
-				"keep its output topics writable, or `leave` the processor")
+			p.warn.harm(RequestFailed, x.Step.Line, string(x.Step.Do.AppendText(nil)), detailed("cannot write its results", detail,
+				"keep its output topics writable, or `leave` the processor"))
 		}
 	}
 }

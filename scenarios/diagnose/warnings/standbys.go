@@ -51,12 +51,12 @@ func (f *failures) standstillAt(at place) (_ record.State, still bool) {
 
 func (f *failures) warnOfStandstill(at place, state record.State) {
 	tp := f.run.tpOf(at)
-	kind, d := PartitionPaused, diagnosis{problem: "ends PAUSED, so the standby gets no new records", remedy: "add a `resume` of the topic"}
+	kind, d := PartitionPaused, diagnosis{symptom: "ends PAUSED, so the standby gets no new records", remedy: "add a `resume` of the topic"}
 	if state == record.Failed {
 		why := obstacles.Explain(obstacles.EndHealthy, f.run.Situations().OfPartition(at.cluster, at.partition))
 		kind, d = PartitionFailed, explained("ends failed, so the standby gets no new records", why)
 	}
-	f.warn.diagnosedHarm(kind, 0, tp.Cluster+"/"+tp.Topic, f.warn.acceptedAtEnd(d, stateLine(tp, state)))
+	f.warn.harm(kind, 0, tp.Cluster+"/"+tp.Topic, f.warn.acceptedAtEnd(d, stateLine(tp, state)))
 }
 
 // acceptStandstill records the standstill that a line after the last step shows. An earlier line shows none: the runbook goes on from

@@ -1,8 +1,6 @@
 package warnings
 
 import (
-	"fmt"
-
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -39,9 +37,9 @@ func (s *switchedProducers) producerInitialized(producer id.Node, on id.Cluster)
 	}
 	if before, running := s.initialized[producer]; running && before != on {
 		s.warn.notModelled(format.SwitchedProducer,
-			fmt.Sprintf("would not work on Kafka, because %s was not restarted: it keeps writing to %s, "+
-				"and once that is dead, fails with a fatal INVALID_PRODUCER_ID_MAPPING", names.Node(producer), names.Cluster(before)),
-			result.UseClientOn(names.Cluster(on))+", which stands for a new producer")
+			detailed("would not work on Kafka, because "+names.Node(producer)+" was not restarted",
+				"it keeps writing to "+names.Cluster(before)+", and once that is dead, fails with a fatal INVALID_PRODUCER_ID_MAPPING",
+				result.UseClientOn(names.Cluster(on))+", which stands for a new producer"))
 	}
 	s.initialized[producer] = on
 }

@@ -134,8 +134,8 @@ func (tx *transactions) checkTransactionalIDs() {
 			}
 		}
 		tx.warn.harm(TransactionalIDBlocked, first.start.Line, first.start.String(),
-			"leaves a transaction to end on a read-only partition, which on the prototype blocks its transactional id until the topic is "+
-				"writable and the coordinator has restarted: "+strings.Join(ids, ", "),
-			"end the transaction before this step, or wait until it has timed out, and begin none while the topic is mirrored")
+			detailed("leaves a transaction to end on a read-only partition, which on the prototype blocks its transactional id until the topic is "+
+				"writable and the coordinator has restarted", strings.Join(ids, ", "),
+				"end the transaction before this step, or wait until it has timed out, and begin none while the topic is mirrored"))
 	}
 }

@@ -83,7 +83,7 @@ func (ec *earlyCounts) checkEarlyCounts() {
 		if len(lines) > 1 {
 			remedy += ", and such a line for each other partition"
 		}
-		ec.warn.cannotFail(count.line, "checks nothing: the mirror has not aligned its log yet", remedy)
+		ec.warn.cannotFail(count.line, detailed("checks nothing", "the mirror has not aligned its log yet", remedy))
 	}
 }
 

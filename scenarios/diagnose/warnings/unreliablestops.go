@@ -187,7 +187,7 @@ func (u *unreliableStops) checkUnreliableStops() {
 		warns := u.run.isRunbook() || name == format.DeadSourceStop && u.run.expectsNoLoss()
 		switch {
 		case !warns || u.run.isExcused(name):
-			u.run.note(x.subject() + " " + d.problem + ".")
+			u.run.note(x.subject() + " " + withDetail(d.symptom, d.detail) + ".")
 		case x.step == nil:
 			u.warn.unmodelled(name, 0, "the "+string(x.kind), d)
 		default:

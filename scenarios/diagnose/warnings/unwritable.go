@@ -19,7 +19,7 @@ const finishTheRun = "the run was cut short, so correct the cause of that first"
 func (o *outages) diagnoseOutage(topic result.Topic, outages []finalOutage) diagnosis {
 	const problem = "accepts no writes in production when the run ends"
 	if !o.run.Losses().Final {
-		return diagnosis{problem: problem, remedy: finishTheRun}
+		return diagnosis{symptom: problem, remedy: finishTheRun}
 	}
 	d := explained(problem, o.whyProductionIsUnwritable(topic))
 	if line := o.lineThatShows(topic, outages); line != nil {

@@ -3,7 +3,6 @@ package warnings
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"mirrorsim/scenarios/format"
 )
@@ -68,14 +67,17 @@ const (
 // Warning is harm that no line of the scenario accepts, or something that the run did not test.
 type Warning struct {
 	Kind    Kind    `json:"kind"`
-	Line    int     `json:"line"` // 0 if unknown
-	Text    string  `json:"text"` // the statement, or the excused properties
-	Problem string  `json:"problem"`
+	Line    int     `json:"line"`    // 0 if unknown
+	Text    string  `json:"text"`    // the statement, or the excused properties
+	Problem string  `json:"problem"` // Symptom, followed by Detail
 	Remedy  string  `json:"remedy"`
 	Seed    *uint64 `json:"seed,omitempty"`   // of several runs: the first seed that shows it, unless the default schedule does
 	Fails   bool    `json:"fails,omitempty"`  // it is harm that fails the run
 	Excuse  string  `json:"excuse,omitempty"` // the name with which `expect excused` accepts it
 	Finding string  `json:"-"`                // the name of the finding that Problem gives as the cause, or ""
+
+	Symptom string `json:"-"` // what is wrong with the statement
+	Detail  string `json:"-"` // the facts behind that, or ""
 
 	Class      Class              `json:"-"`
 	AcceptedBy format.Expectation `json:"-"` // a final line that accepts it in this run, and is more exact than Excuse; or nil
@@ -94,8 +96,7 @@ func (w Warning) In(file string) string {
 		file += ": "
 	}
 	if w.Seed != nil {
-		symptom, _, _ := strings.Cut(w.Problem, ": ")
-		w.Problem = fmt.Sprint(symptom, " under seed ", *w.Seed, w.Problem[len(symptom):])
+		w.Problem = withDetail(fmt.Sprint(w.Symptom, " under seed ", *w.Seed), w.Detail)
 	}
 	if !w.Fails {
 		file += "warning: "
