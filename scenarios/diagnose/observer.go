@@ -19,14 +19,15 @@ type Observer struct {
 	policy Policy
 	run    runner.View
 
+	// The stages, in order. Each reads only those above it.
 	timeline  *timeline.Timeline
 	july      *july.Watcher
+	table     func() *result.Table // of the finished run, without remarks; it is built when first needed
 	obstacles *obstacles.Tracker
 	review    *warnings.Review
 
 	failures []runner.Failure // as explained when they happened, in that order
 	blockers map[timeline.Statement]result.Blockers
-	table    func() *result.Table // of the finished run, without remarks; it is built when first needed
 	found    []warnings.Warning
 	remarks  warnings.Remarks
 	ended    bool
@@ -36,11 +37,12 @@ type Observer struct {
 func (p Policy) Observer() *Observer { return &Observer{policy: p} }
 
 func (o *Observer) begin(v runner.View) {
-	tl := timeline.New(v)
-	o.run, o.timeline, o.july, o.obstacles = v, tl, july.NewWatcher(tl), obstacles.NewTracker(tl)
-	o.blockers = map[timeline.Statement]result.Blockers{}
-	o.table = sync.OnceValue(func() *result.Table { return result.New(v.Ledger(), tl) })
-	o.review = warnings.New(analysed{v, o}, o.isThorough())
+	o.run, o.blockers = v, map[timeline.Statement]result.Blockers{}
+	o.timeline = timeline.New(v)
+	o.july = july.NewWatcher(o.timeline)
+	o.table = sync.OnceValue(func() *result.Table { return result.New(v.Ledger(), o.timeline) })
+	o.obstacles = obstacles.NewTracker(o.timeline)
+	o.review = warnings.New(o.timeline, o.obstacles, o.isThorough())
 }
 
 // isThorough reports whether the run gets all warnings. A generated scenario's random faults and requests often have no effect.
@@ -77,7 +79,7 @@ func (o *Observer) End(v runner.View) {
 	o.ended = true
 	o.timeline.End()
 	if r := v.Result(); r.Breach == nil && !r.Stopped && !r.ReachedBound {
-		o.found, o.remarks = o.review.Finish(r)
+		o.found, o.remarks = o.review.Finish(o.table, o.july.Steps())
 	}
 }
 
@@ -86,7 +88,7 @@ func (o *Observer) finalTable() *result.Table {
 	var notes []string
 	for _, x := range o.july.Steps() {
 		if !slices.Contains(o.remarks.JulyWarned, x.Name) {
-			notes = append(notes, x.Note)
+			notes = append(notes, x.Note())
 		}
 	}
 	return o.table().With(append(notes, o.remarks.Notes...), o.remarks.Rejected)
@@ -115,14 +117,3 @@ func (o *Observer) Diagnose(r *runner.Result) *Diagnosis {
 	r.Diagnosed = d.status()
 	return d
 }
-
-// analysed is a run with the analysers that the warnings read.
-type analysed struct {
-	runner.View
-	o *Observer
-}
-
-func (h analysed) Timeline() *timeline.Timeline   { return h.o.timeline }
-func (h analysed) Table() *result.Table           { return h.o.table() }
-func (h analysed) Situations() *obstacles.Tracker { return h.o.obstacles }
-func (h analysed) JulySteps() []july.Step         { return h.o.july.Steps() }

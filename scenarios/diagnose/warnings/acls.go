@@ -61,8 +61,8 @@ func (a *acls) trackGrant(this revocation, change typed.AclChanged) {
 	}
 }
 
-// checkRevocations warns if the run ends before a sync that would undo a revocation.
-func (a *acls) checkRevocations() {
+// check warns if the run ends before a sync that would undo a revocation.
+func (a *acls) check() {
 	l := a.run.Ledger()
 	for _, g := range a.granted {
 		passes, _ := l.Passes(g.cluster, g.mirror)

@@ -3,7 +3,6 @@ package warnings
 import (
 	"fmt"
 	"slices"
-	"sync"
 
 	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
@@ -17,7 +16,7 @@ func (ls *losses) checkAvoidableLosses() {
 	if !losses.Final || !slices.ContainsFunc(all, expect.IsLimit) {
 		return
 	}
-	unstated := slices.DeleteFunc(slices.Clone(result.AvoidablyLost(ls.run.Table())), ls.isCountedExactly)
+	unstated := slices.DeleteFunc(slices.Clone(result.AvoidablyLost(ls.run.table())), ls.isCountedExactly)
 	if len(unstated) == 0 {
 		return
 	}
@@ -109,13 +108,12 @@ func (ls *losses) checkOwnOffsets() {
 			seeks = append(seeks, x)
 		}
 	}
-	table := sync.OnceValue(ls.run.Table)
 	for _, x := range seeks {
 		needsNoWarning := func(b expect.Breach) bool {
 			if ls.isCounted(b) {
 				return true
 			}
-			line := ls.lineBlamedFor(b, table())
+			line := ls.lineBlamedFor(b)
 			return line != x.Step.Line && slices.ContainsFunc(seeks, func(other calls.Assignment) bool {
 				return other.Step.Line == line && other.Client == x.Client && other.Partition == x.Partition
 			})
@@ -129,9 +127,9 @@ func (ls *losses) checkOwnOffsets() {
 }
 
 // lineBlamedFor returns the line that the result table gives as the cause of a consumer's skip, or 0.
-func (ls *losses) lineBlamedFor(skip expect.Breach, table *result.Table) int {
+func (ls *losses) lineBlamedFor(skip expect.Breach) int {
 	names := ls.run.Layout().Names
-	for _, x := range table.Losses {
+	for _, x := range ls.run.table().Losses {
 		samePlace := x.Cluster == names.Cluster(skip.Cluster) && x.Partition == names.Partition(skip.Partition)
 		if samePlace && x.Consumer == skip.Reader && slices.Contains(x.Offsets, skip.Offset) {
 			return x.Line

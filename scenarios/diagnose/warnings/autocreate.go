@@ -47,9 +47,9 @@ func (ac *autoCreations) clientNeeds(name string, tp format.TP) {
 		return
 	}
 	at := ac.run.placeOf(format.TP{Cluster: tp.Cluster, Topic: tp.Topic})
-	x := missingTopic{topicOn{at.cluster, at.partition.Topic}, ac.run.Layout().Node[name], ac.run.Current()}
+	x := missingTopic{topicOn{Cluster: at.Cluster, Topic: at.Partition.Topic}, ac.run.Layout().Node[name], ac.run.Current()}
 	switch {
-	case !ac.autoCreates(x.cluster), ac.exists(x.topicOn):
+	case !ac.autoCreates(x.Cluster), ac.exists(x.topicOn):
 	case ac.canAsk(x):
 		ac.asked = append(ac.asked, x)
 	default:
@@ -62,25 +62,25 @@ func (ac *autoCreations) autoCreates(c id.Cluster) bool {
 }
 
 func (ac *autoCreations) exists(t topicOn) bool {
-	return slices.ContainsFunc(ac.run.Ledger().Topics, func(x *ledger.Topic) bool { return x.ID == t.topic && x.Partitions[t.cluster].N > 0 })
+	return slices.ContainsFunc(ac.run.Ledger().Topics, func(x *ledger.Topic) bool { return x.ID == t.Topic && x.Partitions[t.Cluster].N > 0 })
 }
 
 // canAsk reports whether the client runs, and can reach a broker of the topic's cluster.
 func (ac *autoCreations) canAsk(x missingTopic) bool {
 	paused := ac.commands.isPaused(x.client)
-	_, unreachable := ac.run.World().Unreachable(x.client, ac.run.Layout().BrokersOf(x.cluster))
+	_, unreachable := ac.run.World().Unreachable(x.client, ac.run.Layout().BrokersOf(x.Cluster))
 	return ac.run.World().Node(x.client) != nil && !paused && !unreachable
 }
 
 func (ac *autoCreations) observe(e *event.Event) {
 	layout := ac.run.Layout()
 	if e.Kind == event.TopicRemoved && ac.run.isRunbook() && ac.autoCreates(layout.Cluster[e.Node]) {
-		ac.topicDeleted(topicOn{layout.Cluster[e.Node], typed.AsTopicRemoved(e).Topic})
+		ac.topicDeleted(topicOn{Cluster: layout.Cluster[e.Node], Topic: typed.AsTopicRemoved(e).Topic})
 	}
 	ac.askForPendingTopics() // first, because a topic that e creates was missing until now
 	if e.Kind == event.TopicCreated {
 		ac.pending = slices.DeleteFunc(ac.pending, func(x missingTopic) bool {
-			return x.cluster == layout.Cluster[e.Node] && layout.TopicName(x.topic) == layout.TopicName(typed.AsTopicCreated(e).Topic)
+			return x.Cluster == layout.Cluster[e.Node] && layout.TopicName(x.Topic) == layout.TopicName(typed.AsTopicCreated(e).Topic)
 		})
 	}
 }
@@ -90,12 +90,12 @@ func (ac *autoCreations) topicDeleted(deleted topicOn) {
 	layout, step := ac.run.Layout(), ac.run.Current()
 	for _, due := range ac.run.Begun() {
 		a, deletes := due.Step.Do.(*format.DeleteTopics)
-		if deletes && layout.ClusterOf(a.On) == deleted.cluster && slices.Contains(a.Topics, layout.TopicName(deleted.topic)) {
+		if deletes && layout.ClusterOf(a.On) == deleted.Cluster && slices.Contains(a.Topics, layout.TopicName(deleted.Topic)) {
 			step = due.Step
 		}
 	}
 	for _, c := range layout.Scenario.Clients {
-		if n := layout.Node[c.Name]; step != nil && client.Uses(ac.run.World().Node(n), deleted.cluster, deleted.topic) {
+		if n := layout.Node[c.Name]; step != nil && client.Uses(ac.run.World().Node(n), deleted.Cluster, deleted.Topic) {
 			ac.pending = append(ac.pending, missingTopic{deleted, n, step})
 		}
 	}
@@ -103,7 +103,7 @@ func (ac *autoCreations) topicDeleted(deleted topicOn) {
 
 func (ac *autoCreations) askForPendingTopics() {
 	ac.pending = slices.DeleteFunc(ac.pending, func(m missingTopic) bool {
-		asks := ac.canAsk(m) && client.Uses(ac.run.World().Node(m.client), m.cluster, m.topic)
+		asks := ac.canAsk(m) && client.Uses(ac.run.World().Node(m.client), m.Cluster, m.Topic)
 		if asks {
 			ac.asked = append(ac.asked, m)
 		}
@@ -111,12 +111,12 @@ func (ac *autoCreations) askForPendingTopics() {
 	})
 }
 
-// checkAutoCreations warns once of each step after which brokers would create a topic. Only the cluster's line accepts that.
-func (ac *autoCreations) checkAutoCreations() {
+// check warns once of each step after which brokers would create a topic. Only the cluster's line accepts that.
+func (ac *autoCreations) check() {
 	ac.askForPendingTopics()
 	for _, first := range ac.asked {
 		w := ac.diagnoseAutoCreation(first).warning(Untested, NotModelled, first.step.Line, first.step.String())
-		w.AutoCreatesOn = ac.run.Layout().Names.Cluster(first.cluster)
+		w.AutoCreatesOn = ac.run.Layout().Names.Cluster(first.Cluster)
 		ac.warn.add(w)
 	}
 }
@@ -124,12 +124,12 @@ func (ac *autoCreations) checkAutoCreations() {
 // diagnoseAutoCreation names all the clients and topics of first's step.
 func (ac *autoCreations) diagnoseAutoCreation(first missingTopic) diagnosis {
 	names := ac.run.Layout().Names
-	cluster := names.Cluster(first.cluster)
+	cluster := names.Cluster(first.Cluster)
 	var clients, topics []string
 	for _, x := range ac.asked {
 		if x.step == first.step {
 			clients = append(clients, names.Node(x.client))
-			topics = append(topics, cluster+"/"+ac.run.Layout().TopicName(x.topic))
+			topics = append(topics, cluster+"/"+ac.run.Layout().TopicName(x.Topic))
 		}
 	}
 	clients, topics = slices.Compact(slices.Sorted(slices.Values(clients))), slices.Compact(slices.Sorted(slices.Values(topics)))

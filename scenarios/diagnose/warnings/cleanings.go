@@ -45,7 +45,7 @@ func (cl *cleanings) stepPerformed(act format.Act) {
 		}
 	case *format.Compact:
 		c, p := cl.run.Partition(a.Partition)
-		delete(cl.compacted, place{c, p})
+		delete(cl.compacted, place{Cluster: c, Partition: p})
 		cl.checkKeptMarkers(a)
 		if cl.latest.mustRemove && cl.cleaned(a.Partition) == cl.latest.before {
 			cl.warn.stepUnused(plain("removed nothing", "the newest batch is never cleaned, so overwrite a key and then produce once more"))
@@ -55,7 +55,7 @@ func (cl *cleanings) stepPerformed(act format.Act) {
 
 func (cl *cleanings) observe(e *event.Event) {
 	if e.Kind == event.Compacted {
-		cl.compacted[place{cl.run.Layout().Cluster[e.Node], e.Partition}] = true
+		cl.compacted[cl.run.placeOfEvent(e)] = true
 	}
 }
 

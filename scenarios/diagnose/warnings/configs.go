@@ -9,6 +9,7 @@ import (
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/format"
 )
 
@@ -91,13 +92,13 @@ func describeConfig(key record.ConfigKey, number int64, set bool) string {
 	return record.ConfigText(key, number)
 }
 
-// checkMissedConfigs warns of each missed change that nothing has made up for, unless a line has accepted it.
-func (c *configs) checkMissedConfigs() {
+// check warns of each missed change that nothing has made up for, unless a line has accepted it.
+func (c *configs) check() {
 	l := c.run.Ledger()
 	for _, x := range c.missed {
 		t, cluster := l.Topics[l.TopicIndex(x.topic)], c.run.Layout().Names.Cluster(x.cluster)
 		topic, got := c.run.Layout().TopicName(x.topic), t.Config(x.cluster, x.key)
-		mirrorsAgain := t.Desired[x.cluster] == record.WantMirroring || t.Desired[x.cluster] == record.WantPaused
+		mirrorsAgain := timeline.Follows(t.Desired[x.cluster])
 		if got.Index > x.stopped || mirrorsAgain || c.accepted[missedChange{x.cluster, x.changed}] {
 			continue
 		}

@@ -20,7 +20,8 @@ const largeCluster = 5
 
 // brokerOutages finds the large clusters that go on with several brokers fenced.
 type brokerOutages struct {
-	run *run
+	run  *run
+	warn *list
 
 	restarts restarts
 	fenced   id.Set
@@ -63,7 +64,7 @@ func (b *brokerOutages) noteFixedCoordinators() {
 		}
 		up := slices.DeleteFunc(layout.BrokersOf(c), func(n id.Node) bool { return slices.Contains(down, n) })
 		worst := b.nodeNames(slices.Concat(down, up)[:3])
-		b.run.note(fmt.Sprintf("%s were fenced at the same time. No seed changes which brokers of %s hold %s, whereas Kafka spreads the "+
+		b.warn.note(fmt.Sprintf("%s were fenced at the same time. No seed changes which brokers of %s hold %s, whereas Kafka spreads the "+
 			"coordinators over all brokers, so this outage can block clients or mirrors that it spares here. To try that, declare each such "+
 			"topic as in `topic %s on %s partitions=1 replicas=3 assign=%s`.",
 			wording.And(b.nodeNames(down)), cluster, wording.And(topics), topics[0], cluster, strings.Join(worst, ",")))

@@ -58,13 +58,13 @@ func (g *groups) clientCrashed(client id.Node) {
 		if m.group != client || m.crash != nil {
 			continue
 		}
-		c := &memberCrash{place: m.place, afterCluster: g.clusterIsDown(m.cluster)}
+		c := &memberCrash{place: m.place, afterCluster: g.clusterIsDown(m.Cluster)}
 		g.noteIfStranded(c)
 		if c.missed > 0 && g.readsProduction(m) {
 			c.missed = 0
 		}
 		crashes[&g.members[i]] = c
-		g.crashes[m.partition.Topic] = append(g.crashes[m.partition.Topic], c)
+		g.crashes[m.Partition.Topic] = append(g.crashes[m.Partition.Topic], c)
 	}
 	for m, c := range crashes { // only now, because readsProduction must see the members as they were
 		m.crash = c
@@ -83,8 +83,8 @@ func (g *groups) noteIfStranded(c *memberCrash) {
 	}
 	c.fate, c.missed = stranded, g.unreached[c.place]
 	for cluster := range id.Cluster(l.Clusters) {
-		if _, inProduction := l.ProductionLeft(c.partition, cluster); inProduction {
-			c.successors = append(c.successors, l.Seek(c.partition).DrillTest(l, cluster))
+		if _, inProduction := l.ProductionLeft(c.Partition, cluster); inProduction {
+			c.successors = append(c.successors, l.Seek(c.Partition).DrillTest(l, cluster))
 		}
 	}
 }
@@ -94,7 +94,7 @@ func (g *groups) countForCrashedMembers(p id.Partition, written int64) {
 	for _, c := range g.crashes[p.Topic] {
 		g.noteIfStranded(c)
 		switch {
-		case c.fate == stranded && c.partition == p:
+		case c.fate == stranded && c.Partition == p:
 			c.missed += written
 		case c.fate == undecided && written > 0:
 			c.fate = retired

@@ -19,7 +19,7 @@ type endings struct {
 // checkMisdirectedCommits warns of a commit that succeeded on another cluster than its transaction's. That coordinator has taken it for
 // a retry of the client's last commit there, so no error tells the application that its records are lost.
 func (en *endings) checkMisdirectedCommits() {
-	for _, x := range en.run.Table().Transactions {
+	for _, x := range en.run.table().Transactions {
 		if x.Error == wire.OK.String() {
 			en.warn.harm(RequestFailed, 0, "commit "+x.Client,
 				plain(fmt.Sprintf("succeeded on %s, but its transaction is on %s, and is not committed", x.RefusedOn, x.Cluster),
@@ -36,7 +36,7 @@ func (en *endings) checkHangingTransactions() {
 	names := en.run.Ledger().Topology.Names
 	for _, report := range en.run.Ledger().LossReports() {
 		for _, x := range report.Hanging {
-			at := place{x.Cluster, report.Partition}
+			at := place{Cluster: x.Cluster, Partition: report.Partition}
 			if en.accepted[hangingTransaction{at, x.ProducerID, x.First}] {
 				continue
 			}
@@ -67,8 +67,8 @@ func (en *endings) accept(line metLine) {
 		return
 	}
 	at := en.run.placeOf(count.TP)
-	for _, x := range en.run.Ledger().LossReport(at.partition).Hanging {
-		if x.Cluster == at.cluster {
+	for _, x := range en.run.Ledger().LossReport(at.Partition).Hanging {
+		if x.Cluster == at.Cluster {
 			en.accepted[hangingTransaction{at, x.ProducerID, x.First}] = true
 		}
 	}

@@ -34,10 +34,10 @@ func (f *failures) observe(e *event.Event) {
 	switch {
 	case e.Kind == event.MirrorFetched && len(f.standstills) > 0:
 		if fetch := typed.AsMirrorFetched(e); fetch.Code == wire.OK && !fetch.Diverging {
-			f.standstills.end(place{f.run.Layout().Cluster[e.Node], e.Partition})
+			f.standstills.end(f.run.placeOfEvent(e))
 		}
 	case e.Kind == event.StateStored && len(f.exhaustions) > 0:
-		if at := (place{f.run.Layout().Cluster[e.Node], e.Partition}); !f.run.Situations().UsedUpRetries(at.cluster, at.partition) {
+		if at := (f.run.placeOfEvent(e)); !f.run.obstacles.UsedUpRetries(at.Cluster, at.Partition) {
 			f.exhaustions.end(at)
 		}
 	}

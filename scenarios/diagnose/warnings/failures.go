@@ -29,12 +29,12 @@ func (f *failures) checkFailedPartitions(warned []string) {
 	l := f.run.Ledger()
 	for _, pt := range l.Parts {
 		for i := range pt.In {
-			at := place{id.Cluster(i), pt.ID}
-			isTold := f.run.isRunbook() && at.cluster == pt.Loss.Authority && slices.Contains(warned, f.run.tpOf(at).Topic)
+			at := place{Cluster: id.Cluster(i), Partition: pt.ID}
+			isTold := f.run.isRunbook() && at.Cluster == pt.Loss.Authority && slices.Contains(warned, f.run.tpOf(at).Topic)
 			if !f.hasFailedForGood(at) || isTold {
 				continue
 			}
-			reason, _ := l.Failure(at.cluster, pt.ID)
+			reason, _ := l.Failure(at.Cluster, pt.ID)
 			standstill := f.standstills.current(at)
 			if f.acceptedFailures[permanentFailure{standstill, record.NoReason}] || f.acceptedFailures[permanentFailure{standstill, reason}] {
 				continue
@@ -46,13 +46,13 @@ func (f *failures) checkFailedPartitions(warned []string) {
 
 // hasFailedForGood reports whether a partition is FAILED with an error that is not retried.
 func (f *failures) hasFailedForGood(at place) bool {
-	_, attempts := f.run.Ledger().Failure(at.cluster, at.partition)
-	return f.run.Ledger().State(at.cluster, at.partition) == record.Failed && attempts == record.NotRetryable
+	_, attempts := f.run.Ledger().Failure(at.Cluster, at.Partition)
+	return f.run.Ledger().State(at.Cluster, at.Partition) == record.Failed && attempts == record.NotRetryable
 }
 
 func (f *failures) warnOfFinalFailure(at place) {
-	why := obstacles.Explain(obstacles.EndHealthy, f.run.Situations().OfPartition(at.cluster, at.partition))
-	where := f.run.Ledger().Where(f.run.Ledger().Seek(at.partition), at.cluster)
+	why := obstacles.Explain(obstacles.EndHealthy, f.run.obstacles.OfPartition(at.Cluster, at.Partition))
+	where := f.run.Ledger().Where(f.run.Ledger().Seek(at.Partition), at.Cluster)
 	d := f.warn.acceptedAtEnd(explained("ends FAILED", why), stateLine(f.run.tpOf(at), record.Failed))
 	if !f.run.Losses().Final && !f.run.livenessInjected {
 		d.remedy = finishTheRun
@@ -62,7 +62,7 @@ func (f *failures) warnOfFinalFailure(at place) {
 
 // needsOnlyRecover reports whether a partition has used up its retries, although its source can be reached again.
 func (f *failures) needsOnlyRecover(at place) bool {
-	return f.run.Situations().UsedUpRetries(at.cluster, at.partition) && f.run.Situations().SourceLeaderAnswers(at.cluster, at.partition)
+	return f.run.obstacles.UsedUpRetries(at.Cluster, at.Partition) && f.run.obstacles.SourceLeaderAnswers(at.Cluster, at.Partition)
 }
 
 // permanentFailure is a FAILED partition whose error is not retried.
@@ -90,7 +90,7 @@ func (f *failures) checkExhaustedRetries() {
 	l := f.run.Ledger()
 	for _, pt := range l.Parts {
 		for c := range id.Cluster(l.Clusters) {
-			at := place{c, pt.ID}
+			at := place{Cluster: c, Partition: pt.ID}
 			if !f.needsOnlyRecover(at) || f.acceptedExhaustions[f.exhaustions.current(at)] {
 				continue
 			}

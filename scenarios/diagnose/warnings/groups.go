@@ -62,20 +62,20 @@ func (g *groups) observe(e *event.Event) {
 	case event.Started:
 		for i := range g.members {
 			m := &g.members[i]
-			m.restarted = m.restarted || m.replaced && m.cluster == g.run.Layout().Cluster[e.Node]
+			m.restarted = m.restarted || m.replaced && m.Cluster == g.run.Layout().Cluster[e.Node]
 		}
 	case event.GroupJoined:
 		c := typed.AsGroupJoined(e).Cluster
-		g.noteOldMembers(e.Node, false, func(m member) bool { return m.cluster == c })
+		g.noteOldMembers(e.Node, false, func(m member) bool { return m.Cluster == c })
 	case event.ConsumerRead:
 		read := typed.AsConsumerRead(e)
-		if !g.run.cutOffFromProduction(place{read.Cluster, read.Partition}) {
+		if !g.run.cutOffFromProduction(place{Cluster: read.Cluster, Partition: read.Partition}) {
 			g.productionReads.of(read.Partition).noteRead(e.Node, read)
 		}
-		g.noteOldMembers(e.Node, true, func(m member) bool { return m.place == place{read.Cluster, read.Partition} })
+		g.noteOldMembers(e.Node, true, func(m member) bool { return m.place == place{Cluster: read.Cluster, Partition: read.Partition} })
 	case event.FetchAnswered: // a member whose session has outlived its coordinator needs no JoinGroup
 		if fetch := typed.AsFetchAnswered(e); fetch.Code == wire.OK {
-			at := place{g.run.Layout().Cluster[e.Node], fetch.Partition}
+			at := g.run.placeOfEvent(e)
 			g.noteOldMembers(fetch.To, false, func(m member) bool { return m.restarted && m.place == at })
 		}
 	}
@@ -85,19 +85,19 @@ func (g *groups) memberAssigned(client id.Node, assigned typed.ConsumerAssigned)
 	if !g.run.Layout().Scenario.IsGroup(g.run.Layout().Names.Node(client)) {
 		return
 	}
-	next := member{group: client, place: place{assigned.Cluster, assigned.Partition}}
-	if pt := g.run.Ledger().Seek(next.partition); pt != nil {
-		next.startedInDrill = pt.DrillTest(g.run.Ledger(), next.cluster)
+	next := member{group: client, place: place{Cluster: assigned.Cluster, Partition: assigned.Partition}}
+	if pt := g.run.Ledger().Seek(next.Partition); pt != nil {
+		next.startedInDrill = pt.DrillTest(g.run.Ledger(), next.Cluster)
 	}
 	for _, x := range slices.Backward(g.run.Calls().Assignments()) {
-		if x.Client == client && next.place == (place{x.Cluster, x.Partition}) {
+		if x.Client == client && next.place == (place{Cluster: x.Cluster, Partition: x.Partition}) {
 			next.step = x.Step
 			break
 		}
 	}
 	g.endMembers(func(m member) bool { return m.group == client && m.place == next.place })
 	for i := range g.members {
-		if m := &g.members[i]; m.group == client && m.cluster != next.cluster && m.partition == next.partition {
+		if m := &g.members[i]; m.group == client && m.Cluster != next.Cluster && m.Partition == next.Partition {
 			m.replaced, g.anyReplaced = true, true
 		}
 	}
@@ -108,7 +108,7 @@ func (g *groups) memberAssigned(client id.Node, assigned typed.ConsumerAssigned)
 
 // memberLeft ends the members of a group on cluster c. One that came back and has read nothing has done no harm.
 func (g *groups) memberLeft(group id.Node, c id.Cluster) {
-	leaves := func(m member) bool { return m.group == group && m.cluster == c }
+	leaves := func(m member) bool { return m.group == group && m.Cluster == c }
 	g.members = slices.DeleteFunc(g.members, func(m member) bool { return leaves(m) && !m.read })
 	g.endMembers(leaves)
 }
@@ -124,7 +124,9 @@ func (g *groups) endMembers(ends func(member) bool) {
 
 // memberMoved notes a reset whose outcome the default policy has decided.
 func (g *groups) memberMoved(group id.Node, moved typed.ConsumerMoved) {
-	i := slices.IndexFunc(g.members, func(m member) bool { return m.group == group && m.place == place{moved.Cluster, moved.Partition} })
+	i := slices.IndexFunc(g.members, func(m member) bool {
+		return m.group == group && m.place == place{Cluster: moved.Cluster, Partition: moved.Partition}
+	})
 	if i < 0 || moved.Code != wire.OK {
 		return
 	}
@@ -154,8 +156,8 @@ func (g *groups) noteOldMembers(group id.Node, read bool, active func(member) bo
 		if m.group != group || !m.replaced || m.read || !active(*m) {
 			continue
 		}
-		if left, back := g.run.Ledger().ProductionLeft(m.partition, m.cluster); left && !back {
-			m.rejoined, m.read, m.failover = true, read, len(g.run.Ledger().Seek(m.partition).Loss.Failovers)-1
+		if left, back := g.run.Ledger().ProductionLeft(m.Partition, m.Cluster); left && !back {
+			m.rejoined, m.read, m.failover = true, read, len(g.run.Ledger().Seek(m.Partition).Loss.Failovers)-1
 		}
 	}
 }
@@ -165,12 +167,12 @@ func (g *groups) rejoinedInDrill(m member) bool {
 	if !m.rejoined {
 		return false
 	}
-	left, _ := g.run.Ledger().ProductionLeft(m.partition, m.cluster)
-	return !left || m.failover >= 0 && g.run.Ledger().Seek(m.partition).Loss.Failovers[m.failover].Undone
+	left, _ := g.run.Ledger().ProductionLeft(m.Partition, m.Cluster)
+	return !left || m.failover >= 0 && g.run.Ledger().Seek(m.Partition).Loss.Failovers[m.failover].Undone
 }
 
-// checkGroups warns of the resets that Java's default policy would have turned into a loss, and of the old members that came back.
-func (g *groups) checkGroups() {
+// check warns of the resets that Java's default policy would have turned into a loss, and of the old members that came back.
+func (g *groups) check() {
 	for _, x := range g.resets {
 		g.warn.harm(DefaultReset, x.step.Line, x.step.String(),
 			plain("had no usable committed offset, and reset to earliest by default; Java's default is latest, which would have skipped "+
@@ -182,7 +184,7 @@ func (g *groups) checkGroups() {
 		if g.rejoinedInDrill(m) {
 			continue
 		}
-		group, cluster := g.run.Layout().Names.Node(m.group), g.run.Layout().Names.Cluster(m.cluster)
+		group, cluster := g.run.Layout().Names.Node(m.group), g.run.Layout().Names.Cluster(m.Cluster)
 		g.warn.harm(MemberRejoined, m.step.Line, m.step.String(),
 			detailed(fmt.Sprintf("was still running after the group had moved, so the old member of %s rejoined on %s", group, cluster),
 				"it reads there as well, and no sync updates its offsets",

@@ -7,11 +7,14 @@ import (
 	"mirrorsim/scenarios/format"
 )
 
-// list collects the warnings of one run, and drops those that add nothing to an earlier one.
+// list collects the warnings and the remarks of one run. It drops a warning that adds nothing to an earlier one.
 type list struct {
 	run      *run
 	warnings []Warning
+	remarks  Remarks
 }
+
+func (l *list) note(sentence string) { l.remarks.Notes = append(l.remarks.Notes, sentence) }
 
 func (l *list) add(w Warning) {
 	if !slices.ContainsFunc(l.warnings, w.repeats) {

@@ -47,7 +47,7 @@ func (ls *losses) deletionRemedy(p id.Partition, last ledger.LostRecord) string 
 	if log := l.StandingLog(l.Seek(p), last.Cluster); log != nil && log.Start > last.Offset { // they are gone again
 		return wait + ", or delete the records again before a consumer can read them"
 	}
-	request := format.DeleteRecords{Partition: ls.run.tpOf(place{last.Cluster, p}), Before: last.Offset + 1}
+	request := format.DeleteRecords{Partition: ls.run.tpOf(place{Cluster: last.Cluster, Partition: p}), Before: last.Offset + 1}
 	return fmt.Sprintf("%s, or delete the records again with `%s` after the failover, failback or election, "+
 		"before a consumer reads them (a higher offset can be refused, or delete new records)", wait, request.AppendText(nil))
 }

@@ -24,7 +24,7 @@ func (ls *losses) checkLostRecords() {
 	unaccepted := ls.run.Losses().Rejected(func(b expect.Breach) bool {
 		return isKeptValue(b) && ls.run.isExcused(string(TombstoneExpired)) || ls.isAccepted(b)
 	})
-	ls.run.remarks.Rejected = slices.Clone(unaccepted)
+	ls.warn.remarks.Rejected = slices.Clone(unaccepted)
 	if unaccepted = slices.DeleteFunc(unaccepted, isKeptValue); len(unaccepted) == 0 { // such a value has a warning of its own
 		return
 	}

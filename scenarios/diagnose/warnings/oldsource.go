@@ -25,7 +25,7 @@ func (g *groups) observeUnreached(e *event.Event) {
 		if control := appended.Batch.Control; appended.Origin.Creates() && (control == record.Commit || control == record.Abort) {
 			g.productionReads.of(e.Partition).noteMarker(cluster, appended.Batch)
 		}
-		if appended.Origin != event.FromClient || g.run.cutOffFromProduction(place{cluster, e.Partition}) {
+		if appended.Origin != event.FromClient || g.run.cutOffFromProduction(place{Cluster: cluster, Partition: e.Partition}) {
 			return
 		}
 		written = int64(len(appended.Batch.Records))
@@ -33,7 +33,7 @@ func (g *groups) observeUnreached(e *event.Event) {
 	}
 	g.countForCrashedMembers(e.Partition, written)
 	for c := range id.Cluster(g.run.Ledger().Clusters) {
-		if at := (place{c, e.Partition}); g.run.cutOffFromProduction(at) {
+		if at := (place{Cluster: c, Partition: e.Partition}); g.run.cutOffFromProduction(at) {
 			g.unreached[at] += written
 		} else {
 			delete(g.unreached, at)
@@ -45,7 +45,7 @@ func (g *groups) observeUnreached(e *event.Event) {
 // on another cluster.
 func (g *groups) missedBy(m member) (missed, read int64) {
 	consume, ok := m.step.Do.(*format.Consume)
-	return g.productionReads.of(m.partition).countLatest(g.beyondReach(m), m.group, ok && consume.ReadCommitted)
+	return g.productionReads.of(m.Partition).countLatest(g.beyondReach(m), m.group, ok && consume.ReadCommitted)
 }
 
 // beyondReach counts the latest records of production that a failover has put beyond the reach of m.
@@ -88,13 +88,13 @@ func (g *groups) warnLeftBehind(members []member) {
 		missedHere, readHere := g.missedBy(m)
 		missed += missedHere
 		read += readHere
-		if topic := g.run.Layout().TopicName(m.partition.Topic); !slices.Contains(topics, topic) {
+		if topic := g.run.Layout().TopicName(m.Partition.Topic); !slices.Contains(topics, topic) {
 			topics = append(topics, topic)
 		}
 	}
 	m, names := members[0], g.run.Layout().Names
 	problem := fmt.Sprintf("leaves %s on %s after the failover, so it %s",
-		names.Node(m.group), names.Cluster(m.cluster), describeMissed(missed, read, wording.And(topics)))
+		names.Node(m.group), names.Cluster(m.Cluster), describeMissed(missed, read, wording.And(topics)))
 	g.warn.harm(MemberRejoined, m.step.Line, m.step.String(), plain(problem, g.moveOrRetire(m)))
 }
 
@@ -113,7 +113,7 @@ func describeMissed(missed, read int64, topics string) string {
 // moveOrRetire returns the remedy for a member that is left behind. A consume step needs a running client, and a leave step needs a
 // running cluster too.
 func (g *groups) moveOrRetire(m member) string {
-	group, cluster := g.run.Layout().Names.Node(m.group), g.run.Layout().Names.Cluster(m.cluster)
+	group, cluster := g.run.Layout().Names.Node(m.group), g.run.Layout().Names.Cluster(m.Cluster)
 	move := "move the group with a `consume` on the promoted cluster"
 	if g.run.Ledger().Nodes[m.group].Down {
 		move = fmt.Sprintf("add `fault heal %s` and %s", group, move)
@@ -122,7 +122,7 @@ func (g *groups) moveOrRetire(m member) string {
 	switch {
 	case m.crash != nil && !m.crash.afterCluster:
 		retire += " before the crash of " + group
-	case m.crash != nil || g.clusterIsDown(m.cluster):
+	case m.crash != nil || g.clusterIsDown(m.Cluster):
 		retire += " before the crash of " + cluster
 	}
 	return "if the stop was no drill, " + move + ", or " + retire
@@ -131,7 +131,7 @@ func (g *groups) moveOrRetire(m member) string {
 // readsProduction reports whether the group of m has a live member of the same partition that new records do reach.
 func (g *groups) readsProduction(m member) bool {
 	return slices.ContainsFunc(g.members, func(other member) bool {
-		return other.group == m.group && other.partition == m.partition && other.crash == nil && !g.run.cutOffFromProduction(other.place)
+		return other.group == m.group && other.Partition == m.Partition && other.crash == nil && !g.run.cutOffFromProduction(other.place)
 	})
 }
 

@@ -30,7 +30,7 @@ type finalOutage struct {
 // checkUnwritableTopics warns of a topic that is unwritable when the run ends. No record need be lost then, but the runbook has not
 // restored service. The warned topics have a more exact warning already. It returns the topics that it has warned of.
 func (o *outages) checkUnwritableTopics(warned []string) (unwritable []string) {
-	for _, topic := range o.run.Table().Topics {
+	for _, topic := range o.run.table().Topics {
 		if !topic.EndsUnwritable || slices.Contains(warned, topic.Name) || !o.mustBeWritable(topic) {
 			continue
 		}
@@ -65,7 +65,7 @@ func (o *outages) isCopyOfItself(name string) bool {
 			at, copies := start, o.run.Layout().TopicName(t.ID) == name
 			for hops := 0; copies && hops < l.Clusters; hops++ {
 				source, exists := l.Source(at, t.Mirror[at])
-				copies = exists && (t.Desired[at] == record.WantMirroring || t.Desired[at] == record.WantPaused)
+				copies = exists && timeline.Follows(t.Desired[at])
 				if at = source; copies && at == start {
 					return true
 				}
@@ -150,10 +150,10 @@ func (o *outages) obstaclesMeantByState(is format.StateIs) timeline.Obstacles {
 func (o *outages) obstaclesFor(tp format.TP, how meeting) (all timeline.Obstacles) {
 	c, p := o.run.Partition(tp)
 	if how != skippedInPlace {
-		return o.run.Timeline().Service.Obstacles(c, p)
+		return o.run.timeline.Service.Obstacles(c, p)
 	}
 	for p.Index = 0; o.run.Ledger().Seek(p) != nil; p.Index++ {
-		all |= o.run.Timeline().Service.Obstacles(c, p)
+		all |= o.run.timeline.Service.Obstacles(c, p)
 	}
 	const ofBrokers = timeline.NoLeader | timeline.ShortISR
 	if all&ofBrokers != 0 {
@@ -181,7 +181,7 @@ func (o *outages) trueLinesAbout(topic string, clusters []string) []format.Expec
 	var leaders, isrs, states []format.Expectation
 	for _, pt := range o.run.Ledger().Parts {
 		for c, cp := range pt.In {
-			tp := o.run.tpOf(place{id.Cluster(c), pt.ID})
+			tp := o.run.tpOf(place{Cluster: id.Cluster(c), Partition: pt.ID})
 			if tp.Topic != topic || !cp.Registered || !slices.Contains(clusters, tp.Cluster) {
 				continue
 			}

@@ -8,6 +8,7 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
+	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
 )
 
@@ -77,8 +78,8 @@ func (p *patternStops) noteIntent(topic topicInMirror, desired record.Desired, i
 	p.intents[i].desired = desired
 }
 
-// checkPatternStops warns of an accepted stop that has only patterns, if from then on its mirror has no stopped topic that matches.
-func (p *patternStops) checkPatternStops() {
+// check warns of an accepted stop that has only patterns, if from then on its mirror has no stopped topic that matches.
+func (p *patternStops) check() {
 	if !p.run.seeksAllHarm() && !p.run.expectsNoLoss() {
 		return
 	}
@@ -119,7 +120,7 @@ func (p *patternStops) remedyForPatternStop(matching []topicIntent) string {
 		}
 	}
 	return "if you mean to fail over, check the pattern, and that the mirror has copied the topic before this step: " +
-		"it needs a `start` or an include=, followed by " + p.run.syncInterval().WaitStep() +
+		"it needs a `start` or an include=, followed by " + result.SyncInterval(p.run.Layout().Settings.MetadataRefresh).WaitStep() +
 		", and cannot copy a topic if its own cluster has another one of that name " +
 		"(" + startDiscards + "); if the step is meant to stop nothing, remove it"
 }

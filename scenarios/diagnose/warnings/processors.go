@@ -17,9 +17,9 @@ type processors struct {
 	streaks []failureStreak
 }
 
-// checkProcessors warns of an exactly-once expectation that is met without having checked every input. It also warns of a
+// check warns of an exactly-once expectation that is met without having checked every input. It also warns of a
 // processor's faults that no line checks, in a runbook or a scenario that checks for losses.
-func (p *processors) checkProcessors() {
+func (p *processors) check() {
 	if !p.run.Losses().Final {
 		return
 	}

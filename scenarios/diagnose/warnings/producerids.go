@@ -36,15 +36,15 @@ func (p *producerIDs) observe(e *event.Event) {
 	switch e.Kind {
 	case event.ProduceCalled:
 		if call := typed.AsProduceCalled(e); call.ProducerID != record.NoProducer {
-			p.use(place{call.Cluster, call.Partition}, e.Node, call.ProducerID)
+			p.use(place{Cluster: call.Cluster, Partition: call.Partition}, e.Node, call.ProducerID)
 		}
 	case event.Appended:
 		if a := typed.AsAppended(e); a.Origin == event.FromStop && a.Batch.Control == record.MirrorPidReset {
-			delete(p.inUse, place{p.run.Layout().Cluster[e.Node], a.Partition})
+			delete(p.inUse, p.run.placeOfEvent(e))
 		}
 	case event.ProduceReturned:
 		if x := typed.AsProduceReturned(e); slices.Contains(producerStateCodes, x.Code) {
-			p.noteCollision(place{x.Cluster, x.Partition}, e.Node, x.Code)
+			p.noteCollision(place{Cluster: x.Cluster, Partition: x.Partition}, e.Node, x.Code)
 		}
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/expect"
 )
@@ -18,10 +19,10 @@ func (o *outages) checkPromotedPartitions(warned []string) {
 	for _, report := range o.watchedReports() {
 		at, found := o.partitionNotPromoted(&report)
 		tp := o.run.tpOf(at)
-		if !found || slices.Contains(warned, tp.Topic) || o.accepted[finalOutage{tp.Topic, at.cluster}] {
+		if !found || slices.Contains(warned, tp.Topic) || o.accepted[finalOutage{tp.Topic, at.Cluster}] {
 			continue
 		}
-		remedy := "if the partition is new, add it on the source, " + o.run.syncInterval().WaitInWords() +
+		remedy := "if the partition is new, add it on the source, " + result.SyncInterval(o.run.Layout().Settings.MetadataRefresh).WaitInWords() +
 			" or more before a `stop`; for one added later, see the finding grown-and-stopped"
 		if o.run.hadFault() {
 			remedy = "if a fault is the cause, end it; " + remedy
@@ -35,14 +36,14 @@ func (o *outages) checkPromotedPartitions(warned []string) {
 func (o *outages) partitionNotPromoted(report *ledger.LossReport) (_ place, found bool) {
 	l, c := o.run.Ledger(), report.Authority
 	if len(report.Failovers) == 0 || c == ledger.NoCluster || !l.PartWritable(l.Seek(report.Partition), c) {
-		return place{partition: report.Partition}, false
+		return place{Partition: report.Partition}, false
 	}
 	for p := (id.Partition{Topic: report.Partition.Topic}); l.Seek(p) != nil; p.Index++ {
 		if !l.PartWritable(l.Seek(p), c) {
-			return place{c, p}, true
+			return place{Cluster: c, Partition: p}, true
 		}
 	}
-	return place{partition: report.Partition}, false
+	return place{Partition: report.Partition}, false
 }
 
 // checkUnfinishedStops warns of a topic whose stop was accepted, and that is still a read-only copy when the run ends. The warned topics
@@ -53,13 +54,13 @@ func (o *outages) checkUnfinishedStops(warned []string) (unfinished []string) {
 	}
 	for _, report := range o.watchedReports() {
 		for c := range id.Cluster(o.run.Ledger().Clusters) {
-			at := place{c, report.Partition}
+			at := place{Cluster: c, Partition: report.Partition}
 			tp := o.run.tpOf(at)
 			if !isStopUnfinished(o.run.Ledger(), at) || slices.Contains(warned, tp.Topic) || o.accepted[finalOutage{tp.Topic, c}] {
 				continue
 			}
 			d := explained("was asked to stop mirroring, but is still read-only when the run ends", o.whyUnwritable(at))
-			d = o.warn.acceptedAtEnd(d, stateLine(tp, o.run.Ledger().State(c, at.partition)))
+			d = o.warn.acceptedAtEnd(d, stateLine(tp, o.run.Ledger().State(c, at.Partition)))
 			o.warn.harm(EndsUnwritable, 0, tp.Cluster+"/"+tp.Topic, d)
 			unfinished = append(unfinished, tp.Topic)
 		}
@@ -69,8 +70,8 @@ func (o *outages) checkUnfinishedStops(warned []string) (unfinished []string) {
 
 // isStopUnfinished reports whether a partition is still a copy, although the controller has accepted a stop of its topic.
 func isStopUnfinished(l *checkers.Ledger, at place) bool {
-	cp := l.Seek(at.partition).In[at.cluster]
-	accepted := l.Desired(at.cluster, at.partition) == record.WantStopped
+	cp := l.Seek(at.Partition).In[at.Cluster]
+	accepted := l.Desired(at.Cluster, at.Partition) == record.WantStopped
 	return accepted && cp.Registered && cp.Mirrored && cp.State != record.Stopped
 }
 

@@ -49,7 +49,7 @@ func (rp *repeats) countRepeats(at repetition) int64 {
 	if at.group == id.None {
 		return rp.run.Checked().Listed(format.Duplicates, rp.run.tpOf(at.place))
 	}
-	again, _ := rp.run.Ledger().GroupReads(at.group, at.cluster, at.partition)
+	again, _ := rp.run.Ledger().GroupReads(at.group, at.Cluster, at.Partition)
 	return again
 }
 
@@ -61,9 +61,9 @@ type repeatsInTopic struct {
 	unaccepted []repetition
 }
 
-// checkRepeats warns of the records that a group has read again, or that a log has twice, beyond those that a line has counted.
+// check warns of the records that a group has read again, or that a log has twice, beyond those that a line has counted.
 // A processor reads its inputs again after each aborted transaction, so only its results count.
-func (rp *repeats) checkRepeats() {
+func (rp *repeats) check() {
 	var topics []*repeatsInTopic
 	for _, at := range rp.repetitions() {
 		whole := rp.run.tpOf(at.place)
@@ -93,13 +93,13 @@ func (rp *repeats) repetitions() (all []repetition) {
 	for _, report := range rp.run.Losses().Reports(format.NoLoss{}) {
 		first := len(all)
 		for _, x := range report.Duplicates {
-			if at := (repetition{place{x.Cluster, report.Partition}, id.None}); !slices.Contains(all[first:], at) {
+			if at := (repetition{place{Cluster: x.Cluster, Partition: report.Partition}, id.None}); !slices.Contains(all[first:], at) {
 				all = append(all, at)
 			}
 		}
 		for _, x := range report.Groups {
 			if x.Again > 0 {
-				all = append(all, repetition{place{x.Cluster, report.Partition}, x.Group})
+				all = append(all, repetition{place{Cluster: x.Cluster, Partition: report.Partition}, x.Group})
 			}
 		}
 	}
@@ -120,18 +120,18 @@ func (rp *repeats) warnOfRereading(x *repeatsInTopic) {
 	group := rp.run.Layout().Names.Node(x.group)
 	var offsets []timeline.GroupOffset
 	for _, at := range x.unaccepted {
-		offsets = append(offsets, timeline.GroupOffset{Group: x.group, Cluster: at.cluster, Partition: at.partition})
+		offsets = append(offsets, timeline.GroupOffset{Group: x.group, Cluster: at.Cluster, Partition: at.Partition})
 	}
 	records := ledger.Several(x.total, "record", "records")
 	d := diagnosis{
 		symptom:    fmt.Sprintf("makes %s read %s of %s/%s again", group, records, x.topic.Cluster, x.topic.Topic),
-		remedy:     result.WhyReadAgain(rp.run.Timeline(), offsets),
+		remedy:     result.WhyReadAgain(rp.run.timeline, offsets),
 		acceptedBy: format.GroupReadIs{Client: group, TP: x.topic, N: x.total, AtMost: true},
 		ruledOutBy: format.GroupReadIs{Client: group, TP: x.topic, AtMost: true},
 	}
 	w := d.warning(Harm, ReadAgain, 0, "group "+group)
 	for _, a := range rp.run.Calls().Assignments() {
-		if a.Step != nil && a.Client == x.group && (place{a.Cluster, a.Partition}) == x.unaccepted[0].place {
+		if a.Step != nil && a.Client == x.group && (place{Cluster: a.Cluster, Partition: a.Partition}) == x.unaccepted[0].place {
 			w.Line, w.Text = a.Step.Line, a.Step.String()
 		}
 	}

@@ -56,7 +56,7 @@ func (rq *requests) diagnose(x calls.Refusal) diagnosis {
 		accept = "add `expect error last=NONE on-schedule calm` after it, which accepts any result under a seed"
 	}
 	switch {
-	case rq.run.Timeline().Requests.TookEffect(x):
+	case rq.run.timeline.Requests.TookEffect(x):
 		return diagnosis{symptom: fmt.Sprint("took effect, but its response was lost and the retry failed with ", x.Code),
 			remedy: rq.warn.orAccept("", accept)}
 	case x.Code == wire.RequestTimedOut:
@@ -64,7 +64,7 @@ func (rq *requests) diagnose(x calls.Refusal) diagnosis {
 		if rq.setbacks.wasUnderAFault(x.Line) {
 			remedy = "if it waits for a fault, end that fault before this step"
 		}
-		return detailed("timed out, so its outcome is unknown", rq.run.Situations().WhyRefused(x).Fact, rq.warn.orAccept(remedy, accept))
+		return detailed("timed out, so its outcome is unknown", rq.run.obstacles.WhyRefused(x).Fact, rq.warn.orAccept(remedy, accept))
 	}
 	line := fmt.Sprintf("`expect error last=%v`", x.Code)
 	if rq.run.Seeded() { // other schedules may get another result
@@ -77,7 +77,7 @@ func (rq *requests) diagnose(x calls.Refusal) diagnosis {
 
 // whyRefused prefers the situation that the step has met to what its error code implies.
 func (rq *requests) whyRefused(x calls.Refusal) result.Explanation {
-	if why := rq.run.Situations().WhyRefused(x); why.Fact != "" {
+	if why := rq.run.obstacles.WhyRefused(x); why.Fact != "" {
 		return why
 	}
 	if why, ok := rq.producerIDs.explainProducerState(rq.refusedAct(x), x.Code); ok {

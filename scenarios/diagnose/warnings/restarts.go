@@ -53,7 +53,7 @@ func (b *brokerOutages) noteSupervisor() {
 		}
 	}
 	if len(names) > 0 && !format.IsGenerated(b.run.Layout().Scenario.Name) {
-		b.run.note(fmt.Sprintf("%s could not register within %v of starting. Kafka's broker then exits, so this run assumes a supervisor "+
+		b.warn.note(fmt.Sprintf("%s could not register within %v of starting. Kafka's broker then exits, so this run assumes a supervisor "+
 			"that starts it again.", wording.And(names), registrationTimeout))
 	}
 }

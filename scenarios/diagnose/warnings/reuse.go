@@ -33,10 +33,10 @@ func (u *reusedOffsets) observe(e *event.Event) {
 	switch e.Kind {
 	case event.ConsumerRead:
 		read := typed.AsConsumerRead(e)
-		u.advance(place{read.Cluster, read.Partition}, progress{read: read.To})
+		u.advance(place{Cluster: read.Cluster, Partition: read.Partition}, progress{read: read.To})
 	case event.StartMoved:
 		move := typed.AsStartMoved(e)
-		u.advance(place{u.run.Layout().Cluster[e.Node], move.Partition}, progress{deleted: move.LogStart})
+		u.advance(u.run.placeOfEvent(e), progress{deleted: move.LogStart})
 	case event.StateStored:
 		u.stateStored(u.run.Layout().Cluster[e.Node], typed.AsStateStored(e))
 	}
@@ -48,7 +48,7 @@ func (u *reusedOffsets) advance(at place, to progress) {
 }
 
 func (u *reusedOffsets) stateStored(cluster id.Cluster, stored typed.StateStored) {
-	at := place{cluster, stored.Partition}
+	at := place{Cluster: cluster, Partition: stored.Partition}
 	switch {
 	case stored.Before == record.Preparing:
 		delete(u.copies, at)
@@ -66,7 +66,7 @@ func (u *reusedOffsets) warn(at place, first, last int64) {
 	d := detailed("had been read by a consumer, but will hold new records",
 		"the copy had followed its source's log start offset back, and was promoted before it had caught up",
 		"a consumer that keeps its offset without a leader epoch skips the new records")
-	w := d.warning(Harm, OffsetsReused, 0, names.Cluster(at.cluster)+"/"+names.Partition(at.partition)+" "+expect.OffsetRange(first, last))
+	w := d.warning(Harm, OffsetsReused, 0, names.Cluster(at.Cluster)+"/"+names.Partition(at.Partition)+" "+expect.OffsetRange(first, last))
 	w.Excuse, w.RuledOutBy = string(OffsetsReused), format.NoHarm{Kind: string(OffsetsReused)}
 	u.found = append(u.found, w)
 }

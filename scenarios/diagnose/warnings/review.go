@@ -6,9 +6,12 @@ import (
 
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
+	"mirrorsim/scenarios/diagnose/internal/july"
+	"mirrorsim/scenarios/diagnose/internal/obstacles"
+	"mirrorsim/scenarios/diagnose/internal/timeline"
+	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/expect"
-	"mirrorsim/scenarios/internal/strike"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -55,10 +58,18 @@ type Review struct {
 	brokerOutages     brokerOutages
 }
 
+// Remarks is what a review has found besides its warnings. Package diagnose applies it to the result table, or keeps it beside that.
+type Remarks struct {
+	Notes      []string               // sentences below the table, which change no verdict
+	Rejected   []expect.Breach        // the losses that fail a runbook, because none of its lines accepts them
+	JulyWarned []string               // the names of the July steps whose warning takes the place of their note
+	InForce    []result.FaultsInForce // each has one of the notes
+}
+
 // New returns the review of a run that has not booted yet. Unless it is thorough, it warns only of reused offsets, which the loss report
 // does not show.
-func New(of Run, thorough bool) *Review {
-	r := &Review{run: run{Run: of}, thorough: thorough}
+func New(tl *timeline.Timeline, tracker *obstacles.Tracker, thorough bool) *Review {
+	r := &Review{run: run{View: tl.Run, timeline: tl, obstacles: tracker}, thorough: thorough}
 	run, warn := &r.run, &r.warn
 	r.warn = list{run: run}
 	r.reuse = reusedOffsets{run: run, copies: map[place]progress{}}
@@ -73,7 +84,7 @@ func New(of Run, thorough bool) *Review {
 	r.expectations = expectations{run: run, warn: warn, earlyCounts: &r.earlyCounts, consumed: map[string]lastConsume{}}
 	r.earlyCounts = earlyCounts{run: run, warn: warn, standstills: standstills, accepted: map[unalignedLog]bool{}}
 	r.faults = faultSteps{run: run, warn: warn}
-	r.setbacks = setbacks{run: run, faults: &r.faults}
+	r.setbacks = setbacks{run: run, warn: warn}
 	r.requests = requests{run: run, warn: warn, setbacks: &r.setbacks, producerIDs: &r.producerIDs}
 	r.commands = commands{run: run, warn: warn, paused: map[id.Node][]*format.Step{}, runs: map[clientOn]bool{}}
 	r.cleanings = cleanings{run: run, warn: warn, compacted: map[place]bool{}}
@@ -93,21 +104,16 @@ func New(of Run, thorough bool) *Review {
 	r.configs = configs{run: run, warn: warn, accepted: map[missedChange]bool{}}
 	r.acls = acls{run: run, warn: warn}
 
-	r.unreliableStops = unreliableStops{run: run, warn: warn, faults: &r.faults, exitsInOutage: map[topicInMirror]exit{}}
+	r.unreliableStops = unreliableStops{run: run, warn: warn, exitsInOutage: map[topicInMirror]exit{}}
 	r.autoCreations = autoCreations{run: run, warn: warn, commands: &r.commands}
 	r.clocks = unmodelledClocks{run: run, warn: warn,
 		joined: map[clientOn]bool{}, left: map[clientOn]id.Duration{}, stored: map[clientOn]id.Duration{}}
 	r.switchedProducers = switchedProducers{run: run, warn: warn, initialized: map[id.Node]id.Cluster{}}
-	r.brokerOutages = brokerOutages{run: run}
+	r.brokerOutages = brokerOutages{run: run, warn: warn}
 	return r
 }
 
-// FaultsInForce returns the steps whose faults are in force now and match.
-func (r *Review) FaultsInForce(match func(*strike.Use) bool) []*format.Step {
-	return r.faults.inForce(match)
-}
-
-// Observe takes the next event, which the ledger has already folded.
+// Observe takes the next event, after the timeline and the obstacles. Only the review also takes the events of the boot.
 func (r *Review) Observe(e *event.Event) {
 	if r.run.Booted() {
 		r.reuse.observe(e)
@@ -128,11 +134,10 @@ func (r *Review) Observe(e *event.Event) {
 	r.commands.observe(e)
 	r.switchedProducers.observe(e)
 	r.autoCreations.observe(e)
-	r.faults.observe(e)
 	r.setbacks.observe(e)
 	r.failures.observe(e)
 	r.patternStops.observe(e)
-	r.faults.observeQuorum(e)
+	r.faults.observe(e)
 	r.brokerOutages.observe(e)
 }
 
@@ -164,10 +169,6 @@ func (r *Review) Step(note runner.Note) {
 	case runner.TopicMissing:
 		r.autoCreations.clientNeeds(n.Client, n.Topic)
 		r.warn.stepUnused(plain("starts nothing, because "+n.Topic.Topic+" does not exist there", "first create it, or wait for its mirror"))
-	case runner.FaultArmed:
-		r.faults.uses = append(r.faults.uses, &faultUse{r.run.Current(), n.Use})
-	case runner.FaultApplied:
-		r.faults.endWithCluster(n.Step)
 	case runner.Judged:
 		r.judged(n.Expect, n.Outcome)
 	case runner.JudgedAgain:
@@ -213,34 +214,36 @@ func (r *Review) livenessBegins() {
 	}
 }
 
-// Finish returns the warnings of the finished run, ordered by line.
-func (r *Review) Finish(outcome *runner.Result) ([]Warning, Remarks) {
+// Finish returns the warnings of the finished run, ordered by line. It calls table only if a warning needs the result table.
+func (r *Review) Finish(table func() *result.Table, julySteps []july.Step) ([]Warning, Remarks) {
 	if !r.thorough {
-		return r.reuse.found, r.run.remarks
+		return r.reuse.found, Remarks{}
 	}
+	r.run.table = table
+	outcome := r.run.Result()
 	r.warn.warnings = append(r.reuse.found, r.warn.warnings...)
 	r.setbacks.noteFaultsInForce(outcome.Refused)
 	r.brokerOutages.noteSupervisor()
 	r.brokerOutages.noteFixedCoordinators()
-	r.unreliableStops.checkUnreliableStops()
+	r.unreliableStops.check()
 	r.acceptance.stepCompleted()
-	r.earlyCounts.checkEarlyCounts()
+	r.earlyCounts.check()
 	r.scenario.checkNames()
-	r.faults.checkFaults()
+	r.faults.check()
 	r.commands.checkPausedClients()
 	r.requests.checkRequests(outcome)
 	r.requests.checkUnanswered(outcome)
 	r.requests.checkConsumers()
 	r.processors.checkStalledProcessors()
 	r.groups.checkGroupsLeftBehind()
-	r.groups.checkGroups()
-	r.transactions.checkTransactionalIDs()
+	r.groups.check()
+	r.transactions.check()
 	r.endings.checkMisdirectedCommits()
 	r.endings.checkHangingTransactions()
 	unwritable := r.outages.checkNamedProduction()
 	unwritable = append(unwritable, r.outages.checkUnwritableTopics(unwritable)...)
 	unwritable = append(unwritable, r.outages.checkUnfinishedStops(unwritable)...)
-	r.patternStops.checkPatternStops()
+	r.patternStops.check()
 	r.scenario.checkHolds(outcome)
 	r.scenario.checkExcuses(outcome)
 	r.expectations.checkScenario(outcome)
@@ -255,25 +258,25 @@ func (r *Review) Finish(outcome *runner.Result) ([]Warning, Remarks) {
 	} else {
 		r.losses.checkLostRecords()
 	}
-	r.processors.checkProcessors()
+	r.processors.check()
 	r.failures.checkFailedPartitions(unwritable)
 	if !r.run.livenessInjected {
 		r.failures.checkExhaustedRetries()
 	}
-	r.configs.checkMissedConfigs()
-	r.acls.checkRevocations()
+	r.configs.check()
+	r.acls.check()
 	r.filters.checkFilterSpelling()
 	r.filters.checkTopicFilters()
 	if r.run.seeksAllHarm() && r.run.Losses().Final {
 		r.failures.checkStandbys()
-		r.repeats.checkRepeats()
+		r.repeats.check()
 		r.expectations.checkTopicsLeftBehind()
 	}
 	if r.run.isRunbook() {
-		r.scenario.checkJulySteps()
-		r.autoCreations.checkAutoCreations()
+		r.scenario.checkJulySteps(julySteps)
+		r.autoCreations.check()
 	}
 	found := slices.DeleteFunc(r.warn.warnings, func(w Warning) bool { return r.run.isExcused(w.Excuse) })
 	slices.SortStableFunc(found, func(a, b Warning) int { return cmp.Compare(a.Line, b.Line) })
-	return found, r.run.remarks
+	return found, r.warn.remarks
 }

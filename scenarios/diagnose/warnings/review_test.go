@@ -22,3 +22,17 @@ func TestNoWarningHidesHarm(t *testing.T) {
 		t.Errorf("(-want +got):\n%s", diff)
 	}
 }
+
+func TestTheSeedFollowsTheSymptom(t *testing.T) {
+	for want, d := range map[string]diagnosis{
+		`f:3: warning: "stop" failed under seed 7; wait`:                plain("failed", "wait"),
+		`f:3: warning: "stop" failed under seed 7: t is FAILED; wait`:   detailed("failed", "t is FAILED", "wait"),
+		`f:3: warning: "stop" names "a: b" under seed 7: no such; wait`: detailed(`names "a: b"`, "no such", "wait"),
+	} {
+		w := d.warning(Harm, RequestFailed, 3, "stop")
+		w.Seed = new(uint64(7))
+		if got := w.In("f"); got != want {
+			t.Errorf("got %s, want %s", got, want)
+		}
+	}
+}

@@ -4,67 +4,33 @@ import (
 	"slices"
 
 	"mirrorsim/faults"
+	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
-	"mirrorsim/scenarios/diagnose/internal/july"
 	"mirrorsim/scenarios/diagnose/internal/obstacles"
 	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/calls"
 	"mirrorsim/scenarios/internal/expect"
 	"mirrorsim/scenarios/internal/layout"
+	"mirrorsim/scenarios/runner"
 )
 
-// Run is what a review reads of its run.
-type Run interface {
-	layout.Reader
-	Booted() bool
-	Checked() format.View
-	Calls() *calls.Tracker
-	Timeline() *timeline.Timeline
-	Losses() expect.Counter
-	// Table returns the result table of the finished run.
-	Table() *result.Table
-	JulySteps() []july.Step
-	Situations() *obstacles.Tracker
-	// Steps returns all steps, with repeats unrolled. Current returns the one that has begun last.
-	Steps() []format.Due
-	Current() *format.Step
-	// Seeded reports whether the choices come from elsewhere than the scenario's own choose lines.
-	Seeded() bool
-	// Perturbed reports whether the run is off the default schedule.
-	Perturbed() bool
-	// Injected reports whether package inject has added the step.
-	Injected(*format.Step) bool
-}
-
-// Remarks is what a review has found besides its warnings. Package diagnose applies it to the result table, or keeps it beside that.
-type Remarks struct {
-	Notes      []string               // sentences below the table, which change no verdict
-	Rejected   []expect.Breach        // the losses that fail a runbook, because none of its lines accepts them
-	JulyWarned []string               // the names of the July steps whose warning takes the place of their note
-	InForce    []result.FaultsInForce // each has one of the notes
-}
-
-// run answers the questions that several subjects have about the run and its scenario.
+// run is what the subjects read: the view and the earlier stages of the diagnosis. It answers the questions that several of them have.
 type run struct {
-	Run
-	remarks          Remarks
+	runner.View
+	timeline  *timeline.Timeline
+	obstacles *obstacles.Tracker
+	table     func() *result.Table // nil until the run has ended
+
 	inLivenessPhase  bool
 	livenessInjected bool // the scenario's own steps ended where that phase began
 }
 
-// place is a partition on one cluster.
-type place struct {
-	cluster   id.Cluster
-	partition id.Partition
-}
-
-type topicOn struct {
-	cluster id.Cluster
-	topic   id.Topic
-}
+type (
+	place   = timeline.PartitionOn
+	topicOn = timeline.TopicOn
+)
 
 // clientOn is a client's instance on one cluster.
 type clientOn struct {
@@ -72,29 +38,28 @@ type clientOn struct {
 	cluster id.Cluster
 }
 
-func (r *run) note(sentence string) { r.remarks.Notes = append(r.remarks.Notes, sentence) }
-
 func (r *run) isRunbook() bool { return r.Layout().Scenario.Class == format.Runbook }
 
 // seeksAllHarm reports whether the review looks for harm that no line of the scenario is about.
 func (r *run) seeksAllHarm() bool { return r.isRunbook() || r.Layout().Scenario.RulesOutHarm() }
 
-func (r *run) syncInterval() result.SyncInterval {
-	return result.SyncInterval(r.Layout().Settings.MetadataRefresh)
-}
-
 // tpOf returns the name of a place in a scenario.
 func (r *run) tpOf(at place) format.TP {
 	return format.TP{
-		Cluster:   r.Layout().Names.Cluster(at.cluster),
-		Topic:     r.Layout().TopicName(at.partition.Topic),
-		Partition: int(at.partition.Index),
+		Cluster:   r.Layout().Names.Cluster(at.Cluster),
+		Topic:     r.Layout().TopicName(at.Partition.Topic),
+		Partition: int(at.Partition.Index),
 	}
 }
 
 func (r *run) placeOf(tp format.TP) place {
 	c, p := r.Partition(tp)
-	return place{c, p}
+	return place{Cluster: c, Partition: p}
+}
+
+// placeOfEvent returns the partition of an event, on the cluster of its node.
+func (r *run) placeOfEvent(e *event.Event) place {
+	return place{Cluster: r.Layout().Cluster[e.Node], Partition: e.Partition}
 }
 
 // declaredClient returns nil for a client that the scenario does not declare.
@@ -177,20 +142,20 @@ func (r *run) written(tp format.TP) bool {
 // cutOffFromProduction reports whether no new record reaches a partition on a cluster: production has left that cluster, or the one
 // from which its mirrors lead to it.
 func (r *run) cutOffFromProduction(at place) bool {
-	l, origin := r.Ledger(), at.cluster
-	pt := l.Seek(at.partition)
+	l, origin := r.Ledger(), at.Cluster
+	pt := l.Seek(at.Partition)
 	if pt == nil {
 		return false
 	}
 	topic := l.Topics[pt.Topic]
 	for range l.Clusters { // mirrors can form a ring
 		source, ok := l.Source(origin, topic.Mirror[origin])
-		if desired := topic.Desired[origin]; !ok || desired != record.WantMirroring && desired != record.WantPaused {
+		if desired := topic.Desired[origin]; !ok || !timeline.Follows(desired) {
 			break
 		}
 		origin = source
 	}
-	left, back := l.ProductionLeft(at.partition, origin)
+	left, back := l.ProductionLeft(at.Partition, origin)
 	return left && !back
 }
 

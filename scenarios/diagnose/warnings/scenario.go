@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"mirrorsim/checkers/property"
+	"mirrorsim/scenarios/diagnose/internal/july"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 )
@@ -87,14 +88,15 @@ func (sc *scenario) checkExcuses(outcome *runner.Result) {
 }
 
 // checkJulySteps warns of each kind of step that has failed on the July 2026 prototype. An excused one keeps its note.
-func (sc *scenario) checkJulySteps() {
-	for _, x := range sc.run.JulySteps() {
+func (sc *scenario) checkJulySteps(steps []july.Step) {
+	for _, x := range steps {
 		if x.Step == nil || sc.run.isExcused(x.Name) {
 			continue
 		}
-		sc.run.remarks.JulyWarned = append(sc.run.remarks.JulyWarned, x.Name)
+		sc.warn.remarks.JulyWarned = append(sc.warn.remarks.JulyWarned, x.Name)
 		sc.warn.unmodelled(x.Name, x.Step.Line, x.Step.String(), diagnosis{
-			symptom: "works only in the model. " + strings.TrimSuffix(x.Note, "."),
+			symptom: "works only in the model. " + strings.TrimSuffix(x.What, "."),
+			detail:  strings.TrimSuffix(x.Detail, "."),
 			remedy:  "see docs/runbook-reference.md#steps-that-fail-on-the-july-build",
 		})
 	}

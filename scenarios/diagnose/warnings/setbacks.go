@@ -18,8 +18,8 @@ import (
 
 // setbacks has the faults that were in force when a step timed out or got an error. That is a fact, and no claim about the cause.
 type setbacks struct {
-	run    *run
-	faults *faultSteps
+	run  *run
+	warn *list
 
 	all []setback // in the order of the run
 }
@@ -33,7 +33,7 @@ type setback struct {
 
 // stepTimedOut is called when the run gives up a step.
 func (s *setbacks) stepTimedOut(step *format.Step) {
-	s.all = append(s.all, setback{step, true, s.faults.inForce(anyFault)})
+	s.all = append(s.all, setback{step, true, s.run.timeline.FaultsInForce(anyFault)})
 }
 
 // observe notes the steps that an event gives their first error.
@@ -50,7 +50,7 @@ func (s *setbacks) noteErrors(all []calls.Call) {
 	for _, call := range all {
 		known := func(x setback) bool { return x.step == call.Step }
 		if call.Step != nil && call.Code != wire.OK && !slices.ContainsFunc(s.all, known) {
-			s.all = append(s.all, setback{call.Step, false, s.faults.inForce(anyFault)})
+			s.all = append(s.all, setback{call.Step, false, s.run.timeline.FaultsInForce(anyFault)})
 		}
 	}
 }
@@ -74,8 +74,8 @@ func (s *setbacks) noteFaultsInForce(refused []calls.Refusal) {
 		for _, x := range same {
 			inForce.Lines = append(inForce.Lines, x.step.Line)
 		}
-		s.run.remarks.InForce = append(s.run.remarks.InForce, inForce)
-		s.run.note(inForce.Note)
+		s.warn.remarks.InForce = append(s.warn.remarks.InForce, inForce)
+		s.warn.note(inForce.Note)
 		left = slices.DeleteFunc(left, func(x setback) bool { return !other(x) })
 	}
 }

@@ -6,7 +6,6 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/diagnose/internal/obstacles"
-	"mirrorsim/scenarios/diagnose/internal/timeline"
 )
 
 // finalStandstill is a topic whose mirror on a cluster is failed or paused after the last step. One partition is enough to show it.
@@ -21,9 +20,9 @@ func (f *failures) checkStandbys() {
 	var warned []finalStandstill
 	for _, pt := range f.run.Ledger().Parts {
 		for c := range id.Cluster(f.run.Ledger().Clusters) {
-			at := place{c, pt.ID}
+			at := place{Cluster: c, Partition: pt.ID}
 			state, still := f.standstillAt(at)
-			x := finalStandstill{topicOn{c, pt.ID.Topic}, state}
+			x := finalStandstill{topicOn{Cluster: c, Topic: pt.ID.Topic}, state}
 			if still && !slices.Contains(warned, x) && !f.acceptedAtEnd[x] && !f.run.cutOffFromProduction(at) {
 				warned = append(warned, x)
 				f.warnOfStandstill(at, state)
@@ -35,15 +34,14 @@ func (f *failures) checkStandbys() {
 // standstillAt reports whether a mirror is paused, or has failed and not fetched since. Its retries pass through MIRRORING.
 func (f *failures) standstillAt(at place) (_ record.State, still bool) {
 	l := f.run.Ledger()
-	if !l.Seek(at.partition).In[at.cluster].Registered {
+	if !l.Seek(at.Partition).In[at.Cluster].Registered {
 		return record.Unknown, false
 	}
-	switch l.Desired(at.cluster, at.partition) {
+	switch l.Desired(at.Cluster, at.Partition) {
 	case record.WantPaused:
 		return record.Paused, true
 	case record.WantMirroring:
-		failing := l.State(at.cluster, at.partition) == record.Failed ||
-			f.run.Timeline().Mirrors.IsRetrying(timeline.PartitionOn{Cluster: at.cluster, Partition: at.partition})
+		failing := l.State(at.Cluster, at.Partition) == record.Failed || f.run.timeline.Mirrors.IsRetrying(at)
 		return record.Failed, failing && !f.hasFailedForGood(at) && !f.needsOnlyRecover(at)
 	}
 	return record.Unknown, false
@@ -53,7 +51,7 @@ func (f *failures) warnOfStandstill(at place, state record.State) {
 	tp := f.run.tpOf(at)
 	kind, d := PartitionPaused, diagnosis{symptom: "ends PAUSED, so the standby gets no new records", remedy: "add a `resume` of the topic"}
 	if state == record.Failed {
-		why := obstacles.Explain(obstacles.EndHealthy, f.run.Situations().OfPartition(at.cluster, at.partition))
+		why := obstacles.Explain(obstacles.EndHealthy, f.run.obstacles.OfPartition(at.Cluster, at.Partition))
 		kind, d = PartitionFailed, explained("ends failed, so the standby gets no new records", why)
 	}
 	f.warn.harm(kind, 0, tp.Cluster+"/"+tp.Topic, f.warn.acceptedAtEnd(d, stateLine(tp, state)))
@@ -74,5 +72,5 @@ func (f *failures) acceptStandstill(line metLine) {
 		return
 	}
 	at := f.run.placeOf(tp)
-	f.acceptedAtEnd[finalStandstill{topicOn{at.cluster, at.partition.Topic}, state}] = true
+	f.acceptedAtEnd[finalStandstill{topicOn{Cluster: at.Cluster, Topic: at.Partition.Topic}, state}] = true
 }

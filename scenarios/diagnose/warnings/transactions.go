@@ -10,6 +10,7 @@ import (
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/format"
 )
 
@@ -52,7 +53,7 @@ func (tx *transactions) observe(e *event.Event) {
 	case event.IntentChanged:
 		tx.intentChanged(c, typed.AsIntentChanged(e), tx.run.Current())
 	case event.TopicRemoved:
-		delete(tx.starts, topicOn{c, typed.AsTopicRemoved(e).Topic})
+		delete(tx.starts, topicOn{Cluster: c, Topic: typed.AsTopicRemoved(e).Topic})
 	case event.TransactionStored:
 		tx.stored(c, typed.AsTransactionStored(e), tx.run.Current())
 	case event.ProduceSent:
@@ -73,9 +74,9 @@ func (tx *transactions) of(client id.Node, c id.Cluster) *transaction {
 }
 
 func (tx *transactions) intentChanged(c id.Cluster, intent typed.IntentChanged, step *format.Step) {
-	topic := topicOn{c, intent.Topic}
+	topic := topicOn{Cluster: c, Topic: intent.Topic}
 	switch _, readOnly := tx.starts[topic]; {
-	case intent.Desired != record.WantMirroring && intent.Desired != record.WantPaused:
+	case !timeline.Follows(intent.Desired):
 		delete(tx.starts, topic)
 	case !readOnly:
 		tx.starts[topic] = step
@@ -111,16 +112,16 @@ func (tx *transactions) appended(c id.Cluster, a typed.Appended) {
 // noteBlocked notes t if it lacks the marker of a read-only partition. Only the first such transaction of an id on a cluster counts.
 func (tx *transactions) noteBlocked(t *transaction) {
 	for _, p := range t.unmarked {
-		start, readOnly := tx.starts[topicOn{t.cluster, p.Topic}]
-		if readOnly && !slices.ContainsFunc(tx.blocked, func(b blockedID) bool { return b.client == t.client && b.cluster == t.cluster }) {
-			tx.blocked = append(tx.blocked, blockedID{t.client, t.begun.Line, place{t.cluster, p}, cmp.Or(start, t.begun)})
+		start, readOnly := tx.starts[topicOn{Cluster: t.cluster, Topic: p.Topic}]
+		if readOnly && !slices.ContainsFunc(tx.blocked, func(b blockedID) bool { return b.client == t.client && b.Cluster == t.cluster }) {
+			tx.blocked = append(tx.blocked, blockedID{t.client, t.begun.Line, place{Cluster: t.cluster, Partition: p}, cmp.Or(start, t.begun)})
 		}
 	}
 }
 
-// checkTransactionalIDs warns of each step that makes a partition read-only before a transaction has ended there. A transaction that is
+// check warns of each step that makes a partition read-only before a transaction has ended there. A transaction that is
 // still open counts too, because it will time out.
-func (tx *transactions) checkTransactionalIDs() {
+func (tx *transactions) check() {
 	names := tx.run.Layout().Names
 	for i := range tx.current {
 		tx.noteBlocked(&tx.current[i])
@@ -130,7 +131,7 @@ func (tx *transactions) checkTransactionalIDs() {
 		for _, b := range tx.blocked {
 			if b.start == first.start {
 				ids = append(ids, fmt.Sprintf("%s (begun during line %d, on %s/%s)",
-					names.Node(b.client), b.line, names.Cluster(b.cluster), names.Partition(b.partition)))
+					names.Node(b.client), b.line, names.Cluster(b.Cluster), names.Partition(b.Partition)))
 			}
 		}
 		tx.warn.harm(TransactionalIDBlocked, first.start.Line, first.start.String(),

@@ -65,9 +65,9 @@ func (ec *earlyCounts) noteEarlyCount(e *format.Expect) {
 	}
 }
 
-// checkEarlyCounts warns of each early count whose unaligned logs no line has accepted. That replaces the line's other warning that it
+// check warns of each early count whose unaligned logs no line has accepted. That replaces the line's other warning that it
 // tested nothing.
-func (ec *earlyCounts) checkEarlyCounts() {
+func (ec *earlyCounts) check() {
 	for _, count := range ec.counts {
 		var lines []string
 		for _, log := range count.unaligned {

@@ -16,9 +16,8 @@ import (
 // unreliableStops finds the stops on which a real failover cannot rely. The prototype cannot stop a FAILED topic, and these get past that
 // rule in the model.
 type unreliableStops struct {
-	run    *run
-	warn   *list
-	faults *faultSteps
+	run  *run
+	warn *list
 
 	stops         []unreliableStop
 	exitsInOutage map[topicInMirror]exit // of the topics that last ceased to mirror while their source was kept down
@@ -112,15 +111,23 @@ func (u *unreliableStops) judgeIntent(topic topicInMirror, before record.Desired
 // would have that partition FAILED. That is so once the partition has failed, and is MIRRORING only for the length of a retry. It is so
 // at once if the leader is down and cannot be replaced, because its connections are refused.
 func (u *unreliableStops) hasDeadSource(topic topicInMirror) bool {
-	l, situations := u.run.Ledger(), u.run.Situations()
+	l, situations := u.run.Ledger(), u.run.obstacles
 	source := l.SourceCluster(topic.cluster, topic.mirror)
 	return slices.ContainsFunc(u.withSilentSource(topic), func(p id.Partition) bool {
 		leaders := l.Replicas(source, p)
 		if leader, _ := l.Leader(source, p); leader != id.None {
 			leaders = id.SetOf(leader)
 		}
-		isRetrying := u.run.Timeline().Mirrors.IsRetrying(timeline.PartitionOn{Cluster: topic.cluster, Partition: p}) && u.hasOnlyOwnFaults()
-		return isRetrying || u.faults.keepsDownAny(leaders) && situations.LacksSource(topic.cluster, p, source)
+		isRetrying := u.run.timeline.Mirrors.IsRetrying(place{Cluster: topic.cluster, Partition: p}) && u.hasOnlyOwnFaults()
+		return isRetrying || u.keepsDownAny(leaders) && situations.LacksSource(topic.cluster, p, source)
+	})
+}
+
+// keepsDownAny reports whether one of the brokers is down, and would be without the injected faults.
+func (u *unreliableStops) keepsDownAny(brokers id.Set) bool {
+	return slices.ContainsFunc(u.run.timeline.Faults.Uses, func(x timeline.FaultUse) bool {
+		isDown := func(n id.Node) bool { return n < id.MaxBrokers && brokers.Has(n) && u.run.Ledger().Nodes[n].Down }
+		return slices.ContainsFunc(x.KeepsDown, isDown) && !u.run.Injected(x.Step)
 	})
 }
 
@@ -128,7 +135,7 @@ func (u *unreliableStops) hasDeadSource(topic topicInMirror) bool {
 func (u *unreliableStops) lacksSource(topic topicInMirror) bool {
 	source := u.run.Ledger().SourceCluster(topic.cluster, topic.mirror)
 	return slices.ContainsFunc(u.withSilentSource(topic), func(p id.Partition) bool {
-		return u.run.Situations().LacksSource(topic.cluster, p, source)
+		return u.run.obstacles.LacksSource(topic.cluster, p, source)
 	})
 }
 
@@ -136,7 +143,7 @@ func (u *unreliableStops) lacksSource(topic topicInMirror) bool {
 func (u *unreliableStops) withSilentSource(topic topicInMirror) (silent []id.Partition) {
 	source := u.run.Ledger().SourceCluster(topic.cluster, topic.mirror)
 	for p := (id.Partition{Topic: topic.topic}); u.run.Ledger().Seek(p) != nil; p.Index++ {
-		if u.run.Situations().SourceLeaderIsSilent(topic.cluster, p, source) {
+		if u.run.obstacles.SourceLeaderIsSilent(topic.cluster, p, source) {
 			silent = append(silent, p)
 		}
 	}
@@ -145,13 +152,13 @@ func (u *unreliableStops) withSilentSource(topic topicInMirror) (silent []id.Par
 
 // hasOnlyOwnFaults reports whether a fault is in force, and none of those is injected.
 func (u *unreliableStops) hasOnlyOwnFaults() bool {
-	all := u.faults.inForce(anyFault)
+	all := u.run.timeline.FaultsInForce(anyFault)
 	return len(all) > 0 && !slices.ContainsFunc(all, u.run.Injected)
 }
 
 // exitBy describes a pause or a stop. checked says that a broker has checked the states of the topic for it.
 func (u *unreliableStops) exitBy(topic topicInMirror, before record.Desired, intent typed.IntentChanged) (x exit, checked bool) {
-	x.step = u.run.Situations().AskedBy(topic.cluster, topic.topic)
+	x.step = u.run.obstacles.AskedBy(topic.cluster, topic.topic)
 	switch {
 	case intent.Desired == record.WantPaused:
 		x.kind, checked = byPause, true
@@ -161,7 +168,7 @@ func (u *unreliableStops) exitBy(topic topicInMirror, before record.Desired, int
 		x.kind = byStop
 		x.step, checked = u.stopOf(topic)
 	}
-	x.met = u.run.Situations().BeforeLatestIntent(topic.cluster, topic.topic, before, checked)
+	x.met = u.run.obstacles.BeforeLatestIntent(topic.cluster, topic.topic, before, checked)
 	return x, checked
 }
 
@@ -175,9 +182,9 @@ func (u *unreliableStops) addUnreliableStop(by exit, through loophole) {
 	u.stops[i].topics = append(u.stops[i].topics, by.met)
 }
 
-// checkUnreliableStops warns of those stops in a runbook. Another scenario gets a warning only if it claims a failover without loss, and
+// check warns of those stops in a runbook. Another scenario gets a warning only if it claims a failover without loss, and
 // the source is dead. If there is no warning, the result table gets a note.
-func (u *unreliableStops) checkUnreliableStops() {
+func (u *unreliableStops) check() {
 	slices.SortStableFunc(u.stops, func(a, b unreliableStop) int { return cmp.Compare(a.loophole, b.loophole) })
 	for _, x := range u.stops {
 		d, name := explained(x.problem(), obstacles.Explain(obstacles.Stop, x.topics...)), format.DeadSourceStop
@@ -187,7 +194,7 @@ func (u *unreliableStops) checkUnreliableStops() {
 		warns := u.run.isRunbook() || name == format.DeadSourceStop && u.run.expectsNoLoss()
 		switch {
 		case !warns || u.run.isExcused(name):
-			u.run.note(x.subject() + " " + withDetail(d.symptom, d.detail) + ".")
+			u.warn.note(x.subject() + " " + withDetail(d.symptom, d.detail) + ".")
 		case x.step == nil:
 			u.warn.unmodelled(name, 0, "the "+string(x.kind), d)
 		default:

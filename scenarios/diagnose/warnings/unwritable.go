@@ -35,8 +35,8 @@ func (o *outages) whyProductionIsUnwritable(topic result.Topic) result.Explanati
 	for _, cluster := range topic.Production {
 		c := o.run.Layout().ClusterOf(cluster)
 		for _, pt := range o.run.Ledger().Parts {
-			if o.run.Layout().Names.Topic(pt.ID.Topic) == topic.Name && o.run.Timeline().Service.Obstacles(c, pt.ID) != 0 {
-				return o.whyUnwritable(place{c, pt.ID})
+			if o.run.Layout().Names.Topic(pt.ID.Topic) == topic.Name && o.run.timeline.Service.Obstacles(c, pt.ID) != 0 {
+				return o.whyUnwritable(place{Cluster: c, Partition: pt.ID})
 			}
 		}
 	}
@@ -46,14 +46,14 @@ func (o *outages) whyProductionIsUnwritable(topic result.Topic) result.Explanati
 // whyUnwritable explains a partition that takes no writes now, by its mirror state and by the health of its brokers.
 func (o *outages) whyUnwritable(at place) result.Explanation {
 	l, tp := o.run.Ledger(), o.run.tpOf(at)
-	if !l.Seek(at.partition).In[at.cluster].Registered {
+	if !l.Seek(at.Partition).In[at.Cluster].Registered {
 		return result.Explanation{Fact: tp.String() + " does not exist"}
 	}
-	desired, state := l.Desired(at.cluster, at.partition), l.State(at.cluster, at.partition)
+	desired, state := l.Desired(at.Cluster, at.Partition), l.State(at.Cluster, at.Partition)
 	if desired == record.WantNone || desired == record.WantStopped && state == record.Stopped {
 		return o.whyBrokersRefuse(at)
 	}
-	why := obstacles.Explain(obstacles.EndWritable, o.run.Situations().OfPartition(at.cluster, at.partition))
+	why := obstacles.Explain(obstacles.EndWritable, o.run.obstacles.OfPartition(at.Cluster, at.Partition))
 	awaitsBrokers := desired == record.WantStopped && state != record.Unknown && state != record.Failed
 	if awaitsBrokers && why.Remedy != "" && o.run.hadFault() {
 		why.Remedy = "end any fault that blocks the stop, and " + why.Remedy
@@ -67,19 +67,19 @@ func (o *outages) whyBrokersRefuse(at place) (why result.Explanation) {
 	facts := []string{tp.String() + " has no leader that takes writes"}
 	waits := fmt.Sprintf("`until writable %s/%s`", tp.Cluster, tp.Topic)
 	// `until writable` does not wait for the followers
-	if o.run.Timeline().Service.Obstacles(at.cluster, at.partition)&timeline.NoLeader == 0 {
+	if o.run.timeline.Service.Obstacles(at.Cluster, at.Partition)&timeline.NoLeader == 0 {
 		facts = []string{tp.String() + " has too few working in-sync replicas"}
-		if l.Seek(at.partition).ISRStuck(l, at.cluster) {
+		if l.Seek(at.Partition).ISRStuck(l, at.Cluster) {
 			facts = []string{tp.String() + " has an in-sync replica that cannot fetch, and no controller can remove it from the ISR"}
 		}
-		waits += fmt.Sprintf(" and `until isr %s/%s-*=%d`", tp.Cluster, tp.Topic, l.Replicas(at.cluster, at.partition).Len())
+		waits += fmt.Sprintf(" and `until isr %s/%s-*=%d`", tp.Cluster, tp.Topic, l.Replicas(at.Cluster, at.Partition).Len())
 	}
-	copies := o.copiesOf(at.partition)
+	copies := o.copiesOf(at.Partition)
 	for _, t := range copies {
 		facts = append(facts, obstacles.Facts(obstacles.FailOver, t))
 	}
 	why.Fact = strings.Join(facts, "; ")
-	if o.run.Timeline().StopThatMissed(at.cluster, at.partition) != nil {
+	if o.run.timeline.StopThatMissed(at.Cluster, at.Partition) != nil {
 		return why // with the source back, the run would pass although the topic never fails over
 	}
 	why.Remedy = "add " + waits
@@ -96,8 +96,8 @@ func (o *outages) whyBrokersRefuse(at place) (why result.Explanation) {
 func (o *outages) copiesOf(p id.Partition) (copies []*obstacles.Topic) {
 	l := o.run.Ledger()
 	for c := range id.Cluster(l.Clusters) {
-		if desired := l.Desired(c, p); desired == record.WantMirroring || desired == record.WantPaused {
-			copies = append(copies, o.run.Situations().OfTopic(c, p.Topic))
+		if timeline.Follows(l.Desired(c, p)) {
+			copies = append(copies, o.run.obstacles.OfTopic(c, p.Topic))
 		}
 	}
 	return copies

@@ -36,11 +36,11 @@ func (p *partlySyncedGroups) observe(l *ledger.Ledger, e *event.Event) {
 
 func (p *partlySyncedGroups) found() bool { return len(p.resumed) > 0 }
 
-func (p *partlySyncedGroups) note(l *ledger.Ledger) string {
+func (p *partlySyncedGroups) note(l *ledger.Ledger) (what, detail string) {
 	names := l.Topology.Names
 	groups := wording.Few(p.resumed, func(x timeline.GroupOffset) string {
 		return names.Node(x.Group) + " on " + names.Cluster(x.Cluster) + "/" + names.Topic(x.Partition.Topic)
 	})
-	return "Resumed from synced offsets, on a cluster with more brokers than the topic has replicas: " + groups + ". " +
+	return "Resumed from synced offsets, on a cluster with more brokers than the topic has replicas", groups + ". " +
 		"The July 2026 prototype syncs only the partitions that have a replica on the syncing broker, which were 2 of 6 in one run."
 }

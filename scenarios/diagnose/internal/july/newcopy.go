@@ -1,8 +1,6 @@
 package july
 
 import (
-	"fmt"
-
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -68,12 +66,12 @@ func canCreateCopy(a format.Act) bool {
 
 func (n *newCopies) found() bool { return len(n.inactive) > 0 }
 
-func (n *newCopies) note(l *ledger.Ledger) string {
+func (n *newCopies) note(l *ledger.Ledger) (what, detail string) {
 	names := l.Topology.Names
 	copies := wording.Few(n.inactive, func(r timeline.Replica) string {
 		return names.Cluster(l.Cluster(r.Broker)) + "/" + names.Topic(r.Partition.Topic)
 	})
 	brokers := wording.Few(n.inactive, func(r timeline.Replica) string { return names.Node(r.Broker) })
-	return fmt.Sprintf("Created with a replica on a broker that was fenced (%s): %s. "+
-		"The July 2026 prototype refuses to create a copy with a replica on an inactive broker (INVALID_REPLICATION_FACTOR).", brokers, copies)
+	return "Created with a replica on a broker that was fenced (" + brokers + ")", copies + ". " +
+		"The July 2026 prototype refuses to create a copy with a replica on an inactive broker (INVALID_REPLICATION_FACTOR)."
 }

@@ -92,10 +92,10 @@ func (x *liftedExclusions) observeFilters(l *ledger.Ledger, c id.Cluster, m id.M
 
 func (x *liftedExclusions) found() bool { return len(x.topics) > 0 }
 
-func (x *liftedExclusions) note(l *ledger.Ledger) string {
-	return "Promoted by one mirror, and then taken out of the exclusion of another that includes it: " +
+func (x *liftedExclusions) note(l *ledger.Ledger) (what, detail string) {
+	return "Promoted by one mirror, and then taken out of the exclusion of another that includes it",
 		timeline.ListTopics(l.Topology.Names, x.topics) + ". " +
-		"On the July 2026 prototype, deleting mirror.topics.exclude erased the new records of such a topic."
+			"On the July 2026 prototype, deleting mirror.topics.exclude erased the new records of such a topic."
 }
 
 // stoppedSyncs finds the changes on which a metadata sync of a promoted topic would act.
@@ -137,7 +137,7 @@ func (s *stoppedSyncs) wouldOverwrite(l *ledger.Ledger, x promotedTopic, key rec
 
 func (s *stoppedSyncs) found() bool { return len(s.deleted)+len(s.reconfigured) > 0 }
 
-func (s *stoppedSyncs) note(l *ledger.Ledger) string {
+func (s *stoppedSyncs) note(l *ledger.Ledger) (what, detail string) {
 	var steps, harms []string
 	if len(s.deleted) > 0 {
 		steps = append(steps, "deleted "+timeline.ListTopics(l.Topology.Names, s.deleted))
@@ -148,5 +148,6 @@ func (s *stoppedSyncs) note(l *ledger.Ledger) string {
 		harms = append(harms, "keeps getting the old source's configs")
 	}
 	return "After a failover, the scenario " + strings.Join(steps, ", and ") + ". " +
-		"On the July 2026 prototype, a promoted topic " + strings.Join(harms, ", and ") + ", which `set stopped-sync=continue` simulates."
+			"On the July 2026 prototype, a promoted topic " + strings.Join(harms, ", and ") + ", which `set stopped-sync=continue` simulates.",
+		""
 }

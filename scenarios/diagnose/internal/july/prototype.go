@@ -19,8 +19,8 @@ type prototypeDifference interface {
 	observe(*ledger.Ledger, *event.Event)
 	// found reports whether the run has had such a step so far.
 	found() bool
-	// note returns one note for all such steps of the run, which must have had one.
-	note(*ledger.Ledger) string
+	// note describes all such steps of the run, which must have had one.
+	note(*ledger.Ledger) (what, detail string)
 }
 
 // watchedDifference is a prototypeDifference in one run.
@@ -35,7 +35,17 @@ type watchedDifference struct {
 type Step struct {
 	Name string       // as `expect excused` spells it
 	Step *format.Step // the first one; nil if the schedule has caused it, and not a step
-	Note string       // what happened here, and on the prototype
+
+	What   string // what has happened here
+	Detail string // where, and what happens on the prototype; "" if What says that too
+}
+
+// Note returns the note that the result table has on such steps.
+func (s Step) Note() string {
+	if s.Detail == "" {
+		return s.What
+	}
+	return s.What + ": " + s.Detail
 }
 
 // Watcher finds such steps in one run.
@@ -99,7 +109,8 @@ func (w *Watcher) Event(e *event.Event) {
 func (w *Watcher) Steps() (steps []Step) {
 	for _, d := range w.differences {
 		if d.found() {
-			steps = append(steps, Step{d.name, d.step, d.note(w.timeline.Run.Ledger())})
+			what, detail := d.note(w.timeline.Run.Ledger())
+			steps = append(steps, Step{d.name, d.step, what, detail})
 		}
 	}
 	return steps
@@ -140,8 +151,8 @@ func pausedTopics(l *ledger.Ledger) map[timeline.TopicOn]bool {
 
 func (p *pausedStops) found() bool { return len(p.stopped) > 0 }
 
-func (p *pausedStops) note(l *ledger.Ledger) string {
-	return "Stopped while PAUSED: " + timeline.ListTopics(l.Topology.Names, p.stopped) + ". On the July 2026 prototype, " +
+func (p *pausedStops) note(l *ledger.Ledger) (what, detail string) {
+	return "Stopped while PAUSED", timeline.ListTopics(l.Topology.Names, p.stopped) + ". On the July 2026 prototype, " +
 		"a first stop by name or by the start's pattern can report success, but leave a paused topic read-only. " +
 		"The finding failover-with-dead-source has the steps for such a failover."
 }
@@ -189,8 +200,8 @@ func (d *deletedMirrors) dropUnused(topic timeline.TopicOn) {
 
 func (d *deletedMirrors) found() bool { return len(d.used)+len(d.unused) > 0 }
 
-func (d *deletedMirrors) note(l *ledger.Ledger) string {
+func (d *deletedMirrors) note(l *ledger.Ledger) (what, detail string) {
 	topics := slices.Concat(d.used, d.unused)
-	return "Promoted by a mirror that was then deleted: " + timeline.ListTopics(l.Topology.Names, topics) + ". " +
+	return "Promoted by a mirror that was then deleted", timeline.ListTopics(l.Topology.Names, topics) + ". " +
 		"On the July 2026 prototype, deleting a mirror makes the topics that it promoted read-only."
 }

@@ -50,7 +50,7 @@ func (o *overtakenCopies) overtakes(l *ledger.Ledger, leader timeline.Replica, f
 
 func (o *overtakenCopies) found() bool { return len(o.overtaken) > 0 }
 
-func (o *overtakenCopies) note(l *ledger.Ledger) string {
-	return "The source's log start offset passed the high watermark of a copy: " + timeline.ListTopics(l.Topology.Names, o.overtaken) + ". " +
+func (o *overtakenCopies) note(l *ledger.Ledger) (what, detail string) {
+	return "The source's log start offset passed the high watermark of a copy", timeline.ListTopics(l.Topology.Names, o.overtaken) + ". " +
 		"By the code of the July 2026 prototype, the partition then fails, until a retry finds the high watermark at that offset or above."
 }

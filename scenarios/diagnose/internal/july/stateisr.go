@@ -98,8 +98,8 @@ func isStateTopic(l *ledger.Ledger, t id.Topic) bool {
 
 func (s *stateISRChanges) found() bool { return len(s.brokers) > 0 }
 
-func (s *stateISRChanges) note(l *ledger.Ledger) string {
-	return "Left the ISR of " + format.StateTopic + " on a destination: " + wording.Few(s.brokers, l.Topology.Names.Node) + ". " +
+func (s *stateISRChanges) note(l *ledger.Ledger) (what, detail string) {
+	return "Left the ISR of " + format.StateTopic + " on a destination", wording.Few(s.brokers, l.Topology.Names.Node) + ". " +
 		"On the July 2026 prototype, one frozen, cut-off or stopped broker of three was enough to truncate copies to 0, " +
 		"make promoted topics read-only, and erase acknowledged records. " +
 		"In seven runs with a freeze or a lost controller, 45 of 102 failovers promoted an empty log that showed MIRRORING with lag 0; " +
