@@ -8,7 +8,7 @@
 // An inquiry looks up what happened to one partition. Each subject that explains a kind of harm, such as failovers, leaders or skips,
 // is a type that embeds it.
 //
-// Package [mirrorsim/scenarios/diagnose/internal/lag] decides whether a loss is the lag of a running mirror.
+// [timeline.Lag] decides whether a loss is the lag of a running mirror.
 //
 // A history has no steps. Its table is built with a nil timeline, and has neither causes nor times.
 package result

@@ -7,7 +7,6 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
-	"mirrorsim/scenarios/diagnose/internal/lag"
 	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/expect"
@@ -93,12 +92,12 @@ func (q *failovers) leftBehind(b expect.Breach, w *entry, to id.Cluster) cause {
 	}
 	c := q.promotedWithout(b, w, to, since)
 	switch {
-	case v.Kind == lag.Halted:
+	case v.Kind == timeline.Halted:
 		return q.stoppages.behindHalt(v, b.Cluster, to)
-	case v.Kind == lag.Unmirrored && v.OtherSource: // no step on the standby's own mirror would have helped
-	case v.Kind == lag.InLimit || !c.acceptable:
+	case v.Kind == timeline.Unmirrored && v.OtherSource: // no step on the standby's own mirror would have helped
+	case v.Kind == timeline.InLimit || !c.acceptable:
 		return c
-	case v.Kind == lag.Stale:
+	case v.Kind == timeline.Stale:
 		return q.stoppages.fellBehind(v)
 	}
 	return blame(q.lastPromotion(to), "no mirror was copying from %s to %s at the promotion.", q.name(b.Cluster), q.name(to))
@@ -188,17 +187,17 @@ func (q *failovers) whyAvoidable(b expect.Breach) string {
 		return "the standby had copied and then deleted"
 	}
 	return [...]string{
-		lag.InLimit:    "",
-		lag.Stale:      "the standby lacked after it had been behind for more than " + lag.Limit.String(),
-		lag.Halted:     "a paused or stopped mirror never copied",
-		lag.Unmirrored: "no mirror was copying",
+		timeline.InLimit:    "",
+		timeline.Stale:      "the standby lacked after it had been behind for more than " + timeline.LagLimit.String(),
+		timeline.Halted:     "a paused or stopped mirror never copied",
+		timeline.Unmirrored: "no mirror was copying",
 	}[q.judge(b, q.successor(b.Cluster, b.On)).Kind]
 }
 
 // judge says whether it was lag that cluster to was promoted without the record of b.
-func (q *failovers) judge(b expect.Breach, to id.Cluster) lag.Verdict {
+func (q *failovers) judge(b expect.Breach, to id.Cluster) timeline.LagVerdict {
 	w := q.writeOf(b.LostRecord)
-	x := lag.Loss{Standby: to, Source: b.Cluster, Writer: w.Cluster, Written: w.Time}
+	x := timeline.Loss{Standby: to, Source: b.Cluster, Writer: w.Cluster, Written: w.Time}
 	if b.Category == ledger.LossReversed {
 		x.Committed = cmp.Or(q.markerOf(w), &entry{}).Time
 	}

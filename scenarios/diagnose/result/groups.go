@@ -6,7 +6,6 @@ import (
 
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
-	"mirrorsim/scenarios/diagnose/internal/lag"
 	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/format"
 )
@@ -127,5 +126,5 @@ func (q *groups) hasMirrored(c id.Cluster, m moment) bool {
 // takesNoWrites reports whether cluster c takes no write of the partition at m, not even with acks=1.
 func (q *groups) takesNoWrites(c id.Cluster, m moment) bool {
 	change := q.ofPart.Last(m, timeline.ServiceChanged.On(c))
-	return change != nil && change.Accepts == lag.NoWrites
+	return change != nil && change.Accepts == timeline.NoWrites
 }

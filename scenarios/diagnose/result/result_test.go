@@ -127,7 +127,7 @@ func TestAViolationOfLossAccountedIsALossInTheTable(t *testing.T) {
 	}
 }
 
-func TestATableWithoutAJournalHasCountsOnly(t *testing.T) {
+func TestATableWithoutATimelineHasCountsOnly(t *testing.T) {
 	lines := result.New(run(t, read(t, "early-stop.scn")).Ledger, nil).Lines(0)
 	want := []string{"orders  west        5     unknown             none running",
 		"Not mirrored before the failover: 5 records of east/orders, missing from west"}

@@ -7,7 +7,6 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
-	"mirrorsim/scenarios/diagnose/internal/lag"
 	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/format"
 )
@@ -67,7 +66,7 @@ func (q *stoppages) notRestarted(source, to id.Cluster, stopped *entry, m moment
 }
 
 // behindHalt blames the step that paused or stopped a mirror on the way from source to cluster to.
-func (q *stoppages) behindHalt(v lag.Verdict, source, to id.Cluster) cause {
+func (q *stoppages) behindHalt(v timeline.LagVerdict, source, to id.Cluster) cause {
 	halt := v.Halt
 	change := q.ofTopic.Last(q.log.End(), func(e *entry) bool { return timeline.DesiredChanged.On(halt.Cluster)(e) && e.Time == halt.At })
 	if change == nil {
@@ -90,7 +89,7 @@ func (q *stoppages) behindHalt(v lag.Verdict, source, to id.Cluster) cause {
 }
 
 // fellBehind blames the fault after which a stale standby did not catch up again. It blames no step if none was on its route then.
-func (q *stoppages) fellBehind(v lag.Verdict) cause {
+func (q *stoppages) fellBehind(v timeline.LagVerdict) cause {
 	standby, origin := v.Route[0], v.Route[len(v.Route)-1]
 	since := v.CaughtUp
 	if start := q.ofTopic.First(moment{}, timeline.Desired(record.WantMirroring, standby)); start != nil {
@@ -106,7 +105,7 @@ func (q *stoppages) fellBehind(v lag.Verdict) cause {
 	})
 	c := blame(cmp.Or(fault, latest(inForce)),
 		"%s fell behind, and did not catch up while %s was able to take writes for more than %v.",
-		q.name(standby), q.name(origin), lag.Limit).
+		q.name(standby), q.name(origin), timeline.LagLimit).
 		advise("End the outage sooner, `recover` the mirror if it has failed, and let it catch up.")
 	return q.adviseRecoverBeforeStop(c, standby, q.log.MomentAt(since))
 }

@@ -86,11 +86,6 @@ func (ss *sources) runs(broker id.Node) bool {
 
 // answers reports whether a broker is running, and no fault cuts a link between it and the one that asks.
 func (ss *sources) answers(broker, asker id.Node) bool {
-	for _, x := range ss.run.Ledger().Outages {
-		connects := x.From == broker && x.To == asker || x.From == asker && x.To == broker
-		if x.Active && x.Drops && connects {
-			return false
-		}
-	}
-	return ss.runs(broker)
+	all := ss.run.Ledger().Outages
+	return ss.runs(broker) && !outage.Cut(all, broker, asker) && !outage.Cut(all, asker, broker)
 }

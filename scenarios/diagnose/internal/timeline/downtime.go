@@ -6,7 +6,6 @@ import (
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
-	"mirrorsim/scenarios/diagnose/internal/lag"
 )
 
 // downtime measures for how long the writes of one partition are not accepted, once they have been or a cluster has been asked to.
@@ -45,7 +44,7 @@ type outages struct {
 	promoted   []downtime // by the ledger's failover
 	named      namedOutage
 
-	accepts []lag.Acceptance // now, by cluster, wherever production is
+	accepts []Acceptance // now, by cluster, wherever production is
 }
 
 // namedOutage measures the cluster that the latest production step has named. It has begun once there is such a step.

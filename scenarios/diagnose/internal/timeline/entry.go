@@ -4,7 +4,6 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
-	"mirrorsim/scenarios/diagnose/internal/lag"
 	"mirrorsim/scenarios/format"
 )
 
@@ -26,8 +25,9 @@ type Entry struct {
 	Code     wire.Code     // with which a group has stopped reading
 
 	event    uint64       // its index, for a change of a desired or a stored state
-	askedBy  *format.Step // the desired state; nil if no step is known to have
+	askedBy  *format.Step // that has asked for the desired state, or nil if that is not known
 	begun    int          // how many steps had begun at a change of the desired state
+	cutOff   bool         // from the source, at such a change
 	before   record.State // that a stored state replaces
 	attempts int          // of a FAILED state
 
@@ -39,7 +39,7 @@ type Entry struct {
 	ExpiredBy   record.ConfigKey // the config under which records expire in that way
 
 	Origin  record.CommitOrigin // of a stored offset
-	Accepts lag.Acceptance      // since a change of service
+	Accepts Acceptance          // since a change of service
 
 	ByStop        bool  // a stop has truncated the log to its last stable offset
 	HighWatermark int64 // before a truncation

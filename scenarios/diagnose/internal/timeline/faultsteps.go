@@ -9,7 +9,6 @@ import (
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
 	"mirrorsim/model/point"
-	"mirrorsim/scenarios/diagnose/internal/lag"
 	"mirrorsim/scenarios/format"
 )
 
@@ -18,7 +17,7 @@ import (
 type FaultSteps struct {
 	log       *Log
 	steps     *TopicSteps
-	lag       *lag.Tracker
+	lag       *Lag
 	ledger    *ledger.Ledger
 	scenario  *format.Scenario
 	names     *id.Names
@@ -88,7 +87,7 @@ func (fs *FaultSteps) copiedThrough(s *Step, f *format.Fault, source, c id.Clust
 	if f.Plan.Fault.Kind == faults.Delay && m.Time-struck < LongestFetch {
 		return true
 	}
-	return f.Plan.When.Point == point.None && fs.lag.CopiedBetween(fs.partition, source, c, struck, m.Time)
+	return f.Plan.When.Point == point.None && fs.lag.copiedBetween(fs.partition, source, c, struck, m.Time)
 }
 
 func (fs *FaultSteps) allDown(c id.Cluster, down []string) bool {

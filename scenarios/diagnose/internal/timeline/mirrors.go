@@ -78,6 +78,9 @@ func (ms *Mirrors) noteIntent(l *ledger.Ledger, e *event.Event, x typed.IntentCh
 	change, c := Entry{Kind: DesiredChanged, Desired: x.Desired, Mirror: x.Mirror}, l.Cluster(e.Node)
 	change.event, change.askedBy, change.begun = e.Index, ms.requests.askerOf(c, x), len(ms.run.Begun())
 	change.Source = l.SourceCluster(c, x.Mirror)
+	for p := (id.Partition{Topic: x.Topic}); change.Source != ledger.NoCluster && l.Seek(p) != nil; p.Index++ {
+		change.cutOff = change.cutOff || cutSince(l, l.Seek(p), c, change.Source) != forever
+	}
 	if x.Desired == record.WantStopped {
 		change.Unsynced = ms.unsyncedGroups(l, c, x.Mirror)
 	}

@@ -10,7 +10,6 @@ import (
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
-	"mirrorsim/scenarios/diagnose/internal/lag"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -18,8 +17,7 @@ import (
 type Service struct {
 	run     runner.View
 	log     *Log
-	faults  *Faults
-	lag     *lag.Tracker
+	lag     *Lag
 	outages []outages                      // by the ledger's slot
 	waiting map[PartitionOn][]waitingWrite // oldest first
 }
@@ -94,11 +92,11 @@ func (s *Service) measure(l *ledger.Ledger, pt *ledger.Part) {
 		exists = exists || cp.Registered
 		promoted = promoted || cp.Registered && topic.Desired[c] == record.WantStopped
 		accepts := s.acceptance(l, pt, id.Cluster(c))
-		writableOn[c] = accepts == lag.AllWrites
-		if accepts != lag.NoWrites && outage.Halts(l.Outages, cp.Leader) {
-			accepts = lag.NoWrites
+		writableOn[c] = accepts == AllWrites
+		if accepts != NoWrites && outage.Halts(l.Outages, cp.Leader) {
+			accepts = NoWrites
 		}
-		s.lag.SetAcceptance(l, pt.ID, id.Cluster(c), accepts)
+		s.lag.setAcceptance(l, pt.ID, id.Cluster(c), accepts)
 		s.noteService(l, pt, id.Cluster(c), accepts)
 	}
 	writable := slices.Contains(writableOn, true)
@@ -137,13 +135,13 @@ func (s *Service) LongestOutage(pt *ledger.Part) (longest id.Duration, endsDown 
 
 // noteService records a change in the writes of pt that cluster c takes. Writes that wait for a lost ISR member count as refused if
 // the ISR will be too small without it, so an outage begins with its fault and not when the ISR shrinks.
-func (s *Service) noteService(l *ledger.Ledger, pt *ledger.Part, c id.Cluster, accepts lag.Acceptance) {
-	if accepts == lag.AllWrites && s.workingISR(l, pt, c).Len() < MinISR(l, pt, c) {
-		accepts = lag.LeaderOnlyWrites
+func (s *Service) noteService(l *ledger.Ledger, pt *ledger.Part, c id.Cluster, accepts Acceptance) {
+	if accepts == AllWrites && s.workingISR(l, pt, c).Len() < MinISR(l, pt, c) {
+		accepts = LeaderOnlyWrites
 	}
 	all := s.outagesOf(pt)
 	if all.accepts == nil {
-		all.accepts = slices.Repeat([]lag.Acceptance{lag.AllWrites}, len(pt.In))
+		all.accepts = slices.Repeat([]Acceptance{AllWrites}, len(pt.In))
 	}
 	if all.accepts[c] != accepts {
 		all.accepts[c] = accepts
@@ -155,26 +153,16 @@ func (s *Service) noteService(l *ledger.Ledger, pt *ledger.Part, c id.Cluster, a
 func (s *Service) workingISR(l *ledger.Ledger, pt *ledger.Part, c id.Cluster) id.Set {
 	working, leader := pt.In[c].ISR, pt.In[c].Leader
 	for n := range id.Node(len(l.Nodes)) {
-		if working.Has(n) && (outage.Halts(l.Outages, n) || isCut(l, leader, n) || isCut(l, n, leader)) {
+		if working.Has(n) && (outage.Halts(l.Outages, n) || outage.Cut(l.Outages, leader, n) || outage.Cut(l.Outages, n, leader)) {
 			working = working.Without(n)
 		}
 	}
 	return working
 }
 
-// isCut reports whether a fault drops the messages from one node to another.
-func isCut(l *ledger.Ledger, from, to id.Node) bool {
-	for _, x := range l.Outages {
-		if x.Active && x.Drops && x.From == from && x.To == to {
-			return true
-		}
-	}
-	return false
-}
-
 // OutageStart returns the entry since which a cluster has been refusing some or all writes of a partition, or nil if it takes all now.
 func (s *Service) OutageStart(c id.Cluster, p id.Partition) *Entry {
 	entries, changes := s.log.Parts[p], ServiceChanged.On(c)
-	healthy := entries.Last(s.log.End(), func(e *Entry) bool { return changes(e) && e.Accepts == lag.AllWrites })
+	healthy := entries.Last(s.log.End(), func(e *Entry) bool { return changes(e) && e.Accepts == AllWrites })
 	return entries.First(cmp.Or(healthy, &Entry{}).Moment, changes)
 }

@@ -3,7 +3,6 @@ package timeline
 import (
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
-	"mirrorsim/scenarios/diagnose/internal/lag"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/expect"
 	"mirrorsim/scenarios/runner"
@@ -18,7 +17,7 @@ type Timeline struct {
 	Mirrors    *Mirrors
 	Groups     *Groups
 	Service    *Service
-	Lag        *lag.Tracker
+	Lag        *Lag
 	Allowances Allowances
 
 	replicas  *replicas
@@ -40,12 +39,13 @@ func (a Allowances) Allow(b expect.Breach) bool {
 // New returns the timeline of a run that has not booted yet.
 func New(v runner.View) *Timeline {
 	log := &Log{Topics: map[id.Topic]List[Entry]{}, Parts: map[id.Partition]List[Entry]{}}
-	t := &Timeline{Run: v, Log: log, Lag: lag.NewTracker(), Allowances: Allowances{Expected: map[expect.Identity]bool{}}}
+	t := &Timeline{Run: v, Log: log, Allowances: Allowances{Expected: map[expect.Identity]bool{}}}
 	t.Requests = &Requests{run: v, log: log, stops: map[uint32]bool{}, failed: map[uint32]bool{}, written: map[TopicOn]uint64{}}
 	t.Faults = &Faults{run: v}
 	t.Mirrors = &Mirrors{run: v, log: log, requests: t.Requests, retrying: map[PartitionOn]bool{}, syncs: map[clusterMirror][]id.Duration{}}
 	t.Groups = &Groups{run: v, log: log, readAgain: map[GroupOffset]int64{}, counted: map[GroupOffset]readCount{}}
-	t.Service = &Service{run: v, log: log, faults: t.Faults, lag: t.Lag, waiting: map[PartitionOn][]waitingWrite{}}
+	t.Lag = &Lag{log: log, parts: map[id.Partition]copies{}, restops: map[uint32][]id.Topic{}}
+	t.Service = &Service{run: v, log: log, lag: t.Lag, waiting: map[PartitionOn][]waitingWrite{}}
 	t.replicas = &replicas{log: log, highWatermarks: map[Replica]int64{}, leaderEnds: map[PartitionOn]leaderEnd{}, lastResorts: lastResorts{}}
 	t.Groups.noteInitialOffsets()
 	return t
@@ -62,7 +62,7 @@ func (t *Timeline) Event(e *event.Event) {
 	t.Groups.observe(l, e)
 	t.Service.watchWrites(l, e)
 	t.Service.watchOutages(l, e)
-	t.Lag.Observe(l, e)
+	t.Lag.observe(l, e)
 	t.unstopped.observe(l, e)
 }
 

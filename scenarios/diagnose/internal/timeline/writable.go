@@ -7,19 +7,18 @@ import (
 	"mirrorsim/checkers/outage"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
-	"mirrorsim/scenarios/diagnose/internal/lag"
 )
 
 // acceptance says which writes to pt cluster c accepts now.
-func (s *Service) acceptance(l *ledger.Ledger, pt *ledger.Part, c id.Cluster) lag.Acceptance {
+func (s *Service) acceptance(l *ledger.Ledger, pt *ledger.Part, c id.Cluster) Acceptance {
 	cp := pt.In[c]
 	if !l.PartWritable(pt, c) || l.Nodes[cp.Leader].Down || outage.HasFullDisk(l.Outages, cp.Leader) {
-		return lag.NoWrites
+		return NoWrites
 	}
 	if s.isrBlocksWrites(l, pt, c) || pt.TooFewFetch(l, c) {
-		return lag.LeaderOnlyWrites
+		return LeaderOnlyWrites
 	}
-	return lag.AllWrites
+	return AllWrites
 }
 
 // isrBlocksWrites reports whether the ISR is too small, or the leader keeps waiting for a member.
@@ -30,7 +29,7 @@ func (s *Service) isrBlocksWrites(l *ledger.Ledger, pt *ledger.Part, c id.Cluste
 // RefusesWrites reports whether one of the clusters has pt, and does not accept all its writes now. The measured outages miss that if the
 // cluster has accepted none since it came into production.
 func (s *Service) RefusesWrites(l *ledger.Ledger, pt *ledger.Part, clusters []id.Cluster) bool {
-	return slices.ContainsFunc(clusters, func(c id.Cluster) bool { return pt.In[c].Registered && s.acceptance(l, pt, c) != lag.AllWrites })
+	return slices.ContainsFunc(clusters, func(c id.Cluster) bool { return pt.In[c].Registered && s.acceptance(l, pt, c) != AllWrites })
 }
 
 // hasTooFewWriters reports whether the ISR members that can still append are fewer than the minimum.
@@ -65,14 +64,14 @@ func (s *Service) Obstacles(c id.Cluster, p id.Partition) (all Obstacles) {
 	if !l.PartWritable(pt, c) && cp.State != record.Stopped && cp.State != record.Unknown {
 		all |= ReadOnly
 	}
-	switch leaderOnly := accepts == lag.LeaderOnlyWrites; {
+	switch leaderOnly := accepts == LeaderOnlyWrites; {
 	case s.hasTooFewWriters(l, pt, c) || leaderOnly && s.isrBlocksWrites(l, pt, c):
 		all |= ShortISR
 	case leaderOnly:
 		all |= IdleISR
 	}
 	leaderWorks := cp.Leader != id.None && !l.Nodes[cp.Leader].Down && !outage.HasFullDisk(l.Outages, cp.Leader)
-	if !leaderWorks || accepts == lag.NoWrites && all == 0 {
+	if !leaderWorks || accepts == NoWrites && all == 0 {
 		all |= NoLeader
 	}
 	return all

@@ -1,4 +1,4 @@
-package lag
+package timeline
 
 import "mirrorsim/model/id"
 

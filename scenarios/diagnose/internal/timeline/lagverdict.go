@@ -1,4 +1,4 @@
-package lag
+package timeline
 
 import (
 	"slices"
@@ -7,8 +7,8 @@ import (
 	"mirrorsim/model/id"
 )
 
-// Limit is the longest time by which a running mirror can be behind.
-const Limit = 30 * id.Minute
+// LagLimit is the longest time by which a running mirror can be behind.
+const LagLimit = 30 * id.Minute
 
 // Loss is a record that a standby lacked when it was promoted.
 type Loss struct {
@@ -21,20 +21,20 @@ type Loss struct {
 	Committed id.Duration
 }
 
-// Kind says whether a loss is lag, or else why not.
-type Kind uint8
+// LagKind says whether a loss is lag, or else why not.
+type LagKind uint8
 
 // The kinds of verdict.
 const (
-	InLimit    Kind = iota // the lag of a running mirror
-	Stale                  // the standby was behind by more than Limit
-	Halted                 // the record waited behind a paused or stopped mirror
-	Unmirrored             // no mirror led to the standby
+	InLimit    LagKind = iota // the lag of a running mirror
+	Stale                     // the standby was behind by more than LagLimit
+	Halted                    // the record waited behind a paused or stopped mirror
+	Unmirrored                // no mirror led to the standby
 )
 
-// Verdict is the judgement of one loss. Its zero value says that the loss is lag.
-type Verdict struct {
-	Kind     Kind
+// LagVerdict is the judgement of one loss. Its zero value says that the loss is lag.
+type LagVerdict struct {
+	Kind     LagKind
 	Promoted id.Duration  // the time of the promotion
 	Route    []id.Cluster // if Stale: the standby, and the clusters up its chain of mirrors
 	CaughtUp id.Duration  // if Stale: when the standby last caught up, or 0 if it never did
@@ -50,16 +50,16 @@ type Halt struct {
 }
 
 // Judge returns the verdict on a loss in the report of a finished run. If no promotion has lost the record, that is the zero value.
-func (t *Tracker) Judge(r *ledger.LossReport, x Loss) Verdict {
+func (t *Lag) Judge(r *ledger.LossReport, x Loss) LagVerdict {
 	p := t.promotionThatLost(r, x)
 	if p == nil {
-		return Verdict{}
+		return LagVerdict{}
 	}
 	written := x.Written
 	if x.Committed <= p.at {
 		written = max(written, x.Committed)
 	}
-	verdict := Verdict{Kind: Unmirrored, OtherSource: len(p.gaps) > 0}
+	verdict := LagVerdict{Kind: Unmirrored, OtherSource: len(p.gaps) > 0}
 	for _, g := range p.gaps {
 		if g.origin != x.Source && g.origin != x.Writer {
 			continue
@@ -73,7 +73,7 @@ func (t *Tracker) Judge(r *ledger.LossReport, x Loss) Verdict {
 }
 
 // promotionThatLost returns the standby's first promotion that ended after the write and was no drill, or nil.
-func (t *Tracker) promotionThatLost(r *ledger.LossReport, x Loss) (found *promotion) {
+func (t *Lag) promotionThatLost(r *ledger.LossReport, x Loss) (found *promotion) {
 	part := t.parts[r.Partition]
 	if int(x.Standby) >= len(part) {
 		return nil
@@ -100,21 +100,21 @@ func (p *promotion) wasDrill(r *ledger.LossReport, standby id.Cluster) bool {
 }
 
 // judgeGap judges the loss of a record that was written at the given time.
-func (t *Tracker) judgeGap(p id.Partition, g gap, written id.Duration) Verdict {
+func (t *Lag) judgeGap(p id.Partition, g gap, written id.Duration) LagVerdict {
 	if g.halt != nil {
-		return Verdict{Kind: Halted, Halt: *g.halt}
+		return LagVerdict{Kind: Halted, Halt: *g.halt}
 	}
 	for _, c := range g.route {
 		if x := t.intentBefore(p.Topic, c, written); x.halts() {
-			return Verdict{Kind: Halted, Halt: Halt{c, x.at}}
+			return LagVerdict{Kind: Halted, Halt: Halt{c, x.at}}
 		}
 	}
 	behind := g.behind
 	if g.cutOff {
 		behind = t.parts[p][g.origin].writable.between(g.caughtUp, max(written, g.cutAt))
 	}
-	if behind > Limit {
-		return Verdict{Kind: Stale, Route: append(g.route, g.origin), CaughtUp: g.caughtUp}
+	if behind > LagLimit {
+		return LagVerdict{Kind: Stale, Route: append(g.route, g.origin), CaughtUp: g.caughtUp}
 	}
-	return Verdict{}
+	return LagVerdict{}
 }

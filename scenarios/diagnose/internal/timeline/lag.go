@@ -1,4 +1,4 @@
-package lag
+package timeline
 
 import (
 	"slices"
@@ -11,17 +11,30 @@ import (
 	"mirrorsim/model/wire"
 )
 
-// Tracker follows how recent each copy of a partition is, and records that whenever one is promoted.
-type Tracker struct {
-	parts     map[id.Partition]partition
-	intents   map[topicOn][]intent  // oldest first
-	restops   map[uint32][]id.Topic // by request: the topics that were stopped already when it asked to stop them
+// Lag decides whether a record that a failover has lost was within the lag of a running mirror. Only such a loss is what a
+// recovery point objective stands for.
+//
+// One fact decides that, and it is recorded at the promotion: for how long the source was able to take writes since the standby last
+// caught up. A standby has caught up once its own high watermark reaches one that the source has sent it. A copy of a copy is only as
+// recent as its source.
+//
+//   - Time in which the source was down does not count, so a slow decision after a crash changes nothing.
+//   - Time in which the source was below its minimum ISR counts up to the last write that it accepted in that state.
+//   - If the source is up at the promotion, but cut off from the standby, that cut was the disaster. Only the time up to the record's
+//     write counts, or up to the cut if that came later.
+//   - A loss is not lag if the time is above [LagLimit], or if the record waited behind a paused or stopped mirror.
+//
+// The age of the record is the wrong measure: a standby that has been down for days also lacks the record of a second ago.
+type Lag struct {
+	parts     map[id.Partition]copies
+	log       *Log
+	initial   map[TopicOn]record.Desired // nil before the first event
+	restops   map[uint32][]id.Topic      // by request: the topics that were stopped already when it asked to stop them
 	lastFault id.Duration
-	begun     bool // an event has been observed
 }
 
-// partition has the state of a partition on each cluster.
-type partition []replicaSet
+// copies has the state of a partition on each cluster.
+type copies []replicaSet
 
 // replicaSet is a partition on one cluster.
 type replicaSet struct {
@@ -30,26 +43,16 @@ type replicaSet struct {
 	promotions []promotion // oldest first
 }
 
-type topicOn struct {
-	topic   id.Topic
-	cluster id.Cluster
-}
-
-// intent is a desired state that a topic's mirror got.
-type intent struct {
+// timedIntent is a desired state that a topic's mirror got.
+type timedIntent struct {
 	desired record.Desired
 	at      id.Duration
 	cutOff  bool // from its source, at that time
 }
 
-// NewTracker returns the tracker of a run that has not begun.
-func NewTracker() *Tracker {
-	return &Tracker{parts: map[id.Partition]partition{}, intents: map[topicOn][]intent{}, restops: map[uint32][]id.Topic{}}
-}
-
-func (t *Tracker) partition(l *ledger.Ledger, p id.Partition) partition {
+func (t *Lag) partition(l *ledger.Ledger, p id.Partition) copies {
 	if t.parts[p] == nil {
-		part := make(partition, l.Clusters)
+		part := make(copies, l.Clusters)
 		for c := range part {
 			part[c].recency, part[c].answered = make(recency, l.Clusters), make(recency, l.Clusters)
 		}
@@ -58,14 +61,14 @@ func (t *Tracker) partition(l *ledger.Ledger, p id.Partition) partition {
 	return t.parts[p]
 }
 
-// SetAcceptance says which writes to p cluster c is able to take from now on.
-func (t *Tracker) SetAcceptance(l *ledger.Ledger, p id.Partition, c id.Cluster, a Acceptance) {
+// setAcceptance says which writes to p cluster c is able to take from now on.
+func (t *Lag) setAcceptance(l *ledger.Ledger, p id.Partition, c id.Cluster, a Acceptance) {
 	t.partition(l, p)[c].setAcceptance(a, l.Now)
 }
 
-// Observe takes the next event, which l has already folded.
-func (t *Tracker) Observe(l *ledger.Ledger, e *event.Event) {
-	if !t.begun {
+// observe takes the next event, which l has already folded.
+func (t *Lag) observe(l *ledger.Ledger, e *event.Event) {
+	if t.initial == nil {
 		t.begin(l)
 	}
 	switch e.Kind {
@@ -104,19 +107,19 @@ func (t *Tracker) Observe(l *ledger.Ledger, e *event.Event) {
 }
 
 // begin takes the desired states of the initial state, which precede every write.
-func (t *Tracker) begin(l *ledger.Ledger) {
-	t.begun = true
+func (t *Lag) begin(l *ledger.Ledger) {
+	t.initial = map[TopicOn]record.Desired{}
 	for _, topic := range l.Topics {
 		for c, desired := range topic.Desired {
 			if desired != record.WantNone {
-				t.intents[topicOn{topic.ID, id.Cluster(c)}] = []intent{{desired: desired, at: -1}}
+				t.initial[TopicOn{id.Cluster(c), topic.ID}] = desired
 			}
 		}
 	}
 }
 
 // observeCommitted applies the high watermark of the event's replica, if that leads a copy.
-func (t *Tracker) observeCommitted(l *ledger.Ledger, e *event.Event) {
+func (t *Lag) observeCommitted(l *ledger.Ledger, e *event.Event) {
 	c, pt := l.Cluster(e.Node), l.Seek(e.Partition)
 	if log := l.Log(e.Node, e.Partition); log != nil && pt.In[c].Leader == e.Node && pt.In[c].Mirrored {
 		t.partition(l, e.Partition)[c].reach(log.HighWatermark, e.At, t.lastFault)
@@ -124,7 +127,7 @@ func (t *Tracker) observeCommitted(l *ledger.Ledger, e *event.Event) {
 }
 
 // observeAnswer notes how recent the log is from which a leader answers the leader of another cluster.
-func (t *Tracker) observeAnswer(l *ledger.Ledger, e *event.Event, x typed.FetchAnswered) {
+func (t *Lag) observeAnswer(l *ledger.Ledger, e *event.Event, x typed.FetchAnswered) {
 	source, c := l.Cluster(e.Node), l.Cluster(x.To)
 	if c == source || c == ledger.NoCluster || x.Code != wire.OK {
 		return
@@ -136,7 +139,7 @@ func (t *Tracker) observeAnswer(l *ledger.Ledger, e *event.Event, x typed.FetchA
 	}
 }
 
-func (t *Tracker) skip(idle period) {
+func (t *Lag) skip(idle period) {
 	for _, part := range t.parts {
 		for c := range part {
 			part[c].skip(idle)
@@ -145,17 +148,19 @@ func (t *Tracker) skip(idle period) {
 }
 
 // observeCall notes a stop of a stopped topic. It promotes the cluster again, although it changes no metadata.
-func (t *Tracker) observeCall(l *ledger.Ledger, call typed.AdminCalled) {
+func (t *Lag) observeCall(l *ledger.Ledger, call typed.AdminCalled) {
 	if call.Request.IsAction(wire.StopMirrorTopics) && t.intentBefore(call.Topic, call.Cluster, forever).desired == record.WantStopped {
 		t.restops[call.Op] = append(t.restops[call.Op], call.Topic)
 	}
 }
 
-func (t *Tracker) observeIntent(l *ledger.Ledger, c id.Cluster, x typed.IntentChanged) {
-	if t.intentBefore(x.Topic, c, forever).desired == x.Desired {
+// observeIntent takes the change of a desired state that is the latest entry of its topic.
+func (t *Lag) observeIntent(l *ledger.Ledger, c id.Cluster, x typed.IntentChanged) {
+	entries := t.log.Topics[x.Topic]
+	if earlier := entries[:len(entries)-1]; t.intentAfter(earlier, TopicOn{c, x.Topic}).desired == x.Desired {
 		return
 	}
-	next, source := intent{desired: x.Desired, at: l.Now}, l.SourceCluster(c, x.Mirror)
+	source := l.SourceCluster(c, x.Mirror)
 	for _, pt := range l.Parts {
 		switch topic := l.Topics[pt.Topic]; {
 		case topic.ID == x.Topic:
@@ -164,19 +169,16 @@ func (t *Tracker) observeIntent(l *ledger.Ledger, c id.Cluster, x typed.IntentCh
 			if x.Desired == record.WantStopped {
 				s.promotions = append(s.promotions, t.promote(l, pt, c, source))
 			}
-			next.cutOff = next.cutOff || source != ledger.NoCluster && cutSince(l, pt, c, source) != forever
 		case x.Desired == record.WantStopped && !topic.Internal && topic.Desired[c] == record.WantNone:
 			s, p := &t.partition(l, pt.ID)[c], t.promote(l, pt, c, source)
 			p.ended, p.ofOtherTopic = l.Now, true
 			s.promotions = append(s.promotions, p)
 		}
 	}
-	on := topicOn{x.Topic, c}
-	t.intents[on] = append(t.intents[on], next)
 }
 
 // promoteAtOnce records a promotion of cluster c that has no stop sequence to wait for.
-func (t *Tracker) promoteAtOnce(l *ledger.Ledger, c id.Cluster, topic id.Topic) {
+func (t *Lag) promoteAtOnce(l *ledger.Ledger, c id.Cluster, topic id.Topic) {
 	for _, pt := range l.Parts {
 		if pt.ID.Topic == topic {
 			s, p := &t.partition(l, pt.ID)[c], t.promote(l, pt, c, sourceOf(l, pt, c))
@@ -187,17 +189,29 @@ func (t *Tracker) promoteAtOnce(l *ledger.Ledger, c id.Cluster, topic id.Topic) 
 }
 
 // intentBefore returns the desired state that a topic had on cluster c before a time. It is the zero value if the topic had got none.
-func (t *Tracker) intentBefore(topic id.Topic, c id.Cluster, at id.Duration) intent {
-	for _, x := range slices.Backward(t.intents[topicOn{topic, c}]) {
-		if x.at < at {
-			return x
-		}
+func (t *Lag) intentBefore(topic id.Topic, c id.Cluster, at id.Duration) timedIntent {
+	entries := t.log.Topics[topic]
+	if i := slices.IndexFunc(entries, func(x Entry) bool { return x.Time >= at }); i >= 0 {
+		entries = entries[:i]
 	}
-	return intent{}
+	return t.intentAfter(entries, TopicOn{c, topic})
 }
 
-// CopiedBetween reports whether, by time to, cluster c had caught up with what cluster origin took after the fault at time from.
-func (t *Tracker) CopiedBetween(p id.Partition, origin, c id.Cluster, from, to id.Duration) bool {
+// intentAfter returns the desired state that a topic has after its first entries. A repeated request changes nothing.
+func (t *Lag) intentAfter(entries List[Entry], on TopicOn) (latest timedIntent) {
+	if desired, ok := t.initial[on]; ok {
+		latest = timedIntent{desired: desired, at: -1}
+	}
+	for i := range entries {
+		if x := &entries[i]; DesiredChanged.On(on.Cluster)(x) && x.Desired != latest.desired {
+			latest = timedIntent{x.Desired, x.Time, x.cutOff}
+		}
+	}
+	return latest
+}
+
+// copiedBetween reports whether, by time to, cluster c had caught up with what cluster origin took after the fault at time from.
+func (t *Lag) copiedBetween(p id.Partition, origin, c id.Cluster, from, to id.Duration) bool {
 	part := t.parts[p]
 	return int(c) < len(part) && slices.ContainsFunc(part[c].resumed, func(x catchUp) bool {
 		return x.origin == origin && from < x.upTo && x.at <= to

@@ -1,9 +1,10 @@
-package lag
+package timeline
 
 import (
 	"slices"
 
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/outage"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -33,7 +34,7 @@ type gap struct {
 }
 
 // promote returns the facts of a promotion of cluster c that happens now. Its mirror has the given source, which may be NoCluster.
-func (t *Tracker) promote(l *ledger.Ledger, pt *ledger.Part, c, source id.Cluster) promotion {
+func (t *Lag) promote(l *ledger.Ledger, pt *ledger.Part, c, source id.Cluster) promotion {
 	part := t.partition(l, pt.ID)
 	p := promotion{at: l.Now, ended: forever, failover: len(pt.Loss.Failovers)}
 	cutAt, direct := forever, true // direct: no cluster on the route has been promoted before
@@ -54,7 +55,7 @@ func (t *Tracker) promote(l *ledger.Ledger, pt *ledger.Part, c, source id.Cluste
 
 // haltAtPromotion returns the mirror that is holding back the records of a gap, or nil. A mirror that was halted only after the disaster
 // has held back nothing.
-func (t *Tracker) haltAtPromotion(p id.Partition, g gap, now id.Duration) *Halt {
+func (t *Lag) haltAtPromotion(p id.Partition, g gap, now id.Duration) *Halt {
 	for _, c := range g.route {
 		x := t.intentBefore(p.Topic, c, now)
 		afterDisaster := t.parts[p][g.origin].writable.between(x.at, now) == 0 || x.cutOff && g.cutOff
@@ -66,7 +67,7 @@ func (t *Tracker) haltAtPromotion(p id.Partition, g gap, now id.Duration) *Halt 
 }
 
 // halts reports whether x has paused, stopped or deleted a mirror.
-func (x intent) halts() bool { return x != intent{} && x.desired != record.WantMirroring }
+func (x timedIntent) halts() bool { return x != timedIntent{} && x.desired != record.WantMirroring }
 
 // endPromotion notes that the cluster has stopped copying, if a promotion was waiting for that.
 func (s *replicaSet) endPromotion(now id.Duration) {
@@ -82,4 +83,21 @@ func sourceOf(l *ledger.Ledger, pt *ledger.Part, c id.Cluster) id.Cluster {
 		return ledger.NoCluster
 	}
 	return l.SourceCluster(c, topic.Mirror[c])
+}
+
+// cutSince returns from when the leaders of two clusters have been cut off from each other in either direction, or forever if they are not.
+// Any node stands for a missing leader.
+func cutSince(l *ledger.Ledger, pt *ledger.Part, a, b id.Cluster) id.Duration {
+	leads := func(n id.Node, c id.Cluster) bool {
+		return pt.In[c].Leader == n || pt.In[c].Leader == id.None && l.Cluster(n) == c
+	}
+	earliest := forever
+	for i := range l.Outages {
+		x := &l.Outages[i]
+		isCut := x.Active && x.Kind == outage.Link && x.Drops
+		if isCut && (leads(x.From, a) && leads(x.To, b) || leads(x.From, b) && leads(x.To, a)) {
+			earliest = min(earliest, x.Since)
+		}
+	}
+	return earliest
 }
