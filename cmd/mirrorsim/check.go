@@ -62,7 +62,7 @@ func check(ctx context.Context, name string, in io.Reader, out io.Writer, asJSON
 		return err
 	}
 	r.Strict = strict
-	summary := report.Summary{Verbose: verbose, MaxLines: screenLines - 2}
-	printReport(out, asJSON, r.Report(name), strings.TrimSuffix(name+": "+r.About, ": ")+"\n\n"+summary.HistoryText(r))
+	printer := report.Printer{Verbose: verbose, MaxLines: screenLines - 2}
+	printReport(out, asJSON, r.Report(name), strings.TrimSuffix(name+": "+r.About, ": ")+"\n\n"+printer.HistoryText(r))
 	return exitWith(r.ExitStatus())
 }

@@ -114,7 +114,7 @@ func TestOnlyARunOfTheDefaultScheduleShowsThatItHolds(t *testing.T) {
 func TestOneFailureIsPrintedOnce(t *testing.T) {
 	for name, count := range map[string]string{
 		"run ":              `in 1\d of 21 runs, first under seed 1\.`,
-		"scenarios verify ": `the same in 1\d runs`,
+		"scenarios verify ": `This failure is in 1\d of 21 runs`,
 	} {
 		out := oneLine(strings.ToLower(wantLastLine(t, name+unluckyRunbook, 1, "not as expected: ")))
 		for _, once := range []string{"is not met", "when a timer fires", "reproduce: ", count} {

@@ -208,7 +208,7 @@ func (f *exploreFlags) print(out io.Writer, r *explore.ExploreReport, kept int) 
 			p.Fork, p.Step, p.Fingerprint, p.Monitor)
 	}
 	if r.NeverFinished != nil {
-		fmt.Fprintf(out, "No explored run gets past this step, so nothing after it was checked:\n  %s\n", unmetText(*r.NeverFinished))
+		fmt.Fprintf(out, "No explored run gets past this step, so nothing after it was checked:\n  %v\n", r.NeverFinished)
 	}
 	if r.Cut == "work-bound" {
 		fmt.Fprintln(out, "A run reached the bound on its work. An exploration skips no idle time, so shorten the longest waits.")

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -26,13 +27,14 @@ type judgedSource struct {
 	played     *diagnose.Diagnosis // the described run, with the observers that the flags ask for
 	replay     *runner.Replay      // how it compares with its recording; zero without one
 	head       string              // what is left to print of its heading
-	summary    report.Summary
+	printer    report.Printer
+	advice     *explain.Verdict   // nil unless its report begins with its problems
 	inspection *report.Inspection // nil without --trace and --at
 	accepting  *verdict.Acceptance
 }
 
 func newJudgedSource(x *source, diag io.Writer) *judgedSource {
-	return &judgedSource{source: x, progress: newStatusLine(diag, x.name)}
+	return &judgedSource{source: x, progress: newStatusLine(diag, x.name), printer: report.Printer{File: x.name, Design: x.design}}
 }
 
 // decide judges the runs, and selects the one to describe. A wrong line runs under another protocol, so its run is never that one.
@@ -76,7 +78,7 @@ func (f *runFlags) describe(ctx context.Context, j *judgedSource, out, diag io.W
 	f.doubt(j, diag)
 	if j.status != verdict.Passed {
 		if j.hasProblems() && !*f.json {
-			j.summary.Problems = explain.Problems(j.name, j.design, r, j.diagnose(ctx, diag), f.verbose)
+			j.advice = cmp.Or(j.diagnose(ctx, diag), &explain.Verdict{})
 		}
 		if r.Events <= maxHintEvents {
 			j.decision.AddHints(ctx)
@@ -92,9 +94,10 @@ func (f *runFlags) describe(ctx context.Context, j *judgedSource, out, diag io.W
 // play sets j.played.
 func (f *runFlags) play(ctx context.Context, j *judgedSource, out, diag io.Writer, play playFunc) error {
 	o, policy := j.Options, j.policy()
+	j.printer.Quiet, j.printer.Brief, j.printer.Verbose = f.quiet, f.view.Trace, f.verbose
 	j.head, j.replay = f.head(out, j, &o), &runner.Replay{}
 	if j.decision != nil && !f.needsListeners(j) {
-		j.played, j.summary.Brief = j.Result.Without(policy.Withdrawn), true
+		j.played, j.printer.Brief = j.Result.Without(policy.Withdrawn), true
 		return nil
 	}
 	putHistory, dropHistory, err := f.takeDown(j.Command, &o)

@@ -46,11 +46,11 @@ func (f *runFlags) head(out io.Writer, x *judgedSource, o *runner.Options) strin
 		}
 		text += "\n" + strings.Join(lines, "\n") + "\n"
 	}
-	x.summary = report.Summary{Quiet: f.quiet, Brief: f.view.Trace, Verbose: f.verbose, MaxLines: screenLines - strings.Count(text, "\n")}
+	x.printer.MaxLines = screenLines - strings.Count(text, "\n")
 	if f.verbose && !f.quiet && !f.inspects() {
 		*o = o.With(report.NewStory(out))
 	} else {
-		x.summary.Attach(o)
+		x.printer.Attach(o)
 	}
 	return text
 }

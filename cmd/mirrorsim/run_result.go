@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/diagnose/warnings"
 	"mirrorsim/scenarios/explain"
@@ -82,7 +81,7 @@ func (f *runFlags) printRun(out, diag io.Writer, j *judgedSource) error {
 	if err != nil {
 		return err
 	}
-	if j.summary.Pictures = pictures; *f.json {
+	if j.printer.Pictures = pictures; *f.json {
 		f.warn(diag, diag, j)
 		printJSON(out, f.jsonOf(j))
 		return nil
@@ -95,7 +94,7 @@ func (f *runFlags) jsonOf(j *judgedSource) runJSON {
 	tally, _ := j.tally()
 	rep := runJSON{Run: j.report(j.played), Runbook: j.isRunbook(), Runs: tally.Runs, FailedRuns: len(tally.Problems),
 		Accept: j.accepting, Inspection: j.inspection}
-	if rep.Pictures, rep.Reproduce = j.summary.Pictures, j.reproduce(); len(j.runs) > 1 || tally.AllowKnown {
+	if rep.Pictures, rep.Reproduce = j.printer.Pictures, j.reproduce(); len(j.runs) > 1 || tally.AllowKnown {
 		rep.Verdict = tally.Verdict
 	}
 	for _, same := range j.decision.Failures {
@@ -120,10 +119,10 @@ func (f *runFlags) jsonOf(j *judgedSource) runJSON {
 func (f *runFlags) printText(out, diag io.Writer, j *judgedSource) {
 	r := j.played
 	terse := j.testsItsSteps() && !j.isInjected() && !f.verbose && !f.inspects()
-	leadsWithProblems := terse && j.summary.Problems != ""
+	leadsWithProblems := terse && j.advice != nil
 	leadsWithWarnings := terse && !r.Violated() && !r.Harmed() && len(j.decision.Warnings) > 0
 	if leadsWithWarnings || terse && (len(r.Failures) > 0 || j.isRunbook() && !r.Violated()) { // events explain a violation, not a mistake
-		j.summary.Brief = true
+		j.printer.Brief = true
 	}
 	var preface string
 	if !leadsWithProblems && !leadsWithWarnings {
@@ -138,9 +137,9 @@ func (f *runFlags) printText(out, diag io.Writer, j *judgedSource) {
 	if j.inspection != nil {
 		fmt.Fprint(out, j.inspection.Text())
 	}
-	next := j.otherRuns() + j.accepting.String() + f.nextSteps(j, leadsWithProblems && j.summary.Brief)
-	j.summary.MaxLines -= strings.Count(preface+next, "\n")
-	body, counts := j.summary.Parts(r)
+	next := j.printer.OtherRuns(j.decision, j.Run) + j.accepting.String() + f.nextSteps(j, leadsWithProblems && j.printer.Brief)
+	j.printer.MaxLines -= strings.Count(preface+next, "\n")
+	body, counts := j.printer.Parts(r, j.advice)
 	fmt.Fprint(out, preface)
 	f.warn(out, diag, j)
 	fmt.Fprint(out, body, next)
@@ -164,33 +163,9 @@ func (f *runFlags) warn(out, diag io.Writer, j *judgedSource) {
 	}
 	if !failed {
 		isTold := func(w warnings.Warning) bool { return w.Kind == warnings.ChoiceUnused }
-		fmt.Fprint(out, explain.Warnings(j.name, j.design, slices.DeleteFunc(slices.Clone(j.decision.Caveats.Warnings), isTold), f.verbose))
+		fmt.Fprint(out, j.printer.Warnings(slices.DeleteFunc(slices.Clone(j.decision.Caveats.Warnings), isTold)))
 	}
 }
-
-// otherRuns says how many runs fail as the described one does, and how the others fail.
-func (j *judgedSource) otherRuns() (text string) {
-	for _, same := range j.decision.Failures {
-		x := same[0]
-		switch {
-		case x.Wrong != "":
-			text += fmt.Sprintf("%s: `%s` is false: %s\n", j.name, x.Wrong, x.Problem)
-		case x != j.Run:
-			text += wording.Folded("", "Another failure, in "+ledger.Several(len(same), "run", "runs")+": "+x.Problem)
-			text += "  Reproduce: " + x.Command + "\n"
-		case len(j.runs) > 1 && x.Seed == nil:
-			text += fmt.Sprintf("This failure is in %d of %d runs, including the default schedule.\n", len(same), len(j.runs))
-		case len(j.runs) > 1:
-			text += fmt.Sprintf("This failure is in %d of %d runs, first under seed %d.\n", len(same), len(j.runs), *x.Seed)
-		}
-		if x == j.Run && x.Hint != "" {
-			text += wording.Folded("", capitalized(x.Hint)+".")
-		}
-	}
-	return text
-}
-
-func capitalized(text string) string { return strings.ToUpper(text[:1]) + text[1:] }
 
 // nextSteps returns what qualifies a pass, and the commands to try next. isMistake says that the report is about the scenario's steps.
 func (f *runFlags) nextSteps(j *judgedSource, isMistake bool) (text string) {
@@ -225,25 +200,15 @@ func (f *runFlags) ending(j *judgedSource, counts string) string {
 	if r := j.played; len(j.runs) == 1 && r.Status() == property.NotPromised {
 		text = r.Verdict() + ": " + counts
 	}
+	if tally.AllowKnown && j.plan.StatusOf(j.Run) == verdict.Failed {
+		findings += report.WhyNew(j.Run, j.testsItsSteps())
+	}
 	if len(j.runs) > 1 || tally.AllowKnown {
-		text = capitalized(j.schedule()) + ": " + counts + "\n" + seedNotice(&j.plan, j.runs[0]) + findings + j.newFailure() +
+		text = wording.Capitalized(j.schedule()) + ": " + counts + "\n" + seedNotice(&j.plan, j.runs[0]) + findings +
 			tally.lastLine(1, len(j.decision.Caveats.Warnings))
 	}
 	if clause := exemption(&j.plan); clause != "" && f.replayFrom == "" {
 		text += "; " + clause
 	}
 	return text
-}
-
-// newFailure says why --allow-known does not accept the described run. It is "" if it does, or without that flag.
-func (j *judgedSource) newFailure() string {
-	switch {
-	case j.plan.Classify == nil || j.plan.StatusOf(j.Run) != verdict.Failed:
-		return ""
-	case j.Known == nil || j.Known.New == nil:
-		return "NEW: harm that the file does not accept is never accepted as known\n"
-	case j.Violates() || !j.testsItsSteps():
-		return fmt.Sprintf("NEW %v\n  %s\n", j.Known.New, j.Known.Why)
-	}
-	return "NEW: a false expectation or an unfinished step is never accepted as known\n" // the report has told the rest
 }

@@ -208,7 +208,7 @@ func TestVerifyIsInconclusiveOnAnUndecidedRun(t *testing.T) {
 		fixed := &verdict.Run{Result: &diagnose.Diagnosis{Result: &runner.Result{}}, Known: &explain.Verdict{Result: plain.Result}}
 		for _, x := range []*verdict.Run{plain, fixed} {
 			rep, runs := verified{AllowKnown: x.Known != nil}, []*verdict.Run{x}
-			judged := &scenarioRuns{plan, runs, plan.Judge(runs), newStatusLine(io.Discard, "")}
+			judged := &scenarioRuns{Plan: plan, runs: runs, decision: plan.Judge(runs), progress: newStatusLine(io.Discard, "")}
 			noError(t, rep.addScenario(t.Context(), io.Discard, judged, &verifyFlags{}))
 			if err := rep.conclude(io.Discard, 1, false, false); !errors.Is(err, want) {
 				t.Errorf("%v, --allow-known=%t: got %v, want %v", check, rep.AllowKnown, err, want)

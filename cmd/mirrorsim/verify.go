@@ -84,10 +84,8 @@ type verifyFailed struct {
 
 	Result *result.Table `json:"result,omitempty"` // of the run; absent under a wrong line
 
-	violates     bool                // the problem is a violated property, and not only an unmet line
-	run          *diagnose.Diagnosis // nil unless the problem is that this run has failed; its report then tells the problem
-	judged       *explain.Verdict    // what further runs have shown about it; nil if none was made
-	unclassified bool                // the run violated a property under a seed, which only --allow-known traces to a finding
+	violates     bool // the problem is a violated property, and not only an unmet line
+	unclassified bool // the run violated a property under a seed, which only --allow-known traces to a finding
 }
 
 type verifyFlags struct {
@@ -276,5 +274,5 @@ func (rep *verified) verifyScenario(
 	if len(runs) == 0 {
 		return nil
 	}
-	return rep.addScenario(ctx, out, &scenarioRuns{plan, runs, plan.Judge(runs), progress}, f)
+	return rep.addScenario(ctx, out, &scenarioRuns{Plan: plan, runs: runs, decision: plan.Judge(runs), progress: progress}, f)
 }

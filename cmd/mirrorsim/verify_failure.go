@@ -3,12 +3,7 @@ package main
 import (
 	"cmp"
 	"context"
-	"fmt"
-	"io"
-	"strings"
 
-	"mirrorsim/checkers/property"
-	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/report"
 	"mirrorsim/scenarios/runner"
@@ -20,38 +15,26 @@ func failureOf(p *verdict.Plan, x *verdict.Run) *verifyFailed {
 	if p.StatusOf(x) != verdict.Failed {
 		return nil
 	}
-	failure := &verifyFailed{Scenario: x.Scenario, Wrong: x.Wrong, Problem: x.Problem, Reproduce: x.Command, violates: x.Violates(),
+	failure := &verifyFailed{Scenario: x.Scenario, Wrong: x.Wrong, violates: x.Violates(),
 		Harm: runner.Worst(cmp.Or(x.Mended, x.Result.Result).Verdicts...).Harm}
-	if x.Wrong != "" {
+	if failure.Problem, failure.Reproduce = x.Headline(); x.Wrong != "" {
 		return failure
 	}
-	failure.Unmet = report.OfRun(x.Result, x.Scenario, p.Design, x.Seed).Failures
-	failure.Result, failure.run, failure.judged = x.Result.Table(), x.Result, x.Known
-	known := x.Known
-	if known == nil || known.New == nil {
+	failure.Unmet, failure.Result = report.OfRun(x.Result, x.Scenario, p.Design, x.Seed).Failures, x.Result.Table()
+	if x.Known == nil || x.Known.New == nil {
 		return failure
 	}
-	failure.New = known.Why
-	if known.New.Property == runner.Expectation && len(failure.Unmet) > 0 {
-		if p.Design.Config.Leader == nil { // the fixes are options of the built-in leader
-			failure.PassesWith = known.PassesWith
-		}
-		if !isFile(x.Scenario) { // a built-in case can be new for failing in another way than its pin says
-			failure.run = nil
-		}
-		if runner.AnyIs(x.Result.Verdicts, property.Violated) { // the violations are known, so they are not the problem
-			failure.Problem = unmetText(failure.Unmet[0])
-		}
-		return failure
+	if failure.New = x.Known.Why; !x.FailsOnlyByLines() {
+		failure.Harm = x.Known.New.Harm
+	} else if p.Design.Config.Leader == nil { // the fixes are options of the built-in leader
+		failure.PassesWith = x.Known.PassesWith
 	}
-	failure.Problem, failure.Harm, failure.run = known.New.String(), known.New.Harm, nil
-	failure.Reproduce = strings.Join(append([]string{x.Command}, known.Fixes...), " --set ")
 	return failure
 }
 
 // diagnose returns the failure of each run that has one. Without --allow-known, it looks for the cause of the first run of each kind.
 func (r *scenarioRuns) diagnose(ctx context.Context) (failures map[*verdict.Run]*verifyFailed, err error) {
-	failures = map[*verdict.Run]*verifyFailed{}
+	failures, r.advice = map[*verdict.Run]*verifyFailed{}, map[*verdict.Run]*explain.Verdict{}
 	for _, same := range r.decision.Failures {
 		for _, x := range same {
 			failures[x] = failureOf(&r.Plan, x)
@@ -72,7 +55,7 @@ func (r *scenarioRuns) findCause(ctx context.Context, failure *verifyFailed, x *
 		if failure.Findings, err = explain.Exposed(ctx, x.Steps, r.Design); err != nil {
 			return err
 		}
-		failure.judged = &explain.Verdict{Findings: failure.Findings}
+		r.advice[x] = &explain.Verdict{Findings: failure.Findings}
 	}
 	if len(failure.Unmet) == 0 || r.Design.Config.Leader != nil {
 		return nil
@@ -82,33 +65,6 @@ func (r *scenarioRuns) findCause(ctx context.Context, failure *verifyFailed, x *
 		return err
 	}
 	v.Findings = failure.Findings
-	failure.PassesWith, failure.judged = v.PassesWith, v
+	failure.PassesWith, r.advice[x] = v.PassesWith, v
 	return nil
-}
-
-func unmetText(f report.Failure) string { return runner.AtLine(f.Line) + f.Expect + ": " + f.Got }
-
-// printFailures prints each way in which the runs have failed, with the command of its first run. It returns the runs whose whole
-// report it has printed.
-func (r *scenarioRuns) printFailures(out io.Writer, failures map[*verdict.Run]*verifyFailed, verbose bool) (reported []*diagnose.Diagnosis) {
-	for _, same := range r.decision.Failures {
-		first := failures[same[0]]
-		if first.run != nil {
-			fmt.Fprint(out, explain.Problems(r.Name, r.Design, first.run, first.judged, verbose, reported...))
-			reported = append(reported, first.run)
-		} else {
-			fmt.Fprintf(out, "%s: %s\n", strings.TrimSpace(first.Scenario+" "+first.Wrong), first.Problem)
-		}
-		if first.run != nil && same[0].Hint != "" {
-			fmt.Fprintf(out, "  %s\n", same[0].Hint)
-		}
-		if first.run == nil && first.New != "" {
-			fmt.Fprintf(out, "  new: %s\n", first.New)
-		}
-		if len(same) > 1 {
-			fmt.Fprintf(out, "  the same in %d runs\n", len(same))
-		}
-		fmt.Fprintf(out, "  reproduce: %s\n", first.Reproduce)
-	}
-	return reported
 }

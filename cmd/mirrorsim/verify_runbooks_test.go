@@ -182,7 +182,7 @@ func TestVerifyPrintsIdenticalFailuresOnce(t *testing.T) {
 	saveAs(t, file, smallRunbook+"produce p A/t-0 1\nexpect no-loss\n")
 	code, out, diag := command("scenarios", "verify", file, "--seeds", "3")
 	once := strings.Count(out, "line 14 was not met") == 1 && strings.Count(out, "reproduce:") == 1
-	if code != 1 || !once || !strings.Contains(out, "the same in 4 runs") ||
+	if code != 1 || !once || !strings.Contains(out, "This failure is in 4 of ") ||
 		lastLineOf(out) != "not as expected: 4 of 4 runs failed; 4 with a false expectation or an unfinished step" {
 		t.Errorf("exit %d: %s%s", code, out, diag)
 	}

@@ -10,9 +10,9 @@ import (
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/scenarios/diagnose"
-	"mirrorsim/scenarios/diagnose/warnings"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/report"
 	"mirrorsim/scenarios/verdict"
 )
 
@@ -21,16 +21,14 @@ type scenarioRuns struct {
 	verdict.Plan
 	runs     []*verdict.Run
 	decision *verdict.Decision
+	advice   map[*verdict.Run]*explain.Verdict // what further runs have shown about the first run of a failure
 	progress *statusLine
 }
 
 // addScenario counts the runs, and prints their outcome unless the summary covers it.
 func (rep *verified) addScenario(ctx context.Context, out io.Writer, runs *scenarioRuns, f *verifyFlags) error {
 	name := runs.Name
-	skippedLines := out
-	if rep.LeaderTally != nil && !f.verbose { // every wrong line is skipped, and the summary counts them
-		skippedLines = io.Discard
-	}
+	printer := report.Printer{File: name, Design: runs.Design, Verbose: f.verbose}
 	before := *rep
 	caveats := verifyCaveats{Scenario: name, Caveats: runs.decision.Caveats, Runbook: runs.Scenario.Class == format.Runbook}
 	runs.decision.AddHints(ctx)
@@ -42,7 +40,10 @@ func (rep *verified) addScenario(ctx context.Context, out io.Writer, runs *scena
 	var findingLines strings.Builder
 	for _, x := range runs.runs {
 		if x.Skipped != nil {
-			rep.skip(skippedLines, verifySkipped{Scenario: name, Wrong: x.Wrong, Needs: x.Skipped})
+			rep.Skipped = append(rep.Skipped, verifySkipped{Scenario: name, Wrong: x.Wrong, Needs: x.Skipped})
+			if rep.LeaderTally == nil || f.verbose { // otherwise every wrong line is skipped, and the summary counts them
+				fmt.Fprintln(out, printer.WrongLine(x))
+			}
 			continue
 		}
 		rep.add(&findingLines, &runs.Plan, x, failures[x])
@@ -64,8 +65,12 @@ func (rep *verified) addScenario(ctx context.Context, out io.Writer, runs *scena
 		}
 		rep.summary.listed++
 	}
-	fmt.Fprint(out, findingLines.String())
-	runs.printOutcome(out, &caveats, failures, f.verbose)
+	table := caveats.Result
+	if len(failures) > 0 {
+		table = nil
+	}
+	fmt.Fprint(out, findingLines.String(), printer.Decision(runs.decision, runs.advice))
+	fmt.Fprint(out, report.Passed(table, caveats.acceptedWaits), caveats.Accept)
 	caveats.print(out, rep.Runs-before.Runs, rep.Known-before.Known, len(failures), &leaders)
 	if notice := seedNotice(&runs.Plan, runs.runs[0]); notice != "" {
 		fmt.Fprint(out, "  ", notice)
@@ -90,27 +95,6 @@ func (c *verifyCaveats) keepResultOf(x *verdict.Run) {
 	if len(c.acceptedWaits) == 0 {
 		c.acceptedWaits = x.Result.Accepted
 	}
-}
-
-// resultEntries limits the lists of a passing run's result table.
-const resultEntries = 3
-
-// printOutcome prints the failures of the runs and their other warnings, or else the warnings and the result table.
-func (r *scenarioRuns) printOutcome(out io.Writer, c *verifyCaveats, failures map[*verdict.Run]*verifyFailed, verbose bool) {
-	told := r.printFailures(out, failures, verbose)
-	untold := slices.DeleteFunc(slices.Clone(c.Warnings), func(w warnings.Warning) bool {
-		return w.Fails || slices.ContainsFunc(told, func(run *diagnose.Diagnosis) bool { return warnsOf(run, w) })
-	})
-	fmt.Fprint(out, explain.Warnings(r.Name, r.Design, untold, verbose))
-	if c.Result != nil && len(failures) == 0 {
-		for _, line := range c.Result.Lines(resultEntries) {
-			fmt.Fprintln(out, "  "+line)
-		}
-	}
-	for _, wait := range c.acceptedWaits {
-		fmt.Fprintln(out, "  KNOWN LIMITATION", wait)
-	}
-	fmt.Fprint(out, c.Accept)
 }
 
 // print prints the counts of one scenario's runs, and what they did not judge.
@@ -155,11 +139,7 @@ func (rep *verified) add(out io.Writer, p *verdict.Plan, run *verdict.Run, x *ve
 		}
 		if !slices.Contains(rep.named, f) {
 			rep.named = append(rep.named, f)
-			label := "KNOWN"
-			if f.SameFix {
-				label = "UNCONFIRMED a violation"
-			}
-			fmt.Fprintln(out, label, f)
+			fmt.Fprintln(out, report.Known(f))
 		}
 	}
 }

@@ -46,13 +46,14 @@ func (f *verifyFlags) describesBuiltIn(s *format.Scenario) bool {
 	return f.design.leaderDefaultsToHardened() && s.Leader == "" && s.Revision != "" && s.Revision != findings.Hardened
 }
 
+// skip leaves out a whole scenario.
 func (rep *verified) skip(out io.Writer, x verifySkipped) {
 	rep.Skipped = append(rep.Skipped, x)
 	reason := "needs the built-in leader for %s"
 	if x.lacksOptions {
 		reason = "needs %s, which is not among this leader's options"
 	}
-	fmt.Fprintf(out, "SKIPPED %s: "+reason+"\n", strings.TrimSpace(x.Scenario+" "+x.Wrong), strings.Join(x.Needs, ", "))
+	fmt.Fprintf(out, "SKIPPED %s: "+reason+"\n", x.Scenario, strings.Join(x.Needs, ", "))
 }
 
 // skippedScenarios counts the scenarios of which nothing was run.

@@ -9,7 +9,6 @@ import (
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/problems"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/shrink"
 )
@@ -29,11 +28,10 @@ type Verdict struct {
 	Result *diagnose.Diagnosis
 	// PassesWith is the list of fixes of [Advise] if New is a false expectation or an unfinished step.
 	PassesWith []string
-	// Advice is the sentence of [Advise] in that case.
-	Advice string
+	// Advice is that of [Advise] in that case.
+	Advice Advice
 
-	advice problems.Advice // the facts behind Advice
-	doubt  *doubt          // the first failure with an unconfirmed attribution
+	doubt *doubt // the first failure with an unconfirmed attribution
 }
 
 // doubt is a failure of the run under design that a finding's fix removes, although it does not show that finding's mechanism.
@@ -87,10 +85,10 @@ func Classify(ctx context.Context, s *format.Scenario, d *runner.Design, o runne
 	}
 	advised, err := Advise(ctx, s, d, o, diagnosis)
 	if err == nil {
-		v.PassesWith, v.Advice, v.advice = advised.PassesWith, advised.Advice, advised.advice
+		v.PassesWith, v.Advice = advised.PassesWith, advised.Advice
 	}
 	v.New, v.Fixes, v.Result = &unmet, []string{}, diagnosis
-	v.Why = "a false expectation or an unfinished step is never accepted as known; " + v.Advice
+	v.Why = "a false expectation or an unfinished step is never accepted as known; " + v.Advice.sentence()
 	return v, err
 }
 

@@ -26,7 +26,7 @@ type Explanation struct {
 	// Unconfirmed counts the failures that are not new, but need the fix of a finding whose mechanism was not seen. They count as known.
 	Unconfirmed int `json:"unconfirmed"`
 
-	design *runner.Design // of the run, which decides whether a workaround applies
+	revision string // of the run, which decides whether a workaround applies
 }
 
 // Failure is one cause of a failed run.
@@ -74,7 +74,7 @@ func Explain(ctx context.Context, s *format.Scenario, o shrink.ShrinkOptions) (*
 	if c.design.Config.Leader != nil {
 		return nil, errors.New("cannot explain a run with another leader: findings are recognized by options that only the built-in leader has")
 	}
-	x := &Explanation{Known: true, Findings: []string{}, design: c.design}
+	x := &Explanation{Known: true, Findings: []string{}, revision: c.design.Revision}
 	single := o.Property != "" || o.Group != ""
 	advised := c.design.Config
 	for o.Design = c.design; ; {

@@ -29,6 +29,15 @@ type Finding struct {
 	Limit bool `json:"limit,omitempty"`
 }
 
+// Workaround returns what an operator can do about the finding under a revision. It is nil if there is nothing, and unless the finding's
+// mechanism was seen.
+func (f Finding) Workaround(revision string) *findings.Workaround {
+	if f.SameFix || f.Limit {
+		return nil
+	}
+	return findings.WorkaroundFor(f.Name, revision)
+}
+
 // Label returns the finding's name, after "has the same fix as" if its mechanism was not seen.
 func (f Finding) Label() string {
 	if f.SameFix {

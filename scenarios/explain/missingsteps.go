@@ -40,7 +40,7 @@ func (c *inquiry) missingRecover(ctx context.Context, r *diagnose.Diagnosis) (_ 
 			return byEdit(wait.Line, fmt.Sprintf(advice, failed.RecoverSteps(), "this step, once the cause is gone"+cost)), true
 		}
 	}
-	return nextStep{restated: runner.AtLine(wait.Line) + failed.Fact()}, true
+	return restating(runner.AtLine(wait.Line) + failed.Fact()), true
 }
 
 // missingWait names the until steps without which a request came too early.

@@ -13,7 +13,6 @@ import (
 	"mirrorsim/scenarios/diagnose/warnings"
 	"mirrorsim/scenarios/explain/internal/mechanism"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/problems"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -47,49 +46,41 @@ func Advise(ctx context.Context, s *format.Scenario, d *runner.Design, o runner.
 		return &Verdict{}, nil
 	}
 	if slices.ContainsFunc(r.Problems(), isWrongStep) { // an option that replaces the step would only hide it
-		return &Verdict{Advice: wrongStep, advice: problems.Advice{Fix: wrongStep}}, nil
+		return &Verdict{Advice: Advice{Fix: wrongStep}}, nil
 	}
 	c.policy.Strict = r.Strict
 	next := c.advise(ctx, c.suspectsOf(ctx, r), r)
 	if c.err != nil {
 		return nil, c.err
 	}
-	return &Verdict{PassesWith: next.passesWith.strings(), Advice: next.sentence(), advice: next.Advice}, nil
+	return &Verdict{PassesWith: next.passesWith.strings(), Advice: next.Advice}, nil
 }
 
 // nextStep is the advice on a failed run.
 type nextStep struct {
-	problems.Advice
-	restated   string // what the run's own problems say; a sentence has it if further runs have shown nothing, and a report never
-	passesWith fix    // empty unless that fix makes the whole run pass
-}
-
-func (n nextStep) sentence() string {
-	switch {
-	case n.Edit != "":
-		return runner.AtLine(n.Line) + n.Edit
-	case n.Fix != "" && n.restated != "":
-		return n.String() + ", but " + n.restated
-	}
-	return cmp.Or(n.String(), n.restated)
+	Advice
+	passesWith fix // empty unless that fix makes the whole run pass
 }
 
 // byFix is the advice on what the fix of some findings changes.
 func byFix(effect string, findings ...string) nextStep {
-	return nextStep{Advice: problems.Advice{Fix: effect, Findings: findings}}
+	return nextStep{Advice: Advice{Fix: effect, Findings: findings}}
 }
 
 // byEdit is the advice to add steps at a line.
 func byEdit(line int, edit string) nextStep {
-	return nextStep{Advice: problems.Advice{Edit: edit, Line: line}}
+	return nextStep{Advice: Advice{Edit: edit, Line: line}}
 }
+
+// restating is the advice on a run whose own problems say all that is known.
+func restating(problem string) nextStep { return nextStep{Advice: Advice{restated: problem}} }
 
 // noFlawFound is the advice on a run of which further runs have shown at most that it passes without the user's options.
 func (c *inquiry) noFlawFound(ctx context.Context, r *diagnose.Diagnosis, restated string) nextStep {
 	if effect := c.optionsToCheck(ctx, r); effect != "" {
 		return byFix(effect)
 	}
-	return nextStep{Advice: problems.Advice{NoFlaw: true}, restated: restated}
+	return nextStep{Advice: Advice{NoFlaw: true, restated: restated}}
 }
 
 func (c *inquiry) advise(ctx context.Context, suspects []*flaw, r *diagnose.Diagnosis) nextStep {
@@ -164,7 +155,7 @@ func (c *inquiry) smallestFix(ctx context.Context, suspects []*flaw, acceptable 
 func (c *inquiry) partialRemedy(ctx context.Context, suspects []*flaw, r *diagnose.Diagnosis) nextStep {
 	first := r.Failures[0]
 	if advice := r.Blockers(first).RepeatedStop; advice != "" { // a fix that accepts the stop would promote a stale copy
-		return nextStep{restated: advice}
+		return restating(advice)
 	}
 	if f := c.fixOfFirstFailure(ctx, suspects, r); len(f) > 0 {
 		effect := fmt.Sprintf("%s fixes the first failure (%s%s). With it, %s", setFlags(f.strings()),
@@ -187,12 +178,12 @@ func (c *inquiry) remedyInScenario(ctx context.Context, suspects []*flaw, r *dia
 		return byFix(fact + ", which may be why this step cannot finish")
 	}
 	if _, ok := first.Do().(format.ExactlyOnce); ok && len(r.ViolatedProperties()) == 0 {
-		return nextStep{restated: exactlyOnceAdvice(r)}
+		return restating(exactlyOnceAdvice(r))
 	}
 	ownLoss := c.lossAdvice(ctx, r)
 	lead := r.Ranked()[0]
 	if lead.Property == runner.Expectation && ownLoss != "" {
-		return nextStep{restated: ownLoss}
+		return restating(ownLoss)
 	}
 	if lead.Property == runner.Expectation {
 		return c.noFlawFound(ctx, r, stepToCheck(r))

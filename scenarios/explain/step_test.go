@@ -27,7 +27,7 @@ func TestAWrongStepIsNeverKnown(t *testing.T) {
 	if got := must(LeadFindings(t.Context(), s, d, runner.Options{}, r.Result)); got != nil {
 		t.Errorf("the run is put down to %v", got)
 	}
-	if got := must(Advise(t.Context(), s, d, runner.Options{}, r)); got.PassesWith != nil || got.Advice != wrongStep {
+	if got := must(Advise(t.Context(), s, d, runner.Options{}, r)); got.PassesWith != nil || got.Advice.Fix != wrongStep {
 		t.Errorf("got the fixes %v and the advice %q", got.PassesWith, got.Advice)
 	}
 }

@@ -55,8 +55,10 @@ func (x *Explanation) writeVerdict(b *strings.Builder) {
 // workarounds returns those of the findings, each once. An explanation that was read from JSON has none.
 func (x *Explanation) workarounds() (list []string) {
 	for _, f := range x.Failures {
-		if x.design != nil {
-			list = appendNew(list, workarounds(x.design, f.Findings...)...)
+		for _, finding := range f.Findings {
+			if w := finding.Workaround(x.revision); w != nil {
+				list = appendNew(list, w.String())
+			}
 		}
 	}
 	return list

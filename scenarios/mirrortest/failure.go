@@ -79,15 +79,12 @@ func (f *failure) String() string {
 // problems returns the report of the run's problems, with the advice that there is time for. A generated scenario has no line at fault,
 // and the other violations beside a new one are known, so such a failure is told by the problem that is minimized.
 func (f *failure) problems() string {
+	printer := report.Printer{File: f.file, Design: f.design}
 	if f.harmed != nil {
-		return explain.Problems(f.file, f.design, f.harmed, nil, false)
+		return printer.Problems(f.harmed, nil)
 	}
 	if format.IsGenerated(f.scenario.Name) || f.isNew && f.problem.Property != runner.Expectation {
-		text := f.problem.String() + "\n"
-		for _, p := range f.others {
-			text += "Also in this run: " + firstLine(p.String()) + "\n"
-		}
-		return text
+		return report.Headlines(f.problem, f.others)
 	}
 	var judged *explain.Verdict
 	if len(f.result.Failures) > 0 {
@@ -98,7 +95,7 @@ func (f *failure) problems() string {
 	if judged != nil && f.isNew {
 		judged.New = &f.problem
 	}
-	return explain.Problems(f.file, f.design, f.result, judged, false)
+	return printer.Problems(f.result, judged)
 }
 
 // acceptance returns the lines that accept the harm of a runbook, or "". No line accepts a violation.
@@ -151,10 +148,10 @@ var errNoTime = errors.New("there was not enough time")
 func (f *failure) inspect(b *strings.Builder, s *format.Scenario) error {
 	ctx, cancel := halfOfTimeLeft(f.deadline)
 	defer cancel()
-	var summary report.Summary
+	var printer report.Printer
 	o := runner.Options{Protocol: f.design.Config, Invariants: f.options.Invariants, CrossCheck: true}
 	o.Stop = func() bool { return ctx.Err() != nil }
-	summary.Attach(&o)
+	printer.Attach(&o)
 	inspection, err := f.view.Attach(&o)
 	if err != nil {
 		return err
@@ -169,7 +166,7 @@ func (f *failure) inspect(b *strings.Builder, s *format.Scenario) error {
 	if err := inspection.Finish(r.Result); err != nil {
 		return err
 	}
-	b.WriteString("\nThe rest of this report is about that scenario.\n" + inspection.Text() + "\n" + summary.Text(r))
+	b.WriteString("\nThe rest of this report is about that scenario.\n" + inspection.Text() + "\n" + printer.Text(r))
 	return nil
 }
 

@@ -56,5 +56,5 @@ func TestStrictRefusesAnUnconfirmedRun(t *testing.T) {
 	RunFile(t, file, AllowKnown())
 	RunNamed(t, "election-in-stopping", Protocol("aligned"), AllowKnown(), Strict())
 	wantAll(t, failureOf(t, func(r *recorder) { RunFile(r, file, AllowKnown(), Strict()) }),
-		"unconfirmed: a failure has the same fix as stop-that-runs-again", "has an unconfirmed failure in strict mode")
+		"UNCONFIRMED a violation has the same fix as stop-that-runs-again", "has an unconfirmed failure in strict mode")
 }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"strings"
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/faults"
@@ -12,6 +11,7 @@ import (
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/report"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/verdict"
 )
@@ -92,7 +92,7 @@ func (s *scenarioTest) finish(t TB) {
 	if complete {
 		s.logCaveats(t, &decision.Caveats)
 	}
-	logText(t, explain.Warnings(s.name(), s.plan.Design, decision.Caveats.Warnings, false))
+	logText(t, s.printer().Warnings(decision.Caveats.Warnings))
 	if s.want == "" && decision.Status != verdict.Passed {
 		s.refuseInconclusive(t, decision)
 	}
@@ -101,7 +101,9 @@ func (s *scenarioTest) finish(t TB) {
 	}
 }
 
-func (s *scenarioTest) name() string { return cmp.Or(s.plan.Name, s.plan.Scenario.Name) }
+func (s *scenarioTest) printer() *report.Printer {
+	return &report.Printer{File: cmp.Or(s.plan.Name, s.plan.Scenario.Name), Design: s.plan.Design}
+}
 
 func (s *scenarioTest) isExempt() bool { return s.plan.Scenario.Class == format.Exempt }
 
@@ -123,9 +125,9 @@ func (s *scenarioTest) tryWrongLines(t TB) {
 	})
 	for _, x := range runs {
 		if x.Skipped != nil {
-			t.Logf("%s: `%s` is not run, because only the built-in leader has %s", s.name(), x.Wrong, strings.Join(x.Skipped, ", "))
+			t.Logf("%s", s.printer().WrongLine(x))
 		} else if x.Problem != "" {
-			t.Fatalf("%s: `%s` is false: %s", s.name(), x.Wrong, x.Problem)
+			t.Fatalf("%s", s.printer().WrongLine(x))
 		}
 	}
 	s.runs = append(s.runs, runs...)

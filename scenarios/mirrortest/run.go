@@ -11,10 +11,10 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/diagnose"
-	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/generate"
+	"mirrorsim/scenarios/report"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/sweep"
 	"mirrorsim/scenarios/verdict"
@@ -99,7 +99,7 @@ func Sweep(t TB, level faults.Level, options ...Option) {
 	if found {
 		return
 	}
-	logText(t, explain.Warnings("", d, caveats.Warnings, false))
+	logText(t, (&report.Printer{Design: d}).Warnings(caveats.Warnings))
 	if ran == seeds {
 		c.logCaveats(t, &caveats)
 		c.conclude(t, d.ReliesOnFixes())

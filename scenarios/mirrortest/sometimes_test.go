@@ -74,7 +74,7 @@ func TestSometimesCountsOnlyTheSeedsOfASweep(t *testing.T) {
 	}
 	r := &recorder{TB: t}
 	Sweep(r, faults.Light, Seeds(seeds), Protocol("aligned"), AllowKnown(), Sometimes("any", anyEvent))
-	wantAll(t, r.log.String(), "known finding", fmt.Sprintf("matched %d events in %d of %d runs", events, seeds, seeds))
+	wantAll(t, r.log.String(), "KNOWN ", fmt.Sprintf("matched %d events in %d of %d runs", events, seeds, seeds))
 }
 
 // With the fix that AllowKnown tries, the finding's scenario has events that its own run lacks.

@@ -10,6 +10,7 @@ import (
 	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/report"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/sweep"
 	"mirrorsim/scenarios/verdict"
@@ -217,11 +218,8 @@ func (c *config) newProblems(t TB, x *trial, result *diagnose.Diagnosis) ([]runn
 		x.planned.Known = v
 	}
 	for _, f := range v.Findings {
-		if c.known[f.Label()]++; f.SameFix {
-			t.Logf("unconfirmed: a failure %v, but does not show its mechanism", f)
-		} else {
-			t.Logf("known finding %v", f)
-		}
+		c.known[f.Label()]++
+		t.Logf("%s", report.Known(f))
 	}
 	c.tally.Add(result.Result, v, x.where())
 	if c.strict && c.want == "" && v.Unconfirmed() {

@@ -11,10 +11,10 @@ import (
 
 // Attach lets the summary follow the run of o. If o has a leader under test, a failure's summary also shows that leader's last inputs and
 // commands. The run and its hash do not change.
-func (s *Summary) Attach(o *runner.Options) {
-	s.observer = scene.NewObserver()
-	*o = o.With(s.observer.Hooks())
-	inspect.WatchLeader(o, s.observer.NoteExchange)
+func (p *Printer) Attach(o *runner.Options) {
+	p.observer = scene.NewObserver()
+	*o = o.With(p.observer.Hooks())
+	inspect.WatchLeader(o, p.observer.NoteExchange)
 }
 
 // writeExchanges shows what the partition's leaders did last before a failure.

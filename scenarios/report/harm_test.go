@@ -30,7 +30,7 @@ func summarize(t *testing.T, file string, edits ...string) (r *diagnose.Diagnosi
 	if err != nil {
 		t.Fatal(err)
 	}
-	var summary Summary
+	var summary Printer
 	o := runner.Options{Protocol: d.Config, CrossCheck: true}
 	summary.Attach(&o)
 	if r, err = (diagnose.Policy{Strict: true}).Run(s, o); err != nil {
@@ -74,7 +74,7 @@ func TestWorstHarmLeads(t *testing.T) {
 	r, _, _ := summarize(t, "testdata/harm/dr-drill.scn")
 	r.Verdicts = append(r.Verdicts, property.Verdict{Property: "mine", Status: property.Violated,
 		Violations: []property.Violation{{Sentence: "first", Harm: property.NeedlessRecopy}, {Sentence: "second", Harm: property.DataLost}}})
-	text := new(Summary).Text(r)
+	text := new(Printer).Text(r)
 	if !strings.HasPrefix(text, "VIOLATED mine (data lost): second\n") || strings.Contains(text, "NOTE") {
 		t.Errorf("the summary does not lead with the loss:\n%s", text)
 	}

@@ -13,6 +13,7 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/diagnose"
+	"mirrorsim/scenarios/diagnose/problems"
 	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/internal/calls"
 	"mirrorsim/scenarios/internal/narrate"
@@ -97,7 +98,7 @@ func (s *screen) write() {
 	} else {
 		s.writeEvents()
 	}
-	list(s, s.accepted, "known limitations", func(wait string) string { return "KNOWN LIMITATION " + wait })
+	list(s, s.accepted, "known limitations", knownLimitation)
 	list(s, s.notes, "notes", func(note string) string { return note })
 	if s.verbose {
 		s.writeTables()
@@ -173,7 +174,7 @@ func (s *screen) writeResult() {
 }
 
 // say adds a message, wrapped and limited to the length of a paragraph.
-// Any further lines of text quote a leader under test. They are bounded already, and are kept whole.
+// Any further lines of text quote a leader under test.
 func (s *screen) say(text string) {
 	text, quoted, _ := strings.Cut(text, "\n")
 	lines := wording.Wrap(text, "    ")
@@ -181,10 +182,7 @@ func (s *screen) say(text string) {
 		lines = lines[:s.paragraph]
 		lines[len(lines)-1] += " ..."
 	}
-	s.lines = append(s.lines, lines...)
-	for line := range strings.Lines(quoted) {
-		s.lines = append(s.lines, "    "+strings.TrimSuffix(line, "\n"))
-	}
+	s.lines = append(append(s.lines, lines...), leaderLines(quoted)...)
 }
 
 func (s *screen) blank() {
@@ -237,10 +235,8 @@ func (s *screen) writeViolation(v property.Verdict, explain bool) {
 			break
 		}
 	}
-	for _, p := range property.Properties() {
-		if explain && p.ID == v.Property {
-			s.say("  Property: " + p.Doc)
-		}
+	if definition := problems.Definition(v.Property); explain && definition != "" {
+		s.say("  " + definition)
 	}
 }
 

@@ -93,6 +93,9 @@ type Failure struct {
 	Got    string `json:"got"`    // what was so instead
 }
 
+// String returns the line and what was so instead.
+func (f Failure) String() string { return runner.AtLine(f.Line) + f.Expect + ": " + f.Got }
+
 // Refusal is a step that was answered with an error that no expect error speaks of.
 type Refusal struct {
 	Step int    `json:"step"` // from 1, as expect error counts them

@@ -3,6 +3,7 @@ package verdict
 import (
 	"context"
 	"slices"
+	"strings"
 
 	"mirrorsim/checkers/property"
 	"mirrorsim/faults"
@@ -29,6 +30,7 @@ func (s Status) ExitCode() int { return [...]int{Passed: 0, Inconclusive: 4, Fai
 type Decision struct {
 	Status Status
 	Lead   *Run // the first run with that status
+	Runs   int  // how many were judged or skipped
 
 	// Failures has the failed runs, with one list for each way to fail. Both are in the order of the runs.
 	Failures [][]*Run
@@ -42,7 +44,7 @@ type Decision struct {
 
 // Judge returns the verdict on some runs of the plan. There must be at least one, and it must not be under a wrong line.
 func (p *Plan) Judge(runs []*Run) *Decision {
-	d := &Decision{Lead: runs[0], defaultPasses: runs[0].Seed == nil && p.StatusOf(runs[0]) != Failed}
+	d := &Decision{Lead: runs[0], Runs: len(runs), defaultPasses: runs[0].Seed == nil && p.StatusOf(runs[0]) != Failed}
 	for _, x := range runs {
 		if x.Skipped != nil {
 			continue
@@ -108,6 +110,24 @@ func (x *Run) Violates() bool {
 		return x.Known.New != nil && x.Known.New.Property != runner.Expectation
 	}
 	return x.Wrong == "" && runner.AnyIs(x.Result.Verdicts, property.Violated)
+}
+
+// FailsOnlyByLines reports whether the violations of x are accepted as known, so that it fails by its own lines.
+func (x *Run) FailsOnlyByLines() bool {
+	return x.Known != nil && x.Known.New != nil && x.Known.New.Property == runner.Expectation && len(x.Result.Failures) > 0
+}
+
+// Headline returns one sentence on why x fails, and the command that shows it. Violations that are accepted as known are not the reason.
+func (x *Run) Headline() (problem, command string) {
+	switch {
+	case x.Known == nil || x.Known.New == nil:
+	case !x.FailsOnlyByLines():
+		return x.Known.New.String(), strings.Join(append([]string{x.Command}, x.Known.Fixes...), " --set ")
+	case runner.AnyIs(x.Result.Verdicts, property.Violated):
+		f := x.Result.Failures[0]
+		return runner.AtLine(f.Line) + f.Text + ": " + f.Message(), x.Command
+	}
+	return x.Problem, x.Command
 }
 
 func (d *Decision) addFailure(x *Run) {

@@ -45,3 +45,14 @@ func breakLines(text, indent string, width int) (lines []string) {
 	}
 	return append(lines, text)
 }
+
+// Sentence gives a clause its full stop. It keeps the case of the first letter, which may begin a name.
+func Sentence(clause string) string {
+	if clause == "" || strings.HasSuffix(clause, ".") {
+		return clause
+	}
+	return clause + "."
+}
+
+// Capitalized returns a clause, which begins with an ASCII letter, as the start of a sentence.
+func Capitalized(clause string) string { return strings.ToUpper(clause[:1]) + clause[1:] }

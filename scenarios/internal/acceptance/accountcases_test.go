@@ -77,7 +77,7 @@ var accountCases = []accountCase{
 }
 
 func summaryLines(r *diagnose.Diagnosis) []string {
-	return strings.Split(new(report.Summary).Text(r), "\n")
+	return strings.Split(new(report.Printer).Text(r), "\n")
 }
 
 // The JSON report, the summary and expect no-loss agree on each case, and none of its losses violates a property.
@@ -92,7 +92,7 @@ func TestEveryReaderOfTheAccountAgrees(t *testing.T) {
 			if lines := summaryLines(r); slices.Contains(lines, allClear) == lossy {
 				t.Errorf("the summary is %q", lines)
 			}
-			text := new(report.Summary).Text(r)
+			text := new(report.Printer).Text(r)
 			if c.file == "two-promoted" && strings.Contains(text, ": 3 records of A/t, missing from C\n") != lossy {
 				t.Errorf("the summary is %q", text)
 			}

@@ -114,7 +114,7 @@ func clusterNamed(execution *runner.Execution, name string) readback.Cluster {
 func (r *run) takeResult(result *diagnose.Diagnosis) {
 	r.counts = countsOf(result.Table())
 	r.violated = result.ViolatedProperties()
-	r.summary = strings.Split(new(report.Summary).Text(result), "\n")
+	r.summary = strings.Split(new(report.Printer).Text(result), "\n")
 	r.listsLoss = slices.ContainsFunc(result.Ledger.LossReports(), func(x ledger.LossReport) bool { return !x.Lossless() })
 	r.allClear = slices.ContainsFunc(r.summary, func(line string) bool { return strings.HasPrefix(line, "No record was lost") })
 	r.noLossMet = true

@@ -41,7 +41,7 @@ func oneLine(text string) string { return strings.Join(strings.Fields(text), " "
 // terminal returns the summary and the trace that mirrorsim run prints, each on one line.
 func terminal(t *testing.T, s *format.Scenario, o runner.Options) (summary, trace string) {
 	t.Helper()
-	var x report.Summary
+	var x report.Printer
 	x.Attach(&o)
 	view, err := report.View{Trace: true}.Attach(&o)
 	if err != nil {

@@ -115,7 +115,7 @@ var layers = under("scenarios",
 	"internal/narrate", "internal/layout", "internal/measure", "internal/calls", "internal/strike", "internal/expect", "internal/readback",
 	"internal/clock", "internal/operands",
 	"runner", "diagnose",
-	"internal/runbooktest", "internal/mutate", "inject", "internal/problems", "shrink", "explain", "verdict", "report", "explore", "sweep",
+	"internal/runbooktest", "internal/mutate", "inject", "shrink", "explain", "verdict", "report", "explore", "sweep",
 	"internal/kafka", "plan", "audit", "brokers",
 	"internal/fuzzrun", "mirrortest", "internal/acceptance",
 )

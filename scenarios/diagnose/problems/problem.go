@@ -48,11 +48,9 @@ type Problem struct {
 	NotModelled bool   // a warning about real brokers, so it explains nothing in the run
 }
 
-// problemList is the problems of a run, earliest first.
-type problemList []Problem
-
-func (l problemList) sorted() problemList {
-	return slices.SortedStableFunc(slices.Values(l), func(a, b Problem) int {
+// sorted returns the problems of several lists, earliest first.
+func sorted(lists ...[]Problem) []Problem {
+	return slices.SortedStableFunc(slices.Values(slices.Concat(lists...)), func(a, b Problem) int {
 		return cmp.Or(cmp.Compare(a.When.Step, b.When.Step), cmp.Compare(a.rank(), b.rank()))
 	})
 }
@@ -65,8 +63,8 @@ func (p Problem) rank() Kind {
 	return p.Kind
 }
 
-// follows reports whether p can be told as a mere consequence of an earlier problem.
-func (p Problem) follows(earlier Problem) bool {
+// Follows reports whether p can be told as a mere consequence of an earlier problem.
+func (p Problem) Follows(earlier Problem) bool {
 	if p.HasOwnCause {
 		return earlier.HasOwnCause && p.Line == earlier.Line || p.AfterStop > 0 && p.AfterStop == earlier.AfterStop
 	}
@@ -80,22 +78,4 @@ func (p Problem) follows(earlier Problem) bool {
 func overlap(a, b []string) bool {
 	isOpen := func(topics []string) bool { return len(topics) == 0 || slices.Contains(topics, format.AllTopics) }
 	return isOpen(a) || isOpen(b) || slices.ContainsFunc(a, func(topic string) bool { return slices.Contains(b, topic) })
-}
-
-// Advice is what further runs of a failed scenario have shown. The zero value says nothing.
-type Advice struct {
-	Findings []string // the known flaws that the failure is put down to
-	Fix      string   // a clause on what the options of a fix, or of the user, change
-	OnlyFor  string   // a property, if Fix removes its violation and leaves the run's failed statements as they are
-	Edit     string   // a clause on the steps that took the run past its first failure
-	Line     int      // where Edit applies
-	NoFlaw   bool     // the known flaws were looked for, and none was found
-
-	Shown []Shown // the other findings and limits behind the run's violations
-}
-
-// Shown is a finding or a limit that a run shows.
-type Shown struct {
-	Text   string
-	Blamed []string // its name, if its mechanism was seen
 }

@@ -10,47 +10,69 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/diagnose/result"
+	"mirrorsim/scenarios/explain"
+	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/narrate"
-	"mirrorsim/scenarios/internal/problems"
 	"mirrorsim/scenarios/report/internal/scene"
 	"mirrorsim/scenarios/runner"
 )
 
-// Summary describes one run on about one screen: the worst violation with the logs and events behind it, or the key events of
-// a run that passed. Call [Summary.Attach] before the run and [Summary.Text] after it.
-type Summary struct {
+// Printer writes runs and histories for people. The wording may change.
+//
+// A summary fills about one screen: the worst violation with the logs and events behind it, or the key events of a run that passed.
+// For those events, call [Printer.Attach] before the run.
+type Printer struct {
+	File   string         // how the user names the scenario, or ""
+	Design *runner.Design // of the runs; if it is nil, they are tests of the protocol and get no workarounds
+
 	Quiet    bool     // omit the events and logs of a run that passed
 	Brief    bool     // omit the events and logs of any run, as under a trace that has them all
-	Verbose  bool     // list every violation, property and lost record
-	MaxLines int      // shorten the text towards this length, unless Verbose; 0 for no limit
+	Verbose  bool     // list every problem, property and lost record by itself, with all advice
+	MaxLines int      // shorten a summary towards this length, unless Verbose; 0 for no limit
 	Pictures []string // the files of Result.Pictures, to mention with the linearizability violations
-
-	// Problems is the text of explain.Problems for a failed run. It then begins the summary. If it is "", a run with a failed statement
-	// gets that text without any advice.
-	Problems string
 
 	observer *scene.Observer
 }
 
-// Text returns the summary of the finished run. Its last line is the verdict.
-func (s *Summary) Text(r *diagnose.Diagnosis) string {
-	return s.outcomeOf(r).text(s.Verbose, s.MaxLines)
+func (p *Printer) isBuiltIn() bool {
+	_, err := findings.Find(p.File)
+	return err == nil
+}
+
+func (p *Printer) testsTheProtocol() bool {
+	return p.Design == nil || p.Design.Config.Leader != nil || p.isBuiltIn()
+}
+
+func (p *Printer) revision() string {
+	if p.Design == nil {
+		return ""
+	}
+	return p.Design.Revision
+}
+
+// Text returns the summary of a finished run. Its last line is the verdict.
+func (p *Printer) Text(r *diagnose.Diagnosis) string {
+	return p.outcomeOf(r, nil).text(p.Verbose, p.MaxLines)
 }
 
 // Parts is like Text for a caller that has its own verdict. counts is what the last line has after that word.
-func (s *Summary) Parts(r *diagnose.Diagnosis) (body, counts string) {
-	o := s.outcomeOf(r)
-	return o.body(s.Verbose, s.MaxLines), o.counts()
+// Unless advice is nil, the summary begins with the run's [Printer.Problems].
+func (p *Printer) Parts(r *diagnose.Diagnosis, advice *explain.Verdict) (body, counts string) {
+	o := p.outcomeOf(r, advice)
+	return o.body(p.Verbose, p.MaxLines), o.counts()
 }
 
-func (s *Summary) outcomeOf(r *diagnose.Diagnosis) *outcome {
+func (p *Printer) outcomeOf(r *diagnose.Diagnosis, advice *explain.Verdict) *outcome {
 	o := &outcome{status: r.Status(), verdicts: r.Verdicts, ledger: r.Ledger, table: r.Table(), refused: r.Refused,
 		whyRefused: r.WhyRefused, failures: r.Failures, ending: result.Ending(r.CutShort, len(r.Unanswered)), accepted: r.Accepted,
-		pictures: s.Pictures, mayHaveLost: scene.LossNotRuledOut(r.Result),
+		pictures: p.Pictures, mayHaveLost: scene.LossNotRuledOut(r.Result),
 		totals: totals(r.Events, r.Virtual) + skippedTime(r.Skipped) + fmt.Sprintf(", hash %016x", r.Hash)}
-	if o.problems = s.Problems; o.problems == "" && (len(r.Failures) > 0 || r.Harmed()) {
-		o.problems = problems.Report{Verbose: s.Verbose, TestsTheProtocol: true}.Run(r)
+	switch {
+	case advice != nil:
+		o.problems = p.Problems(r, advice)
+	case len(r.Failures) > 0 || r.Harmed(): // no file is at fault
+		o.problems = (&Printer{Verbose: p.Verbose}).Problems(r, nil)
 	}
 	if !r.Violated() && !r.Harmed() {
 		o.warnings = len(r.Warnings)
@@ -67,16 +89,16 @@ func (s *Summary) outcomeOf(r *diagnose.Diagnosis) *outcome {
 	if r.Unpromised {
 		o.notes = append(o.notes, "NOTE the faults of this run are outside the fault model, so it cannot count as a pass")
 	}
-	o.observer = cmp.Or(s.observer, scene.NewObserver())
+	o.observer = cmp.Or(p.observer, scene.NewObserver())
 	o.violations, o.fallback = o.observer.Violations(r.Ledger, r.Verdicts), o.observer.Unmet(r.Ledger, r.Result)
-	if o.brief = s.Brief || s.observer == nil; !r.Violated() && !s.Quiet {
+	if o.brief = p.Brief || p.observer == nil; !r.Violated() && !p.Quiet {
 		o.fallback = o.observer.End(r.Ledger)
 	}
 	return o
 }
 
 // HistoryText returns the summary of a checked history. It needs no narrator.
-func (s *Summary) HistoryText(r *CheckedHistory) string {
+func (p *Printer) HistoryText(r *CheckedHistory) string {
 	o := outcome{status: r.status(), verdicts: r.Table(), ledger: r.Ledger, accepted: r.Accepted, violations: r.violations,
 		table: result.New(r.Ledger, nil), lineOf: r.Line, mayHaveLost: r.Stopped || !r.Complete, totals: totals(r.Events, r.Virtual)}
 	switch {
@@ -96,7 +118,7 @@ func (s *Summary) HistoryText(r *CheckedHistory) string {
 	for _, u := range r.Unknown {
 		o.notes = append(o.notes, fmt.Sprintf("SKIPPED %s of unknown kind %s", ledger.Several(u.Events, "event", "events"), u.Kind))
 	}
-	return o.text(s.Verbose, s.MaxLines)
+	return o.text(p.Verbose, p.MaxLines)
 }
 
 func totals(events uint64, elapsed id.Duration) string {

@@ -1,4 +1,4 @@
-package problems
+package report
 
 import (
 	"mirrorsim/checkers/ledger"

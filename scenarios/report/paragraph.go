@@ -1,23 +1,14 @@
-package problems
+package report
 
 import (
 	"regexp"
 	"strings"
 	"unicode"
-	"unicode/utf8"
 
 	"mirrorsim/scenarios/wording"
 )
 
 func countWords(s string) int { return len(strings.Fields(s)) }
-
-// sentence gives a clause its full stop. It keeps the case of the first letter, which may begin a name.
-func sentence(clause string) string {
-	if last, _ := utf8.DecodeLastRuneInString(clause); clause == "" || last == '.' {
-		return clause
-	}
-	return clause + "."
-}
 
 // indented joins the parts that are not empty into a wrapped paragraph below a problem.
 func indented(parts ...string) string {
@@ -35,15 +26,15 @@ func paragraphs(all []string) (told string) {
 	return told
 }
 
-func text(lines []string) string {
+func joinLines(lines []string) string {
 	if len(lines) == 0 {
 		return ""
 	}
 	return strings.Join(lines, "\n") + "\n"
 }
 
-// quoted matches a statement or a command in backticks.
-var quoted = regexp.MustCompile("`[^`]*`")
+// backticked matches a statement or a command in backticks.
+var backticked = regexp.MustCompile("`[^`]*`")
 
 // wrapped breaks a paragraph into lines. A quoted statement that fits on a line stays on one, because users copy it.
 func wrapped(paragraph string) string {
@@ -51,11 +42,19 @@ func wrapped(paragraph string) string {
 	if paragraph == "" {
 		return ""
 	}
-	kept := quoted.ReplaceAllStringFunc(paragraph, func(statement string) string {
+	kept := backticked.ReplaceAllStringFunc(paragraph, func(statement string) string {
 		if len(statement) > longestKept {
 			return statement
 		}
 		return strings.ReplaceAll(statement, " ", fixedSpace)
 	})
-	return strings.ReplaceAll(text(wording.Wrap(kept, "    ")), fixedSpace, " ")
+	return strings.ReplaceAll(joinLines(wording.Wrap(kept, "    ")), fixedSpace, " ")
+}
+
+// leaderLines indents the lines of a message that quote a leader under test. They are bounded already, and are kept whole.
+func leaderLines(quoted string) (lines []string) {
+	for line := range strings.Lines(quoted) {
+		lines = append(lines, "    "+strings.TrimSuffix(line, "\n"))
+	}
+	return lines
 }

@@ -14,54 +14,73 @@ import (
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/calls"
 	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/wording"
 )
 
 // reference is the page that has the remedies which a report leaves out.
 const reference = "docs/runbook-reference.md"
 
+// Options say how the problems of a run are listed.
+type Options struct {
+	Unmerged          bool // list every problem by itself
+	AcceptsViolations bool // they are known, and the user allows that
+	TestsTheProtocol  bool // the scenario is no runbook, so a violation matters more than anything before it
+}
+
+// List is what went wrong in a run.
+type List struct {
+	// Problems are in the order of the run. With ViolationsFirst, the violations precede the rest, in the order of [runner.Result.Ranked].
+	Problems        []Problem
+	ViolationsFirst bool
+	Table           *result.Table
+	Notes           []string // those of the table, and what a reader must know to understand it
+}
+
+// Of returns the problems of a finished run.
+func Of(run *diagnose.Diagnosis, o Options) List {
+	c := collector{Options: o, run: run, table: run.Table()}
+	list := List{Table: c.table, Notes: c.notes(), ViolationsFirst: o.TestsTheProtocol || result.IsNoRunbook(c.table)}
+	violations := c.violations()
+	if !list.ViolationsFirst {
+		list.Problems = sorted(c.losses(), c.refusals(), violations, c.failedStatements(), c.warnings())
+		return list
+	}
+	if len(violations) > 0 {
+		violations[0].Cause = violations[0].Detail
+	}
+	list.Problems = append(violations, sorted(c.losses(), c.refusals(), c.failedStatements(), c.warnings())...)
+	return list
+}
+
 // collector makes the problems of one run.
 type collector struct {
-	run      *diagnose.Diagnosis
-	table    *result.Table
-	failures []runner.Failure
-	unmerged bool
-
-	acceptsViolations bool
-}
-
-// all returns the problems in the order of the run.
-func (c *collector) all() problemList {
-	return slices.Concat(c.losses(), c.refusals(), c.violations(), c.failedStatements(), c.warnings()).sorted()
-}
-
-// allViolationsFirst is like all, but begins with the violations, in the order of [runner.Result.Ranked].
-func (c *collector) allViolationsFirst() problemList {
-	return append(c.violations(), slices.Concat(c.losses(), c.refusals(), c.failedStatements(), c.warnings()).sorted()...)
+	Options
+	run   *diagnose.Diagnosis
+	table *result.Table
 }
 
 // ignoresEnd reports whether to leave out what only describes the end of the run, which the scenario's remaining steps would have changed.
-func (c *collector) ignoresEnd() bool { return !c.unmerged && c.endedEarly() }
+func (c *collector) ignoresEnd() bool { return !c.Unmerged && c.endedEarly() }
 
 func (c *collector) endedEarly() bool {
-	return c.run.CutShort != "" || slices.ContainsFunc(c.failures, runner.Failure.Unfinished)
+	return c.run.CutShort != "" || slices.ContainsFunc(c.run.Failures, runner.Failure.Unfinished)
 }
 
-// notes returns those of the result table, and what a reader must know to understand it.
 func (c *collector) notes() []string {
 	notes := slices.Clone(c.table.Notes)
 	isProvisional := func(p result.Paragraph) bool { return p.Provisional }
 	if c.ignoresEnd() && slices.ContainsFunc(result.Paragraphs(c.table), isProvisional) {
 		notes = slices.Insert(notes, 0, "Lost includes records that were only unreadable when the run ended early.")
 	}
-	if ending := result.Ending(c.run.CutShort, len(c.run.Unanswered)); ending != "" && (c.unmerged || len(c.run.Failures) == 0) {
+	if ending := result.Ending(c.run.CutShort, len(c.run.Unanswered)); ending != "" && (c.Unmerged || len(c.run.Failures) == 0) {
 		notes = append(notes, "NOTE "+ending)
 	}
 	return notes
 }
 
-func (c *collector) losses() (list problemList) {
+func (c *collector) losses() (list []Problem) {
 	paragraphs := result.MergedParagraphs(c.table)
-	if c.unmerged {
+	if c.Unmerged {
 		paragraphs = result.Paragraphs(c.table)
 	}
 	for _, p := range paragraphs {
@@ -97,10 +116,10 @@ func (c *collector) failsBy(p result.Paragraph) bool {
 		}
 		return !p.OfProcessor && f.CountsLosses() && (!f.IsNoLoss() || p.IsCoveredBy(*f.Expect))
 	}
-	return slices.ContainsFunc(c.failures, counts) || c.endedEarly() && p.RuledOut
+	return slices.ContainsFunc(c.run.Failures, counts) || c.endedEarly() && p.RuledOut
 }
 
-func (c *collector) refusals() (list problemList) {
+func (c *collector) refusals() (list []Problem) {
 	for _, x := range c.run.Refused {
 		p := Problem{Kind: Refusal, When: result.PositionOfStep(c.table, x.Step, x.Line), Line: x.Line}
 		if x.Code == wire.RequestTimedOut {
@@ -112,11 +131,11 @@ func (c *collector) refusals() (list problemList) {
 		p.Harm, p.Cause, p.Remedy, p.Finding = fmt.Sprintf("`%s` %s", x.Text, outcomeOf(x.Code)), why.Fact, why.Remedy, why.Finding
 		if i := slices.IndexFunc(c.run.Warnings, warnsOf(x)); i >= 0 { // the review knows more causes, and how to accept the result
 			w := c.run.Warnings[i]
-			p.Detail = sentence(w.Remedy)
+			p.Detail = wording.Sentence(w.Remedy)
 			if why.Fact == "" {
 				p.Harm, p.Remedy = fmt.Sprintf("`%s` %s", x.Text, w.Problem), w.Remedy
 			} else {
-				p.Detail = sentence(why.Problem()) + " " + p.Detail
+				p.Detail = wording.Sentence(why.Problem()) + " " + p.Detail
 			}
 		}
 		list = append(list, p)
@@ -152,15 +171,15 @@ func topicsOf(step *format.Step) []string {
 }
 
 // violations returns the worst violation of each property, or all of them if the list is unmerged.
-func (c *collector) violations() (list problemList) {
+func (c *collector) violations() (list []Problem) {
 	seen := map[string]bool{}
 	for _, v := range c.run.Ranked() {
 		x, found := v.Identity.In(c.run.Verdicts, v.Property)
-		if !found || seen[v.Property] && !c.unmerged {
+		if !found || seen[v.Property] && !c.Unmerged {
 			continue
 		}
 		p := Problem{Kind: Violation, When: result.PositionOfEvent(c.table, max(x.Events[0], x.Events[1]))}
-		p.Property, p.Accepted = v.Property, c.acceptsViolations
+		p.Property, p.Accepted = v.Property, c.AcceptsViolations
 		p.Name = fmt.Sprintf("%s (%v)", v.Property, v.Harm)
 		p.Harm = "VIOLATED " + v.String()
 		if step := result.StepAt(c.table, p.When); step != nil {
@@ -170,14 +189,15 @@ func (c *collector) violations() (list problemList) {
 			p.Topics = []string{c.run.Names.Topic(topic)}
 		}
 		if !seen[v.Property] {
-			p.Detail = definitionOf(v.Property)
+			p.Detail = Definition(v.Property)
 		}
 		seen[v.Property], list = true, append(list, p)
 	}
 	return list
 }
 
-func definitionOf(name string) string {
+// Definition returns the line that says what a property promises, or "" if there is no such property.
+func Definition(name string) string {
 	for _, p := range property.Properties() {
 		if p.ID == name {
 			return "Property: " + p.Doc
@@ -186,8 +206,8 @@ func definitionOf(name string) string {
 	return ""
 }
 
-func (c *collector) failedStatements() (list problemList) {
-	for _, f := range runner.LossFirst(c.failures) {
+func (c *collector) failedStatements() (list []Problem) {
+	for _, f := range runner.LossFirst(c.run.Failures) {
 		blockers := c.run.Blockers(f)
 		p := Problem{Kind: Unmet, When: blockers.When, Line: f.Line, Harm: fmt.Sprintf("`%s` is not met: %s", f.Text, f.Actual)}
 		if f.Unfinished() {
@@ -222,23 +242,23 @@ func explainFailure(f runner.Failure, b result.Blockers) (cause, remedy, finding
 }
 
 // warnings returns those that are not about a refusal, or about harm that the result table describes.
-func (c *collector) warnings() problemList {
+func (c *collector) warnings() []Problem {
 	others := slices.DeleteFunc(slices.Clone(c.run.Warnings), func(w warnings.Warning) bool {
 		aboutTheEnd := w.Line == 0 || w.Kind == warnings.FaultUnfinished || w.Kind == warnings.CannotFail
 		isRefusal := slices.ContainsFunc(c.run.Refused, func(x calls.Refusal) bool { return warnsOf(x)(w) })
 		isInTable := w.Kind == warnings.RecordsLost || w.Kind == warnings.WrongResults
 		return aboutTheEnd && c.ignoresEnd() || isRefusal || isInTable
 	})
-	list := ofWarnings(others, c.unmerged)
+	list := OfWarnings(others, c.Unmerged)
 	for i := range list {
 		list[i].When = result.PositionOfStep(c.table, 0, list[i].Line)
 	}
 	return list
 }
 
-// ofWarnings returns warnings as problems. Unless unmerged is set, the first of each kind on a line stands for the others,
+// OfWarnings returns warnings as problems. Unless unmerged is set, the first of each kind on a line stands for the others,
 // and a failed request is only mentioned beside another warning of its line.
-func ofWarnings(all []warnings.Warning, unmerged bool) (list problemList) {
+func OfWarnings(all []warnings.Warning, unmerged bool) (list []Problem) {
 	for left := symptomsLast(all); len(left) > 0; {
 		first := left[0]
 		var others []string
@@ -259,7 +279,7 @@ func ofWarnings(all []warnings.Warning, unmerged bool) (list problemList) {
 		p := Problem{Kind: Warning, Line: first.Line, Accepted: !first.Fails, Finding: first.Finding, Name: first.Text, Harm: first.In("")}
 		p.NotModelled = first.Kind == warnings.NotModelled
 		if len(others) > 0 {
-			p.Cause = "There is a warning of this kind for " + listed(others) + " too. "
+			p.Cause = "There is a warning of this kind for " + wording.FirstFew(others) + " too. "
 		}
 		if stepFailed {
 			p.Cause += "The step also got an error, which --verbose shows."

@@ -1,0 +1,128 @@
+package report
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/scenarios/diagnose/result"
+	"mirrorsim/scenarios/diagnose/warnings"
+	"mirrorsim/scenarios/explain"
+	"mirrorsim/scenarios/runner"
+	"mirrorsim/scenarios/verdict"
+	"mirrorsim/scenarios/wording"
+)
+
+// Decision returns each way in which the runs of a scenario have failed, with the command of its first run, and then the warnings that
+// those reports lack. advice has what further runs have shown about a failed run, unless that is in its Known field.
+func (p *Printer) Decision(d *verdict.Decision, advice map[*verdict.Run]*explain.Verdict) (text string) {
+	var noted []string
+	var warned []warnings.Warning
+	for _, same := range d.Failures {
+		x := same[0]
+		problem, command := x.Headline()
+		switch {
+		case x.Wrong != "":
+			text += p.WrongLine(x) + "\n"
+		case x.Known != nil && x.Known.New != nil && (!x.FailsOnlyByLines() || p.isBuiltIn()): // its other problems are known
+			text += fmt.Sprintf("%s: %s\n  new: %s\n", p.File, problem, x.Known.Why)
+		default:
+			text += p.problems(x.Result, cmp.Or(advice[x], x.Known), noted)
+			noted, warned = append(noted, x.Result.Table().Notes...), append(warned, x.Result.Warnings...)
+			if x.Hint != "" {
+				text += "  " + x.Hint + "\n"
+			}
+		}
+		if len(same) > 1 {
+			text += "  " + frequency(same, d.Runs)
+		}
+		text += "  reproduce: " + command + "\n"
+	}
+	return text + p.Warnings(slices.DeleteFunc(slices.Clone(d.Caveats.Warnings), func(w warnings.Warning) bool {
+		return w.Fails || slices.ContainsFunc(warned, func(x warnings.Warning) bool { return x.Line == w.Line && x.Text == w.Text })
+	}))
+}
+
+// OtherRuns follows the summary of one run of a scenario. It says how many runs fail as that one does, and how the others fail.
+func (p *Printer) OtherRuns(d *verdict.Decision, described *verdict.Run) (text string) {
+	for _, same := range d.Failures {
+		x := same[0]
+		switch {
+		case x.Wrong != "":
+			text += p.WrongLine(x) + "\n"
+		case x != described:
+			text += wording.Folded("", "Another failure, in "+ledger.Several(len(same), "run", "runs")+": "+x.Problem)
+			text += "  Reproduce: " + x.Command + "\n"
+		case d.Runs > 1:
+			text += frequency(same, d.Runs)
+		}
+		if x == described && x.Hint != "" {
+			text += wording.Folded("", wording.Capitalized(x.Hint)+".")
+		}
+	}
+	return text
+}
+
+// frequency says how many of all runs fail in one way.
+func frequency(same []*verdict.Run, runs int) string {
+	first := "including the default schedule"
+	if seed := same[0].Seed; seed != nil {
+		first = fmt.Sprint("first under seed ", *seed)
+	}
+	return fmt.Sprintf("This failure is in %d of %d runs, %s.\n", len(same), runs, first)
+}
+
+// WrongLine returns a line on a wrong line that was skipped, or else is false.
+func (p *Printer) WrongLine(x *verdict.Run) string {
+	if x.Skipped != nil {
+		return fmt.Sprintf("SKIPPED %s %s: needs the built-in leader for %s", p.File, x.Wrong, strings.Join(x.Skipped, ", "))
+	}
+	return fmt.Sprintf("%s: `%s` is false: %s", p.File, x.Wrong, x.Problem)
+}
+
+// Passed returns what follows the warnings of runs that have passed: the result table, which may be nil, and the accepted waits.
+func Passed(table *result.Table, waits []string) (text string) {
+	const entries = 3 // of each list
+	if table != nil {
+		for _, line := range table.Lines(entries) {
+			text += "  " + line + "\n"
+		}
+	}
+	for _, wait := range waits {
+		text += "  " + knownLimitation(wait) + "\n"
+	}
+	return text
+}
+
+func knownLimitation(wait string) string { return "KNOWN LIMITATION " + wait }
+
+// Known returns a line on a finding for which a run's violations are accepted.
+func Known(f explain.Finding) string {
+	if f.SameFix {
+		return fmt.Sprintf("UNCONFIRMED a violation %v, but does not show its mechanism", f)
+	}
+	return fmt.Sprint("KNOWN ", f)
+}
+
+// WhyNew says why a failed run is not accepted as known. problemsTold says that the reader has seen its [Printer.Problems].
+func WhyNew(x *verdict.Run, problemsTold bool) string {
+	switch {
+	case x.Known == nil || x.Known.New == nil:
+		return "NEW: harm that the file does not accept is never accepted as known\n"
+	case x.Violates() || !problemsTold:
+		return fmt.Sprintf("NEW %v\n  %s\n", x.Known.New, x.Known.Why)
+	}
+	return "NEW: a false expectation or an unfinished step is never accepted as known\n"
+}
+
+// Headlines tells a failure that has no line at fault: its first problem in full, and one line on each of the others.
+func Headlines(first runner.Problem, others []runner.Problem) string {
+	text := first.String() + "\n"
+	for _, p := range others {
+		line, _, _ := strings.Cut(p.String(), "\n")
+		text += "Also in this run: " + line + "\n"
+	}
+	return text
+}
