@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"strings"
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/scenarios/diagnose"
@@ -49,7 +48,7 @@ func (s *catalogueSummary) omit(scenario *format.Scenario, c *verifyCaveats, kno
 func (s *catalogueSummary) print(out io.Writer, causes []explain.Finding) {
 	counts := fmt.Sprintf("%d passed", s.passed)
 	if s.known > 0 {
-		counts += fmt.Sprintf(", %d showed only known flaws (%s)", s.known, pagesOf(causes))
+		counts += fmt.Sprintf(", %d showed only known flaws (%s)", s.known, explain.Pages(causes))
 	}
 	if s.listed > 0 {
 		counts += fmt.Sprintf(", %d listed above", s.listed)
@@ -64,18 +63,6 @@ func (s *catalogueSummary) print(out io.Writer, causes []explain.Finding) {
 		fmt.Fprintf(out, "In %s, the file sets protocol options of its own, such as a fix that it tests.\n",
 			ledger.Several(s.ownOptions, "case", "cases"))
 	}
-}
-
-// pagesOf names the pages that describe the findings.
-func pagesOf(causes []explain.Finding) string {
-	var pages []string
-	if slices.ContainsFunc(causes, func(f explain.Finding) bool { return !f.Limit }) {
-		pages = append(pages, "FINDINGS.md")
-	}
-	if slices.ContainsFunc(causes, func(f explain.Finding) bool { return f.Limit }) {
-		pages = append(pages, "docs/properties.md#known-limits-of-hardened")
-	}
-	return strings.Join(pages, " and ")
 }
 
 // needsAttention reports whether the case that was verified since before has a failed, inconclusive or unconfirmed run, or a warning

@@ -62,7 +62,7 @@ func (rep *verified) failedLine() string {
 	line := fmt.Sprintf("%s: %d of %s failed", rep.word(), len(rep.Problems), ledger.Several(rep.Runs, "run", "runs"))
 	if !rep.AllowKnown && rep.Leader == "" {
 		if flawed > 0 {
-			line += fmt.Sprintf("; %d of them show a known flaw of the protocol (%s)", flawed, pagesOf(causes))
+			line += fmt.Sprintf("; %d of them show a known flaw of the protocol (%s)", flawed, explain.Pages(causes))
 		}
 		if slices.ContainsFunc(rep.Problems, func(p verifyFailed) bool { return p.unclassified }) {
 			line += "; runs with a seed are classified only with --allow-known"

@@ -18,7 +18,8 @@ type Advice struct {
 	Line     int      // where Edit applies
 	NoFlaw   bool     // the known flaws were looked for, and none was found
 
-	restated string // what the run's own problems say; a sentence has it if further runs have shown nothing, and a report never
+	restated   string // what the run's own problems say; a sentence has it if further runs have shown nothing, and a report never
+	passesWith fix    // empty unless that fix makes the whole run pass
 }
 
 // String names the known flaws and the effect of the options, or returns "".

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
@@ -29,13 +30,19 @@ type Finding struct {
 	Limit bool `json:"limit,omitempty"`
 }
 
-// Workaround returns what an operator can do about the finding under a revision. It is nil if there is nothing, and unless the finding's
-// mechanism was seen.
-func (f Finding) Workaround(revision string) *findings.Workaround {
-	if f.SameFix || f.Limit {
-		return nil
+// IsBlamed reports whether f is a flaw whose mechanism was seen. Only then does its workaround apply.
+func (f Finding) IsBlamed() bool { return !f.SameFix && !f.Limit }
+
+// Pages names the pages that describe some findings and limits.
+func Pages(list []Finding) string {
+	var pages []string
+	if slices.ContainsFunc(list, func(f Finding) bool { return !f.Limit }) {
+		pages = append(pages, "FINDINGS.md")
 	}
-	return findings.WorkaroundFor(f.Name, revision)
+	if slices.ContainsFunc(list, func(f Finding) bool { return f.Limit }) {
+		pages = append(pages, "docs/properties.md#known-limits-of-hardened")
+	}
+	return strings.Join(pages, " and ")
 }
 
 // Label returns the finding's name, after "has the same fix as" if its mechanism was not seen.

@@ -14,16 +14,16 @@ import (
 
 // missingRecover returns the advice on a wait for a mirror that is not retried any more. It says where to add a recover step only if a
 // run with that step gets past the first failure.
-func (c *inquiry) missingRecover(ctx context.Context, r *diagnose.Diagnosis) (_ nextStep, found bool) {
+func (c *inquiry) missingRecover(ctx context.Context, r *diagnose.Diagnosis) (_ Advice, found bool) {
 	const advice = "the mirror has stopped retrying, so add %s before %s"
 	i := firstUnfinished(r)
 	if i < 0 {
-		return nextStep{}, false
+		return Advice{}, false
 	}
 	wait := r.Failures[i]
 	failed := r.Blockers(wait).Failed
 	if failed == nil {
-		return nextStep{}, false
+		return Advice{}, false
 	}
 	cost := result.RecoverCost(failed.Stopping...)
 	if failed.Refused {
@@ -33,21 +33,21 @@ func (c *inquiry) missingRecover(ctx context.Context, r *diagnose.Diagnosis) (_ 
 		}
 	}
 	if i > 0 { // a step before the wait cannot help an earlier failure
-		return nextStep{}, false
+		return Advice{}, false
 	}
 	if len(failed.Recovers) > 0 {
 		if s, ok := recoverBefore(c.scenario, wait.Line, failed.Recovers); ok && c.tryEdit(ctx, s, r) != nil {
 			return byEdit(wait.Line, fmt.Sprintf(advice, failed.RecoverSteps(), "this step, once the cause is gone"+cost)), true
 		}
 	}
-	return restating(runner.AtLine(wait.Line) + failed.Fact()), true
+	return Advice{restated: runner.AtLine(wait.Line) + failed.Fact()}, true
 }
 
 // missingWait names the until steps without which a request came too early.
-func (c *inquiry) missingWait(ctx context.Context, r *diagnose.Diagnosis) (_ nextStep, found bool) {
+func (c *inquiry) missingWait(ctx context.Context, r *diagnose.Diagnosis) (_ Advice, found bool) {
 	guess, waited := c.bestGuess(ctx, r)
 	if guess == nil {
-		return nextStep{}, false
+		return Advice{}, false
 	}
 	return byEdit(guess.Request.Line, fmt.Sprintf("`%v` came too early, so add %s before it. With that, %s",
 		guess.Request.String(), strings.Join(guess.Added, " and "), nextFailure(waited))), true

@@ -53,37 +53,28 @@ func Advise(ctx context.Context, s *format.Scenario, d *runner.Design, o runner.
 	if c.err != nil {
 		return nil, c.err
 	}
-	return &Verdict{PassesWith: next.passesWith.strings(), Advice: next.Advice}, nil
-}
-
-// nextStep is the advice on a failed run.
-type nextStep struct {
-	Advice
-	passesWith fix // empty unless that fix makes the whole run pass
+	return &Verdict{PassesWith: next.passesWith.strings(), Advice: next}, nil
 }
 
 // byFix is the advice on what the fix of some findings changes.
-func byFix(effect string, findings ...string) nextStep {
-	return nextStep{Advice: Advice{Fix: effect, Findings: findings}}
+func byFix(effect string, findings ...string) Advice {
+	return Advice{Fix: effect, Findings: findings}
 }
 
 // byEdit is the advice to add steps at a line.
-func byEdit(line int, edit string) nextStep {
-	return nextStep{Advice: Advice{Edit: edit, Line: line}}
+func byEdit(line int, edit string) Advice {
+	return Advice{Edit: edit, Line: line}
 }
 
-// restating is the advice on a run whose own problems say all that is known.
-func restating(problem string) nextStep { return nextStep{Advice: Advice{restated: problem}} }
-
 // noFlawFound is the advice on a run of which further runs have shown at most that it passes without the user's options.
-func (c *inquiry) noFlawFound(ctx context.Context, r *diagnose.Diagnosis, restated string) nextStep {
+func (c *inquiry) noFlawFound(ctx context.Context, r *diagnose.Diagnosis, restated string) Advice {
 	if effect := c.optionsToCheck(ctx, r); effect != "" {
 		return byFix(effect)
 	}
-	return nextStep{Advice: Advice{NoFlaw: true, restated: restated}}
+	return Advice{NoFlaw: true, restated: restated}
 }
 
-func (c *inquiry) advise(ctx context.Context, suspects []*flaw, r *diagnose.Diagnosis) nextStep {
+func (c *inquiry) advise(ctx context.Context, suspects []*flaw, r *diagnose.Diagnosis) Advice {
 	switch f := c.smallestFix(ctx, suspects, passed); {
 	case len(f) > 0:
 		next := byFix(c.fullRemedy(ctx, f), c.flawsFixedBy(f, suspects)...)
@@ -152,10 +143,10 @@ func (c *inquiry) smallestFix(ctx context.Context, suspects []*flaw, acceptable 
 }
 
 // partialRemedy returns the advice for a run that has an unmet expectation or an unfinished step, and that no fix makes pass.
-func (c *inquiry) partialRemedy(ctx context.Context, suspects []*flaw, r *diagnose.Diagnosis) nextStep {
+func (c *inquiry) partialRemedy(ctx context.Context, suspects []*flaw, r *diagnose.Diagnosis) Advice {
 	first := r.Failures[0]
 	if advice := r.Blockers(first).RepeatedStop; advice != "" { // a fix that accepts the stop would promote a stale copy
-		return restating(advice)
+		return Advice{restated: advice}
 	}
 	if f := c.fixOfFirstFailure(ctx, suspects, r); len(f) > 0 {
 		effect := fmt.Sprintf("%s fixes the first failure (%s%s). With it, %s", setFlags(f.strings()),
@@ -166,7 +157,7 @@ func (c *inquiry) partialRemedy(ctx context.Context, suspects []*flaw, r *diagno
 }
 
 // remedyInScenario returns the advice for a run that no fix takes past its first failed statement.
-func (c *inquiry) remedyInScenario(ctx context.Context, suspects []*flaw, r *diagnose.Diagnosis) nextStep {
+func (c *inquiry) remedyInScenario(ctx context.Context, suspects []*flaw, r *diagnose.Diagnosis) Advice {
 	first := r.Failures[0]
 	if next, found := c.missingRecover(ctx, r); found {
 		return next
@@ -178,12 +169,12 @@ func (c *inquiry) remedyInScenario(ctx context.Context, suspects []*flaw, r *dia
 		return byFix(fact + ", which may be why this step cannot finish")
 	}
 	if _, ok := first.Do().(format.ExactlyOnce); ok && len(r.ViolatedProperties()) == 0 {
-		return restating(exactlyOnceAdvice(r))
+		return Advice{restated: exactlyOnceAdvice(r)}
 	}
 	ownLoss := c.lossAdvice(ctx, r)
 	lead := r.Ranked()[0]
 	if lead.Property == runner.Expectation && ownLoss != "" {
-		return restating(ownLoss)
+		return Advice{restated: ownLoss}
 	}
 	if lead.Property == runner.Expectation {
 		return c.noFlawFound(ctx, r, stepToCheck(r))

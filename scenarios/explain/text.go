@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/scenarios/findings"
 	"mirrorsim/scenarios/runner"
 	"mirrorsim/scenarios/wording"
 )
@@ -36,7 +37,7 @@ func (x *Explanation) Text(verbose bool) string {
 
 // writeVerdict writes the last line. It says "known" only if the run shows the mechanism behind every failure.
 func (x *Explanation) writeVerdict(b *strings.Builder) {
-	findings := strings.Join(x.labels(), ", ") + " (see " + strings.Join(x.pages(), " and ") + ")"
+	findings := strings.Join(x.labels(), ", ") + " (see " + Pages(x.allFindings()) + ")"
 	count := fmt.Sprintf("%d of %s", x.Unconfirmed, ledger.Several(len(x.Failures), "failure", "failures"))
 	const isNew = "new: the run has a failure that no finding or limit of this revision excuses"
 	switch {
@@ -54,35 +55,24 @@ func (x *Explanation) writeVerdict(b *strings.Builder) {
 
 // workarounds returns those of the findings, each once. An explanation that was read from JSON has none.
 func (x *Explanation) workarounds() (list []string) {
-	for _, f := range x.Failures {
-		for _, finding := range f.Findings {
-			if w := finding.Workaround(x.revision); w != nil {
-				list = appendNew(list, w.String())
-			}
+	for _, f := range x.allFindings() {
+		if w := findings.WorkaroundFor(f.Name, x.revision); w != nil && f.IsBlamed() {
+			list = appendNew(list, w.String())
 		}
 	}
 	return list
 }
 
 func (x *Explanation) labels() (list []string) {
-	for _, f := range x.Failures {
-		for _, finding := range f.Findings {
-			list = appendNew(list, finding.Label())
-		}
+	for _, f := range x.allFindings() {
+		list = appendNew(list, f.Label())
 	}
 	return list
 }
 
-// pages returns the pages that describe the findings and limits.
-func (x *Explanation) pages() (list []string) {
+func (x *Explanation) allFindings() (list []Finding) {
 	for _, f := range x.Failures {
-		for _, finding := range f.Findings {
-			if finding.Limit {
-				list = appendNew(list, "docs/properties.md#known-limits-of-hardened")
-			} else {
-				list = appendNew(list, "FINDINGS.md")
-			}
-		}
+		list = append(list, f.Findings...)
 	}
 	return list
 }

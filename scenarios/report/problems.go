@@ -72,7 +72,7 @@ func (p *Printer) problems(run *diagnose.Diagnosis, v *explain.Verdict, noted []
 // others tells the problems beside the first while there is room, and the flaws that the run has shown. A problem that the file does not
 // accept gets at least its headline, if that fits.
 func (r problemReport) others(list []problems.Problem, room *budget) (all string) {
-	withAdvice := slices.IndexFunc(list, func(p problems.Problem) bool { return p.Kind == problems.Violation && p.Property == r.advice.OnlyFor })
+	withAdvice := slices.IndexFunc(list, func(p problems.Problem) bool { return p.Property != "" && p.Property == r.advice.OnlyFor })
 	if withAdvice < 0 {
 		all = r.shown(room)
 	}
@@ -101,18 +101,10 @@ func (r problemReport) shown(room *budget) (told string) {
 	for _, f := range r.findings {
 		told += room.take(indented("finding: " + f.String()))
 	}
-	if len(r.advice.Findings) == 0 && len(r.findings) > 0 {
-		told += room.take(r.workarounds(r.blamed(r.findings[0])))
+	if len(r.advice.Findings) == 0 && len(r.findings) > 0 && r.findings[0].IsBlamed() {
+		told += room.take(r.workarounds([]string{r.findings[0].Name}))
 	}
 	return told
-}
-
-// blamed returns the name of a finding whose workaround applies, or nothing.
-func (r problemReport) blamed(f explain.Finding) []string {
-	if f.Workaround(r.revision()) == nil {
-		return nil
-	}
-	return []string{f.Name}
 }
 
 // said is the set of sentences that a report has. A nil set stays empty.
@@ -169,7 +161,8 @@ func (r problemReport) lead(list []problems.Problem) (told string, others []prob
 // mayExplain reports whether p is a warning about an earlier line than a failed statement, for which nothing else suggests a cause.
 func (r problemReport) mayExplain(p, failed problems.Problem) bool {
 	hasNoCause := r.advice.NoFlaw && r.advice.Edit == "" && failed.Cause == "" && failed.Remedy == ""
-	return hasNoCause && failed.Kind >= problems.Timeout && p.Kind == problems.Warning && !p.NotModelled && p.Line > 0 && p.When.Step < failed.When.Step
+	isEarlier := p.Line > 0 && p.When.Step < failed.When.Step
+	return hasNoCause && isEarlier && failed.Kind >= problems.Timeout && p.Kind == problems.Warning && !p.NotModelled
 }
 
 // isBesideTheMistake reports whether p is a violation that further runs have shown not to be the reason why a runbook's statements fail.
@@ -185,7 +178,8 @@ func (r problemReport) isIndependent(p, first problems.Problem) bool {
 	if only := r.advice.OnlyFor; only != "" && (p.Property == only || first.Property == only) {
 		return p.Kind != first.Kind
 	}
-	return p.Kind == problems.Violation && first.Kind != problems.Violation && first.Finding == "" && len(r.advice.Findings)+len(r.findings) == 0
+	namesNoFlaw := first.Finding == "" && len(r.advice.Findings)+len(r.findings) == 0
+	return p.Kind == problems.Violation && first.Kind != problems.Violation && namesNoFlaw
 }
 
 // urgency ranks the problems beside the first. A warning about an earlier line may be about its cause.
@@ -247,7 +241,9 @@ func (r problemReport) unmerged(list []problems.Problem) string {
 	}
 	for _, f := range r.findings {
 		all.WriteString(indented("finding: " + f.String()))
-		findings = append(findings, r.blamed(f)...)
+		if f.IsBlamed() {
+			findings = append(findings, f.Name)
+		}
 	}
 	if r.advice.Edit != "" {
 		all.WriteString(indented(wording.Sentence(editAt(r.advice, 0))))
