@@ -112,10 +112,8 @@ func TestOnlyARunOfTheDefaultScheduleShowsThatItHolds(t *testing.T) {
 }
 
 func TestOneFailureIsPrintedOnce(t *testing.T) {
-	for name, count := range map[string]string{
-		"run ":              `in 1\d of 21 runs, first under seed 1\.`,
-		"scenarios verify ": `This failure is in 1\d of 21 runs`,
-	} {
+	const count = `in 1\d of 21 runs, first under seed 1\.`
+	for _, name := range []string{"run ", "scenarios verify "} {
 		out := oneLine(strings.ToLower(wantLastLine(t, name+unluckyRunbook, 1, "not as expected: ")))
 		for _, once := range []string{"is not met", "when a timer fires", "reproduce: ", count} {
 			if n := len(regexp.MustCompile(once).FindAllString(out, -1)); n != 1 {

@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/ledger"
-	"mirrorsim/scenarios/diagnose"
 	"mirrorsim/scenarios/diagnose/warnings"
 	"mirrorsim/scenarios/explain"
 	"mirrorsim/scenarios/findings"
@@ -80,7 +79,8 @@ func (r *scenarioRuns) flawsCause(ctx context.Context, all []warnings.Warning) b
 		if x.Steps == nil {
 			continue
 		}
-		own := slices.DeleteFunc(slices.Clone(all), func(w warnings.Warning) bool { return !warnsOf(x.Result, w) })
+		isOfOtherRun := func(w warnings.Warning) bool { return !slices.ContainsFunc(x.Result.Warnings, w.SameStatement) }
+		own := slices.DeleteFunc(slices.Clone(all), isOfOtherRun)
 		if len(own) == 0 {
 			continue
 		}
@@ -120,11 +120,8 @@ func passesWithout(ctx context.Context, run *verdict.Run, d *runner.Design, all 
 		return false
 	}
 	skipped := fixed.Caveats().OutOfScope // a line that did not run proves nothing
-	remains := func(w warnings.Warning) bool { return warnsOf(fixed, w) || slices.Contains(skipped, w.Line) }
+	remains := func(w warnings.Warning) bool {
+		return slices.ContainsFunc(fixed.Warnings, w.SameStatement) || slices.Contains(skipped, w.Line)
+	}
 	return fixed.ExitStatus() == 0 && !slices.ContainsFunc(all, remains)
-}
-
-// warnsOf reports whether r has a warning about the same statement as w.
-func warnsOf(r *diagnose.Diagnosis, w warnings.Warning) bool {
-	return slices.ContainsFunc(r.Warnings, func(x warnings.Warning) bool { return x.Line == w.Line && x.Text == w.Text })
 }

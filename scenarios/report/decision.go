@@ -40,9 +40,8 @@ func (p *Printer) Decision(d *verdict.Decision, advice map[*verdict.Run]*explain
 		}
 		text += "  reproduce: " + command + "\n"
 	}
-	return text + p.Warnings(slices.DeleteFunc(slices.Clone(d.Caveats.Warnings), func(w warnings.Warning) bool {
-		return w.Fails || slices.ContainsFunc(warned, func(x warnings.Warning) bool { return x.Line == w.Line && x.Text == w.Text })
-	}))
+	isTold := func(w warnings.Warning) bool { return w.Fails || slices.ContainsFunc(warned, w.SameStatement) }
+	return text + p.Warnings(slices.DeleteFunc(slices.Clone(d.Caveats.Warnings), isTold))
 }
 
 // OtherRuns follows the summary of one run of a scenario. It says how many runs fail as that one does, and how the others fail.

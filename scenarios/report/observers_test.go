@@ -22,7 +22,7 @@ func checkObserved(t *testing.T, s *format.Scenario, o runner.Options) {
 		t.Fatal(err)
 	}
 	o = o.With(NewStory(io.Discard), &Tail{}, &Outline{})
-	new(Summary).Attach(&o)
+	new(Printer).Attach(&o)
 	if _, err := (View{Trace: true, At: atViolation}).Attach(&o); err != nil {
 		t.Fatal(err)
 	}

@@ -112,8 +112,7 @@ func (o *Outline) inRange(row *outlineRow, e *event.Event) {
 	case event.Appended:
 		if appended := typed.AsAppended(e); appended.Batch.IsData() {
 			row.first, row.last = appended.Batch.Base, appended.Batch.Last
-			_, from, _ := strings.Cut(row.before, fmt.Sprintf("%s@%d", narrate.Span(row.first, row.last), appended.BatchEpoch))
-			row.before, row.after = "appends ", fmt.Sprintf("@%d%s", appended.BatchEpoch, from)
+			row.before, row.after = "appends ", narrate.AfterOffsets(appended)
 		}
 	case event.ProduceReturned:
 		if result := typed.AsProduceReturned(e); result.Code == wire.OK {

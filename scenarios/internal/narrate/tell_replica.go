@@ -49,13 +49,17 @@ var origins = [...]string{
 
 func appended(partition string, write typed.Appended) string {
 	batch := write.Batch
-	what, from := "", origins[write.Origin]
+	what := ""
 	if !batch.IsData() {
 		what = batch.Control.String() + " marker "
-	} else if batch.Transactional {
-		from += " (transactional)"
 	}
-	return fmt.Sprintf("%s appends %s%s@%d%s", partition, what, Span(batch.Base, batch.Last), write.BatchEpoch, from)
+	return fmt.Sprintf("%s appends %s%s%s", partition, what, Span(batch.Base, batch.Last), AfterOffsets(write))
+}
+
+// AfterOffsets returns the end of the sentence on an append: the epoch and the origin of its batch.
+func AfterOffsets(write typed.Appended) string {
+	kind := choose(write.Batch.IsData() && write.Batch.Transactional, " (transactional)", "")
+	return fmt.Sprintf("@%d%s%s", write.BatchEpoch, origins[write.Origin], kind)
 }
 
 var truncateCauses = [...]string{
