@@ -7,6 +7,7 @@
 //	catalogue, findings, corpus     the built-in test cases, the protocol's flaws, and past failures
 //	generate, inject                make the scenario of a seed, or add its faults to a written one
 //	runner, history                 run, record and replay a scenario; read and write history files
+//	diagnose                        run a scenario, and get its result table, its causes and its warnings
 //	verdict                         decide whether a scenario passes, as the command does
 //	shrink, explain, report         minimize a failure, name its findings and fixes, and print it
 //	sweep, explore                  run many seeds, or every schedule within a bound
