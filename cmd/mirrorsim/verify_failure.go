@@ -38,12 +38,10 @@ func (r *scenarioRuns) diagnose(ctx context.Context) (failures map[*verdict.Run]
 	for _, same := range r.decision.Failures {
 		for _, x := range same {
 			failures[x] = failureOf(&r.Plan, x)
+			failures[x].unclassified = x.Seed != nil && x.Violates()
 		}
 		if first := same[0]; err == nil && r.Classify == nil && first.Steps != nil && first.Result.Violated() {
 			err = r.findCause(ctx, failures[first], first)
-		}
-		for _, x := range same {
-			failures[x].unclassified = x.Seed != nil && x.Violates()
 		}
 	}
 	return failures, err

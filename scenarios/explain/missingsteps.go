@@ -28,8 +28,8 @@ func (c *inquiry) missingRecover(ctx context.Context, r *diagnose.Diagnosis) (_ 
 	cost := result.RecoverCost(failed.Stopping...)
 	if failed.Refused {
 		if guess, waited := c.bestGuess(ctx, r, failed.Recovers...); guess != nil {
-			return byEdit(guess.Request.Line, fmt.Sprintf(advice+". With that, %s", strings.Join(guess.Added, " and then "),
-				"`"+guess.Request.String()+"`"+cost, nextFailure(waited))), true
+			return Advice{Line: guess.Request.Line, Edit: fmt.Sprintf(advice+". With that, %s", strings.Join(guess.Added, " and then "),
+				"`"+guess.Request.String()+"`"+cost, nextFailure(waited))}, true
 		}
 	}
 	if i > 0 { // a step before the wait cannot help an earlier failure
@@ -37,7 +37,7 @@ func (c *inquiry) missingRecover(ctx context.Context, r *diagnose.Diagnosis) (_ 
 	}
 	if len(failed.Recovers) > 0 {
 		if s, ok := recoverBefore(c.scenario, wait.Line, failed.Recovers); ok && c.tryEdit(ctx, s, r) != nil {
-			return byEdit(wait.Line, fmt.Sprintf(advice, failed.RecoverSteps(), "this step, once the cause is gone"+cost)), true
+			return Advice{Line: wait.Line, Edit: fmt.Sprintf(advice, failed.RecoverSteps(), "this step, once the cause is gone"+cost)}, true
 		}
 	}
 	return Advice{restated: runner.AtLine(wait.Line) + failed.Fact()}, true
@@ -49,8 +49,8 @@ func (c *inquiry) missingWait(ctx context.Context, r *diagnose.Diagnosis) (_ Adv
 	if guess == nil {
 		return Advice{}, false
 	}
-	return byEdit(guess.Request.Line, fmt.Sprintf("`%v` came too early, so add %s before it. With that, %s",
-		guess.Request.String(), strings.Join(guess.Added, " and "), nextFailure(waited))), true
+	return Advice{Line: guess.Request.Line, Edit: fmt.Sprintf("`%v` came too early, so add %s before it. With that, %s",
+		guess.Request.String(), strings.Join(guess.Added, " and "), nextFailure(waited))}, true
 }
 
 // bestGuess returns the first guess that works, and its run, or nil. Before a stop, it also waits for the mirror to catch up.

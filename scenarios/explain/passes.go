@@ -56,20 +56,10 @@ func Advise(ctx context.Context, s *format.Scenario, d *runner.Design, o runner.
 	return &Verdict{PassesWith: next.passesWith.strings(), Advice: next}, nil
 }
 
-// byFix is the advice on what the fix of some findings changes.
-func byFix(effect string, findings ...string) Advice {
-	return Advice{Fix: effect, Findings: findings}
-}
-
-// byEdit is the advice to add steps at a line.
-func byEdit(line int, edit string) Advice {
-	return Advice{Edit: edit, Line: line}
-}
-
 // noFlawFound is the advice on a run of which further runs have shown at most that it passes without the user's options.
 func (c *inquiry) noFlawFound(ctx context.Context, r *diagnose.Diagnosis, restated string) Advice {
 	if effect := c.optionsToCheck(ctx, r); effect != "" {
-		return byFix(effect)
+		return Advice{Fix: effect}
 	}
 	return Advice{NoFlaw: true, restated: restated}
 }
@@ -77,7 +67,7 @@ func (c *inquiry) noFlawFound(ctx context.Context, r *diagnose.Diagnosis, restat
 func (c *inquiry) advise(ctx context.Context, suspects []*flaw, r *diagnose.Diagnosis) Advice {
 	switch f := c.smallestFix(ctx, suspects, passed); {
 	case len(f) > 0:
-		next := byFix(c.fullRemedy(ctx, f), c.flawsFixedBy(f, suspects)...)
+		next := Advice{Fix: c.fullRemedy(ctx, f), Findings: c.flawsFixedBy(f, suspects)}
 		next.passesWith = f
 		return next
 	case len(r.Failures) > 0:
@@ -151,7 +141,7 @@ func (c *inquiry) partialRemedy(ctx context.Context, suspects []*flaw, r *diagno
 	if f := c.fixOfFirstFailure(ctx, suspects, r); len(f) > 0 {
 		effect := fmt.Sprintf("%s fixes the first failure (%s%s). With it, %s", setFlags(f.strings()),
 			runner.AtLine(first.Line), first.Text, nextFailure(c.run(ctx, f.on(c.design.Config))))
-		return byFix(effect, c.flawsFixedBy(f, suspects)...)
+		return Advice{Fix: effect, Findings: c.flawsFixedBy(f, suspects)}
 	}
 	return c.remedyInScenario(ctx, suspects, r)
 }
@@ -166,7 +156,7 @@ func (c *inquiry) remedyInScenario(ctx context.Context, suspects []*flaw, r *dia
 		return next
 	}
 	if fact := c.awaitedLoss(r, first); fact != "" && unfinished(r, first) && len(r.ViolatedProperties())+len(r.Refused) == 0 {
-		return byFix(fact + ", which may be why this step cannot finish")
+		return Advice{Fix: fact + ", which may be why this step cannot finish"}
 	}
 	if _, ok := first.Do().(format.ExactlyOnce); ok && len(r.ViolatedProperties()) == 0 {
 		return Advice{restated: exactlyOnceAdvice(r)}
@@ -189,7 +179,7 @@ func (c *inquiry) remedyInScenario(ctx context.Context, suspects []*flaw, r *dia
 	if fixed := c.run(ctx, f.on(c.design.Config)); len(fixed.Failures) > 0 { // the flaw may be why a step of r was refused
 		r = fixed
 	}
-	next := byFix(setFlags(f.strings()) + " removes the violation of " + lead.Property)
+	next := Advice{Fix: setFlags(f.strings()) + " removes the violation of " + lead.Property}
 	next.OnlyFor, next.restated = lead.Property, cmp.Or(ownLoss, stepToCheck(r))
 	return next
 }

@@ -54,9 +54,11 @@ type HistoryUnknown struct {
 
 // Report is the checked history as it is printed in JSON; file is its name.
 func (r *CheckedHistory) Report(file string) *HistoryReport {
+	caveats := caveatsOf(r.Table())
 	rep := &HistoryReport{Schema: "mirrorsim.check/1", Version: runner.Version, File: file, About: r.About, Verdict: r.Verdict(),
 		Complete: r.Complete, SecondPhase: r.Lived, Properties: []Property{}, Violations: []HistoryViolation{},
-		NotPromised: []diagnose.Excuse{}, Accepted: append([]string{}, r.Accepted...), Unknown: []HistoryUnknown{},
+		NotPromised: caveats.Excused, NotJudged: caveats.NotJudged,
+		Accepted: append([]string{}, r.Accepted...), Unknown: []HistoryUnknown{},
 		Events: r.Events, VirtualUs: int64(r.Virtual), StoppedEarly: r.Stopped, Strict: r.Strict, Warnings: r.warnings(),
 		LossReport: Records(r.Ledger)}
 	for _, v := range r.Table() {
@@ -72,12 +74,6 @@ func (r *CheckedHistory) Report(file string) *HistoryReport {
 				lines = [2]uint64{r.Line(x.Events[0]), r.Line(x.Events[1])}
 			}
 			rep.Violations = append(rep.Violations, HistoryViolation{v.Property, x.Sentence, x.Facts, x.Events, lines, x.Harm})
-		}
-		if v.Status == property.NotPromised {
-			rep.NotPromised = append(rep.NotPromised, diagnose.Excuse{Property: v.Property, Why: v.Why})
-		}
-		if v.NotJudged != "" {
-			rep.NotJudged = append(rep.NotJudged, diagnose.Excuse{Property: v.Property, Why: v.NotJudged})
 		}
 	}
 	for _, u := range r.Unknown {

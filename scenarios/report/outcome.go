@@ -106,7 +106,7 @@ func (s *screen) write() {
 	if s.problems == "" {
 		s.writeResult()
 	}
-	caveats := s.caveats()
+	caveats := caveatsOf(s.verdicts)
 	if !s.verbose {
 		caveats.NotExercised, caveats.NotJudged = nil, nil // the verdict line counts the former
 	}
@@ -287,8 +287,8 @@ func (s *screen) writeTables() {
 	s.blank()
 }
 
-func (o *outcome) caveats() *diagnose.Caveats {
-	return (&diagnose.Diagnosis{Result: &runner.Result{Verdicts: o.verdicts}}).Caveats()
+func caveatsOf(verdicts []property.Verdict) *diagnose.Caveats {
+	return (&diagnose.Diagnosis{Result: &runner.Result{Verdicts: verdicts}}).Caveats()
 }
 
 func (o *outcome) verdictWord() string {
@@ -304,7 +304,7 @@ func (o *outcome) counts() string {
 	for _, v := range o.verdicts {
 		count[v.Status]++
 	}
-	count[property.NotExercised] = len(o.caveats().NotExercised)
+	count[property.NotExercised] = len(caveatsOf(o.verdicts).NotExercised)
 	parts := []string{ledger.Several(count[property.Holds], "property holds", "properties hold")}
 	for status, label := range [...]string{property.Violated: "violated", property.NotPromised: "outside the fault model",
 		property.NotExercised: "not exercised", property.Unknown: "undecided"} {

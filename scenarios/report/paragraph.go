@@ -3,7 +3,6 @@ package report
 import (
 	"regexp"
 	"strings"
-	"unicode"
 
 	"mirrorsim/scenarios/wording"
 )
@@ -12,7 +11,7 @@ func countWords(s string) int { return len(strings.Fields(s)) }
 
 // indented joins the parts that are not empty into a wrapped paragraph below a problem.
 func indented(parts ...string) string {
-	paragraph := strings.Join(strings.FieldsFunc(strings.Join(parts, " "), unicode.IsSpace), " ")
+	paragraph := strings.Join(strings.Fields(strings.Join(parts, " ")), " ")
 	if paragraph == "" {
 		return ""
 	}
