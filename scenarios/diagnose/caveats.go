@@ -7,6 +7,7 @@ import (
 
 	"mirrorsim/checkers/property"
 	"mirrorsim/scenarios/diagnose/warnings"
+	"mirrorsim/scenarios/internal/lists"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -85,17 +86,10 @@ func withReason(list []Excuse, property, why string) []Excuse {
 }
 
 // linesByReason returns one line for each reason in a list. layout gets the properties and the reason.
-func linesByReason(list []Excuse, layout string) (lines []string) {
-	properties := map[string][]string{}
-	for _, x := range list {
-		properties[x.Why] = append(properties[x.Why], x.Property)
-	}
-	for _, x := range list {
-		if ids := properties[x.Why]; ids[0] == x.Property {
-			lines = append(lines, fmt.Sprintf(layout, strings.Join(ids, ", "), x.Why))
-		}
-	}
-	return lines
+func linesByReason(list []Excuse, layout string) []string {
+	return lists.Map(lists.Group(list, func(a, b Excuse) bool { return a.Why == b.Why }), func(same []Excuse) string {
+		return fmt.Sprintf(layout, strings.Join(lists.Map(same, func(x Excuse) string { return x.Property }), ", "), same[0].Why)
+	})
 }
 
 // withdrawWarnings removes the warnings about statements that have been ineffective so far, and were effective in r.

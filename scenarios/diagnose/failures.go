@@ -18,7 +18,7 @@ import (
 func (o *Observer) explain(f runner.Failure) runner.Failure {
 	b := o.obstacles.Blockers(f.Awaited(), f.Partitions)
 	if f.Step != nil {
-		b.BelowMinISR = o.obstacles.BelowMinISR(f.Step.Do, f.Partitions)
+		b.BelowMinISR = o.obstacles.InternalTopics.BelowMinISR(f.Step.Do, f.Partitions)
 	}
 	b.Refusal = o.refusalExpectedBy(f)
 	b.GroupSync = o.explainGroupOffsets(checkedBy(f))
@@ -44,7 +44,7 @@ func (o *Observer) whyRefused(x calls.Refusal) result.Explanation {
 	if o.timeline.Requests.TookEffect(x) {
 		return result.Explanation{}
 	}
-	return o.obstacles.WhyRefused(x)
+	return o.obstacles.Refusals.Explain(x)
 }
 
 // refusalExpectedBy returns what was in the way of the step that an `expect error` is about. It says nothing for any other statement.

@@ -104,7 +104,7 @@ func (o *Observer) Diagnose(r *runner.Result) *Diagnosis {
 	d.table, d.blockers, d.inForce = sync.OnceValue(o.finalTable), o.blockers, o.remarks.InForce
 	d.refusals = map[timeline.Statement]result.Explanation{}
 	for _, x := range r.Refused {
-		d.refusals[statementOf(x)] = o.whyRefused(x)
+		d.refusals[timeline.StatementOf(x)] = o.whyRefused(x)
 	}
 	o.completeFailures(r)
 	for _, w := range o.found {

@@ -31,9 +31,9 @@ func PhaseNote(ctx context.Context, s *format.Scenario, o runner.Options, r *run
 		_, fails := again.Find(ranked[0].Property, ranked[0].Group)
 		return fails
 	}
-	failsWithout := func(shifts []clock.Shift) bool { return failsUnder(unshifted{chooser, shifts}) }
+	failsWithout := func(shifts []clock.Shift) bool { return failsUnder(splitSchedule{Chooser: chooser, shifts: shifts}) }
 	// A shift also changes which message gets which delay, and so can decide a race by chance. The shifts must suffice on their own.
-	if failsWithout(r.Shifts) || !failsUnder(onlyShifted{chooser, r.Shifts}) {
+	if failsWithout(r.Shifts) || !failsUnder(splitSchedule{Chooser: chooser, shifts: r.Shifts, onlyShifts: true}) {
 		return ""
 	}
 	var needless []clock.Shift
@@ -52,32 +52,16 @@ func PhaseNote(ctx context.Context, s *format.Scenario, o runner.Options, r *run
 		". Brokers start these timers at boot, so a real cluster can have any phase"
 }
 
-// unshifted is a schedule in which some timers have their default phase.
-type unshifted struct {
+// splitSchedule takes some choices from a schedule, and the others from the default one.
+type splitSchedule struct {
 	choice.Chooser
-	shifts []clock.Shift
+	shifts     []clock.Shift
+	onlyShifts bool // it takes the choices of these shifts, instead of all others
 }
 
-func (u unshifted) Choose(k choice.Key, n uint32, odds uint16) uint32 {
-	if choosesShift(k, u.shifts) {
+func (s splitSchedule) Choose(k choice.Key, n uint32, odds uint16) uint32 {
+	if slices.ContainsFunc(s.shifts, func(x clock.Shift) bool { return x.Key() == k }) != s.onlyShifts {
 		return 0
 	}
-	return u.Chooser.Choose(k, n, odds)
-}
-
-// onlyShifted is the default schedule, except that some timers have their phase from another one.
-type onlyShifted struct {
-	choice.Chooser
-	shifts []clock.Shift
-}
-
-func (o onlyShifted) Choose(k choice.Key, n uint32, odds uint16) uint32 {
-	if choosesShift(k, o.shifts) {
-		return o.Chooser.Choose(k, n, odds)
-	}
-	return 0
-}
-
-func choosesShift(k choice.Key, shifts []clock.Shift) bool {
-	return slices.ContainsFunc(shifts, func(s clock.Shift) bool { return s.Key() == k })
+	return s.Chooser.Choose(k, n, odds)
 }

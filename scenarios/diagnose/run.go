@@ -11,6 +11,7 @@ import (
 	"mirrorsim/scenarios/diagnose/warnings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/calls"
+	"mirrorsim/scenarios/internal/lists"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -64,10 +65,8 @@ func (d *Diagnosis) Blockers(f runner.Failure) result.Blockers {
 }
 
 // WhyRefused returns what was in the way of a refused step.
-func (d *Diagnosis) WhyRefused(x calls.Refusal) result.Explanation { return d.refusals[statementOf(x)] }
-
-func statementOf(x calls.Refusal) timeline.Statement {
-	return timeline.Statement{Line: x.Line, Number: x.Step, Step: x.Text}
+func (d *Diagnosis) WhyRefused(x calls.Refusal) result.Explanation {
+	return d.refusals[timeline.StatementOf(x)]
 }
 
 // FaultsInForceAt returns the faults under which the step on a line timed out or was refused. It is the zero value if there were none.
@@ -82,17 +81,16 @@ func (d *Diagnosis) FaultsInForceAt(line int) result.FaultsInForce {
 
 // Harmed reports whether the run fails by harm that its scenario does not accept.
 func (d *Diagnosis) Harmed() bool {
-	return slices.ContainsFunc(d.Warnings, func(w warnings.Warning) bool { return w.Fails })
+	return d.Harm() != ""
 }
 
 // Harm returns one sentence on the first harm that fails the run, or "".
 func (d *Diagnosis) Harm() string {
-	for _, w := range d.Warnings {
-		if w.Fails {
-			return fmt.Sprintf("%s%q %s", runner.AtLine(w.Line), w.Text, w.Problem)
-		}
+	w := lists.Find(d.Warnings, func(w warnings.Warning) bool { return w.Fails })
+	if w == nil {
+		return ""
 	}
-	return ""
+	return fmt.Sprintf("%s%q %s", runner.AtLine(w.Line), w.Text, w.Problem)
 }
 
 // Problem returns one sentence on why the run has failed, or "" if it has not.

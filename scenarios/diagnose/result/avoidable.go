@@ -6,6 +6,7 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/internal/expect"
+	"mirrorsim/scenarios/internal/lists"
 )
 
 // Avoidable is a record that a failover has lost for another reason than the lag of a running mirror. Recorded facts decide that. The
@@ -25,7 +26,7 @@ func AvoidablyLost(t *Table) []Avoidable { return t.avoidable }
 // DescribeAvoidable counts the records that have the topic and the cause of the first one, and names that cause. The list is not empty.
 func DescribeAvoidable(list []Avoidable) string {
 	x := list[0]
-	same := fold(list, func(a, b Avoidable) bool { return a.place == b.place && a.why == b.why && a.blamed == b.blamed })[0]
+	same := lists.Group(list, func(a, b Avoidable) bool { return a.place == b.place && a.why == b.why && a.blamed == b.blamed })[0]
 	text := fmt.Sprintf("%s of %s that %s", records(len(same)), x.place, x.why)
 	if x.blamed.Step != "" {
 		text += ", because of " + x.blamed.String()

@@ -9,6 +9,7 @@ import (
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/lists"
 	"mirrorsim/scenarios/wording"
 )
 
@@ -66,11 +67,8 @@ func CostOfRecovering(stopping []string) string {
 
 // RecoverSteps names the recover requests within a sentence.
 func (m *FailedMirror) RecoverSteps() string {
-	var steps []string
-	for _, request := range m.Recovers {
-		steps = append(steps, fmt.Sprintf("`%s`", request.AppendText(nil)))
-	}
-	return strings.Join(steps, " and ")
+	quote := func(request *format.Operate) string { return fmt.Sprintf("`%s`", request.AppendText(nil)) }
+	return strings.Join(lists.Map(m.Recovers, quote), " and ")
 }
 
 // Fact describes m without a claim that any step would let the wait finish.

@@ -47,8 +47,12 @@ func (c cause) advise(remedy string, args ...any) cause {
 	return c
 }
 
-// orElse is like advise, for an alternative or further steps. A short report links to a section of the runbook reference instead.
+// orElse is like advise, for an alternative or further steps. A short report links to a section of the runbook reference instead,
+// unless it is the first remedy.
 func (c cause) orElse(section, remedy string, args ...any) cause {
+	if c.likeliest == "" {
+		return c.advise(remedy, args...)
+	}
 	likeliest := c.likeliest
 	c = c.advise(remedy, args...)
 	c.likeliest, c.section = likeliest, section

@@ -87,11 +87,7 @@ func (q *directions) adviseReversal(c cause, t *truncation, b expect.Breach, lea
 	}
 	const reversal = "%[1]s an affected topic's real clients were on %[2]s when those records were written, " +
 		"mirror only that topic from %[2]s to %[3]s instead."
-	if c.likeliest == "" {
-		c = c.advise(reversal, lead, t.destination, t.source)
-	} else {
-		c = c.orElse(directionSection, reversal, lead, t.destination, t.source)
-	}
+	c = c.orElse(directionSection, reversal, lead, t.destination, t.source)
 	return c.orElse(directionSection, "If those clients are to move to %s, close them first, wait for MIRRORING, "+
 		"add `until same-log` and then %s for the offset sync, `stop` the topic in that mirror, and add `until writable`.",
 		t.source, q.syncInterval().WaitStep())
@@ -225,9 +221,6 @@ func (q *directions) failedFailback(w, failover *entry) *step {
 // adviseEndingDrill adds the other reading of a failover, whose step the subject names.
 func (q *directions) adviseEndingDrill(c cause, subject string, failover *entry) cause {
 	const remedy = "If %s was only a drill, start its mirror again, which discards what was written only to %s."
-	if c.likeliest == "" {
-		return c.advise(remedy, subject, q.name(failover.Cluster))
-	}
 	return c.orElse(directionSection, remedy, subject, q.name(failover.Cluster))
 }
 
@@ -244,9 +237,6 @@ func (q *directions) blameLateWrite(produce *step, w, failover *entry) cause {
 // adviseMovingProducer adds the reading that the promotion which a late write has followed was meant as a failover.
 func (q *directions) adviseMovingProducer(c cause, failover *entry) cause {
 	const remedy = "If that stop was a real failover, move this producer: %s."
-	if c.likeliest == "" {
-		return c.advise(remedy, UseClientOn(q.name(failover.Cluster)))
-	}
 	return c.orElse(directionSection, remedy, UseClientOn(q.name(failover.Cluster)))
 }
 

@@ -132,7 +132,7 @@ func (q *failovers) promotedWithout(b expect.Breach, w *entry, to id.Cluster, si
 	if writer, _ := q.writer(w); w.Batch != nil && w.Batch.Transactional {
 		commit := q.steps.First(w.Moment, timeline.Is(func(a *format.Commit) bool { return a.Client == writer }))
 		switch {
-		case q.isProcessor(writer): // it commits by itself
+		case q.timeline.Run.Layout().ClientIs(writer, format.Processor): // it commits by itself
 		case commit == nil || commit.Order > stop.Order:
 			return c.advise("Commit the transaction, and then add `until same-log`, both before %s.", stop.Ref())
 		case commit.Order > since.Order:
@@ -222,8 +222,4 @@ func (q *failovers) notCopiedAgain(c id.Cluster) cause {
 		return cause{}.under(heading)
 	}
 	return blame(q.lastPromotion(c), "it promoted %s before the mirror had copied the truncated records again.", q.name(c)).under(heading)
-}
-
-func (q *failovers) isProcessor(name string) bool {
-	return slices.ContainsFunc(q.scenario.Clients, func(c format.Client) bool { return c.Name == name && c.Kind == format.Processor })
 }

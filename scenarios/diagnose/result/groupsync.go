@@ -7,7 +7,6 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/diagnose/internal/timeline"
-	"mirrorsim/scenarios/format"
 )
 
 // offsetInquiry is an inquiry about one such offset.
@@ -48,10 +47,6 @@ func WhyOutdated(tl *timeline.Timeline, offsets []timeline.GroupOffset) string {
 	return ""
 }
 
-func (q offsetInquiry) partition() format.TP {
-	return q.partitionOn(q.cluster)
-}
-
 // lastCommit returns the latest offset that a member of the group has committed on any cluster before m, or nil.
 func (q offsetInquiry) lastCommit(m moment) *entry {
 	return q.ofPart.Last(m, func(e *entry) bool {
@@ -81,12 +76,12 @@ func (q offsetInquiry) isOvertaken(own *entry, m moment) bool {
 // describeRewind returns the result of rewind as a clause.
 func (q offsetInquiry) describeRewind(own, synced *entry) string {
 	return fmt.Sprintf("the offset sync moved the offset of %s for %v back from %d to %d during %v, while the group had no member on %s",
-		q.names.Node(q.group), q.partition(), own.To, synced.To, q.log.During(synced.Moment), q.name(q.cluster))
+		q.names.Node(q.group), q.partitionOn(q.cluster), own.To, synced.To, q.log.During(synced.Moment), q.name(q.cluster))
 }
 
 // notUpdated returns the consequence of a sync that has skipped the group, as a clause.
 func (q offsetInquiry) notUpdated() string {
-	return fmt.Sprintf("its offset for %v was not updated", q.partition())
+	return fmt.Sprintf("its offset for %v was not updated", q.partitionOn(q.cluster))
 }
 
 // describeMember returns the cause that passedOver has found, as a sentence without its subject, which is the group.

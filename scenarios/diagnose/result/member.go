@@ -5,7 +5,6 @@ import (
 
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/diagnose/internal/timeline"
-	"mirrorsim/scenarios/format"
 )
 
 // A sync skips a group that has a member on the standby. This file decides whether that is why the standby lacks an offset.
@@ -32,9 +31,10 @@ func (u unsyncedOffset) blameMember(d syncDeadline) (c cause, ok bool) {
 		return cause{}, false
 	}
 	group, here, wait := u.names.Node(u.commit.Group), u.name(u.standby), u.syncInterval().WaitStep()
-	consumes := timeline.Is(func(a *format.Consume) bool { return a.Client == group && a.From.Cluster == here })
-	processes := timeline.Is(func(a *format.Process) bool { return a.Client == group && a.From.Cluster == here })
-	starter := u.steps.Last(chance.member.Moment, func(s *step) bool { return consumes(s) || processes(s) })
+	starter := u.steps.Last(chance.member.Moment, func(s *step) bool {
+		reading := timeline.ReadingOf(s.Do)
+		return reading.Client == group && reading.From.Cluster == here
+	})
 
 	const effect = "A sync skips a group that has a member there, and %s."
 	if chance.hasLeft {

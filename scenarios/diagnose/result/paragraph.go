@@ -6,6 +6,8 @@ import (
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/expect"
+	"mirrorsim/scenarios/internal/lists"
 )
 
 // Paragraph describes the harm that has one cause.
@@ -35,16 +37,8 @@ type Paragraph struct {
 
 // IsCoveredBy reports whether e is an `expect no-loss` about one of the paragraph's topics.
 func (p Paragraph) IsCoveredBy(e format.Expect) bool {
-	var scope format.TP
-	switch x := e.Do.(type) {
-	case format.NoLoss:
-		scope = x.TP
-	case format.NoLossExcept:
-		scope = x.TP
-	default:
-		return false
-	}
-	return scope.Topic == "" || scope.Topic == format.AllTopics || slices.Contains(p.Topics, scope.Topic)
+	x, noLoss := expect.AsNoLoss(e.Do)
+	return noLoss && (x.TP.Topic == "" || x.TP.Topic == format.AllTopics || slices.Contains(p.Topics, x.TP.Topic))
 }
 
 // Paragraphs describes the losses, one paragraph for each cause and remedy. A loss that the scenario expects exactly gets no remedy.
@@ -52,16 +46,14 @@ func Paragraphs(t *Table) []Paragraph { return t.paragraphs(byCause(t.Losses)) }
 
 // MergedParagraphs is like Paragraphs, but does not tell apart the clients whose records one step has lost in one way.
 func MergedParagraphs(t *Table) []Paragraph {
-	return t.paragraphs(fold(t.Losses, func(a, b Loss) bool {
+	return t.paragraphs(lists.Group(t.Losses, func(a, b Loss) bool {
 		sameStep := a.why.Statement == b.why.Statement && a.why.text != "" && a.Line > 0
 		return a.sameCause(&b) || sameStep && a.label == b.label && a.inLog == b.inLog && a.why.remedyKind == b.why.remedyKind
 	}))
 }
 
-func (t *Table) paragraphs(groups [][]Loss) (list []Paragraph) {
-	for _, same := range groups {
-		list = append(list, t.describe(same))
-	}
+func (t *Table) paragraphs(groups [][]Loss) []Paragraph {
+	list := lists.Map(groups, t.describe)
 	for i, p := range list { // one start would end the drill for all topics of its stop
 		awaited := slices.IndexFunc(list, func(x Paragraph) bool { return x.AwaitsStart && x.AfterStop > 0 && x.AfterStop == p.AfterStop })
 		if awaited >= 0 {
@@ -80,9 +72,7 @@ func (t *Table) describe(same []Loss) Paragraph {
 		x.why = x.why.withoutRemedy()
 	}
 	p := t.paragraphOf(headline(same), x.why)
-	for _, loss := range same {
-		p.Topics = appendNew(p.Topics, loss.Topic)
-	}
+	p.Topics = lists.Distinct(same, func(x Loss) string { return x.Topic })
 	p.Allowed = !slices.ContainsFunc(same, func(x Loss) bool { return !x.allowed && !x.expected })
 	p.Rejected = slices.ContainsFunc(same, func(x Loss) bool { return x.rejected })
 	p.RuledOut = !p.Allowed && t.timeline != nil && slices.ContainsFunc(t.scenario().Expect, p.IsCoveredBy)

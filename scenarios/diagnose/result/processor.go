@@ -12,6 +12,7 @@ import (
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/lists"
 	"mirrorsim/scenarios/wording"
 )
 
@@ -91,7 +92,7 @@ func (b *builder) explain(r *ledger.ProcessorReport, faults []ledger.ProcessFaul
 		}
 	}
 	var paragraphs []Paragraph
-	for _, same := range fold(all, func(x, y explained) bool { return x.cause == y.cause }) {
+	for _, same := range lists.Group(all, func(x, y explained) bool { return x.cause == y.cause }) {
 		topics := wording.Few(same, func(x explained) string { return x.topic })
 		p := b.paragraphOf(fmt.Sprintf(headline, app, ledger.Several(len(same), unit, unit+"s"), topics), same[0].cause)
 		p.OfProcessor = true
@@ -234,7 +235,7 @@ func (b *builder) causeOfNoResult(q *processors, app string, x ledger.ProcessFau
 func (q *processors) originOf(deletion *entry, offset int64) *entry {
 	byMirror := func(e *entry) bool {
 		change := q.ofTopic.Last(e.Moment, timeline.DesiredChanged.On(e.Cluster))
-		return change != nil && (change.Desired == record.WantMirroring || change.Desired == record.WantPaused)
+		return change != nil && timeline.Follows(change.Desired)
 	}
 	if !byMirror(deletion) {
 		return deletion

@@ -62,7 +62,7 @@ func (q offsetInquiry) explainRereading(resumed *entry) string {
 		return ""
 	}
 	facts := fmt.Sprintf("%s resumed %v at offset %d, but %s offset %d on %s",
-		name, q.partition(), resumed.To, verb, commit.To, q.name(commit.Cluster))
+		name, q.partitionOn(q.cluster), resumed.To, verb, commit.To, q.name(commit.Cluster))
 	reason, hasRemedy := q.whyNotSynced(commit, q.firstOfMove(consume, commit), resumed)
 	remedyUndoesRewind := hasRemedy && commit != own // the sync would copy a later commit
 	switch {

@@ -22,10 +22,7 @@ func (q *skips) causeOfSkip(x ledger.MissedRecord) cause {
 		return cause{}
 	}
 	group, here := q.names.Node(x.Group), q.name(x.Cluster)
-	moved := q.ofPart.First(q.writeOf(x.LostRecord).Moment, func(e *entry) bool {
-		return timeline.GroupMoved.On(x.Cluster)(e) && e.Group == x.Group && e.To > x.Offset
-	})
-	moved = cmp.Or(moved, &entry{Moment: q.log.End()})
+	moved := q.movePast(x)
 	at := moved.Moment
 	consume := q.steps.Last(at, timeline.Is(func(a *format.Consume) bool { return a.Client == group && q.isPartition(a.From, x.Cluster) }))
 	consume = cmp.Or(consume, q.groups.lastProcess(group, at))
@@ -134,10 +131,7 @@ func (q *skips) causeOfConsumerSkip(x ledger.MissedRecord) cause {
 		return cause{}
 	}
 	here, write := q.name(x.Cluster), q.writeOf(x.LostRecord)
-	moved := q.ofPart.First(write.Moment, func(e *entry) bool {
-		return timeline.GroupMoved.On(x.Cluster)(e) && e.Group == x.Group && e.To > x.Offset
-	})
-	at := cmp.Or(moved, &entry{Moment: q.log.End()}).Moment
+	at := q.movePast(x).Moment
 	consume := q.steps.Last(at, timeline.Is(func(a *format.Consume) bool {
 		return a.Client == q.names.Node(x.Group) && (q.isPartition(a.From, x.Cluster) || a.From.Topic == format.AllTopics)
 	}))
@@ -180,4 +174,12 @@ func (q *skips) whenWritten(write *entry) string {
 		return ""
 	}
 	return fmt.Sprintf(", which were written to %s after the failover", q.name(write.Cluster))
+}
+
+// movePast returns the move with which a reader has skipped x, or else an entry at the end of the run.
+func (q *skips) movePast(x ledger.MissedRecord) *entry {
+	moves := func(e *entry) bool {
+		return timeline.GroupMoved.On(x.Cluster)(e) && e.Group == x.Group && e.To > x.Offset
+	}
+	return cmp.Or(q.ofPart.First(q.writeOf(x.LostRecord).Moment, moves), &entry{Moment: q.log.End()})
 }

@@ -9,6 +9,7 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/diagnose/internal/timeline"
+	"mirrorsim/scenarios/internal/lists"
 )
 
 // standby is a cluster whose mirror of a topic has production as its source when the run ends.
@@ -106,13 +107,9 @@ func (b *builder) uncopied(pt *ledger.Part, source, c id.Cluster) (n int) {
 
 // protection says whether a mirror of the topic is running when the run ends.
 func (x Topic) protection() string {
-	var texts []string
-	for _, s := range x.Standbys {
-		texts = append(texts, s.describe())
-	}
 	switch {
-	case len(texts) > 0:
-		return strings.Join(texts, "; ")
+	case len(x.Standbys) > 0:
+		return strings.Join(lists.Map(x.Standbys, standby.describe), "; ")
 	case x.Mirrored:
 		return "none running"
 	}

@@ -10,6 +10,7 @@ import (
 	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/expect"
+	"mirrorsim/scenarios/internal/lists"
 )
 
 // Table is the result of a run for its topics and consumer groups.
@@ -134,11 +135,7 @@ func (t *Table) pinNote(note string) {
 }
 
 func (b *builder) group(name string) *Group {
-	i := slices.IndexFunc(b.Groups, func(g Group) bool { return g.Name == name })
-	if i < 0 {
-		i, b.Groups = len(b.Groups), append(b.Groups, Group{Name: name})
-	}
-	return &b.Groups[i]
+	return lists.FindOrAdd(&b.Groups, Group{Name: name}, func(g Group) bool { return g.Name == name })
 }
 
 // addTopic adds a topic, given the reports of its partitions.
@@ -146,9 +143,7 @@ func (b *builder) addTopic(reports []*ledger.LossReport) {
 	topic := reports[0].Partition.Topic
 	production := b.production(reports)
 	row := Topic{Name: b.names.Topic(topic), Production: []string{}, Standbys: b.standbys(reports, production)}
-	for _, c := range production {
-		row.Production = append(row.Production, b.names.Cluster(c))
-	}
+	row.Production = append(row.Production, lists.Map(production, b.names.Cluster)...)
 	for _, r := range reports {
 		pt := b.l.Seek(r.Partition)
 		row.Mirrored = row.Mirrored || len(r.Failovers)+len(r.Alignments) > 0 ||
@@ -219,9 +214,7 @@ func notes(names *id.Names, reports []ledger.LossReport) (lines []string) {
 			}
 		}
 	}
-	for _, same := range byCause(others) {
-		lines = append(lines, headline(same))
-	}
+	lines = append(lines, lists.Map(byCause(others), headline)...)
 	var counts []string
 	for i, n := range []int{aborted, hanging, duplicates} {
 		if n > 0 {

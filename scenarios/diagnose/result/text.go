@@ -11,6 +11,7 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/internal/expect"
+	"mirrorsim/scenarios/internal/lists"
 	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/wording"
 )
@@ -30,7 +31,7 @@ func Grids(t *Table) []Grid {
 	sorted := slices.SortedStableFunc(slices.Values(t.Topics), func(a, b Topic) int {
 		return cmp.Or(cmp.Compare(b.Lost, a.Lost), cmp.Compare(b.exposure(), a.exposure()), cmp.Compare(b.minutes(), a.minutes()))
 	})
-	for _, same := range fold(sorted, foldable) {
+	for _, same := range lists.Group(sorted, foldable) {
 		x := slices.MaxFunc(same, func(a, b Topic) int { return cmp.Compare(a.UnwritableUs, b.UnwritableUs) })
 		topics.Rows = append(topics.Rows, []string{wording.Few(same, func(x Topic) string { return x.Name }),
 			cmp.Or(strings.Join(x.Production, " or "), "deleted"), strconv.Itoa(x.Lost), t.unwritable(x),
@@ -45,7 +46,7 @@ func groupGrid(t *Table) Grid {
 		return cmp.Or(cmp.Compare(b.Skipped, a.Skipped), cmp.Compare(b.Unread, a.Unread), cmp.Compare(b.ReadAgain, a.ReadAgain))
 	})
 	allZero := func(g Group) bool { return g == Group{Name: g.Name} }
-	for _, same := range fold(worstFirst, func(a, b Group) bool { return allZero(a) && allZero(b) }) {
+	for _, same := range lists.Group(worstFirst, func(a, b Group) bool { return allZero(a) && allZero(b) }) {
 		grid.Rows = append(grid.Rows, []string{
 			wording.Few(same, func(g Group) string { return g.Name }),
 			strconv.Itoa(same[0].Skipped),
@@ -76,23 +77,11 @@ func (t *Table) unwritable(x Topic) string {
 	return narrate.Time(id.Duration(x.UnwritableUs))
 }
 
-// fold puts each item into the first list whose first item is like it.
-func fold[T any](items []T, alike func(a, b T) bool) (lists [][]T) {
-	for _, x := range items {
-		if i := slices.IndexFunc(lists, func(list []T) bool { return alike(list[0], x) }); i >= 0 {
-			lists[i] = append(lists[i], x)
-		} else {
-			lists = append(lists, []T{x})
-		}
-	}
-	return lists
-}
-
 // byCause groups the losses. Those that nobody can have intended come first.
 func byCause(losses []Loss) [][]Loss {
-	lists := fold(losses, func(a, b Loss) bool { return a.sameCause(&b) })
-	slices.SortStableFunc(lists, func(a, b []Loss) int { return cmp.Compare(id.Bit(a[0].Allowance != ""), id.Bit(b[0].Allowance != "")) })
-	return lists
+	groups := lists.Group(losses, func(a, b Loss) bool { return a.sameCause(&b) })
+	slices.SortStableFunc(groups, func(a, b []Loss) int { return cmp.Compare(id.Bit(a[0].Allowance != ""), id.Bit(b[0].Allowance != "")) })
+	return groups
 }
 
 // placeOf names the topic of a loss, or its partition and offsets if it has them.
@@ -230,16 +219,9 @@ func GridLines(t *Table, rows int) (lines []string) {
 
 // shortNotes returns the notes within a limit. A pinned note is always shown, and takes no other note's place.
 func (t *Table) shortNotes(limit int) []string {
-	var pinned, others []string
-	for _, note := range t.Notes {
-		if slices.Contains(t.pinned, note) {
-			pinned = append(pinned, note)
-		} else {
-			others = append(others, note)
-		}
-	}
-	shown, more := shorten(others, limit)
-	return slices.Concat(shown, more, pinned)
+	isPinned := func(note string) bool { return slices.Contains(t.pinned, note) }
+	shown, more := shorten(slices.DeleteFunc(slices.Clone(t.Notes), isPinned), limit)
+	return slices.Concat(shown, more, lists.Filter(t.Notes, isPinned))
 }
 
 func (g Grid) lines(limit int) []string {

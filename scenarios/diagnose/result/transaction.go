@@ -7,6 +7,7 @@ import (
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
+	"mirrorsim/scenarios/internal/lists"
 	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/wording"
 )
@@ -93,7 +94,7 @@ func describeMissing(list []Transaction) string {
 func describePieces(pieces []Piece) string {
 	total := 0
 	var places []string
-	for _, same := range fold(pieces, func(a, b Piece) bool { return a.Cluster == b.Cluster && a.Partition == b.Partition }) {
+	for _, same := range lists.Group(pieces, func(a, b Piece) bool { return a.Cluster == b.Cluster && a.Partition == b.Partition }) {
 		var offsets []int64
 		for _, p := range same {
 			offsets = append(offsets, p.Offsets...)

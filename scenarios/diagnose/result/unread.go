@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"mirrorsim/model/id"
-	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/diagnose/internal/timeline"
 )
 
 // addUnread adds the records of one partition that each group has yet to reach. If production is undecided, the cluster with the most
@@ -31,17 +31,9 @@ func (q *inquiry) subscribers() (groups []id.Node) {
 	if q.timeline == nil {
 		return nil
 	}
-	subscribe := func(client string, to format.TP) {
-		if q.scenario.Covers(to, q.topic, int(q.report.Partition.Index)) && q.scenario.IsGroup(client) {
-			groups = append(groups, id.Node(slices.Index(q.names.Nodes, client)))
-		}
-	}
 	for _, s := range q.steps.Effective() {
-		switch a := s.Do.(type) {
-		case *format.Consume:
-			subscribe(a.Client, a.From)
-		case *format.Process:
-			subscribe(a.Client, a.From)
+		if r := timeline.ReadingOf(s.Do); q.scenario.IsGroup(r.Client) && q.scenario.Covers(r.From, q.topic, int(q.report.Partition.Index)) {
+			groups = append(groups, q.timeline.Run.Layout().Node[r.Client])
 		}
 	}
 	return groups

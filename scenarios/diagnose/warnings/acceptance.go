@@ -6,6 +6,7 @@ import (
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/expect"
+	"mirrorsim/scenarios/internal/lists"
 )
 
 // acceptance decides when a line of the scenario accepts harm, and passes it to the subjects then. A line accepts a harm that is present
@@ -21,12 +22,6 @@ type acceptance struct {
 // acceptor is a subject that keeps which occurrences of its harm the lines have accepted. A later harm of the same kind in the same place
 // is another occurrence.
 type acceptor interface{ accept(metLine) }
-
-func (ac *acceptance) await(e format.Expectation) {
-	if !slices.Contains(ac.awaited, e) {
-		ac.awaited = append(ac.awaited, e)
-	}
-}
 
 // metLine is a line at the moment when it is met.
 type metLine struct {
@@ -62,7 +57,7 @@ func (ac *acceptance) acceptExpectation(e format.Expectation, skipped bool) {
 	}
 	ac.accept(metLine{e, skippedInPlace})
 	if ac.canShowLateHarm(e) && e.Check(ac.run.Checked()) != nil {
-		ac.await(e)
+		ac.awaited = lists.AppendNew(ac.awaited, e)
 	}
 }
 
@@ -101,7 +96,7 @@ func (ac *acceptance) stepBegun(a format.Act) {
 		return
 	}
 	if is, ok := until.Cond.(format.StateIs); ok && is.State == record.Failed {
-		ac.await(format.Now{Condition: is})
+		ac.awaited = lists.AppendNew[format.Expectation](ac.awaited, format.Now{Condition: is})
 	}
 }
 

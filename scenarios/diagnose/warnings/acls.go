@@ -12,8 +12,7 @@ import (
 
 // acls follows the ACLs that users revoke and that mirrors grant.
 type acls struct {
-	run  *run
-	warn *list
+	subject
 
 	revoked []revocation
 	granted []grant

@@ -8,6 +8,7 @@ import (
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/calls"
 	"mirrorsim/scenarios/internal/expect"
+	"mirrorsim/scenarios/internal/lists"
 )
 
 // checkAvoidableLosses warns of an allowance or a bound that accepts more than the lag of a running mirror.
@@ -99,15 +100,13 @@ func (ls *losses) checkUncheckedLosses() {
 // its offset violates a property, but nothing else would tell this run from a clean one. A skip that one such step has caused is not
 // reported for the others.
 func (ls *losses) checkOwnOffsets() {
-	var seeks []calls.Assignment
-	for _, x := range ls.run.Calls().Assignments() {
+	seeks := lists.Filter(ls.run.Calls().Assignments(), func(x calls.Assignment) bool {
 		if x.Step == nil {
-			continue
+			return false
 		}
-		if a, ok := x.Step.Do.(*format.Consume); ok && a.Seeks {
-			seeks = append(seeks, x)
-		}
-	}
+		a, ok := x.Step.Do.(*format.Consume)
+		return ok && a.Seeks
+	})
 	for _, x := range seeks {
 		needsNoWarning := func(b expect.Breach) bool {
 			if ls.isCounted(b) {

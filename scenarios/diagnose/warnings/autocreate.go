@@ -11,14 +11,14 @@ import (
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/lists"
 	"mirrorsim/scenarios/wording"
 )
 
 // autoCreations finds the topics that Kafka's brokers would create, because a client asks for them while they are missing
 // (auto.create.topics.enable). The model's brokers create none.
 type autoCreations struct {
-	run      *run
-	warn     *list
+	subject
 	commands *commands
 
 	pending []missingTopic // the client has not been able to ask yet
@@ -114,25 +114,22 @@ func (ac *autoCreations) askForPendingTopics() {
 // check warns once of each step after which brokers would create a topic. Only the cluster's line accepts that.
 func (ac *autoCreations) check() {
 	ac.askForPendingTopics()
-	for _, first := range ac.asked {
-		w := ac.diagnoseAutoCreation(first).warning(Untested, NotModelled, first.step.Line, first.step.String())
+	for _, same := range lists.Group(ac.asked, func(a, b missingTopic) bool { return a.step == b.step }) {
+		first := same[0]
+		w := ac.diagnoseAutoCreation(same).warning(Untested, NotModelled, first.step.Line, first.step.String())
 		w.AutoCreatesOn = ac.run.Layout().Names.Cluster(first.Cluster)
 		ac.warn.add(w)
 	}
 }
 
-// diagnoseAutoCreation names all the clients and topics of first's step.
-func (ac *autoCreations) diagnoseAutoCreation(first missingTopic) diagnosis {
-	names := ac.run.Layout().Names
+// diagnoseAutoCreation names all the clients and topics of one step.
+func (ac *autoCreations) diagnoseAutoCreation(asked []missingTopic) diagnosis {
+	first, names := asked[0], ac.run.Layout().Names
 	cluster := names.Cluster(first.Cluster)
-	var clients, topics []string
-	for _, x := range ac.asked {
-		if x.step == first.step {
-			clients = append(clients, names.Node(x.client))
-			topics = append(topics, cluster+"/"+ac.run.Layout().TopicName(x.Topic))
-		}
-	}
-	clients, topics = slices.Compact(slices.Sorted(slices.Values(clients))), slices.Compact(slices.Sorted(slices.Values(topics)))
+	clients := lists.Distinct(asked, func(x missingTopic) string { return names.Node(x.client) })
+	topics := lists.Distinct(asked, func(x missingTopic) string { return cluster + "/" + names.BaseName(x.Topic) })
+	slices.Sort(clients)
+	slices.Sort(topics)
 
 	remedy := "start the client only once the topic exists"
 	if _, deletes := first.step.Do.(*format.DeleteTopics); deletes {

@@ -12,8 +12,7 @@ import (
 
 // cleanings finds the retention and compact steps that remove less than they are meant to.
 type cleanings struct {
-	run  *run
-	warn *list
+	subject
 
 	compacted map[place]bool // since the last compact step there
 	latest    cleaningStep   // the latest one

@@ -16,8 +16,7 @@ const transactionalIDExpiry = 7 * 24 * 60 * id.Minute
 
 // unmodelledClocks keeps two of Kafka's timeouts that the model leaves out, so that a step that Kafka would refuse gets a warning.
 type unmodelledClocks struct {
-	run  *run
-	warn *list
+	subject
 
 	joined map[clientOn]bool        // the processors that are in their group
 	left   map[clientOn]id.Duration // when a processor left its group. Kafka Streams would still be a member for a session timeout

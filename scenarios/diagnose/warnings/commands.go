@@ -9,8 +9,7 @@ import (
 
 // commands finds the steps that their client never carries out.
 type commands struct {
-	run  *run
-	warn *list
+	subject
 
 	paused map[id.Node][]*format.Step // the steps whose commands each paused node has not handled yet
 	runs   map[clientOn]bool          // from a consume or process step until the leave
@@ -87,7 +86,7 @@ func (cs *commands) isPaused(n id.Node) bool {
 func (cs *commands) stepBegun(act format.Act) {
 	switch a := act.(type) {
 	case *format.Produce:
-		if c := cs.run.declaredClient(a.Client); a.PID >= 0 && c != nil && c.Kind == format.Transactional {
+		if a.PID >= 0 && cs.run.Layout().ClientIs(a.Client, format.Transactional) {
 			cs.warn.stepUnused(plain("ignores pid=, because a transactional client gets its producer id from its coordinator",
 				"remove pid=, or use a `producer` client"))
 		}

@@ -15,8 +15,7 @@ import (
 
 // configs finds the changes of topic configs that a copy has missed at its promotion.
 type configs struct {
-	run  *run
-	warn *list
+	subject
 
 	mirrored []mirroredTopic
 	missed   []missedConfig

@@ -9,6 +9,7 @@ import (
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/lists"
 	"mirrorsim/scenarios/wording"
 )
 
@@ -20,8 +21,7 @@ const largeCluster = 5
 
 // brokerOutages finds the large clusters that go on with several brokers fenced.
 type brokerOutages struct {
-	run  *run
-	warn *list
+	subject
 
 	restarts restarts
 	fenced   id.Set
@@ -63,19 +63,12 @@ func (b *brokerOutages) noteFixedCoordinators() {
 			continue
 		}
 		up := slices.DeleteFunc(layout.BrokersOf(c), func(n id.Node) bool { return slices.Contains(down, n) })
-		worst := b.nodeNames(slices.Concat(down, up)[:3])
+		worst := lists.Map(slices.Concat(down, up)[:3], layout.Names.Node)
 		b.warn.note(fmt.Sprintf("%s were fenced at the same time. No seed changes which brokers of %s hold %s, whereas Kafka spreads the "+
 			"coordinators over all brokers, so this outage can block clients or mirrors that it spares here. To try that, declare each such "+
 			"topic as in `topic %s on %s partitions=1 replicas=3 assign=%s`.",
-			wording.And(b.nodeNames(down)), cluster, wording.And(topics), topics[0], cluster, strings.Join(worst, ",")))
+			wording.And(lists.Map(down, layout.Names.Node)), cluster, wording.And(topics), topics[0], cluster, strings.Join(worst, ",")))
 	}
-}
-
-func (b *brokerOutages) nodeNames(nodes []id.Node) (names []string) {
-	for _, n := range nodes {
-		names = append(names, b.run.Layout().Names.Node(n))
-	}
-	return names
 }
 
 // undeclaredInternalTopics returns the internal topics that a cluster has a use for, and that have the default layout there.

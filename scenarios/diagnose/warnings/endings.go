@@ -10,8 +10,7 @@ import (
 
 // endings finds the transactions that have not ended as their client meant them to.
 type endings struct {
-	run  *run
-	warn *list
+	subject
 
 	accepted map[hangingTransaction]bool
 }

@@ -8,6 +8,7 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
+	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/expect"
 	"mirrorsim/scenarios/internal/layout"
@@ -16,8 +17,7 @@ import (
 
 // expectations finds the expectations that would have been met whatever the brokers did.
 type expectations struct {
-	run         *run
-	warn        *list
+	subject
 	earlyCounts *earlyCounts
 
 	consumed map[string]lastConsume // by client
@@ -88,8 +88,7 @@ func (ex *expectations) vacuous(e format.Expectation) (vacuous bool, why, remedy
 	case format.Aborted:
 		return ex.noTransaction(e.TP)
 	case format.ReadsAre:
-		consumes := layout.HasStep(ex.run, func(a *format.Consume) bool { return a.Client == e.Client })
-		if !consumes && !layout.HasStep(ex.run, func(a *format.Process) bool { return a.Client == e.Client }) {
+		if !layout.HasStep(ex.run, func(a format.Act) bool { return timeline.ReadingOf(a).Client == e.Client }) {
 			return true, e.Client + " is not consuming", "put `consume` before it"
 		}
 		return ex.hadNoTimeToRead(e.Client)
@@ -126,8 +125,7 @@ func (ex *expectations) neverMirror(tp format.TP) (vacuous bool, why, remedy str
 
 func (ex *expectations) noTransaction(tp format.TP) (vacuous bool, why, remedy string) {
 	written := layout.HasStep(ex.run, func(a *format.Produce) bool {
-		transactionalWriter := func(c format.Client) bool { return c.Name == a.Client && c.Kind == format.Transactional }
-		return a.To.Topic == tp.Topic && slices.ContainsFunc(ex.run.Layout().Scenario.Clients, transactionalWriter)
+		return a.To.Topic == tp.Topic && ex.run.Layout().ClientIs(a.Client, format.Transactional)
 	})
 	written = written || layout.HasStep(ex.run, func(a *format.Process) bool { return slices.Contains(a.To, tp.Topic) })
 	return !written, "no transaction has written to " + tp.Topic, "produce with a transactional client first"

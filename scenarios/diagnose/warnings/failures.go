@@ -11,8 +11,7 @@ import (
 
 // failures finds the mirrors that are failed or paused when the run ends.
 type failures struct {
-	run  *run
-	warn *list
+	subject
 
 	standstills episodes // the periods between a mirror's successful fetches
 	exhaustions episodes // the periods in which a partition has no retries left

@@ -16,8 +16,7 @@ import (
 
 // faultSteps finds the faults that have no effect, or another one than on Kafka.
 type faultSteps struct {
-	run  *run
-	warn *list
+	subject
 }
 
 // check warns of a fault that had no effect, or whose effect outlasted the run.

@@ -9,17 +9,16 @@ import (
 
 	"github.com/agnivade/levenshtein"
 
-	"mirrorsim/model/id"
 	"mirrorsim/model/metadata"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/layout"
+	"mirrorsim/scenarios/internal/lists"
 )
 
 // filters finds the entries of a mirror's filters that do not select what they were meant to.
 type filters struct {
-	run  *run
-	warn *list
+	subject
 }
 
 // namespace is the names that one kind of filter selects from.
@@ -41,7 +40,8 @@ type filterEntries struct {
 // checkFilterSpelling warns of a filter entry that was meant for a name of the scenario, and misses it. An entry that resembles no name
 // gets no warning, because a filter from a real cluster also names what the scenario leaves out.
 func (fl *filters) checkFilterSpelling() {
-	groups, topics, configs := fl.groupNames(), fl.topicNames(), namespace{noun: "config", names: record.ConfigNames()}
+	groups := namespace{"group", lists.Map(fl.run.Layout().Groups(), func(g record.Group) string { return g.Name }), isGroupTypo}
+	topics, configs := namespace{"topic", fl.topicNames(), isTopicTypo}, namespace{noun: "config", names: record.ConfigNames()}
 	for _, m := range fl.run.Layout().Scenario.Mirrors {
 		for _, f := range []filterEntries{
 			{groups, "includes", m.Groups}, {groups, "excludes", m.NoGroups},
@@ -124,20 +124,8 @@ func swapsTwoLetters(name, entry string) bool {
 	return false
 }
 
-func (fl *filters) groupNames() namespace {
-	groups := namespace{noun: "group", isTypo: isGroupTypo}
-	for _, g := range fl.run.Layout().Groups() {
-		groups.names = append(groups.names, g.Name)
-	}
-	return groups
-}
-
-func (fl *filters) topicNames() namespace {
-	topics := namespace{noun: "topic", isTypo: isTopicTypo}
-	for _, t := range slices.Sorted(maps.Keys(fl.run.Layout().Names.Topics)) {
-		topics.names = append(topics.names, fl.run.Layout().TopicName(t))
-	}
-	return topics
+func (fl *filters) topicNames() []string {
+	return lists.Map(slices.Sorted(maps.Keys(fl.run.Layout().Names.Topics)), fl.run.Layout().TopicName)
 }
 
 // checkTopicFilters warns of an exclusion whose failover the run has not reached, and of an entry that excludes no topic.
@@ -164,8 +152,8 @@ func (fl *filters) checkTopicFilters() {
 			pending = slices.DeleteFunc(pending, ofStep)
 		}
 		for _, entry := range a.Patterns {
-			matches := func(t id.Topic) bool { return format.MatchesAny([]string{entry}, fl.run.Layout().TopicName(t)) }
-			if entry != metadata.DefaultExclude && !slices.ContainsFunc(slices.Collect(maps.Keys(fl.run.Layout().Names.Topics)), matches) {
+			matches := func(name string) bool { return format.MatchesAny([]string{entry}, name) }
+			if entry != metadata.DefaultExclude && !slices.ContainsFunc(fl.topicNames(), matches) {
 				warn("excludes no topic by "+entry, "name a declared topic")
 			}
 		}

@@ -14,8 +14,7 @@ import (
 
 // groups follows the members of the consumer groups through failovers.
 type groups struct {
-	run  *run
-	warn *list
+	subject
 
 	members         []member
 	anyReplaced     bool     // some member has been replaced; this only saves work

@@ -9,6 +9,7 @@ import (
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/expect"
 	"mirrorsim/scenarios/internal/layout"
+	"mirrorsim/scenarios/internal/lists"
 )
 
 // checkNoLoss warns of a no-loss expectation that had no record to protect, or that leaves out records which a user would miss.
@@ -25,11 +26,7 @@ func (ex *expectations) checkNoLoss() {
 		if noLoss && !slices.ContainsFunc(ex.run.Losses().Reports(x), func(report ledger.LossReport) bool { return report.Promised > 0 }) {
 			ex.warn.cannotFail(&e, detailed("checks nothing", "no record was acknowledged", "add `produce`, and commit a transaction"))
 		}
-		var topics []string
-		for _, topic := range ex.leftBehind(x) {
-			topics = append(topics, topic.String())
-		}
-		if len(topics) > 0 {
+		if topics := lists.Map(ex.leftBehind(x), expect.TopicOn.String); len(topics) > 0 {
 			ex.warn.overlooks(&e,
 				plain("does not count the records of "+strings.Join(topics, ", ")+", which were never mirrored although another topic failed over",
 					"mirror every topic, or name the topics that must survive in the expectation"))
@@ -111,8 +108,13 @@ func (ex *expectations) checkOtherClusters(e *format.Expect) {
 
 // vacuousLossBound reports whether a bound on lost records allows for every record that the scenario has written.
 func (ex *expectations) vacuousLossBound(e format.ReportIs) (vacuous bool, why, remedy string) {
-	written := ex.recordsWritten(e.TP)
-	if lost := ex.recordsLost(e.TP); ex.run.isRunbook() && e.N > 0 && (lost == 0 || lost >= e.N) {
+	var promised, lost int64 // the promised records include a processor's results, which no step counts
+	for _, report := range ex.run.Losses().Reports(format.NoLoss{TP: e.TP}) {
+		promised += int64(report.Promised)
+		lost += int64(len(report.Owed))
+	}
+	written := max(promised, ex.recordsWritten(e.TP))
+	if ex.run.isRunbook() && e.N > 0 && (lost == 0 || lost >= e.N) {
 		return false, "", "" // it was not needed, or all of it was
 	}
 	if written == 0 {
@@ -122,7 +124,7 @@ func (ex *expectations) vacuousLossBound(e format.ReportIs) (vacuous bool, why, 
 		"lower the bound, or produce more"
 }
 
-// recordsWritten returns an upper limit for the records that the scenario has put into a partition or topic, on any cluster.
+// recordsWritten returns an upper limit for the records that steps and initial logs have put into a partition or topic, on any cluster.
 func (ex *expectations) recordsWritten(tp format.TP) (n int64) {
 	covered := func(o format.TP) bool {
 		return ex.run.Layout().Scenario.Covers(tp, o.Topic, o.Partition)
@@ -136,22 +138,6 @@ func (ex *expectations) recordsWritten(tp format.TP) (n int64) {
 		if covered(log.TP) && len(log.Batches) > 0 {
 			n += log.Batches[len(log.Batches)-1].Last - log.Batches[0].First + 1
 		}
-	}
-	return max(n, ex.recordsPromised(tp))
-}
-
-// recordsPromised counts the committed records of a topic or partition. They include a processor's results, which no step counts.
-func (ex *expectations) recordsPromised(tp format.TP) (n int64) {
-	for _, report := range ex.run.Losses().Reports(format.NoLoss{TP: tp}) {
-		n += int64(report.Promised)
-	}
-	return n
-}
-
-// recordsLost counts the records of a topic or partition that production lacks.
-func (ex *expectations) recordsLost(tp format.TP) (n int64) {
-	for _, report := range ex.run.Losses().Reports(format.NoLoss{TP: tp}) {
-		n += int64(len(report.Owed))
 	}
 	return n
 }

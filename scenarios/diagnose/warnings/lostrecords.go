@@ -11,8 +11,7 @@ import (
 
 // losses finds the lost and skipped records that no line accepts, and the lines that accept too much.
 type losses struct {
-	run  *run
-	warn *list
+	subject
 
 	counted map[countedLoss]bool
 	allowed map[string]func(expect.Breach) bool // by the text of a no-loss line

@@ -10,6 +10,7 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/lists"
 	"mirrorsim/scenarios/wording"
 )
 
@@ -64,19 +65,12 @@ func (g *groups) beyondReach(m member) int64 {
 // checkGroupsLeftBehind warns of a group that has neither moved nor left, and so misses what production has taken since a failover.
 // It skips nothing, so no loss is counted. A processor's missed inputs are counted, and a consumer without a group cannot leave.
 func (g *groups) checkGroupsLeftBehind() {
-	var steps []*format.Step
-	behind := map[*format.Step][]member{}
-	for _, m := range g.members {
-		if missed, _ := g.missedBy(m); m.replaced || missed == 0 || g.run.isProcessor(m.group) || g.readsProduction(m) {
-			continue
-		}
-		if behind[m.step] == nil {
-			steps = append(steps, m.step)
-		}
-		behind[m.step] = append(behind[m.step], m)
-	}
-	for _, step := range steps {
-		g.warnLeftBehind(behind[step])
+	behind := lists.Filter(g.members, func(m member) bool {
+		missed, _ := g.missedBy(m)
+		return !m.replaced && missed != 0 && !g.run.isProcessor(m.group) && !g.readsProduction(m)
+	})
+	for _, members := range lists.Group(behind, func(a, b member) bool { return a.step == b.step }) {
+		g.warnLeftBehind(members)
 	}
 }
 
@@ -88,9 +82,7 @@ func (g *groups) warnLeftBehind(members []member) {
 		missedHere, readHere := g.missedBy(m)
 		missed += missedHere
 		read += readHere
-		if topic := g.run.Layout().TopicName(m.Partition.Topic); !slices.Contains(topics, topic) {
-			topics = append(topics, topic)
-		}
+		topics = lists.AppendNew(topics, g.run.Layout().TopicName(m.Partition.Topic))
 	}
 	m, names := members[0], g.run.Layout().Names
 	problem := fmt.Sprintf("leaves %s on %s after the failover, so it %s",

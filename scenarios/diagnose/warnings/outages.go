@@ -10,12 +10,12 @@ import (
 	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/expect"
+	"mirrorsim/scenarios/internal/lists"
 )
 
 // outages finds the topics that take no writes in production when the run ends.
 type outages struct {
-	run  *run
-	warn *list
+	subject
 
 	accepted map[finalOutage]bool
 }
@@ -76,14 +76,11 @@ func (o *outages) isCopyOfItself(name string) bool {
 }
 
 // outagesInProduction returns the outages of which a line has to show one.
-func (o *outages) outagesInProduction(topic result.Topic) (outages []finalOutage) {
+func (o *outages) outagesInProduction(topic result.Topic) []finalOutage {
 	if len(topic.Production) == 0 {
 		return []finalOutage{finalOutage{topic.Name, ledger.NoCluster}}
 	}
-	for _, cluster := range topic.Production {
-		outages = append(outages, finalOutage{topic.Name, o.run.Layout().ClusterOf(cluster)})
-	}
-	return outages
+	return lists.Map(topic.Production, func(c string) finalOutage { return finalOutage{topic.Name, o.run.Layout().ClusterOf(c)} })
 }
 
 // accept records the outages that a line after the last step shows. An earlier line shows none: the runbook goes on from there.

@@ -10,12 +10,12 @@ import (
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/lists"
 )
 
 // patternStops has the facts that decide whether a stop by pattern has failed over a topic. Times are event indexes.
 type patternStops struct {
-	run             *run
-	warn            *list
+	subject
 	unreliableStops *unreliableStops
 
 	sentAt  map[uint32]uint64 // by the operation of a request that has patterns
@@ -48,34 +48,20 @@ func (p *patternStops) observe(e *event.Event) {
 			p.sentAt[call.Op] = e.Index
 		}
 	case event.IntentChanged:
-		intent := typed.AsIntentChanged(e)
-		topic := topicInMirror{p.run.Layout().Cluster[e.Node], intent.Mirror, intent.Topic}
-		if before := p.desiredOf(topic); before != intent.Desired { // a recover repeats the desired state
-			p.unreliableStops.judgeIntent(topic, before, intent)
-		}
-		p.noteIntent(topic, intent.Desired, e.Index)
+		p.noteIntent(e, typed.AsIntentChanged(e))
 	}
 }
 
-func (p *patternStops) desiredOf(topic topicInMirror) record.Desired {
-	for _, x := range p.intents {
-		if x.topicInMirror == topic {
-			return x.desired
-		}
+func (p *patternStops) noteIntent(e *event.Event, intent typed.IntentChanged) {
+	topic := topicInMirror{p.run.Layout().Cluster[e.Node], intent.Mirror, intent.Topic}
+	x := lists.FindOrAdd(&p.intents, topicIntent{topicInMirror: topic}, func(x topicIntent) bool { return x.topicInMirror == topic })
+	if x.desired != intent.Desired { // a recover repeats the desired state
+		p.unreliableStops.judgeIntent(topic, x.desired, intent)
 	}
-	return record.WantNone
-}
-
-func (p *patternStops) noteIntent(topic topicInMirror, desired record.Desired, index uint64) {
-	i := slices.IndexFunc(p.intents, func(x topicIntent) bool { return x.topicInMirror == topic })
-	if i < 0 {
-		p.intents = append(p.intents, topicIntent{topicInMirror: topic, desired: desired})
-		return
+	if x.desired == record.WantStopped {
+		x.restartedAt = e.Index
 	}
-	if p.intents[i].desired == record.WantStopped {
-		p.intents[i].restartedAt = index
-	}
-	p.intents[i].desired = desired
+	x.desired = intent.Desired
 }
 
 // check warns of an accepted stop that has only patterns, if from then on its mirror has no stopped topic that matches.
@@ -101,16 +87,13 @@ func (p *patternStops) check() {
 }
 
 // topicsMatching returns the topics that the mirror of a stop has ever had, and that match the stop's patterns.
-func (p *patternStops) topicsMatching(stop *format.Operate) (matching []topicIntent) {
+func (p *patternStops) topicsMatching(stop *format.Operate) []topicIntent {
 	layout := p.run.Layout()
 	m := layout.Scenario.FindMirror(stop.Mirror)
-	for _, x := range p.intents {
+	return lists.Filter(p.intents, func(x topicIntent) bool {
 		inMirror := x.cluster == layout.ClusterOf(m.To) && x.mirror == layout.Mirror[m.Name]
-		if inMirror && format.MatchesAny(stop.Patterns, layout.TopicName(x.topic)) {
-			matching = append(matching, x)
-		}
-	}
-	return matching
+		return inMirror && format.MatchesAny(stop.Patterns, layout.TopicName(x.topic))
+	})
 }
 
 func (p *patternStops) remedyForPatternStop(matching []topicIntent) string {

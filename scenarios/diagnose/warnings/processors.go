@@ -11,10 +11,9 @@ import (
 
 // processors finds the processors whose results are wrong or unchecked, or that cannot write any.
 type processors struct {
-	run  *run
-	warn *list
+	subject
 
-	streaks []failureStreak
+	streaks map[clientOn]failureStreak
 }
 
 // check warns of an exactly-once expectation that is met without having checked every input. It also warns of a

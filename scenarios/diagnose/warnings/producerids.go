@@ -11,6 +11,7 @@ import (
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/lists"
 )
 
 // producerStateCodes are the errors with which a leader refuses a batch that does not fit the state of its producer id.
@@ -58,7 +59,7 @@ func (p *producerIDs) use(at place, client id.Node, producerID int64) {
 
 // noteCollision records the refusal of a client's write, if the client shares its producer id.
 func (p *producerIDs) noteCollision(at place, client id.Node, code wire.Code) {
-	refused := p.run.declaredClient(p.run.Layout().Names.Node(client))
+	refused := p.run.Layout().Client(p.run.Layout().Names.Node(client))
 	own, known := p.inUse[at][client]
 	if !known || refused == nil {
 		return
@@ -80,8 +81,7 @@ func (p *producerIDs) explainProducerState(act format.Act, code wire.Code) (_ re
 	}
 	c := p.collisionOf(a, code)
 	if c == nil {
-		client := p.run.declaredClient(a.Client)
-		return result.Explanation{}, client != nil && client.Kind == format.Producer
+		return result.Explanation{}, p.run.Layout().ClientIs(a.Client, format.Producer)
 	}
 	moved, other := c.refused, c.other
 	if moved.On == a.To.Cluster {
@@ -99,12 +99,9 @@ func (p *producerIDs) collisionOf(a *format.Produce, code wire.Code) *idCollisio
 	if a.PID >= 0 {
 		return nil
 	}
-	for _, c := range p.collisions {
+	return lists.Find(p.collisions, func(c idCollision) bool {
 		tp := p.run.tpOf(c.place)
 		samePlace := tp.Cluster == a.To.Cluster && p.run.Layout().Scenario.Covers(a.To, tp.Topic, tp.Partition)
-		if samePlace && c.refused.Name == a.Client && c.code == code {
-			return &c
-		}
-	}
-	return nil
+		return samePlace && c.refused.Name == a.Client && c.code == code
+	})
 }

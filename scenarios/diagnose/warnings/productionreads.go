@@ -8,10 +8,8 @@ import (
 	"mirrorsim/model/record"
 )
 
-// productionReads has the records that production has taken, and which of them each client has read. The zero value is empty.
-type productionReads struct {
-	partitions map[id.Partition]*partitionReads
-}
+// productionReads has the records that production has taken, and which of them each client has read.
+type productionReads map[id.Partition]*partitionReads
 
 type partitionReads struct {
 	records []writtenRecord      // in the order of their writes
@@ -37,14 +35,11 @@ type readRange struct {
 	written  int   // the number of records by then; a later record can reuse one of the offsets
 }
 
-func (x *productionReads) of(p id.Partition) *partitionReads {
-	if x.partitions == nil {
-		x.partitions = map[id.Partition]*partitionReads{}
+func (x productionReads) of(p id.Partition) *partitionReads {
+	if x[p] == nil {
+		x[p] = &partitionReads{open: map[transactor][]int{}, reads: map[id.Node][]readRange{}}
 	}
-	if x.partitions[p] == nil {
-		x.partitions[p] = &partitionReads{open: map[transactor][]int{}, reads: map[id.Node][]readRange{}}
-	}
-	return x.partitions[p]
+	return x[p]
 }
 
 func (p *partitionReads) noteWrite(c id.Cluster, b *record.Batch) {

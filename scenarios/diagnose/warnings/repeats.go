@@ -2,19 +2,18 @@ package warnings
 
 import (
 	"fmt"
-	"slices"
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/lists"
 )
 
 // repeats finds the records that a group has read again, or that a log has twice.
 type repeats struct {
-	run  *run
-	warn *list
+	subject
 
 	accepted map[repetition]int64 // how many records a line has shown
 }
@@ -64,17 +63,14 @@ type repeatsInTopic struct {
 // check warns of the records that a group has read again, or that a log has twice, beyond those that a line has counted.
 // A processor reads its inputs again after each aborted transaction, so only its results count.
 func (rp *repeats) check() {
-	var topics []*repeatsInTopic
+	var topics []repeatsInTopic
 	for _, at := range rp.repetitions() {
 		whole := rp.run.tpOf(at.place)
 		whole.Partition = format.AllPartitions
-		i := slices.IndexFunc(topics, func(x *repeatsInTopic) bool { return x.group == at.group && x.topic == whole })
-		if i < 0 {
-			i, topics = len(topics), append(topics, &repeatsInTopic{group: at.group, topic: whole})
-		}
-		n := rp.countRepeats(at)
-		if topics[i].total += n; n > rp.accepted[at] {
-			topics[i].unaccepted = append(topics[i].unaccepted, at)
+		isSame := func(x repeatsInTopic) bool { return x.group == at.group && x.topic == whole }
+		sum, n := lists.FindOrAdd(&topics, repeatsInTopic{group: at.group, topic: whole}, isSame), rp.countRepeats(at)
+		if sum.total += n; n > rp.accepted[at] {
+			sum.unaccepted = append(sum.unaccepted, at)
 		}
 	}
 	for _, x := range topics {
@@ -91,11 +87,8 @@ func (rp *repeats) check() {
 // repetitions returns each place that has any, once.
 func (rp *repeats) repetitions() (all []repetition) {
 	for _, report := range rp.run.Losses().Reports(format.NoLoss{}) {
-		first := len(all)
 		for _, x := range report.Duplicates {
-			if at := (repetition{place{Cluster: x.Cluster, Partition: report.Partition}, id.None}); !slices.Contains(all[first:], at) {
-				all = append(all, at)
-			}
+			all = lists.AppendNew(all, repetition{place{Cluster: x.Cluster, Partition: report.Partition}, id.None})
 		}
 		for _, x := range report.Groups {
 			if x.Again > 0 {
@@ -106,7 +99,7 @@ func (rp *repeats) repetitions() (all []repetition) {
 	return all
 }
 
-func (rp *repeats) warnOfDuplicates(x *repeatsInTopic) {
+func (rp *repeats) warnOfDuplicates(x repeatsInTopic) {
 	rp.warn.harm(Duplicates, 0, x.topic.Cluster+"/"+x.topic.Topic, diagnosis{
 		symptom:    "has " + ledger.Several(x.total, "record", "records") + " twice, written before a failover and again after it",
 		remedy:     "let the producer's writes finish before the failover",
@@ -116,7 +109,7 @@ func (rp *repeats) warnOfDuplicates(x *repeatsInTopic) {
 }
 
 // warnOfRereading warns at the latest step that has given the group that topic on that cluster.
-func (rp *repeats) warnOfRereading(x *repeatsInTopic) {
+func (rp *repeats) warnOfRereading(x repeatsInTopic) {
 	group := rp.run.Layout().Names.Node(x.group)
 	var offsets []timeline.GroupOffset
 	for _, at := range x.unaccepted {

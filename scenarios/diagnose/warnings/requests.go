@@ -13,8 +13,7 @@ import (
 
 // requests finds the steps that got an error or no response. It explains each.
 type requests struct {
-	run         *run
-	warn        *list
+	subject
 	setbacks    *setbacks
 	producerIDs *producerIDs
 }
@@ -64,7 +63,7 @@ func (rq *requests) diagnose(x calls.Refusal) diagnosis {
 		if rq.setbacks.wasUnderAFault(x.Line) {
 			remedy = "if it waits for a fault, end that fault before this step"
 		}
-		return detailed("timed out, so its outcome is unknown", rq.run.obstacles.WhyRefused(x).Fact, rq.warn.orAccept(remedy, accept))
+		return detailed("timed out, so its outcome is unknown", rq.run.obstacles.Refusals.Explain(x).Fact, rq.warn.orAccept(remedy, accept))
 	}
 	line := fmt.Sprintf("`expect error last=%v`", x.Code)
 	if rq.run.Seeded() { // other schedules may get another result
@@ -77,14 +76,14 @@ func (rq *requests) diagnose(x calls.Refusal) diagnosis {
 
 // whyRefused prefers the situation that the step has met to what its error code implies.
 func (rq *requests) whyRefused(x calls.Refusal) result.Explanation {
-	if why := rq.run.obstacles.WhyRefused(x); why.Fact != "" {
+	if why := rq.run.obstacles.Refusals.Explain(x); why.Fact != "" {
 		return why
 	}
 	if why, ok := rq.producerIDs.explainProducerState(rq.refusedAct(x), x.Code); ok {
 		return why
 	}
-	if why := rq.whyInvalid(x); why != "" {
-		return result.Explanation{Fact: why, Remedy: "correct it"}
+	if a, ok := rq.refusedAct(x).(*format.Config); ok && x.Code == wire.InvalidConfig && a.WhyInvalid() != "" {
+		return result.Explanation{Fact: a.WhyInvalid(), Remedy: "correct it"}
 	}
 	return result.Explanation{Remedy: remedyForRefusal(rq.refusedAct(x), x.Code)}
 }
@@ -97,14 +96,6 @@ func (rq *requests) refusedAct(x calls.Refusal) format.Act {
 		}
 	}
 	return nil
-}
-
-// whyInvalid says what is wrong with the name or value of a config step that was refused for it. It returns "" for other refusals.
-func (rq *requests) whyInvalid(x calls.Refusal) string {
-	if a, ok := rq.refusedAct(x).(*format.Config); ok && x.Code == wire.InvalidConfig {
-		return a.WhyInvalid()
-	}
-	return ""
 }
 
 // checkConsumers warns of a consumer that has stopped with an error, unless the scenario expects that error.

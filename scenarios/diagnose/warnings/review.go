@@ -70,7 +70,7 @@ type Remarks struct {
 // does not show.
 func New(tl *timeline.Timeline, tracker *obstacles.Tracker, thorough bool) *Review {
 	r := &Review{run: run{View: tl.Run, timeline: tl, obstacles: tracker}, thorough: thorough}
-	run, warn := &r.run, &r.warn
+	run, s := &r.run, subject{&r.run, &r.warn}
 	r.warn = list{run: run}
 	r.reuse = reusedOffsets{run: run, copies: map[place]progress{}}
 	if !thorough {
@@ -78,38 +78,38 @@ func New(tl *timeline.Timeline, tracker *obstacles.Tracker, thorough bool) *Revi
 	}
 	standstills := episodes{}
 
-	r.scenario = scenario{run: run, warn: warn}
+	r.scenario = scenario{subject: s}
 	r.acceptance = acceptance{run: run, losses: &r.losses,
 		byPartition: []acceptor{&r.failures, &r.earlyCounts, &r.outages, &r.configs, &r.endings, &r.repeats}}
-	r.expectations = expectations{run: run, warn: warn, earlyCounts: &r.earlyCounts, consumed: map[string]lastConsume{}}
-	r.earlyCounts = earlyCounts{run: run, warn: warn, standstills: standstills, accepted: map[unalignedLog]bool{}}
-	r.faults = faultSteps{run: run, warn: warn}
-	r.setbacks = setbacks{run: run, warn: warn}
-	r.requests = requests{run: run, warn: warn, setbacks: &r.setbacks, producerIDs: &r.producerIDs}
-	r.commands = commands{run: run, warn: warn, paused: map[id.Node][]*format.Step{}, runs: map[clientOn]bool{}}
-	r.cleanings = cleanings{run: run, warn: warn, compacted: map[place]bool{}}
-	r.filters = filters{run: run, warn: warn}
-	r.patternStops = patternStops{run: run, warn: warn, unreliableStops: &r.unreliableStops, sentAt: map[uint32]uint64{}}
+	r.expectations = expectations{subject: s, earlyCounts: &r.earlyCounts, consumed: map[string]lastConsume{}}
+	r.earlyCounts = earlyCounts{subject: s, standstills: standstills, accepted: map[unalignedLog]bool{}}
+	r.faults = faultSteps{subject: s}
+	r.setbacks = setbacks{subject: s}
+	r.requests = requests{subject: s, setbacks: &r.setbacks, producerIDs: &r.producerIDs}
+	r.commands = commands{subject: s, paused: map[id.Node][]*format.Step{}, runs: map[clientOn]bool{}}
+	r.cleanings = cleanings{subject: s, compacted: map[place]bool{}}
+	r.filters = filters{subject: s}
+	r.patternStops = patternStops{subject: s, unreliableStops: &r.unreliableStops, sentAt: map[uint32]uint64{}}
 
-	r.losses = losses{run: run, warn: warn, counted: map[countedLoss]bool{}, allowed: map[string]func(expect.Breach) bool{}}
-	r.repeats = repeats{run: run, warn: warn, accepted: map[repetition]int64{}}
-	r.outages = outages{run: run, warn: warn, accepted: map[finalOutage]bool{}}
-	r.failures = failures{run: run, warn: warn, standstills: standstills, exhaustions: episodes{},
+	r.losses = losses{subject: s, counted: map[countedLoss]bool{}, allowed: map[string]func(expect.Breach) bool{}}
+	r.repeats = repeats{subject: s, accepted: map[repetition]int64{}}
+	r.outages = outages{subject: s, accepted: map[finalOutage]bool{}}
+	r.failures = failures{subject: s, standstills: standstills, exhaustions: episodes{},
 		acceptedFailures: map[permanentFailure]bool{}, acceptedExhaustions: map[episode]bool{}, acceptedAtEnd: map[finalStandstill]bool{}}
-	r.groups = groups{run: run, warn: warn, unreached: map[place]int64{}, crashes: map[id.Topic][]*memberCrash{}}
-	r.processors = processors{run: run, warn: warn}
+	r.groups = groups{subject: s, unreached: map[place]int64{}, crashes: map[id.Topic][]*memberCrash{}, productionReads: productionReads{}}
+	r.processors = processors{subject: s, streaks: map[clientOn]failureStreak{}}
 	r.producerIDs = producerIDs{run: run, inUse: map[place]map[id.Node]int64{}}
-	r.transactions = transactions{run: run, warn: warn, starts: map[topicOn]*format.Step{}}
-	r.endings = endings{run: run, warn: warn, accepted: map[hangingTransaction]bool{}}
-	r.configs = configs{run: run, warn: warn, accepted: map[missedChange]bool{}}
-	r.acls = acls{run: run, warn: warn}
+	r.transactions = transactions{subject: s, starts: map[topicOn]*format.Step{}}
+	r.endings = endings{subject: s, accepted: map[hangingTransaction]bool{}}
+	r.configs = configs{subject: s, accepted: map[missedChange]bool{}}
+	r.acls = acls{subject: s}
 
-	r.unreliableStops = unreliableStops{run: run, warn: warn, exitsInOutage: map[topicInMirror]exit{}}
-	r.autoCreations = autoCreations{run: run, warn: warn, commands: &r.commands}
-	r.clocks = unmodelledClocks{run: run, warn: warn,
+	r.unreliableStops = unreliableStops{subject: s, exitsInOutage: map[topicInMirror]exit{}}
+	r.autoCreations = autoCreations{subject: s, commands: &r.commands}
+	r.clocks = unmodelledClocks{subject: s,
 		joined: map[clientOn]bool{}, left: map[clientOn]id.Duration{}, stored: map[clientOn]id.Duration{}}
-	r.switchedProducers = switchedProducers{run: run, warn: warn, initialized: map[id.Node]id.Cluster{}}
-	r.brokerOutages = brokerOutages{run: run, warn: warn}
+	r.switchedProducers = switchedProducers{subject: s, initialized: map[id.Node]id.Cluster{}}
+	r.brokerOutages = brokerOutages{subject: s}
 	return r
 }
 

@@ -3,6 +3,7 @@ package warnings
 import (
 	"slices"
 
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/faults"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
@@ -31,6 +32,12 @@ type (
 	place   = timeline.PartitionOn
 	topicOn = timeline.TopicOn
 )
+
+// subject is what each kind of warning needs: the run that it reads, and the list that it adds to.
+type subject struct {
+	run  *run
+	warn *list
+}
 
 // clientOn is a client's instance on one cluster.
 type clientOn struct {
@@ -62,18 +69,8 @@ func (r *run) placeOfEvent(e *event.Event) place {
 	return place{Cluster: r.Layout().Cluster[e.Node], Partition: e.Partition}
 }
 
-// declaredClient returns nil for a client that the scenario does not declare.
-func (r *run) declaredClient(name string) *format.Client {
-	clients := r.Layout().Scenario.Clients
-	if i := slices.IndexFunc(clients, func(c format.Client) bool { return c.Name == name }); i >= 0 {
-		return &clients[i]
-	}
-	return nil
-}
-
 func (r *run) isProcessor(client id.Node) bool {
-	c := r.declaredClient(r.Layout().Names.Node(client))
-	return c != nil && c.Kind == format.Processor
+	return r.Layout().ClientIs(r.Layout().Names.Node(client), format.Processor)
 }
 
 // isSkipped reports whether e is for the default schedule only, and this run has another.
@@ -98,12 +95,8 @@ func (r *run) isExcused(name string) bool {
 }
 
 func (r *run) faultRemovedData() bool {
-	for _, pt := range r.Ledger().Parts {
-		if pt.Fault(0, func(*record.Batch) bool { return true }) != "" {
-			return true
-		}
-	}
-	return false
+	anyBatch := func(*record.Batch) bool { return true }
+	return slices.ContainsFunc(r.Ledger().Parts, func(pt *ledger.Part) bool { return pt.Fault(0, anyBatch) != "" })
 }
 
 // expects reports whether the scenario has a matching expectation of type E.

@@ -13,8 +13,7 @@ import (
 
 // scenario finds what is wrong with the names, choices and excuses of a scenario, and the steps that fail on the prototype.
 type scenario struct {
-	run  *run
-	warn *list
+	subject
 }
 
 // checkNames warns of the names with two meanings. That replaces the line's other warnings that it tested nothing, which the wrong

@@ -1,6 +1,7 @@
 package warnings
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -13,13 +14,13 @@ import (
 	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/calls"
+	"mirrorsim/scenarios/internal/lists"
 	"mirrorsim/scenarios/wording"
 )
 
 // setbacks has the faults that were in force when a step timed out or got an error. That is a fact, and no claim about the cause.
 type setbacks struct {
-	run  *run
-	warn *list
+	subject
 
 	all []setback // in the order of the run
 }
@@ -61,22 +62,16 @@ func (s *setbacks) noteFaultsInForce(refused []calls.Refusal) {
 	if format.IsGenerated(s.run.Layout().Scenario.Name) {
 		return
 	}
-	left := slices.DeleteFunc(slices.Clone(s.all), func(x setback) bool {
+	noted := slices.DeleteFunc(slices.Clone(s.all), func(x setback) bool {
 		isOfStep := func(y calls.Refusal) bool { return y.Line == x.step.Line }
 		return len(x.faults) == 0 || x.step.Line == 0 || !x.timedOut && !slices.ContainsFunc(refused, isOfStep)
 	})
-	for len(left) > 0 {
-		faults := left[0].faults
-		other := func(x setback) bool { return !slices.Equal(x.faults, faults) }
-		same := slices.DeleteFunc(slices.Clone(left), other)
-		inForce := result.FaultsInForce{Faults: citeFaults(faults)}
+	for _, same := range lists.Group(noted, func(a, b setback) bool { return slices.Equal(a.faults, b.faults) }) {
+		inForce := result.FaultsInForce{Faults: strings.Join(lists.Map(same[0].faults, citeFault), ", ")}
 		inForce.Note = "Faults in force when " + describeSetbacks(same) + ": " + inForce.Faults + "."
-		for _, x := range same {
-			inForce.Lines = append(inForce.Lines, x.step.Line)
-		}
+		inForce.Lines = lists.Map(same, func(x setback) int { return x.step.Line })
 		s.warn.remarks.InForce = append(s.warn.remarks.InForce, inForce)
 		s.warn.note(inForce.Note)
-		left = slices.DeleteFunc(left, func(x setback) bool { return !other(x) })
 	}
 }
 
@@ -102,14 +97,6 @@ func describeSetbacks(all []setback) string {
 	return strings.Join(clauses, " and ")
 }
 
-func citeFaults(steps []*format.Step) string {
-	var cited []string
-	for _, step := range steps {
-		if step.Line == 0 {
-			cited = append(cited, "the injected `"+step.String()+"`")
-		} else {
-			cited = append(cited, result.Cite(step))
-		}
-	}
-	return strings.Join(cited, ", ")
+func citeFault(step *format.Step) string {
+	return cmp.Or(result.Cite(step), "the injected `"+step.String()+"`")
 }

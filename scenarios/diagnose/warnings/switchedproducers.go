@@ -10,8 +10,7 @@ import (
 
 // switchedProducers finds the transactional producers that change clusters without a restart.
 type switchedProducers struct {
-	run  *run
-	warn *list
+	subject
 
 	initialized map[id.Node]id.Cluster // the cluster that gave the running producer of each transactional client an id
 }
@@ -32,7 +31,7 @@ func (s *switchedProducers) observe(e *event.Event) {
 
 func (s *switchedProducers) producerInitialized(producer id.Node, on id.Cluster) {
 	names := s.run.Layout().Names
-	if c := s.run.declaredClient(names.Node(producer)); c == nil || c.Kind != format.Transactional || !s.run.isRunbook() {
+	if !s.run.Layout().ClientIs(names.Node(producer), format.Transactional) || !s.run.isRunbook() {
 		return
 	}
 	if before, running := s.initialized[producer]; running && before != on {

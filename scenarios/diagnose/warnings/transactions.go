@@ -12,13 +12,13 @@ import (
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/lists"
 )
 
 // transactions follows the markers that the transaction coordinators owe. The model's coordinator skips a marker that a read-only
 // partition refuses. The prototype's fails on it, and never completes the transaction.
 type transactions struct {
-	run  *run
-	warn *list
+	subject
 
 	current []transaction
 	starts  map[topicOn]*format.Step // the step that has made a topic read-only, while it is; nil for an initial state
@@ -67,10 +67,7 @@ func (tx *transactions) observe(e *event.Event) {
 }
 
 func (tx *transactions) of(client id.Node, c id.Cluster) *transaction {
-	if i := slices.IndexFunc(tx.current, func(t transaction) bool { return t.client == client && t.cluster == c }); i >= 0 {
-		return &tx.current[i]
-	}
-	return nil
+	return lists.Find(tx.current, func(t transaction) bool { return t.client == client && t.cluster == c })
 }
 
 func (tx *transactions) intentChanged(c id.Cluster, intent typed.IntentChanged, step *format.Step) {
@@ -126,15 +123,12 @@ func (tx *transactions) check() {
 	for i := range tx.current {
 		tx.noteBlocked(&tx.current[i])
 	}
-	for _, first := range tx.blocked {
-		var ids []string
-		for _, b := range tx.blocked {
-			if b.start == first.start {
-				ids = append(ids, fmt.Sprintf("%s (begun during line %d, on %s/%s)",
-					names.Node(b.client), b.line, names.Cluster(b.Cluster), names.Partition(b.Partition)))
-			}
-		}
-		tx.warn.harm(TransactionalIDBlocked, first.start.Line, first.start.String(),
+	for _, same := range lists.Group(tx.blocked, func(a, b blockedID) bool { return a.start == b.start }) {
+		ids := lists.Map(same, func(b blockedID) string {
+			return fmt.Sprintf("%s (begun during line %d, on %s/%s)",
+				names.Node(b.client), b.line, names.Cluster(b.Cluster), names.Partition(b.Partition))
+		})
+		tx.warn.harm(TransactionalIDBlocked, same[0].start.Line, same[0].start.String(),
 			detailed("leaves a transaction to end on a read-only partition, which on the prototype blocks its transactional id until the topic is "+
 				"writable and the coordinator has restarted", strings.Join(ids, ", "),
 				"end the transaction before this step, or wait until it has timed out, and begin none while the topic is mirrored"))

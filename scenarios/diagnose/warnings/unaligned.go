@@ -10,8 +10,7 @@ import (
 
 // earlyCounts finds the counts of truncated records that were taken before the log was aligned.
 type earlyCounts struct {
-	run  *run
-	warn *list
+	subject
 
 	counts      []earlyCount
 	accepted    map[unalignedLog]bool

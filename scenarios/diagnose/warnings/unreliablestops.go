@@ -11,13 +11,13 @@ import (
 	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/lists"
 )
 
 // unreliableStops finds the stops on which a real failover cannot rely. The prototype cannot stop a FAILED topic, and these get past that
 // rule in the model.
 type unreliableStops struct {
-	run  *run
-	warn *list
+	subject
 
 	stops         []unreliableStop
 	exitsInOutage map[topicInMirror]exit // of the topics that last ceased to mirror while their source was kept down
@@ -140,14 +140,10 @@ func (u *unreliableStops) lacksSource(topic topicInMirror) bool {
 }
 
 // withSilentSource returns the partitions of a topic whose leader on the source does not answer.
-func (u *unreliableStops) withSilentSource(topic topicInMirror) (silent []id.Partition) {
+func (u *unreliableStops) withSilentSource(topic topicInMirror) []id.Partition {
 	source := u.run.Ledger().SourceCluster(topic.cluster, topic.mirror)
-	for p := (id.Partition{Topic: topic.topic}); u.run.Ledger().Seek(p) != nil; p.Index++ {
-		if u.run.obstacles.SourceLeaderIsSilent(topic.cluster, p, source) {
-			silent = append(silent, p)
-		}
-	}
-	return silent
+	isSilent := func(p id.Partition) bool { return u.run.obstacles.SourceLeaderIsSilent(topic.cluster, p, source) }
+	return lists.Filter(timeline.PartitionsOf(u.run.Ledger(), topic.topic), isSilent)
 }
 
 // hasOnlyOwnFaults reports whether a fault is in force, and none of those is injected.
@@ -158,7 +154,7 @@ func (u *unreliableStops) hasOnlyOwnFaults() bool {
 
 // exitBy describes a pause or a stop. checked says that a broker has checked the states of the topic for it.
 func (u *unreliableStops) exitBy(topic topicInMirror, before record.Desired, intent typed.IntentChanged) (x exit, checked bool) {
-	x.step = u.run.obstacles.AskedBy(topic.cluster, topic.topic)
+	x.step = u.run.timeline.Mirrors.IntentOf(topicOn{Cluster: topic.cluster, Topic: topic.topic}).AskedBy
 	switch {
 	case intent.Desired == record.WantPaused:
 		x.kind, checked = byPause, true
@@ -174,12 +170,8 @@ func (u *unreliableStops) exitBy(topic topicInMirror, before record.Desired, int
 
 func (u *unreliableStops) addUnreliableStop(by exit, through loophole) {
 	same := func(x unreliableStop) bool { return x.kind == by.kind && x.step == by.step && x.loophole == through }
-	i := slices.IndexFunc(u.stops, same)
-	if i < 0 {
-		i = len(u.stops)
-		u.stops = append(u.stops, unreliableStop{kind: by.kind, step: by.step, loophole: through})
-	}
-	u.stops[i].topics = append(u.stops[i].topics, by.met)
+	stop := lists.FindOrAdd(&u.stops, unreliableStop{kind: by.kind, step: by.step, loophole: through}, same)
+	stop.topics = append(stop.topics, by.met)
 }
 
 // check warns of those stops in a runbook. Another scenario gets a warning only if it claims a failover without loss, and
@@ -215,12 +207,8 @@ func (x unreliableStop) subject() string {
 }
 
 func (u *unreliableStops) hasFailedPartition(x topicInMirror) bool {
-	for p := (id.Partition{Topic: x.topic}); u.run.Ledger().Seek(p) != nil; p.Index++ {
-		if u.run.Ledger().State(x.cluster, p) == record.Failed {
-			return true
-		}
-	}
-	return false
+	l := u.run.Ledger()
+	return slices.ContainsFunc(timeline.PartitionsOf(l, x.topic), func(p id.Partition) bool { return l.State(x.cluster, p) == record.Failed })
 }
 
 // stopOf returns the latest stop step that covers a topic, or nil. byName says that it names the topic, so that it has passed the check

@@ -97,7 +97,7 @@ func (o *outages) copiesOf(p id.Partition) (copies []*obstacles.Topic) {
 	l := o.run.Ledger()
 	for c := range id.Cluster(l.Clusters) {
 		if timeline.Follows(l.Desired(c, p)) {
-			copies = append(copies, o.run.obstacles.OfTopic(c, p.Topic))
+			copies = append(copies, o.run.obstacles.Topics.Present(c, p.Topic))
 		}
 	}
 	return copies

@@ -6,6 +6,7 @@ import (
 	"mirrorsim/model/record"
 	"mirrorsim/model/setting"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/lists"
 )
 
 // Layout maps a scenario's names to the nodes of its world. It does not change once the run is prepared, so forks share it.
@@ -67,4 +68,15 @@ func (l *Layout) TopicName(t id.Topic) string { return l.Names.BaseName(t) }
 func (l *Layout) SettlingTime() id.Duration {
 	s := l.Settings
 	return max(10*id.Second, 3*s.FetchTimeout+id.Second) + 8*max(s.LatencyInside, s.LatencyBetween) + 4*s.TimerQuantum
+}
+
+// Client returns the declaration of a client, or nil if there is none.
+func (l *Layout) Client(name string) *format.Client {
+	return lists.Find(l.Scenario.Clients, func(c format.Client) bool { return c.Name == name })
+}
+
+// ClientIs reports whether a client is declared with a kind.
+func (l *Layout) ClientIs(name string, kind format.ClientKind) bool {
+	c := l.Client(name)
+	return c != nil && c.Kind == kind
 }

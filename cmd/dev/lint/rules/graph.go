@@ -111,7 +111,7 @@ var below = []string{"checkers/...", "faults", "model/...", "sim/..."}
 
 // layers are the packages of scenarios in the order of their imports: each may import those before it. A layer includes its subpackages.
 var layers = under("scenarios",
-	"textfile", "wording", "format", "catalogue", "findings", "corpus", "history", "generate",
+	"internal/lists", "textfile", "wording", "format", "catalogue", "findings", "corpus", "history", "generate",
 	"internal/narrate", "internal/layout", "internal/measure", "internal/calls", "internal/strike", "internal/expect", "internal/readback",
 	"internal/clock", "internal/operands",
 	"runner", "diagnose",

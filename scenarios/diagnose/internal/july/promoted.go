@@ -39,12 +39,9 @@ func promotedTopics(l *ledger.Ledger) (promoted []promotedTopic) {
 }
 
 func hasStoppedPartition(l *ledger.Ledger, at timeline.TopicOn) bool {
-	for p := (id.Partition{Topic: at.Topic}); l.Seek(p) != nil; p.Index++ {
-		if l.Seek(p).In[at.Cluster].Registered && l.State(at.Cluster, p) == record.Stopped {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(timeline.PartitionsOf(l, at.Topic), func(p id.Partition) bool {
+		return l.Seek(p).In[at.Cluster].Registered && l.State(at.Cluster, p) == record.Stopped
+	})
 }
 
 func mirrorRef(l *ledger.Ledger, c id.Cluster, m id.Mirror) format.MirrorRef {

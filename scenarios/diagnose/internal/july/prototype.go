@@ -64,9 +64,9 @@ func NewWatcher(t *timeline.Timeline) *Watcher {
 		w.differences = append(w.differences, &watchedDifference{prototypeDifference: d, name: name, causes: causes})
 	}
 	watch(format.FencedReplica, &newCopies{}, canCreateCopy, anyAction)
-	watch(format.PausedStop, &pausedStops{}, isOneOf[*format.Operate, *format.ConfigMirror])
+	watch(format.PausedStop, &pausedStops{lag: t.Lag}, isOneOf[*format.Operate, *format.ConfigMirror])
 	watch(format.MirrorDeleted, &deletedMirrors{}, isA[*format.DeleteMirror])
-	stateISR := &stateISRChanges{}
+	stateISR := &stateISRChanges{layout: t.Run.Layout()}
 	watch(format.StateISRChanged, stateISR, stateISR.hitsFirstBroker, canShrinkISR)
 	watch(format.PartialSync, &partlySyncedGroups{scenario: scenario, synced: map[timeline.GroupOffset]bool{}},
 		isOneOf[*format.Consume, *format.Process])
@@ -118,35 +118,19 @@ func (w *Watcher) Steps() (steps []Step) {
 
 // pausedStops finds the topics that went from paused to stopped without a resume.
 type pausedStops struct {
-	paused  map[timeline.TopicOn]bool // nil before the first event
+	lag     *timeline.Lag
 	stopped []timeline.TopicOn
 }
 
 func (p *pausedStops) observe(l *ledger.Ledger, e *event.Event) {
-	if p.paused == nil { // a scenario's initial state has no events
-		p.paused = pausedTopics(l)
-	}
 	if e.Kind != event.IntentChanged {
 		return
 	}
 	intent := typed.AsIntentChanged(e)
 	topic := timeline.TopicOn{Cluster: l.Cluster(e.Node), Topic: intent.Topic}
-	if p.paused[topic] && intent.Desired == record.WantStopped {
+	if intent.Desired == record.WantStopped && p.lag.ReplacedIntent(topic) == record.WantPaused {
 		p.stopped = append(p.stopped, topic)
 	}
-	p.paused[topic] = intent.Desired == record.WantPaused
-}
-
-func pausedTopics(l *ledger.Ledger) map[timeline.TopicOn]bool {
-	paused := map[timeline.TopicOn]bool{}
-	for _, topic := range l.Topics {
-		for c, desired := range topic.Desired {
-			if desired == record.WantPaused {
-				paused[timeline.TopicOn{Cluster: id.Cluster(c), Topic: topic.ID}] = true
-			}
-		}
-	}
-	return paused
 }
 
 func (p *pausedStops) found() bool { return len(p.stopped) > 0 }

@@ -1,14 +1,13 @@
 package july
 
 import (
-	"slices"
-
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/diagnose/internal/timeline"
+	"mirrorsim/scenarios/internal/lists"
 )
 
 // overtakenCopies finds the copies that get a fetch response whose log start offset is above their high watermark. The model follows that
@@ -34,9 +33,8 @@ func (o *overtakenCopies) observe(l *ledger.Ledger, e *event.Event) {
 		}
 	case event.MirrorFetched:
 		x, topic := typed.AsMirrorFetched(e), timeline.TopicOn{Cluster: l.Cluster(e.Node), Topic: e.Partition.Topic}
-		if x.Code == wire.OK && !x.Diverging && o.overtakes(l, timeline.Replica{Broker: e.Node, Partition: x.Partition}, x.FetchOffset) &&
-			!slices.Contains(o.overtaken, topic) {
-			o.overtaken = append(o.overtaken, topic)
+		if x.Code == wire.OK && !x.Diverging && o.overtakes(l, timeline.Replica{Broker: e.Node, Partition: x.Partition}, x.FetchOffset) {
+			o.overtaken = lists.AppendNew(o.overtaken, topic)
 		}
 	}
 }

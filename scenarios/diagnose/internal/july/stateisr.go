@@ -9,6 +9,7 @@ import (
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/layout"
 	"mirrorsim/scenarios/wording"
 )
 
@@ -20,8 +21,7 @@ type stateISRChanges struct {
 	destinations map[id.Cluster]bool             // the clusters that mirror a topic, or have done so
 	left         id.Set                          // the brokers that have left such an ISR on any cluster
 	brokers      []id.Node                       // those whose absence has changed the ISR of a destination
-	firstBroker  string                          // the name of the first of those
-	firstCluster string                          // and that of its cluster
+	layout       *layout.Layout
 }
 
 func (s *stateISRChanges) observe(l *ledger.Ledger, e *event.Event) {
@@ -37,10 +37,6 @@ func (s *stateISRChanges) observe(l *ledger.Ledger, e *event.Event) {
 		if isStateTopic(l, e.Partition.Topic) {
 			s.observeChange(l.Cluster(e.Node), typed.AsPartitionChanged(e))
 		}
-	}
-	if s.found() && s.firstBroker == "" {
-		names := l.Topology.Names
-		s.firstBroker, s.firstCluster = names.Node(s.brokers[0]), names.Cluster(l.Cluster(s.brokers[0]))
 	}
 }
 
@@ -88,8 +84,9 @@ func (s *stateISRChanges) hitsFirstBroker(a format.Act) bool {
 	if !isFault || !canShrinkISR(a) {
 		return false
 	}
-	target := f.Plan.Fault.Target
-	return target.Node == s.firstBroker || target.Peer == s.firstBroker || target.Node == s.firstCluster && target.Peer == ""
+	target, names := f.Plan.Fault.Target, s.layout.Names
+	broker, cluster := names.Node(s.brokers[0]), names.Cluster(s.layout.Cluster[s.brokers[0]])
+	return target.Node == broker || target.Peer == broker || target.Node == cluster && target.Peer == ""
 }
 
 func isStateTopic(l *ledger.Ledger, t id.Topic) bool {

@@ -7,6 +7,7 @@ import (
 
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/diagnose/result"
+	"mirrorsim/scenarios/internal/lists"
 	"mirrorsim/scenarios/wording"
 )
 
@@ -122,18 +123,19 @@ func (t *Topic) undoLaterStart() string {
 }
 
 // takers returns the topics whose remedy has a step. A bystander of a stop has to catch up too.
-func (c conflict) takers(s step) (topics []*Topic) {
-	for _, t := range c.inTheWay {
-		if slices.Contains(t.remedyFor(c.goal).steps, s) {
-			topics = append(topics, t)
-		}
+func (c conflict) takers(s step) []*Topic {
+	takes := func(t *Topic) bool { return slices.Contains(t.remedyFor(c.goal).steps, s) }
+	catchingUp := lists.Filter(c.bystanders, func(t *Topic) bool { return t.class() == mirroring })
+	return lists.Filter(slices.Concat(c.inTheWay, catchingUp), takes)
+}
+
+// clauses are the parts of a sentence.
+type clauses []string
+
+func (c *clauses) addIf(applies bool, clause string) {
+	if applies {
+		*c = append(*c, clause)
 	}
-	for _, t := range c.bystanders {
-		if t.class() == mirroring && slices.Contains(t.remedyFor(c.goal).steps, s) {
-			topics = append(topics, t)
-		}
-	}
-	return topics
 }
 
 // condition returns what only the user can know, to precede the remedy.
@@ -141,17 +143,12 @@ func (c conflict) condition(e edit) (text string) {
 	if slices.ContainsFunc(c.takers(recoverTopics), func(t *Topic) bool { return t.class() == needsRepair }) {
 		text = "once the cause of that error is gone, "
 	}
-	var conditions []string
-	require := func(applies bool, condition string) {
-		if applies {
-			conditions = append(conditions, condition)
-		}
-	}
+	var conditions clauses
 	first, started := c.inTheWay[0], c.takers(startTopics)
-	require(c.goal == Stop && len(started) > 0, "you mean to fail over to "+first.cluster)
-	require(slices.ContainsFunc(started, exists), "the real clients are on "+first.addressed.source)
-	require(len(c.takers(deleteTopics)) > 0, first.cluster+" is the standby and its real topic is empty too")
-	require(e == leaveOut && first.desired != record.WantNone, first.intendedAsItIs(c.goal))
+	conditions.addIf(c.goal == Stop && len(started) > 0, "you mean to fail over to "+first.cluster)
+	conditions.addIf(slices.ContainsFunc(started, exists), "the real clients are on "+first.addressed.source)
+	conditions.addIf(len(c.takers(deleteTopics)) > 0, first.cluster+" is the standby and its real topic is empty too")
+	conditions.addIf(e == leaveOut && first.desired != record.WantNone, first.intendedAsItIs(c.goal))
 	if len(conditions) == 0 {
 		return text
 	}
@@ -173,29 +170,24 @@ func (t *Topic) intendedAsItIs(goal Goal) string {
 
 // costs returns what the remedy can lose, and where real brokers differ, to follow the remedy.
 func (c conflict) costs(e edit) string {
-	var costs []string
-	state := func(applies bool, cost string) {
-		if applies {
-			costs = append(costs, cost)
-		}
-	}
+	var costs clauses
 	succeeds := func(goal Goal) bool { return c.goal == goal && e != leaveOut && e != replace }
 	deletes := len(c.takers(deleteTopics)) > 0
 	truncates := slices.ContainsFunc(c.takers(startTopics), exists) || succeeds(Start) && e != declareCopy && !deletes
 	recovers := c.takers(recoverTopics)
 	completesAStart := slices.ContainsFunc(recovers, func(t *Topic) bool { return t.lead.aligning && !t.isIdle() })
-	state(e == stopTheOthers, "the copy of "+firstFew(namesOf(c.inTheWay))+" stays read-only")
-	state(deletes, "deleting a topic loses its records")
-	state(deletes, "a client that still uses it makes Kafka create it again with a new id, unless auto.create.topics.enable is false")
-	state(completesAStart, "recovering completes the start")
-	state(truncates || completesAStart, "a start discards what was written only to "+c.inTheWay[0].cluster)
-	state(len(c.takers(createMirror)) > 0, "any include= of the mirror starts its topics too")
-	state(succeeds(Stop) || c.goal == EndWritable && e == addAtEnd && len(recovers) == 0, CostOfAStop)
-	state(succeeds(DeleteMirror), "on the July 2026 prototype, deleting a mirror makes the topics that it promoted read-only")
+	costs.addIf(e == stopTheOthers, "the copy of "+firstFew(namesOf(c.inTheWay))+" stays read-only")
+	costs.addIf(deletes, "deleting a topic loses its records")
+	costs.addIf(deletes, "a client that still uses it makes Kafka create it again with a new id, unless auto.create.topics.enable is false")
+	costs.addIf(completesAStart, "recovering completes the start")
+	costs.addIf(truncates || completesAStart, "a start discards what was written only to "+c.inTheWay[0].cluster)
+	costs.addIf(len(c.takers(createMirror)) > 0, "any include= of the mirror starts its topics too")
+	costs.addIf(succeeds(Stop) || c.goal == EndWritable && e == addAtEnd && len(recovers) == 0, CostOfAStop)
+	costs.addIf(succeeds(DeleteMirror), "on the July 2026 prototype, deleting a mirror makes the topics that it promoted read-only")
 	if pending := slices.DeleteFunc(slices.Clone(recovers), func(t *Topic) bool { return !t.isIdle() }); len(pending) > 0 {
 		costs = append(costs, result.CostOfRecovering(namesOf(pending)))
 	}
-	state(len(recovers) > 0, "the July 2026 prototype has no recover request")
+	costs.addIf(len(recovers) > 0, "the July 2026 prototype has no recover request")
 	if len(costs) == 0 {
 		return ""
 	}
@@ -235,10 +227,7 @@ func (s step) statements(topics []*Topic) (quoted []string) {
 	case len(topics) > mostNamed:
 		return []string{s.wait(first) + " (likewise for " + firstFew(names[1:]) + ")"}
 	}
-	for _, t := range topics {
-		quoted = appendNew(quoted, s.wait(t))
-	}
-	return quoted
+	return lists.Distinct(topics, s.wait)
 }
 
 var awaitedStates = map[step]record.State{awaitStopped: record.Stopped, awaitPaused: record.Paused, awaitMirroring: record.Mirroring}
@@ -255,9 +244,6 @@ func (s step) wait(t *Topic) string {
 
 func exists(t *Topic) bool { return t.exists }
 
-func namesOf(topics []*Topic) (names []string) {
-	for _, t := range topics {
-		names = appendNew(names, t.name)
-	}
-	return names
+func namesOf(topics []*Topic) []string {
+	return lists.Distinct(topics, func(t *Topic) string { return t.name })
 }

@@ -43,8 +43,8 @@ func (r reading) place(index int) timeline.PartitionOn {
 	return timeline.PartitionOn{Cluster: r.Cluster, Partition: id.Partition{Topic: r.Topic, Index: uint16(index)}}
 }
 
-// present returns the present situation of a topic on cluster c.
-func (ts *topics) present(c id.Cluster, topic id.Topic) *Topic {
+// Present returns the present situation of a topic on cluster c.
+func (ts *topics) Present(c id.Cluster, topic id.Topic) *Topic {
 	r := ts.read(timeline.TopicOn{Cluster: c, Topic: topic})
 	return ts.describe(r, r.Mirror, format.AllPartitions)
 }
@@ -193,15 +193,10 @@ func (ts *topics) retriesAfter(attempts int) retries {
 // isEmpty reports whether every partition of a topic is known to have an empty log.
 func (ts *topics) isEmpty(at timeline.TopicOn) bool {
 	l := ts.run.Ledger()
-	if at.Cluster == ledger.NoCluster {
-		return false
-	}
-	for p := (id.Partition{Topic: at.Topic}); l.Seek(p) != nil; p.Index++ {
-		if log := l.StandingLog(l.Seek(p), at.Cluster); log == nil || len(log.Log) > 0 {
-			return false
-		}
-	}
-	return true
+	return at.Cluster != ledger.NoCluster && !slices.ContainsFunc(timeline.PartitionsOf(l, at.Topic), func(p id.Partition) bool {
+		log := l.StandingLog(l.Seek(p), at.Cluster)
+		return log == nil || len(log.Log) > 0
+	})
 }
 
 // lacksConfig reports whether the source of a copy has a config that the mirror is to sync, and that the copy does not have yet.
@@ -278,5 +273,5 @@ func (ts *topics) wasUsed(at timeline.TopicOn) bool {
 			return true
 		}
 	}
-	return ts.timeline.Requests.LastWrite(at) != 0 || r.Desired != record.WantNone || ts.present(at.Cluster, at.Topic).onward != nil
+	return ts.timeline.Requests.LastWrite(at) != 0 || r.Desired != record.WantNone || ts.Present(at.Cluster, at.Topic).onward != nil
 }

@@ -10,6 +10,7 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/diagnose/result"
+	"mirrorsim/scenarios/internal/lists"
 	"mirrorsim/scenarios/wording"
 )
 
@@ -18,18 +19,15 @@ const mostNamed = 3
 
 // Facts describes the topics that are in the way of a goal. Topics in the same situation share a clause.
 func Facts(goal Goal, topics ...*Topic) string {
-	var predicates []string
-	subjects := map[string][]string{}
-	for _, t := range topics {
-		predicate := t.predicate(goal)
-		predicates = appendNew(predicates, predicate)
-		subjects[predicate] = appendNew(subjects[predicate], t.subject())
-	}
 	var clauses []string
 	unnamed := 0
-	for i, predicate := range predicates {
-		if names := subjects[predicate]; i < mostNamed {
-			clauses = append(clauses, firstFew(names)+" "+english.PluralWord(len(names), "is", "are")+" "+predicate)
+	predicates := map[*Topic]string{}
+	for _, t := range topics {
+		predicates[t] = t.predicate(goal)
+	}
+	for i, same := range lists.Group(topics, func(a, b *Topic) bool { return predicates[a] == predicates[b] }) {
+		if names := lists.Distinct(same, (*Topic).subject); i < mostNamed {
+			clauses = append(clauses, firstFew(names)+" "+english.PluralWord(len(names), "is", "are")+" "+predicates[same[0]])
 		} else {
 			unnamed += len(names)
 		}
@@ -183,11 +181,4 @@ func firstFew(names []string) string {
 		names = append(slices.Clone(names[:mostNamed]), fmt.Sprint(len(names)-mostNamed, " more"))
 	}
 	return wording.And(names)
-}
-
-func appendNew[T comparable](list []T, x T) []T {
-	if slices.Contains(list, x) {
-		return list
-	}
-	return append(list, x)
 }

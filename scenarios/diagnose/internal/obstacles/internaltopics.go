@@ -2,7 +2,6 @@ package obstacles
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	"mirrorsim/model/id"
@@ -10,6 +9,8 @@ import (
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/lists"
+	"mirrorsim/scenarios/internal/operands"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -20,16 +21,16 @@ type internalTopics struct {
 	waits  *waits
 }
 
-// belowMinISR names each internal topic in which a step needs a partition that is below its minimum ISR now, and that minimum. named are
+// BelowMinISR names each internal topic in which a step needs a partition that is below its minimum ISR now, and that minimum. named are
 // the partitions of the step's statement and of its failure. The result is "" if there is no such topic.
-func (it *internalTopics) belowMinISR(a format.Act, named []format.TP) string {
+func (it *internalTopics) BelowMinISR(a format.Act, named []format.TP) string {
 	l, names := it.run.Ledger(), it.run.Layout().Names
 	var facts []string
 	for _, at := range it.neededBy(a, named) {
 		minimum := timeline.MinISR(l, l.Seek(at.Partition), at.Cluster)
 		if l.ISR(at.Cluster, at.Partition).Len() < minimum {
 			topic, cluster := names.Topic(at.Partition.Topic), names.Cluster(at.Cluster)
-			facts = appendNew(facts, fmt.Sprintf("%s on %s is below its minimum ISR of %d", topic, cluster, minimum))
+			facts = lists.AppendNew(facts, fmt.Sprintf("%s on %s is below its minimum ISR of %d", topic, cluster, minimum))
 		}
 	}
 	return strings.Join(facts, ", and ")
@@ -66,14 +67,8 @@ func (it *internalTopics) neededByWait(condition format.Condition, awaited []for
 	switch x := awaits.(type) {
 	case format.ISRIs, format.LeaderIs: // only the controller decides these
 		return nil
-	case format.ReadIs:
-		needed = it.neededByReader(x.Client)
-	case format.ReadsAre:
-		needed = it.neededByReader(x.Client)
-	case format.GroupReadIs:
-		needed = it.neededByReader(x.Client)
-	case format.ExactlyOnce:
-		needed = it.neededByReader(x.Client)
+	case format.ReadIs, format.ReadsAre, format.GroupReadIs, format.ExactlyOnce:
+		needed = it.neededByReader(operands.Of(x).Clients[0])
 	case format.CommittedIs:
 		needed = it.clientLogs(it.run.Layout().ClientOn(x.Client, x.TP.Cluster))
 	case format.OffsetIs:
@@ -89,24 +84,15 @@ func (it *internalTopics) neededByWait(condition format.Condition, awaited []for
 
 // neededByReader returns what a consumer or processor needs where its latest step has made it read.
 func (it *internalTopics) neededByReader(client string) []timeline.PartitionOn {
-	for _, due := range slices.Backward(it.run.Begun()) {
-		switch a := due.Step.Do.(type) {
-		case *format.Consume:
-			if a.Client != client {
-				continue
-			}
-			needed := it.groupLog(it.run.Layout().ClientOn(client, a.From.Cluster))
-			if a.ReadCommitted {
-				needed = append(needed, it.logsOfOpenTransactions(a.From)...)
-			}
-			return needed
-		case *format.Process:
-			if a.Client == client {
-				return append(it.clientLogs(it.run.Layout().ClientOn(client, a.From.Cluster)), it.logsOfOpenTransactions(a.From)...)
-			}
-		}
+	step, reading := it.waits.lastReading(client)
+	if step == nil {
+		return nil
 	}
-	return nil
+	needed := it.clientLogs(it.run.Layout().ClientOn(client, reading.From.Cluster))
+	if reading.Committed {
+		needed = append(needed, it.logsOfOpenTransactions(reading.From)...)
+	}
+	return needed
 }
 
 // neededByTransition returns what the partitions of a copy need that have not reached their desired state. Some revisions lower or fence
@@ -166,9 +152,7 @@ func (it *internalTopics) transactionLog(client id.Node, c id.Cluster) []timelin
 }
 
 func (it *internalTopics) kindOf(client id.Node) format.ClientKind {
-	layout := it.run.Layout()
-	i := slices.IndexFunc(layout.Scenario.Clients, func(x format.Client) bool { return layout.Node[x.Name] == client })
-	return layout.Scenario.Clients[i].Kind
+	return it.run.Layout().Client(it.run.Layout().Names.Node(client)).Kind
 }
 
 // internalPartitions returns the partitions of an internal topic by index. There are none if the scenario has no use for the topic.

@@ -47,7 +47,7 @@ func (w *waits) missing(request neededRequest, tp format.TP, awaited bool) strin
 	for _, r := range w.topics.readingsOf(tp) {
 		if slices.Contains(request.lackedBy, r.Desired) {
 			lacking = append(lacking, w.run.Layout().TopicName(r.Topic))
-			omittedBy = cmp.Or(omittedBy, w.topics.present(r.Cluster, r.Topic).missedBy)
+			omittedBy = cmp.Or(omittedBy, w.topics.Present(r.Cluster, r.Topic).missedBy)
 		}
 		unfinished = unfinished || slices.ContainsFunc(r.states, func(s timeline.StoredState) bool { return s.State == request.underway })
 	}
@@ -68,32 +68,28 @@ func (w *waits) describeReader(condition format.Condition) string {
 	if !isRead {
 		return ""
 	}
-	for _, due := range slices.Backward(w.run.Begun()) {
-		from, readsCommitted, ok := readingOf(due.Step, reads.Client)
-		switch {
-		case !ok:
-			continue
-		case due.Step.Line == 0:
-			return ""
-		}
-		told := reads.Client + " was last told where to read by " + result.Cite(due.Step)
-		if write := w.uncommittedWrite(from); write != nil && readsCommitted {
-			told += ", and no `commit` has followed " + result.Cite(write)
-		}
-		return told
+	step, reading := w.lastReading(reads.Client)
+	switch {
+	case step == nil:
+		return "no `consume` or `process` step has told " + reads.Client + " to read"
+	case step.Line == 0:
+		return ""
 	}
-	return "no `consume` or `process` step has told " + reads.Client + " to read"
+	told := reads.Client + " was last told where to read by " + result.Cite(step)
+	if write := w.uncommittedWrite(reading.From); write != nil && reading.Committed {
+		told += ", and no `commit` has followed " + result.Cite(write)
+	}
+	return told
 }
 
-// readingOf returns what a step tells a client to read. ok is false if it is no such step.
-func readingOf(step *format.Step, client string) (from format.TP, readsCommitted, ok bool) {
-	switch a := step.Do.(type) {
-	case *format.Consume:
-		return a.From, a.ReadCommitted, a.Client == client
-	case *format.Process:
-		return a.From, true, a.Client == client
+// lastReading returns the latest step that has told a client what to read, or nil.
+func (w *waits) lastReading(client string) (*format.Step, timeline.Reading) {
+	for _, due := range slices.Backward(w.run.Begun()) {
+		if reading := timeline.ReadingOf(due.Step.Do); reading.Client == client {
+			return due.Step, reading
+		}
 	}
-	return format.TP{}, false, false
+	return nil, timeline.Reading{}
 }
 
 // uncommittedWrite returns the latest transactional write to some partitions that no step has committed or aborted, or nil.
@@ -107,9 +103,8 @@ func (w *waits) uncommittedWrite(to format.TP) *format.Step {
 		case *format.Abort:
 			ended = append(ended, a.Client)
 		case *format.Produce:
-			isTransactional := func(c format.Client) bool { return c.Name == a.Client && c.Kind == format.Transactional }
 			isRead := a.To.Cluster == to.Cluster && s.Covers(to, a.To.Topic, max(a.To.Partition, 0))
-			if isRead && due.Step.Line > 0 && slices.ContainsFunc(s.Clients, isTransactional) && !slices.Contains(ended, a.Client) {
+			if isRead && due.Step.Line > 0 && w.run.Layout().ClientIs(a.Client, format.Transactional) && !slices.Contains(ended, a.Client) {
 				return due.Step
 			}
 		}

@@ -15,6 +15,7 @@ import (
 	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/lists"
 	"mirrorsim/scenarios/internal/strike"
 	"mirrorsim/scenarios/wording"
 )
@@ -119,10 +120,7 @@ func (ss *sources) delayOf(pt *ledger.Part, standby, source id.Cluster) (x obsta
 
 // faultsThat cites some steps as the subject of a verb, whose singular and plural are given.
 func faultsThat(steps []*format.Step, singular, plural string) string {
-	var lines []string
-	for _, step := range steps {
-		lines = appendNew(lines, cmp.Or(result.Cite(step), "`"+step.String()+"`"))
-	}
+	lines := lists.Distinct(steps, func(s *format.Step) string { return cmp.Or(result.Cite(s), "`"+s.String()+"`") })
 	if len(lines) == 0 {
 		return "a fault " + singular
 	}

@@ -12,6 +12,7 @@ import (
 	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/calls"
+	"mirrorsim/scenarios/internal/lists"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -23,7 +24,7 @@ type refusals struct {
 	topics         *topics
 
 	conflicts    map[timeline.Statement]conflict // the first of each step
-	timeouts     map[timeline.Statement]string   // see internalTopics.belowMinISR; as of the first timeout of each step
+	timeouts     map[timeline.Statement]string   // see internalTopics.BelowMinISR; as of the first timeout of each step
 	inTransit    map[timeline.TopicOn]bool       // see Topic.wasInTransit; as of the latest request for each topic
 	failedWrites map[id.Node]conflict            // the latest write of each client that a copy has refused
 }
@@ -45,7 +46,8 @@ var stateCodes = []wire.Code{
 	wire.UnknownTopicOrPartition,
 }
 
-func (rs *refusals) explain(x calls.Refusal) result.Explanation {
+// Explain returns what was in the way of a step when it was first refused. The result is empty if no topic was.
+func (rs *refusals) Explain(x calls.Refusal) result.Explanation {
 	if x.Code == wire.RequestTimedOut {
 		return result.Explanation{Fact: rs.timeouts[timeline.StatementOf(x)]}
 	}
@@ -118,13 +120,8 @@ func (rs *refusals) conflictWithCopies(goal Goal, topics []reading, index int) c
 		return timeline.Follows(r.Desired) || r.Desired == record.WantStopped && rs.topics.leadOf(r, index).state != record.Stopped
 	}
 	rs.rewind(topics, isCopy)
-	c := conflict{goal: goal}
-	for _, r := range topics {
-		if isCopy(r) {
-			c.inTheWay = append(c.inTheWay, rs.topics.describe(r, r.Mirror, index))
-		}
-	}
-	return c
+	describe := func(r reading) *Topic { return rs.topics.describe(r, r.Mirror, index) }
+	return conflict{goal: goal, inTheWay: lists.Map(lists.Filter(topics, isCopy), describe)}
 }
 
 // conflictOfRequest tells the topics that were in the way from those that only share their error.
@@ -193,7 +190,7 @@ func callOf(all []calls.Call, op uint32) *calls.Call {
 	return nil
 }
 
-// noteTimeouts records the result of belowMinISR for the steps that an event gives their first timeout.
+// noteTimeouts records the result of BelowMinISR for the steps that an event gives their first timeout.
 func (rs *refusals) noteTimeouts(e *event.Event) {
 	switch e.Kind {
 	case event.AdminReturned, event.ProduceReturned, event.TransactionReturned, event.GroupReturned:
@@ -209,7 +206,7 @@ func (rs *refusals) noteTimeouts(e *event.Event) {
 		}
 		key := timeline.StatementOf(call.Refusal(call.Code))
 		if _, known := rs.timeouts[key]; !known {
-			rs.timeouts[key] = rs.internalTopics.belowMinISR(call.Step.Do, nil)
+			rs.timeouts[key] = rs.internalTopics.BelowMinISR(call.Step.Do, nil)
 		}
 	}
 }

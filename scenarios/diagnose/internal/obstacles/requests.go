@@ -38,7 +38,7 @@ func (rs *refusals) describeForRequest(r reading, goal Goal, addressed id.Mirror
 	t.needsCopy = here != there && there != 0 && !rs.run.Layout().Protocol.RequestRules().CreatesTopic
 	t.exclusion = rs.exclusionOf(r.Cluster, t.addressed.ref, t.name)
 	lastUse := max(rs.timeline.Requests.LastWrite(timeline.TopicOn{Cluster: source, Topic: r.Topic}),
-		rs.topics.present(source, r.Topic).askedAt)
+		rs.topics.Present(source, r.Topic).askedAt)
 	t.sourceInUse = lastUse > t.askedAt || rs.namedAsProduction(t.name, r.Begun) == t.addressed.source
 	if goal != Start {
 		t.leftOutBy = rs.startWithout(t, r.Begun)

@@ -9,30 +9,29 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/diagnose/internal/timeline"
-	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
-	"mirrorsim/scenarios/internal/calls"
 	"mirrorsim/scenarios/runner"
 )
 
 // Tracker says what is in the way of the steps of one run.
 type Tracker struct {
-	run            runner.View
-	timeline       *timeline.Timeline
-	sources        *sources
-	topics         *topics
-	waits          *waits
-	internalTopics *internalTopics
-	refusals       *refusals
+	run      runner.View
+	timeline *timeline.Timeline
+	sources  *sources
+	waits    *waits
+
+	Topics         *topics
+	InternalTopics *internalTopics
+	Refusals       *refusals
 }
 
 // NewTracker returns a tracker that has observed nothing.
 func NewTracker(t *timeline.Timeline) *Tracker {
 	k := &Tracker{run: t.Run, timeline: t, sources: &sources{t.Run, t}}
-	k.topics = &topics{t.Run, t, k.sources}
-	k.waits = &waits{run: t.Run, timeline: t, sources: k.sources, topics: k.topics}
-	k.internalTopics = &internalTopics{t.Run, k.topics, k.waits}
-	k.refusals = &refusals{run: t.Run, timeline: t, internalTopics: k.internalTopics, topics: k.topics,
+	k.Topics = &topics{t.Run, t, k.sources}
+	k.waits = &waits{run: t.Run, timeline: t, sources: k.sources, topics: k.Topics}
+	k.InternalTopics = &internalTopics{t.Run, k.Topics, k.waits}
+	k.Refusals = &refusals{run: t.Run, timeline: t, internalTopics: k.InternalTopics, topics: k.Topics,
 		conflicts: map[timeline.Statement]conflict{}, timeouts: map[timeline.Statement]string{},
 		inTransit: map[timeline.TopicOn]bool{}, failedWrites: map[id.Node]conflict{}}
 	return k
@@ -42,39 +41,28 @@ func NewTracker(t *timeline.Timeline) *Tracker {
 func (k *Tracker) Observe(e *event.Event) {
 	switch e.Kind {
 	case event.AdminCalled:
-		k.refusals.noteTransit(typed.AsAdminCalled(e))
+		k.Refusals.noteTransit(typed.AsAdminCalled(e))
 		k.waits.noteRepeatedStop(e.Node, typed.AsAdminCalled(e))
 	case event.AdminReturned:
-		k.refusals.noteResponse(e.Node, typed.AsAdminReturned(e))
+		k.Refusals.noteResponse(e.Node, typed.AsAdminReturned(e))
 	case event.ProduceReturned:
-		k.refusals.noteWrite(e.Node, typed.AsProduceReturned(e))
+		k.Refusals.noteWrite(e.Node, typed.AsProduceReturned(e))
 	case event.TransactionReturned:
-		k.refusals.blameFailedWrite(e.Node, typed.AsTransactionReturned(e).Code)
+		k.Refusals.blameFailedWrite(e.Node, typed.AsTransactionReturned(e).Code)
 	}
-	k.refusals.noteTimeouts(e)
+	k.Refusals.noteTimeouts(e)
 }
 
-// WhyRefused returns what was in the way of a step when it was first refused. The result is empty if no topic was.
-func (k *Tracker) WhyRefused(x calls.Refusal) result.Explanation { return k.refusals.explain(x) }
-
-// BelowMinISR names each internal topic in which a step needs a partition that is below its minimum ISR now. It may return "".
-func (k *Tracker) BelowMinISR(a format.Act, named []format.TP) string {
-	return k.internalTopics.belowMinISR(a, named)
-}
-
-// OfTopic returns the present situation of a topic on cluster c.
-func (k *Tracker) OfTopic(c id.Cluster, topic id.Topic) *Topic { return k.topics.present(c, topic) }
-
-// OfPartition is like OfTopic, but for one partition.
+// OfPartition returns the present situation of a partition on cluster c.
 func (k *Tracker) OfPartition(c id.Cluster, p id.Partition) *Topic {
-	r := k.topics.read(timeline.TopicOn{Cluster: c, Topic: p.Topic})
-	return k.topics.describe(r, r.Mirror, int(p.Index))
+	r := k.Topics.read(timeline.TopicOn{Cluster: c, Topic: p.Topic})
+	return k.Topics.describe(r, r.Mirror, int(p.Index))
 }
 
 // BeforeLatestIntent returns the situation that a stop or a pause has met, given the desired state until then. The controller must have
 // accepted it in the latest event. If a broker has checked the states, any failure came after that check, and is taken back.
 func (k *Tracker) BeforeLatestIntent(c id.Cluster, topic id.Topic, desired record.Desired, checked bool) *Topic {
-	r := k.topics.read(timeline.TopicOn{Cluster: c, Topic: topic})
+	r := k.Topics.read(timeline.TopicOn{Cluster: c, Topic: topic})
 	previous := k.timeline.Mirrors.PreviousIntent(r.TopicOn)
 	r.Desired, r.AskedBy, r.Event = desired, previous.AskedBy, previous.Event
 	for i, stored := range r.states {
@@ -82,19 +70,14 @@ func (k *Tracker) BeforeLatestIntent(c id.Cluster, topic id.Topic, desired recor
 			r.states[i] = timeline.StoredState{State: targets[desired]}
 		}
 	}
-	return k.topics.describe(r, r.Mirror, format.AllPartitions)
-}
-
-// AskedBy returns the step that has asked for the present desired state of a topic on cluster c, or nil if that is not known.
-func (k *Tracker) AskedBy(c id.Cluster, topic id.Topic) *format.Step {
-	return k.timeline.Mirrors.IntentOf(timeline.TopicOn{Cluster: c, Topic: topic}).AskedBy
+	return k.Topics.describe(r, r.Mirror, format.AllPartitions)
 }
 
 // UsedUpRetries reports whether a partition of a mirror is FAILED, and has had all its retries.
 func (k *Tracker) UsedUpRetries(c id.Cluster, p id.Partition) bool {
 	l := k.run.Ledger()
 	_, attempts := l.Failure(c, p)
-	return l.State(c, p) == record.Failed && l.Desired(c, p) != record.WantNone && k.topics.retriesAfter(attempts) == retriesUsedUp
+	return l.State(c, p) == record.Failed && l.Desired(c, p) != record.WantNone && k.Topics.retriesAfter(attempts) == retriesUsedUp
 }
 
 // SourceLeaderAnswers reports whether the leader of a mirrored partition would get a response from the leader on its source.

@@ -11,6 +11,7 @@ import (
 	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/lists"
 	"mirrorsim/scenarios/internal/operands"
 	"mirrorsim/scenarios/runner"
 )
@@ -71,13 +72,7 @@ func explainWait(condition format.Condition, copies []awaitedCopy) result.Explan
 			}
 		}
 	}
-	var inTheWay []*Topic
-	for _, c := range copies {
-		if matters(c) {
-			inTheWay = append(inTheWay, c.Topic)
-		}
-	}
-	return Explain(goal, inTheWay...)
+	return Explain(goal, lists.Map(lists.Filter(copies, matters), func(c awaitedCopy) *Topic { return c.Topic })...)
 }
 
 // copiesBehind returns the topics of mirrors that are awaited, or that feed an awaited one. If none is awaited, any may be.
@@ -159,7 +154,7 @@ func (w *waits) failedMirror(copies []awaitedCopy) *result.FailedMirror {
 		m.Recovers = append(m.Recovers, &format.Operate{Request: format.RecoverTopics, Topics: []string{c.name}, Mirror: c.mirror.ref})
 		m.Refused = m.Refused || w.lastRequestRefused(c.at)
 		if c.class() == stopNeedsRecover {
-			m.Stopping = appendNew(m.Stopping, c.name)
+			m.Stopping = lists.AppendNew(m.Stopping, c.name)
 		}
 	}
 	if len(failed) == 0 {
@@ -206,7 +201,7 @@ func (w *waits) noteRepeatedStop(admin id.Node, request typed.AdminCalled) {
 	if GoalOf(call.Step.Do) != Stop || w.timeline.Mirrors.IntentOf(at).Desired != record.WantStopped {
 		return
 	}
-	if t := w.topics.present(request.Cluster, request.Topic); t.onward != nil {
+	if t := w.topics.Present(request.Cluster, request.Topic); t.onward != nil {
 		w.repeatedStop = &repeatedStop{call.Step, t}
 	}
 }

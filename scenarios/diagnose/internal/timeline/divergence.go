@@ -32,7 +32,7 @@ type openTransaction struct {
 // resumed, or that no start step names.
 func (ms *Mirrors) noteDivergence(l *ledger.Ledger, c id.Cluster, t id.Topic, m id.Mirror) *Divergence {
 	before := ms.log.Topics[t].Last(ms.log.End(), DesiredChanged.On(c))
-	if before != nil && (before.Desired == record.WantMirroring || before.Desired == record.WantPaused) {
+	if before != nil && Follows(before.Desired) {
 		return nil
 	}
 	start := ms.log.Steps.Last(ms.log.End(), newTopicSteps(ms.log, ms.requests, t).Request(format.StartTopics, c))

@@ -1,6 +1,7 @@
 package timeline
 
 import (
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/wording"
 )
@@ -33,4 +34,12 @@ type GroupOffset struct {
 // ListTopics names the first few topics with their clusters.
 func ListTopics(names *id.Names, topics []TopicOn) string {
 	return wording.Few(topics, func(x TopicOn) string { return names.Cluster(x.Cluster) + "/" + names.Topic(x.Topic) })
+}
+
+// PartitionsOf returns the partitions that a topic has had on any cluster.
+func PartitionsOf(l *ledger.Ledger, t id.Topic) (all []id.Partition) {
+	for p := (id.Partition{Topic: t}); l.Seek(p) != nil; p.Index++ {
+		all = append(all, p)
+	}
+	return all
 }

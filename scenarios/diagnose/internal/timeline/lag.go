@@ -61,11 +61,6 @@ func (t *Lag) partition(l *ledger.Ledger, p id.Partition) copies {
 	return t.parts[p]
 }
 
-// setAcceptance says which writes to p cluster c is able to take from now on.
-func (t *Lag) setAcceptance(l *ledger.Ledger, p id.Partition, c id.Cluster, a Acceptance) {
-	t.partition(l, p)[c].setAcceptance(a, l.Now)
-}
-
 // observe takes the next event, which l has already folded.
 func (t *Lag) observe(l *ledger.Ledger, e *event.Event) {
 	if t.initial == nil {
@@ -142,7 +137,8 @@ func (t *Lag) observeAnswer(l *ledger.Ledger, e *event.Event, x typed.FetchAnswe
 func (t *Lag) skip(idle period) {
 	for _, part := range t.parts {
 		for c := range part {
-			part[c].skip(idle)
+			part[c].recency.skip(idle)
+			part[c].answered.skip(idle)
 		}
 	}
 }
@@ -156,8 +152,7 @@ func (t *Lag) observeCall(l *ledger.Ledger, call typed.AdminCalled) {
 
 // observeIntent takes the change of a desired state that is the latest entry of its topic.
 func (t *Lag) observeIntent(l *ledger.Ledger, c id.Cluster, x typed.IntentChanged) {
-	entries := t.log.Topics[x.Topic]
-	if earlier := entries[:len(entries)-1]; t.intentAfter(earlier, TopicOn{c, x.Topic}).desired == x.Desired {
+	if t.ReplacedIntent(TopicOn{c, x.Topic}) == x.Desired {
 		return
 	}
 	source := l.SourceCluster(c, x.Mirror)
@@ -216,4 +211,10 @@ func (t *Lag) copiedBetween(p id.Partition, origin, c id.Cluster, from, to id.Du
 	return int(c) < len(part) && slices.ContainsFunc(part[c].resumed, func(x catchUp) bool {
 		return x.origin == origin && from < x.upTo && x.at <= to
 	})
+}
+
+// ReplacedIntent returns the desired state that a topic had before its latest entry, which must change that state.
+func (t *Lag) ReplacedIntent(at TopicOn) record.Desired {
+	entries := t.log.Topics[at.Topic]
+	return t.intentAfter(entries[:len(entries)-1], at).desired
 }

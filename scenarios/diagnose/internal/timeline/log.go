@@ -6,6 +6,7 @@ import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
+	"mirrorsim/scenarios/internal/lists"
 )
 
 // Moment is a point of the run. Its order decides between entries of the same virtual time.
@@ -65,13 +66,8 @@ func (g *Log) End() Moment { return Moment{g.clock.Order + 1, g.clock.Time} }
 func (g *Log) During(m Moment) *Step { return g.Steps.Last(m, func(*Step) bool { return true }) }
 
 // Turns counts how often the step on a line has begun.
-func (g *Log) Turns(line int) (n int) {
-	for _, s := range g.Steps {
-		if s.Line == line {
-			n++
-		}
-	}
-	return n
+func (g *Log) Turns(line int) int {
+	return len(lists.Filter(g.Steps, func(s Step) bool { return s.Line == line }))
 }
 
 // MomentAt returns a moment of the given time that follows the steps which had begun by then, and precedes the others.

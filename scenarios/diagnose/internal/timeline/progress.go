@@ -62,8 +62,3 @@ func (p *progress) reach(committed int64, now, lastFault id.Duration) {
 		p.targets = slices.Delete(p.targets, 0, 1)
 	}
 }
-
-func (p *progress) skip(idle period) {
-	p.recency.skip(idle)
-	p.answered.skip(idle)
-}

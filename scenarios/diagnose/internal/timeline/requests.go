@@ -10,6 +10,7 @@ import (
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/calls"
+	"mirrorsim/scenarios/internal/lists"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -37,11 +38,11 @@ func (r *Requests) observe(e *event.Event) {
 	switch e.Kind {
 	case event.AdminCalled:
 		call := typed.AsAdminCalled(e)
-		if action, ok := call.Request.Action(); ok && action == wire.StopMirrorTopics {
+		if call.Request.IsAction(wire.StopMirrorTopics) {
 			r.stops[call.Op] = true
 		}
-		if s := r.log.During(r.log.End()); s != nil && !slices.Contains(s.ops, call.Op) {
-			s.ops = append(s.ops, call.Op)
+		if s := r.log.During(r.log.End()); s != nil {
+			s.ops = lists.AppendNew(s.ops, call.Op)
 		}
 	case event.AdminReturned:
 		if x := typed.AsAdminReturned(e); x.Code != wire.OK {
@@ -206,27 +207,27 @@ func (r *Requests) setsIntent(a format.Act, change typed.IntentChanged) bool {
 // ExcludingPattern returns the first entry of mirror.topics.exclude that matches a topic, or "".
 func (r *Requests) ExcludingPattern(ref format.MirrorRef, topic string) string {
 	filters, _ := r.run.MirrorFilters(ref)
-	for _, Entry := range filters.Exclude {
-		if format.MatchesAny([]string{Entry}, topic) {
-			return Entry
+	for _, entry := range filters.Exclude {
+		if format.MatchesAny([]string{entry}, topic) {
+			return entry
 		}
 	}
 	return ""
 }
 
 // ExcluderOf returns the latest accepted step that has put an entry into mirror.topics.exclude since the mirror was created, or nil.
-func (r *Requests) ExcluderOf(c id.Cluster, ref format.MirrorRef, Entry string) *format.Step {
+func (r *Requests) ExcluderOf(c id.Cluster, ref format.MirrorRef, entry string) *format.Step {
 	for _, call := range slices.Backward(r.run.Calls().Of(r.run.Layout().Admin[c])) {
 		if call.Step == nil || call.Op == 0 || call.Code != wire.OK {
 			continue
 		}
 		switch a := call.Step.Do.(type) {
 		case *format.Operate:
-			if a.Mirror.Name == ref.Name && slices.Contains(a.Patterns, Entry) {
+			if a.Mirror.Name == ref.Name && slices.Contains(a.Patterns, entry) {
 				return call.Step
 			}
 		case *format.ConfigMirror:
-			if a.Mirror.Name == ref.Name && a.Topics && a.Exclude && slices.Contains(a.Patterns, Entry) {
+			if a.Mirror.Name == ref.Name && a.Topics && a.Exclude && slices.Contains(a.Patterns, entry) {
 				return call.Step
 			}
 		case *format.CreateMirror:

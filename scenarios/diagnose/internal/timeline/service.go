@@ -96,7 +96,7 @@ func (s *Service) measure(l *ledger.Ledger, pt *ledger.Part) {
 		if accepts != NoWrites && outage.Halts(l.Outages, cp.Leader) {
 			accepts = NoWrites
 		}
-		s.lag.setAcceptance(l, pt.ID, id.Cluster(c), accepts)
+		s.lag.partition(l, pt.ID)[c].setAcceptance(accepts, l.Now)
 		s.noteService(l, pt, id.Cluster(c), accepts)
 	}
 	writable := slices.Contains(writableOn, true)

@@ -60,9 +60,3 @@ func (s *Service) stalledSince(at PartitionOn, now id.Duration) (since id.Durati
 	}
 	return waiting[0].since, now-waiting[0].since > s.run.Layout().Settings.FetchTimeout
 }
-
-// isStalled reports whether the high watermark of pt on cluster c has stopped below a write.
-func (s *Service) isStalled(l *ledger.Ledger, pt *ledger.Part, c id.Cluster) bool {
-	_, stalled := s.stalledSince(PartitionOn{c, pt.ID}, l.Now)
-	return stalled
-}

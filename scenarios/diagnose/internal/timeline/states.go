@@ -97,12 +97,9 @@ func (ms *Mirrors) HasFailedSince(at TopicOn, index uint64) bool {
 	failed := func(e *Entry) bool {
 		return StateStored.On(at.Cluster)(e) && e.State == record.Failed && e.event > index
 	}
-	for p := (id.Partition{Topic: at.Topic}); ms.run.Ledger().Seek(p) != nil; p.Index++ {
-		if ms.log.Parts[p].Last(ms.log.End(), failed) != nil {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(PartitionsOf(ms.run.Ledger(), at.Topic), func(p id.Partition) bool {
+		return ms.log.Parts[p].Last(ms.log.End(), failed) != nil
+	})
 }
 
 // StopWithout returns the latest stop in any mirror between the topic's two clusters, unless a start has made it a drill. It returns nil

@@ -101,3 +101,21 @@ func Is[A format.Act](match func(A) bool) func(*Step) bool {
 		return ok && match(a)
 	}
 }
+
+// Reading is what a consume or process step tells its client to read.
+type Reading struct {
+	Client    string
+	From      format.TP
+	Committed bool // only committed records
+}
+
+// ReadingOf returns the zero value for any other action.
+func ReadingOf(act format.Act) Reading {
+	switch a := act.(type) {
+	case *format.Consume:
+		return Reading{a.Client, a.From, a.ReadCommitted}
+	case *format.Process:
+		return Reading{a.Client, a.From, true}
+	}
+	return Reading{}
+}

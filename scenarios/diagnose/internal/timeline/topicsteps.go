@@ -6,6 +6,7 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/lists"
 )
 
 // TopicSteps is the steps of a run as they concern one topic. It is valid until the next event.
@@ -79,11 +80,10 @@ func (ts *TopicSteps) HasTopic(topics []string) bool {
 
 // MirrorOn returns the statement of the mirror that a step names, if that mirror can be on cluster c.
 func (ts *TopicSteps) MirrorOn(ref format.MirrorRef, c id.Cluster) *format.Mirror {
-	i := slices.IndexFunc(ts.scenario.Mirrors, func(m format.Mirror) bool { return m.Name == ref.Name && m.To == ts.names.Cluster(c) })
-	if i < 0 || ref.Cluster != "" && ref.Cluster != ts.names.Cluster(c) {
+	if ref.Cluster != "" && ref.Cluster != ts.names.Cluster(c) {
 		return nil
 	}
-	return &ts.scenario.Mirrors[i]
+	return lists.Find(ts.scenario.Mirrors, func(m format.Mirror) bool { return m.Name == ref.Name && m.To == ts.names.Cluster(c) })
 }
 
 // Request matches the steps that make a request to a mirror on cluster c, for the topic or by a pattern.

@@ -39,8 +39,7 @@ func (u *unstoppedTopics) observe(l *ledger.Ledger, e *event.Event) {
 
 func (u *unstoppedTopics) addLeftBy(l *ledger.Ledger, stop typed.AdminCalled) {
 	for _, t := range l.Topics {
-		desired := t.Desired[stop.Cluster]
-		if t.Mirror[stop.Cluster] == stop.Mirror && (desired == record.WantMirroring || desired == record.WantPaused) {
+		if t.Mirror[stop.Cluster] == stop.Mirror && Follows(t.Desired[stop.Cluster]) {
 			u.topics = append(u.topics, TopicOn{stop.Cluster, t.ID})
 		}
 	}

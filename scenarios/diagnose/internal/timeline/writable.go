@@ -23,7 +23,8 @@ func (s *Service) acceptance(l *ledger.Ledger, pt *ledger.Part, c id.Cluster) Ac
 
 // isrBlocksWrites reports whether the ISR is too small, or the leader keeps waiting for a member.
 func (s *Service) isrBlocksWrites(l *ledger.Ledger, pt *ledger.Part, c id.Cluster) bool {
-	return s.hasTooFewWriters(l, pt, c) || pt.ISRStuck(l, c) || s.isStalled(l, pt, c)
+	_, stalled := s.stalledSince(PartitionOn{c, pt.ID}, l.Now)
+	return s.hasTooFewWriters(l, pt, c) || pt.ISRStuck(l, c) || stalled
 }
 
 // RefusesWrites reports whether one of the clusters has pt, and does not accept all its writes now. The measured outages miss that if the

@@ -1,0 +1,60 @@
+package lists
+
+import "slices"
+
+// Map returns the result of f for each item.
+func Map[T, U any](items []T, f func(T) U) (results []U) {
+	for _, x := range items {
+		results = append(results, f(x))
+	}
+	return results
+}
+
+// Filter returns the items that match, in a new slice.
+func Filter[T any](items []T, match func(T) bool) []T {
+	return slices.DeleteFunc(slices.Clone(items), func(x T) bool { return !match(x) })
+}
+
+// Find returns the first item that matches, or nil.
+func Find[T any](items []T, match func(T) bool) *T {
+	if i := slices.IndexFunc(items, match); i >= 0 {
+		return &items[i]
+	}
+	return nil
+}
+
+// AppendNew appends each item that the list does not have yet.
+func AppendNew[T comparable](list []T, items ...T) []T {
+	for _, x := range items {
+		if !slices.Contains(list, x) {
+			list = append(list, x)
+		}
+	}
+	return list
+}
+
+// Distinct is like Map, but leaves out repeated results.
+func Distinct[T any, U comparable](items []T, f func(T) U) []U {
+	return AppendNew(nil, Map(items, f)...)
+}
+
+// Group puts each item into the first group whose first item is like it.
+func Group[T any](items []T, alike func(a, b T) bool) (groups [][]T) {
+	for _, x := range items {
+		if group := Find(groups, func(group []T) bool { return alike(group[0], x) }); group != nil {
+			*group = append(*group, x)
+		} else {
+			groups = append(groups, []T{x})
+		}
+	}
+	return groups
+}
+
+// FindOrAdd is like Find, but appends an item to the list if none matches.
+func FindOrAdd[T any](list *[]T, item T, match func(T) bool) *T {
+	if found := Find(*list, match); found != nil {
+		return found
+	}
+	*list = append(*list, item)
+	return &(*list)[len(*list)-1]
+}
