@@ -11,6 +11,7 @@ import (
 	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/diagnose/warnings"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/lists"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -88,7 +89,7 @@ func (o *Observer) finalTable() *result.Table {
 	var notes []string
 	for _, x := range o.july.Steps() {
 		if !slices.Contains(o.remarks.JulyWarned, x.Name) {
-			notes = append(notes, x.Note())
+			notes = append(notes, lists.Join(": ", x.What, x.Detail))
 		}
 	}
 	return o.table().With(append(notes, o.remarks.Notes...), o.remarks.Rejected)

@@ -14,6 +14,7 @@ import (
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/expect"
 	"mirrorsim/scenarios/internal/layout"
+	"mirrorsim/scenarios/internal/lists"
 )
 
 // view shows a run under way to waits and expectations, by the scenario's names.
@@ -274,11 +275,7 @@ func (v view) OtherLosses(e format.ReportIs) (n int64, losses []string) {
 			inForce = append(inForce, format.PerPartition(x, v)...)
 		}
 	}
-	var bounds []format.ReportIs
-	for _, x := range inForce {
-		bounds = append(bounds, x.(format.ReportIs))
-	}
-	return v.losses().OtherLosses(e, bounds)
+	return v.losses().OtherLosses(e, lists.Map(inForce, func(x format.Expectation) format.ReportIs { return x.(format.ReportIs) }))
 }
 
 // SkippedByReset returns how many unread records a group has skipped through its reset policy.
@@ -313,7 +310,7 @@ func (v view) processorActivity() (read int64, busy bool) {
 		}
 	}
 	v.World.Waits(func(n id.Node, _ string) bool {
-		busy = slices.ContainsFunc(v.Scenario.Clients, func(c format.Client) bool { return c.Kind == format.Processor && v.Node[c.Name] == n })
+		busy = v.layout.ClientIs(v.Names.Node(n), format.Processor)
 		return !busy
 	})
 	unfinished := func(x ledger.ProcessorReport) bool { return len(x.NoResult) > 0 || x.Undecided > 0 }

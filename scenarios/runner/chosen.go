@@ -1,14 +1,12 @@
 package runner
 
-import "mirrorsim/model/protocol"
+import (
+	"mirrorsim/model/protocol"
+	"mirrorsim/scenarios/internal/lists"
+)
 
 // decisionNames is computed once, because every run needs it.
-var decisionNames = func() (names []string) {
-	for _, d := range protocol.Decisions() {
-		names = append(names, d.Name)
-	}
-	return names
-}()
+var decisionNames = lists.Map(protocol.Decisions(), func(d protocol.Decision) string { return d.Name })
 
 // chosenOptions returns the Options of a run's [ledger.Topology].
 func chosenOptions(c *protocol.Config) map[string]string {

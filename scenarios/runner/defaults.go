@@ -6,6 +6,7 @@ import (
 
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/lists"
 	"mirrorsim/sim/choice"
 )
 
@@ -23,11 +24,7 @@ func (d *Design) Resolve(s *format.Scenario) (*Design, error) {
 	if d.Config != (protocol.Config{}) {
 		return nil, errors.New("the protocol configuration is incomplete: start from protocol.Revision")
 	}
-	var sets []string
-	for _, x := range d.Sets {
-		sets = append(sets, x.Name+"="+x.Token)
-	}
-	return Choose(s, d.Revision, sets)
+	return Choose(s, d.Revision, lists.Map(d.Sets, func(x Set) string { return x.Name + "=" + x.Token }))
 }
 
 // resolve validates the options and fills in the defaults that depend on the scenario.

@@ -7,6 +7,7 @@ import (
 
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/lists"
 )
 
 // DefaultRevision is the revision of a run whose scenario and command name none. It is the closest to real brokers.
@@ -70,13 +71,7 @@ func (d *Design) Set(key, token string) error {
 		return err
 	}
 	name := DecisionName(key)
-	for i := range d.Sets {
-		if d.Sets[i].Name == name {
-			d.Sets[i].Token = token
-			return nil
-		}
-	}
-	d.Sets = append(d.Sets, Set{name, token})
+	lists.FindOrAdd(&d.Sets, Set{Name: name}, func(x Set) bool { return x.Name == name }).Token = token
 	return nil
 }
 

@@ -9,6 +9,7 @@ import (
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/calls"
+	"mirrorsim/scenarios/internal/expect"
 )
 
 // Failure is an expectation that was not met, or a step that did not complete. Either Expect or Step is set.
@@ -74,11 +75,9 @@ func (f Failure) Awaited() format.Condition {
 
 // IsNoLoss reports whether f is an `expect no-loss`, with or without allowances.
 func (f Failure) IsNoLoss() bool {
-	switch f.Do().(type) {
-	case format.NoLoss, format.NoLossExcept:
-		return true
-	}
-	return false
+	e, _ := f.Do().(format.Expectation)
+	_, noLoss := expect.AsNoLoss(e)
+	return noLoss
 }
 
 // CountsLosses reports whether f is an expectation about lost or skipped records.

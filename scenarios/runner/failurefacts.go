@@ -10,6 +10,7 @@ import (
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/expect"
 )
 
 // factsOfError returns what the error of an expectation or a condition carries.
@@ -35,10 +36,9 @@ func (j *judge) factsOfUnmet(e *format.Expect, err error) Failure {
 		facts.Codes = []wire.Code{code}
 	case format.Holds:
 		facts.Found.Name = firstSymptom(j.Suite().Verdicts(), x.Property)
-	case format.NoLoss:
-		j.addFirstLoss(&facts, format.NoLossExcept{NoLoss: x})
-	case format.NoLossExcept:
-		j.addFirstLoss(&facts, x)
+	case format.NoLoss, format.NoLossExcept:
+		noLoss, _ := expect.AsNoLoss(x)
+		j.addFirstLoss(&facts, noLoss)
 	}
 	return facts
 }
@@ -56,7 +56,7 @@ func (j *judge) addFirstLoss(facts *Failure, e format.NoLossExcept) {
 	var categories []string
 	for i, b := range j.losses().Unallowed(e) {
 		if i == 0 {
-			facts.Partitions, facts.Offset, facts.Reader = []format.TP{j.nameOf(b.Cluster, b.Partition)}, b.Offset, b.Reader
+			facts.Partitions, facts.Offset, facts.Reader = []format.TP{j.layout.NameOf(b.Cluster, b.Partition)}, b.Offset, b.Reader
 		}
 		if name := b.Category.String(); !slices.Contains(categories, name) {
 			categories = append(categories, name)
@@ -100,9 +100,9 @@ func (j *judge) firstUnsettled() []format.TP {
 			continue
 		}
 		if !mirrorIsAtRest(l, c, pt.ID) {
-			return []format.TP{j.nameOf(c, pt.ID)}
+			return []format.TP{j.layout.NameOf(c, pt.ID)}
 		}
-		settled = append(settled, j.nameOf(c, pt.ID))
+		settled = append(settled, j.layout.NameOf(c, pt.ID))
 	}
 	return settled[:1]
 }

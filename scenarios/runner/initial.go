@@ -112,22 +112,15 @@ func (p *preload) register(c id.Cluster, reg *record.PartitionRecord) {
 			continue
 		}
 		if x.ISR != nil {
-			reg.ISR, reg.Eligible = p.setOf(x.ISR), p.setOf(x.ELR)
+			reg.ISR, reg.Eligible = id.SetOf(p.layout.Nodes(x.ISR...)...), id.SetOf(p.layout.Nodes(x.ELR...)...)
 		}
 		if reg.ISR == 0 && reg.Eligible != 0 {
-			reg.LastKnown = p.setOf(x.ELR[:1])
+			reg.LastKnown = id.SetOf(p.layout.Nodes(x.ELR[:1]...)...)
 		}
 		if reg.Leader, reg.LeaderEpoch = firstInSync(reg), x.LeaderEpoch; x.Leaderless {
 			reg.Leader = id.None
 		}
 	}
-}
-
-func (w *wiring) setOf(names []string) (s id.Set) {
-	for _, name := range names {
-		s = s.With(w.Node[name])
-	}
-	return s
 }
 
 // firstInSync returns the replica that leads, or that led last.

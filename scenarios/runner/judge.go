@@ -4,8 +4,11 @@ import (
 	"maps"
 	"slices"
 
+	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/calls"
 	"mirrorsim/scenarios/internal/expect"
+	"mirrorsim/scenarios/internal/lists"
 	"mirrorsim/scenarios/internal/operands"
 )
 
@@ -70,9 +73,7 @@ func (j *judge) inContext(f Failure) Failure {
 	refused := j.refusals()
 	f.Got, f.Refused = f.Actual, refused[max(len(refused)-recentRefusals, 0):]
 	f.Partitions = append(f.Partitions, operands.Of(f.Do()).Partitions...)
-	for _, x := range f.Refused {
-		f.Codes = append(f.Codes, x.Code)
-	}
+	f.Codes = append(f.Codes, lists.Map(f.Refused, func(x calls.Refusal) wire.Code { return x.Code })...)
 	return f
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"mirrorsim/model/protocol"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/lists"
 )
 
 // leaderRevision is the default revision of a run with a leader.
@@ -60,18 +61,11 @@ func ChooseWithLeader(s *format.Scenario, revision string, sets []string, l *pro
 
 // refusal returns the error for options that a leader has not declared.
 func refusal(ignored []protocol.Declared, revision string) error {
-	err := &LeaderSideError{Options: spelled(ignored)}
+	err := &LeaderSideError{Options: lists.Map(ignored, protocol.Declared.String)}
 	if slices.ContainsFunc(ignored, func(o protocol.Declared) bool { return !o.Accepted(revision) }) {
 		return fmt.Errorf("%w; docs/rules.md lists the options that it can declare", err)
 	}
 	return fmt.Errorf("%w; if it follows the option, declare that with --set %s", err, strings.Join(err.Options, " --set "))
-}
-
-func spelled(options []protocol.Declared) (list []string) {
-	for _, o := range options {
-		list = append(list, o.String())
-	}
-	return list
 }
 
 func leaderRevisions() (names []string) {
@@ -147,7 +141,7 @@ func (d *Design) builtInOnly(w *format.Wrong) (reasons []string, err error) {
 	}
 	needed := slices.Concat(broken.leaderSide(), mended.leaderSide())
 	needed = slices.DeleteFunc(needed, func(o protocol.Declared) bool { return slices.Contains(d.leaderSide(), o) })
-	reasons = slices.Compact(slices.Sorted(slices.Values(spelled(needed))))
+	reasons = slices.Compact(slices.Sorted(slices.Values(lists.Map(needed, protocol.Declared.String))))
 	if broken.Revision != leaderRevision || broken.Revision != d.Revision {
 		reasons = slices.Insert(reasons, 0, "protocol "+broken.Revision)
 	}

@@ -15,6 +15,7 @@ import (
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/point"
+	"mirrorsim/scenarios/internal/lists"
 )
 
 // Problem is one thing that a run failed by, with the group that it belongs to: failures of one group are likely to have
@@ -100,10 +101,7 @@ func (r *Result) Problems() []Problem {
 		}
 	}
 	slices.SortStableFunc(list, func(a, b Problem) int { return cmp.Compare(a.at, b.at) })
-	for _, f := range r.Failures {
-		list = append(list, f.Problem())
-	}
-	return list
+	return append(list, lists.Map(r.Failures, Failure.Problem)...)
 }
 
 // Ranked returns every failure of a finished run in the order in which `mirrorsim run` prints them. The first is the run's lead.
@@ -124,10 +122,7 @@ func (r *Result) Ranked() []Problem {
 		}
 		slices.SortStableFunc(list[first:], func(a, b Problem) int { return cmp.Compare(b.Harm, a.Harm) })
 	}
-	for _, f := range LossFirst(r.Failures) {
-		list = append(list, f.Problem())
-	}
-	return list
+	return append(list, lists.Map(LossFirst(r.Failures), Failure.Problem)...)
 }
 
 // detections returns the events at which the suite noticed the violated properties of r.
@@ -187,9 +182,7 @@ func (r *Result) trail(site property.Site, at uint64) []string {
 		if x.index > at || !r.concerns(x, site) {
 			continue
 		}
-		if role := r.role(x); !slices.Contains(trail, role) {
-			trail = append(trail, role)
-		}
+		trail = lists.AppendNew(trail, r.role(x))
 	}
 	slices.Reverse(trail)
 	return trail

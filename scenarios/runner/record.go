@@ -8,6 +8,7 @@ import (
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/lists"
 	"mirrorsim/sim/choice"
 )
 
@@ -45,10 +46,8 @@ func Baked(s *format.Scenario, d *Design, r *Result) *format.Scenario {
 	}
 	b := *s
 	if d != nil {
-		b.Revision, b.Sets, b.Leader = d.Revision, nil, d.leaderName()
-		for _, x := range d.Sets {
-			b.Sets = append(b.Sets, format.Set{Key: x.Name, Token: x.Token})
-		}
+		b.Revision, b.Leader = d.Revision, d.leaderName()
+		b.Sets = lists.Map(d.Sets, func(x Set) format.Set { return format.Set{Key: x.Name, Token: x.Token} })
 	}
 	b.Schedule = slices.Clone(r.Deviations)
 	return &b

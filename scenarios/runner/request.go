@@ -6,6 +6,7 @@ import (
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/layout"
+	"mirrorsim/scenarios/internal/lists"
 )
 
 // request is the request of an admin that an act stands for, the cluster whose admin sends it, and how many results the
@@ -112,11 +113,8 @@ func (r *performer) sourceOf(m *format.Mirror) string {
 	return m.From
 }
 
-func (r *performer) topicsOn(cluster string, names []string) (list []id.Topic) {
-	for _, name := range names {
-		list = append(list, r.topicOn(cluster, name))
-	}
-	return list
+func (r *performer) topicsOn(cluster string, names []string) []id.Topic {
+	return lists.Map(names, func(name string) id.Topic { return r.topicOn(cluster, name) })
 }
 
 func (r *performer) elect(a *format.Elect) (id.Cluster, wire.Body, int) {
@@ -133,11 +131,7 @@ func (r *performer) elect(a *format.Elect) (id.Cluster, wire.Body, int) {
 
 func (r *performer) reassign(a *format.Reassign) (id.Cluster, wire.Body, int) {
 	c, p := r.partition(a.Partition)
-	req := &wire.AlterPartitionReassignmentsRequest{Partition: p, Client: id.None}
-	for _, name := range a.To {
-		req.Replicas = append(req.Replicas, r.Node[name])
-	}
-	return c, req, 1
+	return c, &wire.AlterPartitionReassignmentsRequest{Partition: p, Replicas: r.layout.Nodes(a.To...), Client: id.None}, 1
 }
 
 // anotherTopic is what a create-topics step asks for. Only the first one for an absent topic asks for that of the statement:

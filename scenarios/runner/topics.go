@@ -1,10 +1,9 @@
 package runner
 
 import (
-	"slices"
-
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/lists"
 )
 
 // namedTopic is the topic that got a name on a cluster last.
@@ -15,11 +14,7 @@ type namedTopic struct {
 
 // topicCreated notes under which name a cluster has a topic from now on.
 func (w *watch) topicCreated(on topicOn, t id.Topic) {
-	if i := slices.IndexFunc(w.topics, func(x namedTopic) bool { return x.on == on }); i >= 0 {
-		w.topics[i].topic = t
-	} else {
-		w.topics = append(w.topics, namedTopic{on, t})
-	}
+	lists.FindOrAdd(&w.topics, namedTopic{on: on}, func(x namedTopic) bool { return x.on == on }).topic = t
 }
 
 // topicOn is the topic that the cluster has under that name, or had last: it may have been deleted, and another have come in
@@ -41,8 +36,4 @@ func (s *runState) topicOn(cluster, name string) id.Topic {
 // partition is the partition that tp names now, with its cluster.
 func (s *runState) partition(tp format.TP) (id.Cluster, id.Partition) {
 	return s.clusterOf(tp.Cluster), id.Partition{Topic: s.topicOn(tp.Cluster, tp.Topic), Index: uint16(tp.Partition)}
-}
-
-func (s *runState) nameOf(c id.Cluster, p id.Partition) format.TP {
-	return format.TP{Cluster: s.Names.Cluster(c), Topic: s.layout.TopicName(p.Topic), Partition: int(p.Index)}
 }

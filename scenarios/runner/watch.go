@@ -127,7 +127,7 @@ func (w *watch) Clone() sim.Monitor {
 		breach:  w.breach,
 		filters: w.filters,
 		clock:   w.clock.Clone(),
-		outages: w.outages.Clone(),
+		outages: w.outages,
 		readers: w.readers.Clone(),
 		settles: w.settles,
 	}

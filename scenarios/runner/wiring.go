@@ -20,6 +20,7 @@ import (
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/history"
 	"mirrorsim/scenarios/internal/layout"
+	"mirrorsim/scenarios/internal/lists"
 )
 
 // wiring is a scenario's topology as nodes of a world: what boots them, and what they are called. It is never changed once
@@ -211,10 +212,7 @@ func (w *wiring) bootNodes() {
 			Config: w.configOf(c), Settings: &w.Settings, Names: &w.Names, Number: uint8(c.Number), Unmodified: c.Unmodified}))
 	}
 	for c := range w.Scenario.Clusters {
-		var controllers []id.Node
-		for i := range w.Scenario.Clusters[c].Controllers {
-			controllers = append(controllers, w.Node[w.Scenario.Clusters[c].Controller(i)])
-		}
+		controllers := w.layout.Controllers(id.Cluster(c))
 		w.boots = append(w.boots, controller.BootQuorum(w.firstRecords(id.Cluster(c)), &w.Settings, controllers))
 		config := w.configOf(&w.Scenario.Clusters[c])
 		spec := &controller.Spec{Log: log(id.Cluster(c)), Config: config, Settings: &w.Settings,
@@ -321,10 +319,7 @@ func (w *wiring) newTopic(c id.Cluster, t *format.Topic) wire.NewTopic {
 	list := wire.NewTopic{Record: made, Configs: configRecords(t, topic)}
 	brokers := w.brokersOf(c)
 	for i := range t.Partitions {
-		var replicas []id.Node
-		for _, b := range t.Brokers(&w.Scenario.Clusters[c], i) {
-			replicas = append(replicas, brokers[b])
-		}
+		replicas := lists.Map(t.Brokers(&w.Scenario.Clusters[c], i), func(b int) id.Node { return brokers[b] })
 		list.Replicas = append(list.Replicas, replicas)
 	}
 	return list

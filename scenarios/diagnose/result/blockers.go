@@ -33,12 +33,11 @@ type Blockers struct {
 
 // Situation describes the topics that were in the way. It may be "".
 func (b Blockers) Situation() string {
-	facts := appendNew(nil, b.BelowMinISR)
-	facts = appendNew(appendNew(facts, b.Copy.Fact), b.Refusal.Fact)
+	facts := lists.AppendNew(nil, b.BelowMinISR, b.Copy.Fact, b.Refusal.Fact)
 	if b.Failed != nil {
 		facts = append(facts, b.Failed.Fact())
 	}
-	return strings.Join(facts, "; ")
+	return lists.Join("; ", facts...)
 }
 
 // FailedMirror describes the FAILED partitions that a wait depends on, and that are not retried any more.
@@ -73,10 +72,7 @@ func (m *FailedMirror) RecoverSteps() string {
 
 // Fact describes m without a claim that any step would let the wait finish.
 func (m *FailedMirror) Fact() string {
-	if len(m.Recovers) == 0 {
-		return m.State
-	}
-	return m.State + "; " + m.Remedy()
+	return lists.Join("; ", m.State, m.Remedy())
 }
 
 // Remedy says what a further attempt takes. It is "" if no recover request helps.

@@ -3,11 +3,11 @@ package result
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 
 	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/lists"
 )
 
 // cause explains a loss. The zero value says nothing.
@@ -75,7 +75,7 @@ func (b *builder) asTold(c cause) cause {
 
 // fullText returns the explanation, followed by its figures and its remedies.
 func (c cause) fullText() string {
-	return strings.Join(slices.DeleteFunc([]string{c.text, c.counts, c.remedy}, func(part string) bool { return part == "" }), " ")
+	return lists.Join(" ", c.text, c.counts, c.remedy)
 }
 
 // blame returns a cause. s is nil if no step is to blame.

@@ -3,6 +3,7 @@ package result
 import (
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
+	"mirrorsim/scenarios/internal/lists"
 	"mirrorsim/scenarios/wording"
 )
 
@@ -37,10 +38,7 @@ func (h RunHarm) String() string {
 	if h.worst == property.Hazard && !h.AffectsNoUser {
 		text = "a hazard"
 	}
-	if h.Besides != "" {
-		text += "; " + h.Besides
-	}
-	return text
+	return lists.Join("; ", text, h.Besides)
 }
 
 // harmCounts counts each kind of harm that the table shows, in words.

@@ -12,6 +12,7 @@ import (
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/layout"
 	"mirrorsim/scenarios/internal/lists"
 	"mirrorsim/scenarios/wording"
 )
@@ -67,10 +68,8 @@ func (b *builder) addProcessors() {
 
 // rulesOutSeveral reports whether the scenario ends with an expectation that allows a processor fewer inputs with several results.
 func (b *builder) rulesOutSeveral(p Processor) bool {
-	return b.timeline != nil && slices.ContainsFunc(b.scenario().Expect, func(e format.Expect) bool {
-		x, ok := e.Do.(format.ExactlyOnce)
-		return ok && x.Client == p.Name && x.Several < p.Several
-	})
+	allowsFewer := func(x format.ExactlyOnce) bool { return x.Client == p.Name && x.Several < p.Several }
+	return b.timeline != nil && layout.Expects(b.scenario(), allowsFewer)
 }
 
 // faultExplainer finds the cause of one fault of a processor.
@@ -276,7 +275,7 @@ func (q *processors) separateTopics(name string, clusters ...id.Cluster) string 
 	for _, t := range q.ledger.Topics {
 		has := func(c id.Cluster) bool { return q.names.BaseName(t.ID) == name && q.existedOn(t.ID, c, q.log.End()) }
 		if i := slices.IndexFunc(clusters, has); i >= 0 {
-			topics = appendNew(topics, q.name(clusters[i])+"/"+name)
+			topics = lists.AppendNew(topics, q.name(clusters[i])+"/"+name)
 		}
 	}
 	if len(topics) < 2 {

@@ -59,10 +59,8 @@ func New(l *ledger.Ledger, tl *timeline.Timeline) *Table {
 	t := &Table{Topics: []Topic{}, Groups: []Group{}, Losses: []Loss{}, timeline: tl}
 	b := builder{Table: t, l: l, names: l.Topology.Names}
 	if tl != nil {
-		for _, c := range t.scenario().Clients {
-			if c.Kind.HasGroup() {
-				b.group(c.Name)
-			}
+		for _, g := range tl.Run.Layout().Groups() {
+			b.group(g.Name)
 		}
 	}
 	reports := l.LossReports()
@@ -130,8 +128,10 @@ type builder struct {
 
 // pinNote adds a note that no limit hides, unless it is "".
 func (t *Table) pinNote(note string) {
-	t.Notes = appendNew(t.Notes, note)
-	t.pinned = appendNew(t.pinned, note)
+	if note != "" {
+		t.Notes = lists.AppendNew(t.Notes, note)
+		t.pinned = lists.AppendNew(t.pinned, note)
+	}
 }
 
 func (b *builder) group(name string) *Group {
@@ -201,10 +201,10 @@ func notes(names *id.Names, reports []ledger.LossReport) (lines []string) {
 		topic := names.Topic(r.Partition.Topic)
 		aborted, hanging, duplicates = aborted+len(r.Turned), hanging+len(r.Hanging), duplicates+len(r.Duplicates)
 		if r.StayedOn != ledger.NoCluster {
-			lines = appendNew(lines, "Left behind, although the mirror's pattern covers it: "+names.Cluster(r.StayedOn)+"/"+topic)
+			lines = lists.AppendNew(lines, "Left behind, although the mirror's pattern covers it: "+names.Cluster(r.StayedOn)+"/"+topic)
 		}
 		if len(r.Candidates) > 0 {
-			lines = appendNew(lines, "Production of "+topic+" is undecided, so each of its clusters must have every record")
+			lines = lists.AppendNew(lines, "Production of "+topic+" is undecided, so each of its clusters must have every record")
 		}
 		for _, c := range ledger.Categories() {
 			for _, x := range r.Records(c) {
@@ -226,13 +226,6 @@ func notes(names *id.Names, reports []ledger.LossReport) (lines []string) {
 		lines = append(lines, strings.Join(counts, " "))
 	}
 	return lines
-}
-
-func appendNew(list []string, x string) []string {
-	if x == "" || slices.Contains(list, x) {
-		return list
-	}
-	return append(list, x)
 }
 
 func records(n int) string { return ledger.Several(n, "record", "records") }

@@ -109,7 +109,7 @@ func headline(same []Loss) string {
 		}
 		on := cmp.Or(x.MissingFrom, x.Cluster)
 		byCluster[on] += x.Records
-		lacking = appendNew(lacking, on)
+		lacking = lists.AppendNew(lacking, on)
 	}
 	text := fmt.Sprintf("%s: %s of %s", same[0].label, records(total), wording.Few(same, placeOf))
 	if !slices.ContainsFunc(same, func(x Loss) bool { return x.MissingFrom != "" }) {
@@ -137,10 +137,8 @@ func (t *Table) offer(losses []Loss) string {
 // acceptance names the line that accepts some of the table's losses. Each no-loss line is checked on its own, so it passes only with the
 // allowances for the others too.
 func (t *Table) acceptance(losses []Loss) string {
-	var allowances []string
-	for _, x := range losses {
-		allowances = appendNew(allowances, x.Allowance)
-	}
+	offered := lists.Filter(losses, func(x Loss) bool { return x.Allowance != "" })
+	allowances := lists.Distinct(offered, func(x Loss) string { return x.Allowance })
 	line := "`expect no-loss except " + strings.Join(allowances, " ") + "`"
 	needsAnother := func(x Loss) bool {
 		mayBeIntended := x.Allowance != "" || x.allowed || x.expected
@@ -185,7 +183,7 @@ func Advice(t *Table) string {
 func (t *Table) UnacceptedCategories() (categories []string) {
 	for _, x := range t.Losses {
 		if !x.allowed && !x.expected {
-			categories = appendNew(categories, x.Category)
+			categories = lists.AppendNew(categories, x.Category)
 		}
 	}
 	slices.Sort(categories)

@@ -84,16 +84,13 @@ func (ls *losses) checkUncheckedLosses() {
 		ls.checkOwnOffsets()
 		return
 	}
-	losses, first := ls.run.Losses().Unchecked(ls.isCounted)
-	if len(losses) == 0 {
+	uncounted := ls.run.Losses().Rejected(ls.isCounted)
+	if len(uncounted) == 0 {
 		return
 	}
-	problem := "does not count " + losses[0]
-	if more := len(losses) - 1; more > 0 {
-		problem += fmt.Sprintf(", and %d more", more)
-	}
+	problem := "does not count " + firstAndCount(ls.run.Losses().Describe(uncounted))
 	remedy := fmt.Sprintf("write `expect no-loss except %s` to check everything else", all[i].Do.AppendText(nil))
-	ls.warn.overlooks(&all[i], plain(problem, remedy+ls.orCountAtEnd(first)))
+	ls.warn.overlooks(&all[i], plain(problem, remedy+ls.orCountAtEnd(uncounted[0])))
 }
 
 // checkOwnOffsets warns of the records that a consumer with from= has skipped, if no expectation counts them. A group that skips by

@@ -5,6 +5,7 @@ import (
 
 	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/lists"
 )
 
 // diagnosis is what a warning says about its statement.
@@ -31,18 +32,10 @@ func explained(symptom string, why result.Explanation) diagnosis {
 	return d
 }
 
-// withDetail joins the two parts of a problem.
-func withDetail(symptom, detail string) string {
-	if detail == "" {
-		return symptom
-	}
-	return symptom + ": " + detail
-}
-
 func (d diagnosis) warning(class Class, kind Kind, line int, text string) Warning {
 	return Warning{
 		Class: class, Kind: kind, Line: line, Text: text,
-		Symptom: d.symptom, Detail: d.detail, Problem: withDetail(d.symptom, d.detail), Remedy: cmp.Or(d.remedy, "no safe remedy is known"),
+		Symptom: d.symptom, Detail: d.detail, Problem: lists.Join(": ", d.symptom, d.detail), Remedy: cmp.Or(d.remedy, "no safe remedy is known"),
 		Finding: d.finding, AcceptedBy: d.acceptedBy, RuledOutBy: d.ruledOutBy,
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/lists"
 )
 
 // groups follows the members of the consumer groups through failovers.
@@ -113,11 +114,7 @@ func (g *groups) memberLeft(group id.Node, c id.Cluster) {
 }
 
 func (g *groups) endMembers(ends func(member) bool) {
-	for _, m := range g.members {
-		if m.rejoined && ends(m) {
-			g.rejoined = append(g.rejoined, m)
-		}
-	}
+	g.rejoined = append(g.rejoined, lists.Filter(g.members, func(m member) bool { return m.rejoined && ends(m) })...)
 	g.members = slices.DeleteFunc(g.members, ends)
 }
 

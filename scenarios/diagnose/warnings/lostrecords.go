@@ -28,10 +28,7 @@ func (ls *losses) checkLostRecords() {
 		return
 	}
 	losses := ls.run.Losses().Describe(unaccepted)
-	d := detailed("has lost or skipped records that no line accepts", losses[0], "remove the cause of the loss")
-	if more := len(losses) - 1; more > 0 {
-		d.detail += fmt.Sprintf(", and %d more", more)
-	}
+	d := detailed("has lost or skipped records that no line accepts", firstAndCount(losses), "remove the cause of the loss")
 	d.ruledOutBy = format.NoLoss{}
 	if line, ok := ls.run.Losses().LineThatAllowsAll(); ok {
 		d.acceptedBy = line
@@ -79,4 +76,12 @@ func (ls *losses) unacceptedOf(report *ledger.LossReport, category ledger.Catego
 		}
 	}
 	return records
+}
+
+// firstAndCount returns the first of some descriptions, and counts the others.
+func firstAndCount(losses []string) string {
+	if len(losses) == 1 {
+		return losses[0]
+	}
+	return fmt.Sprintf("%s, and %d more", losses[0], len(losses)-1)
 }

@@ -10,6 +10,7 @@ import (
 	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/expect"
+	"mirrorsim/scenarios/internal/layout"
 	"mirrorsim/scenarios/internal/lists"
 )
 
@@ -54,7 +55,7 @@ func (o *outages) mustBeWritable(topic result.Topic) bool {
 		x, noLoss := expect.AsNoLoss(e)
 		return noLoss && (x.TP == format.TP{} || o.run.Layout().Scenario.Covers(x.TP, topic.Name, x.TP.Partition))
 	}
-	return topic.Mirrored && (expects(o.run, covers) || o.isCopyOfItself(topic.Name))
+	return topic.Mirrored && (layout.Expects(o.run.Layout().Scenario, covers) || o.isCopyOfItself(topic.Name))
 }
 
 // isCopyOfItself reports whether the mirrors of a topic form a loop, so that it is read-only on each of their clusters until a stop.

@@ -2,6 +2,7 @@ package warnings
 
 import (
 	"cmp"
+	"reflect"
 	"slices"
 
 	"mirrorsim/model/wire"
@@ -9,45 +10,22 @@ import (
 	"mirrorsim/scenarios/format"
 )
 
-// stepKind tells apart the steps for which one error code needs different remedies.
-type stepKind uint8
-
-const (
-	anyStep stepKind = iota
-	mirrorRequestStep
-	describeStep
-	createMirrorStep
-	deleteMirrorStep
-	createTopicsStep
-	deleteRecordsStep
-	resetOffsetStep
+// The types of the steps for which an error code needs a remedy of its own.
+var (
+	anyStep           = reflect.TypeFor[format.Act]()
+	mirrorRequestStep = reflect.TypeFor[*format.Operate]()
+	describeStep      = reflect.TypeFor[*format.Describe]()
+	createMirrorStep  = reflect.TypeFor[*format.CreateMirror]()
+	deleteMirrorStep  = reflect.TypeFor[*format.DeleteMirror]()
+	createTopicsStep  = reflect.TypeFor[*format.CreateTopics]()
+	deleteRecordsStep = reflect.TypeFor[*format.DeleteRecords]()
+	resetOffsetStep   = reflect.TypeFor[*format.ResetOffset]()
 )
-
-// kindOfStep returns anyStep for a step that has no remedies of its own.
-func kindOfStep(a format.Act) stepKind {
-	switch a.(type) {
-	case *format.Operate:
-		return mirrorRequestStep
-	case *format.Describe:
-		return describeStep
-	case *format.CreateMirror:
-		return createMirrorStep
-	case *format.DeleteMirror:
-		return deleteMirrorStep
-	case *format.CreateTopics:
-		return createTopicsStep
-	case *format.DeleteRecords:
-		return deleteRecordsStep
-	case *format.ResetOffset, *format.ResetOffsetWithEpoch:
-		return resetOffsetStep
-	}
-	return anyStep
-}
 
 // refusedStep is a kind of step together with the error that it got.
 type refusedStep struct {
 	code wire.Code
-	kind stepKind
+	kind reflect.Type
 }
 
 // Clauses that several remedies share.
@@ -107,5 +85,8 @@ func remedyForRefusal(a format.Act, code wire.Code) string {
 	if slices.Contains(transientCodes, code) {
 		return awaitState
 	}
-	return cmp.Or(refusalRemedies[refusedStep{code, kindOfStep(a)}], refusalRemedies[refusedStep{code, anyStep}])
+	if reset, ok := a.(*format.ResetOffsetWithEpoch); ok {
+		a = &reset.ResetOffset
+	}
+	return cmp.Or(refusalRemedies[refusedStep{code, reflect.TypeOf(a)}], refusalRemedies[refusedStep{code, anyStep}])
 }

@@ -111,10 +111,9 @@ func (rp *repeats) warnOfDuplicates(x repeatsInTopic) {
 // warnOfRereading warns at the latest step that has given the group that topic on that cluster.
 func (rp *repeats) warnOfRereading(x repeatsInTopic) {
 	group := rp.run.Layout().Names.Node(x.group)
-	var offsets []timeline.GroupOffset
-	for _, at := range x.unaccepted {
-		offsets = append(offsets, timeline.GroupOffset{Group: x.group, Cluster: at.Cluster, Partition: at.Partition})
-	}
+	offsets := lists.Map(x.unaccepted, func(at repetition) timeline.GroupOffset {
+		return timeline.GroupOffset{Group: x.group, Cluster: at.Cluster, Partition: at.Partition}
+	})
 	records := ledger.Several(x.total, "record", "records")
 	d := diagnosis{
 		symptom:    fmt.Sprintf("makes %s read %s of %s/%s again", group, records, x.topic.Cluster, x.topic.Topic),

@@ -8,6 +8,7 @@ import (
 	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/calls"
+	"mirrorsim/scenarios/internal/layout"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -102,7 +103,7 @@ func (rq *requests) refusedAct(x calls.Refusal) format.Act {
 func (rq *requests) checkConsumers() {
 	for _, x := range rq.run.Calls().Assignments() {
 		expected := func(e format.ErrorIs) bool { return e.Step == x.Number && e.Code == x.Code }
-		if x.Code == wire.OK || x.Step == nil || expects(rq.run, expected) {
+		if x.Code == wire.OK || x.Step == nil || layout.Expects(rq.run.Layout().Scenario, expected) {
 			continue
 		}
 		accept := fmt.Sprintf("end the scenario with `expect error %d=%v`", x.Number, x.Code)

@@ -14,6 +14,7 @@ import (
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/expect"
 	"mirrorsim/scenarios/internal/layout"
+	"mirrorsim/scenarios/internal/lists"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -52,11 +53,7 @@ func (r *run) seeksAllHarm() bool { return r.isRunbook() || r.Layout().Scenario.
 
 // tpOf returns the name of a place in a scenario.
 func (r *run) tpOf(at place) format.TP {
-	return format.TP{
-		Cluster:   r.Layout().Names.Cluster(at.Cluster),
-		Topic:     r.Layout().TopicName(at.Partition.Topic),
-		Partition: int(at.Partition.Index),
-	}
+	return r.Layout().NameOf(at.Cluster, at.Partition)
 }
 
 func (r *run) placeOf(tp format.TP) place {
@@ -77,19 +74,16 @@ func (r *run) isProcessor(client id.Node) bool {
 func (r *run) isSkipped(e *format.Expect) bool { return e.Calm && r.Perturbed() }
 
 // excusingLines returns the `expect excused` lines that apply to this run.
-func (r *run) excusingLines() (lines []*format.Expect) {
-	all := r.Layout().Scenario.Expect
-	for i := range all {
-		if _, ok := all[i].Do.(format.Excused); ok && !r.isSkipped(&all[i]) {
-			lines = append(lines, &all[i])
-		}
-	}
-	return lines
+func (r *run) excusingLines() []format.Expect {
+	return lists.Filter(r.Layout().Scenario.Expect, func(e format.Expect) bool {
+		_, excuses := e.Do.(format.Excused)
+		return excuses && !r.isSkipped(&e)
+	})
 }
 
 // isExcused reports whether a line accepts a kind of step or harm.
 func (r *run) isExcused(name string) bool {
-	return slices.ContainsFunc(r.excusingLines(), func(e *format.Expect) bool {
+	return slices.ContainsFunc(r.excusingLines(), func(e format.Expect) bool {
 		return slices.Contains(e.Do.(format.Excused).Properties, name)
 	})
 }
@@ -99,17 +93,9 @@ func (r *run) faultRemovedData() bool {
 	return slices.ContainsFunc(r.Ledger().Parts, func(pt *ledger.Part) bool { return pt.Fault(0, anyBatch) != "" })
 }
 
-// expects reports whether the scenario has a matching expectation of type E.
-func expects[E format.Expectation](r *run, match func(E) bool) bool {
-	return slices.ContainsFunc(r.Layout().Scenario.Expect, func(e format.Expect) bool {
-		x, ok := e.Do.(E)
-		return ok && match(x)
-	})
-}
-
-// expectsOfPartition is like expects, but takes an expectation of a whole topic as one for each of its partitions.
+// expectsOfPartition is like [layout.Expects], but takes an expectation of a whole topic as one for each of its partitions.
 func expectsOfPartition[E format.Expectation](r *run, match func(E) bool) bool {
-	return expects(r, func(whole format.Expectation) bool {
+	return layout.Expects(r.Layout().Scenario, func(whole format.Expectation) bool {
 		return slices.ContainsFunc(format.PerPartition(whole, r.Checked()), func(e format.Expectation) bool {
 			x, ok := e.(E)
 			return ok && match(x)
@@ -118,7 +104,7 @@ func expectsOfPartition[E format.Expectation](r *run, match func(E) bool) bool {
 }
 
 func (r *run) expectsNoLoss() bool {
-	return expects(r, func(e format.Expectation) bool {
+	return layout.Expects(r.Layout().Scenario, func(e format.Expectation) bool {
 		_, ok := expect.AsNoLoss(e)
 		return ok
 	})

@@ -67,7 +67,7 @@ func (sc *scenario) checkExcuses(outcome *runner.Result) {
 		expected = append(expected, names...)
 		onlyProperties := !slices.ContainsFunc(names, func(name string) bool { return !slices.Contains(format.Properties(), name) })
 		if onlyProperties && !sc.run.isRunbook() && len(excused) == 0 && !sc.run.faultRemovedData() {
-			sc.warn.cannotFail(e, detailed("is unused", "no fault removed committed data",
+			sc.warn.cannotFail(&e, detailed("is unused", "no fault removed committed data",
 				"check the timing of the fault, or remove the line"))
 		}
 	}

@@ -9,7 +9,6 @@ import (
 	"github.com/dustin/go-humanize/english"
 
 	"mirrorsim/model/event"
-	"mirrorsim/model/event/typed"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
@@ -39,16 +38,10 @@ func (s *setbacks) stepTimedOut(step *format.Step) {
 
 // observe notes the steps that an event gives their first error.
 func (s *setbacks) observe(e *event.Event) {
-	switch e.Kind {
-	case event.AdminReturned, event.ProduceReturned, event.TransactionReturned, event.GroupReturned:
-		if code, _ := typed.Code(e); code != wire.OK {
-			s.noteErrors(s.run.Calls().Of(e.Node))
-		}
+	if calls.ErrorOf(e) == wire.OK {
+		return
 	}
-}
-
-func (s *setbacks) noteErrors(all []calls.Call) {
-	for _, call := range all {
+	for _, call := range s.run.Calls().Of(e.Node) {
 		known := func(x setback) bool { return x.step == call.Step }
 		if call.Step != nil && call.Code != wire.OK && !slices.ContainsFunc(s.all, known) {
 			s.all = append(s.all, setback{call.Step, false, s.run.timeline.FaultsInForce(anyFault)})

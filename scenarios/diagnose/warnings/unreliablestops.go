@@ -186,7 +186,7 @@ func (u *unreliableStops) check() {
 		warns := u.run.isRunbook() || name == format.DeadSourceStop && u.run.expectsNoLoss()
 		switch {
 		case !warns || u.run.isExcused(name):
-			u.warn.note(x.subject() + " " + withDetail(d.symptom, d.detail) + ".")
+			u.warn.note(x.subject() + " " + lists.Join(": ", d.symptom, d.detail) + ".")
 		case x.step == nil:
 			u.warn.unmodelled(name, 0, "the "+string(x.kind), d)
 		default:

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/lists"
 )
 
 // Kind is the cause of a [Warning].
@@ -96,7 +97,7 @@ func (w Warning) In(file string) string {
 		file += ": "
 	}
 	if w.Seed != nil {
-		w.Problem = withDetail(fmt.Sprint(w.Symptom, " under seed ", *w.Seed), w.Detail)
+		w.Problem = lists.Join(": ", fmt.Sprint(w.Symptom, " under seed ", *w.Seed), w.Detail)
 	}
 	if !w.Fails {
 		file += "warning: "

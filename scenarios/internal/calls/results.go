@@ -5,6 +5,8 @@ import (
 	"iter"
 	"slices"
 
+	"mirrorsim/model/event"
+	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
@@ -130,10 +132,7 @@ func (c *Call) hasFailed() bool {
 func (c *Call) unexpectedError(l *layout.Layout) wire.Code {
 	const allTopics = ""
 	expected := func(topic string) bool {
-		return slices.ContainsFunc(l.Scenario.Expect, func(e format.Expect) bool {
-			x, ok := e.Do.(format.ErrorIs)
-			return ok && x.Step == c.Number && x.Topic == topic
-		})
+		return layout.Expects(l.Scenario, func(x format.ErrorIs) bool { return x.Step == c.Number && x.Topic == topic })
 	}
 	if c.Step == nil || !c.hasFailed() || expected(allTopics) {
 		return wire.OK
@@ -147,4 +146,13 @@ func (c *Call) unexpectedError(l *layout.Layout) wire.Code {
 		}
 	}
 	return wire.OK
+}
+
+// ErrorOf returns the error with which an event ends an operation of a client or an admin. It is OK for any other event.
+func ErrorOf(e *event.Event) (code wire.Code) {
+	switch e.Kind {
+	case event.AdminReturned, event.ProduceReturned, event.TransactionReturned, event.GroupReturned:
+		code, _ = typed.Code(e)
+	}
+	return code
 }

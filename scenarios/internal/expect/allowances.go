@@ -6,6 +6,7 @@ import (
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/lists"
 )
 
 // AsNoLoss returns e with its allowances, if it is a no-loss expectation. A plain one has none.
@@ -95,7 +96,7 @@ func (k Counter) Accepted(expectations []format.Expect) map[Breach]bool {
 
 // HasAllowance reports whether an allowance of e counts b, whatever its number is.
 func (k Counter) HasAllowance(e format.NoLossExcept, b Breach) bool {
-	return len(k.matching(k.allowancesOver(nil, e.Allowances).limits, b)) > 0
+	return len(k.matching(lists.Map(e.Allowances, limitOfAllowance), b)) > 0
 }
 
 // LineThatAllowsAll returns the no-loss expectation with the least allowances that accept every breach. It has one for each category,

@@ -5,6 +5,7 @@ import (
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/lists"
 )
 
 // IsBound reports whether e is a count with <=.
@@ -43,10 +44,7 @@ func Records(report *ledger.LossReport, h format.Heading) []ledger.LostRecord {
 // category nor another bound than e covers. bounds has e and the other bounds in force, each for one partition.
 func (k Counter) OtherLosses(e format.ReportIs, bounds []format.ReportIs) (n int64, losses []string) {
 	counted := k.boundedRecords(bounds)
-	var limits []limit
-	for _, bound := range bounds {
-		limits = append(limits, limitOfCount(bound))
-	}
+	limits := lists.Map(bounds, limitOfCount)
 	coveredByOther := func(b Breach) bool {
 		return len(k.matching(limits, b)) > 0 && len(k.matching([]limit{limitOfCount(e)}, b)) == 0
 	}

@@ -9,6 +9,7 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/layout"
+	"mirrorsim/scenarios/internal/lists"
 )
 
 // Counter counts the losses of a run as they are now.
@@ -43,11 +44,7 @@ func (k Counter) Losses(e format.NoLossExcept, verdicts func() []property.Verdic
 	allowed := k.allowancesOver(reports, e.Allowances)
 	losses := allowed.exceeded()
 	for _, report := range reports {
-		for _, loss := range k.describe(&report, Without(k.breaches(&report), allowed.accepts)) {
-			if !slices.Contains(losses, loss) {
-				losses = append(losses, loss)
-			}
-		}
+		losses = lists.AppendNew(losses, k.describe(&report, Without(k.breaches(&report), allowed.accepts))...)
 	}
 	if len(losses) > 0 {
 		return losses

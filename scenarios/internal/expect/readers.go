@@ -7,6 +7,7 @@ import (
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
+	"mirrorsim/scenarios/internal/lists"
 )
 
 // This file knows which consumer groups, and which consumers with from=, have yet to show where they go on reading.
@@ -98,12 +99,7 @@ func (r *Readers) truncated(c id.Cluster, cut typed.Truncated) {
 }
 
 func (r *Readers) find(at Reader) *reader {
-	for i := range r.list {
-		if r.list[i].Reader == at {
-			return &r.list[i]
-		}
-	}
-	return nil
+	return lists.Find(r.list, func(x reader) bool { return x.Reader == at })
 }
 
 func (r *Readers) remove(matches func(Reader) bool) {

@@ -1,23 +1,10 @@
 package expect
 
 import (
-	"slices"
-
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/lists"
 )
-
-// Unchecked describes the losses that are not counted, and returns the one that the first description begins with.
-func (k Counter) Unchecked(counted func(Breach) bool) (losses []string, first Breach) {
-	for _, report := range k.Reports(format.NoLoss{}) {
-		rest := Without(k.breaches(&report), counted)
-		if len(losses) == 0 && len(rest) > 0 {
-			first = rest[0]
-		}
-		losses = append(losses, k.describe(&report, rest)...)
-	}
-	return losses, first
-}
 
 // Rejected returns the breaches of all partitions that accept rejects.
 func (k Counter) Rejected(accept func(Breach) bool) (rejected []Breach) {
@@ -27,21 +14,16 @@ func (k Counter) Rejected(accept func(Breach) bool) (rejected []Breach) {
 	return rejected
 }
 
-// Describe puts breaches into words. Those of one partition must be adjacent.
+// Describe puts breaches into words.
 func (k Counter) Describe(breaches []Breach) (losses []string) {
-	for len(breaches) > 0 {
-		p := breaches[0].Partition
-		n := slices.IndexFunc(breaches, func(b Breach) bool { return b.Partition != p })
-		if n < 0 {
-			n = len(breaches)
-		}
-		report := k.Run.Ledger().LossReport(p)
-		losses, breaches = append(losses, k.describe(&report, breaches[:n])...), breaches[n:]
+	for _, same := range lists.Group(breaches, func(a, b Breach) bool { return a.Partition == b.Partition }) {
+		report := k.Run.Ledger().LossReport(same[0].Partition)
+		losses = append(losses, k.describe(&report, same)...)
 	}
 	return losses
 }
 
-// UncheckedSkips is like Unchecked, for the records of one partition that a client has skipped.
+// UncheckedSkips describes the uncounted records of one partition that a client has skipped, and returns the first.
 func (k Counter) UncheckedSkips(counted func(Breach) bool, client string, p id.Partition) (skips []string, first Breach) {
 	report := k.Run.Ledger().LossReport(p)
 	rest := Without(k.breaches(&report), func(b Breach) bool { return b.Reader != client || counted(b) })

@@ -1,6 +1,8 @@
 package layout
 
 import (
+	"slices"
+
 	"mirrorsim/model/id"
 	"mirrorsim/model/protocol"
 	"mirrorsim/model/record"
@@ -79,4 +81,31 @@ func (l *Layout) Client(name string) *format.Client {
 func (l *Layout) ClientIs(name string, kind format.ClientKind) bool {
 	c := l.Client(name)
 	return c != nil && c.Kind == kind
+}
+
+// NameOf returns the name by which steps call a partition on a cluster.
+func (l *Layout) NameOf(c id.Cluster, p id.Partition) format.TP {
+	return format.TP{Cluster: l.Names.Cluster(c), Topic: l.TopicName(p.Topic), Partition: int(p.Index)}
+}
+
+// Expects reports whether a scenario has a matching expectation of type E.
+func Expects[E format.Expectation](s *format.Scenario, match func(E) bool) bool {
+	return slices.ContainsFunc(s.Expect, func(e format.Expect) bool {
+		x, ok := e.Do.(E)
+		return ok && match(x)
+	})
+}
+
+// Nodes returns the nodes with some names.
+func (l *Layout) Nodes(names ...string) []id.Node {
+	return lists.Map(names, func(name string) id.Node { return l.Node[name] })
+}
+
+// Controllers returns the controllers of a cluster.
+func (l *Layout) Controllers(c id.Cluster) (list []id.Node) {
+	cluster := &l.Scenario.Clusters[c]
+	for i := range cluster.Controllers {
+		list = append(list, l.Node[cluster.Controller(i)])
+	}
+	return list
 }

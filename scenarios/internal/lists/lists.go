@@ -1,6 +1,9 @@
 package lists
 
-import "slices"
+import (
+	"slices"
+	"strings"
+)
 
 // Map returns the result of f for each item.
 func Map[T, U any](items []T, f func(T) U) (results []U) {
@@ -57,4 +60,9 @@ func FindOrAdd[T any](list *[]T, item T, match func(T) bool) *T {
 	}
 	*list = append(*list, item)
 	return &(*list)[len(*list)-1]
+}
+
+// Join is like [strings.Join], but leaves out the empty parts.
+func Join(separator string, parts ...string) string {
+	return strings.Join(Filter(parts, func(part string) bool { return part != "" }), separator)
 }

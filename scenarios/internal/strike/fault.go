@@ -9,6 +9,7 @@ import (
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/lists"
 	"mirrorsim/scenarios/internal/measure"
 	"mirrorsim/sim"
 )
@@ -79,8 +80,8 @@ func (r injector) fell(k faults.Kind, at ...faults.Resolved) {
 	var nodes []id.Node
 	for _, x := range at {
 		for _, n := range []id.Node{x.Node, x.Peer} {
-			if n != id.None && !slices.Contains(nodes, n) && (r.Sim().Node(n) != nil || k == faults.Heal) {
-				nodes = append(nodes, n)
+			if n != id.None && (r.Sim().Node(n) != nil || k == faults.Heal) {
+				nodes = lists.AppendNew(nodes, n)
 			}
 		}
 	}
@@ -172,10 +173,7 @@ func (r injector) resolveMove(f faults.Fault) []faults.Resolved {
 		at.Peer = r.Layout().Node[f.To]
 		return []faults.Resolved{at}
 	}
-	var list []id.Node
-	for i := range x.Controllers {
-		list = append(list, r.Layout().Node[x.Controller(i)])
-	}
+	list := r.Layout().Controllers(c)
 	active := slices.Index(list, r.Ledger().Controller(c))
 	for i := 1; i < len(list); i++ {
 		if at.Peer = list[(active+i)%len(list)]; r.Sim().Node(at.Peer) != nil {

@@ -8,12 +8,10 @@ import (
 )
 
 // Outages says which nodes the scenario's own steps keep down, so that no other fault's end restarts them. The zero value has none.
+// A copy of the value is independent.
 type Outages struct {
 	byNode [id.None]downReason
 }
-
-// Clone returns an independent copy.
-func (o *Outages) Clone() Outages { return *o }
 
 // AppendState appends the nodes that are kept down, and why.
 func (o *Outages) AppendState(dst []byte) []byte {

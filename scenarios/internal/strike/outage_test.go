@@ -79,7 +79,7 @@ func TestABackgroundFaultRestartsNoNodeThatAStepKeepsDown(t *testing.T) {
 
 func TestACloneOfOutagesIsIndependent(t *testing.T) {
 	r := injector{&oneCluster{}}
-	clone := r.Outages().Clone()
+	clone := *r.Outages()
 	begin(r, fault(faults.Crash, "a0"))
 	if slices.Equal(clone.AppendState(nil), r.Outages().AppendState(nil)) {
 		t.Error("the clone has the fingerprint of the changed original")

@@ -40,14 +40,6 @@ type Step struct {
 	Detail string // where, and what happens on the prototype; "" if What says that too
 }
 
-// Note returns the note that the result table has on such steps.
-func (s Step) Note() string {
-	if s.Detail == "" {
-		return s.What
-	}
-	return s.What + ": " + s.Detail
-}
-
 // Watcher finds such steps in one run.
 type Watcher struct {
 	timeline    *timeline.Timeline

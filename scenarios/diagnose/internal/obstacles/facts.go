@@ -58,12 +58,7 @@ func (t *Topic) predicate(goal Goal) string {
 	if t.desired != record.WantNone && goal.Desired() == t.desired && t.isSettled() && goal != Recover {
 		text = "already " + text
 	}
-	for _, clause := range []string{t.omissionClause(goal), t.otherCopyClause(), t.sourceClause(), t.requestClause(goal)} {
-		if clause != "" {
-			text += ", and " + clause
-		}
-	}
-	return text
+	return lists.Join(", and ", text, t.omissionClause(goal), t.otherCopyClause(), t.sourceClause(), t.requestClause(goal))
 }
 
 // stateClause gives the state, the mirror and the line.

@@ -77,8 +77,7 @@ func (ss *sources) electionFor(pt *ledger.Part, standby, source id.Cluster) *for
 			}
 			copies := ss.answers(leader, asker) && !ss.timesOut(asker, leader) && !ss.timeline.Faults.IsCorrupt(leader, pt.ID)
 			if copies && pt.In[c].ISR.Has(n) && ss.runs(n) && ss.hasController(c, n) {
-				tp := format.TP{Cluster: layout.Names.Cluster(c), Topic: layout.TopicName(pt.ID.Topic), Partition: int(pt.ID.Index)}
-				return &format.Elect{Partition: tp, To: layout.Names.Node(n)}
+				return &format.Elect{Partition: layout.NameOf(c, pt.ID), To: layout.Names.Node(n)}
 			}
 		}
 	}

@@ -192,12 +192,7 @@ func callOf(all []calls.Call, op uint32) *calls.Call {
 
 // noteTimeouts records the result of BelowMinISR for the steps that an event gives their first timeout.
 func (rs *refusals) noteTimeouts(e *event.Event) {
-	switch e.Kind {
-	case event.AdminReturned, event.ProduceReturned, event.TransactionReturned, event.GroupReturned:
-	default:
-		return
-	}
-	if code, _ := typed.Code(e); code != wire.RequestTimedOut {
+	if calls.ErrorOf(e) != wire.RequestTimedOut {
 		return
 	}
 	for _, call := range rs.run.Calls().Of(e.Node) {

@@ -7,6 +7,7 @@ import (
 	"mirrorsim/checkers/outage"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/diagnose/internal/timeline"
+	"mirrorsim/scenarios/internal/lists"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -68,12 +69,7 @@ func (ss *sources) hasCandidate(pt *ledger.Part, source id.Cluster, asker id.Nod
 func (ss *sources) hasController(c id.Cluster, broker id.Node) bool {
 	layout := ss.run.Layout()
 	cluster := &layout.Scenario.Clusters[c]
-	var voters []id.Node
-	for i := range cluster.Controllers {
-		if controller := layout.Node[cluster.Controller(i)]; ss.answers(layout.Node[cluster.Log()], controller) {
-			voters = append(voters, controller)
-		}
-	}
+	voters := lists.Filter(layout.Controllers(c), func(controller id.Node) bool { return ss.answers(layout.Node[cluster.Log()], controller) })
 	return slices.ContainsFunc(voters, func(controller id.Node) bool {
 		supports := func(voter id.Node) bool { return voter != controller && ss.run.World().Supports(voter, controller) }
 		return ss.answers(controller, broker) && (cluster.Controllers <= 2 || slices.ContainsFunc(voters, supports))

@@ -11,6 +11,7 @@ import (
 	"mirrorsim/scenarios/diagnose/internal/timeline"
 	"mirrorsim/scenarios/diagnose/result"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/layout"
 	"mirrorsim/scenarios/internal/lists"
 	"mirrorsim/scenarios/internal/operands"
 	"mirrorsim/scenarios/runner"
@@ -167,18 +168,14 @@ func (w *waits) failedMirror(copies []awaitedCopy) *result.FailedMirror {
 // lastRequestRefused reports whether the latest mirror request for a topic was refused for its state, against the scenario's
 // expectations.
 func (w *waits) lastRequestRefused(on timeline.TopicOn) bool {
-	layout := w.run.Layout()
-	for _, call := range slices.Backward(w.run.Calls().Of(layout.Admin[on.Cluster])) {
+	for _, call := range slices.Backward(w.run.Calls().Of(w.run.Layout().Admin[on.Cluster])) {
 		i := slices.IndexFunc(call.Topics, func(x wire.TopicResult) bool { return x.Topic == on.Topic })
 		if i < 0 || call.Step == nil {
 			continue
 		}
 		if _, ofMirror := call.Step.Do.(*format.Operate); ofMirror {
-			expected := func(e format.Expect) bool {
-				x, ok := e.Do.(format.ErrorIs)
-				return ok && x.Step == call.Number && x.Code == wire.InvalidClusterMirrorState
-			}
-			return call.Topics[i].Code == wire.InvalidClusterMirrorState && !slices.ContainsFunc(layout.Scenario.Expect, expected)
+			expected := func(x format.ErrorIs) bool { return x.Step == call.Number && x.Code == wire.InvalidClusterMirrorState }
+			return call.Topics[i].Code == wire.InvalidClusterMirrorState && !layout.Expects(w.run.Layout().Scenario, expected)
 		}
 	}
 	return false

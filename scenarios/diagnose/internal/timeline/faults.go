@@ -9,6 +9,7 @@ import (
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/lists"
 	"mirrorsim/scenarios/internal/strike"
 	"mirrorsim/scenarios/runner"
 )
@@ -71,11 +72,7 @@ func (f *Faults) IsCorrupt(broker id.Node, p id.Partition) bool {
 }
 
 // FaultsInForce returns the steps whose faults are in force now and match.
-func (t *Timeline) FaultsInForce(match func(*strike.Use) bool) (steps []*format.Step) {
-	for _, u := range t.Faults.Uses {
-		if u.InForce(t.Run) && match(u.Use) && !slices.Contains(steps, u.Step) {
-			steps = append(steps, u.Step)
-		}
-	}
-	return steps
+func (t *Timeline) FaultsInForce(match func(*strike.Use) bool) []*format.Step {
+	inForce := lists.Filter(t.Faults.Uses, func(u FaultUse) bool { return u.InForce(t.Run) && match(u.Use) })
+	return lists.Distinct(inForce, func(u FaultUse) *format.Step { return u.Step })
 }

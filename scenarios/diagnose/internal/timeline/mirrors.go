@@ -9,6 +9,7 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/model/wire"
+	"mirrorsim/scenarios/internal/lists"
 	"mirrorsim/scenarios/runner"
 )
 
@@ -82,7 +83,7 @@ func (ms *Mirrors) noteIntent(l *ledger.Ledger, e *event.Event, x typed.IntentCh
 		change.cutOff = change.cutOff || cutSince(l, l.Seek(p), c, change.Source) != forever
 	}
 	if x.Desired == record.WantStopped {
-		change.Unsynced = ms.unsyncedGroups(l, c, x.Mirror)
+		change.Unsynced = ms.unsyncedGroups(c, x.Mirror)
 	}
 	if x.Desired == record.WantMirroring {
 		change.divergence = ms.noteDivergence(l, c, x.Topic, x.Mirror)
@@ -94,16 +95,12 @@ func (ms *Mirrors) noteIntent(l *ledger.Ledger, e *event.Event, x typed.IntentCh
 }
 
 // unsyncedGroups returns the groups that the filters of a mirror leave out. The topics of one step share the answer.
-func (ms *Mirrors) unsyncedGroups(l *ledger.Ledger, c id.Cluster, m id.Mirror) []id.Node {
+func (ms *Mirrors) unsyncedGroups(c id.Cluster, m id.Mirror) []id.Node {
 	if x := &ms.lastFilter; x.Step == len(ms.log.Steps) && x.cluster == c && x.mirror == m {
 		return x.unsynced
 	}
-	var unsynced []id.Node
-	for _, client := range ms.run.Layout().Scenario.Clients {
-		if n := id.Node(slices.Index(l.Topology.Names.Nodes, client.Name)); client.Kind.HasGroup() && !ms.run.SyncsGroup(c, m, n) {
-			unsynced = append(unsynced, n)
-		}
-	}
+	groups := lists.Map(ms.run.Layout().Groups(), func(g record.Group) id.Node { return g.Client })
+	unsynced := slices.DeleteFunc(groups, func(n id.Node) bool { return ms.run.SyncsGroup(c, m, n) })
 	ms.lastFilter = filterResult{len(ms.log.Steps), c, m, unsynced}
 	return unsynced
 }

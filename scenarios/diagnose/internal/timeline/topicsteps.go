@@ -6,6 +6,7 @@ import (
 	"mirrorsim/model/id"
 	"mirrorsim/model/wire"
 	"mirrorsim/scenarios/format"
+	"mirrorsim/scenarios/internal/layout"
 	"mirrorsim/scenarios/internal/lists"
 )
 
@@ -67,9 +68,8 @@ func (ts *TopicSteps) FailedStop(c id.Cluster, after, before Moment) *Step {
 
 // expectsError reports whether the scenario expects the error with which a step has failed, as a whole or for the topic.
 func (ts *TopicSteps) expectsError(s *Step) bool {
-	return slices.ContainsFunc(ts.scenario.Expect, func(e format.Expect) bool {
-		x, ok := e.Do.(format.ErrorIs)
-		return ok && x.Step == s.Number && x.Code == ts.FailureOf(s) && (x.Topic == "" || x.Topic == ts.topic)
+	return layout.Expects(ts.scenario, func(x format.ErrorIs) bool {
+		return x.Step == s.Number && x.Code == ts.FailureOf(s) && (x.Topic == "" || x.Topic == ts.topic)
 	})
 }
 

@@ -5,6 +5,7 @@ import (
 
 	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
+	"mirrorsim/scenarios/internal/lists"
 	"mirrorsim/scenarios/internal/narrate"
 	"mirrorsim/scenarios/wording"
 )
@@ -66,9 +67,7 @@ func (r phase) acquittals(waits blamedWaits) (lines []string) {
 	for _, p := range waits {
 		line := "the fault of " + wording.And(teller.Brokers(p.Blamed)) + " was not the cause, because " +
 			l.Where(l.Seek(p.Partition), p.Cluster) + " still waited after the liveness phase had healed it"
-		if !slices.Contains(lines, line) {
-			lines = append(lines, line)
-		}
+		lines = lists.AppendNew(lines, line)
 	}
 	return lines
 }

@@ -120,13 +120,12 @@ func (s switchover) partitions(c id.Cluster) []format.TP { return firstPartition
 
 // firstPartitions returns the first partitions of a topic on cluster c, if its name there still stands for it.
 func firstPartitions(run layout.Run, topic id.Topic, c id.Cluster) (list []format.TP) {
-	layout := run.Layout()
 	for index := range mostPartitions {
 		p := id.Partition{Topic: topic, Index: uint16(index)}
 		if pt := run.Ledger().Seek(p); pt == nil || !pt.In[c].Registered {
 			break
 		}
-		tp := format.TP{Cluster: layout.Names.Cluster(c), Topic: layout.TopicName(topic), Partition: index}
+		tp := run.Layout().NameOf(c, p)
 		if _, named := run.Partition(tp); named == p {
 			list = append(list, tp)
 		}

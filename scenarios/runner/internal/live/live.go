@@ -123,13 +123,12 @@ func (r phase) awaitEvent(limit id.Duration) {
 }
 
 // core is the brokers that the step names.
-func (r phase) core(a *format.Live) id.Set {
-	var core id.Set
-	for _, name := range a.Core {
-		core = core.With(r.Layout().Node[name])
+func (r phase) core(a *format.Live) (core id.Set) {
+	if len(a.Core) > 0 {
+		return id.SetOf(r.Layout().Nodes(a.Core...)...)
 	}
-	for n := 0; n < r.Layout().Brokers && len(a.Core) == 0; n++ {
-		core = core.With(id.Node(n))
+	for n := range id.Node(r.Layout().Brokers) {
+		core = core.With(n)
 	}
 	return core
 }
