@@ -1,2 +1,2 @@
-// Package lists has the operations on slices that package slices lacks. None changes the elements of its argument.
+// Package lists has the operations on slices that package slices lacks.
 package lists
