@@ -192,9 +192,7 @@ func (s Set) Fingerprint() (sum uint64) {
 	for _, o := range s {
 		if o.Active {
 			link := event.Mix(^uint64(0), uint64(o.From)<<32|uint64(o.To))
-			if o.Kind == Corrupt {
-				link = event.Mix(event.Mix(link, uint64(o.Batch.Partition.Topic)<<16|uint64(o.Batch.Partition.Index)), uint64(o.Batch.Base))
-			}
+			link = event.Mix(event.Mix(link, uint64(o.Batch.Partition.Word())), uint64(o.Batch.Base))
 			sum += event.Mix(link, uint64(o.Kind)<<16|uint64(o.Hindrance)<<1|id.Bit64(o.Drops))
 		}
 	}

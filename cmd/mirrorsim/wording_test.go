@@ -23,7 +23,7 @@ var sentenceSites = []struct{ file, function, scrambling string }{
 		"v.Sentence, v.Facts = scramble(v.Sentence), [2]string{scramble(v.Facts[0]), scramble(v.Facts[1])}"},
 	{"checkers/linearize/crosscheck.go", "Finish",
 		"defer func() { for i := range c.anomaly { c.anomaly[i].Sentence = scramble(c.anomaly[i].Sentence) } }()"},
-	{"scenarios/runner/run.go", "fail", "got = scramble(got)"},
+	{"scenarios/runner/judge.go", "inContext", "f.Actual = scramble(f.Actual)"},
 	{"scenarios/diagnose/result/blockers.go", "Situation",
 		"b.Copy.Fact, b.Refusal.Fact, b.BelowMinISR = scramble(b.Copy.Fact), scramble(b.Refusal.Fact), scramble(b.BelowMinISR)"},
 }

@@ -45,10 +45,10 @@ var fieldRules = []rule{
 		Topic.DesiredAt partitionCount.Since partitionCount.Asked topicConfig.Since topicConfig.Asked
 		ACLBinding.Since ACLBinding.Asked passes.Recent retry.since retry.undisturbed sides.since sides.total txn.at
 		ClusterPart.timeouts Entry.appendedAt Shadow.truncatedAt Write.Timestamp Event.At proposal.at Origin.At
-		Outage.delay Outage.settled Outage.dropped noOpenTransaction.at attempt.silentSince busySecond.second halt.trouble sight.at
+		Outage.Since Outage.delay Outage.settled Outage.dropped noOpenTransaction.at attempt.silentSince busySecond.second halt.trouble sight.at
 		rejection.since awaitedOffset.since mirrorRun.at mirrorRun.known staleWrite.at departureFromFailed.at`},
 	{omitted, "an event index: worlds that differ only in indexes are merged by design", `
-		Ledger.index GroupReads.began noOpenTransaction.began
+		Ledger.index Outage.Began GroupReads.began noOpenTransaction.began
 		Topic.DesiredBy partitionCount.Index topicConfig.Index ACLBinding.Index PastCommit.Index Op.Called Ack.Index client.ended txn.Index
 		ClusterPart.ExcusedAt ClusterPart.Began ClusterPart.eraIndex ClusterPart.EndedBy stop.stepped Removal.earlier.Index
 		Failover.began Write.Appended owedRecord.Committed drop.Index row.detected Event.Index Origin.Event
