@@ -72,7 +72,7 @@ var kindRows = [kinds]kindRow{
 		name:  "heal",
 		falls: onLinks,
 		lasts: atOnce,
-		doc:   "restarts a node or crashed cluster, and clears its faults or a link's",
+		doc:   "restarts a node or crashed cluster, and clears its faults or a link's; a corrupt batch stays",
 	},
 	Pause:           {name: "pause", doc: "freezes a node, as a GC pause does; its inputs queue up"},
 	Slow:            {name: "slow", by: true, doc: "delays a node's messages and timers by `by=`"},

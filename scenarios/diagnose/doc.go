@@ -29,5 +29,6 @@
 //  5. [Observer.Diagnose] sets Fails on that warning, because it is harm in a runbook, and so the verdict is that the run has failed.
 //     [Diagnosis.Table] returns the table with the remarks applied.
 //
-// Package report prints the table and the warning.
+// Package problems then lists the loss with its cause and its line. It leaves out the warning, which says the same. Package report prints
+// that list and the table.
 package diagnose

@@ -7,6 +7,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"mirrorsim/scenarios/diagnose"
+	"mirrorsim/scenarios/diagnose/warnings"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/runner"
 )
@@ -35,6 +36,7 @@ func TestReportAndStateViewAgreeOnTheCorruptionsInForce(t *testing.T) {
 		"the broker restarts":       {"fault shutdown east1 for 5s", true},
 		"another batch is repaired": {"fault corrupt east/orders-0 offset=6 for 2s", true},
 		"another disk is replaced":  {"fault empty-disk east1 for 1s", true},
+		"a timed fault repairs it":  {"fault corrupt east/orders-0 offset=4 for 2s", false},
 		"its disk is replaced":      {"fault empty-disk east0 for 1s", false},
 		"its batch is deleted":      {"delete-records east/orders-0 before=8", false},
 	} {
@@ -54,6 +56,11 @@ func TestReportAndStateViewAgreeOnTheCorruptionsInForce(t *testing.T) {
 			}
 			if err := inspection.Finish(d.Result); err != nil {
 				t.Fatal(err)
+			}
+			for _, w := range d.Warnings {
+				if w.Kind == warnings.FaultUnused {
+					t.Errorf("every fault has had an effect, but: %s", w.In("x.scn"))
+				}
 			}
 			var notes, states []string
 			if c.inForce {

@@ -50,13 +50,12 @@ func (r injector) fall(f faults.Fault, background bool, use *Use) bool {
 	if !background {
 		r.beginOutage(f, at)
 	}
-	_, first, _ := r.Sim().Count()
 	if err := f.Apply(r.Sim(), at...); err != nil {
 		panic("scenarios: the format let a fault pass that cannot be: " + err.Error())
 	}
 	own := r.Sim()
 	if use != nil {
-		use.begin(f, at, r, first)
+		use.begin(f, at, r)
 	}
 	if f.For > 0 {
 		r.After(f.For, f.Kind, at[0].Node, func(later Run) {

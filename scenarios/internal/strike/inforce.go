@@ -26,8 +26,8 @@ var hindrances = map[faults.Kind]event.Hindrance{
 	faults.DiskError: event.DiskBroken,
 }
 
-// effectsOf returns the effects that f, which has just been applied, has on its targets. Its events began with number first.
-func effectsOf(f faults.Fault, targets []faults.Resolved, r layout.Reader, first uint64) (all []effect) {
+// effectsOf returns the effects that f, which has just been applied, has on its targets.
+func effectsOf(f faults.Fault, targets []faults.Resolved, r layout.Reader) (all []effect) {
 	for _, at := range targets {
 		on := outage.Target{From: at.Node, To: at.Node}
 		hindrance, hinders := hindrances[f.Kind]
@@ -38,11 +38,10 @@ func effectsOf(f faults.Fault, targets []faults.Resolved, r layout.Reader, first
 		case hinders:
 			on.Kind, on.Hindrance = outage.Hindered, hindrance
 			all = append(all, effect{Target: on, delay: id.Duration(f.Amount)})
-		case f.Kind == faults.Corrupt: // only its event says which batch has the offset
-			for _, o := range r.Ledger().Outages {
-				if o.Kind == outage.Corrupt && o.Began >= first {
-					all = append(all, effect{Target: o.Target})
-				}
+		case f.Kind == faults.Corrupt:
+			if log := r.Ledger().Log(at.Node, at.Partition); log != nil && log.At(f.Amount) != nil {
+				on.Kind, on.Batch = outage.Corrupt, outage.Batch{Partition: at.Partition, Base: log.At(f.Amount).Batch.Base}
+				all = append(all, effect{Target: on})
 			}
 		case f.Kind == faults.Cut || f.Kind == faults.Isolate:
 			all = append(all, onLinks(effect{cuts: true}, at, r.World())...)
@@ -140,9 +139,9 @@ func (u *Use) SlowsNode(n id.Node) bool {
 	return slices.ContainsFunc(u.effects, func(x effect) bool { return x.Kind == outage.Hindered && x.From == n && x.delay > 0 })
 }
 
-// begin records the effects of a fault that has just been applied to its targets. Its events began with number first.
-func (u *Use) begin(f faults.Fault, targets []faults.Resolved, r layout.Reader, first uint64) {
-	u.effects = effectsOf(f, targets, r, first)
+// begin records the effects of a fault that has just been applied to its targets.
+func (u *Use) begin(f faults.Fault, targets []faults.Resolved, r layout.Reader) {
+	u.effects = effectsOf(f, targets, r)
 	if catchesAll := f.Kind == faults.Stale || f.Kind.OfMessages() && f.Nth == 0; catchesAll {
 		for newest := range r.World().Catches {
 			u.catch = &newest

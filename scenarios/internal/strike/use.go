@@ -60,8 +60,10 @@ func (u *Use) noteEffect(r injector, f faults.Fault, reported bool) {
 		admin := l.Admin[c]
 		request := len(r.Calls().Of(admin)) - 1
 		u.Hit, u.Refusal = true, func() wire.Code { return r.Calls().Of(admin)[request].Code }
-	case f.Kind.Downs() || f.Kind == faults.Corrupt:
-		u.Hit = reported || r.outlastsItsCluster(f) // the node may be down, or the offset missing
+	case f.Kind.Downs():
+		u.Hit = reported || r.outlastsItsCluster(f) // the node may be down
+	case f.Kind == faults.Corrupt:
+		u.Hit = reported || f.For > 0 && len(u.effects) > 0 // the end of a timed one repairs a batch that was corrupt already
 	case f.Kind == faults.Heal && r.wholeCluster(f):
 		keptDown := func(name string) bool { return r.Outages().byNode[l.Node[name]] != noOutage }
 		isolates := func(a *format.Fault) bool { return a.Plan.Fault.Kind == faults.Isolate }
