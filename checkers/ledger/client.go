@@ -232,7 +232,6 @@ func (l *Ledger) foldProduceSent(attempt typed.ProduceSent) {
 	pt := l.Part(attempt.Partition)
 	cp := pt.In[attempt.Cluster]
 	i := cp.find(attempt.Op)
-	l.Was.Op.Stored = [len(l.Was.Op.Stored)]*record.Batch{}
 	if i < 0 {
 		return
 	}
@@ -317,9 +316,6 @@ func (l *Ledger) foldConsumerRead(consumer id.Node, read typed.ConsumerRead) {
 	r := l.client(consumer).read(pt.Slot, read.Cluster)
 	l.Was.Next = r.next
 	l.Was.High, l.Was.Stable = r.high, r.stable
-	l.Was.Judgeable, l.Was.Isolated = false, false
-	l.Was.Digest = 0
-	l.Was.Resumed = resumed{}
 	r.next = read.To
 	r.committed = read.ReadCommitted
 	if int(read.Broker) >= len(pt.Replicas) || pt.Replicas[read.Broker] == nil {

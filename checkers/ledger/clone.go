@@ -26,7 +26,7 @@ func (l *Ledger) Clone() *Ledger {
 	for i := range l.apps {
 		c.apps = append(c.apps, l.apps[i].Clone())
 	}
-	c.Cut, c.Missing, c.Transitions = nil, nil, nil
+	c.Change = Change{}
 	c.Report.Epochs, c.Report.Producers = slices.Clone(l.Report.Epochs), slices.Clone(l.Report.Producers)
 	c.Report.orphans = slices.Clone(l.Report.orphans)
 	c.Parts = make([]*Part, len(l.Parts))

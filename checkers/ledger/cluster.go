@@ -52,7 +52,7 @@ type ClusterPart struct {
 	moved        uint64        // the event at which the state last changed
 	Described    []Description // newest last
 	Heard        Heard
-	Probe        probe
+	Probe        SourceResponse
 	Halted       bool  // the mirror fetcher was removed, and not started again
 	refused      bool  // the state write that was called last was answered with an error
 	Ignored      uint8 // divergences heard since then
@@ -124,8 +124,8 @@ type Heard struct {
 	Known       bool
 }
 
-// probe is the last answer that a source leader gave to this partition's mirror fetcher.
-type probe struct {
+// SourceResponse is the last answer that a source leader gave to this partition's mirror fetcher.
+type SourceResponse struct {
 	Source    id.Node
 	Version   uint64 // of the source's log when it answered
 	Cuts      uint64 // how often the source's log had been cut then
@@ -137,7 +137,7 @@ type probe struct {
 
 func newClusterPart() *ClusterPart {
 	return &ClusterPart{Leader: id.None, LeaderEpoch: -1, Leaving: -1, ExcusedBelow: -1, eraMax: -1, Ended: -1, departed: -1,
-		Heard: Heard{Node: id.None}, Probe: probe{Source: id.None}, position: unknownPosition, holder: holder{node: id.None, epoch: -1}}
+		Heard: Heard{Node: id.None}, Probe: SourceResponse{Source: id.None}, position: unknownPosition, holder: holder{node: id.None, epoch: -1}}
 }
 
 // Incarnation changes whenever the topic is deleted on this cluster.

@@ -82,7 +82,6 @@ func (l *Ledger) foldOffsetCommitted(coordinator id.Node, commit typed.OffsetCom
 	late := x.Last != nil && x.Last.Version >= commit.StoredEnd && isDeposedGroupCoordinator(l, coordinator)
 	deleted := l.ReadsOfGroup(commit.Group, slot).delivery.VersionCommitted(c, commit.StoredEnd)
 	x.remember(commit, index)
-	l.Was.Resumed = resumed{}
 	if !reloaded && !late && !deleted && commit.Origin == record.CommitMember && !commit.Tombstone {
 		l.foldMemberCommitted(c, commit)
 	}

@@ -49,17 +49,16 @@ func (s *Shadow) nextFrom(offset int64) int64 {
 // cannot copy.
 func (l *Ledger) ThinnedFor(o *Shadow) bool {
 	lacks := func(g Entry) bool { return o == nil || l.Topology.MirroredAt(o, g.Batch) == nil }
-	return l.thinned && (l.cleaned > l.Was.End || l.endedInGap || slices.ContainsFunc(l.Cut, lacks))
+	return l.cutInGap && (l.cleanedTo > l.Was.End || l.endedInGap || slices.ContainsFunc(l.Cut, lacks))
 }
 
 // Refills reports whether e is a truncation below the log start offset, or down to a compaction gap, to copy what is missing there.
 func (l *Ledger) Refills(e *event.Event) bool {
-	return e.Kind == event.Truncated && (typed.AsTruncated(e).LogEnd < l.startBefore || l.thinned)
+	return e.Kind == event.Truncated && (typed.AsTruncated(e).LogEnd < l.startBefore || l.cutInGap)
 }
 
 // foldCompacted records what a cleaner has left of a batch. The durability checker verifies each removed record.
 func (l *Ledger) foldCompacted(pt *Part, c id.Cluster, s *Shadow, compacted typed.Compacted) {
-	l.Cut = nil
 	if x := s.At(compacted.BaseOffset); x != nil {
 		l.Cut = []Entry{*x}
 	}

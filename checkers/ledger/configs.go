@@ -8,8 +8,8 @@ import (
 	"mirrorsim/model/record"
 )
 
-// topicConfig is a dynamic config of a topic on a cluster, as its metadata log has it.
-type topicConfig struct {
+// TopicConfig is a dynamic config of a topic on a cluster, as its metadata log has it.
+type TopicConfig struct {
 	Set    bool
 	Number int64       // the value, as record.ConfigValue has it
 	Since  id.Duration // when it was set or deleted last
@@ -24,10 +24,10 @@ type topicConfig struct {
 	ofSource retention.Config
 }
 
-func (x topicConfig) value() retention.Config { return retention.Config{Set: x.Set, Number: x.Number} }
+func (x TopicConfig) value() retention.Config { return retention.Config{Set: x.Set, Number: x.Number} }
 
 // intended returns the value that the operator takes the config to have.
-func (x topicConfig) intended() retention.Config {
+func (x TopicConfig) intended() retention.Config {
 	if x.missed {
 		return x.ofSource
 	}
@@ -35,10 +35,10 @@ func (x topicConfig) intended() retention.Config {
 }
 
 // byUser reports whether the last change was made by a user, and not by a mirror.
-func (x topicConfig) byUser() bool { return x.Index > 0 && x.Asked == x.Since }
+func (x TopicConfig) byUser() bool { return x.Index > 0 && x.Asked == x.Since }
 
 // topicConfigs are those of a topic on one cluster, by key, up to the highest key that was ever set.
-type topicConfigs []topicConfig
+type topicConfigs []TopicConfig
 
 // foldConfig records that a config of a topic was set or deleted on cluster c, and leaves the previous one in Was.
 func (l *Ledger) foldConfig(e *event.Event, c id.Cluster) {
@@ -46,7 +46,7 @@ func (l *Ledger) foldConfig(e *event.Event, c id.Cluster) {
 	t := l.topicToChange(l.TopicIndex(change.Topic))
 	config := t.configToChange(c, change.Config)
 	l.Was.Config = *config
-	*config = topicConfig{Set: change.Set, Number: change.Value, Since: e.At, Index: e.Index, Asked: config.Asked}
+	*config = TopicConfig{Set: change.Set, Number: change.Value, Since: e.At, Index: e.Index, Asked: config.Asked}
 	if byUser := change.ByMirror == 0; byUser {
 		config.Asked = e.At
 	}
@@ -63,7 +63,7 @@ func (l *Ledger) foldConfig(e *event.Event, c id.Cluster) {
 }
 
 // configToChange returns the entry of a config on cluster c. Clones share the list of configs, so it is replaced.
-func (t *Topic) configToChange(c id.Cluster, k record.ConfigKey) *topicConfig {
+func (t *Topic) configToChange(c id.Cluster, k record.ConfigKey) *TopicConfig {
 	next := make(topicConfigs, max(len(t.configs[c]), int(k)+1))
 	copy(next, t.configs[c])
 	t.configs[c] = next
@@ -71,9 +71,9 @@ func (t *Topic) configToChange(c id.Cluster, k record.ConfigKey) *topicConfig {
 }
 
 // Config is a config of a topic on cluster c.
-func (t *Topic) Config(c id.Cluster, k record.ConfigKey) topicConfig {
+func (t *Topic) Config(c id.Cluster, k record.ConfigKey) TopicConfig {
 	if int(k) >= len(t.configs[c]) {
-		return topicConfig{}
+		return TopicConfig{}
 	}
 	return t.configs[c][k]
 }

@@ -334,7 +334,7 @@ func (t tracker) remove(x *committed.Batch) {
 func (t tracker) announce(x *committed.Batch) {
 	a := t.cp.ackOf(x)
 	if x.Fate == committed.Unexplained || x.Fate == committed.Faulted && x.Acked > 0 {
-		a.Gone, t.Missing = true, append(t.Missing, missing{Ack: *a})
+		a.Gone, t.Missing = true, append(t.Missing, MissingBatch{Ack: *a})
 	}
 }
 

@@ -140,7 +140,6 @@ func (l *Ledger) foldGroupAssigned(member id.Node, pt *Part) {
 func (l *Ledger) foldOffsetStored(c id.Cluster, stored typed.OffsetStored) {
 	pt := l.Part(stored.Partition)
 	log := l.groupLog(pt, c, l.StandingLog(pt, c))
-	l.Was.Resumed = resumed{}
 	g := &l.ReadsOfGroup(stored.Group, pt.Slot).delivery
 	g.VersionStored(c, stored.StoredEnd, stored.Tombstone)
 	g.OffsetStored(log, stored.Offset, stored.Epoch, stored.Origin)
@@ -260,7 +259,7 @@ func (l *Ledger) foldMemberCommitted(c id.Cluster, commit typed.OffsetCommitted)
 
 // publish passes the judgement of a position to the checkers. The group had skipsBefore skips before it.
 func (l *Ledger) publish(g *GroupReads, skipsBefore int, position int64, finding delivery.Finding) {
-	l.Was.Resumed = resumed{
+	l.Was.Resumed = Resumption{
 		Judged:   !g.standalone && (finding.Resumed || finding.Skipped > 0),
 		At:       position,
 		Skipped:  finding.Skipped,

@@ -28,8 +28,8 @@ type GroupOn struct {
 	Skipped int64 // records that it has passed over there, other than through its reset policy
 }
 
-// resumed is the judgement of a group's position: how many committed records below it the group has not received.
-type resumed struct {
+// Resumption is the judgement of a group's position: how many committed records below it the group has not received.
+type Resumption struct {
 	Judged  bool  // the group has resumed from a committed offset, or has skipped records
 	At      int64 // the position
 	Skipped int64

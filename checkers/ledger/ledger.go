@@ -87,46 +87,14 @@ type Ledger struct {
 	index        uint64            // of the last event
 	Servers      outage.Servers    // the nodes that the metadata logs have named
 
-	// What the event that was folded in last has changed, for the checkers that are asked about it.
-	Was struct {
-		End, HW     int64
-		Epoch       Epoch // EpochAdded: the newest entry before, noEpoch if it is not judged
-		LeaderEpoch int32 // of the partition's registration
-		lostTail    bool  // Recovered: the log came back shorter
-		FirstOwn    bool  // Appended: the broker's first local batch after a stop
-		Next        int64 // ConsumerRead: the position before; -1 if unknown
-		Judgeable   bool  // ConsumerRead: the serving log has not been cut since it answered
-		High        int64 // ConsumerRead: the high watermark of the serving log when it answered
-		Stable      int64 // ConsumerRead: its last stable offset then
-		Isolated    bool  // ConsumerRead: what was read has transactional batches
-		Digest      uint64
-		Resumed     resumed        // ConsumerRead, FetchAnswered to a consumer, OffsetStored, OffsetCommitted: of a group
-		Probe       probe          // FetchAnswered to a mirror fetcher: the answer before
-		Entry       int            // EntryRemoved: the number of the entry that has ended
-		Config      topicConfig    // ConfigChanged: the config before
-		ACL         ACLBinding     // AclChanged: the binding before
-		Desired     record.Desired // IntentChanged: the desired state before
-		DesiredBy   uint64         // IntentChanged: the event that said so
-		Op          Op             // ProduceReturned: the operation that it closes
-		Closed      bool
-	}
-	Cut         []Entry   // Truncated, Recovered: what the log lost. Compacted, Refilled: the entries as they were before
-	thinned     bool      // Truncated: the cut begins with a batch that compaction had removed something from
-	cleaned     int64     // Truncated: and how far the cleaner knew
-	endedInGap  bool      // Truncated: compaction had removed the last batch of the log
-	startBefore int64     // Truncated: the log start offset before
-	Missing     []missing // committed batches that this event showed to be lost
-	Expired     bool      // StartMoved: a leader has removed only records that were older than its cluster's retention.ms
-	// ExpiredEarly narrows Expired: the leader's cluster was promoted without a config of its source that keeps one of the records.
-	ExpiredEarly bool
-	Report       replicaReport
+	Change // of the last event
+
+	Report replicaReport
 
 	damaged        bool   // some History has damage
 	internalDamage string // the first damage to an internal topic
 
 	repeatedStops []repeatedStop // never changed in place
-
-	Transitions []event.Event // the StateStored events whose states took effect with this event
 }
 
 // replicaReport is what a replica says of itself: its events stand together in the history.
@@ -146,11 +114,6 @@ type ProducerEntry struct {
 	Sequence    int32
 	Transaction int64 // the first offset of its open transaction; -1 if none
 	Last        int64 // the last offset of its newest batch
-}
-
-// missing is a lost batch. If no client was told of it, Ack.Client is id.None and Ack.Index is the event that committed it.
-type missing struct {
-	Ack Ack
 }
 
 // NoCluster stands for "no cluster" in tables.
@@ -237,7 +200,7 @@ func NewLedger(t Topology) *Ledger {
 // Fold takes in the next event of the history. It keeps no reference to e, only to its batch.
 func (l *Ledger) Fold(e *event.Event) {
 	l.Now, l.index = e.At, e.Index
-	l.Missing, l.Transitions = l.Missing[:0], l.Transitions[:0]
+	l.Change.reset()
 	switch e.Kind.Group() {
 	case event.WorldEvents:
 		l.foldWorld(e)

@@ -31,7 +31,7 @@ func (l *Ledger) foldConsent(pt *Part, c id.Cluster, fetcher id.Node, fetch type
 func accepted(fetch typed.MirrorFetched) bool { return fetch.Code == wire.OK && !fetch.Diverging }
 
 // outdated tells whether the log s of node source has been cut since that answered.
-func (p *probe) outdated(source id.Node, s *Shadow) bool {
+func (p *SourceResponse) outdated(source id.Node, s *Shadow) bool {
 	return p.Source == source && s != nil && p.Cuts != s.Cuts
 }
 

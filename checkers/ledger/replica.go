@@ -115,9 +115,9 @@ func (l *Ledger) foldEpochAdded(s *Shadow, added typed.EpochAdded) {
 func (l *Ledger) foldRecovered(cp *ClusterPart, s *Shadow, broker id.Node, recovered typed.Recovered) {
 	l.Was.End = s.End
 	l.Cut = s.recover(recovered.LogStart, recovered.LogEnd)
-	l.Was.lostTail = s.LostEnd > 0
+	isWhole := s.LostEnd == 0
 	s.forgetRole()
-	if !l.Was.lostTail {
+	if isWhole {
 		cp.dark = cp.dark.Without(broker)
 	}
 }
@@ -172,7 +172,7 @@ func (l *Ledger) foldAppended(pt *Part, s *Shadow, e *event.Event) {
 	appended := typed.AsAppended(e)
 	b := appended.Batch
 	cp := pt.In[l.Cluster(e.Node)]
-	l.Was.End, l.Was.FirstOwn = s.End, false
+	l.Was.End = s.End
 	lost := s.LostEnd > 0
 	before := appendToShadow(l, pt, s, b, e)
 	l.track(pt, l.Cluster(e.Node), e).appended(s, before, appended.Origin)
@@ -244,9 +244,9 @@ func (l *Ledger) foldTruncated(pt *Part, s *Shadow, e *event.Event) {
 	}
 	l.track(pt, c, e).truncated(s, l.Cut, truncation.Cause)
 	first := slices.IndexFunc(l.Cut, func(x Entry) bool { return x.Batch.Last >= truncation.LogEnd }) // a restart also drops what is below
-	l.thinned = first >= 0 && l.Cut[first].missesFrom(max(truncation.LogEnd, l.startBefore))
-	if l.thinned {
-		l.cleaned = l.Cut[first].Cleaned
+	l.cutInGap = first >= 0 && l.Cut[first].missesFrom(max(truncation.LogEnd, l.startBefore))
+	if l.cutInGap {
+		l.cleanedTo = l.Cut[first].Cleaned
 	}
 	l.recordOrphans(pt, c, s, l.Cut)
 	l.Cut = There(l.Cut)
@@ -298,7 +298,7 @@ func (l *Ledger) foldAnswerToMirror(pt *Part, s *Shadow, source id.Node, fetch t
 	}
 	cp := pt.In[destination]
 	l.Was.Probe = cp.Probe
-	cp.Probe = probe{
+	cp.Probe = SourceResponse{
 		Source:    source,
 		Version:   s.Version,
 		Cuts:      s.Cuts,
@@ -310,7 +310,6 @@ func (l *Ledger) foldAnswerToMirror(pt *Part, s *Shadow, source id.Node, fetch t
 
 // foldAnswerToConsumer records the state of a broker's log s when it responds to a consumer. The consumer's next read is judged by it.
 func (l *Ledger) foldAnswerToConsumer(pt *Part, s *Shadow, broker id.Node, fetch typed.FetchAnswered) {
-	l.Was.Resumed = resumed{}
 	consumer, c := fetch.To, l.Cluster(broker)
 	if int(consumer) >= len(l.Clients) {
 		return

@@ -133,7 +133,6 @@ func (k bookkeeper) startMoving(broker id.Node, s *Shadow, start int64) {
 	}
 	readOnly := k.Topics[k.pt.Topic].Seen[broker] != record.WantNone && s.Knows && s.Known != record.Stopped
 	byRetention := k.Expired && !readOnly && len(k.pt.In[c].deleting) == 0
-	k.ExpiredEarly = false
 	for _, w := range removed {
 		if !readOnly || k.outlived(c, s, w) {
 			deletion := k.deletionOf(c, w)

@@ -20,11 +20,9 @@ import (
 
 // notCloned lists the fields that a Clone may drop or share although they are written later, with the reason for each.
 var notCloned = map[string]string{
-	"broker.Broker.lent":        "rebuilt at the start of each step",
-	"failover.Head.at":          "set whenever a reused fact is delivered",
-	"ledger.Ledger.Cut":         "describes only the current event",
-	"ledger.Ledger.Missing":     "describes only the current event",
-	"ledger.Ledger.Transitions": "describes only the current event",
+	"broker.Broker.lent":   "rebuilt at the start of each step",
+	"failover.Head.at":     "set whenever a reused fact is delivered",
+	"ledger.Ledger.Change": "describes only the current event",
 }
 
 // A fork is sound only if every Clone method keeps two rules:

@@ -32,7 +32,7 @@ var fieldRules = []rule{
 	{reduced, "a virtual time: only whether it is set is kept", `
 		retry.longest topicFilter.rejectedAt requested.until`},
 	{reduced, "only whether it equals another field is kept", `
-		Shadow.Cuts probe.Cuts readState.cuts ClusterPart.Leaving MirrorEntry.Number Failover.entry Topic.failedOver`},
+		Shadow.Cuts SourceResponse.Cuts readState.cuts ClusterPart.Leaving MirrorEntry.Number Failover.entry Topic.failedOver`},
 	{reduced, "only whether it is zero decides a verdict", `
 		row.occasions row.violated`},
 	{reduced, "only the number of replicas decides a verdict", `
@@ -42,14 +42,14 @@ var fieldRules = []rule{
 
 	{omitted, "a virtual time: worlds that differ only in times are merged by design", `
 		Ledger.Now Ledger.Calm Servers.changed spread.known spread.clearFrom spread.slowness
-		Topic.DesiredAt partitionCount.Since partitionCount.Asked topicConfig.Since topicConfig.Asked
+		Topic.DesiredAt partitionCount.Since partitionCount.Asked TopicConfig.Since TopicConfig.Asked
 		ACLBinding.Since ACLBinding.Asked passes.Recent retry.since retry.undisturbed sides.since sides.total txn.at
 		ClusterPart.timeouts Entry.appendedAt Shadow.truncatedAt Write.Timestamp Event.At proposal.at Origin.At
 		Outage.Since Outage.delay Outage.settled Outage.dropped noOpenTransaction.at attempt.silentSince busySecond.second halt.trouble sight.at
 		rejection.since awaitedOffset.since mirrorRun.at mirrorRun.known staleWrite.at departureFromFailed.at`},
 	{omitted, "an event index: worlds that differ only in indexes are merged by design", `
 		Ledger.index Outage.Began GroupReads.began noOpenTransaction.began
-		Topic.DesiredBy partitionCount.Index topicConfig.Index ACLBinding.Index PastCommit.Index Op.Called Ack.Index client.ended txn.Index
+		Topic.DesiredBy partitionCount.Index TopicConfig.Index ACLBinding.Index PastCommit.Index Op.Called Ack.Index client.ended txn.Index
 		ClusterPart.ExcusedAt ClusterPart.Began ClusterPart.eraIndex ClusterPart.EndedBy stop.stepped Removal.earlier.Index
 		Failover.began Write.Appended owedRecord.Committed drop.Index row.detected Event.Index Origin.Event
 		cleanSwitch.index failedWrite.index clamp.index groupCommit.index entryHistory.forgotten entryHistory.highestAt removal.by
@@ -62,8 +62,7 @@ var fieldRules = []rule{
 	{omitted, "set when the run ends, and no world is compared after that", `
 		Suite.finished Suite.lived Suite.accepted`},
 	{omitted, "written and read within one step of the world", `
-		Ledger.Was Ledger.Cut Ledger.thinned Ledger.cleaned Ledger.endedInGap Ledger.startBefore Ledger.Missing Ledger.Expired
-		Ledger.ExpiredEarly Ledger.Report Ledger.Transitions nodeState.States client.polled Reporter.unlocated row.last
+		Ledger.Change Ledger.Report nodeState.States client.polled Reporter.unlocated row.last
 		factReader.appended factReader.accepted factReader.committed factReader.responded`},
 	{omitted, "it only saves work or memory", `
 		Ledger.last Topic.shared Shadow.shared factReader.shared holder.confirmed receipts.widest member.checked member.checkedTo`},
@@ -82,7 +81,7 @@ var fieldRules = []rule{
 		lookedUp.alignment.Found lookedUp.alignment.Epoch`},
 	{omitted, "no checker reads it", `
 		resultBatch.inputs.LeaderEpoch
-		Shadow.Version Heard.Version probe.Version Entry.Produced`},
+		Shadow.Version Heard.Version SourceResponse.Version Entry.Produced`},
 	{omitted, "only a recorded history sets it, and those are not searched", `
 		checker.occurred checker.doubtful`},
 	{omitted, "only a test reads it", `
