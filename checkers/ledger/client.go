@@ -200,7 +200,7 @@ func (l *Ledger) foldClient(e *event.Event) {
 func (l *Ledger) foldProduceCalled(e *event.Event) {
 	call := typed.AsProduceCalled(e)
 	l.client(e.Node).Called++
-	pt := l.Part(call.Partition)
+	pt := l.addPart(call.Partition)
 	cp := pt.In[call.Cluster]
 	o := Op{
 		id:       call.Op,
@@ -229,7 +229,7 @@ func (l *Ledger) foldProduceCalled(e *event.Event) {
 // answer acks=1, so the floor is the lowest end among all that believe to lead. After a retry, Was.Op is its operation. After a first
 // attempt, Was.Op has no stored batch.
 func (l *Ledger) foldProduceSent(attempt typed.ProduceSent) {
-	pt := l.Part(attempt.Partition)
+	pt := l.addPart(attempt.Partition)
 	cp := pt.In[attempt.Cluster]
 	i := cp.find(attempt.Op)
 	if i < 0 {
@@ -261,7 +261,7 @@ func (cp *ClusterPart) find(id uint32) int {
 func (l *Ledger) foldProduceReturned(e *event.Event) {
 	result := typed.AsProduceReturned(e)
 	l.client(e.Node).finish(OpResult{Op: result.Op, Code: uint8(result.Code), Base: result.BaseOffset})
-	pt := l.Part(result.Partition)
+	pt := l.addPart(result.Partition)
 	cp := pt.In[result.Cluster]
 	i := cp.find(result.Op)
 	l.Was.Closed = i >= 0
@@ -292,15 +292,15 @@ func (l *Ledger) foldProduceReturned(e *event.Event) {
 
 // foldConsumerAssigned starts a consumer on a partition, with an unknown position.
 func (l *Ledger) foldConsumerAssigned(consumer id.Node, assigned typed.ConsumerAssigned) {
-	r := l.client(consumer).read(l.Part(assigned.Partition).Slot, assigned.Cluster)
+	r := l.client(consumer).read(l.addPart(assigned.Partition).Slot, assigned.Cluster)
 	r.next = -1
 	r.given, r.left = false, false
-	l.foldGroupAssigned(consumer, l.Part(assigned.Partition))
+	l.foldGroupAssigned(consumer, l.addPart(assigned.Partition))
 }
 
 // foldConsumerMoved sets a consumer's position. With an error code, the consumer has stopped reading.
 func (l *Ledger) foldConsumerMoved(consumer id.Node, moved typed.ConsumerMoved) {
-	r := l.client(consumer).read(l.Part(moved.Partition).Slot, moved.Cluster)
+	r := l.client(consumer).read(l.addPart(moved.Partition).Slot, moved.Cluster)
 	r.next = moved.Position
 	r.committed = moved.ReadCommitted
 	r.given = moved.Code != wire.OK
@@ -312,7 +312,7 @@ func (l *Ledger) foldConsumerMoved(consumer id.Node, moved typed.ConsumerMoved) 
 // read, to compute the digest that the read should have. That is reliable only if the log was not truncated while the response was in
 // flight, which Was.Judgeable says. Under read_committed, the batches that the application should not get are left out.
 func (l *Ledger) foldConsumerRead(consumer id.Node, read typed.ConsumerRead) {
-	pt := l.Part(read.Partition)
+	pt := l.addPart(read.Partition)
 	r := l.client(consumer).read(pt.Slot, read.Cluster)
 	l.Was.Next = r.next
 	l.Was.High, l.Was.Stable = r.high, r.stable

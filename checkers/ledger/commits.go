@@ -70,7 +70,7 @@ func (x *GroupCommit) remember(commit typed.OffsetCommitted, index uint64) {
 
 // foldOffsetCommitted records a group's committed offset that a coordinator reports, or its tombstone. index is that of the event.
 func (l *Ledger) foldOffsetCommitted(coordinator id.Node, commit typed.OffsetCommitted, index uint64) {
-	c, slot := l.Cluster(coordinator), l.Part(commit.Partition).Slot
+	c, slot := l.Cluster(coordinator), l.addPart(commit.Partition).Slot
 	x := l.Committed(commit.Group, c, slot)
 	if x == nil {
 		l.commits = append(l.commits, GroupCommit{cluster: c, group: commit.Group, slot: slot, Lowest: math.MaxInt64})
@@ -80,7 +80,7 @@ func (l *Ledger) foldOffsetCommitted(coordinator id.Node, commit typed.OffsetCom
 	x.origin = commit.Origin
 	reloaded := x.Last != nil && x.Last.Version == commit.StoredEnd && x.Last.Offset == commit.Offset
 	late := x.Last != nil && x.Last.Version >= commit.StoredEnd && isDeposedGroupCoordinator(l, coordinator)
-	deleted := l.ReadsOfGroup(commit.Group, slot).delivery.VersionCommitted(c, commit.StoredEnd)
+	deleted := l.addGroup(commit.Group, slot).delivery.VersionCommitted(c, commit.StoredEnd)
 	x.remember(commit, index)
 	if !reloaded && !late && !deleted && commit.Origin == record.CommitMember && !commit.Tombstone {
 		l.foldMemberCommitted(c, commit)

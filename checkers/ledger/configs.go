@@ -43,7 +43,7 @@ type topicConfigs []TopicConfig
 // foldConfig records that a config of a topic was set or deleted on cluster c, and leaves the previous one in Was.
 func (l *Ledger) foldConfig(e *event.Event, c id.Cluster) {
 	change := typed.AsConfigChanged(e)
-	t := l.topicToChange(l.TopicIndex(change.Topic))
+	t := l.topicToChange(l.addTopic(change.Topic))
 	config := t.configToChange(c, change.Config)
 	l.Was.Config = *config
 	*config = TopicConfig{Set: change.Set, Number: change.Value, Since: e.At, Index: e.Index, Asked: config.Asked}
@@ -94,7 +94,7 @@ func (t *Topic) AllowsUnclean(c id.Cluster) bool {
 // Config is the value of a dynamic config of a topic on a cluster, as record.ConfigValue has its number; false where it is
 // not set.
 func (l *Ledger) Config(c id.Cluster, t id.Topic, k record.ConfigKey) (int64, bool) {
-	x := l.Topics[l.TopicIndex(t)].Config(c, k)
+	x := l.FindTopic(t).Config(c, k)
 	return x.Number, x.Set
 }
 

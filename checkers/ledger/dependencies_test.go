@@ -53,9 +53,9 @@ func mirroredChain() *Ledger {
 	fold(origin, typed.TopicCreated{Topic: internalPartition.Topic, Flags: event.TransactionStateTopic}.Pack())
 	for i, client := range []id.Node{ownClient, otherClient} {
 		offset, producer := int64(i), int64(7+i)
-		l.Part(mirroredPartition).In[origin].History.Add(&record.Batch{Base: offset, Last: offset, ProducerID: producer, Transactional: true}, -1)
+		l.addPart(mirroredPartition).In[origin].History.Add(&record.Batch{Base: offset, Last: offset, ProducerID: producer, Transactional: true}, -1)
 		added := record.Transaction{Client: client, ProducerID: producer, Partitions: []id.Partition{mirroredPartition}}
-		l.Part(internalPartition).In[origin].History.Add(record.NewTransactions([]record.Transaction{added}).At(offset, 0), -1)
+		l.addPart(internalPartition).In[origin].History.Add(record.NewTransactions([]record.Transaction{added}).At(offset, 0), -1)
 	}
 	return l
 }
@@ -65,7 +65,7 @@ func (l *Ledger) damageBatch(c id.Cluster, p id.Partition, b *record.Batch) {
 }
 
 func (l *Ledger) damageAt(index uint64, c id.Cluster, p id.Partition, b *record.Batch) {
-	l.track(l.Part(p), c, &event.Event{Index: index}).damage(b, " removed ")
+	l.track(l.addPart(p), c, &event.Event{Index: index}).damage(b, " removed ")
 }
 
 func TestDamageCountsOnlyUpstream(t *testing.T) {

@@ -24,7 +24,7 @@ type Description struct {
 // foldDescribed keeps the last DescribeMirrors response of each mirror on cluster c, newest last. Clones share the list, so it is
 // replaced.
 func (l *Ledger) foldDescribed(c id.Cluster, response typed.MirrorDescribed) {
-	cp := l.Part(response.Partition).In[c]
+	cp := l.addPart(response.Partition).In[c]
 	kept := slices.DeleteFunc(slices.Clone(cp.Described), func(d Description) bool { return d.Mirror == response.Mirror })
 	cp.Described = append(kept, Description{
 		Mirror:   response.Mirror,

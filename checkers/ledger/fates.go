@@ -100,7 +100,7 @@ func (t tracker) commit(x *committed.Batch, epoch int32) {
 func (t tracker) applyStates(x *committed.Batch) {
 	for i := range x.States {
 		if r := &x.States[i]; r.Kind == record.MirrorPartitionState && !r.Tombstone {
-			data := t.Part(r.Partition)
+			data := t.addPart(r.Partition)
 			data.In[t.c].Failure.foldCommitted(r.State, r.StateEpoch)
 			t.takeEffect(data, t.c, stateVersion{r.Mirror, r.State, r.StateEpoch}, t.e.Index)
 			if cp := data.In[t.c]; r.State == record.Stopped && !cp.Mirrored {

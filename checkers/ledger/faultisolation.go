@@ -18,7 +18,7 @@ import (
 // foldCorrupted notes the damage to a replica. [Ledger.Outages] says whether it lasts.
 func (l *Ledger) foldCorrupted(e *event.Event) {
 	corrupt := typed.AsCorrupted(e).Corrupt // false if the batch is intact again
-	cp := l.Part(e.Partition).In[l.Cluster(e.Node)]
+	cp := l.addPart(e.Partition).In[l.Cluster(e.Node)]
 	if s := l.Log(e.Node, e.Partition); s != nil {
 		s.Corrupt = corrupt
 		s.noteCorruption(typed.AsCorrupted(e))

@@ -24,7 +24,7 @@ func chainAfter(steps string) *Ledger {
 	}
 	fold(middle, 0, typed.MirrorCreated{Mirror: 1, Source: origin})
 	fold(checked, 0, typed.MirrorCreated{Mirror: 1, Source: middle})
-	l.Part(mirroredPartition)
+	l.addPart(mirroredPartition)
 	desired := map[byte]record.Desired{'+': record.WantMirroring, '-': record.WantStopped, '=': record.WantPaused}
 	for i, step := range strings.Fields(steps) {
 		switch c, index := id.Cluster(step[1]-'A'), uint64(i+1); step[0] {
@@ -81,8 +81,8 @@ func TestStateTellsHowFarDamageHasReached(t *testing.T) {
 
 func TestCloneIsolatesTheEndOfAFlow(t *testing.T) {
 	l := chainAfter("+C")
-	l.Clone().Part(mirroredPartition).setFlows(checked, 0, 2)
-	if l.Part(mirroredPartition).flowingInto(checked) != 1<<middle {
+	l.Clone().addPart(mirroredPartition).setFlows(checked, 0, 2)
+	if l.addPart(mirroredPartition).flowingInto(checked) != 1<<middle {
 		t.Error("the clone has ended the original's flow")
 	}
 }

@@ -18,7 +18,7 @@ import (
 
 // readsOf returns the entry of a consumer that has a position in pt. A group's member has joined before that.
 func (l *Ledger) readsOf(consumer id.Node, pt *Part) *GroupReads {
-	g := l.ReadsOfGroup(consumer, pt.Slot)
+	g := l.addGroup(consumer, pt.Slot)
 	g.standalone = !l.client(consumer).group
 	return g
 }
@@ -119,7 +119,7 @@ func (l *Ledger) foldInitialOffsets() {
 func (l *Ledger) foldInitialCommits(c id.Cluster, records []record.GroupRecord) {
 	for _, r := range records {
 		if pt := l.Seek(r.Partition); r.Kind == record.OffsetCommit && pt != nil {
-			g := l.ReadsOfGroup(r.Group.Client, pt.Slot)
+			g := l.addGroup(r.Group.Client, pt.Slot)
 			g.delivery.ConsumedBefore(l.groupLog(pt, c, l.StandingLog(pt, c)), r.Offset)
 		}
 	}
@@ -130,7 +130,7 @@ func (l *Ledger) foldInitialCommits(c id.Cluster, records []record.GroupRecord) 
 func (l *Ledger) foldGroupAssigned(member id.Node, pt *Part) {
 	for i := range l.Groups {
 		if g := &l.Groups[i]; g.group == member && l.Parts[g.slot].Topic == pt.Topic && g.delivery.Consumed() {
-			l.ReadsOfGroup(member, pt.Slot).delivery.Begin()
+			l.addGroup(member, pt.Slot).delivery.Begin()
 			return
 		}
 	}
@@ -138,9 +138,9 @@ func (l *Ledger) foldGroupAssigned(member id.Node, pt *Part) {
 
 // foldOffsetStored applies an offset that a group coordinator of cluster c has appended.
 func (l *Ledger) foldOffsetStored(c id.Cluster, stored typed.OffsetStored) {
-	pt := l.Part(stored.Partition)
+	pt := l.addPart(stored.Partition)
 	log := l.groupLog(pt, c, l.StandingLog(pt, c))
-	g := &l.ReadsOfGroup(stored.Group, pt.Slot).delivery
+	g := &l.addGroup(stored.Group, pt.Slot).delivery
 	g.VersionStored(c, stored.StoredEnd, stored.Tombstone)
 	g.OffsetStored(log, stored.Offset, stored.Epoch, stored.Origin)
 }
@@ -155,7 +155,7 @@ func (l *Ledger) foldGroupStored(c id.Cluster, group id.Node) {
 }
 
 func (l *Ledger) foldOffsetFetched(member id.Node, fetched typed.OffsetFetched) {
-	l.ReadsOfGroup(member, l.Part(fetched.Partition).Slot).delivery.OffsetFetched(fetched.Cluster, fetched.Offset)
+	l.addGroup(member, l.addPart(fetched.Partition).Slot).delivery.OffsetFetched(fetched.Cluster, fetched.Offset)
 }
 
 // foldReaderMoved applies a position that is not where the consumer's last read ended.
@@ -163,7 +163,7 @@ func (l *Ledger) foldReaderMoved(member id.Node, moved typed.ConsumerMoved) {
 	if moved.Code != wire.OK {
 		return
 	}
-	pt := l.Part(moved.Partition)
+	pt := l.addPart(moved.Partition)
 	g, log := l.readsOf(member, pt), l.groupLog(pt, moved.Cluster, l.StandingLog(pt, moved.Cluster))
 	switch {
 	case moved.Seek:
@@ -243,8 +243,8 @@ func (l *Ledger) foldAnswerToReader(pt *Part, s *Shadow, broker id.Node, fetch t
 // foldMemberCommitted judges an offset that a member has committed on cluster c. Its leader epoch would take a consumer back to where
 // the log has diverged, so only the records below that count.
 func (l *Ledger) foldMemberCommitted(c id.Cluster, commit typed.OffsetCommitted) {
-	pt := l.Part(commit.Partition)
-	g, s := l.ReadsOfGroup(commit.Group, pt.Slot), l.StandingLog(pt, c)
+	pt := l.addPart(commit.Partition)
+	g, s := l.addGroup(commit.Group, pt.Slot), l.StandingLog(pt, c)
 	if k := l.Clients[commit.Group]; s == nil || k == nil || !k.group { // the history does not show what the member has read
 		return
 	}

@@ -48,8 +48,8 @@ type MissedRecord struct {
 	NoGroup    bool    // Group is a consumer without a group
 }
 
-// ReadsOfGroup returns what a group has read of the partition in a slot. It creates an entry that is missing.
-func (l *Ledger) ReadsOfGroup(group id.Node, slot int32) *GroupReads {
+// addGroup returns what a group has read of the partition in a slot. It creates an entry that is missing.
+func (l *Ledger) addGroup(group id.Node, slot int32) *GroupReads {
 	for i := range l.Groups {
 		if g := &l.Groups[i]; g.group == group && g.slot == slot {
 			return g

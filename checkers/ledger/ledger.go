@@ -220,6 +220,20 @@ func (l *Ledger) Fold(e *event.Event) {
 	if len(l.apps) > 0 || e.Kind == event.ProcessorAssigned {
 		l.foldProcessors(e)
 	}
+	l.addSubject(e)
+}
+
+// addSubject gives the partition or the topic of e an entry, even if e has changed nothing, so that a checker of e can look it up.
+func (l *Ledger) addSubject(e *event.Event) {
+	switch group := e.Kind.Group(); {
+	case e.Partition.Topic == 0, group == event.WorldEvents, group == event.OutsideEvents:
+	case e.Kind == event.AdminCalled && typed.AsAdminCalled(e).Unclean:
+		l.addPart(e.Partition)
+	case group == event.MetadataEvents, group == event.AdminEvents, e.Kind == event.IntentSeen:
+		l.addTopic(e.Partition.Topic)
+	default:
+		l.addPart(e.Partition)
+	}
 }
 
 // foldWorld applies starts, crashes and injected faults.
@@ -290,8 +304,8 @@ func (l *Ledger) foldCoordinator(e *event.Event) {
 	}
 }
 
-// Part is the partition's entry, made at first sight.
-func (l *Ledger) Part(p id.Partition) *Part {
+// addPart returns the entry of a partition, and creates one that is missing. Only a fold may call it.
+func (l *Ledger) addPart(p id.Partition) *Part {
 	w := p.Word()
 	if l.last.word == w && l.last.Slot >= 0 {
 		return l.Parts[l.last.Slot]
@@ -309,8 +323,11 @@ func (l *Ledger) Part(p id.Partition) *Part {
 	return l.Parts[l.last.Slot]
 }
 
-// Seek is the partition's entry, or nil.
+// Seek returns the entry of a partition, or nil if no event has named it.
 func (l *Ledger) Seek(p id.Partition) *Part {
+	if l.last.word == p.Word() && l.last.Slot >= 0 {
+		return l.Parts[l.last.Slot]
+	}
 	if i, found := l.find(p.Word()); found {
 		return l.Parts[l.Index[i].Slot]
 	}
@@ -323,7 +340,7 @@ func (l *Ledger) find(word uint32) (int, bool) {
 }
 
 func (l *Ledger) newPart(p id.Partition) *Part {
-	pt := &Part{ID: p, Slot: int32(len(l.Parts)), Topic: l.TopicIndex(p.Topic), Loss: Losses{Authority: NoCluster}}
+	pt := &Part{ID: p, Slot: int32(len(l.Parts)), Topic: l.addTopic(p.Topic), Loss: Losses{Authority: NoCluster}}
 	pt.Replicas = make([]*Shadow, len(l.Nodes))
 	pt.In = make([]*ClusterPart, l.Clusters)
 	for c := range pt.In {
@@ -332,18 +349,33 @@ func (l *Ledger) newPart(p id.Partition) *Part {
 	return pt
 }
 
-// TopicIndex is the topic's place in l.topics, made at first sight.
-func (l *Ledger) TopicIndex(t id.Topic) int32 {
-	for i, x := range l.Topics {
-		if x.ID == t {
-			return int32(i)
-		}
+// addTopic returns the index of a topic in Topics, and creates an entry that is missing. Only a fold may call it.
+func (l *Ledger) addTopic(t id.Topic) int32 {
+	if i := l.TopicIndex(t); i >= 0 {
+		return i
 	}
-	l.Topics = append(l.Topics, &Topic{ID: t, Desired: make([]record.Desired, l.Clusters),
+	l.Topics = append(l.Topics, l.newTopic(t))
+	return int32(len(l.Topics) - 1)
+}
+
+// TopicIndex returns the index of a topic in Topics, or -1 if no event has named it.
+func (l *Ledger) TopicIndex(t id.Topic) int32 {
+	return int32(slices.IndexFunc(l.Topics, func(x *Topic) bool { return x.ID == t }))
+}
+
+// FindTopic returns what is known of a topic. If no event has named it, no cluster has it.
+func (l *Ledger) FindTopic(t id.Topic) *Topic {
+	if i := l.TopicIndex(t); i >= 0 {
+		return l.Topics[i]
+	}
+	return l.newTopic(t)
+}
+
+func (l *Ledger) newTopic(t id.Topic) *Topic {
+	return &Topic{ID: t, Desired: make([]record.Desired, l.Clusters),
 		Mirror: make([]id.Mirror, l.Clusters), Seen: make([]record.Desired, len(l.Nodes)), MinISR: make([]uint8, l.Clusters),
 		madeMinISR: make([]uint8, l.Clusters), configs: make([]topicConfigs, l.Clusters),
-		Partitions: make([]partitionCount, l.Clusters), DesiredAt: make([]id.Duration, l.Clusters), DesiredBy: make([]uint64, l.Clusters)})
-	return int32(len(l.Topics) - 1)
+		Partitions: make([]partitionCount, l.Clusters), DesiredAt: make([]id.Duration, l.Clusters), DesiredBy: make([]uint64, l.Clusters)}
 }
 
 // Cluster is the cluster of node n.

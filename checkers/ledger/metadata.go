@@ -59,7 +59,7 @@ func (l *Ledger) FoldMetadata(e *event.Event) {
 // foldTopicCreated records the partition count and the settings of a new topic on cluster c.
 func (l *Ledger) foldTopicCreated(e *event.Event, c id.Cluster) {
 	created := typed.AsTopicCreated(e)
-	t := l.topicToChange(l.TopicIndex(created.Topic))
+	t := l.topicToChange(l.addTopic(created.Topic))
 	t.Partitions[c] = partitionCount{N: uint16(created.Partitions), Since: e.At, Index: e.Index, Asked: e.At}
 	t.MinISR[c], t.madeMinISR[c] = created.MinISR, created.MinISR
 	t.states = created.Flags.Has(event.MirrorStateTopic)
@@ -77,7 +77,7 @@ func withCluster(set uint64, c id.Cluster, member bool) uint64 {
 // foldTopicGrown records a topic's new partition count on cluster c.
 func (l *Ledger) foldTopicGrown(e *event.Event, c id.Cluster) {
 	grown := typed.AsTopicGrown(e)
-	count := &l.topicToChange(l.TopicIndex(grown.Topic)).Partitions[c]
+	count := &l.topicToChange(l.addTopic(grown.Topic)).Partitions[c]
 	count.N = uint16(grown.Partitions)
 	count.Since, count.Index = e.At, e.Index
 	if byUser := grown.ByMirror == 0; byUser {
@@ -88,7 +88,7 @@ func (l *Ledger) foldTopicGrown(e *event.Event, c id.Cluster) {
 // foldIntentChanged records a topic's desired mirror state on cluster c, and leaves the previous one in Was.
 func (l *Ledger) foldIntentChanged(e *event.Event, c id.Cluster) {
 	intent := typed.AsIntentChanged(e)
-	t := l.topicToChange(l.TopicIndex(intent.Topic))
+	t := l.topicToChange(l.addTopic(intent.Topic))
 	l.Was.Desired, l.Was.DesiredBy = t.Desired[c], t.DesiredBy[c]
 	t.Desired[c], t.Mirror[c] = intent.Desired, intent.Mirror
 	t.DesiredAt[c], t.DesiredBy[c] = e.At, e.Index
@@ -121,7 +121,7 @@ func (l *Ledger) foldMirrorRemoved(m id.Mirror, c id.Cluster) {
 func (l *Ledger) foldPartitionChanged(e *event.Event, c id.Cluster) {
 	change := typed.AsPartitionChanged(e)
 	l.Calm = e.At
-	pt := l.Part(change.Partition)
+	pt := l.addPart(change.Partition)
 	cp := pt.In[c]
 	l.Was.LeaderEpoch = cp.LeaderEpoch
 	if cp.Mirrored && !cp.followed && replacesLeader(change.Cause) {
@@ -183,7 +183,7 @@ func replacesLeader(cause event.ChangeCause) bool {
 // foldTopicRemoved takes in that topic t was deleted on cluster c. What its mirrors' coordinator has stored stays until
 // the mirror is deleted. A topic of that id may be created there again, and begins anew.
 func (l *Ledger) foldTopicRemoved(t id.Topic, c id.Cluster) {
-	x := l.topicToChange(l.TopicIndex(t))
+	x := l.topicToChange(l.addTopic(t))
 	x.Desired[c], x.Mirror[c], x.configs[c], x.Partitions[c] = record.WantNone, 0, nil, partitionCount{}
 	for _, pt := range l.Parts {
 		if pt.ID.Topic == t {

@@ -2,6 +2,7 @@ package ledger
 
 import (
 	"cmp"
+	"slices"
 
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -39,8 +40,16 @@ func (p MirrorPosition) Nothing() bool {
 
 var unknownPosition = MirrorPosition{Epoch: record.NoPosition, Offset: record.NoPosition}
 
-// Entry is the entry of mirror m, made at first sight.
-func (l *Ledger) Entry(cp *ClusterPart, m id.Mirror) *MirrorEntry {
+// Entry returns the entry of mirror m. It is the zero value if no event has named that mirror with this partition.
+func (cp *ClusterPart) Entry(m id.Mirror) MirrorEntry {
+	if i := slices.IndexFunc(cp.Mirrors, func(x MirrorEntry) bool { return x.Mirror == m }); i >= 0 {
+		return cp.Mirrors[i]
+	}
+	return MirrorEntry{}
+}
+
+// addEntry returns the entry of mirror m, and creates one that is missing. Only a fold may call it.
+func (l *Ledger) addEntry(cp *ClusterPart, m id.Mirror) *MirrorEntry {
 	for i := range cp.Mirrors {
 		if cp.Mirrors[i].Mirror == m {
 			return &cp.Mirrors[i]
@@ -67,9 +76,12 @@ func (l *Ledger) foldMirror(e *event.Event) {
 	case e.Kind == event.MirrorSynced: // it is about a whole mirror
 		l.FoldSynced(e, c)
 	case e.Kind == event.CoordinatorLoaded: // it is about a partition of __mirror_state
-		l.foldLoaded(l.Part(e.Partition), c, e)
+		l.foldLoaded(l.addPart(e.Partition), c, e)
 	default:
-		pt := l.Part(e.Partition)
+		pt := l.addPart(e.Partition)
+		if e.Mirror != 0 {
+			l.addEntry(pt.In[c], e.Mirror)
+		}
 		if !l.ToldLate(c, e) {
 			pt.In[c].foldLeader(pt.Replicas[e.Node], e)
 			l.foldMirrorEntry(pt, c, e)
@@ -106,14 +118,14 @@ func (l *Ledger) foldMirrorEntry(pt *Part, c id.Cluster, e *event.Event) {
 	case event.StateCommitted:
 		commit := typed.AsStateCommitted(e)
 		l.takeEffect(pt, c, stateVersion{commit.Mirror, commit.State, commit.StateEpoch}, e.Index)
-		if !l.Entry(cp, commit.Mirror).ended {
+		if !l.addEntry(cp, commit.Mirror).ended {
 			cp.commit(commit.State)
 		}
 	case event.PositionStored:
-		l.Entry(cp, e.Mirror).positionEnded = false
+		l.addEntry(cp, e.Mirror).positionEnded = false
 	case event.PositionCommitted:
 		lme := typed.AsPositionCommitted(e)
-		if entry := l.Entry(cp, lme.Mirror); !entry.positionEnded {
+		if entry := l.addEntry(cp, lme.Mirror); !entry.positionEnded {
 			cp.position = MirrorPosition{Epoch: lme.Epoch, Offset: lme.Offset, Mirror: lme.Mirror, Known: true, Run: lme.Run}
 			entry.Position = cp.position
 		}
@@ -198,7 +210,7 @@ func (l *Ledger) foldLookup(cp *ClusterPart, c id.Cluster, leader id.Node, looku
 		Cluster: c,
 		Source:  l.SourceCluster(c, lookup.Mirror),
 		Mirror:  lookup.Mirror,
-		Run:     l.Entry(cp, lookup.Mirror).Run,
+		Run:     l.addEntry(cp, lookup.Mirror).Run,
 		Found:   lookup.Found,
 		Epoch:   lookup.Epoch,
 		Offset:  lookup.Offset,
@@ -245,14 +257,14 @@ func (l *Ledger) foldEntered(pt *Part, cp *ClusterPart, c id.Cluster, e *event.E
 // foldEntryRemoved takes in that a mirror was deleted: what is stored under its name later is another mirror's.
 func (l *Ledger) foldEntryRemoved(cp *ClusterPart, c id.Cluster, removed typed.EntryRemoved) {
 	if removed.Entry == record.LastMirroredEpochs {
-		x := l.Entry(cp, removed.Mirror)
+		x := l.addEntry(cp, removed.Mirror)
 		x.Position, x.positionEnded = MirrorPosition{}, true
 		if cp.position.Mirror == removed.Mirror {
 			cp.position = unknownPosition
 		}
 		return
 	}
-	x := l.Entry(cp, removed.Mirror)
+	x := l.addEntry(cp, removed.Mirror)
 	l.Was.Entry, cp.proposed = x.Number, nil
 	*x = MirrorEntry{Mirror: removed.Mirror, Number: l.entries, Position: x.Position, ended: true, positionEnded: x.positionEnded}
 	x.Position.Run = -1 // its own tombstone may never come, and the next entry numbers its runs afresh
@@ -293,7 +305,7 @@ func (l *Ledger) foldLoaded(pt *Part, c id.Cluster, e *event.Event) {
 	for i := range s.Log {
 		for k := range s.Log[i].Batch.States {
 			x := &s.Log[i].Batch.States[k]
-			cp := l.Part(x.Partition).In[c]
+			cp := l.addPart(x.Partition).In[c]
 			switch {
 			case x.Kind == record.MirrorPartitionState && x.Tombstone:
 				cp.commit(record.Unknown)
@@ -301,9 +313,9 @@ func (l *Ledger) foldLoaded(pt *Part, c id.Cluster, e *event.Event) {
 				cp.commit(x.State)
 			case x.Kind == record.LastMirroredEpochs && !x.Tombstone:
 				cp.position = MirrorPosition{x.Epoch, x.Offset, x.Mirror, true, x.Run}
-				l.Entry(cp, x.Mirror).Position = cp.position
+				l.addEntry(cp, x.Mirror).Position = cp.position
 			case x.Kind == record.LastMirroredEpochs:
-				if l.Entry(cp, x.Mirror).Position = (MirrorPosition{}); cp.position.Mirror == x.Mirror {
+				if l.addEntry(cp, x.Mirror).Position = (MirrorPosition{}); cp.position.Mirror == x.Mirror {
 					cp.position = unknownPosition
 				}
 			}
@@ -320,7 +332,7 @@ func (cp *ClusterPart) Deposed(n id.Node) bool {
 // DeposedCoordinator tells whether broker n, which has stored a state, leads that partition of __mirror_state no more.
 func (l *Ledger) DeposedCoordinator(c id.Cluster, n id.Node) bool {
 	states := l.Nodes[n].States
-	return states != nil && l.Part(*states).In[c].Leader != n
+	return states != nil && l.Seek(*states).In[c].Leader != n
 }
 
 // ToldLate reports whether e is a commit or a tombstone from a broker that no longer leads that partition of __mirror_state. A delayed
@@ -334,7 +346,7 @@ func (l *Ledger) ToldLate(c id.Cluster, e *event.Event) bool {
 		return l.replaced(c, e.Node, typed.AsPositionCommitted(e).StoredIn)
 	case event.EntryRemoved: // the successor removes the entry too, and may have begun the next one
 		states := l.Nodes[e.Node].States
-		return states != nil && l.Part(*states).In[c].Deposed(e.Node)
+		return states != nil && l.Seek(*states).In[c].Deposed(e.Node)
 	}
 	return false
 }

@@ -4,8 +4,6 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/internal/facts/committed"
-	"mirrorsim/model/event"
-	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -90,16 +88,6 @@ func (k StopKey) Append(dst []byte) []byte { return Words(dst, uint64(k.era), ui
 
 // StopKey identifies the partition's latest stop.
 func (cp *ClusterPart) StopKey() StopKey { return StopKey{cp.Era, cp.Stop.Run} }
-
-// Stored reports whether e is a StateStored event whose state and run are now the entry's. Those of a deposed coordinator may never be.
-func (l *Ledger) Stored(cp *ClusterPart, e *event.Event) bool {
-	if e.Kind != event.StateStored {
-		return false
-	}
-	stored := typed.AsStateStored(e)
-	entry := l.Entry(cp, stored.Mirror)
-	return entry.state == stored.State && entry.Run == stored.Run
-}
 
 // UncleanSupport tells whether the partition's topic has mirror.unclean.leader.election.enable on cluster c.
 func (l *Ledger) UncleanSupport(pt *Part, c id.Cluster) bool {

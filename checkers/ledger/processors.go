@@ -62,7 +62,7 @@ func (l *Ledger) foldProcessor(app *processing.App, e *event.Event) {
 		}
 	case typed.ConsumerMoved:
 		if x.Position >= 0 {
-			app.Begin(x.Partition, func() processing.Past { return pastOf(l.Part(x.Partition), x.Position) })
+			app.Begin(x.Partition, func() processing.Past { return pastOf(l.addPart(x.Partition), x.Position) })
 			app.Positioned(x.Partition)
 		}
 	case typed.BatchProcessed:

@@ -17,7 +17,7 @@ func (l *Ledger) foldReplica(e *event.Event) {
 		l.foldIntentSeen(e.Node, typed.AsIntentSeen(e))
 		return
 	}
-	pt := l.Part(e.Partition)
+	pt := l.addPart(e.Partition)
 	s := l.shadow(pt, e.Node)
 	c := l.Cluster(e.Node)
 	switch e.Kind {
@@ -88,7 +88,7 @@ func (l *Ledger) foldReplica(e *event.Event) {
 
 // foldIntentSeen records the desired mirror state that a broker has seen for a topic.
 func (l *Ledger) foldIntentSeen(broker id.Node, seen typed.IntentSeen) {
-	i := l.TopicIndex(seen.Topic)
+	i := l.addTopic(seen.Topic)
 	l.topicToChange(i).Seen[broker] = seen.Desired
 	for _, pt := range l.Parts {
 		if pt.Topic == i {

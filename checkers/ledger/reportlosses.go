@@ -82,7 +82,7 @@ func (l *Ledger) recordFailover(pt *Part, cp *ClusterPart, c id.Cluster) {
 	st, x := &cp.Stop, &pt.Loss
 	f := Failover{Source: l.SourceCluster(c, st.Mirror), Destination: c, Mirror: st.Mirror, Run: st.Run, Boundary: st.Boundary,
 		Common: st.Boundary, SourceEnd: st.sourceEnd, PositionEpoch: cp.position.Epoch,
-		sourceEpoch: st.SourceEpoch, epoch: cp.LeaderEpoch, entry: l.Entry(cp, st.Mirror).Number, began: max(st.Index, st.stepped)}
+		sourceEpoch: st.SourceEpoch, epoch: cp.LeaderEpoch, entry: l.addEntry(cp, st.Mirror).Number, began: max(st.Index, st.stepped)}
 	again := x.sameStop(&f, cp.Began)
 	if again >= 0 && again < len(x.Failovers)-1 {
 		return // the operator has stopped another cluster since
@@ -236,7 +236,7 @@ func (x *Losses) TakenAgain(c id.Cluster, b *record.Batch) {
 // A PREPARING that is merely stored undoes nothing. It may never be committed, and until it is, the partition reads as STOPPED: where
 // the operator has stopped it again meanwhile, the old source is not refused (D20), and discards what it took after the failover.
 func (l *Ledger) beginAligning(pt *Part, cp *ClusterPart, c id.Cluster, entering typed.StateEntered) {
-	x, source := l.Entry(cp, entering.Mirror), l.SourceCluster(c, entering.Mirror)
+	x, source := l.addEntry(cp, entering.Mirror), l.SourceCluster(c, entering.Mirror)
 	over := x.state == record.Stopped && entering.Run <= x.Run
 	if cp.Begun || over || source == NoCluster || !followsSource(entering.State) {
 		return

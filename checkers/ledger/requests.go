@@ -58,7 +58,7 @@ func (l *Ledger) foldStopReturned(result typed.AdminReturned, index uint64) {
 		return
 	}
 	l.repeatedStops = slices.Concat(l.repeatedStops[:i], l.repeatedStops[i+1:])
-	if result.Code != wire.OK || l.Topics[l.TopicIndex(result.Topic)].Desired[c] != record.WantStopped {
+	if result.Code != wire.OK || l.Topics[l.addTopic(result.Topic)].Desired[c] != record.WantStopped {
 		return
 	}
 	for _, pt := range l.Parts {

@@ -38,7 +38,7 @@ func (p proposal) digest() uint64 {
 // foldStateStored notes a state that a coordinator has appended. It changes no role until it takes effect.
 func (l *Ledger) foldStateStored(cp *ClusterPart, c id.Cluster, e *event.Event) {
 	stored := typed.AsStateStored(e)
-	x, deposed := l.Entry(cp, stored.Mirror), l.DeposedCoordinator(c, e.Node)
+	x, deposed := l.addEntry(cp, stored.Mirror), l.DeposedCoordinator(c, e.Node)
 	if !deposed { // else its successor has stored what counts
 		cp.Failure.fold(stored, l.Now)
 		cp.retry.fold(stored, e.At, l.Calm)
@@ -52,7 +52,7 @@ func (l *Ledger) foldStateStored(cp *ClusterPart, c id.Cluster, e *event.Event) 
 	x.ended = false
 	cp.proposed = append(slices.Clip(cp.proposed[max(0, len(cp.proposed)-maxProposed):]), proposal{stored, e.Node, e.At, e.Life})
 	if home := l.Nodes[e.Node].States; home != nil && !deposed { // the only ISR member commits a batch before it reports the state
-		pt := l.Part(*home)
+		pt := l.addPart(*home)
 		if s := pt.Replicas[e.Node]; s != nil && s.Newest() != nil && s.HighWatermark == s.End {
 			if batch := pt.In[c].History.Find(s.Newest()); batch != nil && batch.Held {
 				l.track(pt, c, e).applyStates(batch)
@@ -83,7 +83,7 @@ func (l *Ledger) takeEffect(pt *Part, c id.Cluster, version stateVersion, index 
 	taken := &cp.proposed[i]
 	cp.proposed = stillProposed(l, c, cp.proposed, i)
 	stored := taken.stored
-	entry := l.Entry(cp, stored.Mirror)
+	entry := l.addEntry(cp, stored.Mirror)
 	fault := l.InternalFault(c, cp.Began, committed.MirrorEntry(pt.ID))
 	discontinuous := stored.Before != entry.state || stored.Before == record.Unknown && cp.Aligned
 	switch {

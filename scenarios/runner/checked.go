@@ -211,7 +211,7 @@ func (v view) TopicCode(step int, topic string) (wire.Code, bool) {
 func (v view) Config(cluster, topic string, k record.ConfigKey) (string, bool) {
 	if k == record.MirrorName {
 		l, c := v.Ledger(), v.clusterOf(cluster)
-		t := l.Topics[l.TopicIndex(v.topicOn(cluster, topic))]
+		t := l.FindTopic(v.topicOn(cluster, topic))
 		value := v.config.MirrorNameRules().Format(v.Names.Mirror(t.Mirror[c]), kip1279.Desired(t.Desired[c].String()))
 		return value, value != ""
 	}

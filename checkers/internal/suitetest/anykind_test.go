@@ -19,14 +19,13 @@ func TestLedgerMethodsAcceptEveryKind(t *testing.T) {
 		}
 		e := typed.PointReached{}.Pack() // its slots are empty
 		e.Kind, e.Partition, e.Node, e.Mirror = k, T0, B0, MirrorM
-		pt := l.Part(T0)
+		pt := l.Seek(T0)
 		for method, answer := range map[string]struct {
 			got bool
 			own event.Kind
 		}{
 			"ProvesAligned": {l.ProvesAligned(pt, ClusterB, &e), event.MirrorFetched},
 			"Refills":       {l.Refills(&e), event.Truncated},
-			"Stored":        {l.Stored(pt.In[ClusterB], &e), event.StateStored},
 		} {
 			if answer.got && k != answer.own {
 				t.Errorf("%s is true of a %v", method, k)

@@ -169,7 +169,7 @@ func TestStateHasWhatIsAskedForLater(t *testing.T) {
 	events := Mirrored().Events
 	state := func(change func(*ledger.ClusterPart)) []byte {
 		s := Judge(t, events)
-		cp := s.Ledger().Part(T0).In[ClusterB]
+		cp := s.Ledger().Seek(T0).In[ClusterB]
 		cp.Stop.Active, cp.Heard.Known = true, true
 		change(cp)
 		return s.AppendState(nil)
@@ -235,7 +235,7 @@ func TestMemoryIsBoundedUnderRetention(t *testing.T) {
 	if late := len(s.AppendState(nil)); late > early {
 		t.Errorf("the state has grown from %d to %d bytes", early, late)
 	}
-	pt := s.Ledger().Part(T0)
+	pt := s.Ledger().Seek(T0)
 	for _, n := range Brokers(ClusterA) {
 		if x := pt.Replicas[n]; cap(x.Log) > 200 || len(x.Log) != 20 {
 			t.Errorf("%d batches in room for %d on %s", len(x.Log), cap(x.Log), TwoClusters.Names.Node(n))
@@ -271,7 +271,6 @@ func TestStateSeesWhatIsAskedFor(t *testing.T) {
 	begun := func() *Ledger {
 		l := Judge(t, Mirrored().Events).Ledger()
 		pass(l)
-		l.ReadsOfGroup(R1, 0).On = []ledger.GroupOn{{Cluster: ClusterB}}
 		return l
 	}
 	before := string(begun().AppendState(nil))
@@ -280,10 +279,8 @@ func TestStateSeesWhatIsAskedFor(t *testing.T) {
 		"a source": func(l *Ledger, _ *ledger.ClusterPart) {
 			l.Sources[ClusterB] = []id.Cluster{ledger.NoCluster, ledger.NoCluster}
 		},
-		"a description":        func(_ *Ledger, cp *ledger.ClusterPart) { cp.Described = []ledger.Description{{Mirror: MirrorM}} },
-		"a failure":            func(_ *Ledger, cp *ledger.ClusterPart) { cp.Failure.Attempts++ },
-		"a record read again":  func(l *Ledger, _ *ledger.ClusterPart) { l.ReadsOfGroup(R1, 0).On[0].Again++ },
-		"a record passed over": func(l *Ledger, _ *ledger.ClusterPart) { l.ReadsOfGroup(R1, 0).On[0].Skipped++ },
+		"a description": func(_ *Ledger, cp *ledger.ClusterPart) { cp.Described = []ledger.Description{{Mirror: MirrorM}} },
+		"a failure":     func(_ *Ledger, cp *ledger.ClusterPart) { cp.Failure.Attempts++ },
 	} {
 		l := begun()
 		change(l, l.Parts[0].In[ClusterB])

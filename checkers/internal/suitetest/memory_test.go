@@ -139,7 +139,7 @@ func TestNothingIsKeptBelowEveryLogStart(t *testing.T) {
 	b.CatchUp(ClusterB)
 	end := b.End(A0)
 	l := Judge(t, b.Events).Ledger()
-	if cp := l.Part(T0).In[ClusterB]; len(cp.Acked) < 6 || !cp.Mirrored || batchesRead(l) < 6 {
+	if cp := l.Seek(T0).In[ClusterB]; len(cp.Acked) < 6 || !cp.Mirrored || batchesRead(l) < 6 {
 		t.Fatalf("%d acknowledgements, mirrored %v, %d batches read", len(cp.Acked), cp.Mirrored, batchesRead(l))
 	}
 	b.Trim(ClusterA, end)
@@ -147,14 +147,14 @@ func TestNothingIsKeptBelowEveryLogStart(t *testing.T) {
 	b.CatchUp(ClusterB)
 	b.Trim(ClusterB, end)
 	l = Judge(t, b.Events).Ledger()
-	cp := l.Part(T0).In[ClusterB]
+	cp := l.Seek(T0).In[ClusterB]
 	if len(cp.Acked) > 0 || batchesRead(l) > 1 {
 		t.Errorf("%d acknowledgements, %d batches read", len(cp.Acked), batchesRead(l))
 	}
 	if n := len(cp.History.Below(l.Log(B0, T0).Start)); n > 0 {
 		t.Errorf("the history keeps %d batches below the log start offset", n)
 	}
-	cut := &l.Part(T0).Loss.Discarded
+	cut := &l.Seek(T0).Loss.Discarded
 	if len(cut.Live) != 0 || len(cut.Settled) != 1 || len(l.LossReport(T0).Discarded) != 1 {
 		t.Errorf("what was cut is listed as %v and %v", cut.Settled, cut.Live)
 	}

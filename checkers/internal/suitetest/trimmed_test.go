@@ -111,7 +111,7 @@ func TestDeletedByTheClusterInCharge(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			b := c.history()
 			b.Trim(ClusterB, 2)
-			for i, a := range Fold(b).Part(T0).In[ClusterA].Acked {
+			for i, a := range Fold(b).Seek(T0).In[ClusterA].Acked {
 				if want := i < 2; a.Trimmed != want || a.Deleted != (want && c.want) {
 					t.Errorf("record %d: trimmed %v, deleted %v", i, a.Trimmed, a.Deleted)
 				}
@@ -155,7 +155,7 @@ func TestWasTrimmedInAnotherEpoch(t *testing.T) {
 		{"another record", b.Data(P1, 1, 7, 0).At(0, 5), false},
 		{"a control batch in another epoch", record.NewReset().At(0, 5), false},
 	} {
-		if got := l.WasTrimmed(l.Part(T0), c.b); got != c.want {
+		if got := l.WasTrimmed(l.Seek(T0), c.b); got != c.want {
 			t.Errorf("%s: %v", c.name, got)
 		}
 	}

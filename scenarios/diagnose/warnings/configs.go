@@ -73,7 +73,7 @@ func missedConfigs(l *ledger.Ledger, x mirroredTopic, now uint64) (missed []miss
 	if source == ledger.NoCluster || i < 0 {
 		return nil
 	}
-	t := l.Topics[l.TopicIndex(x.topic)]
+	t := l.FindTopic(x.topic)
 	for key := range t.ConfigLimit(source) {
 		want, got := t.Config(source, key), t.Config(x.cluster, key)
 		differs := want.Set != got.Set || want.Set && want.Number != got.Number
@@ -95,7 +95,7 @@ func describeConfig(key record.ConfigKey, number int64, set bool) string {
 func (c *configs) check() {
 	l := c.run.Ledger()
 	for _, x := range c.missed {
-		t, cluster := l.Topics[l.TopicIndex(x.topic)], c.run.Layout().Names.Cluster(x.cluster)
+		t, cluster := l.FindTopic(x.topic), c.run.Layout().Names.Cluster(x.cluster)
 		topic, got := c.run.Layout().TopicName(x.topic), t.Config(x.cluster, x.key)
 		mirrorsAgain := timeline.Follows(t.Desired[x.cluster])
 		if got.Index > x.stopped || mirrorsAgain || c.accepted[missedChange{x.cluster, x.changed}] {

@@ -92,7 +92,7 @@ func finalLogs(t *testing.T, text string, l *protocol.Leader) map[string][]strin
 		t.Errorf("hosted leader: %t; %v", l != nil, problems)
 	}
 	logs := map[string][]string{}
-	for n, log := range r.Ledger.Part(fetched.Partition).Replicas {
+	for n, log := range r.Ledger.Seek(fetched.Partition).Replicas {
 		if log == nil {
 			continue
 		}

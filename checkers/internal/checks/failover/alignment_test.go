@@ -226,7 +226,7 @@ func TestPastIsForgotten(t *testing.T) {
 		for _, n := range nodes {
 			b.On(n, typed.StartMoved{LogStart: 2})
 		}
-		return len(Fold(b).Part(T0).In[ClusterA].History.Below(2))
+		return len(Fold(b).Seek(T0).In[ClusterA].History.Below(2))
 	}
 	if n := start(A0, A1); n != 2 {
 		t.Errorf("%d batches are remembered when the source has trimmed 2, want 2", n)

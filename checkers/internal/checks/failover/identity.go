@@ -40,7 +40,7 @@ func Stamp(l *ledger.Ledger, e *event.Event) *event.Event {
 // originOfCopy returns the newest origin of a batch that a replica on cluster c has copied, or zero. A follower has it from its own
 // cluster, and a mirror from another one.
 func originOfCopy(l *ledger.Ledger, c id.Cluster, appended typed.Appended) (origin record.Origin) {
-	for from, cp := range l.Part(appended.Partition).In {
+	for from, cp := range l.Seek(appended.Partition).In {
 		if local := id.Cluster(from) == c; local != (appended.Origin == event.FromLeader) {
 			continue
 		}
@@ -114,7 +114,7 @@ func (r *factReader) outdated(a at, e *event.Event) bool {
 // outdatedEntry reports whether an event about a mirror is about a deleted entry. Without a stamp it is until the tombstone is
 // stored, and while the broker has a replica of the deleted topic.
 func (r *factReader) outdatedEntry(a at, entry entry, e *event.Event) bool {
-	number := a.Ledger.Entry(a.ClusterPart, e.Mirror).Number
+	number := a.ClusterPart.Entry(e.Mirror).Number
 	firstState := e.Kind == event.StateStored && typed.AsStateStored(e).Before == record.Unknown
 	if firstState && entry.Life != deleted { // an empty entry gets no tombstone
 		r.orphaned = slices.DeleteFunc(slices.Clone(r.orphaned), func(n int) bool { return n == number })
@@ -131,5 +131,5 @@ func (r *factReader) outdatedState(l *ledger.Ledger, e *event.Event) bool {
 	if e.Kind != event.StateCommitted || e.Life == 0 || c == ledger.NoCluster {
 		return false
 	}
-	return e.Life != r.entry(head(l, l.Part(e.Partition), c, e).at, e.Mirror).Life
+	return e.Life != r.entry(head(l, l.Seek(e.Partition), c, e).at, e.Mirror).Life
 }

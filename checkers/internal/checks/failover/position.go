@@ -75,7 +75,7 @@ func (x *positionDurable) seal(f *StateFact, r *checks.Reporter) {
 	if f.Value.State != record.Stopped || f.Mirrored || f.Value.Run != stop.Run || x.find(f.entry) != nil {
 		return
 	}
-	stored := l.Entry(f.ClusterPart, f.Mirror).Position
+	stored := f.ClusterPart.Entry(f.Mirror).Position
 	x.sealed = append(x.sealed, sealedLME{f.entry, stored, f.Index})
 	recorded, logEnd := x.recorded, x.logEnd
 	x.recorded, x.logEnd = false, 0

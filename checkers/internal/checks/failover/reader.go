@@ -56,7 +56,7 @@ func (r *factReader) Clone() factReader {
 func (r *factReader) Read(l *ledger.Ledger, e *event.Event, deliver func(fact)) {
 	for i := range l.Transitions {
 		t := &l.Transitions[i]
-		h := head(l, l.Part(t.Partition), l.Cluster(t.Node), t)
+		h := head(l, l.Seek(t.Partition), l.Cluster(t.Node), t)
 		deliver((*stateChanged)(stateFact(h, r.entry(h.at, t.Mirror), t)))
 	}
 	c := l.Cluster(e.Node)
@@ -78,16 +78,16 @@ func (r *factReader) Read(l *ledger.Ledger, e *event.Event, deliver func(fact)) 
 		readResumed(l, c, typed.AsOffsetCommitted(e).Group, e, deliver)
 	case event.Appended, event.Truncated, event.HighWatermark, event.PartitionChanged, event.BecameLeader, event.Recovered,
 		event.StartMoved, event.ReplicaReported:
-		if pt := l.Part(e.Partition); pt.In[c].Era > 0 || e.Kind == event.ReplicaReported { // the others concern only mirrors
+		if pt := l.Seek(e.Partition); pt.In[c].Era > 0 || e.Kind == event.ReplicaReported { // the others concern only mirrors
 			r.readReplica(head(l, pt, c, e), e, deliver)
 		}
 	case event.StopBlocked:
-		deliver(&stopBlocked{head(l, l.Part(e.Partition), c, e), typed.AsStopBlocked(e).ProducerID})
+		deliver(&stopBlocked{head(l, l.Seek(e.Partition), c, e), typed.AsStopBlocked(e).ProducerID})
 	case event.FailureCauseSeen:
-		deliver(&causeSeen{head(l, l.Part(e.Partition), c, e), typed.AsFailureCauseSeen(e).Reason})
+		deliver(&causeSeen{head(l, l.Seek(e.Partition), c, e), typed.AsFailureCauseSeen(e).Reason})
 	case event.StateWriteCalled, event.StateStored, event.StateCommitted, event.StateEntered, event.StateReadCalled, event.StateReadReturned,
 		event.StateWriteReturned, event.PositionCommitted, event.PositionRecalled, event.LookupReturned, event.MirrorFetched, event.StopStepDone:
-		h := head(l, l.Part(e.Partition), c, e)
+		h := head(l, l.Seek(e.Partition), c, e)
 		r.readAttempt(h, e, deliver)
 		r.readMirror(h, e, deliver)
 	}
@@ -130,14 +130,14 @@ func stateFact(h Head, entry entry, e *event.Event) *StateFact {
 
 // readCluster handles the events that concern several partitions.
 func (r *factReader) readCluster(l *ledger.Ledger, c id.Cluster, e *event.Event, deliver func(fact)) {
-	loaded := e.Kind == event.CoordinatorLoaded && !l.Part(e.Partition).In[c].Deposed(e.Node)
+	loaded := e.Kind == event.CoordinatorLoaded && !l.Seek(e.Partition).In[c].Deposed(e.Node)
 	started := e.Kind == event.IntentChanged && typed.AsIntentChanged(e).Desired == record.WantMirroring
 	for _, pt := range l.Parts {
 		if started && pt.ID.Topic == e.Partition.Topic {
 			deliver(&mirroringStarted{head(l, pt, c, e)})
 		}
 		for i := 0; loaded && i < len(pt.In[c].Mirrors); i++ {
-			h, logs := head(l, pt, c, e), l.Part(e.Partition).Replicas
+			h, logs := head(l, pt, c, e), l.Seek(e.Partition).Replicas
 			entry := r.entry(h.at, pt.In[c].Mirrors[i].Mirror)
 			for n, log := range logs { // the entry belongs to this coordinator if any replica of its partition has a record of it
 				if l.Cluster(id.Node(n)) == c && lastLME(log, entry, pt.ID).Known {
@@ -225,7 +225,7 @@ func (r *factReader) readMirror(h Head, e *event.Event, deliver func(fact)) {
 	case k == event.StateWriteReturned && typed.AsStateWriteReturned(e).Code == wire.OK:
 		deliver((*writeReturned)(stateFact(h, entry, e)))
 	case k == event.PositionCommitted:
-		deliver(&lmeCommitted{h, entry, l.Entry(h.ClusterPart, e.Mirror).Position, typed.AsPositionCommitted(e).LeaderEpoch})
+		deliver(&lmeCommitted{h, entry, h.ClusterPart.Entry(e.Mirror).Position, typed.AsPositionCommitted(e).LeaderEpoch})
 	case k == event.PositionRecalled && h.Leader == e.Node:
 		deliver(r.recalled(h, typed.AsPositionRecalled(e)))
 	case k == event.LookupReturned && h.Leader == e.Node:
@@ -273,7 +273,7 @@ func readFetch(l *ledger.Ledger, c id.Cluster, e *event.Event, deliver func(fact
 		readResumed(l, c, fetch.To, e, deliver)
 	case event.MirrorFetcher:
 		if fetch.Diverging || fetch.Code == wire.OffsetOutOfRange {
-			deliver(&rejected{head(l, l.Part(fetch.Partition), l.Cluster(fetch.To), e)})
+			deliver(&rejected{head(l, l.Seek(fetch.Partition), l.Cluster(fetch.To), e)})
 		}
 	}
 }
@@ -281,7 +281,7 @@ func readFetch(l *ledger.Ledger, c id.Cluster, e *event.Event, deliver func(fact
 // readResumed delivers Resumed if the ledger has found that, with e, the group continued from a committed offset on cluster c.
 func readResumed(l *ledger.Ledger, c id.Cluster, group id.Node, e *event.Event, deliver func(fact)) {
 	if l.Was.Resumed.Judged {
-		deliver(&resumed{Head: head(l, l.Part(e.Partition), c, e), Group: group})
+		deliver(&resumed{Head: head(l, l.Seek(e.Partition), c, e), Group: group})
 	}
 }
 
@@ -289,7 +289,7 @@ func readResumed(l *ledger.Ledger, c id.Cluster, group id.Node, e *event.Event, 
 func (r *factReader) readOffsetStored(l *ledger.Ledger, c id.Cluster, e *event.Event, deliver func(fact)) {
 	stored := typed.AsOffsetStored(e)
 	readResumed(l, c, stored.Group, e, deliver)
-	h := head(l, l.Part(stored.Partition), c, e)
+	h := head(l, l.Seek(stored.Partition), c, e)
 	if r.outdated(h.at, e) || stored.Tombstone { // a tombstone follows the topic's deletion
 		return
 	}

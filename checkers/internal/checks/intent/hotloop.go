@@ -161,7 +161,7 @@ func (c *noHotLoop) of(l *ledger.Ledger, cl id.Cluster, e *event.Event) *busySec
 	case event.GroupJoined:
 		x.group = e.Node
 	default:
-		return c.At(l, l.Part(e.Partition), cl)
+		return c.At(l, l.Seek(e.Partition), cl)
 	}
 	i, found := slices.BinarySearchFunc(c.beside, x, func(x, y besidePartitions) int {
 		return cmp.Or(cmp.Compare(x.cluster, y.cluster), cmp.Compare(x.mirror, y.mirror), cmp.Compare(x.group, y.group))
@@ -184,6 +184,6 @@ func looping(l *ledger.Ledger, cl id.Cluster, e *event.Event) (subject about.Sub
 	case event.GroupJoined:
 		return subject.Client(e.Node), "group " + l.Name(e.Node) + on
 	}
-	subject = checks.Partition(l, symptom.BusyLoop, l.Part(e.Partition), cl)
+	subject = checks.Partition(l, symptom.BusyLoop, l.Seek(e.Partition), cl)
 	return subject, subject.Where()
 }

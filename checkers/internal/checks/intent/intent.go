@@ -105,7 +105,7 @@ func (c *intentObeyed) Observe(l *ledger.Ledger, e *event.Event, r *checks.Repor
 	if cl == ledger.NoCluster {
 		return
 	}
-	h := c.halt(l, l.Part(e.Partition), cl)
+	h := c.halt(l, l.Seek(e.Partition), cl)
 	switch e.Kind {
 	case event.StateStored:
 		c.stored(l, h, cl, e, r)
@@ -181,7 +181,7 @@ func (h *halt) ask(e *event.Event) {
 
 // appended judges a mirrored batch.
 func (c *intentObeyed) appended(l *ledger.Ledger, mirrored typed.Appended, e *event.Event, r *checks.Reporter) {
-	pt := l.Part(e.Partition)
+	pt := l.Seek(e.Partition)
 	cl := l.Cluster(e.Node)
 	h := c.halt(l, pt, cl)
 	if h.isStored && h.ran && h.node == e.Node {

@@ -30,7 +30,7 @@ func (noLoopChecker) Observe(l *ledger.Ledger, e *event.Event, r *checks.Reporte
 	if appended.Origin != event.FromMirror || !appended.Batch.IsData() {
 		return
 	}
-	pt, c := l.Part(e.Partition), l.Cluster(e.Node)
+	pt, c := l.Seek(e.Partition), l.Cluster(e.Node)
 	first := l.AligningTo(pt.In[c], c)
 	if first == ledger.NoCluster || len(pt.In[first].Mirrors) == 0 {
 		return

@@ -28,7 +28,7 @@ func (readOnlyChecker) Kinds() []event.Kind {
 func (c readOnlyChecker) Clone() checks.Checker { return c }
 
 func (readOnlyChecker) Observe(l *ledger.Ledger, e *event.Event, r *checks.Reporter) {
-	pt := l.Part(e.Partition)
+	pt := l.Seek(e.Partition)
 	if e.Kind == event.Appended {
 		switch appended := typed.AsAppended(e); appended.Origin {
 		case event.FromClient:

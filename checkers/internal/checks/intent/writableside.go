@@ -46,7 +46,7 @@ func (c *oneWritableSide) Observe(l *ledger.Ledger, e *event.Event, r *checks.Re
 	if e.Kind == event.Appended && typed.AsAppended(e).Origin != event.FromClient {
 		return
 	}
-	pt := l.Part(e.Partition)
+	pt := l.Seek(e.Partition)
 	for n, cp := range pt.In {
 		if cp.Fenced {
 			c.judge(l, pt, id.Cluster(n), e, r)

@@ -245,8 +245,8 @@ func (j *judge) remember(x *leader, log *ledger.Shadow) {
 
 // These return the state of the event's topic, partition and replicas. The checker's own is created at first sight.
 
-func (j *judge) part() *ledger.Part         { return j.l.Part(j.e.Partition) }
-func (j *judge) metadata() *ledger.Topic    { return j.l.Topics[j.l.TopicIndex(j.e.Partition.Topic)] }
+func (j *judge) part() *ledger.Part         { return j.l.Seek(j.e.Partition) }
+func (j *judge) metadata() *ledger.Topic    { return j.l.FindTopic(j.e.Partition.Topic) }
 func (j *judge) topic() *topicFacts         { return j.topicOn(j.cluster) }
 func (j *judge) replica(n id.Node) *replica { return j.replicaIn(j.part(), n) }
 

@@ -84,7 +84,7 @@ func (j *judge) place() (subject about.Subject, name string) {
 	case j.e.Kind == event.AclChanged:
 		return subject.ACL(typed.AsAclChanged(j.e).ACL), "cluster " + names.Cluster(j.cluster)
 	case group == event.ReplicaEvents, group == event.MirrorEvents:
-		subject = checks.Replica(j.l, symptom.WrongStep, j.l.Part(j.e.Partition), j.e.Node)
+		subject = checks.Replica(j.l, symptom.WrongStep, j.l.Seek(j.e.Partition), j.e.Node)
 		return subject, subject.Replica()
 	}
 	return subject, topic

@@ -47,7 +47,7 @@ func (c *durability) AppendState(dst []byte) []byte {
 
 // Observe judges e.
 func (c *durability) Observe(l *ledger.Ledger, e *event.Event, r *checks.Reporter) {
-	pt, cl := l.Part(e.Partition), l.Cluster(e.Node)
+	pt, cl := l.Seek(e.Partition), l.Cluster(e.Node)
 	switch e.Kind {
 	case event.Compacted:
 		checkCleaner(l, pt, e, r)

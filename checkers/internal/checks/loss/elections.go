@@ -66,7 +66,7 @@ func (c *elections) Observe(l *ledger.Ledger, e *event.Event, r *checks.Reporter
 		c.recorded = true
 	case event.AdminCalled:
 		if call := typed.AsAdminCalled(e); call.Unclean {
-			c.At(l, l.Part(e.Partition), call.Cluster).unclean = true
+			c.At(l, l.Seek(e.Partition), call.Cluster).unclean = true
 		}
 	case event.BrokerChanged:
 		c.brokerChanged(l, e, r)
@@ -77,11 +77,11 @@ func (c *elections) Observe(l *ledger.Ledger, e *event.Event, r *checks.Reporter
 			}
 		}
 	case event.PartitionChanged:
-		c.elected(l, l.Part(e.Partition), cl, e, r)
+		c.elected(l, l.Seek(e.Partition), cl, e, r)
 	case event.HighWatermark:
-		c.learned(l, l.Part(e.Partition), cl, e, r)
+		c.learned(l, l.Seek(e.Partition), cl, e, r)
 	case event.ProduceReturned:
-		c.acknowledged(l, l.Part(e.Partition), typed.AsProduceReturned(e), e, r)
+		c.acknowledged(l, l.Seek(e.Partition), typed.AsProduceReturned(e), e, r)
 	}
 }
 

@@ -79,7 +79,7 @@ func (c *promotionKeeps) Observe(l *ledger.Ledger, raw *event.Event, r *checks.R
 		c.topicDeleted(l, raw.Partition.Topic, l.Cluster(raw.Node))
 		return
 	}
-	pt := l.Part(raw.Partition)
+	pt := l.Seek(raw.Partition)
 	e := replicaEvent{raw, l, pt, l.Cluster(raw.Node), pt.Replicas[raw.Node]}
 	if l.Topics[pt.Topic].Internal || e.cluster == ledger.NoCluster {
 		return

@@ -28,7 +28,7 @@ func (convergenceChecker) Kinds() []event.Kind {
 func (c convergenceChecker) Clone() checks.Checker { return c }
 
 func (convergenceChecker) Observe(l *ledger.Ledger, e *event.Event, r *checks.Reporter) {
-	pt := l.Part(e.Partition)
+	pt := l.Seek(e.Partition)
 	if e.Kind == event.FetchAnswered {
 		if fetch := typed.AsFetchAnswered(e); fetch.Fetcher == event.MirrorFetcher && fetch.Diverging && fetch.Code == wire.OK {
 			checkStuck(l, pt, fetch, e, r)

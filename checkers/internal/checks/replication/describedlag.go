@@ -98,7 +98,7 @@ func (x *describeCall) sample(l *ledger.Ledger, heard map[replicaID]int64) {
 func (x *describeCall) check(l *ledger.Ledger, described typed.MirrorDescribed, e *event.Event, r *checks.Reporter) {
 	r.Exercised(property.ClientMetadata)
 	if !slices.ContainsFunc(x.lags, func(lag int64) bool { return described.Lag == lag || described.Lag == max(lag, 0) }) {
-		subject := checks.Partition(l, symptom.WrongReport, l.Part(x.partition), x.cluster)
+		subject := checks.Partition(l, symptom.WrongReport, l.Seek(x.partition), x.cluster)
 		shown := "DescribeMirrors shows lag " + ledger.Num(described.Lag) + " for " + subject.Where()
 		was := fmt.Sprint("the leader's lags during the call were ", x.lags)
 		r.Violated(property.ClientMetadata, subject.Complaint("wrong-lag: "+shown+", but "+was, was, shown, 0, e))

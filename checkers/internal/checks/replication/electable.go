@@ -54,11 +54,11 @@ func (c *electableComplete) Observe(l *ledger.Ledger, e *event.Event, r *checks.
 	case event.BrokerChanged:
 		c.brokerChanged(l, e, r)
 	case event.HighWatermark:
-		if pt := l.Part(e.Partition); pt.Replicas[e.Node].Role == ledger.Leading {
+		if pt := l.Seek(e.Partition); pt.Replicas[e.Node].Role == ledger.Leading {
 			c.check(l, pt, e, r)
 		}
 	default:
-		c.check(l, l.Part(e.Partition), e, r)
+		c.check(l, l.Seek(e.Partition), e, r)
 	}
 }
 

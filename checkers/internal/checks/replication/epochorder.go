@@ -24,7 +24,7 @@ func (epochOrderChecker) Kinds() []event.Kind {
 func (c epochOrderChecker) Clone() checks.Checker { return c }
 
 func (epochOrderChecker) Observe(l *ledger.Ledger, e *event.Event, r *checks.Reporter) {
-	pt := l.Part(e.Partition)
+	pt := l.Seek(e.Partition)
 	s := pt.Replicas[e.Node]
 	switch e.Kind {
 	case event.Appended:

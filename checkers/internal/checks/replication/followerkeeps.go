@@ -72,7 +72,7 @@ func (c *followerKeepsShared) Observe(l *ledger.Ledger, e *event.Event, r *check
 }
 
 func (c *followerKeepsShared) truncated(l *ledger.Ledger, e *event.Event, r *checks.Reporter) {
-	pt, who := l.Part(e.Partition), replicaID{e.Partition, e.Node}
+	pt, who := l.Seek(e.Partition), replicaID{e.Partition, e.Node}
 	follower, asked := pt.Replicas[e.Node], cmp.Or(c.asked[who], e.Index)
 	delete(c.asked, who)
 	leader := l.Log(follower.Leader, pt.ID)

@@ -60,7 +60,7 @@ func (c *leaderEpoch) Observe(l *ledger.Ledger, e *event.Event, r *checks.Report
 		c.forget(l, e)
 		return
 	}
-	pt := l.Part(e.Partition)
+	pt := l.Seek(e.Partition)
 	if e.Kind == event.PartitionChanged {
 		if l.Was.LeaderEpoch < 0 {
 			return
@@ -128,7 +128,7 @@ func (eraBoundaryChecker) Observe(l *ledger.Ledger, e *event.Event, r *checks.Re
 	if !l.Was.FirstOwn || appended.Origin != event.FromStop && appended.Origin != event.FromClient {
 		return
 	}
-	pt, b := l.Part(e.Partition), appended.Batch
+	pt, b := l.Seek(e.Partition), appended.Batch
 	s, cp := pt.Replicas[e.Node], pt.In[l.Cluster(e.Node)]
 	r.Exercised(property.EraBoundary)
 	var highest *ledger.Entry

@@ -32,7 +32,7 @@ func (logMatchingChecker) Kinds() []event.Kind {
 func (c logMatchingChecker) Clone() checks.Checker { return c }
 
 func (logMatchingChecker) Observe(l *ledger.Ledger, e *event.Event, r *checks.Reporter) {
-	pt := l.Part(e.Partition)
+	pt := l.Seek(e.Partition)
 	switch e.Kind {
 	case event.FetchAnswered:
 		fetch := typed.AsFetchAnswered(e)

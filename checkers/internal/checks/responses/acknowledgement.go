@@ -44,7 +44,7 @@ func (acknowledgementChecker) Kinds() []event.Kind {
 func (c acknowledgementChecker) Clone() checks.Checker { return c }
 
 func (acknowledgementChecker) Observe(l *ledger.Ledger, e *event.Event, r *checks.Reporter) {
-	pt := l.Part(e.Partition)
+	pt := l.Seek(e.Partition)
 	if e.Kind == event.Appended {
 		appended := typed.AsAppended(e)
 		if appended.Origin == event.FromClient && appended.Batch.HasProducer() {

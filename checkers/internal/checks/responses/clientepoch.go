@@ -25,7 +25,7 @@ func (clientEpochChecker) Kinds() []event.Kind {
 func (c clientEpochChecker) Clone() checks.Checker { return c }
 
 func (clientEpochChecker) Observe(l *ledger.Ledger, e *event.Event, r *checks.Reporter) {
-	pt, held := l.Part(e.Partition), heldEpochOf(l, e)
+	pt, held := l.Seek(e.Partition), heldEpochOf(l, e)
 	cp := pt.In[held.cluster]
 	if held.epoch < 0 || !cp.Registered {
 		return

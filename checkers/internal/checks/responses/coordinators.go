@@ -30,7 +30,7 @@ func (coordinatorsChecker) Kinds() []event.Kind { return []event.Kind{event.Appe
 func (c coordinatorsChecker) Clone() checks.Checker { return c }
 
 func (coordinatorsChecker) Observe(l *ledger.Ledger, e *event.Event, r *checks.Reporter) {
-	pt := l.Part(e.Partition)
+	pt := l.Seek(e.Partition)
 	s := pt.Replicas[e.Node]
 	appended := typed.AsAppended(e)
 	if appended.Origin != event.FromInternal || s.Role != ledger.Leading {

@@ -41,7 +41,7 @@ func (committedOffsetsChecker) Observe(l *ledger.Ledger, e *event.Event, r *chec
 		}
 	}
 	if uncommitted != nil {
-		subject := checks.Partition(l, symptom.PrematureCommit, l.Part(e.Partition), l.Cluster(e.Node)).Client(commit.Group).At(commit.Offset)
+		subject := checks.Partition(l, symptom.PrematureCommit, l.Seek(e.Partition), l.Cluster(e.Node)).Client(commit.Group).At(commit.Offset)
 		treats := fmt.Sprintf("%s treats offset %d of group %s in %s as committed",
 			l.Name(e.Node), commit.Offset, l.Name(commit.Group), subject.Where())
 		ends := fmt.Sprintf("the commit record ends at offset %d in %s, above the high watermark %d",

@@ -29,7 +29,7 @@ func (transactionIsolationChecker) Observe(l *ledger.Ledger, e *event.Event, r *
 	if !read.ReadCommitted || !l.Was.Judgeable {
 		return
 	}
-	pt := l.Part(e.Partition)
+	pt := l.Seek(e.Partition)
 	s := pt.Replicas[read.Broker]
 	report := func(subject about.Subject, fact1, fact2 string, since uint64) {
 		sentence := describeRead(l, pt, read, e.Node) + " with read_committed: " + fact1 + "; " + fact2

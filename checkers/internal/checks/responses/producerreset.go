@@ -26,7 +26,7 @@ func (producerResetChecker) Kinds() []event.Kind {
 func (c producerResetChecker) Clone() checks.Checker { return c }
 
 func (producerResetChecker) Observe(l *ledger.Ledger, e *event.Event, r *checks.Reporter) {
-	pt := l.Part(e.Partition)
+	pt := l.Seek(e.Partition)
 	if e.Kind == event.ProducersReset {
 		r.Exercised(property.ProducerReset)
 		if reset := typed.AsProducersReset(e); reset.Entries != 0 {

@@ -25,7 +25,7 @@ func (readsChecker) Kinds() []event.Kind { return []event.Kind{event.ConsumerRea
 func (c readsChecker) Clone() checks.Checker { return c }
 
 func (readsChecker) Observe(l *ledger.Ledger, e *event.Event, r *checks.Reporter) {
-	pt, read := l.Part(e.Partition), typed.AsConsumerRead(e)
+	pt, read := l.Seek(e.Partition), typed.AsConsumerRead(e)
 	subject := func(s symptom.Symptom) about.Subject { return readSubject(l, s, read, e.Node) }
 	report := func(x about.Subject, anomaly, fact1, fact2 string) {
 		sentence := anomaly + ": " + describeRead(l, pt, read, e.Node) + ": " + fact1 + ", but " + fact2

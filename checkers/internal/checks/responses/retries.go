@@ -97,7 +97,7 @@ func (c *retryRecognition) reloaded(l *ledger.Ledger, e *event.Event) {
 	if found {
 		c.reloads = slices.Delete(c.reloads, i, i+1)
 	}
-	if log != nil && len(log.Log) > 1 && !l.Topics[l.Part(e.Partition).Topic].Internal {
+	if log != nil && len(log.Log) > 1 && !l.Topics[l.Seek(e.Partition).Topic].Internal {
 		c.reloads = slices.Insert(c.reloads, i, reload{replica, log.End})
 	}
 }
@@ -149,7 +149,7 @@ func (c *retryRecognition) judgeRefusal(l *ledger.Ledger, x retry, e *event.Even
 	if later, known := laterBatches(log, entry.Batch); !known || later >= window {
 		return
 	}
-	subject := checks.Replica(l, symptom.RefusedWrite, l.Part(e.Partition), x.broker).Client(e.Node).Batch(entry.Batch)
+	subject := checks.Replica(l, symptom.RefusedWrite, l.Seek(e.Partition), x.broker).Client(e.Node).Batch(entry.Batch)
 	refused := subject.Replica() + " refused a retry of " + l.Name(e.Node) + " with OUT_OF_ORDER_SEQUENCE_NUMBER"
 	holds := "its log has that batch at " + ledger.Spell(entry.Batch) + ", among the last five of producer " +
 		ledger.Num(entry.Batch.ProducerID)

@@ -91,7 +91,7 @@ func (c *positionValidation) Observe(l *ledger.Ledger, e *event.Event, r *checks
 }
 
 func (c *positionValidation) leaderChanged(l *ledger.Ledger, e *event.Event) {
-	pt, cluster := l.Part(e.Partition), l.Cluster(e.Node)
+	pt, cluster := l.Seek(e.Partition), l.Cluster(e.Node)
 	leaders := c.truncated.At(l, pt, cluster)
 	if e.Kind == event.BecameLeader {
 		*leaders = leaders.Without(e.Node)
@@ -102,7 +102,7 @@ func (c *positionValidation) leaderChanged(l *ledger.Ledger, e *event.Event) {
 
 // answered notes whether the leader's log has a higher epoch below the offset at which it lets a consumer read.
 func (c *positionValidation) answered(l *ledger.Ledger, leader id.Node, fetch typed.FetchAnswered) {
-	pt, cluster := l.Part(fetch.Partition), l.Cluster(leader)
+	pt, cluster := l.Seek(fetch.Partition), l.Cluster(leader)
 	i, found := c.find(reader{fetch.To, cluster, fetch.Partition})
 	if !found {
 		return
@@ -139,6 +139,6 @@ func reportReadPast(l *ledger.Ledger, p position, read typed.ConsumerRead, e *ev
 	subject := readSubject(l, symptom.MissedTruncation, read, e.Node)
 	held := "its position followed a record of leader epoch " + ledger.Num(int64(p.epoch))
 	replaced := "the log has a record of leader epoch " + ledger.Num(int64(p.replacedIn)) + " at offset " + ledger.Num(read.From-1)
-	sentence := "missed truncation: " + describeRead(l, l.Part(e.Partition), read, e.Node) + ", although " + held + " and " + replaced
+	sentence := "missed truncation: " + describeRead(l, l.Seek(e.Partition), read, e.Node) + ", although " + held + " and " + replaced
 	checks.Structural(r).Violated(property.ClientEpoch, subject.Complaint(sentence, held, replaced, 0, e))
 }

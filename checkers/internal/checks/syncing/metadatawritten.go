@@ -27,7 +27,7 @@ func (c *metadataSync) configWritten(l *ledger.Ledger, e *event.Event, r *checks
 	if src == ledger.NoCluster || lists == nil {
 		return
 	}
-	x := l.Topics[l.TopicIndex(e.Partition.Topic)].Config(src, k)
+	x := l.FindTopic(e.Partition.Topic).Config(src, k)
 	report := func(s symptom.Symptom, what string, index uint64) {
 		reportWrite(l, e, written(l, s, e), what, index, r)
 	}
@@ -60,7 +60,7 @@ func (c *metadataSync) trackAlignment(l *ledger.Ledger, e *event.Event) {
 // A pause lets the alignment finish, and copying the configs is one of its steps.
 func (c *metadataSync) alignsPaused(l *ledger.Ledger, e *event.Event) bool {
 	x := clusterTopic{l.Cluster(e.Node), e.Partition.Topic}
-	if t := l.Topics[l.TopicIndex(x.topic)]; t.Desired[x.cluster] != record.WantPaused || t.Mirror[x.cluster] != e.Mirror {
+	if t := l.FindTopic(x.topic); t.Desired[x.cluster] != record.WantPaused || t.Mirror[x.cluster] != e.Mirror {
 		return false
 	}
 	preparing := func(pt *ledger.Part) bool {
@@ -164,7 +164,7 @@ func longSince(r *checks.Reporter, l *ledger.Ledger, destination, source id.Clus
 
 // halted judges that a topic of which mirror-wide work has written something is one that its mirror is to mirror.
 func (c *metadataSync) halted(l *ledger.Ledger, e *event.Event, t id.Topic, what string, r *checks.Reporter) {
-	x, cl := l.Topics[l.TopicIndex(t)], l.Cluster(e.Node)
+	x, cl := l.FindTopic(t), l.Cluster(e.Node)
 	if x.Desired[cl] == record.WantMirroring && x.Mirror[cl] == e.Mirror {
 		return
 	}
@@ -188,7 +188,7 @@ func (c *metadataSync) stateStored(l *ledger.Ledger, e *event.Event, r *checks.R
 		return
 	}
 	r.Exercised(property.MetadataSync)
-	pt, cl := l.Part(e.Partition), l.Cluster(e.Node)
+	pt, cl := l.Seek(e.Partition), l.Cluster(e.Node)
 	subject := checks.Partition(l, symptom.GroundlessFailure, pt, cl).InState(record.Failed)
 	reportWrite(l, e, subject, "made the promoted "+subject.Where()+" FAILED and read-only, because the old source deleted the topic",
 		l.Topics[pt.Topic].DesiredBy[cl], r)

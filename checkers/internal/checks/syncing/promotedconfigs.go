@@ -78,7 +78,7 @@ func (c *promotedConfigs) Observe(l *ledger.Ledger, e *event.Event, r *checks.Re
 	}
 	mirror := e.Mirror
 	if e.Kind == event.StartMoved {
-		mirror = l.Topics[l.TopicIndex(e.Partition.Topic)].Mirror[dst]
+		mirror = l.FindTopic(e.Partition.Topic).Mirror[dst]
 	}
 	run, src := &c.runs[k], l.SourceCluster(dst, mirror)
 	switch {
@@ -98,7 +98,7 @@ func (c *promotedConfigs) Observe(l *ledger.Ledger, e *event.Event, r *checks.Re
 
 // firstMirroring reports whether state makes p the first partition that was aligned in this run and reaches MIRRORING.
 func (run *mirrorRun) firstMirroring(l *ledger.Ledger, state record.State, p id.Partition, dst id.Cluster) bool {
-	return state == record.Mirroring && run.index != 0 && !run.mirrored && l.Part(p).In[dst].Began > run.index
+	return state == record.Mirroring && run.index != 0 && !run.mirrored && l.Seek(p).In[dst].Began > run.index
 }
 
 // intentChanged checks the promotion at a stop, and begins a run at a start.
@@ -116,7 +116,7 @@ func (run *mirrorRun) intentChanged(l *ledger.Ledger, e *event.Event, src, dst i
 
 // check compares the configs of both clusters at the stop e.
 func (run *mirrorRun) check(l *ledger.Ledger, e *event.Event, src, dst id.Cluster, r *checks.Reporter) {
-	for k := range l.Topics[l.TopicIndex(e.Partition.Topic)].ConfigLimit(src) {
+	for k := range l.FindTopic(e.Partition.Topic).ConfigLimit(src) {
 		c := configCheck{l, e, e.Mirror, src, dst, k}
 		run.require(c, symptom.PromotedWithoutConfig, " was promoted on "+l.Topology.Names.Cluster(dst), 0, r)
 	}
@@ -124,7 +124,7 @@ func (run *mirrorRun) check(l *ledger.Ledger, e *event.Event, src, dst id.Cluste
 
 // checkRetention compares the configs that decide retention when the copy's own retention, at e, deletes records that the source keeps.
 func (run *mirrorRun) checkRetention(l *ledger.Ledger, e *event.Event, m id.Mirror, src, dst id.Cluster, r *checks.Reporter) {
-	pt, moved := l.Part(e.Partition), typed.AsStartMoved(e)
+	pt, moved := l.Seek(e.Partition), typed.AsStartMoved(e)
 	source := l.StandingLog(pt, src)
 	if !run.mirrored || !pt.In[dst].Mirrored || source == nil || moved.LogStart <= max(source.Start, moved.LogStartBefore) {
 		return
@@ -159,7 +159,7 @@ type configCheck struct {
 // require reports a config that the source had when the run began, and the copy lacks. did says what the topic did without it.
 func (run *mirrorRun) require(c configCheck, s symptom.Symptom, did string, harm property.Harm, r *checks.Reporter) {
 	l := c.ledger
-	t, names := l.Topics[l.TopicIndex(c.event.Partition.Topic)], l.Topology.Names
+	t, names := l.FindTopic(c.event.Partition.Topic), l.Topology.Names
 	want, got, lists := t.Config(c.src, c.key), t.Config(c.dst, c.key), syncLists(l, c.dst, c.mirror)
 	overridden := got.Index > run.index && got.Asked >= run.at
 	if !want.Set || lists == nil || lists.Excluded[c.key] || want.Index > run.index || overridden {

@@ -29,7 +29,7 @@ func (safeDiscoveryChecker) Observe(l *ledger.Ledger, e *event.Event, r *checks.
 		return
 	}
 	r.Exercised(property.SafeDiscovery)
-	t, names := l.Topics[l.TopicIndex(e.Partition.Topic)], l.Topology.Names
+	t, names := l.FindTopic(e.Partition.Topic), l.Topology.Names
 	if t.Partitions[here].Since == e.At {
 		return // the discovery created the topic, so it had no producers here
 	}

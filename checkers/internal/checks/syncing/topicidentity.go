@@ -31,7 +31,7 @@ func (topicIdentityChecker) Observe(l *ledger.Ledger, e *event.Event, r *checks.
 	if len(l.Topics) < 2 || !appended.Batch.IsData() {
 		return
 	}
-	pt, cl := l.Part(e.Partition), l.Cluster(e.Node)
+	pt, cl := l.Seek(e.Partition), l.Cluster(e.Node)
 	from, found := cl, false
 	switch appended.Origin {
 	case event.FromClient:
