@@ -281,6 +281,7 @@ func (x *txn) appendState(dst []byte) []byte {
 }
 
 func (cp *ClusterPart) appendState(dst []byte) []byte {
+	dst = cp.Registration.appendState(dst)
 	dst = cp.appendScalars(dst)
 	if st := &cp.Stop; st.Active {
 		dst = Words(dst, uint64(st.Mirror)<<2|flagBits(cp.resetIndex > st.Index, st.Fixed),
@@ -307,7 +308,7 @@ func (cp *ClusterPart) appendState(dst []byte) []byte {
 	dst = Words(dst, cp.History.Digest(),
 		id.Bit64(h.darkAtFailover),
 		uint64(h.epoch)<<11|id.Bit64(cp.recovered > cp.moved)<<10|uint64(h.node)<<2|flagBits(h.unclean, h.dark),
-		flagBits(cp.Registered, cp.recovering.called > cp.moved))
+		flagBits(cp.recovering.called > cp.moved))
 	dst = Words(dst, uint64(h.removedStart), uint64(cp.unmirrored), uint64(cp.highestStart),
 		uint64(uint16(cp.Failure.past))<<16|uint64(cp.Failure.steady)<<8|flagBits(cp.Failure.requested, cp.Copy))
 	for _, d := range cp.deleting {
@@ -341,9 +342,7 @@ func (cp *ClusterPart) appendState(dst []byte) []byte {
 
 // appendScalars appends the part of the fingerprint that has a fixed size.
 func (cp *ClusterPart) appendScalars(dst []byte) []byte {
-	dst = Words(dst, uint64(cp.Leader)<<32|uint64(uint32(cp.LeaderEpoch)), uint64(cp.partitionEpoch), uint64(cp.ISR),
-		uint64(cp.replicas), uint64(cp.eligible), uint64(cp.lastKnown), uint64(cp.ElectedIn)<<1|id.Bit64(cp.Reassigning),
-		uint64(cp.ExcusedBelow), uint64(cp.dark), uint64(cp.corrupt)<<1|id.Bit64(cp.wasCorrupt), uint64(cp.ForgottenEnd),
+	dst = Words(dst, uint64(cp.ExcusedBelow), uint64(cp.dark), uint64(cp.corrupt)<<1|id.Bit64(cp.wasCorrupt), uint64(cp.ForgottenEnd),
 		uint64(cp.State)<<8|flagBits(cp.Begun, cp.followed, cp.committed, cp.Aligned, cp.Mirrored),
 		id.Bit64(cp.looked.known)<<1|id.Bit64(cp.looked.alignment.Found), uint64(uint32(cp.looked.alignment.Epoch)),
 		uint64(cp.Heard.Node)<<48|uint64(cp.Heard.Source)<<40|id.Bit64(cp.Heard.Known)<<32|

@@ -1,7 +1,6 @@
 package ledger
 
 import (
-	"cmp"
 	"math"
 
 	"mirrorsim/checkers/internal/facts/committed"
@@ -12,14 +11,7 @@ import (
 
 // ClusterPart is one partition on one cluster.
 type ClusterPart struct {
-	Registered                  bool
-	Leader                      id.Node
-	LeaderEpoch, partitionEpoch int32
-	ElectedIn                   int32 // the leader epoch since which Leader has led without interruption
-	ISR                         id.Set
-	replicas                    id.Set
-	eligible, lastKnown         id.Set // the eligible leader replicas and the last known leader (KIP-966)
-	Reassigning                 bool
+	Registration
 
 	History committed.History
 	holder  holder
@@ -136,25 +128,12 @@ type SourceResponse struct {
 }
 
 func newClusterPart() *ClusterPart {
-	return &ClusterPart{Leader: id.None, LeaderEpoch: -1, Leaving: -1, ExcusedBelow: -1, eraMax: -1, Ended: -1, departed: -1,
+	return &ClusterPart{Registration: newRegistration(), Leaving: -1, ExcusedBelow: -1, eraMax: -1, Ended: -1, departed: -1,
 		Heard: Heard{Node: id.None}, Probe: SourceResponse{Source: id.None}, position: unknownPosition, holder: holder{node: id.None, epoch: -1}}
 }
 
 // Incarnation changes whenever the topic is deleted on this cluster.
 func (cp *ClusterPart) Incarnation() int32 { return cp.born }
-
-// Current tells whether s is the replica of the leader that the metadata log names, and knows it.
-func (cp *ClusterPart) Current(n id.Node, s *Shadow) bool {
-	return cp.Leader == n && s != nil && s.Role == Leading && s.LeaderEpoch == cp.LeaderEpoch
-}
-
-// Electable returns the replicas that can become the leader without an unclean election, now or once the ISR is empty.
-func (cp *ClusterPart) Electable() id.Set {
-	return cmp.Or(cp.ISR|cp.eligible, cp.lastKnown) & cp.replicas
-}
-
-// Candidates returns the ISR and the eligible leader replicas. Unlike the last known leader, they must have every committed batch.
-func (cp *ClusterPart) Candidates() id.Set { return (cp.ISR | cp.eligible) & cp.replicas }
 
 // DamagePending reports whether no leader has taken over since the latest fault outside the fault model, so that History may not
 // list all of its damage yet.

@@ -130,9 +130,6 @@ func (l *Ledger) foldPartitionChanged(e *event.Event, c id.Cluster) {
 	if change.LeaderEpoch != cp.LeaderEpoch {
 		cp.Probe.Applied = false // what was heard before may have led to something that is not stored, or fenced
 	}
-	if change.Leader != cp.Leader {
-		cp.ElectedIn = change.LeaderEpoch
-	}
 	joined := change.ISR &^ cp.ISR
 	expansion := change.Cause == event.IsrChange || change.Cause == event.Reassigned // an expansion can complete a reassignment
 	for n, s := range pt.Replicas {
@@ -140,12 +137,7 @@ func (l *Ledger) foldPartitionChanged(e *event.Event, c id.Cluster) {
 			s.LostEnd = 0 // it has caught up with the leader, whose log may be shorter than the one that it lost
 		}
 	}
-	cp.Registered = true
-	cp.Leader, cp.LeaderEpoch = change.Leader, change.LeaderEpoch
-	cp.partitionEpoch = change.PartitionEpoch
-	cp.ISR, cp.replicas = change.ISR, change.Replicas
-	cp.eligible, cp.lastKnown = change.Eligible, change.LastKnownLeader
-	cp.Reassigning = change.Reassigning
+	cp.Registration.apply(change)
 	var dark id.Set
 	for n, x := range l.Nodes {
 		// A delayed ISR expansion can add a broker after its power loss, until it has registered again.

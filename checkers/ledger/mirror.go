@@ -323,12 +323,6 @@ func (l *Ledger) foldLoaded(pt *Part, c id.Cluster, e *event.Event) {
 	}
 }
 
-// Deposed reports whether the metadata log names another leader, or none while n is not the last one.
-func (cp *ClusterPart) Deposed(n id.Node) bool {
-	last := cmp.Or(cp.ISR, cp.lastKnown)
-	return cp.Leader != n && (cp.Leader != id.None || last != 0 && !last.Has(n))
-}
-
 // DeposedCoordinator tells whether broker n, which has stored a state, leads that partition of __mirror_state no more.
 func (l *Ledger) DeposedCoordinator(c id.Cluster, n id.Node) bool {
 	states := l.Nodes[n].States

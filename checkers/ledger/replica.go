@@ -145,14 +145,6 @@ func (l *Ledger) foldBecameLeader(pt *Part, s *Shadow, e *event.Event) {
 	l.weighSides(pt)
 }
 
-// adopt makes s a log of the present topic if it has just taken the role that the latest metadata gives it. A broker that is down while a
-// topic is deleted and a mirror creates it again keeps its log, because the topic ID is the same.
-func (cp *ClusterPart) adopt(s *Shadow) {
-	if cp.Registered && s.Leader == cp.Leader && s.LeaderEpoch == cp.LeaderEpoch {
-		s.deleted = false
-	}
-}
-
 // foldReplicaRemoved empties the log s, which its broker has deleted after a reassignment or with the topic.
 func (l *Ledger) foldReplicaRemoved(pt *Part, s *Shadow, broker id.Node, removed typed.ReplicaRemoved) {
 	s.forgetRole()
