@@ -109,7 +109,7 @@ func (pt *Part) clone(c *Part) {
 		in[i] = *cp
 		in[i].Mirrors, in[i].Pending = slices.Clone(cp.Mirrors), slices.Clone(cp.Pending)
 		in[i].Acked, in[i].commits = slices.Clone(cp.Acked), cp.commits[:len(cp.commits):len(cp.commits)]
-		in[i].History = cp.History.Clone()
+		in[i].CommittedLog.unshare()
 		c.In[i] = &in[i]
 	}
 	c.book = pt.book.Clone()
@@ -282,6 +282,7 @@ func (x *txn) appendState(dst []byte) []byte {
 
 func (cp *ClusterPart) appendState(dst []byte) []byte {
 	dst = cp.Registration.appendState(dst)
+	dst = cp.CommittedLog.appendState(dst)
 	dst = cp.appendScalars(dst)
 	if st := &cp.Stop; st.Active {
 		dst = Words(dst, uint64(st.Mirror)<<2|flagBits(cp.resetIndex > st.Index, st.Fixed),
@@ -304,16 +305,8 @@ func (cp *ClusterPart) appendState(dst []byte) []byte {
 	for _, p := range cp.proposed {
 		dst = Words(dst, p.digest())
 	}
-	h := cp.holder
-	dst = Words(dst, cp.History.Digest(),
-		id.Bit64(h.darkAtFailover),
-		uint64(h.epoch)<<11|id.Bit64(cp.recovered > cp.moved)<<10|uint64(h.node)<<2|flagBits(h.unclean, h.dark),
-		flagBits(cp.recovering.called > cp.moved))
-	dst = Words(dst, uint64(h.removedStart), uint64(cp.unmirrored), uint64(cp.highestStart),
+	dst = Words(dst, flagBits(cp.recovered > cp.moved, cp.recovering.called > cp.moved), uint64(cp.unmirrored),
 		uint64(uint16(cp.Failure.past))<<16|uint64(cp.Failure.steady)<<8|flagBits(cp.Failure.requested, cp.Copy))
-	for _, d := range cp.deleting {
-		dst = Words(dst, uint64(d.before), uint64(d.reached))
-	}
 	for _, d := range cp.decided {
 		dst = Words(dst, uint64(d.producer), uint64(uint32(d.epoch)))
 	}
@@ -342,7 +335,7 @@ func (cp *ClusterPart) appendState(dst []byte) []byte {
 
 // appendScalars appends the part of the fingerprint that has a fixed size.
 func (cp *ClusterPart) appendScalars(dst []byte) []byte {
-	dst = Words(dst, uint64(cp.ExcusedBelow), uint64(cp.dark), uint64(cp.corrupt)<<1|id.Bit64(cp.wasCorrupt), uint64(cp.ForgottenEnd),
+	dst = Words(dst, uint64(cp.ForgottenEnd),
 		uint64(cp.State)<<8|flagBits(cp.Begun, cp.followed, cp.committed, cp.Aligned, cp.Mirrored),
 		id.Bit64(cp.looked.known)<<1|id.Bit64(cp.looked.alignment.Found), uint64(uint32(cp.looked.alignment.Epoch)),
 		uint64(cp.Heard.Node)<<48|uint64(cp.Heard.Source)<<40|id.Bit64(cp.Heard.Known)<<32|

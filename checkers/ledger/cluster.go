@@ -3,7 +3,6 @@ package ledger
 import (
 	"math"
 
-	"mirrorsim/checkers/internal/facts/committed"
 	"mirrorsim/model/event"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -12,21 +11,8 @@ import (
 // ClusterPart is one partition on one cluster.
 type ClusterPart struct {
 	Registration
+	CommittedLog
 
-	History committed.History
-	holder  holder
-
-	deleting     []deletion // never changed in place
-	highestStart int64      // the highest log start offset that a leader has had
-
-	// The latest fault outside the fault model. It excuses only the damage that History records.
-	ExcusedBelow int32 // it deposed the leaders of lower epochs
-	Excuse       string
-	ExcusedAt    uint64 // index of its event
-	dark         id.Set // replicas that may be elected cleanly, although they may have lost writes and have not caught up again
-
-	wasCorrupt   bool // corrupt has been above 0
-	corrupt      int  // batches that were corrupted and not repaired, even if they are gone
 	Mirrors      []MirrorEntry
 	proposed     []proposal   // oldest first; never changed in place
 	State        record.State // committed last, over all mirrors
@@ -128,30 +114,17 @@ type SourceResponse struct {
 }
 
 func newClusterPart() *ClusterPart {
-	return &ClusterPart{Registration: newRegistration(), Leaving: -1, ExcusedBelow: -1, eraMax: -1, Ended: -1, departed: -1,
-		Heard: Heard{Node: id.None}, Probe: SourceResponse{Source: id.None}, position: unknownPosition, holder: holder{node: id.None, epoch: -1}}
+	return &ClusterPart{Registration: newRegistration(), Leaving: -1, CommittedLog: newCommittedLog(), eraMax: -1, Ended: -1, departed: -1,
+		Heard: Heard{Node: id.None}, Probe: SourceResponse{Source: id.None}, position: unknownPosition}
 }
 
 // Incarnation changes whenever the topic is deleted on this cluster.
 func (cp *ClusterPart) Incarnation() int32 { return cp.born }
 
-// DamagePending reports whether no leader has taken over since the latest fault outside the fault model, so that History may not
-// list all of its damage yet.
-func (cp *ClusterPart) DamagePending() bool { return cp.holder.unclean || cp.holder.dark }
-
 // mirrorsPastPromotion reports whether an append is that of a deposed leader which goes on mirroring after the cluster was promoted.
 // The cluster has not copied such a batch.
 func (cp *ClusterPart) mirrorsPastPromotion(broker id.Node, origin event.Origin) bool {
 	return origin == event.FromMirror && cp.Stop.Active && !cp.Mirrored && cp.holder.node != broker
-}
-
-// darken records that some brokers may have lost writes. If no electable replica is intact, durability is no longer promised.
-func (cp *ClusterPart) darken(brokers id.Set, index uint64) {
-	cp.dark = (cp.dark | brokers) & (cp.ISR | cp.eligible | cp.lastKnown)
-	if electable := cp.Electable(); electable != 0 && electable&^cp.dark == 0 {
-		cp.ExcusedBelow, cp.ExcusedAt, cp.holder.dark = cp.LeaderEpoch+1, index, true
-		cp.Excuse = "loss of power or disk on every in-sync or eligible replica"
-	}
 }
 
 // startMirroring ends the era of local writing: the cluster is going to be aligned to another one.

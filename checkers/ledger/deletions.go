@@ -35,7 +35,7 @@ func (l *Ledger) foldDeletionCalled(c id.Cluster, cleaned typed.LogCleaned) {
 	if s := l.StandingLog(pt, c); s != nil {
 		d.reached = s.Start
 	}
-	pt.In[c].deleting = append(slices.Clip(pt.In[c].deleting), d)
+	pt.In[c].deletionCalled(d)
 }
 
 // foldDeletionReturned marks the records that a successful DeleteRecords has deleted. Other records may take their offsets later.
@@ -45,13 +45,8 @@ func (l *Ledger) foldDeletionReturned(result typed.AdminReturned) {
 		return
 	}
 	cp := pt.In[c]
-	i := slices.IndexFunc(cp.deleting, func(d deletion) bool { return d.op == result.Op })
-	if i < 0 {
-		return
-	}
-	d := cp.deleting[i]
-	cp.deleting = slices.Concat(cp.deleting[:i], cp.deleting[i+1:])
-	if result.Code != wire.OK {
+	d, found := cp.deletionReturned(result.Op)
+	if !found || result.Code != wire.OK {
 		return
 	}
 	if d.before < 0 {
@@ -107,17 +102,6 @@ func (a *audit) returned() []LostRecord {
 	return slices.DeleteFunc(distinct(a.records(x.returned.All())), func(r LostRecord) bool {
 		return harmless[book.Key{Offset: r.Offset, Record: record.Record{Key: r.Key, Value: r.Value}}].Has(r.Cluster)
 	})
-}
-
-// noteLogStart is called when the log start offset of s has moved.
-func (cp *ClusterPart) noteLogStart(s *Shadow) {
-	if s.Role != Leading {
-		return
-	}
-	cp.highestStart, cp.deleting = max(cp.highestStart, s.Start), slices.Clone(cp.deleting)
-	for i := range cp.deleting {
-		cp.deleting[i].reached = max(cp.deleting[i].reached, s.Start)
-	}
 }
 
 // noteReturned lists the deleted records that the leader's log s serves at or above offset from. Only those that cluster c had dropped

@@ -11,20 +11,6 @@ import (
 	"mirrorsim/model/record"
 )
 
-// holder is the replica whose log is the cluster's: that of the newest leader, even after it has crashed. The committed history
-// changes only when this log changes or another replica takes over.
-type holder struct {
-	node      id.Node
-	epoch     int32
-	confirmed int64 // no batch that it holds below this offset has a fate
-	unclean   bool  // there was an unclean election since a leader last took over
-	dark      bool  // the whole ISR has lost power since then
-
-	darkAtFailover bool // a failover from this cluster was done while dark was set, so the fault precedes it
-
-	removedStart int64 // the log start offset of its log, if a reassignment has removed that since it took over
-}
-
 // tracker applies one event to the history of a partition on a cluster.
 type tracker struct {
 	*Ledger
@@ -61,14 +47,15 @@ func (t tracker) appended(s *Shadow, from int, origin event.Origin) {
 
 // raised commits the batches of s between offset from and its high watermark. A deposed leader can commit too.
 func (t tracker) raised(s *Shadow, from int64) {
-	h := &t.cp.holder
+	h := t.cp.holder
 	initial := h.node == t.e.Node && h.epoch < 0 // an initial state has no leader yet
 	if s.deleted || s.HighWatermark <= from || s.Role != Leading && !initial {
 		return
 	}
 	confirms := t.e.Kind == event.HighWatermark && s.Role == Leading && h.node == t.e.Node
 	if confirms {
-		from, h.confirmed = min(from, h.confirmed), s.HighWatermark
+		from = min(from, h.confirmed)
+		t.cp.confirm(s.HighWatermark)
 	}
 	for i := s.Position(from); i < len(s.Log) && s.Log[i].Batch.Last < s.HighWatermark; i++ {
 		if x := t.cp.History.Find(s.Log[i].Batch); x != nil {
@@ -129,7 +116,7 @@ func (t tracker) acknowledged(b *record.Batch, era int32) {
 
 // takeOver makes broker n the holder, and accounts for every difference between its log and the history.
 func (t tracker) takeOver(n id.Node, epoch int32) {
-	h, s := &t.cp.holder, t.Log(n, t.pt.ID)
+	h, s := t.cp.holder, t.Log(n, t.pt.ID)
 	if s == nil || s.deleted {
 		s = NewShadow()
 	}
@@ -137,7 +124,7 @@ func (t tracker) takeOver(n id.Node, epoch int32) {
 		t.reused(s, max(old.Start, min(old.lostStart, old.LostEnd), h.removedStart))
 	}
 	changed := h.node != n || h.dark
-	h.node, h.epoch, h.confirmed, h.removedStart = n, epoch, 0, 0
+	t.cp.replaceHolder(n, epoch)
 	for i := range t.cp.History.Batches {
 		x := &t.cp.History.Batches[i]
 		y, faulted := s.At(x.Base), h.unclean || h.dark && x.Base < s.LostEnd
@@ -237,7 +224,7 @@ func (t tracker) truncated(s *Shadow, gone []Entry, cause event.TruncateCause) {
 			continue
 		}
 		x.Fate = cmp.Or(t.truncationFate(x, cause), x.Fate)
-		t.cp.holder.confirmed = min(t.cp.holder.confirmed, x.Base)
+		t.cp.confirm(min(t.cp.holder.confirmed, x.Base))
 		if t.cp.holder.node != t.e.Node {
 			continue
 		}

@@ -17,17 +17,11 @@ import (
 
 // foldCorrupted notes the damage to a replica. [Ledger.Outages] says whether it lasts.
 func (l *Ledger) foldCorrupted(e *event.Event) {
-	corrupt := typed.AsCorrupted(e).Corrupt // false if the batch is intact again
-	cp := l.addPart(e.Partition).In[l.Cluster(e.Node)]
+	flip := typed.AsCorrupted(e)
+	l.addPart(e.Partition).In[l.Cluster(e.Node)].countCorruption(flip)
 	if s := l.Log(e.Node, e.Partition); s != nil {
-		s.Corrupt = corrupt
-		s.noteCorruption(typed.AsCorrupted(e))
-	}
-	if corrupt {
-		cp.corrupt++
-		cp.wasCorrupt = true
-	} else {
-		cp.corrupt--
+		s.Corrupt = flip.Corrupt
+		s.noteCorruption(flip)
 	}
 }
 
@@ -99,6 +93,3 @@ func (v liveness) afflictedBeside(p placed) (*Part, string) {
 	}
 	return nil, ""
 }
-
-// WasCorrupt reports whether a batch of the partition has been corrupt on a disk of this cluster.
-func (cp *ClusterPart) WasCorrupt() bool { return cp.wasCorrupt }

@@ -276,7 +276,7 @@ func (l *Ledger) foldWorld(e *event.Event) {
 				s.forgetRole()
 			}
 			if lost && e.Node < id.MaxBrokers {
-				pt.In[n.Cluster].darken(id.SetOf(e.Node), e.Index)
+				pt.In[n.Cluster].suspect(id.SetOf(e.Node), &pt.In[n.Cluster].Registration, e.Index)
 			}
 			l.weighSides(pt)
 		}

@@ -1,8 +1,6 @@
 package ledger
 
 import (
-	"cmp"
-	"math/bits"
 	"slices"
 
 	"mirrorsim/model/event"
@@ -148,17 +146,12 @@ func (l *Ledger) foldPartitionChanged(e *event.Event, c id.Cluster) {
 			dark = dark.With(id.Node(n))
 		}
 	}
-	cp.darken(dark, e.Index)
+	cp.suspect(dark, &cp.Registration, e.Index)
 	if change.Cause == event.UncleanElection {
-		cp.ExcusedBelow = max(cp.ExcusedBelow, change.LeaderEpoch)
-		cp.Excuse, cp.ExcusedAt = "unclean election of "+l.Name(change.Leader), e.Index
-		cp.holder.unclean = true
+		cp.electedUncleanly(l.Name(change.Leader), change.LeaderEpoch, e.Index)
 		l.track(pt, c, e).takeOver(change.Leader, change.LeaderEpoch)
-	} else if cp.holder.node == id.None {
-		cp.holder.node = change.Leader
-		if change.Leader == id.None && cp.Electable() != 0 { // an initial state can have a log and no leader
-			cp.holder.node = id.Node(bits.TrailingZeros64(uint64(cmp.Or(cp.ISR, cp.Electable()))))
-		}
+	} else {
+		cp.registered(&cp.Registration)
 	}
 	l.weighSides(pt)
 }
@@ -184,10 +177,8 @@ func (l *Ledger) foldTopicRemoved(t id.Topic, c id.Cluster) {
 			cp := newClusterPart()
 			old := pt.In[c]
 			cp.Mirrors, cp.State, cp.position, cp.Pending = old.Mirrors, old.State, old.position, old.Pending
-			cp.Era, cp.born, cp.History = old.Era+1, old.Era+1, old.History
-			cp.highestStart = old.highestStart
-			cp.wasCorrupt = old.wasCorrupt // a response with that batch may still be in flight
-			cp.History.DeleteAll()
+			cp.Era, cp.born = old.Era+1, old.Era+1
+			cp.CommittedLog = old.CommittedLog.afterTopicDeletion()
 			pt.In[c] = cp
 			for n, s := range pt.Replicas {
 				if s != nil && l.Nodes[n].Cluster == c {

@@ -118,7 +118,7 @@ func (l *Ledger) foldRecovered(cp *ClusterPart, s *Shadow, broker id.Node, recov
 	isWhole := s.LostEnd == 0
 	s.forgetRole()
 	if isWhole {
-		cp.dark = cp.dark.Without(broker)
+		cp.trust(broker)
 	}
 }
 
@@ -132,15 +132,13 @@ func (l *Ledger) foldBecameLeader(pt *Part, s *Shadow, e *event.Event) {
 	t.cp.lowerFloors(s.End)
 	t.cp.adopt(s)
 	s.deleted = s.deleted || t.cp.born > 0 && leader.LeaderEpoch > t.cp.LeaderEpoch
-	if h := &t.cp.holder; !s.deleted && leader.LeaderEpoch >= h.epoch {
+	if !s.deleted && leader.LeaderEpoch >= t.cp.holder.epoch {
 		t.takeOver(e.Node, leader.LeaderEpoch)
 		t.raised(s, 0)
 		t.cp.noteLogStart(s)
 		pt.noteReturned(t.c, s, 0)
-		// A broker that leads on old metadata and cannot be elected does not show what the electable replicas have lost.
-		deposed := t.cp.Leader != e.Node && !t.cp.Electable().Has(e.Node)
-		h.unclean, h.dark, h.darkAtFailover = false, h.dark && deposed, h.darkAtFailover && deposed
-		s.LostEnd, t.cp.dark = 0, t.cp.dark.Without(e.Node) // what it lacks has a fate now
+		t.cp.leaderTookOver(e.Node, &t.cp.Registration)
+		s.LostEnd = 0 // what it lacks has a fate now
 	}
 	l.weighSides(pt)
 }
@@ -148,9 +146,7 @@ func (l *Ledger) foldBecameLeader(pt *Part, s *Shadow, e *event.Event) {
 // foldReplicaRemoved empties the log s, which its broker has deleted after a reassignment or with the topic.
 func (l *Ledger) foldReplicaRemoved(pt *Part, s *Shadow, broker id.Node, removed typed.ReplicaRemoved) {
 	s.forgetRole()
-	if h := &pt.In[l.Cluster(broker)].holder; h.node == broker && !s.deleted {
-		h.removedStart = max(h.removedStart, s.Start)
-	}
+	pt.In[l.Cluster(broker)].replicaRemoved(broker, s)
 	s.remove()
 	if !removed.Reassigned {
 		l.topicToChange(pt.Topic).Seen[broker] = record.WantNone // its metadata image has no such topic
@@ -181,7 +177,7 @@ func (l *Ledger) foldAppended(pt *Part, s *Shadow, e *event.Event) {
 		}
 	}
 	if lost && s.LostEnd == 0 {
-		cp.dark = cp.dark.Without(e.Node)
+		cp.trust(e.Node)
 	}
 	switch appended.Origin {
 	case event.FromInternal:

@@ -97,8 +97,7 @@ func (l *Ledger) recordFailover(pt *Part, cp *ClusterPart, c id.Cluster) {
 		f.SourceDeleted = !pt.In[f.Source].Registered
 		f.ByDeletion = f.SourceDeleted && l.Topology.StopsDeleted
 		source = l.StandingLog(pt, f.Source)
-		h := &pt.In[f.Source].holder
-		h.darkAtFailover = h.dark // what a broker has lost shows only once it has restarted
+		pt.In[f.Source].failedOver()
 	}
 	own := l.StandingLog(pt, c)
 	if source != nil && own != nil {

@@ -50,7 +50,7 @@ var fieldRules = []rule{
 	{omitted, "an event index: worlds that differ only in indexes are merged by design", `
 		Ledger.index Outage.Began GroupReads.began noOpenTransaction.began
 		Topic.DesiredBy partitionCount.Index TopicConfig.Index ACLBinding.Index PastCommit.Index Op.Called Ack.Index client.ended txn.Index
-		ClusterPart.ExcusedAt ClusterPart.Began ClusterPart.eraIndex ClusterPart.EndedBy stop.stepped Removal.earlier.Index
+		CommittedLog.ExcusedAt ClusterPart.Began ClusterPart.eraIndex ClusterPart.EndedBy stop.stepped Removal.earlier.Index
 		Failover.began Write.Appended owedRecord.Committed drop.Index row.detected Event.Index Origin.Event
 		cleanSwitch.index failedWrite.index clamp.index groupCommit.index entryHistory.forgotten entryHistory.highestAt removal.by
 		noOpenTransaction.index sealedLME.index truncatedBatch.index pendingStop.index busySecond.first halt.storedAt sight.index
@@ -74,7 +74,7 @@ var fieldRules = []rule{
 	{omitted, "it describes a call to the scenario that made it, and no checker reads it", `
 		client.Last.Op`},
 	{omitted, "it is only printed", `
-		ClusterPart.Excuse damage.why drop.Leader Losses.alignments lookedUp.alignment
+		CommittedLog.Excuse damage.why drop.Leader Losses.alignments lookedUp.alignment
 		Failover.PositionEpoch Failover.SourceDeleted Failover.ByDeletion
 		row.excused row.blind row.suspended row.notJudged row.kept row.excuses`},
 	{exact, "kept, although the rest of the alignment is not", `
