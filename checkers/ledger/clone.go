@@ -107,7 +107,8 @@ func (pt *Part) clone(c *Part) {
 	in := make([]ClusterPart, len(pt.In))
 	for i, cp := range pt.In {
 		in[i] = *cp
-		in[i].Mirrors, in[i].Pending = slices.Clone(cp.Mirrors), slices.Clone(cp.Pending)
+		in[i].MirrorState.unshare()
+		in[i].Pending = slices.Clone(cp.Pending)
 		in[i].Acked, in[i].commits = slices.Clone(cp.Acked), cp.commits[:len(cp.commits):len(cp.commits)]
 		in[i].CommittedLog.unshare()
 		c.In[i] = &in[i]
@@ -283,14 +284,11 @@ func (x *txn) appendState(dst []byte) []byte {
 func (cp *ClusterPart) appendState(dst []byte) []byte {
 	dst = cp.Registration.appendState(dst)
 	dst = cp.CommittedLog.appendState(dst)
+	dst = cp.MirrorState.appendState(dst)
 	dst = cp.appendScalars(dst)
 	if st := &cp.Stop; st.Active {
 		dst = Words(dst, uint64(st.Mirror)<<2|flagBits(cp.resetIndex > st.Index, st.Fixed),
 			uint64(uint32(st.Run))<<32|uint64(uint32(st.SourceEpoch)))
-	}
-	for _, d := range cp.Described {
-		dst = Words(dst, uint64(d.Mirror)<<40|uint64(uint16(d.Attempts))<<24|uint64(d.Reason)<<16|uint64(d.State)<<8|uint64(d.Desired),
-			uint64(d.Lag)<<1|id.Bit64(d.LagKnown), uint64(uint32(d.Epoch)), uint64(d.Offset))
 	}
 	if cp.Heard.Known {
 		dst = Words(dst, uint64(uint32(cp.Heard.SourceEpoch)))
@@ -298,15 +296,7 @@ func (cp *ClusterPart) appendState(dst []byte) []byte {
 	if cp.Reset != nil {
 		dst = Words(dst, uint64(cp.Reset.Base), uint64(cp.Reset.LeaderEpoch))
 	}
-	for _, m := range cp.Mirrors {
-		dst = Words(dst, uint64(m.Mirror)<<16|id.Bit64(m.ended)<<9|id.Bit64(m.positionEnded)<<8|uint64(m.state), uint64(m.Run))
-		dst = m.Position.Append(dst)
-	}
-	for _, p := range cp.proposed {
-		dst = Words(dst, p.digest())
-	}
-	dst = Words(dst, flagBits(cp.recovered > cp.moved, cp.recovering.called > cp.moved), uint64(cp.unmirrored),
-		uint64(uint16(cp.Failure.past))<<16|uint64(cp.Failure.steady)<<8|flagBits(cp.Failure.requested, cp.Copy))
+	dst = Words(dst, uint64(cp.unmirrored), flagBits(cp.Copy))
 	for _, d := range cp.decided {
 		dst = Words(dst, uint64(d.producer), uint64(uint32(d.epoch)))
 	}
@@ -329,14 +319,13 @@ func (cp *ClusterPart) appendState(dst []byte) []byte {
 		dst = Words(dst, uint64(a.Batch.Base), uint64(a.Batch.CRC), uint64(cp.Era-a.Era), flagBits(a.Deleted, a.Trimmed, a.Gone))
 		dst = Words(dst, uint64(a.Batch.LeaderEpoch), uint64(a.Client))
 	}
-	return Words(dst, uint64(len(cp.Mirrors)), uint64(len(cp.Pending)), uint64(len(cp.Acked)), uint64(len(cp.decided)),
+	return Words(dst, uint64(len(cp.Pending)), uint64(len(cp.Acked)), uint64(len(cp.decided)),
 		id.Bit64(cp.Reset != nil))
 }
 
 // appendScalars appends the part of the fingerprint that has a fixed size.
 func (cp *ClusterPart) appendScalars(dst []byte) []byte {
-	dst = Words(dst, uint64(cp.ForgottenEnd),
-		uint64(cp.State)<<8|flagBits(cp.Begun, cp.followed, cp.committed, cp.Aligned, cp.Mirrored),
+	dst = Words(dst, flagBits(cp.Begun, cp.followed, cp.Aligned, cp.Mirrored),
 		id.Bit64(cp.looked.known)<<1|id.Bit64(cp.looked.alignment.Found), uint64(uint32(cp.looked.alignment.Epoch)),
 		uint64(cp.Heard.Node)<<48|uint64(cp.Heard.Source)<<40|id.Bit64(cp.Heard.Known)<<32|
 			uint64(uint32(cp.Heard.LeaderEpoch)), uint64(cp.Heard.End), uint64(cp.EraFloor), uint64(cp.eraMax),
@@ -344,16 +333,8 @@ func (cp *ClusterPart) appendScalars(dst []byte) []byte {
 		uint64(cp.Stop.sourceEnd), uint64(cp.Stop.sourceStood), id.Bit64(cp.Stop.Active), uint64(cp.Probe.Source)<<40|
 			uint64(uint32(cp.Probe.Epoch))<<8|id.Bit64(cp.Probe.Diverging)<<1|id.Bit64(cp.Probe.Applied),
 		uint64(cp.Probe.Offset), uint64(cp.departed))
-	dst = cp.recalled.Append(cp.position.Append(dst))
-	progress := flagBits(cp.Failure.guards, cp.lostState != "", cp.refused)<<26 |
-		uint64(cp.Ignored)<<18 |
-		flagBits(cp.Leaving == cp.LeaderEpoch, cp.Halted)<<16 |
-		id.Bit64(cp.Fenced)<<8 |
-		uint64(cp.Failure.reason)
-	attempts := uint64(uint16(cp.Failure.resetIn))<<32 | uint64(uint16(cp.Failure.counted))<<16 | uint64(uint16(cp.Failure.Attempts))
-	attempts |= uint64(uint16(cp.Failure.left.after)) << 48
-	return Words(dst, progress, uint64(len(cp.commits)), attempts, uint64(cp.Era-cp.born),
-		uint64(cp.retry.reason)<<2|flagBits(cp.retry.underWay, cp.retry.longest > 0))
+	return Words(cp.recalled.Append(dst), uint64(cp.Ignored)<<8|flagBits(cp.refused, cp.Leaving == cp.LeaderEpoch, cp.Halted, cp.Fenced),
+		uint64(len(cp.commits)), uint64(cp.Era-cp.born))
 }
 
 // Append appends the position to a state fingerprint.

@@ -12,29 +12,18 @@ import (
 type ClusterPart struct {
 	Registration
 	CommittedLog
+	MirrorState
 
-	Mirrors      []MirrorEntry
-	proposed     []proposal   // oldest first; never changed in place
-	State        record.State // committed last, over all mirrors
-	committed    bool         // PREPARING of a run is committed, and STOPPED is not: clients must not be acknowledged
-	position     MirrorPosition
-	recalled     MirrorPosition // what this cluster's own last stop recorded, where alignment goes by it too (D22)
-	ForgottenEnd int64          // the highest failover offset whose LME was deleted with its mirror
-	looked       lookedUp       // the answer to the last position lookup
-	Failure      failure
-	retry        retry
-	timeouts     timeouts
-	unmirrored   id.Set        // the leaders that had records when their last lookup found no LME
-	recovering   recovery      // the latest request
-	recovered    uint64        // the event that called the latest successful one
-	moved        uint64        // the event at which the state last changed
-	Described    []Description // newest last
-	Heard        Heard
-	Probe        SourceResponse
-	Halted       bool  // the mirror fetcher was removed, and not started again
-	refused      bool  // the state write that was called last was answered with an error
-	Ignored      uint8 // divergences heard since then
-	Leaving      int32 // the leader epoch in which the leader asked to store another state that it has not entered yet, or -1
+	recalled   MirrorPosition // what this cluster's own last stop recorded, where alignment goes by it too (D22)
+	looked     lookedUp       // the answer to the last position lookup
+	timeouts   timeouts
+	unmirrored id.Set // the leaders that had records when their last lookup found no LME
+	Heard      Heard
+	Probe      SourceResponse
+	Halted     bool  // the mirror fetcher was removed, and not started again
+	refused    bool  // the state write that was called last was answered with an error
+	Ignored    uint8 // divergences heard since then
+	Leaving    int32 // the leader epoch in which the leader asked to store another state that it has not entered yet, or -1
 
 	// Eras. The present one takes local batches of leader epochs from eraFloor on; ended is the highest epoch that an
 	// earlier one has used.
@@ -56,7 +45,6 @@ type ClusterPart struct {
 	Stop       stop
 	Reset      *record.Batch // the newest MIRROR_PID_RESET of a stop of this cluster; nil before the first
 	resetIndex uint64        // of the event that appended it
-	lostState  string        // the fault that has rolled the stored state back since then, if any
 
 	Pending  []Op // client operations that have not returned, oldest first
 	Acked    []Ack
@@ -115,7 +103,7 @@ type SourceResponse struct {
 
 func newClusterPart() *ClusterPart {
 	return &ClusterPart{Registration: newRegistration(), Leaving: -1, CommittedLog: newCommittedLog(), eraMax: -1, Ended: -1, departed: -1,
-		Heard: Heard{Node: id.None}, Probe: SourceResponse{Source: id.None}, position: unknownPosition}
+		Heard: Heard{Node: id.None}, Probe: SourceResponse{Source: id.None}, MirrorState: newMirrorState()}
 }
 
 // Incarnation changes whenever the topic is deleted on this cluster.

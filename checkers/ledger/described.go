@@ -1,8 +1,6 @@
 package ledger
 
 import (
-	"slices"
-
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -21,12 +19,9 @@ type Description struct {
 	Offset   int64
 }
 
-// foldDescribed keeps the last DescribeMirrors response of each mirror on cluster c, newest last. Clones share the list, so it is
-// replaced.
+// foldDescribed keeps the last DescribeMirrors response of each mirror on cluster c.
 func (l *Ledger) foldDescribed(c id.Cluster, response typed.MirrorDescribed) {
-	cp := l.addPart(response.Partition).In[c]
-	kept := slices.DeleteFunc(slices.Clone(cp.Described), func(d Description) bool { return d.Mirror == response.Mirror })
-	cp.Described = append(kept, Description{
+	l.addPart(response.Partition).In[c].describe(Description{
 		Mirror:   response.Mirror,
 		Desired:  response.Desired,
 		State:    response.State,

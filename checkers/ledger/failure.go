@@ -107,3 +107,8 @@ func (f *failure) foldProgress(e *event.Event) {
 // inARow returns the number of consecutive failures of a FAILED partition. It does not trust the leader to reset its count, nor to
 // raise it only when it fails.
 func (f *failure) inARow() int16 { return max(min(f.Attempts-f.past, f.counted), 1) }
+
+func (f *failure) appendState(dst []byte) []byte {
+	return Words(dst, uint64(uint16(f.past))<<24|uint64(f.steady)<<16|uint64(f.reason)<<8|flagBits(f.requested, f.guards),
+		uint64(uint16(f.left.after))<<48|uint64(uint16(f.resetIn))<<32|uint64(uint16(f.counted))<<16|uint64(uint16(f.Attempts)))
+}

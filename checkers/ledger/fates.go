@@ -91,7 +91,7 @@ func (t tracker) applyStates(x *committed.Batch) {
 			data.In[t.c].Failure.foldCommitted(r.State, r.StateEpoch)
 			t.takeEffect(data, t.c, stateVersion{r.Mirror, r.State, r.StateEpoch}, t.e.Index)
 			if cp := data.In[t.c]; r.State == record.Stopped && !cp.Mirrored {
-				cp.committed = false // even if only a deposed coordinator reports the commit
+				cp.allowWrites() // even if only a deposed coordinator reports the commit
 			}
 		}
 	}

@@ -105,9 +105,7 @@ func (l *Ledger) foldMirrorCreated(created typed.MirrorCreated, c id.Cluster) {
 // foldMirrorRemoved forgets the source of mirror m on cluster c. A partition whose LME belongs to m keeps its failover offset.
 func (l *Ledger) foldMirrorRemoved(m id.Mirror, c id.Cluster) {
 	for _, pt := range l.Parts {
-		if cp := pt.In[c]; cp.position.Known && cp.position.Mirror == m {
-			cp.ForgottenEnd = max(cp.ForgottenEnd, cp.position.Offset, cp.Stop.Boundary)
-		}
+		pt.In[c].mirrorRemoved(m, pt.In[c].Stop.Boundary)
 	}
 	if int(m) < len(l.Sources[c]) {
 		l.Sources[c] = slices.Clone(l.Sources[c])
@@ -176,7 +174,7 @@ func (l *Ledger) foldTopicRemoved(t id.Topic, c id.Cluster) {
 			l.recordTopicDeletion(pt, c)
 			cp := newClusterPart()
 			old := pt.In[c]
-			cp.Mirrors, cp.State, cp.position, cp.Pending = old.Mirrors, old.State, old.position, old.Pending
+			cp.MirrorState, cp.Pending = old.MirrorState.afterTopicDeletion(), old.Pending
 			cp.Era, cp.born = old.Era+1, old.Era+1
 			cp.CommittedLog = old.CommittedLog.afterTopicDeletion()
 			pt.In[c] = cp

@@ -2,7 +2,6 @@ package ledger
 
 import (
 	"cmp"
-	"slices"
 
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -40,24 +39,14 @@ func (p MirrorPosition) Nothing() bool {
 
 var unknownPosition = MirrorPosition{Epoch: record.NoPosition, Offset: record.NoPosition}
 
-// Entry returns the entry of mirror m. It is the zero value if no event has named that mirror with this partition.
-func (cp *ClusterPart) Entry(m id.Mirror) MirrorEntry {
-	if i := slices.IndexFunc(cp.Mirrors, func(x MirrorEntry) bool { return x.Mirror == m }); i >= 0 {
-		return cp.Mirrors[i]
-	}
-	return MirrorEntry{}
-}
-
 // addEntry returns the entry of mirror m, and creates one that is missing. Only a fold may call it.
 func (l *Ledger) addEntry(cp *ClusterPart, m id.Mirror) *MirrorEntry {
-	for i := range cp.Mirrors {
-		if cp.Mirrors[i].Mirror == m {
-			return &cp.Mirrors[i]
-		}
-	}
-	cp.Mirrors = append(cp.Mirrors, MirrorEntry{Mirror: m, Number: l.entries})
+	return cp.addEntry(m, l.nextEntry)
+}
+
+func (l *Ledger) nextEntry() int {
 	l.entries++
-	return &cp.Mirrors[len(cp.Mirrors)-1]
+	return l.entries - 1
 }
 
 // SourceCluster is the source cluster of mirror m on cluster c.
@@ -122,12 +111,11 @@ func (l *Ledger) foldMirrorEntry(pt *Part, c id.Cluster, e *event.Event) {
 			cp.commit(commit.State)
 		}
 	case event.PositionStored:
-		l.addEntry(cp, e.Mirror).positionEnded = false
+		l.addEntry(cp, e.Mirror).expectLME(true)
 	case event.PositionCommitted:
 		lme := typed.AsPositionCommitted(e)
 		if entry := l.addEntry(cp, lme.Mirror); !entry.positionEnded {
-			cp.position = MirrorPosition{Epoch: lme.Epoch, Offset: lme.Offset, Mirror: lme.Mirror, Known: true, Run: lme.Run}
-			entry.Position = cp.position
+			cp.commitLME(entry, MirrorPosition{Epoch: lme.Epoch, Offset: lme.Offset, Mirror: lme.Mirror, Known: true, Run: lme.Run})
 		}
 	case event.EntryRemoved:
 		l.foldEntryRemoved(cp, c, typed.AsEntryRemoved(e))
@@ -256,41 +244,25 @@ func (l *Ledger) foldEntered(pt *Part, cp *ClusterPart, c id.Cluster, e *event.E
 
 // foldEntryRemoved takes in that a mirror was deleted: what is stored under its name later is another mirror's.
 func (l *Ledger) foldEntryRemoved(cp *ClusterPart, c id.Cluster, removed typed.EntryRemoved) {
+	x := l.addEntry(cp, removed.Mirror)
 	if removed.Entry == record.LastMirroredEpochs {
-		x := l.addEntry(cp, removed.Mirror)
-		x.Position, x.positionEnded = MirrorPosition{}, true
-		if cp.position.Mirror == removed.Mirror {
-			cp.position = unknownPosition
-		}
+		cp.removeLME(x)
+		x.expectLME(false)
 		return
 	}
-	x := l.addEntry(cp, removed.Mirror)
-	l.Was.Entry, cp.proposed = x.Number, nil
-	*x = MirrorEntry{Mirror: removed.Mirror, Number: l.entries, Position: x.Position, ended: true, positionEnded: x.positionEnded}
-	x.Position.Run = -1 // its own tombstone may never come, and the next entry numbers its runs afresh
-	l.entries++
+	l.Was.Entry = x.Number
+	cp.removeEntry(x, l.nextEntry())
 	if cp.Mirrored && l.AligningTo(cp, c) == NoCluster { // a late PREPARING raced with the deletion
 		cp.endMirroring()
 		cp.EraFloor = cp.LeaderEpoch
-	}
-	cp.State, cp.committed = record.Unknown, false
-	for i := range cp.Mirrors {
-		if cp.Mirrors[i].state != record.Unknown {
-			cp.State = cp.Mirrors[i].state
-		}
 	}
 }
 
 // commit takes a state as committed.
 func (cp *ClusterPart) commit(state record.State) {
-	cp.State = state
-	switch state {
-	case record.Preparing:
-		cp.committed, cp.followed = true, false
-	case record.Mirroring:
-		cp.followed = true
-	case record.Stopped, record.Unknown:
-		cp.committed = false
+	cp.MirrorState.commit(state)
+	if state == record.Preparing || state == record.Mirroring {
+		cp.followed = state == record.Mirroring
 	}
 }
 
@@ -312,12 +284,9 @@ func (l *Ledger) foldLoaded(pt *Part, c id.Cluster, e *event.Event) {
 			case x.Kind == record.MirrorPartitionState:
 				cp.commit(x.State)
 			case x.Kind == record.LastMirroredEpochs && !x.Tombstone:
-				cp.position = MirrorPosition{x.Epoch, x.Offset, x.Mirror, true, x.Run}
-				l.addEntry(cp, x.Mirror).Position = cp.position
+				cp.commitLME(l.addEntry(cp, x.Mirror), MirrorPosition{x.Epoch, x.Offset, x.Mirror, true, x.Run})
 			case x.Kind == record.LastMirroredEpochs:
-				if l.addEntry(cp, x.Mirror).Position = (MirrorPosition{}); cp.position.Mirror == x.Mirror {
-					cp.position = unknownPosition
-				}
+				cp.removeLME(l.addEntry(cp, x.Mirror))
 			}
 		}
 	}

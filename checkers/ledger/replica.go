@@ -207,7 +207,7 @@ func (l *Ledger) foldAppended(pt *Part, s *Shadow, e *event.Event) {
 	}
 	if b.Control == record.MirrorPidReset {
 		cp.Reset, cp.resetIndex = b, e.Index
-		cp.lostState = ""
+		cp.setLostState("")
 	}
 	if st := &cp.Stop; st.Active && !st.began.Has(e.Node) {
 		l.Was.FirstOwn = true
@@ -242,7 +242,8 @@ func (l *Ledger) foldTruncated(pt *Part, s *Shadow, e *event.Event) {
 		cp.lowerFloors(s.End)
 	}
 	if s.Role == Leading && s.End != l.Was.End {
-		cp.retry.undisturbed, s.truncatedAt = 0, e.At
+		cp.leaderTruncated()
+		s.truncatedAt = e.At
 	}
 	cp.Copy = cp.Copy || truncation.Cause == event.AlignedToLME && cp.Current(e.Node, s)
 	if truncation.Cause == event.AlignedToLME && cp.looked.known {

@@ -91,7 +91,7 @@ func (l *Ledger) foldRecoveryCalled(call typed.AdminCalled, index uint64) {
 	}
 	for _, pt := range l.Parts {
 		if pt.ID.Topic == call.Topic {
-			pt.In[call.Cluster].recovering = recovery{op: call.Op, called: index}
+			pt.In[call.Cluster].recoveryCalled(call.Op, index)
 		}
 	}
 }
@@ -102,8 +102,8 @@ func (l *Ledger) foldRecoveryReturned(result typed.AdminReturned) {
 		return
 	}
 	for _, pt := range l.Parts {
-		if cp := pt.In[result.Cluster]; pt.ID.Topic == result.Topic && cp.recovering.op == result.Op {
-			cp.recovered = cp.recovering.called
+		if pt.ID.Topic == result.Topic {
+			pt.In[result.Cluster].recoverySucceeded(result.Op)
 		}
 	}
 }

@@ -40,17 +40,15 @@ func (l *Ledger) foldStateStored(cp *ClusterPart, c id.Cluster, e *event.Event) 
 	stored := typed.AsStateStored(e)
 	x, deposed := l.addEntry(cp, stored.Mirror), l.DeposedCoordinator(c, e.Node)
 	if !deposed { // else its successor has stored what counts
-		cp.Failure.fold(stored, l.Now)
-		cp.retry.fold(stored, e.At, l.Calm)
+		cp.countFailure(stored, e.At, l.Calm)
 	}
 	if stored.Reason == record.PositionMissing && cp.unmirrored.Has(stored.Writer) {
-		cp.Failure.guards = true // a deposed coordinator's write can be committed too, and the next leader only repeats it
+		cp.guardRecords() // a deposed coordinator's write can be committed too, and the next leader only repeats it
 	}
 	if deposed && (stored.Run < x.Run || stored.Run == x.Run && x.state == record.Stopped) {
 		return // it has not heard of STOPPED, or of the run that came after it, and nobody will hear of this
 	}
-	x.ended = false
-	cp.proposed = append(slices.Clip(cp.proposed[max(0, len(cp.proposed)-maxProposed):]), proposal{stored, e.Node, e.At, e.Life})
+	cp.propose(x, proposal{stored, e.Node, e.At, e.Life})
 	if home := l.Nodes[e.Node].States; home != nil && !deposed { // the only ISR member commits a batch before it reports the state
 		pt := l.addPart(*home)
 		if s := pt.Replicas[e.Node]; s != nil && s.Newest() != nil && s.HighWatermark == s.End {
@@ -80,25 +78,22 @@ func (l *Ledger) takeEffect(pt *Part, c id.Cluster, version stateVersion, index 
 	if i < 0 {
 		return
 	}
-	taken := &cp.proposed[i]
-	cp.proposed = stillProposed(l, c, cp.proposed, i)
+	taken, left := cp.proposed[i], stillProposed(l, c, cp.proposed, i)
 	stored := taken.stored
 	entry := l.addEntry(cp, stored.Mirror)
 	fault := l.InternalFault(c, cp.Began, committed.MirrorEntry(pt.ID))
 	discontinuous := stored.Before != entry.state || stored.Before == record.Unknown && cp.Aligned
 	switch {
 	case discontinuous && fault != "":
-		cp.Aligned, cp.lostState = false, fault // the coordinator has lost states, and with them the result of the alignment
+		cp.setLostState(fault)
+		cp.Aligned = false // the coordinator has lost states, and with them the result of the alignment
 		if followsSource(stored.State) {
 			l.beginRun(pt, c, stored.Mirror, index) // it may have lost the whole stop
 		}
 	case stored.Before != record.Unknown:
 		stored.Before = entry.state // a deposed coordinator may have stored the same state after another one
 	}
-	if entry.state != stored.State {
-		cp.moved = index
-	}
-	entry.state, entry.Run = stored.State, stored.Run
+	cp.MirrorState.takeEffect(entry, stored, left, index)
 	switch stored.State {
 	case record.Preparing:
 		l.beginRun(pt, c, stored.Mirror, index)

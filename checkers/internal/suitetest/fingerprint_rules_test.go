@@ -5,7 +5,7 @@ var specimenValues = map[string]int64{
 	"Ledger.Clusters":            1,
 	"ACLBinding.Mirror":          4,
 	"Shadow.LostEnd":             128,
-	"ClusterPart.recovered":      1,
+	"MirrorState.recovered":      1,
 	"ClusterPart.resetIndex":     1,
 	"flow.last":                  -1,
 	"appenders.n":                1,
@@ -25,7 +25,7 @@ var specimenValues = map[string]int64{
 // fieldRules list every field of the suite that is not exactly in its fingerprint, and the exceptions inside such fields.
 var fieldRules = []rule{
 	{reduced, "an event index: only whether it is set, or its order against another one, is kept", `
-		ClusterPart.recovered ClusterPart.moved ClusterPart.resetIndex recovery.called stop.Index flow.last
+		MirrorState.recovered MirrorState.moved ClusterPart.resetIndex recovery.called stop.Index flow.last
 		History.Batches.Committed History.Batches.Acked History.Batches.Mirrored corruption.appended Shadow.Log.Index
 		exactCut.rejectedAt loweredOffsets.index stopKeepsMirrored.index storedState.replacedAt pendingRead.index mirrorRun.index
 		aclOrigin.index`},
