@@ -285,13 +285,11 @@ func (cp *ClusterPart) appendState(dst []byte) []byte {
 	dst = cp.Registration.appendState(dst)
 	dst = cp.CommittedLog.appendState(dst)
 	dst = cp.MirrorState.appendState(dst)
+	dst = cp.MirrorFetcher.appendState(dst, &cp.Registration)
 	dst = cp.appendScalars(dst)
 	if st := &cp.Stop; st.Active {
 		dst = Words(dst, uint64(st.Mirror)<<2|flagBits(cp.resetIndex > st.Index, st.Fixed),
 			uint64(uint32(st.Run))<<32|uint64(uint32(st.SourceEpoch)))
-	}
-	if cp.Heard.Known {
-		dst = Words(dst, uint64(uint32(cp.Heard.SourceEpoch)))
 	}
 	if cp.Reset != nil {
 		dst = Words(dst, uint64(cp.Reset.Base), uint64(cp.Reset.LeaderEpoch))
@@ -327,13 +325,10 @@ func (cp *ClusterPart) appendState(dst []byte) []byte {
 func (cp *ClusterPart) appendScalars(dst []byte) []byte {
 	dst = Words(dst, flagBits(cp.Begun, cp.followed, cp.Aligned, cp.Mirrored),
 		id.Bit64(cp.looked.known)<<1|id.Bit64(cp.looked.alignment.Found), uint64(uint32(cp.looked.alignment.Epoch)),
-		uint64(cp.Heard.Node)<<48|uint64(cp.Heard.Source)<<40|id.Bit64(cp.Heard.Known)<<32|
-			uint64(uint32(cp.Heard.LeaderEpoch)), uint64(cp.Heard.End), uint64(cp.EraFloor), uint64(cp.eraMax),
+		uint64(cp.EraFloor), uint64(cp.eraMax),
 		uint64(cp.Ended), uint64(cp.ackedEnd), uint64(cp.Stop.began), uint64(cp.Stop.floor), uint64(cp.Stop.Boundary),
-		uint64(cp.Stop.sourceEnd), uint64(cp.Stop.sourceStood), id.Bit64(cp.Stop.Active), uint64(cp.Probe.Source)<<40|
-			uint64(uint32(cp.Probe.Epoch))<<8|id.Bit64(cp.Probe.Diverging)<<1|id.Bit64(cp.Probe.Applied),
-		uint64(cp.Probe.Offset), uint64(cp.departed))
-	return Words(cp.recalled.Append(dst), uint64(cp.Ignored)<<8|flagBits(cp.refused, cp.Leaving == cp.LeaderEpoch, cp.Halted, cp.Fenced),
+		uint64(cp.Stop.sourceEnd), uint64(cp.Stop.sourceStood), id.Bit64(cp.Stop.Active), uint64(cp.departed))
+	return Words(cp.recalled.Append(dst), flagBits(cp.Fenced),
 		uint64(len(cp.commits)), uint64(cp.Era-cp.born))
 }
 

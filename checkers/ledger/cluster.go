@@ -13,17 +13,12 @@ type ClusterPart struct {
 	Registration
 	CommittedLog
 	MirrorState
+	MirrorFetcher
 
 	recalled   MirrorPosition // what this cluster's own last stop recorded, where alignment goes by it too (D22)
 	looked     lookedUp       // the answer to the last position lookup
 	timeouts   timeouts
 	unmirrored id.Set // the leaders that had records when their last lookup found no LME
-	Heard      Heard
-	Probe      SourceResponse
-	Halted     bool  // the mirror fetcher was removed, and not started again
-	refused    bool  // the state write that was called last was answered with an error
-	Ignored    uint8 // divergences heard since then
-	Leaving    int32 // the leader epoch in which the leader asked to store another state that it has not entered yet, or -1
 
 	// Eras. The present one takes local batches of leader epochs from eraFloor on; ended is the highest epoch that an
 	// earlier one has used.
@@ -79,31 +74,9 @@ func (cp *ClusterPart) Cancelled() bool {
 	return reset != nil && reset.Committed == 0
 }
 
-// Heard is what the destination leader has heard last from the source.
-type Heard struct {
-	Node        id.Node
-	LeaderEpoch int32
-	Source      id.Node
-	SourceEpoch int32  // the source leader epoch that the fetch named
-	End         int64  // the source's high watermark
-	Version     uint64 // of the source's log when it answered; 0 if that is not known
-	Known       bool
-}
-
-// SourceResponse is the last answer that a source leader gave to this partition's mirror fetcher.
-type SourceResponse struct {
-	Source    id.Node
-	Version   uint64 // of the source's log when it answered
-	Cuts      uint64 // how often the source's log had been cut then
-	Offset    int64
-	Epoch     int32 // the last fetched epoch
-	Diverging bool
-	Applied   bool // the fetcher has heard a divergence since
-}
-
 func newClusterPart() *ClusterPart {
-	return &ClusterPart{Registration: newRegistration(), Leaving: -1, CommittedLog: newCommittedLog(), eraMax: -1, Ended: -1, departed: -1,
-		Heard: Heard{Node: id.None}, Probe: SourceResponse{Source: id.None}, MirrorState: newMirrorState()}
+	return &ClusterPart{Registration: newRegistration(), CommittedLog: newCommittedLog(), eraMax: -1, Ended: -1, departed: -1,
+		MirrorFetcher: newMirrorFetcher(), MirrorState: newMirrorState()}
 }
 
 // Incarnation changes whenever the topic is deleted on this cluster.

@@ -124,7 +124,7 @@ func (l *Ledger) foldPartitionChanged(e *event.Event, c id.Cluster) {
 		cp.Aligned = false // the source had agreed to the log of another leader, which others had not followed
 	}
 	if change.LeaderEpoch != cp.LeaderEpoch {
-		cp.Probe.Applied = false // what was heard before may have led to something that is not stored, or fenced
+		cp.leaderEpochChanged()
 	}
 	joined := change.ISR &^ cp.ISR
 	expansion := change.Cause == event.IsrChange || change.Cause == event.Reassigned // an expansion can complete a reassignment

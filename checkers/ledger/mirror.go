@@ -92,15 +92,14 @@ func (l *Ledger) foldMirrorEntry(pt *Part, c id.Cluster, e *event.Event) {
 		write := typed.AsStateWriteCalled(e)
 		cp.Failure.foldRequest(write.State)
 		if write.State != cp.State {
-			cp.Leaving = write.LeaderEpoch
-			cp.refused, cp.Ignored = false, 0
+			cp.stateChangeRequested(write.LeaderEpoch)
 		}
 	case event.StateWriteReturned:
 		write := typed.AsStateWriteReturned(e)
 		if write.Code == wire.OK {
 			l.foldStateLearned(pt, c, stateVersion{write.Mirror, write.State, write.StateEpoch}, e)
 		}
-		cp.refused = write.Code != wire.OK
+		cp.stateWriteReturned(write.Code)
 	case event.StateStored:
 		l.foldStateStored(cp, c, e)
 		l.foldPromotion(pt, c, e.Node, typed.AsStateStored(e))
@@ -140,13 +139,11 @@ func (l *Ledger) foldMirrorActivity(pt *Part, c id.Cluster, e *event.Event) {
 		}
 	case event.Aligned:
 		cp.Aligned = cp.Aligned || typed.AsAligned(e).Initial // an initial state declares it; within a run only a fetch proves it
-	case event.MirrorFetchStarted:
-		cp.Heard.Known, cp.Halted = cp.outranks(e.Node), false
-	case event.MirrorFetchStopped:
-		cp.Heard.Known, cp.Halted = cp.outranks(e.Node), true
+	case event.MirrorFetchStarted, event.MirrorFetchStopped:
+		cp.setRunning(e.Node, e.Kind == event.MirrorFetchStarted, &cp.Registration)
 	case event.MirrorFetched:
 		fetch := typed.AsMirrorFetched(e)
-		cp.foldFetched(e.Node, fetch)
+		cp.fetched(e.Node, fetch, &cp.Registration)
 		l.foldConsent(pt, c, e.Node, fetch)
 		if fetch.Code == wire.OK {
 			l.trackFetch(pt, c, fetch.Mirror, e.Index)
@@ -223,7 +220,7 @@ func (l *Ledger) foldEntered(pt *Part, cp *ClusterPart, c id.Cluster, e *event.E
 	if !current {
 		return
 	}
-	cp.Probe.Applied, cp.Leaving = false, -1 // the leader starts afresh, so it has not ignored an earlier divergence
+	cp.stateEntered()
 	switch entering.State {
 	case record.Preparing:
 		cp.Fenced = true

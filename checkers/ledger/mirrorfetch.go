@@ -1,8 +1,6 @@
 package ledger
 
 import (
-	"math"
-
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -55,37 +53,4 @@ func (l *Ledger) betweenLeaders(pt *Part, c id.Cluster, fetcher id.Node, fetch t
 	source, destination := pt.In[sourceCluster], pt.In[c]
 	return source.Leader == fetch.Source && source.LeaderEpoch == fetch.SourceEpoch &&
 		destination.Leader == fetcher && destination.LeaderEpoch == fetch.LeaderEpoch
-}
-
-// outranks reports whether Heard is the current leader's, and fetcher is another broker. A deposed leader that has not heard of its
-// successor keeps fetching, which says nothing about the partition's lag.
-func (cp *ClusterPart) outranks(fetcher id.Node) bool {
-	return cp.Heard.Known && cp.Heard.Node == cp.Leader && fetcher != cp.Leader
-}
-
-// foldFetched keeps the source's high watermark from a mirror fetch, for computing the lag. After a divergence the logs differ, so
-// the lag is unknown.
-func (cp *ClusterPart) foldFetched(fetcher id.Node, fetch typed.MirrorFetched) {
-	if fetch.Code != wire.OK || cp.outranks(fetcher) {
-		return
-	}
-	if fetch.Diverging {
-		cp.Heard.Known = false
-		cp.Probe.Applied = cp.Probe.Applied || fetch.LeaderEpoch == cp.LeaderEpoch
-		if cp.refused {
-			cp.Ignored = min(cp.Ignored, math.MaxUint8-1) + 1
-		}
-		return
-	}
-	cp.Heard = Heard{
-		Node:        fetcher,
-		LeaderEpoch: fetch.LeaderEpoch,
-		Source:      fetch.Source,
-		SourceEpoch: fetch.SourceEpoch,
-		End:         fetch.SourceHighWatermark,
-		Known:       true,
-	}
-	if cp.Probe.Source == fetch.Source && cp.Probe.Offset == fetch.FetchOffset {
-		cp.Heard.Version = cp.Probe.Version
-	}
 }

@@ -285,16 +285,14 @@ func (l *Ledger) foldAnswerToMirror(pt *Part, s *Shadow, source id.Node, fetch t
 	if destination == NoCluster || fetch.Code != wire.OK {
 		return
 	}
-	cp := pt.In[destination]
-	l.Was.Probe = cp.Probe
-	cp.Probe = SourceResponse{
+	l.Was.Probe = pt.In[destination].sourceResponded(SourceResponse{
 		Source:    source,
 		Version:   s.Version,
 		Cuts:      s.Cuts,
 		Offset:    fetch.FetchOffset,
 		Epoch:     fetch.LastFetchedEpoch,
 		Diverging: fetch.Diverging,
-	}
+	})
 }
 
 // foldAnswerToConsumer records the state of a broker's log s when it responds to a consumer. The consumer's next read is judged by it.

@@ -32,7 +32,7 @@ var fieldRules = []rule{
 	{reduced, "a virtual time: only whether it is set is kept", `
 		retry.longest topicFilter.rejectedAt requested.until`},
 	{reduced, "only whether it equals another field is kept", `
-		Shadow.Cuts SourceResponse.Cuts readState.cuts ClusterPart.Leaving MirrorEntry.Number Failover.entry Topic.failedOver`},
+		Shadow.Cuts SourceResponse.Cuts readState.cuts MirrorFetcher.Leaving MirrorEntry.Number Failover.entry Topic.failedOver`},
 	{reduced, "only whether it is zero decides a verdict", `
 		row.occasions row.violated`},
 	{reduced, "only the number of replicas decides a verdict", `
