@@ -1,8 +1,6 @@
 package ledger
 
 import (
-	"slices"
-
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -104,23 +102,6 @@ func (k *client) finish(r OpResult) {
 	k.Last = &r
 }
 
-// stored notes that a broker has appended b, if b is of an operation that is under way. Batches are told apart by
-// their CRC, which covers the producer, the sequence and the records, and records are unique in a run.
-func (cp *ClusterPart) stored(b *record.Batch, inDeletedTopic bool) {
-	era := cp.Era
-	if inDeletedTopic {
-		era = cp.born - 1
-	}
-	for i := range cp.Pending {
-		if o := &cp.Pending[i]; o.Crc == b.CRC {
-			k := o.appends % uint8(len(o.Stored))
-			o.Stored[k], o.storedIn[k], o.readOnly = b, era, o.readOnly&^(1<<k)|id.Bit(cp.committed && !inDeletedTopic)<<k
-			o.appends++
-			return
-		}
-	}
-}
-
 // TookReadOnly tells whether o was appended at offset base after PREPARING was committed, and not after STOPPED too: what a
 // deposed leader appended meanwhile says nothing about a repeat that is appended elsewhere once the topic is writable.
 func (o *Op) TookReadOnly(base int64) bool {
@@ -220,9 +201,7 @@ func (l *Ledger) foldProduceCalled(e *event.Event) {
 	if s := l.LeaderLog(pt, call.Cluster); s != nil && startsSequence && !cp.Mirrored {
 		o.Fresh = s.Reset
 	}
-	// A client that has restarted many times reuses its operation numbers. The earlier operation died with its process.
-	cp.Pending = slices.DeleteFunc(cp.Pending, func(earlier Op) bool { return earlier.id == o.id })
-	cp.Pending = append(cp.Pending, o)
+	cp.called(o)
 }
 
 // foldProduceSent notes the log end at the moment of the first send. A broker that was deposed and does not know it may
@@ -235,26 +214,20 @@ func (l *Ledger) foldProduceSent(attempt typed.ProduceSent) {
 	if i < 0 {
 		return
 	}
-	o := &cp.Pending[i]
-	if o.sent {
-		l.Was.Op = *o
+	if cp.Pending[i].sent {
+		l.Was.Op = cp.Pending[i]
 		return
 	}
-	o.sent = true
-	s := l.LeaderLog(pt, attempt.Cluster)
-	if s == nil {
-		return
+	floor := int64(-1)
+	if s := l.LeaderLog(pt, attempt.Cluster); s != nil {
+		floor = s.End
 	}
-	o.Floor = s.End
 	for n, x := range pt.Replicas {
 		if x != nil && x.Role == Leading && l.Nodes[n].Cluster == attempt.Cluster {
-			o.Floor = min(o.Floor, x.End)
+			floor = min(floor, x.End)
 		}
 	}
-}
-
-func (cp *ClusterPart) find(id uint32) int {
-	return slices.IndexFunc(cp.Pending, func(o Op) bool { return o.id == id })
+	cp.firstSent(i, floor)
 }
 
 // foldProduceReturned closes a pending produce. A success with acks=all marks its batch as acknowledged.
@@ -268,8 +241,8 @@ func (l *Ledger) foldProduceReturned(e *event.Event) {
 	if i < 0 {
 		return
 	}
-	o := &cp.Pending[i]
-	l.Was.Op = *o
+	l.Was.Op = cp.Pending[i]
+	o := &l.Was.Op
 	cp.timeouts.fold(o, result.Code, e, l.Calm)
 	// A retry can leave copies of a batch at one offset on two leaders. The acknowledgement is for a committed copy, even one that
 	// an unclean election has just removed, and preferably for one that is still there.
@@ -287,7 +260,7 @@ func (l *Ledger) foldProduceReturned(e *event.Event) {
 	if result.Code == wire.OK && int8(o.Acks) == wire.AcksAll && b != nil {
 		l.track(pt, result.Cluster, e).acknowledged(b, era)
 	}
-	cp.Pending = slices.Delete(cp.Pending, i, i+1)
+	cp.returned(i)
 }
 
 // foldConsumerAssigned starts a consumer on a partition, with an unknown position.

@@ -108,8 +108,7 @@ func (pt *Part) clone(c *Part) {
 	for i, cp := range pt.In {
 		in[i] = *cp
 		in[i].MirrorState.unshare()
-		in[i].Pending = slices.Clone(cp.Pending)
-		in[i].Acked, in[i].commits = slices.Clone(cp.Acked), cp.commits[:len(cp.commits):len(cp.commits)]
+		in[i].Writes.unshare()
 		in[i].CommittedLog.unshare()
 		c.In[i] = &in[i]
 	}
@@ -286,6 +285,7 @@ func (cp *ClusterPart) appendState(dst []byte) []byte {
 	dst = cp.CommittedLog.appendState(dst)
 	dst = cp.MirrorState.appendState(dst)
 	dst = cp.MirrorFetcher.appendState(dst, &cp.Registration)
+	dst = cp.Writes.appendState(dst, cp.Era)
 	dst = cp.appendScalars(dst)
 	if st := &cp.Stop; st.Active {
 		dst = Words(dst, uint64(st.Mirror)<<2|flagBits(cp.resetIndex > st.Index, st.Fixed),
@@ -295,30 +295,7 @@ func (cp *ClusterPart) appendState(dst []byte) []byte {
 		dst = Words(dst, uint64(cp.Reset.Base), uint64(cp.Reset.LeaderEpoch))
 	}
 	dst = Words(dst, uint64(cp.unmirrored), flagBits(cp.Copy))
-	for _, d := range cp.decided {
-		dst = Words(dst, uint64(d.producer), uint64(uint32(d.epoch)))
-	}
-	for _, x := range cp.commits {
-		dst = Words(dst, uint64(x.producer), uint64(uint32(x.epoch)), uint64(x.last))
-	}
-	for i := range cp.Pending {
-		o := &cp.Pending[i]
-		dst = Words(dst, uint64(o.id), uint64(o.Crc), uint64(o.Floor), uint64(o.Order), uint64(o.Fresh),
-			uint64(cp.Era-o.Era), uint64(uint32(o.Epoch)), uint64(o.readOnly)<<16|id.Bit64(o.sent)<<1|uint64(o.appends)<<8)
-		dst = append(dst, byte(o.Client), o.Acks)
-		for k, b := range o.Stored {
-			if b != nil {
-				dst = Words(dst, uint64(k), uint64(b.Base), uint64(b.LeaderEpoch), uint64(cp.Era-o.storedIn[k]))
-			}
-		}
-	}
-	for i := range cp.Acked {
-		a := &cp.Acked[i]
-		dst = Words(dst, uint64(a.Batch.Base), uint64(a.Batch.CRC), uint64(cp.Era-a.Era), flagBits(a.Deleted, a.Trimmed, a.Gone))
-		dst = Words(dst, uint64(a.Batch.LeaderEpoch), uint64(a.Client))
-	}
-	return Words(dst, uint64(len(cp.Pending)), uint64(len(cp.Acked)), uint64(len(cp.decided)),
-		id.Bit64(cp.Reset != nil))
+	return Words(dst, id.Bit64(cp.Reset != nil))
 }
 
 // appendScalars appends the part of the fingerprint that has a fixed size.
@@ -326,10 +303,10 @@ func (cp *ClusterPart) appendScalars(dst []byte) []byte {
 	dst = Words(dst, flagBits(cp.Begun, cp.followed, cp.Aligned, cp.Mirrored),
 		id.Bit64(cp.looked.known)<<1|id.Bit64(cp.looked.alignment.Found), uint64(uint32(cp.looked.alignment.Epoch)),
 		uint64(cp.EraFloor), uint64(cp.eraMax),
-		uint64(cp.Ended), uint64(cp.ackedEnd), uint64(cp.Stop.began), uint64(cp.Stop.floor), uint64(cp.Stop.Boundary),
+		uint64(cp.Ended), uint64(cp.Stop.began), uint64(cp.Stop.floor), uint64(cp.Stop.Boundary),
 		uint64(cp.Stop.sourceEnd), uint64(cp.Stop.sourceStood), id.Bit64(cp.Stop.Active), uint64(cp.departed))
 	return Words(cp.recalled.Append(dst), flagBits(cp.Fenced),
-		uint64(len(cp.commits)), uint64(cp.Era-cp.born))
+		uint64(cp.Era-cp.born))
 }
 
 // Append appends the position to a state fingerprint.

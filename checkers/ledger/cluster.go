@@ -14,11 +14,11 @@ type ClusterPart struct {
 	CommittedLog
 	MirrorState
 	MirrorFetcher
+	Writes
 
 	recalled   MirrorPosition // what this cluster's own last stop recorded, where alignment goes by it too (D22)
 	looked     lookedUp       // the answer to the last position lookup
-	timeouts   timeouts
-	unmirrored id.Set // the leaders that had records when their last lookup found no LME
+	unmirrored id.Set         // the leaders that had records when their last lookup found no LME
 
 	// Eras. The present one takes local batches of leader epochs from eraFloor on; ended is the highest epoch that an
 	// earlier one has used.
@@ -40,12 +40,6 @@ type ClusterPart struct {
 	Stop       stop
 	Reset      *record.Batch // the newest MIRROR_PID_RESET of a stop of this cluster; nil before the first
 	resetIndex uint64        // of the event that appended it
-
-	Pending  []Op // client operations that have not returned, oldest first
-	Acked    []Ack
-	decided  []decision // by its transaction coordinator, and still open in the log; copied before it is changed
-	commits  []commit   // of transactions with batches in acked; appended to or cut, never changed in place
-	ackedEnd int64      // the end of the highest append that was acknowledged with acks=all in this era
 }
 
 // stop is what the ledger knows of the last stop of a partition.
@@ -97,7 +91,7 @@ func (cp *ClusterPart) startMirroring() {
 	}
 	cp.eraMax, cp.EraFloor = -1, math.MaxInt32
 	cp.Stop, cp.Copy = stop{}, false
-	cp.ackedEnd = 0
+	cp.lowerAckedEnd(0)
 }
 
 // endMirroring undoes what PREPARING began: the partition no longer follows a source, and is not fenced.

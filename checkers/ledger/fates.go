@@ -105,12 +105,12 @@ func (t tracker) acknowledged(b *record.Batch, era int32) {
 	}
 	t.commit(x, b.LeaderEpoch)
 	x.Acked = t.e.Index
-	t.cp.Acked = append(t.cp.Acked, Ack{Batch: b, Client: t.e.Node, Index: t.e.Index, Era: era, Trimmed: x.Expired, Deleted: x.Expired})
+	t.cp.acknowledge(Ack{Batch: b, Client: t.e.Node, Index: t.e.Index, Era: era, Trimmed: x.Expired, Deleted: x.Expired})
 	if !x.Held {
 		t.Missing = t.Missing[:0]
 		t.announce(x)
 	} else if era == t.cp.Era && !t.cp.Mirrored {
-		t.cp.ackedEnd = max(t.cp.ackedEnd, b.Last+1)
+		t.cp.raiseAckedEnd(b.Last + 1)
 	}
 }
 
@@ -206,7 +206,8 @@ func (t tracker) damage(b *record.Batch, verb string) {
 	if t.cp.History.Damage(b, t.e.Index, why); t.Topics[t.pt.Topic].Internal {
 		t.internalDamage = cmp.Or(t.internalDamage, why)
 	}
-	t.cp.departed, t.cp.ackedEnd = 0, min(t.cp.ackedEnd, b.Base)
+	t.cp.departed = 0
+	t.cp.lowerAckedEnd(b.Base)
 	t.recordDeparture(t.pt, t.c, b.Base)
 }
 
@@ -302,8 +303,7 @@ func (t tracker) expired(s *Shadow, gone []Entry) {
 		}
 		for _, cp := range t.pt.In {
 			if x := cp.History.Find(g.Batch); x != nil && x.Acked > 0 {
-				a := cp.ackOf(x)
-				a.Trimmed, a.Deleted = true, a.Deleted || !t.cp.Mirrored
+				cp.trimAck(x, !t.cp.Mirrored)
 			}
 		}
 	}
@@ -319,16 +319,7 @@ func (t tracker) remove(x *committed.Batch) {
 
 // announce adds a batch that is gone to Missing if its loss breaks a promise.
 func (t tracker) announce(x *committed.Batch) {
-	a := t.cp.ackOf(x)
 	if x.Fate == committed.Unexplained || x.Fate == committed.Faulted && x.Acked > 0 {
-		a.Gone, t.Missing = true, append(t.Missing, MissingBatch{Ack: *a})
+		t.Missing = append(t.Missing, MissingBatch{Ack: t.cp.loseAck(x)})
 	}
-}
-
-// ackOf returns the acknowledgement of x, or a stand-in for its commit.
-func (cp *ClusterPart) ackOf(x *committed.Batch) *Ack {
-	if i, found := slices.BinarySearchFunc(cp.Acked, x.Acked, func(a Ack, index uint64) int { return cmp.Compare(a.Index, index) }); found {
-		return &cp.Acked[i]
-	}
-	return &Ack{Batch: x.Batch, Client: id.None, Index: x.Committed}
 }

@@ -174,7 +174,7 @@ func (l *Ledger) foldTopicRemoved(t id.Topic, c id.Cluster) {
 			l.recordTopicDeletion(pt, c)
 			cp := newClusterPart()
 			old := pt.In[c]
-			cp.MirrorState, cp.Pending = old.MirrorState.afterTopicDeletion(), old.Pending
+			cp.MirrorState, cp.Writes = old.MirrorState.afterTopicDeletion(), old.Writes.afterTopicDeletion()
 			cp.Era, cp.born = old.Era+1, old.Era+1
 			cp.CommittedLog = old.CommittedLog.afterTopicDeletion()
 			pt.In[c] = cp

@@ -30,8 +30,7 @@ func (l *Ledger) forget(pt *Part) {
 	}
 	for _, cp := range pt.In {
 		cp.History.Forget(low)
-		cp.Acked = slices.DeleteFunc(cp.Acked, func(a Ack) bool { return a.Trimmed && a.Batch.Last < low && !pt.Loss.Accounts(a.Batch) })
-		cp.commits = slices.DeleteFunc(slices.Clone(cp.commits), func(x commit) bool { return x.last < low })
+		cp.Writes.forget(low, &pt.Loss)
 	}
 }
 

@@ -186,7 +186,11 @@ func (l *Ledger) foldAppended(pt *Part, s *Shadow, e *event.Event) {
 		}
 		return
 	case event.FromClient:
-		cp.stored(b, s.deleted)
+		if s.deleted {
+			cp.appended(b, cp.born-1, false)
+		} else {
+			cp.appended(b, cp.Era, cp.committed)
+		}
 		s.Log[len(s.Log)-1].Produced = true
 	case event.FromStop:
 		if b.Control == record.Abort && l.leadsStanding(pt, e.Node) {
@@ -269,13 +273,6 @@ func appendToShadow(l *Ledger, pt *Part, s *Shadow, b *record.Batch, e *event.Ev
 	}
 	s.Log[len(s.Log)-1].appendedAt, s.truncatedAt = e.At, 0
 	return first
-}
-
-// lowerFloors takes note that a leader's log ends at end: a batch that is under way may be appended there.
-func (cp *ClusterPart) lowerFloors(end int64) {
-	for i := range cp.Pending {
-		cp.Pending[i].Floor = min(cp.Pending[i].Floor, end)
-	}
 }
 
 // foldAnswerToMirror keeps a source broker's response to a mirror fetch as the Probe of the destination cluster. s is the source

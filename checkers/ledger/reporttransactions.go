@@ -155,22 +155,6 @@ type decision struct {
 	epoch    int32 // of its batches
 }
 
-// decide takes note that the coordinator of the cluster commits the transaction of x, if it is open in log s there. The markers of one
-// that has become a mirror's find nothing to append to, and the coordinator goes on. What has ended in the log is forgotten.
-func (cp *ClusterPart) decide(s *Shadow, by *Coordinated) {
-	if by.state != record.PrepareCommit || s == nil {
-		return
-	}
-	cp.decided = slices.DeleteFunc(slices.Clone(cp.decided), func(d decision) bool {
-		return !slices.ContainsFunc(s.Open, func(x txn) bool { return d == decision{x.producer, x.epoch} })
-	})
-	for i := range s.Open {
-		if x := &s.Open[i]; x.producer == by.Producer && (by.Epoch-1 == x.epoch || by.Epoch == x.epoch) {
-			cp.decided = append(cp.decided, decision{x.producer, x.epoch})
-		}
-	}
-}
-
 // commits tells whether x is a coordinator's decision to commit the transaction of y, whose markers may still be on their way.
 // The coordinator stores it with the producer epoch raised by one (KIP-890).
 func (x *Coordinated) commits(y *turned) bool {
@@ -194,15 +178,7 @@ func (l *Ledger) foldTransactionReturned(e *event.Event) {
 		return
 	}
 	for _, pt := range l.Parts {
-		cp := pt.In[result.Cluster]
-		for i := len(cp.Acked) - 1; i >= 0 && cp.Acked[i].Index > previousEnd; i-- {
-			a := &cp.Acked[i]
-			if a.Client == e.Node && a.Batch.Transactional && a.Batch.ProducerID == result.ProducerID &&
-				int32(a.Batch.ProducerEpoch) == result.ProducerEpoch {
-				cp.commits = append(cp.commits, commit{producer: result.ProducerID, epoch: result.ProducerEpoch, last: a.Batch.Last})
-				break
-			}
-		}
+		pt.In[result.Cluster].transactionCommitted(e.Node, result, previousEnd)
 	}
 }
 

@@ -34,9 +34,7 @@ type openWrite struct {
 // foldBatchSent keeps the records of a pending produce, which no broker may ever append.
 func (l *Ledger) foldBatchSent(sent typed.BatchSent) {
 	for _, cp := range l.addPart(sent.Partition).In {
-		if i := cp.find(sent.Op); i >= 0 {
-			cp.Pending[i].built = sent.Batch
-		}
+		cp.built(sent.Op, sent.Batch)
 	}
 }
 

@@ -44,7 +44,7 @@ var fieldRules = []rule{
 		Ledger.Now Ledger.Calm Servers.changed spread.known spread.clearFrom spread.slowness
 		Topic.DesiredAt partitionCount.Since partitionCount.Asked TopicConfig.Since TopicConfig.Asked
 		ACLBinding.Since ACLBinding.Asked passes.Recent retry.since retry.undisturbed sides.since sides.total txn.at
-		ClusterPart.timeouts Entry.appendedAt Shadow.truncatedAt Write.Timestamp Event.At proposal.at Origin.At
+		Writes.timeouts Entry.appendedAt Shadow.truncatedAt Write.Timestamp Event.At proposal.at Origin.At
 		Outage.Since Outage.delay Outage.settled Outage.dropped noOpenTransaction.at attempt.silentSince busySecond.second halt.trouble sight.at
 		rejection.since awaitedOffset.since mirrorRun.at mirrorRun.known staleWrite.at departureFromFailed.at`},
 	{omitted, "an event index: worlds that differ only in indexes are merged by design", `
