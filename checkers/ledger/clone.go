@@ -107,9 +107,7 @@ func (pt *Part) clone(c *Part) {
 	in := make([]ClusterPart, len(pt.In))
 	for i, cp := range pt.In {
 		in[i] = *cp
-		in[i].MirrorState.unshare()
-		in[i].Writes.unshare()
-		in[i].CommittedLog.unshare()
+		in[i].unshare()
 		c.In[i] = &in[i]
 	}
 	c.book = pt.book.Clone()
@@ -278,35 +276,6 @@ func (s *Shadow) appendState(dst []byte) []byte {
 func (x *txn) appendState(dst []byte) []byte {
 	return Words(dst, uint64(x.producer), uint64(x.First), uint64(x.marker),
 		uint64(uint32(x.epoch))<<16|uint64(x.How)<<8|flagBits(x.below, x.thinned))
-}
-
-func (cp *ClusterPart) appendState(dst []byte) []byte {
-	dst = cp.Registration.appendState(dst)
-	dst = cp.CommittedLog.appendState(dst)
-	dst = cp.MirrorState.appendState(dst)
-	dst = cp.MirrorFetcher.appendState(dst, &cp.Registration)
-	dst = cp.Writes.appendState(dst, cp.Era)
-	dst = cp.appendScalars(dst)
-	if st := &cp.Stop; st.Active {
-		dst = Words(dst, uint64(st.Mirror)<<2|flagBits(cp.resetIndex > st.Index, st.Fixed),
-			uint64(uint32(st.Run))<<32|uint64(uint32(st.SourceEpoch)))
-	}
-	if cp.Reset != nil {
-		dst = Words(dst, uint64(cp.Reset.Base), uint64(cp.Reset.LeaderEpoch))
-	}
-	dst = Words(dst, uint64(cp.unmirrored), flagBits(cp.Copy))
-	return Words(dst, id.Bit64(cp.Reset != nil))
-}
-
-// appendScalars appends the part of the fingerprint that has a fixed size.
-func (cp *ClusterPart) appendScalars(dst []byte) []byte {
-	dst = Words(dst, flagBits(cp.Begun, cp.followed, cp.Aligned, cp.Mirrored),
-		id.Bit64(cp.looked.known)<<1|id.Bit64(cp.looked.alignment.Found), uint64(uint32(cp.looked.alignment.Epoch)),
-		uint64(cp.EraFloor), uint64(cp.eraMax),
-		uint64(cp.Ended), uint64(cp.Stop.began), uint64(cp.Stop.floor), uint64(cp.Stop.Boundary),
-		uint64(cp.Stop.sourceEnd), uint64(cp.Stop.sourceStood), id.Bit64(cp.Stop.Active), uint64(cp.departed))
-	return Words(cp.recalled.Append(dst), flagBits(cp.Fenced),
-		uint64(cp.Era-cp.born))
 }
 
 // Append appends the position to a state fingerprint.

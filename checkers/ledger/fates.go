@@ -206,7 +206,7 @@ func (t tracker) damage(b *record.Batch, verb string) {
 	if t.cp.History.Damage(b, t.e.Index, why); t.Topics[t.pt.Topic].Internal {
 		t.internalDamage = cmp.Or(t.internalDamage, why)
 	}
-	t.cp.departed = 0
+	t.cp.setDeparture(0)
 	t.cp.lowerAckedEnd(b.Base)
 	t.recordDeparture(t.pt, t.c, b.Base)
 }

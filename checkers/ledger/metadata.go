@@ -120,8 +120,8 @@ func (l *Ledger) foldPartitionChanged(e *event.Event, c id.Cluster) {
 	pt := l.addPart(change.Partition)
 	cp := pt.In[c]
 	l.Was.LeaderEpoch = cp.LeaderEpoch
-	if cp.Mirrored && !cp.followed && replacesLeader(change.Cause) {
-		cp.Aligned = false // the source had agreed to the log of another leader, which others had not followed
+	if cp.Mirrored && replacesLeader(change.Cause) {
+		cp.doubtAlignment() // the source had agreed to the log of another leader, which others had not followed
 	}
 	if change.LeaderEpoch != cp.LeaderEpoch {
 		cp.leaderEpochChanged()
@@ -172,12 +172,7 @@ func (l *Ledger) foldTopicRemoved(t id.Topic, c id.Cluster) {
 		if pt.ID.Topic == t {
 			l.bookkeeper(pt).topicDeleting(c)
 			l.recordTopicDeletion(pt, c)
-			cp := newClusterPart()
-			old := pt.In[c]
-			cp.MirrorState, cp.Writes = old.MirrorState.afterTopicDeletion(), old.Writes.afterTopicDeletion()
-			cp.Era, cp.born = old.Era+1, old.Era+1
-			cp.CommittedLog = old.CommittedLog.afterTopicDeletion()
-			pt.In[c] = cp
+			pt.In[c] = pt.In[c].afterTopicDeletion()
 			for n, s := range pt.Replicas {
 				if s != nil && l.Nodes[n].Cluster == c {
 					s.deleted = s.LeaderEpoch >= 0

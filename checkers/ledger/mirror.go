@@ -1,8 +1,6 @@
 package ledger
 
 import (
-	"cmp"
-
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -129,8 +127,7 @@ func (l *Ledger) foldMirrorActivity(pt *Part, c id.Cluster, e *event.Event) {
 	case event.StateEntered:
 		l.foldEntered(pt, cp, c, e)
 	case event.PositionRecalled:
-		lme := typed.AsPositionRecalled(e)
-		cp.recalled = MirrorPosition{Epoch: lme.Epoch, Offset: lme.Offset, Mirror: lme.Mirror, Known: lme.Found}
+		cp.recall(typed.AsPositionRecalled(e))
 	case event.LookupReturned:
 		lookup := typed.AsLookupReturned(e)
 		l.foldLookup(cp, c, e.Node, lookup)
@@ -138,7 +135,7 @@ func (l *Ledger) foldMirrorActivity(pt *Part, c id.Cluster, e *event.Event) {
 			l.recordFollowing(pt, c, l.SourceCluster(c, lookup.Mirror))
 		}
 	case event.Aligned:
-		cp.Aligned = cp.Aligned || typed.AsAligned(e).Initial // an initial state declares it; within a run only a fetch proves it
+		cp.setAligned(cp.Aligned || typed.AsAligned(e).Initial) // an initial state declares it; within a run only a fetch proves it
 	case event.MirrorFetchStarted, event.MirrorFetchStopped:
 		cp.setRunning(e.Node, e.Kind == event.MirrorFetchStarted, &cp.Registration)
 	case event.MirrorFetched:
@@ -170,28 +167,19 @@ func (l *Ledger) foldPromotion(pt *Part, c id.Cluster, coordinator id.Node, stor
 func (cp *ClusterPart) foldLeader(s *Shadow, e *event.Event) {
 	if cp.Current(e.Node, s) {
 		cp.Failure.foldProgress(e)
-		cp.Copy = cp.Copy || e.Kind == event.Aligned // an initial state has no truncation
+		if e.Kind == event.Aligned { // an initial state has no truncation
+			cp.truncatedToLME()
+		}
 	}
 }
 
-// lookedUp is by what a partition is going to be aligned, until its log is cut: one that cannot go on is not aligned.
-type lookedUp struct {
-	alignment Alignment
-	known     bool
-}
-
-// foldLookup records the last mirrored epoch and offset to which a leader is going to truncate. They are the source's response, or
-// those of this cluster's own last stop if these are greater.
+// foldLookup applies the source's response to the LME lookup of a leader on cluster c.
 func (l *Ledger) foldLookup(cp *ClusterPart, c id.Cluster, leader id.Node, lookup typed.LookupReturned) {
-	cp.looked.known = lookup.Code == wire.OK
-	if !cp.looked.known {
+	if lookup.Code != wire.OK {
+		cp.lookupFailed()
 		return
 	}
-	cp.unmirrored = cp.unmirrored.Without(leader)
-	if !lookup.Found && l.Log(leader, lookup.Partition).hasRecords() {
-		cp.unmirrored = cp.unmirrored.With(leader)
-	}
-	a := Alignment{
+	cp.lookupReturned(leader, l.Log(leader, lookup.Partition).hasRecords(), Alignment{
 		Cluster: c,
 		Source:  l.SourceCluster(c, lookup.Mirror),
 		Mirror:  lookup.Mirror,
@@ -199,14 +187,7 @@ func (l *Ledger) foldLookup(cp *ClusterPart, c id.Cluster, leader id.Node, looku
 		Found:   lookup.Found,
 		Epoch:   lookup.Epoch,
 		Offset:  lookup.Offset,
-	}
-	if own := cp.recalled; own.Known && own.Mirror == lookup.Mirror {
-		a.Found = true
-		if own.Epoch > a.Epoch || own.Epoch == a.Epoch && own.Offset > a.Offset {
-			a.Epoch, a.Offset = own.Epoch, own.Offset
-		}
-	}
-	cp.looked.alignment = a
+	})
 }
 
 // foldEntered takes in that a leader begins the action of a state, which may come before it is stored (D17): PREPARING
@@ -223,7 +204,7 @@ func (l *Ledger) foldEntered(pt *Part, cp *ClusterPart, c id.Cluster, e *event.E
 	cp.stateEntered()
 	switch entering.State {
 	case record.Preparing:
-		cp.Fenced = true
+		cp.setFenced(true)
 	case record.Stopping:
 		if cp.Mirrored {
 			l.beginStop(pt, c, stopStart{
@@ -235,7 +216,7 @@ func (l *Ledger) foldEntered(pt *Part, cp *ClusterPart, c id.Cluster, e *event.E
 			})
 		}
 	case record.Stopped:
-		cp.Fenced = false
+		cp.setFenced(false)
 	}
 }
 
@@ -250,17 +231,14 @@ func (l *Ledger) foldEntryRemoved(cp *ClusterPart, c id.Cluster, removed typed.E
 	l.Was.Entry = x.Number
 	cp.removeEntry(x, l.nextEntry())
 	if cp.Mirrored && l.AligningTo(cp, c) == NoCluster { // a late PREPARING raced with the deletion
-		cp.endMirroring()
-		cp.EraFloor = cp.LeaderEpoch
+		cp.abandon(cp.LeaderEpoch)
 	}
 }
 
 // commit takes a state as committed.
 func (cp *ClusterPart) commit(state record.State) {
 	cp.MirrorState.commit(state)
-	if state == record.Preparing || state == record.Mirroring {
-		cp.followed = state == record.Mirroring
-	}
+	cp.stateCommitted(state)
 }
 
 // foldLoaded takes what a new coordinator has replayed: all of it is committed now, also what the old one had appended
@@ -318,26 +296,17 @@ func (l *Ledger) replaced(c id.Cluster, coordinator id.Node, states id.Partition
 	return pt != nil && pt.In[c].Leader != coordinator && pt.In[c].Electable() != id.SetOf(coordinator)
 }
 
-// foldStopStep follows the boundary: the log end after any truncation by the stop and before its first own batch.
+// foldStopStep applies a step of a stop, unless a deposed leader has taken it.
 func (l *Ledger) foldStopStep(pt *Part, c id.Cluster, leader id.Node, done typed.StopStepDone, index uint64) {
-	st := &pt.In[c].Stop
-	if !st.Active || !l.leadsStanding(pt, leader) {
+	cp := pt.In[c]
+	if !cp.Stop.Active || !l.leadsStanding(pt, leader) {
 		return
 	}
-	if !st.Fixed {
-		st.Boundary = done.LogEnd
+	var ofLeader, ofCluster *Shadow
+	if source := l.SourceCluster(c, cp.Stop.Mirror); source != NoCluster {
+		ofLeader, ofCluster = l.LeaderLog(pt, source), l.StandingLog(pt, source)
 	}
-	st.stepped = cmp.Or(st.stepped, index)
-	if st.sourceEnd >= 0 {
-		return
-	}
-	if source := l.SourceCluster(c, st.Mirror); source != NoCluster {
-		if s := l.LeaderLog(pt, source); s != nil {
-			st.sourceEnd, st.sourceStood = s.End, s.End
-		} else if s := l.StandingLog(pt, source); s != nil && st.sourceStood < 0 {
-			st.sourceStood = s.End
-		}
-	}
+	cp.stopStepDone(done.LogEnd, ofLeader, ofCluster, index)
 }
 
 // StandingLog is the log of the newest leader of cluster c, even if that broker is down, or nil if there is none. If the broker

@@ -16,12 +16,12 @@ func (l *Ledger) foldConsent(pt *Part, c id.Cluster, fetcher id.Node, fetch type
 	cp := pt.In[c]
 	switch {
 	case accepted(fetch):
-		cp.Aligned = true
+		cp.setAligned(true)
 		if !cp.Probe.outdated(fetch.Source, pt.Replicas[fetch.Source]) {
-			cp.departed = -1
+			cp.setDeparture(-1)
 		}
 	case fetch.Code == wire.OK, fetch.Code == wire.OffsetOutOfRange:
-		cp.Aligned = cp.Aligned && cp.followed
+		cp.doubtAlignment()
 	}
 }
 

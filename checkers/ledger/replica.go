@@ -206,19 +206,9 @@ func (l *Ledger) foldAppended(pt *Part, s *Shadow, e *event.Event) {
 	if appended.LeaderEpoch < cp.EraFloor {
 		return // a leader of an earlier era that does not know yet that it was deposed
 	}
-	if b.LeaderEpoch > cp.eraMax {
-		cp.eraMax, cp.eraIndex = b.LeaderEpoch, e.Index
-	}
+	l.Was.FirstOwn = cp.wrote(e.Node, b, e.Index)
 	if b.Control == record.MirrorPidReset {
-		cp.Reset, cp.resetIndex = b, e.Index
 		cp.setLostState("")
-	}
-	if st := &cp.Stop; st.Active && !st.began.Has(e.Node) {
-		l.Was.FirstOwn = true
-		st.began = st.began.With(e.Node)
-		if !st.Fixed {
-			st.Boundary, st.Fixed = b.Base, true
-		}
 	}
 }
 
@@ -249,10 +239,13 @@ func (l *Ledger) foldTruncated(pt *Part, s *Shadow, e *event.Event) {
 		cp.leaderTruncated()
 		s.truncatedAt = e.At
 	}
-	cp.Copy = cp.Copy || truncation.Cause == event.AlignedToLME && cp.Current(e.Node, s)
-	if truncation.Cause == event.AlignedToLME && cp.looked.known {
-		pt.Loss.align(cp.looked.alignment)
-		cp.looked.known = false
+	if truncation.Cause == event.AlignedToLME {
+		if cp.Current(e.Node, s) {
+			cp.truncatedToLME()
+		}
+		if alignment, known := cp.takeLookup(); known {
+			pt.Loss.align(alignment)
+		}
 	}
 	if cp.holder.node == e.Node {
 		l.recordDeparture(pt, c, s.End)

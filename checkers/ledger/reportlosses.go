@@ -79,7 +79,7 @@ func (x *Losses) Departure(c id.Cluster) departure {
 
 // recordFailover is called when STOPPED is stored. A stop whose STOPPED is stored twice is one failover.
 func (l *Ledger) recordFailover(pt *Part, cp *ClusterPart, c id.Cluster) {
-	st, x := &cp.Stop, &pt.Loss
+	st, x := cp.Stop, &pt.Loss
 	f := Failover{Source: l.SourceCluster(c, st.Mirror), Destination: c, Mirror: st.Mirror, Run: st.Run, Boundary: st.Boundary,
 		Common: st.Boundary, SourceEnd: st.sourceEnd, PositionEpoch: cp.position.Epoch,
 		sourceEpoch: st.SourceEpoch, epoch: cp.LeaderEpoch, entry: l.addEntry(cp, st.Mirror).Number, began: max(st.Index, st.stepped)}
@@ -162,7 +162,7 @@ func (l *Ledger) recordUnmirrored(pt *Part, f *Failover, own, source *Shadow, st
 func (l *Ledger) recordDeparture(pt *Part, c id.Cluster, end int64) {
 	for o, cp := range pt.In {
 		if l.AligningTo(cp, id.Cluster(o)) == c && (cp.departed < 0 || end < cp.departed) {
-			cp.departed = end
+			cp.setDeparture(end)
 		}
 	}
 }
@@ -240,7 +240,7 @@ func (l *Ledger) beginAligning(pt *Part, cp *ClusterPart, c id.Cluster, entering
 	if cp.Begun || over || source == NoCluster || !followsSource(entering.State) {
 		return
 	}
-	cp.Begun = true
+	cp.beginAlignment()
 	l.recordFollowing(pt, c, source)
 }
 

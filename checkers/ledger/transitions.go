@@ -86,7 +86,7 @@ func (l *Ledger) takeEffect(pt *Part, c id.Cluster, version stateVersion, index 
 	switch {
 	case discontinuous && fault != "":
 		cp.setLostState(fault)
-		cp.Aligned = false // the coordinator has lost states, and with them the result of the alignment
+		cp.setAligned(false) // the coordinator has lost states, and with them the result of the alignment
 		if followsSource(stored.State) {
 			l.beginRun(pt, c, stored.Mirror, index) // it may have lost the whole stop
 		}
@@ -106,7 +106,7 @@ func (l *Ledger) takeEffect(pt *Part, c id.Cluster, version stateVersion, index 
 			index:       index,
 		})
 	case record.Stopped:
-		cp.endMirroring()
+		cp.end()
 		if cp.Stop.Active && stored.Before != record.Stopped { // else a new leader only says it again
 			l.recordFailover(pt, cp, c)
 		}
@@ -140,8 +140,8 @@ func (l *Ledger) beginRun(pt *Part, c id.Cluster, m id.Mirror, index uint64) {
 	if cp.Mirrored {
 		return
 	}
-	cp.startMirroring()
-	cp.Began = index
+	cp.begin(index)
+	cp.lowerAckedEnd(0)
 	if source := l.SourceCluster(c, m); source != NoCluster && !pt.Loss.timeline.Begun() {
 		if own := l.StandingLog(pt, c); !pt.In[source].Registered && own != nil && len(own.Log) > 0 {
 			source = c // a partition that the source lacks has records here only
@@ -160,28 +160,11 @@ type stopStart struct {
 	index       uint64 // of the event
 }
 
-// beginStop begins a stop when STOPPING takes effect, or when a leader enters it, if that comes first. Storing or entering STOPPING
-// again in the same run continues the same stop.
+// beginStop begins a stop when STOPPING takes effect, or when a leader enters it, if that comes first.
 func (l *Ledger) beginStop(pt *Part, c id.Cluster, start stopStart) {
-	cp := pt.In[c]
-	recreated := start.before == record.Unknown && !cp.Mirrored // a new mirror of the same name numbers its runs afresh
-	if cp.Stop.Active && cp.Stop.Run == start.run && !recreated {
-		return
-	}
-	cp.Stop = stop{
-		Active:      true,
-		Mirror:      start.mirror,
-		Run:         start.run,
-		Index:       start.index,
-		floor:       start.leaderEpoch,
-		Boundary:    -1,
-		sourceEnd:   -1,
-		sourceStood: -1,
-		SourceEpoch: -1,
-	}
+	sourceEpoch := int32(-1)
 	if source := l.SourceCluster(c, start.mirror); source != NoCluster {
-		cp.Stop.SourceEpoch = pt.In[source].LeaderEpoch
+		sourceEpoch = pt.In[source].LeaderEpoch
 	}
-	cp.EraFloor = start.leaderEpoch
-	cp.Aligned = cp.Aligned && start.before != record.Unknown // an earlier mirror's alignment does not count
+	pt.In[c].beginStop(start, sourceEpoch)
 }

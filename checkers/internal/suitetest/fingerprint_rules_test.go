@@ -6,7 +6,7 @@ var specimenValues = map[string]int64{
 	"ACLBinding.Mirror":          4,
 	"Shadow.LostEnd":             128,
 	"MirrorState.recovered":      1,
-	"ClusterPart.resetIndex":     1,
+	"MirrorRun.resetIndex":       1,
 	"flow.last":                  -1,
 	"appenders.n":                1,
 	"attempt.recent":             128,
@@ -25,7 +25,7 @@ var specimenValues = map[string]int64{
 // fieldRules list every field of the suite that is not exactly in its fingerprint, and the exceptions inside such fields.
 var fieldRules = []rule{
 	{reduced, "an event index: only whether it is set, or its order against another one, is kept", `
-		MirrorState.recovered MirrorState.moved ClusterPart.resetIndex recovery.called stop.Index flow.last
+		MirrorState.recovered MirrorState.moved MirrorRun.resetIndex recovery.called stop.Index flow.last
 		History.Batches.Committed History.Batches.Acked History.Batches.Mirrored corruption.appended Shadow.Log.Index
 		exactCut.rejectedAt loweredOffsets.index stopKeepsMirrored.index storedState.replacedAt pendingRead.index mirrorRun.index
 		aclOrigin.index`},
@@ -50,7 +50,7 @@ var fieldRules = []rule{
 	{omitted, "an event index: worlds that differ only in indexes are merged by design", `
 		Ledger.index Outage.Began GroupReads.began noOpenTransaction.began
 		Topic.DesiredBy partitionCount.Index TopicConfig.Index ACLBinding.Index PastCommit.Index Op.Called Ack.Index client.ended txn.Index
-		CommittedLog.ExcusedAt ClusterPart.Began ClusterPart.eraIndex ClusterPart.EndedBy stop.stepped Removal.earlier.Index
+		CommittedLog.ExcusedAt MirrorRun.Began MirrorRun.eraIndex MirrorRun.EndedBy stop.stepped Removal.earlier.Index
 		Failover.began Write.Appended owedRecord.Committed drop.Index row.detected Event.Index Origin.Event
 		cleanSwitch.index failedWrite.index clamp.index groupCommit.index entryHistory.forgotten entryHistory.highestAt removal.by
 		noOpenTransaction.index sealedLME.index truncatedBatch.index pendingStop.index busySecond.first halt.storedAt sight.index
@@ -101,7 +101,7 @@ var fieldRules = []rule{
 		Op.Producer Op.Sequence Op.built Op.Stored.CRC`},
 	{omitted, "another field implies it", `
 		Servers.brokers Servers.control Topic.ID Topic.Internal Topic.states Topic.Offsets electionRules.before
-		successor.Record.Key ClusterPart.Reset.CRC Timeline.terms Timeline.candidates Timeline.mirrors`},
+		successor.Record.Key MirrorRun.Reset.CRC Timeline.terms Timeline.candidates Timeline.mirrors`},
 	{omitted, "it only explains the gaps of a response in flight, which the world's own fingerprint has", `
 		Shadow.former`},
 	{omitted, "it is kept once, in the history of the partition", `
