@@ -4,6 +4,7 @@ import (
 	"mirrorsim/checkers/internal/checks"
 	"mirrorsim/checkers/internal/facts/depend"
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/liveness"
 	"mirrorsim/checkers/property"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/id"
@@ -16,7 +17,7 @@ const exclusionSyncs = 2
 // judgeExclusion requires, for becomes-writable, that the liveness phase has stopped the topic of t if a config change has excluded it
 // from its mirror. The metadata sync sends that stop, and needs nothing from the source. A phase that is too short for the syncs
 // shows nothing.
-func (s *Suite) judgeExclusion(t ledger.Task, bound id.Duration) {
+func (s *Suite) judgeExclusion(t liveness.Task, bound id.Duration) {
 	l := s.ledger
 	topic, refresh := l.Topics[t.Pt.Topic], l.Topology.MetadataRefresh
 	mirror := topic.Mirror[t.Cluster]

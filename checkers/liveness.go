@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"mirrorsim/checkers/internal/checks"
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/liveness"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
 )
@@ -15,12 +15,12 @@ import (
 // called at most once, before Finish.
 func (s *Suite) JudgeLive(core id.Set, bound id.Duration, waits []string) {
 	s.lived = true
-	s.ledger.Tasks(core, func(t ledger.Task) {
+	liveness.NewJudge(s.ledger, core).Tasks(func(t liveness.Task) {
 		if t.Property == property.IsrHeals { // which is asked once of every partition on every surviving cluster
 			s.judgeExclusion(t, bound)
 		}
 		s.tally.Exercised(t.Property)
-		p, pending := s.ledger.PendingOf(t, core)
+		p, pending := liveness.NewJudge(s.ledger, core).PendingOf(t)
 		if !pending {
 			return
 		}

@@ -24,6 +24,11 @@ type corruption struct {
 	appended uint64 // the event that appended the corrupt copy
 }
 
+// IsOffline reports whether the log directory of a broker's replica has failed.
+func (l *Ledger) IsOffline(broker id.Node, p id.Partition) bool {
+	return slices.Contains(l.brokenLogs, brokenLog{broker, p}) || slices.Contains(l.brokenLogs, brokenLog{broker: broker})
+}
+
 // foldDiskBroken notes that a log directory has failed, or that all of a broker's are back.
 func (l *Ledger) foldDiskBroken(broker id.Node, set typed.NodeSet) {
 	if set.Begins {

@@ -243,7 +243,7 @@ func (l *Ledger) foldProduceReturned(e *event.Event) {
 	}
 	l.Was.Op = cp.Pending[i]
 	o := &l.Was.Op
-	cp.timeouts.fold(o, result.Code, e, l.Calm)
+	cp.Timeouts.fold(o, result.Code, e, l.Calm)
 	// A retry can leave copies of a batch at one offset on two leaders. The acknowledgement is for a committed copy, even one that
 	// an unclean election has just removed, and preferably for one that is still there.
 	rank := func(b *record.Batch) uint8 {
@@ -350,4 +350,19 @@ func (k *client) crashed() {
 // retention or DeleteRecords.
 func (cp *ClusterPart) Lacks(a *Ack, s *Shadow) bool {
 	return !a.Gone && a.Era == cp.Era && a.Batch.Last >= s.Start && !s.Holds(a.Batch)
+}
+
+// Readers yields the consumers that go on reading pt on cluster c, each with its position, or -1 if that is not known. One that has
+// reported an error has stopped, and so has one that has left its group.
+func (l *Ledger) Readers(pt *Part, c id.Cluster, yield func(consumer id.Node, next int64, readCommitted bool)) {
+	for n, k := range l.Clients {
+		if k == nil || l.Nodes[n].Down {
+			continue
+		}
+		for i := range k.reads {
+			if r := &k.reads[i]; r.slot == pt.Slot && r.cluster == c && !r.given && !r.left {
+				yield(id.Node(n), r.next, r.committed)
+			}
+		}
+	}
 }

@@ -130,7 +130,7 @@ func (x *Losses) lists() []*LossList {
 func (l *Ledger) AppendState(dst []byte) []byte {
 	for i := range l.Nodes {
 		dst = append(dst, id.Bit(l.Nodes[i].Down)|id.Bit(l.Nodes[i].Down && l.Nodes[i].lostPower)<<1|id.Bit(l.Nodes[i].erased)<<2|
-			id.Bit(l.Nodes[i].WasFull)<<3|id.Bit(l.Nodes[i].fenced)<<4|id.Bit(l.Nodes[i].metadataLog)<<5)
+			id.Bit(l.Nodes[i].WasFull)<<3|id.Bit(l.Nodes[i].Fenced)<<4|id.Bit(l.Nodes[i].MetadataLog)<<5)
 	}
 	dst = Words(dst, l.Outages.Fingerprint(), flagBits(l.started, l.damaged, l.internalDamage != ""))
 	for _, controller := range l.control {
@@ -244,7 +244,7 @@ func (s *Shadow) appendState(dst []byte) []byte {
 	sum, content := s.sums(len(s.Log))
 	dst = Words(append(dst, 1), uint64(s.Start), uint64(s.End), uint64(s.HighWatermark), sum-s.below.sum,
 		content-s.below.content, uint64(uint32(s.LeaderEpoch))<<32|uint64(s.Leader)<<24|uint64(s.Role)<<16|
-			uint64(s.Known)<<8|id.Bit64(s.Corrupt)<<3|id.Bit64(s.deleted)<<2|id.Bit64(s.Knows)<<1|id.Bit64(s.writable), uint64(s.LostEnd),
+			uint64(s.Known)<<8|id.Bit64(s.Corrupt)<<3|id.Bit64(s.deleted)<<2|id.Bit64(s.Knows)<<1|id.Bit64(s.Writable), uint64(s.LostEnd),
 		uint64(min(s.lostStart, s.LostEnd)), uint64(s.settled), id.Bit64(s.Thinned))
 	for i := range s.Log {
 		for x := &s.Log[i]; x != nil && x.Now != x.Batch; x = x.earlier {

@@ -36,8 +36,8 @@ func (s *Shadow) Cleaned(b *record.Batch) bool {
 	return x != nil && x.Batch.Same(b) && (x.Now == nil || x.Now.Size() == 0)
 }
 
-// nextFrom returns offset, or the end of the compaction gap that it lies in.
-func (s *Shadow) nextFrom(offset int64) int64 {
+// NextFrom returns offset, or the end of the compaction gap that it lies in.
+func (s *Shadow) NextFrom(offset int64) int64 {
 	for i := s.Position(offset); offset >= s.Start && i < len(s.Log) && s.Log[i].Now == nil; i++ {
 		offset = s.Log[i].Batch.Last + 1
 	}

@@ -38,7 +38,7 @@ func (l *Ledger) foldDescribed(c id.Cluster, response typed.MirrorDescribed) {
 // it is none of a failure, and -1 where the failure is not retryable.
 func (l *Ledger) Failure(c id.Cluster, p id.Partition) (record.Reason, int) {
 	if cp := l.cp(c, p); cp != nil {
-		return cp.Failure.reason, int(cp.Failure.Attempts)
+		return cp.Failure.Reason, int(cp.Failure.Attempts)
 	}
 	return record.NoReason, 0
 }

@@ -12,9 +12,9 @@ import (
 // failure is why the state that was stored last cannot go on, and how often that was so in a row. A FAILED that has no reason
 // is no end (demands.go).
 type failure struct {
-	reason   record.Reason
+	Reason   record.Reason
 	Attempts int16
-	guards   bool // the leader that found no LME had records that mirroring could overwrite
+	Guards   bool // the leader that found no LME had records that mirroring could overwrite
 
 	past    int16 // of Attempts, those from before the mirror last caught up. They are not failures in a row
 	counted int16 // the failures that leaders have reported since Attempts was last committed as 0
@@ -23,13 +23,13 @@ type failure struct {
 
 	requested bool // the state that a leader last asked to store is FAILED
 
-	left departureFromFailed // the latest one. It outlasts the retry, which ends before the mirror has caught up
+	Left departureFromFailed // the latest one. It outlasts the retry, which ends before the mirror has caught up
 }
 
 // departureFromFailed is the storing of another state over FAILED.
 type departureFromFailed struct {
-	at    id.Duration
-	after int16 // this many failures in a row
+	At    id.Duration
+	After int16 // this many failures in a row
 }
 
 // steadiness says how well a leader has mirrored since it last read or wrote its state.
@@ -44,7 +44,7 @@ const (
 // fold takes the reason and the attempts from a state that was stored at the time now.
 func (f *failure) fold(stored typed.StateStored, now id.Duration) {
 	if stored.Before == record.Failed && stored.State != record.Failed {
-		f.left = departureFromFailed{at: now, after: f.inARow()}
+		f.Left = departureFromFailed{At: now, After: f.InARow()}
 	}
 	if stored.Attempts < f.Attempts {
 		f.past = 0
@@ -58,14 +58,14 @@ func (f *failure) fold(stored typed.StateStored, now id.Duration) {
 		f.counted = max(stored.Attempts, 0)
 		f.requested = stored.State == record.Failed
 	}
-	f.reason, f.Attempts = stored.Reason, stored.Attempts
+	f.Reason, f.Attempts = stored.Reason, stored.Attempts
 }
 
 // foldCommitted applies that a state with an epoch is committed. A state that is only stored can be lost with its coordinator, so it
 // neither resets the count nor ends the failure.
 func (f *failure) foldCommitted(state record.State, stateEpoch int32) {
-	if state != record.Failed && f.reason != record.PositionMissing {
-		f.guards = false
+	if state != record.Failed && f.Reason != record.PositionMissing {
+		f.Guards = false
 	}
 
 	if f.resetIn != 0 && stateEpoch >= f.resetIn {
@@ -104,11 +104,11 @@ func (f *failure) foldProgress(e *event.Event) {
 	}
 }
 
-// inARow returns the number of consecutive failures of a FAILED partition. It does not trust the leader to reset its count, nor to
+// InARow returns the number of consecutive failures of a FAILED partition. It does not trust the leader to reset its count, nor to
 // raise it only when it fails.
-func (f *failure) inARow() int16 { return max(min(f.Attempts-f.past, f.counted), 1) }
+func (f *failure) InARow() int16 { return max(min(f.Attempts-f.past, f.counted), 1) }
 
 func (f *failure) appendState(dst []byte) []byte {
-	return Words(dst, uint64(uint16(f.past))<<24|uint64(f.steady)<<16|uint64(f.reason)<<8|flagBits(f.requested, f.guards),
-		uint64(uint16(f.left.after))<<48|uint64(uint16(f.resetIn))<<32|uint64(uint16(f.counted))<<16|uint64(uint16(f.Attempts)))
+	return Words(dst, uint64(uint16(f.past))<<24|uint64(f.steady)<<16|uint64(f.Reason)<<8|flagBits(f.requested, f.Guards),
+		uint64(uint16(f.Left.After))<<48|uint64(uint16(f.resetIn))<<32|uint64(uint16(f.counted))<<16|uint64(uint16(f.Attempts)))
 }

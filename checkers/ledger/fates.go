@@ -254,7 +254,7 @@ func (t tracker) truncated(s *Shadow, gone []Entry, cause event.TruncateCause) {
 func (t tracker) truncationFate(x *committed.Batch, cause event.TruncateCause) committed.Fate {
 	loss, source := &t.pt.Loss, t.AligningTo(t.cp, t.c)
 	if source == NoCluster {
-		source = t.upstream(t.pt, t.c)
+		source = t.Upstream(t.pt, t.c)
 	}
 	if source == NoCluster {
 		return committed.None

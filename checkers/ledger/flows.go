@@ -21,7 +21,7 @@ type flow struct {
 // mirroredFrom returns the bit set of the clusters from which cluster c mirrors the partition, or has been asked to. There are two while
 // one mirror takes over from another.
 func (l *Ledger) mirroredFrom(pt *Part, c id.Cluster) (sources uint64) {
-	cp, requested := pt.In[c], l.upstream(pt, c)
+	cp, requested := pt.In[c], l.Upstream(pt, c)
 	if cp.Mirrored || cp.Fenced { // a leader may act before its state is committed
 		requested = l.SourceCluster(c, l.Topics[pt.Topic].Mirror[c])
 	}

@@ -55,7 +55,7 @@ func (l *Ledger) addGroup(group id.Node, slot int32) *GroupReads {
 			return g
 		}
 	}
-	l.Groups = append(l.Groups, GroupReads{group: group, slot: slot, began: l.index})
+	l.Groups = append(l.Groups, GroupReads{group: group, slot: slot, began: l.LastEvent})
 	return &l.Groups[len(l.Groups)-1]
 }
 

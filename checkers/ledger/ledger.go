@@ -84,7 +84,7 @@ type Ledger struct {
 	Now          id.Duration       // of the last event
 	Calm         id.Duration       // since when no node, link, registration or controller has changed
 	Outages      outage.Set        // when each injected fault was in force
-	index        uint64            // of the last event
+	LastEvent    uint64            // of the last event
 	Servers      outage.Servers    // the nodes that the metadata logs have named
 
 	Change // of the last event
@@ -127,34 +127,34 @@ type slotOf struct {
 type nodeState struct {
 	Cluster   id.Cluster
 	Down      bool
-	fenced    bool          // the controller does not elect it
+	Fenced    bool          // the controller does not elect it
 	lostPower bool          // its last crash was a power loss
 	erased    bool          // its disk was lost, and it has not restarted since
 	WasFull   bool          // its disk has been full
 	States    *id.Partition // the partition of __mirror_state that it has appended to last; nil if it has to none
 
-	metadataLog bool // it has announced a controller's election
+	MetadataLog bool // it has announced a controller's election
 }
 
 // Topic holds what is known of a topic: by cluster what the controller wants, by node what a broker has seen of it.
 type Topic struct {
-	ID         id.Topic
-	Partitions []partitionCount // by cluster
-	Internal   bool             // __mirror_state, __transaction_state or __consumer_offsets
-	states     bool             // __mirror_state
-	Offsets    bool             // __consumer_offsets
-	MinISR     []uint8          // by cluster: min.insync.replicas
-	madeMinISR []uint8          // by cluster: that with which it was created
-	configs    []topicConfigs   // by cluster
-	Desired    []record.Desired // by cluster
-	DesiredAt  []id.Duration    // by cluster: when it changed last
-	DesiredBy  []uint64         // by cluster: the event that said so
-	Mirror     []id.Mirror      // by cluster: the one that the desired state belongs to
-	Seen       []record.Desired // by node
-	unclean    uint64           // the clusters on which it was created with mirror.unclean.leader.election.enable
-	electable  uint64           // those on which it was created with unclean.leader.election.enable
-	failedOver *id.Partition    // the partition for which production moved last; nil if it has for none
-	shared     bool             // a clone has the same topic
+	ID           id.Topic
+	Partitions   []partitionCount // by cluster
+	Internal     bool             // __mirror_state, __transaction_state or __consumer_offsets
+	MirrorStates bool             // __mirror_state
+	Offsets      bool             // __consumer_offsets
+	MinISR       []uint8          // by cluster: min.insync.replicas
+	madeMinISR   []uint8          // by cluster: that with which it was created
+	configs      []topicConfigs   // by cluster
+	Desired      []record.Desired // by cluster
+	DesiredAt    []id.Duration    // by cluster: when it changed last
+	DesiredBy    []uint64         // by cluster: the event that said so
+	Mirror       []id.Mirror      // by cluster: the one that the desired state belongs to
+	Seen         []record.Desired // by node
+	unclean      uint64           // the clusters on which it was created with mirror.unclean.leader.election.enable
+	electable    uint64           // those on which it was created with unclean.leader.election.enable
+	failedOver   *id.Partition    // the partition for which production moved last; nil if it has for none
+	shared       bool             // a clone has the same topic
 }
 
 // partitionCount is how many partitions a topic has on a cluster, since when, which event said so, and when a user asked for
@@ -199,7 +199,7 @@ func NewLedger(t Topology) *Ledger {
 
 // Fold takes in the next event of the history. It keeps no reference to e, only to its batch.
 func (l *Ledger) Fold(e *event.Event) {
-	l.Now, l.index = e.At, e.Index
+	l.Now, l.LastEvent = e.At, e.Index
 	l.Change.reset()
 	switch e.Kind.Group() {
 	case event.WorldEvents:

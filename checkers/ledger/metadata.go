@@ -41,11 +41,11 @@ func (l *Ledger) FoldMetadata(e *event.Event) {
 	case event.BrokerChanged:
 		l.Calm = e.At
 		change := typed.AsBrokerChanged(e)
-		l.Nodes[change.Broker].fenced = change.Fenced
+		l.Nodes[change.Broker].Fenced = change.Fenced
 	case event.ControllerElected:
 		l.Calm = e.At
 		l.control[c] = typed.AsControllerElected(e).Controller
-		l.Nodes[e.Node].metadataLog = true
+		l.Nodes[e.Node].MetadataLog = true
 	}
 	if e.Kind == event.IntentChanged || e.Kind == event.TopicRemoved || e.Kind == event.MirrorRemoved {
 		for _, pt := range l.Parts {
@@ -60,9 +60,9 @@ func (l *Ledger) foldTopicCreated(e *event.Event, c id.Cluster) {
 	t := l.topicToChange(l.addTopic(created.Topic))
 	t.Partitions[c] = partitionCount{N: uint16(created.Partitions), Since: e.At, Index: e.Index, Asked: e.At}
 	t.MinISR[c], t.madeMinISR[c] = created.MinISR, created.MinISR
-	t.states = created.Flags.Has(event.MirrorStateTopic)
+	t.MirrorStates = created.Flags.Has(event.MirrorStateTopic)
 	t.Offsets = created.Flags.Has(event.ConsumerOffsetsTopic)
-	t.Internal = t.states || t.Offsets || created.Flags.Has(event.TransactionStateTopic)
+	t.Internal = t.MirrorStates || t.Offsets || created.Flags.Has(event.TransactionStateTopic)
 	t.electable = withCluster(t.electable, c, created.Flags.Has(event.UncleanTopic))
 	t.unclean = withCluster(t.unclean, c, created.Flags.Has(event.MirrorUncleanTopic))
 }

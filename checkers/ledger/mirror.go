@@ -150,7 +150,7 @@ func (l *Ledger) foldMirrorActivity(pt *Part, c id.Cluster, e *event.Event) {
 		l.foldStopStep(pt, c, e.Node, done, e.Index)
 	case event.WritableChanged:
 		if s := pt.Replicas[e.Node]; s != nil {
-			s.writable = typed.AsWritableChanged(e).Writable
+			s.Writable = typed.AsWritableChanged(e).Writable
 		}
 		l.weighSides(pt)
 	}
@@ -179,7 +179,7 @@ func (l *Ledger) foldLookup(cp *ClusterPart, c id.Cluster, leader id.Node, looku
 		cp.lookupFailed()
 		return
 	}
-	cp.lookupReturned(leader, l.Log(leader, lookup.Partition).hasRecords(), Alignment{
+	cp.lookupReturned(leader, l.Log(leader, lookup.Partition).HasRecords(), Alignment{
 		Cluster: c,
 		Source:  l.SourceCluster(c, lookup.Mirror),
 		Mirror:  lookup.Mirror,
@@ -331,7 +331,7 @@ func (l *Ledger) StandingLog(pt *Part, c id.Cluster) *Shadow {
 // handedOver reports whether a reassignment has taken the newest leader's replica, whose log is given. Another reassignment may have
 // given that broker an empty one since.
 func (cp *ClusterPart) handedOver(log *Shadow) bool {
-	return !cp.replicas.Has(cp.holder.node) || log.End == 0 && !cp.Electable().Has(cp.holder.node)
+	return !cp.Assigned.Has(cp.holder.node) || log.End == 0 && !cp.Electable().Has(cp.holder.node)
 }
 
 // leadsStanding reports whether broker n acts as the leader and its log is the standing one. It may not have heard yet that it

@@ -25,7 +25,7 @@ type MirrorState struct {
 	ForgottenEnd int64 // the highest failover offset whose LME was deleted with its mirror
 
 	Failure    failure
-	retry      retry
+	Retry      retry
 	recovering recovery // the latest request
 	recovered  uint64   // the event that called the latest successful one
 
@@ -67,14 +67,14 @@ func (m *MirrorState) propose(x *MirrorEntry, p proposal) {
 // countFailure applies a state that the current coordinator has stored to the failures and their retries.
 func (m *MirrorState) countFailure(stored typed.StateStored, now, lastChange id.Duration) {
 	m.Failure.fold(stored, now)
-	m.retry.fold(stored, now, lastChange)
+	m.Retry.fold(stored, now, lastChange)
 }
 
 // guardRecords records that the partition has failed to protect records that no LME covers.
-func (m *MirrorState) guardRecords() { m.Failure.guards = true }
+func (m *MirrorState) guardRecords() { m.Failure.Guards = true }
 
 // leaderTruncated starts the count of undisturbed retries again.
-func (m *MirrorState) leaderTruncated() { m.retry.undisturbed = 0 }
+func (m *MirrorState) leaderTruncated() { m.Retry.undisturbed = 0 }
 
 // takeEffect makes a stored state that of its entry, at the event index. left has the proposals that can still follow it.
 func (m *MirrorState) takeEffect(x *MirrorEntry, stored typed.StateStored, left []proposal, index uint64) {
@@ -143,6 +143,9 @@ func (m *MirrorState) recoverySucceeded(op uint32) {
 	}
 }
 
+// WasRecovered reports whether a RecoverMirrorTopics request has succeeded that was sent after the last change of the state.
+func (m *MirrorState) WasRecovered() bool { return m.recovered > m.moved }
+
 // describe keeps the last DescribeMirrors response of each mirror.
 func (m *MirrorState) describe(d Description) {
 	m.Described = append(slices.DeleteFunc(slices.Clone(m.Described), func(x Description) bool { return x.Mirror == d.Mirror }), d)
@@ -153,8 +156,8 @@ func (m *MirrorState) unshare() { m.Mirrors = slices.Clone(m.Mirrors) }
 
 func (m *MirrorState) appendState(dst []byte) []byte {
 	dst = Words(m.position.Append(dst), uint64(m.ForgottenEnd),
-		uint64(m.State)<<8|flagBits(m.committed, m.lostState != "", m.recovered > m.moved, m.recovering.called > m.moved),
-		uint64(m.retry.reason)<<2|flagBits(m.retry.underWay, m.retry.longest > 0),
+		uint64(m.State)<<8|flagBits(m.committed, m.lostState != "", m.WasRecovered(), m.recovering.called > m.moved),
+		uint64(m.Retry.Reason)<<2|flagBits(m.Retry.UnderWay, m.Retry.longest > 0),
 		uint64(len(m.Described))<<32|uint64(len(m.Mirrors))<<16|uint64(len(m.proposed)))
 	for _, d := range m.Described {
 		dst = Words(dst, uint64(d.Mirror)<<40|uint64(uint16(d.Attempts))<<24|uint64(d.Reason)<<16|uint64(d.State)<<8|uint64(d.Desired),

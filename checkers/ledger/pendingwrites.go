@@ -16,7 +16,7 @@ type Writes struct {
 	Pending  []Op // oldest first
 	Acked    []Ack
 	ackedEnd int64 // the end of the highest append that was acknowledged with acks=all since the cluster last mirrored
-	timeouts timeouts
+	Timeouts timeouts
 
 	decided []decision // by its transaction coordinator, and still open in the log; copied before it is changed
 	commits []commit   // of transactions with batches in Acked; appended to or cut, never changed in place

@@ -92,7 +92,7 @@ func (l *Ledger) ProcessorStays(inProgress bool) (stays []ProcessorStay) {
 			if s.Over == inProgress {
 				continue
 			}
-			parts, ok := l.partsOf(app, s.Cluster, s.Partition)
+			parts, ok := l.PartsOfProcessor(app, s.Cluster, s.Partition)
 			if !ok || slices.ContainsFunc(parts, func(pt *Part) bool { return pt.In[s.Cluster].DamagePending() }) {
 				continue
 			}

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/internal/facts/book"
-	"mirrorsim/checkers/internal/facts/depend"
 	"mirrorsim/checkers/internal/facts/processing"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -19,12 +18,12 @@ import (
 func (l *Ledger) foldProcessors(e *event.Event) {
 	switch e.Kind {
 	case event.ProcessorAssigned:
-		if l.app(e.Node) == nil {
+		if l.Processor(e.Node) == nil {
 			l.apps = append(l.apps, processing.App{Client: e.Node})
 		}
 	case event.FetchAnswered:
-		if fetch := typed.AsFetchAnswered(e); fetch.Code == wire.OffsetOutOfRange && l.app(fetch.To) != nil {
-			l.app(fetch.To).OutOfRange(l.Cluster(e.Node), fetch.Partition)
+		if fetch := typed.AsFetchAnswered(e); fetch.Code == wire.OffsetOutOfRange && l.Processor(fetch.To) != nil {
+			l.Processor(fetch.To).OutOfRange(l.Cluster(e.Node), fetch.Partition)
 		}
 	case event.IntentChanged, event.TopicRemoved, event.OffsetStored, event.ConsumerMoved:
 		for i := range l.apps {
@@ -34,12 +33,12 @@ func (l *Ledger) foldProcessors(e *event.Event) {
 			})
 		}
 	}
-	if app := l.app(e.Node); app != nil && l.inTopology(e) {
+	if app := l.Processor(e.Node); app != nil && l.inTopology(e) {
 		l.foldProcessor(app, e)
 	}
 }
 
-func (l *Ledger) app(client id.Node) *processing.App {
+func (l *Ledger) Processor(client id.Node) *processing.App {
 	for i := range l.apps {
 		if l.apps[i].Client == client {
 			return &l.apps[i]
@@ -116,8 +115,8 @@ func (l *Ledger) overwrites(e *event.Event, app *processing.App, s processing.St
 	return stored.Group == app.Client && stored.Partition == s.Partition && (stored.Origin != record.CommitMember || stored.Tombstone)
 }
 
-// partsOf returns the input p and the partitions of its output topics that cluster c has. ok is false if c lacks one of these topics.
-func (l *Ledger) partsOf(app *processing.App, c id.Cluster, p id.Partition) (parts []*Part, ok bool) {
+// PartsOfProcessor returns the input p and the partitions of its output topics that cluster c has. ok is false if c lacks one of these topics.
+func (l *Ledger) PartsOfProcessor(app *processing.App, c id.Cluster, p id.Partition) (parts []*Part, ok bool) {
 	missing := slices.Clone(app.Outputs(p))
 	for _, pt := range l.Parts {
 		name := l.Topology.Names.BaseName(pt.ID.Topic)
@@ -129,23 +128,8 @@ func (l *Ledger) partsOf(app *processing.App, c id.Cluster, p id.Partition) (par
 	return parts, len(missing) == 0 && slices.Contains(parts, l.Seek(p))
 }
 
-// damageToProcessor describes the damage that can block the transactions of t's consumer, if it is a processor.
-func (l *Ledger) damageToProcessor(t Task) string {
-	app := l.app(t.client)
-	if app == nil {
-		return ""
-	}
-	here := depend.At(t.Cluster, t.Pt.ID)
-	dependencies := []depend.Dependency{here.TransactionalID(t.client)}
-	parts, _ := l.partsOf(app, t.Cluster, t.Pt.ID)
-	for _, pt := range parts {
-		dependencies = append(dependencies, depend.At(t.Cluster, pt.ID).Processing(t.client)...)
-	}
-	return l.DamageTo(dependencies...)
-}
-
 // isLocal reports whether cluster c has the input p and its outputs, and neither mirrors nor has been asked to mirror any of them.
 func (l *Ledger) isLocal(app *processing.App, c id.Cluster, p id.Partition) bool {
-	parts, ok := l.partsOf(app, c, p)
+	parts, ok := l.PartsOfProcessor(app, c, p)
 	return ok && !slices.ContainsFunc(parts, func(pt *Part) bool { return pt.In[c].Mirrored || mirrors(l.Topics[pt.Topic].Desired[c]) })
 }

@@ -42,6 +42,11 @@ func (l *Ledger) Source(c id.Cluster, m id.Mirror) (id.Cluster, bool) {
 // Controller is the active controller of c as its metadata log says, id.None before the first.
 func (l *Ledger) Controller(c id.Cluster) id.Node { return l.control[c] }
 
+// IsControl reports whether a node is a metadata log or an active controller.
+func (l *Ledger) IsControl(n id.Node) bool {
+	return l.Nodes[n].MetadataLog || slices.Contains(l.control, n)
+}
+
 // ISR is the ISR of p in the metadata log of c.
 func (l *Ledger) ISR(c id.Cluster, p id.Partition) id.Set {
 	if cp := l.cp(c, p); cp != nil {
@@ -53,7 +58,7 @@ func (l *Ledger) ISR(c id.Cluster, p id.Partition) id.Set {
 // Replicas are those of p on c by the metadata log.
 func (l *Ledger) Replicas(c id.Cluster, p id.Partition) id.Set {
 	if cp := l.cp(c, p); cp != nil {
-		return cp.replicas
+		return cp.Assigned
 	}
 	return 0
 }
@@ -61,7 +66,7 @@ func (l *Ledger) Replicas(c id.Cluster, p id.Partition) id.Set {
 // Coordinates tells whether n leads a partition of __mirror_state of its cluster by the metadata log.
 func (l *Ledger) Coordinates(n id.Node) bool {
 	c := l.Cluster(n)
-	return c != NoCluster && slices.ContainsFunc(l.Parts, func(pt *Part) bool { return l.Topics[pt.Topic].states && pt.In[c].Leader == n })
+	return c != NoCluster && slices.ContainsFunc(l.Parts, func(pt *Part) bool { return l.Topics[pt.Topic].MirrorStates && pt.In[c].Leader == n })
 }
 
 // Spared reports whether every partition would keep an ISR member that is up and whose log is whole, if n went down and lost writes.
@@ -126,7 +131,7 @@ func (l *Ledger) Writable(c id.Cluster, p id.Partition) bool {
 		return false
 	}
 	s := l.LeaderLog(pt, c)
-	return s != nil && s.writable
+	return s != nil && s.Writable
 }
 
 // Position is the last mirrored position of p that was committed last on c; ok is false if none was.
@@ -195,4 +200,14 @@ func (l *Ledger) Survives(pt *Part, c id.Cluster, b *record.Batch) bool {
 		}
 	}
 	return false
+}
+
+// Busy returns the first client that has a request in flight.
+func (l *Ledger) Busy() (client id.Node, found bool) {
+	for n, k := range l.Clients {
+		if k != nil && k.Called > k.Returned {
+			return id.Node(n), true
+		}
+	}
+	return id.None, false
 }

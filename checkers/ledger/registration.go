@@ -15,7 +15,7 @@ type Registration struct {
 	LeaderEpoch, partitionEpoch int32
 	ElectedIn                   int32 // the leader epoch since which Leader has led without interruption
 	ISR                         id.Set
-	replicas                    id.Set
+	Assigned                    id.Set
 	eligible, lastKnown         id.Set // the eligible leader replicas and the last known leader (KIP-966)
 	Reassigning                 bool
 }
@@ -29,7 +29,7 @@ func (r *Registration) apply(change typed.PartitionChanged) {
 	r.Registered = true
 	r.Leader, r.LeaderEpoch = change.Leader, change.LeaderEpoch
 	r.partitionEpoch = change.PartitionEpoch
-	r.ISR, r.replicas = change.ISR, change.Replicas
+	r.ISR, r.Assigned = change.ISR, change.Replicas
 	r.eligible, r.lastKnown = change.Eligible, change.LastKnownLeader
 	r.Reassigning = change.Reassigning
 }
@@ -41,11 +41,11 @@ func (r *Registration) Current(n id.Node, s *Shadow) bool {
 
 // Electable returns the replicas that can become the leader without an unclean election, now or once the ISR is empty.
 func (r *Registration) Electable() id.Set {
-	return cmp.Or(r.ISR|r.eligible, r.lastKnown) & r.replicas
+	return cmp.Or(r.ISR|r.eligible, r.lastKnown) & r.Assigned
 }
 
 // Candidates returns the ISR and the eligible leader replicas. Unlike the last known leader, they must have every committed batch.
-func (r *Registration) Candidates() id.Set { return (r.ISR | r.eligible) & r.replicas }
+func (r *Registration) Candidates() id.Set { return (r.ISR | r.eligible) & r.Assigned }
 
 // Deposed reports whether the metadata log names another leader, or none while n is not the last one.
 func (r *Registration) Deposed(n id.Node) bool {
@@ -63,5 +63,5 @@ func (r *Registration) adopt(s *Shadow) {
 
 func (r *Registration) appendState(dst []byte) []byte {
 	return Words(dst, uint64(r.Leader)<<32|uint64(uint32(r.LeaderEpoch)), uint64(r.partitionEpoch), uint64(r.ISR),
-		uint64(r.replicas), uint64(r.eligible), uint64(r.lastKnown), uint64(r.ElectedIn)<<2|flagBits(r.Registered, r.Reassigning))
+		uint64(r.Assigned), uint64(r.eligible), uint64(r.lastKnown), uint64(r.ElectedIn)<<2|flagBits(r.Registered, r.Reassigning))
 }

@@ -237,7 +237,7 @@ func (l *Ledger) foldTruncated(pt *Part, s *Shadow, e *event.Event) {
 	}
 	if s.Role == Leading && s.End != l.Was.End {
 		cp.leaderTruncated()
-		s.truncatedAt = e.At
+		s.TruncatedAt = e.At
 	}
 	if truncation.Cause == event.AlignedToLME {
 		if cp.Current(e.Node, s) {
@@ -264,7 +264,7 @@ func appendToShadow(l *Ledger, pt *Part, s *Shadow, b *record.Batch, e *event.Ev
 		s.Log = s.Log[:len(s.Log)-1]
 		s.Push(original, b, removal, e.Index, &l.Topology)
 	}
-	s.Log[len(s.Log)-1].appendedAt, s.truncatedAt = e.At, 0
+	s.Log[len(s.Log)-1].AppendedAt, s.TruncatedAt = e.At, 0
 	return first
 }
 

@@ -5,6 +5,7 @@ import (
 
 	"mirrorsim/checkers/outage"
 	"mirrorsim/model/id"
+	"mirrorsim/model/record"
 )
 
 // replicaSet says what the replicas of a partition on one cluster can still do, if the faults that are in force never end. It asks what is
@@ -43,7 +44,7 @@ func (r replicaSet) fetchingInTime(leader id.Node) id.Set {
 
 // minISR returns min.insync.replicas, which Kafka caps at the number of replicas.
 func (r replicaSet) minISR() int {
-	return min(int(r.ledger.Topics[r.pt.Topic].MinISR[r.cluster]), r.pt.In[r.cluster].replicas.Len())
+	return min(int(r.ledger.Topics[r.pt.Topic].MinISR[r.cluster]), r.pt.In[r.cluster].Assigned.Len())
 }
 
 // connected reports whether two nodes are running and can exchange messages.
@@ -66,7 +67,7 @@ func (r replicaSet) hasController(broker id.Node) bool {
 	if controller == id.None {
 		return true
 	}
-	log := slices.IndexFunc(r.ledger.Nodes, func(n nodeState) bool { return n.metadataLog && n.Cluster == r.cluster })
+	log := slices.IndexFunc(r.ledger.Nodes, func(n nodeState) bool { return n.MetadataLog && n.Cluster == r.cluster })
 	return r.connected(controller, broker) && r.connected(controller, id.Node(log)) && r.hasMajority(controller)
 }
 
@@ -97,7 +98,7 @@ func (r replicaSet) mayLead(broker id.Node) bool {
 // electable reports whether a broker is the leader, or a controller could elect it without an unclean election.
 func (r replicaSet) electable(broker id.Node) bool {
 	cp := r.pt.In[r.cluster]
-	return cp.Leader == broker || cp.Electable().Has(broker) && !r.ledger.Nodes[broker].fenced
+	return cp.Leader == broker || cp.Electable().Has(broker) && !r.ledger.Nodes[broker].Fenced
 }
 
 // canCommit reports whether a broker, as the leader, can raise the high watermark to its log end.
@@ -114,7 +115,7 @@ func (r replicaSet) canCommit(leader id.Node) bool {
 func (r replicaSet) inSyncWith(leader id.Node) (set id.Set) {
 	for n, s := range r.pt.Replicas {
 		broker := id.Node(n)
-		if !r.pt.In[r.cluster].replicas.Has(broker) || !r.connected(leader, broker) || r.broken(broker) {
+		if !r.pt.In[r.cluster].Assigned.Has(broker) || !r.connected(leader, broker) || r.broken(broker) {
 			continue
 		}
 		if s != nil && s.Role != NoRole || r.hasController(broker) {
@@ -126,6 +127,18 @@ func (r replicaSet) inSyncWith(leader id.Node) (set id.Set) {
 
 // broken reports whether the log directory of a broker's replica has failed.
 func (r replicaSet) broken(broker id.Node) bool {
-	logs := r.ledger.brokenLogs
-	return slices.Contains(logs, brokenLog{broker, r.pt.ID}) || slices.Contains(logs, brokenLog{broker: broker})
+	return r.ledger.IsOffline(broker, r.pt.ID)
+}
+
+// AwaitsWriteToCommit reports whether the leader of pt on cluster c has records that were waiting for a larger ISR when
+// min.insync.replicas was lowered, and has appended none since. Kafka leaves them above the high watermark.
+func (pt *Part) AwaitsWriteToCommit(l *Ledger, c id.Cluster) bool {
+	topic, log := l.Topics[pt.Topic], l.LeaderLog(pt, c)
+	if log == nil || log.HighWatermark == log.End || len(log.Log) == 0 {
+		return false
+	}
+	config, members := topic.Config(c, record.MinInsyncReplicas), pt.In[c].ISR.Len()
+	onlyMeetsLower := members >= int(topic.MinISR[c]) && members < min(int(config.loweredFrom), pt.In[c].Assigned.Len())
+	knownBy := max(config.Since, l.Calm) + l.Topology.FetchTimeout // a fault may have kept the change from the leader
+	return onlyMeetsLower && log.Log[len(log.Log)-1].AppendedAt <= knownBy
 }

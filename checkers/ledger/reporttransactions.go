@@ -120,14 +120,14 @@ func (l *Ledger) foldTransactionStored(c id.Cluster, stored typed.TransactionSto
 func (t tracker) reloadTransactions(s *Shadow, differing []record.Transaction) {
 	for _, changed := range differing {
 		t.Txns = slices.DeleteFunc(t.Txns, func(x Coordinated) bool { return x.Cluster == t.c && x.Client == changed.Client })
-		if x, ok := s.newestTransaction(changed.Client); ok {
+		if x, ok := s.NewestTransaction(changed.Client); ok {
 			t.Txns = append(t.Txns, Coordinated{t.c, x.Client, x.ProducerID, int32(x.ProducerEpoch), x.State})
 		}
 	}
 }
 
-// newestTransaction returns the last record of a transactional id in a log of __transaction_state.
-func (s *Shadow) newestTransaction(client id.Node) (record.Transaction, bool) {
+// NewestTransaction returns the last record of a transactional id in a log of __transaction_state.
+func (s *Shadow) NewestTransaction(client id.Node) (record.Transaction, bool) {
 	for _, entry := range slices.Backward(s.Log) {
 		for _, x := range slices.Backward(entry.Batch.Transactions) {
 			if x.Client == client {
@@ -313,15 +313,15 @@ func (a *audit) turnedTransactions() []TurnedTransaction {
 // cluster c: a failover aborted it, or it hangs there. One whose COMMIT marker the coordinator has yet to write is not lost.
 func (l *Ledger) explainsOutcome(pt *Part, c id.Cluster, x *txn) bool {
 	if x.How == open {
-		return l.hanging(c, x) || slices.ContainsFunc(l.Txns, func(y Coordinated) bool {
+		return l.IsHanging(c, x) || slices.ContainsFunc(l.Txns, func(y Coordinated) bool {
 			return y.commits(&turned{source: c, producer: x.producer, epoch: x.epoch})
 		})
 	}
 	return slices.ContainsFunc(pt.Loss.turned, func(y turned) bool { return y.is(x) && (!y.active || y.source != y.destination) })
 }
 
-// hanging tells whether no coordinator of cluster c is going to end the open transaction x.
-func (l *Ledger) hanging(c id.Cluster, x *txn) bool {
+// IsHanging tells whether no coordinator of cluster c is going to end the open transaction x.
+func (l *Ledger) IsHanging(c id.Cluster, x *txn) bool {
 	return !slices.ContainsFunc(l.Txns, func(y Coordinated) bool {
 		prepared := y.state == record.PrepareCommit || y.state == record.PrepareAbort // which may have raised the epoch
 		return y.Cluster == c && y.Producer == x.producer && (prepared && y.Epoch >= x.epoch ||
@@ -333,7 +333,7 @@ func (l *Ledger) hanging(c id.Cluster, x *txn) bool {
 func (l *Ledger) AwaitsCoordinator(pt *Part, c id.Cluster, x *txn) bool {
 	first := pt.In[c].History.At(x.First) // empty once every log has deleted the batch
 	local := len(first) == 0 || slices.ContainsFunc(first, func(b committed.Batch) bool { return b.Produced && b.ProducerID == x.producer })
-	return local && !x.below && !l.hanging(c, x)
+	return local && !x.below && !l.IsHanging(c, x)
 }
 
 func (a *audit) hangingTransactions() []HangingTransaction {
@@ -344,7 +344,7 @@ func (a *audit) hangingTransactions() []HangingTransaction {
 			continue
 		}
 		for i := range s.Open {
-			if x := &s.Open[i]; a.hanging(id.Cluster(c), x) {
+			if x := &s.Open[i]; a.IsHanging(id.Cluster(c), x) {
 				all = append(all, HangingTransaction{id.Cluster(c), x.producer, x.epoch, x.First, a.Now - x.at})
 			}
 		}

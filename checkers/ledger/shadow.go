@@ -45,7 +45,7 @@ type Shadow struct {
 	Role        Role
 	LeaderEpoch int32
 	Leader      id.Node      // whom it follows
-	writable    bool         // it takes client writes of a mirrored topic
+	Writable    bool         // it takes client writes of a mirrored topic
 	Known       record.State // the mirror state that this broker has read or written last, if knows
 	Knows       bool
 	Reset       int64  // the offset of the newest MIRROR_PID_RESET in the log; -1 if there is none
@@ -59,7 +59,7 @@ type Shadow struct {
 	Corrupt     bool   // a batch is corrupt on this replica's disk
 	Thinned     bool   // compaction has removed something of the partition, here or in another log
 
-	truncatedAt id.Duration // when it last truncated as a leader; 0 once it has appended again
+	TruncatedAt id.Duration // when it last truncated as a leader; 0 once it has appended again
 
 	corruptions []corruption // never changed in place
 	former      formerLog    // a response that is still in flight may have its gaps
@@ -90,7 +90,7 @@ type Entry struct {
 	Index        uint64 // of the event that appended it
 	sum, content uint64 // content leaves out what a mirror may change (Topology)
 
-	appendedAt id.Duration // 0 if the entry was not appended by itself, or a refill has rebuilt it
+	AppendedAt id.Duration // 0 if the entry was not appended by itself, or a refill has rebuilt it
 }
 
 // Removal is what is known of the cleaner that removed something of an entry, this log's or that of one that it came from.
@@ -330,7 +330,7 @@ func (s *Shadow) moveStart(start int64) []Entry {
 }
 
 func (s *Shadow) forgetRole() {
-	s.Role, s.Leader, s.writable, s.Knows = NoRole, id.None, false, false
+	s.Role, s.Leader, s.Writable, s.Knows = NoRole, id.None, false, false
 }
 
 // remove forgets all of a replica that was deleted with its topic.
@@ -434,4 +434,11 @@ func (s *Shadow) Digest() uint64 {
 		}
 	}
 	return h
+}
+
+// HasRecords reports whether the log holds more than the markers of stops; s may be nil.
+func (s *Shadow) HasRecords() bool {
+	return s != nil && slices.ContainsFunc(s.Log, func(x Entry) bool {
+		return x.Batch.Control != record.MirrorPidReset && x.Batch.Control != record.Abort
+	})
 }

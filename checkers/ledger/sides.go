@@ -55,5 +55,5 @@ func (l *Ledger) PartWritable(pt *Part, c id.Cluster) bool {
 	cp := pt.In[c]
 	s := l.LeaderLog(pt, c)
 	return cp.Registered && cp.Current(cp.Leader, s) &&
-		(s.writable || l.Topics[pt.Topic].Seen[cp.Leader] == record.WantNone)
+		(s.Writable || l.Topics[pt.Topic].Seen[cp.Leader] == record.WantNone)
 }

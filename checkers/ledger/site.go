@@ -1,13 +1,9 @@
 package ledger
 
 import (
-	"strconv"
-
-	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
-	"mirrorsim/model/record"
 )
 
 // ClusterOfEvent returns the cluster in which e happened. Clients move between clusters, so a client's event belongs to the
@@ -44,13 +40,4 @@ func counterpart(e *event.Event) id.Node {
 		return typed.AsOffsetValue(e).Group
 	}
 	return id.None
-}
-
-// Site returns the site of a violation of t. Each mirror state, and each reason for being FAILED, is a separate cause.
-func (t Task) Site() property.Site {
-	site := property.Site{Check: t.Cp.State.String(), Cluster: t.Cluster, Partition: t.Pt.ID}
-	if t.Cp.State == record.Failed {
-		site.Check += "-" + strconv.Itoa(int(t.Cp.Failure.reason))
-	}
-	return site
 }

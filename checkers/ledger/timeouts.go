@@ -9,8 +9,8 @@ import (
 // timeouts counts the writes of one producer to a partition that have timed out one after the other, with no acknowledgement and no
 // change of a fault, a leader or an ISR in between. Writes that overlap count once, because one stale answer can delay them all.
 type timeouts struct {
-	count    int
-	client   id.Node
+	Count    int
+	Client   id.Node
 	since    id.Duration // when the first of them returned
 	latest   id.Duration // when the last one did
 	returned uint64      // and with which event
@@ -29,14 +29,14 @@ func (t *timeouts) fold(write *Op, code wire.Code, e *event.Event, calm id.Durat
 	switch {
 	case code != wire.RequestTimedOut:
 		*t = timeouts{}
-	case t.count == 0 || t.client != write.Client || t.since <= calm:
-		*t = timeouts{count: 1, client: write.Client, since: e.At, latest: e.At, returned: e.Index}
+	case t.Count == 0 || t.Client != write.Client || t.since <= calm:
+		*t = timeouts{Count: 1, Client: write.Client, since: e.At, latest: e.At, returned: e.Index}
 	case write.Called > t.returned:
-		t.count, t.latest, t.returned = t.count+1, e.At, e.Index
+		t.Count, t.latest, t.returned = t.Count+1, e.At, e.Index
 	}
 }
 
-// persist reports whether more writes have timed out since calm than a faulty broker explains.
-func (t *timeouts) persist(calm id.Duration) bool {
-	return t.count > excusableTimeouts && t.latest-t.since > excusableSpan && t.since > calm
+// Persist reports whether more writes have timed out since calm than a faulty broker explains.
+func (t *timeouts) Persist(calm id.Duration) bool {
+	return t.Count > excusableTimeouts && t.latest-t.since > excusableSpan && t.since > calm
 }

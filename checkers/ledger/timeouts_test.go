@@ -44,7 +44,7 @@ func TestOnlyUndisturbedTimeoutsInARowPersist(t *testing.T) {
 			returned := &event.Event{Index: uint64(10*i + 15), At: id.Duration(i+1) * interval}
 			counted.fold(&Op{Client: w.client, Called: called}, w.code, returned, c.calm)
 		}
-		if got := counted.persist(c.calm); got != c.want {
+		if got := counted.Persist(c.calm); got != c.want {
 			t.Errorf("%s: persist is %v", name, got)
 		}
 	}

@@ -265,21 +265,21 @@ func (s *Shadow) firstUncompacted(x *txn) int64 {
 	return s.End
 }
 
-// SpellTxn is a transaction in words.
-func SpellTxn(x *txn) string {
+// String is a transaction in words.
+func (x *txn) String() string {
 	return "the transaction of producer " + Num(x.producer) + " (epoch " + Num(int64(x.epoch)) + ", first offset " + Num(x.First) + ")"
 }
 
 // Pinned says which transaction keeps the last stable offset of s where it is.
-func Pinned(s *Shadow, stable int64) string {
-	if t := pinning(s, stable); t != nil {
-		return SpellTxn(t) + " was open"
+func (s *Shadow) Pinned(stable int64) string {
+	if t := s.Pinning(stable); t != nil {
+		return t.String() + " was open"
 	}
 	return "later offsets were not committed"
 }
 
-// pinning returns that transaction, or nil if there is none.
-func pinning(s *Shadow, stable int64) *txn {
+// Pinning returns that transaction, or nil if there is none.
+func (s *Shadow) Pinning(stable int64) *txn {
 	for _, list := range [][]txn{s.Open, s.Ended} {
 		for i := range list {
 			if list[i].First == stable {

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/liveness"
 	"mirrorsim/model/disk"
 	"mirrorsim/model/id"
 	"mirrorsim/model/kip1279"
@@ -252,7 +253,7 @@ func (v view) Violated(property string) (string, bool) {
 
 // Quiet tells whether nothing is pending.
 func (v view) Quiet() (string, bool) {
-	quiet, pending := v.Ledger().Quiet()
+	quiet, pending := liveness.Quiet(v.Ledger())
 	return pending, quiet
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"mirrorsim/checkers"
+	"mirrorsim/checkers/liveness"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -89,8 +90,8 @@ func (f Failure) ofStep(step *format.Step, found string) Failure {
 func (j *judge) firstUnsettled() []format.TP {
 	const noPartition = ^uint(0)
 	l := j.Ledger()
-	quiet, position := l.QuietFrom(0)
-	if _, same := l.QuietFrom(noPartition); quiet || same == noPartition { // a request is in flight
+	quiet, position := liveness.QuietFrom(l, 0)
+	if _, same := liveness.QuietFrom(l, noPartition); quiet || same == noPartition { // a request is in flight
 		return nil
 	}
 	pt := l.Parts[l.Index[position].Slot]

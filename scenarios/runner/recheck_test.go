@@ -4,6 +4,7 @@ import (
 	"math"
 	"testing"
 
+	"mirrorsim/checkers/liveness"
 	"mirrorsim/faults"
 	"mirrorsim/scenarios/generate"
 )
@@ -40,13 +41,13 @@ func TestIsQuietAgreesWithQuiet(t *testing.T) {
 func checkQuiet(t *testing.T, r *Execution, seed uint64) bool {
 	t.Helper()
 	l := r.Ledger()
-	want, why := l.Quiet()
+	want, why := liveness.Quiet(l)
 	if got := r.judge.view().isQuiet(); got != want {
 		t.Fatalf("seed %d at %v: isQuiet() = %v, but Quiet() = %v, %q", seed, r.World.Now(), got, want, why)
 	}
 	count := uint(len(l.Index))
 	for _, hint := range []uint{0, 1, count / 2, count - 1, count, math.MaxUint} {
-		if got, _ := l.QuietFrom(hint); got != want {
+		if got, _ := liveness.QuietFrom(l, hint); got != want {
 			t.Fatalf("seed %d at %v: QuietFrom(%d) = %v, but Quiet() = %v, %q", seed, r.World.Now(), hint, got, want, why)
 		}
 	}

@@ -1,6 +1,7 @@
 package runner
 
 import (
+	"mirrorsim/checkers/liveness"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
 )
@@ -82,7 +83,7 @@ func predicate(c format.Condition) func(view) bool {
 
 // isQuiet is the condition quiet without its message. The run keeps the hint, because forks share the ledger and must not write to it.
 func (v view) isQuiet() (met bool) {
-	met, v.At.quietHint = v.Ledger().QuietFrom(v.At.quietHint)
+	met, v.At.quietHint = liveness.QuietFrom(v.Ledger(), v.At.quietHint)
 	return met
 }
 

@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	. "mirrorsim/checkers/internal/checks/checktest"
-	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/linearize"
+	"mirrorsim/checkers/liveness"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -142,8 +142,8 @@ func TestOnlyThePartitionsStateExcusesAnUnfinishedStop(t *testing.T) {
 		b := Mirrored()
 		b.LoseBatch(c.lost.cluster, c.lost.topic, c.lost.batch)
 		b.Want(ClusterB, record.WantStopped)
-		pending := Fold(b).Pending(wholeCore)
-		i := slices.IndexFunc(pending, func(p ledger.Pending) bool { return p.Property == property.ReachesDesired })
+		pending := liveness.NewJudge(Fold(b), wholeCore).Pending()
+		i := slices.IndexFunc(pending, func(p liveness.Pending) bool { return p.Property == property.ReachesDesired })
 		if i < 0 || (pending[i].Excuse != "") != c.excused {
 			t.Errorf("after the loss of %s, %+v is pending; want reaches-desired, excused: %t", c.name, pending, c.excused)
 		}

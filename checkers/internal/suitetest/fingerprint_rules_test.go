@@ -43,12 +43,12 @@ var fieldRules = []rule{
 	{omitted, "a virtual time: worlds that differ only in times are merged by design", `
 		Ledger.Now Ledger.Calm Servers.changed spread.known spread.clearFrom spread.slowness
 		Topic.DesiredAt partitionCount.Since partitionCount.Asked TopicConfig.Since TopicConfig.Asked
-		ACLBinding.Since ACLBinding.Asked passes.Recent retry.since retry.undisturbed sides.since sides.total txn.at
-		Writes.timeouts Entry.appendedAt Shadow.truncatedAt Write.Timestamp Event.At proposal.at Origin.At
+		ACLBinding.Since ACLBinding.Asked passes.Recent retry.Since retry.undisturbed sides.since sides.total txn.at
+		Writes.Timeouts Entry.AppendedAt Shadow.TruncatedAt Write.Timestamp Event.At proposal.at Origin.At
 		Outage.Since Outage.delay Outage.settled Outage.dropped noOpenTransaction.at attempt.silentSince busySecond.second halt.trouble sight.at
-		rejection.since awaitedOffset.since mirrorRun.at mirrorRun.known staleWrite.at departureFromFailed.at`},
+		rejection.since awaitedOffset.since mirrorRun.at mirrorRun.known staleWrite.at departureFromFailed.At`},
 	{omitted, "an event index: worlds that differ only in indexes are merged by design", `
-		Ledger.index Outage.Began GroupReads.began noOpenTransaction.began
+		Ledger.LastEvent Outage.Began GroupReads.began noOpenTransaction.began
 		Topic.DesiredBy partitionCount.Index TopicConfig.Index ACLBinding.Index PastCommit.Index Op.Called Ack.Index client.ended txn.Index
 		CommittedLog.ExcusedAt MirrorRun.Began MirrorRun.eraIndex MirrorRun.EndedBy stop.stepped Removal.earlier.Index
 		Failover.began Write.Appended owedRecord.Committed drop.Index row.detected Event.Index Origin.Event
@@ -100,7 +100,7 @@ var fieldRules = []rule{
 	{omitted, "Op.Crc covers it", `
 		Op.Producer Op.Sequence Op.built Op.Stored.CRC`},
 	{omitted, "another field implies it", `
-		Servers.brokers Servers.control Topic.ID Topic.Internal Topic.states Topic.Offsets electionRules.before
+		Servers.brokers Servers.control Topic.ID Topic.Internal Topic.MirrorStates Topic.Offsets electionRules.before
 		successor.Record.Key MirrorRun.Reset.CRC Timeline.terms Timeline.candidates Timeline.mirrors`},
 	{omitted, "it only explains the gaps of a response in flight, which the world's own fingerprint has", `
 		Shadow.former`},

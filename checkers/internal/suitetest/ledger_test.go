@@ -8,6 +8,7 @@ import (
 	. "mirrorsim/checkers"
 	. "mirrorsim/checkers/internal/checks/checktest"
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/liveness"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
@@ -158,7 +159,7 @@ func TestQuietSaysWhatIsPending(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			b := Mirrored()
 			c.build(b)
-			if quiet, why := Fold(b).Quiet(); why != c.want || quiet != (c.want == "") {
+			if quiet, why := liveness.Quiet(Fold(b)); why != c.want || quiet != (c.want == "") {
 				t.Errorf("quiet %v: %q, want %q", quiet, why, c.want)
 			}
 		})

@@ -8,6 +8,7 @@ import (
 
 	. "mirrorsim/checkers"
 	. "mirrorsim/checkers/internal/checks/checktest"
+	"mirrorsim/checkers/liveness"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -146,7 +147,7 @@ func TestPending(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			l := Judge(t, c.make().Events).Ledger()
 			var got []string
-			for _, p := range l.Pending(c.core) {
+			for _, p := range liveness.NewJudge(l, c.core).Pending() {
 				got = append(got, fmt.Sprintf("%v: %s/%s %s", p.Property, l.Topology.Names.Cluster(p.Cluster),
 					l.Topology.Names.Partition(p.Partition), p.Why))
 				if p.Facts[0] == "" || p.Facts[1] == "" {
@@ -267,7 +268,7 @@ func TestFailedWithoutAWayOut(t *testing.T) {
 			l := Fold(b)
 			l.Topology.RefusesFailed = c.refuses
 			var got []string
-			for _, p := range l.Pending(wholeCore) {
+			for _, p := range liveness.NewJudge(l, wholeCore).Pending() {
 				got = append(got, p.Property.String()+": "+p.Why)
 			}
 			var want []string

@@ -8,6 +8,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	. "mirrorsim/checkers/internal/checks/checktest"
+	"mirrorsim/checkers/liveness"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -141,7 +142,7 @@ func TestMorePending(t *testing.T) {
 			b := c.make()
 			l := Judge(t, b.Events).Ledger()
 			var got []string
-			for _, p := range l.Pending(c.core) {
+			for _, p := range liveness.NewJudge(l, c.core).Pending() {
 				star := ""
 				if p.Accepted {
 					star = "*"

@@ -8,6 +8,7 @@ import (
 
 	. "mirrorsim/checkers/internal/checks/checktest"
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/liveness"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
@@ -28,7 +29,7 @@ func TestADeletedMirrorEnds(t *testing.T) {
 	if known || l.State(ClusterB, T0) != record.Unknown || l.SourceCluster(ClusterB, MirrorM) != ledger.NoCluster {
 		t.Errorf("position known: %v, state %v, source %v", known, l.State(ClusterB, T0), l.SourceCluster(ClusterB, MirrorM))
 	}
-	if quiet, why := l.Quiet(); !quiet {
+	if quiet, why := liveness.Quiet(l); !quiet {
 		t.Errorf("the mirror is deleted, but %s", why)
 	}
 	b.CreateMirror(ClusterB)
@@ -141,8 +142,8 @@ func TestADeletedTopicEnds(t *testing.T) {
 	b.DeleteTopic(ClusterB)
 	l := Judge(t, b.Events).Ledger()
 	n, epoch := l.Leader(ClusterB, T0)
-	got := []any{n, epoch, l.ISR(ClusterB, T0), l.Desired(ClusterB, T0), l.Log(B0, T0).End, l.Pending(wholeCore)}
-	if d := cmp.Diff([]any{id.None, int32(-1), id.Set(0), record.WantNone, int64(0), []ledger.Pending(nil)}, got); d != "" {
+	got := []any{n, epoch, l.ISR(ClusterB, T0), l.Desired(ClusterB, T0), l.Log(B0, T0).End, liveness.NewJudge(l, wholeCore).Pending()}
+	if d := cmp.Diff([]any{id.None, int32(-1), id.Set(0), record.WantNone, int64(0), []liveness.Pending(nil)}, got); d != "" {
 		t.Errorf("(-want +got)\n%s", d)
 	}
 	b.Elect(ClusterB, B1, event.PartitionCreated)

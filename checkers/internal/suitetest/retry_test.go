@@ -7,6 +7,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	. "mirrorsim/checkers/internal/checks/checktest"
+	"mirrorsim/checkers/liveness"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -116,7 +117,7 @@ func TestRetryOfWhatIsRefused(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			l := Judge(t, c.make().Events).Ledger()
 			var got []string
-			for _, p := range l.Pending(wholeCore) {
+			for _, p := range liveness.NewJudge(l, wholeCore).Pending() {
 				if p.Cluster == ClusterA {
 					got = append(got, fmt.Sprintf("%v: A/t-0 %s", p.Property, p.Why))
 				}

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	. "mirrorsim/checkers/internal/checks/checktest"
+	"mirrorsim/checkers/liveness"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/record"
 )
@@ -28,7 +29,7 @@ func TestRetryStartIsSetOnlyIfThePartitionMayStayFailed(t *testing.T) {
 		l := Judge(t, c.history.Events).Ledger()
 		l.Topology.PromptRetries = c.prompt
 		found := false
-		for _, p := range l.Pending(wholeCore) {
+		for _, p := range liveness.NewJudge(l, wholeCore).Pending() {
 			if p.Cluster != ClusterA || p.Property != property.ReachesDesired {
 				continue
 			}

@@ -6,6 +6,7 @@ import (
 
 	. "mirrorsim/checkers"
 	. "mirrorsim/checkers/internal/checks/checktest"
+	"mirrorsim/checkers/liveness"
 	"mirrorsim/checkers/property"
 )
 
@@ -30,7 +31,7 @@ func TestF1Holds(t *testing.T) {
 			}
 		}
 	}
-	if quiet, why := s.Ledger().Quiet(); !quiet {
+	if quiet, why := liveness.Quiet(s.Ledger()); !quiet {
 		t.Errorf("the run has ended, but %s", why)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/liveness"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -29,7 +30,7 @@ func TestAGapAtTheLogEndExcusesOnlyItsPartition(t *testing.T) {
 		}
 		var excused []string
 		pending := 0
-		for _, p := range l.Pending(id.SetOf(b0, b1)) {
+		for _, p := range liveness.NewJudge(l, id.SetOf(b0, b1)).Pending() {
 			if p.Property != property.IsrHeals {
 				continue
 			}

@@ -71,7 +71,7 @@ func (x *noOpenTransaction) checkOpen(f *Head, r *checks.Reporter) {
 				class := checks.Derived(r, f.Ledger, at, x.began, x.dependenciesOf(f, t.Producer())...)
 				subject := f.subject(symptom.OpenTransaction).On(id.Node(n)).At(x.limit).Transaction(t.First)
 				class.Violated(property.NoOpenTransaction, f.violation(subject, t.Index, fmt.Sprintf("%s is STOPPED at offset %d", f, x.limit),
-					fmt.Sprintf("on ISR member %s %s is still open", f.Ledger.Name(id.Node(n)), ledger.SpellTxn(t))))
+					fmt.Sprintf("on ISR member %s %s is still open", f.Ledger.Name(id.Node(n)), t.String())))
 			}
 		}
 	}
@@ -95,7 +95,7 @@ func reportBlockedStop(f *stopBlocked, r *checks.Reporter) {
 	for i := range log.Open {
 		if t := &log.Open[i]; t.Producer() == f.Producer {
 			subject = subject.Transaction(t.First)
-			transaction, why, since = ledger.SpellTxn(t), whyUnmarked(log, f.Producer, t.First), t.Index
+			transaction, why, since = t.String(), whyUnmarked(log, f.Producer, t.First), t.Index
 			break
 		}
 	}

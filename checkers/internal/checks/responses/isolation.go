@@ -52,7 +52,7 @@ func (transactionIsolationChecker) Observe(l *ledger.Ledger, e *event.Event, r *
 	switch {
 	case read.To > l.Was.Stable:
 		stable := "the last stable offset was " + ledger.Num(l.Was.Stable) + " when " + l.Name(read.Broker) +
-			" responded, because " + ledger.Pinned(s, l.Was.Stable)
+			" responded, because " + s.Pinned(l.Was.Stable)
 		report(readSubject(l, symptom.UncommittedRead, read, e.Node), stable, "the consumer read up to offset "+ledger.Num(read.To), 0)
 	case read.Digest != l.Was.Digest:
 		subject, fact, index := differs(s, read, readSubject(l, symptom.WrongRead, read, e.Node))
@@ -87,7 +87,7 @@ func differs(s *ledger.Shadow, read typed.ConsumerRead, subject about.Subject) (
 		if s.Hidden(x.Batch) {
 			shows, given = symptom.UncommittedRead, " was delivered and belongs to "
 		}
-		fact = "the batch at " + ledger.Contents(x.Batch) + given + ledger.SpellTxn(t) + ", which is " + t.How.String()
+		fact = "the batch at " + ledger.Contents(x.Batch) + given + t.String() + ", which is " + t.How.String()
 		return subject.Shows(shows).Batch(x.Batch), fact, x.Index
 	}
 	return subject, "between offsets " + ledger.Num(read.From) + " and " + ledger.Num(read.To) + " the log holds transactional records", 0

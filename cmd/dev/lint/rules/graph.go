@@ -47,13 +47,14 @@ var graph = map[string][]string{
 
 	"model/event/typed": {"model/event", "model/id", "model/point", "model/protocol", "model/record", "model/wire"},
 
-	"checkers": slices.Concat(checking, families, []string{"checkers/internal/checks/outside", "checkers/linearize"}),
+	"checkers": slices.Concat(checking, families, []string{"checkers/internal/checks/outside", "checkers/linearize", "checkers/liveness"}),
 
 	"checkers/symptom":        {"model/id", "model/record"},
 	"checkers/outage":         {"model/event/...", "model/id"},
 	"checkers/property":       with(observed, "checkers/symptom"),
 	"checkers/internal/about": naming,
 	"checkers/ledger":         with(reporting, "checkers/internal/facts/...", "checkers/outage"),
+	"checkers/liveness":       with(reporting, "checkers/internal/facts/...", "checkers/outage", "checkers/ledger"),
 
 	"checkers/internal/facts/production": {"model/id"},
 	"checkers/internal/facts/committed":  observed,

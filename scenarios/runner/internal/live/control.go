@@ -3,7 +3,7 @@ package live
 import (
 	"slices"
 
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/liveness"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/internal/lists"
 	"mirrorsim/scenarios/internal/narrate"
@@ -13,10 +13,10 @@ import (
 // An accepted wait claims that a faulty broker causes it. The control of that claim is a fork in which the broker is healed.
 
 // blamedWaits are the pending tasks that the ledger has blamed on brokers outside the core.
-type blamedWaits []ledger.Pending
+type blamedWaits []liveness.Pending
 
-func blamedAmong(pending []ledger.Pending) blamedWaits {
-	return slices.DeleteFunc(pending, func(p ledger.Pending) bool { return p.Blamed == 0 || p.Excuse != "" })
+func blamedAmong(pending []liveness.Pending) blamedWaits {
+	return slices.DeleteFunc(pending, func(p liveness.Pending) bool { return p.Blamed == 0 || p.Excuse != "" })
 }
 
 func (w blamedWaits) brokers() (blamed id.Set) {
@@ -26,11 +26,11 @@ func (w blamedWaits) brokers() (blamed id.Set) {
 	return blamed
 }
 
-func (w blamedWaits) has(p ledger.Pending) bool {
-	return slices.ContainsFunc(w, func(q ledger.Pending) bool { return sameTask(p, q) })
+func (w blamedWaits) has(p liveness.Pending) bool {
+	return slices.ContainsFunc(w, func(q liveness.Pending) bool { return sameTask(p, q) })
 }
 
-func sameTask(p, q ledger.Pending) bool {
+func sameTask(p, q liveness.Pending) bool {
 	return p.Property == q.Property && p.Cluster == q.Cluster && p.Partition == q.Partition
 }
 
@@ -48,17 +48,17 @@ func (r phase) outlastingRepair(waits blamedWaits, core id.Set, within id.Durati
 			outlasting = waits
 			return
 		}
-		left := slices.DeleteFunc(control.Ledger().Pending(healed), func(p ledger.Pending) bool { return !waits.has(p) })
-		outlasting = slices.DeleteFunc(slices.Clone(left), func(p ledger.Pending) bool { return !isViolation(p) })
+		left := slices.DeleteFunc(liveness.NewJudge(control.Ledger(), healed).Pending(), func(p liveness.Pending) bool { return !waits.has(p) })
+		outlasting = slices.DeleteFunc(slices.Clone(left), func(p liveness.Pending) bool { return !isViolation(p) })
 		if len(outlasting) == 0 { // a wait may now be blamed on another broker
 			outlasting = control.outlastingRepair(blamedAmong(left), healed, within)
 		}
 	})
-	return slices.DeleteFunc(slices.Clone(waits), func(p ledger.Pending) bool { return !outlasting.has(p) })
+	return slices.DeleteFunc(slices.Clone(waits), func(p liveness.Pending) bool { return !outlasting.has(p) })
 }
 
 // isViolation reports whether p violates its property if the phase ends now.
-func isViolation(p ledger.Pending) bool { return !p.Accepted && p.Excuse == "" }
+func isViolation(p liveness.Pending) bool { return !p.Accepted && p.Excuse == "" }
 
 // acquittals says for each of the waits that healing its brokers did not end it.
 func (r phase) acquittals(waits blamedWaits) (lines []string) {

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/liveness"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
 	"mirrorsim/scenarios/internal/layout"
@@ -43,15 +43,15 @@ func (r phase) timeToNotice() id.Duration {
 // acceptedWaits follows the waits that the phase accepts, such as that of a FAILED partition for its next retry. One can end just before
 // the limit, and the work behind it begins only then.
 type acceptedWaits struct {
-	current []ledger.Pending
+	current []liveness.Pending
 	ended   id.Duration // when one last did
 }
 
 // observe takes the work that is pending now.
-func (w *acceptedWaits) observe(pending []ledger.Pending, now id.Duration) {
-	accepted := slices.DeleteFunc(slices.Clone(pending), func(p ledger.Pending) bool { return !p.Accepted })
+func (w *acceptedWaits) observe(pending []liveness.Pending, now id.Duration) {
+	accepted := slices.DeleteFunc(slices.Clone(pending), func(p liveness.Pending) bool { return !p.Accepted })
 	for _, p := range w.current {
-		if !slices.ContainsFunc(accepted, func(q ledger.Pending) bool { return sameTask(p, q) }) {
+		if !slices.ContainsFunc(accepted, func(q liveness.Pending) bool { return sameTask(p, q) }) {
 			w.ended = now
 		}
 	}

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/liveness"
 	"mirrorsim/checkers/property"
 	"mirrorsim/faults"
 	"mirrorsim/model/id"
@@ -33,7 +33,7 @@ func (r phase) converge(core id.Set, within id.Duration, ready func() bool) outc
 		if core, settled = r.settle(core, within, ready); !settled {
 			return outcome{core: core}
 		}
-		waits := blamedAmong(r.Ledger().Pending(core))
+		waits := blamedAmong(liveness.NewJudge(r.Ledger(), core).Pending())
 		outlasting := r.outlastingRepair(waits, core, within)
 		if r.Ended() {
 			return outcome{core: core}
@@ -69,7 +69,7 @@ func (r phase) settle(core id.Set, within id.Duration, ready func() bool) (_ id.
 		}
 		end := limit
 		if now := r.Sim().Now(); r.keepFaults || now+liveStep >= limit || !r.awaitsAny(core) { // otherwise only the limit can end the wait
-			pending := r.Ledger().Pending(core)
+			pending := liveness.NewJudge(r.Ledger(), core).Pending()
 			if r.keepFaults {
 				accepted.observe(pending, now)
 			}
@@ -86,14 +86,14 @@ func (r phase) settle(core id.Set, within id.Duration, ready func() bool) (_ id.
 }
 
 // awaits reports whether the phase goes on while p is pending.
-func (r phase) awaits(p ledger.Pending) bool { return r.only == nil || r.only.has(p) }
+func (r phase) awaits(p liveness.Pending) bool { return r.only == nil || r.only.has(p) }
 
 // awaitsAny reports whether any such task is pending. It stops at the first one, so it costs less than listing them.
 func (r phase) awaitsAny(core id.Set) (found bool) {
 	l := r.Ledger()
-	l.Tasks(core, func(t ledger.Task) {
+	liveness.NewJudge(l, core).Tasks(func(t liveness.Task) {
 		if !found {
-			p, pending := l.PendingOf(t, core)
+			p, pending := liveness.NewJudge(l, core).PendingOf(t)
 			found = pending && r.awaits(p)
 		}
 	})
@@ -103,7 +103,7 @@ func (r phase) awaitsAny(core id.Set) (found bool) {
 // phaseEnd returns when to judge the pending work. That is the limit, unless some work could begin only later than the phase: the retry
 // of a partition that may stay FAILED, or any work behind an accepted wait that ended at unblocked. Such work has the phase's length to
 // end in, from its own start or from the limit, whichever is earlier.
-func phaseEnd(pending []ledger.Pending, unblocked, limit, within id.Duration) id.Duration {
+func phaseEnd(pending []liveness.Pending, unblocked, limit, within id.Duration) id.Duration {
 	end := limit
 	for _, p := range pending {
 		if !p.Accepted {

@@ -5,7 +5,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/liveness"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
 	"mirrorsim/scenarios/format"
@@ -16,18 +16,18 @@ func TestPhaseEndWaitsOnlyForAnOptionalRetry(t *testing.T) {
 	const start, within, limit = 100 * id.Second, 60 * id.Second, 160 * id.Second
 	cases := []struct {
 		name    string
-		pending ledger.Pending
+		pending liveness.Pending
 		want    id.Duration
 	}{
-		{"no retry", ledger.Pending{}, limit},
-		{"a retry that has taken the whole phase", ledger.Pending{RetryStart: start - id.Second}, limit},
-		{"a retry near the limit", ledger.Pending{RetryStart: limit - id.Second}, limit - id.Second + within},
-		{"a retry after the limit", ledger.Pending{RetryStart: limit + id.Second}, limit + within},
-		{"a truncation near the limit", ledger.Pending{TruncatedAt: limit - id.Second}, limit - id.Second + within},
-		{"an accepted wait", ledger.Pending{RetryStart: limit - id.Second, Accepted: true}, limit},
+		{"no retry", liveness.Pending{}, limit},
+		{"a retry that has taken the whole phase", liveness.Pending{RetryStart: start - id.Second}, limit},
+		{"a retry near the limit", liveness.Pending{RetryStart: limit - id.Second}, limit - id.Second + within},
+		{"a retry after the limit", liveness.Pending{RetryStart: limit + id.Second}, limit + within},
+		{"a truncation near the limit", liveness.Pending{TruncatedAt: limit - id.Second}, limit - id.Second + within},
+		{"an accepted wait", liveness.Pending{RetryStart: limit - id.Second, Accepted: true}, limit},
 	}
 	for _, c := range cases {
-		if got := phaseEnd([]ledger.Pending{c.pending}, 0, limit, within); got != c.want {
+		if got := phaseEnd([]liveness.Pending{c.pending}, 0, limit, within); got != c.want {
 			t.Errorf("%s: the phase ends at %v, want %v", c.name, got, c.want)
 		}
 	}
@@ -35,17 +35,17 @@ func TestPhaseEndWaitsOnlyForAnOptionalRetry(t *testing.T) {
 
 func TestWorkBehindAnAcceptedWaitGetsOnePhase(t *testing.T) {
 	const within, limit = 60 * id.Second, 160 * id.Second
-	failed, lag := ledger.Pending{Property: property.ReachesDesired, Accepted: true}, ledger.Pending{Property: property.LagDrains}
+	failed, lag := liveness.Pending{Property: property.ReachesDesired, Accepted: true}, liveness.Pending{Property: property.LagDrains}
 	var waits acceptedWaits
 	for _, c := range []struct {
 		name      string
-		pending   []ledger.Pending
+		pending   []liveness.Pending
 		now, want id.Duration
 	}{
-		{"beside the wait", []ledger.Pending{failed, lag}, limit - 2*id.Second, limit},
-		{"after it", []ledger.Pending{lag}, limit - id.Second, limit - id.Second + within},
-		{"only the wait", []ledger.Pending{failed}, limit, limit},
-		{"after the limit", []ledger.Pending{lag}, limit + id.Second, limit + within},
+		{"beside the wait", []liveness.Pending{failed, lag}, limit - 2*id.Second, limit},
+		{"after it", []liveness.Pending{lag}, limit - id.Second, limit - id.Second + within},
+		{"only the wait", []liveness.Pending{failed}, limit, limit},
+		{"after the limit", []liveness.Pending{lag}, limit + id.Second, limit + within},
 	} {
 		waits.observe(c.pending, c.now)
 		if got := phaseEnd(c.pending, waits.ended, limit, within); got != c.want {

@@ -3,6 +3,7 @@ package live
 import (
 	"slices"
 
+	"mirrorsim/checkers/liveness"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 	"mirrorsim/scenarios/format"
@@ -16,7 +17,7 @@ func (r phase) readBack(core id.Set) {
 	if r.Lean() || r.pending(core) {
 		return
 	}
-	if r.keepFaults && len(r.Ledger().Pending(core)) > 0 {
+	if r.keepFaults && len(liveness.NewJudge(r.Ledger(), core).Pending()) > 0 {
 		r.StepUnused("did not read back, because a lasting fault blocks a partition", "remove `read-back`")
 		return
 	}
@@ -88,7 +89,7 @@ func (r phase) noteMirroring(seen map[place]bool) (added bool) {
 
 // pending reports whether a liveness property is violated now.
 func (r phase) pending(core id.Set) bool {
-	return slices.ContainsFunc(r.Ledger().Pending(core), isViolation)
+	return slices.ContainsFunc(liveness.NewJudge(r.Ledger(), core).Pending(), isViolation)
 }
 
 // changing reports whether a surviving cluster is still handling an operator's request.

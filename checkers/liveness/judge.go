@@ -1,9 +1,11 @@
-package ledger
+package liveness
 
 import (
 	"cmp"
+	"strconv"
 
 	"mirrorsim/checkers/internal/about"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/property"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -34,12 +36,18 @@ type Pending struct {
 // Task is one partition on one cluster of which one liveness property is asked.
 type Task struct {
 	Property property.ID
-	Pt       *Part
-	Cp       *ClusterPart
+	Pt       *ledger.Part
+	Cp       *ledger.ClusterPart
 	Cluster  id.Cluster
-	client   id.Node    // ConsumerProgress: the consumer
-	read     *readState // and its reading
-	writes   bool       // BecomesWritable: client is a producer, whose writes must be acknowledged
+	client   id.Node  // ConsumerProgress: the consumer
+	read     *reading // and where it reads
+	writes   bool     // BecomesWritable: client is a producer, whose writes must be acknowledged
+}
+
+// reading is the position of a consumer.
+type reading struct {
+	next      int64 // -1 if it is not known
+	committed bool  // isolation.level=read_committed
 }
 
 func (t Task) place() placed { return placed{t.Pt, t.Cluster} }
@@ -48,32 +56,28 @@ func (t Task) hasClient() bool { return t.read != nil || t.writes }
 
 // placed is a partition on one cluster.
 type placed struct {
-	pt      *Part
+	pt      *ledger.Part
 	cluster id.Cluster
 }
 
-func (p placed) state() *ClusterPart { return p.pt.In[p.cluster] }
+func (p placed) state() *ledger.ClusterPart { return p.pt.In[p.cluster] }
 
 // Pending is everything that is not as the second phase of a run asks for, while the brokers of core are up, and the
 // others are down or keep their faults for good. It is ordered by partition, cluster and property.
 //
 // A cluster without a broker in the core is lost: nothing is asked of it, and no partition is asked to catch up with it.
-func (l *Ledger) Pending(core id.Set) []Pending {
+func (v Judge) Pending() []Pending {
 	var list []Pending
-	l.Tasks(core, func(t Task) {
-		if p, ok := l.PendingOf(t, core); ok {
+	v.Tasks(func(t Task) {
+		if p, ok := v.PendingOf(t); ok {
 			list = append(list, p)
 		}
 	})
 	return list
 }
 
-// Tasks are what the second phase asks of each partition.
-func (l *Ledger) Tasks(core id.Set, yield func(Task)) { liveness{l, core}.tasks(yield) }
-
 // PendingOf tells whether t is not done, and says why.
-func (l *Ledger) PendingOf(t Task, core id.Set) (Pending, bool) {
-	v := liveness{l, core}
+func (v Judge) PendingOf(t Task) (Pending, bool) {
 	p := v.judge(t)
 	result := Pending{Property: t.Property, Cluster: t.Cluster, Partition: t.Pt.ID}
 	if p.status == done {
@@ -85,15 +89,18 @@ func (l *Ledger) PendingOf(t Task, core id.Set) (Pending, bool) {
 	return result, true
 }
 
-// liveness judges the liveness properties at the present event. The brokers of core are healthy. The others are down for good, or keep
+// Judge judges the liveness properties at the present event. The brokers of core are healthy. The others are down for good, or keep
 // running with their faults.
-type liveness struct {
-	ledger *Ledger
+type Judge struct {
+	ledger *ledger.Ledger
 	core   id.Set
 }
 
+// NewJudge returns the judge of l, in which the brokers of core are healthy.
+func NewJudge(l *ledger.Ledger, core id.Set) Judge { return Judge{l, core} }
+
 // judge returns how far t has got. Each property has one function, in demands.go.
-func (v liveness) judge(t Task) progress {
+func (v Judge) judge(t Task) progress {
 	var p progress
 	switch t.Property {
 	case property.IsrHeals:
@@ -120,13 +127,14 @@ func (v liveness) judge(t Task) progress {
 	return p
 }
 
-// tasks yields what the phase demands, ordered by partition, cluster and property.
-func (v liveness) tasks(yield func(Task)) {
+// Tasks yields what the phase demands, ordered by partition, cluster and property.
+func (v Judge) Tasks(yield func(Task)) {
 	l := v.ledger
 	var surviving, blocked uint64 // the clusters with a broker in the core, and those with a partition that cannot go on
 	for c := range id.Cluster(l.Clusters) {
 		other, _ := v.afflictedBeside(placed{nil, c})
-		surviving, blocked = withCluster(surviving, c, !v.lost(c)), withCluster(blocked, c, other != nil)
+		surviving |= id.Bit64(!v.lost(c)) << c
+		blocked |= id.Bit64(other != nil) << c
 	}
 	for _, x := range l.Index {
 		pt := l.Parts[x.Slot]
@@ -139,12 +147,12 @@ func (v liveness) tasks(yield func(Task)) {
 }
 
 // tasksOf yields what the phase demands of p. besideBlocked says that some partition of its cluster cannot go on.
-func (v liveness) tasksOf(p placed, besideBlocked bool, yield func(Task)) {
+func (v Judge) tasksOf(p placed, besideBlocked bool, yield func(Task)) {
 	l, cp := v.ledger, p.state()
 	task := func(demand property.ID) Task { return Task{Property: demand, Pt: p.pt, Cp: cp, Cluster: p.cluster} }
 	desired := v.desired(p)
 	source := l.SourceCluster(p.cluster, l.Topics[p.pt.Topic].Mirror[p.cluster])
-	sourceLost := source != NoCluster && v.lost(source)
+	sourceLost := source != ledger.NoCluster && v.lost(source)
 	released := desired == record.WantNone && len(cp.Mirrors) > 0 // its mirror was deleted
 	copies := desired == record.WantMirroring && !sourceLost
 
@@ -152,8 +160,8 @@ func (v liveness) tasksOf(p placed, besideBlocked bool, yield func(Task)) {
 	if desired == record.WantStopped || desired != record.WantNone && !sourceLost || released {
 		yield(task(property.ReachesDesired))
 	}
-	sourceHasIt := source == NoCluster || p.pt.In[source].Registered // a topic that its source has deleted has no lag
-	if copies && sourceHasIt && !l.failed(p.pt, p.cluster) {
+	sourceHasIt := source == ledger.NoCluster || p.pt.In[source].Registered // a topic that its source has deleted has no lag
+	if copies && sourceHasIt && !l.HasFailed(p.pt, p.cluster) {
 		yield(task(property.LagDrains))
 	}
 	if copies && besideBlocked && v.affliction(p) == "" {
@@ -164,35 +172,21 @@ func (v liveness) tasksOf(p placed, besideBlocked bool, yield func(Task)) {
 	}
 	if v.starvesProducer(p) {
 		write := task(property.BecomesWritable)
-		write.client, write.writes = cp.timeouts.client, true
+		write.client, write.writes = cp.Timeouts.Client, true
 		yield(write)
 	}
 	if v.preparedTransaction(p) != nil {
 		yield(task(property.ConsumerProgress))
 	}
-	v.readers(p, func(consumer id.Node, r *readState) {
+	l.Readers(p.pt, p.cluster, func(consumer id.Node, next int64, readCommitted bool) {
 		read := task(property.ConsumerProgress)
-		read.client, read.read = consumer, r
+		read.client, read.read = consumer, &reading{next, readCommitted}
 		yield(read)
 	})
 }
 
-// readers yields the consumers that go on reading p. One that has reported an error has stopped, and so has one that has left its group.
-func (v liveness) readers(p placed, yield func(id.Node, *readState)) {
-	for n, k := range v.ledger.Clients {
-		if k == nil || v.ledger.Nodes[n].Down {
-			continue
-		}
-		for i := range k.reads {
-			if r := &k.reads[i]; r.slot == p.pt.Slot && r.cluster == p.cluster && !r.given && !r.left {
-				yield(id.Node(n), r)
-			}
-		}
-	}
-}
-
 // lost reports whether no broker of cluster c is in the core.
-func (v liveness) lost(c id.Cluster) bool {
+func (v Judge) lost(c id.Cluster) bool {
 	for n := range v.ledger.Nodes {
 		if v.ledger.Nodes[n].Cluster == c && v.core.Has(id.Node(n)) {
 			return false
@@ -201,6 +195,15 @@ func (v liveness) lost(c id.Cluster) bool {
 	return true
 }
 
-func (v liveness) desired(p placed) record.Desired {
+func (v Judge) desired(p placed) record.Desired {
 	return v.ledger.Topics[p.pt.Topic].Desired[p.cluster]
+}
+
+// Site returns the site of a violation of t. Each mirror state, and each reason for being FAILED, is a separate cause.
+func (t Task) Site() property.Site {
+	site := property.Site{Check: t.Cp.State.String(), Cluster: t.Cluster, Partition: t.Pt.ID}
+	if t.Cp.State == record.Failed {
+		site.Check += "-" + strconv.Itoa(int(t.Cp.Failure.Reason))
+	}
+	return site
 }

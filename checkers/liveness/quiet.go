@@ -1,6 +1,7 @@
-package ledger
+package liveness
 
 import (
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -9,54 +10,44 @@ import (
 // partition stands at the leader's log end, with its high watermark there; every mirrored partition is in the state that
 // is wanted of it; mirroring ones have a known lag of 0, and leaders of stopped ones take client writes. If not, the
 // string says in words what is still pending.
-func (l *Ledger) Quiet() (bool, string) {
-	if client, busy := l.busyClient(); busy {
+func Quiet(l *ledger.Ledger) (bool, string) {
+	if client, busy := l.Busy(); busy {
 		return false, "a request from " + l.Name(client) + " is still in flight"
 	}
-	if x, found := l.firstUnsettled(0); found {
+	if x, found := firstUnsettled(l, 0); found {
 		return false, l.Where(x.part, x.cluster) + " " + x.why
 	}
 	return true, ""
 }
 
-// QuietFrom is [Ledger.Quiet] without the message, for a caller that asks after every event. Pass 0 as the first hint, and then the
+// QuietFrom is [Quiet] without the message, for a caller that asks after every event. Pass 0 as the first hint, and then the
 // hint that the previous call returned. The search resumes at the partition that was unsettled then, so it does not pay for the settled
 // ones again. The hint affects only the cost: every value gives the same answer.
-func (l *Ledger) QuietFrom(hint uint) (quiet bool, next uint) {
-	if _, busy := l.busyClient(); busy {
+func QuietFrom(l *ledger.Ledger, hint uint) (quiet bool, next uint) {
+	if _, busy := l.Busy(); busy {
 		return false, hint
 	}
-	if x, found := l.firstUnsettled(hint); found {
+	if x, found := firstUnsettled(l, hint); found {
 		return false, x.position
 	}
 	return true, hint
 }
 
-// busyClient returns the first client that has a request in flight.
-func (l *Ledger) busyClient() (client id.Node, found bool) {
-	for n, k := range l.Clients {
-		if k != nil && k.Called > k.Returned {
-			return id.Node(n), true
-		}
-	}
-	return id.None, false
-}
-
 // unsettledPart is a partition that still has work to do on one cluster.
 type unsettledPart struct {
 	position uint // in Ledger.Index
-	part     *Part
+	part     *ledger.Part
 	cluster  id.Cluster
 	why      string
 }
 
 // firstUnsettled searches Index from position start and wraps around, so it covers every partition wherever it starts.
-func (l *Ledger) firstUnsettled(start uint) (x unsettledPart, found bool) {
+func firstUnsettled(l *ledger.Ledger, start uint) (x unsettledPart, found bool) {
 	count := uint(len(l.Index))
 	for step := range count {
 		position := (start%count + step) % count
 		pt := l.Parts[l.Index[position].Slot]
-		if c, why := l.unsettledCluster(pt); why != "" {
+		if c, why := unsettledCluster(l, pt); why != "" {
 			return unsettledPart{position, pt, c, why}, true
 		}
 	}
@@ -64,20 +55,20 @@ func (l *Ledger) firstUnsettled(start uint) (x unsettledPart, found bool) {
 }
 
 // unsettledCluster returns the first cluster on which pt has work to do, and describes that work. The text is "" if there is none.
-func (l *Ledger) unsettledCluster(pt *Part) (id.Cluster, string) {
+func unsettledCluster(l *ledger.Ledger, pt *ledger.Part) (id.Cluster, string) {
 	for c, cp := range pt.In {
 		if !cp.Registered {
 			continue
 		}
-		if why := l.unsettled(pt, cp, id.Cluster(c)); why != "" {
+		if why := unsettled(l, pt, cp, id.Cluster(c)); why != "" {
 			return id.Cluster(c), why
 		}
 	}
-	return NoCluster, ""
+	return ledger.NoCluster, ""
 }
 
 // unsettled says what the partition waits for on cluster c, "" if nothing.
-func (l *Ledger) unsettled(pt *Part, cp *ClusterPart, c id.Cluster) string {
+func unsettled(l *ledger.Ledger, pt *ledger.Part, cp *ledger.ClusterPart, c id.Cluster) string {
 	if cp.Leader == id.None {
 		return "has no leader"
 	}
@@ -86,24 +77,24 @@ func (l *Ledger) unsettled(pt *Part, cp *ClusterPart, c id.Cluster) string {
 	}
 	s := l.LeaderLog(pt, c)
 	if !cp.Current(cp.Leader, s) {
-		return "is waiting for " + l.Name(cp.Leader) + " to become leader in epoch " + Num(int64(cp.LeaderEpoch))
+		return "is waiting for " + l.Name(cp.Leader) + " to become leader in epoch " + ledger.Num(int64(cp.LeaderEpoch))
 	}
 	if s.HighWatermark != s.End {
-		return "has high watermark " + Num(s.HighWatermark) + ", below the log end offset " + Num(s.End)
+		return "has high watermark " + ledger.Num(s.HighWatermark) + ", below the log end offset " + ledger.Num(s.End)
 	}
 	for n, r := range pt.Replicas {
 		if !cp.ISR.Has(id.Node(n)) || l.Nodes[n].Down {
 			continue
 		}
 		if r == nil || r.End != s.End || r.HighWatermark != s.End {
-			return "is waiting for " + l.Name(id.Node(n)) + " to catch up to offset " + Num(s.End)
+			return "is waiting for " + l.Name(id.Node(n)) + " to catch up to offset " + ledger.Num(s.End)
 		}
 	}
-	return l.unfinished(pt, cp, c)
+	return stateDifference(l, pt, cp, c)
 }
 
-// unfinished says how the actual mirror state differs from the desired one.
-func (l *Ledger) unfinished(pt *Part, cp *ClusterPart, c id.Cluster) string {
+// stateDifference says how the actual mirror state differs from the desired one.
+func stateDifference(l *ledger.Ledger, pt *ledger.Part, cp *ledger.ClusterPart, c id.Cluster) string {
 	want := desiredStates[l.Topics[pt.Topic].Desired[c]] // UNKNOWN if its mirror was deleted: what was stored of it goes too
 	if cp.State != want {
 		return "is " + cp.State.Name(l.Topology.Names) + " instead of " + want.String()
@@ -114,19 +105,19 @@ func (l *Ledger) unfinished(pt *Part, cp *ClusterPart, c id.Cluster) string {
 			return "has had no fetch response from its source yet"
 		}
 		if lag += unseenLag(l, pt, c); lag != 0 {
-			return "has lag " + Num(lag)
+			return "has lag " + ledger.Num(lag)
 		}
 	}
-	if want == record.Stopped && !l.LeaderLog(pt, c).writable {
+	if want == record.Stopped && !l.LeaderLog(pt, c).Writable {
 		return "is STOPPED, but its leader does not accept writes yet"
 	}
 	return ""
 }
 
 // unseenLag returns how far the source's leader has committed beyond what a deposed leader has told the mirror on cluster c.
-func unseenLag(l *Ledger, pt *Part, c id.Cluster) int64 {
-	source, heard := l.upstream(pt, c), pt.In[c].Heard
-	if source == NoCluster || heard.Source == pt.In[source].Leader {
+func unseenLag(l *ledger.Ledger, pt *ledger.Part, c id.Cluster) int64 {
+	source, heard := l.Upstream(pt, c), pt.In[c].Heard
+	if source == ledger.NoCluster || heard.Source == pt.In[source].Leader {
 		return 0
 	}
 	if log := l.LeaderLog(pt, source); log != nil {

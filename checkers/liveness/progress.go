@@ -1,4 +1,4 @@
-package ledger
+package liveness
 
 import (
 	"mirrorsim/checkers/internal/about"

@@ -1,11 +1,7 @@
-package ledger
+package liveness
 
 import (
-	"slices"
-
-	"mirrorsim/checkers/outage"
-	"mirrorsim/model/event"
-	"mirrorsim/model/event/typed"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -15,43 +11,20 @@ import (
 // or waits for a replica that is down for good or for a group coordinator that nobody leads, the lag of every other partition on
 // that cluster still drains, within the same bound, and none is FAILED for what is wrong with another one.
 
-// foldCorrupted notes the damage to a replica. [Ledger.Outages] says whether it lasts.
-func (l *Ledger) foldCorrupted(e *event.Event) {
-	flip := typed.AsCorrupted(e)
-	l.addPart(e.Partition).In[l.Cluster(e.Node)].countCorruption(flip)
-	if s := l.Log(e.Node, e.Partition); s != nil {
-		s.Corrupt = flip.Corrupt
-		s.noteCorruption(flip)
-	}
-}
-
-// endRemovedCorruptions ends the corruptions of the batches that a replica has truncated, deleted or replaced.
-func (s *Shadow) endRemovedCorruptions(faults outage.Set, e *event.Event) {
-	faults.EndCorruptions(e.Node, e.At, func(b outage.Batch) bool {
-		isKept := func(x corruption) bool { return x.base == b.Base && s.stillHas(x) }
-		return b.Partition == e.Partition && !slices.ContainsFunc(s.corruptions, isKept)
-	})
-}
-
-// hasCorruptBatch reports whether a broker of cluster c has a corrupt batch of pt now.
-func (l *Ledger) hasCorruptBatch(pt *Part, c id.Cluster) bool {
-	return pt.In[c].wasCorrupt && l.Outages.Corrupts(pt.ID, func(n id.Node) bool { return l.Cluster(n) == c })
-}
-
 // affliction says what keeps the mirror of p from going on. It returns "" if nothing does.
-func (v liveness) affliction(p placed) string {
+func (v Judge) affliction(p placed) string {
 	l := v.ledger
 	source := l.SourceCluster(p.cluster, l.Topics[p.pt.Topic].Mirror[p.cluster])
-	if v.desired(p) != record.WantMirroring || source == NoCluster {
+	if v.desired(p) != record.WantMirroring || source == ledger.NoCluster {
 		return ""
 	}
 	from := p.pt.In[source]
-	switch why := l.refused(p.pt, p.cluster); {
-	case l.hasCorruptBatch(p.pt, source):
+	switch why := l.WhyFailed(p.pt, p.cluster); {
+	case l.HasCorruptBatch(p.pt, source):
 		return "has a corrupt batch at its source"
 	case !from.Registered:
 		return "mirrors a topic that the source has deleted"
-	case l.failed(p.pt, p.cluster) && (why != record.CorruptBatch || from.wasCorrupt) && why != record.SourceDeleted:
+	case l.HasFailed(p.pt, p.cluster) && (why != record.CorruptBatch || from.WasCorrupt()) && why != record.SourceDeleted:
 		return "is FAILED: " + why.String()
 	case v.awaitsReplica(p):
 		return "is waiting for a replica that is permanently down"
@@ -64,14 +37,14 @@ func (v liveness) affliction(p placed) string {
 }
 
 // hasFetched reports whether the leader of p has had a response from its source in its present epoch.
-func (v liveness) hasFetched(p placed) bool {
+func (v Judge) hasFetched(p placed) bool {
 	_, heard := v.ledger.Lag(p.cluster, p.pt.ID)
 	return heard
 }
 
 // missingGroupCoordinator names a partition of __consumer_offsets on cluster c that has no leader in the core, or returns "". A new
 // leader, or one that has truncated, does not fetch until every coordinator has lowered the offsets above its log end (D31).
-func (v liveness) missingGroupCoordinator(c id.Cluster) string {
+func (v Judge) missingGroupCoordinator(c id.Cluster) string {
 	for _, p := range v.internal(c, isOffsetsTopic) {
 		if !v.core.Has(p.state().Leader) {
 			return "is waiting for a leader of " + v.ledger.Where(p.pt, c) + " to lower group offsets that are above its log end offset"
@@ -81,7 +54,7 @@ func (v liveness) missingGroupCoordinator(c id.Cluster) string {
 }
 
 // afflictedBeside returns another partition on the cluster of p that cannot go on, and its affliction. It returns nil if there is none.
-func (v liveness) afflictedBeside(p placed) (*Part, string) {
+func (v Judge) afflictedBeside(p placed) (*ledger.Part, string) {
 	for _, x := range v.ledger.Index {
 		other := v.ledger.Parts[x.Slot]
 		if other == p.pt || !other.In[p.cluster].Registered {

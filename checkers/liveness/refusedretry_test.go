@@ -1,10 +1,10 @@
-package ledger_test
+package liveness_test
 
 import (
 	"testing"
 
 	"mirrorsim/checkers/internal/checks/checktest"
-	"mirrorsim/checkers/ledger"
+	"mirrorsim/checkers/liveness"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -20,7 +20,7 @@ func TestRefusedInARetryIsAsFailed(t *testing.T) {
 		b.Store(cluster, record.Preparing)
 		b.Run[cluster]-- // it is the same run
 		l := checktest.Fold(b)
-		return ledger.Blocked(l, l.Seek(checktest.T0), cluster, id.SetOf(checktest.A0, checktest.A1, checktest.B0, checktest.B1))
+		return liveness.Blocked(l, l.Seek(checktest.T0), cluster, id.SetOf(checktest.A0, checktest.A1, checktest.B0, checktest.B1))
 	}
 	if why, _ := refuseAndRetry(); why != "" {
 		t.Errorf("the first retry is blocked: %q", why)

@@ -1,10 +1,11 @@
-package ledger
+package liveness
 
 import (
 	"cmp"
 	"slices"
 
 	"mirrorsim/checkers/internal/facts/processing"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/outage"
 	"mirrorsim/checkers/property"
 	"mirrorsim/checkers/symptom"
@@ -22,32 +23,32 @@ import (
 const messageFaultWindow = 5 * id.Minute
 
 // brokers returns the core, and every other broker that has a replica.
-func (v liveness) brokers() id.Set {
+func (v Judge) brokers() id.Set {
 	brokers := v.core
 	for _, pt := range v.ledger.Parts {
 		for _, cp := range pt.In {
-			brokers |= cp.replicas
+			brokers |= cp.Assigned
 		}
 	}
 	return brokers
 }
 
 // anyRunning reports whether one of those outside the core is up.
-func (v liveness) anyRunning() bool { return (v.brokers()&^v.core)&v.ledger.Up() != 0 }
+func (v Judge) anyRunning() bool { return (v.brokers()&^v.core)&v.ledger.Up() != 0 }
 
 // running returns the brokers outside the core that are up and have a replica of p. One that has not heard of a reassignment still has
 // its replica.
-func (v liveness) running(p placed) []id.Node {
-	holders := p.state().replicas
+func (v Judge) running(p placed) []id.Node {
+	holders := p.state().Assigned
 	for n, log := range p.pt.Replicas {
-		if log != nil && log.Role == Leading && v.ledger.Cluster(id.Node(n)) == p.cluster {
+		if log != nil && log.Role == ledger.Leading && v.ledger.Cluster(id.Node(n)) == p.cluster {
 			holders = holders.With(id.Node(n))
 		}
 	}
 	return v.up(holders &^ v.core)
 }
 
-func (v liveness) up(set id.Set) (brokers []id.Node) {
+func (v Judge) up(set id.Set) (brokers []id.Node) {
 	for n := id.Node(0); set != 0; n++ {
 		if set.Has(n) && !v.ledger.Nodes[n].Down {
 			brokers = append(brokers, n)
@@ -57,34 +58,34 @@ func (v liveness) up(set id.Set) (brokers []id.Node) {
 	return brokers
 }
 
-func (v liveness) loses(from, to id.Node) bool {
+func (v Judge) loses(from, to id.Node) bool {
 	return outage.Loses(v.ledger.Outages, from, to, v.ledger.Now-messageFaultWindow)
 }
 
-func (v liveness) separated(a, b id.Node) bool {
+func (v Judge) separated(a, b id.Node) bool {
 	return outage.Halts(v.ledger.Outages, a) || outage.Halts(v.ledger.Outages, b) || v.loses(a, b) || v.loses(b, a)
 }
 
 // looksHealthy reports whether the controller has no reason to take p away from a broker.
-func (v liveness) looksHealthy(p placed, broker id.Node) bool {
-	return !v.ledger.Nodes[broker].fenced && !v.isDisqualified(p, broker)
+func (v Judge) looksHealthy(p placed, broker id.Node) bool {
+	return !v.ledger.Nodes[broker].Fenced && !v.isDisqualified(p, broker)
 }
 
 // isDisqualified reports whether a fault costs a broker its part in p for good, whatever other faults it has. A broker cannot report the
 // failure of a replica that it has not heard of.
-func (v liveness) isDisqualified(p placed, broker id.Node) bool {
+func (v Judge) isDisqualified(p placed, broker id.Node) bool {
 	l := v.ledger
-	silent := outage.Halts(l.Outages, broker) || outage.Cut(l.Outages, broker, l.control[p.cluster])
-	return silent || l.Log(broker, p.pt.ID) != nil && replicaSet{l, p.pt, p.cluster}.broken(broker)
+	silent := outage.Halts(l.Outages, broker) || outage.Cut(l.Outages, broker, l.Controller(p.cluster))
+	return silent || l.Log(broker, p.pt.ID) != nil && l.IsOffline(broker, p.pt.ID)
 }
 
-func (v liveness) requestTimeout() id.Duration {
+func (v Judge) requestTimeout() id.Duration {
 	return cmp.Or(v.ledger.Topology.RequestTimeout, v.ledger.Topology.FetchTimeout)
 }
 
 // mayStayInISR returns the brokers outside the core that hinder nobody as members of the ISR of p: they look healthy, and lack only
 // batches that a fetch can still be carrying.
-func (v liveness) mayStayInISR(p placed) (set id.Set) {
+func (v Judge) mayStayInISR(p placed) (set id.Set) {
 	leader := v.ledger.LeaderLog(p.pt, p.cluster)
 	overdue := v.ledger.Now - v.requestTimeout()
 	for _, broker := range v.running(p) {
@@ -96,34 +97,34 @@ func (v liveness) mayStayInISR(p placed) (set id.Set) {
 }
 
 // hasAllUntil reports whether a follower's log reaches as far as its leader's did at time t.
-func hasAllUntil(t id.Duration, follower, leader *Shadow) bool {
+func hasAllUntil(t id.Duration, follower, leader *ledger.Shadow) bool {
 	lacked := leader.Log[leader.Position(follower.End):]
-	return follower.End >= leader.End || len(lacked) > 0 && lacked[0].appendedAt > t
+	return follower.End >= leader.End || len(lacked) > 0 && lacked[0].AppendedAt > t
 }
 
 // starvesProducer reports whether the writes to p keep timing out although it is not a copy, while a broker keeps its fault. The
 // producer's own cluster, which supplies its producer id, must not be lost.
-func (v liveness) starvesProducer(p placed) bool {
-	l, timeouts := v.ledger, &p.state().timeouts
-	if !timeouts.persist(l.Calm) {
+func (v Judge) starvesProducer(p placed) bool {
+	l, timeouts := v.ledger, &p.state().Timeouts
+	if !timeouts.Persist(l.Calm) {
 		return false
 	}
 	desired := l.Topics[p.pt.Topic].Desired[p.cluster]
-	return (desired == record.WantNone || desired == record.WantStopped) && !v.lost(l.Cluster(timeouts.client)) && v.anyRunning()
+	return (desired == record.WantNone || desired == record.WantStopped) && !v.lost(l.Cluster(timeouts.Client)) && v.anyRunning()
 }
 
 // missesSource reports whether t's partition is FAILED for an unreachable source, while a broker keeps its fault. Otherwise it may stay
 // FAILED, because such a failure can only be from before the phase.
-func (v liveness) missesSource(t Task) bool {
-	failed := t.Cp.State == record.Failed && t.Cp.Failure.reason == record.SourceUnreachable
+func (v Judge) missesSource(t Task) bool {
+	failed := t.Cp.State == record.Failed && t.Cp.Failure.Reason == record.SourceUnreachable
 	return failed && v.ledger.Topics[t.Pt.Topic].Desired[t.Cluster] == record.WantMirroring && v.anyRunning()
 }
 
 // missedSource describes that failure. A retry may ask a faulty broker first, so it is accepted until more retries have failed
 // than the source has brokers.
-func (v liveness) missedSource(t Task) progress {
+func (v Judge) missedSource(t Task) progress {
 	l := v.ledger
-	source, all, brokers := l.upstream(t.Pt, t.Cluster), v.brokers(), 0
+	source, all, brokers := l.Upstream(t.Pt, t.Cluster), v.brokers(), 0
 	for n := range l.Nodes {
 		if l.Nodes[n].Cluster == source && all.Has(id.Node(n)) {
 			brokers++
@@ -131,8 +132,8 @@ func (v liveness) missedSource(t Task) progress {
 	}
 	failed := "FAILED because " + record.SourceUnreachable.String()
 	subject, asked, found := v.subject(t, symptom.WrongState), "the source has a broker in the core", "the partition is "+failed
-	if retries := t.Cp.retry.failedSince(l.Calm); retries > brokers {
-		return unfinished(subject, "is still "+failed+", after "+Num(int64(retries))+" retries with no other change", asked, found)
+	if retries := t.Cp.Retry.FailedSince(l.Calm); retries > brokers {
+		return unfinished(subject, "is still "+failed+", after "+ledger.Num(int64(retries))+" retries with no other change", asked, found)
 	}
 	why := "is " + failed + ", and has had too few retries to ask every broker"
 	return unfinished(subject, why, asked, found).waitingFor(wait{cause: fewRetries})
@@ -140,7 +141,7 @@ func (v liveness) missedSource(t Task) progress {
 
 // obstacles returns the brokers whose lasting faults would keep t from finishing on Kafka too, if t needs them at present, and describes
 // the first. Whether it does is not guessed here: the liveness phase heals them in a fork, where t must then finish.
-func (v liveness) obstacles(t Task) (blamed id.Set, first string) {
+func (v Judge) obstacles(t Task) (blamed id.Set, first string) {
 	if !v.anyRunning() {
 		return 0, ""
 	}
@@ -168,11 +169,11 @@ func (v liveness) obstacles(t Task) (blamed id.Set, first string) {
 }
 
 // obstacleAt says how a broker outside the core blocks p, which it has a replica of, or returns "".
-func (v liveness) obstacleAt(p placed, broker id.Node, t Task, parties []id.Node) string {
+func (v Judge) obstacleAt(p placed, broker id.Node, t Task, parties []id.Node) string {
 	l := v.ledger
 	leads, brokers := p.state().Leader == broker, v.brokers()
 	where := func() string { return l.Where(p.pt, p.cluster) }
-	isPeer := func(n id.Node) bool { return t.hasClient() || brokers.Has(n) || v.isControl(n) }
+	isPeer := func(n id.Node) bool { return t.hasClient() || brokers.Has(n) || v.ledger.IsControl(n) }
 	slowness := outage.Slowness(l.Outages, broker, isPeer, l.Now-messageFaultWindow)
 	switch log := p.pt.Replicas[broker]; {
 	case slowness > 0 && outage.TooSlow(slowness, v.requestTimeout()) && !v.isDisqualified(p, broker):
@@ -183,24 +184,19 @@ func (v liveness) obstacleAt(p placed, broker id.Node, t Task, parties []id.Node
 		if other, found := v.cutOffFrom(p, broker, parties); found {
 			return "keeps leading " + where() + " because its heartbeats arrive, although it cannot exchange messages with " + l.Name(other)
 		}
-	case !leads && log != nil && log.Role == Leading && t.hasClient() && !v.separated(broker, t.client):
+	case !leads && log != nil && log.Role == ledger.Leading && t.hasClient() && !v.separated(broker, t.client):
 		return "still answers clients as the leader of " + where() + ", and Java's clients stay with such a broker"
 	}
 	return ""
 }
 
-// isControl reports whether a node is an active controller or a metadata log. Mirroring and replication need only these and brokers.
-func (v liveness) isControl(n id.Node) bool {
-	return v.ledger.Nodes[n].metadataLog || slices.Contains(v.ledger.control, n)
-}
-
 // cutOffFrom returns a node that the leader of p needs and cannot exchange messages with: its controller, its metadata log, a running
 // replica in the core, or one of parties.
-func (v liveness) cutOffFrom(p placed, leader id.Node, parties []id.Node) (other id.Node, found bool) {
+func (v Judge) cutOffFrom(p placed, leader id.Node, parties []id.Node) (other id.Node, found bool) {
 	l := v.ledger
-	replicas := p.state().replicas & v.core & l.Up()
+	replicas := p.state().Assigned & v.core & l.Up()
 	for n := range id.Node(len(l.Nodes)) {
-		control := n == l.control[p.cluster] || l.Nodes[n].metadataLog && l.Nodes[n].Cluster == p.cluster
+		control := n == l.Controller(p.cluster) || l.Nodes[n].MetadataLog && l.Nodes[n].Cluster == p.cluster
 		needed := control || replicas.Has(n) || slices.Contains(parties, n)
 		if n != leader && needed && (v.loses(leader, n) || v.loses(n, leader)) {
 			return n, true
@@ -210,7 +206,7 @@ func (v liveness) cutOffFrom(p placed, leader id.Node, parties []id.Node) (other
 }
 
 // mayNeed returns the partitions whose leaders t can depend on by design. A stop and a pause need nothing of the source.
-func (v liveness) mayNeed(t Task) []placed {
+func (v Judge) mayNeed(t Task) []placed {
 	own := t.place()
 	switch {
 	case t.Property == property.IsrHeals:
@@ -219,21 +215,21 @@ func (v liveness) mayNeed(t Task) []placed {
 		return v.neededToMirror(own)
 	}
 	needed := append(v.internal(t.Cluster, isOffsetsTopic), own)
-	if app := v.ledger.app(t.client); app != nil {
+	if app := v.ledger.Processor(t.client); app != nil {
 		needed = append(needed, v.neededToProcess(app, own)...)
 	}
 	// The marker that a read_committed consumer waits for can come from any cluster up the chain.
-	for at, hops := t.Cluster, 0; t.read.committed && at != NoCluster && hops < v.ledger.Clusters; hops++ {
+	for at, hops := t.Cluster, 0; t.read.committed && at != ledger.NoCluster && hops < v.ledger.Clusters; hops++ {
 		needed = slices.Concat(needed, v.neededToMirror(placed{t.Pt, at}), v.internal(at, isTransactionsTopic))
-		at = v.ledger.upstream(t.Pt, at)
+		at = v.ledger.Upstream(t.Pt, at)
 	}
 	return needed
 }
 
 // neededToProcess returns the partitions that the transactions of a processor write to.
-func (v liveness) neededToProcess(app *processing.App, input placed) []placed {
+func (v Judge) neededToProcess(app *processing.App, input placed) []placed {
 	needed := v.internal(input.cluster, isTransactionsTopic)
-	parts, _ := v.ledger.partsOf(app, input.cluster, input.pt.ID)
+	parts, _ := v.ledger.PartsOfProcessor(app, input.cluster, input.pt.ID)
 	for _, pt := range parts {
 		needed = append(needed, placed{pt, input.cluster})
 	}
@@ -241,27 +237,27 @@ func (v liveness) neededToProcess(app *processing.App, input placed) []placed {
 }
 
 // neededToMirror returns the partitions that p can depend on to reach its desired state and catch up.
-func (v liveness) neededToMirror(p placed) []placed {
+func (v Judge) neededToMirror(p placed) []placed {
 	l := v.ledger
 	needed := append(v.internal(p.cluster, isStatesTopic), p)
-	source := l.upstream(p.pt, p.cluster)
-	if source != NoCluster && l.Topology.LowersOffsets { // a stop waits for the lowering too
+	source := l.Upstream(p.pt, p.cluster)
+	if source != ledger.NoCluster && l.Topology.LowersOffsets { // a stop waits for the lowering too
 		needed = append(needed, v.internal(p.cluster, isOffsetsTopic)...)
 	}
-	if source == NoCluster || v.desired(p) != record.WantMirroring {
+	if source == ledger.NoCluster || v.desired(p) != record.WantMirroring {
 		return needed
 	}
 	needed = append(needed, placed{p.pt, source})
 	// The LME lookup reads the states of the source, and of the clusters above it to rule out a loop.
-	for hops := 0; source != NoCluster && hops < l.Clusters; hops++ {
+	for hops := 0; source != ledger.NoCluster && hops < l.Clusters; hops++ {
 		needed = append(needed, v.internal(source, isStatesTopic)...)
-		source = l.upstream(p.pt, source)
+		source = l.Upstream(p.pt, source)
 	}
 	return needed
 }
 
 // internal returns the partitions of an internal topic of cluster c.
-func (v liveness) internal(c id.Cluster, is func(*Topic) bool) (list []placed) {
+func (v Judge) internal(c id.Cluster, is func(*ledger.Topic) bool) (list []placed) {
 	for _, x := range v.ledger.Index {
 		if pt := v.ledger.Parts[x.Slot]; pt.In[c].Registered && is(v.ledger.Topics[pt.Topic]) {
 			list = append(list, placed{pt, c})
@@ -270,6 +266,6 @@ func (v liveness) internal(c id.Cluster, is func(*Topic) bool) (list []placed) {
 	return list
 }
 
-func isStatesTopic(t *Topic) bool       { return t.states }
-func isOffsetsTopic(t *Topic) bool      { return t.Offsets }
-func isTransactionsTopic(t *Topic) bool { return t.Internal && !t.states && !t.Offsets }
+func isStatesTopic(t *ledger.Topic) bool       { return t.MirrorStates }
+func isOffsetsTopic(t *ledger.Topic) bool      { return t.Offsets }
+func isTransactionsTopic(t *ledger.Topic) bool { return t.Internal && !t.MirrorStates && !t.Offsets }

@@ -1,8 +1,9 @@
-package ledger
+package liveness
 
 import (
 	"slices"
 
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 
 	"mirrorsim/model/record"
@@ -11,7 +12,7 @@ import (
 // This file has the waits that follow from the protocol's design (section 13 of docs/protocol.md).
 
 // protocolWait returns what keeps p from its desired state by design, if anything does.
-func (v liveness) protocolWait(p placed) wait {
+func (v Judge) protocolWait(p placed) wait {
 	if w := v.alignmentWait(p); w.cause != noCause {
 		return w
 	}
@@ -19,10 +20,10 @@ func (v liveness) protocolWait(p placed) wait {
 }
 
 // alignmentWait returns what keeps p from aligning its log with its source by design, if anything does.
-func (v liveness) alignmentWait(p placed) wait {
+func (v Judge) alignmentWait(p placed) wait {
 	switch {
 	case v.awaitsReplica(p):
-		return wait{deadReplica, p.state().replicas &^ v.core}
+		return wait{deadReplica, p.state().Assigned &^ v.core}
 	case v.awaitsChain(p):
 		return wait{cause: lostUpstream}
 	}
@@ -31,22 +32,22 @@ func (v liveness) alignmentWait(p placed) wait {
 
 // awaitsReplica reports whether p waits for a replica outside the core. With support for unclean elections, PREPARING and ULE_RECOVERY
 // wait for every replica, without a time limit.
-func (v liveness) awaitsReplica(p placed) bool {
+func (v Judge) awaitsReplica(p placed) bool {
 	cp := p.state()
 	waits := cp.State == record.Preparing || cp.State == record.UleRecovery
-	return waits && v.ledger.UncleanSupport(p.pt, p.cluster) && cp.replicas&^v.core != 0
+	return waits && v.ledger.UncleanSupport(p.pt, p.cluster) && cp.Assigned&^v.core != 0
 }
 
 // deletionWait returns a wait if the source lacks the partition and one of its brokers is outside the core. A mirror believes that only
 // when every source broker has said so, because one may have stale metadata. There is nothing to mirror; the way out is a stop.
-func (v liveness) deletionWait(p placed) wait {
-	source := v.ledger.upstream(p.pt, p.cluster)
-	if source == NoCluster || p.pt.In[source].Registered || v.desired(p) == record.WantStopped {
+func (v Judge) deletionWait(p placed) wait {
+	source := v.ledger.Upstream(p.pt, p.cluster)
+	if source == ledger.NoCluster || p.pt.In[source].Registered || v.desired(p) == record.WantStopped {
 		return wait{}
 	}
 	var silent id.Set
 	for _, pt := range v.ledger.Parts {
-		silent |= pt.In[source].replicas &^ v.core
+		silent |= pt.In[source].Assigned &^ v.core
 	}
 	if silent == 0 {
 		return wait{}
@@ -56,17 +57,17 @@ func (v liveness) deletionWait(p placed) wait {
 
 // awaitsChain reports whether the LME lookup of p waits for a lost cluster. To rule out a loop (D20), each cluster of the chain asks its
 // own source. A cluster that does not respond may return and close the loop. The way out is to stop the mirror from the lost cluster.
-func (v liveness) awaitsChain(p placed) bool {
+func (v Judge) awaitsChain(p placed) bool {
 	l := v.ledger
 	if !l.Topology.ChecksReverse || p.state().State != record.Preparing {
 		return false
 	}
-	at := l.upstream(p.pt, p.cluster)
+	at := l.Upstream(p.pt, p.cluster)
 	for range l.Clusters {
-		if at == NoCluster || v.lost(at) {
+		if at == ledger.NoCluster || v.lost(at) {
 			return false
 		}
-		if at = l.upstream(p.pt, at); at != NoCluster && v.lost(at) {
+		if at = l.Upstream(p.pt, at); at != ledger.NoCluster && v.lost(at) {
 			return true
 		}
 	}
@@ -75,45 +76,32 @@ func (v liveness) awaitsChain(p placed) bool {
 
 // coordinatorWait returns a wait if the oldest open transaction of p cannot end, because its partition of __transaction_state is below
 // its minimum ISR without the brokers outside the core. The transaction of a copy ends where it was written.
-func (v liveness) coordinatorWait(p placed) wait {
+func (v Judge) coordinatorWait(p placed) wait {
 	l, origin := v.ledger, p.cluster
-	for hops := 0; hops < l.Clusters && l.upstream(p.pt, origin) != NoCluster; hops++ {
-		origin = l.upstream(p.pt, origin)
+	for hops := 0; hops < l.Clusters && l.Upstream(p.pt, origin) != ledger.NoCluster; hops++ {
+		origin = l.Upstream(p.pt, origin)
 	}
 	log := l.LeaderLog(p.pt, origin)
-	if log == nil || len(log.Open) == 0 || l.hanging(origin, &log.Open[0]) {
+	if log == nil || len(log.Open) == 0 || l.IsHanging(origin, &log.Open[0]) {
 		return wait{}
 	}
-	owner := slices.IndexFunc(l.Txns, func(x Coordinated) bool { return x.Cluster == origin && x.Producer == log.Open[0].producer })
+	owner := slices.IndexFunc(l.Txns, func(x ledger.Coordinated) bool { return x.Cluster == origin && x.Producer == log.Open[0].Producer() })
 	for _, states := range v.internal(origin, isTransactionsTopic) {
 		cp, stored := states.state(), l.StandingLog(states.pt, origin)
-		minISR := min(int(l.Topics[states.pt.Topic].MinISR[origin]), cp.replicas.Len())
-		if stored == nil || (cp.replicas&v.core|cp.ISR).Len() >= minISR {
+		minISR := min(int(l.Topics[states.pt.Topic].MinISR[origin]), cp.Assigned.Len())
+		if stored == nil || (cp.Assigned&v.core|cp.ISR).Len() >= minISR {
 			continue
 		}
-		if _, coordinates := stored.newestTransaction(l.Txns[owner].Client); coordinates {
-			return wait{blockedCoordinator, cp.replicas &^ v.core}
+		if _, coordinates := stored.NewestTransaction(l.Txns[owner].Client); coordinates {
+			return wait{blockedCoordinator, cp.Assigned &^ v.core}
 		}
 	}
 	return wait{}
 }
 
-// AwaitsWriteToCommit reports whether the leader of pt on cluster c has records that were waiting for a larger ISR when
-// min.insync.replicas was lowered, and has appended none since. Kafka leaves them above the high watermark.
-func (pt *Part) AwaitsWriteToCommit(l *Ledger, c id.Cluster) bool {
-	topic, log := l.Topics[pt.Topic], l.LeaderLog(pt, c)
-	if log == nil || log.HighWatermark == log.End || len(log.Log) == 0 {
-		return false
-	}
-	config, members := topic.Config(c, record.MinInsyncReplicas), pt.In[c].ISR.Len()
-	onlyMeetsLower := members >= int(topic.MinISR[c]) && members < min(int(config.loweredFrom), pt.In[c].replicas.Len())
-	knownBy := max(config.Since, l.Calm) + l.Topology.FetchTimeout // a fault may have kept the change from the leader
-	return onlyMeetsLower && log.Log[len(log.Log)-1].appendedAt <= knownBy
-}
-
 // loweredMinimumWait returns a wait if the records of p stay uncommitted after min.insync.replicas was lowered.
-func (v liveness) loweredMinimumWait(p placed) wait {
-	absent := p.state().replicas &^ v.core
+func (v Judge) loweredMinimumWait(p placed) wait {
+	absent := p.state().Assigned &^ v.core
 	if absent == 0 || !p.pt.AwaitsWriteToCommit(v.ledger, p.cluster) {
 		return wait{}
 	}
@@ -121,23 +109,23 @@ func (v liveness) loweredMinimumWait(p placed) wait {
 }
 
 // markerWait returns a wait if the marker that p needs may be among such records, on p or on a cluster that p copies.
-func (v liveness) markerWait(p placed) (w wait) {
-	for hops := 0; w.cause == noCause && p.cluster != NoCluster && hops < v.ledger.Clusters; hops++ {
-		w, p.cluster = v.loweredMinimumWait(p), v.ledger.upstream(p.pt, p.cluster)
+func (v Judge) markerWait(p placed) (w wait) {
+	for hops := 0; w.cause == noCause && p.cluster != ledger.NoCluster && hops < v.ledger.Clusters; hops++ {
+		w, p.cluster = v.loweredMinimumWait(p), v.ledger.Upstream(p.pt, p.cluster)
 	}
 	return w
 }
 
 // onlyAStopEndsTransactions reports whether no marker can reach the copy p, because a mirror between p and production does not fetch.
 // That mirror is paused or FAILED, has lost its source, is part of a loop, or waits by design.
-func (v liveness) onlyAStopEndsTransactions(p placed) bool {
+func (v Judge) onlyAStopEndsTransactions(p placed) bool {
 	l, link := v.ledger, p
 	for range l.Clusters {
 		source := l.AligningTo(link.state(), link.cluster)
-		if source == NoCluster {
+		if source == ledger.NoCluster {
 			return false
 		}
-		halted := l.failed(p.pt, link.cluster) || link.state().State == record.Paused
+		halted := l.HasFailed(p.pt, link.cluster) || link.state().State == record.Paused
 		if halted || v.lost(source) || source == p.cluster || v.protocolWait(link).cause != noCause {
 			return true
 		}

@@ -1,4 +1,4 @@
-package ledger
+package liveness
 
 import (
 	"cmp"
@@ -8,6 +8,7 @@ import (
 	"mirrorsim/checkers/internal/about"
 	"mirrorsim/checkers/internal/facts/committed"
 	"mirrorsim/checkers/internal/facts/depend"
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/checkers/symptom"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
@@ -16,13 +17,13 @@ import (
 // This file has one function for each liveness property, followed by its helpers.
 
 // subject starts the subject of a violation of t.
-func (v liveness) subject(t Task, s symptom.Symptom) about.Subject {
+func (v Judge) subject(t Task, s symptom.Symptom) about.Subject {
 	partition := about.Partition(v.ledger.Topology.Names, s, t.Cluster, t.Pt.ID)
 	return partition.On(t.Cp.Leader).InState(t.Cp.State).Desiring(v.desired(t.place()))
 }
 
 // isrHeals demands a leader, and an ISR that has every replica in the core and no broker that hinders it.
-func (v liveness) isrHeals(t Task) progress {
+func (v Judge) isrHeals(t Task) progress {
 	cp, names := t.Cp, v.brokerNames
 	if cp.Leader == id.None {
 		return unfinished(v.subject(t, symptom.NoLeader).OnAll(cp.Electable()),
@@ -34,16 +35,16 @@ func (v liveness) isrHeals(t Task) progress {
 			"still has"+names(dead)+" in its ISR, which is"+names(cp.ISR),
 			"the live brokers are"+names(v.core), "the ISR is"+names(cp.ISR))
 	}
-	if out := cp.replicas & v.core &^ cp.ISR; out != 0 {
+	if out := cp.Assigned & v.core &^ cp.ISR; out != 0 {
 		return unfinished(v.subject(t, symptom.WrongISR).OnAll(cp.ISR|out),
 			"is missing"+names(out)+" from its ISR, which is"+names(cp.ISR),
-			"the live replicas are"+names(cp.replicas&v.core), "the ISR is"+names(cp.ISR))
+			"the live replicas are"+names(cp.Assigned&v.core), "the ISR is"+names(cp.ISR))
 	}
 	return progress{}
 }
 
 // brokerNames lists brokers, each with a space before it.
-func (v liveness) brokerNames(brokers id.Set) string {
+func (v Judge) brokerNames(brokers id.Set) string {
 	text := ""
 	for n := id.Node(0); brokers != 0; n++ {
 		if brokers.Has(n) {
@@ -63,7 +64,7 @@ var desiredStates = [...]record.State{
 }
 
 // reachesDesired demands the desired state, or a FAILED state that has a cause and a way out.
-func (v liveness) reachesDesired(t Task) progress {
+func (v Judge) reachesDesired(t Task) progress {
 	p := v.wrongState(t)
 	if p.status == done && t.Cp.State == record.Failed {
 		p = v.wrongFailure(t)
@@ -77,9 +78,9 @@ func (v liveness) reachesDesired(t Task) progress {
 }
 
 // wrongState is pending if t's partition is neither in its desired state, nor refused by its source.
-func (v liveness) wrongState(t Task) progress {
+func (v Judge) wrongState(t Task) progress {
 	want, state := desiredStates[v.desired(t.place())], t.Cp.State
-	if state == want || v.ledger.refused(t.Pt, t.Cluster) != record.NoReason {
+	if state == want || v.ledger.WhyFailed(t.Pt, t.Cluster) != record.NoReason {
 		return progress{}
 	}
 	name := state.Name(v.ledger.Topology.Names)
@@ -91,8 +92,8 @@ func (v liveness) wrongState(t Task) progress {
 }
 
 // wrongFailure is pending if t's partition, which is FAILED, may not stay so.
-func (v liveness) wrongFailure(t Task) progress {
-	subject, reason := v.subject(t, symptom.WrongState), t.Cp.Failure.reason
+func (v Judge) wrongFailure(t Task) progress {
+	subject, reason := v.subject(t, symptom.WrongState), t.Cp.Failure.Reason
 	switch owed := v.owedRetry(t, reason); {
 	case v.guardsNoRecords(t):
 		return unfinished(subject, "is FAILED because "+reason.String()+", although its log has no records that mirroring could overwrite",
@@ -112,51 +113,44 @@ func (v liveness) wrongFailure(t Task) progress {
 
 // guardsNoRecords reports whether t's partition is FAILED for a missing LME although it has no records. That failure exists to protect
 // records from being overwritten, and no request ends it (D49).
-func (v liveness) guardsNoRecords(t Task) bool {
-	if t.Cp.Failure.reason != record.PositionMissing || t.Cp.Failure.guards {
+func (v Judge) guardsNoRecords(t Task) bool {
+	if t.Cp.Failure.Reason != record.PositionMissing || t.Cp.Failure.Guards {
 		return false
 	}
 	log := v.ledger.StandingLog(t.Pt, t.Cluster)
-	return log != nil && !log.hasRecords()
-}
-
-// hasRecords reports whether the log holds more than the markers of stops; s may be nil.
-func (s *Shadow) hasRecords() bool {
-	return s != nil && slices.ContainsFunc(s.Log, func(x Entry) bool {
-		return x.Batch.Control != record.MirrorPidReset && x.Batch.Control != record.Abort
-	})
+	return log != nil && !log.HasRecords()
 }
 
 // hasNoWayOut reports whether t's failure is not retried, would recur after a recovery, and blocks a stop (D18). A diverged log was
 // truncated before it failed, so its recovery succeeds.
-func (v liveness) hasNoWayOut(t Task) bool {
+func (v Judge) hasNoWayOut(t Task) bool {
 	failure := t.Cp.Failure
-	return v.ledger.Topology.RefusesFailed && failure.Attempts == record.NotRetryable && failure.reason != record.SourceDiverged
+	return v.ledger.Topology.RefusesFailed && failure.Attempts == record.NotRetryable && failure.Reason != record.SourceDiverged
 }
 
 // lagDrains demands that a mirror has everything that its source has committed.
-func (v liveness) lagDrains(t Task) progress {
+func (v Judge) lagDrains(t Task) progress {
 	p := v.lag(t)
 	if p.status == done {
 		return p
 	}
 	if log := v.ledger.LeaderLog(t.Pt, t.Cluster); log != nil {
-		p.truncatedAt = log.truncatedAt
+		p.truncatedAt = log.TruncatedAt
 	}
 	return p.waitingFor(v.alignmentWait(t.place()))
 }
 
 // lag compares a mirror with its source as it is now. The lag that the mirror knows of stays 0 while it hears nothing.
-func (v liveness) lag(t Task) progress {
+func (v Judge) lag(t Task) progress {
 	const asked = "the partition should be mirroring"
 	l := v.ledger
 	lag, known := l.Lag(t.Cluster, t.Pt.ID)
 	if !known {
-		why := "has had no fetch response from its source in leader epoch " + Num(int64(t.Cp.LeaderEpoch))
+		why := "has had no fetch response from its source in leader epoch " + ledger.Num(int64(t.Cp.LeaderEpoch))
 		return unfinished(v.subject(t, symptom.Lag), why, asked, "its lag is unknown")
 	}
 	source := l.SourceCluster(t.Cluster, l.Topics[t.Pt.Topic].Mirror[t.Cluster])
-	if source != NoCluster {
+	if source != ledger.NoCluster {
 		if log := l.LeaderLog(t.Pt, source); log != nil {
 			lag += log.HighWatermark - t.Cp.Heard.End
 		}
@@ -164,11 +158,11 @@ func (v liveness) lag(t Task) progress {
 	if lag == 0 {
 		return progress{}
 	}
-	why := "has lag " + Num(lag) + " and last fetched from " + l.Name(t.Cp.Heard.Source)
-	if source != NoCluster && t.Pt.In[source].Leader != t.Cp.Heard.Source {
+	why := "has lag " + ledger.Num(lag) + " and last fetched from " + l.Name(t.Cp.Heard.Source)
+	if source != ledger.NoCluster && t.Pt.In[source].Leader != t.Cp.Heard.Source {
 		why += ", an old leader of " + l.Where(t.Pt, source)
 	}
-	p := unfinished(v.subject(t, symptom.Lag), why, asked, "its lag is "+Num(lag))
+	p := unfinished(v.subject(t, symptom.Lag), why, asked, "its lag is "+ledger.Num(lag))
 	if log := l.LeaderLog(t.Pt, t.Cluster); log != nil && lag == log.End-log.HighWatermark { // it has copied everything
 		return p.waitingFor(v.loweredMinimumWait(t.place()))
 	}
@@ -176,11 +170,11 @@ func (v liveness) lag(t Task) progress {
 }
 
 // faultIsolation demands that a healthy mirrored partition neither fails nor lags beside one that cannot go on.
-func (v liveness) faultIsolation(t Task) progress {
+func (v Judge) faultIsolation(t Task) progress {
 	l := v.ledger
 	p := v.lag(t)
-	if l.failed(t.Pt, t.Cluster) {
-		failed := "is FAILED: " + l.refused(t.Pt, t.Cluster).String()
+	if l.HasFailed(t.Pt, t.Cluster) {
+		failed := "is FAILED: " + l.WhyFailed(t.Pt, t.Cluster).String()
 		p = unfinished(v.subject(t, symptom.WrongState), failed+", which is not true of its own source partition", "", "the partition "+failed)
 	}
 	if p.status == done {
@@ -193,15 +187,15 @@ func (v liveness) faultIsolation(t Task) progress {
 }
 
 // becomesWritable demands a leader that accepts writes, or that the writes of t's producer are acknowledged.
-func (v liveness) becomesWritable(t Task) progress {
+func (v Judge) becomesWritable(t Task) progress {
 	l, cp := v.ledger, t.Cp
 	if t.writes {
-		why := "has let " + Num(int64(cp.timeouts.count)) + " writes of " + l.Name(t.client) + " in a row time out"
+		why := "has let " + ledger.Num(int64(cp.Timeouts.Count)) + " writes of " + l.Name(t.client) + " in a row time out"
 		return unfinished(v.subject(t, symptom.WritesTimeOut).Client(t.client), why,
 			"a writable partition must acknowledge a write", "the partition "+why)
 	}
 	log, wanted := l.LeaderLog(t.Pt, t.Cluster), "stopped"
-	writable := log != nil && log.writable && cp.Current(cp.Leader, log)
+	writable := log != nil && log.Writable && cp.Current(cp.Leader, log)
 	if v.desired(t.place()) == record.WantNone {
 		writable, wanted = l.PartWritable(t.Pt, t.Cluster), "an ordinary topic"
 	}
@@ -210,14 +204,14 @@ func (v liveness) becomesWritable(t Task) progress {
 	}
 	shown, found := symptom.NoLeader, "there is no leader"
 	if cp.Leader != id.None {
-		shown, found = symptom.NotWritable, l.Name(cp.Leader)+" is the leader in epoch "+Num(int64(cp.LeaderEpoch))+" and rejects writes"
+		shown, found = symptom.NotWritable, l.Name(cp.Leader)+" is the leader in epoch "+ledger.Num(int64(cp.LeaderEpoch))+" and rejects writes"
 	}
 	return unfinished(v.subject(t, shown), "should be "+wanted+" but is not writable: "+found, "the partition should be "+wanted, found)
 }
 
 // consumerProgress demands that t's consumer reaches the high watermark. Without a consumer, it demands that a transaction coordinator
 // completes what it has prepared.
-func (v liveness) consumerProgress(t Task) progress {
+func (v Judge) consumerProgress(t Task) progress {
 	if t.read == nil {
 		return v.unfinishedTransaction(t)
 	}
@@ -228,21 +222,21 @@ func (v liveness) consumerProgress(t Task) progress {
 	if t.read.committed {
 		p.excuse = v.damageToLastStable(t)
 	}
-	p.excuse = cmp.Or(p.excuse, v.ledger.damageToProcessor(t)) // a processor writes transactions, whatever it reads
+	p.excuse = cmp.Or(p.excuse, v.damageToProcessor(t)) // a processor writes transactions, whatever it reads
 	return p
 }
 
 // unreadRecords is pending if t's consumer is short of the high watermark. An open transaction is not the end of the log for a
 // read_committed consumer, so it is pending there too.
-func (v liveness) unreadRecords(t Task) progress {
+func (v Judge) unreadRecords(t Task) progress {
 	r, log := t.read, v.ledger.LeaderLog(t.Pt, t.Cluster)
-	if log == nil || r.next <= log.HighWatermark && log.nextFrom(r.next) >= log.HighWatermark {
+	if log == nil || r.next <= log.HighWatermark && log.NextFrom(r.next) >= log.HighWatermark {
 		return progress{}
 	}
-	consumer, end := v.ledger.Name(t.client), Num(log.HighWatermark)
+	consumer, end := v.ledger.Name(t.client), ledger.Num(log.HighWatermark)
 	p := unfinished(v.subject(t, symptom.StuckConsumer).Client(t.client).At(r.next),
-		"has consumer "+consumer+" stuck at offset "+Num(r.next)+", with the high watermark at "+end,
-		"the high watermark is "+end, consumer+" is at offset "+Num(r.next))
+		"has consumer "+consumer+" stuck at offset "+ledger.Num(r.next)+", with the high watermark at "+end,
+		"the high watermark is "+end, consumer+" is at offset "+ledger.Num(r.next))
 	if r.next < 0 {
 		p.why = "has consumer " + consumer + " without a fetch position"
 		return p
@@ -251,21 +245,21 @@ func (v liveness) unreadRecords(t Task) progress {
 	if len(log.Open) > 0 { // a producer snapshot may remember its compacted batches
 		stable = min(stable, max(log.Open[0].First, log.Start))
 	}
-	if !r.committed || log.nextFrom(max(r.next, log.Start)) < stable {
+	if !r.committed || log.NextFrom(max(r.next, log.Start)) < stable {
 		return p
 	}
 	p.subject = p.subject.Shows(symptom.StuckLastStableOffset)
-	if open := pinning(log, stable); open != nil {
+	if open := log.Pinning(stable); open != nil {
 		p.subject = p.subject.Transaction(open.First)
 	}
-	p.why += "; the last stable offset is stuck because " + Pinned(log, stable)
+	p.why += "; the last stable offset is stuck because " + log.Pinned(stable)
 	if v.onlyAStopEndsTransactions(t.place()) {
 		return p.waitingFor(wait{cause: endlessTransaction})
 	}
 	return p.waitingFor(cmp.Or(v.coordinatorWait(t.place()), v.markerWait(t.place())))
 }
 
-func (v liveness) unfinishedTransaction(t Task) progress {
+func (v Judge) unfinishedTransaction(t Task) progress {
 	prepared := v.preparedTransaction(t.place())
 	if prepared == nil {
 		return progress{}
@@ -279,7 +273,7 @@ func (v liveness) unfinishedTransaction(t Task) progress {
 
 // preparedTransaction returns a transaction that p, a partition of __transaction_state, has prepared and not completed, although every
 // replica that it needs is in the core. Its producer is blocked, and so is any read_committed consumer that lacks a marker.
-func (v liveness) preparedTransaction(p placed) *record.Transaction {
+func (v Judge) preparedTransaction(p placed) *record.Transaction {
 	down := func(partition id.Partition) bool { return v.ledger.Replicas(p.cluster, partition)&^v.core != 0 }
 	var seen [math.MaxUint8 + 1]bool
 	for _, b := range slices.Backward(p.state().History.Batches) {
@@ -297,33 +291,49 @@ func (v liveness) preparedTransaction(p placed) *record.Transaction {
 }
 
 // damageToMarkers describes the damage that can keep the coordinator on cluster c from completing a prepared transaction.
-func (v liveness) damageToMarkers(c id.Cluster, prepared *record.Transaction) string {
+func (v Judge) damageToMarkers(c id.Cluster, prepared *record.Transaction) string {
 	dependencies := []depend.Dependency{depend.Place{Cluster: c}.TransactionalID(prepared.Client)}
 	for _, p := range prepared.Partitions {
 		at := depend.At(c, p)
-		dependencies = append(dependencies, at.Log(committed.ProducerState(prepared.ProducerID)), depend.Since(at.MirrorStates(), v.ledger.index))
+		dependencies = append(dependencies, at.Log(committed.ProducerState(prepared.ProducerID)), depend.Since(at.MirrorStates(), v.ledger.LastEvent))
 	}
 	return v.ledger.DamageTo(dependencies...)
 }
 
 // damageToLastStable describes the damage that can hold back the last stable offset of t's partition.
-func (v liveness) damageToLastStable(t Task) string {
+func (v Judge) damageToLastStable(t Task) string {
 	at := depend.At(t.Cluster, t.Pt.ID)
 	log := v.ledger.LeaderLog(t.Pt, t.Cluster)
 	if log == nil || len(log.Open) == 0 {
 		return ""
 	}
 	open := &log.Open[0]
-	return v.ledger.DamageTo(at.Log(committed.ProducerState(open.producer)), depend.Since(at.MirrorStates(), open.Index),
-		at.Producer(open.producer))
+	return v.ledger.DamageTo(at.Log(committed.ProducerState(open.Producer())), depend.Since(at.MirrorStates(), open.Index),
+		at.Producer(open.Producer()))
 }
 
 // damageToReplication describes the damage that has left the log of t's leader ending in a compaction gap, or returns "". A follower
 // cannot cross that gap until a batch follows it, so it stays out of the ISR, and every task may wait for a commit in vain.
-func (v liveness) damageToReplication(t Task) string {
+func (v Judge) damageToReplication(t Task) string {
 	log := v.ledger.LeaderLog(t.Pt, t.Cluster)
 	if log == nil || len(log.Log) == 0 || log.Log[len(log.Log)-1].Now != nil {
 		return ""
 	}
 	return v.ledger.DamageTo(depend.At(t.Cluster, t.Pt.ID).Log(committed.Offsets(log.End, log.End)))
+}
+
+// damageToProcessor describes the damage that can block the transactions of t's consumer, if it is a processor.
+func (v Judge) damageToProcessor(t Task) string {
+	l := v.ledger
+	app := l.Processor(t.client)
+	if app == nil {
+		return ""
+	}
+	here := depend.At(t.Cluster, t.Pt.ID)
+	dependencies := []depend.Dependency{here.TransactionalID(t.client)}
+	parts, _ := l.PartsOfProcessor(app, t.Cluster, t.Pt.ID)
+	for _, pt := range parts {
+		dependencies = append(dependencies, depend.At(t.Cluster, pt.ID).Processing(t.client)...)
+	}
+	return l.DamageTo(dependencies...)
 }

@@ -1,17 +1,18 @@
-package ledger
+package liveness
 
 import (
 	"testing"
 
+	"mirrorsim/checkers/ledger"
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
 
 func TestAFollowerMayLackOnlyRecentBatches(t *testing.T) {
-	leader := NewShadow()
+	leader := ledger.NewShadow()
 	for offset, at := range []id.Duration{10 * id.Second, 20 * id.Second} {
-		leader.Append(&record.Batch{Base: int64(offset), Last: int64(offset)}, 1, at, &Topology{})
-		leader.Log[offset].appendedAt = at
+		leader.Append(&record.Batch{Base: int64(offset), Last: int64(offset)}, 1, at, &ledger.Topology{})
+		leader.Log[offset].AppendedAt = at
 	}
 	for name, c := range map[string]struct {
 		end     int64
@@ -23,7 +24,7 @@ func TestAFollowerMayLackOnlyRecentBatches(t *testing.T) {
 		"lacks an overdue batch":           {1, 20 * id.Second, false},
 		"lacks an overdue and a newer one": {0, 15 * id.Second, false},
 	} {
-		if got := hasAllUntil(c.overdue, &Shadow{End: c.end}, leader); got != c.want {
+		if got := hasAllUntil(c.overdue, &ledger.Shadow{End: c.end}, leader); got != c.want {
 			t.Errorf("%s: got %t", name, got)
 		}
 	}

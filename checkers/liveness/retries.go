@@ -1,0 +1,42 @@
+package liveness
+
+import (
+	"mirrorsim/checkers/ledger"
+	"mirrorsim/model/id"
+	"mirrorsim/model/record"
+)
+
+// owedRetry says why the liveness phase requires t's partition to get over a failure with this reason. It returns "" if the partition
+// may stay FAILED.
+func (v Judge) owedRetry(t Task, reason record.Reason) string {
+	l := v.ledger
+	cp, source := t.Cp, l.Upstream(t.Pt, t.Cluster)
+	if source == ledger.NoCluster || v.lost(source) {
+		return ""
+	}
+	passed := reason == record.SourceUnreachable || reason == record.StorageError || reason == record.PartitionMissing ||
+		reason == record.ReverseActive && !l.IsLoop(t.Pt, t.Cluster) || reason == record.CorruptBatch && !l.HasCorruptBatch(t.Pt, source)
+	switch {
+	case cp.WasRecovered():
+		return "RecoverMirrorTopics succeeded afterwards"
+	case passed && t.Pt.In[source].Registered && cp.Failure.InARow() <= l.Topology.PromptRetries:
+		return "that is no longer true"
+	}
+	return ""
+}
+
+// optionalRetryStart returns when t's partition began its latest retry, if it was allowed to stay FAILED until then. That is so if the
+// cause remains, or if it had failed too often to be retried promptly. Otherwise it returns 0.
+func (v Judge) optionalRetryStart(t Task) id.Duration {
+	l := v.ledger
+	r, left := &t.Cp.Retry, t.Cp.Failure.Left
+	switch {
+	case l.Topics[t.Pt.Topic].Desired[t.Cluster] == record.WantStopped:
+		return 0
+	case r.UnderWay && v.owedRetry(t, r.Reason) == "":
+		return r.Since
+	case t.Cp.State != record.Failed && left.After > l.Topology.PromptRetries:
+		return left.At
+	}
+	return 0
+}
