@@ -19,7 +19,7 @@ const exclusionSyncs = 2
 // shows nothing.
 func (s *Suite) judgeExclusion(t liveness.Task, bound id.Duration) {
 	l := s.ledger
-	topic, refresh := l.Topics[t.Pt.Topic], l.Topology.MetadataRefresh
+	topic, refresh := l.Topic(t.Pt), l.Topology.MetadataRefresh
 	mirror := topic.Mirror[t.Cluster]
 	_, excluded := l.TopicRejected(t.Cluster, mirror, topic.ID)
 	if !excluded || topic.Desired[t.Cluster] != record.WantMirroring || refresh == 0 || bound < exclusionSyncs*refresh+ledger.SyncSettles {

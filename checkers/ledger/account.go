@@ -82,7 +82,7 @@ func (l *Ledger) newAudit(pt *Part) *audit {
 		if cp.Registered {
 			a.logs[c].Shadow = l.StandingLog(pt, id.Cluster(c))
 		}
-		if cp.Registered && cp.State != record.Stopped && l.Topics[pt.Topic].Desired[c] == record.WantStopped {
+		if cp.Registered && cp.State != record.Stopped && l.Topic(pt).Desired[c] == record.WantStopped {
 			a.promoting |= book.Only(id.Cluster(c))
 		}
 	}
@@ -309,7 +309,7 @@ func (a *audit) superseded(w *book.Write, c id.Cluster) bool {
 
 // tombstoneExpired reports whether w is a tombstone that the cleaner of cluster c may have removed by its age, without a newer record.
 func (a *audit) tombstoneExpired(w *book.Write, c id.Cluster) bool {
-	limit := a.Topics[a.pt.Topic].Config(c, record.DeleteRetentionMs).value()
+	limit := a.Topic(a.pt).Config(c, record.DeleteRetentionMs).value()
 	return w.Tombstone() && retention.TombstoneExpired(limit, a.Now-w.Timestamp)
 }
 

@@ -19,15 +19,15 @@ type ACLBinding struct {
 	Asked  id.Duration // when a user added or removed it last
 }
 
-// foldAcl takes in that an ACL binding was added or removed on cluster c.
-func (l *Ledger) foldAcl(e *event.Event, c id.Cluster) {
+// foldACL takes in that an ACL binding was added or removed on cluster c.
+func (md *Metadata) foldACL(e *event.Event, c id.Cluster) {
 	change := typed.AsAclChanged(e)
-	i, found := findAcl(l.acls[c], change.ACL)
+	i, found := findAcl(md.acls[c], change.ACL)
 	if !found {
-		l.acls[c] = slices.Insert(l.acls[c], i, ACLBinding{word: change.ACL})
+		md.acls[c] = slices.Insert(md.acls[c], i, ACLBinding{word: change.ACL})
 	}
-	x := &l.acls[c][i]
-	l.Was.ACL = *x
+	x := &md.acls[c][i]
+	md.ledger.Was.ACL = *x
 	x.There = change.Added
 	x.Since, x.Index = e.At, e.Index
 	x.Mirror = change.ByMirror
@@ -41,12 +41,12 @@ func findAcl(list []ACLBinding, word uint64) (int, bool) {
 }
 
 // ACL is a binding on cluster c.
-func (l *Ledger) ACL(c id.Cluster, word uint64) ACLBinding {
-	if i, found := findAcl(l.acls[c], word); found {
-		return l.acls[c][i]
+func (md *Metadata) ACL(c id.Cluster, word uint64) ACLBinding {
+	if i, found := findAcl(md.acls[c], word); found {
+		return md.acls[c][i]
 	}
 	return ACLBinding{word: word}
 }
 
-// HasAcl tells whether a cluster has an ACL binding; word is the binding's, as record.Acl has it.
-func (l *Ledger) HasAcl(c id.Cluster, word uint64) bool { return l.ACL(c, word).There }
+// HasACL tells whether a cluster has an ACL binding; word is the binding's, as record.Acl has it.
+func (md *Metadata) HasACL(c id.Cluster, word uint64) bool { return md.ACL(c, word).There }

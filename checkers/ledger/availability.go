@@ -140,7 +140,7 @@ var obstacleWords = [...]string{
 // obstacleTo returns what keeps a broker from serving w, now and after any clean election.
 func (r replicaSet) obstacleTo(w *book.Write, broker id.Node) obstacle {
 	s := r.pt.Replicas[broker]
-	if s == nil || r.ledger.Nodes[broker].Cluster != r.cluster || outage.Halts(r.ledger.Outages, broker) {
+	if s == nil || r.ledger.Metadata.Nodes[broker].Cluster != r.cluster || outage.Halts(r.ledger.Outages, broker) {
 		return notRunning
 	}
 	leads := r.pt.In[r.cluster].Current(broker, s) // a leader that has restarted has to register again first

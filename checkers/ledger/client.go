@@ -142,7 +142,7 @@ func (o *Op) storedAt(base int64, rank func(*record.Batch) uint8) (found *record
 // inTopology reports whether the topology has the node of e, and the cluster that e addresses, if it addresses one.
 func (l *Ledger) inTopology(e *event.Event) bool {
 	c, addresses := typed.Cluster(e)
-	return int(e.Node) < len(l.Nodes) && (!addresses || int(c) < l.Clusters)
+	return int(e.Node) < len(l.Metadata.Nodes) && (!addresses || int(c) < l.Clusters)
 }
 
 // foldClient applies an event of a producer or consumer, which is e.Node. A group is named by the node of its only member.
@@ -223,7 +223,7 @@ func (l *Ledger) foldProduceSent(attempt typed.ProduceSent) {
 		floor = s.End
 	}
 	for n, x := range pt.Replicas {
-		if x != nil && x.Role == Leading && l.Nodes[n].Cluster == attempt.Cluster {
+		if x != nil && x.Role == Leading && l.Metadata.Nodes[n].Cluster == attempt.Cluster {
 			floor = min(floor, x.End)
 		}
 	}
@@ -243,7 +243,7 @@ func (l *Ledger) foldProduceReturned(e *event.Event) {
 	}
 	l.Was.Op = cp.Pending[i]
 	o := &l.Was.Op
-	cp.Timeouts.fold(o, result.Code, e, l.Calm)
+	cp.Timeouts.fold(o, result.Code, e, l.Metadata.LastChange)
 	// A retry can leave copies of a batch at one offset on two leaders. The acknowledgement is for a committed copy, even one that
 	// an unclean election has just removed, and preferably for one that is still there.
 	rank := func(b *record.Batch) uint8 {
@@ -356,7 +356,7 @@ func (cp *ClusterPart) Lacks(a *Ack, s *Shadow) bool {
 // reported an error has stopped, and so has one that has left its group.
 func (l *Ledger) Readers(pt *Part, c id.Cluster, yield func(consumer id.Node, next int64, readCommitted bool)) {
 	for n, k := range l.Clients {
-		if k == nil || l.Nodes[n].Down {
+		if k == nil || l.Metadata.Nodes[n].Down {
 			continue
 		}
 		for i := range k.reads {
@@ -364,5 +364,12 @@ func (l *Ledger) Readers(pt *Part, c id.Cluster, yield func(consumer id.Node, ne
 				yield(id.Node(n), r.next, r.committed)
 			}
 		}
+	}
+}
+
+// foldClientCrashed ends the requests of node n, if it is a client.
+func (l *Ledger) foldClientCrashed(n id.Node) {
+	if k := l.Clients[n]; k != nil {
+		k.crashed()
 	}
 }

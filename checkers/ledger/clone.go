@@ -14,9 +14,10 @@ import (
 func (l *Ledger) Clone() *Ledger {
 	l.Share()
 	c := *l
+	c.bind()
 	c.Index = slices.Clone(l.Index)
-	c.Nodes, c.Txns, c.commits = slices.Clone(l.Nodes), slices.Clone(l.Txns), slices.Clone(l.commits)
-	c.SyncPasses = slices.Clone(l.SyncPasses)
+	c.Metadata.unshare()
+	c.Txns, c.commits = slices.Clone(l.Txns), slices.Clone(l.commits)
 	c.Outages = slices.Clone(l.Outages)
 	c.Groups = make([]GroupReads, len(l.Groups))
 	for i := range l.Groups {
@@ -35,13 +36,6 @@ func (l *Ledger) Clone() *Ledger {
 		c.Parts[i] = &parts[i]
 		pt.clone(&parts[i])
 	}
-	c.Topics = slices.Clone(l.Topics)
-	c.control = slices.Clone(l.control)
-	c.acls = make([][]ACLBinding, len(l.acls))
-	for i, list := range l.acls {
-		c.acls[i] = slices.Clone(list)
-	}
-	c.Sources = slices.Clone(l.Sources)
 	c.Clients = make([]*client, len(l.Clients))
 	for i, k := range l.Clients {
 		if k != nil {
@@ -54,26 +48,9 @@ func (l *Ledger) Clone() *Ledger {
 	return &c
 }
 
-// topicToChange is the topic at i, which no clone shares any more.
-func (l *Ledger) topicToChange(i int32) *Topic {
-	if t := l.Topics[i]; t.shared {
-		u := *t
-		u.shared = false
-		u.Desired, u.Mirror, u.Seen = slices.Clone(t.Desired), slices.Clone(t.Mirror), slices.Clone(t.Seen)
-		u.Partitions, u.DesiredAt, u.DesiredBy = slices.Clone(t.Partitions), slices.Clone(t.DesiredAt), slices.Clone(t.DesiredBy)
-		u.MinISR, u.madeMinISR, u.configs = slices.Clone(t.MinISR), slices.Clone(t.madeMinISR), slices.Clone(t.configs)
-		l.Topics[i] = &u
-	}
-	return l.Topics[i]
-}
-
 // Share says that clones will be taken, by several goroutines at a time: Clone then changes nothing.
 func (l *Ledger) Share() {
-	for _, t := range l.Topics {
-		if !t.shared { // another ledger may have it too
-			t.shared = true
-		}
-	}
+	l.Metadata.share()
 	for _, pt := range l.Parts {
 		for _, s := range pt.Replicas {
 			if s != nil && !s.shared { // so that concurrent calls only read
@@ -128,14 +105,8 @@ func (x *Losses) lists() []*LossList {
 // AppendState appends what later answers and verdicts depend on, in the order of ids and without indexes and times, and so what
 // the waits and expectations of a scenario ask for. What nobody asks for any more is left out.
 func (l *Ledger) AppendState(dst []byte) []byte {
-	for i := range l.Nodes {
-		dst = append(dst, id.Bit(l.Nodes[i].Down)|id.Bit(l.Nodes[i].Down && l.Nodes[i].lostPower)<<1|id.Bit(l.Nodes[i].erased)<<2|
-			id.Bit(l.Nodes[i].WasFull)<<3|id.Bit(l.Nodes[i].Fenced)<<4|id.Bit(l.Nodes[i].MetadataLog)<<5)
-	}
-	dst = Words(dst, l.Outages.Fingerprint(), flagBits(l.started, l.damaged, l.internalDamage != ""))
-	for _, controller := range l.control {
-		dst = append(dst, byte(controller))
-	}
+	dst = l.Metadata.appendState(Words(dst, l.Outages.Fingerprint()))
+	dst = Words(dst, flagBits(l.damaged, l.internalDamage != ""))
 	dst = l.appendTopicLists(dst)
 	for _, x := range l.Index {
 		dst = l.appendPart(Words(dst, uint64(x.word)), l.Parts[x.Slot])
@@ -154,23 +125,6 @@ func (l *Ledger) AppendState(dst []byte) []byte {
 	for _, k := range l.Clients {
 		dst = k.appendState(l, dst)
 	}
-	for c, list := range l.acls {
-		for _, x := range list {
-			if x.There || x.Mirror != 0 {
-				dst = Words(dst, uint64(c)<<16|uint64(x.Mirror)<<1|id.Bit64(x.There), x.word)
-			}
-		}
-	}
-	for _, x := range l.SyncPasses {
-		dst = Words(dst, uint64(x.cluster)<<8|uint64(x.mirror), uint64(x.asked)<<32|uint64(x.done))
-	}
-	for c, list := range l.Sources {
-		for m, source := range list {
-			if source != NoCluster {
-				dst = Words(dst, uint64(c)<<16|uint64(m)<<8|uint64(source))
-			}
-		}
-	}
 	for _, x := range l.Txns {
 		dst = Words(dst, uint64(x.Cluster)<<16|uint64(x.Client)<<8|uint64(x.state), uint64(x.Producer), uint64(uint32(x.Epoch)))
 	}
@@ -187,15 +141,8 @@ func (l *Ledger) AppendState(dst []byte) []byte {
 }
 
 func (l *Ledger) appendPart(dst []byte, pt *Part) []byte {
-	t := l.Topics[pt.Topic]
-	for c, d := range t.Desired {
-		dst = append(dst, byte(d), byte(t.Mirror[c]), t.MinISR[c], t.madeMinISR[c], byte(t.Partitions[c].N))
-		dst = t.configs[c].appendState(dst)
-	}
-	dst = Words(dst, t.unclean, t.electable)
-	for _, d := range t.Seen {
-		dst = append(dst, byte(d))
-	}
+	t := l.Topic(pt)
+	dst = t.appendState(dst)
 	for _, s := range pt.Replicas {
 		dst = s.appendState(dst)
 	}

@@ -98,7 +98,7 @@ func (l *Ledger) foldOffsetCommitted(coordinator id.Node, commit typed.OffsetCom
 func isDeposedGroupCoordinator(l *Ledger, broker id.Node) bool {
 	return slices.ContainsFunc(l.Parts, func(pt *Part) bool {
 		log, cp := pt.Replicas[broker], pt.In[l.Cluster(broker)]
-		return l.Topics[pt.Topic].Offsets && log != nil && log.Role == Leading && (cp.Leader != broker || log.LeaderEpoch < cp.ElectedIn)
+		return l.Topic(pt).Offsets && log != nil && log.Role == Leading && (cp.Leader != broker || log.LeaderEpoch < cp.ElectedIn)
 	})
 }
 

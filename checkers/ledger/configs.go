@@ -41,11 +41,11 @@ func (x TopicConfig) byUser() bool { return x.Index > 0 && x.Asked == x.Since }
 type topicConfigs []TopicConfig
 
 // foldConfig records that a config of a topic was set or deleted on cluster c, and leaves the previous one in Was.
-func (l *Ledger) foldConfig(e *event.Event, c id.Cluster) {
+func (md *Metadata) foldConfig(e *event.Event, c id.Cluster) {
 	change := typed.AsConfigChanged(e)
-	t := l.topicToChange(l.addTopic(change.Topic))
+	t := md.topicToChange(md.addTopic(change.Topic))
 	config := t.configToChange(c, change.Config)
-	l.Was.Config = *config
+	md.ledger.Was.Config = *config
 	*config = TopicConfig{Set: change.Set, Number: change.Value, Since: e.At, Index: e.Index, Asked: config.Asked}
 	if byUser := change.ByMirror == 0; byUser {
 		config.Asked = e.At
@@ -56,7 +56,7 @@ func (l *Ledger) foldConfig(e *event.Event, c id.Cluster) {
 		if change.Set {
 			t.MinISR[c] = uint8(min(change.Value, 255))
 		}
-		if highest := max(before, l.Was.Config.loweredFrom); t.MinISR[c] <= before && t.MinISR[c] < highest {
+		if highest := max(before, md.ledger.Was.Config.loweredFrom); t.MinISR[c] <= before && t.MinISR[c] < highest {
 			config.loweredFrom = highest
 		}
 	}
@@ -93,8 +93,8 @@ func (t *Topic) AllowsUnclean(c id.Cluster) bool {
 
 // Config is the value of a dynamic config of a topic on a cluster, as record.ConfigValue has its number; false where it is
 // not set.
-func (l *Ledger) Config(c id.Cluster, t id.Topic, k record.ConfigKey) (int64, bool) {
-	x := l.FindTopic(t).Config(c, k)
+func (md *Metadata) Config(c id.Cluster, t id.Topic, k record.ConfigKey) (int64, bool) {
+	x := md.FindTopic(t).Config(c, k)
 	return x.Number, x.Set
 }
 

@@ -119,7 +119,7 @@ func (l *Ledger) notePromoted(pt *Part, c id.Cluster) {
 	}
 	var sources []*ClusterPart
 	for at := c; ; {
-		at = l.SourceCluster(at, l.Topics[pt.Topic].Mirror[at])
+		at = l.Metadata.SourceCluster(at, l.Topic(pt).Mirror[at])
 		if at == NoCluster || at == c || slices.Contains(sources, pt.In[at]) {
 			break
 		}

@@ -46,7 +46,7 @@ func (l *Ledger) damageOn(c id.Cluster, until uint64, pt *Part, d depend.Selecto
 	}
 	var why string
 	for _, internal := range l.Parts {
-		if !l.Topics[internal.Topic].Internal {
+		if !l.Topic(internal).Internal {
 			continue
 		}
 		stored := &internal.In[c].History

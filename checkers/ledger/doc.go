@@ -34,8 +34,8 @@
 //	l.Missing      the committed batches that the event showed to be lost: unexplained, or acknowledged and removed by a fault
 //	l.Transitions  the mirror states that took effect with the event
 //
-// A reader must not change the ledger, or keep a pointer into it after it returns. [Ledger.Part], [Ledger.TopicIndex], [Ledger.Entry],
-// [Ledger.Config], [Ledger.Stored] and [Ledger.ReadsOfGroup] create an entry that is missing. [Ledger.Seek] looks up a partition without
+// A reader must not change the ledger, or keep a pointer into it after it returns. [Ledger.Part], [Metadata.TopicIndex], [Ledger.Entry],
+// [Metadata.Config], [Ledger.Stored] and [Ledger.ReadsOfGroup] create an entry that is missing. [Ledger.Seek] looks up a partition without
 // creating it.
 //
 // To add a property, follow the example in [mirrorsim/checkers/internal/checks]. The checkers of package failover read typed facts, which
@@ -79,8 +79,8 @@
 //
 //   - Events: the metadata group; Started, Crashed and IntentSeen; MirrorSynced for metadata syncs.
 //   - Files: metadata.go, configs.go, acls.go; passes.go counts each mirror's completed metadata syncs.
-//   - Accessors: [Ledger.Leader], [Ledger.ISR], [ClusterPart.Electable], [Ledger.Desired], [Ledger.Source], [Ledger.Config], [Ledger.ACL],
-//     [Ledger.Passes], [Ledger.Up].
+//   - Accessors: [Ledger.Leader], [Ledger.ISR], [ClusterPart.Electable], [Ledger.Desired], [Metadata.Source], [Metadata.Config], [Metadata.ACL],
+//     [Metadata.SyncsDone], [Metadata.Up].
 //   - Readers: most checkers. Package syncing reads configs, ACLs and syncs.
 //
 // # Replica logs

@@ -203,7 +203,7 @@ func (t tracker) vanished(x *committed.Batch, faulted bool) {
 func (t tracker) damage(b *record.Batch, verb string) {
 	why := t.cp.Excuse + verb + Spell(b) + " of " + t.Where(t.pt, t.c)
 	t.damaged = true
-	if t.cp.History.Damage(b, t.e.Index, why); t.Topics[t.pt.Topic].Internal {
+	if t.cp.History.Damage(b, t.e.Index, why); t.Topic(t.pt).Internal {
 		t.internalDamage = cmp.Or(t.internalDamage, why)
 	}
 	t.cp.setDeparture(0)
@@ -261,7 +261,7 @@ func (t tracker) truncationFate(x *committed.Batch, cause event.TruncateCause) c
 	}
 	from, log := t.pt.In[source], t.StandingLog(t.pt, source)
 	promoting := from.Mirrored && from.Stop.Active && from.Stop.Boundary >= 0 && x.Base >= from.Stop.Boundary &&
-		t.SourceCluster(source, from.Stop.Mirror) == t.c
+		t.Metadata.SourceCluster(source, from.Stop.Mirror) == t.c
 	failedOver, local := loss.involves(t.c), x.Produced || x.Mirrored == 0 && !t.cp.Aligned
 	trimmed := log != nil && x.Last < log.Start
 	sourceFateIs := func(fate committed.Fate) bool {

@@ -23,7 +23,7 @@ type flow struct {
 func (l *Ledger) mirroredFrom(pt *Part, c id.Cluster) (sources uint64) {
 	cp, requested := pt.In[c], l.Upstream(pt, c)
 	if cp.Mirrored || cp.Fenced { // a leader may act before its state is committed
-		requested = l.SourceCluster(c, l.Topics[pt.Topic].Mirror[c])
+		requested = l.Metadata.SourceCluster(c, l.Topic(pt).Mirror[c])
 	}
 	for _, source := range [...]id.Cluster{requested, l.AligningTo(cp, c)} {
 		if source != NoCluster {
@@ -40,7 +40,7 @@ func (l *Ledger) trackFlows(pt *Part, c id.Cluster, index uint64) {
 
 // trackFetch records that a broker of cluster c has fetched through mirror m. A deposed leader can do so after the partition is STOPPED.
 func (l *Ledger) trackFetch(pt *Part, c id.Cluster, m id.Mirror, index uint64) {
-	if source := l.SourceCluster(c, m); source != NoCluster {
+	if source := l.Metadata.SourceCluster(c, m); source != NoCluster {
 		pt.setFlows(c, pt.flowingInto(c)|1<<source, index)
 	}
 }
@@ -99,7 +99,7 @@ func (l *Ledger) appendFlows(dst []byte, pt *Part) []byte {
 		for source, until := range l.reach(pt, c, ongoing) {
 			var reached int
 			for _, stored := range l.Parts {
-				if stored == pt || l.Topics[stored.Topic].Internal {
+				if stored == pt || l.Topic(stored).Internal {
 					reached += committed.DamagedBy(&stored.In[source].History, until)
 				}
 			}

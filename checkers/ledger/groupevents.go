@@ -109,7 +109,7 @@ func (l *Ledger) foldInitialOffsets() {
 	for _, offsets := range l.Parts {
 		for c := range id.Cluster(l.Clusters) {
 			log := l.StandingLog(offsets, c)
-			for i := 0; l.Topics[offsets.Topic].Offsets && log != nil && i < len(log.Log); i++ {
+			for i := 0; l.Topic(offsets).Offsets && log != nil && i < len(log.Log); i++ {
 				l.foldInitialCommits(c, log.Log[i].Batch.Groups)
 			}
 		}

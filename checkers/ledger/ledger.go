@@ -12,7 +12,6 @@ import (
 	"mirrorsim/model/event"
 	"mirrorsim/model/event/typed"
 	"mirrorsim/model/id"
-	"mirrorsim/model/record"
 )
 
 // Topology is what a ledger must know before the first event: to which cluster each node belongs, how to print names,
@@ -59,33 +58,26 @@ type Topology struct {
 type Ledger struct {
 	Topology     Topology
 	Clusters     int
-	Index        []slotOf // sorted by word
-	last         slotOf   // the partition of the last event: events of one partition come in runs
-	Parts        []*Part  // by slot, in the order in which they were first seen
-	Topics       []*Topic
-	Nodes        []nodeState
-	control      []id.Node         // by cluster: the active controller as the metadata log says, id.None before the first
-	Sources      [][]id.Cluster    // of mirrors: by destination cluster, then mirror; noCluster where none
+	Index        []slotOf          // sorted by word
+	last         slotOf            // the partition of the last event: events of one partition come in runs
+	Parts        []*Part           // by slot, in the order in which they were first seen
 	Clients      []*client         // by node; nil for a node that is no client
 	entries      int               // how many (cluster, mirror, partition) have an entry number
 	Txns         []Coordinated     // by cluster and transactional id
 	Groups       []GroupReads      // in the order in which they first read
 	apps         []processing.App  // the processors that have been started
 	commits      []GroupCommit     // committed offsets, in the order in which they were first committed
-	started      bool              // a node has started, so the initial state is complete
 	openWrites   []openWrite       // never changed in place
 	atomicity    atomicity.Tracker // never changed in place
 	brokenLogs   []brokenLog       // never changed in place
 	inclusions   []inclusion       // never changed in place
 	topicFilters []topicFilter     // oldest first; never changed in place
 	moment       production.Moment // of the latest step of any partition's timeline
-	SyncPasses   []passes          // ordered by cluster and mirror
-	acls         [][]ACLBinding    // by cluster, ordered by word
 	Now          id.Duration       // of the last event
-	Calm         id.Duration       // since when no node, link, registration or controller has changed
 	Outages      outage.Set        // when each injected fault was in force
 	LastEvent    uint64            // of the last event
-	Servers      outage.Servers    // the nodes that the metadata logs have named
+
+	Metadata Metadata // nodes, topics, configs, ACLs and mirrors
 
 	Change // of the last event
 
@@ -124,48 +116,6 @@ type slotOf struct {
 	Slot int32
 }
 
-type nodeState struct {
-	Cluster   id.Cluster
-	Down      bool
-	Fenced    bool          // the controller does not elect it
-	lostPower bool          // its last crash was a power loss
-	erased    bool          // its disk was lost, and it has not restarted since
-	WasFull   bool          // its disk has been full
-	States    *id.Partition // the partition of __mirror_state that it has appended to last; nil if it has to none
-
-	MetadataLog bool // it has announced a controller's election
-}
-
-// Topic holds what is known of a topic: by cluster what the controller wants, by node what a broker has seen of it.
-type Topic struct {
-	ID           id.Topic
-	Partitions   []partitionCount // by cluster
-	Internal     bool             // __mirror_state, __transaction_state or __consumer_offsets
-	MirrorStates bool             // __mirror_state
-	Offsets      bool             // __consumer_offsets
-	MinISR       []uint8          // by cluster: min.insync.replicas
-	madeMinISR   []uint8          // by cluster: that with which it was created
-	configs      []topicConfigs   // by cluster
-	Desired      []record.Desired // by cluster
-	DesiredAt    []id.Duration    // by cluster: when it changed last
-	DesiredBy    []uint64         // by cluster: the event that said so
-	Mirror       []id.Mirror      // by cluster: the one that the desired state belongs to
-	Seen         []record.Desired // by node
-	unclean      uint64           // the clusters on which it was created with mirror.unclean.leader.election.enable
-	electable    uint64           // those on which it was created with unclean.leader.election.enable
-	failedOver   *id.Partition    // the partition for which production moved last; nil if it has for none
-	shared       bool             // a clone has the same topic
-}
-
-// partitionCount is how many partitions a topic has on a cluster, since when, which event said so, and when a user asked for
-// it last.
-type partitionCount struct {
-	N     uint16
-	Since id.Duration
-	Index uint64
-	Asked id.Duration
-}
-
 // Part is one partition on all clusters.
 type Part struct {
 	ID       id.Partition
@@ -183,19 +133,22 @@ type Part struct {
 func NewLedger(t Topology) *Ledger {
 	l := &Ledger{Topology: t}
 	for _, c := range t.Cluster {
-		l.Nodes = append(l.Nodes, nodeState{Cluster: c})
 		l.Clusters = max(l.Clusters, int(c)+1)
 	}
+	l.bind()
 	l.Clients = make([]*client, len(t.Cluster))
-	l.Sources = make([][]id.Cluster, l.Clusters)
-	l.control = slices.Repeat([]id.Node{id.None}, l.Clusters)
-	l.acls = make([][]ACLBinding, l.Clusters)
+	l.Metadata.init(t, l.Clusters)
 	l.last.Slot = -1
 	if l.Topology.Names == nil {
 		l.Topology.Names = &id.Names{}
 	}
 	return l
 }
+
+// bind points the parts of l to l.
+func (l *Ledger) bind() {
+	l.Metadata.ledger = l
+} // end of bind
 
 // Fold takes in the next event of the history. It keeps no reference to e, only to its batch.
 func (l *Ledger) Fold(e *event.Event) {
@@ -205,7 +158,7 @@ func (l *Ledger) Fold(e *event.Event) {
 	case event.WorldEvents:
 		l.foldWorld(e)
 	case event.MetadataEvents:
-		l.FoldMetadata(e)
+		l.Metadata.foldMetadata(e)
 	case event.ReplicaEvents:
 		l.foldReplica(e)
 	case event.MirrorEvents:
@@ -230,7 +183,7 @@ func (l *Ledger) addSubject(e *event.Event) {
 	case e.Kind == event.AdminCalled && typed.AsAdminCalled(e).Unclean:
 		l.addPart(e.Partition)
 	case group == event.MetadataEvents, group == event.AdminEvents, e.Kind == event.IntentSeen:
-		l.addTopic(e.Partition.Topic)
+		l.Metadata.addTopic(e.Partition.Topic)
 	default:
 		l.addPart(e.Partition)
 	}
@@ -238,51 +191,25 @@ func (l *Ledger) addSubject(e *event.Event) {
 
 // foldWorld applies starts, crashes and injected faults.
 func (l *Ledger) foldWorld(e *event.Event) {
-	if int(e.Node) >= len(l.Nodes) {
+	if int(e.Node) >= len(l.Metadata.Nodes) || e.Kind == event.PointReached || e.Kind == event.TimeSkipped {
 		return
 	}
-	if e.Kind != event.PointReached && e.Kind != event.TimeSkipped {
-		l.Calm = e.At
-		l.Outages.Observe(e)
+	l.Outages.Observe(e)
+	if e.Kind == event.Started && !l.Metadata.started && e.At == 0 {
+		l.bookInitialLogs()
+		l.foldInitialOffsets()
 	}
+	l.Metadata.foldNode(e)
 	switch e.Kind {
 	case event.Corrupted:
 		l.foldCorrupted(e)
 	case event.NodeSet:
-		set := typed.AsNodeSet(e)
-		if set.Hindrance == event.DiskFull {
-			l.Nodes[e.Node].WasFull = true
-		}
-		if set.Hindrance == event.DiskBroken {
+		if set := typed.AsNodeSet(e); set.Hindrance == event.DiskBroken {
 			l.foldDiskBroken(e.Node, set)
 		}
-	case event.Started:
-		if !l.started && e.At == 0 {
-			l.bookInitialLogs()
-			l.foldInitialOffsets()
-		}
-		l.started = true
-		l.Nodes[e.Node].Down, l.Nodes[e.Node].erased = false, false
 	case event.Crashed:
-		crash := typed.AsCrashed(e)
-		n, lost := &l.Nodes[e.Node], crash.Cause.LosesWrites()
-		n.Down, n.lostPower = true, n.Down && n.lostPower || lost
-		n.erased = n.erased || crash.Cause == event.DiskLost
-		if k := l.Clients[e.Node]; k != nil {
-			k.crashed()
-		}
-		for _, pt := range l.Parts {
-			if s := pt.Replicas[e.Node]; s != nil {
-				s.forgetRole()
-			}
-			if lost && e.Node < id.MaxBrokers {
-				pt.In[n.Cluster].suspect(id.SetOf(e.Node), &pt.In[n.Cluster].Registration, e.Index)
-			}
-			l.weighSides(pt)
-		}
-		for i := range l.Topics {
-			l.topicToChange(int32(i)).Seen[e.Node] = record.WantNone // a broker replays the metadata log again when it starts
-		}
+		l.foldClientCrashed(e.Node)
+		l.foldBrokerCrashed(e.Node, typed.AsCrashed(e), e.Index)
 	}
 }
 
@@ -315,7 +242,7 @@ func (l *Ledger) addPart(p id.Partition) *Part {
 		l.Index = slices.Insert(l.Index, i, slotOf{w, int32(len(l.Parts))})
 		pt := l.newPart(p)
 		l.Parts = append(l.Parts, pt)
-		for c, requested := range l.Topics[pt.Topic].DesiredBy {
+		for c, requested := range l.Topic(pt).DesiredBy {
 			l.trackFlows(pt, id.Cluster(c), requested)
 		}
 	}
@@ -340,8 +267,8 @@ func (l *Ledger) find(word uint32) (int, bool) {
 }
 
 func (l *Ledger) newPart(p id.Partition) *Part {
-	pt := &Part{ID: p, Slot: int32(len(l.Parts)), Topic: l.addTopic(p.Topic), Loss: Losses{Authority: NoCluster}}
-	pt.Replicas = make([]*Shadow, len(l.Nodes))
+	pt := &Part{ID: p, Slot: int32(len(l.Parts)), Topic: l.Metadata.addTopic(p.Topic), Loss: Losses{Authority: NoCluster}}
+	pt.Replicas = make([]*Shadow, len(l.Metadata.Nodes))
 	pt.In = make([]*ClusterPart, l.Clusters)
 	for c := range pt.In {
 		pt.In[c] = newClusterPart()
@@ -349,39 +276,10 @@ func (l *Ledger) newPart(p id.Partition) *Part {
 	return pt
 }
 
-// addTopic returns the index of a topic in Topics, and creates an entry that is missing. Only a fold may call it.
-func (l *Ledger) addTopic(t id.Topic) int32 {
-	if i := l.TopicIndex(t); i >= 0 {
-		return i
-	}
-	l.Topics = append(l.Topics, l.newTopic(t))
-	return int32(len(l.Topics) - 1)
-}
-
-// TopicIndex returns the index of a topic in Topics, or -1 if no event has named it.
-func (l *Ledger) TopicIndex(t id.Topic) int32 {
-	return int32(slices.IndexFunc(l.Topics, func(x *Topic) bool { return x.ID == t }))
-}
-
-// FindTopic returns what is known of a topic. If no event has named it, no cluster has it.
-func (l *Ledger) FindTopic(t id.Topic) *Topic {
-	if i := l.TopicIndex(t); i >= 0 {
-		return l.Topics[i]
-	}
-	return l.newTopic(t)
-}
-
-func (l *Ledger) newTopic(t id.Topic) *Topic {
-	return &Topic{ID: t, Desired: make([]record.Desired, l.Clusters),
-		Mirror: make([]id.Mirror, l.Clusters), Seen: make([]record.Desired, len(l.Nodes)), MinISR: make([]uint8, l.Clusters),
-		madeMinISR: make([]uint8, l.Clusters), configs: make([]topicConfigs, l.Clusters),
-		Partitions: make([]partitionCount, l.Clusters), DesiredAt: make([]id.Duration, l.Clusters), DesiredBy: make([]uint64, l.Clusters)}
-}
-
 // Cluster is the cluster of node n.
 func (l *Ledger) Cluster(n id.Node) id.Cluster {
-	if int(n) < len(l.Nodes) {
-		return l.Nodes[n].Cluster
+	if int(n) < len(l.Metadata.Nodes) {
+		return l.Metadata.Nodes[n].Cluster
 	}
 	return NoCluster
 }

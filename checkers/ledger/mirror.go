@@ -47,21 +47,13 @@ func (l *Ledger) nextEntry() int {
 	return l.entries - 1
 }
 
-// SourceCluster is the source cluster of mirror m on cluster c.
-func (l *Ledger) SourceCluster(c id.Cluster, m id.Mirror) id.Cluster {
-	if int(m) < len(l.Sources[c]) {
-		return l.Sources[c][m]
-	}
-	return NoCluster
-}
-
 // foldMirror applies an event of a mirrored partition's leader, or of its mirror coordinator. e.Node is a broker of the destination.
 func (l *Ledger) foldMirror(e *event.Event) {
 	c := l.Cluster(e.Node)
 	switch {
 	case c == NoCluster:
 	case e.Kind == event.MirrorSynced: // it is about a whole mirror
-		l.FoldSynced(e, c)
+		l.Metadata.foldSynced(e, c)
 	case e.Kind == event.CoordinatorLoaded: // it is about a partition of __mirror_state
 		l.foldLoaded(l.addPart(e.Partition), c, e)
 	default:
@@ -132,7 +124,7 @@ func (l *Ledger) foldMirrorActivity(pt *Part, c id.Cluster, e *event.Event) {
 		lookup := typed.AsLookupReturned(e)
 		l.foldLookup(cp, c, e.Node, lookup)
 		if cp.Begun && lookup.Code == wire.OK { // the source may have been a mirror when the run began
-			l.recordFollowing(pt, c, l.SourceCluster(c, lookup.Mirror))
+			l.recordFollowing(pt, c, l.Metadata.SourceCluster(c, lookup.Mirror))
 		}
 	case event.Aligned:
 		cp.setAligned(cp.Aligned || typed.AsAligned(e).Initial) // an initial state declares it; within a run only a fetch proves it
@@ -181,7 +173,7 @@ func (l *Ledger) foldLookup(cp *ClusterPart, c id.Cluster, leader id.Node, looku
 	}
 	cp.lookupReturned(leader, l.Log(leader, lookup.Partition).HasRecords(), Alignment{
 		Cluster: c,
-		Source:  l.SourceCluster(c, lookup.Mirror),
+		Source:  l.Metadata.SourceCluster(c, lookup.Mirror),
 		Mirror:  lookup.Mirror,
 		Run:     l.addEntry(cp, lookup.Mirror).Run,
 		Found:   lookup.Found,
@@ -269,7 +261,7 @@ func (l *Ledger) foldLoaded(pt *Part, c id.Cluster, e *event.Event) {
 
 // DeposedCoordinator tells whether broker n, which has stored a state, leads that partition of __mirror_state no more.
 func (l *Ledger) DeposedCoordinator(c id.Cluster, n id.Node) bool {
-	states := l.Nodes[n].States
+	states := l.Metadata.Nodes[n].States
 	return states != nil && l.Seek(*states).In[c].Leader != n
 }
 
@@ -283,7 +275,7 @@ func (l *Ledger) ToldLate(c id.Cluster, e *event.Event) bool {
 	case event.PositionCommitted:
 		return l.replaced(c, e.Node, typed.AsPositionCommitted(e).StoredIn)
 	case event.EntryRemoved: // the successor removes the entry too, and may have begun the next one
-		states := l.Nodes[e.Node].States
+		states := l.Metadata.Nodes[e.Node].States
 		return states != nil && l.Seek(*states).In[c].Deposed(e.Node)
 	}
 	return false
@@ -303,7 +295,7 @@ func (l *Ledger) foldStopStep(pt *Part, c id.Cluster, leader id.Node, done typed
 		return
 	}
 	var ofLeader, ofCluster *Shadow
-	if source := l.SourceCluster(c, cp.Stop.Mirror); source != NoCluster {
+	if source := l.Metadata.SourceCluster(c, cp.Stop.Mirror); source != NoCluster {
 		ofLeader, ofCluster = l.LeaderLog(pt, source), l.StandingLog(pt, source)
 	}
 	cp.stopStepDone(done.LogEnd, ofLeader, ofCluster, index)

@@ -46,7 +46,7 @@ func (l *Ledger) ProvesAligned(pt *Part, c id.Cluster, e *event.Event) bool {
 // betweenLeaders reports whether a mirror fetch went from the current leader of cluster c to the current leader of the source, in
 // their current epochs. The fetch or response of a deposed leader says nothing about a cluster's log.
 func (l *Ledger) betweenLeaders(pt *Part, c id.Cluster, fetcher id.Node, fetch typed.MirrorFetched) bool {
-	sourceCluster := l.SourceCluster(c, fetch.Mirror)
+	sourceCluster := l.Metadata.SourceCluster(c, fetch.Mirror)
 	if sourceCluster == NoCluster {
 		return false
 	}

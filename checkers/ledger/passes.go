@@ -9,8 +9,8 @@ import (
 	"mirrorsim/model/record"
 )
 
-// passes are those of mirror-wide work over the topics of a mirror that heard from the source all they asked for.
-type passes struct {
+// MirrorSyncs are those of mirror-wide work over the topics of a mirror that heard from the source all they asked for.
+type MirrorSyncs struct {
 	cluster id.Cluster
 	mirror  id.Mirror
 	done    int
@@ -18,13 +18,13 @@ type passes struct {
 	Recent  [syncPasses]id.Duration // when the last ones were done, oldest first; below 0 where there were not so many
 }
 
-// FoldSynced records that a metadata sync of e.Mirror on cluster c is done. Only a MirrorSynced event has a number of requests.
-func (l *Ledger) FoldSynced(e *event.Event, c id.Cluster) {
-	i, found := l.FindPasses(c, e.Mirror)
+// foldSynced records that a metadata sync of e.Mirror on cluster c is done. Only a MirrorSynced event has a number of requests.
+func (md *Metadata) foldSynced(e *event.Event, c id.Cluster) {
+	i, found := md.FindSyncs(c, e.Mirror)
 	if !found {
-		l.SyncPasses = slices.Insert(l.SyncPasses, i, passes{cluster: c, mirror: e.Mirror, Recent: [syncPasses]id.Duration{-1, -1, -1, -1}})
+		md.Syncs = slices.Insert(md.Syncs, i, MirrorSyncs{cluster: c, mirror: e.Mirror, Recent: [syncPasses]id.Duration{-1, -1, -1, -1}})
 	}
-	x := &l.SyncPasses[i]
+	x := &md.Syncs[i]
 	x.done++
 	x.asked = 0
 	if e.Kind == event.MirrorSynced {
@@ -34,18 +34,18 @@ func (l *Ledger) FoldSynced(e *event.Event, c id.Cluster) {
 	x.Recent[syncPasses-1] = e.At
 }
 
-// FindPasses searches SyncPasses for a mirror.
-func (l *Ledger) FindPasses(c id.Cluster, m id.Mirror) (int, bool) {
-	return slices.BinarySearchFunc(l.SyncPasses, passes{cluster: c, mirror: m}, func(x, y passes) int {
+// FindSyncs searches SyncPasses for a mirror.
+func (md *Metadata) FindSyncs(c id.Cluster, m id.Mirror) (int, bool) {
+	return slices.BinarySearchFunc(md.Syncs, MirrorSyncs{cluster: c, mirror: m}, func(x, y MirrorSyncs) int {
 		return (int(x.cluster)-int(y.cluster))<<8 + int(x.mirror) - int(y.mirror)
 	})
 }
 
-// Passes is how many passes over the topics of a mirror on cluster c are done, and how many requests to the controller the
+// SyncsDone is how many passes over the topics of a mirror on cluster c are done, and how many requests to the controller the
 // last one had.
-func (l *Ledger) Passes(c id.Cluster, m id.Mirror) (done, asked int) {
-	if i, found := l.FindPasses(c, m); found {
-		return l.SyncPasses[i].done, int(l.SyncPasses[i].asked)
+func (md *Metadata) SyncsDone(c id.Cluster, m id.Mirror) (done, asked int) {
+	if i, found := md.FindSyncs(c, m); found {
+		return md.Syncs[i].done, int(md.Syncs[i].asked)
 	}
 	return 0, 0
 }

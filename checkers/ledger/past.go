@@ -14,7 +14,7 @@ import (
 func (l *Ledger) forget(pt *Part) {
 	low, held := int64(0), false
 	for n, s := range pt.Replicas {
-		if s != nil && (len(s.Log) > 0 || pt.In[l.Nodes[n].Cluster].Mirrored) && (!held || s.Start < low) {
+		if s != nil && (len(s.Log) > 0 || pt.In[l.Metadata.Nodes[n].Cluster].Mirrored) && (!held || s.Start < low) {
 			low, held = s.Start, true
 		}
 	}
@@ -71,7 +71,7 @@ func (l *Ledger) Stood(pt *Part, c id.Cluster, b *record.Batch, after int64) (fo
 // Trimmed tells whether offset is below the log start of every replica of cluster c, and nothing is remembered of it.
 func (l *Ledger) Trimmed(pt *Part, c id.Cluster, offset int64) bool {
 	for n, s := range pt.Replicas {
-		if s != nil && l.Nodes[n].Cluster == c && s.Start <= offset {
+		if s != nil && l.Metadata.Nodes[n].Cluster == c && s.Start <= offset {
 			return false
 		}
 	}
@@ -87,11 +87,3 @@ func (k StopKey) Append(dst []byte) []byte { return Words(dst, uint64(k.era), ui
 
 // StopKey identifies the partition's latest stop.
 func (cp *ClusterPart) StopKey() StopKey { return StopKey{cp.Era, cp.Stop.Run} }
-
-// UncleanSupport tells whether the partition's topic has mirror.unclean.leader.election.enable on cluster c.
-func (l *Ledger) UncleanSupport(pt *Part, c id.Cluster) bool {
-	if x := l.Topics[pt.Topic].Config(c, record.MirrorUncleanElection); x.Set {
-		return x.Number == 1
-	}
-	return l.Topics[pt.Topic].unclean>>c&1 != 0
-}

@@ -131,5 +131,5 @@ func (l *Ledger) PartsOfProcessor(app *processing.App, c id.Cluster, p id.Partit
 // isLocal reports whether cluster c has the input p and its outputs, and neither mirrors nor has been asked to mirror any of them.
 func (l *Ledger) isLocal(app *processing.App, c id.Cluster, p id.Partition) bool {
 	parts, ok := l.PartsOfProcessor(app, c, p)
-	return ok && !slices.ContainsFunc(parts, func(pt *Part) bool { return pt.In[c].Mirrored || mirrors(l.Topics[pt.Topic].Desired[c]) })
+	return ok && !slices.ContainsFunc(parts, func(pt *Part) bool { return pt.In[c].Mirrored || mirrors(l.Topic(pt).Desired[c]) })
 }

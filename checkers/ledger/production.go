@@ -44,14 +44,14 @@ func (l *Ledger) recordPromotion(pt *Part) {
 	if source == NoCluster {
 		source = f.Destination
 	}
-	if l.Topics[pt.Topic].Desired[f.Destination] != record.WantStopped { // the latest request did not ask for this
+	if l.Topic(pt).Desired[f.Destination] != record.WantStopped { // the latest request did not ask for this
 		x.timeline.Request(f.Destination)
 	}
 	l.bookkeeper(pt).deleteOverdue(f.Destination)
 	f.moment = l.nextMoment()
 	x.timeline.Promote(f.Destination, source, f.moment)
 	x.moved, x.repointed = f.moment, x.repointed&^book.Only(f.Destination)
-	l.topicToChange(pt.Topic).failedOver = &pt.ID
+	l.Metadata.markFailedOver(pt)
 	l.applyTimeline(pt, f.Source == x.Authority)
 	l.bookkeeper(pt).activated(f.Destination, f.began)
 	x.inheritAborts(l.StandingLog(pt, f.Destination))
@@ -97,7 +97,7 @@ func (l *Ledger) foldProductionNamed(c id.Cluster, topic id.Topic) {
 		l.bookkeeper(pt).deleteOverdue(c)
 		pt.Loss.timeline.Name(c, l.nextMoment())
 		pt.Loss.moved = l.moment
-		l.topicToChange(pt.Topic).failedOver = &pt.ID
+		l.Metadata.markFailedOver(pt)
 		l.applyTimeline(pt, false)
 	}
 }
@@ -134,7 +134,7 @@ func (l *Ledger) productionOf(pt *Part) *production.Timeline { return &l.leading
 // those partitions therefore has to serve pt too, even if it never had it, unless its own mirror of pt is still running.
 func (l *Ledger) leadingPart(pt *Part) *Part {
 	leading := cmp.Or(l.coveringPart(pt), l.namesakePart(pt))
-	if latest := l.Topics[pt.Topic].failedOver; latest != nil {
+	if latest := l.Topic(pt).failedOver; latest != nil {
 		leading = l.Seek(*latest)
 	}
 	if leading == nil {
@@ -151,7 +151,7 @@ func (l *Ledger) leadingPart(pt *Part) *Part {
 // coveringPart returns a partition that has failed over through a mirror whose patterns cover the topic of pt, or nil. It also returns
 // nil once that topic has failed over itself.
 func (l *Ledger) coveringPart(pt *Part) *Part {
-	if len(l.inclusions)+len(l.topicFilters) == 0 || l.Topics[pt.Topic].failedOver != nil {
+	if len(l.inclusions)+len(l.topicFilters) == 0 || l.Topic(pt).failedOver != nil {
 		return nil
 	}
 	for _, other := range l.Parts {
@@ -174,7 +174,7 @@ func (l *Ledger) namesakePart(pt *Part) *Part {
 	if !recreated {
 		return nil
 	}
-	for _, t := range slices.Backward(l.Topics) {
+	for _, t := range slices.Backward(l.Metadata.Topics) {
 		if l.Topology.Names.BaseName(t.ID) != name || t.failedOver == nil {
 			continue
 		}
@@ -217,7 +217,7 @@ func (l *Ledger) ForgottenOn(p id.Partition) (on id.Cluster, inMirror bool) {
 	for c, cp := range pt.In {
 		left := func(other *Part) bool { return other.Loss.timeline.HasLeft(id.Cluster(c)) }
 		if cp.Registered && (serving == 0 || serving.Has(id.Cluster(c))) && slices.ContainsFunc(l.Parts, left) {
-			return id.Cluster(c), slices.ContainsFunc(l.Topics[pt.Topic].Desired, mirrors)
+			return id.Cluster(c), slices.ContainsFunc(l.Topic(pt).Desired, mirrors)
 		}
 	}
 	return NoCluster, false

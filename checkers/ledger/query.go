@@ -1,8 +1,6 @@
 package ledger
 
 import (
-	"slices"
-
 	"mirrorsim/model/id"
 	"mirrorsim/model/record"
 )
@@ -33,20 +31,6 @@ func (l *Ledger) Leader(c id.Cluster, p id.Partition) (id.Node, int32) {
 	return id.None, -1
 }
 
-// Source is the cluster that mirror m of c leads from; false while c has no such mirror.
-func (l *Ledger) Source(c id.Cluster, m id.Mirror) (id.Cluster, bool) {
-	from := l.SourceCluster(c, m)
-	return from, from != NoCluster
-}
-
-// Controller is the active controller of c as its metadata log says, id.None before the first.
-func (l *Ledger) Controller(c id.Cluster) id.Node { return l.control[c] }
-
-// IsControl reports whether a node is a metadata log or an active controller.
-func (l *Ledger) IsControl(n id.Node) bool {
-	return l.Nodes[n].MetadataLog || slices.Contains(l.control, n)
-}
-
 // ISR is the ISR of p in the metadata log of c.
 func (l *Ledger) ISR(c id.Cluster, p id.Partition) id.Set {
 	if cp := l.cp(c, p); cp != nil {
@@ -63,32 +47,16 @@ func (l *Ledger) Replicas(c id.Cluster, p id.Partition) id.Set {
 	return 0
 }
 
-// Coordinates tells whether n leads a partition of __mirror_state of its cluster by the metadata log.
-func (l *Ledger) Coordinates(n id.Node) bool {
-	c := l.Cluster(n)
-	return c != NoCluster && slices.ContainsFunc(l.Parts, func(pt *Part) bool { return l.Topics[pt.Topic].MirrorStates && pt.In[c].Leader == n })
-}
-
 // Spared reports whether every partition would keep an ISR member that is up and whose log is whole, if n went down and lost writes.
 func (l *Ledger) Spared(n id.Node) bool {
 	for _, pt := range l.Parts {
 		for _, cp := range pt.In {
-			if (cp.Electable() | cp.lastKnown).Has(n) && cp.ISR.Without(n)&^cp.dark&l.Up() == 0 {
+			if (cp.Electable() | cp.lastKnown).Has(n) && cp.ISR.Without(n)&^cp.dark&l.Metadata.Up() == 0 {
 				return false
 			}
 		}
 	}
 	return true
-}
-
-// Up returns the running nodes among those that a set can hold, which include all brokers.
-func (l *Ledger) Up() (up id.Set) {
-	for n := range min(len(l.Nodes), id.MaxBrokers) {
-		if !l.Nodes[n].Down {
-			up = up.With(id.Node(n))
-		}
-	}
-	return up
 }
 
 // Log is the log of p on broker n, nil if it holds none. It is good until the next event.
@@ -119,7 +87,7 @@ func (l *Ledger) State(c id.Cluster, p id.Partition) record.State {
 // Desired is what the controller of c wants of p's topic.
 func (l *Ledger) Desired(c id.Cluster, p id.Partition) record.Desired {
 	if pt := l.Seek(p); pt != nil && int(c) < l.Clusters {
-		return l.Topics[pt.Topic].Desired[c]
+		return l.Topic(pt).Desired[c]
 	}
 	return record.WantNone
 }
@@ -189,13 +157,13 @@ func countOn(c id.Cluster, records []LostRecord) (n int64) {
 // DiskDamaged reports whether a power loss or a corrupt batch can explain that broker n has recovered a shorter log of pt.
 func (l *Ledger) DiskDamaged(pt *Part, n id.Node) bool {
 	cp := pt.In[l.Cluster(n)]
-	return l.Nodes[n].lostPower || cp.dark.Has(n) || cp.corrupt > 0
+	return l.Metadata.Nodes[n].lostPower || cp.dark.Has(n) || cp.corrupt > 0
 }
 
 // Survives reports whether some broker of cluster c still has b on its disk.
 func (l *Ledger) Survives(pt *Part, c id.Cluster, b *record.Batch) bool {
 	for n, s := range pt.Replicas {
-		if s != nil && l.Nodes[n].Cluster == c && !l.Nodes[n].erased && s.Holds(b) {
+		if s != nil && l.Metadata.Nodes[n].Cluster == c && !l.Metadata.Nodes[n].erased && s.Holds(b) {
 			return true
 		}
 	}
@@ -211,3 +179,6 @@ func (l *Ledger) Busy() (client id.Node, found bool) {
 	}
 	return id.None, false
 }
+
+// Topic returns the topic of a partition.
+func (l *Ledger) Topic(pt *Part) *Topic { return l.Metadata.Topics[pt.Topic] }

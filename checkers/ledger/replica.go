@@ -14,7 +14,7 @@ import (
 // foldReplica applies an event of a replica on the broker e.Node.
 func (l *Ledger) foldReplica(e *event.Event) {
 	if e.Kind == event.IntentSeen { // it is about a topic, and must not create a replica
-		l.foldIntentSeen(e.Node, typed.AsIntentSeen(e))
+		l.Metadata.foldIntentSeen(e.Node, typed.AsIntentSeen(e))
 		return
 	}
 	pt := l.addPart(e.Partition)
@@ -86,17 +86,6 @@ func (l *Ledger) foldReplica(e *event.Event) {
 	}
 }
 
-// foldIntentSeen records the desired mirror state that a broker has seen for a topic.
-func (l *Ledger) foldIntentSeen(broker id.Node, seen typed.IntentSeen) {
-	i := l.addTopic(seen.Topic)
-	l.topicToChange(i).Seen[broker] = seen.Desired
-	for _, pt := range l.Parts {
-		if pt.Topic == i {
-			l.weighSides(pt)
-		}
-	}
-}
-
 // foldEpochAdded adds an entry to the leader epoch cache of s. Was.Epoch is the previous entry, or NoEpoch if the entry is rebuilt
 // or repeated.
 func (l *Ledger) foldEpochAdded(s *Shadow, added typed.EpochAdded) {
@@ -149,7 +138,7 @@ func (l *Ledger) foldReplicaRemoved(pt *Part, s *Shadow, broker id.Node, removed
 	pt.In[l.Cluster(broker)].replicaRemoved(broker, s)
 	s.remove()
 	if !removed.Reassigned {
-		l.topicToChange(pt.Topic).Seen[broker] = record.WantNone // its metadata image has no such topic
+		l.Metadata.forgetSeen(pt.Topic, broker)
 	}
 	l.weighSides(pt)
 }
@@ -182,7 +171,7 @@ func (l *Ledger) foldAppended(pt *Part, s *Shadow, e *event.Event) {
 	switch appended.Origin {
 	case event.FromInternal:
 		if len(b.States) > 0 {
-			l.Nodes[e.Node].States = &pt.ID
+			l.Metadata.storedStatesIn(pt, e.Node)
 		}
 		return
 	case event.FromClient:
@@ -298,4 +287,17 @@ func (l *Ledger) foldAnswerToConsumer(pt *Part, s *Shadow, broker id.Node, fetch
 	r.server, r.offset = broker, fetch.FetchOffset
 	r.high, r.stable = s.HighWatermark, s.LastStable()
 	l.foldAnswerToReader(pt, s, broker, fetch)
+}
+
+// foldBrokerCrashed takes the roles of a node's replicas away. After a loss of writes, its logs are suspect until they have caught up.
+func (l *Ledger) foldBrokerCrashed(n id.Node, crash typed.Crashed, index uint64) {
+	for _, pt := range l.Parts {
+		if s := pt.Replicas[n]; s != nil {
+			s.forgetRole()
+		}
+		if cp := pt.In[l.Cluster(n)]; crash.Cause.LosesWrites() && n < id.MaxBrokers {
+			cp.suspect(id.SetOf(n), &cp.Registration, index)
+		}
+		l.weighSides(pt)
+	}
 }

@@ -44,7 +44,7 @@ func (r replicaSet) fetchingInTime(leader id.Node) id.Set {
 
 // minISR returns min.insync.replicas, which Kafka caps at the number of replicas.
 func (r replicaSet) minISR() int {
-	return min(int(r.ledger.Topics[r.pt.Topic].MinISR[r.cluster]), r.pt.In[r.cluster].Assigned.Len())
+	return min(int(r.ledger.Topic(r.pt).MinISR[r.cluster]), r.pt.In[r.cluster].Assigned.Len())
 }
 
 // connected reports whether two nodes are running and can exchange messages.
@@ -52,7 +52,7 @@ func (r replicaSet) connected(a, b id.Node) bool { return !outage.Separates(r.le
 
 // reachable reports whether any other node, such as a client, is connected to a broker.
 func (r replicaSet) reachable(broker id.Node) bool {
-	for n := range id.Node(len(r.ledger.Nodes)) {
+	for n := range id.Node(len(r.ledger.Metadata.Nodes)) {
 		if n != broker && r.connected(broker, n) {
 			return true
 		}
@@ -63,11 +63,11 @@ func (r replicaSet) reachable(broker id.Node) bool {
 // hasController reports whether the active controller can hear from a broker and write to the metadata log. A history that shows no
 // controller shows no fault of one either.
 func (r replicaSet) hasController(broker id.Node) bool {
-	controller := r.ledger.control[r.cluster]
+	controller := r.ledger.Metadata.controllers[r.cluster]
 	if controller == id.None {
 		return true
 	}
-	log := slices.IndexFunc(r.ledger.Nodes, func(n nodeState) bool { return n.MetadataLog && n.Cluster == r.cluster })
+	log := slices.IndexFunc(r.ledger.Metadata.Nodes, func(n Node) bool { return n.MetadataLog && n.Cluster == r.cluster })
 	return r.connected(controller, broker) && r.connected(controller, id.Node(log)) && r.hasMajority(controller)
 }
 
@@ -98,7 +98,7 @@ func (r replicaSet) mayLead(broker id.Node) bool {
 // electable reports whether a broker is the leader, or a controller could elect it without an unclean election.
 func (r replicaSet) electable(broker id.Node) bool {
 	cp := r.pt.In[r.cluster]
-	return cp.Leader == broker || cp.Electable().Has(broker) && !r.ledger.Nodes[broker].Fenced
+	return cp.Leader == broker || cp.Electable().Has(broker) && !r.ledger.Metadata.Nodes[broker].Fenced
 }
 
 // canCommit reports whether a broker, as the leader, can raise the high watermark to its log end.
@@ -133,12 +133,12 @@ func (r replicaSet) broken(broker id.Node) bool {
 // AwaitsWriteToCommit reports whether the leader of pt on cluster c has records that were waiting for a larger ISR when
 // min.insync.replicas was lowered, and has appended none since. Kafka leaves them above the high watermark.
 func (pt *Part) AwaitsWriteToCommit(l *Ledger, c id.Cluster) bool {
-	topic, log := l.Topics[pt.Topic], l.LeaderLog(pt, c)
+	topic, log := l.Topic(pt), l.LeaderLog(pt, c)
 	if log == nil || log.HighWatermark == log.End || len(log.Log) == 0 {
 		return false
 	}
 	config, members := topic.Config(c, record.MinInsyncReplicas), pt.In[c].ISR.Len()
 	onlyMeetsLower := members >= int(topic.MinISR[c]) && members < min(int(config.loweredFrom), pt.In[c].Assigned.Len())
-	knownBy := max(config.Since, l.Calm) + l.Topology.FetchTimeout // a fault may have kept the change from the leader
+	knownBy := max(config.Since, l.Metadata.LastChange) + l.Topology.FetchTimeout // a fault may have kept the change from the leader
 	return onlyMeetsLower && log.Log[len(log.Log)-1].AppendedAt <= knownBy
 }

@@ -137,7 +137,7 @@ func (l *Ledger) LossReports() []LossReport {
 	var all []LossReport
 	for _, x := range l.Index {
 		pt := l.Parts[x.Slot]
-		if l.Topics[pt.Topic].Internal {
+		if l.Topic(pt).Internal {
 			continue
 		}
 		r := l.newAudit(pt).report()

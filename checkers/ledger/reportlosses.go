@@ -80,7 +80,7 @@ func (x *Losses) Departure(c id.Cluster) departure {
 // recordFailover is called when STOPPED is stored. A stop whose STOPPED is stored twice is one failover.
 func (l *Ledger) recordFailover(pt *Part, cp *ClusterPart, c id.Cluster) {
 	st, x := cp.Stop, &pt.Loss
-	f := Failover{Source: l.SourceCluster(c, st.Mirror), Destination: c, Mirror: st.Mirror, Run: st.Run, Boundary: st.Boundary,
+	f := Failover{Source: l.Metadata.SourceCluster(c, st.Mirror), Destination: c, Mirror: st.Mirror, Run: st.Run, Boundary: st.Boundary,
 		Common: st.Boundary, SourceEnd: st.sourceEnd, PositionEpoch: cp.position.Epoch,
 		sourceEpoch: st.SourceEpoch, epoch: cp.LeaderEpoch, entry: l.addEntry(cp, st.Mirror).Number, began: max(st.Index, st.stepped)}
 	again := x.sameStop(&f, cp.Began)
@@ -235,7 +235,7 @@ func (x *Losses) TakenAgain(c id.Cluster, b *record.Batch) {
 // A PREPARING that is merely stored undoes nothing. It may never be committed, and until it is, the partition reads as STOPPED: where
 // the operator has stopped it again meanwhile, the old source is not refused (D20), and discards what it took after the failover.
 func (l *Ledger) beginAligning(pt *Part, cp *ClusterPart, c id.Cluster, entering typed.StateEntered) {
-	x, source := l.addEntry(cp, entering.Mirror), l.SourceCluster(c, entering.Mirror)
+	x, source := l.addEntry(cp, entering.Mirror), l.Metadata.SourceCluster(c, entering.Mirror)
 	over := x.state == record.Stopped && entering.Run <= x.Run
 	if cp.Begun || over || source == NoCluster || !followsSource(entering.State) {
 		return
@@ -318,7 +318,7 @@ func (pt *Part) activeHolds(c id.Cluster, b *record.Batch) bool {
 func (l *Ledger) AligningTo(cp *ClusterPart, c id.Cluster) id.Cluster {
 	for i := range cp.Mirrors {
 		if s := cp.Mirrors[i].state; followsSource(s) || s == record.Stopping || s == record.Failed {
-			return l.SourceCluster(c, cp.Mirrors[i].Mirror)
+			return l.Metadata.SourceCluster(c, cp.Mirrors[i].Mirror)
 		}
 	}
 	return NoCluster

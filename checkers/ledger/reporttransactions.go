@@ -189,7 +189,7 @@ func (l *Ledger) abortedByStop(pt *Part, cp *ClusterPart, c id.Cluster, s *Shado
 		return
 	}
 	x := s.Ended[i]
-	y := turned{source: l.SourceCluster(c, cp.Stop.Mirror), destination: c, producer: x.producer, epoch: x.epoch, first: x.First,
+	y := turned{source: l.Metadata.SourceCluster(c, cp.Stop.Mirror), destination: c, producer: x.producer, epoch: x.epoch, first: x.First,
 		marker: x.marker, failovers: len(pt.Loss.Failovers), active: pt.Loss.Authority == c || !pt.Loss.involves(c)}
 	origin := l.producedOn(pt, s.At(max(y.first, s.firstBatchOf(y.producer))))
 	if origin != NoCluster {

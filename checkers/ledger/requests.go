@@ -36,7 +36,7 @@ func (l *Ledger) recordIntent(c id.Cluster, before record.Desired, intent typed.
 
 // recordExclusion applies that a config change has added a topic to the exclude list of mirror m on cluster c.
 func (l *Ledger) recordExclusion(c id.Cluster, m id.Mirror, topic id.Topic) {
-	if slices.ContainsFunc(l.Topics, func(t *Topic) bool { return t.ID == topic && t.Mirror[c] == m && mirrors(t.Desired[c]) }) {
+	if slices.ContainsFunc(l.Metadata.Topics, func(t *Topic) bool { return t.ID == topic && t.Mirror[c] == m && mirrors(t.Desired[c]) }) {
 		l.recordRequest(c, topic)
 	}
 }
@@ -45,7 +45,7 @@ func mirrors(d record.Desired) bool { return d == record.WantMirroring || d == r
 
 func (l *Ledger) foldStopCalled(call typed.AdminCalled) {
 	stopped := func(t *Topic) bool { return t.ID == call.Topic && t.Desired[call.Cluster] == record.WantStopped }
-	if call.Request.IsAction(wire.StopMirrorTopics) && slices.ContainsFunc(l.Topics, stopped) {
+	if call.Request.IsAction(wire.StopMirrorTopics) && slices.ContainsFunc(l.Metadata.Topics, stopped) {
 		l.repeatedStops = append(slices.Clip(l.repeatedStops), repeatedStop{call.Op, call.Cluster, call.Topic})
 	}
 }
@@ -58,7 +58,7 @@ func (l *Ledger) foldStopReturned(result typed.AdminReturned, index uint64) {
 		return
 	}
 	l.repeatedStops = slices.Concat(l.repeatedStops[:i], l.repeatedStops[i+1:])
-	if result.Code != wire.OK || l.Topics[l.addTopic(result.Topic)].Desired[c] != record.WantStopped {
+	if result.Code != wire.OK || l.Metadata.Topics[l.Metadata.addTopic(result.Topic)].Desired[c] != record.WantStopped {
 		return
 	}
 	for _, pt := range l.Parts {

@@ -33,20 +33,20 @@ func (l *Ledger) foldRetentionCheck(c id.Cluster, cleaned typed.LogCleaned) {
 	}
 	for broker, s := range pt.Replicas {
 		if s != nil && s.Role == Leading && l.Cluster(id.Node(broker)) == c {
-			s.check = retention.Check{At: l.Now, Policy: l.Topics[pt.Topic].policy(c)}
+			s.check = retention.Check{At: l.Now, Policy: l.Topic(pt).policy(c)}
 		}
 	}
 }
 
 // outlived reports whether the configs of cluster c let retention delete w by now, or did at the check that log s has yet to finish.
 func (k bookkeeper) outlived(c id.Cluster, s *Shadow, w *book.Write) bool {
-	now := retention.Check{At: k.Now, Policy: k.Topics[k.pt.Topic].policy(c)}
+	now := retention.Check{At: k.Now, Policy: k.Topic(k.pt).policy(c)}
 	return now.Deletes(w.Timestamp) || s.check.Deletes(w.Timestamp)
 }
 
 // compactsUnlikeProduction reports whether the configs of cluster c compact the topic, and those of production do not.
 func (k bookkeeper) compactsUnlikeProduction(c id.Cluster) bool {
-	t := k.Topics[k.pt.Topic]
+	t := k.Topic(k.pt)
 	current, ok := k.pt.Loss.timeline.Current()
 	return ok && t.policy(c).Compacts() && !t.policy(current).Compacts()
 }
@@ -59,7 +59,7 @@ func (k bookkeeper) deleteOverdue(standby id.Cluster) {
 	for i := 0; ok && i < len(all); i++ {
 		w := &all[i]
 		served := w.Copies.Has(current) && !w.Trail.MissedBy(current)
-		if served && w.RemovedBy.Has(standby) && k.Topics[k.pt.Topic].intendedPolicy(current).Deletes(k.Now-w.Timestamp) {
+		if served && w.RemovedBy.Has(standby) && k.Topic(k.pt).intendedPolicy(current).Deletes(k.Now-w.Timestamp) {
 			w.Delete(book.Deletion{Act: k.actOf(current)})
 		}
 	}
@@ -69,8 +69,8 @@ func (k bookkeeper) deleteOverdue(standby id.Cluster) {
 func (l *Ledger) noteMissedConfigs(pt *Part, c, source id.Cluster) {
 	for _, key := range retention.Keys {
 		want := l.inheritedConfig(pt, c, source, key, l.Clusters)
-		if own := l.Topics[pt.Topic].Config(c, key); want != own.intended() {
-			config := l.topicToChange(pt.Topic).configToChange(c, key)
+		if own := l.Topic(pt).Config(c, key); want != own.intended() {
+			config := l.Metadata.topicToChange(pt.Topic).configToChange(c, key)
 			config.missed, config.ofSource = true, want
 		}
 	}
@@ -80,7 +80,7 @@ func (l *Ledger) noteMissedConfigs(pt *Part, c, source id.Cluster) {
 // most hops mirrors up the chain, unless the operator has excluded the config from the sync or has chosen a value for c. A value from
 // before the start is such a choice only if no sync would overwrite it.
 func (l *Ledger) inheritedConfig(pt *Part, c, source id.Cluster, key record.ConfigKey, hops int) retention.Config {
-	t := l.Topics[pt.Topic]
+	t := l.Topic(pt)
 	own := t.Config(c, key)
 	excludes := func(x SyncLists) bool { return x.Cluster == c && x.Mirror == t.Mirror[c] && x.Excluded[key] }
 	if hops == 0 || source == NoCluster || !pt.In[source].Registered || slices.ContainsFunc(l.Topology.Sync, excludes) {

@@ -83,9 +83,9 @@ type recovery struct {
 // again, where what the history shows of the source lets no retry succeed; NoReason if it can have them. A run ends at some moment, and
 // what is refused for good stands then in FAILED, or in a retry.
 func (l *Ledger) WhyFailed(pt *Part, c id.Cluster) record.Reason {
-	cp, topic := pt.In[c], l.Topics[pt.Topic]
+	cp, topic := pt.In[c], l.Topic(pt)
 	r, want := &cp.Retry, topic.Desired[c]
-	switch source := l.SourceCluster(c, topic.Mirror[c]); {
+	switch source := l.Metadata.SourceCluster(c, topic.Mirror[c]); {
 	case cp.State == record.Failed && r.UnderWay: // stored, and not committed yet
 		return r.Reason
 	case cp.State == record.Failed:
@@ -123,10 +123,10 @@ func (l *Ledger) IsLoop(pt *Part, c id.Cluster) bool {
 // Upstream is the cluster of which cluster c mirrors the partition, as it answers a lookup (D20): a mirror that is not to be stopped is
 // active, whatever is stored of it, and another one until STOPPED is stored. It is noCluster if c mirrors it of none.
 func (l *Ledger) Upstream(pt *Part, c id.Cluster) id.Cluster {
-	topic, state := l.Topics[pt.Topic], pt.In[c].State
+	topic, state := l.Topic(pt), pt.In[c].State
 	want := topic.Desired[c]
 	if want == record.WantNone || want == record.WantStopped && (state == record.Stopped || state == record.Unknown) {
 		return NoCluster
 	}
-	return l.SourceCluster(c, topic.Mirror[c])
+	return l.Metadata.SourceCluster(c, topic.Mirror[c])
 }

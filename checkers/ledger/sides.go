@@ -42,7 +42,7 @@ func (l *Ledger) weighSides(pt *Part) {
 // noCluster if there is none.
 func (l *Ledger) OtherWritable(pt *Part, c id.Cluster) id.Cluster {
 	for i := range pt.In[c].Mirrors {
-		if s := l.SourceCluster(c, pt.In[c].Mirrors[i].Mirror); s != NoCluster && l.PartWritable(pt, s) {
+		if s := l.Metadata.SourceCluster(c, pt.In[c].Mirrors[i].Mirror); s != NoCluster && l.PartWritable(pt, s) {
 			return s
 		}
 	}
@@ -55,5 +55,5 @@ func (l *Ledger) PartWritable(pt *Part, c id.Cluster) bool {
 	cp := pt.In[c]
 	s := l.LeaderLog(pt, c)
 	return cp.Registered && cp.Current(cp.Leader, s) &&
-		(s.Writable || l.Topics[pt.Topic].Seen[cp.Leader] == record.WantNone)
+		(s.Writable || l.Topic(pt).Seen[cp.Leader] == record.WantNone)
 }

@@ -10,7 +10,7 @@ import (
 // cluster of the node it talked to.
 func (l *Ledger) ClusterOfEvent(e *event.Event) id.Cluster {
 	if int(e.Node) < len(l.Clients) && l.Clients[e.Node] != nil {
-		if other := counterpart(e); int(other) < len(l.Nodes) {
+		if other := counterpart(e); int(other) < len(l.Metadata.Nodes) {
 			return l.Cluster(other)
 		}
 	}

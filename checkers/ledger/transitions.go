@@ -40,7 +40,7 @@ func (l *Ledger) foldStateStored(cp *ClusterPart, c id.Cluster, e *event.Event) 
 	stored := typed.AsStateStored(e)
 	x, deposed := l.addEntry(cp, stored.Mirror), l.DeposedCoordinator(c, e.Node)
 	if !deposed { // else its successor has stored what counts
-		cp.countFailure(stored, e.At, l.Calm)
+		cp.countFailure(stored, e.At, l.Metadata.LastChange)
 	}
 	if stored.Reason == record.PositionMissing && cp.unmirrored.Has(stored.Writer) {
 		cp.guardRecords() // a deposed coordinator's write can be committed too, and the next leader only repeats it
@@ -49,7 +49,7 @@ func (l *Ledger) foldStateStored(cp *ClusterPart, c id.Cluster, e *event.Event) 
 		return // it has not heard of STOPPED, or of the run that came after it, and nobody will hear of this
 	}
 	cp.propose(x, proposal{stored, e.Node, e.At, e.Life})
-	if home := l.Nodes[e.Node].States; home != nil && !deposed { // the only ISR member commits a batch before it reports the state
+	if home := l.Metadata.Nodes[e.Node].States; home != nil && !deposed { // the only ISR member commits a batch before it reports the state
 		pt := l.addPart(*home)
 		if s := pt.Replicas[e.Node]; s != nil && s.Newest() != nil && s.HighWatermark == s.End {
 			if batch := pt.In[c].History.Find(s.Newest()); batch != nil && batch.Held {
@@ -142,7 +142,7 @@ func (l *Ledger) beginRun(pt *Part, c id.Cluster, m id.Mirror, index uint64) {
 	}
 	cp.begin(index)
 	cp.lowerAckedEnd(0)
-	if source := l.SourceCluster(c, m); source != NoCluster && !pt.Loss.timeline.Begun() {
+	if source := l.Metadata.SourceCluster(c, m); source != NoCluster && !pt.Loss.timeline.Begun() {
 		if own := l.StandingLog(pt, c); !pt.In[source].Registered && own != nil && len(own.Log) > 0 {
 			source = c // a partition that the source lacks has records here only
 		}
@@ -163,7 +163,7 @@ type stopStart struct {
 // beginStop begins a stop when STOPPING takes effect, or when a leader enters it, if that comes first.
 func (l *Ledger) beginStop(pt *Part, c id.Cluster, start stopStart) {
 	sourceEpoch := int32(-1)
-	if source := l.SourceCluster(c, start.mirror); source != NoCluster {
+	if source := l.Metadata.SourceCluster(c, start.mirror); source != NoCluster {
 		sourceEpoch = pt.In[source].LeaderEpoch
 	}
 	pt.In[c].beginStop(start, sourceEpoch)

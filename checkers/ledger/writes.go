@@ -129,12 +129,12 @@ func (k bookkeeper) startMoving(broker id.Node, s *Shadow, start int64) {
 			k.Expired = k.Expired && (found == cleaned || k.outlived(c, s, &below[i]))
 		}
 	}
-	readOnly := k.Topics[k.pt.Topic].Seen[broker] != record.WantNone && s.Knows && s.Known != record.Stopped
+	readOnly := k.Topic(k.pt).Seen[broker] != record.WantNone && s.Knows && s.Known != record.Stopped
 	byRetention := k.Expired && !readOnly && len(k.pt.In[c].deleting) == 0
 	for _, w := range removed {
 		if !readOnly || k.outlived(c, s, w) {
 			deletion := k.deletionOf(c, w)
-			deletion.Unintended = byRetention && !k.Topics[k.pt.Topic].intendedPolicy(c).Deletes(k.Now-w.Timestamp)
+			deletion.Unintended = byRetention && !k.Topic(k.pt).intendedPolicy(c).Deletes(k.Now-w.Timestamp)
 			k.ExpiredEarly = k.ExpiredEarly || deletion.Unintended
 			deletion.Marker, deletion.Unmarked = k.unmarkedCopies(c, s, w)
 			deletion.Outcome = log.outcomeOf(w)
@@ -154,7 +154,7 @@ func (k bookkeeper) compacting(c id.Cluster, s *Shadow, compacted typed.Compacte
 		return
 	}
 	log, left := searchable{Shadow: s}, Entry{Now: compacted.Batch}
-	topic := k.Topics[k.pt.Topic]
+	topic := k.Topic(k.pt)
 	unintended := !k.pt.In[c].Mirrored && topic.policy(c).Compacts() && !topic.intendedPolicy(c).Compacts()
 	for w := range k.pt.book.Of(entry.Now) {
 		switch {
@@ -220,11 +220,11 @@ func (pt *Part) bookMarker(c id.Cluster, marker *record.Batch) {
 // runningMirrors returns the clusters that mirror pt from cluster c, directly or through a chain. A mirror whose log starts above the
 // offset is not going to copy it, or to pass it on.
 func (k bookkeeper) runningMirrors(c id.Cluster, offset int64) book.Clusters {
-	topic, reached := k.Topics[k.pt.Topic], book.Only(c)
+	topic, reached := k.Topic(k.pt), book.Only(c)
 	for range k.Clusters { // each round follows the chains one mirror further
 		for other, desired := range topic.Desired {
 			running := mirrors(desired) || k.pt.In[other].Mirrored
-			source := k.SourceCluster(id.Cluster(other), topic.Mirror[other])
+			source := k.Metadata.SourceCluster(id.Cluster(other), topic.Mirror[other])
 			if !running || source == NoCluster || !reached.Has(source) {
 				continue
 			}

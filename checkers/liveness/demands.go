@@ -72,7 +72,7 @@ func (v Judge) reachesDesired(t Task) progress {
 	if p.status == done {
 		return p
 	}
-	requested := v.ledger.Topics[t.Pt.Topic].DesiredBy[t.Cluster]
+	requested := v.ledger.Topic(t.Pt).DesiredBy[t.Cluster]
 	p.excuse = v.ledger.DamageTo(depend.Since(depend.At(t.Cluster, t.Pt.ID).MirrorStates(), requested))
 	return p.waitingFor(v.protocolWait(t.place()))
 }
@@ -149,7 +149,7 @@ func (v Judge) lag(t Task) progress {
 		why := "has had no fetch response from its source in leader epoch " + ledger.Num(int64(t.Cp.LeaderEpoch))
 		return unfinished(v.subject(t, symptom.Lag), why, asked, "its lag is unknown")
 	}
-	source := l.SourceCluster(t.Cluster, l.Topics[t.Pt.Topic].Mirror[t.Cluster])
+	source := l.Metadata.SourceCluster(t.Cluster, l.Topic(t.Pt).Mirror[t.Cluster])
 	if source != ledger.NoCluster {
 		if log := l.LeaderLog(t.Pt, source); log != nil {
 			lag += log.HighWatermark - t.Cp.Heard.End

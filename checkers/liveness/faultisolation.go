@@ -14,7 +14,7 @@ import (
 // affliction says what keeps the mirror of p from going on. It returns "" if nothing does.
 func (v Judge) affliction(p placed) string {
 	l := v.ledger
-	source := l.SourceCluster(p.cluster, l.Topics[p.pt.Topic].Mirror[p.cluster])
+	source := l.Metadata.SourceCluster(p.cluster, l.Topic(p.pt).Mirror[p.cluster])
 	if v.desired(p) != record.WantMirroring || source == ledger.NoCluster {
 		return ""
 	}

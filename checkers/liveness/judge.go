@@ -151,7 +151,7 @@ func (v Judge) tasksOf(p placed, besideBlocked bool, yield func(Task)) {
 	l, cp := v.ledger, p.state()
 	task := func(demand property.ID) Task { return Task{Property: demand, Pt: p.pt, Cp: cp, Cluster: p.cluster} }
 	desired := v.desired(p)
-	source := l.SourceCluster(p.cluster, l.Topics[p.pt.Topic].Mirror[p.cluster])
+	source := l.Metadata.SourceCluster(p.cluster, l.Topic(p.pt).Mirror[p.cluster])
 	sourceLost := source != ledger.NoCluster && v.lost(source)
 	released := desired == record.WantNone && len(cp.Mirrors) > 0 // its mirror was deleted
 	copies := desired == record.WantMirroring && !sourceLost
@@ -187,8 +187,8 @@ func (v Judge) tasksOf(p placed, besideBlocked bool, yield func(Task)) {
 
 // lost reports whether no broker of cluster c is in the core.
 func (v Judge) lost(c id.Cluster) bool {
-	for n := range v.ledger.Nodes {
-		if v.ledger.Nodes[n].Cluster == c && v.core.Has(id.Node(n)) {
+	for n := range v.ledger.Metadata.Nodes {
+		if v.ledger.Metadata.Nodes[n].Cluster == c && v.core.Has(id.Node(n)) {
 			return false
 		}
 	}
@@ -196,7 +196,7 @@ func (v Judge) lost(c id.Cluster) bool {
 }
 
 func (v Judge) desired(p placed) record.Desired {
-	return v.ledger.Topics[p.pt.Topic].Desired[p.cluster]
+	return v.ledger.Topic(p.pt).Desired[p.cluster]
 }
 
 // Site returns the site of a violation of t. Each mirror state, and each reason for being FAILED, is a separate cause.

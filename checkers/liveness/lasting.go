@@ -34,7 +34,7 @@ func (v Judge) brokers() id.Set {
 }
 
 // anyRunning reports whether one of those outside the core is up.
-func (v Judge) anyRunning() bool { return (v.brokers()&^v.core)&v.ledger.Up() != 0 }
+func (v Judge) anyRunning() bool { return (v.brokers()&^v.core)&v.ledger.Metadata.Up() != 0 }
 
 // running returns the brokers outside the core that are up and have a replica of p. One that has not heard of a reassignment still has
 // its replica.
@@ -50,7 +50,7 @@ func (v Judge) running(p placed) []id.Node {
 
 func (v Judge) up(set id.Set) (brokers []id.Node) {
 	for n := id.Node(0); set != 0; n++ {
-		if set.Has(n) && !v.ledger.Nodes[n].Down {
+		if set.Has(n) && !v.ledger.Metadata.Nodes[n].Down {
 			brokers = append(brokers, n)
 		}
 		set = set.Without(n)
@@ -68,14 +68,14 @@ func (v Judge) separated(a, b id.Node) bool {
 
 // looksHealthy reports whether the controller has no reason to take p away from a broker.
 func (v Judge) looksHealthy(p placed, broker id.Node) bool {
-	return !v.ledger.Nodes[broker].Fenced && !v.isDisqualified(p, broker)
+	return !v.ledger.Metadata.Nodes[broker].Fenced && !v.isDisqualified(p, broker)
 }
 
 // isDisqualified reports whether a fault costs a broker its part in p for good, whatever other faults it has. A broker cannot report the
 // failure of a replica that it has not heard of.
 func (v Judge) isDisqualified(p placed, broker id.Node) bool {
 	l := v.ledger
-	silent := outage.Halts(l.Outages, broker) || outage.Cut(l.Outages, broker, l.Controller(p.cluster))
+	silent := outage.Halts(l.Outages, broker) || outage.Cut(l.Outages, broker, l.Metadata.Controller(p.cluster))
 	return silent || l.Log(broker, p.pt.ID) != nil && l.IsOffline(broker, p.pt.ID)
 }
 
@@ -106,10 +106,10 @@ func hasAllUntil(t id.Duration, follower, leader *ledger.Shadow) bool {
 // producer's own cluster, which supplies its producer id, must not be lost.
 func (v Judge) starvesProducer(p placed) bool {
 	l, timeouts := v.ledger, &p.state().Timeouts
-	if !timeouts.Persist(l.Calm) {
+	if !timeouts.Persist(l.Metadata.LastChange) {
 		return false
 	}
-	desired := l.Topics[p.pt.Topic].Desired[p.cluster]
+	desired := l.Topic(p.pt).Desired[p.cluster]
 	return (desired == record.WantNone || desired == record.WantStopped) && !v.lost(l.Cluster(timeouts.Client)) && v.anyRunning()
 }
 
@@ -117,7 +117,7 @@ func (v Judge) starvesProducer(p placed) bool {
 // FAILED, because such a failure can only be from before the phase.
 func (v Judge) missesSource(t Task) bool {
 	failed := t.Cp.State == record.Failed && t.Cp.Failure.Reason == record.SourceUnreachable
-	return failed && v.ledger.Topics[t.Pt.Topic].Desired[t.Cluster] == record.WantMirroring && v.anyRunning()
+	return failed && v.ledger.Topic(t.Pt).Desired[t.Cluster] == record.WantMirroring && v.anyRunning()
 }
 
 // missedSource describes that failure. A retry may ask a faulty broker first, so it is accepted until more retries have failed
@@ -125,14 +125,14 @@ func (v Judge) missesSource(t Task) bool {
 func (v Judge) missedSource(t Task) progress {
 	l := v.ledger
 	source, all, brokers := l.Upstream(t.Pt, t.Cluster), v.brokers(), 0
-	for n := range l.Nodes {
-		if l.Nodes[n].Cluster == source && all.Has(id.Node(n)) {
+	for n := range l.Metadata.Nodes {
+		if l.Metadata.Nodes[n].Cluster == source && all.Has(id.Node(n)) {
 			brokers++
 		}
 	}
 	failed := "FAILED because " + record.SourceUnreachable.String()
 	subject, asked, found := v.subject(t, symptom.WrongState), "the source has a broker in the core", "the partition is "+failed
-	if retries := t.Cp.Retry.FailedSince(l.Calm); retries > brokers {
+	if retries := t.Cp.Retry.FailedSince(l.Metadata.LastChange); retries > brokers {
 		return unfinished(subject, "is still "+failed+", after "+ledger.Num(int64(retries))+" retries with no other change", asked, found)
 	}
 	why := "is " + failed + ", and has had too few retries to ask every broker"
@@ -173,7 +173,7 @@ func (v Judge) obstacleAt(p placed, broker id.Node, t Task, parties []id.Node) s
 	l := v.ledger
 	leads, brokers := p.state().Leader == broker, v.brokers()
 	where := func() string { return l.Where(p.pt, p.cluster) }
-	isPeer := func(n id.Node) bool { return t.hasClient() || brokers.Has(n) || v.ledger.IsControl(n) }
+	isPeer := func(n id.Node) bool { return t.hasClient() || brokers.Has(n) || v.ledger.Metadata.IsControl(n) }
 	slowness := outage.Slowness(l.Outages, broker, isPeer, l.Now-messageFaultWindow)
 	switch log := p.pt.Replicas[broker]; {
 	case slowness > 0 && outage.TooSlow(slowness, v.requestTimeout()) && !v.isDisqualified(p, broker):
@@ -194,9 +194,9 @@ func (v Judge) obstacleAt(p placed, broker id.Node, t Task, parties []id.Node) s
 // replica in the core, or one of parties.
 func (v Judge) cutOffFrom(p placed, leader id.Node, parties []id.Node) (other id.Node, found bool) {
 	l := v.ledger
-	replicas := p.state().Assigned & v.core & l.Up()
-	for n := range id.Node(len(l.Nodes)) {
-		control := n == l.Controller(p.cluster) || l.Nodes[n].MetadataLog && l.Nodes[n].Cluster == p.cluster
+	replicas := p.state().Assigned & v.core & l.Metadata.Up()
+	for n := range id.Node(len(l.Metadata.Nodes)) {
+		control := n == l.Metadata.Controller(p.cluster) || l.Metadata.Nodes[n].MetadataLog && l.Metadata.Nodes[n].Cluster == p.cluster
 		needed := control || replicas.Has(n) || slices.Contains(parties, n)
 		if n != leader && needed && (v.loses(leader, n) || v.loses(n, leader)) {
 			return n, true
@@ -259,7 +259,7 @@ func (v Judge) neededToMirror(p placed) []placed {
 // internal returns the partitions of an internal topic of cluster c.
 func (v Judge) internal(c id.Cluster, is func(*ledger.Topic) bool) (list []placed) {
 	for _, x := range v.ledger.Index {
-		if pt := v.ledger.Parts[x.Slot]; pt.In[c].Registered && is(v.ledger.Topics[pt.Topic]) {
+		if pt := v.ledger.Parts[x.Slot]; pt.In[c].Registered && is(v.ledger.Topic(pt)) {
 			list = append(list, placed{pt, c})
 		}
 	}

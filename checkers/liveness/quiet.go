@@ -83,7 +83,7 @@ func unsettled(l *ledger.Ledger, pt *ledger.Part, cp *ledger.ClusterPart, c id.C
 		return "has high watermark " + ledger.Num(s.HighWatermark) + ", below the log end offset " + ledger.Num(s.End)
 	}
 	for n, r := range pt.Replicas {
-		if !cp.ISR.Has(id.Node(n)) || l.Nodes[n].Down {
+		if !cp.ISR.Has(id.Node(n)) || l.Metadata.Nodes[n].Down {
 			continue
 		}
 		if r == nil || r.End != s.End || r.HighWatermark != s.End {
@@ -95,7 +95,7 @@ func unsettled(l *ledger.Ledger, pt *ledger.Part, cp *ledger.ClusterPart, c id.C
 
 // stateDifference says how the actual mirror state differs from the desired one.
 func stateDifference(l *ledger.Ledger, pt *ledger.Part, cp *ledger.ClusterPart, c id.Cluster) string {
-	want := desiredStates[l.Topics[pt.Topic].Desired[c]] // UNKNOWN if its mirror was deleted: what was stored of it goes too
+	want := desiredStates[l.Topic(pt).Desired[c]] // UNKNOWN if its mirror was deleted: what was stored of it goes too
 	if cp.State != want {
 		return "is " + cp.State.Name(l.Topology.Names) + " instead of " + want.String()
 	}

@@ -31,7 +31,7 @@ func (v Judge) optionalRetryStart(t Task) id.Duration {
 	l := v.ledger
 	r, left := &t.Cp.Retry, t.Cp.Failure.Left
 	switch {
-	case l.Topics[t.Pt.Topic].Desired[t.Cluster] == record.WantStopped:
+	case l.Topic(t.Pt).Desired[t.Cluster] == record.WantStopped:
 		return 0
 	case r.UnderWay && v.owedRetry(t, r.Reason) == "":
 		return r.Since

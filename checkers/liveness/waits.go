@@ -35,7 +35,7 @@ func (v Judge) alignmentWait(p placed) wait {
 func (v Judge) awaitsReplica(p placed) bool {
 	cp := p.state()
 	waits := cp.State == record.Preparing || cp.State == record.UleRecovery
-	return waits && v.ledger.UncleanSupport(p.pt, p.cluster) && cp.Assigned&^v.core != 0
+	return waits && v.ledger.Metadata.MirrorsUncleanElections(p.pt, p.cluster) && cp.Assigned&^v.core != 0
 }
 
 // deletionWait returns a wait if the source lacks the partition and one of its brokers is outside the core. A mirror believes that only
@@ -88,7 +88,7 @@ func (v Judge) coordinatorWait(p placed) wait {
 	owner := slices.IndexFunc(l.Txns, func(x ledger.Coordinated) bool { return x.Cluster == origin && x.Producer == log.Open[0].Producer() })
 	for _, states := range v.internal(origin, isTransactionsTopic) {
 		cp, stored := states.state(), l.StandingLog(states.pt, origin)
-		minISR := min(int(l.Topics[states.pt.Topic].MinISR[origin]), cp.Assigned.Len())
+		minISR := min(int(l.Topic(states.pt).MinISR[origin]), cp.Assigned.Len())
 		if stored == nil || (cp.Assigned&v.core|cp.ISR).Len() >= minISR {
 			continue
 		}

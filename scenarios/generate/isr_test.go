@@ -40,7 +40,7 @@ func (x *isrSituations) look(l *ledger.Ledger, e *event.Event) {
 		return
 	}
 	pt := l.Seek(e.Partition)
-	if pt == nil || l.Topics[pt.Topic].Internal {
+	if pt == nil || l.Topic(pt).Internal {
 		return
 	}
 	key, now := replicaOn{e.Node, e.Partition}, typed.AsPartitionChanged(e)

@@ -106,7 +106,7 @@ func CheckHistory(ctx context.Context, file string, src io.Reader, crossCheck bo
 func writesData(l *checkers.Ledger, e *event.Event) bool {
 	if e.Kind == event.Appended && typed.AsAppended(e).Batch.IsData() {
 		pt := l.Seek(e.Partition)
-		return pt != nil && !l.Topics[pt.Topic].Internal
+		return pt != nil && !l.Topic(pt).Internal
 	}
 	return e.Kind == event.ProduceReturned && typed.AsProduceReturned(e).Code == wire.OK
 }

@@ -153,13 +153,13 @@ func count[T any](list []T, is func(*T) bool) (n int64) {
 // Partitions returns the topic's number of partitions on the cluster, or on its mirror's source if that has more.
 func (v view) Partitions(cluster, topic string) int {
 	l, c, want := v.Ledger(), v.clusterOf(cluster), v.topicOn(cluster, topic)
-	i := slices.IndexFunc(l.Topics, func(t *ledger.Topic) bool { return t.ID == want })
+	i := slices.IndexFunc(l.Metadata.Topics, func(t *ledger.Topic) bool { return t.ID == want })
 	if i < 0 {
 		return 0
 	}
-	t := l.Topics[i]
+	t := l.Metadata.Topics[i]
 	n := t.Partitions[c].N
-	if source, ok := l.Source(c, t.Mirror[c]); ok && t.Desired[c] == record.WantMirroring {
+	if source, ok := l.Metadata.Source(c, t.Mirror[c]); ok && t.Desired[c] == record.WantMirroring {
 		n = max(n, t.Partitions[source].N)
 	}
 	return int(n)
@@ -187,9 +187,9 @@ func (v view) Mirrors(tp format.TP, source string) bool {
 	if part == nil {
 		return false
 	}
-	t := l.Topics[part.Topic]
+	t := l.Topic(part)
 	for range v.Names.Clusters { // mirrors can form a cycle
-		next, ok := l.Source(c, t.Mirror[c])
+		next, ok := l.Metadata.Source(c, t.Mirror[c])
 		if !ok || t.Desired[c] != record.WantMirroring {
 			return false
 		}
@@ -212,11 +212,11 @@ func (v view) TopicCode(step int, topic string) (wire.Code, bool) {
 func (v view) Config(cluster, topic string, k record.ConfigKey) (string, bool) {
 	if k == record.MirrorName {
 		l, c := v.Ledger(), v.clusterOf(cluster)
-		t := l.FindTopic(v.topicOn(cluster, topic))
+		t := l.Metadata.FindTopic(v.topicOn(cluster, topic))
 		value := v.config.MirrorNameRules().Format(v.Names.Mirror(t.Mirror[c]), kip1279.Desired(t.Desired[c].String()))
 		return value, value != ""
 	}
-	n, set := v.Ledger().Config(v.clusterOf(cluster), v.topicOn(cluster, topic), k)
+	n, set := v.Ledger().Metadata.Config(v.clusterOf(cluster), v.topicOn(cluster, topic), k)
 	if !set {
 		return "", false
 	}
@@ -231,13 +231,13 @@ func (v view) MirrorFilters(ref format.MirrorRef) (m format.Mirror, exists bool)
 
 // HasAcl tells whether the cluster has the binding by its metadata log.
 func (v view) HasAcl(cluster string, a record.Acl) bool {
-	return v.Ledger().HasAcl(v.clusterOf(cluster), a.Word())
+	return v.Ledger().Metadata.HasACL(v.clusterOf(cluster), a.Word())
 }
 
 // Passes is how many passes over a mirror's topics are done, and the last one's requests to the controller.
 func (v view) Passes(m format.MirrorRef) (int, int) {
 	x, c := v.mirrorOf(m)
-	done, asked := v.Ledger().Passes(c, x)
+	done, asked := v.Ledger().Metadata.SyncsDone(c, x)
 	return done + v.watch().clock.SkippedSyncs(c, x), asked
 }
 

@@ -51,7 +51,7 @@ type outageCues struct {
 // partitionChanged notes a partition that is below min.insync.replicas, and could recover without its leader.
 func (w *watch) partitionChanged(e *event.Event) {
 	l, change := w.suite.Ledger(), typed.AsPartitionChanged(e)
-	minISR := int(l.Topics[l.Seek(e.Partition).Topic].MinISR[w.cluster[e.Node]])
+	minISR := int(l.Topic(l.Seek(e.Partition)).MinISR[w.cluster[e.Node]])
 	if !w.lean && change.Leader != id.None && change.ISR.Len() < minISR && change.Replicas.Len() > minISR {
 		w.cues.degraded, w.cues.degradedLeader = true, change.Leader
 	}
@@ -165,7 +165,7 @@ func (t trials) blockingBrokers(x waitingPartition, b faults.Blocker) id.Set {
 		}
 		return followers & -followers
 	case faults.SourceBlocks:
-		source, _ := l.Source(x.cluster, x.mirror)
+		source, _ := l.Metadata.Source(x.cluster, x.mirror)
 		return id.SetOf(t.brokersOf(source)...)
 	default:
 		return id.SetOf(reader{t.runState}.Coordinator(x.cluster, x.mirror, x.partition))

@@ -59,15 +59,15 @@ func Propagation(c id.Cluster) Work { return Work{kind: propagation, cluster: c,
 
 // DeadBrokers returns the brokers of cluster c that are down, provided that another one is up.
 func DeadBrokers(l *ledger.Ledger, c id.Cluster) id.Set {
-	if all := brokersOf(l, c); all&l.Up() != 0 {
-		return all &^ l.Up()
+	if all := brokersOf(l, c); all&l.Metadata.Up() != 0 {
+		return all &^ l.Metadata.Up()
 	}
 	return 0
 }
 
 func brokersOf(l *ledger.Ledger, c id.Cluster) (brokers id.Set) {
-	all := l.Servers.Brokers()
-	for n := range id.Node(min(len(l.Nodes), id.MaxBrokers)) {
+	all := l.Metadata.Servers.Brokers()
+	for n := range id.Node(min(len(l.Metadata.Nodes), id.MaxBrokers)) {
 		if all.Has(n) && l.Cluster(n) == c {
 			brokers = brokers.With(n)
 		}
@@ -78,7 +78,7 @@ func brokersOf(l *ledger.Ledger, c id.Cluster) (brokers id.Set) {
 // committers returns the brokers that a commit of pt on cluster c waits for: its ISR, or every replica if that ISR cannot commit.
 func committers(l *ledger.Ledger, pt *ledger.Part, c id.Cluster) id.Set {
 	cp := pt.In[c]
-	if cp.Leader == id.None || cp.ISR.Len() < int(l.Topics[pt.Topic].MinISR[c]) {
+	if cp.Leader == id.None || cp.ISR.Len() < int(l.Topic(pt).MinISR[c]) {
 		return l.Replicas(c, pt.ID)
 	}
 	return cp.ISR
@@ -88,7 +88,7 @@ func committers(l *ledger.Ledger, pt *ledger.Part, c id.Cluster) id.Set {
 // may be one.
 func coordinators(l *ledger.Ledger, c id.Cluster) (brokers id.Set) {
 	for _, pt := range l.Parts {
-		if l.Topics[pt.Topic].Internal && pt.In[c].Registered {
+		if l.Topic(pt).Internal && pt.In[c].Registered {
 			brokers |= committers(l, pt, c)
 		}
 	}
@@ -124,7 +124,7 @@ type exposure struct {
 
 func (w Work) exposure(l *ledger.Ledger) exposure {
 	replicating, answering := w.brokers(l)
-	absent := answering &^ replicating &^ l.Up()
+	absent := answering &^ replicating &^ l.Metadata.Up()
 	if w.kind == nextSync { // it needs one of them
 		absent = DeadBrokers(l, w.source)
 	}
@@ -155,7 +155,7 @@ func (x *exposure) has(n id.Node) bool {
 		return true
 	}
 	c := x.ledger.Cluster(n)
-	return (c == x.cluster || c == x.source) && x.ledger.Servers.IsControl(n)
+	return (c == x.cluster || c == x.source) && x.ledger.Metadata.Servers.IsControl(n)
 }
 
 // mustSurvive reports whether w has to finish while a fault of the target lasts. An offset sync needs a link to no other source broker
@@ -210,5 +210,5 @@ func (w Work) Slowness(l *ledger.Ledger) (sum id.Duration) {
 
 // lastChange returns when a leader, an ISR, a registration or the controller last changed on a cluster of w.
 func (w Work) lastChange(l *ledger.Ledger) id.Duration {
-	return max(l.Servers.LastChange(w.cluster), l.Servers.LastChange(w.source))
+	return max(l.Metadata.Servers.LastChange(w.cluster), l.Metadata.Servers.LastChange(w.source))
 }

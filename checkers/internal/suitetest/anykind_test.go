@@ -37,9 +37,5 @@ func TestLedgerMethodsAcceptEveryKind(t *testing.T) {
 		if c := l.ClusterOfEvent(&e); c != ClusterB {
 			t.Errorf("a %v of b0 is in cluster %d", k, c)
 		}
-		l.FoldSynced(&e, ClusterB)
-		if k.Group() != event.MetadataEvents {
-			l.FoldMetadata(&e)
-		}
 	}
 }

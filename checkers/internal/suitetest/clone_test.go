@@ -250,10 +250,10 @@ func TestMemoryIsBoundedUnderRetention(t *testing.T) {
 // A mirror that is created in a clone, where one was deleted before, is none of the original's.
 func TestClonesCreateMirrors(t *testing.T) {
 	original := Judge(t, Mirrored().Events).Ledger()
-	of := func(l *Ledger) id.Cluster { return l.SourceCluster(ClusterB, MirrorM) }
+	of := func(l *Ledger) id.Cluster { return l.Metadata.SourceCluster(ClusterB, MirrorM) }
 	fold := func(l *Ledger, x typed.Event) {
 		e := EventOn(BLog, x)
-		l.FoldMetadata(&e)
+		l.Fold(&e)
 	}
 	fold(original, typed.MirrorRemoved{Mirror: MirrorM})
 	clone := original.Clone()
@@ -266,8 +266,8 @@ func TestClonesCreateMirrors(t *testing.T) {
 
 // What the waits and expectations of a scenario ask for tells states apart.
 func TestStateSeesWhatIsAskedFor(t *testing.T) {
-	synced := typed.MirrorSynced{Mirror: MirrorM}.Pack()
-	pass := func(l *Ledger) { l.FoldSynced(&synced, ClusterB) }
+	synced := EventOn(B0, typed.MirrorSynced{Mirror: MirrorM})
+	pass := func(l *Ledger) { l.Fold(&synced) }
 	begun := func() *Ledger {
 		l := Judge(t, Mirrored().Events).Ledger()
 		pass(l)
@@ -277,7 +277,7 @@ func TestStateSeesWhatIsAskedFor(t *testing.T) {
 	for name, change := range map[string]func(l *Ledger, cp *ledger.ClusterPart){
 		"a pass": func(l *Ledger, _ *ledger.ClusterPart) { pass(l) },
 		"a source": func(l *Ledger, _ *ledger.ClusterPart) {
-			l.Sources[ClusterB] = []id.Cluster{ledger.NoCluster, ledger.NoCluster}
+			l.Metadata.Sources[ClusterB] = []id.Cluster{ledger.NoCluster, ledger.NoCluster}
 		},
 		"a description": func(_ *Ledger, cp *ledger.ClusterPart) { cp.Described = []ledger.Description{{Mirror: MirrorM}} },
 		"a failure":     func(_ *Ledger, cp *ledger.ClusterPart) { cp.Failure.Attempts++ },

@@ -16,6 +16,9 @@ var specimenValues = map[string]int64{
 	"elections.incarnations":     4,
 	"durability.PerCluster.Rows": 4,
 
+	// A part points back to its ledger.
+	"Metadata.ledger": 0,
+
 	// A fact points back into the ledger.
 	"at.Ledger":      0,
 	"at.Part":        0,
@@ -41,15 +44,15 @@ var fieldRules = []rule{
 		pendingRead.node`},
 
 	{omitted, "a virtual time: worlds that differ only in times are merged by design", `
-		Ledger.Now Ledger.Calm Servers.changed spread.known spread.clearFrom spread.slowness
-		Topic.DesiredAt partitionCount.Since partitionCount.Asked TopicConfig.Since TopicConfig.Asked
-		ACLBinding.Since ACLBinding.Asked passes.Recent retry.Since retry.undisturbed sides.since sides.total txn.at
+		Ledger.Now Metadata.LastChange Servers.changed spread.known spread.clearFrom spread.slowness
+		Topic.DesiredAt PartitionCount.Since PartitionCount.Asked TopicConfig.Since TopicConfig.Asked
+		ACLBinding.Since ACLBinding.Asked MirrorSyncs.Recent retry.Since retry.undisturbed sides.since sides.total txn.at
 		Writes.Timeouts Entry.AppendedAt Shadow.TruncatedAt Write.Timestamp Event.At proposal.at Origin.At
 		Outage.Since Outage.delay Outage.settled Outage.dropped noOpenTransaction.at attempt.silentSince busySecond.second halt.trouble sight.at
 		rejection.since awaitedOffset.since mirrorRun.at mirrorRun.known staleWrite.at departureFromFailed.At`},
 	{omitted, "an event index: worlds that differ only in indexes are merged by design", `
 		Ledger.LastEvent Outage.Began GroupReads.began noOpenTransaction.began
-		Topic.DesiredBy partitionCount.Index TopicConfig.Index ACLBinding.Index PastCommit.Index Op.Called Ack.Index client.ended txn.Index
+		Topic.DesiredBy PartitionCount.Index TopicConfig.Index ACLBinding.Index PastCommit.Index Op.Called Ack.Index client.ended txn.Index
 		CommittedLog.ExcusedAt MirrorRun.Began MirrorRun.eraIndex MirrorRun.EndedBy stop.stepped Removal.earlier.Index
 		Failover.began Write.Appended owedRecord.Committed drop.Index row.detected Event.Index Origin.Event
 		cleanSwitch.index failedWrite.index clamp.index groupCommit.index entryHistory.forgotten entryHistory.highestAt removal.by
@@ -57,12 +60,14 @@ var fieldRules = []rule{
 		rejection.index awaitedOffset.standing acknowledgement.index metadataChange.index appender.index followerKeepsShared.asked.value`},
 	{omitted, "an incarnation, named by its offset in the metadata log: it is left out as event indexes are", `
 		Event.Life proposal.life entry.Life factReader.lives`},
+	{omitted, "it points back to the ledger", `
+		Metadata.ledger`},
 	{omitted, "the same in every world of a search", `
-		Ledger.Topology nodeState.Cluster Suite.byKind Reporter.selected`},
+		Ledger.Topology Node.Cluster Suite.byKind Reporter.selected`},
 	{omitted, "set when the run ends, and no world is compared after that", `
 		Suite.finished Suite.lived Suite.accepted`},
 	{omitted, "written and read within one step of the world", `
-		Ledger.Change Ledger.Report nodeState.States client.polled Reporter.unlocated row.last
+		Ledger.Change Ledger.Report Node.States client.polled Reporter.unlocated row.last
 		factReader.appended factReader.accepted factReader.committed factReader.responded`},
 	{omitted, "it only saves work or memory", `
 		Ledger.last Topic.shared Shadow.shared factReader.shared holder.confirmed receipts.widest member.checked member.checkedTo`},

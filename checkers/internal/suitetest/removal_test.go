@@ -26,8 +26,8 @@ func TestADeletedMirrorEnds(t *testing.T) {
 	WantClean(t, s)
 	l := s.Ledger()
 	_, _, known := l.Position(ClusterB, T0)
-	if known || l.State(ClusterB, T0) != record.Unknown || l.SourceCluster(ClusterB, MirrorM) != ledger.NoCluster {
-		t.Errorf("position known: %v, state %v, source %v", known, l.State(ClusterB, T0), l.SourceCluster(ClusterB, MirrorM))
+	if known || l.State(ClusterB, T0) != record.Unknown || l.Metadata.SourceCluster(ClusterB, MirrorM) != ledger.NoCluster {
+		t.Errorf("position known: %v, state %v, source %v", known, l.State(ClusterB, T0), l.Metadata.SourceCluster(ClusterB, MirrorM))
 	}
 	if quiet, why := liveness.Quiet(l); !quiet {
 		t.Errorf("the mirror is deleted, but %s", why)

@@ -110,7 +110,7 @@ func (q *deletions) lastConfig(key record.ConfigKey, c id.Cluster, m moment) *en
 // configAt returns a sentence, after a space, on the value of a config when and where e happened. It returns "" if the config was not set,
 // or has changed since.
 func (q *deletions) configAt(key record.ConfigKey, e *entry) string {
-	value, set := q.ledger.Config(e.Cluster, q.topicID, key)
+	value, set := q.ledger.Metadata.Config(e.Cluster, q.topicID, key)
 	if change := q.lastConfig(key, e.Cluster, q.log.End()); !set || change != nil && change.Order > e.Order {
 		return ""
 	}

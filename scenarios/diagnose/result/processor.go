@@ -272,7 +272,7 @@ func processorGrid(t *Table) Grid {
 // separateTopics lists the topics of one name with which some clusters end. It returns "" unless they have several IDs.
 func (q *processors) separateTopics(name string, clusters ...id.Cluster) string {
 	var topics []string
-	for _, t := range q.ledger.Topics {
+	for _, t := range q.ledger.Metadata.Topics {
 		has := func(c id.Cluster) bool { return q.names.BaseName(t.ID) == name && q.existedOn(t.ID, c, q.log.End()) }
 		if i := slices.IndexFunc(clusters, has); i >= 0 {
 			topics = lists.AppendNew(topics, q.name(clusters[i])+"/"+name)

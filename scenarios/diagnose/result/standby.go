@@ -44,9 +44,9 @@ func (s standby) describe() string {
 // standbys returns the clusters that have a mirror of a topic directly from one of the given clusters.
 func (b *builder) standbys(reports []*ledger.LossReport, production []id.Cluster) (list []standby) {
 	first := b.l.Seek(reports[0].Partition)
-	topic := b.l.Topics[first.Topic]
+	topic := b.l.Topic(first)
 	for c := range id.Cluster(b.l.Clusters) {
-		source, ok := b.l.Source(c, topic.Mirror[c])
+		source, ok := b.l.Metadata.Source(c, topic.Mirror[c])
 		inMirror := ok && first.In[c].Registered && topic.Desired[c] != record.WantNone
 		if !inMirror || !slices.Contains(production, source) || slices.Contains(production, c) {
 			continue
@@ -71,8 +71,8 @@ func (b *builder) standbys(reports []*ledger.LossReport, production []id.Cluster
 // stateOfCopy describes the mirror of pt on cluster c. A partition that the mirror has yet to discover counts as running.
 func (b *builder) stateOfCopy(pt *ledger.Part, c id.Cluster) string {
 	cp := pt.In[c]
-	switch desired := b.l.Topics[pt.Topic].Desired[c]; {
-	case cp.Registered && (cp.Leader == id.None || b.l.Nodes[cp.Leader].Down):
+	switch desired := b.l.Topic(pt).Desired[c]; {
+	case cp.Registered && (cp.Leader == id.None || b.l.Metadata.Nodes[cp.Leader].Down):
 		return down
 	case desired == record.WantStopped:
 		return stopped

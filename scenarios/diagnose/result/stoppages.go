@@ -128,7 +128,7 @@ func (q *stoppages) nameTaken(to id.Cluster, then string) cause {
 
 // hadNamesake reports whether cluster c had a topic with the same name and another ID at m.
 func (q *stoppages) hadNamesake(c id.Cluster, m moment) bool {
-	return slices.ContainsFunc(q.ledger.Topics, func(t *ledger.Topic) bool {
+	return slices.ContainsFunc(q.ledger.Metadata.Topics, func(t *ledger.Topic) bool {
 		return t.ID != q.topicID && q.names.BaseName(t.ID) == q.topic && q.existedOn(t.ID, c, m)
 	})
 }

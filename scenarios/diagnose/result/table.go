@@ -67,7 +67,7 @@ func New(l *ledger.Ledger, tl *timeline.Timeline) *Table {
 	b.judged = len(reports) > 0
 	byTopic := map[id.Topic][]*ledger.LossReport{}
 	for _, p := range l.Partitions() {
-		if !l.Topics[l.Seek(p).Topic].Internal {
+		if !l.Topic(l.Seek(p)).Internal {
 			report := l.LossReport(p)
 			byTopic[p.Topic] = append(byTopic[p.Topic], &report)
 		}

@@ -31,7 +31,7 @@ func (q *unavailability) shutdownByLive(b expect.Breach) *step {
 		return nil
 	}
 	shutdown := q.log.Members.First(live.Moment, func(e *entry) bool {
-		if e.Kind != timeline.MemberCrashed || q.ledger.Cluster(e.Group) != b.On || !q.ledger.Nodes[e.Group].Down {
+		if e.Kind != timeline.MemberCrashed || q.ledger.Cluster(e.Group) != b.On || !q.ledger.Metadata.Nodes[e.Group].Down {
 			return false
 		}
 		log := q.ledger.Log(e.Group, b.Partition)

@@ -56,7 +56,7 @@ func (a *acls) trackGrant(this revocation, change typed.AclChanged) {
 	case i < 0 && change.Added && change.ByMirror != 0:
 		a.granted = append(a.granted, grant{revocation: this, mirror: change.ByMirror})
 	case i >= 0 && !change.Added:
-		a.granted[i].passes, _ = a.run.Ledger().Passes(this.cluster, a.granted[i].mirror)
+		a.granted[i].passes, _ = a.run.Ledger().Metadata.SyncsDone(this.cluster, a.granted[i].mirror)
 	}
 }
 
@@ -64,11 +64,11 @@ func (a *acls) trackGrant(this revocation, change typed.AclChanged) {
 func (a *acls) check() {
 	l := a.run.Ledger()
 	for _, g := range a.granted {
-		passes, _ := l.Passes(g.cluster, g.mirror)
+		passes, _ := l.Metadata.SyncsDone(g.cluster, g.mirror)
 		if !slices.Contains(a.revoked, g.revocation) || passes > g.passes || !a.syncsACLs(g.cluster, g.mirror) {
 			continue
 		}
-		if source := l.SourceCluster(g.cluster, g.mirror); source != ledger.NoCluster && l.HasAcl(source, g.acl) {
+		if source := l.Metadata.SourceCluster(g.cluster, g.mirror); source != ledger.NoCluster && l.Metadata.HasACL(source, g.acl) {
 			a.warnOfRevocation(g.revocation, "was revoked, but the run ends before mirror "+a.run.Layout().Names.Mirror(g.mirror)+" syncs it again")
 		}
 	}
@@ -77,7 +77,7 @@ func (a *acls) check() {
 // syncsACLs reports whether a mirror's next sync covers ACLs.
 func (a *acls) syncsACLs(c id.Cluster, m id.Mirror) bool {
 	copied := func(t *ledger.Topic) bool { return t.Mirror[c] == m && t.Desired[c] == record.WantMirroring }
-	return a.run.Layout().Protocol.ReplacesACLs() || slices.ContainsFunc(a.run.Ledger().Topics, copied)
+	return a.run.Layout().Protocol.ReplacesACLs() || slices.ContainsFunc(a.run.Ledger().Metadata.Topics, copied)
 }
 
 func (a *acls) warnOfRevocation(x revocation, problem string) {

@@ -68,12 +68,12 @@ func (c *configs) observe(e *event.Event) {
 }
 
 func missedConfigs(l *ledger.Ledger, x mirroredTopic, now uint64) (missed []missedConfig) {
-	source := l.SourceCluster(x.cluster, x.mirror)
+	source := l.Metadata.SourceCluster(x.cluster, x.mirror)
 	i := slices.IndexFunc(l.Topology.Sync, func(s ledger.SyncLists) bool { return s.Cluster == x.cluster && s.Mirror == x.mirror })
 	if source == ledger.NoCluster || i < 0 {
 		return nil
 	}
-	t := l.FindTopic(x.topic)
+	t := l.Metadata.FindTopic(x.topic)
 	for key := range t.ConfigLimit(source) {
 		want, got := t.Config(source, key), t.Config(x.cluster, key)
 		differs := want.Set != got.Set || want.Set && want.Number != got.Number
@@ -95,7 +95,7 @@ func describeConfig(key record.ConfigKey, number int64, set bool) string {
 func (c *configs) check() {
 	l := c.run.Ledger()
 	for _, x := range c.missed {
-		t, cluster := l.FindTopic(x.topic), c.run.Layout().Names.Cluster(x.cluster)
+		t, cluster := l.Metadata.FindTopic(x.topic), c.run.Layout().Names.Cluster(x.cluster)
 		topic, got := c.run.Layout().TopicName(x.topic), t.Config(x.cluster, x.key)
 		mirrorsAgain := timeline.Follows(t.Desired[x.cluster])
 		if got.Index > x.stopped || mirrorsAgain || c.accepted[missedChange{x.cluster, x.changed}] {

@@ -45,7 +45,7 @@ func (b *brokerOutages) observe(e *event.Event) {
 		return
 	}
 	// If all brokers are down or restarting, the places of the coordinators make no difference.
-	serving := id.SetOf(brokers...) & b.run.Ledger().Up() &^ b.fenced &^ b.restarts.unregistered
+	serving := id.SetOf(brokers...) & b.run.Ledger().Metadata.Up() &^ b.fenced &^ b.restarts.unregistered
 	down := slices.DeleteFunc(brokers, func(n id.Node) bool { return !b.fenced.Has(n) })
 	if len(down) > 1 && serving != 0 {
 		b.first = append(b.first, down)

@@ -107,7 +107,7 @@ func describeMissed(missed, read int64, topics string) string {
 func (g *groups) moveOrRetire(m member) string {
 	group, cluster := g.run.Layout().Names.Node(m.group), g.run.Layout().Names.Cluster(m.Cluster)
 	move := "move the group with a `consume` on the promoted cluster"
-	if g.run.Ledger().Nodes[m.group].Down {
+	if g.run.Ledger().Metadata.Nodes[m.group].Down {
 		move = fmt.Sprintf("add `fault heal %s` and %s", group, move)
 	}
 	retire := fmt.Sprintf("retire it with `leave %s on %s`", group, cluster)
@@ -128,6 +128,6 @@ func (g *groups) readsProduction(m member) bool {
 }
 
 func (g *groups) clusterIsDown(c id.Cluster) bool {
-	running := func(broker id.Node) bool { return !g.run.Ledger().Nodes[broker].Down }
+	running := func(broker id.Node) bool { return !g.run.Ledger().Metadata.Nodes[broker].Down }
 	return !slices.ContainsFunc(g.run.Layout().BrokersOf(c), running)
 }

@@ -61,11 +61,11 @@ func (o *outages) mustBeWritable(topic result.Topic) bool {
 // isCopyOfItself reports whether the mirrors of a topic form a loop, so that it is read-only on each of their clusters until a stop.
 func (o *outages) isCopyOfItself(name string) bool {
 	l := o.run.Ledger()
-	return slices.ContainsFunc(l.Topics, func(t *ledger.Topic) bool {
+	return slices.ContainsFunc(l.Metadata.Topics, func(t *ledger.Topic) bool {
 		for start := range id.Cluster(l.Clusters) {
 			at, copies := start, o.run.Layout().TopicName(t.ID) == name
 			for hops := 0; copies && hops < l.Clusters; hops++ {
-				source, exists := l.Source(at, t.Mirror[at])
+				source, exists := l.Metadata.Source(at, t.Mirror[at])
 				copies = exists && timeline.Follows(t.Desired[at])
 				if at = source; copies && at == start {
 					return true

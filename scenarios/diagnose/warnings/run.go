@@ -126,9 +126,9 @@ func (r *run) cutOffFromProduction(at place) bool {
 	if pt == nil {
 		return false
 	}
-	topic := l.Topics[pt.Topic]
+	topic := l.Topic(pt)
 	for range l.Clusters { // mirrors can form a ring
-		source, ok := l.Source(origin, topic.Mirror[origin])
+		source, ok := l.Metadata.Source(origin, topic.Mirror[origin])
 		if desired := topic.Desired[origin]; !ok || !timeline.Follows(desired) {
 			break
 		}

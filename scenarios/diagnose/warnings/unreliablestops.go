@@ -112,7 +112,7 @@ func (u *unreliableStops) judgeIntent(topic topicInMirror, before record.Desired
 // at once if the leader is down and cannot be replaced, because its connections are refused.
 func (u *unreliableStops) hasDeadSource(topic topicInMirror) bool {
 	l, situations := u.run.Ledger(), u.run.obstacles
-	source := l.SourceCluster(topic.cluster, topic.mirror)
+	source := l.Metadata.SourceCluster(topic.cluster, topic.mirror)
 	return slices.ContainsFunc(u.withSilentSource(topic), func(p id.Partition) bool {
 		leaders := l.Replicas(source, p)
 		if leader, _ := l.Leader(source, p); leader != id.None {
@@ -126,14 +126,16 @@ func (u *unreliableStops) hasDeadSource(topic topicInMirror) bool {
 // keepsDownAny reports whether one of the brokers is down, and would be without the injected faults.
 func (u *unreliableStops) keepsDownAny(brokers id.Set) bool {
 	return slices.ContainsFunc(u.run.timeline.Faults.Uses, func(x timeline.FaultUse) bool {
-		isDown := func(n id.Node) bool { return n < id.MaxBrokers && brokers.Has(n) && u.run.Ledger().Nodes[n].Down }
+		isDown := func(n id.Node) bool {
+			return n < id.MaxBrokers && brokers.Has(n) && u.run.Ledger().Metadata.Nodes[n].Down
+		}
 		return slices.ContainsFunc(x.KeepsDown, isDown) && !u.run.Injected(x.Step)
 	})
 }
 
 // lacksSource reports whether a partition's leader on the source does not answer, and is not about to be replaced.
 func (u *unreliableStops) lacksSource(topic topicInMirror) bool {
-	source := u.run.Ledger().SourceCluster(topic.cluster, topic.mirror)
+	source := u.run.Ledger().Metadata.SourceCluster(topic.cluster, topic.mirror)
 	return slices.ContainsFunc(u.withSilentSource(topic), func(p id.Partition) bool {
 		return u.run.obstacles.LacksSource(topic.cluster, p, source)
 	})
@@ -141,7 +143,7 @@ func (u *unreliableStops) lacksSource(topic topicInMirror) bool {
 
 // withSilentSource returns the partitions of a topic whose leader on the source does not answer.
 func (u *unreliableStops) withSilentSource(topic topicInMirror) []id.Partition {
-	source := u.run.Ledger().SourceCluster(topic.cluster, topic.mirror)
+	source := u.run.Ledger().Metadata.SourceCluster(topic.cluster, topic.mirror)
 	isSilent := func(p id.Partition) bool { return u.run.obstacles.SourceLeaderIsSilent(topic.cluster, p, source) }
 	return lists.Filter(timeline.PartitionsOf(u.run.Ledger(), topic.topic), isSilent)
 }

@@ -105,13 +105,13 @@ func (v *clientView) readWhenQuiet() {
 // runningClusters returns the clusters that have a running broker. The first nodes are the brokers.
 func runningClusters(l *ledger.Ledger, brokers int) []readback.Cluster {
 	clusters := make([]readback.Cluster, l.Clusters)
-	for n := range id.Node(len(l.Nodes)) {
+	for n := range id.Node(len(l.Metadata.Nodes)) {
 		c := &clusters[l.Cluster(n)]
 		c.ID = l.Cluster(n)
 		switch name := l.Name(n); {
 		case strings.HasSuffix(name, "-admin"):
 			c.Admin = n
-		case int(n) < brokers && !l.Nodes[n].Down:
+		case int(n) < brokers && !l.Metadata.Nodes[n].Down:
 			c.Brokers = append(c.Brokers, n)
 		}
 	}

@@ -111,8 +111,8 @@ func (k *Clock) Check(r Run) {
 // partition, and a source that still has the group's. A group that has a member refuses the commits of a sync.
 func (k *Clock) keptInSync(r Run, commit Commit) bool {
 	l, c := r.Ledger(), commit.Cluster
-	mirror := l.Topics[l.Seek(commit.Partition).Topic].Mirror[c]
-	source, known := l.Source(c, mirror)
+	mirror := l.Topic(l.Seek(commit.Partition)).Mirror[c]
+	source, known := l.Metadata.Source(c, mirror)
 	if !known || l.State(c, commit.Partition) != record.Mirroring || !r.SyncsGroup(c, mirror, commit.Client) {
 		return false
 	}

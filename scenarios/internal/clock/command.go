@@ -92,7 +92,7 @@ func (c *checkedCommand) Restrict(log []*record.Batch, lastStable int64) wire.Bo
 // commitsOn returns commitsIn of a broker's replica of the group's partition of __consumer_offsets.
 func commitsOn(l *ledger.Ledger, broker id.Node, cmd *wire.OffsetRetentionCommand) (commits []*record.Batch) {
 	for _, pt := range l.Parts {
-		if log := pt.Replicas[broker]; log != nil && l.Topics[pt.Topic].Offsets {
+		if log := pt.Replicas[broker]; log != nil && l.Topic(pt).Offsets {
 			commits = append(commits, commitsIn(log.Batches(), cmd)...)
 		}
 	}

@@ -25,7 +25,7 @@ type cleaningPeriod struct {
 func (h horizons) afterCleaning(r Run, clusters []id.Cluster) horizons {
 	_, events, _ := r.Sim().Count()
 	next := slices.Clone(h)
-	for _, topic := range r.Ledger().Topics {
+	for _, topic := range r.Ledger().Metadata.Topics {
 		for _, c := range clusters {
 			if !topic.Internal && compacts(topic, c) {
 				limit := configuredLimit(topic, c, record.DeleteRetentionMs, DefaultDeleteRetention)

@@ -39,7 +39,7 @@ type findings struct {
 func (k *Clock) scan(r Run) findings {
 	l, found := r.Ledger(), findings{next: Never, keep: map[expired][]int64{}}
 	for _, pt := range l.Parts {
-		topic := l.Topics[pt.Topic]
+		topic := l.Topic(pt)
 		for c, cp := range pt.In {
 			if topic.Internal || !cp.Registered {
 				continue
@@ -86,7 +86,7 @@ func (found *findings) scanRecords(r Run, pt *ledger.Part, c id.Cluster) {
 	if !writable && keepsNewest && len(batches) > 0 { // the broker would ignore a command to delete that one
 		batches = batches[:len(batches)-1]
 	}
-	limit := configuredLimit(l.Topics[pt.Topic], c, record.RetentionMs, DefaultRetention)
+	limit := configuredLimit(l.Topic(pt), c, record.RetentionMs, DefaultRetention)
 	before, next := Retention(batches, log.HighWatermark, limit, r.Sim().Now())
 	found.next = min(found.next, next)
 	if before > log.Start {
@@ -96,7 +96,7 @@ func (found *findings) scanRecords(r Run, pt *ledger.Part, c id.Cluster) {
 
 // scanCompacted applies the cleaner's rules to each replica, because each has a cleaner of its own.
 func (k *Clock) scanCompacted(r Run, pt *ledger.Part, c id.Cluster, found *findings) {
-	topic := r.Ledger().Topics[pt.Topic]
+	topic := r.Ledger().Topic(pt)
 	current := configuredLimit(topic, c, record.DeleteRetentionMs, DefaultDeleteRetention)
 	for _, broker := range r.Layout().BrokersOf(c) {
 		log := pt.Replicas[broker]

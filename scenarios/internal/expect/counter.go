@@ -22,7 +22,7 @@ type Counter struct {
 func (k Counter) Reports(e format.NoLoss) (reports []ledger.LossReport) {
 	l := k.Run.Ledger()
 	for _, p := range l.Partitions() {
-		if !l.Topics[l.Seek(p).Topic].Internal && k.covers(e, p) {
+		if !l.Topic(l.Seek(p)).Internal && k.covers(e, p) {
 			reports = append(reports, l.LossReport(p))
 		}
 	}

@@ -28,7 +28,7 @@ type Exclusion struct {
 // PendingExclusions returns the excluded topics that are still mirrored or paused. Each has a failover ahead that no verdict covers yet.
 func PendingExclusions(r Reader) (list []Exclusion) {
 	l, layout := r.Ledger(), r.Layout()
-	for _, t := range l.Topics {
+	for _, t := range l.Metadata.Topics {
 		for c := range id.Cluster(l.Clusters) {
 			paused := t.Desired[c] == record.WantPaused
 			if _, excluded := l.TopicRejected(c, t.Mirror[c], t.ID); excluded && (paused || t.Desired[c] == record.WantMirroring) {

@@ -114,7 +114,7 @@ func (x *Reaching) Fell(k faults.Kind, l *checkers.Ledger, cluster []id.Cluster,
 // hits tells whether what happens to a node happens to the partition, as a mirror or as what is mirrored: a broker has a replica of
 // it, or coordinates mirrors; controllers, the metadata log, admins and clients have to do with all of their cluster.
 func (x *Reaching) hits(l *checkers.Ledger, c id.Cluster, p id.Partition, n id.Node) bool {
-	return int(n) >= x.brokers || l.Replicas(c, p).Has(n) || l.Coordinates(n)
+	return int(n) >= x.brokers || l.Replicas(c, p).Has(n) || l.Metadata.Coordinates(n)
 }
 
 // Add counts what another run has reached.

@@ -92,7 +92,7 @@ func openTransactionRemark(l *checkers.Ledger, n id.Node, p id.Partition) string
 	}
 	cluster := l.Cluster(n)
 	return fmt.Sprintf(", but the transaction from offset %d is still open (ISR size %d, min.insync.replicas %d)",
-		log.Open[0].First, l.ISR(cluster, p).Len(), l.Topics[l.Seek(p).Topic].MinISR[cluster])
+		log.Open[0].First, l.ISR(cluster, p).Len(), l.Topic(l.Seek(p)).MinISR[cluster])
 }
 
 // EntersOwnRange reports whether e moves a leader epoch into its cluster's own range, which explains why the epoch is so large.

@@ -89,7 +89,7 @@ func (t *intents) causeOf(l *checkers.Ledger, e *event.Event) IntentCause {
 	case intent.Desired == record.WantMirroring && before.Desired == record.WantPaused:
 		return resumed
 	case intent.Desired == record.WantStopped && !slices.ContainsFunc(t.stops, requested) &&
-		t.deleted[topicOn{l.SourceCluster(on.cluster, intent.Mirror), intent.Topic}]:
+		t.deleted[topicOn{l.Metadata.SourceCluster(on.cluster, intent.Mirror), intent.Topic}]:
 		return sourceDeleted
 	}
 	return plainRequest

@@ -173,7 +173,7 @@ func (r injector) resolveMove(f faults.Fault) []faults.Resolved {
 		return []faults.Resolved{at}
 	}
 	list := r.Layout().Controllers(c)
-	active := slices.Index(list, r.Ledger().Controller(c))
+	active := slices.Index(list, r.Ledger().Metadata.Controller(c))
 	for i := 1; i < len(list); i++ {
 		if at.Peer = list[(active+i)%len(list)]; r.Sim().Node(at.Peer) != nil {
 			return []faults.Resolved{at}

@@ -43,7 +43,7 @@ func (a at) Log() *ledger.Shadow { return a.Ledger.StandingLog(a.Part, a.Cluster
 func (a at) Source() (at, bool) {
 	c := a.Ledger.AligningTo(a.ClusterPart, a.Cluster)
 	if c == ledger.NoCluster && a.Stop.Active {
-		c = a.Ledger.SourceCluster(a.Cluster, a.Stop.Mirror)
+		c = a.Ledger.Metadata.SourceCluster(a.Cluster, a.Stop.Mirror)
 	}
 	if c == ledger.NoCluster {
 		return at{}, false

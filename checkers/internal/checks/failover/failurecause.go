@@ -146,7 +146,7 @@ func (a *attempt) possibleCauses(h *Head) reasons {
 	if slices.ContainsFunc(h.Part.In, (*ledger.ClusterPart).WasCorrupt) {
 		possible |= reasonsOf(record.CorruptBatch)
 	}
-	if l.Nodes[a.broker].WasFull {
+	if l.Metadata.Nodes[a.broker].WasFull {
 		possible |= reasonsOf(record.StorageError)
 	}
 	return possible

@@ -42,7 +42,7 @@ func (x *loweredOffsets) observe(f fact, r *checks.Reporter) {
 			return
 		}
 		for _, offsets := range f.Ledger.Parts {
-			if f.Ledger.Topics[offsets.Topic].Offsets && f.FromSource {
+			if f.Ledger.Topic(offsets).Offsets && f.FromSource {
 				x.check(f, &offsets.In[f.Cluster].History, r)
 			}
 		}

@@ -247,7 +247,7 @@ func (r *factReader) lookedUp(h Head, lookup typed.LookupReturned) *lookedUp {
 // recalled returns the fact of an LME lookup on the leader's own cluster, with the LME that this cluster has really stored.
 func (r *factReader) recalled(h Head, lme typed.PositionRecalled) *lookedUp {
 	f := &lookedUp{Head: h, Broker: h.Node, Local: true, Found: lme.Found && mirroredAny(lme.Epoch, lme.Offset)}
-	if stored := r.storedLME(h.at, h.Ledger.SourceCluster(h.Cluster, lme.Mirror)); mirroredAny(stored.Epoch, stored.Offset) {
+	if stored := r.storedLME(h.at, h.Ledger.Metadata.SourceCluster(h.Cluster, lme.Mirror)); mirroredAny(stored.Epoch, stored.Offset) {
 		f.Stored = stored
 	}
 	return f
@@ -259,7 +259,7 @@ func mirroredAny(epoch int32, offset int64) bool { return epoch >= 0 || offset >
 // storedLME returns the LME that a cluster stores for a current mirror of source.
 func (r *factReader) storedLME(at at, source id.Cluster) ledger.MirrorPosition {
 	for _, m := range at.Mirrors {
-		if m.Position.Known && at.Ledger.SourceCluster(at.Cluster, m.Mirror) == source && !slices.Contains(r.orphaned, m.Number) {
+		if m.Position.Known && at.Ledger.Metadata.SourceCluster(at.Cluster, m.Mirror) == source && !slices.Contains(r.orphaned, m.Number) {
 			return m.Position
 		}
 	}
@@ -299,7 +299,7 @@ func (r *factReader) readOffsetStored(l *ledger.Ledger, c id.Cluster, e *event.E
 		Offset:     stored.Offset,
 		Epoch:      stored.Epoch,
 		By:         stored.Origin,
-		CopiedFrom: l.SourceCluster(c, stored.Mirror),
+		CopiedFrom: l.Metadata.SourceCluster(c, stored.Mirror),
 		Deposed:    storedOutsideISR(l, c, e.Node, stored),
 	})
 }

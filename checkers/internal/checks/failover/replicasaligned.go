@@ -86,7 +86,7 @@ func (x *replicasAligned) stateChanged(f *stateChanged, r *checks.Reporter) {
 	if f.From == record.Preparing || f.From == record.UleRecovery {
 		x.dropShared(f.at, r)
 		for i := range x.removed {
-			x.removed[i].followed, x.removed[i].everywhere = true, f.Ledger.UncleanSupport(f.Part, f.Cluster)
+			x.removed[i].followed, x.removed[i].everywhere = true, f.Ledger.Metadata.MirrorsUncleanElections(f.Part, f.Cluster)
 		}
 	}
 	x.check(&f.Head, 0, r)
@@ -94,7 +94,7 @@ func (x *replicasAligned) stateChanged(f *stateChanged, r *checks.Reporter) {
 
 // noteRemoved skips what the source has deleted. That is no other history, and may return with an unclean election.
 func (x *replicasAligned) noteRemoved(f *truncated) {
-	everywhere := f.Ledger.UncleanSupport(f.Part, f.Cluster) && f.State == record.Mirroring && f.Leaving < 0
+	everywhere := f.Ledger.Metadata.MirrorsUncleanElections(f.Part, f.Cluster) && f.State == record.Mirroring && f.Leaving < 0
 	for _, e := range f.Removed {
 		if b := e.Batch; (b.Last >= f.To || !f.Ledger.WasTrimmed(f.Part, b)) && x.find(b) < 0 {
 			x.removed = append(x.removed, truncatedBatch{
@@ -161,7 +161,7 @@ func (x *replicasAligned) check(f *Head, from int64, r *checks.Reporter) {
 		r.Exercised(property.ReplicasAligned)
 		brokers := f.ISR
 		if g.everywhere {
-			brokers |= g.assigned & l.Up()
+			brokers |= g.assigned & l.Metadata.Up()
 		}
 		if n := holder(f.at, b, brokers); n != id.None && !f.sourceHas(b) {
 			who, class := "live replica", checks.PerRecord(r, l, f.place(), committed.Is(b))

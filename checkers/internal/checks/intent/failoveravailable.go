@@ -68,13 +68,13 @@ func (c *failoverAvailable) Observe(l *ledger.Ledger, e *event.Event, r *checks.
 // check judges the response e to a stop.
 func (c *failoverAvailable) check(l *ledger.Ledger, stop pendingStop, result typed.AdminReturned, e *event.Event, r *checks.Reporter) {
 	dst := result.Cluster
-	src := l.SourceCluster(dst, result.Mirror)
+	src := l.Metadata.SourceCluster(dst, result.Mirror)
 	for _, pt := range l.Parts {
 		if pt.ID.Topic != stop.topic || src == ledger.NoCluster || !c.unreachable(l, pt, src, dst) {
 			continue
 		}
 		r.Exercised(property.FailoverAvailable)
-		t, state := l.Topics[pt.Topic], pt.In[dst].State
+		t, state := l.Topic(pt), pt.In[dst].State
 		// A repeated stop, or one for a topic that is not mirrored, gets the same error code and is harmless.
 		repeated := t.Desired[dst] == record.WantStopped || t.Desired[dst] == record.WantNone || t.DesiredBy[dst] > stop.index
 		if result.Code != wire.InvalidClusterMirrorState || repeated || state == record.Mirroring || state == record.Paused {
@@ -93,7 +93,7 @@ func (c *failoverAvailable) unreachable(l *ledger.Ledger, pt *ledger.Part, src, 
 	restarted := a != id.None && pt.Replicas[a] != nil && pt.Replicas[a].Role == ledger.NoRole // it answers nobody until it has registered
 	reason, attempts := l.Failure(dst, pt.ID)
 	timedOut := reason == record.SourceUnreachable || pt.In[dst].State == record.Preparing && attempts > 0 // a retry stores no reason
-	absent := a == id.None || l.Nodes[a].Down || restarted
+	absent := a == id.None || l.Metadata.Nodes[a].Down || restarted
 	return pt.In[src].Registered && (absent || slices.ContainsFunc(l.Outages, func(x outage.Outage) bool {
 		return x.Active && x.Kind != outage.Corrupt &&
 			(x.Drops || timedOut) && (x.From == a && (x.To == b || x.To == a) || x.From == b && x.To == a)

@@ -201,9 +201,9 @@ func (c *intentObeyed) appended(l *ledger.Ledger, mirrored typed.Appended, e *ev
 		if class, due := checks.Structural(r).Bounded(l, work, max(x.at, h.trouble), checks.After(l, intentBound)); due {
 			subject := checks.Replica(l, symptom.LateMirroring, pt, e.Node).Batch(mirrored.Batch)
 			class.Violated(property.IntentObeyed, subject.Complaint(subject.Replica()+" appended "+ledger.Spell(mirrored.Batch)+" from the source "+
-				(e.At-x.at).String()+" after it saw the desired state '"+l.Topics[pt.Topic].Seen[e.Node].String()+
+				(e.At-x.at).String()+" after it saw the desired state '"+l.Topic(pt).Seen[e.Node].String()+
 				"', and no fault explains the delay",
-				l.Name(e.Node)+" saw the desired state change to "+l.Topics[pt.Topic].Seen[e.Node].String(),
+				l.Name(e.Node)+" saw the desired state change to "+l.Topic(pt).Seen[e.Node].String(),
 				l.Name(e.Node)+" still appended "+ledger.Spell(mirrored.Batch)+" from the source", x.index, e))
 		}
 	}

@@ -54,7 +54,7 @@ func (readOnlyChecker) Observe(l *ledger.Ledger, e *event.Event, r *checks.Repor
 	if cp.State == record.Stopped && cp.Cancelled() {
 		return // a cancelled start kept the producer state, so a retry after STOPPED can match a deposed leader's append
 	}
-	if l.Topics[pt.Topic].Desired[result.Cluster] == record.WantNone && !cp.Begun {
+	if l.Topic(pt).Desired[result.Cluster] == record.WantNone && !cp.Begun {
 		return // the mirror was deleted while a late PREPARING was being stored, and no leader has acted on that
 	}
 	if o := &l.Was.Op; o.TookReadOnly(result.BaseOffset) {
@@ -68,7 +68,7 @@ func (readOnlyChecker) Observe(l *ledger.Ledger, e *event.Event, r *checks.Repor
 }
 
 func judgeAppend(l *ledger.Ledger, pt *ledger.Part, b *record.Batch, e *event.Event, r *checks.Reporter) {
-	seen := l.Topics[pt.Topic].Seen[e.Node]
+	seen := l.Topic(pt).Seen[e.Node]
 	if seen == record.WantNone {
 		return
 	}

@@ -65,7 +65,7 @@ func (w *requestedWork) observe(l *ledger.Ledger, e *event.Event) bool {
 }
 
 func scopeOf(l *ledger.Ledger, e *event.Event) requestScope {
-	if pt := l.Seek(e.Partition); pt == nil || l.Topics[pt.Topic].Internal { // a coordinator serves any partition of its cluster
+	if pt := l.Seek(e.Partition); pt == nil || l.Topic(pt).Internal { // a coordinator serves any partition of its cluster
 		return onCluster
 	}
 	if e.Kind == event.AdminCalled {

@@ -139,7 +139,7 @@ func (j *judge) observeNode() {
 		seen := typed.AsIntentSeen(e)
 		j.intentSeen(newIntent(seen.Mirror, seen.Desired))
 	default:
-		if pt := j.part(); j.started.Has(e.Node) && !j.l.Topics[pt.Topic].Internal && int(e.Node) < len(pt.Replicas) {
+		if pt := j.part(); j.started.Has(e.Node) && !j.l.Topic(pt).Internal && int(e.Node) < len(pt.Replicas) {
 			j.observeReplica(&j.replicaIn(pt, e.Node).leader, pt.Replicas[e.Node])
 		}
 	}
@@ -246,14 +246,14 @@ func (j *judge) remember(x *leader, log *ledger.Shadow) {
 // These return the state of the event's topic, partition and replicas. The checker's own is created at first sight.
 
 func (j *judge) part() *ledger.Part         { return j.l.Seek(j.e.Partition) }
-func (j *judge) metadata() *ledger.Topic    { return j.l.FindTopic(j.e.Partition.Topic) }
+func (j *judge) metadata() *ledger.Topic    { return j.l.Metadata.FindTopic(j.e.Partition.Topic) }
 func (j *judge) topic() *topicFacts         { return j.topicOn(j.cluster) }
 func (j *judge) replica(n id.Node) *replica { return j.replicaIn(j.part(), n) }
 
 func (j *judge) partitionOn(c id.Cluster) *partitionFacts { return j.partitions.At(j.l, j.part(), c) }
 
 func (j *judge) topicOn(c id.Cluster) *topicFacts {
-	first := int(j.l.TopicIndex(j.e.Partition.Topic)) * j.l.Clusters
+	first := int(j.l.Metadata.TopicIndex(j.e.Partition.Topic)) * j.l.Clusters
 	for len(j.topics) < first+j.l.Clusters {
 		j.topics = append(j.topics, topicFacts{})
 	}

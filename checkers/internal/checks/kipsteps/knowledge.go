@@ -164,7 +164,7 @@ func (j *judge) informedBrokers(c id.Cluster) (informed id.Set) {
 func (j *judge) knowsUncleanSupport() bool {
 	t := j.metadata()
 	setBeforeIntent := t.Config(j.cluster, record.MirrorUncleanElection).Index < t.DesiredBy[j.cluster]
-	return j.l.UncleanSupport(j.part(), j.cluster) && setBeforeIntent && j.informedBrokers(j.cluster).Has(j.e.Node)
+	return j.l.Metadata.MirrorsUncleanElections(j.part(), j.cluster) && setBeforeIntent && j.informedBrokers(j.cluster).Has(j.e.Node)
 }
 
 // knownMembers returns the members that the event's broker knows of. They are empty if it is deposed or has missed a bump.
@@ -177,7 +177,7 @@ func (j *judge) knownMembers(log *ledger.Shadow) members {
 
 // mayRefuseAppends reports whether the event's broker may have had a full disk, or too few in-sync replicas for acks=all.
 func (j *judge) mayRefuseAppends(log *ledger.Shadow) bool {
-	return j.l.Nodes[j.e.Node].WasFull || j.knownMembers(log).isr != j.l.Replicas(j.cluster, j.e.Partition)
+	return j.l.Metadata.Nodes[j.e.Node].WasFull || j.knownMembers(log).isr != j.l.Replicas(j.cluster, j.e.Partition)
 }
 
 func (j *judge) partitionChanged(change typed.PartitionChanged) {
@@ -291,11 +291,11 @@ func (j *judge) lmeCommitted(commit typed.PositionCommitted) {
 func (j *judge) requestCalled(call typed.AdminCalled) {
 	action, ok := call.Request.Action()
 	cluster := &j.clusters[j.cluster]
-	if !ok || action == wire.RecoverMirrorTopics || call.Patterns || !slices.Equal(cluster.controllers, []id.Node{j.l.Controller(j.cluster)}) {
+	if !ok || action == wire.RecoverMirrorTopics || call.Patterns || !slices.Equal(cluster.controllers, []id.Node{j.l.Metadata.Controller(j.cluster)}) {
 		return
 	}
 	q := request{op: call.Op, cluster: j.cluster, topic: call.Topic, mirror: call.Mirror, action: action}
-	if !slices.ContainsFunc(j.l.Topics, func(t *ledger.Topic) bool { return t.ID == call.Topic }) { // no cluster has had it
+	if !slices.ContainsFunc(j.l.Metadata.Topics, func(t *ledger.Topic) bool { return t.ID == call.Topic }) { // no cluster has had it
 		q.intents = []intent{{}}
 		j.requests = append(j.requests, q)
 		return
@@ -366,7 +366,7 @@ func (j *judge) crashed() {
 
 // original returns the source's batch of which b is a copy, or nil. A retry can have put the same records there in several epochs.
 func (j *judge) original(b *record.Batch) (found *record.Batch) {
-	source, ok := j.l.Source(j.cluster, j.metadata().Mirror[j.cluster])
+	source, ok := j.l.Metadata.Source(j.cluster, j.metadata().Mirror[j.cluster])
 	if !ok || !j.informedBrokers(j.cluster).Has(j.e.Node) {
 		return nil
 	}

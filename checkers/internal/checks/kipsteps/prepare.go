@@ -56,7 +56,7 @@ func (p phase) String() string {
 
 func (j *judge) beginPreparing(x *leader) {
 	x.unprepared, x.prepare.own = true, noLME
-	if source, ok := j.l.Source(j.cluster, j.e.Mirror); ok && j.storeIsKnown(source) && j.clusters[source].absent == 0 {
+	if source, ok := j.l.Metadata.Source(j.cluster, j.e.Mirror); ok && j.storeIsKnown(source) && j.clusters[source].absent == 0 {
 		x.prepare.informed = j.informedBrokers(source)
 	}
 }
@@ -82,7 +82,7 @@ func (j *judge) lookupReturned(x *leader, answer typed.LookupReturned) {
 
 func (j *judge) checkLookup(source id.Cluster, got lme) {
 	recorded, known := j.recordedLMEs(source, func(m id.Mirror) bool {
-		from, _ := j.l.Source(source, m)
+		from, _ := j.l.Metadata.Source(source, m)
 		return from == j.cluster && (m == j.e.Mirror || !j.option("lookup-over", "same-name"))
 	})
 	if len(recorded) == 0 {

@@ -18,7 +18,7 @@ const syncDrains = 120 * id.Second
 
 // pausedFor returns for how long a topic has been paused. It is 0 until syncDrains has passed without a fault.
 func (j *judge) pausedFor(t *ledger.Topic) id.Duration {
-	source, ok := j.l.Source(j.cluster, t.Mirror[j.cluster])
+	source, ok := j.l.Metadata.Source(j.cluster, t.Mirror[j.cluster])
 	if !ok || t.Desired[j.cluster] != record.WantPaused {
 		return 0
 	}
@@ -38,7 +38,7 @@ func (j *judge) syncWrote(t *ledger.Topic, what string) {
 
 // syncEnded counts a sync that could have written to a paused topic.
 func (j *judge) syncEnded() {
-	for _, t := range j.l.Topics {
+	for _, t := range j.l.Metadata.Topics {
 		if t.Mirror[j.cluster] == j.e.Mirror && j.pausedFor(t) > 0 {
 			j.exercise(haltSync)
 		}
@@ -66,7 +66,7 @@ func (j *judge) aclSynced(change typed.AclChanged) {
 		if lists.Cluster != j.cluster || lists.Mirror != change.ByMirror || i < 0 {
 			continue
 		}
-		for _, t := range j.l.Topics {
+		for _, t := range j.l.Metadata.Topics {
 			if t.Mirror[j.cluster] == change.ByMirror && slices.Contains(lists.Acls[i].Topics, t.ID) {
 				j.syncWrote(t, "the ACL "+j.l.Topology.Names.Acl(change.ACL))
 			}

@@ -62,7 +62,7 @@ func (c *durability) Observe(l *ledger.Ledger, e *event.Event, r *checks.Reporte
 			r.Exercised(property.Durability)
 		}
 	case event.Truncated:
-		if l.Topics[pt.Topic].Desired[cl] == record.WantMirroring || pt.In[cl].Mirrored {
+		if l.Topic(pt).Desired[cl] == record.WantMirroring || pt.In[cl].Mirrored {
 			return
 		}
 	}
@@ -95,7 +95,7 @@ func reportLost(l *ledger.Ledger, pt *ledger.Part, c id.Cluster, broker id.Node,
 // retention.ms allows.
 func (c *durability) startMoved(l *ledger.Ledger, pt *ledger.Part, cl id.Cluster, logStart int64, e *event.Event, r *checks.Reporter) {
 	s, allowed := pt.Replicas[e.Node], *c.At(l, pt, cl)
-	readOnly := l.Topics[pt.Topic].Seen[e.Node] != record.WantNone && s.Knows && s.Known != record.Stopped
+	readOnly := l.Topic(pt).Seen[e.Node] != record.WantNone && s.Knows && s.Known != record.Stopped
 	switch {
 	case logStart <= allowed:
 	case s.LeaderEpoch < 0, s.Role == ledger.Leading && (!readOnly || l.Expired): // an initial state, retention or DeleteRecords

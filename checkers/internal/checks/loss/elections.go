@@ -86,7 +86,7 @@ func (c *elections) Observe(l *ledger.Ledger, e *event.Event, r *checks.Reporter
 }
 
 func (c *elections) rules(l *ledger.Ledger, pt *ledger.Part, cl id.Cluster) *electionRules {
-	x, now := c.At(l, pt, cl), l.Topics[pt.Topic].MinISR[cl]
+	x, now := c.At(l, pt, cl), l.Topic(pt).MinISR[cl]
 	if replicas := uint8(l.Replicas(cl, pt.ID).Len()); replicas > 0 {
 		x.minISR = min(cmp.Or(x.minISR, now), now, replicas)
 	}
@@ -112,7 +112,7 @@ func (c *elections) elected(l *ledger.Ledger, pt *ledger.Part, cl id.Cluster, e 
 		electable |= x.before.isr
 	}
 	outside := cause == event.UncleanElection || cause == event.CleanElection && !electable.Has(change.Leader)
-	allowed := cause == event.UncleanElection && (x.unclean || l.Topics[pt.Topic].AllowsUnclean(cl))
+	allowed := cause == event.UncleanElection && (x.unclean || l.Topic(pt).AllowsUnclean(cl))
 	if c.recorded && outside && !allowed {
 		subject := checks.Replica(l, symptom.UnsafeISR, pt, change.Leader)
 		did := subject.Replica() + " was elected although it was neither in the ISR nor eligible"

@@ -81,7 +81,7 @@ func (c *promotionKeeps) Observe(l *ledger.Ledger, raw *event.Event, r *checks.R
 	}
 	pt := l.Seek(raw.Partition)
 	e := replicaEvent{raw, l, pt, l.Cluster(raw.Node), pt.Replicas[raw.Node]}
-	if l.Topics[pt.Topic].Internal || e.cluster == ledger.NoCluster {
+	if l.Topic(pt).Internal || e.cluster == ledger.NoCluster {
 		return
 	}
 	if e.log != nil && !e.log.Outlived() {
@@ -140,7 +140,7 @@ func (c *promotionKeeps) elected(e replicaEvent, r *checks.Reporter) {
 	if len(c.list(e).All()) == 0 {
 		c.commit(e, 0)
 	}
-	inMirror := e.ledger.Topics[e.part.Topic].Desired[e.cluster] != record.WantNone
+	inMirror := e.ledger.Topic(e.part).Desired[e.cluster] != record.WantNone
 	writable := e.part.In[e.cluster].Stop.Active && !inMirror || c.list(e).Unchecked.Has(e.Node)
 	if writable && e.standing() {
 		c.checkPromotion(e, r)
@@ -232,7 +232,7 @@ func (c *promotionKeeps) truncated(e replicaEvent) {
 func (c *promotionKeeps) startMoved(e replicaEvent) {
 	list, moved := c.list(e), typed.AsStartMoved(e.Event)
 	records := list.between(moved.LogStartBefore, moved.LogStart)
-	inMirror := e.ledger.Topics[e.part.Topic].Seen[e.Node] != record.WantNone
+	inMirror := e.ledger.Topic(e.part).Seen[e.Node] != record.WantNone
 	readOnly := inMirror && e.log.Knows && e.log.Known != record.Stopped
 	drop := dropBy(e)
 	for i := range records {
@@ -284,8 +284,8 @@ func lowestStart(e replicaEvent, cluster id.Cluster) int64 {
 // dropBy describes e as a removal of records.
 func dropBy(e replicaEvent) *drop {
 	source := e.ledger.AligningTo(e.part.In[e.cluster], e.cluster)
-	if topic := e.ledger.Topics[e.part.Topic]; source == ledger.NoCluster && topic.Desired[e.cluster] != record.WantNone {
-		source = e.ledger.SourceCluster(e.cluster, topic.Mirror[e.cluster])
+	if topic := e.ledger.Topic(e.part); source == ledger.NoCluster && topic.Desired[e.cluster] != record.WantNone {
+		source = e.ledger.Metadata.SourceCluster(e.cluster, topic.Mirror[e.cluster])
 	}
 	return &drop{Index: e.Index, Leader: e.Node, Source: source}
 }

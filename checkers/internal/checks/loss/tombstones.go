@@ -30,7 +30,7 @@ func expiredTombstones(l *ledger.Ledger, pt *ledger.Part, e *event.Event, cleane
 		return nil
 	}
 	config := func(k record.ConfigKey) retention.Config {
-		number, set := l.Config(l.Cluster(e.Node), pt.ID.Topic, k)
+		number, set := l.Metadata.Config(l.Cluster(e.Node), pt.ID.Topic, k)
 		return retention.Config{Set: set, Number: number}
 	}
 	compacts := retention.Policy{CleanupPolicy: config(record.CleanupPolicy)}.Compacts()

@@ -69,7 +69,7 @@ func (c *electableComplete) brokerChanged(l *ledger.Ledger, e *event.Event, r *c
 		return
 	}
 	c.unfenced[broker] = change.Incarnation
-	if !l.Nodes[broker].Down { // otherwise this incarnation has ended too, and may have lost writes
+	if !l.Metadata.Nodes[broker].Down { // otherwise this incarnation has ended too, and may have lost writes
 		c.exempt = c.exempt.Without(broker)
 	}
 	for _, pt := range l.Parts {

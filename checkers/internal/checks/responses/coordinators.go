@@ -118,7 +118,7 @@ func unmarked(l *ledger.Ledger, c id.Cluster, t record.Transaction) (_ *ledger.P
 			if !b.Held || b.Committed == 0 || !b.Transactional || b.ProducerID != t.ProducerID {
 				continue
 			}
-			topic := l.Topics[pt.Topic]
+			topic := l.Topic(pt)
 			writable := topic.DesiredBy[c] < b.Committed && (topic.Desired[c] == record.WantNone || topic.Desired[c] == record.WantStopped)
 			if writable && b.Produced && b.ProducerEpoch == t.ProducerEpoch-1 {
 				return pt, l.Where(pt, c) + " has no committed marker after " + ledger.Spell(b.Batch)

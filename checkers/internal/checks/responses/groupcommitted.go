@@ -26,7 +26,7 @@ func (committedOffsetsChecker) Observe(l *ledger.Ledger, e *event.Event, r *chec
 	var uncommitted *ledger.Part
 	for _, pt := range l.Parts {
 		log := pt.Replicas[e.Node]
-		if !l.Topics[pt.Topic].Offsets || log == nil || log.Position(commit.StoredEnd-1) == len(log.Log) {
+		if !l.Topic(pt).Offsets || log == nil || log.Position(commit.StoredEnd-1) == len(log.Log) {
 			continue
 		}
 		for _, g := range log.Log[log.Position(commit.StoredEnd-1)].Batch.Groups {

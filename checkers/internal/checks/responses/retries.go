@@ -97,7 +97,7 @@ func (c *retryRecognition) reloaded(l *ledger.Ledger, e *event.Event) {
 	if found {
 		c.reloads = slices.Delete(c.reloads, i, i+1)
 	}
-	if log != nil && len(log.Log) > 1 && !l.Topics[l.Seek(e.Partition).Topic].Internal {
+	if log != nil && len(log.Log) > 1 && !l.Topic(l.Seek(e.Partition)).Internal {
 		c.reloads = slices.Insert(c.reloads, i, reload{replica, log.End})
 	}
 }

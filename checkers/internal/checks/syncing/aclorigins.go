@@ -45,7 +45,7 @@ func (all aclOrigins) ofChange(l *ledger.Ledger, e *event.Event) uint64 {
 	if change.ByMirror == 0 {
 		return e.Index
 	}
-	return all.of(aclState{l.SourceCluster(l.Cluster(e.Node), change.ByMirror), change.ACL, change.Added})
+	return all.of(aclState{l.Metadata.SourceCluster(l.Cluster(e.Node), change.ByMirror), change.ACL, change.Added})
 }
 
 // undoesNewer reports whether the AclChanged e replaces a state whose origin is newer than its own.

@@ -73,7 +73,7 @@ func (c *groupFilters) Observe(l *ledger.Ledger, e *event.Event, r *checks.Repor
 // synced judges an offset that the mirror has stored for the rejected group.
 func (x *rejection) synced(l *ledger.Ledger, e *event.Event, offset int64, r *checks.Reporter) {
 	r.Exercised(property.MetadataSync)
-	if !longSince(r, l, x.cluster, l.SourceCluster(x.cluster, x.mirror), x.since) {
+	if !longSince(r, l, x.cluster, l.Metadata.SourceCluster(x.cluster, x.mirror), x.since) {
 		return
 	}
 	filter := "mirror.groups.include"

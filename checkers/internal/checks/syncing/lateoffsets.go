@@ -118,8 +118,8 @@ type dueOffset struct {
 // dueOffsetOf returns the group's commit of pt on the source, if it is newer than the destination's and nothing keeps a sync from
 // copying it.
 func dueOffsetOf(l *ledger.Ledger, g mirroredGroup, pt *ledger.Part) (x dueOffset, due bool) {
-	topic := l.Topics[pt.Topic]
-	source := l.SourceCluster(g.cluster, g.mirror)
+	topic := l.Topic(pt)
+	source := l.Metadata.SourceCluster(g.cluster, g.mirror)
 	mirrored := topic.Mirror[g.cluster] == g.mirror && topic.Desired[g.cluster] == record.WantMirroring
 	if source == ledger.NoCluster || !mirrored || pt.In[g.cluster].State != record.Mirroring {
 		return x, false
@@ -165,7 +165,7 @@ func acceptsSyncedOffsets(l *ledger.Ledger, g mirroredGroup) bool {
 // groupShards returns the partitions of __consumer_offsets on cluster c.
 func groupShards(l *ledger.Ledger, c id.Cluster) (shards []*ledger.Part) {
 	for _, pt := range l.Parts {
-		if l.Topics[pt.Topic].Offsets && pt.In[c].Registered {
+		if l.Topic(pt).Offsets && pt.In[c].Registered {
 			shards = append(shards, pt)
 		}
 	}
@@ -173,7 +173,7 @@ func groupShards(l *ledger.Ledger, c id.Cluster) (shards []*ledger.Part) {
 }
 
 func canCommit(l *ledger.Ledger, pt *ledger.Part, c id.Cluster) bool {
-	return l.LeaderLog(pt, c) != nil && pt.In[c].ISR.Len() >= int(l.Topics[pt.Topic].MinISR[c])
+	return l.LeaderLog(pt, c) != nil && pt.In[c].ISR.Len() >= int(l.Topic(pt).MinISR[c])
 }
 
 // findGroup returns the partition of __consumer_offsets on cluster c whose leader has a record of the group, or nil. hasMember is what

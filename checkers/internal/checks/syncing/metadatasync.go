@@ -116,12 +116,12 @@ func syncLists(l *ledger.Ledger, c id.Cluster, m id.Mirror) *ledger.SyncLists {
 // due judges what the mirror's work should have made equal by now.
 func (c *metadataSync) due(l *ledger.Ledger, lists *ledger.SyncLists, r *checks.Reporter) {
 	cl := lists.Cluster
-	src := l.SourceCluster(cl, lists.Mirror)
+	src := l.Metadata.SourceCluster(cl, lists.Mirror)
 	if src == ledger.NoCluster {
 		return
 	}
 	began := id.Duration(-1) // since when the mirror mirrors something
-	for _, t := range l.Topics {
+	for _, t := range l.Metadata.Topics {
 		if t.Desired[cl] != record.WantMirroring || t.Mirror[cl] != lists.Mirror {
 			continue
 		}
@@ -143,11 +143,11 @@ func (c *metadataSync) due(l *ledger.Ledger, lists *ledger.SyncLists, r *checks.
 // overdue starts the check that what both sides have had since then is equal. due is false if it is too early for that. What the sync has
 // written itself is no reason to wait longer.
 func overdue(r *checks.Reporter, l *ledger.Ledger, lists *ledger.SyncLists, since ...id.Duration) (class checks.Class, due bool) {
-	source, interval := l.SourceCluster(lists.Cluster, lists.Mirror), l.Topology.MetadataRefresh
+	source, interval := l.Metadata.SourceCluster(lists.Cluster, lists.Mirror), l.Topology.MetadataRefresh
 	missed := id.Duration(checks.DeadBrokers(l, source).Len()) * interval // a sync that asks one of them asks another broker next time
 	hasPassed := func(from id.Duration) bool {
 		from += missed
-		if i, found := l.FindPasses(lists.Cluster, lists.Mirror); found && l.SyncPasses[i].Recent[0] > from+ledger.PassLasts {
+		if i, found := l.Metadata.FindSyncs(lists.Cluster, lists.Mirror); found && l.Metadata.Syncs[i].Recent[0] > from+ledger.PassLasts {
 			return true
 		}
 		return interval > 0 && l.Now-from > ledger.SyncIntervals*interval+ledger.SyncSettles
@@ -203,10 +203,10 @@ func (c *metadataSync) dueGrowth(l *ledger.Ledger, lists *ledger.SyncLists, src 
 
 func (c *metadataSync) dueAcls(l *ledger.Ledger, lists *ledger.SyncLists, src id.Cluster, began id.Duration, r *checks.Reporter) {
 	for _, a := range lists.Acls {
-		x, y := l.ACL(src, a.Word), l.ACL(lists.Cluster, a.Word)
+		x, y := l.Metadata.ACL(src, a.Word), l.Metadata.ACL(lists.Cluster, a.Word)
 		since := max(began, c.stale.last(lists.Cluster, metadataKey{name: a.Word}))
 		halted := false // a topic of that name is not to be mirrored now
-		for _, t := range l.Topics {
+		for _, t := range l.Metadata.Topics {
 			if slices.Contains(a.Topics, t.ID) {
 				d := t.Desired[lists.Cluster]
 				halted = halted || d == record.WantPaused || d == record.WantStopped

@@ -19,7 +19,7 @@ func (c *metadataSync) configWritten(l *ledger.Ledger, e *event.Event, r *checks
 	r.Exercised(property.MetadataSync)
 	change := typed.AsConfigChanged(e)
 	cl, k := l.Cluster(e.Node), change.Config
-	src, lists := l.SourceCluster(cl, e.Mirror), syncLists(l, cl, e.Mirror)
+	src, lists := l.Metadata.SourceCluster(cl, e.Mirror), syncLists(l, cl, e.Mirror)
 	what := "set config " + k.String()
 	if !c.alignsPaused(l, e) {
 		c.halted(l, e, e.Partition.Topic, what, r)
@@ -27,7 +27,7 @@ func (c *metadataSync) configWritten(l *ledger.Ledger, e *event.Event, r *checks
 	if src == ledger.NoCluster || lists == nil {
 		return
 	}
-	x := l.FindTopic(e.Partition.Topic).Config(src, k)
+	x := l.Metadata.FindTopic(e.Partition.Topic).Config(src, k)
 	report := func(s symptom.Symptom, what string, index uint64) {
 		reportWrite(l, e, written(l, s, e), what, index, r)
 	}
@@ -60,7 +60,7 @@ func (c *metadataSync) trackAlignment(l *ledger.Ledger, e *event.Event) {
 // A pause lets the alignment finish, and copying the configs is one of its steps.
 func (c *metadataSync) alignsPaused(l *ledger.Ledger, e *event.Event) bool {
 	x := clusterTopic{l.Cluster(e.Node), e.Partition.Topic}
-	if t := l.FindTopic(x.topic); t.Desired[x.cluster] != record.WantPaused || t.Mirror[x.cluster] != e.Mirror {
+	if t := l.Metadata.FindTopic(x.topic); t.Desired[x.cluster] != record.WantPaused || t.Mirror[x.cluster] != e.Mirror {
 		return false
 	}
 	preparing := func(pt *ledger.Part) bool {
@@ -73,18 +73,18 @@ func (c *metadataSync) alignsPaused(l *ledger.Ledger, e *event.Event) bool {
 func (c *metadataSync) aclWritten(l *ledger.Ledger, e *event.Event, r *checks.Reporter) {
 	r.Exercised(property.MetadataSync)
 	cl := l.Cluster(e.Node)
-	src, lists := l.SourceCluster(cl, e.Mirror), syncLists(l, cl, e.Mirror)
+	src, lists := l.Metadata.SourceCluster(cl, e.Mirror), syncLists(l, cl, e.Mirror)
 	if src == ledger.NoCluster || lists == nil {
 		return
 	}
 	change := typed.AsAclChanged(e)
 	what := describeACLChange(l, change)
-	x := l.ACL(src, change.ACL)
+	x := l.Metadata.ACL(src, change.ACL)
 	included := false
 	for _, a := range lists.Acls {
 		if a.Word == change.ACL {
 			included = true
-			for _, t := range l.Topics {
+			for _, t := range l.Metadata.Topics {
 				if slices.Contains(a.Topics, t.ID) {
 					c.haltedAcl(l, e, t, what, r)
 				}
@@ -137,16 +137,16 @@ func (c *metadataSync) undone(
 // contended is another mirror of cluster c than m that mirrors something and whose list includes the ACL binding too, and the
 // binding at its source; one whose source differs from m's is preferred. with is false where there is none.
 func contended(l *ledger.Ledger, c id.Cluster, m id.Mirror, word uint64) (other id.Mirror, with bool, z ledger.ACLBinding) {
-	x := l.ACL(l.SourceCluster(c, m), word)
+	x := l.Metadata.ACL(l.Metadata.SourceCluster(c, m), word)
 	for i := range l.Topology.Sync {
 		o := &l.Topology.Sync[i]
-		src := l.SourceCluster(c, o.Mirror)
+		src := l.Metadata.SourceCluster(c, o.Mirror)
 		if o.Cluster != c || o.Mirror == m || src == ledger.NoCluster || with && z.There != x.There {
 			continue
 		}
 		includes := slices.ContainsFunc(o.Acls, func(a ledger.SyncedAcl) bool { return a.Word == word })
 		if includes && mirrorsSome(l, c, o.Mirror) {
-			other, with, z = o.Mirror, true, l.ACL(src, word)
+			other, with, z = o.Mirror, true, l.Metadata.ACL(src, word)
 		}
 	}
 	return other, with, z
@@ -154,7 +154,7 @@ func contended(l *ledger.Ledger, c id.Cluster, m id.Mirror, word uint64) (other 
 
 // mirrorsSome tells whether mirror m of cluster c is to mirror some topic.
 func mirrorsSome(l *ledger.Ledger, c id.Cluster, m id.Mirror) bool {
-	return slices.ContainsFunc(l.Topics, func(t *ledger.Topic) bool { return t.Desired[c] == record.WantMirroring && t.Mirror[c] == m })
+	return slices.ContainsFunc(l.Metadata.Topics, func(t *ledger.Topic) bool { return t.Desired[c] == record.WantMirroring && t.Mirror[c] == m })
 }
 
 // longSince tells whether mirror-wide work must have heard of what the source has had since then.
@@ -164,7 +164,7 @@ func longSince(r *checks.Reporter, l *ledger.Ledger, destination, source id.Clus
 
 // halted judges that a topic of which mirror-wide work has written something is one that its mirror is to mirror.
 func (c *metadataSync) halted(l *ledger.Ledger, e *event.Event, t id.Topic, what string, r *checks.Reporter) {
-	x, cl := l.FindTopic(t), l.Cluster(e.Node)
+	x, cl := l.Metadata.FindTopic(t), l.Cluster(e.Node)
 	if x.Desired[cl] == record.WantMirroring && x.Mirror[cl] == e.Mirror {
 		return
 	}
@@ -191,7 +191,7 @@ func (c *metadataSync) stateStored(l *ledger.Ledger, e *event.Event, r *checks.R
 	pt, cl := l.Seek(e.Partition), l.Cluster(e.Node)
 	subject := checks.Partition(l, symptom.GroundlessFailure, pt, cl).InState(record.Failed)
 	reportWrite(l, e, subject, "made the promoted "+subject.Where()+" FAILED and read-only, because the old source deleted the topic",
-		l.Topics[pt.Topic].DesiredBy[cl], r)
+		l.Topic(pt).DesiredBy[cl], r)
 }
 
 // discovered judges that a topic which mirror-wide work has started was in no mirror: paused and stopped ones are configured.

@@ -72,15 +72,15 @@ func (c *promotedConfigs) Observe(l *ledger.Ledger, e *event.Event, r *checks.Re
 		c.spreads[dst].observe(l, dst)
 		return
 	}
-	k := int(l.TopicIndex(e.Partition.Topic))*l.Clusters + int(dst)
+	k := int(l.Metadata.TopicIndex(e.Partition.Topic))*l.Clusters + int(dst)
 	for len(c.runs) <= k {
 		c.runs = append(c.runs, mirrorRun{})
 	}
 	mirror := e.Mirror
 	if e.Kind == event.StartMoved {
-		mirror = l.FindTopic(e.Partition.Topic).Mirror[dst]
+		mirror = l.Metadata.FindTopic(e.Partition.Topic).Mirror[dst]
 	}
-	run, src := &c.runs[k], l.SourceCluster(dst, mirror)
+	run, src := &c.runs[k], l.Metadata.SourceCluster(dst, mirror)
 	switch {
 	case e.Kind == event.StartMoved && run.promoted:
 		run.checkPromotedRetention(l, e, dst, r)
@@ -116,7 +116,7 @@ func (run *mirrorRun) intentChanged(l *ledger.Ledger, e *event.Event, src, dst i
 
 // check compares the configs of both clusters at the stop e.
 func (run *mirrorRun) check(l *ledger.Ledger, e *event.Event, src, dst id.Cluster, r *checks.Reporter) {
-	for k := range l.FindTopic(e.Partition.Topic).ConfigLimit(src) {
+	for k := range l.Metadata.FindTopic(e.Partition.Topic).ConfigLimit(src) {
 		c := configCheck{l, e, e.Mirror, src, dst, k}
 		run.require(c, symptom.PromotedWithoutConfig, " was promoted on "+l.Topology.Names.Cluster(dst), 0, r)
 	}
@@ -159,7 +159,7 @@ type configCheck struct {
 // require reports a config that the source had when the run began, and the copy lacks. did says what the topic did without it.
 func (run *mirrorRun) require(c configCheck, s symptom.Symptom, did string, harm property.Harm, r *checks.Reporter) {
 	l := c.ledger
-	t, names := l.FindTopic(c.event.Partition.Topic), l.Topology.Names
+	t, names := l.Metadata.FindTopic(c.event.Partition.Topic), l.Topology.Names
 	want, got, lists := t.Config(c.src, c.key), t.Config(c.dst, c.key), syncLists(l, c.dst, c.mirror)
 	overridden := got.Index > run.index && got.Asked >= run.at
 	if !want.Set || lists == nil || lists.Excluded[c.key] || want.Index > run.index || overridden {

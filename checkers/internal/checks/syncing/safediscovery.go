@@ -29,7 +29,7 @@ func (safeDiscoveryChecker) Observe(l *ledger.Ledger, e *event.Event, r *checks.
 		return
 	}
 	r.Exercised(property.SafeDiscovery)
-	t, names := l.FindTopic(e.Partition.Topic), l.Topology.Names
+	t, names := l.Metadata.FindTopic(e.Partition.Topic), l.Topology.Names
 	if t.Partitions[here].Since == e.At {
 		return // the discovery created the topic, so it had no producers here
 	}
@@ -56,5 +56,5 @@ func activeSource(l *ledger.Ledger, t *ledger.Topic, c id.Cluster) id.Cluster {
 	if d := t.Desired[c]; d != record.WantMirroring && d != record.WantPaused {
 		return ledger.NoCluster
 	}
-	return l.SourceCluster(c, t.Mirror[c])
+	return l.Metadata.SourceCluster(c, t.Mirror[c])
 }

@@ -80,7 +80,7 @@ func upperBound(l *ledger.Ledger, e *event.Event, report typed.ReplicaReported) 
 
 func (c *offsetSyncOrder) observeCommit(l *ledger.Ledger, e *event.Event, here id.Cluster, r *checks.Reporter) {
 	commit := typed.AsOffsetCommitted(e)
-	source := l.SourceCluster(here, e.Mirror)
+	source := l.Metadata.SourceCluster(here, e.Mirror)
 	if commit.Origin != record.CommitMirror || source == ledger.NoCluster {
 		return
 	}

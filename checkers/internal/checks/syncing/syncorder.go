@@ -57,7 +57,7 @@ func (c *syncOrder) appendState(dst []byte) []byte {
 // observe judges a ConfigChanged or AclChanged, and returns whether it has reported e for restoring an older value.
 func (c *syncOrder) observe(l *ledger.Ledger, e *event.Event, r *checks.Reporter) (outdated bool) {
 	change := metadataChangeOf(l, e)
-	if source := l.SourceCluster(change.cluster, e.Mirror); source != ledger.NoCluster && copiesSource(l, e) {
+	if source := l.Metadata.SourceCluster(change.cluster, e.Mirror); source != ledger.NoCluster && copiesSource(l, e) {
 		outdated = c.synced(l, e, change, source, r)
 	}
 	c.changes = append(c.changes, change)

@@ -28,7 +28,7 @@ func (c topicIdentityChecker) Clone() checks.Checker { return c }
 
 func (topicIdentityChecker) Observe(l *ledger.Ledger, e *event.Event, r *checks.Reporter) {
 	appended := typed.AsAppended(e)
-	if len(l.Topics) < 2 || !appended.Batch.IsData() {
+	if len(l.Metadata.Topics) < 2 || !appended.Batch.IsData() {
 		return
 	}
 	pt, cl := l.Seek(e.Partition), l.Cluster(e.Node)

@@ -45,7 +45,7 @@ func (n *newCopies) observe(l *ledger.Ledger, e *event.Event) {
 
 func (n *newCopies) noteInactive(l *ledger.Ledger, created creation) {
 	for p := (id.Partition{Topic: created.topic}); l.Seek(p) != nil; p.Index++ {
-		for broker := range min(id.Node(len(l.Nodes)), id.MaxBrokers) {
+		for broker := range min(id.Node(len(l.Metadata.Nodes)), id.MaxBrokers) {
 			if n.fenced.Has(broker) && l.Replicas(created.cluster, p).Has(broker) {
 				n.inactive = append(n.inactive, timeline.Replica{Broker: broker, Partition: p})
 			}

@@ -27,10 +27,10 @@ type promotedTopic struct {
 
 // promotedTopics returns the topics that are meant to be stopped, and have a STOPPED partition.
 func promotedTopics(l *ledger.Ledger) (promoted []promotedTopic) {
-	for _, t := range l.Topics {
+	for _, t := range l.Metadata.Topics {
 		for c := range id.Cluster(l.Clusters) {
 			at := timeline.TopicOn{Cluster: c, Topic: t.ID}
-			if source, exists := l.Source(c, t.Mirror[c]); exists && t.Desired[c] == record.WantStopped && hasStoppedPartition(l, at) {
+			if source, exists := l.Metadata.Source(c, t.Mirror[c]); exists && t.Desired[c] == record.WantStopped && hasStoppedPartition(l, at) {
 				promoted = append(promoted, promotedTopic{at, t.Mirror[c], source, t})
 			}
 		}

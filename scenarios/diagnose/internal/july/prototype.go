@@ -159,7 +159,7 @@ func (d *deletedMirrors) observeIntent(l *ledger.Ledger, c id.Cluster, intent ty
 		d.unused = append(d.unused, timeline.TopicOn{Cluster: c, Topic: intent.Topic})
 	case record.WantMirroring:
 		d.dropUnused(timeline.TopicOn{Cluster: c, Topic: intent.Topic})
-		d.use(timeline.TopicOn{Cluster: l.SourceCluster(c, intent.Mirror), Topic: intent.Topic})
+		d.use(timeline.TopicOn{Cluster: l.Metadata.SourceCluster(c, intent.Mirror), Topic: intent.Topic})
 	}
 }
 

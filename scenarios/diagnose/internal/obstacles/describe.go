@@ -52,7 +52,7 @@ func (ts *topics) Present(c id.Cluster, topic id.Topic) *Topic {
 // describe returns the situation of one partition or of all, including the copies that depend on it.
 func (ts *topics) describe(r reading, addressed id.Mirror, index int) *Topic {
 	t := ts.describeAlone(r, addressed, index)
-	t.emptySource = ts.isEmpty(timeline.TopicOn{Cluster: ts.run.Ledger().SourceCluster(r.Cluster, addressed), Topic: r.Topic})
+	t.emptySource = ts.isEmpty(timeline.TopicOn{Cluster: ts.run.Ledger().Metadata.SourceCluster(r.Cluster, addressed), Topic: r.Topic})
 	if timeline.Follows(r.Desired) {
 		t.missedBy, t.lacksConfig = ts.timeline.Mirrors.StopWithout(r.TopicOn, r.Intent), ts.lacksConfig(r)
 	}
@@ -76,7 +76,7 @@ func (ts *topics) rivalOf(r reading, addressed id.Mirror) *Topic {
 	l := ts.run.Ledger()
 	for c := range id.Cluster(l.Clusters) {
 		other := ts.timeline.Mirrors.IntentOf(timeline.TopicOn{Cluster: c, Topic: r.Topic})
-		if c == r.Cluster || other.Desired == record.WantNone || l.SourceCluster(c, other.Mirror) != l.SourceCluster(r.Cluster, addressed) {
+		if c == r.Cluster || other.Desired == record.WantNone || l.Metadata.SourceCluster(c, other.Mirror) != l.Metadata.SourceCluster(r.Cluster, addressed) {
 			continue
 		}
 		if other.Desired == record.WantStopped || r.Desired == record.WantNone {
@@ -97,10 +97,10 @@ func (ts *topics) describeAlone(r reading, addressed id.Mirror, index int) *Topi
 		addressed: ts.mirrorOn(r.Cluster, addressed),
 	}
 	if r.Desired == record.WantNone {
-		t.lead.source, t.lead.obstacle = ts.sources.accessTo(r.place(0), l.SourceCluster(r.Cluster, addressed))
+		t.lead.source, t.lead.obstacle = ts.sources.accessTo(r.place(0), l.Metadata.SourceCluster(r.Cluster, addressed))
 		return t
 	}
-	stored := l.Topics[l.Seek(r.place(0).Partition).Topic]
+	stored := l.Topic(l.Seek(r.place(0).Partition))
 	t.mirror, t.askedAt = ts.mirrorOn(r.Cluster, r.Mirror), r.Event
 	t.lead = ts.leadOf(r, index)
 	if t.lead.obstacle.election != nil {
@@ -146,7 +146,7 @@ func (ts *topics) partitionOf(r reading, index int) partition {
 		aligning: ts.timeline.Mirrors.IsAligning(at),
 		promoted: r.Desired == record.WantStopped && !l.Seek(at.Partition).In[r.Cluster].Mirrored,
 	}
-	p.source, p.obstacle = ts.sources.accessTo(at, l.SourceCluster(r.Cluster, r.Mirror))
+	p.source, p.obstacle = ts.sources.accessTo(at, l.Metadata.SourceCluster(r.Cluster, r.Mirror))
 	if stored.State == record.Failed {
 		p.reason, p.retries = stored.Reason, ts.retriesAfter(stored.Attempts)
 	}
@@ -161,7 +161,7 @@ func (ts *topics) mirrorOn(c id.Cluster, m id.Mirror) (x mirror) {
 	if slices.ContainsFunc(layout.Scenario.Mirrors, func(m format.Mirror) bool { return m.Name == name && m.To != cluster }) {
 		x.ref.Cluster = cluster
 	}
-	if source, exists := ts.run.Ledger().Source(c, m); exists {
+	if source, exists := ts.run.Ledger().Metadata.Source(c, m); exists {
 		x.source = layout.Names.Cluster(source)
 	}
 	return x
@@ -202,12 +202,12 @@ func (ts *topics) isEmpty(at timeline.TopicOn) bool {
 // lacksConfig reports whether the source of a copy has a config that the mirror is to sync, and that the copy does not have yet.
 func (ts *topics) lacksConfig(r reading) bool {
 	l := ts.run.Ledger()
-	source, ok := l.Source(r.Cluster, r.Mirror)
+	source, ok := l.Metadata.Source(r.Cluster, r.Mirror)
 	i := slices.IndexFunc(l.Topology.Sync, func(s ledger.SyncLists) bool { return s.Cluster == r.Cluster && s.Mirror == r.Mirror })
 	if !ok || i < 0 {
 		return false
 	}
-	topic := l.Topics[l.Seek(r.place(0).Partition).Topic]
+	topic := l.Topic(l.Seek(r.place(0).Partition))
 	for key := range topic.ConfigLimit(source) {
 		want, got := topic.Config(source, key), topic.Config(r.Cluster, key)
 		if want.Set && (!got.Set || got.Number != want.Number) && !l.Topology.Sync[i].Excluded[key] {
@@ -229,7 +229,7 @@ func (ts *topics) chainAbove(at timeline.TopicOn) (chain []id.Cluster) {
 }
 
 func (ts *topics) topicsIn(c id.Cluster, ref format.MirrorRef) (topics []reading) {
-	for _, t := range ts.run.Ledger().Topics {
+	for _, t := range ts.run.Ledger().Metadata.Topics {
 		if t.Desired[c] != record.WantNone && t.Mirror[c] == ts.run.Layout().Mirror[ref.Name] {
 			topics = append(topics, ts.read(timeline.TopicOn{Cluster: c, Topic: t.ID}))
 		}
@@ -240,7 +240,7 @@ func (ts *topics) topicsIn(c id.Cluster, ref format.MirrorRef) (topics []reading
 // readingsOf returns the topics that tp names. A * names those that its cluster has, or else those that it can get.
 func (ts *topics) readingsOf(tp format.TP) (list []reading) {
 	layout := ts.run.Layout()
-	for _, topic := range ts.run.Ledger().Topics {
+	for _, topic := range ts.run.Ledger().Metadata.Topics {
 		name := layout.TopicName(topic.ID)
 		if !format.Internal(name) && layout.Scenario.Covers(tp, name, max(tp.Partition, 0)) {
 			list = append(list, ts.read(timeline.TopicOn{Cluster: layout.ClusterOf(tp.Cluster), Topic: topic.ID}))
@@ -256,7 +256,7 @@ func (ts *topics) readingsOf(tp format.TP) (list []reading) {
 // topicNamed returns the topic that has a name on cluster c now, or 0.
 func (ts *topics) topicNamed(c id.Cluster, name string) id.Topic {
 	l := ts.run.Ledger()
-	for _, t := range l.Topics {
+	for _, t := range l.Metadata.Topics {
 		if pt := l.Seek(id.Partition{Topic: t.ID}); pt != nil && pt.In[c].Registered && ts.run.Layout().TopicName(t.ID) == name {
 			return t.ID
 		}

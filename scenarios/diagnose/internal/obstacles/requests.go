@@ -28,7 +28,7 @@ func (rs *refusals) accepts(goal Goal, r reading, addressed id.Mirror) bool {
 func (rs *refusals) describeForRequest(r reading, goal Goal, addressed id.Mirror) *Topic {
 	t := rs.topics.describe(r, addressed, format.AllPartitions)
 	t.ownMirrorFit, t.wasInTransit = rs.accepts(goal, r, r.Mirror), rs.inTransit[r.TopicOn]
-	source, mirrorExists := rs.run.Ledger().Source(r.Cluster, addressed)
+	source, mirrorExists := rs.run.Ledger().Metadata.Source(r.Cluster, addressed)
 	if !mirrorExists || !t.isIdle() {
 		return t
 	}

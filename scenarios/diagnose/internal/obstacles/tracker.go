@@ -85,10 +85,10 @@ func (k *Tracker) SourceLeaderAnswers(c id.Cluster, p id.Partition) bool {
 	l := k.run.Ledger()
 	pt := l.Seek(p)
 	asker := pt.In[c].Leader
-	if asker != id.None && l.Nodes[asker].Down {
+	if asker != id.None && l.Metadata.Nodes[asker].Down {
 		return false
 	}
-	source, ok := l.Source(c, l.Topics[pt.Topic].Mirror[c])
+	source, ok := l.Metadata.Source(c, l.Topic(pt).Mirror[c])
 	return ok && pt.In[source].Registered && k.sources.answers(pt.In[source].Leader, asker)
 }
 

@@ -79,7 +79,7 @@ func explainWait(condition format.Condition, copies []awaitedCopy) result.Explan
 // copiesBehind returns the topics of mirrors that are awaited, or that feed an awaited one. If none is awaited, any may be.
 func (w *waits) copiesBehind(awaited []format.TP) (copies []awaitedCopy) {
 	layout := w.run.Layout()
-	for _, topic := range w.run.Ledger().Topics {
+	for _, topic := range w.run.Ledger().Metadata.Topics {
 		for c := range id.Cluster(w.run.Ledger().Clusters) {
 			if topic.Desired[c] == record.WantNone {
 				continue

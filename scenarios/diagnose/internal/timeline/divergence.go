@@ -36,7 +36,7 @@ func (ms *Mirrors) noteDivergence(l *ledger.Ledger, c id.Cluster, t id.Topic, m 
 		return nil
 	}
 	start := ms.log.Steps.Last(ms.log.End(), newTopicSteps(ms.log, ms.requests, t).Request(format.StartTopics, c))
-	source, ok := l.Source(c, m)
+	source, ok := l.Metadata.Source(c, m)
 	if start == nil || !ok {
 		return nil
 	}

@@ -104,7 +104,7 @@ func (t *Lag) observe(l *ledger.Ledger, e *event.Event) {
 // begin takes the desired states of the initial state, which precede every write.
 func (t *Lag) begin(l *ledger.Ledger) {
 	t.initial = map[TopicOn]record.Desired{}
-	for _, topic := range l.Topics {
+	for _, topic := range l.Metadata.Topics {
 		for c, desired := range topic.Desired {
 			if desired != record.WantNone {
 				t.initial[TopicOn{id.Cluster(c), topic.ID}] = desired
@@ -155,9 +155,9 @@ func (t *Lag) observeIntent(l *ledger.Ledger, c id.Cluster, x typed.IntentChange
 	if t.ReplacedIntent(TopicOn{c, x.Topic}) == x.Desired {
 		return
 	}
-	source := l.SourceCluster(c, x.Mirror)
+	source := l.Metadata.SourceCluster(c, x.Mirror)
 	for _, pt := range l.Parts {
-		switch topic := l.Topics[pt.Topic]; {
+		switch topic := l.Topic(pt); {
 		case topic.ID == x.Topic:
 			s := &t.partition(l, pt.ID)[c]
 			s.endPromotion(l.Now)

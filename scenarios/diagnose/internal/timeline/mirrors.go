@@ -68,7 +68,7 @@ func (ms *Mirrors) noteState(l *ledger.Ledger, e *event.Event, x typed.StateStor
 func (ms *Mirrors) noteConfig(l *ledger.Ledger, e *event.Event, x typed.ConfigChanged) {
 	change := &ConfigChange{Key: x.Config, Set: x.Set, Value: x.Value, SyncedFrom: ledger.NoCluster}
 	if x.ByMirror != 0 {
-		change.SyncedFrom = l.SourceCluster(l.Cluster(e.Node), x.ByMirror)
+		change.SyncedFrom = l.Metadata.SourceCluster(l.Cluster(e.Node), x.ByMirror)
 	}
 	ms.log.noteTopic(l, e, x.Topic, Entry{Kind: ConfigChanged, Config: change})
 }
@@ -78,7 +78,7 @@ func (ms *Mirrors) noteConfig(l *ledger.Ledger, e *event.Event, x typed.ConfigCh
 func (ms *Mirrors) noteIntent(l *ledger.Ledger, e *event.Event, x typed.IntentChanged) {
 	change, c := Entry{Kind: DesiredChanged, Desired: x.Desired, Mirror: x.Mirror}, l.Cluster(e.Node)
 	change.event, change.askedBy, change.begun = e.Index, ms.requests.askerOf(c, x), len(ms.run.Begun())
-	change.Source = l.SourceCluster(c, x.Mirror)
+	change.Source = l.Metadata.SourceCluster(c, x.Mirror)
 	for p := (id.Partition{Topic: x.Topic}); change.Source != ledger.NoCluster && l.Seek(p) != nil; p.Index++ {
 		change.cutOff = change.cutOff || cutSince(l, l.Seek(p), c, change.Source) != forever
 	}

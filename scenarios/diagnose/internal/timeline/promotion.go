@@ -48,7 +48,7 @@ func (t *Lag) promote(l *ledger.Ledger, pt *ledger.Part, c, source id.Cluster) p
 			g.halt = t.haltAtPromotion(pt.ID, g, l.Now)
 		}
 		p.gaps, route = append(p.gaps, g), append(route, source)
-		direct = direct && l.Topics[pt.Topic].Desired[source] != record.WantStopped
+		direct = direct && l.Topic(pt).Desired[source] != record.WantStopped
 	}
 	return p
 }
@@ -78,11 +78,11 @@ func (s *replicaSet) endPromotion(now id.Duration) {
 
 // sourceOf returns the source of the topic's latest mirror to cluster c, or NoCluster.
 func sourceOf(l *ledger.Ledger, pt *ledger.Part, c id.Cluster) id.Cluster {
-	topic := l.Topics[pt.Topic]
+	topic := l.Topic(pt)
 	if topic.Desired[c] == record.WantNone {
 		return ledger.NoCluster
 	}
-	return l.SourceCluster(c, topic.Mirror[c])
+	return l.Metadata.SourceCluster(c, topic.Mirror[c])
 }
 
 // cutSince returns from when the leaders of two clusters have been cut off from each other in either direction, or forever if they are not.

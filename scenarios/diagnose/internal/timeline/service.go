@@ -82,7 +82,7 @@ func (s *Service) measureTopic(l *ledger.Ledger, t id.Topic) {
 }
 
 func (s *Service) measure(l *ledger.Ledger, pt *ledger.Part) {
-	topic := l.Topics[pt.Topic]
+	topic := l.Topic(pt)
 	if topic.Internal {
 		return
 	}
@@ -152,7 +152,7 @@ func (s *Service) noteService(l *ledger.Ledger, pt *ledger.Part, c id.Cluster, a
 // workingISR returns the ISR members of pt on cluster c that are running and are not cut off from the leader.
 func (s *Service) workingISR(l *ledger.Ledger, pt *ledger.Part, c id.Cluster) id.Set {
 	working, leader := pt.In[c].ISR, pt.In[c].Leader
-	for n := range id.Node(len(l.Nodes)) {
+	for n := range id.Node(len(l.Metadata.Nodes)) {
 		if working.Has(n) && (outage.Halts(l.Outages, n) || outage.Cut(l.Outages, leader, n) || outage.Cut(l.Outages, n, leader)) {
 			working = working.Without(n)
 		}

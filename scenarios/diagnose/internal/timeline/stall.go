@@ -27,7 +27,7 @@ func (s *Service) watchWrites(l *ledger.Ledger, e *event.Event) {
 	}
 	at, pt := PartitionOn{l.Cluster(e.Node), e.Partition}, l.Seek(e.Partition)
 	log := l.Log(e.Node, e.Partition)
-	if log == nil || pt.In[at.Cluster].Leader != e.Node || l.Topics[pt.Topic].Internal {
+	if log == nil || pt.In[at.Cluster].Leader != e.Node || l.Topic(pt).Internal {
 		return
 	}
 	_, stalled := s.stalledSince(at, l.Now)

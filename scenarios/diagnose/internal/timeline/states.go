@@ -33,7 +33,7 @@ func (ms *Mirrors) IntentOf(at TopicOn) Intent {
 	if pt == nil || !pt.In[at.Cluster].Registered {
 		return Intent{}
 	}
-	topic := l.Topics[pt.Topic]
+	topic := l.Topic(pt)
 	x := Intent{Desired: topic.Desired[at.Cluster], Mirror: topic.Mirror[at.Cluster], Event: topic.DesiredBy[at.Cluster]}
 	if _, seen := ms.intents(at); seen.Desired == x.Desired {
 		x.AskedBy, x.Begun, x.Event = seen.AskedBy, seen.Begun, seen.Event
@@ -47,7 +47,7 @@ func (ms *Mirrors) Upstream(at TopicOn) (_ id.Cluster, ok bool) {
 	if !Follows(x.Desired) {
 		return ledger.NoCluster, false
 	}
-	return ms.run.Ledger().Source(at.Cluster, x.Mirror)
+	return ms.run.Ledger().Metadata.Source(at.Cluster, x.Mirror)
 }
 
 // PreviousIntent returns the desired state before the latest change. It is the zero value unless an event has set it.
@@ -106,7 +106,7 @@ func (ms *Mirrors) HasFailedSince(at TopicOn, index uint64) bool {
 // if one of the stops covers the topic, whether or not it succeeded. Only the steps since the topic got the intent x count.
 func (ms *Mirrors) StopWithout(at TopicOn, x Intent) *format.Step {
 	layout, source := ms.run.Layout(), ""
-	if c, exists := ms.run.Ledger().Source(at.Cluster, x.Mirror); exists {
+	if c, exists := ms.run.Ledger().Metadata.Source(at.Cluster, x.Mirror); exists {
 		source = layout.Names.Cluster(c)
 	}
 	var stops []*format.Step

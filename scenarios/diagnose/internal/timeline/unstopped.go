@@ -38,7 +38,7 @@ func (u *unstoppedTopics) observe(l *ledger.Ledger, e *event.Event) {
 }
 
 func (u *unstoppedTopics) addLeftBy(l *ledger.Ledger, stop typed.AdminCalled) {
-	for _, t := range l.Topics {
+	for _, t := range l.Metadata.Topics {
 		if t.Mirror[stop.Cluster] == stop.Mirror && Follows(t.Desired[stop.Cluster]) {
 			u.topics = append(u.topics, TopicOn{stop.Cluster, t.ID})
 		}

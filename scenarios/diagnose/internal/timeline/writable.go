@@ -12,7 +12,7 @@ import (
 // acceptance says which writes to pt cluster c accepts now.
 func (s *Service) acceptance(l *ledger.Ledger, pt *ledger.Part, c id.Cluster) Acceptance {
 	cp := pt.In[c]
-	if !l.PartWritable(pt, c) || l.Nodes[cp.Leader].Down || outage.HasFullDisk(l.Outages, cp.Leader) {
+	if !l.PartWritable(pt, c) || l.Metadata.Nodes[cp.Leader].Down || outage.HasFullDisk(l.Outages, cp.Leader) {
 		return NoWrites
 	}
 	if s.isrBlocksWrites(l, pt, c) || pt.TooFewFetch(l, c) {
@@ -40,7 +40,7 @@ func (s *Service) hasTooFewWriters(l *ledger.Ledger, pt *ledger.Part, c id.Clust
 
 // MinISR returns min.insync.replicas, which Kafka caps at the number of replicas.
 func MinISR(l *ledger.Ledger, pt *ledger.Part, c id.Cluster) int {
-	return min(int(l.Topics[pt.Topic].MinISR[c]), l.Replicas(c, pt.ID).Len())
+	return min(int(l.Topic(pt).MinISR[c]), l.Replicas(c, pt.ID).Len())
 }
 
 // Obstacles is a set of reasons why a cluster does not take all writes of a partition. It is empty exactly if the cluster takes them.
@@ -71,7 +71,7 @@ func (s *Service) Obstacles(c id.Cluster, p id.Partition) (all Obstacles) {
 	case leaderOnly:
 		all |= IdleISR
 	}
-	leaderWorks := cp.Leader != id.None && !l.Nodes[cp.Leader].Down && !outage.HasFullDisk(l.Outages, cp.Leader)
+	leaderWorks := cp.Leader != id.None && !l.Metadata.Nodes[cp.Leader].Down && !outage.HasFullDisk(l.Outages, cp.Leader)
 	if !leaderWorks || accepts == NoWrites && all == 0 {
 		all |= NoLeader
 	}

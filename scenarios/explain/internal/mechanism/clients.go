@@ -71,7 +71,7 @@ func (s *scene) syncsTruncatedOffset() bool {
 	if e == nil || typed.AsOffsetStored(e).Origin != record.CommitMirror {
 		return false
 	}
-	synced, source := typed.AsOffsetStored(e), s.on(s.ledger.SourceCluster(s.cluster, e.Mirror))
+	synced, source := typed.AsOffsetStored(e), s.on(s.ledger.Metadata.SourceCluster(s.cluster, e.Mirror))
 	original := source.last(is(func(commit typed.OffsetStored) bool {
 		return commit.Group == synced.Group && commit.Offset == synced.Offset && commit.Epoch == synced.Epoch
 	}))

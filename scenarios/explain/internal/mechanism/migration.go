@@ -20,7 +20,7 @@ func (s *scene) hasUnmodifiedSource() bool {
 	if e == nil {
 		return false
 	}
-	source := s.ledger.SourceCluster(s.clusterOf(e.Node), e.Mirror)
+	source := s.ledger.Metadata.SourceCluster(s.clusterOf(e.Node), e.Mirror)
 	return int(source) < len(s.clusters) && s.clusters[source].Unmodified
 }
 
@@ -194,7 +194,7 @@ func (s *scene) lostLeaderOnUnmodifiedCluster() bool {
 		if intent == nil || desired(record.WantStopped)(intent) || desired(record.WantNone)(intent) {
 			return false
 		}
-		if c = s.ledger.SourceCluster(c, intent.Mirror); int(c) >= len(s.clusters) {
+		if c = s.ledger.Metadata.SourceCluster(c, intent.Mirror); int(c) >= len(s.clusters) {
 			return false
 		}
 	}

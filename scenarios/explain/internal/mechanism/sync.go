@@ -36,7 +36,7 @@ func (s *scene) copiesShorterRetention() bool {
 	if write == nil || !retention(write) {
 		return false
 	}
-	source := s.on(s.ledger.SourceCluster(s.cluster, write.Mirror))
+	source := s.on(s.ledger.Metadata.SourceCluster(s.cluster, write.Mirror))
 	changed := source.after(s.here.last(desired(record.WantStopped))).has(retention, byUser)
 	if !changed {
 		return false
@@ -76,8 +76,8 @@ func (s *scene) reverseMirrorWritesACL() bool {
 		return false
 	}
 	here := s.clusterOf(write.Node)
-	source := s.ledger.SourceCluster(here, write.Mirror)
-	return int(source) < len(s.ledger.Sources) && slices.Contains(s.ledger.Sources[source], here)
+	source := s.ledger.Metadata.SourceCluster(here, write.Mirror)
+	return int(source) < len(s.ledger.Metadata.Sources) && slices.Contains(s.ledger.Metadata.Sources[source], here)
 }
 
 // replacesExpiredOffset: the group's offset had expired on this cluster when the mirror committed the revealing one.

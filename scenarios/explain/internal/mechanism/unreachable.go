@@ -36,7 +36,7 @@ func (x *unreachableBrokers) blockSync(l *checkers.Ledger, e *event.Event) bool 
 	if e.Kind != event.MirrorSynced && e.Kind != event.IntentChanged {
 		return false
 	}
-	source, known := l.Source(l.Cluster(e.Node), e.Mirror)
+	source, known := l.Metadata.Source(l.Cluster(e.Node), e.Mirror)
 	return known && x.between(l, l.Cluster(e.Node), source)
 }
 

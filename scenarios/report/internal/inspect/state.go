@@ -112,7 +112,7 @@ func (p *Probe) Partition(x id.Partition, waits *[]string, tail int) (sides []Pa
 
 func (p *Probe) configs(c id.Cluster, x id.Partition) []string {
 	l := p.run.Ledger()
-	topic := l.Topics[l.Seek(x).Topic]
+	topic := l.Topic(l.Seek(x))
 	list := []string{fmt.Sprint(record.MinInsyncReplicas, "=", topic.MinISR[c])}
 	for k := range record.ConfigKey(record.ConfigKeys) {
 		if v := topic.Config(c, k); v.Set && k != record.MinInsyncReplicas {
@@ -124,11 +124,11 @@ func (p *Probe) configs(c id.Cluster, x id.Partition) []string {
 
 func (p *Probe) mirror(c id.Cluster, x id.Partition) *Mirror {
 	l, names := p.run.Ledger(), p.run.Layout().Names
-	m := l.Topics[l.Seek(x).Topic].Mirror[c]
+	m := l.Topic(l.Seek(x)).Mirror[c]
 	if m == 0 {
 		return nil
 	}
-	mirror := &Mirror{Name: names.Mirror(m), Source: names.Cluster(l.SourceCluster(c, m)), Desired: l.Desired(c, x).String(),
+	mirror := &Mirror{Name: names.Mirror(m), Source: names.Cluster(l.Metadata.SourceCluster(c, m)), Desired: l.Desired(c, x).String(),
 		Stored: l.State(c, x).Name(names), LME: "not stored", Coordinator: names.Node(p.run.Coordinator(c, m, x))}
 	if reason, _ := l.Failure(c, x); reason != record.NoReason {
 		mirror.Stored += " (" + reason.String() + ")"
@@ -154,7 +154,7 @@ func (p *Probe) replica(n id.Node, x id.Partition, waits *[]string, tail int) Re
 	if r.Reg != nil {
 		s.LeaderEpoch, s.ISR = r.Reg.LeaderEpoch, p.teller.Brokers(r.Reg.ISR)
 	}
-	if desired := l.Topics[l.Seek(x).Topic].Seen[n]; desired != record.WantNone {
+	if desired := l.Topic(l.Seek(x)).Seen[n]; desired != record.WantNone {
 		s.Believes = "desired " + desired.String()
 	}
 	if log := l.Log(n, x); log != nil && log.Knows {

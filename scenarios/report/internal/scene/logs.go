@@ -58,7 +58,7 @@ func clusterLogs(l *checkers.Ledger, c id.Cluster, p id.Partition) (logs []Log) 
 	var shown []replica // by entry
 	for _, n := range brokers {
 		broker, log := names.Node(n), l.Log(n, p)
-		if l.Nodes[n].Down {
+		if l.Metadata.Nodes[n].Down {
 			broker += "(down)"
 		}
 		this := replica{log.Batches(), n != leader && log.Role == ledger.Leading}

@@ -40,13 +40,13 @@ func WhyAwake(r layout.Run, last *event.Event) string {
 func swappedByIdleMirror(r layout.Run, e *event.Event) bool {
 	l, layout := r.Ledger(), r.Layout()
 	here, writer := layout.Cluster[e.Node], typed.AsAclChanged(e).ByMirror
-	there, known := l.Source(here, writer)
+	there, known := l.Metadata.Source(here, writer)
 	if !known || !layout.Protocol.ReplacesACLs() {
 		return false
 	}
 	for _, declared := range layout.Scenario.Mirrors {
 		reverse := layout.Mirror[declared.Name]
-		if source, known := l.Source(there, reverse); known && source == here && (isIdle(l, here, writer) || isIdle(l, there, reverse)) {
+		if source, known := l.Metadata.Source(there, reverse); known && source == here && (isIdle(l, here, writer) || isIdle(l, there, reverse)) {
 			return true
 		}
 	}
@@ -55,5 +55,5 @@ func swappedByIdleMirror(r layout.Run, e *event.Event) bool {
 
 // isIdle reports whether mirror m on cluster c is not meant to copy any topic.
 func isIdle(l *ledger.Ledger, c id.Cluster, m id.Mirror) bool {
-	return !slices.ContainsFunc(l.Topics, func(t *ledger.Topic) bool { return t.Mirror[c] == m && t.Desired[c] == record.WantMirroring })
+	return !slices.ContainsFunc(l.Metadata.Topics, func(t *ledger.Topic) bool { return t.Mirror[c] == m && t.Desired[c] == record.WantMirroring })
 }

@@ -23,7 +23,7 @@ func (r phase) kept(core id.Set) id.Set {
 func (r phase) halted(core id.Set) (brokers id.Set) {
 	kept := r.kept(core)
 	for n := range id.Node(r.Layout().Brokers) {
-		if kept.Has(n) && r.Ledger().Nodes[n].Down {
+		if kept.Has(n) && r.Ledger().Metadata.Nodes[n].Down {
 			brokers = brokers.With(n)
 		}
 	}
@@ -98,7 +98,7 @@ func (r phase) withMissed(core id.Set) id.Set {
 				core |= electable & -electable
 			}
 			replicas := l.Replicas(c, pt.ID)
-			if (replicas&core | cp.ISR).Len() < min(int(l.Topics[pt.Topic].MinISR[c]), replicas.Len()) {
+			if (replicas&core | cp.ISR).Len() < min(int(l.Topic(pt).MinISR[c]), replicas.Len()) {
 				core |= replicas
 			}
 		}

@@ -70,10 +70,10 @@ type direction struct {
 // latestMirroring returns the topic and the direction of the latest accepted start, stop, pause or resume that still stands.
 func latestMirroring(run layout.Run) (s direction, found bool) {
 	l, latest := run.Ledger(), uint64(0)
-	for _, topic := range l.Topics {
+	for _, topic := range l.Metadata.Topics {
 		for n, desired := range topic.Desired {
 			c := id.Cluster(n)
-			source, exists := l.Source(c, topic.Mirror[c])
+			source, exists := l.Metadata.Source(c, topic.Mirror[c])
 			if desired == record.WantNone || !exists || topic.DesiredBy[c] < latest {
 				continue
 			}
@@ -193,7 +193,7 @@ func (s switchover) failOver() (finished bool) {
 	if len(s.partitions(s.standby)) == 0 {
 		return false
 	}
-	topic := s.Ledger().Topics[s.Ledger().Seek(id.Partition{Topic: s.topic}).Topic]
+	topic := s.Ledger().Metadata.Topics[s.Ledger().Seek(id.Partition{Topic: s.topic}).Topic]
 	if !s.request(format.StopTopics, topic.Mirror[s.standby]) {
 		return false
 	}
@@ -214,7 +214,7 @@ func (s switchover) failBack() (finished bool) {
 	}
 	for _, declared := range layout.Scenario.Mirrors {
 		mirror := layout.Mirror[declared.Name]
-		source, exists := s.Ledger().Source(s.standby, mirror)
+		source, exists := s.Ledger().Metadata.Source(s.standby, mirror)
 		if layout.ClusterOf(declared.To) == s.standby && exists && source == s.production {
 			return s.request(format.StartTopics, mirror) && s.catchUp()
 		}

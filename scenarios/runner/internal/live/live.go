@@ -162,7 +162,7 @@ func (r phase) withMinISR(core id.Set) id.Set {
 	l := r.Ledger()
 	for _, pt := range l.Parts {
 		for c := range id.Cluster(l.Clusters) {
-			if replicas := l.Replicas(c, pt.ID); r.holds(core, c) && (replicas&core).Len() < int(slices.Max(l.Topics[pt.Topic].MinISR)) {
+			if replicas := l.Replicas(c, pt.ID); r.holds(core, c) && (replicas&core).Len() < int(slices.Max(l.Topic(pt).MinISR)) {
 				core |= replicas
 			}
 		}

@@ -47,7 +47,7 @@ func FindUnreachable(run layout.Run, commit Commit, n int) (x Unreachable, found
 }
 
 func mirrorsFrom(l *ledger.Ledger, standby, source id.Cluster, p id.Partition) bool {
-	from, known := l.Source(standby, l.Topics[l.Seek(p).Topic].Mirror[standby])
+	from, known := l.Metadata.Source(standby, l.Topic(l.Seek(p)).Mirror[standby])
 	return known && from == source && l.Desired(standby, p) == record.WantMirroring && l.State(standby, p) == record.Mirroring
 }
 

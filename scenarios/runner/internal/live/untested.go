@@ -11,7 +11,7 @@ import (
 // This file warns of a live step that has judged less than it says. named is always the step's core, and core the one that it needed.
 
 // downBrokers returns the brokers that are down now.
-func (r phase) downBrokers() id.Set { return r.core(&format.Live{}) &^ r.Ledger().Up() }
+func (r phase) downBrokers() id.Set { return r.core(&format.Live{}) &^ r.Ledger().Metadata.Up() }
 
 // warnOfKeptFaults is for a step with keep-faults.
 func (r phase) warnOfKeptFaults(named, core id.Set) {
@@ -52,10 +52,10 @@ func (r phase) warnOfChangedBrokers(named, core, down id.Set) {
 // mirrors a topic from it, and if another cluster has promoted a topic from it since its own last request about that topic.
 func (r phase) isOnlyADestination(c id.Cluster) (is bool) {
 	l := r.Ledger()
-	for _, topic := range l.Topics {
+	for _, topic := range l.Metadata.Topics {
 		is = is || topic.Desired[c] != record.WantNone
 		for other, desired := range topic.Desired {
-			source, exists := l.Source(id.Cluster(other), topic.Mirror[other])
+			source, exists := l.Metadata.Source(id.Cluster(other), topic.Mirror[other])
 			superseded := desired == record.WantStopped && topic.DesiredBy[other] < topic.DesiredBy[c]
 			if desired != record.WantNone && exists && source == c && !superseded {
 				return false
