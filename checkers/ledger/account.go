@@ -80,7 +80,7 @@ func (l *Ledger) newAudit(pt *Part) *audit {
 	a := &audit{Ledger: l, pt: pt, timeline: l.productionOf(pt), serving: l.serving(pt), logs: make([]searchable, len(pt.In))}
 	for c, cp := range pt.In {
 		if cp.Registered {
-			a.logs[c].Shadow = l.StandingLog(pt, id.Cluster(c))
+			a.logs[c].Shadow = l.Logs.OfCluster(pt, id.Cluster(c))
 		}
 		if cp.Registered && cp.State != record.Stopped && l.Topic(pt).Desired[c] == record.WantStopped {
 			a.promoting |= book.Only(id.Cluster(c))

@@ -24,20 +24,6 @@ type corruption struct {
 	appended uint64 // the event that appended the corrupt copy
 }
 
-// IsOffline reports whether the log directory of a broker's replica has failed.
-func (l *Ledger) IsOffline(broker id.Node, p id.Partition) bool {
-	return slices.Contains(l.brokenLogs, brokenLog{broker, p}) || slices.Contains(l.brokenLogs, brokenLog{broker: broker})
-}
-
-// foldDiskBroken notes that a log directory has failed, or that all of a broker's are back.
-func (l *Ledger) foldDiskBroken(broker id.Node, set typed.NodeSet) {
-	if set.Begins {
-		l.brokenLogs = append(slices.Clip(l.brokenLogs), brokenLog{broker, set.Partition})
-		return
-	}
-	l.brokenLogs = slices.DeleteFunc(slices.Clone(l.brokenLogs), func(x brokenLog) bool { return x.broker == broker })
-}
-
 // noteCorruption notes that a batch of the log was corrupted or repaired.
 func (s *Shadow) noteCorruption(flip typed.Corrupted) {
 	s.corruptions = slices.DeleteFunc(slices.Clone(s.corruptions), func(x corruption) bool { return x.base == flip.BaseOffset })

@@ -198,7 +198,7 @@ func (l *Ledger) foldProduceCalled(e *event.Event) {
 		Fresh:    -1,
 	}
 	startsSequence := call.ProducerID >= 0 && call.BaseSequence == 0
-	if s := l.LeaderLog(pt, call.Cluster); s != nil && startsSequence && !cp.Mirrored {
+	if s := l.Logs.OfLeader(pt, call.Cluster); s != nil && startsSequence && !cp.Mirrored {
 		o.Fresh = s.Reset
 	}
 	cp.called(o)
@@ -219,7 +219,7 @@ func (l *Ledger) foldProduceSent(attempt typed.ProduceSent) {
 		return
 	}
 	floor := int64(-1)
-	if s := l.LeaderLog(pt, attempt.Cluster); s != nil {
+	if s := l.Logs.OfLeader(pt, attempt.Cluster); s != nil {
 		floor = s.End
 	}
 	for n, x := range pt.Replicas {

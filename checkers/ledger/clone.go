@@ -18,6 +18,7 @@ func (l *Ledger) Clone() *Ledger {
 	c.Index = slices.Clone(l.Index)
 	c.Metadata.unshare()
 	c.Txns, c.commits = slices.Clone(l.Txns), slices.Clone(l.commits)
+	c.Logs.unshare()
 	c.Outages = slices.Clone(l.Outages)
 	c.Groups = make([]GroupReads, len(l.Groups))
 	for i := range l.Groups {
@@ -28,8 +29,6 @@ func (l *Ledger) Clone() *Ledger {
 		c.apps = append(c.apps, l.apps[i].Clone())
 	}
 	c.Change = Change{}
-	c.Report.Epochs, c.Report.Producers = slices.Clone(l.Report.Epochs), slices.Clone(l.Report.Producers)
-	c.Report.orphans = slices.Clone(l.Report.orphans)
 	c.Parts = make([]*Part, len(l.Parts))
 	parts := make([]Part, len(l.Parts))
 	for i, pt := range l.Parts {
@@ -108,11 +107,9 @@ func (l *Ledger) AppendState(dst []byte) []byte {
 	dst = l.Metadata.appendState(Words(dst, l.Outages.Fingerprint()))
 	dst = Words(dst, flagBits(l.damaged, l.internalDamage != ""))
 	dst = l.appendTopicLists(dst)
+	dst = l.Logs.appendState(dst)
 	for _, x := range l.Index {
 		dst = l.appendPart(Words(dst, uint64(x.word)), l.Parts[x.Slot])
-	}
-	for _, x := range l.brokenLogs {
-		dst = Words(dst, uint64(x.broker), uint64(x.partition.Word()))
 	}
 	for _, x := range l.repeatedStops {
 		dst = Words(dst, uint64(x.op), uint64(x.cluster), uint64(x.topic))
@@ -192,7 +189,7 @@ func (s *Shadow) appendState(dst []byte) []byte {
 	dst = Words(append(dst, 1), uint64(s.Start), uint64(s.End), uint64(s.HighWatermark), sum-s.below.sum,
 		content-s.below.content, uint64(uint32(s.LeaderEpoch))<<32|uint64(s.Leader)<<24|uint64(s.Role)<<16|
 			uint64(s.Known)<<8|id.Bit64(s.Corrupt)<<3|id.Bit64(s.deleted)<<2|id.Bit64(s.Knows)<<1|id.Bit64(s.Writable), uint64(s.LostEnd),
-		uint64(min(s.lostStart, s.LostEnd)), uint64(s.settled), id.Bit64(s.Thinned))
+		uint64(min(s.lostStart, s.LostEnd)), uint64(s.settled), id.Bit64(s.Compacted))
 	for i := range s.Log {
 		for x := &s.Log[i]; x != nil && x.Now != x.Batch; x = x.earlier {
 			dst = Words(dst, uint64(x.Batch.Base), uint64(x.Cleaned)<<2|flagBits(x.Now == nil, x.Copied))

@@ -44,28 +44,30 @@ func (s *Shadow) NextFrom(offset int64) int64 {
 	return offset
 }
 
-// ThinnedFor tells whether a cut, l.cut, began at a gap that compaction had left on account of what had to be cut: the source's
+// CompactionExplains tells whether a cut, l.cut, began at a gap that compaction had left on account of what had to be cut: the source's
 // log o lacks something of what was, the log had not got all yet that the cleaner knew of, or it ended in a gap, which followers
 // cannot copy.
-func (l *Ledger) ThinnedFor(o *Shadow) bool {
+func (ls *Logs) CompactionExplains(o *Shadow) bool {
+	l := ls.ledger
 	lacks := func(g Entry) bool { return o == nil || l.Topology.MirroredAt(o, g.Batch) == nil }
 	return l.cutInGap && (l.cleanedTo > l.Was.End || l.endedInGap || slices.ContainsFunc(l.Cut, lacks))
 }
 
 // Refills reports whether e is a truncation below the log start offset, or down to a compaction gap, to copy what is missing there.
-func (l *Ledger) Refills(e *event.Event) bool {
-	return e.Kind == event.Truncated && (typed.AsTruncated(e).LogEnd < l.startBefore || l.cutInGap)
+func (ls *Logs) Refills(e *event.Event) bool {
+	return e.Kind == event.Truncated && (typed.AsTruncated(e).LogEnd < ls.ledger.startBefore || ls.ledger.cutInGap)
 }
 
 // foldCompacted records what a cleaner has left of a batch. The durability checker verifies each removed record.
-func (l *Ledger) foldCompacted(pt *Part, c id.Cluster, s *Shadow, compacted typed.Compacted) {
+func (ls *Logs) foldCompacted(pt *Part, c id.Cluster, s *Shadow, compacted typed.Compacted) {
+	l := ls.ledger
 	if x := s.At(compacted.BaseOffset); x != nil {
 		l.Cut = []Entry{*x}
 	}
 	s.Compact(compacted.BaseOffset, compacted.Batch)
 	for _, o := range pt.Replicas {
 		if o != nil {
-			o.Thinned = true
+			o.Compacted = true
 		}
 	}
 	if compacted.RecordsLeft != 0 || l.Cut == nil {
@@ -81,12 +83,12 @@ func (l *Ledger) foldCompacted(pt *Part, c id.Cluster, s *Shadow, compacted type
 // that it came from: it answers b as it was, and what is known of the cleaner that removed something of it, and adds entries for
 // what was removed whole. Where no log tells, b is as it comes and nothing is added: a gap for which no compaction accounts shows
 // when logs are compared.
-func (l *Ledger) adopt(pt *Part, n id.Node, s *Shadow, b *record.Batch, index uint64) (was *record.Batch, r Removal) {
+func (ls *Logs) adopt(pt *Part, n id.Node, s *Shadow, b *record.Batch, index uint64) (was *record.Batch, r Removal) {
 	if b.Base == s.End && !b.Compacted() {
 		return b, Removal{}
 	}
 	from := []id.Node{s.Leader} // a follower has it from its leader
-	if h := &pt.In[l.Cluster(n)].Heard; h.Known {
+	if h := &pt.In[ls.ledger.Cluster(n)].Heard; h.Known {
 		from = append(from, h.Source) // and the leader of a mirror from its source
 	}
 	for m := range pt.Replicas {
@@ -94,18 +96,18 @@ func (l *Ledger) adopt(pt *Part, n id.Node, s *Shadow, b *record.Batch, index ui
 	}
 	from = slices.DeleteFunc(from, func(m id.Node) bool { return m == n || int(m) >= len(pt.Replicas) || pt.Replicas[m] == nil })
 	for _, m := range from {
-		if was, r = l.adoptFrom(pt.Replicas[m], s, b, false, index); was != nil {
+		if was, r = ls.adoptFrom(pt.Replicas[m], s, b, false, index); was != nil {
 			return was, r
 		}
 	}
 	for _, m := range from { // the sender may have refilled or deleted the gap since it responded
 		former := pt.Replicas[m].former
-		if was, r = l.adoptFrom(&Shadow{Log: former.entries, Start: former.start}, s, b, false, index); was != nil {
+		if was, r = ls.adoptFrom(&Shadow{Log: former.entries, Start: former.start}, s, b, false, index); was != nil {
 			return was, r
 		}
 	}
 	for _, m := range from {
-		if was, r = l.adoptFrom(pt.Replicas[m], s, b, true, index); was != nil {
+		if was, r = ls.adoptFrom(pt.Replicas[m], s, b, true, index); was != nil {
 			return was, r
 		}
 	}
@@ -114,7 +116,7 @@ func (l *Ledger) adopt(pt *Part, n id.Node, s *Shadow, b *record.Batch, index ui
 
 // adoptFrom does so from the log o; nil where that cannot be the one that b came from. trimmed is that its log start may
 // have passed what was removed, so that it tells of b alone.
-func (l *Ledger) adoptFrom(o, s *Shadow, b *record.Batch, trimmed bool, index uint64) (*record.Batch, Removal) {
+func (ls *Logs) adoptFrom(o, s *Shadow, b *record.Batch, trimmed bool, index uint64) (*record.Batch, Removal) {
 	i := o.Position(b.Base)
 	if i == len(o.Log) || !committed.SameRecords(o.Log[i].Batch, b) || !o.Log[i].Batch.Covers(b) {
 		return nil, Removal{}
@@ -130,7 +132,7 @@ func (l *Ledger) adoptFrom(o, s *Shadow, b *record.Batch, trimmed bool, index ui
 		return nil, Removal{} // what stands there was not removed: this is not the log that it came from
 	}
 	for ; k < i; k++ {
-		s.Push(Like(o.Log[k].Batch, b), nil, o.copied(k, nil), index, &l.Topology)
+		s.Push(Like(o.Log[k].Batch, b), nil, o.copied(k, nil), index, &ls.ledger.Topology)
 	}
 	return Like(o.Log[i].Batch, b), o.copied(i, b)
 }

@@ -10,7 +10,8 @@ import (
 )
 
 // foldCorrupted notes the damage to a replica. [Ledger.Outages] says whether it lasts.
-func (l *Ledger) foldCorrupted(e *event.Event) {
+func (ls *Logs) foldCorrupted(e *event.Event) {
+	l := ls.ledger
 	flip := typed.AsCorrupted(e)
 	l.addPart(e.Partition).In[l.Cluster(e.Node)].countCorruption(flip)
 	if s := l.Log(e.Node, e.Partition); s != nil {
@@ -28,6 +29,6 @@ func (s *Shadow) endRemovedCorruptions(faults outage.Set, e *event.Event) {
 }
 
 // HasCorruptBatch reports whether a broker of cluster c has a corrupt batch of pt now.
-func (l *Ledger) HasCorruptBatch(pt *Part, c id.Cluster) bool {
-	return pt.In[c].wasCorrupt && l.Outages.Corrupts(pt.ID, func(n id.Node) bool { return l.Cluster(n) == c })
+func (ls *Logs) HasCorruptBatch(pt *Part, c id.Cluster) bool {
+	return pt.In[c].wasCorrupt && ls.ledger.Outages.Corrupts(pt.ID, func(n id.Node) bool { return ls.ledger.Cluster(n) == c })
 }

@@ -32,7 +32,7 @@ func (l *Ledger) foldDeletionCalled(c id.Cluster, cleaned typed.LogCleaned) {
 		return
 	}
 	d := deletion{op: cleaned.Op, before: cleaned.Before}
-	if s := l.StandingLog(pt, c); s != nil {
+	if s := l.Logs.OfCluster(pt, c); s != nil {
 		d.reached = s.Start
 	}
 	pt.In[c].deletionCalled(d)
@@ -59,7 +59,7 @@ func (l *Ledger) foldDeletionReturned(result typed.AdminReturned) {
 		}
 	}
 	l.noteDeletedAgain(pt, c, d.before)
-	if s := l.StandingLog(pt, c); s != nil && s.Role == Leading { // a deposed leader may have responded
+	if s := l.Logs.OfCluster(pt, c); s != nil && s.Role == Leading { // a deposed leader may have responded
 		pt.noteReturned(c, s, 0)
 	}
 }
@@ -87,7 +87,7 @@ func (a *audit) returned() []LostRecord {
 	x := &a.pt.Loss
 	harmless := map[book.Key]book.Clusters{}
 	for _, again := range x.deletedAgain.All() {
-		log := a.StandingLog(a.pt, again.Cluster)
+		log := a.Logs.OfCluster(a.pt, again.Cluster)
 		for k := range book.KeysOf(again.Batch) {
 			if log == nil || k.Offset < log.Start || !log.Mirrors(again.Batch) {
 				harmless[k] |= book.Only(again.Cluster)
@@ -113,7 +113,7 @@ func (pt *Part) noteReturned(c id.Cluster, s *Shadow, from int64) {
 
 // notePromoted lists the records that cluster c has at its promotion, although they were deleted further up its chain of mirrors.
 func (l *Ledger) notePromoted(pt *Part, c id.Cluster) {
-	s := l.StandingLog(pt, c)
+	s := l.Logs.OfCluster(pt, c)
 	if s == nil {
 		return
 	}

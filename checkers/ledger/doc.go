@@ -90,8 +90,8 @@
 // copies a compaction gap gets entries for the missing batches too, if another log lists them. [Shadow.Equal] and [Shadow.Holds] therefore
 // ignore compaction, while [Shadow.Batches] returns only what is left.
 //
-// There are three ways to get a log. [Ledger.Log] returns a given broker's. [Ledger.LeaderLog] returns that of the leader in the metadata
-// log, or nil. [Ledger.StandingLog] returns the cluster's log even while it has no leader: the newest leader's, or that of an intact
+// There are three ways to get a log. [Ledger.Log] returns a given broker's. [Logs.OfLeader] returns that of the leader in the metadata
+// log, or nil. [Logs.OfCluster] returns the cluster's log even while it has no leader: the newest leader's, or that of an intact
 // electable replica if the newest leader has lost writes or was reassigned.
 //
 //   - Events: Appended, Truncated, HighWatermark, StartMoved, EpochAdded, Compacted, Refilled, Recovered, role changes, ReplicaRemoved.
@@ -117,7 +117,7 @@
 //     each cluster mirrored from which, and so how far damage has reached. trimmed.go tells batches that retention or DeleteRecords
 //     removed from those that a mirror skipped. past.go bounds memory: it forgets batches below every log start offset. It also
 //     compares a batch with its mirrored copy ([Topology.Mirrors]), and has the accessors [Ledger.Stored] and [Ledger.Trimmed].
-//   - Accessors: [Ledger.Stood], [Ledger.WasTrimmed], [Ledger.Survives], [Ledger.DamageTo], [Part.Fault].
+//   - Accessors: [Ledger.Stood], [Ledger.WasTrimmed], [Logs.OnSomeDisk], [Ledger.DamageTo], [Part.Fault].
 //   - Readers: loss, failover, responses; checks reads the damage.
 //
 // # Mirror state

@@ -17,7 +17,7 @@ func (a *audit) unmarked(marker record.Control) []LostRecord {
 		outcome = aborted
 	}
 	for n, s := range a.pt.Replicas {
-		for i := 0; s != nil && s.Thinned && i < len(s.Log); i++ {
+		for i := 0; s != nil && s.Compacted && i < len(s.Log); i++ {
 			x := &s.Log[i]
 			if x.Now != nil || x.Batch.Control != marker {
 				continue

@@ -259,7 +259,7 @@ func (t tracker) truncationFate(x *committed.Batch, cause event.TruncateCause) c
 	if source == NoCluster {
 		return committed.None
 	}
-	from, log := t.pt.In[source], t.StandingLog(t.pt, source)
+	from, log := t.pt.In[source], t.Logs.OfCluster(t.pt, source)
 	promoting := from.Mirrored && from.Stop.Active && from.Stop.Boundary >= 0 && x.Base >= from.Stop.Boundary &&
 		t.Metadata.SourceCluster(source, from.Stop.Mirror) == t.c
 	failedOver, local := loss.involves(t.c), x.Produced || x.Mirrored == 0 && !t.cp.Aligned

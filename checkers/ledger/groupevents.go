@@ -108,7 +108,7 @@ func (v *groupLog) hasDrillWrite(b committed.Branch) bool {
 func (l *Ledger) foldInitialOffsets() {
 	for _, offsets := range l.Parts {
 		for c := range id.Cluster(l.Clusters) {
-			log := l.StandingLog(offsets, c)
+			log := l.Logs.OfCluster(offsets, c)
 			for i := 0; l.Topic(offsets).Offsets && log != nil && i < len(log.Log); i++ {
 				l.foldInitialCommits(c, log.Log[i].Batch.Groups)
 			}
@@ -120,7 +120,7 @@ func (l *Ledger) foldInitialCommits(c id.Cluster, records []record.GroupRecord) 
 	for _, r := range records {
 		if pt := l.Seek(r.Partition); r.Kind == record.OffsetCommit && pt != nil {
 			g := l.addGroup(r.Group.Client, pt.Slot)
-			g.delivery.ConsumedBefore(l.groupLog(pt, c, l.StandingLog(pt, c)), r.Offset)
+			g.delivery.ConsumedBefore(l.groupLog(pt, c, l.Logs.OfCluster(pt, c)), r.Offset)
 		}
 	}
 }
@@ -139,7 +139,7 @@ func (l *Ledger) foldGroupAssigned(member id.Node, pt *Part) {
 // foldOffsetStored applies an offset that a group coordinator of cluster c has appended.
 func (l *Ledger) foldOffsetStored(c id.Cluster, stored typed.OffsetStored) {
 	pt := l.addPart(stored.Partition)
-	log := l.groupLog(pt, c, l.StandingLog(pt, c))
+	log := l.groupLog(pt, c, l.Logs.OfCluster(pt, c))
 	g := &l.addGroup(stored.Group, pt.Slot).delivery
 	g.VersionStored(c, stored.StoredEnd, stored.Tombstone)
 	g.OffsetStored(log, stored.Offset, stored.Epoch, stored.Origin)
@@ -164,7 +164,7 @@ func (l *Ledger) foldReaderMoved(member id.Node, moved typed.ConsumerMoved) {
 		return
 	}
 	pt := l.addPart(moved.Partition)
-	g, log := l.readsOf(member, pt), l.groupLog(pt, moved.Cluster, l.StandingLog(pt, moved.Cluster))
+	g, log := l.readsOf(member, pt), l.groupLog(pt, moved.Cluster, l.Logs.OfCluster(pt, moved.Cluster))
 	switch {
 	case moved.Seek:
 		origins := log.origins(moved.Position)
@@ -244,7 +244,7 @@ func (l *Ledger) foldAnswerToReader(pt *Part, s *Shadow, broker id.Node, fetch t
 // the log has diverged, so only the records below that count.
 func (l *Ledger) foldMemberCommitted(c id.Cluster, commit typed.OffsetCommitted) {
 	pt := l.addPart(commit.Partition)
-	g, s := l.addGroup(commit.Group, pt.Slot), l.StandingLog(pt, c)
+	g, s := l.addGroup(commit.Group, pt.Slot), l.Logs.OfCluster(pt, c)
 	if k := l.Clients[commit.Group]; s == nil || k == nil || !k.group { // the history does not show what the member has read
 		return
 	}

@@ -176,7 +176,7 @@ func (pt *Part) Unread(l *Ledger, c id.Cluster, subscribers []id.Node) map[id.No
 	if !pt.In[c].Registered {
 		return nil
 	}
-	log := l.groupLog(pt, c, l.StandingLog(pt, c))
+	log := l.groupLog(pt, c, l.Logs.OfCluster(pt, c))
 	unread := map[id.Node]int64{}
 	for g := range l.groupsOf(pt) {
 		if !g.standalone {

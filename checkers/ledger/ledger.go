@@ -69,7 +69,6 @@ type Ledger struct {
 	commits      []GroupCommit     // committed offsets, in the order in which they were first committed
 	openWrites   []openWrite       // never changed in place
 	atomicity    atomicity.Tracker // never changed in place
-	brokenLogs   []brokenLog       // never changed in place
 	inclusions   []inclusion       // never changed in place
 	topicFilters []topicFilter     // oldest first; never changed in place
 	moment       production.Moment // of the latest step of any partition's timeline
@@ -78,34 +77,14 @@ type Ledger struct {
 	LastEvent    uint64            // of the last event
 
 	Metadata Metadata // nodes, topics, configs, ACLs and mirrors
+	Logs     Logs     // the log of each replica
 
 	Change // of the last event
-
-	Report replicaReport
 
 	damaged        bool   // some History has damage
 	internalDamage string // the first damage to an internal topic
 
 	repeatedStops []repeatedStop // never changed in place
-}
-
-// replicaReport is what a replica says of itself: its events stand together in the history.
-type replicaReport struct {
-	node      id.Node
-	Epochs    []Epoch
-	Producers []ProducerEntry
-	orphans   []ProducerEntry // open transactions without an entry, from below the log start offset
-	waits     int32           // entries that have not come yet
-	reloaded  bool            // it follows a truncation or restart
-}
-
-// ProducerEntry is one entry of a replica's producer state as it reports it.
-type ProducerEntry struct {
-	Producer    int64
-	Epoch       int32
-	Sequence    int32
-	Transaction int64 // the first offset of its open transaction; -1 if none
-	Last        int64 // the last offset of its newest batch
 }
 
 // NoCluster stands for "no cluster" in tables.
@@ -148,6 +127,7 @@ func NewLedger(t Topology) *Ledger {
 // bind points the parts of l to l.
 func (l *Ledger) bind() {
 	l.Metadata.ledger = l
+	l.Logs.ledger = l
 } // end of bind
 
 // Fold takes in the next event of the history. It keeps no reference to e, only to its batch.
@@ -160,7 +140,7 @@ func (l *Ledger) Fold(e *event.Event) {
 	case event.MetadataEvents:
 		l.Metadata.foldMetadata(e)
 	case event.ReplicaEvents:
-		l.foldReplica(e)
+		l.Logs.foldReplica(e)
 	case event.MirrorEvents:
 		l.foldMirror(e)
 	case event.CoordinatorEvents:
@@ -202,14 +182,14 @@ func (l *Ledger) foldWorld(e *event.Event) {
 	l.Metadata.foldNode(e)
 	switch e.Kind {
 	case event.Corrupted:
-		l.foldCorrupted(e)
+		l.Logs.foldCorrupted(e)
 	case event.NodeSet:
 		if set := typed.AsNodeSet(e); set.Hindrance == event.DiskBroken {
-			l.foldDiskBroken(e.Node, set)
+			l.Logs.foldDiskBroken(e.Node, set)
 		}
 	case event.Crashed:
 		l.foldClientCrashed(e.Node)
-		l.foldBrokerCrashed(e.Node, typed.AsCrashed(e), e.Index)
+		l.Logs.foldBrokerCrashed(e.Node, typed.AsCrashed(e), e.Index)
 	}
 }
 
@@ -282,17 +262,4 @@ func (l *Ledger) Cluster(n id.Node) id.Cluster {
 		return l.Metadata.Nodes[n].Cluster
 	}
 	return NoCluster
-}
-
-// shadow is the replica of pt on node n, made at first sight.
-func (l *Ledger) shadow(pt *Part, n id.Node) *Shadow {
-	s := pt.Replicas[n]
-	if s == nil {
-		s = NewShadow()
-		pt.Replicas[n] = s
-		for _, o := range pt.Replicas {
-			s.Thinned = s.Thinned || o != nil && o.Thinned
-		}
-	}
-	return s
 }

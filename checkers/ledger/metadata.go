@@ -215,7 +215,7 @@ func (md *Metadata) foldPartitionChanged(e *event.Event, c id.Cluster) {
 	expansion := change.Cause == event.IsrChange || change.Cause == event.Reassigned // an expansion can complete a reassignment
 	for n, s := range pt.Replicas {
 		if expansion && joined.Has(id.Node(n)) && s != nil && s.Role == Following {
-			s.LostEnd = 0 // it has caught up with the leader, whose log may be shorter than the one that it lost
+			s.caughtUp()
 		}
 	}
 	cp.Registration.apply(change)
@@ -261,7 +261,7 @@ func (md *Metadata) foldTopicRemoved(t id.Topic, c id.Cluster) {
 			pt.In[c] = pt.In[c].afterTopicDeletion()
 			for n, s := range pt.Replicas {
 				if s != nil && md.Nodes[n].Cluster == c {
-					s.deleted = s.LeaderEpoch >= 0
+					s.topicDeleted()
 				}
 			}
 			for g := range l.groupsOf(pt) {

@@ -142,7 +142,7 @@ func (l *Ledger) foldMirrorActivity(pt *Part, c id.Cluster, e *event.Event) {
 		l.foldStopStep(pt, c, e.Node, done, e.Index)
 	case event.WritableChanged:
 		if s := pt.Replicas[e.Node]; s != nil {
-			s.Writable = typed.AsWritableChanged(e).Writable
+			s.setWritable(typed.AsWritableChanged(e).Writable)
 		}
 		l.weighSides(pt)
 	}
@@ -291,52 +291,18 @@ func (l *Ledger) replaced(c id.Cluster, coordinator id.Node, states id.Partition
 // foldStopStep applies a step of a stop, unless a deposed leader has taken it.
 func (l *Ledger) foldStopStep(pt *Part, c id.Cluster, leader id.Node, done typed.StopStepDone, index uint64) {
 	cp := pt.In[c]
-	if !cp.Stop.Active || !l.leadsStanding(pt, leader) {
+	if !cp.Stop.Active || !l.Logs.holdsClusterLog(pt, leader) {
 		return
 	}
 	var ofLeader, ofCluster *Shadow
 	if source := l.Metadata.SourceCluster(c, cp.Stop.Mirror); source != NoCluster {
-		ofLeader, ofCluster = l.LeaderLog(pt, source), l.StandingLog(pt, source)
+		ofLeader, ofCluster = l.Logs.OfLeader(pt, source), l.Logs.OfCluster(pt, source)
 	}
 	cp.stopStepDone(done.LogEnd, ofLeader, ofCluster, index)
-}
-
-// StandingLog is the log of the newest leader of cluster c, even if that broker is down, or nil if there is none. If the broker
-// is back with a shorter log, or has handed its replica over, an intact electable replica stands in for it.
-func (l *Ledger) StandingLog(pt *Part, c id.Cluster) *Shadow {
-	cp := pt.In[c]
-	if int(cp.holder.node) >= len(pt.Replicas) {
-		return nil
-	}
-	log := pt.Replicas[cp.holder.node]
-	if log != nil && (log.Role == Leading || log.LostEnd == 0 && !cp.handedOver(log)) {
-		return log
-	}
-	for n, s := range pt.Replicas {
-		if s != nil && cp.Electable().Has(id.Node(n)) && s.LostEnd == 0 {
-			return s
-		}
-	}
-	return log
 }
 
 // handedOver reports whether a reassignment has taken the newest leader's replica, whose log is given. Another reassignment may have
 // given that broker an empty one since.
 func (cp *ClusterPart) handedOver(log *Shadow) bool {
 	return !cp.Assigned.Has(cp.holder.node) || log.End == 0 && !cp.Electable().Has(cp.holder.node)
-}
-
-// leadsStanding reports whether broker n acts as the leader and its log is the standing one. It may not have heard yet that it
-// was fenced as the last ISR member, or elected again.
-func (l *Ledger) leadsStanding(pt *Part, n id.Node) bool {
-	s := pt.Replicas[n]
-	return s != nil && s.Role == Leading && s == l.StandingLog(pt, l.Cluster(n))
-}
-
-// LeaderLog is the log of the leader that the metadata log of cluster c names, nil if nobody leads.
-func (l *Ledger) LeaderLog(pt *Part, c id.Cluster) *Shadow {
-	if n := pt.In[c].Leader; n != id.None && int(n) < len(pt.Replicas) {
-		return pt.Replicas[n]
-	}
-	return nil
 }

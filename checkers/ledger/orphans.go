@@ -14,7 +14,7 @@ import (
 
 // recordOrphans notes the records that the truncation of gone has orphaned in s, a log of cluster c, and its source has.
 func (l *Ledger) recordOrphans(pt *Part, c id.Cluster, s *Shadow, gone []Entry) {
-	if !s.Thinned || len(gone) == 0 {
+	if !s.Compacted || len(gone) == 0 {
 		return
 	}
 	if !pt.In[c].Mirrored { // ordinary replication: the records that take these offsets next have outdated nothing
@@ -28,7 +28,7 @@ func (l *Ledger) recordOrphans(pt *Part, c id.Cluster, s *Shadow, gone []Entry) 
 	if source == NoCluster {
 		return
 	}
-	from := l.StandingLog(pt, source)
+	from := l.Logs.OfCluster(pt, source)
 	for i := range s.Log {
 		if x := &s.Log[i]; x.Now != x.Batch && from != nil && from.Mirrors(x.Batch) {
 			pt.Loss.orphans.Add(c, x.Batch.Compact(func(k int) bool {
@@ -45,7 +45,7 @@ func (l *Ledger) Orphans(pt *Part) []Loss {
 		return nil
 	}
 	var lost LossList
-	final, active := l.StandingLog(pt, pt.Loss.Authority), depend.At(pt.Loss.Authority, pt.ID)
+	final, active := l.Logs.OfCluster(pt, pt.Loss.Authority), depend.At(pt.Loss.Authority, pt.ID)
 	for _, g := range pt.Loss.orphans.Live {
 		if final == nil || !final.Mirrors(g.Batch) {
 			continue

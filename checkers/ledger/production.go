@@ -54,7 +54,7 @@ func (l *Ledger) recordPromotion(pt *Part) {
 	l.Metadata.markFailedOver(pt)
 	l.applyTimeline(pt, f.Source == x.Authority)
 	l.bookkeeper(pt).activated(f.Destination, f.began)
-	x.inheritAborts(l.StandingLog(pt, f.Destination))
+	x.inheritAborts(l.Logs.OfCluster(pt, f.Destination))
 }
 
 // recordFollowing applies that cluster c is about to align its log to source.
@@ -64,7 +64,7 @@ func (l *Ledger) recordFollowing(pt *Part, c, source id.Cluster) {
 		return
 	}
 	wasActive := x.Authority == c
-	if own := l.StandingLog(pt, c); own == nil || own.End == 0 {
+	if own := l.Logs.OfCluster(pt, c); own == nil || own.End == 0 {
 		x.timeline.Relay(c, source, l.nextMoment())
 	} else {
 		x.timeline.Follow(c, source, l.nextMoment())
@@ -226,7 +226,7 @@ func (l *Ledger) ForgottenOn(p id.Partition) (on id.Cluster, inMirror bool) {
 // wasMirrored reports whether a copy of pt has been promoted, or has a log that is not empty.
 func (l *Ledger) wasMirrored(pt *Part) bool {
 	for c, cp := range pt.In {
-		if log := l.StandingLog(pt, id.Cluster(c)); cp.Mirrored && log != nil && log.End > 0 {
+		if log := l.Logs.OfCluster(pt, id.Cluster(c)); cp.Mirrored && log != nil && log.End > 0 {
 			return true
 		}
 	}

@@ -47,32 +47,12 @@ func (l *Ledger) Replicas(c id.Cluster, p id.Partition) id.Set {
 	return 0
 }
 
-// Spared reports whether every partition would keep an ISR member that is up and whose log is whole, if n went down and lost writes.
-func (l *Ledger) Spared(n id.Node) bool {
-	for _, pt := range l.Parts {
-		for _, cp := range pt.In {
-			if (cp.Electable() | cp.lastKnown).Has(n) && cp.ISR.Without(n)&^cp.dark&l.Metadata.Up() == 0 {
-				return false
-			}
-		}
-	}
-	return true
-}
-
 // Log is the log of p on broker n, nil if it holds none. It is good until the next event.
 func (l *Ledger) Log(n id.Node, p id.Partition) *Shadow {
 	if pt := l.Seek(p); pt != nil && int(n) < len(pt.Replicas) {
 		return pt.Replicas[n]
 	}
 	return nil
-}
-
-// LastStable is the last stable offset of p on broker n; 0 if it holds no log.
-func (l *Ledger) LastStable(n id.Node, p id.Partition) int64 {
-	if s := l.Log(n, p); s != nil {
-		return s.LastStable()
-	}
-	return 0
 }
 
 // State is the mirror state of p on c that was committed last; Unknown if none was. Over several mirrors of one
@@ -98,7 +78,7 @@ func (l *Ledger) Writable(c id.Cluster, p id.Partition) bool {
 	if pt == nil || int(c) >= l.Clusters {
 		return false
 	}
-	s := l.LeaderLog(pt, c)
+	s := l.Logs.OfLeader(pt, c)
 	return s != nil && s.Writable
 }
 
@@ -118,7 +98,7 @@ func (l *Ledger) Lag(c id.Cluster, p id.Partition) (int64, bool) {
 		return 0, false
 	}
 	cp := pt.In[c]
-	s := l.LeaderLog(pt, c)
+	s := l.Logs.OfLeader(pt, c)
 	if s == nil || !cp.Heard.Known || cp.Heard.Node != cp.Leader || cp.Heard.LeaderEpoch != cp.LeaderEpoch {
 		return 0, false
 	}
@@ -152,22 +132,6 @@ func countOn(c id.Cluster, records []LostRecord) (n int64) {
 		}
 	}
 	return n
-}
-
-// DiskDamaged reports whether a power loss or a corrupt batch can explain that broker n has recovered a shorter log of pt.
-func (l *Ledger) DiskDamaged(pt *Part, n id.Node) bool {
-	cp := pt.In[l.Cluster(n)]
-	return l.Metadata.Nodes[n].lostPower || cp.dark.Has(n) || cp.corrupt > 0
-}
-
-// Survives reports whether some broker of cluster c still has b on its disk.
-func (l *Ledger) Survives(pt *Part, c id.Cluster, b *record.Batch) bool {
-	for n, s := range pt.Replicas {
-		if s != nil && l.Metadata.Nodes[n].Cluster == c && !l.Metadata.Nodes[n].erased && s.Holds(b) {
-			return true
-		}
-	}
-	return false
 }
 
 // Busy returns the first client that has a request in flight.

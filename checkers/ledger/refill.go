@@ -10,7 +10,8 @@ import (
 )
 
 // foldRefilled records that a replica has restored records in a compaction gap. Cut is set to the entries that were at those offsets.
-func (l *Ledger) foldRefilled(pt *Part, s *Shadow, e *event.Event) {
+func (ls *Logs) foldRefilled(pt *Part, s *Shadow, e *event.Event) {
+	l := ls.ledger
 	b := typed.AsRefilled(e).Batch
 	s.noteCorruption(typed.Corrupted{BaseOffset: b.Base}) // the refill replaces the copy on disk
 	if s.former.until != e.At {                           // the batches of one refill are restored at once
@@ -38,7 +39,7 @@ func (l *Ledger) foldRefilled(pt *Part, s *Shadow, e *event.Event) {
 	s.Version++
 	s.Cuts++ // an answer given before shows another log
 	if b.Transactional {
-		l.refoldTransactions(s, from, e)
+		ls.refoldTransactions(s, from, e)
 	}
 	l.track(pt, l.Cluster(e.Node), e).restored(s, from)
 }
@@ -57,7 +58,7 @@ func uncompacted(pt *Part, b *record.Batch) *record.Batch {
 }
 
 // refoldTransactions follows the transactions of s again from the entry at index from on.
-func (l *Ledger) refoldTransactions(s *Shadow, from int, e *event.Event) {
+func (ls *Logs) refoldTransactions(s *Shadow, from int, e *event.Event) {
 	reset := s.Reset
 	s.Reset = (&Shadow{Log: s.Log[:from]}).lastReset()
 	s.cutTransactions(s.Log[from].Batch.Base)
@@ -67,7 +68,7 @@ func (l *Ledger) refoldTransactions(s *Shadow, from int, e *event.Event) {
 			b = x.Batch // the marker has expired after all its records, so the transaction does not reopen
 		}
 		if b != nil && (b.Transactional || b.Control == record.MirrorPidReset) {
-			s.foldTransaction(b, x.Index, e.At, l.Topology.ResetClosesTransactions)
+			s.foldTransaction(b, x.Index, e.At, ls.ledger.Topology.ResetClosesTransactions)
 		}
 	}
 	s.Reset = reset

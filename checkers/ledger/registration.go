@@ -57,7 +57,7 @@ func (r *Registration) Deposed(n id.Node) bool {
 // topic is deleted and a mirror creates it again keeps its log, because the topic ID is the same.
 func (r *Registration) adopt(s *Shadow) {
 	if r.Registered && s.Leader == r.Leader && s.LeaderEpoch == r.LeaderEpoch {
-		s.deleted = false
+		s.topicRecreated()
 	}
 }
 

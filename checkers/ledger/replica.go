@@ -12,39 +12,40 @@ import (
 )
 
 // foldReplica applies an event of a replica on the broker e.Node.
-func (l *Ledger) foldReplica(e *event.Event) {
+func (ls *Logs) foldReplica(e *event.Event) {
+	l := ls.ledger
 	if e.Kind == event.IntentSeen { // it is about a topic, and must not create a replica
 		l.Metadata.foldIntentSeen(e.Node, typed.AsIntentSeen(e))
 		return
 	}
 	pt := l.addPart(e.Partition)
-	s := l.shadow(pt, e.Node)
+	s := ls.addReplica(pt, e.Node)
 	c := l.Cluster(e.Node)
 	switch e.Kind {
 	case event.Appended:
-		l.foldAppended(pt, s, e)
+		ls.foldAppended(pt, s, e)
 	case event.HighWatermark:
 		l.Was.HW = s.HighWatermark
 		s.show(typed.AsHighWatermark(e).HighWatermark)
 		l.track(pt, c, e).raised(s, l.Was.HW)
-		if s.Start < pt.In[c].highestStart && l.leadsStanding(pt, e.Node) {
+		if s.Start < pt.In[c].highestStart && ls.holdsClusterLog(pt, e.Node) {
 			pt.noteReturned(c, s, l.Was.HW)
 		}
 	case event.EpochAdded:
-		l.foldEpochAdded(s, typed.AsEpochAdded(e))
+		ls.foldEpochAdded(s, typed.AsEpochAdded(e))
 	case event.FetchAnswered:
 		switch fetch := typed.AsFetchAnswered(e); fetch.Fetcher {
 		case event.MirrorFetcher:
-			l.foldAnswerToMirror(pt, s, e.Node, fetch)
+			ls.foldAnswerToMirror(pt, s, e.Node, fetch)
 		case event.Consumer:
-			l.foldAnswerToConsumer(pt, s, e.Node, fetch)
+			ls.foldAnswerToConsumer(pt, s, e.Node, fetch)
 		}
 	case event.Truncated:
-		l.foldTruncated(pt, s, e)
+		ls.foldTruncated(pt, s, e)
 	case event.StartMoved:
 		start := typed.AsStartMoved(e).LogStart
 		l.bookkeeper(pt).startMoving(e.Node, s, start)
-		if s.Thinned && s.Role == Leading {
+		if s.Compacted && s.Role == Leading {
 			s.former = formerLog{entries: slices.Clone(s.Log), start: s.Start}
 		}
 		deleted := s.moveStart(start)
@@ -53,15 +54,15 @@ func (l *Ledger) foldReplica(e *event.Event) {
 		l.forget(pt)
 	case event.Compacted:
 		l.bookkeeper(pt).compacting(c, s, typed.AsCompacted(e))
-		l.foldCompacted(pt, c, s, typed.AsCompacted(e))
+		ls.foldCompacted(pt, c, s, typed.AsCompacted(e))
 	case event.Refilled:
-		l.foldRefilled(pt, s, e)
+		ls.foldRefilled(pt, s, e)
 	case event.Recovered:
-		l.foldRecovered(pt.In[c], s, e.Node, typed.AsRecovered(e))
+		ls.foldRecovered(pt.In[c], s, e.Node, typed.AsRecovered(e))
 	case event.TransactionForgotten:
 		s.forgetTransaction(typed.AsTransactionForgotten(e))
 	case event.BecameLeader:
-		l.foldBecameLeader(pt, s, e)
+		ls.foldBecameLeader(pt, s, e)
 	case event.BecameFollower:
 		follower := typed.AsBecameFollower(e)
 		s.forgetRole()
@@ -73,12 +74,12 @@ func (l *Ledger) foldReplica(e *event.Event) {
 		s.forgetRole()
 		l.weighSides(pt)
 	case event.ReplicaRemoved:
-		l.foldReplicaRemoved(pt, s, e.Node, typed.AsReplicaRemoved(e))
+		ls.foldReplicaRemoved(pt, s, e.Node, typed.AsReplicaRemoved(e))
 	case event.ReplicaReported, event.EpochReported, event.ProducerReported:
-		l.Report.add(e)
-		if l.Report.reloaded && l.Report.Complete(e.Node) {
-			s.reloadOrphans(l.Report.orphans, e)
-			s.reloadTransactions(l.Report.Producers, e)
+		ls.Report.add(e)
+		if ls.Report.reloaded && ls.Report.Complete(e.Node) {
+			s.reloadOrphans(ls.Report.orphans, e)
+			s.reloadTransactions(ls.Report.Producers, e)
 		}
 	}
 	if pt.In[c].wasCorrupt {
@@ -88,22 +89,22 @@ func (l *Ledger) foldReplica(e *event.Event) {
 
 // foldEpochAdded adds an entry to the leader epoch cache of s. Was.Epoch is the previous entry, or NoEpoch if the entry is rebuilt
 // or repeated.
-func (l *Ledger) foldEpochAdded(s *Shadow, added typed.EpochAdded) {
+func (ls *Logs) foldEpochAdded(s *Shadow, added typed.EpochAdded) {
 	entry := Epoch{Epoch: added.Epoch, Start: added.Start}
-	l.Was.Epoch = NoEpoch
+	ls.ledger.Was.Epoch = NoEpoch
 	if s.Role == NoRole || s.resumesEpoch(entry) {
 		s.rebuildEpoch(entry)
 	} else if s.NewestEpoch() != entry {
 		s.dropUnwritten(entry.Epoch)
-		l.Was.Epoch = s.NewestEpoch()
+		ls.ledger.Was.Epoch = s.NewestEpoch()
 		s.addEpoch(entry.Epoch, entry.Start)
 	}
 }
 
 // foldRecovered limits s to the offsets that its broker found on disk. A log that comes back whole is no longer suspected of lost writes.
-func (l *Ledger) foldRecovered(cp *ClusterPart, s *Shadow, broker id.Node, recovered typed.Recovered) {
-	l.Was.End = s.End
-	l.Cut = s.recover(recovered.LogStart, recovered.LogEnd)
+func (ls *Logs) foldRecovered(cp *ClusterPart, s *Shadow, broker id.Node, recovered typed.Recovered) {
+	ls.ledger.Was.End = s.End
+	ls.ledger.Cut = s.recover(recovered.LogStart, recovered.LogEnd)
 	isWhole := s.LostEnd == 0
 	s.forgetRole()
 	if isWhole {
@@ -112,7 +113,8 @@ func (l *Ledger) foldRecovered(cp *ClusterPart, s *Shadow, broker id.Node, recov
 }
 
 // foldBecameLeader makes s a leader. Its log becomes the cluster's, unless its topic is deleted or a newer leader has taken over.
-func (l *Ledger) foldBecameLeader(pt *Part, s *Shadow, e *event.Event) {
+func (ls *Logs) foldBecameLeader(pt *Part, s *Shadow, e *event.Event) {
+	l := ls.ledger
 	leader := typed.AsBecameLeader(e)
 	t := l.track(pt, l.Cluster(e.Node), e)
 	s.Role = Leading
@@ -133,7 +135,8 @@ func (l *Ledger) foldBecameLeader(pt *Part, s *Shadow, e *event.Event) {
 }
 
 // foldReplicaRemoved empties the log s, which its broker has deleted after a reassignment or with the topic.
-func (l *Ledger) foldReplicaRemoved(pt *Part, s *Shadow, broker id.Node, removed typed.ReplicaRemoved) {
+func (ls *Logs) foldReplicaRemoved(pt *Part, s *Shadow, broker id.Node, removed typed.ReplicaRemoved) {
+	l := ls.ledger
 	s.forgetRole()
 	pt.In[l.Cluster(broker)].replicaRemoved(broker, s)
 	s.remove()
@@ -145,7 +148,8 @@ func (l *Ledger) foldReplicaRemoved(pt *Part, s *Shadow, broker id.Node, removed
 
 // foldAppended adds a batch to s. A leader's own batch, written for a producer, a transaction or a stop, also updates the
 // leader epochs of the cluster's era, its reset marker and the failover offset of its last stop.
-func (l *Ledger) foldAppended(pt *Part, s *Shadow, e *event.Event) {
+func (ls *Logs) foldAppended(pt *Part, s *Shadow, e *event.Event) {
+	l := ls.ledger
 	appended := typed.AsAppended(e)
 	b := appended.Batch
 	cp := pt.In[l.Cluster(e.Node)]
@@ -182,7 +186,7 @@ func (l *Ledger) foldAppended(pt *Part, s *Shadow, e *event.Event) {
 		}
 		s.Log[len(s.Log)-1].Produced = true
 	case event.FromStop:
-		if b.Control == record.Abort && l.leadsStanding(pt, e.Node) {
+		if b.Control == record.Abort && ls.holdsClusterLog(pt, e.Node) {
 			l.abortedByStop(pt, cp, l.Cluster(e.Node), s, b.Base)
 		}
 	case event.FromCoordinator:
@@ -202,7 +206,8 @@ func (l *Ledger) foldAppended(pt *Part, s *Shadow, e *event.Event) {
 }
 
 // foldTruncated truncates s, or restarts it at a new offset. Cut is set to the removed entries that compaction had not emptied.
-func (l *Ledger) foldTruncated(pt *Part, s *Shadow, e *event.Event) {
+func (ls *Logs) foldTruncated(pt *Part, s *Shadow, e *event.Event) {
+	l := ls.ledger
 	truncation := typed.AsTruncated(e)
 	c := l.Cluster(e.Node)
 	cp := pt.In[c]
@@ -247,7 +252,7 @@ func appendToShadow(l *Ledger, pt *Part, s *Shadow, b *record.Batch, e *event.Ev
 		s.truncate(b.Base) // no log is written like that; the checkers say so
 	}
 	first = len(s.Log)
-	original, removal := l.adopt(pt, e.Node, s, b, e.Index)
+	original, removal := l.Logs.adopt(pt, e.Node, s, b, e.Index)
 	s.Append(b, e.Index, e.At, &l.Topology)
 	if original != b {
 		s.Log = s.Log[:len(s.Log)-1]
@@ -259,12 +264,12 @@ func appendToShadow(l *Ledger, pt *Part, s *Shadow, b *record.Batch, e *event.Ev
 
 // foldAnswerToMirror keeps a source broker's response to a mirror fetch as the Probe of the destination cluster. s is the source
 // broker's log. Errors are not kept.
-func (l *Ledger) foldAnswerToMirror(pt *Part, s *Shadow, source id.Node, fetch typed.FetchAnswered) {
-	destination := l.Cluster(fetch.To)
+func (ls *Logs) foldAnswerToMirror(pt *Part, s *Shadow, source id.Node, fetch typed.FetchAnswered) {
+	destination := ls.ledger.Cluster(fetch.To)
 	if destination == NoCluster || fetch.Code != wire.OK {
 		return
 	}
-	l.Was.Probe = pt.In[destination].sourceResponded(SourceResponse{
+	ls.ledger.Was.Probe = pt.In[destination].sourceResponded(SourceResponse{
 		Source:    source,
 		Version:   s.Version,
 		Cuts:      s.Cuts,
@@ -275,7 +280,8 @@ func (l *Ledger) foldAnswerToMirror(pt *Part, s *Shadow, source id.Node, fetch t
 }
 
 // foldAnswerToConsumer records the state of a broker's log s when it responds to a consumer. The consumer's next read is judged by it.
-func (l *Ledger) foldAnswerToConsumer(pt *Part, s *Shadow, broker id.Node, fetch typed.FetchAnswered) {
+func (ls *Logs) foldAnswerToConsumer(pt *Part, s *Shadow, broker id.Node, fetch typed.FetchAnswered) {
+	l := ls.ledger
 	consumer, c := fetch.To, l.Cluster(broker)
 	if int(consumer) >= len(l.Clients) {
 		return
@@ -290,7 +296,8 @@ func (l *Ledger) foldAnswerToConsumer(pt *Part, s *Shadow, broker id.Node, fetch
 }
 
 // foldBrokerCrashed takes the roles of a node's replicas away. After a loss of writes, its logs are suspect until they have caught up.
-func (l *Ledger) foldBrokerCrashed(n id.Node, crash typed.Crashed, index uint64) {
+func (ls *Logs) foldBrokerCrashed(n id.Node, crash typed.Crashed, index uint64) {
+	l := ls.ledger
 	for _, pt := range l.Parts {
 		if s := pt.Replicas[n]; s != nil {
 			s.forgetRole()

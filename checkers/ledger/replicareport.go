@@ -7,7 +7,7 @@ import (
 )
 
 // add applies one event of a replica's report. ReplicaReported starts the report, and says how many entries follow.
-func (r *replicaReport) add(e *event.Event) {
+func (r *ReplicaReport) add(e *event.Event) {
 	switch e.Kind {
 	case event.ReplicaReported:
 		report := typed.AsReplicaReported(e)
@@ -37,4 +37,23 @@ func (r *replicaReport) add(e *event.Event) {
 }
 
 // Complete tells whether the last entry of node n's report has come.
-func (r *replicaReport) Complete(n id.Node) bool { return r.node == n && r.waits == 0 }
+func (r *ReplicaReport) Complete(n id.Node) bool { return r.node == n && r.waits == 0 }
+
+// ReplicaReport is what a replica says of itself: its events stand together in the history.
+type ReplicaReport struct {
+	node      id.Node
+	Epochs    []Epoch
+	Producers []ProducerEntry
+	orphans   []ProducerEntry // open transactions without an entry, from below the log start offset
+	waits     int32           // entries that have not come yet
+	reloaded  bool            // it follows a truncation or restart
+}
+
+// ProducerEntry is one entry of a replica's producer state as it reports it.
+type ProducerEntry struct {
+	Producer    int64
+	Epoch       int32
+	Sequence    int32
+	Transaction int64 // the first offset of its open transaction; -1 if none
+	Last        int64 // the last offset of its newest batch
+}

@@ -87,7 +87,7 @@ func (r replicaSet) hasMajority(controller id.Node) bool {
 // hears from, even one that cannot commit.
 func (r replicaSet) mayLead(broker id.Node) bool {
 	cp := r.pt.In[r.cluster]
-	log := r.ledger.LeaderLog(r.pt, r.cluster)
+	log := r.ledger.Logs.OfLeader(r.pt, r.cluster)
 	if log == nil || !cp.Current(cp.Leader, log) || broker == cp.Leader {
 		return true
 	}
@@ -127,13 +127,13 @@ func (r replicaSet) inSyncWith(leader id.Node) (set id.Set) {
 
 // broken reports whether the log directory of a broker's replica has failed.
 func (r replicaSet) broken(broker id.Node) bool {
-	return r.ledger.IsOffline(broker, r.pt.ID)
+	return r.ledger.Logs.IsOffline(broker, r.pt.ID)
 }
 
 // AwaitsWriteToCommit reports whether the leader of pt on cluster c has records that were waiting for a larger ISR when
 // min.insync.replicas was lowered, and has appended none since. Kafka leaves them above the high watermark.
 func (pt *Part) AwaitsWriteToCommit(l *Ledger, c id.Cluster) bool {
-	topic, log := l.Topic(pt), l.LeaderLog(pt, c)
+	topic, log := l.Topic(pt), l.Logs.OfLeader(pt, c)
 	if log == nil || log.HighWatermark == log.End || len(log.Log) == 0 {
 		return false
 	}

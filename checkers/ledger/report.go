@@ -211,10 +211,10 @@ func (l *Ledger) After(pt *Part) []Loss {
 	if x.Authority == NoCluster {
 		return nil
 	}
-	other := l.StandingLog(pt, x.Authority)
+	other := l.Logs.OfCluster(pt, x.Authority)
 	var all LossList
 	for c := range pt.In {
-		own := l.StandingLog(pt, id.Cluster(c))
+		own := l.Logs.OfCluster(pt, id.Cluster(c))
 		d := x.Departure(id.Cluster(c))
 		if !d.Known || id.Cluster(c) == x.Authority || own == nil || other == nil {
 			continue
@@ -247,13 +247,13 @@ func (a *audit) awaitsCopy(g Loss) bool {
 	if a.pt.Loss.Authority == NoCluster || g.trimmed {
 		return false
 	}
-	final := a.StandingLog(a.pt, a.pt.Loss.Authority)
+	final := a.Logs.OfCluster(a.pt, a.pt.Loss.Authority)
 	return final != nil && !final.Mirrors(g.Batch)
 }
 
 func (a *audit) notCopiedAgain() []Loss {
 	return slices.DeleteFunc(slices.Clone(a.pt.Loss.Recopied.Live), func(x Loss) bool {
-		log := a.StandingLog(a.pt, x.Cluster)
+		log := a.Logs.OfCluster(a.pt, x.Cluster)
 		return log == nil || log.Mirrors(x.Batch) || x.Batch.Last < log.Start
 	})
 }

@@ -96,12 +96,12 @@ func (l *Ledger) recordFailover(pt *Part, cp *ClusterPart, c id.Cluster) {
 	if f.Source != NoCluster {
 		f.SourceDeleted = !pt.In[f.Source].Registered
 		f.ByDeletion = f.SourceDeleted && l.Topology.StopsDeleted
-		source = l.StandingLog(pt, f.Source)
+		source = l.Logs.OfCluster(pt, f.Source)
 		pt.In[f.Source].failedOver()
 	}
-	own := l.StandingLog(pt, c)
+	own := l.Logs.OfCluster(pt, c)
 	if source != nil && own != nil {
-		f.Common = l.Common(own, source, f.Boundary, cp.Aligned)
+		f.Common = l.Logs.CommonEnd(own, source, f.Boundary, cp.Aligned)
 		if d := x.Departure(c); !cp.Aligned && d.Known && d.To == f.Source {
 			f.Common = min(f.Common, d.from) // as when c left the charge; the source's log start may hide by now what differs
 		} else if d := x.departureTo(c, f.Source); !cp.Aligned && source.Start > own.Start {
@@ -167,32 +167,6 @@ func (l *Ledger) recordDeparture(pt *Part, c id.Cluster, end int64) {
 	}
 }
 
-// Common is up to where the destination's log is the source's, at most boundary. A stop may come before the logs are
-// equal: when it was accepted before the first fetch was answered without divergence, or when the source has begun
-// another history that the destination has not heard of, in a leader epoch of its own, or has elected a leader that lacks what
-// was mirrored and has not written anything yet. Logs are known to be equal only as far as both go. What is merely missing between
-// mirrored batches, or differs in one epoch of aligned logs, is no departure: no stop accounts for it.
-func (l *Ledger) Common(own, source *Shadow, boundary int64, aligned bool) int64 {
-	for i := range source.Log {
-		b := source.Log[i].Batch
-		if b.Base >= boundary {
-			break
-		}
-		k := own.Position(b.Base)
-		if b.Last < own.Start || k == len(own.Log) {
-			continue
-		}
-		x := own.Log[k].Batch
-		if x.Base > b.Last || SameRecords(x, b) && (x.IsData() || l.Topology.Mirrors(b, x)) { // no record tells two markers apart
-			continue
-		}
-		if !aligned || x.LeaderEpoch != b.LeaderEpoch {
-			return min(x.Base, b.Base)
-		}
-	}
-	return min(boundary, source.End)
-}
-
 // setAuthority puts cluster c in charge. What an earlier failover had lost, or its stop or a failback had cut elsewhere, is
 // not gone any more where c holds it: it may never have been aligned to the cluster that was in charge before. If it did
 // not take over from that one, as in a fan-out, what that one alone held is gone again.
@@ -200,10 +174,10 @@ func (l *Ledger) setAuthority(pt *Part, c id.Cluster, tookOver bool) {
 	x := &pt.Loss
 	var before *Shadow
 	if x.Authority != NoCluster {
-		before = l.StandingLog(pt, x.Authority)
+		before = l.Logs.OfCluster(pt, x.Authority)
 	}
 	x.Authority = c
-	final := l.StandingLog(pt, c)
+	final := l.Logs.OfCluster(pt, c)
 	for _, list := range x.Gone() {
 		list.Release(before, final, tookOver)
 		if final != nil {

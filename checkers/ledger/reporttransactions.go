@@ -111,7 +111,7 @@ func (l *Ledger) foldTransactionStored(c id.Cluster, stored typed.TransactionSto
 	x.state = stored.State
 	for _, pt := range l.Parts {
 		pt.Loss.decided(x)
-		pt.In[c].decide(l.StandingLog(pt, c), x)
+		pt.In[c].decide(l.Logs.OfCluster(pt, c), x)
 	}
 }
 
@@ -197,7 +197,7 @@ func (l *Ledger) abortedByStop(pt *Part, cp *ClusterPart, c id.Cluster, s *Shado
 	}
 	var source *Shadow
 	if y.source != NoCluster {
-		source = l.StandingLog(pt, y.source)
+		source = l.Logs.OfCluster(pt, y.source)
 	}
 	switch first := s.At(y.first); {
 	case origin == NoCluster && !cp.Aligned && first != nil && (source == nil || !source.Mirrors(first.Batch)):
@@ -275,7 +275,7 @@ func (s *Shadow) outcome(y *turned) ending {
 func (a *audit) committedAgain(y *turned) bool {
 	serving := a.serving
 	for c := range serving.All() {
-		s := a.StandingLog(a.pt, c)
+		s := a.Logs.OfCluster(a.pt, c)
 		if s == nil {
 			return false
 		}
@@ -294,10 +294,10 @@ func (a *audit) turnedTransactions() []TurnedTransaction {
 		}
 		t := TurnedTransaction{Source: x.source, Destination: x.destination, ProducerID: x.producer, Epoch: x.epoch,
 			First: x.first, Abort: x.marker, AtSource: "gone"}
-		if s := a.StandingLog(a.pt, x.source); s != nil && s.At(x.first) != nil {
+		if s := a.Logs.OfCluster(a.pt, x.source); s != nil && s.At(x.first) != nil {
 			t.AtSource = s.outcome(&x).String()
 		}
-		if s := a.StandingLog(a.pt, x.destination); s != nil {
+		if s := a.Logs.OfCluster(a.pt, x.destination); s != nil {
 			for i := s.Position(x.first); i < len(s.Log) && s.Log[i].Batch.Base < x.marker; i++ {
 				if b := s.Log[i].Now; b != nil && b.Transactional && b.ProducerID == x.producer {
 					t.Records += len(b.Records)
@@ -339,7 +339,7 @@ func (l *Ledger) AwaitsCoordinator(pt *Part, c id.Cluster, x *txn) bool {
 func (a *audit) hangingTransactions() []HangingTransaction {
 	var all []HangingTransaction
 	for c, cp := range a.pt.In {
-		s := a.StandingLog(a.pt, id.Cluster(c))
+		s := a.Logs.OfCluster(a.pt, id.Cluster(c))
 		if s == nil || cp.Mirrored {
 			continue
 		}
@@ -358,7 +358,7 @@ func (a *audit) duplicates() []DuplicateRecord {
 	if c == NoCluster {
 		return nil
 	}
-	s := a.StandingLog(a.pt, c)
+	s := a.Logs.OfCluster(a.pt, c)
 	if s == nil || s.Reset < 0 {
 		return nil
 	}

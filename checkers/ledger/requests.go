@@ -81,7 +81,7 @@ func (l *Ledger) repeatFailover(pt *Part, c id.Cluster, index uint64) {
 			f = &earlier
 		}
 	}
-	own := l.StandingLog(pt, c)
+	own := l.Logs.OfCluster(pt, c)
 	if f == nil || own == nil {
 		return
 	}
@@ -92,7 +92,7 @@ func (l *Ledger) repeatFailover(pt *Part, c id.Cluster, index uint64) {
 	if f.Source == NoCluster {
 		return
 	}
-	if source := l.StandingLog(pt, f.Source); source != nil {
+	if source := l.Logs.OfCluster(pt, f.Source); source != nil {
 		f.Common = 0 // whatever c lacks was not mirrored
 		l.recordUnmirrored(pt, f, own, source, source.End)
 	}

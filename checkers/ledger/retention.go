@@ -33,7 +33,7 @@ func (l *Ledger) foldRetentionCheck(c id.Cluster, cleaned typed.LogCleaned) {
 	}
 	for broker, s := range pt.Replicas {
 		if s != nil && s.Role == Leading && l.Cluster(id.Node(broker)) == c {
-			s.check = retention.Check{At: l.Now, Policy: l.Topic(pt).policy(c)}
+			s.setRetentionCheck(retention.Check{At: l.Now, Policy: l.Topic(pt).policy(c)})
 		}
 	}
 }

@@ -96,7 +96,7 @@ func (l *Ledger) WhyFailed(pt *Part, c id.Cluster) record.Reason {
 		return record.NoReason
 	case r.Reason == record.ReverseActive && l.IsLoop(pt, c),
 		r.Reason == record.PartitionMissing && !pt.In[source].Registered,
-		r.Reason == record.CorruptBatch && l.HasCorruptBatch(pt, source):
+		r.Reason == record.CorruptBatch && l.Logs.HasCorruptBatch(pt, source):
 		return r.Reason
 	}
 	return record.NoReason

@@ -52,25 +52,3 @@ func describeBatch(b *record.Batch, detail string) string {
 	}
 	return s + detail + ")"
 }
-
-// Difference is the first place in [from, to) where two logs differ, in words, and the events that appended what stands
-// there. It walks both logs, but only when they are known to differ.
-func (l *Ledger) Difference(pt *Part, a, b id.Node, from, to int64) (string, [2]string, [2]uint64) {
-	s, o := pt.Replicas[a], pt.Replicas[b]
-	i, j := s.first(from, o), o.first(from, s)
-	for i < len(s.Log) && j < len(o.Log) && s.Log[i].Batch.Same(o.Log[j].Batch) {
-		i, j = i+1, j+1
-	}
-	x, xi := l.standing(pt, a, i, to)
-	y, yi := l.standing(pt, b, j, to)
-	return x + ", but " + y, [2]string{x, y}, [2]uint64{xi, yi}
-}
-
-// standing says what a log has as its i-th batch.
-func (l *Ledger) standing(pt *Part, n id.Node, i int, to int64) (string, uint64) {
-	s := pt.Replicas[n]
-	if i >= len(s.Log) || s.Log[i].Batch.Base >= to {
-		return l.Replica(pt, n) + " has no further batch below offset " + Num(to), 0
-	}
-	return l.Replica(pt, n) + " has " + Contents(s.Log[i].Batch), s.Log[i].Index
-}

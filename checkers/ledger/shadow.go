@@ -57,7 +57,7 @@ type Shadow struct {
 	Cuts        uint64 // counts the truncations and restarts
 	deleted     bool   // the topic is deleted, and this broker has not heard of it
 	Corrupt     bool   // a batch is corrupt on this replica's disk
-	Thinned     bool   // compaction has removed something of the partition, here or in another log
+	Compacted   bool   // compaction has removed something of the partition, here or in another log
 
 	TruncatedAt id.Duration // when it last truncated as a leader; 0 once it has appended again
 
@@ -335,9 +335,9 @@ func (s *Shadow) forgetRole() {
 
 // remove forgets all of a replica that was deleted with its topic.
 func (s *Shadow) remove() {
-	version, cuts, thinned := s.Version+1, s.Cuts+1, s.Thinned
+	version, cuts, thinned := s.Version+1, s.Cuts+1, s.Compacted
 	*s = *NewShadow()
-	s.Version, s.Cuts, s.Thinned = version, cuts, thinned
+	s.Version, s.Cuts, s.Compacted = version, cuts, thinned
 }
 
 // Position is the index of the first batch whose last offset is at or beyond o: the one that holds o, or the first
@@ -409,7 +409,7 @@ func (s *Shadow) cleanedAlone(o *Shadow, from, to int64) (sum, content uint64) {
 // no trace of it.
 func (s *Shadow) first(from int64, o *Shadow) int {
 	i, k := s.Position(from), o.Position(from)
-	if i == len(s.Log) || s.Log[i].Batch.Base >= from || k < len(o.Log) && o.Log[k].Batch.Base < from || !s.Thinned {
+	if i == len(s.Log) || s.Log[i].Batch.Base >= from || k < len(o.Log) && o.Log[k].Batch.Base < from || !s.Compacted {
 		return i
 	}
 	return i + 1
@@ -442,3 +442,21 @@ func (s *Shadow) HasRecords() bool {
 		return x.Batch.Control != record.MirrorPidReset && x.Batch.Control != record.Abort
 	})
 }
+
+// learnState records the mirror state that the broker has read or written.
+func (s *Shadow) learnState(state record.State) { s.Known, s.Knows = state, true }
+
+// setWritable records whether the leader of a mirrored partition accepts writes.
+func (s *Shadow) setWritable(writable bool) { s.Writable = writable }
+
+// caughtUp records that a follower has joined the ISR. It has the leader's log, which may be shorter than the one that it lost.
+func (s *Shadow) caughtUp() { s.LostEnd = 0 }
+
+// topicDeleted marks a replica that belongs to a deleted topic. Its broker may not know that yet.
+func (s *Shadow) topicDeleted() { s.deleted = s.LeaderEpoch >= 0 }
+
+// topicRecreated records that the replica belongs to the topic that the metadata log has now.
+func (s *Shadow) topicRecreated() { s.deleted = false }
+
+// setRetentionCheck records the leader's latest retention check. The zero value means that none has yet to move the log start offset.
+func (s *Shadow) setRetentionCheck(check retention.Check) { s.check = check }

@@ -53,7 +53,7 @@ func (l *Ledger) OtherWritable(pt *Part, c id.Cluster) id.Cluster {
 // topic, or has said that it takes them.
 func (l *Ledger) PartWritable(pt *Part, c id.Cluster) bool {
 	cp := pt.In[c]
-	s := l.LeaderLog(pt, c)
+	s := l.Logs.OfLeader(pt, c)
 	return cp.Registered && cp.Current(cp.Leader, s) &&
 		(s.Writable || l.Topic(pt).Seen[cp.Leader] == record.WantNone)
 }

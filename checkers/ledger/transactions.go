@@ -254,7 +254,7 @@ func (s *Shadow) InOpenTransaction(b *record.Batch) bool {
 
 // firstUncompacted returns the offset at which a replay of the log finds x. A truncation can reopen a compacted transaction.
 func (s *Shadow) firstUncompacted(x *txn) int64 {
-	if x.First < s.Start && !x.thinned || !s.Thinned {
+	if x.First < s.Start && !x.thinned || !s.Compacted {
 		return x.First
 	}
 	for _, y := range s.Log[s.Position(x.First):] {

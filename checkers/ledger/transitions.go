@@ -64,7 +64,7 @@ func (l *Ledger) foldStateStored(cp *ClusterPart, c id.Cluster, e *event.Event) 
 func (l *Ledger) foldStateLearned(pt *Part, c id.Cluster, learned stateVersion, e *event.Event) {
 	l.takeEffect(pt, c, learned, e.Index)
 	if s := pt.Replicas[e.Node]; s != nil {
-		s.Known, s.Knows = learned.state, true
+		s.learnState(learned.state)
 	}
 }
 
@@ -143,7 +143,7 @@ func (l *Ledger) beginRun(pt *Part, c id.Cluster, m id.Mirror, index uint64) {
 	cp.begin(index)
 	cp.lowerAckedEnd(0)
 	if source := l.Metadata.SourceCluster(c, m); source != NoCluster && !pt.Loss.timeline.Begun() {
-		if own := l.StandingLog(pt, c); !pt.In[source].Registered && own != nil && len(own.Log) > 0 {
+		if own := l.Logs.OfCluster(pt, c); !pt.In[source].Registered && own != nil && len(own.Log) > 0 {
 			source = c // a partition that the source lacks has records here only
 		}
 		pt.Loss.timeline.Begin(source)

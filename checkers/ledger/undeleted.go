@@ -11,11 +11,11 @@ import (
 func (a *audit) undeleted() []LostRecord {
 	var all []Loss
 	for n, s := range a.pt.Replicas {
-		if s == nil || !s.Thinned {
+		if s == nil || !s.Compacted {
 			continue
 		}
 		c := a.Cluster(id.Node(n))
-		if s == a.StandingLog(a.pt, c) || !s.deleted && a.pt.In[c].Electable().Has(id.Node(n)) {
+		if s == a.Logs.OfCluster(a.pt, c) || !s.deleted && a.pt.In[c].Electable().Has(id.Node(n)) {
 			all = append(all, s.undeleted(c)...)
 		}
 	}

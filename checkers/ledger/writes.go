@@ -86,7 +86,7 @@ func (pt *Part) bookCommitted(b *record.Batch) {
 func (l *Ledger) bookInitialLogs() {
 	for _, pt := range l.Parts {
 		for c, cp := range pt.In {
-			log := l.StandingLog(pt, id.Cluster(c))
+			log := l.Logs.OfCluster(pt, id.Cluster(c))
 			for i := 0; !cp.Mirrored && log != nil && i < len(log.Log); i++ {
 				for w := range pt.book.Of(log.Log[i].Now) {
 					if !w.Promised && log.Start <= w.Offset && w.Offset < log.HighWatermark {
@@ -142,7 +142,7 @@ func (k bookkeeper) startMoving(broker id.Node, s *Shadow, start int64) {
 		}
 	}
 	if s.Role == Leading {
-		s.check = retention.Check{}
+		s.setRetentionCheck(retention.Check{})
 	}
 }
 
@@ -198,7 +198,7 @@ func (k bookkeeper) unmarkedCopies(c id.Cluster, s *Shadow, w *book.Write) (mark
 		return 0, 0
 	}
 	for other := range (k.runningMirrors(c, x.marker) & w.Copies).All() {
-		if log := k.StandingLog(k.pt, other); log != nil && log.End <= x.marker {
+		if log := k.Logs.OfCluster(k.pt, other); log != nil && log.End <= x.marker {
 			copies |= book.Only(other)
 		}
 	}
@@ -228,7 +228,7 @@ func (k bookkeeper) runningMirrors(c id.Cluster, offset int64) book.Clusters {
 			if !running || source == NoCluster || !reached.Has(source) {
 				continue
 			}
-			if log := k.StandingLog(k.pt, id.Cluster(other)); log == nil || log.deleted || log.Start <= offset {
+			if log := k.Logs.OfCluster(k.pt, id.Cluster(other)); log == nil || log.deleted || log.Start <= offset {
 				reached |= book.Only(id.Cluster(other))
 			}
 		}
@@ -238,7 +238,7 @@ func (k bookkeeper) runningMirrors(c id.Cluster, offset int64) book.Clusters {
 
 // topicDeleting notes the records that cluster c is about to delete with their topic.
 func (k bookkeeper) topicDeleting(c id.Cluster) {
-	log, all := searchable{Shadow: k.StandingLog(k.pt, c)}, k.pt.book.All()
+	log, all := searchable{Shadow: k.Logs.OfCluster(k.pt, c)}, k.pt.book.All()
 	for i := range all {
 		if found, _ := log.find(&all[i]); found != absent {
 			all[i].TopicDeleted |= book.Only(c)
@@ -248,7 +248,7 @@ func (k bookkeeper) topicDeleting(c id.Cluster) {
 
 // activated notes where each record stands as cluster c becomes active. It has copied nothing since the event began.
 func (k bookkeeper) activated(c id.Cluster, began uint64) {
-	log, all := searchable{Shadow: k.StandingLog(k.pt, c)}, k.pt.book.All()
+	log, all := searchable{Shadow: k.Logs.OfCluster(k.pt, c)}, k.pt.book.All()
 	for i := range all {
 		w := &all[i]
 		found, _ := log.find(w)

@@ -117,7 +117,7 @@ func (v Judge) guardsNoRecords(t Task) bool {
 	if t.Cp.Failure.Reason != record.PositionMissing || t.Cp.Failure.Guards {
 		return false
 	}
-	log := v.ledger.StandingLog(t.Pt, t.Cluster)
+	log := v.ledger.Logs.OfCluster(t.Pt, t.Cluster)
 	return log != nil && !log.HasRecords()
 }
 
@@ -134,7 +134,7 @@ func (v Judge) lagDrains(t Task) progress {
 	if p.status == done {
 		return p
 	}
-	if log := v.ledger.LeaderLog(t.Pt, t.Cluster); log != nil {
+	if log := v.ledger.Logs.OfLeader(t.Pt, t.Cluster); log != nil {
 		p.truncatedAt = log.TruncatedAt
 	}
 	return p.waitingFor(v.alignmentWait(t.place()))
@@ -151,7 +151,7 @@ func (v Judge) lag(t Task) progress {
 	}
 	source := l.Metadata.SourceCluster(t.Cluster, l.Topic(t.Pt).Mirror[t.Cluster])
 	if source != ledger.NoCluster {
-		if log := l.LeaderLog(t.Pt, source); log != nil {
+		if log := l.Logs.OfLeader(t.Pt, source); log != nil {
 			lag += log.HighWatermark - t.Cp.Heard.End
 		}
 	}
@@ -163,7 +163,7 @@ func (v Judge) lag(t Task) progress {
 		why += ", an old leader of " + l.Where(t.Pt, source)
 	}
 	p := unfinished(v.subject(t, symptom.Lag), why, asked, "its lag is "+ledger.Num(lag))
-	if log := l.LeaderLog(t.Pt, t.Cluster); log != nil && lag == log.End-log.HighWatermark { // it has copied everything
+	if log := l.Logs.OfLeader(t.Pt, t.Cluster); log != nil && lag == log.End-log.HighWatermark { // it has copied everything
 		return p.waitingFor(v.loweredMinimumWait(t.place()))
 	}
 	return p
@@ -194,7 +194,7 @@ func (v Judge) becomesWritable(t Task) progress {
 		return unfinished(v.subject(t, symptom.WritesTimeOut).Client(t.client), why,
 			"a writable partition must acknowledge a write", "the partition "+why)
 	}
-	log, wanted := l.LeaderLog(t.Pt, t.Cluster), "stopped"
+	log, wanted := l.Logs.OfLeader(t.Pt, t.Cluster), "stopped"
 	writable := log != nil && log.Writable && cp.Current(cp.Leader, log)
 	if v.desired(t.place()) == record.WantNone {
 		writable, wanted = l.PartWritable(t.Pt, t.Cluster), "an ordinary topic"
@@ -229,7 +229,7 @@ func (v Judge) consumerProgress(t Task) progress {
 // unreadRecords is pending if t's consumer is short of the high watermark. An open transaction is not the end of the log for a
 // read_committed consumer, so it is pending there too.
 func (v Judge) unreadRecords(t Task) progress {
-	r, log := t.read, v.ledger.LeaderLog(t.Pt, t.Cluster)
+	r, log := t.read, v.ledger.Logs.OfLeader(t.Pt, t.Cluster)
 	if log == nil || r.next <= log.HighWatermark && log.NextFrom(r.next) >= log.HighWatermark {
 		return progress{}
 	}
@@ -303,7 +303,7 @@ func (v Judge) damageToMarkers(c id.Cluster, prepared *record.Transaction) strin
 // damageToLastStable describes the damage that can hold back the last stable offset of t's partition.
 func (v Judge) damageToLastStable(t Task) string {
 	at := depend.At(t.Cluster, t.Pt.ID)
-	log := v.ledger.LeaderLog(t.Pt, t.Cluster)
+	log := v.ledger.Logs.OfLeader(t.Pt, t.Cluster)
 	if log == nil || len(log.Open) == 0 {
 		return ""
 	}
@@ -315,7 +315,7 @@ func (v Judge) damageToLastStable(t Task) string {
 // damageToReplication describes the damage that has left the log of t's leader ending in a compaction gap, or returns "". A follower
 // cannot cross that gap until a batch follows it, so it stays out of the ISR, and every task may wait for a commit in vain.
 func (v Judge) damageToReplication(t Task) string {
-	log := v.ledger.LeaderLog(t.Pt, t.Cluster)
+	log := v.ledger.Logs.OfLeader(t.Pt, t.Cluster)
 	if log == nil || len(log.Log) == 0 || log.Log[len(log.Log)-1].Now != nil {
 		return ""
 	}

@@ -20,7 +20,7 @@ func (v Judge) affliction(p placed) string {
 	}
 	from := p.pt.In[source]
 	switch why := l.WhyFailed(p.pt, p.cluster); {
-	case l.HasCorruptBatch(p.pt, source):
+	case l.Logs.HasCorruptBatch(p.pt, source):
 		return "has a corrupt batch at its source"
 	case !from.Registered:
 		return "mirrors a topic that the source has deleted"

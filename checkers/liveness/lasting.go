@@ -76,7 +76,7 @@ func (v Judge) looksHealthy(p placed, broker id.Node) bool {
 func (v Judge) isDisqualified(p placed, broker id.Node) bool {
 	l := v.ledger
 	silent := outage.Halts(l.Outages, broker) || outage.Cut(l.Outages, broker, l.Metadata.Controller(p.cluster))
-	return silent || l.Log(broker, p.pt.ID) != nil && l.IsOffline(broker, p.pt.ID)
+	return silent || l.Log(broker, p.pt.ID) != nil && l.Logs.IsOffline(broker, p.pt.ID)
 }
 
 func (v Judge) requestTimeout() id.Duration {
@@ -86,7 +86,7 @@ func (v Judge) requestTimeout() id.Duration {
 // mayStayInISR returns the brokers outside the core that hinder nobody as members of the ISR of p: they look healthy, and lack only
 // batches that a fetch can still be carrying.
 func (v Judge) mayStayInISR(p placed) (set id.Set) {
-	leader := v.ledger.LeaderLog(p.pt, p.cluster)
+	leader := v.ledger.Logs.OfLeader(p.pt, p.cluster)
 	overdue := v.ledger.Now - v.requestTimeout()
 	for _, broker := range v.running(p) {
 		if log := p.pt.Replicas[broker]; leader != nil && log != nil && hasAllUntil(overdue, log, leader) && v.looksHealthy(p, broker) {

@@ -75,7 +75,7 @@ func unsettled(l *ledger.Ledger, pt *ledger.Part, cp *ledger.ClusterPart, c id.C
 	if cp.Reassigning {
 		return "is being reassigned"
 	}
-	s := l.LeaderLog(pt, c)
+	s := l.Logs.OfLeader(pt, c)
 	if !cp.Current(cp.Leader, s) {
 		return "is waiting for " + l.Name(cp.Leader) + " to become leader in epoch " + ledger.Num(int64(cp.LeaderEpoch))
 	}
@@ -108,7 +108,7 @@ func stateDifference(l *ledger.Ledger, pt *ledger.Part, cp *ledger.ClusterPart, 
 			return "has lag " + ledger.Num(lag)
 		}
 	}
-	if want == record.Stopped && !l.LeaderLog(pt, c).Writable {
+	if want == record.Stopped && !l.Logs.OfLeader(pt, c).Writable {
 		return "is STOPPED, but its leader does not accept writes yet"
 	}
 	return ""
@@ -120,7 +120,7 @@ func unseenLag(l *ledger.Ledger, pt *ledger.Part, c id.Cluster) int64 {
 	if source == ledger.NoCluster || heard.Source == pt.In[source].Leader {
 		return 0
 	}
-	if log := l.LeaderLog(pt, source); log != nil {
+	if log := l.Logs.OfLeader(pt, source); log != nil {
 		return max(log.HighWatermark-heard.End, 0)
 	}
 	return 0

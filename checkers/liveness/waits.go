@@ -81,13 +81,13 @@ func (v Judge) coordinatorWait(p placed) wait {
 	for hops := 0; hops < l.Clusters && l.Upstream(p.pt, origin) != ledger.NoCluster; hops++ {
 		origin = l.Upstream(p.pt, origin)
 	}
-	log := l.LeaderLog(p.pt, origin)
+	log := l.Logs.OfLeader(p.pt, origin)
 	if log == nil || len(log.Open) == 0 || l.IsHanging(origin, &log.Open[0]) {
 		return wait{}
 	}
 	owner := slices.IndexFunc(l.Txns, func(x ledger.Coordinated) bool { return x.Cluster == origin && x.Producer == log.Open[0].Producer() })
 	for _, states := range v.internal(origin, isTransactionsTopic) {
-		cp, stored := states.state(), l.StandingLog(states.pt, origin)
+		cp, stored := states.state(), l.Logs.OfCluster(states.pt, origin)
 		minISR := min(int(l.Topic(states.pt).MinISR[origin]), cp.Assigned.Len())
 		if stored == nil || (cp.Assigned&v.core|cp.ISR).Len() >= minISR {
 			continue

@@ -93,7 +93,7 @@ func (o *observer) expired(loss *ledger.LossReport, r ledger.LostRecord) bool {
 	if loss.Authority == ledger.NoCluster {
 		return false
 	}
-	log := o.ledger.StandingLog(o.ledger.Seek(o.partition), loss.Authority)
+	log := o.ledger.Logs.OfCluster(o.ledger.Seek(o.partition), loss.Authority)
 	return log != nil && r.Offset < log.Start
 }
 

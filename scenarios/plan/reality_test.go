@@ -226,7 +226,7 @@ func (real *reality) partition(i int) id.Partition {
 }
 
 func (real *reality) log(cluster, i int) *ledger.Shadow {
-	return real.ledger.StandingLog(real.ledger.Seek(real.partition(i)), id.Cluster(cluster))
+	return real.ledger.Logs.OfCluster(real.ledger.Seek(real.partition(i)), id.Cluster(cluster))
 }
 
 // deliver measures the clusters just before the first step, and checks each wait at its end.

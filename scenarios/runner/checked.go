@@ -38,7 +38,7 @@ func (v view) Log(tp format.TP) (format.Log, bool) {
 		return format.Log{}, false
 	}
 	return format.Log{Node: v.Names.Node(n), Start: s.Start, End: s.End, HighWatermark: s.HighWatermark,
-		LastStable: v.Ledger().LastStable(n, p), Batches: s.Batches()}, true
+		LastStable: v.Ledger().Logs.LastStable(n, p), Batches: s.Batches()}, true
 }
 
 // EpochCache implements format.EpochCacheView.

@@ -15,7 +15,7 @@ func (r *performer) keepOn(broker id.Node, p id.Partition, keep []int64) []int64
 	if keep == nil || own == nil {
 		return keep
 	}
-	onLeader := newestOffsets(l.StandingLog(l.Seek(p), l.Cluster(broker)))
+	onLeader := newestOffsets(l.Logs.OfCluster(l.Seek(p), l.Cluster(broker)))
 	kept := slices.Clone(keep)
 	for key, offset := range newestOffsets(own) {
 		if onLeader[key] > offset {

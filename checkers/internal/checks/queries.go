@@ -32,7 +32,7 @@ func QuietSource(l *ledger.Ledger, pt *ledger.Part, s *ledger.Shadow, h *ledger.
 
 // StandingBroker returns the broker whose log Ledger.StandingLog returns, or id.None.
 func StandingBroker(l *ledger.Ledger, pt *ledger.Part, c id.Cluster) id.Node {
-	if n := slices.Index(pt.Replicas, l.StandingLog(pt, c)); n >= 0 {
+	if n := slices.Index(pt.Replicas, l.Logs.OfCluster(pt, c)); n >= 0 {
 		return id.Node(n)
 	}
 	return id.None
@@ -58,7 +58,7 @@ func Replica(l *ledger.Ledger, s symptom.Symptom, pt *ledger.Part, n id.Node) ab
 
 // Difference returns the violation that a fetcher's log differs from its leader's in [from, to). Its sentence begins with claim.
 func Difference(l *ledger.Ledger, pt *ledger.Part, fetcher, leader id.Node, from, to int64, claim string) property.Violation {
-	words, facts, events := l.Difference(pt, leader, fetcher, from, to)
+	words, facts, events := l.Logs.Difference(pt, leader, fetcher, from, to)
 	subject := Replica(l, symptom.DifferentRecords, pt, fetcher).On(leader).ComparedWith(l.Cluster(leader))
 	differing := cmp.Or(appendedBy(pt.Replicas[leader], from, events[0]), appendedBy(pt.Replicas[fetcher], from, events[1]))
 	return subject.Batch(differing).Violation(claim+": "+words, facts, events)

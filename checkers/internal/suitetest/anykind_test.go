@@ -25,7 +25,7 @@ func TestLedgerMethodsAcceptEveryKind(t *testing.T) {
 			own event.Kind
 		}{
 			"ProvesAligned": {l.ProvesAligned(pt, ClusterB, &e), event.MirrorFetched},
-			"Refills":       {l.Refills(&e), event.Truncated},
+			"Refills":       {l.Logs.Refills(&e), event.Truncated},
 		} {
 			if answer.got && k != answer.own {
 				t.Errorf("%s is true of a %v", method, k)

@@ -18,6 +18,7 @@ var specimenValues = map[string]int64{
 
 	// A part points back to its ledger.
 	"Metadata.ledger": 0,
+	"Logs.ledger":     0,
 
 	// A fact points back into the ledger.
 	"at.Ledger":      0,
@@ -61,13 +62,13 @@ var fieldRules = []rule{
 	{omitted, "an incarnation, named by its offset in the metadata log: it is left out as event indexes are", `
 		Event.Life proposal.life entry.Life factReader.lives`},
 	{omitted, "it points back to the ledger", `
-		Metadata.ledger`},
+		Metadata.ledger Logs.ledger`},
 	{omitted, "the same in every world of a search", `
 		Ledger.Topology Node.Cluster Suite.byKind Reporter.selected`},
 	{omitted, "set when the run ends, and no world is compared after that", `
 		Suite.finished Suite.lived Suite.accepted`},
 	{omitted, "written and read within one step of the world", `
-		Ledger.Change Ledger.Report Node.States client.polled Reporter.unlocated row.last
+		Ledger.Change Logs.Report Node.States client.polled Reporter.unlocated row.last
 		factReader.appended factReader.accepted factReader.committed factReader.responded`},
 	{omitted, "it only saves work or memory", `
 		Ledger.last Topic.shared Shadow.shared factReader.shared holder.confirmed receipts.widest member.checked member.checkedTo`},

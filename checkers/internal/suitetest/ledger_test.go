@@ -24,7 +24,7 @@ func TestQueriesAfterF1(t *testing.T) {
 	_, heardB := l.Lag(ClusterB, T0)
 	got := []any{leader, epoch, l.ISR(ClusterB, T0), l.State(ClusterA, T0), l.State(ClusterB, T0), l.Desired(ClusterA, T0),
 		l.Writable(ClusterB, T0), position, offset, known, lag, heard, heardB, l.ReadTo(R1, ClusterB, T0), pendingOps(l, P1),
-		len(l.LossReport(T0).Discarded), l.Lost(ClusterA, T0), len(l.LossReport(T0).CutByStop), l.LastStable(B0, T0), l.Partitions()}
+		len(l.LossReport(T0).Discarded), l.Lost(ClusterA, T0), len(l.LossReport(T0).CutByStop), l.Logs.LastStable(B0, T0), l.Partitions()}
 	want := []any{B0, int32(1), id.SetOf(B0, B1), record.Mirroring, record.Stopped, record.WantMirroring,
 		true, int32(0), int64(3), true, int64(0), true, false, int64(4), 0,
 		2, int64(0), 0, int64(5), []id.Partition{T0}}
@@ -55,7 +55,7 @@ func TestNothingIsKnownOfWhatTheHistoryHasNotNamed(t *testing.T) {
 	if _, known := l.Lag(ClusterB, other); known || l.Log(A0, other) != nil || l.State(ClusterA, other) != record.Unknown {
 		t.Error("lag, log or state of an unknown partition")
 	}
-	if l.LossReport(other).Decided || len(l.LossReports()) > 0 || l.LastStable(A0, other) != 0 ||
+	if l.LossReport(other).Decided || len(l.LossReports()) > 0 || l.Logs.LastStable(A0, other) != 0 ||
 		l.ReadTo(R1, ClusterA, other) != 0 {
 		t.Error("losses, last stable offset or reads of an unknown partition")
 	}
@@ -229,7 +229,7 @@ func TestLastStableOffset(t *testing.T) {
 			for i := range b.Events {
 				l.Fold(&b.Events[i])
 			}
-			if got := l.LastStable(A0, T0); got != c.want {
+			if got := l.Logs.LastStable(A0, T0); got != c.want {
 				t.Errorf("last stable offset %d, want %d", got, c.want)
 			}
 		})

@@ -229,7 +229,7 @@ func TestSpared(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			b := Mirrored()
 			c.then(b)
-			if got := Judge(t, b.Events).Ledger().Spared(c.node); got != c.want {
+			if got := Judge(t, b.Events).Ledger().Logs.ISRSurvivesLossOf(c.node); got != c.want {
 				t.Errorf("spared: %v, want %v", got, c.want)
 			}
 		})

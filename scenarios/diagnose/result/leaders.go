@@ -20,7 +20,7 @@ type leaders struct {
 // faulted explains a record that a fault or an election removed from the cluster of b. No later step is to blame.
 func (q *leaders) faulted(b expect.Breach, w *entry) cause {
 	offset, lacks := b.Offset, "the records"
-	if log := q.ledger.StandingLog(q.ledger.Seek(q.report.Partition), b.Cluster); log != nil && w.Batch != nil && log.Mirrors(w.Batch) {
+	if log := q.ledger.Logs.OfCluster(q.ledger.Seek(q.report.Partition), b.Cluster); log != nil && w.Batch != nil && log.Mirrors(w.Batch) {
 		lacks = "their COMMIT marker"
 		if marker := q.markerOf(w); marker != nil {
 			offset = marker.From

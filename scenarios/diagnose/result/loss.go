@@ -82,7 +82,7 @@ func (b *builder) addLosses(q *inquiry) int {
 
 // isInLog reports whether the cluster that has to serve a record has it in its log.
 func (b *builder) isInLog(x expect.Breach) bool {
-	log := b.l.StandingLog(b.l.Seek(x.Partition), x.On)
+	log := b.l.Logs.OfCluster(b.l.Seek(x.Partition), x.On)
 	if log == nil {
 		return false
 	}

@@ -87,7 +87,7 @@ func (b *builder) stateOfCopy(pt *ledger.Part, c id.Cluster) string {
 // uncopied counts the records in the log of cluster source that the copy on cluster c has yet to commit. A record of an ended
 // transaction counts until the copy has committed the marker too, because a failover before that aborts it.
 func (b *builder) uncopied(pt *ledger.Part, source, c id.Cluster) (n int) {
-	original, copied := b.l.StandingLog(pt, source), b.l.StandingLog(pt, c)
+	original, copied := b.l.Logs.OfCluster(pt, source), b.l.Logs.OfCluster(pt, c)
 	if original == nil {
 		return 0
 	}

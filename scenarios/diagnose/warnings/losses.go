@@ -44,7 +44,7 @@ func (ls *losses) checkLosses() {
 func (ls *losses) deletionRemedy(p id.Partition, last ledger.LostRecord) string {
 	const wait = "wait until every replica and mirror has the new log start offset"
 	l := ls.run.Ledger()
-	if log := l.StandingLog(l.Seek(p), last.Cluster); log != nil && log.Start > last.Offset { // they are gone again
+	if log := l.Logs.OfCluster(l.Seek(p), last.Cluster); log != nil && log.Start > last.Offset { // they are gone again
 		return wait + ", or delete the records again before a consumer can read them"
 	}
 	request := format.DeleteRecords{Partition: ls.run.tpOf(place{Cluster: last.Cluster, Partition: p}), Before: last.Offset + 1}

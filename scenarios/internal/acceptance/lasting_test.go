@@ -403,7 +403,7 @@ topic input on A partitions=1 replicas=3 assign=a1,a2,a0`, 1)
 			end := func(text string) int64 {
 				r := design{revision: "hardened"}.requirePass(t, text)
 				i := slices.IndexFunc(r.Ledger.Partitions(), func(p id.Partition) bool { return r.Names.Partition(p) == "t-0" })
-				return r.Ledger.LeaderLog(r.Ledger.Seek(r.Ledger.Partitions()[i]), 0).HighWatermark
+				return r.Ledger.Logs.OfLeader(r.Ledger.Seek(r.Ledger.Partitions()[i]), 0).HighWatermark
 			}
 			if before, after := end(text), end(text+c.write+"\nwait 10s\n"); after <= before {
 				t.Errorf("the high watermark stays at %d", after)

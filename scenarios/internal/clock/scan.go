@@ -76,7 +76,7 @@ var minCompactionLag, _ = record.ParseConfigKey("min.compaction.lag.ms")
 // scanRecords applies retention.ms to the leader's log. Its followers take its log start offset.
 func (found *findings) scanRecords(r Run, pt *ledger.Part, c id.Cluster) {
 	l, leader := r.Ledger(), pt.In[c].Leader
-	log := l.LeaderLog(pt, c)
+	log := l.Logs.OfLeader(pt, c)
 	onMirror, keepsNewest := r.Layout().Protocol.RetainsOnMirror()
 	writable := l.PartWritable(pt, c)
 	if !pt.In[c].Current(leader, log) || !writable && !onMirror {

@@ -43,7 +43,7 @@ func (r injector) fall(f faults.Fault, background bool, use *Use) bool {
 	if x, ok := format.ParseTP(tp); ok && len(at) > 0 {
 		_, at[0].Partition = r.Partition(x)
 	}
-	if len(at) == 0 || f.Spare && !r.Ledger().Spared(at[0].Node) {
+	if len(at) == 0 || f.Spare && !r.Ledger().Logs.ISRSurvivesLossOf(at[0].Node) {
 		return false
 	}
 	r.fell(f.Kind, at...)

@@ -37,7 +37,7 @@ func (a at) subject(s symptom.Symptom) about.Subject {
 }
 
 // Log returns the log of the cluster's newest leader, even if that broker is down, or nil.
-func (a at) Log() *ledger.Shadow { return a.Ledger.StandingLog(a.Part, a.Cluster) }
+func (a at) Log() *ledger.Shadow { return a.Ledger.Logs.OfCluster(a.Part, a.Cluster) }
 
 // Source returns the cluster that the partition mirrors, or mirrored until its last stop.
 func (a at) Source() (at, bool) {
@@ -62,7 +62,7 @@ func (a at) sourceHas(b *record.Batch) bool {
 // knownCommon returns the offset, at most end, up to which the log is seen to match the source's. Deleted batches show nothing.
 func (a at) knownCommon(end int64) int64 {
 	if source, ok := a.Source(); ok && source.Log() != nil {
-		if common := a.Ledger.Common(a.Log(), source.Log(), end, false); common > max(a.Log().Start, source.Log().Start) {
+		if common := a.Ledger.Logs.CommonEnd(a.Log(), source.Log(), end, false); common > max(a.Log().Start, source.Log().Start) {
 			return common
 		}
 	}

@@ -49,7 +49,7 @@ func (x *cleanSwitch) noteStop(f *StateFact) {
 	if x.begun || f.Value.State != record.Stopping || !ok {
 		return
 	}
-	own, heard := f.Ledger.LeaderLog(f.Part, f.Cluster), &f.Heard
+	own, heard := f.Ledger.Logs.OfLeader(f.Part, f.Cluster), &f.Heard
 	*x = cleanSwitch{begun: true, entry: f.entry, source: source.Cluster, index: f.Index}
 	if f.From != record.Mirroring || !f.Aligned || !heard.Known || heard.LeaderEpoch != f.LeaderEpoch || !f.Current(heard.Node, own) {
 		return

@@ -110,7 +110,7 @@ func (x *exactCut) noteRemoved(f *truncated) {
 // back to fill a compaction gap, and a restart above a batch is left to checkMatch.
 func sharedRemovals(f *truncated, since uint64) (shared []*record.Batch) {
 	source, ok := f.Source()
-	if !ok || source.aligning() || f.Ledger.ThinnedFor(source.Log()) {
+	if !ok || source.aligning() || f.Ledger.Logs.CompactionExplains(source.Log()) {
 		return nil
 	}
 	for _, x := range f.Removed {

@@ -89,7 +89,7 @@ func (x *groupOffset) stored(f *offsetStored, r *checks.Reporter) {
 			class.Violated(property.GroupOffset, f.violation(subject, c.index, claim, describeCommit(f)+", overwriting it"))
 		}
 	}
-	switch log := l.LeaderLog(f.Part, f.Cluster); {
+	switch log := l.Logs.OfLeader(f.Part, f.Cluster); {
 	case f.By != record.CommitMirror || log == nil:
 	case l.Topology.LowersOffsets && x.leaderEpoch == f.LeaderEpoch && log.End < f.Offset && f.Offset <= x.lastClamp().highWatermark:
 		x.commits = append(x.commits, groupCommit{f.Group, f.Offset, f.Index, log.End})

@@ -119,7 +119,7 @@ func whyUnmarked(log *ledger.Shadow, producer, first int64) string {
 }
 
 func (x *noOpenTransaction) checkStable(f *Head, r *checks.Reporter) {
-	l, log := f.Ledger, f.Ledger.LeaderLog(f.Part, f.Cluster)
+	l, log := f.Ledger, f.Ledger.Logs.OfLeader(f.Part, f.Cluster)
 	commits := x.stopped && f.Current(f.Leader, log) && f.ISR.Len() >= int(l.Topic(f.Part).MinISR[f.Cluster])
 	if !commits || log.LastStable() >= x.limit || x.cancelled && len(log.Open) > 0 && log.Open[0].First < x.limit {
 		return

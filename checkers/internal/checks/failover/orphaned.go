@@ -14,7 +14,7 @@ type orphan struct {
 
 // orphans are those that a cut, l.cut, has left in s.
 func orphans(l *ledger.Ledger, s *ledger.Shadow) (list []orphan) {
-	if !s.Thinned {
+	if !s.Compacted {
 		return nil
 	}
 	unfounded(s, func(x *ledger.Entry, at int64, key uint64) {
@@ -52,7 +52,7 @@ func unfounded(s *ledger.Shadow, visit func(x *ledger.Entry, at int64, key uint6
 // leftOut is the first record below end that s lacks, a mirror's log, and its source's log o has: a cleaner had removed it in the
 // log that s was copied from, on account of what stood there and s has never had.
 func leftOut(l *ledger.Ledger, s, o *ledger.Shadow, end int64) (b *record.Batch, offset int64, itsKey uint64, found bool) {
-	if !s.Thinned {
+	if !s.Compacted {
 		return nil, 0, 0, false
 	}
 	unfounded(s, func(x *ledger.Entry, at int64, key uint64) {

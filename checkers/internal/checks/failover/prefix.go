@@ -87,7 +87,7 @@ func (x *mirrorPrefix) check(f *Head, source at, i int, r *checks.Reporter) bool
 // pastCompacted returns start, or the end of the batch that it lies in if a cleaner has removed that batch.
 func pastCompacted(pt *ledger.Part, start int64) int64 {
 	for _, s := range pt.Replicas {
-		if s == nil || !s.Thinned {
+		if s == nil || !s.Compacted {
 			continue
 		}
 		if i := s.Position(start); i < len(s.Log) && s.Log[i].Now == nil && s.Log[i].Batch.Base < start {

@@ -149,7 +149,7 @@ func (x *replicasAligned) checkWaited(f *Head, r *checks.Reporter) {
 
 // check looks at the truncated batches between offset from and the leader's high watermark.
 func (x *replicasAligned) check(f *Head, from int64, r *checks.Reporter) {
-	l, leader := f.Ledger, f.Ledger.LeaderLog(f.Part, f.Cluster)
+	l, leader := f.Ledger, f.Ledger.Logs.OfLeader(f.Part, f.Cluster)
 	if x.aligning || !f.Current(f.Leader, leader) {
 		return
 	}

@@ -141,7 +141,7 @@ func (j *judge) replacesTruncation(p *preparation, log *ledger.Shadow, second bo
 		return true
 	case j.option("lookup-over", "latest-run-or-own") && !p.recalled: // the history lacks the other LME
 		return true
-	case j.option("divergence", "truncate-or-recover", "refill-first") && (log.Thinned || second): // it goes back to refill a gap
+	case j.option("divergence", "truncate-or-recover", "refill-first") && (log.Compacted || second): // it goes back to refill a gap
 		return true
 	case j.option("alignment-truncation", "divergence"): // given an LME, it leaves the truncation to the first fetch
 		return p.found

@@ -258,5 +258,5 @@ func (j *judge) mayKeepTransactions(x *leader, log *ledger.Shadow) bool {
 // knowsTransactions reports whether the history shows which transactions the leader takes for open. A log keeps none for negative
 // producer ids. After compaction, they depend on the snapshot from which the leader last rebuilt its producer state.
 func (j *judge) knowsTransactions(log *ledger.Shadow) bool {
-	return !j.option("producer-ids", "map-negative") && !log.Thinned
+	return !j.option("producer-ids", "map-negative") && !log.Compacted
 }

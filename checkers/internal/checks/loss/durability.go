@@ -122,15 +122,15 @@ func (*durability) Finish(l *ledger.Ledger, r *checks.Reporter) {
 	for _, pt := range l.Parts {
 		for c, cp := range pt.In {
 			for _, a := range cp.Acked {
-				if x := cp.History.Find(a.Batch); cp.Excuse != "" && x != nil && x.Held && !x.Expired && !l.Survives(pt, id.Cluster(c), a.Batch) {
+				if x := cp.History.Find(a.Batch); cp.Excuse != "" && x != nil && x.Held && !x.Expired && !l.Logs.OnSomeDisk(pt, id.Cluster(c), a.Batch) {
 					subject := checks.Partition(l, symptom.MissingRecord, pt, id.Cluster(c)).Batch(a.Batch)
 					gone := ledger.Spell(a.Batch) + " of " + subject.Where()
 					v := subject.Violation("no replica has "+gone, [2]string{}, [2]uint64{})
 					checks.Limit(r, cp.Excuse+" removed "+gone).Violated(property.Durability, checks.WithHarm(property.DataLost, v))
 				}
 			}
-			s := l.LeaderLog(pt, id.Cluster(c))
-			if cp.Mirrored || s == nil || s.LostEnd > 0 && l.DiskDamaged(pt, cp.Leader) {
+			s := l.Logs.OfLeader(pt, id.Cluster(c))
+			if cp.Mirrored || s == nil || s.LostEnd > 0 && l.Logs.DiskDamaged(pt, cp.Leader) {
 				continue
 			}
 			for _, a := range cp.Acked {

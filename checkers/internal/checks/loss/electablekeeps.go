@@ -19,7 +19,7 @@ import (
 // Package replication checks that these replicas have the newest committed batch, and that logs match. Neither shows what a replica
 // lacks in a compaction gap, or below its log start offset.
 func (c *promotionKeeps) checkElectable(e replicaEvent, from int64, r *checks.Reporter) {
-	cp, standing := e.part.In[e.cluster], e.ledger.StandingLog(e.part, e.cluster)
+	cp, standing := e.part.In[e.cluster], e.ledger.Logs.OfCluster(e.part, e.cluster)
 	if standing == nil || cp.DamagePending() { // the next leader shows what the fault has removed
 		return
 	}
@@ -29,7 +29,7 @@ func (c *promotionKeeps) checkElectable(e replicaEvent, from int64, r *checks.Re
 			continue
 		}
 		intact := log.LostEnd == 0 // the controller has yet to learn that any other replica has lost writes
-		if intact && (log.Thinned || log.Start > standing.Start) {
+		if intact && (log.Compacted || log.Start > standing.Start) {
 			replica := e
 			replica.log = log
 			c.checkCandidate(replica, node, standing, from, r)

@@ -148,7 +148,7 @@ func (c *elections) learned(l *ledger.Ledger, pt *ledger.Part, cl id.Cluster, e 
 	s, cp := pt.Replicas[e.Node], pt.In[cl]
 	highWatermark := typed.AsHighWatermark(e).HighWatermark
 	i := s.Position(highWatermark) - 1
-	if !c.recorded || s.Role == ledger.Leading || i < 0 || cp.Incarnation() > 0 || l.LeaderLog(pt, cl) == nil {
+	if !c.recorded || s.Role == ledger.Leading || i < 0 || cp.Incarnation() > 0 || l.Logs.OfLeader(pt, cl) == nil {
 		return
 	}
 	leader := l.Log(s.Leader, pt.ID)

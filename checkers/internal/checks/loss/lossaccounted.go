@@ -41,7 +41,7 @@ func (lossAccountedChecker) Finish(l *ledger.Ledger, r *checks.Reporter) {
 		for _, x := range report.Missing {
 			switch {
 			case x.Fate == book.Unexplained:
-				reportMissing(l, pt, x, recordAndSuccessors(l.StandingLog(pt, x.On), x.LostRecord), r)
+				reportMissing(l, pt, x, recordAndSuccessors(l.Logs.OfCluster(pt, x.On), x.LostRecord), r)
 			case x.Fate == book.Faulted && x.Acknowledged:
 				reportMissing(l, pt, x, committed.Offsets(x.Offset, x.Offset), r)
 			}
@@ -52,7 +52,7 @@ func (lossAccountedChecker) Finish(l *ledger.Ledger, r *checks.Reporter) {
 // reportMissing reports a record that a cluster has in a transaction that its log does not commit, or else lacks. In that case, damage to
 // the given evidence excuses it.
 func reportMissing(l *ledger.Ledger, pt *ledger.Part, x ledger.AccountEntry, evidence committed.Evidence, r *checks.Reporter) {
-	if b := batchWith(l.StandingLog(pt, x.On), x.LostRecord); b != nil {
+	if b := batchWith(l.Logs.OfCluster(pt, x.On), x.LostRecord); b != nil {
 		lossCheck(r, l, pt, x, committed.Producer(b.ProducerID)).Violated(property.LossAccounted, uncommittedBatch(l, pt, x, b))
 		return
 	}
@@ -136,7 +136,7 @@ func missingRecord(l *ledger.Ledger, pt *ledger.Part, x ledger.AccountEntry) pro
 		}
 	}
 	why := "no failover explains the loss"
-	if s := l.StandingLog(pt, x.On); s != nil && x.Offset < s.Start {
+	if s := l.Logs.OfCluster(pt, x.On); s != nil && x.Offset < s.Start {
 		v.Detail.Symptom = symptom.HighLogStart
 		v.Site.Check, why = "below-log-start", "no failover or retention explains why that log starts at offset "+ledger.Num(s.Start)
 	}

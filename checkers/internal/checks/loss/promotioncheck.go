@@ -26,7 +26,7 @@ func (c *promotionKeeps) checkPromotion(e replicaEvent, r *checks.Reporter) {
 	var lost, damaged []owedRecord
 	var excuse string
 	var newest map[uint64]int64
-	if e.log.Thinned {
+	if e.log.Compacted {
 		newest = newestOfKeys(e.log, e.log.End)
 	}
 	for i := range records {
@@ -219,7 +219,7 @@ func compactedOn(e replicaEvent, x *owedRecord, source id.Cluster) bool {
 	if source == ledger.NoCluster {
 		return false
 	}
-	log := e.ledger.StandingLog(e.part, source)
+	log := e.ledger.Logs.OfCluster(e.part, source)
 	return log != nil && log.Mirrors(x.Batch) && !log.At(x.Batch.Base).HoldsAt(x.Offset)
 }
 

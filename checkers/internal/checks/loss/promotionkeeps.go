@@ -68,7 +68,7 @@ func (e replicaEvent) place() depend.Place { return depend.At(e.cluster, e.part.
 
 // standing reports whether the replica's log is the cluster's: no other leader has taken over, even if the leader epoch has moved on.
 func (e replicaEvent) standing() bool {
-	return e.part.In[e.cluster].Current(e.Node, e.log) || e.ledger.StandingLog(e.part, e.cluster) == e.log
+	return e.part.In[e.cluster].Current(e.Node, e.log) || e.ledger.Logs.OfCluster(e.part, e.cluster) == e.log
 }
 
 // initial reports whether the replica has never led or followed, so that its log is the one that the run starts with.
@@ -389,7 +389,7 @@ func (c *promotionKeeps) tombstonesExpired(e replicaEvent, cleaned typed.Compact
 // keepsKey reports whether the cluster serves a committed value of the key that the replica's removal of the record at offset does not
 // delete: a newer one, or one that the replica has never had. A replica that lags or has diverged cannot tell which record is newest.
 func (c *promotionKeeps) keepsKey(e replicaEvent, key uint64, offset int64) bool {
-	log := e.ledger.StandingLog(e.part, e.cluster)
+	log := e.ledger.Logs.OfCluster(e.part, e.cluster)
 	return log != nil && log != e.log && slices.ContainsFunc(c.list(e).All(), func(x owedRecord) bool {
 		return x.Key == key && x.Status == statusOwed && (x.Offset > offset || !e.log.Mirrors(x.Batch)) && serves(log, &x)
 	})

@@ -56,7 +56,7 @@ func checkConverged(l *ledger.Ledger, pt *ledger.Part, cl id.Cluster, r *checks.
 	if !h.Known || cp.State != record.Mirroring || int(h.Source) >= len(pt.Replicas) {
 		return
 	}
-	d, s := l.LeaderLog(pt, cl), pt.Replicas[h.Source]
+	d, s := l.Logs.OfLeader(pt, cl), pt.Replicas[h.Source]
 	if s == nil || !cp.Current(h.Node, d) || h.LeaderEpoch != cp.LeaderEpoch || d.HighWatermark != h.End {
 		return
 	}

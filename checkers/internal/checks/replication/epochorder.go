@@ -32,7 +32,7 @@ func (epochOrderChecker) Observe(l *ledger.Ledger, e *event.Event, r *checks.Rep
 	case event.EpochAdded:
 		checkAddedEpoch(l, pt, e, r)
 	default:
-		if l.Report.Complete(e.Node) && len(l.Report.Epochs)+len(s.Log) > 0 {
+		if l.Logs.Report.Complete(e.Node) && len(l.Logs.Report.Epochs)+len(s.Log) > 0 {
 			r.Exercised(property.EpochOrder)
 			checkEpochCache(l, pt, s, e, r)
 		}
@@ -84,7 +84,7 @@ func checkAddedEpoch(l *ledger.Ledger, pt *ledger.Part, e *event.Event, r *check
 }
 
 func checkEpochCache(l *ledger.Ledger, pt *ledger.Part, s *ledger.Shadow, e *event.Event, r *checks.Reporter) {
-	cache := l.Report.Epochs
+	cache := l.Logs.Report.Epochs
 	for i := 1; i < len(cache); i++ {
 		if cache[i].Epoch <= cache[i-1].Epoch || cache[i].Start <= cache[i-1].Start {
 			subject := checks.Replica(l, symptom.WrongEpochCache, pt, e.Node).At(cache[i].Start)

@@ -83,7 +83,7 @@ func (c *followerKeepsShared) truncated(l *ledger.Ledger, e *event.Event, r *che
 	logEnd := typed.AsTruncated(e).LogEnd
 	start := max(leader.Start, logEnd) // a log restarts at the start that its leader had when it responded
 	i := slices.IndexFunc(l.Cut, func(x ledger.Entry) bool { return x.Batch.Last >= start })
-	if i < 0 || l.Refills(e) || follower.Corrupt {
+	if i < 0 || l.Logs.Refills(e) || follower.Corrupt {
 		return
 	}
 	b := l.Cut[i].Batch

@@ -15,11 +15,11 @@ import (
 // follower of a truncation that the current leader has yet to make.
 func keepsCommitted(l *ledger.Ledger, pt *ledger.Part, e *event.Event, r *checks.Reporter) {
 	cluster := l.Cluster(e.Node)
-	cp, leader, follower := pt.In[cluster], l.LeaderLog(pt, cluster), pt.Replicas[e.Node]
+	cp, leader, follower := pt.In[cluster], l.Logs.OfLeader(pt, cluster), pt.Replicas[e.Node]
 	switch {
 	case len(l.Cut) == 0 || leader == nil || leader == follower || !cp.ISR.Has(e.Node):
 		return
-	case e.Kind == event.Recovered && l.DiskDamaged(pt, e.Node):
+	case e.Kind == event.Recovered && l.Logs.DiskDamaged(pt, e.Node):
 		return
 	case e.Kind == event.Truncated && len(cp.Mirrors) > 0 && follower.Leader != cp.Leader:
 		return

@@ -163,7 +163,7 @@ func reportNowhere(l *ledger.Ledger, pt *ledger.Part, o *ledger.Op, result typed
 	if b := o.Stored[0]; b != nil {
 		subject = subject.Batch(b)
 		stands, harm = "it was appended at "+ledger.Spell(b), property.ConsumersAffected
-	} else if s := l.LeaderLog(pt, result.Cluster); s != nil && s.At(result.BaseOffset) != nil {
+	} else if s := l.Logs.OfLeader(pt, result.Cluster); s != nil && s.At(result.BaseOffset) != nil {
 		subject = subject.Batch(s.At(result.BaseOffset).Batch)
 		stands += "; the log has a different batch at " + ledger.Contents(s.At(result.BaseOffset).Batch)
 	}
@@ -197,7 +197,7 @@ func checkAckOrder(l *ledger.Ledger, pt *ledger.Part, o *ledger.Op, result typed
 
 func checkFresh(l *ledger.Ledger, pt *ledger.Part, o *ledger.Op, result typed.ProduceReturned, e *event.Event, r *checks.Reporter) {
 	cl := result.Cluster
-	s, cp := l.LeaderLog(pt, cl), pt.In[cl]
+	s, cp := l.Logs.OfLeader(pt, cl), pt.In[cl]
 	if o.Fresh < 0 || s == nil || s.Reset != o.Fresh || o.Era != cp.Era || cp.Mirrored {
 		return
 	}

@@ -38,7 +38,7 @@ func (producerResetChecker) Observe(l *ledger.Ledger, e *event.Event, r *checks.
 		}
 		return
 	}
-	if !l.Report.Complete(e.Node) {
+	if !l.Logs.Report.Complete(e.Node) {
 		return
 	}
 	s := pt.Replicas[e.Node]
@@ -52,7 +52,7 @@ func (producerResetChecker) Observe(l *ledger.Ledger, e *event.Event, r *checks.
 
 // checkPhantoms looks for transactions that the replica reports as open, although they begin in its log and are not open there.
 func checkPhantoms(l *ledger.Ledger, pt *ledger.Part, s *ledger.Shadow, e *event.Event, r *checks.Reporter) {
-	for _, p := range l.Report.Producers {
+	for _, p := range l.Logs.Report.Producers {
 		if p.Transaction >= s.Start && !s.InOpenTransaction(&record.Batch{ProducerID: p.Producer, Base: p.Transaction}) {
 			subject := checks.Replica(l, symptom.WrongProducerState, pt, e.Node).At(p.Transaction)
 			has := "an open transaction of producer " + ledger.Num(p.Producer) + " starting at offset " + ledger.Num(p.Transaction)
@@ -64,7 +64,7 @@ func checkPhantoms(l *ledger.Ledger, pt *ledger.Part, s *ledger.Shadow, e *event
 
 // checkBelowReset looks for entries and, where the reset closes them, open transactions from below the reset.
 func checkBelowReset(l *ledger.Ledger, pt *ledger.Part, s *ledger.Shadow, e *event.Event, r *checks.Reporter) {
-	for _, p := range l.Report.Producers {
+	for _, p := range l.Logs.Report.Producers {
 		what := ""
 		switch {
 		case p.Last >= 0 && p.Last < s.Reset:
@@ -95,10 +95,10 @@ func checkProducerState(l *ledger.Ledger, pt *ledger.Part, s *ledger.Shadow, e *
 			continue // a marker may have raised the epoch and dropped the batches; of what compaction removed only a snapshot knows
 		}
 		r.Exercised(property.ProducerReset)
-		k := slices.IndexFunc(l.Report.Producers, func(p ledger.ProducerEntry) bool { return p.Producer == b.ProducerID })
+		k := slices.IndexFunc(l.Logs.Report.Producers, func(p ledger.ProducerEntry) bool { return p.Producer == b.ProducerID })
 		has := "no entry for that producer"
 		if k >= 0 {
-			p := l.Report.Producers[k]
+			p := l.Logs.Report.Producers[k]
 			corrupt := s.Log[i].Now.Size() == 0 && p.Sequence == s.Log[i].Now.Flipped().LastSequence() // a replay checks no CRC
 			if p.Epoch == int32(b.ProducerEpoch) && (p.Sequence == b.LastSequence() || corrupt) {
 				continue

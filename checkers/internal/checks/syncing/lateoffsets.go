@@ -129,7 +129,7 @@ func dueOffsetOf(l *ledger.Ledger, g mirroredGroup, pt *ledger.Part) (x dueOffse
 	if x.original.Offset < 0 || x.original.Offset == x.standing.Offset || x.original.Index < x.standing.Index || reportedLate {
 		return x, false
 	}
-	if !needsNoClamp(l.LeaderLog(pt, g.cluster), x.original) || !acceptsSyncedOffsets(l, g) {
+	if !needsNoClamp(l.Logs.OfLeader(pt, g.cluster), x.original) || !acceptsSyncedOffsets(l, g) {
 		return x, false
 	}
 	x.shard, _ = findGroup(l, source, g.group)
@@ -173,14 +173,14 @@ func groupShards(l *ledger.Ledger, c id.Cluster) (shards []*ledger.Part) {
 }
 
 func canCommit(l *ledger.Ledger, pt *ledger.Part, c id.Cluster) bool {
-	return l.LeaderLog(pt, c) != nil && pt.In[c].ISR.Len() >= int(l.Topic(pt).MinISR[c])
+	return l.Logs.OfLeader(pt, c) != nil && pt.In[c].ISR.Len() >= int(l.Topic(pt).MinISR[c])
 }
 
 // findGroup returns the partition of __consumer_offsets on cluster c whose leader has a record of the group, or nil. hasMember is what
 // that log says last about the group's membership.
 func findGroup(l *ledger.Ledger, c id.Cluster, group id.Node) (shard *ledger.Part, hasMember bool) {
 	for _, pt := range groupShards(l, c) {
-		log := l.LeaderLog(pt, c)
+		log := l.Logs.OfLeader(pt, c)
 		if log == nil {
 			continue
 		}

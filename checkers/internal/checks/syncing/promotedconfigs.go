@@ -125,7 +125,7 @@ func (run *mirrorRun) check(l *ledger.Ledger, e *event.Event, src, dst id.Cluste
 // checkRetention compares the configs that decide retention when the copy's own retention, at e, deletes records that the source keeps.
 func (run *mirrorRun) checkRetention(l *ledger.Ledger, e *event.Event, m id.Mirror, src, dst id.Cluster, r *checks.Reporter) {
 	pt, moved := l.Seek(e.Partition), typed.AsStartMoved(e)
-	source := l.StandingLog(pt, src)
+	source := l.Logs.OfCluster(pt, src)
 	if !run.mirrored || !pt.In[dst].Mirrored || source == nil || moved.LogStart <= max(source.Start, moved.LogStartBefore) {
 		return
 	}

@@ -60,7 +60,7 @@ func called(cp *ledger.ClusterPart, b *record.Batch) bool {
 
 // someHolds tells whether a replica of cluster c, other than that on node n, has the records of b at their offsets.
 func someHolds(l *ledger.Ledger, pt *ledger.Part, c id.Cluster, n id.Node, b *record.Batch) bool {
-	if s := l.LeaderLog(pt, c); s != nil && pt.In[c].Leader != n && s.Mirrors(b) {
+	if s := l.Logs.OfLeader(pt, c); s != nil && pt.In[c].Leader != n && s.Mirrors(b) {
 		return true
 	}
 	for m, s := range pt.Replicas {

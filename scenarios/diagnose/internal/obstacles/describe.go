@@ -194,7 +194,7 @@ func (ts *topics) retriesAfter(attempts int) retries {
 func (ts *topics) isEmpty(at timeline.TopicOn) bool {
 	l := ts.run.Ledger()
 	return at.Cluster != ledger.NoCluster && !slices.ContainsFunc(timeline.PartitionsOf(l, at.Topic), func(p id.Partition) bool {
-		log := l.StandingLog(l.Seek(p), at.Cluster)
+		log := l.Logs.OfCluster(l.Seek(p), at.Cluster)
 		return log == nil || len(log.Log) > 0
 	})
 }
@@ -269,7 +269,7 @@ func (ts *topics) wasUsed(at timeline.TopicOn) bool {
 	l := ts.run.Ledger()
 	r := ts.read(at)
 	for i := range r.states {
-		if log := l.StandingLog(l.Seek(r.place(i).Partition), at.Cluster); log != nil && log.End > 0 {
+		if log := l.Logs.OfCluster(l.Seek(r.place(i).Partition), at.Cluster); log != nil && log.End > 0 {
 			return true
 		}
 	}

@@ -121,7 +121,7 @@ func (it *internalTopics) logsOfOpenTransactions(tp format.TP) []timeline.Partit
 		if !layout.Scenario.Covers(tp, layout.TopicName(pt.ID.Topic), int(pt.ID.Index)) || !l.PartWritable(pt, c) {
 			continue
 		}
-		if log := l.LeaderLog(pt, c); log != nil && len(log.Open) > 0 {
+		if log := l.Logs.OfLeader(pt, c); log != nil && len(log.Open) > 0 {
 			return it.internalPartitions(c, format.TransactionTopic)
 		}
 	}

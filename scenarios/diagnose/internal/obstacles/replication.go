@@ -34,7 +34,7 @@ func (w *waits) describeReplication(condition format.Condition, awaited []format
 // describeIdleMember names a follower that stays in an ISR of more than wanted members, although it cannot fetch.
 func (w *waits) describeIdleMember(pt *ledger.Part, c id.Cluster, wanted int) string {
 	l, cp := w.run.Ledger(), pt.In[c]
-	leader := l.LeaderLog(pt, c)
+	leader := l.Logs.OfLeader(pt, c)
 	if leader == nil || cp.ISR.Len() <= wanted {
 		return ""
 	}
@@ -57,5 +57,5 @@ func (w *waits) describeWaitingRecords(pt *ledger.Part, c id.Cluster) string {
 		return ""
 	}
 	return fmt.Sprintf("the high watermark of %s is still %d, because a lower min.insync.replicas commits nothing until the next write",
-		l.Where(pt, c), l.LeaderLog(pt, c).HighWatermark)
+		l.Where(pt, c), l.Logs.OfLeader(pt, c).HighWatermark)
 }

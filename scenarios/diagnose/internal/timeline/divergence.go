@@ -57,7 +57,7 @@ func (ms *Mirrors) noteDivergence(l *ledger.Ledger, c id.Cluster, t id.Topic, m 
 // noteUndecided counts the records of the source's open transactions. The opposite direction would truncate them, or keep them from
 // being committed.
 func (d *Divergence) noteUndecided(l *ledger.Ledger, p id.Partition) {
-	log := l.StandingLog(l.Seek(p), d.source)
+	log := l.Logs.OfCluster(l.Seek(p), d.source)
 	if log == nil || len(log.Open) == 0 {
 		return
 	}
@@ -108,7 +108,7 @@ func LastDivergence(ofTopic List[Entry], m Moment, c id.Cluster) *Divergence {
 // committedOnlyOn counts the records of p that are committed on cluster holder, and that cluster other lacks or has not committed.
 func committedOnlyOn(l *ledger.Ledger, p id.Partition, holder, other id.Cluster) (n int) {
 	pt := l.Seek(p)
-	log, otherLog := l.StandingLog(pt, holder), l.StandingLog(pt, other)
+	log, otherLog := l.Logs.OfCluster(pt, holder), l.Logs.OfCluster(pt, other)
 	if log == nil {
 		return 0
 	}

@@ -67,7 +67,7 @@ func (g *Groups) noteMember(e *event.Event, k Kind, c id.Cluster) {
 func (g *Groups) noteMove(l *ledger.Ledger, e *event.Event, x typed.ConsumerMoved) {
 	move := Entry{Kind: GroupMoved, Cluster: x.Cluster, Group: e.Node, To: x.Position, Code: x.Code}
 	if pt := l.Seek(x.Partition); pt != nil {
-		if log := l.StandingLog(pt, x.Cluster); log != nil {
+		if log := l.Logs.OfCluster(pt, x.Cluster); log != nil {
 			move.LogStart = log.Start
 		}
 	}

@@ -169,7 +169,7 @@ func (s switchover) catchUp() (finished bool) {
 	}
 	for _, tp := range s.partitions(s.standby) {
 		_, p := s.Partition(tp)
-		source := s.Ledger().LeaderLog(s.Ledger().Seek(p), s.production)
+		source := s.Ledger().Logs.OfLeader(s.Ledger().Seek(p), s.production)
 		if source == nil {
 			return false
 		}
