@@ -79,11 +79,11 @@ type OpResult struct {
 	waits int
 }
 
-func (l *Ledger) client(n id.Node) *client {
-	if l.Clients[n] == nil {
-		l.Clients[n] = &client{}
+func (cs *Clients) add(n id.Node) *client {
+	if cs.ByNode[n] == nil {
+		cs.ByNode[n] = &client{}
 	}
-	return l.Clients[n]
+	return cs.ByNode[n]
 }
 
 func (k *client) read(slot int32, c id.Cluster) *readState {
@@ -139,49 +139,44 @@ func (o *Op) storedAt(base int64, rank func(*record.Batch) uint8) (found *record
 	return found, era
 }
 
-// inTopology reports whether the topology has the node of e, and the cluster that e addresses, if it addresses one.
-func (l *Ledger) inTopology(e *event.Event) bool {
-	c, addresses := typed.Cluster(e)
-	return int(e.Node) < len(l.Metadata.Nodes) && (!addresses || int(c) < l.Clusters)
-}
-
 // foldClient applies an event of a producer or consumer, which is e.Node. A group is named by the node of its only member.
-func (l *Ledger) foldClient(e *event.Event) {
+func (cs *Clients) foldClient(e *event.Event) {
+	l := cs.ledger
 	if !l.inTopology(e) {
 		return
 	}
 	switch e.Kind {
 	case event.ProduceCalled:
-		l.foldProduceCalled(e)
+		cs.foldProduceCalled(e)
 	case event.ProduceSent:
-		l.foldProduceSent(typed.AsProduceSent(e))
+		cs.foldProduceSent(typed.AsProduceSent(e))
 	case event.ProduceReturned:
-		l.foldProduceReturned(e)
+		cs.foldProduceReturned(e)
 	case event.TransactionCalled, event.GroupCalled:
-		l.client(e.Node).Called++
+		cs.add(e.Node).Called++
 	case event.TransactionReturned:
 		l.foldTransactionReturned(e)
 	case event.ConsumerAssigned:
-		l.foldConsumerAssigned(e.Node, typed.AsConsumerAssigned(e))
+		cs.foldConsumerAssigned(e.Node, typed.AsConsumerAssigned(e))
 	case event.ConsumerMoved:
-		l.foldConsumerMoved(e.Node, typed.AsConsumerMoved(e))
+		cs.foldConsumerMoved(e.Node, typed.AsConsumerMoved(e))
 	case event.ConsumerRead:
-		l.foldConsumerRead(e.Node, typed.AsConsumerRead(e))
-		l.client(e.Node).polled = nil
+		cs.foldConsumerRead(e.Node, typed.AsConsumerRead(e))
+		cs.add(e.Node).polled = nil
 	case event.GroupJoined:
-		l.client(e.Node).group = true
+		cs.add(e.Node).group = true
 	case event.OffsetFetched:
 		l.foldOffsetFetched(e.Node, typed.AsOffsetFetched(e))
 	case event.GroupReturned:
-		l.client(e.Node).groupReturned(typed.AsGroupReturned(e))
+		cs.add(e.Node).groupReturned(typed.AsGroupReturned(e))
 	}
 }
 
 // foldProduceCalled adds a produce to the pending operations of its partition.
-func (l *Ledger) foldProduceCalled(e *event.Event) {
+func (cs *Clients) foldProduceCalled(e *event.Event) {
 	call := typed.AsProduceCalled(e)
-	l.client(e.Node).Called++
-	pt := l.addPart(call.Partition)
+	cs.add(e.Node).Called++
+	pt := cs.ledger.addPart(call.Partition)
 	cp := pt.In[call.Cluster]
 	o := Op{
 		id:       call.Op,
@@ -198,7 +193,7 @@ func (l *Ledger) foldProduceCalled(e *event.Event) {
 		Fresh:    -1,
 	}
 	startsSequence := call.ProducerID >= 0 && call.BaseSequence == 0
-	if s := l.Logs.OfLeader(pt, call.Cluster); s != nil && startsSequence && !cp.Mirrored {
+	if s := cs.ledger.Logs.OfLeader(pt, call.Cluster); s != nil && startsSequence && !cp.Mirrored {
 		o.Fresh = s.Reset
 	}
 	cp.called(o)
@@ -207,7 +202,8 @@ func (l *Ledger) foldProduceCalled(e *event.Event) {
 // foldProduceSent notes the log end at the moment of the first send. A broker that was deposed and does not know it may
 // answer acks=1, so the floor is the lowest end among all that believe to lead. After a retry, Was.Op is its operation. After a first
 // attempt, Was.Op has no stored batch.
-func (l *Ledger) foldProduceSent(attempt typed.ProduceSent) {
+func (cs *Clients) foldProduceSent(attempt typed.ProduceSent) {
+	l := cs.ledger
 	pt := l.addPart(attempt.Partition)
 	cp := pt.In[attempt.Cluster]
 	i := cp.find(attempt.Op)
@@ -231,9 +227,10 @@ func (l *Ledger) foldProduceSent(attempt typed.ProduceSent) {
 }
 
 // foldProduceReturned closes a pending produce. A success with acks=all marks its batch as acknowledged.
-func (l *Ledger) foldProduceReturned(e *event.Event) {
+func (cs *Clients) foldProduceReturned(e *event.Event) {
+	l := cs.ledger
 	result := typed.AsProduceReturned(e)
-	l.client(e.Node).finish(OpResult{Op: result.Op, Code: uint8(result.Code), Base: result.BaseOffset})
+	cs.add(e.Node).finish(OpResult{Op: result.Op, Code: uint8(result.Code), Base: result.BaseOffset})
 	pt := l.addPart(result.Partition)
 	cp := pt.In[result.Cluster]
 	i := cp.find(result.Op)
@@ -264,29 +261,31 @@ func (l *Ledger) foldProduceReturned(e *event.Event) {
 }
 
 // foldConsumerAssigned starts a consumer on a partition, with an unknown position.
-func (l *Ledger) foldConsumerAssigned(consumer id.Node, assigned typed.ConsumerAssigned) {
-	r := l.client(consumer).read(l.addPart(assigned.Partition).Slot, assigned.Cluster)
+func (cs *Clients) foldConsumerAssigned(consumer id.Node, assigned typed.ConsumerAssigned) {
+	l := cs.ledger
+	r := cs.add(consumer).read(l.addPart(assigned.Partition).Slot, assigned.Cluster)
 	r.next = -1
 	r.given, r.left = false, false
 	l.foldGroupAssigned(consumer, l.addPart(assigned.Partition))
 }
 
 // foldConsumerMoved sets a consumer's position. With an error code, the consumer has stopped reading.
-func (l *Ledger) foldConsumerMoved(consumer id.Node, moved typed.ConsumerMoved) {
-	r := l.client(consumer).read(l.addPart(moved.Partition).Slot, moved.Cluster)
+func (cs *Clients) foldConsumerMoved(consumer id.Node, moved typed.ConsumerMoved) {
+	r := cs.add(consumer).read(cs.ledger.addPart(moved.Partition).Slot, moved.Cluster)
 	r.next = moved.Position
 	r.committed = moved.ReadCommitted
 	r.given = moved.Code != wire.OK
 	r.left = false
-	l.foldReaderMoved(consumer, moved)
+	cs.ledger.foldReaderMoved(consumer, moved)
 }
 
 // foldConsumerRead advances a consumer's position and counts the records that it got. It walks the serving broker's log over the offsets
 // read, to compute the digest that the read should have. That is reliable only if the log was not truncated while the response was in
 // flight, which Was.Judgeable says. Under read_committed, the batches that the application should not get are left out.
-func (l *Ledger) foldConsumerRead(consumer id.Node, read typed.ConsumerRead) {
+func (cs *Clients) foldConsumerRead(consumer id.Node, read typed.ConsumerRead) {
+	l := cs.ledger
 	pt := l.addPart(read.Partition)
-	r := l.client(consumer).read(pt.Slot, read.Cluster)
+	r := cs.add(consumer).read(pt.Slot, read.Cluster)
 	l.Was.Next = r.next
 	l.Was.High, l.Was.Stable = r.high, r.stable
 	r.next = read.To
@@ -309,7 +308,7 @@ func (l *Ledger) foldConsumerRead(consumer id.Node, read typed.ConsumerRead) {
 		}
 		l.Was.Digest = event.MixBatch(l.Was.Digest, b)
 	}
-	batches, _ := l.client(consumer).received(s, read)
+	batches, _ := cs.add(consumer).received(s, read)
 	for _, b := range batches {
 		for n := range b.Records {
 			if b.OffsetOf(n) >= read.From {
@@ -354,9 +353,9 @@ func (cp *ClusterPart) Lacks(a *Ack, s *Shadow) bool {
 
 // Readers yields the consumers that go on reading pt on cluster c, each with its position, or -1 if that is not known. One that has
 // reported an error has stopped, and so has one that has left its group.
-func (l *Ledger) Readers(pt *Part, c id.Cluster, yield func(consumer id.Node, next int64, readCommitted bool)) {
-	for n, k := range l.Clients {
-		if k == nil || l.Metadata.Nodes[n].Down {
+func (cs *Clients) Readers(pt *Part, c id.Cluster, yield func(consumer id.Node, next int64, readCommitted bool)) {
+	for n, k := range cs.ByNode {
+		if k == nil || cs.ledger.Metadata.Nodes[n].Down {
 			continue
 		}
 		for i := range k.reads {
@@ -368,8 +367,39 @@ func (l *Ledger) Readers(pt *Part, c id.Cluster, yield func(consumer id.Node, ne
 }
 
 // foldClientCrashed ends the requests of node n, if it is a client.
-func (l *Ledger) foldClientCrashed(n id.Node) {
-	if k := l.Clients[n]; k != nil {
+func (cs *Clients) foldClientCrashed(n id.Node) {
+	if k := cs.ByNode[n]; k != nil {
 		k.crashed()
+	}
+}
+
+// ReadTo is the number of data records of p that the client has read on cluster c; a record read twice counts twice.
+func (cs *Clients) ReadTo(client id.Node, c id.Cluster, p id.Partition) int64 {
+	pt := cs.ledger.Seek(p)
+	if pt == nil || int(client) >= len(cs.ByNode) || cs.ByNode[client] == nil {
+		return 0
+	}
+	for _, r := range cs.ByNode[client].reads {
+		if r.slot == pt.Slot && r.cluster == c {
+			return r.count
+		}
+	}
+	return 0
+}
+
+// Busy returns the first client that has a request in flight.
+func (cs *Clients) Busy() (client id.Node, found bool) {
+	for n, k := range cs.ByNode {
+		if k != nil && k.Called > k.Returned {
+			return id.Node(n), true
+		}
+	}
+	return id.None, false
+}
+
+// foldBatchPolled records a batch that a consumer has handed to its application.
+func (cs *Clients) foldBatchPolled(n id.Node, b *record.Batch) {
+	if k := cs.ByNode[n]; k != nil {
+		k.polled = append(k.polled, b)
 	}
 }

@@ -19,6 +19,7 @@ func (l *Ledger) Clone() *Ledger {
 	c.Metadata.unshare()
 	c.Txns, c.commits = slices.Clone(l.Txns), slices.Clone(l.commits)
 	c.Logs.unshare()
+	c.Clients.unshare()
 	c.Outages = slices.Clone(l.Outages)
 	c.Groups = make([]GroupReads, len(l.Groups))
 	for i := range l.Groups {
@@ -34,15 +35,6 @@ func (l *Ledger) Clone() *Ledger {
 	for i, pt := range l.Parts {
 		c.Parts[i] = &parts[i]
 		pt.clone(&parts[i])
-	}
-	c.Clients = make([]*client, len(l.Clients))
-	for i, k := range l.Clients {
-		if k != nil {
-			u := *k
-			u.admin, u.reads = slices.Clone(k.admin), slices.Clone(k.reads)
-			u.polled = slices.Clip(k.polled)
-			c.Clients[i] = &u
-		}
 	}
 	return &c
 }
@@ -108,6 +100,7 @@ func (l *Ledger) AppendState(dst []byte) []byte {
 	dst = Words(dst, flagBits(l.damaged, l.internalDamage != ""))
 	dst = l.appendTopicLists(dst)
 	dst = l.Logs.appendState(dst)
+	dst = l.Clients.appendState(dst, l)
 	for _, x := range l.Index {
 		dst = l.appendPart(Words(dst, uint64(x.word)), l.Parts[x.Slot])
 	}
@@ -119,9 +112,6 @@ func (l *Ledger) AppendState(dst []byte) []byte {
 		open += event.MixBatch(uint64(x.client)<<40|uint64(x.cluster)<<32|uint64(l.Parts[x.slot].ID.Word()), x.batch)
 	}
 	dst = l.atomicity.AppendState(Words(dst, open))
-	for _, k := range l.Clients {
-		dst = k.appendState(l, dst)
-	}
 	for _, x := range l.Txns {
 		dst = Words(dst, uint64(x.Cluster)<<16|uint64(x.Client)<<8|uint64(x.state), uint64(x.Producer), uint64(uint32(x.Epoch)))
 	}
@@ -249,25 +239,6 @@ func (x *Losses) appendState(dst []byte) []byte {
 		dst = Words(dst, uint64(len(all)), uint64(len(list.Held)))
 	}
 	return dst
-}
-
-func (k *client) appendState(l *Ledger, dst []byte) []byte {
-	if k == nil {
-		return append(dst, 0)
-	}
-	dst = Words(append(dst, 1, id.Bit(k.group)), uint64(k.Called-k.Returned))
-	if k.Last != nil {
-		dst = Words(dst, uint64(k.Last.Code), uint64(k.Last.Base))
-	}
-	for _, r := range k.admin {
-		dst = Words(dst, uint64(r.Op), uint64(r.waits), uint64(r.Code))
-	}
-	for _, r := range k.reads {
-		dst = Words(dst, uint64(l.Parts[r.slot].ID.Word()), uint64(r.cluster), uint64(r.next), uint64(r.count),
-			uint64(r.server), uint64(r.offset), uint64(r.high), uint64(r.stable), uint64(id.Bit(r.committed)|id.Bit(r.given)<<1|id.Bit(r.left)<<2))
-		dst = append(dst, id.Bit(l.Parts[r.slot].cutSince(r.server, r.cuts)))
-	}
-	return Words(dst, uint64(len(k.admin)), uint64(len(k.reads)))
 }
 
 // Words appends integers to a state fingerprint.

@@ -19,7 +19,7 @@ import (
 // readsOf returns the entry of a consumer that has a position in pt. A group's member has joined before that.
 func (l *Ledger) readsOf(consumer id.Node, pt *Part) *GroupReads {
 	g := l.addGroup(consumer, pt.Slot)
-	g.standalone = !l.client(consumer).group
+	g.standalone = !l.Clients.add(consumer).group
 	return g
 }
 
@@ -179,7 +179,7 @@ func (l *Ledger) foldReaderMoved(member id.Node, moved typed.ConsumerMoved) {
 // foldReaderRead applies what a consumer has read from the log s.
 func (l *Ledger) foldReaderRead(pt *Part, s *Shadow, member id.Node, read typed.ConsumerRead) {
 	g, log := l.readsOf(member, pt), l.groupLog(pt, read.Cluster, s)
-	batches, recorded := l.client(member).received(s, read)
+	batches, recorded := l.Clients.add(member).received(s, read)
 	for _, b := range batches {
 		pt.noteReturnedRead(read.Cluster, b, read.From)
 		if again := g.delivery.Receive(b, read.From); !g.standalone { // a standalone consumer has no committed offset to resume from
@@ -226,7 +226,7 @@ func (s *Shadow) standingOf(b *record.Batch) delivery.Standing {
 // unread records below an accepted position, whether or not another record is ever written.
 func (l *Ledger) foldAnswerToReader(pt *Part, s *Shadow, broker id.Node, fetch typed.FetchAnswered) {
 	c := l.Cluster(broker)
-	r := l.client(fetch.To).read(pt.Slot, c)
+	r := l.Clients.add(fetch.To).read(pt.Slot, c)
 	if r.next != fetch.FetchOffset || r.left { // the member is not waiting for this response
 		return
 	}
@@ -245,7 +245,7 @@ func (l *Ledger) foldAnswerToReader(pt *Part, s *Shadow, broker id.Node, fetch t
 func (l *Ledger) foldMemberCommitted(c id.Cluster, commit typed.OffsetCommitted) {
 	pt := l.addPart(commit.Partition)
 	g, s := l.addGroup(commit.Group, pt.Slot), l.Logs.OfCluster(pt, c)
-	if k := l.Clients[commit.Group]; s == nil || k == nil || !k.group { // the history does not show what the member has read
+	if k := l.Clients.ByNode[commit.Group]; s == nil || k == nil || !k.group { // the history does not show what the member has read
 		return
 	}
 	position := commit.Offset

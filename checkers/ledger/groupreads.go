@@ -129,7 +129,7 @@ func (a *audit) missedRecords() (missed []MissedRecord) {
 
 // isPast reports whether a member of the group is reading above a skipped record, or would resume above it in production.
 func (a *audit) isPast(g *GroupReads, skip delivery.Skip) bool {
-	for _, r := range a.Clients[g.group].reads {
+	for _, r := range a.Clients.ByNode[g.group].reads {
 		if r.slot == g.slot && !r.left && a.pt.In[r.cluster].Registered && r.next > skip.Offset {
 			return true
 		}

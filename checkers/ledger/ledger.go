@@ -61,7 +61,6 @@ type Ledger struct {
 	Index        []slotOf          // sorted by word
 	last         slotOf            // the partition of the last event: events of one partition come in runs
 	Parts        []*Part           // by slot, in the order in which they were first seen
-	Clients      []*client         // by node; nil for a node that is no client
 	entries      int               // how many (cluster, mirror, partition) have an entry number
 	Txns         []Coordinated     // by cluster and transactional id
 	Groups       []GroupReads      // in the order in which they first read
@@ -78,6 +77,7 @@ type Ledger struct {
 
 	Metadata Metadata // nodes, topics, configs, ACLs and mirrors
 	Logs     Logs     // the log of each replica
+	Clients  Clients  // the requests of producers, consumers and admin clients
 
 	Change // of the last event
 
@@ -115,7 +115,7 @@ func NewLedger(t Topology) *Ledger {
 		l.Clusters = max(l.Clusters, int(c)+1)
 	}
 	l.bind()
-	l.Clients = make([]*client, len(t.Cluster))
+	l.Clients.ByNode = make([]*client, len(t.Cluster))
 	l.Metadata.init(t, l.Clusters)
 	l.last.Slot = -1
 	if l.Topology.Names == nil {
@@ -128,6 +128,7 @@ func NewLedger(t Topology) *Ledger {
 func (l *Ledger) bind() {
 	l.Metadata.ledger = l
 	l.Logs.ledger = l
+	l.Clients.ledger = l
 } // end of bind
 
 // Fold takes in the next event of the history. It keeps no reference to e, only to its batch.
@@ -146,7 +147,7 @@ func (l *Ledger) Fold(e *event.Event) {
 	case event.CoordinatorEvents:
 		l.foldCoordinator(e)
 	case event.ClientEvents:
-		l.foldClient(e)
+		l.Clients.foldClient(e)
 	case event.AdminEvents, event.OutsideEvents:
 		l.foldAdmin(e)
 	}
@@ -188,7 +189,7 @@ func (l *Ledger) foldWorld(e *event.Event) {
 			l.Logs.foldDiskBroken(e.Node, set)
 		}
 	case event.Crashed:
-		l.foldClientCrashed(e.Node)
+		l.Clients.foldClientCrashed(e.Node)
 		l.Logs.foldBrokerCrashed(e.Node, typed.AsCrashed(e), e.Index)
 	}
 }
@@ -262,4 +263,45 @@ func (l *Ledger) Cluster(n id.Node) id.Cluster {
 		return l.Metadata.Nodes[n].Cluster
 	}
 	return NoCluster
+}
+
+// inTopology reports whether the topology has the node of e, and the cluster that e addresses, if it addresses one.
+func (l *Ledger) inTopology(e *event.Event) bool {
+	c, addresses := typed.Cluster(e)
+	return int(e.Node) < len(l.Metadata.Nodes) && (!addresses || int(c) < l.Clusters)
+}
+
+// foldAdmin applies the operator's requests and their responses. It needs only a few of the outside view's events.
+func (l *Ledger) foldAdmin(e *event.Event) {
+	if !l.inTopology(e) {
+		return
+	}
+	switch e.Kind {
+	case event.BatchSent:
+		l.foldBatchSent(typed.AsBatchSent(e))
+	case event.BatchPolled:
+		l.Clients.foldBatchPolled(e.Node, typed.AsBatchPolled(e).Batch)
+	case event.MirrorIncludes:
+		l.foldMirrorIncludes(l.Cluster(e.Node), typed.AsMirrorIncludes(e))
+	case event.TopicFilterValue:
+		l.foldTopicFilterValue(l.Cluster(e.Node), typed.AsTopicFilterValue(e))
+	case event.ProductionNamed:
+		l.foldProductionNamed(l.Cluster(e.Node), typed.AsProductionNamed(e).Topic)
+	case event.AdminCalled:
+		call := typed.AsAdminCalled(e)
+		l.Clients.add(e.Node).adminCalled(call)
+		l.foldRecoveryCalled(call, e.Index)
+		l.foldStopCalled(call)
+	case event.AdminReturned:
+		result := typed.AsAdminReturned(e)
+		l.Clients.add(e.Node).adminReturned(result)
+		l.foldRecoveryReturned(result)
+		l.foldStopReturned(result, e.Index)
+		l.foldDeletionReturned(result)
+	case event.MirrorDescribed:
+		l.foldDescribed(l.Cluster(e.Node), typed.AsMirrorDescribed(e))
+	case event.LogCleaned:
+		l.foldDeletionCalled(l.Cluster(e.Node), typed.AsLogCleaned(e))
+		l.foldRetentionCheck(l.Cluster(e.Node), typed.AsLogCleaned(e))
+	}
 }

@@ -105,20 +105,6 @@ func (l *Ledger) Lag(c id.Cluster, p id.Partition) (int64, bool) {
 	return cp.Heard.End - s.HighWatermark, true
 }
 
-// ReadTo is the number of data records of p that the client has read on cluster c; a record read twice counts twice.
-func (l *Ledger) ReadTo(client id.Node, c id.Cluster, p id.Partition) int64 {
-	pt := l.Seek(p)
-	if pt == nil || int(client) >= len(l.Clients) || l.Clients[client] == nil {
-		return 0
-	}
-	for _, r := range l.Clients[client].reads {
-		if r.slot == pt.Slot && r.cluster == c {
-			return r.count
-		}
-	}
-	return 0
-}
-
 // Lost is the number of records of p that the loss report lists as lost at a failover away from cluster c: they stood
 // in c's log, and the other cluster had not mirrored them when it was stopped.
 func (l *Ledger) Lost(c id.Cluster, p id.Partition) int64 {
@@ -132,16 +118,6 @@ func countOn(c id.Cluster, records []LostRecord) (n int64) {
 		}
 	}
 	return n
-}
-
-// Busy returns the first client that has a request in flight.
-func (l *Ledger) Busy() (client id.Node, found bool) {
-	for n, k := range l.Clients {
-		if k != nil && k.Called > k.Returned {
-			return id.Node(n), true
-		}
-	}
-	return id.None, false
 }
 
 // Topic returns the topic of a partition.

@@ -283,10 +283,10 @@ func (ls *Logs) foldAnswerToMirror(pt *Part, s *Shadow, source id.Node, fetch ty
 func (ls *Logs) foldAnswerToConsumer(pt *Part, s *Shadow, broker id.Node, fetch typed.FetchAnswered) {
 	l := ls.ledger
 	consumer, c := fetch.To, l.Cluster(broker)
-	if int(consumer) >= len(l.Clients) {
+	if int(consumer) >= len(l.Clients.ByNode) {
 		return
 	}
-	r := l.client(consumer).read(pt.Slot, c)
+	r := l.Clients.add(consumer).read(pt.Slot, c)
 	if repeated := r.server == broker && r.offset == fetch.FetchOffset && r.offset < r.high; !repeated {
 		r.cuts = s.Cuts // after a duplicate fetch, either response may be the one that the consumer reads
 	}

@@ -166,7 +166,7 @@ func (x *Coordinated) commits(y *turned) bool {
 // each partition. Those batches were acknowledged after the client's previous transaction ended.
 func (l *Ledger) foldTransactionReturned(e *event.Event) {
 	result := typed.AsTransactionReturned(e)
-	k := l.client(e.Node)
+	k := l.Clients.add(e.Node)
 	k.finish(OpResult{Op: result.Op, Code: uint8(result.Code)})
 	previousEnd := k.ended
 	k.ended = e.Index

@@ -9,7 +9,7 @@ import (
 // ClusterOfEvent returns the cluster in which e happened. Clients move between clusters, so a client's event belongs to the
 // cluster of the node it talked to.
 func (l *Ledger) ClusterOfEvent(e *event.Event) id.Cluster {
-	if int(e.Node) < len(l.Clients) && l.Clients[e.Node] != nil {
+	if int(e.Node) < len(l.Clients.ByNode) && l.Clients.ByNode[e.Node] != nil {
 		if other := counterpart(e); int(other) < len(l.Metadata.Nodes) {
 			return l.Cluster(other)
 		}

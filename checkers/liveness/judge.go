@@ -178,7 +178,7 @@ func (v Judge) tasksOf(p placed, besideBlocked bool, yield func(Task)) {
 	if v.preparedTransaction(p) != nil {
 		yield(task(property.ConsumerProgress))
 	}
-	l.Readers(p.pt, p.cluster, func(consumer id.Node, next int64, readCommitted bool) {
+	l.Clients.Readers(p.pt, p.cluster, func(consumer id.Node, next int64, readCommitted bool) {
 		read := task(property.ConsumerProgress)
 		read.client, read.read = consumer, &reading{next, readCommitted}
 		yield(read)

@@ -11,7 +11,7 @@ import (
 // is wanted of it; mirroring ones have a known lag of 0, and leaders of stopped ones take client writes. If not, the
 // string says in words what is still pending.
 func Quiet(l *ledger.Ledger) (bool, string) {
-	if client, busy := l.Busy(); busy {
+	if client, busy := l.Clients.Busy(); busy {
 		return false, "a request from " + l.Name(client) + " is still in flight"
 	}
 	if x, found := firstUnsettled(l, 0); found {
@@ -24,7 +24,7 @@ func Quiet(l *ledger.Ledger) (bool, string) {
 // hint that the previous call returned. The search resumes at the partition that was unsettled then, so it does not pay for the settled
 // ones again. The hint affects only the cost: every value gives the same answer.
 func QuietFrom(l *ledger.Ledger, hint uint) (quiet bool, next uint) {
-	if _, busy := l.Busy(); busy {
+	if _, busy := l.Clients.Busy(); busy {
 		return false, hint
 	}
 	if x, found := firstUnsettled(l, hint); found {

@@ -120,7 +120,7 @@ func (v view) Read(client string) int64 {
 	var n int64
 	for _, p := range v.Ledger().Partitions() {
 		for c := range v.Names.Clusters {
-			n += v.Ledger().ReadTo(v.Node[client], id.Cluster(c), p)
+			n += v.Ledger().Clients.ReadTo(v.Node[client], id.Cluster(c), p)
 		}
 	}
 	return n

@@ -23,7 +23,7 @@ func TestQueriesAfterF1(t *testing.T) {
 	lag, heard := l.Lag(ClusterA, T0)
 	_, heardB := l.Lag(ClusterB, T0)
 	got := []any{leader, epoch, l.ISR(ClusterB, T0), l.State(ClusterA, T0), l.State(ClusterB, T0), l.Desired(ClusterA, T0),
-		l.Writable(ClusterB, T0), position, offset, known, lag, heard, heardB, l.ReadTo(R1, ClusterB, T0), pendingOps(l, P1),
+		l.Writable(ClusterB, T0), position, offset, known, lag, heard, heardB, l.Clients.ReadTo(R1, ClusterB, T0), pendingOps(l, P1),
 		len(l.LossReport(T0).Discarded), l.Lost(ClusterA, T0), len(l.LossReport(T0).CutByStop), l.Logs.LastStable(B0, T0), l.Partitions()}
 	want := []any{B0, int32(1), id.SetOf(B0, B1), record.Mirroring, record.Stopped, record.WantMirroring,
 		true, int32(0), int64(3), true, int64(0), true, false, int64(4), 0,
@@ -56,7 +56,7 @@ func TestNothingIsKnownOfWhatTheHistoryHasNotNamed(t *testing.T) {
 		t.Error("lag, log or state of an unknown partition")
 	}
 	if l.LossReport(other).Decided || len(l.LossReports()) > 0 || l.Logs.LastStable(A0, other) != 0 ||
-		l.ReadTo(R1, ClusterA, other) != 0 {
+		l.Clients.ReadTo(R1, ClusterA, other) != 0 {
 		t.Error("losses, last stable offset or reads of an unknown partition")
 	}
 }
@@ -64,12 +64,12 @@ func TestNothingIsKnownOfWhatTheHistoryHasNotNamed(t *testing.T) {
 // pendingOps is the number of operations that a client has called and that have not returned. A produce counts from the
 // moment that its batch is first handed to sending.
 func pendingOps(l *Ledger, client id.Node) int {
-	return l.Clients[client].Called - l.Clients[client].Returned
+	return l.Clients.ByNode[client].Called - l.Clients.ByNode[client].Returned
 }
 
 // lastResult is the newest result of a client; false if it has none.
 func lastResult(l *Ledger, client id.Node) (ledger.OpResult, bool) {
-	if last := l.Clients[client].Last; last != nil {
+	if last := l.Clients.ByNode[client].Last; last != nil {
 		return *last, true
 	}
 	return ledger.OpResult{}, false
