@@ -166,7 +166,7 @@ func (cs *Clients) foldClient(e *event.Event) {
 	case event.GroupJoined:
 		cs.add(e.Node).group = true
 	case event.OffsetFetched:
-		l.foldOffsetFetched(e.Node, typed.AsOffsetFetched(e))
+		l.Groups.foldOffsetFetched(e.Node, typed.AsOffsetFetched(e))
 	case event.GroupReturned:
 		cs.add(e.Node).groupReturned(typed.AsGroupReturned(e))
 	}
@@ -266,7 +266,7 @@ func (cs *Clients) foldConsumerAssigned(consumer id.Node, assigned typed.Consume
 	r := cs.add(consumer).read(l.addPart(assigned.Partition).Slot, assigned.Cluster)
 	r.next = -1
 	r.given, r.left = false, false
-	l.foldGroupAssigned(consumer, l.addPart(assigned.Partition))
+	l.Groups.foldGroupAssigned(consumer, l.addPart(assigned.Partition))
 }
 
 // foldConsumerMoved sets a consumer's position. With an error code, the consumer has stopped reading.
@@ -276,7 +276,7 @@ func (cs *Clients) foldConsumerMoved(consumer id.Node, moved typed.ConsumerMoved
 	r.committed = moved.ReadCommitted
 	r.given = moved.Code != wire.OK
 	r.left = false
-	cs.ledger.foldReaderMoved(consumer, moved)
+	cs.ledger.Groups.foldReaderMoved(consumer, moved)
 }
 
 // foldConsumerRead advances a consumer's position and counts the records that it got. It walks the serving broker's log over the offsets
@@ -316,7 +316,7 @@ func (cs *Clients) foldConsumerRead(consumer id.Node, read typed.ConsumerRead) {
 			}
 		}
 	}
-	l.foldReaderRead(pt, s, consumer, read)
+	l.Groups.foldReaderRead(pt, s, consumer, read)
 }
 
 // received returns the batches that the application got in a read from the log s, even those that it should not have got.

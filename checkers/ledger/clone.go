@@ -17,14 +17,11 @@ func (l *Ledger) Clone() *Ledger {
 	c.bind()
 	c.Index = slices.Clone(l.Index)
 	c.Metadata.unshare()
-	c.Txns, c.commits = slices.Clone(l.Txns), slices.Clone(l.commits)
+	c.Txns = slices.Clone(l.Txns)
 	c.Logs.unshare()
 	c.Clients.unshare()
+	c.Groups.unshare()
 	c.Outages = slices.Clone(l.Outages)
-	c.Groups = make([]GroupReads, len(l.Groups))
-	for i := range l.Groups {
-		c.Groups[i] = l.Groups[i].clone()
-	}
 	c.apps = nil
 	for i := range l.apps {
 		c.apps = append(c.apps, l.apps[i].Clone())
@@ -101,6 +98,7 @@ func (l *Ledger) AppendState(dst []byte) []byte {
 	dst = l.appendTopicLists(dst)
 	dst = l.Logs.appendState(dst)
 	dst = l.Clients.appendState(dst, l)
+	dst = l.Groups.appendState(dst, l)
 	for _, x := range l.Index {
 		dst = l.appendPart(Words(dst, uint64(x.word)), l.Parts[x.Slot])
 	}
@@ -114,12 +112,6 @@ func (l *Ledger) AppendState(dst []byte) []byte {
 	dst = l.atomicity.AppendState(Words(dst, open))
 	for _, x := range l.Txns {
 		dst = Words(dst, uint64(x.Cluster)<<16|uint64(x.Client)<<8|uint64(x.state), uint64(x.Producer), uint64(uint32(x.Epoch)))
-	}
-	for i := range l.commits {
-		dst = l.commits[i].appendState(l, dst)
-	}
-	for i := range l.Groups {
-		dst = l.Groups[i].appendState(l, dst)
 	}
 	for i := range l.apps {
 		dst = l.apps[i].AppendState(dst)

@@ -69,21 +69,22 @@ func (x *GroupCommit) remember(commit typed.OffsetCommitted, index uint64) {
 }
 
 // foldOffsetCommitted records a group's committed offset that a coordinator reports, or its tombstone. index is that of the event.
-func (l *Ledger) foldOffsetCommitted(coordinator id.Node, commit typed.OffsetCommitted, index uint64) {
+func (gs *Groups) foldOffsetCommitted(coordinator id.Node, commit typed.OffsetCommitted, index uint64) {
+	l := gs.ledger
 	c, slot := l.Cluster(coordinator), l.addPart(commit.Partition).Slot
-	x := l.Committed(commit.Group, c, slot)
+	x := gs.Committed(commit.Group, c, slot)
 	if x == nil {
-		l.commits = append(l.commits, GroupCommit{cluster: c, group: commit.Group, slot: slot, Lowest: math.MaxInt64})
-		x = &l.commits[len(l.commits)-1]
+		gs.commits = append(gs.commits, GroupCommit{cluster: c, group: commit.Group, slot: slot, Lowest: math.MaxInt64})
+		x = &gs.commits[len(gs.commits)-1]
 	}
 	x.offset, x.epoch = commit.Offset, commit.Epoch
 	x.origin = commit.Origin
 	reloaded := x.Last != nil && x.Last.Version == commit.StoredEnd && x.Last.Offset == commit.Offset
 	late := x.Last != nil && x.Last.Version >= commit.StoredEnd && isDeposedGroupCoordinator(l, coordinator)
-	deleted := l.addGroup(commit.Group, slot).delivery.VersionCommitted(c, commit.StoredEnd)
+	deleted := gs.addGroup(commit.Group, slot).delivery.VersionCommitted(c, commit.StoredEnd)
 	x.remember(commit, index)
 	if !reloaded && !late && !deleted && commit.Origin == record.CommitMember && !commit.Tombstone {
-		l.foldMemberCommitted(c, commit)
+		gs.foldMemberCommitted(c, commit)
 	}
 	if commit.Offset >= 0 {
 		x.Lowest = min(x.Lowest, commit.Offset)
@@ -103,9 +104,9 @@ func isDeposedGroupCoordinator(l *Ledger, broker id.Node) bool {
 }
 
 // Committed looks up a group's committed offset.
-func (l *Ledger) Committed(group id.Node, c id.Cluster, slot int32) *GroupCommit {
-	for i := range l.commits {
-		if x := &l.commits[i]; x.slot == slot && x.group == group && x.cluster == c {
+func (gs *Groups) Committed(group id.Node, c id.Cluster, slot int32) *GroupCommit {
+	for i := range gs.commits {
+		if x := &gs.commits[i]; x.slot == slot && x.group == group && x.cluster == c {
 			return x
 		}
 	}
@@ -114,9 +115,9 @@ func (l *Ledger) Committed(group id.Node, c id.Cluster, slot int32) *GroupCommit
 
 // CommittedOffset is what a group has committed of p on cluster c, with the leader epoch of the record before it, -1 where
 // none was given; ok is false if it has committed nothing.
-func (l *Ledger) CommittedOffset(group id.Node, c id.Cluster, p id.Partition) (offset int64, epoch int32, ok bool) {
-	if pt := l.Seek(p); pt != nil {
-		if x := l.Committed(group, c, pt.Slot); x != nil && x.offset >= 0 {
+func (gs *Groups) CommittedOffset(group id.Node, c id.Cluster, p id.Partition) (offset int64, epoch int32, ok bool) {
+	if pt := gs.ledger.Seek(p); pt != nil {
+		if x := gs.Committed(group, c, pt.Slot); x != nil && x.offset >= 0 {
 			return x.offset, x.epoch, true
 		}
 	}

@@ -65,8 +65,8 @@ func (l *Ledger) damageOn(c id.Cluster, until uint64, pt *Part, d depend.Selecto
 
 // firstEventOf returns the event at which a consumer or its group first had anything to do with a partition, or 0.
 func firstEventOf(l *Ledger, consumer id.Node) uint64 {
-	if i := slices.IndexFunc(l.Groups, func(g GroupReads) bool { return g.group == consumer }); i >= 0 {
-		return l.Groups[i].began
+	if i := slices.IndexFunc(l.Groups.reads, func(g GroupReads) bool { return g.group == consumer }); i >= 0 {
+		return l.Groups.reads[i].began
 	}
 	return 0
 }

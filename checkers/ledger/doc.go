@@ -159,7 +159,7 @@
 //   - Events: the client, coordinator and admin groups; Appended; FetchAnswered to a consumer; BatchPolled.
 //   - Files: client.go (producers and consumers), admin.go (admin requests), commits.go (committed offsets), groupevents.go (what package
 //     delivery is told), groupreads.go (which skips count), reporttransactions.go (transaction coordinators).
-//   - Accessors: [Clients.ReadTo], [Ledger.CommittedOffset], [Ledger.GroupReads].
+//   - Accessors: [Clients.ReadTo], [Groups.CommittedOffset], [Groups.GroupReads].
 //   - Readers: responses, loss, intent, runner; failover and syncing read committed offsets.
 //
 // # The account of records

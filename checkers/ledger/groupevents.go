@@ -17,9 +17,9 @@ import (
 // group that commits no offset.
 
 // readsOf returns the entry of a consumer that has a position in pt. A group's member has joined before that.
-func (l *Ledger) readsOf(consumer id.Node, pt *Part) *GroupReads {
-	g := l.addGroup(consumer, pt.Slot)
-	g.standalone = !l.Clients.add(consumer).group
+func (gs *Groups) readsOf(consumer id.Node, pt *Part) *GroupReads {
+	g := gs.addGroup(consumer, pt.Slot)
+	g.standalone = !gs.ledger.Clients.add(consumer).group
 	return g
 }
 
@@ -31,8 +31,8 @@ type groupLog struct {
 	log     searchable // its Shadow is nil if the cluster has no log
 }
 
-func (l *Ledger) groupLog(pt *Part, c id.Cluster, s *Shadow) *groupLog {
-	return &groupLog{l, pt, c, searchable{Shadow: s}}
+func (gs *Groups) groupLog(pt *Part, c id.Cluster, s *Shadow) *groupLog {
+	return &groupLog{gs.ledger, pt, c, searchable{Shadow: s}}
 }
 
 func (v *groupLog) Bounds() delivery.Bounds {
@@ -105,66 +105,67 @@ func (v *groupLog) hasDrillWrite(b committed.Branch) bool {
 }
 
 // foldInitialOffsets applies the committed offsets of the initial state, which only the logs of __consumer_offsets show.
-func (l *Ledger) foldInitialOffsets() {
+func (gs *Groups) foldInitialOffsets() {
+	l := gs.ledger
 	for _, offsets := range l.Parts {
 		for c := range id.Cluster(l.Clusters) {
 			log := l.Logs.OfCluster(offsets, c)
 			for i := 0; l.Topic(offsets).Offsets && log != nil && i < len(log.Log); i++ {
-				l.foldInitialCommits(c, log.Log[i].Batch.Groups)
+				gs.foldInitialCommits(c, log.Log[i].Batch.Groups)
 			}
 		}
 	}
 }
 
-func (l *Ledger) foldInitialCommits(c id.Cluster, records []record.GroupRecord) {
+func (gs *Groups) foldInitialCommits(c id.Cluster, records []record.GroupRecord) {
 	for _, r := range records {
-		if pt := l.Seek(r.Partition); r.Kind == record.OffsetCommit && pt != nil {
-			g := l.addGroup(r.Group.Client, pt.Slot)
-			g.delivery.ConsumedBefore(l.groupLog(pt, c, l.Logs.OfCluster(pt, c)), r.Offset)
+		if pt := gs.ledger.Seek(r.Partition); r.Kind == record.OffsetCommit && pt != nil {
+			g := gs.addGroup(r.Group.Client, pt.Slot)
+			g.delivery.ConsumedBefore(gs.groupLog(pt, c, gs.ledger.Logs.OfCluster(pt, c)), r.Offset)
 		}
 	}
 }
 
 // foldGroupAssigned applies that a group which has consumed any partition of a topic has begun to consume all of it. Partitions that are
 // assigned before the group has a position in any of them belong to its first start.
-func (l *Ledger) foldGroupAssigned(member id.Node, pt *Part) {
-	for i := range l.Groups {
-		if g := &l.Groups[i]; g.group == member && l.Parts[g.slot].Topic == pt.Topic && g.delivery.Consumed() {
-			l.addGroup(member, pt.Slot).delivery.Begin()
+func (gs *Groups) foldGroupAssigned(member id.Node, pt *Part) {
+	for i := range gs.reads {
+		if g := &gs.reads[i]; g.group == member && gs.ledger.Parts[g.slot].Topic == pt.Topic && g.delivery.Consumed() {
+			gs.addGroup(member, pt.Slot).delivery.Begin()
 			return
 		}
 	}
 }
 
 // foldOffsetStored applies an offset that a group coordinator of cluster c has appended.
-func (l *Ledger) foldOffsetStored(c id.Cluster, stored typed.OffsetStored) {
-	pt := l.addPart(stored.Partition)
-	log := l.groupLog(pt, c, l.Logs.OfCluster(pt, c))
-	g := &l.addGroup(stored.Group, pt.Slot).delivery
+func (gs *Groups) foldOffsetStored(c id.Cluster, stored typed.OffsetStored) {
+	pt := gs.ledger.addPart(stored.Partition)
+	log := gs.groupLog(pt, c, gs.ledger.Logs.OfCluster(pt, c))
+	g := &gs.addGroup(stored.Group, pt.Slot).delivery
 	g.VersionStored(c, stored.StoredEnd, stored.Tombstone)
 	g.OffsetStored(log, stored.Offset, stored.Epoch, stored.Origin)
 }
 
 // foldGroupStored applies a new generation of a group on cluster c.
-func (l *Ledger) foldGroupStored(c id.Cluster, group id.Node) {
-	for i := range l.Groups {
-		if g := &l.Groups[i]; g.group == group {
+func (gs *Groups) foldGroupStored(c id.Cluster, group id.Node) {
+	for i := range gs.reads {
+		if g := &gs.reads[i]; g.group == group {
 			g.delivery.GenerationChanged(c)
 		}
 	}
 }
 
-func (l *Ledger) foldOffsetFetched(member id.Node, fetched typed.OffsetFetched) {
-	l.addGroup(member, l.addPart(fetched.Partition).Slot).delivery.OffsetFetched(fetched.Cluster, fetched.Offset)
+func (gs *Groups) foldOffsetFetched(member id.Node, fetched typed.OffsetFetched) {
+	gs.addGroup(member, gs.ledger.addPart(fetched.Partition).Slot).delivery.OffsetFetched(fetched.Cluster, fetched.Offset)
 }
 
 // foldReaderMoved applies a position that is not where the consumer's last read ended.
-func (l *Ledger) foldReaderMoved(member id.Node, moved typed.ConsumerMoved) {
+func (gs *Groups) foldReaderMoved(member id.Node, moved typed.ConsumerMoved) {
 	if moved.Code != wire.OK {
 		return
 	}
-	pt := l.addPart(moved.Partition)
-	g, log := l.readsOf(member, pt), l.groupLog(pt, moved.Cluster, l.Logs.OfCluster(pt, moved.Cluster))
+	pt := gs.ledger.addPart(moved.Partition)
+	g, log := gs.readsOf(member, pt), gs.groupLog(pt, moved.Cluster, gs.ledger.Logs.OfCluster(pt, moved.Cluster))
 	switch {
 	case moved.Seek:
 		origins := log.origins(moved.Position)
@@ -173,12 +174,13 @@ func (l *Ledger) foldReaderMoved(member id.Node, moved typed.ConsumerMoved) {
 		g.delivery.OutOfRange(moved.Cluster)
 	}
 	g.delivery.Moved(log, moved.Position)
-	l.countSkips(g)
+	gs.countSkips(g)
 }
 
 // foldReaderRead applies what a consumer has read from the log s.
-func (l *Ledger) foldReaderRead(pt *Part, s *Shadow, member id.Node, read typed.ConsumerRead) {
-	g, log := l.readsOf(member, pt), l.groupLog(pt, read.Cluster, s)
+func (gs *Groups) foldReaderRead(pt *Part, s *Shadow, member id.Node, read typed.ConsumerRead) {
+	l := gs.ledger
+	g, log := gs.readsOf(member, pt), gs.groupLog(pt, read.Cluster, s)
 	batches, recorded := l.Clients.add(member).received(s, read)
 	for _, b := range batches {
 		pt.noteReturnedRead(read.Cluster, b, read.From)
@@ -224,27 +226,28 @@ func (s *Shadow) standingOf(b *record.Batch) delivery.Standing {
 
 // foldAnswerToReader judges the position of a consumer whose fetch the broker with the log s has answered. It has skipped the
 // unread records below an accepted position, whether or not another record is ever written.
-func (l *Ledger) foldAnswerToReader(pt *Part, s *Shadow, broker id.Node, fetch typed.FetchAnswered) {
-	c := l.Cluster(broker)
-	r := l.Clients.add(fetch.To).read(pt.Slot, c)
+func (gs *Groups) foldAnswerToReader(pt *Part, s *Shadow, broker id.Node, fetch typed.FetchAnswered) {
+	c := gs.ledger.Cluster(broker)
+	r := gs.ledger.Clients.add(fetch.To).read(pt.Slot, c)
 	if r.next != fetch.FetchOffset || r.left { // the member is not waiting for this response
 		return
 	}
-	g := l.readsOf(fetch.To, pt)
+	g := gs.readsOf(fetch.To, pt)
 	switch {
 	case fetch.Code == wire.OffsetOutOfRange && !g.standalone: // if that response is lost, the consumer keeps its position
 		g.delivery.OutOfRange(c)
 	case fetch.Code == wire.OK && !fetch.Diverging && pt.In[c].Current(broker, s):
 		before := len(g.delivery.Skips())
-		l.publish(g, before, fetch.FetchOffset, g.delivery.Accepted(l.groupLog(pt, c, s), fetch.FetchOffset))
+		gs.publish(g, before, fetch.FetchOffset, g.delivery.Accepted(gs.groupLog(pt, c, s), fetch.FetchOffset))
 	}
 }
 
 // foldMemberCommitted judges an offset that a member has committed on cluster c. Its leader epoch would take a consumer back to where
 // the log has diverged, so only the records below that count.
-func (l *Ledger) foldMemberCommitted(c id.Cluster, commit typed.OffsetCommitted) {
+func (gs *Groups) foldMemberCommitted(c id.Cluster, commit typed.OffsetCommitted) {
+	l := gs.ledger
 	pt := l.addPart(commit.Partition)
-	g, s := l.addGroup(commit.Group, pt.Slot), l.Logs.OfCluster(pt, c)
+	g, s := gs.addGroup(commit.Group, pt.Slot), l.Logs.OfCluster(pt, c)
 	if k := l.Clients.ByNode[commit.Group]; s == nil || k == nil || !k.group { // the history does not show what the member has read
 		return
 	}
@@ -253,13 +256,13 @@ func (l *Ledger) foldMemberCommitted(c id.Cluster, commit typed.OffsetCommitted)
 		position = min(position, s.epochs[i].Start)
 	}
 	before := len(g.delivery.Skips())
-	l.publish(g, before, commit.Offset, g.delivery.Committed(l.groupLog(pt, c, s), position))
+	gs.publish(g, before, commit.Offset, g.delivery.Committed(gs.groupLog(pt, c, s), position))
 	l.Was.Resumed.ByCommit = true
 }
 
 // publish passes the judgement of a position to the checkers. The group had skipsBefore skips before it.
-func (l *Ledger) publish(g *GroupReads, skipsBefore int, position int64, finding delivery.Finding) {
-	l.Was.Resumed = Resumption{
+func (gs *Groups) publish(g *GroupReads, skipsBefore int, position int64, finding delivery.Finding) {
+	gs.ledger.Was.Resumed = Resumption{
 		Judged:   !g.standalone && (finding.Resumed || finding.Skipped > 0),
 		At:       position,
 		Skipped:  finding.Skipped,
@@ -268,6 +271,6 @@ func (l *Ledger) publish(g *GroupReads, skipsBefore int, position int64, finding
 		Withheld: finding.Withheld,
 	}
 	if finding.Skipped > 0 || len(g.delivery.Skips()) > skipsBefore {
-		l.countSkips(g)
+		gs.countSkips(g)
 	}
 }

@@ -49,21 +49,21 @@ type MissedRecord struct {
 }
 
 // addGroup returns what a group has read of the partition in a slot. It creates an entry that is missing.
-func (l *Ledger) addGroup(group id.Node, slot int32) *GroupReads {
-	for i := range l.Groups {
-		if g := &l.Groups[i]; g.group == group && g.slot == slot {
+func (gs *Groups) addGroup(group id.Node, slot int32) *GroupReads {
+	for i := range gs.reads {
+		if g := &gs.reads[i]; g.group == group && g.slot == slot {
 			return g
 		}
 	}
-	l.Groups = append(l.Groups, GroupReads{group: group, slot: slot, began: l.LastEvent})
-	return &l.Groups[len(l.Groups)-1]
+	gs.reads = append(gs.reads, GroupReads{group: group, slot: slot, began: gs.ledger.LastEvent})
+	return &gs.reads[len(gs.reads)-1]
 }
 
 // groupsOf yields the groups that have an entry for pt.
-func (l *Ledger) groupsOf(pt *Part) iter.Seq[*GroupReads] {
+func (gs *Groups) groupsOf(pt *Part) iter.Seq[*GroupReads] {
 	return func(yield func(*GroupReads) bool) {
-		for i := range l.Groups {
-			if g := &l.Groups[i]; pt != nil && g.slot == pt.Slot && !yield(g) {
+		for i := range gs.reads {
+			if g := &gs.reads[i]; pt != nil && g.slot == pt.Slot && !yield(g) {
 				return
 			}
 		}
@@ -84,12 +84,12 @@ func (g *GroupReads) forget(low int64, b *book.Book) {
 }
 
 // owedAt reports whether a producer could rely on a skipped record, and production had not deleted it when the group moved past it.
-func (l *Ledger) owedAt(pt *Part, skip delivery.Skip) bool {
+func (gs *Groups) owedAt(pt *Part, skip delivery.Skip) bool {
 	w := pt.book.Find(skip.Key)
 	if w == nil || !w.Promised {
 		return false
 	}
-	timeline := l.productionOf(pt)
+	timeline := gs.ledger.productionOf(pt)
 	end, _ := timeline.Current()
 	if !timeline.Begun() {
 		end = w.Cluster
@@ -99,13 +99,13 @@ func (l *Ledger) owedAt(pt *Part, skip delivery.Skip) bool {
 }
 
 // countSkips derives the counts of skipped records. They change with a new skip, and when production moves.
-func (l *Ledger) countSkips(g *GroupReads) {
+func (gs *Groups) countSkips(g *GroupReads) {
 	for i := range g.On {
 		g.On[i].Skipped = 0
 	}
 	for _, skip := range g.delivery.Skips() {
 		inLog := skip.Standing == delivery.Committed && skip.Cause == delivery.ByOffset
-		if inLog || skip.Standing == delivery.Uncopied && l.owedAt(l.Parts[g.slot], skip) {
+		if inLog || skip.Standing == delivery.Uncopied && gs.owedAt(gs.ledger.Parts[g.slot], skip) {
 			g.at(skip.Cluster).Skipped++
 		}
 	}
@@ -113,10 +113,10 @@ func (l *Ledger) countSkips(g *GroupReads) {
 
 // missedRecords returns the skips that break the promise of no loss. A skip in a drill counts only while the group is still past it.
 func (a *audit) missedRecords() (missed []MissedRecord) {
-	for g := range a.groupsOf(a.pt) {
+	for g := range a.Groups.groupsOf(a.pt) {
 		for _, skip := range g.delivery.Skips() {
 			erased := a.timeline.InDrill(skip.Act) && !a.isPast(g, skip)
-			if skip.Received || erased || !a.owedAt(a.pt, skip) {
+			if skip.Received || erased || !a.Groups.owedAt(a.pt, skip) {
 				continue
 			}
 			w := a.pt.book.Find(skip.Key)
@@ -135,15 +135,15 @@ func (a *audit) isPast(g *GroupReads, skip delivery.Skip) bool {
 		}
 	}
 	return slices.ContainsFunc(a.timeline.Candidates(), func(c id.Cluster) bool {
-		offset, _, _ := a.CommittedOffset(g.group, c, a.pt.ID)
+		offset, _, _ := a.Groups.CommittedOffset(g.group, c, a.pt.ID)
 		return offset > skip.Offset
 	})
 }
 
 // GroupReads returns how many records of p a group has read again on cluster c, and how many it has passed over there. Records that
 // its reset policy has skipped count only if they were below the log start offset.
-func (l *Ledger) GroupReads(group id.Node, c id.Cluster, p id.Partition) (again, skipped int64) {
-	for _, o := range l.seekGroup(group, p).On {
+func (gs *Groups) GroupReads(group id.Node, c id.Cluster, p id.Partition) (again, skipped int64) {
+	for _, o := range gs.seekGroup(group, p).On {
 		if o.Cluster == c {
 			return o.Again, o.Skipped
 		}
@@ -154,8 +154,8 @@ func (l *Ledger) GroupReads(group id.Node, c id.Cluster, p id.Partition) (again,
 // SkippedByReset returns how many unread records of p a group has skipped on cluster c because it had no usable committed offset there,
 // or because an operator had set its offset beyond the end of the log. The records below the positions at which the group first started
 // on the topic do not count.
-func (l *Ledger) SkippedByReset(group id.Node, c id.Cluster, p id.Partition) (n int64) {
-	for _, skip := range l.seekGroup(group, p).delivery.Skips() {
+func (gs *Groups) SkippedByReset(group id.Node, c id.Cluster, p id.Partition) (n int64) {
+	for _, skip := range gs.seekGroup(group, p).delivery.Skips() {
 		byReset := skip.Cause == delivery.ByResetPolicy || skip.Cause == delivery.ByOperator
 		if skip.Cluster == c && byReset && skip.Standing == delivery.Committed {
 			n++
@@ -166,8 +166,8 @@ func (l *Ledger) SkippedByReset(group id.Node, c id.Cluster, p id.Partition) (n 
 
 // UnreadAtReset returns how many records of p a group would have skipped with auto.offset.reset=latest, if its last move on cluster c
 // was a reset after it had begun to consume. Otherwise it returns 0.
-func (l *Ledger) UnreadAtReset(group id.Node, c id.Cluster, p id.Partition) int64 {
-	return l.seekGroup(group, p).delivery.UnreadAtReset(c)
+func (gs *Groups) UnreadAtReset(group id.Node, c id.Cluster, p id.Partition) int64 {
+	return gs.seekGroup(group, p).delivery.UnreadAtReset(c)
 }
 
 // Unread returns, by group, how many acknowledged records in the log of cluster c the group has yet to reach. It covers the groups that
@@ -176,9 +176,9 @@ func (pt *Part) Unread(l *Ledger, c id.Cluster, subscribers []id.Node) map[id.No
 	if !pt.In[c].Registered {
 		return nil
 	}
-	log := l.groupLog(pt, c, l.Logs.OfCluster(pt, c))
+	log := l.Groups.groupLog(pt, c, l.Logs.OfCluster(pt, c))
 	unread := map[id.Node]int64{}
-	for g := range l.groupsOf(pt) {
+	for g := range l.Groups.groupsOf(pt) {
 		if !g.standalone {
 			unread[g.group] = g.delivery.Ahead(log)
 		}
@@ -193,15 +193,15 @@ func (pt *Part) Unread(l *Ledger, c id.Cluster, subscribers []id.Node) map[id.No
 
 // GroupResumed reports whether a group has fetched p on cluster c from a committed offset, or has passed over records there.
 // A consumer without a group needs no committed offset, so any position counts.
-func (l *Ledger) GroupResumed(group id.Node, c id.Cluster, p id.Partition) bool {
-	_, skipped := l.GroupReads(group, c, p)
-	g := l.seekGroup(group, p)
+func (gs *Groups) GroupResumed(group id.Node, c id.Cluster, p id.Partition) bool {
+	_, skipped := gs.GroupReads(group, c, p)
+	g := gs.seekGroup(group, p)
 	return skipped > 0 || g.standalone || g.delivery.Resumed(c)
 }
 
 // seekGroup is like ReadsOfGroup, but does not add an entry to the ledger.
-func (l *Ledger) seekGroup(group id.Node, p id.Partition) *GroupReads {
-	for g := range l.groupsOf(l.Seek(p)) {
+func (gs *Groups) seekGroup(group id.Node, p id.Partition) *GroupReads {
+	for g := range gs.groupsOf(gs.ledger.Seek(p)) {
 		if g.group == group {
 			return g
 		}
@@ -211,7 +211,7 @@ func (l *Ledger) seekGroup(group id.Node, p id.Partition) *GroupReads {
 
 // groupReports returns the reports of a partition, in the order of the groups' first reads.
 func (a *audit) groupReports() (list []GroupReport) {
-	for g := range a.groupsOf(a.pt) {
+	for g := range a.Groups.groupsOf(a.pt) {
 		for _, o := range g.On {
 			if o.Again+o.Skipped > 0 && !g.standalone {
 				list = append(list, GroupReport{g.group, o.Cluster, o.Again, o.Skipped})

@@ -63,9 +63,7 @@ type Ledger struct {
 	Parts        []*Part           // by slot, in the order in which they were first seen
 	entries      int               // how many (cluster, mirror, partition) have an entry number
 	Txns         []Coordinated     // by cluster and transactional id
-	Groups       []GroupReads      // in the order in which they first read
 	apps         []processing.App  // the processors that have been started
-	commits      []GroupCommit     // committed offsets, in the order in which they were first committed
 	openWrites   []openWrite       // never changed in place
 	atomicity    atomicity.Tracker // never changed in place
 	inclusions   []inclusion       // never changed in place
@@ -78,6 +76,7 @@ type Ledger struct {
 	Metadata Metadata // nodes, topics, configs, ACLs and mirrors
 	Logs     Logs     // the log of each replica
 	Clients  Clients  // the requests of producers, consumers and admin clients
+	Groups   Groups   // committed offsets, and what each group has read
 
 	Change // of the last event
 
@@ -129,6 +128,7 @@ func (l *Ledger) bind() {
 	l.Metadata.ledger = l
 	l.Logs.ledger = l
 	l.Clients.ledger = l
+	l.Groups.ledger = l
 } // end of bind
 
 // Fold takes in the next event of the history. It keeps no reference to e, only to its batch.
@@ -178,7 +178,7 @@ func (l *Ledger) foldWorld(e *event.Event) {
 	l.Outages.Observe(e)
 	if e.Kind == event.Started && !l.Metadata.started && e.At == 0 {
 		l.bookInitialLogs()
-		l.foldInitialOffsets()
+		l.Groups.foldInitialOffsets()
 	}
 	l.Metadata.foldNode(e)
 	switch e.Kind {
@@ -204,11 +204,11 @@ func (l *Ledger) foldCoordinator(e *event.Event) {
 	case event.TransactionStored:
 		l.foldTransactionStored(c, typed.AsTransactionStored(e))
 	case event.GroupStored:
-		l.foldGroupStored(c, typed.AsGroupStored(e).Group)
+		l.Groups.foldGroupStored(c, typed.AsGroupStored(e).Group)
 	case event.OffsetStored:
-		l.foldOffsetStored(c, typed.AsOffsetStored(e))
+		l.Groups.foldOffsetStored(c, typed.AsOffsetStored(e))
 	case event.OffsetCommitted:
-		l.foldOffsetCommitted(e.Node, typed.AsOffsetCommitted(e), e.Index)
+		l.Groups.foldOffsetCommitted(e.Node, typed.AsOffsetCommitted(e), e.Index)
 	}
 }
 

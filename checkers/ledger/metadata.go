@@ -264,7 +264,7 @@ func (md *Metadata) foldTopicRemoved(t id.Topic, c id.Cluster) {
 					s.topicDeleted()
 				}
 			}
-			for g := range l.groupsOf(pt) {
+			for g := range l.Groups.groupsOf(pt) {
 				g.delivery.TopicDeleted(c)
 			}
 			l.recordDeparture(pt, c, 0)

@@ -25,7 +25,7 @@ func (l *Ledger) forget(pt *Part) {
 		list.Settle(low)
 	}
 	l.bookkeeper(pt).forget(low)
-	for g := range l.groupsOf(pt) {
+	for g := range l.Groups.groupsOf(pt) {
 		g.forget(low, &pt.book)
 	}
 	for _, cp := range pt.In {

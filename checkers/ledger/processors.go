@@ -52,7 +52,7 @@ func (l *Ledger) foldProcessor(app *processing.App, e *event.Event) {
 	switch x := typed.Unpack(e).(type) {
 	case typed.ProcessorAssigned:
 		app.Assign(x.Cluster, x.Partition, l.Topology.Names.BaseName(x.Output), x.WholeTopic)
-		if earlier := l.seekGroup(app.Client, x.Partition).delivery.Earlier(); len(earlier) > 0 {
+		if earlier := l.Groups.seekGroup(app.Client, x.Partition).delivery.Earlier(); len(earlier) > 0 {
 			app.Begin(x.Partition, func() processing.Past { return processing.Past{Inputs: earlier, Processed: true} })
 		}
 	case typed.OffsetFetched:

@@ -120,8 +120,8 @@ func (l *Ledger) applyTimeline(pt *Part, tookOver bool) {
 		l.setAuthority(pt, current, tookOver)
 		l.bookkeeper(pt).activated(current, math.MaxUint64)
 	}
-	for i := range l.Groups {
-		l.countSkips(&l.Groups[i])
+	for i := range l.Groups.reads {
+		l.Groups.countSkips(&l.Groups.reads[i])
 	}
 }
 

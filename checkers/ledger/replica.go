@@ -292,7 +292,7 @@ func (ls *Logs) foldAnswerToConsumer(pt *Part, s *Shadow, broker id.Node, fetch 
 	}
 	r.server, r.offset = broker, fetch.FetchOffset
 	r.high, r.stable = s.HighWatermark, s.LastStable()
-	l.foldAnswerToReader(pt, s, broker, fetch)
+	l.Groups.foldAnswerToReader(pt, s, broker, fetch)
 }
 
 // foldBrokerCrashed takes the roles of a node's replicas away. After a loss of writes, its logs are suspect until they have caught up.

@@ -292,7 +292,7 @@ func (k bookkeeper) isProcessed() bool {
 
 // skipped reports whether a group has skipped w.
 func (k bookkeeper) skipped(w *book.Write) bool {
-	for g := range k.groupsOf(k.pt) {
+	for g := range k.Groups.groupsOf(k.pt) {
 		if g.delivery.Skipped(w.ID()) {
 			return true
 		}

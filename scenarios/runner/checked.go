@@ -85,13 +85,13 @@ func (v view) Position(tp format.TP) (int32, int64, bool) {
 // Committed is a group's committed offset, with the epoch of the record before it.
 func (v view) Committed(group string, tp format.TP) (int64, int32, bool) {
 	c, p := v.partition(tp)
-	return v.Ledger().CommittedOffset(v.Node[group], c, p)
+	return v.Ledger().Groups.CommittedOffset(v.Node[group], c, p)
 }
 
 // GroupReads are how many records a group has read again, and passed over.
 func (v view) GroupReads(group string, tp format.TP) (again, passed int64) {
 	c, p := v.partition(tp)
-	return v.Ledger().GroupReads(v.Node[group], c, p)
+	return v.Ledger().Groups.GroupReads(v.Node[group], c, p)
 }
 
 // Lag is in records.
@@ -282,7 +282,7 @@ func (v view) OtherLosses(e format.ReportIs) (n int64, losses []string) {
 // SkippedByReset returns how many unread records a group has skipped through its reset policy.
 func (v view) SkippedByReset(group string, tp format.TP) int64 {
 	c, p := v.partition(tp)
-	return v.Ledger().SkippedByReset(v.Node[group], c, p)
+	return v.Ledger().Groups.SkippedByReset(v.Node[group], c, p)
 }
 
 // CheckResults returns what is wrong with a processor's results where production ends, unless e allows all of it.

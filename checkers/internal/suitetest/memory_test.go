@@ -121,7 +121,8 @@ func TestTakenAgain(t *testing.T) {
 
 // batchesRead returns how many batches the ledger remembers the first group to have received.
 func batchesRead(l *ledger.Ledger) int {
-	return reflect.Indirect(reflect.ValueOf(l.Groups[0])).FieldByName("delivery").FieldByName("received").FieldByName("list").Len()
+	return reflect.ValueOf(l).Elem().FieldByName("Groups").FieldByName("reads").Index(0).
+		FieldByName("delivery").FieldByName("received").FieldByName("list").Len()
 }
 
 // Of a cluster that is a mirror again nothing is kept for what every log has lost to its log start, nor of what a group has read.

@@ -130,7 +130,7 @@ func (g *groups) memberMoved(group id.Node, moved typed.ConsumerMoved) {
 	if a, ok := step.Do.(*format.Consume); !ok || a.Reset != format.Earliest || a.NamesEarliest {
 		return
 	}
-	unread := g.run.Ledger().UnreadAtReset(group, moved.Cluster, moved.Partition)
+	unread := g.run.Ledger().Groups.UnreadAtReset(group, moved.Cluster, moved.Partition)
 	if k := slices.IndexFunc(g.resets, func(x defaultReset) bool { return x.step == step }); k >= 0 {
 		g.resets[k].unread += unread
 	} else if unread > 0 {

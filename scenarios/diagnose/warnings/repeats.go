@@ -48,7 +48,7 @@ func (rp *repeats) countRepeats(at repetition) int64 {
 	if at.group == id.None {
 		return rp.run.Checked().Listed(format.Duplicates, rp.run.tpOf(at.place))
 	}
-	again, _ := rp.run.Ledger().GroupReads(at.group, at.Cluster, at.Partition)
+	again, _ := rp.run.Ledger().Groups.GroupReads(at.group, at.Cluster, at.Partition)
 	return again
 }
 

@@ -159,7 +159,7 @@ func (k Counter) boundOnSkips(b Breach, v format.View) format.GroupReadIs {
 	for _, part := range k.partitionsOf(bound.TP, b.Partition.Topic) {
 		c, p := k.Run.Partition(part)
 		_, skipped := v.GroupReads(b.Reader, part)
-		bound.N += skipped + k.Run.Ledger().SkippedByReset(b.Group, c, p)
+		bound.N += skipped + k.Run.Ledger().Groups.SkippedByReset(b.Group, c, p)
 	}
 	return bound
 }

@@ -51,8 +51,8 @@ func (t *trace) updateConsumers(p *partition, c id.Cluster, e *event.Event) {
 			before = x.Changes.last()
 		}
 		now := before
-		now.Committed, now.CommittedEpoch, _ = t.run.Ledger().CommittedOffset(n, c, p.id)
-		now.ReadAgain, now.Skipped = t.run.Ledger().GroupReads(n, c, p.id)
+		now.Committed, now.CommittedEpoch, _ = t.run.Ledger().Groups.CommittedOffset(n, c, p.id)
+		now.ReadAgain, now.Skipped = t.run.Ledger().Groups.GroupReads(n, c, p.id)
 		var read *offsetRange
 		if e.Node == n && addressed == c {
 			switch e.Kind {

@@ -140,7 +140,7 @@ func (x *groupOffset) misplaced(f *offsetStored, log *ledger.Shadow) (s symptom.
 		}
 	}
 	var raised, hadNoEpoch bool // the group has committed a lower offset on the source, or this one without an epoch
-	if original := f.Ledger.Committed(f.Group, f.CopiedFrom, f.Part.Slot); original != nil && f.Epoch < 0 {
+	if original := f.Ledger.Groups.Committed(f.Group, f.CopiedFrom, f.Part.Slot); original != nil && f.Epoch < 0 {
 		raised, hadNoEpoch = original.Lowest < f.Offset, slices.Contains(original.Bare, f.Offset)
 	}
 	switch {
@@ -180,8 +180,8 @@ func (x *groupOffset) wasInLog(f *offsetStored, log *ledger.Shadow, raised bool)
 	if last := x.lastClamp(); last.start <= f.Offset && f.Offset < log.Start || raised && f.Offset == last.start {
 		return true
 	}
-	original, since := f.Ledger.Committed(f.Group, f.CopiedFrom, f.Part.Slot), uint64(0)
-	if replaced := f.Ledger.Committed(f.Group, f.Cluster, f.Part.Slot); replaced != nil {
+	original, since := f.Ledger.Groups.Committed(f.Group, f.CopiedFrom, f.Part.Slot), uint64(0)
+	if replaced := f.Ledger.Groups.Committed(f.Group, f.Cluster, f.Part.Slot); replaced != nil {
 		since = replaced.Last.Index
 	}
 	if original == nil || f.Offset >= log.Start && !raised {

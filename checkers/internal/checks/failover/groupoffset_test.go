@@ -157,10 +157,10 @@ func TestGroupReads(t *testing.T) {
 	b.Resume(ClusterA, -1)
 	b.Resume(ClusterB, 1)
 	l := Judge(t, b.Events).Ledger()
-	if again, skipped := l.GroupReads(R1, ClusterB, T0); again != 2 || skipped != 0 {
+	if again, skipped := l.Groups.GroupReads(R1, ClusterB, T0); again != 2 || skipped != 0 {
 		t.Errorf("%d read again, %d passed over", again, skipped)
 	}
-	if again, _ := l.GroupReads(R1, ClusterA, T0); again != 0 {
+	if again, _ := l.Groups.GroupReads(R1, ClusterA, T0); again != 0 {
 		t.Errorf("%d read again on A", again)
 	}
 	if l.Clone().AppendState(nil) == nil || string(l.Clone().AppendState(nil)) != string(l.AppendState(nil)) {
@@ -168,7 +168,7 @@ func TestGroupReads(t *testing.T) {
 	}
 	b = Mirrored()
 	b.Resume(ClusterB, 2)
-	if _, skipped := Judge(t, b.Events).Ledger().GroupReads(R1, ClusterB, T0); skipped != 2 {
+	if _, skipped := Judge(t, b.Events).Ledger().Groups.GroupReads(R1, ClusterB, T0); skipped != 2 {
 		t.Errorf("%d passed over", skipped)
 	}
 }

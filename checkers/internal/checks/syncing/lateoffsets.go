@@ -137,7 +137,7 @@ func dueOffsetOf(l *ledger.Ledger, g mirroredGroup, pt *ledger.Part) (x dueOffse
 }
 
 func lastCommit(l *ledger.Ledger, group id.Node, c id.Cluster, pt *ledger.Part) ledger.PastCommit {
-	if commits := l.Committed(group, c, pt.Slot); commits != nil {
+	if commits := l.Groups.Committed(group, c, pt.Slot); commits != nil {
 		return *commits.Last
 	}
 	return ledger.PastCommit{Offset: -1}

@@ -104,7 +104,7 @@ func (c *offsetSyncOrder) observeCommit(l *ledger.Ledger, e *event.Event, here i
 // synced finds the oldest source commit that the synced offset may be a copy of, and that is not older than the last one.
 func (x *syncedOffset) synced(l *ledger.Ledger, offset int64, e *event.Event, r *checks.Reporter) {
 	pt := l.Seek(e.Partition)
-	original, log := l.Committed(x.group, x.source, pt.Slot), l.Logs.OfCluster(pt, x.cluster)
+	original, log := l.Groups.Committed(x.group, x.source, pt.Slot), l.Logs.OfCluster(pt, x.cluster)
 	if original == nil || log == nil {
 		return
 	}

@@ -77,7 +77,7 @@ func (g *Groups) noteMove(l *ledger.Ledger, e *event.Event, x typed.ConsumerMove
 // noteRead records a read in which a group has received a record that it had received before.
 func (g *Groups) noteRead(l *ledger.Ledger, e *event.Event, x typed.ConsumerRead) {
 	offset := GroupOffset{e.Node, x.Cluster, x.Partition}
-	if again, _ := l.GroupReads(e.Node, x.Cluster, x.Partition); again > 0 && again > g.readAgain[offset] {
+	if again, _ := l.Groups.GroupReads(e.Node, x.Cluster, x.Partition); again > 0 && again > g.readAgain[offset] {
 		g.readAgain[offset] = again
 		g.log.note(e, Entry{Kind: ReadAgain, Cluster: x.Cluster, Group: e.Node})
 	}

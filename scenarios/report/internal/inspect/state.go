@@ -99,7 +99,7 @@ func (p *Probe) Partition(x id.Partition, waits *[]string, tail int) (sides []Pa
 			}
 		}
 		for _, client := range p.run.Layout().Scenario.Clients {
-			if offset, epoch, ok := l.CommittedOffset(p.run.Layout().Node[client.Name], c, x); ok {
+			if offset, epoch, ok := l.Groups.CommittedOffset(p.run.Layout().Node[client.Name], c, x); ok {
 				side.Groups = append(side.Groups, fmt.Sprintf("%s at %d@%d", client.Name, offset, epoch))
 			}
 		}

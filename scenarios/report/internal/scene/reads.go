@@ -39,7 +39,7 @@ type readLog struct {
 // add takes a ConsumerRead event that l has folded in.
 func (g *readLog) add(l *checkers.Ledger, line *narrate.Line) {
 	poll := typed.AsConsumerRead(&line.Event)
-	total, _ := l.GroupReads(line.Node, poll.Cluster, poll.Partition)
+	total, _ := l.Groups.GroupReads(line.Node, poll.Cluster, poll.Partition)
 	again := max(total-g.again[poll.Cluster], 0)
 	g.again[poll.Cluster] = total
 

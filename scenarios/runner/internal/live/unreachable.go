@@ -66,6 +66,6 @@ func (x Unreachable) Try(run LastingRun) {
 
 // syncedOffset returns the group's offset on the standby, or -1.
 func (x Unreachable) syncedOffset(run layout.Run) int64 {
-	offset, _, _ := run.Ledger().CommittedOffset(x.commit.Group, x.Standby, x.commit.Partition)
+	offset, _, _ := run.Ledger().Groups.CommittedOffset(x.commit.Group, x.Standby, x.commit.Partition)
 	return offset
 }
