@@ -16,7 +16,7 @@ import (
 func (a *audit) fateInBook(w *book.Write, c id.Cluster) AccountEntry {
 	stale := a.logs[c].servesOlderValue(w) && !a.holds(w, c) // the deletion did not reach this log, and nor did the record
 	deletion, deleted := a.deletion(w, c)
-	damaged := a.DamageTo(depend.At(c, a.pt.ID).Log(committed.RecordAt(w.Offset, w.Record))) != ""
+	damaged := a.Histories.DamageTo(depend.At(c, a.pt.ID).Log(committed.RecordAt(w.Offset, w.Record))) != ""
 	failover := a.atFailovers(w, c)
 	switch {
 	case deleted && deletion.Unintended:

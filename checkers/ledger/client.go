@@ -255,7 +255,7 @@ func (cs *Clients) foldProduceReturned(e *event.Event) {
 		l.bookkeeper(pt).acknowledged(result.Cluster, o, result.BaseOffset, e)
 	}
 	if result.Code == wire.OK && int8(o.Acks) == wire.AcksAll && b != nil {
-		l.track(pt, result.Cluster, e).acknowledged(b, era)
+		l.Histories.track(pt, result.Cluster, e).acknowledged(b, era)
 	}
 	cp.returned(i)
 }

@@ -94,11 +94,11 @@ func (x *Losses) lists() []*LossList {
 // the waits and expectations of a scenario ask for. What nobody asks for any more is left out.
 func (l *Ledger) AppendState(dst []byte) []byte {
 	dst = l.Metadata.appendState(Words(dst, l.Outages.Fingerprint()))
-	dst = Words(dst, flagBits(l.damaged, l.internalDamage != ""))
 	dst = l.appendTopicLists(dst)
 	dst = l.Logs.appendState(dst)
 	dst = l.Clients.appendState(dst, l)
 	dst = l.Groups.appendState(dst, l)
+	dst = l.Histories.appendState(dst)
 	for _, x := range l.Index {
 		dst = l.appendPart(Words(dst, uint64(x.word)), l.Parts[x.Slot])
 	}
@@ -128,7 +128,7 @@ func (l *Ledger) appendPart(dst []byte, pt *Part) []byte {
 	for _, cp := range pt.In {
 		dst = append(cp.appendState(dst), id.Bit(pt.cutSince(cp.Probe.Source, cp.Probe.Cuts)))
 	}
-	dst = l.appendFlows(dst, pt)
+	dst = l.Histories.appendFlows(dst, pt)
 	dst = append(pt.Loss.appendState(dst), id.Bit(pt.sides.both))
 	for i := range pt.Loss.Failovers {
 		dst = append(dst, id.Bit(pt.hasEntryOf(&pt.Loss.Failovers[i])))

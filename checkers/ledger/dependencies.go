@@ -12,22 +12,22 @@ import (
 
 // DamageTo describes a fault outside the fault model that has damaged one of the dependencies, or returns "". Damage counts only if it can
 // have reached the dependency's cluster by the time of the observation.
-func (l *Ledger) DamageTo(dependencies ...depend.Dependency) string {
-	if !l.damaged {
+func (hs *Histories) DamageTo(dependencies ...depend.Dependency) string {
+	if !hs.damaged {
 		return ""
 	}
 	for _, dependency := range dependencies {
 		d := depend.SelectorOf(dependency)
-		if d.Kind != depend.OnLog && l.internalDamage == "" {
+		if d.Kind != depend.OnLog && hs.internalDamage == "" {
 			continue
 		}
 		if d.SinceReader {
-			d.Began = firstEventOf(l, d.Reader)
+			d.Began = firstEventOf(hs.ledger, d.Reader)
 		}
-		pt := l.Seek(d.Partition)
-		for i, until := range l.reach(pt, d.Cluster, cmp.Or(d.Observed, ongoing)) {
+		pt := hs.ledger.Seek(d.Partition)
+		for i, until := range hs.reach(pt, d.Cluster, cmp.Or(d.Observed, ongoing)) {
 			if c := id.Cluster(i); until > 0 && d.HasCluster(c) {
-				if why := l.damageOn(c, until, pt, d); why != "" {
+				if why := hs.damageOn(c, until, pt, d); why != "" {
 					return why
 				}
 			}
@@ -37,7 +37,7 @@ func (l *Ledger) DamageTo(dependencies ...depend.Dependency) string {
 }
 
 // damageOn describes the damage to d on cluster c alone, up to the event until. pt is the partition of d, or nil if the history has none.
-func (l *Ledger) damageOn(c id.Cluster, until uint64, pt *Part, d depend.Selector) string {
+func (hs *Histories) damageOn(c id.Cluster, until uint64, pt *Part, d depend.Selector) string {
 	if d.Kind == depend.OnLog {
 		if pt == nil {
 			return ""
@@ -45,8 +45,8 @@ func (l *Ledger) damageOn(c id.Cluster, until uint64, pt *Part, d depend.Selecto
 		return committed.FaultBetween(&pt.In[c].History, d.Began, until, d.Batches)
 	}
 	var why string
-	for _, internal := range l.Parts {
-		if !l.Topic(internal).Internal {
+	for _, internal := range hs.ledger.Parts {
+		if !hs.ledger.Topic(internal).Internal {
 			continue
 		}
 		stored := &internal.In[c].History

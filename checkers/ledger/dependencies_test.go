@@ -65,7 +65,7 @@ func (l *Ledger) damageBatch(c id.Cluster, p id.Partition, b *record.Batch) {
 }
 
 func (l *Ledger) damageAt(index uint64, c id.Cluster, p id.Partition, b *record.Batch) {
-	l.track(l.addPart(p), c, &event.Event{Index: index}).damage(b, " removed ")
+	l.Histories.track(l.addPart(p), c, &event.Event{Index: index}).damage(b, " removed ")
 }
 
 func TestDamageCountsOnlyUpstream(t *testing.T) {
@@ -76,11 +76,11 @@ func TestDamageCountsOnlyUpstream(t *testing.T) {
 		l.damageBatch(id.Cluster(c), internalPartition, stateOf(1, mirroredPartition))
 		l.damageBatch(id.Cluster(c), internalPartition, groupRecord(record.OffsetCommit, ownClient, mirroredPartition))
 		for _, d := range []depend.Dependency{at.Log(committed.Any), at.MirrorStates(), at.Offset(ownClient)} {
-			if got := l.DamageTo(d) != ""; got != want {
+			if got := l.Histories.DamageTo(d) != ""; got != want {
 				t.Errorf("damage on cluster %d counts for a dependency of kind %d: %t, want %t", c, depend.SelectorOf(d).Kind, got, want)
 			}
 		}
-		if got := l.DamageTo(at.MirrorEntry(1)) != ""; got != (id.Cluster(c) == checked) {
+		if got := l.Histories.DamageTo(at.MirrorEntry(1)) != ""; got != (id.Cluster(c) == checked) {
 			t.Errorf("damage on cluster %d counts for the entry of cluster %d: %t", c, checked, got)
 		}
 	}
@@ -136,7 +136,7 @@ func TestDamageCountsOnlyForItsKey(t *testing.T) {
 		l := mirroredChain()
 		l.damageBatch(origin, internalPartition, c.damaged)
 		for name, d := range dependencies {
-			if got, want := l.DamageTo(d) != "", slices.Contains(c.counts, name); got != want {
+			if got, want := l.Histories.DamageTo(d) != "", slices.Contains(c.counts, name); got != want {
 				t.Errorf("damage to %s counts for %s: %t, want %t", c.name, name, got, want)
 			}
 		}
@@ -151,7 +151,7 @@ func TestCloneIsolatesUpstreamClusters(t *testing.T) {
 	start.Node = id.Node(checked)
 	clone.Fold(&start)
 	log := depend.At(checked, mirroredPartition).Log(committed.Any)
-	if l.DamageTo(log) != "" || clone.DamageTo(log) == "" {
-		t.Errorf("the damage is %q in the original and %q in the clone, want it only in the clone", l.DamageTo(log), clone.DamageTo(log))
+	if l.Histories.DamageTo(log) != "" || clone.Histories.DamageTo(log) == "" {
+		t.Errorf("the damage is %q in the original and %q in the clone, want it only in the clone", l.Histories.DamageTo(log), clone.Histories.DamageTo(log))
 	}
 }

@@ -116,8 +116,8 @@
 //   - Files: fates.go updates the history and decides each fate. excuses.go and dependencies.go look up damage. flows.go records when
 //     each cluster mirrored from which, and so how far damage has reached. trimmed.go tells batches that retention or DeleteRecords
 //     removed from those that a mirror skipped. past.go bounds memory: it forgets batches below every log start offset. It also
-//     compares a batch with its mirrored copy ([Topology.Mirrors]), and has the accessors [Ledger.Stored] and [Ledger.Trimmed].
-//   - Accessors: [Ledger.Stood], [Ledger.WasTrimmed], [Logs.OnSomeDisk], [Ledger.DamageTo], [Part.Fault].
+//     compares a batch with its mirrored copy ([Topology.Mirrors]), and has the accessors [Ledger.Stored] and [Histories.IsForgotten].
+//   - Accessors: [Histories.Original], [Histories.WasBelowLogStart], [Logs.OnSomeDisk], [Histories.DamageTo], [Part.Fault].
 //   - Readers: loss, failover, responses; checks reads the damage.
 //
 // # Mirror state

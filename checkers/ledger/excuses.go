@@ -15,9 +15,10 @@ func (pt *Part) Fault(since uint64, evidence committed.Evidence) (why string) {
 	return why
 }
 
-// InternalFault is like [Part.Fault] for the internal topics of cluster c.
-func (l *Ledger) InternalFault(c id.Cluster, since uint64, evidence committed.Evidence) (why string) {
-	for i := 0; l.internalDamage != "" && i < len(l.Parts); i++ {
+// internalFault is like [Part.Fault] for the internal topics of cluster c.
+func (hs *Histories) internalFault(c id.Cluster, since uint64, evidence committed.Evidence) (why string) {
+	l := hs.ledger
+	for i := 0; hs.internalDamage != "" && i < len(l.Parts); i++ {
 		if pt := l.Parts[i]; l.Topic(pt).Internal {
 			why = cmp.Or(why, pt.In[c].History.Fault(since, evidence))
 		}

@@ -20,8 +20,8 @@ type tracker struct {
 	e  *event.Event
 }
 
-func (l *Ledger) track(pt *Part, c id.Cluster, e *event.Event) tracker {
-	return tracker{l, pt, pt.In[c], c, e}
+func (hs *Histories) track(pt *Part, c id.Cluster, e *event.Event) tracker {
+	return tracker{hs.ledger, pt, pt.In[c], c, e}
 }
 
 // appended adds the entries of s from index from on: the new batch, and those that compaction had removed before it.
@@ -181,7 +181,7 @@ func (t tracker) reused(s *Shadow, start int64) {
 // a fault outside the fault model is the reason.
 func (t tracker) vanished(x *committed.Batch, faulted bool) {
 	s := cmp.Or(t.Log(t.cp.holder.node, t.pt.ID), &Shadow{})
-	deleted := x.Last < s.Start && t.WasTrimmed(t.pt, x.Batch)
+	deleted := x.Last < s.Start && t.Histories.WasBelowLogStart(t.pt, x.Batch)
 	if faulted && !deleted && x.Committed > 0 {
 		t.damage(x.Batch, " removed ")
 	}
@@ -202,10 +202,8 @@ func (t tracker) vanished(x *committed.Batch, faulted bool) {
 // damage records that the latest fault outside the fault model has changed the log at b.
 func (t tracker) damage(b *record.Batch, verb string) {
 	why := t.cp.Excuse + verb + Spell(b) + " of " + t.Where(t.pt, t.c)
-	t.damaged = true
-	if t.cp.History.Damage(b, t.e.Index, why); t.Topic(t.pt).Internal {
-		t.internalDamage = cmp.Or(t.internalDamage, why)
-	}
+	t.cp.History.Damage(b, t.e.Index, why)
+	t.Histories.noteDamage(t.pt, why)
 	t.cp.setDeparture(0)
 	t.cp.lowerAckedEnd(b.Base)
 	t.recordDeparture(t.pt, t.c, b.Base)
@@ -269,7 +267,7 @@ func (t tracker) truncationFate(x *committed.Batch, cause event.TruncateCause) c
 	}
 	demoted := source != loss.Authority &&
 		slices.ContainsFunc(loss.Failovers, func(f Failover) bool { return f.Source == source && !f.Undone })
-	lastCopy := !demoted && t.cp.followed && x.Mirrored > t.cp.Began && from.born > 0 && !t.WasTrimmed(t.pt, x.Batch) &&
+	lastCopy := !demoted && t.cp.followed && x.Mirrored > t.cp.Began && from.born > 0 && !t.Histories.WasBelowLogStart(t.pt, x.Batch) &&
 		sourceFateIs(committed.Deleted)
 	sourceLost := !x.Produced && x.Mirrored > t.cp.Began && sourceFateIs(committed.Faulted)
 	active := loss.answersFor(t.c) || loss.repointed.Has(t.c) && !t.cp.followed && !trimmed && t.pt.book.Promises(x.Batch)
@@ -321,5 +319,13 @@ func (t tracker) remove(x *committed.Batch) {
 func (t tracker) announce(x *committed.Batch) {
 	if x.Fate == committed.Unexplained || x.Fate == committed.Faulted && x.Acked > 0 {
 		t.Missing = append(t.Missing, MissingBatch{Ack: t.cp.loseAck(x)})
+	}
+}
+
+// noteDamage records that a fault outside the fault model has changed a committed batch of pt.
+func (hs *Histories) noteDamage(pt *Part, why string) {
+	hs.damaged = true
+	if hs.ledger.Topic(pt).Internal {
+		hs.internalDamage = cmp.Or(hs.internalDamage, why)
 	}
 }

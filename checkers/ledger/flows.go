@@ -20,7 +20,8 @@ type flow struct {
 
 // mirroredFrom returns the bit set of the clusters from which cluster c mirrors the partition, or has been asked to. There are two while
 // one mirror takes over from another.
-func (l *Ledger) mirroredFrom(pt *Part, c id.Cluster) (sources uint64) {
+func (hs *Histories) mirroredFrom(pt *Part, c id.Cluster) (sources uint64) {
+	l := hs.ledger
 	cp, requested := pt.In[c], l.Upstream(pt, c)
 	if cp.Mirrored || cp.Fenced { // a leader may act before its state is committed
 		requested = l.Metadata.SourceCluster(c, l.Topic(pt).Mirror[c])
@@ -34,13 +35,13 @@ func (l *Ledger) mirroredFrom(pt *Part, c id.Cluster) (sources uint64) {
 }
 
 // trackFlows begins and ends the partition's flows into cluster c at the event index.
-func (l *Ledger) trackFlows(pt *Part, c id.Cluster, index uint64) {
-	pt.setFlows(c, l.mirroredFrom(pt, c), index)
+func (hs *Histories) trackFlows(pt *Part, c id.Cluster, index uint64) {
+	pt.setFlows(c, hs.mirroredFrom(pt, c), index)
 }
 
 // trackFetch records that a broker of cluster c has fetched through mirror m. A deposed leader can do so after the partition is STOPPED.
-func (l *Ledger) trackFetch(pt *Part, c id.Cluster, m id.Mirror, index uint64) {
-	if source := l.Metadata.SourceCluster(c, m); source != NoCluster {
+func (hs *Histories) trackFetch(pt *Part, c id.Cluster, m id.Mirror, index uint64) {
+	if source := hs.ledger.Metadata.SourceCluster(c, m); source != NoCluster {
 		pt.setFlows(c, pt.flowingInto(c)|1<<source, index)
 	}
 }
@@ -76,8 +77,8 @@ func (pt *Part) setFlows(c id.Cluster, sources, index uint64) {
 
 // reach returns, for each cluster, the last event at which damage there can have reached cluster c by the event until. It is 0 for a
 // cluster whose damage cannot. Damage travels along a chain only if the flows follow each other in time. pt may be nil.
-func (l *Ledger) reach(pt *Part, c id.Cluster, until uint64) []uint64 {
-	latest := make([]uint64, l.Clusters)
+func (hs *Histories) reach(pt *Part, c id.Cluster, until uint64) []uint64 {
+	latest := make([]uint64, hs.ledger.Clusters)
 	latest[c] = until
 	for changed := pt != nil; changed; {
 		changed = false
@@ -91,15 +92,15 @@ func (l *Ledger) reach(pt *Part, c id.Cluster, until uint64) []uint64 {
 }
 
 // appendFlows appends, without event indexes, the ongoing flows of the partition and the amount of damage that has reached each cluster.
-func (l *Ledger) appendFlows(dst []byte, pt *Part) []byte {
+func (hs *Histories) appendFlows(dst []byte, pt *Part) []byte {
 	for c := range id.Cluster(len(pt.In)) {
-		if dst = Words(dst, pt.flowingInto(c)); !l.damaged || len(pt.flows) == 0 {
+		if dst = Words(dst, pt.flowingInto(c)); !hs.damaged || len(pt.flows) == 0 {
 			continue
 		}
-		for source, until := range l.reach(pt, c, ongoing) {
+		for source, until := range hs.reach(pt, c, ongoing) {
 			var reached int
-			for _, stored := range l.Parts {
-				if stored == pt || l.Topic(stored).Internal {
+			for _, stored := range hs.ledger.Parts {
+				if stored == pt || hs.ledger.Topic(stored).Internal {
 					reached += committed.DamagedBy(&stored.In[source].History, until)
 				}
 			}

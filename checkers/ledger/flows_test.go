@@ -63,7 +63,7 @@ func TestDamageReachesOnlyThroughLaterMirroring(t *testing.T) {
 		{"after the second mirror has stopped", "+B +C -C !A", 0, false},
 	} {
 		log := depend.At(checked, mirroredPartition).AsOf(c.observed).Log(committed.Any)
-		if got := chainAfter(c.steps).DamageTo(log) != ""; got != c.want {
+		if got := chainAfter(c.steps).Histories.DamageTo(log) != ""; got != c.want {
 			t.Errorf("%s (%s): the damage counts on C: %t, want %t", c.name, c.steps, got, c.want)
 		}
 	}

@@ -73,15 +73,13 @@ type Ledger struct {
 	Outages      outage.Set        // when each injected fault was in force
 	LastEvent    uint64            // of the last event
 
-	Metadata Metadata // nodes, topics, configs, ACLs and mirrors
-	Logs     Logs     // the log of each replica
-	Clients  Clients  // the requests of producers, consumers and admin clients
-	Groups   Groups   // committed offsets, and what each group has read
+	Metadata  Metadata  // nodes, topics, configs, ACLs and mirrors
+	Logs      Logs      // the log of each replica
+	Clients   Clients   // the requests of producers, consumers and admin clients
+	Groups    Groups    // committed offsets, and what each group has read
+	Histories Histories // the committed batches, and why any is gone
 
 	Change // of the last event
-
-	damaged        bool   // some History has damage
-	internalDamage string // the first damage to an internal topic
 
 	repeatedStops []repeatedStop // never changed in place
 }
@@ -129,6 +127,7 @@ func (l *Ledger) bind() {
 	l.Logs.ledger = l
 	l.Clients.ledger = l
 	l.Groups.ledger = l
+	l.Histories.ledger = l
 } // end of bind
 
 // Fold takes in the next event of the history. It keeps no reference to e, only to its batch.
@@ -224,7 +223,7 @@ func (l *Ledger) addPart(p id.Partition) *Part {
 		pt := l.newPart(p)
 		l.Parts = append(l.Parts, pt)
 		for c, requested := range l.Topic(pt).DesiredBy {
-			l.trackFlows(pt, id.Cluster(c), requested)
+			l.Histories.trackFlows(pt, id.Cluster(c), requested)
 		}
 	}
 	l.last = l.Index[i]

@@ -132,7 +132,7 @@ func (md *Metadata) foldMetadata(e *event.Event) {
 	}
 	if e.Kind == event.IntentChanged || e.Kind == event.TopicRemoved || e.Kind == event.MirrorRemoved {
 		for _, pt := range l.Parts {
-			l.trackFlows(pt, c, e.Index)
+			l.Histories.trackFlows(pt, c, e.Index)
 		}
 	}
 }
@@ -232,7 +232,7 @@ func (md *Metadata) foldPartitionChanged(e *event.Event, c id.Cluster) {
 	cp.suspect(dark, &cp.Registration, e.Index)
 	if change.Cause == event.UncleanElection {
 		cp.electedUncleanly(l.Name(change.Leader), change.LeaderEpoch, e.Index)
-		l.track(pt, c, e).takeOver(change.Leader, change.LeaderEpoch)
+		l.Histories.track(pt, c, e).takeOver(change.Leader, change.LeaderEpoch)
 	} else {
 		cp.registered(&cp.Registration)
 	}

@@ -65,7 +65,7 @@ func (l *Ledger) foldMirror(e *event.Event) {
 			pt.In[c].foldLeader(pt.Replicas[e.Node], e)
 			l.foldMirrorEntry(pt, c, e)
 			l.foldMirrorActivity(pt, c, e)
-			l.trackFlows(pt, c, e.Index)
+			l.Histories.trackFlows(pt, c, e.Index)
 		}
 	}
 }
@@ -135,7 +135,7 @@ func (l *Ledger) foldMirrorActivity(pt *Part, c id.Cluster, e *event.Event) {
 		cp.fetched(e.Node, fetch, &cp.Registration)
 		l.foldConsent(pt, c, e.Node, fetch)
 		if fetch.Code == wire.OK {
-			l.trackFetch(pt, c, fetch.Mirror, e.Index)
+			l.Histories.trackFetch(pt, c, fetch.Mirror, e.Index)
 		}
 	case event.StopStepDone:
 		done := typed.AsStopStepDone(e)

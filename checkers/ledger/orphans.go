@@ -52,7 +52,7 @@ func (l *Ledger) Orphans(pt *Part) []Loss {
 		}
 		lost.Add(g.Cluster, g.Batch.Compact(func(k int) bool {
 			newer := active.Log(committed.Supersedes(g.Batch.Records[k].Key, g.Batch.Base)) // a fault may have removed the newer value
-			return final.lacksKey(g.Batch, k) && l.DamageTo(newer) == "" && !slices.ContainsFunc(lost.Live, func(o Loss) bool {
+			return final.lacksKey(g.Batch, k) && l.Histories.DamageTo(newer) == "" && !slices.ContainsFunc(lost.Live, func(o Loss) bool {
 				return slices.Contains(o.Batch.Records, g.Batch.Records[k]) // another replica orphaned it too
 			})
 		}))

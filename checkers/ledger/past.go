@@ -11,7 +11,8 @@ import (
 // forget drops what is below every log start, for nothing comes back from there: past batches, acknowledgements of what some log
 // has lost to its log start, and what groups have read. What is listed as lost there is settled. An empty log counts only if it is
 // a mirror's: a fetch response with batches that the source has deleted since may be on its way to it.
-func (l *Ledger) forget(pt *Part) {
+func (hs *Histories) forget(pt *Part) {
+	l := hs.ledger
 	low, held := int64(0), false
 	for n, s := range pt.Replicas {
 		if s != nil && (len(s.Log) > 0 || pt.In[l.Metadata.Nodes[n].Cluster].Mirrored) && (!held || s.Start < low) {
@@ -56,22 +57,22 @@ func (t *Topology) MirroredAt(s *Shadow, b *record.Batch) *record.Batch {
 	return nil
 }
 
-// Stood returns the committed batch of cluster c that b is a mirror's copy of, or nil. bare reports whether the cluster had no
+// Original returns the committed batch of cluster c that b is a mirror's copy of, or nil. bare reports whether the cluster had no
 // records between offset after and that batch at some time.
-func (l *Ledger) Stood(pt *Part, c id.Cluster, b *record.Batch, after int64) (found *record.Batch, bare bool) {
+func (hs *Histories) Original(pt *Part, c id.Cluster, b *record.Batch, after int64) (found *record.Batch, bare bool) {
 	h := &pt.In[c].History
 	for _, x := range h.At(b.Base) {
-		if x.Committed > 0 && l.Topology.Mirrors(x.Batch, b) {
+		if x.Committed > 0 && hs.ledger.Topology.Mirrors(x.Batch, b) {
 			found, bare = x.Batch, bare || h.Follows(x, after)
 		}
 	}
 	return found, bare
 }
 
-// Trimmed tells whether offset is below the log start of every replica of cluster c, and nothing is remembered of it.
-func (l *Ledger) Trimmed(pt *Part, c id.Cluster, offset int64) bool {
+// IsForgotten tells whether offset is below the log start of every replica of cluster c, and nothing is remembered of it.
+func (hs *Histories) IsForgotten(pt *Part, c id.Cluster, offset int64) bool {
 	for n, s := range pt.Replicas {
-		if s != nil && l.Metadata.Nodes[n].Cluster == c && s.Start <= offset {
+		if s != nil && hs.ledger.Metadata.Nodes[n].Cluster == c && s.Start <= offset {
 			return false
 		}
 	}

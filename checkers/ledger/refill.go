@@ -41,7 +41,7 @@ func (ls *Logs) foldRefilled(pt *Part, s *Shadow, e *event.Event) {
 	if b.Transactional {
 		ls.refoldTransactions(s, from, e)
 	}
-	l.track(pt, l.Cluster(e.Node), e).restored(s, from)
+	l.Histories.track(pt, l.Cluster(e.Node), e).restored(s, from)
 }
 
 // uncompacted returns b as it was before compaction, if some replica's events tell. Otherwise it returns b.

@@ -27,7 +27,7 @@ func (ls *Logs) foldReplica(e *event.Event) {
 	case event.HighWatermark:
 		l.Was.HW = s.HighWatermark
 		s.show(typed.AsHighWatermark(e).HighWatermark)
-		l.track(pt, c, e).raised(s, l.Was.HW)
+		l.Histories.track(pt, c, e).raised(s, l.Was.HW)
 		if s.Start < pt.In[c].highestStart && ls.holdsClusterLog(pt, e.Node) {
 			pt.noteReturned(c, s, l.Was.HW)
 		}
@@ -49,9 +49,9 @@ func (ls *Logs) foldReplica(e *event.Event) {
 			s.former = formerLog{entries: slices.Clone(s.Log), start: s.Start}
 		}
 		deleted := s.moveStart(start)
-		l.track(pt, c, e).expired(s, deleted)
+		l.Histories.track(pt, c, e).expired(s, deleted)
 		pt.In[c].noteLogStart(s)
-		l.forget(pt)
+		l.Histories.forget(pt)
 	case event.Compacted:
 		l.bookkeeper(pt).compacting(c, s, typed.AsCompacted(e))
 		ls.foldCompacted(pt, c, s, typed.AsCompacted(e))
@@ -116,7 +116,7 @@ func (ls *Logs) foldRecovered(cp *ClusterPart, s *Shadow, broker id.Node, recove
 func (ls *Logs) foldBecameLeader(pt *Part, s *Shadow, e *event.Event) {
 	l := ls.ledger
 	leader := typed.AsBecameLeader(e)
-	t := l.track(pt, l.Cluster(e.Node), e)
+	t := l.Histories.track(pt, l.Cluster(e.Node), e)
 	s.Role = Leading
 	s.Leader, s.LeaderEpoch = e.Node, leader.LeaderEpoch
 	s.show(leader.HighWatermark)
@@ -156,7 +156,7 @@ func (ls *Logs) foldAppended(pt *Part, s *Shadow, e *event.Event) {
 	l.Was.End = s.End
 	lost := s.LostEnd > 0
 	before := appendToShadow(l, pt, s, b, e)
-	l.track(pt, l.Cluster(e.Node), e).appended(s, before, appended.Origin)
+	l.Histories.track(pt, l.Cluster(e.Node), e).appended(s, before, appended.Origin)
 	replicated := appended.Origin == event.FromLeader && l.Log(s.Leader, pt.ID) != nil // a follower appends nothing new
 	if !replicated && !pt.In[l.Cluster(e.Node)].mirrorsPastPromotion(e.Node, appended.Origin) {
 		pt.book.Add(b, l.actOf(l.Cluster(e.Node)), e)
@@ -218,7 +218,7 @@ func (ls *Logs) foldTruncated(pt *Part, s *Shadow, e *event.Event) {
 	} else {
 		l.Cut = s.truncate(truncation.LogEnd)
 	}
-	l.track(pt, c, e).truncated(s, l.Cut, truncation.Cause)
+	l.Histories.track(pt, c, e).truncated(s, l.Cut, truncation.Cause)
 	first := slices.IndexFunc(l.Cut, func(x Entry) bool { return x.Batch.Last >= truncation.LogEnd }) // a restart also drops what is below
 	l.cutInGap = first >= 0 && l.Cut[first].missesFrom(max(truncation.LogEnd, l.startBefore))
 	if l.cutInGap {

@@ -137,7 +137,7 @@ func (l *Ledger) recordUnmirrored(pt *Part, f *Failover, own, source *Shadow, st
 	x, to := &pt.Loss, pt.In[f.Destination]
 	for i := range source.Log {
 		b := source.Log[i].Now
-		if b == nil || to.History.Holds(b) || b.Last < own.Start && l.WasTrimmed(pt, b) {
+		if b == nil || to.History.Holds(b) || b.Last < own.Start && l.Histories.WasBelowLogStart(pt, b) {
 			continue
 		}
 		if !to.Aligned || to.departed >= 0 && b.Base >= to.departed || f.SourceEnd >= 0 && b.Base >= f.SourceEnd {
@@ -149,7 +149,7 @@ func (l *Ledger) recordUnmirrored(pt *Part, f *Failover, own, source *Shadow, st
 				x.Lost.Add(f.Source, b)
 				x.Lost.blame(f.Source, b, len(x.Failovers)-1)
 			}
-		case l.DamageTo(depend.At(f.Destination, pt.ID).Log(committed.Offsets(b.Base, b.Last))) != "":
+		case l.Histories.DamageTo(depend.At(f.Destination, pt.ID).Log(committed.Offsets(b.Base, b.Last))) != "":
 			x.faulted.Add(f.Source, b)
 		case !pt.anywhere(b, func(y committed.Batch) bool { return y.Emptied }):
 			x.Unexplained.Add(f.Source, b)

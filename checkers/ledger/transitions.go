@@ -53,7 +53,7 @@ func (l *Ledger) foldStateStored(cp *ClusterPart, c id.Cluster, e *event.Event) 
 		pt := l.addPart(*home)
 		if s := pt.Replicas[e.Node]; s != nil && s.Newest() != nil && s.HighWatermark == s.End {
 			if batch := pt.In[c].History.Find(s.Newest()); batch != nil && batch.Held {
-				l.track(pt, c, e).applyStates(batch)
+				l.Histories.track(pt, c, e).applyStates(batch)
 			}
 		}
 	}
@@ -81,7 +81,7 @@ func (l *Ledger) takeEffect(pt *Part, c id.Cluster, version stateVersion, index 
 	taken, left := cp.proposed[i], stillProposed(l, c, cp.proposed, i)
 	stored := taken.stored
 	entry := l.addEntry(cp, stored.Mirror)
-	fault := l.InternalFault(c, cp.Began, committed.MirrorEntry(pt.ID))
+	fault := l.Histories.internalFault(c, cp.Began, committed.MirrorEntry(pt.ID))
 	discontinuous := stored.Before != entry.state || stored.Before == record.Unknown && cp.Aligned
 	switch {
 	case discontinuous && fault != "":
@@ -112,7 +112,7 @@ func (l *Ledger) takeEffect(pt *Part, c id.Cluster, version stateVersion, index 
 		}
 	}
 	l.weighSides(pt)
-	l.trackFlows(pt, c, index)
+	l.Histories.trackFlows(pt, c, index)
 
 	transition := stored.Pack()
 	transition.Index, transition.At = index, taken.at

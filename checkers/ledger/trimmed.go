@@ -17,9 +17,9 @@ func among(list []Entry, b *record.Batch) bool {
 	return found && SameRecords(list[i].Batch, b)
 }
 
-// WasTrimmed tells whether a log of the partition, of whichever cluster, has held b, or its records at the same offsets in
+// WasBelowLogStart tells whether a log of the partition, of whichever cluster, has held b, or its records at the same offsets in
 // another leader epoch, and lost them to its log start or to its source's. It is known while some log begins below that.
-func (l *Ledger) WasTrimmed(pt *Part, b *record.Batch) bool {
+func (hs *Histories) WasBelowLogStart(pt *Part, b *record.Batch) bool {
 	return pt.anywhere(b, func(x committed.Batch) bool { return x.Expired || x.Fate == committed.Trimmed })
 }
 
@@ -28,11 +28,11 @@ func (pt *Part) anywhere(b *record.Batch, ok func(committed.Batch) bool) bool {
 	return slices.ContainsFunc(pt.In, func(cp *ClusterPart) bool { return cp.History.Has(b, ok) })
 }
 
-// RecordsPassedOver are the data batches of the source's log o that end below the log start of s, its mirror's, although no
+// SkippedBatches are the data batches of the source's log o that end below the log start of s, its mirror's, although no
 // retention and no DeleteRecords has ever removed them from a log: s begins above what it was to copy.
-func (l *Ledger) RecordsPassedOver(pt *Part, s, o *Shadow) (all []*record.Batch) {
+func (hs *Histories) SkippedBatches(pt *Part, s, o *Shadow) (all []*record.Batch) {
 	for i := range o.Position(s.Start) {
-		if x := &o.Log[i]; x.Now != nil && x.Now.IsData() && !l.WasTrimmed(pt, x.Batch) {
+		if x := &o.Log[i]; x.Now != nil && x.Now.IsData() && !hs.WasBelowLogStart(pt, x.Batch) {
 			all = append(all, x.Now)
 		}
 	}
@@ -40,7 +40,8 @@ func (l *Ledger) RecordsPassedOver(pt *Part, s, o *Shadow) (all []*record.Batch)
 }
 
 // BeginsAbove says that the log of node n begins above the batches that it passed over, and node source has them.
-func (l *Ledger) BeginsAbove(pt *Part, n, source id.Node, over []*record.Batch) (words string, facts [2]string) {
+func (hs *Histories) BeginsAbove(pt *Part, n, source id.Node, over []*record.Batch) (words string, facts [2]string) {
+	l := hs.ledger
 	facts = [2]string{l.Replica(pt, source) + " has " + Contents(over[0]),
 		l.Replica(pt, n) + " starts at offset " + Num(pt.Replicas[n].Start) + ", although that batch was never deleted"}
 	return l.Replica(pt, n) + " starts at offset " + Num(pt.Replicas[n].Start) + " and never copied " + Contents(over[0]) + "; " +

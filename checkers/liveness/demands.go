@@ -73,7 +73,7 @@ func (v Judge) reachesDesired(t Task) progress {
 		return p
 	}
 	requested := v.ledger.Topic(t.Pt).DesiredBy[t.Cluster]
-	p.excuse = v.ledger.DamageTo(depend.Since(depend.At(t.Cluster, t.Pt.ID).MirrorStates(), requested))
+	p.excuse = v.ledger.Histories.DamageTo(depend.Since(depend.At(t.Cluster, t.Pt.ID).MirrorStates(), requested))
 	return p.waitingFor(v.protocolWait(t.place()))
 }
 
@@ -297,7 +297,7 @@ func (v Judge) damageToMarkers(c id.Cluster, prepared *record.Transaction) strin
 		at := depend.At(c, p)
 		dependencies = append(dependencies, at.Log(committed.ProducerState(prepared.ProducerID)), depend.Since(at.MirrorStates(), v.ledger.LastEvent))
 	}
-	return v.ledger.DamageTo(dependencies...)
+	return v.ledger.Histories.DamageTo(dependencies...)
 }
 
 // damageToLastStable describes the damage that can hold back the last stable offset of t's partition.
@@ -308,7 +308,7 @@ func (v Judge) damageToLastStable(t Task) string {
 		return ""
 	}
 	open := &log.Open[0]
-	return v.ledger.DamageTo(at.Log(committed.ProducerState(open.Producer())), depend.Since(at.MirrorStates(), open.Index),
+	return v.ledger.Histories.DamageTo(at.Log(committed.ProducerState(open.Producer())), depend.Since(at.MirrorStates(), open.Index),
 		at.Producer(open.Producer()))
 }
 
@@ -319,7 +319,7 @@ func (v Judge) damageToReplication(t Task) string {
 	if log == nil || len(log.Log) == 0 || log.Log[len(log.Log)-1].Now != nil {
 		return ""
 	}
-	return v.ledger.DamageTo(depend.At(t.Cluster, t.Pt.ID).Log(committed.Offsets(log.End, log.End)))
+	return v.ledger.Histories.DamageTo(depend.At(t.Cluster, t.Pt.ID).Log(committed.Offsets(log.End, log.End)))
 }
 
 // damageToProcessor describes the damage that can block the transactions of t's consumer, if it is a processor.
@@ -335,5 +335,5 @@ func (v Judge) damageToProcessor(t Task) string {
 	for _, pt := range parts {
 		dependencies = append(dependencies, depend.At(t.Cluster, pt.ID).Processing(t.client)...)
 	}
-	return l.DamageTo(dependencies...)
+	return l.Histories.DamageTo(dependencies...)
 }

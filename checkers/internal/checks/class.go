@@ -40,19 +40,19 @@ func PerRecord(r *Reporter, l *ledger.Ledger, at depend.Place, evidence committe
 	if pt := l.Seek(at.Partition); pt != nil {
 		since = committed.FirstCommit(&pt.In[at.Cluster].History, evidence)
 	}
-	own := l.DamageTo(at.Log(evidence), depend.Since(at.MirrorStates(), since), at.Writers(evidence))
-	return Class{reporter: r, excuse: cmp.Or(own, l.DamageTo(more...))}
+	own := l.Histories.DamageTo(at.Log(evidence), depend.Since(at.MirrorStates(), since), at.Writers(evidence))
+	return Class{reporter: r, excuse: cmp.Or(own, l.Histories.DamageTo(more...))}
 }
 
 // Derived starts a check of an operation that began at an event, and relies on all that has happened to a partition since.
 func Derived(r *Reporter, l *ledger.Ledger, at depend.Place, began uint64, more ...depend.Dependency) Class {
-	own := l.DamageTo(depend.Since(at.Log(committed.Any), began), depend.Since(at.MirrorStates(), began))
-	return Class{reporter: r, derived: true, excuse: cmp.Or(own, l.DamageTo(more...))}
+	own := l.Histories.DamageTo(depend.Since(at.Log(committed.Any), began), depend.Since(at.MirrorStates(), began))
+	return Class{reporter: r, derived: true, excuse: cmp.Or(own, l.Histories.DamageTo(more...))}
 }
 
 // Stored starts a check that relies only on its dependencies.
 func Stored(r *Reporter, l *ledger.Ledger, dependencies ...depend.Dependency) Class {
-	return Class{reporter: r, derived: true, excuse: l.DamageTo(dependencies...)}
+	return Class{reporter: r, derived: true, excuse: l.Histories.DamageTo(dependencies...)}
 }
 
 // Exercised counts the check, and whether damage has made it blind.

@@ -17,10 +17,11 @@ var specimenValues = map[string]int64{
 	"durability.PerCluster.Rows": 4,
 
 	// A part points back to its ledger.
-	"Metadata.ledger": 0,
-	"Groups.ledger":   0,
-	"Clients.ledger":  0,
-	"Logs.ledger":     0,
+	"Metadata.ledger":  0,
+	"Histories.ledger": 0,
+	"Groups.ledger":    0,
+	"Clients.ledger":   0,
+	"Logs.ledger":      0,
 
 	// A fact points back into the ledger.
 	"at.Ledger":      0,
@@ -64,7 +65,7 @@ var fieldRules = []rule{
 	{omitted, "an incarnation, named by its offset in the metadata log: it is left out as event indexes are", `
 		Event.Life proposal.life entry.Life factReader.lives`},
 	{omitted, "it points back to the ledger", `
-		Metadata.ledger Logs.ledger Clients.ledger Groups.ledger`},
+		Metadata.ledger Logs.ledger Clients.ledger Groups.ledger Histories.ledger`},
 	{omitted, "the same in every world of a search", `
 		Ledger.Topology Node.Cluster Suite.byKind Reporter.selected`},
 	{omitted, "set when the run ends, and no world is compared after that", `

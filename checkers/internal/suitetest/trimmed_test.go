@@ -155,7 +155,7 @@ func TestWasTrimmedInAnotherEpoch(t *testing.T) {
 		{"another record", b.Data(P1, 1, 7, 0).At(0, 5), false},
 		{"a control batch in another epoch", record.NewReset().At(0, 5), false},
 	} {
-		if got := l.WasTrimmed(l.Seek(T0), c.b); got != c.want {
+		if got := l.Histories.WasBelowLogStart(l.Seek(T0), c.b); got != c.want {
 			t.Errorf("%s: %v", c.name, got)
 		}
 	}

@@ -84,7 +84,7 @@ func (x *cleanSwitch) checkComplete(f *Head, r *checks.Reporter) {
 			// The destination followed a deletion that the source's next leader never heard of.
 		case b.Last >= own.Start:
 			report(symptom.MissingRecord, b.Batch, "does not")
-		case b.IsData() && !l.WasTrimmed(f.Part, b.Batch):
+		case b.IsData() && !l.Histories.WasBelowLogStart(f.Part, b.Batch):
 			report(symptom.HighLogStart, b.Batch, fmt.Sprintf("starts at offset %d and never copied that batch", own.Start))
 		}
 	}

@@ -203,8 +203,8 @@ func checkMatch(f *accepted, r *checks.Reporter) {
 	if from := max(own.Start, source.Start); from < f.Offset && !source.Equal(own, from, f.Offset, true) {
 		claim := fmt.Sprintf("after alignment, %s still has records that its source %s does not have", f.Replica(f.Node), f.Replica(f.Broker))
 		r.Violated(property.ExactCut, checks.Difference(l, f.Part, f.Node, f.Broker, from, f.Offset, claim))
-	} else if skipped := l.RecordsPassedOver(f.Part, own, source); len(skipped) > 0 {
-		words, facts := l.BeginsAbove(f.Part, f.Node, f.Broker, skipped)
+	} else if skipped := l.Histories.SkippedBatches(f.Part, own, source); len(skipped) > 0 {
+		words, facts := l.Histories.BeginsAbove(f.Part, f.Node, f.Broker, skipped)
 		subject := f.subject(symptom.HighLogStart).On(f.Node, f.Broker).ComparedWith(l.Cluster(f.Broker)).Batch(skipped[0])
 		v := subject.Violation("the log start offset is too high after alignment: "+words, facts, [2]uint64{0, f.Index})
 		class := checks.PerRecord(r, l, f.place(), committed.Is(skipped[0]), f.place().Log(committed.ReusedOffsets))

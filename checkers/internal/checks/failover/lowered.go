@@ -37,7 +37,7 @@ func (x *loweredOffsets) observe(f fact, r *checks.Reporter) {
 			*x = loweredOffsets{index: f.Index, end: max(x.end, f.From), reopened: reopened}
 		}
 	case *batchAppended:
-		if x.index == 0 || !f.Batch.IsData() && f.Batch.Control != record.Commit || f.Ledger.WasTrimmed(f.Part, f.Batch) ||
+		if x.index == 0 || !f.Batch.IsData() && f.Batch.Control != record.Commit || f.Ledger.Histories.WasBelowLogStart(f.Part, f.Batch) ||
 			f.History.Has(f.Batch, func(y committed.Batch) bool { return y.Committed > 0 }) { // the same records again
 			return
 		}

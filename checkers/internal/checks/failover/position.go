@@ -145,7 +145,7 @@ func endsMirroredBatch(a at, lme ledger.MirrorPosition, from, to int64) bool {
 		return true
 	}
 	return slices.ContainsFunc(batches, func(b committed.Batch) bool {
-		return b.Last+1 >= from && (b.Held || l.WasTrimmed(a.Part, b.Batch)) && (a.Aligned || a.sourceHas(b.Batch)) &&
+		return b.Last+1 >= from && (b.Held || l.Histories.WasBelowLogStart(a.Part, b.Batch)) && (a.Aligned || a.sourceHas(b.Batch)) &&
 			sameLME(l, lme, ledger.MirrorPosition{Epoch: b.LeaderEpoch, Offset: b.Last + 1, Known: true})
 	})
 }

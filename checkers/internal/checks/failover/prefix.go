@@ -64,11 +64,11 @@ func (x *mirrorPrefix) check(f *Head, source at, i int, r *checks.Reporter) bool
 	}
 	r.Exercised(property.MirrorPrefix)
 	b := entry.Batch
-	original, contiguous := l.Stood(f.Part, source.Cluster, b, after)
+	original, contiguous := l.Histories.Original(f.Part, source.Cluster, b, after)
 	subject := f.subject(symptom.DifferentRecords).On(f.Node).ComparedWith(source.Cluster).Batch(b)
 	has, problem := "", ""
 	switch {
-	case entry.Now == nil, original == nil && (b.Last < x.floor || l.Trimmed(f.Part, source.Cluster, b.Base)):
+	case entry.Now == nil, original == nil && (b.Last < x.floor || l.Histories.IsForgotten(f.Part, source.Cluster, b.Base)):
 	case original == nil:
 		problem = fmt.Sprintf("that batch was never committed at offset %d of the source %s", b.Base, source)
 	case !contiguous && after < b.Base:

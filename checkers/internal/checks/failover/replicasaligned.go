@@ -96,7 +96,7 @@ func (x *replicasAligned) stateChanged(f *stateChanged, r *checks.Reporter) {
 func (x *replicasAligned) noteRemoved(f *truncated) {
 	everywhere := f.Ledger.Metadata.MirrorsUncleanElections(f.Part, f.Cluster) && f.State == record.Mirroring && f.Leaving < 0
 	for _, e := range f.Removed {
-		if b := e.Batch; (b.Last >= f.To || !f.Ledger.WasTrimmed(f.Part, b)) && x.find(b) < 0 {
+		if b := e.Batch; (b.Last >= f.To || !f.Ledger.Histories.WasBelowLogStart(f.Part, b)) && x.find(b) < 0 {
 			x.removed = append(x.removed, truncatedBatch{
 				batch:      b,
 				index:      f.Index,

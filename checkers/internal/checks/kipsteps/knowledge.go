@@ -211,7 +211,7 @@ func (j *judge) storeIsKnown(c id.Cluster) bool {
 }
 
 func (j *judge) storeIsDamaged(c id.Cluster, p id.Partition) bool {
-	damage := j.l.DamageTo(depend.At(c, p).MirrorStates())
+	damage := j.l.Histories.DamageTo(depend.At(c, p).MirrorStates())
 	if damage != "" {
 		checks.Suspend(j.r, property.KIPStep, damage)
 	}

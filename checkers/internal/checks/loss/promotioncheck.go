@@ -158,7 +158,7 @@ func newestOfKeys(log *ledger.Shadow, end int64) map[uint64]int64 {
 // damageTo describes the damage that can explain the loss of x, or returns "". That is damage to x itself, to its COMMIT marker, to
 // the record that it was compacted in favour of, or to the stored state by which it was truncated.
 func (c *promotionKeeps) damageTo(e replicaEvent, x *owedRecord) string {
-	why := e.ledger.DamageTo(e.place().Log(c.evidence(e, x)))
+	why := e.ledger.Histories.DamageTo(e.place().Log(c.evidence(e, x)))
 	if x.Dropped != nil {
 		return cmp.Or(why, x.Dropped.Excuse)
 	}

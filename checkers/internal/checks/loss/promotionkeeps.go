@@ -221,7 +221,7 @@ func (c *promotionKeeps) truncated(e replicaEvent) {
 			continue
 		}
 		if byStoredState {
-			drop.Excuse = e.ledger.DamageTo(depend.Since(e.place().MirrorStates(), x.Committed))
+			drop.Excuse = e.ledger.Histories.DamageTo(depend.Since(e.place().MirrorStates(), x.Committed))
 		}
 		c.dropped(e, x, drop)
 	}
