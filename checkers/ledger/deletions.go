@@ -67,7 +67,7 @@ func (l *Ledger) foldDeletionReturned(result typed.AdminReturned) {
 // noteDeletedAgain applies a successful DeleteRecords on cluster c to the records that had returned there, or on a mirror of c.
 func (l *Ledger) noteDeletedAgain(pt *Part, c id.Cluster, before int64) {
 	for _, x := range pt.Loss.returned.All() {
-		if b := x.Batch; x.Cluster == c || l.Upstream(pt, x.Cluster) == c {
+		if b := x.Batch; x.Cluster == c || l.Mirrors.Upstream(pt, x.Cluster) == c {
 			pt.Loss.deletedAgain.Add(x.Cluster, b.Compact(func(k int) bool { return b.OffsetOf(k) < before }))
 		}
 	}

@@ -20,8 +20,8 @@ type Description struct {
 }
 
 // foldDescribed keeps the last DescribeMirrors response of each mirror on cluster c.
-func (l *Ledger) foldDescribed(c id.Cluster, response typed.MirrorDescribed) {
-	l.addPart(response.Partition).In[c].describe(Description{
+func (ms *Mirrors) foldDescribed(c id.Cluster, response typed.MirrorDescribed) {
+	ms.ledger.addPart(response.Partition).In[c].describe(Description{
 		Mirror:   response.Mirror,
 		Desired:  response.Desired,
 		State:    response.State,
@@ -36,16 +36,16 @@ func (l *Ledger) foldDescribed(c id.Cluster, response typed.MirrorDescribed) {
 
 // Failure is the reason and the attempts of the state of p on c that was stored last, over all mirrors: NoReason and 0 where
 // it is none of a failure, and -1 where the failure is not retryable.
-func (l *Ledger) Failure(c id.Cluster, p id.Partition) (record.Reason, int) {
-	if cp := l.cp(c, p); cp != nil {
+func (ms *Mirrors) Failure(c id.Cluster, p id.Partition) (record.Reason, int) {
+	if cp := ms.ledger.cp(c, p); cp != nil {
 		return cp.Failure.Reason, int(cp.Failure.Attempts)
 	}
 	return record.NoReason, 0
 }
 
 // Described is the last description of p on c under that mirror; 0 is whichever.
-func (l *Ledger) Described(c id.Cluster, m id.Mirror, p id.Partition) (Description, bool) {
-	cp := l.cp(c, p)
+func (ms *Mirrors) Described(c id.Cluster, m id.Mirror, p id.Partition) (Description, bool) {
+	cp := ms.ledger.cp(c, p)
 	for i := 0; cp != nil && i < len(cp.Described); i++ {
 		if d := cp.Described[len(cp.Described)-1-i]; m == 0 || d.Mirror == m {
 			return d, true

@@ -125,7 +125,7 @@
 // A [MirrorEntry] is the coordinator's state, run number and LME for one mirror of a partition. A state that is only stored (StateStored)
 // starts no run and no stop. It takes effect at most once: when its batch or the state is reported as committed, or when a leader's read or
 // write returns it. [Ledger.State] can lag behind that, because it waits for the coordinator to report the commit or to load its log.
-// Late commits from a deposed coordinator are ignored ([Ledger.ToldLate]). These fields of [ClusterPart] follow a run:
+// Late commits from a deposed coordinator are ignored ([Mirrors.IsStaleCommit]). These fields of [ClusterPart] follow a run:
 //
 //	Mirrored  PREPARING has taken effect, and STOPPED has not
 //	Begun     a leader has begun to align its log with the source
@@ -143,7 +143,7 @@
 //     Aligned and Heard. failure.go keeps the reason for FAILED and counts consecutive failures. retry.go follows the retries, and decides
 //     whether one is overdue or cannot succeed. described.go keeps DescribeMirrors responses. sides.go measures how long both clusters
 //     were writable. legalstate.go is the table of legal transitions.
-//   - Accessors: [Ledger.State], [Ledger.Position], [Ledger.Lag], [Ledger.AligningTo], [Ledger.Failure], [Ledger.Described],
+//   - Accessors: [Ledger.State], [Ledger.Position], [Ledger.Lag], [Mirrors.RunningFrom], [Mirrors.Failure], [Mirrors.Described],
 //     [Ledger.PartWritable], which unlike [Ledger.Writable] is also true of an ordinary topic.
 //   - Readers: failover, intent, runner; replication reads Probe and Heard.
 //

@@ -89,7 +89,7 @@ func (t tracker) applyStates(x *committed.Batch) {
 		if r := &x.States[i]; r.Kind == record.MirrorPartitionState && !r.Tombstone {
 			data := t.addPart(r.Partition)
 			data.In[t.c].Failure.foldCommitted(r.State, r.StateEpoch)
-			t.takeEffect(data, t.c, stateVersion{r.Mirror, r.State, r.StateEpoch}, t.e.Index)
+			t.Mirrors.takeEffect(data, t.c, stateVersion{r.Mirror, r.State, r.StateEpoch}, t.e.Index)
 			if cp := data.In[t.c]; r.State == record.Stopped && !cp.Mirrored {
 				cp.allowWrites() // even if only a deposed coordinator reports the commit
 			}
@@ -250,9 +250,9 @@ func (t tracker) truncated(s *Shadow, gone []Entry, cause event.TruncateCause) {
 // It is not responsible for a batch that it has copied in this run and that a fault has removed from the source.
 // Whether the active cluster lacks a batch legitimately was decided when it lost the batch, or at the failover.
 func (t tracker) truncationFate(x *committed.Batch, cause event.TruncateCause) committed.Fate {
-	loss, source := &t.pt.Loss, t.AligningTo(t.cp, t.c)
+	loss, source := &t.pt.Loss, t.Mirrors.RunningFrom(t.cp, t.c)
 	if source == NoCluster {
-		source = t.Upstream(t.pt, t.c)
+		source = t.Mirrors.Upstream(t.pt, t.c)
 	}
 	if source == NoCluster {
 		return committed.None

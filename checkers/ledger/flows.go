@@ -22,11 +22,11 @@ type flow struct {
 // one mirror takes over from another.
 func (hs *Histories) mirroredFrom(pt *Part, c id.Cluster) (sources uint64) {
 	l := hs.ledger
-	cp, requested := pt.In[c], l.Upstream(pt, c)
+	cp, requested := pt.In[c], l.Mirrors.Upstream(pt, c)
 	if cp.Mirrored || cp.Fenced { // a leader may act before its state is committed
 		requested = l.Metadata.SourceCluster(c, l.Topic(pt).Mirror[c])
 	}
-	for _, source := range [...]id.Cluster{requested, l.AligningTo(cp, c)} {
+	for _, source := range [...]id.Cluster{requested, l.Mirrors.RunningFrom(cp, c)} {
 		if source != NoCluster {
 			sources |= 1 << source
 		}

@@ -47,7 +47,7 @@ func (v *groupLog) Bounds() delivery.Bounds {
 // detached reports whether another cluster is active, and this one does not mirror the partition.
 func (v *groupLog) detached() bool {
 	active := v.pt.Loss.Authority
-	return active != NoCluster && active != v.cluster && v.ledger.AligningTo(v.pt.In[v.cluster], v.cluster) == NoCluster
+	return active != NoCluster && active != v.cluster && v.ledger.Mirrors.RunningFrom(v.pt.In[v.cluster], v.cluster) == NoCluster
 }
 
 func (v *groupLog) Writes(from, to int64) []book.Write { return v.pt.book.Between(from, to) }

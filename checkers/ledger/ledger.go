@@ -61,7 +61,6 @@ type Ledger struct {
 	Index        []slotOf          // sorted by word
 	last         slotOf            // the partition of the last event: events of one partition come in runs
 	Parts        []*Part           // by slot, in the order in which they were first seen
-	entries      int               // how many (cluster, mirror, partition) have an entry number
 	Txns         []Coordinated     // by cluster and transactional id
 	apps         []processing.App  // the processors that have been started
 	openWrites   []openWrite       // never changed in place
@@ -78,6 +77,7 @@ type Ledger struct {
 	Clients   Clients   // the requests of producers, consumers and admin clients
 	Groups    Groups    // committed offsets, and what each group has read
 	Histories Histories // the committed batches, and why any is gone
+	Mirrors   Mirrors   // mirror states, their failures and retries
 
 	Change // of the last event
 
@@ -128,6 +128,7 @@ func (l *Ledger) bind() {
 	l.Clients.ledger = l
 	l.Groups.ledger = l
 	l.Histories.ledger = l
+	l.Mirrors.ledger = l
 } // end of bind
 
 // Fold takes in the next event of the history. It keeps no reference to e, only to its batch.
@@ -142,7 +143,7 @@ func (l *Ledger) Fold(e *event.Event) {
 	case event.ReplicaEvents:
 		l.Logs.foldReplica(e)
 	case event.MirrorEvents:
-		l.foldMirror(e)
+		l.Mirrors.foldMirror(e)
 	case event.CoordinatorEvents:
 		l.foldCoordinator(e)
 	case event.ClientEvents:
@@ -289,16 +290,16 @@ func (l *Ledger) foldAdmin(e *event.Event) {
 	case event.AdminCalled:
 		call := typed.AsAdminCalled(e)
 		l.Clients.add(e.Node).adminCalled(call)
-		l.foldRecoveryCalled(call, e.Index)
+		l.Mirrors.foldRecoveryCalled(call, e.Index)
 		l.foldStopCalled(call)
 	case event.AdminReturned:
 		result := typed.AsAdminReturned(e)
 		l.Clients.add(e.Node).adminReturned(result)
-		l.foldRecoveryReturned(result)
+		l.Mirrors.foldRecoveryReturned(result)
 		l.foldStopReturned(result, e.Index)
 		l.foldDeletionReturned(result)
 	case event.MirrorDescribed:
-		l.foldDescribed(l.Cluster(e.Node), typed.AsMirrorDescribed(e))
+		l.Mirrors.foldDescribed(l.Cluster(e.Node), typed.AsMirrorDescribed(e))
 	case event.LogCleaned:
 		l.foldDeletionCalled(l.Cluster(e.Node), typed.AsLogCleaned(e))
 		l.foldRetentionCheck(l.Cluster(e.Node), typed.AsLogCleaned(e))

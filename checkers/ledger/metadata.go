@@ -236,7 +236,7 @@ func (md *Metadata) foldPartitionChanged(e *event.Event, c id.Cluster) {
 	} else {
 		cp.registered(&cp.Registration)
 	}
-	l.weighSides(pt)
+	l.Mirrors.weighSides(pt)
 }
 
 // replacesLeader reports whether a change with that cause gives the partition a new leader, or none.
@@ -268,7 +268,7 @@ func (md *Metadata) foldTopicRemoved(t id.Topic, c id.Cluster) {
 				g.delivery.TopicDeleted(c)
 			}
 			l.recordDeparture(pt, c, 0)
-			l.weighSides(pt)
+			l.Mirrors.weighSides(pt)
 		}
 	}
 }

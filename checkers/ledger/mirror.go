@@ -38,45 +38,46 @@ func (p MirrorPosition) Nothing() bool {
 var unknownPosition = MirrorPosition{Epoch: record.NoPosition, Offset: record.NoPosition}
 
 // addEntry returns the entry of mirror m, and creates one that is missing. Only a fold may call it.
-func (l *Ledger) addEntry(cp *ClusterPart, m id.Mirror) *MirrorEntry {
-	return cp.addEntry(m, l.nextEntry)
+func (ms *Mirrors) addEntry(cp *ClusterPart, m id.Mirror) *MirrorEntry {
+	return cp.addEntry(m, ms.nextEntry)
 }
 
-func (l *Ledger) nextEntry() int {
-	l.entries++
-	return l.entries - 1
+func (ms *Mirrors) nextEntry() int {
+	ms.entries++
+	return ms.entries - 1
 }
 
 // foldMirror applies an event of a mirrored partition's leader, or of its mirror coordinator. e.Node is a broker of the destination.
-func (l *Ledger) foldMirror(e *event.Event) {
+func (ms *Mirrors) foldMirror(e *event.Event) {
+	l := ms.ledger
 	c := l.Cluster(e.Node)
 	switch {
 	case c == NoCluster:
 	case e.Kind == event.MirrorSynced: // it is about a whole mirror
 		l.Metadata.foldSynced(e, c)
 	case e.Kind == event.CoordinatorLoaded: // it is about a partition of __mirror_state
-		l.foldLoaded(l.addPart(e.Partition), c, e)
+		ms.foldLoaded(l.addPart(e.Partition), c, e)
 	default:
 		pt := l.addPart(e.Partition)
 		if e.Mirror != 0 {
-			l.addEntry(pt.In[c], e.Mirror)
+			ms.addEntry(pt.In[c], e.Mirror)
 		}
-		if !l.ToldLate(c, e) {
+		if !ms.IsStaleCommit(c, e) {
 			pt.In[c].foldLeader(pt.Replicas[e.Node], e)
-			l.foldMirrorEntry(pt, c, e)
-			l.foldMirrorActivity(pt, c, e)
+			ms.foldMirrorEntry(pt, c, e)
+			ms.foldMirrorActivity(pt, c, e)
 			l.Histories.trackFlows(pt, c, e.Index)
 		}
 	}
 }
 
 // foldMirrorEntry applies e if it reads or writes the partition's entry in __mirror_state.
-func (l *Ledger) foldMirrorEntry(pt *Part, c id.Cluster, e *event.Event) {
+func (ms *Mirrors) foldMirrorEntry(pt *Part, c id.Cluster, e *event.Event) {
 	cp := pt.In[c]
 	switch e.Kind {
 	case event.StateReadReturned:
 		if read := typed.AsStateReadReturned(e); read.Code == wire.OK {
-			l.foldStateLearned(pt, c, stateVersion{read.Mirror, read.State, read.StateEpoch}, e)
+			ms.foldStateLearned(pt, c, stateVersion{read.Mirror, read.State, read.StateEpoch}, e)
 		}
 	case event.StateWriteCalled:
 		write := typed.AsStateWriteCalled(e)
@@ -87,42 +88,43 @@ func (l *Ledger) foldMirrorEntry(pt *Part, c id.Cluster, e *event.Event) {
 	case event.StateWriteReturned:
 		write := typed.AsStateWriteReturned(e)
 		if write.Code == wire.OK {
-			l.foldStateLearned(pt, c, stateVersion{write.Mirror, write.State, write.StateEpoch}, e)
+			ms.foldStateLearned(pt, c, stateVersion{write.Mirror, write.State, write.StateEpoch}, e)
 		}
 		cp.stateWriteReturned(write.Code)
 	case event.StateStored:
-		l.foldStateStored(cp, c, e)
-		l.foldPromotion(pt, c, e.Node, typed.AsStateStored(e))
+		ms.foldStateStored(cp, c, e)
+		ms.foldPromotion(pt, c, e.Node, typed.AsStateStored(e))
 	case event.StateCommitted:
 		commit := typed.AsStateCommitted(e)
-		l.takeEffect(pt, c, stateVersion{commit.Mirror, commit.State, commit.StateEpoch}, e.Index)
-		if !l.addEntry(cp, commit.Mirror).ended {
+		ms.takeEffect(pt, c, stateVersion{commit.Mirror, commit.State, commit.StateEpoch}, e.Index)
+		if !ms.addEntry(cp, commit.Mirror).ended {
 			cp.commit(commit.State)
 		}
 	case event.PositionStored:
-		l.addEntry(cp, e.Mirror).expectLME(true)
+		ms.addEntry(cp, e.Mirror).expectLME(true)
 	case event.PositionCommitted:
 		lme := typed.AsPositionCommitted(e)
-		if entry := l.addEntry(cp, lme.Mirror); !entry.positionEnded {
+		if entry := ms.addEntry(cp, lme.Mirror); !entry.positionEnded {
 			cp.commitLME(entry, MirrorPosition{Epoch: lme.Epoch, Offset: lme.Offset, Mirror: lme.Mirror, Known: true, Run: lme.Run})
 		}
 	case event.EntryRemoved:
-		l.foldEntryRemoved(cp, c, typed.AsEntryRemoved(e))
-		l.weighSides(pt)
+		ms.foldEntryRemoved(cp, c, typed.AsEntryRemoved(e))
+		ms.weighSides(pt)
 	}
 }
 
 // foldMirrorActivity applies e if it is part of a leader's work in a mirror state: aligning the log, fetching or stopping.
-func (l *Ledger) foldMirrorActivity(pt *Part, c id.Cluster, e *event.Event) {
+func (ms *Mirrors) foldMirrorActivity(pt *Part, c id.Cluster, e *event.Event) {
+	l := ms.ledger
 	cp := pt.In[c]
 	switch e.Kind {
 	case event.StateEntered:
-		l.foldEntered(pt, cp, c, e)
+		ms.foldEntered(pt, cp, c, e)
 	case event.PositionRecalled:
 		cp.recall(typed.AsPositionRecalled(e))
 	case event.LookupReturned:
 		lookup := typed.AsLookupReturned(e)
-		l.foldLookup(cp, c, e.Node, lookup)
+		ms.foldLookup(cp, c, e.Node, lookup)
 		if cp.Begun && lookup.Code == wire.OK { // the source may have been a mirror when the run began
 			l.recordFollowing(pt, c, l.Metadata.SourceCluster(c, lookup.Mirror))
 		}
@@ -133,25 +135,25 @@ func (l *Ledger) foldMirrorActivity(pt *Part, c id.Cluster, e *event.Event) {
 	case event.MirrorFetched:
 		fetch := typed.AsMirrorFetched(e)
 		cp.fetched(e.Node, fetch, &cp.Registration)
-		l.foldConsent(pt, c, e.Node, fetch)
+		ms.foldConsent(pt, c, e.Node, fetch)
 		if fetch.Code == wire.OK {
 			l.Histories.trackFetch(pt, c, fetch.Mirror, e.Index)
 		}
 	case event.StopStepDone:
 		done := typed.AsStopStepDone(e)
-		l.foldStopStep(pt, c, e.Node, done, e.Index)
+		ms.foldStopStep(pt, c, e.Node, done, e.Index)
 	case event.WritableChanged:
 		if s := pt.Replicas[e.Node]; s != nil {
 			s.setWritable(typed.AsWritableChanged(e).Writable)
 		}
-		l.weighSides(pt)
+		ms.weighSides(pt)
 	}
 }
 
 // foldPromotion notes that cluster c is promoted, if its current coordinator has stored a change to STOPPED.
-func (l *Ledger) foldPromotion(pt *Part, c id.Cluster, coordinator id.Node, stored typed.StateStored) {
-	if stored.State == record.Stopped && stored.Before != record.Stopped && !l.DeposedCoordinator(c, coordinator) {
-		l.notePromoted(pt, c)
+func (ms *Mirrors) foldPromotion(pt *Part, c id.Cluster, coordinator id.Node, stored typed.StateStored) {
+	if stored.State == record.Stopped && stored.Before != record.Stopped && !ms.IsDeposedCoordinator(c, coordinator) {
+		ms.ledger.notePromoted(pt, c)
 	}
 }
 
@@ -166,16 +168,16 @@ func (cp *ClusterPart) foldLeader(s *Shadow, e *event.Event) {
 }
 
 // foldLookup applies the source's response to the LME lookup of a leader on cluster c.
-func (l *Ledger) foldLookup(cp *ClusterPart, c id.Cluster, leader id.Node, lookup typed.LookupReturned) {
+func (ms *Mirrors) foldLookup(cp *ClusterPart, c id.Cluster, leader id.Node, lookup typed.LookupReturned) {
 	if lookup.Code != wire.OK {
 		cp.lookupFailed()
 		return
 	}
-	cp.lookupReturned(leader, l.Log(leader, lookup.Partition).HasRecords(), Alignment{
+	cp.lookupReturned(leader, ms.ledger.Log(leader, lookup.Partition).HasRecords(), Alignment{
 		Cluster: c,
-		Source:  l.Metadata.SourceCluster(c, lookup.Mirror),
+		Source:  ms.ledger.Metadata.SourceCluster(c, lookup.Mirror),
 		Mirror:  lookup.Mirror,
-		Run:     l.addEntry(cp, lookup.Mirror).Run,
+		Run:     ms.addEntry(cp, lookup.Mirror).Run,
 		Found:   lookup.Found,
 		Epoch:   lookup.Epoch,
 		Offset:  lookup.Offset,
@@ -184,11 +186,11 @@ func (l *Ledger) foldLookup(cp *ClusterPart, c id.Cluster, leader id.Node, looku
 
 // foldEntered takes in that a leader begins the action of a state, which may come before it is stored (D17): PREPARING
 // fences the partition until STOPPED, and STOPPING begins the stop.
-func (l *Ledger) foldEntered(pt *Part, cp *ClusterPart, c id.Cluster, e *event.Event) {
+func (ms *Mirrors) foldEntered(pt *Part, cp *ClusterPart, c id.Cluster, e *event.Event) {
 	entering := typed.AsStateEntered(e)
 	current := cp.Current(e.Node, pt.Replicas[e.Node])
 	if current || cp.committed { // a deposed leader aligns its log too
-		l.beginAligning(pt, cp, c, entering)
+		ms.ledger.beginAligning(pt, cp, c, entering)
 	}
 	if !current {
 		return
@@ -199,7 +201,7 @@ func (l *Ledger) foldEntered(pt *Part, cp *ClusterPart, c id.Cluster, e *event.E
 		cp.setFenced(true)
 	case record.Stopping:
 		if cp.Mirrored {
-			l.beginStop(pt, c, stopStart{
+			ms.beginStop(pt, c, stopStart{
 				mirror:      entering.Mirror,
 				before:      entering.Before,
 				run:         entering.Run,
@@ -213,16 +215,16 @@ func (l *Ledger) foldEntered(pt *Part, cp *ClusterPart, c id.Cluster, e *event.E
 }
 
 // foldEntryRemoved takes in that a mirror was deleted: what is stored under its name later is another mirror's.
-func (l *Ledger) foldEntryRemoved(cp *ClusterPart, c id.Cluster, removed typed.EntryRemoved) {
-	x := l.addEntry(cp, removed.Mirror)
+func (ms *Mirrors) foldEntryRemoved(cp *ClusterPart, c id.Cluster, removed typed.EntryRemoved) {
+	x := ms.addEntry(cp, removed.Mirror)
 	if removed.Entry == record.LastMirroredEpochs {
 		cp.removeLME(x)
 		x.expectLME(false)
 		return
 	}
-	l.Was.Entry = x.Number
-	cp.removeEntry(x, l.nextEntry())
-	if cp.Mirrored && l.AligningTo(cp, c) == NoCluster { // a late PREPARING raced with the deletion
+	ms.ledger.Was.Entry = x.Number
+	cp.removeEntry(x, ms.nextEntry())
+	if cp.Mirrored && ms.RunningFrom(cp, c) == NoCluster { // a late PREPARING raced with the deletion
 		cp.abandon(cp.LeaderEpoch)
 	}
 }
@@ -236,7 +238,7 @@ func (cp *ClusterPart) commit(state record.State) {
 // foldLoaded takes what a new coordinator has replayed: all of it is committed now, also what the old one had appended
 // and no event has called committed. It walks the coordinator's log, as the coordinator did. One that was deposed before it had
 // loaded, and does not know yet, tells of an older log.
-func (l *Ledger) foldLoaded(pt *Part, c id.Cluster, e *event.Event) {
+func (ms *Mirrors) foldLoaded(pt *Part, c id.Cluster, e *event.Event) {
 	s := pt.Replicas[e.Node]
 	if s == nil || pt.In[c].Deposed(e.Node) {
 		return
@@ -244,52 +246,53 @@ func (l *Ledger) foldLoaded(pt *Part, c id.Cluster, e *event.Event) {
 	for i := range s.Log {
 		for k := range s.Log[i].Batch.States {
 			x := &s.Log[i].Batch.States[k]
-			cp := l.addPart(x.Partition).In[c]
+			cp := ms.ledger.addPart(x.Partition).In[c]
 			switch {
 			case x.Kind == record.MirrorPartitionState && x.Tombstone:
 				cp.commit(record.Unknown)
 			case x.Kind == record.MirrorPartitionState:
 				cp.commit(x.State)
 			case x.Kind == record.LastMirroredEpochs && !x.Tombstone:
-				cp.commitLME(l.addEntry(cp, x.Mirror), MirrorPosition{x.Epoch, x.Offset, x.Mirror, true, x.Run})
+				cp.commitLME(ms.addEntry(cp, x.Mirror), MirrorPosition{x.Epoch, x.Offset, x.Mirror, true, x.Run})
 			case x.Kind == record.LastMirroredEpochs:
-				cp.removeLME(l.addEntry(cp, x.Mirror))
+				cp.removeLME(ms.addEntry(cp, x.Mirror))
 			}
 		}
 	}
 }
 
-// DeposedCoordinator tells whether broker n, which has stored a state, leads that partition of __mirror_state no more.
-func (l *Ledger) DeposedCoordinator(c id.Cluster, n id.Node) bool {
-	states := l.Metadata.Nodes[n].States
-	return states != nil && l.Seek(*states).In[c].Leader != n
+// IsDeposedCoordinator tells whether broker n, which has stored a state, leads that partition of __mirror_state no more.
+func (ms *Mirrors) IsDeposedCoordinator(c id.Cluster, n id.Node) bool {
+	states := ms.ledger.Metadata.Nodes[n].States
+	return states != nil && ms.ledger.Seek(*states).In[c].Leader != n
 }
 
-// ToldLate reports whether e is a commit or a tombstone from a broker that no longer leads that partition of __mirror_state. A delayed
+// IsStaleCommit reports whether e is a commit or a tombstone from a broker that no longer leads that partition of __mirror_state. A delayed
 // fetch can tell a deposed coordinator that its record was committed. By then its successor has loaded that record, and may have
 // stored newer ones.
-func (l *Ledger) ToldLate(c id.Cluster, e *event.Event) bool {
+func (ms *Mirrors) IsStaleCommit(c id.Cluster, e *event.Event) bool {
 	switch e.Kind {
 	case event.StateCommitted:
-		return l.replaced(c, e.Node, typed.AsStateCommitted(e).StoredIn)
+		return ms.replaced(c, e.Node, typed.AsStateCommitted(e).StoredIn)
 	case event.PositionCommitted:
-		return l.replaced(c, e.Node, typed.AsPositionCommitted(e).StoredIn)
+		return ms.replaced(c, e.Node, typed.AsPositionCommitted(e).StoredIn)
 	case event.EntryRemoved: // the successor removes the entry too, and may have begun the next one
-		states := l.Metadata.Nodes[e.Node].States
-		return states != nil && l.Seek(*states).In[c].Deposed(e.Node)
+		states := ms.ledger.Metadata.Nodes[e.Node].States
+		return states != nil && ms.ledger.Seek(*states).In[c].Deposed(e.Node)
 	}
 	return false
 }
 
 // replaced reports whether a coordinator may have a successor in its partition of __mirror_state. The only electable replica has
 // none, even while it is fenced.
-func (l *Ledger) replaced(c id.Cluster, coordinator id.Node, states id.Partition) bool {
-	pt := l.Seek(states)
+func (ms *Mirrors) replaced(c id.Cluster, coordinator id.Node, states id.Partition) bool {
+	pt := ms.ledger.Seek(states)
 	return pt != nil && pt.In[c].Leader != coordinator && pt.In[c].Electable() != id.SetOf(coordinator)
 }
 
 // foldStopStep applies a step of a stop, unless a deposed leader has taken it.
-func (l *Ledger) foldStopStep(pt *Part, c id.Cluster, leader id.Node, done typed.StopStepDone, index uint64) {
+func (ms *Mirrors) foldStopStep(pt *Part, c id.Cluster, leader id.Node, done typed.StopStepDone, index uint64) {
+	l := ms.ledger
 	cp := pt.In[c]
 	if !cp.Stop.Active || !l.Logs.holdsClusterLog(pt, leader) {
 		return

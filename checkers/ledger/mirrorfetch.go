@@ -9,8 +9,8 @@ import (
 
 // foldConsent updates Aligned from a mirror fetch between the current leaders. A success without divergence sets it. A divergence or
 // OFFSET_OUT_OF_RANGE clears it again until MIRRORING is committed: nothing is appended before that, and the source may have changed.
-func (l *Ledger) foldConsent(pt *Part, c id.Cluster, fetcher id.Node, fetch typed.MirrorFetched) {
-	if !l.betweenLeaders(pt, c, fetcher, fetch) {
+func (ms *Mirrors) foldConsent(pt *Part, c id.Cluster, fetcher id.Node, fetch typed.MirrorFetched) {
+	if !ms.betweenLeaders(pt, c, fetcher, fetch) {
 		return
 	}
 	cp := pt.In[c]
@@ -35,18 +35,18 @@ func (p *SourceResponse) outdated(source id.Node, s *Shadow) bool {
 
 // ProvesAligned reports whether e is a mirror fetch of the current leader of cluster c, which the source's current leader has
 // answered without divergence.
-func (l *Ledger) ProvesAligned(pt *Part, c id.Cluster, e *event.Event) bool {
+func (ms *Mirrors) ProvesAligned(pt *Part, c id.Cluster, e *event.Event) bool {
 	if e.Kind != event.MirrorFetched {
 		return false
 	}
 	fetch := typed.AsMirrorFetched(e)
-	return accepted(fetch) && l.betweenLeaders(pt, c, e.Node, fetch)
+	return accepted(fetch) && ms.betweenLeaders(pt, c, e.Node, fetch)
 }
 
 // betweenLeaders reports whether a mirror fetch went from the current leader of cluster c to the current leader of the source, in
 // their current epochs. The fetch or response of a deposed leader says nothing about a cluster's log.
-func (l *Ledger) betweenLeaders(pt *Part, c id.Cluster, fetcher id.Node, fetch typed.MirrorFetched) bool {
-	sourceCluster := l.Metadata.SourceCluster(c, fetch.Mirror)
+func (ms *Mirrors) betweenLeaders(pt *Part, c id.Cluster, fetcher id.Node, fetch typed.MirrorFetched) bool {
+	sourceCluster := ms.ledger.Metadata.SourceCluster(c, fetch.Mirror)
 	if sourceCluster == NoCluster {
 		return false
 	}

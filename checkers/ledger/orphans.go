@@ -24,7 +24,7 @@ func (l *Ledger) recordOrphans(pt *Part, c id.Cluster, s *Shadow, gone []Entry) 
 		}
 		return
 	}
-	source := l.AligningTo(pt.In[c], c)
+	source := l.Mirrors.RunningFrom(pt.In[c], c)
 	if source == NoCluster {
 		return
 	}

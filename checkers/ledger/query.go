@@ -122,3 +122,12 @@ func countOn(c id.Cluster, records []LostRecord) (n int64) {
 
 // Topic returns the topic of a partition.
 func (l *Ledger) Topic(pt *Part) *Topic { return l.Metadata.Topics[pt.Topic] }
+
+// PartWritable tells whether the leader of pt on cluster c, which knows that it leads, takes client writes: it sees a plain
+// topic, or has said that it takes them.
+func (l *Ledger) PartWritable(pt *Part, c id.Cluster) bool {
+	cp := pt.In[c]
+	s := l.Logs.OfLeader(pt, c)
+	return cp.Registered && cp.Current(cp.Leader, s) &&
+		(s.Writable || l.Topic(pt).Seen[cp.Leader] == record.WantNone)
+}

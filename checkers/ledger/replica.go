@@ -69,10 +69,10 @@ func (ls *Logs) foldReplica(e *event.Event) {
 		s.Role = Following
 		s.Leader, s.LeaderEpoch = follower.Leader, follower.LeaderEpoch
 		pt.In[c].adopt(s)
-		l.weighSides(pt)
+		l.Mirrors.weighSides(pt)
 	case event.ReplicaFailed:
 		s.forgetRole()
-		l.weighSides(pt)
+		l.Mirrors.weighSides(pt)
 	case event.ReplicaRemoved:
 		ls.foldReplicaRemoved(pt, s, e.Node, typed.AsReplicaRemoved(e))
 	case event.ReplicaReported, event.EpochReported, event.ProducerReported:
@@ -131,7 +131,7 @@ func (ls *Logs) foldBecameLeader(pt *Part, s *Shadow, e *event.Event) {
 		t.cp.leaderTookOver(e.Node, &t.cp.Registration)
 		s.LostEnd = 0 // what it lacks has a fate now
 	}
-	l.weighSides(pt)
+	l.Mirrors.weighSides(pt)
 }
 
 // foldReplicaRemoved empties the log s, which its broker has deleted after a reassignment or with the topic.
@@ -143,7 +143,7 @@ func (ls *Logs) foldReplicaRemoved(pt *Part, s *Shadow, broker id.Node, removed 
 	if !removed.Reassigned {
 		l.Metadata.forgetSeen(pt.Topic, broker)
 	}
-	l.weighSides(pt)
+	l.Mirrors.weighSides(pt)
 }
 
 // foldAppended adds a batch to s. A leader's own batch, written for a producer, a transaction or a stop, also updates the
@@ -305,6 +305,6 @@ func (ls *Logs) foldBrokerCrashed(n id.Node, crash typed.Crashed, index uint64) 
 		if cp := pt.In[l.Cluster(n)]; crash.Cause.LosesWrites() && n < id.MaxBrokers {
 			cp.suspect(id.SetOf(n), &cp.Registration, index)
 		}
-		l.weighSides(pt)
+		l.Mirrors.weighSides(pt)
 	}
 }

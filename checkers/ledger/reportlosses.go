@@ -82,7 +82,7 @@ func (l *Ledger) recordFailover(pt *Part, cp *ClusterPart, c id.Cluster) {
 	st, x := cp.Stop, &pt.Loss
 	f := Failover{Source: l.Metadata.SourceCluster(c, st.Mirror), Destination: c, Mirror: st.Mirror, Run: st.Run, Boundary: st.Boundary,
 		Common: st.Boundary, SourceEnd: st.sourceEnd, PositionEpoch: cp.position.Epoch,
-		sourceEpoch: st.SourceEpoch, epoch: cp.LeaderEpoch, entry: l.addEntry(cp, st.Mirror).Number, began: max(st.Index, st.stepped)}
+		sourceEpoch: st.SourceEpoch, epoch: cp.LeaderEpoch, entry: l.Mirrors.addEntry(cp, st.Mirror).Number, began: max(st.Index, st.stepped)}
 	again := x.sameStop(&f, cp.Began)
 	if again >= 0 && again < len(x.Failovers)-1 {
 		return // the operator has stopped another cluster since
@@ -161,7 +161,7 @@ func (l *Ledger) recordUnmirrored(pt *Part, f *Failover, own, source *Shadow, st
 // Until its mirrors hear from it again, they do not know what it takes from there on, wherever their logs begin.
 func (l *Ledger) recordDeparture(pt *Part, c id.Cluster, end int64) {
 	for o, cp := range pt.In {
-		if l.AligningTo(cp, id.Cluster(o)) == c && (cp.departed < 0 || end < cp.departed) {
+		if l.Mirrors.RunningFrom(cp, id.Cluster(o)) == c && (cp.departed < 0 || end < cp.departed) {
 			cp.setDeparture(end)
 		}
 	}
@@ -209,7 +209,7 @@ func (x *Losses) TakenAgain(c id.Cluster, b *record.Batch) {
 // A PREPARING that is merely stored undoes nothing. It may never be committed, and until it is, the partition reads as STOPPED: where
 // the operator has stopped it again meanwhile, the old source is not refused (D20), and discards what it took after the failover.
 func (l *Ledger) beginAligning(pt *Part, cp *ClusterPart, c id.Cluster, entering typed.StateEntered) {
-	x, source := l.addEntry(cp, entering.Mirror), l.Metadata.SourceCluster(c, entering.Mirror)
+	x, source := l.Mirrors.addEntry(cp, entering.Mirror), l.Metadata.SourceCluster(c, entering.Mirror)
 	over := x.state == record.Stopped && entering.Run <= x.Run
 	if cp.Begun || over || source == NoCluster || !followsSource(entering.State) {
 		return
@@ -286,16 +286,6 @@ func (pt *Part) list(c id.Cluster, b *committed.Batch) {
 func (pt *Part) activeHolds(c id.Cluster, b *record.Batch) bool {
 	active := pt.Loss.Authority
 	return active != NoCluster && active != c && pt.In[active].History.Holds(b)
-}
-
-// AligningTo is the source of the mirror that cluster c runs for the partition, noCluster if it runs none.
-func (l *Ledger) AligningTo(cp *ClusterPart, c id.Cluster) id.Cluster {
-	for i := range cp.Mirrors {
-		if s := cp.Mirrors[i].state; followsSource(s) || s == record.Stopping || s == record.Failed {
-			return l.Metadata.SourceCluster(c, cp.Mirrors[i].Mirror)
-		}
-	}
-	return NoCluster
 }
 
 // Accounts tells whether the report has the batch under a heading that says that it is gone, and how. A record is unique

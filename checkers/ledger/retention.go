@@ -86,7 +86,7 @@ func (l *Ledger) inheritedConfig(pt *Part, c, source id.Cluster, key record.Conf
 	if hops == 0 || source == NoCluster || !pt.In[source].Registered || slices.ContainsFunc(l.Topology.Sync, excludes) {
 		return own.intended()
 	}
-	theirs := l.inheritedConfig(pt, source, l.Upstream(pt, source), key, hops-1)
+	theirs := l.inheritedConfig(pt, source, l.Mirrors.Upstream(pt, source), key, hops-1)
 	if own.byUser() && (own.Index > pt.In[c].Began || !theirs.Set) {
 		return own.value()
 	}

@@ -50,11 +50,11 @@ func (r *retry) FailedSince(calm id.Duration) int {
 }
 
 // foldRecoveryCalled notes a RecoverMirrorTopics request on each partition of its topic. index is that of the event.
-func (l *Ledger) foldRecoveryCalled(call typed.AdminCalled, index uint64) {
+func (ms *Mirrors) foldRecoveryCalled(call typed.AdminCalled, index uint64) {
 	if !call.Request.IsAction(wire.RecoverMirrorTopics) {
 		return
 	}
-	for _, pt := range l.Parts {
+	for _, pt := range ms.ledger.Parts {
 		if pt.ID.Topic == call.Topic {
 			pt.In[call.Cluster].recoveryCalled(call.Op, index)
 		}
@@ -62,11 +62,11 @@ func (l *Ledger) foldRecoveryCalled(call typed.AdminCalled, index uint64) {
 }
 
 // foldRecoveryReturned notes that the latest RecoverMirrorTopics request for a topic has succeeded, if result says so.
-func (l *Ledger) foldRecoveryReturned(result typed.AdminReturned) {
+func (ms *Mirrors) foldRecoveryReturned(result typed.AdminReturned) {
 	if result.Code != wire.OK {
 		return
 	}
-	for _, pt := range l.Parts {
+	for _, pt := range ms.ledger.Parts {
 		if pt.ID.Topic == result.Topic {
 			pt.In[result.Cluster].recoverySucceeded(result.Op)
 		}
@@ -82,7 +82,8 @@ type recovery struct {
 // WhyFailed is why a partition of which a mirror wants records cannot have them: the reason of FAILED, or of the failure that is being tried
 // again, where what the history shows of the source lets no retry succeed; NoReason if it can have them. A run ends at some moment, and
 // what is refused for good stands then in FAILED, or in a retry.
-func (l *Ledger) WhyFailed(pt *Part, c id.Cluster) record.Reason {
+func (ms *Mirrors) WhyFailed(pt *Part, c id.Cluster) record.Reason {
+	l := ms.ledger
 	cp, topic := pt.In[c], l.Topic(pt)
 	r, want := &cp.Retry, topic.Desired[c]
 	switch source := l.Metadata.SourceCluster(c, topic.Mirror[c]); {
@@ -94,7 +95,7 @@ func (l *Ledger) WhyFailed(pt *Part, c id.Cluster) record.Reason {
 		return record.NoReason
 	case l.Now-r.Since >= 2*r.longest: // the first one may go on, and one that takes much longer hangs
 		return record.NoReason
-	case r.Reason == record.ReverseActive && l.IsLoop(pt, c),
+	case r.Reason == record.ReverseActive && ms.IsLoop(pt, c),
 		r.Reason == record.PartitionMissing && !pt.In[source].Registered,
 		r.Reason == record.CorruptBatch && l.Logs.HasCorruptBatch(pt, source):
 		return r.Reason
@@ -103,30 +104,30 @@ func (l *Ledger) WhyFailed(pt *Part, c id.Cluster) record.Reason {
 }
 
 // HasFailed tells whether the partition is FAILED, or refused in a retry.
-func (l *Ledger) HasFailed(pt *Part, c id.Cluster) bool {
-	return pt.In[c].State == record.Failed || l.WhyFailed(pt, c) != record.NoReason
+func (ms *Mirrors) HasFailed(pt *Part, c id.Cluster) bool {
+	return pt.In[c].State == record.Failed || ms.WhyFailed(pt, c) != record.NoReason
 }
 
 // IsLoop tells whether the mirrors that bring the partition to cluster c come from c again, or go round without it: such a chain has
 // no end at which the records are made, and a start that would follow it is refused (D20).
-func (l *Ledger) IsLoop(pt *Part, c id.Cluster) bool {
-	at := l.Upstream(pt, c)
-	for range l.Clusters {
+func (ms *Mirrors) IsLoop(pt *Part, c id.Cluster) bool {
+	at := ms.Upstream(pt, c)
+	for range ms.ledger.Clusters {
 		if at == NoCluster || at == c {
 			break
 		}
-		at = l.Upstream(pt, at)
+		at = ms.Upstream(pt, at)
 	}
 	return at != NoCluster
 }
 
 // Upstream is the cluster of which cluster c mirrors the partition, as it answers a lookup (D20): a mirror that is not to be stopped is
 // active, whatever is stored of it, and another one until STOPPED is stored. It is noCluster if c mirrors it of none.
-func (l *Ledger) Upstream(pt *Part, c id.Cluster) id.Cluster {
-	topic, state := l.Topic(pt), pt.In[c].State
+func (ms *Mirrors) Upstream(pt *Part, c id.Cluster) id.Cluster {
+	topic, state := ms.ledger.Topic(pt), pt.In[c].State
 	want := topic.Desired[c]
 	if want == record.WantNone || want == record.WantStopped && (state == record.Stopped || state == record.Unknown) {
 		return NoCluster
 	}
-	return l.Metadata.SourceCluster(c, topic.Mirror[c])
+	return ms.ledger.Metadata.SourceCluster(c, topic.Mirror[c])
 }

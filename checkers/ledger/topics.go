@@ -95,7 +95,7 @@ func (md *Metadata) foldIntentSeen(broker id.Node, seen typed.IntentSeen) {
 	md.topicToChange(i).Seen[broker] = seen.Desired
 	for _, pt := range md.ledger.Parts {
 		if pt.Topic == i {
-			md.ledger.weighSides(pt)
+			md.ledger.Mirrors.weighSides(pt)
 		}
 	}
 }

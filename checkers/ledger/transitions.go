@@ -36,9 +36,10 @@ func (p proposal) digest() uint64 {
 }
 
 // foldStateStored notes a state that a coordinator has appended. It changes no role until it takes effect.
-func (l *Ledger) foldStateStored(cp *ClusterPart, c id.Cluster, e *event.Event) {
+func (ms *Mirrors) foldStateStored(cp *ClusterPart, c id.Cluster, e *event.Event) {
+	l := ms.ledger
 	stored := typed.AsStateStored(e)
-	x, deposed := l.addEntry(cp, stored.Mirror), l.DeposedCoordinator(c, e.Node)
+	x, deposed := ms.addEntry(cp, stored.Mirror), ms.IsDeposedCoordinator(c, e.Node)
 	if !deposed { // else its successor has stored what counts
 		cp.countFailure(stored, e.At, l.Metadata.LastChange)
 	}
@@ -61,8 +62,8 @@ func (l *Ledger) foldStateStored(cp *ClusterPart, c id.Cluster, e *event.Event) 
 
 // foldStateLearned records the state that a successful read or write has returned to the leader e.Node. The leader acts on that
 // state, so it takes effect even if no commit was reported.
-func (l *Ledger) foldStateLearned(pt *Part, c id.Cluster, learned stateVersion, e *event.Event) {
-	l.takeEffect(pt, c, learned, e.Index)
+func (ms *Mirrors) foldStateLearned(pt *Part, c id.Cluster, learned stateVersion, e *event.Event) {
+	ms.takeEffect(pt, c, learned, e.Index)
 	if s := pt.Replicas[e.Node]; s != nil {
 		s.learnState(learned.state)
 	}
@@ -70,7 +71,8 @@ func (l *Ledger) foldStateLearned(pt *Part, c id.Cluster, learned stateVersion, 
 
 // takeEffect applies a stored state at the event index, and adds it to Transitions. The states that it overtakes are dropped. It does
 // nothing if that state has already taken effect.
-func (l *Ledger) takeEffect(pt *Part, c id.Cluster, version stateVersion, index uint64) {
+func (ms *Mirrors) takeEffect(pt *Part, c id.Cluster, version stateVersion, index uint64) {
+	l := ms.ledger
 	cp := pt.In[c]
 	i := slices.IndexFunc(cp.proposed, func(p proposal) bool {
 		return version == stateVersion{p.stored.Mirror, p.stored.State, p.stored.StateEpoch}
@@ -80,7 +82,7 @@ func (l *Ledger) takeEffect(pt *Part, c id.Cluster, version stateVersion, index 
 	}
 	taken, left := cp.proposed[i], stillProposed(l, c, cp.proposed, i)
 	stored := taken.stored
-	entry := l.addEntry(cp, stored.Mirror)
+	entry := ms.addEntry(cp, stored.Mirror)
 	fault := l.Histories.internalFault(c, cp.Began, committed.MirrorEntry(pt.ID))
 	discontinuous := stored.Before != entry.state || stored.Before == record.Unknown && cp.Aligned
 	switch {
@@ -88,7 +90,7 @@ func (l *Ledger) takeEffect(pt *Part, c id.Cluster, version stateVersion, index 
 		cp.setLostState(fault)
 		cp.setAligned(false) // the coordinator has lost states, and with them the result of the alignment
 		if followsSource(stored.State) {
-			l.beginRun(pt, c, stored.Mirror, index) // it may have lost the whole stop
+			ms.beginRun(pt, c, stored.Mirror, index) // it may have lost the whole stop
 		}
 	case stored.Before != record.Unknown:
 		stored.Before = entry.state // a deposed coordinator may have stored the same state after another one
@@ -96,9 +98,9 @@ func (l *Ledger) takeEffect(pt *Part, c id.Cluster, version stateVersion, index 
 	cp.MirrorState.takeEffect(entry, stored, left, index)
 	switch stored.State {
 	case record.Preparing:
-		l.beginRun(pt, c, stored.Mirror, index)
+		ms.beginRun(pt, c, stored.Mirror, index)
 	case record.Stopping:
-		l.beginStop(pt, c, stopStart{
+		ms.beginStop(pt, c, stopStart{
 			mirror:      stored.Mirror,
 			before:      stored.Before,
 			run:         stored.Run,
@@ -111,7 +113,7 @@ func (l *Ledger) takeEffect(pt *Part, c id.Cluster, version stateVersion, index 
 			l.recordFailover(pt, cp, c)
 		}
 	}
-	l.weighSides(pt)
+	ms.weighSides(pt)
 	l.Histories.trackFlows(pt, c, index)
 
 	transition := stored.Pack()
@@ -126,7 +128,7 @@ func stillProposed(l *Ledger, c id.Cluster, proposed []proposal, i int) []propos
 	taken := proposed[i]
 	var ahead []proposal
 	for _, p := range proposed[:i] {
-		successor := p.coordinator != taken.coordinator && !l.DeposedCoordinator(c, p.coordinator)
+		successor := p.coordinator != taken.coordinator && !l.Mirrors.IsDeposedCoordinator(c, p.coordinator)
 		if successor && p.stored.Mirror == taken.stored.Mirror && p.stored.StateEpoch > taken.stored.StateEpoch {
 			ahead = append(ahead, p)
 		}
@@ -135,7 +137,8 @@ func stillProposed(l *Ledger, c id.Cluster, proposed []proposal, i int) []propos
 }
 
 // beginRun makes cluster c a mirror at the event index. The source of a partition's first mirror is its first active cluster.
-func (l *Ledger) beginRun(pt *Part, c id.Cluster, m id.Mirror, index uint64) {
+func (ms *Mirrors) beginRun(pt *Part, c id.Cluster, m id.Mirror, index uint64) {
+	l := ms.ledger
 	cp := pt.In[c]
 	if cp.Mirrored {
 		return
@@ -161,10 +164,20 @@ type stopStart struct {
 }
 
 // beginStop begins a stop when STOPPING takes effect, or when a leader enters it, if that comes first.
-func (l *Ledger) beginStop(pt *Part, c id.Cluster, start stopStart) {
+func (ms *Mirrors) beginStop(pt *Part, c id.Cluster, start stopStart) {
 	sourceEpoch := int32(-1)
-	if source := l.Metadata.SourceCluster(c, start.mirror); source != NoCluster {
+	if source := ms.ledger.Metadata.SourceCluster(c, start.mirror); source != NoCluster {
 		sourceEpoch = pt.In[source].LeaderEpoch
 	}
 	pt.In[c].beginStop(start, sourceEpoch)
+}
+
+// RunningFrom is the source of the mirror that cluster c runs for the partition, noCluster if it runs none.
+func (ms *Mirrors) RunningFrom(cp *ClusterPart, c id.Cluster) id.Cluster {
+	for i := range cp.Mirrors {
+		if s := cp.Mirrors[i].state; followsSource(s) || s == record.Stopping || s == record.Failed {
+			return ms.ledger.Metadata.SourceCluster(c, cp.Mirrors[i].Mirror)
+		}
+	}
+	return NoCluster
 }

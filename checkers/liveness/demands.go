@@ -80,7 +80,7 @@ func (v Judge) reachesDesired(t Task) progress {
 // wrongState is pending if t's partition is neither in its desired state, nor refused by its source.
 func (v Judge) wrongState(t Task) progress {
 	want, state := desiredStates[v.desired(t.place())], t.Cp.State
-	if state == want || v.ledger.WhyFailed(t.Pt, t.Cluster) != record.NoReason {
+	if state == want || v.ledger.Mirrors.WhyFailed(t.Pt, t.Cluster) != record.NoReason {
 		return progress{}
 	}
 	name := state.Name(v.ledger.Topology.Names)
@@ -173,8 +173,8 @@ func (v Judge) lag(t Task) progress {
 func (v Judge) faultIsolation(t Task) progress {
 	l := v.ledger
 	p := v.lag(t)
-	if l.HasFailed(t.Pt, t.Cluster) {
-		failed := "is FAILED: " + l.WhyFailed(t.Pt, t.Cluster).String()
+	if l.Mirrors.HasFailed(t.Pt, t.Cluster) {
+		failed := "is FAILED: " + l.Mirrors.WhyFailed(t.Pt, t.Cluster).String()
 		p = unfinished(v.subject(t, symptom.WrongState), failed+", which is not true of its own source partition", "", "the partition "+failed)
 	}
 	if p.status == done {

@@ -19,12 +19,12 @@ func (v Judge) affliction(p placed) string {
 		return ""
 	}
 	from := p.pt.In[source]
-	switch why := l.WhyFailed(p.pt, p.cluster); {
+	switch why := l.Mirrors.WhyFailed(p.pt, p.cluster); {
 	case l.Logs.HasCorruptBatch(p.pt, source):
 		return "has a corrupt batch at its source"
 	case !from.Registered:
 		return "mirrors a topic that the source has deleted"
-	case l.HasFailed(p.pt, p.cluster) && (why != record.CorruptBatch || from.WasCorrupt()) && why != record.SourceDeleted:
+	case l.Mirrors.HasFailed(p.pt, p.cluster) && (why != record.CorruptBatch || from.WasCorrupt()) && why != record.SourceDeleted:
 		return "is FAILED: " + why.String()
 	case v.awaitsReplica(p):
 		return "is waiting for a replica that is permanently down"

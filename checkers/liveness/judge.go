@@ -161,7 +161,7 @@ func (v Judge) tasksOf(p placed, besideBlocked bool, yield func(Task)) {
 		yield(task(property.ReachesDesired))
 	}
 	sourceHasIt := source == ledger.NoCluster || p.pt.In[source].Registered // a topic that its source has deleted has no lag
-	if copies && sourceHasIt && !l.HasFailed(p.pt, p.cluster) {
+	if copies && sourceHasIt && !l.Mirrors.HasFailed(p.pt, p.cluster) {
 		yield(task(property.LagDrains))
 	}
 	if copies && besideBlocked && v.affliction(p) == "" {

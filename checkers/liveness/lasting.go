@@ -124,7 +124,7 @@ func (v Judge) missesSource(t Task) bool {
 // than the source has brokers.
 func (v Judge) missedSource(t Task) progress {
 	l := v.ledger
-	source, all, brokers := l.Upstream(t.Pt, t.Cluster), v.brokers(), 0
+	source, all, brokers := l.Mirrors.Upstream(t.Pt, t.Cluster), v.brokers(), 0
 	for n := range l.Metadata.Nodes {
 		if l.Metadata.Nodes[n].Cluster == source && all.Has(id.Node(n)) {
 			brokers++
@@ -221,7 +221,7 @@ func (v Judge) mayNeed(t Task) []placed {
 	// The marker that a read_committed consumer waits for can come from any cluster up the chain.
 	for at, hops := t.Cluster, 0; t.read.committed && at != ledger.NoCluster && hops < v.ledger.Clusters; hops++ {
 		needed = slices.Concat(needed, v.neededToMirror(placed{t.Pt, at}), v.internal(at, isTransactionsTopic))
-		at = v.ledger.Upstream(t.Pt, at)
+		at = v.ledger.Mirrors.Upstream(t.Pt, at)
 	}
 	return needed
 }
@@ -240,7 +240,7 @@ func (v Judge) neededToProcess(app *processing.App, input placed) []placed {
 func (v Judge) neededToMirror(p placed) []placed {
 	l := v.ledger
 	needed := append(v.internal(p.cluster, isStatesTopic), p)
-	source := l.Upstream(p.pt, p.cluster)
+	source := l.Mirrors.Upstream(p.pt, p.cluster)
 	if source != ledger.NoCluster && l.Topology.LowersOffsets { // a stop waits for the lowering too
 		needed = append(needed, v.internal(p.cluster, isOffsetsTopic)...)
 	}
@@ -251,7 +251,7 @@ func (v Judge) neededToMirror(p placed) []placed {
 	// The LME lookup reads the states of the source, and of the clusters above it to rule out a loop.
 	for hops := 0; source != ledger.NoCluster && hops < l.Clusters; hops++ {
 		needed = append(needed, v.internal(source, isStatesTopic)...)
-		source = l.Upstream(p.pt, source)
+		source = l.Mirrors.Upstream(p.pt, source)
 	}
 	return needed
 }

@@ -116,7 +116,7 @@ func stateDifference(l *ledger.Ledger, pt *ledger.Part, cp *ledger.ClusterPart, 
 
 // unseenLag returns how far the source's leader has committed beyond what a deposed leader has told the mirror on cluster c.
 func unseenLag(l *ledger.Ledger, pt *ledger.Part, c id.Cluster) int64 {
-	source, heard := l.Upstream(pt, c), pt.In[c].Heard
+	source, heard := l.Mirrors.Upstream(pt, c), pt.In[c].Heard
 	if source == ledger.NoCluster || heard.Source == pt.In[source].Leader {
 		return 0
 	}

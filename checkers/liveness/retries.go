@@ -10,12 +10,12 @@ import (
 // may stay FAILED.
 func (v Judge) owedRetry(t Task, reason record.Reason) string {
 	l := v.ledger
-	cp, source := t.Cp, l.Upstream(t.Pt, t.Cluster)
+	cp, source := t.Cp, l.Mirrors.Upstream(t.Pt, t.Cluster)
 	if source == ledger.NoCluster || v.lost(source) {
 		return ""
 	}
 	passed := reason == record.SourceUnreachable || reason == record.StorageError || reason == record.PartitionMissing ||
-		reason == record.ReverseActive && !l.IsLoop(t.Pt, t.Cluster) || reason == record.CorruptBatch && !l.Logs.HasCorruptBatch(t.Pt, source)
+		reason == record.ReverseActive && !l.Mirrors.IsLoop(t.Pt, t.Cluster) || reason == record.CorruptBatch && !l.Logs.HasCorruptBatch(t.Pt, source)
 	switch {
 	case cp.WasRecovered():
 		return "RecoverMirrorTopics succeeded afterwards"

@@ -41,7 +41,7 @@ func (v Judge) awaitsReplica(p placed) bool {
 // deletionWait returns a wait if the source lacks the partition and one of its brokers is outside the core. A mirror believes that only
 // when every source broker has said so, because one may have stale metadata. There is nothing to mirror; the way out is a stop.
 func (v Judge) deletionWait(p placed) wait {
-	source := v.ledger.Upstream(p.pt, p.cluster)
+	source := v.ledger.Mirrors.Upstream(p.pt, p.cluster)
 	if source == ledger.NoCluster || p.pt.In[source].Registered || v.desired(p) == record.WantStopped {
 		return wait{}
 	}
@@ -62,12 +62,12 @@ func (v Judge) awaitsChain(p placed) bool {
 	if !l.Topology.ChecksReverse || p.state().State != record.Preparing {
 		return false
 	}
-	at := l.Upstream(p.pt, p.cluster)
+	at := l.Mirrors.Upstream(p.pt, p.cluster)
 	for range l.Clusters {
 		if at == ledger.NoCluster || v.lost(at) {
 			return false
 		}
-		if at = l.Upstream(p.pt, at); at != ledger.NoCluster && v.lost(at) {
+		if at = l.Mirrors.Upstream(p.pt, at); at != ledger.NoCluster && v.lost(at) {
 			return true
 		}
 	}
@@ -78,8 +78,8 @@ func (v Judge) awaitsChain(p placed) bool {
 // its minimum ISR without the brokers outside the core. The transaction of a copy ends where it was written.
 func (v Judge) coordinatorWait(p placed) wait {
 	l, origin := v.ledger, p.cluster
-	for hops := 0; hops < l.Clusters && l.Upstream(p.pt, origin) != ledger.NoCluster; hops++ {
-		origin = l.Upstream(p.pt, origin)
+	for hops := 0; hops < l.Clusters && l.Mirrors.Upstream(p.pt, origin) != ledger.NoCluster; hops++ {
+		origin = l.Mirrors.Upstream(p.pt, origin)
 	}
 	log := l.Logs.OfLeader(p.pt, origin)
 	if log == nil || len(log.Open) == 0 || l.IsHanging(origin, &log.Open[0]) {
@@ -111,7 +111,7 @@ func (v Judge) loweredMinimumWait(p placed) wait {
 // markerWait returns a wait if the marker that p needs may be among such records, on p or on a cluster that p copies.
 func (v Judge) markerWait(p placed) (w wait) {
 	for hops := 0; w.cause == noCause && p.cluster != ledger.NoCluster && hops < v.ledger.Clusters; hops++ {
-		w, p.cluster = v.loweredMinimumWait(p), v.ledger.Upstream(p.pt, p.cluster)
+		w, p.cluster = v.loweredMinimumWait(p), v.ledger.Mirrors.Upstream(p.pt, p.cluster)
 	}
 	return w
 }
@@ -121,11 +121,11 @@ func (v Judge) markerWait(p placed) (w wait) {
 func (v Judge) onlyAStopEndsTransactions(p placed) bool {
 	l, link := v.ledger, p
 	for range l.Clusters {
-		source := l.AligningTo(link.state(), link.cluster)
+		source := l.Mirrors.RunningFrom(link.state(), link.cluster)
 		if source == ledger.NoCluster {
 			return false
 		}
-		halted := l.HasFailed(p.pt, link.cluster) || link.state().State == record.Paused
+		halted := l.Mirrors.HasFailed(p.pt, link.cluster) || link.state().State == record.Paused
 		if halted || v.lost(source) || source == p.cluster || v.protocolWait(link).cause != noCause {
 			return true
 		}

@@ -131,7 +131,7 @@ func (o *observer) pending(c id.Cluster) string {
 	l, p := o.ledger, o.partition
 	state, want := l.State(c, p), desiredStates[l.Desired(c, p)]
 	lag, known := l.Lag(c, p)
-	reason, _ := l.Failure(c, p)
+	reason, _ := l.Mirrors.Failure(c, p)
 	switch {
 	case state == record.Failed && o.part.state == record.Failed && o.part.reason == record.NoReason:
 		return "it is FAILED"

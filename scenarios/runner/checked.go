@@ -67,12 +67,14 @@ func (v view) ResetAborts() bool { return v.Ledger().Topology.ResetAbortsTransac
 func (v view) State(tp format.TP) record.State { return v.Ledger().State(v.partition(tp)) }
 
 // Failure is the reason and the attempts of the state that was stored last.
-func (v view) Failure(tp format.TP) (record.Reason, int) { return v.Ledger().Failure(v.partition(tp)) }
+func (v view) Failure(tp format.TP) (record.Reason, int) {
+	return v.Ledger().Mirrors.Failure(v.partition(tp))
+}
 
 // Described is the answer to the last describe of tp.
 func (v view) Described(m format.MirrorRef, tp format.TP) (format.Description, bool) {
 	c, p := v.partition(tp)
-	d, ok := v.Ledger().Described(c, v.mirror[m.Name], p)
+	d, ok := v.Ledger().Mirrors.Described(c, v.mirror[m.Name], p)
 	return format.Description{Desired: d.Desired, State: d.State, Reason: d.Reason, Attempts: int(d.Attempts), Lag: d.Lag,
 		LagKnown: d.LagKnown, Epoch: d.Epoch, Offset: d.Offset}, ok
 }

@@ -24,14 +24,14 @@ func TestLedgerMethodsAcceptEveryKind(t *testing.T) {
 			got bool
 			own event.Kind
 		}{
-			"ProvesAligned": {l.ProvesAligned(pt, ClusterB, &e), event.MirrorFetched},
+			"ProvesAligned": {l.Mirrors.ProvesAligned(pt, ClusterB, &e), event.MirrorFetched},
 			"Refills":       {l.Logs.Refills(&e), event.Truncated},
 		} {
 			if answer.got && k != answer.own {
 				t.Errorf("%s is true of a %v", method, k)
 			}
 		}
-		if l.ToldLate(ClusterB, &e) && k.Group() != event.MirrorEvents {
+		if l.Mirrors.IsStaleCommit(ClusterB, &e) && k.Group() != event.MirrorEvents {
 			t.Errorf("ToldLate is true of a %v", k)
 		}
 		if c := l.ClusterOfEvent(&e); c != ClusterB {

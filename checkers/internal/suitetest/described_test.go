@@ -47,22 +47,22 @@ func TestDescribed(t *testing.T) {
 		Epoch:    3,
 		Offset:   record.NoPosition,
 	}
-	if got, ok := other.Described(ClusterB, 0, T0); !ok || got != first {
+	if got, ok := other.Mirrors.Described(ClusterB, 0, T0); !ok || got != first {
 		t.Errorf("the clone says %+v, %v", got, ok)
 	}
 	second, last := first, first
 	second.Mirror, second.LagKnown = 2, false
 	last.LagKnown, last.Attempts = false, 7
 	for m, want := range map[id.Mirror]ledger.Description{0: last, MirrorM: last, 2: second} {
-		got, ok := before.Described(ClusterB, m, T0)
+		got, ok := before.Mirrors.Described(ClusterB, m, T0)
 		if d := cmp.Diff(want, got); d != "" || !ok {
 			t.Errorf("mirror %d: %v (-want +got)\n%s", m, ok, d)
 		}
 	}
-	if got, ok := before.Described(ClusterA, 0, T0); ok {
+	if got, ok := before.Mirrors.Described(ClusterA, 0, T0); ok {
 		t.Errorf("A was not asked, but says %+v", got)
 	}
-	if got, ok := before.Described(ClusterB, 3, T0); ok {
+	if got, ok := before.Mirrors.Described(ClusterB, 3, T0); ok {
 		t.Errorf("mirror 3 was not asked for, but is %+v", got)
 	}
 }
@@ -73,7 +73,7 @@ func TestFailureOfTheStateStoredLast(t *testing.T) {
 	var got []any
 	take := func(x typed.StateStored) {
 		b.On(B0, x)
-		r, n := Fold(b).Failure(ClusterB, T0)
+		r, n := Fold(b).Mirrors.Failure(ClusterB, T0)
 		got = append(got, r, n)
 	}
 	take(stored)
@@ -84,7 +84,7 @@ func TestFailureOfTheStateStoredLast(t *testing.T) {
 	if d := cmp.Diff(want, got); d != "" {
 		t.Errorf("(-want +got)\n%s", d)
 	}
-	if r, n := Fold(b).Failure(ClusterA, T0); r != record.NoReason || n != 0 {
+	if r, n := Fold(b).Mirrors.Failure(ClusterA, T0); r != record.NoReason || n != 0 {
 		t.Errorf("A says %v, %d", r, n)
 	}
 }

@@ -33,7 +33,7 @@ func (f *failures) checkFailedPartitions(warned []string) {
 			if !f.hasFailedForGood(at) || isTold {
 				continue
 			}
-			reason, _ := l.Failure(at.Cluster, pt.ID)
+			reason, _ := l.Mirrors.Failure(at.Cluster, pt.ID)
 			standstill := f.standstills.current(at)
 			if f.acceptedFailures[permanentFailure{standstill, record.NoReason}] || f.acceptedFailures[permanentFailure{standstill, reason}] {
 				continue
@@ -45,7 +45,7 @@ func (f *failures) checkFailedPartitions(warned []string) {
 
 // hasFailedForGood reports whether a partition is FAILED with an error that is not retried.
 func (f *failures) hasFailedForGood(at place) bool {
-	_, attempts := f.run.Ledger().Failure(at.Cluster, at.Partition)
+	_, attempts := f.run.Ledger().Mirrors.Failure(at.Cluster, at.Partition)
 	return f.run.Ledger().State(at.Cluster, at.Partition) == record.Failed && attempts == record.NotRetryable
 }
 

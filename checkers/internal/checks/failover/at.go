@@ -41,7 +41,7 @@ func (a at) Log() *ledger.Shadow { return a.Ledger.Logs.OfCluster(a.Part, a.Clus
 
 // Source returns the cluster that the partition mirrors, or mirrored until its last stop.
 func (a at) Source() (at, bool) {
-	c := a.Ledger.AligningTo(a.ClusterPart, a.Cluster)
+	c := a.Ledger.Mirrors.RunningFrom(a.ClusterPart, a.Cluster)
 	if c == ledger.NoCluster && a.Stop.Active {
 		c = a.Ledger.Metadata.SourceCluster(a.Cluster, a.Stop.Mirror)
 	}

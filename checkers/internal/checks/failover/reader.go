@@ -201,9 +201,9 @@ func (r *factReader) readReplica(h Head, e *event.Event, deliver func(fact)) {
 func (r *factReader) readMirror(h Head, e *event.Event, deliver func(fact)) {
 	l, entry := h.Ledger, r.entry(h.at, e.Mirror)
 	switch k := e.Kind; {
-	case r.outdatedEntry(h.at, entry, e) || l.ToldLate(h.Cluster, e):
+	case r.outdatedEntry(h.at, entry, e) || l.Mirrors.IsStaleCommit(h.Cluster, e):
 	case k == event.MirrorFetched:
-		if l.ProvesAligned(h.Part, h.Cluster, e) {
+		if l.Mirrors.ProvesAligned(h.Part, h.Cluster, e) {
 			fetch := typed.AsMirrorFetched(e)
 			r.accepted = accepted{Head: h, Broker: fetch.Source, Offset: fetch.FetchOffset}
 			deliver(&r.accepted)

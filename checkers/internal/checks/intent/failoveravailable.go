@@ -91,7 +91,7 @@ func (c *failoverAvailable) check(l *ledger.Ledger, stop pendingStop, result typ
 func (c *failoverAvailable) unreachable(l *ledger.Ledger, pt *ledger.Part, src, dst id.Cluster) bool {
 	a, b := pt.In[src].Leader, pt.In[dst].Leader
 	restarted := a != id.None && pt.Replicas[a] != nil && pt.Replicas[a].Role == ledger.NoRole // it answers nobody until it has registered
-	reason, attempts := l.Failure(dst, pt.ID)
+	reason, attempts := l.Mirrors.Failure(dst, pt.ID)
 	timedOut := reason == record.SourceUnreachable || pt.In[dst].State == record.Preparing && attempts > 0 // a retry stores no reason
 	absent := a == id.None || l.Metadata.Nodes[a].Down || restarted
 	return pt.In[src].Registered && (absent || slices.ContainsFunc(l.Outages, func(x outage.Outage) bool {

@@ -145,7 +145,7 @@ func (c *intentObeyed) seen(e *event.Event) {
 
 // stored takes a state as stored. A coordinator that was deposed may append what nobody will hear of.
 func (c *intentObeyed) stored(l *ledger.Ledger, h *halt, cl id.Cluster, e *event.Event, r *checks.Reporter) {
-	if l.DeposedCoordinator(cl, e.Node) {
+	if l.Mirrors.IsDeposedCoordinator(cl, e.Node) {
 		return
 	}
 	s := typed.AsStateStored(e).State

@@ -31,7 +31,7 @@ func (noLoopChecker) Observe(l *ledger.Ledger, e *event.Event, r *checks.Reporte
 		return
 	}
 	pt, c := l.Seek(e.Partition), l.Cluster(e.Node)
-	first := l.AligningTo(pt.In[c], c)
+	first := l.Mirrors.RunningFrom(pt.In[c], c)
 	if first == ledger.NoCluster || len(pt.In[first].Mirrors) == 0 {
 		return
 	}
@@ -45,7 +45,7 @@ func (noLoopChecker) Observe(l *ledger.Ledger, e *event.Event, r *checks.Reporte
 		if !hasMirrored(pt.In[from], appended.Batch) {
 			return
 		}
-		if from = l.AligningTo(pt.In[from], from); from == ledger.NoCluster {
+		if from = l.Mirrors.RunningFrom(pt.In[from], from); from == ledger.NoCluster {
 			return
 		}
 	}

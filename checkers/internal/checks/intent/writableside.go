@@ -62,7 +62,7 @@ func (c *oneWritableSide) judge(l *ledger.Ledger, pt *ledger.Part, cl id.Cluster
 	seen := c.seen.At(l, pt, cl)
 	// An append proves it, whatever the leader has said: one that does not know the stored state yet says nothing (D26).
 	takes := l.PartWritable(pt, cl) || e.Kind == event.Appended && l.Cluster(e.Node) == cl && cp.Current(e.Node, pt.Replicas[e.Node])
-	other := l.OtherWritable(pt, cl)
+	other := l.Mirrors.OtherWritable(pt, cl)
 	if !takes || other == ledger.NoCluster {
 		*seen = *seen && e.Kind == event.Appended
 		return

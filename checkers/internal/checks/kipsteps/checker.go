@@ -126,13 +126,13 @@ func (j *judge) observeNode() {
 	case event.StateStored:
 		j.stateStored(typed.AsStateStored(e))
 	case event.StateCommitted:
-		if commit := typed.AsStateCommitted(e); !j.l.ToldLate(j.cluster, e) {
+		if commit := typed.AsStateCommitted(e); !j.l.Mirrors.IsStaleCommit(j.cluster, e) {
 			j.partitionOn(j.cluster).entry(commit.Mirror).state.commit(commit.State, commit.StateEpoch)
 		}
 	case event.PositionStored:
 		j.lmeStored(typed.AsPositionStored(e))
 	case event.PositionCommitted:
-		if !j.l.ToldLate(j.cluster, e) {
+		if !j.l.Mirrors.IsStaleCommit(j.cluster, e) {
 			j.lmeCommitted(typed.AsPositionCommitted(e))
 		}
 	case event.IntentSeen:

@@ -251,7 +251,7 @@ func (c *promotionKeeps) startMoved(e replicaEvent) {
 // startInherited accounts for the records below the log start offset of a mirror's new leader. It may have followed a deletion on the
 // source that its predecessor never heard of.
 func (c *promotionKeeps) startInherited(e replicaEvent) {
-	source := e.ledger.AligningTo(e.part.In[e.cluster], e.cluster)
+	source := e.ledger.Mirrors.RunningFrom(e.part.In[e.cluster], e.cluster)
 	if source == ledger.NoCluster || !e.standing() {
 		return
 	}
@@ -283,7 +283,7 @@ func lowestStart(e replicaEvent, cluster id.Cluster) int64 {
 
 // dropBy describes e as a removal of records.
 func dropBy(e replicaEvent) *drop {
-	source := e.ledger.AligningTo(e.part.In[e.cluster], e.cluster)
+	source := e.ledger.Mirrors.RunningFrom(e.part.In[e.cluster], e.cluster)
 	if topic := e.ledger.Topic(e.part); source == ledger.NoCluster && topic.Desired[e.cluster] != record.WantNone {
 		source = e.ledger.Metadata.SourceCluster(e.cluster, topic.Mirror[e.cluster])
 	}

@@ -39,7 +39,7 @@ func (topicIdentityChecker) Observe(l *ledger.Ledger, e *event.Event, r *checks.
 		found = called(pt.In[cl], appended.Batch)
 	case event.FromMirror:
 		r.Exercised(property.TopicIdentity)
-		if from = l.AligningTo(pt.In[cl], cl); from == ledger.NoCluster {
+		if from = l.Mirrors.RunningFrom(pt.In[cl], cl); from == ledger.NoCluster {
 			return
 		}
 		found = someHolds(l, pt, from, e.Node, appended.Batch)

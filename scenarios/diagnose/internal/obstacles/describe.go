@@ -33,7 +33,7 @@ func (ts *topics) read(at timeline.TopicOn) reading {
 	l := ts.run.Ledger()
 	r := reading{TopicOn: at, Intent: ts.timeline.Mirrors.IntentOf(at)}
 	for p := (id.Partition{Topic: at.Topic}); l.Seek(p) != nil && l.Seek(p).In[at.Cluster].Registered; p.Index++ {
-		reason, attempts := l.Failure(at.Cluster, p)
+		reason, attempts := l.Mirrors.Failure(at.Cluster, p)
 		r.states = append(r.states, timeline.StoredState{State: l.State(at.Cluster, p), Reason: reason, Attempts: attempts})
 	}
 	return r

@@ -42,7 +42,7 @@ func (ss *sources) accessTo(at timeline.PartitionOn, source id.Cluster) (sourceS
 	case status == sourceUnreachable:
 		return status, ss.cutOf(pt, at.Cluster, source)
 	}
-	reason, _ := ss.run.Ledger().Failure(at.Cluster, pt.ID)
+	reason, _ := ss.run.Ledger().Mirrors.Failure(at.Cluster, pt.ID)
 	if reason != record.CorruptBatch || !ss.timeline.Faults.IsCorrupt(leader, pt.ID) {
 		return status, obstacle{}
 	}

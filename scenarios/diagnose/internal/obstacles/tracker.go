@@ -76,7 +76,7 @@ func (k *Tracker) BeforeLatestIntent(c id.Cluster, topic id.Topic, desired recor
 // UsedUpRetries reports whether a partition of a mirror is FAILED, and has had all its retries.
 func (k *Tracker) UsedUpRetries(c id.Cluster, p id.Partition) bool {
 	l := k.run.Ledger()
-	_, attempts := l.Failure(c, p)
+	_, attempts := l.Mirrors.Failure(c, p)
 	return l.State(c, p) == record.Failed && l.Desired(c, p) != record.WantNone && k.Topics.retriesAfter(attempts) == retriesUsedUp
 }
 

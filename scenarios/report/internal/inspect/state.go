@@ -130,7 +130,7 @@ func (p *Probe) mirror(c id.Cluster, x id.Partition) *Mirror {
 	}
 	mirror := &Mirror{Name: names.Mirror(m), Source: names.Cluster(l.Metadata.SourceCluster(c, m)), Desired: l.Desired(c, x).String(),
 		Stored: l.State(c, x).Name(names), LME: "not stored", Coordinator: names.Node(p.run.Coordinator(c, m, x))}
-	if reason, _ := l.Failure(c, x); reason != record.NoReason {
+	if reason, _ := l.Mirrors.Failure(c, x); reason != record.NoReason {
 		mirror.Stored += " (" + reason.String() + ")"
 	}
 	if epoch, offset, ok := l.Position(c, x); ok {
